@@ -1,4 +1,4 @@
-// http - an HTTPS server that runs in the event loop of its owner, over libmicrohttpd.
+// http - an HTTPS server for HTTP/1.1 and HTTP/2 that runs in the event loop of its owner.
 //
 // The owner gets each request when its whole body is there, and answers at once or later:
 //
@@ -17,8 +17,13 @@
 #include "runtime/io/http_reply.h" // http_header_t
 
 enum {
-    HTTP_BODY_MAX_BYTES = 3 << 20,  // of a request, as kube-apiserver limits it
-    HTTP_QUEUE_MAX_BYTES = 1 << 20, // of a stream: past it the owner should pause its source
+    HTTP_BODY_MAX_BYTES = 3 << 20,      // of a request, as kube-apiserver limits it
+    HTTP_QUEUE_MAX_BYTES = 1 << 20,     // of a stream: past it the owner should pause its source
+    HTTP_HEADERS_MAX_BYTES = 64 * 1024, // of a request: 431
+    HTTP_REQUEST_MAX_MS = 60 * 1000,    // from a request's first byte to its last: 408
+    HTTP_IDLE_MS = 120 * 1000,          // a connection without a request is closed
+    HTTP_STREAMS_MAX = 250, // of a connection with HTTP/2; clients then open another one
+    HTTP_UNFINISHED_MAX_BYTES = 32 << 20, // of the requests that it is receiving: 429
 };
 
 typedef struct http_server http_server_t;
@@ -51,7 +56,7 @@ uint16_t http_port(const http_server_t *server);
 void http_fds(const http_server_t *server, int ret_fds[static 2]);
 int64_t http_timeout_ms(const http_server_t *server); // -1: none
 void http_run(http_server_t *server, int64_t now_ms);
-// Ends the exchanges whose client closed its connection while it waited. Call it every few seconds.
+// Ends what has waited too long for its client. Call it every few seconds, and http_run after it.
 void http_reap(http_server_t *server, int64_t now_ms);
 
 // The client's address, as text in the arena.
@@ -82,6 +87,7 @@ size_t http_request_headers(const http_exchange_t *x, const char *name, const ch
 typedef void http_pair_fn(void *arg, const char *name, const char *value);
 void http_each_query(const http_exchange_t *x, http_pair_fn *fn, void *arg);
 void http_each_header(const http_exchange_t *x, http_pair_fn *fn, void *arg);
-// Answers 101 (Switching Protocols). http_close gives the connection back, which ends it.
+// Answers 101 (Switching Protocols) to a request with the header Upgrade.
+// http_close gives the connection back, which ends it.
 void http_upgrade(http_exchange_t *x, const http_header_t *headers);
 void http_close(http_exchange_t *x);

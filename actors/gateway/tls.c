@@ -1,292 +1,318 @@
 #include "actors/gateway/tls.h"
-#include "runtime/base/map.h"
-#include "runtime/base/text.h"
+#include "actors/gateway/byte_queue.h"
 #include "runtime/base/vec.h"
 #include <arpa/inet.h>
 #include <errno.h>
-#include <netinet/in.h>
+#include <gnutls/gnutls.h>
+#include <gnutls/x509.h>
 #include <netinet/tcp.h>
 #include <sys/epoll.h>
 #include <unistd.h>
 
 enum {
     RECORD_BYTES = 16 * 1024, // the most that a record of TLS holds
-    BATCH_BYTES = 128 * 1024, // read at once, in either direction
     EVENTS_MAX = 64,
     ACCEPTS_MAX = 16,
+    SUBJECT_KEPT_MS = 1000, // a certificate that expires is accepted for so much longer
+    ORGANIZATIONS_MAX = 64,
 };
-
-// Bytes that their receiver has not taken yet; `at` of them are gone.
-typedef struct {
-    text_t bytes;
-    size_t at;
-} backlog_t;
 
 // GnuTLS reads and writes memory, so that many records need one system call.
 //
-//     network ──► received ──► GnuTLS ──► to_server ──► the server's end of the pair
-//             ◄── to_client ◄── sealed ◄── GnuTLS ◄──
-typedef struct {
+//     network ──► received ──────────────► GnuTLS ──► handler.take
+//             ◄── to_client ◄── sealed ◄── GnuTLS ◄── plain ◄── handler.give
+struct tls_link {
     tls_t *tls;
-    int net, plain, given; // the network; our end of the pair; the server's, for look-ups only
-    uint32_t net_events, plain_events;
+    int fd;
+    uint32_t events; // that are waited for
     gnutls_session_t session;
-    bool is_open;                            // the handshake is over
+    const tls_handler_t *handler; // NULL: the handshake is not over
+    void *state;
     bool net_has_ended;                      // the client sends no more
     bool client_has_ended, server_has_ended; // the same of what is inside TLS
-    bool is_told;                            // the server knows
-    int64_t since_ms;
+    bool is_due;                             // it is in tls->due
+    bool is_over;                            // tls_send closes it
+    bool has_moved;                          // the client has taken bytes since the last tls_reap
+    int64_t since_ms;                        // it was accepted, or last seen to take bytes
     struct sockaddr_in peer;
-    size_t index;
-    backlog_t received, to_server, to_client;
-} link_t;
+    size_t index; // in tls->links
+    byte_queue_t received, to_client;
+    tls_subject_t subject; // common_name NULL: not checked yet
+    int64_t subject_ms;
+    arena_t arena; // of the subject
+};
 
 struct tls {
     int epoll, listener;
+    uint32_t listener_events;
     uint16_t port;
     gnutls_certificate_credentials_t credentials;
     VEC(gnutls_certificate_credentials_t) former; // connections may still use them
     gnutls_priority_t priorities;
-    tls_accepted_fn *on_accepted;
+    tls_open_fn *on_open;
     void *arg;
-    VEC(link_t *) links;
-    imap_t by_fd;    // network and plain descriptors -> link_t *
-    imap_t by_given; // the server's descriptor + 1 -> link_t *
-    text_t sealed;   // records for the client of the connection whose turn it is
-    char batch[BATCH_BYTES];
+    VEC(tls_link_t *) links, due; // due: for the next tls_send
+    text_t plain, sealed;         // of the connection whose turn it is
+    uint8_t batch[TLS_BATCH_BYTES];
 };
 
-// ---- bytes that wait ----------------------------------------------------------------------------
-static size_t waiting(const backlog_t *b) { return b->bytes.len - b->at; }
-
-static void forget(backlog_t *b) {
-    text_done(&b->bytes);
-    *b = (backlog_t){0};
+// A descriptor of which nothing is wanted is not watched: epoll tells that the other side has
+// closed even so, and again each time.
+static void watch(const tls_t *t, int fd, tls_link_t *link, uint32_t *events, uint32_t wanted) {
+    if (*events == wanted) return;
+    struct epoll_event event = {.events = wanted, .data.ptr = link};
+    int change = !*events ? EPOLL_CTL_ADD : wanted ? EPOLL_CTL_MOD : EPOLL_CTL_DEL;
+    epoll_ctl(t->epoll, change, fd, &event);
+    *events = wanted;
 }
 
-// False: the receiver is gone.
-static bool send_waiting(int fd, backlog_t *b) {
-    while (waiting(b)) {
-        ssize_t sent = send(fd, b->bytes.at + b->at, waiting(b), MSG_NOSIGNAL);
-        if (sent < 0) return errno == EAGAIN || errno == EINTR;
-        b->at += (size_t)sent;
-    }
-    forget(b);
-    return true;
-}
-
-// What is not taken now waits. False: the receiver is gone.
-static bool send_or_keep(int fd, backlog_t *b, const char *at, size_t len) {
-    ssize_t sent = waiting(b) ? 0 : send(fd, at, len, MSG_NOSIGNAL);
-    if (sent < 0 && errno != EAGAIN && errno != EINTR) return false;
-    if (sent < 0) sent = 0;
-    if ((size_t)sent < len) text_addn(&b->bytes, at + sent, len - (size_t)sent);
-    return true;
+static void set_accepting(tls_t *t, bool accepts) {
+    watch(t, t->listener, NULL, &t->listener_events, accepts ? EPOLLIN : 0);
 }
 
 // ---- a connection's life ------------------------------------------------------------------------
 static ssize_t on_push(gnutls_transport_ptr_t link, const void *at, size_t len) {
-    text_addn(&((link_t *)link)->tls->sealed, at, len);
+    text_addn(&((tls_link_t *)link)->tls->sealed, at, len);
     return (ssize_t)len;
 }
 
 static ssize_t on_pull(gnutls_transport_ptr_t link, void *to, size_t max) {
-    link_t *l = link;
-    size_t len = waiting(&l->received);
+    tls_link_t *l = link;
+    size_t len = byte_queue_len(&l->received);
     if (!len && l->net_has_ended) return 0;
     if (!len) {
         gnutls_transport_set_errno(l->session, EAGAIN);
         return -1;
     }
     if (len > max) len = max;
-    memcpy(to, l->received.bytes.at + l->received.at, len);
-    l->received.at += len;
+    byte_queue_take(&l->received, to, len);
     return (ssize_t)len;
 }
 
-static void link_close(tls_t *t, link_t *l) {
-    imap_remove(&t->by_fd, (uint64_t)l->net);
-    if (l->plain >= 0) imap_remove(&t->by_fd, (uint64_t)l->plain);
-    // The server may have closed its end, and the number be another connection's by now.
-    if (l->given >= 0 && imap_get(&t->by_given, (uint64_t)l->given + 1) == l)
-        imap_remove(&t->by_given, (uint64_t)l->given + 1);
+// The link is not in tls->due, or that list is not read any more.
+static void link_close(tls_link_t *l) {
+    tls_t *t = l->tls;
+    l->is_due = true; // its handler may still call tls_wake
+    if (l->handler) l->handler->on_closed(l->state);
     gnutls_deinit(l->session);
-    forget(&l->received);
-    forget(&l->to_server);
-    forget(&l->to_client);
-    close(l->net);
-    if (l->plain >= 0) close(l->plain);
+    byte_queue_done(&l->received);
+    byte_queue_done(&l->to_client);
+    arena_done(&l->arena);
+    // A child process between fork and exec has a copy of the descriptor, which stays in epoll.
+    watch(t, l->fd, l, &l->events, 0);
+    close(l->fd);
     vec_swap_remove(&t->links, l->index);
     if (l->index < t->links.len) t->links.at[l->index]->index = l->index;
     free(l);
+    set_accepting(t, true);
 }
 
-// A descriptor of which nothing is wanted is not watched: epoll tells that the other side has
-// closed even so, and again each time.
-static void watch(const tls_t *t, int fd, uint32_t *events, uint32_t wanted) {
-    if (*events == wanted) return;
-    struct epoll_event event = {.events = wanted, .data.fd = fd};
-    int change = !*events ? EPOLL_CTL_ADD : wanted ? EPOLL_CTL_MOD : EPOLL_CTL_DEL;
-    epoll_ctl(t->epoll, change, fd, &event);
-    *events = wanted;
+void tls_wake(tls_link_t *l) {
+    if (l->is_due) return;
+    l->is_due = true;
+    vec_push(&l->tls->due, l);
 }
 
 static void accept_one(tls_t *t, int fd, const struct sockaddr_in *peer, int64_t now_ms) {
+    static const gnutls_datum_t protocols[] = {{(unsigned char *)"h2", 2},
+                                               {(unsigned char *)"http/1.1", 8}};
     int yes = 1;
     setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &yes, sizeof yes);
     setsockopt(fd, SOL_SOCKET, SO_KEEPALIVE, &yes, sizeof yes);
-    link_t *l = NEW(link_t);
-    l->tls = t;
-    l->net = fd;
-    l->plain = l->given = -1;
-    l->since_ms = now_ms;
-    l->peer = *peer;
-    l->index = t->links.len;
+    tls_link_t *l = NEW(tls_link_t);
+    *l = (tls_link_t){.tls = t, .fd = fd, .since_ms = now_ms, .peer = *peer, .index = t->links.len};
     gnutls_init(&l->session, GNUTLS_SERVER | GNUTLS_NONBLOCK | GNUTLS_NO_SIGNAL);
     gnutls_priority_set(l->session, t->priorities);
     gnutls_credentials_set(l->session, GNUTLS_CRD_CERTIFICATE, t->credentials);
     gnutls_certificate_server_set_request(l->session, GNUTLS_CERT_REQUEST);
+    gnutls_alpn_set_protocols(l->session, protocols, LENGTH_OF(protocols),
+                              GNUTLS_ALPN_SERVER_PRECEDENCE);
     gnutls_transport_set_ptr(l->session, l);
     gnutls_transport_set_push_function(l->session, on_push);
     gnutls_transport_set_pull_function(l->session, on_pull);
     vec_push(&t->links, l);
-    imap_put(&t->by_fd, (uint64_t)fd, l);
-    watch(t, fd, &l->net_events, EPOLLIN);
+    watch(t, fd, l, &l->events, EPOLLIN);
 }
 
+// Without room for a connection the listener stays ready, so it is not watched for a while.
 static void accept_some(tls_t *t, int64_t now_ms) {
     for (int i = 0; i < ACCEPTS_MAX && t->links.len < TLS_CONNECTIONS_MAX; i++) {
         struct sockaddr_in peer;
         socklen_t len = sizeof peer;
         int fd = accept4(t->listener, (struct sockaddr *)&peer, &len, SOCK_NONBLOCK | SOCK_CLOEXEC);
+        if (fd < 0 && (errno == EMFILE || errno == ENFILE)) set_accepting(t, false);
         if (fd < 0) return;
         accept_one(t, fd, &peer, now_ms);
     }
-}
-
-// ---- the handshake ------------------------------------------------------------------------------
-static bool give_to_server(tls_t *t, link_t *l) {
-    int ends[2];
-    if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0, ends)) return false;
-    l->plain = ends[0];
-    l->given = ends[1];
-    imap_put(&t->by_fd, (uint64_t)l->plain, l);
-    imap_put(&t->by_given, (uint64_t)l->given + 1, l);
-    l->is_open = true;
-    return t->on_accepted(t->arg, ends[1], (const struct sockaddr *)&l->peer, sizeof l->peer);
-}
-
-// ---- the network --------------------------------------------------------------------------------
-static void receive(link_t *l) {
-    tls_t *t = l->tls;
-    ssize_t got = recv(l->net, t->batch, BATCH_BYTES, 0);
-    if (got > 0)
-        text_addn(&l->received.bytes, t->batch, (size_t)got);
-    else if (got == 0 || (errno != EAGAIN && errno != EINTR))
-        l->net_has_ended = true;
-}
-
-// What GnuTLS has written. False: the client is gone.
-static bool send_sealed(link_t *l) {
-    text_t *sealed = &l->tls->sealed;
-    bool ok = !sealed->len || send_or_keep(l->net, &l->to_client, sealed->at, sealed->len);
-    text_reset(sealed);
-    return ok;
-}
-
-// False: it failed.
-static bool shake_hands(tls_t *t, link_t *l) {
-    int code = gnutls_handshake(l->session);
-    if (!send_sealed(l)) return false; // also the alert that says why it failed
-    if (code == 0) return give_to_server(t, l);
-    return !gnutls_error_is_fatal(code) && !l->net_has_ended;
+    set_accepting(t, t->links.len < TLS_CONNECTIONS_MAX);
 }
 
 // ---- bytes --------------------------------------------------------------------------------------
-static void open_records(link_t *l) {
-    char *buffer = l->tls->batch;
-    while (!waiting(&l->to_server) && !l->client_has_ended) {
+// Sends what GnuTLS has written.
+static void send_sealed(tls_link_t *l) {
+    text_t *sealed = &l->tls->sealed;
+    if (!byte_queue_send(&l->to_client, l->fd, (bytes_t){(const uint8_t *)sealed->at, sealed->len}))
+        l->is_over = true;
+    text_reset(sealed);
+}
+
+static void shake_hands(tls_link_t *l) {
+    int code = gnutls_handshake(l->session);
+    send_sealed(l); // also the alert that says why it failed
+    if (code == 0) l->tls->on_open(l->tls->arg, l);
+    bool goes_on = code < 0 && !gnutls_error_is_fatal(code) && !l->net_has_ended;
+    if (!l->handler && !goes_on) l->is_over = true;
+}
+
+static bool can_deliver(const tls_link_t *l) {
+    return l->handler && !l->client_has_ended && !l->server_has_ended &&
+           (byte_queue_len(&l->received) || l->net_has_ended) && l->handler->wants_input(l->state);
+}
+
+static void open_records(tls_link_t *l) {
+    uint8_t *buffer = l->tls->batch;
+    while (can_deliver(l)) {
         ssize_t got = gnutls_record_recv(l->session, buffer, RECORD_BYTES);
-        if (got == GNUTLS_E_AGAIN) break;
-        if (got < 0 && !gnutls_error_is_fatal((int)got)) continue; // a renegotiation, say
-        if (got > 0) // a server that has closed gets no more
-            (void)send_or_keep(l->plain, &l->to_server, buffer, (size_t)got);
-        else
-            l->client_has_ended = true;
+        if (got < 0 && !gnutls_error_is_fatal((int)got)) continue; // half a record, or one of TLS
+        l->client_has_ended = got <= 0;
+        l->handler->take(l->state, (bytes_t){buffer, got > 0 ? (size_t)got : 0});
     }
-    if (!waiting(&l->received)) forget(&l->received);
-    if (!l->client_has_ended || waiting(&l->to_server) || l->is_told) return;
-    l->is_told = true;
-    shutdown(l->plain, SHUT_WR);
+    send_sealed(l); // records of TLS itself
 }
 
-// False: the client is gone.
-static bool seal_answer(link_t *l) {
-    const char *buffer = l->tls->batch;
-    ssize_t got = recv(l->plain, l->tls->batch, BATCH_BYTES, 0);
-    if (got < 0 && (errno == EAGAIN || errno == EINTR)) return true;
-    if (got <= 0) l->server_has_ended = true;
-    for (ssize_t at = 0, sent; at < got; at += sent) {
-        sent = gnutls_record_send(l->session, buffer + at, (size_t)(got - at));
-        if (sent <= 0) return false;
-    }
-    return send_sealed(l);
-}
-
-// False: the connection is over. The server's close ends it; a client that closes its side may
-// still be sent an answer.
-static bool carry(tls_t *t, link_t *l, bool has_answer) {
-    if (!send_waiting(l->plain, &l->to_server)) forget(&l->to_server);
+static void receive(tls_link_t *l) {
+    if (byte_queue_len(&l->received) || l->net_has_ended || l->is_over) return;
+    ssize_t got = recv(l->fd, l->tls->batch, TLS_BATCH_BYTES, 0);
+    if (got > 0)
+        byte_queue_add(&l->received, (bytes_t){l->tls->batch, (size_t)got});
+    else if (got == 0 || (errno != EAGAIN && errno != EINTR))
+        l->net_has_ended = true;
+    if (!l->handler) shake_hands(l);
     open_records(l);
-    if (has_answer && !waiting(&l->to_client) && !l->server_has_ended && !seal_answer(l))
-        return false;
-    if (!send_sealed(l)) return false; // records of TLS itself
-    if (l->server_has_ended && !waiting(&l->to_client)) {
-        gnutls_bye(l->session, GNUTLS_SHUT_WR);
-        (void)send_sealed(l);
-        return false;
-    }
-    bool answers = !waiting(&l->to_client) && !l->server_has_ended;
-    watch(t, l->plain, &l->plain_events,
-          (answers ? EPOLLIN : 0) | (waiting(&l->to_server) ? EPOLLOUT : 0));
-    return true;
 }
 
-// False: the connection is over.
-static bool go_on(tls_t *t, link_t *l, int fd) {
-    if (!send_waiting(l->net, &l->to_client)) return false;
-    if (fd == l->net && !waiting(&l->received)) receive(l);
-    if (!l->is_open && !shake_hands(t, l)) return false;
-    if (l->is_open && !carry(t, l, fd == l->plain)) return false;
-    bool reads = !waiting(&l->received) && !l->net_has_ended;
-    watch(t, l->net, &l->net_events,
-          (reads ? EPOLLIN : 0) | (waiting(&l->to_client) ? EPOLLOUT : 0));
-    return true;
-}
-
-void tls_run(tls_t *t, int64_t now_ms) {
+void tls_receive(tls_t *t, int64_t now_ms) {
     struct epoll_event events[EVENTS_MAX];
     int count = epoll_wait(t->epoll, events, EVENTS_MAX, 0);
     for (int i = 0; i < count; i++) {
-        int fd = events[i].data.fd;
-        link_t *l = imap_get(&t->by_fd, (uint64_t)fd);
-        if (fd == t->listener)
+        tls_link_t *l = events[i].data.ptr;
+        if (!l) {
             accept_some(t, now_ms);
-        else if (l && !go_on(t, l, fd)) // NULL: closed by an event before this one
-            link_close(t, l);
+            continue;
+        }
+        if (events[i].events != EPOLLOUT) receive(l);
+        tls_wake(l);
     }
 }
+
+static tls_output_t send_output(tls_link_t *l) {
+    text_t *plain = &l->tls->plain;
+    tls_output_t output = l->handler->give(l->state, plain);
+    for (size_t at = 0; at < plain->len && !l->is_over;) {
+        ssize_t sent = gnutls_record_send(l->session, plain->at + at, plain->len - at);
+        l->is_over = sent <= 0;
+        at += (size_t)sent;
+    }
+    l->has_moved |= plain->len > 0;
+    text_reset(plain);
+    l->server_has_ended = output == TLS_OUTPUT_LAST;
+    if (l->server_has_ended) gnutls_bye(l->session, GNUTLS_SHUT_WR);
+    send_sealed(l);
+    return output;
+}
+
+// False: the connection is over.
+static bool go_on(tls_link_t *l) {
+    size_t before = byte_queue_len(&l->to_client);
+    if (l->is_over || !byte_queue_flush(&l->to_client, l->fd)) return false;
+    l->has_moved |= byte_queue_len(&l->to_client) < before;
+    open_records(l);
+    bool is_open = l->handler && !l->server_has_ended;
+    l->is_due = false; // what happens from here on needs another turn
+    bool has_more = is_open && !byte_queue_len(&l->to_client) && send_output(l) == TLS_OUTPUT_MORE;
+    bool waits = byte_queue_len(&l->to_client);
+    if (l->server_has_ended && !waits) l->is_over = true;
+    if (l->is_over || can_deliver(l)) tls_wake(l);
+    bool reads = !byte_queue_len(&l->received) && !l->net_has_ended;
+    watch(l->tls, l->fd, l, &l->events, (reads ? EPOLLIN : 0) | (waits || has_more ? EPOLLOUT : 0));
+    return true;
+}
+
+void tls_send(tls_t *t) {
+    size_t count = t->due.len;
+    for (size_t i = 0; i < count; i++)
+        if (!go_on(t->due.at[i])) link_close(t->due.at[i]);
+    vec_remove_first(&t->due, count);
+}
+
+bool tls_has_output(const tls_t *t) { return t->due.len; }
 
 void tls_reap(tls_t *t, int64_t now_ms) {
-    for (size_t i = t->links.len; i-- > 0;) {
-        link_t *l = t->links.at[i];
-        if (!l->is_open && now_ms - l->since_ms > TLS_HANDSHAKE_MS) link_close(t, l);
+    for (size_t i = 0; i < t->links.len; i++) {
+        tls_link_t *l = t->links.at[i];
+        if (l->handler && (l->has_moved || !(l->events & EPOLLOUT))) l->since_ms = now_ms;
+        l->has_moved = false;
+        if (now_ms - l->since_ms <= (l->handler ? TLS_STALL_MS : TLS_HANDSHAKE_MS)) continue;
+        l->is_over = true;
+        tls_wake(l);
     }
+    set_accepting(t, t->links.len < TLS_CONNECTIONS_MAX);
 }
 
-gnutls_session_t tls_session(const tls_t *t, int fd) {
-    const link_t *l = imap_get(&t->by_given, (uint64_t)fd + 1);
-    return l ? l->session : NULL;
+// ---- what a handler wants to know ---------------------------------------------------------------
+void tls_attach(tls_link_t *l, const tls_handler_t *handler, void *state) {
+    l->handler = handler;
+    l->state = state;
+}
+
+bool tls_is_http2(const tls_link_t *l) {
+    gnutls_datum_t chosen;
+    return gnutls_alpn_get_selected_protocol(l->session, &chosen) == 0 &&
+           bytes_eq((bytes_t){chosen.data, chosen.size}, bytes_of_str("h2"));
+}
+
+const struct sockaddr_in *tls_peer(const tls_link_t *l) { return &l->peer; }
+
+static const char *name_part(arena_t *arena, gnutls_x509_crt_t cert, const char *oid,
+                             unsigned index) {
+    char text[256];
+    size_t size = sizeof text;
+    if (gnutls_x509_crt_get_dn_by_oid(cert, oid, index, 0, text, &size) < 0) return NULL;
+    return arena_strndup(arena, text, size);
+}
+
+static tls_subject_t subject_of(arena_t *arena, gnutls_x509_crt_t cert) {
+    const char **names = ARENA_ARRAY(arena, const char *, ORGANIZATIONS_MAX + 1);
+    for (unsigned i = 0; i < ORGANIZATIONS_MAX; i++) {
+        names[i] = name_part(arena, cert, GNUTLS_OID_X520_ORGANIZATION_NAME, i);
+        if (!names[i]) break;
+    }
+    return (tls_subject_t){or_empty(name_part(arena, cert, GNUTLS_OID_X520_COMMON_NAME, 0)), names};
+}
+
+static tls_subject_t check_subject(arena_t *arena, gnutls_session_t session) {
+    static const char *const none[] = {NULL};
+    tls_subject_t subject = {"", none};
+    unsigned count = 0, problems = 0;
+    const gnutls_datum_t *certs = gnutls_certificate_get_peers(session, &count);
+    gnutls_typed_vdata_st purpose = {.type = GNUTLS_DT_KEY_PURPOSE_OID,
+                                     .data = (void *)GNUTLS_KP_TLS_WWW_CLIENT};
+    gnutls_x509_crt_t cert;
+    if (!certs || !count || gnutls_certificate_verify_peers(session, &purpose, 1, &problems) < 0 ||
+        problems || gnutls_x509_crt_init(&cert) < 0)
+        return subject;
+    if (gnutls_x509_crt_import(cert, &certs[0], GNUTLS_X509_FMT_DER) == 0)
+        subject = subject_of(arena, cert);
+    gnutls_x509_crt_deinit(cert);
+    return subject;
+}
+
+tls_subject_t tls_subject(tls_link_t *l, int64_t now_ms) {
+    if (l->subject.common_name && now_ms - l->subject_ms < SUBJECT_KEPT_MS) return l->subject;
+    arena_clear(&l->arena);
+    l->subject = check_subject(&l->arena, l->session);
+    l->subject_ms = now_ms;
+    return l->subject;
 }
 
 // ---- life ---------------------------------------------------------------------------------------
@@ -327,18 +353,17 @@ static err_t listen_at(tls_t *t, const tls_options_t *o, why_t *why) {
     return ERR_OK;
 }
 
-err_t tls_new(const tls_options_t *options, tls_accepted_fn *on_accepted, void *arg, tls_t **ret,
+err_t tls_new(const tls_options_t *options, tls_open_fn *on_open, void *arg, tls_t **ret,
               why_t *why) {
     tls_t *t = NEW(tls_t);
-    *t = (tls_t){.listener = -1, .on_accepted = on_accepted, .arg = arg};
+    *t = (tls_t){.listener = -1, .on_open = on_open, .arg = arg};
     t->epoll = epoll_create1(EPOLL_CLOEXEC);
     err_t err = read_certificate(options, &t->credentials, why);
     if (!err && gnutls_priority_init(&t->priorities, "NORMAL:-VERS-ALL:+VERS-TLS1.3:+VERS-TLS1.2",
                                      NULL) < 0)
         err = why_set(why, ERR_INVALID, "GnuTLS does not have TLS 1.2 and 1.3");
     if (!err) err = listen_at(t, options, why);
-    uint32_t none = 0;
-    if (!err) watch(t, t->listener, &none, EPOLLIN);
+    if (!err) set_accepting(t, true);
     if (err)
         tls_destroy(&t);
     else
@@ -349,14 +374,14 @@ err_t tls_new(const tls_options_t *options, tls_accepted_fn *on_accepted, void *
 void tls_destroy(tls_t **tls) {
     tls_t *t = *tls;
     if (!t) return;
-    while (t->links.len) link_close(t, t->links.at[0]);
+    while (t->links.len) link_close(t->links.at[0]);
     vec_done(&t->links);
-    imap_done(&t->by_fd);
-    imap_done(&t->by_given);
+    vec_done(&t->due);
     if (t->credentials) gnutls_certificate_free_credentials(t->credentials);
     for (size_t i = 0; i < t->former.len; i++) gnutls_certificate_free_credentials(t->former.at[i]);
     vec_done(&t->former);
     if (t->priorities) gnutls_priority_deinit(t->priorities);
+    text_done(&t->plain);
     text_done(&t->sealed);
     close_fdp(&t->listener);
     close_fdp(&t->epoll);

@@ -1,25 +1,42 @@
-// tls - ends TLS (GnuTLS) in front of a server that reads plain sockets: each accepted connection
-// becomes one end of a socket pair, between which and the network this module carries the bytes.
+// tls - accepts TCP connections, ends their TLS (GnuTLS) and exchanges the plain bytes with a
+// handler for each. The handler is asked for output only when the network has taken the last one.
 //
-// libmicrohttpd could end TLS itself. But a connection that it upgrades to another protocol then
-// travels in records of four bytes: its own buffers are used up by the request (release 0.9.75).
+//     tls_receive ──► on_open, then handler.take
+//     tls_send    ──► handler.give      for connections that have received, or got tls_wake
 //
-// Watch tls_fd for EPOLLIN and call tls_run when it is ready.
+// Watch tls_fd for EPOLLIN. Call both when it is ready, and tls_send while tls_has_output.
 #pragma once
+#include "runtime/base/bytes.h"
+#include "runtime/base/text.h"
 #include "runtime/base/why.h"
-#include <gnutls/gnutls.h>
-#include <stdint.h>
-#include <sys/socket.h>
+#include <netinet/in.h>
 
 enum {
     TLS_CONNECTIONS_MAX = 4096, // further ones wait in the kernel's queue
     TLS_HANDSHAKE_MS = 10 * 1000,
+    TLS_STALL_MS = 120 * 1000,    // a client that takes nothing for so long is disconnected
+    TLS_BATCH_BYTES = 128 * 1024, // read at once, in either direction
 };
 
 typedef struct tls tls_t;
-// A client has proved what it is. `fd` is the plain side, *taken*; false: it was not, and is
-// closed.
-typedef bool tls_accepted_fn(void *arg, int fd, const struct sockaddr *peer, socklen_t peer_len);
+typedef struct tls_link tls_link_t; // a connection
+
+typedef enum {
+    TLS_OUTPUT_ALL,  // until the next tls_wake
+    TLS_OUTPUT_MORE, // ask again
+    TLS_OUTPUT_LAST, // close the connection behind it
+} tls_output_t;
+
+typedef struct {
+    bool (*wants_input)(const void *state); // call tls_wake when it does again
+    // No bytes: the client sends no more, but may still read.
+    void (*take)(void *state, bytes_t bytes);
+    tls_output_t (*give)(void *state, text_t *out); // adds about TLS_BATCH_BYTES at most
+    void (*on_closed)(void *state);                 // the link is invalid afterwards
+} tls_handler_t;
+
+// The handshake is over. A link that does not get a handler now (tls_attach) is closed.
+typedef void tls_open_fn(void *arg, tls_link_t *link);
 
 typedef struct {
     const char *address;                // IPv4; NULL: all
@@ -27,14 +44,28 @@ typedef struct {
     const char *cert, *key, *client_ca; // PEM
 } tls_options_t;
 
-err_t tls_new(const tls_options_t *options, tls_accepted_fn *on_accepted, void *arg, tls_t **ret,
+err_t tls_new(const tls_options_t *options, tls_open_fn *on_open, void *arg, tls_t **ret,
               why_t *why) MUST_USE;
-void tls_destroy(tls_t **tls);
+void tls_destroy(tls_t **tls); // closes every link
 // New connections get the certificate of `options`; those that are open keep theirs.
 err_t tls_renew(tls_t *tls, const tls_options_t *options, why_t *why) MUST_USE;
 uint16_t tls_port(const tls_t *tls);
 int tls_fd(const tls_t *tls); // an epoll descriptor
-void tls_run(tls_t *tls, int64_t now_ms);
-void tls_reap(tls_t *tls, int64_t now_ms); // ends handshakes that take too long
-// The session behind a plain socket that was given to on_accepted; NULL: none.
-gnutls_session_t tls_session(const tls_t *tls, int fd);
+void tls_receive(tls_t *tls, int64_t now_ms);
+void tls_send(tls_t *tls);
+bool tls_has_output(const tls_t *tls);
+// Closes connections whose handshake takes too long, or whose client does not read.
+void tls_reap(tls_t *tls, int64_t now_ms);
+
+void tls_attach(tls_link_t *link, const tls_handler_t *handler, void *state);
+void tls_wake(tls_link_t *link);
+bool tls_is_http2(const tls_link_t *link); // the client has chosen it (ALPN)
+const struct sockaddr_in *tls_peer(const tls_link_t *link);
+
+typedef struct {
+    const char *common_name;          // "": no certificate that the trusted CA has signed
+    const char *const *organizations; // ends with NULL
+} tls_subject_t;
+// The subject of the client's certificate, *borrowed* until the next call. A check of the signature
+// costs more than most requests, so its result is kept for a second.
+tls_subject_t tls_subject(tls_link_t *link, int64_t now_ms);

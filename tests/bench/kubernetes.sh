@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # kubernetes - Troupe against a real Kubernetes on this machine, one after the other, with the same
-# client (h2load, HTTP/1.1 over TLS), the same token and the same requests. Prints both and the ratio.
+# client (h2load), the same token and the same requests. Prints both and the ratio.
 #
 #   KUBE_BIN=DIR tests/bench/kubernetes.sh [ROUNDS]     1 round unless said; medians are printed
 #
@@ -10,11 +10,17 @@
 #
 # Variables: PODS created one by one [10000]  REPLICAS of the deployment [3000]  NODES [50]  WATCHERS [1000]
 #            ONLY=troupe|kubernetes           BIN=DIR with Troupe's programs [build/release/bin]
+#            HTTP=2|1.1 [2, as programs in Go use it: 20 watches share a connection]
 set -euo pipefail
 here=$(cd "$(dirname "$0")/../.." && pwd)
 BIN=${BIN:-$here/build/release/bin} PODS=${PODS:-10000} REPLICAS=${REPLICAS:-3000} NODES=${NODES:-50} WATCHERS=${WATCHERS:-1000}
-[ "${1:-1}" -ge 1 ] 2> /dev/null && [ -n "${KUBE_BIN:-}" ] || { sed -n '2,13p' "$0" | sed 's/^# \{0,1\}//' >&2; exit 2; }
+[ "${1:-1}" -ge 1 ] 2> /dev/null && [ -n "${KUBE_BIN:-}" ] || { sed -n '2,14p' "$0" | sed 's/^# \{0,1\}//' >&2; exit 2; }
 rounds=${1:-1}
+case ${HTTP:-2} in
+2) protocol=(--npn-list=h2) shared=20 ;;
+1.1) protocol=(--h1) shared=1 ;;
+*) echo "HTTP=$HTTP: it must be 2 or 1.1" >&2; exit 2 ;;
+esac
 PATH=$KUBE_BIN:$PATH
 for program in kube-apiserver kube-scheduler kube-controller-manager etcd h2load curl openssl python3; do
     command -v $program > /dev/null || { echo "$program is missing: KUBE_BIN, or scripts/packages bench" >&2; exit 1; }
@@ -92,7 +98,7 @@ record() { echo "$system $1 $2" >> "$work/results"; } # KEY VALUE; the keys are 
 load() { # KEY REQUESTS CONNECTIONS PATH [BODY]
     local key=$1 requests=$2 connections=$3 path=$4 cpu_before out
     cpu_before=$(cpu_ms)
-    out=$(h2load --h1 -n "$requests" -c "$connections" -H "Authorization: Bearer $token" ${5:+-H 'Content-Type: application/json' -d "$5"} "$url$path")
+    out=$(h2load "${protocol[@]}" -n "$requests" -c "$connections" -H "Authorization: Bearer $token" ${5:+-H 'Content-Type: application/json' -d "$5"} "$url$path")
     grep -q "requests: $requests total.* $requests succeeded, 0 failed" <<< "$out" || { echo "$key: $out" >&2; exit 1; }
     record "$key" "$(sed -n 's/^finished in .*, \([0-9.]*\) req\/s.*/\1/p' <<< "$out")"
     record "cpu_$key" "$(awk "BEGIN {print ($(cpu_ms) - $cpu_before) * 1000 / $requests}")"
@@ -133,7 +139,7 @@ measure() { # SYSTEM
 
     # Watches end by themselves after 40 s; meanwhile 100 ConfigMaps are created.
     cpu_before=$(cpu_ms)
-    h2load --h1 -n "$WATCHERS" -c "$WATCHERS" -H "Authorization: Bearer $token" "$url/api/v1/namespaces/default/configmaps?watch=true&timeoutSeconds=40&resourceVersion=0" > "$work/watch" 2>&1 &
+    h2load "${protocol[@]}" -n "$WATCHERS" -c $(((WATCHERS + shared - 1) / shared)) -m $shared -H "Authorization: Bearer $token" "$url/api/v1/namespaces/default/configmaps?watch=true&timeoutSeconds=40&resourceVersion=0" > "$work/watch" 2>&1 &
     local watching=$!
     pause 15; local opened; opened=$(cpu_ms)
     echo '{"apiVersion":"v1","kind":"ConfigMap","metadata":{"generateName":"c-"},"data":{"key":"value"}}' > "$work/configmap.json"
