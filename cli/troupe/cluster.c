@@ -4,6 +4,7 @@
 #include "cli/troupe/last_start.h"
 #include "cli/troupe/lock.h"
 #include "cli/troupe/notify.h"
+#include "cli/troupe/own_kubeconfig.h"
 #include "cli/troupe/parent.h"
 #include "cli/troupe/placement.h"
 #include "cli/troupe/role.h"
@@ -75,6 +76,23 @@ static void remember_start(const cluster_options_t *o, arena_t *arena) {
     if (last_start_save(&now, &why)) log_warn("troupe", "%s", why.text);
 }
 
+static void print_kubeconfig(const cluster_options_t *o, arena_t *arena) {
+    const char *path = own_kubeconfig_path(arena, &o->vars);
+    if (o->writes_kubeconfig && access(path, F_OK) == 0)
+        printf("For kubectl: export KUBECONFIG=%s\n", path);
+    fflush(stdout);
+}
+
+// The cluster works without the file, so a failure is only logged.
+static void write_kubeconfig(const cluster_options_t *o, const topology_t *t, arena_t *arena) {
+    why_t why;
+    if (own_kubeconfig_write(arena, t, &why))
+        log_warn("troupe", "no configuration for kubectl: %s; `troupe kubeconfig` prints one",
+                 why.text);
+    else if (!o->status_fd)
+        print_kubeconfig(o, arena);
+}
+
 static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
     topology_t topology;
     if (o->status_fd) fcntl((int)o->status_fd, F_SETFD, FD_CLOEXEC);
@@ -88,6 +106,7 @@ static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
     e = take_locks(arena, &o->vars, &data_fd, &pid_fd, why);
     if (e) return e;
     remember_start(o, arena);
+    if (o->writes_kubeconfig) write_kubeconfig(o, &topology, arena);
     sigset_t blocked;
     sigemptyset(&blocked);
     sigaddset(&blocked, SIGINT), sigaddset(&blocked, SIGTERM), sigaddset(&blocked, SIGHUP);
@@ -211,7 +230,9 @@ static err_t run_behind(cluster_options_t *o, char **argv, arena_t *arena, why_t
     close(pipe_fds[1]);
     if (e) return e;
     fcntl(read_fd, F_SETFL, O_NONBLOCK);
-    return await_ready(read_fd, o, arena, why);
+    e = await_ready(read_fd, o, arena, why);
+    if (!e) print_kubeconfig(o, arena);
+    return e;
 }
 
 // A machine that was prepared for a larger cluster, with a new data folder: to start a cluster of

@@ -8,8 +8,6 @@
 #include "cli/troupe/token_ops.h"
 #include "cli/troupe/vars.h"
 #include "runtime/base/clock.h"
-#include <errno.h>
-#include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -76,17 +74,8 @@ static err_t write_kubeconfig(arena_t *arena, const init_args_t *a, const char *
         .server = arena_printf(arena, "https://%s", token_address(arena, address)),
         .server_name = a->address ? "kubernetes" : NULL, // the certificate has no other host names
         .user = "admin"};
-    text_t text = TEXT_HEAP;
-    err_t err = kubeconfig_issue(&text, arena_printf(arena, "%s/pki", a->vars.data), &config,
-                                 "system:masters", why);
-    if (err) return err;
-    unlink(path);
-    CLEANUP(close_fdp) int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-    if (fd < 0 || write(fd, text.at, text.len) != (ssize_t)text.len)
-        err = why_errno(why, errno, "write %s", path);
-    explicit_bzero(text.at, text.len);
-    text_done(&text);
-    return err;
+    return kubeconfig_save(path, arena_printf(arena, "%s/pki", a->vars.data), &config,
+                           "system:masters", why);
 }
 
 // ---- objects ------------------------------------------------------------------------------------

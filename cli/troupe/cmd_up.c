@@ -33,9 +33,12 @@ err_t cmd_up(int argc, char **argv, why_t *why) {
                         "that exists;\n"
                         "`-f @all-in-one` starts a cluster of one machine instead.\n"
                         "Configuration files (kubelet.yaml, …) are read from the configuration "
-                        "folder if they exist.",
+                        "folder if they exist.\n"
+                        "RUN-DIR/kubeconfig is written for kubectl; it belongs to the user who "
+                        "called sudo.",
                         options);
     up.cluster.builtin = up.processes ? "@all-in-one-processes" : "@all-in-one";
     up.cluster.wants_builtin = up.processes;
+    up.cluster.writes_kubeconfig = true;
     return cluster_start(&up.cluster, argv - 1, why);
 }

@@ -1,5 +1,8 @@
 #include "cli/troupe/kubeconfig.h"
 #include "runtime/api/special.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <unistd.h>
 
 static void add_data(text_t *out, const char *key, const char *pem) {
     size_t len = strlen(pem);
@@ -44,5 +47,21 @@ err_t kubeconfig_issue(text_t *out, const char *pki, const kubeconfig_t *config,
     if (!err) kubeconfig_print(out, &whole);
     pki_pair_done(&pair);
     pki_close(&ca);
+    return err;
+}
+
+err_t kubeconfig_save(const char *path, const char *pki, const kubeconfig_t *config,
+                      const char *group, why_t *why) {
+    text_t text = TEXT_HEAP;
+    err_t err = kubeconfig_issue(&text, pki, config, group, why);
+    if (err) return err;
+    unlink(path);
+    CLEANUP(close_fdp) int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+    if (fd < 0 || write(fd, text.at, text.len) != (ssize_t)text.len) {
+        err = why_errno(why, errno, "write %s", path);
+        if (fd >= 0) unlink(path);
+    }
+    explicit_bzero(text.at, text.len);
+    text_done(&text);
     return err;
 }

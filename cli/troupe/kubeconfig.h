@@ -17,3 +17,6 @@ void kubeconfig_print(text_t *out, const kubeconfig_t *config);
 // of the cluster's CA, which is also config->ca then.
 err_t kubeconfig_issue(text_t *out, const char *pki, const kubeconfig_t *config, const char *group,
                        why_t *why) MUST_USE;
+// The same into a new file of mode 0600, in place of an old one.
+err_t kubeconfig_save(const char *path, const char *pki, const kubeconfig_t *config,
+                      const char *group, why_t *why) MUST_USE;
