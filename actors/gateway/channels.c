@@ -85,6 +85,8 @@ channels_t *channels_new_plain(int fd, bytes_t extra, websocket_fn *fn, void *ar
     return c;
 }
 
+void channels_use_base64(channels_t *c) { websocket_use_base64(c->websocket); }
+
 void channels_destroy(channels_t **channels) {
     channels_t *c = *channels;
     if (!c) return;

@@ -65,6 +65,7 @@ port_link_t *port_link_new(const http_exchange_t *x, int fd, bytes_t extra,
     if (upgrade_has_port_channels(x)) {
         read_ports(x, l);
         l->websocket = websocket_new(fd, extra, true, on_message, l);
+        if (upgrade_has_base64(x, UPGRADE_FOR_PORTS)) websocket_use_base64(l->websocket);
     } else {
         l->spdy = spdy_link_new(fd, extra, upgrade_of(x) == UPGRADE_WEBSOCKET, handler, arg);
     }

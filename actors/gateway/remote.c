@@ -146,6 +146,7 @@ remote_t *remote_new(actor_t *me, http_exchange_t *x, uint64_t ask, int fd, byte
     *r = (remote_t){.me = me, .http = x, .ask = ask, .fd = fd};
     r->has_plain_errors = upgrade_has_plain_errors(x);
     r->channels = channels_new(fd, extra, is_spdy, on_message, r);
+    if (upgrade_has_base64(x, UPGRADE_FOR_COMMAND)) channels_use_base64(r->channels);
     watch(r);
     return r;
 }
@@ -156,6 +157,7 @@ remote_t *remote_new_log(actor_t *me, http_exchange_t *x, uint64_t ask, int fd, 
     remote_t *r = NEW(remote_t);
     *r = (remote_t){.me = me, .http = x, .ask = ask, .fd = fd, .has_status = true};
     r->channels = channels_new_plain(fd, extra, ignore_message, r);
+    if (upgrade_has_base64(x, UPGRADE_FOR_LOG)) channels_use_base64(r->channels);
     watch(r);
     return r;
 }

@@ -31,41 +31,53 @@ static const char *choose(const http_exchange_t *x, const char *header, const ch
     return NULL;
 }
 
+// ---- WebSocket ----------------------------------------------------------------------------------
+static const char *const *websocket_protocols(upgrade_use_t use) {
+    static const char *const commands[] = {"v5.channel.k8s.io",        "v4.channel.k8s.io",
+                                           "v4.base64.channel.k8s.io", "channel.k8s.io",
+                                           "base64.channel.k8s.io",    NULL};
+    static const char *const ports[] = {"SPDY/3.1+portforward.k8s.io", "v4.channel.k8s.io",
+                                        "v4.base64.channel.k8s.io", NULL};
+    static const char *const log[] = {"binary.k8s.io", "base64.binary.k8s.io", NULL};
+    return use == UPGRADE_FOR_PORTS ? ports : use == UPGRADE_FOR_LOG ? log : commands;
+}
+
+// NULL: none that is served. "": the client names none, and gets the oldest binary one.
+static const char *websocket_protocol(const http_exchange_t *x, upgrade_use_t use) {
+    static const char header[] = "Sec-WebSocket-Protocol";
+    if (upgrade_of(x) != UPGRADE_WEBSOCKET) return NULL;
+    return http_request_header(x, header) ? choose(x, header, websocket_protocols(use)) : "";
+}
+
 static const http_header_t *accept_websocket(arena_t *arena, const http_exchange_t *x,
-                                             const char *const *served) {
+                                             upgrade_use_t use) {
     const char *key = http_request_header(x, "Sec-WebSocket-Key");
-    const char *protocol = choose(x, "Sec-WebSocket-Protocol", served);
+    const char *protocol = websocket_protocol(x, use);
     if (!key || !protocol) return NULL;
     text_t accept = {.arena = arena};
     websocket_accept(key, &accept);
     http_header_t *headers = ARENA_ARRAY(arena, http_header_t, 4);
     headers[0] = (http_header_t){"Upgrade", "websocket"};
     headers[1] = (http_header_t){"Sec-WebSocket-Accept", text_str(&accept)};
-    headers[2] = (http_header_t){"Sec-WebSocket-Protocol", protocol};
+    if (*protocol) headers[2] = (http_header_t){"Sec-WebSocket-Protocol", protocol};
     return headers;
 }
 
-static const http_header_t *accept_spdy(arena_t *arena, const http_exchange_t *x,
-                                        const char *const *served) {
-    const char *protocol = choose(x, "X-Stream-Protocol-Version", served);
-    if (!protocol) return NULL;
-    http_header_t *headers = ARENA_ARRAY(arena, http_header_t, 3);
-    headers[0] = (http_header_t){"Upgrade", "SPDY/3.1"};
-    headers[1] = (http_header_t){"X-Stream-Protocol-Version", protocol};
-    return headers;
+bool upgrade_has_port_channels(const http_exchange_t *x) {
+    const char *protocol = websocket_protocol(x, UPGRADE_FOR_PORTS);
+    return protocol && !has_prefix(protocol, "SPDY");
 }
 
-#define OLDEST "channel.k8s.io"
-static const char *const COMMANDS[] = {"v5.channel.k8s.io", "v4.channel.k8s.io", OLDEST, NULL};
-
-#define PORT_CHANNELS "v4.channel.k8s.io"
-static const char *const PORTS[] = {"SPDY/3.1+portforward.k8s.io", PORT_CHANNELS, NULL};
-
-static const char *const *websocket_protocols(upgrade_use_t use) {
-    static const char *const log[] = {"binary.k8s.io", NULL};
-    return use == UPGRADE_FOR_PORTS ? PORTS : use == UPGRADE_FOR_LOG ? log : COMMANDS;
+bool upgrade_has_plain_errors(const http_exchange_t *x) {
+    const char *protocol = websocket_protocol(x, UPGRADE_FOR_COMMAND);
+    return protocol && !has_prefix(protocol, "v4.") && !has_prefix(protocol, "v5.");
 }
 
+bool upgrade_has_base64(const http_exchange_t *x, upgrade_use_t use) {
+    return strstr(or_empty(websocket_protocol(x, use)), "base64.");
+}
+
+// ---- SPDY ---------------------------------------------------------------------------------------
 static const char *const *spdy_protocols(upgrade_use_t use) {
     static const char *const commands[] = {"v4.channel.k8s.io", NULL};
     static const char *const ports[] = {"portforward.k8s.io", NULL};
@@ -73,23 +85,21 @@ static const char *const *spdy_protocols(upgrade_use_t use) {
     return use == UPGRADE_FOR_PORTS ? ports : use == UPGRADE_FOR_LOG ? none : commands;
 }
 
+static const http_header_t *accept_spdy(arena_t *arena, const http_exchange_t *x,
+                                        upgrade_use_t use) {
+    const char *protocol = choose(x, "X-Stream-Protocol-Version", spdy_protocols(use));
+    if (!protocol) return NULL;
+    http_header_t *headers = ARENA_ARRAY(arena, http_header_t, 3);
+    headers[0] = (http_header_t){"Upgrade", "SPDY/3.1"};
+    headers[1] = (http_header_t){"X-Stream-Protocol-Version", protocol};
+    return headers;
+}
+
 const http_header_t *upgrade_accept(arena_t *arena, const http_exchange_t *x, upgrade_use_t use) {
     switch (upgrade_of(x)) {
-    case UPGRADE_WEBSOCKET: return accept_websocket(arena, x, websocket_protocols(use));
-    case UPGRADE_SPDY: return accept_spdy(arena, x, spdy_protocols(use));
+    case UPGRADE_WEBSOCKET: return accept_websocket(arena, x, use);
+    case UPGRADE_SPDY: return accept_spdy(arena, x, use);
     case UPGRADE_NONE: return NULL;
     }
     return NULL;
-}
-
-bool upgrade_has_port_channels(const http_exchange_t *x) {
-    const char *protocol =
-        upgrade_of(x) == UPGRADE_WEBSOCKET ? choose(x, "Sec-WebSocket-Protocol", PORTS) : NULL;
-    return protocol && streq(protocol, PORT_CHANNELS);
-}
-
-bool upgrade_has_plain_errors(const http_exchange_t *x) {
-    const char *protocol =
-        upgrade_of(x) == UPGRADE_WEBSOCKET ? choose(x, "Sec-WebSocket-Protocol", COMMANDS) : NULL;
-    return protocol && streq(protocol, OLDEST);
 }

@@ -7,6 +7,8 @@
 //                                v4.channel.k8s.io
 //                     SPDY/3.1:  portforward.k8s.io
 //     log             WebSocket: binary.k8s.io
+//
+// WebSockets also have v4.base64.channel.k8s.io, base64.channel.k8s.io and base64.binary.k8s.io.
 #pragma once
 #include "actors/gateway/http.h"
 
@@ -18,5 +20,6 @@ upgrade_t upgrade_of(const http_exchange_t *x); // what the request asks for
 const http_header_t *upgrade_accept(arena_t *arena, const http_exchange_t *x, upgrade_use_t use);
 // A port-forward whose WebSocket has channels (port_link.h), not SPDY.
 bool upgrade_has_port_channels(const http_exchange_t *x);
-// channel.k8s.io was chosen: a command's success has no Status, its failure only a text.
+// A protocol before v4 was chosen: a command's success has no Status, its failure only a text.
 bool upgrade_has_plain_errors(const http_exchange_t *x);
+bool upgrade_has_base64(const http_exchange_t *x, upgrade_use_t use);

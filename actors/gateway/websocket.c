@@ -15,7 +15,7 @@ struct websocket {
     VEC(blob_t *) waiting; // messages that could not be taken yet
     blob_t *extra;         // read before the socket is
     size_t extra_used;
-    bool has_channels, has_ended, is_closing;
+    bool has_channels, is_base64, has_ended, is_closing;
 };
 
 void websocket_accept(const char *key, text_t *out) {
@@ -64,9 +64,21 @@ static ssize_t on_send(wslay_event_context_ptr context, const uint8_t *data, siz
     return -1;
 }
 
+// A message that is no base64 is dropped, as one for an unknown channel is.
+static bool give_decoded(const websocket_t *w, uint8_t channel, bytes_t text) {
+    uint8_t *decoded = mem_new(text.len + 1);
+    size_t len;
+    bool is_taken = special_base64_parse((const char *)text.at, text.len, decoded, &len) ||
+                    w->on_message(w->arg, channel, (bytes_t){decoded, len});
+    free(decoded);
+    return is_taken;
+}
+
 static bool give(const websocket_t *w, const uint8_t *at, size_t len) {
-    if (!w->has_channels) return w->on_message(w->arg, 0, (bytes_t){at, len});
-    return w->on_message(w->arg, at[0], (bytes_t){at + 1, len - 1});
+    uint8_t channel = !w->has_channels ? 0 : w->is_base64 ? at[0] - '0' : at[0];
+    bytes_t payload = {at + w->has_channels, len - w->has_channels};
+    return w->is_base64 ? give_decoded(w, channel, payload)
+                        : w->on_message(w->arg, channel, payload);
 }
 
 static void on_message(wslay_event_context_ptr context,
@@ -94,6 +106,8 @@ websocket_t *websocket_new(int fd, bytes_t extra, bool has_channels, websocket_f
     wslay_event_config_set_max_recv_msg_length(w->context, WEBSOCKET_MESSAGE_MAX_BYTES);
     return w;
 }
+
+void websocket_use_base64(websocket_t *w) { w->is_base64 = true; }
 
 void websocket_destroy(websocket_t **websocket) {
     websocket_t *w = *websocket;
@@ -132,9 +146,16 @@ void websocket_resume(websocket_t *w) {
 
 void websocket_send(websocket_t *w, uint8_t channel, bytes_t payload) {
     text_t message = TEXT_HEAP;
-    if (w->has_channels) text_addc(&message, (char)channel);
-    text_addn(&message, payload.at, payload.len);
-    struct wslay_event_msg out = {WSLAY_BINARY_FRAME, (const uint8_t *)message.at, message.len};
+    if (w->has_channels) text_addc(&message, (char)(w->is_base64 ? '0' + channel : channel));
+    if (w->is_base64) {
+        text_reserve(&message, special_base64_size(payload.len));
+        special_base64_print(payload.at, payload.len, message.at + message.len);
+        message.len += special_base64_size(payload.len);
+    } else {
+        text_addn(&message, payload.at, payload.len);
+    }
+    struct wslay_event_msg out = {w->is_base64 ? WSLAY_TEXT_FRAME : WSLAY_BINARY_FRAME,
+                                  (const uint8_t *)message.at, message.len};
     wslay_event_queue_msg(w->context, &out); // copied
     text_done(&message);
 }

@@ -1,5 +1,6 @@
 // websocket - the server's side of a WebSocket (RFC 6455) on a socket that does not block, over
 // libwslay. With Kubernetes' channels the first byte of each message is its channel.
+// In base64, which pages in a browser use, messages are text and the channel is a digit.
 #pragma once
 #include "runtime/base/bytes.h"
 #include "runtime/base/text.h"
@@ -25,6 +26,7 @@ void websocket_accept(const char *key, text_t *out);
 // Without channels, `channel` is always 0.
 websocket_t *websocket_new(int fd, bytes_t extra, bool has_channels, websocket_fn *on_message,
                            void *arg) MUST_USE;
+void websocket_use_base64(websocket_t *w);       // before the first message
 void websocket_destroy(websocket_t **websocket); // does not close the socket
 bool websocket_run(websocket_t *w); // reads and writes what the socket allows; false: it has ended
 uint32_t websocket_events(const websocket_t *w); // of epoll, to wait for

@@ -105,6 +105,24 @@ Test(websocket, all_that_was_sent_arrives_before_the_close)
     ASSERT_NO_LEAKS();
 }
 
+Test(websocket, in_base64_messages_are_text_and_the_channel_is_a_digit)
+{
+    websocket_world_t *w = world_new();
+    websocket_use_base64(w->socket);
+    send_frame(w, 1, '0', "bHM=");
+    send_frame(w, 1, '0', "no base64!");
+    send_frame(w, 1, '4', "e30=");
+    websocket_send(w->socket, CHANNEL_STDOUT, bytes_of_str("\xff"));
+    cr_assert(websocket_run(w->socket));
+    cr_expect_str_eq(text_str(&w->heard.said), "0:ls 4:{} ");
+    char frame[16] = "";
+    cr_assert_eq(read(w->client, frame, sizeof frame), 7);
+    cr_expect_str_eq(frame, "\x81\x05"
+                            "1/w==");
+    world_free(w);
+    ASSERT_NO_LEAKS();
+}
+
 Test(websocket, a_client_that_leaves_ends_it)
 {
     websocket_world_t *w = world_new();
