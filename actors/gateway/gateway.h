@@ -64,6 +64,7 @@ typedef struct {
     int level; // of flows.h
     const char *flow;
     bool has_seat, waits;
+    bool is_counted;     // among the watches of its user
     http_proxy_t *proxy; // NULL: the answer comes from no program in a pod
     join_t *join;        // of a machine that joins the cluster; NULL: it is another request
     record_t *service;   // the APIService of the server that answers; NULL: this cluster's
@@ -86,6 +87,7 @@ typedef struct {
     VEC(uint64_t) await_extensions; // ids of requests
     pki_pair_t front_proxy;         // by which other API servers know the gateway
     flows_t flows;
+    map_t watches;      // user -> size_t *, owned: how many it has open
     map_t accounts;     // token -> name, owned
     VEC(uint64_t) next; // requests that waited, and run now
     http_server_t *http;
@@ -119,6 +121,9 @@ bool gateway_take_seat(actor_t *me, open_t *o, const subject_t *who);
 void gateway_leave_seat(gateway_t *g, open_t *o);
 open_t *gateway_next(gateway_t *g);    // NULL: none that waited can run now
 void gateway_refuse_late(actor_t *me); // those that have waited too long
+// A watch or a log begins. False: its user has too many, and it is refused.
+bool gateway_count_watch(actor_t *me, open_t *o);
+void gateway_uncount_watch(gateway_t *g, open_t *o);
 
 // ---- tokens of service accounts (issuer.c) -------------------------------------------------------
 #define PUBLIC_KEYS_PATH "/openid/v1/jwks"

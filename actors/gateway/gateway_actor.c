@@ -3,7 +3,7 @@
 //     HTTP request ──► route, translate ──► ask, or open a stream ──► API server
 //     HTTP answer  ◄── answer           ◄── reply, events         ◄──┘
 //
-// An exchange (`open_t`) lives from its request until libmicrohttpd is done with it. Answers find
+// An exchange (`open_t`) lives from its request until the HTTP server is done with it. Answers find
 // it by its id, which is the tag of its ask; so an answer that comes too late finds nothing.
 #include "actors/gateway/aggregator.h"
 #include "actors/gateway/discovery.h"
@@ -29,6 +29,7 @@ enum {
 const gateway_args_t gateway_args_default = {.port = 6443,
                                              .pki_dir = "pki",
                                              .requests_max = 600,
+                                             .watches_max = 10000,
                                              .audit_log = "audit.log",
                                              .audit_log_bytes = 100 << 20,
                                              .audit_log_files = 10};
@@ -45,6 +46,8 @@ const config_field_t gateway_config[] = {
           "users with bearer tokens, a line each: TOKEN,USER,UID,\"GROUPS\""),
     FIELD("requestsMax", CONFIG_INT, requests_max, 10, 1000000,
           "requests in progress; above it users wait for their turn"),
+    FIELD("watchesMax", CONFIG_INT, watches_max, 1, 1000000,
+          "watches and logs that one user may have open; further ones are answered with 429"),
     FIELD("auditPolicy", CONFIG_STRING, audit_policy, 0, 0,
           "file with a Policy of audit.k8s.io/v1; empty: there is no audit log"),
     FIELD("auditLog", CONFIG_STRING, audit_log, 0, 0, "file of the audit log"),
@@ -187,8 +190,9 @@ static void begin(actor_t *me, open_t *o, const user_t *user) {
         o->ask = actor_ask(me, API_SERVER, r->message, ANSWER_TIMEOUT_MS, o->id);
         return;
     }
-    o->ask = actor_open(me, API_SERVER, r->message, STREAM_WINDOW, o->id);
     gateway_leave_seat(actor_state(me), o);
+    if (!gateway_count_watch(me, o)) return;
+    o->ask = actor_open(me, API_SERVER, r->message, STREAM_WINDOW, o->id);
     if (r->answer != ANSWER_WATCH) return;
     int64_t seconds = r->timeout_s > 0 ? r->timeout_s : WATCH_TIMEOUT_S;
     actor_timer(me, o->id, seconds * 1000);
@@ -355,6 +359,7 @@ static void on_gone(void *arg, http_exchange_t *x) {
     gateway_t *g = actor_state(me);
     open_t *o = x->owner;
     gateway_leave_seat(g, o);
+    gateway_uncount_watch(g, o);
     imap_remove(&g->open, o->id);
     audit_event(me, &o->arena, &o->audit, AUDIT_COMPLETE, x->code);
     audit_done(&o->audit);
@@ -495,6 +500,7 @@ static void stop(actor_t *me) {
     aggregator_stop(g);
     gateway_forget_accounts(g);
     flows_done(&g->flows);
+    map_done(&g->watches);
     vec_done(&g->next);
     pki_close(&g->ca);
     jwt_key_close(&g->token_key);

@@ -12,6 +12,7 @@ typedef struct {
     const char *node_ip;      // in the certificate; "": only the loopback addresses
     const char *token_file;   // "" or NULL: none
     int64_t requests_max;     // worked on at once
+    int64_t watches_max;      // of one user, with the logs that it reads
     const char *audit_policy; // "" or NULL: no audit log
     const char *audit_log;
     int64_t audit_log_bytes, audit_log_files;

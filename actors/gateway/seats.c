@@ -1,7 +1,7 @@
 // seats - requests wait for their turn (flows.h) before the API server is asked.
 //
 // A request has its seat until its answer is sent, a stream until it has begun. What waits is begun
-// by gateway_serve_waiting, not where a seat gets free: that is inside of the HTTP server.
+// after gateway_next, not where a seat gets free: that is inside of the HTTP server.
 #include "actors/gateway/gateway.h"
 #include "runtime/api/node.h"
 
@@ -50,15 +50,17 @@ subject_t gateway_subject(gateway_t *g, arena_t *arena, const user_t *user) {
 }
 
 // ---- turns --------------------------------------------------------------------------------------
-static void refuse(actor_t *me, open_t *o) {
+static void send_too_many(actor_t *me, open_t *o, const char *level, const char *text) {
     static const http_header_t headers[] = {{"Retry-After", "1"}, {NULL, NULL}};
     text_t body = TEXT_HEAP;
-    text_add(&body, "Too many requests, please try again later.\n");
-    actor_count(me,
-                arena_printf(&o->arena, "gateway_rejected_total{level=\"%s\"}",
-                             flows_level_name(o->level)),
-                1);
+    text_add(&body, text);
+    actor_count(me, arena_printf(&o->arena, "gateway_rejected_total{level=\"%s\"}", level), 1);
     http_answer(o->http, 429, "text/plain; charset=utf-8", headers, &body);
+}
+
+static void refuse(actor_t *me, open_t *o) {
+    send_too_many(me, o, flows_level_name(o->level),
+                  "Too many requests, please try again later.\n");
 }
 
 bool gateway_take_seat(actor_t *me, open_t *o, const subject_t *who) {
@@ -101,4 +103,28 @@ void gateway_refuse_late(actor_t *me) {
         o->waits = false;
         refuse(me, o);
     }
+}
+
+// ---- watches ------------------------------------------------------------------------------------
+bool gateway_count_watch(actor_t *me, open_t *o) {
+    gateway_t *g = actor_state(me);
+    size_t *count = map_get(&g->watches, o->flow);
+    if (count && *count >= (size_t)g->args.watches_max) {
+        send_too_many(me, o, "watches",
+                      arena_printf(&o->arena,
+                                   "User \"%s\" has %zu watches and logs open, which is the limit. "
+                                   "Close some, or raise watchesMax of the gateway.\n",
+                                   o->flow, *count));
+        return false;
+    }
+    if (!count) map_put(&g->watches, o->flow, count = NEW(size_t));
+    ++*count;
+    o->is_counted = true;
+    return true;
+}
+
+void gateway_uncount_watch(gateway_t *g, open_t *o) {
+    size_t *count = o->is_counted ? map_get(&g->watches, o->flow) : NULL;
+    if (count && !--*count) free(map_remove(&g->watches, o->flow));
+    o->is_counted = false;
 }
