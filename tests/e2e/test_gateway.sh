@@ -3,10 +3,14 @@
 # unmodified kubectl where one is installed.
 here=$(cd "$(dirname "$0")" && pwd)
 . "$here/lab.sh"
-lab_m1_up
+lab_m1
+printf 'kind: Gateway\nwatchesMax: 3\n' > "$WORK/m1/config/gateway.yaml"
+check_text "troupe up names a configuration for kubectl" "KUBECONFIG=$WORK/m1/run/kubeconfig$" "$(SUDO_UID=1234 m1_up)"
+check_text "only the user who called sudo reads it" '^1234 600$' "$(stat -c '%u %a' "$WORK/m1/run/kubeconfig")"
+until_true 20 m1_ready > /dev/null || { not_ok "the node is Ready"; exit 1; }
 
 URL=https://$IP:6443
-troupe m1 kubeconfig --data "$WORK/m1/data" --node-ip "$IP" > "$WORK/admin.conf"
+cp "$WORK/m1/run/kubeconfig" "$WORK/admin.conf"
 troupe m1 kubeconfig --data "$WORK/m1/data" --node-ip "$IP" --user jane --group dev > "$WORK/jane.conf"
 field() { sed -n "s/.*$2: //p" "$WORK/$1.conf" | base64 -d > "$WORK/$3"; }
 field admin certificate-authority-data ca.crt
@@ -26,6 +30,10 @@ json=(-H 'Content-Type: application/json')
 
 check_text "anybody may read the version" '"gitVersion": "v1' "$(anonymous /version)"
 check_text "and nothing else" '^403$' "$(anonymous /api/v1/pods)"
+for version in 1.1 2; do
+    check_text "HTTP/$version is served" "^$version 200$" \
+        "$(as admin GET /api/v1/nodes --http$version -o /dev/null -w '%{http_version} %{http_code}')"
+done
 check_text "a user without rights is refused by name" 'User \\"jane\\" cannot list resource \\"pods\\"' "$(as jane GET /api/v1/pods)"
 check_text "a user without a group has no rights either" 'User \\"guest\\" cannot list resource' "$(as guest GET /api/v1/pods)"
 check_text "an administrator acts as another user" 'User \\"jane\\" cannot list' "$(as admin GET /api/v1/pods -H 'Impersonate-User: jane')"
@@ -38,13 +46,14 @@ check_text "twice is a conflict" 'configmaps \\"a\\" already exists' \
     "$(as admin POST /api/v1/namespaces/default/configmaps "${json[@]}" -d '{"metadata":{"name":"a"}}')"
 printf '{"metadata":{"name":"large"},"data":{"k":"%s"}}' "$(head -c 1100000 /dev/zero | tr '\0' x)" > "$WORK/large.json"
 check_text "a connection goes on after a large request" '^2$' \
-    "$(as admin POST /api/v1/namespaces/default/configmaps "${json[@]}" -d "@$WORK/large.json" "$URL/api/v1/namespaces/default/configmaps" | grep -o '"code":422' | wc -l)"
+    "$(as admin POST /api/v1/namespaces/default/configmaps --http1.1 "${json[@]}" -d "@$WORK/large.json" "$URL/api/v1/namespaces/default/configmaps" | grep -o '"code":422' | wc -l)"
 check_text "an unknown field is refused when validation is strict" 'unknown field \\"dat\\"' \
     "$(as admin POST '/api/v1/namespaces/default/configmaps?fieldValidation=Strict' "${json[@]}" -d '{"metadata":{"name":"b"},"dat":{}}')"
-check_text "a name with an end of line stays text in a warning" '^Warning: 299 - "unknown field \\"a X-Made: 1\\""' \
+check_text "a name with an end of line stays text in a warning" '^warning: 299 - "unknown field \\"a X-Made: 1\\""' \
     "$(as admin POST '/api/v1/namespaces/default/configmaps?dryRun=All' "${json[@]}" -i -d '{"metadata":{"name":"b"},"a\nX-Made: 1":{}}')"
 check_text "a body that is no JSON is refused" '^400$' \
     "$(as admin POST /api/v1/namespaces/default/configmaps "${json[@]}" -d '{')"
+check_text "a NUL does not cut a name short" '^40[04]$' "$(as admin DELETE /api/v1/namespaces/default/configmaps/a%00b)"
 check_text "an unknown resource is not found" '^404$' "$(as admin GET /api/v1/nothings)"
 
 # A watch from now on sees the next change, and ends when it was asked to.
@@ -56,6 +65,21 @@ as admin PATCH /api/v1/namespaces/default/configmaps/a -H 'Content-Type: applica
 wait $watch
 check_text "a watch reports a change" '^{"type":"MODIFIED","object":{"kind":"ConfigMap".*"k":"w"' "$(cat "$WORK/watch")"
 check_text "and ends in time" '^200$' "$(cat "$WORK/watch")"
+
+# A user may have three watches here.
+watches=()
+for i in 1 2 3; do
+    on m1 sh -c 'echo $$ >> "$0"; exec "$@"' "$WORK/watchers" curl -sSN --max-time 60 --cacert "$WORK/ca.crt" \
+        --cert "$WORK/admin.crt" --key "$WORK/admin.key" "$URL/api/v1/namespaces/default/configmaps?watch=true" > "$WORK/watch-$i" 2>&1 & watches+=($!)
+    until_true 10 grep -q ADDED "$WORK/watch-$i" > /dev/null
+done
+watch_now() { as "$1" GET '/api/v1/namespaces/default/configmaps?watch=true&timeoutSeconds=1' -i | tr -d '\r'; } # USER
+check_text "one watch too many is told to come again" '429 .*retry-after: 1 .*raise watchesMax' "$(watch_now admin | xargs)"
+check_text "other users are not limited by it" '^403$' "$(watch_now jane)"
+on m1 xargs kill < "$WORK/watchers"
+wait "${watches[@]}" 2> /dev/null
+watches_again() { watch_now admin | grep -q ADDED; }
+check "watches that have ended do not count" until_true 10 watches_again
 
 # A program in a pod finds the API by its environment, and proves itself by the files of its account.
 ctl create rolebinding reads --clusterrole=view --serviceaccount=default:default > /dev/null
@@ -120,7 +144,7 @@ check "and in the document that old clients read" until_true 10 described
 page=/api/v1/namespaces/default/pods/https:guests:8443/proxy
 check_text "links of a page lead through the proxy" "^<a href=\"$page/rewriteme\">test</a>$" "$(as admin GET $page/page)"
 moved=$(as admin GET $page/moved -i | tr -d '\r')
-check_text "so do redirects; the program learns its own path" "^Location: $page/page\?from=$page/moved$" "$moved"
+check_text "so do redirects; the program learns its own path" "^location: $page/page\?from=$page/moved$" "$moved"
 check_text "it cannot open this cluster's address to other sites" '^0$' "$(grep -ci access-control <<< "$moved")"
 echo_through() { # PATH: changes the protocol, sends a long line and prints how much of it comes back
     on m1 python3 - "$IP" "$1" "$WORK/ca.crt" "$WORK/admin.crt" "$WORK/admin.key" <<'PYTHON'
@@ -150,8 +174,32 @@ check_text "a command in a pod that is not there: the answer's code says so" '^4
     "$(upgrade admin '/api/v1/namespaces/default/pods/none/exec?command=true&stdout=true')"
 check_text "… and to a user without the right" '^403$' \
     "$(upgrade jane '/api/v1/namespaces/default/pods/guests/exec?command=true&stdout=true')"
-check "a page that breaks off is none for the client either" eval "! as admin GET $page/cut"
-check_text "a proxy's path ends with a slash" "^Location: $page/\?a=b" "$(as admin GET "$page?a=b" -i | tr -d '\r')"
+for version in 1.1 2; do
+    check "a page that breaks off is none for a client with HTTP/$version either" eval "! as admin GET $page/cut --http$version"
+done
+in_browser() { # PATH PROTOCOL [MESSAGE]: the text messages of a WebSocket, a line each
+    on m1 python3 - "$IP" "$WORK/ca.crt" "$WORK/admin.crt" "$WORK/admin.key" "$@" <<'PYTHON'
+import socket, ssl, sys
+address, ca, certificate, key, path, protocol, *messages = sys.argv[1:]
+context = ssl.create_default_context(cafile=ca)
+context.load_cert_chain(certificate, key)
+with context.wrap_socket(socket.create_connection((address, 6443), 10), server_hostname=address) as s:
+    s.sendall(f"GET {path} HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n"
+              f"Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\nSec-WebSocket-Protocol: {protocol}\r\n\r\n".encode())
+    frames = s.makefile("rb")
+    while frames.readline().strip():
+        pass
+    for message in messages:
+        s.sendall(bytes([0x81, 0x80 | len(message), 0, 0, 0, 0]) + message.encode())
+    while (head := frames.read(2)) and head[0] == 0x81:
+        print(frames.read(head[1] if head[1] < 126 else int.from_bytes(frames.read(2), "big")).decode())
+PYTHON
+}
+command='/api/v1/namespaces/default/pods/guests/exec?command=head&command=-n1&stdin=true&stdout=true'
+answers=$(in_browser "$command" v4.base64.channel.k8s.io "0$(echo words | base64)" 2>&1)
+check_text "a command's input and output in base64" "^1$(echo words | base64)$" "$answers"
+check_text "and its Status" '"status":"Success"' "$(sed -n 's/^3//p' <<< "$answers" | base64 -d)"
+check_text "a proxy's path ends with a slash" "^location: $page/\?a=b" "$(as admin GET "$page?a=b" -i | tr -d '\r')"
 ctl delete pod guests --now > /dev/null
 check "a server that is gone makes its version stale" until_true 20 discovered '"guests.example.com",[^]]*"freshness":"Stale"'
 ctl delete apiservice v1.guests.example.com > /dev/null

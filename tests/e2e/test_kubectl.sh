@@ -114,6 +114,14 @@ kind: Pod
 metadata: {name: "{{ .Release.Name }}-test", annotations: {helm.sh/hook: test, helm.sh/hook-delete-policy: hook-succeeded}}
 spec: {restartPolicy: Never, containers: [{name: t, image: busybox, command: ["true"]}]}
 YAML
+cat > "$WORK/chart/templates/hook.yaml" <<'YAML'
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: "{{ .Release.Name }}-hook-{{ .Release.Revision }}"
+  annotations: {helm.sh/hook: "pre-install,post-upgrade"}
+spec: {template: {spec: {restartPolicy: Never, containers: [{name: h, image: busybox, command: ["true"]}]}}}
+YAML
 text() { k get configmap page -o 'jsonpath={.data.text}' 2>&1; }
 charts() { # HELM
     HELM=$1
@@ -121,6 +129,8 @@ charts() { # HELM
     check_text "helm $version installs a chart and waits for it" 'STATUS: deployed' "$(helm install page "$WORK/chart" --wait --timeout 50s 2>&1)"
     check_text "helm upgrades it" 'REVISION: 2' "$(helm upgrade page "$WORK/chart" --set text=second 2>&1)"
     check_text "as its values say" '^second$' "$(text)"
+    check_text "it has waited for the hooks of both" '^1 1$' "$(k get jobs page-hook-1 page-hook-2 -o 'jsonpath={.items[*].status.succeeded}' 2>&1)"
+    k delete jobs --all > /dev/null
     check_text "helm rolls back" 'Rollback was a success' "$(helm rollback page 1 2>&1)"
     check_text "to what it was" '^first$' "$(text)"
     check_text "helm tests it" 'Phase: +Succeeded' "$(helm test page --timeout 50s 2>&1)"
