@@ -339,6 +339,14 @@ static void perform(actor_t *me, job_t *job, const request_t *r, const decision_
         read_state(me, job, r, (Store__TxnRequest *)call->request);
 }
 
+// Among ten thousand pods with one prefix, some generated names are taken. After an unknown outcome
+// the name must stay: the object that has it may be this request's own.
+static bool draws_name_again(job_t *job, const request_t *r, const present_t *present) {
+    bool is_generated = r->made && is_empty(object_meta_read(r->made)->name);
+    return is_generated && present->exists && !job->is_unknown &&
+           ++job->attempt < REQUEST_ATTEMPTS_MAX;
+}
+
 static void run(actor_t *me, job_t *job) {
     if (!job->work) job->work = NEW(request_work_t);
     request_t r;
@@ -350,6 +358,10 @@ static void run(actor_t *me, job_t *job) {
         return;
     }
     present_t present = present_of(me, job, &r);
+    while (draws_name_again(job, &r, &present)) {
+        if (!read_request(me, job, &r)) return;
+        present = present_of(me, job, &r);
+    }
     if (present.exists && !present.obj) {
         job_fail(me, job, ERR_CORRUPT, "the stored object is unreadable");
         return;

@@ -102,6 +102,27 @@ Test(apiserver, a_generated_name_is_new_each_time)
     ASSERT_NO_LEAKS();
 }
 
+Test(apiserver, a_generated_name_that_is_taken_is_drawn_again)
+{
+    // With the same seed, the second create of both servers draws the same name.
+    const char *generated = "{kind: ConfigMap, apiVersion: v1, metadata: {generateName: cm-}}";
+    api_rig_t *rig = rig_new(1);
+    cr_assert_str_eq(rig_create(rig, CONFIG("other", "1")), "CREATED");
+    cr_assert_str_eq(rig_create(rig, generated), "CREATED");
+    char *name = str_dup(rig_field(rig, "metadata.name"));
+    char *taken = str_printf(CONFIG("%s", "1"), name);
+    rig_destroy(&rig);
+    rig = rig_new(1);
+    cr_assert_str_eq(rig_create(rig, taken), "CREATED");
+    cr_expect_str_eq(rig_create(rig, generated), "CREATED");
+    cr_expect_str_neq(rig_field(rig, "metadata.name"), name);
+    cr_expect_eq(fake_store_count(rig->store, "/registry/configmaps/default/cm-"), 2);
+    free(name);
+    free(taken);
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
 Test(apiserver, bad_creates_are_refused_to_the_letter_and_change_nothing)
 {
     static const struct {
