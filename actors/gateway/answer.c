@@ -53,6 +53,19 @@ static bytes_t bytes_of(const text_t *text) {
     return (bytes_t){(const uint8_t *)text_str(text), text->len};
 }
 
+// ---- objects that others were sent ---------------------------------------------------------------
+static bool is_written_once(const form_t *form, const kind_t *k) {
+    bool is_json = form->media.type != MEDIA_PROTOBUF && form->media.shape == SHAPE_OBJECT;
+    return form->written && is_json && !kind_is_custom(k);
+}
+
+// As json_write_object does, from what json_write_msg wrote.
+static void add_known(const kind_t *k, bytes_t json, text_t *out) {
+    text_addf(out, "{\"kind\":\"%s\",\"apiVersion\":\"%s%s%s\"%s", k->name, k->group,
+              *k->group ? "/" : "", k->version, json.len > 2 ? "," : "");
+    text_addn(out, json.at + 1, json.len - 1);
+}
+
 // ---- one object ---------------------------------------------------------------------------------
 static void add_metadata(const form_t *form, const ProtobufCMessage *obj, text_t *out) {
     text_addf(out, "{\"kind\":\"PartialObjectMetadata\",\"apiVersion\":\"%s\",\"metadata\":",
@@ -150,34 +163,57 @@ static void add_object(arena_t *arena, const form_t *form, const kind_t *k,
     }
 }
 
-// Metadata is field 1 of every object, and of PartialObjectMetadata.
-static void add_protobuf(arena_t *arena, const form_t *form, const kind_t *k,
-                         const ProtobufCMessage *obj, bytes_t packed, text_t *out) {
-    if (form->media.shape != SHAPE_METADATA) {
-        add_unknown(arena, kind_api_version(arena, k), k->name, packed, out);
-        return;
-    }
+// There is no Table in protobuf, and none in YAML.
+static bool is_protobuf(const form_t *form) {
+    return form->media.type == MEDIA_PROTOBUF && form->media.shape != SHAPE_TABLE;
+}
+
+// Nothing but its metadata, which is field 1 of every object and of PartialObjectMetadata.
+static bool make_partial(arena_t *arena, const kind_t *k, bytes_t *packed) {
+    const ProtobufCMessage *obj = msg_unpack_own(arena, k->type, *packed);
+    if (!obj) return false;
     text_t partial = {.arena = arena};
     add_field(&partial, 1, msg_pack(arena, &object_meta_read(obj)->base));
-    add_unknown(arena, META_VERSION, "PartialObjectMetadata", bytes_of(&partial), out);
+    *packed = bytes_of(&partial);
+    return true;
+}
+
+static err_t add_protobuf(arena_t *arena, const form_t *form, const kind_t *k, bytes_t packed,
+                          text_t *out) {
+    if (form->media.shape != SHAPE_METADATA)
+        add_unknown(arena, kind_api_version(arena, k), k->name, packed, out);
+    else if (make_partial(arena, k, &packed))
+        add_unknown(arena, META_VERSION, "PartialObjectMetadata", packed, out);
+    else
+        return ERR_CORRUPT;
+    return ERR_OK;
+}
+
+static err_t add_json(arena_t *arena, const form_t *form, const kind_t *k, bytes_t packed,
+                      written_use_t use, bool with_columns, text_t *out) {
+    if (is_written_once(form, k)) {
+        const blob_t *json = written_json(form->written, k, packed, use);
+        if (json) add_known(k, blob_bytes(json), out);
+        return json ? ERR_OK : ERR_CORRUPT;
+    }
+    const ProtobufCMessage *obj = msg_unpack_own(arena, k->type, packed);
+    if (obj) add_object(arena, form, k, obj, with_columns, out);
+    return obj ? ERR_OK : ERR_CORRUPT;
 }
 
 err_t answer_object(arena_t *arena, const form_t *form, const Api__Object *object, text_t *out) {
     const kind_t *k = object ? kind_of_object(form, object) : NULL;
     if (!k) return ERR_CORRUPT;
-    bytes_t packed = {object->raw.data, object->raw.len};
-    const ProtobufCMessage *obj = msg_unpack_own(arena, k->type, packed);
-    if (!obj) return ERR_CORRUPT;
-    // There is no Table in protobuf, and none in YAML.
-    if (form->media.type == MEDIA_PROTOBUF && form->media.shape != SHAPE_TABLE) {
-        add_protobuf(arena, form, k, obj, packed, out);
-    } else if (form->media.type == MEDIA_YAML) {
-        yaml_write_object(k, obj, out);
-    } else {
-        add_object(arena, form, k, obj, true, out);
-        text_addc(out, '\n');
+    bytes_t packed = bytes_in(object->raw);
+    if (is_protobuf(form)) return add_protobuf(arena, form, k, packed, out);
+    if (form->media.type == MEDIA_YAML) {
+        const ProtobufCMessage *obj = msg_unpack_own(arena, k->type, packed);
+        if (obj) yaml_write_object(k, obj, out);
+        return obj ? ERR_OK : ERR_CORRUPT;
     }
-    return ERR_OK;
+    err_t err = add_json(arena, form, k, packed, WRITTEN_FOR_READ, true, out);
+    if (!err) text_addc(out, '\n');
+    return err;
 }
 
 void answer_status(arena_t *arena, media_type_t type, const Meta__Status *status, text_t *out) {
@@ -212,19 +248,6 @@ Meta__Status *answer_deleted(arena_t *arena, const form_t *form, const kind_t *k
     return status;
 }
 
-// ---- objects that others were sent ---------------------------------------------------------------
-static bool is_written_once(const form_t *form, const kind_t *k) {
-    bool is_json = form->media.type != MEDIA_PROTOBUF && form->media.shape == SHAPE_OBJECT;
-    return form->written && is_json && !kind_is_custom(k);
-}
-
-// As json_write_object does, from what json_write_msg wrote.
-static void add_known(const kind_t *k, bytes_t json, text_t *out) {
-    text_addf(out, "{\"kind\":\"%s\",\"apiVersion\":\"%s%s%s\"%s", k->name, k->group,
-              *k->group ? "/" : "", k->version, json.len > 2 ? "," : "");
-    text_addn(out, json.at + 1, json.len - 1);
-}
-
 // ---- lists --------------------------------------------------------------------------------------
 static const Meta__ListMeta *list_meta(arena_t *arena, const Api__ListReply *list) {
     Meta__ListMeta *meta = MSG_NEW(arena, Meta__ListMeta, meta__list_meta__descriptor);
@@ -241,16 +264,6 @@ static size_t field_size(size_t len) {
     size_t size = 2 + len;
     while (len >>= 7) size++;
     return size;
-}
-
-// Nothing but its metadata.
-static bool make_partial(arena_t *arena, const kind_t *k, bytes_t *item) {
-    const ProtobufCMessage *obj = msg_unpack_own(arena, k->type, *item);
-    if (!obj) return false;
-    text_t partial = {.arena = arena};
-    add_field(&partial, 1, msg_pack(arena, &object_meta_read(obj)->base));
-    *item = bytes_of(&partial);
-    return true;
 }
 
 // The items are packed already: a list in protobuf is them, one behind the other.
@@ -332,7 +345,8 @@ static err_t add_items(const form_t *form, const kind_t *k, const Api__ListReply
     for (size_t i = 0; i < list->n_items && !err; i++) {
         if (i) text_addc(&out->own, ',');
         if (is_written_once(form, k)) {
-            blob_t *json = written_json(form->written, k, bytes_in(list->items[i]));
+            blob_t *json =
+                written_json(form->written, k, bytes_in(list->items[i]), WRITTEN_FOR_READ);
             if (json) pieces_add(out, json);
             err = json ? ERR_OK : ERR_CORRUPT;
         } else {
@@ -346,8 +360,7 @@ static err_t add_items(const form_t *form, const kind_t *k, const Api__ListReply
 
 err_t answer_list(arena_t *arena, const form_t *form, const kind_t *k, const Api__ListReply *list,
                   pieces_t *out) {
-    if (form->media.type == MEDIA_PROTOBUF && form->media.shape != SHAPE_TABLE)
-        return protobuf_list(arena, form, k, list, &out->own);
+    if (is_protobuf(form)) return protobuf_list(arena, form, k, list, &out->own);
     pieces_t json = {.own = {.arena = arena}};
     pieces_t *to = form->media.type == MEDIA_YAML ? &json : out;
     begin_list(arena, form, k, list, &to->own);
@@ -408,34 +421,28 @@ err_t answer_event(arena_t *arena, const form_t *form, const kind_t *k,
     static const char *const types[] = {"ADDED", "MODIFIED", "DELETED", "BOOKMARK"};
     bool is_bookmark = event->type == API__WATCH_EVENT__TYPE__BOOKMARK;
     const char *type = event->type < LENGTH_OF(types) ? types[event->type] : "ERROR";
-    if (!is_bookmark && is_written_once(form, k)) {
-        const blob_t *json = written_json(form->written, k, bytes_in(event->object));
-        if (!json) return ERR_CORRUPT;
-        text_addf(out, "{\"type\":\"%s\",\"object\":", type);
-        add_known(k, blob_bytes(json), out);
-        text_add(out, "}\n");
-        return ERR_OK;
-    }
-    bytes_t packed = {event->object.data, event->object.len};
-    const ProtobufCMessage *obj = is_bookmark
-                                      ? bookmark(arena, form, k, event->revision, ends_initial)
-                                      : msg_unpack_own(arena, k->type, packed);
-    if (!obj) return ERR_CORRUPT;
-    if (form->media.type == MEDIA_PROTOBUF && form->media.shape != SHAPE_TABLE) {
+    bytes_t packed = is_bookmark
+                         ? msg_pack(arena, bookmark(arena, form, k, event->revision, ends_initial))
+                         : bytes_in(event->object);
+    if (is_protobuf(form)) {
         text_t object = {.arena = arena};
-        add_protobuf(arena, form, k, obj, is_bookmark ? msg_pack(arena, obj) : packed, &object);
-        add_frame(arena, type, bytes_of(&object), out);
-        return ERR_OK;
+        err_t err = add_protobuf(arena, form, k, packed, &object);
+        if (!err) add_frame(arena, type, bytes_of(&object), out);
+        return err;
     }
+    size_t start = out->len;
     text_addf(out, "{\"type\":\"%s\",\"object\":", type);
-    add_object(arena, form, k, obj, is_first, out);
-    text_add(out, "}\n");
-    return ERR_OK;
+    err_t err = add_json(arena, form, k, packed, WRITTEN_FOR_WATCH, is_first, out);
+    if (err)
+        out->at[out->len = start] = 0;
+    else
+        text_add(out, "}\n");
+    return err;
 }
 
 void answer_event_error(arena_t *arena, const form_t *form, const Meta__Status *status,
                         text_t *out) {
-    if (form->media.type == MEDIA_PROTOBUF && form->media.shape != SHAPE_TABLE) {
+    if (is_protobuf(form)) {
         text_t object = {.arena = arena};
         add_unknown(arena, "v1", "Status", msg_pack(arena, &status->base), &object);
         add_frame(arena, "ERROR", bytes_of(&object), out);

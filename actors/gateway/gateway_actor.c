@@ -341,7 +341,8 @@ static void on_request(void *arg, http_exchange_t *x) {
     o->id = ++g->last_id;
     o->http = x;
     o->form.now_wall_ms = actor_wall_ms(me);
-    o->form.written = &g->written;
+    // What a write returns is seldom asked for again, and would fill the memory.
+    if (streq(x->method, "GET")) o->form.written = &g->written;
     x->owner = o;
     imap_put(&g->open, o->id, o);
     actor_count(me, "gateway_requests_total", 1);

@@ -29,12 +29,14 @@ void written_age(written_t *w) {
     drop(&w->old);
     w->old = w->young;
     w->young = (imap_t){0};
+    w->old_bytes = w->young_bytes;
     w->young_bytes = 0;
 }
 
 void written_done(written_t *w) {
     drop(&w->old);
     drop(&w->young);
+    blob_unref(&w->unkept);
 }
 
 static bool is_it(const written_one_t *one, const kind_t *k, bytes_t packed) {
@@ -57,24 +59,40 @@ static written_one_t *write_one(const kind_t *k, bytes_t packed) {
     return one;
 }
 
-static void keep(written_t *w, uint64_t hash, written_one_t *one) {
-    size_t bytes = sizeof *one + one->packed_len + one->json->len;
-    if (w->young_bytes + bytes > WRITTEN_MAX_BYTES / 2) written_age(w);
-    forget(imap_put(&w->young, hash, one));
-    w->young_bytes += bytes;
+static size_t size_of(const written_one_t *one) {
+    return sizeof *one + one->packed_len + one->json->len;
 }
 
-blob_t *written_json(written_t *w, const kind_t *k, bytes_t packed) {
+static bool has_room(const written_t *w, const written_one_t *one, size_t max) {
+    return w->young_bytes + w->old_bytes + size_of(one) <= max;
+}
+
+static blob_t *keep(written_t *w, uint64_t hash, written_one_t *one) {
+    forget(imap_put(&w->young, hash, one));
+    w->young_bytes += size_of(one);
+    return one->json;
+}
+
+blob_t *written_json(written_t *w, const kind_t *k, bytes_t packed, written_use_t use) {
     uint64_t hash = hash_object(packed.at, packed.len);
     written_one_t *one = imap_get(&w->young, hash);
-    if (!is_it(one, k, packed)) {
-        one = imap_get(&w->old, hash);
-        if (is_it(one, k, packed))
-            imap_remove(&w->old, hash);
-        else
-            one = write_one(k, packed);
-        if (!one) return NULL;
-        keep(w, hash, one);
+    if (is_it(one, k, packed)) return one->json;
+    one = imap_get(&w->old, hash);
+    if (is_it(one, k, packed)) {
+        imap_remove(&w->old, hash);
+        w->old_bytes -= size_of(one);
+        return keep(w, hash, one);
     }
-    return one->json;
+    one = write_one(k, packed);
+    if (!one) return NULL;
+    if (use == WRITTEN_FOR_WATCH) {
+        while (w->young_bytes + w->old_bytes && !has_room(w, one, WRITTEN_MAX_BYTES))
+            written_age(w);
+        return keep(w, hash, one);
+    }
+    if (has_room(w, one, WRITTEN_READS_MAX_BYTES)) return keep(w, hash, one);
+    blob_unref(&w->unkept);
+    w->unkept = blob_ref(one->json);
+    forget(one);
+    return w->unkept;
 }

@@ -5,16 +5,20 @@
 #include "runtime/api/kinds.h"
 #include "runtime/base/map.h"
 
-enum { WRITTEN_MAX_BYTES = 32 << 20 };
+// Reads may use three quarters. A list that is larger keeps its beginning: to make room for its end
+// would drop just what the next list asks for first, and what watchers wait for.
+enum { WRITTEN_MAX_BYTES = 64 << 20, WRITTEN_READS_MAX_BYTES = WRITTEN_MAX_BYTES / 4 * 3 };
+typedef enum { WRITTEN_FOR_READ, WRITTEN_FOR_WATCH } written_use_t;
 
 typedef struct {
     imap_t young, old; // hash -> written_one_t *
-    size_t young_bytes;
+    size_t young_bytes, old_bytes;
+    blob_t *unkept; // the last result, if there was no room for it
 } written_t;
 
 // An object of a compiled kind, packed, as JSON without `kind` and `apiVersion`. Borrowed until the
 // next call. NULL: the object cannot be read.
-blob_t *written_json(written_t *w, const kind_t *k, bytes_t packed);
+blob_t *written_json(written_t *w, const kind_t *k, bytes_t packed, written_use_t use);
 // Forgets what was not asked for since the call before.
 void written_age(written_t *w);
 void written_done(written_t *w);

@@ -92,6 +92,7 @@ static const char *list_and_event(arena_t *arena, const form_t *form, const kind
         Api__WatchEvent event = API__WATCH_EVENT__INIT;
         event.object = objects[i].raw;
         cr_assert_eq(answer_event(arena, form, k, &event, false, false, &out), ERR_OK);
+        cr_assert_eq(answer_object(arena, form, &objects[i], &out), ERR_OK);
     }
     return text_str(&out);
 }
