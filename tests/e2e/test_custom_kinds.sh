@@ -105,6 +105,11 @@ check_text "an old version is served with a warning" 'deprecated; use example.co
 
 check_text "troupectl lists the objects" '^a +True +3 ' "$(ctl get backups 2>&1)"
 check_text "and applies them" 'backup.example.com/c created' "$(backup c '' | ctl apply -f - 2>&1)"
+check_text "it scales the field that the definition names" '^4$' \
+    "$(ctl scale backup/a --current-replicas=3 --replicas=4 -o 'jsonpath={.spec.copies}' 2>&1)"
+check_text "but not from another number than the user expects" 'Expected replicas to be 3, was 4' \
+    "$(ctl scale backup/a --current-replicas=3 --replicas=5 2>&1)"
+check_text "nor what has no replicas" 'Namespace "default" cannot be scaled' "$(ctl scale namespace default --replicas=2 2>&1)"
 
 # Owners, namespaces and quotas.
 uid=$(k get backup c -o 'jsonpath={.metadata.uid}')
