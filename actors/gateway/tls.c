@@ -374,7 +374,7 @@ err_t tls_new(const tls_options_t *options, tls_open_fn *on_open, void *arg, tls
 void tls_destroy(tls_t **tls) {
     tls_t *t = *tls;
     if (!t) return;
-    while (t->links.len) link_close(t->links.at[0]);
+    for (size_t i = t->links.len; i-- > 0;) link_close(t->links.at[i]);
     vec_done(&t->links);
     vec_done(&t->due);
     if (t->credentials) gnutls_certificate_free_credentials(t->credentials);

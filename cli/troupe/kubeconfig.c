@@ -61,7 +61,7 @@ err_t kubeconfig_save(const char *path, const char *pki, const kubeconfig_t *con
         err = why_errno(why, errno, "write %s", path);
         if (fd >= 0) unlink(path);
     }
-    explicit_bzero(text.at, text.len);
+    if (text.at) explicit_bzero(text.at, text.len);
     text_done(&text);
     return err;
 }

@@ -112,13 +112,12 @@ static void pass_time(http_test_t *t, int64_t ms) {
     http_visitor_step(&t->client);
 }
 
-#define EACH_PROTOCOL(name) \
-    for (const char *const *name = (const char *const[]){"http/1.1", "h2", NULL}; *(name); (name)++)
+static const char *const PROTOCOLS[] = {"http/1.1", "h2", NULL};
 
 // ---- both protocols -----------------------------------------------------------------------------
 Test(http, a_request_and_its_answer_are_the_same_in_both_protocols)
 {
-    EACH_PROTOCOL(protocol) {
+    for (const char *const *protocol = PROTOCOLS; *protocol; protocol++) {
         http_test_t t;
         start(&t, *protocol);
         const http_visit_t *v =
@@ -144,7 +143,7 @@ Test(http, a_long_answer_of_shared_parts_arrives_whole)
 {
     text_t wanted = TEXT_HEAP;
     for (int i = 0; i < LONG_PARTS; i++) text_addf(&wanted, "%d " SHARED_PART, i);
-    EACH_PROTOCOL(protocol) {
+    for (const char *const *protocol = PROTOCOLS; *protocol; protocol++) {
         http_test_t t;
         start(&t, *protocol);
         const http_visit_t *v = call(&t, (http_visit_ask_t){.target = "/long"});
@@ -156,7 +155,7 @@ Test(http, a_long_answer_of_shared_parts_arrives_whole)
 
 Test(http, a_stream_arrives_as_it_is_written_and_a_broken_one_has_no_end)
 {
-    EACH_PROTOCOL(protocol) {
+    for (const char *const *protocol = PROTOCOLS; *protocol; protocol++) {
         http_test_t t;
         start(&t, *protocol);
         const http_visit_t *v = open_stream(&t, false);
@@ -179,7 +178,7 @@ Test(http, a_stream_arrives_as_it_is_written_and_a_broken_one_has_no_end)
 
 Test(http, a_stream_ends_with_its_client_or_with_the_server)
 {
-    EACH_PROTOCOL(protocol) {
+    for (const char *const *protocol = PROTOCOLS; *protocol; protocol++) {
         http_test_t t;
         start(&t, *protocol);
         open_stream(&t, false);
@@ -197,7 +196,7 @@ Test(http, a_stream_ends_with_its_client_or_with_the_server)
 Test(http, a_body_above_the_limit_is_dropped_and_the_connection_goes_on)
 {
     bytes_t body = {mem_new(HTTP_BODY_MAX_BYTES + 1), HTTP_BODY_MAX_BYTES + 1};
-    EACH_PROTOCOL(protocol) {
+    for (const char *const *protocol = PROTOCOLS; *protocol; protocol++) {
         http_test_t t;
         start(&t, *protocol);
         http_visit_ask_t ask = {.method = "POST", .target = "/", .body = body};
@@ -215,7 +214,7 @@ Test(http, large_headers_get_431)
     memset(value, 'x', sizeof value - 1);
     const http_header_t headers[] = {{"a", value}, {"b", value}, {"c", value},
                                      {"d", value}, {"e", value}, {NULL, NULL}};
-    EACH_PROTOCOL(protocol) {
+    for (const char *const *protocol = PROTOCOLS; *protocol; protocol++) {
         http_test_t t;
         start(&t, *protocol);
         cr_expect_eq(call(&t, (http_visit_ask_t){.target = "/", .headers = headers + 3})->code,
@@ -228,7 +227,7 @@ Test(http, large_headers_get_431)
 
 Test(http, a_request_that_is_never_complete_gets_408)
 {
-    EACH_PROTOCOL(protocol) {
+    for (const char *const *protocol = PROTOCOLS; *protocol; protocol++) {
         http_test_t t;
         start(&t, *protocol);
         call(&t, (http_visit_ask_t){.target = "/"});
