@@ -5,9 +5,9 @@
 
 typedef struct {
     topology_vars_t vars;
-    const char *topology; // a file, or "@name"; NULL: that of the data folder's last start
-    const char *builtin;  // started where topology is NULL and there was no last start
-    bool wants_builtin;   // the last start must not have been another topology
+    const char *topology;   // a file, or "@name"; NULL: that of the data folder's last start
+    const char *builtin;    // started where topology is NULL and there was no last start
+    bool wants_builtin;     // the last start must not have been another topology
     bool writes_kubeconfig; // see own_kubeconfig.h
     bool background;
     const char *log;   // background: where stderr goes; NULL: DATA/troupe.log

@@ -56,7 +56,7 @@ for i in $(seq $rounds); do # the first starts containerd, too
     [ "$i" = $rounds ] || down m1
 done
 echo "troupe up → node Ready              worst of $rounds: $worst ms (containerd started by the first)"
-idle "control plane + agent" "$(pids_of "troupe (up|actor-process|run) .*--data $WORK/m1/data|troupe up .*$WORK/m1")" 48
+idle "control plane + agent" "$(pids_of "troupe (up|actor-process|run) .*--data $WORK/m1/data|troupe up .*$WORK/m1")" 32
 idle "  containerd beside it" "$(pids_of "containerd.*$WORK/m1")"
 ctl taint node master-1 node-role.kubernetes.io/control-plane- > /dev/null
 ctl run web --image=nginx --replicas=3 > /dev/null && ctl rollout status deployment/web --timeout=60s > /dev/null
