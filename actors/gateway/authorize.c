@@ -4,6 +4,10 @@
 const user_t *gateway_identify(const gateway_t *g, open_t *o) {
     const char *what = "";
     const user_t *user = users_authenticate(&g->users, &o->arena, o->http);
+    if (!user) {
+        gateway_send_status(o, status_new(&o->arena, 401, "Unauthorized", "Unauthorized"));
+        return NULL;
+    }
     const user_t *other = users_impersonate(&o->arena, user, o->http, &what);
     if (!other)
         gateway_send_text(o, 500, "text/plain; charset=utf-8",

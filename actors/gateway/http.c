@@ -24,6 +24,7 @@ static void copy_subject(exchange_t *x, tls_subject_t subject) {
     const char **names = ARENA_ARRAY(&x->arena, const char *, count + 1);
     for (size_t i = 0; i < count; i++) names[i] = arena_strdup(&x->arena, subject.organizations[i]);
     x->face.organizations = names;
+    x->face.is_certificate_refused = subject.is_refused;
     x->face.common_name = arena_strdup(&x->arena, subject.common_name);
 }
 

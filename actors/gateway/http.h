@@ -34,6 +34,7 @@ typedef struct {
     // The subject of the client's certificate, if the trusted CA signed it: "" if there is none.
     const char *common_name;
     const char *const *organizations; // ends with NULL
+    bool is_certificate_refused;      // see tls_subject_t
     int code;                         // of the answer; 0: none yet
     void *owner;                      // for the owner's use; NULL at first
 } http_exchange_t;

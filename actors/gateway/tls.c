@@ -298,8 +298,10 @@ static tls_subject_t check_subject(arena_t *arena, gnutls_session_t session) {
     gnutls_typed_vdata_st purpose = {.type = GNUTLS_DT_KEY_PURPOSE_OID,
                                      .data = (void *)GNUTLS_KP_TLS_WWW_CLIENT};
     gnutls_x509_crt_t cert;
-    if (!certs || !count || gnutls_certificate_verify_peers(session, &purpose, 1, &problems) < 0 ||
-        problems || gnutls_x509_crt_init(&cert) < 0)
+    if (!certs || !count) return subject;
+    subject.is_refused = true;
+    if (gnutls_certificate_verify_peers(session, &purpose, 1, &problems) < 0 || problems ||
+        gnutls_x509_crt_init(&cert) < 0)
         return subject;
     if (gnutls_x509_crt_import(cert, &certs[0], GNUTLS_X509_FMT_DER) == 0)
         subject = subject_of(arena, cert);

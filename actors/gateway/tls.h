@@ -65,6 +65,7 @@ const struct sockaddr_in *tls_peer(const tls_link_t *link);
 typedef struct {
     const char *common_name;          // "": no certificate that the trusted CA has signed
     const char *const *organizations; // ends with NULL
+    bool is_refused; // there is a certificate, but it has expired or is of another CA
 } tls_subject_t;
 // The subject of the client's certificate, *borrowed* until the next call. A check of the signature
 // costs more than most requests, so its result is kept for a second.

@@ -93,11 +93,12 @@ const user_t *users_authenticate(const users_t *users, arena_t *arena, const htt
     if (*x->common_name) return user_of_certificate(arena, x);
     static const char scheme[] = "Bearer ";
     const char *header = http_request_header(x, "Authorization");
-    if (!header || strncasecmp(header, scheme, strlen(scheme)) != 0) return &anonymous;
-    const char *token = header + strlen(scheme);
+    bool is_bearer = header && strncasecmp(header, scheme, strlen(scheme)) == 0;
+    const char *token = is_bearer ? header + strlen(scheme) : "";
     token += strspn(token, " ");
+    if (!*token) return x->is_certificate_refused ? NULL : &anonymous;
     const user_t *known = map_get(&users->by_token, token);
-    if (known || !*token) return known ? known : &anonymous;
+    if (known) return known;
     user_t *account = ARENA_NEW(arena, user_t);
     *account =
         (user_t){.name = "", .uid = "", .groups = no_groups, .token = arena_strdup(arena, token)};

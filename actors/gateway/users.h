@@ -32,7 +32,8 @@ typedef struct {
 // `path` NULL or "": no tokens.
 err_t users_load(users_t *users, const char *path, why_t *why) MUST_USE;
 void users_done(users_t *users);
-// A request without a certificate and a token comes from system:anonymous.
+// A request without a certificate and a token comes from system:anonymous. NULL: it has no token,
+// and a certificate that is not accepted.
 const user_t *users_authenticate(const users_t *users, arena_t *arena, const http_exchange_t *x);
 // The user that `user` acts as (`kubectl --as`), by the headers Impersonate-User, -Group, -Uid and
 // -Extra-KEY; without them `user` itself. Whether it may, the API server decides. NULL: the headers

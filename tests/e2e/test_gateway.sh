@@ -35,6 +35,9 @@ for version in 1.1 2; do
         "$(as admin GET /api/v1/nodes --http$version -o /dev/null -w '%{http_version} %{http_code}')"
 done
 check_text "a user without rights is refused by name" 'User \\"jane\\" cannot list resource \\"pods\\"' "$(as jane GET /api/v1/pods)"
+openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 2 -subj /O=system:masters/CN=admin \
+    -keyout "$WORK/stranger.key" -out "$WORK/stranger.crt" 2> /dev/null
+check_text "a certificate of another CA is refused" '"reason":"Unauthorized","code":401' "$(as stranger GET /api/v1/pods)"
 check_text "a user without a group has no rights either" 'User \\"guest\\" cannot list resource' "$(as guest GET /api/v1/pods)"
 check_text "an administrator acts as another user" 'User \\"jane\\" cannot list' "$(as admin GET /api/v1/pods -H 'Impersonate-User: jane')"
 check_text "others may not" 'User \\"jane\\" cannot impersonate' "$(as jane GET /api/v1/pods -H 'Impersonate-User: admin')"

@@ -183,10 +183,12 @@ Test(tls, only_a_certificate_of_the_trusted_ca_names_a_client)
         cr_expect_str_eq(subject.common_name, "anna");
         cr_expect_str_eq(subject.organizations[0], "dev");
         cr_expect_null(subject.organizations[1]);
+        cr_expect(!subject.is_refused);
     }
     visit(&t, &stranger, &foreign);
     cr_expect_str_eq(tls_subject(t.link, 0).common_name, "");
     cr_expect_null(tls_subject(t.link, 0).organizations[0]);
+    cr_expect(tls_subject(t.link, 0).is_refused);
     tls_visitor_close(&stranger);
     pki_pair_done(&trusted);
     pki_pair_done(&foreign);
