@@ -680,6 +680,9 @@ static const char *no_right_text(const conn_t *c, const char *address) {
                *role = arena_strndup(arena, address, strcspn(address, "/"));
     if (!c->machine)
         return arena_printf(arena, "this socket gives no right to send as %s", address);
+    // A message may arrive between a machine's removal and link_drop_machines.
+    const char *removed = link_machine_mistake(c, c->peer->process);
+    if (removed) return removed;
     if (c->proof)
         return arena_printf(arena, "%s is a %.*s of the cluster, which may not send as %s", key,
                             (int)strcspn(c->proof, " "), c->proof, address);
