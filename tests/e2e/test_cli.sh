@@ -154,6 +154,7 @@ ctl run web --image=nginx --port=80 --replicas=1 > /dev/null
 ctl expose deployment web --name=myweb --port=8000 --target-port=80 > /dev/null
 ctl rollout status deployment/web --timeout=60s > /dev/null
 forwards() { # WORDS… ; then fetches 127.0.0.1:18080
+    : > "$WORK/forward" # a background job empties it too late: the line of the last one would be found
     nsenter -t "${INIT_PID[m1]}" -m -u -i -n -p "$BIN/troupectl" --socket "$WORK/m1/run/troupe.sock" port-forward "$@" > "$WORK/forward" 2>&1 &
     local pid=$!
     until_true 5 grep -q Forwarding "$WORK/forward" > /dev/null
@@ -164,6 +165,9 @@ check_text "port-forward to a service" 'Welcome to nginx' "$(forwards service/my
 check_text "port-forward to a deployment" 'Welcome to nginx' "$(forwards deployment/web 18080:80)"
 ctl exec echo -- sh -c 'nc -ll -p 81 -e echo inside > /dev/null 2>&1 &' > /dev/null 2>&1
 ctl exec echo -- sh -c '(sleep 20 | nc -l -p 82 | (sleep 1; wc -c > /tmp/counted)) > /dev/null 2>&1 &' > /dev/null 2>&1
+listens() { ctl exec echo -- netstat -ltn | grep -q ':82 '; }
+until_true 10 listens > /dev/null
+: > "$WORK/forward"
 nsenter -t "${INIT_PID[m1]}" -m -u -i -n -p "$BIN/troupectl" --socket "$WORK/m1/run/troupe.sock" port-forward pod/echo 18082:82 > "$WORK/forward" 2>&1 &
 forwarder=$!
 until_true 5 grep -q Forwarding "$WORK/forward" > /dev/null

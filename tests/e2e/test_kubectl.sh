@@ -21,6 +21,7 @@ check "and exposes it" k expose deployment web
 # forward LOCAL TARGET: gets the page through a forwarded port.
 forward() {
     local page
+    : > "$WORK/forward" # a background job empties it too late: the line of the last one would be found
     k port-forward "$2" "$1:80" > "$WORK/forward" 2>&1 & JOBS+=($!)
     until_true 10 grep -q Forwarding "$WORK/forward" > /dev/null
     page=$(on m1 curl -s --max-time 10 "http://127.0.0.1:$1/" "http://127.0.0.1:$1/")
