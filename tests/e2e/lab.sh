@@ -14,7 +14,7 @@ BIN=${TROUPE_BIN:-$here/build/release/bin}
 LAB=tl$$
 NET=172.31.$((RANDOM % 200 + 20))
 WORK=$(mktemp -d /tmp/troupe-lab-XXXXXX)
-export HOME=$WORK XDG_CONFIG_HOME= # a test has settings of its own, and leaves none behind
+export HOME=$WORK XDG_CONFIG_HOME= SHELL=/bin/sh # a test has settings of its own, and leaves none behind
 HOSTS=() JOBS=()
 declare -A INIT_PID IP_OF
 TESTS=0 FAILURES=0

@@ -73,8 +73,9 @@ head -c 300000 /dev/urandom > sent
 k cp sent box:/tmp/file > /dev/null && k cp box:/tmp/file received > /dev/null
 check "kubectl cp copies a file there and back" cmp sent received
 echo exec >> typed
+# Without --foreground, timeout takes kubectl out of the terminal's process group, and kubectl is stopped.
 check_text "kubectl exec -it has a terminal of the right size" '/dev/pts/[0-9]+ 30 100' \
-    "$(script -qec "stty rows 30 cols 100; nsenter -t ${INIT_PID[m1]} -n timeout 30 $tools/kubectl exec -it box -- \
+    "$(script -qec "stty rows 30 cols 100; nsenter -t ${INIT_PID[m1]} -n timeout --foreground 30 $tools/kubectl exec -it box -- \
         sh -c 'until stty size 2> /dev/null | grep -q 100; do sleep 0.1; done; echo \$(tty) \$(stty size)'" /dev/null <&"$SILENCE")"
 k debug box --image=busybox --container=look --profile=general -- echo seen > /dev/null
 soon '^seen$' logs box -c look
