@@ -17,6 +17,11 @@ bool trim_is_quiet(trim_t *t, int64_t now_ms, int64_t cpu_ms) {
     return true;
 }
 
+bool trim_is_worthwhile(trim_t *t, uint64_t spare_bytes) {
+    if (spare_bytes < t->stuck_bytes) t->stuck_bytes = spare_bytes;
+    return spare_bytes > t->stuck_bytes + TRIM_SPARE_MIN;
+}
+
 static int64_t process_cpu_ms(void) {
     struct timespec at;
     clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &at);
@@ -33,8 +38,15 @@ static uint64_t private_bytes(void) {
     return fields == 3 ? (uint64_t)(resident - shared) * (uint64_t)sysconf(_SC_PAGESIZE) : 0;
 }
 
+static uint64_t spare_bytes(void) {
+    struct mallinfo2 heap = mallinfo2();
+    uint64_t resident = private_bytes(), used = heap.uordblks + heap.hblkhd;
+    return resident > used ? resident - used : 0;
+}
+
 void trim_look(trim_t *t) {
     if (!trim_is_quiet(t, clock_monotonic_ms(), process_cpu_ms())) return;
-    struct mallinfo2 heap = mallinfo2();
-    if (private_bytes() > heap.uordblks + heap.hblkhd + TRIM_SPARE_MIN) malloc_trim(0);
+    if (!trim_is_worthwhile(t, spare_bytes())) return;
+    malloc_trim(0);
+    t->stuck_bytes = spare_bytes();
 }

@@ -8,7 +8,7 @@
 
 enum {
     TRIM_LOOK_MS = 10 * 1000,  // how long it must have been quiet
-    TRIM_PAUSE_MS = 60 * 1000, // between two looks at the heap
+    TRIM_PAUSE_MS = 20 * 1000, // between two looks at the heap
     TRIM_SPARE_MIN = 16 << 20, // bytes that make it worthwhile
     TRIM_CPU_MAX_PERCENT = 25, // of one processor: what counts as quiet
 };
@@ -16,10 +16,13 @@ enum {
 typedef struct {
     int64_t looked_ms, cpu_ms; // at the last look; of the whole process
     int64_t due_ms;            // not before
+    uint64_t stuck_bytes;      // spare, but left by the last trim: they share pages with used ones
 } trim_t;
 
 // Looks are TRIM_LOOK_MS apart. True: it has been quiet since the last one.
 bool trim_is_quiet(trim_t *t, int64_t now_ms, int64_t cpu_ms);
+// `spare_bytes` are resident and not in use. True: enough of them are new since the last trim.
+bool trim_is_worthwhile(trim_t *t, uint64_t spare_bytes);
 // Gives back what is worthwhile, if it has been quiet. To be called every few seconds, from a
 // thread that runs no actors.
 void trim_look(trim_t *t);

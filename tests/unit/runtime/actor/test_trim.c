@@ -22,3 +22,16 @@ Test(trim, only_after_a_quiet_while_and_not_too_often)
         cr_expect_eq(trim_is_quiet(&trim, rows[i].now_ms, rows[i].cpu_ms), rows[i].is_quiet, "%s",
                      rows[i].what);
 }
+
+Test(trim, what_the_last_trim_left_is_no_reason_for_another)
+{
+    const uint64_t mib = 1 << 20;
+    trim_t trim = {0};
+    cr_expect_not(trim_is_worthwhile(&trim, 16 * mib));
+    cr_expect(trim_is_worthwhile(&trim, 100 * mib));
+    trim.stuck_bytes = 40 * mib;
+    cr_expect_not(trim_is_worthwhile(&trim, 50 * mib));
+    cr_expect(trim_is_worthwhile(&trim, 57 * mib));
+    cr_expect_not(trim_is_worthwhile(&trim, 5 * mib), "it is in use again");
+    cr_expect(trim_is_worthwhile(&trim, 22 * mib));
+}
