@@ -1,5 +1,6 @@
 #include "runtime/api/custom.h"
 #include "runtime/api/codec.h"
+#include "runtime/api/custom_scale.h"
 #include "runtime/api/jsonpath.h"
 #include "runtime/api/openapi_schema.h"
 #include "runtime/api/special.h"
@@ -66,8 +67,11 @@ void custom_validate(const kind_t *k, const ProtobufCMessage *obj, const Protobu
                      field_errors_t *errors) {
     const openapi_t *schema = custom_schema(k);
     arena_t *arena = errors->arena;
-    if (schema)
-        openapi_validate(schema, checked_tree(arena, k, obj), checked_tree(arena, k, old), errors);
+    if (!schema) return;
+    const node_t *now = checked_tree(arena, k, obj), *was = checked_tree(arena, k, old);
+    bool has_right_types = openapi_validate_values(schema, now, was, errors);
+    if (k->scale) custom_scale_validate(k->scale, now, was, errors);
+    openapi_validate_rules(schema, now, was, has_right_types, errors);
 }
 
 // ---- JSON ---------------------------------------------------------------------------------------

@@ -6,7 +6,8 @@
 //     err_t err = openapi_parse(arena, tree_of_the_schema, &schema, &why);
 //     openapi_prune(schema, object, NULL);
 //     openapi_default(arena, schema, object);
-//     openapi_validate(schema, object, old, &errors);
+//     bool has_right_types = openapi_validate_values(schema, object, old, &errors);
+//     openapi_validate_rules(schema, object, old, has_right_types, &errors);
 //
 // Objects are trees (node.h). Metadata, kind and apiVersion of the object itself are left alone:
 // they are typed; rules in CEL (x-kubernetes-validations) may ask for them.
@@ -27,9 +28,13 @@ void openapi_prune(arena_t *arena, const openapi_t *schema, node_t *object,
                    openapi_unknown_fn *unknown, void *arg);
 // Sets what is missing, and what is null and must not be, to its default.
 void openapi_default(arena_t *arena, const openapi_t *schema, node_t *object);
-// `old` is the object as it was, which rules may compare with; NULL: it is new.
-void openapi_validate(const openapi_t *schema, const node_t *object, const node_t *old,
-                      field_errors_t *errors);
+// `old` is the object as it was; NULL: it is new. False: rules cannot rely on the types of values.
+bool openapi_validate_values(const openapi_t *schema, const node_t *object, const node_t *old,
+                             field_errors_t *errors);
+// Rules in CEL, which may compare with `old`. Without right types, one error says that they were
+// not checked.
+void openapi_validate_rules(const openapi_t *schema, const node_t *object, const node_t *old,
+                            bool has_right_types, field_errors_t *errors);
 // Of the schema itself, which stands at `path`: defaults that it does not allow.
 typedef struct path path_t; // kinds/check.h
 void openapi_check_defaults(const openapi_t *schema, const path_t *path, field_errors_t *errors);

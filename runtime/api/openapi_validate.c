@@ -316,8 +316,8 @@ static bool is_blocking(const field_error_t *error) {
     }
 }
 
-void openapi_validate(const openapi_t *schema, const node_t *object, const node_t *old,
-                      field_errors_t *errors) {
+bool openapi_validate_values(const openapi_t *schema, const node_t *object, const node_t *old,
+                             field_errors_t *errors) {
     size_t first = errors->len;
     validate_value(errors, schema, object, old, ROOT, true);
     field_errors_t repeated_before = {.arena = errors->arena};
@@ -325,7 +325,12 @@ void openapi_validate(const openapi_t *schema, const node_t *object, const node_
     if (!repeated_before.len) check_unique(errors, schema, object, ROOT, true);
     bool is_blocked = false;
     for (size_t i = first; i < errors->len; i++) is_blocked |= is_blocking(&errors->at[i]);
-    if (!is_blocked)
+    return !is_blocked;
+}
+
+void openapi_validate_rules(const openapi_t *schema, const node_t *object, const node_t *old,
+                            bool has_right_types, field_errors_t *errors) {
+    if (has_right_types)
         openapi_check_rules(schema, object, old, errors);
     else if (schema->has_rules)
         tell_invalid_raw(errors, ROOT, "\"null\"",

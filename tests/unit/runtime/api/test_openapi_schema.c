@@ -25,6 +25,12 @@ static const char SCHEMA[] =
     "'either':{'oneOf':[{'type':'string'},{'type':'integer'}]}"
     "}},'status':{'type':'object','properties':{'phase':{'type':'string'}}}}}";
 
+static void validate(const openapi_t *schema, const node_t *object, const node_t *old,
+                     field_errors_t *errors) {
+    openapi_validate_rules(schema, object, old,
+                           openapi_validate_values(schema, object, old, errors), errors);
+}
+
 static node_t *tree_of(arena_t *a, const char *text) {
     char *json = arena_strdup(a, text);
     for (char *c = json; *c; c++)
@@ -132,8 +138,7 @@ Test(openapi_schema, says_what_is_wrong_as_kubernetes_does)
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         field_errors_t errors = {.arena = &a};
         text_t got = {.arena = &a};
-        openapi_validate(schema, tree_of(&a, arena_printf(&a, "{'spec':%s}", rows[i].spec)), NULL,
-                         &errors);
+        validate(schema, tree_of(&a, arena_printf(&a, "{'spec':%s}", rows[i].spec)), NULL, &errors);
         for (size_t e = 0; e < errors.len; e++)
             text_addf(&got, "%s\n", field_error_text(&a, &errors.at[e]));
         cr_expect_str_eq(text_str(&got), rows[i].wanted, "%s: %s", rows[i].spec, text_str(&got));
@@ -149,7 +154,7 @@ Test(openapi_schema, names_rules_that_were_not_checked)
         schema_of(&a, "{'type':'object','required':['x'],'properties':{'y':{'type':'integer',"
                       "'x-kubernetes-validations':[{'rule':'self>1'}]}}}");
     field_errors_t errors = {.arena = &a};
-    openapi_validate(schema, tree_of(&a, "{}"), NULL, &errors);
+    validate(schema, tree_of(&a, "{}"), NULL, &errors);
     cr_assert_eq(errors.len, 2);
     cr_expect_str_eq(
         field_error_text(&a, &errors.at[1]),
@@ -178,8 +183,8 @@ Test(openapi_schema, lets_be_what_was_as_wrong_before)
     const openapi_t *schema = schema_of(&a, SCHEMA);
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         field_errors_t errors = {.arena = &a};
-        openapi_validate(schema, tree_of(&a, arena_printf(&a, "{'spec':%s}", rows[i].now)),
-                         tree_of(&a, arena_printf(&a, "{'spec':%s}", rows[i].old)), &errors);
+        validate(schema, tree_of(&a, arena_printf(&a, "{'spec':%s}", rows[i].now)),
+                 tree_of(&a, arena_printf(&a, "{'spec':%s}", rows[i].old)), &errors);
         const char *got = errors.len ? field_error_text(&a, &errors.at[0]) : "";
         cr_expect_str_eq(got, rows[i].wanted, "%s: %s", rows[i].now, got);
         cr_expect_leq(errors.len, 1);
@@ -243,13 +248,13 @@ Test(openapi_schema, evaluates_rules)
         field_errors_t errors = {.arena = &a};
         text_t got = {.arena = &a};
         const node_t *old = rows[i].old ? tree_of(&a, arena_printf(&a, object, rows[i].old)) : NULL;
-        openapi_validate(schema, tree_of(&a, arena_printf(&a, object, rows[i].now)), old, &errors);
+        validate(schema, tree_of(&a, arena_printf(&a, object, rows[i].now)), old, &errors);
         for (size_t e = 0; e < errors.len; e++)
             text_addf(&got, "%s\n", field_error_text(&a, &errors.at[e]));
         cr_expect_str_eq(text_str(&got), rows[i].wanted, "%s: %s", rows[i].now, text_str(&got));
     }
     field_errors_t errors = {.arena = &a};
-    openapi_validate(schema, tree_of(&a, "{'metadata':{'name':'bad'}}"), NULL, &errors);
+    validate(schema, tree_of(&a, "{'metadata':{'name':'bad'}}"), NULL, &errors);
     cr_assert_eq(errors.len, 1);
     cr_expect_str_eq(field_error_text(&a, &errors.at[0]),
                      "<nil>: Invalid value: \"object\": not bad");
