@@ -168,7 +168,8 @@ document_result_t document_make(arena_t *arena, const route_t *route, const docu
     *ret = (http_document_t){.code = 200, .content_type = "application/json", .body = TEXT_HEAP};
     if (route->kind == ROUTE_HEALTH) return make_health(arena, ask, ret);
     bool is_read = streq(ask->method, "GET");
-    if (route->kind == ROUTE_UNKNOWN) return DOCUMENT_NO_PATH;
+    if (route->kind == ROUTE_UNKNOWN)
+        return has_prefix(ask->path, "/api/") ? DOCUMENT_NO_RESOURCE : DOCUMENT_NO_PATH;
     if (!is_read) return DOCUMENT_NO_METHOD;
     if (add_document(arena, route, ask, ret)) {
         bool lists_kinds = route->kind >= ROUTE_CORE && route->kind <= ROUTE_RESOURCES;

@@ -4,17 +4,17 @@ enum { PARTS_MAX = 12 };
 typedef struct {
     const char *at[PARTS_MAX + 1]; // behind the last part stands ""
     size_t len;
-    const char *rest; // what follows the last part
 } parts_t;
 
+// Slashes at both ends do not count. Between two others stands an empty part.
 static parts_t split(arena_t *arena, const char *path) {
-    parts_t parts = {.rest = ""};
+    parts_t parts = {0};
     for (const char *at = path + strspn(path, "/"); *at && parts.len < PARTS_MAX;) {
         size_t len = strcspn(at, "/");
         parts.at[parts.len++] = arena_strndup(arena, at, len);
         at += len;
-        at += strspn(at, "/");
-        parts.rest = at;
+        size_t slashes = strspn(at, "/");
+        at += at[slashes] ? 1 : slashes;
     }
     for (size_t i = parts.len; i <= PARTS_MAX; i++) parts.at[i] = "";
     return parts;
@@ -31,7 +31,8 @@ static void read_objects(const parts_t *parts, size_t i, route_t *route) {
         route->is_watch = true;
         i++;
     }
-    if (streq(at[i], "namespaces") && *at[i + 1] && *at[i + 2] && !is_namespace_sub(at[i + 2])) {
+    // An empty namespace means all of them. It must never make the next word a namespace's name.
+    if (streq(at[i], "namespaces") && *at[i + 2] && !is_namespace_sub(at[i + 2])) {
         route->ns = at[i + 1];
         i += 2;
     }
@@ -39,8 +40,10 @@ static void read_objects(const parts_t *parts, size_t i, route_t *route) {
     route->name = *at[i] ? at[i + 1] : "";
     route->sub = *route->name ? at[i + 2] : "";
     // Only the path of a proxy goes on behind the subresource.
-    bool is_too_long = parts->len > i + 3 && !streq(route->sub, "proxy");
-    route->kind = *route->plural && !is_too_long ? ROUTE_OBJECTS : ROUTE_UNKNOWN;
+    size_t used = i + 1 + (*route->name != 0) + (*route->sub != 0);
+    bool is_too_long = parts->len > used && !streq(route->sub, "proxy");
+    bool is_whole = *route->plural && *route->version && !is_too_long;
+    route->kind = is_whole ? ROUTE_OBJECTS : ROUTE_UNKNOWN;
 }
 
 static bool is_health(const char *word) {
@@ -50,7 +53,7 @@ static bool is_health(const char *word) {
 route_t route_parse(arena_t *arena, const char *path) {
     parts_t parts = split(arena, path);
     const char *const *at = parts.at;
-    route_t route = {ROUTE_UNKNOWN, "", "", "", "", "", "", parts.rest, false};
+    route_t route = {ROUTE_UNKNOWN, "", "", "", "", "", "", false};
     if (is_health(at[0])) {
         route.kind = ROUTE_HEALTH;
     } else if (streq(at[0], "version") && parts.len == 1) {
@@ -78,7 +81,7 @@ route_t route_parse(arena_t *arena, const char *path) {
         route.version = at[1];
         route.kind = parts.len == 1 ? ROUTE_CORE : ROUTE_RESOURCES;
         if (parts.len > 2) read_objects(&parts, 2, &route);
-    } else if (streq(at[0], "apis")) {
+    } else if (streq(at[0], "apis") && (parts.len == 1 || *at[1])) {
         route.group = at[1];
         route.version = at[2];
         route.kind = parts.len == 1 ? ROUTE_GROUPS : parts.len == 2 ? ROUTE_GROUP : ROUTE_RESOURCES;

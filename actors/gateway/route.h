@@ -26,8 +26,7 @@ typedef enum {
 typedef struct {
     route_kind_t kind;
     const char *group, *version, *ns, *plural, *name, *sub;
-    const char *rest; // of a subresource's path: pods/x/proxy/REST
-    bool is_watch;    // the old form /api/v1/watch/…
+    bool is_watch; // the old form /api/v1/watch/…
 } route_t;
 
 route_t route_parse(arena_t *arena, const char *path);
