@@ -150,21 +150,21 @@ static size_t send_some(actor_t *me, watcher_t *one, size_t budget) {
 
 void watches_flush(actor_t *me) {
     server_t *s = actor_state(me);
-    size_t budget = SLICE_OBJECTS;
-    while (s->watchers.dirty.len > 0 && budget > 0) {
-        watcher_t *one = s->watchers.dirty.at[0];
+    size_t budget = SLICE_OBJECTS, served = 0;
+    while (served < s->watchers.dirty.len && budget > 0) {
+        // Out of the list: nothing left, no credit (its return brings it back), or to the end of
+        // the row, since others wait too.
+        watcher_t *one = s->watchers.dirty.at[served++];
+        one->dirty = false;
         if (one->given_up) {
             give_up(me, one);
             continue;
         }
         size_t spent = send_some(me, one, budget);
         budget -= spent < budget ? spent : budget;
-        // Out of the list: nothing left, no credit (its return brings it back), or to the end of
-        // the row, since others wait too.
-        one->dirty = false;
-        vec_remove(&s->watchers.dirty, 0);
         if (actor_stream_credit(me, one->stream) > 0) watcher_make_dirty(&s->watchers, one);
     }
+    vec_remove_first(&s->watchers.dirty, served);
     if (s->watchers.dirty.len > 0) actor_settle_again(me);
     if (s->watchers.all.len > 0 && !s->marks_are_set && s->args.bookmark_interval_ms > 0) {
         actor_timer(me, TAG_MARKS, s->args.bookmark_interval_ms);
