@@ -61,8 +61,11 @@ static bool is_written_once(const form_t *form, const kind_t *k) {
 
 // As json_write_object does, from what json_write_msg wrote.
 static void add_known(const kind_t *k, bytes_t json, text_t *out) {
-    text_addf(out, "{\"kind\":\"%s\",\"apiVersion\":\"%s%s%s\"%s", k->name, k->group,
-              *k->group ? "/" : "", k->version, json.len > 2 ? "," : "");
+    // Without printf: this runs for each event and watcher.
+    const char *const words[] = {
+        "{\"kind\":\"",       k->name,    "\",\"apiVersion\":\"",     k->group,
+        *k->group ? "/" : "", k->version, json.len > 2 ? "\"," : "\""};
+    for (size_t i = 0; i < LENGTH_OF(words); i++) text_add(out, words[i]);
     text_addn(out, json.at + 1, json.len - 1);
 }
 
@@ -260,31 +263,16 @@ static const Meta__ListMeta *list_meta(arena_t *arena, const Api__ListReply *lis
     return meta;
 }
 
-static size_t field_size(size_t len) {
-    size_t size = 2 + len;
-    while (len >>= 7) size++;
-    return size;
-}
-
 // The items are packed already: a list in protobuf is them, one behind the other.
-static err_t protobuf_list(arena_t *arena, const form_t *form, const kind_t *k,
-                           const Api__ListReply *list, text_t *out) {
+static void begin_protobuf_list(arena_t *arena, const form_t *form, const kind_t *k,
+                                const Api__ListReply *list, size_t items_bytes, text_t *out) {
     bool is_partial = form->media.shape == SHAPE_METADATA;
-    bytes_t meta = msg_pack(arena, &list_meta(arena, list)->base),
-            *items = ARENA_ARRAY(arena, bytes_t, list->n_items + 1);
-    size_t len = field_size(meta.len);
-    for (size_t i = 0; i < list->n_items; i++) {
-        items[i] = bytes_in(list->items[i]);
-        if (is_partial && !make_partial(arena, k, &items[i])) return ERR_CORRUPT;
-        len += field_size(items[i].len);
-    }
-    text_reserve(out, len);
+    text_t meta = {.arena = arena};
+    add_field(&meta, 1, msg_pack(arena, &list_meta(arena, list)->base));
     begin_unknown(arena, is_partial ? META_VERSION : kind_api_version(arena, k),
                   is_partial ? "PartialObjectMetadataList" : arena_printf(arena, "%sList", k->name),
-                  len, out);
-    add_field(out, 1, meta);
-    for (size_t i = 0; i < list->n_items; i++) add_field(out, 2, items[i]);
-    return ERR_OK;
+                  meta.len + items_bytes, out);
+    text_addn(out, meta.at, meta.len);
 }
 
 static const char *list_name(arena_t *arena, const kind_t *k) {
@@ -338,38 +326,52 @@ static err_t add_item(arena_t *arena, const form_t *form, const kind_t *k,
     return ERR_OK;
 }
 
-static err_t add_items(const form_t *form, const kind_t *k, const Api__ListReply *list,
-                       pieces_t *out) {
+static err_t add_any_item(arena_t *arena, const form_t *form, const kind_t *k,
+                          ProtobufCBinaryData item, answer_items_t *items) {
+    pieces_t *out = &items->pieces;
+    bytes_t packed = bytes_in(item);
+    if (is_protobuf(form)) {
+        if (form->media.shape == SHAPE_METADATA && !make_partial(arena, k, &packed))
+            return ERR_CORRUPT;
+        add_field(&out->own, 2, packed);
+        return ERR_OK;
+    }
+    if (items->len) text_addc(&out->own, ',');
+    if (!is_written_once(form, k)) return add_item(arena, form, k, item, &out->own);
+    blob_t *json = written_json(form->written, k, packed, WRITTEN_FOR_READ);
+    if (json) pieces_add(out, json);
+    return json ? ERR_OK : ERR_CORRUPT;
+}
+
+err_t answer_items_add(const form_t *form, const kind_t *k, const Api__ListReply *page,
+                       answer_items_t *items) {
     arena_t scratch = {0};
     err_t err = ERR_OK;
-    for (size_t i = 0; i < list->n_items && !err; i++) {
-        if (i) text_addc(&out->own, ',');
-        if (is_written_once(form, k)) {
-            blob_t *json =
-                written_json(form->written, k, bytes_in(list->items[i]), WRITTEN_FOR_READ);
-            if (json) pieces_add(out, json);
-            err = json ? ERR_OK : ERR_CORRUPT;
-        } else {
-            err = add_item(&scratch, form, k, list->items[i], &out->own);
-            arena_clear(&scratch);
-        }
+    for (size_t i = 0; i < page->n_items && !err; i++, items->len++) {
+        err = add_any_item(&scratch, form, k, page->items[i], items);
+        arena_clear(&scratch);
     }
     arena_done(&scratch);
     return err;
 }
 
-err_t answer_list(arena_t *arena, const form_t *form, const kind_t *k, const Api__ListReply *list,
-                  pieces_t *out) {
-    if (is_protobuf(form)) return protobuf_list(arena, form, k, list, &out->own);
+err_t answer_list(arena_t *arena, const form_t *form, const kind_t *k, const Api__ListReply *last,
+                  answer_items_t *items, pieces_t *out) {
+    if (is_protobuf(form)) {
+        begin_protobuf_list(arena, form, k, last, pieces_len(&items->pieces), &out->own);
+        pieces_move(out, &items->pieces);
+        return ERR_OK;
+    }
     pieces_t json = {.own = {.arena = arena}};
     pieces_t *to = form->media.type == MEDIA_YAML ? &json : out;
-    begin_list(arena, form, k, list, &to->own);
+    begin_list(arena, form, k, last, &to->own);
     // Kubernetes adds metadata item by item to a list that was not made yet.
-    bool is_null = form->media.shape == SHAPE_METADATA && !list->n_items;
+    bool is_null = form->media.shape == SHAPE_METADATA && !items->len;
     text_add(&to->own, is_null ? "null" : "[");
-    err_t err = add_items(form, k, list, to);
+    pieces_move(to, &items->pieces);
     text_add(&to->own, is_null ? "}\n" : "]}\n");
-    if (!err && to == &json) {
+    err_t err = ERR_OK;
+    if (to == &json) {
         node_t *tree;
         text_t whole = {.arena = arena};
         pieces_join(&json, &whole);
@@ -431,7 +433,10 @@ err_t answer_event(arena_t *arena, const form_t *form, const kind_t *k,
         return err;
     }
     size_t start = out->len;
-    text_addf(out, "{\"type\":\"%s\",\"object\":", type);
+    text_reserve(out, 2 * packed.len);
+    text_add(out, "{\"type\":\"");
+    text_add(out, type);
+    text_add(out, "\",\"object\":");
     err_t err = add_json(arena, form, k, packed, WRITTEN_FOR_WATCH, is_first, out);
     if (err)
         out->at[out->len = start] = 0;

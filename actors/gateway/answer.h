@@ -19,8 +19,18 @@ typedef struct {
 void answer_status(arena_t *arena, media_type_t type, const Meta__Status *status, text_t *out);
 err_t answer_object(arena_t *arena, const form_t *form, const Api__Object *object,
                     text_t *out) MUST_USE; // ERR_CORRUPT: the object cannot be read
-err_t answer_list(arena_t *arena, const form_t *form, const kind_t *k, const Api__ListReply *list,
-                  pieces_t *out) MUST_USE;
+
+// The items of a list are written page by page. Zeroed at first; pieces_done ends it early.
+typedef struct {
+    pieces_t pieces;
+    size_t len;
+} answer_items_t;
+err_t answer_items_add(const form_t *form, const kind_t *k, const Api__ListReply *page,
+                       answer_items_t *items) MUST_USE;
+// The list around these items, which it takes. Its metadata is that of the last page.
+err_t answer_list(arena_t *arena, const form_t *form, const kind_t *k, const Api__ListReply *last,
+                  answer_items_t *items, pieces_t *out) MUST_USE;
+
 // The Status that tells of a finished deletion.
 Meta__Status *answer_deleted(arena_t *arena, const form_t *form, const kind_t *k,
                              const Api__Object *object);

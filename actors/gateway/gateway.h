@@ -2,6 +2,7 @@
 //
 //     gateway_actor.c   requests, configuration, sockets
 //     replies.c         answers of the API server that are one message
+//     lists.c           lists, whose pages are put together
 //     streams.c         watches, logs, commands, forwarded ports
 #pragma once
 #include "actors/gateway/answer.h"
@@ -40,6 +41,12 @@ typedef struct join join_t;
 typedef struct extension extension_t; // another API server, as an APIService names it
 
 typedef struct {
+    bool is_whole; // the client has named no limit
+    answer_items_t items, audited;
+    err_t err; // an item cannot be read
+} gateway_list_t;
+
+typedef struct {
     uint64_t id, ask; // ask 0: nothing is under way
     http_exchange_t *http;
     const scheme_t *scheme; // one reference
@@ -54,8 +61,8 @@ typedef struct {
     bool is_stream, is_started; // is_started: the headers of a stream are sent
     bool is_held;               // the client reads slowly: the API server sends no more
     bool has_events, is_past_initial;
-    int64_t revision;            // of a watch: everything up to here was sent
-    VEC(Api__ListReply *) pages; // of a list without limit, in the arena
+    int64_t revision; // of a watch: everything up to here was sent
+    gateway_list_t list;
     // Of an upgraded connection; NULL: it is none.
     remote_t *remote;
     forward_t *forward;
@@ -148,13 +155,19 @@ open_t *gateway_open_of(actor_t *me,
                         const message_t *msg); // whose answer this is; NULL: it is gone
 void gateway_send_text(open_t *o, int code, const char *content_type, const char *text);
 void gateway_send_status(open_t *o, const Meta__Status *status);
+// Takes the body. With `err` it could not be made, and the client is told so.
+void gateway_send_made(open_t *o, int code, err_t err, pieces_t *body);
 http_header_t *gateway_headers(open_t *o, size_t more, size_t *ret_len);
 // A large body, for a client that takes it so; the headers are those that this needs.
 void gateway_pack(const open_t *o, pieces_t *body, http_header_t ret_headers[static 2]);
 void gateway_on_reply(actor_t *me, const message_t *msg, const void *body);
+void gateway_on_metrics(actor_t *me, const message_t *msg, const void *body);
+
+// ---- lists (lists.c) ----------------------------------------------------------------------------
+void gateway_begin_list(actor_t *me, open_t *o);
 void gateway_on_list(actor_t *me, const message_t *msg, const void *body);
 void gateway_on_swept(actor_t *me, const message_t *msg, const void *body);
-void gateway_on_metrics(actor_t *me, const message_t *msg, const void *body);
+void gateway_list_done(gateway_list_t *list);
 
 // ---- streams (streams.c) ------------------------------------------------------------------------
 void gateway_start_stream(actor_t *me, open_t *o); // sends its headers, once

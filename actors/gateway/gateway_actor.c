@@ -185,6 +185,10 @@ static void begin(actor_t *me, open_t *o, const user_t *user) {
         ask_whether_connects(me, o);
         return;
     }
+    if (r->answer == ANSWER_LIST) {
+        gateway_begin_list(me, o);
+        return;
+    }
     o->is_stream = r->answer == ANSWER_WATCH || r->answer == ANSWER_LOG;
     if (!o->is_stream) {
         o->ask = actor_ask(me, API_SERVER, r->message, ANSWER_TIMEOUT_MS, o->id);
@@ -369,7 +373,7 @@ static void on_gone(void *arg, http_exchange_t *x) {
     actor_timer_cancel(me, o->id);
     actor_timer_cancel(me, TAG_START | o->id);
     actor_timer_cancel(me, TAG_MARK | o->id);
-    vec_done(&o->pages);
+    gateway_list_done(&o->list);
     if (imap_get(&g->upgraded, (uint64_t)o->fd) == o) imap_remove(&g->upgraded, (uint64_t)o->fd);
     remote_destroy(&o->remote);
     forward_destroy(&o->forward);

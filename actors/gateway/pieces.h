@@ -20,9 +20,11 @@ typedef struct {
 typedef struct {
     text_t own; // what is not shared; add to it
     VEC(piece_t) shared;
+    size_t shared_bytes;
 } pieces_t;
 
-void pieces_add(pieces_t *p, blob_t *blob); // holds a reference
+void pieces_add(pieces_t *p, blob_t *blob);    // holds a reference
+void pieces_move(pieces_t *p, pieces_t *from); // to the end of `p`; `from` is empty then
 size_t pieces_len(const pieces_t *p);
 // In order, *returned*; valid until the pieces change.
 struct iovec *pieces_vectors(const pieces_t *p, size_t *ret_len) MUST_USE;

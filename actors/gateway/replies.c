@@ -62,7 +62,7 @@ static void send_body(open_t *o, int code, pieces_t *body) {
     http_answer_pieces(o->http, code, media_content_type(type, false), headers, body);
 }
 
-static void send_made(open_t *o, int code, err_t err, pieces_t *body) {
+void gateway_send_made(open_t *o, int code, err_t err, pieces_t *body) {
     if (!err) {
         send_body(o, code, body);
         return;
@@ -122,63 +122,7 @@ void gateway_on_reply(actor_t *me, const message_t *msg, const void *body) {
         text_reset(&o->audit.reply);
     err_t err = answer_object(&o->arena, &o->form, reply->object, &out.own);
     bool is_made = o->request.answer == ANSWER_CREATED || reply->outcome == API__OUTCOME__CREATED;
-    send_made(o, is_made ? 201 : 200, err, &out);
-}
-
-static void send_list(open_t *o, const Api__ListReply *list) {
-    pieces_t out = {0}, told = {0};
-    const form_t plain = {.media = {MEDIA_JSON, SHAPE_OBJECT, false}};
-    if (audit_wants(&o->audit, AUDIT_RESPONSE) &&
-        !answer_list(&o->arena, &plain, o->request.kind, list, &told))
-        pieces_join(&told, &o->audit.reply);
-    pieces_done(&told);
-    err_t err = answer_list(&o->arena, &o->form, o->request.kind, list, &out);
-    send_made(o, 200, err, &out);
-}
-
-// The API server's answers have a largest size. A client that named no limit gets the whole list:
-// its pages are put together. True: another page was asked for.
-static bool ask_next_page(actor_t *me, open_t *o, const Api__ListReply *page) {
-    Api__List *ask = (Api__List *)o->request.message;
-    if (ask->limit > 0 || is_empty(page->continue_)) return false;
-    vec_push(&o->pages, (Api__ListReply *)msg_dup(&o->arena, &page->base));
-    ask->continue_ = arena_strdup(&o->arena, page->continue_);
-    ask->resource_version = ask->resource_version_match = "";
-    o->ask = actor_ask(me, API_SERVER, &ask->base, ANSWER_TIMEOUT_MS, o->id);
-    return true;
-}
-
-static Api__ListReply *put_together(open_t *o, const Api__ListReply *last) {
-    Api__ListReply *all = arena_dup(&o->arena, last, sizeof *last);
-    for (size_t i = 0; i < o->pages.len; i++) all->n_items += o->pages.at[i]->n_items;
-    all->items = ARENA_ARRAY(&o->arena, ProtobufCBinaryData, all->n_items + 1);
-    size_t at = 0;
-    for (size_t i = 0; i <= o->pages.len; i++) {
-        const Api__ListReply *page = i < o->pages.len ? o->pages.at[i] : last;
-        for (size_t k = 0; k < page->n_items; k++) all->items[at++] = page->items[k];
-    }
-    return all;
-}
-
-void gateway_on_list(actor_t *me, const message_t *msg, const void *body) {
-    open_t *o = gateway_open_of(me, msg);
-    if (!o) return;
-    o->ask = 0;
-    if (o->join)
-        gateway_on_machines(me, o, body);
-    else if (!ask_next_page(me, o, body))
-        send_list(o, o->pages.len ? put_together(o, body) : body);
-}
-
-void gateway_on_swept(actor_t *me, const message_t *msg, const void *body) {
-    const Api__DeleteCollectionReply *reply = body;
-    open_t *o = gateway_open_of(me, msg);
-    if (!o) return;
-    o->ask = 0;
-    if (reply->list)
-        send_list(o, reply->list);
-    else
-        gateway_send_status(o, answer_deleted(&o->arena, &o->form, o->request.kind, NULL));
+    gateway_send_made(o, is_made ? 201 : 200, err, &out);
 }
 
 void gateway_on_metrics(actor_t *me, const message_t *msg, const void *body) {

@@ -10,7 +10,7 @@ kind: Policy
 omitStages: [RequestReceived]
 rules:
 - {level: Metadata, resources: [{group: "", resources: [secrets]}]}
-- {level: RequestResponse, verbs: [create, delete], resources: [{group: "", resources: [configmaps]}]}
+- {level: RequestResponse, verbs: [create, delete, list], resources: [{group: "", resources: [configmaps]}]}
 - {level: Metadata, verbs: [watch]}
 END
 printf 'kind: Gateway\nrequestsMax: 10\nauditPolicy: %s\nauditLog: %s\n' "$config/policy.yaml" "$WORK/audit.log" > "$config/gateway.yaml"
@@ -35,6 +35,7 @@ core=/api/v1/namespaces/default
 api POST $core/secrets -d '{"metadata":{"name":"s"},"stringData":{"word":"sesame"}}' > /dev/null
 api POST "$core/configmaps?fieldManager=me" -d '{"metadata":{"name":"a"},"data":{"k":"open"}}' > /dev/null
 api GET $core/configmaps/a > /dev/null
+api GET $core/configmaps > /dev/null
 api GET "$core/pods?watch=1&timeoutSeconds=1" > /dev/null
 api GET $core/secrets/none -H 'Impersonate-User: jane' > /dev/null
 
@@ -43,6 +44,7 @@ check "the audit log has the requests" until_true 5 logged '"impersonatedUser":{
 check_text "at level Metadata without what is in them" '^0$' "$(logged 'sesame\|c2VzYW1l')"
 check_text "at level RequestResponse with both objects" '^1$' \
     "$(logged '"requestURI":"/api/v1/namespaces/default/configmaps?fieldManager=me","verb":"create".*"code":201.*"requestObject":{.*"k":"open".*"responseObject":{"kind":"ConfigMap"')"
+check "a list with its items" logged '"verb":"list".*"responseObject":{"kind":"ConfigMapList".*"k":"open"'
 check_text "a request that no rule names is not there" '^0$' "$(logged '"verb":"get".*"resource":"configmaps"')"
 check_text "a watch has a line for its start and one for its end" '^2$' "$(logged '"verb":"watch".*"resource":"pods"')"
 check "each line is an Event" python3 -c '

@@ -80,10 +80,14 @@ static const char *list_and_event(arena_t *arena, const form_t *form, const kind
                                   const Api__Object *objects, size_t len) {
     text_t out = {.arena = arena};
     pieces_t pieces = {0};
-    Api__ListReply list = API__LIST_REPLY__INIT;
-    list.items = ARENA_ARRAY(arena, ProtobufCBinaryData, len);
-    for (; list.n_items < len; list.n_items++) list.items[list.n_items] = objects[list.n_items].raw;
-    cr_assert_eq(answer_list(arena, form, k, &list, &pieces), ERR_OK);
+    Api__ListReply page = API__LIST_REPLY__INIT;
+    answer_items_t items = {0};
+    for (size_t i = 0; i < len; i++) { // a page for each
+        page.items = arena_dup(arena, &objects[i].raw, sizeof objects[i].raw);
+        page.n_items = 1;
+        cr_assert_eq(answer_items_add(form, k, &page, &items), ERR_OK);
+    }
+    cr_assert_eq(answer_list(arena, form, k, &page, &items, &pieces), ERR_OK);
     cr_expect_eq(pieces.shared.len, form->written ? len : 0);
     pieces_join(&pieces, &out);
     cr_expect_eq(pieces_len(&pieces), out.len);
