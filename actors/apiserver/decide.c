@@ -86,7 +86,9 @@ found_t decide_list(const deciding_t *d, const kind_t *k, const char *ns) {
     return d->world->list ? d->world->list(d->world->lookup_arg, k, ns) : (found_t){0};
 }
 
-void decide_also(deciding_t *d, const kind_t *k, ProtobufCMessage *obj) {
+void decide_also(deciding_t *d, const kind_t *k, const ProtobufCMessage *old,
+                 ProtobufCMessage *obj) {
+    own_status_change(d, k, old, obj);
     also_t *more = ARENA_ARRAY(d->arena, also_t, d->also_len + 1);
     if (d->also_len) memcpy(more, d->also, d->also_len * sizeof *more);
     more[d->also_len++] = (also_t){k, obj};

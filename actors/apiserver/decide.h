@@ -74,6 +74,9 @@ bool decode_binding(deciding_t *d);
 // of nothing), in the version of `k`.
 void own_update(deciding_t *d, const kind_t *k, const ProtobufCMessage *old,
                 ProtobufCMessage *asked);
+// The server itself has changed the status of another object.
+void own_status_change(deciding_t *d, const kind_t *k, const ProtobufCMessage *old,
+                       ProtobufCMessage *obj);
 void own_prepared(deciding_t *d); // puts them into d->obj, after the kind has prepared it
 bool own_same(deciding_t *d);     // does d->obj equal d->old, but for the times of its managers?
 bool decode_apply(deciding_t *d); // server-side apply
@@ -139,7 +142,9 @@ void convert_decision(deciding_t *d); // behind the last one
 // ---- other objects ------------------------------------------------------------------------------
 const void *decide_find(const deciding_t *d, const kind_t *k, const char *ns, const char *name);
 found_t decide_list(const deciding_t *d, const kind_t *k, const char *ns);
-void decide_also(deciding_t *d, const kind_t *k, ProtobufCMessage *obj); // changes it, too
+// Changes the status of another object, too.
+void decide_also(deciding_t *d, const kind_t *k, const ProtobufCMessage *old,
+                 ProtobufCMessage *obj);
 
 // ---- transactions (transaction.c) ---------------------------------------------------------------
 // Write d->obj over the present state (or where there is none), or remove it; taking and giving

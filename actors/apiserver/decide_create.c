@@ -57,8 +57,6 @@ static void fill_system_fields(deciding_t *d) {
     meta->has_deletiongraceperiodseconds = false;
     meta->deletiongraceperiodseconds = 0;
     meta->selflink = NULL;
-    meta->has_generation = false;
-    meta->generation = 0;
 }
 
 void prepare_create(deciding_t *d) {

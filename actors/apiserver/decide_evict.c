@@ -83,7 +83,7 @@ static bool take_disruption(deciding_t *d, const Policy__PodDisruptionBudget *bu
     if (!taken->status->disruptionsallowed)
         budget_set_condition(d->arena, taken, d->world->now_wall_ms);
     budget_add_disrupted(d->arena, taken->status, d->r->name, d->world->now_wall_ms);
-    decide_also(d, &poddisruptionbudget_kind, &taken->base);
+    decide_also(d, &poddisruptionbudget_kind, &budget->base, &taken->base);
     return true;
 }
 

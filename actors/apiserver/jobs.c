@@ -119,9 +119,18 @@ void *job_body(actor_t *me, const job_t *job) {
 }
 
 // ---- refusals -----------------------------------------------------------------------------------
-static void job_fail_with(actor_t *me, job_t *job, err_t err, const char *why, bytes_t status) {
+static void job_fail_with(actor_t *me, job_t *job, err_t err, const Meta__Status *refusal,
+                          const warnings_t *warnings) {
+    const char *why = or_empty(refusal->message);
+    bytes_t status = msg_pack(actor_arena(me), &refusal->base);
+    Actor__Failure failure = ACTOR__FAILURE__INIT;
+    failure.err = err;
+    failure.why = why;
+    failure.status = (ProtobufCBinaryData){status.len, (uint8_t *)status.at};
+    failure.warnings = warnings->at;
+    failure.n_warnings = warnings->len;
     if (job->caller)
-        caller_fail_status(me, &job->caller, err, why, status);
+        caller_reply(me, &job->caller, &failure.base);
     else if (job->told)
         job->told(me, job->told_arg, err, why, 0);
     else if (job->stream)
@@ -129,16 +138,18 @@ static void job_fail_with(actor_t *me, job_t *job, err_t err, const char *why, b
     job_end(me, job);
 }
 
-void job_fail_status(actor_t *me, job_t *job, const Meta__Status *status) {
+void job_fail_warned(actor_t *me, job_t *job, const Meta__Status *status,
+                     const warnings_t *warnings) {
     err_t err = status_err(status);
-    job_fail_with(me, job, err ? err : ERR_INTERNAL, or_empty(status->message),
-                  msg_pack(actor_arena(me), &status->base));
+    job_fail_with(me, job, err ? err : ERR_INTERNAL, status, warnings);
+}
+
+void job_fail_status(actor_t *me, job_t *job, const Meta__Status *status) {
+    job_fail_warned(me, job, status, &(warnings_t){0});
 }
 
 void job_fail(actor_t *me, job_t *job, err_t err, const char *why) {
-    const Meta__Status *status = status_from_err(actor_arena(me), err, why);
-    job_fail_with(me, job, err, or_empty(status->message),
-                  msg_pack(actor_arena(me), &status->base));
+    job_fail_with(me, job, err, status_from_err(actor_arena(me), err, why), &(warnings_t){0});
 }
 
 // A write of a leader that leads no more: refused, and counted by role.

@@ -103,6 +103,8 @@ const Meta__Status *job_authenticate(actor_t *me, const job_t *job, const Protob
 
 // ---- refusals: each ends the job ----------------------------------------------------------------
 void job_fail_status(actor_t *me, job_t *job, const Meta__Status *status);
+void job_fail_warned(actor_t *me, job_t *job, const Meta__Status *status,
+                     const warnings_t *warnings);
 void job_fail(actor_t *me, job_t *job, err_t err, const char *why);
 void job_refuse_deposed(actor_t *me, job_t *job, const char *why); // it leads no more
 

@@ -30,6 +30,12 @@ void own_update(deciding_t *d, const kind_t *k, const ProtobufCMessage *old,
     d->owners = *writer.manager ? object_meta_read(asked) : old ? object_meta_read(old) : &no_owner;
 }
 
+void own_status_change(deciding_t *d, const kind_t *k, const ProtobufCMessage *old,
+                       ProtobufCMessage *obj) {
+    field_writer_t writer = {k, "kube-apiserver", "status", d->world->now_wall_ms};
+    if (*manager_of(d->r)) managed_update(d->arena, &writer, old, obj);
+}
+
 void own_prepared(deciding_t *d) {
     if (!d->owners) return;
     // The kind may have given it the old object's metadata.

@@ -268,15 +268,14 @@ static const Meta__Status *find_kubelet(actor_t *me, ProtobufCMessage **body,
         refusal = pod->spec ? check_container(arena, pod, &to) : NULL;
         if (refusal) return refusal;
         node = cached->indexed;
-        if (is_empty(node))
-            return status_bad_request(
-                arena, arena_printf(arena, "pod %s does not have a host assigned", to.pod));
+        if (is_empty(node)) return status_unbound(arena, to.pod);
         if (!*to.container) *body = (ProtobufCMessage *)with_container(arena, pod, *body);
         why_not = arena_printf(arena, "node %s, which runs pod %s, is not reachable", node, to.pod);
     }
     *ret_kubelet = arena_printf(arena, "kubelet/%s", node);
-    return actor_is_known(me, *ret_kubelet) ? NULL
-                                            : status_from_err(arena, ERR_UNAVAILABLE, why_not);
+    if (actor_is_known(me, *ret_kubelet)) return NULL;
+    return cache_get(&s->cache, &node_kind, node) ? status_from_err(arena, ERR_UNAVAILABLE, why_not)
+                                                  : status_not_found(arena, "", "nodes", node);
 }
 
 static void run(actor_t *me, job_t *job) {

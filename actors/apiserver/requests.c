@@ -372,7 +372,7 @@ static void run(actor_t *me, job_t *job) {
     keep_warnings(job->work, &decision.warnings);
     ((request_work_t *)job->work)->rests_on_cache = world_was_searched(&world);
     switch (decision.kind) {
-    case DECISION_FAIL: job_fail_status(me, job, decision.status); break;
+    case DECISION_FAIL: job_fail_warned(me, job, decision.status, &decision.warnings); break;
     case DECISION_REPLY:
         reply(me, job, &r, decision.obj, decision.revision, decision.outcome);
         break;

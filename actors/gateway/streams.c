@@ -205,6 +205,15 @@ static void end_stream(open_t *o, const Meta__Status *status) {
     http_end(o->http);
 }
 
+// The log of a pod that waits for a node is empty, so `kubectl logs -l` goes on to the other pods.
+static void refuse_stream(open_t *o, const Meta__Status *status) {
+    text_t nothing = TEXT_HEAP;
+    if (o->request.answer == ANSWER_LOG && status_is_unbound(status))
+        http_answer(o->http, 204, NULL, NULL, &nothing);
+    else
+        gateway_send_status(o, status);
+}
+
 static const Meta__Status *status_of(open_t *o, const Actor__Failure *failure) {
     api_failure_t f = api_failure(&o->arena, failure);
     return f.status ? f.status : status_from_err(&o->arena, f.err, f.why);
@@ -214,14 +223,17 @@ void gateway_on_failure(actor_t *me, const message_t *msg, const void *body) {
     open_t *o = gateway_open_of(me, msg);
     if (!o) return;
     o->ask = 0;
-    const Meta__Status *status = status_of(o, body);
+    const Actor__Failure *failure = body;
+    for (size_t i = 0; i < failure->n_warnings; i++)
+        warnings_add(&o->request.warnings, "%s", failure->warnings[i]);
+    const Meta__Status *status = status_of(o, failure);
     if (end_connection(me, o, msg->tag, status)) return;
     // A watch from a revision that is gone answers 200 and says it in its first event.
     if (o->request.answer == ANSWER_WATCH && status->code == 410) gateway_start_stream(me, o);
     if (o->is_started)
         end_stream(o, status);
     else
-        gateway_send_status(o, status);
+        refuse_stream(o, status);
 }
 
 void gateway_on_stream_end(actor_t *me, const message_t *msg, const void *body) {
@@ -236,7 +248,7 @@ void gateway_on_stream_end(actor_t *me, const message_t *msg, const void *body) 
     const Meta__Status *status = end->err ? status_of(o, &failure) : NULL;
     if (end_connection(me, o, msg->tag, status)) return;
     if (status && !o->is_started && status->code != 410) {
-        gateway_send_status(o, status);
+        refuse_stream(o, status);
         return;
     }
     gateway_start_stream(me, o);

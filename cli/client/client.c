@@ -126,23 +126,36 @@ static void on_answer(actor_t *me, const message_t *msg, const void *body) {
     pthread_mutex_unlock(&c->lock);
 }
 
-static void end_call(actor_t *me, uint64_t tag, err_t err, const char *why, bytes_t status) {
+// Those that do not fit are left out.
+static void keep_warnings(failure_t *to, const Actor__Failure *f) {
+    for (size_t i = 0, len = 0; i < f->n_warnings; i++) {
+        size_t room = sizeof to->warnings - len;
+        size_t line = (size_t)snprintf(to->warnings + len, room, "Warning: %s\n", f->warnings[i]);
+        if (line < room) len += line;
+        to->warnings[len] = 0;
+    }
+}
+
+static void end_call(actor_t *me, uint64_t tag, const Actor__Failure *f) {
     client_t *c = client_of(me);
     pthread_mutex_lock(&c->lock);
     call_t *call = find_call(c, tag);
-    if (call && !call->ended) fail_call(call, err, why, status);
+    if (call && !call->ended) {
+        keep_warnings(&call->failure, f);
+        fail_call(call, (err_t)f->err, f->why, (bytes_t){f->status.data, f->status.len});
+    }
     pthread_cond_broadcast(&c->changed);
     pthread_mutex_unlock(&c->lock);
 }
 
 static void on_failure(actor_t *me, const message_t *msg, const void *body) {
-    const Actor__Failure *f = body;
-    end_call(me, msg->tag, (err_t)f->err, f->why, (bytes_t){f->status.data, f->status.len});
+    end_call(me, msg->tag, body);
 }
 
 static void on_end(actor_t *me, const message_t *msg, const void *body) {
     const Actor__StreamEnd *end = body;
-    end_call(me, msg->tag, (err_t)end->err, end->why, (bytes_t){end->status.data, end->status.len});
+    end_call(me, msg->tag,
+             &(Actor__Failure){.err = end->err, .why = end->why, .status = end->status});
 }
 
 static void on_credit(actor_t *me, const message_t *msg, const void *body) {

@@ -36,6 +36,7 @@ typedef struct {
     err_t err;
     char reason[64];
     char message[4096];
+    char warnings[2048]; // that came with a refusal: lines that begin with "Warning: "
 } failure_t;
 
 // One request, one answer: unpacked into `arena` as `reply_type`.

@@ -169,6 +169,7 @@ err_t ctl_ask(ctl_t *ctl, const ProtobufCMessage *request,
         err_t err = client_call(ctl->client, &ctl->arena, "apiserver", request, reply_type,
                                 ret_reply, ret_failure);
         if (!err && reply_type == &api__reply__descriptor) print_warnings(ctl, *ret_reply);
+        if (err) fputs(ret_failure->warnings, stderr);
         if (err != ERR_UNAVAILABLE || !is_read(request) || clock_monotonic_ms() > deadline_ms)
             return err;
         ctl_pause(ASK_AGAIN_MS);

@@ -436,15 +436,10 @@ void caller_reply(actor_t *me, caller_t **caller, const ProtobufCMessage *body) 
     blob_unref(&blob);
 }
 
-void caller_fail_status(actor_t *me, caller_t **caller, err_t err, const char *why,
-                        bytes_t status) {
-    blob_t *blob = failure_blob(err, why, status);
+void caller_fail(actor_t *me, caller_t **caller, err_t err, const char *why) {
+    blob_t *blob = failure_blob(err, why, (bytes_t){0});
     caller_reply_blob(me, caller, &actor__failure__descriptor, blob);
     blob_unref(&blob);
-}
-
-void caller_fail(actor_t *me, caller_t **caller, err_t err, const char *why) {
-    caller_fail_status(me, caller, err, why, (bytes_t){0});
 }
 
 void caller_drop(caller_t **caller) {

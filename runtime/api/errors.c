@@ -267,6 +267,15 @@ Meta__Status *status_bad_request(arena_t *arena, const char *message) {
     return status_new(arena, 400, "BadRequest", message);
 }
 
+#define TEXT_UNBOUND " does not have a host assigned"
+Meta__Status *status_unbound(arena_t *arena, const char *pod) {
+    return status_bad_request(arena, arena_printf(arena, "pod %s" TEXT_UNBOUND, pod));
+}
+
+bool status_is_unbound(const Meta__Status *status) {
+    return status->code == 400 && has_suffix(or_empty(status->message), TEXT_UNBOUND);
+}
+
 Meta__Status *status_forbidden(arena_t *arena, const char *group, const char *plural,
                                const char *name, const char *cause) {
     const char *resource = qualified(arena, group, plural);

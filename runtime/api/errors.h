@@ -78,6 +78,8 @@ Meta__Status *status_conflict(arena_t *arena, const char *group, const char *plu
 Meta__Status *status_invalid(arena_t *arena, const char *group, const char *kind, const char *name,
                              const field_errors_t *errors);
 Meta__Status *status_bad_request(arena_t *arena, const char *message);
+Meta__Status *status_unbound(arena_t *arena, const char *pod); // it has no node yet
+bool status_is_unbound(const Meta__Status *status);
 Meta__Status *status_forbidden(arena_t *arena, const char *group, const char *plural,
                                const char *name, const char *cause);
 Meta__Status *status_from_err(arena_t *arena, err_t err,

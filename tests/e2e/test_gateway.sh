@@ -57,7 +57,32 @@ check_text "a name with an end of line stays text in a warning" '^warning: 299 -
 check_text "a body that is no JSON is refused" '^400$' \
     "$(as admin POST /api/v1/namespaces/default/configmaps "${json[@]}" -d '{')"
 check_text "a NUL does not cut a name short" '^40[04]$' "$(as admin DELETE /api/v1/namespaces/default/configmaps/a%00b)"
+ctl create namespace configmaps > /dev/null
+as admin DELETE /api/v1/namespaces//configmaps > /dev/null
+check_text "an empty namespace in a path does not address another object" '^configmaps +Active' "$(ctl get namespace configmaps 2>&1)"
+check_text "and no object is deleted" '^200$' "$(as admin GET /api/v1/namespaces/default/configmaps/a)"
+check_text "a list of it has all namespaces" '"namespace":"default"' "$(as admin GET /api/v1/namespaces//configmaps)"
+waiting='{"kind":"Pod","apiVersion":"v1","metadata":{"name":"waiting"},"spec":{"schedulerName":"none",
+    "containers":[{"name":"c","image":"busybox"}],"imagePullSecrets":[{}]}}'
+until_true 10 ctl get serviceaccount default > /dev/null
+ctl create -f - <<< "$waiting" > /dev/null 2>&1
+check_text "the log of a pod without a node is empty" '^204$' "$(as admin GET /api/v1/namespaces/default/pods/waiting/log)"
+check_text "a refusal carries the warnings that came before it" '^warning: 299 .*invalid empty name' \
+    "$(as admin POST /api/v1/namespaces/default/pods "${json[@]}" -i -d "$waiting")"
+check_text "troupectl prints them too" '^Warning: .*invalid empty name' "$(ctl create -f - 2>&1 <<< "$waiting")"
+ctl delete pod waiting > /dev/null
 check_text "an unknown resource is not found" '^404$' "$(as admin GET /api/v1/nothings)"
+
+# A list without a limit is put together from the API server's pages.
+ctl create namespace many > /dev/null
+printf -- '---\n{kind: Secret, apiVersion: v1, metadata: {name: item-%04d}}\n' $(seq 1100) | ctl -n many create -f - > /dev/null
+items() { as admin GET "/api/v1/namespaces/many/secrets${2:-}" -H "Accept: application/$1" | grep -aoE 'item-[0-9]{4}' | uniq; } # TYPE [QUERY]
+for type in json yaml vnd.kubernetes.protobuf 'json;as=Table;v=v1;g=meta.k8s.io'; do
+    check "a long list has each object once, in order: $type" diff <(printf 'item-%04d\n' $(seq 1100)) <(items "$type")
+done
+check_text "it has no token for more" '^{"kind":"SecretList","apiVersion":"v1","metadata":{"resourceVersion":"[0-9]*"},' \
+    "$(as admin GET /api/v1/namespaces/many/secrets | cut -c 1-200)"
+check_text "a limit is kept" '^700$' "$(items json '?limit=700' | sort -u | wc -l)"
 
 # A watch from now on sees the next change, and ends when it was asked to.
 revision=$(as admin GET /api/v1/namespaces/default/configmaps | sed -n 's/.*"ConfigMapList","apiVersion":"v1","metadata":{"resourceVersion":"\([0-9]*\)".*/\1/p')

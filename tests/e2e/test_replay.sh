@@ -3,9 +3,7 @@
 # server, the OpenAPI documents too. TROUPE_TEST_RECORDINGS names a folder with the programs `replay`
 # and `openapi`, and their cases and facts.
 #
-#   test_replay.sh          fails if a step differs that is not in tests/data/replay_differences
-#   test_replay.sh --write  writes that list anew
-#
+# It fails if a step differs that is not in tests/data/replay_differences.
 # The server has no controllers, scheduler and kubelets, since they would change the objects.
 . "$(dirname "$0")/recordings.sh"
 recordings_need replay
@@ -20,12 +18,8 @@ replay() {
          /^    / && !told { told = 1; sub(/^ +/, ""); print name " " step "\t" $0 }' "$out"
 }
 replay "$work/out" > "$work/differ"
-if [ "${1:-}" = --write ]; then
-    { sed -n '/^#/p' "$list" 2> /dev/null; cut -f 1 "$work/differ"; } > "$work/list"
-    cp "$work/list" "$list"
-fi
 steps=$(sed -nE 's/^steps: [0-9]+ of ([0-9]+) passed$/\1/p' "$work/out")
-grep -v '^#' "$list" | sort > "$work/known"
+grep -vE '^(#|$)' "$list" | sort > "$work/known"
 sort "$work/differ" | awk -F '\t' 'NR == FNR { known[$0] = 1; next } !($1 in known)' "$work/known" - > "$work/new"
 # A busy machine may answer a step too late: only what differs twice counts.
 while read -r case; do replay "$work/again" --only "$case"; done < <(cut -d ' ' -f 1 "$work/new" | sort -u) > "$work/twice"

@@ -89,7 +89,7 @@ static bool charge(deciding_t *d, const Core__ResourceQuota *quota, const quanti
     charged->status->used =
         quantities_write(&after, &core__resource_quota_status__used_entry__descriptor);
     charged->status->n_used = after.len;
-    decide_also(d, &resourcequota_kind, &charged->base);
+    decide_also(d, &resourcequota_kind, &quota->base, &charged->base);
     return true;
 }
 

@@ -223,6 +223,7 @@ static const struct {
     {"CertificateSigningRequest", "status", "{\"f:spec\":{},\"f:status\":{\"f:conditions\":{}}}"},
     {"Deployment", "status", "{\"f:metadata\":{\"f:labels\":{}},\"f:spec\":{}}"},
     {"Pod", "status", "{\"f:metadata\":{\"f:ownerReferences\":{}},\"f:spec\":{}}"},
+    {"ServiceCIDR", "status", "{}"},
 };
 
 const field_set_t *managed_resets(arena_t *arena, const field_writer_t *w) {

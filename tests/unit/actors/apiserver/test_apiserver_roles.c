@@ -431,6 +431,9 @@ Test(apiserver_roles, logs_come_from_the_pods_node)
     rig_create(rig, POD("gone"));
     rig_bind(rig, "default", "a", "n1");
     rig_bind(rig, "default", "gone", "n9");
+    rig_create(rig, "{kind: Node, apiVersion: v1, metadata: {name: n9}}");
+    rig_create(rig, POD("lost"));
+    rig_bind(rig, "default", "lost", "n8");
     spawn(rig, "n1", &chatty_kubelet, "n1", NULL);
     static const struct {
         const char *pod, *container, *says;
@@ -440,6 +443,7 @@ Test(apiserver_roles, logs_come_from_the_pods_node)
         {"b", "", "END NOT_FOUND pods \"b\" not found\n"},
         {"unbound", "", "END BAD_REQUEST pod unbound does not have a host assigned\n"},
         {"gone", "", "END UNAVAILABLE node n9, which runs pod gone, is not reachable\n"},
+        {"lost", "", "END NOT_FOUND nodes \"n8\" not found\n"},
     };
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         text_t story = TEXT_HEAP;
