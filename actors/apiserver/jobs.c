@@ -123,14 +123,8 @@ static void job_fail_with(actor_t *me, job_t *job, err_t err, const Meta__Status
                           const warnings_t *warnings) {
     const char *why = or_empty(refusal->message);
     bytes_t status = msg_pack(actor_arena(me), &refusal->base);
-    Actor__Failure failure = ACTOR__FAILURE__INIT;
-    failure.err = err;
-    failure.why = why;
-    failure.status = (ProtobufCBinaryData){status.len, (uint8_t *)status.at};
-    failure.warnings = warnings->at;
-    failure.n_warnings = warnings->len;
     if (job->caller)
-        caller_reply(me, &job->caller, &failure.base);
+        caller_fail_status(me, &job->caller, err, why, status, warnings->at, warnings->len);
     else if (job->told)
         job->told(me, job->told_arg, err, why, 0);
     else if (job->stream)

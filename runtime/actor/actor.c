@@ -401,8 +401,11 @@ void actor_reply(actor_t *me, const message_t *msg, const ProtobufCMessage *body
 }
 
 // A text may quote what a stranger sent: other processes take valid UTF-8 only.
-static blob_t *failure_blob(err_t err, const char *why, bytes_t status) {
+static blob_t *failure_blob(err_t err, const char *why, bytes_t status, const char **warnings,
+                            size_t warnings_len) {
     Actor__Failure failure = {PROTOBUF_C_MESSAGE_INIT(&actor__failure__descriptor)};
+    failure.warnings = warnings;
+    failure.n_warnings = warnings_len;
     char *mended = why ? utf8_mend(why) : NULL;
     failure.err = err;
     failure.why = mended ? mended : (char *)(why ? why : err_text(err));
@@ -416,7 +419,7 @@ void actor_fail_status(actor_t *me, const message_t *msg, err_t err, const char 
                        bytes_t status) {
     caller_t caller = caller_of(msg);
     answer(me, &caller, msg->from, &actor__failure__descriptor,
-           &(blob_t *){failure_blob(err, why, status)});
+           &(blob_t *){failure_blob(err, why, status, NULL, 0)});
 }
 
 void actor_fail(actor_t *me, const message_t *msg, err_t err, const char *why) {
@@ -436,10 +439,15 @@ void caller_reply(actor_t *me, caller_t **caller, const ProtobufCMessage *body) 
     blob_unref(&blob);
 }
 
-void caller_fail(actor_t *me, caller_t **caller, err_t err, const char *why) {
-    blob_t *blob = failure_blob(err, why, (bytes_t){0});
+void caller_fail_status(actor_t *me, caller_t **caller, err_t err, const char *why, bytes_t status,
+                        const char **warnings, size_t warnings_len) {
+    blob_t *blob = failure_blob(err, why, status, warnings, warnings_len);
     caller_reply_blob(me, caller, &actor__failure__descriptor, blob);
     blob_unref(&blob);
+}
+
+void caller_fail(actor_t *me, caller_t **caller, err_t err, const char *why) {
+    caller_fail_status(me, caller, err, why, (bytes_t){0}, NULL, 0);
 }
 
 void caller_drop(caller_t **caller) {
@@ -509,7 +517,7 @@ static bool deliver_failure(stage_t *s, actor_t *a, const envelope_t *like, uint
                             const char *why) {
     envelope_t e = *like;
     e.type = &actor__failure__descriptor;
-    e.body = failure_blob(err, why, (bytes_t){0});
+    e.body = failure_blob(err, why, (bytes_t){0}, NULL, 0);
     e.is_kits = true;
     err_t ignored;
     bool is_taken = actor_call_row(s, a, &e, tag, 0, &ignored);

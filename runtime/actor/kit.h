@@ -154,6 +154,8 @@ void caller_reply(actor_t *me, caller_t **caller, const ProtobufCMessage *body);
 void caller_reply_blob(actor_t *me, caller_t **caller, const ProtobufCMessageDescriptor *type,
                        blob_t *body);
 void caller_fail(actor_t *me, caller_t **caller, err_t err, const char *why);
+void caller_fail_status(actor_t *me, caller_t **caller, err_t err, const char *why, bytes_t status,
+                        const char **warnings, size_t warnings_len);
 void caller_drop(caller_t **caller); // no answer: the asker's timer will speak
 int64_t caller_deadline_ms(const caller_t *caller);
 const char *caller_address(const caller_t *caller);

@@ -1,6 +1,14 @@
 #include "runtime/api/errors.h"
 #include "runtime/api/msg.h"
 #include "runtime/base/text.h"
+#include "runtime/base/utf8.h"
+
+// A text that quotes a client may be cut inside a character. No reader would take its message then.
+static const char *mended(arena_t *arena, const char *text) {
+    text_t out = {.arena = arena};
+    utf8_add_mended(&out, text, strlen(text));
+    return text_str(&out);
+}
 
 // ---- field errors -------------------------------------------------------------------------------
 static const struct {
@@ -162,7 +170,7 @@ void warnings_add(warnings_t *w, const char *fmt, ...) {
     va_start(args, fmt);
     text_addv(&out, fmt, args);
     va_end(args);
-    w->at[w->len++] = text_str(&out);
+    w->at[w->len++] = mended(w->arena, text_str(&out));
 }
 
 // ---- Status -------------------------------------------------------------------------------------
@@ -170,7 +178,7 @@ Meta__Status *status_new(arena_t *arena, int code, const char *reason, const cha
     Meta__Status *status = MSG_NEW(arena, Meta__Status, meta__status__descriptor);
     status->metadata = MSG_NEW(arena, Meta__ListMeta, meta__list_meta__descriptor);
     status->status = arena_strdup(arena, code < 400 ? "Success" : "Failure");
-    status->message = arena_strdup(arena, or_empty(message));
+    status->message = mended(arena, or_empty(message));
     status->reason = arena_strdup(arena, or_empty(reason));
     status->has_code = true;
     status->code = code;
@@ -256,7 +264,7 @@ Meta__Status *status_invalid(arena_t *arena, const char *group, const char *kind
         Meta__StatusCause *cause =
             MSG_NEW(arena, Meta__StatusCause, meta__status_cause__descriptor);
         cause->reason = arena_strdup(arena, kinds[errors->at[i].kind].reason);
-        cause->message = arena_strdup(arena, errors->at[i].message);
+        cause->message = mended(arena, errors->at[i].message);
         cause->field = arena_strdup(arena, errors->at[i].path);
         details->causes[details->n_causes++] = cause;
     }

@@ -55,6 +55,7 @@ $more}  - name: gateway
   - {endpoint: "ipc://\${run}/troupe.sock", mode: "0660", principal: admin}
   - {endpoint: "ipc://\${run}/parts/main.sock", principal: part}
 YAML
+    : > "$work/log"
     "${TROUPE_BIN:-$here/build/release/bin}/troupe" run -f "$work/topology.yaml" --data "$work/data" --run-dir "$work/run" \
         --config-dir "$work/config" --node m1 --node-ip 127.0.0.1 > "$work/log" 2>&1 < /dev/null &
     server=$!

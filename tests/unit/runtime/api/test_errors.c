@@ -1,5 +1,6 @@
 // errors - texts to the letter.
 #include "runtime/api/errors.h"
+#include "runtime/api/msg.h"
 #include "support/leaks.h"
 
 static field_errors_t three_errors(arena_t *arena) {
@@ -130,6 +131,23 @@ Test(errors, past_the_limit_errors_are_counted_not_kept)
     for (int i = 0; i < FIELD_ERRORS_MAX + 5; i++) field_required(&e, "x", NULL);
     cr_assert_eq(e.len, FIELD_ERRORS_MAX);
     cr_assert_eq(e.dropped, 5);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(errors, a_text_that_is_cut_inside_a_character_can_be_read)
+{
+    arena_t arena = {0};
+    field_errors_t e = {.arena = &arena};
+    field_forbidden(&e, "spec", "gr\xc3");
+    bytes_t packed = msg_pack(&arena, &status_invalid(&arena, "", "Pod", "x", &e)->base);
+    void *read;
+    cr_assert_eq(msg_unpack(&arena, &meta__status__descriptor, packed, &read, NULL), ERR_OK);
+    cr_expect_str_eq(((const Meta__Status *)read)->message,
+                     "Pod \"x\" is invalid: spec: Forbidden: gr\ufffd");
+    warnings_t warnings = {.arena = &arena};
+    warnings_add(&warnings, "%.3s", "gr\u00fcn");
+    cr_expect_str_eq(warnings.at[0], "gr\ufffd");
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
