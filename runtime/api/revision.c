@@ -2,6 +2,14 @@
 #include "runtime/api/json_read.h"
 #include "runtime/api/msg.h"
 
+// Since 1.34 Kubernetes leaves out "creationTimestamp":null, of a template and of its claims.
+static void drop_unset_times(node_t *node) {
+    if (node->type != NODE_MAP && node->type != NODE_LIST) return;
+    const node_t *time = node_get(node, "creationTimestamp");
+    if (time && time->type == NODE_NULL) node_remove(node, "creationTimestamp");
+    for (node_t *child = node->first; child; child = child->next) drop_unset_times(child);
+}
+
 Runtime__RawExtension *revision_data(arena_t *arena, const Core__PodTemplateSpec *template) {
     text_t json = {.arena = arena}, inner = {.arena = arena}, sorted = {.arena = arena};
     json_write_msg(&template->base, &inner);
@@ -10,6 +18,7 @@ Runtime__RawExtension *revision_data(arena_t *arena, const Core__PodTemplateSpec
     node_t *node;
     err_t err = node_parse_json(arena, text_str(&json), json.len, CODEC_NODES_MAX, &node, NULL);
     assert(!err); // it was written here
+    drop_unset_times(node);
     node_write_json_sorted(node, &sorted);
     Runtime__RawExtension *data =
         MSG_NEW(arena, Runtime__RawExtension, runtime__raw_extension__descriptor);
