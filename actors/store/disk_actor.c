@@ -432,7 +432,9 @@ static void on_cut(actor_t *me, const message_t *msg, const void *body) {
     const Raftpb__DiskCut *request = body;
     if (request->session != self->session || self->failed) return;
     why_t why;
-    err_t err = journal_cut(self->journal, request->up_to, &why);
+    // A snapshot may reach beyond the log: the write that begins it anew waits for room or is lost.
+    raft_index_t last = journal_trail(self->journal)->last;
+    err_t err = journal_cut(self->journal, request->up_to < last ? request->up_to : last, &why);
     if (err != ERR_OK) fail(me, err, &why);
 }
 

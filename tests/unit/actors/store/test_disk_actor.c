@@ -139,3 +139,17 @@ Test(disk_actor, damage_found_while_reading_back_ends_it_and_it_does_not_come_ba
     world_close(&w);
     ASSERT_NO_LEAKS();
 }
+
+Test(disk_actor, a_cut_may_reach_beyond_the_end_of_the_log)
+{
+    world_t w;
+    world_open(&w);
+    recover(&w, 1);
+    tell_write(&w, 1, 1, 1, "one");
+    Raftpb__DiskCut cut = {PROTOBUF_C_MESSAGE_INIT(&raftpb__disk_cut__descriptor), 1, 500};
+    sim_tell(w.sim, "test/s", "disk/m1", &cut.base);
+    sim_run_for(w.sim, 10);
+    cr_expect_eq(recover(&w, 2)->last, 1);
+    world_close(&w);
+    ASSERT_NO_LEAKS();
+}
