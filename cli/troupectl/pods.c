@@ -2,14 +2,6 @@
 #include "cli/troupectl/ctl.h"
 #include "cli/troupectl/workload.h"
 
-static bool is_ready(const ProtobufCMessage *obj) {
-    const Core__PodStatus *status = ((const Core__Pod *)obj)->status;
-    for (size_t i = 0; status && i < status->n_conditions; i++)
-        if (streq(or_empty(status->conditions[i]->type), "Ready"))
-            return streq(or_empty(status->conditions[i]->status), "True");
-    return false;
-}
-
 static const char *pod_behind(ctl_t *ctl, const target_t *target) {
     if (target->kind == &pod_kind) return target->name;
     const kind_t *k = kind_stored(target->kind);
@@ -23,9 +15,7 @@ static const char *pod_behind(ctl_t *ctl, const target_t *target) {
     if (ctl_list(ctl, &pod_kind, ctl_namespace(ctl), selector, NULL, &pods, &failure))
         return refuse_failure(&failure), NULL;
     if (pods.len == 0) return refuse("%s has no pods yet", object_ref(ctl, k, target->name)), NULL;
-    size_t chosen = 0;
-    while (chosen < pods.len && !is_ready(pods.at[chosen])) chosen++;
-    const char *name = object_meta_read(pods.at[chosen < pods.len ? chosen : 0])->name;
+    const char *name = workload_best_pod(pods.at, pods.len)->metadata->name;
     if (pods.len > 1) fprintf(stderr, "Found %zu pods, using pod/%s\n", pods.len, name);
     return name;
 }

@@ -1,4 +1,5 @@
 #include "cli/troupectl/workload.h"
+#include "runtime/api/pod.h"
 #include "runtime/api/selector.h"
 #include "runtime/base/text.h"
 #include "runtime/base/why.h"
@@ -78,6 +79,25 @@ err_t workload_labels(const kind_t *k, const ProtobufCMessage *obj, labels_t *re
     return ret_labels->len
                ? ERR_OK
                : why_set(why, ERR_USAGE, "cannot expose a %s: it selects no pods", k->name);
+}
+
+typedef enum { USE_NONE, USE_LEAVING, USE_ENDED, USE_RUNNING, USE_READY } pod_use_t;
+
+// A pod that is being deleted stays ready until its containers end, a moment later.
+static pod_use_t pod_use(const Core__Pod *pod) {
+    bool runs = pod->status && streq(or_empty(pod->status->phase), "Running");
+    if (!runs && !pod_has_ended(pod)) return USE_NONE;
+    if (object_meta_read(&pod->base)->deletiontimestamp) return USE_LEAVING;
+    if (!runs) return USE_ENDED;
+    const Core__PodCondition *ready = pod_condition(pod, "Ready");
+    return ready && streq(or_empty(ready->status), "True") ? USE_READY : USE_RUNNING;
+}
+
+const Core__Pod *workload_best_pod(ProtobufCMessage *const *pods, size_t len) {
+    const Core__Pod *best = (const Core__Pod *)pods[0];
+    for (size_t i = 1; i < len; i++)
+        if (pod_use((const Core__Pod *)pods[i]) > pod_use(best)) best = (const Core__Pod *)pods[i];
+    return best;
 }
 
 const char *pod_default_container(arena_t *arena, const Core__Pod *pod, const char **ret_note) {

@@ -16,6 +16,9 @@ err_t workload_labels(const kind_t *k, const ProtobufCMessage *obj, labels_t *re
                       why_t *why) MUST_USE;
 // The selector of the object's pods as text ("app=web"); NULL: it selects none.
 const char *workload_selector(arena_t *arena, const ProtobufCMessage *obj);
+// The pod that stands for a workload or service: a ready one, else one that runs, else one that has
+// ended; one that is being deleted only if no other has started. `len` is 1 at least.
+const Core__Pod *workload_best_pod(ProtobufCMessage *const *pods, size_t len);
 // The container that is meant when none is named: the annotated or the first one. ret_note: what to
 // tell the user when there are others; "" when there are none.
 #define DEFAULT_CONTAINER_ANNOTATION "kubectl.kubernetes.io/default-container"

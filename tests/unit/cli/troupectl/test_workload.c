@@ -64,3 +64,28 @@ Test(workload, the_default_container_is_the_annotated_or_the_first)
     arena_done(&a);
     ASSERT_NO_LEAKS();
 }
+
+#define POD(metadata, phase, ready)                                                \
+    "{kind: Pod, apiVersion: v1, metadata: {" metadata "}, status: {phase: " phase \
+    ", conditions: [{type: Ready, status: '" ready "'}]}}"
+
+Test(workload, the_best_pod_is_ready_and_not_being_deleted)
+{
+    static const char *const worst_first[] = {
+        POD("", "Pending", "False"),
+        POD("deletionTimestamp: '2026-01-01T00:00:00Z'", "Running", "True"),
+        POD("", "Succeeded", "False"),
+        POD("", "Running", "False"),
+        POD("", "Running", "True"),
+    };
+    arena_t a = {0};
+    for (size_t i = 0; i < LENGTH_OF(worst_first); i++)
+        for (size_t worse = 0; worse < i; worse++) {
+            ProtobufCMessage *better = read(&a, worst_first[i]);
+            ProtobufCMessage *pods[] = {better, read(&a, worst_first[worse]), better};
+            cr_expect_eq(&workload_best_pod(pods, 2)->base, better, "%zu before %zu", i, worse);
+            cr_expect_eq(&workload_best_pod(pods + 1, 2)->base, better, "%zu after %zu", i, worse);
+        }
+    arena_done(&a);
+    ASSERT_NO_LEAKS();
+}
