@@ -884,6 +884,7 @@ static const handler_t handlers[] = {
 const actor_def_t kubelet_actor = {
     .role = "kubelet",
     .state_size = sizeof(kubelet_t),
+    .starts_unready = true, // until its node is registered
     .start = start,
     .handlers = handlers,
     .settle = settle,

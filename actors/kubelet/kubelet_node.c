@@ -68,6 +68,7 @@ static void node_is_known(actor_t *me, const Core__Node *node) {
     kubelet_t *self = actor_state(me);
     if (self->registered) return;
     self->registered = true;
+    actor_set_ready(me, true);
     informer_learn(self->node, &node->base);
     actor_timer(me, K_TIMER_LEASE, 1);
     actor_timer(me, K_TIMER_STATUS, self->args.status_interval_ms);

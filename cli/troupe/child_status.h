@@ -1,7 +1,8 @@
 // child_status - what a child tells its parent, line by line, over a pipe.
 //
 //     ready                every actor has started, sockets are open
-//     serves               it has reached an API server, or needs none; once in its life
+//     serves               it has reached an API server and registered its nodes, or needs none;
+//                          once in its life
 //     failed SENTENCE      it could not start, and will exit
 //     ending SENTENCE      it gives up by itself (an actor used up its restarts, …)
 //     alive                every actor's last call has returned; said four times per `hang_ms`

@@ -128,7 +128,7 @@ const char *cluster_missing(arena_t *arena, const cluster_options_t *o) {
     if (store) return store;
     return arena_printf(
         arena,
-        "%s runs, but no API server has answered it yet: are the masters up, and is "
+        "%s runs, but no API server has accepted it yet: are the masters up, and is "
         "this node's public key in their folder of machines or allowed keys? The log is %s",
         o->vars.node, cluster_log(arena, o));
 }

@@ -240,9 +240,21 @@ static bool heed(cell_t *cell, int signal_fd, err_t *ret_err, why_t *why) {
     return false;
 }
 
+static bool nodes_are_registered(const cell_t *cell) {
+    for (size_t d = 0; d < cell->of.dispatchers_len; d++)
+        for (size_t i = 0; i < cell->of.dispatchers[d].actors_len; i++) {
+            const topology_actor_t *actor = &cell->of.dispatchers[d].actors[i];
+            if (!streq(actor->role, "kubelet")) continue;
+            CLEANUP(free_charp) char *address = str_printf("kubelet/%s", actor->name);
+            if (!process_knows_ready(cell->p, address)) return false;
+        }
+    return true;
+}
+
 // Tells the parent, for `run -d`, that commands and pods work here.
 static bool note_service(const cell_t *cell, bool needs) {
-    if (needs && !process_reaches(cell->p, "apiserver")) return false;
+    if (needs && !(process_reaches(cell->p, "apiserver") && nodes_are_registered(cell)))
+        return false;
     child_status_send(CHILD_STATUS_FD, "serves", NULL);
     return true;
 }

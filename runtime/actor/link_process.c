@@ -30,6 +30,14 @@ bool process_reaches(const process_t *p, const char *role) {
     return is_ready;
 }
 
+bool process_knows_ready(const process_t *p, const char *address) {
+    place_t place;
+    if (!directory_find(process_directory(p), address, &place)) return false;
+    bool is_ready = place.ready;
+    place_done(&place);
+    return is_ready;
+}
+
 static err_t check_endpoint(const char *endpoint, const char *key_file, why_t *why) {
     if (has_prefix(endpoint, "ipc:///")) return ERR_OK;
     if (!has_prefix(endpoint, "tcp://"))

@@ -84,6 +84,7 @@ void process_disconnect(process_t *p, const char *endpoint); // for good
 
 // Is a ready instance of this role known, here or at a peer? From any thread.
 bool process_reaches(const process_t *p, const char *role);
+bool process_knows_ready(const process_t *p, const char *address); // the same of one actor
 
 // The process ends itself (an actor used up its restarts, …): becomes readable; then ask why.
 int process_exit_fd(const process_t *p);
