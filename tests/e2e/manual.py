@@ -21,6 +21,7 @@ import os
 import re
 import subprocess
 import sys
+import time
 from dataclasses import dataclass, field
 
 LIMIT_S = 90
@@ -130,6 +131,7 @@ def type_block(page: str, block: Block) -> bool:
     complaint, printed = type_on_hosts(block)
     for _ in range(TRIES - 1 if "again" in block.words else 0):
         if complaint:
+            time.sleep(1)
             complaint, printed = type_on_hosts(block)
     what = f"{os.path.basename(page)}:{block.line} {block.text.splitlines()[0]}"
     print(("fail " if complaint else "pass ") + what, flush=True)
