@@ -1,5 +1,5 @@
-// Every child writes to one pipe: a record when a seed begins, one when it ends. A record fits into
-// what a pipe takes in one piece.
+// Every child writes to a pipe of its own: a record when a seed begins, one when it ends. A record
+// fits into what a pipe takes in one piece. The end of a pipe is the end of its child.
 #include "cli/troupe/simulate_jobs.h"
 #include "runtime/base/clock.h"
 #include <errno.h>
@@ -12,7 +12,6 @@
 #include <unistd.h>
 
 typedef struct {
-    int64_t child;
     uint64_t seed;
     bool ended;
     verdict_t verdict;
@@ -20,7 +19,8 @@ typedef struct {
 static_assert(sizeof(record_out_t) <= PIPE_BUF, "written in one piece");
 
 typedef struct {
-    pid_t pid;
+    pid_t pid; // 0: it has ended, or was never started
+    int fd;
     bool at_work;
     uint64_t seed;
     int64_t begun_us; // the seed
@@ -47,7 +47,7 @@ static void work(const simulate_jobs_t *jobs, int64_t child, int fd) {
     int64_t until_us = clock_monotonic_us() + jobs->within_ms * 1000;
     for (int64_t i = child; i < jobs->seeds; i += jobs->jobs) {
         if (jobs->within_ms && i >= jobs->at_least && clock_monotonic_us() > until_us) break;
-        record_out_t r = {.child = child, .seed = jobs->first_seed + (uint64_t)i};
+        record_out_t r = {.seed = jobs->first_seed + (uint64_t)i};
         if (write(fd, &r, sizeof r) != sizeof r) break;
         simulate(jobs->scenario, r.seed, jobs->plan, NULL, &r.verdict);
         r.ended = true;
@@ -55,18 +55,34 @@ static void work(const simulate_jobs_t *jobs, int64_t child, int fd) {
     }
 }
 
-static err_t start_children(const simulate_jobs_t *jobs, child_job_t *children, int fds[2],
-                            why_t *why) {
+static err_t start_child(const simulate_jobs_t *jobs, int64_t number, child_job_t *child,
+                         why_t *why) {
+    int fds[2];
+    if (pipe(fds)) return why_set(why, ERR_EXHAUSTED, "pipe: %s", strerror(errno));
     fflush(NULL); // what is buffered is said once
-    for (int64_t i = 0; i < jobs->jobs; i++) {
-        children[i].pid = fork();
-        if (children[i].pid < 0) return why_set(why, ERR_EXHAUSTED, "fork: %s", strerror(errno));
-        if (children[i].pid) continue;
+    pid_t pid = fork();
+    if (pid == 0) {
         close(fds[0]);
-        work(jobs, i, fds[1]);
+        work(jobs, number, fds[1]);
         _exit(0);
     }
-    return ERR_OK;
+    err_t err = pid < 0 ? why_set(why, ERR_EXHAUSTED, "fork: %s", strerror(errno)) : ERR_OK;
+    close(fds[1]);
+    if (err)
+        close(fds[0]);
+    else
+        *child = (child_job_t){.pid = pid, .fd = fds[0]};
+    return err;
+}
+
+// Returns its status.
+static int bury(child_job_t *child) {
+    int status = 0;
+    while (waitpid(child->pid, &status, 0) < 0 && errno == EINTR) continue;
+    close(child->fd);
+    child->pid = 0;
+    child->at_work = false;
+    return status;
 }
 
 // The one that has been at its seed for longest; NULL: none is at work.
@@ -85,62 +101,62 @@ static int ms_left(const simulate_jobs_t *jobs, const child_job_t *child) {
     return ms < 0 ? 0 : ms > INT_MAX ? INT_MAX : (int)ms;
 }
 
-// False: a seed has taken too long before there was anything to read.
-static bool wait_for_word(const simulate_jobs_t *jobs, const child_job_t *children, int fd,
-                          simulate_told_fn told, void *arg) {
-    struct pollfd in = {.fd = fd, .events = POLLIN};
-    for (;;) {
-        const child_job_t *child = slowest(jobs, children);
-        int ready = poll(&in, 1, ms_left(jobs, child));
-        if (ready > 0) return true;
-        if (ready < 0 || ms_left(jobs, child) != 0) continue;
-        verdict_t hangs = {.promise = SIMULATE_HANGS};
-        snprintf(hangs.broken, sizeof hangs.broken, "the run has not ended within %lld ms",
-                 (long long)jobs->within_ms);
-        told(arg, child->seed, &hangs);
-        return false;
-    }
-}
-
-static bool hear(const simulate_jobs_t *jobs, child_job_t *children, int fd, simulate_told_fn told,
-                 void *arg) {
+// False: enough. A child that has died says by that what became of its seed.
+static bool hear_child(child_job_t *child, simulate_told_fn told, void *arg) {
     record_out_t r;
-    while (wait_for_word(jobs, children, fd, told, arg)) {
-        ssize_t len = read(fd, &r, sizeof r);
-        if (len < 0 && errno == EINTR) continue;
-        if (len != sizeof r) return true;
-        children[r.child].at_work = !r.ended;
-        children[r.child].seed = r.seed;
-        children[r.child].begun_us = clock_monotonic_us();
-        if (r.ended && !told(arg, r.seed, &r.verdict)) return false;
+    ssize_t len = read(child->fd, &r, sizeof r);
+    if (len < 0 && errno == EINTR) return true;
+    if (len == sizeof r) {
+        child->at_work = !r.ended;
+        child->seed = r.seed;
+        child->begun_us = clock_monotonic_us();
+        return !r.ended || told(arg, r.seed, &r.verdict);
     }
-    return false;
-}
-
-// A child that ended within a seed says by that what became of it.
-static void bury(child_job_t *child, bool broken_off, simulate_told_fn told, void *arg) {
-    int status = 0;
-    if (child->pid <= 0) return;
-    if (broken_off) kill(child->pid, SIGKILL);
-    while (waitpid(child->pid, &status, 0) < 0 && errno == EINTR) continue;
-    if (broken_off || !child->at_work) return;
+    bool was_at_work = child->at_work;
+    int status = bury(child);
+    if (!was_at_work && !status) return true;
     verdict_t died = {.promise = SIMULATE_DIED};
     snprintf(died.broken, sizeof died.broken, "the run crashed: %s %d",
              WIFSIGNALED(status) ? "signal" : "exit status",
              WIFSIGNALED(status) ? WTERMSIG(status) : WEXITSTATUS(status));
-    told(arg, child->seed, &died);
+    return told(arg, child->seed, &died);
+}
+
+// Waits for the next words. False: all have ended, a seed hangs, or it is enough.
+static bool hear(const simulate_jobs_t *jobs, child_job_t *children, simulate_told_fn told,
+                 void *arg) {
+    struct pollfd in[SIMULATE_JOBS_MAX];
+    bool any_lives = false;
+    for (int64_t i = 0; i < jobs->jobs; i++) {
+        in[i] = (struct pollfd){.fd = children[i].pid ? children[i].fd : -1, .events = POLLIN};
+        any_lives = any_lives || children[i].pid;
+    }
+    if (!any_lives) return false;
+    const child_job_t *slow = slowest(jobs, children);
+    int ready = poll(in, (nfds_t)jobs->jobs, ms_left(jobs, slow));
+    if (ready == 0 && ms_left(jobs, slow) == 0) {
+        verdict_t hangs = {.promise = SIMULATE_HANGS};
+        snprintf(hangs.broken, sizeof hangs.broken, "the run has not ended within %lld ms",
+                 (long long)jobs->within_ms);
+        told(arg, slow->seed, &hangs);
+        return false;
+    }
+    for (int64_t i = 0; ready > 0 && i < jobs->jobs; i++)
+        if (in[i].revents && !hear_child(&children[i], told, arg)) return false;
+    return true;
 }
 
 err_t simulate_jobs(const simulate_jobs_t *jobs, simulate_told_fn told, void *arg, why_t *why) {
-    int fds[2];
     assert(jobs->jobs >= 1 && jobs->jobs <= SIMULATE_JOBS_MAX);
     child_job_t children[SIMULATE_JOBS_MAX] = {0};
-    if (pipe(fds)) return why_set(why, ERR_EXHAUSTED, "pipe: %s", strerror(errno));
-    err_t err = start_children(jobs, children, fds, why);
-    close(fds[1]);
-    bool broken_off = err || !hear(jobs, children, fds[0], told, arg);
-    for (int64_t i = 0; i < jobs->jobs; i++) bury(&children[i], broken_off, told, arg);
-    close(fds[0]);
+    err_t err = ERR_OK;
+    for (int64_t i = 0; !err && i < jobs->jobs; i++) err = start_child(jobs, i, &children[i], why);
+    while (!err && hear(jobs, children, told, arg)) continue;
+    for (int64_t i = 0; i < jobs->jobs; i++) {
+        if (!children[i].pid) continue;
+        kill(children[i].pid, SIGKILL);
+        (void)bury(&children[i]);
+    }
     return err;
 }
 
