@@ -347,6 +347,22 @@ static bool draws_name_again(job_t *job, const request_t *r, const present_t *pr
            ++job->attempt < REQUEST_ATTEMPTS_MAX;
 }
 
+// Most reads want the object just as the cache has it: nothing is unpacked for them. Custom objects
+// may lack defaults that are newer than they are. False: it takes a decision.
+static bool reply_cached(actor_t *me, job_t *job, const request_t *r) {
+    const server_t *s = actor_state(me);
+    if (r->verb != VERB_GET || *r->sub || r->asked != r->stored || kind_is_custom(r->stored) ||
+        job->told)
+        return false;
+    const cached_t *cached =
+        cache_get(&s->cache, r->stored, keys_path(actor_arena(me), r->stored, r->ns, r->name));
+    if (!cached) return false;
+    reply_packed(me, job, r->asked, blob_bytes(cached->blob), cached->revision,
+                 API__OUTCOME__UNCHANGED);
+    job_end(me, job);
+    return true;
+}
+
 static void run(actor_t *me, job_t *job) {
     if (!job->work) job->work = NEW(request_work_t);
     request_t r;
@@ -357,6 +373,7 @@ static void run(actor_t *me, job_t *job) {
         job_become(me, job, unstored_job(r.stored));
         return;
     }
+    if (reply_cached(me, job, &r)) return;
     present_t present = present_of(me, job, &r);
     while (draws_name_again(job, &r, &present)) {
         if (!read_request(me, job, &r)) return;

@@ -105,10 +105,8 @@ static bool fields_match(const selection_t *s, arena_t *arena, const cached_t *r
 
 bool selection_matches(const selection_t *s, arena_t *arena, const cached_t *r) {
     if (!selection_may_match(s, r)) return false;
-    if (!selection_has_selectors(s)) return true;
-    const ProtobufCMessage *obj = cached_object(arena, r);
-    return (!s->labels || selector_matches(s->labels, obj)) &&
-           (!s->fields || fields_match(s, arena, r, obj));
+    if (s->labels && !selector_matches_packed(arena, s->labels, blob_bytes(r->blob))) return false;
+    return !s->fields || fields_match(s, arena, r, cached_object(arena, r));
 }
 
 static void drop_others(const selection_t *s, cached_list_t *records) {

@@ -5,6 +5,7 @@
 //                 | key ( "in" | "notin" ) "(" [ value ] { "," [ value ] } ")"
 #include "runtime/api/selector.h"
 #include "runtime/api/names.h"
+#include "runtime/api/packed.h"
 
 typedef enum { OP_EXISTS, OP_NOT_EXISTS, OP_IN, OP_NOT_IN, OP_GREATER, OP_LESS } op_t;
 typedef struct {
@@ -309,6 +310,27 @@ bool selector_matches_labels(const selector_t *sel, Meta__ObjectMeta__LabelsEntr
         if (!holds(&sel->at[i], value)) return false;
     }
     return true;
+}
+
+// NULL: there is no such label.
+static const char *packed_label(arena_t *arena, bytes_t metadata, const char *key) {
+    enum { LABELS = 11, KEY = 1, VALUE = 2 }; // numbers of fields
+    packed_field_t field;
+    while (packed_next(&metadata, &field) && field.number <= LABELS) {
+        if (field.number < LABELS || !bytes_eq(packed_at(field.payload, KEY), bytes_of_str(key)))
+            continue;
+        bytes_t value = packed_at(field.payload, VALUE);
+        return value.len ? arena_strndup(arena, (const char *)value.at, value.len) : "";
+    }
+    return NULL;
+}
+
+bool selector_matches_packed(arena_t *arena, const selector_t *sel, bytes_t packed) {
+    enum { METADATA = 1 };
+    bytes_t metadata = packed_at(packed, METADATA);
+    for (size_t i = 0; i < sel->len; i++)
+        if (!holds(&sel->at[i], packed_label(arena, metadata, sel->at[i].key))) return false;
+    return !sel->nothing;
 }
 
 bool selector_matches(const selector_t *sel, const ProtobufCMessage *obj) {

@@ -12,6 +12,8 @@ err_t selector_from_message(arena_t *arena, const Meta__LabelSelector *msg,
 bool selector_matches(const selector_t *sel, const ProtobufCMessage *obj); // on metadata.labels
 bool selector_matches_labels(const selector_t *sel, Meta__ObjectMeta__LabelsEntry *const *labels,
                              size_t len);
+// Of a packed object (packed.h). Only the labels that it names are copied, into the arena.
+bool selector_matches_packed(arena_t *arena, const selector_t *sel, bytes_t packed);
 const char *selector_text(arena_t *arena, const Meta__LabelSelector *msg); // as columns print it
 // The selector that stands in an object at `path` (of kind_t: pod_selector, scale), as a text: of a
 // LabelSelector, a map of labels, or a text. NULL: unset.

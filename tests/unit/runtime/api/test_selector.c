@@ -1,5 +1,6 @@
 // Label and field selectors: what they take, what they say, what they match.
 #include "k8s/core_v1.pb-c.h"
+#include "runtime/api/msg.h"
 #include "runtime/api/names.h"
 #include "runtime/api/selector.h"
 #include "support/leaks.h"
@@ -11,9 +12,17 @@ static ProtobufCMessage *web_pod(arena_t *a) {
     object_set_label(a, &pod->base, "tier", "front");
     object_set_label(a, &pod->base, "size", "7");
     object_set_label(a, &pod->base, "example.com/empty", "");
+    object_set_annotation(a, &pod->base, "none", "x"); // the field behind the labels
     pod->spec = MSG_NEW(a, Core__PodSpec, core__pod_spec__descriptor);
     pod->spec->nodename = "n,1";
     return &pod->base;
+}
+
+// A packed object must give the same answer.
+static bool matches(arena_t *a, const selector_t *sel, const ProtobufCMessage *obj) {
+    bool result = selector_matches(sel, obj);
+    cr_expect_eq(selector_matches_packed(a, sel, msg_pack(a, obj)), result);
+    return result;
 }
 
 Test(selector, matches_by_its_operators)
@@ -55,7 +64,7 @@ Test(selector, matches_by_its_operators)
         if (selector_parse(&a, ROWS[i].text, &sel, &why))
             cr_expect(false, "%s: %s", ROWS[i].text, why.text);
         else
-            cr_expect_eq(selector_matches(sel, pod), ROWS[i].matches, "%s", ROWS[i].text);
+            cr_expect_eq(matches(&a, sel, pod), ROWS[i].matches, "%s", ROWS[i].text);
     }
     arena_done(&a);
     ASSERT_NO_LEAKS();
@@ -102,10 +111,10 @@ Test(selector, no_message_selects_nothing_and_an_empty_one_all)
     ProtobufCMessage *pod = web_pod(&a);
     const selector_t *sel;
     cr_assert_eq(selector_from_message(&a, NULL, &sel, NULL), ERR_OK);
-    cr_assert_not(selector_matches(sel, pod));
+    cr_assert_not(matches(&a, sel, pod));
     Meta__LabelSelector *msg = MSG_NEW(&a, Meta__LabelSelector, meta__label_selector__descriptor);
     cr_assert_eq(selector_from_message(&a, msg, &sel, NULL), ERR_OK);
-    cr_assert(selector_matches(sel, pod));
+    cr_assert(matches(&a, sel, pod));
     Meta__LabelSelectorRequirement *e =
         MSG_NEW(&a, Meta__LabelSelectorRequirement, meta__label_selector_requirement__descriptor);
     msg->matchexpressions = &e;
@@ -126,8 +135,7 @@ Test(selector, no_message_selects_nothing_and_an_empty_one_all)
         e->values = values;
         e->n_values = i < 2 ? 3 : 0;
         cr_assert_eq(selector_from_message(&a, msg, &sel, NULL), ROWS[i].err, "%s", ROWS[i].op);
-        if (!ROWS[i].err)
-            cr_assert_eq(selector_matches(sel, pod), ROWS[i].matches, "%s", ROWS[i].op);
+        if (!ROWS[i].err) cr_assert_eq(matches(&a, sel, pod), ROWS[i].matches, "%s", ROWS[i].op);
     }
     cr_assert_str_eq(values[0], "x"); // the message is as it was
     arena_done(&a);
