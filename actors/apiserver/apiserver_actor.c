@@ -348,6 +348,7 @@ static void on_timer(actor_t *me, uint64_t tag) {
     case TAG_READ_RETRY: s->is_reading = false; break; // settle reads again
     case TAG_SWEEP: jobs_sweep(me); break;
     case TAG_MARKS: watches_mark(me); break;
+    case TAG_WAKE: watches_wake(me); break;
     case TAG_ELECTION: leaders_look(me); break;
     case TAG_LISTENERS: s->listeners_dirty = true; break;
     case TAG_GOSSIP: lives_gossip(me); break;

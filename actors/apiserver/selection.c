@@ -34,6 +34,14 @@ static bool pull_out(arena_t *arena, const char *text, selection_t *s) {
     return all;
 }
 
+// With lengths, since the texts may have any character.
+static const char *key_of(arena_t *arena, const selection_t *s, const char *labels,
+                          const char *fields) {
+    const char *name = or_empty(s->name);
+    return arena_printf(arena, "%zu %zu %zu %s%s%s%s", strlen(s->prefix), strlen(name),
+                        strlen(labels), s->prefix, name, labels, fields);
+}
+
 err_t selection_parse(arena_t *arena, const kind_t *asked, const char *ns, const char *name,
                       const char *label_selector, const char *field_selector,
                       selection_t *ret_selection, why_t *why) {
@@ -59,6 +67,7 @@ err_t selection_parse(arena_t *arena, const kind_t *asked, const char *ns, const
             assert(err == ERR_OK); // as before
         }
     }
+    if (!s.indexed) s.key = key_of(arena, &s, or_empty(label_selector), or_empty(field_selector));
     *ret_selection = s;
     return ERR_OK;
 }

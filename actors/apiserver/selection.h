@@ -15,6 +15,7 @@ typedef struct {
     const char *indexed;            // value of the kind's indexed field, may be ""; NULL: any
     const selector_t *labels;       // NULL: all
     const field_selector_t *fields; // NULL: all (or told by name and index)
+    const char *key;                // equal for those that ask the same of a kind; NULL: `indexed`
 } selection_t;
 
 // Everything is copied into the arena, which must outlive the selection. ERR_BAD_REQUEST.

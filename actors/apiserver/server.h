@@ -61,6 +61,7 @@ enum {
 #define TAG_WEBHOOK      (18ull << 56) // | job id << WEBHOOK_INDEX_BITS | number of the question
 #define TAG_CONVERSION   (24ull << 56) // | id of the call
 #define TAG_MEMBERS      (25ull << 56)
+#define TAG_WAKE         (26ull << 56) // timer: watchers have rested
 #define TAG_KIND(tag)    ((tag) & (0xffull << 56))
 #define TAG_REST(tag)    ((tag) & ~(0xffull << 56))
 
@@ -128,7 +129,7 @@ struct server {
         id_list_t waiting;
     } event_lease;
     size_t first_objects_pending, first_rights_pending;
-    bool first_objects_done, first_rights_done, local_services_done, marks_are_set;
+    bool first_objects_done, first_rights_done, local_services_done, marks_are_set, wake_is_set;
 
     elections_t elections;
     VEC(candidate_t) candidates; // held answers
@@ -252,6 +253,7 @@ void definitions_stop(server_t *s);
 void watch_open(actor_t *me, const message_t *msg, const Api__Watch *watch);
 void watches_flush(actor_t *me); // settle: a slice
 void watches_mark(actor_t *me);  // timer
+void watches_wake(actor_t *me);
 void watches_end_all(actor_t *me, err_t err, const char *why);
 // Definitions have changed: watches of kinds that are served no more end.
 void watches_set_scheme(actor_t *me, const scheme_t *scheme);

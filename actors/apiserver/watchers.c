@@ -17,7 +17,7 @@ static void watcher_destroy(watcher_t **one) {
 }
 
 static void forget_shared(watchers_t *w) {
-    free(w->shared.prefix);
+    free(w->shared.key);
     change_unref(&w->shared.first);
     change_unref(&w->shared.last);
     blob_unref(&w->shared.blob);
@@ -30,15 +30,17 @@ void watchers_done(watchers_t *w) {
     imap_done(&w->by_stream);
     map_done(&w->by_index);
     map_done(&w->by_name);
+    map_done(&w->by_kind);
     vec_done(&w->all);
-    vec_done(&w->rest);
     vec_done(&w->dirty);
+    vec_done(&w->resting);
 }
 
-// Where it is found by what it watches; NULL: among the rest.
+// Where it is found by what it watches. A kind that is defined anew keeps its plural.
 static map_t *index_of(watchers_t *w, const watcher_t *one, const char **ret_key) {
-    *ret_key = one->selection.indexed ? one->selection.indexed : one->selection.name;
-    return one->selection.indexed ? &w->by_index : one->selection.name ? &w->by_name : NULL;
+    const selection_t *s = &one->selection;
+    *ret_key = s->indexed ? s->indexed : s->name ? s->name : s->stored->plural;
+    return s->indexed ? &w->by_index : s->name ? &w->by_name : &w->by_kind;
 }
 
 watcher_t *watchers_add(watchers_t *w, uint64_t stream, arena_t *arena,
@@ -52,10 +54,6 @@ watcher_t *watchers_add(watchers_t *w, uint64_t stream, arena_t *arena,
     vec_push(&w->all, one);
     const char *key;
     map_t *index = index_of(w, one, &key);
-    if (!index) {
-        vec_push(&w->rest, one);
-        return one;
-    }
     watcher_list_t *same = map_get(index, key);
     if (!same) {
         same = mem_new(sizeof *same);
@@ -83,18 +81,15 @@ void watchers_remove(watchers_t *w, uint64_t stream) {
     if (!one) return;
     list_remove(w->all.at, &w->all.len, one);
     if (one->dirty) list_remove(w->dirty.at, &w->dirty.len, one);
+    if (one->rests) list_remove(w->resting.at, &w->resting.len, one);
     const char *key;
     map_t *index = index_of(w, one, &key);
-    if (index) {
-        watcher_list_t *same = map_get(index, key);
-        list_remove(same->at, &same->len, one);
-        if (same->len == 0) {
-            map_remove(index, key);
-            vec_done(same);
-            free(same);
-        }
-    } else {
-        list_remove(w->rest.at, &w->rest.len, one);
+    watcher_list_t *same = map_get(index, key);
+    list_remove(same->at, &same->len, one);
+    if (same->len == 0) {
+        map_remove(index, key);
+        vec_done(same);
+        free(same);
     }
     watcher_destroy(&one);
 }
@@ -112,9 +107,24 @@ bool watcher_has_work(const watcher_t *one) {
 }
 
 void watcher_make_dirty(watchers_t *w, watcher_t *one) {
-    if (one->dirty || one->is_converting || !watcher_has_work(one)) return;
+    if (one->dirty || one->rests || one->is_converting || !watcher_has_work(one)) return;
     one->dirty = true;
     vec_push(&w->dirty, one);
+}
+
+// Some times as long as it takes to send a chunk to each: that stays a small part of all work.
+int64_t watchers_rest_ms(const watchers_t *w) {
+    enum { WATCHERS_A_MS = 40, REST_MAX_MS = 100 };
+    size_t ms = 1 + (w->resting.len + w->dirty.len) / WATCHERS_A_MS;
+    return ms < REST_MAX_MS ? (int64_t)ms : REST_MAX_MS;
+}
+
+void watchers_wake(watchers_t *w) {
+    for (size_t i = 0; i < w->resting.len; i++) {
+        w->resting.at[i]->rests = false;
+        watcher_make_dirty(w, w->resting.at[i]);
+    }
+    w->resting.len = 0;
 }
 
 static bool may_concern(const watcher_t *one, const change_t *ch) {
@@ -157,20 +167,15 @@ err_t watcher_start_after(watchers_t *w, watcher_t *one, const cache_t *c, int64
     return ERR_OK;
 }
 
-static void offer_to(watchers_t *w, watcher_t *const *at, size_t len, const kind_t *stored,
-                     change_t *ch) {
-    for (size_t i = 0; i < len; i++)
-        if (at[i]->selection.stored == stored) enqueue(w, at[i], ch);
-}
-
 static void offer_index(watchers_t *w, const map_t *index, const char *key, const kind_t *stored,
                         change_t *ch) {
     const watcher_list_t *same = map_get(index, key);
-    if (same) offer_to(w, same->at, same->len, stored, ch);
+    for (size_t i = 0; same && i < same->len; i++)
+        if (same->at[i]->selection.stored == stored) enqueue(w, same->at[i], ch);
 }
 
 void watchers_offer(watchers_t *w, const kind_t *stored, change_t *ch) {
-    offer_to(w, w->rest.at, w->rest.len, stored, ch);
+    offer_index(w, &w->by_kind, stored->plural, stored, ch);
     offer_index(w, &w->by_name, (ch->now ? ch->now : ch->was)->name, stored, ch);
     const char *now = ch->now ? ch->now->indexed : NULL, *was = ch->was ? ch->was->indexed : NULL;
     if (now) offer_index(w, &w->by_index, now, stored, ch);
@@ -281,22 +286,24 @@ static void fill_changes(chunk_t *chunk, size_t budget, int64_t up_to) {
     if (one->queue.cap > 256) vec_done(&one->queue);
 }
 
-// Only a wish without selectors can share: its chunk is told by the changes in it.
+// Its chunk follows from its selection and the changes that wait.
 static bool can_share(const watcher_t *one) {
-    const selection_t *s = &one->selection;
-    return !selection_has_selectors(s) && !s->name && !s->indexed && one->initial.len == 0 &&
-           !one->mark_due;
+    return one->selection.key && one->initial.len == 0 && !one->mark_due;
 }
 
 static blob_t *take_shared(watchers_t *w, watcher_t *one) {
     if (!w->shared.blob || !can_share(one) || w->shared.asked != one->selection.asked ||
-        !streq(w->shared.prefix, one->selection.prefix) || one->queue_at == one->queue.len ||
+        !streq(w->shared.key, one->selection.key) || one->queue_at == one->queue.len ||
         one->queue.at[one->queue_at] != w->shared.first ||
         one->queue.at[one->queue.len - 1] != w->shared.last)
         return NULL;
     while (one->queue_at < one->queue.len) change_unref(&one->queue.at[one->queue_at++]);
     one->queue.len = one->queue_at = 0;
     one->sent = w->shared.last->revision;
+    if (++w->shared.takers >= WATCH_CROWD && !one->rests) {
+        one->rests = true;
+        vec_push(&w->resting, one);
+    }
     return blob_ref(w->shared.blob);
 }
 
@@ -304,7 +311,7 @@ static void share(watchers_t *w, const watcher_t *one, change_t *first, change_t
                   blob_t *blob) {
     forget_shared(w);
     w->shared.asked = one->selection.asked;
-    w->shared.prefix = str_dup(one->selection.prefix);
+    w->shared.key = str_dup(one->selection.key);
     w->shared.first = first;
     w->shared.last = last;
     w->shared.blob = blob_ref(blob);

@@ -8,6 +8,9 @@
 // chunk. A watcher that lets WATCHER_QUEUE_MAX changes pile up is given up: it resumes from the
 // revision it has seen.
 //
+// Where a crowd shares a chunk, most of it rests afterwards, until the shell wakes it. Changes that
+// come meanwhile then travel together, and writers do not wait behind a message to each watcher.
+//
 // Pure: the shell owns the streams and sends.
 #pragma once
 #include "actors/apiserver/selection.h"
@@ -17,6 +20,7 @@ enum {
     WATCHER_QUEUE_MAX = 4096, // changes not yet sent to one watcher
     WATCH_CHUNK_EVENTS_MAX = 500,
     WATCH_CHUNK_MAX_BYTES = 256 * 1024, // a chunk is closed by the event that reaches it
+    WATCH_CROWD = 32,                   // so many may share a chunk without a rest
 };
 
 typedef struct {
@@ -25,6 +29,7 @@ typedef struct {
     selection_t selection;
     bool bookmarks;
     bool dirty;            // stands in watchers_t.dirty
+    bool rests;            // stands in watchers_t.resting
     bool given_up;         // too slow: the shell ends its stream
     bool is_converting;    // a webhook is asked for what comes next
     cached_list_t initial; // still to be sent as ADDED
@@ -40,15 +45,18 @@ typedef struct {
 typedef struct {
     imap_t by_stream;
     VEC(watcher_t *) all;
-    map_t by_index;         // of those with a value of the indexed field: value -> list of watchers
-    map_t by_name;          // of those who watch one name: name -> list of watchers
-    VEC(watcher_t *) rest;  // all others: every change may concern them
+    // Each watcher stands in one list of one of these.
+    map_t by_index;         // value of the indexed field -> list of watchers
+    map_t by_name;          // name, of those who watch one object -> list of watchers
+    map_t by_kind;          // plural, of all others -> list of watchers
     VEC(watcher_t *) dirty; // something to send
-    struct {                // the last chunk made, for the next watcher with the same wish
+    VEC(watcher_t *) resting;
+    struct { // the last chunk made, for the next watcher with the same wish
         const kind_t *asked;
-        char *prefix;
+        char *key; // of the selection
         change_t *first, *last;
         blob_t *blob;
+        size_t takers;
     } shared;
 } watchers_t;
 
@@ -70,6 +78,8 @@ err_t watcher_start_after(watchers_t *w, watcher_t *one, const cache_t *c, int64
 // A change of `stored` happened: queue it for everybody whom it may concern.
 void watchers_offer(watchers_t *w, const kind_t *stored, change_t *ch);
 void watcher_make_dirty(watchers_t *w, watcher_t *one);
+int64_t watchers_rest_ms(const watchers_t *w); // of those that rest, and are about to
+void watchers_wake(watchers_t *w);             // all that rest
 bool watcher_has_work(const watcher_t *one);
 
 // Of the next `budget` objects to send, those that a webhook has to convert first (cached_blob):

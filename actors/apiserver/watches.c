@@ -170,6 +170,16 @@ void watches_flush(actor_t *me) {
         actor_timer(me, TAG_MARKS, s->args.bookmark_interval_ms);
         s->marks_are_set = true;
     }
+    if (s->watchers.resting.len > 0 && !s->wake_is_set) {
+        actor_timer(me, TAG_WAKE, watchers_rest_ms(&s->watchers));
+        s->wake_is_set = true;
+    }
+}
+
+void watches_wake(actor_t *me) {
+    server_t *s = actor_state(me);
+    s->wake_is_set = false;
+    watchers_wake(&s->watchers);
 }
 
 // Idle watchers are told how far they have come, so that they need not list again when this server

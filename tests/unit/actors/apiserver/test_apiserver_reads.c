@@ -306,6 +306,27 @@ Test(apiserver_reads, a_watcher_with_a_small_window_gets_everything_in_order)
     ASSERT_NO_LEAKS();
 }
 
+Test(apiserver_reads, every_watcher_of_a_crowd_gets_everything_in_order)
+{
+    enum { CROWD = 100, CHANGES = 12 };
+    api_rig_t *rig = rig_new(1);
+    rig_watcher_t *crowd[CROWD];
+    for (int i = 0; i < CROWD; i++) {
+        const char *name = arena_printf(&rig->arena, "w%d", i);
+        crowd[i] = rig_watch(rig, name, &(rig_watch_t){"v1", "ConfigMap"});
+        rig_seen(crowd[i]);
+    }
+    make_configs(rig, CHANGES);
+    rig_run(rig, 100);
+    text_t want = TEXT_HEAP;
+    for (int i = 0; i < CHANGES; i++) text_addf(&want, "ADDED default/c%02d\n", i);
+    for (int i = 0; i < CROWD; i++) cr_expect_str_eq(rig_seen(crowd[i]), text_str(&want));
+    text_done(&want);
+    rig_destroy(&rig);
+    for (int i = 0; i < CROWD; i++) rig_watcher_free(&crowd[i]);
+    ASSERT_NO_LEAKS();
+}
+
 // ---- killed -------------------------------------------------------------------------------------
 Test(apiserver_reads, killed_under_load_it_loses_nothing_and_watches_see_everything_once)
 {

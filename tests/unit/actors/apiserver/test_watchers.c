@@ -182,6 +182,70 @@ Test(watchers, equal_wishes_share_the_bytes)
     ASSERT_NO_LEAKS();
 }
 
+// Serves the dirty ones as the shell does, and counts the chunks that differ from the one before.
+static size_t serve(desk_t *d) {
+    size_t made = 0, looked_at;
+    blob_t *before = NULL;
+    for (size_t i = 0; i < d->watchers.dirty.len; i++) {
+        d->watchers.dirty.at[i]->dirty = false;
+        blob_t *chunk = watcher_fill(&d->watchers, d->watchers.dirty.at[i], 100, &looked_at);
+        made += chunk != before;
+        blob_unref(&before);
+        before = chunk;
+    }
+    blob_unref(&before);
+    d->watchers.dirty.len = 0;
+    return made;
+}
+
+Test(watchers, only_equal_selectors_share)
+{
+    static const struct {
+        const char *labels[2], *fields[2];
+        size_t chunks;
+    } rows[] = {
+        {{"l=x", "l=x"}, {"", ""}, 1},
+        {{"l=x", "l"}, {"", ""}, 2},
+        {{"", ""}, {"metadata.name=a", "metadata.name=a"}, 1},
+        {{"", ""}, {"metadata.name!=b", "metadata.name!=c"}, 2},
+        {{"metadata.name!=b", ""}, {"", "metadata.name!=b"}, 2},
+    };
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        desk_t d;
+        desk_init(&d);
+        for (size_t k = 0; k < 2; k++) {
+            watcher_t *one = watch_fields(&d, rows[i].labels[k], rows[i].fields[k]);
+            cr_assert_eq(watcher_start_after(&d.watchers, one, &d.cache, 1, false), ERR_OK);
+        }
+        change(&d, "a", "x");
+        cr_expect_eq(serve(&d), rows[i].chunks, "row %zu", i);
+        desk_done(&d);
+    }
+    ASSERT_NO_LEAKS();
+}
+
+Test(watchers, a_crowd_rests_and_then_gets_all_changes_in_one_chunk)
+{
+    desk_t d;
+    desk_init(&d);
+    for (size_t i = 0; i < WATCH_CROWD; i++) watch(&d, "", 1);
+    const watcher_t *leaves = watch(&d, "", 1);
+    watcher_t *last = watch(&d, "", 1);
+    change(&d, "a", "x");
+    cr_expect_eq(serve(&d), 1);
+    cr_expect(!watcher_has_work(last), "the first change is sent at once");
+    change(&d, "b", "x");
+    change(&d, "c", "x");
+    cr_expect_eq(d.watchers.dirty.len, WATCH_CROWD);
+    serve(&d);
+    watchers_remove(&d.watchers, leaves->stream);
+    watchers_wake(&d.watchers);
+    cr_assert_eq(d.watchers.dirty.len, 1);
+    cr_expect_str_eq(chunks(&d, last, 100), "+b@3 +c@4 | 4\n");
+    desk_done(&d);
+    ASSERT_NO_LEAKS();
+}
+
 Test(watchers, one_that_takes_nothing_is_given_up_and_the_others_go_on)
 {
     desk_t d;
