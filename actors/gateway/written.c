@@ -1,13 +1,16 @@
 // Two generations: what is asked for moves to the young one, the old one is dropped as a whole.
+// An entry is found by the hash of the whole object. Users can make objects with equal hashes, so
+// its identity is compared too, which the API server gives.
 #include "actors/gateway/written.h"
 #include "runtime/api/codec.h"
+#include "runtime/api/packed.h"
 #include "runtime/base/hash.h"
 
 typedef struct {
     const kind_t *kind;
     blob_t *json;
-    size_t packed_len;
-    uint8_t packed[];
+    size_t identity_len;
+    uint8_t identity[];
 } written_one_t;
 
 static void forget(written_one_t *one) {
@@ -39,28 +42,27 @@ void written_done(written_t *w) {
     blob_unref(&w->unkept);
 }
 
-static bool is_it(const written_one_t *one, const kind_t *k, bytes_t packed) {
-    return one && one->kind == k && one->packed_len == packed.len &&
-           memcmp(one->packed, packed.at, packed.len) == 0;
+static bool is_it(const written_one_t *one, const kind_t *k, bytes_t identity) {
+    return one && one->kind == k && bytes_eq((bytes_t){one->identity, one->identity_len}, identity);
 }
 
-static written_one_t *write_one(const kind_t *k, bytes_t packed) {
+static written_one_t *write_one(const kind_t *k, bytes_t packed, bytes_t identity) {
     arena_t arena = {0};
     text_t json = {.arena = &arena};
     written_one_t *one = NULL;
     const ProtobufCMessage *obj = msg_unpack_own(&arena, k->type, packed);
     if (obj) {
         json_write_msg(obj, &json);
-        one = mem_new(sizeof *one + packed.len);
-        *one = (written_one_t){k, blob_from(json.at, json.len), packed.len};
-        memcpy(one->packed, packed.at, packed.len);
+        one = mem_new(sizeof *one + identity.len);
+        *one = (written_one_t){k, blob_from(json.at, json.len), identity.len};
+        memcpy(one->identity, identity.at, identity.len);
     }
     arena_done(&arena);
     return one;
 }
 
 static size_t size_of(const written_one_t *one) {
-    return sizeof *one + one->packed_len + one->json->len;
+    return sizeof *one + one->identity_len + one->json->len;
 }
 
 static bool has_room(const written_t *w, const written_one_t *one, size_t max) {
@@ -75,15 +77,16 @@ static blob_t *keep(written_t *w, uint64_t hash, written_one_t *one) {
 
 blob_t *written_json(written_t *w, const kind_t *k, bytes_t packed, written_use_t use) {
     uint64_t hash = hash_object(packed.at, packed.len);
+    bytes_t identity = packed_identity(packed);
     written_one_t *one = imap_get(&w->young, hash);
-    if (is_it(one, k, packed)) return one->json;
+    if (is_it(one, k, identity)) return one->json;
     one = imap_get(&w->old, hash);
-    if (is_it(one, k, packed)) {
+    if (is_it(one, k, identity)) {
         imap_remove(&w->old, hash);
         w->old_bytes -= size_of(one);
         return keep(w, hash, one);
     }
-    one = write_one(k, packed);
+    one = write_one(k, packed, identity);
     if (!one) return NULL;
     if (use == WRITTEN_FOR_WATCH) {
         while (w->young_bytes + w->old_bytes && !has_room(w, one, WRITTEN_MAX_BYTES))

@@ -3,7 +3,8 @@
 
 enum {
     TAG_METADATA = 1 << 3 | 2, // field 1 of every kind
-    RESOURCE_VERSION = 6,      // of metadata
+    UID = 5,                   // of metadata
+    RESOURCE_VERSION = 6,
     TAG_RESOURCE_VERSION = RESOURCE_VERSION << 3 | 2,
     VARINT_MAX_BYTES = 10,
 };
@@ -53,6 +54,19 @@ bytes_t packed_at(bytes_t packed, uint32_t number) {
     while (packed_next(&packed, &field))
         if (field.number == number) return field.payload;
     return (bytes_t){0};
+}
+
+bytes_t packed_identity(bytes_t packed) {
+    bytes_t rest = packed;
+    packed_field_t field;
+    if (!packed.len || packed.at[0] != TAG_METADATA || !packed_next(&rest, &field)) return packed;
+    bool has_uid = false;
+    for (bytes_t fields = field.payload; packed_next(&fields, &field);) {
+        if (field.number == UID) has_uid = field.payload.len > 0;
+        if (field.number == RESOURCE_VERSION && has_uid && field.payload.len)
+            return (bytes_t){packed.at, (size_t)(field.end - packed.at)};
+    }
+    return packed;
 }
 
 static uint8_t *put(uint8_t *to, const uint8_t *from, size_t len) {

@@ -61,3 +61,25 @@ Test(written, events_displace_older_ones_and_time_removes_all)
     written_done(&w);
     ASSERT_NO_LEAKS();
 }
+
+// A watcher whose selector an object leaves gets its old state, with the revision of the change.
+Test(written, two_states_with_one_revision_are_kept_apart_and_only_as_json)
+{
+    arena_t arena = {0};
+    written_t w = {0};
+    ProtobufCMessage *obj = msg_new(&arena, pod_kind.type);
+    object_meta(&arena, obj)->uid = "u";
+    object_meta(&arena, obj)->resourceversion = "7";
+    size_t json_bytes = 0;
+    for (int state = 0; state < 2; state++) {
+        const char *text = arena_printf(&arena, "%-*d", NAME_BYTES, state);
+        object_set_annotation(&arena, obj, "a", text);
+        const blob_t *json = written_json(&w, &pod_kind, msg_pack(&arena, obj), WRITTEN_FOR_WATCH);
+        cr_expect_not_null(memmem(json->at, json->len, text, NAME_BYTES));
+        json_bytes += json->len;
+    }
+    cr_expect_lt(w.young_bytes, json_bytes + 1000);
+    written_done(&w);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}

@@ -29,6 +29,29 @@ Test(packed, a_revision_is_set_as_if_the_object_were_unpacked)
     ASSERT_NO_LEAKS();
 }
 
+Test(packed, an_identity_ends_behind_uid_and_revision_or_is_the_whole_object)
+{
+    static const struct {
+        const char *uid, *revision;
+        bool is_whole;
+    } rows[] = {{"u", "77", false}, {"", "77", true}, {"u", "", true}};
+    arena_t arena = {0};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        ProtobufCMessage *obj = msg_new(&arena, pod_kind.type);
+        object_meta(&arena, obj)->uid = rows[i].uid;
+        object_meta(&arena, obj)->resourceversion = rows[i].revision;
+        object_set_label(&arena, obj, "a", "b");
+        bytes_t packed = msg_pack(&arena, obj), identity = packed_identity(packed);
+        cr_expect_eq(identity.at, packed.at);
+        if (rows[i].is_whole)
+            cr_expect_eq(identity.len, packed.len, "row %zu", i);
+        else
+            cr_expect_arr_eq(identity.at + identity.len - 2, "77", 2);
+    }
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
 Test(packed, fields_are_found_by_number)
 {
     arena_t arena = {0};
