@@ -9,7 +9,7 @@ enum { SEEDS = 40, WITHIN_MS = 600 * 1000 };
 typedef struct {
     int verdicts, crashes;
     bool last_is_crash;
-} heard_t;
+} verdicts_heard_t;
 
 static void kill_a_child(void) {
     char pids[64] = "";
@@ -22,7 +22,7 @@ static void kill_a_child(void) {
 }
 
 static bool kill_at_first_verdict(void *arg, uint64_t seed, const verdict_t *verdict) {
-    heard_t *heard = arg;
+    verdicts_heard_t *heard = arg;
     if (!heard->verdicts++) kill_a_child();
     heard->last_is_crash = verdict->promise == SIMULATE_DIED;
     heard->crashes += heard->last_is_crash;
@@ -42,7 +42,7 @@ Test(simulate_jobs, a_crash_is_told_while_the_other_job_goes_on)
                                   .jobs = 2,
                                   .within_ms = WITHIN_MS,
                                   .at_least = SEEDS};
-    heard_t heard = {0};
+    verdicts_heard_t heard = {0};
     why_t why;
     cr_assert_eq(simulate_jobs(&jobs, kill_at_first_verdict, &heard, &why), ERR_OK, "%s", why.text);
     cr_assert_eq(heard.crashes, 1);
