@@ -112,7 +112,7 @@ void watcher_make_dirty(watchers_t *w, watcher_t *one) {
     vec_push(&w->dirty, one);
 }
 
-// Some times as long as it takes to send a chunk to each: that stays a small part of all work.
+// Several times as long as it takes to send a chunk to each, so that other work has time too.
 int64_t watchers_rest_ms(const watchers_t *w) {
     enum { WATCHERS_A_MS = 40, REST_MAX_MS = 100 };
     size_t ms = 1 + (w->resting.len + w->dirty.len) / WATCHERS_A_MS;
