@@ -13,7 +13,11 @@ recordings_serve '{role: informers, name: m1}' \
 
 compare behave > "$work/out"
 summary=$(tail -n 1 "$work/out")
-# A busy machine may be seen too early: only what differs twice counts.
+# A busy machine may be seen too early: only what differs twice counts. And some recordings have a pod's
+# status written before the controllers answer the step, as those of Kubernetes are slower. So the
+# second time ours are slowed down.
+"${TROUPE_BIN:-$here/build/release/bin}/troupectl" --socket "$work/run/troupe.sock" \
+    chaos delay controllers --delay 100ms --for 10m > /dev/null || exit 1
 differ=''
 mapfile -t names < <(awk '$1 == "FAILED" { print $2 }' "$work/out")
 for name in "${names[@]}"; do
