@@ -206,11 +206,19 @@ static err_t create_token_key(const char *dir, why_t *why) {
     return err;
 }
 
-// ca.key comes behind sa.key, which is looked for first (runtime/io/jwt.h).
+static bool exists(const char *dir, const char *name) {
+    char *path = str_printf("%s/%s", dir, name);
+    bool is_there = access(path, F_OK) == 0;
+    free(path);
+    return is_there;
+}
+
+// ca.key comes behind sa.key, which is looked for first (runtime/io/jwt.h). An sa.key that an
+// administrator has put there stays.
 static err_t create(const char *dir, why_t *why) {
     pki_subject_t subject = {.common_name = "troupe-ca"};
     pki_pair_t pair = {0};
-    err_t err = create_token_key(dir, why);
+    err_t err = exists(dir, "sa.key") ? ERR_OK : create_token_key(dir, why);
     if (err) return err;
     int code = make(&subject, PKI_CA_DAYS, NULL, NULL, &pair);
     if (code < 0) return tls_failed(why, code, "create the cluster's CA");
@@ -218,13 +226,6 @@ static err_t create(const char *dir, why_t *why) {
     if (!err) err = write_pem(dir, "ca.crt", 0644, pair.cert, why);
     pki_pair_done(&pair);
     return err;
-}
-
-static bool exists(const char *dir, const char *name) {
-    char *path = str_printf("%s/%s", dir, name);
-    bool is_there = access(path, F_OK) == 0;
-    free(path);
-    return is_there;
 }
 
 static int import(pki_ca_t *ca, const char *key_pem) {

@@ -26,7 +26,8 @@ recordings_serve() { # ACTOR…
     work=$(mktemp -d /tmp/troupe-recordings-XXXXXX)
     trap recordings_finish EXIT
     trap 'exit 130' INT TERM
-    mkdir "$work/data" "$work/run" "$work/config"
+    mkdir -p "$work/data/pki" "$work/run" "$work/config"
+    openssl genrsa -out "$work/data/pki/sa.key" 2048 2> /dev/null # as the recorded server had
     echo 'secret,root,0,"system:masters"' > "$work/tokens"
     port=$(python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])')
     for actor in "$@"; do more+="    - $actor"$'\n'; done
