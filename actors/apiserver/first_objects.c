@@ -4,7 +4,9 @@
 #include "actors/apiserver/server.h"
 #include "k8s/networking_v1.pb-c.h"
 #include "k8s/scheduling_v1.pb-c.h"
+#include "runtime/api/codec.h"
 #include "runtime/api/flowcontrol.h"
+#include "runtime/api/packed.h"
 
 static void on_told(actor_t *me, uint64_t arg, err_t err, const char *why, int64_t revision) {
     server_t *s = actor_state(me);
@@ -23,37 +25,41 @@ static const char *manager_of(const kind_t *k) {
                                    : "";
 }
 
+static Api__Resource resource_of(const kind_t *k, const char *name) {
+    Api__Resource resource = API__RESOURCE__INIT;
+    resource.group = k->group;
+    resource.version = k->version;
+    resource.plural = k->plural;
+    resource.name = name;
+    return resource;
+}
+
+static void ask_self(actor_t *me, const ProtobufCMessage *request) {
+    server_t *s = actor_state(me);
+    s->first_objects_pending++;
+    job_start(me, job_own(me, actor_address(me), request, &request_job, on_told, 0));
+}
+
 void first_object(actor_t *me, const kind_t *k, ProtobufCMessage *obj) {
     server_t *s = actor_state(me);
     arena_t *arena = actor_arena(me);
     const Meta__ObjectMeta *meta = object_meta_read(obj);
     if (cache_get(&s->cache, k, keys_path(arena, k, meta->namespace_, meta->name))) return;
     bytes_t packed = msg_pack(arena, obj);
-    Api__Resource resource = API__RESOURCE__INIT;
-    resource.group = k->group;
-    resource.version = k->version;
-    resource.plural = k->plural;
+    Api__Resource resource = resource_of(k, "");
     resource.namespace_ = or_empty(meta->namespace_);
     Api__Create create = API__CREATE__INIT;
     create.resource = &resource;
     create.object = (ProtobufCBinaryData){packed.len, (uint8_t *)packed.at};
     create.field_manager = manager_of(k);
-    job_t *job = job_own(me, actor_address(me), &create.base, &request_job, on_told, 0);
-    s->first_objects_pending++;
-    job_start(me, job);
+    ask_self(me, &create.base);
 }
 
 void first_object_drop(actor_t *me, const kind_t *k, const char *name) {
-    server_t *s = actor_state(me);
-    Api__Resource resource = API__RESOURCE__INIT;
-    resource.group = k->group;
-    resource.version = k->version;
-    resource.plural = k->plural;
-    resource.name = name;
+    Api__Resource resource = resource_of(k, name);
     Api__Delete ask = API__DELETE__INIT;
     ask.resource = &resource;
-    s->first_objects_pending++;
-    job_start(me, job_own(me, actor_address(me), &ask.base, &request_job, on_told, 0));
+    ask_self(me, &ask.base);
 }
 
 static void want_namespace(actor_t *me, const char *name) {
@@ -128,6 +134,43 @@ static void want_flow_control(actor_t *me, const kind_t *k) {
             first_object(me, k, flowcontrol_default(actor_arena(me), k, i));
 }
 
+static void apply_flow_status(actor_t *me, const char *name, const char *level) {
+    server_t *s = actor_state(me);
+    arena_t *arena = actor_arena(me);
+    Flowcontrol__FlowSchemaCondition *dangling =
+        flowcontrol_dangling(arena, level,
+                             cache_get(&s->cache, &prioritylevelconfiguration_kind, level) != NULL);
+    dangling->lasttransitiontime = time_new(arena, actor_wall_ms(me));
+    const kind_t *k = &flowschema_kind;
+    text_t json = {.arena = arena};
+    text_addf(&json, "{\"apiVersion\":\"%s\",\"kind\":\"%s\",\"status\":{\"conditions\":[",
+              kind_api_version(arena, k), k->name);
+    json_write_msg(&dangling->base, &json);
+    text_add(&json, "]}}");
+    Api__Resource resource = resource_of(k, name);
+    resource.subresource = "status";
+    Apply__Manifest apply = APPLY__MANIFEST__INIT;
+    apply.resource = &resource;
+    apply.json = (ProtobufCBinaryData){json.len, (uint8_t *)json.at};
+    apply.field_manager = "api-priority-and-fairness-config-consumer-v1";
+    apply.force = true;
+    ask_self(me, &apply.base);
+}
+
+// The first schemas have their condition when the API is ready. Later a controller keeps it right.
+static void want_flow_status(actor_t *me) {
+    enum { STATUS_FIELD = 3 };
+    const server_t *s = actor_state(me);
+    const char *name;
+    for (size_t i = 0; (name = flowcontrol_name(&flowschema_kind, i)); i++) {
+        const cached_t *cached = cache_get(&s->cache, &flowschema_kind, name);
+        if (!cached || packed_at(blob_bytes(cached->blob), STATUS_FIELD).len) continue;
+        const char *level = msg_text_at(actor_arena(me), cached_object(actor_arena(me), cached),
+                                        "spec.priorityLevelConfiguration.name");
+        apply_flow_status(me, name, or_empty(level));
+    }
+}
+
 // Runs again whenever one of them may be missing: what the API cannot do without comes back.
 void first_objects(actor_t *me) {
     static const char *const namespaces[] = {"default", "kube-node-lease", "kube-public",
@@ -140,6 +183,7 @@ void first_objects(actor_t *me) {
         want_service_range(me);
         want_flow_control(me, &prioritylevelconfiguration_kind);
         want_flow_control(me, &flowschema_kind);
+        want_flow_status(me);
         local_services(me);
         if (cache_get(&s->cache, &namespace_kind, "default")) want_kubernetes_service(me);
     }

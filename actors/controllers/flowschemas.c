@@ -1,7 +1,7 @@
 // flowschemas - says of each FlowSchema whether its priority level exists (condition Dangling). A
 // key is the schema's name.
 #include "actors/controllers/rows.h"
-#include "k8s/flowcontrol_v1.pb-c.h"
+#include "runtime/api/flowcontrol.h"
 
 typedef Flowcontrol__FlowSchema schema_object_t;
 typedef Flowcontrol__FlowSchemaCondition dangling_t;
@@ -34,20 +34,6 @@ static void start(controller_t *c) {
     informer_subscribe(controller_cache(c, LEVELS), on_level, c);
 }
 
-static dangling_t *condition_of(arena_t *arena, const char *level, bool exists) {
-    dangling_t *dangling =
-        MSG_NEW(arena, dangling_t, flowcontrol__flow_schema_condition__descriptor);
-    dangling->type = "Dangling";
-    dangling->status = exists ? "False" : "True";
-    dangling->reason = exists ? "Found" : "NotFound";
-    dangling->message =
-        arena_printf(arena,
-                     "This FlowSchema references the PriorityLevelConfiguration "
-                     "object named \"%s\" %s",
-                     level, exists ? "and it exists" : "but there is no such object");
-    return dangling;
-}
-
 // The status with this condition; NULL: it has it.
 static Flowcontrol__FlowSchemaStatus *status_with(arena_t *arena, const schema_object_t *schema,
                                                   dangling_t *wanted) {
@@ -75,7 +61,8 @@ static void sync(controller_t *c, const char *key) {
     if (!schema || object_meta_read(&schema->base)->deletiontimestamp) return;
     const char *level = level_of(schema);
     dangling_t *wanted =
-        condition_of(arena, level, informer_get(controller_cache(c, LEVELS), "", level) != NULL);
+        flowcontrol_dangling(arena, level,
+                             informer_get(controller_cache(c, LEVELS), "", level) != NULL);
     wanted->lasttransitiontime = time_new(arena, actor_wall_ms(controller_actor(c)));
     const Flowcontrol__FlowSchemaStatus *status = status_with(arena, schema, wanted);
     if (status) controller_write_status(c, SCHEMAS, &schema->base, &status->base);

@@ -239,3 +239,19 @@ const ProtobufCMessage *flowcontrol_mandatory(arena_t *arena, const kind_t *k, c
         if (streq(flowcontrol_name(k, i), name)) return flowcontrol_default(arena, k, i);
     return NULL;
 }
+
+Flowcontrol__FlowSchemaCondition *flowcontrol_dangling(arena_t *arena, const char *level,
+                                                       bool exists) {
+    Flowcontrol__FlowSchemaCondition *dangling =
+        MSG_NEW(arena, Flowcontrol__FlowSchemaCondition,
+                flowcontrol__flow_schema_condition__descriptor);
+    dangling->type = "Dangling";
+    dangling->status = exists ? "False" : "True";
+    dangling->reason = exists ? "Found" : "NotFound";
+    dangling->message =
+        arena_printf(arena,
+                     "This FlowSchema references the PriorityLevelConfiguration "
+                     "object named \"%s\" %s",
+                     level, exists ? "and it exists" : "but there is no such object");
+    return dangling;
+}
