@@ -51,7 +51,7 @@ bool own_same(deciding_t *d) {
     if (!managed_equal(old, meta)) return false;
     Meta__ManagedFieldsEntry **new = meta->managedfields;
     meta->managedfields = old->managedfields;
-    bool is_same = msg_equal(d->obj, d->old);
+    bool is_same = msg_identical(d->obj, d->old);
     if (!is_same) meta->managedfields = new;
     return is_same;
 }

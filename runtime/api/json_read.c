@@ -24,6 +24,7 @@ typedef struct path {
 typedef struct {
     arena_t *arena;
     read_errors_t *errors;
+    size_t joined; // entries that were copied, since their map was given again
     bool strict, no_memory;
 } read_t;
 
@@ -77,7 +78,7 @@ static void strict_error(read_t *r, const node_t *node, const char *what, const 
 
 static void value_error(read_t *r, const node_t *node, const path_t *path, const char *what) {
     if (is_full(r)) return;
-    const char *where = path_text(r, path, true);
+    const char *where = r->errors->words == READ_WORDS_WITH_FIELD ? path_text(r, path, true) : "";
     add_error(r, node, false, arena_printf(r->arena, "%s%s%s", where, *where ? ": " : "", what));
 }
 
@@ -108,10 +109,31 @@ static const char *json_type(read_t *r, const node_t *n) {
     return NAMES[n->type];
 }
 
+// `wanted` is a type of Go: "int32", "[]string", "v1.Container".
+static const char *converter_error(read_t *r, const node_t *node, const char *wanted) {
+    static const char *const NAMES[] = {"nil", "bool", "float64", "string", "slice", "map"};
+    int64_t number;
+    bool is_int = node_is_int(node, &number);
+    const char *given = is_int ? "int64" : NAMES[node->type];
+    if (has_prefix(wanted, "[]"))
+        return arena_printf(r->arena, "cannot restore slice from %s", given);
+    if (has_prefix(wanted, "map["))
+        return arena_printf(r->arena, "cannot restore map from %s", given);
+    if (strchr(wanted, '.')) return arena_printf(r->arena, "cannot restore struct from: %s", given);
+    bool is_close =
+        has_prefix(wanted, "int") ? node->type == NODE_NUMBER : is_int && streq(wanted, "string");
+    return is_close ? arena_printf(r->arena, "cannot convert %s to %s", given, wanted)
+                    : arena_printf(r->arena, "unrecognized type: %s", wanted);
+}
+
 // `owner` is the Go struct that the field belongs to.
 static void type_error(read_t *r, const node_t *node, const path_t *path, const char *owner,
                        const char *wanted) {
     if (is_full(r)) return;
+    if (r->errors->words == READ_WORDS_CONVERTER) {
+        add_error(r, node, false, converter_error(r, node, wanted));
+        return;
+    }
     const char *where = path_text(r, path, false);
     const char *given = json_type(r, node);
     if (node->type == NODE_NUMBER && !streq(wanted, "string") && !streq(wanted, "bool"))
@@ -134,11 +156,7 @@ static void read_time(read_t *r, ProtobufCMessage *msg, const node_t *node, cons
         return;
     }
     if (special_time_parse(node->text, node->text_len, &seconds, &nanos)) {
-        value_error(
-            r, node, path,
-            arena_printf(r->arena,
-                         "parsing time \"%s\" as \"2006-01-02T15:04:05Z07:00\": cannot parse",
-                         node->text));
+        value_error(r, node, path, special_time_error(r->arena, node->text));
         return;
     }
     // Time and MicroTime have the same fields; whole seconds and microseconds are what they keep.
@@ -174,12 +192,9 @@ static void read_quantity(read_t *r, ProtobufCMessage *msg, const node_t *node,
         r->no_memory = true;
         return;
     }
-    const char *canonical = quantity_canonical(r->arena, text);
-    if (!canonical)
-        value_error(r, node, path,
-                    "quantities must match the regular expression "
-                    "'^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'");
-    ((Resource__Quantity *)msg)->string = canonical;
+    const char *stored = quantity_stored(r->arena, text);
+    if (!stored) value_error(r, node, path, quantity_error(text));
+    ((Resource__Quantity *)msg)->string = stored;
 }
 
 static void read_int_or_string(read_t *r, ProtobufCMessage *msg, const node_t *node,
@@ -282,7 +297,8 @@ static void read_bytes(read_t *r, ProtobufCBinaryData *to, const node_t *node, c
     }
     size_t len;
     if (special_base64_parse(node->text, node->text_len, bytes, &len))
-        value_error(r, node, path, "illegal base64 data");
+        value_error(r, node, path,
+                    arena_printf(r->arena, "illegal base64 data at input byte %zu", len));
     else
         *to = (ProtobufCBinaryData){len, bytes};
 }
@@ -386,12 +402,16 @@ static void read_map(read_t *r, field_t *f, const api_type_t *type, ProtobufCMes
                    arena_printf(r->arena, "map[string]%s", go_type(r, value)));
         return;
     }
-    size_t len = node_len(node), i = 0;
-    ProtobufCMessage **entries = ARENA_ARRAY(r->arena, ProtobufCMessage *, len);
+    // A map that is given twice has the keys of both, as in Go.
+    size_t i = FIELD_IN(msg, f->quantifier_offset, size_t), len = i + node_len(node);
+    r->joined += i;
+    ProtobufCMessage **entries =
+        r->joined <= CODEC_NODES_MAX ? ARENA_ARRAY(r->arena, ProtobufCMessage *, len) : NULL;
     if (!entries) {
         r->no_memory = true;
         return;
     }
+    if (i) memcpy(entries, FIELD_IN(msg, f->offset, void *), i * sizeof *entries);
     for (const node_t *c = node->first; c; c = c->next, i++) {
         path_t entry = {path, c->key, 0, true};
         if (!(entries[i] = msg_new(r->arena, f->descriptor))) {

@@ -4,6 +4,13 @@
 #include "runtime/api/codec.h"
 #include "runtime/api/node.h"
 
+// Kubernetes has two readers, with their own words. Neither names the field of a malformed value.
+typedef enum {
+    READ_WORDS_WITH_FIELD, // the decoder's, and the field: "spec.hard.cpu: quantities must …"
+    READ_WORDS_DECODER,    // of bodies, merge patches and JSON patches
+    READ_WORDS_CONVERTER,  // of strategic merge patches
+} read_words_t;
+
 // What was wrong, in the order of the text. Errors of the two strict sorts (unknown and duplicate
 // fields) are collected only when `strict`; the others always.
 typedef struct {
@@ -13,6 +20,7 @@ typedef struct {
         const char *text; // as Kubernetes says it
     } at[CODEC_ERRORS_MAX];
     size_t len, skipped; // skipped: beyond the limit
+    read_words_t words;  // set by the caller
 } read_errors_t;
 
 // A map node -> a message in the arena. kind and apiVersion are passed over where Go has TypeMeta.

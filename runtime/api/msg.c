@@ -79,18 +79,6 @@ bool msg_scalar_is_set(const api_type_t *type, const ProtobufCMessage *msg, fiel
     return own_unset || !scalar_is_zero(f, at);
 }
 
-static bool msg_is_empty(const ProtobufCMessage *msg) {
-    const api_type_t *type = api_type_of(msg->descriptor);
-    for (unsigned i = 0; i < msg->descriptor->n_fields; i++) {
-        field_t *f = &msg->descriptor->fields[i];
-        if (!msg_field_is_set(type, msg, f)) continue;
-        bool plain = f->type == PROTOBUF_C_TYPE_MESSAGE && f->label != PROTOBUF_C_LABEL_REPEATED &&
-                     type && !(type->pointers >> i & 1);
-        if (!plain || !msg_is_empty(FIELD_IN(msg, f->offset, ProtobufCMessage *))) return false;
-    }
-    return true;
-}
-
 // ---- maps ---------------------------------------------------------------------------------------
 static const char *entry_key(const ProtobufCMessage *entry) {
     return or_empty(FIELD_IN(entry, entry->descriptor->fields[0].offset, char *));
@@ -101,7 +89,7 @@ static int entry_cmp(const void *a, const void *b) {
                   entry_key(*(ProtobufCMessage *const *)b));
 }
 
-static bool map_is_sorted(ProtobufCMessage *const *entries, size_t len) {
+bool msg_map_is_sorted(ProtobufCMessage *const *entries, size_t len) {
     for (size_t i = 1; i < len; i++)
         if (entry_cmp(&entries[i - 1], &entries[i]) >= 0) return false;
     return true;
@@ -122,7 +110,7 @@ static void merge_sort(ProtobufCMessage **entries, size_t len, ProtobufCMessage 
 
 size_t msg_map_sort(ProtobufCMessage **entries, size_t len) {
     if (len < 2 || entries[0]->descriptor->fields[0].type != PROTOBUF_C_TYPE_STRING) return len;
-    if (map_is_sorted(entries, len)) return len;
+    if (msg_map_is_sorted(entries, len)) return len;
     ProtobufCMessage **spare = mem_new(len * sizeof *spare);
     merge_sort(entries, len, spare);
     free(spare);
@@ -217,7 +205,7 @@ static void put_tag(packer_t *p, field_t *f, ProtobufCWireType wire) {
 static void put_list(packer_t *p, desc_t *owner, field_t *f, const void *list, size_t len) {
     size_t step = msg_element_size(f), before = p->len;
     if (len > 1 && f->type == PROTOBUF_C_TYPE_MESSAGE && msg_field_is_map(owner, f) &&
-        !map_is_sorted(list, len)) {
+        !msg_map_is_sorted(list, len)) {
         ProtobufCMessage **copy = mem_new(len * sizeof *copy);
         memcpy(copy, list, len * sizeof *copy);
         len = msg_map_sort(copy, len);
@@ -294,72 +282,4 @@ blob_t *msg_blob(const ProtobufCMessage *msg) {
     blob_t *blob = blob_new(p.len);
     bring(&p, msg, blob->at);
     return blob;
-}
-
-// ---- comparing ----------------------------------------------------------------------------------
-static bool value_equal(field_t *f, const void *a, const void *b) {
-    switch (f->type) {
-    case PROTOBUF_C_TYPE_STRING:
-        return streq(or_empty(*(char *const *)a), or_empty(*(char *const *)b));
-    case PROTOBUF_C_TYPE_BYTES: {
-        const ProtobufCBinaryData *x = a, *y = b;
-        return x->len == y->len && (x->len == 0 || memcmp(x->data, y->data, x->len) == 0);
-    }
-    case PROTOBUF_C_TYPE_MESSAGE:
-        return msg_equal(*(ProtobufCMessage *const *)a, *(ProtobufCMessage *const *)b);
-    case PROTOBUF_C_TYPE_BOOL:
-        return !*(const protobuf_c_boolean *)a == !*(const protobuf_c_boolean *)b;
-    case PROTOBUF_C_TYPE_DOUBLE: return *(const double *)a == *(const double *)b;
-    case PROTOBUF_C_TYPE_FLOAT: return *(const float *)a == *(const float *)b;
-    default: return memcmp(a, b, msg_element_size(f)) == 0;
-    }
-}
-
-static bool map_equal(ProtobufCMessage *const *a, ProtobufCMessage *const *b, size_t len) {
-    if (map_is_sorted(a, len) && map_is_sorted(b, len)) {
-        for (size_t i = 0; i < len; i++)
-            if (!msg_equal(a[i], b[i])) return false;
-        return true;
-    }
-    for (size_t i = 0; i < len; i++) { // built by hand, unsorted: short ones
-        size_t k = 0;
-        while (k < len && !msg_equal(a[i], b[k])) k++;
-        if (k == len) return false;
-    }
-    return true;
-}
-
-static bool list_equal(desc_t *owner, field_t *f, const ProtobufCMessage *a,
-                       const ProtobufCMessage *b) {
-    size_t len = FIELD_IN(a, f->quantifier_offset, size_t), step = msg_element_size(f);
-    if (len != FIELD_IN(b, f->quantifier_offset, size_t)) return false;
-    const char *x = FIELD_IN(a, f->offset, char *), *y = FIELD_IN(b, f->offset, char *);
-    if (len && msg_field_is_map(owner, f))
-        return map_equal((ProtobufCMessage *const *)x, (ProtobufCMessage *const *)y, len);
-    for (size_t i = 0; i < len; i++)
-        if (!value_equal(f, x + i * step, y + i * step)) return false;
-    return true;
-}
-
-static bool field_equal(const api_type_t *type, field_t *f, const ProtobufCMessage *a,
-                        const ProtobufCMessage *b) {
-    if (f->label == PROTOBUF_C_LABEL_REPEATED) return list_equal(a->descriptor, f, a, b);
-    bool in_a = msg_field_is_set(type, a, f), in_b = msg_field_is_set(type, b, f);
-    const void *x = (const char *)a + f->offset, *y = (const char *)b + f->offset;
-    if (in_a && in_b) return value_equal(f, x, y);
-    if (in_a == in_b) return true;
-    // One is unset: the same only as an empty struct that is no pointer in Go.
-    if (f->type != PROTOBUF_C_TYPE_MESSAGE || !type) return false;
-    if (type->pointers >> (f - a->descriptor->fields) & 1) return false;
-    return msg_is_empty(*(ProtobufCMessage *const *)(in_a ? x : y));
-}
-
-bool msg_equal(const ProtobufCMessage *a, const ProtobufCMessage *b) {
-    if (a == b) return true;
-    if (!a || !b) return msg_is_empty(a ? a : b);
-    if (a->descriptor != b->descriptor) return false;
-    const api_type_t *type = api_type_of(a->descriptor);
-    for (unsigned i = 0; i < a->descriptor->n_fields; i++)
-        if (!field_equal(type, &a->descriptor->fields[i], a, b)) return false;
-    return true;
 }

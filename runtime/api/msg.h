@@ -44,9 +44,11 @@ void *msg_dup(arena_t *arena, const ProtobufCMessage *msg) MUST_USE; // deep cop
 const void *msg_dup_shared(arena_t *arena, const ProtobufCMessage *msg,
                            const ProtobufCMessage *like) MUST_USE;
 
-// Equal as API objects: unset equals empty where facts say so; quantities by value are NOT
-// normalised (0.5 and 500m differ as text). A null is an absent message.
+// Equal as API objects: unset equals empty where facts say so, and 1Ki equals 1024. A null is an
+// absent message.
 bool msg_equal(const ProtobufCMessage *a, const ProtobufCMessage *b);
+// The same, but quantities are compared as texts: clients could not tell the two apart.
+bool msg_identical(const ProtobufCMessage *a, const ProtobufCMessage *b);
 
 // ---- fields by their JSON name ("spec.nodeName"), for selectors, printing, tests ------------------
 // The field's text form, or NULL when unset. Understands a dotted path, [0] indexes, and keys of

@@ -23,6 +23,7 @@ static inline bool msg_field_is_set(const api_type_t *type, const ProtobufCMessa
         return FIELD_IN(msg, f->offset, void *) != NULL;
     return msg_scalar_is_set(type, msg, f);
 }
+bool msg_map_is_sorted(ProtobufCMessage *const *entries, size_t len); // and no key stands twice
 // Sorts map entries by key, the last of equal keys stays; returns how many are left.
 size_t msg_map_sort(ProtobufCMessage **entries, size_t len);
 // Follows a row of the side table to the message that holds the field: through inlined messages,

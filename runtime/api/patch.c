@@ -37,9 +37,9 @@ static err_t parse_patch(arena_t *arena, bytes_t json, node_type_t type, const c
     return ERR_OK;
 }
 
-static err_t object_of(arena_t *arena, const kind_t *k, const node_t *tree,
+static err_t object_of(arena_t *arena, const kind_t *k, const node_t *tree, read_words_t words,
                        ProtobufCMessage **ret_obj, why_t *why) {
-    read_errors_t errors = {0};
+    read_errors_t errors = {.words = words};
     ProtobufCMessage *obj = json_read_kind(arena, k, tree, true, &errors);
     if (!obj) return no_memory(why);
     if (!errors.len) {
@@ -95,7 +95,7 @@ err_t patch_strategic(arena_t *arena, const kind_t *k, const ProtobufCMessage *o
     drop_identity(patch);
     schema_t schema = merge_schema(k);
     if ((err = patch_tree_strategic(arena, &schema, tree, patch, why))) return err;
-    return object_of(arena, k, tree, ret_obj, why);
+    return object_of(arena, k, tree, READ_WORDS_CONVERTER, ret_obj, why);
 }
 
 err_t patch_merge(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj, bytes_t patch_json,
@@ -107,7 +107,7 @@ err_t patch_merge(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj, 
     tree = object_tree(arena, k, obj);
     drop_identity(patch);
     patch_tree_merge(arena, tree, patch);
-    return object_of(arena, k, tree, ret_obj, why);
+    return object_of(arena, k, tree, READ_WORDS_DECODER, ret_obj, why);
 }
 
 err_t patch_json(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj, bytes_t patch_json,
@@ -118,7 +118,7 @@ err_t patch_json(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj, b
     tree = object_tree(arena, k, obj);
     if ((err = patch_tree_json(arena, &tree, patch, why))) return err;
     if (tree->type == NODE_MAP && (err = check_identity(arena, k, tree, why))) return err;
-    return object_of(arena, k, tree, ret_obj, why);
+    return object_of(arena, k, tree, READ_WORDS_DECODER, ret_obj, why);
 }
 
 // ---- apply --------------------------------------------------------------------------------------
@@ -155,5 +155,5 @@ err_t patch_apply(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj, 
     if ((err = patch_tree_apply(arena, &schema, tree, last, wanted, why))) return err;
     node_t *annotations = map_inside(arena, map_inside(arena, tree, "metadata"), "annotations");
     node_put(arena, annotations, LAST_APPLIED_ANNOTATION, node_str(arena, annotation));
-    return object_of(arena, k, tree, ret_obj, why);
+    return object_of(arena, k, tree, READ_WORDS_WITH_FIELD, ret_obj, why);
 }

@@ -122,11 +122,16 @@ void items_order(arena_t *arena, items_t *merged, const items_t *wanted, const i
     bool *taken = ARENA_ARRAY(arena, bool, merged->len);
     chains_t left = items_chain(arena, merged, ids), stood = items_chain(arena, live, ids);
     size_t at, n = 0;
-    for (size_t w = 0; w < wanted->len; w++)
-        if (chain_take(&left, wanted->ids[w], &at)) {
-            items_add(&named, merged->nodes[at], merged->ids[at]);
+    chains_t unread = items_chain(arena, wanted, ids);
+    for (size_t w = 0; w < wanted->len; w++) {
+        size_t id = wanted->ids[w];
+        // Items with one key, such as a port for TCP and UDP, follow the last that names the key.
+        bool is_last = chain_take(&unread, id, &at) && !unread.first[id];
+        for (bool more = true; more && chain_take(&left, id, &at); more = is_last) {
+            items_add(&named, merged->nodes[at], id);
             taken[at] = true;
         }
+    }
     for (size_t i = 0; i < merged->len; i++) {
         if (taken[i]) continue;
         // In front of another item come the named ones, up to the first that stood behind it.

@@ -201,3 +201,34 @@ const char *quantity_canonical(arena_t *arena, const char *like) {
         return print_binary(arena, negative, nano / NANO);
     return print_decimal(arena, negative, nano, format);
 }
+
+// Go's quick check: the digits fit into 64 bits, and do not look as if a larger unit would do.
+static bool looks_canonical(const char *text) {
+    enum { DECIMAL_DIGITS_MAX = 18, BINARY_DIGITS_MAX = 14 };
+    number_t n = {0};
+    format_t format;
+    int exponent;
+    const char *suffix = read_number(text, &n);
+    if (!suffix || !read_suffix(suffix, &format, &exponent) || n.digits <= n.fraction) return false;
+    if (format == FORMAT_BINARY)
+        return !n.fraction && n.digits + exponent * 3 / 10 <= BINARY_DIGITS_MAX && n.mantissa % 8;
+    int scale = exponent - n.fraction;
+    return n.digits <= DECIMAL_DIGITS_MAX && scale >= -NANO_DIGITS && scale <= DECIMAL_DIGITS_MAX &&
+           scale % 3 == 0 && n.mantissa % 1000;
+}
+
+const char *quantity_stored(arena_t *arena, const char *text) {
+    return looks_canonical(text) ? text : quantity_canonical(arena, text);
+}
+
+const char *quantity_error(const char *malformed) {
+    const char *at = read_number(malformed, &(number_t){0});
+    if (at) {
+        at += strspn(at, "eEinumkKMGTP");
+        at += *at == '+' || *at == '-';
+        at += strspn(at, "0123456789");
+    }
+    return at && !*at ? "unable to parse quantity's suffix"
+                      : "quantities must match the regular expression "
+                        "'^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
+}

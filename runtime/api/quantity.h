@@ -15,3 +15,7 @@ int64_t quantity_value(quantity_t q); // rounded up, saturating: memory, counts
 // Canonical text in the format (decimal, binary, exponent) that `like` was written in, as Go's
 // resource.Quantity prints it: "0.5" -> "500m", "1024Mi" -> "1Gi". NULL: malformed.
 const char *quantity_canonical(arena_t *arena, const char *like);
+// What Kubernetes stores for a text: the canonical one, or the text itself where a quick check
+// takes it for canonical ("1.500", "+1", "1E3"). NULL: malformed.
+const char *quantity_stored(arena_t *arena, const char *text);
+const char *quantity_error(const char *malformed); // in Kubernetes' words

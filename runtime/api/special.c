@@ -65,6 +65,9 @@ size_t special_time_print(int64_t seconds, int32_t nanos, int digits, char out[S
 
 typedef struct {
     const char *at, *end;
+    // After a failure, one of them: the part of Go's layout that `at` is not; the number that is
+    // too large or too small.
+    const char *wanted, *out_of_range;
 } cursor_t;
 
 static bool take_char(cursor_t *c, char wanted) {
@@ -73,14 +76,26 @@ static bool take_char(cursor_t *c, char wanted) {
     return true;
 }
 
-static bool take_number(cursor_t *c, int width, unsigned least, unsigned most, unsigned *ret_v) {
-    unsigned v = 0;
-    for (int i = 0; i < width; i++) {
-        if (c->at == c->end || *c->at < '0' || *c->at > '9') return false;
-        v = v * 10 + (unsigned)(*c->at++ - '0');
+static bool take_sign(cursor_t *c, const char *sign) {
+    c->wanted = sign;
+    return take_char(c, *sign);
+}
+
+// As many digits as the layout has letters.
+static bool take_number(cursor_t *c, const char *layout, unsigned *ret_v) {
+    const char *at = c->at;
+    c->wanted = layout;
+    for (*ret_v = 0; *layout; layout++) {
+        if (at == c->end || *at < '0' || *at > '9') return false;
+        *ret_v = *ret_v * 10 + (unsigned)(*at++ - '0');
     }
-    *ret_v = v;
-    return v >= least && v <= most;
+    c->at = at;
+    return true;
+}
+
+static bool is_in_range(cursor_t *c, const char *name, unsigned v, unsigned least, unsigned most) {
+    c->out_of_range = v < least || v > most ? name : NULL;
+    return !c->out_of_range;
 }
 
 static bool take_fraction(cursor_t *c, int32_t *ret_nanos) {
@@ -96,13 +111,17 @@ static bool take_fraction(cursor_t *c, int32_t *ret_nanos) {
 static bool take_offset(cursor_t *c, int64_t *ret_seconds) {
     *ret_seconds = 0;
     if (take_char(c, 'Z')) return true;
-    int sign = take_char(c, '+') ? 1 : take_char(c, '-') ? -1 : 0;
+    cursor_t rest = *c;
+    c->wanted = "Z07:00";
+    int sign = take_char(&rest, '+') ? 1 : take_char(&rest, '-') ? -1 : 0;
     unsigned hours, minutes;
-    if (!sign || !take_number(c, 2, 0, 23, &hours) || !take_char(c, ':') ||
-        !take_number(c, 2, 0, 59, &minutes))
+    if (!sign || !take_number(&rest, "07", &hours) || !take_char(&rest, ':') ||
+        !take_number(&rest, "00", &minutes))
         return false;
+    c->at = rest.at;
     *ret_seconds = sign * (int64_t)(hours * 3600 + minutes * 60);
-    return true;
+    return is_in_range(c, "time zone offset hour", hours, 0, 23) &&
+           is_in_range(c, "time zone offset minute", minutes, 0, 59);
 }
 
 static unsigned days_of_month(unsigned year, unsigned month) {
@@ -111,23 +130,45 @@ static unsigned days_of_month(unsigned year, unsigned month) {
     return DAYS[month - 1] + (month == 2 && leap);
 }
 
-err_t special_time_parse(const char *text, size_t len, int64_t *ret_seconds, int32_t *ret_nanos) {
-    cursor_t c = {text, text + len};
+static bool take_time(cursor_t *c, int64_t *ret_seconds, int32_t *ret_nanos) {
     unsigned year, month, day, hour, minute, second;
     int32_t nanos;
     int64_t offset;
-    bool good = take_number(&c, 4, 0, 9999, &year) && take_char(&c, '-') &&
-                take_number(&c, 2, 1, 12, &month) && take_char(&c, '-') &&
-                take_number(&c, 2, 1, 31, &day) && day <= days_of_month(year, month) &&
-                take_char(&c, 'T') && take_number(&c, 2, 0, 23, &hour) && take_char(&c, ':') &&
-                take_number(&c, 2, 0, 59, &minute) && take_char(&c, ':') &&
-                take_number(&c, 2, 0, 59, &second) && take_fraction(&c, &nanos) &&
-                take_offset(&c, &offset) && c.at == c.end;
-    if (!good) return ERR_MALFORMED;
+    bool has_date = take_number(c, "2006", &year) && take_sign(c, "-") &&
+                    take_number(c, "01", &month) && is_in_range(c, "month", month, 1, 12) &&
+                    take_sign(c, "-") && take_number(c, "02", &day) &&
+                    is_in_range(c, "day", day, 1, days_of_month(year, month));
+    bool has_clock = has_date && take_sign(c, "T") && take_number(c, "15", &hour) &&
+                     is_in_range(c, "hour", hour, 0, 23) && take_sign(c, ":") &&
+                     take_number(c, "04", &minute) && is_in_range(c, "minute", minute, 0, 59) &&
+                     take_sign(c, ":") && take_number(c, "05", &second) &&
+                     is_in_range(c, "second", second, 0, 59);
+    if (!has_clock || !take_fraction(c, &nanos) || !take_offset(c, &offset)) return false;
+    c->wanted = NULL;
+    if (c->at != c->end) return false;
     *ret_seconds = days_from_civil(year, month, day) * SECONDS_PER_DAY + hour * 3600 + minute * 60 +
                    second - offset;
     *ret_nanos = nanos;
-    return ERR_OK;
+    return true;
+}
+
+err_t special_time_parse(const char *text, size_t len, int64_t *ret_seconds, int32_t *ret_nanos) {
+    cursor_t c = {.at = text, .end = text + len};
+    return take_time(&c, ret_seconds, ret_nanos) ? ERR_OK : ERR_MALFORMED;
+}
+
+const char *special_time_error(arena_t *arena, const char *malformed) {
+    cursor_t c = {.at = malformed, .end = malformed + strlen(malformed)};
+    take_time(&c, &(int64_t){0}, &(int32_t){0});
+    if (c.out_of_range)
+        return arena_printf(arena, "parsing time \"%s\": %s out of range", malformed,
+                            c.out_of_range);
+    if (!c.wanted)
+        return arena_printf(arena, "parsing time \"%s\": extra text: \"%s\"", malformed, c.at);
+    return arena_printf(arena,
+                        "parsing time \"%s\" as \"2006-01-02T15:04:05Z07:00\": cannot parse \"%s\" "
+                        "as \"%s\"",
+                        malformed, c.at, c.wanted);
 }
 
 // ---- duration -----------------------------------------------------------------------------------
@@ -210,7 +251,7 @@ static bool take_amount(cursor_t *c, int64_t *ret_nanos) {
 }
 
 err_t special_duration_parse(const char *text, size_t len, int64_t *ret_nanos) {
-    cursor_t c = {text, text + len};
+    cursor_t c = {.at = text, .end = text + len};
     bool negative = take_char(&c, '-');
     if (!negative) take_char(&c, '+');
     if (c.end - c.at == 1 && *c.at == '0') return *ret_nanos = 0, ERR_OK;
@@ -247,17 +288,30 @@ static int base64_value(char c) {
     return c == '+' ? 62 : c == '/' ? 63 : -1;
 }
 
+// Go ignores the ends of lines.
+static size_t skip_line_ends(const char *text, size_t len, size_t at) {
+    while (at < len && (text[at] == '\n' || text[at] == '\r')) at++;
+    return at;
+}
+
+// What follows the last letter at `at`, with `rest` letters in the last group of four. Returns the
+// place that Go reports as wrong; SIZE_MAX: none.
+static size_t wrong_padding(const char *text, size_t len, size_t at, size_t rest) {
+    if (at == len) return rest ? len - rest : SIZE_MAX;
+    if (text[at] != '=' || rest < 2) return at;
+    at = skip_line_ends(text, len, at + 1);
+    if (rest == 2 && at == len) return len;
+    if (rest == 2 && text[at] != '=') return at - 1;
+    if (rest == 2) at = skip_line_ends(text, len, at + 1);
+    return at < len ? at : SIZE_MAX;
+}
+
 err_t special_base64_parse(const char *text, size_t len, uint8_t *out, size_t *ret_len) {
-    size_t done = 0, letters = 0, pads = 0;
+    size_t done = 0, letters = 0, at = 0;
     uint32_t bits = 0;
-    for (size_t i = 0; i < len; i++) {
-        if (text[i] == '\n' || text[i] == '\r') continue; // as Go does
-        if (text[i] == '=') {
-            if (++pads > 2) return ERR_MALFORMED;
-            continue;
-        }
-        int v = base64_value(text[i]);
-        if (v < 0 || pads) return ERR_MALFORMED;
+    for (; (at = skip_line_ends(text, len, at)) < len; at++) {
+        int v = base64_value(text[at]);
+        if (v < 0) break;
         bits = bits << 6 | (uint32_t)v;
         if (++letters % 4 == 0) {
             out[done++] = (uint8_t)(bits >> 16);
@@ -265,7 +319,8 @@ err_t special_base64_parse(const char *text, size_t len, uint8_t *out, size_t *r
             out[done++] = (uint8_t)bits;
         }
     }
-    if ((letters + pads) % 4 != 0 || letters % 4 == 1) return ERR_MALFORMED;
+    *ret_len = wrong_padding(text, len, at, letters % 4);
+    if (*ret_len != SIZE_MAX) return ERR_MALFORMED;
     if (letters % 4 == 2) out[done++] = (uint8_t)(bits >> 4);
     if (letters % 4 == 3) out[done++] = (uint8_t)(bits >> 10), out[done++] = (uint8_t)(bits >> 2);
     *ret_len = done;

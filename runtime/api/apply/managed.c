@@ -202,7 +202,7 @@ static void drop_equal(ProtobufCMessage *a, ProtobufCMessage *b) {
         if (f->type != PROTOBUF_C_TYPE_MESSAGE || f->label == PROTOBUF_C_LABEL_REPEATED) continue;
         const ProtobufCMessage **x = &FIELD_AT(a, f->offset, const ProtobufCMessage *),
                                **y = &FIELD_AT(b, f->offset, const ProtobufCMessage *);
-        if (*x && *y && msg_equal(*x, *y)) *x = *y = NULL;
+        if (*x && *y && msg_identical(*x, *y)) *x = *y = NULL;
     }
 }
 

@@ -32,14 +32,15 @@ static const expr_t *fail_at(parser_t *p, const token_t *token, const char *what
     return NULL;
 }
 
-static const expr_t *fail(parser_t *p) {
+static const expr_t *fail_with(parser_t *p, const char *advice) {
     if (p->at.kind == TOKEN_BAD) return fail_at(p, &p->at, p->at.value.text);
-    const char *what = p->at.kind == TOKEN_END
-                           ? "Syntax error: mismatched input '<EOF>'"
-                           : arena_printf(p->arena, "Syntax error: mismatched input '%.*s'",
-                                          (int)p->at.len, p->at.at);
-    return fail_at(p, &p->at, what);
+    const char *input =
+        p->at.kind == TOKEN_END ? "<EOF>" : arena_strndup(p->arena, p->at.at, p->at.len);
+    return fail_at(p, &p->at,
+                   arena_printf(p->arena, "Syntax error: mismatched input '%s'%s", input, advice));
 }
+
+static const expr_t *fail(parser_t *p) { return fail_with(p, ""); }
 
 // ---- tokens -------------------------------------------------------------------------------------
 static void next(parser_t *p) { p->at = lexer_next(&p->lexer); }
@@ -327,7 +328,8 @@ static const expr_t *parse_primary(parser_t *p) {
     }
     if (take(p, "[")) return parse_args(p, &parts, "]") ? with_args(p, EXPR_LIST, &parts) : NULL;
     if (take(p, "{")) return parse_map(p);
-    return fail(p);
+    return fail_with(p, " expecting {'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', "
+                        "NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}");
 }
 
 static const expr_t *parse_field(parser_t *p, const expr_t *target) {

@@ -167,7 +167,8 @@ Test(codec, says_what_is_wrong_and_where)
                  "Pod: spec.containers[0].resources.limits.cpu: quantities must match the regular "
                  "expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'");
     expect_error("{\"kind\":\"Secret\",\"apiVersion\":\"v1\",\"data\":{\"a\":\"%%\"}}", false,
-                 "Secret in version \"v1\" " AS "Secret: data.a: illegal base64 data");
+                 "Secret in version \"v1\" " AS
+                 "Secret: data.a: illegal base64 data at input byte 0");
     expect_error("{\"kind\":\"Nope\",\"apiVersion\":\"v9\"}", true,
                  "no matches for kind \"Nope\" in version \"v9\"");
     expect_error("{\"apiVersion\":\"v1\"}", true, "Object 'Kind' is missing");
@@ -701,5 +702,47 @@ Test(codec, items_of_another_kind_are_no_objects)
     cr_assert_eq(found.len, 1);
     cr_expect_eq(found.at[0].line, 6);
     arena_done(&a);
+    ASSERT_NO_LEAKS();
+}
+
+static ProtobufCMessage *read_as(arena_t *arena, const kind_t *k, const char *json) {
+    void *obj;
+    why_t why = {0};
+    cr_assert_eq(json_read_msg(arena, k->type, json, strlen(json), false, &obj, &why), ERR_OK, "%s",
+                 why.text);
+    return obj;
+}
+
+// A manifest that is applied again starts no rollout, however an older version stored its amounts.
+Test(codec, quantities_are_equal_by_value_and_identical_by_text)
+{
+    arena_t arena = {0};
+    const char *const form = "{\"spec\":{\"hard\":{\"cpu\":\"%s\"}}}", *const amounts[] = {"1.125",
+                                                                                           "1125m",
+                                                                                           "1126m"};
+    const ProtobufCMessage *quotas[LENGTH_OF(amounts)];
+    for (size_t i = 0; i < LENGTH_OF(amounts); i++)
+        quotas[i] = read_as(&arena, &resourcequota_kind, arena_printf(&arena, form, amounts[i]));
+    cr_expect(msg_equal(quotas[0], quotas[1]));
+    cr_expect(!msg_identical(quotas[0], quotas[1]));
+    cr_expect(!msg_equal(quotas[0], quotas[2]));
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(codec, a_map_that_stands_twice_is_joined_but_not_without_end)
+{
+    arena_t arena = {0};
+    cr_expect(
+        msg_identical(read_as(&arena, &configmap_kind,
+                              "{\"data\":{\"a\":\"1\",\"b\":\"1\"},\"data\":{\"b\":\"2\"}}"),
+                      read_as(&arena, &configmap_kind, "{\"data\":{\"a\":\"1\",\"b\":\"2\"}}")));
+    text_t json = {.arena = &arena};
+    for (int i = 0; i < 1000; i++) text_addf(&json, "%c\"data\":{\"%d\":\"\"}", i ? ',' : '{', i);
+    text_addc(&json, '}');
+    void *obj;
+    cr_expect_eq(json_read_msg(&arena, configmap_kind.type, json.at, json.len, false, &obj, NULL),
+                 ERR_TOO_LARGE);
+    arena_done(&arena);
     ASSERT_NO_LEAKS();
 }

@@ -111,3 +111,20 @@ Test(quantity, is_a_number_of_milli_and_of_whole_units)
     cr_assert_eq(quantity_cmp(half, milli), 0);
     ASSERT_NO_LEAKS();
 }
+
+// As a Kubernetes 1.34 server answers.
+Test(quantity, a_text_that_looks_canonical_is_stored_as_it_is)
+{
+    static const char *const ROWS[][2] = {{"1.125", "1.125"}, {"1.500", "1.500"}, {"+1Ki", "+1Ki"},
+                                          {"1E3", "1E3"},     {"007", "007"},     {"0.125", "125m"},
+                                          {"1.5", "1500m"},   {"1000m", "1"},     {"1024Mi", "1Gi"},
+                                          {"1.5Gi", "1536Mi"}};
+    arena_t arena = {0};
+    for (size_t i = 0; i < LENGTH_OF(ROWS); i++)
+        cr_expect_str_eq(quantity_stored(&arena, ROWS[i][0]), ROWS[i][1]);
+    cr_expect_null(quantity_stored(&arena, "1K"));
+    cr_expect_str_eq(quantity_error("1K"), "unable to parse quantity's suffix");
+    cr_expect(has_prefix(quantity_error("1KB"), "quantities must match"));
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}

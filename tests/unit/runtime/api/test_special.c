@@ -150,3 +150,37 @@ Test(special, base64_is_the_standard_one_with_padding)
     cr_expect_eq(back, 3);
     ASSERT_NO_LEAKS();
 }
+
+// The texts are those of a Kubernetes 1.34 server.
+Test(special, errors_of_times_and_base64_have_the_words_of_go)
+{
+#define LAYOUT " as \"2006-01-02T15:04:05Z07:00\": cannot parse "
+    static const char *const TIMES[][2] = {
+        {"", LAYOUT "\"\" as \"2006\""},
+        {"2020-1-01T00:00:00Z", LAYOUT "\"1-01T00:00:00Z\" as \"01\""},
+        {"2020-01-01 00:00:00Z", LAYOUT "\" 00:00:00Z\" as \"T\""},
+        {"2020-01-01T00:00:00.5", LAYOUT "\"\" as \"Z07:00\""},
+        {"2020-01-01T00:00:00+0100", LAYOUT "\"+0100\" as \"Z07:00\""},
+        {"2020-02-30T00:00:00Z", ": day out of range"},
+        {"2020-01-01T00:00:00+01:61", ": time zone offset minute out of range"},
+        {"2020-01-01T00:00:00Zx", ": extra text: \"x\""},
+    };
+    static const struct {
+        const char *text;
+        size_t place;
+    } LETTERS[] = {{"***", 0},   {"eA", 0},    {"eA=", 3},  {"eA=x", 2},     {"eA==x", 4},
+                   {"YWJjZ", 4}, {"YW Jj", 2}, {"e===", 1}, {"YWJj\nZA", 5}, {"YWJjZGU==", 8}};
+    arena_t arena = {0};
+    for (size_t i = 0; i < LENGTH_OF(TIMES); i++)
+        cr_expect_str_eq(special_time_error(&arena, TIMES[i][0]),
+                         arena_printf(&arena, "parsing time \"%s\"%s", TIMES[i][0], TIMES[i][1]));
+    for (size_t i = 0; i < LENGTH_OF(LETTERS); i++) {
+        uint8_t plain[16];
+        size_t place;
+        const char *text = LETTERS[i].text;
+        cr_expect_eq(special_base64_parse(text, strlen(text), plain, &place), ERR_MALFORMED);
+        cr_expect_eq(place, LETTERS[i].place, "%s: %zu", text, place);
+    }
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
