@@ -1,8 +1,10 @@
 #include "actors/gateway/answer.h"
+#include "actors/gateway/zeros.h"
 #include "k8s/core_v1.pb-c.h"
 #include "k8s/runtime.pb-c.h"
 #include "runtime/api/codec.h"
 #include "runtime/api/custom.h"
+#include "runtime/api/kinds/kind.h"
 #include "runtime/api/node.h"
 #include "runtime/api/special.h"
 
@@ -14,6 +16,20 @@ static const kind_t *kind_of_object(const form_t *form, const Api__Object *objec
 #define META_VERSION "meta.k8s.io/v1"
 static const char *meta_version(const form_t *form) {
     return form->media.is_beta ? META_VERSION "beta1" : META_VERSION;
+}
+
+Meta__Status *answer_check_shape(arena_t *arena, const form_t *form, const translated_t *request) {
+    bool is_list = request->answer == ANSWER_LIST;
+    bool is_read = is_list || (request->answer == ANSWER_OBJECT && streq(request->verb, "get"));
+    if (form->media.shape != SHAPE_METADATA || !is_read || is_list == form->media.is_list)
+        return NULL;
+    const char *type = arena_printf(arena, "*%s.%s%s", translate_package(arena, request->kind),
+                                    request->kind->name, is_list ? "List" : "");
+    return status_new(arena, 406, "NotAcceptable",
+                      arena_printf(arena,
+                                   "you requested PartialObjectMetadata%s, but the requested "
+                                   "object is %sa list (%s)",
+                                   is_list ? "" : "List", is_list ? "" : "not ", type));
 }
 
 // ---- protobuf -----------------------------------------------------------------------------------
@@ -41,10 +57,17 @@ static void begin_unknown(arena_t *arena, const char *api_version, const char *k
     begin_field(out, 2, raw_len);
 }
 
+// Its last fields, contentEncoding and contentType, are empty.
+static void end_unknown(text_t *out) {
+    begin_field(out, 3, 0);
+    begin_field(out, 4, 0);
+}
+
 static void add_unknown(arena_t *arena, const char *api_version, const char *kind, bytes_t raw,
                         text_t *out) {
     begin_unknown(arena, api_version, kind, raw.len, out);
     text_addn(out, raw.at, raw.len);
+    end_unknown(out);
 }
 
 static bytes_t bytes_in(ProtobufCBinaryData data) { return (bytes_t){data.data, data.len}; }
@@ -53,10 +76,16 @@ static bytes_t bytes_of(const text_t *text) {
     return (bytes_t){(const uint8_t *)text_str(text), text->len};
 }
 
+static bytes_t pack_with_zeros(arena_t *arena, const ProtobufCMessage *msg) {
+    text_t out = {.arena = arena};
+    bool is_read = zeros_fill(msg->descriptor, msg_pack(arena, msg), &out);
+    assert(is_read);
+    return bytes_of(&out);
+}
+
 // ---- objects that others were sent ---------------------------------------------------------------
 static bool is_written_once(const form_t *form, const kind_t *k) {
-    bool is_json = form->media.type != MEDIA_PROTOBUF && form->media.shape == SHAPE_OBJECT;
-    return form->written && is_json && !kind_is_custom(k);
+    return form->written && form->media.shape == SHAPE_OBJECT && !kind_is_custom(k);
 }
 
 // As json_write_object does, from what json_write_msg wrote.
@@ -70,10 +99,19 @@ static void add_known(const kind_t *k, bytes_t json, text_t *out) {
 }
 
 // ---- one object ---------------------------------------------------------------------------------
-static void add_metadata(const form_t *form, const ProtobufCMessage *obj, text_t *out) {
+// Changes `obj`. Kubernetes takes the metadata from its internal form of an object, where the
+// number of a DaemonSet's template is no annotation.
+static const ProtobufCMessage *metadata_of(arena_t *arena, const kind_t *k, ProtobufCMessage *obj) {
+    if (k == &daemonset_kind)
+        object_set_annotation(arena, obj, "deprecated.daemonset.template.generation", NULL);
+    return &object_meta_read(obj)->base;
+}
+
+static void add_metadata(arena_t *arena, const form_t *form, const kind_t *k, ProtobufCMessage *obj,
+                         text_t *out) {
     text_addf(out, "{\"kind\":\"PartialObjectMetadata\",\"apiVersion\":\"%s\",\"metadata\":",
               meta_version(form));
-    json_write_msg(&object_meta_read(obj)->base, out);
+    json_write_msg(metadata_of(arena, k, obj), out);
     text_addc(out, '}');
 }
 
@@ -110,8 +148,8 @@ static bool is_text_cell(column_type_t type, const char *cell) {
            (type == COLUMN_COUNT && is_word);
 }
 
-static void add_row(arena_t *arena, const form_t *form, const kind_t *k,
-                    const ProtobufCMessage *obj, text_t *out) {
+static void add_row(arena_t *arena, const form_t *form, const kind_t *k, ProtobufCMessage *obj,
+                    text_t *out) {
     text_add(out, "{\"cells\":[");
     const char *separator = "";
     for (const column_t *c = kind_columns(k); c->name; c++) {
@@ -125,6 +163,8 @@ static void add_row(arena_t *arena, const form_t *form, const kind_t *k,
             text_add(out, *cell ? cell : "0");
         separator = ",";
     }
+    if (k == &ipaddress_kind) // Kubernetes sends their age, and no column for it
+        text_addf(out, ",\"%s\"", cell_age(arena, obj, form->now_wall_ms));
     text_addc(out, ']');
     if (k == &pod_kind) add_row_conditions((const Core__Pod *)obj, out);
     text_add(out, ",\"object\":");
@@ -133,7 +173,7 @@ static void add_row(arena_t *arena, const form_t *form, const kind_t *k,
     else if (form->include == INCLUDE_OBJECT)
         json_write_object(k, obj, out);
     else
-        add_metadata(form, obj, out);
+        add_metadata(arena, form, k, obj, out);
     text_addc(out, '}');
 }
 
@@ -153,15 +193,15 @@ static void begin_table(const form_t *form, const kind_t *k, const char *revisio
     text_add(out, ",\"rows\":[");
 }
 
-static void add_object(arena_t *arena, const form_t *form, const kind_t *k,
-                       const ProtobufCMessage *obj, bool with_columns, text_t *out) {
+static void add_object(arena_t *arena, const form_t *form, const kind_t *k, ProtobufCMessage *obj,
+                       bool with_columns, text_t *out) {
     switch (form->media.shape) {
     case SHAPE_TABLE:
         begin_table(form, k, or_empty(object_meta_read(obj)->resourceversion), with_columns, out);
         add_row(arena, form, k, obj, out);
         text_add(out, "]}");
         break;
-    case SHAPE_METADATA: add_metadata(form, obj, out); break;
+    case SHAPE_METADATA: add_metadata(arena, form, k, obj, out); break;
     default: json_write_object(k, obj, out);
     }
 }
@@ -171,24 +211,33 @@ static bool is_protobuf(const form_t *form) {
     return form->media.type == MEDIA_PROTOBUF && form->media.shape != SHAPE_TABLE;
 }
 
-// Nothing but its metadata, which is field 1 of every object and of PartialObjectMetadata.
-static bool make_partial(arena_t *arena, const kind_t *k, bytes_t *packed) {
-    const ProtobufCMessage *obj = msg_unpack_own(arena, k->type, *packed);
-    if (!obj) return false;
-    text_t partial = {.arena = arena};
-    add_field(&partial, 1, msg_pack(arena, &object_meta_read(obj)->base));
-    *packed = bytes_of(&partial);
+// *packed becomes what is sent. Metadata is field 1 of PartialObjectMetadata. False: corrupt.
+static bool make_protobuf(arena_t *arena, const form_t *form, const kind_t *k, written_use_t use,
+                          bytes_t *packed) {
+    if (is_written_once(form, k)) {
+        const blob_t *known = written_protobuf(form->written, k, *packed, use);
+        if (known) *packed = blob_bytes(known);
+        return known != NULL;
+    }
+    text_t sent = {.arena = arena};
+    if (form->media.shape == SHAPE_METADATA) {
+        ProtobufCMessage *obj = msg_unpack_own(arena, k->type, *packed);
+        if (!obj) return false;
+        add_field(&sent, 1, pack_with_zeros(arena, metadata_of(arena, k, obj)));
+    } else if (!zeros_fill(k->type, *packed, &sent)) {
+        return false;
+    }
+    *packed = bytes_of(&sent);
     return true;
 }
 
 static err_t add_protobuf(arena_t *arena, const form_t *form, const kind_t *k, bytes_t packed,
-                          text_t *out) {
-    if (form->media.shape != SHAPE_METADATA)
-        add_unknown(arena, kind_api_version(arena, k), k->name, packed, out);
-    else if (make_partial(arena, k, &packed))
+                          written_use_t use, text_t *out) {
+    if (!make_protobuf(arena, form, k, use, &packed)) return ERR_CORRUPT;
+    if (form->media.shape == SHAPE_METADATA)
         add_unknown(arena, META_VERSION, "PartialObjectMetadata", packed, out);
     else
-        return ERR_CORRUPT;
+        add_unknown(arena, kind_api_version(arena, k), k->name, packed, out);
     return ERR_OK;
 }
 
@@ -199,7 +248,7 @@ static err_t add_json(arena_t *arena, const form_t *form, const kind_t *k, bytes
         if (json) add_known(k, blob_bytes(json), out);
         return json ? ERR_OK : ERR_CORRUPT;
     }
-    const ProtobufCMessage *obj = msg_unpack_own(arena, k->type, packed);
+    ProtobufCMessage *obj = msg_unpack_own(arena, k->type, packed);
     if (obj) add_object(arena, form, k, obj, with_columns, out);
     return obj ? ERR_OK : ERR_CORRUPT;
 }
@@ -208,7 +257,7 @@ err_t answer_object(arena_t *arena, const form_t *form, const Api__Object *objec
     const kind_t *k = object ? kind_of_object(form, object) : NULL;
     if (!k) return ERR_CORRUPT;
     bytes_t packed = bytes_in(object->raw);
-    if (is_protobuf(form)) return add_protobuf(arena, form, k, packed, out);
+    if (is_protobuf(form)) return add_protobuf(arena, form, k, packed, WRITTEN_FOR_READ, out);
     if (form->media.type == MEDIA_YAML) {
         const ProtobufCMessage *obj = msg_unpack_own(arena, k->type, packed);
         if (obj) yaml_write_object(k, obj, out);
@@ -222,7 +271,7 @@ err_t answer_object(arena_t *arena, const form_t *form, const Api__Object *objec
 void answer_status(arena_t *arena, media_type_t type, const Meta__Status *status, text_t *out) {
     const kind_t *k = kind_find("", "v1", "Status");
     if (type == MEDIA_PROTOBUF) {
-        add_unknown(arena, "v1", "Status", msg_pack(arena, &status->base), out);
+        add_unknown(arena, "v1", "Status", pack_with_zeros(arena, &status->base), out);
     } else if (type == MEDIA_YAML) {
         yaml_write_object(k, &status->base, out);
     } else {
@@ -268,7 +317,7 @@ static void begin_protobuf_list(arena_t *arena, const form_t *form, const kind_t
                                 const Api__ListReply *list, size_t items_bytes, text_t *out) {
     bool is_partial = form->media.shape == SHAPE_METADATA;
     text_t meta = {.arena = arena};
-    add_field(&meta, 1, msg_pack(arena, &list_meta(arena, list)->base));
+    add_field(&meta, 1, pack_with_zeros(arena, &list_meta(arena, list)->base));
     begin_unknown(arena, is_partial ? META_VERSION : kind_api_version(arena, k),
                   is_partial ? "PartialObjectMetadataList" : arena_printf(arena, "%sList", k->name),
                   meta.len + items_bytes, out);
@@ -313,12 +362,12 @@ static void begin_list(arena_t *arena, const form_t *form, const kind_t *k,
 
 static err_t add_item(arena_t *arena, const form_t *form, const kind_t *k,
                       ProtobufCBinaryData packed, text_t *out) {
-    const ProtobufCMessage *obj = msg_unpack_own(arena, k->type, bytes_in(packed));
+    ProtobufCMessage *obj = msg_unpack_own(arena, k->type, bytes_in(packed));
     if (!obj) return ERR_CORRUPT;
     if (form->media.shape == SHAPE_TABLE)
         add_row(arena, form, k, obj, out);
     else if (form->media.shape == SHAPE_METADATA)
-        add_metadata(form, obj, out);
+        add_metadata(arena, form, k, obj, out);
     else if (kind_is_custom(k))
         json_write_object(k, obj, out);
     else
@@ -330,9 +379,15 @@ static err_t add_any_item(arena_t *arena, const form_t *form, const kind_t *k,
                           ProtobufCBinaryData item, answer_items_t *items) {
     pieces_t *out = &items->pieces;
     bytes_t packed = bytes_in(item);
+    if (is_protobuf(form) && is_written_once(form, k)) {
+        blob_t *known = written_protobuf(form->written, k, packed, WRITTEN_FOR_READ);
+        if (!known) return ERR_CORRUPT;
+        begin_field(&out->own, 2, known->len);
+        pieces_add(out, known);
+        return ERR_OK;
+    }
     if (is_protobuf(form)) {
-        if (form->media.shape == SHAPE_METADATA && !make_partial(arena, k, &packed))
-            return ERR_CORRUPT;
+        if (!make_protobuf(arena, form, k, WRITTEN_FOR_READ, &packed)) return ERR_CORRUPT;
         add_field(&out->own, 2, packed);
         return ERR_OK;
     }
@@ -360,6 +415,7 @@ err_t answer_list(arena_t *arena, const form_t *form, const kind_t *k, const Api
     if (is_protobuf(form)) {
         begin_protobuf_list(arena, form, k, last, pieces_len(&items->pieces), &out->own);
         pieces_move(out, &items->pieces);
+        end_unknown(&out->own);
         return ERR_OK;
     }
     pieces_t json = {.own = {.arena = arena}};
@@ -428,7 +484,7 @@ err_t answer_event(arena_t *arena, const form_t *form, const kind_t *k,
                          : bytes_in(event->object);
     if (is_protobuf(form)) {
         text_t object = {.arena = arena};
-        err_t err = add_protobuf(arena, form, k, packed, &object);
+        err_t err = add_protobuf(arena, form, k, packed, WRITTEN_FOR_WATCH, &object);
         if (!err) add_frame(arena, type, bytes_of(&object), out);
         return err;
     }
@@ -449,7 +505,7 @@ void answer_event_error(arena_t *arena, const form_t *form, const Meta__Status *
                         text_t *out) {
     if (is_protobuf(form)) {
         text_t object = {.arena = arena};
-        add_unknown(arena, "v1", "Status", msg_pack(arena, &status->base), &object);
+        add_unknown(arena, "v1", "Status", pack_with_zeros(arena, &status->base), &object);
         add_frame(arena, "ERROR", bytes_of(&object), out);
         return;
     }

@@ -2,6 +2,7 @@
 #pragma once
 #include "actors/gateway/media.h"
 #include "actors/gateway/pieces.h"
+#include "actors/gateway/translate.h"
 #include "actors/gateway/written.h"
 #include "runtime/api/scheme.h"
 #include "runtime/base/text.h"
@@ -15,6 +16,9 @@ typedef struct {
     int64_t now_wall_ms; // for ages
     written_t *written;  // NULL: each object is written anew
 } form_t;
+
+// The refusal of a read of one object as a list of metadata, or of a list as one; else NULL.
+Meta__Status *answer_check_shape(arena_t *arena, const form_t *form, const translated_t *request);
 
 void answer_status(arena_t *arena, media_type_t type, const Meta__Status *status, text_t *out);
 err_t answer_object(arena_t *arena, const form_t *form, const Api__Object *object,

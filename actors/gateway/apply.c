@@ -29,7 +29,7 @@ Meta__Status *apply_read(arena_t *arena, const call_t *call, ProtobufCBinaryData
         return status_bad_request(
             arena,
             arena_printf(arena, "error decoding YAML: error converting YAML to JSON: yaml: %s",
-                         yaml_error_words(arena, why.text)));
+                         yaml_error_words(arena, call->body, why.text)));
     const node_t *tree = documents.len ? documents.at[0] : node_new(arena, NODE_MAP);
     const char *validation = or_empty(call->query(call->arg, "fieldValidation"));
     text_t repeated = {.arena = arena}, json = {.arena = arena};

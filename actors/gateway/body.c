@@ -42,11 +42,6 @@ static Meta__Status *other_version(arena_t *arena, const char *given, const char
                             given, wanted));
 }
 
-// Kubernetes' own name for the group's package: "core", "apps", "rbac".
-static const char *package_of(arena_t *arena, const kind_t *k) {
-    return *k->group ? arena_strndup(arena, k->group, strcspn(k->group, ".")) : "core";
-}
-
 static Meta__Status *refuse_kind(arena_t *arena, const kind_t *k, const char *api_version,
                                  const char *kind, bytes_t body) {
     const char *slash = strchr(api_version, '/'), *name = *kind ? kind : k->name,
@@ -62,7 +57,7 @@ static Meta__Status *refuse_kind(arena_t *arena, const kind_t *k, const char *ap
         return other_version(arena, api_version, kind_api_version(arena, k));
     const char *why =
         other ? arena_printf(arena, "converting (%s.%s) to (%s.%s): unknown conversion",
-                             other->version, other->name, package_of(arena, k), k->name)
+                             other->version, other->name, translate_package(arena, k), k->name)
               : arena_printf(arena,
                              "no kind \"%s\" is registered for version \"%s\" in scheme \"troupe\"",
                              name, *api_version ? api_version : k->version);
@@ -106,7 +101,7 @@ static Meta__Status *read_tree(arena_t *arena, const kind_t *k, const call_t *ca
                                translated_t *out) {
     const char *validation = or_empty(call->query(call->arg, "fieldValidation"));
     bool is_strict = streq(validation, "Strict"), is_ignoring = streq(validation, "Ignore");
-    read_errors_t errors = {0};
+    read_errors_t errors = {.words = READ_WORDS_DECODER};
     void *obj = json_read_kind(arena, k, tree, !is_ignoring, &errors);
     if (!obj) return status_from_err(arena, ERR_TOO_LARGE, "the object needs too much memory");
     if (is_yaml && !is_ignoring)
@@ -167,9 +162,9 @@ static Meta__Status *parse_text(arena_t *arena, const kind_t *k, media_type_t ty
                               &why);
     }
     if (err && type == MEDIA_YAML)
-        return unrecognized(arena, k,
-                            arena_printf(arena, "yaml: %s", yaml_error_words(arena, why.text)),
-                            body);
+        return unrecognized(
+            arena, k, arena_printf(arena, "yaml: %s", yaml_error_words(arena, body, why.text)),
+            body);
     if (!err && (*ret_tree)->type == NODE_NULL) *ret_tree = node_new(arena, NODE_MAP);
     if (!err && (*ret_tree)->type != NODE_MAP) err = refuse_type(*ret_tree, &why);
     if (!err) err = check_type_meta(*ret_tree, &why);

@@ -250,6 +250,7 @@ static void serve_objects(actor_t *me, open_t *o, const user_t *user) {
     if (is_review && o->form.media.shape != SHAPE_OBJECT) o->refusal = refuse_accept(o, true);
     if (!o->refusal && is_known && kind_is_custom(o->request.kind) && !choose_text(o))
         o->refusal = refuse_accept(o, true);
+    if (!o->refusal && is_known) o->refusal = answer_check_shape(&o->arena, &o->form, &o->request);
     if (!is_known || o->refusal) {
         refuse(me, o, user, translate_verb(&o->route, &call), o->refusal);
         return;

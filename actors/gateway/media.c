@@ -31,10 +31,14 @@ static word_t parameter(word_t range, const char *name) {
     return (word_t){"", 0};
 }
 
-static bool read_type(word_t range, media_type_t *ret_type) {
+static word_t type_of(word_t range) {
     size_t len = 0;
     while (len < range.len && range.at[len] != ';') len++;
-    word_t type = trimmed(range.at, len);
+    return trimmed(range.at, len);
+}
+
+static bool read_type(word_t range, media_type_t *ret_type) {
+    word_t type = type_of(range);
     if (word_is(type, "application/json") || word_is(type, "*/*"))
         *ret_type = MEDIA_JSON;
     else if (word_is(type, "application/yaml"))
@@ -46,20 +50,21 @@ static bool read_type(word_t range, media_type_t *ret_type) {
     return true;
 }
 
-static bool read_shape(word_t range, media_shape_t *ret_shape, bool *ret_is_beta) {
+static bool read_shape(word_t range, media_t *ret) {
     word_t as = parameter(range, "as"), group = parameter(range, "g"), v = parameter(range, "v");
-    *ret_is_beta = word_is(v, "v1beta1");
+    ret->is_beta = word_is(v, "v1beta1");
+    ret->is_list = word_is(as, "PartialObjectMetadataList");
     if (!as.len)
-        *ret_shape = SHAPE_OBJECT;
+        ret->shape = SHAPE_OBJECT;
     else if (word_is(group, "apidiscovery.k8s.io") && word_is(v, "v2") &&
              word_is(as, "APIGroupDiscoveryList"))
-        *ret_shape = SHAPE_DISCOVERY;
-    else if (!word_is(group, "meta.k8s.io") || (!word_is(v, "v1") && !*ret_is_beta))
+        ret->shape = SHAPE_DISCOVERY;
+    else if (!word_is(group, "meta.k8s.io") || (!word_is(v, "v1") && !ret->is_beta))
         return false;
     else if (word_is(as, "Table"))
-        *ret_shape = SHAPE_TABLE;
-    else if (word_is(as, "PartialObjectMetadata") || word_is(as, "PartialObjectMetadataList"))
-        *ret_shape = SHAPE_METADATA;
+        ret->shape = SHAPE_TABLE;
+    else if (word_is(as, "PartialObjectMetadata") || ret->is_list)
+        ret->shape = SHAPE_METADATA;
     else
         return false;
     return true;
@@ -82,8 +87,8 @@ static bool negotiate(const char *accept, unsigned shapes, bool has_protobuf, me
         word_t range = trimmed(at, len);
         media_t one = {0};
         double q = quality(range);
-        bool is_read = q > best && read_type(range, &one.type) &&
-                       read_shape(range, &one.shape, &one.is_beta) && (shapes & 1u << one.shape);
+        bool is_read = q > best && read_type(range, &one.type) && read_shape(range, &one) &&
+                       (shapes & 1u << one.shape);
         is_read &= one.type != MEDIA_PROTOBUF || one.shape != SHAPE_TABLE; // there is none
         bool is_text = is_read && (one.type != MEDIA_PROTOBUF || one.shape != SHAPE_OBJECT);
         if (is_read && (has_protobuf || is_text)) {
@@ -108,6 +113,16 @@ bool media_is_known(const char *accept) {
     for (const char *at = or_empty(accept); *at;) {
         size_t len = strcspn(at, ",");
         if (read_type(trimmed(at, len), &type)) return true;
+        at += len + (at[len] == ',');
+    }
+    return is_empty(accept);
+}
+
+bool media_takes(const char *accept, const char *type) {
+    for (const char *at = or_empty(accept); *at;) {
+        size_t len = strcspn(at, ",");
+        word_t named = type_of(trimmed(at, len));
+        if (word_is(named, type) || word_is(named, "*/*")) return true;
         at += len + (at[len] == ',');
     }
     return is_empty(accept);

@@ -50,6 +50,8 @@ typedef struct {
 Meta__Status *translate_refusal(arena_t *arena, int code, const char *reason, const char *message);
 Meta__Status *translate_not_found(arena_t *arena);   // no such resource
 Meta__Status *translate_not_allowed(arena_t *arena); // not by this method
+// The package by which refusals name a type of Go: "core", "apps", "rbac".
+const char *translate_package(arena_t *arena, const kind_t *k);
 
 // NULL: *ret is filled. Else the Status to answer with. The message asks for the gateway itself
 // until translate_set_user names the user.

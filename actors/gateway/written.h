@@ -1,6 +1,6 @@
-// written - JSON of objects that was written lately, for the next client that asks for the same
-// state of an object. So a change is written once for all its watchers, and a list that is asked
-// for again is only copied. Pure.
+// written - objects that were written lately, in JSON or protobuf, for the next client that asks
+// for the same state of an object. So a change is written once for all its watchers, and a list
+// that is asked for again is only copied. Pure.
 #pragma once
 #include "runtime/api/kinds.h"
 #include "runtime/base/map.h"
@@ -14,11 +14,14 @@ typedef struct {
     imap_t young, old; // hash -> written_one_t *
     size_t young_bytes, old_bytes;
     blob_t *unkept; // the last result, if there was no room for it
+    arena_t scratch;
 } written_t;
 
 // An object of a compiled kind, packed, as JSON without `kind` and `apiVersion`. Borrowed until the
 // next call. NULL: the object cannot be read.
 blob_t *written_json(written_t *w, const kind_t *k, bytes_t packed, written_use_t use);
+// The same as Kubernetes packs it (zeros.h).
+blob_t *written_protobuf(written_t *w, const kind_t *k, bytes_t packed, written_use_t use);
 // Forgets what was not asked for since the call before.
 void written_age(written_t *w);
 void written_done(written_t *w);

@@ -1,12 +1,31 @@
 #include "actors/gateway/yaml_words.h"
+#include <yaml.h>
 
-const char *yaml_error_words(arena_t *arena, const char *text) {
-    unsigned line;
-    int skip = 0;
-    const char *parsing = strstr(text, " while parsing");
-    if (!parsing || sscanf(text, "line %u: %n", &line, &skip) != 1 || !skip) return text;
-    const char *what = arena_strndup(arena, text + skip, (size_t)(parsing - text) - (size_t)skip);
-    return line > 1 ? arena_printf(arena, "line %u: %s", line - 1, what) : what;
+// Go's reader is a port of libyaml. It counts lines from 0, but from 1 for errors of the scanner.
+static const char *problem_of(arena_t *arena, const yaml_parser_t *parser) {
+    size_t line = parser->problem_mark.line;
+    if (line && parser->error == YAML_SCANNER_ERROR) line++;
+    if (!line) line = parser->context_mark.line;
+    return line ? arena_printf(arena, "line %zu: %s", line, parser->problem)
+                : arena_strdup(arena, parser->problem);
+}
+
+const char *yaml_error_words(arena_t *arena, bytes_t body, const char *why) {
+    yaml_parser_t parser;
+    if (!body.len || !yaml_parser_initialize(&parser)) return why;
+    yaml_parser_set_input_string(&parser, body.at, body.len);
+    yaml_event_t event;
+    // libyaml's time grows with the square of the depth.
+    for (int depth = 0; depth <= NODE_DEPTH_MAX && yaml_parser_parse(&parser, &event);) {
+        yaml_event_type_t type = event.type;
+        yaml_event_delete(&event);
+        if (type == YAML_DOCUMENT_END_EVENT || type == YAML_STREAM_END_EVENT) break;
+        depth += type == YAML_SEQUENCE_START_EVENT || type == YAML_MAPPING_START_EVENT;
+        depth -= type == YAML_SEQUENCE_END_EVENT || type == YAML_MAPPING_END_EVENT;
+    }
+    const char *words = parser.problem ? problem_of(arena, &parser) : why;
+    yaml_parser_delete(&parser);
+    return words;
 }
 
 void yaml_repeated_words(const node_t *tree, text_t *lines) {

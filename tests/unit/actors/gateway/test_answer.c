@@ -76,8 +76,8 @@ Test(answer, a_table_of_any_kind_is_json)
     ASSERT_NO_LEAKS();
 }
 
-static const char *list_and_event(arena_t *arena, const form_t *form, const kind_t *k,
-                                  const Api__Object *objects, size_t len) {
+static bytes_t list_and_event(arena_t *arena, const form_t *form, const kind_t *k,
+                              const Api__Object *objects, size_t len) {
     text_t out = {.arena = arena};
     pieces_t pieces = {0};
     Api__ListReply page = API__LIST_REPLY__INIT;
@@ -98,7 +98,7 @@ static const char *list_and_event(arena_t *arena, const form_t *form, const kind
         cr_assert_eq(answer_event(arena, form, k, &event, false, false, &out), ERR_OK);
         cr_assert_eq(answer_object(arena, form, &objects[i], &out), ERR_OK);
     }
-    return text_str(&out);
+    return (bytes_t){(const uint8_t *)text_str(&out), out.len};
 }
 
 Test(answer, what_others_were_sent_is_what_would_be_written_anew)
@@ -110,12 +110,13 @@ Test(answer, what_others_were_sent_is_what_would_be_written_anew)
         const Api__Object objects[] = {object_of(&arena, k, "{}"),
                                        object_of(&arena, k, "{\"metadata\":{\"name\":\"a\"}}"),
                                        object_of(&arena, k, "{\"metadata\":{\"name\":\"b\"}}")};
-        form_t form = {.media = {MEDIA_JSON, SHAPE_OBJECT, false}};
-        const char *wanted = list_and_event(&arena, &form, k, objects, LENGTH_OF(objects));
-        form.written = &written;
-        for (int round = 0; round < 3; round++) {
-            cr_expect_str_eq(list_and_event(&arena, &form, k, objects, LENGTH_OF(objects)), wanted);
-            if (round == 1) written_age(&written);
+        for (int round = 0; round < 6; round++) {
+            form_t form = {.media = {round % 2 ? MEDIA_PROTOBUF : MEDIA_JSON, SHAPE_OBJECT, false}};
+            bytes_t wanted = list_and_event(&arena, &form, k, objects, LENGTH_OF(objects));
+            form.written = &written;
+            cr_expect(
+                bytes_eq(list_and_event(&arena, &form, k, objects, LENGTH_OF(objects)), wanted));
+            if (round == 3) written_age(&written);
         }
         arena_done(&arena);
     }
