@@ -10,3 +10,5 @@ void notify_send(const char *state);
 // How often the service manager wants to hear that we are alive (half its limit); 0: never.
 int64_t notify_watchdog_ms(void);
 void notify_alive(void); // never waits: where there is no room others of its kind lie already
+
+#define NOTIFY_SERVING "serving" // the status once commands and pods work on this machine

@@ -180,6 +180,7 @@ static void all_serve(parent_t *p) {
         if (!p->children[i].serves && !p->children[i].unwanted) return;
     if (p->has_served || !p->was_ready) return;
     p->has_served = true;
+    notify_send("STATUS=" NOTIFY_SERVING);
     child_status_send(p->options->status_fd, "serves", NULL);
 }
 

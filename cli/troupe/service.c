@@ -3,7 +3,10 @@
 #include "cli/troupe/cluster.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/lock.h"
+#include "cli/troupe/notify.h"
+#include "runtime/base/clock.h"
 #include <errno.h>
+#include <poll.h>
 #include <spawn.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -11,7 +14,7 @@
 #define UNIT      "/etc/systemd/system/troupe.service"
 #define UNIT_MARK "# Written by troupe.\n"
 #define PROGRAM   "ExecStart=troupe "
-enum { PATH_MAX_BYTES = 4096 };
+enum { PATH_MAX_BYTES = 4096, SERVING_WAIT_MS = 10 * 1000, SERVING_CHECK_MS = 50 };
 
 // ---- systemd ------------------------------------------------------------------------------------
 // The unit starts the cluster of the default folders.
@@ -64,6 +67,27 @@ static bool is_installed(void) {
     return false;
 }
 
+static bool unit_is_serving(void) {
+    char status[sizeof NOTIFY_SERVING "\n"] = "";
+    FILE *in = popen("systemctl show --value --property=StatusText troupe", "re");
+    bool is_read = in && fgets(status, sizeof status, in);
+    if (in) pclose(in);
+    return is_read && streq(status, NOTIFY_SERVING "\n");
+}
+
+// For systemd the unit has started when its processes run: a master cannot serve before the others
+// have started, too.
+static void await_serving(void) {
+    int64_t deadline_ms = clock_monotonic_ms() + SERVING_WAIT_MS;
+    while (!unit_is_serving()) {
+        if (clock_monotonic_ms() >= deadline_ms) {
+            fprintf(stderr, "Troupe runs, but does not serve yet; `troupe status` shows why\n");
+            return;
+        }
+        poll(NULL, 0, SERVING_CHECK_MS);
+    }
+}
+
 static err_t start_unit(why_t *why) {
     static const char *const reload[] = {"daemon-reload", NULL, NULL};
     static const char *const enable[] = {"enable", "troupe", NULL};
@@ -71,7 +95,9 @@ static err_t start_unit(why_t *why) {
     err_t err = is_installed() ? ERR_OK : write_unit(why);
     if (!err) err = systemctl(reload, why);
     if (!err) err = systemctl(enable, why);
-    return err ? err : systemctl(restart, why);
+    if (!err) err = systemctl(restart, why);
+    if (!err) await_serving();
+    return err;
 }
 
 // ---- in the background --------------------------------------------------------------------------

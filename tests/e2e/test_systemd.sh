@@ -36,6 +36,7 @@ until_true 10 back > /dev/null && ok "it takes them over" || not_ok "it takes th
 
 # ---- a cluster of several machines -------------------------------------------------------------------------------
 check "troupe init starts the first master by the same unit" inside troupe init
+check_text "it serves when the command returns" '^serving$' "$(inside systemctl show --value --property=StatusText troupe)"
 check_text "and with the machine" "^active enabled$" "$(inside systemctl is-active troupe) $(inside systemctl is-enabled troupe)"
 check "its pods run on" back
 inside troupe down > /dev/null

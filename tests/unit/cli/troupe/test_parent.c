@@ -435,7 +435,7 @@ Test(parent, the_service_manager_is_told)
     start(&s);
     cr_assert_eq(troupe(&s, "down", false, NULL), 0);
     static const char *const wanted[] = {"STATUS=starting", "READY=1\nSTATUS=running",
-                                         "STOPPING=1"};
+                                         "STATUS=serving", "STOPPING=1"};
     for (size_t i = 0; i < LENGTH_OF(wanted); i++) {
         char text[128] = "";
         cr_assert_gt(recv(fd, text, sizeof text - 1, MSG_DONTWAIT), 0);
