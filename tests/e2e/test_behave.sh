@@ -13,21 +13,24 @@ recordings_serve '{role: informers, name: m1}' \
 
 compare behave > "$work/out"
 summary=$(tail -n 1 "$work/out")
-# A busy machine may be seen too early: only what differs twice counts. And some recordings have a pod's
-# status written before the controllers answer the step, as those of Kubernetes are slower. So the
-# second time ours are slowed down.
-"${TROUPE_BIN:-$here/build/release/bin}/troupectl" --socket "$work/run/troupe.sock" \
-    chaos delay controllers --delay 100ms --for 10m > /dev/null || exit 1
+chaos() { "${TROUPE_BIN:-$here/build/release/bin}/troupectl" --socket "$work/run/troupe.sock" chaos "$@" > /dev/null || exit 1; }
+# A busy machine may be seen too early: only what differs twice counts. And statefulset/parallel has a
+# pod's status written before the controllers answer the step, as those of Kubernetes are slower. So the
+# second time ours are slowed down for it.
 differ=''
+: > "$work/notes"
 mapfile -t names < <(awk '$1 == "FAILED" { print $2 }' "$work/out")
 for name in "${names[@]}"; do
     [[ " $known " = *" $name "* ]] && continue
-    compare behave --only "$name" > "$work/again" || { differ+=" $name"; sed 's/^/#   /' "$work/again" | cut -c 1-300; }
+    [ "$name" != statefulset/parallel ] || chaos delay controllers --delay 100ms --for 10m
+    compare behave --only "$name" > "$work/again" || { differ+=" $name"; cat "$work/again" >> "$work/notes"; }
+    [ "$name" != statefulset/parallel ] || chaos clear
 done
 if [[ $summary = *passed* ]] && [ -z "$differ" ]; then
     echo "ok 1 - scenarios of Kubernetes' controllers and scheduler: $summary"
 else
     echo "not ok 1 - scenarios of Kubernetes' controllers and scheduler: $summary, again$differ"
+    sed 's/^/#   /' "$work/notes" | cut -c 1-300
 fi
 echo 1..1
 [[ $summary = *passed* ]] && [ -z "$differ" ]

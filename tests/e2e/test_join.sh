@@ -44,8 +44,11 @@ line=$good
 on w2 iptables -A INPUT -i eth0 -p tcp --syn -j DROP # as behind NAT, or a firewall
 for h in w1 w2; do
     start=$(now_ms)
+    # The registration of w2 is slow, so a command that did not wait for it would be found out.
+    [ $h = w1 ] || ctl chaos delay "kubelet/$h:apiserver" --delay 400ms --for 1m > /dev/null
     check "$h joins" join $h
     check "its node is there when the command returns" ctl get node $h
+    ctl chaos clear > /dev/null
     until_true 10 is_ready $h > /dev/null && ok "$h is Ready ($(($(now_ms) - start)) ms after the command was typed)" || { not_ok "$h is Ready"; tail -n 20 "$WORK/$h/data/troupe.log" | sed 's/^/#   /'; }
 done
 check_text "another machine with a name that is taken" 'another machine is called w1' "$(join m2 --node w1 2>&1)"
