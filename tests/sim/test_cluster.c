@@ -235,6 +235,7 @@ static int given_up(api_rig_t *rig, int first, int last) {
 Test(cluster, while_most_of_a_small_zone_is_away_its_pods_stay)
 {
     api_rig_t *rig = cluster_new(20, 6);
+    sim_run_for(rig->sim, 2000); // all nodes register, so each gets pods
     cr_assert_str_eq(rig_create(rig, WEB("nginx", "12")), "CREATED");
     cluster_expect_ready(rig, "web", 12);
     const char *pods = pods_of(rig);
