@@ -269,7 +269,8 @@ class SideTable:
             flags.add('MAP')
         # The epoch is a time: of times, only an absent one is unset. No nanoseconds are 0.
         is_epoch = SPECIALS.get(m.key(), '').endswith('TIME') and f.name == 'seconds'
-        if is_epoch or (r and r['kind'] == 'ptr'):
+        is_schema = SPECIALS.get(m.key(), '').startswith('SCHEMA_OR') and f.name == 'schema'
+        if is_epoch or is_schema or (r and r['kind'] == 'ptr'):
             flags.add('POINTER')
         if emitted.startswith('yes'):
             flags.add('EMITTED')
