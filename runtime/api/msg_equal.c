@@ -3,8 +3,6 @@
 #include "runtime/api/msg_walk.h"
 #include "runtime/api/quantity.h"
 
-typedef const ProtobufCMessageDescriptor desc_t;
-typedef const ProtobufCFieldDescriptor field_t;
 typedef enum { AMOUNTS_BY_VALUE, AMOUNTS_BY_TEXT } amounts_t;
 
 static bool equal(amounts_t amounts, const ProtobufCMessage *a, const ProtobufCMessage *b);
@@ -12,7 +10,7 @@ static bool equal(amounts_t amounts, const ProtobufCMessage *a, const ProtobufCM
 static bool msg_is_empty(const ProtobufCMessage *msg) {
     const api_type_t *type = api_type_of(msg->descriptor);
     for (unsigned i = 0; i < msg->descriptor->n_fields; i++) {
-        field_t *f = &msg->descriptor->fields[i];
+        const ProtobufCFieldDescriptor *f = &msg->descriptor->fields[i];
         if (!msg_field_is_set(type, msg, f)) continue;
         bool plain = f->type == PROTOBUF_C_TYPE_MESSAGE && f->label != PROTOBUF_C_LABEL_REPEATED &&
                      type && !(type->pointers >> i & 1);
@@ -28,7 +26,8 @@ static bool quantity_equal(const Resource__Quantity *a, const Resource__Quantity
            (!quantity_parse(first, &x) && !quantity_parse(second, &y) && quantity_cmp(x, y) == 0);
 }
 
-static bool value_equal(amounts_t amounts, field_t *f, const void *a, const void *b) {
+static bool value_equal(amounts_t amounts, const ProtobufCFieldDescriptor *f, const void *a,
+                        const void *b) {
     switch (f->type) {
     case PROTOBUF_C_TYPE_STRING:
         return streq(or_empty(*(char *const *)a), or_empty(*(char *const *)b));
@@ -61,7 +60,8 @@ static bool map_equal(amounts_t amounts, ProtobufCMessage *const *a, ProtobufCMe
     return true;
 }
 
-static bool list_equal(amounts_t amounts, desc_t *owner, field_t *f, const ProtobufCMessage *a,
+static bool list_equal(amounts_t amounts, const ProtobufCMessageDescriptor *owner,
+                       const ProtobufCFieldDescriptor *f, const ProtobufCMessage *a,
                        const ProtobufCMessage *b) {
     size_t len = FIELD_IN(a, f->quantifier_offset, size_t), step = msg_element_size(f);
     if (len != FIELD_IN(b, f->quantifier_offset, size_t)) return false;
@@ -73,8 +73,9 @@ static bool list_equal(amounts_t amounts, desc_t *owner, field_t *f, const Proto
     return true;
 }
 
-static bool field_equal(amounts_t amounts, const api_type_t *type, field_t *f,
-                        const ProtobufCMessage *a, const ProtobufCMessage *b) {
+static bool field_equal(amounts_t amounts, const api_type_t *type,
+                        const ProtobufCFieldDescriptor *f, const ProtobufCMessage *a,
+                        const ProtobufCMessage *b) {
     if (f->label == PROTOBUF_C_LABEL_REPEATED) return list_equal(amounts, a->descriptor, f, a, b);
     bool in_a = msg_field_is_set(type, a, f), in_b = msg_field_is_set(type, b, f);
     const void *x = (const char *)a + f->offset, *y = (const char *)b + f->offset;

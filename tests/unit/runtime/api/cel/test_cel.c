@@ -68,7 +68,10 @@ Test(cel, what_cannot_be_compiled_says_where)
 {
     CASES(
         {"1 +",
-         "error: ERROR: <input>:1:4: Syntax error: mismatched input '<EOF>'\n | 1 +\n | ...^"},
+         "error: ERROR: <input>:1:4: Syntax error: mismatched input '<EOF>' expecting {'[', '{', "
+         "'(', "
+         "'.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, "
+         "IDENTIFIER}\n | 1 +\n | ...^"},
         {"y == 1", "error: ERROR: <input>:1:1: undeclared reference to 'y' (in container '')\n | y "
                    "== 1\n | ^"},
         {"true &&\n x.nope()", "error: ERROR: <input>:2:4: undeclared reference to 'nope' (in "
