@@ -2,6 +2,7 @@
 #include "runtime/api/kinds.h"
 #include "runtime/api/msg.h"
 #include "runtime/api/quantity.h"
+#include "runtime/base/nul.h"
 #include "troupe/api.pb-c.h"
 #include <ctype.h>
 
@@ -174,13 +175,18 @@ static const char *bytes_text(arena_t *arena, ProtobufCBinaryData data) {
     return arena_strndup(arena, data.data ? (const char *)data.data : "", data.len);
 }
 
+static const char *data_text(arena_t *arena, const Core__ConfigMap__DataEntry *entry) {
+    const char *value = or_empty(entry->value), *nul = strstr(value, NUL_ENCODED);
+    return nul ? arena_strndup(arena, value, (size_t)(nul - value)) : value;
+}
+
 static err_t from_config_map(const pod_scene_t *scene, const Core__ConfigMapKeySelector *ref,
-                             const char **ret_value, why_t *why) {
+                             arena_t *arena, const char **ret_value, why_t *why) {
     const char *name = name_of(ref->localobjectreference);
     const Core__ConfigMap *map = scene->find(scene->find_arg, OBJECT_CONFIG_MAP, name);
     for (size_t i = 0; map && i < map->n_data; i++)
         if (streq(or_empty(map->data[i]->key), or_empty(ref->key))) {
-            *ret_value = or_empty(map->data[i]->value);
+            *ret_value = data_text(arena, map->data[i]);
             return ERR_OK;
         }
     if (ref->has_optional && ref->optional) return ERR_OK;
@@ -217,7 +223,7 @@ static err_t add_source(const pod_scene_t *scene, const Core__EnvFromSource *fro
             return why_set(why, ERR_INVALID, "configmap \"%s\" not found", name);
         for (size_t i = 0; map && !err && i < map->n_data; i++)
             err = put(env, arena_printf(env->arena, "%s%s", prefix, or_empty(map->data[i]->key)),
-                      or_empty(map->data[i]->value), why);
+                      data_text(env->arena, map->data[i]), why);
     }
     if (from->secretref && !err) {
         const char *name = name_of(from->secretref->localobjectreference);
@@ -239,7 +245,8 @@ static err_t value_of(const pod_scene_t *scene, const Core__Container *c, const 
         *ret_value = expand_variables(env->arena, or_empty(var->value), env->at, env->len);
         return ERR_OK;
     }
-    if (from->configmapkeyref) return from_config_map(scene, from->configmapkeyref, ret_value, why);
+    if (from->configmapkeyref)
+        return from_config_map(scene, from->configmapkeyref, env->arena, ret_value, why);
     if (from->secretkeyref)
         return from_secret(scene, from->secretkeyref, env->arena, ret_value, why);
     if (from->fieldref)

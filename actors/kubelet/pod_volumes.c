@@ -10,6 +10,7 @@
 #include "runtime/api/quantity.h"
 #include "runtime/api/volumes.h"
 #include "runtime/base/hash.h"
+#include "runtime/base/nul.h"
 
 enum { FILE_MODE_DEFAULT = 0644, GROUP_READS = 0440 };
 
@@ -128,9 +129,11 @@ static err_t add_config_map(steps_t *s, const object_files_t *o, why_t *why) {
     if (!map)
         return o->optional ? ERR_OK
                            : why_set(why, ERR_NOT_FOUND, "configmap \"%s\" not found", o->name);
-    for (size_t i = 0; i < map->n_data; i++)
-        add_key(s, o, or_empty(map->data[i]->key), or_empty(map->data[i]->value),
-                strlen(or_empty(map->data[i]->value)));
+    for (size_t i = 0; i < map->n_data; i++) {
+        const char *value = or_empty(map->data[i]->value);
+        bytes_t content = nul_decode(s->arena, value, strlen(value));
+        add_key(s, o, or_empty(map->data[i]->key), content.at, content.len);
+    }
     for (size_t i = 0; i < map->n_binarydata; i++)
         add_key(s, o, or_empty(map->binarydata[i]->key), map->binarydata[i]->value.data,
                 map->binarydata[i]->value.len);

@@ -7,6 +7,7 @@
 #include "runtime/api/quantity.h"
 #include "runtime/api/table.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/nul.h"
 
 bool output_is_table(const ctl_t *ctl) {
     return ctl->o.output ? streq(ctl->o.output, "wide") : !ctl->o.template_;
@@ -59,7 +60,8 @@ static int print_tree(print_tree_fn *print, const char *template_, const typed_o
     text_t out = TEXT_HEAP;
     why_t why;
     err_t err = print(&arena, template_, root, &out, &why);
-    if (!err) fwrite(text_str(&out), 1, out.len, stdout);
+    bytes_t printed = nul_decode(&arena, text_str(&out), out.len);
+    if (!err) fwrite(printed.at, 1, printed.len, stdout);
     text_done(&out);
     arena_done(&arena);
     return err ? refuse("%s", why.text) : 0;

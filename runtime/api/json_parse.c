@@ -1,6 +1,7 @@
 // JSON text -> tree (RFC 8259). The text is copied into the arena once; strings are unescaped in
 // that copy and end in a NUL where their closing quote stood, so a string costs no allocation.
 #include "runtime/api/node.h"
+#include "runtime/base/nul.h"
 #include "runtime/base/utf8.h"
 
 typedef struct {
@@ -64,7 +65,10 @@ static err_t read_unicode(parser_t *p, char **out) {
     if (p->end - p->at < 4 || !read_hex4(p->at, &c))
         return refuse(p, ERR_MALFORMED, "invalid \\u escape in a string");
     p->at += 4;
-    if (c == 0) return refuse(p, ERR_MALFORMED, "a NUL character in a string");
+    if (c == 0) {
+        *out = mempcpy(*out, NUL_ENCODED, strlen(NUL_ENCODED));
+        return ERR_OK;
+    }
     if (c >= 0xd800 && c < 0xe000) {
         bool pair = c < 0xdc00 && p->end - p->at >= 6 && p->at[0] == '\\' && p->at[1] == 'u' &&
                     read_hex4(p->at + 2, &low) && low >= 0xdc00 && low < 0xe000;

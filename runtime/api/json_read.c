@@ -10,6 +10,7 @@
 #include "runtime/api/openapi_schema.h"
 #include "runtime/api/quantity.h"
 #include "runtime/api/special.h"
+#include "runtime/base/nul.h"
 
 typedef const ProtobufCFieldDescriptor field_t;
 
@@ -147,6 +148,17 @@ static void type_error(read_t *r, const node_t *node, const path_t *path, const 
     add_error(r, node, false, text);
 }
 
+// `text` is the node's, or its key.
+static const char *without_nul(read_t *r, const node_t *node, const path_t *path,
+                               const char *text) {
+    if (!strchr(text, NUL_ENCODED[0])) return text;
+    if (!is_full(r))
+        add_error(r, node, false,
+                  arena_printf(r->arena, "%s: a NUL character in a string",
+                               path_text(r, path, true)));
+    return "";
+}
+
 // ---- special types ------------------------------------------------------------------------------
 static void read_time(read_t *r, ProtobufCMessage *msg, const node_t *node, const path_t *path) {
     int64_t seconds;
@@ -204,7 +216,7 @@ static void read_int_or_string(read_t *r, ProtobufCMessage *msg, const node_t *n
     v->has_type = true;
     if (node->type == NODE_STRING) {
         v->type = 1;
-        v->strval = node->text;
+        v->strval = without_nul(r, node, path, node->text);
     } else if (node_is_int(node, &number) && number == (int32_t)number) {
         v->has_intval = true;
         v->intval = (int32_t)number;
@@ -236,7 +248,7 @@ static void read_strings(read_t *r, ProtobufCMessage *msg, const node_t *node, c
         return;
     }
     for (const node_t *c = node->first; c; c = c->next, i++) {
-        list[i] = c->type == NODE_STRING ? c->text : "";
+        list[i] = c->type == NODE_STRING ? without_nul(r, c, path, c->text) : "";
         if (c->type != NODE_STRING && c->type != NODE_NULL)
             type_error(r, c, path, msg->descriptor->short_name, "string");
     }
@@ -325,7 +337,8 @@ static void read_value(read_t *r, field_t *f, const api_type_t *type, void *to, 
     switch (f->type) {
     case PROTOBUF_C_TYPE_STRING:
         if (node->type == NODE_STRING)
-            *(const char **)to = node->text;
+            *(const char **)to =
+                msg_field_takes_nul(f) ? node->text : without_nul(r, node, path, node->text);
         else
             type_error(r, node, path, owner, "string");
         break;
@@ -419,7 +432,7 @@ static void read_map(read_t *r, field_t *f, const api_type_t *type, ProtobufCMes
             return;
         }
         void *to = (char *)entries[i] + value->offset;
-        FIELD_AT(entries[i], key->offset, const char *) = c->key;
+        FIELD_AT(entries[i], key->offset, const char *) = without_nul(r, c, path, c->key);
         if (c->type == NODE_NULL)
             read_null(r, value, to);
         else

@@ -1,4 +1,5 @@
 #include "runtime/api/kyaml.h"
+#include "runtime/base/nul.h"
 #include "runtime/base/utf8.h"
 #include <ctype.h>
 
@@ -22,11 +23,15 @@ static void add_char(const char *at, size_t len, uint32_t c, text_t *out) {
 }
 
 static void add_part(const char *text, size_t len, text_t *out) {
+    arena_t arena = {0};
+    bytes_t decoded = nul_decode(&arena, text, len);
     size_t step;
-    for (size_t i = 0; i < len; i += step) {
-        uint32_t c = utf8_at(text + i, len - i, &step);
-        add_char(text + i, step, c, out);
+    for (size_t i = 0; i < decoded.len; i += step) {
+        const char *at = (const char *)decoded.at + i;
+        uint32_t c = utf8_at(at, decoded.len - i, &step);
+        add_char(at, step, c, out);
     }
+    arena_done(&arena);
 }
 
 static void add_spaces(size_t count, text_t *out) {

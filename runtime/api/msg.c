@@ -1,5 +1,7 @@
 #include "runtime/api/msg.h"
+#include "k8s/core_v1.pb-c.h"
 #include "runtime/api/msg_walk.h"
+#include "runtime/base/nul.h"
 
 typedef const ProtobufCMessageDescriptor desc_t;
 typedef const ProtobufCFieldDescriptor field_t;
@@ -49,6 +51,10 @@ bool msg_field_is_map(desc_t *owner, field_t *f) {
     size_t len = strlen(owner->name);
     return strncmp(entry->name, owner->name, len) == 0 && entry->name[len] == '.' &&
            streq(entry->fields[1].name, "value") && has_suffix(entry->name, "Entry");
+}
+
+bool msg_field_takes_nul(field_t *f) {
+    return f == &core__config_map__data_entry__descriptor.fields[1];
 }
 
 // ---- presence -----------------------------------------------------------------------------------
@@ -147,6 +153,21 @@ static void put_varint(packer_t *p, uint64_t v) {
     put_bytes(p, out, len);
 }
 
+// A field that takes no NUL may quote a text that has one: it gets U+FFFD.
+static void put_string(packer_t *p, field_t *f, const char *s) {
+    const char *stop = strchrnul(s, NUL_ENCODED[0]), *end = *stop ? stop + strlen(stop) : stop;
+    for (const char *at = end; at - stop >= 2; at--) {
+        if (memcmp(at - 2, NUL_ENCODED, 2) != 0) continue;
+        put_bytes(p, at, (size_t)(end - at));
+        if (msg_field_takes_nul(f))
+            put_bytes(p, "", 1);
+        else
+            put_bytes(p, "\xef\xbf\xbd", 3);
+        end = at - 2;
+    }
+    put_bytes(p, s, (size_t)(end - s));
+}
+
 static void put_message(packer_t *p, const ProtobufCMessage *msg);
 
 // A value without its tag; returns its wire type.
@@ -175,10 +196,9 @@ static ProtobufCWireType put_value(packer_t *p, field_t *f, const void *at) {
     case PROTOBUF_C_TYPE_FIXED64:
     case PROTOBUF_C_TYPE_DOUBLE: put_bytes(p, at, 8); return PROTOBUF_C_WIRE_TYPE_64BIT;
     case PROTOBUF_C_TYPE_STRING: {
-        const char *s = or_empty(*(char *const *)at);
-        size_t len = strlen(s);
-        put_bytes(p, s, len);
-        put_varint(p, len);
+        size_t before = p->len;
+        put_string(p, f, or_empty(*(char *const *)at));
+        put_varint(p, p->len - before);
         return PROTOBUF_C_WIRE_TYPE_LENGTH_PREFIXED;
     }
     case PROTOBUF_C_TYPE_BYTES: {

@@ -23,7 +23,8 @@ void *msg_new(arena_t *arena, const ProtobufCMessageDescriptor *type) MUST_USE;
 #define MSG_NEW(arena, c_type, descriptor) ((c_type *)msg_new((arena), &(descriptor)))
 
 // Unpack into the arena what a stranger sent, closely looked at: depth, counts, UTF-8, no NUL in
-// strings, wire types, memory. Maps come out sorted and unique; unknown fields are passed over.
+// strings (but see nul.h), wire types, memory. Maps come out sorted and unique; unknown fields are
+// passed over.
 // ERR_MALFORMED or ERR_TOO_LARGE with a why that names the field path.
 err_t msg_unpack(arena_t *arena, const ProtobufCMessageDescriptor *type, bytes_t packed,
                  void **ret_msg, why_t *why) MUST_USE;

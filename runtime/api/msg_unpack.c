@@ -10,6 +10,7 @@
 #include "k8s/meta_v1.pb-c.h"
 #include "runtime/api/msg.h"
 #include "runtime/api/msg_walk.h"
+#include "runtime/base/nul.h"
 #include "runtime/base/utf8.h"
 
 typedef const ProtobufCMessageDescriptor desc_t;
@@ -134,12 +135,22 @@ static void put_number(field_t *f, uint64_t v, void *to) {
         memcpy(to, &v, sizeof v);
 }
 
-static err_t put_text(unpack_t *u, reader_t body, char **to) {
+static err_t put_with_nuls(unpack_t *u, const char *bytes, size_t len, char **to) {
+    text_t text = TEXT_HEAP;
+    nul_encode(&text, bytes, len);
+    *to = may_take(u, text.len + 1) ? arena_strndup(u->arena, text.at, text.len) : NULL;
+    text_done(&text);
+    return *to ? ERR_OK : no_room(u);
+}
+
+static err_t put_text(unpack_t *u, field_t *f, reader_t body, char **to) {
     size_t len = (size_t)(body.end - body.at);
-    if (u->is_foreign && len && memchr(body.at, 0, len))
-        return refuse(u, ERR_MALFORMED, "NUL inside a string");
+    bool takes_nul = msg_field_takes_nul(f);
+    bool has_nul = (u->is_foreign || takes_nul) && len && memchr(body.at, 0, len);
+    if (has_nul && !takes_nul) return refuse(u, ERR_MALFORMED, "NUL inside a string");
     if (u->is_foreign && !utf8_is_valid((const char *)body.at, len))
         return refuse(u, ERR_MALFORMED, "a string that is not UTF-8");
+    if (has_nul) return put_with_nuls(u, (const char *)body.at, len, to);
     *to = may_take(u, len + 1) ? arena_strndup(u->arena, (const char *)body.at, len) : NULL;
     return *to ? ERR_OK : no_room(u);
 }
@@ -186,7 +197,7 @@ static err_t read_value(unpack_t *u, field_t *f, reader_t *r, void *to) {
         return ERR_OK;
     }
     if (!read_body(r, &body)) return refuse(u, ERR_MALFORMED, "a length beyond the end");
-    if (f->type == PROTOBUF_C_TYPE_STRING) return put_text(u, body, to);
+    if (f->type == PROTOBUF_C_TYPE_STRING) return put_text(u, f, body, to);
     if (f->type == PROTOBUF_C_TYPE_BYTES) return put_bytes(u, body, to);
     ProtobufCMessage **message = to;
     err_t err = put_message(u, f->descriptor, body, message);

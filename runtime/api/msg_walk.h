@@ -10,6 +10,7 @@
 size_t
 msg_element_size(const ProtobufCFieldDescriptor *f); // bytes of one value in a struct or list
 bool msg_field_is_map(const ProtobufCMessageDescriptor *owner, const ProtobufCFieldDescriptor *f);
+bool msg_field_takes_nul(const ProtobufCFieldDescriptor *f); // a string that may have NUL (nul.h)
 // As API objects mean it: a scalar that is no pointer in Go is unset when it is zero. `type` is
 // api_type_of the message; NULL: protobuf's own presence.
 bool msg_scalar_is_set(const api_type_t *type, const ProtobufCMessage *msg,

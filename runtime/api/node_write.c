@@ -1,6 +1,7 @@
 // Tree -> text: JSON compact and pretty as Go's encoding/json, YAML as sigs.k8s.io/yaml (whose
 // emitter is a port of libyaml, used here).
 #include "runtime/api/node.h"
+#include "runtime/base/nul.h"
 #include "runtime/base/utf8.h"
 #include <yaml.h>
 
@@ -19,9 +20,9 @@ static const char *short_escape(uint8_t c) {
 }
 
 // Bytes that do not go out as they are. Above 0x7f only E2 may begin what Go escapes (U+2028,
-// U+2029): our strings are valid UTF-8.
-static const bool ESCAPED[256] = {['"'] = true, ['\\'] = true, ['<'] = true,       ['>'] = true,
-                                  ['&'] = true, [0xe2] = true, [0 ... 0x1f] = true};
+// U+2029), and C0 a NUL: our strings are valid UTF-8.
+static const bool ESCAPED[256] = {['"'] = true, ['\\'] = true, ['<'] = true,  ['>'] = true,
+                                  ['&'] = true, [0xe2] = true, [0xc0] = true, [0 ... 0x1f] = true};
 
 enum { SHORT_STRING = 128 }; // with its quotes: most strings are short and plain
 
@@ -58,6 +59,8 @@ void json_write_string(text_t *out, const char *s, size_t len) {
         const char *escape = short_escape(c);
         if (separator)
             text_add(out, (uint8_t)s[i + 2] == 0xa8 ? "\\u2028" : "\\u2029"), step = 3;
+        else if (c == 0xc0 && len - i >= 2 && (uint8_t)s[i + 1] == 0x80)
+            text_add(out, "\\u0000"), step = 2;
         else if (escape)
             text_add(out, escape);
         else
@@ -229,7 +232,10 @@ static void emit_string(yaml_emitter_t *e, const char *text, size_t len) {
         style = YAML_LITERAL_SCALAR_STYLE;
     else if (node_yaml_is_plain_string(text, len) && !is_base60(text, len))
         style = YAML_PLAIN_SCALAR_STYLE;
-    emit_scalar(e, text, len, style);
+    arena_t arena = {0};
+    bytes_t decoded = nul_decode(&arena, text, len);
+    emit_scalar(e, (const char *)decoded.at, decoded.len, style);
+    arena_done(&arena);
 }
 
 static void emit_node(yaml_emitter_t *e, const node_t *n);

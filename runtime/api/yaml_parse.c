@@ -8,6 +8,8 @@
 #include "runtime/api/node.h"
 #include "runtime/api/special.h"
 #include "runtime/base/map.h"
+#include "runtime/base/nul.h"
+#include "runtime/base/utf8.h"
 #include <errno.h>
 #include <math.h>
 #include <yaml.h>
@@ -198,6 +200,12 @@ bool node_yaml_is_plain_string(const char *text, size_t len) {
 // ---- scalars ------------------------------------------------------------------------------------
 static void set_text(parser_t *p, node_t *n, node_type_t type, const char *text, size_t len) {
     n->type = (uint8_t)type;
+    if (memchr(text, 0, len)) {
+        text_t encoded = {.arena = p->arena};
+        nul_encode(&encoded, text, len);
+        text = text_str(&encoded);
+        len = encoded.len;
+    }
     n->text = arena_strndup(p->arena, text, len);
     n->text_len = len;
 }
@@ -254,8 +262,10 @@ static err_t set_word(parser_t *p, node_t *n, const char *text, size_t len) {
 static err_t set_binary(parser_t *p, node_t *n, const char *text, size_t len) {
     uint8_t *out = arena_alloc(p->arena, len + 1);
     size_t done;
-    if (!out || special_base64_parse(text, len, out, &done) || memchr(out, 0, done))
+    if (!out || special_base64_parse(text, len, out, &done))
         return refuse(p, ERR_MALFORMED, "!!binary value contains invalid base64 data");
+    if (!utf8_is_valid((char *)out, done))
+        return refuse(p, ERR_MALFORMED, "a !!binary value that is not UTF-8");
     set_text(p, n, NODE_STRING, (char *)out, done);
     return ERR_OK;
 }
@@ -264,7 +274,6 @@ static err_t read_scalar(parser_t *p, node_t *n) {
     const char *text = (const char *)p->event.data.scalar.value,
                *tag = (const char *)p->event.data.scalar.tag;
     size_t len = p->event.data.scalar.length;
-    if (memchr(text, 0, len)) return refuse(p, ERR_MALFORMED, "a NUL character in a string");
     bool plain = p->event.data.scalar.style == YAML_PLAIN_SCALAR_STYLE;
     if (!tag || streq(tag, "!")) {
         if (plain && !tag) return set_word(p, n, text, len);

@@ -36,6 +36,15 @@ says '^deployment.extensions/old created$' apply -f old.yaml
 says '^deployment.extensions/old unchanged$' apply -f old.yaml
 
 # ---- changing objects ---------------------------------------------------------------------------------------
+printf 'a\0b\0\0' > with-nul # valid UTF-8, so kubectl sends it as text
+says '^configmap/nul created$' create configmap nul --from-file=k=with-nul
+says '^pod/nul created$' run nul --image=nginx --override-type=strategic --overrides='{"spec": {"terminationGracePeriodSeconds": 1,
+    "volumes": [{"name": "v", "configMap": {"name": "nul"}}], "containers": [{"name": "nul",
+    "envFrom": [{"configMapRef": {"name": "nul"}}], "volumeMounts": [{"name": "v", "mountPath": "/v"}]}]}}'
+says 'condition met' wait pod/nul --for=condition=Ready --timeout=50s
+check "a file with NUL reaches a pod" cmp with-nul <(k exec nul -- cat /v/k)
+check "and troupectl prints it" cmp with-nul <(ctl get configmap nul -o 'jsonpath={.data.k}')
+says 'deleted' delete pod/nul configmap/nul --wait=false
 mkdir files
 for name in a b; do
     printf 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: %s, labels: {set: x}}\ndata: {k: one}\n' $name > files/$name.yaml

@@ -1,5 +1,6 @@
 // configmap - ConfigMap.
 #include "runtime/api/kinds/kind.h"
+#include "runtime/base/nul.h"
 
 // ---- validation ---------------------------------------------------------------------------------
 static bool same_data(const Core__ConfigMap *a, const Core__ConfigMap *b) {
@@ -38,7 +39,8 @@ static void configmap_validate(const ProtobufCMessage *obj, const ProtobufCMessa
         check_rule(e, PATH_KEY(data, key), key, rule_config_key);
         if (names_has(&in_binary, key))
             tell_invalid(e, PATH_KEY(data, key), key, "duplicate of key present in binaryData");
-        bytes += strlen(or_empty(map->data[i]->value));
+        const char *value = or_empty(map->data[i]->value);
+        bytes += strlen(value) - nul_count(value);
     }
     for (size_t i = 0; i < map->n_binarydata; i++) {
         const char *key = or_empty(map->binarydata[i]->key);

@@ -176,7 +176,9 @@ Test(codec, says_what_is_wrong_and_where)
     expect_error("{\n\"kind\":\n'x'}", true,
                  "line 3: invalid character ''' looking for beginning of value");
     expect_error("{\"kind\":\"Pod\"", true, "line 1: unexpected end of JSON input");
-    expect_error("{\"a\":\"\\u0000\"}", true, "line 1: a NUL character in a string");
+    expect_error("{\"kind\":\"Pod\",\"apiVersion\":\"v1\",\"metadata\":{\"name\":\"a\\u0000\"}}",
+                 true,
+                 "Pod in version \"v1\" " AS "Pod: metadata.name: a NUL character in a string");
     expect_error("{\"a\":\"\xff\"}", true, "line 1: the text is not UTF-8");
     expect_error("{} x", true,
                  "line 1: invalid character 'x' after top-level value");
