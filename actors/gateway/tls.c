@@ -11,11 +11,19 @@
 
 enum {
     RECORD_BYTES = 16 * 1024, // the most that a record of TLS holds
+    RECEIVE_BYTES = 128 * 1024,
     EVENTS_MAX = 64,
     ACCEPTS_MAX = 16,
     SUBJECT_KEPT_MS = 1000, // a certificate that expires is accepted for so much longer
     ORGANIZATIONS_MAX = 64,
 };
+
+// AES-128 comes first, as in Kubernetes: it is the fastest. So is X25519, for which nearly all
+// clients send a key at once.
+#define PRIORITIES                                                                      \
+    "NORMAL:-VERS-ALL:+VERS-TLS1.3:+VERS-TLS1.2:-CIPHER-ALL:+AES-128-GCM:+AES-256-GCM:" \
+    "+CHACHA20-POLY1305:-GROUP-ALL:+GROUP-X25519:+GROUP-SECP256R1:"                     \
+    "+GROUP-SECP384R1:+GROUP-SECP521R1:%SERVER_PRECEDENCE"
 
 // GnuTLS reads and writes memory, so that many records need one system call.
 //
@@ -53,7 +61,7 @@ struct tls {
     void *arg;
     VEC(tls_link_t *) links, due; // due: for the next tls_send
     text_t plain, sealed;         // of the connection whose turn it is
-    uint8_t batch[TLS_BATCH_BYTES];
+    uint8_t batch[RECEIVE_BYTES];
 };
 
 // A descriptor of which nothing is wanted is not watched: epoll tells that the other side has
@@ -182,7 +190,7 @@ static void open_records(tls_link_t *l) {
 
 static void receive(tls_link_t *l) {
     if (byte_queue_len(&l->received) || l->net_has_ended || l->is_over) return;
-    ssize_t got = recv(l->fd, l->tls->batch, TLS_BATCH_BYTES, 0);
+    ssize_t got = recv(l->fd, l->tls->batch, RECEIVE_BYTES, 0);
     if (got > 0)
         byte_queue_add(&l->received, (bytes_t){l->tls->batch, (size_t)got});
     else if (got == 0 || (errno != EAGAIN && errno != EINTR))
@@ -361,8 +369,7 @@ err_t tls_new(const tls_options_t *options, tls_open_fn *on_open, void *arg, tls
     *t = (tls_t){.listener = -1, .on_open = on_open, .arg = arg};
     t->epoll = epoll_create1(EPOLL_CLOEXEC);
     err_t err = read_certificate(options, &t->credentials, why);
-    if (!err && gnutls_priority_init(&t->priorities, "NORMAL:-VERS-ALL:+VERS-TLS1.3:+VERS-TLS1.2",
-                                     NULL) < 0)
+    if (!err && gnutls_priority_init(&t->priorities, PRIORITIES, NULL) < 0)
         err = why_set(why, ERR_INVALID, "GnuTLS does not have TLS 1.2 and 1.3");
     if (!err) err = listen_at(t, options, why);
     if (!err) set_accepting(t, true);

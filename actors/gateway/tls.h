@@ -15,7 +15,7 @@ enum {
     TLS_CONNECTIONS_MAX = 4096, // further ones wait in the kernel's queue
     TLS_HANDSHAKE_MS = 10 * 1000,
     TLS_STALL_MS = 120 * 1000,    // a client that takes nothing for so long is disconnected
-    TLS_BATCH_BYTES = 128 * 1024, // read at once, in either direction
+    TLS_BATCH_BYTES = 512 * 1024, // sent at once; each send may have to wake the client's thread
 };
 
 typedef struct tls tls_t;

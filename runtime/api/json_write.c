@@ -83,10 +83,37 @@ static void write_strings(text_t *out, const ProtobufCMessage *msg) {
     text_addc(out, ']');
 }
 
+// Behind a key of printable ASCII that json_write_string would write just so. NULL: it is none.
+static const uint8_t *skip_plain_key(const uint8_t *at, const uint8_t *end) {
+    if (at == end || *at++ != '"') return NULL;
+    for (; at < end && *at != '"'; at++) {
+        if (*at == '\\' && (++at == end || *at != '"')) return NULL;
+        if (*at < ' ' || *at > '~' || *at == '<' || *at == '>' || *at == '&') return NULL;
+    }
+    return end - at >= 2 && at[1] == ':' ? at + 2 : NULL;
+}
+
+// Behind compact maps with nothing but maps in them, as managedFields has. NULL: something else.
+static const uint8_t *skip_plain_maps(const uint8_t *at, const uint8_t *end, int depth) {
+    if (depth == NODE_DEPTH_MAX || end - at < 2 || *at != '{') return NULL;
+    if (at[1] == '}') return at + 2;
+    do {
+        at = skip_plain_key(at + 1, end);
+        if (at) at = skip_plain_maps(at, end, depth + 1);
+        if (!at || at == end) return NULL;
+    } while (*at == ',');
+    return *at == '}' ? at + 1 : NULL;
+}
+
 // Raw JSON was checked and made compact when it was read; from protobuf it may be anything.
 static void write_raw(text_t *out, const Runtime__RawExtension *raw) {
     if (!raw || raw->raw.len == 0) {
         text_addn(out, "null", 4);
+        return;
+    }
+    const uint8_t *end = raw->raw.data + raw->raw.len;
+    if (skip_plain_maps(raw->raw.data, end, 1) == end) {
+        text_addn(out, raw->raw.data, raw->raw.len);
         return;
     }
     arena_t arena = {0};
@@ -277,15 +304,13 @@ static void write_empty(text_t *out, const api_field_t *row, field_t *f, const a
 }
 
 static void write_name(text_t *out, const api_field_t *row, bool first) {
-    char name[UINT8_MAX + 8];
-    size_t len = 0;
-    if (!first) name[len++] = ',';
-    name[len++] = '"';
-    memcpy(name + len, row->json, row->json_len);
-    len += row->json_len;
-    name[len++] = '"';
-    name[len++] = ':';
-    text_addn(out, name, len);
+    char *to = text_extend(out, !first + row->json_len + strlen("\"\":"));
+    if (!to) return;
+    if (!first) *to++ = ',';
+    *to++ = '"';
+    for (const char *name = row->json; *name;) *to++ = *name++; // too short for memcpy to pay
+    *to++ = '"';
+    *to = ':';
 }
 
 // `msg` may be NULL: its fields as Go writes them when empty. Returns whether nothing was written.

@@ -15,7 +15,8 @@ void *msg_new(arena_t *arena, desc_t *type) {
         return msg;
     }
     msg->descriptor = type;
-    if (api_type_of(type)) return msg; // proto2: no default values
+    bool is_proto2 = type->n_fields && type->fields[0].label == PROTOBUF_C_LABEL_OPTIONAL;
+    if (is_proto2) return msg; // ours have no default values
     // proto3 strings are never NULL.
     for (unsigned i = 0; i < type->n_fields; i++) {
         field_t *f = &type->fields[i];

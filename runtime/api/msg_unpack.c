@@ -67,7 +67,7 @@ static err_t count(unpack_t *u) {
 }
 
 // ---- the wire -----------------------------------------------------------------------------------
-static bool read_varint(reader_t *r, uint64_t *ret_v) {
+static bool read_long_varint(reader_t *r, uint64_t *ret_v) {
     uint64_t v = 0;
     for (unsigned shift = 0; shift < 70 && r->at < r->end; shift += 7) {
         uint8_t byte = *r->at++;
@@ -79,6 +79,12 @@ static bool read_varint(reader_t *r, uint64_t *ret_v) {
         }
     }
     return false;
+}
+
+static inline bool read_varint(reader_t *r, uint64_t *ret_v) {
+    if (r->at == r->end || *r->at & 0x80) return read_long_varint(r, ret_v);
+    *ret_v = *r->at++;
+    return true;
 }
 
 static bool read_fixed(reader_t *r, size_t len, reader_t *ret_body) {

@@ -17,12 +17,15 @@ bool msg_scalar_is_set(const api_type_t *type, const ProtobufCMessage *msg,
                        const ProtobufCFieldDescriptor *f);
 static inline bool msg_field_is_set(const api_type_t *type, const ProtobufCMessage *msg,
                                     const ProtobufCFieldDescriptor *f) {
-    // Lists and messages are most of what is asked about, and easy.
+    // Lists, messages and absent scalars are most of what is asked about, and easy.
     if (f->label == PROTOBUF_C_LABEL_REPEATED)
         return FIELD_IN(msg, f->quantifier_offset, size_t) > 0;
     if (f->type == PROTOBUF_C_TYPE_MESSAGE && !(f->flags & PROTOBUF_C_FIELD_FLAG_ONEOF))
         return FIELD_IN(msg, f->offset, void *) != NULL;
-    return msg_scalar_is_set(type, msg, f);
+    bool is_absent = f->type == PROTOBUF_C_TYPE_STRING
+                         ? !FIELD_IN(msg, f->offset, void *)
+                         : f->quantifier_offset && !FIELD_IN(msg, f->quantifier_offset, int);
+    return !is_absent && msg_scalar_is_set(type, msg, f);
 }
 bool msg_map_is_sorted(ProtobufCMessage *const *entries, size_t len); // and no key stands twice
 // Sorts map entries by key, the last of equal keys stays; returns how many are left.

@@ -24,22 +24,19 @@ static const char *short_escape(uint8_t c) {
 static const bool ESCAPED[256] = {['"'] = true, ['\\'] = true, ['<'] = true,  ['>'] = true,
                                   ['&'] = true, [0xe2] = true, [0xc0] = true, [0 ... 0x1f] = true};
 
-enum { SHORT_STRING = 128 }; // with its quotes: most strings are short and plain
-
-static bool write_short(text_t *out, const char *s, size_t len) {
-    char quoted[SHORT_STRING];
-    if (len > sizeof quoted - 2) return false;
-    for (size_t i = 0; i < len; i++) {
+// Most strings need no escape.
+static bool write_plain(text_t *out, const char *s, size_t len) {
+    for (size_t i = 0; i < len; i++)
         if (ESCAPED[(uint8_t)s[i]]) return false;
-        quoted[i + 1] = s[i];
-    }
-    quoted[0] = quoted[len + 1] = '"';
-    text_addn(out, quoted, len + 2);
+    char *to = text_extend(out, len + 2);
+    if (!to) return true;
+    to[0] = to[len + 1] = '"';
+    if (len) memcpy(to + 1, s, len);
     return true;
 }
 
 void json_write_string(text_t *out, const char *s, size_t len) {
-    if (write_short(out, s, len)) return;
+    if (write_plain(out, s, len)) return;
     text_addc(out, '"');
     size_t start = 0;
     for (size_t i = 0; i < len;) {

@@ -27,4 +27,13 @@ void text_pad(text_t *t, size_t column, size_t line_start); // spaces until `col
 void text_reset(text_t *t);                                 // empty again, memory kept
 void text_done(text_t *t);
 char *text_steal(text_t *t); // *returned*; heap only; never NULL
+// For hot loops: `len` more bytes, which the caller writes. NULL past the arena's limit.
+static inline char *text_extend(text_t *t, size_t len) {
+    if (t->cap - t->len <= len) text_reserve(t, len);
+    if (t->cap - t->len <= len) return NULL;
+    char *at = t->at + t->len;
+    t->len += len;
+    at[len] = 0;
+    return at;
+}
 static inline const char *text_str(const text_t *t) { return t->at ? t->at : ""; }

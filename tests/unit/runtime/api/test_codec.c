@@ -748,3 +748,30 @@ Test(codec, a_map_that_stands_twice_is_joined_but_not_without_end)
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
+
+// From protobuf, raw JSON may be anything. Plain maps are copied; the rest is parsed first.
+Test(codec, raw_json_is_written_compact_and_valid)
+{
+    static const char *const ROWS[][2] = {
+        {"{\"f:a\":{\".\":{},\"k:{\\\"b\\\":1}\":{}}}", NULL},
+        {"{ \"a\": {} }", "{\"a\":{}}"},
+        {"{\"<\":{}}", "{\"\\u003c\":{}}"},
+        {"{\"a\\\\\":{}}", NULL},
+        {"{\"a\":{},}", "null"},
+        {"{\"a\":{}}}", "null"},
+        {"{\"a\":{}", "null"},
+        {"{\"a\\\":{}}", "null"},
+        {"{\"a\"{}}", "null"},
+        {"{\"\xff\":{}}", "null"},
+    };
+    for (size_t i = 0; i < LENGTH_OF(ROWS); i++) {
+        arena_t arena = {0};
+        Meta__FieldsV1 *fields = MSG_NEW(&arena, Meta__FieldsV1, meta__fields_v1__descriptor);
+        fields->raw = (ProtobufCBinaryData){strlen(ROWS[i][0]), (uint8_t *)ROWS[i][0]};
+        text_t json = {.arena = &arena};
+        json_write_msg(&fields->base, &json);
+        cr_expect_str_eq(text_str(&json), ROWS[i][ROWS[i][1] != NULL]);
+        arena_done(&arena);
+    }
+    ASSERT_NO_LEAKS();
+}
