@@ -248,6 +248,8 @@ static err_t add_json(arena_t *arena, const form_t *form, const kind_t *k, bytes
         if (json) add_known(k, blob_bytes(json), out);
         return json ? ERR_OK : ERR_CORRUPT;
     }
+    if (form->media.shape == SHAPE_OBJECT && !kind_is_custom(k))
+        return json_write_packed_object(k, packed, out) ? ERR_OK : ERR_CORRUPT;
     ProtobufCMessage *obj = msg_unpack_own(arena, k->type, packed);
     if (obj) add_object(arena, form, k, obj, with_columns, out);
     return obj ? ERR_OK : ERR_CORRUPT;

@@ -50,18 +50,12 @@ static bool is_it(const written_one_t *one, const kind_t *k, bool is_json, bytes
            bytes_eq((bytes_t){one->identity, one->identity_len}, identity);
 }
 
-static bool write_json(arena_t *arena, const kind_t *k, bytes_t packed, text_t *out) {
-    const ProtobufCMessage *obj = msg_unpack_view(arena, k->type, packed);
-    if (obj) json_write_msg(obj, out);
-    return obj != NULL;
-}
-
 static written_one_t *write_one(written_t *w, const kind_t *k, bool is_json, bytes_t packed,
                                 bytes_t identity) {
     text_t out = {.arena = &w->scratch};
     written_one_t *one = NULL;
     text_reserve(&out, 3 * packed.len);
-    if (is_json ? write_json(&w->scratch, k, packed, &out) : zeros_fill(k->type, packed, &out)) {
+    if (is_json ? json_write_packed(k->type, packed, &out) : zeros_fill(k->type, packed, &out)) {
         one = mem_new(sizeof *one + identity.len);
         *one = (written_one_t){k, blob_from(out.at, out.len), is_json, identity.len};
         memcpy(one->identity, identity.at, identity.len);

@@ -19,11 +19,15 @@ enum {
 
 // ---- one message, no kind ------------------------------------------------------------------------
 void json_write_msg(const ProtobufCMessage *msg, text_t *out);
+// `packed` is from msg_pack. False: it is corrupt, and what `out` got is no use.
+bool json_write_packed(const ProtobufCMessageDescriptor *type, bytes_t packed,
+                       text_t *out) MUST_USE;
 err_t json_read_msg(arena_t *arena, const ProtobufCMessageDescriptor *type, const char *json,
                     size_t len, bool strict, void **ret_msg, why_t *why) MUST_USE;
 
 // ---- an object: kind and apiVersion stand first --------------------------------------------------
 void json_write_object(const kind_t *k, const ProtobufCMessage *obj, text_t *out);
+bool json_write_packed_object(const kind_t *compiled, bytes_t packed, text_t *out) MUST_USE;
 void json_write_object_pretty(const kind_t *k, const ProtobufCMessage *obj,
                               text_t *out); // kubectl's: sorted keys, 4 spaces
 void yaml_write_object(const kind_t *k, const ProtobufCMessage *obj,

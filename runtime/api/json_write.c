@@ -1,306 +1,210 @@
-// Messages -> JSON as a Kubernetes 1.33 server writes it: fields in Go's order, empty ones where
-// Go has no omitempty, special types in their own form.
-#include "k8s/apiextensions_v1.pb-c.h"
+// Packed messages -> JSON as a Kubernetes 1.33 server writes it: fields in Go's order, empty ones
+// where Go has no omitempty, special types in their own form.
+//
+// Nothing is unpacked: servers have packed objects, and unpacking took longer than writing. Each
+// message is read once to find its fields, which msg_pack has put in the order of their numbers.
 #include "k8s/core_v1.pb-c.h"
-#include "k8s/intstr.pb-c.h"
-#include "k8s/resource.pb-c.h"
-#include "k8s/runtime.pb-c.h"
 #include "runtime/api/codec.h"
 #include "runtime/api/custom.h"
-#include "runtime/api/msg_walk.h"
-#include "runtime/api/node.h"
+#include "runtime/api/json_values.h"
+#include "runtime/api/packed.h"
 #include "runtime/api/special.h"
-#include <math.h>
 
 typedef const ProtobufCFieldDescriptor field_t;
 
-static void write_message(text_t *out, const api_type_t *type, const ProtobufCMessage *msg);
-static bool write_fields(text_t *out, const api_type_t *type, const ProtobufCMessage *msg,
-                         bool first);
-static void write_list(text_t *out, field_t *f, const api_type_t *type, const char *list,
-                       size_t len);
+typedef struct {
+    text_t *out;
+    int depth;
+    bool is_corrupt;
+} json_writer_t;
 
-// ---- numbers ------------------------------------------------------------------------------------
-static void write_int(text_t *out, int64_t v) {
-    char digits[24];
-    size_t at = sizeof digits;
-    uint64_t rest = v < 0 ? -(uint64_t)v : (uint64_t)v;
-    do digits[--at] = (char)('0' + rest % 10);
-    while (rest /= 10);
-    if (v < 0) digits[--at] = '-';
-    text_addn(out, digits + at, sizeof digits - at);
+enum { FIELDS_MAX = 64 }; // of one message, as api_type_t has bits for them
+
+// Where the fields of one message are.
+typedef struct {
+    const ProtobufCMessageDescriptor *descriptor;
+    uint64_t present;                 // bit i: descriptor->fields[i]
+    packed_field_t first[FIELDS_MAX]; // of those that are present; a list goes on behind it
+    const uint8_t *end;
+} found_fields_t;
+
+static void write_message(json_writer_t *w, const api_type_t *type, bytes_t packed);
+static void write_fields(json_writer_t *w, const api_type_t *type, bytes_t packed, bool first);
+
+// ---- finding fields -----------------------------------------------------------------------------
+static void find_fields(json_writer_t *w, const ProtobufCMessageDescriptor *d, bytes_t rest,
+                        found_fields_t *ret) {
+    ret->descriptor = d;
+    ret->present = 0;
+    ret->end = rest.len ? rest.at + rest.len : NULL;
+    packed_field_t field;
+    for (unsigned i = 0; packed_next(&rest, &field);) {
+        while (i < d->n_fields && d->fields[i].id < field.number) i++;
+        if (i == d->n_fields || d->fields[i].id != field.number) continue; // unknown, or a list
+        ret->present |= 1ull << i;
+        ret->first[i++] = field;
+    }
+    w->is_corrupt |= rest.len > 0;
 }
 
-// The shortest text that reads back the same, exponents as Go's JSON has them.
-static void write_double(text_t *out, double v) {
-    char digits[40];
-    if (!isfinite(v)) v = 0; // JSON has no form for it; nothing we read can hold it
-    for (int precision = 1; precision <= 17; precision++) {
-        snprintf(digits, sizeof digits, "%.*g", precision, v);
-        if (strtod(digits, NULL) == v) break;
+static bool is_present(const found_fields_t *found, unsigned index) {
+    return found->present >> index & 1;
+}
+
+// A field that is absent has the zero value.
+static const packed_field_t *field_at(const found_fields_t *found, unsigned index) {
+    static const packed_field_t zero;
+    return is_present(found, index) ? &found->first[index] : &zero;
+}
+
+// *element becomes the next one of its list. False: it was the last.
+static bool next_element(const found_fields_t *found, packed_field_t *element) {
+    bytes_t rest = {element->end, (size_t)(found->end - element->end)};
+    uint32_t number = element->number;
+    return packed_next(&rest, element) && element->number == number;
+}
+
+// ---- values -------------------------------------------------------------------------------------
+static void write_text(json_writer_t *w, bytes_t text) {
+    json_write_string(w->out, text.len ? (const char *)text.at : "", text.len);
+}
+
+static void write_value(json_writer_t *w, field_t *f, const api_type_t *type,
+                        const packed_field_t *value) {
+    double real;
+    switch (f->type) {
+    case PROTOBUF_C_TYPE_STRING: write_text(w, value->payload); break;
+    case PROTOBUF_C_TYPE_BOOL: text_add(w->out, value->scalar ? "true" : "false"); break;
+    case PROTOBUF_C_TYPE_INT32: json_write_int(w->out, (int32_t)value->scalar); break;
+    case PROTOBUF_C_TYPE_INT64: json_write_int(w->out, (int64_t)value->scalar); break;
+    case PROTOBUF_C_TYPE_DOUBLE:
+        memcpy(&real, &value->scalar, sizeof real);
+        json_write_double(w->out, real);
+        break;
+    case PROTOBUF_C_TYPE_BYTES: json_write_base64(w->out, value->payload); break;
+    case PROTOBUF_C_TYPE_MESSAGE: write_message(w, type, value->payload); break;
+    default: assert(!"no API message has such a field");
     }
-    if (strchr(digits, 'e') && fabs(v) < 1e21 && fabs(v) >= 1e-6)
-        snprintf(digits, sizeof digits, fabs(v) < 1 ? "%.10f" : "%.0f", v);
-    char *zero = strstr(digits, "e-0"); // Go writes 1e-7
-    if (zero) memmove(zero + 2, zero + 3, strlen(zero + 3) + 1);
-    text_add(out, digits);
+}
+
+static void write_map(json_writer_t *w, const found_fields_t *found, unsigned index,
+                      const api_type_t *type) {
+    const ProtobufCMessageDescriptor *d = found->descriptor->fields[index].descriptor;
+    packed_field_t element = found->first[index];
+    char before = '{';
+    do {
+        found_fields_t entry;
+        find_fields(w, d, element.payload, &entry);
+        text_addc(w->out, before);
+        write_text(w, field_at(&entry, 0)->payload);
+        text_addc(w->out, ':');
+        write_value(w, &d->fields[1], type, field_at(&entry, 1));
+        before = ',';
+    } while (next_element(found, &element));
+    text_addc(w->out, '}');
+}
+
+// The claims that a StatefulSet makes are the only objects inside others that name their kind.
+static void write_claim(json_writer_t *w, const api_type_t *type, bytes_t packed) {
+    text_add(w->out, "{\"kind\":\"PersistentVolumeClaim\",\"apiVersion\":\"v1\"");
+    write_fields(w, type, packed, false);
+    text_addc(w->out, '}');
+}
+
+static void write_list(json_writer_t *w, const found_fields_t *found, unsigned index,
+                       const api_type_t *type) {
+    field_t *f = &found->descriptor->fields[index];
+    bool has_claims = f->descriptor == &core__persistent_volume_claim__descriptor &&
+                      streq(f->name, "volumeClaimTemplates");
+    packed_field_t element = found->first[index];
+    char before = '[';
+    do {
+        text_addc(w->out, before);
+        if (has_claims)
+            write_claim(w, type, element.payload);
+        else
+            write_value(w, f, type, &element);
+        before = ',';
+    } while (next_element(found, &element));
+    text_addc(w->out, ']');
 }
 
 // ---- special types ------------------------------------------------------------------------------
-static void write_time(text_t *out, bool is_set, int64_t seconds, int32_t nanos, int digits) {
-    char text[SPECIAL_TEXT_MAX + 2];
-    if (!is_set) {
-        text_addn(out, "null", 4);
-        return;
-    }
-    text[0] = '"';
-    size_t len = special_time_print(seconds, nanos, digits, text + 1);
-    text[len + 1] = '"';
-    text_addn(out, text, len + 2);
-}
-
-static void write_base64(text_t *out, const ProtobufCBinaryData *b) {
-    enum { STEP = 3 * 64 };
-    char letters[STEP / 3 * 4];
-    text_addc(out, '"');
-    for (size_t i = 0; i < b->len; i += STEP) {
-        size_t len = b->len - i < STEP ? b->len - i : STEP;
-        special_base64_print(b->data + i, len, letters);
-        text_addn(out, letters, special_base64_size(len));
-    }
-    text_addc(out, '"');
-}
-
-static void write_strings(text_t *out, const ProtobufCMessage *msg) {
-    field_t *f = &msg->descriptor->fields[0];
-    char *const *list = FIELD_IN(msg, f->offset, char **);
-    size_t len = FIELD_IN(msg, f->quantifier_offset, size_t);
-    text_addc(out, '[');
-    for (size_t i = 0; i < len; i++) {
-        if (i) text_addc(out, ',');
-        json_write_string(out, list[i], strlen(list[i]));
-    }
-    text_addc(out, ']');
-}
-
-// Behind a key of printable ASCII that json_write_string would write just so. NULL: it is none.
-static const uint8_t *skip_plain_key(const uint8_t *at, const uint8_t *end) {
-    if (at == end || *at++ != '"') return NULL;
-    for (; at < end && *at != '"'; at++) {
-        if (*at == '\\' && (++at == end || *at != '"')) return NULL;
-        if (*at < ' ' || *at > '~' || *at == '<' || *at == '>' || *at == '&') return NULL;
-    }
-    return end - at >= 2 && at[1] == ':' ? at + 2 : NULL;
-}
-
-// Behind compact maps with nothing but maps in them, as managedFields has. NULL: something else.
-static const uint8_t *skip_plain_maps(const uint8_t *at, const uint8_t *end, int depth) {
-    if (depth == NODE_DEPTH_MAX || end - at < 2 || *at != '{') return NULL;
-    if (at[1] == '}') return at + 2;
-    do {
-        at = skip_plain_key(at + 1, end);
-        if (at) at = skip_plain_maps(at, end, depth + 1);
-        if (!at || at == end) return NULL;
-    } while (*at == ',');
-    return *at == '}' ? at + 1 : NULL;
-}
-
-// Raw JSON was checked and made compact when it was read; from protobuf it may be anything.
-static void write_raw(text_t *out, const Runtime__RawExtension *raw) {
-    if (!raw || raw->raw.len == 0) {
-        text_addn(out, "null", 4);
-        return;
-    }
-    const uint8_t *end = raw->raw.data + raw->raw.len;
-    if (skip_plain_maps(raw->raw.data, end, 1) == end) {
-        text_addn(out, raw->raw.data, raw->raw.len);
-        return;
-    }
-    arena_t arena = {0};
-    node_t *tree;
-    err_t err =
-        node_parse_json(&arena, (char *)raw->raw.data, raw->raw.len, CODEC_NODES_MAX, &tree, NULL);
-    if (err)
-        text_addn(out, "null", 4);
+static void write_time(json_writer_t *w, const found_fields_t *time, bool has_fraction) {
+    enum { SECONDS, NANOS, MICRO_DIGITS = 6 };
+    if (is_present(time, SECONDS))
+        json_write_time(w->out, (int64_t)field_at(time, SECONDS)->scalar,
+                        has_fraction ? (int32_t)field_at(time, NANOS)->scalar : 0,
+                        has_fraction ? MICRO_DIGITS : 0);
     else
-        node_write_json(tree, out);
-    arena_done(&arena);
+        text_add(w->out, "null");
 }
 
-// What stands in the place of a schema: a truth, a list of schemas or one of names.
-static void write_schema_or(text_t *out, special_t special, const ProtobufCMessage *msg) {
-    const ProtobufCMessageDescriptor *d = msg ? msg->descriptor : NULL;
-    field_t *schema = d ? protobuf_c_message_descriptor_get_field_by_name(d, "schema") : NULL;
-    const ProtobufCMessage *inside = schema ? FIELD_IN(msg, schema->offset, void *) : NULL;
-    if (inside) {
-        write_message(out, api_type_of(inside->descriptor), inside);
-        return;
-    }
-    if (special == SPECIAL_SCHEMA_OR_BOOL) {
-        bool allows = msg && ((const Apiextensions__JSONSchemaPropsOrBool *)msg)->allows;
-        text_add(out, allows ? "true" : "false");
-        return;
-    }
-    field_t *list = d ? &d->fields[1] : NULL;
-    size_t len = list ? FIELD_IN(msg, list->quantifier_offset, size_t) : 0;
-    const api_type_t *type = list && list->descriptor ? api_type_of(list->descriptor) : NULL;
-    if (len)
-        write_list(out, list, type, FIELD_IN(msg, list->offset, char *), len);
+static void write_duration(json_writer_t *w, int64_t nanos) {
+    char text[SPECIAL_TEXT_MAX];
+    size_t len = special_duration_print(nanos, text);
+    json_write_string(w->out, text, len);
+}
+
+static void write_int_or_string(json_writer_t *w, const found_fields_t *either) {
+    enum { IS_STRING, NUMBER, STRING };
+    if (field_at(either, IS_STRING)->scalar == 1)
+        write_text(w, field_at(either, STRING)->payload);
     else
-        text_add(out, "null");
+        json_write_int(w->out, (int32_t)field_at(either, NUMBER)->scalar);
 }
 
-// `msg` may be NULL: the zero value.
-static void write_special(text_t *out, special_t special, const ProtobufCMessage *msg) {
-    switch (special) {
-    case SPECIAL_TIME: {
-        const Meta__Time *t = (const Meta__Time *)msg;
-        write_time(out, t && t->has_seconds, t ? t->seconds : 0, 0, 0);
+// A schema, or what stands in its place: a truth, a list of schemas or one of names.
+static void write_schema_or(json_writer_t *w, special_t special, const found_fields_t *either) {
+    unsigned schema = special == SPECIAL_SCHEMA_OR_BOOL, other = !schema;
+    const api_type_t *type = api_type_of(either->descriptor->fields[schema].descriptor);
+    if (is_present(either, schema))
+        write_message(w, type, either->first[schema].payload);
+    else if (special == SPECIAL_SCHEMA_OR_BOOL)
+        text_add(w->out, field_at(either, other)->scalar ? "true" : "false");
+    else if (is_present(either, other))
+        write_list(w, either, other, type);
+    else
+        text_add(w->out, "null");
+}
+
+static void write_special(json_writer_t *w, const api_type_t *type, bytes_t packed) {
+    found_fields_t found;
+    find_fields(w, type->descriptor, packed, &found);
+    const packed_field_t *only = field_at(&found, 0);
+    switch (type->special) {
+    case SPECIAL_TIME: write_time(w, &found, false); break;
+    case SPECIAL_MICRO_TIME: write_time(w, &found, true); break;
+    case SPECIAL_DURATION: write_duration(w, (int64_t)only->scalar); break;
+    case SPECIAL_QUANTITY:
+        write_text(w, only->payload.len ? only->payload : bytes_of_str("0"));
         break;
-    }
-    case SPECIAL_MICRO_TIME: {
-        const Meta__MicroTime *t = (const Meta__MicroTime *)msg;
-        write_time(out, t && t->has_seconds, t ? t->seconds : 0, t ? t->nanos : 0, 6);
-        break;
-    }
-    case SPECIAL_DURATION: {
-        char text[SPECIAL_TEXT_MAX];
-        size_t len =
-            special_duration_print(msg ? ((const Meta__Duration *)msg)->duration : 0, text);
-        json_write_string(out, text, len);
-        break;
-    }
-    case SPECIAL_QUANTITY: {
-        const char *text = msg ? or_empty(((const Resource__Quantity *)msg)->string) : "";
-        if (!*text) text = "0";
-        json_write_string(out, text, strlen(text));
-        break;
-    }
-    case SPECIAL_INT_OR_STRING: {
-        const Intstr__IntOrString *v = (const Intstr__IntOrString *)msg;
-        if (v && v->type == 1)
-            json_write_string(out, or_empty(v->strval), strlen(or_empty(v->strval)));
-        else
-            write_int(out, v ? v->intval : 0);
-        break;
-    }
-    case SPECIAL_RAW: write_raw(out, (const Runtime__RawExtension *)msg); break;
+    case SPECIAL_INT_OR_STRING: write_int_or_string(w, &found); break;
+    case SPECIAL_RAW: json_write_raw(w->out, only->payload); break;
     case SPECIAL_STRINGS:
-        if (msg)
-            write_strings(out, msg);
+        if (is_present(&found, 0))
+            write_list(w, &found, 0, NULL);
         else
-            text_addn(out, "null", 4);
+            text_add(w->out, "[]");
         break;
     case SPECIAL_SCHEMA_OR_BOOL:
     case SPECIAL_SCHEMA_OR_LIST:
-    case SPECIAL_SCHEMA_OR_STRINGS: write_schema_or(out, special, msg); break;
+    case SPECIAL_SCHEMA_OR_STRINGS: write_schema_or(w, type->special, &found); break;
     case SPECIAL_NONE: assert(!"not special");
     }
 }
 
 // ---- fields -------------------------------------------------------------------------------------
-static void write_value(text_t *out, field_t *f, const api_type_t *type, const void *at) {
-    switch (f->type) {
-    case PROTOBUF_C_TYPE_STRING: {
-        const char *s = or_empty(*(char *const *)at);
-        json_write_string(out, s, strlen(s));
-        break;
-    }
-    case PROTOBUF_C_TYPE_BOOL: {
-        bool v = *(const protobuf_c_boolean *)at;
-        text_addn(out, v ? "true" : "false", v ? 4 : 5);
-        break;
-    }
-    case PROTOBUF_C_TYPE_INT32: write_int(out, *(const int32_t *)at); break;
-    case PROTOBUF_C_TYPE_INT64: write_int(out, *(const int64_t *)at); break;
-    case PROTOBUF_C_TYPE_DOUBLE: write_double(out, *(const double *)at); break;
-    case PROTOBUF_C_TYPE_BYTES: write_base64(out, at); break;
-    case PROTOBUF_C_TYPE_MESSAGE: {
-        const ProtobufCMessage *msg = *(ProtobufCMessage *const *)at;
-        if (type->special)
-            write_special(out, type->special, msg);
-        else
-            write_message(out, type, msg);
-        break;
-    }
-    default: assert(!"no API message has such a field");
-    }
-}
-
-static void write_map(text_t *out, const api_type_t *type, ProtobufCMessage *const *entries,
-                      size_t len) {
-    // Sorted when it came in; a list that was built by hand may not be.
-    ProtobufCMessage **sorted = (ProtobufCMessage **)entries, **copy = NULL;
-    for (size_t i = 1; i < len && !copy; i++) {
-        field_t *key = &entries[0]->descriptor->fields[0];
-        if (strcmp(or_empty(FIELD_IN(entries[i - 1], key->offset, char *)),
-                   or_empty(FIELD_IN(entries[i], key->offset, char *))) < 0)
-            continue;
-        sorted = copy = mem_new(len * sizeof *copy);
-        memcpy(copy, entries, len * sizeof *copy);
-        len = msg_map_sort(copy, len);
-    }
-    text_addc(out, '{');
-    for (size_t i = 0; i < len; i++) {
-        field_t *fields = sorted[i]->descriptor->fields;
-        const char *key = or_empty(FIELD_IN(sorted[i], fields[0].offset, char *));
-        if (i) text_addc(out, ',');
-        json_write_string(out, key, strlen(key));
-        text_addc(out, ':');
-        write_value(out, &fields[1], type, (const char *)sorted[i] + fields[1].offset);
-    }
-    text_addc(out, '}');
-    free(copy);
-}
-
-// The claims that a StatefulSet makes are the only objects inside others that name their kind.
-static void write_claims(text_t *out, const api_type_t *type, const char *list, size_t len) {
-    ProtobufCMessage *const *claims = (ProtobufCMessage *const *)(const void *)list;
-    for (size_t i = 0; i < len; i++) {
-        text_add(out, i ? "," : "[");
-        text_add(out, "{\"kind\":\"PersistentVolumeClaim\",\"apiVersion\":\"v1\"");
-        write_fields(out, type, claims[i], false);
-        text_addc(out, '}');
-    }
-    text_addc(out, ']');
-}
-
-static void write_list(text_t *out, field_t *f, const api_type_t *type, const char *list,
-                       size_t len) {
-    size_t step = msg_element_size(f);
-    if (f->descriptor == &core__persistent_volume_claim__descriptor &&
-        streq(f->name, "volumeClaimTemplates")) {
-        write_claims(out, type, list, len);
-        return;
-    }
-    text_addc(out, '[');
-    for (size_t i = 0; i < len; i++) {
-        if (i) text_addc(out, ',');
-        write_value(out, f, type, list + i * step);
-    }
-    text_addc(out, ']');
-}
-
 // What Go writes for a zero value without omitempty.
-static void write_empty(text_t *out, const api_field_t *row, field_t *f, const api_type_t *type) {
-    if (f->label == PROTOBUF_C_LABEL_REPEATED) {
-        text_add(out, row->flags & API_EMPTY_LIST ? "[]" : "null");
-        return;
-    }
-    switch (f->type) {
-    case PROTOBUF_C_TYPE_MESSAGE:
-        if (type->special)
-            write_special(out, type->special, NULL);
-        else if (row->flags & API_POINTER)
-            text_add(out, "null");
-        else
-            write_message(out, type, NULL);
-        break;
-    case PROTOBUF_C_TYPE_STRING: text_add(out, row->flags & API_POINTER ? "null" : "\"\""); break;
-    case PROTOBUF_C_TYPE_BYTES: text_add(out, "null"); break;
-    case PROTOBUF_C_TYPE_BOOL: text_add(out, row->flags & API_POINTER ? "null" : "false"); break;
-    default: text_add(out, row->flags & API_POINTER ? "null" : "0");
-    }
+static void write_empty(json_writer_t *w, const api_field_t *row, field_t *f,
+                        const api_type_t *type) {
+    bool is_special = type && type->special;
+    if (f->label == PROTOBUF_C_LABEL_REPEATED)
+        text_add(w->out, row->flags & API_EMPTY_LIST ? "[]" : "null");
+    else if (f->type == PROTOBUF_C_TYPE_BYTES || (row->flags & API_POINTER && !is_special))
+        text_add(w->out, "null");
+    else
+        write_value(w, f, type, &(packed_field_t){0});
 }
 
 static void write_name(text_t *out, const api_field_t *row, bool first) {
@@ -313,56 +217,87 @@ static void write_name(text_t *out, const api_field_t *row, bool first) {
     *to = ':';
 }
 
-// `msg` may be NULL: its fields as Go writes them when empty. Returns whether nothing was written.
-static bool write_fields(text_t *out, const api_type_t *type, const ProtobufCMessage *msg,
-                         bool first) {
-    const api_field_t *rows = api_fields(type);
-    const ProtobufCMessageDescriptor *d = type->descriptor;
-    for (size_t i = 0; i < type->len; i++) {
-        const api_field_t *row = &rows[i];
-        field_t *f = &d->fields[row->at];
-        const ProtobufCMessage *holder = msg;
-        const api_type_t *holder_type = type;
-        if (row->via[0]) {
-            holder = msg_holder(msg, d, row, &f);
-            holder_type = holder ? api_type_of(holder->descriptor) : NULL;
-        }
-        const api_type_t *value = api_type_at(row->type);
-        if (!holder || !msg_field_is_set(holder_type, holder, f)) {
-            if (!(row->flags & API_EMITTED)) continue;
-            write_name(out, row, first);
-            write_empty(out, row, f, value);
-        } else {
-            const char *at = (const char *)holder + f->offset;
-            size_t len = f->label == PROTOBUF_C_LABEL_REPEATED
-                             ? FIELD_IN(holder, f->quantifier_offset, size_t)
-                             : 0;
-            write_name(out, row, first);
-            if (row->flags & API_MAP)
-                write_map(out, value, *(ProtobufCMessage *const *const *)at, len);
-            else if (len)
-                write_list(out, f, value, *(const char *const *)at, len);
-            else
-                write_value(out, f, value, at);
-        }
-        first = false;
-    }
-    return first;
+static void write_field(json_writer_t *w, const api_field_t *row, const found_fields_t *holder) {
+    field_t *f = &holder->descriptor->fields[row->at];
+    const api_type_t *type = api_type_at(row->type);
+    if (!is_present(holder, row->at))
+        write_empty(w, row, f, type);
+    else if (row->flags & API_MAP)
+        write_map(w, holder, row->at, type);
+    else if (f->label == PROTOBUF_C_LABEL_REPEATED)
+        write_list(w, holder, row->at, type);
+    else
+        write_value(w, f, type, &holder->first[row->at]);
 }
 
-static void write_message(text_t *out, const api_type_t *type, const ProtobufCMessage *msg) {
-    text_addc(out, '{');
-    write_fields(out, type, msg, true);
+// The fields of the inlined message that has this row.
+static void find_inlined(json_writer_t *w, const found_fields_t *outer, const api_field_t *row,
+                         found_fields_t *ret) {
+    for (size_t i = 0; i < LENGTH_OF(row->via) && row->via[i]; i++, outer = ret) {
+        unsigned index = row->via[i] - 1u;
+        find_fields(w, outer->descriptor->fields[index].descriptor, field_at(outer, index)->payload,
+                    ret);
+    }
+}
+
+static void write_fields(json_writer_t *w, const api_type_t *type, bytes_t packed, bool first) {
+    found_fields_t own, inlined;
+    find_fields(w, type->descriptor, packed, &own);
+    const api_field_t *row = api_fields(type), *end = row + type->len, *inlined_of = NULL;
+    for (; row < end; row++) {
+        if (row->via[0] &&
+            (!inlined_of || memcmp(inlined_of->via, row->via, sizeof row->via) != 0)) {
+            find_inlined(w, &own, row, &inlined);
+            inlined_of = row;
+        }
+        const found_fields_t *holder = row->via[0] ? &inlined : &own;
+        if (!is_present(holder, row->at) && !(row->flags & API_EMITTED)) continue;
+        write_name(w->out, row, first);
+        write_field(w, row, holder);
+        first = false;
+    }
+}
+
+static void write_message(json_writer_t *w, const api_type_t *type, bytes_t packed) {
+    if (w->depth == NODE_DEPTH_MAX * 2) { // a level of JSON is two messages at most
+        w->is_corrupt = true;
+        return;
+    }
+    w->depth++;
+    if (type->special) {
+        write_special(w, type, packed);
+    } else {
+        text_addc(w->out, '{');
+        write_fields(w, type, packed, true);
+        text_addc(w->out, '}');
+    }
+    w->depth--;
+}
+
+bool json_write_packed(const ProtobufCMessageDescriptor *descriptor, bytes_t packed, text_t *out) {
+    const api_type_t *type = api_type_of(descriptor);
+    assert(type);
+    json_writer_t w = {.out = out};
+    write_message(&w, type, packed);
+    return !w.is_corrupt;
+}
+
+bool json_write_packed_object(const kind_t *k, bytes_t packed, text_t *out) {
+    const api_type_t *type = api_type_of(k->type);
+    assert(type && !kind_is_custom(k));
+    json_writer_t w = {.out = out};
+    text_addf(out, "{\"kind\":\"%s\",\"apiVersion\":\"%s%s%s\"", k->name, k->group,
+              *k->group ? "/" : "", k->version);
+    write_fields(&w, type, packed, false);
     text_addc(out, '}');
+    return !w.is_corrupt;
 }
 
 void json_write_msg(const ProtobufCMessage *msg, text_t *out) {
-    const api_type_t *type = api_type_of(msg->descriptor);
-    assert(type);
-    if (type->special)
-        write_special(out, type->special, msg);
-    else
-        write_message(out, type, msg);
+    blob_t *packed = msg_blob(msg);
+    bool is_written = json_write_packed(msg->descriptor, blob_bytes(packed), out);
+    assert(is_written);
+    blob_unref(&packed);
 }
 
 void json_write_object(const kind_t *k, const ProtobufCMessage *obj, text_t *out) {
@@ -370,10 +305,9 @@ void json_write_object(const kind_t *k, const ProtobufCMessage *obj, text_t *out
         custom_write_json(k, obj, out);
         return;
     }
-    const api_type_t *type = api_type_of(obj->descriptor);
-    assert(type);
-    text_addf(out, "{\"kind\":\"%s\",\"apiVersion\":\"%s%s%s\"", k->name, k->group,
-              *k->group ? "/" : "", k->version);
-    write_fields(out, type, obj, false);
-    text_addc(out, '}');
+    assert(obj->descriptor == k->type);
+    blob_t *packed = msg_blob(obj);
+    bool is_written = json_write_packed_object(k, blob_bytes(packed), out);
+    assert(is_written);
+    blob_unref(&packed);
 }

@@ -21,15 +21,14 @@ static bool take_varint(bytes_t *from, uint64_t *ret) {
     return false;
 }
 
-bool packed_next(bytes_t *rest, packed_field_t *ret_field) {
+bool packed_next_any(bytes_t *rest, packed_field_t *ret_field) {
     bytes_t from = *rest;
-    uint64_t tag, len = 0;
+    uint64_t tag, len = 0, scalar = 0;
     if (!take_varint(&from, &tag) || tag >> 3 == 0 || tag >> 3 > UINT32_MAX) return false;
     bool is_bytes = (tag & 7) == 2;
     switch (tag & 7) {
     case 0:
-        if (!take_varint(&from, &len)) return false;
-        len = 0;
+        if (!take_varint(&from, &scalar)) return false;
         break;
     case 1: len = 8; break;
     case 2:
@@ -39,9 +38,11 @@ bool packed_next(bytes_t *rest, packed_field_t *ret_field) {
     default: return false;
     }
     if (len > from.len) return false;
+    if ((tag & 7) == 1) memcpy(&scalar, from.at, sizeof scalar);
     *ret_field = (packed_field_t){
         .number = (uint32_t)(tag >> 3),
         .payload = is_bytes ? (bytes_t){from.at, (size_t)len} : (bytes_t){0},
+        .scalar = scalar,
         .at = rest->at,
         .end = from.at + len,
     };

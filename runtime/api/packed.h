@@ -8,10 +8,23 @@
 typedef struct {
     uint32_t number;
     bytes_t payload;         // of a length-delimited field; else at NULL
+    uint64_t scalar;         // of a varint, or the bits of a field of 8 bytes; else 0
     const uint8_t *at, *end; // the whole field
 } packed_field_t;
 // Takes the next field off the front of *rest. False: the end, or no field.
-bool packed_next(bytes_t *rest, packed_field_t *ret_field);
+bool packed_next_any(bytes_t *rest, packed_field_t *ret_field);
+static inline bool packed_next(bytes_t *rest, packed_field_t *ret_field) {
+    // Most fields are strings or messages with one byte for the tag and one for the length.
+    const uint8_t *at = rest->at;
+    if (rest->len < 2) return false;
+    if ((at[0] & 0x87) != 2 || at[0] == 2 || at[1] & 0x80 || at[1] > rest->len - 2)
+        return packed_next_any(rest, ret_field);
+    size_t len = at[1];
+    *ret_field = (packed_field_t){
+        .number = at[0] >> 3, .payload = {at + 2, len}, .at = at, .end = at + 2 + len};
+    *rest = (bytes_t){at + 2 + len, rest->len - 2 - len};
+    return true;
+}
 // The payload of the first field of this number; at NULL: none.
 bytes_t packed_at(bytes_t packed, uint32_t number);
 
