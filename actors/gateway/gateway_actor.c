@@ -345,6 +345,7 @@ static void on_request(void *arg, http_exchange_t *x) {
     open_t *o = NEW(open_t);
     o->id = ++g->last_id;
     o->http = x;
+    arena_reserve(&o->arena, HTTP_FIRST_ARENA_BYTES);
     o->form.now_wall_ms = actor_wall_ms(me);
     // What a write returns is seldom asked for again, and would fill the memory.
     if (streq(x->method, "GET")) o->form.written = &g->written;

@@ -24,6 +24,7 @@ enum {
     HTTP_IDLE_MS = 120 * 1000,          // a connection without a request is closed
     HTTP_STREAMS_MAX = 250, // of a connection with HTTP/2; clients then open another one
     HTTP_UNFINISHED_MAX_BYTES = 32 << 20, // of the requests that it is receiving: 429
+    HTTP_FIRST_ARENA_BYTES = 960, // most requests need no more, and a watch keeps it for long
 };
 
 typedef struct http_server http_server_t;

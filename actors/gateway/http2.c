@@ -205,6 +205,7 @@ static int on_begin_headers(nghttp2_session *session, const nghttp2_frame *frame
                           .id = frame->hd.stream_id,
                           .index = c->streams.len,
                           .since_ms = c->server->owner->now_ms};
+    arena_reserve(&s->base.arena, HTTP_FIRST_ARENA_BYTES);
     s->cookies.arena = &s->base.arena;
     vec_push(&c->streams, s);
     nghttp2_session_set_stream_user_data(session, s->id, s);
