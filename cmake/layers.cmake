@@ -40,7 +40,7 @@ target_link_libraries(troupe_store ${scope} troupe_runtime ${ROCKSDB})
 troupe_layer(troupe_actors ${CMAKE_SOURCE_DIR}/actors/*.c)
 troupe_scope_of(troupe_actors scope)
 target_link_libraries(troupe_actors ${scope} troupe_store troupe_runtime PkgConfig::MICROHTTPD
-    PkgConfig::JANSSON PkgConfig::ZLIB ${WSLAY})
+    PkgConfig::JANSSON PkgConfig::ZLIB PkgConfig::ISAL ${WSLAY})
 
 troupe_layer(cli_options ${CMAKE_SOURCE_DIR}/cli/options/*.c)
 target_link_libraries(cli_options PUBLIC troupe_runtime)

@@ -95,10 +95,11 @@ cpu_ms() { local p sum=0; for p in $(processes); do sum=$((sum + $(sed 's/.*) //
 memory_mib() { local p sum=0; for p in $(processes); do sum=$((sum + $(awk '/^Pss:/ {print $2}' "/proc/$p/smaps_rollup"))); done; awk "BEGIN {printf \"%.1f\", $sum / 1024}"; }
 record() { echo "$system $1 $2" >> "$work/results"; } # KEY VALUE; the keys are those of `rows`
 # Sends so many requests from so many connections: their rate, and the server's CPU time for each in µs.
+headers=()
 load() { # KEY REQUESTS CONNECTIONS PATH [BODY]
     local key=$1 requests=$2 connections=$3 path=$4 cpu_before out
     cpu_before=$(cpu_ms)
-    out=$(h2load "${protocol[@]}" -n "$requests" -c "$connections" -H "Authorization: Bearer $token" ${5:+-H 'Content-Type: application/json' -d "$5"} "$url$path")
+    out=$(h2load "${protocol[@]}" -n "$requests" -c "$connections" -H "Authorization: Bearer $token" "${headers[@]}" ${5:+-H 'Content-Type: application/json' -d "$5"} "$url$path")
     grep -q "requests: $requests total.* $requests succeeded, 0 failed" <<< "$out" || { echo "$key: $out" >&2; exit 1; }
     record "$key" "$(sed -n 's/^finished in .*, \([0-9.]*\) req\/s.*/\1/p' <<< "$out")"
     record "cpu_$key" "$(awk "BEGIN {print ($(cpu_ms) - $cpu_before) * 1000 / $requests}")"
@@ -136,6 +137,11 @@ measure() { # SYSTEM
     load get $((PODS * 2)) 64 "$pods/one"
     load list500 200 8 "$pods?limit=500"
     load list_all 10 2 "$pods?resourceVersion=0"
+    headers=(-H 'Accept-Encoding: gzip') # as programs in Go ask; h2load does not unpack it
+    load list_gzip 10 2 "$pods?resourceVersion=0"
+    headers+=(-H 'Accept: application/vnd.kubernetes.protobuf')
+    load list_protobuf 10 2 "$pods?resourceVersion=0"
+    headers=()
 
     # Watches end by themselves after 40 s; meanwhile 100 ConfigMaps are created.
     cpu_before=$(cpu_ms)
@@ -168,6 +174,8 @@ list500 more lists of 500 pods per second, 8 connections
 cpu_list500 less   CPU time of a list of 500, µs
 list_all more lists of all pods (PODS and more) per second, 2 connections
 cpu_list_all less   CPU time of a list of all, µs
+list_gzip more the same lists with gzip, per second
+list_protobuf more the same lists with gzip and protobuf, per second
 open_watch less CPU time to open a watch, µs
 watch less CPU time for each event and watcher, WATCHERS watchers, µs
 memory_end less memory at the end, MiB'

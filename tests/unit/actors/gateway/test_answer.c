@@ -7,6 +7,7 @@
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/codec.h"
 #include "runtime/api/node.h"
+#include "runtime/base/rng.h"
 #include "support/leaks.h"
 #include <zlib.h>
 
@@ -292,18 +293,22 @@ Test(gzip, packs_what_can_be_unpacked)
     cr_expect(gzip_is_accepted("deflate, gzip;q=1.0"));
     cr_expect(!gzip_is_accepted("br, gzipped"));
     cr_expect(!gzip_is_accepted(NULL));
-    enum { LEN = 200000, GZIP_FORMAT = 16 + MAX_WBITS };
+    enum { LEN = 600000, GZIP_FORMAT = 16 + MAX_WBITS };
     text_t body = TEXT_HEAP;
     pieces_t letters = {0};
     blob_t *alphabet = blob_from("abcdefghijklmnopqrstuvwxyz", 26);
-    for (int i = 0; i < LEN; i += 50) { // half of them shared
+    rng_t rng;
+    rng_init(&rng, 1);
+    for (int i = 0; i < LEN; i += 50) { // half of them shared, the others cannot be packed
         pieces_add(&letters, alphabet);
-        text_addn(&letters.own, alphabet->at, 24);
+        for (int k = 0; k < 3; k++) text_addn(&letters.own, &(uint64_t){rng_next(&rng)}, 8);
     }
     blob_unref(&alphabet);
+    text_t whole = TEXT_HEAP;
+    pieces_join(&letters, &whole);
     gzip_pack(&letters, &body);
     pieces_done(&letters);
-    cr_expect_lt(body.len, LEN / 10);
+    cr_expect_lt(body.len, LEN * 3 / 4);
     char *back = mem_new(LEN + 1);
     z_stream stream = {.next_in = (Bytef *)body.at,
                        .avail_in = (uInt)body.len,
@@ -312,7 +317,8 @@ Test(gzip, packs_what_can_be_unpacked)
     cr_assert_eq(inflateInit2(&stream, GZIP_FORMAT), Z_OK);
     cr_expect_eq(inflate(&stream, Z_FINISH), Z_STREAM_END);
     cr_expect_eq(stream.total_out, LEN);
-    cr_expect_eq(back[27], 'b');
+    cr_expect_arr_eq(back, whole.at, LEN);
+    text_done(&whole);
     inflateEnd(&stream);
     free(back);
     text_done(&body);
