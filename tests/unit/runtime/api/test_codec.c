@@ -767,6 +767,7 @@ Test(codec, raw_json_is_written_compact_and_valid)
     for (size_t i = 0; i < LENGTH_OF(ROWS); i++) {
         arena_t arena = {0};
         Meta__FieldsV1 *fields = MSG_NEW(&arena, Meta__FieldsV1, meta__fields_v1__descriptor);
+        fields->has_raw = true;
         fields->raw = (ProtobufCBinaryData){strlen(ROWS[i][0]), (uint8_t *)ROWS[i][0]};
         text_t json = {.arena = &arena};
         json_write_msg(&fields->base, &json);
