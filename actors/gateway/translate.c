@@ -36,6 +36,7 @@ Meta__Status *translate_refusal(arena_t *arena, int code, const char *reason, co
     status->details = MSG_NEW(arena, Meta__StatusDetails, meta__status_details__descriptor);
     return status;
 }
+
 const char *translate_package(arena_t *arena, const kind_t *k) {
     return *k->group ? arena_strndup(arena, k->group, strcspn(k->group, ".")) : "core";
 }
