@@ -38,9 +38,16 @@ says '^deployment.extensions/old unchanged$' apply -f old.yaml
 # ---- changing objects ---------------------------------------------------------------------------------------
 printf 'a\0b\0\0' > with-nul # valid UTF-8, so kubectl sends it as text
 says '^configmap/nul created$' create configmap nul --from-file=k=with-nul
-says '^pod/nul created$' run nul --image=nginx --override-type=strategic --overrides='{"spec": {"terminationGracePeriodSeconds": 1,
-    "volumes": [{"name": "v", "configMap": {"name": "nul"}}], "containers": [{"name": "nul",
-    "envFrom": [{"configMapRef": {"name": "nul"}}], "volumeMounts": [{"name": "v", "mountPath": "/v"}]}]}}'
+cat > nul.yaml <<'YAML'
+kind: Pod
+apiVersion: v1
+metadata: {name: nul}
+spec:
+  terminationGracePeriodSeconds: 1
+  volumes: [{name: v, configMap: {name: nul}}]
+  containers: [{name: nul, image: nginx, envFrom: [{configMapRef: {name: nul}}], volumeMounts: [{name: v, mountPath: /v}]}]
+YAML
+says '^pod/nul created$' apply -f nul.yaml
 says 'condition met' wait pod/nul --for=condition=Ready --timeout=50s
 check "a file with NUL reaches a pod" cmp with-nul <(k exec nul -- cat /v/k)
 check "and troupectl prints it" cmp with-nul <(ctl get configmap nul -o 'jsonpath={.data.k}')

@@ -37,6 +37,9 @@ Test(nul_in_strings, data_keeps_it_in_json_yaml_and_protobuf)
     expect_json(&arena, from_text(&arena, text_str(&kyaml)));
     bytes_t packed = msg_pack(&arena, obj);
     cr_expect(bytes_eq(packed, (bytes_t){(const uint8_t *)PACKED, sizeof PACKED - 1}));
+    blob_t *stored = object_encode_stored(&configmap_kind, obj);
+    cr_expect(bytes_eq(object_stored_packed(blob_bytes(stored)), packed));
+    blob_unref(&stored);
     void *foreign;
     cr_assert_eq(msg_unpack(&arena, configmap_kind.type, packed, &foreign, NULL), ERR_OK);
     expect_json(&arena, foreign);
