@@ -45,7 +45,7 @@ on w2 iptables -A INPUT -i eth0 -p tcp --syn -j DROP # as behind NAT, or a firew
 for h in w1 w2; do
     start=$(now_ms)
     # The registration of w2 is slow, so a command that did not wait for it would be found out.
-    [ $h = w1 ] || ctl chaos delay "kubelet/$h:apiserver" --delay 400ms --for 1m > /dev/null
+    [ $h = w1 ] || check "creates are delayed" ctl chaos delay apiserver --message '*Create' --delay 500ms --for 1m
     check "$h joins" join $h
     check "its node is there when the command returns" ctl get node $h
     ctl chaos clear > /dev/null

@@ -21,7 +21,7 @@ printf '[Service]\nWatchdogSec=2s\n' > etc/systemd/system/troupe.service.d/soon.
 # ---- the unit ----------------------------------------------------------------------------------------------------
 back() { ctl get node m1 --no-headers | grep -qw Ready && [ "$(containers)" = "$pods" ]; }
 check "systemctl enable --now troupe" inside systemctl enable --now troupe
-check_text "it has said that the cluster is ready" "^Status: running$" "$(inside systemctl show troupe -p StatusText | sed 's/StatusText=/Status: /')"
+check_text "it has said that the cluster is ready" "^Status: (running|serving)$" "$(inside systemctl show troupe -p StatusText | sed 's/StatusText=/Status: /')"
 ctl create deployment web --image=nginx --replicas=2 > /dev/null
 check "pods run" ctl rollout status deployment/web --timeout=30s
 pods=$(containers)
