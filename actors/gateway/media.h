@@ -21,7 +21,7 @@ typedef struct {
 bool media_negotiate(const char *accept, unsigned shapes, media_t *ret_media);
 // The same for objects that have no form in protobuf; their metadata has.
 bool media_negotiate_text(const char *accept, media_t *ret_media);
-bool media_is_known(const char *accept); // names a known type, in whatever form
+bool media_is_known(const char *accept);                // names a known type, in whatever form
 bool media_takes(const char *accept, const char *type); // names this type, or any
 // The Content-Type of a request's body. False: not supported (415). NULL or "": JSON.
 bool media_of_body(const char *content_type, media_type_t *ret_type);

@@ -19,7 +19,7 @@ enum {
 
 // ---- one message, no kind ------------------------------------------------------------------------
 void json_write_msg(const ProtobufCMessage *msg, text_t *out);
-// `packed` is from msg_pack. False: it is corrupt, and what `out` got is no use.
+// `packed` is from msg_pack or the store. False: it is corrupt, and what `out` got is no use.
 bool json_write_packed(const ProtobufCMessageDescriptor *type, bytes_t packed,
                        text_t *out) MUST_USE;
 err_t json_read_msg(arena_t *arena, const ProtobufCMessageDescriptor *type, const char *json,

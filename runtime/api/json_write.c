@@ -2,13 +2,15 @@
 // where Go has no omitempty, special types in their own form.
 //
 // Nothing is unpacked: servers have packed objects, and unpacking took longer than writing. Each
-// message is read once to find its fields, which msg_pack has put in the order of their numbers.
+// message is read once to find its fields, which are in the order of their numbers. Stored
+// objects may have zeros that mean "unset", and maps in any order.
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/codec.h"
 #include "runtime/api/custom.h"
 #include "runtime/api/json_values.h"
 #include "runtime/api/packed.h"
 #include "runtime/api/special.h"
+#include "runtime/base/vec.h"
 
 typedef const ProtobufCFieldDescriptor field_t;
 
@@ -57,6 +59,15 @@ static const packed_field_t *field_at(const found_fields_t *found, unsigned inde
     return is_present(found, index) ? &found->first[index] : &zero;
 }
 
+// As msg_field_is_set, had the message been unpacked.
+static bool is_set(const found_fields_t *found, const api_field_t *row) {
+    if (!is_present(found, row->at)) return false;
+    const packed_field_t *value = &found->first[row->at];
+    if (value->scalar || value->payload.len || row->flags & API_POINTER) return true;
+    field_t *f = &found->descriptor->fields[row->at];
+    return f->label == PROTOBUF_C_LABEL_REPEATED || f->type == PROTOBUF_C_TYPE_MESSAGE;
+}
+
 // *element becomes the next one of its list. False: it was the last.
 static bool next_element(const found_fields_t *found, packed_field_t *element) {
     bytes_t rest = {element->end, (size_t)(found->end - element->end)};
@@ -87,21 +98,49 @@ static void write_value(json_writer_t *w, field_t *f, const api_type_t *type,
     }
 }
 
+// ---- maps and lists -----------------------------------------------------------------------------
+static int key_order(bytes_t entry, bytes_t other) {
+    enum { KEY = 1 };
+    return bytes_cmp(packed_at(entry, KEY), packed_at(other, KEY));
+}
+
+// Entries with one key stay in the order of their places.
+static int entry_order(const void *a, const void *b) {
+    const bytes_t *x = a, *y = b;
+    int order = key_order(*x, *y);
+    return order ? order : (x->at > y->at) - (x->at < y->at);
+}
+
+static void write_entry(json_writer_t *w, field_t *map, const api_type_t *type, bytes_t packed) {
+    const ProtobufCMessageDescriptor *d = map->descriptor;
+    found_fields_t entry;
+    find_fields(w, d, packed, &entry);
+    write_text(w, field_at(&entry, 0)->payload);
+    text_addc(w->out, ':');
+    write_value(w, &d->fields[1], type, field_at(&entry, 1));
+}
+
+// Sorted by key. Of equal keys the last one counts.
 static void write_map(json_writer_t *w, const found_fields_t *found, unsigned index,
                       const api_type_t *type) {
-    const ProtobufCMessageDescriptor *d = found->descriptor->fields[index].descriptor;
+    VEC(bytes_t) entries = {0};
     packed_field_t element = found->first[index];
-    char before = '{';
+    bool is_sorted = true;
     do {
-        found_fields_t entry;
-        find_fields(w, d, element.payload, &entry);
-        text_addc(w->out, before);
-        write_text(w, field_at(&entry, 0)->payload);
-        text_addc(w->out, ':');
-        write_value(w, &d->fields[1], type, field_at(&entry, 1));
-        before = ',';
+        if (entries.len) is_sorted &= key_order(entries.at[entries.len - 1], element.payload) < 0;
+        vec_push(&entries, element.payload);
     } while (next_element(found, &element));
+    if (!is_sorted) qsort(entries.at, entries.len, sizeof *entries.at, entry_order);
+    char before = '{';
+    for (size_t i = 0; i < entries.len; i++) {
+        if (!is_sorted && i + 1 < entries.len && !key_order(entries.at[i], entries.at[i + 1]))
+            continue;
+        text_addc(w->out, before);
+        write_entry(w, &found->descriptor->fields[index], type, entries.at[i]);
+        before = ',';
+    }
     text_addc(w->out, '}');
+    vec_done(&entries);
 }
 
 // The claims that a StatefulSet makes are the only objects inside others that name their kind.
@@ -198,10 +237,12 @@ static void write_special(json_writer_t *w, const api_type_t *type, bytes_t pack
 // What Go writes for a zero value without omitempty.
 static void write_empty(json_writer_t *w, const api_field_t *row, field_t *f,
                         const api_type_t *type) {
-    bool is_special = type && type->special;
+    special_t special = type ? type->special : SPECIAL_NONE;
+    bool is_nil = f->type == PROTOBUF_C_TYPE_BYTES || special == SPECIAL_STRINGS ||
+                  (row->flags & API_POINTER && !special);
     if (f->label == PROTOBUF_C_LABEL_REPEATED)
         text_add(w->out, row->flags & API_EMPTY_LIST ? "[]" : "null");
-    else if (f->type == PROTOBUF_C_TYPE_BYTES || (row->flags & API_POINTER && !is_special))
+    else if (is_nil)
         text_add(w->out, "null");
     else
         write_value(w, f, type, &(packed_field_t){0});
@@ -220,7 +261,7 @@ static void write_name(text_t *out, const api_field_t *row, bool first) {
 static void write_field(json_writer_t *w, const api_field_t *row, const found_fields_t *holder) {
     field_t *f = &holder->descriptor->fields[row->at];
     const api_type_t *type = api_type_at(row->type);
-    if (!is_present(holder, row->at))
+    if (!is_set(holder, row))
         write_empty(w, row, f, type);
     else if (row->flags & API_MAP)
         write_map(w, holder, row->at, type);
@@ -251,7 +292,7 @@ static void write_fields(json_writer_t *w, const api_type_t *type, bytes_t packe
             inlined_of = row;
         }
         const found_fields_t *holder = row->via[0] ? &inlined : &own;
-        if (!is_present(holder, row->at) && !(row->flags & API_EMITTED)) continue;
+        if (!is_set(holder, row) && !(row->flags & API_EMITTED)) continue;
         write_name(w->out, row, first);
         write_field(w, row, holder);
         first = false;

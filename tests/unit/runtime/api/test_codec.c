@@ -776,3 +776,21 @@ Test(codec, raw_json_is_written_compact_and_valid)
     }
     ASSERT_NO_LEAKS();
 }
+
+Test(codec, stored_bytes_may_have_zeros_and_maps_in_any_order)
+{
+    static const char PACKED[] = "\x0a\x00" // name: ""
+                                 "\x38\x00" // generation: 0
+                                 "\x50\x00" // deletionGracePeriodSeconds: 0, a pointer
+                                 "\x5a\x06\x0a\x01z\x12\x01x"
+                                 "\x5a\x06\x0a\x01k\x12\x01x"
+                                 "\x5a\x06\x0a\x01z\x12\x01y";
+    text_t json = TEXT_HEAP;
+    cr_assert(json_write_packed(&meta__object_meta__descriptor,
+                                (bytes_t){(const uint8_t *)PACKED, sizeof PACKED - 1}, &json));
+    cr_expect_str_eq(text_str(&json),
+                     "{\"creationTimestamp\":null,\"deletionGracePeriodSeconds\":0,"
+                     "\"labels\":{\"k\":\"x\",\"z\":\"y\"}}");
+    text_done(&json);
+    ASSERT_NO_LEAKS();
+}
