@@ -180,6 +180,8 @@ static void on_range(actor_t *me, const message_t *msg, const void *body) {
         feed_on_page(me, reply);
     else if (msg->tag == TAG_READ)
         jobs_on_revision(me, reply->revision);
+    else if (msg->tag == TAG_LIVES_CHECK)
+        lives_on_check(me, true);
 }
 
 static void on_txn(actor_t *me, const message_t *msg, const void *body) {
@@ -248,6 +250,7 @@ static void on_failure(actor_t *me, const message_t *msg, const void *body) {
                      (bytes_t){failure->status.data, failure->status.len});
         break;
     case TAG_READ: jobs_on_read_failed(me); break;
+    case TAG_LIVES_CHECK: lives_on_check(me, false); break;
     case TAG_LEASE: event_lease_on_reply(me, NULL); break;
     case TAG_ELECTION: leaders_on_swap(me, TAG_REST(msg->tag), NULL); break;
     case TAG_ACTORS: actors_on_silence(me, TAG_REST(msg->tag), msg->from); break;
@@ -351,6 +354,7 @@ static void on_timer(actor_t *me, uint64_t tag) {
     case TAG_WAKE: watches_wake(me); break;
     case TAG_ELECTION: leaders_look(me); break;
     case TAG_LISTENERS: s->listeners_dirty = true; break;
+    case TAG_LIVES_CHECK: lives_check(me); break;
     case TAG_GOSSIP: lives_gossip(me); break;
     case TAG_DRAIN: s->drains.is_dirty = true; break; // settle looks
     case TAG_DEFINITIONS: s->definitions.is_resting = false; break;

@@ -3,7 +3,8 @@
 //     feed.c     the store's watch → cache, addresses held, watchers
 //     jobs.c     requests under way; each type of job has a file of its own:
 //                requests.c  records.c  lists.c  sweeps.c  watches.c  relays.c  revisions.c
-//     leaders.c  elections, node liveness
+//     leaders.c  elections
+//     lives.c    which nodes are heard
 #pragma once
 #include "actors/apiserver/apiserver_actor.h"
 #include "actors/apiserver/cluster/drains.h"
@@ -62,6 +63,7 @@ enum {
 #define TAG_CONVERSION   (24ull << 56) // | id of the call
 #define TAG_MEMBERS      (25ull << 56)
 #define TAG_WAKE         (26ull << 56) // timer: watchers have rested
+#define TAG_LIVES_CHECK  (27ull << 56) // a read, and the timer to repeat it
 #define TAG_KIND(tag)    ((tag) & (0xffull << 56))
 #define TAG_REST(tag)    ((tag) & ~(0xffull << 56))
 
@@ -267,11 +269,17 @@ void leaders_on_key(actor_t *me, bytes_t key, bytes_t value); // told by the fee
 void leaders_on_down(actor_t *me, const char *address);
 void leaders_look(actor_t *me); // timer: candidates whose answer is due
 void leaders_stop(server_t *s);
+void look_for_peers(actor_t *me); // updates `peers`
+void mind_absence(actor_t *me);   // call before anything is decided from a silence
+
+// ---- lives.c ------------------------------------------------------------------------------------
 void lives_on_alive(actor_t *me, const message_t *msg, const Api__NodeAlive *alive);
 void lives_on_gossip(actor_t *me, const Api__NodeAges *ages); // from another API server
 void lives_gossip(actor_t *me);                               // timer
 void lives_open(actor_t *me, const message_t *msg, const Api__WatchNodeAges *open);
 void lives_tell(actor_t *me); // settle, and timer
+void lives_check(actor_t *me); // timer
+void lives_on_check(actor_t *me, bool is_answered);
 void lives_close(server_t *s, uint64_t stream);
 void lives_forget(actor_t *me, bytes_t node); // the Node object is gone
 void lives_stop(server_t *s);

@@ -1,5 +1,4 @@
-// leaders - elections of leader-elected roles, and who hears the nodes: the shell of elections.c
-// and liveness.c.
+// leaders - elections of leader-elected roles: the shell of elections.c.
 //
 // The epoch of a role lies under /troupe/epoch/ROLE. Taking over is one transaction: if the key is
 // as this server last knew it, the next epoch, and the Lease object that shows who leads.
@@ -201,7 +200,7 @@ static void forget_peers(server_t *s) {
     vec_reset(&s->peers);
 }
 
-static void look_for_peers(actor_t *me) {
+void look_for_peers(actor_t *me) {
     enum { PEERS_KEPT_MS = 100 }; // a new one must hear the leader before it gives it up
     server_t *s = actor_state(me);
     if (s->peers_at_ms && actor_now_ms(me) - s->peers_at_ms < PEERS_KEPT_MS) return;
@@ -238,7 +237,7 @@ static void relay_renewal(actor_t *me, const message_t *msg, const Api__Renew *r
 
 // Where this very process did not run (it was paused, or its machine was), all seem to have been
 // silent, and links are lost that stand again in a moment.
-static void mind_absence(actor_t *me) {
+void mind_absence(actor_t *me) {
     enum { ABSENT_MS = 200 };
     server_t *s = actor_state(me);
     int64_t now_ms = actor_now_ms(me);
@@ -377,151 +376,6 @@ void leaders_stop(server_t *s) {
     }
     vec_done(&s->candidates);
     elections_done(&s->elections);
-}
-
-// ---- nodes --------------------------------------------------------------------------------------
-static void hear_node(actor_t *me, const char *node, uint64_t incarnation, int64_t heard_ms) {
-    server_t *s = actor_state(me);
-    if (is_empty(node)) return;
-    if (!liveness_heard(&s->liveness, node, incarnation, heard_ms))
-        actor_count(me, "apiserver_nodes_refused_total", 1);
-    // Who hears nothing new is not looked at: thousands of nodes say this several times a second.
-    for (size_t i = 0; i < s->listening.len; i++)
-        if (listener_wants(&s->listening.at[i].listener, node)) s->listeners_dirty = true;
-}
-
-// The nodes heard since the last time, in one message.
-void lives_gossip(actor_t *me) {
-    server_t *s = actor_state(me);
-    arena_t *arena = actor_arena(me);
-    int64_t now_ms = actor_now_ms(me);
-    Api__NodeAges ages = API__NODE_AGES__INIT;
-    ages.ages = ARENA_ARRAY(arena, Api__NodeAge *, map_len(&s->liveness.nodes));
-    size_t at = 0;
-    const char *name;
-    void *value;
-    while (map_next(&s->liveness.nodes, &at, &name, &value)) {
-        const node_life_t *life = value;
-        if (life->heard_ms < s->gossiped_ms) continue;
-        Api__NodeAge *age = MSG_NEW(arena, Api__NodeAge, api__node_age__descriptor);
-        age->node = life->name;
-        age->age_ms = now_ms - life->heard_ms;
-        age->incarnation = life->incarnation;
-        ages.ages[ages.n_ages++] = age;
-    }
-    s->gossip_is_set = false;
-    s->gossiped_ms = now_ms;
-    for (size_t i = 0; ages.n_ages && i < s->peers.len; i++)
-        actor_tell(me, s->peers.at[i], &ages.base);
-}
-
-static void gossip_soon(actor_t *me) {
-    enum { GOSSIP_MS = 100 };
-    server_t *s = actor_state(me);
-    look_for_peers(me);
-    if (s->peers.len == 0 || s->gossip_is_set) return;
-    s->gossip_is_set = true;
-    actor_timer(me, TAG_GOSSIP, GOSSIP_MS);
-}
-
-void lives_on_alive(actor_t *me, const message_t *msg, const Api__NodeAlive *alive) {
-    identity_t who = rights_identify(actor_arena(me), msg->from, msg->principal);
-    if (who.node && !streq(who.node, or_empty(alive->node))) return;
-    hear_node(me, alive->node, alive->incarnation, actor_now_ms(me));
-    gossip_soon(me);
-}
-
-void lives_on_gossip(actor_t *me, const Api__NodeAges *ages) {
-    server_t *s = actor_state(me);
-    for (size_t i = 0; i < ages->n_ages; i++) {
-        const Api__NodeAge *age = ages->ages[i];
-        hear_node(me, or_empty(age->node), age->incarnation, actor_now_ms(me) - age->age_ms);
-    }
-    // What was heard by others needs not be told again.
-    if (!s->gossip_is_set) s->gossiped_ms = actor_now_ms(me);
-}
-
-void lives_open(actor_t *me, const message_t *msg, const Api__WatchNodeAges *open) {
-    enum { SILENT_AFTER_DEFAULT_MS = 800 };
-    server_t *s = actor_state(me);
-    if (!msg->stream_window) {
-        actor_fail(me, msg, ERR_BAD_REQUEST, "node ages are opened as a stream");
-        return;
-    }
-    int64_t silent_after_ms =
-        open->silent_after_ms > 0 ? open->silent_after_ms : SILENT_AFTER_DEFAULT_MS;
-    listening_t one = {actor_stream_accept(me, msg, 0), {.silent_after_ms = silent_after_ms}};
-    vec_push(&s->listening, one);
-    s->listeners_dirty = true;
-}
-
-static void tell_listener(actor_t *me, listening_t *one, int64_t *next_ms) {
-    server_t *s = actor_state(me);
-    arena_t *arena = actor_arena(me);
-    if (actor_stream_credit(me, one->stream) == 0) return; // told when credit returns
-    node_news_list_t news = {0};
-    int64_t own_next_ms;
-    listener_news(&one->listener, &s->liveness, actor_now_ms(me), &news, &own_next_ms);
-    if (own_next_ms < *next_ms) *next_ms = own_next_ms;
-    if (news.len > 0) {
-        Api__NodeAges ages = API__NODE_AGES__INIT;
-        ages.n_ages = news.len;
-        ages.ages = ARENA_ARRAY(arena, Api__NodeAge *, news.len);
-        for (size_t i = 0; i < news.len; i++) {
-            Api__NodeAge *age = ages.ages[i] =
-                MSG_NEW(arena, Api__NodeAge, api__node_age__descriptor);
-            age->node = news.at[i].node;
-            age->age_ms = news.at[i].age_ms;
-            age->silent = news.at[i].silent;
-            age->incarnation = news.at[i].incarnation;
-        }
-        actor_stream_send(me, one->stream, &ages.base);
-    }
-    vec_done(&news);
-}
-
-void lives_tell(actor_t *me) {
-    server_t *s = actor_state(me);
-    enum { PAUSE_MS = 20 };
-    if (!s->listeners_dirty) return;
-    mind_absence(me);
-    s->listeners_dirty = false;
-    // Each look is at all nodes, and a thousand that come at once bring one in every round.
-    int64_t pause_ms = s->listeners_told_ms + PAUSE_MS - actor_now_ms(me);
-    if (pause_ms > 0) {
-        actor_timer(me, TAG_LISTENERS, pause_ms);
-        return;
-    }
-    s->listeners_told_ms = actor_now_ms(me);
-    int64_t next_ms = INT64_MAX;
-    for (size_t i = 0; i < s->listening.len; i++) tell_listener(me, &s->listening.at[i], &next_ms);
-    if (next_ms == INT64_MAX) return;
-    int64_t delay_ms = next_ms - actor_now_ms(me);
-    actor_timer(me, TAG_LISTENERS, delay_ms > 1 ? delay_ms : 1);
-}
-
-void lives_close(server_t *s, uint64_t stream) {
-    for (size_t i = 0; i < s->listening.len; i++) {
-        if (s->listening.at[i].stream != stream) continue;
-        listener_done(&s->listening.at[i].listener);
-        vec_swap_remove(&s->listening, i);
-        return;
-    }
-}
-
-// A kubelet that goes on speaking is heard as a new one.
-void lives_forget(actor_t *me, bytes_t node) {
-    server_t *s = actor_state(me);
-    const char *name = arena_strndup(actor_arena(me), (const char *)node.at, node.len);
-    liveness_forget(&s->liveness, name);
-    for (size_t i = 0; i < s->listening.len; i++)
-        listener_forget(&s->listening.at[i].listener, name);
-}
-
-void lives_stop(server_t *s) {
-    for (size_t i = 0; i < s->listening.len; i++) listener_done(&s->listening.at[i].listener);
-    vec_done(&s->listening);
     forget_peers(s);
     vec_done(&s->peers);
-    liveness_done(&s->liveness);
 }

@@ -34,6 +34,27 @@ void liveness_forget(liveness_t *l, const char *node) {
     free(one);
 }
 
+bool liveness_begin_check(liveness_t *l, int64_t now_ms) {
+    if (l->is_checking) return false;
+    l->is_checking = true;
+    l->checking_ms = now_ms;
+    return true;
+}
+
+void liveness_end_check(liveness_t *l, int64_t now_ms) {
+    l->is_checking = false;
+    l->checked_ms = l->checking_ms;
+    if (now_ms - l->checking_ms < LIVENESS_LATE_MS) return;
+    size_t at = 0;
+    void *value;
+    while (map_next(&l->nodes, &at, NULL, &value)) {
+        node_life_t *one = value;
+        if (one->excused_ms <= one->heard_ms) one->excused_ms = now_ms;
+    }
+}
+
+static int64_t later(int64_t a_ms, int64_t b_ms) { return a_ms > b_ms ? a_ms : b_ms; }
+
 // A map holds pointers: two addresses stand for the two facts.
 static const char told_alive, told_silent;
 
@@ -49,23 +70,32 @@ static int by_name(const void *a, const void *b) {
     return strcmp(((const node_news_t *)a)->node, ((const node_news_t *)b)->node);
 }
 
-void listener_news(listener_t *listener, const liveness_t *l, int64_t now_ms,
+bool listener_news(listener_t *listener, const liveness_t *l, int64_t now_ms,
                    node_news_list_t *ret_news, int64_t *ret_next_ms) {
+    bool wants_check = false;
     *ret_next_ms = INT64_MAX;
     size_t at = 0;
     const char *name;
     void *value;
     while (map_next(&l->nodes, &at, &name, &value)) {
         const node_life_t *one = value;
-        int64_t from_ms = one->heard_ms > l->since_ms ? one->heard_ms : l->since_ms;
-        int64_t silent_at_ms = from_ms + listener->silent_after_ms;
-        bool silent = now_ms >= silent_at_ms;
-        if (!silent && silent_at_ms < *ret_next_ms) *ret_next_ms = silent_at_ms;
+        const void *told = map_get(&listener->told, name);
+        bool is_recent = now_ms - one->heard_ms < listener->silent_after_ms;
+        if (told == &told_silent && !is_recent) continue;
+        int64_t from_ms =
+            later(later(one->heard_ms, one->excused_ms), later(l->since_ms, listener->since_ms));
+        int64_t check_at_ms = from_ms + listener->silent_after_ms / 2;
+        bool is_checked = l->checked_ms >= check_at_ms;
+        int64_t due_ms = is_checked ? from_ms + listener->silent_after_ms : check_at_ms;
+        bool silent = is_checked && now_ms >= due_ms;
+        wants_check |= !is_checked && now_ms >= due_ms;
+        if (now_ms < due_ms && due_ms < *ret_next_ms) *ret_next_ms = due_ms;
         void *fact = (void *)(silent ? &told_silent : &told_alive);
-        if (map_get(&listener->told, name) == fact) continue;
+        if (told == fact || (!silent && !is_recent)) continue;
         map_put(&listener->told, name, fact);
         vec_push(ret_news,
                  ((node_news_t){one->name, now_ms - one->heard_ms, silent, one->incarnation}));
     }
     if (ret_news->len > 1) qsort(ret_news->at, ret_news->len, sizeof *ret_news->at, by_name);
+    return wants_check;
 }

@@ -3,31 +3,41 @@
 // Kubelets say that they live several times a second; nothing of it reaches the store. The node
 // lifecycle controller opens a stream and is told every node once, then only changes of mind: a
 // node silent for longer than it asked, or heard again. Pure: told the time.
+//
+// A server that is cut off hears no node either, and must not call them silent: its controllers may
+// lead when it is back. So when half of a node's time is over, the server checks that the store
+// answers it. Without an answer no node is silent. After a late one the time starts anew.
+// It also does for a new listener, as nothing was checked while there was none.
 #pragma once
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"
 
-enum { LIVENESS_NODES_MAX = 20 * 1000 };
+enum { LIVENESS_NODES_MAX = 20 * 1000, LIVENESS_LATE_MS = 200 };
 
 typedef struct {
     char *name;
     uint64_t incarnation;
     int64_t heard_ms;
+    int64_t excused_ms; // by a late check; once for each silence, as a store may always be slow
 } node_life_t;
 
 typedef struct {
     map_t nodes;      // name -> node_life_t *
     int64_t since_ms; // nobody could be heard before: silence counts from here
+    bool is_checking;
+    int64_t checking_ms, checked_ms; // when the last check began, and the last answered one
 } liveness_t;
 void liveness_done(liveness_t *l);
 // False: too many nodes. Told late (by another API server), it counts from when it was heard.
 bool liveness_heard(liveness_t *l, const char *node, uint64_t incarnation, int64_t heard_ms);
 
 void liveness_forget(liveness_t *l, const char *node); // it is no node of the cluster any more
+bool liveness_begin_check(liveness_t *l, int64_t now_ms); // false: one is under way
+void liveness_end_check(liveness_t *l, int64_t now_ms);   // the store has answered
 
 // One listener's view: what it was told last.
 typedef struct {
-    int64_t silent_after_ms;
+    int64_t silent_after_ms, since_ms;
     map_t told; // name -> LISTENER_*; absent: never told
 } listener_t;
 void listener_done(listener_t *listener);
@@ -44,5 +54,6 @@ typedef struct {
 typedef VEC(node_news_t) node_news_list_t;
 // What the listener has to be told now, in order of names; it counts as told. *ret_next_ms: when
 // to look again if nothing is heard until then (INT64_MAX: never). The list's names are borrowed.
-void listener_news(listener_t *listener, const liveness_t *l, int64_t now_ms,
+// True: a node's silence waits for a check; look again after it.
+bool listener_news(listener_t *listener, const liveness_t *l, int64_t now_ms,
                    node_news_list_t *ret_news, int64_t *ret_next_ms);

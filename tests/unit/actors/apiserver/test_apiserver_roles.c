@@ -270,6 +270,51 @@ Test(apiserver_roles, who_listens_hears_of_nodes_falling_silent_and_coming_back)
     ASSERT_NO_LEAKS();
 }
 
+Test(apiserver_roles, a_server_that_was_cut_off_calls_only_dead_nodes_silent)
+{
+    api_rig_t *rig = rig_new_on_real_store(1);
+    text_t story = TEXT_HEAP;
+    ear_args_t args = {&story};
+    say_alive(rig, "dead");
+    say_alive(rig, "well");
+    rig_run(rig, 10);
+    spawn(rig, "ear", &ear_actor, "ear", &args);
+    rig_run(rig, 100);
+    sim_pause(rig->sim, "store", true);
+    rig_run(rig, 8000);
+    sim_pause(rig->sim, "store", false);
+    rig_run(rig, 600); // the nodes connect again later than the store
+    cr_expect_str_eq(text_str(&story), "dead alive\nwell alive\n");
+    for (int i = 0; i < 5; i++) {
+        say_alive(rig, "well");
+        rig_run(rig, 200);
+    }
+    cr_expect_str_eq(text_str(&story), "dead alive\nwell alive\ndead silent\n");
+    rig_destroy(&rig);
+    text_done(&story);
+    ASSERT_NO_LEAKS();
+}
+
+// A master that was cut off comes back, and its controllers take the lead before any node is heard.
+Test(apiserver_roles, a_new_listener_is_not_told_of_a_silence_from_before_it_came)
+{
+    api_rig_t *rig = rig_new(1);
+    text_t story = TEXT_HEAP;
+    ear_args_t args = {&story};
+    say_alive(rig, "dead");
+    say_alive(rig, "well");
+    rig_run(rig, 2000);
+    spawn(rig, "ear", &ear_actor, "ear", &args);
+    rig_run(rig, 600);
+    cr_expect_str_eq(text_str(&story), "");
+    say_alive(rig, "well");
+    rig_run(rig, 300);
+    cr_expect_str_eq(text_str(&story), "well alive\ndead silent\n");
+    rig_destroy(&rig);
+    text_done(&story);
+    ASSERT_NO_LEAKS();
+}
+
 // ---- pods that wait until nobody sends to them ----------------------------------------------------
 #define SLICE(ready)                                                                           \
     "{kind: EndpointSlice, apiVersion: discovery.k8s.io/v1, metadata: {name: web}, "           \
