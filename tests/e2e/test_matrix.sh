@@ -87,6 +87,11 @@ writer() {
 ctl_try() { ctl "$@" --request-timeout=3s; }
 counts() { local r f; read -r r f < "$WORK/counts"; REQUESTS=$((10#$r)) FAILED=$((10#$f)); }
 still() { client get pods -l app=still -o jsonpath='{range .items[*]}{.metadata.uid} {.status.containerStatuses[0].containerID} {.status.containerStatuses[0].restartCount}{"\n"}{end}' --request-timeout=5s; }
+# A request may have been sent in the cell before: its time is negative then.
+why_failed() { # CELL'S-START-MS COUNT
+    grep ' failed ' "$WORK/load.log" | tail -n "$2" | head -n 3 |
+        awk -v cell="$1" '{printf "%ssent at %d ms from port %d, %s %s", (NR > 1 ? ", " : ""), $1 - $3 - cell, $5, $6, $7}'
+}
 # What it is now, and the events that may say who did it.
 why_touched() {
     {
@@ -133,14 +138,14 @@ leading() { # ACTOR: the host of its leader; nothing: it has none
 }
 incarnation() { ctl_try get actor "$1" -o jsonpath='{.status.incarnation}'; }
 alive() { kill -0 "${INIT_PID[$1]}" 2> /dev/null; }
-heard() { from_lan ping -c1 -W1 "${IP_OF[$1]}" > /dev/null 2>&1; }
+heard() { from_lan busybox ping -c1 -W1 "${IP_OF[$1]}" > /dev/null 2>&1; }
 # Applies it to VICTIM on HOST and prints what shows that it is on; fails when nothing does.
 apply() { # ACTOR FAULT
     local was id flags=()
     case "$1 $2" in
     master\ kill | worker\ kill) power_cut "$HOST"; alive "$HOST" && return 1; echo "power cut"; return ;;
     master\ pause | worker\ pause) local p; p=$(process_of "$HOST"); on "$HOST" kill -STOP "$p"; stopped() { on "$HOST" grep -q ') T ' "/proc/$p/stat"; }; until_true 5 stopped > /dev/null && echo "the process is stopped"; return ;;
-    master\ partition | worker\ partition) unplug "$HOST"; heard "$HOST" && return 1; echo "not heard on the network"; return ;;
+    master\ partition | worker\ partition) heard "$HOST" || return 1; unplug "$HOST"; heard "$HOST" && return 1; echo "not heard on the network"; return ;;
     esac
     [ "$2" = kill ] && was=$(incarnation "$VICTIM")
     case $2 in
@@ -175,7 +180,7 @@ undo() { # ACTOR FAULT: after FOR_S it is over
 # ---- one cell ------------------------------------------------------------------------------------------------------
 result() { echo "$2" > "$DIR/${1// /-}.result"; } # CELL TEXT
 cell() { # ACTOR FAULT SITUATION
-    local actor=$1 fault=$2 situation=$3 why= still other start took failed requests out=$DIR/$1-$2-$3.log
+    local actor=$1 fault=$2 situation=$3 why= still other start began_ms took failed requests out=$DIR/$1-$2-$3.log
     CTL_HOST=m1
     { echo "$*"; date -u +%FT%T.%3NZ; } > "$out"
     until_true 60 steady >> "$out" 2>&1 || { result "$*" "FAIL: not steady before"; not_ok "$*: the steady state holds before"; tail -n 12 "$out" | sed 's/^/#   /'; return; }
@@ -183,7 +188,7 @@ cell() { # ACTOR FAULT SITUATION
     # In a failover another master dies than the one that the fault hits; commands go to the third.
     case $HOST in m1) other=m2 CTL_HOST=m3 ;; m2) other=m3 CTL_HOST=m1 ;; m3) other=m1 CTL_HOST=m2 ;; *) other=$(leader) CTL_HOST=$(another "$other") ;; esac
     if [ "$actor" = master ] || [ "$actor" = worker ]; then VICTIM=node/${NODE[$HOST]}; else VICTIM=$(instance_of "$actor" "$HOST"); fi
-    counts; failed=$FAILED requests=$REQUESTS
+    counts; failed=$FAILED requests=$REQUESTS began_ms=$(now_ms)
     { echo "victim $VICTIM, failover of $other, commands to $CTL_HOST"; ctl get pods -o wide; } >> "$out" 2>&1
     [ "$situation" = rolling ] && { client rollout restart deployment/web >> "$out" 2>&1 || why="; the rolling update begins"; wait_s 0.2; }
     apply "$actor" "$fault" >> "$out" 2>&1 || why="$why; the fault is not seen"
@@ -201,7 +206,7 @@ cell() { # ACTOR FAULT SITUATION
     STILL=$still
     # No request may fail, but for those under way to a worker whose power or cable is gone, until its endpoints
     # are dropped: that is the clients' own path.
-    [ "$failed" = 0 ] || [[ "$actor $fault" = worker\ @(kill|partition) ]] || why="$why; $failed of $requests requests failed"
+    [ "$failed" = 0 ] || [[ "$actor $fault" = worker\ @(kill|partition) ]] || why="$why; $failed of $requests requests failed: $(why_failed "$began_ms" "$failed")"
     [ "$requests" -gt 0 ] || why="$why; clients fetched nothing"
     { echo "steady after $took ms; $failed of $requests requests failed${why:+; FAILED: ${why#; }}"; ctl get actors; } >> "$out" 2>&1
     if [ -z "$why" ]; then result "$*" "$took$([ "$failed" = 0 ] || echo ", $failed lost")"; ok "$*: steady $took ms after the fault, $failed of $requests requests failed"; else
