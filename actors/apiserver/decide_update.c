@@ -237,10 +237,12 @@ static err_t patched(deciding_t *d, const kind_t *k, ProtobufCMessage *base, Pro
                      why_t *why) {
     const Api__Patch *patch = d->r->patch;
     bytes_t json = {patch->patch.data, patch->patch.len};
+    patch_words_t words = d->r->who.is_client ? PATCH_WORDS_KUBERNETES : PATCH_WORDS_WITH_FIELD;
     switch (patch->type) {
-    case API__PATCH__TYPE__JSON: return patch_json(d->arena, k, base, json, ret, why);
-    case API__PATCH__TYPE__MERGE: return patch_merge(d->arena, k, base, json, ret, why);
-    case API__PATCH__TYPE__STRATEGIC: return patch_strategic(d->arena, k, base, json, ret, why);
+    case API__PATCH__TYPE__JSON: return patch_json(d->arena, k, base, json, words, ret, why);
+    case API__PATCH__TYPE__MERGE: return patch_merge(d->arena, k, base, json, words, ret, why);
+    case API__PATCH__TYPE__STRATEGIC:
+        return patch_strategic(d->arena, k, base, json, words, ret, why);
     case API__PATCH__TYPE__APPLY: {
         const char *last = object_annotation(base, LAST_APPLIED_ANNOTATION);
         return patch_apply(d->arena, k, base, bytes_of_str(or_empty(last)), json, ret, why);
@@ -290,7 +292,7 @@ static bool patch_object(deciding_t *d, const kind_t *k, ProtobufCMessage *base,
     why_t why;
     err_t err = patched(d, k, base, ret, &why);
     if (err == ERR_MALFORMED) warn_of_fields(d, why.text);
-    if (err == ERR_INVALID && d->r->patch->type == API__PATCH__TYPE__JSON &&
+    if (err == ERR_INVALID && d->r->who.is_client && d->r->patch->type == API__PATCH__TYPE__JSON &&
         !has_prefix(why.text, "json: "))
         return fail_operation(d);
     return !err || err == ERR_MALFORMED || fail_patch(d, err, why.text);

@@ -67,8 +67,8 @@ static int debug_node(ctl_t *ctl, const char *node, Core__Pod *pod) {
     ProtobufCMessage *whole, *made;
     why_t why;
     failure_t failure;
-    if (patch_strategic(&ctl->arena, pods(), &pod->base, bytes_of_str(text_str(&patch)), &whole,
-                        &why))
+    if (patch_strategic(&ctl->arena, pods(), &pod->base, bytes_of_str(text_str(&patch)),
+                        PATCH_WORDS_WITH_FIELD, &whole, &why))
         return refuse("%s", why.text);
     if (ctl_create(ctl, pods(), ctl_namespace(ctl), whole, &made, &failure))
         return refuse_failure(&failure);

@@ -37,6 +37,10 @@ static err_t parse_patch(arena_t *arena, bytes_t json, node_type_t type, const c
     return ERR_OK;
 }
 
+static read_words_t words_of(patch_words_t words, read_words_t of_kubernetes) {
+    return words == PATCH_WORDS_KUBERNETES ? of_kubernetes : READ_WORDS_WITH_FIELD;
+}
+
 static err_t object_of(arena_t *arena, const kind_t *k, const node_t *tree, read_words_t words,
                        ProtobufCMessage **ret_obj, why_t *why) {
     read_errors_t errors = {.words = words};
@@ -81,7 +85,8 @@ static schema_t merge_schema(const kind_t *k) {
 }
 
 err_t patch_strategic(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj,
-                      bytes_t patch_json, ProtobufCMessage **ret_obj, why_t *why) {
+                      bytes_t patch_json, patch_words_t words, ProtobufCMessage **ret_obj,
+                      why_t *why) {
     node_t *patch, *tree;
     if (kind_is_custom(k)) // it has no merge keys
         return why_set(why, ERR_UNSUPPORTED,
@@ -95,11 +100,11 @@ err_t patch_strategic(arena_t *arena, const kind_t *k, const ProtobufCMessage *o
     drop_identity(patch);
     schema_t schema = merge_schema(k);
     if ((err = patch_tree_strategic(arena, &schema, tree, patch, why))) return err;
-    return object_of(arena, k, tree, READ_WORDS_CONVERTER, ret_obj, why);
+    return object_of(arena, k, tree, words_of(words, READ_WORDS_CONVERTER), ret_obj, why);
 }
 
 err_t patch_merge(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj, bytes_t patch_json,
-                  ProtobufCMessage **ret_obj, why_t *why) {
+                  patch_words_t words, ProtobufCMessage **ret_obj, why_t *why) {
     node_t *patch, *tree;
     err_t err = parse_patch(arena, patch_json, NODE_MAP, DECODING, &patch, why);
     if (err) return err;
@@ -107,18 +112,18 @@ err_t patch_merge(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj, 
     tree = object_tree(arena, k, obj);
     drop_identity(patch);
     patch_tree_merge(arena, tree, patch);
-    return object_of(arena, k, tree, READ_WORDS_DECODER, ret_obj, why);
+    return object_of(arena, k, tree, words_of(words, READ_WORDS_DECODER), ret_obj, why);
 }
 
 err_t patch_json(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj, bytes_t patch_json,
-                 ProtobufCMessage **ret_obj, why_t *why) {
+                 patch_words_t words, ProtobufCMessage **ret_obj, why_t *why) {
     node_t *patch, *tree;
     err_t err = parse_patch(arena, patch_json, NODE_LIST, DECODING, &patch, why);
     if (err) return err;
     tree = object_tree(arena, k, obj);
     if ((err = patch_tree_json(arena, &tree, patch, why))) return err;
     if (tree->type == NODE_MAP && (err = check_identity(arena, k, tree, why))) return err;
-    return object_of(arena, k, tree, READ_WORDS_DECODER, ret_obj, why);
+    return object_of(arena, k, tree, words_of(words, READ_WORDS_DECODER), ret_obj, why);
 }
 
 // ---- apply --------------------------------------------------------------------------------------

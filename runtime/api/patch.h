@@ -9,12 +9,15 @@
 #include "runtime/api/kinds.h"
 
 enum { PATCH_OPERATIONS_MAX = 10000 };
+// Of a value that cannot be read, Kubernetes' errors often do not name the field.
+typedef enum { PATCH_WORDS_WITH_FIELD, PATCH_WORDS_KUBERNETES } patch_words_t;
 err_t patch_strategic(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj,
-                      bytes_t patch_json, ProtobufCMessage **ret_obj, why_t *why) MUST_USE;
+                      bytes_t patch_json, patch_words_t words, ProtobufCMessage **ret_obj,
+                      why_t *why) MUST_USE;
 err_t patch_merge(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj, bytes_t patch_json,
-                  ProtobufCMessage **ret_obj, why_t *why) MUST_USE;
+                  patch_words_t words, ProtobufCMessage **ret_obj, why_t *why) MUST_USE;
 err_t patch_json(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj, bytes_t patch_json,
-                 ProtobufCMessage **ret_obj, why_t *why) MUST_USE;
+                 patch_words_t words, ProtobufCMessage **ret_obj, why_t *why) MUST_USE;
 // last: what was applied before (JSON, from the last-applied annotation; empty: nothing);
 // wanted: the manifest as JSON. Fields that were in `last` and are not in `wanted` go; fields that
 // others set stay. Writes the new last-applied annotation into the result. `obj` NULL: it is new.

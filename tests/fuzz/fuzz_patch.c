@@ -21,9 +21,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *at, size_t len) {
     assert(err == ERR_OK);
     bytes_t patch = {at + 1, len - 1};
     switch (at[0] % 4) {
-    case 0: err = patch_strategic(&a, k, obj, patch, &got, &why); break;
-    case 1: err = patch_merge(&a, k, obj, patch, &got, &why); break;
-    case 2: err = patch_json(&a, k, obj, patch, &got, &why); break;
+    case 0: err = patch_strategic(&a, k, obj, patch, PATCH_WORDS_KUBERNETES, &got, &why); break;
+    case 1: err = patch_merge(&a, k, obj, patch, PATCH_WORDS_KUBERNETES, &got, &why); break;
+    case 2: err = patch_json(&a, k, obj, patch, PATCH_WORDS_KUBERNETES, &got, &why); break;
     default: err = patch_apply(&a, k, obj, (bytes_t){0}, patch, &got, &why);
     }
     assert(err || got->descriptor == k->type);

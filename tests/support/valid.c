@@ -23,7 +23,8 @@ static ProtobufCMessage *patched(arena_t *arena, const kind_t *k, const Protobuf
     if (!patch) return msg_dup(arena, obj);
     ProtobufCMessage *next;
     why_t why = {{0}};
-    err_t err = patch_strategic(arena, k, obj, bytes_of_str(patch), &next, &why);
+    err_t err =
+        patch_strategic(arena, k, obj, bytes_of_str(patch), PATCH_WORDS_WITH_FIELD, &next, &why);
     cr_assert_eq(err, ERR_OK, "%s: %s", patch, why.text);
     if (k->defaults) k->defaults(arena, next);
     return next;

@@ -178,7 +178,8 @@ static hook_outcome_t patch(deciding_t *d, const hook_t *hook, const view_t *vie
                             bytes_t operations) {
     ProtobufCMessage *patched;
     why_t why;
-    err_t err = patch_json(d->arena, view->kind, view->obj, operations, &patched, &why);
+    err_t err = patch_json(d->arena, view->kind, view->obj, operations, PATCH_WORDS_KUBERNETES,
+                           &patched, &why);
     if (err && err != ERR_MALFORMED) return fail(d, hook, why.text); // unknown fields are dropped
     if (view->kind != d->r->stored) {
         d->obj = decide_to_stored(d, patched);

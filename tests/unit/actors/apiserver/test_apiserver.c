@@ -333,6 +333,33 @@ Test(apiserver, a_write_behind_the_caches_back_is_written_upon_not_over)
 }
 
 // ---- patch --------------------------------------------------------------------------------------
+// Clients of the gateway get Kubernetes' words, which do not.
+Test(apiserver, the_refusal_of_a_patch_names_the_field)
+{
+    static const struct {
+        Api__Patch__Type type;
+        const char *json, *says;
+    } rows[] = {
+        {API__PATCH__TYPE__STRATEGIC, "{\"spec\":{\"priority\":\"1\"}}", "spec.priority of type"},
+        {API__PATCH__TYPE__MERGE, "{\"spec\":{\"overhead\":{\"cpu\":\"x\"}}}",
+         "spec.overhead.cpu: quantities must"},
+        {API__PATCH__TYPE__JSON,
+         "[{\"op\":\"add\",\"path\":\"/spec/overhead\",\"value\":{\"cpu\":\"x\"}}]",
+         "spec.overhead.cpu: quantities must"},
+    };
+    api_rig_t *rig = rig_new(1);
+    cr_expect_str_eq(rig_create(rig, "{kind: Pod, apiVersion: v1, metadata: {name: a}, spec: "
+                                     "{containers: [{name: c, image: nginx}]}}"),
+                     "CREATED");
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        const char *said =
+            rig_patch(rig, "v1", "Pod", "default", "a", "", rows[i].type, rows[i].json);
+        cr_expect(strstr(said, rows[i].says), "%s", said);
+    }
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
 Test(apiserver, patches_of_all_kinds_are_taken)
 {
     static const struct {

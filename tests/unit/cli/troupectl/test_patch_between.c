@@ -68,7 +68,8 @@ Test(patch_between, makes_one_object_of_the_other)
         ProtobufCMessage *before = random_object(&a, &rng, k), *after = random_object(&a, &rng, k),
                          *got;
         const char *patch = patch_between(&a, k, before, after);
-        err_t err = patch_strategic(&a, k, before, bytes_of_str(patch), &got, &why);
+        err_t err =
+            patch_strategic(&a, k, before, bytes_of_str(patch), PATCH_WORDS_WITH_FIELD, &got, &why);
         cr_assert_eq(err, ERR_OK, "%zu: %s\n%s", i, why.text, patch);
         text_t x = {.arena = &a}, y = {.arena = &a};
         json_write_object(k, after, &x);

@@ -50,7 +50,7 @@ static const char *run_step(arena_t *a, const kind_t *k, const step_t *step, int
         if (status) return quoted(a, status->message, '"', '\'');
     } else {
         const ProtobufCMessage *base = *obj ? *obj : msg_new(a, k->type);
-        if (patch_merge(a, k, base, bytes_of_str(json), &made, &why))
+        if (patch_merge(a, k, base, bytes_of_str(json), PATCH_WORDS_WITH_FIELD, &made, &why))
             return arena_strdup(a, why.text);
         if (*manager) managed_update(a, &writer, *obj, made);
     }

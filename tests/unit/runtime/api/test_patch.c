@@ -29,9 +29,9 @@ static err_t run(arena_t *a, sort_t sort, const kind_t *k, ProtobufCMessage *obj
                  ProtobufCMessage **ret, why_t *why) {
     bytes_t patch = bytes_of_str(quoted(a, row->patch));
     switch (sort) {
-    case STRATEGIC: return patch_strategic(a, k, obj, patch, ret, why);
-    case MERGE: return patch_merge(a, k, obj, patch, ret, why);
-    case JSON: return patch_json(a, k, obj, patch, ret, why);
+    case STRATEGIC: return patch_strategic(a, k, obj, patch, PATCH_WORDS_KUBERNETES, ret, why);
+    case MERGE: return patch_merge(a, k, obj, patch, PATCH_WORDS_KUBERNETES, ret, why);
+    case JSON: return patch_json(a, k, obj, patch, PATCH_WORDS_KUBERNETES, ret, why);
     case APPLY:
         return patch_apply(a, k, obj, bytes_of_str(quoted(a, or_empty(row->last))), patch, ret,
                            why);
@@ -244,7 +244,8 @@ Test(patch, copies_of_copies_are_bounded)
     const kind_t *k;
     ProtobufCMessage *obj = object_of(&a, META("'name':'p'"), &k), *got;
     why_t why;
-    cr_assert_eq(patch_json(&a, k, obj, (bytes_t){(uint8_t *)patch.at, patch.len}, &got, &why),
+    cr_assert_eq(patch_json(&a, k, obj, (bytes_t){(uint8_t *)patch.at, patch.len},
+                            PATCH_WORDS_KUBERNETES, &got, &why),
                  ERR_TOO_LARGE);
     arena_done(&a);
     ASSERT_NO_LEAKS();
@@ -379,9 +380,11 @@ static void patch_large(large_t what, const char *head, const char *before, cons
     cr_assert_eq(json_read_object(&a, &scheme_compiled, (char *)new.at, new.len, true, &k, &wanted,
                                   &why),
                  ERR_OK);
-    cr_assert_eq(patch_strategic(&a, k, obj, patch, &got, &why), ERR_OK, "%s", why.text);
+    cr_assert_eq(patch_strategic(&a, k, obj, patch, PATCH_WORDS_KUBERNETES, &got, &why), ERR_OK,
+                 "%s", why.text);
     cr_expect(msg_equal(got, wanted));
-    cr_assert_eq(patch_merge(&a, k, obj, patch, &got, &why), ERR_OK, "%s", why.text);
+    cr_assert_eq(patch_merge(&a, k, obj, patch, PATCH_WORDS_KUBERNETES, &got, &why), ERR_OK, "%s",
+                 why.text);
     cr_expect(msg_equal(got, wanted));
     cr_assert_eq(patch_apply(&a, k, obj, last, patch, &got, &why), ERR_OK, "%s", why.text);
     object_set_annotation(&a, got, LAST_APPLIED_ANNOTATION, NULL);
@@ -417,7 +420,8 @@ Test(patch, a_patch_that_names_one_large_item_many_times_is_refused)
         text_addf(&patch, "%s{\"name\":\"c\",\"env\":[{\"name\":\"x\"}]}", i ? "," : "");
     text_add(&patch, "]}}");
     bytes_t bytes = {(uint8_t *)patch.at, patch.len};
-    cr_assert_eq(patch_strategic(&a, k, obj, bytes, &got, &why), ERR_TOO_LARGE);
+    cr_assert_eq(patch_strategic(&a, k, obj, bytes, PATCH_WORDS_KUBERNETES, &got, &why),
+                 ERR_TOO_LARGE);
     cr_assert_str_eq(why.text, "the patch is too much work");
     arena_done(&a);
     ASSERT_NO_LEAKS();

@@ -188,15 +188,17 @@ Test(scheme, custom_objects_take_the_patches_that_need_no_merge_keys)
     ProtobufCMessage *obj = widget(&arena, scheme, &k), *made;
     why_t why;
     cr_assert_eq(patch_merge(&arena, k, obj, bytes_of_str("{\"spec\":{\"color\":null,\"n\":[1]}}"),
-                             &made, &why),
+                             PATCH_WORDS_WITH_FIELD, &made, &why),
                  ERR_OK, "%s", why.text);
     cr_expect_str_eq(((Custom__Object *)made)->content, "{\"spec\":{\"n\":[1],\"size\":3}}");
     cr_assert_eq(patch_json(&arena, k, obj,
                             bytes_of_str("[{\"op\":\"add\",\"path\":\"/spec/x\",\"value\":{}}]"),
-                            &made, &why),
+                            PATCH_WORDS_WITH_FIELD, &made, &why),
                  ERR_OK, "%s", why.text);
     cr_expect_str_eq(msg_text_at(&arena, made, "spec.color"), "red");
-    cr_expect_eq(patch_strategic(&arena, k, obj, bytes_of_str("{}"), &made, &why), ERR_UNSUPPORTED);
+    cr_expect_eq(patch_strategic(&arena, k, obj, bytes_of_str("{}"), PATCH_WORDS_WITH_FIELD, &made,
+                                 &why),
+                 ERR_UNSUPPORTED);
     cr_assert_eq(patch_apply(&arena, k, obj, bytes_of_str("{\"spec\":{\"size\":3}}"),
                              bytes_of_str("{\"metadata\":{\"name\":\"a\"},\"spec\":{}}"), &made,
                              &why),
