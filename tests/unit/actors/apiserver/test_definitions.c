@@ -75,6 +75,30 @@ Test(definitions, make_a_kind_that_is_served)
     ASSERT_NO_LEAKS();
 }
 
+static const char *stored_json(api_rig_t *rig) {
+    text_t json = {.arena = &rig->arena};
+    json_write_object(rig->kind, rig->obj, &json);
+    return text_str(&json);
+}
+
+Test(definitions, keep_an_empty_schema_and_their_objects_keep_nul)
+{
+    const scheme_t *scheme;
+    api_rig_t *rig = rig_with_boxes(
+        DEFINITION("{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: "
+                   "object, properties: {spec: {type: object, properties: {color: {type: string}, "
+                   "sides: {type: array, items: {type: integer}, anyOf: [{items: {}}]}}}}}}}"),
+        &scheme);
+    cr_expect(strstr(stored_json(rig), "\"anyOf\":[{\"items\":{}}]"));
+    cr_expect_str_eq(rig_create(rig, "{\"apiVersion\":\"" V1 "\",\"kind\":\"Box\",\"metadata\":"
+                                     "{\"name\":\"a\"},\"spec\":{\"color\":\"r\\u0000ed\"}}"),
+                     "CREATED");
+    rig_get(rig, V1, "Box", "default", "a");
+    cr_expect(strstr(stored_json(rig), "\"color\":\"r\\u0000ed\""), "%s", stored_json(rig));
+    finish(&rig, &scheme);
+    ASSERT_NO_LEAKS();
+}
+
 Test(definitions, are_found_again_after_a_restart)
 {
     const scheme_t *scheme;
