@@ -1,21 +1,17 @@
 #include "actors/gateway/answer.h"
+#include "actors/gateway/shapes.h"
 #include "actors/gateway/zeros.h"
-#include "k8s/core_v1.pb-c.h"
 #include "k8s/runtime.pb-c.h"
 #include "runtime/api/codec.h"
 #include "runtime/api/custom.h"
 #include "runtime/api/kinds/kind.h"
 #include "runtime/api/node.h"
+#include "runtime/api/packed.h"
 #include "runtime/api/special.h"
 
 static const kind_t *kind_of_object(const form_t *form, const Api__Object *object) {
     return scheme_by_api_version(form->scheme ? form->scheme : &scheme_compiled,
                                  object->api_version, object->kind);
-}
-
-#define META_VERSION "meta.k8s.io/v1"
-static const char *meta_version(const form_t *form) {
-    return form->media.is_beta ? META_VERSION "beta1" : META_VERSION;
 }
 
 Meta__Status *answer_check_shape(arena_t *arena, const form_t *form, const translated_t *request) {
@@ -34,18 +30,6 @@ Meta__Status *answer_check_shape(arena_t *arena, const form_t *form, const trans
 
 // ---- protobuf -----------------------------------------------------------------------------------
 // "k8s\0" and a runtime.Unknown around the packed object.
-// The head of a length-delimited field.
-static void begin_field(text_t *out, unsigned number, size_t len) {
-    text_addc(out, (char)(number << 3 | 2));
-    for (; len >= 0x80; len >>= 7) text_addc(out, (char)(len | 0x80));
-    text_addc(out, (char)len);
-}
-
-static void add_field(text_t *out, unsigned number, bytes_t payload) {
-    begin_field(out, number, payload.len);
-    text_addn(out, payload.at, payload.len);
-}
-
 // So many bytes of the object follow.
 static void begin_unknown(arena_t *arena, const char *api_version, const char *kind, size_t raw_len,
                           text_t *out) {
@@ -53,14 +37,14 @@ static void begin_unknown(arena_t *arena, const char *api_version, const char *k
     type->apiversion = (char *)api_version;
     type->kind = (char *)kind;
     text_addn(out, "k8s\0", 4);
-    add_field(out, 1, msg_pack(arena, &type->base));
-    begin_field(out, 2, raw_len);
+    packed_add_field(out, 1, msg_pack(arena, &type->base));
+    packed_begin_field(out, 2, raw_len);
 }
 
 // Its last fields, contentEncoding and contentType, are empty.
 static void end_unknown(text_t *out) {
-    begin_field(out, 3, 0);
-    begin_field(out, 4, 0);
+    packed_begin_field(out, 3, 0);
+    packed_begin_field(out, 4, 0);
 }
 
 static void add_unknown(arena_t *arena, const char *api_version, const char *kind, bytes_t raw,
@@ -99,109 +83,16 @@ static void add_known(const kind_t *k, bytes_t json, text_t *out) {
 }
 
 // ---- one object ---------------------------------------------------------------------------------
-// Changes `obj`. Kubernetes takes the metadata from its internal form of an object, where the
-// number of a DaemonSet's template is no annotation.
-static const ProtobufCMessage *metadata_of(arena_t *arena, const kind_t *k, ProtobufCMessage *obj) {
-    if (k == &daemonset_kind)
-        object_set_annotation(arena, obj, "deprecated.daemonset.template.generation", NULL);
-    return &object_meta_read(obj)->base;
-}
-
-static void add_metadata(arena_t *arena, const form_t *form, const kind_t *k, ProtobufCMessage *obj,
-                         text_t *out) {
-    text_addf(out, "{\"kind\":\"PartialObjectMetadata\",\"apiVersion\":\"%s\",\"metadata\":",
-              meta_version(form));
-    json_write_msg(metadata_of(arena, k, obj), out);
-    text_addc(out, '}');
-}
-
-static void add_columns(const kind_t *k, text_t *out) {
-    const char *separator = "";
-    for (const column_t *c = kind_columns(k); c->name; c++) {
-        text_addf(out, "%s{\"name\":", separator);
-        json_write_string(out, c->name, strlen(c->name));
-        text_addf(out,
-                  ",\"type\":\"%s\",\"format\":\"%s\",\"description\":", column_type_name(c->type),
-                  streq(c->name, "Name") && k != &scale_kind ? "name" : or_empty(c->format));
-        json_write_string(out, or_empty(c->description), strlen(or_empty(c->description)));
-        text_addf(out, ",\"priority\":%d}", c->priority);
-        separator = ",";
-    }
-}
-
-// Clients may leave out rows of pods that have ended.
-static void add_row_conditions(const Core__Pod *pod, text_t *out) {
-    const char *phase = pod->status ? or_empty(pod->status->phase) : "";
-    bool is_good = streq(phase, "Succeeded");
-    if (!is_good && !streq(phase, "Failed")) return;
-    text_addf(out,
-              ",\"conditions\":[{\"type\":\"Completed\",\"status\":\"True\",\"reason\":\"%s\","
-              "\"message\":\"%s\"}]",
-              phase, is_good ? "The pod has completed successfully." : "The pod failed.");
-}
-
-// A count may have a word in its place, such as "<none>"; or it is a truth, whose words are JSON's.
-static bool is_text_cell(column_type_t type, const char *cell) {
-    bool is_truth = streq(cell, "true") || streq(cell, "false");
-    bool is_word = *cell && *cell != '-' && !(*cell >= '0' && *cell <= '9') && !is_truth;
-    return type == COLUMN_TEXT || type == COLUMN_TRUTH || type == COLUMN_DATE ||
-           (type == COLUMN_COUNT && is_word);
-}
-
-static void add_row(arena_t *arena, const form_t *form, const kind_t *k, ProtobufCMessage *obj,
-                    text_t *out) {
-    text_add(out, "{\"cells\":[");
-    const char *separator = "";
-    for (const column_t *c = kind_columns(k); c->name; c++) {
-        const char *found = column_cell(arena, c, obj, form->now_wall_ms), *cell = or_empty(found);
-        text_add(out, separator);
-        if (!found && c->path)
-            text_add(out, "null");
-        else if (is_text_cell(c->type, cell))
-            json_write_string(out, cell, strlen(cell));
-        else
-            text_add(out, *cell ? cell : "0");
-        separator = ",";
-    }
-    if (k == &ipaddress_kind) // Kubernetes sends their age, and no column for it
-        text_addf(out, ",\"%s\"", cell_age(arena, obj, form->now_wall_ms));
-    text_addc(out, ']');
-    if (k == &pod_kind) add_row_conditions((const Core__Pod *)obj, out);
-    text_add(out, ",\"object\":");
-    if (form->include == INCLUDE_NONE)
-        text_add(out, "null");
-    else if (form->include == INCLUDE_OBJECT)
-        json_write_object(k, obj, out);
-    else
-        add_metadata(arena, form, k, obj, out);
-    text_addc(out, '}');
-}
-
-static void begin_table(const form_t *form, const kind_t *k, const char *revision,
-                        bool with_columns, text_t *out) {
-    text_addf(out, "{\"kind\":\"Table\",\"apiVersion\":\"%s\",\"metadata\":{\"resourceVersion\":",
-              meta_version(form));
-    json_write_string(out, revision, strlen(revision));
-    text_add(out, "},\"columnDefinitions\":");
-    if (with_columns) {
-        text_addc(out, '[');
-        add_columns(k, out);
-        text_addc(out, ']');
-    } else {
-        text_add(out, "null");
-    }
-    text_add(out, ",\"rows\":[");
-}
-
 static void add_object(arena_t *arena, const form_t *form, const kind_t *k, ProtobufCMessage *obj,
                        bool with_columns, text_t *out) {
     switch (form->media.shape) {
     case SHAPE_TABLE:
-        begin_table(form, k, or_empty(object_meta_read(obj)->resourceversion), with_columns, out);
-        add_row(arena, form, k, obj, out);
+        shapes_begin_table(form, k, or_empty(object_meta_read(obj)->resourceversion), with_columns,
+                           out);
+        shapes_add_row(arena, form, k, obj, out);
         text_add(out, "]}");
         break;
-    case SHAPE_METADATA: add_metadata(arena, form, k, obj, out); break;
+    case SHAPE_METADATA: shapes_add_metadata(arena, form, k, obj, out); break;
     default: json_write_object(k, obj, out);
     }
 }
@@ -223,7 +114,7 @@ static bool make_protobuf(arena_t *arena, const form_t *form, const kind_t *k, w
     if (form->media.shape == SHAPE_METADATA) {
         ProtobufCMessage *obj = msg_unpack_own(arena, k->type, *packed);
         if (!obj) return false;
-        add_field(&sent, 1, pack_with_zeros(arena, metadata_of(arena, k, obj)));
+        packed_add_field(&sent, 1, pack_with_zeros(arena, shapes_metadata(arena, k, obj)));
     } else if (!zeros_fill(k->type, *packed, &sent)) {
         return false;
     }
@@ -319,7 +210,7 @@ static void begin_protobuf_list(arena_t *arena, const form_t *form, const kind_t
                                 const Api__ListReply *list, size_t items_bytes, text_t *out) {
     bool is_partial = form->media.shape == SHAPE_METADATA;
     text_t meta = {.arena = arena};
-    add_field(&meta, 1, pack_with_zeros(arena, &list_meta(arena, list)->base));
+    packed_add_field(&meta, 1, pack_with_zeros(arena, &list_meta(arena, list)->base));
     begin_unknown(arena, is_partial ? META_VERSION : kind_api_version(arena, k),
                   is_partial ? "PartialObjectMetadataList" : arena_printf(arena, "%sList", k->name),
                   meta.len + items_bytes, out);
@@ -344,17 +235,17 @@ static void begin_list(arena_t *arena, const form_t *form, const kind_t *k,
                        const Api__ListReply *list, text_t *out) {
     if (form->media.shape == SHAPE_TABLE) {
         text_addf(out,
-                  "{\"kind\":\"Table\",\"apiVersion\":\"%s\",\"metadata\":", meta_version(form));
+                  "{\"kind\":\"Table\",\"apiVersion\":\"%s\",\"metadata\":", shapes_version(form));
         json_write_msg(&list_meta(arena, list)->base, out);
         text_add(out, ",\"columnDefinitions\":[");
-        add_columns(k, out);
+        shapes_add_columns(k, out);
         text_add(out, "],\"rows\":");
         return;
     }
     bool is_partial = form->media.shape == SHAPE_METADATA;
     text_addf(out, "{\"kind\":\"%s\",\"apiVersion\":\"%s\",\"metadata\":",
               is_partial ? "PartialObjectMetadataList" : list_name(arena, k),
-              is_partial ? meta_version(form) : kind_api_version(arena, k));
+              is_partial ? shapes_version(form) : kind_api_version(arena, k));
     if (kind_is_custom(k) && !is_partial)
         add_custom_list_meta(list, out);
     else
@@ -367,9 +258,9 @@ static err_t add_item(arena_t *arena, const form_t *form, const kind_t *k,
     ProtobufCMessage *obj = msg_unpack_own(arena, k->type, bytes_in(packed));
     if (!obj) return ERR_CORRUPT;
     if (form->media.shape == SHAPE_TABLE)
-        add_row(arena, form, k, obj, out);
+        shapes_add_row(arena, form, k, obj, out);
     else if (form->media.shape == SHAPE_METADATA)
-        add_metadata(arena, form, k, obj, out);
+        shapes_add_metadata(arena, form, k, obj, out);
     else if (kind_is_custom(k))
         json_write_object(k, obj, out);
     else
@@ -384,13 +275,13 @@ static err_t add_any_item(arena_t *arena, const form_t *form, const kind_t *k,
     if (is_protobuf(form) && is_written_once(form, k)) {
         blob_t *known = written_protobuf(form->written, k, packed, WRITTEN_FOR_READ);
         if (!known) return ERR_CORRUPT;
-        begin_field(&out->own, 2, known->len);
+        packed_begin_field(&out->own, 2, known->len);
         pieces_add(out, known);
         return ERR_OK;
     }
     if (is_protobuf(form)) {
         if (!make_protobuf(arena, form, k, WRITTEN_FOR_READ, &packed)) return ERR_CORRUPT;
-        add_field(&out->own, 2, packed);
+        packed_add_field(&out->own, 2, packed);
         return ERR_OK;
     }
     if (items->len) text_addc(&out->own, ',');
@@ -444,9 +335,9 @@ err_t answer_list(arena_t *arena, const form_t *form, const kind_t *k, const Api
 // Frames of a protobuf stream begin with their length, in four bytes, the highest first.
 static void add_frame(arena_t *arena, const char *type, bytes_t object, text_t *out) {
     text_t raw = {.arena = arena}, event = {.arena = arena};
-    add_field(&raw, 1, object);
-    add_field(&event, 1, bytes_of_str(type));
-    add_field(&event, 2, bytes_of(&raw));
+    packed_add_field(&raw, 1, object);
+    packed_add_field(&event, 1, bytes_of_str(type));
+    packed_add_field(&event, 2, bytes_of(&raw));
     for (int shift = 24; shift >= 0; shift -= 8) text_addc(out, (char)(event.len >> shift));
     text_addn(out, event.at, event.len);
 }

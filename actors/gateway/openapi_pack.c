@@ -5,6 +5,7 @@
 // {name, value}. Fields that begin with "x-" are a list of their own and hold YAML.
 #include "actors/gateway/openapi.h"
 #include "runtime/api/node.h"
+#include "runtime/api/packed.h"
 
 enum { PATH_MAX_LEN = 3 };
 typedef enum {
@@ -116,16 +117,8 @@ static const pack_row_t document_rows[] = {
 static const pack_message_t document_message = {16, document_rows};
 
 // ---- the wire -----------------------------------------------------------------------------------
-static void add_varint(text_t *out, size_t value) {
-    for (; value >= 0x80; value >>= 7) text_addc(out, (char)(value | 0x80));
-    text_addc(out, (char)value);
-}
-
 static void add_bytes(text_t *out, unsigned number, const char *at, size_t len) {
-    enum { LENGTH_DELIMITED = 2 };
-    add_varint(out, number << 3 | LENGTH_DELIMITED);
-    add_varint(out, len);
-    text_addn(out, at, len);
+    packed_add_field(out, number, (bytes_t){(const uint8_t *)at, len});
 }
 
 // The value inside all messages of the path.
@@ -182,8 +175,8 @@ static void pack_field(arena_t *arena, const pack_row_t *row, const node_t *valu
     switch (row->form) {
     case PACK_TEXT: add_at(arena, out, row->path, value->text, value->text_len); break;
     case PACK_TRUE:
-        add_varint(out, (size_t)row->path[0] << 3);
-        add_varint(out, value->is_true);
+        packed_add_varint(out, (size_t)row->path[0] << 3);
+        packed_add_varint(out, value->is_true);
         break;
     case PACK_TEXTS:
         for (const node_t *one = value->first; one; one = one->next)

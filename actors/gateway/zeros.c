@@ -19,35 +19,21 @@ struct zeros_type {
     bool is_time; // an unset time has no fields
 };
 
-enum { VARINT_MAX_BYTES = 10, ENTRY_VALUE = 2 };
+enum { ENTRY_VALUE = 2 };
 
 static zeros_type_t *types; // as api_type_at() counts them; kept until the process ends
 
 // ---- the wire -----------------------------------------------------------------------------------
-static size_t print_varint(uint64_t value, uint8_t out[static VARINT_MAX_BYTES]) {
-    size_t len = 0;
-    for (; value >= 0x80; value >>= 7) out[len++] = (uint8_t)(value | 0x80);
-    out[len++] = (uint8_t)value;
-    return len;
-}
-
-static void add_varint(text_t *out, uint64_t value) {
-    uint8_t bytes[VARINT_MAX_BYTES];
-    text_addn(out, bytes, print_varint(value, bytes));
-}
-
 // The tag, and one byte for the length. Returns where the payload starts.
 static size_t begin_payload(text_t *out, uint32_t number) {
-    uint8_t head[VARINT_MAX_BYTES + 1];
-    size_t len = print_varint((uint64_t)number << 3 | PROTOBUF_C_WIRE_TYPE_LENGTH_PREFIXED, head);
-    head[len++] = 0;
-    text_addn(out, head, len);
+    packed_begin_field(out, number, 0);
     return out->len;
 }
 
 static void end_payload(text_t *out, size_t start) {
     uint8_t length[VARINT_MAX_BYTES];
-    size_t payload_len = out->len - start, len = print_varint(payload_len, length);
+    size_t payload_len = out->len - start;
+    size_t len = (size_t)(packed_put_varint(length, payload_len) - length);
     if (len > 1) {
         text_addn(out, length, len - 1);
         memmove(out->at + start + len - 1, out->at + start, payload_len);
@@ -66,13 +52,13 @@ static void add_zero(text_t *out, const api_type_t *type, unsigned index) {
                   type->pointers >> index & 1;
     if (is_nil) return;
     if (f->type == PROTOBUF_C_TYPE_DOUBLE) {
-        add_varint(out, (uint64_t)f->id << 3 | PROTOBUF_C_WIRE_TYPE_64BIT);
+        packed_add_varint(out, (uint64_t)f->id << 3 | PROTOBUF_C_WIRE_TYPE_64BIT);
         text_addn(out, &(double){0}, sizeof(double));
         return;
     }
     if (f->type != PROTOBUF_C_TYPE_STRING && f->type != PROTOBUF_C_TYPE_MESSAGE) {
-        add_varint(out, (uint64_t)f->id << 3 | PROTOBUF_C_WIRE_TYPE_VARINT);
-        add_varint(out, 0);
+        packed_add_varint(out, (uint64_t)f->id << 3 | PROTOBUF_C_WIRE_TYPE_VARINT);
+        packed_add_varint(out, 0);
         return;
     }
     size_t start = begin_payload(out, f->id);

@@ -34,7 +34,7 @@ struct node {
 // ---- reading ------------------------------------------------------------------------------------
 // `nodes_max`
 // bounds the tree. ERR_MALFORMED, ERR_TOO_LARGE; the why begins with "line N: ". Keys may repeat:
-// whoever gives them a meaning decides. Invalid UTF-8 is refused; for NUL see nul.h.
+// the reader of the tree decides. Invalid UTF-8 is refused; for NUL see nul.h.
 err_t node_parse_json(arena_t *arena, const char *text, size_t len, size_t nodes_max,
                       node_t **ret_node, why_t *why) MUST_USE;
 // The text of such a why without its line.

@@ -1,5 +1,6 @@
 // object - what every API object has: metadata, labels, times, and the form it is stored in.
 #include "runtime/api/kinds.h"
+#include "runtime/api/packed.h"
 
 // ---- metadata -----------------------------------------------------------------------------------
 // Field 1 of every kind is its metadata; where the pointer lies in the message.
@@ -136,7 +137,6 @@ int64_t microtime_wall_ms(const Meta__MicroTime *t) {
 static const uint8_t magic[] = {'k', '8', 's', 0};
 static const uint8_t ending[] = {0x1a, 0, 0x22, 0};
 enum { TAG_TYPE_META = 0x0a, TAG_RAW = 0x12, TAG_API_VERSION = 0x0a, TAG_KIND = 0x12 };
-enum { VARINT_MAX_BYTES = 10 };
 
 static size_t varint_len(size_t value) {
     size_t len = 1;
@@ -144,15 +144,9 @@ static size_t varint_len(size_t value) {
     return len;
 }
 
-static uint8_t *put_varint(uint8_t *at, size_t value) {
-    for (; value >= 0x80; value >>= 7) *at++ = (uint8_t)(value | 0x80);
-    *at++ = (uint8_t)value;
-    return at;
-}
-
 static uint8_t *put_field(uint8_t *at, uint8_t tag, const char *text, size_t len) {
     *at++ = tag;
-    at = put_varint(at, len);
+    at = packed_put_varint(at, len);
     memcpy(at, text, len);
     return at + len;
 }
@@ -166,7 +160,7 @@ static size_t api_version_len(const kind_t *k) {
 
 static uint8_t *put_api_version(uint8_t *at, const kind_t *k) {
     *at++ = TAG_API_VERSION;
-    at = put_varint(at, api_version_len(k));
+    at = packed_put_varint(at, api_version_len(k));
     size_t group_len = strlen(k->group), version_len = strlen(k->version);
     if (group_len) {
         memcpy(at, k->group, group_len);
@@ -189,11 +183,11 @@ blob_t *object_encode_stored(const kind_t *k, const ProtobufCMessage *obj) {
     memcpy(at, magic, sizeof magic);
     at += sizeof magic;
     *at++ = TAG_TYPE_META;
-    at = put_varint(at, meta_len);
+    at = packed_put_varint(at, meta_len);
     at = put_api_version(at, k);
     at = put_field(at, TAG_KIND, k->name, strlen(k->name));
     *at++ = TAG_RAW;
-    at = put_varint(at, packed_len);
+    at = packed_put_varint(at, packed_len);
     if (own)
         memcpy(at, own->at, own->len);
     else

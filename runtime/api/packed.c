@@ -6,7 +6,6 @@ enum {
     UID = 5,                   // of metadata
     RESOURCE_VERSION = 6,
     TAG_RESOURCE_VERSION = RESOURCE_VERSION << 3 | 2,
-    VARINT_MAX_BYTES = 10,
 };
 
 static bool take_varint(bytes_t *from, uint64_t *ret) {
@@ -75,10 +74,20 @@ static uint8_t *put(uint8_t *to, const uint8_t *from, size_t len) {
     return to + len;
 }
 
-static uint8_t *put_varint(uint8_t *to, uint64_t value) {
-    for (; value >= 0x80; value >>= 7) *to++ = (uint8_t)value | 0x80;
-    *to++ = (uint8_t)value;
-    return to;
+void packed_add_varint(text_t *out, uint64_t value) {
+    uint8_t bytes[VARINT_MAX_BYTES];
+    text_addn(out, bytes, (size_t)(packed_put_varint(bytes, value) - bytes));
+}
+
+void packed_begin_field(text_t *out, uint32_t number, size_t len) {
+    uint8_t head[2 * VARINT_MAX_BYTES];
+    uint8_t *end = packed_put_varint(packed_put_varint(head, (uint64_t)number << 3 | 2), len);
+    text_addn(out, head, (size_t)(end - head));
+}
+
+void packed_add_field(text_t *out, uint32_t number, bytes_t payload) {
+    packed_begin_field(out, number, payload.len);
+    text_addn(out, payload.at, payload.len);
 }
 
 //    0a LEN [ name … uid | 32 LEN revision | generation … ] rest
@@ -98,7 +107,7 @@ blob_t *packed_with_revision(bytes_t packed, int64_t revision) {
     size_t before = (size_t)(at - meta.payload.at), after = (size_t)(meta_end - end);
     size_t meta_len = before + 2 + text_len + after;
     uint8_t head[1 + VARINT_MAX_BYTES] = {TAG_METADATA};
-    size_t head_len = (size_t)(put_varint(head + 1, meta_len) - head);
+    size_t head_len = (size_t)(packed_put_varint(head + 1, meta_len) - head);
     blob_t *blob = blob_new(head_len + meta_len + rest.len);
     uint8_t *to = put(blob->at, head, head_len);
     to = put(to, meta.payload.at, before);

@@ -1,9 +1,23 @@
-// packed - looks into packed messages without unpacking them, and sets a packed object's revision.
+// packed - reads and writes the fields of packed messages without unpacking them.
 //
-// For objects that this cluster's own API servers packed: canonical, fields in the order of their
-// numbers, metadata first. Anything else is answered with "not there", never with a crash.
+// For objects that this cluster's own API servers packed: fields in the order of their numbers,
+// metadata first. Anything else is answered with "not there", never with a crash.
 #pragma once
 #include "runtime/base/bytes.h"
+#include "runtime/base/text.h"
+
+enum { VARINT_MAX_BYTES = 10 };
+
+// Returns the end of what it wrote.
+static inline uint8_t *packed_put_varint(uint8_t *to, uint64_t value) {
+    for (; value >= 0x80; value >>= 7) *to++ = (uint8_t)(value | 0x80);
+    *to++ = (uint8_t)value;
+    return to;
+}
+void packed_add_varint(text_t *out, uint64_t value);
+// The head of a length-delimited field, and a whole one.
+void packed_begin_field(text_t *out, uint32_t number, size_t len);
+void packed_add_field(text_t *out, uint32_t number, bytes_t payload);
 
 typedef struct {
     uint32_t number;
