@@ -364,6 +364,17 @@ static void pasts_of(const kind_cache_t *kc, int64_t revision, const char *prefi
         qsort(ret_pasts->at, ret_pasts->len, sizeof *ret_pasts->at, by_past_path);
 }
 
+// Records and their blobs lie all over memory, and waiting for them is most of the time of a list.
+static ALWAYS_INLINE void prefetch_records(const order_t *order, order_place_t place) {
+    enum { AHEAD = 16 };
+    if (place.chunk == order->chunks.len) return;
+    const order_chunk_t *chunk = &order->chunks.at[place.chunk];
+    if (place.at + AHEAD >= chunk->len) return;
+    const cached_t *far = chunk->at[place.at + AHEAD];
+    __builtin_prefetch(far, 1);
+    __builtin_prefetch(far->path);
+}
+
 err_t cache_snapshot(const cache_t *c, const kind_t *stored, const char *prefix, const char *after,
                      int64_t revision, size_t max, cached_list_t *ret_list) {
     const kind_cache_t *kc = cache_of(c, stored);
@@ -376,6 +387,7 @@ err_t cache_snapshot(const cache_t *c, const kind_t *stored, const char *prefix,
     size_t p = 0;
     while (p < pasts.len && strcmp(pasts.at[p].path, start) < 0) p++;
     while (max == 0 || ret_list->len < max) {
+        prefetch_records(&kc->by_path, place);
         cached_t *now = order_at(&kc->by_path, place);
         if (now && !has_prefix(now->path, prefix)) now = NULL;
         past_t *past = p < pasts.len ? &pasts.at[p] : NULL;

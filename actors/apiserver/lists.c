@@ -220,12 +220,23 @@ static bool is_page_full(const list_work_t *list) {
            list->bytes >= bytes_max(list);
 }
 
+// Waiting for memory is most of the time of a list. The length of a blob is needed first.
+static ALWAYS_INLINE void prefetch_blobs(const list_work_t *list) {
+    enum { AHEAD = 8, LINE_BYTES = 64, BYTES_MAX = 4096 };
+    if (list->at + 2 * AHEAD >= list->records.len) return;
+    __builtin_prefetch(list->records.at[list->at + 2 * AHEAD]->blob);
+    const blob_t *near = list->records.at[list->at + AHEAD]->blob;
+    for (size_t at = 0; at < near->len && at < BYTES_MAX; at += LINE_BYTES)
+        __builtin_prefetch(near->at + at, 0, 2);
+}
+
 // Judges up to `budget` objects; false: the page is complete. *ret_spent: how many it took.
 static bool collect(list_work_t *list, size_t budget, size_t *ret_spent) {
     arena_t scratch = {0};
     bool has_room = !is_page_full(list);
     for (*ret_spent = 0; has_room && list->at < list->records.len && *ret_spent < budget;) {
         cached_t *one = list->records.at[list->at];
+        if (list->is_cut) prefetch_blobs(list);
         bool matches = selection_matches(&list->selection, &scratch, one);
         arena_clear(&scratch);
         ++*ret_spent;

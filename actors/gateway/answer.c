@@ -269,30 +269,22 @@ static err_t add_item(arena_t *arena, const form_t *form, const kind_t *k,
 }
 
 static err_t add_any_item(arena_t *arena, const form_t *form, const kind_t *k,
-                          ProtobufCBinaryData item, answer_items_t *items) {
+                          ProtobufCBinaryData item, list_items_t *items) {
     pieces_t *out = &items->pieces;
     bytes_t packed = bytes_in(item);
-    if (is_protobuf(form) && is_written_once(form, k)) {
-        blob_t *known = written_protobuf(form->written, k, packed, WRITTEN_FOR_READ);
-        if (!known) return ERR_CORRUPT;
-        packed_begin_field(&out->own, 2, known->len);
-        pieces_add(out, known);
-        return ERR_OK;
-    }
     if (is_protobuf(form)) {
         if (!make_protobuf(arena, form, k, WRITTEN_FOR_READ, &packed)) return ERR_CORRUPT;
         packed_add_field(&out->own, 2, packed);
         return ERR_OK;
     }
     if (items->len) text_addc(&out->own, ',');
-    if (!is_written_once(form, k)) return add_item(arena, form, k, item, &out->own);
-    blob_t *json = written_json(form->written, k, packed, WRITTEN_FOR_READ);
-    if (json) pieces_add(out, json);
-    return json ? ERR_OK : ERR_CORRUPT;
+    return add_item(arena, form, k, item, &out->own);
 }
 
 err_t answer_items_add(const form_t *form, const kind_t *k, const Api__ListReply *page,
-                       answer_items_t *items) {
+                       list_items_t *items) {
+    if (is_written_once(form, k))
+        return runs_add(form->written, k, !is_protobuf(form), page, items);
     arena_t scratch = {0};
     err_t err = ERR_OK;
     for (size_t i = 0; i < page->n_items && !err; i++, items->len++) {
@@ -303,22 +295,39 @@ err_t answer_items_add(const form_t *form, const kind_t *k, const Api__ListReply
     return err;
 }
 
+// `out` has the beginning of the list.
+static void end_list(list_items_t *items, const text_t *end, pieces_t *out) {
+    pieces_move(out, &items->pieces);
+    if (items->compressed.plain_len) {
+        pieces_t packed = {0};
+        gzip_pack(out, &items->compressed, bytes_of(end), &packed.own);
+        pieces_done(out);
+        *out = packed;
+    } else {
+        text_addn(&out->own, end->at, end->len);
+    }
+    list_items_done(items);
+}
+
 err_t answer_list(arena_t *arena, const form_t *form, const kind_t *k, const Api__ListReply *last,
-                  answer_items_t *items, pieces_t *out) {
+                  list_items_t *items, pieces_t *out) {
+    text_t end = {.arena = arena};
     if (is_protobuf(form)) {
-        begin_protobuf_list(arena, form, k, last, pieces_len(&items->pieces), &out->own);
-        pieces_move(out, &items->pieces);
-        end_unknown(&out->own);
+        size_t items_bytes = pieces_len(&items->pieces) + items->compressed.plain_len;
+        begin_protobuf_list(arena, form, k, last, items_bytes, &out->own);
+        end_unknown(&end);
+        end_list(items, &end, out);
         return ERR_OK;
     }
+    assert(form->media.type != MEDIA_YAML || !items->takes_gzip);
     pieces_t json = {.own = {.arena = arena}};
     pieces_t *to = form->media.type == MEDIA_YAML ? &json : out;
     begin_list(arena, form, k, last, &to->own);
     // Kubernetes adds metadata item by item to a list that was not made yet.
     bool is_null = form->media.shape == SHAPE_METADATA && !items->len;
     text_add(&to->own, is_null ? "null" : "[");
-    pieces_move(to, &items->pieces);
-    text_add(&to->own, is_null ? "}\n" : "]}\n");
+    text_add(&end, is_null ? "}\n" : "]}\n");
+    end_list(items, &end, to);
     err_t err = ERR_OK;
     if (to == &json) {
         node_t *tree;

@@ -1,9 +1,8 @@
 // answer - what the API server replied, as the bytes that the client wants. Pure.
 #pragma once
 #include "actors/gateway/media.h"
-#include "actors/gateway/pieces.h"
+#include "actors/gateway/runs.h"
 #include "actors/gateway/translate.h"
-#include "actors/gateway/written.h"
 #include "runtime/api/scheme.h"
 #include "runtime/base/text.h"
 #include "troupe/api.pb-c.h"
@@ -24,16 +23,13 @@ void answer_status(arena_t *arena, media_type_t type, const Meta__Status *status
 err_t answer_object(arena_t *arena, const form_t *form, const Api__Object *object,
                     text_t *out) MUST_USE; // ERR_CORRUPT: the object cannot be read
 
-// The items of a list are written page by page. Zeroed at first; pieces_done ends it early.
-typedef struct {
-    pieces_t pieces;
-    size_t len;
-} answer_items_t;
+// The items of a list are written page by page; list_items_done ends it early.
 err_t answer_items_add(const form_t *form, const kind_t *k, const Api__ListReply *page,
-                       answer_items_t *items) MUST_USE;
+                       list_items_t *items) MUST_USE;
 // The list around these items, which it takes. Its metadata is that of the last page.
+// If some items are compressed, `out` is gzip.
 err_t answer_list(arena_t *arena, const form_t *form, const kind_t *k, const Api__ListReply *last,
-                  answer_items_t *items, pieces_t *out) MUST_USE;
+                  list_items_t *items, pieces_t *out) MUST_USE;
 
 // The Status that tells of a finished deletion.
 Meta__Status *answer_deleted(arena_t *arena, const form_t *form, const kind_t *k,

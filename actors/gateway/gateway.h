@@ -42,7 +42,8 @@ typedef struct extension extension_t; // another API server, as an APIService na
 
 typedef struct {
     bool is_whole; // the client has named no limit
-    answer_items_t items, audited;
+    bool is_gzip;  // its body is, already
+    list_items_t items, audited;
     err_t err; // an item cannot be read
 } gateway_list_t;
 
@@ -158,6 +159,7 @@ void gateway_send_status(open_t *o, const Meta__Status *status);
 // Takes the body. With `err` it could not be made, and the client is told so.
 void gateway_send_made(open_t *o, int code, err_t err, pieces_t *body);
 http_header_t *gateway_headers(open_t *o, size_t more, size_t *ret_len);
+bool gateway_takes_gzip(const open_t *o);
 // A large body, for a client that takes it so; the headers are those that this needs.
 void gateway_pack(const open_t *o, pieces_t *body, http_header_t ret_headers[static 2]);
 void gateway_on_reply(actor_t *me, const message_t *msg, const void *body);

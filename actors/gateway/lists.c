@@ -10,6 +10,7 @@ static const form_t audit_form = {.media = {MEDIA_JSON, SHAPE_OBJECT, false}};
 void gateway_begin_list(actor_t *me, open_t *o) {
     Api__List *ask = (Api__List *)o->request.message;
     o->list.is_whole = ask->limit <= 0;
+    o->list.items.takes_gzip = o->form.media.type != MEDIA_YAML && gateway_takes_gzip(o);
     // With selectors each page takes a snapshot of all that is left: few pages are best then.
     if (o->list.is_whole && is_empty(ask->label_selector) && is_empty(ask->field_selector))
         ask->limit = PAGE_OBJECTS;
@@ -40,6 +41,7 @@ static void send_list(open_t *o, const Api__ListReply *last) {
         !answer_list(&o->arena, &audit_form, k, last, &list->audited, &told))
         pieces_join(&told, &o->audit.reply);
     pieces_done(&told);
+    list->is_gzip = list->items.compressed.plain_len > 0;
     if (!err) err = answer_list(&o->arena, &o->form, k, last, &list->items, &out);
     gateway_send_made(o, 200, err, &out);
 }
@@ -71,6 +73,6 @@ void gateway_on_swept(actor_t *me, const message_t *msg, const void *body) {
 }
 
 void gateway_list_done(gateway_list_t *list) {
-    pieces_done(&list->items.pieces);
-    pieces_done(&list->audited.pieces);
+    list_items_done(&list->items);
+    list_items_done(&list->audited);
 }

@@ -41,22 +41,31 @@ void gateway_send_status(open_t *o, const Meta__Status *status) {
     http_answer(o->http, code, media_content_type(o->form.media.type, false), headers, &body);
 }
 
-void gateway_pack(const open_t *o, pieces_t *body, http_header_t ret_headers[static 2]) {
-    if (pieces_len(body) < GZIP_MIN_BYTES ||
-        !gzip_is_accepted(http_request_header(o->http, "Accept-Encoding")))
-        return;
-    pieces_t packed = {0};
-    gzip_pack(body, &packed.own);
-    pieces_done(body);
-    *body = packed;
+bool gateway_takes_gzip(const open_t *o) {
+    return gzip_is_accepted(http_request_header(o->http, "Accept-Encoding"));
+}
+
+static void name_gzip(http_header_t ret_headers[static 2]) {
     ret_headers[0] = (http_header_t){"Content-Encoding", "gzip"};
     ret_headers[1] = (http_header_t){"Vary", "Accept-Encoding"};
+}
+
+void gateway_pack(const open_t *o, pieces_t *body, http_header_t ret_headers[static 2]) {
+    if (pieces_len(body) < GZIP_MIN_BYTES || !gateway_takes_gzip(o)) return;
+    pieces_t packed = {0};
+    gzip_pack(body, &(gzip_part_t){0}, (bytes_t){0}, &packed.own);
+    pieces_done(body);
+    *body = packed;
+    name_gzip(ret_headers);
 }
 
 static void send_body(open_t *o, int code, pieces_t *body) {
     size_t len;
     http_header_t *headers = gateway_headers(o, 2, &len);
-    gateway_pack(o, body, headers + len);
+    if (o->list.is_gzip)
+        name_gzip(headers + len);
+    else
+        gateway_pack(o, body, headers + len);
     // Tables exist in JSON only.
     media_type_t type = o->form.media.shape == SHAPE_TABLE ? MEDIA_JSON : o->form.media.type;
     http_answer_pieces(o->http, code, media_content_type(type, false), headers, body);

@@ -1,6 +1,4 @@
 // Two generations: what is asked for moves to the young one, the old one is dropped as a whole.
-// An entry is found by the hash of the whole object. Users can make objects with equal hashes, so
-// its identity is compared too, which the API server gives.
 #include "actors/gateway/written.h"
 #include "actors/gateway/zeros.h"
 #include "runtime/api/codec.h"
@@ -10,7 +8,7 @@
 typedef struct {
     const kind_t *kind;
     blob_t *bytes;
-    bool is_json;
+    unsigned how;
     size_t identity_len;
     uint8_t identity[];
 } written_one_t;
@@ -45,23 +43,9 @@ void written_done(written_t *w) {
     arena_done(&w->scratch);
 }
 
-static bool is_it(const written_one_t *one, const kind_t *k, bool is_json, bytes_t identity) {
-    return one && one->kind == k && one->is_json == is_json &&
-           bytes_eq((bytes_t){one->identity, one->identity_len}, identity);
-}
-
-static written_one_t *write_one(written_t *w, const kind_t *k, bool is_json, bytes_t packed,
-                                bytes_t identity) {
-    text_t out = {.arena = &w->scratch};
-    written_one_t *one = NULL;
-    text_reserve(&out, 3 * packed.len);
-    if (is_json ? json_write_packed(k->type, packed, &out) : zeros_fill(k->type, packed, &out)) {
-        one = mem_new(sizeof *one + identity.len);
-        *one = (written_one_t){k, blob_from(out.at, out.len), is_json, identity.len};
-        memcpy(one->identity, identity.at, identity.len);
-    }
-    arena_clear(&w->scratch);
-    return one;
+static bool is_it(const written_one_t *one, const written_key_t *key) {
+    return one && one->kind == key->kind && one->how == key->how &&
+           bytes_eq((bytes_t){one->identity, one->identity_len}, key->identity);
 }
 
 static size_t size_of(const written_one_t *one) {
@@ -78,20 +62,22 @@ static blob_t *keep(written_t *w, uint64_t hash, written_one_t *one) {
     return one->bytes;
 }
 
-static blob_t *find_or_write(written_t *w, const kind_t *k, bool is_json, bytes_t packed,
-                             written_use_t use) {
-    uint64_t hash = hash_object(packed.at, packed.len) + is_json;
-    bytes_t identity = packed_identity(packed);
+blob_t *written_find(written_t *w, const written_key_t *key) {
+    uint64_t hash = key->hash + key->how;
     written_one_t *one = imap_get(&w->young, hash);
-    if (is_it(one, k, is_json, identity)) return one->bytes;
+    if (is_it(one, key)) return one->bytes;
     one = imap_get(&w->old, hash);
-    if (is_it(one, k, is_json, identity)) {
-        imap_remove(&w->old, hash);
-        w->old_bytes -= size_of(one);
-        return keep(w, hash, one);
-    }
-    one = write_one(w, k, is_json, packed, identity);
-    if (!one) return NULL;
+    if (!is_it(one, key)) return NULL;
+    imap_remove(&w->old, hash);
+    w->old_bytes -= size_of(one);
+    return keep(w, hash, one);
+}
+
+blob_t *written_keep(written_t *w, const written_key_t *key, blob_t *text, written_use_t use) {
+    uint64_t hash = key->hash + key->how;
+    written_one_t *one = mem_new(sizeof *one + key->identity.len);
+    *one = (written_one_t){key->kind, text, key->how, key->identity.len};
+    memcpy(one->identity, key->identity.at, key->identity.len);
     if (use == WRITTEN_FOR_WATCH) {
         while (w->young_bytes + w->old_bytes && !has_room(w, one, WRITTEN_MAX_BYTES))
             written_age(w);
@@ -102,6 +88,20 @@ static blob_t *find_or_write(written_t *w, const kind_t *k, bool is_json, bytes_
     w->unkept = blob_ref(one->bytes);
     forget(one);
     return w->unkept;
+}
+
+static blob_t *find_or_write(written_t *w, const kind_t *k, bool is_json, bytes_t packed,
+                             written_use_t use) {
+    written_key_t key = {k, is_json ? WRITTEN_JSON : 0, hash_object(packed.at, packed.len),
+                         packed_identity(packed)};
+    blob_t *text = written_find(w, &key);
+    if (text) return text;
+    text_t out = {.arena = &w->scratch};
+    text_reserve(&out, 3 * packed.len);
+    if (is_json ? json_write_packed(k->type, packed, &out) : zeros_fill(k->type, packed, &out))
+        text = written_keep(w, &key, blob_from(out.at, out.len), use);
+    arena_clear(&w->scratch);
+    return text;
 }
 
 blob_t *written_json(written_t *w, const kind_t *k, bytes_t packed, written_use_t use) {

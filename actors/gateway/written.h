@@ -1,6 +1,6 @@
 // written - objects that were written lately, in JSON or protobuf, for the next client that asks
 // for the same state of an object. So a change is written once for all its watchers, and a list
-// that is asked for again is only copied. Pure.
+// that is asked for again is only copied (runs.h). Pure.
 #pragma once
 #include "runtime/api/kinds.h"
 #include "runtime/base/map.h"
@@ -22,6 +22,21 @@ typedef struct {
 blob_t *written_json(written_t *w, const kind_t *k, bytes_t packed, written_use_t use);
 // The same as Kubernetes packs it (zeros.h).
 blob_t *written_protobuf(written_t *w, const kind_t *k, bytes_t packed, written_use_t use);
+
+// What a text was written from, and how. Users can make objects with equal hashes, so their
+// identities (packed.h) are compared too, which the API server gives.
+enum { WRITTEN_JSON = 1, WRITTEN_RUN = 2, WRITTEN_FIRST = 4, WRITTEN_GZIP = 8 };
+typedef struct {
+    const kind_t *kind;
+    unsigned how; // WRITTEN_JSON | …
+    uint64_t hash;
+    bytes_t identity;
+} written_key_t;
+// Both results are borrowed until the next call. NULL: it is not there.
+blob_t *written_find(written_t *w, const written_key_t *key);
+blob_t *written_keep(written_t *w, const written_key_t *key, blob_t *text,
+                     written_use_t use); // takes `text`
+
 // Forgets what was not asked for since the call before.
 void written_age(written_t *w);
 void written_done(written_t *w);

@@ -47,6 +47,8 @@
 #define usleep(a)                    BANNED(usleep)
 
 #define MUST_USE                     __attribute__((warn_unused_result))
+// For functions that only prefetch: GCC takes a call of one for useless, and drops it.
+#define ALWAYS_INLINE                inline __attribute__((always_inline))
 #define PRINTF_LIKE(fmt_at, args_at) __attribute__((format(printf, fmt_at, args_at)))
 #define LENGTH_OF(array)             (sizeof(array) / sizeof *(array))
 #define CLEANUP(fn)                  __attribute__((cleanup(fn)))

@@ -80,6 +80,17 @@ items() { as admin GET "/api/v1/namespaces/many/secrets${2:-}" -H "Accept: appli
 for type in json yaml vnd.kubernetes.protobuf 'json;as=Table;v=v1;g=meta.k8s.io'; do
     check "a long list has each object once, in order: $type" diff <(printf 'item-%04d\n' $(seq 1100)) <(items "$type")
 done
+# Its exact revision makes the list the same each time.
+ctl -n many annotate secrets --all "note=$(printf '%0200d' 0)" > /dev/null
+exact="resourceVersionMatch=Exact&resourceVersion=$(ctl -n many get secret item-1100 -o jsonpath='{.metadata.resourceVersion}')"
+same_with_gzip() { # TYPE
+    as admin GET "/api/v1/namespaces/many/secrets?$exact" -H "Accept: application/$1" > "$WORK/plain" &&
+        as admin GET "/api/v1/namespaces/many/secrets?$exact" -H "Accept: application/$1" --compressed -D "$WORK/headers" > "$WORK/unpacked" &&
+        grep -qi '^content-encoding: gzip' "$WORK/headers" && cmp "$WORK/plain" "$WORK/unpacked"
+}
+for type in json json yaml vnd.kubernetes.protobuf; do # the second time, of parts that were kept
+    check "it is the same with gzip: $type" same_with_gzip "$type"
+done
 check_text "it has no token for more" '^{"kind":"SecretList","apiVersion":"v1","metadata":{"resourceVersion":"[0-9]*"},' \
     "$(as admin GET /api/v1/namespaces/many/secrets | cut -c 1-200)"
 check_text "a limit is kept" '^700$' "$(items json '?limit=700' | sort -u | wc -l)"

@@ -1,5 +1,5 @@
-// lives - hears the nodes, and tells other API servers and the node controller: the shell of
-// liveness.c.
+// lives - receives the nodes' reports, and tells other API servers and the node controller: the
+// shell of liveness.c.
 #include "actors/apiserver/server.h"
 
 enum { CHECK_RETRY_MS = 100 };
@@ -9,7 +9,7 @@ static void hear_node(actor_t *me, const char *node, uint64_t incarnation, int64
     if (is_empty(node)) return;
     if (!liveness_heard(&s->liveness, node, incarnation, heard_ms))
         actor_count(me, "apiserver_nodes_refused_total", 1);
-    // Who hears nothing new is not looked at: thousands of nodes say this several times a second.
+    // Only news needs a look at the listeners: thousands of nodes report several times a second.
     for (size_t i = 0; i < s->listening.len; i++)
         if (listener_wants(&s->listening.at[i].listener, node)) s->listeners_dirty = true;
 }

@@ -1,15 +1,12 @@
 // Answers of the API server as the bytes that clients get, and documents about no object.
 #include "actors/gateway/answer.h"
 #include "actors/gateway/documents.h"
-#include "actors/gateway/gzip.h"
 #include "actors/gateway/openapi.h"
 #include "k8s/autoscaling_v1.pb-c.h"
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/codec.h"
 #include "runtime/api/node.h"
-#include "runtime/base/rng.h"
 #include "support/leaks.h"
-#include <zlib.h>
 
 static Api__Object object_of(arena_t *arena, const kind_t *k, const char *json) {
     void *obj;
@@ -82,7 +79,7 @@ static bytes_t list_and_event(arena_t *arena, const form_t *form, const kind_t *
     text_t out = {.arena = arena};
     pieces_t pieces = {0};
     Api__ListReply page = API__LIST_REPLY__INIT;
-    answer_items_t items = {0};
+    list_items_t items = {0};
     for (size_t i = 0; i < len; i++) { // a page for each
         page.items = arena_dup(arena, &objects[i].raw, sizeof objects[i].raw);
         page.n_items = 1;
@@ -285,42 +282,5 @@ Test(openapi, the_packed_form_holds_the_same)
     cr_expect(out.len == sizeof packed && memcmp(out.at, packed, out.len) == 0);
     cr_expect_eq(openapi_2_pack(&arena, bytes_of_str("[]"), &out), ERR_MALFORMED);
     arena_done(&arena);
-    ASSERT_NO_LEAKS();
-}
-
-Test(gzip, packs_what_can_be_unpacked)
-{
-    cr_expect(gzip_is_accepted("deflate, gzip;q=1.0"));
-    cr_expect(!gzip_is_accepted("br, gzipped"));
-    cr_expect(!gzip_is_accepted(NULL));
-    enum { LEN = 600000, GZIP_FORMAT = 16 + MAX_WBITS };
-    text_t body = TEXT_HEAP;
-    pieces_t letters = {0};
-    blob_t *alphabet = blob_from("abcdefghijklmnopqrstuvwxyz", 26);
-    rng_t rng;
-    rng_init(&rng, 1);
-    for (int i = 0; i < LEN; i += 50) { // half of them shared, the others cannot be packed
-        pieces_add(&letters, alphabet);
-        for (int k = 0; k < 3; k++) text_addn(&letters.own, &(uint64_t){rng_next(&rng)}, 8);
-    }
-    blob_unref(&alphabet);
-    text_t whole = TEXT_HEAP;
-    pieces_join(&letters, &whole);
-    gzip_pack(&letters, &body);
-    pieces_done(&letters);
-    cr_expect_lt(body.len, LEN * 3 / 4);
-    char *back = mem_new(LEN + 1);
-    z_stream stream = {.next_in = (Bytef *)body.at,
-                       .avail_in = (uInt)body.len,
-                       .next_out = (Bytef *)back,
-                       .avail_out = LEN + 1};
-    cr_assert_eq(inflateInit2(&stream, GZIP_FORMAT), Z_OK);
-    cr_expect_eq(inflate(&stream, Z_FINISH), Z_STREAM_END);
-    cr_expect_eq(stream.total_out, LEN);
-    cr_expect_arr_eq(back, whole.at, LEN);
-    text_done(&whole);
-    inflateEnd(&stream);
-    free(back);
-    text_done(&body);
     ASSERT_NO_LEAKS();
 }
