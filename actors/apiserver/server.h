@@ -4,7 +4,7 @@
 //     jobs.c     requests under way; each type of job has a file of its own:
 //                requests.c  records.c  lists.c  sweeps.c  watches.c  relays.c  revisions.c
 //     leaders.c  elections
-//     lives.c    which nodes are heard
+//     lives.c    which nodes report
 #pragma once
 #include "actors/apiserver/apiserver_actor.h"
 #include "actors/apiserver/cluster/drains.h"
@@ -270,7 +270,7 @@ void leaders_on_down(actor_t *me, const char *address);
 void leaders_look(actor_t *me); // timer: candidates whose answer is due
 void leaders_stop(server_t *s);
 void look_for_peers(actor_t *me); // updates `peers`
-void mind_absence(actor_t *me);   // call before anything is decided from a silence
+void mind_absence(actor_t *me);   // call before a timeout is decided
 
 // ---- lives.c ------------------------------------------------------------------------------------
 void lives_on_alive(actor_t *me, const message_t *msg, const Api__NodeAlive *alive);

@@ -4,10 +4,10 @@
 // lifecycle controller opens a stream and is told every node once, then only changes of mind: a
 // node silent for longer than it asked, or heard again. Pure: told the time.
 //
-// A server that is cut off hears no node either, and must not call them silent: its controllers may
-// lead when it is back. So when half of a node's time is over, the server checks that the store
-// answers it. Without an answer no node is silent. After a late one the time starts anew.
-// It also does for a new listener, as nothing was checked while there was none.
+// A server that is cut off receives no reports either. No node may time out for that, as the
+// server's controllers may lead when it is back. So when half of a node's time is over, the server
+// checks that the store answers. Without an answer no node times out. After a late answer the time
+// starts anew. It also does for a new listener, as nothing was checked while there was none.
 #pragma once
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"
@@ -18,7 +18,7 @@ typedef struct {
     char *name;
     uint64_t incarnation;
     int64_t heard_ms;
-    int64_t excused_ms; // by a late check; once for each silence, as a store may always be slow
+    int64_t excused_ms; // by a late check; once after each report, as a store may always be slow
 } node_life_t;
 
 typedef struct {
@@ -54,6 +54,6 @@ typedef struct {
 typedef VEC(node_news_t) node_news_list_t;
 // What the listener has to be told now, in order of names; it counts as told. *ret_next_ms: when
 // to look again if nothing is heard until then (INT64_MAX: never). The list's names are borrowed.
-// True: a node's silence waits for a check; look again after it.
+// True: a node's timeout waits for a check; look again after it.
 bool listener_news(listener_t *listener, const liveness_t *l, int64_t now_ms,
                    node_news_list_t *ret_news, int64_t *ret_next_ms);

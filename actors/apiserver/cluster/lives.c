@@ -14,7 +14,7 @@ static void hear_node(actor_t *me, const char *node, uint64_t incarnation, int64
         if (listener_wants(&s->listening.at[i].listener, node)) s->listeners_dirty = true;
 }
 
-// The nodes heard since the last time, in one message.
+// The nodes that reported since the last time, in one message.
 void lives_gossip(actor_t *me) {
     server_t *s = actor_state(me);
     arena_t *arena = actor_arena(me);
@@ -61,7 +61,7 @@ void lives_on_gossip(actor_t *me, const Api__NodeAges *ages) {
         const Api__NodeAge *age = ages->ages[i];
         hear_node(me, or_empty(age->node), age->incarnation, actor_now_ms(me) - age->age_ms);
     }
-    // What was heard by others needs not be told again.
+    // Reports that others received need not be passed on again.
     if (!s->gossip_is_set) s->gossiped_ms = actor_now_ms(me);
 }
 
@@ -154,7 +154,7 @@ void lives_close(server_t *s, uint64_t stream) {
     }
 }
 
-// A kubelet that goes on speaking is heard as a new one.
+// A kubelet that goes on reporting counts as a new one.
 void lives_forget(actor_t *me, bytes_t node) {
     server_t *s = actor_state(me);
     const char *name = arena_strndup(actor_arena(me), (const char *)node.at, node.len);

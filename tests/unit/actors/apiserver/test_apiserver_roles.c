@@ -270,7 +270,7 @@ Test(apiserver_roles, who_listens_hears_of_nodes_falling_silent_and_coming_back)
     ASSERT_NO_LEAKS();
 }
 
-Test(apiserver_roles, a_server_that_was_cut_off_calls_only_dead_nodes_silent)
+Test(apiserver_roles, no_node_times_out_while_the_server_is_cut_off)
 {
     api_rig_t *rig = rig_new_on_real_store(1);
     text_t story = TEXT_HEAP;
@@ -295,8 +295,8 @@ Test(apiserver_roles, a_server_that_was_cut_off_calls_only_dead_nodes_silent)
     ASSERT_NO_LEAKS();
 }
 
-// A master that was cut off comes back, and its controllers take the lead before any node is heard.
-Test(apiserver_roles, a_new_listener_is_not_told_of_a_silence_from_before_it_came)
+// A master that was cut off comes back, and its controllers take the lead before any node reports.
+Test(apiserver_roles, timeouts_start_anew_for_a_new_listener)
 {
     api_rig_t *rig = rig_new(1);
     text_t story = TEXT_HEAP;

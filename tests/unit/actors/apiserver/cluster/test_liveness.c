@@ -59,7 +59,7 @@ Test(liveness, a_late_check_starts_the_time_anew_once)
     ASSERT_NO_LEAKS();
 }
 
-Test(liveness, a_late_check_does_not_bring_a_silent_node_back)
+Test(liveness, a_late_check_does_not_undo_a_timeout)
 {
     liveness_t l = {0};
     listener_t listener = {.silent_after_ms = 800};
