@@ -124,6 +124,13 @@ TABLE=()
 declare -A KILLS WORST_API WORST_WRITE WORST_WANTED SUM_REQUESTS SUM_FAILED SUM_LOST SUM_RESTARTED
 ORDER=()
 worst() { local -n of=$1; [ "$3" -gt "${of[$2]:-0}" ] && of[$2]=$3; of[$2]=${of[$2]:-0}; }
+# The events of a pod that is not running, and what containerd has logged of it and of errors.
+why_waiting() {
+    local pod; pod=$(ctl get pods -l app=web --no-headers | awk '$3 != "Running" {print $1; exit}')
+    [ -n "$pod" ] || return
+    ctl get events --field-selector "involvedObject.name=$pod" --no-headers | tail -n 4
+    grep -E "$pod|level=error" "$WORK/m1/data/containerd.log" | tail -n 10
+}
 # One act, and all that must hold until a rolling update has ended after it.
 act() { # LABEL KILLS COMMAND…
     [ "$2" = 0 ] || [[ "$1" =~ ${KILL_ONLY:-.} ]] || return
@@ -147,6 +154,7 @@ act() { # LABEL KILLS COMMAND…
         printf '%s\n' "$missing" "$changed" "$restarted" | grep . | head -n 10 | sed 's/^/#   /'
         [ -z "$restarted" ] || sort -u "$WORK/ends" | sed 's/^/#   /'
         awk -v from="$start" '$1 >= from' "$WORK/load.log" | head -n 8 | sed 's/^/#   /'
+        why_waiting | sed -E 's/([0-9a-f]{12})[0-9a-f]{52}/\1/g; s/^/#   /' | cut -c 1-500
         note "killed at $start; rolling: $(ctl get pods -l app=web --no-headers 2>&1 | awk '{print $1, $2, $3}' | tr '\n' ';')"
     fi
     [ -n "${KILLS[$label]:-}" ] || ORDER+=("$label")
