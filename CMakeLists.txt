@@ -1,5 +1,8 @@
 cmake_minimum_required(VERSION 3.25)
-project(troupe VERSION 0.1.0 LANGUAGES C)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS runtime/base/version.h)
+file(STRINGS runtime/base/version.h version REGEX "^#define TROUPE_VERSION ")
+string(REGEX MATCH "[0-9.]+" version "${version}")
+project(troupe VERSION ${version} LANGUAGES C)
 
 # ---- how everything is compiled ------------------------------------------------------------------
 set(CMAKE_C_STANDARD 17)
@@ -15,7 +18,7 @@ if(CCACHE)
     set(CMAKE_C_COMPILER_LAUNCHER ${CCACHE})
 endif()
 
-# Asserts stay on in production (docs/style: they guard against our own mistakes), hence no NDEBUG.
+# Asserts stay on in production: they guard against our own mistakes. Hence no NDEBUG.
 set(CMAKE_C_FLAGS_RELWITHDEBINFO "-O2 -g1 -fno-plt -ffunction-sections -fdata-sections")
 set(CMAKE_C_FLAGS_DEBUG "-O1 -g -fno-omit-frame-pointer")
 # gcc 12 at -O2 was seen to keep a list's head in a register across a store to that head through a
@@ -23,7 +26,7 @@ set(CMAKE_C_FLAGS_DEBUG "-O1 -g -fno-omit-frame-pointer")
 add_compile_options(-fno-strict-aliasing)
 # gnu17 defines `linux` and `unix`, which are field names of Kubernetes and CRI messages.
 add_compile_options(-Ulinux -Uunix)
-add_compile_definitions(_GNU_SOURCE TROUPE_VERSION="${PROJECT_VERSION}")
+add_compile_definitions(_GNU_SOURCE)
 if(CMAKE_BUILD_TYPE STREQUAL "RelWithDebInfo")
     add_compile_definitions(_FORTIFY_SOURCE=2)
     add_link_options(-Wl,--gc-sections -Wl,-z,relro,-z,now)

@@ -47,6 +47,11 @@ target_link_libraries(cli_options PUBLIC troupe_runtime)
 troupe_layer(cli_client ${CMAKE_SOURCE_DIR}/cli/client/*.c)
 target_link_libraries(cli_client PUBLIC troupe_runtime)
 
+set(build_id ${CMAKE_BINARY_DIR}/build_id.c)
+add_custom_target(build_id BYPRODUCTS ${build_id} VERBATIM
+    COMMAND ${CMAKE_COMMAND} -DSOURCE=${CMAKE_SOURCE_DIR} -DVERSION=${PROJECT_VERSION} -DOUT=${build_id}
+        -P ${CMAKE_SOURCE_DIR}/cmake/build_id.cmake)
+
 # A program: main.c, and a library of all the rest, which its tests link.
 function(troupe_program name)
     set(main ${CMAKE_SOURCE_DIR}/cli/${name}/main.c)
@@ -59,7 +64,7 @@ function(troupe_program name)
         set(rest cli_${name})
     endif()
     if(EXISTS ${main})
-        add_executable(${name} ${main})
+        add_executable(${name} ${main} ${build_id})
         target_link_libraries(${name} PRIVATE troupe_flags ${rest} ${ARGN})
     endif()
 endfunction()

@@ -1,6 +1,7 @@
 #include "actors/apiserver/apiserver_actor.h"
 #include "actors/apiserver/operator/actors.h"
 #include "actors/apiserver/server.h"
+#include "runtime/base/version.h"
 #include "troupe/chaos.pb-c.h"
 #include "troupe/usage.pb-c.h"
 #include "troupe/webhook.pb-c.h"
@@ -103,7 +104,7 @@ static void on_version(actor_t *me, const message_t *msg, const void *body) {
     }
     Api__VersionReply reply = API__VERSION_REPLY__INIT;
     reply.version = TROUPE_VERSION;
-    reply.kubernetes_version = "v1.33.0";
+    reply.kubernetes_version = KUBERNETES_VERSION;
     reply.process = actor_name(me);
     actor_reply(me, msg, &reply.base);
 }

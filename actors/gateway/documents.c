@@ -3,6 +3,7 @@
 #include "actors/gateway/openapi.h"
 #include "runtime/api/node.h"
 #include "runtime/base/hash.h"
+#include "runtime/base/version.h"
 
 #define PLAIN_TEXT "text/plain; charset=utf-8"
 
@@ -58,13 +59,23 @@ static document_result_t make_health(arena_t *arena, const document_ask_t *ask,
 
 // ---- version and paths --------------------------------------------------------------------------
 static void add_version(text_t *out) {
-    text_add(out, "{\n  \"major\": \"1\",\n  \"minor\": \"33\",\n  \"emulationMajor\": \"1\",\n  "
-                  "\"emulationMinor\": \"33\",\n  \"minCompatibilityMajor\": \"1\",\n  "
-                  "\"minCompatibilityMinor\": \"32\",\n  \"gitVersion\": "
-                  "\"v1.33.0+troupe." TROUPE_VERSION
-                  "\",\n  \"gitCommit\": \"\",\n  \"gitTreeState\": \"clean\",\n  \"buildDate\": "
-                  "\"1970-01-01T00:00:00Z\",\n  \"goVersion\": \"\",\n  \"compiler\": \"gcc\",\n  "
-                  "\"platform\": \"linux/amd64\"\n}");
+    text_addf(out,
+              "{\n"
+              "  \"major\": \"1\",\n"
+              "  \"minor\": \"" KUBERNETES_MINOR "\",\n"
+              "  \"emulationMajor\": \"1\",\n"
+              "  \"emulationMinor\": \"" KUBERNETES_MINOR "\",\n"
+              "  \"minCompatibilityMajor\": \"1\",\n"
+              "  \"minCompatibilityMinor\": \"" KUBERNETES_MINOR_BEFORE "\",\n"
+              "  \"gitVersion\": \"" KUBERNETES_VERSION "+troupe." TROUPE_VERSION "\",\n"
+              "  \"gitCommit\": \"%s\",\n"
+              "  \"gitTreeState\": \"%s\",\n"
+              "  \"buildDate\": \"1970-01-01T00:00:00Z\",\n"
+              "  \"goVersion\": \"\",\n"
+              "  \"compiler\": \"gcc\",\n"
+              "  \"platform\": \"linux/" TROUPE_ARCH "\"\n"
+              "}",
+              version_commit(), strstr(version_commit(), "dirty") ? "dirty" : "clean");
 }
 
 static void add_paths(const group_versions_t *all, text_t *out) {

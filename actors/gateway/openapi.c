@@ -3,6 +3,7 @@
 #include "runtime/api/custom.h"
 #include "runtime/api/node.h"
 #include "runtime/base/hash.h"
+#include "runtime/base/version.h"
 
 bool openapi_has(const document_t *d, const kind_t *k) {
     return d->is_2 || (streq(k->group, d->group) && streq(k->version, d->version));
@@ -25,7 +26,7 @@ static void begin(document_t *d, bool is_custom) {
     text_addf(d->out, "{\"%s\",\"info\":{\"title\":\"%s\",\"version\":\"%s\"},\"paths\":{",
               d->is_2 ? "swagger\":\"2.0" : "openapi\":\"3.0.0",
               is_custom ? "Kubernetes CRD Swagger" : "Kubernetes",
-              is_custom ? "v0.1.0" : "v1.33.0");
+              is_custom ? "v0.1.0" : KUBERNETES_VERSION);
 }
 
 static void end(document_t *d) {
@@ -91,7 +92,7 @@ void openapi_2(const scheme_t *s, const group_versions_t *all, text_t *out) {
 // ---- the index ----------------------------------------------------------------------------------
 // Clients keep a document for as long as its hash stays the same.
 static uint64_t hash_of_version(const scheme_t *s, const group_version_t *one) {
-    uint64_t hash = hash_fnv64a(TROUPE_VERSION, strlen(TROUPE_VERSION));
+    uint64_t hash = hash_fnv64a(version_build(), strlen(version_build()));
     const kind_t *k;
     for (size_t i = 0; (k = scheme_at(s, i)); i++) {
         if (!kind_is_custom(k) || !streq(k->group, one->group) || !streq(k->version, one->version))
@@ -110,7 +111,7 @@ static void add_entry(const char *name, const char *group, uint64_t hash, text_t
 }
 
 void openapi_index(const scheme_t *s, const group_versions_t *all, text_t *out) {
-    uint64_t own = hash_fnv64a(TROUPE_VERSION, strlen(TROUPE_VERSION));
+    uint64_t own = hash_fnv64a(version_build(), strlen(version_build()));
     const char *name;
     text_add(out, "{\"paths\":{");
     for (size_t i = 0; (name = openapi_other_path(i)); i++) add_entry(name, "", own, out);

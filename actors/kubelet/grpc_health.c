@@ -1,4 +1,5 @@
 #include "actors/kubelet/grpc_health.h"
+#include "runtime/base/version.h"
 #include <nghttp2/nghttp2.h>
 
 enum { FRAME_HEAD_BYTES = 5, ANSWER_MAX_BYTES = 1024, CODE_NONE = -1, CODE_UNIMPLEMENTED = 12 };
@@ -108,7 +109,7 @@ grpc_health_t *grpc_health_new(const char *authority, const char *service) {
                                   HEADER(":authority", authority),
                                   HEADER("content-type", "application/grpc"),
                                   HEADER("te", "trailers"),
-                                  HEADER("user-agent", "kube-probe/1.33")};
+                                  HEADER("user-agent", "kube-probe/1." KUBERNETES_MINOR)};
     const nghttp2_data_provider body = {.read_callback = read_request};
     failed = nghttp2_submit_settings(h->session, NGHTTP2_FLAG_NONE, NULL, 0);
     assert(!failed);

@@ -3,6 +3,7 @@
 #include "runtime/api/kinds/resources.h"
 #include "runtime/api/msg.h"
 #include "runtime/api/pod.h"
+#include "runtime/base/version.h"
 #include <sys/statvfs.h>
 #include <sys/sysinfo.h>
 #include <sys/utsname.h>
@@ -42,6 +43,7 @@ void node_facts(arena_t *arena, bool simulated, const char *node, node_facts_t *
         .boot_id = line_of(arena, "/proc/sys/kernel/random/boot_id", ""),
         .kernel = arena_strdup(arena, uts.release),
         .os_image = name,
+        .build = version_build(),
         .cpu_milli = sysconf(_SC_NPROCESSORS_ONLN) * 1000,
         .memory_bytes = (int64_t)info.totalram * info.mem_unit,
         .disk_bytes = (int64_t)disk.f_blocks * (int64_t)disk.f_frsize,
@@ -211,14 +213,11 @@ static Core__NodeSystemInfo *system_info(const node_facts_t *f, const node_state
         is_empty(st->runtime_name)
             ? ""
             : arena_printf(arena, "%s://%s", st->runtime_name, st->runtime_version);
-    i->kubeletversion = "v1.33.0+troupe-" TROUPE_VERSION;
-    i->kubeproxyversion = "v1.33.0+troupe-" TROUPE_VERSION;
+    i->kubeletversion =
+        arena_printf(arena, KUBERNETES_VERSION "+troupe-%s", f->build ? f->build : TROUPE_VERSION);
+    i->kubeproxyversion = i->kubeletversion;
     i->operatingsystem = "linux";
-#if defined(__aarch64__)
-    i->architecture = "arm64";
-#else
-    i->architecture = "amd64";
-#endif
+    i->architecture = TROUPE_ARCH;
     return i;
 }
 

@@ -9,6 +9,7 @@
 typedef struct {
     const char *machine_id, *boot_id, *kernel, *os_image;
     int64_t cpu_milli, memory_bytes, disk_bytes;
+    const char *build; // version_build(); NULL on a simulated node, which is the same in all builds
 } node_facts_t;
 void node_facts(arena_t *arena, bool simulated, const char *node, node_facts_t *ret_facts);
 

@@ -1,4 +1,5 @@
 #include "actors/kubelet/probe.h"
+#include "runtime/base/version.h"
 #include <arpa/inet.h>
 #include <ctype.h>
 #include <errno.h>
@@ -120,7 +121,8 @@ bool probe_start(probe_t *p, const Node__Probe *what) {
         p->health = grpc_health_new(authority, what->path);
         return begin(p);
     }
-    if (!has_header(what, "User-Agent")) text_add(&p->headers, "User-Agent: kube-probe/1.33\r\n");
+    if (!has_header(what, "User-Agent"))
+        text_add(&p->headers, "User-Agent: kube-probe/1." KUBERNETES_MINOR "\r\n");
     if (!has_header(what, "Accept")) text_add(&p->headers, "Accept: */*\r\n");
     text_add(&p->headers, "Connection: close\r\n");
     for (size_t i = 0; i < what->n_headers; i++) text_addf(&p->headers, "%s\r\n", what->headers[i]);

@@ -7,6 +7,7 @@
 #include "runtime/api/msg.h"
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"
+#include "runtime/base/version.h"
 #include <arpa/inet.h>
 
 enum {

@@ -1,4 +1,5 @@
 #include "cli/troupe/cmd.h"
+#include "runtime/base/version.h"
 
 typedef struct {
     bool help;
@@ -16,5 +17,6 @@ err_t cmd_version(int argc, char **argv, why_t *why) {
     if (e) return e;
     if (version.help) return cmd_help("troupe version", "Prints this program's version.", options);
     printf("troupe %s\n", TROUPE_VERSION);
+    if (*version_commit()) printf("commit %s, linux/%s\n", version_commit(), TROUPE_ARCH);
     return ERR_OK;
 }

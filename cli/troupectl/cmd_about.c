@@ -3,6 +3,7 @@
 #include "runtime/api/explain.h"
 #include "runtime/api/node.h"
 #include "runtime/api/table.h"
+#include "runtime/base/version.h"
 #include <unistd.h>
 
 int cmd_explain(ctl_t *ctl) {

@@ -490,7 +490,7 @@ static err_t js(const arguments_t *a, const node_t **ret, why_t *why) {
         char c = in->text[i];
         if (strchr("\\'\"", c) && c)
             text_addf(&out, "\\%c", c);
-        else if ((c >= 0 && c < ' ') || strchr("<>&=", c))
+        else if ((unsigned char)c < ' ' || strchr("<>&=", c))
             text_addf(&out, "\\u%04X", c);
         else
             text_addc(&out, c);

@@ -1,4 +1,8 @@
 #include "runtime/base/hash.h"
+#if defined(__aarch64__)
+#include <arm_acle.h>
+#include <sys/auxv.h>
+#endif
 
 uint32_t hash_fnv32a(const void *at, size_t len) {
     uint32_t h = 0x811c9dc5u;
@@ -75,6 +79,16 @@ __attribute__((target("sse4.2"))) static uint32_t crc_fast(uint32_t c, const uin
     while (len--) c = __builtin_ia32_crc32qi(c, *p++);
     return c;
 }
+#elif defined(__aarch64__)
+__attribute__((target("+crc"))) static uint32_t crc_fast(uint32_t c, const uint8_t *p, size_t len) {
+    for (; len >= 8; p += 8, len -= 8) {
+        uint64_t word;
+        memcpy(&word, p, 8);
+        c = __crc32cd(c, word);
+    }
+    while (len--) c = __crc32cb(c, *p++);
+    return c;
+}
 #endif
 
 uint32_t hash_crc32c(uint32_t crc, const void *at, size_t len) {
@@ -82,6 +96,8 @@ uint32_t hash_crc32c(uint32_t crc, const void *at, size_t len) {
     uint32_t c = ~crc;
 #if defined(__x86_64__)
     if (__builtin_cpu_supports("sse4.2")) return ~crc_fast(c, p, len);
+#elif defined(__aarch64__)
+    if (getauxval(AT_HWCAP) & HWCAP_CRC32) return ~crc_fast(c, p, len);
 #endif
     while (len--) c = crc_table[(c ^ *p++) & 0xff] ^ (c >> 8);
     return ~c;

@@ -2,6 +2,7 @@
 #include "runtime/base/map.h"
 #include "runtime/base/utf8.h"
 #include "runtime/base/vec.h"
+#include "runtime/base/version.h"
 #include <errno.h>
 #include <nghttp2/nghttp2.h>
 #include <sys/epoll.h>

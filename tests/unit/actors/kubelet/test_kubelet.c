@@ -3,6 +3,7 @@
 #include "actors/kubelet/host.h"
 #include "actors/kubelet/kubelet.h"
 #include "runtime/api/pod.h"
+#include "runtime/base/version.h"
 #include "runtime/io/pki.h"
 #include "support/leaks.h"
 #include "tests/support/api_rig.h"
