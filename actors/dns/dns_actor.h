@@ -17,6 +17,7 @@
 typedef struct {
     const char *cluster_domain;
     const char *resolv_conf; // path
+    bool has_proxy;          // the node runs an actor proxy/NODE
 } dns_args_t;
 #define DNS_ADDRESS_LABEL "lo:dns" // by which the node finds its address again
 

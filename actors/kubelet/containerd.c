@@ -1,5 +1,4 @@
 #include "actors/kubelet/containerd.h"
-#include "runtime/base/log.h"
 #include "runtime/io/config_tree.h"
 #include <arpa/inet.h>
 #include <errno.h>
@@ -178,14 +177,6 @@ void cni_config(const kubelet_args_t *a, const char *pod_range, int mtu, text_t 
 }
 
 // ---- making them true -------------------------------------------------------------------------
-static void set_kernel(const char *path, const char *value) {
-    int fd CLEANUP(close_fdp) = open(path, O_WRONLY | O_CLOEXEC);
-    if (fd >= 0 && write(fd, value, strlen(value)) > 0) return;
-    // Some are absent until the first bridge exists, or not ours to change: services may then not
-    // work.
-    log_warn("containerd", "%s stays as it is: %s", path, strerror(errno));
-}
-
 err_t containerd_prepare(const kubelet_args_t *a, const containerd_probe_t *p, why_t *why) {
     static const char *const below_data[] = {"",     "/containerd",        "/opt",
                                              "/cni", "/registry/_default", "/pods"};
@@ -198,9 +189,6 @@ err_t containerd_prepare(const kubelet_args_t *a, const containerd_probe_t *p, w
         char *dir CLEANUP(free_charp) = str_printf("%s%s", a->run_dir, below_run[i]);
         if (make_dirs(dir, 0755, why)) return ERR_IO;
     }
-    set_kernel("/proc/sys/net/ipv4/ip_forward", "1");
-    set_kernel("/proc/sys/net/ipv4/conf/all/route_localnet", "1");
-    set_kernel("/proc/sys/net/bridge/bridge-nf-call-iptables", "1");
     text_t config = TEXT_HEAP;
     containerd_config(a, p, &config);
     char *path CLEANUP(free_charp) = str_printf("%s/containerd.toml", a->data_dir);

@@ -24,7 +24,7 @@ void containerd_config(const kubelet_args_t *args, const containerd_probe_t *pro
 void containerd_hosts(uint16_t registry_port, text_t *out); // hosts.toml
 void cni_config(const kubelet_args_t *args, const char *pod_range, int mtu, text_t *out);
 
-// Folders, config.toml, and the kernel's switches for pod networks. Repeated without harm.
+// Folders and config.toml. Repeated without harm.
 err_t containerd_prepare(const kubelet_args_t *args, const containerd_probe_t *probe,
                          why_t *why) MUST_USE;
 err_t containerd_write_hosts(const kubelet_args_t *args, uint16_t registry_port,

@@ -3,6 +3,7 @@
 //
 //     pod/… ── HostPrepare, HostRemove, HostRead, HostMeasure ──► host/NODE ──► host.c, removal.c,
 //     disk_use.c
+//     kubelet/NODE ── HostCheck ──► host/NODE ──► runtime/io/host_repair.h, host_check.h
 //
 // It runs on a thread of its own beside every kubelet (roles.c), so a slow disk or a volume with
 // millions of files delays neither the kubelet nor the container runtime. Removing a pod's folder
@@ -16,11 +17,15 @@
 #include "actors/kubelet/mounts.h"
 #include "runtime/api/msg.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/log.h"
+#include "runtime/io/host_check.h"
+#include "runtime/io/host_repair.h"
 #include <sys/statvfs.h>
 
 enum {
     SLICE_US = 10 * 1000,
     PAUSE_MS = 5,
+    FIREWALL_MS = 5 * 60 * 1000, // between two readings of a firewall that blocks nothing
     TIMER_REMOVE = 1,
     TIMER_MEASURE,
 };
@@ -39,7 +44,9 @@ typedef struct {
     removal_t removal;
     VEC(measurement_t) measurements; // the first one is under way
     disk_use_t use;
-    bool is_measuring; // `use` has begun
+    bool is_measuring;       // `use` has begun
+    int64_t firewall_due_ms; // when the firewall is read again
+    uint16_t firewall_port;  // that it was read for
 } host_t;
 
 // The process in whose mount namespace containers find their volumes; 0: it is ours.
@@ -96,6 +103,62 @@ static void on_count(actor_t *me, const message_t *msg, const void *body) {
     for (size_t i = 0; i < wanted->n_cgroups; i++)
         reply.cgroups[i] = cgroup_counts(arena, HOST_CGROUPS, wanted->cgroups[i]->path,
                                          wanted->cgroups[i]->has_network);
+    actor_reply(me, msg, &reply.base);
+}
+
+// ---- the machine --------------------------------------------------------------------------------
+static void repair(actor_t *me) {
+    text_t done = {.arena = actor_arena(me)};
+    host_repair_modules(&done);
+    host_repair_switches(&done);
+    for (char *rest = done.at, *line; (line = strsep(&rest, "\n")) && *line;)
+        log_info(actor_address(me), "%s", line);
+}
+
+static void check(actor_t *me, const Node__HostCheck *request, host_findings_t *findings) {
+    host_t *self = actor_state(me);
+    const Node__NetworkCheckReply *network = request->network;
+    uint16_t port = network ? (uint16_t)network->api_port : 0;
+    bool has_other_runtime = !is_empty(self->args.socket); // and with it another pod network
+    host_needs_t needs = {
+        .is_running = true,
+        .has_other_runtime = has_other_runtime,
+        .pod_range = network && !has_other_runtime ? network->pod_range : NULL,
+        .service_range = network ? network->service_range : NULL,
+        .node_range = has_other_runtime ? NULL : request->node_range,
+        .bridge = self->args.bridge,
+        .data_dir = self->args.data_dir,
+        .resolv_conf =
+            is_empty(self->args.resolv_conf) ? "/etc/resolv.conf" : self->args.resolv_conf,
+        .with_firewall =
+            network && (actor_now_ms(me) >= self->firewall_due_ms || port != self->firewall_port),
+        .ports = &port,
+        .ports_len = port != 0};
+    host_facts_t facts;
+    host_facts_read(&needs, actor_arena(me), &facts);
+    host_check(&needs, &facts, actor_arena(me), findings);
+    if (!needs.with_firewall) return;
+    self->firewall_port = port;
+    self->firewall_due_ms = actor_now_ms(me) + FIREWALL_MS;
+    for (size_t i = 0; i < findings->len; i++)
+        if (streq(findings->at[i].name, HOST_FIREWALL_FINDING)) self->firewall_due_ms = 0;
+}
+
+static void on_check(actor_t *me, const message_t *msg, const void *body) {
+    arena_t *arena = actor_arena(me);
+    const Node__HostCheck *request = body;
+    size_t others_len = request->network ? request->network->n_findings : 0;
+    host_findings_t findings = {0};
+    repair(me);
+    check(me, request, &findings);
+    Node__HostCheckReply reply = {.base.descriptor = &node__host_check_reply__descriptor,
+                                  .node_range = request->node_range,
+                                  .findings = ARENA_ARRAY(arena, Node__HostFinding *,
+                                                          findings.len + others_len + 1)};
+    for (size_t i = 0; i < findings.len; i++)
+        reply.findings[reply.n_findings++] = host_finding_pack(arena, &findings.at[i]);
+    for (size_t i = 0; i < others_len; i++)
+        reply.findings[reply.n_findings++] = request->network->findings[i];
     actor_reply(me, msg, &reply.base);
 }
 
@@ -178,6 +241,7 @@ static const handler_t handlers[] = {
     {&node__host_read__descriptor, on_read, "pod test", false},
     {&node__host_count__descriptor, on_count, "kubelet pod test", false},
     {&node__host_measure__descriptor, on_measure, "pod test", false},
+    {&node__host_check__descriptor, on_check, "kubelet test", false},
     {0},
 };
 

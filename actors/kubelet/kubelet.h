@@ -36,6 +36,7 @@ typedef struct {
     const char *manifest_dir;     // static pods; default: none
     const char *pod_range;        // of this node: then spec.podCIDR is not waited for
     const char *cluster_domain;   // default cluster.local
+    const char *resolv_conf;      // the node's resolver file for pods; default: see pod_resolver.h
     config_strings_t cluster_dns; // name servers of pods; none: Service kube-system/kube-dns where
     bool has_dns;                 // the node runs an actor dns/NODE, else the node's own
     config_strings_t labels;      // "key=value"

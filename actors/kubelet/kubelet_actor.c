@@ -575,7 +575,8 @@ static void on_failure(actor_t *me, const message_t *msg, const void *body) {
         on_pod_failure(me, e, what_of_tag(msg->tag), &failure);
         return;
     }
-    if (kubelet_volume_answered(me, msg->tag, &failure)) return;
+    if (kubelet_volume_answered(me, msg->tag, &failure) || kubelet_check_failed(me, msg->tag))
+        return;
     if (msg->tag == K_TAG_LIST_SANDBOXES || msg->tag == K_TAG_LIST_CONTAINERS) {
         self->listing_failed = true;
         list_done(me);
@@ -688,6 +689,9 @@ static void on_timer(actor_t *me, uint64_t tag) {
         kubelet_forget_range(me);
     } else if (tag == K_TIMER_REGISTER) {
         kubelet_register_node(me);
+    } else if (tag == K_TIMER_CHECK) {
+        self->is_check_due = true;
+        self->is_check_paused = false;
     } else if (tag == K_TIMER_USAGE) {
         kubelet_usage_again(me);
     }
@@ -737,6 +741,7 @@ static void retell_statuses(actor_t *me) {
 }
 
 static void settle(actor_t *me) {
+    kubelet_check_sync(me);
     kubelet_tell_range(me);
     kubelet_write_node(me);
     retell_statuses(me);
@@ -749,6 +754,7 @@ static void settle(actor_t *me) {
 static err_t start(actor_t *me, const void *args, why_t *why) {
     kubelet_t *self = actor_state(me);
     self->manifests_fd = -1;
+    self->is_check_due = true;
     self->stirred = true; // until the pods are known
     self->runtime_lost_ms = actor_now_ms(me) > 0 ? actor_now_ms(me) : 1;
     arena_reserve(&self->arena, 512); // most names are no longer
@@ -821,6 +827,8 @@ static void stop(actor_t *me) {
     free(self->range);
     free(self->pods_range);
     free(self->removing);
+    free(self->checked_range);
+    blob_unref(&self->check);
     arena_done(&self->arena);
 }
 
@@ -852,6 +860,8 @@ static const handler_t handlers[] = {
     {&actor__down__descriptor, on_down, NULL, false},
     {&node__heard__descriptor, on_heard, NULL, false},
     {&node__host_remove_reply__descriptor, kubelet_on_folder_removed, NULL, false},
+    {&node__network_check_reply__descriptor, kubelet_on_network_checked, NULL, false},
+    {&node__host_check_reply__descriptor, kubelet_on_host_checked, NULL, false},
     {&node__pod_report__descriptor, on_report, "pod test", false},
     {&node__pod_event__descriptor, on_pod_event, "pod test", false},
     {&node__pod_owns__descriptor, on_owns, "pod test", false},

@@ -20,7 +20,9 @@ static node_state_t node_state(actor_t *me, const Core__NodeStatus *known) {
                           .runtime_name = self->runtime_name,
                           .runtime_version = self->runtime_version,
                           .message = self->runtime_message,
-                          .now_ms = actor_wall_ms(me)};
+                          .now_ms = actor_wall_ms(me),
+                          .check = kubelet_last_check(me),
+                          .waits_for_check = !self->check && !self->args.simulated};
 }
 
 // At our birth the API server is often being born too.
@@ -96,14 +98,20 @@ void kubelet_write_node(actor_t *me) {
     actor_timer(me, K_TIMER_STATUS, self->args.status_interval_ms);
 }
 
-void kubelet_tell_range(actor_t *me) {
-    kubelet_t *self = actor_state(me);
+const char *kubelet_wanted_range(actor_t *me) {
+    const kubelet_t *self = actor_state(me);
     const record_t *record = informer_get(self->node, NULL, actor_name(me));
     const Core__NodeSpec *spec = record ? RECORD_AS(Core__Node, record)->spec : NULL;
-    const char *range = !is_empty(self->args.pod_range) ? self->args.pod_range
-                        : spec                          ? or_empty(spec->podcidr)
-                                                        : "";
+    return !is_empty(self->args.pod_range) ? self->args.pod_range
+           : spec                          ? or_empty(spec->podcidr)
+                                           : "";
+}
+
+void kubelet_tell_range(actor_t *me) {
+    kubelet_t *self = actor_state(me);
+    const char *range = kubelet_wanted_range(me);
     if (is_empty(range) || streq(or_empty(self->range), range)) return;
+    if (!kubelet_may_use_range(me, range)) return;
     (void)pods_range(me); // before the runtime writes another one
     free(self->range);
     self->range = str_dup(range);

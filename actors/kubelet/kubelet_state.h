@@ -30,6 +30,9 @@ enum {
     K_TIMER_SET_RANGE,
     K_TAG_USAGE,
     K_TIMER_USAGE,
+    K_TAG_CHECK_NETWORK,
+    K_TAG_CHECK_HOST,
+    K_TIMER_CHECK,
     K_TAG_VOLUMES,              // the informer of volumes
     K_TAG_VOLUME,               // the folder that is being removed, and the end of its volume
     K_TAG_POD_STATUS = 1 << 16, // these by kubelet_pod_tag
@@ -134,6 +137,12 @@ typedef struct {
     informer_t *volumes; // NULL: no pod has used a claim yet
     char *removing;      // the volume whose folder is being removed; NULL: none
     bool volumes_dirty;
+    blob_t *check;       // HostCheckReply: the last check of the machine; NULL: none yet
+    char *checked_range; // the node's pod range that it covers
+    bool is_checking, is_check_due;
+    bool is_check_paused;  // after a failure, until K_TIMER_CHECK
+    bool has_new_findings; // their events are due
+    bool is_range_refused; // checked_range overlaps a network of the machine
 } kubelet_t;
 
 // `what`: K_TAG_POD_…
@@ -147,12 +156,21 @@ const kind_t *kubelet_node_kind(void);
 void kubelet_register_node(actor_t *me); // asks whether it exists, makes it if not
 void kubelet_write_node(actor_t *me);    // if it is dirty
 void kubelet_tell_range(actor_t *me);    // of its pods, to the runtime
+const char *kubelet_wanted_range(actor_t *me); // "": none yet
 void kubelet_forget_range(actor_t *me);  // as told: it will be told again
 void kubelet_range_is_set(actor_t *me);  // the runtime has written it
 void kubelet_on_node_changed(void *arg, const record_t *was, const record_t *is);
 void kubelet_write_lease(actor_t *me); // and again after its interval
 void kubelet_node_answered(actor_t *me, uint64_t tag, const Api__Reply *reply);
 void kubelet_node_failed(actor_t *me, uint64_t tag, const api_failure_t *failure);
+
+// ---- checks of the machine (kubelet_check.c) ---------------------------------------------------
+void kubelet_check_sync(actor_t *me); // begins a check that is due; writes events
+void kubelet_on_network_checked(actor_t *me, const message_t *msg, const void *body);
+void kubelet_on_host_checked(actor_t *me, const message_t *msg, const void *body);
+bool kubelet_check_failed(actor_t *me, uint64_t tag);         // true: it was about a check
+const Node__HostCheckReply *kubelet_last_check(actor_t *me); // NULL: none
+bool kubelet_may_use_range(actor_t *me, const char *range);
 
 // ---- static pods (kubelet_static.c) ------------------------------------------------------------
 #define KUBELET_MIRROR "kubernetes.io/config.mirror" // annotation of a mirror: the static pod's uid

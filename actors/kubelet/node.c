@@ -4,6 +4,7 @@
 #include "runtime/api/msg.h"
 #include "runtime/api/pod.h"
 #include "runtime/base/version.h"
+#include "runtime/io/host_check.h"
 #include <sys/statvfs.h>
 #include <sys/sysinfo.h>
 #include <sys/utsname.h>
@@ -162,16 +163,48 @@ static Core__NodeCondition *condition(const Core__NodeStatus *old, const node_st
     return c;
 }
 
+static bool is_finding(const Core__NodeCondition *c) {
+    return streq(or_empty(c->reason), HOST_REASON_WARNING) ||
+           streq(or_empty(c->reason), HOST_REASON_ERROR);
+}
+
+// Findings of the same name share a condition.
+static void add_findings(const node_state_t *st, const Core__NodeStatus *old, Core__NodeStatus *s,
+                         arena_t *arena) {
+    for (size_t i = 0; st->check && i < st->check->n_findings; i++) {
+        const Node__HostFinding *f = st->check->findings[i];
+        Core__NodeCondition *c = (Core__NodeCondition *)node_condition(s, f->name);
+        if (c)
+            c->message = arena_printf(arena, "%s; %s", c->message, f->text);
+        else
+            s->conditions[s->n_conditions++] = c =
+                condition(old, st, arena, f->name, true, HOST_REASON_WARNING, f->text);
+        if (f->is_error) c->reason = HOST_REASON_ERROR;
+    }
+}
+
+// Returns NULL if the node is Ready.
+static const char *why_not_ready(const node_state_t *st, const Core__NodeStatus *old,
+                                 arena_t *arena) {
+    for (size_t i = 0; st->check && i < st->check->n_findings; i++)
+        if (st->check->findings[i]->is_error) return st->check->findings[i]->text;
+    if (!st->runtime_ready)
+        return arena_printf(arena, "container runtime not ready: %s", or_empty(st->message));
+    if (!st->network_ready)
+        return arena_printf(arena, "container runtime network not ready: %s",
+                            or_empty(st->message));
+    if (st->waits_for_check && !(old && node_is_ready(old))) return "the machine is being checked";
+    return NULL;
+}
+
 static void add_conditions(const node_state_t *st, const Core__NodeStatus *old, Core__NodeStatus *s,
                            arena_t *arena) {
-    bool ready = st->runtime_ready && st->network_ready;
-    const char *why = !st->runtime_ready ? "container runtime not ready: %s"
-                                         : "container runtime network not ready: %s";
-    const char *message =
-        ready ? "kubelet is posting ready status"
-              : arena_printf(arena, "%s%s", arena_strndup(arena, why, strlen(why) - 2),
-                             or_empty(st->message));
-    s->conditions = ARENA_ARRAY(arena, Core__NodeCondition *, 4 + (old ? old->n_conditions : 0));
+    const char *why = why_not_ready(st, old, arena);
+    bool ready = !why;
+    const char *message = ready ? "kubelet is posting ready status" : why;
+    s->conditions =
+        ARENA_ARRAY(arena, Core__NodeCondition *,
+                    4 + (old ? old->n_conditions : 0) + (st->check ? st->check->n_findings : 0));
     Core__NodeCondition *made[] = {
         condition(old, st, arena, "MemoryPressure", false, "KubeletHasSufficientMemory",
                   "kubelet has sufficient memory available"),
@@ -183,11 +216,11 @@ static void add_conditions(const node_state_t *st, const Core__NodeStatus *old, 
                   message),
     };
     for (size_t i = 0; i < LENGTH_OF(made); i++) s->conditions[s->n_conditions++] = made[i];
+    add_findings(st, old, s, arena);
     // Conditions of others (NetworkUnavailable) stay.
     for (size_t i = 0; old && i < old->n_conditions; i++) {
-        bool ours = false;
-        for (size_t k = 0; k < LENGTH_OF(made); k++)
-            ours |= streq(or_empty(old->conditions[i]->type), made[k]->type);
+        bool ours = node_condition(s, or_empty(old->conditions[i]->type)) ||
+                    (st->check && is_finding(old->conditions[i]));
         if (!ours) s->conditions[s->n_conditions++] = old->conditions[i];
     }
 }

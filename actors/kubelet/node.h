@@ -4,6 +4,7 @@
 #pragma once
 #include "actors/kubelet/kubelet.h"
 #include "k8s/core_v1.pb-c.h"
+#include "troupe/node.pb-c.h"
 
 // Texts live in the arena they were read into.
 typedef struct {
@@ -18,6 +19,9 @@ typedef struct {
     const char *runtime_name, *runtime_version;
     const char *message; // why the runtime or the network is not ready
     int64_t now_ms;      // wall
+    // The last check of the machine. NULL: there was none yet; the old findings stay.
+    const Node__HostCheckReply *check;
+    bool waits_for_check; // a node that is not Ready does not become so
 } node_state_t;
 
 // The object as it is registered: labels, taints, status.

@@ -9,6 +9,8 @@
 #include "runtime/base/log.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/informer.h"
+#include "runtime/io/host_check.h"
+#include "runtime/io/host_repair.h"
 #include "troupe/api.pb-c.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -456,19 +458,24 @@ static void settle(actor_t *me) {
     text_done(&input);
 }
 
+// ---- what the kubelet reports ------------------------------------------------------------------
+
+static void on_check(actor_t *me, const message_t *msg, const void *body) {
+    const proxy_t *self = actor_state(me);
+    Node__NetworkCheckReply reply = {.base.descriptor = &node__network_check_reply__descriptor,
+                                     .pod_range = self->args->cluster_cidr,
+                                     .service_range = self->args->service_cidr};
+    actor_reply(me, msg, &reply.base);
+}
+
 // ---- life --------------------------------------------------------------------------------------
 
-// What the rules rest on: forwarding, bridged packets that pass through iptables, node ports on
-// 127.0.0.1. A kernel without bridges has no such switch.
+// A kubelet does the same, but the proxy may run without one.
 static void set_kernel_switches(actor_t *me) {
-    static const char *const files[] = {"/proc/sys/net/ipv4/ip_forward",
-                                        "/proc/sys/net/ipv4/conf/all/route_localnet",
-                                        "/proc/sys/net/bridge/bridge-nf-call-iptables"};
-    for (size_t i = 0; i < LENGTH_OF(files); i++) {
-        int fd CLEANUP(close_fdp) = open(files[i], O_WRONLY | O_CLOEXEC);
-        if (fd < 0 || write(fd, "1", 1) != 1)
-            log_warn(actor_address(me), "cannot set %s to 1: %s", files[i], strerror(errno));
-    }
+    text_t done = {.arena = actor_arena(me)};
+    host_repair_switches(&done);
+    for (char *rest = done.at, *line; (line = strsep(&rest, "\n")) && *line;)
+        log_info(actor_address(me), "%s", line);
 }
 
 static informer_t *follow(proxy_t *self, const char *group, const char *name, uint64_t tag,
@@ -553,6 +560,7 @@ static const handler_t handlers[] = {
     {&api__watch_events__descriptor, on_informer, NULL, false},
     {&actor__stream_end__descriptor, on_informer, NULL, false},
     {&actor__failure__descriptor, on_informer, NULL, false},
+    {&node__network_check__descriptor, on_check, "kubelet test", false},
     {NULL},
 };
 

@@ -1,6 +1,7 @@
 #include "cli/troupe/cluster_status.h"
 #include "runtime/api/pod.h"
 #include "runtime/api/table.h"
+#include "runtime/io/host_check.h"
 
 enum { MEMBER_COLUMNS = 3, LABEL_WIDTH = 9 };
 
@@ -97,20 +98,38 @@ static void add_members(status_page_t *page) {
 }
 
 // ---- nodes and faults ---------------------------------------------------------------------------
+// Returns true if a finding explains why the node is not Ready. Findings of a node that does not
+// report are out of date.
+static bool advise_node(status_page_t *page, const Core__Node *node) {
+    const Core__NodeCondition *ready = node_condition(node->status, "Ready");
+    bool has_error = false;
+    if (!ready || streq(or_empty(ready->status), "Unknown")) return false;
+    for (size_t i = 0; i < node->status->n_conditions; i++) {
+        const Core__NodeCondition *c = node->status->conditions[i];
+        bool is_error = streq(or_empty(c->reason), HOST_REASON_ERROR);
+        if (is_error || streq(or_empty(c->reason), HOST_REASON_WARNING))
+            text_addf(&page->next, "%s on node %s: %s\n", is_error ? "Error" : "Warning",
+                      node->metadata->name, or_empty(c->message));
+        has_error |= is_error;
+    }
+    return has_error;
+}
+
 static void add_nodes(status_page_t *page) {
     const cluster_status_t *s = page->status;
     text_t missing = {.arena = page->arena};
-    size_t ready = 0;
+    size_t ready = 0, unexplained = 0;
     for (size_t i = 0; i < s->nodes_len; i++) {
         const Core__Node *node = (const Core__Node *)s->nodes[i];
         bool is_ready = node_is_ready(node->status);
         ready += is_ready;
+        unexplained += !advise_node(page, node) && !is_ready;
         if (!is_ready) text_addf(&missing, "%s%s", missing.len ? ", " : "", node->metadata->name);
     }
     add_line(page, "nodes:",
              arena_printf(page->arena, "%zu of %zu are Ready%s%s", ready, s->nodes_len,
                           missing.len ? "; not Ready: " : "", text_str(&missing)));
-    if (missing.len)
+    if (unexplained)
         text_addf(&page->next,
                   "Nodes are not Ready: `troupectl describe node NAME` says why. Start a stopped "
                   "one there with `sudo troupe up -d`.\n");

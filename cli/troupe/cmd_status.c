@@ -89,7 +89,7 @@ err_t cmd_status(int argc, char **argv, why_t *why) {
     if (status.ops.help)
         return cmd_help("troupe status [OPTIONS]",
                         "Shows which master leads, which members of the store are missing or "
-                        "behind, how many may\nstill fail, nodes that are not Ready and active "
+                        "behind, how many may\nstill fail, problems of nodes and active "
                         "faults, and what to do next.",
                         options);
     arena_t arena = {0};

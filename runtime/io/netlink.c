@@ -128,6 +128,7 @@ static int ask(netlink_t *nl, const struct nlmsghdr *request, mnl_cb_t on_route,
 
 typedef struct {
     arena_t *arena;
+    bool wants_others; // instead of ours
     VEC(route_t) found;
 } listing_t;
 
@@ -141,14 +142,15 @@ static int on_route(const struct nlmsghdr *header, void *arg) {
     listing_t *listing = arg;
     const struct rtmsg *rtm = mnl_nlmsg_get_payload(header);
     const struct nlattr *attrs[RTA_MAX + 1] = {0}, *attr;
-    if (rtm->rtm_protocol != ROUTE_PROTOCOL || rtm->rtm_table != RT_TABLE_MAIN ||
-        listing->found.len >= ROUTES_MAX)
+    if ((rtm->rtm_protocol != ROUTE_PROTOCOL) != listing->wants_others ||
+        rtm->rtm_table != RT_TABLE_MAIN || listing->found.len >= ROUTES_MAX)
         return MNL_CB_OK;
     mnl_attr_for_each(attr, header, sizeof *rtm) if (mnl_attr_get_type(attr) <= RTA_MAX)
         attrs[mnl_attr_get_type(attr)] = attr;
     char name[IF_NAMESIZE] = "";
     const char *via = address_text(listing->arena, attrs[RTA_GATEWAY]);
-    if (!via[0] && attrs[RTA_OIF]) if_indextoname(mnl_attr_get_u32(attrs[RTA_OIF]), name);
+    if ((!via[0] || listing->wants_others) && attrs[RTA_OIF])
+        if_indextoname(mnl_attr_get_u32(attrs[RTA_OIF]), name);
     const char *dst = address_text(listing->arena, attrs[RTA_DST]);
     route_t route = {.dst = arena_printf(listing->arena, "%s/%u", dst[0] ? dst : "0.0.0.0",
                                          rtm->rtm_dst_len),
@@ -159,13 +161,12 @@ static int on_route(const struct nlmsghdr *header, void *arg) {
     return MNL_CB_OK;
 }
 
-err_t netlink_routes(netlink_t *nl, arena_t *arena, route_t **ret_routes, size_t *ret_len,
-                     why_t *why) {
-    if (!nl->socket) return fake_list(nl, arena, ret_routes, ret_len, why);
+static err_t list_routes(netlink_t *nl, bool wants_others, arena_t *arena, route_t **ret_routes,
+                         size_t *ret_len, why_t *why) {
     char buf[BUFFER_BYTES];
     struct rtmsg *rtm;
     struct nlmsghdr *request = begin(nl, buf, RTM_GETROUTE, NLM_F_DUMP, &rtm);
-    listing_t listing = {.arena = arena};
+    listing_t listing = {.arena = arena, .wants_others = wants_others};
     int code = ask(nl, request, on_route, &listing);
     err_t err = code < 0 ? why_errno(why, errno, "list routes") : ERR_OK;
     if (err) {
@@ -177,6 +178,19 @@ err_t netlink_routes(netlink_t *nl, arena_t *arena, route_t **ret_routes, size_t
     }
     vec_done(&listing.found);
     return err;
+}
+
+err_t netlink_routes(netlink_t *nl, arena_t *arena, route_t **ret_routes, size_t *ret_len,
+                     why_t *why) {
+    if (!nl->socket) return fake_list(nl, arena, ret_routes, ret_len, why);
+    return list_routes(nl, false, arena, ret_routes, ret_len, why);
+}
+
+err_t netlink_other_routes(netlink_t *nl, arena_t *arena, route_t **ret_routes, size_t *ret_len,
+                           why_t *why) {
+    *ret_routes = NULL;
+    *ret_len = 0;
+    return nl->socket ? list_routes(nl, true, arena, ret_routes, ret_len, why) : ERR_OK;
 }
 
 // ---- changing ----------------------------------------------------------------------------------

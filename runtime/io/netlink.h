@@ -25,6 +25,9 @@ void netlink_fake_fail(netlink_t *nl, unsigned lists);
 // Our routes in the main table, in the kernel's order; strings live in the arena.
 err_t netlink_routes(netlink_t *nl, arena_t *arena, route_t **ret_routes, size_t *ret_len,
                      why_t *why) MUST_USE;
+// The same of all other routes. These name their device also if they have a gateway.
+err_t netlink_other_routes(netlink_t *nl, arena_t *arena, route_t **ret_routes, size_t *ret_len,
+                           why_t *why) MUST_USE;
 err_t netlink_add_route(netlink_t *nl, const route_t *route,
                         why_t *why) MUST_USE; // replaces one to the same dst
 err_t netlink_delete_route(netlink_t *nl, const route_t *route, why_t *why) MUST_USE;

@@ -1,0 +1,10 @@
+// host_repair - loads the kernel modules and sets the switches that host_check.h asks for. What
+// fails here is not reported: the next check finds it.
+#pragma once
+#include "runtime/base/text.h"
+
+// Both append a line to `done` for each change.
+void host_repair_modules(text_t *done); // may block
+// Limits are only raised. Timeouts of connection tracking get the values of kube-proxy, unless an
+// administrator has changed them.
+void host_repair_switches(text_t *done);

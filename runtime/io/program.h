@@ -1,0 +1,15 @@
+// program - runs a program to its end and returns its output. It blocks: actors on a shared
+// dispatcher use runtime/actor/child.h instead.
+#pragma once
+#include "runtime/base/text.h"
+
+enum {
+    PROGRAM_OUTPUT_MAX_BYTES = 64 << 20,
+    PROGRAM_TIMEOUT_MS = 60 * 1000,
+    PROGRAM_NOT_FOUND = -1,
+    PROGRAM_FAILED = -2, // it could not be started, was ended by a signal or timed out
+};
+
+// Searches argv[0] in PATH, /usr/sbin and /sbin; argv ends with NULL. Returns the exit code, or one
+// of the negative values above. Each of the texts may be NULL.
+int program_run(const char *const *argv, const text_t *input, text_t *output, text_t *errors);
