@@ -1,20 +1,16 @@
 #include "actors/gateway/audit.h"
 #include "runtime/api/codec.h"
-#include <errno.h>
+#include "runtime/io/typed_file.h"
 #include <stdio.h>
 #include <time.h>
 
-enum { POLICY_MAX_BYTES = 1 << 20, OBJECT_TEXT_MAX_BYTES = 1 << 20 };
+enum { OBJECT_TEXT_MAX_BYTES = 1 << 20 };
 
 // ---- the log ------------------------------------------------------------------------------------
 static err_t read_policy(auditor_t *a, const char *path, why_t *why) {
-    FILE *in = fopen(path, "re");
-    if (!in) return why_errno(why, errno, "read the audit policy %s", path);
-    char *text = arena_alloc(&a->arena, POLICY_MAX_BYTES);
-    size_t len = fread(text, 1, POLICY_MAX_BYTES, in);
-    fclose(in);
-    err_t err = audit_policy_parse(&a->arena, text, len, &a->policy, why);
-    return err ? why_wrap(why, err, "%s", path) : ERR_OK;
+    text_t text;
+    err_t err = typed_file_read(&a->arena, path, &text, why);
+    return err ? err : audit_policy_parse(&a->arena, path, text_str(&text), &a->policy, NULL, why);
 }
 
 err_t auditor_open(auditor_t *a, const char *policy, const line_log_options_t *log, why_t *why) {

@@ -1,5 +1,7 @@
 #include "actors/gateway/audit_policy.h"
 #include "runtime/api/node.h"
+#include "runtime/io/config_tree.h"
+#include "runtime/io/typed_file.h"
 
 enum { NODES_MAX = 100 * 1000 };
 
@@ -19,75 +21,172 @@ struct audit_policy {
 };
 
 // ---- reading ------------------------------------------------------------------------------------
-static err_t read_stages(const node_t *list, unsigned *ret_omitted, why_t *why) {
-    for (const node_t *n = list ? list->first : NULL; n; n = n->next) {
-        size_t i = 0;
-        while (i < AUDIT_STAGES &&
-               (n->type != NODE_STRING || !streq(n->text, audit_stage_names[i])))
-            i++;
-        bool is_panic = n->type == NODE_STRING && streq(n->text, "Panic"); // there is none
-        if (i == AUDIT_STAGES && !is_panic)
-            return why_set(why, ERR_INVALID, "line %u: omitStages has an unknown stage", n->line);
-        if (i < AUDIT_STAGES) *ret_omitted |= 1u << i;
-    }
-    return ERR_OK;
+typedef struct {
+    const char *file;
+    text_t *warnings;
+    why_t *why;
+} policy_reader_t;
+
+static bool is_in(const char *const *words, const char *word) {
+    while (*words && !streq(*words, word)) words++;
+    return *words != NULL;
 }
 
-// A list of texts, or of maps. An empty one means any, as none does.
-static err_t read_list(const node_t *rule, const char *key, node_type_t type,
-                       const node_t **ret_list, why_t *why) {
-    const node_t *list = node_get(rule, key);
+static void warn_of_word(const policy_reader_t *r, const node_t *n, const char *word,
+                         const char *what, const char *const *known) {
+    text_t all = TEXT_HEAP;
+    size_t len = 0;
+    for (; known[len]; len++) text_addf(&all, "%s%s", len ? ", " : "", known[len]);
+    const char *near = config_nearest(word, known, len);
+    typed_warn(r->warnings, r->file, n->line, "%.80s: unknown %s; %s %s%s", word, what,
+               near ? "did you mean" : "allowed are", near ? near : text_str(&all),
+               near ? "?" : "");
+    text_done(&all);
+}
+
+// A mistyped key makes a rule match more requests than its author intended.
+static void check_keys(const policy_reader_t *r, const node_t *map, const char *const *known) {
+    for (const node_t *n = map->first; n; n = n->next) {
+        if (!is_in(known, n->key))
+            warn_of_word(r, n, n->key, "key", known);
+        else if (node_get(map, n->key) != n)
+            typed_warn(r->warnings, r->file, n->line, "%s: given twice", n->key);
+    }
+}
+
+static err_t wrong_list(const policy_reader_t *r, const node_t *list, node_type_t type) {
+    return config_error(r->why, ERR_INVALID, r->file, list->line, "%s: must be a list, such as %s",
+                        list->key,
+                        type == NODE_MAP ? "[{group: \"\", resources: [pods]}]" : "[a, b]");
+}
+
+// Reads a list of strings, or of maps. An empty list means any, as a missing one does.
+static err_t read_list(const policy_reader_t *r, const node_t *map, const char *key,
+                       node_type_t type, const node_t **ret_list) {
+    const node_t *list = node_get(map, key);
     *ret_list = NULL;
     if (!list || list->type == NODE_NULL) return ERR_OK;
     bool is_list = list->type == NODE_LIST;
     for (const node_t *n = is_list ? list->first : NULL; n; n = n->next) is_list &= n->type == type;
-    if (!is_list) return why_set(why, ERR_INVALID, "line %u: %s is wrong", list->line, key);
+    if (!is_list) return wrong_list(r, list, type);
     if (list->first) *ret_list = list;
     return ERR_OK;
 }
 
-static err_t read_rule(const node_t *n, rule_t *ret, why_t *why) {
+static err_t read_stages(const policy_reader_t *r, const node_t *map, unsigned *ret_omitted) {
+    const node_t *list;
+    err_t err = read_list(r, map, "omitStages", NODE_STRING, &list);
+    for (const node_t *n = list ? list->first : NULL; n; n = n->next) {
+        size_t i = 0;
+        while (i < AUDIT_STAGES && !streq(n->text, audit_stage_names[i])) i++;
+        if (i == AUDIT_STAGES && !streq(n->text, "Panic")) // accepted; no event has this stage
+            return config_error(r->why, ERR_INVALID, r->file, n->line,
+                                "omitStages: %.80s is unknown; allowed are RequestReceived, "
+                                "ResponseStarted, ResponseComplete, Panic",
+                                n->text);
+        if (i < AUDIT_STAGES) *ret_omitted |= 1u << i;
+    }
+    return err;
+}
+
+// Elements that are no strings never match, so they only give a warning.
+static err_t check_names(const policy_reader_t *r, const node_t *resource, const char *key) {
+    const node_t *list = node_get(resource, key);
+    if (!list || list->type == NODE_NULL) return ERR_OK;
+    if (list->type != NODE_LIST) return wrong_list(r, list, NODE_STRING);
+    for (const node_t *n = list->first; n; n = n->next)
+        if (n->type != NODE_STRING)
+            typed_warn(r->warnings, r->file, n->line, "%s: each element must be a string", key);
+    return ERR_OK;
+}
+
+static err_t check_resource(const policy_reader_t *r, const node_t *resource) {
+    static const char *const keys[] = {"group", "resources", "resourceNames", NULL};
+    const node_t *group = node_get(resource, "group");
+    check_keys(r, resource, keys);
+    if (group && group->type != NODE_NULL &&
+        (group->type != NODE_STRING || strchr(group->text, '/') || streq(group->text, "v1")))
+        typed_warn(r->warnings, r->file, group->line,
+                   "group: must be one API group without a version, such as apps or \"\"");
+    err_t err = check_names(r, resource, "resources");
+    return err ? err : check_names(r, resource, "resourceNames");
+}
+
+static void check_urls(const policy_reader_t *r, const node_t *urls) {
+    for (const node_t *n = urls ? urls->first : NULL; n; n = n->next) {
+        const char *star = strchr(n->text, '*');
+        if ((*n->text != '/' && !streq(n->text, "*")) || (star && star[1]))
+            typed_warn(r->warnings, r->file, n->line,
+                       "nonResourceURLs: %.80s must begin with /, and only its end may be *",
+                       n->text);
+    }
+}
+
+static err_t read_rule(const policy_reader_t *r, const node_t *n, rule_t *ret) {
+    static const char *const keys[] = {
+        "level",           "users",      "userGroups",        "verbs", "namespaces", "resources",
+        "nonResourceURLs", "omitStages", "omitManagedFields", NULL};
     const char *level = node_get_str(n, "level");
     *ret = (rule_t){0};
     size_t i = 0;
     while (level && audit_level_names[i] && !streq(level, audit_level_names[i])) i++;
     if (!level || !audit_level_names[i])
-        return why_set(why, ERR_INVALID,
-                       "line %u: level must be None, Metadata, Request or RequestResponse",
-                       n->line);
+        return config_error(r->why, ERR_INVALID, r->file, n->line,
+                            "level: must be None, Metadata, Request or RequestResponse");
     ret->level = (audit_level_t)i;
-    err_t err = read_stages(node_get(n, "omitStages"), &ret->omitted, why);
-    if (!err) err = read_list(n, "users", NODE_STRING, &ret->users, why);
-    if (!err) err = read_list(n, "userGroups", NODE_STRING, &ret->groups, why);
-    if (!err) err = read_list(n, "verbs", NODE_STRING, &ret->verbs, why);
-    if (!err) err = read_list(n, "namespaces", NODE_STRING, &ret->namespaces, why);
-    if (!err) err = read_list(n, "resources", NODE_MAP, &ret->resources, why);
-    if (!err) err = read_list(n, "nonResourceURLs", NODE_STRING, &ret->urls, why);
+    check_keys(r, n, keys);
+    err_t err = read_stages(r, n, &ret->omitted);
+    if (!err) err = read_list(r, n, "users", NODE_STRING, &ret->users);
+    if (!err) err = read_list(r, n, "userGroups", NODE_STRING, &ret->groups);
+    if (!err) err = read_list(r, n, "verbs", NODE_STRING, &ret->verbs);
+    if (!err) err = read_list(r, n, "namespaces", NODE_STRING, &ret->namespaces);
+    if (!err) err = read_list(r, n, "resources", NODE_MAP, &ret->resources);
+    if (!err) err = read_list(r, n, "nonResourceURLs", NODE_STRING, &ret->urls);
+    for (const node_t *of = ret->resources ? ret->resources->first : NULL; of && !err;
+         of = of->next)
+        err = check_resource(r, of);
+    check_urls(r, ret->urls);
     if (!err && ret->urls && (ret->resources || ret->namespaces))
-        err = why_set(why, ERR_INVALID,
-                      "line %u: rules cannot apply to both regular resources and non-resource URLs",
-                      n->line);
+        err = config_error(r->why, ERR_INVALID, r->file, n->line,
+                           "rules cannot apply to both regular resources and non-resource URLs");
     return err;
 }
 
-err_t audit_policy_parse(arena_t *arena, const char *text, size_t len,
-                         const audit_policy_t **ret_policy, why_t *why) {
+static err_t read_root(const policy_reader_t *r, arena_t *arena, const char *text,
+                       const node_t **ret_root) {
     nodes_t documents = {0};
-    err_t err = node_parse_yaml(arena, text, len, NODES_MAX, 1, &documents, why);
+    why_t yaml = {0};
+    err_t err = node_parse_yaml(arena, text, strlen(text), NODES_MAX, 1, &documents, &yaml);
+    if (err && has_prefix(yaml.text, "line "))
+        return why_set(r->why, err, "%s:%s", r->file, yaml.text + strlen("line "));
+    if (err) return why_set(r->why, err, "%s: %s", r->file, yaml.text);
+    *ret_root = documents.len ? documents.at[0] : NULL;
+    if (*ret_root && streq(or_empty(node_get_str(*ret_root, "apiVersion")), "audit.k8s.io/v1") &&
+        streq(or_empty(node_get_str(*ret_root, "kind")), "Policy"))
+        return ERR_OK;
+    return config_error(r->why, ERR_INVALID, r->file, 1,
+                        "the file needs \"apiVersion: audit.k8s.io/v1\" and \"kind: Policy\"");
+}
+
+err_t audit_policy_parse(arena_t *arena, const char *file, const char *text,
+                         const audit_policy_t **ret_policy, text_t *warnings, why_t *why) {
+    static const char *const keys[] = {"apiVersion", "kind",  "metadata", "omitStages",
+                                       "omitManagedFields", "rules", NULL};
+    const policy_reader_t r = {file, warnings, why};
+    const node_t *root = NULL;
+    err_t err = read_root(&r, arena, text, &root);
     if (err) return err;
-    const node_t *root = documents.len ? documents.at[0] : NULL;
-    const char *version = root ? node_get_str(root, "apiVersion") : NULL;
-    const char *kind = root ? node_get_str(root, "kind") : NULL;
-    if (!version || !kind || !streq(version, "audit.k8s.io/v1") || !streq(kind, "Policy"))
-        return why_set(why, ERR_INVALID, "it is no Policy of audit.k8s.io/v1");
     const node_t *rules = node_get(root, "rules");
+    check_keys(&r, root, keys);
     if (!rules || rules->type != NODE_LIST || !rules->first)
-        return why_set(why, ERR_INVALID, "it has no rules");
+        return config_error(why, ERR_INVALID, file, (rules ? rules : root)->line,
+                            "rules: must be a list of at least one rule, such as "
+                            "[{level: Metadata}]");
     audit_policy_t *policy = ARENA_NEW(arena, audit_policy_t);
     policy->rules = ARENA_ARRAY(arena, rule_t, node_len(rules));
-    err = read_stages(node_get(root, "omitStages"), &policy->omitted, why);
+    err = read_stages(&r, root, &policy->omitted);
     for (const node_t *n = rules->first; n && !err; n = n->next)
-        err = read_rule(n, &policy->rules[policy->len++], why);
+        err = read_rule(&r, n, &policy->rules[policy->len++]);
     *ret_policy = policy;
     return err;
 }

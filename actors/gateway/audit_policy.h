@@ -3,7 +3,7 @@
 // The file has Kubernetes' form: kind Policy of audit.k8s.io/v1. The first rule that matches a
 // request decides; without one it is not written.
 #pragma once
-#include "runtime/base/arena.h"
+#include "runtime/base/text.h"
 #include "runtime/base/why.h"
 
 typedef enum { AUDIT_NONE, AUDIT_METADATA, AUDIT_REQUEST, AUDIT_RESPONSE } audit_level_t;
@@ -19,9 +19,9 @@ typedef struct {
 } audit_subject_t;
 
 typedef struct audit_policy audit_policy_t;
-// ERR_INVALID: the text says which line is wrong. The policy lives in the arena.
-err_t audit_policy_parse(arena_t *arena, const char *text, size_t len,
-                         const audit_policy_t **ret_policy, why_t *why) MUST_USE;
+// Errors and warnings (typed_file.h) name `file` and the line. The policy lives in the arena.
+err_t audit_policy_parse(arena_t *arena, const char *file, const char *text,
+                         const audit_policy_t **ret_policy, text_t *warnings, why_t *why) MUST_USE;
 // *ret_omitted: a bit for each stage that is not written.
 audit_level_t audit_policy_level(const audit_policy_t *policy, const audit_subject_t *subject,
                                  unsigned *ret_omitted);

@@ -1,26 +1,7 @@
 #include "actors/gateway/users.h"
-#include <errno.h>
-#include <stdio.h>
+#include "actors/gateway/token_file.h"
+#include "runtime/io/typed_file.h"
 #include <strings.h>
-
-enum { COLUMNS = 4 };
-
-// The next value of a CSV line, quotes removed. *at moves behind its comma.
-static char *take_value(arena_t *arena, char **at) {
-    text_t out = {.arena = arena};
-    bool is_quoted = false;
-    char *c = *at;
-    for (; *c && (is_quoted || *c != ','); c++) {
-        if (*c != '"')
-            text_addc(&out, *c);
-        else if (is_quoted && c[1] == '"')
-            text_addc(&out, *++c);
-        else
-            is_quoted = !is_quoted;
-    }
-    *at = c + (*c == ',');
-    return arena_strdup(arena, text_str(&out));
-}
 
 // The user's own groups and the one that every authenticated user has.
 static const char *const *groups_of(arena_t *arena, const char *list) {
@@ -37,36 +18,20 @@ static const char *const *groups_of(arena_t *arena, const char *list) {
     return groups;
 }
 
-static bool add_line(users_t *users, char *line) {
-    line[strcspn(line, "\r\n")] = 0;
-    if (!*line || *line == '#') return true;
-    char *values[COLUMNS];
-    for (size_t i = 0; i < COLUMNS; i++) values[i] = take_value(&users->arena, &line);
-    if (!*values[0] || !*values[1]) return false;
+static void add_user(void *arg, const token_file_row_t *row) {
+    users_t *users = arg;
     user_t *user = ARENA_NEW(&users->arena, user_t);
-    *user = (user_t){.name = values[1],
-                     .uid = values[2],
-                     .groups = groups_of(&users->arena, values[3])};
-    map_put(&users->by_token, values[0], user);
-    return true;
+    *user = (user_t){.name = row->user,
+                     .uid = row->uid,
+                     .groups = groups_of(&users->arena, row->groups)};
+    map_put(&users->by_token, row->token, user);
 }
 
 err_t users_load(users_t *users, const char *path, why_t *why) {
     if (is_empty(path)) return ERR_OK;
-    FILE *in = fopen(path, "re");
-    if (!in) return why_errno(why, errno, "read the tokens in %s", path);
-    char *line = NULL;
-    size_t cap = 0, number = 0;
-    err_t err = ERR_OK;
-    while (!err && getline(&line, &cap, in) >= 0) {
-        number++;
-        if (!add_line(users, line))
-            err = why_set(why, ERR_INVALID, "%s:%zu: expected TOKEN,USER,UID,\"GROUPS\"", path,
-                          number);
-    }
-    free(line);
-    fclose(in);
-    return err;
+    text_t text;
+    err_t err = typed_file_read(&users->arena, path, &text, why);
+    return err ? err : token_file_parse(&users->arena, path, text.at, add_user, users, NULL, why);
 }
 
 void users_done(users_t *users) {

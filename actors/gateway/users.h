@@ -1,9 +1,6 @@
 // users - who sent a request: a client certificate or a bearer token gives a user and groups.
 //
-// Tokens come from a file in Kubernetes' format, one user a line:
-//
-//     TOKEN,USER,UID,"GROUP1,GROUP2"
-//
+// Tokens of users come from a file (token_file.h).
 // Any other token is one of a service account: the API server, which knows the accounts, checks it.
 #pragma once
 #include "actors/gateway/http.h"

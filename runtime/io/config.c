@@ -1,4 +1,5 @@
 #include "runtime/io/config.h"
+#include "runtime/base/text.h"
 #include "runtime/base/vec.h"
 #include "runtime/io/config_tree.h"
 
@@ -8,17 +9,22 @@ static const config_field_t *find_field(const config_field_t *fields, const char
     return NULL;
 }
 
-static err_t unknown_key(const config_node_t *n, const char *file, const char *kind,
+static err_t unknown_key(arena_t *arena, const config_node_t *n, const char *file, const char *kind,
                          const config_field_t *fields, why_t *why) {
     VEC(const char *) known = {0};
-    for (const config_field_t *f = fields; f->key; f++) vec_push(&known, f->key);
+    text_t all = {.arena = arena};
+    for (const config_field_t *f = fields; f->key; f++) {
+        vec_push(&known, f->key);
+        text_addf(&all, "%s%s", all.len ? ", " : "", f->key);
+    }
     vec_push(&known, "kind");
     const char *near = config_nearest(n->key, known.at, known.len);
     vec_done(&known);
     if (near)
         return config_error(why, ERR_INVALID, file, n->key_line,
                             "%s: unknown key of %s; did you mean %s?", n->key, kind, near);
-    return config_error(why, ERR_INVALID, file, n->key_line, "%s: unknown key of %s", n->key, kind);
+    return config_error(why, ERR_INVALID, file, n->key_line,
+                        "%s: unknown key of %s; allowed are %s", n->key, kind, text_str(&all));
 }
 
 static err_t check_kind(const config_node_t *root, const char *file, const char *kind, why_t *why) {
@@ -48,10 +54,13 @@ static err_t check_range(const config_node_t *n, const char *file, const config_
 
 static err_t read_strings(arena_t *arena, const config_node_t *n, const char *file,
                           config_strings_t *out, why_t *why) {
-    if (n->kind != CONFIG_NODE_LIST)
+    if (n->kind == CONFIG_NODE_MAP)
         return config_error(why, ERR_INVALID, file, n->line,
-                            "%s: must be a list of strings, but is %s", n->key,
-                            config_node_kind_text(n));
+                            "%s: must be a list of strings, but is a map", n->key);
+    if (n->kind == CONFIG_NODE_SCALAR) { // a list of one, or a key whose elements are commented out
+        *out = (config_strings_t){&n->text, !config_node_is_null(n) && *n->text};
+        return ERR_OK;
+    }
     const char **at = ARENA_ARRAY(arena, const char *, n->len + 1);
     size_t len = 0;
     for (const config_node_t *element = n->first; element; element = element->next) {
@@ -98,7 +107,7 @@ err_t config_read_map(arena_t *arena, const char *file, const config_node_t *map
         if (streq(n->key, "kind")) continue;
         const config_field_t *f = find_field(fields, n->key);
         e = f ? read_field(arena, n, file, f, (char *)ret_struct + f->offset, why)
-              : unknown_key(n, file, kind, fields, why);
+              : unknown_key(arena, n, file, kind, fields, why);
     }
     return e;
 }

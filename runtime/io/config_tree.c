@@ -1,15 +1,17 @@
 #include "runtime/io/config_tree.h"
 #include "runtime/base/text.h"
+#include "runtime/io/typed_file.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <stdarg.h>
+#include <strings.h>
 #include <sys/stat.h>
 #include <unistd.h>
 #include <yaml.h>
 
 typedef struct {
     arena_t *arena;
-    const char *file;
+    const char *file, *text;
     yaml_parser_t yaml;
     why_t *why;
 } reader_t;
@@ -25,11 +27,26 @@ err_t config_error(why_t *why, err_t e, const char *file, size_t line, const cha
 
 static size_t line_of(const yaml_mark_t *mark) { return mark->line + 1; }
 
+// Returns the mistake in a line that libyaml would describe only by its effect, or NULL.
+static const char *likely_cause(const char *line) {
+    if (line[strspn(line, " ")] == '\t')
+        return "a tab stands in the indentation, where YAML takes spaces only";
+    return has_prefix(line, "```") ? "the line is a Markdown fence, not YAML" : NULL;
+}
+
 static err_t syntax_error(reader_t *r) {
     const char *problem = r->yaml.problem ? r->yaml.problem : "not YAML";
-    const char *context = r->yaml.context;
-    return config_error(r->why, ERR_MALFORMED, r->file, line_of(&r->yaml.problem_mark), "%s%s%s",
-                        problem, context ? " " : "", or_empty(context));
+    const char *context = r->yaml.context, *at = r->text;
+    bool has_offset = r->yaml.error == YAML_READER_ERROR; // it has no mark
+    size_t line = 1;
+    for (const char *end; (end = strchr(at, '\n')); at = end + 1, line++)
+        if (has_offset ? (size_t)(end - r->text) >= r->yaml.problem_offset
+                       : line == line_of(&r->yaml.problem_mark))
+            break;
+    const char *cause = likely_cause(at);
+    if (cause) return config_error(r->why, ERR_MALFORMED, r->file, line, "%s", cause);
+    return config_error(r->why, ERR_MALFORMED, r->file, line, "%s%s%s", problem, context ? " " : "",
+                        or_empty(context));
 }
 
 static err_t next_event(reader_t *r, yaml_event_t *event) {
@@ -135,9 +152,11 @@ static err_t read_node(reader_t *r, const yaml_event_t *event, int depth, config
     return n->kind == CONFIG_NODE_MAP ? read_map(r, n, depth) : read_list(r, n, depth);
 }
 
-// stream start · (document start · node · document end)? · stream end
+// stream start · (document start · node · document end)* · stream end
+// Empty documents do not count: people put "---" above and below their text.
 static err_t read_stream(reader_t *r, config_node_t **ret_root) {
-    config_node_t *root = NULL;
+    config_node_t *root = NULL, *document;
+    size_t start_line = 1;
     for (;;) {
         CLEANUP(yaml_event_delete) yaml_event_t event = {0};
         err_t e = next_event(r, &event);
@@ -145,11 +164,7 @@ static err_t read_stream(reader_t *r, config_node_t **ret_root) {
         switch (event.type) {
         case YAML_STREAM_START_EVENT:
         case YAML_DOCUMENT_END_EVENT: break;
-        case YAML_DOCUMENT_START_EVENT:
-            if (root)
-                return config_error(r->why, ERR_MALFORMED, r->file, line_of(&event.start_mark),
-                                    "a second document; only one is allowed");
-            break;
+        case YAML_DOCUMENT_START_EVENT: start_line = line_of(&event.start_mark); break;
         case YAML_STREAM_END_EVENT:
             if (!root) {
                 root = ARENA_NEW(r->arena, config_node_t);
@@ -159,8 +174,13 @@ static err_t read_stream(reader_t *r, config_node_t **ret_root) {
             *ret_root = root;
             return ERR_OK;
         default:
-            e = read_node(r, &event, 1, &root);
+            e = read_node(r, &event, 1, &document);
             if (e) return e;
+            if (config_node_is_null(document)) break;
+            if (root)
+                return config_error(r->why, ERR_MALFORMED, r->file, start_line,
+                                    "a second document; only one is allowed");
+            root = document;
         }
     }
 }
@@ -171,9 +191,10 @@ err_t config_tree_parse(arena_t *arena, const char *file, const char *text, size
     if (len > CONFIG_TEXT_MAX_BYTES)
         return why_set(why, ERR_TOO_LARGE, "%s: %zu bytes; at most %d are read", file, len,
                        CONFIG_TEXT_MAX_BYTES);
-    reader_t r = {.arena = arena, .file = file, .why = why};
+    const text_t typed = typed_text(arena, text, len);
+    reader_t r = {.arena = arena, .file = file, .text = text_str(&typed), .why = why};
     if (!yaml_parser_initialize(&r.yaml)) abort(); // out of memory
-    yaml_parser_set_input_string(&r.yaml, (const unsigned char *)text, len);
+    yaml_parser_set_input_string(&r.yaml, (const unsigned char *)r.text, typed.len);
     err_t e = read_stream(&r, ret_root);
     yaml_parser_delete(&r.yaml);
     return e;
@@ -230,16 +251,6 @@ err_t config_tree_expand(arena_t *arena, const char *file, config_node_t *root,
 // ---- scalars ------------------------------------------------------------------------------------
 static bool is_bool_word(const char *text) { return streq(text, "true") || streq(text, "false"); }
 
-static bool parse_number(const char *text, int64_t *ret) {
-    if (!*text) return false;
-    char *end;
-    errno = 0;
-    long long value = strtoll(text, &end, 10);
-    if (*end || errno || text[0] == '+' || text[0] == ' ') return false;
-    *ret = value;
-    return true;
-}
-
 // A plain word that YAML takes for a number: 5, -1.5, 1e3.
 static bool is_number_word(const char *text) {
     char *end;
@@ -271,50 +282,84 @@ static err_t wants(const config_node_t *n, const char *file, const char *what, w
 }
 
 err_t config_as_string(const config_node_t *n, const char *file, const char **ret, why_t *why) {
-    bool plain_other = n->kind == CONFIG_NODE_SCALAR && !n->quoted &&
-                       (config_node_is_null(n) || is_bool_word(n->text) || is_number_word(n->text));
-    if (n->kind != CONFIG_NODE_SCALAR || plain_other)
-        return wants(n, file, plain_other ? "a string (in quotes)" : "a string", why);
+    if (config_node_is_null(n)) return wants(n, file, "a string (\"\" for an empty one)", why);
+    if (n->kind != CONFIG_NODE_SCALAR) return wants(n, file, "a string", why);
     *ret = n->text;
     return ERR_OK;
 }
 
-err_t config_as_int(const config_node_t *n, const char *file, int64_t *ret, why_t *why) {
-    if (n->kind != CONFIG_NODE_SCALAR || n->quoted || !parse_number(n->text, ret))
-        return wants(n, file, "a whole number", why);
-    return ERR_OK;
-}
-
 err_t config_as_bool(const config_node_t *n, const char *file, bool *ret, why_t *why) {
-    if (n->kind != CONFIG_NODE_SCALAR || n->quoted || !is_bool_word(n->text))
-        return wants(n, file, "true or false", why);
-    *ret = streq(n->text, "true");
+    static const char *const words[] = {"false", "true", "no", "yes", "off", "on"};
+    for (size_t i = 0; n->kind == CONFIG_NODE_SCALAR && i < LENGTH_OF(words); i++) {
+        if (strcasecmp(n->text, words[i]) != 0) continue;
+        *ret = i % 2;
+        return ERR_OK;
+    }
+    return wants(n, file, "true or false", why);
+}
+
+// A decimal number: `digits` divided by `scale`, a power of ten.
+typedef struct {
+    int64_t digits, scale;
+} config_decimal_t;
+
+static bool is_digit(char c) { return c >= '0' && c <= '9'; }
+
+// Reads "15", "1.5" or "1_000" and moves *text behind it. False: no number, or past INT64_MAX.
+static bool take_decimal(const char **text, config_decimal_t *ret) {
+    const char *at = *text;
+    bool has_point = false;
+    *ret = (config_decimal_t){0, 1};
+    for (; is_digit(*at) || (is_digit(at[!!*at]) && strchr(has_point ? "_" : "._", *at)); at++) {
+        has_point |= *at == '.';
+        if (!is_digit(*at)) continue;
+        if (__builtin_mul_overflow(ret->digits, 10, &ret->digits) ||
+            __builtin_add_overflow(ret->digits, *at - '0', &ret->digits) ||
+            __builtin_mul_overflow(ret->scale, has_point ? 10 : 1, &ret->scale))
+            return false;
+    }
+    bool is_number = at != *text;
+    *text = at;
+    return is_number;
+}
+
+// "10.000" is refused: in many countries it means ten thousand.
+err_t config_as_int(const config_node_t *n, const char *file, int64_t *ret, why_t *why) {
+    const char *at = n->kind == CONFIG_NODE_SCALAR ? n->text : "";
+    bool is_negative = *at == '-';
+    config_decimal_t number;
+    at += is_negative || *at == '+';
+    if (!take_decimal(&at, &number) || *at || number.scale > 10 || number.digits % number.scale)
+        return wants(n, file, "a whole number", why);
+    *ret = number.digits / number.scale * (is_negative ? -1 : 1);
     return ERR_OK;
 }
 
-// Digits, then one of the suffixes; moves *text behind both. False: not so, or past INT64_MAX.
+// Reads a number and one of the suffixes, and moves *text behind both. A fraction is rounded up.
+// False: not so, or past INT64_MAX.
 typedef struct {
     const char *suffix;
     int64_t factor;
 } unit_t;
 static bool take_amount(const char **text, const unit_t *units, int64_t *ret) {
-    const char *at = *text;
-    if (*at < '0' || *at > '9') return false;
-    char *end;
-    errno = 0;
-    long long count = strtoll(at, &end, 10);
-    if (errno) return false;
-    size_t suffix_len = strspn(end, "abcdefghijklmnopqrstuvwxyzKMGTPE");
+    const char *end = *text;
+    config_decimal_t count;
+    if (!take_decimal(&end, &count)) return false;
+    end += strspn(end, " ");
+    size_t suffix_len = strspn(end, "abcdefghijklmnopqrstuvwxyzBKMGTPE");
     for (const unit_t *u = units; u->suffix; u++) {
         if (strlen(u->suffix) != suffix_len || strncmp(end, u->suffix, suffix_len) != 0) continue;
-        *text = end + suffix_len;
-        return !__builtin_mul_overflow(count, u->factor, ret);
+        *text = end + suffix_len + strspn(end + suffix_len, " ");
+        if (__builtin_mul_overflow(count.digits, u->factor, ret)) return false;
+        *ret = *ret / count.scale + (*ret % count.scale != 0);
+        return count.scale == 1 || u->factor > 1;
     }
     return false;
 }
 
 err_t config_as_duration_ms(const config_node_t *n, const char *file, int64_t *ret, why_t *why) {
-    static const unit_t units[] = {{"ms", 1}, {"s", 1000}, {"m", 60000}, {"h", 3600000}, {NULL, 0}};
+    static const unit_t units[] = {{"ms", 1},      {"s", 1000},     {"m", 60000}, {"min", 60000},
+                                   {"h", 3600000}, {"d", 86400000}, {NULL, 0}};
     if (n->kind != CONFIG_NODE_SCALAR)
         return wants(n, file, "a duration such as 500ms or 1m30s", why);
     const char *at = n->text;
@@ -331,10 +376,13 @@ err_t config_as_duration_ms(const config_node_t *n, const char *file, int64_t *r
     return ERR_OK;
 }
 
+// "MB" and "GB" are refused: people use them for powers of 1000 and of 1024.
 err_t config_as_bytes(const config_node_t *n, const char *file, int64_t *ret, why_t *why) {
-    static const unit_t units[] = {{"", 1},           {"k", 1000},       {"M", 1000000},
-                                   {"G", 1000000000}, {"Ki", 1 << 10},   {"Mi", 1 << 20},
-                                   {"Gi", 1 << 30},   {"Ti", 1ll << 40}, {NULL, 0}};
+    static const unit_t units[] = {
+        {"", 1},         {"k", 1000},      {"M", 1000000},    {"G", 1000000000},
+        {"Ki", 1 << 10}, {"KiB", 1 << 10}, {"Mi", 1 << 20},   {"MiB", 1 << 20},
+        {"Gi", 1 << 30}, {"GiB", 1 << 30}, {"Ti", 1ll << 40}, {"TiB", 1ll << 40},
+        {NULL, 0}};
     if (n->kind != CONFIG_NODE_SCALAR) return wants(n, file, "a size such as 64Mi or 1500000", why);
     const char *at = n->text;
     if (!take_amount(&at, units, ret) || *at)

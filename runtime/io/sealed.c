@@ -2,6 +2,7 @@
 #include "runtime/api/special.h"
 #include "runtime/base/text.h"
 #include "runtime/base/vec.h"
+#include "runtime/io/typed_file.h"
 #include <errno.h>
 #include <gnutls/crypto.h>
 #include <stdio.h>
@@ -34,40 +35,51 @@ static bool parse_line(char *line, sealed_key_t *ret) {
     return true;
 }
 
-static err_t read_lines(FILE *in, const char *path, sealed_keys_t *keys, why_t *why) {
-    char *line = NULL;
-    size_t cap = 0, number = 0;
-    err_t err = ERR_OK;
-    while (!err && getline(&line, &cap, in) >= 0) {
-        number++;
+static err_t read_lines(char *text, const char *path, sealed_keys_t *keys, text_t *warnings,
+                        why_t *why) {
+    typed_lines_t lines = {.rest = text};
+    for (char *line; (line = typed_lines_next(&lines));) {
         sealed_key_t key;
-        char first = line[strspn(line, " \t\r\n")];
-        if (!first || first == '#') continue;
-        if (parse_line(line, &key))
-            vec_push(&keys->all, key);
-        else
-            err = why_set(why, ERR_INVALID, "%s:%zu: expected NAME and 32 bytes in base64", path,
-                          number);
+        if (!parse_line(line, &key))
+            return why_set(why, ERR_INVALID,
+                           "%s:%zu: expected NAME and 32 bytes in base64, as from "
+                           "`head -c 32 /dev/urandom | base64`",
+                           path, lines.number);
+        for (size_t i = 0; i < keys->all.len; i++)
+            if (streq(keys->all.at[i].name, key.name))
+                typed_warn(warnings, path, lines.number,
+                           "an earlier key has the same name, so this one is not used");
+        vec_push(&keys->all, key);
     }
-    free(line);
-    if (!err && !keys->all.len) err = why_set(why, ERR_INVALID, "%s has no key", path);
-    return err;
+    return keys->all.len ? ERR_OK : why_set(why, ERR_INVALID, "%s has no key", path);
 }
 
-err_t sealed_keys_read(const char *path, sealed_keys_t **ret_keys, why_t *why) {
-    FILE *in = fopen(path, "re");
-    if (!in) return why_errno(why, errno, "read the keys in %s", path);
+static err_t read_keys(const char *path, sealed_keys_t **ret_keys, text_t *warnings, why_t *why) {
     struct stat st;
+    if (stat(path, &st) < 0) return why_errno(why, errno, "read the keys in %s", path);
+    if (st.st_mode & (S_IRWXG | S_IRWXO))
+        return why_set(why, ERR_INVALID, "%s can be read by others; set its mode to 0600", path);
+    arena_t arena = {0};
+    text_t text;
     sealed_keys_t *keys = NEW(sealed_keys_t);
-    bool is_open = fstat(fileno(in), &st) || (st.st_mode & (S_IRWXG | S_IRWXO));
-    err_t err =
-        is_open ? why_set(why, ERR_INVALID, "%s can be read by others; set its mode to 0600", path)
-                : read_lines(in, path, keys, why);
-    fclose(in);
+    err_t err = typed_file_read(&arena, path, &text, why);
+    if (!err) err = read_lines(text.at, path, keys, warnings, why);
+    arena_done(&arena);
     if (err)
         sealed_keys_destroy(&keys);
     else
         *ret_keys = keys;
+    return err;
+}
+
+err_t sealed_keys_read(const char *path, sealed_keys_t **ret_keys, why_t *why) {
+    return read_keys(path, ret_keys, NULL, why);
+}
+
+err_t sealed_keys_check(const char *path, text_t *warnings, why_t *why) {
+    sealed_keys_t *keys = NULL;
+    err_t err = read_keys(path, &keys, warnings, why);
+    sealed_keys_destroy(&keys);
     return err;
 }
 
@@ -95,6 +107,10 @@ static bool read_head(bytes_t value, bytes_t *ret_name, bytes_t *ret_rest) {
 }
 
 static const sealed_key_t *key_of(const sealed_keys_t *keys, bytes_t name) {
+    // Earlier releases took a byte-order mark for a part of the first key's name, and stored it.
+    static const uint8_t mark[] = {0xEF, 0xBB, 0xBF};
+    if (name.len > sizeof mark && memcmp(name.at, mark, sizeof mark) == 0)
+        name = (bytes_t){name.at + sizeof mark, name.len - sizeof mark};
     for (size_t i = 0; keys && i < keys->all.len; i++)
         if (!keys->all.at[i].is_identity && bytes_eq(bytes_of_str(keys->all.at[i].name), name))
             return &keys->all.at[i];

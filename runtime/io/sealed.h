@@ -10,12 +10,15 @@
 #pragma once
 #include "runtime/base/arena.h"
 #include "runtime/base/bytes.h"
+#include "runtime/base/text.h"
 #include "runtime/base/why.h"
 
 typedef struct sealed_keys sealed_keys_t;
 
 // ERR_INVALID: the text of a line is wrong, or others may read the file.
 err_t sealed_keys_read(const char *path, sealed_keys_t **ret_keys, why_t *why) MUST_USE;
+// Reads the file only to report its errors and warnings (typed_file.h).
+err_t sealed_keys_check(const char *path, text_t *warnings, why_t *why) MUST_USE;
 void sealed_keys_destroy(sealed_keys_t **keys);
 const char *sealed_keys_first(const sealed_keys_t *keys); // its name
 

@@ -39,7 +39,7 @@ Test(audit_policy, the_first_rule_that_matches_decides)
     const audit_policy_t *p;
     why_t why;
     unsigned omitted = 0;
-    cr_assert_eq(audit_policy_parse(&arena, policy, strlen(policy), &p, &why), ERR_OK, "%s",
+    cr_assert_eq(audit_policy_parse(&arena, "p", policy, &p, NULL, &why), ERR_OK, "%s",
                  why.text);
     for (size_t i = 0; i < LENGTH_OF(rows); i++)
         cr_expect_eq(audit_policy_level(p, &rows[i].subject, &omitted), rows[i].want, "row %zu", i);
@@ -52,21 +52,56 @@ Test(audit_policy, the_first_rule_that_matches_decides)
 Test(audit_policy, mistakes_are_refused)
 {
     static const char *const rows[][2] = {
-        {"kind: Policy\nrules: [{level: None}]\n", "it is no Policy of audit.k8s.io/v1"},
-        {HEAD "rules: []\n", "it has no rules"},
+        {"kind: Policy\nrules: [{level: None}]\n",
+         "p:1: the file needs \"apiVersion: audit.k8s.io/v1\" and \"kind: Policy\""},
+        {HEAD "rules: []\n",
+         "p:3: rules: must be a list of at least one rule, such as [{level: Metadata}]"},
         {HEAD "rules:\n- {level: All}\n",
-         "line 4: level must be None, Metadata, Request or RequestResponse"},
-        {HEAD "rules:\n- {level: None, users: jane}\n", "line 4: users is wrong"},
+         "p:4: level: must be None, Metadata, Request or RequestResponse"},
+        {HEAD "rules:\n- {level: None, users: jane}\n",
+         "p:4: users: must be a list, such as [a, b]"},
+        {HEAD "rules:\n- {level: None, resources: [{resources: events}]}\n",
+         "p:4: resources: must be a list, such as [a, b]"},
+        {HEAD "rules:\n- {level: None, resources: [{resourceNames: x}]}\n",
+         "p:4: resourceNames: must be a list, such as [a, b]"},
+        {HEAD "omitStages: RequestReceived\nrules: [{level: None}]\n",
+         "p:3: omitStages: must be a list, such as [a, b]"},
+        {HEAD "rules:\n\t- level: None\n",
+         "p:4: a tab stands in the indentation, where YAML takes spaces only"},
         {HEAD "rules:\n- {level: None, namespaces: [a], nonResourceURLs: [/b]}\n",
-         "line 4: rules cannot apply to both regular resources and non-resource URLs"},
+         "p:4: rules cannot apply to both regular resources and non-resource URLs"},
     };
     arena_t arena = {0};
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         const audit_policy_t *p;
         why_t why = {0};
-        cr_expect_eq(audit_policy_parse(&arena, rows[i][0], strlen(rows[i][0]), &p, &why),
-                     ERR_INVALID);
+        cr_expect_neq(audit_policy_parse(&arena, "p", rows[i][0], &p, NULL, &why), ERR_OK);
         cr_expect_str_eq(why.text, rows[i][1]);
+    }
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(audit_policy, parts_that_have_no_effect_give_warnings)
+{
+    static const char *const rows[][2] = {
+        {policy, ""},
+        {HEAD "rules:\n- level: None\n  user: [jane]\n",
+         "p:5: user: unknown key; did you mean users?\n"},
+        {HEAD "rules:\n- {level: None, resources: [{kinds: [Pod]}]}\n",
+         "p:4: kinds: unknown key; allowed are group, resources, resourceNames\n"},
+        {HEAD "rules:\n- {level: None, resources: [{group: apps/v1, resourceNames: [5]}]}\n",
+         "p:4: group: must be one API group without a version, such as apps or \"\"\n"
+         "p:4: resourceNames: each element must be a string\n"},
+        {HEAD "rules:\n- {level: None, nonResourceURLs: [healthz]}\n",
+         "p:4: nonResourceURLs: healthz must begin with /, and only its end may be *\n"},
+    };
+    arena_t arena = {0};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        const audit_policy_t *p;
+        text_t warnings = {.arena = &arena};
+        cr_expect_eq(audit_policy_parse(&arena, "p", rows[i][0], &p, &warnings, NULL), ERR_OK);
+        cr_expect_str_eq(text_str(&warnings), rows[i][1]);
     }
     arena_done(&arena);
     ASSERT_NO_LEAKS();

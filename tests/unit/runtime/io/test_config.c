@@ -46,6 +46,29 @@ Test(config, reads_every_type_and_keeps_what_is_not_named)
     ASSERT_NO_LEAKS();
 }
 
+Test(config, other_spellings_give_the_same_values)
+{
+    static const char *const texts[] = {
+        "kind: Demo\npodRange: 7\npodsMax: \"100\"\nsyncPeriod: 0.5h\ncacheSize: 1.5Gi\n"
+        "verbose: True\nhosts: a\n",
+        "\xEF\xBB\xBF---\r\nkind: Demo\r\npodRange: '7'\r\npodsMax: +1_00\r\nsyncPeriod: 30 min\r\n"
+        "cacheSize: 1536 MiB\r\nverbose: yes\r\nhosts: [a]\r\n---\r\n",
+        "kind: Demo # Gr\xF6\xDF\x65\rpodRange:\xC2\xA0\"7\"\rpodsMax: 100.0\rsyncPeriod: 29m 60s\r"
+        "cacheSize: 1610612736\rverbose: ON\rhosts:\r\xC2\xA0\xC2\xA0- a",
+    };
+    arena_t a = {0};
+    for (size_t i = 0; i < LENGTH_OF(texts); i++) {
+        why_t why = {0};
+        demo_t d = {0};
+        cr_assert_eq(read_demo(&a, texts[i], &d, &why), ERR_OK, "%s", why.text);
+        cr_expect_str_eq(d.range, "7");
+        cr_expect(d.pods_max == 100 && d.sync_ms == 1800000 && d.cache_bytes == 1536ll << 20);
+        cr_expect(d.verbose && d.hosts.len == 1 && streq(d.hosts.at[0], "a"), "text %zu", i);
+    }
+    arena_done(&a);
+    ASSERT_NO_LEAKS();
+}
+
 Test(config, names_file_line_and_mistake)
 {
     static const struct {
@@ -54,7 +77,10 @@ Test(config, names_file_line_and_mistake)
     } rows[] = {
         {"kind: Demo\npodRang: x\n",
          "demo.yaml:2: podRang: unknown key of Demo; did you mean podRange?", ERR_INVALID},
-        {"kind: Demo\nzzz: x\n", "demo.yaml:2: zzz: unknown key of Demo", ERR_INVALID},
+        {"kind: Demo\nzzz: x\n",
+         "demo.yaml:2: zzz: unknown key of Demo; allowed are podRange, podsMax, syncPeriod, "
+         "cacheSize, verbose, hosts",
+         ERR_INVALID},
         {"podsMax: 3\n", "demo.yaml:1: kind: missing; this file needs \"kind: Demo\"", ERR_INVALID},
         {"", "demo.yaml:1: kind: missing; this file needs \"kind: Demo\"", ERR_INVALID},
         {"kind: Other\n", "demo.yaml:1: kind: must be Demo, but is Other", ERR_INVALID},
@@ -74,15 +100,27 @@ Test(config, names_file_line_and_mistake)
         {"kind: Demo\ncacheSize: 3Qi\n",
          "demo.yaml:2: cacheSize: must be a size such as 64Mi or 1500000, but \"3Qi\" is a string",
          ERR_INVALID},
-        {"kind: Demo\npodRange: 5\n",
-         "demo.yaml:2: podRange: must be a string (in quotes), but \"5\" is a number", ERR_INVALID},
+        {"kind: Demo\npodsMax: 1.000\n",
+         "demo.yaml:2: podsMax: must be a whole number, but \"1.000\" is a number", ERR_INVALID},
+        {"kind: Demo\npodsMax: 1.5\n",
+         "demo.yaml:2: podsMax: must be a whole number, but \"1.5\" is a number", ERR_INVALID},
+        {"kind: Demo\ncacheSize: 1.500\n",
+         "demo.yaml:2: cacheSize: must be a size such as 64Mi or 1500000, but \"1.500\" is a "
+         "number",
+         ERR_INVALID},
+        {"kind: Demo\nhosts:\n\t- a\n",
+         "demo.yaml:3: a tab stands in the indentation, where YAML takes spaces only",
+         ERR_MALFORMED},
+        {"kind: Demo\n\npodRange: \x01\n", "demo.yaml:3: control characters are not allowed",
+         ERR_MALFORMED},
         {"kind: Demo\npodRange:\n",
-         "demo.yaml:2: podRange: must be a string (in quotes), but is empty", ERR_INVALID},
+         "demo.yaml:2: podRange: must be a string (\"\" for an empty one), but is empty",
+         ERR_INVALID},
         {"kind: Demo\npodRange: [a]\n", "demo.yaml:2: podRange: must be a string, but is a list",
          ERR_INVALID},
-        {"kind: Demo\nverbose: yes\n",
-         "demo.yaml:2: verbose: must be true or false, but \"yes\" is a string", ERR_INVALID},
-        {"kind: Demo\nhosts: a\n", "demo.yaml:2: hosts: must be a list of strings, but is a string",
+        {"kind: Demo\nverbose: maybe\n",
+         "demo.yaml:2: verbose: must be true or false, but \"maybe\" is a string", ERR_INVALID},
+        {"kind: Demo\nhosts: {a: b}\n", "demo.yaml:2: hosts: must be a list of strings, but is a map",
          ERR_INVALID},
         {"kind: Demo\nhosts:\n- a\n- {b: c}\n",
          "demo.yaml:4: element: must be a string, but is a map", ERR_INVALID},

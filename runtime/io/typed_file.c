@@ -1,0 +1,129 @@
+#include "runtime/io/typed_file.h"
+#include "runtime/base/utf8.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <unistd.h>
+
+enum {
+    FILE_MAX_BYTES = 64 << 20, // half a million tokens
+    CHUNK_BYTES = 4096,
+    NO_BREAK_SPACE = 0xA0,
+    NARROW_NO_BREAK_SPACE = 0x202F,
+    ZERO_WIDTH_SPACE = 0x200B,
+    BYTE_ORDER_MARK = 0xFEFF,
+    REPLACEMENT = 0xFFFD,
+    DOS_END_OF_FILE = 0x1A,
+    HIGH_SURROGATE = 0xD800,
+    LOW_SURROGATE = 0xDC00,
+    SURROGATE_MASK = 0xFC00,
+    SURROGATE_BITS = 10,
+    FIRST_PAIRED = 0x10000,
+};
+
+// ---- encodings ----------------------------------------------------------------------------------
+typedef enum { TYPED_UTF8, TYPED_UTF16_LITTLE, TYPED_UTF16_BIG } typed_encoding_t;
+
+// Without a byte-order mark, the zero byte of the first character shows UTF-16.
+static typed_encoding_t encoding_of(const char *at, size_t len) {
+    if (len < 2 || len % 2) return TYPED_UTF8;
+    if (memcmp(at, "\xFF\xFE", 2) == 0 || (at[0] && !at[1])) return TYPED_UTF16_LITTLE;
+    if (memcmp(at, "\xFE\xFF", 2) == 0 || (!at[0] && at[1])) return TYPED_UTF16_BIG;
+    return TYPED_UTF8;
+}
+
+static uint32_t utf16_unit(const char *at, typed_encoding_t encoding) {
+    size_t high = encoding == TYPED_UTF16_LITTLE;
+    return (uint32_t)(uint8_t)at[high] << 8 | (uint8_t)at[1 - high];
+}
+
+static uint32_t utf16_at(const char *at, size_t len, typed_encoding_t encoding, size_t *ret_len) {
+    uint32_t first = utf16_unit(at, encoding), second = len >= 4 ? utf16_unit(at + 2, encoding) : 0;
+    bool is_high = (first & SURROGATE_MASK) == HIGH_SURROGATE;
+    bool is_pair = is_high && (second & SURROGATE_MASK) == LOW_SURROGATE;
+    *ret_len = is_pair ? 4 : 2;
+    if (is_pair)
+        return FIRST_PAIRED + ((first - HIGH_SURROGATE) << SURROGATE_BITS) + second - LOW_SURROGATE;
+    return is_high || (first & SURROGATE_MASK) == LOW_SURROGATE ? REPLACEMENT : first;
+}
+
+static uint32_t character_at(const char *at, size_t len, typed_encoding_t encoding,
+                             size_t *ret_len) {
+    if (encoding != TYPED_UTF8) return utf16_at(at, len, encoding, ret_len);
+    uint32_t c = utf8_at(at, len, ret_len);
+    if (c != REPLACEMENT || *ret_len > 1) return c;
+    // Below U+00A0 Latin-1 has control characters, which YAML refuses even in comments.
+    return (uint8_t)*at >= NO_BREAK_SPACE ? (uint8_t)*at : REPLACEMENT;
+}
+
+text_t typed_text(arena_t *arena, const char *bytes, size_t len) {
+    text_t out = {.arena = arena};
+    typed_encoding_t encoding = encoding_of(bytes, len);
+    bool follows_return = false;
+    text_reserve(&out, len + 1);
+    text_add(&out, "");
+    for (size_t at = 0, step = 0; at < len; at += step) {
+        uint32_t c = character_at(bytes + at, len - at, encoding, &step);
+        bool is_dropped = c == BYTE_ORDER_MARK || c == ZERO_WIDTH_SPACE ||
+                          (c == '\n' && follows_return) ||
+                          (c == DOS_END_OF_FILE && at + step == len);
+        follows_return = c == '\r';
+        if (c == '\r') c = '\n';
+        if (c == NO_BREAK_SPACE || c == NARROW_NO_BREAK_SPACE) c = ' ';
+        char encoded[4];
+        if (!is_dropped) text_addn(&out, encoded, utf8_put(c, encoded));
+    }
+    return out;
+}
+
+// ---- files --------------------------------------------------------------------------------------
+static err_t read_all(const char *path, text_t *out, why_t *why) {
+    CLEANUP(close_fdp) int fd = open(path, O_RDONLY | O_CLOEXEC);
+    if (fd < 0) return why_errno(why, errno, "%s", path);
+    while (out->len <= FILE_MAX_BYTES) {
+        char chunk[CHUNK_BYTES];
+        ssize_t got = read(fd, chunk, sizeof chunk);
+        if (got == 0) return ERR_OK;
+        if (got < 0 && errno != EINTR) return why_errno(why, errno, "%s", path);
+        if (got > 0) text_addn(out, chunk, (size_t)got);
+    }
+    return why_set(why, ERR_TOO_LARGE, "%s: larger than %d bytes", path, FILE_MAX_BYTES);
+}
+
+err_t typed_file_read(arena_t *arena, const char *path, text_t *ret_text, why_t *why) {
+    text_t bytes = TEXT_HEAP;
+    err_t err = read_all(path, &bytes, why);
+    if (!err) *ret_text = typed_text(arena, text_str(&bytes), bytes.len);
+    text_done(&bytes);
+    if (err) return err;
+    // A power cut can leave zero bytes at the end of a file.
+    while (ret_text->len && !ret_text->at[ret_text->len - 1]) ret_text->len--;
+    if (strlen(text_str(ret_text)) == ret_text->len) return ERR_OK;
+    return why_set(why, ERR_MALFORMED, "%s: contains a NUL byte; save it as plain text", path);
+}
+
+// ---- lines --------------------------------------------------------------------------------------
+char *typed_trim(char *text) {
+    text += strspn(text, " \t");
+    size_t len = strlen(text);
+    while (len && (text[len - 1] == ' ' || text[len - 1] == '\t')) text[--len] = 0;
+    return text;
+}
+
+char *typed_lines_next(typed_lines_t *lines) {
+    while (lines->rest) {
+        char *line = typed_trim(strsep(&lines->rest, "\n"));
+        lines->number++;
+        if (*line && *line != '#') return line;
+    }
+    return NULL;
+}
+
+void typed_warn(text_t *warnings, const char *file, size_t line, const char *fmt, ...) {
+    if (!warnings) return;
+    va_list args;
+    va_start(args, fmt);
+    text_addf(warnings, "%s:%zu: ", file, line);
+    text_addv(warnings, fmt, args);
+    text_addc(warnings, '\n');
+    va_end(args);
+}

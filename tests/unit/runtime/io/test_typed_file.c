@@ -1,0 +1,40 @@
+// Texts as editors save them, and their lines.
+#include "runtime/io/typed_file.h"
+#include "support/leaks.h"
+
+#define ROW(bytes, want) {bytes, sizeof(bytes) - 1, want}
+
+Test(typed_file, every_encoding_gives_utf8_with_line_feeds) {
+    static const struct {
+        const char *bytes;
+        size_t len;
+        const char *want;
+    } rows[] = {
+        ROW("", ""),
+        ROW("a\r\nb\rc\n\r\n", "a\nb\nc\n\n"),
+        ROW("\xEF\xBB\xBFx\n\xEF\xBB\xBFy\x1A", "x\ny"),
+        ROW("x\xC2\xA0y\xE2\x80\x8Bz", "x yz"),
+        ROW("J\xF6rg \x93", "Jörg \xEF\xBF\xBD"),
+        ROW("\xFF\xFEx\0\r\0\n\0\x3D\xD8\x00\xDE", "x\n\xF0\x9F\x98\x80"),
+        ROW("\xFE\xFF\0x\0\xF6", "xö"),
+        ROW("x\0y\0", "xy"),
+        ROW("\xFF\xFE\x3D\xD8", "\xEF\xBF\xBD"),
+    };
+    arena_t arena = {0};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        const text_t text = typed_text(&arena, rows[i].bytes, rows[i].len);
+        cr_expect_str_eq(text_str(&text), rows[i].want, "row %zu", i);
+    }
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(typed_file, lines_are_trimmed_and_keep_their_numbers) {
+    char text[] = "  # comment\n \t\n one two \t\n\nlast";
+    typed_lines_t lines = {.rest = text};
+    cr_expect_str_eq(typed_lines_next(&lines), "one two");
+    cr_expect_eq(lines.number, 3);
+    cr_expect_str_eq(typed_lines_next(&lines), "last");
+    cr_expect_eq(lines.number, 5);
+    cr_expect_null(typed_lines_next(&lines));
+}
