@@ -9,10 +9,18 @@ enum {
     CLIENTS_MAX = 128, // of one lookup
     TRIES = 3,
     TRY_MS = 1500,         // all of them end before a usual client gives up (5 s)
+    LOOKUP_MS = TRIES * TRY_MS,
     SILENT_MS = 10 * 1000, // so long a server that did not answer is asked last
     SILENT_MAX = 16,
     QUERY_BYTES = DNS_HEADER_BYTES + DNS_NAME_BYTES + 4 + 11,
 };
+
+// A try by UDP that has timed out. Its socket stays open for a late answer.
+typedef struct {
+    int fd; // -1: none
+    uint16_t id;
+    size_t server;
+} dns_late_try_t;
 
 typedef struct {
     dns_question_t question;
@@ -21,7 +29,8 @@ typedef struct {
     int tries, fd;
     uint16_t id;
     bool is_tcp, has_no_edns;
-    int64_t deadline_ms;
+    int64_t deadline_ms, end_ms; // of this try; of waiting for late answers
+    dns_late_try_t late[TRIES];  // by the number of the try
     VEC(dns_client_t *) clients;
     uint8_t *in; // of TCP: length and message
     size_t in_len;
@@ -91,11 +100,15 @@ static size_t write_query(const dns_lookup_t *one, uint8_t out[static QUERY_BYTE
     return len + 11;
 }
 
+static void close_fd(dns_lookups_t *l, int *fd) {
+    if (*fd < 0) return;
+    actor_unwatch_fd(l->me, *fd);
+    imap_remove(&l->by_fd, (uint64_t)*fd);
+    close(x_steal_fd(fd));
+}
+
 static void close_socket(dns_lookups_t *l, dns_lookup_t *one) {
-    if (one->fd < 0) return;
-    actor_unwatch_fd(l->me, one->fd);
-    imap_remove(&l->by_fd, (uint64_t)one->fd);
-    close(x_steal_fd(&one->fd));
+    close_fd(l, &one->fd);
     free(x_steal(&one->in));
     one->in_len = 0;
 }
@@ -108,6 +121,8 @@ static bool send_query(dns_lookups_t *l, dns_lookup_t *one) {
     close_socket(l, one);
     one->id = (uint16_t)rng_next(actor_rng(l->me));
     one->deadline_ms = actor_now_ms(l->me) + TRY_MS;
+    // A server that has answered once gets as much time for TCP as a whole lookup has.
+    if (one->is_tcp) one->deadline_ms = actor_now_ms(l->me) + LOOKUP_MS;
     one->fd = socket(server->address.sin6_family,
                      (one->is_tcp ? SOCK_STREAM : SOCK_DGRAM) | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
     if (one->fd < 0) return false;
@@ -123,6 +138,7 @@ static bool send_query(dns_lookups_t *l, dns_lookup_t *one) {
 // ---- the end of a lookup -----------------------------------------------------------------------
 static void drop(dns_lookups_t *l, dns_lookup_t *one) {
     close_socket(l, one);
+    for (size_t i = 0; i < TRIES; i++) close_fd(l, &one->late[i].fd);
     for (size_t i = 0; i < l->all.len; i++)
         if (l->all.at[i] == one) {
             vec_swap_remove(&l->all, i);
@@ -145,6 +161,10 @@ static void try_next(dns_lookups_t *l, dns_lookup_t *one) {
         one->is_tcp = false;
         if (send_query(l, one)) return;
     }
+    close_socket(l, one);
+    one->deadline_ms = one->end_ms;
+    for (size_t i = 0; i < TRIES && actor_now_ms(l->me) < one->end_ms; i++)
+        if (one->late[i].fd >= 0) return;
     finish(l, one, (bytes_t){0});
 }
 
@@ -153,11 +173,20 @@ static void give_up_server(dns_lookups_t *l, dns_lookup_t *one) {
     try_next(l, one);
 }
 
+static void time_out(dns_lookups_t *l, dns_lookup_t *one) {
+    if (one->tries >= TRIES) return finish(l, one, (bytes_t){0});
+    if (!one->is_tcp) {
+        close_fd(l, &one->late[one->tries].fd);
+        one->late[one->tries] = (dns_late_try_t){x_steal_fd(&one->fd), one->id, one->server};
+    }
+    give_up_server(l, one);
+}
+
 // ---- receiving ---------------------------------------------------------------------------------
-static bool answers(const dns_lookup_t *one, bytes_t m) {
+static bool answers(const dns_lookup_t *one, uint16_t id, bytes_t m) {
     dns_name_t name;
     size_t at = DNS_HEADER_BYTES;
-    return m.len > DNS_HEADER_BYTES && dns_get16(m.at) == one->id &&
+    return m.len > DNS_HEADER_BYTES && dns_get16(m.at) == id &&
            dns_get16(m.at + 2) & DNS_IS_REPLY && dns_get16(m.at + 4) == 1 &&
            dns_name_read(m, &at, &name) && dns_name_eq(&name, &one->question.name) &&
            at + 4 <= m.len && dns_get16(m.at + at) == one->question.type;
@@ -185,8 +214,25 @@ static void receive_packet(dns_lookups_t *l, dns_lookup_t *one) {
     bytes_t m = {buffer, got > 0 ? (size_t)got : 0};
     if (got < 0 && errno != EAGAIN && errno != EINTR)
         give_up_server(l, one); // its host says that no server is there
-    else if (answers(one, m))
+    else if (answers(one, one->id, m))
         take(l, one, m);
+}
+
+// An error from a slow server is ignored, because a later try may still succeed.
+static void receive_late(dns_lookups_t *l, dns_lookup_t *one, dns_late_try_t *late) {
+    uint8_t buffer[DNS_CACHED_BYTES];
+    ssize_t got = recv(late->fd, buffer, sizeof buffer, 0);
+    bytes_t m = {buffer, got > 0 ? (size_t)got : 0};
+    if (got < 0 && errno != EAGAIN && errno != EINTR) return close_fd(l, &late->fd);
+    if (!answers(one, late->id, m)) return;
+    close_fd(l, &late->fd);
+    int code = dns_get16(m.at + 2) & 0xF;
+    if (code == DNS_SERVFAIL || code == DNS_REFUSED || code == DNS_FORMERR) return;
+    if (!(dns_get16(m.at + 2) & DNS_TRUNCATED)) return finish(l, one, m);
+    if (one->is_tcp && one->fd >= 0) return;
+    one->server = late->server;
+    one->is_tcp = true;
+    if (!send_query(l, one)) try_next(l, one);
 }
 
 static void receive_stream(dns_lookups_t *l, dns_lookup_t *one) {
@@ -205,7 +251,7 @@ static void receive_stream(dns_lookups_t *l, dns_lookup_t *one) {
     one->in_len += (size_t)got;
     if (one->in_len < 2 || one->in_len < 2 + (size_t)dns_get16(one->in)) return;
     bytes_t m = {one->in + 2, dns_get16(one->in)};
-    if (answers(one, m))
+    if (answers(one, one->id, m))
         take(l, one, m);
     else
         give_up_server(l, one);
@@ -214,12 +260,17 @@ static void receive_stream(dns_lookups_t *l, dns_lookup_t *one) {
 bool dns_lookups_ready(dns_lookups_t *l, int fd) {
     dns_lookup_t *one = imap_get(&l->by_fd, (uint64_t)fd);
     if (!one) return false;
+    for (size_t i = 0; i < TRIES; i++) {
+        if (one->late[i].fd != fd) continue;
+        receive_late(l, one, &one->late[i]);
+        return true;
+    }
     (one->is_tcp ? receive_stream : receive_packet)(l, one);
     return true;
 }
 
 static void set_timer(dns_lookups_t *l) {
-    int64_t next_ms = INT64_MAX;
+    int64_t next_ms = actor_now_ms(l->me) + TRY_MS; // no try that starts later ends earlier
     for (size_t i = 0; i < l->all.len; i++)
         if (l->all.at[i]->deadline_ms < next_ms) next_ms = l->all.at[i]->deadline_ms;
     if (l->all.len) actor_timer(l->me, l->timer_tag, next_ms - actor_now_ms(l->me));
@@ -227,7 +278,7 @@ static void set_timer(dns_lookups_t *l) {
 
 void dns_lookups_timer(dns_lookups_t *l) {
     for (size_t i = l->all.len; i-- > 0;)
-        if (l->all.at[i]->deadline_ms <= actor_now_ms(l->me)) give_up_server(l, l->all.at[i]);
+        if (l->all.at[i]->deadline_ms <= actor_now_ms(l->me)) time_out(l, l->all.at[i]);
     set_timer(l);
 }
 
@@ -248,6 +299,8 @@ bool dns_lookups_ask(dns_lookups_t *l, const dns_question_t *q, const dns_route_
     if (l->all.len == LOOKUPS_MAX) return false;
     dns_lookup_t *one = NEW(dns_lookup_t);
     *one = (dns_lookup_t){.question = *q, .route = *route, .fd = -1};
+    one->end_ms = actor_now_ms(l->me) + LOOKUP_MS;
+    for (size_t i = 0; i < TRIES; i++) one->late[i].fd = -1;
     while (one->server + 1 < route->len && is_silent(l, &route->servers[one->server]))
         one->server++;
     vec_push(&one->clients, x_steal(client));

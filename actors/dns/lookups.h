@@ -3,6 +3,7 @@
 //     ask ─► UDP, a socket and a number of its own ─► answer ─► told to each client
 //                 │ no answer in TRY_MS: the next server   │ it was cut: again by TCP
 //
+// A late answer to an earlier try counts, too.
 // A spoofed answer must hit the random port, the random number, the server's address and the
 // question (RFC 5452).
 #pragma once

@@ -18,6 +18,8 @@ typedef enum {
     SPOOFED, // others answer first: with another number, and about another name
     CUTTING, // the whole answer comes by TCP only
     WITHOUT_EDNS,
+    SLOW,         // answers the first try only when the second one arrives
+    SLOW_CUTTING, // the same, and the whole answer comes by TCP only
 } lookups_fault_t;
 typedef struct {
     lookups_fault_t fault;
@@ -25,6 +27,9 @@ typedef struct {
     pthread_t thread;
     dns_server_t address;
     int asked;
+    uint8_t held[2 * PACKET]; // the answer to the first try
+    size_t held_len;
+    struct sockaddr_in held_peer;
 } lookups_server_t;
 
 static size_t make_answer(const uint8_t *query, size_t len, int flags, bool has_record,
@@ -47,6 +52,16 @@ static void answer_packet(lookups_server_t *s) {
     ssize_t got = recvfrom(s->udp, query, sizeof query, 0, (struct sockaddr *)&peer, &peer_len);
     cr_assert_gt(got, DNS_HEADER_BYTES);
     s->asked++;
+    if (s->fault == SLOW || s->fault == SLOW_CUTTING) {
+        if (s->asked == 1) {
+            s->held_len = make_answer(query, (size_t)got, s->fault == SLOW ? 0 : DNS_TRUNCATED,
+                                      s->fault == SLOW, s->held);
+            s->held_peer = peer;
+        } else {
+            sendto(s->udp, s->held, s->held_len, 0, (struct sockaddr *)&s->held_peer, peer_len);
+        }
+        return;
+    }
     bool has_edns = dns_get16(query + 10);
     size_t len = make_answer(query, (size_t)got,
                              s->fault == FAILING                    ? DNS_SERVFAIL
@@ -202,6 +217,8 @@ Test(dns_lookups, every_fault_of_a_server_is_survived_where_another_one_helps)
         {{CUTTING}, 1, 'a', 1},
         {{WITHOUT_EDNS}, 1, 'a', 2},
         {{CLOSED, CUTTING}, 2, 'a', 1},
+        {{SLOW}, 1, 'a', 2},
+        {{SLOW_CUTTING}, 1, 'a', 2},
         {{FAILING}, 1, 'e', 1},
         {{CLOSED}, 1, 'n', 0},
     };
