@@ -40,6 +40,9 @@ const config_field_t kubelet_config[] = {
           "domain of the services' names; default cluster.local"),
     FIELD("clusterDNS", CONFIG_STRINGS, cluster_dns, 0, 0,
           "name servers of pods; default: the cluster's own"),
+    FIELD("resolvConf", CONFIG_STRING, resolv_conf, 0, 0,
+          "the node's name servers and search domains for pods; default /etc/resolv.conf, or the "
+          "servers behind its local resolver"),
     FIELD("nodeLabels", CONFIG_STRINGS, labels, 0, 0, "labels of the new Node object: key=value"),
     FIELD("registerWithTaints", CONFIG_STRINGS, taints, 0, 0,
           "taints of the new Node object: key=value:Effect"),

@@ -31,6 +31,7 @@ typedef struct {
     const Core__Pod *pod;
     const char *pod_ip, *host_ip;    // "" while unknown
     const char *resolv_conf, *hosts; // the node's files, where pod_resolver.h needs them
+    bool has_other_resolv_conf;      // it is not the text of /etc/resolv.conf
     const cgroup_limits_t *limits;   // of the pod's cgroup; NULL: those of the spec
     // What the pod refers to, unpacked as object_kind_t says; NULL: it is not there.
     const void *(*find)(void *arg, object_kind_t kind, const char *name);

@@ -258,8 +258,9 @@ void pod_read_node_files(actor_t *me) {
     pod_t *self = actor_state(me);
     pod_scene_t scene = pod_scene_of(self, me);
     bool asked = false;
-    if (!self->resolv_conf && pod_needs_resolv_conf(&scene))
-        asked = ask_node_file(me, NODE_RESOLV_CONF);
+    const char *resolver = pod_resolv_conf_to_read(&scene, self->resolv_reads, actor_arena(me));
+    if (resolver)
+        asked = ask_node_file(me, resolver);
     else if (!self->hosts && pod_needs_hosts(&scene))
         asked = ask_node_file(me, NODE_HOSTS);
     self->prepared = !asked;

@@ -1,5 +1,6 @@
 // The pod actor's ears: what each answer changes in the view.
 #include "actors/kubelet/logs.h"
+#include "actors/kubelet/pod_resolver.h"
 #include "actors/kubelet/pod_state.h"
 #include "actors/kubelet/registry.h"
 #include "runtime/api/msg.h"
@@ -583,9 +584,15 @@ static void heard_node_file(actor_t *me, const op_t *op, const Node__HostReadRep
     pod_t *self = actor_state(me);
     text_t text = TEXT_HEAP; // empty if there is no such file
     if (body) utf8_add_mended(&text, (const char *)body->data.data, body->data.len);
-    char **file = streq(op->id, NODE_HOSTS) ? &self->hosts : &self->resolv_conf;
-    free(*file);
-    *file = text_steal(&text);
+    bool is_hosts = streq(op->id, NODE_HOSTS);
+    char **file = is_hosts ? &self->hosts : &self->resolv_conf;
+    self->resolv_reads += !is_hosts;
+    if (is_hosts || !*file || pod_can_reach_servers(text_str(&text), actor_arena(me))) {
+        free(*file);
+        *file = text_steal(&text);
+        if (!is_hosts) self->has_other_resolv_conf = !streq(op->id, NODE_RESOLV_CONF);
+    }
+    text_done(&text);
     pod_read_node_files(me);
 }
 

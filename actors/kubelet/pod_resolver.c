@@ -52,7 +52,8 @@ static resolv_t resolv_new(arena_t *arena) {
 static void parse_line(resolv_t *r, char *line, arena_t *arena) {
     char *rest = NULL, *word = strtok_r(line, BLANKS, &rest);
     if (!word || word[0] == '#' || word[0] == ';') return;
-    bool is_search = streq(word, "search"), is_options = streq(word, "options");
+    bool is_search = streq(word, "search") || streq(word, "domain");
+    bool is_options = streq(word, "options");
     if (streq(word, "nameserver") && (word = strtok_r(NULL, BLANKS, &rest)))
         add_name(&r->servers, word);
     if (is_search) r->searches = (names_t){.arena = arena}; // the last such line counts
@@ -124,16 +125,35 @@ static void merge(resolv_t *r, const Core__PodDNSConfig *own, arena_t *arena) {
     }
 }
 
-bool pod_needs_resolv_conf(const pod_scene_t *s) {
-    return !streq(or_empty(s->pod->spec->dnspolicy), "None") &&
-           (s->pod->spec->dnsconfig ||
-            (wants_cluster_dns(s->pod->spec) && (s->args->cluster_dns.len || s->args->has_dns)));
+static bool has_cluster_servers(const pod_scene_t *s) {
+    return wants_cluster_dns(s->pod->spec) && (s->args->cluster_dns.len || s->args->has_dns);
+}
+
+bool pod_can_reach_servers(const char *resolv_conf, arena_t *arena) {
+    const resolv_t r = resolv_parse(resolv_conf, arena);
+    for (size_t i = 0; i < r.servers.len; i++)
+        if (!has_prefix(r.servers.at[i], "127.") && !streq(r.servers.at[i], "::1")) return true;
+    return false;
+}
+
+const char *pod_resolv_conf_to_read(const pod_scene_t *s, unsigned reads, arena_t *arena) {
+    static const char *const files[] = {NODE_RESOLV_CONF, "/run/systemd/resolve/resolv.conf",
+                                        "/run/NetworkManager/no-stub-resolv.conf"};
+    const Core__PodSpec *spec = s->pod->spec;
+    if (streq(or_empty(spec->dnspolicy), "None")) return NULL;
+    if (!is_empty(s->args->resolv_conf)) return reads ? NULL : s->args->resolv_conf;
+    bool asks_node_servers = !has_cluster_servers(s) && !spec->hostnetwork && !s->args->simulated;
+    if (!reads)
+        return asks_node_servers || has_cluster_servers(s) || spec->dnsconfig ? files[0] : NULL;
+    if (!asks_node_servers || reads >= LENGTH_OF(files)) return NULL;
+    return pod_can_reach_servers(or_empty(s->resolv_conf), arena) ? NULL : files[reads];
 }
 
 Cri__DNSConfig *pod_dns_config(const pod_scene_t *s, arena_t *arena) {
     bool is_none = streq(or_empty(s->pod->spec->dnspolicy), "None");
     names_t servers = cluster_servers(s, arena);
-    if (!is_none && !servers.len && !s->pod->spec->dnsconfig) return NULL;
+    if (!is_none && !servers.len && !s->pod->spec->dnsconfig && !s->has_other_resolv_conf)
+        return NULL;
     resolv_t r = is_none ? resolv_new(arena) : resolv_parse(or_empty(s->resolv_conf), arena);
     if (servers.len) r = resolv_of_cluster(s, servers, &r, arena);
     if (s->pod->spec->dnsconfig) merge(&r, s->pod->spec->dnsconfig, arena);

@@ -310,6 +310,7 @@ pod_scene_t pod_scene_of(pod_t *self, actor_t *me) {
                                                : "",
         .host_ip = or_empty(a->node_ip),
         .resolv_conf = self->resolv_conf,
+        .has_other_resolv_conf = self->has_other_resolv_conf,
         .hosts = self->hosts,
         .find = find_object,
         .find_arg = finder,

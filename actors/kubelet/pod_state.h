@@ -48,8 +48,7 @@ enum {
     POD_LOG_READ_BYTES = 40 << 10, // of the log file; two parts of a long line fit in
 };
 
-#define NODE_RESOLV_CONF "/etc/resolv.conf"
-#define NODE_HOSTS       "/etc/hosts"
+#define NODE_HOSTS "/etc/hosts"
 #define POD_EVICTED      "Evicted"
 
 // What was asked. One answer comes for each (kit: an ask has exactly one outcome).
@@ -183,6 +182,8 @@ typedef struct {
     bool objects_listed;
     VEC(pod_files_t) files;
     char *resolv_conf, *hosts; // the node's files; NULL: not read
+    unsigned resolv_reads;     // files that were read for resolv_conf
+    bool has_other_resolv_conf;
     size_t looking;            // questions of a look that are open
     bool look_failed;
     bool looked, leaving, gone, prepared, preparing, sandbox_busy, removing, removed,
