@@ -4,9 +4,11 @@
 #include "actors/apiserver/server.h"
 #include "k8s/networking_v1.pb-c.h"
 #include "k8s/scheduling_v1.pb-c.h"
+#include "runtime/api/cluster_ranges.h"
 #include "runtime/api/codec.h"
 #include "runtime/api/flowcontrol.h"
 #include "runtime/api/packed.h"
+#include <arpa/inet.h>
 
 static void on_told(actor_t *me, uint64_t arg, err_t err, const char *why, int64_t revision) {
     server_t *s = actor_state(me);
@@ -66,6 +68,34 @@ static void want_namespace(actor_t *me, const char *name) {
     Core__Namespace *ns = MSG_NEW(actor_arena(me), Core__Namespace, core__namespace__descriptor);
     object_meta(actor_arena(me), &ns->base)->name = name;
     first_object(me, &namespace_kind, &ns->base);
+}
+
+// Publishes a configured range of services, or adopts that of another master (cluster_ranges.h).
+static void share_service_range(actor_t *me) {
+    server_t *s = actor_state(me);
+    arena_t *arena = actor_arena(me);
+    const cached_t *cached = cache_get(&s->cache, &service_kind, "default/kubernetes");
+    const Core__Service *service = cached ? cached_object(arena, cached) : NULL;
+    const char *range = cluster_service_range(s->args.service_range, service);
+    alloc_ranges_t adopted;
+    if (!service || alloc_ranges_parse(range, s->args.node_port_range, &adopted, NULL)) return;
+    s->ranges = adopted;
+    if (streq(s->args.service_range, CLUSTER_SERVICE_RANGE)) return;
+    struct in_addr net = {htonl(adopted.service_net)};
+    char address[INET_ADDRSTRLEN];
+    range = arena_printf(arena, "%s/%d", inet_ntop(AF_INET, &net, address, sizeof address),
+                         adopted.service_prefix_len);
+    const char *published = object_annotation(&service->base, CLUSTER_SERVICE_RANGE_KEY);
+    if (streq(or_empty(published), range)) return;
+    const char *json = arena_printf(
+        arena, "{\"metadata\":{\"annotations\":{\"" CLUSTER_SERVICE_RANGE_KEY "\":\"%s\"}}}", range);
+    Api__Resource resource = resource_of(&service_kind, "kubernetes");
+    resource.namespace_ = "default";
+    Api__Patch patch = API__PATCH__INIT;
+    patch.resource = &resource;
+    patch.type = API__PATCH__TYPE__MERGE;
+    patch.patch = (ProtobufCBinaryData){strlen(json), (uint8_t *)json};
+    ask_self(me, &patch.base);
 }
 
 // The API inside the cluster. Its endpoint is the gateway's to tell, once there is one.
@@ -180,6 +210,7 @@ void first_objects(actor_t *me) {
     if (!s->args.without_first_objects) {
         for (size_t i = 0; i < LENGTH_OF(namespaces); i++) want_namespace(me, namespaces[i]);
         want_priorities(me);
+        share_service_range(me);
         want_service_range(me);
         want_flow_control(me, &prioritylevelconfiguration_kind);
         want_flow_control(me, &flowschema_kind);

@@ -2,11 +2,15 @@
 #include "actors/controllers/controller.h"
 #include "actors/controllers/nodeipam_plan.h"
 #include "actors/controllers/rows.h"
+#include "runtime/api/cluster_ranges.h"
 #include "runtime/api/pod.h"
+#include "runtime/base/cidr.h"
 
-enum { NODES };
+enum { NODES, SERVICES };
+enum { NODE_BITS_MAX = 30, PARTS_BITS_MAX = 16 };
 static const follow_t follows[] = {
     [NODES] = {"", "v1", "Node"},
+    [SERVICES] = {"", "v1", "Service"},
     {0},
 };
 
@@ -33,11 +37,55 @@ static void on_node(void *arg, const record_t *was, const record_t *is) {
     if (!is || !*range_of(is)) controller_touch(arg, KEY);
 }
 
+static void on_service(void *arg, const record_t *was, const record_t *is) {
+    if (is && streq(is->name, "kubernetes")) controller_touch(arg, KEY);
+}
+
 static void start(controller_t *c) {
     if (controller_args(c)->allocate_node_ranges)
         informer_subscribe(controller_cache(c, NODES), on_node, c);
+    informer_subscribe(controller_cache(c, SERVICES), on_service, c);
 }
 
+// ---- the range of the cluster (cluster_ranges.h) ------------------------------------------------
+// Replaces the default by the range that another master has published.
+static void adopt_range(controller_t *c, const Core__Service *kubernetes, nodeipam_view_t *view) {
+    const char *own = controller_args(c)->pod_range, *text = cluster_pod_range(own, kubernetes);
+    range4_t range;
+    if (text == own || range4_parse(text, &range, NULL)) return;
+    long bits =
+        strtol(or_empty(object_annotation(&kubernetes->base, CLUSTER_NODE_BITS_KEY)), NULL, 10);
+    if (bits <= range.bits || bits > range.bits + PARTS_BITS_MAX || bits > NODE_BITS_MAX) return;
+    view->range = range;
+    view->node_bits = (int)bits;
+}
+
+// Nodes keep their parts when podRange changes. Their proxies must keep the old range, too.
+static bool has_node_outside(const nodeipam_view_t *view) {
+    const cidr4_t all = {view->range.base, (uint8_t)view->range.bits};
+    cidr4_t part;
+    for (size_t i = 0; i < view->nodes_len; i++)
+        if (cidr4_parse(view->nodes[i].range, &part) && !cidr4_overlaps(&all, &part)) return true;
+    return false;
+}
+
+static void publish_range(controller_t *c, const record_t *service, const nodeipam_view_t *view) {
+    arena_t *arena = controller_arena(c);
+    const char *range = range4_print(arena, view->range);
+    const char *bits = arena_printf(arena, "%d", view->node_bits);
+    if (streq(controller_args(c)->pod_range, CLUSTER_POD_RANGE) || has_node_outside(view)) return;
+    if (streq(or_empty(object_annotation(service->object, CLUSTER_POD_RANGE_KEY)), range) &&
+        streq(or_empty(object_annotation(service->object, CLUSTER_NODE_BITS_KEY)), bits))
+        return;
+    controller_patch(c, controller_kind(c, SERVICES), "default", "kubernetes", NULL,
+                     arena_printf(arena,
+                                  "{\"metadata\":{\"annotations\":{\"" CLUSTER_POD_RANGE_KEY
+                                  "\":\"%s\",\"" CLUSTER_NODE_BITS_KEY "\":\"%s\"}}}",
+                                  range, bits),
+                     service->revision);
+}
+
+// ---- the parts of the nodes ---------------------------------------------------------------------
 static void perform(controller_t *c, const nodeipam_action_t *action) {
     state_t *state = controller_state(c);
     const kind_t *kind = controller_kind(c, NODES);
@@ -72,6 +120,10 @@ static void sync(controller_t *c, const char *key) {
                                      map_get(&state->offered, all.at[i]->name)};
     view.nodes = nodes;
     view.nodes_len = all.len;
+    const record_t *service = informer_get(controller_cache(c, SERVICES), "default", "kubernetes");
+    if (service) adopt_range(c, RECORD_AS(Core__Service, service), &view);
+    if (service) publish_range(c, service, &view);
+    if (!controller_args(c)->allocate_node_ranges) return;
     nodeipam_plan_t plan;
     nodeipam_plan(&view, arena, &plan);
     for (size_t i = 0; i < plan.actions_len; i++) perform(c, &plan.actions[i]);

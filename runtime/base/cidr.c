@@ -24,3 +24,12 @@ bool cidr4_contains(const cidr4_t *cidr, const char *address) {
     uint32_t mask = cidr->bits ? UINT32_MAX << (32 - cidr->bits) : 0;
     return ((ntohl(parsed.s_addr) ^ cidr->address) & mask) == 0;
 }
+
+uint32_t cidr4_first(const cidr4_t *cidr) {
+    return cidr->bits ? cidr->address & UINT32_MAX << (32 - cidr->bits) : 0;
+}
+
+bool cidr4_overlaps(const cidr4_t *a, const cidr4_t *b) {
+    uint8_t bits = a->bits < b->bits ? a->bits : b->bits;
+    return cidr4_first(&(cidr4_t){a->address, bits}) == cidr4_first(&(cidr4_t){b->address, bits});
+}

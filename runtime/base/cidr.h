@@ -11,3 +11,5 @@ typedef struct {
 bool cidr4_parse(const char *text, cidr4_t *ret_cidr);
 // False also for an address that is not IPv4.
 bool cidr4_contains(const cidr4_t *cidr, const char *address);
+uint32_t cidr4_first(const cidr4_t *cidr); // the address without the bits after the prefix
+bool cidr4_overlaps(const cidr4_t *a, const cidr4_t *b);
