@@ -1,6 +1,7 @@
 #include "cli/troupe/cluster.h"
 #include "cli/troupe/child_status.h"
 #include "cli/troupe/cluster_check.h"
+#include "cli/troupe/config_check.h"
 #include "cli/troupe/last_start.h"
 #include "cli/troupe/lock.h"
 #include "cli/troupe/notify.h"
@@ -273,6 +274,8 @@ err_t cluster_start(cluster_options_t *o, char **argv, why_t *why) {
     arena_t arena = {0};
     err_t e = choose_topology(o, &arena, why);
     if (!e) e = vars_complete(&arena, &o->vars, why);
+    const unsigned checks = CONFIG_CHECK_LOGS | CONFIG_CHECK_ROUTES;
+    if (!e) e = config_check_start(o->topology, &o->vars, checks, why);
     if (!e) e = o->background ? run_behind(o, argv, &arena, why) : run_here(o, &arena, why);
     if (e && o->status_fd) child_status_send((int)o->status_fd, "failed", why->text);
     arena_done(&arena);

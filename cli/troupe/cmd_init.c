@@ -1,5 +1,6 @@
 // init - makes this machine the first master of a cluster. Data of a single-machine cluster stay.
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/config_check.h"
 #include "cli/troupe/key_files.h"
 #include "cli/troupe/kubeconfig.h"
 #include "cli/troupe/machine_setup.h"
@@ -115,6 +116,7 @@ static err_t init(arena_t *arena, const init_args_t *a, why_t *why) {
     const char *line = "", *kubeconfig = "";
     bool is_new = true;
     err_t err = check_machine(a, why);
+    if (!err) err = config_check_start("@cluster-master", &a->vars, CONFIG_CHECK_ROUTES, why);
     if (!err) err = set_up(arena, a, &self, &is_new, why);
     if (!err) err = write_kubeconfig(arena, a, self.address, &kubeconfig, why);
     if (!err && (is_new || !service_runs(&a->vars))) err = service_start(&a->vars, why);

@@ -5,6 +5,7 @@
 //     requirements ──► the cluster's CA, checked by its hash ──► the request, by the token
 //                  ──► the files (machine_setup.h) ──► start
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/config_check.h"
 #include "cli/troupe/https_client.h"
 #include "cli/troupe/join_answer.h"
 #include "cli/troupe/key_files.h"
@@ -168,6 +169,8 @@ static err_t join(arena_t *arena, const join_args_t *a, const char *typed, why_t
     join_answer_t answer = {0};
     bool is_new = true;
     err_t err = check_machine(a, why);
+    const char *topology = arena_printf(arena, "@cluster-%s", machine_role_text(self.role));
+    if (!err) err = config_check_start(topology, &a->vars, 0, why);
     if (!err) err = fetch_ca(arena, master, a->ca_hash, &ca, why);
     if (!err)
         err = key_files_open(arena_printf(arena, "%s/keys", a->vars.config), self.name,

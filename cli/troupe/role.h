@@ -28,10 +28,14 @@ typedef struct {
 extern const role_t roles[]; // roles.c
 
 const role_t *role_find(const char *role); // NULL: no such role
+// Returns the path of the actor's component file, which need not exist. In the arena.
+const char *role_file(arena_t *arena, const topology_t *t, const topology_actor_t *actor);
 // The actor's args: defaults, then its component file, then the topology's `set:`. In the arena,
 // which must outlive the actor.
 err_t role_args(const role_t *role, const topology_t *t, const topology_actor_t *actor,
                 arena_t *arena, const void **ret_args, why_t *why) MUST_USE;
+// Returns the args of the topology's first actor of this role; NULL: none, or its file is wrong.
+const void *role_first_args(const char *role, const topology_t *t, arena_t *arena);
 // Every role known, every component file right, root where it is needed: what can be said before
 // anything is started.
 err_t role_check_topology(const topology_t *t, why_t *why) MUST_USE;

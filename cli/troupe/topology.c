@@ -168,7 +168,10 @@ static err_t read_endpoint(reader_t *r, const config_node_t *n, const char **int
             return bad(r, n, "the socket's path is longer than 107 bytes");
         return ERR_OK;
     }
-    if (has_prefix(*into, "tcp://") && strrchr(*into + 6, ':')) return ERR_OK;
+    const char *port = has_prefix(*into, "tcp://") ? strrchr(*into + 6, ':') : NULL;
+    if (port && (streq(port, ":*") || (isdigit((unsigned char)port[1]) &&
+                                       strtol(port + 1, NULL, 10) <= UINT16_MAX)))
+        return ERR_OK;
     return bad(r, n, "must be ipc:///PATH or tcp://ADDRESS:PORT");
 }
 static err_t listen_endpoint(reader_t *r, const config_node_t *n, void *into) {
