@@ -6,7 +6,8 @@
 #include "runtime/base/log.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/informer.h"
-#include "runtime/io/netlink.h"
+#include "runtime/io/host_check.h"
+#include "runtime/io/netlink_watch.h"
 #include <arpa/inet.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -53,6 +54,7 @@ typedef struct {
     char service_ip[INET_ADDRSTRLEN]; // of the Service, also when that has been deleted
     int udp, tcp;                     // -1: not open
     bool serves;                      // else what comes waits in the sockets
+    int addresses_fd;                 // notifications of the kernel; -1: none
     netlink_t *netlink;
     dns_connections_t *connections;
     dns_lookups_t *lookups;
@@ -215,8 +217,13 @@ static void close_socket(actor_t *me, int *fd) {
     close(x_steal_fd(fd));
 }
 
+static uint16_t own_port(const dns_t *self) {
+    return self->args->has_proxy ? NODE_DNS_PORT : DNS_PORT;
+}
+
 static err_t open_socket(actor_t *me, const char *ip, int type, int *ret_fd, why_t *why) {
-    struct sockaddr_in at = {.sin_family = AF_INET, .sin_port = htons(DNS_PORT)};
+    uint16_t port = own_port(actor_state(me));
+    struct sockaddr_in at = {.sin_family = AF_INET, .sin_port = htons(port)};
     int on = 1, bytes = RECEIVE_BUFFER_BYTES;
     int fd = socket(AF_INET, type | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
     inet_pton(AF_INET, ip, &at.sin_addr);
@@ -228,7 +235,7 @@ static err_t open_socket(actor_t *me, const char *ip, int type, int *ret_fd, why
         (type == SOCK_STREAM && listen(fd, LISTEN_BACKLOG) < 0)) {
         int code = errno;
         close_fdp(&fd);
-        return why_errno(why, code, "listen on %s:%d/%s", ip, DNS_PORT,
+        return why_errno(why, code, "listen on %s:%d/%s", ip, port,
                          type == SOCK_DGRAM ? "udp" : "tcp");
     }
     watch_socket(me, actor_state(me), fd);
@@ -264,6 +271,33 @@ static void set_address(actor_t *me, dns_t *self, const char *ip) {
         log_warn(actor_address(me), "%s", why.text);
     log_info(actor_address(me), "answers on %s", ip);
     open_sockets(me, self);
+}
+
+// Another program may have removed the address. The sockets stay bound to it.
+static void keep_address(actor_t *me, dns_t *self) {
+    why_t why;
+    (void)netlink_watch_read(self->addresses_fd);
+    if (*self->address && netlink_add_local(self->netlink, DNS_ADDRESS_LABEL, self->address, &why))
+        log_warn(actor_address(me), "%s", why.text);
+}
+
+static void on_check(actor_t *me, const message_t *msg, const void *body) {
+    const dns_t *self = actor_state(me);
+    arena_t *arena = actor_arena(me);
+    Node__NetworkCheckReply reply = {.base.descriptor = &node__network_check_reply__descriptor};
+    Node__HostFinding *packed;
+    if (*self->address && (self->udp < 0 || self->tcp < 0)) {
+        host_finding_t finding = {
+            "DnsPortInUse", HOST_WARNING,
+            arena_printf(arena, "the DNS server cannot listen on %s:%u: pods cannot resolve names",
+                         self->address, own_port(self)),
+            arena_printf(arena, "stop the program that `sudo ss -lntup 'sport = :%u'` shows",
+                         own_port(self))};
+        packed = host_finding_pack(arena, &finding);
+        reply.findings = &packed;
+        reply.n_findings = 1;
+    }
+    actor_reply(me, msg, &reply.base);
 }
 
 // ---- the cluster -------------------------------------------------------------------------------
@@ -339,6 +373,8 @@ static void on_fd(actor_t *me, int fd, uint32_t events) {
         for (int i = 0; i < BATCHES && serve_batch(me, self); i++) continue;
     else if (fd == self->tcp)
         dns_connections_accept(self->connections, fd);
+    else if (fd == self->addresses_fd)
+        keep_address(me, self);
     else if (!dns_lookups_ready(self->lookups, fd))
         dns_connections_ready(self->connections, fd);
 }
@@ -367,6 +403,8 @@ static informer_t *follow(dns_t *self, informer_spec_t spec, informer_changed_fn
 static err_t start(actor_t *me, const void *args, why_t *why) {
     dns_t *self = actor_state(me);
     self->args = args;
+    self->addresses_fd = netlink_watch_open(NETLINK_WATCH_ADDRESSES);
+    if (self->addresses_fd >= 0) actor_watch_fd(me, self->addresses_fd, EPOLLIN);
     self->udp = actor_take_fd(me, LEFT_UDP);
     self->tcp = actor_take_fd(me, LEFT_TCP);
     self->zone.domain = self->args->cluster_domain;
@@ -405,6 +443,7 @@ static void stop(actor_t *me) {
     dns_t *self = actor_state(me);
     leave_socket(me, LEFT_UDP, &self->udp);
     leave_socket(me, LEFT_TCP, &self->tcp);
+    close_socket(me, &self->addresses_fd);
     dns_connections_destroy(&self->connections);
     dns_lookups_destroy(&self->lookups);
     netlink_destroy(&self->netlink);
@@ -429,6 +468,7 @@ static const handler_t handlers[] = {
     {&api__reply__descriptor, on_message},
     {&actor__stream_end__descriptor, on_message},
     {&actor__failure__descriptor, on_message},
+    {&node__network_check__descriptor, on_check, "kubelet test"},
     {NULL},
 };
 

@@ -7,19 +7,21 @@
 // The address is that of Service kube-system/kube-dns, which the first such actor creates. Every
 // node has it on its own loopback device, so no query leaves the node. A restarted actor finds it
 // there and answers at once; names of the cluster get SERVFAIL until it has read all of them.
+// It listens on a port of its own, to which the proxy translates port 53 (node_dns.h); on a node
+// without a proxy, on port 53.
 // If the Service has a selector, its pods answer, and this actor does nothing.
 //
-// Asks apiserver: Watch, Create, Patch.
+// Asks apiserver: Watch, Create, Patch. Answers the kubelet's NetworkCheck.
 #pragma once
 #include "runtime/actor/kit.h"
 #include "runtime/io/config.h"
+#include "runtime/io/node_dns.h"
 
 typedef struct {
     const char *cluster_domain;
     const char *resolv_conf; // path
     bool has_proxy;          // the node runs an actor proxy/NODE
 } dns_args_t;
-#define DNS_ADDRESS_LABEL "lo:dns" // by which the node finds its address again
 
 extern const dns_args_t dns_args_default;
 extern const actor_def_t dns_actor;

@@ -119,21 +119,23 @@ static void check(actor_t *me, const Node__HostCheck *request, host_findings_t *
     host_t *self = actor_state(me);
     const Node__NetworkCheckReply *network = request->network;
     uint16_t port = network ? (uint16_t)network->api_port : 0;
+    bool has_ranges = network && !is_empty(network->pod_range);
     bool has_other_runtime = !is_empty(self->args.socket); // and with it another pod network
-    host_needs_t needs = {
-        .is_running = true,
-        .has_other_runtime = has_other_runtime,
-        .pod_range = network && !has_other_runtime ? network->pod_range : NULL,
-        .service_range = network ? network->service_range : NULL,
-        .node_range = has_other_runtime ? NULL : request->node_range,
-        .bridge = self->args.bridge,
-        .data_dir = self->args.data_dir,
-        .resolv_conf =
-            is_empty(self->args.resolv_conf) ? "/etc/resolv.conf" : self->args.resolv_conf,
-        .with_firewall =
-            network && (actor_now_ms(me) >= self->firewall_due_ms || port != self->firewall_port),
-        .ports = &port,
-        .ports_len = port != 0};
+    host_needs_t needs = {.is_running = true,
+                          .has_other_runtime = has_other_runtime,
+                          .pod_range = network && !has_other_runtime ? network->pod_range : NULL,
+                          .service_range = network ? network->service_range : NULL,
+                          .node_range = has_other_runtime ? NULL : request->node_range,
+                          .node_ip = self->args.node_ip,
+                          .bridge = self->args.bridge,
+                          .data_dir = self->args.data_dir,
+                          .resolv_conf = is_empty(self->args.resolv_conf) ? "/etc/resolv.conf"
+                                                                          : self->args.resolv_conf,
+                          .with_firewall =
+                              has_ranges && (actor_now_ms(me) >= self->firewall_due_ms ||
+                                             port != self->firewall_port),
+                          .ports = &port,
+                          .ports_len = port != 0};
     host_facts_t facts;
     host_facts_read(&needs, actor_arena(me), &facts);
     host_check(&needs, &facts, actor_arena(me), findings);

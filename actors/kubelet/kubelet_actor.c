@@ -93,7 +93,7 @@ static void tell_wish(actor_t *me, entry_t *e, bool with_pod) {
     Node__PodWish wish = {.base.descriptor = &node__pod_wish__descriptor,
                           .gone = e->gone,
                           .grace_seconds = KUBELET_ORPHAN_GRACE_S,
-                          .network_ready = self->runtime.network_ready,
+                          .network_ready = self->told_network_ready,
                           .fresh = !map_get(&self->on_runtime, e->uid)};
     if (with_pod) {
         const record_t *pod = e->granted && !e->gone       ? e->granted
@@ -437,8 +437,7 @@ static void on_runtime_state(actor_t *me, const message_t *msg, const void *body
     kubelet_t *self = actor_state(me);
     const Node__RuntimeState *now = body;
     heard(me, msg);
-    bool network_changed = now->network_ready != self->runtime.network_ready,
-         session_changed = now->session != self->runtime.session;
+    bool session_changed = now->session != self->runtime.session;
     bool was_ready = self->runtime.ready;
     if (now->ready)
         self->runtime_lost_ms = 0;
@@ -462,7 +461,12 @@ static void on_runtime_state(actor_t *me, const message_t *msg, const void *body
         // An end that came while pods had not named their containers yet has no owner: once more.
         actor_timer(me, K_TIMER_RELIST, KUBELET_SECOND_LOOK_MS);
     }
-    if (!network_changed) return;
+}
+
+static void tell_network(actor_t *me) {
+    kubelet_t *self = actor_state(me);
+    if (self->told_network_ready == kubelet_is_network_ready(self)) return;
+    self->told_network_ready = !self->told_network_ready;
     size_t at = 0;
     uint64_t number;
     void *value;
@@ -742,6 +746,7 @@ static void retell_statuses(actor_t *me) {
 
 static void settle(actor_t *me) {
     kubelet_check_sync(me);
+    tell_network(me);
     kubelet_tell_range(me);
     kubelet_write_node(me);
     retell_statuses(me);

@@ -1,6 +1,7 @@
 // Checks the machine at the start and every 10 s, and keeps the findings for the Node's conditions.
 //
-//     kubelet ── NetworkCheck ──► proxy/NODE   its own findings; the cluster's ranges
+//     kubelet ── NetworkCheck ──► dns/NODE     its own findings
+//     kubelet ── NetworkCheck ──► proxy/NODE   the same, and the cluster's ranges
 //     kubelet ── HostCheck ─────► host/NODE    loads br_netfilter and other modules, sets switches,
 //                                              checks the rest
 //
@@ -30,6 +31,12 @@ bool kubelet_may_use_range(actor_t *me, const char *range) {
            (streq(or_empty(self->checked_range), range) && !self->is_range_refused);
 }
 
+// The runtime may have a network configuration from an earlier start.
+bool kubelet_is_network_ready(const kubelet_t *self) {
+    return self->runtime.network_ready &&
+           (self->args.simulated || (self->check && !self->is_range_refused));
+}
+
 static const char *address_beside(actor_t *me, const char *role) {
     return arena_printf(actor_arena(me), "%s/%s", role, actor_name(me));
 }
@@ -41,31 +48,46 @@ static void ask_host(actor_t *me, const Node__NetworkCheckReply *network) {
     actor_ask(me, address_beside(me, "host"), &request.base, CHECK_TIMEOUT_MS, K_TAG_CHECK_HOST);
 }
 
-static void begin_check(actor_t *me) {
-    kubelet_t *self = actor_state(me);
-    Node__NetworkCheck request = {.base.descriptor = &node__network_check__descriptor};
+static void ask_proxy(actor_t *me, const Node__NetworkCheckReply *of_dns) {
+    Node__NetworkCheck request = {.base.descriptor = &node__network_check__descriptor,
+                                  .findings = of_dns ? of_dns->findings : NULL,
+                                  .n_findings = of_dns ? of_dns->n_findings : 0};
     const char *proxy = address_beside(me, "proxy");
-    self->is_checking = true;
-    self->is_check_due = false;
     if (actor_is_known(me, proxy))
         actor_ask(me, proxy, &request.base, KUBELET_HEARD_TIMEOUT_MS, K_TAG_CHECK_NETWORK);
     else
-        ask_host(me, NULL);
+        ask_host(me, of_dns);
+}
+
+static void begin_check(actor_t *me) {
+    kubelet_t *self = actor_state(me);
+    Node__NetworkCheck request = {.base.descriptor = &node__network_check__descriptor};
+    const char *dns = address_beside(me, "dns");
+    self->is_checking = true;
+    self->is_check_due = false;
+    if (actor_is_known(me, dns))
+        actor_ask(me, dns, &request.base, KUBELET_HEARD_TIMEOUT_MS, K_TAG_CHECK_DNS);
+    else
+        ask_proxy(me, NULL);
 }
 
 void kubelet_on_network_checked(actor_t *me, const message_t *msg, const void *body) {
-    ask_host(me, body);
+    if (msg->tag == K_TAG_CHECK_DNS)
+        ask_proxy(me, body);
+    else
+        ask_host(me, body);
 }
 
 bool kubelet_check_failed(actor_t *me, uint64_t tag) {
     kubelet_t *self = actor_state(me);
+    if (tag == K_TAG_CHECK_DNS) ask_proxy(me, NULL);
     if (tag == K_TAG_CHECK_NETWORK) ask_host(me, NULL);
     if (tag == K_TAG_CHECK_HOST) {
         self->is_checking = false;
         self->is_check_paused = true;
         actor_timer(me, K_TIMER_CHECK, CHECK_RETRY_MS);
     }
-    return tag == K_TAG_CHECK_NETWORK || tag == K_TAG_CHECK_HOST;
+    return tag == K_TAG_CHECK_DNS || tag == K_TAG_CHECK_NETWORK || tag == K_TAG_CHECK_HOST;
 }
 
 // Logs the findings of `check` that `other` lacks, and returns whether there are any.

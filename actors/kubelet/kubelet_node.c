@@ -98,7 +98,7 @@ void kubelet_write_node(actor_t *me) {
     actor_timer(me, K_TIMER_STATUS, self->args.status_interval_ms);
 }
 
-const char *kubelet_wanted_range(actor_t *me) {
+static const char *given_range(actor_t *me) {
     const kubelet_t *self = actor_state(me);
     const record_t *record = informer_get(self->node, NULL, actor_name(me));
     const Core__NodeSpec *spec = record ? RECORD_AS(Core__Node, record)->spec : NULL;
@@ -107,9 +107,16 @@ const char *kubelet_wanted_range(actor_t *me) {
                                            : "";
 }
 
+const char *kubelet_wanted_range(actor_t *me) {
+    const kubelet_t *self = actor_state(me);
+    const char *range = given_range(me);
+    if (!is_empty(range)) return range;
+    return or_empty(self->check ? self->pods_range : pods_range(me)); // reads the disk
+}
+
 void kubelet_tell_range(actor_t *me) {
     kubelet_t *self = actor_state(me);
-    const char *range = kubelet_wanted_range(me);
+    const char *range = given_range(me);
     if (is_empty(range) || streq(or_empty(self->range), range)) return;
     if (!kubelet_may_use_range(me, range)) return;
     (void)pods_range(me); // before the runtime writes another one

@@ -30,6 +30,7 @@ enum {
     K_TIMER_SET_RANGE,
     K_TAG_USAGE,
     K_TIMER_USAGE,
+    K_TAG_CHECK_DNS,
     K_TAG_CHECK_NETWORK,
     K_TAG_CHECK_HOST,
     K_TIMER_CHECK,
@@ -141,6 +142,7 @@ typedef struct {
     char *checked_range; // the node's pod range that it covers
     bool is_checking, is_check_due;
     bool is_check_paused;  // after a failure, until K_TIMER_CHECK
+    bool told_network_ready; // to the pods
     bool has_new_findings; // their events are due
     bool is_range_refused; // checked_range overlaps a network of the machine
 } kubelet_t;
@@ -156,7 +158,8 @@ const kind_t *kubelet_node_kind(void);
 void kubelet_register_node(actor_t *me); // asks whether it exists, makes it if not
 void kubelet_write_node(actor_t *me);    // if it is dirty
 void kubelet_tell_range(actor_t *me);    // of its pods, to the runtime
-const char *kubelet_wanted_range(actor_t *me); // "": none yet
+// Returns the node's pod range; until the API has named one, that of the last start; else "".
+const char *kubelet_wanted_range(actor_t *me);
 void kubelet_forget_range(actor_t *me);  // as told: it will be told again
 void kubelet_range_is_set(actor_t *me);  // the runtime has written it
 void kubelet_on_node_changed(void *arg, const record_t *was, const record_t *is);
@@ -171,6 +174,7 @@ void kubelet_on_host_checked(actor_t *me, const message_t *msg, const void *body
 bool kubelet_check_failed(actor_t *me, uint64_t tag);         // true: it was about a check
 const Node__HostCheckReply *kubelet_last_check(actor_t *me); // NULL: none
 bool kubelet_may_use_range(actor_t *me, const char *range);
+bool kubelet_is_network_ready(const kubelet_t *self); // pods off the host network may start
 
 // ---- static pods (kubelet_static.c) ------------------------------------------------------------
 #define KUBELET_MIRROR "kubernetes.io/config.mirror" // annotation of a mirror: the static pod's uid

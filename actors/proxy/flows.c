@@ -1,4 +1,5 @@
 #include "actors/proxy/flows.h"
+#include "runtime/io/node_dns.h"
 #include <arpa/inet.h>
 
 static uint32_t ip_of(const char *text) {
@@ -35,7 +36,8 @@ static void add_way_in(flow_roads_t *roads, const proxy_port_t *port, uint32_t i
 }
 
 void flow_roads(const proxy_view_t *view, arena_t *arena, flow_roads_t *ret_roads) {
-    size_t cap = 0;
+    uint32_t dns = ip_of(or_empty(view->dns_ip));
+    size_t cap = 2; // for the node's DNS server
     for (size_t i = 0; i < view->ports_len; i++) {
         const proxy_port_t *p = &view->ports[i];
         size_t each = p->endpoints_len ? p->endpoints_len : 1;
@@ -45,12 +47,18 @@ void flow_roads(const proxy_view_t *view, arena_t *arena, flow_roads_t *ret_road
     for (size_t i = 0; i < view->ports_len; i++) {
         const proxy_port_t *p = &view->ports[i];
         if (!protocol_of(p)) continue;
-        if (ip_of(p->cluster_ip)) add_way_in(ret_roads, p, ip_of(p->cluster_ip), p->port);
+        uint32_t ip = ip_of(p->cluster_ip);
+        if (ip && !(ip == dns && p->port == NODE_DNS_ASKED_PORT))
+            add_way_in(ret_roads, p, ip, p->port);
         for (size_t k = 0; k < p->external_ips_len; k++)
             if (ip_of(p->external_ips[k]))
                 add_way_in(ret_roads, p, ip_of(p->external_ips[k]), p->port);
         if (p->node_port) add_way_in(ret_roads, p, 0, p->node_port);
     }
+    for (int i = 0; dns && i < 2; i++)
+        ret_roads->at[ret_roads->len++] =
+            (flow_road_t){i ? IPPROTO_UDP : IPPROTO_TCP, NODE_DNS_ASKED_PORT, NODE_DNS_PORT, dns,
+                          dns};
     assert(ret_roads->len <= cap);
     if (ret_roads->len > 1) qsort(ret_roads->at, ret_roads->len, sizeof *ret_roads->at, by_way_in);
 }
@@ -84,12 +92,20 @@ static bool is_way_in(const flow_roads_t *roads, const flow_t *flow, uint32_t ip
     return true;
 }
 
+static bool is_own_ip(const flow_roads_t *roads, uint32_t ip) {
+    for (size_t i = 0; i < roads->own_ips_len; i++)
+        if (roads->own_ips[i] == ip) return true;
+    return false;
+}
+
 bool flow_is_stale(const flow_roads_t *roads, const flow_t *flow) {
     if (flow->protocol == IPPROTO_TCP && flow->is_answered) return false;
     bool translated = flow->server != flow->dst || flow->server_port != flow->dst_port, there;
     if (is_way_in(roads, flow, flow->dst, &there)) return !there;
-    // What only passes by to the same port number elsewhere is not ours.
-    return translated && is_way_in(roads, flow, 0, &there) && !there;
+    // What only passes by to the same port number elsewhere is not ours. A flow to this node that
+    // is not translated began before its node port had rules.
+    return is_way_in(roads, flow, 0, &there) && !there &&
+           (translated || is_own_ip(roads, flow->dst));
 }
 
 static flow_roads_t of_protocol(const flow_roads_t *roads, uint8_t protocol) {

@@ -1,7 +1,7 @@
 // flows - which flows that the kernel remembers lead to an endpoint that is no longer one. Pure.
 //
-// A flow is a service's when it was sent to one of its addresses and ports, or was translated on
-// its way to its node port. It is stale when who answers it is not among the service's endpoints: a
+// A flow is a service's when it was sent to one of its addresses and ports, or to its node port at
+// an address of this node. It is stale when who answers it is not among the service's endpoints: a
 // UDP client would go on speaking to nobody for as long as it speaks (kube-proxy's rule, too); a
 // TCP client that has no answer yet would ask that endpoint, and none of the living ones, until it
 // gives up, and so would the next one with its port number. What is connected is left to end by
@@ -19,6 +19,8 @@ typedef struct {
 typedef struct {
     flow_road_t *at; // sorted; one row per way in and endpoint, at least one per way in
     size_t len;
+    const uint32_t *own_ips; // addresses of this node, in host order; the caller sets them
+    size_t own_ips_len;
 } flow_roads_t;
 
 void flow_roads(const proxy_view_t *view, arena_t *arena, flow_roads_t *ret_roads);

@@ -1,18 +1,21 @@
 #include "actors/proxy/proxy_actor.h"
 #include "actors/proxy/flows.h"
 #include "actors/proxy/health.h"
+#include "actors/proxy/host_ports.h"
 #include "actors/proxy/routes.h"
 #include "actors/proxy/saved.h"
 #include "actors/proxy/view.h"
 #include "runtime/actor/child.h"
+#include "runtime/api/cluster_ranges.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/log.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/informer.h"
 #include "runtime/io/host_check.h"
 #include "runtime/io/host_repair.h"
+#include "runtime/io/netlink_watch.h"
+#include "runtime/io/node_dns.h"
 #include "troupe/api.pb-c.h"
-#include <errno.h>
 #include <fcntl.h>
 #include <sys/epoll.h>
 #include <unistd.h>
@@ -28,6 +31,13 @@ enum {
     TAG_FLOWS,
     TAG_ROUTES,
     TAG_HEALTH,
+    TAG_HOST,
+    HOST_MS = 20,          // changes of routes come in bursts
+    HOST_PAUSE_MS = 500,   // at least between two readings of the routes
+    CHECK_SOON_MS = 200,   // another program has changed rules, and may not be done yet
+    CHECK_PAUSE_MS = 1000, // at least between two such checks; more if a check takes long
+    CHECK_PAUSE_FACTOR = 10,
+    FAILURES_REPORTED = 3,        // in a row
     FAKE_MS = 100,                // what iptables takes where there is none
     FLOWS_MS = 100,               // who lives has answered by then
     CHILD_TIMEOUT_MS = 60 * 1000, // 10,000 services take iptables-nft 5 s of CPU
@@ -37,10 +47,12 @@ enum {
 
 typedef enum {
     PHASE_PROBE,
+    PHASE_PROBE_LEGACY,
     PHASE_SAVE,
     PHASE_RESTORE,
     PHASE_CHANGE,
     PHASE_CHECK,
+    PHASE_CLEAN, // removes our rules from the other backend
     PHASE_IDLE,
     PHASE_FAILED
 } phase_t;
@@ -71,7 +83,23 @@ typedef struct {
     health_t *health;   // NULL: nothing can be opened here
     netlink_t *netlink; // NULL: no routes are made
     int64_t routes_retry_ms;
-    char *node_ip; // that the rules were made with, owned
+    char *made_with; // the node's addresses and the ranges that the rules were made with; owned
+    VEC(uint32_t) own_ips;
+    char *dns_ip;                          // owned; NULL: not read yet
+    bool hides_network;                    // the service range overlaps the node's own network
+    int routes_fd, addresses_fd, rules_fd; // notifications of the kernel; -1: none
+    bool is_host_due;                      // TAG_HOST is set
+    int64_t host_read_ms;
+    size_t commits_seen, commits_own; // of nftables, during the running restore
+    bool is_check_due, is_check_soon;
+    int64_t check_begun_ms, check_allowed_ms;
+    text_t host_ports;                  // rules of the CNI plugin, as they were before a flush
+    text_t other_cleanup;               // input that removes our rules from the other backend
+    unsigned failures, routes_failures; // in a row
+    bool has_rules;                     // the kernel has some, even if they are out of date
+    arena_t rules_problem_arena, routes_problem_arena;
+    const host_finding_t *rules_problem, *routes_problem; // NULL: none
+    uint16_t api_port;                                    // of the API on this node; 0: it has none
     uint64_t restores;
 } proxy_t;
 
@@ -80,6 +108,11 @@ typedef struct {
 static void rules_changed(void *arg, const record_t *was, const record_t *is) {
     if (CANARY(PROXY_KEEPS_DEAD) && was && is) return;
     ((proxy_t *)arg)->rules_dirty = true;
+}
+static void service_changed(void *arg, const record_t *was, const record_t *is) {
+    rules_changed(arg, was, is);
+    ((proxy_t *)arg)->routes_dirty |=
+        is && streq(is->key, "default/kubernetes"); // it has the ranges
 }
 static void routes_changed(void *arg, const record_t *was, const record_t *is) {
     ((proxy_t *)arg)->routes_dirty = true;
@@ -91,13 +124,32 @@ static int64_t longer(int64_t retry_ms) {
     return retry_ms * 2 < RETRY_MAX_MS ? retry_ms * 2 : RETRY_MAX_MS;
 }
 
+// With old rules most services still work: one service that the kernel refuses must not take all
+// nodes out of the cluster.
+static void keep_rules_problem(proxy_t *self, const char *what, const char *error) {
+    enum { ERROR_BYTES_MAX = 200 };
+    arena_t *arena = &self->rules_problem_arena;
+    size_t len = strcspn(error, "\n");
+    arena_clear(arena);
+    host_finding_t problem = {
+        "RulesNotWritten", self->has_rules ? HOST_WARNING : HOST_ERROR,
+        arena_printf(arena, "%s: %s: %.*s",
+                     self->has_rules ? "the rules of services are out of date"
+                                     : "services have no rules",
+                     what, (int)(len < ERROR_BYTES_MAX ? len : ERROR_BYTES_MAX), error),
+        "`sudo apt install iptables kmod`; if the kernel was upgraded, reboot so that it finds its "
+        "modules"};
+    self->rules_problem = arena_dup(arena, &problem, sizeof problem);
+}
+
 static void fail(actor_t *me, proxy_t *self, const char *what) {
     // One line says what and why; the next try looks at everything anew.
-    log_warn(actor_address(me), "%s: %s; trying again in %lld ms", what,
-             self->child.timed_out    ? "timed out"
-             : self->child.errors.len ? self->child.errors.at
-                                      : "it failed",
+    const char *error = self->child.timed_out    ? "timed out"
+                        : self->child.errors.len ? self->child.errors.at
+                                                 : "it failed";
+    log_warn(actor_address(me), "%s: %s; trying again in %lld ms", what, error,
              (long long)self->retry_ms);
+    if (++self->failures >= FAILURES_REPORTED) keep_rules_problem(self, what, error);
     actor_count(me, "proxy_sync_failures_total", 1);
     self->phase = PHASE_FAILED;
     actor_timer(me, TAG_RETRY, self->retry_ms);
@@ -140,13 +192,19 @@ static void run_save(actor_t *me, proxy_t *self, phase_t phase) {
 
 static void run_restore(actor_t *me, proxy_t *self, phase_t phase, const text_t *input) {
     const char *program = arena_printf(actor_arena(me), "iptables-%s-restore", self->backend);
+    self->commits_seen = self->commits_own = 0;
+    for (const char *at = text_str(input); (at = strstr(at, "COMMIT\n")); at++) self->commits_own++;
     run(me, self, phase, (const char *const[]){program, "--noflush", "--wait", "5", NULL}, input);
     self->restores++;
     actor_count(me, "proxy_restores_total", 1);
 }
 
-// Does anybody keep rules there? Empty chains of a built-in table do not count.
-static bool has_rules(const text_t *saved) { return strstr(text_str(saved), "\n-A ") != NULL; }
+static void keep_saved(proxy_t *self) {
+    text_reset(&self->saved);
+    text_addn(&self->saved, text_str(&self->child.output), self->child.output.len);
+}
+
+// ---- the backend -------------------------------------------------------------------------------
 
 static bool has_legacy_tables(void) {
     char buf[256];
@@ -154,16 +212,115 @@ static bool has_legacy_tables(void) {
     return fd >= 0 && read(fd, buf, sizeof buf) > 0;
 }
 
-// The backend that already holds rules; on an empty host nft, where a change costs what changes:
-// legacy replaces the whole table in the kernel each time. Listing with iptables-legacy would
-// create its tables: not done.
-static void choose_backend(actor_t *me, proxy_t *self) {
-    bool nft_works = self->child.exit_code == 0 && !self->child.timed_out;
-    bool nft = has_rules(&self->child.output), legacy = has_legacy_tables();
-    bool ours_in_nft = strstr(text_str(&self->child.output), ":KUBE-SERVICES ") != NULL;
-    self->backend = nft_works && (!legacy || ours_in_nft) ? "nft" : "legacy";
-    log_info(actor_address(me), "iptables backend: %s (nft has %s, legacy has %s)", self->backend,
-             nft ? "rules" : "no rules", legacy ? "tables" : "none");
+// The CNI plugins and most firewalls call this one.
+static bool is_default_legacy(void) {
+    char *program CLEANUP(free_charp) = realpath("/usr/sbin/iptables", NULL);
+    return program && strstr(program, "legacy");
+}
+
+static int open_watch(actor_t *me, netlink_watch_t what) {
+    int fd = netlink_watch_open(what);
+    if (fd >= 0) actor_watch_fd(me, fd, EPOLLIN);
+    return fd;
+}
+
+static void use_backend(actor_t *me, proxy_t *self, const char *backend) {
+    self->backend = backend;
+    if (!self->args->fake && streq(backend, "nft"))
+        self->rules_fd = open_watch(me, NETLINK_WATCH_NFTABLES);
+    run_save(me, self, PHASE_SAVE);
+}
+
+// `saved` has the rules of nft.
+static void choose_backend(actor_t *me, proxy_t *self, const char *legacy) {
+    const char *nft = text_str(&self->saved);
+    bool is_legacy = saved_prefers_legacy(nft, legacy, is_default_legacy());
+    saved_cleanup(actor_arena(me), is_legacy ? nft : legacy, &self->other_cleanup);
+    log_info(actor_address(me), "iptables backend: %s", is_legacy ? "legacy" : "nft");
+    use_backend(me, self, is_legacy ? "legacy" : "nft");
+}
+
+static void probed_nft(actor_t *me, proxy_t *self, bool ok) {
+    if (!ok) {
+        log_info(actor_address(me), "iptables backend: legacy; iptables-nft-save: %s",
+                 text_str(&self->child.errors));
+        return use_backend(me, self, "legacy");
+    }
+    keep_saved(self);
+    // Without tables there are no rules, and iptables-legacy-save would load its modules.
+    if (self->args->fake || !has_legacy_tables()) return choose_backend(me, self, "");
+    run(me, self, PHASE_PROBE_LEGACY, (const char *const[]){"iptables-legacy-save", NULL}, NULL);
+}
+
+static void probe(actor_t *me, proxy_t *self) {
+    run(me, self, PHASE_PROBE, (const char *const[]){"iptables-nft-save", NULL}, NULL);
+}
+
+// Rules that stayed there would go on sending clients to the endpoints of that time.
+static void clean_other_backend(actor_t *me, proxy_t *self) {
+    const char *program =
+        streq(self->backend, "nft") ? "iptables-legacy-restore" : "iptables-nft-restore";
+    run(me, self, PHASE_CLEAN, (const char *const[]){program, "--noflush", "--wait", "5", NULL},
+        &self->other_cleanup);
+    text_done(&self->other_cleanup);
+}
+
+// ---- rules that another program changes --------------------------------------------------------
+
+static void check_soon(actor_t *me, proxy_t *self) {
+    int64_t wait_ms = self->check_allowed_ms - actor_now_ms(me);
+    if (self->is_check_soon) return;
+    self->is_check_soon = true;
+    actor_timer(me, TAG_CHECK, wait_ms > CHECK_SOON_MS ? wait_ms : CHECK_SOON_MS);
+}
+
+static void check_later(actor_t *me, proxy_t *self) {
+    if (!self->is_check_soon) actor_timer(me, TAG_CHECK, self->args->check_interval_ms);
+}
+
+static void read_commits(actor_t *me, proxy_t *self) {
+    if (self->rules_fd >= 0) self->commits_seen += netlink_watch_read(self->rules_fd);
+    if (self->commits_seen > self->commits_own) check_soon(me, self);
+    if (self->phase != PHASE_RESTORE && self->phase != PHASE_CHANGE)
+        self->commits_seen = self->commits_own = 0;
+}
+
+static void begin_check(actor_t *me, proxy_t *self) {
+    self->is_check_due = false;
+    self->check_begun_ms = actor_now_ms(me);
+    run_save(me, self, PHASE_CHECK);
+}
+
+// The next settle writes all rules. Flows that began meanwhile are then judged, too.
+static void start_over(proxy_t *self, const saved_t *saved) {
+    keep_saved(self);
+    self->has_rules = !saved->missing_jumps;
+    self->applied = (chains_t){0};
+    self->applied_roads = (flow_roads_t){0};
+    self->rules_dirty = true;
+}
+
+// Without notifications the copy could be old, and bring back the ports of a deleted pod.
+static void keep_host_ports(proxy_t *self, const saved_t *saved) {
+    if (self->rules_fd < 0 || saved_is_nat_flushed(saved)) return;
+    text_reset(&self->host_ports);
+    host_ports_read(text_str(&self->child.output), &self->host_ports);
+}
+
+static void saved_arrived(actor_t *me, proxy_t *self) {
+    bool is_check = self->phase == PHASE_CHECK;
+    saved_t saved;
+    saved_read(actor_arena(me), text_str(&self->child.output), &saved);
+    self->phase = PHASE_IDLE;
+    check_later(me, self);
+    keep_host_ports(self, &saved);
+    if (!is_check) return start_over(self, &saved);
+    int64_t pause_ms = (actor_now_ms(me) - self->check_begun_ms) * CHECK_PAUSE_FACTOR;
+    self->check_allowed_ms =
+        actor_now_ms(me) + (pause_ms > CHECK_PAUSE_MS ? pause_ms : CHECK_PAUSE_MS);
+    if (saved_is_intact(&saved, &self->applied)) return;
+    log_warn(actor_address(me), "another program has changed the rules: writing them again");
+    start_over(self, &saved);
 }
 
 // ---- health checks -----------------------------------------------------------------------------
@@ -205,6 +362,32 @@ static const char *own_ip(const proxy_t *self) {
     return "";
 }
 
+static const Core__Service *api_service(const proxy_t *self) {
+    const record_t *record = informer_get(self->services, "default", "kubernetes");
+    return record ? RECORD_AS(Core__Service, record) : NULL;
+}
+
+static const char *pod_range(const proxy_t *self) {
+    return cluster_pod_range(self->args->cluster_cidr, api_service(self));
+}
+
+static const char *service_range(const proxy_t *self) {
+    return cluster_service_range(self->args->service_cidr, api_service(self));
+}
+
+// Returns all that the rules depend on, besides services and their endpoints.
+static const char *surroundings(const proxy_t *self, arena_t *arena) {
+    return arena_printf(arena, "%s %s %s %s %d", own_ip(self), or_empty(self->dns_ip),
+                        pod_range(self), service_range(self), self->hides_network);
+}
+
+static uint16_t api_port_here(const proxy_t *self, const proxy_view_t *view) {
+    const proxy_port_t *api = proxy_api_port(view);
+    for (size_t i = 0; api && i < api->endpoints_len; i++)
+        if (streq(api->endpoints[i].ip, own_ip(self))) return api->endpoints[i].port;
+    return 0;
+}
+
 static void build(actor_t *me, proxy_t *self) {
     arena_t *arena = actor_arena(me);
     records_t services = informer_all(self->services), slices = informer_all(self->slices);
@@ -215,12 +398,13 @@ static void build(actor_t *me, proxy_t *self) {
         all_services[i] = RECORD_AS(Core__Service, services.at[i]);
     for (size_t i = 0; i < slices.len; i++)
         all_slices[i] = RECORD_AS(Discovery__EndpointSlice, slices.at[i]);
-    free(self->node_ip);
-    self->node_ip = str_dup(own_ip(self));
+    free(self->made_with);
+    self->made_with = str_dup(surroundings(self, arena));
     proxy_objects_t objects = {.node = self->node,
-                               .node_ip = self->node_ip,
-                               .cluster_cidr = self->args->cluster_cidr,
-                               .service_cidr = self->args->service_cidr,
+                               .node_ip = own_ip(self),
+                               .cluster_cidr = pod_range(self),
+                               .service_cidr = self->hides_network ? "" : service_range(self),
+                               .dns_ip = self->dns_ip,
                                .services = all_services,
                                .services_len = services.len,
                                .slices = all_slices,
@@ -232,6 +416,7 @@ static void build(actor_t *me, proxy_t *self) {
     proxy_rules(&view, &self->next_arena, &self->next, &left_out);
     flow_roads(&view, &self->next_arena, &self->next_roads);
     keep_checks(self, &view);
+    self->api_port = api_port_here(self, &view);
     self->next_revision = informer_revision(self->slices);
     self->rules_dirty = false;
     actor_gauge(me, "proxy_chains", (int64_t)self->next.len);
@@ -250,6 +435,7 @@ static void restore_all(actor_t *me, proxy_t *self) {
     saved_stale(&saved, &self->next, arena, &stale);
     chains_print(&self->next, &stale, saved.missing_jumps,
                  streq(self->backend, "nft") ? NFT_TRANSACTION_MAX : 0, &input);
+    host_ports_restore(text_str(&self->host_ports), text_str(&self->saved), &input);
     run_restore(me, self, PHASE_RESTORE, &input);
     text_done(&input);
 }
@@ -298,7 +484,10 @@ static void sweep_flows(actor_t *me, proxy_t *self) {
 static bool stale_flow(void *arg, const flow_t *flow) { return flow_is_stale(arg, flow); }
 
 static void on_flows(actor_t *me, proxy_t *self) {
-    if (conntrack_read(self->conntrack, stale_flow, &self->applied_roads)) return;
+    flow_roads_t roads = self->applied_roads;
+    roads.own_ips = self->own_ips.at;
+    roads.own_ips_len = self->own_ips.len;
+    if (conntrack_read(self->conntrack, stale_flow, &roads)) return;
     self->sweeping = false;
     actor_gauge(me, "proxy_flows_deleted", (int64_t)conntrack_deleted(self->conntrack));
 }
@@ -319,51 +508,59 @@ static void restored(actor_t *me, proxy_t *self) {
     self->retry_ms = RETRY_FIRST_MS;
     actor_set_ready(me, true);
     tell_synced(me, self);
-    actor_timer(me, TAG_CHECK, self->args->check_interval_ms);
-}
-
-static void keep_saved(proxy_t *self) {
-    text_reset(&self->saved);
-    text_addn(&self->saved, text_str(&self->child.output), self->child.output.len);
+    self->failures = 0;
+    self->has_rules = true;
+    self->rules_problem = NULL;
+    read_commits(me, self);
+    if (self->other_cleanup.len) clean_other_backend(me, self);
 }
 
 static void child_ended(actor_t *me, proxy_t *self) {
     bool ok = self->child.exit_code == 0 && !self->child.timed_out && !self->child.output_cut;
     switch (self->phase) {
-    case PHASE_PROBE:
-        if (!ok)
-            log_info(actor_address(me), "iptables-nft-save: %s", text_str(&self->child.errors));
-        choose_backend(me, self);
-        run_save(me, self, PHASE_SAVE);
+    case PHASE_PROBE: probed_nft(me, self, ok); break;
+    case PHASE_PROBE_LEGACY:
+        choose_backend(me, self, ok ? text_str(&self->child.output) : "");
         break;
-    case PHASE_SAVE:
+    case PHASE_SAVE: // settle goes on once the informers have seen everything
+    case PHASE_CHECK:
         if (!ok) return fail(me, self, "iptables-save");
-        keep_saved(self);
-        self->rules_dirty = true;
-        self->applied = (chains_t){0};
-        self->phase = PHASE_IDLE; // settle goes on once the informers have seen everything
+        saved_arrived(me, self);
         break;
     case PHASE_RESTORE:
     case PHASE_CHANGE:
         if (!ok) return fail(me, self, "iptables-restore");
         restored(me, self);
         break;
-    case PHASE_CHECK: {
-        saved_t saved;
-        if (!ok) return fail(me, self, "iptables-save");
-        saved_read(actor_arena(me), text_str(&self->child.output), &saved);
+    case PHASE_CLEAN:
+        if (!ok)
+            log_warn(actor_address(me), "old rules stay in the other iptables backend: %s",
+                     text_str(&self->child.errors));
         self->phase = PHASE_IDLE;
-        actor_timer(me, TAG_CHECK, self->args->check_interval_ms);
-        if (saved_is_intact(&saved, &self->applied)) break;
-        log_warn(actor_address(me), "rules were removed behind our back: writing them anew");
-        keep_saved(self);
-        self->applied = (chains_t){0};
-        self->rules_dirty = true;
         break;
-    }
     case PHASE_IDLE:
     case PHASE_FAILED: assert(false); // no child runs then
     }
+}
+
+// ---- addresses and routes of the machine -------------------------------------------------------
+
+static void host_changed(actor_t *me, proxy_t *self) {
+    int64_t wait_ms = self->host_read_ms + HOST_PAUSE_MS - actor_now_ms(me);
+    (void)netlink_watch_read(self->routes_fd);
+    if (!self->is_host_due) actor_timer(me, TAG_HOST, wait_ms > HOST_MS ? wait_ms : HOST_MS);
+    self->is_host_due = true;
+}
+
+static void read_addresses(actor_t *me, proxy_t *self) {
+    size_t len;
+    if (self->addresses_fd >= 0) (void)netlink_watch_read(self->addresses_fd);
+    const uint32_t *ips = netlink_own_addresses(actor_arena(me), &len);
+    if (!ips) return;
+    vec_reset(&self->own_ips);
+    for (size_t i = 0; i < len; i++) vec_push(&self->own_ips, ips[i]);
+    free(self->dns_ip);
+    self->dns_ip = str_dup(netlink_local_of(actor_arena(me), DNS_ADDRESS_LABEL));
 }
 
 static void on_fd(actor_t *me, int fd, uint32_t events) {
@@ -372,6 +569,12 @@ static void on_fd(actor_t *me, int fd, uint32_t events) {
         on_flows(me, self);
     else if (self->health && fd == health_fd(self->health))
         serve_checks(me, self);
+    else if (fd == self->routes_fd)
+        host_changed(me, self);
+    else if (fd == self->addresses_fd)
+        read_addresses(me, self);
+    else if (fd == self->rules_fd)
+        read_commits(me, self);
     else if (child_ready(&self->child, me, fd) == CHILD_DONE)
         child_ended(me, self);
 }
@@ -381,51 +584,89 @@ static void on_timer(actor_t *me, uint64_t tag) {
     if (informers_timer(&self->informers, me, tag)) return;
     if (child_timer(&self->child, me, tag) != CHILD_NOT_MINE) return;
     if (tag == TAG_FAKE) return child_ended(me, self);
-    if (tag == TAG_RETRY && self->phase == PHASE_FAILED) run_save(me, self, PHASE_SAVE);
-    if (tag == TAG_CHECK && self->phase == PHASE_IDLE) run_save(me, self, PHASE_CHECK);
+    if (tag == TAG_RETRY && self->phase == PHASE_FAILED)
+        self->backend ? run_save(me, self, PHASE_SAVE) : probe(me, self);
+    if (tag == TAG_CHECK) self->is_check_due = true, self->is_check_soon = false;
     if (tag == TAG_ROUTES) self->routes_dirty = true;
+    if (tag == TAG_HOST) {
+        self->is_host_due = false;
+        self->routes_dirty = true;
+        self->host_read_ms = actor_now_ms(me);
+    }
     if (tag == TAG_HEALTH) serve_checks(me, self);
     if (tag == TAG_FLOWS) sweep_flows(me, self);
 }
 
 // ---- settle ------------------------------------------------------------------------------------
 
-// Makes the kernel's routes what the nodes ask for. On an error: `why` is the last one.
-static err_t sync_routes(const proxy_t *self, arena_t *arena, why_t *why) {
-    route_t *present;
-    size_t present_len;
+static err_t read_routes(const proxy_t *self, arena_t *arena, routes_view_t *ret_view, why_t *why) {
+    route_t *present, *others;
+    size_t present_len, others_len;
     err_t err = netlink_routes(self->netlink, arena, &present, &present_len, why);
+    if (!err) err = netlink_other_routes(self->netlink, arena, &others, &others_len, why);
     if (err) return err;
     records_t records = informer_all(self->nodes);
     const Core__Node **nodes = ARENA_ARRAY(arena, const Core__Node *, records.len);
     for (size_t i = 0; i < records.len; i++) nodes[i] = RECORD_AS(Core__Node, records.at[i]);
-    routes_view_t view = {.node = self->node,
-                          .node_ip = own_ip(self),
-                          .node_device = netlink_device_of(arena, own_ip(self)),
-                          .service_cidr = self->args->service_cidr,
-                          .nodes = nodes,
-                          .nodes_len = records.len,
-                          .present = present,
-                          .present_len = present_len};
+    *ret_view = (routes_view_t){.node = self->node,
+                                .node_ip = own_ip(self),
+                                .node_device = netlink_device_of(arena, own_ip(self)),
+                                .service_cidr = service_range(self),
+                                .nodes = nodes,
+                                .nodes_len = records.len,
+                                .present = present,
+                                .present_len = present_len,
+                                .others = others,
+                                .others_len = others_len};
+    return ERR_OK;
+}
+
+// Makes the kernel's routes what the nodes ask for. On an error: `why` is the last one. A node in
+// another segment is a finding and no error: only a change of the routes can help.
+static err_t sync_routes(proxy_t *self, arena_t *arena, host_findings_t *findings, why_t *why) {
+    routes_view_t view;
     routes_plan_t plan;
+    err_t err = read_routes(self, arena, &view, why);
+    if (err) return err;
+    self->hides_network = routes_would_hide_network(&view, view.service_cidr);
+    if (self->args->no_routes) return ERR_OK;
     routes_plan(&view, arena, &plan);
     for (size_t i = 0; i < plan.remove_len; i++) {
         err_t one = netlink_delete_route(self->netlink, &plan.remove[i], why);
         if (one) err = one;
     }
+    route_t *refused = ARENA_ARRAY(arena, route_t, plan.add_len + 1);
+    size_t refused_len = 0;
     for (size_t i = 0; i < plan.add_len; i++) {
-        err_t one = netlink_add_route(self->netlink, &plan.add[i], why);
-        if (one) err = one;
+        why_t why_not;
+        err_t one = netlink_add_route(self->netlink, &plan.add[i], &why_not);
+        if (one && routes_is_in_other_segment(&view, &plan.add[i]))
+            refused[refused_len++] = plan.add[i];
+        else if (one)
+            err = why_set(why, one, "%s", why_not.text);
     }
+    routes_report_segments(&view, refused, refused_len, pod_range(self),
+                           &self->routes_problem_arena, findings);
     return err;
 }
 
-// A failure is repeated with back-off; without one, routes that somebody else removed are back
-// after the check interval.
+// A failure is repeated with back-off. Routes that another program removes are noticed at once, and
+// at the latest after the check interval.
 static void settle_routes(actor_t *me, proxy_t *self) {
+    arena_t *kept = &self->routes_problem_arena;
+    host_findings_t findings = {0};
     why_t why;
     self->routes_dirty = false;
-    if (!sync_routes(self, actor_arena(me), &why)) {
+    arena_clear(kept);
+    err_t err = sync_routes(self, actor_arena(me), &findings, &why);
+    self->routes_failures = err ? self->routes_failures + 1 : 0;
+    if (self->routes_failures >= FAILURES_REPORTED)
+        host_findings_add(
+            &findings,
+            (host_finding_t){"PodsUnreachable", HOST_WARNING, arena_strdup(kept, why.text),
+                             "compare `ip route` with `troupectl get nodes -o wide`"});
+    self->routes_problem = findings.len ? arena_dup(kept, findings.at, sizeof *findings.at) : NULL;
+    if (!err) {
         self->routes_retry_ms = RETRY_FIRST_MS;
         return actor_timer(me, TAG_ROUTES, self->args->check_interval_ms);
     }
@@ -437,11 +678,15 @@ static void settle_routes(actor_t *me, proxy_t *self) {
 
 static void settle(actor_t *me) {
     proxy_t *self = actor_state(me);
-    if (self->routes_dirty && self->netlink && informer_is_synced(self->nodes))
+    if (self->routes_dirty && self->netlink && informer_is_synced(self->nodes) &&
+        informer_is_synced(self->services))
         settle_routes(me, self);
-    if (self->node_ip && !streq(self->node_ip, own_ip(self))) self->rules_dirty = true;
+    if (self->made_with && !streq(self->made_with, surroundings(self, actor_arena(me))))
+        self->rules_dirty = true;
     bool synced = informer_is_synced(self->services) && informer_is_synced(self->slices);
-    if (!synced || !self->rules_dirty || self->phase != PHASE_IDLE) return;
+    if (self->phase != PHASE_IDLE) return;
+    if (self->is_check_due && self->applied.len) return begin_check(me, self);
+    if (!synced || !self->rules_dirty) return;
     if (self->applied.len == 0) {
         restore_all(me, self);
         return;
@@ -462,9 +707,21 @@ static void settle(actor_t *me) {
 
 static void on_check(actor_t *me, const message_t *msg, const void *body) {
     const proxy_t *self = actor_state(me);
-    Node__NetworkCheckReply reply = {.base.descriptor = &node__network_check_reply__descriptor,
-                                     .pod_range = self->args->cluster_cidr,
-                                     .service_range = self->args->service_cidr};
+    const Node__NetworkCheck *request = body;
+    bool knows_ranges = informer_is_synced(self->services);
+    const host_finding_t *const problems[] = {self->rules_problem, self->routes_problem};
+    arena_t *arena = actor_arena(me);
+    Node__NetworkCheckReply reply = {
+        .base.descriptor = &node__network_check_reply__descriptor,
+        .findings =
+            ARENA_ARRAY(arena, Node__HostFinding *, request->n_findings + LENGTH_OF(problems)),
+        .pod_range = knows_ranges ? pod_range(self) : "",
+        .service_range = knows_ranges ? service_range(self) : "",
+        .api_port = informer_len(self->nodes) > 1 ? self->api_port : 0};
+    for (size_t i = 0; i < request->n_findings; i++)
+        reply.findings[reply.n_findings++] = request->findings[i];
+    for (size_t i = 0; i < LENGTH_OF(problems); i++)
+        if (problems[i]) reply.findings[reply.n_findings++] = host_finding_pack(arena, problems[i]);
     actor_reply(me, msg, &reply.base);
 }
 
@@ -487,7 +744,7 @@ static informer_t *follow(proxy_t *self, const char *group, const char *name, ui
 }
 
 static err_t open_kernel(actor_t *me, proxy_t *self, why_t *why) {
-    err_t err = self->args->no_routes ? ERR_OK : netlink_new(&self->netlink, why);
+    err_t err = netlink_new(&self->netlink, why);
     if (!err) err = health_new(&self->health, why);
     if (err) return err;
     actor_watch_fd(me, health_fd(self->health), EPOLLIN);
@@ -497,16 +754,21 @@ static err_t open_kernel(actor_t *me, proxy_t *self, why_t *why) {
     else
         actor_watch_fd(me, conntrack_fd(self->conntrack), EPOLLIN);
     set_kernel_switches(me);
+    self->routes_fd = open_watch(me, NETLINK_WATCH_ROUTES);
+    self->addresses_fd = open_watch(me, NETLINK_WATCH_ADDRESSES);
+    read_addresses(me, self);
     return ERR_OK;
 }
 
 static err_t start(actor_t *me, const void *args, why_t *why) {
     proxy_t *self = actor_state(me);
     self->args = args;
+    self->routes_fd = self->addresses_fd = self->rules_fd = -1;
+    self->routes_dirty = true;
     self->node = is_empty(self->args->node) ? actor_name(me) : self->args->node;
     self->retry_ms = self->routes_retry_ms = RETRY_FIRST_MS;
     child_init(&self->child, TAG_CHILD);
-    self->services = follow(self, "", "Service", TAG_SERVICES, rules_changed);
+    self->services = follow(self, "", "Service", TAG_SERVICES, service_changed);
     self->slices = follow(self, "discovery.k8s.io", "EndpointSlice", TAG_SLICES, rules_changed);
     self->nodes = follow(self, "", "Node", TAG_NODES, routes_changed);
     self->netlink = self->args->fake_routes;
@@ -515,13 +777,17 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     informers_start(&self->informers, me);
     const char *wish = self->args->backend;
     if (streq(wish, "legacy") || streq(wish, "nft")) {
-        self->backend = wish;
-        run_save(me, self, PHASE_SAVE);
+        use_backend(me, self, wish);
     } else if (streq(wish, "auto")) {
-        run(me, self, PHASE_PROBE, (const char *const[]){"iptables-nft-save", NULL}, NULL);
+        probe(me, self);
     } else
         return why_set(why, ERR_USAGE, "proxy: backend \"%s\": want auto, legacy or nft", wish);
     return ERR_OK;
+}
+
+static void close_watch(actor_t *me, int *fd) {
+    if (*fd >= 0) actor_unwatch_fd(me, *fd);
+    close_fdp(fd);
 }
 
 static void stop(actor_t *me) {
@@ -531,7 +797,16 @@ static void stop(actor_t *me) {
     if (!self->args->fake) netlink_destroy(&self->netlink);
     if (self->health) actor_unwatch_fd(me, health_fd(self->health));
     health_destroy(&self->health);
-    free(self->node_ip);
+    free(self->made_with);
+    free(self->dns_ip);
+    vec_done(&self->own_ips);
+    close_watch(me, &self->routes_fd);
+    close_watch(me, &self->addresses_fd);
+    close_watch(me, &self->rules_fd);
+    text_done(&self->other_cleanup);
+    text_done(&self->host_ports);
+    arena_done(&self->rules_problem_arena);
+    arena_done(&self->routes_problem_arena);
     if (self->conntrack) actor_unwatch_fd(me, conntrack_fd(self->conntrack));
     conntrack_destroy(&self->conntrack);
     text_done(&self->saved);

@@ -5,7 +5,8 @@
 //     start ─► probe the backend ─► save (what is there) ─► restore all ─► idle ⇄ restore a change
 //                                     ▲──────────── failed, or not intact at a check ─────┘
 //
-// Asks apiserver: Watch. Tells apiserver: EndpointsSynced after each restore.
+// Asks apiserver: Watch. Tells apiserver: EndpointsSynced after each restore. Answers the kubelet's
+// NetworkCheck with what it cannot repair.
 #pragma once
 #include "actors/proxy/tables_fake.h"
 #include "runtime/actor/kit.h"

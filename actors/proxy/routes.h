@@ -2,7 +2,7 @@
 // nowhere any more. Pure.
 #pragma once
 #include "k8s/core_v1.pb-c.h"
-#include "runtime/io/netlink.h"
+#include "runtime/io/host_check.h"
 
 typedef struct {
     const char *node;               // this one
@@ -13,6 +13,8 @@ typedef struct {
     size_t nodes_len;
     const route_t *present; // ours, as the kernel has them
     size_t present_len;
+    const route_t *others; // the machine's other routes
+    size_t others_len;
 } routes_view_t;
 typedef struct {
     route_t *add;
@@ -25,4 +27,13 @@ typedef struct {
 // leads to the node's own device (over lo, or from pods over their bridge, the rejection of an
 // address that no service has is not delivered); what no rule rewrote is rejected before it leaves.
 void routes_plan(const routes_view_t *view, arena_t *arena, routes_plan_t *ret_plan);
+// Returns true if a route to `range` would cut the node off from its own network. None is planned.
+bool routes_would_hide_network(const routes_view_t *view, const char *range);
+// Returns true if the gateway of a planned route is not in a network of this machine. That explains
+// why the kernel has refused it.
+bool routes_is_in_other_segment(const routes_view_t *view, const route_t *route);
+// Adds one finding for the refused routes of that kind, unless the administrator has added routes
+// for these ranges. `pod_range` is the cluster's.
+void routes_report_segments(const routes_view_t *view, const route_t *refused, size_t refused_len,
+                            const char *pod_range, arena_t *arena, host_findings_t *findings);
 void routes_plan_print(const routes_plan_t *plan, FILE *out);

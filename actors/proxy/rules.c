@@ -1,6 +1,7 @@
 #include "actors/proxy/rules.h"
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"
+#include "runtime/io/node_dns.h"
 #include <gnutls/crypto.h>
 
 enum { HASH_CHARS = 16, SHA256_BYTES = 32 };
@@ -254,7 +255,7 @@ static void add_entrances(build_t *b, const proxy_port_t *p, const names_t *n,
 }
 
 // Its only endpoint is its own address, which each node has and answers by itself: the cluster's
-// DNS server. It is not translated, and nothing may reject it.
+// DNS server. It gets no chains, and nothing may reject it.
 static bool is_answered_by_nodes(const proxy_port_t *p) {
     return p->endpoints_len == 1 && streq(p->endpoints[0].ip, p->cluster_ip);
 }
@@ -333,9 +334,39 @@ static void add_fixed_chains(build_t *b) {
     add_chain(b, TABLE_FILTER, "KUBE-FIREWALL", &firewall);
 }
 
-// A host's own firewall must not keep load balancers from asking, nor pods their DNS server.
+const proxy_port_t *proxy_api_port(const proxy_view_t *view) {
+    for (size_t i = 0; i < view->ports_len; i++)
+        if (streq(view->ports[i].service, "kubernetes") && streq(view->ports[i].ns, "default"))
+            return &view->ports[i];
+    return NULL;
+}
+
+static void add_node_dns(build_t *b, text_t *open_ports) {
+    static const char *const protocols[] = {"tcp", "udp"};
+    const char *ip = b->view->dns_ip;
+    for (size_t i = 0; !is_empty(ip) && i < LENGTH_OF(protocols); i++) {
+        const char *match = arena_printf(
+            b->arena, "-d %s/32 -p %s -m comment --comment \"the node's DNS server\" -m %s --dport",
+            ip, protocols[i], protocols[i]);
+        text_addf(&b->services, "-A KUBE-SERVICES %s %d -j DNAT --to-destination %s:%d\n", match,
+                  NODE_DNS_ASKED_PORT, ip, NODE_DNS_PORT);
+        text_addf(&b->reject_services, "-A KUBE-SERVICES %s %d -j RETURN\n", match, NODE_DNS_PORT);
+        text_addf(open_ports, "-A KUBE-NODEPORTS %s %d -j ACCEPT\n", match, NODE_DNS_PORT);
+    }
+}
+
+// A host's own firewall must not keep load balancers from asking, nor pods from their DNS server
+// and the API. Other services with endpoints on the node stay behind it: any user may write
+// endpoints.
 static void add_open_ports(build_t *b) {
     text_t *rules = start_chain(b);
+    const proxy_port_t *api = proxy_api_port(b->view);
+    add_node_dns(b, rules);
+    if (api && b->view->cluster_cidr[0])
+        text_addf(rules,
+                  "-A KUBE-NODEPORTS -s %s -p tcp -m comment --comment \"pods reach the API\" -m "
+                  "conntrack --ctstate DNAT --ctorigdst %s --ctorigdstport %u -j ACCEPT\n",
+                  b->view->cluster_cidr, api->cluster_ip, api->port);
     for (size_t i = 0; i < b->view->checks_len; i++) {
         const health_check_t *check = &b->view->checks[i];
         text_addf(rules,
@@ -345,7 +376,7 @@ static void add_open_ports(build_t *b) {
     }
     for (size_t i = 0; i < b->view->ports_len; i++) {
         const proxy_port_t *p = &b->view->ports[i];
-        if (is_answered_by_nodes(p))
+        if (is_answered_by_nodes(p) && !streq(p->cluster_ip, or_empty(b->view->dns_ip)))
             text_addf(rules,
                       "-A KUBE-NODEPORTS -d %s/32 -p %s -m comment --comment \"%s/%s:%s\" -m %s "
                       "--dport %u -j ACCEPT\n",

@@ -57,7 +57,11 @@ typedef struct {
     size_t ports_len;
     const health_check_t *checks; // sorted by port
     size_t checks_len;
+    const char *dns_ip; // where the node's DNS server listens (node_dns.h); NULL or "": nowhere
 } proxy_view_t;
+
+// Returns the port of Service default/kubernetes, or NULL.
+const proxy_port_t *proxy_api_port(const proxy_view_t *view);
 
 typedef enum { TABLE_NAT, TABLE_FILTER, TABLE_COUNT } table_t;
 extern const char *const table_names[TABLE_COUNT];

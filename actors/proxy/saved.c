@@ -44,6 +44,27 @@ static int chain_order(const void *va, const void *vb) {
     return strcmp(a->name, b->name);
 }
 
+static const chain_t *find_chain(const chains_t *chains, const chain_t *one) {
+    return chains->len ? bsearch(one, chains->at, chains->len, sizeof *chains->at, chain_order)
+                       : NULL;
+}
+
+static size_t *count_rules(arena_t *arena, const char *text, const chains_t *chains) {
+    size_t *counts = ARENA_ARRAY(arena, size_t, chains->len + 1), len;
+    lines_t lines = {text};
+    const char *line;
+    char name[64];
+    int table = TABLE_COUNT;
+    while (next_line(&lines, &line, &len)) {
+        if (line[0] == '*') table = table_of(line, len);
+        if (table == TABLE_COUNT || !has_prefix(line, "-A KUBE-")) continue;
+        snprintf(name, sizeof name, "%.*s", (int)strcspn(line + 3, " \n"), line + 3);
+        const chain_t *chain = find_chain(chains, &(chain_t){(table_t)table, name, ""});
+        if (chain) counts[chain - chains->at]++;
+    }
+    return counts;
+}
+
 void saved_read(arena_t *arena, const char *text, saved_t *ret_saved) {
     VEC(chain_t) chains = {0};
     uint32_t missing = proxy_jumps_len == 32 ? UINT32_MAX : (1u << proxy_jumps_len) - 1;
@@ -65,14 +86,9 @@ void saved_read(arena_t *arena, const char *text, saved_t *ret_saved) {
                 missing &= ~(1u << i);
     }
     if (chains.len) qsort(chains.at, chains.len, sizeof *chains.at, chain_order);
-    *ret_saved =
-        (saved_t){{arena_dup(arena, chains.at, chains.len * sizeof *chains.at), chains.len},
-                  missing};
+    chains_t found = {arena_dup(arena, chains.at, chains.len * sizeof *chains.at), chains.len};
+    *ret_saved = (saved_t){found, count_rules(arena, text, &found), missing};
     vec_done(&chains);
-}
-
-static bool has(const chains_t *chains, const chain_t *one) {
-    return chains->len && bsearch(one, chains->at, chains->len, sizeof *chains->at, chain_order);
 }
 
 void saved_stale(const saved_t *saved, const chains_t *wanted, arena_t *arena,
@@ -83,15 +99,44 @@ void saved_stale(const saved_t *saved, const chains_t *wanted, arena_t *arena,
     for (size_t i = 0; i < saved->chains.len; i++)
         for (size_t p = 0; p < LENGTH_OF(prefixes); p++)
             if (has_prefix(saved->chains.at[i].name, prefixes[p]) &&
-                !has(wanted, &saved->chains.at[i]))
+                !find_chain(wanted, &saved->chains.at[i]))
                 ret_stale->at[ret_stale->len++] = saved->chains.at[i];
 }
 
 bool saved_is_intact(const saved_t *saved, const chains_t *applied) {
     if (saved->missing_jumps) return false;
-    for (size_t i = 0; i < applied->len; i++)
-        if (!has(&saved->chains, &applied->at[i])) return false;
+    for (size_t i = 0; i < applied->len; i++) {
+        const chain_t *chain = find_chain(&saved->chains, &applied->at[i]);
+        size_t rules_len = 0;
+        for (const char *at = applied->at[i].rules; (at = strchr(at, '\n')); at++) rules_len++;
+        if (!chain || saved->rules_len[chain - saved->chains.at] != rules_len) return false;
+    }
     return true;
+}
+
+bool saved_is_nat_flushed(const saved_t *saved) {
+    for (size_t i = 0; i < proxy_jumps_len; i++)
+        if (proxy_jumps[i].table == TABLE_NAT && (saved->missing_jumps & 1u << i)) return true;
+    return false;
+}
+
+static int weight_of(const char *text) {
+    enum { HAS_OURS = 1, HAS_OTHERS = 2, DROPS = 4 };
+    lines_t lines = {text};
+    const char *line;
+    size_t len;
+    int weight = 0;
+    while (next_line(&lines, &line, &len)) {
+        if (has_prefix(line, ":INPUT DROP ") || has_prefix(line, ":FORWARD DROP ")) weight |= DROPS;
+        if (has_prefix(line, "-A "))
+            weight |= memmem(line, len, " KUBE-", strlen(" KUBE-")) ? HAS_OURS : HAS_OTHERS;
+    }
+    return weight;
+}
+
+bool saved_prefers_legacy(const char *nft, const char *legacy, bool is_default_legacy) {
+    int difference = weight_of(legacy) - weight_of(nft);
+    return difference ? difference > 0 : is_default_legacy;
 }
 
 void saved_cleanup(arena_t *arena, const char *text, text_t *out) {

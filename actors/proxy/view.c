@@ -251,7 +251,8 @@ void proxy_view(const proxy_objects_t *o, arena_t *arena, proxy_view_t *ret_view
                                .ports = arena_dup(arena, ports.at, ports.len * sizeof *ports.at),
                                .ports_len = ports.len,
                                .checks = checks,
-                               .checks_len = checks_len};
+                               .checks_len = checks_len,
+                               .dns_ip = o->dns_ip};
     vec_done(&ports);
     size_t at = 0;
     void *group;

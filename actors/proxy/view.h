@@ -12,6 +12,7 @@ typedef struct {
     size_t services_len;
     const Discovery__EndpointSlice *const *slices; // any order
     size_t slices_len;
+    const char *dns_ip; // as in proxy_view_t
 } proxy_objects_t;
 
 // An endpoint gets traffic when it is ready; when none of a port is, those that still serve while

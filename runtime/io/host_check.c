@@ -136,14 +136,9 @@ static void check_cgroups(const host_checking_t *c) {
 }
 
 // ---- ranges -------------------------------------------------------------------------------------
-static bool ranges_overlap(const cidr4_t *a, const cidr4_t *b) {
-    uint8_t bits = a->bits < b->bits ? a->bits : b->bits;
-    return !bits || (a->address ^ b->address) >> (32 - bits) == 0;
-}
-
 static bool route_overlaps(const route_t *route, const cidr4_t *range, cidr4_t *ret_dst) {
     return cidr4_parse(route->dst, ret_dst) && ret_dst->bits >= ROUTE_BITS_MIN &&
-           ranges_overlap(ret_dst, range);
+           cidr4_overlaps(ret_dst, range);
 }
 
 // A route to a single address is no network: tunnels of pod networks have such routes.
@@ -174,7 +169,7 @@ static bool is_free(const host_checking_t *c, const cidr4_t *candidate) {
     const char *const taken[] = {c->needs->pod_range, c->needs->service_range};
     cidr4_t other;
     for (size_t i = 0; i < LENGTH_OF(taken); i++)
-        if (cidr4_parse(or_empty(taken[i]), &other) && ranges_overlap(candidate, &other))
+        if (cidr4_parse(or_empty(taken[i]), &other) && cidr4_overlaps(candidate, &other))
             return false;
     for (size_t i = 0; i < c->facts->routes_len; i++)
         if (route_overlaps(&c->facts->routes[i], candidate, &other)) return false;
@@ -249,7 +244,18 @@ static void check_ranges(const host_checking_t *all) {
     check_range(&c, true);
 }
 
-// ---- resolver, disk, clock ----------------------------------------------------------------------
+// ---- address, resolver, disk, clock -------------------------------------------------------------
+static void check_address(const host_checking_t *c) {
+    if (!c->facts->lacks_node_ip) return;
+    report(c, "AddressMissing", HOST_WARNING,
+           arena_printf(c->arena,
+                        "no network device has the node's address %s: other nodes cannot reach "
+                        "its pods",
+                        c->needs->node_ip),
+           "give the machine this address again, or `sudo troupe down && sudo troupe up -d "
+           "--node-ip ADDRESS`");
+}
+
 static bool names_a_server(const char *resolv_conf) {
     for (const char *line = resolv_conf; line; line = strchr(line, '\n')) {
         line += strspn(line, " \t\r\n");
@@ -305,6 +311,7 @@ void host_check(const host_needs_t *needs, const host_facts_t *facts, arena_t *a
     check_cgroups(&c);
     check_ranges(&c);
     host_firewall_check(needs, facts, arena, findings);
+    check_address(&c);
     check_resolver(&c);
     check_disk(&c);
     check_clock(&c);

@@ -52,11 +52,12 @@ typedef struct {
     bool has_other_runtime; // containerd is not Troupe's: it may do without overlayfs
     const char *pod_range, *service_range; // of the cluster
     const char *node_range;                // this node's part of the pod range
-    const char *bridge;                    // the pods' bridge, whose route is no overlap
-    const char *data_dir;                  // need not exist yet
-    const char *resolv_conf;               // path
-    bool with_firewall;                    // reading it starts programs
-    const uint16_t *ports;                 // TCP ports that other machines must reach
+    const char *node_ip;
+    const char *bridge;      // the pods' bridge, whose route is no overlap
+    const char *data_dir;    // need not exist yet
+    const char *resolv_conf; // path
+    bool with_firewall;      // reading it starts programs
+    const uint16_t *ports;   // TCP ports that other machines must reach
     size_t ports_len;
 } host_needs_t;
 
@@ -108,6 +109,7 @@ typedef struct {
     const char *controllers; // of cgroups, separated by spaces
     const route_t *routes;   // of the main table, without Troupe's own
     size_t routes_len;
+    bool lacks_node_ip;       // no network device has that address
     const char *filter_rules; // output of `iptables-save -t filter`; NULL: not known
     const char *nft_tables;   // output of `nft list table` for each table that is not iptables'
     const char *resolv_conf;  // text; NULL: it cannot be read

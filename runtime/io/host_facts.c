@@ -2,6 +2,8 @@
 #include "runtime/base/clock.h"
 #include "runtime/io/host_check.h"
 #include "runtime/io/program.h"
+#include <arpa/inet.h>
+#include <errno.h>
 #include <fcntl.h>
 #include <linux/magic.h>
 #include <sys/stat.h>
@@ -87,6 +89,14 @@ static void read_routes(arena_t *arena, host_facts_t *facts) {
     netlink_destroy(&netlink);
 }
 
+// Binding is cheaper than listing the devices of all pods. Any other failure counts as success.
+static bool is_own_address(const char *ip) {
+    CLEANUP(close_fdp) int fd = socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+    struct sockaddr_in at = {.sin_family = AF_INET};
+    return fd < 0 || inet_pton(AF_INET, ip, &at.sin_addr) != 1 ||
+           bind(fd, (struct sockaddr *)&at, sizeof at) == 0 || errno != EADDRNOTAVAIL;
+}
+
 static const char *output_of(arena_t *arena, const char *const *argv) {
     text_t output = {.arena = arena};
     return program_run(argv, NULL, &output, NULL) == 0 ? text_str(&output) : NULL;
@@ -146,6 +156,7 @@ void host_facts_read(const host_needs_t *needs, arena_t *arena, host_facts_t *re
     }
     read_cgroups(arena, &facts);
     read_routes(arena, &facts);
+    facts.lacks_node_ip = !is_empty(needs->node_ip) && !is_own_address(needs->node_ip);
     if (needs->with_firewall && needs->ports_len) facts.filter_rules = read_filter_rules(arena);
     if (needs->with_firewall) facts.nft_tables = read_nft_tables(arena);
     if (!is_empty(needs->resolv_conf) && read_small(needs->resolv_conf, text))

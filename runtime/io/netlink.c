@@ -310,6 +310,21 @@ const char *netlink_local_of(arena_t *arena, const char *label) {
     return found;
 }
 
+const uint32_t *netlink_own_addresses(arena_t *arena, size_t *ret_len) {
+    struct ifaddrs *all;
+    size_t cap = 1;
+    *ret_len = 0;
+    if (getifaddrs(&all) != 0) return NULL;
+    for (struct ifaddrs *one = all; one; one = one->ifa_next) cap++;
+    uint32_t *found = ARENA_ARRAY(arena, uint32_t, cap);
+    for (struct ifaddrs *one = all; one; one = one->ifa_next)
+        if (one->ifa_addr && one->ifa_addr->sa_family == AF_INET)
+            found[(*ret_len)++] =
+                ntohl(((struct sockaddr_in *)(void *)one->ifa_addr)->sin_addr.s_addr);
+    freeifaddrs(all);
+    return found;
+}
+
 const char *netlink_device_of(arena_t *arena, const char *ip) {
     struct in_addr wanted;
     struct ifaddrs *all, *one;

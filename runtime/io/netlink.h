@@ -41,5 +41,7 @@ err_t netlink_delete_local(netlink_t *nl, const char *label, const char *ip, why
 // The first address with this label, "" when there is none. In the arena.
 const char *netlink_local_of(arena_t *arena, const char *label);
 
+// Returns all IPv4 addresses of this host, in host byte order. In the arena.
+const uint32_t *netlink_own_addresses(arena_t *arena, size_t *ret_len);
 // The device that has this address, "" when none has. In the arena.
 const char *netlink_device_of(arena_t *arena, const char *ip);
