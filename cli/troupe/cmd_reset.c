@@ -3,6 +3,7 @@
 // crash. In the order in which things hold each other: processes, mounts, cgroups, network.
 #include "actors/dns/dns_actor.h"
 #include "actors/kubelet/kubelet.h"
+#include "actors/proxy/host_ports.h"
 #include "actors/proxy/saved.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/data_remove.h"
@@ -13,19 +14,16 @@
 #include "cli/troupe/vars.h"
 #include "runtime/base/vec.h"
 #include "runtime/io/netlink.h"
+#include "runtime/io/program.h"
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <ftw.h>
 #include <signal.h>
-#include <spawn.h>
-#include <sys/mman.h>
 #include <sys/mount.h>
-#include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
 
-extern char **environ;
 enum { TRIES = 500, TRY_AGAIN_MS = 20, OUTPUT_MAX_BYTES = 64 << 20 };
 
 typedef struct {
@@ -194,32 +192,6 @@ static size_t unmount_all(const reset_t *r, size_t *ret_failed) {
 
 // ---- network -----------------------------------------------------------------------------------
 
-// Runs a program with memory files for its input and output; its exit code, -1 when it did not run.
-static int run_program(const char *const *argv, const text_t *input, text_t *output) {
-    int in CLEANUP(close_fdp) = memfd_create("in", MFD_CLOEXEC);
-    int out CLEANUP(close_fdp) = memfd_create("out", MFD_CLOEXEC);
-    if (in < 0 || out < 0 ||
-        (input && write(in, text_str(input), input->len) != (ssize_t)input->len))
-        return -1;
-    lseek(in, 0, SEEK_SET);
-    posix_spawn_file_actions_t actions;
-    posix_spawn_file_actions_init(&actions);
-    posix_spawn_file_actions_adddup2(&actions, in, STDIN_FILENO);
-    posix_spawn_file_actions_adddup2(&actions, out, STDOUT_FILENO);
-    pid_t pid;
-    int status = -1,
-        code = posix_spawnp(&pid, argv[0], &actions, NULL, (char *const *)(void *)argv, environ);
-    posix_spawn_file_actions_destroy(&actions);
-    if (code) return -1;
-    while (waitpid(pid, &status, 0) < 0 && errno == EINTR) continue;
-    lseek(out, 0, SEEK_SET);
-    char buf[8192];
-    ssize_t got;
-    while (output && output->len < OUTPUT_MAX_BYTES && (got = read(out, buf, sizeof buf)) > 0)
-        text_addn(output, buf, (size_t)got);
-    return WIFEXITED(status) ? WEXITSTATUS(status) : -1;
-}
-
 static bool has_legacy_tables(void) {
     text_t names = TEXT_HEAP;
     bool any = read_small("/proc/self/net/ip_tables_names", &names) && names.len > 0;
@@ -228,14 +200,16 @@ static bool has_legacy_tables(void) {
 }
 
 static bool clean_iptables(arena_t *arena, const char *backend) {
-    text_t saved = TEXT_HEAP, input = TEXT_HEAP;
+    text_t saved = TEXT_HEAP, input = TEXT_HEAP, errors = {.arena = arena};
     const char *const save[] = {arena_printf(arena, "iptables-%s-save", backend), NULL};
     const char *const restore[] = {arena_printf(arena, "iptables-%s-restore", backend), "--noflush",
                                    "--wait", "5", NULL};
     bool ok = true;
-    if (run_program(save, NULL, &saved) == 0) {
+    if (program_run(save, NULL, &saved, NULL) == 0) {
         saved_cleanup(arena, text_str(&saved), &input);
-        if (input.len) ok = run_program(restore, &input, NULL) == 0;
+        host_ports_cleanup(text_str(&saved), &input);
+        if (input.len) ok = program_run(restore, &input, NULL, &errors) == 0;
+        fputs(text_str(&errors), stderr);
     }
     text_done(&saved);
     text_done(&input);
