@@ -4,9 +4,12 @@
 if(DEFINED ENV{COMMIT})
     string(REGEX MATCH "^[0-9a-f]+" commit "$ENV{COMMIT}")
 elseif(EXISTS ${SOURCE}/.git)
-    # Under sudo the folder belongs to another user, whose repository git reads only when told to.
-    execute_process(COMMAND git -c safe.directory=${SOURCE} -C ${SOURCE} describe --always --abbrev=8 --exclude=* --dirty=.dirty
-        OUTPUT_VARIABLE commit OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
+    set(git git --no-optional-locks -C ${SOURCE}) # under sudo, git must not write the user's index
+    execute_process(COMMAND ${git} rev-parse --short=8 HEAD OUTPUT_VARIABLE commit OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
+    execute_process(COMMAND ${git} status --porcelain --untracked-files=no OUTPUT_VARIABLE changes ERROR_QUIET)
+    if(commit AND changes)
+        string(APPEND commit .dirty)
+    endif()
 endif()
 if(commit)
     string(APPEND VERSION ".g${commit}")
