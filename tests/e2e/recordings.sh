@@ -1,23 +1,17 @@
 # shellcheck shell=bash
 # recordings - a server on loopback for the programs that compare an API server with a recorded one.
-# Sourced by tests that TROUPE_TEST_RECORDINGS gives such a program.
+# Sourced by tests. The programs and the recordings are in tests/recorded.
 #
-#   recordings_need PROGRAM     or the test is skipped
 #   recordings_serve [ACTOR…]   store, API server and gateway, and actors as a topology writes them
 #   compare PROGRAM [FLAGS…]    runs it against the server, all steps shown
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
-recordings=${TROUPE_TEST_RECORDINGS:-}
+recordings=$here/tests/recorded
 work='' server=''
 
-recordings_need() { # PROGRAM
-    [ -x "$recordings/$1" ] && return
-    echo "ok 1 - recorded answers # SKIP TROUPE_TEST_RECORDINGS names no folder with recordings"
-    echo 1..1
-    exit 0
-}
-
 recordings_finish() {
+    local code=$? kept; kept=${LOG_DIR:-$here/build/log/labs/$(basename "$0" .sh)}
     [ -z "$server" ] || { kill "$server"; wait "$server"; } 2> /dev/null
+    [ "$code" = 0 ] || { mkdir -p "$kept" && cp "$work"/{log,out} "$kept" && echo "# the logs are in $kept"; }
     rm -rf "$work"
 }
 

@@ -1,12 +1,10 @@
 #!/usr/bin/env bash
 # Replays recorded requests of Kubernetes clients and compares the answers with those of a real API
-# server, the OpenAPI documents too. TROUPE_TEST_RECORDINGS names a folder with the programs `replay`
-# and `openapi`, and their cases and facts.
+# server, the OpenAPI documents too. tests/recorded/README.md describes the recordings.
 #
 # It fails if a step differs that is not in tests/data/replay_differences.
 # The server has no controllers, scheduler and kubelets, since they would change the objects.
 . "$(dirname "$0")/recordings.sh"
-recordings_need replay
 list=$here/tests/data/replay_differences
 recordings_serve
 
@@ -21,10 +19,6 @@ replay "$work/out" > "$work/differ"
 steps=$(sed -nE 's/^steps: [0-9]+ of ([0-9]+) passed$/\1/p' "$work/out")
 grep -vE '^(#|$)' "$list" | sort > "$work/known"
 sort "$work/differ" | awk -F '\t' 'NR == FNR { known[$0] = 1; next } !($1 in known)' "$work/known" - > "$work/new"
-# A busy machine may answer a step too late: only what differs twice counts.
-while read -r case; do replay "$work/again" --only "$case"; done < <(cut -d ' ' -f 1 "$work/new" | sort -u) > "$work/twice"
-awk -F '\t' 'NR == FNR { twice[$1] = 1; next } $1 in twice' "$work/twice" "$work/new" > "$work/still"
-mv "$work/still" "$work/new"
 what="$((${steps:-0} - $(wc -l < "$work/known"))) of ${steps:-0} recorded answers agree"
 if [ -n "$steps" ] && [ ! -s "$work/new" ]; then
     echo "ok 1 - $what"
