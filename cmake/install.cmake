@@ -14,7 +14,7 @@ file(MAKE_DIRECTORY ${share})
 foreach(program troupe troupectl)
     set(frame ${CMAKE_SOURCE_DIR}/docs/man/${program}.1.in)
     add_custom_command(OUTPUT ${share}/${program}.1
-        COMMAND sh ${CMAKE_SOURCE_DIR}/docs/man/manpage $<TARGET_FILE:${program}> ${frame} > ${share}/${program}.1
+        COMMAND sh ${CMAKE_SOURCE_DIR}/docs/man/manpage $<TARGET_FILE:${program}> ${frame} ${CMAKE_CROSSCOMPILING_EMULATOR} > ${share}/${program}.1
         DEPENDS ${program} ${frame} ${CMAKE_SOURCE_DIR}/docs/man/manpage VERBATIM)
 endforeach()
 foreach(shell bash zsh)
