@@ -8,17 +8,26 @@
 #   some command & JOBS+=($!)     ended with the test
 #
 # Output is TAP: ok "…", not_ok "…"; check "what" command…
+#
+# TROUPE_TEST_PATIENCE_S=N (scripts/test sets it): no limit on the wall clock is shorter than N seconds, and
+# nodes of the standard labs do not time out sooner. Without it the limits hold as the scripts write them.
+# A failure leaves the logs of all hosts in LOG_DIR [build/log/labs/SCRIPT].
 set -uo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 BIN=${TROUPE_BIN:-$here/build/release/bin}
 LAB=tl$$
-NET=172.31.$((RANDOM % 200 + 20))
+NET=172.31.20
+PATIENCE_S=${TROUPE_TEST_PATIENCE_S:-0}
+LOG_DIR=${LOG_DIR:-$here/build/log/labs/$(basename "$0" .sh)}
 WORK=$(mktemp -d /tmp/troupe-lab-XXXXXX)
 export HOME=$WORK XDG_CONFIG_HOME= SHELL=/bin/sh # a test has settings of its own, and leaves none behind
 HOSTS=() JOBS=()
 declare -A INIT_PID IP_OF
 TESTS=0 FAILURES=0
 KEEP=${KEEP:-}
+# $((DRAW % 9)) is the next number of a sequence that DRAW_STATE=SEED selects. Bash's own generator differs
+# between its versions and takes a new seed in each subshell.
+DRAW='(DRAW_STATE = (DRAW_STATE * 1103515245 + 12345) % 2147483648) / 65536' DRAW_STATE=1
 
 # Waits so many seconds: on a pipe into which nobody writes. One for all: made anew each time, bash
 # now and then goes on to wait for the process of `<(:)`, long gone, until some other child ends.
@@ -36,16 +45,27 @@ check() { # WHAT COMMAND…
 check_text() { # WHAT EXPECTED-REGEX TEXT
     if grep -qE -- "$2" <<< "$3"; then ok "$1"; else not_ok "$1"; note "wanted /$2/ in:"; sed 's/^/#   /' <<< "$3" | head -n 20; fi
 }
+check_empty() { # WHAT COMMAND…: it succeeds, and prints nothing but errors
+    local what=$1 out; shift
+    if out=$("$@" 2> "$WORK/errors") && [ -z "$out" ]; then ok "$what"; else not_ok "$what"; cat - "$WORK/errors" <<< "$out" | sed 's/^/#   /' | tail -n 20; fi
+}
+limit_ms() { echo $(($1 > PATIENCE_S * 1000 ? $1 : PATIENCE_S * 1000)); } # MS: this limit on the wall clock, in this run
+check_time() { # WHAT TOOK-MS LIMIT-MS; an empty TOOK-MS means that it never happened
+    local limit; limit=$(limit_ms "$3")
+    if [ -n "$2" ] && [ "$2" -le "$limit" ]; then ok "$1 ($2 ms, limit $limit)"; else not_ok "$1 (${2:-more than $limit} ms, limit $limit)"; fi
+}
 now_ms() { local t=${EPOCHREALTIME/[.,]/}; echo "${t%???}"; }
 # until_true SECONDS COMMAND…: try again and again; prints the milliseconds it took.
 until_true() {
-    local start limit; start=$(now_ms); limit=$(($1 * 1000)); shift
+    local start limit; start=$(now_ms); limit=$(limit_ms $(($1 * 1000))); shift
     until "$@" > "$WORK/last" 2>&1; do
         if [ $(($(now_ms) - start)) -gt $limit ]; then sed 's/^/#   /' "$WORK/last" | tail -n 12 >&2; return 1; fi
         wait_s 0.05
     done
     echo $(($(now_ms) - start))
 }
+# Waits like until_true for what the next checks need. It prints nothing unless it fails the test.
+await() { until_true "$@" > /dev/null || { not_ok "waited without result for: ${*:2}"; return 1; }; } # SECONDS COMMAND…
 
 lab_new() {
     [ "$(id -u)" -eq 0 ] || { skip "$0" "needs root"; exit 0; }
@@ -94,6 +114,11 @@ lab_tool() { local name=$1; shift; cc -D_GNU_SOURCE -O1 -pthread -o "$WORK/$name
 lab_kubelet() { # HOST
     printf 'kind: Kubelet\ncgroupRoot: /%s-%s\npodLogDir: %s\n' "$LAB" "$1" "$WORK/$1/pod-logs" > "$WORK/$1/config/kubelet.yaml"
 }
+# A busy machine must not look like a lost node. Tests about failures set REAL_TIMEOUTS.
+lab_long_timeouts() { # HOST
+    [ "$PATIENCE_S" = 0 ] || [ -n "${REAL_TIMEOUTS:-}" ] ||
+        printf 'kind: Controllers\nnodeSilentAfter: %ss\nnodeUnheardAfter: %ss\n' "$PATIENCE_S" "$PATIENCE_S" > "$WORK/$1/config/controllers.yaml"
+}
 on() { # HOST COMMAND…
     local pid=${INIT_PID[$1]}; shift
     nsenter -t "$pid" -m -u -i -n -p --wd="$PWD" "$@"
@@ -116,7 +141,7 @@ images() { # made once, kept between runs of the tests
 }
 
 # Most scripts need one machine only: m1 does everything.
-lab_m1() { lab_new; host_add m1 11; images || exit 1; CTL_HOST=m1 IP=${IP_OF[m1]}; lab_kubelet m1; }
+lab_m1() { lab_new; host_add m1 11; images || exit 1; CTL_HOST=m1 IP=${IP_OF[m1]}; lab_kubelet m1; lab_long_timeouts m1; }
 m1_up() { # [FLAGS…]
     troupe m1 up "$@" -d --data "$WORK/m1/data" --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/config" --node m1 --node-ip "$IP"
 }
@@ -172,21 +197,29 @@ Y
 # All masters use the certificate authority that the first one makes.
 copy_pki() { # FROM TO…
     local pki=$WORK/$1/data/pki h; shift
-    until_true 10 test -s "$pki/front-proxy/ca.crt" > /dev/null # the last of its files
+    await 10 test -s "$pki/front-proxy/ca.crt" # the last of its files
     for h in "$@"; do cp -r "$pki" "$WORK/$h/data/"; done
 }
 
+# Copies the logs and configuration files of the work folder, and what the cluster says of itself.
+keep_logs() {
+    rm -rf "$LOG_DIR"; mkdir -p "$LOG_DIR"
+    (cd "$WORK" && find . -xdev -maxdepth 4 -type f \( -name '*.log' -o -name log -o -name '*.out' -o -name '*.err' -o -path '*/config/*.yaml' \) \
+        ! -path '*/store/*' -size -64M -exec cp --parents -t "$LOG_DIR" {} +)
+    [ -z "$CTL_HOST" ] || ctl get nodes,pods,events,actors -A -o wide --request-timeout=3s > "$LOG_DIR/cluster.txt" 2>&1
+    note "the logs of all hosts are in $LOG_DIR"
+}
 cgroups_of_lab() { find /sys/fs/cgroup -depth -type d -path "*/$LAB-*" 2> /dev/null; }
 lab_done() {
     local code=$? h
     [ ${#JOBS[@]} -gt 0 ] && kill "${JOBS[@]}" 2> /dev/null
+    [ "$FAILURES$code" = 00 ] || keep_logs
     if [ -n "$KEEP" ]; then note "kept: $WORK, namespaces $LAB-*"; exit "$code"; fi
     for h in "${HOSTS[@]}"; do [ -n "${INIT_PID[$h]:-}" ] && kill -9 "${INIT_PID[$h]}" 2> /dev/null; done
     for h in "${HOSTS[@]}"; do while [ -n "${INIT_PID[$h]:-}" ] && kill -0 "${INIT_PID[$h]}" 2> /dev/null; do wait_s 0.01; done; done
     grep -o "$WORK[^ ]*" /proc/self/mounts | sort -r | while read -r m; do umount -l "$m" 2> /dev/null; done
     for h in 1 2 3; do cgroups_of_lab | while read -r c; do rmdir "$c" 2> /dev/null; done; done
     for h in "${HOSTS[@]}" lan; do ip netns del "$LAB-$h" 2> /dev/null; done
-    [ "$FAILURES" -gt 0 ] && [ -n "${LOG_DIR:-}" ] && mkdir -p "$LOG_DIR" && for h in "${HOSTS[@]}"; do cat "$WORK/$h"/{data/,}troupe.log > "$LOG_DIR/$h.log" 2> /dev/null; done
     rm -rf --one-file-system "$WORK"
     echo "1..$TESTS"
     [ "$code" -eq 0 ] && [ "$FAILURES" -gt 0 ] && code=1

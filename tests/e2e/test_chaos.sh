@@ -3,7 +3,7 @@
 # deployment rolls and a client fetches its page: Passed. One with a steady state that cannot be:
 # Failed, with its reason. Faults end by themselves, are listed and cleared; wrong input is refused.
 . "$(dirname "$0")/lab.sh"
-lab_m1_up
+REAL_TIMEOUTS=1 lab_m1_up
 cat << Y | ctl create -f - > /dev/null
 apiVersion: apps/v1
 kind: Deployment
@@ -31,18 +31,20 @@ none_listed() { [ "$(listed)" = 0 ]; }
 restarts() { ctl get actors --no-headers | awk -v a="$1" '$1 == a { print $3, $0 }'; }
 check_text "kill says what it did" "^Killed scheduler/m1 \(fault f-[0-9a-f]+\)\.$" "$(ctl chaos kill scheduler)"
 check_text "the killed actor shows why it ended" "chaos f-" "$(restarts scheduler/m1)"
-ctl chaos pause scheduler --for 30s > /dev/null
+ctl chaos pause scheduler --for 10m > /dev/null
 check_text "a paused actor is paused" "^paused" "$(restarts scheduler/m1)"
 check "resume ends the pause" ctl chaos resume scheduler
 check_text "and it runs again" "^ready" "$(restarts scheduler/m1)"
-ctl chaos delay store --delay 20ms --for 1500ms > /dev/null
+ctl chaos delay store --delay 20ms --for 10m > /dev/null
 check_text "a delay is listed" "^1$" "$(listed)"
+ctl chaos clear > /dev/null
+check "a short delay begins" ctl chaos delay store --delay 20ms --for 1500ms
 until_true 4 none_listed > /dev/null && ok "and ends by itself" || not_ok "and ends by itself"
-ctl chaos partition "kubelet/m1:apiserver" --for 60s > /dev/null
+ctl chaos partition "kubelet/m1:apiserver" --for 10m > /dev/null
 id=$(ctl chaos list | awk '/^f-/ { sub("/.*", "", $1); print $1; exit }')
 check "a partition is cleared by its id" ctl chaos clear "$id"
 check_text "and is gone" "^0$" "$(listed)"
-ctl chaos drop "*" --probability 1 --for 60s > /dev/null
+ctl chaos drop "*" --probability 1 --for 10m > /dev/null
 ctl get pods --request-timeout=1s > /dev/null 2>&1   # the API server cannot reach the store
 check "a rule that drops everything leaves the way to clear it" ctl chaos clear
 check_text "nothing is on" "^0$" "$(listed)"
@@ -52,7 +54,7 @@ check_text "letters that reached nobody are kept" "dropped by a fault" "$(ctl ge
 
 much=$(head -c 600000 /dev/zero | tr '\0' x)   # what the log has room for already is taken
 writes() { ctl create --request-timeout=5s -f - <<< "{apiVersion: v1, kind: ConfigMap, metadata: {generateName: full-}, data: {a: $much}}"; }
-ctl chaos disk-full store --for 60s > /dev/null
+ctl chaos disk-full store --for 10m > /dev/null
 refuses() { grep -q "no space left on the disk of .*writes are refused, reads and deletes go on" <<< "$(writes 2>&1)"; }
 until_true 10 refuses > /dev/null && ok "on a full disk writes are refused, and why" || not_ok "on a full disk writes are refused, and why"
 check "reads go on" ctl get pods
@@ -68,16 +70,15 @@ check_text "and within bounds" 'invalid --for "2h"' "$(ctl chaos pause store --f
 check_text "a probability must be one" 'invalid --probability "7"' "$(ctl chaos drop store --probability 7 2>&1)"
 check_text "an experiment's mistakes are named with their paths" 'spec.faults\[0\].action: Unsupported value: "rain"' \
     "$(printf 'apiVersion: chaos.troupe.io/v1\nkind: Experiment\nmetadata: {name: bad}\nspec: {faults: [{action: rain, targets: [a]}]}\n' | ctl create -f - 2>&1)"
-check_text "nothing came of it" "^$" "$(ctl get experiments --no-headers 2> /dev/null)"
+check_empty "nothing came of it" ctl get experiments --no-headers
 
 # ---- a crash is the process' alone, and is over in a second ---------------------------------------------
 containers() { ctl get pods -l app=web -o jsonpath='{range .items[*]}{.status.containerStatuses[0].containerID} {.status.containerStatuses[0].restartCount}{"\n"}{end}' | sort; }
 before=$(containers)
 ctl chaos crash scheduler > /dev/null
-took=$(until_true 10 answers_api) && [ "$took" -le 3000 ] && ok "a segfault takes the process down: the API answers again ($took ms)" ||
-    not_ok "after a segfault the API answers again (${took:-never} ms)"
+check_time "a segfault takes the process down: the API answers again" "$(until_true 10 answers_api)" 3000
 back=$(grep -o 'process main: ready, pid [0-9]*, [0-9]* ms' "$WORK/m1/data/troupe.log" | tail -1)
-check_text "the parent brought it back within a second" ", [0-9]{1,3} ms$" "$back"
+check_time "the parent brought it back" "$(sed -E 's/.*, ([0-9]+) ms$/\1/' <<< "$back")" 999
 check_text "no container was restarted" "^same$" "$([ "$(containers)" = "$before" ] && echo same)"
 check_text "its actors show the reason" "killed by signal 11" "$(ctl get actors)"
 

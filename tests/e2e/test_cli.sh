@@ -18,7 +18,7 @@ says "a socket that nobody listens at" 1 'no process listens at .*stale.sock: th
 check "troupe up starts a cluster" m1_up
 says "troupe up twice" 1 'already running' m1_up
 says "a socket that one may not use" 1 'permission denied: .*Use sudo, or join the group' setpriv --reuid 12345 --regid 12345 --clear-groups "$BIN/troupectl" --socket "$WORK/m1/run/troupe.sock" get pods
-until_true 20 m1_ready > /dev/null
+await 20 m1_ready
 
 # ---- wrong usage: each verb names what it wants ----------------------------------------------------------
 while IFS='|' read -r words regex; do
@@ -113,7 +113,11 @@ Y
 ctl create -f "$WORK/echo.yaml" > /dev/null
 said_ready() { ctl logs echo | grep -q ready; }
 until_true 20 said_ready > /dev/null || not_ok "the pod runs"
-check_text "attach -i joins what runs" '^got hello$' "$( (echo hello; sleep 1) | timeout -s INT 3 nsenter -t "${INIT_PID[m1]}" -m -u -i -n -p "$BIN/troupectl" --socket "$WORK/m1/run/troupe.sock" attach -i echo)"
+has_answered() { grep -qx 'got hello' "$WORK/attached"; }
+mkfifo "$WORK/typed"; exec {typed}<> "$WORK/typed"; echo hello >&"$typed"
+nsenter -t "${INIT_PID[m1]}" -m -u -i -n "$BIN/troupectl" --socket "$WORK/m1/run/troupe.sock" attach -i echo < "$WORK/typed" > "$WORK/attached" 2> "$WORK/attach.err" & attached=$!
+check "attach -i joins what runs" until_true 3 has_answered
+kill $attached; wait $attached 2> /dev/null
 cat > "$WORK/count.yaml" <<'Y'
 apiVersion: v1
 kind: Pod
@@ -157,7 +161,7 @@ forwards() { # WORDS… ; then fetches 127.0.0.1:18080
     : > "$WORK/forward" # a background job empties it too late: the line of the last one would be found
     nsenter -t "${INIT_PID[m1]}" -m -u -i -n -p "$BIN/troupectl" --socket "$WORK/m1/run/troupe.sock" port-forward "$@" > "$WORK/forward" 2>&1 &
     local pid=$!
-    until_true 5 grep -q Forwarding "$WORK/forward" > /dev/null
+    await 5 grep -q Forwarding "$WORK/forward"
     on m1 curl -fsS --max-time 3 http://127.0.0.1:18080/
     pkill -P $pid; wait $pid 2> /dev/null # nsenter runs it as a child
 }
@@ -166,14 +170,14 @@ check_text "port-forward to a deployment" 'Welcome to nginx' "$(forwards deploym
 ctl exec echo -- sh -c 'nc -ll -p 81 -e echo inside > /dev/null 2>&1 &' > /dev/null 2>&1
 ctl exec echo -- sh -c '(sleep 20 | nc -l -p 82 | (sleep 1; wc -c > /tmp/counted)) > /dev/null 2>&1 &' > /dev/null 2>&1
 listens() { ctl exec echo -- netstat -ltn | grep -q ':82 '; }
-until_true 10 listens > /dev/null
+await 10 listens
 : > "$WORK/forward"
 nsenter -t "${INIT_PID[m1]}" -m -u -i -n -p "$BIN/troupectl" --socket "$WORK/m1/run/troupe.sock" port-forward pod/echo 18082:82 > "$WORK/forward" 2>&1 &
 forwarder=$!
-until_true 5 grep -q Forwarding "$WORK/forward" > /dev/null
+await 5 grep -q Forwarding "$WORK/forward"
 head -c 8000000 /dev/zero | on m1 busybox nc 127.0.0.1 18082 > /dev/null 2>&1
 counted() { ctl exec echo -- cat /tmp/counted 2> /dev/null | grep -q .; }
-until_true 10 counted > /dev/null
+await 10 counted
 check_text "port-forward loses nothing when the pod reads late" '^8000000$' "$(ctl exec echo -- cat /tmp/counted)"
 pkill -P $forwarder; wait $forwarder 2> /dev/null
 says "port-forward of a port out of range" 1 'invalid port "99999"' ctl port-forward deployment/web 99999
@@ -184,8 +188,9 @@ if cmake --build "$here/build/release" --target share > "$WORK/share.log" 2>&1; 
     check "cmake --install" cmake --install "$here/build/release" --prefix "$WORK/installed"
     for page in man1/troupe.1 man1/troupectl.1 man5/troupe-topology.5; do [ -s "$WORK/installed/share/man/$page" ] && ok "$page is installed" || not_ok "$page is installed"; done
     check "so is the unit for systemd" grep -qx "ExecStart=troupe up" "$WORK/installed/lib/systemd/system/troupe.service"
-    missing=$("$BIN/troupectl" --help | awk '/^Flags/ {exit} /^  [a-z]/ && $1 != "troupectl" {print $1}' | while read -r verb; do grep -qx ".Ss $verb" "$WORK/installed/share/man/man1/troupectl.1" || echo "$verb"; done)
-    check_text "the man page knows every verb" '^$' "$missing"
+    "$BIN/troupectl" --help | awk '/^Flags/ {exit} /^  [a-z]/ && $1 != "troupectl" {print ".Ss " $1}' | sort > "$WORK/verbs"
+    check "the help names verbs" grep -qx '.Ss apply' "$WORK/verbs"
+    check_empty "the man page knows every verb" comm -23 "$WORK/verbs" <(sort "$WORK/installed/share/man/man1/troupectl.1")
     # Libraries of C's own base (libc, libm) are on every machine; all others are counted.
     size=$({ find "$WORK/installed" -type f; ldd "$WORK/installed/bin/troupe" | awk '/=>/ && !/libc\.so|libm\.so/ {print $3}' | xargs -n1 readlink -f; } | sort -u | xargs stat -c %s | awk '{s += $1} END {print int(s / 1048576)}')
     [ "$size" -le 40 ] && ok "all installed files and libraries: $size MiB" || not_ok "all installed files and libraries: $size MiB, at most 40"

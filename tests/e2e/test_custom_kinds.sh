@@ -89,7 +89,7 @@ check_text "and one that a rule forbids" 'spec: Invalid value: "object": one cop
     "$(k create -f - 2>&1 <<< '{apiVersion: example.com/v1, kind: Backup, metadata: {name: b}, spec: {volume: secret, copies: 2}}')"
 
 k get backups --watch --output-watch-events > "$WORK/watch" 2>&1 & JOBS+=($!)
-until_true 10 grep -q ADDED "$WORK/watch" > /dev/null
+await 10 grep -q ADDED "$WORK/watch"
 k patch backup a --type=merge -p '{"spec":{"volume":"other"}}' > /dev/null
 check "a watch reports a change" until_true 10 grep -q '^MODIFIED  *a ' "$WORK/watch"
 check_text "the status is a resource of its own" 'patched' \

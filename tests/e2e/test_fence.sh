@@ -134,6 +134,7 @@ taken_over() { # SINCE-MS ROLE…
     done
     echo "$worst"
 }
+has_written_since() { [ "$(tail -n 1 "$WORK/writes" | grep . || echo 0)" -ge "$1" ]; } # MS
 away() { # HOST WAY
     case $2 in killed) on "$1" kill -9 "$(process_of "$1")" ;; frozen) strike stopped "$1" ;; *) strike "$2" "$1" ;; esac
 }
@@ -150,7 +151,8 @@ goes() { # WHO KIND
     CTL_HOST=$(another "$h"); before=$(changed node-1 node-2)
     pause 0.3; ms; since=$MS
     away "$h" "$kind"
-    pause 1.5; ms; till=$MS
+    pause 1.5; await 3 has_written_since "$((since + 500))"; ms; till=$MS
+    for role in "${led[@]}"; do await 3 logged "$since" " $role/[^ ]*: leads "; done
     # Who is cut off goes on believing, and its log with it: the others' tell of a new one.
     [ ${#led[@]} = 0 ] || over=$(taken_over "$since" "${led[@]}")
     case $kind in frozen) release stopped "$h" ;; cut) release cut "$h" ;; esac
@@ -166,8 +168,9 @@ goes() { # WHO KIND
 }
 workers_ready() { [ "$(ctl get nodes node-1 node-2 --no-headers --request-timeout=2s | grep -cw Ready)" = 2 ]; }
 if [[ any =~ ${FENCE_ONLY:-.} ]]; then
-    declare -A GAP_MAX=([killed]=4000 [frozen]=4000 [cut]=4000) WORST=() # ms
-    declare -A REPLACED_MAX=([killed]=4000 [frozen]=4000 [cut]=4000)
+    max=$(limit_ms 4000)
+    declare -A GAP_MAX=([killed]=$max [frozen]=$max [cut]=$max) WORST=() # ms
+    declare -A REPLACED_MAX=([killed]=$max [frozen]=$max [cut]=$max)
     # Who is killed is missed at once, for its connections break. Who falls silent is missed by the store after 250
     # to 500 ms, as a leader of another role after 400, on a link after 250 + 750; then comes the client's next command.
     [ -z "${FENCE_STRICT:-}" ] || GAP_MAX=([killed]=800 [frozen]=1300 [cut]=1300) REPLACED_MAX=([killed]=500 [frozen]=1000 [cut]=1000)
@@ -184,7 +187,7 @@ if [[ any =~ ${FENCE_ONLY:-.} ]]; then
         text="a master $kind: reads go on after $r ms at most, writes after $w (limit $max), who led is replaced after $over (${REPLACED_MAX[$kind]})"
         [ "$r" -le "$max" ] && [ "$w" -le "$max" ] && [ "$over" -ge 0 ] && [ "$over" -le "${REPLACED_MAX[$kind]}" ] && ok "$text" || not_ok "$text"
     done
-    until_true 30 settled > /dev/null; client get configmaps -o name | sed -n 's|^configmap/||p' | sort > "$WORK/seen"
+    await 30 settled; client get configmaps -o name | sed -n 's|^configmap/||p' | sort > "$WORK/seen"
     missing=$(sort "$WORK/acked" | comm -23 - "$WORK/seen")
     [ -s "$WORK/acked" ] && [ -z "$missing" ] && ok "none of $(wc -l < "$WORK/acked") acknowledged writes is missing" || not_ok "acknowledged writes are missing: $(head -3 <<< "$missing")"
 fi

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Kubernetes' HTTPS API: certificates, documents, objects, watches and logs, with curl and with an
-# unmodified kubectl where one is installed.
+# unmodified kubectl.
 here=$(cd "$(dirname "$0")" && pwd)
 . "$here/lab.sh"
 lab_m1
@@ -64,7 +64,7 @@ check_text "and no object is deleted" '^200$' "$(as admin GET /api/v1/namespaces
 check_text "a list of it has all namespaces" '"namespace":"default"' "$(as admin GET /api/v1/namespaces//configmaps)"
 waiting='{"kind":"Pod","apiVersion":"v1","metadata":{"name":"waiting"},"spec":{"schedulerName":"none",
     "containers":[{"name":"c","image":"busybox"}],"imagePullSecrets":[{}]}}'
-until_true 10 ctl get serviceaccount default > /dev/null
+await 10 ctl get serviceaccount default
 ctl create -f - <<< "$waiting" > /dev/null 2>&1
 check_text "the log of a pod without a node is empty" '^204$' "$(as admin GET /api/v1/namespaces/default/pods/waiting/log)"
 check_text "a refusal carries the warnings that came before it" '^warning: 299 .*invalid empty name' \
@@ -110,7 +110,7 @@ watches=()
 for i in 1 2 3; do
     on m1 sh -c 'echo $$ >> "$0"; exec "$@"' "$WORK/watchers" curl -sSN --max-time 60 --cacert "$WORK/ca.crt" \
         --cert "$WORK/admin.crt" --key "$WORK/admin.key" "$URL/api/v1/namespaces/default/configmaps?watch=true" > "$WORK/watch-$i" 2>&1 & watches+=($!)
-    until_true 10 grep -q ADDED "$WORK/watch-$i" > /dev/null
+    await 10 grep -q ADDED "$WORK/watch-$i"
 done
 watch_now() { as "$1" GET '/api/v1/namespaces/default/configmaps?watch=true&timeoutSeconds=1' -i | tr -d '\r'; } # USER
 check_text "one watch too many is told to come again" '429 .*retry-after: 1 .*raise watchesMax' "$(watch_now admin | xargs)"
@@ -244,7 +244,8 @@ check "a server that is gone makes its version stale" until_true 20 discovered '
 ctl delete apiservice v1.guests.example.com > /dev/null
 check "without its APIService the group is gone" until_true 10 eval "! discovered guests.example.com"
 
-kubectl=$(command -v kubectl) || { skip "kubectl" "it is not installed"; exit 0; }
+kubectl=$("$here/tests/fetch_kubectl" 33 2>&1) || { skip "kubectl" "$kubectl"; exit 0; }
+kubectl+=/kubectl
 k() { on m1 env HOME="$WORK/m1" KUBECONFIG="$WORK/admin.conf" timeout 60 "$kubectl" "$@"; }
 
 # Requests for certificates: an administrator approves one; a kubelet's own needs no approval.

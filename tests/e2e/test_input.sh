@@ -28,7 +28,7 @@ spec:
   template: {metadata: {labels: {app: web}}, spec: {containers: [{name: c, image: nginx}]}}
 Y
 rolled() { ctl rollout status deployment/web --timeout=1s; }
-until_true 10 rolled > /dev/null
+await 10 rolled
 everything() { ctl get namespaces,services,configmaps,deployments,replicasets,pods -A -o jsonpath='{range .items[*]}{.kind}/{.metadata.namespace}/{.metadata.name} {.metadata.resourceVersion}{"\n"}{end}' | sort; }
 process() { on m1 pgrep -f 'troupe actor-process' | head -1; }
 # The controllers write some objects a moment after the start: whatever comes later is a change.
@@ -81,7 +81,7 @@ bomb() {
 }
 start=$(now_ms)
 refused "an alias bomb" '(alias|anchor|large|big|limit|unknown field)' create < <(bomb)
-[ $(($(now_ms) - start)) -lt 3000 ] && ok "and it takes no time" || not_ok "an alias bomb takes $(($(now_ms) - start)) ms"
+check_time "and it takes no time" $(($(now_ms) - start)) 3000
 check_text "a missing object says so" 'Error from server \(NotFound\): pods "nobody" not found' "$(ctl get pod nobody 2>&1)"
 unchanged "nothing was changed by any of it"
 

@@ -65,7 +65,7 @@ out=$(cluster m1 token create --worker-only 2>&1); any=$line; line=$(join_line <
 check_text "a token for workers makes no master" 'this token is for workers only' "$(join m2 --master 2>&1)"
 line=$any
 for h in m2 m3; do check "$h joins as a master" join $h --master --address $h.lab; done
-until_true 10 is_ready m2 > /dev/null
+await 10 is_ready m2
 check "other API servers trust both gateways" cmp "$WORK"/m{1,2}/data/pki/front-proxy/ca.crt
 check_text "it takes no ordinary pods" 'node-role.kubernetes.io/control-plane:NoSchedule' "$(ctl describe node m2)"
 cluster m2 user anna > "$WORK/anna.cluster"

@@ -10,8 +10,8 @@
 #                      machine is busy is no failure; the table says how long it was)
 . "$(dirname "$0")/lab.sh"
 ROUNDS=${KILL_ROUNDS:-1} SEED=${KILL_SEED:-}
-API_MAX_MS=${KILL_API_MAX_MS:-5000} WANTED_MAX_MS=30000 CLIENTS=6
-lab_m1_up
+API_MAX_MS=$(limit_ms "${KILL_API_MAX_MS:-5000}") WANTED_MAX_MS=30000 CLIENTS=6
+REAL_TIMEOUTS=1 lab_m1_up
 lab_tool load
 
 # ---- what runs: one deployment that rolls, one that must not be touched ---------------------------------

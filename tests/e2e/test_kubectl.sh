@@ -3,8 +3,8 @@
 # and Helm 3 and 4.
 here=$(cd "$(dirname "$0")" && pwd)
 new=$("$here/../fetch_kubectl" 33 2>&1) || { echo "ok 1 - kubectl and Helm # SKIP $new"; echo 1..1; exit 0; }
-old=$("$here/../fetch_kubectl" 27 2>&1) || old=
-newest=$("$here/../fetch_kubectl" 35 2>&1) || newest=
+old=$("$here/../fetch_kubectl" 27 2>&1) || { echo "ok - an old kubectl # SKIP $old"; old=; }
+newest=$("$here/../fetch_kubectl" 35 2>&1) || { echo "ok - the newest kubectl # SKIP $newest"; newest=; }
 . "$here/lab.sh"
 lab_m1_up
 troupe m1 kubeconfig --data "$WORK/m1/data" --node-ip "$IP" > "$WORK/admin.conf"
@@ -23,7 +23,7 @@ forward() {
     local page
     : > "$WORK/forward" # a background job empties it too late: the line of the last one would be found
     k port-forward "$2" "$1:80" > "$WORK/forward" 2>&1 & JOBS+=($!)
-    until_true 10 grep -q Forwarding "$WORK/forward" > /dev/null
+    await 10 grep -q Forwarding "$WORK/forward"
     page=$(on m1 curl -s --max-time 10 "http://127.0.0.1:$1/" "http://127.0.0.1:$1/")
     kill $! 2> /dev/null
     grep -o 'Welcome to nginx!</h1>' <<< "$page" | wc -l

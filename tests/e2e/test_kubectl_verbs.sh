@@ -135,4 +135,4 @@ soon '^web-.* Running ' get pods
 
 "$tools/kubectl" --help | sed -nE 's/^  ([a-z-]+)  .*/\1/p' | sort > known
 check "kubectl's help names its commands" grep -qx drain known
-check_text "each of them was typed" '^$' "$(sort -u typed | comm -13 - known | xargs)"
+check_empty "each of them was typed" comm -13 <(sort -u typed) known

@@ -36,20 +36,19 @@ fill() { # POD FILES, in folders of 1,000
 
 start_pod first > /dev/null && fill first "$FILES" && ok "a pod has $FILES files in its volume" || not_ok "a pod has $FILES files in its volume"
 is_quiet() { [ "$(gap_ms)" -lt 100 ]; } # filling the volume took the processor
-until_true 30 is_quiet > /dev/null
+[ "$PATIENCE_S" != 0 ] || await 30 is_quiet
 before=$(gap_ms)
 begun=$(now_ms) uid=$(uid_of first)
 ctl delete pod first --wait=false > /dev/null
 took=$(until_true 20 is_gone first) && ok "the deleted pod is gone ($took ms)" || not_ok "the deleted pod is gone"
 took=$(start_pod second) && ok "another pod starts meanwhile ($took ms)" || not_ok "another pod starts meanwhile"
 until_true 500 is_deleted "$uid" > /dev/null && ok "its files are deleted ($(($(now_ms) - begun)) ms)" || not_ok "its files are deleted"
-gap=$(gap_ms)
-[ "${gap:-9999}" -lt "$GAP_MAX_MS" ] && ok "the longest time between two reports of the node is $gap ms (before: $before)" || not_ok "the longest time between two reports of the node is ${gap:-unknown} ms (before: $before)"
+check_time "the longest time between two reports of the node (before: $before ms)" "$(gap_ms)" "$GAP_MAX_MS"
 
 fill second $((FILES > 300000 ? FILES : 300000))
 uid=$(uid_of second)
 ctl delete pod second --wait=false > /dev/null
-until_true 20 is_being_deleted "$uid" > /dev/null
+await 20 is_being_deleted "$uid"
 on m1 kill -9 "$(pid_of main)"
 is_being_deleted "$uid" && ok "the process is killed before all files are deleted" || not_ok "the process is killed before all files are deleted"
 until_true 500 is_deleted "$uid" > /dev/null && ok "the next process deletes them" || not_ok "the next process deletes them"

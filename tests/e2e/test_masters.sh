@@ -64,19 +64,19 @@ for i in $(seq "$KILLS"); do
     blow "kill -9 of ${NODE[$l]}" kill_leader "$l"
 done
 kill_times=("${times[@]}"); times=()
-until_true 20 whole > /dev/null; l=$(leader); through=$(another "$l"); steady "$through"
+await 20 whole; l=$(leader); through=$(another "$l"); steady "$through"
 stopped=$(process_of "$l")
 blow "SIGSTOP of ${NODE[$l]}" on "$l" kill -STOP "$stopped"; steady "$through"
 on "$l" kill -CONT "$stopped"
-until_true 20 whole > /dev/null; l=$(leader); through=$(another "$l"); steady "$through"
+await 20 whole; l=$(leader); through=$(another "$l"); steady "$through"
 blow "partition of ${NODE[$l]}" unplug "$l"; steady "$through"
 plug "$l"
 until_true 20 whole > /dev/null && ok "all agree on a leader again" || not_ok "all agree on a leader again"
 median() { printf '%s\n' "$@" | sort -n | awk '{ a[NR] = $1 } END { print a[int((NR + 1) / 2)] }'; }
 worst() { printf '%s\n' "$@" | sort -n | tail -1; }
 note "after kill -9 (${#kill_times[@]}): median $(median "${kill_times[@]}") ms, worst $(worst "${kill_times[@]}") ms; SIGSTOP, partition: ${times[*]} ms"
-[ "$(worst "${kill_times[@]}")" -le "${FAILOVER_MAX_MS:-2000}" ] && ok "a killed leader is replaced in time" || not_ok "a killed leader is replaced in time"
-[ "$(worst "${times[@]}")" -le "${FAILOVER_MAX_MS:-2000}" ] && ok "a stopped or lonely one, too" || not_ok "a stopped or lonely one, too"
+check_time "a killed leader is replaced in time" "$(worst "${kill_times[@]}")" "${FAILOVER_MAX_MS:-2000}"
+check_time "a stopped or lonely one, too" "$(worst "${times[@]}")" "${FAILOVER_MAX_MS:-2000}"
 
 # ---- nothing that was acknowledged is missing, whoever is asked ---------------------------------------------
 sort -u "$WORK/acked" > "$WORK/acked.sorted"

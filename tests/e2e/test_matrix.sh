@@ -6,18 +6,17 @@
 # bystander's container is never touched.
 #
 #   MATRIX_SHARE=N    every Nth cell (10: what fits into scripts/test; 1: all)
-#   MATRIX_SEED=N     which of the N shares, and the choice of victims (default: today's date, so that
-#                     ten days cover all)
+#   MATRIX_SEED=N     which of the N shares, and the choice of victims (0)
 #   MATRIX_ONLY=REGEX only those cells, "scheduler pause rolling"; then all of them
-#   MATRIX_SECONDS=N  no new cell after that long (200 with a share, else no limit)
+#   MATRIX_SECONDS=N  no new cell after that long (no limit)
 #   MATRIX_RESUME=1   only cells that have no good result in MATRIX_DIR
 #   MATRIX_STILL_S=N  so long the bystander's node may seem lost, when the whole machine halts (5; soak: 1)
 #   MATRIX_DIR=DIR    log and result of each cell (build/matrix); results of earlier runs stay
 #   MATRIX_TABLE=FILE all results in MATRIX_DIR as a page, docs/dev/matrix.md
 . "$(dirname "$0")/masters.sh"
-ONLY=${MATRIX_ONLY:-} SHARE=${MATRIX_SHARE:-10} SEED=${MATRIX_SEED:-$(($(date +%s) / 86400))}
+ONLY=${MATRIX_ONLY:-} SHARE=${MATRIX_SHARE:-10} SEED=${MATRIX_SEED:-0}
 [ -n "$ONLY" ] && SHARE=1
-LIMIT_S=${MATRIX_SECONDS:-$([ "$SHARE" = 1 ] && echo 100000 || echo 200)}
+LIMIT_S=${MATRIX_SECONDS:-100000}
 DIR=${MATRIX_DIR:-$here/build/matrix} FOR_S=1 STILL_S=${MATRIX_STILL_S:-5}
 MASTER_ACTORS=(disk store apiserver informers controllers scheduler chaos link) NODE_ACTORS=(kubelet runtime pod proxy dns) HOST_KINDS=(master worker)
 ACTORS=("${MASTER_ACTORS[@]}" "${NODE_ACTORS[@]}" "${HOST_KINDS[@]}")
@@ -34,8 +33,8 @@ has_result() { [ -n "${MATRIX_RESUME:-}" ] && grep -qs '^[0-9]' "$DIR/${1// /-}.
 mapfile -t CELLS < <(cells | while read -r c; do has_result "$c" || echo "$c"; done | shuffled matrix | awk -v n="$SHARE" -v k=$((SEED % SHARE)) 'NR % n == k' | grep -E -- "${ONLY:-.}" | shuffled "$SEED")
 [ ${#CELLS[@]} -gt 0 ] || { echo "no cell matches \"$ONLY\""; exit 2; }
 note "${#CELLS[@]} cells of $(cells | wc -l), seed $SEED; again: MATRIX_SHARE=$SHARE MATRIX_SEED=$SEED bash $0"
-RANDOM=$SEED
-pick() { local n=$((RANDOM % $#)); shift $n; PICKED=$1; } # no subshell: the dice go on
+DRAW_STATE=$SEED
+pick() { local n=$((DRAW % $#)); shift $n; PICKED=$1; } # no subshell, so that the sequence goes on
 
 # ---- the cluster and what runs in it ------------------------------------------------------------------------
 masters_new 3
@@ -110,7 +109,7 @@ steady() {
     ctl_try chaos list | grep '^f-' && return 1
     [ "$(ctl_try get deployment web -o jsonpath='{.status.updatedReplicas} {.status.availableReplicas} {.status.replicas} {.status.observedGeneration}={.metadata.generation}' | awk -F'[ =]' '{print $1, $2, $3, $4 == $5}')" = "3 3 3 1" ] || { echo "web is not rolled out"; return 1; }
     [ "$(ctl_try get pods --no-headers | awk '{n[$2 " " $3]++} END {for (k in n) print n[k], k}')" = "4 1/1 Running" ] || { ctl_try get pods -o wide; return 1; }
-    ctl_try patch deployment still -p "{\"metadata\":{\"annotations\":{\"seen\":\"$RANDOM\"}}}" > /dev/null && answers
+    ctl_try patch deployment still -p "{\"metadata\":{\"annotations\":{\"seen\":\"$EPOCHREALTIME\"}}}" > /dev/null && answers
 }
 # MISSING: acknowledged and not there. What was acknowledged up to now is looked for, then removed.
 look_for_lost() {
@@ -125,7 +124,7 @@ look_for_lost() {
 # ---- a fault ---------------------------------------------------------------------------------------------------
 instance_of() { # ACTOR HOST: its address there
     case $1 in
-    pod) ctl_try get actors -o name | sed -n 's|^actor[^/]*/\(pod/default.web-.*\)|\1|p' | shuf -n1 --random-source=<(yes $RANDOM) ;;
+    pod) ctl_try get actors -o name | sed -n 's|^actor[^/]*/\(pod/default.web-.*\)|\1|p' | shuf -n1 --random-source=<(yes $((DRAW))) ;;
     link) echo "link/listen:${IP_OF[$2]}:6440" ;;
     *) echo "$1/${NODE[$2]}" ;;
     esac

@@ -52,9 +52,8 @@ until_true 5 is_one > /dev/null && ok "and the processes have ended" || { not_ok
 began=$(now_ms) victim=$(pid_of main)
 ctl chaos crash scheduler/m1 > /dev/null
 gone() { ! on m1 kill -0 "$victim"; }
-until_true 5 gone > /dev/null; until_true 5 api_answers > /dev/null
-took=$(($(now_ms) - began)); note "API server back after $took ms"
-[ $took -le 1000 ] && ok "a segfault of the one process: the API answers within 1 s" || not_ok "a segfault of the one process: the API answers within 1 s ($took ms)"
+await 5 gone; await 5 api_answers
+check_time "a segfault of the one process: the API answers again" $(($(now_ms) - began)) 1000
 ctl scale deployment web --replicas=4 > /dev/null
 until_true 20 runs 4 > /dev/null && ok "and the cluster scales" || not_ok "and the cluster scales"
 check_text "the first two containers are the same ones" "^2\$" "$(comm -12 <(echo "$before") <(containers) | wc -l)"

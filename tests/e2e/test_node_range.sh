@@ -34,5 +34,5 @@ until_true 30 new_runs > /dev/null && ok "new pods start" || not_ok "new pods st
 ctl delete node other > /dev/null
 before=$(address)
 ctl delete node m1 > /dev/null
-until_true 20 m1_ready > /dev/null
+await 20 m1_ready
 until_true 10 serves_in 1 > /dev/null && [ "$(address)" = "$before" ] && ok "a lower free range changes nothing" || not_ok "a lower free range changes nothing ($before, now $(address), $(range))"

@@ -49,7 +49,7 @@ pods_run() { [ "$(ctl get pods -l run=web --no-headers | grep -cw Running)" = 3 
 took=$(until_true 40 pods_run) && ok "three pods run ($took ms)" || { not_ok "three pods run"; ctl get pods -o wide | sed 's/^/#   /'; }
 nodes_used=$(ctl get pods -l run=web -o jsonpath='{.items[*].spec.nodeName}' | tr ' ' '\n' | sort -u | wc -l)
 [ "$nodes_used" = 3 ] && ok "on three nodes" || not_ok "on three nodes: $nodes_used"
-check_text "none on the master" "^$" "$(ctl get pods -l run=web -o jsonpath='{.items[*].spec.nodeName}' | grep master)"
+check_empty "none on the master" ctl get pods -l run=web --field-selector spec.nodeName=master-1 -o name
 ctl expose deployment web --port=80 --type=NodePort > /dev/null
 port=$(ctl get service web -o jsonpath='{.spec.ports[0].nodePort}')
 n=0; for p in $(ctl get pods -l run=web -o jsonpath='{.items[*].metadata.name}'); do n=$((n + 1)); ctl exec "$p" -- sh -c "echo page-$n > /usr/share/nginx/html/index.html"; done
@@ -80,8 +80,8 @@ sleep 4 # three times longer than the pods tolerate it
 [ -n "$before_pids" ] && [ "$(pids)" = "$before_pids" ] && ok "the workers keep their pods running" || not_ok "the workers keep their pods running"
 plug m1
 # A second and a half on a machine that is loaded with ten; 6 s when it waited for timers that grow.
-took=$(until_true 20 ready_are 4) && [ "$took" -le 4000 ] && ok "all nodes are Ready again ($took ms)" || not_ok "all nodes are Ready again within 4 s: ${took:-never}"
-until_true 20 pods_run > /dev/null
+check_time "all nodes are Ready again" "$(until_true 20 ready_are 4)" 4000
+await 20 pods_run
 [ "$(pods)" = "$before_pods" ] && [ "$(ids)" = "$before" ] && [ "$(pids)" = "$before_pids" ] && ok "the pods are the same, none was restarted" || { not_ok "the pods are the same, none was restarted"; ctl get pods -o wide | sed 's/^/#   /'; }
 
 # ---- a worker's power is cut ----------------------------------------------------------------------------------
@@ -108,7 +108,7 @@ others() { ctl get nodes node-1 node-2 master-1 -o jsonpath='{range .items[*]}{.
 before=$(others) victim=n3
 power_cut $victim; on m1 kill -9 "$(on m1 pgrep -f 'troupe actor-process' | head -1)"; start_ms=$(now_ms)
 not_ready() { ctl get node node-3 --no-headers --request-timeout=1s | grep -qw NotReady; }
-took=$(until_true 20 not_ready) && [ "$took" -le 2500 ] && ok "a node that died with the master is NotReady $took ms later" || not_ok "a node that died with the master is NotReady ${took:-never}"
+check_time "a node that died with the master is NotReady" "$(until_true 20 not_ready)" 2500
 [ "$(wc -l <<< "$before")" = 3 ] && [ "$(others)" = "$before" ] && ok "and no other was, for a moment" || { not_ok "and no other was"; diff <(echo "$before") <(others) | sed 's/^/#   /'; }
 
 # ---- a backup from before a recovery: the workers must not wait for its revisions to come ------------------------

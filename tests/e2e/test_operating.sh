@@ -17,8 +17,7 @@ check "troupe keys makes the folder of allowed keys" test -d "$keys/allowed"
 for h in "${MASTERS[@]}"; do cp "$keys/laptop.cert" "$WORK/$h/config/keys/allowed/"; done
 began=$(now_ms)
 check_text "it is told what is missing" 'key "laptop" is accepted but has no right to send as cli' "$(from_lan "$BIN/troupectl" --server "tcp://${IP_OF[m1]}:6440" --key "$keys/laptop.cert_secret" --server-key "$keys/master-1.cert" get nodes 2>&1)"
-took=$(($(now_ms) - began))
-[ "$took" -lt 5000 ] && ok "… at once ($took ms)" || not_ok "… at once ($took ms)"
+check_time "… at once" $(($(now_ms) - began)) 5000
 
 # ---- the leader is removed, and comes back ------------------------------------------------------------------
 check_text "a member that is not there is named, with those that are" 'no such member: m9. Members: master-1, master-2, master-3' "$(member m1 remove m9 2>&1)"
@@ -54,8 +53,7 @@ for h in m1 m3; do check "$h is stopped" down $h; done
 missing='no leader: 1 of 3 members is up \(missing: master-[23], master-[23]\)'
 began=$(now_ms)
 check_text "a master that starts alone says what is missing" "master-1 runs, but cannot serve yet: $missing" "$(start m1 2>&1; echo "exit code $?")"
-took=$(($(now_ms) - began))
-[ "$took" -lt 10000 ] && ok "… and does not wait for the others ($took ms)" || not_ok "… and does not wait for the others ($took ms)"
+check_time "… and does not wait for the others" $(($(now_ms) - began)) 10000
 check_text "… and so does troupectl" "apiserver/master-1 is not ready: .*$missing" "$(ctl_on m1 get nodes --request-timeout=3s 2>&1)"
 check_text "… with an error with --wait" "$missing" "$(troupe m1 down --run-dir "$WORK/m1/run"; start m1 --wait 4 2>&1 && echo "no error")"
 check_text "store status says the same" "ALARM +$missing" "$(store m1 status --node master-1 2>&1)"

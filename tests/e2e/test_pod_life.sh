@@ -100,7 +100,7 @@ check "a pod that does not fit is refused" until_true 20 is_refused
 # ---- gates, hooks -------------------------------------------------------------------------------------
 condition() { ctl get pod gated -o jsonpath="{.status.conditions[?(@.type==\"$1\")].status}"; }
 condition_is() { [ "$(condition "$1")" = "$2" ]; }
-until_true 20 condition_is ContainersReady True > /dev/null
+await 20 condition_is ContainersReady True
 check_text "a readiness gate keeps a pod out of service" '^False$' "$(condition Ready)"
 ctl patch pod gated --subresource=status -p '{"status":{"conditions":[{"type":"example.com/open","status":"True"}]}}' > /dev/null
 check "until its condition is true" until_true 10 condition_is Ready True
@@ -139,7 +139,7 @@ check "a pod calls it by name" until_true 20 calls_are 5
 for _ in 1 2 3; do
     for actor in dns proxy; do
         ctl chaos kill $actor > /dev/null
-        n=$(ctl exec ordered -c c -- cat /v/n); until_true 20 calls_are $((n + 5)) > /dev/null
+        n=$(ctl exec ordered -c c -- cat /v/n); await 20 calls_are $((n + 5))
     done
 done
 ctl exec ordered -c c -- touch /v/stop; wait $caller

@@ -14,8 +14,8 @@ pod() { # NAME SPEC-WITHOUT-CONTAINERS CONTAINER
 }
 status() { ctl get pod "$1" -o jsonpath="{.status.containerStatuses[0].$2}"; }
 status_is() { [ "$(status "$1" "$2")" = "$3" ]; }
-ready() { until_true 40 status_is "$1" ready true > /dev/null; }
-waits_for() { until_true 40 status_is "$1" state.waiting.reason "$2" > /dev/null; }
+ready() { await 40 status_is "$1" ready true; }
+waits_for() { await 40 status_is "$1" state.waiting.reason "$2"; }
 inside() { local name=$1; shift; ctl exec "$name" -- "$@" 2>&1; }
 SLEEP='    command: [sleep, "3600"]'
 {
@@ -71,7 +71,7 @@ check_text "and an event says so" "PostStartHook failed" "$(ctl describe pod bad
 check "a container that wrote bytes of no text is restarted and ready" ready bytes
 check_text "its message is repaired" "^bad.+byte 3$" "$(status bytes lastState.terminated.message) $(status bytes lastState.terminated.exitCode)"
 failed() { [ "$(ctl get pod logged -o jsonpath='{.status.phase}')" = Failed ] && [ -n "$(status logged state.terminated.message)" ]; }
-until_true 20 failed > /dev/null
+await 20 failed
 check_text "the log's end is a message without prefixes" "^first last $" "$(status logged state.terminated.message | tr '\n' ' ')"
 
 # ---- jobs -------------------------------------------------------------------------------------------
@@ -109,8 +109,8 @@ check_text "another page is not there" 'not found' "$(page nothing)"
 # ---- disk space -------------------------------------------------------------------------------------
 reason() { ctl get pod "$1" -o jsonpath='{.status.phase} {.status.reason}: {.status.message}'; }
 evicted() { [[ $(reason "$1") == "Failed Evicted: "* ]]; }
-until_true 60 evicted full > /dev/null; check_text "a pod whose volume grows too large is evicted" '^Failed Evicted: Usage of EmptyDir volume "v" exceeds the limit "1Mi"\. $' "$(reason full)"
-until_true 60 evicted wordy > /dev/null; check_text "and one that logs too much" '^Failed Evicted: Pod ephemeral local storage usage exceeds the total limit of containers 1Mi\. $' "$(reason wordy)"
+await 60 evicted full; check_text "a pod whose volume grows too large is evicted" '^Failed Evicted: Usage of EmptyDir volume "v" exceeds the limit "1Mi"\. $' "$(reason full)"
+await 60 evicted wordy; check_text "and one that logs too much" '^Failed Evicted: Pod ephemeral local storage usage exceeds the total limit of containers 1Mi\. $' "$(reason wordy)"
 volumes_of() { ls "$WORK/m1/data/pods/$(ctl get pod "$1" -o jsonpath='{.metadata.uid}')/volumes"; }
 has_no_volumes() { ! volumes_of full; }
 check "its volumes are deleted, the pod stays" until_true 20 has_no_volumes
@@ -133,7 +133,7 @@ check_text "and is the same one" "^${before:-none} 0 .*\"cpu\":\"30m\"" "$(statu
 resize '{"requests": {"memory": "8Ki"}, "limits": {"memory": "8Ki"}}' > /dev/null
 error_of() { ctl get pod sized -o jsonpath='{.status.conditions[?(@.type=="PodResizeInProgress")].message}'; }
 says_error() { [ -n "$(error_of)" ]; }
-until_true 10 says_error > /dev/null; check_text "less memory than it uses is no size for it" 'memory limit \(8192\) below current usage' "$(error_of)"
+await 10 says_error; check_text "less memory than it uses is no size for it" 'memory limit \(8192\) below current usage' "$(error_of)"
 check "it runs on as before" limit_is 52428800
 
 # ---- probes -----------------------------------------------------------------------------------------
@@ -143,7 +143,7 @@ ready probed
 before=$(status probed containerID)
 containerd=$(on m1 cut -d' ' -f1 "$WORK/m1/run/containerd.pid")
 check "containerd is killed" on m1 kill -9 "$containerd"
-until_true 20 inside probed true > /dev/null
+await 20 inside probed true
 wait_s 4
 check_text "containers with probes outlive it" "^${before:-none} 0$" "$(status probed containerID) $(status probed restartCount)"
 
@@ -157,7 +157,7 @@ pod reader '  volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]' ' 
 '"$SLEEP" > "$WORK/reader.yaml"
 ctl create -f "$WORK/claim.yaml" > /dev/null
 check "a pod gets a volume for its claim" ready writer
-until_true 5 inside writer cat /v/file > /dev/null
+await 5 inside writer cat /v/file
 check "it is deleted" ctl delete pod writer
 ctl create -f "$WORK/reader.yaml" > /dev/null; ready reader
 check_text "the next pod finds what it wrote" '^kept$' "$(inside reader cat /v/file)"

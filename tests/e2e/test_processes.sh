@@ -92,11 +92,11 @@ check_text "so does who pauses the whole node, and that nothing wakes it before"
 slept "which wakes in time, whole"
 check "the messages of a process are delayed" ctl chaos delay process/proxy --delay 1ms --for 60s
 on m1 kill -9 "$(pid_of apiserver)"
-until_true 10 all_known > /dev/null
+await 10 all_known
 wait_s 1.2   # every second each process says what is on
 on m1 kill -9 "$(pid_of proxy)"
 is_slow() { ctl chaos list | grep -E "^f-[0-9a-f/]+ +delay +proxy +[0-9.]+s +process/proxy ↔ \* by 1ms$"; }
-until_true 10 all_known > /dev/null
+await 10 all_known
 until_true 5 is_slow > /dev/null && ok "a fault outlasts its process and the API server that was told of it" || { not_ok "a fault outlasts its process and the API server that was told of it"; ctl chaos list | sed 's/^/#   /'; }
 check_text "it is cleared" "^cleared$" "$(ctl chaos clear 2>&1)"
 victim=$(pid_of controllers)

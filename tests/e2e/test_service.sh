@@ -28,7 +28,7 @@ pod_ip=$(ctl get pod "$pod" -o jsonpath='{.status.podIP}')
 id=$(ctl get pod "$pod" -o jsonpath='{.status.containerStatuses[0].containerID}'); id=${id#*//}
 check "a container is deleted behind the API's back" troupe m1 node rm --run-dir "$WORK/m1/run" --data "$WORK/m1/data" "$id"
 took=$(until_true 10 restarted "$pod" 1) && ok "it is made anew ($took ms)" || not_ok "it is made anew"
-[ "${took:-9999}" -le 3000 ] && ok "within 3 s" || not_ok "within 3 s: ${took:-never}"
+check_time "in time" "$took" 3000
 check_text "same name, same IP" "^${pod_ip:-there was none}$" "$(ctl get pod "$pod" -o jsonpath='{.status.podIP}')"
 ctl delete pod "$pod" > /dev/null
 took=$(until_true 20 pods_are run=nginx-deploy 2) && ok "a deleted pod is replaced ($took ms)" || not_ok "a deleted pod is replaced"
@@ -50,7 +50,7 @@ spec:
 Y
 ctl create -f "$WORK/two.yaml" > /dev/null
 two_runs() { ctl get pod two --no-headers | grep -q '2/2 *Running'; }
-until_true 20 two_runs > /dev/null
+await 20 two_runs
 ns_of() { ctl exec two -c "$1" -- readlink "/proc/self/ns/$2"; }
 same=1; for n in uts ipc net; do [ -n "$(ns_of a $n)" ] && [ "$(ns_of a $n)" = "$(ns_of b $n)" ] || same=; done
 [ -n "$same" ] && ok "containers of a pod share UTS, IPC and NET" || not_ok "containers of a pod share UTS, IPC and NET"
@@ -144,7 +144,7 @@ check_text "KUBE-NODEPORTS leads there, too" "KUBE-NODEPORTS .*--dport 30000 -j 
 # With a readiness probe: without one a pod counts as ready when its process has started, before nginx listens.
 ctl patch deployment nginx-deploy -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","readinessProbe":{"httpGet":{"path":"/","port":80},"periodSeconds":1}}]}}}}' > /dev/null
 check_text "the probe is rolled out" "successfully rolled out" "$(ctl rollout status deployment/nginx-deploy --timeout=60s 2>&1)"
-until_true 40 pods_are app=web-server 3 > /dev/null
+await 40 pods_are app=web-server 3
 ( while [ ! -e "$WORK/stop" ]; do from_lan curl -fsS --max-time 2 -o /dev/null "http://$IP:30000/" 2>> "$WORK/lost" && echo x >> "$WORK/got"; done ) &
 client=$!
 ctl rollout restart deployment/nginx-deploy > /dev/null
@@ -195,13 +195,13 @@ told_by() { tail -n 1 "$WORK/udp.log" | cut -d' ' -f2; }
 gone=$(told_by)
 ctl delete pod "$gone" --grace-period=0 --force > /dev/null 2>&1
 moved() { local now; now=$(told_by); [ -n "$now" ] && [ "$now" != "$gone" ]; }
-took=$(until_true 10 moved) && [ "$took" -le 3000 ] && ok "the client's flow is led to another pod ($took ms)" || not_ok "the client's flow is led to another pod: ${took:-never}"
+check_time "the client's flow is led to another pod" "$(until_true 10 moved)" 3000
 kill $asker; wait $asker 2> /dev/null
 ctl delete deployment,service who > /dev/null
 
 # ---- no endpoints: refused at once ----------------------------------------------------------------------
 ctl scale deployment nginx-deploy --replicas=0 > /dev/null
-until_true 20 pods_are app=web-server 0 > /dev/null
+await 20 pods_are app=web-server 0
 refused_fast() { local s; s=$(now_ms); fetch 30000 && return 1; [ $(($(now_ms) - s)) -lt 1000 ]; }
 took=$(until_true 5 refused_fast) && ok "a service without endpoints refuses at once" || not_ok "a service without endpoints refuses at once"
 

@@ -30,7 +30,7 @@ Y
 check_text "create -f makes a pod" "^pod/box created$" "$(ctl create -f "$WORK/pod.yaml" 2>&1)"
 took=$(until_true 20 phase_is box Running) && ok "the pod runs ($took ms)" || not_ok "the pod runs"
 both_ready() { ctl get pods --no-headers | grep -qE '^box +2/2'; }
-until_true 5 both_ready > /dev/null
+await 5 both_ready
 check_text "get pods shows it" "^box +2/2 +Running +0 " "$(ctl get pods --no-headers)"
 check_text "its IP lies in the node's range" "^10\.244\.[0-9]+\.[0-9]+$" "$(ctl get pod box -o jsonpath='{.status.podIP}')"
 check_text "logs show its output" "^hello from troupe$" "$(ctl logs box -c main)"
@@ -56,7 +56,7 @@ for round in 1 2 3; do
     on m1 kill -9 "$child"
     took=$(until_true 10 api_answers) && ok "the API answers again after SIGKILL of the process ($took ms)" || not_ok "the API answers again after SIGKILL"
 done
-until_true 10 phase_is box Running > /dev/null
+await 10 phase_is box Running
 check_text "containers were adopted, not restarted" "^${before:-nothing was running}$" "$(ctl get pod box -o jsonpath='{.status.containerStatuses[*].containerID}')"
 check_text "restart counts did not move" "^0 0$" "$(restarts)"
 check_text "delete actor kills one actor" "deleted" "$(ctl delete actor scheduler/m1 2>&1)"

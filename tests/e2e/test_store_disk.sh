@@ -13,6 +13,7 @@ clean_up() {
     local j r m
     for j in "${JOBS[@]}"; do kill "$j" 2> /dev/null; wait "$j" 2> /dev/null; done
     for r in "${RUNS[@]}"; do "$BIN/troupe" down --run-dir "$r" > /dev/null 2>&1; done
+    [ "$FAILURES" -eq 0 ] || keep_logs
     for m in "${MOUNTS[@]}"; do umount -l "$m" 2> /dev/null; done
     if [ -n "$KEEP" ]; then note "kept: $WORK"; else rm -rf "$WORK"; fi
     echo "1..$TESTS"
@@ -67,7 +68,7 @@ writer_start kill
 kills=0
 for ((i = 0; i < ROUNDS; i++)); do
     before=$(wc -l < "$WORK/kill.ledger")
-    until_true 20 bash -c "[ \$(wc -l < $WORK/kill.ledger) -gt $((before + RANDOM % 200)) ]" > /dev/null || break
+    until_true 20 bash -c "[ \$(wc -l < $WORK/kill.ledger) -gt $((before + DRAW % 200)) ]" > /dev/null || break
     pid=$(member_pid kill) && kill -9 "$pid" 2> /dev/null && kills=$((kills + 1))
 done
 writer_stop
@@ -180,7 +181,7 @@ if small_disk cut 160 2> "$WORK/out"; then
     writer_start cut
     copies=0
     for ((i = 0; i < COPIES; i++)); do
-        wait_s "0.$((RANDOM % 9 + 1))"; wait_s "0.$((RANDOM % 9 + 1))"
+        wait_s "0.$((DRAW % 9 + 1))"; wait_s "0.$((DRAW % 9 + 1))"
         pid=$(member_pid cut); kill -STOP "$pid"
         cp "$WORK/cut.ledger" "$WORK/copy.ledger"
         # What a power cut now would leave: of one instant, though the kernel goes on writing back. A file of its

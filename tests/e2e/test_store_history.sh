@@ -9,7 +9,7 @@
 ALONE=${SOAK:-8} THREE=${SOAK:-32} CLIENTS=${CLIENTS:-16}
 lab_new
 host_add m1 11; host_add m2 12; host_add m3 13; host_add m4 14
-SEED=${SEED:-$RANDOM}; RANDOM=$SEED
+SEED=${SEED:-1}; DRAW_STATE=$SEED
 LEASES=$([ $((SEED % 2)) = 1 ] && echo true || echo false)
 note "seed $SEED, reads by lease: $LEASES"
 # Full in a moment, and nobody else's.
@@ -87,35 +87,34 @@ swap() { # HOST: it leaves, unless one is leaving already
     cp "$WORK/newcomer.yaml" "$WORK/$LEAVES/store.yaml"
     MEMBERS=("${MEMBERS[@]/#$LEAVES/$STANDBY}"); STANDBY=$LEAVES LEAVES=
 }
-one_of() { local words=("$@"); echo "${words[RANDOM % $#]}"; }
 
 fault() { # KIND HOST
     local pid offset
     case $1 in
     kill) pid=$(pid_of "$2" "$2") && [ -n "$pid" ] && on "$2" kill -9 "$pid" 2> /dev/null ;;
     stop) pid=$(pid_of "$2" "$2"); [ -n "$pid" ] || return 0
-          on "$2" kill -STOP "$pid" 2> /dev/null; wait_s "0.$((RANDOM % 9 + 1))"; wait_s 0.4
+          on "$2" kill -STOP "$pid" 2> /dev/null; wait_s "0.$((DRAW % 9 + 1))"; wait_s 0.4
           on "$2" kill -CONT "$pid" 2> /dev/null ;;
-    part) unplug "$2"; wait_s "1.$((RANDOM % 9))"; plug "$2" ;;
-    deaf) on "$2" iptables -A INPUT -i eth0 -j DROP; wait_s "1.$((RANDOM % 9))"; on "$2" iptables -F INPUT ;;
-    dumb) on "$2" iptables -A OUTPUT -o eth0 -j DROP; wait_s "1.$((RANDOM % 9))"; on "$2" iptables -F OUTPUT ;;
-    full) on "$2" dd if=/dev/zero of="$WORK/$2/data/filler" bs=1M 2> /dev/null; wait_s "1.$((RANDOM % 9))"
+    part) unplug "$2"; wait_s "1.$((DRAW % 9))"; plug "$2" ;;
+    deaf) on "$2" iptables -A INPUT -i eth0 -j DROP; wait_s "1.$((DRAW % 9))"; on "$2" iptables -F INPUT ;;
+    dumb) on "$2" iptables -A OUTPUT -o eth0 -j DROP; wait_s "1.$((DRAW % 9))"; on "$2" iptables -F OUTPUT ;;
+    full) on "$2" dd if=/dev/zero of="$WORK/$2/data/filler" bs=1M 2> /dev/null; wait_s "1.$((DRAW % 9))"
           on "$2" rm "$WORK/$2/data/filler" ;;
-    clock) stop "$2" > /dev/null 2>&1; offset=$((RANDOM * 3))
+    clock) stop "$2" > /dev/null 2>&1; offset=$((DRAW * 3))
           start "$2" unshare --time --boottime $offset --monotonic $offset > "$WORK/$2/start.log" 2>&1 || return 0 ;;
     replace) rebuilt "$2" > "$WORK/$2/rebuild.log" 2>&1 || { note "$2 was not rebuilt:"; sed 's/^/#   /' "$WORK/$2/rebuild.log"; return 0; } ;;
     swap) swap "$2" || { note "$STANDBY has not taken the place of $LEAVES yet:"; sed 's/^/#   /' "$WORK/swap.log"; return 0; } ;;
-    slow) on "$2" tc qdisc add dev eth0 root netem delay 60ms 40ms loss 10% 2> /dev/null; wait_s "1.$((RANDOM % 9))"
+    slow) on "$2" tc qdisc add dev eth0 root netem delay 60ms 40ms loss 10% 2> /dev/null; wait_s "1.$((DRAW % 9))"
           on "$2" tc qdisc del dev eth0 root 2> /dev/null ;;
     esac
     HAPPENED[$1]=$((${HAPPENED[$1]:-0} + 1))
     return 0
 }
-storm() { # SECONDS "KINDS": one fault after the other, the kinds in turn; then calm, for the last answers
-    local end=$(($(now_ms) + $1 * 1000)) kinds at=$RANDOM; read -ra kinds <<< "$2"
-    while [ "$(now_ms)" -lt "$end" ]; do
-        wait_s "0.$((RANDOM % 9 + 1))"
-        if [ -n "$LEAVES" ]; then fault swap "$LEAVES"; else fault "${kinds[at++ % ${#kinds[@]}]}" "$(one_of "${MEMBERS[@]}")"; fi
+storm() { # SECONDS "KINDS": one fault after the other, the kinds in turn, each at least once; then calm, for the last answers
+    local end=$(($(now_ms) + $1 * 1000)) kinds at=$((DRAW)) first; first=$at; read -ra kinds <<< "$2"
+    while [ "$(now_ms)" -lt "$end" ] || [ $((at - first)) -lt ${#kinds[@]} ]; do
+        wait_s "0.$((DRAW % 9 + 1))"
+        if [ -n "$LEAVES" ]; then fault swap "$LEAVES"; else fault "${kinds[at++ % ${#kinds[@]}]}" "${MEMBERS[DRAW % ${#MEMBERS[@]}]}"; fi
     done
 }
 

@@ -40,7 +40,7 @@ makes() { ctl create configmap "$1" > /dev/null 2>&1; }
 check "what it allows is made" until_true 10 makes second
 check_text "what it refuses is not" 'admission webhook "check.example.com" denied the request: forbidden by its label' \
     "$(ctl label configmap second forbidden=1 2>&1)"
-check_text "and stays as it was" '^$' "$(ctl get configmap second -o 'jsonpath={.metadata.labels.forbidden}')"
+check_empty "and stays as it was" ctl get configmap second -o 'jsonpath={.metadata.labels.forbidden}'
 
 configuration ValidatingWebhookConfiguration stranger 'url: "https://127.0.0.1:8443/check"' | sed "s/caBundle: [^,]*,//" | ctl apply -f - > /dev/null
 check_text "a certificate of strangers is not trusted" 'failed to verify certificate' "$(ctl create configmap third 2>&1)"
@@ -83,7 +83,7 @@ check_text "and to the other one" '^1 2$' "$(ctl get boxes.v1.example.com -o 'js
 check_text "fields are selected in the version that is asked for" '^box.example.com/b2$' \
     "$(ctl get boxes.v2.example.com --field-selector spec.width=2 -o name)"
 ctl get boxes.v2.example.com --field-selector spec.width=2 --watch -o name > "$WORK/seen" 2>&1 & JOBS+=($!)
-until_true 10 grep -q b2 "$WORK/seen" > /dev/null
+await 10 grep -q b2 "$WORK/seen"
 ctl patch boxes.v1.example.com b1 --type merge -p '{"spec": {"size": 2}}' > /dev/null
 check "by watches as well" until_true 10 grep -q b1 "$WORK/seen"
 troupe m1 kubeconfig --data "$WORK/m1/data" --node-ip "$IP" > "$WORK/admin.conf"
