@@ -1,0 +1,87 @@
+#!/usr/bin/env bash
+# What only a whole machine shows: a module that cannot be loaded, cgroup v2 under systemd, the kernel's order of
+# killing, systemd-resolved, ufw, AppArmor, a reboot and a power cut.
+#
+#   tests/vm/test_machine.sh [RELEASE [ARCH]]       default: trixie amd64
+. "$(dirname "$0")/../e2e/lab.sh"
+. "$(dirname "$0")/vm.sh"
+vm_new "${1:-trixie}" "${2:-amd64}" systemd-resolved ufw apparmor
+ip netns exec "$LAB-lan" python3 "$here/tests/e2e/dns_server.py" "$NET.1" > "$WORK/dns.log" 2>&1 & JOBS+=($!)
+vm_boot
+vm_install
+check "systemd-resolved is the machine's resolver" vm "mkdir -p /etc/systemd/resolved.conf.d && printf '[Resolve]\nDNS=$NET.1\n' > /etc/systemd/resolved.conf.d/lan.conf &&
+    systemctl restart systemd-resolved && grep 'nameserver 127.0.0.53' /etc/resolv.conf"
+
+# ---- a module that cannot be loaded ------------------------------------------------------------------------------
+vm "mkdir -p /etc/modprobe.d; echo 'install br_netfilter /bin/false' > /etc/modprobe.d/test.conf"
+vm_needs "Troupe starts" vm 'systemctl enable --now troupe'
+check "without br_netfilter the node is NotReady, and says why" vm_until "troupectl get node vm -o 'jsonpath={.status.conditions[?(@.type==\"Ready\")]}' | grep False | grep br_netfilter"
+check_text "troupe status names the cure" 'modprobe br_netfilter' "$(vm 'troupe status')"
+vm 'rm /etc/modprobe.d/test.conf'
+vm_needs "when the module can be loaded, the node becomes Ready" vm_node_is_ready
+check "the table of connections has room" vm '[ $(cat /proc/sys/net/netfilter/nf_conntrack_max) -ge 131072 ]'
+
+# ---- cgroup v2, and the kernel's order of killing ------------------------------------------------------------------
+vm "troupectl create -f - << 'Y'
+apiVersion: v1
+kind: Pod
+metadata: {name: sized, labels: {app: web}}
+spec:
+  containers: [{name: c, image: nginx, resources: {limits: {cpu: 500m, memory: 64Mi}}}]
+---
+apiVersion: v1
+kind: Service
+metadata: {name: web}
+spec: {type: NodePort, selector: {app: web}, ports: [{port: 80, nodePort: 30000}]}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: caller}
+spec:
+  terminationGracePeriodSeconds: 0
+  containers: [{name: c, image: busybox, command: [sleep, '100000']}]
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: own-resolver}
+spec:
+  terminationGracePeriodSeconds: 0
+  dnsPolicy: Default
+  containers: [{name: c, image: busybox, command: [sleep, '100000']}]
+Y" > /dev/null
+pods_are_ready() { vm_until "troupectl get pods --no-headers | grep -c ' 1/1 *Running' | grep -x 3"; }
+vm_needs "pods run" pods_are_ready
+check_text "the kernel has AppArmor" '^Y$' "$(vm 'cat /sys/module/apparmor/parameters/enabled')"
+check_text "limits are those of cgroup v2" '^67108864 50000 100000$' "$(ctl exec sized -- cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/cpu.max | xargs)"
+check_text "a Guaranteed pod is killed last" '^-997$' "$(ctl exec sized -- cat /proc/1/oom_score_adj)"
+check_text "a BestEffort pod first" '^1000$' "$(ctl exec caller -- cat /proc/1/oom_score_adj)"
+
+# ---- names --------------------------------------------------------------------------------------------------------
+check_text "dnsPolicy Default gives the real name server" "^nameserver $NET\.1\$" "$(ctl exec own-resolver -- cat /etc/resolv.conf)"
+check_text "cluster DNS finds other names" '192\.0\.2\.7' "$(ctl exec caller -- nslookup -type=a outside.example.)"
+
+# ---- a firewall that denies by default ------------------------------------------------------------------------------
+pod_reaches_all() { vm_until "troupectl exec caller -- sh -ec 'busybox timeout 5 wget -q -O - http://web/; nc -w 5 kubernetes.default 443 < /dev/null'"; }
+check "a pod reaches a service, DNS and the API" pod_reaches_all
+check "ufw is turned on" vm 'ufw --force enable && iptables -S INPUT | grep -x -- "-P INPUT DROP"'
+check "the pod reaches them through it" pod_reaches_all
+check "troupe check passes" vm 'troupe check'
+check "all rules are flushed" vm 'ufw disable && iptables -F && iptables -t nat -F'
+check "the node makes its own again" pod_reaches_all
+
+# ---- with and without systemd's commands ------------------------------------------------------------------------------
+check "troupe down and up -d leave the unit active" vm 'troupe down && troupe up -d && systemctl is-active troupe'
+
+# ---- a reboot, and a power cut --------------------------------------------------------------------------------------------
+answers() { from_lan curl -fsS --max-time 30 "http://$VM_IP:30000/"; }
+vm_reboot
+check "after a reboot the pods run again" pods_are_ready
+check "and reach a service, DNS and the API" pod_reaches_all
+check "a write is acknowledged" ctl create configmap last --from-literal=word=kept
+vm_power_cut
+VM_IP=$NET.12
+vm_boot
+check "after a power cut the write is there" vm_until "troupectl get configmap last -o 'jsonpath={.data.word}' | grep -x kept"
+check "the node has the address with which the machine booted" vm_until "troupectl get node vm -o wide | grep -w Ready | grep -wF $VM_IP"
+check "the service answers there" until_true "$VM_LIMIT_S" answers
+check "and pods reach a service, DNS and the API" pod_reaches_all
