@@ -1,6 +1,6 @@
 # The fuzz preset builds the fuzz targets only.
+add_subdirectory(fuzz)
 if(TROUPE_FUZZ)
-    add_subdirectory(fuzz)
     return()
 endif()
 
@@ -45,6 +45,9 @@ foreach(source ${unit_tests})
         target_link_libraries(${name} PRIVATE cli_troupe)
     endif()
     target_compile_definitions(${name} PRIVATE SOURCE_DIR="${CMAKE_SOURCE_DIR}")
+    if(source MATCHES "/unit/") # halves the time to compile a test; the code under test is optimised
+        target_compile_options(${name} PRIVATE -O0 -U_FORTIFY_SOURCE)
+    endif()
     # Criterion finds tests by their section, which nobody refers to: collected, none would run.
     target_link_options(${name} PRIVATE -Wl,--no-gc-sections)
     set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
