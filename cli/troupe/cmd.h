@@ -19,6 +19,7 @@ err_t cmd_snapshot(int argc, char **argv, why_t *why);
 err_t cmd_store(int argc, char **argv, why_t *why);
 err_t cmd_simulate(int argc, char **argv, why_t *why);
 err_t cmd_metrics(int argc, char **argv, why_t *why);
+err_t cmd_check(int argc, char **argv, why_t *why);
 err_t cmd_status(int argc, char **argv, why_t *why);
 err_t cmd_top(int argc, char **argv, why_t *why);
 err_t cmd_draw(int argc, char **argv, why_t *why);

@@ -282,14 +282,14 @@ config_findings_t config_check(arena_t *arena, const topology_t *t) {
 }
 
 // ---- the start ----------------------------------------------------------------------------------
-static bool has_run_before(arena_t *arena, const char *data) {
-    return access(last_start_file(arena, data), F_OK) == 0 ||
-           access(arena_printf(arena, "%s/store", data), F_OK) == 0;
+bool config_check_is_new(arena_t *arena, const char *data) {
+    return access(last_start_file(arena, data), F_OK) < 0 &&
+           access(arena_printf(arena, "%s/store", data), F_OK) < 0;
 }
 
 static err_t judge(arena_t *arena, const topology_t *t, unsigned flags, why_t *why) {
     config_findings_t found = config_check(arena, t);
-    bool is_new = !has_run_before(arena, t->vars.data);
+    bool is_new = config_check_is_new(arena, t->vars.data);
     if (found.errors.len || is_new) text_add(&found.errors, text_str(&found.warnings));
     if (found.errors.len)
         return why_set(why, ERR_INVALID, "%.*s", (int)found.errors.len - 1, found.errors.at);

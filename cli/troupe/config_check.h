@@ -18,6 +18,8 @@ typedef struct {
 
 // Returns all mistakes in the configuration of the topology's actors. In the arena.
 config_findings_t config_check(arena_t *arena, const topology_t *t);
+// Was Troupe never started on this data folder?
+bool config_check_is_new(arena_t *arena, const char *data);
 
 enum {
     CONFIG_CHECK_LOGS = 1,   // log the warnings that are not refused

@@ -86,3 +86,7 @@ static bool has_here(void *arg, requirement_type_t type, const char *name) {
 void requirements_missing_here(text_t *out, unsigned role) {
     requirements_missing(out, role, has_here, NULL);
 }
+
+void requirements_port_here(text_t *out, const char *port) {
+    if (!is_free(port)) say_missing(out, &(host_requirement_t){port, NULL, REQUIREMENT_PORT}, NULL);
+}

@@ -27,3 +27,5 @@ typedef bool requirement_has_fn(void *arg, requirement_type_t type, const char *
 void requirements_missing(text_t *out, unsigned role, requirement_has_fn *has, void *arg);
 // The same of this machine.
 void requirements_missing_here(text_t *out, unsigned role);
+// Adds such a line if this TCP port of this machine is in use.
+void requirements_port_here(text_t *out, const char *port);

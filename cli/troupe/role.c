@@ -88,6 +88,8 @@ err_t role_args(const role_t *role, const topology_t *t, const topology_actor_t 
     return e;
 }
 
+bool role_is_in(const topology_t *t, const char *role) { return find_actor(t, role, NULL); }
+
 const void *role_first_args(const char *role, const topology_t *t, arena_t *arena) {
     const topology_actor_t *actor = find_actor(t, role, NULL);
     const void *args = NULL;

@@ -17,6 +17,7 @@ static const cmd_t commands[] = {
     {"config", "print the configuration file of a role, with all options", cmd_config},
     {"simulate", "simulate a cluster under random faults", cmd_simulate},
     {"status", "who leads, what is missing, how much may still fail, the next step", cmd_status},
+    {"check", "check this machine before a start, or a cluster with real traffic", cmd_check},
     {"top", "show faults, links, actors and pods live", cmd_top},
     {"draw", "draw the processes, actors and links of a cluster as SVG", cmd_draw},
     {"metrics", "print metrics in Prometheus' text format", cmd_metrics},
