@@ -46,7 +46,7 @@ typedef struct {
     disk_use_t use;
     bool is_measuring;       // `use` has begun
     int64_t firewall_due_ms; // when the firewall is read again
-    uint16_t firewall_port;  // that it was read for
+    uint32_t firewall_port, firewall_changes; // of NetworkCheckReply, at the last reading
 } host_t;
 
 // The process in whose mount namespace containers find their volumes; 0: it is ours.
@@ -115,11 +115,17 @@ static void repair(actor_t *me) {
         log_info(actor_address(me), "%s", line);
 }
 
+static bool is_firewall_due(actor_t *me, const Node__NetworkCheckReply *network) {
+    const host_t *self = actor_state(me);
+    if (!network || is_empty(network->pod_range)) return false;
+    return actor_now_ms(me) >= self->firewall_due_ms || network->api_port != self->firewall_port ||
+           network->rule_changes != self->firewall_changes;
+}
+
 static void check(actor_t *me, const Node__HostCheck *request, host_findings_t *findings) {
     host_t *self = actor_state(me);
     const Node__NetworkCheckReply *network = request->network;
     uint16_t port = network ? (uint16_t)network->api_port : 0;
-    bool has_ranges = network && !is_empty(network->pod_range);
     bool has_other_runtime = !is_empty(self->args.socket); // and with it another pod network
     host_needs_t needs = {.is_running = true,
                           .has_other_runtime = has_other_runtime,
@@ -131,16 +137,15 @@ static void check(actor_t *me, const Node__HostCheck *request, host_findings_t *
                           .data_dir = self->args.data_dir,
                           .resolv_conf = is_empty(self->args.resolv_conf) ? "/etc/resolv.conf"
                                                                           : self->args.resolv_conf,
-                          .with_firewall =
-                              has_ranges && (actor_now_ms(me) >= self->firewall_due_ms ||
-                                             port != self->firewall_port),
+                          .with_firewall = is_firewall_due(me, network),
                           .ports = &port,
                           .ports_len = port != 0};
     host_facts_t facts;
     host_facts_read(&needs, actor_arena(me), &facts);
     host_check(&needs, &facts, actor_arena(me), findings);
-    if (!needs.with_firewall) return;
-    self->firewall_port = port;
+    if (!network || !needs.with_firewall) return;
+    self->firewall_port = network->api_port;
+    self->firewall_changes = network->rule_changes;
     self->firewall_due_ms = actor_now_ms(me) + FIREWALL_MS;
     for (size_t i = 0; i < findings->len; i++)
         if (streq(findings->at[i].name, HOST_FIREWALL_FINDING)) self->firewall_due_ms = 0;

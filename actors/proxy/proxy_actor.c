@@ -91,6 +91,7 @@ typedef struct {
     bool is_host_due;                      // TAG_HOST is set
     int64_t host_read_ms;
     size_t commits_seen, commits_own; // of nftables, during the running restore
+    uint32_t rule_changes;            // by other programs
     bool is_check_due, is_check_soon;
     int64_t check_begun_ms, check_allowed_ms;
     text_t host_ports;                  // rules of the CNI plugin, as they were before a flush
@@ -280,7 +281,10 @@ static void check_later(actor_t *me, proxy_t *self) {
 
 static void read_commits(actor_t *me, proxy_t *self) {
     if (self->rules_fd >= 0) self->commits_seen += netlink_watch_read(self->rules_fd);
-    if (self->commits_seen > self->commits_own) check_soon(me, self);
+    if (self->commits_seen > self->commits_own) {
+        self->rule_changes++;
+        check_soon(me, self);
+    }
     if (self->phase != PHASE_RESTORE && self->phase != PHASE_CHANGE)
         self->commits_seen = self->commits_own = 0;
 }
@@ -656,9 +660,13 @@ static void settle_routes(actor_t *me, proxy_t *self) {
     arena_t *kept = &self->routes_problem_arena;
     host_findings_t findings = {0};
     why_t why;
+    const char *known =
+        arena_strdup(actor_arena(me), self->routes_problem ? self->routes_problem->message : "");
     self->routes_dirty = false;
     arena_clear(kept);
     err_t err = sync_routes(self, actor_arena(me), &findings, &why);
+    if (findings.len && !streq(findings.at[0].message, known))
+        log_warn(actor_address(me), "%s", findings.at[0].message);
     self->routes_failures = err ? self->routes_failures + 1 : 0;
     if (self->routes_failures >= FAILURES_REPORTED)
         host_findings_add(
@@ -717,6 +725,7 @@ static void on_check(actor_t *me, const message_t *msg, const void *body) {
             ARENA_ARRAY(arena, Node__HostFinding *, request->n_findings + LENGTH_OF(problems)),
         .pod_range = knows_ranges ? pod_range(self) : "",
         .service_range = knows_ranges ? service_range(self) : "",
+        .rule_changes = self->rule_changes,
         .api_port = informer_len(self->nodes) > 1 ? self->api_port : 0};
     for (size_t i = 0; i < request->n_findings; i++)
         reply.findings[reply.n_findings++] = request->findings[i];

@@ -67,8 +67,8 @@ eventually "a pod reaches a service on its own node" gets_page
 check "the rules are beside those of the firewall" has_rule nft KUBE-SVC-
 eventually "and no longer in the other variant" lacks_rule legacy KUBE-
 eventually "a pod reaches the API through the firewall" reaches_api
-reaches_api_directly() { ! ctl exec client -- sh -c "nc -w 1 $IP 6443 < /dev/null"; }
-check "the firewall still guards the node's own address" reaches_api_directly
+misses_api_directly() { ! ctl exec client -- sh -c "nc -w 1 $IP 6443 < /dev/null"; }
+check "the firewall still guards the node's own address" misses_api_directly
 
 # ---- a pod with host port 53, and one behind a UDP node port -----------------------------------------
 lab_tool udp -static
@@ -121,6 +121,8 @@ for type in PodsUnreachable FirewallBlocks; do
     eventually "and ends the condition" lacks_condition $type
 done
 on m1 ip route del 10.244.0.0/16
+on m1 iptables-nft -D INPUT -p tcp -m multiport --dports 6443 -j ACCEPT
+eventually "a later change of the firewall is noticed" has_condition FirewallBlocks 6443
 ctl delete node far > /dev/null
 
 # ---- switches ---------------------------------------------------------------------------------------
