@@ -76,3 +76,30 @@ Test(flows, a_flow_is_stale_when_nobody_of_its_service_answers_it)
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(flows, a_flow_that_began_before_its_rules_is_stale)
+{
+    static const proxy_endpoint_t pod = {"10.244.0.5", 514}, dns = {"10.96.0.10", 53};
+    static const proxy_port_t ports[] = {
+        {.protocol = "udp",
+         .cluster_ip = "10.96.0.7",
+         .port = 514,
+         .node_port = 30514,
+         .endpoints = &pod,
+         .endpoints_len = 1},
+        {.protocol = "udp", .cluster_ip = "10.96.0.10", .port = 53, .endpoints = &dns, 1}};
+    arena_t arena = {0};
+    flow_roads_t roads;
+    uint32_t own = ip("172.31.0.1"), other = ip("172.31.0.2"), server = ip(dns.ip);
+    flow_roads(&(proxy_view_t){.ports = ports, .ports_len = 2, .dns_ip = dns.ip}, &arena, &roads);
+    roads.own_ips = &own;
+    roads.own_ips_len = 1;
+    cr_expect(flow_is_stale(&roads, &(flow_t){own, own, 30514, 30514, IPPROTO_UDP}));
+    cr_expect_not(flow_is_stale(&roads, &(flow_t){other, other, 30514, 30514, IPPROTO_UDP}));
+    cr_expect_not(flow_is_stale(&roads, &(flow_t){own, own, 30515, 30515, IPPROTO_UDP}));
+    // A pod that asked the DNS server of an earlier release, on port 53.
+    cr_expect(flow_is_stale(&roads, &(flow_t){server, server, 53, 53, IPPROTO_UDP, true}));
+    cr_expect_not(flow_is_stale(&roads, &(flow_t){server, server, 53, 6453, IPPROTO_UDP, true}));
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}

@@ -68,3 +68,28 @@ Test(proxy_actor, a_route_that_somebody_removed_comes_back)
     end_world(&w);
     ASSERT_NO_LEAKS();
 }
+
+Test(proxy_actor, flushed_rules_come_back_while_services_keep_changing)
+{
+    proxy_actor_world_t w = new_world();
+    text_t saved = {.arena = &w.rig->arena};
+    why_t why;
+    w.args.check_interval_ms = 3000;
+    start_proxy(&w);
+    rig_run(w.rig, 1000);
+    cr_assert_eq(tables_fake_restore(w.args.fake, "*nat\n:KUBE-POSTROUTING - [0:0]\nCOMMIT\n",
+                                     &why),
+                 ERR_OK);
+    for (int i = 0; i < 5; i++) {
+        const char *service = arena_printf(&w.rig->arena,
+                                           "{kind: Service, apiVersion: v1, metadata: {name: s%d, "
+                                           "namespace: default}, spec: {ports: [{port: 80}]}}",
+                                           i);
+        cr_assert_str_eq(rig_create(w.rig, service), "CREATED");
+        rig_run(w.rig, 1000);
+    }
+    tables_fake_save(w.args.fake, &saved);
+    cr_assert_not_null(strstr(text_str(&saved), "\n-A KUBE-POSTROUTING "));
+    end_world(&w);
+    ASSERT_NO_LEAKS();
+}

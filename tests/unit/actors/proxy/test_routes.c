@@ -76,3 +76,44 @@ Test(routes, of_a_node_that_left_or_moved_are_removed)
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(routes, none_hides_the_network_of_the_node)
+{
+    arena_t arena = {0};
+    route_t others[] = {{"10.244.1.0/24", "", "eth0", "10.244.1.5"},
+                        {"10.96.0.0/16", "", "eth0", "10.96.1.5"}};
+    routes_view_t view = {"n0", "172.31.0.10", "eth0", "10.96.0.0/16", all, 3, NULL, 0, others, 2};
+    routes_plan_t plan;
+    make_nodes();
+    routes_plan(&view, &arena, &plan);
+    cr_expect_eq(plan.add_len, 0);
+    others[0].device = "cni0"; // the bridge still has a range that is another node's now
+    routes_plan(&view, &arena, &plan);
+    cr_expect_eq(plan.add_len, 1);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(routes, a_node_in_another_segment_is_reported_until_its_range_is_routed)
+{
+    arena_t arena = {0};
+    static const route_t others[] = {{"0.0.0.0/0", "192.0.2.1", "eth0", ""},
+                                     {"192.0.2.0/24", "", "eth0", "192.0.2.5"},
+                                     {"10.244.0.0/16", "192.0.2.1", "eth0", ""}},
+                         far = {"10.244.1.0/24", "172.31.0.11", "", ""},
+                         near = {"10.244.2.0/24", "192.0.2.6", "", ""};
+    routes_view_t view = {"n0", "192.0.2.5", "eth0", "", all, 3, NULL, 0, others, 3};
+    host_findings_t findings = {0};
+    make_nodes();
+    cr_expect(routes_is_in_other_segment(&view, &far));
+    cr_expect_not(routes_is_in_other_segment(&view, &near));
+    routes_report_segments(&view, &far, 1, "10.244.0.0/16", &arena, &findings);
+    cr_expect_eq(findings.len, 0);
+    view.others_len = 2;
+    routes_report_segments(&view, &far, 1, "10.244.0.0/16", &arena, &findings);
+    cr_assert_eq(findings.len, 1);
+    cr_expect_not_null(strstr(findings.at[0].message, "node n1: 172.31.0.11"));
+    cr_expect_not_null(strstr(findings.at[0].cure, "ip route add 10.244.0.0/16 via 192.0.2.1"));
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}

@@ -47,3 +47,35 @@ Test(saved, cleans_up_what_is_ours_and_nothing_else)
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(saved, a_chain_that_lost_its_rules_is_not_intact)
+{
+    arena_t arena = {0};
+    saved_t saved;
+    saved_read(&arena, dump, &saved);
+    cr_expect(saved_is_nat_flushed(&saved));
+    saved.missing_jumps = 0;
+    cr_expect_not(saved_is_nat_flushed(&saved));
+    chain_t chains[] = {{TABLE_NAT, "KUBE-SERVICES", "-A KUBE-SERVICES -j X\n"},
+                        {TABLE_NAT, "KUBE-SVC-OLD", ""}};
+    cr_expect(saved_is_intact(&saved, &(chains_t){chains, 2}));
+    chains[1].rules = "-A KUBE-SVC-OLD -j X\n";
+    cr_expect_not(saved_is_intact(&saved, &(chains_t){chains, 2}));
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(saved, the_backend_is_that_of_the_firewall)
+{
+    static const char empty[] = "*filter\n:FORWARD ACCEPT [0:0]\nCOMMIT\n",
+                      ours[] = "*nat\n-A OUTPUT -j KUBE-SERVICES\n-A KUBE-SERVICES -j RETURN\n",
+                      others[] = "*nat\n-A OUTPUT -j DOCKER\n",
+                      drops[] = "*filter\n:FORWARD DROP [0:0]\nCOMMIT\n";
+    static const char *const rising[] = {empty, ours, others, drops};
+    for (size_t nft = 0; nft < LENGTH_OF(rising); nft++)
+        for (size_t legacy = 0; legacy < LENGTH_OF(rising); legacy++) {
+            cr_expect_eq(saved_prefers_legacy(rising[nft], rising[legacy], false), legacy > nft);
+            cr_expect_eq(saved_prefers_legacy(rising[nft], rising[legacy], true), legacy >= nft);
+        }
+    cr_expect_not(saved_prefers_legacy("", empty, false));
+}
