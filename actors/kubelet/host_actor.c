@@ -44,8 +44,8 @@ typedef struct {
     removal_t removal;
     VEC(measurement_t) measurements; // the first one is under way
     disk_use_t use;
-    bool is_measuring;       // `use` has begun
-    int64_t firewall_due_ms; // when the firewall is read again
+    bool is_measuring;                        // `use` has begun
+    int64_t firewall_due_ms;                  // when the firewall is read again
     uint32_t firewall_port, firewall_changes; // of NetworkCheckReply, at the last reading
 } host_t;
 

@@ -16,12 +16,12 @@ lacks_condition() { local types; types=$(ctl get node m1 -o jsonpath='{.status.c
 has_event() { ctl get events --all-namespaces | grep -E -- "$1"; }
 status() { troupe m1 status --data "$WORK/m1/data" --run-dir "$WORK/m1/run" 2>&1; }
 switch_is() { [ "$(on m1 cat "/proc/sys/net/$1")" = "$2" ]; }
-resolves() { ctl exec client -- nslookup -timeout=2 web.default.svc.cluster.local | grep -q 'Address: 10\.96\.'; }
+resolves() { ctl exec client -- nslookup -timeout=2 web.default.svc.cluster.local | grep 'Address: 10\.96\.'; }
 reaches_api() { ctl exec client -- sh -c 'nc -w 2 10.96.0.1 443 < /dev/null'; }
 has_rule() { on m1 "iptables-$1-save" | grep -E -- "$2"; } # BACKEND REGEX
 lacks_rule() { local rules; rules=$(on m1 "iptables-$1-save") && ! grep -E -- "$2" <<< "$rules"; }
 has_route() { on m1 ip route show proto 84 | grep -E -- "$1"; }
-gets_page() { ctl exec client -- timeout 2 wget -q -O - http://web/ | grep -q Welcome; }
+gets_page() { ctl exec client -- timeout 2 wget -q -O - http://web/ | grep Welcome; }
 
 # The machine has a firewall in nft that drops by default, old rules of Troupe in the other variant,
 # and a name server on port 53 of all its addresses.
@@ -36,7 +36,7 @@ COMMIT
 END
 on m1 sh -c 'iptables-legacy -t nat -N KUBE-SERVICES && iptables-legacy -t nat -A OUTPUT -j KUBE-SERVICES'
 on m1 python3 "$here/tests/e2e/dns_server.py" 0.0.0.0 > /dev/null 2>&1 & # ends with its host
-has_name_server() { on m1 ss -lnu | grep -q '0.0.0.0:53 '; }
+has_name_server() { on m1 ss -lnu | grep '0.0.0.0:53 '; }
 eventually "another name server has port 53" has_name_server
 
 # ---- a kernel module that is not loaded -------------------------------------------------------------
