@@ -35,6 +35,17 @@ static err_t make_folder(const char *path, mode_t mode, why_t *why) {
     return e;
 }
 
+// Volumes must be writable for any user of a container, so only this folder protects them. It is
+// often made before the first start, with the mode that mkdir gives.
+static void protect_data(const char *data) {
+    why_t why;
+    if (folder_make_private(data, &why))
+        log_warn("troupe",
+                 "%s: other users of this machine can read and delete the data of volumes; name a "
+                 "private folder with --data",
+                 why.text);
+}
+
 static err_t take_locks(arena_t *arena, const topology_vars_t *vars, int *ret_data_fd,
                         int *ret_pid_fd, why_t *why) {
     err_t e = make_folder(vars->data, 0700, why);
@@ -106,6 +117,7 @@ static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
     CLEANUP(close_fdp) int pid_fd = -1;
     e = take_locks(arena, &o->vars, &data_fd, &pid_fd, why);
     if (e) return e;
+    protect_data(o->vars.data);
     remember_start(o, arena);
     if (o->writes_kubeconfig) write_kubeconfig(o, &topology, arena);
     sigset_t blocked;

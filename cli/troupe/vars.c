@@ -82,3 +82,12 @@ err_t folder_make(const char *path, mode_t mode, why_t *why) {
         return why_errno(why, errno, "make folder %s", path);
     return ERR_OK;
 }
+
+err_t folder_make_private(const char *path, why_t *why) {
+    struct stat st;
+    if (stat(path, &st) < 0) return why_errno(why, errno, "%s", path);
+    if (!(st.st_mode & (S_IRWXG | S_IRWXO))) return ERR_OK;
+    if (st.st_mode & S_ISVTX)
+        return why_set(why, ERR_PERMISSION, "%s is a folder for all users", path);
+    return chmod(path, S_IRWXU) < 0 ? why_errno(why, errno, "chmod 0700 %s", path) : ERR_OK;
+}
