@@ -40,8 +40,8 @@ link_cluster_t *directory_cluster(const directory_t *d); // borrowed
 // start.
 void directory_subscribe(directory_t *d, notice_fn told, void *arg);
 
-// The next incarnation of an address of this process: above every one seen here, and above those
-// of earlier boots as long as the wall clock does not run backwards.
+// The next incarnation of an address of this process: above every one seen here. The wall clock
+// makes it differ from those of earlier runs of the process; it need not be above them.
 uint64_t directory_next_incarnation(directory_t *d, const char *address, int64_t wall_ms);
 void directory_set(directory_t *d, const place_t *place);
 void directory_gone(directory_t *d, const char *address, uint64_t incarnation, const char *reason);

@@ -449,11 +449,22 @@ void stage_deliver(stage_t *s, envelope_t **env) {
 
 // ---- notices -----------------------------------------------------------------------------------
 
+// Incarnations are ordered only within one run of a process: the next run may begin with lower
+// ones. The directory shows whether a notice with a lower incarnation is late or current.
+static bool is_current(const stage_t *s, const notice_t *n) {
+    place_t now;
+    if (n->gone || !directory_find(s->options.directory, n->place.address->text, &now)) return false;
+    bool is_same = now.incarnation == n->place.incarnation;
+    place_done(&now);
+    return is_same;
+}
+
 static void tell_watchers(stage_t *s, const notice_t *n) {
     const watchers_t *w = map_get(&s->watchers, n->place.address->text);
     for (size_t i = 0; w && i < w->watchers.len; i++) {
         watcher_t *watcher = &w->watchers.at[i];
         actor_t *a = watcher->actor;
+        if (n->place.incarnation < watcher->up && is_current(s, n)) watcher->up = 0;
         if (n->place.incarnation < watcher->up) continue; // news of an earlier life
         if (n->gone) {
             Actor__Down down = {PROTOBUF_C_MESSAGE_INIT(&actor__down__descriptor)};

@@ -20,10 +20,10 @@ bool liveness_heard(liveness_t *l, const char *node, uint64_t incarnation, int64
         one->name = str_dup(node);
         map_put(&l->nodes, node, one);
     }
-    if (incarnation < one->incarnation) return true; // a buried life's last words
-    bool is_news = incarnation > one->incarnation || heard_ms > one->heard_ms;
+    // The latest report counts, whatever its incarnation: a node may start with an earlier clock.
+    if (one->incarnation && heard_ms < one->heard_ms) return true;
     one->incarnation = incarnation;
-    if (is_news) one->heard_ms = heard_ms;
+    one->heard_ms = heard_ms;
     return true;
 }
 

@@ -73,3 +73,19 @@ Test(liveness, a_late_check_does_not_undo_a_timeout)
     liveness_done(&l);
     ASSERT_NO_LEAKS();
 }
+
+Test(liveness, a_node_that_starts_again_with_a_lower_incarnation_is_alive)
+{
+    liveness_t l = {0};
+    listener_t listener = {.silent_after_ms = 800};
+    liveness_heard(&l, "n", 9000, 1000);
+    expect_news(&listener, &l, 1000, ALIVE);
+    check(&l, 1400, 1401);
+    expect_news(&listener, &l, 1800, SILENT);
+    liveness_heard(&l, "n", 5, 3000);
+    liveness_heard(&l, "n", 9000, 1000); // passed on late by another API server
+    expect_news(&listener, &l, 3000, ALIVE);
+    listener_done(&listener);
+    liveness_done(&l);
+    ASSERT_NO_LEAKS();
+}
