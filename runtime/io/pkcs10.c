@@ -128,6 +128,7 @@ static int fill(gnutls_x509_crt_t cert, gnutls_x509_crq_t crq, const pki_ca_t *c
     if (code >= 0) code = set_validity(cert, ca, terms->seconds);
     if (code >= 0) code = gnutls_x509_crt_set_basic_constraints(cert, 0, -1);
     if (code >= 0) code = set_usages(cert, terms);
+    if (code >= 0) code = pki_set_authority(cert, ca->cert);
     if (code >= 0 && has_names)
         code = gnutls_x509_crt_set_crq_extension_by_oid(cert, crq, OID_ALT_NAME, 0);
     return code;

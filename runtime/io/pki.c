@@ -1,3 +1,4 @@
+#include "runtime/base/clock.h"
 #include "runtime/base/text.h"
 #include "runtime/io/pki_inner.h"
 #include <arpa/inet.h>
@@ -9,7 +10,11 @@
 #include <time.h>
 #include <unistd.h>
 
-enum { DAY_S = 24 * 60 * 60, SERIAL_BYTES = 16, PEM_MAX_BYTES = 64 * 1024 };
+enum { DAY_S = 24 * 60 * 60, SERIAL_BYTES = 16, PEM_MAX_BYTES = 64 * 1024, KEY_ID_MAX_BYTES = 64 };
+// 2025-01-01, before the first release. A CA is valid from then on, since the clock of its first
+// start may be ahead.
+static const time_t earliest_s = 1735689600;
+#define CA_NAME "troupe-ca"
 
 static err_t tls_failed(why_t *why, int code, const char *what) {
     return why_set(why, ERR_INTERNAL, "%s: %s", what, gnutls_strerror(code));
@@ -48,9 +53,11 @@ static int set_names(gnutls_x509_crt_t cert, const pki_subject_t *subject) {
         code = gnutls_x509_crt_set_subject_alt_name(cert, GNUTLS_SAN_DNSNAME, *n,
                                                     (unsigned)strlen(*n), GNUTLS_FSAN_APPEND);
     for (const char *const *a = subject->addresses; a && *a && code >= 0; a++) {
-        struct in_addr ip;
-        if (inet_pton(AF_INET, *a, &ip) != 1) return GNUTLS_E_INVALID_REQUEST;
-        code = gnutls_x509_crt_set_subject_alt_name(cert, GNUTLS_SAN_IPADDRESS, &ip, sizeof ip,
+        struct in6_addr ip;
+        bool is_v6 = strchr(*a, ':');
+        if (inet_pton(is_v6 ? AF_INET6 : AF_INET, *a, &ip) != 1) return GNUTLS_E_INVALID_REQUEST;
+        code = gnutls_x509_crt_set_subject_alt_name(cert, GNUTLS_SAN_IPADDRESS, &ip,
+                                                    is_v6 ? sizeof ip : sizeof(struct in_addr),
                                                     GNUTLS_FSAN_APPEND);
     }
     return code;
@@ -76,15 +83,23 @@ int pki_set_serial(gnutls_x509_crt_t cert) {
     return code < 0 ? code : gnutls_x509_crt_set_serial(cert, serial, sizeof serial);
 }
 
+int pki_set_authority(gnutls_x509_crt_t cert, gnutls_x509_crt_t ca_cert) {
+    unsigned char id[KEY_ID_MAX_BYTES];
+    size_t len = sizeof id;
+    // A CA that an administrator has put there may have no identifier.
+    if (gnutls_x509_crt_get_subject_key_id(ca_cert, id, &len, NULL) < 0) return 0;
+    return gnutls_x509_crt_set_authority_key_id(cert, id, len);
+}
+
 // Everything but the signature.
 static int fill(gnutls_x509_crt_t cert, gnutls_x509_privkey_t key, const pki_subject_t *subject,
                 int days, bool is_ca) {
-    unsigned char key_id[64];
+    unsigned char key_id[KEY_ID_MAX_BYTES];
     size_t key_id_len = sizeof key_id;
-    time_t now = time(NULL);
+    time_t now = time(NULL), from = is_ca ? earliest_s : now - PKI_CLOCK_SKEW_S;
     int code = gnutls_x509_crt_set_version(cert, 3);
     if (code >= 0) code = pki_set_serial(cert);
-    if (code >= 0) code = gnutls_x509_crt_set_activation_time(cert, now - PKI_CLOCK_SKEW_S);
+    if (code >= 0) code = gnutls_x509_crt_set_activation_time(cert, from);
     if (code >= 0) code = gnutls_x509_crt_set_expiration_time(cert, now + (time_t)days * DAY_S);
     if (code >= 0) code = gnutls_x509_crt_set_key(cert, key);
     if (code >= 0) code = set_names(cert, subject);
@@ -115,6 +130,7 @@ static int make(const pki_subject_t *subject, int days, gnutls_x509_crt_t ca_cer
     code = gnutls_x509_privkey_generate(key, GNUTLS_PK_ECDSA,
                                         GNUTLS_CURVE_TO_BITS(GNUTLS_ECC_CURVE_SECP256R1), 0);
     if (code >= 0) code = fill(cert, key, subject, days, !ca_cert);
+    if (code >= 0 && ca_cert) code = pki_set_authority(cert, ca_cert);
     if (code >= 0)
         code = gnutls_x509_crt_sign2(cert, ca_cert ? ca_cert : cert, ca_key ? ca_key : key,
                                      GNUTLS_DIG_SHA256, 0);
@@ -143,6 +159,32 @@ int64_t pki_ends_wall_ms(const void *pem, size_t len) {
     time_t end = ok ? gnutls_x509_crt_get_expiration_time(cert) : 0;
     gnutls_x509_crt_deinit(cert);
     return end > 0 ? (int64_t)end * 1000 : 0;
+}
+
+static bool is_valid_now(gnutls_x509_crt_t cert) {
+    time_t now = time(NULL);
+    return gnutls_x509_crt_get_activation_time(cert) <= now &&
+           now < gnutls_x509_crt_get_expiration_time(cert);
+}
+
+bool pki_is_valid_now(const void *pem, size_t len) {
+    gnutls_datum_t data = {(unsigned char *)pem, (unsigned)len};
+    gnutls_x509_crt_t cert;
+    if (gnutls_x509_crt_init(&cert) < 0) return false;
+    bool is_valid =
+        gnutls_x509_crt_import(cert, &data, GNUTLS_X509_FMT_PEM) >= 0 && is_valid_now(cert);
+    gnutls_x509_crt_deinit(cert);
+    return is_valid;
+}
+
+err_t pki_check_clock(why_t *why) {
+    char text[TIME_TEXT_MAX];
+    time_t now = time(NULL);
+    if (now >= earliest_s) return ERR_OK;
+    return why_set(why, ERR_UNAVAILABLE,
+                   "the clock shows %s, so the cluster's certificates would have expired: set the "
+                   "clock first, for example with `timedatectl set-ntp true`",
+                   clock_rfc3339((int64_t)now * 1000, text));
 }
 
 err_t pki_key_hash(const void *pem, size_t len, char ret_hash[static PKI_HASH_MAX], why_t *why) {
@@ -216,9 +258,10 @@ static bool exists(const char *dir, const char *name) {
 // ca.key comes behind sa.key, which is looked for first (runtime/io/jwt.h). An sa.key that an
 // administrator has put there stays.
 static err_t create(const char *dir, why_t *why) {
-    pki_subject_t subject = {.common_name = "troupe-ca"};
+    pki_subject_t subject = {.common_name = CA_NAME};
     pki_pair_t pair = {0};
-    err_t err = exists(dir, "sa.key") ? ERR_OK : create_token_key(dir, why);
+    err_t err = pki_check_clock(why);
+    if (!err && !exists(dir, "sa.key")) err = create_token_key(dir, why);
     if (err) return err;
     int code = make(&subject, PKI_CA_DAYS, NULL, NULL, &pair);
     if (code < 0) return tls_failed(why, code, "create the cluster's CA");
@@ -254,6 +297,29 @@ err_t pki_open(const char *dir, pki_ca_t **ret_ca, why_t *why) {
     return err;
 }
 
+// Earlier releases made the CA with any clock. A CA that has expired after ten years stays.
+static bool has_wrong_dates(gnutls_x509_crt_t cert) {
+    char name[sizeof "CN=" CA_NAME];
+    size_t len = sizeof name;
+    if (is_valid_now(cert) || pki_check_clock(NULL)) return false;
+    if (gnutls_x509_crt_get_dn(cert, name, &len) < 0 || !streq(name, "CN=" CA_NAME)) return false;
+    time_t from = gnutls_x509_crt_get_activation_time(cert);
+    return from < earliest_s || from > time(NULL);
+}
+
+// Key and name stay, so certificates that the CA has signed and the hash for `troupe join` do, too.
+static err_t correct_dates(const char *dir, const pki_ca_t *ca, why_t *why) {
+    const pki_subject_t subject = {.common_name = CA_NAME};
+    gnutls_x509_crt_t cert = NULL;
+    int code = gnutls_x509_crt_init(&cert);
+    if (code >= 0) code = fill(cert, ca->key, &subject, PKI_CA_DAYS, true);
+    if (code >= 0) code = gnutls_x509_crt_sign2(cert, cert, ca->key, GNUTLS_DIG_SHA256, 0);
+    CLEANUP(free_charp) char *pem = code >= 0 ? pki_print_cert(cert) : NULL;
+    if (cert) gnutls_x509_crt_deinit(cert);
+    if (!pem) return tls_failed(why, code < 0 ? code : GNUTLS_E_MEMORY_ERROR, "renew the CA");
+    return write_pem(dir, "ca.crt", 0644, pem, why);
+}
+
 err_t pki_open_or_create(const char *dir, pki_ca_t **ret_ca, why_t *why) {
     if (mkdir(dir, 0755) && errno != EEXIST) return why_errno(why, errno, "create %s", dir);
     int lock CLEANUP(close_fdp) = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -264,6 +330,10 @@ err_t pki_open_or_create(const char *dir, pki_ca_t **ret_ca, why_t *why) {
             why, ERR_CORRUPT,
             "%s has ca.key but no ca.crt; restore ca.crt, or delete ca.key to get a new CA", dir);
     err_t err = has_cert ? ERR_OK : create(dir, why);
+    if (!err) err = pki_open(dir, ret_ca, why);
+    if (err || !has_wrong_dates((*ret_ca)->cert)) return err;
+    err = correct_dates(dir, *ret_ca, why);
+    pki_close(ret_ca);
     return err ? err : pki_open(dir, ret_ca, why);
 }
 

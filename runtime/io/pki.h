@@ -19,7 +19,10 @@ typedef struct {
     const char *const *dns_names, *const *addresses; // of a server; end with NULL; may be NULL
 } pki_subject_t;
 
-// Creates the CA if DIR has none. ERR_CORRUPT: one of the two files is missing or damaged.
+// ERR_UNAVAILABLE, with the next step: the wall clock is before 2025, so it was not set yet.
+err_t pki_check_clock(why_t *why) MUST_USE;
+// Creates the CA if DIR has none, unless pki_check_clock fails. A CA that Troupe made with a wrong
+// clock gets new dates and keeps its key. ERR_CORRUPT: one of the two files is missing or damaged.
 err_t pki_open_or_create(const char *dir, pki_ca_t **ret_ca, why_t *why) MUST_USE;
 err_t pki_open(const char *dir, pki_ca_t **ret_ca, why_t *why) MUST_USE; // ERR_NOT_FOUND: no CA
 void pki_close(pki_ca_t **ca);
@@ -27,6 +30,7 @@ const char *pki_ca_cert(const pki_ca_t *ca); // PEM
 err_t pki_issue(const pki_ca_t *ca, const pki_subject_t *subject, pki_pair_t *ret_pair,
                 why_t *why) MUST_USE;
 int64_t pki_ends_wall_ms(const void *pem, size_t len); // of a certificate; 0: it is unreadable
+bool pki_is_valid_now(const void *pem, size_t len);    // by its dates alone
 // The SHA-256 of the certificate's public key (SubjectPublicKeyInfo), as kubeadm shows it:
 // "sha256:" and 64 hex digits. By it a new machine knows the cluster's CA.
 enum { PKI_HASH_MAX = 72 };

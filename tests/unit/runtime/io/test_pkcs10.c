@@ -101,6 +101,8 @@ Test(pkcs10, a_signed_certificate_has_the_subject_and_the_terms)
     cr_assert_eq(gnutls_x509_crt_get_key_purpose_oid(cert, 0, purpose, &len, NULL), 0);
     cr_expect_str_eq(purpose, GNUTLS_KP_TLS_WWW_CLIENT);
     cr_expect_eq(gnutls_x509_crt_get_ca_status(cert, NULL), 0);
+    len = sizeof name;
+    cr_expect_eq(gnutls_x509_crt_get_authority_key_id(cert, name, &len, NULL), 0);
     gnutls_x509_crt_deinit(cert);
     gnutls_x509_crt_deinit(by);
 
