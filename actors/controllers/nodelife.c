@@ -24,6 +24,7 @@ static const follow_t follows[] = {
 
 enum { JOIN_PAUSE_MS = 500, UNHEARD_MAX_MS = 10 * 1000, RANGE_WAIT_MS = 3 * 1000 };
 enum { RENEWAL_MAX_MS = 50 * 1000 }; // kube-controller-manager's node-monitor-grace-period
+enum { SKEW_MAX_MS = 240 * 1000 };   // between masters; further ahead: the clock was set back
 
 typedef enum { VOICE_UNKNOWN, VOICE_HEARD, VOICE_SILENT } voice_t;
 // What is known of a node beside its object.
@@ -230,7 +231,7 @@ static int64_t waited_for_until_ms(controller_t *c, const record_t *node) {
     // A node that registers later has its own time to be heard.
     int64_t age_ms = actor_wall_ms(controller_actor(c)) -
                      time_wall_ms(object_meta_read(node->object)->creationtimestamp);
-    if (now_ms - age_ms > since_ms) since_ms = now_ms - age_ms;
+    if (age_ms > -SKEW_MAX_MS && now_ms - age_ms > since_ms) since_ms = now_ms - age_ms;
     if (after_ms < UNHEARD_MAX_MS) {
         int64_t joined_after_ms = state->joined_ms + JOIN_PAUSE_MS - since_ms;
         if (joined_after_ms > after_ms) after_ms = joined_after_ms;

@@ -186,7 +186,7 @@ static void tell_backoffs(actor_t *me, const pod_view_t *view) {
             continue;
         // What ended with its sandbox is not punished for it.
         if (!sandbox || !streq(sandbox->id, c->sandbox_id)) continue;
-        if (!pod_restarts(view, m, c) || pod_restart_at_ms(m, c) <= view->now_ms) continue;
+        if (!pod_restarts(view, m, c) || pod_restart_at_ms(view, m, c) <= view->now_ms) continue;
         self->more.at[i].backoff_told = true;
         pod_event(me, m->spec->name, "Warning", "BackOff",
                   "Back-off restarting failed container %s in pod %s_%s(%s)", m->spec->name,

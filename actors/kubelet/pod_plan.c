@@ -1,7 +1,7 @@
 #include "actors/kubelet/pod_plan.h"
 #include "runtime/base/vec.h"
 
-enum { EVICTION_GRACE_S = 1 };
+enum { EVICTION_GRACE_S = 1, CLOCK_SLACK_MS = 1000 };
 
 // ---- questions --------------------------------------------------------------------------------
 const pod_sandbox_t *pod_sandbox(const pod_view_t *v) {
@@ -53,12 +53,18 @@ bool pod_restarts(const pod_view_t *v, const pod_member_t *m, const pod_containe
     return true;
 }
 
-int64_t pod_restart_at_ms(const pod_member_t *m, const pod_container_t *ended) {
-    return ended->finished_ms + (ended->replaced ? 0 : m->crash_delay_ms);
+// A time of the runtime lies in the future if the clock was set back since. The delay is over then.
+static int64_t after_delay_ms(const pod_view_t *v, int64_t since_ms, int64_t delay_ms) {
+    return since_ms > v->now_ms + CLOCK_SLACK_MS ? 0 : since_ms + delay_ms;
+}
+
+int64_t pod_restart_at_ms(const pod_view_t *v, const pod_member_t *m, const pod_container_t *ended) {
+    return after_delay_ms(v, ended->finished_ms, ended->replaced ? 0 : m->crash_delay_ms);
 }
 
 int64_t pod_settled_at_ms(const pod_view_t *v, const pod_member_t *m, const pod_container_t *c) {
-    return m->spec->readinessprobe || !v->settle_ms ? 0 : c->started_ms + v->settle_ms;
+    return m->spec->readinessprobe || !v->settle_ms ? 0
+                                                    : after_delay_ms(v, c->started_ms, v->settle_ms);
 }
 
 bool pod_is_up(const pod_container_t *c) {
@@ -328,7 +334,7 @@ static bool plan_member(planner_t *p, size_t at, const pod_sandbox_t *sandbox) {
         return false;
     }
     if (c && !pod_restarts(v, m, c)) return true;
-    if (c && !is_due(p, pod_restart_at_ms(m, c))) return true;
+    if (c && !is_due(p, pod_restart_at_ms(p->v, m, c))) return true;
     if (!is_due(p, m->retry_ms)) return true;
     if (!image_is_ready(p, at))
         return m->image == IMAGE_FAILED; // the others do not wait for a missing image
@@ -361,7 +367,7 @@ static bool needs_image(const pod_view_t *v, const pod_member_t *m, const pod_sa
     if (m->busy || m->image == IMAGE_READY) return false;
     if (!c) return true;
     return c->state == CONTAINER_EXITED && pod_restarts(v, m, c) &&
-           pod_restart_at_ms(m, c) <= v->now_ms;
+           pod_restart_at_ms(v, m, c) <= v->now_ms;
 }
 
 static bool wants_start(const pod_view_t *v, const pod_member_t *m) {

@@ -59,7 +59,8 @@ static void arm(actor_t *me, size_t member, probe_kind_t kind, const pod_contain
     int64_t delay_ms =
         (int64_t)(probe->periodseconds > 0 ? probe->periodseconds : PERIOD_DEFAULT_S) * 1000;
     if (first) {
-        delay_ms = c->started_ms + (int64_t)probe->initialdelayseconds * 1000 - actor_wall_ms(me);
+        int64_t age_ms = actor_wall_ms(me) - c->started_ms; // below 0: the clock was set back
+        delay_ms = (int64_t)probe->initialdelayseconds * 1000 - (age_ms > 0 ? age_ms : 0);
         if (delay_ms < 0) delay_ms = 0;
     }
     state->armed = true;

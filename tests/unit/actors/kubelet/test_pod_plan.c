@@ -800,3 +800,20 @@ Test(pod_status, the_first_init_container_waits_for_the_pod_too)
     arena_done(&s.arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(pod_plan, times_in_the_future_cause_no_wait)
+{
+    scene_t s;
+    open_scene(&s);
+    add_member(&s, "a+");
+    add_container(&s, "c1 s1 a 0 1");
+    pod_container_t *c = &s.containers[0];
+    s.view.settle_ms = 100;
+    s.members[0].crash_delay_ms = 10000;
+    cr_expect_eq(pod_restart_at_ms(&s.view, &s.members[0], c), NOW + 9000);
+    c->started_ms = c->finished_ms = NOW + 30000; // the clock was set back
+    cr_expect_leq(pod_restart_at_ms(&s.view, &s.members[0], c), NOW);
+    cr_expect_leq(pod_settled_at_ms(&s.view, &s.members[0], c), NOW);
+    arena_done(&s.arena);
+    ASSERT_NO_LEAKS();
+}
