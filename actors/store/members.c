@@ -120,6 +120,8 @@ static Store__PeerStatus *member_status(actor_t *me, const raft_member_t *member
         MSG_NEW(actor_arena(me), Store__PeerStatus, store__peer_status__descriptor);
     out->member = arena_strdup(actor_arena(me), store_member_name(s, member->id));
     out->role = store_role_text(member->role);
+    const member_t *known = store_member(s, member->id);
+    out->lacks_link = known && !actor_is_known(me, known->address);
     raft_index_t last = raft_trail(s->raft)->last;
     raft_peer_view_t view;
     if (member->id == s->id) {
@@ -128,7 +130,6 @@ static Store__PeerStatus *member_status(actor_t *me, const raft_member_t *member
         out->match_index = view.match;
         out->lag = last > view.match ? last - view.match : 0;
         out->last_heard_ms = view.was_heard ? store_raft_ms(me) - view.heard_ms : -1;
-        const member_t *known = store_member(s, member->id);
         if (known) store_snapshot_progress(known, &out->snapshot_sent_bytes, &out->snapshot_bytes);
     }
     return out;

@@ -71,14 +71,19 @@ static void add_members(status_page_t *page) {
     const Store__StatusReply *store = page->status->store;
     if (!is_empty(store->no_leader)) {
         add_line(page, "store:", store->no_leader);
-        text_add(&page->next, store->lacks_majority
-                                  ? "Nothing can be changed until a majority of the members runs. "
-                                    "Start the missing ones with `sudo troupe up -d`. If they are "
-                                    "lost for good: `troupe store recover --help`.\n"
-                                  : "The members elect a leader. Try again in some seconds.\n");
+        text_add(&page->next,
+                 store->lacks_majority
+                     ? "Nothing can be changed until a majority of the members runs. "
+                       "Start the missing ones with `sudo troupe up -d`. If they are "
+                       "lost for good: `troupe store recover --help`. If they have new "
+                       "addresses: `troupe address --help`.\n"
+                     : "The members elect a leader. Try again in some seconds.\n");
         return;
     }
     size_t may_fail = status_may_fail(store), voters = count_voters(store, false);
+    const member_links_t *links = &page->status->links;
+    if (!is_empty(links->missing) && links->may_fail < may_fail) may_fail = links->may_fail;
+    text_add(&page->next, or_empty(links->missing));
     add_line(page, "store:",
              arena_printf(page->arena, "%s leads. %zu of %zu members may %sfail.", store->leader,
                           may_fail, voters, count_voters(store, true) < voters ? "still " : ""));

@@ -1,6 +1,7 @@
 // cluster_status - what `troupe status` shows: the leader, the missing members, how many members
 // may still fail, and what to do next. Pure.
 #pragma once
+#include "cli/troupe/member_links.h"
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/base/text.h"
 #include "troupe/actor.pb-c.h"
@@ -17,6 +18,7 @@ typedef struct {
     size_t machines_len;
     const Actor__Faults *faults;
     const char *api_problem; // why nodes and faults are not known; NULL: they are
+    member_links_t links;    // between all members
 } cluster_status_t;
 
 // How many voters may fail before the store accepts no more changes; those that are missing now

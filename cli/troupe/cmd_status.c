@@ -42,6 +42,7 @@ static err_t ask_store(const store_ops_t *o, arena_t *arena, cluster_status_t *s
         if (!err) err = ask_member(client, arena, to[i], "", &reply, failed);
         if (!err && !is_empty(reply->leader) && !streq(reply->member, reply->leader))
             err = ask_member(client, arena, to[i], reply->leader, &reply, failed);
+        if (!err) status->links = member_links_ask(arena, client, to[i], reply);
         client_destroy(&client);
     }
     if (err)

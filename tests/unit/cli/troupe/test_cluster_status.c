@@ -127,7 +127,7 @@ Test(cluster_status, without_a_leader_it_says_who_is_missing)
                    "\n"
                    "Nothing can be changed until a majority of the members runs. Start the missing "
                    "ones with `sudo troupe up -d`. If they are lost for good: `troupe store "
-                   "recover --help`.\n");
+                   "recover --help`. If they have new addresses: `troupe address --help`.\n");
 }
 
 Test(cluster_status, learners_do_not_count_and_witnesses_do)
