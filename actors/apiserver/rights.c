@@ -15,6 +15,7 @@ RULES(gateway_rules) = {
     RULE(MAY("impersonate"), GROUP(AUTHENTICATION), ON("*")),
     RULE(MAY(WRITE), GROUP("coordination.k8s.io"), ON("leases")), // where it is
     RULE(MAY(READ), GROUP("apiregistration.k8s.io"), ON("apiservices")),
+    RULE(MAY(READ), GROUP(""), ON("services")), // its own, for its certificate
     RULE(MAY(READ, WRITE), GROUP("cluster.troupe.io"), ON("machines")), // that join
 };
 RULES(chaos_rules) = {
@@ -38,9 +39,10 @@ RULES(proxy_rules) = {
 };
 // Whose keys a machine accepts.
 RULES(machines_rules) = {RULE(MAY(READ), GROUP("cluster.troupe.io"), ON("machines"))};
-// A new master registers itself, and what its administrator prepared.
+// A new master registers itself, and what its administrator prepared. A master stores the new
+// addresses of members.
 RULES(machines_master_rules) = {
-    RULE(MAY(READ, "create"), GROUP("cluster.troupe.io"), ON("machines"))};
+    RULE(MAY(READ, "create", "patch"), GROUP("cluster.troupe.io"), ON("machines"))};
 RULES(dns_rules) = {
     RULE(MAY(READ), GROUP(""), ON("services", "namespaces", "pods")),
     RULE(MAY(READ), GROUP("discovery.k8s.io"), ON("endpointslices")),

@@ -1,28 +1,47 @@
 // certificates - the gateway's own: what it shows to clients, and what it shows to other API
 // servers. Only the CAs are kept on disk. Certificates are made at each start, and again after half
-// their time, so that a gateway may run for years.
+// their time, so that a gateway may run for years; also when the clock was set back.
 #include "actors/gateway/aggregator.h"
 #include "actors/gateway/gateway.h"
+#include "actors/gateway/server_names.h"
+#include "k8s/core_v1.pb-c.h"
+#include "runtime/api/kinds/check.h"
 #include "runtime/base/log.h"
 
-enum { RENEW_AFTER_MS_PER_DAY = 24 * 3600 * 1000 / 2 };
+enum { RENEW_AFTER_MS_PER_DAY = 24 * 3600 * 1000 / 2, SET_BACK_MS = 60 * 1000 };
+
+#define USUAL_SERVICE_IP "10.96.0.1"
+
+static void on_service(void *arg, const record_t *was, const record_t *is) {
+    gateway_t *g = arg;
+    const Core__ServiceSpec *spec = is ? RECORD_AS(Core__Service, is)->spec : NULL;
+    const char *ip = or_empty(spec ? spec->clusterip : NULL);
+    if (ip_parse(ip).family != IP_V4 || streq(ip, g->service_ip)) return;
+    snprintf(g->service_ip, sizeof g->service_ip, "%s", ip);
+    g->has_new_service_ip = true;
+}
+
+// Pods reach the API at the address of this Service. The configuration does not show it: a master
+// may have taken the range of services from another one.
+void gateway_follow_service(actor_t *me) {
+    gateway_t *g = actor_state(me);
+    const informer_spec_t spec = {.kind = &service_kind,
+                                  .namespace_ = "default",
+                                  .field_selector = "metadata.name=kubernetes",
+                                  .tag = TAG_SERVICE};
+    snprintf(g->service_ip, sizeof g->service_ip, USUAL_SERVICE_IP);
+    informer_subscribe(informers_add(&g->informers, &spec), on_service, g);
+}
 
 err_t gateway_issue(actor_t *me, pki_pair_t *ret_pair, why_t *why) {
     gateway_t *g = actor_state(me);
-    const char *const names[] = {"localhost",
-                                 "kubernetes",
-                                 "kubernetes.default",
-                                 "kubernetes.default.svc",
-                                 "kubernetes.default.svc.cluster.local",
-                                 actor_name(me),
-                                 NULL};
-    const char *node_ip = is_empty(g->args.node_ip) ? NULL : g->args.node_ip;
-    const char *const addresses[] = {"127.0.0.1", "10.96.0.1", node_ip, NULL};
+    server_names_t names = server_names(actor_arena(me), &g->args, actor_name(me), g->service_ip);
     const pki_subject_t subject = {.common_name = "kube-apiserver",
                                    .is_server = true,
-                                   .dns_names = names,
-                                   .addresses = addresses};
+                                   .dns_names = names.dns_names,
+                                   .addresses = names.addresses};
     g->issued_ms = actor_wall_ms(me);
+    g->has_new_service_ip = false;
     return pki_issue(g->ca, &subject, ret_pair, why);
 }
 
@@ -48,8 +67,10 @@ static err_t renew(actor_t *me, why_t *why) {
 void gateway_renew_certificates(actor_t *me) {
     const gateway_t *g = actor_state(me);
     why_t why;
-    if (actor_wall_ms(me) - g->issued_ms < (int64_t)PKI_SERVER_DAYS * RENEW_AFTER_MS_PER_DAY)
-        return;
+    int64_t age_ms = actor_wall_ms(me) - g->issued_ms;
+    bool is_fresh =
+        age_ms > -SET_BACK_MS && age_ms < (int64_t)PKI_SERVER_DAYS * RENEW_AFTER_MS_PER_DAY;
+    if (!g->http || (is_fresh && !g->has_new_service_ip)) return;
     if (renew(me, &why))
         log_error("gateway", "its certificates are not renewed, and end in some months: %s",
                   why.text);

@@ -23,18 +23,20 @@
 
 enum {
     STREAM_WINDOW = 64,
+    PRESENCE_FIRST_MS = 100,
     ANSWER_TIMEOUT_MS = 30 * 1000,
 };
 // Timers; an exchange's own has its id.
 #define TAG_HTTP         (1ull << 56)
 #define TAG_REAP         (2ull << 56)
 #define TAG_LISTEN       (3ull << 56)
-#define TAG_START        (4ull << 56) // | id of a watch: its headers are due
-#define TAG_MARK         (5ull << 56) // | id of a watch: its last bookmark is due
-#define TAG_PRESENCE     (6ull << 56) // and of what is asked for it
-#define TAG_KINDS        (7ull << 56) // | id of an exchange that waits for the custom kinds
-#define TAG_API_SERVICES (8ull << 56) // of their informer
-#define TAG_EXTENSIONS   (9ull << 56) // | id of an extension; without: requests have waited enough
+#define TAG_START        (4ull << 56)  // | id of a watch: its headers are due
+#define TAG_MARK         (5ull << 56)  // | id of a watch: its last bookmark is due
+#define TAG_PRESENCE     (6ull << 56)  // and of what is asked for it
+#define TAG_KINDS        (7ull << 56)  // | id of an exchange that waits for the custom kinds
+#define TAG_API_SERVICES (8ull << 56)  // of their informer
+#define TAG_EXTENSIONS   (9ull << 56)  // | id of an extension; without: requests have waited enough
+#define TAG_SERVICE      (10ull << 56) // of the informer of Service default/kubernetes
 #define TAG_ID           ((1ull << 56) - 1)
 
 typedef struct join join_t;
@@ -82,7 +84,11 @@ typedef struct {
 typedef struct {
     gateway_args_t args;
     pki_ca_t *ca;
-    int64_t issued_ms; // its certificates
+    int64_t issued_ms;                         // its certificates
+    char service_ip[sizeof "255.255.255.255"]; // of Service default/kubernetes
+    bool has_new_service_ip;                   // the certificate lacks it
+    bool is_present;                           // its Lease was written since the start
+    int64_t presence_delay_ms;                 // until then: the back-off
     jwt_key_t *token_key;
     users_t users;
     auditor_t auditor;
@@ -149,6 +155,7 @@ void gateway_renew_presence(actor_t *me);
 // ---- its own certificates (certificates.c) ------------------------------------------------------
 err_t gateway_issue(actor_t *me, pki_pair_t *ret_pair, why_t *why) MUST_USE; // the server's
 tls_options_t gateway_tls_options(const gateway_t *g, const pki_pair_t *pair);
+void gateway_follow_service(actor_t *me);     // before the informers are started
 void gateway_renew_certificates(actor_t *me); // when half their time is over
 
 // ---- answers (replies.c) ------------------------------------------------------------------------

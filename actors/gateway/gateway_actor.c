@@ -15,10 +15,9 @@
 #include <sys/epoll.h>
 
 enum {
-    REAP_MS = 2000,          // how often closed connections are looked for
-    LISTEN_RETRY_MS = 5000,  // when the port is in use
-    PRESENCE_FIRST_MS = 500, // an API server is found by then
-    WATCH_TIMEOUT_S = 1800,  // of a watch that does not name one
+    REAP_MS = 2000,         // how often closed connections are looked for
+    LISTEN_RETRY_MS = 5000, // when the port is in use
+    WATCH_TIMEOUT_S = 1800, // of a watch that does not name one
     // Clients wait for the headers of a watch, which may have no event for long. The API server
     // refuses a watch within this time, or not at all.
     WATCH_HEADERS_MS = 50,
@@ -42,6 +41,10 @@ const config_field_t gateway_config[] = {
     FIELD("pkiDir", CONFIG_STRING, pki_dir, 0, 0,
           "folder of the cluster's CA (ca.crt, ca.key); created at the first start"),
     FIELD("nodeIP", CONFIG_STRING, node_ip, 0, 0, "address that clients use, for the certificate"),
+    FIELD("certSANs", CONFIG_STRINGS, cert_sans, 0, 0,
+          "more DNS names and IP addresses that clients use, for the certificate"),
+    FIELD("clusterDomain", CONFIG_STRING, cluster_domain, 0, 0,
+          "kubernetes.default.svc.DOMAIN is in the certificate; default: that of the DNS server"),
     FIELD("tokenFile", CONFIG_STRING, token_file, 0, 0,
           "users with bearer tokens, a line each: TOKEN,USER,UID,\"GROUPS\""),
     FIELD("requestsMax", CONFIG_INT, requests_max, 10, 1000000,
@@ -469,6 +472,8 @@ static void on_timer(actor_t *me, uint64_t tag) {
 }
 
 static void settle(actor_t *me) {
+    const gateway_t *g = actor_state(me);
+    if (g->has_new_service_ip) gateway_renew_certificates(me);
     extensions_settle(me);
     run(me);
 }
@@ -484,7 +489,8 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
                                     g->args.audit_log_files};
     if (!err) err = auditor_open(&g->auditor, g->args.audit_policy, &log, why);
     if (err) return why_wrap(why, err, "gateway");
-    err = aggregator_start(me, why);
+    gateway_follow_service(me);
+    err = aggregator_start(me, why); // starts the informers
     if (err) return why_wrap(why, err, "gateway");
     flows_init(&g->flows, (size_t)g->args.requests_max);
     try_listen(me);
@@ -535,6 +541,14 @@ static void on_credit(actor_t *me, const message_t *msg, const void *body) {
     if (!is_own(me, msg, body)) gateway_on_credit(me, msg, body);
 }
 
+static void on_reply(actor_t *me, const message_t *msg, const void *body) {
+    gateway_t *g = actor_state(me);
+    if (msg->tag == TAG_PRESENCE)
+        g->is_present = true;
+    else
+        gateway_on_reply(me, msg, body);
+}
+
 static void on_failure(actor_t *me, const message_t *msg, const void *body) {
     if (is_own(me, msg, body)) return;
     if ((msg->tag & ~TAG_ID) == TAG_KINDS)
@@ -544,7 +558,7 @@ static void on_failure(actor_t *me, const message_t *msg, const void *body) {
 }
 
 static const handler_t handlers[] = {
-    {&api__reply__descriptor, gateway_on_reply, .from = "apiserver test"},
+    {&api__reply__descriptor, on_reply, .from = "apiserver test"},
     {&api__list_reply__descriptor, gateway_on_list, .from = "apiserver test"},
     {&api__delete_collection_reply__descriptor, gateway_on_swept, .from = "apiserver test"},
     {&api__kinds__descriptor, gateway_on_kinds, .from = "apiserver test"},

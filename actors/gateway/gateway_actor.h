@@ -16,6 +16,8 @@ typedef struct {
     const char *audit_policy; // "" or NULL: no audit log
     const char *audit_log;
     int64_t audit_log_bytes, audit_log_files;
+    const char *cluster_domain; // for the certificate; "" or NULL: cluster.local
+    config_strings_t cert_sans; // more names and addresses in it
 } gateway_args_t;
 
 extern const gateway_args_t gateway_args_default;

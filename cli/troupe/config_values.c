@@ -1,6 +1,7 @@
 #include "cli/troupe/config_values.h"
 #include "actors/apiserver/allocs.h"
 #include "runtime/api/cluster_ranges.h"
+#include "runtime/api/machines.h"
 #include "runtime/api/names.h"
 #include "runtime/base/cidr.h"
 #include <arpa/inet.h>
@@ -53,7 +54,14 @@ static const char *want_ports(const char *value) {
 
 // ---- names --------------------------------------------------------------------------------------
 static const char *want_domain(const char *value) {
-    return name_check_subdomain(value) ? "a DNS name in lower case, without a dot at its end" : NULL;
+    return name_check_subdomain(value) ? "a DNS name in lower case, without a dot at its end"
+                                       : NULL;
+}
+
+static const char *want_host(const char *value) {
+    return machine_address_is_valid(has_prefix(value, "*.") ? value + 2 : value)
+               ? NULL
+               : "an IP address or a DNS name in lower case, without a port";
 }
 
 static const char *want_label_value(const char *value) {
@@ -127,6 +135,8 @@ const config_rule_t config_rules[] = {
     {"dns", "clusterDomain", want_domain, .is_required = true},
     {"gateway", "address", want_ipv4},
     {"gateway", "nodeIP", want_ip},
+    {"gateway", "certSANs", want_host, .is_required = true, .is_error = true},
+    {"gateway", "clusterDomain", want_domain},
     {"gateway", "pkiDir", want_path},
     {"gateway", "auditLog", want_path},
     {"kubelet", "nodeIP", want_ipv4},

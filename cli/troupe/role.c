@@ -36,6 +36,7 @@ static const struct {
 } inherited[] = {
     {"dns", "clusterDomain", "kubelet", "clusterDomain"},
     {"dns", "resolvConf", "kubelet", "resolvConf"},
+    {"gateway", "clusterDomain", "dns", "clusterDomain"},
 };
 
 static size_t offset_of(const role_t *role, const char *key) {

@@ -27,3 +27,5 @@ bool machine_has_finalizer(const Machines__Machine *m, const char *finalizer);
 bool machine_is_accepted(const Machines__Machine *m);
 // 40 characters of Z85 (RFC 32/Z85) that stand for 32 bytes.
 bool machine_key_is_valid(const char *key);
+// An IP address or a DNS name, without a port, to which other machines can connect.
+bool machine_address_is_valid(const char *address);

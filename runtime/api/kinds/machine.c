@@ -36,14 +36,18 @@ static bool is_host_name(const char *text) {
     return rule_holds(rule_dns_subdomain, text) && strspn(last, "0123456789") != strlen(last);
 }
 
+bool machine_address_is_valid(const char *address) {
+    static const char *const nowhere[] = {"0.0.0.0", "::", NULL};
+    return !is_one_of(address, nowhere) &&
+           (ip_parse(address).family != IP_NONE || is_host_name(address));
+}
+
 static void check_address(field_errors_t *e, const path_t *path,
                           const Machines__MachineSpec *spec) {
-    static const char *const nowhere[] = {"0.0.0.0", "::", NULL};
     if (is_empty(spec->address)) {
         if (machine_role_stores(spec->role))
             tell_required(e, path, "other machines connect to masters and witnesses there");
-    } else if (is_one_of(spec->address, nowhere) ||
-               (ip_parse(spec->address).family == IP_NONE && !is_host_name(spec->address))) {
+    } else if (!machine_address_is_valid(spec->address)) {
         tell_invalid(e, path, spec->address,
                      "must be an IP address or a DNS name, without a port (e.g. 10.0.0.11 or "
                      "master-1.example.org)");

@@ -1,0 +1,36 @@
+#include "actors/gateway/server_names.h"
+#include "runtime/api/kinds/check.h"
+
+enum { OWN_NAMES_MAX = 8 };
+
+static void add_once(const char **list, const char *name) {
+    if (is_empty(name)) return;
+    while (*list && !streq(*list, name)) list++;
+    *list = name;
+}
+
+server_names_t server_names(arena_t *arena, const gateway_args_t *args, const char *node,
+                            const char *service_ip) {
+    // The last one stays with another domain, since it is the issuer of tokens.
+    static const char *const usual[] = {"localhost", "kubernetes", "kubernetes.default",
+                                        "kubernetes.default.svc",
+                                        "kubernetes.default.svc.cluster.local"};
+    size_t room = OWN_NAMES_MAX + args->cert_sans.len + 1;
+    const server_names_t all = {ARENA_ARRAY(arena, const char *, room),
+                                ARENA_ARRAY(arena, const char *, room)};
+    for (size_t i = 0; i < LENGTH_OF(usual); i++) add_once(all.dns_names, usual[i]);
+    if (!is_empty(args->cluster_domain))
+        add_once(all.dns_names,
+                 arena_printf(arena, "kubernetes.default.svc.%s", args->cluster_domain));
+    add_once(all.dns_names, node);
+    add_once(all.addresses, "127.0.0.1");
+    add_once(all.addresses, service_ip);
+    add_once(all.addresses, args->node_ip);
+    if (ip_parse(or_empty(args->address)).family == IP_V4 && !streq(args->address, "0.0.0.0"))
+        add_once(all.addresses, args->address);
+    for (size_t i = 0; i < args->cert_sans.len; i++) {
+        const char *name = args->cert_sans.at[i];
+        add_once(ip_parse(name).family == IP_NONE ? all.dns_names : all.addresses, name);
+    }
+    return all;
+}
