@@ -40,11 +40,24 @@ static bool belongs_here(const folder_view_t *v, const known_machine_t *object) 
     return is_master(v) || streq(object->role, "master") || streq(object->role, "witness");
 }
 
+static bool is_ahead(const folder_view_t *v, const known_machine_t *file,
+                     const known_machine_t *object) {
+    if (!file || is_empty(file->moved_from) || streq(file->address, object->address) ||
+        !streq(file->public_key, object->public_key))
+        return false;
+    return streq(file->name, v->self) || streq(file->moved_from, object->address);
+}
+
 static void write_files(const folder_view_t *v, folder_plan_t *plan) {
     for (size_t i = 0; i < v->objects_len; i++) {
         const known_machine_t *object = &v->objects[i], *file = file_of(v, object->name);
-        if (belongs_here(v, object) && !(file && file->is_kept && is_same(file, object)))
+        if (!belongs_here(v, object)) continue;
+        if (is_ahead(v, file, object)) {
+            if (streq(file->name, v->self) && is_master(v)) add(plan, FOLDER_PUBLISH, file);
+        } else if (!file || !file->is_kept || !is_empty(file->moved_from) ||
+                   !is_same(file, object)) {
             add(plan, FOLDER_WRITE, object);
+        }
     }
 }
 
@@ -85,6 +98,7 @@ void folder_plan_print(const folder_plan_t *plan, text_t *out) {
     static const char *const steps[] = {[FOLDER_WRITE] = "write",
                                         [FOLDER_REMOVE] = "remove",
                                         [FOLDER_REGISTER] = "register",
+                                        [FOLDER_PUBLISH] = "publish",
                                         [FOLDER_LEAVE] = "leave"};
     for (size_t i = 0; i < plan->len; i++)
         text_addf(out, "%s%s %s", i ? ", " : "", steps[plan->at[i].step],

@@ -9,6 +9,10 @@
 // the cluster does not know yet creates the objects for these files, its own one last. So a crash
 // in between leaves nothing out.
 //
+// A file with `moved_from` has a newer address than its object. It stays while the object has the
+// old address. The machine's own file stays until the object has the new one, and a master writes
+// that into the object.
+//
 // The machine's own file is never removed. Without any Machine object nothing is removed: a new or
 // restored cluster would lose all connections. Pure.
 #pragma once
@@ -17,7 +21,8 @@
 typedef struct {
     const char *name, *role, *address, *public_key; // address "": none
     bool is_kept;                                   // a file: see above
-    bool is_accepted; // an object: the cluster accepts its key (machine_is_accepted)
+    bool is_accepted;       // an object: the cluster accepts its key (machine_is_accepted)
+    const char *moved_from; // a file: see above; "" or NULL: it has not moved
 } known_machine_t;
 
 typedef struct {
@@ -30,6 +35,7 @@ typedef enum {
     FOLDER_WRITE,    // the file, from the object
     FOLDER_REMOVE,   // the file
     FOLDER_REGISTER, // create the object, from the file
+    FOLDER_PUBLISH,  // write the file's address into the object
     FOLDER_LEAVE,    // nothing, but say that the file has no object
 } folder_step_t;
 typedef struct {

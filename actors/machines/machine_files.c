@@ -11,7 +11,10 @@ enum { FILE_MAX_BYTES = 16 << 10 };
 #define KEPT "#  Follows the object Machine of this name: changes here are undone.\n"
 
 // ---- reading ------------------------------------------------------------------------------------
-static void read_one(arena_t *arena, const char *path, known_machine_t *ret) {
+static void read_one(arena_t *arena, const char *dir, const char *name, known_machine_t *ret) {
+    const char *path = arena_printf(arena, "%s/%s.cert", dir, name);
+    *ret = (known_machine_t){
+        .name = name, .role = "", .address = "", .public_key = "", .moved_from = ""};
     machine_entry_t entry;
     why_t why;
     CLEANUP(close_fdp) int fd = open(path, O_RDONLY | O_CLOEXEC);
@@ -23,7 +26,15 @@ static void read_one(arena_t *arena, const char *path, known_machine_t *ret) {
     if (machine_parse(arena, path, text, &entry, &why)) return;
     ret->role = machine_role_text(entry.role);
     ret->address = or_empty(entry.address);
+    ret->moved_from = entry.moved_from;
     ret->public_key = arena_strdup(arena, entry.public_key);
+}
+
+err_t machine_files_read_one(arena_t *arena, const char *dir, const char *name,
+                             known_machine_t *ret_file, why_t *why) {
+    read_one(arena, dir, name, ret_file);
+    if (*ret_file->role && !strchr(name, '/')) return ERR_OK;
+    return why_set(why, ERR_NOT_FOUND, "%s/%s.cert is missing or damaged", dir, name);
 }
 
 err_t machine_files_read(arena_t *arena, const char *dir, known_machine_t **ret_files,
@@ -35,12 +46,9 @@ err_t machine_files_read(arena_t *arena, const char *dir, known_machine_t **ret_
     *ret_len = 0;
     for (int i = 0; i < count; i++) {
         const char *name = names[i]->d_name;
-        if (*name != '.' && has_suffix(name, ".cert")) {
-            known_machine_t *file = &(*ret_files)[(*ret_len)++];
-            *file = (known_machine_t){.role = "", .address = "", .public_key = ""};
-            file->name = arena_strndup(arena, name, strlen(name) - strlen(".cert"));
-            read_one(arena, arena_printf(arena, "%s/%s", dir, name), file);
-        }
+        if (*name != '.' && has_suffix(name, ".cert"))
+            read_one(arena, dir, arena_strndup(arena, name, strlen(name) - strlen(".cert")),
+                     &(*ret_files)[(*ret_len)++]);
         free(names[i]);
     }
     free(names);
@@ -49,20 +57,21 @@ err_t machine_files_read(arena_t *arena, const char *dir, known_machine_t **ret_
 
 // ---- writing ------------------------------------------------------------------------------------
 static err_t print_file(text_t *out, const known_machine_t *m, why_t *why) {
-    machine_entry_t entry = {.name = m->name, .address = m->address};
+    machine_entry_t entry = {.name = m->name, .address = m->address, .moved_from = m->moved_from};
     if (!machine_role_parse(m->role, &entry.role))
         return why_set(why, ERR_INVALID, "role \"%s\" is not known to this release", m->role);
     snprintf(entry.public_key, sizeof entry.public_key, "%s", m->public_key);
     err_t err = machine_check(&entry, why);
     if (err) return err;
-    text_add(out, KEPT);
+    if (m->is_kept) text_add(out, KEPT);
     machine_print(out, &entry);
     return ERR_OK;
 }
 
-err_t machine_files_write(const char *dir, const known_machine_t *m, why_t *why) {
+// `troupe address` may write at the same time as the actor, so each has its own temporary file.
+static err_t write_file(const char *dir, const known_machine_t *m, why_t *why) {
     CLEANUP(free_charp) char *path = str_printf("%s/%s.cert", dir, m->name);
-    CLEANUP(free_charp) char *part = str_printf("%s.new", path);
+    CLEANUP(free_charp) char *part = str_printf("%s.%d.new", path, (int)getpid());
     text_t text = TEXT_HEAP;
     err_t err = print_file(&text, m, why);
     if (!err && mkdir(dir, 0755) < 0 && errno != EEXIST) err = why_errno(why, errno, "%s", dir);
@@ -71,8 +80,24 @@ err_t machine_files_write(const char *dir, const known_machine_t *m, why_t *why)
     if (!err && (fd < 0 || write(fd, text.at, text.len) != (ssize_t)text.len || fsync(fd) < 0 ||
                  rename(part, path) < 0))
         err = why_errno(why, errno, "write %s", path);
+    if (err) unlink(part);
     text_done(&text);
     return err;
+}
+
+err_t machine_files_write(const char *dir, const known_machine_t *m, why_t *why) {
+    known_machine_t kept = *m;
+    kept.is_kept = true;
+    return write_file(dir, &kept, why);
+}
+
+err_t machine_files_move(const char *dir, const known_machine_t *file, const char *address,
+                         why_t *why) {
+    known_machine_t moved = *file;
+    if (streq(file->address, address)) return ERR_OK;
+    moved.address = address;
+    if (is_empty(file->moved_from)) moved.moved_from = file->address;
+    return write_file(dir, &moved, why);
 }
 
 err_t machine_files_remove(const char *dir, const char *name, why_t *why) {

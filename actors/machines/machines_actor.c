@@ -4,11 +4,15 @@
 #include "runtime/base/log.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/informer.h"
+#include "troupe/moved.pb-c.h"
 
 enum {
     TAG_MACHINES = 1,
     TAG_LOOK,
     TAG_REGISTER,
+    TAG_PUBLISH,
+    PUBLISH_TIMEOUT_MS = 2 * 1000,
+    PUBLISH_RETRY_MS = 250,
     LOOK_MS = 60 * 1000, // a file that was changed by hand is written again
     RETRY_MS = 5 * 1000, // after an error
 };
@@ -18,6 +22,7 @@ typedef struct {
     informers_t informers;
     informer_t *machines;
     size_t registering; // creates without an answer
+    bool is_publishing; // a patch without an answer
     bool must_look;
     bool has_looked;
     char *fault; // the last one that was logged; NULL: all is well
@@ -63,6 +68,23 @@ static void register_machine(actor_t *me, machines_actor_t *self, const known_ma
     self->registering++;
 }
 
+// Writes one address at a time; announcements are repeated, and so is the look at the own file.
+static void publish_address(actor_t *me, machines_actor_t *self, const char *name,
+                            const char *address) {
+    if (self->is_publishing) return;
+    arena_t *arena = actor_arena(me);
+    char *json = arena_printf(arena, "{\"spec\":{\"address\":\"%s\"}}", address);
+    Api__Resource resource = api_resource(&machine_kind, NULL, name, NULL);
+    Api__Patch patch = {.base.descriptor = &api__patch__descriptor,
+                        .resource = &resource,
+                        .type = API__PATCH__TYPE__MERGE,
+                        .patch = {strlen(json), (uint8_t *)json},
+                        .field_manager = ""};
+    actor_ask(me, arena_printf(arena, API_SERVER "/%s", actor_name(me)), &patch.base,
+              PUBLISH_TIMEOUT_MS, TAG_PUBLISH);
+    self->is_publishing = true;
+}
+
 static err_t perform(actor_t *me, machines_actor_t *self, const folder_action_t *action,
                      why_t *why) {
     const known_machine_t *m = action->machine;
@@ -72,6 +94,7 @@ static err_t perform(actor_t *me, machines_actor_t *self, const folder_action_t 
     case FOLDER_WRITE: err = machine_files_write(dir, m, why); break;
     case FOLDER_REMOVE: err = machine_files_remove(dir, m->name, why); break;
     case FOLDER_REGISTER: register_machine(me, self, m); break;
+    case FOLDER_PUBLISH: publish_address(me, self, m->name, m->address); return ERR_OK;
     case FOLDER_LEAVE:
         if (!self->has_looked)
             log_warn(actor_address(me),
@@ -136,19 +159,57 @@ static void on_message(actor_t *me, const message_t *msg, const void *body) {
     (void)informers_handle(&self->informers, me, msg, body);
 }
 
-static void on_created(actor_t *me, const message_t *msg, const void *body) {
+static bool must_publish(actor_t *me, const char *name, const char *address) {
+    const machines_actor_t *self = actor_state(me);
+    const record_t *own = informer_get(self->machines, NULL, actor_name(me));
+    const record_t *other = informer_get(self->machines, NULL, name);
+    return own && other &&
+           streq(machine_role(RECORD_AS(Machines__Machine, own)), MACHINE_ROLE_MASTER) &&
+           !streq(known_of(RECORD_AS(Machines__Machine, other)).address, address);
+}
+
+// The file comes first: the link to the sender may be needed for a majority.
+static void on_new_address(actor_t *me, const message_t *msg, const void *body) {
     machines_actor_t *self = actor_state(me);
-    self->registering--;
+    const char *slash = strchr(msg->from, '/'), *dir = self->args->folder;
+    const char *address = or_empty(((const Moved__NewAddress *)body)->address);
+    known_machine_t file;
+    why_t why;
+    if (!slash || !machine_address_is_valid(address) ||
+        machine_files_read_one(actor_arena(me), dir, slash + 1, &file, NULL) ||
+        !machine_role_stores(file.role))
+        return;
+    if (machine_files_move(dir, &file, address, &why))
+        note_fault(me, self, why.text);
+    else if (!streq(file.address, address))
+        log_info(actor_address(me), "%s has moved from %s to %s", file.name, file.address, address);
+    self->must_look |= !streq(file.address, address);
+    if (must_publish(me, file.name, address)) publish_address(me, self, file.name, address);
+}
+
+static void on_written(actor_t *me, const message_t *msg, const void *body) {
+    machines_actor_t *self = actor_state(me);
+    if (msg->tag == TAG_PUBLISH)
+        self->is_publishing = false;
+    else
+        self->registering--;
     self->must_look = true;
     void *machine;
     if (api_reply_object(actor_arena(me), body, &machine_kind, &machine)) return;
     informer_learn(self->machines, machine);
-    log_info(actor_address(me), "created Machine %s", object_meta_read(machine)->name);
+    log_info(actor_address(me), "%s Machine %s",
+             msg->tag == TAG_PUBLISH ? "changed the address of" : "created",
+             object_meta_read(machine)->name);
 }
 
 static void on_failure(actor_t *me, const message_t *msg, const void *body) {
     machines_actor_t *self = actor_state(me);
-    if (informers_handle(&self->informers, me, msg, body) || msg->tag != TAG_REGISTER) return;
+    if (informers_handle(&self->informers, me, msg, body)) return;
+    if (msg->tag == TAG_PUBLISH) {
+        self->is_publishing = false;
+        actor_timer(me, TAG_LOOK, PUBLISH_RETRY_MS);
+    }
+    if (msg->tag != TAG_REGISTER) return;
     self->registering--;
     api_failure_t failure = api_failure(actor_arena(me), body);
     // Another master was faster: the watch brings the object.
@@ -191,7 +252,8 @@ const config_field_t machines_config[] = {
 
 static const handler_t handlers[] = {
     {&api__watch_events__descriptor, on_message},
-    {&api__reply__descriptor, on_created, "apiserver"},
+    {&api__reply__descriptor, on_written, "apiserver"},
+    {&moved__new_address__descriptor, on_new_address, "moved"},
     {&actor__stream_end__descriptor, on_message},
     {&actor__failure__descriptor, on_failure},
     {NULL},

@@ -6,7 +6,10 @@
 // master registers itself and the other files that it finds (folder_plan.h). It works with files,
 // so it belongs on a dispatcher of its own.
 //
-// Asks apiserver: Watch; of a master its own API server: Create.
+// On a master or witness it accepts moved.NewAddress from the other ones (moved_actor.h), also
+// while the store has no leader.
+//
+// Asks apiserver: Watch; of a master its own API server: Create, Patch.
 #pragma once
 #include "runtime/actor/kit.h"
 #include "runtime/io/config.h"

@@ -13,7 +13,7 @@ err_t admin_vars_complete(arena_t *arena, topology_vars_t *vars, why_t *why) {
     last_start_t last;
     err_t err = last_start_load(arena, vars_data(arena, vars), &last, NULL);
     if (!err && !vars->node) vars->node = last.vars.node;
-    if (!err && !vars->node_ip) vars->node_ip = last.vars.node_ip;
+    if (!err) last_start_keep_node_ip(&last, vars);
     if (!err && !vars->run) vars->run = last.vars.run;
     if (!err && !vars->config) vars->config = last.vars.config;
     return vars_complete(arena, vars, why);

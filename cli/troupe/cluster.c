@@ -12,6 +12,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
 #include "runtime/base/vec.h"
+#include "runtime/io/pki.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -26,6 +27,7 @@ enum {
     READY_WAIT_S = 60,
     LINKS_WAIT_S = 3, // from "ready" on; links to running masters are up by then
     SERVE_WAIT_S = 7, // after LINKS_WAIT_S
+    CLOCK_CHECK_MS = 500,
 };
 
 static err_t make_folder(const char *path, mode_t mode, why_t *why) {
@@ -78,16 +80,6 @@ const char *cluster_log(arena_t *arena, const cluster_options_t *o) {
     return o->log ? o->log : arena_printf(arena, "%s/troupe.log", o->vars.data);
 }
 
-// Not worth a refusal: a cluster must also start on a full disk.
-static void remember_start(const cluster_options_t *o, arena_t *arena) {
-    last_start_t last, now = {vars_absolute(arena, o->topology), o->vars};
-    why_t why;
-    if (o->topology[0] == '@') now.topology = o->topology;
-    err_t e = last_start_load(arena, o->vars.data, &last, &why);
-    if (!e && last.topology && last_start_eq(&last, &now)) return;
-    if (last_start_save(&now, &why)) log_warn("troupe", "%s", why.text);
-}
-
 static void print_kubeconfig(const cluster_options_t *o, arena_t *arena) {
     const char *path = own_kubeconfig_path(arena, &o->vars);
     if (o->writes_kubeconfig && access(path, F_OK) == 0)
@@ -95,14 +87,15 @@ static void print_kubeconfig(const cluster_options_t *o, arena_t *arena) {
     fflush(stdout);
 }
 
-// The cluster works without the file, so a failure is only logged.
-static void write_kubeconfig(const cluster_options_t *o, const topology_t *t, arena_t *arena) {
-    why_t why;
-    if (own_kubeconfig_write(arena, t, &why))
-        log_warn("troupe", "no configuration for kubectl: %s; `troupe kubeconfig` prints one",
-                 why.text);
-    else if (!o->status_fd)
-        print_kubeconfig(o, arena);
+// A board without a clock chip boots in 1970. In the foreground, as under systemd, the first start
+// waits until NTP has set the clock.
+static err_t await_clock(const cluster_options_t *o, const topology_t *t, why_t *why) {
+    if (!pki_check_clock(why) || !cluster_makes_ca(t)) return ERR_OK;
+    if (o->status_fd) return ERR_UNAVAILABLE;
+    log_warn("troupe", "waiting: %s", why->text);
+    notify_send("STATUS=waiting for the clock to be set");
+    while (pki_check_clock(NULL)) poll(NULL, 0, CLOCK_CHECK_MS);
+    return ERR_OK;
 }
 
 static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
@@ -112,28 +105,32 @@ static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
     if (!e) e = role_check_topology(&topology, why);
     if (!e) e = placement_check_topology(&topology, why);
     if (!e) e = cluster_check_links(&topology, why);
+    if (!e) e = cluster_check_node_ip(&topology, why);
+    notify_init();
+    if (!e) e = await_clock(o, &topology, why);
     if (e) return e;
     CLEANUP(close_fdp) int data_fd = -1;
     CLEANUP(close_fdp) int pid_fd = -1;
     e = take_locks(arena, &o->vars, &data_fd, &pid_fd, why);
     if (e) return e;
     protect_data(o->vars.data);
-    remember_start(o, arena);
-    if (o->writes_kubeconfig) write_kubeconfig(o, &topology, arena);
+    machine_watch_t *watch = machine_watch_new(&topology, o->topology, o->writes_kubeconfig);
+    if (!o->status_fd) print_kubeconfig(o, arena);
     sigset_t blocked;
     sigemptyset(&blocked);
     sigaddset(&blocked, SIGINT), sigaddset(&blocked, SIGTERM), sigaddset(&blocked, SIGHUP);
     sigprocmask(SIG_BLOCK, &blocked, NULL);
     signal(SIGPIPE, SIG_IGN);
     raise_file_limit();
-    notify_init();
     notify_send("STATUS=starting");
     e = parent_run(&(parent_options_t){.topology = &topology,
                                        .topology_file = o->topology,
                                        .lock_fd = data_fd,
+                                       .watch = watch,
                                        .log = o->status_fd ? cluster_log(arena, o) : NULL,
                                        .status_fd = o->status_fd ? (int)o->status_fd : -1},
                    why);
+    machine_watch_destroy(&watch);
     unlink(vars_pid_file(arena, &o->vars)); // still under its lock
     return e;
 }

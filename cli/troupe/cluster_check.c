@@ -1,7 +1,11 @@
 #include "cli/troupe/cluster_check.h"
+#include "actors/gateway/gateway_actor.h"
+#include "cli/troupe/role.h"
 #include "cli/troupe/store_ops.h"
 #include "cli/troupe/topology_machines.h"
 #include "runtime/actor/link.h"
+#include "runtime/base/log.h"
+#include "runtime/io/own_address.h"
 #include <ctype.h>
 #include <errno.h>
 #include <netdb.h>
@@ -70,6 +74,43 @@ err_t cluster_check_links(const topology_t *t, why_t *why) {
     return e;
 }
 
+err_t cluster_check_node_ip(const topology_t *t, why_t *why) {
+    if (t->vars.node_ip_is_detected || own_address_is_local(t->vars.node_ip)) return ERR_OK;
+    CLEANUP(free_charp) char *endpoint = str_printf("tcp://%s:", t->vars.node_ip);
+    CLEANUP(free_charp)
+    char *text =
+        str_printf("this machine does not have the address %s, which --node-ip gave: start "
+                   "it with --node-ip NEW-ADDRESS, or with --node-ip auto",
+                   t->vars.node_ip);
+    for (size_t p = 0; p < t->processes_len; p++)
+        for (size_t i = 0; i < t->processes[p].listens_len; i++)
+            if (has_prefix(t->processes[p].listens[i].endpoint, endpoint))
+                return why_set(why, ERR_UNAVAILABLE, "%s", text);
+    log_warn("troupe", "%s", text);
+    return ERR_OK;
+}
+
+static bool lacks_ca(const topology_t *t, const topology_actor_t *actor) {
+    arena_t arena = {0};
+    const void *args;
+    bool lacks = streq(actor->role, "gateway") &&
+                 !role_args(role_find("gateway"), t, actor, &arena, &args, NULL) &&
+                 access(arena_printf(&arena, "%s/ca.crt", ((const gateway_args_t *)args)->pki_dir),
+                        F_OK) < 0;
+    arena_done(&arena);
+    return lacks;
+}
+
+bool cluster_makes_ca(const topology_t *t) {
+    for (size_t p = 0; p < t->processes_len; p++)
+        for (size_t d = 0; d < t->processes[p].dispatchers_len; d++) {
+            const topology_dispatcher_t *at = &t->processes[p].dispatchers[d];
+            for (size_t a = 0; a < at->actors_len; a++)
+                if (lacks_ca(t, &at->actors[a])) return true;
+        }
+    return false;
+}
+
 // ---- what `run -d` waits for --------------------------------------------------------------------
 static bool uses_api(const topology_actor_t *actor) {
     return !streq(actor->role, "store") && !streq(actor->role, "disk");
@@ -129,6 +170,7 @@ const char *cluster_missing(arena_t *arena, const cluster_options_t *o) {
     return arena_printf(
         arena,
         "%s runs, but no API server has accepted it yet: are the masters up, and is "
-        "this node's public key in their folder of machines or allowed keys? The log is %s",
+        "this node's public key in their folder of machines or allowed keys? If all masters have "
+        "new addresses, see `troupe address --help`. The log is %s",
         o->vars.node, cluster_log(arena, o));
 }

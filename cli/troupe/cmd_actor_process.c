@@ -1,5 +1,6 @@
 // One process of a topology, as the parent starts it: builds it, says "ready", waits for SIGTERM or
 // for the process to give up.
+#include "cli/troupe/announcement.h"
 #include "cli/troupe/child_status.h"
 #include "cli/troupe/cluster_check.h"
 #include "cli/troupe/cmd.h"
@@ -70,6 +71,7 @@ typedef struct {
     machine_folder_t *folder; // of machines; NULL: the topology has none
     machine_links_t *links;   // to them
     bool lacks_links;         // one could not be opened
+    announcement_t announcement;
 } cell_t;
 
 static err_t may_move(void *arg, arena_t *arena, const char *address, const char *to,
@@ -207,6 +209,7 @@ static void link_machines(cell_t *cell) {
     machine_links_options_t o = topology_machine_links(cell->arena, cell->topology, &cell->of);
     cell->links = machine_links_new(cell->p, cell->folder, &o);
     cell->lacks_links = !machine_links_follow(cell->links);
+    announcement_follow(&cell->announcement, cell->topology, &cell->of);
 }
 
 // `is_due`: time has passed. Usually an event of the folder is the reason.
@@ -279,6 +282,7 @@ static err_t wait_for_end(cell_t *cell, int signal_fd, why_t *why) {
             report_ms = clock_monotonic_ms() + every_ms;
         }
         if (n <= 0 || fds[2].revents) look_at_machines(cell, n <= 0);
+        announcement_follow(&cell->announcement, cell->topology, &cell->of);
         if (n <= 0) continue;
         if (fds[0].revents && heed(cell, signal_fd, &e, why)) return ERR_OK;
         if (fds[1].revents)
@@ -347,6 +351,7 @@ static err_t run(const child_options_t *o, arena_t *arena, why_t *why) {
     } else {
         child_status_send(CHILD_STATUS_FD, "failed", why->text);
     }
+    announcement_done(&cell.announcement);
     process_stop(cell.p);
     machine_links_destroy(&cell.links);
     process_destroy(&cell.p);

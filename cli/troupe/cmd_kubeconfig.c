@@ -1,3 +1,4 @@
+#include "cli/troupe/admin_api.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/kubeconfig.h"
 #include "cli/troupe/vars.h"
@@ -58,7 +59,7 @@ err_t cmd_kubeconfig(int argc, char **argv, why_t *why) {
     if (!args.user) args.user = "admin";
     err = check_name("user", args.user, why);
     if (!err && args.group) err = check_name("group", args.group, why);
-    if (!err) err = vars_complete(&arena, &args.vars, why);
+    if (!err) err = admin_vars_complete(&arena, &args.vars, why);
     if (!err && !args.pki) args.pki = arena_printf(&arena, "%s/pki", args.vars.data);
     if (!err && !args.server)
         args.server = arena_printf(&arena, "https://%s:6443", args.vars.node_ip);

@@ -2,6 +2,7 @@
 #include "runtime/api/special.h"
 #include <errno.h>
 #include <fcntl.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 static void add_data(text_t *out, const char *key, const char *pem) {
@@ -63,5 +64,37 @@ err_t kubeconfig_save(const char *path, const char *pki, const kubeconfig_t *con
     }
     if (text.at) explicit_bzero(text.at, text.len);
     text_done(&text);
+    return err;
+}
+
+static const char *find_value(const char *text, const char *key) {
+    CLEANUP(free_charp) char *label = str_printf(" %s: ", key);
+    const char *at = strstr(text, label);
+    return at && !strstr(at + 1, label) ? at + strlen(label) : NULL;
+}
+
+const char *kubeconfig_value(arena_t *arena, const char *text, const char *key) {
+    const char *at = find_value(text, key);
+    return at ? arena_strndup(arena, at, strcspn(at, "\r\n")) : "";
+}
+
+const char *kubeconfig_with(arena_t *arena, const char *text, const char *key, const char *value) {
+    const char *at = find_value(text, key);
+    if (!at) return text;
+    return arena_printf(arena, "%.*s%s%s", (int)(at - text), text, value, at + strcspn(at, "\r\n"));
+}
+
+err_t kubeconfig_replace(const char *path, const char *text, why_t *why) {
+    CLEANUP(free_charp) char *part = str_printf("%s.part", path);
+    unlink(part);
+    CLEANUP(close_fdp) int fd = open(part, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+    ssize_t len = (ssize_t)strlen(text);
+    struct stat old;
+    if (fd >= 0 && stat(path, &old) == 0 && fchown(fd, old.st_uid, old.st_gid) == 0 &&
+        fchmod(fd, old.st_mode & ACCESSPERMS) == 0 && write(fd, text, (size_t)len) == len &&
+        fsync(fd) == 0 && rename(part, path) == 0)
+        return ERR_OK;
+    err_t err = why_errno(why, errno, "write %s", path);
+    unlink(part);
     return err;
 }

@@ -20,3 +20,10 @@ err_t kubeconfig_issue(text_t *out, const char *pki, const kubeconfig_t *config,
 // The same into a new file of mode 0600, in place of an old one.
 err_t kubeconfig_save(const char *path, const char *pki, const kubeconfig_t *config,
                       const char *group, why_t *why) MUST_USE;
+
+// These two work on a key that is in the text once; a file with several clusters or users has none.
+const char *kubeconfig_value(arena_t *arena, const char *text, const char *key); // "": none
+// Returns the text with another value for the key. In the arena.
+const char *kubeconfig_with(arena_t *arena, const char *text, const char *key, const char *value);
+// Replaces the content of an existing file, whole or not at all. Owner and mode stay.
+err_t kubeconfig_replace(const char *path, const char *text, why_t *why) MUST_USE;

@@ -3,6 +3,10 @@
 #include "cli/troupe/role.h"
 #include "runtime/base/text.h"
 #include "runtime/io/files.h"
+#include "runtime/io/own_address.h"
+
+#define DETECTED "# nodeIP was detected, and follows the machine.\n"
+#define GIVEN    "# nodeIP was given by --node-ip.\n"
 
 static const config_field_t fields[] = {
     {"topology", CONFIG_STRING, offsetof(last_start_t, topology), 0, 0, "file, or @name"},
@@ -17,6 +21,11 @@ const char *last_start_file(arena_t *arena, const char *data) {
     return arena_printf(arena, "%s/last-start.yaml", data);
 }
 
+static bool was_detected(arena_t *arena, const char *text, const char *ip) {
+    if (is_empty(ip) || strstr(text, GIVEN)) return false;
+    return strstr(text, DETECTED) || !own_address_is_local(ip) || streq(own_address(arena), ip);
+}
+
 err_t last_start_load(arena_t *arena, const char *data, last_start_t *ret, why_t *why) {
     const char *file = last_start_file(arena, data);
     CLEANUP(free_charp) char *text = NULL;
@@ -24,7 +33,10 @@ err_t last_start_load(arena_t *arena, const char *data, last_start_t *ret, why_t
     *ret = (last_start_t){.vars.data = data};
     err_t e = config_load_file(file, &text, &len, why);
     if (e) return e == ERR_NOT_FOUND ? ERR_OK : e;
-    return config_read(arena, file, text, len, "LastStart", fields, ret, why);
+    e = config_read(arena, file, text, len, "LastStart", fields, ret, why);
+    ret->vars.node_ip_is_detected = !e && was_detected(arena, text, ret->vars.node_ip);
+    ret->lacks_origin = !strstr(text, GIVEN) && !strstr(text, DETECTED);
+    return e;
 }
 
 static const char *value_of(const last_start_t *start, const config_field_t *f) {
@@ -60,6 +72,7 @@ err_t last_start_save(const last_start_t *start, why_t *why) {
         text_addf(&text, "%s: ", f->key);
         add_quoted(&text, value_of(start, f));
     }
+    text_add(&text, start->vars.node_ip_is_detected ? DETECTED : GIVEN);
     const char *file = last_start_file(&arena, start->vars.data);
     const char *part = arena_printf(&arena, "%s.part", file);
     err_t e = write_file(part, &text, why);
@@ -73,7 +86,14 @@ err_t last_start_save(const last_start_t *start, why_t *why) {
 bool last_start_eq(const last_start_t *a, const last_start_t *b) {
     for (const config_field_t *f = fields; f->key; f++)
         if (!streq(value_of(a, f), value_of(b, f))) return false;
-    return true;
+    return a->vars.node_ip_is_detected == b->vars.node_ip_is_detected &&
+           a->lacks_origin == b->lacks_origin;
+}
+
+void last_start_keep_node_ip(const last_start_t *last, topology_vars_t *vars) {
+    if (vars->node_ip) return;
+    vars->node_ip = last->vars.node_ip;
+    vars->node_ip_is_detected = last->vars.node_ip_is_detected;
 }
 
 // These start anew with what the command line says; all others belong to a larger cluster.
@@ -85,7 +105,7 @@ bool last_start_apply(const last_start_t *last, const char *builtin, const char 
     if (!last->topology || is_one_machine(last->topology)) return false;
     *ret_topology = last->topology;
     if (!vars->node) vars->node = last->vars.node;
-    if (!vars->node_ip) vars->node_ip = last->vars.node_ip;
+    last_start_keep_node_ip(last, vars);
     if (!vars->run) vars->run = last->vars.run;
     if (!vars->config) vars->config = last->vars.config;
     return true;

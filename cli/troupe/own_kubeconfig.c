@@ -2,6 +2,7 @@
 #include "actors/gateway/gateway_actor.h"
 #include "cli/troupe/kubeconfig.h"
 #include "cli/troupe/role.h"
+#include "runtime/api/special.h"
 #include <errno.h>
 #include <unistd.h>
 
@@ -48,4 +49,53 @@ err_t own_kubeconfig_write(arena_t *arena, const topology_t *topology, why_t *wh
     pki_close(&ca);
     if (!err) err = kubeconfig_save(path, gateway->pki_dir, &config, "system:masters", why);
     return err ? err : give_to_caller(path, why);
+}
+
+// ---- CONFIG/admin.conf --------------------------------------------------------------------------
+static const char *admin_path(arena_t *arena, const topology_vars_t *vars) {
+    return arena_printf(arena, "%s/admin.conf", vars->config);
+}
+
+// Returns "" if the file cannot be read.
+static const char *read_admin(arena_t *arena, const topology_vars_t *vars) {
+    CLEANUP(free_charp) char *text = NULL;
+    size_t len;
+    if (config_load_file(admin_path(arena, vars), &text, &len, NULL)) return "";
+    return arena_strdup(arena, text);
+}
+
+err_t own_kubeconfig_follow(arena_t *arena, const topology_vars_t *vars, const char *old_ip,
+                            why_t *why) {
+    const char *text = read_admin(arena, vars), *server = kubeconfig_value(arena, text, "server");
+    const char *old = arena_printf(arena, "https://%s:", old_ip);
+    if (!has_prefix(server, old) || streq(old_ip, vars->node_ip)) return ERR_OK;
+    server = arena_printf(arena, "https://%s:%s", vars->node_ip, server + strlen(old));
+    return kubeconfig_replace(admin_path(arena, vars),
+                              kubeconfig_with(arena, text, "server", server), why);
+}
+
+static bool needs_certificate(arena_t *arena, const char *text) {
+    const char *encoded = kubeconfig_value(arena, text, "client-certificate-data");
+    if (!streq(kubeconfig_value(arena, text, "user"), "admin")) return false; // not our file
+    size_t len = strlen(encoded);
+    uint8_t *pem = arena_alloc(arena, len + 1);
+    return len && !special_base64_parse(encoded, len, pem, &len) && !pki_is_valid_now(pem, len);
+}
+
+err_t own_kubeconfig_renew(arena_t *arena, const topology_vars_t *vars, why_t *why) {
+    static const char *const keys[] = {"certificate-authority-data", "client-certificate-data",
+                                       "client-key-data"};
+    const char *pki = arena_printf(arena, "%s/pki", vars->data), *text = read_admin(arena, vars);
+    if (pki_check_clock(NULL) || access(arena_printf(arena, "%s/ca.key", pki), F_OK) < 0)
+        return ERR_OK;
+    pki_ca_t *ca = NULL;
+    err_t err = pki_open_or_create(pki, &ca, why);
+    pki_close(&ca);
+    if (err || !needs_certificate(arena, text)) return err;
+    text_t fresh = {.arena = arena};
+    err = kubeconfig_issue(&fresh, pki, &(kubeconfig_t){.server = "", .user = "admin"},
+                           "system:masters", why);
+    for (size_t i = 0; !err && i < LENGTH_OF(keys); i++)
+        text = kubeconfig_with(arena, text, keys[i], kubeconfig_value(arena, fresh.at, keys[i]));
+    return err ? err : kubeconfig_replace(admin_path(arena, vars), text, why);
 }

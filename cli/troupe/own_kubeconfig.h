@@ -7,3 +7,11 @@
 const char *own_kubeconfig_path(arena_t *arena, const topology_vars_t *vars);
 // For the topology's first gateway; without one an old file is removed.
 err_t own_kubeconfig_write(arena_t *arena, const topology_t *topology, why_t *why) MUST_USE;
+
+// These two change single values in CONFIG/admin.conf, which `troupe init` wrote, and keep what its
+// user has added. A missing file is no error.
+// Replaces `old_ip` as the server's address by vars->node_ip.
+err_t own_kubeconfig_follow(arena_t *arena, const topology_vars_t *vars, const char *old_ip,
+                            why_t *why) MUST_USE;
+// Replaces a client certificate that is not valid now. Corrects the dates of the CA first (pki.h).
+err_t own_kubeconfig_renew(arena_t *arena, const topology_vars_t *vars, why_t *why) MUST_USE;

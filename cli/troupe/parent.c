@@ -27,6 +27,7 @@ enum {
     RESTART_MAX_MS = 2000,     // the cluster is to be back soon after whatever it was
     STEADY_MS = 1000,          // ready and alive for so long: whatever ends it is a new trouble
     STOP_CHILD_MS = 10 * 1000, // between SIGTERM and SIGKILL
+    RENEW_CHILD_MS = 1000,     // the same, for a child that is started again at once
     START_HANGS = 30,          // so many `hangAfter` may a start take: it reads its disk
     LATE_MS = 500,             // we were not running either: nobody's silence says anything
     LOG_MAX_BYTES = 16 << 20,  // one older log is kept
@@ -44,6 +45,7 @@ typedef struct {
     text_t heard;                // status bytes without a line end yet
     char *last_words;            // what it said before it ended; owned
     bool ready, hung, condemned; // condemned: the watchdog has killed it
+    int64_t renew_ms;            // it got SIGTERM to start again, and is killed then; 0: no
     bool serves;                 // has reached an API server, once
     unsigned deaths;             // in a row
     uint32_t restarts;           // in all
@@ -134,6 +136,7 @@ static void start_child(parent_t *p, child_t *c) {
     int pipe_fds[2];
     c->started_ms = c->heard_ms = clock_monotonic_ms();
     c->ready = c->hung = c->condemned = false;
+    c->renew_ms = 0;
     text_reset(&c->heard);
     free_charp(&c->last_words);
     if (pipe2(pipe_fds, O_CLOEXEC) < 0) {
@@ -157,7 +160,7 @@ static void start_child(parent_t *p, child_t *c) {
 
 // ---- what children say --------------------------------------------------------------------------
 static void fail_start(parent_t *p, const child_t *c, const char *sentence) {
-    if (p->was_ready || p->failed || c->is_refuge) return;
+    if (p->was_ready || p->failed || c->is_refuge || c->renew_ms) return;
     p->failed = ERR_UNAVAILABLE;
     why_set(&p->why, ERR_UNAVAILABLE, "process %s: %s", c->process->name, sentence);
     p->stopping = true;
@@ -338,6 +341,11 @@ static void died(parent_t *p, child_t *c, const char *how) {
         log_debug("troupe", "process %s: %s", c->process->name, how);
         return;
     }
+    if (c->renew_ms) {
+        c->due_ms = now_ms;
+        c->ready = false;
+        return;
+    }
     if (c->is_refuge && !c->ready) {
         place_home(p, c->process->name, c->last_words ? c->last_words : how);
         return;
@@ -377,6 +385,10 @@ static int64_t watch_child(child_t *c, int64_t now_ms) {
         if (now_ms >= c->due_ms) pidfd_send_signal(c->pidfd, SIGKILL, NULL, 0);
         return now_ms < c->due_ms ? c->due_ms : INT64_MAX;
     }
+    if (c->renew_ms) {
+        if (now_ms >= c->renew_ms) pidfd_send_signal(c->pidfd, SIGKILL, NULL, 0);
+        return now_ms < c->renew_ms ? c->renew_ms : INT64_MAX;
+    }
     if (c->paused_until_ms) {
         if (now_ms < c->paused_until_ms) return c->paused_until_ms;
         c->paused_until_ms = 0;
@@ -402,6 +414,21 @@ static int64_t watch_children(parent_t *p) {
     notify_alive();
     p->ping_ms = now_ms + notify_watchdog_ms();
     return p->ping_ms < next_ms ? p->ping_ms : next_ms;
+}
+
+// Restarts all children if the machine's address or clock has changed. Returns when to look again.
+static int64_t watch_machine(parent_t *p) {
+    int64_t due_ms = INT64_MAX;
+    if (p->stopping || !machine_watch_look(p->options->watch, &due_ms)) return due_ms;
+    log_info("troupe", "restarting all processes; containers keep running");
+    for (size_t i = 0; i < p->len; i++) {
+        child_t *c = &p->children[i];
+        if (!c->pid && !c->unwanted) c->due_ms = 0;
+        if (!c->pid || c->unwanted || c->renew_ms) continue;
+        c->renew_ms = clock_monotonic_ms() + RENEW_CHILD_MS;
+        pidfd_send_signal(c->pidfd, SIGTERM, NULL, 0);
+    }
+    return due_ms;
 }
 
 static void weigh_log(parent_t *p) {
@@ -468,17 +495,20 @@ static int64_t start_due(parent_t *p) {
 }
 
 static void wait_for_news(parent_t *p, int64_t until_ms) {
-    struct pollfd fds[1 + 2 * TOPOLOGY_PROCESSES_MAX] = {{p->signal_fd, POLLIN, 0}};
+    struct pollfd fds[2 + 2 * TOPOLOGY_PROCESSES_MAX] = {{p->signal_fd, POLLIN, 0}};
+    struct pollfd *machine = &fds[1 + 2 * p->len];
+    *machine = (struct pollfd){machine_watch_fd(p->options->watch), POLLIN, 0};
     for (size_t i = 0; i < p->len; i++) { // poll(2) skips negative descriptors
         fds[1 + 2 * i] = (struct pollfd){p->children[i].status_fd, POLLIN, 0};
         fds[2 + 2 * i] = (struct pollfd){p->children[i].pidfd, POLLIN, 0};
     }
     int64_t left_ms = until_ms == INT64_MAX ? -1 : until_ms - clock_monotonic_ms();
     if (until_ms != INT64_MAX && left_ms < 0) left_ms = 0;
-    int n = poll(fds, 1 + 2 * p->len, left_ms > INT32_MAX ? INT32_MAX : (int)left_ms);
+    int n = poll(fds, 2 + 2 * p->len, left_ms > INT32_MAX ? INT32_MAX : (int)left_ms);
     if (clock_monotonic_ms() - LATE_MS > until_ms) forgive_silence(p);
     if (n <= 0) return;
-    for (size_t i = 0; i < p->len; i++) {
+    if (machine->revents) machine_watch_read(p->options->watch);
+    for (size_t i = 0, len = p->len; i < len; i++) {
         if (fds[1 + 2 * i].revents) hear(p, &p->children[i]);
         if (fds[2 + 2 * i].revents) reap(p, &p->children[i]);
     }
@@ -505,7 +535,9 @@ err_t parent_run(const parent_options_t *options, why_t *why) {
     want_own_processes(&p);
     p.ping_ms = notify_watchdog_ms() ? clock_monotonic_ms() : INT64_MAX;
     for (;;) {
+        int64_t machine_ms = watch_machine(&p);
         int64_t until_ms = start_due(&p), watch_ms = watch_children(&p);
+        if (machine_ms < until_ms) until_ms = machine_ms;
         if (watch_ms < until_ms) until_ms = watch_ms;
         if (p.stopping) {
             if (stop_next(&p)) break;

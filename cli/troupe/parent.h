@@ -5,7 +5,7 @@
 // survives nothing, and need not. Children are killed by the kernel when the parent dies
 // (PR_SET_PDEATHSIG), and hold the data folder's lock until they are gone.
 #pragma once
-#include "cli/troupe/topology.h"
+#include "cli/troupe/machine_watch.h"
 
 typedef struct {
     const topology_t *topology; // borrowed
@@ -13,6 +13,7 @@ typedef struct {
     const char *log;            // in the background: put aside when it is long; NULL: none
     int lock_fd;                // the data folder's lock, handed to every child
     int status_fd;              // told "ready" and "failed …" (child_status.h); -1: nobody
+    machine_watch_t *watch;     // says when all children must start again; borrowed
 } parent_options_t;
 
 enum { PAUSE_MAX_MS = 3600 * 1000 };

@@ -111,6 +111,7 @@ static err_t start_in_background(const topology_vars_t *vars, why_t *why) {
     const char *argv[] = {"troupe",   "run",       "-f",        topology,       "--data",
                           vars->data, "--run-dir", vars->run,   "--config-dir", vars->config,
                           "--node",   vars->node,  "--node-ip", vars->node_ip,  NULL};
+    if (vars->node_ip_is_detected) argv[LENGTH_OF(argv) - 3] = NULL; // without --node-ip
     cluster_options_t options = {.vars = *vars, .topology = topology, .background = true};
     return cluster_start(&options, (char **)(void *)argv, why);
 }

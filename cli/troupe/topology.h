@@ -29,6 +29,7 @@
 // What ${…} stands for; the command line decides, defaults are in vars_defaults().
 typedef struct {
     const char *data, *run, *config, *node, *node_ip;
+    bool node_ip_is_detected; // not given by --node-ip: it follows the machine (node_address.h)
 } topology_vars_t;
 
 typedef struct {

@@ -2,14 +2,14 @@
 #include "cli/troupe/topology.h"
 
 // ---- machines -----------------------------------------------------------------------------------
-enum { RIGHTS_MAX = 12 };
+enum { RIGHTS_MAX = 13 };
 
 // With a slash: only the actor that has the machine's name. Without: every actor of the role, since
 // these may move from master to master.
 static const char *const rights[][RIGHTS_MAX + 1] = {
     [MACHINE_MASTER] = {"store/", "disk/", "informers/", "kubelet/", "proxy/", "dns/", "machines/",
-                        "gateway", "apiserver", "controllers", "scheduler", "chaos"},
-    [MACHINE_WITNESS] = {"store/", "disk/", "machines/"},
+                        "moved/", "gateway", "apiserver", "controllers", "scheduler", "chaos"},
+    [MACHINE_WITNESS] = {"store/", "disk/", "machines/", "moved/"},
     [MACHINE_WORKER] = {"kubelet/", "proxy/", "dns/", "machines/"},
     [MACHINE_CLIENT] = {"cli"},
 };

@@ -1,5 +1,6 @@
 #include "cli/troupe/vars.h"
-#include "runtime/io/own_address.h"
+#include "cli/troupe/last_start.h"
+#include "cli/troupe/node_address.h"
 #include <arpa/inet.h>
 #include <ctype.h>
 #include <errno.h>
@@ -40,10 +41,21 @@ static err_t complete_node(arena_t *arena, topology_vars_t *vars, why_t *why) {
     return ERR_OK;
 }
 
+// `last` NULL: none.
+static const char *detect_node_ip(arena_t *arena, const char *last) {
+    const own_addresses_t machine = own_addresses(arena);
+    node_address_t address;
+    node_address_init(&address, last, NULL);
+    (void)node_address_step(&address, &machine, 0);
+    return *address.current ? arena_strdup(arena, address.current) : NODE_ADDRESS_NONE;
+}
+
 static err_t complete_node_ip(arena_t *arena, topology_vars_t *vars, why_t *why) {
     struct in_addr parsed;
-    if (!vars->node_ip) vars->node_ip = own_address(arena);
-    if (!*vars->node_ip) vars->node_ip = "127.0.0.1";
+    if (vars->node_ip && streq(vars->node_ip, "auto")) vars->node_ip = NULL;
+    if (!vars->node_ip) vars->node_ip_is_detected = true;
+    if (vars->node_ip_is_detected) vars->node_ip = detect_node_ip(arena, vars->node_ip);
+    if (!*vars->node_ip) vars->node_ip = NODE_ADDRESS_NONE;
     if (inet_pton(AF_INET, vars->node_ip, &parsed) != 1)
         return why_set(why, ERR_INVALID, "--node-ip \"%s\": not an IPv4 address", vars->node_ip);
     return ERR_OK;
@@ -57,6 +69,11 @@ err_t vars_complete(arena_t *arena, topology_vars_t *vars, why_t *why) {
     vars->data = vars_data(arena, vars);
     vars->run = vars_absolute(arena, vars->run ? vars->run : "/run/troupe");
     vars->config = vars_absolute(arena, vars->config ? vars->config : "/etc/troupe");
+    last_start_t last;
+    if ((!vars->node || !vars->node_ip) && !last_start_load(arena, vars->data, &last, NULL)) {
+        if (!vars->node) vars->node = last.vars.node;
+        if (last.vars.node_ip_is_detected) last_start_keep_node_ip(&last, vars);
+    }
     err_t e = complete_node(arena, vars, why);
     return e ? e : complete_node_ip(arena, vars, why);
 }

@@ -17,13 +17,15 @@
          "DIR",         "configuration files [/etc/troupe]"},              \
         {"node",        0,                                                 \
          OPTION_STRING, offsetof(type, member.node),                       \
-         "NAME",        "this node's name [host name]"},                   \
+         "NAME",        "this node's name [as before, else host name]"},   \
     {                                                                      \
         "node-ip", 0, OPTION_STRING, offsetof(type, member.node_ip), "IP", \
-            "this node's address [that of the default route]"              \
+            "this node's address, or auto [detected, and followed]"        \
     }
 
-// Fills in what was not given, makes paths absolute, checks name and address. In the arena.
+// Fills in what was not given, makes paths absolute, checks name and address. The name is that of
+// the last start on the data folder. A detected address is detected again (node_address.h);
+// --node-ip auto does so without regard to the last one. In the arena.
 err_t vars_complete(arena_t *arena, topology_vars_t *vars, why_t *why) MUST_USE;
 // The data folder, also before vars_complete. In the arena.
 const char *vars_data(arena_t *arena, const topology_vars_t *vars);

@@ -10,6 +10,7 @@ static bool is_wanted(const machine_links_options_t *o, const machine_entry_t *m
     case MACHINE_LINKS_NONE: return false;
     case MACHINE_LINKS_MESH: return is_member && strcmp(m->name, o->self) < 0;
     case MACHINE_LINKS_MEMBERS: return is_member;
+    case MACHINE_LINKS_OTHERS: return is_member && !streq(m->name, o->self);
     case MACHINE_LINKS_MASTERS: return m->role == MACHINE_MASTER && !streq(m->name, o->self);
     }
     abort();

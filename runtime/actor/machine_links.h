@@ -20,6 +20,7 @@ typedef enum {
     // All of them, this machine included: for the process of a single actor, to which no other
     // process connects.
     MACHINE_LINKS_MEMBERS,
+    MACHINE_LINKS_OTHERS,  // all of them but this machine: to announce a new address
     MACHINE_LINKS_MASTERS, // `connect: machines`: every master, on the port for all machines
 } machine_links_kind_t;
 

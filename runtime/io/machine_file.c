@@ -65,7 +65,7 @@ err_t machine_check(const machine_entry_t *m, why_t *why) {
 
 // ---- text ---------------------------------------------------------------------------------------
 typedef struct {
-    const char *name, *role, *address, *public_key; // NULL: not there
+    const char *name, *role, *address, *moved_from, *public_key; // NULL: not there
 } machine_fields_t;
 
 static const char **field_of(machine_fields_t *f, const char *section, const char *key) {
@@ -75,6 +75,7 @@ static const char **field_of(machine_fields_t *f, const char *section, const cha
     } known[] = {{"metadata", "name", &f->name},
                  {"metadata", "role", &f->role},
                  {"metadata", "address", &f->address},
+                 {"metadata", "moved-from", &f->moved_from},
                  {"curve", "public-key", &f->public_key}};
     for (size_t i = 0; i < LENGTH_OF(known); i++)
         if (streq(known[i].section, section) && streq(known[i].key, key)) return known[i].field;
@@ -105,7 +106,9 @@ static void read_fields(arena_t *arena, const char *text, machine_fields_t *f) {
 
 static err_t read_entry(const char *name, const machine_fields_t *f, machine_entry_t *ret,
                         why_t *why) {
-    *ret = (machine_entry_t){.name = name, .address = or_empty(f->address)};
+    *ret = (machine_entry_t){.name = name,
+                             .address = or_empty(f->address),
+                             .moved_from = or_empty(f->moved_from)};
     if (!f->public_key) return why_set(why, ERR_INVALID, "it has no public-key");
     if (!f->role) return why_set(why, ERR_INVALID, "it has no role");
     if (!machine_role_parse(f->role, &ret->role))
@@ -135,5 +138,6 @@ void machine_print(text_t *out, const machine_entry_t *m) {
         "#  A machine of this troupe cluster\nmetadata\n    name = \"%s\"\n    role = \"%s\"\n",
         m->name, machine_role_text(m->role));
     if (!is_empty(m->address)) text_addf(out, "    address = \"%s\"\n", m->address);
+    if (!is_empty(m->moved_from)) text_addf(out, "    moved-from = \"%s\"\n", m->moved_from);
     text_addf(out, "curve\n    public-key = \"%s\"\n", m->public_key);
 }

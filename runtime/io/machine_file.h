@@ -25,6 +25,7 @@ typedef struct {
     const char *name, *address; // address: IP address or host name, without port; "": none
     machine_role_t role;
     char public_key[MACHINE_KEY_SIZE];
+    const char *moved_from; // the address before, until the cluster confirms `address`; or empty
 } machine_entry_t;
 
 const char *machine_role_text(machine_role_t role); // "master"

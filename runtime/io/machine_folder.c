@@ -55,7 +55,7 @@ static void log_mistake(char **last, const char *mistake, const char *consequenc
 
 static bool is_same_machine(const machine_entry_t *a, const machine_entry_t *b) {
     return a->role == b->role && streq(a->address, b->address) &&
-           streq(a->public_key, b->public_key);
+           streq(a->moved_from, b->moved_from) && streq(a->public_key, b->public_key);
 }
 
 static err_t read_file(const machine_folder_t *f, const char *name, arena_t *arena,
@@ -172,6 +172,7 @@ static void publish(machine_folder_t *f) {
         *m = r->good;
         m->name = arena_strdup(&view.arena, m->name);
         m->address = arena_strdup(&view.arena, m->address);
+        m->moved_from = arena_strdup(&view.arena, m->moved_from);
     }
     free(names);
     pthread_rwlock_wrlock(&f->lock);

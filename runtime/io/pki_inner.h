@@ -11,7 +11,7 @@ struct pki_ca {
     char *pem;
 };
 
-int pki_set_serial(gnutls_x509_crt_t cert);   // a random one
+int pki_set_serial(gnutls_x509_crt_t cert); // a random one
 // Adds the Authority Key Identifier, which strict clients require (RFC 5280, 4.2.1.1).
 int pki_set_authority(gnutls_x509_crt_t cert, gnutls_x509_crt_t ca_cert);
 char *pki_print_cert(gnutls_x509_crt_t cert); // PEM, *returned*; NULL: it failed

@@ -86,3 +86,28 @@ Test(folder_plan, a_new_master_registers_its_files_and_itself_last)
     };
     check(rows, LENGTH_OF(rows));
 }
+
+Test(folder_plan, a_new_address_stays_until_the_object_has_changed)
+{
+    static const struct {
+        const char *self, *role, *object_address, *want;
+    } rows[] = {
+        {"m1", "master", "old", "publish m1"}, {"m1", "master", "third", "publish m1"},
+        {"m1", "master", "new", "write m1"},   {"m1", "witness", "old", ""},
+        {"w1", "master", "old", ""},           {"w1", "master", "new", "write m1"},
+        {"w1", "master", "third", "write m1"},
+    };
+    arena_t arena = {0};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        const known_machine_t file = {"m1", rows[i].role, "new", "k", true, .moved_from = "old"};
+        const known_machine_t object = {"m1", rows[i].role, rows[i].object_address, "k",
+                                        .is_accepted = true};
+        folder_plan_t plan =
+            folder_plan(&arena, &(folder_view_t){rows[i].self, &file, &object, 1, 1});
+        text_t out = {.arena = &arena};
+        folder_plan_print(&plan, &out);
+        cr_expect_str_eq(text_str(&out), rows[i].want, "row %zu", i);
+    }
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}

@@ -28,6 +28,37 @@ Test(last_start, what_is_saved_is_loaded_again)
     ASSERT_NO_LEAKS();
 }
 
+static bool loads_as_detected(const char *data, const char *text) {
+    arena_t arena = {0};
+    last_start_t loaded;
+    FILE *out = fopen(last_start_file(&arena, data), "w");
+    cr_assert(out && fputs(text, out) >= 0 && fclose(out) == 0);
+    cr_assert_eq(last_start_load(&arena, data, &loaded, NULL), ERR_OK);
+    arena_done(&arena);
+    return loaded.vars.node_ip_is_detected;
+}
+
+Test(last_start, it_keeps_whether_the_address_was_detected)
+{
+    char data[SCRATCH_PATH_BYTES];
+    arena_t arena = {0};
+    scratch_make(data);
+    for (int is_detected = 0; is_detected < 2; is_detected++) {
+        last_start_t saved = {"@cluster-worker", vars}, loaded;
+        saved.vars.data = data;
+        saved.vars.node_ip_is_detected = is_detected;
+        cr_assert_eq(last_start_save(&saved, NULL), ERR_OK);
+        cr_assert_eq(last_start_load(&arena, data, &loaded, NULL), ERR_OK);
+        cr_expect_eq(loaded.vars.node_ip_is_detected, is_detected);
+    }
+    // Files of earlier releases: an address that this machine lacks, and one that it has.
+    cr_expect(loads_as_detected(data, "kind: LastStart\nnodeIP: 198.51.100.77\n"));
+    cr_expect_not(loads_as_detected(data, "kind: LastStart\nnodeIP: 127.0.0.7\n"));
+    arena_done(&arena);
+    scratch_remove(data);
+    ASSERT_NO_LEAKS();
+}
+
 Test(last_start, up_starts_the_topology_file_of_the_last_start_with_its_variables)
 {
     last_start_t last = {"/etc/troupe/three-masters.yaml", vars};

@@ -1,0 +1,43 @@
+#include "actors/machines/moved_actor.h"
+#include "runtime/base/vec.h"
+#include "troupe/moved.pb-c.h"
+
+enum { TAG_SEND = 1, SEND_MS = 100 };
+
+typedef struct {
+    const char *address;
+    VEC(const char *) receivers; // of one round; the texts are the arena's
+} moved_actor_t;
+
+static void add_receiver(void *arg, const char *address, const char *process) {
+    moved_actor_t *self = actor_state(arg);
+    vec_push(&self->receivers, arena_strdup(actor_arena(arg), address));
+}
+
+static void on_timer(actor_t *me, uint64_t tag) {
+    moved_actor_t *self = actor_state(me);
+    const Moved__NewAddress news = {.base.descriptor = &moved__new_address__descriptor,
+                                    .address = self->address};
+    actor_each_known(me, "machines", add_receiver, me);
+    for (size_t i = 0; i < self->receivers.len; i++)
+        actor_tell(me, self->receivers.at[i], &news.base);
+    vec_done(&self->receivers);
+    actor_timer(me, TAG_SEND, SEND_MS);
+}
+
+static err_t start(actor_t *me, const void *args, why_t *why) {
+    moved_actor_t *self = actor_state(me);
+    self->address = args;
+    actor_timer(me, TAG_SEND, SEND_MS);
+    return ERR_OK;
+}
+
+static const handler_t handlers[] = {{NULL}};
+
+const actor_def_t moved_actor = {
+    .role = "moved",
+    .state_size = sizeof(moved_actor_t),
+    .start = start,
+    .handlers = handlers,
+    .on_timer = on_timer,
+};
