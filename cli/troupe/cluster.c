@@ -9,8 +9,11 @@
 #include "cli/troupe/parent.h"
 #include "cli/troupe/placement.h"
 #include "cli/troupe/role.h"
+#include "cli/troupe/service.h"
+#include "cli/troupe/unit.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
+#include "runtime/base/log_copy.h"
 #include "runtime/base/vec.h"
 #include "runtime/io/pki.h"
 #include <errno.h>
@@ -76,6 +79,10 @@ static void raise_file_limit(void) {
         log_debug("troupe", "RLIMIT_NOFILE: %s", strerror(errno));
 }
 
+static bool has_log_file(const cluster_options_t *o) {
+    return o->status_fd || unit_logs_to_journal();
+}
+
 const char *cluster_log(arena_t *arena, const cluster_options_t *o) {
     return o->log ? o->log : arena_printf(arena, "%s/troupe.log", o->vars.data);
 }
@@ -127,7 +134,7 @@ static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
                                        .topology_file = o->topology,
                                        .lock_fd = data_fd,
                                        .watch = watch,
-                                       .log = o->status_fd ? cluster_log(arena, o) : NULL,
+                                       .log = has_log_file(o) ? cluster_log(arena, o) : NULL,
                                        .status_fd = o->status_fd ? (int)o->status_fd : -1},
                    why);
     machine_watch_destroy(&watch);
@@ -283,10 +290,20 @@ err_t cluster_start(cluster_options_t *o, char **argv, why_t *why) {
     arena_t arena = {0};
     err_t e = choose_topology(o, &arena, why);
     if (!e) e = vars_complete(&arena, &o->vars, why);
+    bool is_unit = !e && !o->background && unit_logs_to_journal();
+    if (is_unit) log_copy_to(cluster_log(&arena, o));
     const unsigned checks = CONFIG_CHECK_LOGS | CONFIG_CHECK_ROUTES;
     if (!e) e = config_check_start(o->topology, &o->vars, checks, why);
-    if (!e) e = o->background ? run_behind(o, argv, &arena, why) : run_here(o, &arena, why);
+    if (!e && !o->background)
+        e = run_here(o, &arena, why);
+    else if (!e)
+        e = service_is_by_unit(o) ? service_up(&arena, o, why) : run_behind(o, argv, &arena, why);
     if (e && o->status_fd) child_status_send((int)o->status_fd, "failed", why->text);
+    if (e && is_unit) {
+        log_error("troupe", "%s", why->text);
+        notify_init();
+        notify_send(arena_printf(&arena, "STATUS=" NOTIFY_FAILED "%s", why->text));
+    }
     arena_done(&arena);
     return e;
 }

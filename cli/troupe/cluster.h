@@ -10,6 +10,7 @@ typedef struct {
     bool wants_builtin;     // the last start must not have been another topology
     bool writes_kubeconfig; // see own_kubeconfig.h
     bool background;
+    bool is_plain_up;  // `troupe up` without options that change what runs, as systemd's unit has it
     const char *log;   // background: where stderr goes; NULL: DATA/troupe.log
     int64_t wait_s;    // background: how long to wait until it is ready; 0: 60
     int64_t status_fd; // internal: the waiting foreground process listens there; 0: none

@@ -1,5 +1,6 @@
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/lock.h"
+#include "cli/troupe/unit.h"
 #include "cli/troupe/vars.h"
 #include <errno.h>
 #include <poll.h>
@@ -22,11 +23,14 @@ static const option_t options[] = {
     {NULL},
 };
 
-static err_t stop(pid_t pid, int64_t wait_s, why_t *why) {
+// `by_unit`: systemd sends the first signal. A second one would end the processes at once.
+static err_t stop(pid_t pid, bool by_unit, int64_t wait_s, why_t *why) {
     CLEANUP(close_fdp) int pidfd = pidfd_open(pid, 0);
     if (pidfd < 0 && errno == ESRCH) return ERR_OK;
-    if (pidfd < 0 || pidfd_send_signal(pidfd, SIGTERM, NULL, 0) < 0)
+    if (pidfd < 0 || (!by_unit && pidfd_send_signal(pidfd, SIGTERM, NULL, 0) < 0))
         return why_errno(why, errno, "stop process %d", (int)pid);
+    err_t e = by_unit ? unit_stop(false, why) : ERR_OK;
+    if (e) return e;
     struct pollfd gone = {pidfd, POLLIN, 0};
     if (poll(&gone, 1, (int)(wait_s * 1000)) > 0) return ERR_OK;
     // Its children die with it, by the kernel's hand.
@@ -48,13 +52,17 @@ err_t cmd_down(int argc, char **argv, why_t *why) {
     arena_t arena = {0};
     down.vars.node = "down", down.vars.node_ip = "127.0.0.1"; // not asked here
     e = vars_complete(&arena, &down.vars, why);
-    pid_t pid;
+    pid_t pid = 0;
     if (!e) e = lock_holder(vars_pid_file(&arena, &down.vars), &pid, why);
+    // systemd would restart a unit that has failed or whose process is killed.
+    bool by_unit = (!e || e == ERR_NOT_FOUND) && streq(down.vars.run, "/run/troupe") &&
+                   unit_runs(e ? 0 : pid);
     if (e == ERR_NOT_FOUND) {
-        printf("no cluster runs in %s\n", down.vars.run);
-        e = ERR_OK;
+        e = by_unit ? unit_stop(true, why) : ERR_OK;
+        if (!e) printf("no cluster runs in %s\n", down.vars.run);
     } else if (!e) {
-        e = stop(pid, down.wait_s, why);
+        e = stop(pid, by_unit, down.wait_s, why);
+        if (!e && by_unit) e = unit_stop(true, why);
         if (!e) printf("stopped (process %d)\n", (int)pid);
     }
     arena_done(&arena);

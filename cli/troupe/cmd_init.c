@@ -119,7 +119,7 @@ static err_t init(arena_t *arena, const init_args_t *a, why_t *why) {
     if (!err) err = config_check_start("@cluster-master", &a->vars, CONFIG_CHECK_ROUTES, why);
     if (!err) err = set_up(arena, a, &self, &is_new, why);
     if (!err) err = write_kubeconfig(arena, a, self.address, &kubeconfig, why);
-    if (!err && (is_new || !service_runs(&a->vars))) err = service_start(&a->vars, why);
+    if (!err && (is_new || !service_has_started(&a->vars))) err = service_start(&a->vars, why);
     if (!err) err = make_token(arena, a, &self, &line, why);
     if (err) return err;
     printf("%s is the first master of the cluster.\n\n"

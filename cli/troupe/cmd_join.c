@@ -179,7 +179,7 @@ static err_t join(arena_t *arena, const join_args_t *a, const char *typed, why_t
     const https_client_t client = {master, ca, a->token, TIMEOUT_MS};
     err = ask(arena, &client, &self, &answer, why);
     if (!err) err = set_up(arena, a, &self, &answer, &is_new, why);
-    if (!err && (is_new || !service_runs(&a->vars))) err = service_start(&a->vars, why);
+    if (!err && (is_new || !service_has_started(&a->vars))) err = service_start(&a->vars, why);
     if (!err) printf("%s is a %s of the cluster now\n", self.name, machine_role_text(self.role));
     return err;
 }

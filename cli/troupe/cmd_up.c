@@ -34,11 +34,14 @@ err_t cmd_up(int argc, char **argv, why_t *why) {
                         "`-f @all-in-one` starts a cluster of one machine instead.\n"
                         "Configuration files (kubelet.yaml, …) are read from the configuration "
                         "folder if they exist.\n"
+                        "With -d it starts systemd's unit troupe.service, if that is enabled.\n"
                         "RUN-DIR/kubeconfig is written for kubectl; it belongs to the user who "
                         "called sudo.",
                         options);
     up.cluster.builtin = up.processes ? "@all-in-one-processes" : "@all-in-one";
     up.cluster.wants_builtin = up.processes;
     up.cluster.writes_kubeconfig = true;
+    up.cluster.is_plain_up = !up.processes && !up.cluster.topology && !up.cluster.log &&
+                             !up.cluster.vars.node && !up.cluster.vars.node_ip;
     return cluster_start(&up.cluster, argv - 1, why);
 }

@@ -11,4 +11,5 @@ void notify_send(const char *state);
 int64_t notify_watchdog_ms(void);
 void notify_alive(void); // never waits: where there is no room others of its kind lie already
 
+#define NOTIFY_FAILED  "failed: " // begins the status of a start that has failed
 #define NOTIFY_SERVING "serving" // the status once commands and pods work on this machine

@@ -1,103 +1,53 @@
 #include "cli/troupe/service.h"
-#include "cli/troupe/builtin.h"
-#include "cli/troupe/cluster.h"
+#include "cli/troupe/cluster_check.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/config_check.h"
 #include "cli/troupe/lock.h"
-#include "cli/troupe/notify.h"
-#include "runtime/base/clock.h"
-#include <errno.h>
-#include <poll.h>
-#include <spawn.h>
-#include <sys/wait.h>
+#include "cli/troupe/own_kubeconfig.h"
+#include "cli/troupe/unit.h"
+#include <fcntl.h>
 #include <unistd.h>
 
-#define UNIT      "/etc/systemd/system/troupe.service"
-#define UNIT_MARK "# Written by troupe.\n"
-#define PROGRAM   "ExecStart=troupe "
-enum { PATH_MAX_BYTES = 4096, SERVING_WAIT_MS = 10 * 1000, SERVING_CHECK_MS = 50 };
+enum {
+    SETUP_WAIT_S = 180, // a slow board needs more than a minute for its first start
+    UP_WAIT_S = 10,     // as without systemd
+};
 
-// ---- systemd ------------------------------------------------------------------------------------
-// The unit starts the cluster of the default folders.
-static bool has_systemd(const topology_vars_t *vars) {
-    return access("/run/systemd/system", F_OK) == 0 && streq(vars->data, "/var/lib/troupe") &&
-           streq(vars->run, "/run/troupe") && streq(vars->config, "/etc/troupe");
+// ---- by systemd ---------------------------------------------------------------------------------
+// As cluster_start does in the background: not to serve is an error only with `wait_s`.
+static err_t start_unit(arena_t *arena, const cluster_options_t *o, why_t *why) {
+    err_t err = unit_start(why);
+    if (err || unit_await_serving(o->wait_s ? o->wait_s : UP_WAIT_S)) return err;
+    if (o->wait_s) return why_set(why, ERR_TIMEOUT, "%s", cluster_missing(arena, o));
+    fprintf(stderr, "%s\n", cluster_missing(arena, o));
+    return ERR_OK;
 }
 
-static err_t systemctl(const char *const *words, why_t *why) {
-    const char *argv[] = {"systemctl", "--quiet", words[0], words[1], words[2], NULL};
-    pid_t pid;
-    int status = 0, code = posix_spawnp(&pid, argv[0], NULL, NULL, (char **)(void *)argv, environ);
-    if (code) return why_errno(why, code, "start systemctl");
-    while (waitpid(pid, &status, 0) < 0 && errno == EINTR) continue;
-    return WIFEXITED(status) && WEXITSTATUS(status) == 0
-               ? ERR_OK
-               : why_set(why, ERR_UNAVAILABLE,
-                         "systemctl %s failed; `journalctl -u troupe` shows why", words[0]);
-}
-
-// systemd looks for a program without a path in few folders: name the one that runs now.
-static err_t write_unit(why_t *why) {
-    char self[PATH_MAX_BYTES];
-    ssize_t len = readlink("/proc/self/exe", self, sizeof self - 1);
-    if (len < 0) return why_errno(why, errno, "/proc/self/exe");
-    self[len] = 0;
-    const char *unit = builtin_service(), *start = strstr(unit, "\n" PROGRAM);
-    assert(start);
-    FILE *out = fopen(UNIT, "we");
-    if (!out) return why_errno(why, errno, "write %s", UNIT);
-    fprintf(out, UNIT_MARK "%.*s\nExecStart=%s %s", (int)(start - unit), unit, self,
-            start + 1 + strlen(PROGRAM));
-    return fclose(out) ? why_errno(why, errno, "write %s", UNIT) : ERR_OK;
-}
-
-static bool is_own_unit(void) {
-    char line[sizeof UNIT_MARK] = "";
-    FILE *in = fopen(UNIT, "re");
-    bool is_ours = in && fgets(line, sizeof line, in) && streq(line, UNIT_MARK);
-    if (in) fclose(in);
-    return is_ours;
-}
-
-static bool is_installed(void) {
-    static const char *const units[] = {UNIT, "/usr/local/lib/systemd/system/troupe.service",
-                                        "/usr/lib/systemd/system/troupe.service",
-                                        "/lib/systemd/system/troupe.service"};
-    for (size_t i = 0; i < LENGTH_OF(units); i++)
-        if (access(units[i], F_OK) == 0) return true;
+bool service_is_by_unit(const cluster_options_t *o) {
+    if (!unit_applies(&o->vars) || service_runs(&o->vars) || !unit_is_enabled()) return false;
+    if (o->is_plain_up) return true;
+    fputs("systemd's unit cannot take these options, so Troupe runs without it. To return to the "
+          "unit: troupe down, then troupe up -d\n",
+          stderr);
     return false;
 }
 
-static bool unit_is_serving(void) {
-    char status[sizeof NOTIFY_SERVING "\n"] = "";
-    FILE *in = popen("systemctl show --value --property=StatusText troupe", "re");
-    bool is_read = in && fgets(status, sizeof status, in);
-    if (in) pclose(in);
-    return is_read && streq(status, NOTIFY_SERVING "\n");
+err_t service_up(arena_t *arena, const cluster_options_t *o, why_t *why) {
+    err_t err = start_unit(arena, o, why);
+    const char *path = own_kubeconfig_path(arena, &o->vars), *user = getenv("SUDO_UID");
+    if (err || access(path, F_OK) < 0) return err;
+    // The unit has written the file, and has no calling user.
+    if (!user || lchown(path, (uid_t)strtoul(user, NULL, 10), (gid_t)-1) == 0)
+        printf("For kubectl: export KUBECONFIG=%s\n", path);
+    return ERR_OK;
 }
 
-// For systemd the unit has started when its processes run: a master cannot serve before the others
-// have started, too.
-static void await_serving(void) {
-    int64_t deadline_ms = clock_monotonic_ms() + SERVING_WAIT_MS;
-    while (!unit_is_serving()) {
-        if (clock_monotonic_ms() >= deadline_ms) {
-            fprintf(stderr, "Troupe runs, but does not serve yet; `troupe status` shows why\n");
-            return;
-        }
-        poll(NULL, 0, SERVING_CHECK_MS);
-    }
-}
-
-static err_t start_unit(why_t *why) {
-    static const char *const reload[] = {"daemon-reload", NULL, NULL};
-    static const char *const enable[] = {"enable", "troupe", NULL};
-    static const char *const restart[] = {"restart", "troupe", NULL};
-    err_t err = is_installed() ? ERR_OK : write_unit(why);
-    if (!err) err = systemctl(reload, why);
-    if (!err) err = systemctl(enable, why);
-    if (!err) err = systemctl(restart, why);
-    if (!err) await_serving();
-    return err;
+static err_t start_by_unit(arena_t *arena, const topology_vars_t *vars, why_t *why) {
+    const cluster_options_t options = {.vars = *vars, .wait_s = SETUP_WAIT_S};
+    err_t err = config_check_start(arena_printf(arena, "%s/topology.yaml", vars->config), vars,
+                                   CONFIG_CHECK_LOGS, why);
+    if (!err) err = unit_enable(why);
+    return err ? err : start_unit(arena, &options, why);
 }
 
 // ---- in the background --------------------------------------------------------------------------
@@ -113,6 +63,7 @@ static err_t start_in_background(const topology_vars_t *vars, why_t *why) {
                           "--node",   vars->node,  "--node-ip", vars->node_ip,  NULL};
     if (vars->node_ip_is_detected) argv[LENGTH_OF(argv) - 3] = NULL; // without --node-ip
     cluster_options_t options = {.vars = *vars, .topology = topology, .background = true};
+    options.wait_s = SETUP_WAIT_S;
     return cluster_start(&options, (char **)(void *)argv, why);
 }
 
@@ -125,17 +76,33 @@ bool service_runs(const topology_vars_t *vars) {
     return runs;
 }
 
+// The file exists while service_start has not succeeded.
+static const char *unfinished_file(arena_t *arena, const topology_vars_t *vars) {
+    return arena_printf(arena, "%s/starting", vars->run);
+}
+
+bool service_has_started(const topology_vars_t *vars) {
+    arena_t arena = {0};
+    bool has_started = service_runs(vars) && access(unfinished_file(&arena, vars), F_OK) < 0;
+    arena_done(&arena);
+    return has_started;
+}
+
 err_t service_start(const topology_vars_t *vars, why_t *why) {
+    arena_t arena = {0};
+    const char *unfinished = unfinished_file(&arena, vars);
     err_t err = service_runs(vars) ? stop(vars, why) : ERR_OK;
-    if (err) return err;
-    return has_systemd(vars) ? start_unit(why) : start_in_background(vars, why);
+    if (!err) err = folder_make(vars->run, 0755, why);
+    CLEANUP(close_fdp) int fd = err ? -1 : open(unfinished, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+    if (!err)
+        err = unit_applies(vars) ? start_by_unit(&arena, vars, why) : start_in_background(vars, why);
+    if (!err) unlink(unfinished);
+    arena_done(&arena);
+    return err;
 }
 
 err_t service_remove(const topology_vars_t *vars, why_t *why) {
-    static const char *const disable[] = {"disable", "--now", "troupe"};
-    bool is_unit = has_systemd(vars) && is_installed();
-    err_t err = is_unit ? systemctl(disable, why) : ERR_OK;
+    err_t err = unit_applies(vars) ? unit_remove(why) : ERR_OK;
     if (!err && service_runs(vars)) err = stop(vars, why);
-    if (!err && is_unit && is_own_unit()) unlink(UNIT);
     return err;
 }

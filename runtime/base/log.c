@@ -1,5 +1,7 @@
 #include "runtime/base/log.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/log_copy.h"
+#include <fcntl.h>
 #include <stdarg.h>
 #include <stdatomic.h>
 #include <time.h>
@@ -30,6 +32,19 @@ log_level_t log_level(void) {
     return chosen;
 }
 
+#define COPY_VARIABLE "TROUPE_LOG_COPY"
+
+void log_copy_to(const char *path) { setenv(COPY_VARIABLE, path, 1); }
+
+// Opens the file for each line: its folder may not exist yet, and lines are rare.
+static void copy_line(const char *line, size_t len) {
+    const char *path = getenv(COPY_VARIABLE);
+    int fd = path ? open(path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0640) : -1;
+    if (fd < 0) return;
+    (void)!write(fd, line, len);
+    close(fd);
+}
+
 void log_line(log_level_t level, const char *who, const char *fmt, ...) {
     if (level > log_level()) return;
     char line[LINE_MAX_BYTES];
@@ -48,5 +63,6 @@ void log_line(log_level_t level, const char *who, const char *fmt, ...) {
     if (body > 0) len += (size_t)body;
     if (len > sizeof line - 2) len = sizeof line - 2;
     line[len++] = '\n';
+    copy_line(line, len);
     if (write(STDERR_FILENO, line, len) < 0) return; // nobody left to tell
 }

@@ -4,6 +4,8 @@
 lab_new; host_add m1 11; host_add w1 12; images || exit 1
 CTL_HOST=m1
 for h in m1 w1; do lab_kubelet $h; done
+# Long enough for a busy machine; the last check waits for it.
+printf 'kind: Controllers\nnodeSilentAfter: 5s\nnodeUnheardAfter: 60s\n' > "$WORK/m1/config/controllers.yaml"
 run_check() { local h=$1; shift; cluster "$h" check "$@" 2>&1; echo "exit $?"; }
 is_clean() { ! ctl get namespace troupe-check && [ -z "$(ctl get pods -A -o name)" ]; }
 
@@ -12,7 +14,7 @@ said=$(run_check m1 --master)
 check_text "a machine that has everything passes" '^exit 0$' "$said"
 check "nothing is changed" test "$(ls "$WORK/m1/data")$(ls "$WORK/m1/run")" = images
 ip netns exec "$LAB-m1" python3 -m http.server 6443 --bind 127.0.0.1 -d "$WORK/m1/run" > /dev/null 2>&1 & server=$!; JOBS+=($!)
-until_true 60 on m1 curl -fs http://127.0.0.1:6443/ > /dev/null || not_ok "another program takes the port"
+await 60 on m1 curl -fs http://127.0.0.1:6443/
 on m1 ip addr add 10.244.7.1/24 dev eth0
 printf 'kind: Gateway\naddress: localhost\n' > "$WORK/m1/config/gateway.yaml"
 said=$(run_check m1)
@@ -24,8 +26,19 @@ kill $server; wait $server; JOBS=(); on m1 ip addr del 10.244.7.1/24 dev eth0; r
 
 # ---- a healthy cluster -------------------------------------------------------------------------------------------
 line=$(cluster m1 init | join_line)
+# A join that was interrupted before the node could register must wait again when it is repeated.
 # shellcheck disable=SC2086
-check "a worker joins" cluster w1 join $line
+join() { cluster w1 join $line > /dev/null 2>&1; }
+runs_anew() { local pid; pid=$(cat "$WORK/w1/run/troupe.pid") && [ -n "$pid" ] && [ "$pid" != "$1" ]; }
+on m1 iptables -I INPUT -p tcp --dport 6440 -j REJECT --reject-with tcp-reset
+join & joining=$!
+await 60 runs_anew ''
+first=$(cat "$WORK/w1/run/troupe.pid")
+on w1 kill "$(on w1 pgrep -f "^$BIN/troupe join")"; wait $joining
+join & joining=$!
+await 60 runs_anew "$first"
+on m1 iptables -D INPUT -p tcp --dport 6440 -j REJECT --reject-with tcp-reset
+wait $joining && ok "a repeated join succeeds" || not_ok "a repeated join succeeds"
 check "its node exists when join returns" ctl get node w1
 check "both nodes are Ready" ctl wait --for=condition=Ready node --all --timeout=60s
 said=$(run_check m1 --wait 60)
@@ -50,7 +63,7 @@ check_text "a missing image is named" '^FAILED +node w1: a test pod does not run
 check "the test pods are gone" is_clean
 
 run_check m1 --wait 600 > "$WORK/interrupted" & waiting=$!
-until_true 60 ctl get pod -n troupe-check client-1 > /dev/null || not_ok "the check starts its clients"
+await 60 ctl get pod -n troupe-check client-1
 on m1 kill -INT "$(on m1 pgrep -f "^$BIN/troupe check")"; wait $waiting
 check_text "Ctrl-C ends it" '^troupe check: interrupted$' "$(cat "$WORK/interrupted")"
 check "after the cleanup" is_clean

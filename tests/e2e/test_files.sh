@@ -24,7 +24,7 @@ printf 'kind: ApiServer\nserviceRange: 172.31.0.0/16\n' > "$config/apiserver.yam
 check_text "a range that contains the machine's network is refused" "^troupe up: .*172.31.0.0/16" "$(cluster m1 up -d 2>&1)"
 
 printf 'kind: ApiServer\nserviceRange: 10.60.0.0/16\neventTTL: 1.5h\n' | windows > "$config/apiserver.yaml"
-printf 'kind: Controllers\npodRange: 10.50.0.0/20\nnodeRangeBits: 25\n' > "$config/controllers.yaml"
+printf 'kind: Controllers\npodRange: 10.50.0.0/20\nnodeRangeBits: 25\nnodeSilentAfter: 60s\nnodeUnheardAfter: 60s\n' > "$config/controllers.yaml"
 printf 'nameserver 127.0.0.53\n' > "$WORK/resolv.conf"
 on m1 sh -c "mount -t tmpfs run /run && mkdir -p /run/systemd/resolve && echo 'nameserver $NET.1' > /run/systemd/resolve/resolv.conf"
 ip netns exec "$LAB-lan" python3 "$here/tests/e2e/dns_server.py" "$NET.1" > /dev/null 2>&1 & JOBS+=($!)
@@ -42,7 +42,7 @@ eventually "podRange alone lets it reach the machine's network" reaches_lan
 
 # ---- an existing cluster -----------------------------------------------------------------------------------------
 troupe m1 down --run-dir "$WORK/m1/run" > /dev/null
-rm "$config/controllers.yaml"
+sed -i '/Range/d' "$config/controllers.yaml"
 policy 'resources: [{resources: events}]'
 check_text "a policy that cannot work is refused" '^troupe up: .*policy.yaml:5: resources: must be a list' "$(cluster m1 up -d 2>&1)"
 policy 'user: [ben]'

@@ -34,6 +34,30 @@ check_text "nothing of it is left but containerd and the pods" "^containerd ngin
 check "systemctl start troupe" inside systemctl start troupe
 until_true 10 back > /dev/null && ok "it takes them over" || not_ok "it takes them over"
 
+# ---- the manual's commands ---------------------------------------------------------------------------------------
+state() { inside systemctl is-active troupe; }
+check "the log is in troupe.log, with the lines of the child processes" inside grep -q ' kubelet/m1: ' /var/lib/troupe/troupe.log
+check_text "and in the journal" ' kubelet/m1: ' "$(inside journalctl -u troupe --no-pager -o cat)"
+check "troupe down" inside troupe down
+check_text "stops the unit" '^inactive$' "$(state)"
+check "troupe up -d" inside env SUDO_UID=1234 troupe up -d
+check_text "starts the unit, and returns when it serves" '^active serving$' "$(state) $(inside systemctl show --value -p StatusText troupe)"
+check_text "the kubeconfig belongs to the user who called sudo" '^1234$' "$(inside stat -c %u /run/troupe/kubeconfig)"
+victim=$(main_pid)
+check_text "a second start is refused" 'already running' "$(inside troupe up -d 2>&1)"
+check_text "and changes nothing" "^$victim$" "$(main_pid)"
+inside kill -STOP "$victim"
+check "troupe down stops a process that hangs" inside troupe down --wait 1
+check_text "and systemd does not start it again" '^(inactive|failed)$' "$(state)"
+inside sh -c 'mv /var/lib/troupe/store /var/lib/troupe/kept && touch /var/lib/troupe/store'
+check_text "a start that fails prints its cause" '^troupe up: process main: .*/var/lib/troupe/store' "$(inside troupe up -d 2>&1)"
+check_text "and is not repeated" '^(inactive|failed)$' "$(state)"
+inside sh -c 'rm /var/lib/troupe/store && mv /var/lib/troupe/kept /var/lib/troupe/store'
+check_text "options that the unit lacks start Troupe without it" "runs without it" "$(inside troupe up -d --node m1 2>&1)"
+inside troupe down > /dev/null
+check "troupe up -d returns to the unit" inside troupe up -d
+await 60 back && check_text "with the same containers" '^active$' "$(state)"
+
 # ---- a cluster of several machines -------------------------------------------------------------------------------
 check "troupe init starts the first master by the same unit" inside troupe init
 check_text "it serves when the command returns" '^serving$' "$(inside systemctl show --value --property=StatusText troupe)"
