@@ -27,9 +27,12 @@ static node_state_t node_state(actor_t *me, const Core__NodeStatus *known) {
 
 // At our birth the API server is often being born too.
 static void register_later(actor_t *me) {
+    enum { UNLINKED_MS = 100 };
     kubelet_t *self = actor_state(me);
     int64_t delay_ms = self->register_delay_ms ? self->register_delay_ms : KUBELET_REGISTER_MS;
     self->register_delay_ms = delay_ms * 2 < KUBELET_RETRY_MS ? delay_ms * 2 : KUBELET_RETRY_MS;
+    // Without a link no message is sent, so a short delay costs the masters nothing.
+    if (!actor_is_known(me, API_SERVER) && delay_ms > UNLINKED_MS) delay_ms = UNLINKED_MS;
     actor_timer(me, K_TIMER_REGISTER, delay_ms);
 }
 
