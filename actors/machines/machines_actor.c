@@ -168,23 +168,73 @@ static bool must_publish(actor_t *me, const char *name, const char *address) {
            !streq(known_of(RECORD_AS(Machines__Machine, other)).address, address);
 }
 
-// The file comes first: the link to the sender may be needed for a majority.
-static void on_new_address(actor_t *me, const message_t *msg, const void *body) {
+// Reads the file of a master or witness.
+static bool read_member(actor_t *me, const char *name, known_machine_t *ret_file) {
+    const machines_actor_t *self = actor_state(me);
+    return !machine_files_read_one(actor_arena(me), self->args->folder, name, ret_file, NULL) &&
+           machine_role_stores(ret_file->role);
+}
+
+static const char *sender_of(const message_t *msg) {
+    const char *slash = strchr(msg->from, '/');
+    return slash ? slash + 1 : "";
+}
+
+static bool is_linked(actor_t *me, const char *member) {
+    return actor_is_known(me, arena_printf(actor_arena(me), "store/%s", member));
+}
+
+// False: it is no member, or no address.
+static bool move_member(actor_t *me, const char *name, const char *address) {
     machines_actor_t *self = actor_state(me);
-    const char *slash = strchr(msg->from, '/'), *dir = self->args->folder;
-    const char *address = or_empty(((const Moved__NewAddress *)body)->address);
     known_machine_t file;
     why_t why;
-    if (!slash || !machine_address_is_valid(address) ||
-        machine_files_read_one(actor_arena(me), dir, slash + 1, &file, NULL) ||
-        !machine_role_stores(file.role))
-        return;
-    if (machine_files_move(dir, &file, address, &why))
+    if (!machine_address_is_valid(address) || !read_member(me, name, &file)) return false;
+    if (streq(file.address, address)) return true;
+    if (machine_files_move(self->args->folder, &file, address, &why)) {
         note_fault(me, self, why.text);
-    else if (!streq(file.address, address))
-        log_info(actor_address(me), "%s has moved from %s to %s", file.name, file.address, address);
-    self->must_look |= !streq(file.address, address);
-    if (must_publish(me, file.name, address)) publish_address(me, self, file.name, address);
+        return true;
+    }
+    log_info(actor_address(me), "%s has moved from %s to %s", name, file.address, address);
+    self->must_look = true;
+    return true;
+}
+
+// Without these addresses, a member that has moved may reach no leader and so no Machine objects.
+static void send_linked_members(actor_t *me, const char *to) {
+    const machines_actor_t *self = actor_state(me);
+    const char *receiver = arena_printf(actor_arena(me), "machines/%s", to);
+    known_machine_t *files;
+    size_t len;
+    if (!actor_is_known(me, receiver) ||
+        machine_files_read(actor_arena(me), self->args->folder, &files, &len, NULL))
+        return;
+    for (const known_machine_t *m = files; m < files + len; m++) {
+        const Moved__LinkedMember linked = {.base.descriptor = &moved__linked_member__descriptor,
+                                            .name = m->name,
+                                            .address = m->address};
+        if (is_linked(me, m->name) && !streq(m->name, to)) actor_tell(me, receiver, &linked.base);
+    }
+}
+
+// The file comes first: the link to the sender may be needed for a majority.
+static void on_new_address(actor_t *me, const message_t *msg, const void *body) {
+    const char *name = sender_of(msg);
+    const char *address = or_empty(((const Moved__NewAddress *)body)->address);
+    if (!move_member(me, name, address)) return;
+    if (must_publish(me, name, address)) publish_address(me, actor_state(me), name, address);
+    send_linked_members(me, name);
+}
+
+// Accepted only from a member, only while this machine's own address is not confirmed, and only
+// about a member to which it has no link.
+static void on_linked_member(actor_t *me, const message_t *msg, const void *body) {
+    const Moved__LinkedMember *linked = body;
+    const char *name = or_empty(linked->name);
+    known_machine_t sender, own;
+    if (read_member(me, sender_of(msg), &sender) && read_member(me, actor_name(me), &own) &&
+        *own.moved_from && !is_linked(me, name) && !streq(name, own.name))
+        (void)move_member(me, name, or_empty(linked->address));
 }
 
 static void on_written(actor_t *me, const message_t *msg, const void *body) {
@@ -254,6 +304,7 @@ static const handler_t handlers[] = {
     {&api__watch_events__descriptor, on_message},
     {&api__reply__descriptor, on_written, "apiserver"},
     {&moved__new_address__descriptor, on_new_address, "moved"},
+    {&moved__linked_member__descriptor, on_linked_member, "machines"},
     {&actor__stream_end__descriptor, on_message},
     {&actor__failure__descriptor, on_failure},
     {NULL},

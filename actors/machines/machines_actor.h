@@ -7,7 +7,7 @@
 // so it belongs on a dispatcher of its own.
 //
 // On a master or witness it accepts moved.NewAddress from the other ones (moved_actor.h), also
-// while the store has no leader.
+// while the store has no leader, and answers with moved.LinkedMember.
 //
 // Asks apiserver: Watch; of a master its own API server: Create, Patch.
 #pragma once

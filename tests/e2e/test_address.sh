@@ -68,6 +68,7 @@ ctl delete pod client host --grace-period=0 --force > /dev/null 2>&1
 
 # ---- one master and a worker ---------------------------------------------------------------------------
 line=$(t m1 init | join_line)
+rm -f "$WORK"/m1/run/parts/main.sock # left by `up`: each `troupe status` would try it first
 # shellcheck disable=SC2086
 check "a worker joins" t w1 join $line
 ctl apply -f - > /dev/null <<< '{apiVersion: v1, kind: Pod, metadata: {name: web, labels: {app: web}}, spec: {nodeName: w1, containers: [{name: a, image: nginx, ports: [{containerPort: 80}]}]}}'
@@ -117,6 +118,13 @@ down m3; move m3 54
 check_text "a given address is kept, and the message has the next step" "does not have the address $NET.13.*--node-ip auto" "$(t m3 up -d 2>&1)"
 check "the master starts with --node-ip auto" t m3 up -d --node-ip auto
 soon "all machines have its address" all_know
+soon "all masters are linked" one_may_fail
+
+down m1; down m2; move m1 55; move m2 56
+check "two masters have moved: the first starts" t m1 up -d
+soon "it finds the third" machine_follows m1
+check "the second starts" t m2 up -d
+soon "all machines have their addresses" all_know
 soon "all masters are linked" one_may_fail
 
 # Between the two followers; the leader keeps both links.
