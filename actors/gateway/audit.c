@@ -170,6 +170,27 @@ static void add_object(text_t *out, const char *key, const text_t *json, bool *i
     text_addn(out, json->at, len);
 }
 
+static void remove_managed_fields(const node_t *object) {
+    node_t *metadata = node_get(object, "metadata");
+    if (metadata && metadata->type == NODE_MAP) (void)node_remove(metadata, "managedFields");
+}
+
+// Returns the object or list as the policy wants it written.
+static text_t as_written(arena_t *arena, const audit_t *audit, const text_t *json) {
+    text_t out = {.arena = arena};
+    node_t *tree = NULL;
+    if (!(audit->omitted & AUDIT_MANAGED_FIELDS) || !json->len ||
+        json->len > OBJECT_TEXT_MAX_BYTES ||
+        node_parse_json(arena, json->at, json->len, CODEC_NODES_MAX, &tree, NULL))
+        return *json;
+    const node_t *items = node_get(tree, "items");
+    remove_managed_fields(tree);
+    for (const node_t *n = items && items->type == NODE_LIST ? items->first : NULL; n; n = n->next)
+        remove_managed_fields(n);
+    node_write_json(tree, &out);
+    return out;
+}
+
 void audit_event(actor_t *me, arena_t *arena, const audit_t *audit, audit_stage_t stage, int code) {
     if (!audit->by || (audit->omitted & 1u << stage)) return;
     bool is_cut = false;
@@ -188,8 +209,10 @@ void audit_event(actor_t *me, arena_t *arena, const audit_t *audit, audit_stage_
         text_addf(&out, ",\"code\":%d}", code);
     }
     if (stage == AUDIT_COMPLETE) {
-        add_object(&out, "requestObject", &audit->request, &is_cut);
-        add_object(&out, "responseObject", &audit->reply, &is_cut);
+        const text_t request = as_written(arena, audit, &audit->request);
+        const text_t reply = as_written(arena, audit, &audit->reply);
+        add_object(&out, "requestObject", &request, &is_cut);
+        add_object(&out, "responseObject", &reply, &is_cut);
     }
     add_time(&out, "stageTimestamp");
     text_add(&out, is_cut ? ",\"annotations\":{\"audit.k8s.io/truncated\":\"true\"}}" : "}");

@@ -15,7 +15,6 @@ typedef struct {
     const node_t *users, *groups, *verbs, *namespaces, *resources, *urls; // lists; NULL: any
 } rule_t;
 struct audit_policy {
-    unsigned omitted;
     rule_t *rules;
     size_t len;
 };
@@ -73,8 +72,27 @@ static err_t read_list(const policy_reader_t *r, const node_t *map, const char *
     return ERR_OK;
 }
 
-static err_t read_stages(const policy_reader_t *r, const node_t *map, unsigned *ret_omitted) {
+// Warns of `false` or `{}` in place of a list. Both have always counted as an empty list.
+static bool is_other_empty(const policy_reader_t *r, const node_t *n) {
+    if (!n || (n->type != NODE_BOOL && (n->type != NODE_MAP || n->first))) return false;
+    typed_warn(r->warnings, r->file, n->line, "%s: must be a list, such as [a, b]", n->key);
+    return true;
+}
+
+static void read_managed_fields(const policy_reader_t *r, const node_t *map, unsigned *omitted) {
+    const node_t *n = node_get(map, "omitManagedFields");
+    if (!n || n->type == NODE_NULL) return;
+    if (n->type != NODE_BOOL)
+        typed_warn(r->warnings, r->file, n->line, "omitManagedFields: must be true or false");
+    else
+        *omitted = n->is_true ? *omitted | AUDIT_MANAGED_FIELDS : *omitted & ~AUDIT_MANAGED_FIELDS;
+}
+
+// Adds to *ret_omitted: a rule begins with what the whole policy omits.
+static err_t read_omitted(const policy_reader_t *r, const node_t *map, unsigned *ret_omitted) {
     const node_t *list;
+    read_managed_fields(r, map, ret_omitted);
+    if (is_other_empty(r, node_get(map, "omitStages"))) return ERR_OK;
     err_t err = read_list(r, map, "omitStages", NODE_STRING, &list);
     for (const node_t *n = list ? list->first : NULL; n; n = n->next) {
         size_t i = 0;
@@ -92,7 +110,7 @@ static err_t read_stages(const policy_reader_t *r, const node_t *map, unsigned *
 // Elements that are no strings never match, so they only give a warning.
 static err_t check_names(const policy_reader_t *r, const node_t *resource, const char *key) {
     const node_t *list = node_get(resource, key);
-    if (!list || list->type == NODE_NULL) return ERR_OK;
+    if (!list || list->type == NODE_NULL || is_other_empty(r, list)) return ERR_OK;
     if (list->type != NODE_LIST) return wrong_list(r, list, NODE_STRING);
     for (const node_t *n = list->first; n; n = n->next)
         if (n->type != NODE_STRING)
@@ -122,12 +140,12 @@ static void check_urls(const policy_reader_t *r, const node_t *urls) {
     }
 }
 
-static err_t read_rule(const policy_reader_t *r, const node_t *n, rule_t *ret) {
+static err_t read_rule(const policy_reader_t *r, const node_t *n, unsigned omitted, rule_t *ret) {
     static const char *const keys[] = {
         "level",           "users",      "userGroups",        "verbs", "namespaces", "resources",
         "nonResourceURLs", "omitStages", "omitManagedFields", NULL};
     const char *level = node_get_str(n, "level");
-    *ret = (rule_t){0};
+    *ret = (rule_t){.omitted = omitted};
     size_t i = 0;
     while (level && audit_level_names[i] && !streq(level, audit_level_names[i])) i++;
     if (!level || !audit_level_names[i])
@@ -135,7 +153,7 @@ static err_t read_rule(const policy_reader_t *r, const node_t *n, rule_t *ret) {
                             "level: must be None, Metadata, Request or RequestResponse");
     ret->level = (audit_level_t)i;
     check_keys(r, n, keys);
-    err_t err = read_stages(r, n, &ret->omitted);
+    err_t err = read_omitted(r, n, &ret->omitted);
     if (!err) err = read_list(r, n, "users", NODE_STRING, &ret->users);
     if (!err) err = read_list(r, n, "userGroups", NODE_STRING, &ret->groups);
     if (!err) err = read_list(r, n, "verbs", NODE_STRING, &ret->verbs);
@@ -170,7 +188,7 @@ static err_t read_root(const policy_reader_t *r, arena_t *arena, const char *tex
 
 err_t audit_policy_parse(arena_t *arena, const char *file, const char *text,
                          const audit_policy_t **ret_policy, text_t *warnings, why_t *why) {
-    static const char *const keys[] = {"apiVersion", "kind",  "metadata", "omitStages",
+    static const char *const keys[] = {"apiVersion",        "kind",  "metadata", "omitStages",
                                        "omitManagedFields", "rules", NULL};
     const policy_reader_t r = {file, warnings, why};
     const node_t *root = NULL;
@@ -184,9 +202,10 @@ err_t audit_policy_parse(arena_t *arena, const char *file, const char *text,
                             "[{level: Metadata}]");
     audit_policy_t *policy = ARENA_NEW(arena, audit_policy_t);
     policy->rules = ARENA_ARRAY(arena, rule_t, node_len(rules));
-    err = read_stages(&r, root, &policy->omitted);
+    unsigned omitted = 0;
+    err = read_omitted(&r, root, &omitted);
     for (const node_t *n = rules->first; n && !err; n = n->next)
-        err = read_rule(&r, n, &policy->rules[policy->len++]);
+        err = read_rule(&r, n, omitted, &policy->rules[policy->len++]);
     *ret_policy = policy;
     return err;
 }
@@ -252,7 +271,7 @@ audit_level_t audit_policy_level(const audit_policy_t *policy, const audit_subje
                                  unsigned *ret_omitted) {
     for (size_t i = 0; i < policy->len; i++) {
         if (!matches(&policy->rules[i], subject)) continue;
-        *ret_omitted = policy->omitted | policy->rules[i].omitted;
+        *ret_omitted = policy->rules[i].omitted;
         return policy->rules[i].level;
     }
     return AUDIT_NONE;

@@ -22,6 +22,7 @@ typedef struct audit_policy audit_policy_t;
 // Errors and warnings (typed_file.h) name `file` and the line. The policy lives in the arena.
 err_t audit_policy_parse(arena_t *arena, const char *file, const char *text,
                          const audit_policy_t **ret_policy, text_t *warnings, why_t *why) MUST_USE;
-// *ret_omitted: a bit for each stage that is not written.
+// *ret_omitted: a bit for each stage that is not written, and this one for metadata.managedFields.
+#define AUDIT_MANAGED_FIELDS (1u << AUDIT_STAGES)
 audit_level_t audit_policy_level(const audit_policy_t *policy, const audit_subject_t *subject,
                                  unsigned *ret_omitted);

@@ -73,11 +73,13 @@ err_t token_file_parse(arena_t *arena, const char *file, char *text, token_file_
     err_t err = ERR_OK;
     for (char *line = typed_lines_next(&lines); line && !err; line = typed_lines_next(&lines)) {
         // Excel writes "sep=;" above a table.
-        if (!line[strspn(line, ",; \t\"")] || streq(line, "sep=;") || streq(line, "sep=,")) continue;
+        if (!line[strspn(line, ",; \t\"")] || streq(line, "sep=;") || streq(line, "sep=,"))
+            continue;
         token_file_row_t row;
         const char *warning = parse_row(arena, line, &row);
         if (!*row.token || !*row.user) {
-            err = why_set(why, ERR_INVALID, "%s:%zu: expected " FORMAT, file, lines.number);
+            err = why_set(why, ERR_INVALID, "%s:%zu: the %s is missing; write " FORMAT, file,
+                          lines.number, *row.token ? "user" : "token");
         } else if (is_header(&row) && !map_len(&seen)) {
             continue;
         } else {

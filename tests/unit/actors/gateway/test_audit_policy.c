@@ -39,8 +39,7 @@ Test(audit_policy, the_first_rule_that_matches_decides)
     const audit_policy_t *p;
     why_t why;
     unsigned omitted = 0;
-    cr_assert_eq(audit_policy_parse(&arena, "p", policy, &p, NULL, &why), ERR_OK, "%s",
-                 why.text);
+    cr_assert_eq(audit_policy_parse(&arena, "p", policy, &p, NULL, &why), ERR_OK, "%s", why.text);
     for (size_t i = 0; i < LENGTH_OF(rows); i++)
         cr_expect_eq(audit_policy_level(p, &rows[i].subject, &omitted), rows[i].want, "row %zu", i);
     audit_policy_level(p, &rows[4].subject, &omitted);
@@ -86,6 +85,9 @@ Test(audit_policy, parts_that_have_no_effect_give_warnings)
 {
     static const char *const rows[][2] = {
         {policy, ""},
+        {HEAD "omitStages: {}\nomitManagedFields: 1\nrules: [{level: None}]\n",
+         "p:4: omitManagedFields: must be true or false\n"
+         "p:3: omitStages: must be a list, such as [a, b]\n"},
         {HEAD "rules:\n- level: None\n  user: [jane]\n",
          "p:5: user: unknown key; did you mean users?\n"},
         {HEAD "rules:\n- {level: None, resources: [{kinds: [Pod]}]}\n",

@@ -2,14 +2,15 @@
 #include "actors/gateway/token_file.h"
 #include "support/leaks.h"
 
-#define ANNA "word|anna|1|dev,ops\n"
+#define ANNA  "word|anna|1|dev,ops\n"
 #define WRITE "; write TOKEN,USER,UID,\"GROUP1,GROUP2\"\n"
 
 static void print_row(void *arg, const token_file_row_t *row) {
     text_addf(arg, "%s|%s|%s|%s\n", row->token, row->user, row->uid, row->groups);
 }
 
-Test(token_file, users_warnings_and_errors) {
+Test(token_file, users_warnings_and_errors)
+{
     static const struct {
         const char *text, *users, *warnings, *error;
     } rows[] = {
@@ -23,7 +24,8 @@ Test(token_file, users_warnings_and_errors) {
         {"\nword,anna,1,\"dev,ops\n", ANNA, "t.csv:2: a quote is not closed" WRITE, ""},
         {"word,anna\nword,ben\n", "word|anna||\nword|ben||\n",
          "t.csv:2: an earlier line has the same token and is ignored\n", ""},
-        {"\n\nword anna\n", "", "", "t.csv:3: expected TOKEN,USER,UID,\"GROUP1,GROUP2\""},
+        {"\n\nword anna\n", "", "",
+         "t.csv:3: the user is missing; write TOKEN,USER,UID,\"GROUP1,GROUP2\""},
     };
     arena_t arena = {0};
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
