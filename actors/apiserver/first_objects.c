@@ -87,8 +87,10 @@ static void share_service_range(actor_t *me) {
                          adopted.service_prefix_len);
     const char *published = object_annotation(&service->base, CLUSTER_SERVICE_RANGE_KEY);
     if (streq(or_empty(published), range)) return;
-    const char *json = arena_printf(
-        arena, "{\"metadata\":{\"annotations\":{\"" CLUSTER_SERVICE_RANGE_KEY "\":\"%s\"}}}", range);
+    const char *json =
+        arena_printf(arena,
+                     "{\"metadata\":{\"annotations\":{\"" CLUSTER_SERVICE_RANGE_KEY "\":\"%s\"}}}",
+                     range);
     Api__Resource resource = resource_of(&service_kind, "kubernetes");
     resource.namespace_ = "default";
     Api__Patch patch = API__PATCH__INIT;

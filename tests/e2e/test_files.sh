@@ -8,7 +8,7 @@ for h in m1 m2; do lab_kubelet $h; done
 config=$WORK/m1/config
 windows() { sed 's/$/\r/' | iconv -t UTF-16; }
 eventually() { local what=$1; shift; if until_true 60 "$@" > /dev/null; then ok "$what"; else not_ok "$what"; fi; }
-policy() { printf 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n- level: None\n  %s\n- level: Metadata\n' "$1" | windows > "$config/policy.yaml"; }
+policy() { printf 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n- level: None\n  %s\n- level: RequestResponse\nomitManagedFields: true\n' "$1" | windows > "$config/policy.yaml"; }
 
 # ---- a new cluster -----------------------------------------------------------------------------------------------
 printf 'kind: Gateway\ntokenFile: %s\nauditPolicy: %s\nauditLog: %s\n' "$config/tokens.csv" "$config/policy.yaml" "$WORK/audit.log" | windows > "$config/gateway.yaml"
@@ -30,9 +30,12 @@ on m1 sh -c "mount -t tmpfs run /run && mkdir -p /run/systemd/resolve && echo 'n
 ip netns exec "$LAB-lan" python3 "$here/tests/e2e/dns_server.py" "$NET.1" > /dev/null 2>&1 & JOBS+=($!)
 line=$(cluster m1 init --workload | join_line)
 check "with right files it starts" test -n "$line"
-as_anna() { on m1 curl -fsk -m 10 -H 'Authorization: Bearer word-1' https://127.0.0.1:6443/api/v1/namespaces/default/secrets; }
+ctl apply --server-side -f - > /dev/null <<< "{apiVersion: v1, kind: ConfigMap, metadata: {name: managed}, data: {a: b}}"
+as_anna() { on m1 curl -fsk -m 10 -H 'Authorization: Bearer word-1' https://127.0.0.1:6443/api/v1/namespaces/default/configmaps; }
 eventually "the user of the token file has her groups" as_anna
-eventually "her request is in the audit log" grep -q '"username":"anna"' "$WORK/audit.log"
+eventually "her request is in the audit log" grep -q '"username":"anna".*"responseObject".*"managed"' "$WORK/audit.log"
+check_text "the answer has managedFields" managedFields "$(as_anna)"
+check_text "the log omits them" '^0$' "$(grep -c managedFields "$WORK/audit.log")"
 
 ctl apply -f - > /dev/null <<< '{apiVersion: v1, kind: Pod, metadata: {name: own}, spec: {dnsPolicy: Default, containers: [{name: main, image: busybox, command: [sleep, "600"]}]}}'
 check "a pod runs" ctl wait --for=condition=Ready pod/own --timeout=60s
@@ -56,3 +59,5 @@ has_part() { [[ $(ctl get node m2 -o 'jsonpath={.spec.podCIDR}') = 10.50.0.128/2
 eventually "its node gets a part of the cluster's pod range" has_part
 ctl_on m2 create service clusterip by-m2 --tcp 80 > /dev/null
 check_text "its API server uses the cluster's service range" '^10\.60\.' "$(ctl_on m2 get service by-m2 -o 'jsonpath={.spec.clusterIP}')"
+has_address() { on m2 curl -fs -m 10 --cacert "$WORK/m2/data/pki/ca.crt" --connect-to ::127.0.0.1:6443 https://10.60.0.1/version; }
+eventually "its certificate has the first address of that range" has_address
