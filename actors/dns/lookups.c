@@ -8,7 +8,7 @@ enum {
     LOOKUPS_MAX = 512,
     CLIENTS_MAX = 128, // of one lookup
     TRIES = 3,
-    TRY_MS = 1500,         // all of them end before a usual client gives up (5 s)
+    TRY_MS = 1500, // all of them end before a usual client gives up (5 s)
     LOOKUP_MS = TRIES * TRY_MS,
     SILENT_MS = 10 * 1000, // so long a server that did not answer is asked last
     SILENT_MAX = 16,

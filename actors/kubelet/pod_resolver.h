@@ -9,7 +9,7 @@
 #pragma once
 #include "actors/kubelet/pod_config.h"
 
-#define DNS_SERVICE "kube-dns" // in kube-system
+#define DNS_SERVICE      "kube-dns" // in kube-system
 #define NODE_RESOLV_CONF "/etc/resolv.conf"
 
 // Must the scene have OBJECT_DNS?

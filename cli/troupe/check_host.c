@@ -49,8 +49,7 @@ err_t check_host_ranges(arena_t *arena, const topology_t *t, why_t *why) {
     host_findings_t findings = {0};
     run_checks(arena, t, false, &findings);
     for (size_t i = 0; i < findings.len; i++)
-        if (findings.at[i].severity == HOST_ERROR &&
-            streq(findings.at[i].name, HOST_RANGE_FINDING))
+        if (findings.at[i].severity == HOST_ERROR && streq(findings.at[i].name, HOST_RANGE_FINDING))
             return why_set(why, ERR_CONFLICT, "%s", host_finding_text(arena, &findings.at[i]));
     return ERR_OK;
 }

@@ -28,15 +28,16 @@ bool check_report_node(check_report_t *report, arena_t *arena, const Core__Node 
         } else if (is_true && streq(reason, HOST_REASON_ERROR)) {
             has_error = true;
             check_report_add(report, CHECK_FAILED, subject, message);
-        } else if (is_true && (streq(reason, HOST_REASON_WARNING) || has_suffix(type, "Pressure"))) {
+        } else if (is_true &&
+                   (streq(reason, HOST_REASON_WARNING) || has_suffix(type, "Pressure"))) {
             check_report_add(report, CHECK_WARNING, subject, message);
         }
     }
     if (is_ready)
         check_report_add(report, CHECK_OK, subject, "Ready");
     else if (!has_error)
-        check_report_add(
-            report, CHECK_FAILED, subject,
-            arena_printf(arena, "not Ready (%s); type `troupe check` on that machine", cause));
+        check_report_add(report, CHECK_FAILED, subject,
+                         arena_printf(arena, "not Ready (%s); type `troupe check` on that machine",
+                                      cause));
     return is_ready;
 }

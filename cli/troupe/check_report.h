@@ -12,5 +12,6 @@ typedef struct {
 // Adds the line "LEVEL SUBJECT: TEXT" for each line of `text`.
 void check_report_add(check_report_t *report, check_level_t level, const char *subject,
                       const char *text);
-// Adds whether the node is Ready, and what it has found on its machine. Returns true if it is Ready.
+// Adds whether the node is Ready, and what it has found on its machine. Returns true if it is
+// Ready.
 bool check_report_node(check_report_t *report, arena_t *arena, const Core__Node *node);

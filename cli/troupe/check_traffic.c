@@ -61,7 +61,8 @@ static const void *find_named(const admin_list_t *list, const char *role, size_t
 static const Core__ContainerState *state_of(const Core__Pod *pod) {
     static const Core__ContainerState none = {0};
     bool has_status = pod && pod->status && pod->status->n_containerstatuses;
-    const Core__ContainerState *state = has_status ? pod->status->containerstatuses[0]->state : NULL;
+    const Core__ContainerState *state =
+        has_status ? pod->status->containerstatuses[0]->state : NULL;
     return state ? state : &none;
 }
 

@@ -58,7 +58,8 @@ static const char *topology_of(arena_t *arena, const check_args_t *a, bool is_ru
 static void report_files(check_report_t *report, arena_t *arena, const topology_t *t) {
     const config_findings_t found = config_check(arena, t);
     check_report_add(report, CHECK_FAILED, "configuration", text_str(&found.errors));
-    check_report_add(report, config_check_is_new(arena, t->vars.data) ? CHECK_FAILED : CHECK_WARNING,
+    check_report_add(report,
+                     config_check_is_new(arena, t->vars.data) ? CHECK_FAILED : CHECK_WARNING,
                      "configuration", text_str(&found.warnings));
     if (!found.errors.len && !found.warnings.len)
         check_report_add(report, CHECK_OK, "configuration", "no mistakes");
@@ -150,7 +151,8 @@ err_t cmd_check(int argc, char **argv, why_t *why) {
             "troupe check [OPTIONS]",
             "Before a start it checks the configuration files and this machine, and changes "
             "nothing.\nOn a running master it shows what each node has found, and sends traffic "
-            "from pods on each\nnode: to pods, to services, to DNS and to the API. It removes these "
+            "from pods on each\nnode: to pods, to services, to DNS and to the API. It removes "
+            "these "
             "pods afterwards.\nThe exit status is 1 if a check fails.",
             options);
     if (args.master + args.worker + args.witness > 1)

@@ -141,7 +141,8 @@ static void check_controllers(config_checker_t *c, const checked_actor_t *a) {
     if (!cidr4_parse(args->pod_range, &range)) return;
     int64_t bits = args->node_range_bits;
     if (bits <= range.bits || bits > range.bits + NODE_RANGES_BITS_MAX)
-        report(&c->found.errors, either(place_of(c, a, "nodeRangeBits"), place_of(c, a, "podRange")),
+        report(&c->found.errors,
+               either(place_of(c, a, "nodeRangeBits"), place_of(c, a, "podRange")),
                "%s cannot be divided into ranges of /%lld; nodeRangeBits must be %d to %d",
                args->pod_range, (long long)bits, range.bits + 1, range.bits + NODE_RANGES_BITS_MAX);
 }
@@ -258,8 +259,8 @@ static void check_domain(config_checker_t *c) {
     const checked_actor_t *dns = first_of(c, "dns");
     const kubelet_args_t *kubelet = first_of(c, "kubelet")->args;
     if (!kubelet || !dns->args) return;
-    const char *domain =
-        is_empty(kubelet->cluster_domain) ? dns_args_default.cluster_domain : kubelet->cluster_domain;
+    const char *domain = is_empty(kubelet->cluster_domain) ? dns_args_default.cluster_domain
+                                                           : kubelet->cluster_domain;
     if (!streq(domain, ((const dns_args_t *)dns->args)->cluster_domain))
         report(&c->found.warnings, place_of(c, dns, "clusterDomain"),
                "pods use %s; set only clusterDomain in kubelet.yaml", domain);

@@ -95,7 +95,8 @@ err_t service_start(const topology_vars_t *vars, why_t *why) {
     if (!err) err = folder_make(vars->run, 0755, why);
     CLEANUP(close_fdp) int fd = err ? -1 : open(unfinished, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
     if (!err)
-        err = unit_applies(vars) ? start_by_unit(&arena, vars, why) : start_in_background(vars, why);
+        err =
+            unit_applies(vars) ? start_by_unit(&arena, vars, why) : start_in_background(vars, why);
     if (!err) unlink(unfinished);
     arena_done(&arena);
     return err;

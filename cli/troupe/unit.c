@@ -136,6 +136,7 @@ bool unit_logs_to_journal(void) {
     struct stat st;
     if (fstat(STDERR_FILENO, &st) < 0) return false;
     CLEANUP(free_charp)
-    char *own = str_printf("%llu:%llu", (unsigned long long)st.st_dev, (unsigned long long)st.st_ino);
+    char *own =
+        str_printf("%llu:%llu", (unsigned long long)st.st_dev, (unsigned long long)st.st_ino);
     return streq(or_empty(getenv("JOURNAL_STREAM")), own);
 }

@@ -1,4 +1,5 @@
-// unit - controls troupe.service, the unit with which systemd runs the cluster of the default folders.
+// unit - controls troupe.service, the unit with which systemd runs the cluster of the default
+// folders.
 #pragma once
 #include "cli/troupe/topology.h"
 #include <sys/types.h>

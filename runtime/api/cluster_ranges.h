@@ -6,8 +6,8 @@
 #pragma once
 #include "k8s/core_v1.pb-c.h"
 
-#define CLUSTER_POD_RANGE     "10.244.0.0/16"
-#define CLUSTER_SERVICE_RANGE "10.96.0.0/16"
+#define CLUSTER_POD_RANGE         "10.244.0.0/16"
+#define CLUSTER_SERVICE_RANGE     "10.96.0.0/16"
 
 #define CLUSTER_POD_RANGE_KEY     "cluster.troupe.io/pod-range"
 #define CLUSTER_NODE_BITS_KEY     "cluster.troupe.io/node-range-bits"

@@ -5,7 +5,8 @@
 #define STUB     "nameserver 127.0.0.53\nnameserver ::1\n"
 #define RESOLVED "/run/systemd/resolve/resolv.conf"
 
-Test(pod_resolver, a_local_resolver_is_replaced_by_the_servers_behind_it) {
+Test(pod_resolver, a_local_resolver_is_replaced_by_the_servers_behind_it)
+{
     static const struct {
         const char *policy, *option, *text, *want;
         unsigned reads;

@@ -4,10 +4,12 @@
 #include "runtime/io/host_check.h"
 #include "support/leaks.h"
 
-#define CONDITION(type, status, reason) \
-    "{\"type\":\"" type "\",\"status\":\"" status "\",\"reason\":\"" reason "\",\"message\":\"m\"}"
+#define CONDITION(type, status, reason)                                                       \
+    "{\"type\":\"" type "\",\"status\":\"" status "\",\"reason\":\"" reason "\",\"message\":" \
+    "\"m\"}"
 
-Test(check_report, a_node_shows_its_findings) {
+Test(check_report, a_node_shows_its_findings)
+{
     static const struct {
         const char *conditions, *lines;
         size_t failures;
@@ -23,9 +25,9 @@ Test(check_report, a_node_shows_its_findings) {
     };
     arena_t arena = {0};
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
-        const char *json = arena_printf(
-            &arena, "{\"metadata\":{\"name\":\"a\"},\"status\":{\"conditions\":[%s]}}",
-            rows[i].conditions);
+        const char *json =
+            arena_printf(&arena, "{\"metadata\":{\"name\":\"a\"},\"status\":{\"conditions\":[%s]}}",
+                         rows[i].conditions);
         check_report_t report = {.lines = {.arena = &arena}};
         void *node;
         cr_assert_eq(json_read_msg(&arena, node_kind.type, json, strlen(json), true, &node, NULL),
@@ -38,10 +40,12 @@ Test(check_report, a_node_shows_its_findings) {
     ASSERT_NO_LEAKS();
 }
 
-Test(check_report, only_the_probes_that_a_client_reports_pass) {
+Test(check_report, only_the_probes_that_a_client_reports_pass)
+{
     enum { NODES = 20, PROBES = 13 };
     check_target_t targets[NODES];
-    for (size_t i = 0; i < NODES; i++) targets[i] = (check_target_t){"a", "10.0.0.1", "10.1.0.1", i};
+    for (size_t i = 0; i < NODES; i++)
+        targets[i] = (check_target_t){"a", "10.0.0.1", "10.1.0.1", i};
     const check_plan_t plan = {"busybox", 1, targets, NODES};
     arena_t arena = {0};
     check_report_t report = {.lines = {.arena = &arena}};

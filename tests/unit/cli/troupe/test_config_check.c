@@ -8,8 +8,8 @@
 #include <unistd.h>
 
 static char folder[] = "/tmp/troupe-config-XXXXXX";
-static topology_vars_t vars = {.data = ".", .run = "/r", .config = ".", .node = "m1",
-                               .node_ip = "192.0.2.1"};
+static topology_vars_t vars = {
+    .data = ".", .run = "/r", .config = ".", .node = "m1", .node_ip = "192.0.2.1"};
 static arena_t arena;
 
 static void enter(void) { cr_assert(mkdtemp(folder) && chdir(folder) == 0); }
@@ -38,7 +38,8 @@ static topology_t topology(void) {
     return t;
 }
 
-Test(config_check, a_wrong_value_names_file_line_and_what_is_allowed) {
+Test(config_check, a_wrong_value_names_file_line_and_what_is_allowed)
+{
     static const struct {
         const char *role, *lines;
         char want; // "e"rror, "w"arning, "-": neither
@@ -81,7 +82,8 @@ Test(config_check, a_wrong_value_names_file_line_and_what_is_allowed) {
     }
 }
 
-Test(config_check, warnings_refuse_only_a_new_cluster) {
+Test(config_check, warnings_refuse_only_a_new_cluster)
+{
     why_t why = {0};
     vars.data = folder;
     write_role("gateway", "address: localhost");
@@ -94,7 +96,8 @@ Test(config_check, warnings_refuse_only_a_new_cluster) {
     cr_expect_eq(config_check_start("@all-in-one", &vars, 0, &why), ERR_INVALID);
 }
 
-Test(config_check, the_dns_server_takes_domain_and_resolver_from_the_kubelet) {
+Test(config_check, the_dns_server_takes_domain_and_resolver_from_the_kubelet)
+{
     const topology_t t = topology();
     const topology_actor_t actor = {.role = "dns", .name = "m1"};
     const void *args;
@@ -104,7 +107,8 @@ Test(config_check, the_dns_server_takes_domain_and_resolver_from_the_kubelet) {
     cr_expect_str_eq(((const dns_args_t *)args)->resolv_conf, "/etc/other.conf");
 }
 
-Test(config_check, every_rule_names_a_string_option) {
+Test(config_check, every_rule_names_a_string_option)
+{
     for (const config_rule_t *rule = config_rules; rule->role; rule++) {
         const config_field_t *f = role_find(rule->role)->config;
         while (f->key && !streq(f->key, rule->key)) f++;

@@ -2,9 +2,11 @@
 #include "runtime/io/typed_file.h"
 #include "support/leaks.h"
 
-#define ROW(bytes, want) {bytes, sizeof(bytes) - 1, want}
+#define ROW(bytes, want) \
+    { bytes, sizeof(bytes) - 1, want }
 
-Test(typed_file, every_encoding_gives_utf8_with_line_feeds) {
+Test(typed_file, every_encoding_gives_utf8_with_line_feeds)
+{
     static const struct {
         const char *bytes;
         size_t len;
@@ -29,7 +31,8 @@ Test(typed_file, every_encoding_gives_utf8_with_line_feeds) {
     ASSERT_NO_LEAKS();
 }
 
-Test(typed_file, lines_are_trimmed_and_keep_their_numbers) {
+Test(typed_file, lines_are_trimmed_and_keep_their_numbers)
+{
     char text[] = "  # comment\n \t\n one two \t\n\nlast";
     typed_lines_t lines = {.rest = text};
     cr_expect_str_eq(typed_lines_next(&lines), "one two");
