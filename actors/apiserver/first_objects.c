@@ -76,17 +76,22 @@ static void share_service_range(actor_t *me) {
     arena_t *arena = actor_arena(me);
     const cached_t *cached = cache_get(&s->cache, &service_kind, "default/kubernetes");
     const Core__Service *service = cached ? cached_object(arena, cached) : NULL;
-    const char *range = cluster_service_range(s->args.service_range, service);
+    if (!service) return;
+    const char *shared = cluster_service_range(s->args.service_range, service);
     alloc_ranges_t adopted;
-    if (!service || alloc_ranges_parse(range, s->args.node_port_range, &adopted, NULL)) return;
-    s->ranges = adopted;
-    if (streq(s->args.service_range, CLUSTER_SERVICE_RANGE)) return;
-    struct in_addr net = {htonl(adopted.service_net)};
+    if (shared != s->args.service_range &&
+        !alloc_ranges_parse(shared, s->args.node_port_range, &adopted, NULL))
+        s->ranges = adopted;
+    struct in_addr net = {htonl(s->ranges.service_net)};
     char address[INET_ADDRSTRLEN];
-    range = arena_printf(arena, "%s/%d", inet_ntop(AF_INET, &net, address, sizeof address),
-                         adopted.service_prefix_len);
+    const char *range =
+        arena_printf(arena, "%s/%d", inet_ntop(AF_INET, &net, address, sizeof address),
+                     s->ranges.service_prefix_len);
     const char *published = object_annotation(&service->base, CLUSTER_SERVICE_RANGE_KEY);
-    if (streq(or_empty(published), range)) return;
+    if (streq(range, CLUSTER_SERVICE_RANGE) || streq(or_empty(published), range)) return;
+    // Masters with different ranges must not overwrite each other: the Service's address decides.
+    if (published && !streq(or_empty(service->spec->clusterip), alloc_first_ip(arena, &s->ranges)))
+        return;
     const char *json =
         arena_printf(arena,
                      "{\"metadata\":{\"annotations\":{\"" CLUSTER_SERVICE_RANGE_KEY "\":\"%s\"}}}",

@@ -19,6 +19,8 @@ static const follow_t follows[] = {
 typedef struct {
     map_t told;    // names of the nodes that wait, and were told so; the value means nothing
     map_t offered; // node without a range -> the range last written to it, perhaps without a reply
+    range4_t adopted; // from another master; kept in case the Service is deleted and created again
+    int adopted_bits; // 0: none
 } state_t;
 
 static const char *range_of(const record_t *r) {
@@ -49,15 +51,16 @@ static void start(controller_t *c) {
 
 // ---- the range of the cluster (cluster_ranges.h) ------------------------------------------------
 // Replaces the default by the range that another master has published.
-static void adopt_range(controller_t *c, const Core__Service *kubernetes, nodeipam_view_t *view) {
+static void adopt_range(controller_t *c, const Core__Service *kubernetes) {
+    state_t *state = controller_state(c);
     const char *own = controller_args(c)->pod_range, *text = cluster_pod_range(own, kubernetes);
     range4_t range;
     if (text == own || range4_parse(text, &range, NULL)) return;
     long bits =
         strtol(or_empty(object_annotation(&kubernetes->base, CLUSTER_NODE_BITS_KEY)), NULL, 10);
     if (bits <= range.bits || bits > range.bits + PARTS_BITS_MAX || bits > NODE_BITS_MAX) return;
-    view->range = range;
-    view->node_bits = (int)bits;
+    state->adopted = range;
+    state->adopted_bits = (int)bits;
 }
 
 // Nodes keep their parts when podRange changes. Their proxies must keep the old range, too.
@@ -73,7 +76,7 @@ static void publish_range(controller_t *c, const record_t *service, const nodeip
     arena_t *arena = controller_arena(c);
     const char *range = range4_print(arena, view->range);
     const char *bits = arena_printf(arena, "%d", view->node_bits);
-    if (streq(controller_args(c)->pod_range, CLUSTER_POD_RANGE) || has_node_outside(view)) return;
+    if (streq(range, CLUSTER_POD_RANGE) || has_node_outside(view)) return;
     if (streq(or_empty(object_annotation(service->object, CLUSTER_POD_RANGE_KEY)), range) &&
         streq(or_empty(object_annotation(service->object, CLUSTER_NODE_BITS_KEY)), bits))
         return;
@@ -121,7 +124,8 @@ static void sync(controller_t *c, const char *key) {
     view.nodes = nodes;
     view.nodes_len = all.len;
     const record_t *service = informer_get(controller_cache(c, SERVICES), "default", "kubernetes");
-    if (service) adopt_range(c, RECORD_AS(Core__Service, service), &view);
+    if (service) adopt_range(c, RECORD_AS(Core__Service, service));
+    if (state->adopted_bits) view.range = state->adopted, view.node_bits = state->adopted_bits;
     if (service) publish_range(c, service, &view);
     if (!controller_args(c)->allocate_node_ranges) return;
     nodeipam_plan_t plan;

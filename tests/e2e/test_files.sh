@@ -3,7 +3,7 @@
 # Windows saves them work; ranges are set once; pods get the servers behind a local resolver.
 . "$(dirname "$0")/lab.sh"
 lab_new; host_add m1 11; host_add m2 12; images || exit 1
-CTL_HOST=m1
+export CTL_HOST=m1
 for h in m1 m2; do lab_kubelet $h; done
 config=$WORK/m1/config
 windows() { sed 's/$/\r/' | iconv -t UTF-16; }
@@ -61,3 +61,6 @@ ctl_on m2 create service clusterip by-m2 --tcp 80 > /dev/null
 check_text "its API server uses the cluster's service range" '^10\.60\.' "$(ctl_on m2 get service by-m2 -o 'jsonpath={.spec.clusterIP}')"
 has_address() { on m2 curl -fs -m 10 --cacert "$WORK/m2/data/pki/ca.crt" --connect-to ::127.0.0.1:6443 https://10.60.0.1/version; }
 eventually "its certificate has the first address of that range" has_address
+ranges() { ctl get service kubernetes -o 'jsonpath={.metadata.annotations}' | grep '10.50.0.0/20.*10.60.0.0/16'; }
+check "the Service kubernetes is deleted" ctl delete service kubernetes --wait=false
+eventually "it comes back with both ranges" ranges
