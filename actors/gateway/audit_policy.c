@@ -194,6 +194,7 @@ err_t audit_policy_parse(arena_t *arena, const char *file, const char *text,
     const node_t *root = NULL;
     err_t err = read_root(&r, arena, text, &root);
     if (err) return err;
+    assert(root);
     const node_t *rules = node_get(root, "rules");
     check_keys(&r, root, keys);
     if (!rules || rules->type != NODE_LIST || !rules->first)

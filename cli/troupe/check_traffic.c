@@ -79,7 +79,7 @@ static const char *failure_of(arena_t *arena, const Core__Pod *pod) {
     const Core__ContainerState *state = state_of(pod);
     const char *reason = state->waiting ? or_empty(state->waiting->reason) : "";
     if (!pod) return "it was deleted";
-    if (strstr(reason, "Image"))
+    if (state->waiting && strstr(reason, "Image"))
         return arena_printf(arena,
                             "%s: %s; put busybox.tar into the node's folder of images, or name "
                             "another image with --image",
@@ -170,9 +170,8 @@ static err_t run_clients(client_t *client, const check_plan_t *plan, check_repor
     err_t err = run_step(&step, why);
     for (size_t i = 0; i < plan->len && !err; i++) {
         const Core__Pod *pod = done_pod(&step, i, report);
-        if (pod)
-            check_probes_report(report, &step.arena, plan, i,
-                                or_empty(state_of(pod)->terminated->message));
+        const Core__ContainerStateTerminated *end = state_of(pod)->terminated;
+        if (end) check_probes_report(report, &step.arena, plan, i, or_empty(end->message));
     }
     arena_done(&step.arena);
     return err;

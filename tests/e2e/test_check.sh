@@ -2,7 +2,7 @@
 # troupe check: before a start, on a healthy cluster, on one whose network drops packets, and after Ctrl-C.
 . "$(dirname "$0")/lab.sh"
 lab_new; host_add m1 11; host_add w1 12; images || exit 1
-CTL_HOST=m1
+export CTL_HOST=m1
 for h in m1 w1; do lab_kubelet $h; done
 # Long enough for a busy machine; the last check waits for it.
 printf 'kind: Controllers\nnodeSilentAfter: 5s\nnodeUnheardAfter: 60s\n' > "$WORK/m1/config/controllers.yaml"

@@ -4,9 +4,9 @@
 #include "runtime/io/host_check.h"
 #include "support/leaks.h"
 
-#define CONDITION(type, status, reason)                                                       \
-    "{\"type\":\"" type "\",\"status\":\"" status "\",\"reason\":\"" reason "\",\"message\":" \
-    "\"m\"}"
+#define FIELD(key, value) "\"" key "\":\"" value "\","
+#define CONDITION(type, status, reason) \
+    "{" FIELD("type", type) FIELD("status", status) FIELD("reason", reason) "\"message\":\"m\"}"
 
 Test(check_report, a_node_shows_its_findings)
 {
