@@ -777,11 +777,6 @@ static const handler_t boss_rows[] = {
 };
 static const actor_def_t boss_actor = {"boss", sizeof(boss_t), boss_start, boss_rows,
                                        .on_timer = boss_timer};
-static err_t watcher_start(actor_t *me, const void *args, why_t *why) {
-    actor_monitor(me, "child/c");
-    return ERR_OK;
-}
-static const actor_def_t watcher_actor = {"boss", sizeof(boss_t), watcher_start, boss_rows};
 static void child_word(actor_t *me, const message_t *msg, const void *body) {
     const Actor__KillActor *w = body;
     if (streq(w->address, "crash")) actor_exit(me, "crash");
@@ -807,26 +802,6 @@ Test(family, a_child_that_crashes_is_started_again_and_its_monitor_hears_all)
     sim_run_for(w.sim, 10000);
     cr_assert_eq(ask_number(&w, "boss/b", 0), 2, "a child that is done stays away");
     cr_assert_eq(ask_number(&w, "boss/b", 1), downs + 2);
-    world_done(&w);
-    ASSERT_NO_LEAKS();
-}
-
-Test(family, a_monitor_sees_a_process_that_starts_again_with_an_earlier_clock)
-{
-    world_t w = {.sim = sim_new(9)};
-    cr_assert_eq(sim_spawn(w.sim, "h", "p", &watcher_actor, "b", NULL, NULL), ERR_OK);
-    cr_assert_eq(sim_spawn(w.sim, "i", "q", &child_actor, "c", NULL, NULL), ERR_OK);
-    sim_run_for(w.sim, 2000);
-    uint64_t ups = ask_number(&w, "boss/b", 0), downs = ask_number(&w, "boss/b", 1);
-    for (uint64_t i = 1; i <= 2; i++) {
-        sim_crash_process(w.sim, "q");
-        sim_run_for(w.sim, 2000);
-        cr_assert_eq(ask_number(&w, "boss/b", 1), downs + i);
-        sim_skew(w.sim, "q", -(int64_t)i * 3600 * 1000, 0);
-        sim_restart_process(w.sim, "q");
-        sim_run_for(w.sim, 2000);
-        cr_assert_eq(ask_number(&w, "boss/b", 0), ups + i);
-    }
     world_done(&w);
     ASSERT_NO_LEAKS();
 }

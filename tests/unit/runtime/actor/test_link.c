@@ -727,6 +727,28 @@ Test(link, a_death_elsewhere_is_heard_of_once_and_with_its_reason)
     ASSERT_NO_LEAKS();
 }
 
+Test(link, a_peer_that_starts_again_with_lower_incarnations_is_seen_by_monitors)
+{
+    pair_t p;
+    pair_open(&p);
+    // As if the clock of the first run were far ahead.
+    (void)directory_next_incarnation(process_directory(p.a), "echo/x", clock_wall_ms() * 2);
+    spawn_echo(p.a, "x");
+    pair_link(&p, NULL, "echo/x");
+    hand_monitor(&p.hand, "echo/x");
+    ASSERT_HEARD(&p.hand, 0, "Up", "echo/x");
+    end(&p.a);
+    ASSERT_HEARD(&p.hand, 1, "Down", "echo/x");
+    p.a = make_process("a", NULL);
+    spawn_echo(p.a, "x");
+    listen_ipc(p.a, p.endpoint, "part");
+    ASSERT_HEARD(&p.hand, 2, "Up", "echo/x");
+    process_retire(p.a, "echo/x", "retired");
+    ASSERT_HEARD(&p.hand, 3, "Down", "echo/x");
+    pair_close(&p);
+    ASSERT_NO_LEAKS();
+}
+
 // ---- news of actors and their words ------------------------------------------------------------
 enum { WORDS = 200 };
 
