@@ -3,6 +3,7 @@
 #include "cli/troupe/config_lines.h"
 #include "cli/troupe/last_start.h"
 #include "cli/troupe/vars.h"
+#include "runtime/io/typed_file.h"
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -10,7 +11,6 @@
 #include <unistd.h>
 
 #define HEADING "# Written by troupe. Delete this line to keep the file as it is.\n"
-enum { FILE_MAX_BYTES = 1 << 20 };
 
 // ---- files --------------------------------------------------------------------------------------
 // Appears whole or not at all.
@@ -26,12 +26,8 @@ static err_t write_file(const char *path, mode_t mode, const char *text, why_t *
 
 // "": there is none.
 static const char *read_file(arena_t *arena, const char *path) {
-    FILE *in = fopen(path, "re");
-    if (!in) return "";
-    char *text = arena_alloc(arena, FILE_MAX_BYTES + 1);
-    text[fread(text, 1, FILE_MAX_BYTES, in)] = 0;
-    fclose(in);
-    return text;
+    text_t text;
+    return typed_file_read(arena, path, &text, NULL) ? "" : text_str(&text);
 }
 
 static const char *config_file(arena_t *arena, const topology_vars_t *vars, const char *name) {
