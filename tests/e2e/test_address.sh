@@ -5,7 +5,7 @@
 lab_new
 i=10; for h in m1 m2 m3 w1; do i=$((i + 1)); host_add $h $i; lab_kubelet $h; done
 images || exit 1
-CTL_HOST=m1
+export CTL_HOST=m1
 
 t() { # HOST VERB…: without --node and --node-ip
     local h=$1 verb=$2; shift 2

@@ -5,7 +5,8 @@ lib=$(ls /usr/lib/*/faketime/libfaketimeMT.so.1 2> /dev/null) || { skip "$0" "ne
 lab_new; host_add m1 11; host_add w1 12
 for h in m1 w1; do lab_kubelet $h; on $h mount -t tmpfs shm /dev/shm; done # libfaketime leaves files there
 images || exit 1
-CTL_HOST=m1 IP=${IP_OF[m1]} PKI=$WORK/m1/data/pki
+export CTL_HOST=m1
+IP=${IP_OF[m1]} PKI=$WORK/m1/data/pki
 
 set_clock() { echo "$2" > "$WORK/$1/clock.part"; mv "$WORK/$1/clock.part" "$WORK/$1/clock"; } # HOST OFFSET
 to_1970() { echo "-$((EPOCHSECONDS - 86400))"; }
