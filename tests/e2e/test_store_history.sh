@@ -67,7 +67,7 @@ is_voter() { troupe "$1" store status --data "$WORK/$1/data" --run-dir "$WORK/$1
 # Another one takes the place of a member. Each turn asks another of the four, and does what is still to be done:
 # whatever was struck, lost or half done before, it ends with the one in and the other out.
 exchanged() { # OLD NEW
-    local turn h end=$(($(now_ms) + 20000))
+    local turn h end=$(($(now_ms) + $(limit_ms 20000)))
     for ((turn = 0; $(now_ms) < end; turn++)); do
         h=${HOSTS[turn % ${#HOSTS[@]}]}
         member "$h" add "$2"; member "$h" promote "$2" > "$WORK/promoted" 2>&1 || grep -q 'votes already' "$WORK/promoted" || continue
@@ -78,10 +78,10 @@ exchanged() { # OLD NEW
     return 1
 }
 swap() { # HOST: it leaves, unless one is leaving already
-    local job; LEAVES=${LEAVES:-$1}
+    local job faults=(kill stop part deaf dumb slow); LEAVES=${LEAVES:-$1}
     on "$STANDBY" pgrep -f "troupe actor-process" > /dev/null || start "$STANDBY" > "$WORK/$STANDBY/start.log" 2>&1
     exchanged "$LEAVES" "$STANDBY" > "$WORK/swap.log" 2>&1 & job=$!
-    fault "$(one_of kill stop part deaf dumb slow)" "$(one_of "${MEMBERS[@]}" "$STANDBY")"
+    fault "${faults[DRAW % ${#faults[@]}]}" "${HOSTS[DRAW % ${#HOSTS[@]}]}"
     wait $job || return 1
     stop "$LEAVES" > /dev/null 2>&1; on "$LEAVES" rm -rf "$WORK/$LEAVES/data/store"
     cp "$WORK/newcomer.yaml" "$WORK/$LEAVES/store.yaml"

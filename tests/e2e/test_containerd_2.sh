@@ -1,0 +1,26 @@
+#!/usr/bin/env bash
+# Runs labs with containerd 2 in place of the machine's own. It is unpacked from Debian 14's package into
+# build/containerd-2, once; nothing is installed.
+#
+#   tests/e2e/test_containerd_2.sh [SCRIPT…]       default: service pods pod_life
+here=$(cd "$(dirname "$0")/../.." && pwd)
+. "$here/scripts/lib/debian.sh"
+dir=$here/build/containerd-2
+if [ ! -x "$dir/usr/bin/containerd" ]; then
+    rm -rf "$dir"; mkdir -p "$dir"
+    (cd "$dir" && debian_apt "$dir" forky "$(dpkg --print-architecture)" apt-get -qq download containerd && dpkg-deb -x containerd_*.deb .) ||
+        { echo "ok - containerd 2 # SKIP its package cannot be downloaded"; exit 0; }
+fi
+export PATH=$dir/usr/bin:$PATH
+[ $# -gt 0 ] || set -- service pods pod_life
+logs=${LOG_DIR:-$here/build/log/labs/test_containerd_2}
+
+(
+    LOG_DIR=$logs/version
+    . "$here/tests/e2e/lab.sh"
+    lab_m1_up
+    check_text "the node runs containerd 2" '^containerd://2\.' "$(ctl get node m1 -o 'jsonpath={.status.nodeInfo.containerRuntimeVersion}')"
+) || exit
+code=0
+for name in "$@"; do LOG_DIR=$logs/$name bash "$here/tests/e2e/test_$name.sh" || code=1; done
+exit $code
