@@ -41,9 +41,14 @@ check "and has made no CA" test ! -e "$PKI/ca.crt"
 # ---- a clock that is a year ahead, and then corrected ----------------------------------------------------
 set_clock m1 +365d
 soon "it starts when the clock is set" is_ready m1
+ctl run first --image=busybox -- sleep 600 > /dev/null
+has_token() { ctl exec first --request-timeout=3s -- cat /var/run/secrets/kubernetes.io/serviceaccount/token > "$WORK/token"; }
+token_works() { has_token && from_lan curl -fsS -m 2 --noproxy '*' --cacert "$PKI/ca.crt" -H "Authorization: Bearer $(< "$WORK/token")" "https://$IP:6443/apis"; }
+soon "a pod has a token" has_token
 set_clock m1 +0
 soon "after the correction the kubeconfig and the certificate are valid" serves_by "$WORK/m1/run/kubeconfig"
 soon "the node is Ready" is_ready m1
+soon "the pod has a token that is valid" token_works
 
 # ---- the certificate -----------------------------------------------------------------------------------
 check "a strict client accepts the certificate" accepts
