@@ -207,7 +207,9 @@ static void check_actor(config_checker_t *c, const topology_actor_t *actor) {
 // ---- options of several roles -------------------------------------------------------------------
 // Returns a configuration without args and places if the topology has no such actor.
 static const checked_actor_t *first_of(const config_checker_t *c, const char *role) {
-    return &c->first[role_find(role) - roles];
+    static const checked_actor_t none;
+    const role_t *found = role_find(role); // a program of tests may have other roles
+    return found ? &c->first[found - roles] : &none;
 }
 
 static void check_inside(config_checker_t *c, config_place_t at, const char *inner,
