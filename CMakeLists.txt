@@ -24,6 +24,10 @@ set(CMAKE_C_FLAGS_DEBUG "-O1 -g -fno-omit-frame-pointer")
 # gcc 12 at -O2 was seen to keep a list's head in a register across a store to that head through a
 # pointer to the same struct (a queue that never emptied): type-based guesses are not worth it.
 add_compile_options(-fno-strict-aliasing)
+if(CMAKE_SYSTEM_PROCESSOR STREQUAL "aarch64")
+    # As on amd64, so that the same seed gives the same simulation and the same input the same answer.
+    add_compile_options(-fsigned-char -ffp-contract=off)
+endif()
 # gnu17 defines `linux` and `unix`, which are field names of Kubernetes and CRI messages.
 add_compile_options(-Ulinux -Uunix)
 add_compile_definitions(_GNU_SOURCE)

@@ -536,10 +536,12 @@ static void hit_process(world_t *w, Actor__FaultRule__Kind kind, int64_t for_ms)
         break;
     case ACTOR__FAULT_RULE__KIND__DISK_FULL: files_fake_set_capacity(member->files, 1); break;
     case ACTOR__FAULT_RULE__KIND__PAUSE: sim_pause(w->sim, process, true); break;
-    case ACTOR__FAULT_RULE__KIND__SKEW:
-        sim_skew(w->sim, process, rng_between(&w->dice, -SKEW_MS, SKEW_MS),
-                 (rng_unit(&w->dice) - 0.5) / 5);
+    case ACTOR__FAULT_RULE__KIND__SKEW: {
+        // One draw a statement: the order of arguments differs between processors.
+        double drift = (rng_unit(&w->dice) - 0.5) / 5;
+        sim_skew(w->sim, process, rng_between(&w->dice, -SKEW_MS, SKEW_MS), drift);
         break;
+    }
     default: files_fake_set_delay(member->files, SLOW_DISK_US, 10 * SLOW_DISK_US);
     }
     disturb(w, process, for_ms);

@@ -39,7 +39,7 @@ kind: Pod
 metadata: {name: caller}
 spec:
   terminationGracePeriodSeconds: 0
-  containers: [{name: c, image: busybox, command: [sleep, '100000']}]
+  containers: [{name: c, image: busybox, command: [sh, -c, 'trap exit TERM; sleep 100000 & wait']}]
 ---
 apiVersion: v1
 kind: Pod
@@ -47,7 +47,7 @@ metadata: {name: own-resolver}
 spec:
   terminationGracePeriodSeconds: 0
   dnsPolicy: Default
-  containers: [{name: c, image: busybox, command: [sleep, '100000']}]
+  containers: [{name: c, image: busybox, command: [sh, -c, 'trap exit TERM; sleep 100000 & wait']}]
 Y" > /dev/null
 pods_are_ready() { vm_until "troupectl get pods --no-headers | grep -c ' 1/1 *Running' | grep -x 3"; }
 vm_needs "pods run" pods_are_ready
@@ -66,6 +66,7 @@ check "a pod reaches a service, DNS and the API" pod_reaches_all
 check "ufw is turned on" vm 'ufw --force enable && iptables -S INPUT | grep -x -- "-P INPUT DROP"'
 check "the pod reaches them through it" pod_reaches_all
 check "troupe check passes" vm 'troupe check'
+check "and leaves no container" vm_until '! pgrep -x httpd'
 check "all rules are flushed" vm 'ufw disable && iptables -F && iptables -t nat -F'
 check "the node makes its own again" pod_reaches_all
 
@@ -75,7 +76,7 @@ check "troupe down and up -d leave the unit active" vm 'troupe down && troupe up
 # ---- a reboot, and a power cut --------------------------------------------------------------------------------------------
 answers() { from_lan curl -fsS --max-time 30 "http://$VM_IP:30000/"; }
 vm_reboot
-check "after a reboot the pods run again" pods_are_ready
+check "after a reboot the pods run again" vm_until "troupectl get pods --no-headers | grep -c ' 1/1 *Running *1 ' | grep -x 3"
 check "and reach a service, DNS and the API" pod_reaches_all
 check "a write is acknowledged" ctl create configmap last --from-literal=word=kept
 vm_power_cut

@@ -62,3 +62,9 @@ check "systemd starts it again, and the node is Ready" vm_node_is_ready
 check_text "a port out of range is refused" 'Invalid value: 70000' "$(ctl expose deployment nginx-deploy --name=wrong --port=70000)"
 check "the service still answers" all_answer
 check_text "from the same containers" "^${before:-none ran}\$" "$(containers)"
+
+# ---- another processor ------------------------------------------------------------------------------------------
+if [ "$VM_ARCH" != "$(dpkg --print-architecture)" ]; then
+    simulation=$("$BIN/troupe" simulate --seed 7 --masters 3 2> /dev/null | grep 'trace hash')
+    check_text "a seed gives the same simulation as on this machine" "^${simulation:-none}\$" "$(vm 'troupe simulate --seed 7 --masters 3 2> /dev/null')"
+fi

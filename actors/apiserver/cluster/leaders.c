@@ -95,8 +95,9 @@ static blob_t *lease_value(actor_t *me, const election_t *one, const char *holde
     meta->resourceversion = NULL;
     if (!cached) {
         rng_t *rng = actor_rng(me);
-        meta->uid = arena_printf(arena, "%08x-0000-4000-8000-%012llx", (unsigned)rng_next(rng),
-                                 (unsigned long long)(rng_next(rng) & 0xffffffffffff));
+        unsigned long long node = rng_next(rng) & 0xffffffffffff;
+        unsigned time = (unsigned)rng_next(rng);
+        meta->uid = arena_printf(arena, "%08x-0000-4000-8000-%012llx", time, node);
         meta->creationtimestamp = time_new(arena, actor_wall_ms(me) / 1000 * 1000);
     }
     lease->spec = MSG_NEW(arena, Coordination__LeaseSpec, coordination__lease_spec__descriptor);
