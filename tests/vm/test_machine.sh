@@ -49,8 +49,8 @@ spec:
   dnsPolicy: Default
   containers: [{name: c, image: busybox, command: [sh, -c, 'trap exit TERM; sleep 100000 & wait']}]
 Y" > /dev/null
-pods_are_ready() { vm_until "troupectl get pods --no-headers | grep -c ' 1/1 *Running' | grep -x 3"; }
-vm_needs "pods run" pods_are_ready
+pods_have_restarted() { vm_until "troupectl get pods --no-headers | grep -c ' 1/1 *Running *$1 ' | grep -x 3"; } # TIMES
+vm_needs "pods run" pods_have_restarted 0
 check_text "the kernel has AppArmor" '^Y$' "$(vm 'cat /sys/module/apparmor/parameters/enabled')"
 check_text "limits are those of cgroup v2" '^67108864 50000 100000$' "$(ctl exec sized -- cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/cpu.max | xargs)"
 check_text "a Guaranteed pod is killed last" '^-997$' "$(ctl exec sized -- cat /proc/1/oom_score_adj)"
@@ -76,13 +76,16 @@ check "troupe down and up -d leave the unit active" vm 'troupe down && troupe up
 # ---- a reboot, and a power cut --------------------------------------------------------------------------------------------
 answers() { from_lan curl -fsS --max-time 30 "http://$VM_IP:30000/"; }
 vm_reboot
-check "after a reboot the pods run again" vm_until "troupectl get pods --no-headers | grep -c ' 1/1 *Running *1 ' | grep -x 3"
+check "after a reboot the pods run again" pods_have_restarted 1
 check "and reach a service, DNS and the API" pod_reaches_all
+# As a power cut leaves them when it comes within half a minute after a pod's start.
+check "the results of the CNI plugins are emptied" vm 'truncate -s 0 /var/lib/cni/results/troupe-* && sync /var/lib/cni/results/*'
 check "a write is acknowledged" ctl create configmap last --from-literal=word=kept
 vm_power_cut
 VM_IP=$NET.12
 vm_boot
 check "after a power cut the write is there" vm_until "troupectl get configmap last -o 'jsonpath={.data.word}' | grep -x kept"
 check "the node has the address with which the machine booted" vm_until "troupectl get node vm -o wide | grep -w Ready | grep -wF $VM_IP"
-check "the service answers there" until_true "$VM_LIMIT_S" answers
+check "the pods run again" pods_have_restarted 2
+check "the service answers there" until_true 120 answers
 check "and pods reach a service, DNS and the API" pod_reaches_all
