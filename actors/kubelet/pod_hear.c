@@ -776,7 +776,12 @@ void pod_heard_failure(actor_t *me, const op_t *op, err_t err, const char *why) 
         if (err == ERR_NOT_FOUND)
             container_gone(me, op->id);
         else if (at != SIZE_MAX) {
-            self->containers.at[at].busy = self->containers.at[at].stopping = false;
+            pod_container_t *c = &self->containers.at[at];
+            bool removes = op->kind == OP_REMOVE;
+            c->busy = c->stopping = false;
+            c->failed_removals += removes && err != ERR_UNAVAILABLE && err != ERR_TIMEOUT;
+            pod_event(me, c->name, "Warning", removes ? "FailedRemoveContainer" : "FailedKillPod",
+                      "error %s container %s: %s", removes ? "removing" : "killing", c->name, why);
             pod_ask_container(me, op->id);
             hold(me, POD_HOLD_MS);
         }

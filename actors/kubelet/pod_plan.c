@@ -273,6 +273,11 @@ static bool clear_old_sandboxes(planner_t *p, const pod_sandbox_t *sandbox) {
 static uint32_t next_attempt(const pod_view_t *v, const pod_member_t *m) {
     const pod_container_t *newest = pod_newest(v, m);
     uint32_t next = newest ? newest->attempt + 1 : 0;
+    for (size_t i = 0; i < v->containers_len; i++) { // one that could not be removed keeps its name
+        const pod_container_t *c = &v->containers[i];
+        if (c->cut_off && streq(c->name, m->spec->name) && c->attempt >= next)
+            next = c->attempt + 1;
+    }
     return next > m->attempt_next ? next : m->attempt_next;
 }
 
@@ -290,6 +295,7 @@ static bool clear_cut_off(planner_t *p, const pod_member_t *m) {
     for (size_t i = 0; i < p->v->containers_len; i++) {
         const pod_container_t *c = &p->v->containers[i];
         if (!c->cut_off || !streq(c->name, m->spec->name)) continue;
+        if (c->failed_removals >= REMOVE_TRIES) continue;
         clear = false;
         if (!c->busy) act(p, (pod_action_t){POD_REMOVE, .id = c->id});
     }
@@ -349,7 +355,7 @@ static void collect_dead(planner_t *p, const pod_member_t *m) {
     for (size_t i = 0; i < v->containers_len; i++) {
         const pod_container_t *c = &v->containers[i];
         if (c == newest || c->busy || c->cut_off || !streq(c->name, m->spec->name) ||
-            c->state != CONTAINER_EXITED)
+            c->state != CONTAINER_EXITED || c->failed_removals >= REMOVE_TRIES)
             continue;
         size_t younger = 0; // dead ones that are newer than this one, the newest apart
         for (size_t k = 0; k < v->containers_len; k++) {

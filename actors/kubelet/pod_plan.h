@@ -20,6 +20,7 @@ enum {
     CRASH_FORGIVEN_MS =
         600 * 1000, // having run so long, a container starts anew with a clean slate
     DEAD_KEPT = 1,  // dead containers kept per name beside the current one: logs --previous
+    REMOVE_TRIES = 5, // then a container stays until its sandbox is removed
 };
 
 typedef enum {
@@ -42,6 +43,7 @@ typedef struct {
     bool adopted;  // found, not made by us
     bool orphaned; // the one who made or started it had no answer: it may be half made
     bool cut_off;  // pod_is_cut_off: it does not count
+    int failed_removals;
     bool stopping;
     bool hooking;  // its postStart hook has not ended: the container does not count as running
     bool replaced; // stopped for a new one: that starts at once, whatever the exit code

@@ -186,7 +186,7 @@ static void keep_end(pod_t *self, const pod_container_t *c, bool vanished, int64
     member_more_t *more = &self->more.at[at];
     pod_member_t *m = &self->members.at[at];
     if (c->cut_off) { // as if it had never been
-        m->attempt_next = c->attempt;
+        if (c->failed_removals < REMOVE_TRIES) m->attempt_next = c->attempt;
         return;
     }
     if (c->attempt > m->restarts) m->restarts = c->attempt;

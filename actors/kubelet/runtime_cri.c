@@ -21,6 +21,7 @@
 #include "runtime/io/grpc.h"
 #include <errno.h>
 #include <fcntl.h>
+#include <signal.h>
 #include <sys/epoll.h>
 #include <sys/pidfd.h>
 #include <sys/wait.h>
@@ -455,12 +456,46 @@ static void make_room(actor_t *me, call_t *call) {
     begin(me, next);
 }
 
+// A start that is cancelled halfway can leave a task that CRI has no record of. containerd then
+// refuses to remove the container and its sandbox. The task is killed and deleted here, so that
+// the caller's next attempt succeeds.
+static void on_task_call_ended(void *arg, const grpc_result_t *result) {
+    if (result->err && result->err != ERR_NOT_FOUND)
+        log_debug(actor_address(arg), "delete a leftover task: %s", result->message);
+}
+
+static void delete_leftover_task(actor_t *me, const route_t *route, const char *error) {
+    static const char before_id[] = "cannot delete running task ";
+    const runtime_t *self = actor_state(me);
+    bool removes = route->request == &cri__remove_container_request__descriptor ||
+                   route->request == &cri__remove_pod_sandbox_request__descriptor;
+    const char *found = removes ? strstr(error, before_id) : NULL;
+    if (!found) return;
+    found += strlen(before_id);
+    const char *id = arena_strndup(actor_arena(me), found, strspn(found, "0123456789abcdef"));
+    log_info(actor_address(me), "container %s: deleting the task of an interrupted start", id);
+    Containerd__KillRequest kill = {.base.descriptor = &containerd__kill_request__descriptor,
+                                    .container_id = id,
+                                    .signal = SIGKILL,
+                                    .all = true};
+    // Without an exec id this message is the same as DeleteTaskRequest. If the task has not exited
+    // yet, the call fails, and the next removal repeats it.
+    Containerd__DeleteProcessRequest delete = {.base.descriptor =
+                                                   &containerd__delete_process_request__descriptor,
+                                               .container_id = id};
+    (void)grpc_call(self->grpc, "/containerd.services.tasks.v1.Tasks/Kill", &kill.base,
+                    CALL_TIMEOUT_MS, on_task_call_ended, me);
+    (void)grpc_call(self->grpc, "/containerd.services.tasks.v1.Tasks/Delete", &delete.base,
+                    CALL_TIMEOUT_MS, on_task_call_ended, me);
+}
+
 static void on_answer(void *arg, const grpc_result_t *result) {
     call_t *call = arg;
     actor_t *me = call->me;
     runtime_t *self = actor_state(me);
     imap_remove(&self->calls, call->number);
     if (result->err) {
+        delete_leftover_task(me, call->route, result->message);
         caller_fail(me, &call->caller, result->err, result->message);
     } else {
         blob_t *body = blob_from(result->body.at, result->body.len);

@@ -817,3 +817,23 @@ Test(pod_plan, times_in_the_future_cause_no_wait)
     arena_done(&s.arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(pod_plan, a_container_that_cannot_be_removed_does_not_block_the_next)
+{
+    scene_t s;
+    open_scene(&s);
+    add_member(&s, "a+");
+    add_container(&s, "c0 s0 a 0 cut");
+    add_sandbox(&s, "s0 0 ready");
+    s.containers[0].failed_removals = REMOVE_TRIES;
+    s.view.members = s.members;
+    s.view.containers = s.containers;
+    s.view.sandboxes = s.sandboxes;
+    pod_plan_t plan;
+    pod_plan(&s.view, &s.arena, &plan);
+    text_t out = {.arena = &s.arena};
+    pod_plan_print(&plan, &out);
+    cr_expect_str_eq(text_str(&out), "create member=0 #1 in s0\n");
+    arena_done(&s.arena);
+    ASSERT_NO_LEAKS();
+}
