@@ -330,8 +330,9 @@ bool path_stays_below(const char *path) {
 }
 
 static err_t add_mounts(const pod_scene_t *s, const pod_member_t *m, uint32_t attempt,
-                        Cri__ContainerConfig *config, arena_t *arena, why_t *why) {
+                        Cri__ContainerConfig *config, env_t *env, why_t *why) {
     const Core__Container *c = m->spec;
+    arena_t *arena = env->arena;
     bool has_hosts = false;
     config->mounts = ARENA_ARRAY(arena, Cri__Mount *, c->n_volumemounts + 2);
     for (size_t i = 0; i < c->n_volumemounts; i++) {
@@ -347,10 +348,9 @@ static err_t add_mounts(const pod_scene_t *s, const pod_member_t *m, uint32_t at
             return why_set(why, ERR_INVALID, "volume \"%s\" is not there", or_empty(vm->name));
         bool is_read_only =
             src && src->persistentvolumeclaim && src->persistentvolumeclaim->readonly;
-        const char *sub =
-            !is_empty(vm->subpathexpr)
-                ? expand_variables(arena, vm->subpathexpr, config->envs, config->n_envs)
-                : or_empty(vm->subpath);
+        const char *sub = or_empty(vm->subpath);
+        if (!is_empty(vm->subpathexpr) && env_expand(env, vm->subpathexpr, &sub, why))
+            return ERR_INVALID;
         if (!path_stays_below(sub))
             return why_set(why, ERR_INVALID, "subPath \"%s\" must not leave its volume", sub);
         bool is_made = src && (src->configmap || src->secret || src->downwardapi || src->projected);
@@ -409,13 +409,13 @@ static void add_marks(const pod_scene_t *s, const pod_member_t *m, uint32_t atte
 #undef NOTE
 }
 
-static size_t expand_all(arena_t *arena, const char *const *from, size_t len,
-                         const Cri__ContainerConfig *config, const char ***ret_to) {
-    const char **to = ARENA_ARRAY(arena, const char *, len + 1);
-    for (size_t i = 0; i < len; i++)
-        to[i] = expand_variables(arena, or_empty(from[i]), config->envs, config->n_envs);
+static err_t expand_all(env_t *env, const char *const *from, size_t len, const char ***ret_to,
+                        why_t *why) {
+    const char **to = ARENA_ARRAY(env->arena, const char *, len + 1);
+    err_t err = ERR_OK;
+    for (size_t i = 0; i < len && !err; i++) err = env_expand(env, or_empty(from[i]), &to[i], why);
     *ret_to = to;
-    return len;
+    return err;
 }
 
 err_t pod_container_config(const pod_scene_t *s, const pod_member_t *m, uint32_t attempt,
@@ -435,10 +435,12 @@ err_t pod_container_config(const pod_scene_t *s, const pod_member_t *m, uint32_t
     config->metadata->attempt = attempt;
     config->image = MSG_NEW(arena, Cri__ImageSpec, cri__image_spec__descriptor);
     config->image->image = image_ref;
-    config->n_command = expand_all(arena, c->command, c->n_command, config, &config->command);
-    config->n_args = expand_all(arena, c->args, c->n_args, config, &config->args);
+    config->n_command = c->n_command;
+    config->n_args = c->n_args;
     config->working_dir = or_empty(c->workingdir);
-    err = add_mounts(s, m, attempt, config, arena, why);
+    err = expand_all(&env, c->command, c->n_command, &config->command, why);
+    if (!err) err = expand_all(&env, c->args, c->n_args, &config->args, why);
+    if (!err) err = add_mounts(s, m, attempt, config, &env, why);
     if (err) return err;
     add_marks(s, m, attempt, config, arena);
     config->log_path = arena_printf(arena, "%s/%u.log", c->name, attempt);

@@ -103,8 +103,5 @@ uint32_t container_hash(const Core__Container *c);
 uint32_t container_hash_with_size(const Core__Container *c); // that earlier versions wrote
 Cri__LinuxContainerResources *container_resources(const pod_scene_t *scene,
                                                   const Core__Container *c, arena_t *arena);
-// "$(NAME)" by the environment; "$$(NAME)" is "$(NAME)"; what is unknown stays.
-const char *expand_variables(arena_t *arena, const char *text, Cri__KeyValue *const *env,
-                             size_t env_len);
 // "TCP/8080" or a port's name in the container -> its number; 0: none.
 uint32_t container_port(const Core__Container *c, const Intstr__IntOrString *port);

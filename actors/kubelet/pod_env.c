@@ -3,10 +3,24 @@
 #include "runtime/api/msg.h"
 #include "runtime/api/quantity.h"
 #include "runtime/base/nul.h"
+#include "runtime/base/utf8.h"
 #include "troupe/api.pb-c.h"
 #include <ctype.h>
 
-enum { ENV_MAX = 4096 };
+enum {
+    ENV_MAX = 4096,
+    EXPANDED_MAX_BYTES = 128 << 10, // Linux takes no longer variable or argument
+    // Linux takes at most 6 MiB of them together. An expanded variable is counted twice.
+    SPENT_MAX_BYTES = 12 << 20,
+    LOOKUP_BYTES = 256, // counted for each search by name, which limits the time
+    QUOTED_MAX_BYTES = 60,
+};
+
+static err_t spend(env_t *env, size_t bytes, why_t *why) {
+    env->spent_bytes += bytes;
+    if (env->spent_bytes <= SPENT_MAX_BYTES) return ERR_OK;
+    return why_set(why, ERR_INVALID, "environment variables and arguments are too large together");
+}
 
 static const char *get(const env_t *env, const char *name) {
     for (size_t i = 0; i < env->len; i++)
@@ -35,6 +49,8 @@ static err_t add(env_t *env, const char *name, const char *value, why_t *why) {
 }
 
 static err_t put(env_t *env, const char *name, const char *value, why_t *why) {
+    err_t err = spend(env, LOOKUP_BYTES + strlen(name) + strlen(value), why);
+    if (err) return err;
     for (size_t i = 0; i < env->len; i++) {
         if (!streq(env->at[i]->key, name)) continue;
         env->at[i]->value = value;
@@ -44,28 +60,36 @@ static err_t put(env_t *env, const char *name, const char *value, why_t *why) {
 }
 
 // ---- $(NAME) ----------------------------------------------------------------------------------
-const char *expand_variables(arena_t *arena, const char *text, Cri__KeyValue *const *at,
-                             size_t len) {
-    if (!text || !strchr(text, '$')) return text;
-    env_t env = {.at = (Cri__KeyValue **)at, .len = len};
-    text_t out = {.arena = arena};
+err_t env_expand(env_t *env, const char *text, const char **ret_text, why_t *why) {
+    *ret_text = text;
+    if (!strchr(text, '$')) return ERR_OK;
+    size_t len_max = strlen(text) > EXPANDED_MAX_BYTES ? strlen(text) : EXPANDED_MAX_BYTES;
+    const char *last = strrchr(text, ')');
+    text_t out = {.arena = env->arena};
     for (const char *from = text; *from;) {
-        const char *end = from[0] == '$' && from[1] == '(' ? strchr(from, ')') : NULL;
-        if (from[0] == '$' && from[1] == '$') {
-            text_addc(&out, '$');
-            from += 2;
-        } else if (end) {
-            const char *value = get(&env, arena_strndup(arena, from + 2, (size_t)(end - from - 2)));
-            if (value)
-                text_add(&out, value);
-            else
-                text_addn(&out, from, (size_t)(end - from + 1));
-            from = end + 1;
+        bool is_reference = from[0] == '$' && from[1] == '(' && last && last > from;
+        const char *part = from;
+        size_t len = 1;
+        if (is_reference) {
+            err_t err = spend(env, LOOKUP_BYTES, why);
+            if (err) return err;
+            len = strcspn(from, ")") + 1;
+            const char *value = get(env, arena_strndup(env->arena, from + 2, len - 3));
+            from += len;
+            if (value) {
+                part = value;
+                len = strlen(value);
+            }
         } else {
-            text_addc(&out, *from++);
+            from += from[0] == '$' && from[1] == '$' ? 2 : 1;
         }
+        if (out.len + len > len_max)
+            return why_set(why, ERR_INVALID, "\"%.*s\" expands to more than %d bytes",
+                           (int)utf8_cut(text, QUOTED_MAX_BYTES), text, EXPANDED_MAX_BYTES);
+        text_addn(&out, part, len);
     }
-    return text_str(&out);
+    *ret_text = text_str(&out);
+    return spend(env, out.len, why);
 }
 
 // ---- amounts ----------------------------------------------------------------------------------
@@ -238,13 +262,10 @@ static err_t add_source(const pod_scene_t *scene, const Core__EnvFromSource *fro
 }
 
 static err_t value_of(const pod_scene_t *scene, const Core__Container *c, const Core__EnvVar *var,
-                      const env_t *env, const char **ret_value, why_t *why) {
+                      env_t *env, const char **ret_value, why_t *why) {
     const Core__EnvVarSource *from = var->valuefrom;
     *ret_value = NULL;
-    if (!from) {
-        *ret_value = expand_variables(env->arena, or_empty(var->value), env->at, env->len);
-        return ERR_OK;
-    }
+    if (!from) return env_expand(env, or_empty(var->value), ret_value, why);
     if (from->configmapkeyref)
         return from_config_map(scene, from->configmapkeyref, env->arena, ret_value, why);
     if (from->secretkeyref)

@@ -7,9 +7,13 @@ typedef struct {
     arena_t *arena;
     Cri__KeyValue **at;
     size_t len, cap;
+    size_t spent_bytes; // on values and expansions so far; past a limit all functions fail
 } env_t;
 
 err_t pod_env(const pod_scene_t *scene, const Core__Container *c, env_t *env, why_t *why) MUST_USE;
+// Replaces "$(NAME)" by the environment; "$$(NAME)" is "$(NAME)"; an unknown name stays.
+// ERR_INVALID: the result is larger than Linux accepts.
+err_t env_expand(env_t *env, const char *text, const char **ret_text, why_t *why) MUST_USE;
 // metadata.name, metadata.labels['x'], status.podIP, … NULL: not a field that is served.
 const char *pod_field(const pod_scene_t *scene, const char *path, arena_t *arena);
 // limits.cpu, requests.memory, … of a container, divided and rounded up. NULL: not served.

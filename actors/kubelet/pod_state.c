@@ -274,6 +274,8 @@ pod_view_t pod_view_of(pod_t *self, actor_t *me) {
 typedef struct {
     pod_t *self;
     arena_t *arena;
+    const void **unpacked; // by index of the object: each is unpacked once, however often it is used
+    size_t unpacked_len;
 } finder_t;
 static const void *find_object(void *arg, object_kind_t kind, const char *name) {
     static const ProtobufCMessageDescriptor *const types[] = {
@@ -290,7 +292,13 @@ static const void *find_object(void *arg, object_kind_t kind, const char *name) 
     for (size_t i = 0; i < f->self->objects.len; i++) {
         const object_t *o = &f->self->objects.at[i];
         if (o->kind != kind || !streq(o->name, name) || !o->packed) continue;
-        return msg_unpack_own(f->arena, types[kind], blob_bytes(o->packed));
+        if (i >= f->unpacked_len) {
+            f->unpacked_len = f->self->objects.len;
+            f->unpacked = ARENA_ARRAY(f->arena, const void *, f->unpacked_len);
+        }
+        if (!f->unpacked[i])
+            f->unpacked[i] = msg_unpack_own(f->arena, types[kind], blob_bytes(o->packed));
+        return f->unpacked[i];
     }
     return NULL;
 }

@@ -12,7 +12,7 @@
 #include "runtime/base/hash.h"
 #include "runtime/base/nul.h"
 
-enum { FILE_MODE_DEFAULT = 0644, GROUP_READS = 0440 };
+enum { FILE_MODE_DEFAULT = 0644, GROUP_READS = 0440, FILES_MAX_BYTES = 64 << 20 };
 
 // ---- paths ------------------------------------------------------------------------------------
 const char *pod_dir(const pod_scene_t *s, arena_t *arena) {
@@ -53,6 +53,7 @@ typedef struct {
     int64_t group;          // of the volumes (fsGroup); 0: none
     Node__HostStep *volume; // the one whose files are being added
     size_t files_cap;
+    size_t files_bytes; // of all volumes
 } steps_t;
 
 static Node__HostStep *add(steps_t *s, Node__HostStep__Kind kind, const char *path) {
@@ -98,6 +99,14 @@ static void add_file(steps_t *s, const char *name, const void *data, size_t len,
     file->data = (ProtobufCBinaryData){len, (uint8_t *)data};
     file->mode = mode > 0 ? (uint32_t)mode : FILE_MODE_DEFAULT;
     if (s->group) file->mode |= GROUP_READS;
+    s->files_bytes += strlen(name) + len + sizeof *file;
+}
+
+// A small pod can name one large object many times, and all files are in memory at once.
+static err_t check_size(const steps_t *s, why_t *why) {
+    if (s->files_bytes <= FILES_MAX_BYTES) return ERR_OK;
+    return why_set(why, ERR_INVALID, "the files of the pod's volumes exceed %d MiB",
+                   FILES_MAX_BYTES >> 20);
 }
 
 // ---- files from objects -----------------------------------------------------------------------
@@ -125,6 +134,7 @@ static void add_key(steps_t *s, const object_files_t *o, const char *key, const 
 }
 
 static err_t add_config_map(steps_t *s, const object_files_t *o, why_t *why) {
+    if (check_size(s, why)) return ERR_INVALID;
     const Core__ConfigMap *map = s->scene->find(s->scene->find_arg, false, o->name);
     if (!map)
         return o->optional ? ERR_OK
@@ -151,6 +161,7 @@ static err_t add_config_map(steps_t *s, const object_files_t *o, why_t *why) {
 }
 
 static err_t add_secret(steps_t *s, const object_files_t *o, why_t *why) {
+    if (check_size(s, why)) return ERR_INVALID;
     const Core__Secret *secret = s->scene->find(s->scene->find_arg, true, o->name);
     if (!secret)
         return o->optional ? ERR_OK
@@ -172,6 +183,7 @@ static err_t add_secret(steps_t *s, const object_files_t *o, why_t *why) {
 static err_t add_downward(steps_t *s, Core__DownwardAPIVolumeFile *const *items, size_t len,
                           int32_t mode, why_t *why) {
     for (size_t i = 0; i < len; i++) {
+        if (check_size(s, why)) return ERR_INVALID;
         const char *text = NULL;
         if (items[i]->fieldref)
             text = pod_field(s->scene, or_empty(items[i]->fieldref->fieldpath), s->arena);
@@ -442,12 +454,11 @@ const char *pod_subpath_mount(const pod_scene_t *scene, const char *container, s
 }
 
 // A sub-path that is missing becomes a folder; what is there stays what it is.
-static void add_subpath(steps_t *s, const Core__VolumeMount *mount, const env_t *env,
+static void add_subpath(steps_t *s, const Core__VolumeMount *mount, env_t *env,
                         const char *mount_at) {
     const Core__PodSpec *spec = s->scene->pod->spec;
-    const char *sub = !is_empty(mount->subpathexpr)
-                          ? expand_variables(s->arena, mount->subpathexpr, env->at, env->len)
-                          : mount->subpath;
+    const char *sub = mount->subpath;
+    if (!is_empty(mount->subpathexpr) && env_expand(env, mount->subpathexpr, &sub, NULL)) return;
     for (size_t k = 0; k < spec->n_volumes && !is_empty(sub); k++) {
         const Core__VolumeSource *src = spec->volumes[k]->volumesource;
         if (!streq(or_empty(spec->volumes[k]->name), or_empty(mount->name)) ||

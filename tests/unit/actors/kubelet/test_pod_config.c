@@ -260,3 +260,26 @@ Test(pod_config, files_of_a_volume_whose_object_is_missing_stay)
     arena_done(&s.arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(pod_config, an_object_that_is_mounted_many_times_is_limited)
+{
+    text_t spec = TEXT_HEAP;
+    text_add(&spec, BOX ", volumes: [{name: v, emptyDir: {}}");
+    for (int i = 0; i < 70; i++) text_addf(&spec, ", {name: v%d, configMap: {name: there}}", i);
+    text_add(&spec, "]");
+    stage_t s;
+    stage_open(&s, NULL, text_str(&spec));
+    text_done(&spec);
+    Core__ConfigMap *map = (Core__ConfigMap *)valid_object(
+        &s.arena, "{apiVersion: v1, kind: ConfigMap, metadata: {name: there}, data: {key: text}}");
+    map->data[0]->value = arena_printf(&s.arena, "%*s", 1 << 20, "");
+    s.scene.find = find_one_map;
+    s.scene.find_arg = map;
+    Node__HostPrepare *steps;
+    const char *volume;
+    why_t why;
+    cr_assert_eq(pod_host_steps(&s.scene, &s.arena, &steps, &volume, &why), ERR_INVALID);
+    cr_expect_str_eq(why.text, "the files of the pod's volumes exceed 64 MiB");
+    arena_done(&s.arena);
+    ASSERT_NO_LEAKS();
+}

@@ -180,3 +180,42 @@ Test(pod_env, service_links_decide_which_services_are_asked_for)
     }
     ASSERT_NO_LEAKS();
 }
+
+Test(pod_env, references_are_replaced)
+{
+    world_t w;
+    world_open(&w, "test",
+               "{containers: [{name: c, image: i, env: [{name: A, value: a}, "
+               "{name: B, value: '$(A)$$(A) $(C) $() $$ $ $(A'}]}]}");
+    w.master = NULL;
+    cr_expect_str_eq(env_text(&w), "A=a\nB=a$(A) $(C) $() $ $ $(A\n");
+    arena_done(&w.arena);
+    ASSERT_NO_LEAKS();
+}
+
+// Returns the environment of variables that double `doublings` times, and `copies` of the last.
+static const char *repeated_env(world_t *w, int doublings, int copies) {
+    text_t spec = TEXT_HEAP;
+    text_add(&spec, "{containers: [{name: c, image: i, env: [{name: A0, value: abcdefgh}");
+    for (int i = 1; i <= doublings; i++)
+        text_addf(&spec, ", {name: A%d, value: '$(A%d)$(A%d)'}", i, i - 1, i - 1);
+    for (int i = 0; i < copies; i++)
+        text_addf(&spec, ", {name: B%d, value: '$(A%d)'}", i, doublings);
+    text_add(&spec, "]}]}");
+    world_open(w, "test", text_str(&spec));
+    text_done(&spec);
+    return env_text(w);
+}
+
+Test(pod_env, variables_that_repeat_each_other_are_limited)
+{
+    world_t w;
+    cr_expect(strstr(repeated_env(&w, 13, 20), "\nB19=abcdefghabc"));
+    arena_done(&w.arena);
+    cr_expect(streq(repeated_env(&w, 20, 0), "\"$(A14)$(A14)\" expands to more than 131072 bytes"));
+    arena_done(&w.arena);
+    cr_expect(streq(repeated_env(&w, 13, 200),
+                    "environment variables and arguments are too large together"));
+    arena_done(&w.arena);
+    ASSERT_NO_LEAKS();
+}
