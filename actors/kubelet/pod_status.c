@@ -188,12 +188,20 @@ static bool has_begun(reporter_t *r, const pod_member_t *m) {
     return m->last_end || has_settled || (c && c->state == CONTAINER_EXITED);
 }
 
+// A deleted pod starts nothing more, so it is over when its last container has ended.
+static bool has_stopped_for_good(const pod_view_t *v) {
+    for (size_t i = 0; i < v->containers_len; i++)
+        if (v->containers[i].state != CONTAINER_EXITED) return false;
+    return v->leaving;
+}
+
 static const char *phase_of(reporter_t *r) {
     const char *old = r->facts->old ? or_empty(r->facts->old->phase) : "";
     if (streq(old, "Succeeded") || streq(old, "Failed")) return old; // a phase never goes back
     if (r->facts->failed) return "Failed";
     bool failed = false;
     if (pod_is_over(r->v, &failed)) return failed ? "Failed" : "Succeeded";
+    if (has_stopped_for_good(r->v)) return "Failed"; // some of its containers have never run
     if (streq(old, "Running")) return old;
     if (!pod_is_initialized(r->v)) return "Pending";
     for (size_t i = 0; i < r->v->members_len; i++)

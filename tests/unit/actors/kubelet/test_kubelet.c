@@ -151,6 +151,23 @@ Test(kubelet, a_pod_that_takes_its_time_is_told_of_meanwhile)
     bench_close(&b);
 }
 
+// A Job waits for the final phase, and keeps the pod with a finalizer until then.
+Test(kubelet, a_pod_that_is_deleted_before_it_starts_fails)
+{
+    bench_t b;
+    bench_open(&b, NULL);
+    cr_expect_str_eq(rig_create(b.rig, "{kind: Pod, apiVersion: v1, metadata: {name: a, "
+                                       "finalizers: [example.com/keep]}, spec: {nodeName: n1, "
+                                       "volumes: [{name: v, configMap: {name: missing}}], "
+                                       "containers: [{name: c, image: nginx}]}}"),
+                     "CREATED");
+    wait_for(&b, "Pod", "a", "status.containerStatuses[0].state.waiting.reason",
+             "ContainerCreating");
+    cr_expect_str_eq(rig_delete(b.rig, "v1", "Pod", "default", "a"), "DELETING");
+    wait_for(&b, "Pod", "a", "status.phase", "Failed");
+    bench_close(&b);
+}
+
 Test(kubelet, a_deleted_pod_leaves_in_two_steps)
 {
     bench_t b;
