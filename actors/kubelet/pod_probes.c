@@ -193,6 +193,7 @@ void pod_probe_heard(actor_t *me, const op_t *op, bool ok, const char *output) {
     if (!state) return;
     const Core__Probe *probe = spec_of(&self->members.at[member], kind);
     state->tries = 0;
+    state->has_hung = false;
     state->successes = ok ? state->successes + 1 : 0;
     state->failures = ok ? 0 : state->failures + 1;
     int enough = ok ? (probe->successthreshold > 0 ? probe->successthreshold : 1)
@@ -211,10 +212,24 @@ void pod_probe_answered(actor_t *me, const op_t *op, const Node__ProbeReply *rep
     pod_probe_heard(me, op, reply->ok, reply->output);
 }
 
-// The command of an exec probe ran longer than it may.
-static bool is_slow_command(actor_t *me, const op_t *op, err_t err, const Core__Probe *probe) {
-    return err == ERR_TIMEOUT && probe->handler->exec &&
-           actor_now_ms(me) - op->began_ms < timeout_ms_of(probe) + SLACK_MS / 2;
+// containerd does not answer while a child of the command keeps its output open. That looks like a
+// runtime that hangs, so the probe is repeated as soon as the runtime answers another call.
+static void check_runtime(actor_t *me, const op_t *probe, probe_state_t *state) {
+    state->asked = state->armed = true;
+    op_t *op = pod_op(actor_state(me), OP_PROBE_CHECK, probe->id, probe->member);
+    op->probe = probe->probe;
+    Cri__ContainerStatusRequest request = {.base.descriptor =
+                                               &cri__container_status_request__descriptor,
+                                           .container_id = op->id};
+    pod_ask_runtime(me, op, &request.base, SLACK_MS);
+}
+
+void pod_probe_checked(actor_t *me, const op_t *op) {
+    size_t member;
+    probe_state_t *state = answered(actor_state(me), op, &member);
+    if (!state) return;
+    state->has_hung = state->armed = true;
+    actor_timer(me, tag_of(member, (probe_kind_t)op->probe), RETRY_MS);
 }
 
 void pod_probe_failed(actor_t *me, const op_t *op, err_t err, const char *why) {
@@ -224,7 +239,12 @@ void pod_probe_failed(actor_t *me, const op_t *op, err_t err, const char *why) {
     probe_state_t *state = answered(self, op, &member);
     if (!state) return;
     const Core__Probe *probe = spec_of(&self->members.at[member], kind);
-    if (is_slow_command(me, op, err, probe)) {
+    if (op->kind == OP_PROBE && err == ERR_TIMEOUT && probe->handler->exec) {
+        bool is_reported = actor_now_ms(me) - op->began_ms < timeout_ms_of(probe) + SLACK_MS / 2;
+        if (!is_reported && !state->has_hung) {
+            check_runtime(me, op, state);
+            return;
+        }
         text_t command = {.arena = actor_arena(me)};
         for (size_t i = 0; i < probe->handler->exec->n_command; i++)
             text_addf(&command, "%s%s", i ? " " : "", probe->handler->exec->command[i]);
@@ -236,6 +256,7 @@ void pod_probe_failed(actor_t *me, const op_t *op, err_t err, const char *why) {
         return;
     }
     // The runtime failed, which tells nothing about the container.
+    state->has_hung = false;
     if (++state->tries < TRIES_MAX) {
         state->armed = true;
         actor_timer(me, tag_of(member, kind), RETRY_MS);

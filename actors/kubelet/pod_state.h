@@ -80,6 +80,7 @@ typedef enum {
     OP_MESSAGE,
     OP_LOG_TAIL,
     OP_PROBE,
+    OP_PROBE_CHECK, // does the runtime answer, after an exec probe got no answer?
     OP_TELL,
     OP_FILES,
     OP_LAYERS,
@@ -108,6 +109,7 @@ typedef struct {
     int successes, failures; // in a row
     int tries;               // of the current probe, that the runtime failed to make
     bool armed, asked;
+    bool has_hung;   // the last try got no answer, although the runtime answered afterwards
     char *container; // which these are about; owned
 } probe_state_t;
 
@@ -297,6 +299,7 @@ void pod_probe_due(actor_t *me, uint64_t tag);
 void pod_probe_heard(actor_t *me, const op_t *op, bool ok, const char *output);
 void pod_probe_answered(actor_t *me, const op_t *op, const Node__ProbeReply *reply);
 void pod_probe_failed(actor_t *me, const op_t *op, err_t err, const char *why); // by the runtime
+void pod_probe_checked(actor_t *me, const op_t *op); // the runtime has answered OP_PROBE_CHECK
 Node__Probe pod_http_probe(const pod_scene_t *scene, const Core__Container *c,
                            const Core__HTTPGetAction *get, int64_t timeout_ms, arena_t *arena);
 
