@@ -2,6 +2,7 @@
 #include "actors/kubelet/logs.h"
 #include "actors/kubelet/pod_resolver.h"
 #include "actors/kubelet/pod_state.h"
+#include "actors/kubelet/pull_secrets.h"
 #include "actors/kubelet/registry.h"
 #include "runtime/api/msg.h"
 #include "runtime/base/canary.h"
@@ -353,7 +354,7 @@ static void pull_failed(actor_t *me, const op_t *op, err_t err, const char *why)
     pod_event(me, op->member, "Warning", "Failed", "Failed to pull image \"%s\": %s", name, why);
     char *whole CLEANUP(free_charp) = image_whole_name(name);
     bool is_name = whole && !strstr(why, "invalid reference format");
-    if (!is_name || err == ERR_NOT_FOUND) {
+    if (!is_name || !pull_reached_no_registry(err, why)) {
         image_failed(me, at, is_name ? "ErrImagePull" : "InvalidImageName", why);
         return;
     }

@@ -132,3 +132,9 @@ size_t pull_credentials(arena_t *arena, const Core__Secret *const *secrets, size
     vec_done(&k.all);
     return len;
 }
+
+bool pull_reached_no_registry(err_t err, const char *why) {
+    // A registry that names a token server has answered, also if that server is not reachable.
+    if (strstr(why, "failed to authorize")) return false;
+    return err == ERR_TIMEOUT || strstr(why, "failed to do request");
+}

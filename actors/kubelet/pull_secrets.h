@@ -5,6 +5,7 @@
 // and path; "*" stands for any text within one part of the host name. The longest name comes first.
 // Names of Docker Hub ("index.docker.io") fit every image without a registry of its own. Pure.
 #pragma once
+#include "runtime/base/why.h"
 #include "cri/cri.pb-c.h"
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/base/text.h"
@@ -13,3 +14,6 @@
 // cannot be read are ignored.
 size_t pull_credentials(arena_t *arena, const Core__Secret *const *secrets, size_t secrets_len,
                         const char *image, Cri__AuthConfig **ret_credentials);
+
+// Whether a pull failed because no registry answered. `why` is the runtime's message.
+bool pull_reached_no_registry(err_t err, const char *why);

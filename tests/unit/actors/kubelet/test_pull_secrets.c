@@ -82,3 +82,19 @@ Test(pull_secrets, are_read_in_both_formats)
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(pull_secrets, a_refusal_is_an_answer_of_the_registry)
+{
+    static const char *const answers[] = {
+        "pulling from host r.example failed with status code [manifests 1]: 401 Unauthorized",
+        "unexpected status from HEAD request to https://r.example/v2/a/manifests/1: 403 Forbidden",
+        "pull access denied, repository does not exist or may require authorization",
+        "failed to authorize: failed to fetch anonymous token: failed to do request: EOF",
+        "r.example/a:1: not found",
+    };
+    for (size_t i = 0; i < LENGTH_OF(answers); i++)
+        cr_expect_not(pull_reached_no_registry(ERR_INTERNAL, answers[i]), "%s", answers[i]);
+    cr_expect(pull_reached_no_registry(ERR_TIMEOUT, "context deadline exceeded"));
+    cr_expect(pull_reached_no_registry(
+        ERR_INTERNAL, "failed to do request: Head \"https://r.example/\": dial tcp: no such host"));
+}
