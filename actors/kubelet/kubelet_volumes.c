@@ -3,6 +3,8 @@
 //     PersistentVolume is being deleted ─► host/NODE removes DATA/volumes/NAME ─► its finalizer
 //     goes
 //
+// The folder stays unless the reclaim policy is Delete. Nothing happens while a claim is bound.
+//
 // Volumes are followed from the first pod on that uses a claim: most nodes of a simulation never
 // need to. One folder is removed at a time; what is left after a restart is found in the API.
 #include "actors/kubelet/kubelet_state.h"
@@ -24,7 +26,8 @@ static bool is_to_be_removed(actor_t *me, const record_t *r) {
     const record_t *node = informer_get(self->node, NULL, actor_name(me));
     const Core__PersistentVolume *volume = RECORD_AS(Core__PersistentVolume, r);
     const char *folder = volume_local_folder(volume);
-    return node && folder && !strchr(folder, '/') && path_stays_below(folder) &&
+    bool is_bound = volume->status && streq(or_empty(volume->status->phase), "Bound");
+    return node && folder && !is_bound && !strchr(folder, '/') && path_stays_below(folder) &&
            object_meta_read(r->object)->deletiontimestamp && has_finalizer(r) &&
            volume_nodes(volume) &&
            node_is_selected(volume_nodes(volume), RECORD_AS(Core__Node, node));
@@ -57,6 +60,21 @@ void kubelet_volumes_of_pod(actor_t *me, const Core__Pod *pod) {
 }
 
 // ---- one after the other ------------------------------------------------------------------------
+static void drop_finalizer(actor_t *me, const record_t *r) {
+    const Meta__ObjectMeta *meta = object_meta_read(r->object);
+    text_t json = {.arena = actor_arena(me)};
+    text_add(&json, "{\"metadata\":{\"finalizers\":[");
+    size_t count = 0;
+    for (size_t i = 0; i < meta->n_finalizers; i++) {
+        if (streq(meta->finalizers[i], LOCAL_PATH)) continue;
+        if (count++) text_addc(&json, ',');
+        api_json_string(&json, meta->finalizers[i]);
+    }
+    text_add(&json, "]}}");
+    api_patch(me, &persistentvolume_kind, NULL, r->name, NULL, API__PATCH__TYPE__MERGE,
+              text_str(&json), r->revision, K_TAG_VOLUME);
+}
+
 void kubelet_volumes_sync(actor_t *me) {
     kubelet_t *self = actor_state(me);
     if (!self->volumes_dirty || self->removing) return;
@@ -64,13 +82,17 @@ void kubelet_volumes_sync(actor_t *me) {
     records_t all = informer_all(self->volumes);
     for (size_t i = 0; i < all.len && !self->removing; i++) {
         if (!is_to_be_removed(me, all.at[i])) continue;
-        const char *folder = volume_local_folder(RECORD_AS(Core__PersistentVolume, all.at[i]));
-        const char *path =
-            arena_printf(actor_arena(me), "%s/" VOLUMES_FOLDER "/%s", self->args.data_dir, folder);
+        const Core__PersistentVolume *volume = RECORD_AS(Core__PersistentVolume, all.at[i]);
+        self->removing = str_dup(all.at[i]->name);
+        if (!streq(or_empty(volume->spec->persistentvolumereclaimpolicy), "Delete")) {
+            drop_finalizer(me, all.at[i]);
+            return;
+        }
+        const char *path = arena_printf(actor_arena(me), "%s/" VOLUMES_FOLDER "/%s",
+                                        self->args.data_dir, volume_local_folder(volume));
         Node__HostRemove remove = {.base.descriptor = &node__host_remove__descriptor,
                                    .n_paths = 1,
                                    .paths = &path};
-        self->removing = str_dup(all.at[i]->name);
         actor_ask(me, arena_printf(actor_arena(me), "host/%s", actor_name(me)), &remove.base,
                   KUBELET_VOLUME_TIMEOUT_MS, K_TAG_VOLUME);
     }
@@ -90,18 +112,7 @@ void kubelet_on_folder_removed(actor_t *me, const message_t *msg, const void *bo
         next(me);
         return;
     }
-    const Meta__ObjectMeta *meta = object_meta_read(r->object);
-    text_t json = {.arena = actor_arena(me)};
-    text_add(&json, "{\"metadata\":{\"finalizers\":[");
-    size_t count = 0;
-    for (size_t i = 0; i < meta->n_finalizers; i++) {
-        if (streq(meta->finalizers[i], LOCAL_PATH)) continue;
-        if (count++) text_addc(&json, ',');
-        api_json_string(&json, meta->finalizers[i]);
-    }
-    text_add(&json, "]}}");
-    api_patch(me, &persistentvolume_kind, NULL, r->name, NULL, API__PATCH__TYPE__MERGE,
-              text_str(&json), r->revision, K_TAG_VOLUME);
+    drop_finalizer(me, r);
 }
 
 bool kubelet_volume_answered(actor_t *me, uint64_t tag, const api_failure_t *failure) {
