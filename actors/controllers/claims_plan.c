@@ -55,7 +55,9 @@ static claim_plan_t plan_bound(const claim_view_t *v) {
     // The size of a volume that others made grow is written by those who did.
     bool is_known = quantity_cmp(status_size(v->claim), size) == 0 ||
                     (status_size(v->claim).nano > 0 && !volume_local_folder(v->named));
-    if (streq(phase_of(v->claim), "Bound") && is_known) return (claim_plan_t){0};
+    if (streq(phase_of(v->claim), "Bound") && is_known)
+        return v->is_first_use ? (claim_plan_t){.step = CLAIM_STEP_MARK_USED, .volume = v->named}
+                               : (claim_plan_t){0};
     return (claim_plan_t){.step = CLAIM_STEP_SET_STATUS, .phase = "Bound", .volume = v->named};
 }
 
@@ -170,6 +172,7 @@ const char *claims_plan_print(arena_t *arena, const claim_plan_t *plan) {
         [CLAIM_STEP_SET_STATUS] = "status",   [CLAIM_STEP_MAKE] = "make a volume",
         [CLAIM_STEP_ASK] = "ask provisioner", [CLAIM_STEP_GROW] = "grow",
         [CLAIM_STEP_UNPROTECT] = "let go",    [CLAIM_STEP_UNSELECT] = "forget the node",
+        [CLAIM_STEP_MARK_USED] = "mark as used",
     };
     const char *volume = plan->volume ? object_meta_read(&plan->volume->base)->name : NULL;
     text_t out = {.arena = arena};

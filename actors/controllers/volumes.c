@@ -108,10 +108,20 @@ static bool has_node(const record_t *r) {
     return spec && !is_empty(spec->nodename);
 }
 
+// Whether a container has been created, so that the pod's volumes exist on its node.
+static bool has_container(const record_t *r) {
+    const Core__PodStatus *s = r ? RECORD_AS(Core__Pod, r)->status : NULL;
+    for (size_t i = 0; s && i < s->n_containerstatuses; i++)
+        if (!is_empty(s->containerstatuses[i]->containerid)) return true;
+    for (size_t i = 0; s && i < s->n_initcontainerstatuses; i++)
+        if (!is_empty(s->initcontainerstatuses[i]->containerid)) return true;
+    return false;
+}
+
 // Only a pod that has a node keeps its claims.
 static void on_pod(void *arg, const record_t *was, const record_t *is) {
     bool is_same = was && is && streq(was->uid, is->uid);
-    if (is_same && has_node(was) == has_node(is)) return;
+    if (is_same && has_node(was) == has_node(is) && has_container(was) == has_container(is)) return;
     if (has_node(was)) touch_claims_of_pod(arg, was);
     if (has_node(is)) touch_claims_of_pod(arg, is);
 }
@@ -167,11 +177,17 @@ static const Core__Node *node_of(controller_t *c, const claim_view_t *v) {
     return is_ours ? any_node(c, or_empty(object_meta_read(&v->claim->base)->uid)) : NULL;
 }
 
+static bool has_unused_folder(const Core__PersistentVolume *volume) {
+    return volume && volume_local_folder(volume) &&
+           !object_annotation(&volume->base, ANNOTATION_FOLDER_USED);
+}
+
 static void look_at_pods(controller_t *c, const record_t *r, claim_view_t *v) {
     records_t pods = controller_by(c, PODS, index_by_namespace, r->namespace_);
     for (size_t i = 0; i < pods.len; i++) {
         const Core__Pod *pod = RECORD_AS(Core__Pod, pods.at[i]);
         if (!pod_uses_claim(controller_arena(c), pod, r->name)) continue;
+        v->is_first_use |= has_unused_folder(v->named) && has_container(pods.at[i]);
         if (!is_empty(pod->spec->nodename))
             v->is_used = true;
         else if (!v->waiting_pod)
@@ -189,7 +205,8 @@ static claim_view_t view_of(controller_t *c, const record_t *r) {
     const record_t *named =
         is_empty(name) ? NULL : informer_get(controller_cache(c, VOLUMES), "", name);
     if (named) v.named = RECORD_AS(Core__PersistentVolume, named);
-    if (object_meta_read(r->object)->deletiontimestamp || !claim_is_bound(claim))
+    if (object_meta_read(r->object)->deletiontimestamp || !claim_is_bound(claim) ||
+        has_unused_folder(v.named))
         look_at_pods(c, r, &v);
     if (claim_is_bound(claim)) return v;
     if (!class) v.default_class = default_class(c);
@@ -321,6 +338,13 @@ static void grow(controller_t *c, const claim_view_t *v, const Core__PersistentV
     controller_update(c, controller_kind(c, VOLUMES), NULL, &next->base);
 }
 
+// From now on the node does not replace a missing folder by an empty one.
+static void mark_used(controller_t *c, const Core__PersistentVolume *volume) {
+    Core__PersistentVolume *next = msg_dup(controller_arena(c), &volume->base);
+    object_set_annotation(controller_arena(c), &next->base, ANNOTATION_FOLDER_USED, "yes");
+    controller_update(c, controller_kind(c, VOLUMES), NULL, &next->base);
+}
+
 // ---- sync ---------------------------------------------------------------------------------------
 static void sync_claim(controller_t *c, const char *key, const char *name) {
     const record_t *r = informer_get_key(controller_cache(c, CLAIMS), name);
@@ -340,6 +364,7 @@ static void sync_claim(controller_t *c, const char *key, const char *name) {
     case CLAIM_STEP_SET_STATUS: write_status(c, &v, &plan); break;
     case CLAIM_STEP_ASK: ask_provisioner(c, &v, plan.provisioner); break;
     case CLAIM_STEP_GROW: grow(c, &v, plan.volume); break;
+    case CLAIM_STEP_MARK_USED: mark_used(c, plan.volume); break;
     case CLAIM_STEP_UNSELECT: unselect(c, &v); break;
     case CLAIM_STEP_UNPROTECT:
         drop_finalizer(c, CLAIMS, r->object, "kubernetes.io/pvc-protection");

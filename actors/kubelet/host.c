@@ -233,6 +233,22 @@ static err_t put_folder(const Node__HostStep *s, why_t *why) {
     return err;
 }
 
+// A folder that exists keeps its mode: databases check it. An empty folder in place of a lost one
+// would look like a new volume to them.
+static err_t put_volume(const Node__HostStep *s, why_t *why) {
+    struct stat st;
+    if (stat(s->path, &st) == 0) {
+        Node__HostStep for_group = *s;
+        for_group.mode = (st.st_mode & 07777) | S_IRWXG;
+        return s->owner > 0 ? put_folder(&for_group, why) : ERR_OK;
+    }
+    if (!s->must_exist) return put_folder(s, why);
+    return why_set(why, ERR_NOT_FOUND,
+                   "the volume's folder %s is missing; restore it, or create it to start without "
+                   "its data",
+                   s->path);
+}
+
 err_t host_prepare(const Node__HostPrepare *wanted, pid_t mounts_of, why_t *why) {
     for (size_t i = 0; i < wanted->n_steps; i++) {
         const Node__HostStep *s = wanted->steps[i];
@@ -240,6 +256,7 @@ err_t host_prepare(const Node__HostPrepare *wanted, pid_t mounts_of, why_t *why)
         err_t err = ERR_OK;
         switch (s->kind) {
         case NODE__HOST_STEP__KIND__DIRECTORY: err = put_folder(s, why); break;
+        case NODE__HOST_STEP__KIND__VOLUME: err = put_volume(s, why); break;
         case NODE__HOST_STEP__KIND__FILE: err = put_file(s, why); break;
         case NODE__HOST_STEP__KIND__FILES: err = payload_put(s, why); break;
         case NODE__HOST_STEP__KIND__TMPFS: err = put_tmpfs(s, mounts_of, why); break;

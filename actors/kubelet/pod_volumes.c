@@ -300,8 +300,9 @@ static err_t add_claim(steps_t *s, const char *claim, why_t *why) {
                        or_empty(object_meta_read(&volume->base)->name));
     const Core__PersistentVolumeSource *source = volume->spec->persistentvolumesource;
     if (source->csi) {
-        Node__HostStep *folder = add(s, NODE__HOST_STEP__KIND__DIRECTORY, path);
+        Node__HostStep *folder = add(s, NODE__HOST_STEP__KIND__VOLUME, path);
         folder->mode = 0777;
+        folder->must_exist = object_annotation(&volume->base, ANNOTATION_FOLDER_USED) != NULL;
         folder->owner = s->group;
     } else {
         add(s, NODE__HOST_STEP__KIND__REQUIRE, path)->host_path_type =

@@ -29,7 +29,7 @@ enum { TRIES = 500, TRY_AGAIN_MS = 20, OUTPUT_MAX_BYTES = 64 << 20 };
 typedef struct {
     topology_vars_t vars;
     const char *cgroup_root, *bridge, *pod_logs;
-    bool keep_data, yes, help;
+    bool keep_data, delete_volumes, yes, help;
 } reset_t;
 
 static const option_t options[] = {
@@ -39,6 +39,8 @@ static const option_t options[] = {
     {"bridge", 0, OPTION_STRING, offsetof(reset_t, bridge), "NAME", "the pods' bridge [cni0]"},
     {"keep-data", 0, OPTION_FLAG, offsetof(reset_t, keep_data), NULL,
      "the machine stays in its cluster: delete no data and no configuration"},
+    {"delete-volumes", 0, OPTION_FLAG, offsetof(reset_t, delete_volumes), NULL,
+     "also delete the data of local-path volumes"},
     {"yes", 'y', OPTION_FLAG, offsetof(reset_t, yes), NULL, "do not ask"},
     {"help", 'h', OPTION_FLAG, offsetof(reset_t, help), NULL, "this text"},
     {NULL},
@@ -164,6 +166,13 @@ static bool is_below(const char *path, const char *folder) {
     return strncmp(path, folder, len) == 0 && path[len] == '/';
 }
 
+// A disk that the user has mounted for all volumes, or for one volume that stays.
+static bool holds_volumes(const reset_t *r, const char *point) {
+    CLEANUP(free_charp) char *volumes = str_printf("%s/" DATA_VOLUMES, r->vars.data);
+    if (!is_below(point, volumes)) return streq(point, volumes);
+    return !r->delete_volumes && !strchr(point + strlen(volumes) + 1, '/');
+}
+
 // Newest first, so that what is mounted on top goes before what carries it.
 static size_t unmount_all(const reset_t *r, size_t *ret_failed) {
     text_t info = TEXT_HEAP;
@@ -175,7 +184,8 @@ static size_t unmount_all(const reset_t *r, size_t *ret_failed) {
         while (rest && (line = strsep(&rest, "\n"))) {
             for (int field = 0; field < 4 && line; field++) strsep(&line, " ");
             char *point = line ? strsep(&line, " ") : NULL;
-            if (point && (is_below(point, r->vars.data) || is_below(point, r->vars.run)))
+            if (point && (is_below(point, r->vars.data) || is_below(point, r->vars.run)) &&
+                !holds_volumes(r, point))
                 vec_push(&points, point);
         }
     }
@@ -246,12 +256,17 @@ static bool leaves_cluster(const reset_t *r) {
 static bool is_confirmed(const reset_t *r) {
     if (r->yes) return true;
     printf("This ends every container of the node in %s and takes its mounts, rules, routes and "
-           "cgroups away.\n%sGo on? [y/N] ",
+           "cgroups away.\n%s",
            r->vars.data,
            leaves_cluster(r)
                ? "It also deletes the machine's part of the cluster: its keys, its configuration "
                  "and ALL DATA of\nthe cluster that are stored here.\n"
                : "");
+    size_t volumes = data_count_volumes(r->vars.data);
+    if (volumes)
+        printf("The data of local-path volumes %s: %zu in %s/" DATA_VOLUMES ".\n",
+               r->delete_volumes ? "ARE DELETED" : "stay", volumes, r->vars.data);
+    printf("Go on? [y/N] ");
     fflush(stdout);
     char answer[16];
     return fgets(answer, sizeof answer, stdin) && (answer[0] == 'y' || answer[0] == 'Y');
@@ -291,6 +306,12 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
     if (!err && failed)
         err = why_set(why, ERR_IO, "%zu mounts below %s could not be taken away", failed,
                       r->vars.data);
+    if (!err && r->delete_volumes) err = data_remove_volumes(r->vars.data, why);
+    size_t volumes = err ? 0 : data_count_volumes(r->vars.data);
+    if (volumes)
+        printf("local-path volumes stay: %zu in %s/" DATA_VOLUMES
+               "; --delete-volumes deletes them\n",
+               volumes, r->vars.data);
     return !err && leaves_cluster(r) ? leave_cluster(r, why) : err;
 }
 
@@ -322,8 +343,11 @@ err_t cmd_reset(int argc, char **argv, why_t *why) {
                         "On a machine that `troupe init` or `troupe join` has set up, it also "
                         "deletes what these have\n"
                         "written and the cluster's data. Elsewhere the files in the data folder "
-                        "stay.",
+                        "stay.\n"
+                        "The data of local-path volumes stay, except with --delete-volumes.",
                         options);
+    if (r.keep_data && r.delete_volumes)
+        return why_set(why, ERR_INVALID, "--keep-data and --delete-volumes exclude each other");
     arena_t arena = {0};
     if (is_empty(r.vars.node_ip)) r.vars.node_ip = "127.0.0.1"; // not asked here
     e = vars_complete(&arena, &r.vars, why);

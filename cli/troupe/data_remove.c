@@ -2,6 +2,7 @@
 #include "runtime/base/text.h"
 #include <dirent.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <ftw.h>
 #include <unistd.h>
 
@@ -33,9 +34,40 @@ err_t data_remove(const char *data, why_t *why) {
     err_t err = ERR_OK;
     for (const struct dirent *f; !err && (f = readdir(dir));) {
         if (streq(f->d_name, ".") || streq(f->d_name, "..") || streq(f->d_name, "images")) continue;
+        if (streq(f->d_name, DATA_VOLUMES)) {
+            (void)unlinkat(dirfd(dir), f->d_name, AT_REMOVEDIR); // if it is empty
+            continue;
+        }
         CLEANUP(free_charp) char *path = str_printf("%s/%s", data, f->d_name);
         if (remove_tree(path) < 0) err = why_errno(why, errno, "delete %s", path);
     }
     closedir(dir);
+    return err;
+}
+
+static bool is_volume(const struct dirent *f) {
+    return f->d_name[0] != '.' && !streq(f->d_name, "lost+found");
+}
+
+size_t data_count_volumes(const char *data) {
+    CLEANUP(free_charp) char *volumes = str_printf("%s/" DATA_VOLUMES, data);
+    DIR *dir = opendir(volumes);
+    size_t count = 0;
+    for (const struct dirent *f; dir && (f = readdir(dir));) count += is_volume(f);
+    if (dir) closedir(dir);
+    return count;
+}
+
+err_t data_remove_volumes(const char *data, why_t *why) {
+    CLEANUP(free_charp) char *volumes = str_printf("%s/" DATA_VOLUMES, data);
+    DIR *dir = opendir(volumes);
+    if (!dir) return errno == ENOENT ? ERR_OK : why_errno(why, errno, "open %s", volumes);
+    err_t err = ERR_OK;
+    for (const struct dirent *f; !err && (f = readdir(dir));) {
+        CLEANUP(free_charp) char *path = str_printf("%s/%s", volumes, f->d_name);
+        if (is_volume(f) && remove_tree(path) < 0) err = why_errno(why, errno, "delete %s", path);
+    }
+    closedir(dir);
+    rmdir(volumes); // unless it is a file system of its own
     return err;
 }

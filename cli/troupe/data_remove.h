@@ -2,7 +2,11 @@
 #pragma once
 #include "runtime/base/why.h"
 
+#define DATA_VOLUMES "volumes" // of class local-path, below the data folder
+
 // The logs of the pods in DATA/pods, which are in a folder of their own: LOGS/NAMESPACE_NAME_UID.
 void data_remove_logs(const char *data, const char *logs);
-// All but the images, which belong to no cluster. Mounts are not entered.
+// All but the images, which belong to no cluster, and the volumes. Mounts are not entered.
 err_t data_remove(const char *data, why_t *why) MUST_USE;
+size_t data_count_volumes(const char *data);
+err_t data_remove_volumes(const char *data, why_t *why) MUST_USE;

@@ -15,6 +15,7 @@
 #define ANNOTATION_BIND_DONE     "pv.kubernetes.io/bind-completed"
 #define ANNOTATION_BOUND_BY_US   "pv.kubernetes.io/bound-by-controller"
 #define ANNOTATION_PROVISIONER   "pv.kubernetes.io/provisioned-by"
+#define ANNOTATION_FOLDER_USED   "troupe.io/folder-used" // a pod has run on this local-path volume
 #define LABEL_HOSTNAME           "kubernetes.io/hostname"
 
 // The class that is asked for; "": none; NULL: the default one, which is not known yet.

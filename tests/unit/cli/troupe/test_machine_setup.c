@@ -93,6 +93,21 @@ Test(machine_setup, writes_what_a_person_could_write_and_takes_it_away)
     ASSERT_NO_LEAKS();
 }
 
+Test(machine_setup, volumes_are_deleted_only_on_request)
+{
+    setup_folders_t f;
+    folders_make(&f);
+    CLEANUP(free_charp) char *volume = str_printf("%s/volumes/pvc-1/table", f.data);
+    why_t why;
+    cr_assert_eq(folder_make(volume, 0755, &why), ERR_OK, "%s", why.text);
+    cr_assert_eq(data_remove(f.data, &why), ERR_OK, "%s", why.text);
+    cr_expect_neq(mode_of(&f, "data/volumes/pvc-1/table"), 0);
+    cr_expect_eq(data_count_volumes(f.data), 1);
+    cr_assert_eq(data_remove_volumes(f.data, &why), ERR_OK, "%s", why.text);
+    cr_expect_eq(mode_of(&f, "data/volumes"), 0);
+    folders_remove(&f);
+}
+
 Test(machine_setup, data_end_with_the_logs_of_their_pods)
 {
     setup_folders_t f;
