@@ -249,6 +249,14 @@ static err_t put_volume(const Node__HostStep *s, why_t *why) {
                    s->path);
 }
 
+// The runtime cannot make it: the volume around it is read-only by then.
+static err_t put_mount_point(const Node__HostStep *s, why_t *why) {
+    struct stat st;
+    if (stat(s->path, &st) == 0) return ERR_OK;
+    bool is_file = stat(s->source, &st) == 0 && !S_ISDIR(st.st_mode);
+    return is_file ? put_file(s, why) : put_folder(s, why);
+}
+
 err_t host_prepare(const Node__HostPrepare *wanted, pid_t mounts_of, why_t *why) {
     for (size_t i = 0; i < wanted->n_steps; i++) {
         const Node__HostStep *s = wanted->steps[i];
@@ -257,6 +265,7 @@ err_t host_prepare(const Node__HostPrepare *wanted, pid_t mounts_of, why_t *why)
         switch (s->kind) {
         case NODE__HOST_STEP__KIND__DIRECTORY: err = put_folder(s, why); break;
         case NODE__HOST_STEP__KIND__VOLUME: err = put_volume(s, why); break;
+        case NODE__HOST_STEP__KIND__MOUNT_POINT: err = put_mount_point(s, why); break;
         case NODE__HOST_STEP__KIND__FILE: err = put_file(s, why); break;
         case NODE__HOST_STEP__KIND__FILES: err = payload_put(s, why); break;
         case NODE__HOST_STEP__KIND__TMPFS: err = put_tmpfs(s, mounts_of, why); break;

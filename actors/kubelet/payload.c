@@ -4,6 +4,7 @@
 #include "runtime/base/clock.h"
 #include <dirent.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
@@ -37,13 +38,17 @@ static bool is_wanted(const Node__HostStep *s, const char *name) {
     return false;
 }
 
-// Deletes links of files that are no longer wanted; only counts them if `keeps`.
-static size_t drop_links(const Node__HostStep *s, bool keeps) {
+// Deletes links of files that are no longer wanted; only counts them if `keeps`. Other entries are
+// mount points, except at the first write: an earlier release made plain files and folders.
+static size_t drop_links(const Node__HostStep *s, bool keeps, bool is_first_write) {
     size_t dropped = 0;
     DIR *dir = opendir(s->path);
     for (const struct dirent *e; dir && (e = readdir(dir));) {
         if (has_prefix(e->d_name, "..") || streq(e->d_name, ".") || is_wanted(s, e->d_name))
             continue;
+        struct stat st;
+        if (fstatat(dirfd(dir), e->d_name, &st, AT_SYMLINK_NOFOLLOW)) continue;
+        if (!S_ISLNK(st.st_mode) && !is_first_write) continue;
         dropped++;
         if (keeps || unlinkat(dirfd(dir), e->d_name, 0) == 0 || errno != EISDIR) continue;
         char *path CLEANUP(free_charp) = str_printf("%s/%s", s->path, e->d_name);
@@ -61,7 +66,7 @@ static bool is_as_wanted(const Node__HostStep *s) {
         char *link CLEANUP(free_charp) = str_printf("%s/%s", s->path, s->files[i]->path);
         if (access(link, F_OK) || !is_same_file(path, s->files[i])) return false;
     }
-    return drop_links(s, true) == 0;
+    return drop_links(s, true, false) == 0;
 }
 
 // ---- writing --------------------------------------------------------------------------------------
@@ -141,13 +146,15 @@ static char *folder_name(void) {
 
 err_t payload_put(const Node__HostStep *s, why_t *why) {
     if (is_as_wanted(s)) return ERR_OK;
+    char *data CLEANUP(free_charp) = str_printf("%s/" DATA, s->path);
+    bool is_first_write = access(data, F_OK) != 0;
     char *name CLEANUP(free_charp) = folder_name();
     char *folder CLEANUP(free_charp) = str_printf("%s/%s", s->path, name);
     err_t err = put_files(s, folder, why);
     if (!err) err = put_link(s->path, DATA, name, why);
     if (!err) err = link_files(s, why);
     if (err) return err;
-    (void)drop_links(s, false);
+    (void)drop_links(s, false, is_first_write);
     drop_old_folders(s, name);
     return ERR_OK;
 }

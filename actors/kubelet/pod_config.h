@@ -66,7 +66,7 @@ err_t pod_host_steps(const pod_scene_t *scene, arena_t *arena, Node__HostPrepare
 Node__HostPrepare *pod_file_steps(const pod_scene_t *scene, arena_t *arena);
 // The pod's cgroup alone, with the scene's limits.
 Node__HostPrepare *pod_cgroup_steps(const pod_scene_t *scene, arena_t *arena);
-// Before a container: the pod's /etc/hosts and the file for its last words.
+// Before a container: the pod's /etc/hosts, the file for its last words, sub-paths, mount points.
 Node__HostPrepare *pod_container_steps(const pod_scene_t *scene, const pod_member_t *member,
                                        uint32_t attempt, arena_t *arena);
 // Where the sub-path of a container's n-th mount is mounted for the runtime.

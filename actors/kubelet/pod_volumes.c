@@ -474,6 +474,56 @@ static void add_subpath(steps_t *s, const Core__VolumeMount *mount, env_t *env,
     }
 }
 
+// Returns the rest of a path below a folder, or NULL. Slashes may be repeated or trailing.
+static const char *path_below(const char *path, const char *folder) {
+    for (;;) {
+        path += strspn(path, "/");
+        folder += strspn(folder, "/");
+        if (!*folder) return *path ? path : NULL;
+        size_t len = strcspn(folder, "/");
+        if (strcspn(path, "/") != len || strncmp(path, folder, len) != 0) return NULL;
+        path += len;
+        folder += len;
+    }
+}
+
+// Returns the path on the host that a mount shows, or NULL.
+static const char *source_of(const steps_t *s, const Core__VolumeMount *mount, env_t *env,
+                             bool *ret_is_made) {
+    const Core__PodSpec *spec = s->scene->pod->spec;
+    const char *sub = or_empty(mount->subpath);
+    if (!is_empty(mount->subpathexpr) && env_expand(env, mount->subpathexpr, &sub, NULL))
+        return NULL;
+    for (size_t i = 0; i < spec->n_volumes && path_stays_below(sub); i++) {
+        if (!streq(or_empty(spec->volumes[i]->name), or_empty(mount->name))) continue;
+        const char *base = pod_volume_path(s->scene, spec->volumes[i], s->arena);
+        *ret_is_made = is_made_of_objects(spec->volumes[i]->volumesource);
+        return base && *sub ? arena_printf(s->arena, "%s/%s", base, sub) : base;
+    }
+    return NULL;
+}
+
+// Adds the mount point of a mount that lies in a volume of configuration files.
+static void add_mount_point(steps_t *s, const Core__Container *c, const Core__VolumeMount *mount,
+                            env_t *env) {
+    const Core__VolumeMount *around = NULL;
+    const char *rest = NULL;
+    for (size_t i = 0; i < c->n_volumemounts; i++) {
+        const char *below =
+            path_below(or_empty(mount->mountpath), or_empty(c->volumemounts[i]->mountpath));
+        if (!below || (rest && below < rest)) continue; // the innermost one counts
+        around = c->volumemounts[i];
+        rest = below;
+    }
+    bool is_made = false;
+    const char *folder = around ? source_of(s, around, env, &is_made) : NULL;
+    if (!folder || !is_made || !path_stays_below(rest)) return;
+    const char *source = source_of(s, mount, env, &is_made);
+    if (source)
+        add(s, NODE__HOST_STEP__KIND__MOUNT_POINT, arena_printf(s->arena, "%s/%s", folder, rest))
+            ->source = source;
+}
+
 Node__HostPrepare *pod_container_steps(const pod_scene_t *scene, const pod_member_t *m,
                                        uint32_t attempt, arena_t *arena) {
     steps_t s = steps_new(scene, arena);
@@ -499,6 +549,8 @@ Node__HostPrepare *pod_container_steps(const pod_scene_t *scene, const pod_membe
     for (size_t i = 0; i < m->spec->n_volumemounts; i++)
         add_subpath(&s, m->spec->volumemounts[i], &env,
                     pod_subpath_mount(scene, m->spec->name, i, arena));
+    for (size_t i = 0; i < m->spec->n_volumemounts; i++)
+        add_mount_point(&s, m->spec, m->spec->volumemounts[i], &env);
     return s.out;
 }
 

@@ -117,3 +117,13 @@ Test(payload, plain_files_of_an_earlier_release_become_links)
     struct stat st;
     cr_expect(lstat(folder, &st) == 0 && S_ISLNK(st.st_mode));
 }
+
+Test(payload, mount_points_stay)
+{
+    PUT("a", "1");
+    char *point CLEANUP(free_charp) = str_printf("%s/tls", root);
+    cr_assert_eq(mkdir(point, 0755), 0);
+    PUT("b", "2");
+    expect_file("a", NULL);
+    cr_expect_eq(access(point, F_OK), 0);
+}
