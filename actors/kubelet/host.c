@@ -27,7 +27,8 @@ static err_t mount_tmpfs(void *arg, why_t *why) {
     char owner[64] = "", size[64] = "", options[192];
     if (s->owner > 0) snprintf(owner, sizeof owner, ",gid=%lld", (long long)s->owner);
     if (s->size_limit > 0) snprintf(size, sizeof size, ",size=%lld", (long long)s->size_limit);
-    snprintf(options, sizeof options, "mode=%s%s%s", s->owner > 0 ? "2777" : "0777", owner, size);
+    unsigned mode = (s->mode ? s->mode : 0777) | (s->owner > 0 ? S_ISGID : 0);
+    snprintf(options, sizeof options, "mode=%o%s%s", mode, owner, size);
     return mount("tmpfs", s->path, "tmpfs", 0, options)
                ? why_errno(why, errno, "mount tmpfs on %s", s->path)
                : ERR_OK;
@@ -36,6 +37,51 @@ static err_t mount_tmpfs(void *arg, why_t *why) {
 static err_t put_tmpfs(const Node__HostStep *s, pid_t mounts_of, why_t *why) {
     err_t err = make_dirs(s->path, 0777, why);
     return err ? err : mounts_call(mounts_of, mount_tmpfs, (void *)s, why);
+}
+
+typedef struct {
+    const char *path;
+    int fd; // a copy of the mount at `path` that is attached nowhere; -1: none
+} mount_copy_t;
+
+static err_t copy_mount(void *arg, why_t *why) {
+    mount_copy_t *copy = arg;
+    if (copy->fd >= 0 || !is_mounted(copy->path)) return ERR_OK;
+    copy->fd = open_tree(AT_FDCWD, copy->path, OPEN_TREE_CLONE | OPEN_TREE_CLOEXEC);
+    return copy->fd < 0 ? why_errno(why, errno, "copy the mount at %s", copy->path) : ERR_OK;
+}
+
+static err_t attach_mount(void *arg, why_t *why) {
+    const mount_copy_t *copy = arg;
+    if (is_mounted(copy->path) ||
+        move_mount(copy->fd, "", AT_FDCWD, copy->path, MOVE_MOUNT_F_EMPTY_PATH) == 0)
+        return ERR_OK;
+    return why_errno(why, errno, "mount %s", copy->path);
+}
+
+static bool is_empty_folder(const char *path) {
+    DIR *dir = opendir(path);
+    size_t entries = 0;
+    while (dir && entries < 3 && readdir(dir)) entries++;
+    if (dir) closedir(dir);
+    return entries == 2;
+}
+
+// Mounts a tmpfs that this process writes to and the runtime reads. If the runtime has a mount
+// namespace of its own, both get the same one; a runtime that starts later inherits ours.
+static err_t put_secrets_folder(const Node__HostStep *s, pid_t mounts_of, why_t *why) {
+    err_t err = make_dirs(s->path, s->mode, why);
+    // An earlier release has written the files to the disk, and containers use that folder.
+    if (err || (!is_mounted(s->path) && !is_empty_folder(s->path))) return err;
+    if (!mounts_of) return mount_tmpfs((void *)s, why);
+    mount_copy_t copy = {s->path, -1};
+    err = mounts_call(mounts_of, copy_mount, &copy, why);
+    bool runtime_has_it = copy.fd >= 0;
+    if (!err && !runtime_has_it) err = mount_tmpfs((void *)s, why);
+    if (!err) err = copy_mount(&copy, why);
+    if (!err) err = mounts_call(runtime_has_it ? 0 : mounts_of, attach_mount, &copy, why);
+    close_fdp(&copy.fd);
+    return err;
 }
 
 // ---- hostPath ---------------------------------------------------------------------------------
@@ -269,6 +315,7 @@ err_t host_prepare(const Node__HostPrepare *wanted, pid_t mounts_of, why_t *why)
         case NODE__HOST_STEP__KIND__FILE: err = put_file(s, why); break;
         case NODE__HOST_STEP__KIND__FILES: err = payload_put(s, why); break;
         case NODE__HOST_STEP__KIND__TMPFS: err = put_tmpfs(s, mounts_of, why); break;
+        case NODE__HOST_STEP__KIND__SECRETS: err = put_secrets_folder(s, mounts_of, why); break;
         case NODE__HOST_STEP__KIND__CGROUP:
             err = host_has_cgroup_v2() ? cgroup_v2(s, why) : cgroup_v1(s, why);
             break;
@@ -305,6 +352,7 @@ void host_remove(const Node__HostRemove *wanted, removal_t *later, pid_t mounts_
         const char *path = wanted->paths[i];
         if (path[0] != '/' || strlen(path) < 5) continue;
         mounts_remove(mounts_of, path);
+        if (mounts_of) mounts_remove(0, path);
         why_t why;
         bool moved = later && is_of_same_data(path, later->trash);
         if (moved && removal_add(later, path, &why)) {

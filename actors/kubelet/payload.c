@@ -13,11 +13,20 @@
 
 enum { FOLDER_MODE = 0755, MODE_DEFAULT = 0644, MODE_BITS = 07777, US_PER_S = 1000 * 1000 };
 
+// A file never loses permissions: a running container may depend on those that an earlier release
+// gave it.
+static mode_t mode_of(const Node__HostStep *s, const Node__HostFile *file) {
+    char *path CLEANUP(free_charp) = str_printf("%s/%s", s->path, file->path);
+    struct stat st;
+    mode_t had = stat(path, &st) == 0 && S_ISREG(st.st_mode) ? st.st_mode & MODE_BITS : 0;
+    return had | (file->mode ? file->mode : MODE_DEFAULT);
+}
+
 // ---- is it as wanted? -----------------------------------------------------------------------------
 static bool is_same_file(const char *path, const Node__HostFile *wanted) {
     struct stat st;
     if (stat(path, &st) || !S_ISREG(st.st_mode) || (size_t)st.st_size != wanted->data.len ||
-        (st.st_mode & MODE_BITS) != wanted->mode)
+        (st.st_mode & wanted->mode) != wanted->mode || (wanted->user && st.st_uid != wanted->user))
         return false;
     text_t data = TEXT_HEAP;
     bool is_same = host_read(path, wanted->data.len, false, &data) == ERR_OK &&
@@ -91,9 +100,9 @@ static err_t put_files(const Node__HostStep *s, const char *folder, why_t *why) 
             err = make_folder(path, why);
             *slash = '/';
         }
-        if (!err)
-            err = file_replace(path, f->data.data, f->data.len, f->mode ? f->mode : MODE_DEFAULT,
-                               why);
+        if (!err) err = file_replace(path, f->data.data, f->data.len, mode_of(s, f), why);
+        if (!err && f->user && chown(path, (uid_t)f->user, (gid_t)-1))
+            err = why_errno(why, errno, "%s", path);
     }
     return err;
 }

@@ -12,7 +12,7 @@
 #include "runtime/base/hash.h"
 #include "runtime/base/nul.h"
 
-enum { FILE_MODE_DEFAULT = 0644, GROUP_READS = 0440, FILES_MAX_BYTES = 64 << 20 };
+enum { FILE_MODE_DEFAULT = 0644, OWNER_ONLY = 0600, GROUP_READS = 0440, FILES_MAX_BYTES = 64 << 20 };
 
 // ---- paths ------------------------------------------------------------------------------------
 const char *pod_dir(const pod_scene_t *s, arena_t *arena) {
@@ -93,13 +93,16 @@ static Node__HostFile *file_of(steps_t *s, const char *name) {
 
 // The API server refuses names that lead out of the folder, and so does this function. Of two files
 // with one name the later one counts.
-static void add_file(steps_t *s, const char *name, const void *data, size_t len, int32_t mode) {
-    if (is_empty(name) || !path_stays_below(name) || has_prefix(name, "..")) return;
+static Node__HostFile *add_file(steps_t *s, const char *name, const void *data, size_t len,
+                                int32_t mode) {
+    if (is_empty(name) || !path_stays_below(name) || has_prefix(name, "..")) return NULL;
     Node__HostFile *file = file_of(s, name);
+    file->user = 0;
     file->data = (ProtobufCBinaryData){len, (uint8_t *)data};
     file->mode = mode > 0 ? (uint32_t)mode : FILE_MODE_DEFAULT;
     if (s->group) file->mode |= GROUP_READS;
     s->files_bytes += strlen(name) + len + sizeof *file;
+    return file;
 }
 
 // A small pod can name one large object many times, and all files are in memory at once.
@@ -206,6 +209,24 @@ static const char *token_name(arena_t *arena, const char *volume, size_t source)
     return arena_printf(arena, "%s/%zu", volume, source);
 }
 
+// Returns the user that all containers run as, or -1.
+static int64_t common_user(const Core__PodSpec *spec) {
+    const Core__PodSecurityContext *of_pod = spec->securitycontext;
+    int64_t common = -1;
+    for (size_t i = 0; i < spec->n_containers + spec->n_initcontainers; i++) {
+        const Core__Container *c = i < spec->n_containers
+                                       ? spec->containers[i]
+                                       : spec->initcontainers[i - spec->n_containers];
+        const Core__SecurityContext *own = c->securitycontext;
+        int64_t user = own && own->has_runasuser         ? own->runasuser
+                       : of_pod && of_pod->has_runasuser ? of_pod->runasuser
+                                                         : -1;
+        if (i && user != common) return -1;
+        common = user;
+    }
+    return common;
+}
+
 static err_t add_token(steps_t *s, const char *name,
                        const Core__ServiceAccountTokenProjection *source, int32_t mode,
                        why_t *why) {
@@ -216,7 +237,13 @@ static err_t add_token(steps_t *s, const char *name,
         return why_set(why, ERR_NOT_FOUND,
                        "failed to fetch token: serviceaccounts \"%s\" not found",
                        or_empty(s->scene->pod->spec->serviceaccountname));
-    add_file(s, or_empty(source->path), token, strlen(token), mode);
+    // Where the spec names the reader, other users of the container cannot read the token.
+    const Core__PodSpec *spec = s->scene->pod->spec;
+    int64_t user = common_user(spec);
+    if (user >= 0) mode = OWNER_ONLY;
+    if (spec->securitycontext && spec->securitycontext->has_fsgroup) mode = OWNER_ONLY | GROUP_READS;
+    Node__HostFile *file = add_file(s, or_empty(source->path), token, strlen(token), mode);
+    if (file && user > 0) file->user = user;
     return ERR_OK;
 }
 
@@ -346,6 +373,7 @@ static err_t add_volume(steps_t *s, const Core__Volume *v, why_t *why) {
         return ERR_OK;
     }
     folder->mode = 0755;
+    if (src->secret || src->projected) folder->kind = NODE__HOST_STEP__KIND__SECRETS;
     s->volume = add(s, NODE__HOST_STEP__KIND__FILES, dir);
     s->files_cap = 0;
     if (src->configmap) {

@@ -6,6 +6,7 @@
 #include <sched.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 static err_t prepare(Node__HostStep step) {
@@ -130,4 +131,50 @@ Test(host, names_that_lead_out_are_seen)
     for (size_t i = 0; i < LENGTH_OF(bad); i++)
         cr_expect_not(path_stays_below(bad[i]), "%s", bad[i]);
     ASSERT_NO_LEAKS();
+}
+
+Test(host, secrets_that_are_on_the_disk_stay_visible)
+{
+    if (!can_mount()) cr_skip_test("needs root");
+    char dir[] = "/tmp/kubelet-host-XXXXXX";
+    cr_assert_not_null(mkdtemp(dir));
+    CLEANUP(free_charp) char *file = in(dir, "key");
+    close(open(file, O_CREAT | O_WRONLY | O_CLOEXEC, 0600));
+    cr_expect_eq(prepare((Node__HostStep){.kind = NODE__HOST_STEP__KIND__SECRETS, .path = dir}),
+                 ERR_OK);
+    cr_expect_eq(access(file, F_OK), 0);
+    remove_all(dir);
+}
+
+Test(host, a_runtime_with_its_own_mounts_sees_the_same_secrets)
+{
+    if (!can_mount()) cr_skip_test("needs root");
+    char dir[] = "/tmp/kubelet-host-XXXXXX", byte;
+    int ready[2], end[2];
+    cr_assert(mkdtemp(dir) && !pipe2(ready, O_CLOEXEC) && !pipe2(end, O_CLOEXEC));
+    pid_t runtime = fork();
+    if (runtime == 0) {
+        close(end[1]);
+        _exit(unshare(CLONE_NEWNS) || write(ready[1], "", 1) != 1 || read(end[0], &byte, 1));
+    }
+    close(ready[1]);
+    cr_assert_eq(read(ready[0], &byte, 1), 1);
+    CLEANUP(free_charp) char *file = in(dir, "key");
+    CLEANUP(free_charp) char *seen = str_printf("/proc/%d/root%s", (int)runtime, file);
+    Node__HostStep step = {.kind = NODE__HOST_STEP__KIND__SECRETS, .path = dir, .mode = 0755};
+    Node__HostStep *steps[] = {&step};
+    const Node__HostPrepare wanted = {.n_steps = 1, .steps = steps};
+    why_t why;
+    cr_assert_eq(host_prepare(&wanted, runtime, &why), ERR_OK, "%s", why.text);
+    close(open(file, O_CREAT | O_WRONLY | O_CLOEXEC, 0600));
+    cr_expect_eq(access(seen, F_OK), 0);
+    cr_assert_eq(umount2(dir, MNT_DETACH), 0); // as if the kubelet started in a new namespace
+    cr_expect_neq(access(file, F_OK), 0, "the file is on the disk");
+    cr_assert_eq(host_prepare(&wanted, runtime, &why), ERR_OK, "%s", why.text);
+    cr_expect_eq(access(file, F_OK), 0);
+    const char *paths[] = {dir};
+    host_remove(&(Node__HostRemove){.n_paths = 1, .paths = paths}, NULL, runtime);
+    cr_expect_neq(access(dir, F_OK), 0);
+    close(end[1]);
+    waitpid(runtime, NULL, 0);
 }

@@ -127,3 +127,14 @@ Test(payload, mount_points_stay)
     expect_file("a", NULL);
     cr_expect_eq(access(point, F_OK), 0);
 }
+
+Test(payload, a_file_stays_readable_for_those_who_could_read_it)
+{
+    PUT("token", "1");
+    char *path CLEANUP(free_charp) = str_printf("%s/token", root);
+    cr_assert_eq(chmod(path, 0644), 0);
+    PUT("token", "2");
+    struct stat st;
+    cr_assert_eq(stat(path, &st), 0);
+    cr_expect_eq(st.st_mode & 0777, 0644);
+}

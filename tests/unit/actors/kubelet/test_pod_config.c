@@ -2,6 +2,7 @@
 #include "actors/kubelet/pod_config.h"
 #include "actors/kubelet/pod_env.h"
 #include "actors/kubelet/pod_resolver.h"
+#include "k8s/authentication_v1.pb-c.h"
 #include "support/leaks.h"
 #include "tests/support/valid.h"
 
@@ -281,5 +282,48 @@ Test(pod_config, an_object_that_is_mounted_many_times_is_limited)
     cr_assert_eq(pod_host_steps(&s.scene, &s.arena, &steps, &volume, &why), ERR_INVALID);
     cr_expect_str_eq(why.text, "the files of the pod's volumes exceed 64 MiB");
     arena_done(&s.arena);
+    ASSERT_NO_LEAKS();
+}
+
+static const void *find_token(void *arg, object_kind_t kind, const char *name) {
+    static Authentication__TokenRequestStatus status = {.token = "t"};
+    static const Authentication__TokenRequest request = {.status = &status};
+    return kind == OBJECT_TOKEN ? &request : NULL;
+}
+
+Test(pod_config, a_token_is_in_memory_and_belongs_to_the_user_of_the_pod)
+{
+    static const struct {
+        const char *spec;
+        uint32_t mode;
+        int64_t user;
+    } rows[] = {
+        {BOX, 0644, 0},
+        {"securityContext: {runAsUser: 7}, " BOX, 0600, 7},
+        {"securityContext: {runAsUser: 7, fsGroup: 8}, " BOX, 0640, 7},
+        {"securityContext: {fsGroup: 0}, " BOX, 0640, 0},
+        {"containers: [{name: c, image: i, securityContext: {runAsUser: 7}}]", 0600, 7},
+        {"securityContext: {runAsUser: 7}, initContainers: [{name: i, image: i, securityContext: "
+         "{runAsUser: 9}}], " BOX,
+         0644, 0},
+    };
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        CLEANUP(free_charp)
+        char *spec = str_printf(
+            "volumes: [{name: v, projected: {sources: [{serviceAccountToken: {path: t}}]}}], %s",
+            rows[i].spec);
+        stage_t s;
+        stage_open(&s, NULL, spec);
+        s.scene.find = find_token;
+        Node__HostPrepare *steps;
+        const char *volume;
+        why_t why;
+        cr_assert_eq(pod_host_steps(&s.scene, &s.arena, &steps, &volume, &why), ERR_OK);
+        cr_expect_eq(steps->steps[steps->n_steps - 2]->kind, NODE__HOST_STEP__KIND__SECRETS);
+        const Node__HostFile *token = steps->steps[steps->n_steps - 1]->files[0];
+        cr_expect_eq(token->mode, rows[i].mode, "row %zu", i);
+        cr_expect_eq(token->user, rows[i].user, "row %zu", i);
+        arena_done(&s.arena);
+    }
     ASSERT_NO_LEAKS();
 }
