@@ -105,6 +105,37 @@ const char *containerd_oci_runtime(const kubelet_args_t *args, const containerd_
 }
 
 // ---- texts ------------------------------------------------------------------------------------
+// `program` is an OCI runtime, or the type of a shim.
+static void add_runtime(const char *handler, const char *program, text_t *out) {
+    static const char table[] = "plugins.\"io.containerd.grpc.v1.cri\".containerd.runtimes";
+    bool is_shim = has_prefix(program, "io.containerd.");
+    text_addf(out, "    [%s.%s]\n      runtime_type = \"%s\"\n", table, handler,
+              is_shim ? program : "io.containerd.runc.v2");
+    if (is_shim) return;
+    text_addf(out,
+              "      [%s.%s.options]\n        BinaryName = \"%s\"\n        SystemdCgroup = false\n",
+              table, handler, program);
+}
+
+static bool names_handler(const config_strings_t *entries, size_t from, const char *handler) {
+    for (size_t i = from; i < entries->len; i++)
+        if (has_prefix(entries->at[i], handler) && entries->at[i][strlen(handler)] == '=')
+            return true;
+    return false;
+}
+
+// containerd refuses a table that is defined twice: the last entry of a name counts.
+static void add_runtimes(const kubelet_args_t *a, text_t *out) {
+    if (!names_handler(&a->runtimes, 0, "runc")) add_runtime("runc", "runc", out);
+    if (!names_handler(&a->runtimes, 0, "crun")) add_runtime("crun", "crun", out);
+    for (size_t i = 0; i < a->runtimes.len; i++) {
+        const char *entry = a->runtimes.at[i], *equals = strchr(entry, '=');
+        if (!equals) continue;
+        char *handler CLEANUP(free_charp) = str_dup_n(entry, (size_t)(equals - entry));
+        if (!names_handler(&a->runtimes, i + 1, handler)) add_runtime(handler, equals + 1, out);
+    }
+}
+
 void containerd_config(const kubelet_args_t *a, const containerd_probe_t *p, text_t *out) {
     const char *oci = containerd_oci_runtime(a, p);
     text_addf(out,
@@ -137,14 +168,7 @@ void containerd_config(const kubelet_args_t *a, const containerd_probe_t *p, tex
         out,
         "  [plugins.\"io.containerd.grpc.v1.cri\".containerd]\n    snapshotter = \"overlayfs\"\n");
     text_addf(out, "    default_runtime_name = \"%s\"\n", oci);
-    text_addf(out,
-              "    [plugins.\"io.containerd.grpc.v1.cri\".containerd.runtimes.%s]\n      "
-              "runtime_type = \"io.containerd.runc.v2\"\n",
-              oci);
-    text_addf(out,
-              "      [plugins.\"io.containerd.grpc.v1.cri\".containerd.runtimes.%s.options]\n      "
-              "  BinaryName = \"%s\"\n        SystemdCgroup = false\n",
-              oci, oci);
+    add_runtimes(a, out);
     text_addf(out,
               "  [plugins.\"io.containerd.grpc.v1.cri\".cni]\n    bin_dir = \"%s\"\n    conf_dir = "
               "\"%s/cni\"\n    max_conf_num = 1\n",

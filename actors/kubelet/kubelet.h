@@ -41,6 +41,8 @@ typedef struct {
     bool has_dns;                 // the node runs an actor dns/NODE, else the node's own
     config_strings_t labels;      // "key=value"
     config_strings_t taints;      // "key=value:Effect"
+    config_strings_t runtimes;    // "handler=/path/of/oci-runtime", "handler=io.containerd.NAME.vN"
+    config_strings_t unsafe_sysctls; // that pods may set: names, or prefixes with "*"
     int64_t pods_max;             // default 110
     int64_t cpu_milli;            // capacity; 0: what the machine has
     int64_t memory_bytes;         // 0: what the machine has

@@ -94,6 +94,8 @@ bool kubelet_takes(actor_t *me, entry_t *e) {
         pod_admit_view_t view = {.node = RECORD_AS(Core__Node, node),
                                  .pod = {pod->spec, pod_use(arena, pod->spec)},
                                  .others = others,
+                                 .unsafe_sysctls = self->args.unsafe_sysctls.at,
+                                 .unsafe_sysctls_len = self->args.unsafe_sysctls.len,
                                  .others_len = kubelet_others(self, e, others)};
         refusal = pod_admit(&view, arena);
     }

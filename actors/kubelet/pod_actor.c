@@ -234,6 +234,7 @@ static const Core__PodStatus *report(actor_t *me, const pod_view_t *view) {
                          .failed = self->fail_reason != NULL,
                          .pending_reason = self->pending_reason,
                          .pending_message = self->pending_message,
+                         .sandbox_error = self->sandbox_error,
                          .resize_error = self->resizing.error};
     Core__PodStatus *status = pod_status(view, &facts, arena);
     pod_resize_told(me, facts.old, status);
@@ -322,6 +323,7 @@ static const handler_t handlers[] = {
     {&node__pod_wish__descriptor, on_wish, "kubelet test", false},
     {&node__pod_look__descriptor, on_look, "kubelet test", false},
     {&node__container_change__descriptor, on_change, "kubelet test", false},
+    ANSWER(status),
     ANSWER(run_pod_sandbox),
     ANSWER(stop_pod_sandbox),
     ANSWER(remove_pod_sandbox),

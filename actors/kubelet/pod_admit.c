@@ -116,6 +116,44 @@ static bool ports_are_free(const pod_admit_view_t *v) {
     return true;
 }
 
+// ---- sysctls ------------------------------------------------------------------------------------
+// Kubernetes' safe set: these affect neither other pods nor the node.
+static const char *const safe_sysctls[] = {
+    "kernel.shm_rmid_forced",        "net.ipv4.ip_local_port_range",
+    "net.ipv4.tcp_syncookies",       "net.ipv4.ip_local_reserved_ports",
+    "net.ipv4.ping_group_range",     "net.ipv4.ip_unprivileged_port_start",
+    "net.ipv4.tcp_keepalive_time",   "net.ipv4.tcp_keepalive_intvl",
+    "net.ipv4.tcp_keepalive_probes", "net.ipv4.tcp_fin_timeout",
+    "net.ipv4.tcp_rmem",             "net.ipv4.tcp_wmem",
+};
+
+// If the first separator is a slash, dots and slashes have exchanged their meanings.
+static const char *sysctl_with_dots(arena_t *arena, const char *name) {
+    if (name[strcspn(name, "./")] != '/') return name;
+    char *out = arena_strdup(arena, name);
+    for (char *at = out; (at = strpbrk(at, "./")); at++) *at = *at == '.' ? '/' : '.';
+    return out;
+}
+
+static bool sysctl_is_in(const char *name, const char *const *patterns, size_t len) {
+    for (size_t i = 0; i < len; i++)
+        if (has_suffix(patterns[i], "*") ? !strncmp(name, patterns[i], strlen(patterns[i]) - 1)
+                                         : streq(name, patterns[i]))
+            return true;
+    return false;
+}
+
+static const char *forbidden_sysctl(const pod_admit_view_t *v, arena_t *arena) {
+    const Core__PodSecurityContext *p = v->pod.spec->securitycontext;
+    for (size_t i = 0; p && i < p->n_sysctls; i++) {
+        const char *name = sysctl_with_dots(arena, or_empty(p->sysctls[i]->name));
+        if (!sysctl_is_in(name, safe_sysctls, LENGTH_OF(safe_sysctls)) &&
+            !sysctl_is_in(name, v->unsafe_sysctls, v->unsafe_sysctls_len))
+            return name;
+    }
+    return NULL;
+}
+
 // ---- all rules ----------------------------------------------------------------------------------
 static bool tolerates_all(const Core__PodSpec *spec, const Core__Node *node) {
     for (size_t i = 0; node->spec && i < node->spec->n_taints; i++) {
@@ -134,6 +172,11 @@ pod_refusal_t pod_admit(const pod_admit_view_t *v, arena_t *arena) {
     if (spec->n_resourceclaims)
         return (pod_refusal_t){"UnexpectedAdmissionError",
                                "the pod claims devices, and this node has no driver for them"};
+    const char *sysctl = forbidden_sysctl(v, arena);
+    if (sysctl)
+        return (pod_refusal_t){
+            "SysctlForbidden",
+            arena_printf(arena, "forbidden sysctl: \"%s\" not allowlisted", sysctl)};
     // Kubernetes ends other pods to make room for these.
     if (spec->priority < POD_SYSTEM_PRIORITY_MIN && v->node->status) {
         quantities_t allocatable =

@@ -25,6 +25,8 @@ typedef struct {
     pod_on_node_t pod;
     const pod_on_node_t *others; // that run on the node, or are to run there
     size_t others_len;
+    const char *const *unsafe_sysctls; // that the node allows: names, or prefixes with "*"
+    size_t unsafe_sysctls_len;
 } pod_admit_view_t;
 
 typedef struct {

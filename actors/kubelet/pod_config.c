@@ -3,6 +3,7 @@
 #include "actors/kubelet/pod_resolver.h"
 #include "actors/kubelet/pod_resources.h"
 #include "actors/kubelet/pod_status.h"
+#include "k8s/node_v1.pb-c.h"
 #include "runtime/api/kinds/podspec.h"
 #include "runtime/api/msg.h"
 #include "runtime/api/pod.h"
@@ -89,6 +90,61 @@ static size_t groups_of(const Core__PodSecurityContext *p, arena_t *arena, int64
     if (p->has_fsgroup) groups[len++] = p->fsgroup;
     *ret_groups = groups;
     return len;
+}
+
+// ---- features of the runtime ------------------------------------------------------------------
+// A runtime ignores fields that it does not know, so they are sent only if it lists the feature.
+err_t pod_sandbox_handler(const pod_scene_t *s, const char **ret_handler, why_t *why) {
+    const Core__PodSpec *spec = s->pod->spec;
+    *ret_handler = "";
+    if (spec->has_hostusers && !spec->hostusers)
+        return why_set(why, ERR_UNSUPPORTED,
+                       "hostUsers: false is not supported: this node makes no user namespaces");
+    if (is_empty(spec->runtimeclassname)) return ERR_OK;
+    const Node__RuntimeClass *class =
+        s->find(s->find_arg, OBJECT_RUNTIME_CLASS, spec->runtimeclassname);
+    if (!class)
+        return why_set(why, ERR_NOT_FOUND, "runtimeclass.node.k8s.io \"%s\" not found",
+                       spec->runtimeclassname);
+    *ret_handler = or_empty(class->handler);
+    return ERR_OK;
+}
+
+static bool has_recursive_read_only(const pod_scene_t *s) {
+    const Cri__StatusResponse *runtime = s->find(s->find_arg, OBJECT_RUNTIME, "status");
+    const char *handler;
+    if (!runtime || pod_sandbox_handler(s, &handler, NULL)) return s->args->simulated;
+    for (size_t i = 0; i < runtime->n_runtime_handlers; i++) {
+        const Cri__RuntimeHandler *h = runtime->runtime_handlers[i];
+        if (streq(h->name, handler)) return h->features && h->features->recursive_read_only_mounts;
+    }
+    return false;
+}
+
+static err_t set_recursive_read_only(const pod_scene_t *s, const Core__VolumeMount *wanted,
+                                     Cri__Mount *mount, why_t *why) {
+    const char *mode = or_empty(wanted->recursivereadonly);
+    if (!streq(mode, "Enabled") && !streq(mode, "IfPossible")) return ERR_OK;
+    mount->recursive_read_only = has_recursive_read_only(s);
+    if (mount->recursive_read_only || streq(mode, "IfPossible")) return ERR_OK;
+    return why_set(why, ERR_INVALID,
+                   "volume \"%s\" requested recursive read-only mode, but the container runtime "
+                   "does not support it; that needs containerd 2",
+                   or_empty(wanted->name));
+}
+
+static err_t set_groups_policy(const pod_scene_t *s, Cri__LinuxContainerSecurityContext *security,
+                               why_t *why) {
+    const Core__PodSecurityContext *p = s->pod->spec->securitycontext;
+    if (!p || !streq(or_empty(p->supplementalgroupspolicy), "Strict")) return ERR_OK;
+    const Cri__StatusResponse *runtime = s->find(s->find_arg, OBJECT_RUNTIME, "status");
+    security->supplemental_groups_policy = CRI__SUPPLEMENTAL_GROUPS_POLICY__Strict;
+    if (s->args->simulated ||
+        (runtime && runtime->features && runtime->features->supplemental_groups_policy))
+        return ERR_OK;
+    return why_set(why, ERR_INVALID,
+                   "the container runtime does not support supplementalGroupsPolicy: Strict; that "
+                   "needs containerd 2");
 }
 
 // ---- the sandbox ------------------------------------------------------------------------------
@@ -360,6 +416,8 @@ static err_t add_mounts(const pod_scene_t *s, const pod_member_t *m, uint32_t at
             host = pod_subpath_mount(s, c->name, i, arena);
         add_mount(config, arena, host, or_empty(vm->mountpath),
                   vm->readonly || is_made || is_read_only);
+        if (set_recursive_read_only(s, vm, config->mounts[config->n_mounts - 1], why))
+            return ERR_INVALID;
         const char *propagation = or_empty(vm->mountpropagation);
         if (streq(propagation, "HostToContainer"))
             config->mounts[config->n_mounts - 1]->propagation =
@@ -452,7 +510,7 @@ err_t pod_container_config(const pod_scene_t *s, const pod_member_t *m, uint32_t
     config->linux->resources = container_resources(s, c, arena);
     config->linux->security_context = security_of(s, m, arena);
     *ret_config = config;
-    return ERR_OK;
+    return set_groups_policy(s, config->linux->security_context, why);
 }
 
 uint32_t container_port(const Core__Container *c, const Intstr__IntOrString *port) {

@@ -13,7 +13,7 @@
 #include "troupe/node.pb-c.h"
 
 // What a pod refers to: by name and in its own namespace, but for OBJECT_MASTER, OBJECT_VOLUME and
-// OBJECT_DNS.
+// those after it.
 typedef enum {
     OBJECT_CONFIG_MAP, // Core__ConfigMap
     OBJECT_SECRET,     // Core__Secret
@@ -23,6 +23,8 @@ typedef enum {
     OBJECT_CLAIM,      // Core__PersistentVolumeClaim
     OBJECT_VOLUME,     // Core__PersistentVolume that a claim names
     OBJECT_DNS,        // Core__Service: kube-system/kube-dns, whose address pods ask for names
+    OBJECT_RUNTIME_CLASS, // Node__RuntimeClass
+    OBJECT_RUNTIME,       // Cri__StatusResponse, named "status": the features of the runtime
 } object_kind_t;
 
 typedef struct {
@@ -51,6 +53,9 @@ typedef struct {
 #define ANNOTATION_MESSAGE_POLICY "io.kubernetes.container.terminationMessagePolicy"
 #define ANNOTATION_SIZE           "troupe.io/container-size" // that it was created with
 
+// Returns the runtime handler of a new sandbox; "" is the default. An error means that the pod
+// would not be isolated as its spec says.
+err_t pod_sandbox_handler(const pod_scene_t *scene, const char **ret_handler, why_t *why) MUST_USE;
 Cri__PodSandboxConfig *pod_sandbox_config(const pod_scene_t *scene, uint32_t attempt,
                                           arena_t *arena);
 // The member's image must be known. ERR_INVALID and Kubernetes' text: configmap "x" not found, …

@@ -151,6 +151,7 @@ static void ask_object(actor_t *me, const object_t *o) {
         [OBJECT_CLAIM] = "PersistentVolumeClaim",
         [OBJECT_VOLUME] = "PersistentVolume",
         [OBJECT_DNS] = "Service",
+        [OBJECT_RUNTIME_CLASS] = "RuntimeClass",
     };
     pod_t *self = actor_state(me);
     op_t *op = pod_op(self, OP_OBJECT, o->name, NULL);
@@ -159,13 +160,19 @@ static void ask_object(actor_t *me, const object_t *o) {
         pod_ask_token(me, op);
         return;
     }
-    bool is_list = o->kind == OBJECT_SERVICES;
-    const char *ns = o->kind == OBJECT_MASTER   ? "default"
-                     : o->kind == OBJECT_VOLUME ? NULL
-                     : o->kind == OBJECT_DNS    ? "kube-system"
-                                                : or_empty(self->pod->metadata->namespace_);
+    if (o->kind == OBJECT_RUNTIME) {
+        pod_ask_runtime(me, op, msg_new(actor_arena(me), &cri__status_request__descriptor),
+                        POD_CALL_TIMEOUT_MS);
+        return;
+    }
+    bool is_list = o->kind == OBJECT_SERVICES, is_class = o->kind == OBJECT_RUNTIME_CLASS;
+    const char *ns = o->kind == OBJECT_MASTER               ? "default"
+                     : o->kind == OBJECT_VOLUME || is_class ? NULL
+                     : o->kind == OBJECT_DNS                ? "kube-system"
+                                             : or_empty(self->pod->metadata->namespace_);
     Api__Resource resource =
-        api_resource(kind_find("", "v1", kinds[o->kind]), ns, is_list ? NULL : op->id, NULL);
+        api_resource(kind_find(is_class ? "node.k8s.io" : "", "v1", kinds[o->kind]), ns,
+                     is_list ? NULL : op->id, NULL);
     Api__Get get = {.base.descriptor = &api__get__descriptor, .resource = &resource};
     Api__List list = {.base.descriptor = &api__list__descriptor, .resource = &resource};
     // The kubelet passes it on: rights are the node's.
@@ -183,7 +190,8 @@ void pod_fetch_objects(actor_t *me) {
                                                  .name = str_dup(refs[i].name),
                                                  // A made-up container reads no environment.
                                                  .known = self->args->kubelet->simulated &&
-                                                          object_is_of_services(refs[i].kind)}));
+                                                          (object_is_of_services(refs[i].kind) ||
+                                                           refs[i].kind == OBJECT_RUNTIME)}));
         if (pod_needs_dns_service(self->args->kubelet, self->pod))
             vec_push(&self->objects,
                      ((object_t){.kind = OBJECT_DNS, .name = str_dup(DNS_SERVICE)}));
@@ -277,8 +285,15 @@ static void run_sandbox(actor_t *me, uint32_t attempt) {
     self->sandbox_busy = true;
     op_t *op = pod_op(self, OP_RUN_SANDBOX, NULL, NULL);
     op->attempt = attempt;
+    const char *handler;
+    why_t why;
+    if (pod_sandbox_handler(&scene, &handler, &why)) {
+        pod_fail_op(me, op, why.text);
+        return;
+    }
     Cri__RunPodSandboxRequest request = {.base.descriptor =
                                              &cri__run_pod_sandbox_request__descriptor,
+                                         .runtime_handler = handler,
                                          .config =
                                              pod_sandbox_config(&scene, attempt, actor_arena(me))};
     pod_ask_runtime(me, op, &request.base, POD_START_TIMEOUT_MS);

@@ -216,6 +216,7 @@ static void heard_new_sandbox(actor_t *me, const op_t *op, const Cri__RunPodSand
     s->ready = true;
     tell_owned(me, body->pod_sandbox_id);
     self->sandbox_delay_ms = self->sandbox_reserved_tries = 0;
+    pod_set_text((const char **)&self->sandbox_error, NULL);
     // The sandbox counts once its address is known: sandbox_busy ends with the status.
     pod_ask_sandbox(me, body->pod_sandbox_id)->of_run = true;
 }
@@ -233,6 +234,9 @@ static void sandbox_failed(actor_t *me, err_t err, const char *why) {
     self->sandbox_retry_ms = actor_wall_ms(me) + self->sandbox_delay_ms;
     pod_event(me, NULL, "Warning", "FailedCreatePodSandBox", "Failed to create pod sandbox: %s",
               why);
+    pod_set_text((const char **)&self->sandbox_error, why);
+    for (size_t i = 0; i < self->objects.len; i++) // the class may be created or replaced
+        if (self->objects.at[i].kind == OBJECT_RUNTIME_CLASS) self->objects.at[i].known = false;
     // It may stand all the same (a timeout says nothing).
     pod_look(me);
 }
@@ -562,7 +566,7 @@ static void pre_stop_ended(actor_t *me, const op_t *op, bool failed) {
 }
 
 static blob_t *packed_object(const op_t *op, const void *body) {
-    if (op->object == OBJECT_SERVICES) return msg_blob(body);
+    if (op->object == OBJECT_SERVICES || op->object == OBJECT_RUNTIME) return msg_blob(body);
     const Api__Reply *reply = body;
     return reply->object ? blob_from(reply->object->raw.data, reply->object->raw.len) : NULL;
 }

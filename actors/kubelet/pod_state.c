@@ -1,5 +1,6 @@
 #include "actors/kubelet/pod_state.h"
 #include "k8s/authentication_v1.pb-c.h"
+#include "k8s/node_v1.pb-c.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/kinds/podspec.h"
 #include "runtime/api/msg.h"
@@ -287,6 +288,8 @@ static const void *find_object(void *arg, object_kind_t kind, const char *name) 
         [OBJECT_CLAIM] = &core__persistent_volume_claim__descriptor,
         [OBJECT_VOLUME] = &core__persistent_volume__descriptor,
         [OBJECT_DNS] = &core__service__descriptor,
+        [OBJECT_RUNTIME_CLASS] = &node__runtime_class__descriptor,
+        [OBJECT_RUNTIME] = &cri__status_response__descriptor,
     };
     finder_t *f = arg;
     for (size_t i = 0; i < f->self->objects.len; i++) {
@@ -359,6 +362,7 @@ void pod_clear(pod_t *self) {
     free(self->pending_reason);
     free(self->pending_message);
     free(self->fail_message);
+    free(self->sandbox_error);
     free(self->resolv_conf);
     free(self->hosts);
     free(self->kubelet);

@@ -624,6 +624,8 @@ static void want(refs_t *r, object_kind_t kind, const char *name) {
 }
 
 static void want_of_container(refs_t *r, const Core__Container *c) {
+    for (size_t i = 0; i < c->n_volumemounts; i++)
+        if (!is_empty(c->volumemounts[i]->recursivereadonly)) want(r, OBJECT_RUNTIME, "status");
     for (size_t i = 0; i < c->n_envfrom; i++) {
         if (c->envfrom[i]->configmapref)
             want(r, OBJECT_CONFIG_MAP, ref_name(c->envfrom[i]->configmapref->localobjectreference));
@@ -667,6 +669,9 @@ size_t pod_object_refs(const Core__Pod *pod, arena_t *arena, object_ref_t **ret_
     }
     for (size_t i = 0; i < spec->n_imagepullsecrets; i++)
         want(&r, OBJECT_SECRET, ref_name(spec->imagepullsecrets[i]));
+    want(&r, OBJECT_RUNTIME_CLASS, or_empty(spec->runtimeclassname));
+    if (spec->securitycontext && !is_empty(spec->securitycontext->supplementalgroupspolicy))
+        want(&r, OBJECT_RUNTIME, "status");
     *ret_refs = r.at;
     return r.len;
 }

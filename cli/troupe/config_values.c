@@ -107,6 +107,22 @@ static const char *want_oci_runtime(const char *value) {
                : "auto, runc or crun";
 }
 
+static const char *want_runtime_handler(const char *value) {
+    size_t len = strspn(value, "abcdefghijklmnopqrstuvwxyz0123456789-");
+    bool is_right = len && !strpbrk(value, " \t\r\n\"\\") &&
+                    (has_prefix(value + len, "=/") || has_prefix(value + len, "=io.containerd."));
+    return is_right ? NULL : "NAME=PATH or NAME=SHIM, such as runsc=io.containerd.runsc.v1";
+}
+
+static const char *want_sysctls(const char *value) {
+    static const char *const namespaced[] = {"net.", "fs.mqueue.", "kernel.shm", "kernel.msg",
+                                             "kernel.sem"};
+    const char *star = strchr(value, '*');
+    for (size_t i = 0; i < LENGTH_OF(namespaced) && (!star || !star[1]); i++)
+        if (has_prefix(value, namespaced[i])) return NULL;
+    return "a sysctl of the network or IPC namespace, or a prefix such as net.core.*";
+}
+
 static const char *want_backend(const char *value) {
     return streq(value, "auto") || streq(value, "legacy") || streq(value, "nft")
                ? NULL
@@ -146,6 +162,8 @@ const config_rule_t config_rules[] = {
     {"kubelet", "imagesDir", want_path},
     {"kubelet", "containerdSocket", want_absolute},
     {"kubelet", "ociRuntime", want_oci_runtime},
+    {"kubelet", "runtimeHandlers", want_runtime_handler, .is_required = true, .is_error = true},
+    {"kubelet", "allowedUnsafeSysctls", want_sysctls, .is_required = true, .is_error = true},
     {"kubelet", "sandboxImage", want_image},
     {"kubelet", "cniBinDir", want_absolute},
     {"kubelet", "bridge", want_device},

@@ -7,6 +7,7 @@
 
 #define REQUEST(name, amount) "containers[0].resources.requests[" name "]=" amount ";"
 #define PORT(number, more)    "containers[0].ports[0].hostPort=" number ";" more
+#define SYSCTL(sysctl)        "securityContext.sysctls[0].name=" sysctl ";"
 #define TAINT(effect)         "spec.taints[0].key=bad; spec.taints[0].effect=" effect ";"
 #define NO_PORT                                                                                    \
     "NodePorts: Predicate NodePorts failed: node(s) didn't have free ports for the requested pod " \
@@ -52,6 +53,10 @@ static const admit_row_t rows[] = {
     {"a taint for the scheduler alone", TAINT("NoSchedule"), "", "", ""},
     {"a pod that claims devices", "", "resourceClaims[0].name=gpu;", "",
      "UnexpectedAdmissionError: the pod claims devices, and this node has no driver for them"},
+    {"a safe sysctl, with slashes", "", SYSCTL("net/ipv4/tcp_syncookies"), "", ""},
+    {"an unsafe sysctl that the node allows", "", SYSCTL("net.core.somaxconn"), "", ""},
+    {"an unsafe sysctl", "", SYSCTL("kernel.msgmax"), "",
+     "SysctlForbidden: forbidden sysctl: \"kernel.msgmax\" not allowlisted"},
     {"a pod for another operating system", "", "os.name=windows;", "",
      "PodOSNotSupported: Failed to admit pod as the OS field doesn't match node OS"},
 };
@@ -83,7 +88,8 @@ static void check_rows(const admit_row_t *at, size_t len, bool is_resize) {
                    "status.allocatable[pods]=9;");
         build_into(&arena, node, at[i].node);
         pod_on_node_t other = make_pod(&arena, at[i].other);
-        pod_admit_view_t view = {node, make_pod(&arena, at[i].pod), &other, 1};
+        static const char *const allowed[] = {"net.core.*", "kernel.msg"};
+        pod_admit_view_t view = {node, make_pod(&arena, at[i].pod), &other, 1, allowed, 2};
         const pod_use_t has = {.cpu_milli = 100};
         pod_refusal_t got =
             is_resize ? pod_admit_resize(&view, &has, &arena) : pod_admit(&view, &arena);

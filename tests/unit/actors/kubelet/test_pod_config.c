@@ -327,3 +327,45 @@ Test(pod_config, a_token_is_in_memory_and_belongs_to_the_user_of_the_pod)
     }
     ASSERT_NO_LEAKS();
 }
+
+static const void *find_runtime(void *arg, object_kind_t kind, const char *name) {
+    return kind == OBJECT_RUNTIME ? arg : NULL;
+}
+
+Test(pod_config, a_restriction_that_the_runtime_lacks_is_refused)
+{
+#define READ_ONLY(mode)                                                                      \
+    "volumes: [{name: v, emptyDir: {}}], containers: [{name: c, image: i, volumeMounts: [{" \
+    "name: v, mountPath: /v, readOnly: true, recursiveReadOnly: " mode "}]}]"
+    static const struct {
+        const char *spec;
+        err_t without_feature;
+    } rows[] = {
+        {READ_ONLY("Enabled"), ERR_INVALID},
+        {READ_ONLY("IfPossible"), ERR_OK},
+        {"securityContext: {supplementalGroupsPolicy: Strict}, " BOX, ERR_INVALID},
+    };
+    for (size_t i = 0; i < 2 * LENGTH_OF(rows); i++) {
+        bool has = i % 2;
+        Cri__RuntimeHandlerFeatures of_handler = {.recursive_read_only_mounts = has};
+        Cri__RuntimeHandler handler = {.name = "", .features = &of_handler}, *list = &handler;
+        Cri__RuntimeFeatures features = {.supplemental_groups_policy = has};
+        Cri__StatusResponse runtime = {.n_runtime_handlers = 1,
+                                       .runtime_handlers = &list,
+                                       .features = &features};
+        stage_t s;
+        stage_open(&s, NULL, rows[i / 2].spec);
+        s.scene.find = find_runtime;
+        s.scene.find_arg = &runtime;
+        const pod_member_t member = {.spec = s.scene.pod->spec->containers[0]};
+        Cri__ContainerConfig *config;
+        err_t err = pod_container_config(&s.scene, &member, 0, "i", &s.arena, &config, NULL);
+        cr_assert_eq(err, has ? ERR_OK : rows[i / 2].without_feature, "row %zu", i);
+        if (!err)
+            cr_expect_eq(config->mounts[0]->recursive_read_only ||
+                             config->linux->security_context->supplemental_groups_policy,
+                         has, "row %zu", i);
+        arena_done(&s.arena);
+    }
+    ASSERT_NO_LEAKS();
+}
