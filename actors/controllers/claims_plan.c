@@ -167,11 +167,11 @@ claim_plan_t claims_plan(arena_t *arena, const claim_view_t *view) {
 
 const char *claims_plan_print(arena_t *arena, const claim_plan_t *plan) {
     static const char *const steps[] = {
-        [CLAIM_STEP_NONE] = "nothing to do",  [CLAIM_STEP_SET_CLASS] = "set class",
-        [CLAIM_STEP_RESERVE] = "reserve",     [CLAIM_STEP_NAME] = "name",
-        [CLAIM_STEP_SET_STATUS] = "status",   [CLAIM_STEP_MAKE] = "make a volume",
-        [CLAIM_STEP_ASK] = "ask provisioner", [CLAIM_STEP_GROW] = "grow",
-        [CLAIM_STEP_UNPROTECT] = "let go",    [CLAIM_STEP_UNSELECT] = "forget the node",
+        [CLAIM_STEP_NONE] = "nothing to do",     [CLAIM_STEP_SET_CLASS] = "set class",
+        [CLAIM_STEP_RESERVE] = "reserve",        [CLAIM_STEP_NAME] = "name",
+        [CLAIM_STEP_SET_STATUS] = "status",      [CLAIM_STEP_MAKE] = "make a volume",
+        [CLAIM_STEP_ASK] = "ask provisioner",    [CLAIM_STEP_GROW] = "grow",
+        [CLAIM_STEP_UNPROTECT] = "let go",       [CLAIM_STEP_UNSELECT] = "forget the node",
         [CLAIM_STEP_MARK_USED] = "mark as used",
     };
     const char *volume = plan->volume ? object_meta_read(&plan->volume->base)->name : NULL;

@@ -21,7 +21,7 @@ typedef enum {
     CLAIM_STEP_ASK,        // tell another provisioner, `provisioner`, by annotations
     CLAIM_STEP_UNSELECT,   // no volume is free on the selected node: the pod needs another one
     CLAIM_STEP_GROW,       // `volume` has room for what is asked now
-    CLAIM_STEP_MARK_USED, // annotate the volume: its folder exists
+    CLAIM_STEP_MARK_USED,  // annotate the volume: its folder exists
     CLAIM_STEP_UNPROTECT,  // a deleted claim that no pod uses may go
 } claim_step_t;
 
@@ -35,7 +35,7 @@ typedef struct {
     const Core__Node *node;  // selected for its first pod; NULL: none yet
     const char *waiting_pod; // a pod without node that needs the claim; NULL: none
     bool is_used;            // by a pod that has a node
-    bool is_first_use; // a pod has run on its local-path volume, which does not say so yet
+    bool is_first_use;       // a pod has run on its local-path volume, which does not say so yet
 } claim_view_t;
 
 typedef struct {

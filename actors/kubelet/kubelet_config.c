@@ -20,7 +20,7 @@ const config_field_t kubelet_config[] = {
     FIELD("ociRuntime", CONFIG_STRING, oci_runtime, 0, 0,
           "OCI runtime: runc, crun or auto (default)"),
     FIELD("runtimeHandlers", CONFIG_STRINGS, runtimes, 0, 0,
-          "more handlers for RuntimeClasses: NAME=/path/of/oci-runtime or NAME=io.containerd.SHIM.v1"),
+          "more handlers for RuntimeClasses: NAME=/path/of/runtime or NAME=io.containerd.SHIM.v1"),
     FIELD("allowedUnsafeSysctls", CONFIG_STRINGS, unsafe_sysctls, 0, 0,
           "sysctls that pods may set besides the safe ones: names, or prefixes such as net.core.*"),
     FIELD("sandboxImage", CONFIG_STRING, sandbox_image, 0, 0,

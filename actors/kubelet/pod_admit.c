@@ -119,12 +119,18 @@ static bool ports_are_free(const pod_admit_view_t *v) {
 // ---- sysctls ------------------------------------------------------------------------------------
 // Kubernetes' safe set: these affect neither other pods nor the node.
 static const char *const safe_sysctls[] = {
-    "kernel.shm_rmid_forced",        "net.ipv4.ip_local_port_range",
-    "net.ipv4.tcp_syncookies",       "net.ipv4.ip_local_reserved_ports",
-    "net.ipv4.ping_group_range",     "net.ipv4.ip_unprivileged_port_start",
-    "net.ipv4.tcp_keepalive_time",   "net.ipv4.tcp_keepalive_intvl",
-    "net.ipv4.tcp_keepalive_probes", "net.ipv4.tcp_fin_timeout",
-    "net.ipv4.tcp_rmem",             "net.ipv4.tcp_wmem",
+    "kernel.shm_rmid_forced",
+    "net.ipv4.ip_local_port_range",
+    "net.ipv4.tcp_syncookies",
+    "net.ipv4.ip_local_reserved_ports",
+    "net.ipv4.ping_group_range",
+    "net.ipv4.ip_unprivileged_port_start",
+    "net.ipv4.tcp_keepalive_time",
+    "net.ipv4.tcp_keepalive_intvl",
+    "net.ipv4.tcp_keepalive_probes",
+    "net.ipv4.tcp_fin_timeout",
+    "net.ipv4.tcp_rmem",
+    "net.ipv4.tcp_wmem",
 };
 
 // If the first separator is a slash, dots and slashes have exchanged their meanings.
@@ -174,9 +180,9 @@ pod_refusal_t pod_admit(const pod_admit_view_t *v, arena_t *arena) {
                                "the pod claims devices, and this node has no driver for them"};
     const char *sysctl = forbidden_sysctl(v, arena);
     if (sysctl)
-        return (pod_refusal_t){
-            "SysctlForbidden",
-            arena_printf(arena, "forbidden sysctl: \"%s\" not allowlisted", sysctl)};
+        return (
+            pod_refusal_t){"SysctlForbidden",
+                           arena_printf(arena, "forbidden sysctl: \"%s\" not allowlisted", sysctl)};
     // Kubernetes ends other pods to make room for these.
     if (spec->priority < POD_SYSTEM_PRIORITY_MIN && v->node->status) {
         quantities_t allocatable =

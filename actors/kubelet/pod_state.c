@@ -275,7 +275,7 @@ pod_view_t pod_view_of(pod_t *self, actor_t *me) {
 typedef struct {
     pod_t *self;
     arena_t *arena;
-    const void **unpacked; // by index of the object: each is unpacked once, however often it is used
+    const void **unpacked; // by index of the object: each is unpacked only once
     size_t unpacked_len;
 } finder_t;
 static const void *find_object(void *arg, object_kind_t kind, const char *name) {

@@ -12,7 +12,8 @@
 #include "runtime/base/hash.h"
 #include "runtime/base/nul.h"
 
-enum { FILE_MODE_DEFAULT = 0644, OWNER_ONLY = 0600, GROUP_READS = 0440, FILES_MAX_BYTES = 64 << 20 };
+enum { FILE_MODE_DEFAULT = 0644, OWNER_ONLY = 0600, GROUP_READS = 0440 };
+enum { FILES_MAX_BYTES = 64 << 20 };
 
 // ---- paths ------------------------------------------------------------------------------------
 const char *pod_dir(const pod_scene_t *s, arena_t *arena) {
@@ -241,7 +242,8 @@ static err_t add_token(steps_t *s, const char *name,
     const Core__PodSpec *spec = s->scene->pod->spec;
     int64_t user = common_user(spec);
     if (user >= 0) mode = OWNER_ONLY;
-    if (spec->securitycontext && spec->securitycontext->has_fsgroup) mode = OWNER_ONLY | GROUP_READS;
+    if (spec->securitycontext && spec->securitycontext->has_fsgroup)
+        mode = OWNER_ONLY | GROUP_READS;
     Node__HostFile *file = add_file(s, or_empty(source->path), token, strlen(token), mode);
     if (file && user > 0) file->user = user;
     return ERR_OK;

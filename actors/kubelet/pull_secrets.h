@@ -5,10 +5,10 @@
 // and path; "*" stands for any text within one part of the host name. The longest name comes first.
 // Names of Docker Hub ("index.docker.io") fit every image without a registry of its own. Pure.
 #pragma once
-#include "runtime/base/why.h"
 #include "cri/cri.pb-c.h"
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/base/text.h"
+#include "runtime/base/why.h"
 
 // In the arena; the returned number of credentials is 0 when none fits. Parts of secrets that
 // cannot be read are ignored.

@@ -334,7 +334,7 @@ static const void *find_runtime(void *arg, object_kind_t kind, const char *name)
 
 Test(pod_config, a_restriction_that_the_runtime_lacks_is_refused)
 {
-#define READ_ONLY(mode)                                                                      \
+#define READ_ONLY(mode)                                                                     \
     "volumes: [{name: v, emptyDir: {}}], containers: [{name: c, image: i, volumeMounts: [{" \
     "name: v, mountPath: /v, readOnly: true, recursiveReadOnly: " mode "}]}]"
     static const struct {
