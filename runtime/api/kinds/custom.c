@@ -2,6 +2,7 @@
 // (facts: k8s-strategy of custom resources).
 #include "runtime/api/custom.h"
 #include "runtime/api/kinds/kind.h"
+#include "runtime/api/kinds/meta_warnings.h"
 #include "runtime/api/openapi_schema.h"
 #include "runtime/api/table.h"
 
@@ -199,6 +200,7 @@ err_t custom_kind(arena_t *arena, const Api__Kind *definition, custom_kind_t *re
         .prepare_status = has_status ? update_status : NULL,
         .validate = d->namespaced ? validate_namespaced : validate_cluster_scoped,
         .validate_status = d->namespaced ? validate_namespaced : validate_cluster_scoped,
+        .warn = warn_of_finalizers,
     };
     return ERR_OK;
 }

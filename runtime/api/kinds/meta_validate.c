@@ -1,5 +1,7 @@
 // meta_validate - metadata of every kind, and label selectors (facts: k8s-validation, ObjectMeta).
+#include "runtime/api/custom.h"
 #include "runtime/api/kinds/kind.h"
+#include "runtime/api/kinds/meta_warnings.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/text.h"
 
@@ -73,11 +75,41 @@ static bool has_finalizer(const Meta__ObjectMeta *meta, const char *name) {
     return false;
 }
 
-static void check_finalizers(field_errors_t *e, const path_t *path, const Meta__ObjectMeta *meta) {
+static bool is_unqualified(const char *finalizer) {
     static const char *const standard[] = {"kubernetes", "orphan", "foregroundDeletion", NULL};
+    return !strchr(finalizer, '/') && !is_one_of(finalizer, standard);
+}
+
+// Kubernetes demands a "/" only in kinds that use the metadata validation of its core group.
+static bool takes_any_finalizer(const ProtobufCMessage *obj) {
+    static const char *const groups[] = {"admissionregistration.k8s.io",
+                                         "apiextensions.k8s.io",
+                                         "apiregistration.k8s.io",
+                                         "coordination.k8s.io",
+                                         "policy",
+                                         NULL};
+    if (obj->descriptor == &custom__object__descriptor) return true;
+    const kind_t *k = kind_of(obj);
+    return k && is_one_of(k->group, groups);
+}
+
+void warn_of_finalizers(const ProtobufCMessage *obj, const ProtobufCMessage *old, warnings_t *w) {
+    const Meta__ObjectMeta *meta = object_meta_read(obj);
+    for (size_t i = 0; i < meta->n_finalizers && w->len < WARNINGS_MAX; i++) {
+        const char *name = meta->finalizers[i];
+        if (!is_unqualified(name) || (old && has_finalizer(object_meta_read(old), name))) continue;
+        warnings_add(w,
+                     "metadata.finalizers: \"%s\": prefer a domain-qualified finalizer name %sto "
+                     "avoid accidental conflicts with other finalizer writers",
+                     name, strchr(name, '.') ? "including a path (/) " : "");
+    }
+}
+
+static void check_finalizers(field_errors_t *e, const path_t *path, const ProtobufCMessage *obj) {
+    const Meta__ObjectMeta *meta = object_meta_read(obj);
     for (size_t i = 0; i < meta->n_finalizers; i++) {
         check_rule(e, path, meta->finalizers[i], rule_qualified_name);
-        if (!strchr(meta->finalizers[i], '/') && !is_one_of(meta->finalizers[i], standard))
+        if (is_unqualified(meta->finalizers[i]) && !takes_any_finalizer(obj))
             tell_invalid(e, PATH_AT(path, i), meta->finalizers[i],
                          "name is neither a standard finalizer name nor is it fully qualified");
     }
@@ -128,14 +160,15 @@ static void check_names(field_errors_t *e, const path_t *path, const Meta__Objec
         tell_forbidden(e, PATH(path, "namespace"), "not allowed on this type");
 }
 
-static void check_create(field_errors_t *e, const path_t *path, const Meta__ObjectMeta *meta,
+static void check_create(field_errors_t *e, const path_t *path, const ProtobufCMessage *obj,
                          bool namespaced, rule_fn *name) {
+    const Meta__ObjectMeta *meta = object_meta_read(obj);
     check_names(e, path, meta, namespaced, name);
     check_not_negative(e, PATH(path, "generation"), meta->generation);
     check_labels(e, PATH(path, "labels"), meta->labels, meta->n_labels);
     check_annotations(e, PATH(path, "annotations"), meta);
     check_owners(e, PATH(path, "ownerReferences"), meta);
-    check_finalizers(e, PATH(path, "finalizers"), meta);
+    check_finalizers(e, PATH(path, "finalizers"), obj);
     check_managed_fields(e, PATH(path, "managedFields"), meta);
 }
 
@@ -196,7 +229,7 @@ void check_meta(field_errors_t *e, const ProtobufCMessage *obj, const ProtobufCM
     if (old)
         check_update(e, path, object_meta_read(obj), object_meta_read(old));
     else
-        check_create(e, path, object_meta_read(obj), namespaced, name);
+        check_create(e, path, obj, namespaced, name);
 }
 
 // ---- selectors ----------------------------------------------------------------------------------
