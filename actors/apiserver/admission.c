@@ -2,11 +2,9 @@
 #include "actors/apiserver/account_admission.h"
 #include "actors/apiserver/admission/plugins.h"
 #include "actors/apiserver/escalation.h"
-#include "runtime/api/volumes.h"
 
 #define TAINT_NOT_READY   "node.kubernetes.io/not-ready"
 #define TAINT_UNREACHABLE "node.kubernetes.io/unreachable"
-#define MIRROR_ANNOTATION "kubernetes.io/config.mirror"
 
 // ---- what plugins share -------------------------------------------------------------------------
 bool plugin_forbid(deciding_t *d, const char *why) {
@@ -82,80 +80,13 @@ static bool check_namespace(deciding_t *d) {
     return decide_fail(d, status);
 }
 
-// ---- NodeRestriction ----------------------------------------------------------------------------
-static const char *pod_node(const ProtobufCMessage *obj) {
-    const Core__Pod *pod = (const Core__Pod *)obj;
-    return pod->spec ? or_empty(pod->spec->nodename) : "";
-}
-
-static const char *pod_refusal(const deciding_t *d) {
-    arena_t *arena = d->arena;
-    const ProtobufCMessage *obj = d->obj, *old = d->old;
-    const char *node = d->r->who.node;
-    if (old && streq(pod_node(old), node)) return NULL;
-    if (old)
-        return arena_printf(arena, "node \"%s\" can only %s pods with spec.nodeName set to itself",
-                            node, d->change == CHANGE_DELETE ? "delete" : "update");
-    if (!object_annotation(obj, MIRROR_ANNOTATION))
-        return arena_printf(arena,
-                            "pod does not have \"" MIRROR_ANNOTATION "\" annotation, node \"%s\" "
-                            "can only create mirror pods",
-                            node);
-    if (!streq(pod_node(obj), node))
-        return arena_printf(arena,
-                            "node \"%s\" can only create pods with spec.nodeName set to itself",
-                            node);
-    return NULL;
-}
-
-static bool has_item(const char *const *at, size_t len, const char *item) {
-    for (size_t i = 0; i < len; i++)
-        if (streq(at[i], item)) return true;
-    return false;
-}
-
-// All that a node may change of a volume: its folder is gone, so the volume can go.
-static const char *volume_refusal(const deciding_t *d) {
-    ProtobufCMessage *was = object_shallow(d->arena, d->old),
-                     *is = object_shallow(d->arena, d->obj);
-    Meta__ObjectMeta *before = arena_dup(d->arena, object_meta_read(d->old), sizeof *before);
-    Meta__ObjectMeta *now = arena_dup(d->arena, object_meta_read(d->obj), sizeof *now);
-    bool is_deleted = before->deletiontimestamp != NULL;
-    for (size_t i = 0; i < before->n_finalizers; i++)
-        if (!streq(before->finalizers[i], LOCAL_PATH) &&
-            !has_item(now->finalizers, now->n_finalizers, before->finalizers[i]))
-            is_deleted = false;
-    before->n_finalizers = now->n_finalizers = 0;
-    ((Core__PersistentVolume *)was)->metadata = before;
-    ((Core__PersistentVolume *)is)->metadata = now;
-    if (is_deleted && msg_equal(was, is)) return NULL;
-    return arena_printf(d->arena,
-                        "node \"%s\" can only remove the finalizer \"" LOCAL_PATH
-                        "\" of a deleted volume",
-                        d->r->who.node);
-}
-
-// A kubelet changes its own node's objects only.
-static bool restrict_node(deciding_t *d) {
-    const request_t *r = d->r;
-    if (!r->who.node) return true;
-    const char *why = NULL;
-    if (r->stored == &pod_kind) why = pod_refusal(d);
-    if (r->stored == &persistentvolume_kind) why = volume_refusal(d);
-    if ((r->stored->strategy & STRATEGY_NAMED_BY_NODE) && !streq(r->name, r->who.node))
-        why = arena_printf(d->arena, "node \"%s\" is not allowed to modify %s \"%s\"", r->who.node,
-                           r->stored->singular, r->name);
-    return !why || decide_fail(d, status_forbidden(d->arena, r->asked->group, r->asked->plural,
-                                                   r->name, why));
-}
-
 const admission_plugin_t admission_plugins[] = {
     {"RBAC", .mutate = escalation_check},
     {"NamespaceLifecycle", .mutate = check_namespace},
     {"LimitRanger", .mutate = limits_mutate, .validate = limits_validate},
     {"ServiceAccount", .mutate = account_admit_pod},
     {"ServiceAccountToken", .mutate = account_admit_secret},
-    {"NodeRestriction", .validate = restrict_node},
+    {"NodeRestriction", .mutate = node_restriction_mutate, .validate = node_restriction_validate},
     {"PodSecurity", .validate = podsecurity_validate},
     {"DeviceAdminAccess", .validate = devices_validate},
     {"Certificates", .validate = certificates_validate},

@@ -104,8 +104,9 @@ static const Meta__Status *read_list(actor_t *me, job_t *job, const Api__List *a
     identity_t who;
     const kind_t *k;
     const Meta__Status *status = job_authenticate(me, job, &ask->base, &who);
-    const Api__Resource *resource = selection_resource(arena, ask->resource, ask->field_selector);
-    if (!status) status = request_resource(arena, scheme, &s->rights, &who, "list", resource, &k);
+    if (!status)
+        status = request_resource(arena, scheme, &s->rights, &who, "list", ask->resource,
+                                  ask->field_selector, &k);
     if (status) return status;
     list_work_t *list = job->work = NEW(list_work_t);
     list->limit = ask->limit > 0 ? ask->limit : 0;

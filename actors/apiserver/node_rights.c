@@ -3,10 +3,11 @@
 #include "runtime/base/text.h"
 
 static const char unrelated[] = "no relationship found between node and this object";
+static const char other_node[] = "a node can only read its own Node object";
 
 // ---- rules that need no object ------------------------------------------------------------------
 RULES(node_rules) = {
-    RULE(MAY(READ), GROUP(""), ON("pods", "nodes", "services")),
+    RULE(MAY(READ), GROUP(""), ON("services")),
     RULE(MAY("get"), GROUP(""), ON("endpoints")),
     RULE(MAY("create", "delete"), GROUP(""), ON("pods")), // mirror pods; the end of a deletion
     RULE(MAY("update", "patch"), GROUP(""), ON("pods/status")),
@@ -82,9 +83,24 @@ static const struct {
     {"serviceaccounts", refuse_account},
 };
 
+// ---- pods and nodes -----------------------------------------------------------------------------
+static const char *check_pod_read(const node_uses_t *nodes, const char *node,
+                                  const access_t *what) {
+    bool is_get = streq(what->verb, "get");
+    if (!is_get && streq(or_empty(what->on_node), node)) return NULL;
+    if (!is_get && is_empty(what->name))
+        return "can only list/watch pods with spec.nodeName field selector";
+    return check_use(nodes, node, what);
+}
+
 // ---- the answer ---------------------------------------------------------------------------------
 const char *node_refusal(const node_uses_t *nodes, const identity_t *who, const access_t *what) {
     if (what->path || ALLOWS(node_rules)) return what->path ? "" : NULL;
+    if (is_read(what->verb) && is_empty(what->group) && is_empty(what->subresource)) {
+        if (streq(what->plural, "pods")) return check_pod_read(nodes, who->node, what);
+        if (streq(what->plural, "nodes"))
+            return streq(or_empty(what->name), who->node) ? NULL : other_node;
+    }
     // What is created has its name in the object: admission looks at that.
     bool is_own = is_empty(what->name) || streq(what->name, who->node);
     if (is_own && ALLOWS(own_rules)) return NULL;

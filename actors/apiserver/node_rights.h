@@ -1,9 +1,9 @@
 // node_rights - node authorization: what a kubelet may do.
 //
-// Its own Node, Lease and CSINode it may write, of all others it may read Nodes. It reads the
-// Secrets, ConfigMaps, claims, volumes and service accounts that pods on its node use, each by its
-// name (node_uses.h), and makes tokens for these accounts. What takes the object to decide, as
-// whose pod's status is written, is done by admission (NodeRestriction).
+// It reads and writes its own Node, Lease and CSINode, and reads the pods that are bound to it. It
+// reads the Secrets, ConfigMaps, claims, volumes and service accounts that these pods use, each by
+// its name (node_uses.h), and makes tokens for these accounts. Decisions that need the object are
+// made by admission (admission/node_restriction.c).
 //
 // The rules are the same for a kubelet of this program and for a client of the gateway that is a
 // node; the former also follows volumes, to remove the folders of deleted ones.

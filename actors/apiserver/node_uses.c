@@ -104,6 +104,7 @@ static void count_pod(node_uses_t *x, const cached_t *cached, int by) {
     uses_t u = {0};
     const Core__Pod *pod = cached_object(&u.arena, cached);
     u.ns = or_empty(object_meta_read(&pod->base)->namespace_);
+    use(&u, "pods", cached->name);
     if (pod->spec && !pod_is_mirror(&pod->base)) use_all(&u, pod);
     if (map_len(&u.names)) count_uses(x, cached->indexed, &u.names, by);
     map_done(&u.names);

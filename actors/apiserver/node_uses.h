@@ -5,7 +5,8 @@
 //
 // Node authorization asks it (node_rights.h), so a kubelet reads only what its pods need. The index
 // follows the cache. A pod costs it time when it is bound, when it is deleted, and when its spec
-// changes; a new status costs a comparison. Mirror pods give no rights, since nodes make them.
+// changes; a new status costs a comparison. A pod counts as using itself. Mirror pods give no other
+// rights, since nodes make them.
 #pragma once
 #include "actors/apiserver/cache.h"
 

@@ -25,13 +25,19 @@ typedef struct {
     bool is_used;
 } lookup_t;
 
+// Pods are many and seldom looked up, so the cache does not keep them unpacked.
+static const ProtobufCMessage *object_of(arena_t *arena, cached_t *cached) {
+    if (cached->kind == &pod_kind) return cached_object(arena, cached);
+    return cached_setting(cached);
+}
+
 static const ProtobufCMessage *find_object(void *arg, const kind_t *k, const char *ns,
                                            const char *name) {
     lookup_t *lookup = arg;
     const server_t *s = actor_state(lookup->me);
     lookup->is_used = true;
     cached_t *cached = cache_get(&s->cache, k, keys_path(actor_arena(lookup->me), k, ns, name));
-    return cached ? cached_setting(cached) : NULL;
+    return cached ? object_of(actor_arena(lookup->me), cached) : NULL;
 }
 
 static found_t list_objects(void *arg, const kind_t *k, const char *ns) {
@@ -45,7 +51,8 @@ static found_t list_objects(void *arg, const kind_t *k, const char *ns) {
                                &cached);
     assert(err == ERR_OK); // the present is always there
     const ProtobufCMessage **at = ARENA_ARRAY(arena, const ProtobufCMessage *, cached.len + 1);
-    for (size_t i = 0; i < cached.len; i++) at[i] = cached_setting(cached.at[i]);
+    for (size_t i = 0; i < cached.len; i++)
+        at[i] = k != &pod_kind || i < FOUND_PODS_MAX ? object_of(arena, cached.at[i]) : NULL;
     found_t found = {at, cached.len};
     cached_list_done(&cached);
     return found;

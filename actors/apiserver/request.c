@@ -1,4 +1,6 @@
 #include "actors/apiserver/decide.h"
+#include "actors/apiserver/selection.h"
+#include "runtime/api/selector_clause.h"
 #include <stddef.h>
 
 // ---- what is asked ------------------------------------------------------------------------------
@@ -39,7 +41,9 @@ Meta__Status *request_authenticate(arena_t *arena, const rights_t *rights, const
 
 Meta__Status *request_resource(arena_t *arena, const scheme_t *scheme, const rights_t *rights,
                                const identity_t *who, const char *verb,
-                               const Api__Resource *resource, const kind_t **ret_kind) {
+                               const Api__Resource *resource, const char *field_selector,
+                               const kind_t **ret_kind) {
+    resource = selection_resource(arena, resource, field_selector);
     const kind_t *k =
         resource ? scheme_by_plural(scheme, resource->group, resource->version, resource->plural)
                  : NULL;
@@ -56,7 +60,8 @@ Meta__Status *request_resource(arena_t *arena, const scheme_t *scheme, const rig
                        .plural = k->plural,
                        .subresource = sub,
                        .ns = ns,
-                       .name = resource->name};
+                       .name = resource->name,
+                       .on_node = field_selector_value(arena, field_selector, "spec.nodeName")};
     Meta__Status *status = rights_check(arena, rights, who, &access);
     if (!status) status = check_verb(arena, k, sub, verb);
     if (!status) *ret_kind = k;
@@ -105,7 +110,7 @@ Meta__Status *request_read(arena_t *arena, const scheme_t *scheme, const rights_
         *(Api__Resource *const *)((const char *)body + verbs[v].resource_at);
     const kind_t *k;
     Meta__Status *status =
-        request_resource(arena, scheme, rights, who, verbs[v].name, resource, &k);
+        request_resource(arena, scheme, rights, who, verbs[v].name, resource, NULL, &k);
     if (status) return status;
     request_t r = {.verb = verbs[v].verb, .asked = k, .stored = kind_stored(k), .who = *who};
     r.create = (const Api__Create *)body;

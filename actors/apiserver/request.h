@@ -86,6 +86,7 @@ typedef struct {
     const ProtobufCMessage *const *at;
     size_t len;
 } found_t;
+enum { FOUND_PODS_MAX = 3000 }; // further pods of a list are counted, but NULL
 
 typedef struct {
     int64_t now_wall_ms;
@@ -135,10 +136,11 @@ Meta__Status *request_authenticate(arena_t *arena, const rights_t *rights, const
 // subresource; rights. NULL: `ret` is filled, else the Status to fail with.
 Meta__Status *request_read(arena_t *arena, const scheme_t *scheme, const rights_t *rights,
                            const identity_t *who, const ProtobufCMessage *body, request_t *ret);
-// What list and watch are about: the same for them.
+// What list and watch are about: the same for them. `field_selector` may be NULL.
 Meta__Status *request_resource(arena_t *arena, const scheme_t *scheme, const rights_t *rights,
                                const identity_t *who, const char *verb,
-                               const Api__Resource *resource, const kind_t **ret_kind);
+                               const Api__Resource *resource, const char *field_selector,
+                               const kind_t **ret_kind);
 // The name under which to look: the asked one, or the one that a create generates in this attempt.
 // Resolves r->name. NULL, or the Status (a body that cannot be read).
 Meta__Status *request_name(arena_t *arena, request_t *r);

@@ -1,4 +1,5 @@
 #include "actors/apiserver/reviews.h"
+#include "actors/apiserver/admission/plugins.h"
 #include "actors/apiserver/bootstrap_users.h"
 #include "k8s/authorization_v1.pb-c.h"
 #include "runtime/base/text.h"
@@ -320,22 +321,6 @@ bool review_answer(deciding_t *d) {
     return decide_fail_err(d, ERR_INTERNAL, "a review that has no answer");
 }
 
-// A kubelet gets tokens for the pods of its node only.
-static bool is_for_own_pod(deciding_t *d, const Authentication__TokenRequest *request) {
-    const char *node = d->r->who.node;
-    const Authentication__BoundObjectReference *to =
-        request->spec ? request->spec->boundobjectref : NULL;
-    const tokens_t *tokens = d->world->tokens;
-    if (!node || !tokens) return true;
-    const char *cause = NULL;
-    if (!to || !streq(or_empty(to->kind), "Pod") || is_empty(to->name))
-        cause = "node requested token not bound to a pod";
-    else if (!streq(or_empty(tokens->node_of(tokens->arg, d->r->ns, to->name)), node))
-        cause = "node requested token bound to a pod scheduled on a different node";
-    return !cause ||
-           decide_fail(d, status_forbidden(d->arena, "", "serviceaccounts", d->r->name, cause));
-}
-
 bool review_token_request(deciding_t *d) {
     if (!d->present->exists) return decide_not_found(d);
     ProtobufCMessage *obj = decide_unpack(d, &tokenrequest_kind, d->r->create->object);
@@ -345,7 +330,7 @@ bool review_token_request(deciding_t *d) {
     const Meta__ObjectMeta *account = object_meta_read(d->present->obj);
     const token_request_t of = {
         .ns = d->r->ns, .account = d->r->name, .account_uid = account->uid, .id = decide_uuid(d)};
-    if (!is_for_own_pod(d, (const Authentication__TokenRequest *)obj)) return false;
+    if (!node_restriction_check_token(d, (const Authentication__TokenRequest *)obj)) return false;
     static const tokens_t none = {0};
     const tokens_t *tokens = d->world->tokens ? d->world->tokens : &none;
     Meta__Status *status =

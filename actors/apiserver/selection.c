@@ -2,17 +2,7 @@
 #include "actors/apiserver/conversion.h"
 #include "actors/apiserver/keys.h"
 #include "runtime/api/custom.h"
-
-// One clause "field=value" or "field==value" whose field is `field`: its value, in the arena.
-static const char *clause_value(arena_t *arena, const char *clause, size_t len, const char *field) {
-    size_t field_len = strlen(field);
-    if (len <= field_len || strncmp(clause, field, field_len) != 0 || clause[field_len] != '=')
-        return NULL;
-    size_t at = field_len + 1;
-    if (at < len && clause[at] == '=') at++;
-    if (memchr(clause + at, '\\', len - at)) return NULL; // escapes are the parser's business
-    return arena_strndup(arena, clause + at, len - at);
-}
+#include "runtime/api/selector_clause.h"
 
 // Pulls out what an index answers; true: that was all.
 static bool pull_out(arena_t *arena, const char *text, selection_t *s) {
@@ -20,9 +10,9 @@ static bool pull_out(arena_t *arena, const char *text, selection_t *s) {
     bool all = true;
     for (const char *at = text; *at;) {
         size_t len = strcspn(at, ",");
-        const char *name = clause_value(arena, at, len, "metadata.name");
+        const char *name = field_clause_value(arena, at, len, "metadata.name");
         const char *indexed =
-            indexed_field ? clause_value(arena, at, len, indexed_field + 1) : NULL;
+            indexed_field ? field_clause_value(arena, at, len, indexed_field + 1) : NULL;
         if (name && !s->name)
             s->name = name;
         else if (indexed && !s->indexed)
@@ -75,17 +65,11 @@ err_t selection_parse(arena_t *arena, const kind_t *asked, const char *ns, const
 const Api__Resource *selection_resource(arena_t *arena, const Api__Resource *asked,
                                         const char *field_selector) {
     if (!asked || !is_empty(asked->name)) return asked;
-    for (const char *at = or_empty(field_selector); *at;) {
-        size_t len = strcspn(at, ",");
-        const char *name = clause_value(arena, at, len, "metadata.name");
-        if (name) {
-            Api__Resource *one = arena_dup(arena, asked, sizeof *asked);
-            one->name = name;
-            return one;
-        }
-        at += len + (at[len] == ',');
-    }
-    return asked;
+    const char *name = field_selector_value(arena, field_selector, "metadata.name");
+    if (!name) return asked;
+    Api__Resource *one = arena_dup(arena, asked, sizeof *asked);
+    one->name = name;
+    return one;
 }
 
 bool selection_has_selectors(const selection_t *s) { return s->labels || s->fields; }

@@ -100,11 +100,9 @@ static const Meta__Status *begin(actor_t *me, job_t *job, const Api__DeleteColle
     identity_t who;
     const kind_t *k;
     const Meta__Status *status = job_authenticate(me, job, &ask->base, &who);
-    const Api__Resource *resource =
-        selection_resource(actor_arena(me), ask->resource, ask->field_selector);
     if (!status)
         status = request_resource(actor_arena(me), job_scheme(me, job), &s->rights, &who,
-                                  "deletecollection", resource, &k);
+                                  "deletecollection", ask->resource, ask->field_selector, &k);
     if (status) return status;
     sweep_work_t *sweep = job->work = NEW(sweep_work_t);
     why_t why;

@@ -13,10 +13,9 @@ static const Meta__Status *read_watch(actor_t *me, const message_t *msg, const A
     const kind_t *k;
     const Meta__Status *status =
         request_authenticate(round, &s->rights, msg->from, msg->principal, &watch->base, &who);
-    const Api__Resource *resource =
-        selection_resource(round, watch->resource, watch->field_selector);
     if (!status)
-        status = request_resource(round, s->scheme, &s->rights, &who, "watch", resource, &k);
+        status = request_resource(round, s->scheme, &s->rights, &who, "watch", watch->resource,
+                                  watch->field_selector, &k);
     if (status) return status;
     if ((int64_t)s->watchers.all.len >= s->args.watchers_max)
         return status_from_err(round, ERR_OVERLOADED, "too many watchers");

@@ -89,6 +89,13 @@ Test(node_rights, a_node_reads_what_its_pods_use)
         {"update", "nodes/status", "n1", "ok"},
         {"update", "nodes/status", "n2", ""},
         {"update", "pods", "web", ""},
+        {"get", "pods", "web", "ok"},
+        {"watch", "pods", "web", "ok"},
+        {"get", "pods", "other", UNRELATED("n1")},
+        {"list", "pods", "", "can only list/watch pods with spec.nodeName field selector"},
+        {"watch", "nodes", "n1", "ok"},
+        {"get", "nodes", "n2", "a node can only read its own Node object"},
+        {"list", "nodes", "", "a node can only read its own Node object"},
     };
     cache_t c;
     arena_t arena = {0};

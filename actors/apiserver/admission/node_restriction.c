@@ -1,0 +1,288 @@
+// node_restriction - limits what a node may write, so that a node that was taken over can neither
+// attract the pods of other nodes nor get more than the tokens that its own pods ask for.
+#include "actors/apiserver/admission/plugins.h"
+#include "k8s/certificates_v1.pb-c.h"
+#include "k8s/storage_v1.pb-c.h"
+#include "runtime/api/kinds/check.h"
+#include "runtime/api/machines.h"
+#include "runtime/api/pod.h"
+#include "runtime/api/volumes.h"
+#include "runtime/io/pkcs10.h"
+
+#define MIRROR_ANNOTATION "kubernetes.io/config.mirror"
+
+// ---- pods ---------------------------------------------------------------------------------------
+static const char *pod_node(const ProtobufCMessage *obj) {
+    const Core__Pod *pod = (const Core__Pod *)obj;
+    return pod->spec ? or_empty(pod->spec->nodename) : "";
+}
+
+static const char *pod_refusal(const deciding_t *d) {
+    arena_t *arena = d->arena;
+    const ProtobufCMessage *obj = d->obj, *old = d->old;
+    const char *node = d->r->who.node;
+    if (old && streq(pod_node(old), node)) return NULL;
+    if (old)
+        return arena_printf(arena, "node \"%s\" can only %s pods with spec.nodeName set to itself",
+                            node, d->change == CHANGE_DELETE ? "delete" : "update");
+    if (!object_annotation(obj, MIRROR_ANNOTATION))
+        return arena_printf(arena,
+                            "pod does not have \"" MIRROR_ANNOTATION "\" annotation, node \"%s\" "
+                            "can only create mirror pods",
+                            node);
+    if (!streq(pod_node(obj), node))
+        return arena_printf(arena,
+                            "node \"%s\" can only create pods with spec.nodeName set to itself",
+                            node);
+    const Meta__ObjectMeta *meta = object_meta_read(obj);
+    for (size_t i = 0; i < meta->n_ownerreferences; i++)
+        if (!streq(or_empty(meta->ownerreferences[i]->kind), "Node") ||
+            !streq(or_empty(meta->ownerreferences[i]->name), node))
+            return arena_printf(
+                arena, "node \"%s\" can only create pods with an owner reference set to itself",
+                node);
+    return NULL;
+}
+
+// ---- volumes ------------------------------------------------------------------------------------
+static bool has_item(const char *const *at, size_t len, const char *item) {
+    for (size_t i = 0; i < len; i++)
+        if (streq(at[i], item)) return true;
+    return false;
+}
+
+// A node may only remove the finalizer of a deleted volume whose folder it has removed.
+static const char *volume_refusal(const deciding_t *d) {
+    ProtobufCMessage *was = object_shallow(d->arena, d->old),
+                     *is = object_shallow(d->arena, d->obj);
+    Meta__ObjectMeta *before = arena_dup(d->arena, object_meta_read(d->old), sizeof *before);
+    Meta__ObjectMeta *now = arena_dup(d->arena, object_meta_read(d->obj), sizeof *now);
+    bool is_deleted = before->deletiontimestamp != NULL;
+    for (size_t i = 0; i < before->n_finalizers; i++)
+        if (!streq(before->finalizers[i], LOCAL_PATH) &&
+            !has_item(now->finalizers, now->n_finalizers, before->finalizers[i]))
+            is_deleted = false;
+    before->n_finalizers = now->n_finalizers = 0;
+    ((Core__PersistentVolume *)was)->metadata = before;
+    ((Core__PersistentVolume *)is)->metadata = now;
+    if (is_deleted && msg_equal(was, is)) return NULL;
+    return arena_printf(d->arena,
+                        "node \"%s\" can only remove the finalizer \"" LOCAL_PATH
+                        "\" of a deleted volume",
+                        d->r->who.node);
+}
+
+// ---- the Node object ----------------------------------------------------------------------------
+// Returns whether the prefix of a label's key is this domain, or one below it.
+static bool is_in_domain(const char *key, const char *domain) {
+    const char *slash = strchr(key, '/');
+    size_t len = strlen(domain);
+    if (!slash || (size_t)(slash - key) < len) return false;
+    const char *tail = slash - len;
+    return strncmp(tail, domain, len) == 0 && (tail == key || tail[-1] == '.');
+}
+
+static bool is_protected_label(const char *key) {
+    static const char *const of_kubelets[] = {"kubernetes.io/hostname",
+                                              "kubernetes.io/os",
+                                              "kubernetes.io/arch",
+                                              "beta.kubernetes.io/os",
+                                              "beta.kubernetes.io/arch",
+                                              "beta.kubernetes.io/instance-type",
+                                              "topology.kubernetes.io/zone",
+                                              "topology.kubernetes.io/region",
+                                              "failure-domain.beta.kubernetes.io/zone",
+                                              "failure-domain.beta.kubernetes.io/region",
+                                              NULL};
+    return (is_in_domain(key, "kubernetes.io") || is_in_domain(key, "k8s.io")) &&
+           !is_in_domain(key, "kubelet.kubernetes.io") &&
+           !is_in_domain(key, "node.kubernetes.io") && !is_one_of(key, of_kubelets);
+}
+
+// Returns whether administrators rely on this label to keep pods away from workers.
+static bool is_trust_label(const char *key) {
+    return is_in_domain(key, "node-restriction.kubernetes.io") ||
+           streq(key, "node-role.kubernetes.io/control-plane") ||
+           streq(key, "node-role.kubernetes.io/master");
+}
+
+// Adds the protected labels of `obj` that `other` (may be NULL) lacks; with `compares` also those
+// that have another value there.
+static void add_changed_labels(const ProtobufCMessage *obj, const ProtobufCMessage *other,
+                               bool compares, text_t *out) {
+    const Meta__ObjectMeta *meta = object_meta_read(obj);
+    for (size_t i = 0; i < meta->n_labels; i++) {
+        const char *key = or_empty(meta->labels[i]->key);
+        if (!is_protected_label(key)) continue;
+        const char *value = other ? object_label(other, key) : NULL;
+        if (!value || (compares && !streq(value, or_empty(meta->labels[i]->value))))
+            text_addf(out, "%s%s", out->len ? ", " : "", key);
+    }
+}
+
+static bool has_same_taints(const Core__NodeSpec *a, const Core__NodeSpec *b) {
+    size_t len = a ? a->n_taints : 0;
+    if (len != (b ? b->n_taints : 0)) return false;
+    for (size_t i = 0; i < len; i++)
+        if (!msg_equal(&a->taints[i]->base, &b->taints[i]->base)) return false;
+    return true;
+}
+
+static bool has_same_owners(const Meta__ObjectMeta *a, const Meta__ObjectMeta *b) {
+    if (a->n_ownerreferences != b->n_ownerreferences) return false;
+    for (size_t i = 0; i < a->n_ownerreferences; i++)
+        if (!msg_equal(&a->ownerreferences[i]->base, &b->ownerreferences[i]->base)) return false;
+    return true;
+}
+
+// Returns what the node is not allowed to do, or NULL.
+static const char *forbidden_node_change(const deciding_t *d) {
+    text_t labels = {.arena = d->arena};
+    if (!d->old) {
+        // Troupe's own kubelets register with their nodeLabels: see node_restriction_mutate.
+        if (d->r->who.is_client) add_changed_labels(d->obj, NULL, true, &labels);
+        return labels.len
+                   ? arena_printf(d->arena, "set the following labels: %s", text_str(&labels))
+                   : NULL;
+    }
+    if (!has_same_taints(((const Core__Node *)d->obj)->spec, ((const Core__Node *)d->old)->spec))
+        return "modify taints";
+    if (!has_same_owners(object_meta_read(d->obj), object_meta_read(d->old)))
+        return "modify ownerReferences";
+    add_changed_labels(d->obj, d->old, true, &labels);
+    add_changed_labels(d->old, d->obj, false, &labels);
+    return labels.len ? arena_printf(d->arena, "modify labels: %s", text_str(&labels)) : NULL;
+}
+
+static const char *own_node_refusal(const deciding_t *d) {
+    const char *what = forbidden_node_change(d);
+    return what ? arena_printf(d->arena, "node \"%s\" is not allowed to %s", d->r->who.node, what)
+                : NULL;
+}
+
+// A worker registers without the labels that only masters may give themselves. A refusal would keep
+// a worker with such a label in its configuration out of the cluster. A node without a Machine
+// object may be a master that has not registered yet.
+bool node_restriction_mutate(deciding_t *d) {
+    const request_t *r = d->r;
+    if (!r->who.node || r->who.is_client || r->stored != &node_kind || d->change != CHANGE_CREATE)
+        return true;
+    const Machines__Machine *machine = decide_find(d, &machine_kind, "", r->who.node);
+    if (!machine || machine_role_stores(machine_role(machine))) return true;
+    Meta__ObjectMeta *meta = object_meta(d->arena, d->obj);
+    size_t kept = 0;
+    for (size_t i = 0; i < meta->n_labels; i++) {
+        const char *key = or_empty(meta->labels[i]->key);
+        if (is_trust_label(key))
+            warnings_add(&d->warnings, "label %s is left out: a worker may not set it", key);
+        else
+            meta->labels[kept++] = meta->labels[i];
+    }
+    meta->n_labels = kept;
+    return true;
+}
+
+// ---- signing requests ---------------------------------------------------------------------------
+static const char *signing_refusal(const deciding_t *d) {
+    const Certificates__CertificateSigningRequestSpec *spec =
+        ((const Certificates__CertificateSigningRequest *)d->obj)->spec;
+    const char *signer = spec ? or_empty(spec->signername) : "";
+    if (d->change != CHANGE_CREATE ||
+        (!streq(signer, "kubernetes.io/kube-apiserver-client-kubelet") &&
+         !streq(signer, "kubernetes.io/kubelet-serving")))
+        return NULL;
+    pkcs10_t request;
+    why_t why;
+    if (!pkcs10_parse(d->arena, spec->request.data, spec->request.len, &request, &why) &&
+        streq(request.common_name, d->r->who.user))
+        return NULL;
+    return arena_printf(d->arena, "can only create a node CSR with CN=%s", d->r->who.user);
+}
+
+bool node_restriction_validate(deciding_t *d) {
+    const request_t *r = d->r;
+    if (!r->who.node) return true;
+    const char *why = NULL;
+    if (r->stored == &pod_kind) why = pod_refusal(d);
+    if (r->stored == &persistentvolume_kind) why = volume_refusal(d);
+    if (r->stored == &node_kind) why = own_node_refusal(d);
+    if (r->stored == &certificatesigningrequest_kind) why = signing_refusal(d);
+    if ((r->stored->strategy & STRATEGY_NAMED_BY_NODE) && !streq(r->name, r->who.node))
+        why = arena_printf(d->arena, "node \"%s\" is not allowed to modify %s \"%s\"", r->who.node,
+                           r->stored->singular, r->name);
+    return !why || plugin_forbid(d, why);
+}
+
+// ---- tokens -------------------------------------------------------------------------------------
+static bool is_same_audience(const char *a, const char *b) {
+    return streq(is_empty(a) ? TOKEN_ISSUER : a, is_empty(b) ? TOKEN_ISSUER : b);
+}
+
+// Returns the name of the CSI driver that mounts the volume, or NULL.
+static const char *driver_of(const deciding_t *d, const Core__Pod *pod,
+                             const Core__Volume *volume) {
+    if (volume->volumesource && volume->volumesource->csi) return volume->volumesource->csi->driver;
+    const char *name = pod_claim_name(d->arena, pod, volume);
+    const Core__PersistentVolumeClaim *claim =
+        name ? decide_find(d, &persistentvolumeclaim_kind, d->r->ns, name) : NULL;
+    if (!claim || !claim->spec || is_empty(claim->spec->volumename)) return NULL;
+    const Core__PersistentVolume *bound =
+        decide_find(d, &persistentvolume_kind, "", claim->spec->volumename);
+    const Core__PersistentVolumeSource *source =
+        bound && bound->spec ? bound->spec->persistentvolumesource : NULL;
+    return source && source->csi ? source->csi->driver : NULL;
+}
+
+static bool volume_has_audience(const deciding_t *d, const Core__Pod *pod,
+                                const Core__Volume *volume, const char *audience) {
+    const Core__ProjectedVolumeSource *projected =
+        volume->volumesource ? volume->volumesource->projected : NULL;
+    for (size_t i = 0; projected && i < projected->n_sources; i++) {
+        const Core__ServiceAccountTokenProjection *token =
+            projected->sources[i]->serviceaccounttoken;
+        if (token && is_same_audience(token->audience, audience)) return true;
+    }
+    const char *name = driver_of(d, pod, volume);
+    const Storage__CSIDriver *driver = name ? decide_find(d, &csidriver_kind, "", name) : NULL;
+    for (size_t i = 0; driver && driver->spec && i < driver->spec->n_tokenrequests; i++)
+        if (is_same_audience(driver->spec->tokenrequests[i]->audience, audience)) return true;
+    return false;
+}
+
+static bool may_have_audience(const deciding_t *d, const Core__Pod *pod, const char *audience) {
+    for (size_t i = 0; i < pod->spec->n_volumes; i++)
+        if (volume_has_audience(d, pod, pod->spec->volumes[i], audience)) return true;
+    const access_t what = {.verb = "request-serviceaccounts-token-audience",
+                           .group = "",
+                           .plural = audience,
+                           .ns = d->r->ns,
+                           .name = d->r->name};
+    return d->world->rights && rights_allow(d->world->rights, &d->r->who, &what);
+}
+
+static const char *token_refusal(const deciding_t *d,
+                                 const Authentication__TokenRequestSpec *spec) {
+    const Authentication__BoundObjectReference *to = spec ? spec->boundobjectref : NULL;
+    if (!to || !streq(or_empty(to->kind), "Pod") || is_empty(to->name))
+        return "node requested token not bound to a pod";
+    if (is_empty(to->uid)) return "node requested token with a pod binding without a uid";
+    const Core__Pod *pod = decide_find(d, &pod_kind, d->r->ns, to->name);
+    if (!pod || !streq(pod_node(&pod->base), d->r->who.node))
+        return "node requested token bound to a pod scheduled on a different node";
+    if (pod_is_mirror(&pod->base)) return "node requested token bound to a mirror pod";
+    const char *account = pod->spec->serviceaccountname;
+    if (!streq(is_empty(account) ? "default" : account, d->r->name))
+        return "node requested token bound to a pod with a different service account";
+    if (spec->n_audiences > 1) return "node may only request 0 or 1 audiences";
+    const char *audience = spec->n_audiences ? spec->audiences[0] : "";
+    if (may_have_audience(d, pod, audience)) return NULL;
+    return arena_printf(d->arena,
+                        "audience \"%s\" not found in pod spec volume, %s is not authorized to "
+                        "request tokens for this audience",
+                        audience, d->r->who.user);
+}
+
+bool node_restriction_check_token(deciding_t *d, const Authentication__TokenRequest *request) {
+    const char *why = d->r->who.node ? token_refusal(d, request->spec) : NULL;
+    return !why || plugin_forbid(d, why);
+}
