@@ -2,6 +2,7 @@
 #include "actors/apiserver/admission/plugins.h"
 #include "actors/apiserver/admission/security_checks.h"
 #include "runtime/api/kinds/check.h"
+#include <limits.h>
 
 #define LABEL "pod-security.kubernetes.io/"
 
@@ -21,12 +22,14 @@ static const struct {
     security_level_t from, to;
     const char *reason;
     security_check_fn *check;
+    int since_minor; // a namespace that names an older version of the standards is not checked
 } checks[] = {
     {SECURITY_BASELINE, SECURITY_RESTRICTED, "forbidden AppArmor profile", security_apparmor},
     {SECURITY_BASELINE, SECURITY_BASELINE, "non-default capabilities", security_capabilities},
     {SECURITY_BASELINE, SECURITY_RESTRICTED, "host namespaces", security_host_namespaces},
     {SECURITY_BASELINE, SECURITY_BASELINE, "hostPath volumes", security_host_paths},
     {SECURITY_BASELINE, SECURITY_RESTRICTED, "hostPort", security_host_ports},
+    {SECURITY_BASELINE, SECURITY_RESTRICTED, "probe or lifecycle host", security_probe_hosts, 34},
     {SECURITY_BASELINE, SECURITY_RESTRICTED, "privileged", security_privileged},
     {SECURITY_BASELINE, SECURITY_RESTRICTED, "procMount", security_proc},
     {SECURITY_BASELINE, SECURITY_RESTRICTED, "seLinuxOptions", security_selinux},
@@ -43,15 +46,116 @@ static const struct {
     {SECURITY_RESTRICTED, SECURITY_RESTRICTED, "seccompProfile", security_seccomp_set},
 };
 
-const char *security_violations(arena_t *arena, const Core__PodSpec *spec, security_level_t level) {
-    text_t out = {.arena = arena};
-    secured_t subject = secured_of(arena, spec);
+// A level in a version, as the labels of a namespace name it.
+typedef struct {
+    security_level_t level;
+    const char *name, *version; // "baseline", "latest"
+} security_policy_t;
+
+static long minor_of(const char *version) {
+    return has_prefix(version, "v1.") ? strtol(version + strlen("v1."), NULL, 10) : LONG_MAX;
+}
+
+// Returns what the pod asks beyond the policy: "hostPort (container "a" uses hostPort 80), …", or
+// without details "hostPort, …". "": nothing.
+static const char *find_violations(const secured_t *pod, const security_policy_t *policy,
+                                   bool has_details) {
+    text_t out = {.arena = pod->arena};
     for (size_t i = 0; i < LENGTH_OF(checks); i++) {
-        if (level < checks[i].from || level > checks[i].to) continue;
-        const char *detail = checks[i].check(&subject);
-        if (detail) text_addf(&out, "%s%s (%s)", out.len ? ", " : "", checks[i].reason, detail);
+        if (policy->level < checks[i].from || policy->level > checks[i].to) continue;
+        if (minor_of(policy->version) < checks[i].since_minor) continue;
+        const char *detail = checks[i].check(pod);
+        if (detail) text_addf(&out, "%s%s", out.len ? ", " : "", checks[i].reason);
+        if (detail && has_details) text_addf(&out, " (%s)", detail);
     }
     return text_str(&out);
+}
+
+// `mode` is "enforce" or "warn". Without a label for it, `otherwise` holds.
+static security_policy_t policy_of(arena_t *arena, const ProtobufCMessage *ns, const char *mode,
+                                   security_policy_t otherwise) {
+    security_policy_t policy = otherwise;
+    const char *name = object_label(ns, arena_printf(arena, LABEL "%s", mode));
+    const char *version = object_label(ns, arena_printf(arena, LABEL "%s-version", mode));
+    if (name && security_level_parse(name, &policy.level)) {
+        policy.name = name;
+        policy.version = "latest";
+    }
+    if (version) policy.version = version;
+    return policy;
+}
+
+static security_policy_t enforced_policy(arena_t *arena, const ProtobufCMessage *ns) {
+    return policy_of(arena, ns, "enforce",
+                     (security_policy_t){SECURITY_PRIVILEGED, "privileged", "latest"});
+}
+
+// Finds the pod, or the template of the pods that a workload makes. False: the object has neither.
+static bool find_pod(arena_t *arena, const ProtobufCMessage *obj, secured_t *ret_pod) {
+    static const char *const paths[] = {NULL, "template", "spec.template",
+                                        "spec.jobTemplate.spec.template"};
+    for (size_t i = 0; i < LENGTH_OF(paths); i++) {
+        const ProtobufCMessage *holder = paths[i] ? msg_message_at(obj, paths[i]) : obj;
+        const ProtobufCMessage *spec = holder ? msg_message_at(holder, "spec") : NULL;
+        if (!spec || spec->descriptor != &core__pod_spec__descriptor) continue;
+        *ret_pod = secured_of(arena, (const Meta__ObjectMeta *)msg_message_at(holder, "metadata"),
+                              (const Core__PodSpec *)spec);
+        return true;
+    }
+    return false;
+}
+
+// ---- pods that exist when a namespace gets a stricter level -------------------------------------
+typedef struct {
+    const char *reasons, *first; // `first`: the least name of the pods with these reasons
+    size_t others;
+} security_group_t;
+
+static void add_to_group(security_group_t *groups, size_t *len, const char *reasons,
+                         const char *name) {
+    for (size_t i = 0; i < *len; i++) {
+        if (!streq(groups[i].reasons, reasons)) continue;
+        groups[i].others++;
+        if (strcmp(name, groups[i].first) < 0) groups[i].first = name;
+        return;
+    }
+    if (*len < WARNINGS_MAX) groups[(*len)++] = (security_group_t){reasons, name};
+}
+
+static int by_first_name(const void *a, const void *b) {
+    return strcmp(((const security_group_t *)a)->first, ((const security_group_t *)b)->first);
+}
+
+static void warn_of_existing_pods(deciding_t *d) {
+    security_policy_t now = enforced_policy(d->arena, d->obj);
+    security_policy_t before = enforced_policy(d->arena, d->old);
+    if (now.level == SECURITY_PRIVILEGED) return;
+    if (now.level <= before.level && streq(now.version, before.version)) return;
+    found_t pods = decide_list(d, &pod_kind, d->r->name);
+    security_group_t groups[WARNINGS_MAX];
+    size_t len = 0;
+    for (size_t i = 0; i < pods.len && i < FOUND_PODS_MAX; i++) {
+        secured_t pod;
+        if (!find_pod(d->arena, pods.at[i], &pod)) continue;
+        const char *reasons = find_violations(&pod, &now, false);
+        if (*reasons) add_to_group(groups, &len, reasons, object_meta_read(pods.at[i])->name);
+    }
+    if (pods.len > FOUND_PODS_MAX)
+        warnings_add(&d->warnings,
+                     "new PodSecurity enforce level only checked against the first %d of %zu "
+                     "existing pods",
+                     FOUND_PODS_MAX, pods.len);
+    if (!len) return;
+    warnings_add(&d->warnings,
+                 "existing pods in namespace \"%s\" violate the new PodSecurity enforce level "
+                 "\"%s:%s\"",
+                 d->r->name, now.name, now.version);
+    qsort(groups, len, sizeof *groups, by_first_name);
+    for (const security_group_t *g = groups; g < groups + len; g++) {
+        const char *others =
+            arena_printf(d->arena, " (and %zu other pod%s)", g->others, g->others == 1 ? "" : "s");
+        warnings_add(&d->warnings, "%s%s: %s", g->first, g->others ? others : "", g->reasons);
+    }
 }
 
 // ---- admission ----------------------------------------------------------------------------------
@@ -82,46 +186,48 @@ static bool validate_namespace(deciding_t *d) {
     field_errors_t now = {.arena = d->arena}, before = {.arena = d->arena};
     check_policy(&now, d->obj);
     if (d->old) check_policy(&before, d->old);
-    return !now.len || before.len ||
-           decide_fail(d, status_invalid(d->arena, "", "Namespace", d->r->name, &now));
+    if (now.len && !before.len)
+        return decide_fail(d, status_invalid(d->arena, "", "Namespace", d->r->name, &now));
+    if (d->old) warn_of_existing_pods(d);
+    return true;
 }
 
-// The spec of the pod, or of the pods that a workload makes; NULL: neither.
-static const Core__PodSpec *spec_of(const ProtobufCMessage *obj) {
-    static const char *const paths[] = {"spec", "spec.template.spec",
-                                        "spec.jobTemplate.spec.template.spec"};
-    for (size_t i = 0; i < LENGTH_OF(paths); i++) {
-        const ProtobufCMessage *found = msg_message_at(obj, paths[i]);
-        if (found && found->descriptor == &core__pod_spec__descriptor)
-            return (const Core__PodSpec *)found;
-    }
-    return NULL;
+static bool has_same_images(const secured_t *a, const secured_t *b) {
+    if (a->containers_len != b->containers_len) return false;
+    for (size_t i = 0; i < a->containers_len; i++)
+        if (!streq(or_empty(a->containers[i]->image), or_empty(b->containers[i]->image)))
+            return false;
+    return true;
 }
 
-// `PodSecurity "baseline:latest": …`: what the namespace's policy with this label says. NULL:
-// nothing.
-static const char *judge(const deciding_t *d, const Core__PodSpec *spec, const char *label) {
-    const ProtobufCMessage *ns = decide_find(d, &namespace_kind, "", d->r->ns);
-    const char *text = ns ? object_label(ns, label) : NULL;
-    security_level_t level;
-    if (!text || !security_level_parse(text, &level) || level == SECURITY_PRIVILEGED) return NULL;
-    const char *violations = security_violations(d->arena, spec, level);
-    const char *version = object_label(ns, arena_printf(d->arena, "%s-version", label));
-    return *violations ? arena_printf(d->arena, "PodSecurity \"%s:%s\": %s", text,
-                                      version ? version : "latest", violations)
-                       : NULL;
+// Returns `PodSecurity "baseline:latest": …`, or NULL. A pod that is older than the policy may
+// still get labels or lose finalizers, but no new image, container or violation.
+static const char *judge(const deciding_t *d, const secured_t *pod,
+                         const security_policy_t *policy) {
+    const char *violations = find_violations(pod, policy, true);
+    if (!*violations) return NULL;
+    secured_t old;
+    if (d->r->stored == &pod_kind && d->old && find_pod(d->arena, d->old, &old) &&
+        has_same_images(pod, &old) && streq(violations, find_violations(&old, policy, true)))
+        return NULL;
+    return arena_printf(d->arena, "PodSecurity \"%s:%s\": %s", policy->name, policy->version,
+                        violations);
 }
 
 bool podsecurity_validate(deciding_t *d) {
-    bool is_written = d->change == CHANGE_CREATE || d->change == CHANGE_UPDATE;
-    if (!is_written) return true;
-    if (d->r->stored == &namespace_kind) return validate_namespace(d);
-    const Core__PodSpec *pod = plugin_new_pod(d),
-                        *spec = d->r->stored->namespaced ? spec_of(d->obj) : NULL;
-    if (!spec || (d->r->stored == &pod_kind && !pod)) return true;
-    const char *refusal = pod ? judge(d, pod, LABEL "enforce") : NULL;
+    const request_t *r = d->r;
+    bool is_whole = (d->change == CHANGE_CREATE || d->change == CHANGE_UPDATE) && !*r->sub;
+    if (!is_whole && !streq(r->sub, "ephemeralcontainers")) return true;
+    if (r->stored == &namespace_kind) return validate_namespace(d);
+    secured_t pod;
+    if (!r->stored->namespaced || !find_pod(d->arena, d->obj, &pod)) return true;
+    const ProtobufCMessage *ns = decide_find(d, &namespace_kind, "", r->ns);
+    if (!ns) return true;
+    security_policy_t enforced = enforced_policy(d->arena, ns);
+    security_policy_t warned = policy_of(d->arena, ns, "warn", enforced);
+    const char *refusal = r->stored == &pod_kind ? judge(d, &pod, &enforced) : NULL;
     if (refusal) return plugin_forbid(d, arena_printf(d->arena, "violates %s", refusal));
-    const char *advice = judge(d, spec, LABEL "warn");
+    const char *advice = judge(d, &pod, &warned);
     if (advice) warnings_add(&d->warnings, "would violate %s", advice);
     return true;
 }

@@ -9,6 +9,3 @@ typedef enum { SECURITY_PRIVILEGED, SECURITY_BASELINE, SECURITY_RESTRICTED } sec
 
 // False: the text names no level.
 bool security_level_parse(const char *text, security_level_t *ret_level);
-// What the pod asks beyond this level, as Kubernetes says it: "hostPort (container "a" uses
-// hostPort 80), …". "": nothing.
-const char *security_violations(arena_t *arena, const Core__PodSpec *spec, security_level_t level);

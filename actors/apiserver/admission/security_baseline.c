@@ -13,6 +13,19 @@ static bool bad_apparmor(const Core__Container *c, const Core__SecurityContext *
     return sc->apparmorprofile && has_profile(sc->apparmorprofile->type, "Unconfined", values);
 }
 
+// Adds the annotations, the older form of the field, that switch AppArmor off. Returns how many.
+static size_t add_apparmor_annotations(const secured_t *s, terms_t *values) {
+    size_t before = values->len;
+    for (size_t i = 0; s->meta && i < s->meta->n_annotations; i++) {
+        const char *key = or_empty(s->meta->annotations[i]->key);
+        const char *value = or_empty(s->meta->annotations[i]->value);
+        if (has_prefix(key, "container.apparmor.security.beta.kubernetes.io/") && *value &&
+            !streq(value, "runtime/default") && !has_prefix(value, "localhost/"))
+            terms_add(values, arena_printf(s->arena, "%s=\"%s\"", key, value));
+    }
+    return values->len - before;
+}
+
 const char *security_apparmor(const secured_t *s) {
     terms_t values = {.arena = s->arena};
     const Core__PodSecurityContext *pod = s->spec->securitycontext;
@@ -20,6 +33,10 @@ const char *security_apparmor(const secured_t *s) {
                   has_profile(pod->apparmorprofile->type, "Unconfined", &values);
     terms_t names = secured_offenders(s, bad_apparmor, &values);
     const char *by = secured_setters(s, is_pod, &names);
+    size_t annotations = add_apparmor_annotations(s, &values);
+    if (annotations)
+        by = arena_printf(s->arena, "%s%sannotation%s", or_empty(by), by ? " and " : "",
+                          annotations == 1 ? "" : "s");
     return by ? arena_printf(s->arena, "%s must not set AppArmor profile type to %s", by,
                              terms_join(&values, "\""))
               : NULL;
@@ -79,6 +96,37 @@ const char *security_host_ports(const secured_t *s) {
     return names.len ? arena_printf(s->arena, "%s use%s hostPort%s %s",
                                     terms_list(&names, "container"), names.len == 1 ? "s" : "",
                                     values.len == 1 ? "" : "s", terms_join(&values, ""))
+                     : NULL;
+}
+
+static bool add_hosts(const Core__HTTPGetAction *http, const Core__TCPSocketAction *tcp,
+                      terms_t *values) {
+    bool is_http = http && !is_empty(http->host), is_tcp = tcp && !is_empty(tcp->host);
+    if (is_http) terms_add_once(values, http->host);
+    if (is_tcp) terms_add_once(values, tcp->host);
+    return is_http || is_tcp;
+}
+
+// The kubelet connects from the node's network, so a host would let a pod reach any address there.
+static bool names_host(const Core__Container *c, const Core__SecurityContext *sc, terms_t *values) {
+    const Core__Probe *probes[] = {c->livenessprobe, c->readinessprobe, c->startupprobe};
+    const Core__LifecycleHandler *hooks[] = {c->lifecycle ? c->lifecycle->poststart : NULL,
+                                             c->lifecycle ? c->lifecycle->prestop : NULL};
+    bool is_bad = false;
+    for (size_t i = 0; i < LENGTH_OF(probes); i++) {
+        const Core__ProbeHandler *handler = probes[i] ? probes[i]->handler : NULL;
+        if (handler) is_bad |= add_hosts(handler->httpget, handler->tcpsocket, values);
+    }
+    for (size_t i = 0; i < LENGTH_OF(hooks); i++)
+        if (hooks[i]) is_bad |= add_hosts(hooks[i]->httpget, hooks[i]->tcpsocket, values);
+    return is_bad;
+}
+
+const char *security_probe_hosts(const secured_t *s) {
+    terms_t values = {.arena = s->arena}, names = secured_offenders(s, names_host, &values);
+    return names.len ? arena_printf(s->arena, "%s use%s %s", terms_list(&names, "container"),
+                                    names.len == 1 ? "s" : "",
+                                    terms_list(&values, "probe or lifecycle host"))
                      : NULL;
 }
 

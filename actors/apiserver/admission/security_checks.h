@@ -17,11 +17,12 @@ const char *terms_list(const terms_t *terms, const char *what); // `containers "
 
 typedef struct {
     arena_t *arena;
+    const Meta__ObjectMeta *meta; // NULL: a template has none
     const Core__PodSpec *spec;
     const Core__Container **containers; // of all roles, init containers first
     size_t containers_len;
 } secured_t;
-secured_t secured_of(arena_t *arena, const Core__PodSpec *spec);
+secured_t secured_of(arena_t *arena, const Meta__ObjectMeta *meta, const Core__PodSpec *spec);
 
 typedef bool offends_fn(const Core__Container *c, const Core__SecurityContext *security,
                         terms_t *values); // adds what it may not have
@@ -35,4 +36,4 @@ security_check_fn security_apparmor, security_capabilities, security_host_namesp
     security_host_paths, security_host_ports, security_privileged, security_proc, security_selinux,
     security_seccomp, security_sysctls, security_host_process, security_escalation,
     security_capabilities_dropped, security_volumes, security_non_root, security_user,
-    security_seccomp_set;
+    security_seccomp_set, security_probe_hosts;

@@ -32,8 +32,8 @@ const char *terms_list(const terms_t *words, const char *what) {
                         terms_join(words, "\""));
 }
 
-secured_t secured_of(arena_t *arena, const Core__PodSpec *spec) {
-    secured_t s = {.arena = arena, .spec = spec};
+secured_t secured_of(arena_t *arena, const Meta__ObjectMeta *meta, const Core__PodSpec *spec) {
+    secured_t s = {.arena = arena, .meta = meta, .spec = spec};
     size_t most = spec->n_initcontainers + spec->n_containers + spec->n_ephemeralcontainers;
     s.containers = ARENA_ARRAY(arena, const Core__Container *, most + 1);
     for (size_t i = 0; i < spec->n_initcontainers; i++)
@@ -46,6 +46,7 @@ secured_t secured_of(arena_t *arena, const Core__PodSpec *spec) {
         Core__Container *c = MSG_NEW(arena, Core__Container, core__container__descriptor);
         if (!common) continue;
         c->name = common->name;
+        c->image = common->image;
         c->securitycontext = common->securitycontext;
         c->ports = common->ports;
         c->n_ports = common->n_ports;
