@@ -27,9 +27,18 @@ record_t *aggregator_find(const gateway_t *g, arena_t *arena, const char *group,
 }
 
 // ---- who the client is --------------------------------------------------------------------------
-// A value may not end its header.
+// A header cannot carry control characters or spaces at its ends. They are written as %XX: cut off
+// or trimmed, "system:masters " would become another name.
 static void add_header(text_t *out, const char *name, const char *value) {
-    text_addf(out, "%s: %.*s\r\n", name, (int)strcspn(value, "\r\n"), value);
+    text_addf(out, "%s: ", name);
+    for (const char *c = value; *c; c++) {
+        bool is_outer_space = *c == ' ' && (c == value || !c[1]);
+        if ((unsigned char)*c < ' ' || is_outer_space)
+            text_addf(out, "%%%02X", (unsigned)*c);
+        else
+            text_addc(out, *c);
+    }
+    text_add(out, "\r\n");
 }
 
 // A client that acts as a service account need not name its groups.

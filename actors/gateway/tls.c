@@ -1,6 +1,7 @@
 #include "actors/gateway/tls.h"
 #include "actors/gateway/byte_queue.h"
 #include "runtime/base/vec.h"
+#include "runtime/io/subject_name.h"
 #include <arpa/inet.h>
 #include <errno.h>
 #include <gnutls/gnutls.h>
@@ -281,19 +282,23 @@ bool tls_is_http2(const tls_link_t *l) {
 
 const struct sockaddr_in *tls_peer(const tls_link_t *l) { return &l->peer; }
 
+// NULL: there is no such part. "": it is unreadable, and names no user or group.
 static const char *name_part(arena_t *arena, gnutls_x509_crt_t cert, const char *oid,
                              unsigned index) {
-    char text[256];
+    char text[SUBJECT_NAME_MAX_BYTES];
     size_t size = sizeof text;
-    if (gnutls_x509_crt_get_dn_by_oid(cert, oid, index, 0, text, &size) < 0) return NULL;
-    return arena_strndup(arena, text, size);
+    int code = gnutls_x509_crt_get_dn_by_oid(cert, oid, index, 0, text, &size);
+    if (code == GNUTLS_E_REQUESTED_DATA_NOT_AVAILABLE) return NULL;
+    return code < 0 ? "" : or_empty(subject_name_unescape(arena, text, size));
 }
 
 static tls_subject_t subject_of(arena_t *arena, gnutls_x509_crt_t cert) {
     const char **names = ARENA_ARRAY(arena, const char *, ORGANIZATIONS_MAX + 1);
+    size_t len = 0;
     for (unsigned i = 0; i < ORGANIZATIONS_MAX; i++) {
-        names[i] = name_part(arena, cert, GNUTLS_OID_X520_ORGANIZATION_NAME, i);
-        if (!names[i]) break;
+        const char *name = name_part(arena, cert, GNUTLS_OID_X520_ORGANIZATION_NAME, i);
+        if (!name) break;
+        if (*name) names[len++] = name;
     }
     return (tls_subject_t){or_empty(name_part(arena, cert, GNUTLS_OID_X520_COMMON_NAME, 0)), names};
 }

@@ -3,7 +3,8 @@
 #include "runtime/io/typed_file.h"
 #include <strings.h>
 
-// The user's own groups and the one that every authenticated user has.
+// Returns the groups that a row of the token file lists, and the one that every authenticated user
+// has.
 static const char *const *groups_of(arena_t *arena, const char *list) {
     size_t max = 3; // the last of the list, the common one, NULL
     for (const char *c = list; *c; c++) max += *c == ',';
@@ -40,11 +41,13 @@ void users_done(users_t *users) {
 }
 
 static const user_t *user_of_certificate(arena_t *arena, const http_exchange_t *x) {
-    text_t groups = {.arena = arena};
-    for (const char *const *o = x->organizations; *o; o++) text_addf(&groups, "%s,", *o);
+    size_t len = 0;
+    while (x->organizations[len]) len++;
+    const char **groups = ARENA_ARRAY(arena, const char *, len + 2);
+    for (size_t i = 0; i < len; i++) groups[i] = arena_strdup(arena, x->organizations[i]);
+    groups[len] = "system:authenticated";
     user_t *user = ARENA_NEW(arena, user_t);
-    *user =
-        (user_t){.name = x->common_name, .uid = "", .groups = groups_of(arena, text_str(&groups))};
+    *user = (user_t){.name = x->common_name, .uid = "", .groups = groups};
     return user;
 }
 

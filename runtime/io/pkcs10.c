@@ -1,25 +1,24 @@
 #include "runtime/io/pkcs10.h"
 #include "runtime/io/pki_inner.h"
+#include "runtime/io/subject_name.h"
 #include <time.h>
 
-enum { PART_MAX_BYTES = 1024, ORGANIZATIONS_MAX = 64, NAMES_MAX = 256 };
+enum { PART_MAX_BYTES = SUBJECT_NAME_MAX_BYTES, ORGANIZATIONS_MAX = 64, NAMES_MAX = 256 };
 #define OID_ALT_NAME "2.5.29.17"
 
 static err_t refuse(why_t *why, const char *text) { return why_set(why, ERR_INVALID, "%s", text); }
 
 // ---- reading ------------------------------------------------------------------------------------
-// NULL: there is no such part. A part with a NUL would be cut by programs that read it as text.
+// NULL: there is no such part, or it is unreadable.
 static const char *subject_part(arena_t *arena, gnutls_x509_crq_t crq, const char *oid,
                                 unsigned index, bool *is_bad) {
     char text[PART_MAX_BYTES];
     size_t size = sizeof text;
     int code = gnutls_x509_crq_get_dn_by_oid(crq, oid, (int)index, 0, text, &size);
     if (code == GNUTLS_E_REQUESTED_DATA_NOT_AVAILABLE) return NULL;
-    if (code < 0 || memchr(text, 0, size)) {
-        *is_bad = true;
-        return NULL;
-    }
-    return arena_strndup(arena, text, size);
+    const char *name = code < 0 ? NULL : subject_name_unescape(arena, text, size);
+    *is_bad |= !name;
+    return name;
 }
 
 // Two common names would be two users: each program might take another one.
