@@ -3,8 +3,8 @@
 // for.
 //
 // An alias shares the subtree that its anchor names: memory stays linear in the text, and the
-// weight of the subtree counts against the budget each time, which stops an alias bomb. An anchor
-// is known only once it is complete, so no tree can contain itself.
+// values, bytes and depth of the subtree count against the limits each time, which stops an alias
+// bomb. An anchor is known only once it is complete, so no tree can contain itself.
 #include "runtime/api/node.h"
 #include "runtime/api/special.h"
 #include "runtime/base/map.h"
@@ -24,6 +24,7 @@ typedef struct {
     yaml_event_t event; // the one we look at; always valid once started
     map_t anchors;      // name -> node_t of this document
     size_t weight, nodes_max;
+    size_t alias_bytes; // that aliases have repeated in this document, or in this item
     int depth;
     why_t *why;
 } parser_t;
@@ -295,6 +296,8 @@ static err_t read_scalar(parser_t *p, node_t *n) {
 }
 
 // ---- trees --------------------------------------------------------------------------------------
+enum { ALIASES_MAX_BYTES = 4 << 20 }; // more than the largest object
+
 static err_t read_node(parser_t *p, node_t *n);
 
 static err_t grow(parser_t *p, size_t weight) {
@@ -305,6 +308,21 @@ static err_t grow(parser_t *p, size_t weight) {
                : ERR_OK;
 }
 
+// Counts the keys and texts that an alias repeats. The caller has bounded the number of nodes.
+static err_t count_repeated(parser_t *p, const node_t *n, int depth) {
+    if (depth > NODE_DEPTH_MAX) return refuse(p, ERR_TOO_LARGE, "nested too deeply");
+    if (n->type == NODE_STRING || n->type == NODE_NUMBER) p->alias_bytes += n->text_len;
+    if (p->alias_bytes > ALIASES_MAX_BYTES)
+        return refuse(p, ERR_TOO_LARGE, "aliases repeat more than 4 MiB of text");
+    if (n->type != NODE_LIST && n->type != NODE_MAP) return ERR_OK;
+    err_t err = ERR_OK;
+    for (const node_t *c = n->first; c && !err; c = c->next) {
+        p->alias_bytes += c->key_len;
+        err = count_repeated(p, c, depth + 1);
+    }
+    return err;
+}
+
 static err_t read_alias(parser_t *p, node_t *n) {
     const node_t *target = map_get(&p->anchors, (const char *)p->event.data.alias.anchor);
     if (!target)
@@ -312,6 +330,7 @@ static err_t read_alias(parser_t *p, node_t *n) {
                        "line %zu: unknown anchor '%s', or one that contains itself",
                        p->event.start_mark.line + 1, p->event.data.alias.anchor);
     err_t err = grow(p, target->weight);
+    if (!err) err = count_repeated(p, target, p->depth + 1);
     if (err) return err;
     node_t own = *n;
     *n = *target; // children are shared
@@ -375,7 +394,7 @@ static err_t read_item(parser_t *p, node_t *list) {
     arena_t *outer = p->arena;
     size_t weight = p->weight;
     p->arena = &p->items;
-    p->weight = 0;
+    p->weight = p->alias_bytes = 0;
     node_t *item = node_new(p->arena, NODE_NULL);
     err_t err = read_node(p, item);
     p->arena = outer;
@@ -475,7 +494,7 @@ static err_t read_node(parser_t *p, node_t *n) {
 static err_t read_document(parser_t *p, node_t **ret_root) {
     node_t *root = node_new(p->arena, NODE_NULL);
     if (!root) return refuse(p, ERR_TOO_LARGE, "needs too much memory");
-    p->weight = 0;
+    p->weight = p->alias_bytes = 0;
     err_t err = next_event(p);
     if (!err) err = read_node(p, root);
     map_done(&p->anchors);
