@@ -1,5 +1,6 @@
 // authorize - users of requests, and what they may be told. Rights are the API server's to decide.
 #include "actors/gateway/gateway.h"
+#include "runtime/api/selector_clause.h"
 
 const user_t *gateway_identify(const gateway_t *g, open_t *o) {
     const char *what = "";
@@ -26,8 +27,8 @@ const char *gateway_verb_of_path(arena_t *arena, const char *method) {
     return verb;
 }
 
-bool gateway_authorize(actor_t *me, open_t *o, const user_t *user, const char *verb) {
-    const route_t *route = &o->route;
+static bool authorize_route(actor_t *me, open_t *o, const route_t *route, const user_t *user,
+                            const char *verb) {
     // Probes must work without an API server.
     bool is_probe = route->kind == ROUTE_HEALTH && !user->token && !user->by;
     if (is_probe || user_is_master(user)) return true;
@@ -38,7 +39,9 @@ bool gateway_authorize(actor_t *me, open_t *o, const user_t *user, const char *v
         resource.group = route->group;
         resource.version = route->version;
         resource.plural = route->plural;
-        resource.namespace_ = route->ns;
+        // A namespace is in itself, as in the API server's own check.
+        bool is_namespace = !*route->group && streq(route->plural, "namespaces");
+        resource.namespace_ = is_namespace ? route->name : route->ns;
         resource.name = route->name;
         resource.subresource = route->sub;
         ask.resource = &resource;
@@ -49,4 +52,20 @@ bool gateway_authorize(actor_t *me, open_t *o, const user_t *user, const char *v
     }
     o->ask = actor_ask(me, API_SERVER, &ask.base, ANSWER_TIMEOUT_MS, o->id);
     return false;
+}
+
+bool gateway_authorize(actor_t *me, open_t *o, const user_t *user, const char *verb) {
+    return authorize_route(me, o, &o->route, user, verb);
+}
+
+// The question must be the one that the API server asks itself about the translated request.
+bool gateway_authorize_body(actor_t *me, open_t *o, const char *verb) {
+    if (o->is_allowed || !o->http->body.len || !translate_reads_body(&o->route, verb)) return true;
+    route_t route = *translate_unalias(&o->arena, &o->route);
+    if (streq(verb, "deletecollection"))
+        route.name = or_empty(
+            field_selector_value(&o->arena, http_query(o->http, "fieldSelector"), "metadata.name"));
+    o->is_allowed = authorize_route(me, o, &route, o->user, verb);
+    o->awaits_rights = !o->is_allowed;
+    return o->is_allowed;
 }

@@ -23,6 +23,7 @@
 
 enum {
     STREAM_WINDOW = 64,
+    STREAMS_QUEUED_MAX_BYTES = 128 << 20, // that wait for all clients of watches and logs
     PRESENCE_FIRST_MS = 100,
     ANSWER_TIMEOUT_MS = 30 * 1000,
 };
@@ -55,6 +56,8 @@ typedef struct {
     const scheme_t *scheme; // one reference
     const user_t *user;     // that the request is for
     bool lacks_kinds;       // no API server has told them
+    bool awaits_rights;     // the API server is asked before the body is parsed
+    bool is_allowed;        // the body may be parsed
     bool has_waited;        // for other API servers
     translated_t request;
     route_t route;
@@ -63,6 +66,7 @@ typedef struct {
     bool is_upgrade;            // to another protocol, when the API server has agreed
     bool is_stream, is_started; // is_started: the headers of a stream are sent
     bool is_held;               // the client reads slowly: the API server sends no more
+    int64_t queued_since_ms;    // when its queue was last empty
     bool has_events, is_past_initial;
     int64_t revision; // of a watch: everything up to here was sent
     gateway_list_t list;
@@ -109,7 +113,8 @@ typedef struct {
     imap_t open;     // id -> open_t *; of a forwarded port, too
     imap_t upgraded; // descriptor -> open_t *
     uint64_t last_id;
-    bool is_running; // http_run is on the stack
+    size_t queued_bytes; // of watches and logs: at the last count, plus all written since
+    bool is_running;     // http_run is on the stack
 } gateway_t;
 
 // ---- who may do what (authorize.c) --------------------------------------------------------------
@@ -119,6 +124,8 @@ const char *gateway_verb_of_path(arena_t *arena, const char *method); // "get"
 // Asks the API server whether the user may do what the gateway answers by itself: read a document,
 // or be told why a request is refused. True: it may, without a question.
 bool gateway_authorize(actor_t *me, open_t *o, const user_t *user, const char *verb);
+// Asks the same before the body of a request for objects is parsed. True: the request goes on now.
+bool gateway_authorize_body(actor_t *me, open_t *o, const char *verb);
 
 // ---- custom kinds (kinds.c) ---------------------------------------------------------------------
 // Does the request need to know all custom kinds as they are now?

@@ -151,7 +151,7 @@ static bool read_include(open_t *o) {
 static void refuse(actor_t *me, open_t *o, const user_t *user, const char *verb,
                    const Meta__Status *status) {
     o->refusal = status;
-    if (gateway_authorize(me, o, user, verb)) answer_now(me, o);
+    if (o->is_allowed || gateway_authorize(me, o, user, verb)) answer_now(me, o);
 }
 
 // Commands and ports need another protocol; logs may have one.
@@ -248,6 +248,8 @@ static void serve_objects(actor_t *me, open_t *o, const user_t *user) {
     bool is_known = discovery_has_group(&scheme_compiled, o->route.group) ||
                     scheme_by_plural(o->scheme, o->route.group, o->route.version, o->route.plural);
     if (!is_known) o->route.kind = ROUTE_UNKNOWN;
+    if (is_known && !o->refusal && !gateway_authorize_body(me, o, translate_verb(&o->route, &call)))
+        return;
     if (is_known && !o->refusal) o->refusal = translate(&o->arena, &o->route, &call, &o->request);
     bool is_review = !o->refusal && is_known && (o->request.kind->strategy & STRATEGY_ANSWERED);
     if (is_review && o->form.media.shape != SHAPE_OBJECT) o->refusal = refuse_accept(o, true);
@@ -258,7 +260,7 @@ static void serve_objects(actor_t *me, open_t *o, const user_t *user) {
         refuse(me, o, user, translate_verb(&o->route, &call), o->refusal);
         return;
     }
-    audit_body(&o->arena, &o->audit, o->http, o->request.kind);
+    if (o->is_allowed) audit_body(&o->arena, &o->audit, o->http, o->request.kind);
     translate_set_user(&o->arena, user, &o->request);
     if (read_include(o)) begin(me, o, user);
 }
@@ -286,7 +288,11 @@ static void on_authorized(actor_t *me, const message_t *msg, const void *body) {
     open_t *o = gateway_open_of(me, msg);
     if (!o) return;
     o->ask = 0;
-    answer_now(me, o);
+    o->is_allowed = o->awaits_rights;
+    if (o->awaits_rights)
+        serve_objects(me, o, o->user);
+    else
+        answer_now(me, o);
 }
 
 static void begin_audit(actor_t *me, open_t *o, const user_t *user, const subject_t *who) {

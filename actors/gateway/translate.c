@@ -405,8 +405,12 @@ static Meta__Status *check_options(arena_t *arena, const char *verb, const subre
 }
 
 // ---- all of it ----------------------------------------------------------------------------------
-// POST namespaces/x/bindings is POST namespaces/x/pods/NAME/binding, with the name in the body.
-static const route_t *unaliased(arena_t *arena, const route_t *route) {
+bool translate_reads_body(const route_t *route, const char *verb) {
+    return !kind_has_word("get list watch", verb) &&
+           !kind_has_word("log exec attach portforward proxy", route->sub);
+}
+
+const route_t *translate_unalias(arena_t *arena, const route_t *route) {
     bool is_alias = !*route->group && streq(route->plural, "bindings") && !*route->name;
     if (!is_alias) return route;
     route_t *of_pod = arena_dup(arena, route, sizeof *route);
@@ -418,7 +422,7 @@ static const route_t *unaliased(arena_t *arena, const route_t *route) {
 Meta__Status *translate(arena_t *arena, const route_t *route, const call_t *call,
                         translated_t *out) {
     *out = (translated_t){.warnings = {.arena = arena}};
-    route = unaliased(arena, route);
+    route = translate_unalias(arena, route);
     const scheme_t *scheme = call->scheme ? call->scheme : &scheme_compiled;
     const kind_t *k = scheme_by_plural(scheme, route->group, route->version, route->plural);
     if (!k || (!k->namespaced && *route->ns)) return translate_not_found(arena);

@@ -60,3 +60,7 @@ Meta__Status *translate(arena_t *arena, const route_t *route, const call_t *call
 // What authorization calls the request; "": a method that no resource has.
 const char *translate_verb(const route_t *route, const call_t *call);
 void translate_set_user(arena_t *arena, const user_t *user, translated_t *translated);
+// False: the body is ignored, or passed on as it is.
+bool translate_reads_body(const route_t *route, const char *verb);
+// POST namespaces/x/bindings is POST namespaces/x/pods/NAME/binding, with the name in the body.
+const route_t *translate_unalias(arena_t *arena, const route_t *route);
