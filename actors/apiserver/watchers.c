@@ -132,12 +132,17 @@ static bool may_concern(const watcher_t *one, const change_t *ch) {
            (ch->was && selection_may_match(&one->selection, ch->was));
 }
 
+static size_t change_bytes(const change_t *ch) { return (ch->now ? ch->now : ch->was)->blob->len; }
+
 static void enqueue(watchers_t *w, watcher_t *one, change_t *ch) {
     if (one->given_up || ch->revision <= one->seen || !may_concern(one, ch)) return;
-    if (one->queue.len - one->queue_at >= WATCHER_QUEUE_MAX)
+    if (one->queue.len - one->queue_at >= WATCHER_QUEUE_MAX ||
+        one->queue_bytes >= WATCHER_QUEUE_MAX_BYTES) {
         one->given_up = true;
-    else
+    } else {
         vec_push(&one->queue, change_ref(ch));
+        one->queue_bytes += change_bytes(ch);
+    }
     watcher_make_dirty(w, one);
 }
 
@@ -275,6 +280,8 @@ static void fill_changes(chunk_t *chunk, size_t budget, int64_t up_to) {
         chunk->looked_at++;
         if (seen) chunk_add_record(chunk, type, seen, ch->revision);
         one->sent = ch->revision;
+        size_t bytes = change_bytes(ch);
+        one->queue_bytes -= bytes < one->queue_bytes ? bytes : one->queue_bytes;
         change_unref(&ch);
     }
     if (one->queue_at < one->queue.len) {
@@ -282,7 +289,7 @@ static void fill_changes(chunk_t *chunk, size_t budget, int64_t up_to) {
         if (one->queue.at[one->queue_at]->revision == one->sent) one->sent--;
         return;
     }
-    one->queue.len = one->queue_at = 0;
+    one->queue.len = one->queue_at = one->queue_bytes = 0;
     if (one->queue.cap > 256) vec_done(&one->queue);
 }
 
@@ -298,7 +305,7 @@ static blob_t *take_shared(watchers_t *w, watcher_t *one) {
         one->queue.at[one->queue.len - 1] != w->shared.last)
         return NULL;
     while (one->queue_at < one->queue.len) change_unref(&one->queue.at[one->queue_at++]);
-    one->queue.len = one->queue_at = 0;
+    one->queue.len = one->queue_at = one->queue_bytes = 0;
     one->sent = w->shared.last->revision;
     if (++w->shared.takers >= WATCH_CROWD && !one->rests) {
         one->rests = true;

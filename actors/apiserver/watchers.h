@@ -5,8 +5,8 @@
 // A selector is judged when the chunk is filled, so that a change costs each watcher only what it
 // is sent. An object that stops matching is sent as DELETED with its old state and the revision of
 // the change; one that starts matching as ADDED. Watchers with the same wish share the packed
-// chunk. A watcher that lets WATCHER_QUEUE_MAX changes pile up is given up: it resumes from the
-// revision it has seen.
+// chunk. A watcher that lets WATCHER_QUEUE_MAX changes or WATCHER_QUEUE_MAX_BYTES pile up is given
+// up: it resumes from the revision it has seen.
 //
 // Where a crowd shares a chunk, most of it rests afterwards, until the shell wakes it. Changes that
 // come meanwhile then travel together, and writers do not wait behind a message to each watcher.
@@ -18,6 +18,7 @@
 
 enum {
     WATCHER_QUEUE_MAX = 4096, // changes not yet sent to one watcher
+    WATCHER_QUEUE_MAX_BYTES = 64 << 20, // of their objects, which all watchers share
     WATCH_CHUNK_EVENTS_MAX = 500,
     WATCH_CHUNK_MAX_BYTES = 256 * 1024, // a chunk is closed by the event that reaches it
     WATCH_CROWD = 32,                   // so many may share a chunk without a rest
@@ -28,6 +29,7 @@ typedef struct {
     arena_t arena;   // holds the selection
     selection_t selection;
     bool bookmarks;
+    bool is_client;        // of the gateway, where its chunks wait until it reads
     bool dirty;            // stands in watchers_t.dirty
     bool rests;            // stands in watchers_t.resting
     bool given_up;         // too slow: the shell ends its stream
@@ -38,6 +40,7 @@ typedef struct {
     int64_t mark_at; // every change up to here comes before it
     VEC(change_t *) queue;
     size_t queue_at;
+    size_t queue_bytes; // of the changes that came after the start
     int64_t seen; // every change up to here is sent or in the queue
     int64_t sent; // told the watcher: everything up to here was sent
 } watcher_t;

@@ -53,6 +53,7 @@ void watch_open(actor_t *me, const message_t *msg, const Api__Watch *watch) {
     job->wants_revision = watch->from_revision == 0 || watch->fresh;
     job->need_revision = watch->from_revision;
     watcher_t *one = watchers_add(&s->watchers, job->stream, &arena, &selection, watch->bookmarks);
+    one->is_client = watch->as && has_prefix(msg->from, "gateway");
     one->seen = INT64_MAX; // nothing is queued before it has started
     actor_gauge(me, "apiserver_watchers", (int64_t)s->watchers.all.len);
     job_start(me, job);
@@ -127,6 +128,15 @@ static bool has_versions(actor_t *me, watcher_t *one) {
     return false;
 }
 
+// A stream's window counts messages, but the gateway keeps their bytes until its client reads. So a
+// chunk uses up one more credit, with an empty message, for each WATCH_CREDIT_BYTES that it has.
+static void use_credit(actor_t *me, const watcher_t *one, size_t chunk_bytes) {
+    enum { WATCH_CREDIT_BYTES = 32 * 1024 };
+    const Api__WatchEvents nothing = API__WATCH_EVENTS__INIT;
+    size_t left = chunk_bytes / WATCH_CREDIT_BYTES;
+    while (left && actor_stream_send(me, one->stream, &nothing.base)) left--;
+}
+
 // How much of the budget it took.
 static size_t send_some(actor_t *me, watcher_t *one, size_t budget) {
     server_t *s = actor_state(me);
@@ -141,6 +151,7 @@ static size_t send_some(actor_t *me, watcher_t *one, size_t budget) {
                 actor_stream_send_blob(me, one->stream, &api__watch_events__descriptor, chunk);
             assert(sent); // there was credit
             actor_count(me, "apiserver_watch_chunks_total", 1);
+            if (one->is_client) use_credit(me, one, chunk->len);
         }
         blob_unref(&chunk);
     }

@@ -167,6 +167,13 @@ void http_break(http_exchange_t *face) {
     http_end(face);
 }
 
+void http_abort(http_exchange_t *face) {
+    exchange_t *x = (exchange_t *)face;
+    byte_queue_done(&x->queue);
+    x->is_broken = true;
+    http_end(face);
+}
+
 size_t exchange_pending(const exchange_t *x) {
     return x->state == EXCHANGE_ANSWERED ? x->left : byte_queue_len(&x->queue);
 }

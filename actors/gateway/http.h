@@ -78,6 +78,7 @@ size_t http_queued(const http_exchange_t *x);
 void http_end(http_exchange_t *x); // after what is queued
 // The same for a stream that lacks its end: the client sees that, as the connection breaks off.
 void http_break(http_exchange_t *x);
+void http_abort(http_exchange_t *x); // breaks a stream off, and frees what is queued
 
 // All values of a parameter, or of a header, that may be repeated: how many there are; at most
 // `max` are written.

@@ -27,10 +27,48 @@ static void hold_if_full(actor_t *me, open_t *o) {
     actor_stream_hold(me, o->ask, true);
 }
 
+static int by_longest_wait(const void *a, const void *b) {
+    const open_t *x = *(open_t *const *)a, *y = *(open_t *const *)b;
+    if (x->queued_since_ms != y->queued_since_ms)
+        return x->queued_since_ms < y->queued_since_ms ? -1 : 1;
+    return x->id < y->id ? -1 : x->id > y->id;
+}
+
+// Counts what waits for clients, and aborts the streams that have waited longest until a quarter of
+// the limit is free. The next count is therefore many writes away.
+static void limit_queues(actor_t *me) {
+    gateway_t *g = actor_state(me);
+    VEC(open_t *) waiting = {0};
+    size_t at = 0;
+    uint64_t id;
+    void *value;
+    g->queued_bytes = 0;
+    while (imap_next(&g->open, &at, &id, &value)) {
+        open_t *o = value;
+        if (!o->is_started || !http_queued(o->http)) continue;
+        g->queued_bytes += http_queued(o->http);
+        vec_push(&waiting, o);
+    }
+    if (waiting.len > 1) qsort(waiting.at, waiting.len, sizeof(open_t *), by_longest_wait);
+    for (size_t i = 0; i < waiting.len && g->queued_bytes > STREAMS_QUEUED_MAX_BYTES / 4 * 3; i++) {
+        open_t *o = waiting.at[i];
+        g->queued_bytes -= http_queued(o->http);
+        if (o->ask) actor_cancel(me, o->ask);
+        o->ask = 0;
+        http_abort(o->http);
+        actor_count(me, "gateway_unread_streams_total", 1);
+    }
+    vec_done(&waiting);
+}
+
 static void write_stream(actor_t *me, open_t *o, bytes_t bytes) {
+    gateway_t *g = actor_state(me);
     gateway_start_stream(me, o);
+    if (!http_queued(o->http)) o->queued_since_ms = actor_now_ms(me);
     http_write(o->http, bytes);
     hold_if_full(me, o);
+    g->queued_bytes += bytes.len;
+    if (g->queued_bytes > STREAMS_QUEUED_MAX_BYTES) limit_queues(me);
 }
 
 void gateway_on_events(actor_t *me, const message_t *msg, const void *body) {

@@ -264,6 +264,26 @@ Test(watchers, one_that_takes_nothing_is_given_up_and_the_others_go_on)
     ASSERT_NO_LEAKS();
 }
 
+Test(watchers, one_that_lets_large_objects_pile_up_is_given_up)
+{
+    enum { MIB = 1 << 20 };
+    desk_t d;
+    desk_init(&d);
+    watcher_t *slow = watch(&d, "", 1), *behind = watch(&d, "", 1);
+    const char *large = arena_printf(&d.arena, "%0*d", MIB, 0);
+    change(&d, "a", large);
+    for (int i = 0; i < WATCHER_QUEUE_MAX_BYTES / MIB + 1; i++) {
+        change(&d, "a", large);
+        size_t looked_at;
+        blob_t *chunk = watcher_fill(&d.watchers, behind, 100, &looked_at); // one of two changes
+        blob_unref(&chunk);
+    }
+    cr_expect(slow->given_up);
+    cr_expect(!behind->given_up);
+    desk_done(&d);
+    ASSERT_NO_LEAKS();
+}
+
 Test(watchers, an_idle_one_is_marked_as_far_as_the_cache_has_come)
 {
     desk_t d;
