@@ -3,6 +3,7 @@
 // too.
 //
 // containerd itself: found running and adopted, or started; started again when it dies.
+#include "actors/kubelet/cni_cache.h"
 #include "actors/kubelet/containerd.h"
 #include "actors/kubelet/outputs.h"
 #include "actors/kubelet/probe.h"
@@ -671,6 +672,9 @@ static void start_containerd(actor_t *me) {
         adopt(me, pid);
         return;
     }
+    size_t damaged = cni_cache_repair(CNI_CACHE_DIR);
+    if (damaged)
+        log_warn(actor_address(me), "deleted %zu damaged files in " CNI_CACHE_DIR, damaged);
     if (containerd_start(self->args, &self->machine, &pid, &why)) {
         log_error(actor_address(me), "%s", why.text);
         self->start_delay_ms = self->start_delay_ms * 2 < START_DELAY_MAX_MS
