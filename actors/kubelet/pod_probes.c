@@ -18,6 +18,8 @@ enum {
     // The runtime reports a command that timed out. Without any report for this much longer the
     // runtime itself has failed.
     SLACK_MS = 5 * 1000,
+    // A command that has succeeded may leave a child for a while. Kubernetes waits as long.
+    CHILD_SLACK_MS = 120 * 1000,
     OUTPUT_MAX = 512
 };
 static const char *const probe_names[] = {
@@ -152,7 +154,8 @@ void pod_probe_due(actor_t *me, uint64_t tag) {
                                     .n_cmd = probe->handler->exec->n_command,
                                     .cmd = probe->handler->exec->command,
                                     .timeout = timeout_ms / 1000};
-    pod_ask_runtime(me, op, &request.base, timeout_ms + SLACK_MS);
+    pod_ask_runtime(me, op, &request.base,
+                    timeout_ms + (state->has_hung ? CHILD_SLACK_MS : SLACK_MS));
 }
 
 // ---- results ----------------------------------------------------------------------------------

@@ -47,6 +47,7 @@ typedef enum {
     LATER_STOP,
     LATER_STOP_SANDBOX,
     LATER_PULL,
+    LATER_EXEC,
     LATER_CRASH,
     LATER_END,
     LATER_EXITED
@@ -224,6 +225,7 @@ static void happen(actor_t *me, later_t *l) {
         caller_reply(me, &l->caller, &reply.base);
         break;
     }
+    case LATER_EXEC: reply_empty(me, &l->caller, &cri__exec_sync_response__descriptor); break;
     case LATER_CRASH:
         if (c) end_container(me, c, 1);
         break;
@@ -608,7 +610,14 @@ static void on_image_status(actor_t *me, const message_t *msg, const void *body)
     actor_reply(me, msg, &reply->base);
 }
 
+// Every command succeeds. "leave-child SECONDS" is answered that late, whatever its timeout is.
 static void on_exec(actor_t *me, const message_t *msg, const void *body) {
+    const Cri__ExecSyncRequest *request = body;
+    if (request->n_cmd == 2 && streq(request->cmd[0], "leave-child")) {
+        int64_t seconds = (uint16_t)strtol(request->cmd[1], NULL, 10);
+        do_later(me, msg, LATER_EXEC, request->container_id, seconds * 1000);
+        return;
+    }
     actor_reply(me, msg, msg_new(actor_arena(me), &cri__exec_sync_response__descriptor));
 }
 static void on_host_prepare(actor_t *me, const message_t *msg, const void *body) {

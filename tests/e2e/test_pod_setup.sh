@@ -31,7 +31,7 @@ for name in other missing; do echo "---
 for name in kept bound; do echo "---
 {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: $name},
   spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}"; done | ctl create -f - > /dev/null
-pod hangs '' "livenessProbe: {exec: {command: [sh, -c, 'sleep 600 | cat']}, failureThreshold: 1}," 'sleep 3600'
+pod hangs '' "livenessProbe: {exec: {command: [sh, -c, 'sleep 7 & false']}, failureThreshold: 1}," 'sleep 3600'
 pod nested 'securityContext: {runAsUser: 1000}, volumes: [{name: conf, configMap: {name: conf}}, {name: tls, secret: {secretName: tls}}],' \
     'volumeMounts: [{name: conf, mountPath: /app/}, {name: tls, mountPath: /app/sub/tls}, {name: tls, mountPath: /app/key, subPath: key}],' 'sleep 3600'
 pod other 'runtimeClassName: other,' '' 'sleep 3600'
@@ -87,7 +87,7 @@ check "so do those of a deleted volume that is still bound" test -s "$volumes/$b
 ctl delete pvc bound > /dev/null
 check "until its claim is gone" until_true 60 test ! -e "$volumes/$bound"
 
-check "a probe whose child hangs restarts its container" until_true 60 has hangs 'containerStatuses[0].restartCount' '^[1-9]'
+check "a failed probe whose child outlives the timeout restarts its container" until_true 60 has hangs 'containerStatuses[0].restartCount' '^[1-9]'
 
 troupe m1 down --run-dir "$WORK/m1/run" > /dev/null
 check_text "reset names the volumes that it keeps" "volumes stay: 1 in $volumes" "$(cluster m1 reset --yes)"

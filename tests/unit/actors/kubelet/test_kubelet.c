@@ -571,29 +571,32 @@ static void create_with(bench_t *b, const char *extra) {
     arena_done(&arena);
 }
 
-// For a minute, messages of this type take longer than any probe waits.
-static void hold_back(bench_t *b, const char *type) {
-    Actor__FaultRule rule = ACTOR__FAULT_RULE__INIT;
-    rule.name = rule.type = type;
-    rule.from = rule.to = "*";
-    rule.kind = ACTOR__FAULT_RULE__KIND__DELAY;
-    rule.delay_ms = 10 * 1000;
-    rule.for_ms = 60 * 1000;
-    sim_set_fault(b->rig->sim, &rule);
-}
+#define CHILD_FOR(seconds) \
+    "livenessProbe: {failureThreshold: 1, exec: {command: [leave-child, '" seconds "']}}"
 
 Test(kubelet, an_exec_probe_without_an_answer_fails_unless_the_runtime_hangs)
 {
-    for (int runtime_hangs = 0; runtime_hangs < 2; runtime_hangs++) {
+    static const struct {
+        const char *probe;
+        bool runtime_hangs;
+        const char *restarts;
+    } rows[] = {
+        {CHILD_FOR("600"), false, "1"},
+        {CHILD_FOR("600"), true, ""},
+        {CHILD_FOR("12"), false, ""},
+    };
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         bench_t b;
         bench_open(&b, NULL);
-        create_with(&b, "livenessProbe: {periodSeconds: 1, exec: {command: [x]}}");
+        create_with(&b, rows[i].probe);
         wait_for(&b, "Pod", "a", "status.containerStatuses[0].ready", "true");
-        hold_back(&b, "runtime.v1.ExecSyncResponse");
-        if (runtime_hangs) hold_back(&b, "runtime.v1.ContainerStatusResponse");
-        rig_run(b.rig, 90 * 1000);
+        if (rows[i].runtime_hangs)
+            lose(&b, "runtime.v1.ContainerStatusRequest", 180 * 1000);
+        else
+            rig_run(b.rig, 180 * 1000);
+        rig_run(b.rig, 10 * 1000);
         cr_expect_str_eq(field(&b, "Pod", "a", "status.containerStatuses[0].restartCount"),
-                         runtime_hangs ? "" : "1");
+                         rows[i].restarts, "row %zu", i);
         bench_close(&b);
     }
 }
