@@ -2,7 +2,7 @@
 # Runs labs with containerd 2 in place of the machine's own. It is unpacked from Debian 14's package into
 # build/containerd-2, once; nothing is installed.
 #
-#   tests/e2e/test_containerd_2.sh [SCRIPT…]       default: service pods pod_life
+#   tests/e2e/test_containerd_2.sh [SCRIPT…]       default: service pods pod_life pod_setup
 here=$(cd "$(dirname "$0")/../.." && pwd)
 . "$here/scripts/lib/debian.sh"
 dir=$here/build/containerd-2
@@ -12,7 +12,7 @@ if [ ! -x "$dir/usr/bin/containerd" ]; then
         { echo "ok - containerd 2 # SKIP its package cannot be downloaded"; exit 0; }
 fi
 export PATH=$dir/usr/bin:$PATH
-[ $# -gt 0 ] || set -- service pods pod_life
+[ $# -gt 0 ] || set -- service pods pod_life pod_setup
 logs=${LOG_DIR:-$here/build/log/labs/test_containerd_2}
 
 (
