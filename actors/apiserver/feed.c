@@ -133,16 +133,14 @@ static void leave(actor_t *me) {
 // it has the key. Of the past it can do without: then no watch resumes.
 static bool lacks_key(actor_t *me, const Store__KeyValue *kv) {
     server_t *s = actor_state(me);
-    const char *name = sealing_missing(me, kv);
-    if (!name) return false;
+    const char *problem = sealing_problem(me, kv);
+    if (!problem) return false;
     if (!s->feed.is_ready && s->feed.load_revision < s->feed.target) {
         leave(me);
         load_from(me, s->feed.target);
         return true;
     }
-    log_error("apiserver",
-              "%.*s is encrypted with key \"%s\": add it to the file that encryptionKeys names",
-              (int)kv->key.len, (const char *)kv->key.data, name);
+    log_error("apiserver", "%s", problem);
     leave(me);
     sealing_read_again(&s->sealing, s->args.encryption_keys);
     s->feed.phase = FEED_STARTS;
@@ -202,8 +200,10 @@ static void take_event(actor_t *me, const Store__Event *event) {
         if (!event->deleted) leaders_on_key(me, key, value);
         return;
     }
-    change_t *ch = event->deleted ? cache_remove(&s->cache, k, path, kv->mod_revision)
-                                  : cache_put(&s->cache, k, path, value, kv->mod_revision);
+    // A Secret whose key is lost counts as deleted: its earlier version must not stay in the cache.
+    bool is_gone = event->deleted || (k == &secret_kind && !value.at);
+    change_t *ch = is_gone ? cache_remove(&s->cache, k, path, kv->mod_revision)
+                           : cache_put(&s->cache, k, path, value, kv->mod_revision);
     update_rights(me, k, path, event->deleted ? (bytes_t){0} : value);
     // The `kubernetes` service and the first namespaces come back when somebody deletes them.
     if (event->deleted) s->first_objects_done = false;

@@ -451,6 +451,13 @@ static void on_txn(actor_t *me, job_t *job, const Store__TxnReply *answer) {
         if (read_request(me, job, &r)) finish_write(me, job, &r, answer->revision);
         return;
     }
+    // A Secret that does not open must not count as missing: a create would overwrite it.
+    const char *problem =
+        answer->n_replies ? sealing_problem(me, first_kv(answer->replies[0])) : NULL;
+    if (problem) {
+        job_fail(me, job, ERR_INTERNAL, problem);
+        return;
+    }
     learn(me, job, answer);
     if (!job->only_reads && ++job->attempt >= REQUEST_ATTEMPTS_MAX) {
         job_fail(me, job, ERR_CONFLICT,

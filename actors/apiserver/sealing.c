@@ -53,11 +53,14 @@ bytes_t sealing_open(actor_t *me, const Store__KeyValue *kv) {
                               : bytes_in(kv->value);
 }
 
-const char *sealing_missing(actor_t *me, const Store__KeyValue *kv) {
+const char *sealing_problem(actor_t *me, const Store__KeyValue *kv) {
     const server_t *s = actor_state(me);
-    return kv && is_secret(kv->key)
-               ? sealed_missing(actor_arena(me), s->sealing.keys, bytes_in(kv->value))
-               : NULL;
+    if (!kv || !is_secret(kv->key)) return NULL;
+    const char *problem =
+        sealed_problem(actor_arena(me), s->sealing.keys, bytes_in(kv->key), bytes_in(kv->value));
+    if (!problem) return NULL;
+    return arena_printf(actor_arena(me), "%.*s %s", (int)kv->key.len, (const char *)kv->key.data,
+                        problem);
 }
 
 // ---- the change to another key ------------------------------------------------------------------

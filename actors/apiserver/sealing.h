@@ -25,8 +25,8 @@ void sealing_stop(sealing_t *x);
 
 void sealing_close(actor_t *me, Store__TxnRequest *txn);
 bytes_t sealing_open(actor_t *me, const Store__KeyValue *kv); // at NULL: damaged
-// The name of a key that this server needs and does not have; NULL: it has all.
-const char *sealing_missing(actor_t *me, const Store__KeyValue *kv);
+// Returns a message if this server lacks the right key for the value, else NULL.
+const char *sealing_problem(actor_t *me, const Store__KeyValue *kv);
 // While the store is read: is this Secret to be written again? Its last value counts.
 void sealing_note(actor_t *me, const Store__KeyValue *kv);
 void sealing_renew(actor_t *me); // settle

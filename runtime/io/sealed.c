@@ -15,6 +15,7 @@ typedef struct {
     char name[NAME_MAX_BYTES + 1];
     uint8_t key[KEY_BYTES];
     bool is_identity; // does not encrypt
+    bool is_lost;     // has no key: values of this name need not open
 } sealed_key_t;
 struct sealed_keys {
     VEC(sealed_key_t) all;
@@ -29,6 +30,8 @@ static bool parse_line(char *line, sealed_key_t *ret) {
     if (strlen(name) > NAME_MAX_BYTES || strchr(name, ':')) return false;
     memcpy(ret->name, name, strlen(name) + 1);
     if (ret->is_identity) return !text;
+    ret->is_lost = text && streq(text, "lost");
+    if (ret->is_lost) return true;
     if (!text || strlen(text) > sizeof key) return false;
     if (special_base64_parse(text, strlen(text), key, &len) || len != KEY_BYTES) return false;
     memcpy(ret->key, key, KEY_BYTES);
@@ -45,10 +48,14 @@ static err_t read_lines(char *text, const char *path, sealed_keys_t *keys, text_
                            "%s:%zu: expected NAME and 32 bytes in base64, as from "
                            "`head -c 32 /dev/urandom | base64`",
                            path, lines.number);
-        for (size_t i = 0; i < keys->all.len; i++)
+        if (key.is_lost && !keys->all.len)
+            return why_set(why, ERR_INVALID, "%s:%zu: the first line must be a key or `identity`",
+                           path, lines.number);
+        for (size_t i = 0; !key.is_lost && i < keys->all.len; i++)
             if (streq(keys->all.at[i].name, key.name))
                 typed_warn(warnings, path, lines.number,
-                           "an earlier key has the same name, so this one is not used");
+                           "an earlier key has the same name, so each start encrypts its Secrets "
+                           "again");
         vec_push(&keys->all, key);
     }
     return keys->all.len ? ERR_OK : why_set(why, ERR_INVALID, "%s has no key", path);
@@ -106,15 +113,20 @@ static bool read_head(bytes_t value, bytes_t *ret_name, bytes_t *ret_rest) {
     return true;
 }
 
-static const sealed_key_t *key_of(const sealed_keys_t *keys, bytes_t name) {
+static bool has_name(const sealed_key_t *key, bytes_t name) {
     // Earlier releases took a byte-order mark for a part of the first key's name, and stored it.
     static const uint8_t mark[] = {0xEF, 0xBB, 0xBF};
     if (name.len > sizeof mark && memcmp(name.at, mark, sizeof mark) == 0)
         name = (bytes_t){name.at + sizeof mark, name.len - sizeof mark};
+    return !key->is_identity && bytes_eq(bytes_of_str(key->name), name);
+}
+
+// Counts the lines of this name: those with a key, or those that declare one lost.
+static size_t count_named(const sealed_keys_t *keys, bytes_t name, bool is_lost) {
+    size_t count = 0;
     for (size_t i = 0; keys && i < keys->all.len; i++)
-        if (!keys->all.at[i].is_identity && bytes_eq(bytes_of_str(keys->all.at[i].name), name))
-            return &keys->all.at[i];
-    return NULL;
+        count += keys->all.at[i].is_lost == is_lost && has_name(&keys->all.at[i], name);
+    return count;
 }
 
 static gnutls_aead_cipher_hd_t cipher_of(const sealed_key_t *key, const uint8_t *salt) {
@@ -146,11 +158,8 @@ bytes_t sealed_close(arena_t *arena, const sealed_keys_t *keys, bytes_t place, b
     return (bytes_t){out, head + SALT_BYTES + room};
 }
 
-bytes_t sealed_open(arena_t *arena, const sealed_keys_t *keys, bytes_t place, bytes_t value) {
-    bytes_t name, rest;
-    if (!read_head(value, &name, &rest)) return value;
-    const sealed_key_t *key = key_of(keys, name);
-    if (!key || rest.len < SALT_BYTES + TAG_BYTES) return (bytes_t){0};
+static bytes_t decrypt(arena_t *arena, const sealed_key_t *key, bytes_t place, bytes_t rest) {
+    if (rest.len < SALT_BYTES + TAG_BYTES) return (bytes_t){0};
     size_t len = rest.len - SALT_BYTES - TAG_BYTES;
     uint8_t *out = arena_alloc(arena, len + 1);
     gnutls_aead_cipher_hd_t cipher = cipher_of(key, rest.at);
@@ -161,10 +170,31 @@ bytes_t sealed_open(arena_t *arena, const sealed_keys_t *keys, bytes_t place, by
     return code < 0 ? (bytes_t){0} : (bytes_t){out, len};
 }
 
-const char *sealed_missing(arena_t *arena, const sealed_keys_t *keys, bytes_t value) {
+bytes_t sealed_open(arena_t *arena, const sealed_keys_t *keys, bytes_t place, bytes_t value) {
+    bytes_t name, rest, opened = {0};
+    if (!read_head(value, &name, &rest)) return value;
+    for (size_t i = 0; keys && i < keys->all.len && !opened.at; i++)
+        if (!keys->all.at[i].is_lost && has_name(&keys->all.at[i], name))
+            opened = decrypt(arena, &keys->all.at[i], place, rest);
+    return opened;
+}
+
+const char *sealed_problem(arena_t *arena, const sealed_keys_t *keys, bytes_t place,
+                           bytes_t value) {
     bytes_t name, rest;
-    bool is_missing = read_head(value, &name, &rest) && !key_of(keys, name);
-    return is_missing ? arena_strndup(arena, (const char *)name.at, name.len) : NULL;
+    if (!read_head(value, &name, &rest) || count_named(keys, name, true) ||
+        sealed_open(arena, keys, place, value).at)
+        return NULL;
+    const char *text = arena_strndup(arena, (const char *)name.at, name.len);
+    if (!count_named(keys, name, false))
+        return arena_printf(
+            arena, "is encrypted with key \"%s\": add it to the file that encryptionKeys names",
+            text);
+    return arena_printf(arena,
+                        "is encrypted with another key \"%s\" than this master has: add the "
+                        "original line to the file that encryptionKeys names. If that key is lost "
+                        "for good, add the line \"%s lost\"",
+                        text, text);
 }
 
 bool sealed_is_current(const sealed_keys_t *keys, bytes_t value) {
@@ -172,5 +202,6 @@ bool sealed_is_current(const sealed_keys_t *keys, bytes_t value) {
     const sealed_key_t *first = keys ? &keys->all.at[0] : NULL;
     bool is_sealed = read_head(value, &name, &rest);
     if (!first || first->is_identity) return !is_sealed;
-    return is_sealed && key_of(keys, name) == first;
+    // If two keys have the name, the value may belong to either.
+    return is_sealed && has_name(first, name) && count_named(keys, name, false) == 1;
 }

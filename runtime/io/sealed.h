@@ -6,7 +6,7 @@
 // number of values. The place of a value is authenticated with it: moved to another place it cannot
 // be opened. The file of keys has one a line, `NAME BASE64-OF-32-BYTES`. The first one seals, all
 // open; so a new key is added first and an old one removed last. The name `identity` without a key
-// means: not encrypted.
+// means: not encrypted. The line `NAME lost` gives up the values of that name that no key opens.
 #pragma once
 #include "runtime/base/arena.h"
 #include "runtime/base/bytes.h"
@@ -26,6 +26,7 @@ const char *sealed_keys_first(const sealed_keys_t *keys); // its name
 bytes_t sealed_close(arena_t *arena, const sealed_keys_t *keys, bytes_t place, bytes_t value);
 bytes_t sealed_open(arena_t *arena, const sealed_keys_t *keys, bytes_t place,
                     bytes_t value); // at NULL: another key, another place, or damaged
-// The name of the key that is missing to open it; NULL: none is.
-const char *sealed_missing(arena_t *arena, const sealed_keys_t *keys, bytes_t value);
+// Returns why the value does not open, as "is encrypted with …" and the next step. NULL: it opens,
+// or its key is declared lost.
+const char *sealed_problem(arena_t *arena, const sealed_keys_t *keys, bytes_t place, bytes_t value);
 bool sealed_is_current(const sealed_keys_t *keys, bytes_t value); // by the first key
