@@ -1,6 +1,8 @@
 #include "store/offline.h"
 #include "runtime/api/msg.h"
 #include "runtime/base/clock.h"
+#include "store/lineage.h"
+#include "store/log/record.h"
 #include "store/machine.h"
 #include "store/rocks.h"
 #include "troupe/raft.pb-c.h"
@@ -43,7 +45,7 @@ static err_t check_pair(const folder_t *f, why_t *why) {
     const meta_t *meta = mvcc_meta(f->mvcc);
     const trail_t *trail = journal_trail(f->journal);
     uint64_t log_id = journal_cluster_id(f->journal);
-    if (meta->cluster_id && meta->cluster_id != log_id)
+    if (meta->applied_index && meta->cluster_id && meta->cluster_id != log_id)
         return why_set(why, ERR_CONFLICT, "%s is of cluster %016llx, %s of %016llx", f->db_dir,
                        (unsigned long long)meta->cluster_id, f->log_dir,
                        (unsigned long long)log_id);
@@ -280,10 +282,13 @@ static char *kept_name(const char *dir) {
     return str_printf("%s.before-%lld", dir, (long long)clock_wall_ms());
 }
 
-static err_t sync_parent(const char *dir, why_t *why) {
+static char *parent_of(const char *dir) {
     const char *slash = strrchr(dir, '/');
-    CLEANUP(free_charp)
-    char *parent = slash ? str_dup_n(dir, slash == dir ? 1 : (size_t)(slash - dir)) : str_dup(".");
+    return slash ? str_dup_n(dir, slash == dir ? 1 : (size_t)(slash - dir)) : str_dup(".");
+}
+
+static err_t sync_parent(const char *dir, why_t *why) {
+    CLEANUP(free_charp) char *parent = parent_of(dir);
     return files_sync_dir(files_real(), parent, why);
 }
 
@@ -302,6 +307,57 @@ static err_t put_in_place(made_t *m, bool there_was_one, offline_made_t *ret_mad
     ret_made->revision = mvcc_meta(m->mvcc)->revision;
     ret_made->kept = x_steal(&kept);
     return ERR_OK;
+}
+
+// ---- the clusters that a new one replaces -------------------------------------------------------
+// Adds the cluster `id` of the folder, and the clusters that this one had replaced. Returns what
+// the configuration said while the folder was in use.
+static uint64_t add_replaced(lineage_t *lineage, const char *dir, uint64_t id) {
+    lineage_t before;
+    lineage_add(lineage, id);
+    if (lineage_read(files_real(), dir, &before, NULL) != ERR_OK) return 0;
+    for (size_t i = 0; i < before.replaces_len; i++) lineage_add(lineage, before.replaces[i]);
+    return before.cluster ? before.configured : id;
+}
+
+// Reads only the header of the first segment, since the rest of the log may be damaged.
+static bool read_header(arena_t *arena, const char *dir, segment_header_t *ret_header) {
+    const char *log_dir = arena_printf(arena, "%s/log", dir), **names = NULL;
+    CLEANUP(file_close) file_t *file = NULL;
+    uint8_t bytes[RECORD_SEGMENT_HEADER_BYTES] = {0};
+    size_t len = 0;
+    return !files_list(files_real(), log_dir, arena, &names, &len, NULL) && len &&
+           !files_open(files_real(), arena_printf(arena, "%s/%s", log_dir, names[0]),
+                       FILE_OPEN_READ, &file, NULL) &&
+           !file_read_at(file, 0, bytes, sizeof bytes, &len, NULL) &&
+           !record_get_segment(bytes, ret_header, NULL);
+}
+
+static err_t make_recovered_lineage(const made_t *m, const folder_t *f, why_t *why) {
+    lineage_t lineage = {.cluster = m->anew->cluster_id};
+    lineage.configured = add_replaced(&lineage, m->anew->dir, journal_cluster_id(f->journal));
+    return lineage_write(files_real(), m->dir, &lineage, why);
+}
+
+// A restore replaces the clusters of this member's folders DIR.*, not the cluster of the snapshot:
+// a backup that is tried out on another machine must not stop the cluster that it came from.
+static err_t make_restored_lineage(const made_t *m, why_t *why) {
+    lineage_t lineage = {.cluster = m->anew->cluster_id};
+    arena_t arena = {0};
+    CLEANUP(free_charp) char *parent = parent_of(m->anew->dir);
+    const char *slash = strrchr(m->anew->dir, '/'), **names = NULL;
+    const char *prefix = arena_printf(&arena, "%s.", slash ? slash + 1 : m->anew->dir);
+    size_t len = 0;
+    err_t err = files_list(files_real(), parent, &arena, &names, &len, why);
+    for (size_t i = len; err == ERR_OK && i-- > 0;) { // names with a later time come first
+        const char *dir = arena_printf(&arena, "%s/%s", parent, names[i]);
+        segment_header_t header;
+        if (has_prefix(names[i], prefix) && read_header(&arena, dir, &header) &&
+            header.member_id == m->anew->member_id && header.cluster_id != lineage.cluster)
+            add_replaced(&lineage, dir, header.cluster_id);
+    }
+    arena_done(&arena);
+    return err == ERR_OK ? lineage_write(files_real(), m->dir, &lineage, why) : err;
 }
 
 // ---- recovery -----------------------------------------------------------------------------------
@@ -358,6 +414,7 @@ err_t offline_recover(const offline_anew_t *anew, offline_made_t *ret_made, why_
         err = finish_db(&m, mvcc_meta(m.mvcc)->revision, trail->last, trail_last_term(trail), false,
                         why);
     if (err == ERR_OK) err = make_log(&m, trail->last, trail_last_term(trail), hard, why);
+    if (err == ERR_OK) err = make_recovered_lineage(&m, &f, why);
     if (err == ERR_OK) err = put_in_place(&m, true, ret_made, why);
     made_close(&m);
     folder_close(&f);
@@ -422,6 +479,7 @@ err_t offline_restore(const offline_anew_t *anew, const char *snapshot_path,
     if (err == ERR_OK) err = import_all(&m, reader, why);
     if (err == ERR_OK) err = finish_db(&m, snapshot_header(reader)->revision, 1, 1, true, why);
     if (err == ERR_OK) err = make_log(&m, 1, 1, (raft_hard_t){.term = 1}, why);
+    if (err == ERR_OK) err = make_restored_lineage(&m, why);
     if (err == ERR_OK) err = put_in_place(&m, false, ret_made, why);
     snapshot_reader_destroy(&reader);
     made_close(&m);

@@ -4,6 +4,7 @@
 //     DIR/log   the log (store/log/journal.h); its lock says that nobody else is here
 //     DIR/db    the state machine on RocksDB
 //     DIR/reserve
+//     DIR/lineage   after a recovery or a restore (store/lineage.h)
 //
 // A folder that another process uses, of a newer format, of another cluster or member, or that may
 // not be read is refused, and nothing is changed. Recovery and restore build a new folder beside

@@ -45,7 +45,8 @@ static void load_more(actor_t *me) {
 static err_t check_state(const store_t *s, const Raftpb__DiskState *state, why_t *why) {
     const meta_t *meta = mvcc_meta(s->mvcc);
     bool applies = !store_is_witness(s);
-    if (meta->cluster_id && meta->cluster_id != state->cluster_id)
+    // An empty database keeps the former id when a rebuilt member changes its cluster.
+    if (meta->applied_index && meta->cluster_id && meta->cluster_id != state->cluster_id)
         return why_set(why, ERR_CONFLICT, "the database is of cluster %016llx, the log of %016llx",
                        (unsigned long long)meta->cluster_id, (unsigned long long)state->cluster_id);
     if (applies && meta->applied_index > state->last)

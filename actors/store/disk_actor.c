@@ -6,6 +6,7 @@
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
 #include "runtime/base/vec.h"
+#include "store/lineage.h"
 #include "store/log/journal.h"
 #include "troupe/raft.pb-c.h"
 #include <sys/stat.h>
@@ -41,6 +42,7 @@ typedef struct {
     bool full;           // and the store was told so
     VEC(blob_t *) queue; // writes that found no room in the log, in order; owned
     bool has_mark;       // DISK_REJOIN_MARK is in the folder
+    lineage_t lineage;
 } disk_t;
 
 uint64_t store_member_id(const char *member) {
@@ -272,6 +274,44 @@ static err_t look_for_mark(disk_t *self, why_t *why) {
     return err == ERR_NOT_FOUND ? ERR_OK : err;
 }
 
+// ---- the cluster --------------------------------------------------------------------------------
+static uint64_t configured_id(const disk_t *self) {
+    return is_empty(self->args->cluster) ? self->args->cluster_id
+                                         : store_cluster_id(self->args->cluster);
+}
+
+// A member that is being rebuilt gives no name: its cluster's id may still be wrong.
+static void publish_member(actor_t *me) {
+    const disk_t *self = actor_state(me);
+    const link_member_t own = link_member_from(self->has_mark ? "" : self->args->member,
+                                               journal_cluster_id(self->journal),
+                                               self->lineage.replaces, self->lineage.replaces_len);
+    link_cluster_set_member(actor_cluster(me), &own);
+}
+
+// A restore does not read the configuration: the first start records which cluster it names.
+static err_t record_configured(disk_t *self, why_t *why) {
+    if (!self->lineage.cluster || self->lineage.configured || !configured_id(self)) return ERR_OK;
+    self->lineage.configured = configured_id(self);
+    err_t err = lineage_write(self->files, self->args->data_dir, &self->lineage, why);
+    return err == ERR_DISK_FULL ? ERR_OK : err;
+}
+
+// Removes the log, which has no entries. The next start makes one with the lineage's id.
+static err_t change_cluster(actor_t *me, lineage_t *next, why_t *why) {
+    const disk_t *self = actor_state(me);
+    arena_t *arena = actor_arena(me);
+    const char *dir = arena_printf(arena, "%s/log", self->args->data_dir), **names = NULL;
+    size_t len = 0;
+    err_t err = files_list(self->files, dir, arena, &names, &len, why);
+    for (size_t i = 0; err == ERR_OK && i < len; i++)
+        if (has_suffix(names[i], ".seg"))
+            err = files_remove(self->files, arena_printf(arena, "%s/%s", dir, names[i]), why);
+    if (err == ERR_OK) err = files_sync_dir(self->files, dir, why);
+    next->configured = configured_id(self);
+    return err == ERR_OK ? lineage_write(self->files, self->args->data_dir, next, why) : err;
+}
+
 // ---- handlers -----------------------------------------------------------------------------------
 static void reply_state(actor_t *me, const message_t *msg) {
     disk_t *self = actor_state(me);
@@ -425,6 +465,29 @@ static void on_joined(actor_t *me, const message_t *msg, const void *body) {
     if (err != ERR_OK) // it joins once more at the next start
         log_error(actor_address(me), "%s stays: %s", mark, why.text);
     self->has_mark = err != ERR_OK;
+    publish_member(me);
+}
+
+static void on_leave(actor_t *me, const message_t *msg, const void *body) {
+    disk_t *self = actor_state(me);
+    const Raftpb__DiskLeave *request = body;
+    if (request->session != self->session || self->failed) return;
+    lineage_t next = {.cluster = request->cluster_id};
+    for (size_t i = 0; i < request->n_replaces; i++) lineage_add(&next, request->replaces[i]);
+    const char *dir = self->args->data_dir;
+    why_t why;
+    if (self->has_mark && journal_trail(self->journal)->last == 0) {
+        err_t err = change_cluster(me, &next, &why);
+        if (err == ERR_OK)
+            err = why_set(&why, ERR_UNAVAILABLE, "joins the cluster of %s", request->member);
+        fail(me, err, &why);
+    } else if (lineage_replaces(&next, journal_cluster_id(self->journal))) {
+        err_t err = lineage_mark_replaced(self->files, dir, next.cluster, request->member, &why);
+        if (err == ERR_OK) err = lineage_check_replaced(self->files, dir, &why);
+        fail(me, err, &why);
+        // Otherwise the API server would serve its cache, and the links would keep the workers.
+        actor_exit_process(me, why.text);
+    }
 }
 
 static void on_cut(actor_t *me, const message_t *msg, const void *body) {
@@ -526,17 +589,20 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     CLEANUP(free_charp) char *dir = str_printf("%s/log", self->args->data_dir);
     journal_options_t options = {
         .dir = dir,
-        .cluster_id = is_empty(self->args->cluster) ? self->args->cluster_id
-                                                    : store_cluster_id(self->args->cluster),
         .member_id = store_member_id(self->args->member),
         .segment_bytes = segment_bytes(self),
     };
     uint64_t lot = rng_next(actor_rng(me));
     err_t err = check_private(self, why);
+    if (err == ERR_OK) err = lineage_check_replaced(self->files, self->args->data_dir, why);
+    if (err == ERR_OK) err = lineage_read(self->files, self->args->data_dir, &self->lineage, why);
+    options.cluster_id = lineage_log_id(&self->lineage, configured_id(self));
     if (err == ERR_OK)
         err = journal_open(self->files, &options, lot ? lot : 1, &self->journal, why);
     if (err == ERR_OK) err = look_for_mark(self, why);
+    if (err == ERR_OK) err = record_configured(self, why);
     if (err != ERR_OK) return err;
+    publish_member(me);
     link_cluster_own(actor_cluster(me), journal_cluster_id(self->journal));
     (void)files_take_delay_us(self->files);
     look_first(me);
@@ -564,6 +630,7 @@ static const handler_t handlers[] = {
     {&raftpb__disk_full__descriptor, on_full, "store"},
     {&raftpb__disk_lost__descriptor, on_lost, "store"},
     {&raftpb__disk_joined__descriptor, on_joined, "store"},
+    {&raftpb__disk_leave__descriptor, on_leave, "store"},
     {&raftpb__disk_check__descriptor, on_check, "store"},
     {0},
 };

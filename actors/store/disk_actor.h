@@ -13,7 +13,7 @@
 // DISK_LOOK_MS until the reserve can be made anew: then all goes on.
 //
 // Accepts from its store: DiskRecover, DiskRestart, DiskRead (asks), DiskWrite, DiskCut,
-// DiskFull, DiskLost, DiskJoined (tells).
+// DiskFull, DiskLost, DiskJoined, DiskLeave (tells).
 // Tells its store: DiskSynced, DiskSpace, DiskFailed.
 #pragma once
 #include "runtime/actor/kit.h"
@@ -27,7 +27,7 @@ typedef struct {
     uint64_t segment_bytes; // 0: JOURNAL_SEGMENT_BYTES_DEFAULT
     // Which cluster's log this is; one of another is refused. Members that begin a cluster together
     // have the same word in `cluster`; a new member is given the id in hex. Neither: a new log's id
-    // is drawn by lot.
+    // is drawn by lot. After a recovery the folder's lineage has the id (store/lineage.h).
     uint64_t cluster_id;
     const char *cluster;
     uint64_t reserve_bytes; // 0: DISK_RESERVE_BYTES, of a simulated disk two segments

@@ -249,6 +249,8 @@ static void on_stream_credit(actor_t *me, const message_t *msg, const void *body
 static void settle(actor_t *me) {
     store_t *s = actor_state(me);
     if (s->phase != STORE_RUNNING || s->stopping) return;
+    store_follow_successor(me);
+    if (s->stopping) return;
     store_tick(me);
     store_expire_leases(me);
     store_compact_history(me);

@@ -266,6 +266,9 @@ void store_go_on_rejoining(actor_t *me);             // TIMER_REJOIN
 void store_on_rejoin_answer(actor_t *me, err_t err);
 bool store_has_lost(actor_t *me, const raft_message_t *m); // … what this message says it had
 
+// ---- successor.c --------------------------------------------------------------------------------
+void store_follow_successor(actor_t *me); // may end the actor
+
 // ---- apply.c ------------------------------------------------------------------------------------
 void store_apply(actor_t *me);
 void store_serve_reads(actor_t *me);

@@ -10,6 +10,7 @@
 #include "cli/troupe/placement.h"
 #include "cli/troupe/role.h"
 #include "cli/troupe/service.h"
+#include "cli/troupe/store_ops.h"
 #include "cli/troupe/unit.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
@@ -169,7 +170,7 @@ static bool await_serves(status_reader_t *r, const cluster_options_t *o, int64_t
     *ret_missing = NULL;
     if (o->wait_s) return next_word(r, deadline_ms, ret_open);
     if (next_word(r, links_ms, ret_open)) return true;
-    if (!*ret_open) return false;
+    if (!*ret_open || store_is_replaced(&o->vars, NULL)) return false;
     *ret_missing = cluster_missing_masters(arena, o);
     return !*ret_missing && next_word(r, links_ms + SERVE_WAIT_S * 1000, ret_open);
 }
@@ -181,6 +182,7 @@ static err_t await_service(status_reader_t *r, const cluster_options_t *o, int64
     bool open;
     const char *missing;
     if (await_serves(r, o, deadline_ms, arena, &open, &missing)) return ERR_OK;
+    if (store_is_replaced(&o->vars, why)) return ERR_CONFLICT;
     if (!open)
         return why_set(why, ERR_UNAVAILABLE, "it ended; its log is %s", cluster_log(arena, o));
     if (!missing) missing = cluster_missing(arena, o);

@@ -124,8 +124,8 @@ static const char *recovery_text(arena_t *arena, const store_ops_t *o, const cha
         "  new     the %llu entries behind the applied one (%llu) count as committed, though\n"
         "          some may never have been acknowledged\n"
         "  revisions go on far behind %lld; older ones are compacted, so everybody lists anew\n"
-        "The folders of the other members are of no use any more: remove them, and let the members "
-        "join.\nThe folder as it is now is kept beside it.",
+        "The other members stop serving when they reach this one, until they are rebuilt.\n"
+        "The folder as it is now is kept beside it.",
         dir, o->vars.node, (unsigned long long)r->last,
         (unsigned long long)(r->last - r->meta.applied_index),
         (unsigned long long)r->meta.applied_index, (long long)r->meta.revision);
@@ -159,8 +159,7 @@ static err_t recover(const store_ops_t *o, const char *dir, arena_t *arena, why_
     if (err == ERR_OK)
         printf(
             "recovered: cluster %016llx, revision %lld; the old folder is %s\n" STORE_NEW_CLUSTER,
-            (unsigned long long)anew.cluster_id, (long long)made.revision, made.kept,
-            (unsigned long long)anew.cluster_id);
+            (unsigned long long)anew.cluster_id, (long long)made.revision, made.kept);
     free(made.kept);
     return err;
 }

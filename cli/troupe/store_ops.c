@@ -3,6 +3,7 @@
 #include "cli/troupe/lock.h"
 #include "runtime/api/table.h"
 #include "runtime/base/log.h"
+#include "store/lineage.h"
 #include "troupe/store.pb-c.h"
 #include <glob.h>
 #include <unistd.h>
@@ -70,6 +71,7 @@ err_t store_connect(const store_ops_t *o, client_t **ret_client, why_t *why) {
 err_t store_connect_to(const store_ops_t *o, const char *peer, client_t **ret_client, why_t *why) {
     if (!getenv("TROUPE_LOG")) log_set_level(LOG_LEVEL_ERROR); // answers, not the links' diary
     if (o->socket) return connect_to(o, o->socket, peer, ret_client, why);
+    if (store_is_replaced(&o->vars, why)) return ERR_UNAVAILABLE;
     CLEANUP(free_charp) char *parts = str_printf("%s/parts/*.sock", o->vars.run);
     CLEANUP(free_charp) char *command = str_printf("%s/troupe.sock", o->vars.run);
     glob_t found = {0};
@@ -133,6 +135,14 @@ const char *store_dir(arena_t *arena, const store_ops_t *o, const char *named) {
     dir = arena_strndup(arena, dir, len);
     below = arena_printf(arena, "%s/store", dir);
     return access(below, F_OK) == 0 ? below : dir;
+}
+
+bool store_is_replaced(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(free_charp) char *dir = str_printf("%s/store", vars->data);
+    why_t found;
+    if (lineage_check_replaced(files_real(), dir, &found) != ERR_CONFLICT) return false;
+    why_set(why, ERR_CONFLICT, "%s", found.text);
+    return true;
 }
 
 // ---- talking with people ------------------------------------------------------------------------

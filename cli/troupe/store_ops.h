@@ -39,10 +39,13 @@ const char *store_no_leader(const store_ops_t *o, arena_t *arena, bool *ret_lack
 // arena's.
 const char *store_dir(arena_t *arena, const store_ops_t *o, const char *named);
 
-// What people must do with a new cluster's id.
-#define STORE_NEW_CLUSTER                                                                     \
-    "Where a Disk configuration names a `cluster`, it must be %016llx from now on, of this\n" \
-    "member and of those that join it.\n"
+// Returns true, and the message in `why`, if a successor cluster has stopped this machine's member.
+bool store_is_replaced(const topology_vars_t *vars, why_t *why);
+
+// The next steps after a recovery or a restore.
+#define STORE_NEW_CLUSTER                                                                   \
+    "Start it with `sudo troupe up -d`. Each other master then joins it with `sudo troupe " \
+    "store\nrebuild` and `sudo troupe up -d`.\n"
 
 // ---- talking with people ------------------------------------------------------------------------
 // Prints what will happen and asks; a dry run ends here. ERR_CANCELLED: nothing is to be done.

@@ -124,6 +124,8 @@ void actor_set_leader(actor_t *me, bool leader,
                       uint64_t epoch); // bare role -> this one; epoch rides on its sends
 void actor_exit(actor_t *me,
                 const char *reason); // ends after this call; the supervisor decides what then
+// Ends the whole process, as if this actor had used up its restarts.
+void actor_exit_process(actor_t *me, const char *reason);
 
 // ---- messages ----------------------------------------------------------------------------------
 // `to`: "role/name", or a bare role (its leader, else any ready instance). Bodies are borrowed and

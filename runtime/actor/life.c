@@ -314,6 +314,10 @@ static void escalate(stage_t *s, actor_t *a) {
     free(reason);
 }
 
+void actor_exit_process(actor_t *me, const char *reason) {
+    me->stage->options.host.exhausted(me->stage->options.host.arg, reason);
+}
+
 // Does b share the fate of a, its sibling (or a itself)?
 static bool is_in_group(const actor_t *a, const actor_t *b) {
     if (!b || b->parent != a->parent) return false;

@@ -221,6 +221,13 @@ static Actor__Hello introduction(const link_t *l, lane_kind_t kind, uint64_t ses
     hello.format = WIRE_FORMAT;
     hello.cluster_id = cluster.id;
     hello.cluster_firm = cluster.firm;
+    link_member_t own = link_cluster_member(actor_cluster(l->me));
+    if (*own.name && own.cluster == cluster.id) {
+        link_member_t *member = arena_dup(actor_arena(l->me), &own, sizeof own);
+        hello.cluster_member = member->name;
+        hello.cluster_replaces = member->replaces;
+        hello.n_cluster_replaces = member->replaces_len;
+    }
     return hello;
 }
 
@@ -581,6 +588,20 @@ static void greet_back(peer_t *p) {
     for (int i = 0; i < LANES; i++) conn_greet(p->lanes[i], i, p->session);
 }
 
+// Passes a refused store member on to our store. The peer needs the right to send as that member:
+// a worker's key must not stop a master.
+static void note_foreign_member(const conn_t *c, const Actor__Hello *hello) {
+    if (is_empty(hello->cluster_member) || link_machine_mistake(c, hello->process)) return;
+    const link_process_t *of = &c->link->args->of;
+    const link_member_t member =
+        link_member_from(hello->cluster_member, hello->cluster_id, hello->cluster_replaces,
+                         hello->n_cluster_replaces);
+    const char *address = arena_printf(actor_arena(c->link->me), "store/%s", member.name);
+    if (wire_is_address(bytes_of_str(address)) &&
+        of->may_speak_as(of->may_speak_as_arg, c->principal->text, address))
+        link_cluster_note_member(actor_cluster(c->link->me), &member);
+}
+
 static void first_hello(conn_t *c, const Actor__Hello *hello, bytes_t packed) {
     const char *mistake = hello_mistake(c, hello);
     lane_kind_t kind = streq(hello->lane, "control") ? LANE_CONTROL : LANE_BULK;
@@ -591,6 +612,7 @@ static void first_hello(conn_t *c, const Actor__Hello *hello, bytes_t packed) {
         Actor__Hello ours = introduction(c->link, kind, hello->session);
         if (c->id_len > 0 && put_own(c, &ours.base))
             log_debug(who(c->link), "not sent: queue full");
+        note_foreign_member(c, hello);
         refuse_foreign(c, hello->process, claim.id);
         return;
     }

@@ -2,6 +2,7 @@
 #include "runtime/base/check.h"
 #include "runtime/base/text.h"
 #include <pthread.h>
+#include <stdatomic.h>
 
 typedef enum { SOURCE_NONE, SOURCE_PEERS, SOURCE_MACHINE, SOURCE_OWN, SOURCES } source_t;
 
@@ -18,6 +19,8 @@ struct link_cluster {
     uint64_t id, version;
     size_t sources[SOURCES]; // how many of each kind say so now
     foreign_t foreign[FOREIGN_MAX];
+    link_member_t own, refused;
+    atomic_bool has_refused;
 };
 
 link_cluster_t *link_cluster_new(void) {
@@ -138,4 +141,52 @@ size_t link_cluster_foreign(link_cluster_t *c, int64_t now_ms, arena_t *arena,
     pthread_mutex_unlock(&c->lock);
     *ret_foreign = found;
     return len;
+}
+
+// ---- store members ------------------------------------------------------------------------------
+link_member_t link_member_from(const char *name, uint64_t cluster, const uint64_t *replaces,
+                               size_t replaces_len) {
+    link_member_t member = {.cluster = cluster};
+    snprintf(member.name, sizeof member.name, "%s", name);
+    for (size_t i = 0; i < replaces_len && i < LINK_REPLACES_MAX; i++)
+        member.replaces[member.replaces_len++] = replaces[i];
+    return member;
+}
+
+bool link_member_replaces(const link_member_t *member, uint64_t cluster) {
+    for (size_t i = 0; i < member->replaces_len; i++)
+        if (member->replaces[i] == cluster) return true;
+    return false;
+}
+
+void link_cluster_set_member(link_cluster_t *c, const link_member_t *own) {
+    pthread_mutex_lock(&c->lock);
+    c->own = *own;
+    c->has_refused = false; // it was compared with the former member
+    pthread_mutex_unlock(&c->lock);
+}
+
+link_member_t link_cluster_member(link_cluster_t *c) {
+    pthread_mutex_lock(&c->lock);
+    link_member_t own = c->own;
+    pthread_mutex_unlock(&c->lock);
+    return own;
+}
+
+void link_cluster_note_member(link_cluster_t *c, const link_member_t *refused) {
+    pthread_mutex_lock(&c->lock);
+    if (!link_member_replaces(&c->own, refused->cluster)) {
+        c->refused = *refused;
+        c->has_refused = true;
+    }
+    pthread_mutex_unlock(&c->lock);
+}
+
+bool link_cluster_take_member(link_cluster_t *c, link_member_t *ret_refused) {
+    if (!c->has_refused) return false;
+    pthread_mutex_lock(&c->lock);
+    bool has_refused = atomic_exchange(&c->has_refused, false);
+    *ret_refused = c->refused;
+    pthread_mutex_unlock(&c->lock);
+    return has_refused;
 }

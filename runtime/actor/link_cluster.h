@@ -52,3 +52,25 @@ typedef struct {
 // Peers of other clusters that were refused within LINK_FOREIGN_MS.
 size_t link_cluster_foreign(link_cluster_t *c, int64_t now_ms, arena_t *arena,
                             link_foreign_t **ret_foreign);
+
+// ---- store members, so that a cluster can give way to its successor -----------------------------
+enum { LINK_MEMBER_NAME_BYTES = 256, LINK_REPLACES_MAX = 16 };
+typedef struct {
+    char name[LINK_MEMBER_NAME_BYTES]; // empty: none, or it has no data yet
+    uint64_t cluster;
+    uint64_t replaces[LINK_REPLACES_MAX]; // its cluster was recovered or restored in their place
+    size_t replaces_len;
+} link_member_t;
+
+// Cuts a name or a list that is too long.
+link_member_t link_member_from(const char *name, uint64_t cluster, const uint64_t *replaces,
+                               size_t replaces_len);
+bool link_member_replaces(const link_member_t *member, uint64_t cluster);
+
+// Sets and returns the member whose log this process holds. Each Hello names it.
+void link_cluster_set_member(link_cluster_t *c, const link_member_t *own);
+link_member_t link_cluster_member(link_cluster_t *c);
+// Keeps the newest refused member for the store, unless our cluster replaces that member's.
+void link_cluster_note_member(link_cluster_t *c, const link_member_t *refused);
+// Returns that member once. Takes no lock if there is none.
+bool link_cluster_take_member(link_cluster_t *c, link_member_t *ret_refused);

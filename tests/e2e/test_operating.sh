@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # What an operator does when masters are stopped or lost: a stopped master is started again by the
 # shortest command, the only copy of the data is not taken away, and members of a cluster that was
-# left behind by a recovery do not mix with the new one.
+# left behind by a recovery stop serving.
 . "$(dirname "$0")/masters.sh"
 masters_new 1
 masters_start
@@ -69,21 +69,25 @@ check_text "one survivor becomes a cluster" 'recovered: cluster' "$recovered"
 id=$(sed -nE 's/^recovered: cluster ([0-9a-f]{16}).*/\1/p' <<< "$recovered")
 check_text "the only voter is not rebuilt" 'only voting member' "$(store m1 rebuild --yes --node master-1 2>&1)"
 check "… its data are where they were" test -d "$WORK/m1/data/store/db"
-sed -i "s/cluster: troupe-1/cluster: $id/" "$WORK/m1/config/topology.yaml"
 check "the recovered master starts" start m1
 worker_is_ready() { ctl get node node-1 --no-headers --request-timeout=5s | grep -qw Ready; }
 until_true 30 worker_is_ready > /dev/null && ok "the worker belongs to it" || not_ok "the worker belongs to it"
-for h in m2 m3; do start $h > "$WORK/$h/start.log" 2>&1 & JOBS+=($!); done
-until_true 30 leads_or_follows m2 > /dev/null && ok "the others return with their old folders" || not_ok "the others return with their old folders"
+starting=()
+for h in m2 m3; do start $h > "$WORK/$h/start.log" 2>&1 & starting+=($!); done
 
 log_has() { grep -qE "$2" "$WORK/$1/data/troupe.log"; } # HOST REGEX
 for h in m1 m2; do
     took=$(until_true 20 log_has $h " error .*belongs to cluster [0-9a-f]{16}") && ok "an error in the log of $h ($took ms)" || not_ok "an error in the log of $h"
 done
 check_text "store status names who is refused" "ALARM +master-[23] is refused: it belongs to another cluster" "$(store m1 status --node master-1 2>&1)"
-check_text "… on the other side as well" "ALARM +master-1 is refused: it belongs to another cluster, $id" "$(store m2 status --node master-2 2>&1)"
+for h in m2 m3; do await 60 log_has $h "serves no more.*master-1 runs cluster $id" && ok "$h stops serving"; done
+wait "${starting[@]}"
+check_text "… and status says why" 'its cluster was replaced.*troupe store rebuild' "$(status m2)"
 check "the worker stays with the cluster that it had" worker_is_ready
-is_lost_to_m2() { ctl_on m2 get node node-1 --no-headers --request-timeout=5s | grep -qw NotReady; }
-until_true 20 is_lost_to_m2 > /dev/null && ok "… and reports to no other" || not_ok "… and reports to no other"
 errors=$(grep -c ' error .*belongs to cluster' "$WORK/m1/data/troupe.log")
 [ "$errors" -le 12 ] && ok "retries do not fill the log ($errors lines)" || not_ok "retries do not fill the log ($errors lines)"
+
+# Earlier releases asked for the new id in the topology. Such files keep working.
+down m1 > /dev/null
+sed -i "s/cluster: troupe-1/cluster: $id/" "$WORK/m1/config/topology.yaml"
+check "the recovered master starts with the new id in its topology" start m1

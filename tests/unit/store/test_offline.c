@@ -1,6 +1,7 @@
 // A member's folder, offline, on a real disk and RocksDB.
 #include "runtime/api/msg.h"
 #include "runtime/base/vec.h"
+#include "store/lineage.h"
 #include "store/machine.h"
 #include "store/offline.h"
 #include "store/rocks.h"
@@ -77,6 +78,13 @@ static void world_close(world_t *w) {
 static offline_anew_t anew_of(const char *dir, raft_id_t member) {
     return (offline_anew_t){
         .dir = dir, .member = "m1", .member_id = member, .gap = GAP, .cluster_id = 1234};
+}
+
+static bool replaces(const char *dir, uint64_t cluster) {
+    lineage_t lineage;
+    cr_assert_eq(lineage_read(files_real(), dir, &lineage, NULL), ERR_OK);
+    cr_assert_eq(lineage.cluster, 1234);
+    return lineage_replaces(&lineage, cluster);
 }
 
 static offline_report_t checked(world_t *w, const char *dir) {
@@ -197,6 +205,7 @@ Test(offline, recovery_takes_all_of_the_log_and_keeps_the_old_folder)
     offline_anew_t anew = anew_of(w.dir, MEMBER);
     cr_assert_eq(offline_recover(&anew, &made, &w.why), ERR_OK, "%s", w.why.text);
     cr_assert_eq(made.revision, KEYS + GAP);
+    cr_assert(replaces(w.dir, CLUSTER));
     offline_report_t r = checked(&w, w.dir);
     cr_assert_eq(r.cluster_id, 1234);
     cr_assert_eq(r.tally.keys, KEYS);
@@ -262,6 +271,13 @@ Test(offline, a_restored_folder_has_the_keys_of_the_snapshot_and_nothing_is_over
     newer.least = 100 * GAP;
     cr_assert_eq(offline_restore(&newer, w.snapshot, &made, &w.why), ERR_OK, "%s", w.why.text);
     cr_assert_eq(checked(&w, later).meta.revision, 100 * GAP);
+
+    // It replaces a cluster only where the member's former folder lies beside it.
+    cr_assert_not(replaces(fresh, CLUSTER));
+    CLEANUP(free_charp) char *old = str_printf("%s.old", w.dir);
+    cr_assert_eq(rename(w.dir, old), 0);
+    cr_assert_eq(offline_restore(&there, w.snapshot, &made, &w.why), ERR_OK, "%s", w.why.text);
+    cr_assert(replaces(w.dir, CLUSTER));
     world_close(&w);
     ASSERT_NO_LEAKS();
 }

@@ -925,6 +925,35 @@ Test(link, two_clusters_are_not_linked_and_both_logs_say_so)
     ASSERT_NO_LEAKS();
 }
 
+// Returns true if a passes b's store member on to its own store.
+static bool is_member_noted(const char *principal, uint64_t a_replaces) {
+    pair_t p;
+    pair_open(&p);
+    link_cluster_t *a = directory_cluster(process_directory(p.a)),
+                   *b = directory_cluster(process_directory(p.b));
+    link_member_t of_a = link_member_from("m1", 0xa1, &a_replaces, 1),
+                  of_b = link_member_from("m2", 0xb2, &(uint64_t){0xa1}, 1), noted;
+    link_cluster_set_member(a, &of_a);
+    link_cluster_set_member(b, &of_b);
+    link_cluster_own(a, 0xa1);
+    link_cluster_own(b, 0xb2);
+    listen_ipc(p.a, p.endpoint, principal);
+    connect_ipc(p.b, "a", p.endpoint);
+    assert_refuses(p.a, "b", 0xb2);
+    bool is_noted = link_cluster_take_member(a, &noted);
+    cr_assert(!is_noted || (streq(noted.name, "m2") && link_member_replaces(&noted, 0xa1)));
+    pair_close(&p);
+    return is_noted;
+}
+
+Test(link, only_a_store_member_of_a_cluster_that_is_not_older_is_reported)
+{
+    cr_expect(is_member_noted("part", 0x99));
+    cr_expect_not(is_member_noted("admin", 0x99), "it has no right to send as store/m2");
+    cr_expect_not(is_member_noted("part", 0xb2));
+    ASSERT_NO_LEAKS();
+}
+
 // ---- nobody answers ----------------------------------------------------------------------------
 // A socket that listens and has no room: further SYNs are dropped, as behind a pulled cable.
 static int full_listener(int *ret_port, int *ret_filler) {
