@@ -17,8 +17,10 @@ jobs_begin() {
 jobs_stop() { # PID
     local child
     for child in $(pgrep -P "$1"); do
-        [ "$(cat "/proc/$child/comm" 2> /dev/null)" = timeout ] || jobs_stop "$child"
-        kill "$child" 2> /dev/null
+        kill -STOP "$child" 2> /dev/null || continue # or it would start its next job
+        [ "$(cat "/proc/$child/comm")" = timeout ] || jobs_stop "$child"
+        kill -TERM "$child"
+        kill -CONT "$child" 2> /dev/null
     done
 }
 

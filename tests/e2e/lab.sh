@@ -212,6 +212,7 @@ keep_logs() {
 cgroups_of_lab() { find /sys/fs/cgroup -depth -type d -path "*/$LAB-*" 2> /dev/null; }
 lab_done() {
     local code=$? h
+    trap '' PIPE INT TERM # the clean-up ends also without a reader of its output
     [ ${#JOBS[@]} -gt 0 ] && kill "${JOBS[@]}" 2> /dev/null
     [ "$FAILURES$code" = 00 ] || keep_logs
     if [ -n "$KEEP" ]; then note "kept: $WORK, namespaces $LAB-*"; exit "$code"; fi
