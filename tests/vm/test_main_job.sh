@@ -15,7 +15,7 @@ vm_needs "the node is Ready" vm_node_is_ready
 check_text "it names its processor and the build" "^$VM_ARCH v1\.[0-9.]+\+troupe-[0-9.]+" "$(ctl get node vm -o 'jsonpath={.status.nodeInfo.architecture} {.status.nodeInfo.kubeletVersion}')"
 
 fetch() { from_lan curl -fsS --max-time 30 "http://$VM_IP:$1/"; } # PORT
-pods_are() { vm_until "troupectl get pods -l $1 --no-headers | awk '\$2 \$3 == \"1/1Running\" {n++} END {exit n != $2 || NR != $2}'"; } # SELECTOR COUNT
+pods_are() { vm_until "troupectl get pods -l $1 --no-headers | busybox awk '\$2 \$3 == \"1/1Running\" {n++} END {exit n != $2 || NR != $2}'"; } # SELECTOR COUNT
 pod_has() { vm_until "troupectl get pod $pod -o 'jsonpath=$1' | grep -x '$2'"; } # TEMPLATE REGEX
 
 # ---- run and expose ------------------------------------------------------------------------------------------
