@@ -250,7 +250,7 @@ static Core__NodeSystemInfo *system_info(const node_facts_t *f, const node_state
         arena_printf(arena, KUBERNETES_VERSION "+troupe-%s", f->build ? f->build : TROUPE_VERSION);
     i->kubeproxyversion = i->kubeletversion;
     i->operatingsystem = "linux";
-    i->architecture = TROUPE_ARCH;
+    i->architecture = f->build ? TROUPE_ARCH : "amd64"; // a seed gives the same run everywhere
     return i;
 }
 
