@@ -93,7 +93,8 @@ err_t service_start(const topology_vars_t *vars, why_t *why) {
     const char *unfinished = unfinished_file(&arena, vars);
     err_t err = service_runs(vars) ? stop(vars, why) : ERR_OK;
     if (!err) err = folder_make(vars->run, 0755, why);
-    CLEANUP(close_fdp) int fd = err ? -1 : open(unfinished, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+    int fd = err ? -1 : open(unfinished, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+    close_fdp(&fd);
     if (!err)
         err =
             unit_applies(vars) ? start_by_unit(&arena, vars, why) : start_in_background(vars, why);
