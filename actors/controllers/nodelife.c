@@ -35,6 +35,7 @@ typedef struct {
     bool is_away; // silent or not ready, as it is counted
     int64_t away_since_ms;
     int64_t renewed_ms;   // when its Lease or its heartbeat changed last, or it was first seen
+    int64_t back_ms;      // when it posted its status although it counted as silent; 0: never
     bool has_turn;        // it may be given up; a write that fails is repeated without another turn
     int64_t turn_wall_ms; // since when
 } life_t;
@@ -143,8 +144,11 @@ static void on_node(void *arg, const record_t *was, const record_t *is) {
         count_node(c, is);
     else
         forget_node(c, was->name);
-    if (is && (!was || is_renewed(was, is)))
-        life_of(c, is->name)->renewed_ms = actor_now_ms(controller_actor(c));
+    if (is && (!was || is_renewed(was, is))) {
+        life_t *life = life_of(c, is->name);
+        life->renewed_ms = actor_now_ms(controller_actor(c));
+        if (was && life->voice == VOICE_SILENT) life->back_ms = life->renewed_ms;
+    }
     look_at_zones(c);
     const kind_t *kind = controller_kind(c, NODES);
     if (is && !was && controller_leads(c))
@@ -240,6 +244,17 @@ static int64_t waited_for_until_ms(controller_t *c, const record_t *node) {
     return since_ms + after_ms;
 }
 
+// The status of a kubelet that starts again may arrive before its first report. Marking the node as
+// Unknown once more would make it flap, so the report gets the usual time.
+static bool awaits_first_report(controller_t *c, const record_t *node) {
+    int64_t back_ms = life_of(c, node->name)->back_ms;
+    int64_t left_ms =
+        back_ms + controller_args(c)->node_silent_after_ms - actor_now_ms(controller_actor(c));
+    if (!back_ms || left_ms <= 0) return false;
+    controller_touch_after(c, node->key, left_ms);
+    return true;
+}
+
 // False: nothing is known that would allow a decision. The conditions of a node that has not been
 // heard yet count, unless they say that it was missing before.
 static bool voice_of(controller_t *c, const record_t *node, node_voice_t *ret_voice) {
@@ -247,7 +262,8 @@ static bool voice_of(controller_t *c, const record_t *node, node_voice_t *ret_vo
     if (!state->listening_since_ms) return false;
     voice_t voice = life_of(c, node->name)->voice;
     *ret_voice = voice == VOICE_SILENT ? NODE_SILENT : NODE_HEARD;
-    if (voice != VOICE_UNKNOWN) return true;
+    if (voice == VOICE_SILENT) return !awaits_first_report(c, node);
+    if (voice == VOICE_HEARD) return true;
     int64_t left_ms = waited_for_until_ms(c, node) - actor_now_ms(controller_actor(c));
     if (left_ms >= 0) {
         controller_touch_after(c, node->key, left_ms + 1);

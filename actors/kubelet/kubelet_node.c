@@ -75,6 +75,8 @@ static void node_is_known(actor_t *me, const Core__Node *node) {
     self->registered = true;
     actor_set_ready(me, true);
     informer_learn(self->node, &node->base);
+    // The first report precedes the status: a Ready node without reports would be marked Unknown.
+    if (self->args.alive_interval_ms > 0) api_tell_alive(me, &self->alive_turn);
     actor_timer(me, K_TIMER_LEASE, 1);
     actor_timer(me, K_TIMER_STATUS, self->args.status_interval_ms);
     recorder_event(&self->recorder, me, kubelet_node_kind(), &node->base, NULL, EVENT_NORMAL,
