@@ -1,4 +1,5 @@
 #include "actors/kubelet/containerd.h"
+#include "actors/kubelet/apparmor.h"
 #include "runtime/io/config_tree.h"
 #include <arpa/inet.h>
 #include <errno.h>
@@ -92,6 +93,7 @@ void containerd_probe(containerd_probe_t *p) {
         .cgroup_hybrid = statfs(CGROUPS "/unified", &fs) == 0 && fs.f_type == CGROUP2_MAGIC,
         .has_runc = is_program("runc"),
         .has_crun = is_program("crun"),
+        .has_apparmor = apparmor_can_load(),
     };
 }
 
@@ -159,9 +161,9 @@ void containerd_config(const kubelet_args_t *a, const containerd_probe_t *p, tex
               "  sandbox_image = \"%s\"\n  stream_server_address = \"127.0.0.1\"\n  "
               "stream_server_port = \"0\"\n",
               a->sandbox_image);
-    text_addf(
-        out, "  restrict_oom_score_adj = %s\n  enable_selinux = false\n  disable_apparmor = true\n",
-        p->lacks_sys_resource ? "true" : "false");
+    text_addf(out,
+              "  restrict_oom_score_adj = %s\n  enable_selinux = false\n  disable_apparmor = %s\n",
+              p->lacks_sys_resource ? "true" : "false", p->has_apparmor ? "false" : "true");
     text_addf(out, "  netns_mounts_under_state_dir = true\n  max_container_log_line_size = %d\n",
               LOG_LINE_MAX);
     text_add(

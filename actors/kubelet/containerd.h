@@ -13,7 +13,7 @@ typedef struct {
     bool root_is_shared;     // mounts below / propagate
     bool cgroup_v2;          // the unified layout
     bool cgroup_hybrid;      // v1 with a unified hierarchy beside it: crun 1.8 refuses that
-    bool has_runc, has_crun;
+    bool has_runc, has_crun, has_apparmor;
 } containerd_probe_t;
 void containerd_probe(containerd_probe_t *ret_probe);
 

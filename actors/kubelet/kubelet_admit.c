@@ -3,6 +3,7 @@
 //     NEW ──fits──────────────────────────────► TAKEN: its actor starts
 //      └──does not fit─► WAITS_FOR_NODE ─► HAS_NODE ──fits──► TAKEN
 //                        (reads the Node)      └──────────► REFUSED: phase Failed, with the reason
+#include "actors/kubelet/apparmor.h"
 #include "actors/kubelet/kubelet_state.h"
 #include "runtime/api/msg.h"
 #include "runtime/api/pod.h"
@@ -98,6 +99,10 @@ bool kubelet_takes(actor_t *me, entry_t *e) {
                                  .unsafe_sysctls_len = self->args.unsafe_sysctls.len,
                                  .others_len = kubelet_others(self, e, others)};
         refusal = pod_admit(&view, arena);
+        if (!self->args.simulated && apparmor_is_named(pod, arena) && !apparmor_is_enabled())
+            refusal =
+                (pod_refusal_t){"AppArmor",
+                                "Cannot enforce AppArmor: AppArmor is not enabled on the host"};
     }
     if ((node && !refusal.reason) || (!node && e->admission == POD_HAS_NODE))
         return take(me, e, pod);

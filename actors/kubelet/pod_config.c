@@ -1,4 +1,5 @@
 #include "actors/kubelet/pod_config.h"
+#include "actors/kubelet/apparmor.h"
 #include "actors/kubelet/pod_env.h"
 #include "actors/kubelet/pod_resolver.h"
 #include "actors/kubelet/pod_resources.h"
@@ -349,6 +350,7 @@ static Cri__LinuxContainerSecurityContext *security_of(const pod_scene_t *s, con
                             : p                        ? p->seccompprofile
                                                        : NULL,
                             arena);
+    x->apparmor = apparmor_profile(s->pod, c, arena);
     if (own && own->capabilities) {
         x->capabilities = MSG_NEW(arena, Cri__Capability, cri__capability__descriptor);
         x->capabilities->n_add_capabilities = own->capabilities->n_add;

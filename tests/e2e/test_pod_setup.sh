@@ -37,6 +37,7 @@ pod nested 'securityContext: {runAsUser: 1000}, volumes: [{name: conf, configMap
 pod other 'runtimeClassName: other,' '' 'sleep 3600'
 pod missing 'runtimeClassName: missing,' '' 'sleep 3600'
 pod users 'hostUsers: false,' '' 'sleep 3600'
+pod confined 'securityContext: {appArmorProfile: {type: Localhost, localhostProfile: not-loaded}},' '' 'sleep 3600'
 on_claim kept kept 'echo data > /v/file'
 on_claim bound bound 'echo data > /v/file'
 ctl create -f - > /dev/null << 'Y'
@@ -59,6 +60,8 @@ check "a pod of a RuntimeClass runs" until_true 60 has other phase Running
 check "under its handler" test -e "$WORK/other-ran"
 check "a pod waits for a handler that the node lacks" until_true 60 waits missing '"missing"'
 check "a pod that needs a user namespace waits" until_true 60 waits users 'hostUsers: false is not supported'
+if grep -qs Y /sys/module/apparmor/parameters/enabled; then refusal=(waits confined apparmor); else refusal=(has confined reason AppArmor); fi
+check "a pod does not start without its AppArmor profile" until_true 60 "${refusal[@]}"
 
 # ---- a task that CRI has no record of -------------------------------------------------------------------
 await 60 has task 'containerStatuses[0].state.terminated.reason' Completed

@@ -1,4 +1,5 @@
-// What the container runtime is asked for: resolver, hosts, users, seccomp.
+// What the container runtime is asked for: resolver, hosts, users, seccomp, AppArmor.
+#include "actors/kubelet/apparmor.h"
 #include "actors/kubelet/pod_config.h"
 #include "actors/kubelet/pod_env.h"
 #include "actors/kubelet/pod_resolver.h"
@@ -194,6 +195,44 @@ Test(pod_config, a_sandbox_is_confined_whatever_its_containers_are)
     cr_expect_eq(x->seccomp->profile_type, CRI__SECURITY_PROFILE__PROFILE_TYPE__RuntimeDefault);
     cr_expect_null(x->run_as_group, "containerd refuses a group without a user");
     arena_done(&s.arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(pod_config, the_nearest_choice_of_an_apparmor_profile_counts)
+{
+#define NAMED "securityContext: {appArmorProfile: {type: Localhost, localhostProfile: strict}}"
+#define OFF   "securityContext: {appArmorProfile: {type: Unconfined}}"
+#define USUAL "securityContext: {appArmorProfile: {type: RuntimeDefault}}"
+    const struct {
+        const char *of_pod, *annotation, *of_container, *want;
+    } rows[] = {
+        {"", "", "", "default"},
+        {NAMED ",", "", "", "strict"},
+        {NAMED ",", "", USUAL, "default"},
+        {OFF ",", "", NAMED, "strict"},
+        {"", "", OFF, "unconfined"},
+        {"", "localhost/old", "", "old"},
+        {NAMED ",", "unconfined", "", "unconfined"},
+        {NAMED ",", "runtime/default", "", "default"},
+        {"", "unconfined", NAMED, "strict"},
+    };
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        stage_t s;
+        CLEANUP(free_charp)
+        char *spec = str_printf("%s containers: [{name: c, image: box, %s}]", rows[i].of_pod,
+                                rows[i].of_container);
+        stage_open(&s, NULL, spec);
+        Core__Pod *pod = (Core__Pod *)s.scene.pod;
+        object_set_annotation(&s.arena, &pod->base,
+                              "container.apparmor.security.beta.kubernetes.io/c",
+                              rows[i].annotation);
+        const Cri__SecurityProfile *p = apparmor_profile(pod, pod->spec->containers[0], &s.arena);
+        bool is_named = p && p->profile_type == CRI__SECURITY_PROFILE__PROFILE_TYPE__Localhost;
+        const char *is = is_named ? p->localhost_ref : p ? "unconfined" : "default";
+        cr_expect_str_eq(is, rows[i].want, "row %zu: %s", i, is);
+        cr_expect_eq(apparmor_is_named(pod, &s.arena), is_named, "row %zu", i);
+        arena_done(&s.arena);
+    }
     ASSERT_NO_LEAKS();
 }
 
