@@ -47,6 +47,12 @@ check_text "get actors shows the actors of every process" "^7$" "$(known)"
 containers() { ctl get pods -l app=box -o jsonpath='{.items[*].status.containerStatuses[*].containerID}' | tr ' ' '\n' | sort; }
 before=$(containers)
 
+# The proxy knows the range of services, and the kubelet reports the overlap.
+on m1 ip address add 10.96.7.1/24 dev eth0
+overlaps() { ctl get node m1 -o 'jsonpath={.status.conditions[*].type}' | grep -w RangeOverlap; }
+check "the kubelet checks the machine with the proxy's help" until_true 30 overlaps
+on m1 ip address del 10.96.7.1/24 dev eth0
+
 api_answers() { ctl get pods --request-timeout=1s; }
 n=0
 for process in disk store apiserver controllers scheduler kubelet proxy dns; do
