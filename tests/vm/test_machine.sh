@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # What only a whole machine shows: a module that cannot be loaded, cgroup v2 under systemd, the kernel's order of
-# killing, systemd-resolved, ufw, AppArmor, a reboot and a power cut.
+# killing, systemd-resolved, ufw, AppArmor, a new address and time, a reboot and a power cut.
 #
 #   tests/vm/test_machine.sh [RELEASE [ARCH]]       default: trixie amd64
 . "$(dirname "$0")/../e2e/lab.sh"
 . "$(dirname "$0")/vm.sh"
-vm_new "${1:-trixie}" "${2:-amd64}" systemd-resolved ufw apparmor
+vm_new "${1:-trixie}" "${2:-amd64}" systemd-resolved ufw apparmor openssl
 ip netns exec "$LAB-lan" python3 "$here/tests/e2e/dns_server.py" "$NET.1" > "$WORK/dns.log" 2>&1 & JOBS+=($!)
 vm_boot
 vm_install
@@ -51,10 +51,23 @@ spec:
 Y" > /dev/null
 pods_have_restarted() { vm_until "troupectl get pods --no-headers | grep -c ' 1/1 *Running *$1 ' | grep -x 3"; } # TIMES
 vm_needs "pods run" pods_have_restarted 0
-check_text "the kernel has AppArmor" '^Y$' "$(vm 'cat /sys/module/apparmor/parameters/enabled')"
 check_text "limits are those of cgroup v2" '^67108864 50000 100000$' "$(ctl exec sized -- cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/cpu.max | xargs)"
 check_text "a Guaranteed pod is killed last" '^-997$' "$(ctl exec sized -- cat /proc/1/oom_score_adj)"
 check_text "a BestEffort pod first" '^1000$' "$(ctl exec caller -- cat /proc/1/oom_score_adj)"
+
+# ---- AppArmor -----------------------------------------------------------------------------------------------------
+check_text "a container has the runtime's profile" '^cri-containerd.apparmor.d \(enforce\)$' "$(ctl exec caller -- cat /proc/1/attr/current)"
+confined() { # NAME PROFILE
+    vm "troupectl create -f - <<< '{apiVersion: v1, kind: Pod, metadata: {name: $1}, spec: {restartPolicy: Never, securityContext: {appArmorProfile: $2},
+        containers: [{name: c, image: busybox, command: [sh, -c, \"cat /proc/1/attr/current; touch /tmp/file\"]}]}}'" > /dev/null
+}
+confined strict '{type: Localhost, localhostProfile: no-tmp}'
+check "a container waits for a profile that is not loaded" vm_until "troupectl get pod strict -o yaml | grep 'apparmor profile not found'"
+check "the profile is loaded" vm "apparmor_parser <<< 'profile no-tmp flags=(attach_disconnected) { file, signal, deny /tmp/** w, }'"
+check "the container runs, and cannot write what the profile denies" vm_until "troupectl logs strict | xargs | grep '^no-tmp (enforce) .*Permission denied'"
+confined free '{type: Unconfined}'
+check "a container can do without a profile" vm_until "troupectl logs free | grep -x unconfined"
+ctl delete pod strict free > /dev/null
 
 # ---- names --------------------------------------------------------------------------------------------------------
 check_text "dnsPolicy Default gives the real name server" "^nameserver $NET\.1\$" "$(ctl exec own-resolver -- cat /etc/resolv.conf)"
@@ -73,8 +86,20 @@ check "the node makes its own again" pod_reaches_all
 # ---- with and without systemd's commands ------------------------------------------------------------------------------
 check "troupe down and up -d leave the unit active" vm 'troupe down && troupe up -d && systemctl is-active troupe'
 
-# ---- a reboot, and a power cut --------------------------------------------------------------------------------------------
+# ---- another address and another time, while it runs -------------------------------------------------------------------
 answers() { from_lan curl -fsS --max-time 30 "http://$VM_IP:30000/"; }
+has_address() { vm_until "troupectl get node vm -o wide | grep -w Ready | grep -wF $VM_IP"; }
+VM_IP=$NET.13
+check "the machine gets a new address" vm "ip address flush dev eth0 && ip address add $VM_IP/24 dev eth0 && ip route add default via $NET.1"
+check "the node follows" has_address
+check "the service answers at the new address" until_true 120 answers
+check "the clock is set back by a day" vm 'date -s yesterday'
+check "Troupe notices it" vm_until "grep 'the clock has jumped by -86' /var/lib/troupe/troupe.log"
+check "kubectl's certificates are valid at the new time" vm_until "troupectl exec caller -- sh -c 'nc -w 5 kubernetes.default 443 < /dev/null' &&
+    sed -n 's/.*client-certificate-data: //p' /run/troupe/kubeconfig | base64 -d | openssl verify -CAfile /var/lib/troupe/pki/ca.crt"
+check "no container was restarted" pods_have_restarted 0
+
+# ---- a reboot, and a power cut --------------------------------------------------------------------------------------------
 vm_reboot
 check "after a reboot the pods run again" pods_have_restarted 1
 check "and reach a service, DNS and the API" pod_reaches_all
@@ -85,7 +110,7 @@ vm_power_cut
 VM_IP=$NET.12
 vm_boot
 check "after a power cut the write is there" vm_until "troupectl get configmap last -o 'jsonpath={.data.word}' | grep -x kept"
-check "the node has the address with which the machine booted" vm_until "troupectl get node vm -o wide | grep -w Ready | grep -wF $VM_IP"
+check "the node has the address with which the machine booted" has_address
 check "the pods run again" pods_have_restarted 2
 check "the service answers there" until_true 120 answers
 check "and pods reach a service, DNS and the API" pod_reaches_all
