@@ -11,6 +11,7 @@ set(CMAKE_C_STANDARD_REQUIRED ON)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 set(TROUPE_SANITIZE "" CACHE STRING "sanitizers, as in -fsanitize=")
+set(TROUPE_DEBUG_LEVEL 1 CACHE STRING "in debug builds: 1 for line numbers, 2 also for variables")
 option(TROUPE_FUZZ "build the libFuzzer targets (clang)" OFF)
 
 find_program(CCACHE ccache)
@@ -20,7 +21,7 @@ endif()
 
 # Asserts stay on in production: they guard against our own mistakes. Hence no NDEBUG.
 set(CMAKE_C_FLAGS_RELWITHDEBINFO "-O2 -g1 -fno-plt -ffunction-sections -fdata-sections")
-set(CMAKE_C_FLAGS_DEBUG "-O1 -g -fno-omit-frame-pointer")
+set(CMAKE_C_FLAGS_DEBUG "-O1 -g${TROUPE_DEBUG_LEVEL} -fno-omit-frame-pointer")
 # gcc 12 at -O2 was seen to keep a list's head in a register across a store to that head through a
 # pointer to the same struct (a queue that never emptied): type-based guesses are not worth it.
 add_compile_options(-fno-strict-aliasing)
@@ -43,7 +44,8 @@ if(CMAKE_BUILD_TYPE STREQUAL "RelWithDebInfo")
 endif()
 if(TROUPE_SANITIZE)
     add_compile_options(-fsanitize=${TROUPE_SANITIZE} -fno-sanitize-recover=all)
-    add_link_options(-fsanitize=${TROUPE_SANITIZE})
+    # With a sanitizer gcc links every library that is named. Loading them takes longer than most tests.
+    add_link_options(-fsanitize=${TROUPE_SANITIZE} -Wl,--as-needed)
     # These builds link 300 test programs; mold needs a fifth of the time.
     include(CheckLinkerFlag)
     check_linker_flag(C -fuse-ld=mold LINKER_IS_MOLD)

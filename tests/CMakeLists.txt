@@ -8,8 +8,12 @@ endif()
 # one binary per file. `ctest -R arena` runs it.
 # Criterion does not start under ThreadSanitizer: there tests get a small stand-in of it, those with
 # parameters are left out.
-set(test_framework criterion)
-if(TROUPE_SANITIZE STREQUAL "thread")
+if(NOT TROUPE_SANITIZE STREQUAL "thread")
+    add_library(quick_start OBJECT support/start/quick_start.c)
+    add_library(quick_criterion INTERFACE)
+    target_link_libraries(quick_criterion INTERFACE criterion $<TARGET_OBJECTS:quick_start>)
+    set(test_framework quick_criterion)
+else()
     add_library(plain_criterion STATIC support/plain/plain.c)
     target_include_directories(plain_criterion PUBLIC support/plain)
     set(test_framework plain_criterion)
@@ -56,6 +60,12 @@ foreach(source ${unit_tests})
     set_tests_properties(${name} PROPERTIES TIMEOUT 360
         ENVIRONMENT "ASAN_OPTIONS=detect_leaks=1;UBSAN_OPTIONS=print_stacktrace=1")
 endforeach()
+
+# These test the simulator and its checks, and need minutes. `scripts/test --all` runs them.
+set_tests_properties(test_simulate_canaries test_simulate_shrink PROPERTIES LABELS all)
+# A fresh clone knows no durations. Without this order a long test could start last.
+set_tests_properties(test_simulate_canaries test_simulate_shrink test_simulate test_store_cluster
+    test_commands test_raft_sim PROPERTIES COST 60)
 
 # Runs the program itself.
 add_dependencies(test_commands troupectl)
