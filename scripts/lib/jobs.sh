@@ -31,7 +31,7 @@ tap() {
 
 job() {
     local name=$1 log=$JOBS_DIR/$1.log TIMEFORMAT='%0R %0U %0S' code passed failed skipped wall user system; shift
-    { time "$@" > "$log" 2>&1; } 2> "$log.time"
+    (time "$@" > "$log" 2>&1) 2> "$log.time" # in a shell of its own, or the time of other jobs would be added
     code=$?
     read -r wall user system < <(tail -n 1 "$log.time"); rm "$log.time"
     if [ $code != 0 ] && ! grep -q '^not ok ' "$log"; then

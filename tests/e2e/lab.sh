@@ -50,6 +50,7 @@ check_empty() { # WHAT COMMAND…: it succeeds, and prints nothing but errors
     if out=$("$@" 2> "$WORK/errors") && [ -z "$out" ]; then ok "$what"; else not_ok "$what"; cat - "$WORK/errors" <<< "$out" | sed 's/^/#   /' | tail -n 20; fi
 }
 limit_ms() { echo $(($1 > PATIENCE_S * 1000 ? $1 : PATIENCE_S * 1000)); } # MS: this limit on the wall clock, in this run
+limit_s() { echo $(($1 > PATIENCE_S ? $1 : PATIENCE_S)); }              # SECONDS: the same, for a request that must succeed
 check_time() { # WHAT TOOK-MS LIMIT-MS; an empty TOOK-MS means that it never happened
     local limit; limit=$(limit_ms "$3")
     if [ -n "$2" ] && [ "$2" -le "$limit" ]; then ok "$1 ($2 ms, limit $limit)"; else not_ok "$1 (${2:-more than $limit} ms, limit $limit)"; fi
@@ -57,10 +58,11 @@ check_time() { # WHAT TOOK-MS LIMIT-MS; an empty TOOK-MS means that it never hap
 now_ms() { local t=${EPOCHREALTIME/[.,]/}; echo "${t%???}"; }
 # until_true SECONDS COMMAND…: try again and again; prints the milliseconds it took.
 until_true() {
-    local start limit; start=$(now_ms); limit=$(limit_ms $(($1 * 1000))); shift
+    local start limit pause=0.05; start=$(now_ms); limit=$(limit_ms $(($1 * 1000))); shift
     until "$@" > "$WORK/last" 2>&1; do
-        if [ $(($(now_ms) - start)) -gt $limit ]; then sed 's/^/#   /' "$WORK/last" | tail -n 12 >&2; return 1; fi
-        wait_s 0.05
+        if [ $((${EPOCHREALTIME/[.,]/} / 1000 - start)) -gt $limit ]; then sed 's/^/#   /' "$WORK/last" | tail -n 12 >&2; return 1; fi
+        wait_s $pause
+        [ "$PATIENCE_S" = 0 ] || pause=0.15 # where no time is measured, asking less often leaves the processor to other labs
     done
     echo $(($(now_ms) - start))
 }
@@ -164,6 +166,7 @@ lab_cluster() { # WORKERS
     images || exit 1
     CTL_HOST=m1 IP=${IP_OF[m1]}
     for h in "${HOSTS[@]}"; do lab_kubelet "$h"; done
+    lab_long_timeouts m1
     line=$(cluster m1 init | join_line)
     # shellcheck disable=SC2086
     for i in $(seq "$1"); do check "worker w$i joins" cluster "w$i" join $line; done
@@ -219,7 +222,7 @@ lab_done() {
     for h in "${HOSTS[@]}"; do [ -n "${INIT_PID[$h]:-}" ] && kill -9 "${INIT_PID[$h]}" 2> /dev/null; done
     for h in "${HOSTS[@]}"; do while [ -n "${INIT_PID[$h]:-}" ] && kill -0 "${INIT_PID[$h]}" 2> /dev/null; do wait_s 0.01; done; done
     grep -o "$WORK[^ ]*" /proc/self/mounts | sort -r | while read -r m; do umount -l "$m" 2> /dev/null; done
-    for h in 1 2 3; do cgroups_of_lab | while read -r c; do rmdir "$c" 2> /dev/null; done; done
+    for h in 1 2 3; do cgroups_of_lab | xargs -r -d '\n' rmdir 2> /dev/null; done
     for h in "${HOSTS[@]}" lan; do ip netns del "$LAB-$h" 2> /dev/null; done
     rm -rf --one-file-system "$WORK"
     echo "1..$TESTS"

@@ -7,8 +7,8 @@ A page's fenced blocks:
     ```sh                       is typed on host "server"
     ```sh host=master-1,node-1  is typed on these hosts, at the same time
     ```sh untested              is not typed: it needs a network, or a person
-    ```sh again                 is typed again, a few times, until it prints what the page says: it
-                                shows something that takes a while
+    ```sh again                 only reads, and shows something that takes a while: it is typed
+                                until it prints what the page says
     ```text                     is what the block before it prints: its lines, in this order; "…" stands
                                 for anything. Of a word with digits only the part before them counts
     ```yaml                     whose first line is "# NAME.yaml" is saved under that name
@@ -25,7 +25,6 @@ import time
 from dataclasses import dataclass, field
 
 LIMIT_S = 90
-TRIES = 5  # of a block that is typed again
 
 
 @dataclass
@@ -129,10 +128,10 @@ def type_on_hosts(block: Block) -> tuple[str | None, str]:
 
 def type_block(page: str, block: Block) -> bool:
     complaint, printed = type_on_hosts(block)
-    for _ in range(TRIES - 1 if "again" in block.words else 0):
-        if complaint:
-            time.sleep(1)
-            complaint, printed = type_on_hosts(block)
+    end = time.monotonic() + LIMIT_S
+    while complaint and "again" in block.words and time.monotonic() < end:
+        time.sleep(1)
+        complaint, printed = type_on_hosts(block)
     what = f"{os.path.basename(page)}:{block.line} {block.text.splitlines()[0]}"
     print(("fail " if complaint else "pass ") + what, flush=True)
     if complaint:

@@ -162,7 +162,7 @@ forwards() { # WORDS… ; then fetches 127.0.0.1:18080
     nsenter -t "${INIT_PID[m1]}" -m -u -i -n -p "$BIN/troupectl" --socket "$WORK/m1/run/troupe.sock" port-forward "$@" > "$WORK/forward" 2>&1 &
     local pid=$!
     await 5 grep -q Forwarding "$WORK/forward"
-    on m1 curl -fsS --max-time 3 http://127.0.0.1:18080/
+    on m1 curl -fsS --max-time "$(limit_s 3)" http://127.0.0.1:18080/
     pkill -P $pid; wait $pid 2> /dev/null # nsenter runs it as a child
 }
 check_text "port-forward to a service" 'Welcome to nginx' "$(forwards service/myweb 18080:8000)"

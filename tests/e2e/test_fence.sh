@@ -49,14 +49,14 @@ done_is() { # ROLE NAME
 strike() { # WAY HOST ADDRESS
     case $1 in
     stopped) on "$2" kill -STOP "$(process_of "$2")" ;;
-    paused) ctl chaos pause "$3" --for 60s --request-timeout=5s ;;
+    paused) ctl chaos pause "$3" --for 60s --request-timeout="$(limit_s 5)s" ;;
     cut) unplug "$2" ;;
     esac
 }
 release() {
     case $1 in
     stopped) on "$2" kill -CONT "$(process_of "$2")" ;;
-    paused) ctl chaos resume "$3" --request-timeout=5s ;;
+    paused) ctl chaos resume "$3" --request-timeout="$(limit_s 5)s" ;;
     cut) plug "$2" ;;
     esac
 }
@@ -79,6 +79,7 @@ scene() { # ROLE WAY
     [ "$role" = store ] && held_ms=4000
     ctl chaos delay "$was:$([ "$role" = store ] && echo 'store/*' || echo apiserver)" --one-way --message "$(held_message "$role")" --delay ${held_ms}ms --for 60s --force > "$WORK/chaos" 2>&1 || not_ok "$name: $(cat "$WORK/chaos")"
     work "$role" "$name" & local worker=$!
+    [ "$role" = store ] || wait $worker # the store's command waits for what is held back
     pause 0.4 # it has been sent by now, and is held back
     strike "$way" "$host" "$was" > /dev/null
     replaced() { local l; l=$(lead_of "$role"); [ -n "${l#*/}" ] && [ "$l" != "$was" ]; }
@@ -122,7 +123,7 @@ fi
 ms() { local t=${EPOCHREALTIME/[.,]/}; MS=$((t / 1000)); }
 answered() { ms; echo "$MS" >> "$WORK/$1"; }
 writer() { local n=0; until [ -e "$WORK/stop" ]; do n=$((n + 1)); printf 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: w-%s}\n' $n | client create -f - --request-timeout=3s > /dev/null 2>> "$WORK/writer.err" && answered writes && echo "w-$n" >> "$WORK/acked"; done; }
-reader() { until [ -e "$WORK/stop" ]; do client get nodes --no-headers --request-timeout=3s > /dev/null 2>> "$WORK/reader.err" && answered reads; done; }
+reader() { until [ -e "$WORK/stop" ]; do client get nodes --no-headers --request-timeout=3s > /dev/null 2>> "$WORK/reader.err" && answered reads; [ "$PATIENCE_S" = 0 ] || pause 0.1; done; }
 gap() { awk -v from="$2" '$1 >= from && last {if ($1 - last > worst) worst = $1 - last} {last = $1} END {print worst + 0}' "$WORK/$1"; }
 # Of these roles: the longest time until one led again, by the logs. (Who was killed is back after 50 ms,
 # and may be quicker than the others.)

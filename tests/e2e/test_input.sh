@@ -105,13 +105,13 @@ for mode in raw zmq; do
     hostile "the tcp door" $mode "$tcp"
 done
 hostile "the image registry" raw "tcp:$registry"
-check "the registry still serves" on m1 curl -fsS --max-time 2 -o /dev/null "http://$registry/v2/"
+check "the registry still serves" on m1 curl -fsS --max-time "$(limit_s 2)" -o /dev/null "http://$registry/v2/"
 unchanged "nothing was lost or changed"
 
 # ---- keys ------------------------------------------------------------------------------------------------------
-by_tcp() { on m1 "$BIN/troupectl" --server "tcp://$IP:6440" --key "$keys/$1.cert_secret" --server-key "$keys/$2.cert" get nodes --request-timeout=2s; }
-check_text "a listed key is let in" '^m1 ' "$(by_tcp admin master 2>&1)"
+by_tcp() { on m1 "$BIN/troupectl" --server "tcp://$IP:6440" --key "$keys/$1.cert_secret" --server-key "$keys/$2.cert" get nodes --request-timeout="${3:-2}s"; } # KEY SERVER-KEY [SECONDS]
+check_text "a listed key is let in" '^m1 ' "$(by_tcp admin master "$(limit_s 2)" 2>&1)"
 out=$(by_tcp stranger master 2>&1) && not_ok "a key that is not listed is refused" || check_text "a key that is not listed is refused, and the reason is among those named" 'allow the key' "$out"
 out=$(by_tcp admin stranger 2>&1) && not_ok "a server with another key is not believed" || check_text "a server with another key is not believed" 'server-key its own' "$out"
 check_text "a key that is no key says so" 'key|certificate' "$(on m1 "$BIN/troupectl" --server "tcp://$IP:6440" --key "$WORK/bad.yaml" --server-key "$keys/master.cert" get nodes 2>&1)"
-check_text "and the listed one is still let in" '^m1 ' "$(by_tcp admin master 2>&1)"
+check_text "and the listed one is still let in" '^m1 ' "$(by_tcp admin master "$(limit_s 2)" 2>&1)"

@@ -11,6 +11,7 @@
 . "$(dirname "$0")/lab.sh"
 ROUNDS=${KILL_ROUNDS:-1} SEED=${KILL_SEED:-}
 API_MAX_MS=$(limit_ms "${KILL_API_MAX_MS:-5000}") WANTED_MAX_MS=30000 CLIENTS=6
+READ_PAUSE_S=$([ "$PATIENCE_S" = 0 ] && echo 0.02 || echo 0.2) # short only where the gaps are measured
 REAL_TIMEOUTS=1 lab_m1_up
 lab_tool load
 
@@ -83,7 +84,7 @@ reader() {
                 ctl get pods -o jsonpath='{range .items[*]}{.metadata.name} {.status.containerStatuses[0].lastState.terminated}{"\n"}{end}' 2> /dev/null | grep reason >> "$WORK/ends"
             fi
         fi
-        pause 0.02
+        pause "$READ_PAUSE_S"
     done
 }
 roller() {

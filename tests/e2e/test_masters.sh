@@ -45,7 +45,7 @@ until_true 20 whole > /dev/null && ok "it wakes in time" || not_ok "it wakes in 
 # ---- a writer ---------------------------------------------------------------------------------------------
 put() { # HOST NAME
     printf 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: %s}\n' "$2" > "$WORK/put.yaml"
-    ctl_on "$1" create -f "$WORK/put.yaml" --request-timeout=8s > /dev/null 2> "$WORK/put.err" && echo "$2" >> "$WORK/acked"
+    ctl_on "$1" create -f "$WORK/put.yaml" --request-timeout="$(limit_s 8)s" > /dev/null 2> "$WORK/put.err" && echo "$2" >> "$WORK/acked"
 }
 n=0; times=()
 blow() { # NAME COMMAND…: strike the leader, put through another master at once
@@ -92,7 +92,7 @@ ctl run web --image=nginx --port=80 --replicas=2 > /dev/null
 pods_run() { [ "$(ctl get pods -l run=web --no-headers | grep -cw Running)" = "$1" ]; }
 took=$(until_true 30 pods_run 2) && ok "pods run on the worker ($took ms)" || { not_ok "pods run on the worker"; ctl get pods -o wide | sed 's/^/#   /'; }
 power_cut "$l"
-ctl scale deployment web --replicas=3 --request-timeout=8s > /dev/null
+ctl scale deployment web --replicas=3 --request-timeout="$(limit_s 8)s" > /dev/null
 took=$(until_true 30 pods_run 3) && ok "with the leader's power cut a deployment is scaled ($took ms)" || { not_ok "with the leader's power cut a deployment is scaled"; ctl get pods -o wide | sed 's/^/#   /'; }
 host_power_on "$l"; rm -rf "${WORK:?}/$l/run"/*
 check "the master starts again" start "$l"

@@ -6,7 +6,7 @@ lab_m1
 check "troupe up starts three masters over ipc" m1_up -f "$here/configs/three-masters-ipc.yaml"
 until_true 20 m1_ready > /dev/null && ok "the node is Ready" || not_ok "the node is Ready"
 
-write() { ctl create -f - --request-timeout=5s <<< "{apiVersion: v1, kind: ConfigMap, metadata: {name: $1}}"; }
+write() { ctl create -f - --request-timeout="$(limit_s 5)s" <<< "{apiVersion: v1, kind: ConfigMap, metadata: {name: $1}}"; }
 for master in m1 m2 m3; do
     pid=$(pid_of $master)
     on m1 kill -STOP "$pid"

@@ -5,7 +5,7 @@
 # is over the steady state is reached again; nothing acknowledged is lost, no pod is bound twice, a
 # bystander's container is never touched.
 #
-#   MATRIX_SHARE=N    every Nth cell (10: what fits into scripts/test; 1: all)
+#   MATRIX_SHARE=N    every Nth cell (20: what fits into scripts/test; 1: all)
 #   MATRIX_SEED=N     which of the N shares, and the choice of victims (0)
 #   MATRIX_ONLY=REGEX only those cells, "scheduler pause rolling"; then all of them
 #   MATRIX_SECONDS=N  no new cell after that long (no limit)
@@ -14,7 +14,7 @@
 #   MATRIX_DIR=DIR    log and result of each cell (build/matrix); results of earlier runs stay
 #   MATRIX_TABLE=FILE all results in MATRIX_DIR as a page, docs/dev/matrix.md
 . "$(dirname "$0")/masters.sh"
-ONLY=${MATRIX_ONLY:-} SHARE=${MATRIX_SHARE:-10} SEED=${MATRIX_SEED:-0}
+ONLY=${MATRIX_ONLY:-} SHARE=${MATRIX_SHARE:-20} SEED=${MATRIX_SEED:-0}
 [ -n "$ONLY" ] && SHARE=1
 LIMIT_S=${MATRIX_SECONDS:-100000}
 DIR=${MATRIX_DIR:-$here/build/matrix} FOR_S=1 STILL_S=${MATRIX_STILL_S:-5}

@@ -38,8 +38,8 @@ ready_are() { [ "$(ctl get nodes --no-headers | grep -cw Ready)" = "$1" ]; }
 took=$(until_true 20 ready_are 4) && ok "four nodes are Ready ($took ms)" || { not_ok "four nodes are Ready"; ctl get nodes | sed 's/^/#   /'; exit 1; }
 
 # ---- keys: a listed one is let in from there, another one from the same place is not ---------------------
-by_key() { on n1 "$BIN/troupectl" --server "tcp://${IP_OF[m1]}:6440" --key "$keys/keys/$1.cert_secret" --server-key "$keys/keys/master.cert" get nodes --no-headers --request-timeout=2s; }
-check_text "a listed key is let in" '^node-1 ' "$(by_key admin 2>&1)"
+by_key() { on n1 "$BIN/troupectl" --server "tcp://${IP_OF[m1]}:6440" --key "$keys/keys/$1.cert_secret" --server-key "$keys/keys/master.cert" get nodes --no-headers --request-timeout="${2:-2}s"; } # NAME [SECONDS]
+check_text "a listed key is let in" '^node-1 ' "$(by_key admin "$(limit_s 2)" 2>&1)"
 out=$(by_key stranger 2>&1) && not_ok "a key that is not listed is refused" || check_text "a key that is not listed is refused" 'allow the key' "$out"
 check_text "and the master says whose it was" "the key .* is not in .*refused" "$(grep zap "$WORK/m1/data/troupe.log")"
 
@@ -57,7 +57,7 @@ for h in m1 n1 n2 n3; do
     answers() { from_lan curl -fs --max-time 2 "http://${IP_OF[$h]}:$port/"; }
     took=$(until_true 10 answers) && ok "$h answers on the node port" || not_ok "$h answers on the node port"
 done
-seen=$(for i in $(seq 30); do from_lan curl -fs --max-time 2 "http://${IP_OF[m1]}:$port/"; done | sort -u | wc -l)
+seen=$(for i in $(seq 30); do from_lan curl -fs --max-time "$(limit_s 2)" "http://${IP_OF[m1]}:$port/"; done | sort -u | wc -l)
 [ "$seen" = 3 ] && ok "the master's port leads to pods on all nodes" || not_ok "the master's port leads to $seen pods"
 
 # ---- the master's process dies: pods do not notice ----------------------------------------------------------
@@ -89,14 +89,14 @@ victim=n2 start_ms=$(now_ms)
 power_cut $victim
 # Who connects now may be led to the pod that is no more, and is led elsewhere when it asks again.
 callers=()
-for i in $(seq 15); do from_lan curl -fs --max-time 10 -o /dev/null "http://${IP_OF[n1]}:$port/" & callers+=($!); done
+for i in $(seq 15); do from_lan curl -fs --max-time "$(limit_s 10)" -o /dev/null "http://${IP_OF[n1]}:$port/" & callers+=($!); done
 not_ready() { ctl get node node-2 --no-headers | grep -qw NotReady; }
 until_true 20 not_ready > /dev/null && ok "the node is NotReady ($(($(now_ms) - start_ms)) ms after the cut)" || not_ok "the node is NotReady"
 replaced() { [ "$(ctl get pods -l run=web --field-selector spec.nodeName!=node-2 --no-headers | grep -c '1/1 *Running')" = 3 ]; }
 until_true 30 replaced > /dev/null && ok "its pod runs elsewhere ($(($(now_ms) - start_ms)) ms after the cut)" || { not_ok "its pod runs elsewhere"; ctl get pods -o wide | sed 's/^/#   /'; }
 lost=0; for caller in "${callers[@]}"; do wait "$caller" || lost=$((lost + 1)); done
 [ $lost = 0 ] && ok "all who called the service as the node died were answered" || not_ok "$lost of ${#callers[@]} who called the service as the node died were not answered"
-lost=0; for i in $(seq 20); do from_lan curl -fs --max-time 2 -o /dev/null "http://${IP_OF[n1]}:$port/" || lost=$((lost + 1)); done
+lost=0; for i in $(seq 20); do from_lan curl -fs --max-time "$(limit_s 2)" -o /dev/null "http://${IP_OF[n1]}:$port/" || lost=$((lost + 1)); done
 [ $lost = 0 ] && ok "the service answers through the others" || not_ok "$lost of 20 requests failed"
 
 # ---- power comes back -----------------------------------------------------------------------------------------

@@ -3,7 +3,7 @@
 # an old API group, balance, roll, and what iptables shows. One machine.
 . "$(dirname "$0")/lab.sh"
 lab_m1_up
-fetch() { from_lan curl -fsS --max-time 2 "http://$IP:$1/"; }
+fetch() { from_lan curl -fsS --max-time "${2:-2}" "http://$IP:$1/"; } # PORT [SECONDS]
 ready_is() { [ "$(ctl get deployment "$1" -o jsonpath='{.status.readyReplicas}')" = "$2" ]; }
 pods_are() { [ "$(ctl get pods -l "$1" --no-headers | grep -cw Running)" = "$2" ] && [ "$(ctl get pods -l "$1" --no-headers | wc -l)" = "$2" ]; }
 
@@ -17,7 +17,7 @@ port=$(ctl get service myweb -o jsonpath='{.spec.ports[0].nodePort}')
 [ "$port" -ge 30000 ] && [ "$port" -le 32767 ] && ok "the node port lies in its range" || not_ok "the node port lies in its range: $port"
 took=$(until_true 10 fetch "$port") && ok "the node answers on the port ($took ms)" || not_ok "the node answers on the port"
 cluster_ip=$(ctl get service myweb -o jsonpath='{.spec.clusterIP}')
-check "the cluster IP answers on the node" on m1 curl -fsS --max-time 2 "http://$cluster_ip/"
+check "the cluster IP answers on the node" on m1 curl -fsS --max-time "$(limit_s 2)" "http://$cluster_ip/"
 pod=$(ctl get pods -l run=nginx-deploy -o jsonpath='{.items[0].metadata.name}')
 check "a pod reaches its own service (hairpin)" ctl exec "$pod" -- wget -q -O - "http://$cluster_ip/"
 
@@ -127,7 +127,7 @@ for p in $(ctl get pods -l app=web-server -o jsonpath='{.items[*].metadata.name}
     n=$((n + 1)); ctl exec "$p" -- sh -c "echo page-$n > /usr/share/nginx/html/index.html"
 done
 requests=300
-for i in $(seq $requests); do fetch 30000 || echo failed; done | sort | uniq -c > "$WORK/counts"
+for i in $(seq $requests); do fetch 30000 "$(limit_s 2)" || echo failed; done | sort | uniq -c > "$WORK/counts"
 sed 's/^/#   /' "$WORK/counts"
 [ "$(grep -c 'page-' "$WORK/counts")" = 3 ] && ! grep -q failed "$WORK/counts" && ok "all three pods answer, none fails, over $requests requests" || not_ok "all three pods answer"
 awk -v n=$requests '/page-/ {d = $1 / n - 1 / 3; if (d < 0) d = -d; if (d > worst) worst = d} END {printf "# furthest from a third: %.1f points\n", worst * 100; exit worst > 0.12}' "$WORK/counts" && ok "each close to a third" || not_ok "each close to a third"
@@ -145,7 +145,7 @@ check_text "KUBE-NODEPORTS leads there, too" "KUBE-NODEPORTS .*--dport 30000 -j 
 ctl patch deployment nginx-deploy -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","readinessProbe":{"httpGet":{"path":"/","port":80},"periodSeconds":1}}]}}}}' > /dev/null
 check_text "the probe is rolled out" "successfully rolled out" "$(ctl rollout status deployment/nginx-deploy --timeout=60s 2>&1)"
 await 40 pods_are app=web-server 3
-( while [ ! -e "$WORK/stop" ]; do from_lan curl -fsS --max-time 2 -o /dev/null "http://$IP:30000/" 2>> "$WORK/lost" && echo x >> "$WORK/got"; done ) &
+( while [ ! -e "$WORK/stop" ]; do from_lan curl -fsS --max-time "$(limit_s 2)" -o /dev/null "http://$IP:30000/" 2>> "$WORK/lost" && echo x >> "$WORK/got"; done ) &
 client=$!
 ctl rollout restart deployment/nginx-deploy > /dev/null
 check_text "a rolling update finishes" "successfully rolled out" "$(ctl rollout status deployment/nginx-deploy --timeout=60s 2>&1)"
@@ -157,7 +157,7 @@ touch "$WORK/stop"; wait $client
 # takes longer to listen refuses requests meanwhile. Counted, not judged: docs/dev/testing.md.
 ctl patch deployment nginx-deploy -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","readinessProbe":null}]}}}}' > /dev/null
 rm -f "$WORK/stop"; : > "$WORK/lost"; : > "$WORK/got"
-( while [ ! -e "$WORK/stop" ]; do from_lan curl -fsS --max-time 2 -o /dev/null "http://$IP:30000/" 2>> "$WORK/lost" && echo x >> "$WORK/got"; done ) &
+( while [ ! -e "$WORK/stop" ]; do from_lan curl -fsS --max-time "$(limit_s 2)" -o /dev/null "http://$IP:30000/" 2>> "$WORK/lost" && echo x >> "$WORK/got"; done ) &
 client=$!
 check_text "a rolling update without a probe finishes" "successfully rolled out" "$(ctl rollout status deployment/nginx-deploy --timeout=60s 2>&1)"
 took=$(until_true 40 pods_are app=web-server 3) || not_ok "old pods are gone"

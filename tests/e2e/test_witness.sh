@@ -25,7 +25,7 @@ for h in m1 m2 w1; do start "$h" > "$WORK/$h/start.log" 2>&1 & done; wait -n; wa
 member() { troupe "$1" member --run-dir "$WORK/$1/run" --data "$WORK/$1/data" --timeout 3 "${@:2}"; } # HOST VERB…
 put() { # HOST NAME
     printf 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: %s}\n' "$2" > "$WORK/put.yaml"
-    ctl_on "$1" create -f "$WORK/put.yaml" --request-timeout=8s
+    ctl_on "$1" create -f "$WORK/put.yaml" --request-timeout="$(limit_s 8)s"
 }
 took=$(until_true 20 put m1 first) && ok "two masters and a witness take a write ($took ms)" || { not_ok "two masters and a witness take a write"; tail -n 20 "$WORK"/*/data/troupe.log | sed 's/^/#   /'; exit 1; }
 check_text "the third is a witness" 'witness +witness' "$(member m1 list)"
