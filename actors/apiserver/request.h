@@ -136,7 +136,7 @@ Meta__Status *request_authenticate(arena_t *arena, const rights_t *rights, const
 // subresource; rights. NULL: `ret` is filled, else the Status to fail with.
 Meta__Status *request_read(arena_t *arena, const scheme_t *scheme, const rights_t *rights,
                            const identity_t *who, const ProtobufCMessage *body, request_t *ret);
-// What list and watch are about: the same for them. `field_selector` may be NULL.
+// Finds the kind of a list or watch and checks the rights. `field_selector` may be NULL.
 Meta__Status *request_resource(arena_t *arena, const scheme_t *scheme, const rights_t *rights,
                                const identity_t *who, const char *verb,
                                const Api__Resource *resource, const char *field_selector,

@@ -18,7 +18,7 @@ typedef struct {
     const char *group, *plural, *subresource;
     const char *ns, *name;
     const char *path; // of what is no resource: "/version"; else NULL
-    const char *on_node; // of a list or watch whose field selector demands this spec.nodeName
+    const char *on_node; // the spec.nodeName that the field selector of a list or watch demands
 } access_t;
 
 // What a user, or a group, may do. *borrowed* rules.

@@ -18,7 +18,7 @@
 
 enum {
     WATCHER_QUEUE_MAX = 4096, // changes not yet sent to one watcher
-    WATCHER_QUEUE_MAX_BYTES = 64 << 20, // of their objects, which all watchers share
+    WATCHER_QUEUE_MAX_BYTES = 64 << 20, // size of their objects, which all watchers share
     WATCH_CHUNK_EVENTS_MAX = 500,
     WATCH_CHUNK_MAX_BYTES = 256 * 1024, // a chunk is closed by the event that reaches it
     WATCH_CROWD = 32,                   // so many may share a chunk without a rest
@@ -29,7 +29,7 @@ typedef struct {
     arena_t arena;   // holds the selection
     selection_t selection;
     bool bookmarks;
-    bool is_client;        // of the gateway, where its chunks wait until it reads
+    bool is_client;        // a client of the gateway, where its chunks wait until it reads
     bool dirty;            // stands in watchers_t.dirty
     bool rests;            // stands in watchers_t.resting
     bool given_up;         // too slow: the shell ends its stream
@@ -40,7 +40,7 @@ typedef struct {
     int64_t mark_at; // every change up to here comes before it
     VEC(change_t *) queue;
     size_t queue_at;
-    size_t queue_bytes; // of the changes that came after the start
+    size_t queue_bytes; // size of the changes that came after the start
     int64_t seen; // every change up to here is sent or in the queue
     int64_t sent; // told the watcher: everything up to here was sent
 } watcher_t;

@@ -29,7 +29,7 @@ typedef struct {
     int tries, fd;
     uint16_t id;
     bool is_tcp, has_no_edns;
-    int64_t deadline_ms, end_ms; // of this try; of waiting for late answers
+    int64_t deadline_ms, end_ms; // when this try ends; when late answers stop counting
     dns_late_try_t late[TRIES];  // by the number of the try
     VEC(dns_client_t *) clients;
     uint8_t *in; // of TCP: length and message

@@ -37,7 +37,7 @@ enum {
 #define TAG_KINDS        (7ull << 56)  // | id of an exchange that waits for the custom kinds
 #define TAG_API_SERVICES (8ull << 56)  // of their informer
 #define TAG_EXTENSIONS   (9ull << 56)  // | id of an extension; without: requests have waited enough
-#define TAG_SERVICE      (10ull << 56) // of the informer of Service default/kubernetes
+#define TAG_SERVICE      (10ull << 56) // the informer of Service default/kubernetes
 #define TAG_ID           ((1ull << 56) - 1)
 
 typedef struct join join_t;
@@ -89,7 +89,7 @@ typedef struct {
     gateway_args_t args;
     pki_ca_t *ca;
     int64_t issued_ms;                         // its certificates
-    char service_ip[sizeof "255.255.255.255"]; // of Service default/kubernetes
+    char service_ip[sizeof "255.255.255.255"]; // address of Service default/kubernetes
     bool has_new_service_ip;                   // the certificate lacks it
     bool is_present;                           // its Lease was written since the start
     int64_t presence_delay_ms;                 // until then: the back-off
@@ -113,7 +113,7 @@ typedef struct {
     imap_t open;     // id -> open_t *; of a forwarded port, too
     imap_t upgraded; // descriptor -> open_t *
     uint64_t last_id;
-    size_t queued_bytes; // of watches and logs: at the last count, plus all written since
+    size_t queued_bytes; // watches and logs: queued at the last count, plus all written since
     bool is_running;     // http_run is on the stack
 } gateway_t;
 

@@ -46,7 +46,7 @@ typedef struct {
     disk_use_t use;
     bool is_measuring;                        // `use` has begun
     int64_t firewall_due_ms;                  // when the firewall is read again
-    uint32_t firewall_port, firewall_changes; // of NetworkCheckReply, at the last reading
+    uint32_t firewall_port, firewall_changes; // from NetworkCheckReply, at the last reading
 } host_t;
 
 // The process in whose mount namespace containers find their volumes; 0: it is ours.

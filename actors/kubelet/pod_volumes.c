@@ -54,7 +54,7 @@ typedef struct {
     int64_t group;          // of the volumes (fsGroup); 0: none
     Node__HostStep *volume; // the one whose files are being added
     size_t files_cap;
-    size_t files_bytes; // of all volumes
+    size_t files_bytes; // sum over all volumes
 } steps_t;
 
 static Node__HostStep *add(steps_t *s, Node__HostStep__Kind kind, const char *path) {

@@ -6,7 +6,7 @@ enum { TAG_SEND = 1, SEND_MS = 100 };
 
 typedef struct {
     const char *address;
-    VEC(const char *) receivers; // of one round; the texts are the arena's
+    VEC(const char *) receivers; // valid for one round; the texts are in the arena
 } moved_actor_t;
 
 static void add_receiver(void *arg, const char *address, const char *process) {

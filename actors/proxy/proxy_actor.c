@@ -90,7 +90,7 @@ typedef struct {
     int routes_fd, addresses_fd, rules_fd; // notifications of the kernel; -1: none
     bool is_host_due;                      // TAG_HOST is set
     int64_t host_read_ms;
-    size_t commits_seen, commits_own; // of nftables, during the running restore
+    size_t commits_seen, commits_own; // nftables transactions during the running restore
     uint32_t rule_changes;            // by other programs
     bool is_check_due, is_check_soon;
     int64_t check_begun_ms, check_allowed_ms;
@@ -100,7 +100,7 @@ typedef struct {
     bool has_rules;                     // the kernel has some, even if they are out of date
     arena_t rules_problem_arena, routes_problem_arena;
     const host_finding_t *rules_problem, *routes_problem; // NULL: none
-    uint16_t api_port;                                    // of the API on this node; 0: it has none
+    uint16_t api_port;                                    // 0: this node does not serve the API
     uint64_t restores;
 } proxy_t;
 

@@ -5,7 +5,7 @@
 
 typedef struct {
     chains_t chains;        // KUBE- chains that exist, sorted; rules are ""
-    size_t *rules_len;      // of each of these chains
+    size_t *rules_len;      // number of rules in each of these chains
     uint32_t missing_jumps; // bits of proxy_jumps that are not there
 } saved_t;
 

@@ -14,11 +14,11 @@
 #include "cli/troupe/check_report.h"
 
 #define CHECK_NAMESPACE "troupe-check"
-#define CHECK_LABEL     "cluster.troupe.io/check" // of that namespace
+#define CHECK_LABEL     "cluster.troupe.io/check" // marks that namespace
 
 typedef struct {
     const char *node;
-    const char *pod_ip, *service_ip; // of its server; the clients need them
+    const char *pod_ip, *service_ip; // its server's addresses; the clients need them
     size_t number;                   // in the names of its pods and its service
 } check_target_t;
 

@@ -99,7 +99,7 @@ typedef struct {
     const char *role;
     const char *(*manifest)(arena_t *arena, const check_plan_t *plan, size_t target);
     bool (*is_done)(const Core__Pod *pod);
-    arena_t arena; // of `pods`, cleared at each poll
+    arena_t arena; // holds `pods`; cleared at each poll
     admin_list_t pods;
 } check_step_t;
 
@@ -179,7 +179,7 @@ static err_t run_clients(client_t *client, const check_plan_t *plan, check_repor
 
 err_t check_traffic(client_t *client, arena_t *arena, check_plan_t *plan, check_report_t *report,
                     why_t *why) {
-    err_t err = remove_namespace(client, arena, why); // of a check that was killed
+    err_t err = remove_namespace(client, arena, why); // a killed check may have left it
     if (err) return err;
     for (size_t i = 0; i < plan->len; i++) plan->targets[i].number = i;
     catch_signals();

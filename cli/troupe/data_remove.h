@@ -2,7 +2,7 @@
 #pragma once
 #include "runtime/base/why.h"
 
-#define DATA_VOLUMES "volumes" // of class local-path, below the data folder
+#define DATA_VOLUMES "volumes" // holds local-path volumes, below the data folder
 
 // The logs of the pods in DATA/pods, which are in a folder of their own: LOGS/NAMESPACE_NAME_UID.
 void data_remove_logs(const char *data, const char *logs);

@@ -20,7 +20,7 @@ struct machine_watch {
     int fd;
     node_address_t address;
     char node_ip[OWN_ADDRESS_SIZE]; // topology->vars.node_ip after a change
-    int64_t due_ms;                 // of the next look at the addresses
+    int64_t due_ms;                 // when the addresses are read again
     int64_t clock_offset_ms;        // wall clock minus monotonic clock, at the last look
 };
 

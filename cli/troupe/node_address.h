@@ -12,7 +12,7 @@
 #pragma once
 #include "runtime/io/own_address.h"
 
-#define NODE_ADDRESS_NONE "127.0.0.1" // of a machine that starts without any address
+#define NODE_ADDRESS_NONE "127.0.0.1" // for a machine that starts without any address
 
 enum { NODE_ADDRESS_WAIT_MS = 10 * 1000 };
 

@@ -50,7 +50,7 @@ typedef struct {
     // switch that can be set are no findings, and an overlap of ranges is an error.
     bool is_running;
     bool has_other_runtime; // containerd is not Troupe's: it may do without overlayfs
-    const char *pod_range, *service_range; // of the cluster
+    const char *pod_range, *service_range; // the cluster's ranges
     const char *node_range;                // this node's part of the pod range
     const char *node_ip;
     const char *bridge;      // the pods' bridge, whose route is no overlap
@@ -78,7 +78,7 @@ typedef struct {
     const char *name; // as sysctl(8) has it
     int64_t least;    // a lower value is wrong
     host_severity_t severity;
-    const char *effect; // of a lower value
+    const char *effect; // what a lower value causes
 } host_switch_t;
 typedef enum {
     HOST_SWITCH_FORWARD,
@@ -106,8 +106,8 @@ typedef struct {
     host_module_state_t modules[HOST_MODULE_COUNT];
     host_switch_state_t switches[HOST_SWITCH_COUNT];
     bool has_cgroup_v2;
-    const char *controllers; // of cgroups, separated by spaces
-    const route_t *routes;   // of the main table, without Troupe's own
+    const char *controllers; // cgroup controllers, separated by spaces
+    const route_t *routes;   // the main table, without Troupe's own routes
     size_t routes_len;
     bool lacks_node_ip;       // no network device has that address
     const char *filter_rules; // output of `iptables-save -t filter`; NULL: not known

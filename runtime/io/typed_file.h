@@ -23,7 +23,7 @@ err_t typed_file_read(arena_t *arena, const char *path, text_t *ret_text, why_t 
 // An iterator over the lines of a text. Initialize `rest` only. It writes into the text.
 typedef struct {
     char *rest;
-    size_t number; // of the last line that was returned, from 1
+    size_t number; // the last line that was returned, from 1
 } typed_lines_t;
 // Returns the next line that is neither empty nor a # comment, trimmed. NULL: the text has ended.
 char *typed_lines_next(typed_lines_t *lines);
