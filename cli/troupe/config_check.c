@@ -241,7 +241,7 @@ static void check_ranges(config_checker_t *c) {
     if (server && controllers)
         check_apart(c, either(place_of(c, api, "serviceRange"), place_of(c, control, "podRange")),
                     controllers->pod_range, server->service_range);
-    else if (own_pods.node && own_services.node)
+    else if (proxy && own_pods.node && own_services.node)
         check_apart(c, own_services, proxy->cluster_cidr, proxy->service_cidr);
     if (!proxy) return;
     bool has_own_pods = !streq(proxy->cluster_cidr, CLUSTER_POD_RANGE);

@@ -76,7 +76,8 @@ check "kubectl debug runs a container in a pod that runs" until_true 30 looked
 check_text "it sees the processes of its target" 'nginx: master' "$(k logs "$POD" -c look 2>&1)"
 check_text "the pod goes on" '^Running true 3$' \
     "$(k get pod "$POD" -o 'jsonpath={.status.phase} {.status.containerStatuses[0].ready} {.status.ephemeralContainerStatuses[0].state.terminated.exitCode}')"
-(echo 'echo there'; until_true 10 grep -q there "$WORK/talk" > /dev/null) | k debug "$POD" --image=busybox --container=talk -i -q --profile=general -- sh > "$WORK/talk" 2> /dev/null
+has_answered() { grep -q there "$WORK/talk"; }
+(echo 'echo there'; until_true 10 has_answered > /dev/null) | k debug "$POD" --image=busybox --container=talk -i -q --profile=general -- sh > "$WORK/talk" 2> /dev/null
 check_text "a second one is attached to" '^there$' "$(cat "$WORK/talk")"
 check_text "troupectl debug prints what its container prints" '^nginx: master' \
     "$(ctl debug "$POD" --image=busybox --target=nginx --attach -q -- sh -c "tr '\\0' ' ' < /proc/1/cmdline" 2>&1)"
