@@ -1,5 +1,6 @@
 #include "store/rocks.h"
 #include "runtime/base/vec.h"
+#include "runtime/io/disk_reserve.h"
 #include "store/team.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -615,6 +616,8 @@ static err_t open_db(const char *path, bool read_only, kv_t **ret_kv, why_t *why
 err_t rocks_open(const char *path, kv_t **ret_kv, why_t *why) {
     if (mkdir(path, 0700) != 0 && errno != EEXIST)
         return why_errno(why, errno, "make folder %s", path);
+    // RocksDB aborts the process if it cannot write its manifest while it opens.
+    if (disk_check_room(path, why)) return ERR_DISK_FULL;
     return open_db(path, false, ret_kv, why);
 }
 

@@ -16,7 +16,7 @@ enum {
 
 // Opens or makes the database in the folder `path`. ERR_CORRUPT (also when damage was found before:
 // `path`.damaged says so), ERR_IO, ERR_EXISTS (held by
-// another process), ERR_UNSUPPORTED (another format; nothing is changed).
+// another process), ERR_DISK_FULL, ERR_UNSUPPORTED (another format; nothing is changed).
 err_t rocks_open(const char *path, kv_t **ret_kv, why_t *why) MUST_USE;
 // From now on a write that would have to wait for RocksDB (its disk hangs, or is slower than what
 // comes) is refused instead: ERR_OVERLOADED, nothing is changed. For an owner who must go on.

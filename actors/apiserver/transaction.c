@@ -132,6 +132,16 @@ static const answer_t *expiry(deciding_t *d) {
     return decide_call(d, &(call_t){CALL_EVENT_LEASE, "store", &grant->base});
 }
 
+// Pods are deleted in several writes, and also by writes to the objects that own them.
+static bool leads_to_deletions(const deciding_t *d) {
+    const scale_paths_t *scale = d->r->stored->scale;
+    int64_t before, after;
+    if (!d->present->exists) return false;
+    return object_meta_read(d->obj)->deletiontimestamp ||
+           (scale && msg_int_at(d->present->obj, scale->spec_replicas, &before) &&
+            msg_int_at(d->obj, scale->spec_replicas, &after) && after < before);
+}
+
 void decide_put(deciding_t *d, Api__Outcome outcome, const alloc_plan_t *allocs) {
     if (d->r->dry_run) {
         decide_reply(d, d->obj, outcome);
@@ -152,6 +162,7 @@ void decide_put(deciding_t *d, Api__Outcome outcome, const alloc_plan_t *allocs)
     txn_builder_t b;
     const char *key = txn_begin_write(d, allocs, &b);
     txn_put(&b, key, blob_bytes(value), lease);
+    b.txn->frees_space = leads_to_deletions(d);
     *d->out = (decision_t){.kind = DECISION_WRITE,
                            .obj = d->obj,
                            .outcome = outcome,
@@ -173,6 +184,7 @@ void decide_remove(deciding_t *d) {
     txn_builder_t b;
     const char *key = txn_begin_write(d, &allocs, &b);
     txn_delete(&b, key);
+    b.txn->frees_space = d->also_len > 0; // an eviction also writes its disruption budget
     *d->out = (decision_t){.kind = DECISION_WRITE,
                            .obj = d->obj,
                            .outcome = API__OUTCOME__DELETED,

@@ -226,6 +226,11 @@ void interface_counts(arena_t *arena, const char *text, Node__CgroupCounts *out)
     }
 }
 
+int64_t cgroup_working_set(const Node__CgroupCounts *c) {
+    return c->memory_usage > c->memory_inactive_file ? c->memory_usage - c->memory_inactive_file
+                                                     : 0;
+}
+
 Node__CgroupCounts *cgroup_counts(arena_t *arena, const char *root, const char *path,
                                   bool has_network) {
     Node__CgroupCounts *out = MSG_NEW(arena, Node__CgroupCounts, node__cgroup_counts__descriptor);

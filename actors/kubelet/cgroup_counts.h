@@ -8,6 +8,8 @@
 // whole machine. All files are read anew. The result lives in the arena.
 Node__CgroupCounts *cgroup_counts(arena_t *arena, const char *root, const char *path,
                                   bool has_network);
+// Returns the memory that the kernel cannot easily reclaim.
+int64_t cgroup_working_set(const Node__CgroupCounts *counts);
 // The interfaces of a text like /proc/net/dev; loopback and the ends of other pods' links are left
 // out, as cAdvisor does. For tests.
 void interface_counts(arena_t *arena, const char *text, Node__CgroupCounts *counts);

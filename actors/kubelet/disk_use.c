@@ -12,6 +12,7 @@ static void count(disk_use_t *u, const struct stat *st) {
     int64_t bytes = (int64_t)st->st_blocks * BLOCK_BYTES;
     bool is_shared = !S_ISDIR(st->st_mode) && st->st_nlink > 1;
     u->bytes += is_shared ? bytes / (int64_t)st->st_nlink : bytes;
+    u->files++;
 }
 
 // `fd` is taken. False: it is no folder of this file system.

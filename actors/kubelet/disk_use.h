@@ -19,6 +19,7 @@ typedef struct {
     VEC(disk_use_level_t) levels;
     dev_t device;
     int64_t bytes; // counted so far: allocated blocks; a file with n links counts 1/n for each
+    int64_t files; // and folders
 } disk_use_t;
 
 // A folder that does not exist uses nothing.

@@ -192,7 +192,14 @@ static bool put_text(const char *dir, const char *file, const char *text) {
     return fd >= 0 && write(fd, text, strlen(text)) == (ssize_t)strlen(text);
 }
 
+// A kernel may lack this controller; pods run without the limit then.
+static void limit_pids(const char *dir, int64_t limit) {
+    if (limit > 0 && make_dirs(dir, 0755, NULL) == ERR_OK) (void)put_number(dir, "pids.max", limit);
+}
+
 static err_t cgroup_v1(const Node__HostStep *s, why_t *why) {
+    char *pids CLEANUP(free_charp) = str_printf(CGROUPS "/pids%s", s->path);
+    if (access(CGROUPS "/pids/tasks", F_OK) == 0) limit_pids(pids, s->pids_limit);
     char *cpu CLEANUP(free_charp) = str_printf(CGROUPS "/cpu%s", s->path);
     char *memory CLEANUP(free_charp) = str_printf(CGROUPS "/memory%s", s->path);
     err_t err = s->cpu_shares || s->cpu_quota_us ? make_dirs(cpu, 0755, why) : ERR_OK;
@@ -218,6 +225,7 @@ static err_t cgroup_v2(const Node__HostStep *s, why_t *why) {
             (void)put_text(level, "cgroup.subtree_control", controllers[i]);
     }
     if (mkdir(dir, 0755) && errno != EEXIST) return why_errno(why, errno, "make cgroup %s", dir);
+    limit_pids(dir, s->pids_limit);
     bool done = true;
     // The weight that runc derives from shares: 2…262144 to 1…10000.
     if (s->cpu_shares)
@@ -318,6 +326,7 @@ err_t host_prepare(const Node__HostPrepare *wanted, pid_t mounts_of, why_t *why)
         case NODE__HOST_STEP__KIND__SECRETS: err = put_secrets_folder(s, mounts_of, why); break;
         case NODE__HOST_STEP__KIND__CGROUP:
             err = host_has_cgroup_v2() ? cgroup_v2(s, why) : cgroup_v1(s, why);
+            if (s->is_parent) err = ERR_OK;
             break;
         case NODE__HOST_STEP__KIND__SUBPATH:
             err = mounts_call(mounts_of, mount_subpath, (void *)s, why);

@@ -4,6 +4,7 @@
 //     pod/… ── HostPrepare, HostRemove, HostRead, HostMeasure ──► host/NODE ──► host.c, removal.c,
 //     disk_use.c
 //     kubelet/NODE ── HostCheck ──► host/NODE ──► runtime/io/host_repair.h, host_check.h
+//     kubelet/NODE ── HostSupply ──► host/NODE ──► host_supply.h, runtime/io/disk_reserve.h
 //
 // It runs on a thread of its own beside every kubelet (roles.c), so a slow disk or a volume with
 // millions of files delays neither the kubelet nor the container runtime. Removing a pod's folder
@@ -14,10 +15,12 @@
 #include "actors/kubelet/containerd.h"
 #include "actors/kubelet/disk_use.h"
 #include "actors/kubelet/host.h"
+#include "actors/kubelet/host_supply.h"
 #include "actors/kubelet/mounts.h"
 #include "runtime/api/msg.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
+#include "runtime/io/disk_reserve.h"
 #include "runtime/io/host_check.h"
 #include "runtime/io/host_repair.h"
 #include <sys/statvfs.h>
@@ -35,6 +38,7 @@ typedef struct {
     caller_t *caller;
     blob_t *request;    // HostMeasure
     VEC(int64_t) bytes; // of the folders that are done
+    VEC(int64_t) files;
     int64_t busy_us;
 } measurement_t;
 
@@ -170,6 +174,14 @@ static void on_check(actor_t *me, const message_t *msg, const void *body) {
 }
 
 // ---- disk space ---------------------------------------------------------------------------------
+static void on_supply(actor_t *me, const message_t *msg, const void *body) {
+    const host_t *self = actor_state(me);
+    const Node__HostSupply *request = body;
+    if (request->container_has_ended) disk_reserve_give_part(self->args.data_dir);
+    actor_reply(me, msg, &host_supply(&self->args, actor_arena(me))->base);
+    disk_reserve_fill(self->args.data_dir);
+}
+
 static void on_measure(actor_t *me, const message_t *msg, const void *body) {
     host_t *self = actor_state(me);
     vec_push(&self->measurements, ((measurement_t){.caller = actor_keep_caller(me, msg),
@@ -181,6 +193,7 @@ static void measurement_done(measurement_t *m) {
     caller_drop(&m->caller);
     blob_unref(&m->request);
     vec_done(&m->bytes);
+    vec_done(&m->files);
 }
 
 static void answer_first(actor_t *me) {
@@ -189,6 +202,8 @@ static void answer_first(actor_t *me) {
     Node__HostMeasureReply reply = {.base.descriptor = &node__host_measure_reply__descriptor,
                                     .n_bytes = m->bytes.len,
                                     .bytes = m->bytes.at,
+                                    .n_files = m->files.len,
+                                    .files = m->files.at,
                                     .busy_ms = m->busy_us / 1000};
     caller_reply(me, &m->caller, &reply.base);
     measurement_done(m);
@@ -206,6 +221,7 @@ static void measure_slice(actor_t *me) {
         self->is_measuring = disk_use_step(&self->use, SLICE_US - used_us);
         if (!self->is_measuring) {
             vec_push(&m->bytes, self->use.bytes);
+            vec_push(&m->files, self->use.files);
             disk_use_done(&self->use);
         }
         used_us = clock_monotonic_us() - begin_us;
@@ -247,7 +263,8 @@ static const handler_t handlers[] = {
     {&node__host_remove__descriptor, on_remove, "pod kubelet test", false},
     {&node__host_read__descriptor, on_read, "pod test", false},
     {&node__host_count__descriptor, on_count, "kubelet pod test", false},
-    {&node__host_measure__descriptor, on_measure, "pod test", false},
+    {&node__host_measure__descriptor, on_measure, "kubelet pod test", false},
+    {&node__host_supply__descriptor, on_supply, "kubelet test", false},
     {&node__host_check__descriptor, on_check, "kubelet test", false},
     {0},
 };

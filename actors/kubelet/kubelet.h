@@ -47,6 +47,12 @@ typedef struct {
     int64_t cpu_milli;            // capacity; 0: what the machine has
     int64_t memory_bytes;         // 0: what the machine has
     int64_t reserved_memory_bytes; // not for pods; default 100 Mi
+    int64_t pids_max;              // threads of the whole node; the kubelet finds it out
+    int64_t pod_pids_max;          // default: half of `pids_max`; <0: no limit
+    config_strings_t eviction_hard; // "memory.available<100Mi"; defaults: pressure.c
+    int64_t pressure_transition_ms; // a condition outlasts its cause by this; default 30 s
+    int64_t image_gc_high_percent, image_gc_low_percent; // default 85 and 80
+    int64_t image_min_age_ms;                            // default 2 min
     int64_t alive_interval_ms;     // default 200; <0: never
     int64_t lease_interval_ms;     // default 10 s
     int64_t status_interval_ms;    // node status without a change; default 5 min

@@ -7,6 +7,7 @@
 //
 // After its own death it lists the runtime once: what runs is adopted by its pod actor, what the
 // API no longer knows is stopped.
+#include "actors/kubelet/host_supply.h"
 #include "actors/kubelet/kubelet_state.h"
 #include "actors/kubelet/logs.h"
 #include "actors/kubelet/pod_config.h"
@@ -54,6 +55,7 @@ static void entry_drop(actor_t *me, entry_t *e) {
     record_unref((record_t **)&e->own);
     blob_unref(&e->status);
     blob_unref(&e->sent);
+    free(e->eviction);
     free(e->uid);
     free(e->address);
     free(e);
@@ -93,6 +95,7 @@ static void tell_wish(actor_t *me, entry_t *e, bool with_pod) {
     Node__PodWish wish = {.base.descriptor = &node__pod_wish__descriptor,
                           .gone = e->gone,
                           .grace_seconds = KUBELET_ORPHAN_GRACE_S,
+                          .eviction = or_empty(e->eviction),
                           .network_ready = self->told_network_ready,
                           .fresh = !map_get(&self->on_runtime, e->uid)};
     if (with_pod) {
@@ -153,6 +156,7 @@ static void sync_pod(actor_t *me, entry_t *e) {
     kubelet_resize(me, e);
     if (!e->spawned) spawn_pod(me, e);
     if (e->spawned) tell_wish(me, e, true);
+    if (e->done && e->record) delete_pod(me, e); // an evicted pod is done before it is deleted
 }
 
 // What the runtime holds and the API does not know: stopped and removed by a pod actor of its own.
@@ -290,6 +294,7 @@ static void on_owns(actor_t *me, const message_t *msg, const void *body) {
     heard(me, msg);
     entry_t *e = map_get(&self->by_uid, owns->uid);
     if (e) map_put(&self->owners, owns->id, e);
+    kubelet_images_changed(me);
 }
 
 static void delete_pod(actor_t *me, entry_t *e) {
@@ -322,6 +327,7 @@ static void list_runtime(actor_t *me) {
         actor_timer(me, K_TIMER_RELIST, KUBELET_RETRY_MS);
         return;
     }
+    kubelet_images_changed(me);
     self->listing = 2;
     self->listing_failed = false;
     Cri__ListPodSandboxRequest sandboxes = {.base.descriptor =
@@ -423,6 +429,10 @@ static void on_list_containers(actor_t *me, const message_t *msg, const void *bo
     kubelet_t *self = actor_state(me);
     if (kubelet_stream_answer(me, msg, body)) return;
     const Cri__ListContainersResponse *list = body;
+    if (msg->tag == K_TAG_IMAGES) {
+        kubelet_images_on_containers(me, list);
+        return;
+    }
     for (size_t i = 0; i < list->n_containers; i++) {
         const char *uid = label_of(list->containers[i], LABEL_POD_UID);
         if (!is_empty(uid) && !map_get(&self->on_runtime, uid))
@@ -478,6 +488,7 @@ static void on_change(actor_t *me, const message_t *msg, const void *body) {
     kubelet_t *self = actor_state(me);
     const Node__ContainerChange *change = body;
     heard(me, msg);
+    self->pressure.container_has_ended |= change->what == NODE__CONTAINER_CHANGE__WHAT__EXITED;
     const entry_t *e = map_get(&self->owners, change->id);
     Node__ContainerChange news = *change;
     news.stdout = news.stderr = (ProtobufCBinaryData){0}; // for streams only
@@ -579,7 +590,8 @@ static void on_failure(actor_t *me, const message_t *msg, const void *body) {
         on_pod_failure(me, e, what_of_tag(msg->tag), &failure);
         return;
     }
-    if (kubelet_volume_answered(me, msg->tag, &failure) || kubelet_check_failed(me, msg->tag))
+    if (kubelet_volume_answered(me, msg->tag, &failure) || kubelet_check_failed(me, msg->tag) ||
+        kubelet_pressure_failed(me, msg->tag) || kubelet_images_failed(me, msg->tag, failure.why))
         return;
     if (msg->tag == K_TAG_LIST_SANDBOXES || msg->tag == K_TAG_LIST_CONTAINERS) {
         self->listing_failed = true;
@@ -696,6 +708,10 @@ static void on_timer(actor_t *me, uint64_t tag) {
     } else if (tag == K_TIMER_CHECK) {
         self->is_check_due = true;
         self->is_check_paused = false;
+    } else if (tag == K_TIMER_SUPPLY) {
+        kubelet_pressure_measure(me);
+    } else if (tag == K_TIMER_IMAGES) {
+        kubelet_images_list(me);
     } else if (tag == K_TIMER_USAGE) {
         kubelet_usage_again(me);
     }
@@ -765,10 +781,14 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     arena_reserve(&self->arena, 512); // most names are no longer
     self->args = kubelet_args_filled(&self->arena, args, actor_name(me));
     self->runtime_address = str_printf("runtime/%s", actor_name(me));
-    node_facts(&self->arena, self->args.simulated, actor_name(me), &self->facts);
+    self->host_address = self->args.simulated
+                             ? self->runtime_address
+                             : arena_printf(&self->arena, "host/%s", actor_name(me));
+    node_facts(&self->arena, &self->args, actor_name(me), &self->facts);
     // A container's resources are judged by what the node has.
     if (!self->args.memory_bytes) self->args.memory_bytes = self->facts.memory_bytes;
     if (!self->args.cpu_milli) self->args.cpu_milli = self->facts.cpu_milli;
+    if (!self->args.simulated) self->args.pids_max = host_pid_capacity(self->args.cgroup_root);
     self->by_uid.borrows_keys = true;
     recorder_init(&self->recorder, "kubelet", actor_name(me), K_TAG_RECORDER);
     self->pods = informers_add(&self->informers,
@@ -795,6 +815,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     informers_start(&self->informers, me);
     kubelet_volumes_start(me);
     kubelet_register_node(me);
+    kubelet_pressure_measure(me);
     if (self->args.alive_interval_ms > 0) actor_timer(me, K_TIMER_ALIVE, 1);
     return ERR_OK;
 }
@@ -805,6 +826,8 @@ static void stop(actor_t *me) {
     kubelet_relays_end(me);
     kubelet_static_end(me);
     kubelet_usage_end(me);
+    kubelet_images_end(me);
+    vec_done(&self->pressure.candidates);
     size_t at = 0;
     uint64_t number;
     void *value;
@@ -839,6 +862,20 @@ static void stop(actor_t *me) {
 
 static void on_stream_reply(actor_t *me, const message_t *msg, const void *body) {
     (void)kubelet_stream_answer(me, msg, body);
+}
+
+static void on_cgroups(actor_t *me, const message_t *msg, const void *body) {
+    if (msg->tag == K_TAG_POD_USE)
+        kubelet_pressure_on_cgroups(me, body);
+    else
+        on_stream_reply(me, msg, body);
+}
+
+static void on_stats(actor_t *me, const message_t *msg, const void *body) {
+    if (msg->tag == K_TAG_POD_USE)
+        kubelet_pressure_on_layers(me, body);
+    else
+        kubelet_on_stats(me, msg, body);
 }
 
 static void on_drain_reply(actor_t *me, const message_t *msg, const void *body) {
@@ -885,8 +922,12 @@ static const handler_t handlers[] = {
     {&containerd__wait_response__descriptor, on_stream_reply, NULL, false},
     {&containerd__delete_response__descriptor, on_stream_reply, NULL, false},
     {&google__empty__descriptor, on_stream_reply, NULL, false},
-    {&node__host_count_reply__descriptor, on_stream_reply, NULL, false},
-    {&cri__list_container_stats_response__descriptor, kubelet_on_stats, NULL, false},
+    {&node__host_count_reply__descriptor, on_cgroups, NULL, false},
+    {&cri__list_container_stats_response__descriptor, on_stats, NULL, false},
+    {&node__host_supply_reply__descriptor, kubelet_pressure_on_supply, NULL, false},
+    {&node__host_measure_reply__descriptor, kubelet_pressure_on_folders, NULL, false},
+    {&cri__list_images_response__descriptor, kubelet_images_on_list, NULL, false},
+    {&cri__remove_image_response__descriptor, kubelet_images_on_removed, NULL, false},
     {&usage__measure__descriptor, kubelet_on_measure, "apiserver test", false},
     {&api__pod_logs__descriptor, kubelet_on_logs, "apiserver test", false},
     {&api__pod_exec__descriptor, kubelet_on_exec, "apiserver test", false},

@@ -98,11 +98,9 @@ bool kubelet_takes(actor_t *me, entry_t *e) {
                                  .unsafe_sysctls = self->args.unsafe_sysctls.at,
                                  .unsafe_sysctls_len = self->args.unsafe_sysctls.len,
                                  .others_len = kubelet_others(self, e, others)};
+        view.lacks_apparmor =
+            !self->args.simulated && apparmor_is_named(pod, arena) && !apparmor_is_enabled();
         refusal = pod_admit(&view, arena);
-        if (!self->args.simulated && apparmor_is_named(pod, arena) && !apparmor_is_enabled())
-            refusal =
-                (pod_refusal_t){"AppArmor",
-                                "Cannot enforce AppArmor: AppArmor is not enabled on the host"};
     }
     if ((node && !refusal.reason) || (!node && e->admission == POD_HAS_NODE))
         return take(me, e, pod);

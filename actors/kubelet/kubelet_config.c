@@ -58,6 +58,19 @@ const config_field_t kubelet_config[] = {
           "memory of the node; default: that of the machine"),
     FIELD("reservedMemory", CONFIG_BYTES, reserved_memory_bytes, 0, 0,
           "part of the memory that pods do not get; default 100Mi"),
+    FIELD("podPidsLimit", CONFIG_INT, pod_pids_max, -1, INT32_MAX,
+          "threads of one pod; -1: no limit; default: half of what the machine allows"),
+    FIELD("evictionHard", CONFIG_STRINGS, eviction_hard, 0, 0,
+          "pods are evicted below these: memory.available<100Mi, nodefs.available<5% (default: at "
+          "most 1Gi), nodefs.inodesFree<1%, pid.available<10%; 0 turns one off"),
+    FIELD("evictionPressureTransitionPeriod", CONFIG_DURATION_MS, pressure_transition_ms, 1000,
+          INT32_MAX, "a pressure condition ends this long after its cause; default 30s"),
+    FIELD("imageGCHighThresholdPercent", CONFIG_INT, image_gc_high_percent, 1, 100,
+          "unused images are deleted when the disk is so full; 100: never; default 85"),
+    FIELD("imageGCLowThresholdPercent", CONFIG_INT, image_gc_low_percent, 1, 99,
+          "and until it is only so full; default 80"),
+    FIELD("imageMinimumGCAge", CONFIG_DURATION_MS, image_min_age_ms, 1, INT32_MAX,
+          "a younger image is not deleted; default 2m"),
     FIELD("aliveInterval", CONFIG_DURATION_MS, alive_interval_ms, 0, 0,
           "how often the node reports to the API server; default 200ms"),
     FIELD("leaseInterval", CONFIG_DURATION_MS, lease_interval_ms, 0, 0,
@@ -103,6 +116,10 @@ kubelet_args_t kubelet_args_filled(arena_t *arena, const kubelet_args_t *args, c
     if (!a.log_files_max) a.log_files_max = KUBELET_LOG_FILES;
     if (!a.pods_max) a.pods_max = 110;
     if (!a.reserved_memory_bytes) a.reserved_memory_bytes = 100 << 20;
+    if (!a.pressure_transition_ms) a.pressure_transition_ms = 30 * 1000;
+    if (!a.image_gc_high_percent) a.image_gc_high_percent = 85;
+    if (!a.image_gc_low_percent) a.image_gc_low_percent = 80;
+    if (!a.image_min_age_ms) a.image_min_age_ms = 2 * 60 * 1000;
     if (!a.alive_interval_ms) a.alive_interval_ms = 200;
     if (!a.lease_interval_ms) a.lease_interval_ms = 10 * 1000;
     if (!a.status_interval_ms) a.status_interval_ms = 5 * 60 * 1000;

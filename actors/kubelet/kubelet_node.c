@@ -21,6 +21,12 @@ static node_state_t node_state(actor_t *me, const Core__NodeStatus *known) {
                           .runtime_version = self->runtime_version,
                           .message = self->runtime_message,
                           .now_ms = actor_wall_ms(me),
+                          .pressure = self->pressure.state.is_known ? &self->pressure.state : NULL,
+                          .images = self->images.status
+                                        ? msg_unpack_own(actor_arena(me),
+                                                         &core__node_status__descriptor,
+                                                         blob_bytes(self->images.status))
+                                        : NULL,
                           .check = kubelet_last_check(me),
                           .waits_for_check = !self->check && !self->args.simulated};
 }

@@ -1,5 +1,6 @@
 // kubelet_state - what kubelet/NODE keeps. Inside of kubelet_actor and its streams only.
 #pragma once
+#include "actors/kubelet/image_gc.h"
 #include "actors/kubelet/kubelet.h"
 #include "actors/kubelet/node.h"
 #include "actors/kubelet/pod_admit.h"
@@ -34,6 +35,12 @@ enum {
     K_TAG_CHECK_NETWORK,
     K_TAG_CHECK_HOST,
     K_TIMER_CHECK,
+    K_TAG_SUPPLY,
+    K_TIMER_SUPPLY,
+    K_TAG_POD_USE,
+    K_TAG_IMAGES,
+    K_TAG_REMOVE_IMAGE,
+    K_TIMER_IMAGES,
     K_TAG_VOLUMES,              // the informer of volumes
     K_TAG_VOLUME,               // the folder that is being removed, and the end of its volume
     K_TAG_POD_STATUS = 1 << 16, // these by kubelet_pod_tag
@@ -90,7 +97,30 @@ typedef struct {
     const char *resize_reason; // why it does not grant those of the spec; NULL: it does
     char *resize_message;
     int64_t resize_generation; // of the pod, when that was decided last
+    char *eviction;            // why it is evicted; NULL: it is not
 } entry_t;
+
+typedef struct {
+    uint64_t number; // of its entry
+    int64_t usage;
+} kubelet_candidate_t;
+
+typedef struct {
+    pressure_t state;
+    pressure_signal_t signal;            // for which pods are being measured
+    VEC(kubelet_candidate_t) candidates; // those pods
+    uint64_t victim;                     // the entry that was evicted last; 0: it is removed
+    int64_t next_eviction_ms, folders_due_ms;
+    bool is_asking, is_relieving, container_has_ended, disk_has_logs;
+} kubelet_pressure_t;
+
+typedef struct {
+    image_gc_t gc;
+    blob_t *list;      // ListImagesResponse, while containers are listed
+    blob_t *status;    // NodeStatus with only its images; NULL: not listed yet
+    int64_t paused_ms; // when no image could be deleted; 0: one could
+    bool is_busy, is_list_due, is_collecting;
+} kubelet_images_t;
 
 typedef struct stream stream_t;
 
@@ -100,6 +130,7 @@ typedef struct {
     node_facts_t facts;
     Node__RuntimeState runtime; // strings owned below
     char *runtime_name, *runtime_version, *runtime_message, *runtime_address;
+    const char *host_address; // on a simulated node that of the runtime
     informers_t informers;
     informer_t *pods, *node;
     recorder_t recorder;
@@ -145,6 +176,8 @@ typedef struct {
     bool told_network_ready; // to the pods
     bool has_new_findings; // their events are due
     bool is_range_refused; // checked_range overlaps a network of the machine
+    kubelet_pressure_t pressure;
+    kubelet_images_t images;
 } kubelet_t;
 
 // `what`: K_TAG_POD_…
@@ -175,6 +208,24 @@ bool kubelet_check_failed(actor_t *me, uint64_t tag);         // true: it was ab
 const Node__HostCheckReply *kubelet_last_check(actor_t *me); // NULL: none
 bool kubelet_may_use_range(actor_t *me, const char *range);
 bool kubelet_is_network_ready(const kubelet_t *self); // pods off the host network may start
+
+// ---- pressure (kubelet_pressure.c) -------------------------------------------------------------
+void kubelet_pressure_measure(actor_t *me); // and again at K_TIMER_SUPPLY
+void kubelet_pressure_on_supply(actor_t *me, const message_t *msg, const void *body);
+void kubelet_pressure_on_cgroups(actor_t *me, const Node__HostCountReply *reply);
+void kubelet_pressure_on_layers(actor_t *me, const Cri__ListContainerStatsResponse *reply);
+void kubelet_pressure_on_folders(actor_t *me, const message_t *msg, const void *body);
+bool kubelet_pressure_failed(actor_t *me, uint64_t tag); // true: it was about pressure
+
+// ---- images (kubelet_images.c) -----------------------------------------------------------------
+void kubelet_images_changed(actor_t *me); // lists them soon, at K_TIMER_IMAGES
+void kubelet_images_list(actor_t *me);
+void kubelet_images_collect(actor_t *me); // after each measurement of the disk
+void kubelet_images_on_list(actor_t *me, const message_t *msg, const void *body);
+void kubelet_images_on_containers(actor_t *me, const Cri__ListContainersResponse *containers);
+void kubelet_images_on_removed(actor_t *me, const message_t *msg, const void *body);
+bool kubelet_images_failed(actor_t *me, uint64_t tag, const char *why); // true: it was about them
+void kubelet_images_end(actor_t *me);
 
 // ---- static pods (kubelet_static.c) ------------------------------------------------------------
 #define KUBELET_MIRROR "kubernetes.io/config.mirror" // annotation of a mirror: the static pod's uid

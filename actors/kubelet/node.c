@@ -25,8 +25,8 @@ static const char *line_of(arena_t *arena, const char *path, const char *prefix)
     return found;
 }
 
-void node_facts(arena_t *arena, bool simulated, const char *node, node_facts_t *f) {
-    if (simulated) {
+void node_facts(arena_t *arena, const kubelet_args_t *args, const char *node, node_facts_t *f) {
+    if (args->simulated) {
         *f = (node_facts_t){node, node, "simulated", "simulated", 4000, 16ll << 30, 100ll << 30};
         return;
     }
@@ -35,7 +35,7 @@ void node_facts(arena_t *arena, bool simulated, const char *node, node_facts_t *
     struct statvfs disk = {0};
     uname(&uts);
     sysinfo(&info);
-    statvfs("/", &disk);
+    if (statvfs(args->data_dir, &disk)) statvfs("/", &disk); // the folder is made later
     const char *name = line_of(arena, "/etc/os-release", "PRETTY_NAME=");
     size_t len = strlen(name);
     if (len >= 2 && name[0] == '"') name = arena_strndup(arena, name + 1, len - 2);
@@ -117,7 +117,7 @@ static void add_amounts(const kubelet_args_t *a, const node_facts_t *f, const Co
     add_amount(arena, s->capacity, &s->n_capacity, "memory", kib(arena, memory));
     add_amount(arena, s->capacity, &s->n_capacity, "pods", pods);
     add_allocatable(arena, s, "cpu", cpu_text(arena, cpu));
-    // A tenth of the disk is kept free: nodefs.available<10% evicts.
+    // A tenth of the disk is for images and for the node itself.
     add_allocatable(arena, s, "ephemeral-storage", kib(arena, f->disk_bytes / 10 * 9));
     add_allocatable(arena, s, "memory", kib(arena, left));
     add_allocatable(arena, s, "pods", pods);
@@ -163,6 +163,34 @@ static Core__NodeCondition *condition(const Core__NodeStatus *old, const node_st
     return c;
 }
 
+// Reasons and messages for False and for True.
+static const struct {
+    const char *type, *reasons[2], *messages[2];
+} pressures[PRESSURE_COUNT] = {
+    [PRESSURE_MEMORY] = {"MemoryPressure",
+                         {"KubeletHasSufficientMemory", "KubeletHasInsufficientMemory"},
+                         {"kubelet has sufficient memory available",
+                          "kubelet has insufficient memory available"}},
+    [PRESSURE_DISK] = {"DiskPressure",
+                       {"KubeletHasNoDiskPressure", "KubeletHasDiskPressure"},
+                       {"kubelet has no disk pressure", "kubelet has disk pressure"}},
+    [PRESSURE_PID] = {"PIDPressure",
+                      {"KubeletHasSufficientPID", "KubeletHasInsufficientPID"},
+                      {"kubelet has sufficient PID available",
+                       "kubelet has insufficient PID available"}},
+};
+
+static bool shows(const Core__NodeStatus *s, pressure_condition_t which) {
+    const Core__NodeCondition *c = node_condition(s, pressures[which].type);
+    return c && streq(or_empty(c->status), "True");
+}
+
+bool node_shows_pressure(const Core__NodeStatus *s, const pressure_t *pressure) {
+    for (pressure_condition_t i = 0; i < PRESSURE_COUNT; i++)
+        if (shows(s, i) != pressure->has[i]) return false;
+    return true;
+}
+
 static bool is_finding(const Core__NodeCondition *c) {
     return streq(or_empty(c->reason), HOST_REASON_WARNING) ||
            streq(or_empty(c->reason), HOST_REASON_ERROR);
@@ -205,17 +233,14 @@ static void add_conditions(const node_state_t *st, const Core__NodeStatus *old, 
     s->conditions =
         ARENA_ARRAY(arena, Core__NodeCondition *,
                     4 + (old ? old->n_conditions : 0) + (st->check ? st->check->n_findings : 0));
-    Core__NodeCondition *made[] = {
-        condition(old, st, arena, "MemoryPressure", false, "KubeletHasSufficientMemory",
-                  "kubelet has sufficient memory available"),
-        condition(old, st, arena, "DiskPressure", false, "KubeletHasNoDiskPressure",
-                  "kubelet has no disk pressure"),
-        condition(old, st, arena, "PIDPressure", false, "KubeletHasSufficientPID",
-                  "kubelet has sufficient PID available"),
-        condition(old, st, arena, "Ready", ready, ready ? "KubeletReady" : "KubeletNotReady",
-                  message),
-    };
-    for (size_t i = 0; i < LENGTH_OF(made); i++) s->conditions[s->n_conditions++] = made[i];
+    for (pressure_condition_t i = 0; i < PRESSURE_COUNT; i++) {
+        bool has = st->pressure ? st->pressure->has[i] : shows(old, i);
+        s->conditions[s->n_conditions++] = condition(old, st, arena, pressures[i].type, has,
+                                                     pressures[i].reasons[has],
+                                                     pressures[i].messages[has]);
+    }
+    s->conditions[s->n_conditions++] = condition(
+        old, st, arena, "Ready", ready, ready ? "KubeletReady" : "KubeletNotReady", message);
     add_findings(st, old, s, arena);
     // Conditions of others (NetworkUnavailable) stay.
     for (size_t i = 0; old && i < old->n_conditions; i++) {
@@ -264,9 +289,10 @@ Core__NodeStatus *node_status(const kubelet_args_t *a, const char *node, const n
         s->addresses[s->n_addresses++] = address(arena, "InternalIP", a->node_ip);
     s->addresses[s->n_addresses++] = address(arena, "Hostname", a->hostname);
     s->nodeinfo = system_info(f, st, arena);
-    if (old) {
-        s->n_images = old->n_images;
-        s->images = old->images;
+    const Core__NodeStatus *listed = st->images ? st->images : old;
+    if (listed) {
+        s->n_images = listed->n_images;
+        s->images = listed->images;
     }
     return s;
 }

@@ -1,4 +1,5 @@
 #include "actors/kubelet/node_pages.h"
+#include "actors/kubelet/cgroup_counts.h"
 #include "runtime/api/node.h"
 #include <stddef.h>
 
@@ -180,11 +181,6 @@ static void add_inner_families(const node_counts_t *c, const family_t *families,
     }
 }
 
-static int64_t working_set(const Node__CgroupCounts *use) {
-    int64_t bytes = use->memory_usage - use->memory_inactive_file;
-    return bytes < 0 ? 0 : bytes;
-}
-
 static void add_working_sets(const node_counts_t *c, text_t *out) {
     static const family_t memory = {"container_memory_working_set_bytes",
                                     "Memory in use without files that were not used lately.",
@@ -203,7 +199,7 @@ static void add_working_sets(const node_counts_t *c, text_t *out) {
     add_head(out, &memory);
     for (size_t i = 0; i < c->parts_len; i++)
         if (c->parts[i].use)
-            add_part(out, &memory, &c->parts[i], working_set(c->parts[i].use), c->now_ms);
+            add_part(out, &memory, &c->parts[i], cgroup_working_set(c->parts[i].use), c->now_ms);
     add_head(out, &start);
     for (size_t i = 0; i < c->parts_len; i++)
         if (c->parts[i].started_ms)
@@ -298,7 +294,7 @@ void page_resource(const node_counts_t *c, text_t *out) {
             if (p->kind != PART_MACHINE) add_label(out, "pod", p->pod);
             add_value(out, &f->family,
                       f->value == OF_CPU      ? p->use->cpu_ns
-                      : f->value == OF_MEMORY ? working_set(p->use)
+                      : f->value == OF_MEMORY ? cgroup_working_set(p->use)
                                               : p->started_ms / 1000,
                       c->now_ms);
         }

@@ -18,6 +18,7 @@ static void take_leave(actor_t *me, const Core__Pod *pod) {
     pod_t *self = actor_state(me);
     const Meta__ObjectMeta *meta = pod->metadata;
     int64_t grace_s = meta->has_deletiongraceperiodseconds ? meta->deletiongraceperiodseconds : 30;
+    if (self->must_clear && grace_s > EVICTION_GRACE_S) grace_s = EVICTION_GRACE_S;
     // Counted from when we hear of it: the clocks of two hosts are not compared.
     int64_t kill_at_ms = actor_wall_ms(me) + grace_s * 1000;
     if (!self->leaving || kill_at_ms + POD_HOLD_MS < self->kill_at_ms) {
@@ -27,6 +28,16 @@ static void take_leave(actor_t *me, const Core__Pod *pod) {
         self->kill_at_ms = kill_at_ms;
     }
     self->leaving = true;
+}
+
+// A pod that has ended keeps its phase, and only loses its containers and logs.
+static void take_eviction(actor_t *me, const char *message) {
+    pod_t *self = actor_state(me);
+    if (is_empty(message) || self->must_clear) return;
+    self->must_clear = true;
+    if (self->final_) return;
+    pod_event(me, NULL, "Warning", POD_EVICTED, "%s", message);
+    pod_fail(self, POD_EVICTED, message);
 }
 
 static void heard(actor_t *me, const message_t *msg) {
@@ -47,6 +58,9 @@ static void on_wish(actor_t *me, const message_t *msg, const void *body) {
     else if (record)
         log_error(actor_address(me), "the pod says nothing of what it should be");
     if (!self->pod) return;
+    const char *phase = self->pod->status ? or_empty(self->pod->status->phase) : "";
+    if (first) self->final_ = streq(phase, "Succeeded") || streq(phase, "Failed");
+    take_eviction(me, wish->eviction);
     if (self->pod->metadata->deletiontimestamp) take_leave(me, self->pod);
     if (wish->gone && !self->gone) {
         self->gone = true;
@@ -56,8 +70,6 @@ static void on_wish(actor_t *me, const message_t *msg, const void *body) {
         pod_files_sync(me); // labels and annotations may stand in files
         return;
     }
-    const char *phase = self->pod->status ? or_empty(self->pod->status->phase) : "";
-    self->final_ = streq(phase, "Succeeded") || streq(phase, "Failed");
     if (wish->fresh)
         self->looked = true;
     else

@@ -170,8 +170,30 @@ static bool tolerates_all(const Core__PodSpec *spec, const Core__Node *node) {
     return true;
 }
 
+// Under memory pressure only pods without requests are refused. Returns the condition, or NULL.
+static const char *pressure_against(const Core__PodSpec *spec, const Core__Node *node) {
+    static const char *const types[] = {"DiskPressure", "PIDPressure", "MemoryPressure"};
+    static const Core__Taint memory = {.key = "node.kubernetes.io/memory-pressure",
+                                       .effect = "NoSchedule"};
+    for (size_t i = 0; i < LENGTH_OF(types) && spec->priority < POD_SYSTEM_PRIORITY_MIN; i++) {
+        const Core__NodeCondition *c = node_condition(node->status, types[i]);
+        if (!c || !streq(or_empty(c->status), "True")) continue;
+        if (!streq(types[i], "MemoryPressure") ||
+            (streq(pod_qos_class(spec), "BestEffort") && !pod_tolerates(spec, &memory)))
+            return types[i];
+    }
+    return NULL;
+}
+
 pod_refusal_t pod_admit(const pod_admit_view_t *v, arena_t *arena) {
     const Core__PodSpec *spec = v->pod.spec;
+    if (v->lacks_apparmor)
+        return (pod_refusal_t){"AppArmor",
+                               "Cannot enforce AppArmor: AppArmor is not enabled on the host"};
+    const char *pressure = pressure_against(spec, v->node);
+    if (pressure)
+        return (pod_refusal_t){"Evicted",
+                               arena_printf(arena, "The node had condition: [%s]. ", pressure)};
     if (spec->os && !streq(or_empty(spec->os->name), "linux"))
         return (pod_refusal_t){"PodOSNotSupported",
                                "Failed to admit pod as the OS field doesn't match node OS"};

@@ -27,6 +27,7 @@ typedef struct {
     size_t others_len;
     const char *const *unsafe_sysctls; // that the node allows: names, or prefixes with "*"
     size_t unsafe_sysctls_len;
+    bool lacks_apparmor; // the pod names a profile, and the host has no AppArmor
 } pod_admit_view_t;
 
 typedef struct {

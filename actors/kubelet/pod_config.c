@@ -260,7 +260,9 @@ Cri__PodSandboxConfig *pod_sandbox_config(const pod_scene_t *s, uint32_t attempt
 // ---- a container ------------------------------------------------------------------------------
 static int64_t oom_score(const pod_scene_t *s, const Core__Container *c) {
     const char *qos = pod_qos_class(s->pod->spec);
-    if (streq(qos, "Guaranteed")) return -997;
+    if (streq(qos, "Guaranteed") ||
+        streq(or_empty(s->pod->spec->priorityclassname), "system-node-critical"))
+        return -997;
     if (streq(qos, "BestEffort")) return 1000;
     int64_t memory = container_amount(c, false, "memory", false, 0);
     int64_t all = s->args->memory_bytes > 0 ? s->args->memory_bytes : 1;

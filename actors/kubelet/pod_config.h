@@ -79,6 +79,7 @@ const char *pod_subpath_mount(const pod_scene_t *scene, const char *container, s
                               arena_t *arena);
 // Sub-paths are mounted from volumes: they go first.
 Node__HostRemove *pod_volume_folders(const pod_scene_t *scene, arena_t *arena);
+// The pod's folder, its logs, and its cgroup.
 Node__HostRemove *pod_traces(const pod_scene_t *scene, arena_t *arena);
 
 typedef struct {
@@ -97,6 +98,7 @@ const char *pod_volume_path(const pod_scene_t *scene, const Core__Volume *volume
 // Paths; in the arena.
 const char *pod_dir(const pod_scene_t *scene, arena_t *arena);
 const char *pod_cgroup(const pod_scene_t *scene, arena_t *arena); // below the hierarchy's root
+const char *all_pods_cgroup(const kubelet_args_t *args, arena_t *arena);
 const char *pod_log_dir(const kubelet_args_t *args, const char *ns, const char *name,
                         const char *uid, arena_t *arena);
 const char *pod_message_path(const pod_scene_t *scene, const char *container, uint32_t attempt,

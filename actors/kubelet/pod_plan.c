@@ -1,7 +1,7 @@
 #include "actors/kubelet/pod_plan.h"
 #include "runtime/base/vec.h"
 
-enum { EVICTION_GRACE_S = 1, CLOCK_SLACK_MS = 1000 };
+enum { CLOCK_SLACK_MS = 1000 };
 
 // ---- questions --------------------------------------------------------------------------------
 const pod_sandbox_t *pod_sandbox(const pod_view_t *v) {
@@ -471,7 +471,7 @@ void pod_plan(const pod_view_t *view, arena_t *arena, pod_plan_t *ret_plan) {
         (pod_plan_t){.actions = ARENA_ARRAY(arena, pod_action_t, cap), .wake_ms = INT64_MAX};
     planner_t p = {view, arena, ret_plan, cap};
     if (!view->looked) return;
-    if (view->leaving) {
+    if (view->leaving || view->must_clear) {
         plan_leaving(&p);
         return;
     }

@@ -20,6 +20,7 @@ enum {
     CRASH_FORGIVEN_MS =
         600 * 1000, // having run so long, a container starts anew with a clean slate
     DEAD_KEPT = 1,  // dead containers kept per name beside the current one: logs --previous
+    EVICTION_GRACE_S = 1,
     REMOVE_TRIES = 5, // then a container stays until its sandbox is removed
 };
 
@@ -101,6 +102,7 @@ typedef struct {
     bool removed;             // the host's traces are removed
     bool volumes_removed;     // its volumes are removed, or being removed
     bool is_evicted;          // its containers get a second to end
+    bool must_clear;          // the node needs what it uses: its containers and logs go, too
     bool resizing;            // a size is being changed
     int64_t resize_retry_ms;  // after a failed change: not before
     cgroup_limits_t limits;   // of the pod, as the spec wants them

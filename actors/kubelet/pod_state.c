@@ -263,6 +263,7 @@ pod_view_t pod_view_of(pod_t *self, actor_t *me) {
         .limits = self->limits,
         .cgroup = self->cgroup,
         .is_evicted = self->fail_reason && streq(self->fail_reason, POD_EVICTED),
+        .must_clear = self->must_clear,
         .members = self->members.at,
         .members_len = self->members.len,
         .containers = self->containers.at,

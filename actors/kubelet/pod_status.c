@@ -123,8 +123,10 @@ static Core__ContainerStatus *kept_status(reporter_t *r, const pod_member_t *m,
     bool is_coming =
         c && !m->waiting_reason &&
         (c->state == CONTAINER_CREATED || (c->state == CONTAINER_RUNNING && c->hooking));
-    Core__ContainerStatus *old = is_coming ? old_status(r->facts->old, m->spec->name) : NULL;
+    Core__ContainerStatus *old = old_status(r->facts->old, m->spec->name);
     if (!old || !old->state || old->state->running) return NULL;
+    if (!c && r->v->final_ && old->state->terminated) return old; // removed to free disk space
+    if (!is_coming) return NULL;
     bool has_ended = old->state->terminated || (old->laststate && old->laststate->terminated);
     return has_ended ? old : NULL;
 }
@@ -284,7 +286,7 @@ static void add_conditions(reporter_t *r, Core__PodStatus *status) {
         POD_RESIZE_IN_PROGRESS};
     const Core__PodStatus *stored = r->facts->stored;
     status->conditions = ARENA_ARRAY(r->arena, Core__PodCondition *,
-                                     LENGTH_OF(ours) + (stored ? stored->n_conditions : 0));
+                                     LENGTH_OF(ours) + 1 + (stored ? stored->n_conditions : 0));
     bool is_done = streq(status->phase, "Succeeded"), has_failed = streq(status->phase, "Failed");
     const char *over = is_done ? "PodCompleted" : has_failed ? "PodFailed" : NULL;
     const char *unready = names_without(r, false, "containers with unready status");
@@ -307,8 +309,13 @@ static void add_conditions(reporter_t *r, Core__PodStatus *status) {
     for (size_t i = 0; i < LENGTH_OF(made); i++)
         status->conditions[status->n_conditions++] = made[i];
     if (!over) add_resize_conditions(r, status);
+    // A Job's podFailurePolicy reads this: the pod has not failed by its own fault.
+    bool is_disrupted = r->v->must_clear && r->v->is_evicted;
+    if (is_disrupted)
+        status->conditions[status->n_conditions++] =
+            condition(r, "DisruptionTarget", true, "TerminationByKubelet", r->facts->message);
     for (size_t i = 0; stored && i < stored->n_conditions; i++) {
-        bool is_ours = false;
+        bool is_ours = is_disrupted && streq(or_empty(stored->conditions[i]->type), "DisruptionTarget");
         for (size_t k = 0; k < LENGTH_OF(ours); k++)
             is_ours |= streq(or_empty(stored->conditions[i]->type), ours[k]);
         if (!is_ours) status->conditions[status->n_conditions++] = stored->conditions[i];

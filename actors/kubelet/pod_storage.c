@@ -31,7 +31,7 @@ bool pod_limits_layers(const Core__PodSpec *spec, arena_t *arena) {
     return limit_of_pod(spec, arena) != NULL;
 }
 
-static bool is_never_evicted(const Core__Pod *pod) {
+bool pod_is_never_evicted(const Core__Pod *pod) {
     return pod->spec->priority >= POD_SYSTEM_PRIORITY_MIN ||
            streq(or_empty(object_annotation(&pod->base, KUBELET_CONFIG_SOURCE)), "file");
 }
@@ -44,7 +44,7 @@ size_t pod_storage_folders(const pod_scene_t *scene, arena_t *arena,
         ARENA_ARRAY(arena, storage_folder_t,
                     spec->n_volumes + spec->n_initcontainers + spec->n_containers + 1);
     size_t len = 0;
-    if (is_never_evicted(scene->pod)) return 0;
+    if (pod_is_never_evicted(scene->pod)) return 0;
     bool has_total = limit_of_pod(spec, arena) != NULL;
     for (size_t i = 0; i < spec->n_volumes; i++) {
         const Core__Volume *v = spec->volumes[i];

@@ -11,8 +11,10 @@ typedef struct {
     const char *path, *volume, *container;
 } storage_folder_t;
 
+// Is it a static pod, or one of system priority?
+bool pod_is_never_evicted(const Core__Pod *pod);
 // The folders that must be measured to check the pod's limits. 0: it has none, or it is never
-// evicted (static pods and those of system priority).
+// evicted.
 size_t pod_storage_folders(const pod_scene_t *scene, arena_t *arena,
                            storage_folder_t **ret_folders);
 // Must the writable layers of the containers be known, too?

@@ -404,22 +404,38 @@ static err_t add_volume(steps_t *s, const Core__Volume *v, why_t *why) {
 }
 
 // ---- the pod's cgroup -------------------------------------------------------------------------
+const char *all_pods_cgroup(const kubelet_args_t *args, arena_t *arena) {
+    return arena_printf(arena, "%s/kubepods", args->cgroup_root);
+}
+
 const char *pod_cgroup(const pod_scene_t *s, arena_t *arena) {
     const char *qos = pod_qos_class(s->pod->spec);
     const char *level = streq(qos, "Guaranteed")  ? ""
                         : streq(qos, "Burstable") ? "/burstable"
                                                   : "/besteffort";
-    return arena_printf(arena, "%s/kubepods%s/pod%s", s->args->cgroup_root, level,
+    return arena_printf(arena, "%s%s/pod%s", all_pods_cgroup(s->args, arena), level,
                         or_empty(s->pod->metadata->uid));
 }
 
+// A quarter of the process ids stays for containerd, which needs some to stop a pod.
+static void add_parent_cgroup(steps_t *s) {
+    const kubelet_args_t *args = s->scene->args;
+    int64_t allocatable = args->memory_bytes - args->reserved_memory_bytes;
+    Node__HostStep *step = add(s, NODE__HOST_STEP__KIND__CGROUP, all_pods_cgroup(args, s->arena));
+    step->is_parent = true;
+    step->memory_limit = allocatable > 0 ? allocatable : 0;
+    step->pids_limit = args->pids_max - args->pids_max / 4;
+}
+
 static void add_cgroup(steps_t *s) {
+    const kubelet_args_t *args = s->scene->args;
     cgroup_limits_t limits =
         s->scene->limits ? *s->scene->limits : pod_cgroup_limits(s->scene->pod->spec);
     Node__HostStep *step = add(s, NODE__HOST_STEP__KIND__CGROUP, pod_cgroup(s->scene, s->arena));
     step->cpu_shares = limits.cpu_shares;
     step->cpu_quota_us = limits.cpu_quota_us;
     step->memory_limit = limits.memory_bytes;
+    step->pids_limit = args->pod_pids_max ? args->pod_pids_max : args->pids_max / 2;
 }
 
 Node__HostPrepare *pod_cgroup_steps(const pod_scene_t *scene, arena_t *arena) {
@@ -447,6 +463,7 @@ err_t pod_host_steps(const pod_scene_t *scene, arena_t *arena, Node__HostPrepare
     for (size_t i = 0; i < spec->n_containers; i++)
         add(&s, NODE__HOST_STEP__KIND__DIRECTORY,
             arena_printf(arena, "%s/%s", logs, or_empty(spec->containers[i]->name)));
+    add_parent_cgroup(&s);
     add_cgroup(&s);
     s.group = group_of(spec);
     for (size_t i = 0; i < spec->n_volumes; i++) {

@@ -4,6 +4,7 @@
 // What it holds dies with its process, as a machine's containers die with the machine.
 #include "actors/kubelet/kubelet.h"
 #include "actors/kubelet/pod_config.h"
+#include "actors/kubelet/pressure.h"
 #include "runtime/api/msg.h"
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"
@@ -570,7 +571,34 @@ static void on_list_stats(actor_t *me, const message_t *msg, const void *body) {
     actor_reply(me, msg, &reply->base);
 }
 
-// Cgroups of running containers; a simulated node has no others.
+// Returns what the running containers of a pod use; with NULL, those of all pods.
+static int64_t memory_of(const sim_runtime_t *self, const char *uid) {
+    int64_t bytes = 0;
+    size_t at = 0;
+    void *value;
+    while (map_next(&self->containers, &at, NULL, &value)) {
+        const container_t *c = value;
+        if (c->state == CRI__CONTAINER_STATE__CONTAINER_RUNNING &&
+            (!uid || streq(uid, c->sandbox->uid)))
+            bytes += USE_MEMORY_BYTES;
+    }
+    return bytes;
+}
+
+// Memory is the only resource that simulated containers use.
+static void on_supply(actor_t *me, const message_t *msg, const void *body) {
+    const sim_runtime_t *self = actor_state(me);
+    static_assert(SIGNAL_MEMORY == 0, "the reply has only the first signal");
+    Node__HostAmount memory = {.base.descriptor = &node__host_amount__descriptor,
+                               .available = self->args->memory_bytes - memory_of(self, NULL),
+                               .capacity = self->args->memory_bytes};
+    Node__HostSupplyReply reply = {.base.descriptor = &node__host_supply_reply__descriptor,
+                                   .n_supplies = 1,
+                                   .supplies = (Node__HostAmount *[]){&memory}};
+    actor_reply(me, msg, &reply.base);
+}
+
+// Cgroups of running containers, and the memory of pods.
 static void on_count(actor_t *me, const message_t *msg, const void *body) {
     const sim_runtime_t *self = actor_state(me);
     arena_t *arena = actor_arena(me);
@@ -579,11 +607,12 @@ static void on_count(actor_t *me, const message_t *msg, const void *body) {
         MSG_NEW(arena, Node__HostCountReply, node__host_count_reply__descriptor);
     reply->cgroups = ARENA_ARRAY(arena, Node__CgroupCounts *, wanted->n_cgroups + 1);
     for (size_t i = 0; i < wanted->n_cgroups; i++) {
-        const container_t *c =
-            map_get(&self->containers, strrchr(wanted->cgroups[i]->path, '/') + 1);
+        const char *name = strrchr(wanted->cgroups[i]->path, '/') + 1;
+        const container_t *c = map_get(&self->containers, name);
         Node__CgroupCounts *one = reply->cgroups[reply->n_cgroups++] =
             MSG_NEW(arena, Node__CgroupCounts, node__cgroup_counts__descriptor);
         one->is_found = c && c->state == CRI__CONTAINER_STATE__CONTAINER_RUNNING;
+        if (has_prefix(name, "pod")) one->memory_usage = memory_of(self, name + strlen("pod"));
         if (!one->is_found) continue;
         one->cpu_ns = (actor_wall_ms(me) - c->started_ms) * 1000 * USE_CPU_MILLI;
         one->memory_usage = USE_MEMORY_BYTES;
@@ -699,6 +728,7 @@ static const handler_t handlers[] = {
     {&node__host_remove__descriptor, on_host_remove, "kubelet pod test", false},
     {&node__host_read__descriptor, on_host_read, "kubelet pod test", false},
     {&node__host_count__descriptor, on_count, "kubelet pod test", false},
+    {&node__host_supply__descriptor, on_supply, "kubelet test", false},
     {&node__probe__descriptor, on_probe, "kubelet pod test", false},
     {&node__set_pod_range__descriptor, on_set_pod_range, "kubelet test", false},
     {&node__heard__descriptor, on_heard, NULL, false},

@@ -95,7 +95,7 @@ static void on_txn(actor_t *me, const message_t *msg, const void *body) {
         actor_fail(me, msg, err, why.text);
     else if (mvcc_txn_is_read_only(txn))
         take_read(me, msg, &store__txn_request__descriptor);
-    else if (admit_space(me, msg, mvcc_txn_only_deletes(txn)))
+    else if (admit_space(me, msg, txn->frees_space || mvcc_txn_only_deletes(txn)))
         store_propose(me, MACHINE_TXN, txn_entry(msg, txn, reply_bytes),
                       actor_keep_caller(me, msg));
 }

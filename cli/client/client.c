@@ -389,11 +389,16 @@ static glob_t find_sockets(const char *named) {
     return found;
 }
 
-// Does Troupe run here? Only masters have the socket, every machine has the pid file.
-static bool is_worker(const char *socket) {
-    const char *slash = strrchr(socket, '/');
-    CLEANUP(free_charp) char *folder = str_dup_n(socket, slash ? (size_t)(slash - socket) : 0);
-    CLEANUP(free_charp) char *pid_file = str_printf("%s/troupe.pid", slash ? folder : ".");
+const char *client_why_no_socket(const char *run_dir, const char *of_worker) {
+    CLEANUP(free_charp) char *mark = str_printf("%s/" CLIENT_MASTER_MARK, run_dir);
+    return access(mark, F_OK) ? of_worker
+                              : "this master is starting, or cannot start; troupe.log in its data "
+                                "folder has the reason";
+}
+
+// Only masters have the socket, every machine has the pid file.
+static bool is_running(const char *run_dir) {
+    CLEANUP(free_charp) char *pid_file = str_printf("%s/troupe.pid", run_dir);
     CLEANUP(close_fdp) int fd = open(pid_file, O_RDONLY | O_CLOEXEC);
     char text[16] = "";
     if (fd < 0 || read(fd, text, sizeof text - 1) <= 0) return false;
@@ -402,10 +407,13 @@ static bool is_worker(const char *socket) {
 }
 
 static err_t connect_to_socket(client_t *c, const char *path, why_t *why) {
-    if (access(path, F_OK) != 0 && errno == ENOENT && is_worker(path))
-        return why_set(why, ERR_UNAVAILABLE,
-                       "this machine is a worker, without an API server: type the command on a "
-                       "master, or name one with --server");
+    const char *slash = strrchr(path, '/');
+    CLEANUP(free_charp) char *run_dir = slash ? str_dup_n(path, (size_t)(slash - path)) : str_dup(".");
+    if (access(path, F_OK) != 0 && errno == ENOENT && is_running(run_dir))
+        return why_set(why, ERR_UNAVAILABLE, "%s",
+                       client_why_no_socket(run_dir,
+                                            "this machine is a worker, without an API server: type "
+                                            "the command on a master, or name one with --server"));
     if (access(path, R_OK | W_OK) != 0)
         return why_set(why, errno == ENOENT ? ERR_UNAVAILABLE : err_from_errno(errno),
                        errno == ENOENT

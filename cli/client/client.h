@@ -56,3 +56,8 @@ err_t client_push(client_stream_t *s, const ProtobufCMessage *chunk, int64_t tim
 void client_close(client_stream_t **s);
 
 uint64_t client_trace_id(const client_t *c); // all calls of one client belong to one trace
+
+// While Troupe runs on a master, its run folder has a file of this name.
+#define CLIENT_MASTER_MARK "master"
+// Returns why a running Troupe has no socket in this folder: `of_worker`, unless it is a master.
+const char *client_why_no_socket(const char *run_dir, const char *of_worker);

@@ -1,4 +1,5 @@
 #include "cli/troupe/cluster.h"
+#include "cli/client/client.h"
 #include "cli/troupe/child_status.h"
 #include "cli/troupe/cluster_check.h"
 #include "cli/troupe/config_check.h"
@@ -16,6 +17,7 @@
 #include "runtime/base/log.h"
 #include "runtime/base/log_copy.h"
 #include "runtime/base/vec.h"
+#include "runtime/io/disk_reserve.h"
 #include "runtime/io/pki.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -57,17 +59,35 @@ static err_t take_locks(arena_t *arena, const topology_vars_t *vars, int *ret_da
     err_t e = make_folder(vars->data, 0700, why);
     if (!e) e = make_folder(vars->run, 0755, why);
     if (e) return e;
+    disk_reserve_give_all(vars->data);
     e = lock_take(vars_lock_file(arena, vars), LEFTOVER_WAIT_MS, ret_data_fd, why);
+    if (e && e != ERR_EXISTS) return disk_check_room(vars->data, why) ? ERR_DISK_FULL : e;
     if (e)
         return why_wrap(why, e,
                         "Troupe is already running on data folder %s; `troupe down` stops it",
                         vars->data);
     e = lock_take(vars_pid_file(arena, vars), LEFTOVER_WAIT_MS, ret_pid_fd, why);
-    if (e)
+    if (e == ERR_EXISTS)
         return why_wrap(why, e,
                         "Troupe is already running with run folder %s; `troupe down` stops it",
                         vars->run);
-    return ERR_OK;
+    return e;
+}
+
+// Commands that find no socket read this file, and do not take a master for a worker.
+static void mark_master(arena_t *arena, const topology_vars_t *vars, bool is_master) {
+    const char *path = arena_printf(arena, "%s/" CLIENT_MASTER_MARK, vars->run);
+    CLEANUP(close_fdp) int fd = is_master ? open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0644) : -1;
+    if (!is_master) unlink(path);
+}
+
+// The kernel kills pods before Troupe and containerd, which inherits the score. Without
+// CAP_SYS_RESOURCE the score stays as it is.
+static void protect_from_oom_killer(void) {
+    static const char score[] = "-999";
+    CLEANUP(close_fdp) int fd = open("/proc/self/oom_score_adj", O_WRONLY | O_CLOEXEC);
+    if (fd < 0 || write(fd, score, strlen(score)) < 0)
+        log_debug("troupe", "oom_score_adj: %s", strerror(errno));
 }
 
 // A store, hundreds of sockets, thousands of watches: the soft limit of 1024 is for select(2)
@@ -122,6 +142,8 @@ static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
     e = take_locks(arena, &o->vars, &data_fd, &pid_fd, why);
     if (e) return e;
     protect_data(o->vars.data);
+    mark_master(arena, &o->vars, role_is_in(&topology, "apiserver"));
+    if (role_is_in(&topology, "kubelet")) protect_from_oom_killer();
     machine_watch_t *watch = machine_watch_new(&topology, o->topology, o->writes_kubeconfig);
     if (!o->status_fd) print_kubeconfig(o, arena);
     sigset_t blocked;
@@ -139,6 +161,7 @@ static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
                                        .status_fd = o->status_fd ? (int)o->status_fd : -1},
                    why);
     machine_watch_destroy(&watch);
+    mark_master(arena, &o->vars, false);
     unlink(vars_pid_file(arena, &o->vars)); // still under its lock
     return e;
 }

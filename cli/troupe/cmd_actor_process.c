@@ -11,6 +11,7 @@
 #include "runtime/actor/trim.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
+#include "runtime/io/disk_reserve.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -371,6 +372,7 @@ err_t cmd_actor_process(int argc, char **argv, why_t *why) {
     prctl(PR_SET_NAME, title);
     arena_t arena = {0};
     e = vars_complete(&arena, &o.vars, why);
+    if (!e) disk_reserve_give_all(o.vars.data);
     if (!e) e = run(&o, &arena, why);
     arena_done(&arena);
     return e;

@@ -1,5 +1,6 @@
 #include "cli/troupe/config_values.h"
 #include "actors/apiserver/allocs.h"
+#include "actors/kubelet/pressure.h"
 #include "runtime/api/cluster_ranges.h"
 #include "runtime/api/machines.h"
 #include "runtime/api/names.h"
@@ -123,6 +124,13 @@ static const char *want_sysctls(const char *value) {
     return "a sysctl of the network or IPC namespace, or a prefix such as net.core.*";
 }
 
+static const char *want_threshold(const char *value) {
+    return pressure_threshold_is_valid(value)
+               ? NULL
+               : "memory.available, nodefs.available, nodefs.inodesFree or pid.available, then < "
+                 "and an amount, such as memory.available<200Mi or nodefs.available<10%";
+}
+
 static const char *want_backend(const char *value) {
     return streq(value, "auto") || streq(value, "legacy") || streq(value, "nft")
                ? NULL
@@ -164,6 +172,7 @@ const config_rule_t config_rules[] = {
     {"kubelet", "ociRuntime", want_oci_runtime},
     {"kubelet", "runtimeHandlers", want_runtime_handler, .is_required = true, .is_error = true},
     {"kubelet", "allowedUnsafeSysctls", want_sysctls, .is_required = true, .is_error = true},
+    {"kubelet", "evictionHard", want_threshold, .is_required = true, .is_error = true},
     {"kubelet", "sandboxImage", want_image},
     {"kubelet", "cniBinDir", want_absolute},
     {"kubelet", "bridge", want_device},

@@ -93,8 +93,9 @@ err_t store_connect_to(const store_ops_t *o, const char *peer, client_t **ret_cl
     else if (runs)
         why_set(why, ERR_UNAVAILABLE, "no store member answers in %s: %s", o->vars.run, last.text);
     else if (lock_holder(vars_pid_file(&arena, &o->vars), &pid, NULL) == ERR_OK)
-        why_set(why, ERR_UNAVAILABLE,
-                "this machine is a worker and has no store: type the command on a master");
+        why_set(why, ERR_UNAVAILABLE, "%s",
+                client_why_no_socket(o->vars.run, "this machine is a worker and has no store: type "
+                                                  "the command on a master"));
     else
         why_set(why, ERR_UNAVAILABLE,
                 "Troupe is not running here: no socket in %s. Start it, or name another folder "

@@ -144,6 +144,7 @@ static void swap_epoch(actor_t *me, election_t *one, const char *candidate) {
     txn.compares = compares;
     txn.then = then;
     txn.else_ = otherwise;
+    txn.frees_space = true; // without a leader of the controllers, no owner's pods are deleted
     actor_ask(me, "store", &txn.base, STORE_TIMEOUT_MS,
               TAG_ELECTION | (uint64_t)(one - s->elections.all.at));
     blob_unref(&lease);

@@ -853,3 +853,36 @@ Test(kubelet, a_resize_is_carried_out_after_a_restart)
     arena_done(&arena);
     bench_close(&b);
 }
+
+// Each simulated container uses 16 MiB: the third one leaves less than the threshold.
+Test(kubelet, memory_pressure_evicts_one_pod_and_refuses_new_ones_for_a_while)
+{
+    bench_t b;
+    static const char *const thresholds[] = {"memory.available<100Mi"};
+    bench_open(&b, &(kubelet_args_t){.memory_bytes = 140 << 20, .eviction_hard = {thresholds, 1}});
+    cr_expect_str_eq(rig_create(b.rig, "{kind: PriorityClass, apiVersion: scheduling.k8s.io/v1, "
+                                       "metadata: {name: high}, value: 10}"),
+                     "CREATED");
+    cr_expect_str_eq(rig_create(b.rig, POD("a", "priorityClassName: high, ")), "CREATED");
+    cr_expect_str_eq(rig_create(b.rig, POD("b", "")), "CREATED");
+    wait_for(&b, "Pod", "b", "status.phase", "Running");
+    cr_expect_str_eq(field(&b, "Node", "n1", "status.conditions[0].status"), "False");
+    cr_expect_str_eq(rig_create(b.rig, POD("c", "priorityClassName: high, ")), "CREATED");
+    wait_for(&b, "Pod", "b", "status.containerStatuses[0].state.terminated.exitCode", "143");
+    cr_expect_str_eq(rig_field(b.rig, "status.phase"), "Failed");
+    cr_expect_str_eq(rig_field(b.rig, "status.reason"), "Evicted");
+    cr_expect_str_eq(rig_field(b.rig, "status.message"),
+                     "The node was low on resource: memory. Threshold quantity: 100Mi, available: "
+                     "92Mi. The pod was using 16Mi, request is 0. ");
+    cr_expect_str_eq(rig_field(b.rig, "status.conditions[5].reason"), "TerminationByKubelet");
+    wait_for(&b, "Node", "n1", "status.conditions[0].reason", "KubeletHasInsufficientMemory");
+    cr_expect_str_eq(rig_create(b.rig, POD("d", "")), "CREATED");
+    wait_for(&b, "Pod", "d", "status.message",
+             "Pod was rejected: The node had condition: [MemoryPressure]. ");
+    wait_for(&b, "Node", "n1", "status.conditions[0].status", "False");
+    cr_expect_str_eq(field(&b, "Pod", "a", "status.phase"), "Running");
+    cr_expect_str_eq(field(&b, "Pod", "c", "status.phase"), "Running");
+    cr_expect_str_eq(field(&b, "Pod", "b", "status.containerStatuses[0].state.terminated.exitCode"),
+                     "143");
+    bench_close(&b);
+}

@@ -13,7 +13,7 @@ static Core__NodeStatus *status_after(arena_t *arena, const Core__NodeStatus *ol
         packed[check.n_findings++] = host_finding_pack(arena, f);
     kubelet_args_t args = kubelet_args_filled(arena, &(kubelet_args_t){.simulated = true}, "n1");
     node_facts_t facts;
-    node_facts(arena, true, "n1", &facts);
+    node_facts(arena, &(kubelet_args_t){.simulated = true}, "n1", &facts);
     node_state_t state = {.runtime_ready = true,
                           .network_ready = true,
                           .check = findings ? &check : NULL,

@@ -9,6 +9,7 @@
 #define PORT(number, more)    "containers[0].ports[0].hostPort=" number ";" more
 #define SYSCTL(sysctl)        "securityContext.sysctls[0].name=" sysctl ";"
 #define TAINT(effect)         "spec.taints[0].key=bad; spec.taints[0].effect=" effect ";"
+#define HAS(name)             "status.conditions[0].type=" name "; status.conditions[0].status=True;"
 #define NO_PORT                                                                                    \
     "NodePorts: Predicate NodePorts failed: node(s) didn't have free ports for the requested pod " \
     "ports"
@@ -34,6 +35,13 @@ static const admit_row_t rows[] = {
      REQUEST("example.com/gpu", "1"), "", ""},
     {"a critical pod is taken although it does not fit", "",
      "priority=2000000000;" REQUEST("cpu", "2"), "", ""},
+    {"disk pressure", HAS("DiskPressure"), REQUEST("cpu", "1m"), "",
+     "Evicted: The node had condition: [DiskPressure]. "},
+    {"a critical pod is taken under pressure", HAS("PIDPressure"), "priority=2000000000;", "", ""},
+    {"memory pressure refuses a pod without requests", HAS("MemoryPressure"), "", "",
+     "Evicted: The node had condition: [MemoryPressure]. "},
+    {"but not one with requests", HAS("MemoryPressure"), REQUEST("cpu", "1m"), "", ""},
+    {"nor one that tolerates it", HAS("MemoryPressure"), "tolerations[0].operator=Exists;", "", ""},
     {"a node selector that does not match", "metadata.labels[disk]=slow;",
      "nodeSelector[disk]=fast;", "",
      "NodeAffinity: Predicate NodeAffinity failed: node(s) didn't match Pod's node "

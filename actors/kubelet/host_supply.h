@@ -1,0 +1,9 @@
+// host_supply - reads how much memory, disk space, inodes and process ids the machine has left.
+#pragma once
+#include "actors/kubelet/kubelet.h"
+#include "troupe/node.pb-c.h"
+
+// `args` are filled. The result lives in the arena.
+Node__HostSupplyReply *host_supply(const kubelet_args_t *args, arena_t *arena);
+// Returns how many threads the kernel and the cgroups above the pods allow; 0: not known.
+int64_t host_pid_capacity(const char *cgroup_root);

@@ -1,0 +1,61 @@
+// pressure - decides when a node lacks memory, disk space, inodes or process ids, and which pod is
+// evicted for that.
+//
+// Pure. The order of pods and the messages are those of Kubernetes' node-pressure eviction. One
+// rule differs: a pod that uses almost none of the resource is not evicted, since that would not
+// help.
+#pragma once
+#include "actors/kubelet/kubelet.h"
+#include "troupe/node.pb-c.h"
+
+// In the order in which they are relieved. HostSupplyReply has the same order.
+typedef enum {
+    SIGNAL_MEMORY,      // of the machine
+    SIGNAL_PODS_MEMORY, // below the limit of the cgroup of all pods
+    SIGNAL_DISK,
+    SIGNAL_INODES,
+    SIGNAL_PIDS,
+    SIGNAL_COUNT,
+} pressure_signal_t;
+
+typedef enum { PRESSURE_MEMORY, PRESSURE_DISK, PRESSURE_PID, PRESSURE_COUNT } pressure_condition_t;
+
+typedef struct {
+    int64_t available, capacity, threshold; // capacity 0: not known
+    int64_t low_since_ms;                   // valid while `is_low`
+    bool is_low, is_recovering;
+} pressure_level_t;
+
+typedef struct {
+    pressure_level_t levels[SIGNAL_COUNT];
+    int64_t until_ms[PRESSURE_COUNT]; // the condition holds until then
+    bool has[PRESSURE_COUNT];
+    bool is_known; // the machine has been measured
+} pressure_t;
+
+// Is this an entry of the option evictionHard, such as "memory.available<100Mi"?
+bool pressure_threshold_is_valid(const char *text);
+// Takes a new measurement. `args` are filled.
+void pressure_observe(pressure_t *p, const kubelet_args_t *args, const Node__HostSupplyReply *reply,
+                      int64_t now_ms);
+// Returns the first signal from `first` on that is low and does not recover; else SIGNAL_COUNT.
+pressure_signal_t pressure_next(const pressure_t *p, pressure_signal_t first);
+// Returns the time between measurements: 1 s near a threshold, 10 s far from all.
+int64_t pressure_period_ms(const pressure_t *p);
+// Returns Kubernetes' name: "memory", "ephemeral-storage", "inodes" or "pids".
+const char *pressure_resource(pressure_signal_t signal);
+
+typedef struct {
+    const char *uid;
+    int32_t priority;
+    int64_t usage, request; // of the resource that is low
+    bool has_ended;         // only its files are left; they go first
+} pressure_pod_t;
+
+// Returns the pod to evict: those above their request first, then by priority, then by how far they
+// are above. NULL: no eviction would help.
+const pressure_pod_t *pressure_victim(const pressure_t *p, pressure_signal_t signal,
+                                      const pressure_pod_t *pods, size_t len);
+// Returns the message for the status of an evicted pod.
+const char *pressure_message(const pressure_t *p, pressure_signal_t signal,
+                             const pressure_pod_t *victim, arena_t *arena);
