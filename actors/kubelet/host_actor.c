@@ -17,6 +17,7 @@
 #include "actors/kubelet/host.h"
 #include "actors/kubelet/host_supply.h"
 #include "actors/kubelet/mounts.h"
+#include "actors/kubelet/user_range.h"
 #include "runtime/api/msg.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
@@ -61,11 +62,15 @@ static pid_t mounts_of(const host_t *self) {
 
 static void on_prepare(actor_t *me, const message_t *msg, const void *body) {
     why_t why = {0};
-    err_t err = host_prepare(body, mounts_of(actor_state(me)), &why);
+    const Node__HostPrepare *wanted = body;
+    Node__HostPrepareReply reply = {.base.descriptor = &node__host_prepare_reply__descriptor};
+    err_t err = host_prepare(wanted, mounts_of(actor_state(me)), &why);
+    if (!err && !is_empty(wanted->user_range_of))
+        err = user_range_take(wanted->user_range_of, &reply.first_user, &why);
     if (err)
         actor_fail(me, msg, err, why.text);
     else
-        actor_reply(me, msg, msg_new(actor_arena(me), &node__host_prepare_reply__descriptor));
+        actor_reply(me, msg, &reply.base);
 }
 
 static void on_remove(actor_t *me, const message_t *msg, const void *body) {

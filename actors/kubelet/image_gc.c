@@ -102,7 +102,8 @@ Core__NodeStatus *image_status(const Cri__ListImagesResponse *images, arena_t *a
         const Cri__Image *image = sorted[i];
         Core__ContainerImage *out =
             MSG_NEW(arena, Core__ContainerImage, core__container_image__descriptor);
-        out->names = ARENA_ARRAY(arena, const char *, image->n_repo_digests + image->n_repo_tags + 1);
+        out->names =
+            ARENA_ARRAY(arena, const char *, image->n_repo_digests + image->n_repo_tags + 1);
         add_names(out, image->repo_digests, image->n_repo_digests);
         add_names(out, image->repo_tags, image->n_repo_tags);
         if (out->n_names > STATUS_NAMES_MAX) out->n_names = STATUS_NAMES_MAX;

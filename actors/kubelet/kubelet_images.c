@@ -42,7 +42,8 @@ void kubelet_images_collect(actor_t *me) {
     kubelet_t *self = actor_state(me);
     kubelet_images_t *k = &self->images;
     const pressure_level_t *disk = &self->pressure.state.levels[SIGNAL_DISK];
-    k->is_collecting = image_gc_is_due(&self->args, disk->available, disk->capacity, k->is_collecting);
+    k->is_collecting =
+        image_gc_is_due(&self->args, disk->available, disk->capacity, k->is_collecting);
     int64_t pause_ms = disk->is_low ? PAUSE_UNDER_PRESSURE_MS : PAUSE_MS;
     if (k->is_collecting && !k->is_busy && self->runtime.ready &&
         (!k->paused_ms || actor_now_ms(me) - k->paused_ms >= pause_ms))
@@ -99,13 +100,15 @@ static void remove_image(actor_t *me, const Cri__Image *image) {
 void kubelet_images_on_containers(actor_t *me, const Cri__ListContainersResponse *containers) {
     kubelet_t *self = actor_state(me);
     kubelet_images_t *k = &self->images;
-    const Cri__ListImagesResponse *images = msg_unpack_own(
-        actor_arena(me), &cri__list_images_response__descriptor, blob_bytes(k->list));
+    const Cri__ListImagesResponse *images =
+        msg_unpack_own(actor_arena(me), &cri__list_images_response__descriptor,
+                       blob_bytes(k->list));
     map_t names = {0};
     add_name(&names, self->args.sandbox_image);
     add_names_of_pods(self, &names);
-    const Cri__Image *unused = image_gc_observe(&k->gc, images, &(image_users_t){containers, &names},
-                                                self->args.image_min_age_ms, actor_now_ms(me));
+    const Cri__Image *unused =
+        image_gc_observe(&k->gc, images, &(image_users_t){containers, &names},
+                         self->args.image_min_age_ms, actor_now_ms(me));
     k->is_busy = unused && k->is_collecting && informer_is_synced(self->pods);
     if (k->is_busy)
         remove_image(me, unused);

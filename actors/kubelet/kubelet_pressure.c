@@ -235,7 +235,8 @@ void kubelet_pressure_on_supply(actor_t *me, const message_t *msg, const void *b
     k->disk_has_logs = reply->disk_has_logs;
     pressure_observe(&k->state, &self->args, reply, actor_now_ms(me));
     const record_t *node = informer_get(self->node, NULL, actor_name(me));
-    self->node_dirty |= node && !node_shows_pressure(RECORD_AS(Core__Node, node)->status, &k->state);
+    self->node_dirty |=
+        node && !node_shows_pressure(RECORD_AS(Core__Node, node)->status, &k->state);
     kubelet_images_collect(me);
     if (!k->is_relieving && !waits_for_victim(me)) relieve(me, SIGNAL_MEMORY);
     actor_beat(me, K_TIMER_SUPPLY,

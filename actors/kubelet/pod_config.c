@@ -4,6 +4,7 @@
 #include "actors/kubelet/pod_resolver.h"
 #include "actors/kubelet/pod_resources.h"
 #include "actors/kubelet/pod_status.h"
+#include "actors/kubelet/user_range.h"
 #include "k8s/node_v1.pb-c.h"
 #include "runtime/api/kinds/podspec.h"
 #include "runtime/api/msg.h"
@@ -41,7 +42,17 @@ static const char *str_number(arena_t *arena, int64_t n) {
 }
 
 // ---- namespaces, security ---------------------------------------------------------------------
-static Cri__NamespaceOption *namespaces(const Core__PodSpec *spec, arena_t *arena) {
+// Returns a list with one mapping, for users and for groups.
+static Cri__IDMapping **id_mappings(const pod_scene_t *s, arena_t *arena) {
+    Cri__IDMapping **list = ARENA_ARRAY(arena, Cri__IDMapping *, 1);
+    list[0] = MSG_NEW(arena, Cri__IDMapping, cri__idmapping__descriptor);
+    list[0]->host_id = s->first_user;
+    list[0]->length = USER_RANGE_IDS;
+    return list;
+}
+
+static Cri__NamespaceOption *namespaces(const pod_scene_t *s, arena_t *arena) {
+    const Core__PodSpec *spec = s->pod->spec;
     Cri__NamespaceOption *n =
         MSG_NEW(arena, Cri__NamespaceOption, cri__namespace_option__descriptor);
     n->network = spec->hostnetwork ? CRI__NAMESPACE_MODE__NODE : CRI__NAMESPACE_MODE__POD;
@@ -50,6 +61,11 @@ static Cri__NamespaceOption *namespaces(const Core__PodSpec *spec, arena_t *aren
     n->pid = spec->hostpid                 ? CRI__NAMESPACE_MODE__NODE
              : spec->shareprocessnamespace ? CRI__NAMESPACE_MODE__POD
                                            : CRI__NAMESPACE_MODE__CONTAINER;
+    if (!s->first_user) return n;
+    n->userns_options = MSG_NEW(arena, Cri__UserNamespace, cri__user_namespace__descriptor);
+    n->userns_options->mode = CRI__NAMESPACE_MODE__POD;
+    n->userns_options->uids = n->userns_options->gids = id_mappings(s, arena);
+    n->userns_options->n_uids = n->userns_options->n_gids = 1;
     return n;
 }
 
@@ -95,12 +111,9 @@ static size_t groups_of(const Core__PodSecurityContext *p, arena_t *arena, int64
 
 // ---- features of the runtime ------------------------------------------------------------------
 // A runtime ignores fields that it does not know, so they are sent only if it lists the feature.
-err_t pod_sandbox_handler(const pod_scene_t *s, const char **ret_handler, why_t *why) {
+static err_t find_handler(const pod_scene_t *s, const char **ret_handler, why_t *why) {
     const Core__PodSpec *spec = s->pod->spec;
     *ret_handler = "";
-    if (spec->has_hostusers && !spec->hostusers)
-        return why_set(why, ERR_UNSUPPORTED,
-                       "hostUsers: false is not supported: this node makes no user namespaces");
     if (is_empty(spec->runtimeclassname)) return ERR_OK;
     const Node__RuntimeClass *class =
         s->find(s->find_arg, OBJECT_RUNTIME_CLASS, spec->runtimeclassname);
@@ -111,22 +124,36 @@ err_t pod_sandbox_handler(const pod_scene_t *s, const char **ret_handler, why_t 
     return ERR_OK;
 }
 
-static bool has_recursive_read_only(const pod_scene_t *s) {
+static Cri__RuntimeHandlerFeatures features_of(const pod_scene_t *s) {
     const Cri__StatusResponse *runtime = s->find(s->find_arg, OBJECT_RUNTIME, "status");
     const char *handler;
-    if (!runtime || pod_sandbox_handler(s, &handler, NULL)) return s->args->simulated;
-    for (size_t i = 0; i < runtime->n_runtime_handlers; i++) {
+    bool is_known = runtime && !find_handler(s, &handler, NULL);
+    for (size_t i = 0; is_known && i < runtime->n_runtime_handlers; i++) {
         const Cri__RuntimeHandler *h = runtime->runtime_handlers[i];
-        if (streq(h->name, handler)) return h->features && h->features->recursive_read_only_mounts;
+        if (streq(h->name, handler) && h->features) return *h->features;
     }
-    return false;
+    return (Cri__RuntimeHandlerFeatures){.recursive_read_only_mounts = s->args->simulated};
+}
+
+static err_t check_user_namespace(const pod_scene_t *s, why_t *why) {
+    if (!pod_has_own_users(s->pod->spec) || s->args->simulated ||
+        (s->first_user && features_of(s).user_namespaces))
+        return ERR_OK;
+    return why_set(why, ERR_UNSUPPORTED,
+                   "hostUsers: false is not supported by the container runtime; that needs "
+                   "containerd 2 with runc 1.2 or crun 1.9");
+}
+
+err_t pod_sandbox_handler(const pod_scene_t *s, const char **ret_handler, why_t *why) {
+    err_t err = find_handler(s, ret_handler, why);
+    return err ? err : check_user_namespace(s, why);
 }
 
 static err_t set_recursive_read_only(const pod_scene_t *s, const Core__VolumeMount *wanted,
                                      Cri__Mount *mount, why_t *why) {
     const char *mode = or_empty(wanted->recursivereadonly);
     if (!streq(mode, "Enabled") && !streq(mode, "IfPossible")) return ERR_OK;
-    mount->recursive_read_only = has_recursive_read_only(s);
+    mount->recursive_read_only = features_of(s).recursive_read_only_mounts;
     if (mount->recursive_read_only || streq(mode, "IfPossible")) return ERR_OK;
     return why_set(why, ERR_INVALID,
                    "volume \"%s\" requested recursive read-only mode, but the container runtime "
@@ -178,7 +205,7 @@ static Cri__LinuxPodSandboxConfig *sandbox_linux(const pod_scene_t *s, arena_t *
                 cri__linux_sandbox_security_context__descriptor);
     l->cgroup_parent = cgroup_parent(s, arena);
     l->security_context = sec;
-    sec->namespace_options = namespaces(spec, arena);
+    sec->namespace_options = namespaces(s, arena);
     sec->privileged = any_privileged(spec);
     sec->seccomp = profile_of(&confined, arena);
     set_user(p, NULL, arena, &sec->run_as_user, &sec->run_as_group);
@@ -336,7 +363,7 @@ static Cri__LinuxContainerSecurityContext *security_of(const pod_scene_t *s, con
     Cri__LinuxContainerSecurityContext *x =
         MSG_NEW(arena, Cri__LinuxContainerSecurityContext,
                 cri__linux_container_security_context__descriptor);
-    x->namespace_options = namespaces(s->pod->spec, arena);
+    x->namespace_options = namespaces(s, arena);
     if (m->is_ephemeral) join_target(s, m, x->namespace_options);
     x->privileged = own && own->privileged;
     x->readonly_rootfs = own && own->readonlyrootfilesystem;
@@ -437,6 +464,12 @@ static err_t add_mounts(const pod_scene_t *s, const pod_member_t *m, uint32_t at
     const char *message =
         is_empty(c->terminationmessagepath) ? "/dev/termination-log" : c->terminationmessagepath;
     add_mount(config, arena, pod_message_path(s, c->name, attempt, arena), message, false);
+    // Files keep the owners that they would have without a user namespace.
+    for (size_t i = 0; s->first_user && i < config->n_mounts; i++) {
+        Cri__Mount *mount = config->mounts[i];
+        mount->uidmappings = mount->gidmappings = id_mappings(s, arena);
+        mount->n_uidmappings = mount->n_gidmappings = 1;
+    }
     return ERR_OK;
 }
 
@@ -488,6 +521,7 @@ err_t pod_container_config(const pod_scene_t *s, const pod_member_t *m, uint32_t
         MSG_NEW(arena, Cri__ContainerConfig, cri__container_config__descriptor);
     env_t env = {.arena = arena};
     err_t err = check_not_root(s, m, arena, why);
+    if (!err) err = check_user_namespace(s, why);
     if (!err) err = pod_env(s, c, &env, why);
     if (err) return err;
     config->envs = env.at;

@@ -34,6 +34,7 @@ typedef struct {
     const char *pod_ip, *host_ip;    // "" while unknown
     const char *resolv_conf, *hosts; // the node's files, where pod_resolver.h needs them
     bool has_other_resolv_conf;      // it is not the text of /etc/resolv.conf
+    uint32_t first_user;             // of its user namespace; 0: none, or not known yet
     const cgroup_limits_t *limits;   // of the pod's cgroup; NULL: those of the spec
     // What the pod refers to, unpacked as object_kind_t says; NULL: it is not there.
     const void *(*find)(void *arg, object_kind_t kind, const char *name);
@@ -53,6 +54,9 @@ typedef struct {
 #define ANNOTATION_MESSAGE_POLICY "io.kubernetes.container.terminationMessagePolicy"
 #define ANNOTATION_SIZE           "troupe.io/container-size" // that it was created with
 
+static inline bool pod_has_own_users(const Core__PodSpec *spec) {
+    return spec->has_hostusers && !spec->hostusers;
+}
 // Returns the runtime handler of a new sandbox; "" is the default. An error means that the pod
 // would not be isolated as its spec says.
 err_t pod_sandbox_handler(const pod_scene_t *scene, const char **ret_handler, why_t *why) MUST_USE;

@@ -642,6 +642,7 @@ void pod_heard(actor_t *me, const op_t *op, const void *body) {
         break;
     case OP_OBJECT: heard_object(me, op, body); break;
     case OP_PREPARE:
+        self->first_user = ((const Node__HostPrepareReply *)body)->first_user;
         self->sandbox_delay_ms = 0;
         self->cgroup = self->resizing.limits;
         pod_read_node_files(me);

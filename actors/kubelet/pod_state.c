@@ -324,6 +324,7 @@ pod_scene_t pod_scene_of(pod_t *self, actor_t *me) {
         .resolv_conf = self->resolv_conf,
         .has_other_resolv_conf = self->has_other_resolv_conf,
         .hosts = self->hosts,
+        .first_user = self->first_user,
         .find = find_object,
         .find_arg = finder,
     };

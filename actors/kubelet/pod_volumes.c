@@ -463,6 +463,7 @@ err_t pod_host_steps(const pod_scene_t *scene, arena_t *arena, Node__HostPrepare
     for (size_t i = 0; i < spec->n_containers; i++)
         add(&s, NODE__HOST_STEP__KIND__DIRECTORY,
             arena_printf(arena, "%s/%s", logs, or_empty(spec->containers[i]->name)));
+    if (pod_has_own_users(spec)) s.out->user_range_of = pod_dir(scene, arena);
     add_parent_cgroup(&s);
     add_cgroup(&s);
     s.group = group_of(spec);
@@ -689,7 +690,8 @@ size_t pod_object_refs(const Core__Pod *pod, arena_t *arena, object_ref_t **ret_
     for (size_t i = 0; i < spec->n_imagepullsecrets; i++)
         want(&r, OBJECT_SECRET, ref_name(spec->imagepullsecrets[i]));
     want(&r, OBJECT_RUNTIME_CLASS, or_empty(spec->runtimeclassname));
-    if (spec->securitycontext && !is_empty(spec->securitycontext->supplementalgroupspolicy))
+    if (pod_has_own_users(spec) ||
+        (spec->securitycontext && !is_empty(spec->securitycontext->supplementalgroupspolicy)))
         want(&r, OBJECT_RUNTIME, "status");
     *ret_refs = r.at;
     return r.len;

@@ -70,7 +70,8 @@ static bool is_called(const Cri__Image *image, const char *word) {
         if (streq(image->repo_tags[i], or_empty(name))) return true;
     for (size_t i = 0; i < image->n_repo_digests; i++)
         if (streq(image->repo_digests[i], or_empty(name))) return true;
-    return streq(image->id, word) || (strlen(word) >= ID_SHOWN && has_prefix(digits_of(image), word));
+    return streq(image->id, word) ||
+           (strlen(word) >= ID_SHOWN && has_prefix(digits_of(image), word));
 }
 
 static err_t choose(const node_images_t *node, const char *word, bool *chosen, why_t *why) {
@@ -105,10 +106,10 @@ static err_t remove_images(node_images_t *node, const char *const *words, size_t
 }
 
 static err_t read_node(node_images_t *node, why_t *why) {
-    err_t err = runtime_client_call(
-        &node->client, "ImageService/ListImages",
-        msg_new(node->client.arena, &cri__list_images_request__descriptor),
-        &cri__list_images_response__descriptor, (void **)&node->images, why);
+    err_t err =
+        runtime_client_call(&node->client, "ImageService/ListImages",
+                            msg_new(node->client.arena, &cri__list_images_request__descriptor),
+                            &cri__list_images_response__descriptor, (void **)&node->images, why);
     if (err) return err;
     if (node->images->n_images)
         qsort(node->images->images, node->images->n_images, sizeof(Cri__Image *), by_name);

@@ -1,9 +1,9 @@
 // disk_reserve - keeps a little of the data disk unused, and gives it back when the disk is full.
 //
 // Space cannot be freed without writing: containerd records the end of a container before it
-// deletes its files, and RocksDB writes a file when it opens. The reserve is DATA/reserve, 16 MiB in
-// 32 files, so it also helps when the disk has no inodes left. Running containers may take what is
-// given back, so a running node gets small parts, and one half is kept for the next start.
+// deletes its files, and RocksDB writes a file when it opens. The reserve is DATA/reserve, 16 MiB
+// in 32 files, so it also helps when the disk has no inodes left. Running containers may take what
+// is given back, so a running node gets small parts, and one half is kept for the next start.
 #pragma once
 #include "runtime/base/why.h"
 

@@ -1,5 +1,8 @@
 #!/usr/bin/env python3
-"""image_user.py FROM.tar TO.tar NAME USER: copies an image of scripts/images under another name, with a user."""
+"""image_user.py FROM.tar TO.tar NAME USER [GROUPS]: copies an image of scripts/images under another name.
+
+The copy runs as USER. GROUPS becomes the text of its /etc/group.
+"""
 
 import hashlib
 import io
@@ -9,7 +12,17 @@ import tarfile
 from typing import Any
 
 
-def main(source: str, target: str, name: str, user: str) -> None:
+def tar_of(files: dict[str, bytes]) -> bytes:
+    out = io.BytesIO()
+    with tarfile.open(fileobj=out, mode="w") as tar:
+        for path, data in files.items():
+            member = tarfile.TarInfo(path)
+            member.size = len(data)
+            tar.addfile(member, io.BytesIO(data))
+    return out.getvalue()
+
+
+def main(source: str, target: str, name: str, user: str, groups: str = "") -> None:
     with tarfile.open(source) as tar:
         files: dict[str, bytes] = {
             member.name.removeprefix("./"): tar.extractfile(member).read()  # type: ignore[union-attr]
@@ -30,6 +43,12 @@ def main(source: str, target: str, name: str, user: str) -> None:
     manifest = json.loads(files[blob(index["manifests"][0])])
     config = json.loads(files[blob(manifest["config"])])
     config["config"]["User"] = user
+    if groups:
+        data = tar_of({"etc/group": groups.encode() + b"\n"})
+        layer = dict(manifest["layers"][0], digest="sha256:" + hashlib.sha256(data).hexdigest(), size=len(data))
+        files[blob(layer)] = data
+        manifest["layers"].append(layer)
+        config["rootfs"]["diff_ids"].append(layer["digest"])
     replace(manifest["config"], config)
     replace(index["manifests"][0], manifest)
     index["manifests"][0]["annotations"] = {
@@ -37,11 +56,8 @@ def main(source: str, target: str, name: str, user: str) -> None:
         "org.opencontainers.image.ref.name": "latest",
     }
     files["index.json"] = json.dumps(index).encode()
-    with tarfile.open(target, "w") as tar:
-        for path, data in files.items():
-            member = tarfile.TarInfo(path)
-            member.size = len(data)
-            tar.addfile(member, io.BytesIO(data))
+    with open(target, "wb") as out:
+        out.write(tar_of(files))
 
 
 if __name__ == "__main__":

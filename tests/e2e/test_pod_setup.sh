@@ -3,6 +3,7 @@
 # The data of volumes outlive mistakes, and neither a leftover task nor a probe that hangs blocks a pod.
 . "$(dirname "$0")/lab.sh"
 lab_m1
+chmod 711 "$WORK" # for the root of a user namespace
 echo "runtimeHandlers: [other=$WORK/other]" >> "$WORK/m1/config/kubelet.yaml"
 printf '#!/bin/sh\ntouch %s/other-ran\nexec %s "$@"\n' "$WORK" "$(command -v runc)" > "$WORK/other"
 chmod +x "$WORK/other"
@@ -59,7 +60,8 @@ check "with its mounts" until_true 60 unmounted
 check "a pod of a RuntimeClass runs" until_true 60 has other phase Running
 check "under its handler" test -e "$WORK/other-ran"
 check "a pod waits for a handler that the node lacks" until_true 60 waits missing '"missing"'
-check "a pod that needs a user namespace waits" until_true 60 waits users 'hostUsers: false is not supported'
+is_not_root() { waits users 'hostUsers: false is not supported' || ctl exec users -- grep 1073741824 /proc/self/uid_map; }
+check "a pod gets its user namespace, or waits for a runtime that has them" until_true 60 is_not_root
 if grep -qs Y /sys/module/apparmor/parameters/enabled; then refusal=(waits confined apparmor); else refusal=(has confined reason AppArmor); fi
 check "a pod does not start without its AppArmor profile" until_true 60 "${refusal[@]}"
 

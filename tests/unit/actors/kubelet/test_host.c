@@ -1,6 +1,7 @@
 // The host's part of a pod: a volume's sub-path never leads out of the volume.
 #include "actors/kubelet/host.h"
 #include "actors/kubelet/pod_config.h"
+#include "actors/kubelet/user_range.h"
 #include "support/leaks.h"
 #include <fcntl.h>
 #include <sched.h>
@@ -177,4 +178,29 @@ Test(host, a_runtime_with_its_own_mounts_sees_the_same_secrets)
     cr_expect_neq(access(dir, F_OK), 0);
     close(end[1]);
     waitpid(runtime, NULL, 0);
+}
+
+// Makes the folder of a pod, and returns the number of its range.
+static uint32_t range_of(const char *pods, const char *uid) {
+    CLEANUP(free_charp) char *dir = str_printf("%s/%s", pods, uid);
+    uint32_t first = 0;
+    (void)mkdir(dir, 0700);
+    cr_assert_eq(user_range_take(dir, &first, NULL), ERR_OK);
+    return (first - USER_RANGE_FIRST) / USER_RANGE_IDS;
+}
+
+Test(host, a_pod_keeps_its_range_of_users_until_its_folder_is_removed)
+{
+    char pods[] = "/tmp/troupe-users-XXXXXX";
+    cr_assert_not_null(mkdtemp(pods));
+    cr_expect_eq(range_of(pods, "a"), 0);
+    cr_expect_eq(range_of(pods, "b"), 1);
+    cr_expect_eq(range_of(pods, "a"), 0);
+    char *a = str_printf("%s/a", pods);
+    remove_all(a);
+    free(a);
+    cr_expect_eq(range_of(pods, "b"), 1);
+    cr_expect_eq(range_of(pods, "c"), 0);
+    remove_all(pods);
+    ASSERT_NO_LEAKS();
 }

@@ -11,7 +11,8 @@ static Cri__ListImagesResponse *images_of(arena_t *arena, const char *letters) {
     Cri__ListImagesResponse *list = msg_new(arena, &cri__list_images_response__descriptor);
     list->images = ARENA_ARRAY(arena, Cri__Image *, strlen(letters) + 1);
     for (const char *at = letters; *at; at++) {
-        Cri__Image *image = list->images[list->n_images++] = msg_new(arena, &cri__image__descriptor);
+        Cri__Image *image = list->images[list->n_images++] =
+            msg_new(arena, &cri__image__descriptor);
         image->id = arena_strndup(arena, at, 1);
         image->size = (uint8_t)*at;
         image->pinned = *at < 'a';
@@ -30,9 +31,9 @@ static char next_of(image_gc_t *gc, const char *images, const char *used, const 
     container->image_ref = used;
     map_put(&names, named, &names);
     const Cri__ListContainersResponse containers = {.n_containers = 1, .containers = &container};
-    const Cri__Image *image = image_gc_observe(gc, images_of(&arena, images),
-                                               &(image_users_t){&containers, &names}, MIN_AGE_MS,
-                                               now_ms);
+    const Cri__Image *image =
+        image_gc_observe(gc, images_of(&arena, images), &(image_users_t){&containers, &names},
+                         MIN_AGE_MS, now_ms);
     char id = *(image ? image->id : "-");
     map_done(&names);
     arena_done(&arena);
@@ -77,8 +78,9 @@ Test(image_gc, collection_begins_at_the_high_threshold_and_ends_at_the_low_one)
 Test(image_gc, the_status_has_the_fifty_largest_images)
 {
     arena_t arena = {0};
-    const Core__NodeStatus *status = image_status(
-        images_of(&arena, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"), &arena);
+    const Core__NodeStatus *status =
+        image_status(images_of(&arena, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"),
+                     &arena);
     cr_assert_eq(status->n_images, 50);
     cr_expect_str_eq(status->images[0]->names[0], "z:1");
     cr_expect_eq(status->images[0]->sizebytes, 'z');

@@ -52,9 +52,14 @@ Test(pressure, thresholds_have_defaults_and_can_be_set)
 
 Test(pressure, wrong_thresholds_are_refused)
 {
-    static const char *const wrong[] = {"", "memory.available", "memory.available<",
-                                        "memory.available>1Gi", "memory.available<-1",
-                                        "memory.available<1GB", "memory<1Gi", "pid.available<100%",
+    static const char *const wrong[] = {"",
+                                        "memory.available",
+                                        "memory.available<",
+                                        "memory.available>1Gi",
+                                        "memory.available<-1",
+                                        "memory.available<1GB",
+                                        "memory<1Gi",
+                                        "pid.available<100%",
                                         "pid.available<5%%"};
     for (size_t i = 0; i < LENGTH_OF(wrong); i++)
         cr_expect_not(pressure_threshold_is_valid(wrong[i]), "%s", wrong[i]);
@@ -108,7 +113,7 @@ static const char *order_of(pressure_signal_t signal, const pressure_pod_t *pods
 Test(pressure, pods_are_evicted_by_excess_and_priority_and_only_if_that_helps)
 {
     static const pressure_pod_t pods[] = {
-        {"within its request", -5, GIB, 2 * GIB}, {"high priority", 10, 4 * GIB, 0},
+        {"within its request", -5, GIB, 2 * GIB},  {"high priority", 10, 4 * GIB, 0},
         {"small excess", 0, 3 * GIB + 1, 3 * GIB}, {"large excess", 0, GIB, 0},
         {"negligible", -10, MIB / 2, 0},           {"ended", 99, 50 * MIB, GIB, true},
     };
