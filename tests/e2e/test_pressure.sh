@@ -64,12 +64,12 @@ run hoarder 'trap "" TERM; head -c 385m /dev/zero > /memory/file; sleep 10000'
 eventually "a pod that fills a memory volume is evicted" is_evicted hoarder memory
 eventually "the node had MemoryPressure and its taint" had MemoryPressure memory-pressure
 await 60 is_healthy
-FORK='sh -c "while sleep 10000 & do :; done" 2> /dev/null; exec sleep 10000'
-run forker "$FORK"
+SPAWN='sh -c "while sleep 10000 & do :; done" 2> /dev/null; exec sleep 10000'
+run forker "$SPAWN"
 is_contained() { [ "$(cat "$pids/kubepods/besteffort/pod$(value pod/forker '{.metadata.uid}')/pids.current")" -ge 99 ]; }
 eventually "a pod that forks without end gets half of the process ids" is_contained
 check "another pod can still start a process" ctl exec bystander -- true
-run second "$FORK" 'priorityClassName: system-cluster-critical,'
+run second "$SPAWN" 'priorityClassName: system-cluster-critical,'
 eventually "with a critical pod that does the same, it is evicted" is_evicted forker pids
 eventually "the node had PIDPressure and its taint" had PIDPressure pid-pressure
 check "the critical pod and the evicted ones can be deleted" ctl delete pod second forker hoarder --timeout=60s
