@@ -2,7 +2,8 @@
 # tests/tidy holds every file to it.
 add_library(troupe_flags INTERFACE)
 target_compile_options(troupe_flags INTERFACE
-    -Wall -Wextra -Wshadow -Wpointer-arith -Wstrict-prototypes -Wmissing-prototypes
+    -Wall -Wextra -Wshadow -Wpointer-arith
+    "$<$<COMPILE_LANGUAGE:C>:-Wstrict-prototypes;-Wmissing-prototypes>"
     -Wvla -Wwrite-strings -Wimplicit-fallthrough -Wno-unused-parameter -Wno-missing-field-initializers
     -Wformat=2 -Wno-format-nonliteral
     # gcc builds what runs and is the judge; clang only fuzzes.
@@ -21,9 +22,13 @@ function(troupe_layer name)
     target_include_directories(${name} ${scope} ${CMAKE_SOURCE_DIR})
 endfunction()
 
+# A library of its own, so that the compiler options of RE2 and Abseil reach no C file.
+troupe_layer(pattern_re2 ${CMAKE_SOURCE_DIR}/runtime/api/pattern_re2.cc)
+target_link_libraries(pattern_re2 PRIVATE PkgConfig::RE2)
+
 troupe_layer(troupe_runtime ${CMAKE_SOURCE_DIR}/runtime/*.c)
 target_link_libraries(troupe_runtime PUBLIC proto_troupe proto_k8s PkgConfig::CZMQ PkgConfig::ZMQ
-    PkgConfig::YAML PkgConfig::NGHTTP2 PkgConfig::GNUTLS PkgConfig::PCRE2 PkgConfig::MNL Threads::Threads m)
+    PkgConfig::YAML PkgConfig::NGHTTP2 PkgConfig::GNUTLS pattern_re2 PkgConfig::MNL Threads::Threads m)
 
 macro(troupe_scope_of name scope_var)
     get_target_property(_type ${name} TYPE)

@@ -82,6 +82,16 @@ static size_t characters(const char *text) {
     return len;
 }
 
+// An earlier release may have stored a pattern that RE2 cannot express. Such a pattern is not
+// checked: otherwise no object with this field could be written.
+static bool fits_pattern(const char *go, const char *text) {
+    pattern_t *pattern;
+    if (pattern_open(go, &pattern, NULL, NULL)) return true;
+    bool fits = pattern_has_match(pattern, text, strlen(text));
+    pattern_close(&pattern);
+    return fits;
+}
+
 static void check_string(field_errors_t *e, const openapi_t *s, const node_t *v,
                          const path_t *path) {
     int64_t len = (int64_t)characters(v->text);
@@ -90,7 +100,7 @@ static void check_string(field_errors_t *e, const openapi_t *s, const node_t *v,
         tell_value(e, path, v,
                    arena_printf(e->arena, "should be at least %lld chars long",
                                 (long long)s->min_length));
-    if (s->pattern && !pattern_is_in(s->pattern, v->text))
+    if (s->pattern && !fits_pattern(s->pattern, v->text))
         tell_value(e, path, v, arena_printf(e->arena, "should match '%s'", s->pattern));
     if (*s->format && !has_format(s->format, v)) tell_type(e, path, s->format, v->text);
 }

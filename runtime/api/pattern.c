@@ -1,104 +1,164 @@
 #include "runtime/api/pattern.h"
+#include "runtime/api/pattern_re2.h"
+#include "runtime/api/pattern_syntax.h"
+#include "runtime/base/map.h"
 #include "runtime/base/text.h"
-#define PCRE2_CODE_UNIT_WIDTH 8
-#include <pcre2.h>
+#include <pthread.h>
 
-enum { STEPS_MAX = 1000 * 1000, HEAP_MAX_KIB = 4096 };
+// RE2 compiles to bytes, so "\pL{1000}" needs over a million instructions. A pattern gets the
+// smallest of these memory limits that it fits into: 128 KiB, 512 KiB, …, 32 MiB.
+enum { RE2_MIN_BYTES = 128 << 10, RE2_MAX_BYTES = 32 << 20, RE2_GROWTH = 4 };
+enum { RE2_BYTES_PER_INSTRUCTION = 12 };
 
 struct pattern {
-    pcre2_code *code;
-    pcre2_match_data *found;
-    pcre2_match_context *limits;
+    char *text;        // owned
+    char *error;       // owned; why Go refuses the text. NULL: Go accepts it
+    pattern_re2_t *re; // NULL: the text is not valid as PCRE syntax either
+    size_t steps;      // the work of compiling it
+    size_t bytes;      // what the cache counts
+    uint64_t last_use;
 };
 
-// What Go's patterns do not have. NULL: nothing; else where it begins, and how long it is.
-static const char *beyond_re2(const char *go, size_t *ret_len) {
-    bool in_set = false;
-    for (const char *c = go; *c; c++) {
-        *ret_len = 2;
-        if (*c == '\\' && c[1]) {
-            if (!in_set && c[1] >= '1' && c[1] <= '9') return c;
-            c++;
-        } else if (in_set) {
-            in_set = *c != ']';
-        } else if (*c == '[') {
-            in_set = true;
-            if (c[1] == '^') c++;
-            if (c[1] == ']') c++; // first in its set it is a character
-        } else if (has_prefix(c, "(?")) {
-            bool is_name = c[2] == 'P' || (c[2] == '<' && c[3] != '=' && c[3] != '!');
-            *ret_len = c[2] == '<' ? 4 : 3;
-            if (!is_name && !strchr("imsU-:", c[2])) return c;
+// ---- compiling ----------------------------------------------------------------------------------
+static void set_error(pattern_t *p, const char *text, const char *part) {
+    if (p->error) return;
+    // RE2 reports the "(?P<" that pattern_from_go wrote.
+    bool is_rewritten = has_prefix(part, "(?P<") && !strstr(p->text, part);
+    p->error = str_printf("%s: `%s%s`", text, is_rewritten ? "(?<" : "",
+                          is_rewritten ? part + strlen("(?P<") : part);
+}
+
+// Sets p->re or p->error. Returns false if the syntax is wrong.
+static bool compile(pattern_t *p, arena_t *arena, const char *go) {
+    if (pattern_is_too_large(go, &p->steps)) {
+        set_error(p, "expression too large", p->text);
+        return true;
+    }
+    const char *text = pattern_from_go(arena, go);
+    if (!text) {
+        set_error(p, "invalid escape sequence", "\\C");
+        return false;
+    }
+    for (size_t bytes = RE2_MIN_BYTES;; bytes *= RE2_GROWTH) {
+        pattern_re2_error_t error;
+        p->re = pattern_re2_new(text, bytes, &error);
+        if (!error.text) {
+            p->steps += pattern_re2_instructions(p->re);
+            p->bytes = bytes;
+            return true;
         }
-    }
-    return NULL;
-}
-
-static const char *go_words(int code) {
-    switch (code) {
-    case PCRE2_ERROR_MISSING_SQUARE_BRACKET: return "missing closing ]";
-    case PCRE2_ERROR_MISSING_CLOSING_PARENTHESIS: return "missing closing )";
-    case PCRE2_ERROR_UNMATCHED_CLOSING_PARENTHESIS: return "unexpected )";
-    case PCRE2_ERROR_QUANTIFIER_INVALID: return "missing argument to repetition operator";
-    case PCRE2_ERROR_CLASS_RANGE_ORDER: return "invalid character class range";
-    case PCRE2_ERROR_END_BACKSLASH: return "trailing backslash at end of expression";
-    case PCRE2_ERROR_QUANTIFIER_OUT_OF_ORDER:
-    case PCRE2_ERROR_QUANTIFIER_TOO_BIG: return "invalid repeat count";
-    case PCRE2_ERROR_UNKNOWN_ESCAPE: return "invalid escape sequence";
-    default: return NULL;
+        bool is_final = !error.is_too_large || bytes >= RE2_MAX_BYTES;
+        if (is_final) set_error(p, error.text, error.part ? error.part : p->text);
+        if (is_final && error.is_too_large) p->steps += bytes / RE2_BYTES_PER_INSTRUCTION;
+        pattern_re2_destroy(&p->re);
+        if (is_final) return error.is_too_large;
     }
 }
 
-err_t pattern_new(const char *go, pattern_t **ret, why_t *why) {
-    int code;
-    size_t at, len;
-    const char *beyond = beyond_re2(go, &len);
-    if (beyond)
-        return why_set(why, ERR_INVALID, "invalid or unsupported Perl syntax: `%.*s`",
-                       (int)strnlen(beyond, len), beyond);
-    pcre2_code *compiled =
-        pcre2_compile((PCRE2_SPTR)go, PCRE2_ZERO_TERMINATED,
-                      PCRE2_UTF | PCRE2_DOLLAR_ENDONLY | PCRE2_NEVER_BACKSLASH_C, &code, &at, NULL);
-    if (!compiled) {
-        PCRE2_UCHAR text[256];
-        const char *words = go_words(code);
-        if (!words && pcre2_get_error_message(code, text, sizeof text) > 0) words = (char *)text;
-        return why_set(why, ERR_INVALID, "%s: `%s`", or_empty(words), go);
-    }
-    pattern_t *p = *ret = NEW(pattern_t);
-    *p = (pattern_t){compiled, pcre2_match_data_create(1, NULL), pcre2_match_context_create(NULL)};
-    assert(p->found && p->limits); // else there is no memory
-    pcre2_set_match_limit(p->limits, STEPS_MAX);
-    pcre2_set_heap_limit(p->limits, HEAP_MAX_KIB);
-    return ERR_OK;
+static pattern_t *pattern_new(const char *go) {
+    arena_t arena = {0};
+    pattern_t *p = NEW(pattern_t);
+    *p = (pattern_t){.text = str_dup(go), .steps = strlen(go), .bytes = RE2_MIN_BYTES};
+    const char *translated = compile(p, &arena, go) ? NULL : pattern_from_pcre(&arena, go);
+    if (translated) (void)compile(p, &arena, translated);
+    p->bytes += 2 * strlen(go); // the text and the error
+    arena_done(&arena);
+    return p;
 }
 
-void pattern_destroy(pattern_t **pattern) {
-    pattern_t *p = *pattern;
-    *pattern = NULL;
-    if (!p) return;
-    pcre2_match_context_free(p->limits);
-    pcre2_match_data_free(p->found);
-    pcre2_code_free(p->code);
+static void pattern_free(pattern_t *p) {
+    pattern_re2_destroy(&p->re);
+    free(p->text);
+    free(p->error);
     free(p);
 }
 
-err_t pattern_find(const pattern_t *p, const char *text, size_t len, size_t from, size_t *ret_at,
-                   size_t *ret_len) {
-    int result = pcre2_match(p->code, (PCRE2_SPTR)text, len, from, 0, p->found, p->limits);
-    if (result == PCRE2_ERROR_MATCHLIMIT || result == PCRE2_ERROR_HEAPLIMIT) return ERR_OVERLOADED;
-    if (result < 0) return ERR_NOT_FOUND;
-    const size_t *place = pcre2_get_ovector_pointer(p->found);
-    *ret_at = place[0];
-    *ret_len = place[1] - place[0];
-    return ERR_OK;
+// ---- the cache ----------------------------------------------------------------------------------
+// An open pattern is not in the cache, so no other thread can use or evict it.
+static pthread_mutex_t cache_lock = PTHREAD_MUTEX_INITIALIZER; // protects the three below
+static map_t cache = {.borrows_keys = true};
+static size_t cache_bytes;
+static uint64_t cache_uses;
+
+static pattern_t *cache_remove(const char *text) {
+    pattern_t *p = map_remove(&cache, text);
+    if (p) cache_bytes -= p->bytes;
+    return p;
+}
+
+static const pattern_t *least_recently_used(void) {
+    const pattern_t *oldest = NULL;
+    const char *key;
+    void *value;
+    for (size_t at = 0; map_next(&cache, &at, &key, &value);) {
+        const pattern_t *p = value;
+        if (!oldest || p->last_use < oldest->last_use) oldest = p;
+    }
+    assert(oldest);
+    return oldest;
+}
+
+static pattern_t *pattern_take(const char *go, size_t *steps) {
+    pthread_mutex_lock(&cache_lock);
+    pattern_t *p = cache_remove(go);
+    pthread_mutex_unlock(&cache_lock);
+    if (p) return p;
+    p = pattern_new(go);
+    if (steps) *steps += p->steps;
+    return p;
+}
+
+void pattern_close(pattern_t **pattern) {
+    pattern_t *p = *pattern;
+    *pattern = NULL;
+    if (!p) return;
+    pthread_mutex_lock(&cache_lock);
+    pattern_t *duplicate = cache_remove(p->text);
+    if (duplicate) pattern_free(duplicate);
+    p->last_use = ++cache_uses;
+    map_put(&cache, p->text, p);
+    cache_bytes += p->bytes;
+    while (cache_bytes > PATTERN_CACHE_MAX_BYTES)
+        pattern_free(cache_remove(least_recently_used()->text));
+    pthread_mutex_unlock(&cache_lock);
+}
+
+size_t pattern_cache_bytes(void) {
+    pthread_mutex_lock(&cache_lock);
+    size_t bytes = cache_bytes;
+    pthread_mutex_unlock(&cache_lock);
+    return bytes;
+}
+
+// ---- using --------------------------------------------------------------------------------------
+err_t pattern_check(const char *go, size_t *steps, why_t *why) {
+    pattern_t *p = pattern_take(go, NULL);
+    err_t err = p->error ? why_set(why, ERR_INVALID, "%s", p->error) : ERR_OK;
+    *steps += p->steps;
+    pattern_close(&p);
+    return err;
+}
+
+err_t pattern_open(const char *go, pattern_t **ret, size_t *steps, why_t *why) {
+    *ret = pattern_take(go, steps);
+    if ((*ret)->re) return ERR_OK;
+    err_t err = why_set(why, ERR_INVALID, "%s", (*ret)->error);
+    pattern_close(ret);
+    return err;
+}
+
+bool pattern_find(const pattern_t *p, const char *text, size_t len, size_t from, size_t *ret_at,
+                  size_t *ret_len) {
+    return pattern_re2_find(p->re, text, len, from, ret_at, ret_len);
+}
+
+bool pattern_has_match(const pattern_t *p, const char *text, size_t len) {
+    return pattern_re2_find(p->re, text, len, 0, NULL, NULL);
 }
 
 bool pattern_is_in(const char *go, const char *text) {
-    pattern_t *p = NULL;
-    size_t at, len;
-    if (pattern_new(go, &p, NULL) || !p) return false;
-    bool is_in = pattern_find(p, text, strlen(text), 0, &at, &len) == ERR_OK;
-    pattern_destroy(&p);
+    pattern_t *p;
+    bool is_in = !pattern_open(go, &p, NULL, NULL) && p && pattern_has_match(p, text, strlen(text));
+    pattern_close(&p);
     return is_in;
 }

@@ -1,19 +1,32 @@
-// pattern - regular expressions as Go writes them (RE2), for schemas, CEL and kustomizations.
+// pattern - regular expressions with Go's syntax, for schemas, CEL and kustomizations.
 //
-// PCRE2 does the matching: it finds the same matches. What it knows beyond RE2 (to look ahead or
-// behind, to refer back) is refused as in Go, and a match that takes too many steps is given up.
+// RE2 matches them in time that is linear in the text. Compiled patterns are kept in one cache for
+// the process. All functions may be called from any thread.
 #pragma once
 #include "runtime/base/arena.h"
 #include "runtime/base/why.h"
 
+// The cache counts each pattern with the most memory that RE2 may use for it: 128 KiB or more.
+// A usual pattern uses less than 10 KiB.
+enum { PATTERN_CACHE_MAX_BYTES = 64 << 20 };
+
 typedef struct pattern pattern_t;
 
-// ERR_INVALID, with Go's words: "missing closing ]: `[a`".
-err_t pattern_new(const char *go, pattern_t **ret, why_t *why) MUST_USE;
-void pattern_destroy(pattern_t **pattern);
-// The first match that begins at `from` or behind it: a place and a length. ERR_NOT_FOUND: there is
-// none. ERR_OVERLOADED: the pattern needs too many steps for this text.
-err_t pattern_find(const pattern_t *p, const char *text, size_t len, size_t from, size_t *ret_at,
-                   size_t *ret_len) MUST_USE;
-// Does it match anywhere? A pattern that is wrong or needs too many steps does not.
+// Checks that Go accepts the pattern. ERR_INVALID has Go's text: "missing closing ]: `[a`".
+// Adds the work of compiling it to *steps. A step is about one RE2 instruction, or 0.5 us.
+err_t pattern_check(const char *go, size_t *steps, why_t *why) MUST_USE;
+// Returns a pattern for the caller alone, from the cache if possible. Also accepts the PCRE syntax
+// of pattern_syntax.h, which stored objects may have. On a cache miss, adds the work of compiling
+// to *steps, unless that is NULL.
+err_t pattern_open(const char *go, pattern_t **ret, size_t *steps, why_t *why) MUST_USE;
+// Returns the pattern to the cache.
+void pattern_close(pattern_t **pattern);
+// Finds the first match that begins at `from` or later. Returns false if there is none.
+bool pattern_find(const pattern_t *p, const char *text, size_t len, size_t from, size_t *ret_at,
+                  size_t *ret_len);
+// Returns whether the pattern matches anywhere. This is faster than finding the position.
+bool pattern_has_match(const pattern_t *p, const char *text, size_t len);
+// Opens the pattern and does the same. An invalid pattern matches nothing.
 bool pattern_is_in(const char *go, const char *text);
+// Returns how many bytes the cache counts at present.
+size_t pattern_cache_bytes(void);

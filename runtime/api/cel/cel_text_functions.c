@@ -83,39 +83,48 @@ static cel_value_t ends_with(run_t *run, const cel_value_t *a, size_t len) {
                        memcmp(a[0].text + a[0].len - a[1].len, a[1].text, a[1].len) == 0);
 }
 
-static cel_value_t matches(run_t *run, const cel_value_t *a, size_t len) {
+// A pattern can come from the object, so compiling it has a cost.
+static pattern_t *open_pattern(run_t *run, const cel_value_t *text, why_t *why) {
+    enum { COST_PER_STEP = 2 };
     pattern_t *pattern;
+    size_t steps = 0;
+    err_t err = pattern_open(text->text, &pattern, &steps, why);
+    cel_pay(run, steps * COST_PER_STEP);
+    return err ? NULL : pattern;
+}
+
+static cel_value_t matches(run_t *run, const cel_value_t *a, size_t len) {
     why_t why;
-    size_t at, size;
     NEEDS_STRINGS(2);
-    if (pattern_new(a[1].text, &pattern, &why))
-        return cel_error(run, "error parsing regexp: %s", why.text);
-    err_t err = pattern_find(pattern, a[0].text, a[0].len, 0, &at, &size);
-    pattern_destroy(&pattern);
-    return err == ERR_OVERLOADED ? cel_error(run, CEL_COSTLY) : cel_of_bool(!err);
+    pattern_t *pattern = open_pattern(run, &a[1], &why);
+    if (!pattern) return cel_error(run, "error parsing regexp: %s", why.text);
+    bool has_match = pattern_has_match(pattern, a[0].text, a[0].len);
+    pattern_close(&pattern);
+    return cel_of_bool(has_match);
 }
 
 // Up to `max` matches of the whole pattern.
 static cel_value_t find_matches(run_t *run, const cel_value_t *a, int64_t max) {
-    pattern_t *pattern;
+    enum { BYTES_PER_COST = 256 };
     why_t why;
-    if (pattern_new(a[1].text, &pattern, &why))
-        return cel_error(run, "error parsing regexp: %s", why.text);
-    cel_value_t *found = ARENA_ARRAY(run->arena, cel_value_t, a[0].len + 2);
-    size_t found_len = 0, from = 0, at, size, used = 0;
-    err_t err = ERR_OK;
-    while (!err && from <= a[0].len && (max < 0 || (int64_t)found_len < max)) {
-        err = pattern_find(pattern, a[0].text, a[0].len, from, &at, &size);
-        if (err) break;
-        found[found_len++] = cel_string(arena_strndup(run->arena, a[0].text + at, size), size);
-        from = at + size;
+    pattern_t *pattern = open_pattern(run, &a[1], &why);
+    if (!pattern) return cel_error(run, "error parsing regexp: %s", why.text);
+    size_t found_max = max < 0 || (size_t)max > a[0].len ? a[0].len + 1 : (size_t)max;
+    cel_value_t *found = ARENA_ARRAY(run->arena, cel_value_t, found_max + 1);
+    size_t found_len = 0, from = 0, last_end = SIZE_MAX, at, size, used = 0;
+    // Each search may read the rest of the text.
+    while (from <= a[0].len && found_len < found_max &&
+           cel_pay(run, (a[0].len - from) / BYTES_PER_COST) &&
+           pattern_find(pattern, a[0].text, a[0].len, from, &at, &size)) {
+        if (size || at != last_end) // Go skips an empty match directly after another match
+            found[found_len++] = cel_string(arena_strndup(run->arena, a[0].text + at, size), size);
+        last_end = from = at + size;
         if (size) continue;
         if (from < a[0].len) (void)utf8_at(a[0].text + from, a[0].len - from, &used);
         from += from < a[0].len ? used : 1;
     }
-    pattern_destroy(&pattern);
-    return err == ERR_OVERLOADED ? cel_error(run, CEL_COSTLY)
-                                 : cel_list(run->arena, found, found_len);
+    pattern_close(&pattern);
+    return run->cost ? cel_list(run->arena, found, found_len) : cel_error(run, CEL_COSTLY);
 }
 static cel_value_t find(run_t *run, const cel_value_t *a, size_t len) {
     NEEDS_STRINGS(2);

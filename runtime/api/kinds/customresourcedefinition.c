@@ -126,6 +126,7 @@ const kind_t customresourcedefinition_kind = {
     .prepare_status = keep_spec,
     .validate = definition_validate,
     .validate_status = definition_validate_status,
+    .warn = definition_warn,
     .columns = dated_columns,
     .subresources = with_status,
     .explain = definition_texts,

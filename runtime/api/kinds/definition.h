@@ -1,22 +1,39 @@
-// definition - the parts of CustomResourceDefinition: its validation is in four files.
+// definition - the parts of CustomResourceDefinition: its validation is in five files.
 //
 //     customresourcedefinition.c   the row
 //     definition_validate.c        names, versions, conversion, columns, subresources
 //     definition_schema.c          the schemas of the versions
+//     definition_patterns.c        regular expressions that schemas have
 //     definition_rules.c           rules in CEL that schemas have
 #pragma once
 #include "k8s/apiextensions_v1.pb-c.h"
 #include "runtime/api/definitions.h"
 #include "runtime/api/kinds/kind.h"
+#include "runtime/base/map.h"
 
 typedef Apiextensions__CustomResourceDefinitionSpec definition_spec_t;
 typedef Apiextensions__CustomResourceDefinitionVersion definition_version_t;
 typedef Apiextensions__JSONSchemaProps schema_props_t;
 
+// The check of all patterns of one definition.
+typedef struct {
+    field_errors_t *e;
+    map_t accepted;
+    size_t steps; // see pattern_check
+} definition_patterns_t;
+// The patterns of `stored` (NULL: none) are accepted unchecked: earlier releases allowed more.
+void definition_patterns_init(definition_patterns_t *patterns, field_errors_t *e,
+                              const definition_t *stored);
+void definition_patterns_check(definition_patterns_t *patterns, const path_t *path,
+                               const schema_props_t *schema);
+void definition_patterns_done(definition_patterns_t *patterns);
+// Warns of the stored patterns that Go refuses.
+void definition_warn(const ProtobufCMessage *obj, const ProtobufCMessage *old, warnings_t *out);
+
 kind_validate_fn definition_validate, definition_validate_status;
 // `has_status`: the version has a status subresource, so the root of the schema must be an object.
 void check_definition_schema(field_errors_t *e, const path_t *path, const schema_props_t *schema,
-                             bool has_status);
+                             bool has_status, definition_patterns_t *patterns);
 void check_rule_texts(field_errors_t *e, const path_t *path, const schema_props_t *schema);
 void check_rules(field_errors_t *e, const path_t *path, const schema_props_t *schema); // and below
 bool definition_has_defaults(const schema_props_t *schema); // here or below

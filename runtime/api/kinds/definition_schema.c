@@ -4,7 +4,6 @@
 #include "runtime/api/codec.h"
 #include "runtime/api/kinds/definition.h"
 #include "runtime/api/openapi_schema.h"
-#include "runtime/api/pattern.h"
 
 // ---- walking ------------------------------------------------------------------------------------
 static const schema_props_t *item_of(const schema_props_t *s) {
@@ -44,18 +43,6 @@ static bool is_int_or_string(schema_props_t *const *any_of, size_t len) {
     return len == 2 && has_type(any_of[0], "integer") && has_type(any_of[1], "string");
 }
 
-static void check_pattern(field_errors_t *e, const path_t *path, const char *pattern) {
-    pattern_t *compiled = NULL;
-    why_t why;
-    if (!is_empty(pattern) && pattern_new(pattern, &compiled, &why))
-        tell_invalid(e, PATH(path, "pattern"), pattern,
-                     arena_printf(e->arena,
-                                  "must be a valid regular expression, but isn't: error parsing "
-                                  "regexp: %s",
-                                  why.text));
-    pattern_destroy(&compiled);
-}
-
 static void check_values(field_errors_t *e, const path_t *path, const schema_props_t *s,
                          bool skips_any_of, bool skips_first_all_of) {
     for (size_t i = 0; i < s->n_anyof && !skips_any_of; i++)
@@ -66,7 +53,6 @@ static void check_values(field_errors_t *e, const path_t *path, const schema_pro
     for (size_t i = 0; i < s->n_oneof; i++)
         check_nested(e, PATH_AT(PATH(path, "oneOf"), i), s->oneof[i], false, false);
     if (s->not_) check_nested(e, PATH(path, "not"), s->not_, false, false);
-    check_pattern(e, path, s->pattern);
 }
 
 static void check_nested(field_errors_t *e, const path_t *path, const schema_props_t *s,
@@ -394,7 +380,7 @@ static void check_defaults(field_errors_t *e, const path_t *path, const schema_p
 }
 
 void check_definition_schema(field_errors_t *e, const path_t *path, const schema_props_t *schema,
-                             bool has_status) {
+                             bool has_status, definition_patterns_t *patterns) {
     static const char root[] = "only \"object\" is allowed as the type at the root of the schema "
                                "if the status subresource is enabled";
     if (has_status && !is_empty(schema->type) && !has_type(schema, "object"))
@@ -403,6 +389,7 @@ void check_definition_schema(field_errors_t *e, const path_t *path, const schema
         tell_forbidden(e, PATH(path, "nullable"), "nullable cannot be true at the root");
     size_t first = e->len;
     check_structure(e, path, schema, AT_ROOT);
+    definition_patterns_check(patterns, path, schema);
     if (e->len > first)
         qsort(e->at + first, e->len - first, sizeof *e->at, error_order);
     else

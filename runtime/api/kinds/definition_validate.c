@@ -200,10 +200,11 @@ static void check_deprecation(field_errors_t *e, const path_t *path,
 
 // What stands in a version, or at the place that all share.
 static void check_parts(field_errors_t *e, const path_t *path, const path_t *schema_at,
-                        const definition_version_t *v, const shared_t *wanted) {
+                        const definition_version_t *v, const shared_t *wanted,
+                        definition_patterns_t *patterns) {
     if (wanted->schema && schema_of_version(v))
         check_definition_schema(e, PATH(schema_at, "openAPIV3Schema"), schema_of_version(v),
-                                has_status(v));
+                                has_status(v), patterns);
     if (wanted->subresources) check_subresources(e, path, v);
     if (wanted->columns) check_columns(e, path, v);
     if (wanted->fields) check_selectable(e, path, v);
@@ -227,7 +228,7 @@ static void check_version_list(field_errors_t *e, const path_t *path,
 }
 
 static void check_versions(field_errors_t *e, const path_t *path, const definition_spec_t *spec,
-                           const shared_t *shared) {
+                           const shared_t *shared, definition_patterns_t *patterns) {
     const path_t *versions = PATH(path, "versions");
     const shared_t own = {!shared->schema, !shared->subresources, !shared->columns,
                           !shared->fields};
@@ -246,7 +247,7 @@ static void check_versions(field_errors_t *e, const path_t *path, const definiti
         const path_t *at = PATH_AT(versions, i);
         check_label(e, PATH(at, "name"), or_empty(v->name), or_empty(v->name), "");
         check_deprecation(e, at, v);
-        check_parts(e, at, PATH(at, "schema"), v, &own);
+        check_parts(e, at, PATH(at, "schema"), v, &own, patterns);
     }
     check_version_list(e, versions, spec);
     if (spec->n_versions && !is_empty(spec->versions[0]->name))
@@ -290,13 +291,14 @@ static void check_conversion(field_errors_t *e, const path_t *path,
 }
 
 // ---- all of it ----------------------------------------------------------------------------------
-static void check_spec(field_errors_t *e, const path_t *path, const definition_spec_t *spec) {
+static void check_spec(field_errors_t *e, const path_t *path, const definition_spec_t *spec,
+                       definition_patterns_t *patterns) {
     static const char *const scopes[] = {"Cluster", "Namespaced", NULL};
     const Apiextensions__CustomResourceDefinitionNames *names = spec->names;
     shared_t shared = shared_by(spec);
     check_group(e, PATH(path, "group"), spec->group);
     check_enum(e, PATH(path, "scope"), spec->scope, scopes);
-    check_versions(e, path, spec, &shared);
+    check_versions(e, path, spec, &shared, patterns);
     const path_t *at = PATH(path, "names");
     if (!names || is_empty(names->plural)) tell_required(e, PATH(at, "plural"), NULL);
     if (!names || is_empty(names->singular)) tell_required(e, PATH(at, "singular"), NULL);
@@ -304,7 +306,7 @@ static void check_spec(field_errors_t *e, const path_t *path, const definition_s
     if (!names || is_empty(names->listkind)) tell_required(e, PATH(at, "listKind"), NULL);
     check_names(e, at, names);
     if (spec->n_versions)
-        check_parts(e, path, PATH(path, "validation"), spec->versions[0], &shared);
+        check_parts(e, path, PATH(path, "validation"), spec->versions[0], &shared, patterns);
     check_conversion(e, PATH(path, "conversion"), spec->conversion);
 }
 
@@ -404,7 +406,10 @@ void definition_validate(const ProtobufCMessage *obj, const ProtobufCMessage *ol
     if (!old && !streq(name, arena_printf(e->arena, "%s.%s", plural, or_empty(spec->group))))
         tell_invalid(e, PATH(PATH(ROOT, "metadata"), "name"), name,
                      "must be spec.names.plural+\".\"+spec.group");
-    check_spec(e, PATH(ROOT, "spec"), spec);
+    definition_patterns_t patterns;
+    definition_patterns_init(&patterns, e, was);
+    check_spec(e, PATH(ROOT, "spec"), spec, &patterns);
+    definition_patterns_done(&patterns);
     if (was) check_change(e, definition, was);
     if (definition->status)
         check_names(e, PATH(PATH(ROOT, "status"), "acceptedNames"),

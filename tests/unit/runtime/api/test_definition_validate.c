@@ -1,4 +1,5 @@
 // CustomResourceDefinitions and APIServices that are refused, row by row.
+#include "runtime/base/text.h"
 #include "support/leaks.h"
 #include "support/valid.h"
 
@@ -125,5 +126,50 @@ Test(definition_validate, of_servers)
          "insecureSkipTLSVerify"},
     };
     valid_check_create(service, rows, LENGTH_OF(rows));
+    ASSERT_NO_LEAKS();
+}
+
+#define WITH_PATTERN(pattern) FIELD_SCHEMA("{\"type\":\"string\",\"pattern\":\"" pattern "\"}")
+
+Test(definition_validate, limits_the_work_of_compiling_its_patterns)
+{
+    arena_t arena = {0};
+    text_t patterns = {.arena = &arena};
+    for (int i = 0; i < 30; i++) // each is counted with its worst case, but compiles fast
+        text_addf(&patterns, "%s{\"pattern\":\"%020000d\"}", i ? "," : "", i);
+    const valid_row_t row = {
+        arena_printf(&arena, FIELD_SCHEMA("{\"type\":\"string\",\"anyOf\":[%s]}"), patterns.at),
+        AT ".properties[a].anyOf[8].pattern: Forbidden: the patterns of this definition are too "
+           "large together; use maxLength instead of large repeat counts"};
+    valid_check_create(definition, &row, 1);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(definition_validate, only_new_patterns_must_be_valid_in_go)
+{
+    static const char stored[] =
+        "{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: "
+        "boxes.example.com}, spec: {group: example.com, scope: Cluster, names: {plural: boxes, "
+        "kind: Box}, versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: "
+        "{type: object, properties: {a: {type: string, pattern: 'a++'}, b: {type: string, "
+        "pattern: 'a\\Kb'}}}}}]}}";
+    static const valid_row_t rows[] = {
+        {NULL, ""},
+        {WITH_PATTERN("a++"), ""},
+        {WITH_PATTERN("^[\\\\w-.]+$"), ""},
+        {WITH_PATTERN("b++"),
+         AT ".properties[a].pattern: Invalid value: \"b++\": must be a valid regular expression, "
+            "but isn't: error parsing regexp: invalid nested repetition operator: `++`"},
+    };
+    valid_check_update(stored, rows, LENGTH_OF(rows), false);
+    arena_t arena = {0};
+    const ProtobufCMessage *obj = valid_object(&arena, stored);
+    warnings_t warnings = {.arena = &arena};
+    kind_of(obj)->warn(obj, obj, &warnings);
+    cr_assert_eq(warnings.len, 2);
+    cr_expect(has_suffix(warnings.at[0], "a new definition cannot use it"));
+    cr_expect(has_suffix(warnings.at[1], "values are not checked against it"));
+    arena_done(&arena);
     ASSERT_NO_LEAKS();
 }

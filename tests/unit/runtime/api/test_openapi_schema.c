@@ -294,3 +294,18 @@ Test(schema, tells_how_lists_merge_and_who_may_own_them)
     cr_expect_eq(schema_field(&metadata, "labels", 6).form, SCHEMA_MAP);
     arena_done(&a);
 }
+
+Test(openapi_schema, serves_stored_patterns_that_go_refuses)
+{
+    arena_t a = {0};
+    const openapi_t *schema =
+        schema_of(&a, "{'type':'object','properties':{'known':{'type':'string','pattern':'^a++$'},"
+                      "'unknown':{'type':'string','pattern':'a\\\\Kb'}}}");
+    field_errors_t errors = {.arena = &a};
+    validate(schema, tree_of(&a, "{'known':'aa','unknown':'ab'}"), NULL, &errors);
+    cr_expect_eq(errors.len, 0);
+    validate(schema, tree_of(&a, "{'known':'b'}"), NULL, &errors);
+    cr_expect_eq(errors.len, 1);
+    arena_done(&a);
+    ASSERT_NO_LEAKS();
+}

@@ -219,3 +219,12 @@ Test(cel, lists_in_another_order_or_in_parts)
           {"[7, 8].first().value() + [7, 8].last().value()", "15"},
           {"[].first().hasValue()", "false"});
 }
+
+Test(cel, patterns_are_those_of_go)
+{
+    CASES({"'a-b.c'.matches(r'^[\\w-.]+$')", "true"}, {"'baac'.findAll('a*')", "[, aa, ]"},
+          {"'a1b2c3'.findAll('[0-9]', 2)", "[1, 2]"}, {"'ab'.findAll('^.')", "[a]"},
+          {"'aaaaaaaaaaaaaaaaaaaaaaaaaaaaaa_'.matches('^(([a-z]+-?)*|[a-z_]+)$')", "true"},
+          {"'a'.matches('*')",
+           "error: error parsing regexp: missing argument to repetition operator: `*`"});
+}

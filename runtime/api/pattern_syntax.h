@@ -1,0 +1,18 @@
+// pattern_syntax - rewrites the text of a regular expression for RE2. Pure.
+#pragma once
+#include "runtime/base/arena.h"
+
+// Returns whether RE2 could need too much time or memory before its own limit applies. Its time can
+// be quadratic in the length and in the repeat counts: adds that worst case to *steps.
+bool pattern_is_too_large(const char *text, size_t *steps);
+// Returns the pattern with "(?<name>" written as "(?P<name>", which older versions of RE2 need.
+// Returns NULL if the pattern has "\C", which RE2 accepts and Go does not.
+const char *pattern_from_go(arena_t *arena, const char *go);
+// Returns the pattern without this syntax of PCRE, which earlier releases accepted and stored:
+//
+//     \Z \h \H \R \N \V \e [\b]    replaced by what they mean
+//     a{2000}  (a{50}){50}         split into counts that RE2 accepts
+//     a++  a*+  a?+  a{2}+         no longer possessive: they may match more texts
+//
+// Other syntax stays as it is. Returns NULL if the result would be too large.
+const char *pattern_from_pcre(arena_t *arena, const char *pcre);
