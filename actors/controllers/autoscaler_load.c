@@ -66,10 +66,20 @@ static void add_request(arena_t *arena, const Core__Pod *pod, const Core__Contai
                                         resource, or_empty(c->name), or_empty(pod->metadata->name));
 }
 
+static request_t requested_by_pod(arena_t *arena, const Core__Pod *pod, const char *resource) {
+    quantities_t requests = pod_requests(arena, pod->spec);
+    const quantities_item_t *one = quantities_find(&requests, resource);
+    if (one) return (request_t){.sum = quantity_milli(one->q)};
+    return (request_t){.failure = arena_printf(arena, "missing pod-level request for %s in Pod %s",
+                                               resource, or_empty(pod->metadata->name))};
+}
+
 static request_t requested(arena_t *arena, const Core__Pod *pod, const load_metric_t *m) {
     request_t request = {0};
     size_t found = 0;
     const Core__PodSpec *spec = pod->spec;
+    if (!m->container && spec->resources && spec->resources->n_requests)
+        return requested_by_pod(arena, pod, m->resource);
     for (size_t i = 0; i < spec->n_containers + spec->n_initcontainers; i++) {
         bool is_init = i >= spec->n_containers;
         const Core__Container *c =

@@ -7,6 +7,7 @@
 #include "actors/kubelet/kubelet_state.h"
 #include "runtime/api/msg.h"
 #include "runtime/api/pod.h"
+#include "runtime/api/pod_level.h"
 #include "runtime/base/log.h"
 
 enum { REFUSE_EVERY_MS = 1000 };
@@ -52,7 +53,7 @@ static void refuse(actor_t *me, entry_t *e, const Core__Pod *pod, const pod_refu
     status->phase = "Failed";
     status->reason = refusal->reason;
     status->message = arena_printf(arena, "Pod was rejected: %s", refusal->message);
-    status->qosclass = pod_qos_class(pod->spec);
+    status->qosclass = pod_running_qos_class(pod);
     status->starttime = time_new(arena, actor_wall_ms(me));
     bytes_t packed = msg_pack(arena, &status->base);
     blob_unref(&e->status);

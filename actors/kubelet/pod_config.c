@@ -9,6 +9,7 @@
 #include "runtime/api/kinds/podspec.h"
 #include "runtime/api/msg.h"
 #include "runtime/api/pod.h"
+#include "runtime/api/pod_level.h"
 #include "runtime/api/quantity.h"
 
 enum { HOSTNAME_MAX = 63 };
@@ -286,12 +287,12 @@ Cri__PodSandboxConfig *pod_sandbox_config(const pod_scene_t *s, uint32_t attempt
 
 // ---- a container ------------------------------------------------------------------------------
 static int64_t oom_score(const pod_scene_t *s, const Core__Container *c) {
-    const char *qos = pod_qos_class(s->pod->spec);
+    const char *qos = pod_running_qos_class(s->pod);
     if (streq(qos, "Guaranteed") ||
         streq(or_empty(s->pod->spec->priorityclassname), "system-node-critical"))
         return -997;
     if (streq(qos, "BestEffort")) return 1000;
-    int64_t memory = container_amount(c, false, "memory", false, 0);
+    int64_t memory = container_amount(c, false, "memory", false, 0) + pod_memory_share(s->pod);
     int64_t all = s->args->memory_bytes > 0 ? s->args->memory_bytes : 1;
     // The more of the node's memory was asked for, the later the container is a victim.
     int64_t score = 1000 - 1000 * memory / all;
@@ -302,11 +303,11 @@ Cri__LinuxContainerResources *container_resources(const pod_scene_t *s, const Co
                                                   arena_t *arena) {
     Cri__LinuxContainerResources *r =
         MSG_NEW(arena, Cri__LinuxContainerResources, cri__linux_container_resources__descriptor);
-    int64_t limit = container_amount(c, true, "cpu", true, 0);
+    int64_t limit = container_limit(s->pod, c, "cpu", true, 0);
     r->cpu_shares = cpu_shares_of(container_amount(c, false, "cpu", true, limit));
     r->cpu_period = CFS_PERIOD_US;
     r->cpu_quota = cpu_quota_us_of(limit);
-    r->memory_limit_in_bytes = container_amount(c, true, "memory", false, 0);
+    r->memory_limit_in_bytes = container_limit(s->pod, c, "memory", false, 0);
     r->oom_score_adj = oom_score(s, c);
     return r;
 }

@@ -1,6 +1,7 @@
 #include "actors/kubelet/pod_env.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/msg.h"
+#include "runtime/api/pod_level.h"
 #include "runtime/api/quantity.h"
 #include "runtime/base/nul.h"
 #include "runtime/base/utf8.h"
@@ -104,12 +105,25 @@ static const char *amount_text(const Core__ResourceRequirements *r, bool of_limi
     return NULL;
 }
 
-int64_t container_amount(const Core__Container *c, bool of_limits, const char *resource,
+int64_t resources_amount(const Core__ResourceRequirements *r, bool of_limits, const char *resource,
                          bool in_milli, int64_t fallback) {
-    const char *text = amount_text(c->resources, of_limits, resource);
+    const char *text = amount_text(r, of_limits, resource);
     quantity_t q;
     if (!text || quantity_parse(text, &q)) return fallback;
     return in_milli ? quantity_milli(q) : quantity_value(q);
+}
+
+int64_t container_amount(const Core__Container *c, bool of_limits, const char *resource,
+                         bool in_milli, int64_t fallback) {
+    return resources_amount(c->resources, of_limits, resource, in_milli, fallback);
+}
+
+int64_t container_limit(const Core__Pod *pod, const Core__Container *c, const char *resource,
+                        bool in_milli, int64_t fallback) {
+    int64_t own = container_amount(c, true, resource, in_milli, 0);
+    int64_t of_pod = resources_amount(pod_level_enforced(pod), true, resource, in_milli, 0);
+    if (own <= 0 && of_pod > 0) return of_pod;
+    return container_amount(c, true, resource, in_milli, fallback);
 }
 
 const char *pod_resource(const pod_scene_t *scene, const Core__ResourceFieldSelector *s,
@@ -129,7 +143,9 @@ const char *pod_resource(const pod_scene_t *scene, const Core__ResourceFieldSele
                     : is_cpu    ? scene->args->cpu_milli
                     : is_memory ? (memory > 0 ? memory : 0)
                                 : 0;
-    int64_t value = container_amount(c, of_limits, dot + 1, is_cpu, whole);
+    int64_t value = of_limits && (is_cpu || is_memory)
+                        ? container_limit(scene->pod, c, dot + 1, is_cpu, whole)
+                        : container_amount(c, of_limits, dot + 1, is_cpu, whole);
     quantity_t divisor = {.nano = 0};
     if (s->divisor && !is_empty(s->divisor->string) && quantity_parse(s->divisor->string, &divisor))
         return NULL;

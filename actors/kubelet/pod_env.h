@@ -23,3 +23,9 @@ const char *pod_resource(const pod_scene_t *scene, const Core__ResourceFieldSele
 // Amounts of a container; `fallback` when the spec names none.
 int64_t container_amount(const Core__Container *c, bool of_limits, const char *resource,
                          bool in_milli, int64_t fallback);
+// Returns the same for any list of resources, which may be NULL.
+int64_t resources_amount(const Core__ResourceRequirements *r, bool of_limits, const char *resource,
+                         bool in_milli, int64_t fallback);
+// Returns the container's limit of cpu or memory, else the pod's, else `fallback`.
+int64_t container_limit(const Core__Pod *pod, const Core__Container *c, const char *resource,
+                        bool in_milli, int64_t fallback);

@@ -41,7 +41,9 @@ cgroup_limits_t pod_cgroup_wanted(const pod_view_t *v, arena_t *arena) {
     Core__PodSpec spec = *v->pod->spec;
     spec.containers = all_with_room(v, arena, spec.containers, spec.n_containers);
     spec.initcontainers = all_with_room(v, arena, spec.initcontainers, spec.n_initcontainers);
-    return pod_cgroup_limits(&spec);
+    Core__Pod pod = *v->pod;
+    pod.spec = &spec;
+    return pod_cgroup_limits(&pod);
 }
 
 bool pod_resize_is_open(const pod_view_t *v) {

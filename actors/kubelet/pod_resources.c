@@ -2,6 +2,7 @@
 #include "actors/kubelet/pod_env.h"
 #include "runtime/api/kinds/fill.h"
 #include "runtime/api/pod.h"
+#include "runtime/api/pod_level.h"
 #include "runtime/api/quantity.h"
 
 enum { SHARES_MIN = 2, SHARES_PER_CPU = 1024, QUOTA_MIN_US = 1000 }; // the kernel's least
@@ -36,7 +37,7 @@ static int64_t overhead_of(const amount_t *a) {
     return a->in_milli ? quantity_milli(q) : quantity_value(q);
 }
 
-static int64_t pod_amount(const amount_t *a) {
+static int64_t containers_amount(const amount_t *a) {
     int64_t running = 0, sidecars = 0, starting = 0;
     for (size_t i = 0; i < a->spec->n_containers; i++)
         running += amount_of(a, a->spec->containers[i]);
@@ -47,24 +48,42 @@ static int64_t pod_amount(const amount_t *a) {
         if (step > starting) starting = step;
     }
     running += sidecars;
-    return (running > starting ? running : starting) + overhead_of(a);
+    return running > starting ? running : starting;
 }
 
 // 0: a container is without one.
-static int64_t pod_limit(const Core__PodSpec *spec, const char *resource, bool in_milli) {
+static int64_t pod_limit(const Core__Pod *pod, const char *resource, bool in_milli) {
+    const Core__PodSpec *spec = pod->spec;
     const amount_t a = {spec, resource, true, in_milli};
+    int64_t own = resources_amount(pod_level_enforced(pod), true, resource, in_milli, 0);
+    if (own > 0) return own + overhead_of(&a);
     for (size_t i = 0; i < spec->n_containers; i++)
         if (amount_of(&a, spec->containers[i]) <= 0) return 0;
     for (size_t i = 0; i < spec->n_initcontainers; i++)
         if (amount_of(&a, spec->initcontainers[i]) <= 0) return 0;
-    return pod_amount(&a);
+    return containers_amount(&a) + overhead_of(&a);
 }
 
-cgroup_limits_t pod_cgroup_limits(const Core__PodSpec *spec) {
-    const amount_t cpu_requests = {spec, "cpu", false, true};
-    return (cgroup_limits_t){.cpu_shares = cpu_shares_of(pod_amount(&cpu_requests)),
-                             .cpu_quota_us = cpu_quota_us_of(pod_limit(spec, "cpu", true)),
-                             .memory_bytes = pod_limit(spec, "memory", false)};
+// Returns the request without overhead.
+static int64_t pod_request(const Core__Pod *pod, const amount_t *a) {
+    return resources_amount(pod_level_enforced(pod), false, a->resource, a->in_milli,
+                            containers_amount(a));
+}
+
+cgroup_limits_t pod_cgroup_limits(const Core__Pod *pod) {
+    const amount_t cpu = {pod->spec, "cpu", false, true};
+    int64_t cpu_request = pod_request(pod, &cpu) + overhead_of(&cpu);
+    return (cgroup_limits_t){.cpu_shares = cpu_shares_of(cpu_request),
+                             .cpu_quota_us = cpu_quota_us_of(pod_limit(pod, "cpu", true)),
+                             .memory_bytes = pod_limit(pod, "memory", false)};
+}
+
+int64_t pod_memory_share(const Core__Pod *pod) {
+    const amount_t memory = {pod->spec, "memory", false, false};
+    int64_t containers = (int64_t)(pod->spec->n_containers + pod->spec->n_initcontainers);
+    if (!containers || !pod_level_enforced(pod)) return 0;
+    int64_t rest = pod_request(pod, &memory) - containers_amount(&memory);
+    return rest > 0 ? rest / containers : 0;
 }
 
 bool cgroup_limits_equal(const cgroup_limits_t *a, const cgroup_limits_t *b) {

@@ -5,6 +5,8 @@
 //
 //     largest of  each init container + the sidecars that were started before it
 //                 all containers + all sidecars                                    + overhead
+//
+// An amount in spec.resources replaces that of the containers (KEP-2837).
 #pragma once
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/base/check.h"
@@ -19,6 +21,8 @@ typedef struct {
 
 int64_t cpu_shares_of(int64_t cpu_milli);
 int64_t cpu_quota_us_of(int64_t cpu_milli); // 0: no limit
-// A limit of the pod exists only if every container declares one.
-cgroup_limits_t pod_cgroup_limits(const Core__PodSpec *spec);
+// A limit of the pod exists only if spec.resources or every container declares one.
+cgroup_limits_t pod_cgroup_limits(const Core__Pod *pod);
+// Returns each container's equal share of the memory that only spec.resources requests, in bytes.
+int64_t pod_memory_share(const Core__Pod *pod);
 bool cgroup_limits_equal(const cgroup_limits_t *a, const cgroup_limits_t *b);

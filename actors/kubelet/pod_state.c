@@ -122,7 +122,7 @@ void pod_take_spec(pod_t *self, const record_t *record) {
     record_unref((record_t **)&self->record);
     self->record = record;
     const Core__Pod *pod = self->pod = RECORD_AS(Core__Pod, record);
-    self->limits = pod_cgroup_limits(pod->spec);
+    self->limits = pod_cgroup_limits(pod);
     for (size_t i = 0; i < pod->spec->n_initcontainers; i++)
         add_member(self, pod->spec->initcontainers[i], true);
     for (size_t i = 0; i < pod->spec->n_containers; i++)

@@ -1,6 +1,7 @@
 #include "actors/kubelet/pod_status.h"
 #include "runtime/api/msg.h"
 #include "runtime/api/pod.h"
+#include "runtime/api/pod_level.h"
 #include "runtime/api/pod_sizes.h"
 
 static Meta__Time *time_of(arena_t *arena, int64_t wall_ms) {
@@ -380,7 +381,7 @@ Core__PodStatus *pod_status(const pod_view_t *view, const pod_facts_t *facts, ar
     const Core__PodStatus *old = facts->old;
     s->starttime = old && old->starttime ? old->starttime : time_of(arena, view->now_ms);
     if (old && old->nominatednodename) s->nominatednodename = old->nominatednodename;
-    s->qosclass = pod_qos_class(view->pod->spec);
+    s->qosclass = pod_running_qos_class(view->pod);
     s->initcontainerstatuses = ARENA_ARRAY(arena, Core__ContainerStatus *, view->members_len);
     s->containerstatuses = ARENA_ARRAY(arena, Core__ContainerStatus *, view->members_len);
     s->ephemeralcontainerstatuses = ARENA_ARRAY(arena, Core__ContainerStatus *, view->members_len);

@@ -7,6 +7,7 @@
 #include "k8s/authentication_v1.pb-c.h"
 #include "runtime/api/msg.h"
 #include "runtime/api/pod.h"
+#include "runtime/api/pod_level.h"
 #include "runtime/api/quantity.h"
 #include "runtime/api/volumes.h"
 #include "runtime/base/hash.h"
@@ -346,7 +347,7 @@ static int64_t memory_volume_bytes(const pod_scene_t *s, const Core__EmptyDirVol
     const Resource__Quantity *size = v->sizelimit;
     if (size && !is_empty(size->string) && quantity_parse(size->string, &q)) q.nano = 0;
     const int64_t limits[] = {s->args->memory_bytes - s->args->reserved_memory_bytes,
-                              pod_cgroup_limits(s->pod->spec).memory_bytes, quantity_value(q)};
+                              pod_cgroup_limits(s->pod).memory_bytes, quantity_value(q)};
     int64_t least = 0; // 0: no limit
     for (size_t i = 0; i < LENGTH_OF(limits); i++)
         if (limits[i] > 0 && (!least || limits[i] < least)) least = limits[i];
@@ -409,7 +410,7 @@ const char *all_pods_cgroup(const kubelet_args_t *args, arena_t *arena) {
 }
 
 const char *pod_cgroup(const pod_scene_t *s, arena_t *arena) {
-    const char *qos = pod_qos_class(s->pod->spec);
+    const char *qos = pod_running_qos_class(s->pod);
     const char *level = streq(qos, "Guaranteed")  ? ""
                         : streq(qos, "Burstable") ? "/burstable"
                                                   : "/besteffort";
@@ -430,7 +431,7 @@ static void add_parent_cgroup(steps_t *s) {
 static void add_cgroup(steps_t *s) {
     const kubelet_args_t *args = s->scene->args;
     cgroup_limits_t limits =
-        s->scene->limits ? *s->scene->limits : pod_cgroup_limits(s->scene->pod->spec);
+        s->scene->limits ? *s->scene->limits : pod_cgroup_limits(s->scene->pod);
     Node__HostStep *step = add(s, NODE__HOST_STEP__KIND__CGROUP, pod_cgroup(s->scene, s->arena));
     step->cpu_shares = limits.cpu_shares;
     step->cpu_quota_us = limits.cpu_quota_us;

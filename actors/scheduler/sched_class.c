@@ -1,6 +1,7 @@
 #include "actors/scheduler/sched_state.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/pod.h"
+#include "runtime/api/pod_level.h"
 #include "runtime/api/pod_sizes.h"
 #include "runtime/api/quantity.h"
 #include "runtime/base/hash.h"
@@ -49,6 +50,17 @@ static amounts_t requests_of(sched_t *s, const Core__Container *container, bool 
     return out;
 }
 
+// A request in spec.resources replaces the total of the containers.
+static void set_pod_level(sched_t *s, amounts_t *total, const Core__ResourceRequirements *own) {
+    for (size_t i = 0; own && i < own->n_requests; i++) {
+        const char *resource = or_empty(own->requests[i]->key);
+        if (!pod_level_supports(resource)) continue;
+        size_t column = sched_resource(s, resource);
+        if (column < SCHED_RESOURCES_MAX) total->amount[column] = 0;
+        add_amount(s, total, resource, own->requests[i]->value);
+    }
+}
+
 // A pod needs the larger of what its containers need together and what its hungriest moment of
 // starting needs; init containers that stay (restartPolicy Always) count to both. KEP-753.
 static amounts_t pod_requests(sched_t *s, const Core__PodSpec *spec, bool with_defaults) {
@@ -69,6 +81,7 @@ static amounts_t pod_requests(sched_t *s, const Core__PodSpec *spec, bool with_d
         }
     }
     raise_to(&running, &starting);
+    set_pod_level(s, &running, spec->resources);
     for (size_t i = 0; i < spec->n_overhead; i++)
         add_amount(s, &running, spec->overhead[i]->key, spec->overhead[i]->value);
     running.amount[RES_PODS] = 1;
@@ -122,6 +135,7 @@ static Core__PodSpec *slim_spec(arena_t *arena, const Core__PodSpec *spec) {
     out->containers = slim_containers(arena, spec->containers, spec->n_containers);
     out->n_initcontainers = spec->n_initcontainers;
     out->initcontainers = slim_containers(arena, spec->initcontainers, spec->n_initcontainers);
+    out->resources = spec->resources;
     out->n_overhead = spec->n_overhead;
     out->overhead = spec->overhead;
     out->n_nodeselector = spec->n_nodeselector;

@@ -1,5 +1,6 @@
 #include "runtime/api/pod.h"
 #include "runtime/api/kinds/fill.h"
+#include "runtime/api/pod_level.h"
 #include "runtime/api/quantity.h"
 
 #define ANNOTATION_MIRROR "kubernetes.io/config.mirror"
@@ -18,8 +19,7 @@ static __int128 amount_of(const void *entries, size_t len, const char *resource)
     return text && quantity_parse(text, &q) == ERR_OK ? q.nano : 0;
 }
 
-static void qos_add(qos_sum_t *sum, const Core__Container *c, const char *resource) {
-    const Core__ResourceRequirements *r = c->resources;
+static void qos_add(qos_sum_t *sum, const Core__ResourceRequirements *r, const char *resource) {
     __int128 request = r ? amount_of(r->requests, r->n_requests, resource) : 0;
     __int128 limit = r ? amount_of(r->limits, r->n_limits, resource) : 0;
     sum->any_request |= request > 0;
@@ -29,20 +29,29 @@ static void qos_add(qos_sum_t *sum, const Core__Container *c, const char *resour
     sum->limits += limit;
 }
 
-const char *pod_qos_class(const Core__PodSpec *spec) {
+static const char *qos_class_of(const Core__PodSpec *spec, bool of_pod_level) {
     static const char *const resources[] = {"cpu", "memory"};
     bool guaranteed = true, any = false;
     for (size_t r = 0; r < LENGTH_OF(resources); r++) {
         qos_sum_t sum = {.all_limited = true};
-        for (size_t i = 0; i < spec->n_containers; i++)
-            qos_add(&sum, spec->containers[i], resources[r]);
-        for (size_t i = 0; i < spec->n_initcontainers; i++)
-            qos_add(&sum, spec->initcontainers[i], resources[r]);
+        if (of_pod_level) qos_add(&sum, spec->resources, resources[r]);
+        for (size_t i = 0; !of_pod_level && i < spec->n_containers; i++)
+            qos_add(&sum, spec->containers[i]->resources, resources[r]);
+        for (size_t i = 0; !of_pod_level && i < spec->n_initcontainers; i++)
+            qos_add(&sum, spec->initcontainers[i]->resources, resources[r]);
         any |= sum.any_request || sum.any_limit;
         guaranteed &= sum.all_limited && sum.any_limit && sum.requests == sum.limits;
     }
     if (!any) return "BestEffort";
     return guaranteed ? "Guaranteed" : "Burstable";
+}
+
+const char *pod_qos_class(const Core__PodSpec *spec) {
+    return qos_class_of(spec, pod_level_is_set(spec));
+}
+
+const char *pod_containers_qos_class(const Core__PodSpec *spec) {
+    return qos_class_of(spec, false);
 }
 
 // ---- state --------------------------------------------------------------------------------------

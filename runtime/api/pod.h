@@ -3,8 +3,11 @@
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/kinds.h"
 
-// "Guaranteed", "Burstable" or "BestEffort", by cpu and memory of all containers.
+// "Guaranteed", "Burstable" or "BestEffort", by cpu and memory of spec.resources, or else of all
+// containers.
 const char *pod_qos_class(const Core__PodSpec *spec);
+// Returns the class by the containers alone. Earlier releases gave it to every pod.
+const char *pod_containers_qos_class(const Core__PodSpec *spec);
 const Core__PodCondition *pod_condition(const Core__Pod *pod, const char *type); // NULL: none
 bool pod_has_ended(const Core__Pod *pod); // Succeeded or Failed: never runs again
 // What the table shows of a pod: STATUS, READY and RESTARTS, as kubectl does.

@@ -1,6 +1,7 @@
 #include "runtime/api/quantities.h"
 #include "runtime/api/kinds/fill.h"
 #include "runtime/api/pod.h"
+#include "runtime/api/pod_level.h"
 
 // The place of `name`, or the one where it belongs.
 static size_t place_of(const quantities_t *a, const char *name) {
@@ -103,22 +104,21 @@ const char *quantities_text(arena_t *arena, const quantities_item_t *amount) {
 }
 
 // ---- pods ---------------------------------------------------------------------------------------
-static quantities_t of_container(arena_t *arena, const Core__Container *c, bool limits) {
-    const Core__ResourceRequirements *r = c->resources;
+static quantities_t of_resources(arena_t *arena, const Core__ResourceRequirements *r, bool limits) {
     if (!r) return (quantities_t){.arena = arena};
     return limits ? quantities_read(arena, r->limits, r->n_limits)
                   : quantities_read(arena, r->requests, r->n_requests);
 }
 
 // Sidecars go on beside the containers, and beside each init container that starts after them.
-static quantities_t of_pod(arena_t *arena, const Core__PodSpec *spec, bool limits) {
+quantities_t pod_containers_total(arena_t *arena, const Core__PodSpec *spec, bool limits) {
     quantities_t sum = {.arena = arena}, sidecars = {.arena = arena}, most = {.arena = arena};
     for (size_t i = 0; i < spec->n_containers; i++) {
-        quantities_t one = of_container(arena, spec->containers[i], limits);
+        quantities_t one = of_resources(arena, spec->containers[i]->resources, limits);
         quantities_add_all(&sum, &one);
     }
     for (size_t i = 0; i < spec->n_initcontainers; i++) {
-        quantities_t one = of_container(arena, spec->initcontainers[i], limits);
+        quantities_t one = of_resources(arena, spec->initcontainers[i]->resources, limits);
         bool goes_on = container_is_sidecar(spec->initcontainers[i]);
         if (goes_on) quantities_add_all(&sum, &one);
         if (goes_on) quantities_add_all(&sidecars, &one);
@@ -126,6 +126,19 @@ static quantities_t of_pod(arena_t *arena, const Core__PodSpec *spec, bool limit
         quantities_raise_all(&most, goes_on ? &sidecars : &one);
     }
     quantities_raise_all(&sum, &most);
+    return sum;
+}
+
+// An amount in spec.resources replaces the total of the containers.
+static quantities_t of_pod(arena_t *arena, const Core__PodSpec *spec, bool limits) {
+    quantities_t sum = pod_containers_total(arena, spec, limits);
+    quantities_t own = of_resources(arena, spec->resources, limits);
+    for (size_t i = 0; i < own.len; i++) {
+        if (!pod_level_supports(own.at[i].name)) continue;
+        size_t at = place_of(&sum, own.at[i].name);
+        if (!is_at(&sum, at, own.at[i].name)) insert(&sum, at, own.at[i].name, own.at[i].like);
+        sum.at[at] = own.at[i];
+    }
     return sum;
 }
 

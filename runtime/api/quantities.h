@@ -27,6 +27,8 @@ void quantities_add_all(quantities_t *to, const quantities_t *from);
 void quantities_raise_all(quantities_t *to, const quantities_t *from); // to at least as much
 
 // What a pod needs at the same time: its containers, or an init container if that needs more, and
-// what its runtime needs beside them.
+// what its runtime needs beside them. An amount in spec.resources replaces that of the containers.
 quantities_t pod_requests(arena_t *arena, const Core__PodSpec *spec);
 quantities_t pod_limits(arena_t *arena, const Core__PodSpec *spec);
+// Returns the requests or limits of the containers alone, without spec.resources and overhead.
+quantities_t pod_containers_total(arena_t *arena, const Core__PodSpec *spec, bool limits);

@@ -1,6 +1,7 @@
 #include "runtime/api/usage.h"
 #include "runtime/api/kinds/resources.h"
 #include "runtime/api/pod.h"
+#include "runtime/api/pod_level.h"
 #include "runtime/api/pod_sizes.h"
 #include "runtime/api/selector.h"
 
@@ -188,13 +189,14 @@ static bool matches_class(const Core__ScopedResourceSelectorRequirement *r, cons
 
 static bool in_scope(const Core__ScopedResourceSelectorRequirement *r,
                      const ProtobufCMessage *obj) {
-    const Core__PodSpec *spec = ((const Core__Pod *)obj)->spec;
+    const Core__Pod *pod = (const Core__Pod *)obj;
+    const Core__PodSpec *spec = pod->spec;
     const char *scope = or_empty(r->scopename);
     if (obj->descriptor != &core__pod__descriptor || !spec) return false;
     if (streq(scope, "Terminating")) return spec->has_activedeadlineseconds;
     if (streq(scope, "NotTerminating")) return !spec->has_activedeadlineseconds;
-    if (streq(scope, "BestEffort")) return streq(pod_qos_class(spec), "BestEffort");
-    if (streq(scope, "NotBestEffort")) return !streq(pod_qos_class(spec), "BestEffort");
+    if (streq(scope, "BestEffort")) return streq(pod_running_qos_class(pod), "BestEffort");
+    if (streq(scope, "NotBestEffort")) return !streq(pod_running_qos_class(pod), "BestEffort");
     if (streq(scope, "PriorityClass")) return matches_class(r, spec->priorityclassname);
     return streq(scope, "CrossNamespacePodAffinity") && crosses_namespaces(spec);
 }

@@ -39,6 +39,7 @@ pod other 'runtimeClassName: other,' '' 'sleep 3600'
 pod missing 'runtimeClassName: missing,' '' 'sleep 3600'
 pod users 'hostUsers: false,' '' 'sleep 3600'
 pod confined 'securityContext: {appArmorProfile: {type: Localhost, localhostProfile: not-loaded}},' '' 'sleep 3600'
+pod limited 'restartPolicy: Never, resources: {limits: {memory: 32Mi}},' '' 'exec dd if=/dev/zero of=/dev/null bs=100M count=1'
 on_claim kept kept 'echo data > /v/file'
 on_claim bound bound 'echo data > /v/file'
 ctl create -f - > /dev/null << 'Y'
@@ -64,6 +65,7 @@ is_not_root() { waits users 'hostUsers: false is not supported' || ctl exec user
 check "a pod gets its user namespace, or waits for a runtime that has them" until_true 60 is_not_root
 if grep -qs Y /sys/module/apparmor/parameters/enabled; then refusal=(waits confined apparmor); else refusal=(has confined reason AppArmor); fi
 check "a pod does not start without its AppArmor profile" until_true 60 "${refusal[@]}"
+check "a container is killed at the memory limit of its pod" until_true 60 has limited 'containerStatuses[0].state.terminated.exitCode' '^137$'
 
 # ---- a task that CRI has no record of -------------------------------------------------------------------
 await 60 has task 'containerStatuses[0].state.terminated.reason' Completed

@@ -3,10 +3,12 @@
 // that two requests cannot use the same rest.
 #include "actors/apiserver/admission/plugins.h"
 #include "runtime/api/kinds/resources.h"
+#include "runtime/api/pod_level.h"
 #include "runtime/api/usage.h"
 
 // ---- containers that must say what they need ----------------------------------------------------
-// A quota of cpu or memory demands that each container names its own.
+// A quota of cpu or memory demands that each container names its own, unless the pod has
+// spec.resources.
 static bool is_named(const Core__Container *c, const char *resource) {
     const Core__ResourceRequirements *r = c->resources;
     if (!r) return false;
@@ -31,6 +33,7 @@ static const char *missing_in(arena_t *arena, const Core__PodSpec *spec,
                                            "limits.cpu", "requests.memory", "limits.memory",
                                            NULL};
     text_t out = {.arena = arena};
+    if (pod_level_is_set(spec)) return "";
     for (size_t i = 0; i < status->n_hard; i++) {
         const char *resource = or_empty(status->hard[i]->key);
         text_t names = {.arena = arena};

@@ -37,6 +37,11 @@ static void add_amounts(page_t *page, int level, const char *title, const void *
                  at[i]->value ? or_empty(at[i]->value->string) : "0");
 }
 
+void page_resources(page_t *page, int level, const Core__ResourceRequirements *r) {
+    add_amounts(page, level, "Limits", r->limits, r->n_limits);
+    add_amounts(page, level, "Requests", r->requests, r->n_requests);
+}
+
 // ---- how it goes --------------------------------------------------------------------------------
 static void add_end(page_t *page, const Core__ContainerStateTerminated *end) {
     if (!is_empty(end->reason)) page_add(page, 3, "Reason:\t%s\n", end->reason);
@@ -205,10 +210,7 @@ static void add_container(page_t *page, const Core__Container *c,
     add_words(page, "Command", (const char *const *)c->command, c->n_command);
     add_words(page, "Args", (const char *const *)c->args, c->n_args);
     if (status) add_status(page, status);
-    if (c->resources) {
-        add_amounts(page, 2, "Limits", c->resources->limits, c->resources->n_limits);
-        add_amounts(page, 2, "Requests", c->resources->requests, c->resources->n_requests);
-    }
+    if (c->resources) page_resources(page, 2, c->resources);
     add_probe(page, "Liveness", c->livenessprobe);
     add_probe(page, "Readiness", c->readinessprobe);
     add_probe(page, "Startup", c->startupprobe);

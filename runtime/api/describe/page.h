@@ -34,6 +34,7 @@ void page_template(page_t *page, const Core__PodTemplateSpec *template);
 void page_containers(page_t *page, const char *label, Core__Container *const *at, size_t len,
                      Core__ContainerStatus *const *statuses, size_t statuses_len,
                      const Core__Pod *pod, const char *indent);
+void page_resources(page_t *page, int level, const Core__ResourceRequirements *r);
 void page_volumes(page_t *page, Core__Volume *const *at, size_t len, const char *indent);
 void page_generic(page_t *page, const kind_t *k, const ProtobufCMessage *obj);
 const char *page_since(const page_t *page, int64_t wall_ms); // "5m"; "<unknown>"

@@ -130,6 +130,7 @@ static void cronjob_validate(const ProtobufCMessage *obj, const ProtobufCMessage
     const Batch__CronJobSpec *spec = cronjob_spec(obj), *was = old ? cronjob_spec(old) : NULL;
     const char *name = or_empty(object_meta_read(obj)->name);
     check_meta(e, obj, old, true, rule_dns_subdomain);
+    check_template_pod_level(e, obj, old);
     check_schedule(e, PATH(path, "schedule"), spec, was);
     if (spec->has_startingdeadlineseconds)
         check_not_negative(e, PATH(path, "startingDeadlineSeconds"), spec->startingdeadlineseconds);

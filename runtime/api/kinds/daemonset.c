@@ -150,6 +150,7 @@ static void daemonset_validate(const ProtobufCMessage *obj, const ProtobufCMessa
     const Meta__LabelSelector *selector = spec->selector;
     const path_t *path = PATH(ROOT, "spec"), *at = PATH(path, "selector");
     check_meta(e, obj, old, true, rule_dns_subdomain);
+    check_template_pod_level(e, obj, old);
     check_label_selector(e, at, selector);
     workload_check_template_labels(e, PATH(path, "template"), selector, spec->template_);
     if (selector && !selector->n_matchlabels && !selector->n_matchexpressions)

@@ -216,6 +216,7 @@ static void deployment_validate(const ProtobufCMessage *obj, const ProtobufCMess
                                 field_errors_t *e) {
     const path_t *path = PATH(ROOT, "spec");
     check_meta(e, obj, old, true, rule_dns_subdomain);
+    check_template_pod_level(e, obj, old);
     check_deployment_spec(e, path, deployment_spec(obj));
     if (old)
         workload_check_same_selector(e, PATH(path, "selector"), deployment_spec(obj)->selector,

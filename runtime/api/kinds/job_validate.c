@@ -1,6 +1,7 @@
 // job_validate - what is wrong with a Job: its selector, what an update changes, its status.
 #include "runtime/api/index_set.h"
 #include "runtime/api/kinds/job.h"
+#include "runtime/api/kinds/podspec.h"
 #include "runtime/api/selector.h"
 
 static const Batch__JobSpec *spec_of(const ProtobufCMessage *obj) {
@@ -170,6 +171,7 @@ void job_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old, fiel
     bool old_labels = was && (!str_entry_find(was->labels, was->n_labels, JOB_LABEL_NAME) ||
                               !str_entry_find(was->labels, was->n_labels, JOB_LABEL_UID));
     check_meta(e, obj, old, true, rule_dns_subdomain);
+    check_template_pod_level(e, obj, old);
     check_generated_selector(e, obj, old_labels);
     check_spec_with_selector(e, spec_of(obj));
     check_hostname(e, obj);

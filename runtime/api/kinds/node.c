@@ -2,6 +2,7 @@
 #include "runtime/api/kinds/kind.h"
 #include "runtime/api/kinds/podspec.h"
 #include "runtime/api/pod.h"
+#include "runtime/api/quantities.h"
 #include "runtime/api/quantity.h"
 
 // ---- defaults -----------------------------------------------------------------------------------
@@ -277,15 +278,12 @@ static __int128 amount(const void *entries, size_t len, const char *resource) {
     return text && quantity_parse(text, &q) == ERR_OK ? q.nano : 0;
 }
 
-static ask_t pod_asks(const Core__Pod *pod, const char *resource) {
-    ask_t sum = {0};
-    for (size_t i = 0; pod->spec && i < pod->spec->n_containers; i++) {
-        const Core__ResourceRequirements *r = pod->spec->containers[i]->resources;
-        if (!r) continue;
-        sum.requests += amount(r->requests, r->n_requests, resource);
-        sum.limits += amount(r->limits, r->n_limits, resource);
-    }
-    return sum;
+static ask_t pod_asks(arena_t *arena, const Core__Pod *pod, const char *resource) {
+    if (!pod->spec) return (ask_t){0};
+    quantities_t requests = pod_requests(arena, pod->spec), limits = pod_limits(arena, pod->spec);
+    const quantities_item_t *request = quantities_find(&requests, resource);
+    const quantities_item_t *limit = quantities_find(&limits, resource);
+    return (ask_t){.requests = request ? request->q.nano : 0, .limits = limit ? limit->q.nano : 0};
 }
 
 enum { PERCENT = 100 };
@@ -328,14 +326,14 @@ static void add_pods(page_t *page, const Core__NodeStatus *status) {
         const Core__Pod *pod = page->extra->pods[i];
         if (pod_has_ended(pod)) continue;
         const Meta__ObjectMeta *meta = object_meta_read(&pod->base);
-        ask_t c = pod_asks(pod, "cpu"), m = pod_asks(pod, "memory");
+        ask_t c = pod_asks(page->arena, pod, "cpu"), m = pod_asks(page->arena, pod, "memory");
         page_add(page, 1, "%s\t%s\t\t%s\t%s\t%s\t%s\t%s\n", or_empty(meta->namespace_),
                  or_empty(meta->name), share(page, c.requests, cpu, false),
                  share(page, c.limits, cpu, false), share(page, m.requests, memory, true),
                  share(page, m.limits, memory, true),
                  page_since(page, time_wall_ms(meta->creationtimestamp)));
         for (size_t r = 0; r < LENGTH_OF(resources); r++) {
-            ask_t one = pod_asks(pod, resources[r]);
+            ask_t one = pod_asks(page->arena, pod, resources[r]);
             sums[r].requests += one.requests;
             sums[r].limits += one.limits;
         }

@@ -2,6 +2,7 @@
 #include "runtime/api/pod.h"
 #include "runtime/api/kinds/kind.h"
 #include "runtime/api/kinds/podspec.h"
+#include "runtime/api/pod_level.h"
 
 // ---- preparation and deletion -------------------------------------------------------------------
 enum { TAINT_GRACE_SECONDS = 300 };
@@ -72,10 +73,18 @@ static void pod_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
     if (pod->spec->n_schedulinggates) add_gated_condition(arena, pod);
 }
 
+// An earlier release stored spec.resources without defaults, and an update must not add them.
+static void keep_stored_resources(arena_t *arena, Core__PodSpec *spec, const Core__PodSpec *stored) {
+    if (spec->resources && stored && stored->resources &&
+        msg_equal(&spec->resources->base, &pod_level_defaulted(arena, stored)->base))
+        spec->resources = stored->resources;
+}
+
 static void pod_prepare_update(arena_t *arena, ProtobufCMessage *obj, const ProtobufCMessage *old) {
     Core__Pod *pod = (Core__Pod *)obj;
     FILL_MSG(arena, pod->spec, Core__PodSpec, core__pod_spec__descriptor);
     pod_admit(arena, pod);
+    keep_stored_resources(arena, pod->spec, ((const Core__Pod *)old)->spec);
     workload_prepare_update(arena, obj, old);
 }
 
@@ -229,6 +238,10 @@ static void describe_pod(page_t *page, const ProtobufCMessage *obj) {
     page_labels(page, "Labels", meta->labels, meta->n_labels);
     page_annotations(page, "Annotations", meta);
     add_state(page, pod);
+    if (spec->resources) {
+        page_add(page, 0, "Resources:\n");
+        page_resources(page, 1, spec->resources);
+    }
     if (spec->n_initcontainers)
         page_containers(page, "Init Containers", spec->initcontainers, spec->n_initcontainers,
                         status->initcontainerstatuses, status->n_initcontainerstatuses, pod, "");

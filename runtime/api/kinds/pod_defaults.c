@@ -3,6 +3,7 @@
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/kinds/podspec.h"
 #include "runtime/api/kinds/volume.h"
+#include "runtime/api/pod_level.h"
 #include "runtime/api/quantity.h"
 #include "runtime/base/text.h"
 
@@ -290,4 +291,5 @@ void pod_defaults(arena_t *arena, ProtobufCMessage *obj) {
         requests_from_limits(arena, spec->containers[i]->resources);
         if (spec->hostnetwork) host_ports(spec->containers[i]);
     }
+    spec->resources = pod_level_defaulted(arena, spec);
 }

@@ -66,6 +66,7 @@ static void check_pod(field_errors_t *e, const Core__Pod *pod) {
 static void check_created(field_errors_t *e, const Core__Pod *pod) {
     const path_t *path = PATH(ROOT, "spec");
     const Core__PodSpec *spec = spec_of(pod);
+    check_pod_level(e, path, spec); // an update cannot change it
     if (spec->n_ephemeralcontainers)
         tell_forbidden(e, PATH(path, "ephemeralContainers"), "cannot be set on create");
     if (!is_empty(spec->nodename) && spec->n_schedulinggates)
@@ -263,6 +264,13 @@ static void check_host_ips(field_errors_t *e, const path_t *path, const Core__Po
         check_ip(e, PATH_AT(path, i), status->hostips[i]->ip);
 }
 
+// The kubelet of an earlier release ignores spec.resources. It reports the class of the containers
+// when it starts the pod. The status must keep that class, because it names the pod's cgroup.
+static bool starts_without_pod_level(const Core__Pod *pod, const Core__PodStatus *was) {
+    return spec_of(pod)->resources && !was->starttime &&
+           streq(or_empty(status_of(pod)->qosclass), pod_containers_qos_class(spec_of(pod)));
+}
+
 void pod_validate_status(const ProtobufCMessage *obj, const ProtobufCMessage *old,
                          field_errors_t *e) {
     const Core__Pod *pod = (const Core__Pod *)obj, *before = (const Core__Pod *)old;
@@ -275,7 +283,8 @@ void pod_validate_status(const ProtobufCMessage *obj, const ProtobufCMessage *ol
     if (!is_empty(status->nominatednodename))
         check_rule(e, PATH(path, "nominatedNodeName"), status->nominatednodename,
                    rule_dns_subdomain);
-    if (!is_empty(was->qosclass) && !streq(or_empty(status->qosclass), was->qosclass))
+    if (!is_empty(was->qosclass) && !streq(or_empty(status->qosclass), was->qosclass) &&
+        !starts_without_pod_level(pod, was))
         tell_invalid(e, PATH(path, "qosClass"), status->qosclass, TEXT_IMMUTABLE);
     check_no_resurrection(e, PATH(path, "containerStatuses"), policy, status->containerstatuses,
                           status->n_containerstatuses, was->containerstatuses,

@@ -309,11 +309,8 @@ void template_warn(const ProtobufCMessage *obj, const ProtobufCMessage *old, war
     if (old && object_meta_read(obj)->generation == object_meta_read(old)->generation) return;
     bool is_bare = streq(obj->descriptor->short_name, "PodTemplate"),
          makes_jobs = streq(obj->descriptor->short_name, "CronJob");
-    const void *holder = is_bare ? obj : field_message(obj, "spec");
-    if (makes_jobs) holder = field_message(field_message(holder, "jobTemplate"), "spec");
-    const Core__PodTemplateSpec *template = field_message(holder, "template");
     const char *at = is_bare      ? "template."
                      : makes_jobs ? "spec.jobTemplate.spec.template."
                                   : "spec.template.";
-    if (template) warn_of_spec(w, at, template->spec);
+    warn_of_spec(w, at, template_pod_spec(obj));
 }

@@ -37,6 +37,10 @@ void check_pod_security(const spec_check_t *c, const path_t *spec_path);
 void check_container_security(const spec_check_t *c, const path_t *path,
                               const Core__SecurityContext *s);
 void check_requirements(field_errors_t *e, const path_t *path, const Core__ResourceRequirements *r);
+typedef void resource_name_check_fn(field_errors_t *e, const path_t *path, const char *name);
+void check_requirements_named(field_errors_t *e, const path_t *path,
+                              const Core__ResourceRequirements *r,
+                              resource_name_check_fn *check_name);
 void check_field_ref(field_errors_t *e, const path_t *path, const Core__ObjectFieldSelector *ref,
                      bool volume);
 void check_resource_ref(field_errors_t *e, const path_t *path,
@@ -47,6 +51,14 @@ void check_handler_sources(field_errors_t *e, const path_t *path, const Core__Ex
                            int64_t grace_s);
 void check_podspec(field_errors_t *e, const path_t *path, const Core__PodSpec *spec, bool is_pod);
 void check_template(field_errors_t *e, const path_t *path, const Core__PodTemplateSpec *template);
+
+// Checks spec.resources (pod_level_validate.c). This is not part of check_podspec, because earlier
+// releases stored the field unchecked, and those objects must stay updatable.
+void check_pod_level(field_errors_t *e, const path_t *spec_path, const Core__PodSpec *spec);
+// Does the same for an object with a pod template. Skips a field that is unchanged and was invalid.
+void check_template_pod_level(field_errors_t *e, const ProtobufCMessage *obj,
+                              const ProtobufCMessage *old);
+const Core__PodSpec *template_pod_spec(const ProtobufCMessage *obj); // NULL: none
 
 // What a client should know of a new pod, and of an object with a new template (pod_warn.c).
 void pod_warn(const ProtobufCMessage *obj, const ProtobufCMessage *old, warnings_t *w);

@@ -22,6 +22,7 @@ static void podtemplate_validate(const ProtobufCMessage *obj, const ProtobufCMes
                                  field_errors_t *e) {
     const Core__PodTemplateSpec *template = ((const Core__PodTemplate *)obj)->template_;
     check_meta(e, obj, old, true, rule_dns_subdomain);
+    check_template_pod_level(e, obj, old);
     if (template) check_template(e, PATH(ROOT, "template"), template);
 }
 

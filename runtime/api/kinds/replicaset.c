@@ -59,6 +59,7 @@ static void replicaset_validate(const ProtobufCMessage *obj, const ProtobufCMess
     const Apps__ReplicaSetSpec *spec = replicaset_spec(obj);
     const path_t *path = PATH(ROOT, "spec");
     check_meta(e, obj, old, true, rule_dns_subdomain);
+    check_template_pod_level(e, obj, old);
     check_not_negative(e, PATH(path, "replicas"), spec->replicas);
     check_not_negative(e, PATH(path, "minReadySeconds"), spec->minreadyseconds);
     workload_check_selector(e, PATH(path, "selector"), spec->selector, "deployment");

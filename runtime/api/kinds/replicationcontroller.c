@@ -74,6 +74,7 @@ static void replicationcontroller_validate(const ProtobufCMessage *obj, const Pr
     const spec_t *spec = ((const controller_t *)obj)->spec;
     if (!spec) spec = &empty;
     check_meta(e, obj, old, true, rule_dns_subdomain);
+    check_template_pod_level(e, obj, old);
     check_not_negative(e, PATH(path, "minReadySeconds"), spec->minreadyseconds);
     if (!spec->n_selector) tell_required(e, PATH(path, "selector"), NULL);
     if (!spec->has_replicas)

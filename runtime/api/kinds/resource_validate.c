@@ -5,11 +5,12 @@
 #define HUGEPAGES "hugepages-"
 
 static void check_request(field_errors_t *e, const path_t *path,
-                          const Core__ResourceRequirements *r, const quantity_entry_t *entry) {
+                          const Core__ResourceRequirements *r, const quantity_entry_t *entry,
+                          resource_name_check_fn *check_name) {
     const path_t *requests = PATH(path, "requests");
     const char *name = or_empty(entry->key);
     quantity_t request, limit;
-    check_container_resource(e, PATH_KEY(requests, name), name);
+    check_name(e, PATH_KEY(requests, name), name);
     if (!check_resource_amount(e, PATH_KEY(requests, name), entry, &request)) return;
     const char *limit_text = quantity_entry_find(r->limits, r->n_limits, name);
     if (!limit_text) {
@@ -40,18 +41,24 @@ static bool has_hugepages(const void *entries, size_t len) {
     return false;
 }
 
-void check_requirements(field_errors_t *e, const path_t *path,
-                        const Core__ResourceRequirements *r) {
+void check_requirements_named(field_errors_t *e, const path_t *path,
+                              const Core__ResourceRequirements *r,
+                              resource_name_check_fn *check_name) {
     quantity_t q;
     for (size_t i = 0; i < r->n_limits; i++) {
         const char *name = or_empty(r->limits[i]->key);
         const path_t *at = PATH_KEY(PATH(path, "limits"), name);
-        check_container_resource(e, at, name);
+        check_name(e, at, name);
         check_resource_amount(e, at, (const quantity_entry_t *)r->limits[i], &q);
     }
     for (size_t i = 0; i < r->n_requests; i++)
-        check_request(e, path, r, (const quantity_entry_t *)r->requests[i]);
+        check_request(e, path, r, (const quantity_entry_t *)r->requests[i], check_name);
     bool huge = has_hugepages(r->limits, r->n_limits) || has_hugepages(r->requests, r->n_requests);
     if (huge && !has_compute(r->limits, r->n_limits) && !has_compute(r->requests, r->n_requests))
         tell_forbidden(e, path, "HugePages require cpu or memory");
+}
+
+void check_requirements(field_errors_t *e, const path_t *path,
+                        const Core__ResourceRequirements *r) {
+    check_requirements_named(e, path, r, check_container_resource);
 }

@@ -178,6 +178,7 @@ static void statefulset_validate(const ProtobufCMessage *obj, const ProtobufCMes
                                  field_errors_t *e) {
     const path_t *path = PATH(ROOT, "spec");
     check_meta(e, obj, old, true, rule_dns_label);
+    check_template_pod_level(e, obj, old);
     check_statefulset_spec(e, path, statefulset_spec(obj));
     if (old && changes_fixed(statefulset_spec(obj), statefulset_spec(old)))
         tell_forbidden(e, path,

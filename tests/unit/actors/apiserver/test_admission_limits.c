@@ -103,6 +103,29 @@ Test(admission_limits, quota)
     ASSERT_NO_LEAKS();
 }
 
+Test(admission_limits, count_the_resources_of_the_whole_pod)
+{
+    api_rig_t *rig = rig_new(1);
+    cr_expect_str_eq(rig_create(rig, "{apiVersion: v1, kind: LimitRange, metadata: {name: l}, "
+                                     "spec: {limits: [{type: Pod, max: {cpu: '1'}}]}}"),
+                     "CREATED");
+    cr_expect_str_eq(rig_create(rig, "{apiVersion: v1, kind: ResourceQuota, metadata: {name: q}, "
+                                     "spec: {hard: {requests.cpu: '1'}}}"),
+                     "CREATED");
+    set_status(rig, "v1", "ResourceQuota", "q",
+               "{\"status\":{\"hard\":{\"requests.cpu\":\"1\"},\"used\":{\"requests.cpu\":\"0\"}}}");
+    rig_run(rig, 50);
+    cr_expect_str_eq(rig_create(rig, POD("a", "resources: {limits: {cpu: 2}}, ")),
+                     "pods \"a\" is forbidden: maximum cpu usage per Pod is 1, but limit is 2");
+    cr_expect_str_eq(rig_create(rig, POD("a", "resources: {limits: {cpu: 600m}}, ")), "CREATED");
+    cr_expect_str_eq(rig_field(rig, "status.qosClass"), "Burstable");
+    cr_expect_str_eq(rig_create(rig, POD("b", "resources: {limits: {cpu: 600m}}, ")),
+                     "pods \"b\" is forbidden: exceeded quota: q, requested: requests.cpu=600m, "
+                     "used: requests.cpu=600m, limited: requests.cpu=1");
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
 Test(admission_limits, runtime_class)
 {
     api_rig_t *rig = rig_new(1);

@@ -194,6 +194,21 @@ Test(autoscaler_load, a_container_without_request_is_named)
     ASSERT_NO_LEAKS();
 }
 
+Test(autoscaler_load, a_request_of_the_pod_replaces_those_of_its_containers)
+{
+    arena_t arena = {0};
+    load_pod_t pods[] = {other_pod(&arena,
+                                   "spec.containers[2].name=bare; spec.resources.requests[cpu]=2",
+                                   USES("2900", "100"))};
+    load_view_t view = {pods, 1, 1, NOW_S * INT64_C(1000)};
+    load_metric_t metric = {"cpu", NULL,
+                            build(&arena, &autoscaling_v2__metric_target__descriptor,
+                                  "averageUtilization=50")};
+    cr_expect_eq(load_replicas(&view, &metric, &arena).replicas, 3);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
 // ---- the past -----------------------------------------------------------------------------------
 Test(autoscaler_plan, what_a_new_leader_finds_is_not_undone_at_once)
 {

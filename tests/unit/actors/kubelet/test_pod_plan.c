@@ -753,7 +753,7 @@ Test(pod_plan, sizes_change_one_by_one_within_the_larger_cgroup)
         s.view.members = s.members;
         s.view.containers = s.containers;
         s.view.sandboxes = s.sandboxes;
-        s.view.limits = pod_cgroup_limits(s.pod->spec);
+        s.view.limits = pod_cgroup_limits(s.pod);
         s.view.cgroup = steps[i].cgroup;
         s.view.resizing = steps[i].is_busy;
         pod_plan_t plan;

@@ -68,6 +68,10 @@ typedef struct {
 static const row_t rows[] = {
     {"a plain pod goes to a plain node", "", "", "bind default/p to n\n"},
     {"too much cpu for the node ever", "", CPU("5"), NO("Insufficient cpu", VICTIMS)},
+    {"the pod's own request counts", "", CPU("1") "spec.resources.requests[cpu]=5",
+     NO("Insufficient cpu", VICTIMS)},
+    {"instead of those of its containers", "", CPU("3") "spec.resources.requests[cpu]=4",
+     "bind default/p to n\n"},
     {"no room for pods", "status.allocatable[pods]=0", "", NO("Too many pods", VICTIMS)},
     {"a resource that the node lacks", "",
      "spec.containers[0].resources.requests[example.com/gpu]=1",
