@@ -40,6 +40,7 @@ static quantities_item_t *insert(quantities_t *a, size_t at, const char *name, c
 void quantities_add(quantities_t *to, const char *name, quantity_t q, const char *like) {
     size_t at = place_of(to, name);
     quantities_item_t *amount = is_at(to, at, name) ? &to->at[at] : insert(to, at, name, like);
+    assert(amount);
     if (!amount->q.nano) amount->like = like; // as Go does: a zero has no format of its own
     amount->q.nano += q.nano;
 }

@@ -74,7 +74,8 @@ static void pod_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
 }
 
 // An earlier release stored spec.resources without defaults, and an update must not add them.
-static void keep_stored_resources(arena_t *arena, Core__PodSpec *spec, const Core__PodSpec *stored) {
+static void keep_stored_resources(arena_t *arena, Core__PodSpec *spec,
+                                  const Core__PodSpec *stored) {
     if (spec->resources && stored && stored->resources &&
         msg_equal(&spec->resources->base, &pod_level_defaulted(arena, stored)->base))
         spec->resources = stored->resources;

@@ -112,8 +112,9 @@ Test(admission_limits, count_the_resources_of_the_whole_pod)
     cr_expect_str_eq(rig_create(rig, "{apiVersion: v1, kind: ResourceQuota, metadata: {name: q}, "
                                      "spec: {hard: {requests.cpu: '1'}}}"),
                      "CREATED");
-    set_status(rig, "v1", "ResourceQuota", "q",
-               "{\"status\":{\"hard\":{\"requests.cpu\":\"1\"},\"used\":{\"requests.cpu\":\"0\"}}}");
+    set_status(
+        rig, "v1", "ResourceQuota", "q",
+        "{\"status\":{\"hard\":{\"requests.cpu\":\"1\"},\"used\":{\"requests.cpu\":\"0\"}}}");
     rig_run(rig, 50);
     cr_expect_str_eq(rig_create(rig, POD("a", "resources: {limits: {cpu: 2}}, ")),
                      "pods \"a\" is forbidden: maximum cpu usage per Pod is 1, but limit is 2");
