@@ -7,6 +7,7 @@
 // first later change says `was` there.
 #include "actors/apiserver/cache.h"
 #include "actors/apiserver/conversion.h"
+#include "actors/apiserver/node_routing.h"
 #include "actors/apiserver/keys.h"
 #include "runtime/api/custom.h"
 #include "runtime/api/packed.h"
@@ -122,6 +123,17 @@ blob_t *cached_blob(cached_t *r, const kind_t *asked) {
     blob = msg_blob(asked->from_stored(&scratch, cached_object(&scratch, r)));
     arena_done(&scratch);
     return add_form(r, form_id(asked), blob)->blob;
+}
+
+blob_t *cached_routing(cached_t *r) {
+    assert(r->kind == &node_kind);
+    uint64_t id = (uintptr_t)r->kind; // not used otherwise: the stored form is r->blob
+    blob_t *blob = form_of(r, id);
+    if (blob) return blob;
+    arena_t scratch = {0};
+    blob = node_routing_pack(cached_object(&scratch, r));
+    arena_done(&scratch);
+    return add_form(r, id, blob)->blob;
 }
 
 const blob_t *cached_converted(const cached_t *r, const kind_t *asked) {

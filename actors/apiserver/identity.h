@@ -25,4 +25,6 @@ typedef struct {
 } identity_t;
 
 bool identity_is_in(const identity_t *who, const char *group);
+// Returns whether the request is from an actor of this role itself, and not on behalf of a user.
+bool identity_is_role(const identity_t *who, const char *role);
 const char *identity_node(const identity_t *who); // by name and groups; NULL: no node

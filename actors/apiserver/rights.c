@@ -32,10 +32,11 @@ RULES(scheduler_rules) = {
     RULE(MAY(WRITE), GROUP(""), ON("events")),
     RULE(MAY(WRITE), GROUP("coordination.k8s.io"), ON("leases")),
 };
+// The key of a worker may act as its proxy and its DNS server, so both get only what they use.
 RULES(proxy_rules) = {
-    RULE(MAY(READ), GROUP(""), ON("services", "endpoints", "nodes", "namespaces")),
+    RULE(MAY(READ), GROUP(""), ON("services")),
     RULE(MAY(READ), GROUP("discovery.k8s.io"), ON("endpointslices")),
-    RULE(MAY(WRITE), GROUP(""), ON("events")),
+    RULE(MAY("watch"), GROUP(""), ON("nodes")), // only the fields of node_routing.h
 };
 // Whose keys a machine accepts.
 RULES(machines_rules) = {RULE(MAY(READ), GROUP("cluster.troupe.io"), ON("machines"))};
@@ -44,15 +45,15 @@ RULES(machines_rules) = {RULE(MAY(READ), GROUP("cluster.troupe.io"), ON("machine
 RULES(machines_master_rules) = {
     RULE(MAY(READ, "create", "patch"), GROUP("cluster.troupe.io"), ON("machines"))};
 RULES(dns_rules) = {
-    RULE(MAY(READ), GROUP(""), ON("services", "namespaces", "pods")),
+    RULE(MAY(READ), GROUP(""), ON("services", "namespaces")),
     RULE(MAY(READ), GROUP("discovery.k8s.io"), ON("endpointslices")),
 };
-// Where it can be found, and its configuration.
+// Where it can be found, and its configuration. Admission checks the name of what it creates.
 RULES(dns_service_rules) = {
     RULE(MAY("create"), GROUP(""), ON("services", "endpoints")),
     RULE(MAY("patch"), GROUP(""), ON("endpoints"),
          WORDS(n_resourcenames, resourcenames, "kube-dns")),
-    RULE(MAY(READ), GROUP(""), ON("configmaps")),
+    RULE(MAY(READ), GROUP(""), ON("configmaps"), WORDS(n_resourcenames, resourcenames, "kube-dns")),
 };
 
 #define USER_MACHINES_MASTER "system:machines:master"
@@ -108,6 +109,10 @@ const char *identity_node(const identity_t *who) {
     return has_prefix(who->user, USER_NODE) && identity_is_in(who, GROUP_NODES)
                ? who->user + strlen(USER_NODE)
                : NULL;
+}
+
+bool identity_is_role(const identity_t *who, const char *role) {
+    return !who->is_client && streq(or_empty(who->role), role);
 }
 
 static void set_groups(arena_t *arena, identity_t *who, const char *first) {
@@ -304,7 +309,8 @@ bool rights_allow(const rights_t *rights, const identity_t *who, const access_t 
         if (!is_bound || (b->ns && !streq(b->ns, or_empty(what->ns)))) continue;
         if (rights_rules_allow(b->rules, b->len, what)) return true;
     }
-    return rights_binding(rights, who, what) != NULL;
+    // RBAC's system:node-proxier reads whole Nodes. It is meant for a kube-proxy that uses HTTPS.
+    return !identity_is_role(who, "proxy") && rights_binding(rights, who, what) != NULL;
 }
 
 Meta__Status *rights_check(arena_t *arena, const rights_t *rights, const identity_t *who,

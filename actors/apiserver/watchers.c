@@ -207,7 +207,9 @@ static void chunk_add(chunk_t *chunk, Api__WatchEvent__Type type, bytes_t object
 
 static void chunk_add_record(chunk_t *chunk, Api__WatchEvent__Type type, cached_t *r,
                              int64_t revision) {
-    chunk_add(chunk, type, blob_bytes(cached_blob(r, chunk->one->selection.asked)), revision);
+    const selection_t *s = &chunk->one->selection;
+    const blob_t *object = s->is_routing_only ? cached_routing(r) : cached_blob(r, s->asked);
+    chunk_add(chunk, type, blob_bytes(object), revision);
 }
 
 static bool chunk_is_full(const chunk_t *chunk) {

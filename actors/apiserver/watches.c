@@ -5,6 +5,15 @@
 enum { WATCH_SELECTION_BYTES = 256 }; // most are no longer: thousands of kubelets watch their own
 
 // ---- opening ------------------------------------------------------------------------------------
+// Limits a proxy's watch of Nodes. A selector would reveal the fields that are left out.
+static const Meta__Status *limit_to_routing(arena_t *arena, selection_t *selection) {
+    if (selection_has_selectors(selection) || selection->name)
+        return status_forbidden(arena, "", "nodes", "", "a proxy cannot watch with a selector");
+    selection->is_routing_only = true;
+    selection->key = "routing"; // proxies share chunks only with each other
+    return NULL;
+}
+
 static const Meta__Status *read_watch(actor_t *me, const message_t *msg, const Api__Watch *watch,
                                       arena_t *arena, selection_t *ret) {
     server_t *s = actor_state(me);
@@ -24,7 +33,8 @@ static const Meta__Status *read_watch(actor_t *me, const message_t *msg, const A
     why_t why;
     err_t err = selection_parse(arena, k, watch->resource->namespace_, watch->resource->name,
                                 watch->label_selector, watch->field_selector, ret, &why);
-    return err ? status_bad_request(round, why.text) : NULL;
+    if (err) return status_bad_request(round, why.text);
+    return k == &node_kind && identity_is_role(&who, "proxy") ? limit_to_routing(round, ret) : NULL;
 }
 
 void watch_open(actor_t *me, const message_t *msg, const Api__Watch *watch) {

@@ -350,6 +350,21 @@ static const actor_def_t watcher_actor = {.role = "test",
                                           .handlers = watcher_rows,
                                           .on_timer = on_timer};
 
+static void on_refusal(actor_t *me, const message_t *msg, const void *body) {
+    rig_watcher_t *w = *(rig_watcher_t **)actor_state(me);
+    text_addf(&w->seen, "END %s\n", err_name((err_t)((const Actor__Failure *)body)->err));
+}
+
+static const handler_t proxy_rows[] = {{&api__watch_events__descriptor, on_events},
+                                       {&actor__stream_end__descriptor, on_end},
+                                       {&actor__failure__descriptor, on_refusal},
+                                       {NULL}};
+static const actor_def_t proxy_watcher_actor = {.role = "proxy",
+                                                .state_size = sizeof(rig_watcher_t *),
+                                                .start = watcher_start,
+                                                .handlers = proxy_rows,
+                                                .on_timer = on_timer};
+
 rig_watcher_t *rig_watch(api_rig_t *rig, const char *name, const rig_watch_t *watch) {
     rig_watcher_t *w = NEW(rig_watcher_t);
     w->watch = *watch;
@@ -357,8 +372,9 @@ rig_watcher_t *rig_watch(api_rig_t *rig, const char *name, const rig_watch_t *wa
     cr_assert_not_null(w->kind);
     w->revision = watch->from_revision;
     why_t why;
-    cr_assert_eq(sim_spawn(rig->sim, "client", "client", &watcher_actor, name, w, &why), ERR_OK,
-                 "%s", why.text);
+    const actor_def_t *def = watch->is_proxy ? &proxy_watcher_actor : &watcher_actor;
+    cr_assert_eq(sim_spawn(rig->sim, "client", "client", def, name, w, &why), ERR_OK, "%s",
+                 why.text);
     sim_run_for(rig->sim, 50);
     return w;
 }

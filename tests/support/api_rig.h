@@ -75,6 +75,7 @@ typedef struct {
     bool resumes;
     uint32_t window;   // 0: 64
     const char *shows; // JSON path of a field behind each name; NULL: none
+    bool is_proxy;     // the actor is "proxy/NAME"; a refusal is written down as its end
 } rig_watch_t;
 rig_watcher_t *rig_watch(api_rig_t *rig, const char *name, const rig_watch_t *watch);
 const char *rig_seen(rig_watcher_t *w); // everything since the last call
