@@ -17,6 +17,7 @@ typedef struct {
     int64_t at_revision; // 0: now
     const char *after;   // behind this path; NULL: from the first
     int64_t limit;       // 0: none
+    int64_t max_bytes;   // a larger page is not sent; 0: no such limit
     bool is_taken;       // the snapshot is there
     bool is_cut;         // … as far as this page needs it
     int64_t revision;    // of the snapshot
@@ -110,6 +111,7 @@ static const Meta__Status *read_list(actor_t *me, job_t *job, const Api__List *a
     if (status) return status;
     list_work_t *list = job->work = NEW(list_work_t);
     list->limit = ask->limit > 0 ? ask->limit : 0;
+    list->max_bytes = ask->max_bytes;
     why_t why;
     err_t err = selection_parse(&list->arena, k, ask->resource->namespace_, ask->resource->name,
                                 ask->label_selector, ask->field_selector, &list->selection, &why);
@@ -212,6 +214,13 @@ static void answer(actor_t *me, job_t *job) {
     job_end(me, job);
 }
 
+static void answer_too_large(actor_t *me, job_t *job) {
+    Api__ListReply reply = API__LIST_REPLY__INIT;
+    reply.too_large = true;
+    caller_reply(me, &job->caller, &reply.base);
+    job_end(me, job);
+}
+
 static size_t bytes_max(const list_work_t *list) {
     return custom_conversion(list->selection.asked) ? CONVERSION_MAX_BYTES : LIST_REPLY_MAX_BYTES;
 }
@@ -286,6 +295,10 @@ static void run(actor_t *me, job_t *job) {
                     list->selection.asked == list->selection.stored;
     size_t budget = is_cheap ? SLICE_OBJECTS * 10 : SLICE_OBJECTS, spent = 0;
     bool goes_on = collect(list, budget, &spent);
+    if (list->max_bytes > 0 && (int64_t)list->bytes > list->max_bytes) {
+        answer_too_large(me, job);
+        return;
+    }
     // Packing 4 MiB is a slice of its own.
     if (goes_on || spent > budget / 2)
         job_set_runnable(actor_state(me), job);

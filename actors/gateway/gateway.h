@@ -10,6 +10,7 @@
 #include "actors/gateway/flows.h"
 #include "actors/gateway/forward.h"
 #include "actors/gateway/gateway_actor.h"
+#include "actors/gateway/list_budget.h"
 #include "actors/gateway/proxy.h"
 #include "actors/gateway/remote.h"
 #include "actors/gateway/translate.h"
@@ -48,6 +49,11 @@ typedef struct {
     bool is_gzip;  // its body is, already
     list_items_t items, audited;
     err_t err; // an item cannot be read
+    list_claim_t claim;
+    int64_t began_ms;
+    bool is_sending;     // it is answered, and the answer counts in the budget
+    size_t unsent_bytes; // at the last check
+    int slow_checks;     // consecutive checks at which its client had read too little
 } gateway_list_t;
 
 typedef struct {
@@ -105,6 +111,7 @@ typedef struct {
     VEC(uint64_t) await_extensions; // ids of requests
     pki_pair_t front_proxy;         // by which other API servers know the gateway
     flows_t flows;
+    list_budget_t lists;
     map_t watches;      // user -> size_t *, owned: how many it has open
     map_t accounts;     // token -> name, owned
     VEC(uint64_t) next; // requests that waited, and run now
@@ -142,6 +149,8 @@ bool gateway_take_seat(actor_t *me, open_t *o, const subject_t *who);
 void gateway_leave_seat(gateway_t *g, open_t *o);
 open_t *gateway_next(gateway_t *g);    // NULL: none that waited can run now
 void gateway_refuse_late(actor_t *me); // those that have waited too long
+// Answers 429 with Retry-After, and counts the refusal for this level.
+void gateway_send_too_many(actor_t *me, open_t *o, const char *level, const char *text);
 // A watch or a log begins. False: its user has too many, and it is refused.
 bool gateway_count_watch(actor_t *me, open_t *o);
 void gateway_uncount_watch(gateway_t *g, open_t *o);
@@ -183,7 +192,10 @@ void gateway_on_metrics(actor_t *me, const message_t *msg, const void *body);
 void gateway_begin_list(actor_t *me, open_t *o);
 void gateway_on_list(actor_t *me, const message_t *msg, const void *body);
 void gateway_on_swept(actor_t *me, const message_t *msg, const void *body);
-void gateway_list_done(gateway_list_t *list);
+void gateway_resume_lists(actor_t *me); // starts the waiting lists that have memory now
+// Refuses lists that have waited too long, and aborts unread ones that keep others waiting.
+void gateway_check_lists(actor_t *me);
+void gateway_list_done(gateway_t *g, gateway_list_t *list); // may be called more than once
 
 // ---- streams (streams.c) ------------------------------------------------------------------------
 void gateway_start_stream(actor_t *me, open_t *o); // sends its headers, once

@@ -384,7 +384,7 @@ static void on_gone(void *arg, http_exchange_t *x) {
     actor_timer_cancel(me, o->id);
     actor_timer_cancel(me, TAG_START | o->id);
     actor_timer_cancel(me, TAG_MARK | o->id);
-    gateway_list_done(&o->list);
+    gateway_list_done(g, &o->list);
     if (imap_get(&g->upgraded, (uint64_t)o->fd) == o) imap_remove(&g->upgraded, (uint64_t)o->fd);
     remote_destroy(&o->remote);
     forward_destroy(&o->forward);
@@ -408,6 +408,7 @@ static void run(actor_t *me) {
     if (!g->http) return;
     http_run(g->http, actor_now_ms(me));
     for (open_t *o; (o = gateway_next(g)); http_run(g->http, actor_now_ms(me))) serve(me, o);
+    gateway_resume_lists(me);
     int64_t ms = http_timeout_ms(g->http);
     if (ms >= 0)
         actor_timer(me, TAG_HTTP, ms);
@@ -460,6 +461,7 @@ static void on_timer(actor_t *me, uint64_t tag) {
     } else if (tag == TAG_REAP) {
         http_reap(g->http, actor_now_ms(me));
         gateway_refuse_late(me);
+        gateway_check_lists(me);
         actor_timer(me, TAG_REAP, REAP_MS);
     } else if (tag == TAG_PRESENCE) {
         gateway_renew_presence(me);
@@ -519,6 +521,7 @@ static void stop(actor_t *me) {
     aggregator_stop(g);
     gateway_forget_accounts(g);
     flows_done(&g->flows);
+    list_budget_done(&g->lists);
     map_done(&g->watches);
     vec_done(&g->next);
     pki_close(&g->ca);

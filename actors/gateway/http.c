@@ -171,8 +171,15 @@ void http_abort(http_exchange_t *face) {
     exchange_t *x = (exchange_t *)face;
     byte_queue_done(&x->queue);
     x->is_broken = true;
+    if (x->state == EXCHANGE_ANSWERED) {
+        assert(pieces_len(&x->whole) > HTTP_BLOCK_BYTES); // libmicrohttpd borrows a smaller one
+        pieces_done(&x->whole);
+        x->left = 0;
+    }
     http_end(face);
 }
+
+size_t http_unsent(const http_exchange_t *x) { return ((const exchange_t *)x)->left; }
 
 size_t exchange_pending(const exchange_t *x) {
     return x->state == EXCHANGE_ANSWERED ? x->left : byte_queue_len(&x->queue);

@@ -19,6 +19,7 @@
 enum {
     HTTP_BODY_MAX_BYTES = 3 << 20,      // of a request, as kube-apiserver limits it
     HTTP_QUEUE_MAX_BYTES = 1 << 20,     // of a stream: past it the owner should pause its source
+    HTTP_BLOCK_BYTES = 64 * 1024,       // a larger answer is sent in blocks
     HTTP_HEADERS_MAX_BYTES = 64 * 1024, // of a request: 431
     HTTP_REQUEST_MAX_MS = 60 * 1000,    // from a request's first byte to its last: 408
     HTTP_IDLE_MS = 120 * 1000,          // a connection without a request is closed
@@ -78,7 +79,10 @@ size_t http_queued(const http_exchange_t *x);
 void http_end(http_exchange_t *x); // after what is queued
 // The same for a stream that lacks its end: the client sees that, as the connection breaks off.
 void http_break(http_exchange_t *x);
-void http_abort(http_exchange_t *x); // breaks a stream off, and frees what is queued
+// Breaks off a stream, or an answer above HTTP_BLOCK_BYTES, and frees what is not sent yet.
+void http_abort(http_exchange_t *x);
+// Returns how much of an answer above HTTP_BLOCK_BYTES is not sent yet.
+size_t http_unsent(const http_exchange_t *x);
 
 // All values of a parameter, or of a header, that may be repeated: how many there are; at most
 // `max` are written.

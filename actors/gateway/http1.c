@@ -13,7 +13,7 @@
 #include <sys/epoll.h>
 #include <unistd.h>
 
-enum { EVENTS_MAX = 64, BLOCK_BYTES = 64 * 1024, STREAM_BLOCK_BYTES = 16 * 1024 };
+enum { EVENTS_MAX = 64, STREAM_BLOCK_BYTES = 16 * 1024 };
 
 typedef struct http1_exchange http1_exchange_t;
 
@@ -107,8 +107,8 @@ static struct MHD_Response *response_new(http1_exchange_t *x) {
         return MHD_create_response_from_callback(MHD_SIZE_UNKNOWN, STREAM_BLOCK_BYTES, on_read, x,
                                                  NULL);
     // libmicrohttpd takes vectors as well, but keeps them in the connection's small memory.
-    if (whole->shared.len)
-        return MHD_create_response_from_callback(x->base.left, BLOCK_BYTES, on_read, x, NULL);
+    if (whole->shared.len || x->base.left > HTTP_BLOCK_BYTES)
+        return MHD_create_response_from_callback(x->base.left, HTTP_BLOCK_BYTES, on_read, x, NULL);
     return MHD_create_response_from_buffer(whole->own.len, whole->own.at, MHD_RESPMEM_PERSISTENT);
 }
 

@@ -50,7 +50,7 @@ subject_t gateway_subject(gateway_t *g, arena_t *arena, const user_t *user) {
 }
 
 // ---- turns --------------------------------------------------------------------------------------
-static void send_too_many(actor_t *me, open_t *o, const char *level, const char *text) {
+void gateway_send_too_many(actor_t *me, open_t *o, const char *level, const char *text) {
     static const http_header_t headers[] = {{"Retry-After", "1"}, {NULL, NULL}};
     text_t body = TEXT_HEAP;
     text_add(&body, text);
@@ -59,8 +59,8 @@ static void send_too_many(actor_t *me, open_t *o, const char *level, const char 
 }
 
 static void refuse(actor_t *me, open_t *o) {
-    send_too_many(me, o, flows_level_name(o->level),
-                  "Too many requests, please try again later.\n");
+    gateway_send_too_many(me, o, flows_level_name(o->level),
+                          "Too many requests, please try again later.\n");
 }
 
 bool gateway_take_seat(actor_t *me, open_t *o, const subject_t *who) {
@@ -110,11 +110,12 @@ bool gateway_count_watch(actor_t *me, open_t *o) {
     gateway_t *g = actor_state(me);
     size_t *count = map_get(&g->watches, o->flow);
     if (count && *count >= (size_t)g->args.watches_max) {
-        send_too_many(me, o, "watches",
-                      arena_printf(&o->arena,
-                                   "User \"%s\" has %zu watches and logs open, which is the limit. "
-                                   "Close some, or raise watchesMax of the gateway.\n",
-                                   o->flow, *count));
+        gateway_send_too_many(
+            me, o, "watches",
+            arena_printf(&o->arena,
+                         "User \"%s\" has %zu watches and logs open, which is the limit. "
+                         "Close some, or raise watchesMax of the gateway.\n",
+                         o->flow, *count));
         return false;
     }
     if (!count) map_put(&g->watches, o->flow, count = NEW(size_t));

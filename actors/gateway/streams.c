@@ -261,6 +261,7 @@ void gateway_on_failure(actor_t *me, const message_t *msg, const void *body) {
     open_t *o = gateway_open_of(me, msg);
     if (!o) return;
     o->ask = 0;
+    gateway_list_done(actor_state(me), &o->list);
     const Actor__Failure *failure = body;
     for (size_t i = 0; i < failure->n_warnings; i++)
         warnings_add(&o->request.warnings, "%s", failure->warnings[i]);

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Rights and limits over HTTPS: groups of certificates, bodies of refused requests, warnings, tokens of
-# nodes, and watches that are not read.
+# nodes, and watches and lists that are not read.
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/lab.sh"
 lab_m1
@@ -125,3 +125,37 @@ END
 }
 check_text "8 watches that are read late are complete: each holds a few MiB" '^8$' "$(complete_watches 8)"
 check_text "of 80 the first 4 are cut off, and the last 4 are complete" '^4$' "$(complete_watches 80)"
+
+# ---- lists that are not read
+# Each list has 20 MiB: four fill the pool, and one is outside of it.
+check_text "a sixth list waits until an unread one is cut off; a small one does not wait" \
+    '^small: 200, cut off: 1, sixth: 16, at once: 8$' "$(on m1 python3 - <<'END'
+import concurrent.futures, http.client, json, socket, ssl
+context = ssl._create_unverified_context()
+def ask(plural):
+    link = http.client.HTTPSConnection("127.0.0.1", 6443, context=context, timeout=60)
+    link.connect()
+    link.sock.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 128 << 10)
+    link.request("GET", "/api/v1/namespaces/default/" + plural, headers={"Authorization": "Bearer t-team"})
+    return link
+def count_items(response):
+    try:
+        return len(json.load(response)["items"])
+    except (OSError, http.client.HTTPException):
+        return 0
+links = []
+for _ in range(5):
+    link = ask("secrets")
+    links.append((link, link.getresponse()))
+sixth, small = ask("secrets"), ask("serviceaccounts")
+code = small.getresponse().status
+late = sixth.getresponse()
+cut_off = sum(count_items(response) != 16 for _, response in links)
+items = count_items(late)
+def is_complete(link):
+    return count_items(link.getresponse()) == 16
+with concurrent.futures.ThreadPoolExecutor(8) as threads:
+    complete = sum(threads.map(is_complete, [ask("secrets") for _ in range(8)]))
+print(f"small: {code}, cut off: {cut_off}, sixth: {items}, at once: {complete}")
+END
+)"

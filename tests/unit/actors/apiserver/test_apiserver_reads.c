@@ -520,3 +520,18 @@ Test(apiserver_reads, a_list_past_four_megabytes_comes_in_pages)
     rig_destroy(&rig);
     ASSERT_NO_LEAKS();
 }
+
+Test(apiserver_reads, a_page_above_max_bytes_is_not_sent)
+{
+    api_rig_t *rig = rig_new(1);
+    Api__List list = API__LIST__INIT;
+    list.max_bytes = 10;
+    cr_expect_str_eq(rig_list(rig, "v1", "Namespace", &list), "");
+    cr_expect(rig->list->too_large);
+    list.max_bytes = 10000;
+    rig_list(rig, "v1", "Namespace", &list);
+    cr_expect_not(rig->list->too_large);
+    cr_expect_eq(rig->list->n_items, 4);
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}

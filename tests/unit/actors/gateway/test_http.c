@@ -4,7 +4,7 @@
 #include "support/leaks.h"
 #include "support/scratch.h"
 
-enum { LONG_PARTS = 20000 };
+enum { LONG_PARTS = 20000, HUGE_BYTES = 32 << 20 }; // more than the kernel buffers
 #define SHARED_PART "shared by all answers; "
 
 typedef struct {
@@ -33,6 +33,12 @@ static void answer_long(http_exchange_t *x) {
     http_answer_pieces(x, 200, "text/plain", NULL, &body);
 }
 
+static void answer_huge(http_exchange_t *x) {
+    text_t body = TEXT_HEAP;
+    memset(text_extend(&body, HUGE_BYTES), 'x', HUGE_BYTES);
+    http_answer(x, 200, "text/plain", NULL, &body);
+}
+
 static void answer_echo(http_exchange_t *x) {
     static const http_header_t headers[] = {{"Bad", "a\r\nMade: 1"}, {"Good", "b"}, {NULL, NULL}};
     text_t body = TEXT_HEAP;
@@ -50,6 +56,8 @@ static void on_request(void *arg, http_exchange_t *x) {
         http_stream(t->stream = x, 200, "text/plain", NULL);
     else if (streq(x->path, "/long"))
         answer_long(x);
+    else if (streq(x->path, "/huge"))
+        answer_huge(t->stream = x);
     else
         answer_echo(x);
 }
@@ -151,6 +159,21 @@ Test(http, a_long_answer_of_shared_parts_arrives_whole)
         finish(&t);
     }
     text_done(&wanted);
+}
+
+Test(http, a_large_answer_can_be_aborted_while_it_is_sent)
+{
+    for (const char *const *protocol = PROTOCOLS; *protocol; protocol++) {
+        http_test_t t;
+        start(&t, *protocol);
+        const http_visit_t *v = http_visitor_ask(&t.client, (http_visit_ask_t){.target = "/huge"});
+        while (!v->body.len) http_visitor_step(&t.client);
+        cr_assert(t.stream && http_unsent(t.stream) > 0 && http_unsent(t.stream) < HUGE_BYTES);
+        http_abort(t.stream);
+        cr_expect_eq(http_unsent(t.stream), 0);
+        cr_expect(!http_visitor_wait(&t.client, v)->is_whole, "%s", *protocol);
+        finish(&t);
+    }
 }
 
 Test(http, a_stream_arrives_as_it_is_written_and_a_broken_one_has_no_end)
