@@ -12,7 +12,7 @@ enum {
     PAGE_BYTES = 4 << 20,           // the API server's largest page; reserved before it is asked
     SMALL_BYTES = HTTP_BLOCK_BYTES, // a list up to this size does not count
     RETRY_FACTOR = 4, // a dropped list waits for this multiple of its size, so few starts fail
-    WAIT_MAX_MS = 30 * 1000,
+    WAIT_MAX_MS = 60 * 1000,
     // A client is slow if it has read less than this before each of so many checks.
     READ_MIN_BYTES = 512 * 1024,
     SLOW_CHECKS = 2,
@@ -151,6 +151,16 @@ static int by_most_bytes(const void *a, const void *b) {
     return x->id < y->id ? -1 : x->id > y->id;
 }
 
+static void abort_if_others_wait(actor_t *me, open_t *o) {
+    gateway_t *g = actor_state(me);
+    if (!o->list.is_sending || !g->lists.waiting.len) return;
+    http_abort(o->http);
+    text_done(&o->audit.reply);
+    gateway_list_done(g, &o->list);
+    actor_count(me, "gateway_unread_lists_total", 1);
+    gateway_resume_lists(me);
+}
+
 static void abort_slow_readers(actor_t *me) {
     gateway_t *g = actor_state(me);
     VEC(open_t *) slow = {0};
@@ -161,13 +171,10 @@ static void abort_slow_readers(actor_t *me) {
         if (o->list.is_sending && check_reader(o)) vec_push(&slow, o);
     }
     if (slow.len > 1) qsort(slow.at, slow.len, sizeof(open_t *), by_most_bytes);
-    for (size_t i = 0; i < slow.len && g->lists.waiting.len; i++) {
-        http_abort(slow.at[i]->http);
-        text_done(&slow.at[i]->audit.reply);
-        gateway_list_done(g, &slow.at[i]->list);
-        actor_count(me, "gateway_unread_lists_total", 1);
-        gateway_resume_lists(me);
-    }
+    // The place outside of the pool is enough for any waiting list, so it is freed first.
+    for (size_t i = 0; i < slow.len; i++)
+        if (&slow.at[i]->list.claim == g->lists.outside) abort_if_others_wait(me, slow.at[i]);
+    for (size_t i = 0; i < slow.len; i++) abort_if_others_wait(me, slow.at[i]);
     vec_done(&slow);
 }
 
