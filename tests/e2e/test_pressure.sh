@@ -5,12 +5,12 @@
 . "$(dirname "$0")/lab.sh"
 lab_m1
 DATA=$WORK/m1/data
-truncate -s 200M "$WORK/disk" && mkfs.ext4 -q -m0 "$WORK/disk" && mv "$DATA/images" "$WORK/images"
+truncate -s 200M "$WORK/disk" && mkfs.ext4 -q -m0 -b 1024 "$WORK/disk" && mv "$DATA/images" "$WORK/images"
 on m1 mount -o loop "$WORK/disk" "$DATA" || { skip "a small disk" "no loop mount here"; exit 0; }
 cat >> "$WORK/m1/config/kubelet.yaml" << Y
 imagesDir: $WORK/images
 memory: 500Mi
-evictionPressureTransitionPeriod: 3s
+evictionPressureTransitionPeriod: 5s
 imageMinimumGCAge: 1ms
 Y
 pids=/sys/fs/cgroup/pids/$LAB-m1
