@@ -26,7 +26,7 @@ void store_follow_successor(actor_t *me) {
     store_t *s = actor_state(me);
     link_member_t other;
     if (!link_cluster_take_member(actor_cluster(me), &other) || !must_leave(me, &other)) return;
-    Raftpb__DiskLeave body = PROTOBUF_C_MESSAGE_INIT(&raftpb__disk_leave__descriptor);
+    Raftpb__DiskLeave body = {.base.descriptor = &raftpb__disk_leave__descriptor};
     body.session = actor_incarnation(me);
     body.member = other.name;
     body.cluster_id = other.cluster;
