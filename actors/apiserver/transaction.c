@@ -132,11 +132,13 @@ static const answer_t *expiry(deciding_t *d) {
     return decide_call(d, &(call_t){CALL_EVENT_LEASE, "store", &grant->base});
 }
 
-// Pods are deleted in several writes, and also by writes to the objects that own them.
+// Pods are deleted in several writes, and also by writes to the objects that own them. A volume is
+// deleted only after its status has become Released.
 static bool leads_to_deletions(const deciding_t *d) {
     const scale_paths_t *scale = d->r->stored->scale;
     int64_t before, after;
     if (!d->present->exists) return false;
+    if (d->r->stored == &persistentvolume_kind && d->change == CHANGE_STATUS) return true;
     return object_meta_read(d->obj)->deletiontimestamp ||
            (scale && msg_int_at(d->present->obj, scale->spec_replicas, &before) &&
             msg_int_at(d->obj, scale->spec_replicas, &after) && after < before);

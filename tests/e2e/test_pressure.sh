@@ -83,15 +83,28 @@ eventually "and is healthy again" is_healthy
 check_text "the bystander has run all the time" '^Running 0$' "$(value pod/bystander '{.status.phase} {.status.containerStatuses[0].restartCount}')"
 
 ctl create deployment app --image=busybox -- sh -c 'trap exit TERM; sleep 10000 & wait' > /dev/null
+ctl create -f - > /dev/null << 'Y'
+{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {serviceName: db, selector: {matchLabels: {app: db}},
+  volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}],
+  template: {metadata: {labels: {app: db}}, spec: {terminationGracePeriodSeconds: 0,
+    containers: [{name: c, image: busybox, command: [sleep, "10000"], volumeMounts: [{name: data, mountPath: /data}]}]}}}}
+Y
 await 60 has deployment/app '{.status.readyReplicas}' 1
+await 60 has statefulset/db '{.status.readyReplicas}' 1
+volume=$DATA/volumes/$(value pvc/data-db-0 '{.spec.volumeName}')
+await 60 on m1 test -d "$volume"
 head -c 600000 /dev/urandom | base64 > "$WORK/text"
 writes=0
 is_refused() { fill; writes=$((writes + 1)); grep 'no space left' <<< "$(ctl create configmap "c$writes" --from-file="$WORK/text" 2>&1)"; }
 eventually "on a disk that another program has filled, new objects are refused" is_refused
 fill
-has_no_app() { [ "$(ctl get pods -l app=app -o name 2>&1)" = "" ]; }
+has_no_apps() { [ "$(ctl get pods -l app -o name 2>&1)" = "" ]; }
 check "a Deployment can be scaled down" ctl scale deployment app --replicas=0
-eventually "and its pod is deleted" has_no_app
+check "and a StatefulSet" ctl scale statefulset db --replicas=0
+eventually "their pods are deleted" has_no_apps
+check "a claim can be deleted" ctl delete pvc data-db-0 --timeout=60s
+eventually "and the folder of its volume is removed" on m1 test ! -e "$volume"
+eventually "all that while new objects were refused" is_refused
 check_text "a pod that uses no disk space is not evicted" '^Running$' "$(value pod/bystander '{.status.phase}')"
 
 # ---- a start on a full disk -------------------------------------------------------------------------------------------------
