@@ -8,7 +8,7 @@ project(troupe VERSION ${version} LANGUAGES C CXX)
 set(CMAKE_C_STANDARD 17)
 set(CMAKE_C_EXTENSIONS ON)
 set(CMAKE_C_STANDARD_REQUIRED ON)
-set(CMAKE_CXX_STANDARD 17) # for runtime/api/pattern_re2.cc, the only file in C++
+set(CMAKE_CXX_STANDARD 17) # for runtime/api/values/pattern_re2.cc, the only file in C++
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)

@@ -23,12 +23,13 @@ function(troupe_layer name)
 endfunction()
 
 # A library of its own, so that the compiler options of RE2 and Abseil reach no C file.
-troupe_layer(pattern_re2 ${CMAKE_SOURCE_DIR}/runtime/api/pattern_re2.cc)
+troupe_layer(pattern_re2 ${CMAKE_SOURCE_DIR}/runtime/api/values/pattern_re2.cc)
 target_link_libraries(pattern_re2 PRIVATE PkgConfig::RE2)
 
 troupe_layer(troupe_runtime ${CMAKE_SOURCE_DIR}/runtime/*.c)
 target_link_libraries(troupe_runtime PUBLIC proto_troupe proto_k8s PkgConfig::CZMQ PkgConfig::ZMQ
-    PkgConfig::YAML PkgConfig::NGHTTP2 PkgConfig::GNUTLS pattern_re2 PkgConfig::MNL Threads::Threads m)
+    PkgConfig::YAML PkgConfig::NGHTTP2 PkgConfig::GNUTLS pattern_re2 PkgConfig::MNL PkgConfig::MICROHTTPD
+    PkgConfig::ZLIB PkgConfig::ISAL ${WSLAY} Threads::Threads m)
 
 macro(troupe_scope_of name scope_var)
     get_target_property(_type ${name} TYPE)
@@ -44,8 +45,7 @@ target_link_libraries(troupe_store ${scope} troupe_runtime ${ROCKSDB})
 
 troupe_layer(troupe_actors ${CMAKE_SOURCE_DIR}/actors/*.c)
 troupe_scope_of(troupe_actors scope)
-target_link_libraries(troupe_actors ${scope} troupe_store troupe_runtime PkgConfig::MICROHTTPD
-    PkgConfig::JANSSON PkgConfig::ZLIB PkgConfig::ISAL ${WSLAY})
+target_link_libraries(troupe_actors ${scope} troupe_store troupe_runtime PkgConfig::JANSSON)
 
 troupe_layer(cli_options ${CMAKE_SOURCE_DIR}/cli/options/*.c)
 target_link_libraries(cli_options PUBLIC troupe_runtime)
@@ -60,7 +60,7 @@ add_custom_target(build_id BYPRODUCTS ${build_id} VERBATIM
 # A program: main.c, and a library of all the rest, which its tests link.
 function(troupe_program name)
     set(main ${CMAKE_SOURCE_DIR}/cli/${name}/main.c)
-    file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/cli/${name}/*.c)
+    file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/cli/${name}/*.c)
     list(REMOVE_ITEM sources ${main})
     if(sources)
         add_library(cli_${name} STATIC ${sources})
@@ -76,9 +76,9 @@ endfunction()
 troupe_program(troupe cli_options cli_client troupe_actors)
 troupe_program(troupectl cli_options cli_client troupe_runtime PkgConfig::JANSSON)
 
-# The ready topologies are part of the program (cli/troupe/builtin.c).
+# The ready topologies are part of the program (cli/troupe/topology/builtin.c).
 file(GLOB topologies CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/configs/*.yaml
      ${CMAKE_SOURCE_DIR}/configs/troupe.service)
-set_source_files_properties(${CMAKE_SOURCE_DIR}/cli/troupe/builtin.c PROPERTIES
+set_source_files_properties(${CMAKE_SOURCE_DIR}/cli/troupe/topology/builtin.c PROPERTIES
     OBJECT_DEPENDS "${topologies}"
     COMPILE_DEFINITIONS CONFIGS_DIR="${CMAKE_SOURCE_DIR}/configs")

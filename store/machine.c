@@ -1,5 +1,5 @@
 #include "store/machine.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 
 static err_t apply_txn(mvcc_t *m, arena_t *arena, bytes_t data, machine_result_t *result,
                        why_t *why) {

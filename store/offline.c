@@ -1,5 +1,5 @@
 #include "store/offline.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/clock.h"
 #include "store/lineage.h"
 #include "store/log/record.h"

@@ -1,5 +1,5 @@
 #include "store/raft_wire.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/le.h"
 #include "store/machine.h"

@@ -1,5 +1,5 @@
 #include "store/snapshot.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/le.h"
 

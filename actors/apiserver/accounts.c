@@ -1,8 +1,8 @@
 // accounts - the key for tokens of service accounts, and whether what a token names is still there.
-#include "actors/apiserver/bootstrap_users.h"
+#include "actors/apiserver/auth/bootstrap_users.h"
 #include "actors/apiserver/server.h"
+#include "runtime/crypto/pki.h"
 #include "runtime/io/files.h"
-#include "runtime/io/pki.h"
 
 #define CA_MAP "extension-apiserver-authentication"
 

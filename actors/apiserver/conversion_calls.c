@@ -1,4 +1,4 @@
-#include "actors/apiserver/conversion.h"
+#include "actors/apiserver/cache/conversion.h"
 #include "actors/apiserver/server.h"
 #include "actors/apiserver/webhooks/calls.h"
 

@@ -1,7 +1,7 @@
 // conversion_calls - has webhooks convert cached objects of custom kinds for lists and watches: all
 // that one of them needs in one call. What was made stays with the cached object (cached_blob).
 #pragma once
-#include "actors/apiserver/cache.h"
+#include "actors/apiserver/cache/cache.h"
 #include "actors/apiserver/jobs.h"
 #include "runtime/actor/kit.h"
 #include "troupe/webhook.pb-c.h"

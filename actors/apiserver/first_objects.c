@@ -4,10 +4,10 @@
 #include "actors/apiserver/server.h"
 #include "k8s/networking_v1.pb-c.h"
 #include "k8s/scheduling_v1.pb-c.h"
-#include "runtime/api/cluster_ranges.h"
-#include "runtime/api/codec.h"
-#include "runtime/api/flowcontrol.h"
-#include "runtime/api/packed.h"
+#include "runtime/api/codec/codec.h"
+#include "runtime/api/helpers/cluster_ranges.h"
+#include "runtime/api/helpers/flowcontrol.h"
+#include "runtime/api/message/packed.h"
 #include <arpa/inet.h>
 
 static void on_told(actor_t *me, uint64_t arg, err_t err, const char *why, int64_t revision) {

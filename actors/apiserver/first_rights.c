@@ -1,5 +1,5 @@
 // first_rights - creates the roles and bindings that every cluster has, and repairs them at start.
-#include "actors/apiserver/bootstrap.h"
+#include "actors/apiserver/auth/bootstrap.h"
 #include "actors/apiserver/server.h"
 
 static void on_told(actor_t *me, uint64_t arg, err_t err, const char *why, int64_t revision) {

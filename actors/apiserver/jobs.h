@@ -20,7 +20,7 @@
 // A job's type says what it does, and what is freed with it. A job ends in one place, job_end,
 // whether it was answered, refused, timed out or stopped with the server.
 #pragma once
-#include "actors/apiserver/rights.h"
+#include "actors/apiserver/auth/rights.h"
 #include "k8s/meta_v1.pb-c.h"
 #include "runtime/actor/kit.h"
 #include "runtime/api/scheme.h"

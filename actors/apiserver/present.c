@@ -1,5 +1,5 @@
 // present - what the cache tells of a request's object and of the cluster around it.
-#include "actors/apiserver/admission.h"
+#include "actors/apiserver/admission/admission.h"
 #include "actors/apiserver/server.h"
 
 present_t request_present(actor_t *me, const request_t *r) {

@@ -1,5 +1,5 @@
 #include "actors/apiserver/proxy_target.h"
-#include "actors/apiserver/selection.h"
+#include "actors/apiserver/cache/selection.h"
 #include "actors/apiserver/server.h"
 #include "k8s/discovery_v1.pb-c.h"
 

@@ -10,12 +10,12 @@
 // object now holds exactly the bytes that were to be written, it was ours; if it has the uid that
 // was to be created, too, even if it has been changed since. Else the changes since then tell
 // (fate.h).
-#include "actors/apiserver/fate.h"
+#include "actors/apiserver/cache/fate.h"
 #include "actors/apiserver/operator/actors.h"
 #include "actors/apiserver/server.h"
 #include "actors/apiserver/unstored.h"
 #include "actors/apiserver/webhooks/calls.h"
-#include "runtime/api/packed.h"
+#include "runtime/api/message/packed.h"
 #include "runtime/base/canary.h"
 
 #define WRITE_MAY_BE_DONE "the store's answer was lost: the write may have been done"

@@ -6,7 +6,7 @@
 // A node that does not answer in time is left out, with its pods.
 #include "actors/apiserver/unstored.h"
 #include "k8s/metrics_v1beta1.pb-c.h"
-#include "runtime/api/pod.h"
+#include "runtime/api/helpers/pod.h"
 #include "runtime/api/selector.h"
 #include "troupe/usage.pb-c.h"
 

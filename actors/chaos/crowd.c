@@ -1,6 +1,6 @@
 #include "actors/chaos/crowd.h"
 #include "k8s/apps_v1.pb-c.h"
-#include "runtime/api/pod.h"
+#include "runtime/api/helpers/pod.h"
 
 static int64_t asked_of(const crowd_t *c, const char *uid) {
     return (int64_t)(uintptr_t)map_get(&c->asked, uid);

@@ -1,8 +1,8 @@
 #include "actors/chaos/experiment_plan.h"
 #include "k8s/apps_v1.pb-c.h"
 #include "runtime/actor/targets.h"
-#include "runtime/api/quantity.h"
-#include "runtime/api/special.h"
+#include "runtime/api/values/quantity.h"
+#include "runtime/api/message/special.h"
 #include "runtime/base/hash.h"
 
 enum { WRITE_ACKED = 1, WRITE_SEEN = 2 };

@@ -1,6 +1,6 @@
 #include "actors/chaos/run.h"
 #include "runtime/actor/targets.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 
 run_t *run_new(const Experiments__Experiment *experiment) {
     run_t *r = NEW(run_t);

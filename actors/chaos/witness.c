@@ -1,5 +1,5 @@
 #include "actors/chaos/witness.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 
 enum {
     MAKE, // tags, from the owner's first on

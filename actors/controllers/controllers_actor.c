@@ -1,6 +1,6 @@
 #include "actors/controllers/controllers_actor.h"
 #include "actors/controllers/controller.h"
-#include "actors/controllers/nodeipam_plan.h"
+#include "actors/controllers/nodes/nodeipam_plan.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/log.h"
 #include "runtime/client/catch_up.h"

@@ -6,8 +6,8 @@
 #include "runtime/base/log.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/informer.h"
-#include "runtime/io/host_check.h"
-#include "runtime/io/netlink_watch.h"
+#include "runtime/linux/host_check.h"
+#include "runtime/linux/netlink_watch.h"
 #include <arpa/inet.h>
 #include <errno.h>
 #include <fcntl.h>

@@ -1,5 +1,5 @@
 #include "actors/dns/service.h"
-#include "runtime/api/codec.h"
+#include "runtime/api/codec/codec.h"
 #include "runtime/client/api_client.h"
 #include <arpa/inet.h>
 

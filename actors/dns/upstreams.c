@@ -1,5 +1,5 @@
 #include "actors/dns/upstreams.h"
-#include "runtime/api/node.h"
+#include "runtime/api/tree/node.h"
 #include <arpa/inet.h>
 
 enum { NODES_MAX = 10 * 1000, ROUTES_MAX = 1000 };

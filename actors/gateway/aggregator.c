@@ -2,7 +2,7 @@
 #include "actors/gateway/extensions.h"
 #include "k8s/apiregistration_v1.pb-c.h"
 #include "runtime/base/log.h"
-#include "runtime/io/tls_client.h"
+#include "runtime/net/tls_client.h"
 
 typedef Apiregistration__APIService aggregator_service_t;
 

@@ -5,7 +5,7 @@
 #include "actors/gateway/gateway.h"
 #include "actors/gateway/server_names.h"
 #include "k8s/core_v1.pb-c.h"
-#include "runtime/api/kinds/check.h"
+#include "runtime/api/check.h"
 #include "runtime/base/log.h"
 
 enum { RENEW_AFTER_MS_PER_DAY = 24 * 3600 * 1000 / 2, SET_BACK_MS = 60 * 1000 };

@@ -4,9 +4,9 @@
 //                └► KINDS ─┴► NONE, and again after a second, two, four …
 #include "actors/gateway/extensions.h"
 #include "actors/gateway/aggregator.h"
-#include "actors/gateway/discovery_answer.h"
-#include "actors/gateway/openapi_external.h"
-#include "actors/gateway/pod_http.h"
+#include "actors/gateway/discovery/discovery_answer.h"
+#include "actors/gateway/discovery/openapi_external.h"
+#include "actors/gateway/proxy/pod_http.h"
 #include "k8s/apiregistration_v1.pb-c.h"
 #include "runtime/base/log.h"
 

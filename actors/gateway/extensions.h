@@ -2,8 +2,8 @@
 // once a minute. Discovery and OpenAPI documents are made from the last answers. Part of the
 // gateway's shell.
 #pragma once
+#include "actors/gateway/discovery/group_versions.h"
 #include "actors/gateway/gateway.h"
-#include "actors/gateway/group_versions.h"
 
 void extensions_start(actor_t *me);
 void extensions_stop(gateway_t *g);

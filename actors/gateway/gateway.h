@@ -5,22 +5,22 @@
 //     lists.c           lists, whose pages are put together
 //     streams.c         watches, logs, commands, forwarded ports
 #pragma once
-#include "actors/gateway/answer.h"
-#include "actors/gateway/audit.h"
-#include "actors/gateway/flows.h"
-#include "actors/gateway/forward.h"
+#include "actors/gateway/audit/audit.h"
+#include "actors/gateway/auth/users.h"
+#include "actors/gateway/fairness_queues.h"
 #include "actors/gateway/gateway_actor.h"
-#include "actors/gateway/list_budget.h"
-#include "actors/gateway/proxy.h"
-#include "actors/gateway/remote.h"
-#include "actors/gateway/translate.h"
-#include "actors/gateway/users.h"
+#include "actors/gateway/proxy/proxy.h"
+#include "actors/gateway/rest/answer.h"
+#include "actors/gateway/rest/list_budget.h"
+#include "actors/gateway/rest/translate.h"
+#include "actors/gateway/streams/forward.h"
+#include "actors/gateway/streams/remote.h"
 #include "runtime/base/vec.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/informer.h"
-#include "runtime/client/told_kinds.h"
-#include "runtime/io/jwt.h"
-#include "runtime/io/pki.h"
+#include "runtime/client/kinds_reply.h"
+#include "runtime/crypto/jwt.h"
+#include "runtime/crypto/pki.h"
 
 enum {
     STREAM_WINDOW = 64,

@@ -6,12 +6,12 @@
 // An exchange (`open_t`) lives from its request until the HTTP server is done with it. Answers find
 // it by its id, which is the tag of its ask; so an answer that comes too late finds nothing.
 #include "actors/gateway/aggregator.h"
-#include "actors/gateway/discovery.h"
-#include "actors/gateway/documents.h"
+#include "actors/gateway/discovery/discovery.h"
+#include "actors/gateway/discovery/documents.h"
 #include "actors/gateway/extensions.h"
 #include "actors/gateway/gateway.h"
-#include "actors/gateway/upgrade.h"
 #include "runtime/base/log.h"
+#include "runtime/net/upgrade.h"
 #include <sys/epoll.h>
 
 enum {

@@ -3,7 +3,7 @@
 #include "actors/gateway/gateway.h"
 #include "actors/gateway/joining.h"
 #include "runtime/actor/link_cluster.h"
-#include "runtime/api/codec.h"
+#include "runtime/api/codec/codec.h"
 
 enum { PKI_FILE_MAX_BYTES = 64 * 1024, PKI_FILES = 5 };
 

@@ -1,7 +1,7 @@
 #include "actors/gateway/joining.h"
 #include "runtime/api/kinds.h"
-#include "runtime/api/msg.h"
-#include "runtime/api/node.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/api/tree/node.h"
 
 enum { NODES_MAX = 32 };
 

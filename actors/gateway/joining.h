@@ -9,7 +9,7 @@
 // masters share, for a new master only.
 #pragma once
 #include "runtime/api/errors.h"
-#include "runtime/api/machines.h"
+#include "runtime/api/helpers/machines.h"
 #include "runtime/base/bytes.h"
 #include "runtime/base/text.h"
 

@@ -1,8 +1,9 @@
 // presence - tells the cluster where this gateway is: a Lease that is renewed while it serves. The
-// endpoints of Service default/kubernetes follow from these (actors/controllers/gateways.c).
+// endpoints of Service default/kubernetes follow from these
+// (actors/controllers/network/gateways.c).
 #include "actors/gateway/gateway.h"
 #include "k8s/coordination_v1.pb-c.h"
-#include "runtime/api/codec.h"
+#include "runtime/api/codec/codec.h"
 
 enum { RENEW_MS = 10 * 1000, LEASE_S = 30 };
 

@@ -1,7 +1,7 @@
 // replies - what the API server replied, as the answers that clients get.
 #include "actors/gateway/gateway.h"
-#include "actors/gateway/gzip.h"
 #include "runtime/actor/metrics.h"
+#include "runtime/net/gzip.h"
 #include <ctype.h>
 
 // ---- answers ------------------------------------------------------------------------------------

@@ -1,5 +1,5 @@
 #include "actors/gateway/server_names.h"
-#include "runtime/api/kinds/check.h"
+#include "runtime/api/check.h"
 
 enum { OWN_NAMES_MAX = 8 };
 

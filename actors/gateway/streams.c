@@ -1,9 +1,9 @@
 // streams - exchanges that go on: watches and logs, and connections that were upgraded for commands
 // and forwarded ports.
 #include "actors/gateway/gateway.h"
-#include "actors/gateway/media.h"
-#include "actors/gateway/upgrade.h"
+#include "actors/gateway/rest/media.h"
 #include "runtime/base/log.h"
+#include "runtime/net/upgrade.h"
 
 // A client closes the connection of its command; one that does not is cut off.
 enum { REMOTE_LINGER_MS = 10 * 1000 };

@@ -1,6 +1,6 @@
 #include "actors/machines/machines_actor.h"
 #include "actors/machines/machine_files.h"
-#include "runtime/api/machines.h"
+#include "runtime/api/helpers/machines.h"
 #include "runtime/base/log.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/informer.h"

@@ -8,7 +8,7 @@
 // itself.
 #pragma once
 #include "actors/proxy/rules.h"
-#include "runtime/io/conntrack.h"
+#include "runtime/linux/conntrack.h"
 
 typedef struct {
     uint8_t protocol; // IPPROTO_TCP, IPPROTO_UDP

@@ -11,7 +11,7 @@
 #include "actors/proxy/tables_fake.h"
 #include "runtime/actor/kit.h"
 #include "runtime/io/config.h"
-#include "runtime/io/netlink.h"
+#include "runtime/linux/netlink.h"
 
 typedef struct {
     const char *node;    // name of the node; NULL: the actor's own name

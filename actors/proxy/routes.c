@@ -1,5 +1,5 @@
 #include "actors/proxy/routes.h"
-#include "runtime/base/cidr.h"
+#include "runtime/format/cidr.h"
 
 static const char *internal_ip(const Core__Node *node) {
     for (size_t i = 0; node->status && i < node->status->n_addresses; i++)

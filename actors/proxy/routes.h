@@ -2,7 +2,7 @@
 // nowhere any more. Pure.
 #pragma once
 #include "k8s/core_v1.pb-c.h"
-#include "runtime/io/host_check.h"
+#include "runtime/linux/host_check.h"
 
 typedef struct {
     const char *node;               // this one

@@ -1,5 +1,5 @@
 #include "actors/proxy/view.h"
-#include "runtime/base/cidr.h"
+#include "runtime/format/cidr.h"
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"
 #include <arpa/inet.h>

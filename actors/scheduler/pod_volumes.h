@@ -6,7 +6,7 @@
 //                           are bound, then it is placed where its volumes are
 //     otherwise             the pod waits, with Kubernetes' reason
 #pragma once
-#include "runtime/api/volumes.h"
+#include "runtime/api/helpers/volumes.h"
 
 // Where claims, volumes and classes are found; each may return NULL.
 typedef struct {

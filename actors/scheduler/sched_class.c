@@ -1,9 +1,9 @@
 #include "actors/scheduler/sched_state.h"
 #include "runtime/api/kinds.h"
-#include "runtime/api/pod.h"
-#include "runtime/api/pod_level.h"
-#include "runtime/api/pod_sizes.h"
-#include "runtime/api/quantity.h"
+#include "runtime/api/helpers/pod.h"
+#include "runtime/api/helpers/pod_level.h"
+#include "runtime/api/helpers/pod_sizes.h"
+#include "runtime/api/values/quantity.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/utf8.h"
 

@@ -1,7 +1,7 @@
 #include "actors/scheduler/sched_state.h"
 #include "runtime/api/kinds.h"
-#include "runtime/api/pod.h"
-#include "runtime/api/quantity.h"
+#include "runtime/api/helpers/pod.h"
+#include "runtime/api/values/quantity.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/hash.h"
 

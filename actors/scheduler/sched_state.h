@@ -1,8 +1,8 @@
 // sched_state - the scheduler core's own data, as its tables of rules see it. Not for others.
 #pragma once
 #include "actors/scheduler/sched_core.h"
-#include "runtime/api/budget.h"
-#include "runtime/api/placement.h"
+#include "runtime/api/helpers/budget.h"
+#include "runtime/api/helpers/placement.h"
 #include "runtime/base/bytes.h"
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"

@@ -1,5 +1,5 @@
 #include "actors/scheduler/volume_gate.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/client/api_client.h"
 
 typedef struct {

@@ -1,6 +1,6 @@
 // What is committed becomes state, answers and leases' ends.
 #include "actors/store/store_inner.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/log.h"
 

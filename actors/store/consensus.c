@@ -1,7 +1,7 @@
 // The shell round the Raft core, and what it says to the disk actor.
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_inner.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/log.h"
 
 enum {

@@ -1,6 +1,6 @@
 #include "actors/store/disk_actor.h"
 #include "runtime/actor/link_cluster.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/hash.h"

@@ -4,7 +4,7 @@
 // miss each other. A name's hash is the member's id.
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_inner.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "store/raft_wire.h"
 
 // ---- names --------------------------------------------------------------------------------------

@@ -12,7 +12,7 @@
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_inner.h"
 #include "runtime/actor/link_cluster.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/log.h"
 
 enum {

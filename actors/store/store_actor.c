@@ -1,7 +1,7 @@
 #include "actors/store/store_actor.h"
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_inner.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/log.h"
 #include "runtime/io/files.h"

@@ -6,7 +6,7 @@
 // compaction overtook ends its stream with ERR_COMPACTED. What many watchers want at once is read
 // and packed once.
 #include "actors/store/store_inner.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 
 enum { CHUNKS_PER_ROUND_MAX = 4096 };
 

@@ -1,5 +1,5 @@
 #include "cli/client/client_file.h"
-#include "runtime/api/machines.h"
+#include "runtime/api/helpers/machines.h"
 
 enum { MASTERS_PORT_FOR_CLIENTS = 6440 };
 

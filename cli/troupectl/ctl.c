@@ -1,7 +1,7 @@
 #include "cli/troupectl/ctl.h"
-#include "runtime/api/codec.h"
+#include "runtime/api/codec/codec.h"
 #include "runtime/base/clock.h"
-#include "runtime/client/told_kinds.h"
+#include "runtime/client/kinds_reply.h"
 #include <errno.h>
 #include <stdarg.h>
 #include <time.h>

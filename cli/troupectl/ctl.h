@@ -3,9 +3,9 @@
 #pragma once
 #include "cli/client/client.h"
 #include "cli/troupectl/flags.h"
-#include "runtime/api/codec.h"
+#include "runtime/api/codec/codec.h"
 #include "runtime/api/scheme.h"
-#include "runtime/api/table.h"
+#include "runtime/api/print/table.h"
 #include "runtime/base/vec.h"
 
 typedef struct {

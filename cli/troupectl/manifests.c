@@ -1,6 +1,6 @@
 // -f: manifests from files, folders, addresses and standard input.
 #include "cli/troupectl/ctl.h"
-#include "runtime/api/codec.h"
+#include "runtime/api/codec/codec.h"
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>

@@ -1,5 +1,5 @@
 #include "cli/troupectl/node_page.h"
-#include "runtime/io/http_reply.h"
+#include "runtime/net/http_reply.h"
 
 enum { WAIT_MS = 30 * 1000 };
 

@@ -1,11 +1,11 @@
 // Printing objects: tables, YAML, JSON, names, JSONPath, Go templates, custom columns.
 #include "cli/troupectl/ctl.h"
-#include "cli/troupectl/gotemplate.h"
-#include "runtime/api/codec.h"
-#include "runtime/api/jsonpath.h"
-#include "runtime/api/kyaml.h"
-#include "runtime/api/quantity.h"
-#include "runtime/api/table.h"
+#include "cli/troupectl/gotemplate/gotemplate.h"
+#include "runtime/api/codec/codec.h"
+#include "runtime/api/tree/jsonpath.h"
+#include "runtime/api/tree/kyaml.h"
+#include "runtime/api/values/quantity.h"
+#include "runtime/api/print/table.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/nul.h"
 

@@ -1,6 +1,6 @@
 // Which pod a word stands for, and which container.
 #include "cli/troupectl/ctl.h"
-#include "cli/troupectl/workload.h"
+#include "cli/troupectl/objects/workload.h"
 
 static const char *pod_behind(ctl_t *ctl, const target_t *target) {
     if (target->kind == &pod_kind) return target->name;

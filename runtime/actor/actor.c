@@ -1,6 +1,6 @@
 // What actors do with messages: asks with deadlines, answers, callers, timers, counters.
 #include "runtime/actor/stage_inner.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
 #include "runtime/base/utf8.h"

@@ -16,7 +16,7 @@
 #include "runtime/actor/envelope.h"
 #include "runtime/actor/faults.h"
 #include "runtime/actor/kit.h"
-#include "runtime/actor/process.h"
+#include "runtime/process/process.h"
 
 typedef struct stage stage_t;
 

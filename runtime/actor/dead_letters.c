@@ -1,5 +1,5 @@
 #include "runtime/actor/dead_letters.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include <pthread.h>
 
 typedef struct {

@@ -1,5 +1,5 @@
 #include "runtime/actor/faults.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/vec.h"
 #include <pthread.h>
 

@@ -15,7 +15,7 @@
 // gets exactly one outcome: its answer's row, or the Failure row (refused, peer gone, timed out; or
 // lost on the way, itself or its answer, which shows after some seconds).
 #pragma once
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/rng.h"
 #include "troupe/actor.pb-c.h"
 

@@ -1,7 +1,7 @@
 #include "runtime/actor/targets.h"
 #include "runtime/actor/faults.h"
 #include "runtime/actor/kit.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/vec.h"
 
 static const char *const kind_names[] = {

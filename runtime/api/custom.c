@@ -1,10 +1,10 @@
 #include "runtime/api/custom.h"
-#include "runtime/api/codec.h"
+#include "runtime/api/codec/codec.h"
 #include "runtime/api/custom_scale.h"
-#include "runtime/api/jsonpath.h"
-#include "runtime/api/openapi_schema.h"
-#include "runtime/api/special.h"
-#include "runtime/api/table.h"
+#include "runtime/api/message/special.h"
+#include "runtime/api/print/table.h"
+#include "runtime/api/schema/openapi_schema.h"
+#include "runtime/api/tree/jsonpath.h"
 #include <math.h>
 
 const kind_t any_custom_kind = {.group = "",

@@ -2,7 +2,7 @@
 // (proto/troupe/custom.proto). The codec, paths and patches come here where they meet one.
 #pragma once
 #include "runtime/api/kinds.h"
-#include "runtime/api/node.h"
+#include "runtime/api/tree/node.h"
 #include "troupe/api.pb-c.h"
 #include "troupe/custom.pb-c.h"
 

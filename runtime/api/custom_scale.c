@@ -1,5 +1,5 @@
 #include "runtime/api/custom_scale.h"
-#include "runtime/api/patch_text.h"
+#include "runtime/api/patch/patch_text.h"
 
 // The value at a path such as ".spec.replicas", or what stands in place of a map on the way there.
 typedef struct {

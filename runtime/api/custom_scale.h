@@ -1,7 +1,7 @@
 // custom_scale - checks the fields of a custom object that its scale subresource reads. Pure.
 #pragma once
 #include "runtime/api/kinds.h"
-#include "runtime/api/node.h"
+#include "runtime/api/tree/node.h"
 
 // Replicas are whole numbers that fit a Scale, and the selector is a text. Fields may be missing.
 // `old` may be NULL; what was wrong in it already is accepted.

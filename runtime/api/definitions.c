@@ -1,5 +1,5 @@
 #include "runtime/api/definitions.h"
-#include "runtime/api/codec.h"
+#include "runtime/api/codec/codec.h"
 #include "runtime/base/text.h"
 #include <ctype.h>
 

@@ -1,5 +1,5 @@
 #include "runtime/api/errors.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/text.h"
 #include "runtime/base/utf8.h"
 

@@ -1,6 +1,6 @@
 // Field selectors: "spec.nodeName=x,status.phase!=Running". Values may hold , = and \ when a
 // backslash stands before them.
-#include "runtime/api/msg_walk.h"
+#include "runtime/api/message/msg_walk.h"
 #include "runtime/api/selector.h"
 
 typedef struct {

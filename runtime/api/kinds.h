@@ -3,7 +3,7 @@
 #pragma once
 #include "k8s/meta_v1.pb-c.h"
 #include "runtime/api/errors.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 
 typedef struct kind kind_t;
 typedef struct scheme scheme_t; // scheme.h

@@ -1,6 +1,6 @@
 // object - what every API object has: metadata, labels, times, and the form it is stored in.
 #include "runtime/api/kinds.h"
-#include "runtime/api/packed.h"
+#include "runtime/api/message/packed.h"
 
 // ---- metadata -----------------------------------------------------------------------------------
 // Field 1 of every kind is its metadata; where the pointer lies in the message.

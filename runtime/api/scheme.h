@@ -29,7 +29,7 @@ const scheme_t *scheme_ref(const scheme_t *s);
 void scheme_unref(const scheme_t **s);
 // As clients are told them.
 Api__Kinds *scheme_message(arena_t *arena, const scheme_t *s, bool custom_only);
-// As many as one answer may have (runtime/client/told_kinds.h).
+// As many as one answer may have (runtime/client/kinds_reply.h).
 Api__Kinds *scheme_answer(arena_t *arena, const scheme_t *s, const Api__ListKinds *ask);
 // The state that an answer names: "HASH:TOLD/LEN". Equal definitions have equal hashes, whichever
 // API server is asked.

@@ -4,8 +4,8 @@
 //     requirement = [ "!" ] key | key ( "=" | "==" | "!=" | "<" | ">" ) [ value ]
 //                 | key ( "in" | "notin" ) "(" [ value ] { "," [ value ] } ")"
 #include "runtime/api/selector.h"
-#include "runtime/api/names.h"
-#include "runtime/api/packed.h"
+#include "runtime/api/values/names.h"
+#include "runtime/api/message/packed.h"
 
 typedef enum { OP_EXISTS, OP_NOT_EXISTS, OP_IN, OP_NOT_IN, OP_GREATER, OP_LESS } op_t;
 typedef struct {

@@ -1,7 +1,7 @@
 // selector_text - a LabelSelector message as columns and descriptions show it:
 // "app=web,tier in (a,b),!old", requirements sorted by key; of one key, matchLabels come first.
 #include "runtime/api/custom.h"
-#include "runtime/api/msg_walk.h"
+#include "runtime/api/message/msg_walk.h"
 #include "runtime/api/selector.h"
 #include "runtime/base/text.h"
 

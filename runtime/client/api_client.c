@@ -1,5 +1,5 @@
 #include "runtime/client/api_client.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/vec.h"
 
 Api__Resource api_resource(const kind_t *k, const char *ns, const char *name,

@@ -6,7 +6,7 @@
 //     anywhere:              scheme_by_plural(self->discovery.scheme, …)
 #pragma once
 #include "runtime/actor/kit.h"
-#include "runtime/client/told_kinds.h"
+#include "runtime/client/kinds_reply.h"
 
 enum { DISCOVERY_INTERVAL_MS = 30 * 1000, DISCOVERY_RETRY_MS = 1000 };
 

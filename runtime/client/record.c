@@ -1,5 +1,5 @@
 #include "runtime/client/record.h"
-#include "runtime/api/packed.h"
+#include "runtime/api/message/packed.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/map.h"
 #include "runtime/client/api_client.h"

@@ -8,7 +8,7 @@
 // Objects of one owner are much the same: a Deployment's pods but for names, nodes and times. So a
 // record holds what it has by itself, and for the rest a reference to a whole one, its `like`.
 #pragma once
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 
 // One object as of one revision. Immutable; keep it with record_ref, on any thread.
 typedef struct record {

@@ -2,7 +2,7 @@
 //
 // For files that an administrator writes: component files and topologies. Strict on purpose: one
 // document, no anchors, aliases or tags, no key twice in one map, bounded size and depth. API
-// objects have a reader of their own (runtime/api/codec.h), which follows Kubernetes' rules.
+// objects have a reader of their own (runtime/api/codec/codec.h), which follows Kubernetes' rules.
 #pragma once
 #include "runtime/base/arena.h"
 #include "runtime/base/why.h"

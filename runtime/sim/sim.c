@@ -9,7 +9,7 @@
 //   stage_next_us ─► RUN ────────────────────────┘
 #include "runtime/sim/sim.h"
 #include "runtime/actor/actor.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/vec.h"
 #include <stdarg.h>

@@ -1,5 +1,5 @@
 // Ranges: walking the index at a revision.
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "store/mvcc/mvcc_state.h"
 
 static bool is_open_end(bytes_t end) { return end.len == 1 && end.at[0] == 0; }

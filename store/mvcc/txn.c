@@ -1,5 +1,5 @@
 // Transactions: compares, then one of two lists of operations, nested ones within.
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/canary.h"
 #include "store/mvcc/mvcc_state.h"
 

@@ -17,7 +17,7 @@ if(JANSSON_FOUND)
     target_link_libraries(bench_codec PRIVATE PkgConfig::JANSSON)
     target_compile_definitions(bench_codec PRIVATE HAVE_JANSSON)
 endif()
-# The load program of tests/e2e/test_store_history.sh; part of every build.
+# The load program of tests/e2e/faults/test_store_history.sh; part of every build.
 add_executable(store_load store_load.c ../support/load.c ../support/load_mix.c ../support/load_wire.c)
 target_link_libraries(store_load PRIVATE troupe_flags troupe_actors)
 # … and of test_store_disk.sh.

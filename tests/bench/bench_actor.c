@@ -4,7 +4,7 @@
 //
 // Prints each figure with its ratio to raw ZeroMQ or to its limit. Not a test: it judges nothing.
 #include "runtime/actor/kit.h"
-#include "runtime/actor/process.h"
+#include "runtime/process/process.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
 #include <malloc.h>

@@ -8,7 +8,7 @@
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_actor.h"
 #include "k8s/core_v1.pb-c.h"
-#include "runtime/actor/process.h"
+#include "runtime/process/process.h"
 #include "runtime/api/kinds.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"

@@ -10,7 +10,7 @@
 // With REPLICAS it then makes a Deployment of so many pods and prints how many a second are made by
 // the controllers and bound.
 #include "k8s/core_v1.pb-c.h"
-#include "runtime/api/codec.h"
+#include "runtime/api/codec/codec.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
 #include "tests/bench/control_plane.h"

@@ -1,7 +1,7 @@
 // What one pod costs: JSON both ways (ours, straight from descriptors, against jansson's tree of
 // the same text in the same run) and the packed form.
 #include "k8s/core_v1.pb-c.h"
-#include "runtime/api/codec.h"
+#include "runtime/api/codec/codec.h"
 #include "runtime/base/clock.h"
 #ifdef HAVE_JANSSON
 #include <jansson.h>

@@ -2,8 +2,8 @@
 // validation; then the stored form, a line of `get`, and the owners of fields where a client wrote
 // it.
 #include "runtime/api/apply/managed.h"
-#include "runtime/api/codec.h"
-#include "runtime/api/table.h"
+#include "runtime/api/codec/codec.h"
+#include "runtime/api/print/table.h"
 #include "runtime/base/clock.h"
 
 enum { ROUNDS = 50000 };

@@ -5,7 +5,7 @@
 // An echo of 64 bytes, one at a time and 256 under way: a DEALER and a ROUTER in two threads, and
 // two actors in two processes (of one program) with link, envelope, directory and handlers between:
 // the links on threads of their own, and on those of the actors (`dispatcher:` of a topology).
-#include "runtime/actor/process.h"
+#include "runtime/process/process.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
 #include "troupe/api.pb-c.h"

@@ -4,15 +4,15 @@
 //
 // Prints medians and ratios for 1, 10 and 30 pods. Not a test: it judges nothing. A pod counts as
 // started once StartContainer has answered, or once the API shows its container running.
-#include "actors/kubelet/host.h"
-#include "actors/kubelet/pod_config.h"
-#include "runtime/actor/process.h"
-#include "runtime/api/msg.h"
+#include "actors/kubelet/host/host.h"
+#include "actors/kubelet/plan/pod_config.h"
+#include "runtime/process/process.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/informer.h"
-#include "runtime/io/grpc.h"
+#include "runtime/net/grpc.h"
 #include <poll.h>
 #include <signal.h>
 #include <unistd.h>

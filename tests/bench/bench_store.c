@@ -14,17 +14,17 @@
 // Clients are asks under way, not threads. For Troupe they are asks of one client actor on its own
 // dispatcher, to store/m1 on a second and disk/m1 on a third one: every put is a message to the
 // store, a log record, an fdatasync, an answer. For etcd they are unary Put calls on one HTTP/2
-// connection over a unix socket, made by runtime/io/grpc in a poll loop of its own: about as cheap
+// connection over a unix socket, made by runtime/net/grpc in a poll loop of its own: about as cheap
 // as the actor client (see the client's CPU in the table). Keys are 24 bytes, drawn from 100,000.
 // Memory and restart are measured on a process of its own (this program again, --serve).
 // "floor": what the disk alone does: 1 KiB overwritten in a zeroed file and fdatasync, one by one.
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_actor.h"
-#include "runtime/actor/process.h"
+#include "runtime/process/process.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
 #include "runtime/base/vec.h"
-#include "runtime/io/grpc.h"
+#include "runtime/net/grpc.h"
 #include "troupe/store.pb-c.h"
 #include <dirent.h>
 #include <fcntl.h>

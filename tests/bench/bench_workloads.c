@@ -5,7 +5,7 @@
 //
 //     build/release/bin/bench_workloads [NODES [PODS [DISPLACED]]]    default 5000, 20000, 1000
 #include "k8s/core_v1.pb-c.h"
-#include "runtime/api/pod.h"
+#include "runtime/api/helpers/pod.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
 #include "tests/bench/simulated_nodes.h"

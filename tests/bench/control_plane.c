@@ -4,7 +4,7 @@
 #include "actors/scheduler/scheduler_actor.h"
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_actor.h"
-#include "runtime/api/codec.h"
+#include "runtime/api/codec/codec.h"
 #include "runtime/client/informers_actor.h"
 #include <unistd.h>
 

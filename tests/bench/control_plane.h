@@ -2,7 +2,7 @@
 // informers, controllers and scheduler in one process, and a client of it over ipc.
 #pragma once
 #include "cli/client/client.h"
-#include "runtime/actor/process.h"
+#include "runtime/process/process.h"
 #include "runtime/base/arena.h"
 
 enum { CONTROL_PLANE_WAIT_MS = 10 * 1000 };

@@ -1,7 +1,7 @@
 #include "tests/bench/simulated_nodes.h"
 #include "actors/kubelet/kubelet.h"
 #include "k8s/core_v1.pb-c.h"
-#include "runtime/api/pod.h"
+#include "runtime/api/helpers/pod.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/map.h"
 #include <errno.h>

@@ -10,7 +10,7 @@
 // members; half of the requests go to any member. All that the clients saw goes into FILE as text
 // and is judged; the last line is the verdict. rate: puts or gets of one size as fast as the
 // answers come; prints rate and latencies. Exit code: 0 good, 1 bad, 2 undecided or not run.
-#include "runtime/actor/process.h"
+#include "runtime/process/process.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
 #include "tests/support/load.h"

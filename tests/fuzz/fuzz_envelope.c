@@ -1,5 +1,5 @@
 // Any bytes as an envelope: refused, or read to something that writes and reads back the same.
-#include "runtime/actor/wire.h"
+#include "runtime/link/wire.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {

@@ -1,6 +1,6 @@
 // Any bytes from a gRPC server: the client ends its calls in order, or waits; it never falls.
 #include "cri/cri.pb-c.h"
-#include "runtime/io/grpc.h"
+#include "runtime/net/grpc.h"
 #include <stdio.h>
 #include <sys/epoll.h>
 #include <sys/socket.h>

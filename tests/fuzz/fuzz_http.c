@@ -1,6 +1,6 @@
 // Bytes of a client inside TLS. The first one chooses the protocol, and how many are given at once.
 // This file takes the place of tls.c: it has one connection, in memory.
-#include "actors/gateway/http.h"
+#include "runtime/net/http.h"
 
 struct tls_link {
     const tls_handler_t *handler;

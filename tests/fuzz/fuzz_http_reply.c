@@ -1,5 +1,5 @@
 // An answer of a program in a pod. The first byte says how many bytes come at once.
-#include "runtime/io/http_reply.h"
+#include "runtime/net/http_reply.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len) {
     if (!len) return 0;

@@ -2,7 +2,7 @@
 // and its packed form says the same. The first byte chooses the type.
 #include "k8s/apps_v1.pb-c.h"
 #include "k8s/core_v1.pb-c.h"
-#include "runtime/api/codec.h"
+#include "runtime/api/codec/codec.h"
 
 static const ProtobufCMessageDescriptor *const TYPES[] = {
     &core__pod__descriptor,    &apps__deployment__descriptor, &core__service__descriptor,

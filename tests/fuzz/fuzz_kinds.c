@@ -1,8 +1,8 @@
 // Any bytes as an object of a kind (the first byte picks it), through all that the API server does
 // with a stranger's object: scan, unpack, defaults, conversion, preparation, validation; then
 // shown.
-#include "runtime/api/describe.h"
-#include "runtime/api/table.h"
+#include "runtime/api/print/describe.h"
+#include "runtime/api/print/table.h"
 
 #define NOW 1700000000000
 

@@ -2,7 +2,7 @@
 // process, Hello and credits included, on a stage without threads.
 //
 // An input is a row of messages: length (2 bytes, little endian), head, length, body.
-#include "runtime/actor/link_inner.h"
+#include "runtime/link/link_inner.h"
 #include "runtime/base/log.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -1,6 +1,6 @@
 // Patches of every sort on one object: refused, or a whole object again. First byte: the sort.
-#include "runtime/api/codec.h"
-#include "runtime/api/patch.h"
+#include "runtime/api/codec/codec.h"
+#include "runtime/api/patch/patch.h"
 
 static const char OBJECT[] = "{\"kind\":\"Pod\",\"apiVersion\":\"v1\",\"metadata\":{\"name\":\"p\","
                              "\"labels\":{\"a\":\"1\",\"b\":\"2\"},"

@@ -1,7 +1,7 @@
 // Messages from a member gone mad: unpacked, checked, and stepped into a core, between events of
 // its own shell. Whatever comes, the core's invariants hold (raft_check asserts them after each
 // step).
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "store/raft_wire.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len);

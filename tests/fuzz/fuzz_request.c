@@ -1,8 +1,8 @@
 // Requests with any body, on a present object or none: refused, answered, or a whole object to be
 // written that can be read back. First four bytes: verb, kind, subresource, what is there.
-#include "actors/apiserver/admission.h"
-#include "actors/apiserver/request.h"
-#include "runtime/api/codec.h"
+#include "actors/apiserver/admission/admission.h"
+#include "actors/apiserver/write/request.h"
+#include "runtime/api/codec/codec.h"
 #include <string.h>
 
 static const char *const subresources[] = {"",      "",        "",         "status",

@@ -1,7 +1,7 @@
 // Packed bytes of any kind: refused, or unpacked into a message that packs canonically.
 #include "k8s/apps_v1.pb-c.h"
 #include "k8s/core_v1.pb-c.h"
-#include "runtime/api/codec.h"
+#include "runtime/api/codec/codec.h"
 #include "troupe/api.pb-c.h"
 
 static const ProtobufCMessageDescriptor *const TYPES[] = {

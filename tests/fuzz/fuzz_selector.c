@@ -1,6 +1,6 @@
 // Label and field selectors of any text, matched against an object; first byte: which of the two.
 #include "k8s/core_v1.pb-c.h"
-#include "runtime/api/quantity.h"
+#include "runtime/api/values/quantity.h"
 #include "runtime/api/selector.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *at, size_t len) {

@@ -1,5 +1,5 @@
 // Bytes of a SPDY client. The first one says how many are given at once.
-#include "actors/gateway/spdy_server.h"
+#include "runtime/net/spdy_server.h"
 
 static void on_stream(void *arg, uint32_t stream, const spdy_header_t *headers) {
     assert(spdy_header(headers, "streamtype"));

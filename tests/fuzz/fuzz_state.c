@@ -1,6 +1,6 @@
 // A state machine of foreign bytes, as a snapshot between members brings it: one chunk's pairs are
 // put in place, opened, and served. Whatever they are, each call answers or refuses.
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "store/mvcc/mvcc.h"
 #include "store/raft_wire.h"
 

@@ -1,6 +1,6 @@
 // A bearer token. The input is checked as it is, and as claims that the key has signed.
-#include "runtime/io/jwt.h"
-#include "runtime/io/pki.h"
+#include "runtime/crypto/jwt.h"
+#include "runtime/crypto/pki.h"
 #include <unistd.h>
 
 static jwt_key_t *key;

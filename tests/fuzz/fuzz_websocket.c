@@ -1,5 +1,5 @@
 // Frames of a WebSocket's client. The first byte chooses channels and base64.
-#include "actors/gateway/websocket.h"
+#include "runtime/net/websocket.h"
 #include <sys/socket.h>
 #include <unistd.h>
 

@@ -1,5 +1,5 @@
 // A manifest file of any bytes: read, printed as YAML, read again, the same object.
-#include "runtime/api/codec.h"
+#include "runtime/api/codec/codec.h"
 
 static void check_round_trip(arena_t *a, const manifest_t *m) {
     text_t yaml = {.arena = a};

@@ -2,7 +2,7 @@
 // each process, and what their status says in the end, when all went well and when it did not.
 #include "actors/chaos/chaos_actor.h"
 #include "runtime/actor/faults.h"
-#include "runtime/actor/system_actor.h"
+#include "runtime/process/system_actor.h"
 #include "runtime/base/canary.h"
 #include "tests/support/cluster.h"
 #include "tests/support/leaks.h"

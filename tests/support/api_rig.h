@@ -10,7 +10,7 @@
 #pragma once
 #include "actors/apiserver/apiserver_actor.h"
 #include "k8s/core_v1.pb-c.h"
-#include "runtime/api/codec.h"
+#include "runtime/api/codec/codec.h"
 #include "runtime/sim/sim.h"
 #include "tests/support/fake_store.h"
 #include "troupe/api.pb-c.h"

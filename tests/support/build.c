@@ -2,7 +2,7 @@
 #include "k8s/intstr.pb-c.h"
 #include "k8s/meta_v1.pb-c.h"
 #include "k8s/resource.pb-c.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include <criterion/criterion.h>
 #include <strings.h>
 

@@ -1,7 +1,7 @@
 #include "tests/support/cluster.h"
 #include "actors/controllers/controllers_actor.h"
 #include "actors/scheduler/scheduler_actor.h"
-#include "runtime/api/quantity.h"
+#include "runtime/api/values/quantity.h"
 #include "runtime/base/map.h"
 #include "runtime/client/informers_actor.h"
 #include "tests/support/fake_kubelet.h"

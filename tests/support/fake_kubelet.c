@@ -1,6 +1,6 @@
 #include "tests/support/fake_kubelet.h"
 #include "k8s/core_v1.pb-c.h"
-#include "runtime/api/pod.h"
+#include "runtime/api/helpers/pod.h"
 #include "runtime/base/clock.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/informer.h"

@@ -1,5 +1,5 @@
 #include "tests/support/fake_store.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/vec.h"
 #include "troupe/store.pb-c.h"
 

@@ -1,7 +1,7 @@
 // hand - a test's hand in a live process: an actor ("hand/NAME", or another role) that does what
 // the test's thread says and keeps what comes back.
 #pragma once
-#include "runtime/actor/process.h"
+#include "runtime/process/process.h"
 #include <pthread.h>
 
 enum { HAND_HEARD_MAX = 64 * 1024, HAND_TEXT_MAX = 120 };

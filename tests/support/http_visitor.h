@@ -1,7 +1,7 @@
 // http_visitor - a client with HTTP/1.1 or HTTP/2, for a server in the test's own thread.
 #pragma once
 #include "runtime/base/vec.h"
-#include "runtime/io/http_reply.h"
+#include "runtime/net/http_reply.h"
 #include "tests/support/tls_visitor.h"
 #include <nghttp2/nghttp2.h>
 

@@ -1,5 +1,5 @@
 #include "tests/support/load.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "tests/support/load_wire.h"
 
 enum {

@@ -1,5 +1,5 @@
 #include "tests/support/load_wire.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 
 // ---- requests -----------------------------------------------------------------------------------
 ProtobufCBinaryData load_data(bytes_t b) { return (ProtobufCBinaryData){b.len, (uint8_t *)b.at}; }

@@ -1,6 +1,6 @@
 // random_msg - messages of any type, filled at random by their descriptors: what no hand writes.
 #pragma once
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/rng.h"
 
 // Each field is set with `density` (0-1); lists have up to three elements; map keys are sorted and

@@ -1,8 +1,8 @@
 // tls_visitor - a TLS client on loopback for a server that runs in the test's own thread. Each call
 // that has to wait runs the server meanwhile.
 #pragma once
-#include "actors/gateway/tls.h"
-#include "runtime/io/pki.h"
+#include "runtime/crypto/pki.h"
+#include "runtime/net/tls.h"
 #include <gnutls/gnutls.h>
 
 typedef struct {

@@ -1,6 +1,6 @@
 #include "tests/support/valid.h"
-#include "runtime/api/codec.h"
-#include "runtime/api/patch.h"
+#include "runtime/api/codec/codec.h"
+#include "runtime/api/patch/patch.h"
 #include <criterion/criterion.h>
 
 ProtobufCMessage *valid_object(arena_t *arena, const char *yaml) {

@@ -201,7 +201,7 @@ static void check_messages(const file_t *proto, text_t *all_code, text_t *compla
         char *name = str_dup_n(from, strcspn(from, " {"));
         char *c_name = str_printf("%s__%s", package, name);
         char *read_by_hand =
-            str_printf("%s.%s", package, name); // "actor.Envelope", in runtime/actor/wire.c
+            str_printf("%s.%s", package, name); // "actor.Envelope", in runtime/link/wire.c
         if (!strcasestr(text_str(all_code), c_name) && !strstr(text_str(all_code), read_by_hand) &&
             count_word(proto->text, name) < 2)
             text_addf(complaints, "%s\n", c_name);

@@ -1,7 +1,7 @@
 // certificates - who may approve and sign CertificateSigningRequests, and what none may ask for.
 #include "actors/apiserver/admission/plugins.h"
 #include "k8s/certificates_v1.pb-c.h"
-#include "runtime/io/pkcs10.h"
+#include "runtime/crypto/pkcs10.h"
 
 #define GROUP_NAME    "certificates.k8s.io"
 #define SIGNER_CLIENT "kubernetes.io/kube-apiserver-client"

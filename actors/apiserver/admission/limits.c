@@ -1,7 +1,7 @@
 // limits - LimitRanges: requests and limits of containers that name none, and what a container, a
 // pod or a volume claim may ask for.
 #include "actors/apiserver/admission/plugins.h"
-#include "runtime/api/quantities.h"
+#include "runtime/api/helpers/quantities.h"
 
 #define ANNOTATION "kubernetes.io/limit-ranger"
 

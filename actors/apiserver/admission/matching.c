@@ -1,7 +1,7 @@
 #include "actors/apiserver/admission/matching.h"
 #include "actors/apiserver/admission/plugins.h"
 #include "actors/apiserver/admission/webhook_review.h"
-#include "runtime/api/codec.h"
+#include "runtime/api/codec/codec.h"
 #include "runtime/api/selector.h"
 
 // ---- the change ---------------------------------------------------------------------------------

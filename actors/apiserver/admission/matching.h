@@ -1,9 +1,9 @@
 // matching - which webhooks and policies concern a change: their rules, selectors and conditions.
 // Pure.
 #pragma once
-#include "actors/apiserver/decide.h"
+#include "actors/apiserver/write/decide.h"
 #include "runtime/api/cel/cel.h"
-#include "runtime/api/kinds/webhook.h"
+#include "runtime/api/kinds/admission/webhook.h"
 
 // A change as one version of the kind shows it. What is deleted is `old`; NULL: none.
 typedef struct {

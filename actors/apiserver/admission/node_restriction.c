@@ -3,11 +3,11 @@
 #include "actors/apiserver/admission/plugins.h"
 #include "k8s/certificates_v1.pb-c.h"
 #include "k8s/storage_v1.pb-c.h"
-#include "runtime/api/kinds/check.h"
-#include "runtime/api/machines.h"
-#include "runtime/api/pod.h"
-#include "runtime/api/volumes.h"
-#include "runtime/io/pkcs10.h"
+#include "runtime/api/check.h"
+#include "runtime/api/helpers/machines.h"
+#include "runtime/api/helpers/pod.h"
+#include "runtime/api/helpers/volumes.h"
+#include "runtime/crypto/pkcs10.h"
 
 #define MIRROR_ANNOTATION "kubernetes.io/config.mirror"
 

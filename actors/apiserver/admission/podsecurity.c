@@ -1,7 +1,7 @@
 #include "actors/apiserver/admission/podsecurity.h"
 #include "actors/apiserver/admission/plugins.h"
 #include "actors/apiserver/admission/security_checks.h"
-#include "runtime/api/kinds/check.h"
+#include "runtime/api/check.h"
 #include <limits.h>
 
 #define LABEL "pod-security.kubernetes.io/"

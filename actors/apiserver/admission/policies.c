@@ -3,7 +3,7 @@
 //     binding ─► its policy ─► do both match? ─► variables ─► each validation ─► Deny or Warn
 #include "actors/apiserver/admission/matching.h"
 #include "actors/apiserver/admission/plugins.h"
-#include "runtime/api/codec.h"
+#include "runtime/api/codec/codec.h"
 #include "runtime/api/selector.h"
 
 typedef Admissionregistration__ValidatingAdmissionPolicy policy_t;

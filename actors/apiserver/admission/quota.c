@@ -2,9 +2,9 @@
 // than allowed. What it uses is added to the quota's status in the transaction that creates it, so
 // that two requests cannot use the same rest.
 #include "actors/apiserver/admission/plugins.h"
-#include "runtime/api/kinds/resources.h"
-#include "runtime/api/pod_level.h"
-#include "runtime/api/usage.h"
+#include "runtime/api/helpers/pod_level.h"
+#include "runtime/api/helpers/resources.h"
+#include "runtime/api/helpers/usage.h"
 
 // ---- containers that must say what they need ----------------------------------------------------
 // A quota of cpu or memory demands that each container names its own, unless the pod has

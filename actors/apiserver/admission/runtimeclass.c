@@ -1,7 +1,7 @@
 // runtimeclass - a new pod gets the overhead of its RuntimeClass, and goes to nodes that have it.
 #include "actors/apiserver/admission/plugins.h"
 #include "k8s/node_v1.pb-c.h"
-#include "runtime/api/quantities.h"
+#include "runtime/api/helpers/quantities.h"
 
 // NULL: the pod names none, or one that does not exist.
 static const Node__RuntimeClass *class_of(const deciding_t *d, const Core__PodSpec *spec) {

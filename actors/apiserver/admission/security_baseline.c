@@ -1,6 +1,6 @@
 // What Pod Security's level "baseline" forbids.
 #include "actors/apiserver/admission/security_checks.h"
-#include "runtime/api/kinds/check.h"
+#include "runtime/api/check.h"
 
 static bool has_profile(const char *type, const char *unconfined, terms_t *values) {
     if (is_empty(type) || !streq(type, unconfined)) return false;

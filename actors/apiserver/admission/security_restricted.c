@@ -1,6 +1,6 @@
 // What Pod Security's level "restricted" forbids beyond that, and demands.
 #include "actors/apiserver/admission/security_checks.h"
-#include "runtime/api/kinds/check.h"
+#include "runtime/api/check.h"
 #include "runtime/base/text.h"
 
 static bool is_windows(const secured_t *s) {

@@ -1,5 +1,5 @@
 #include "actors/apiserver/admission/security_checks.h"
-#include "runtime/api/kinds/check.h"
+#include "runtime/api/check.h"
 #include "runtime/base/text.h"
 
 // ---- texts --------------------------------------------------------------------------------------

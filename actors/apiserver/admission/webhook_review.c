@@ -1,7 +1,7 @@
 #include "actors/apiserver/admission/webhook_review.h"
 #include "actors/apiserver/webhooks/question.h"
-#include "runtime/api/codec.h"
-#include "runtime/api/special.h"
+#include "runtime/api/codec/codec.h"
+#include "runtime/api/message/special.h"
 #include <strings.h>
 
 // ---- the question -------------------------------------------------------------------------------

@@ -9,7 +9,7 @@
 #include "actors/apiserver/admission/plugins.h"
 #include "actors/apiserver/admission/webhook_review.h"
 #include "actors/apiserver/webhooks/question.h"
-#include "runtime/api/patch.h"
+#include "runtime/api/patch/patch.h"
 
 typedef enum {
     HOOK_WAITS,   // its answer must come first

@@ -1,7 +1,7 @@
 // question - what all requests to webhooks have in common: where the webhook is, and an id that is
 // made of what is asked. Pure.
 #pragma once
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/text.h"
 #include "troupe/webhook.pb-c.h"
 

@@ -1,9 +1,9 @@
 #include "actors/apiserver/webhooks/webhooks_actor.h"
-#include "actors/apiserver/webhooks/lookup.h"
-#include "actors/apiserver/webhooks/url.h"
 #include "runtime/base/map.h"
-#include "runtime/io/http_reply.h"
-#include "runtime/io/tls_client.h"
+#include "runtime/net/host_lookup.h"
+#include "runtime/net/http_reply.h"
+#include "runtime/net/tls_client.h"
+#include "runtime/net/url.h"
 #include "troupe/api.pb-c.h"
 #include "troupe/webhook.pb-c.h"
 #include <errno.h>

@@ -1,5 +1,5 @@
 #include "runtime/api/apply/field_set.h"
-#include "runtime/api/node.h"
+#include "runtime/api/tree/node.h"
 
 // ---- building -----------------------------------------------------------------------------------
 // The names of one parent are unique, so their order is one of names alone. "." sorts first.

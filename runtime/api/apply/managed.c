@@ -1,6 +1,6 @@
 #include "runtime/api/apply/managed_parts.h"
-#include "runtime/api/codec.h"
-#include "runtime/api/msg_walk.h"
+#include "runtime/api/codec/codec.h"
+#include "runtime/api/message/msg_walk.h"
 
 enum { MANAGERS_MAX = 256, UPDATERS_MAX = 10 };
 #define ANCIENT_CHANGES "ancient-changes"

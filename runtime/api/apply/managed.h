@@ -8,7 +8,7 @@
 // apply gives all that is there to "before-first-apply", as in Kubernetes.
 #pragma once
 #include "runtime/api/kinds.h"
-#include "runtime/api/node.h"
+#include "runtime/api/tree/node.h"
 
 typedef struct {
     const kind_t *kind;      // the version that the client uses; objects are of it

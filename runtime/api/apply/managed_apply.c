@@ -1,9 +1,9 @@
 // Server-side apply of one object: the manifest is merged, and conflicts are told.
 #include "runtime/api/apply/managed_parts.h"
 #include "runtime/api/apply/merge.h"
-#include "runtime/api/codec.h"
-#include "runtime/api/json_read.h"
-#include "runtime/api/patch.h"
+#include "runtime/api/codec/codec.h"
+#include "runtime/api/codec/json_read.h"
+#include "runtime/api/patch/patch.h"
 
 #define BEFORE_FIRST_APPLY "before-first-apply"
 #define KUBECTL            "kubectl" // the manager that takes over from client-side apply

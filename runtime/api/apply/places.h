@@ -5,8 +5,8 @@
 // structured-merge-diff.
 #pragma once
 #include "runtime/api/apply/field_set.h"
-#include "runtime/api/node.h"
-#include "runtime/api/schema.h"
+#include "runtime/api/schema/schema.h"
+#include "runtime/api/tree/node.h"
 
 // The fields that a manager wants who sends this tree.
 const field_set_t *places_of(arena_t *arena, const schema_t *schema, const node_t *tree);

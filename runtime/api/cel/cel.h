@@ -10,7 +10,7 @@
 // Types are found out when an expression runs, not before: what is wrong in its types is an error
 // then.
 #pragma once
-#include "runtime/api/node.h"
+#include "runtime/api/tree/node.h"
 
 enum {
     CEL_TEXT_MAX_BYTES = 32 << 10,

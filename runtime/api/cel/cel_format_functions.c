@@ -1,8 +1,8 @@
 // Named forms of texts: format.dns1123Label().validate(self.name).hasValue() says what is wrong.
 #include "runtime/api/cel/cel_net.h"
 #include "runtime/api/cel/cel_parts.h"
-#include "runtime/api/formats.h"
-#include "runtime/api/names.h"
+#include "runtime/api/cel/formats.h"
+#include "runtime/api/values/names.h"
 
 typedef struct {
     const char *name;                   // as format.named() knows it

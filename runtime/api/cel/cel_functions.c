@@ -1,8 +1,8 @@
 // Operators, conversions between types, and optional values.
 #include "runtime/api/cel/cel_net.h"
 #include "runtime/api/cel/cel_parts.h"
-#include "runtime/api/quantity.h"
-#include "runtime/api/special.h"
+#include "runtime/api/message/special.h"
+#include "runtime/api/values/quantity.h"
 #include "runtime/base/utf8.h"
 #include <errno.h>
 #include <math.h>

@@ -1,7 +1,7 @@
 // Addresses, ranges of addresses, URLs.
 #include "runtime/api/cel/cel_net.h"
 #include "runtime/api/cel/cel_parts.h"
-#include "runtime/api/kinds/check.h"
+#include "runtime/api/check.h"
 #include <arpa/inet.h>
 
 typedef struct {

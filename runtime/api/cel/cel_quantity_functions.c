@@ -1,7 +1,7 @@
 // Amounts as Kubernetes writes them: quantity("1Gi").isGreaterThan(quantity("500Mi")).
 #include "runtime/api/cel/cel_parts.h"
-#include "runtime/api/quantity.h"
-#include "runtime/api/semver.h"
+#include "runtime/api/values/quantity.h"
+#include "runtime/api/values/semver.h"
 
 #define NANO 1000000000ll
 

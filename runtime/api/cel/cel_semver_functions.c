@@ -1,6 +1,6 @@
 // Versions: semver("1.2.3").isGreaterThan(semver("1.2.0")).
 #include "runtime/api/cel/cel_parts.h"
-#include "runtime/api/semver.h"
+#include "runtime/api/values/semver.h"
 
 // "v1.02" -> "1.2.0": no v and no zeros in front, three numbers.
 static const char *normalized(arena_t *arena, const char *text) {

@@ -1,7 +1,7 @@
 // Strings. Positions and lengths count characters, not bytes.
 #include "runtime/api/cel/cel_parts.h"
-#include "runtime/api/node.h"
-#include "runtime/api/pattern.h"
+#include "runtime/api/tree/node.h"
+#include "runtime/api/values/pattern.h"
 #include "runtime/base/utf8.h"
 #include <ctype.h>
 #include <math.h>

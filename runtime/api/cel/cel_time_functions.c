@@ -1,7 +1,7 @@
 // Times and durations.
 #include "runtime/api/cel/cel_parts.h"
-#include "runtime/api/special.h"
-#include "runtime/base/time_zone.h"
+#include "runtime/api/message/special.h"
+#include "runtime/format/time_zone.h"
 #include <time.h>
 
 static cel_value_t timestamp(run_t *run, const cel_value_t *a, size_t len) {

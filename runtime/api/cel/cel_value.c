@@ -1,9 +1,9 @@
 // Values: how they are made, read from trees, compared.
 #include "runtime/api/cel/cel_net.h"
 #include "runtime/api/cel/cel_parts.h"
-#include "runtime/api/quantity.h"
-#include "runtime/api/semver.h"
-#include "runtime/api/special.h"
+#include "runtime/api/message/special.h"
+#include "runtime/api/values/quantity.h"
+#include "runtime/api/values/semver.h"
 #include <math.h>
 
 // ---- making -------------------------------------------------------------------------------------

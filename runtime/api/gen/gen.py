@@ -8,7 +8,7 @@ Run by hand when the facts change; what it writes is committed, the build needs 
 reads FACTS/k8s-{proto-fields,proto-packages,proto-removed-or-changed,field-optionality,merge-keys}.tsv,
 runtime/api/gen/facts/* (the same tables for groups that FACTS lacks, and what OpenAPI tells) and
 runtime/api/gen/own.tsv (our own kinds, in the same columns), writes proto/k8s/*.proto,
-proto/troupe/{actors,experiments,machines}.proto and runtime/api/fields.inc.
+proto/troupe/{actors,experiments,machines}.proto and runtime/api/message/fields.inc.
 
 The .proto files hold what protobuf needs. What it cannot say goes to the side table: Go's field
 order (which is JSON's), JSON names, what is written when empty, which fields are inlined, and how
@@ -433,7 +433,7 @@ def main():
     schema = Schema(sys.argv[1])
     for gv in schema.group_versions():
         write('proto/' + proto_file(gv), proto_text(schema, gv))
-    write('runtime/api/fields.inc', side_text(schema, sys.argv[1]))
+    write('runtime/api/message/fields.inc', side_text(schema, sys.argv[1]))
 
 
 main()

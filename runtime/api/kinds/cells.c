@@ -1,7 +1,7 @@
 // cells - the columns that all kinds have, and the pieces that cells of several kinds are made of
 // (facts: k8s-print-columns).
 #include "runtime/api/kinds/kind.h"
-#include "runtime/api/table.h"
+#include "runtime/api/print/table.h"
 #include "runtime/base/clock.h"
 
 const char *cell_since(arena_t *a, int64_t wall_ms, int64_t now_ms) {

@@ -2,10 +2,10 @@
 // a row, preparation, columns. Only the files of this folder include it.
 #pragma once
 #include "k8s/core_v1.pb-c.h"
-#include "runtime/api/describe/page.h"
+#include "runtime/api/check.h"
 #include "runtime/api/kinds.h"
-#include "runtime/api/kinds/check.h"
-#include "runtime/api/kinds/fill.h"
+#include "runtime/api/message/fill.h"
+#include "runtime/api/print/page.h"
 
 // ---- the row ------------------------------------------------------------------------------------
 #define ALL_VERBS    "create delete deletecollection get list patch update watch"

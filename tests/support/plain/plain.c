@@ -8,7 +8,7 @@ enum { TEST_SECONDS_MAX = 60 };
 
 // libzmq is not built with the sanitizer, which therefore sees neither its fences nor its lock-free
 // pipes, nor that it closed a descriptor whose number comes back: what its own threads do is left
-// out. What our threads hand each other through it is annotated in runtime/actor/bus.c and still
+// out. What our threads hand each other through it is annotated in runtime/process/bus.c and still
 // checked.
 const char *__tsan_default_suppressions(void);
 const char *__tsan_default_suppressions(void) {

@@ -1,5 +1,5 @@
 // What an entry of the log does.
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "store/machine.h"
 #include "tests/support/leaks.h"
 

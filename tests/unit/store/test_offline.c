@@ -1,5 +1,5 @@
 // A member's folder, offline, on a real disk and RocksDB.
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/vec.h"
 #include "store/lineage.h"
 #include "store/machine.h"

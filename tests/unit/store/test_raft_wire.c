@@ -1,5 +1,5 @@
 // Raft messages on the wire: there and back, and what is refused.
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "store/machine.h"
 #include "store/raft_wire.h"
 #include "tests/support/leaks.h"

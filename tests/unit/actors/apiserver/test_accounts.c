@@ -1,5 +1,5 @@
 // The key of service accounts comes from the first start of the gateway, beside the API server.
-#include "runtime/io/pki.h"
+#include "runtime/crypto/pki.h"
 #include "support/api_rig.h"
 #include "support/leaks.h"
 #include <unistd.h>

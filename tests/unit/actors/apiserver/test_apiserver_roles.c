@@ -1,7 +1,7 @@
 // What the API server does for the other parts: elections and fences, rights, who hears the nodes,
 // streams to kubelets.
 #include "runtime/actor/faults.h"
-#include "runtime/actor/system_actor.h"
+#include "runtime/process/system_actor.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/election.h"
 #include "tests/support/api_rig.h"

@@ -1,6 +1,6 @@
 // Objects of a custom kind through a whole API server: what it does with any object it does with
 // them.
-#include "actors/apiserver/cache.h"
+#include "actors/apiserver/cache/cache.h"
 #include "actors/controllers/controllers_actor.h"
 #include "tests/support/api_rig.h"
 #include "tests/support/custom_kinds.h"

@@ -1,6 +1,6 @@
 // When faults strike, and what is found broken. Each invariant has a history that breaks it.
 #include "actors/chaos/experiment_plan.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "support/leaks.h"
 #include "support/valid.h"
 #include <signal.h>

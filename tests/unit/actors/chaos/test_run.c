@@ -1,6 +1,6 @@
 // A run's books: what a successor finds in them, and what they add up to.
 #include "actors/chaos/run.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "support/leaks.h"
 #include "support/valid.h"
 

@@ -1,6 +1,6 @@
 // Questions to other servers: small ones on the loopback address, each with a fault of its own.
 #include "actors/dns/lookups.h"
-#include "runtime/actor/process.h"
+#include "runtime/process/process.h"
 #include "support/leaks.h"
 #include <poll.h>
 #include <pthread.h>

@@ -1,10 +1,10 @@
 // kubelet/NODE in the simulator, with the real API server: a node registers, pods run on it, crash,
 // are deleted; the kubelet dies and adopts.
-#include "actors/kubelet/host.h"
+#include "actors/kubelet/host/host.h"
 #include "actors/kubelet/kubelet.h"
-#include "runtime/api/pod.h"
+#include "runtime/api/helpers/pod.h"
 #include "runtime/base/version.h"
-#include "runtime/io/pki.h"
+#include "runtime/crypto/pki.h"
 #include "support/leaks.h"
 #include "tests/support/api_rig.h"
 #include "troupe/node.pb-c.h"

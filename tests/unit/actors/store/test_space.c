@@ -1,7 +1,7 @@
 // The store on a disk that is full, or does not answer.
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_actor.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/sim/sim.h"
 #include "tests/support/leaks.h"
 #include "troupe/store.pb-c.h"

@@ -1,7 +1,7 @@
 // store_actor in the simulator: one member with a disk in memory and a sorted map.
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_actor.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/text.h"
 #include "runtime/sim/sim.h"
 #include "support/leaks.h"

@@ -2,7 +2,7 @@
 // writes, over and over: what it had acknowledged is there when it comes back.
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_actor.h"
-#include "runtime/actor/process.h"
+#include "runtime/process/process.h"
 #include "runtime/base/log.h"
 #include "runtime/base/text.h"
 #include "tests/support/leaks.h"

@@ -1,8 +1,8 @@
 // The command's end of the bus, with a server in the same process.
 #include "cli/client/client.h"
-#include "runtime/actor/process.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
+#include "runtime/process/process.h"
 #include "support/scratch.h"
 #include <criterion/criterion.h>
 #include <sched.h>

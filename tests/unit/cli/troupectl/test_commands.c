@@ -12,10 +12,10 @@
 #include "actors/controllers/controllers_actor.h"
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_actor.h"
-#include "runtime/actor/process.h"
 #include "runtime/base/log.h"
 #include "runtime/base/text.h"
 #include "runtime/client/informers_actor.h"
+#include "runtime/process/process.h"
 #include "tests/support/scratch.h"
 #include <criterion/criterion.h>
 #include <sys/stat.h>

@@ -1,7 +1,7 @@
 // Whom a fault hits: names, patterns, processes, nodes and links, as rules for processes.
 #include "runtime/actor/kit.h"
 #include "runtime/actor/targets.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/text.h"
 #include "support/leaks.h"
 #include <signal.h>

@@ -1,6 +1,6 @@
 // errors - texts to the letter.
 #include "runtime/api/errors.h"
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "support/leaks.h"
 
 static field_errors_t three_errors(arena_t *arena) {

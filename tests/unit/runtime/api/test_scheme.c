@@ -1,10 +1,10 @@
 // scheme - kinds that are added while the program runs, and their objects.
-#include "runtime/api/codec.h"
+#include "runtime/api/codec/codec.h"
 #include "runtime/api/custom.h"
-#include "runtime/api/patch.h"
+#include "runtime/api/patch/patch.h"
 #include "runtime/api/scheme.h"
 #include "runtime/api/selector.h"
-#include "runtime/client/told_kinds.h"
+#include "runtime/client/kinds_reply.h"
 #include "support/custom_kinds.h"
 #include "support/leaks.h"
 

@@ -1,7 +1,7 @@
 // Label and field selectors: what they take, what they say, what they match.
 #include "k8s/core_v1.pb-c.h"
-#include "runtime/api/msg.h"
-#include "runtime/api/names.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/api/values/names.h"
 #include "runtime/api/selector.h"
 #include "support/leaks.h"
 

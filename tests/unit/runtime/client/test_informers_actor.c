@@ -1,6 +1,6 @@
 // informers_actor: followers of one process on an API server in the simulator, writing down each
 // change as "+a", "~a", "-a"; and once more on real threads, for ThreadSanitizer.
-#include "runtime/actor/process.h"
+#include "runtime/process/process.h"
 #include "runtime/client/informers_actor.h"
 #include "tests/support/api_rig.h"
 #include "tests/support/build.h"

@@ -9,7 +9,7 @@
 //     epoch K N OP
 //     grant L TTL      revoke L      compact R      prune N      changes R [SUB] [BYTES]
 //     leases           dump
-#include "runtime/api/msg.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/rng.h"
 #include "runtime/base/text.h"
 #include "runtime/base/vec.h"

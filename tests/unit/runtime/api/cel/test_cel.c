@@ -1,7 +1,7 @@
 // Expressions and their values, as cel-go and Kubernetes' libraries have them.
 #include "runtime/api/cel/cel.h"
 #include "runtime/api/cel/cel_parts.h"
-#include "runtime/api/codec.h"
+#include "runtime/api/codec/codec.h"
 #include "support/leaks.h"
 
 static const char object_text[] =

@@ -1,0 +1,188 @@
+#include "actors/apiserver/admission/account_admission.h"
+
+#define MIRROR_ANNOTATION "kubernetes.io/config.mirror"
+#define TOKEN_FOLDER      "/var/run/secrets/kubernetes.io/serviceaccount"
+#define VOLUME_PREFIX     "kube-api-access-"
+#define SECRET_TYPE       "kubernetes.io/service-account-token"
+#define ACCOUNT_NAME      "kubernetes.io/service-account.name"
+#define ACCOUNT_UID       "kubernetes.io/service-account.uid"
+
+// A little more than an hour: clients that renew each hour are in time.
+enum { TOKEN_SECONDS = 3607, FILE_MODE = 0644 };
+
+// ---- the volume ---------------------------------------------------------------------------------
+static Core__VolumeProjection *source(arena_t *arena) {
+    return MSG_NEW(arena, Core__VolumeProjection, core__volume_projection__descriptor);
+}
+
+static Core__VolumeProjection *token_source(arena_t *arena) {
+    Core__VolumeProjection *one = source(arena);
+    Core__ServiceAccountTokenProjection *token =
+        MSG_NEW(arena, Core__ServiceAccountTokenProjection,
+                core__service_account_token_projection__descriptor);
+    token->has_expirationseconds = true;
+    token->expirationseconds = TOKEN_SECONDS;
+    token->path = "token";
+    one->serviceaccounttoken = token;
+    return one;
+}
+
+static Core__VolumeProjection *certificate_source(arena_t *arena) {
+    Core__VolumeProjection *one = source(arena);
+    Core__ConfigMapProjection *map =
+        MSG_NEW(arena, Core__ConfigMapProjection, core__config_map_projection__descriptor);
+    Core__KeyToPath *item = MSG_NEW(arena, Core__KeyToPath, core__key_to_path__descriptor);
+    item->key = item->path = "ca.crt";
+    map->localobjectreference =
+        MSG_NEW(arena, Core__LocalObjectReference, core__local_object_reference__descriptor);
+    map->localobjectreference->name = "kube-root-ca.crt";
+    map->items = arena_dup(arena, &item, sizeof(void *));
+    map->n_items = 1;
+    one->configmap = map;
+    return one;
+}
+
+static Core__VolumeProjection *namespace_source(arena_t *arena) {
+    Core__VolumeProjection *one = source(arena);
+    Core__DownwardAPIProjection *fields =
+        MSG_NEW(arena, Core__DownwardAPIProjection, core__downward_apiprojection__descriptor);
+    Core__DownwardAPIVolumeFile *item =
+        MSG_NEW(arena, Core__DownwardAPIVolumeFile, core__downward_apivolume_file__descriptor);
+    item->path = "namespace";
+    item->fieldref =
+        MSG_NEW(arena, Core__ObjectFieldSelector, core__object_field_selector__descriptor);
+    item->fieldref->apiversion = "v1";
+    item->fieldref->fieldpath = "metadata.namespace";
+    fields->items = arena_dup(arena, &item, sizeof(void *));
+    fields->n_items = 1;
+    one->downwardapi = fields;
+    return one;
+}
+
+static Core__Volume *make_volume(arena_t *arena, const char *name) {
+    Core__Volume *volume = MSG_NEW(arena, Core__Volume, core__volume__descriptor);
+    Core__ProjectedVolumeSource *projected =
+        MSG_NEW(arena, Core__ProjectedVolumeSource, core__projected_volume_source__descriptor);
+    Core__VolumeProjection *const sources[] = {token_source(arena), certificate_source(arena),
+                                               namespace_source(arena)};
+    projected->sources = arena_dup(arena, sources, sizeof sources);
+    projected->n_sources = LENGTH_OF(sources);
+    projected->has_defaultmode = true;
+    projected->defaultmode = FILE_MODE;
+    volume->name = name;
+    volume->volumesource = MSG_NEW(arena, Core__VolumeSource, core__volume_source__descriptor);
+    volume->volumesource->projected = projected;
+    return volume;
+}
+
+// ---- its mounts ---------------------------------------------------------------------------------
+// False: the container has a mount there already.
+static bool add_mount(arena_t *arena, Core__Container *c, const char *volume) {
+    for (size_t i = 0; i < c->n_volumemounts; i++)
+        if (streq(or_empty(c->volumemounts[i]->mountpath), TOKEN_FOLDER)) return false;
+    Core__VolumeMount *mount = MSG_NEW(arena, Core__VolumeMount, core__volume_mount__descriptor);
+    mount->name = volume;
+    mount->mountpath = TOKEN_FOLDER;
+    mount->has_readonly = mount->readonly = true;
+    Core__VolumeMount **all = ARENA_ARRAY(arena, Core__VolumeMount *, c->n_volumemounts + 1);
+    if (c->n_volumemounts) memcpy(all, c->volumemounts, c->n_volumemounts * sizeof *all);
+    all[c->n_volumemounts++] = mount;
+    c->volumemounts = all;
+    return true;
+}
+
+static void add_token(deciding_t *d, Core__PodSpec *spec) {
+    const char *name = decide_name(d->arena, VOLUME_PREFIX, rng_next(&d->rng));
+    bool is_used = false;
+    for (size_t i = 0; i < spec->n_initcontainers; i++)
+        is_used |= add_mount(d->arena, spec->initcontainers[i], name);
+    for (size_t i = 0; i < spec->n_containers; i++)
+        is_used |= add_mount(d->arena, spec->containers[i], name);
+    if (!is_used) return;
+    Core__Volume **all = ARENA_ARRAY(d->arena, Core__Volume *, spec->n_volumes + 1);
+    if (spec->n_volumes) memcpy(all, spec->volumes, spec->n_volumes * sizeof *all);
+    all[spec->n_volumes++] = make_volume(d->arena, name);
+    spec->volumes = all;
+}
+
+// ---- pods ---------------------------------------------------------------------------------------
+static bool wants_token(const Core__PodSpec *spec, const Core__ServiceAccount *account) {
+    if (spec->has_automountserviceaccounttoken) return spec->automountserviceaccounttoken;
+    return !account || !account->has_automountserviceaccounttoken ||
+           account->automountserviceaccounttoken;
+}
+
+bool account_admit_pod(deciding_t *d) {
+    const world_t *world = d->world;
+    if (d->change != CHANGE_CREATE || d->r->stored != &pod_kind || !world->find) return true;
+    Core__PodSpec *spec = ((Core__Pod *)d->obj)->spec;
+    if (!spec || object_annotation(d->obj, MIRROR_ANNOTATION)) return true;
+    const char *name = !is_empty(spec->serviceaccountname) ? spec->serviceaccountname
+                       : !is_empty(spec->serviceaccount)   ? spec->serviceaccount
+                                                           : "default";
+    const Core__ServiceAccount *account = decide_find(d, &serviceaccount_kind, d->r->ns, name);
+    bool has_tokens = world->tokens != NULL;
+    // The default account of a new namespace comes within a moment, and its pods wait for it.
+    if (!account && has_tokens && !streq(name, "default"))
+        return decide_fail(d,
+                           status_forbidden(d->arena, "", "pods", d->r->name,
+                                            arena_printf(d->arena,
+                                                         "error looking up service account %s/%s: "
+                                                         "serviceaccount \"%s\" not found",
+                                                         d->r->ns, name, name)));
+    if (account && !spec->n_imagepullsecrets && account->n_imagepullsecrets) {
+        const Core__ServiceAccount *copy = msg_dup(d->arena, &account->base);
+        spec->n_imagepullsecrets = copy->n_imagepullsecrets;
+        spec->imagepullsecrets = copy->imagepullsecrets;
+    }
+    if (has_tokens && wants_token(spec, account)) add_token(d, spec);
+    return true;
+}
+
+// ---- Secrets ------------------------------------------------------------------------------------
+static void set_data(arena_t *arena, Core__Secret *secret, const char *key, const char *value) {
+    Core__Secret__DataEntry *entry =
+        MSG_NEW(arena, Core__Secret__DataEntry, core__secret__data_entry__descriptor);
+    entry->key = key;
+    entry->has_value = true;
+    entry->value = (ProtobufCBinaryData){strlen(value), (uint8_t *)value};
+    Core__Secret__DataEntry **all =
+        ARENA_ARRAY(arena, Core__Secret__DataEntry *, secret->n_data + 1);
+    size_t len = 0, at = 0;
+    for (; at < secret->n_data && strcmp(or_empty(secret->data[at]->key), key) < 0; at++)
+        all[len++] = secret->data[at];
+    all[len++] = entry;
+    for (; at < secret->n_data; at++)
+        if (!streq(or_empty(secret->data[at]->key), key)) all[len++] = secret->data[at];
+    secret->data = all;
+    secret->n_data = len;
+}
+
+static bool has_data(const Core__Secret *secret, const char *key) {
+    for (size_t i = 0; i < secret->n_data; i++)
+        if (streq(or_empty(secret->data[i]->key), key)) return secret->data[i]->value.len > 0;
+    return false;
+}
+
+// The controller of tokens names the account's uid: from then on the Secret has a token.
+bool account_admit_secret(deciding_t *d) {
+    const tokens_t *tokens = d->world->tokens;
+    bool is_written = d->change == CHANGE_CREATE || d->change == CHANGE_UPDATE;
+    if (!is_written || d->r->stored != &secret_kind || !tokens) return true;
+    Core__Secret *secret = (Core__Secret *)d->obj;
+    const char *name = object_annotation(d->obj, ACCOUNT_NAME);
+    const char *uid = object_annotation(d->obj, ACCOUNT_UID);
+    if (!streq(or_empty(secret->type), SECRET_TYPE) || !name || !uid || has_data(secret, "token"))
+        return true;
+    const char *now = tokens->uid_of(tokens->arg, "serviceaccounts", d->r->ns, name);
+    if (!now || !streq(now, uid)) return true;
+    const token_claims_t claims = {.ns = d->r->ns,
+                                   .account = {name, uid},
+                                   .secret = {d->r->name, NULL}};
+    const char *token = tokens_for_secret(d->arena, tokens, &claims);
+    if (!token) return true;
+    set_data(d->arena, secret, "token", token);
+    set_data(d->arena, secret, "namespace", d->r->ns);
+    if (tokens->ca) set_data(d->arena, secret, "ca.crt", tokens->ca);
+    return true;
+}

@@ -1,0 +1,104 @@
+#include "actors/apiserver/admission/admission.h"
+#include "actors/apiserver/admission/account_admission.h"
+#include "actors/apiserver/admission/plugins.h"
+#include "actors/apiserver/admission/escalation.h"
+
+#define TAINT_NOT_READY   "node.kubernetes.io/not-ready"
+#define TAINT_UNREACHABLE "node.kubernetes.io/unreachable"
+
+// ---- what plugins share -------------------------------------------------------------------------
+bool plugin_forbid(deciding_t *d, const char *why) {
+    const request_t *r = d->r;
+    return decide_fail(d,
+                       status_forbidden(d->arena, r->asked->group, r->asked->plural, r->name, why));
+}
+
+Core__PodSpec *plugin_new_pod(const deciding_t *d) {
+    bool is_new = d->change == CHANGE_CREATE && d->r->stored == &pod_kind;
+    return is_new ? ((Core__Pod *)d->obj)->spec : NULL;
+}
+
+bool plugin_is_resize(const deciding_t *d) {
+    return d->r->stored == &pod_kind && d->change == CHANGE_STATUS && streq(d->r->sub, "resize");
+}
+
+// ---- DefaultTolerationSeconds -------------------------------------------------------------------
+static bool tolerates(const Core__PodSpec *spec, const char *taint) {
+    for (size_t i = 0; i < spec->n_tolerations; i++) {
+        const Core__Toleration *t = spec->tolerations[i];
+        bool key = is_empty(t->key) || streq(t->key, taint);
+        if (key && (is_empty(t->effect) || streq(t->effect, "NoExecute"))) return true;
+    }
+    return false;
+}
+
+static void tolerate(arena_t *arena, Core__PodSpec *spec, const char *taint, int64_t seconds) {
+    if (tolerates(spec, taint)) return;
+    Core__Toleration *t = MSG_NEW(arena, Core__Toleration, core__toleration__descriptor);
+    t->key = taint;
+    t->operator_ = "Exists";
+    t->effect = "NoExecute";
+    t->has_tolerationseconds = true;
+    t->tolerationseconds = seconds;
+    Core__Toleration **more = ARENA_ARRAY(arena, Core__Toleration *, spec->n_tolerations + 1);
+    if (spec->n_tolerations) memcpy(more, spec->tolerations, spec->n_tolerations * sizeof *more);
+    more[spec->n_tolerations++] = t;
+    spec->tolerations = more;
+}
+
+// With the seconds of this cluster's configuration. (What needs no configuration, as the defaults
+// of ServiceAccount and Priority, the kind's strategy does.)
+static bool add_tolerations(deciding_t *d) {
+    bool is_written = d->change == CHANGE_CREATE || d->change == CHANGE_UPDATE;
+    if (!is_written || d->r->stored != &pod_kind) return true;
+    Core__PodSpec *spec = ((Core__Pod *)d->obj)->spec;
+    if (!spec) return true;
+    tolerate(d->arena, spec, TAINT_NOT_READY, d->world->not_ready_toleration_s);
+    tolerate(d->arena, spec, TAINT_UNREACHABLE, d->world->unreachable_toleration_s);
+    return true;
+}
+
+// ---- NamespaceLifecycle -------------------------------------------------------------------------
+static bool check_namespace(deciding_t *d) {
+    const request_t *r = d->r;
+    const namespace_state_t *ns = &d->world->ns;
+    if (d->change != CHANGE_CREATE || !r->stored->namespaced) return true;
+    if (!ns->exists) return decide_fail(d, status_not_found(d->arena, "", "namespaces", r->ns));
+    if (!ns->is_terminating) return true;
+    const char *why = arena_printf(d->arena,
+                                   "unable to create new content in namespace %s because it is "
+                                   "being terminated",
+                                   r->ns);
+    Meta__Status *status =
+        status_forbidden(d->arena, r->asked->group, r->asked->plural, r->name, why);
+    Meta__StatusCause *cause = MSG_NEW(d->arena, Meta__StatusCause, meta__status_cause__descriptor);
+    cause->reason = "NamespaceTerminating";
+    cause->message = arena_printf(d->arena, "namespace %s is being terminated", r->ns);
+    cause->field = "metadata.namespace";
+    status->details->causes = ARENA_ARRAY(d->arena, Meta__StatusCause *, 1);
+    status->details->causes[status->details->n_causes++] = cause;
+    return decide_fail(d, status);
+}
+
+const admission_plugin_t admission_plugins[] = {
+    {"RBAC", .mutate = escalation_check},
+    {"NamespaceLifecycle", .mutate = check_namespace},
+    {"LimitRanger", .mutate = limits_mutate, .validate = limits_validate},
+    {"ServiceAccount", .mutate = account_admit_pod},
+    {"ServiceAccountToken", .mutate = account_admit_secret},
+    {"NodeRestriction", .mutate = node_restriction_mutate, .validate = node_restriction_validate},
+    {"PodSecurity", .validate = podsecurity_validate},
+    {"DeviceAdminAccess", .validate = devices_validate},
+    {"Certificates", .validate = certificates_validate},
+    {"Priority", .mutate = priority_mutate, .validate = priority_validate},
+    {"DefaultTolerationSeconds", .mutate = add_tolerations},
+    {"PersistentVolumeClaimResize", .validate = check_claim_resize},
+    {"DefaultStorageClass", .mutate = set_storage_class},
+    {"RuntimeClass", .mutate = runtimeclass_mutate, .validate = runtimeclass_validate},
+    {"DefaultIngressClass", .mutate = set_ingress_class},
+    {"MutatingAdmissionWebhook", .mutate = webhooks_mutate},
+    {"ValidatingAdmissionPolicy", .validate = policies_validate},
+    {"ValidatingAdmissionWebhook", .validate = webhooks_validate},
+    {"ResourceQuota", .validate = quota_validate}, // last: what others refuse is not charged
+    {0},
+};

@@ -1,0 +1,19 @@
+// admission - what the cluster adds to objects, and what it refuses, between defaults and storage.
+#pragma once
+#include "actors/apiserver/write/request.h"
+
+typedef struct deciding deciding_t;
+
+// A plugin, by the name that Kubernetes gives it. Each function sees the change (decide.h) and goes
+// on (true), refuses, or calls others first. NULL: it has nothing to do there.
+struct admission_plugin {
+    const char *name;              // NULL ends an array of them
+    bool (*mutate)(deciding_t *d); // one after the other: each sees what those before it changed
+    bool (*validate)(deciding_t *d);
+};
+extern const admission_plugin_t admission_plugins[];
+
+// ---- plugins of classes (admission_classes.c) ---------------------------------------------------
+bool set_storage_class(deciding_t *d);
+bool set_ingress_class(deciding_t *d);
+bool check_claim_resize(deciding_t *d);

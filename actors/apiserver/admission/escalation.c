@@ -1,0 +1,137 @@
+#include "actors/apiserver/admission/escalation.h"
+#include "actors/apiserver/auth/rbac_index.h"
+#include "runtime/base/text.h"
+
+#define RBAC_GROUP "rbac.authorization.k8s.io"
+
+static bool may(const deciding_t *d, access_t what) {
+    what.group = RBAC_GROUP;
+    what.ns = d->r->ns;
+    return rights_allow(d->world->rights, &d->r->who, &what);
+}
+
+static bool refuse(deciding_t *d, const char *why) {
+    return decide_fail(d, status_forbidden(d->arena, RBAC_GROUP, d->r->asked->plural,
+                                           object_meta_read(d->obj)->name, why));
+}
+
+// ---- rules that the user lacks ------------------------------------------------------------------
+static void add_words(text_t *out, const char *name, const char *const *words, size_t len) {
+    if (!len) return;
+    text_addf(out, "%s%s:", out->len > 1 ? ", " : "", name);
+    policy_words(out, words, len, true);
+}
+
+static const char *rule_text(arena_t *arena, const Rbac__PolicyRule *rule) {
+    text_t out = {.arena = arena};
+    text_addc(&out, '{');
+    add_words(&out, "APIGroups", rule->apigroups, rule->n_apigroups);
+    add_words(&out, "Resources", rule->resources, rule->n_resources);
+    add_words(&out, "NonResourceURLs", rule->nonresourceurls, rule->n_nonresourceurls);
+    add_words(&out, "ResourceNames", rule->resourcenames, rule->n_resourcenames);
+    add_words(&out, "Verbs", rule->verbs, rule->n_verbs);
+    text_addc(&out, '}');
+    return text_str(&out);
+}
+
+static int by_text(const void *a, const void *b) {
+    return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+static const char *refusal(deciding_t *d, const policy_right_t *missing, size_t len) {
+    arena_t *arena = d->arena;
+    const identity_t *who = &d->r->who;
+    size_t rules_len;
+    Rbac__PolicyRule **rules = policy_rules_of(arena, missing, len, &rules_len);
+    const char **texts = ARENA_ARRAY(arena, const char *, rules_len);
+    for (size_t i = 0; i < rules_len; i++) texts[i] = rule_text(arena, rules[i]);
+    qsort(texts, rules_len, sizeof *texts, by_text);
+    text_t out = {.arena = arena};
+    text_addf(&out, "user \"%s\" (groups=", who->user);
+    policy_words(&out, who->groups, who->groups_len, true);
+    text_add(&out, ") is attempting to grant RBAC permissions not currently held:");
+    for (size_t i = 0; i < rules_len; i++)
+        if (!i || !streq(texts[i], texts[i - 1])) text_addf(&out, "\n%s", texts[i]);
+    return text_str(&out);
+}
+
+// False: the request is refused.
+static bool has_all(deciding_t *d, Rbac__PolicyRule *const *rules, size_t len) {
+    size_t count = policy_rights_count(rules, len), missing = 0;
+    if (count > POLICY_RIGHTS_MAX)
+        return refuse(d, "its rules are too many to compare them with those of the user");
+    policy_right_t *rights = policy_rights(d->arena, rules, len);
+    for (size_t i = 0; i < count; i++) {
+        access_t access = rights_access(d->arena, &rights[i], d->r->ns);
+        if (!rights_allow(d->world->rights, &d->r->who, &access)) rights[missing++] = rights[i];
+    }
+    return !missing || refuse(d, refusal(d, rights, missing));
+}
+
+// ---- the four kinds -----------------------------------------------------------------------------
+static bool sums_up(const ProtobufCMessage *role) {
+    const Rbac__AggregationRule *sum =
+        role ? ((const Rbac__ClusterRole *)role)->aggregationrule : NULL;
+    return sum && sum->n_clusterroleselectors;
+}
+
+static bool check_clusterrole(deciding_t *d) {
+    const Rbac__ClusterRole *role = (const Rbac__ClusterRole *)d->obj;
+    if (!has_all(d, role->rules, role->n_rules)) return false;
+    if (!sums_up(d->obj) && !sums_up(d->old)) return true;
+    const identity_t *who = &d->r->who;
+    const access_t everything = {.verb = "*", .group = "*", .plural = "*"};
+    const access_t every_path = {.verb = "*", .path = "*"};
+    return (rights_allow(d->world->rights, who, &everything) &&
+            rights_allow(d->world->rights, who, &every_path)) ||
+           refuse(d, "must have cluster-admin privileges to use the aggregationRule");
+}
+
+static bool check_role(deciding_t *d) {
+    if (may(d, (access_t){.verb = "escalate", .plural = d->r->asked->plural, .name = d->r->name}))
+        return true;
+    if (d->r->stored == &clusterrole_kind) return check_clusterrole(d);
+    const Rbac__Role *role = (const Rbac__Role *)d->obj;
+    return has_all(d, role->rules, role->n_rules);
+}
+
+static bool check_binding(deciding_t *d) {
+    // Both kinds of bindings have the same fields.
+    const Rbac__RoleRef *role = ((const Rbac__RoleBinding *)d->obj)->roleref;
+    const char *kind = role ? or_empty(role->kind) : "";
+    bool is_cluster_role = streq(kind, "ClusterRole");
+    if (!is_cluster_role && !(streq(kind, "Role") && *d->r->ns))
+        return true; // validation refuses it
+    const char *plural = is_cluster_role ? "clusterroles" : "roles";
+    if (may(d, (access_t){.verb = "bind", .plural = plural, .name = role->name})) return true;
+    size_t len;
+    Rbac__PolicyRule *const *rules =
+        d->world->rights->rbac ? rbac_index_role(d->world->rights->rbac, d->r->ns, role, &len)
+                               : NULL;
+    if (!rules)
+        return decide_fail(d, status_not_found(d->arena, RBAC_GROUP, plural, or_empty(role->name)));
+    return has_all(d, rules, len);
+}
+
+// The garbage collector may always finish its work.
+static bool changes_only_owners(deciding_t *d) {
+    if (!d->old) return false;
+    ProtobufCMessage *was = object_shallow(d->arena, d->old),
+                     *is = object_shallow(d->arena, d->obj);
+    ProtobufCMessage **slots[] = {object_slot(was, "metadata"), object_slot(is, "metadata")};
+    for (size_t i = 0; i < LENGTH_OF(slots); i++) {
+        if (!*slots[i]) return false;
+        Meta__ObjectMeta *meta = object_shallow(d->arena, *slots[i]);
+        meta->n_ownerreferences = meta->n_finalizers = meta->n_managedfields = 0;
+        *slots[i] = &meta->base;
+    }
+    return msg_equal(was, is);
+}
+
+bool escalation_check(deciding_t *d) {
+    bool is_written = d->change == CHANGE_CREATE || d->change == CHANGE_UPDATE;
+    if (!is_written || !rbac_index_has(d->r->stored) || !d->world->rights) return true;
+    if (identity_is_in(&d->r->who, GROUP_MASTERS) || changes_only_owners(d)) return true;
+    bool is_role = d->r->stored == &role_kind || d->r->stored == &clusterrole_kind;
+    return is_role ? check_role(d) : check_binding(d);
+}

@@ -1,0 +1,24 @@
+// node_uses - what the pods of each node use: Secrets, ConfigMaps, claims, service accounts.
+//
+//     Pod on node n1 ──► n1: "secrets/default/db" 2, "serviceaccounts/default/default" 5, …
+//     PersistentVolume ──► the claim that it is for
+//
+// Node authorization asks it (node_rights.h), so a kubelet reads only what its pods need. The index
+// follows the cache. A pod costs it time when it is bound, when it is deleted, and when its spec
+// changes; a new status costs a comparison. A pod counts as using itself. Mirror pods give no other
+// rights, since nodes make them.
+#pragma once
+#include "actors/apiserver/cache/cache.h"
+
+typedef struct {
+    map_t nodes;   // name -> map_t *: "PLURAL/NAMESPACE/NAME" -> int *: pods
+    map_t volumes; // name of a PersistentVolume -> "NAMESPACE/NAME" of its claim; owned
+} node_uses_t;
+
+// An object changed: `was` NULL: it is new; `now` NULL: it is gone. Other kinds are ignored.
+void node_uses_change(node_uses_t *x, const cached_t *was, const cached_t *now);
+void node_uses_done(node_uses_t *x); // empty again
+
+bool node_uses_object(const node_uses_t *x, const char *node, const char *plural, const char *ns,
+                      const char *name);
+bool node_uses_volume(const node_uses_t *x, const char *node, const char *volume);

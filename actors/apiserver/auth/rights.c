@@ -1,0 +1,362 @@
+#include "actors/apiserver/auth/rights.h"
+#include "actors/apiserver/auth/node_rights.h"
+#include "actors/apiserver/auth/rule_words.h"
+#include "runtime/base/text.h"
+
+// ---- the rules of the cluster's own parts -------------------------------------------------------
+#define AUTHENTICATION "authentication.k8s.io"
+
+RULES(all_rules) = {RULE(MAY("*"), GROUP("*"), ON("*")), RULE(MAY("*"), PATHS("*"))};
+RULES(health_rules) = {RULE(MAY("get"), PATHS("/healthz", "/livez", "/readyz"))};
+// The informers of a process follow for those that run in it: the topology says where.
+RULES(read_rules) = {RULE(MAY(READ), GROUP("*"), ON("*"))};
+RULES(gateway_rules) = {
+    RULE(MAY("impersonate"), GROUP(""), ON("users", "groups", "serviceaccounts")),
+    RULE(MAY("impersonate"), GROUP(AUTHENTICATION), ON("*")),
+    RULE(MAY(WRITE), GROUP("coordination.k8s.io"), ON("leases")), // where it is
+    RULE(MAY(READ), GROUP("apiregistration.k8s.io"), ON("apiservices")),
+    RULE(MAY(READ), GROUP(""), ON("services")), // its own, for its certificate
+    RULE(MAY(READ, WRITE), GROUP("cluster.troupe.io"), ON("machines")), // that join
+};
+RULES(chaos_rules) = {
+    RULE(MAY(READ), GROUP("*"), ON("*")),
+    RULE(MAY(WRITE), GROUP("chaos.troupe.io"), ON("experiments/status")),
+    RULE(MAY(WRITE, "delete"), GROUP(""), ON("configmaps")), // its witness
+};
+RULES(scheduler_rules) = {
+    RULE(MAY(READ), GROUP("*"), ON("*")),
+    RULE(MAY("create"), GROUP(""), ON("pods/binding")),
+    RULE(MAY("update", "patch"), GROUP(""), ON("pods/status")),
+    RULE(MAY("delete"), GROUP(""), ON("pods")),                  // preemption
+    RULE(MAY("patch"), GROUP(""), ON("persistentvolumeclaims")), // the node of a claim's first pod
+    RULE(MAY(WRITE), GROUP(""), ON("events")),
+    RULE(MAY(WRITE), GROUP("coordination.k8s.io"), ON("leases")),
+};
+// The key of a worker may act as its proxy and its DNS server, so both get only what they use.
+RULES(proxy_rules) = {
+    RULE(MAY(READ), GROUP(""), ON("services")),
+    RULE(MAY(READ), GROUP("discovery.k8s.io"), ON("endpointslices")),
+    RULE(MAY("watch"), GROUP(""), ON("nodes")), // only the fields of node_routing.h
+};
+// Whose keys a machine accepts.
+RULES(machines_rules) = {RULE(MAY(READ), GROUP("cluster.troupe.io"), ON("machines"))};
+// A new master registers itself, and what its administrator prepared. A master stores the new
+// addresses of members.
+RULES(machines_master_rules) = {
+    RULE(MAY(READ, "create", "patch"), GROUP("cluster.troupe.io"), ON("machines"))};
+RULES(dns_rules) = {
+    RULE(MAY(READ), GROUP(""), ON("services", "namespaces")),
+    RULE(MAY(READ), GROUP("discovery.k8s.io"), ON("endpointslices")),
+};
+// Where it can be found, and its configuration. Admission checks the name of what it creates.
+RULES(dns_service_rules) = {
+    RULE(MAY("create"), GROUP(""), ON("services", "endpoints")),
+    RULE(MAY("patch"), GROUP(""), ON("endpoints"),
+         WORDS(n_resourcenames, resourcenames, "kube-dns")),
+    RULE(MAY(READ), GROUP(""), ON("configmaps"), WORDS(n_resourcenames, resourcenames, "kube-dns")),
+};
+
+#define USER_MACHINES_MASTER "system:machines:master"
+#define BIND(rules)          NULL, rules, LENGTH_OF(rules)
+static const binding_t bindings[] = {
+    {NULL, GROUP_MASTERS, BIND(all_rules)},
+    // Controllers reconcile every kind; like Kubernetes' controller manager they may touch them
+    // all.
+    {"system:kube-controller-manager", NULL, BIND(all_rules)},
+    {"system:kube-scheduler", NULL, BIND(scheduler_rules)},
+    {"system:informers", NULL, BIND(read_rules)},
+    {"system:kube-proxy", NULL, BIND(proxy_rules)},
+    {"system:machines", NULL, BIND(machines_rules)},
+    {USER_MACHINES_MASTER, NULL, BIND(machines_master_rules)},
+    {"system:dns", NULL, BIND(dns_rules)},
+    {"system:dns", NULL, "kube-system", dns_service_rules, LENGTH_OF(dns_service_rules)},
+    {"system:chaos", NULL, BIND(chaos_rules)},
+    {"system:gateway", NULL, BIND(gateway_rules)},
+    {NULL, GROUP_AUTHENTICATED, BIND(health_rules)},
+    {NULL, GROUP_UNAUTHENTICATED, BIND(health_rules)},
+};
+const rights_t rights_builtin = {bindings, LENGTH_OF(bindings)};
+
+// ---- users -------------------------------------------------------------------------------------
+static const struct {
+    const char *role, *user, *group;
+    bool is_elected;
+} users[] = {
+    // The person at the keyboard; and, inside a process of tests only, the test's hand.
+    {"cli", "kubernetes-admin", GROUP_MASTERS, false},
+    {"test", "kubernetes-admin", GROUP_MASTERS, false},
+    // The API server itself: first objects, the Lease objects of elections.
+    {"apiserver", "system:apiserver", GROUP_MASTERS, false},
+    {"controllers", "system:kube-controller-manager", NULL, true},
+    {"scheduler", "system:kube-scheduler", NULL, true},
+    {"chaos", "system:chaos", NULL, true},
+    {"informers", "system:informers", NULL, false},
+    {"proxy", "system:kube-proxy", NULL, false},
+    {"dns", "system:dns", NULL, false},
+    {"gateway", "system:gateway", NULL, false},
+    {"machines", "system:machines", NULL, false},
+    {"webhooks", "system:apiserver", GROUP_MASTERS, false}, // a part of the API server
+};
+
+bool identity_is_in(const identity_t *who, const char *group) {
+    for (size_t i = 0; i < who->groups_len; i++)
+        if (streq(who->groups[i], group)) return true;
+    return false;
+}
+
+// A node is a user with the name of one, in the nodes' group.
+const char *identity_node(const identity_t *who) {
+    return has_prefix(who->user, USER_NODE) && identity_is_in(who, GROUP_NODES)
+               ? who->user + strlen(USER_NODE)
+               : NULL;
+}
+
+bool identity_is_role(const identity_t *who, const char *role) {
+    return !who->is_client && streq(or_empty(who->role), role);
+}
+
+static void set_groups(arena_t *arena, identity_t *who, const char *first) {
+    const char **groups = ARENA_ARRAY(arena, const char *, 2);
+    if (first) groups[who->groups_len++] = first;
+    groups[who->groups_len++] =
+        streq(who->user, USER_ANONYMOUS) ? GROUP_UNAUTHENTICATED : GROUP_AUTHENTICATED;
+    who->groups = groups;
+}
+
+identity_t rights_identify(arena_t *arena, const char *from, const char *principal) {
+    const char *slash = strchr(from, '/');
+    size_t role_len = slash ? (size_t)(slash - from) : strlen(from);
+    identity_t who = {.role = arena_strndup(arena, from, role_len),
+                      .user = USER_ANONYMOUS,
+                      .uid = ""};
+    const char *group = NULL;
+    if (streq(who.role, "kubelet") && slash) {
+        // Children of an actor ("kubelet/n1/pods") act for it.
+        who.node = arena_strndup(arena, slash + 1, strcspn(slash + 1, "/"));
+        who.user = arena_printf(arena, USER_NODE "%s", who.node);
+        group = GROUP_NODES;
+    }
+    for (size_t i = 0; i < LENGTH_OF(users); i++) {
+        if (!streq(users[i].role, who.role)) continue;
+        who.user = users[i].user;
+        who.is_elected = users[i].is_elected;
+        group = users[i].group;
+    }
+    // Only a master has an API server in its own processes.
+    bool is_local = !principal || streq(principal, "part");
+    if (is_local && streq(who.role, "machines")) who.user = USER_MACHINES_MASTER;
+    // A command line reached the administrators' socket: its principal says so; a named key is
+    // shown as the user it belongs to.
+    bool named = principal && !streq(principal, "admin") && !streq(principal, "part");
+    if (named && streq(who.role, "cli")) who.user = arena_strdup(arena, principal);
+    set_groups(arena, &who, group);
+    return who;
+}
+
+// ---- on whose behalf ----------------------------------------------------------------------------
+typedef struct {
+    arena_t *arena;
+    const rights_t *rights;
+    const identity_t *peer;
+    Meta__Status *refused;
+} impersonation_t;
+
+static void check_part(impersonation_t *i, access_t what) {
+    what.verb = "impersonate";
+    if (!i->refused) i->refused = rights_check(i->arena, i->rights, i->peer, &what);
+}
+
+// A service account is a resource of its own: "system:serviceaccount:NAMESPACE:NAME".
+static access_t user_access(arena_t *arena, const char *user) {
+    const char *ns = has_prefix(user, USER_ACCOUNT) ? user + strlen(USER_ACCOUNT) : "";
+    const char *colon = strchr(ns, ':');
+    if (!colon) return (access_t){.group = "", .plural = "users", .name = user};
+    return (access_t){.group = "",
+                      .plural = "serviceaccounts",
+                      .ns = arena_strndup(arena, ns, (size_t)(colon - ns)),
+                      .name = colon + 1};
+}
+
+// A service account is in the groups of all accounts, and of those in its namespace.
+static void add_account_groups(arena_t *arena, identity_t *who, const char **groups) {
+    const char *ns = has_prefix(who->user, USER_ACCOUNT) ? who->user + strlen(USER_ACCOUNT) : NULL;
+    if (!ns || who->groups_len) return;
+    groups[who->groups_len++] = "system:serviceaccounts";
+    groups[who->groups_len++] =
+        arena_printf(arena, "system:serviceaccounts:%.*s", (int)strcspn(ns, ":"), ns);
+}
+
+static identity_t identity_of(arena_t *arena, const Api__Identity *as, const char *role) {
+    enum { MORE = 3 }; // groups that are added
+    identity_t who = {.user = as->user,
+                      .uid = or_empty(as->uid),
+                      .extra = as->extra,
+                      .extra_len = as->n_extra,
+                      .role = role,
+                      .is_client = true};
+    const char **groups = ARENA_ARRAY(arena, const char *, as->n_groups + MORE);
+    if (as->n_groups) memcpy(groups, as->groups, as->n_groups * sizeof *groups);
+    who.groups = groups;
+    who.groups_len = as->n_groups;
+    add_account_groups(arena, &who, groups);
+    const char *all = streq(as->user, USER_ANONYMOUS) ? GROUP_UNAUTHENTICATED : GROUP_AUTHENTICATED;
+    if (!identity_is_in(&who, all)) groups[who.groups_len++] = all;
+    who.node = identity_node(&who);
+    return who;
+}
+
+Meta__Status *rights_impersonate(arena_t *arena, const rights_t *rights, const identity_t *peer,
+                                 const Api__Identity *as, identity_t *ret) {
+    *ret = *peer;
+    if (!as) return NULL;
+    if (!is_empty(as->token))
+        return rights->authenticate
+                   ? rights->authenticate(rights->authenticate_arg, arena, as->token, ret)
+                   : status_new(arena, 401, "Unauthorized", "Unauthorized");
+    identity_t by = *peer;
+    Meta__Status *status = as->by ? rights_impersonate(arena, rights, peer, as->by, &by) : NULL;
+    if (status) return status;
+    if (is_empty(as->user))
+        return status_bad_request(arena, "an identity without a user cannot be impersonated");
+    impersonation_t i = {arena, rights, &by, NULL};
+    check_part(&i, user_access(arena, as->user));
+    if (!is_empty(as->uid))
+        check_part(&i, (access_t){.group = AUTHENTICATION, .plural = "uids", .name = as->uid});
+    for (size_t k = 0; k < as->n_groups; k++)
+        check_part(&i, (access_t){.group = "", .plural = "groups", .name = as->groups[k]});
+    for (size_t k = 0; k < as->n_extra; k++)
+        for (size_t v = 0; v < as->extra[k]->n_values; v++)
+            check_part(&i, (access_t){.group = AUTHENTICATION,
+                                      .plural = "userextras",
+                                      .subresource = as->extra[k]->key,
+                                      .name = as->extra[k]->values[v]});
+    if (!i.refused) *ret = identity_of(arena, as, peer->role);
+    return i.refused;
+}
+
+// ---- what may it do -----------------------------------------------------------------------------
+static bool has(const char *const *words, size_t len, const char *word) {
+    for (size_t i = 0; i < len; i++)
+        if (streq(words[i], "*") || streq(words[i], word)) return true;
+    return false;
+}
+
+// "*", "pods", "pods/status", "*/status".
+static bool is_resource(const char *rule, const access_t *what) {
+    const char *sub = or_empty(what->subresource);
+    if (streq(rule, "*")) return true;
+    if (!*sub) return streq(rule, what->plural);
+    const char *slash = strchr(rule, '/');
+    if (!slash || !streq(slash + 1, sub)) return false;
+    size_t len = (size_t)(slash - rule);
+    return (len == 1 && *rule == '*') ||
+           (strlen(what->plural) == len && memcmp(rule, what->plural, len) == 0);
+}
+
+static bool rule_has_path(const Rbac__PolicyRule *rule, const char *path) {
+    for (size_t i = 0; i < rule->n_nonresourceurls; i++) {
+        const char *url = rule->nonresourceurls[i];
+        size_t len = strlen(url);
+        bool is_prefix = len > 0 && url[len - 1] == '*';
+        if (is_prefix ? strncmp(path, url, len - 1) == 0 : streq(path, url)) return true;
+    }
+    return false;
+}
+
+static bool rule_allows(const Rbac__PolicyRule *rule, const access_t *what) {
+    if (!has(rule->verbs, rule->n_verbs, what->verb)) return false;
+    if (what->path) return rule_has_path(rule, what->path);
+    if (!has(rule->apigroups, rule->n_apigroups, or_empty(what->group))) return false;
+    bool is_named = rule->n_resourcenames == 0;
+    for (size_t i = 0; i < rule->n_resourcenames; i++)
+        is_named |= streq(rule->resourcenames[i], or_empty(what->name));
+    for (size_t i = 0; is_named && i < rule->n_resources; i++)
+        if (is_resource(rule->resources[i], what)) return true;
+    return false;
+}
+
+bool rights_rules_allow(const Rbac__PolicyRule *const *rules, size_t len, const access_t *what) {
+    for (size_t i = 0; i < len; i++)
+        if (rule_allows(rules[i], what)) return true;
+    return false;
+}
+
+typedef struct {
+    const access_t *what;
+    const rbac_binding_t *by; // that allows it
+} search_t;
+
+static bool look_at(void *arg, const rbac_binding_t *by, const Rbac__PolicyRule *rule) {
+    search_t *search = arg;
+    if (!rule_allows(rule, search->what)) return true;
+    search->by = by;
+    return false;
+}
+
+const rbac_binding_t *rights_binding(const rights_t *rights, const identity_t *who,
+                                     const access_t *what) {
+    search_t search = {what, NULL};
+    if (rights->rbac) rbac_index_visit(rights->rbac, who, what->ns, look_at, &search);
+    return search.by;
+}
+
+bool rights_allow(const rights_t *rights, const identity_t *who, const access_t *what) {
+    if (who->node && !node_refusal(rights->nodes, who, what)) return true;
+    for (size_t i = 0; i < rights->len; i++) {
+        const binding_t *b = &rights->bindings[i];
+        bool is_bound =
+            b->user ? !who->is_client && streq(b->user, who->user) : identity_is_in(who, b->group);
+        if (!is_bound || (b->ns && !streq(b->ns, or_empty(what->ns)))) continue;
+        if (rights_rules_allow(b->rules, b->len, what)) return true;
+    }
+    // RBAC's system:node-proxier reads whole Nodes. It is meant for a kube-proxy that uses HTTPS.
+    return !identity_is_role(who, "proxy") && rights_binding(rights, who, what) != NULL;
+}
+
+Meta__Status *rights_check(arena_t *arena, const rights_t *rights, const identity_t *who,
+                           const access_t *what) {
+    if (rights_allow(rights, who, what)) return NULL;
+    if (rights->is_loading)
+        return status_new(arena, 503, "ServiceUnavailable",
+                          "the API server is reading the cluster's roles; try again");
+    const char *why = rights_refusal(arena, who, what);
+    const char *node_why = who->node ? node_refusal(rights->nodes, who, what) : "";
+    if (*node_why) why = arena_printf(arena, "%s: %s", why, node_why_text(arena, who, node_why));
+    if (!what->path) return status_forbidden(arena, what->group, what->plural, what->name, why);
+    Meta__Status *status =
+        status_new(arena, 403, "Forbidden", arena_printf(arena, "forbidden: %s", why));
+    status->details = MSG_NEW(arena, Meta__StatusDetails, meta__status_details__descriptor);
+    return status;
+}
+
+access_t rights_access(arena_t *arena, const policy_right_t *right, const char *ns) {
+    if (right->url) return (access_t){.verb = right->verb, .path = right->url};
+    size_t len = strcspn(right->resource, "/");
+    return (access_t){.verb = right->verb,
+                      .group = right->group,
+                      .plural = arena_strndup(arena, right->resource, len),
+                      .subresource = right->resource + len + (right->resource[len] == '/'),
+                      .ns = ns,
+                      .name = right->name};
+}
+
+bool rights_cover(arena_t *arena, Rbac__PolicyRule *const *rules, size_t len,
+                  const policy_right_t *right) {
+    access_t access = rights_access(arena, right, NULL);
+    return rights_rules_allow((const Rbac__PolicyRule *const *)rules, len, &access);
+}
+
+const char *rights_refusal(arena_t *arena, const identity_t *who, const access_t *what) {
+    const char *sub = or_empty(what->subresource);
+    if (what->path)
+        return arena_printf(arena, "User \"%s\" cannot %s path \"%s\"", who->user, what->verb,
+                            what->path);
+    text_t out = {.arena = arena};
+    text_addf(&out, "User \"%s\" cannot %s resource \"%s%s%s\" in API group \"%s\"", who->user,
+              what->verb, what->plural, *sub ? "/" : "", sub, or_empty(what->group));
+    if (is_empty(what->ns))
+        text_add(&out, " at the cluster scope");
+    else
+        text_addf(&out, " in the namespace \"%s\"", what->ns);
+    return text_str(&out);
+}

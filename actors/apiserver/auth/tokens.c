@@ -1,0 +1,258 @@
+#include "actors/apiserver/auth/tokens.h"
+#include "runtime/api/kinds.h"
+#include "runtime/api/tree/node.h"
+
+#define CREDENTIAL_ID "authentication.kubernetes.io/credential-id"
+#define POD_NAME      "authentication.kubernetes.io/pod-name"
+#define POD_UID       "authentication.kubernetes.io/pod-uid"
+#define NODE_NAME     "authentication.kubernetes.io/node-name"
+#define NODE_UID      "authentication.kubernetes.io/node-uid"
+
+enum { SECONDS_MIN = 600, NODES_MAX = 1000, SKEW_S = 10, VERIFIED_MAX = 4096 };
+static const int64_t SECONDS_MAX = 1ll << 32;
+static const char *const api_audience[] = {TOKEN_ISSUER};
+
+// ---- claims as JSON -----------------------------------------------------------------------------
+static void add_string(text_t *out, const char *name, const char *value) {
+    text_addf(out, "\"%s\":", name);
+    json_write_string(out, value, strlen(value));
+}
+
+static void add_ref(text_t *out, const char *name, const token_ref_t *ref) {
+    if (!ref->name) return;
+    text_addf(out, ",\"%s\":{", name);
+    add_string(out, "name", ref->name);
+    if (ref->uid) text_addc(out, ',');
+    if (ref->uid) add_string(out, "uid", ref->uid);
+    text_addc(out, '}');
+}
+
+const char *token_print(arena_t *arena, const token_claims_t *c) {
+    text_t out = {.arena = arena};
+    text_add(&out, "{\"aud\":[");
+    for (size_t i = 0; i < c->audiences_len; i++) {
+        if (i) text_addc(&out, ',');
+        json_write_string(&out, c->audiences[i], strlen(c->audiences[i]));
+    }
+    text_add(&out, "],");
+    if (c->expires_s) text_addf(&out, "\"exp\":%lld,", (long long)c->expires_s);
+    text_addf(&out, "\"iat\":%lld,\"iss\":\"" TOKEN_ISSUER "\",", (long long)c->issued_s);
+    if (c->id) add_string(&out, "jti", c->id);
+    if (c->id) text_addc(&out, ',');
+    text_add(&out, "\"kubernetes.io\":{");
+    add_string(&out, "namespace", c->ns);
+    add_ref(&out, "node", &c->node);
+    add_ref(&out, "pod", &c->pod);
+    add_ref(&out, "secret", &c->secret);
+    add_ref(&out, "serviceaccount", &c->account);
+    text_addf(&out, "},\"nbf\":%lld,", (long long)c->issued_s);
+    add_string(&out, "sub", arena_printf(arena, USER_ACCOUNT "%s:%s", c->ns, c->account.name));
+    text_addc(&out, '}');
+    return text_str(&out);
+}
+
+static token_ref_t read_ref(const node_t *in, const char *name) {
+    const node_t *ref = node_get(in, name);
+    return (token_ref_t){node_get_str(ref, "name"), node_get_str(ref, "uid")};
+}
+
+static int64_t read_number(const node_t *in, const char *name) {
+    const node_t *number = node_get(in, name);
+    int64_t value = 0;
+    return number && node_is_int(number, &value) ? value : 0;
+}
+
+bool token_parse(arena_t *arena, const char *json, token_claims_t *ret) {
+    node_t *tree;
+    why_t why;
+    if (node_parse_json(arena, json, strlen(json), NODES_MAX, &tree, &why)) return false;
+    const node_t *own = node_get(tree, "kubernetes.io"), *audiences = node_get(tree, "aud");
+    *ret = (token_claims_t){.ns = node_get_str(own, "namespace"),
+                            .account = read_ref(own, "serviceaccount"),
+                            .pod = read_ref(own, "pod"),
+                            .secret = read_ref(own, "secret"),
+                            .node = read_ref(own, "node"),
+                            .issued_s = read_number(tree, "nbf"),
+                            .expires_s = read_number(tree, "exp"),
+                            .id = node_get_str(tree, "jti")};
+    if (audiences && audiences->type == NODE_LIST) {
+        const char **words = ARENA_ARRAY(arena, const char *, node_len(audiences) + 1);
+        for (const node_t *n = audiences->first; n; n = n->next)
+            if (n->type == NODE_STRING) words[ret->audiences_len++] = n->text;
+        ret->audiences = words;
+    }
+    return streq(or_empty(node_get_str(tree, "iss")), TOKEN_ISSUER) && ret->ns &&
+           ret->account.name && ret->account.uid;
+}
+
+// ---- the user -----------------------------------------------------------------------------------
+static void add_extra(arena_t *arena, identity_t *who, Api__Extra **extra, const char *key,
+                      const char *value) {
+    if (!value) return;
+    Api__Extra *one = MSG_NEW(arena, Api__Extra, api__extra__descriptor);
+    one->key = key;
+    one->values = arena_dup(arena, &value, sizeof value);
+    one->n_values = 1;
+    extra[who->extra_len++] = one;
+}
+
+identity_t token_identity(arena_t *arena, const token_claims_t *c) {
+    enum { GROUPS = 3, EXTRA = 5 };
+    identity_t who = {.user = arena_printf(arena, USER_ACCOUNT "%s:%s", c->ns, c->account.name),
+                      .uid = c->account.uid,
+                      .role = "gateway",
+                      .is_client = true};
+    const char **groups = ARENA_ARRAY(arena, const char *, GROUPS);
+    groups[who.groups_len++] = "system:serviceaccounts";
+    groups[who.groups_len++] = arena_printf(arena, "system:serviceaccounts:%s", c->ns);
+    groups[who.groups_len++] = GROUP_AUTHENTICATED;
+    who.groups = groups;
+    Api__Extra **extra = ARENA_ARRAY(arena, Api__Extra *, EXTRA);
+    if (c->id) add_extra(arena, &who, extra, CREDENTIAL_ID, arena_printf(arena, "JTI=%s", c->id));
+    add_extra(arena, &who, extra, NODE_NAME, c->node.name);
+    add_extra(arena, &who, extra, NODE_UID, c->node.uid);
+    add_extra(arena, &who, extra, POD_NAME, c->pod.name);
+    add_extra(arena, &who, extra, POD_UID, c->pod.uid);
+    who.extra = extra;
+    return who;
+}
+
+// ---- checks -------------------------------------------------------------------------------------
+static bool is_there(const tokens_t *tokens, const char *plural, const char *ns,
+                     const token_ref_t *ref) {
+    if (!ref->name) return true;
+    const char *uid = tokens->uid_of(tokens->arg, plural, ns, ref->name);
+    return uid && (!ref->uid || streq(uid, ref->uid));
+}
+
+void tokens_forget(map_t *verified) {
+    size_t at = 0;
+    void *claims;
+    while (map_next(verified, &at, NULL, &claims)) free(claims);
+    map_done(verified);
+    *verified = (map_t){0};
+}
+
+// A client sends the same token with each request: its signature is checked once.
+static const char *verify(arena_t *arena, const tokens_t *tokens, const char *token) {
+    const char *known = tokens->verified ? map_get(tokens->verified, token) : NULL;
+    if (known || !tokens->key) return known;
+    const char *json = jwt_verify(arena, tokens->key, token);
+    if (!json || !tokens->verified) return json;
+    if (map_len(tokens->verified) >= VERIFIED_MAX) tokens_forget(tokens->verified);
+    map_put(tokens->verified, token, str_dup(json));
+    return json;
+}
+
+token_check_t tokens_check(arena_t *arena, const tokens_t *tokens, const char *token,
+                           const char *const *audiences, size_t len, token_claims_t *ret) {
+    const char *json = verify(arena, tokens, token);
+    int64_t now_s = tokens->now_wall_ms / 1000;
+    if (!json || !token_parse(arena, json, ret)) return TOKEN_INVALID;
+    if (ret->issued_s > now_s + SKEW_S || (ret->expires_s && ret->expires_s < now_s))
+        return TOKEN_INVALID;
+    if (!is_there(tokens, "serviceaccounts", ret->ns, &ret->account) ||
+        !is_there(tokens, "pods", ret->ns, &ret->pod) ||
+        !is_there(tokens, "secrets", ret->ns, &ret->secret))
+        return TOKEN_INVALID;
+    if (!len) {
+        audiences = api_audience;
+        len = LENGTH_OF(api_audience);
+    }
+    for (size_t i = 0; i < len; i++)
+        for (size_t k = 0; k < ret->audiences_len; k++)
+            if (streq(audiences[i], ret->audiences[k])) return TOKEN_OK;
+    return TOKEN_OTHER_AUDIENCE;
+}
+
+// ---- TokenRequest -------------------------------------------------------------------------------
+static Meta__Status *no_key(arena_t *arena) {
+    return status_new(arena, 503, "ServiceUnavailable",
+                      "this API server has no key for tokens; set pkiDir of kind ApiServer");
+}
+
+static Meta__Status *check_seconds(arena_t *arena, Authentication__TokenRequestSpec *spec) {
+    field_errors_t errors = {.arena = arena};
+    if (spec->expirationseconds < SECONDS_MIN)
+        field_invalid_int(&errors, "spec.expirationSeconds", spec->expirationseconds,
+                          "may not specify a duration less than 10 minutes");
+    if (spec->expirationseconds > SECONDS_MAX)
+        field_invalid_int(&errors, "spec.expirationSeconds", spec->expirationseconds,
+                          "may not specify a duration larger than 2^32 seconds");
+    return errors.len ? status_invalid(arena, "authentication.k8s.io", "TokenRequest", "", &errors)
+                      : NULL;
+}
+
+static Meta__Status *bind_token(arena_t *arena, const tokens_t *tokens,
+                                const Authentication__BoundObjectReference *to,
+                                const token_request_t *of, token_claims_t *claims) {
+    const char *kind = or_empty(to->kind), *version = or_empty(to->apiversion);
+    const char *name = or_empty(to->name), *uid = or_empty(to->uid);
+    bool is_pod = streq(kind, "Pod"), is_secret = streq(kind, "Secret"),
+         is_node = streq(kind, "Node");
+    if (!streq(version, "v1") || !(is_pod || is_secret || is_node))
+        return status_bad_request(arena,
+                                  arena_printf(arena,
+                                               "cannot bind token to object of type %s%s, "
+                                               "Kind=%s",
+                                               strchr(version, '/') ? "" : "/", version, kind));
+    const char *plural = is_pod ? "pods" : is_secret ? "secrets" : "nodes";
+    const char *now = tokens->uid_of(tokens->arg, plural, is_node ? "" : of->ns, name);
+    if (!now) return status_not_found(arena, "", plural, name);
+    if (*uid && !streq(uid, now))
+        return status_conflict(arena, "", plural, name,
+                               arena_printf(arena,
+                                            "the UID in the bound object reference (%s) does not "
+                                            "match the UID in record. The object might have been "
+                                            "deleted and then recreated",
+                                            uid));
+    *(is_pod      ? &claims->pod
+      : is_secret ? &claims->secret
+                  : &claims->node) = (token_ref_t){name, now};
+    const char *node = is_pod ? tokens->node_of(tokens->arg, of->ns, name) : NULL;
+    if (node) claims->node = (token_ref_t){node, tokens->uid_of(tokens->arg, "nodes", "", node)};
+    return NULL;
+}
+
+Meta__Status *tokens_request(arena_t *arena, const tokens_t *tokens, const token_request_t *of,
+                             Authentication__TokenRequest *request) {
+    Authentication__TokenRequestSpec *spec = request->spec;
+    Meta__Status *status = check_seconds(arena, spec);
+    if (!spec->n_audiences) {
+        spec->audiences = arena_dup(arena, api_audience, sizeof api_audience);
+        spec->n_audiences = LENGTH_OF(api_audience);
+    }
+    int64_t now_s = tokens->now_wall_ms / 1000;
+    token_claims_t claims = {.ns = of->ns,
+                             .account = {of->account, of->account_uid},
+                             .audiences = spec->audiences,
+                             .audiences_len = spec->n_audiences,
+                             .issued_s = now_s,
+                             .expires_s = now_s + spec->expirationseconds,
+                             .id = of->id};
+    if (!status && !tokens->key) return no_key(arena);
+    if (!status && spec->boundobjectref)
+        status = bind_token(arena, tokens, spec->boundobjectref, of, &claims);
+    if (status) return status;
+    const char *token =
+        tokens->key ? jwt_sign(arena, tokens->key, token_print(arena, &claims)) : NULL;
+    if (!token) return no_key(arena);
+    Meta__ObjectMeta *meta = object_meta(arena, &request->base);
+    meta->name = of->account;
+    meta->namespace_ = of->ns;
+    meta->creationtimestamp = time_new(arena, tokens->now_wall_ms);
+    request->status = MSG_NEW(arena, Authentication__TokenRequestStatus,
+                              authentication__token_request_status__descriptor);
+    request->status->token = token;
+    request->status->expirationtimestamp = time_new(arena, claims.expires_s * 1000);
+    return NULL;
+}
+
+const char *tokens_for_secret(arena_t *arena, const tokens_t *tokens,
+                              const token_claims_t *claims) {
+    token_claims_t all = *claims;
+    all.audiences = api_audience;
+    all.audiences_len = LENGTH_OF(api_audience);
+    all.issued_s = tokens->now_wall_ms / 1000;
+    return tokens->key ? jwt_sign(arena, tokens->key, token_print(arena, &all)) : NULL;
+}

@@ -1,0 +1,60 @@
+// tokens - tokens of service accounts: TokenRequest gives them out, requests prove a user by them.
+//
+// A token is a JWT with the claims that Kubernetes uses. It names the account, and the pod or
+// Secret that it is bound to; when one of them is gone, the token ends with it.
+#pragma once
+#include "actors/apiserver/auth/identity.h"
+#include "k8s/authentication_v1.pb-c.h"
+#include "runtime/api/errors.h"
+#include "runtime/base/map.h"
+#include "runtime/crypto/jwt.h"
+
+#define TOKEN_ISSUER JWT_ISSUER
+
+typedef struct {
+    const char *name, *uid; // both NULL: not there
+} token_ref_t;
+typedef struct {
+    const char *ns;
+    token_ref_t account, pod, secret, node;
+    const char *const *audiences;
+    size_t audiences_len;
+    int64_t issued_s, expires_s; // expires_s 0: never
+    const char *id;
+} token_claims_t;
+
+const char *token_print(arena_t *arena, const token_claims_t *claims); // JSON
+bool token_parse(arena_t *arena, const char *json, token_claims_t *ret_claims);
+// The user that the token stands for.
+identity_t token_identity(arena_t *arena, const token_claims_t *claims);
+
+// ---- what a decision needs of the shell ---------------------------------------------------------
+typedef struct {
+    const jwt_key_t *key; // NULL: this API server has none
+    // The uid of an object of the core group; NULL: it does not exist.
+    const char *(*uid_of)(void *arg, const char *plural, const char *ns, const char *name);
+    // The node of a pod; NULL: it has none, or does not exist.
+    const char *(*node_of)(void *arg, const char *ns, const char *pod);
+    const char *ca;  // the cluster's certificate, PEM
+    map_t *verified; // token -> its claims, of signatures that were checked before; NULL: no memory
+    void *arg;
+    int64_t now_wall_ms;
+} tokens_t;
+
+void tokens_forget(map_t *verified);
+
+typedef enum { TOKEN_OK, TOKEN_INVALID, TOKEN_OTHER_AUDIENCE } token_check_t;
+// Is the token good for one of these audiences? None: for the API itself. Fills ret_claims.
+token_check_t tokens_check(arena_t *arena, const tokens_t *tokens, const char *token,
+                           const char *const *audiences, size_t len, token_claims_t *ret_claims);
+
+typedef struct {
+    const char *ns, *account, *account_uid;
+    const char *id; // of the token
+} token_request_t;
+// Fills the status of a TokenRequest. NULL: done; else the Status to fail with.
+// The request has its defaults.
+Meta__Status *tokens_request(arena_t *arena, const tokens_t *tokens, const token_request_t *of,
+                             Authentication__TokenRequest *request);
+// A token for a Secret of type kubernetes.io/service-account-token: it does not expire.
+const char *tokens_for_secret(arena_t *arena, const tokens_t *tokens, const token_claims_t *claims);

@@ -1,0 +1,27 @@
+#include "actors/apiserver/cache/node_routing.h"
+#include "runtime/api/kinds.h"
+
+blob_t *node_routing_pack(const Core__Node *node) {
+    arena_t arena = {0};
+    Core__Node *kept = MSG_NEW(&arena, Core__Node, core__node__descriptor);
+    const Meta__ObjectMeta *all = object_meta_read(&node->base);
+    Meta__ObjectMeta *meta = object_meta(&arena, &kept->base);
+    meta->name = all->name;
+    meta->uid = all->uid;
+    meta->resourceversion = all->resourceversion;
+
+    kept->spec = MSG_NEW(&arena, Core__NodeSpec, core__node_spec__descriptor);
+    if (node->spec) kept->spec->podcidr = node->spec->podcidr;
+
+    size_t len = node->status ? node->status->n_addresses : 0;
+    Core__NodeStatus *status = MSG_NEW(&arena, Core__NodeStatus, core__node_status__descriptor);
+    status->addresses = ARENA_ARRAY(&arena, Core__NodeAddress *, len + 1);
+    for (size_t i = 0; i < len; i++)
+        if (streq(or_empty(node->status->addresses[i]->type), "InternalIP"))
+            status->addresses[status->n_addresses++] = node->status->addresses[i];
+    kept->status = status;
+
+    blob_t *packed = msg_blob(&kept->base);
+    arena_done(&arena);
+    return packed;
+}

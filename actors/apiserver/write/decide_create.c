@@ -1,0 +1,84 @@
+// Create: POST of an object, apply of one that is not there, PUT of one where the kind allows it.
+#include "actors/apiserver/write/decide.h"
+
+// ---- decode -------------------------------------------------------------------------------------
+// False: refused.
+static bool check_metadata(deciding_t *d, const ProtobufCMessage *asked) {
+    const Meta__ObjectMeta *meta = object_meta_read(asked);
+    if (!is_empty(meta->resourceversion))
+        return decide_fail(d, status_new(d->arena, 500, "",
+                                         "resourceVersion should not be set on objects to be "
+                                         "created"));
+    bool is_elsewhere = d->r->stored->namespaced && !is_empty(meta->namespace_) &&
+                        !streq(meta->namespace_, d->r->ns);
+    return !is_elsewhere ||
+           decide_fail(d, status_bad_request(d->arena,
+                                             "the namespace of the provided object does not match "
+                                             "the namespace sent on the request"));
+}
+
+bool decode_new(deciding_t *d, ProtobufCMessage *asked) {
+    if (d->r->no_creation) return decide_fail(d, d->r->no_creation);
+    if (d->r->stored->strategy & STRATEGY_ENDING)
+        return decide_fail(d, status_new(d->arena, 405, "MethodNotAllowed",
+                                         "create not allowed while custom resource definition is "
+                                         "terminating"));
+    if (!check_metadata(d, asked)) return false;
+    d->change = CHANGE_CREATE;
+    d->obj = decide_to_stored(d, asked);
+    if (!d->owners) own_update(d, d->r->asked, NULL, decide_completed(d, asked, d->obj));
+    return true;
+}
+
+bool decode_create(deciding_t *d) {
+    ProtobufCMessage *asked = d->r->made;
+    if (!asked) asked = decide_unpack(d, d->r->asked, d->r->create->object);
+    return asked && decode_new(d, asked);
+}
+
+// ---- default ------------------------------------------------------------------------------------
+// RFC 4122, version 4, from the request's dice.
+const char *decide_uuid(deciding_t *d) {
+    uint64_t a = rng_next(&d->rng), b = rng_next(&d->rng);
+    return arena_printf(d->arena, "%08x-%04x-4%03x-%04x-%012llx", (unsigned)(a >> 32),
+                        (unsigned)(a >> 16) & 0xffff, (unsigned)a & 0xfff,
+                        (unsigned)(b >> 48 & 0x3fff) | 0x8000,
+                        (unsigned long long)(b & 0xffffffffffff));
+}
+
+// What the server alone says about a new object.
+static void fill_system_fields(deciding_t *d) {
+    Meta__ObjectMeta *meta = object_meta(d->arena, d->obj);
+    meta->name = d->r->name;
+    meta->namespace_ = d->r->stored->namespaced ? d->r->ns : NULL;
+    meta->uid = decide_uuid(d);
+    meta->creationtimestamp = time_new(d->arena, d->world->now_wall_ms / 1000 * 1000);
+    meta->deletiontimestamp = NULL;
+    meta->has_deletiongraceperiodseconds = false;
+    meta->deletiongraceperiodseconds = 0;
+    meta->selflink = NULL;
+}
+
+void prepare_create(deciding_t *d) {
+    const kind_t *k = decide_kind(d->r);
+    decide_defaults(d, k, d->obj);
+    fill_system_fields(d);
+    if (k->prepare_create) k->prepare_create(d->arena, d->obj);
+    own_prepared(d);
+}
+
+// ---- commit -------------------------------------------------------------------------------------
+static bool check_free(deciding_t *d) {
+    if (!d->present->exists) return true;
+    const request_t *r = d->r;
+    Meta__Status *status =
+        status_already_exists(d->arena, r->asked->group, r->asked->plural, r->name);
+    if (object_meta_read(d->present->obj)->deletiontimestamp)
+        status->message = arena_printf(d->arena, "object is being deleted: %s", status->message);
+    return decide_fail(d, status);
+}
+
+void commit_create(deciding_t *d) {
+    alloc_plan_t allocs = {0};
+    if (decide_allocate(d, &allocs) && check_free(d)) decide_put(d, API__OUTCOME__CREATED, &allocs);
+}

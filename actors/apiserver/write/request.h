@@ -1,0 +1,163 @@
+// request - one request of a client, from its message to the transaction that carries it out.
+//
+//     authenticate ──► authorize ──► present state ──► request_decide ──► REPLY, FAIL
+//                                         ▲                  │
+//                                         │ the race was lost├──► WRITE
+//                                         │                  │
+//                                         └──────────────────┴──► CALL: the answers are there
+//
+// Deciding is pure: the whole present in, one decision out (its stages: decide.h); the same request
+// on the same present with the same random numbers gives the same bytes. The cached state is good
+// enough to write on, because the transaction compares its revision. It is not good enough to
+// refuse on, or to find nothing to do: the decision is then to read the store's state first.
+#pragma once
+#include "actors/apiserver/write/allocs.h"
+#include "actors/apiserver/auth/rights.h"
+#include "actors/apiserver/auth/tokens.h"
+#include "runtime/api/scheme.h"
+#include "runtime/base/text.h"
+#include "troupe/api.pb-c.h"
+#include "troupe/apply.pb-c.h"
+#include "troupe/store.pb-c.h"
+
+enum { REQUEST_ATTEMPTS_MAX = 5 + 8 }; // lost races, and generated names that were taken
+
+typedef enum { VERB_GET, VERB_CREATE, VERB_UPDATE, VERB_PATCH, VERB_APPLY, VERB_DELETE } verb_t;
+
+// What is asked. Everything borrowed from the unpacked message, or in the arena.
+typedef struct {
+    verb_t verb;
+    const kind_t *asked, *stored;
+    const char *ns, *name, *sub; // "" where not given, never NULL
+    union {
+        const Api__Create *create;
+        const Api__Update *update;
+        const Api__Patch *patch;
+        const Apply__Manifest *apply; // server-side apply
+        const Api__Delete *delete_;
+    };
+    ProtobufCMessage *made; // what a create bears, once request_name has read it
+    identity_t who;
+    // Of an update or apply that may make what is missing: why this user may not; NULL: it may.
+    Meta__Status *no_creation;
+    bool dry_run;
+    uint64_t seed;    // dice: uid, generated name, drawn addresses
+    unsigned attempt; // from 0
+} request_t;
+
+// What stands in the store under the request's name.
+typedef struct {
+    bool exists;
+    bool is_fresh;         // read from the store after the request came
+    ProtobufCMessage *obj; // stored version, with its resourceVersion
+    int64_t revision;      // of the object; of a missing one: as of which it is known to be missing
+    const char *version;   // of a custom object's content; NULL: the stored one
+    bool is_outdated;      // it would be written in another way now: no update of it is in vain
+} present_t;
+
+typedef struct {
+    bool exists, is_terminating;
+    int64_t revision;
+} namespace_state_t;
+
+// A question to another actor that must be answered before the request can be decided.
+typedef struct {
+    const char *name; // of its answer
+    const char *to;
+    const ProtobufCMessage *request;
+} call_t;
+// The shell asks the store these itself, for all requests that need it: the answer to the first is
+// the present state, that to the second a LeaseReply.
+#define CALL_STATE       "state"
+#define CALL_EVENT_LEASE "event lease"
+// Any number of these at once, of the actor beside the API server that connects to webhooks.
+#define CALL_WEBHOOK     "webhook "
+
+typedef struct {
+    const char *name; // of its call
+    err_t err;        // no answer came: the reason is `why`
+    const char *why;
+    const ProtobufCMessage *reply;
+} answer_t;
+
+typedef struct admission_plugin admission_plugin_t;
+
+typedef struct {
+    const ProtobufCMessage *const *at;
+    size_t len;
+} found_t;
+enum { FOUND_PODS_MAX = 3000 }; // further pods of a list are counted, but NULL
+
+typedef struct {
+    int64_t now_wall_ms;
+    namespace_state_t ns; // the request's namespace
+    const allocs_t *allocs;
+    alloc_ranges_t ranges;
+    int64_t not_ready_toleration_s, unreachable_toleration_s;
+    int64_t event_ttl_ms;
+    const admission_plugin_t *plugins; // admission.h; NULL: none
+    const rights_t *rights;            // NULL: nothing is checked against them any more
+    const tokens_t *tokens;            // of service accounts; NULL: none
+    const answer_t *answers;           // to the calls of earlier decisions on this request
+    size_t answers_len;
+    // Objects of the stored version that admission looks up; `ns` "": of the cluster. NULL: none.
+    const ProtobufCMessage *(*find)(void *arg, const kind_t *k, const char *ns, const char *name);
+    found_t (*list)(void *arg, const kind_t *k, const char *ns);
+    void *lookup_arg;
+} world_t;
+
+typedef enum {
+    DECISION_FAIL,  // status
+    DECISION_REPLY, // obj as it stands (dry run: as it would stand)
+    DECISION_WRITE, // txn; when it succeeds: obj is what `value` holds
+    DECISION_CALL,  // calls: ask them, all at once, and decide again with the answers
+} decision_kind_t;
+
+typedef struct {
+    decision_kind_t kind;
+    Meta__Status *status;
+    ProtobufCMessage *obj;    // stored version
+    ProtobufCMessage *answer; // WRITE: what the client gets, where a webhook made it; NULL: obj
+    int64_t revision;         // REPLY: of obj; WRITE: of the object that is written over or removed
+    Api__Outcome outcome;
+    Store__TxnRequest *txn; // fence not yet filled in
+    blob_t *value;          // *owned*: obj in stored form; the txn borrows its bytes
+    bool changes_others;    // WRITE: changes other objects, too, as a quota that is charged
+    const call_t *calls;
+    size_t calls_len;
+    warnings_t warnings; // REPLY, WRITE: what the answer tells besides
+} decision_t;
+
+// The user of a request: the peer, or the client that the request names. NULL: `ret` is filled.
+Meta__Status *request_authenticate(arena_t *arena, const rights_t *rights, const char *from,
+                                   const char *principal, const ProtobufCMessage *body,
+                                   identity_t *ret);
+// Which object is the request about? Refusals that need no state: unknown resource, verb or
+// subresource; rights. NULL: `ret` is filled, else the Status to fail with.
+Meta__Status *request_read(arena_t *arena, const scheme_t *scheme, const rights_t *rights,
+                           const identity_t *who, const ProtobufCMessage *body, request_t *ret);
+// Finds the kind of a list or watch and checks the rights. `field_selector` may be NULL.
+Meta__Status *request_resource(arena_t *arena, const scheme_t *scheme, const rights_t *rights,
+                               const identity_t *who, const char *verb,
+                               const Api__Resource *resource, const char *field_selector,
+                               const kind_t **ret_kind);
+// The name under which to look: the asked one, or the one that a create generates in this attempt.
+// Resolves r->name. NULL, or the Status (a body that cannot be read).
+Meta__Status *request_name(arena_t *arena, request_t *r);
+bool request_may_create(const request_t *r); // the state of its namespace matters
+// Reads what the store holds under that name, then the namespace, if one may be needed.
+Store__TxnRequest *request_state(arena_t *arena, const request_t *r);
+
+void request_decide(arena_t *arena, const request_t *r, const present_t *present,
+                    const world_t *world, decision_t *ret);
+// Connections to pods and services (decide_connect.c): admission is asked whether they may be
+// opened. DECISION_REPLY: yes.
+request_t connect_request(const identity_t *who, const Api__PodExec *exec, uint64_t seed);
+void connect_decide(arena_t *arena, const request_t *r, const Api__PodExec *exec,
+                    const world_t *world, decision_t *ret);
+// One line, for the log and for tests: "write CONFIGURED if /registry/pods/default/x at 7: put …".
+void decision_print(const decision_t *d, text_t *out);
+
+// The object as the client gets it: `obj` (stored version) in the asked version, or its Scale.
+const ProtobufCMessage *request_answer(arena_t *arena, const request_t *r, ProtobufCMessage *obj,
+                                       const kind_t **ret_kind);

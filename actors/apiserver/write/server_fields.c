@@ -1,0 +1,77 @@
+// server_fields - fields that only the API server can fill in: who requested a certificate, the
+// times of its conditions, the last phase change of a volume.
+#include "actors/apiserver/write/decide.h"
+#include "k8s/certificates_v1.pb-c.h"
+
+typedef Certificates__CertificateSigningRequest csr_t;
+typedef Certificates__CertificateSigningRequestSpec csr_spec_t;
+typedef Certificates__CertificateSigningRequestSpec__ExtraEntry extra_t;
+
+// ---- certificate requests -----------------------------------------------------------------------
+static void set_requester(deciding_t *d, csr_spec_t *spec) {
+    const identity_t *who = &d->r->who;
+    spec->username = who->user;
+    spec->uid = who->uid;
+    spec->n_groups = who->groups_len;
+    spec->groups = who->groups_len
+                       ? arena_dup(d->arena, who->groups, who->groups_len * sizeof *who->groups)
+                       : NULL;
+    spec->n_extra = 0;
+    spec->extra = ARENA_ARRAY(d->arena, extra_t *, who->extra_len + 1);
+    for (size_t i = 0; i < who->extra_len; i++) {
+        extra_t *entry =
+            MSG_NEW(d->arena, extra_t,
+                    certificates__certificate_signing_request_spec__extra_entry__descriptor);
+        entry->key = who->extra[i]->key;
+        entry->value =
+            MSG_NEW(d->arena, Certificates__ExtraValue, certificates__extra_value__descriptor);
+        entry->value->n_items = who->extra[i]->n_values;
+        entry->value->items = who->extra[i]->values;
+        spec->extra[spec->n_extra++] = entry;
+    }
+}
+
+static const Certificates__CertificateSigningRequestCondition *condition_of(const csr_t *csr,
+                                                                            const char *type) {
+    for (size_t i = 0; csr && csr->status && i < csr->status->n_conditions; i++)
+        if (streq(or_empty(csr->status->conditions[i]->type), type))
+            return csr->status->conditions[i];
+    return NULL;
+}
+
+static void set_condition_times(deciding_t *d, csr_t *csr, const csr_t *old) {
+    Meta__Time *now = time_new(d->arena, d->world->now_wall_ms);
+    for (size_t i = 0; csr->status && i < csr->status->n_conditions; i++) {
+        Certificates__CertificateSigningRequestCondition *c = csr->status->conditions[i];
+        const Certificates__CertificateSigningRequestCondition *before =
+            condition_of(old, or_empty(c->type));
+        bool is_same = before && streq(or_empty(before->status), or_empty(c->status));
+        if (!time_wall_ms(c->lastupdatetime)) c->lastupdatetime = now;
+        if (time_wall_ms(c->lasttransitiontime)) continue;
+        c->lasttransitiontime = is_same ? before->lasttransitiontime : now;
+    }
+}
+
+// ---- volumes ------------------------------------------------------------------------------------
+static void set_phase_time(deciding_t *d, Core__PersistentVolume *volume,
+                           const Core__PersistentVolume *old) {
+    Core__PersistentVolumeStatus *status = volume->status;
+    const Core__PersistentVolumeStatus *before = old ? old->status : NULL;
+    if (!status || !before) return;
+    bool is_changed = !streq(or_empty(status->phase), or_empty(before->phase));
+    bool is_set = time_wall_ms(status->lastphasetransitiontime) !=
+                  time_wall_ms(before->lastphasetransitiontime);
+    if (is_changed && !(is_set && status->lastphasetransitiontime))
+        status->lastphasetransitiontime = time_new(d->arena, d->world->now_wall_ms);
+}
+
+void fill_server_fields(deciding_t *d) {
+    const kind_t *k = d->r->stored;
+    bool is_status = d->change == CHANGE_STATUS;
+    if (k == &certificatesigningrequest_kind && d->change == CHANGE_CREATE)
+        set_requester(d, ((csr_t *)d->obj)->spec);
+    else if (k == &certificatesigningrequest_kind && is_status)
+        set_condition_times(d, (csr_t *)d->obj, (const csr_t *)d->old);
+    else if (k == &persistentvolume_kind && is_status)
+        set_phase_time(d, (Core__PersistentVolume *)d->obj, (const Core__PersistentVolume *)d->old);
+}

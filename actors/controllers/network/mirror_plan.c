@@ -1,0 +1,190 @@
+#include "actors/controllers/network/mirror_plan.h"
+#include "actors/controllers/common/owned.h"
+#include "runtime/api/kinds.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/base/hash.h"
+
+#define MANAGED_BY   "endpointslice.kubernetes.io/managed-by"
+#define MANAGER      "endpointslicemirroring-controller.k8s.io"
+#define SKIP         "endpointslice.kubernetes.io/skip-mirror"
+#define LEADER       "control-plane.alpha.kubernetes.io/leader"
+#define LAST_APPLIED "kubectl.kubernetes.io/last-applied-configuration"
+#define LAST_CHANGE  "endpoints.kubernetes.io/last-change-trigger-time"
+
+typedef Discovery__EndpointSlice slice_t;
+typedef struct {
+    const mirror_view_t *view;
+    arena_t *arena;
+    slice_t **wanted;
+    size_t wanted_len;
+    uint64_t names; // seed: a creation that is repeated takes the same name
+} planning_t;
+
+bool mirror_made(const ProtobufCMessage *slice) {
+    const char *by = object_label(slice, MANAGED_BY);
+    return by && streq(by, MANAGER);
+}
+
+static bool is_mirrored(const mirror_view_t *v) {
+    if (!v->service || !v->endpoints || (v->service->spec && v->service->spec->n_selector))
+        return false;
+    const ProtobufCMessage *endpoints = &v->endpoints->base;
+    const char *skip = object_label(endpoints, SKIP);
+    return !object_meta_read(endpoints)->deletiontimestamp && !(skip && streq(skip, "true")) &&
+           !object_annotation(endpoints, LEADER);
+}
+
+// ---- slices -------------------------------------------------------------------------------------
+static Discovery__EndpointPort **ports_of(arena_t *arena, const Core__EndpointSubset *subset) {
+    Discovery__EndpointPort **ports =
+        ARENA_ARRAY(arena, Discovery__EndpointPort *, subset->n_ports + 1);
+    for (size_t i = 0; i < subset->n_ports; i++) {
+        const Core__EndpointPort *from = subset->ports[i];
+        ports[i] = MSG_NEW(arena, Discovery__EndpointPort, discovery__endpoint_port__descriptor);
+        ports[i]->name = or_empty(from->name);
+        ports[i]->protocol = is_empty(from->protocol) ? "TCP" : from->protocol;
+        ports[i]->has_port = true;
+        ports[i]->port = from->port;
+        ports[i]->appprotocol = from->appprotocol;
+    }
+    return ports;
+}
+
+static bool is_alike(const slice_t *slice, const char *family,
+                     Discovery__EndpointPort *const *ports, size_t len) {
+    if (!streq(or_empty(slice->addresstype), family) || slice->n_ports != len) return false;
+    for (size_t i = 0; i < len; i++)
+        if (!msg_equal(&slice->ports[i]->base, &ports[i]->base)) return false;
+    return true;
+}
+
+// Labels and annotations of the Endpoints go along.
+static void copy_metadata(planning_t *p, slice_t *slice) {
+    const Meta__ObjectMeta *from = p->view->endpoints->metadata;
+    for (size_t i = 0; i < from->n_labels; i++)
+        object_set_label(p->arena, &slice->base, from->labels[i]->key,
+                         or_empty(from->labels[i]->value));
+    object_set_label(p->arena, &slice->base, "kubernetes.io/service-name", from->name);
+    object_set_label(p->arena, &slice->base, MANAGED_BY, MANAGER);
+    for (size_t i = 0; i < from->n_annotations; i++) {
+        const char *key = or_empty(from->annotations[i]->key);
+        if (!streq(key, LAST_APPLIED) && !streq(key, LAST_CHANGE))
+            object_set_annotation(p->arena, &slice->base, key, from->annotations[i]->value);
+    }
+}
+
+static slice_t *new_slice(planning_t *p, const char *family, Discovery__EndpointPort **ports,
+                          size_t len) {
+    const Meta__ObjectMeta *of = p->view->endpoints->metadata;
+    slice_t *slice = MSG_NEW(p->arena, slice_t, discovery__endpoint_slice__descriptor);
+    slice->metadata = MSG_NEW(p->arena, Meta__ObjectMeta, meta__object_meta__descriptor);
+    slice->metadata->namespace_ = of->namespace_;
+    slice->metadata->generatename = arena_printf(p->arena, "%s-", of->name);
+    slice->metadata->ownerreferences = ARENA_NEW(p->arena, Meta__OwnerReference *);
+    slice->metadata->ownerreferences[0] = controller_reference(p->arena, "v1", "Endpoints", of);
+    slice->metadata->n_ownerreferences = 1;
+    copy_metadata(p, slice);
+    slice->addresstype = family;
+    slice->ports = ports;
+    slice->n_ports = len;
+    slice->endpoints = ARENA_ARRAY(p->arena, Discovery__Endpoint *, MIRRORED_ADDRESSES_MAX);
+    return p->wanted[p->wanted_len++] = slice;
+}
+
+static slice_t *slice_for(planning_t *p, const Core__EndpointSubset *subset, const char *family) {
+    Discovery__EndpointPort **ports = ports_of(p->arena, subset);
+    for (size_t i = 0; i < p->wanted_len; i++)
+        if (is_alike(p->wanted[i], family, ports, subset->n_ports)) return p->wanted[i];
+    return new_slice(p, family, ports, subset->n_ports);
+}
+
+static void add_address(planning_t *p, const Core__EndpointSubset *subset,
+                        const Core__EndpointAddress *address, bool is_ready) {
+    const char *family = strchr(or_empty(address->ip), ':') ? "IPv6" : "IPv4";
+    slice_t *slice = slice_for(p, subset, family);
+    if (slice->n_endpoints == MIRRORED_ADDRESSES_MAX) return;
+    Discovery__Endpoint *e =
+        MSG_NEW(p->arena, Discovery__Endpoint, discovery__endpoint__descriptor);
+    e->addresses = arena_dup(p->arena, &address->ip, sizeof address->ip);
+    e->n_addresses = 1;
+    e->conditions = MSG_NEW(p->arena, Discovery__EndpointConditions,
+                            discovery__endpoint_conditions__descriptor);
+    e->conditions->has_ready = true;
+    e->conditions->ready = is_ready;
+    e->hostname = is_empty(address->hostname) ? NULL : address->hostname;
+    e->nodename = address->nodename;
+    e->targetref = address->targetref;
+    slice->endpoints[slice->n_endpoints++] = e;
+}
+
+static void want_slices(planning_t *p) {
+    const Core__Endpoints *e = p->view->endpoints;
+    p->wanted = ARENA_ARRAY(p->arena, slice_t *, 2 * e->n_subsets + 1); // two families
+    for (size_t i = 0; i < e->n_subsets; i++) {
+        const Core__EndpointSubset *s = e->subsets[i];
+        for (size_t j = 0; j < s->n_addresses; j++) add_address(p, s, s->addresses[j], true);
+        for (size_t j = 0; j < s->n_notreadyaddresses; j++)
+            add_address(p, s, s->notreadyaddresses[j], false);
+    }
+}
+
+// ---- against what is there ----------------------------------------------------------------------
+static slice_t *take_wanted(planning_t *p, const slice_t *was) {
+    for (size_t i = 0; i < p->wanted_len; i++) {
+        slice_t *wanted = p->wanted[i];
+        if (!wanted || !is_alike(was, wanted->addresstype, wanted->ports, wanted->n_ports))
+            continue;
+        p->wanted[i] = NULL;
+        return wanted;
+    }
+    return NULL;
+}
+
+// The wanted slice in the place of the present one.
+static void replace(planning_t *p, const slice_t *was, slice_t *wanted, endpoints_plan_t *plan) {
+    Meta__ObjectMeta *meta = msg_dup(p->arena, &was->metadata->base);
+    meta->labels = wanted->metadata->labels;
+    meta->n_labels = wanted->metadata->n_labels;
+    meta->annotations = wanted->metadata->annotations;
+    meta->n_annotations = wanted->metadata->n_annotations;
+    meta->ownerreferences = wanted->metadata->ownerreferences;
+    meta->n_ownerreferences = wanted->metadata->n_ownerreferences;
+    wanted->metadata = meta;
+    if (!msg_equal(&was->base, &wanted->base))
+        plan->actions[plan->actions_len++] = (endpoints_action_t){ENDPOINTS_UPDATE, &wanted->base};
+}
+
+static const char *free_name(planning_t *p) {
+    for (;;) {
+        const char *name = generated_name(p->arena, p->view->endpoints->metadata->name, &p->names);
+        bool is_taken = false;
+        for (size_t i = 0; i < p->view->slices_len; i++)
+            is_taken |= streq(p->view->slices[i]->metadata->name, name);
+        if (!is_taken) return name;
+    }
+}
+
+void mirror_plan(const mirror_view_t *view, arena_t *arena, endpoints_plan_t *ret_plan) {
+    planning_t p = {.view = view, .arena = arena};
+    if (is_mirrored(view)) {
+        const char *uid = or_empty(view->endpoints->metadata->uid);
+        p.names = hash_fnv64a(uid, strlen(uid));
+        want_slices(&p);
+    }
+    *ret_plan = (endpoints_plan_t){
+        .actions = ARENA_ARRAY(arena, endpoints_action_t, view->slices_len + p.wanted_len + 1)};
+    for (size_t i = 0; i < view->slices_len; i++) {
+        slice_t *wanted = take_wanted(&p, view->slices[i]);
+        if (wanted)
+            replace(&p, view->slices[i], wanted, ret_plan);
+        else
+            ret_plan->actions[ret_plan->actions_len++] =
+                (endpoints_action_t){ENDPOINTS_DELETE, &view->slices[i]->base};
+    }
+    for (size_t i = 0; i < p.wanted_len; i++) {
+        if (!p.wanted[i]) continue;
+        p.wanted[i]->metadata->name = free_name(&p);
+        ret_plan->actions[ret_plan->actions_len++] =
+            (endpoints_action_t){ENDPOINTS_CREATE, &p.wanted[i]->base};
+    }
+}

@@ -1,0 +1,152 @@
+// nodeipam - gives each node its part of the pod range. One key: the plan needs all nodes.
+#include "actors/controllers/controller.h"
+#include "actors/controllers/nodes/nodeipam_plan.h"
+#include "actors/controllers/rows.h"
+#include "runtime/api/helpers/cluster_ranges.h"
+#include "runtime/api/helpers/pod.h"
+#include "runtime/format/cidr.h"
+
+enum { NODES, SERVICES };
+enum { NODE_BITS_MAX = 30, PARTS_BITS_MAX = 16 };
+static const follow_t follows[] = {
+    [NODES] = {"", "v1", "Node"},
+    [SERVICES] = {"", "v1", "Service"},
+    {0},
+};
+
+#define KEY "nodes"
+
+typedef struct {
+    map_t told;    // names of the nodes that wait, and were told so; the value means nothing
+    map_t offered; // node without a range -> the range last written to it, perhaps without a reply
+    range4_t adopted; // from another master; kept in case the Service is deleted and created again
+    int adopted_bits; // 0: none
+} state_t;
+
+static const char *range_of(const record_t *r) {
+    const Core__Node *node = RECORD_AS(Core__Node, r);
+    return node->spec ? or_empty(node->spec->podcidr) : "";
+}
+
+static void on_node(void *arg, const record_t *was, const record_t *is) {
+    state_t *state = controller_state(arg);
+    const char *name = (is ? is : was)->name;
+    if (!is || *range_of(is)) map_remove(&state->told, name);
+    // A write for a deleted node fails, also if a new node has its name.
+    bool is_same = was && is && streq(was->uid, is->uid);
+    if (!is_same || *range_of(is)) free(map_remove(&state->offered, name));
+    // A node that goes frees its part, perhaps for one that waits.
+    if (!is || !*range_of(is)) controller_touch(arg, KEY);
+}
+
+static void on_service(void *arg, const record_t *was, const record_t *is) {
+    if (is && streq(is->name, "kubernetes")) controller_touch(arg, KEY);
+}
+
+static void start(controller_t *c) {
+    if (controller_args(c)->allocate_node_ranges)
+        informer_subscribe(controller_cache(c, NODES), on_node, c);
+    informer_subscribe(controller_cache(c, SERVICES), on_service, c);
+}
+
+// ---- the range of the cluster (cluster_ranges.h) ------------------------------------------------
+// Replaces the default by the range that another master has published.
+static void adopt_range(controller_t *c, const Core__Service *kubernetes) {
+    state_t *state = controller_state(c);
+    const char *own = controller_args(c)->pod_range, *text = cluster_pod_range(own, kubernetes);
+    range4_t range;
+    if (text == own || range4_parse(text, &range, NULL)) return;
+    long bits =
+        strtol(or_empty(object_annotation(&kubernetes->base, CLUSTER_NODE_BITS_KEY)), NULL, 10);
+    if (bits <= range.bits || bits > range.bits + PARTS_BITS_MAX || bits > NODE_BITS_MAX) return;
+    state->adopted = range;
+    state->adopted_bits = (int)bits;
+}
+
+// Nodes keep their parts when podRange changes. Their proxies must keep the old range, too.
+static bool has_node_outside(const nodeipam_view_t *view) {
+    const cidr4_t all = {view->range.base, (uint8_t)view->range.bits};
+    cidr4_t part;
+    for (size_t i = 0; i < view->nodes_len; i++)
+        if (cidr4_parse(view->nodes[i].range, &part) && !cidr4_overlaps(&all, &part)) return true;
+    return false;
+}
+
+static void publish_range(controller_t *c, const record_t *service, const nodeipam_view_t *view) {
+    arena_t *arena = controller_arena(c);
+    const char *range = range4_print(arena, view->range);
+    const char *bits = arena_printf(arena, "%d", view->node_bits);
+    if (streq(range, CLUSTER_POD_RANGE) || has_node_outside(view)) return;
+    if (streq(or_empty(object_annotation(service->object, CLUSTER_POD_RANGE_KEY)), range) &&
+        streq(or_empty(object_annotation(service->object, CLUSTER_NODE_BITS_KEY)), bits))
+        return;
+    controller_patch(c, controller_kind(c, SERVICES), "default", "kubernetes", NULL,
+                     arena_printf(arena,
+                                  "{\"metadata\":{\"annotations\":{\"" CLUSTER_POD_RANGE_KEY
+                                  "\":\"%s\",\"" CLUSTER_NODE_BITS_KEY "\":\"%s\"}}}",
+                                  range, bits),
+                     service->revision);
+}
+
+// ---- the parts of the nodes ---------------------------------------------------------------------
+static void perform(controller_t *c, const nodeipam_action_t *action) {
+    state_t *state = controller_state(c);
+    const kind_t *kind = controller_kind(c, NODES);
+    const record_t *r = informer_get(controller_cache(c, NODES), "", action->node);
+    assert(r);
+    if (!action->range) {
+        if (map_get(&state->told, action->node)) return;
+        map_put(&state->told, action->node, state);
+        controller_event(c, kind, r->object, EVENT_NORMAL, "CIDRNotAvailable",
+                         "Node %s status is now: CIDRNotAvailable", action->node);
+        return;
+    }
+    const char *json =
+        arena_printf(controller_arena(c), "{\"spec\":{\"podCIDR\":\"%s\",\"podCIDRs\":[\"%s\"]}}",
+                     action->range, action->range);
+    // With the node's revision as precondition: a node made anew under the same name is another.
+    controller_patch(c, kind, "", action->node, NULL, json, r->revision);
+    free(map_put(&state->offered, action->node, str_dup(action->range)));
+}
+
+static void sync(controller_t *c, const char *key) {
+    arena_t *arena = controller_arena(c);
+    const state_t *state = controller_state(c);
+    nodeipam_view_t view = {.node_bits = (int)controller_args(c)->node_range_bits};
+    err_t err = range4_parse(controller_args(c)->pod_range, &view.range, NULL);
+    assert(err == ERR_OK); // the shell does not start with another
+    records_t all = informer_all(controller_cache(c, NODES));
+    nodeipam_node_t *nodes = ARENA_ARRAY(arena, nodeipam_node_t, all.len);
+    for (size_t i = 0; i < all.len; i++)
+        nodes[i] = (nodeipam_node_t){all.at[i]->name, range_of(all.at[i]),
+                                     object_annotation(all.at[i]->object, NODE_RANGE_WANTED),
+                                     map_get(&state->offered, all.at[i]->name)};
+    view.nodes = nodes;
+    view.nodes_len = all.len;
+    const record_t *service = informer_get(controller_cache(c, SERVICES), "default", "kubernetes");
+    if (service) adopt_range(c, RECORD_AS(Core__Service, service));
+    if (state->adopted_bits) view.range = state->adopted, view.node_bits = state->adopted_bits;
+    if (service) publish_range(c, service, &view);
+    if (!controller_args(c)->allocate_node_ranges) return;
+    nodeipam_plan_t plan;
+    nodeipam_plan(&view, arena, &plan);
+    for (size_t i = 0; i < plan.actions_len; i++) perform(c, &plan.actions[i]);
+    if (plan.cut) controller_touch(c, key);
+}
+
+static void stop(controller_t *c) {
+    state_t *state = controller_state(c);
+    map_done(&state->told);
+    size_t at = 0;
+    const char *name;
+    void *range;
+    while (map_next(&state->offered, &at, &name, &range)) free(range);
+    map_done(&state->offered);
+}
+
+const controller_def_t nodeipam_controller = {.name = "node-controller",
+                                              .follows = follows,
+                                              .state_size = sizeof(state_t),
+                                              .start = start,
+                                              .sync = sync,
+                                              .stop = stop};

@@ -1,0 +1,280 @@
+// autoscaler - performs autoscaler_plan, every 15 seconds for each HorizontalPodAutoscaler. A key
+// is "ns/name" of one.
+//
+//     sync: ask for PodMetrics ──► outcome: keep the answer ──► sync: plan, scale, write the status
+//
+// The cache has only the metadata of custom objects: a target of such a kind is asked for before.
+#include "actors/controllers/rows.h"
+#include "actors/controllers/scaling/autoscaler_plan.h"
+#include "runtime/api/selector.h"
+
+enum { AUTOSCALERS, PODS };
+static const follow_t follows[] = {
+    [AUTOSCALERS] = {"autoscaling", "v2", "HorizontalPodAutoscaler"},
+    [PODS] = {"", "v1", "Pod", {index_by_namespace}},
+    {0},
+};
+
+enum { PERIOD_MS = 15 * 1000 };
+
+// ---- what is remembered of an autoscaler --------------------------------------------------------
+typedef struct {
+    autoscaler_past_t past;
+    blob_t *target; // the answer about a custom object: a packed ListReply; NULL: none
+    blob_t *usage;  // the answer about its pods: a packed ListReply; NULL: none
+    char *no_usage; // or why there is none
+    char *rescale;  // the scale that is being written
+    char *refusal;  // why it was refused
+} memory_t;
+
+static void forget_answers(memory_t *m) {
+    blob_unref(&m->target);
+    blob_unref(&m->usage);
+    free(x_steal(&m->no_usage));
+}
+
+static void forget_rescale(memory_t *m) {
+    free(x_steal(&m->rescale));
+    free(x_steal(&m->refusal));
+}
+
+static void forget(void *memory) {
+    memory_t *m = memory;
+    autoscaler_past_done(&m->past);
+    forget_answers(m);
+    forget_rescale(m);
+}
+
+// ---- what changes -------------------------------------------------------------------------------
+// A status that was written is no reason to look again.
+static void on_autoscaler(void *arg, const record_t *was, const record_t *is) {
+    bool is_same = was && is && streq(was->uid, is->uid) &&
+                   msg_equal(&RECORD_AS(AutoscalingV2__HorizontalPodAutoscaler, was)->spec->base,
+                             &RECORD_AS(AutoscalingV2__HorizontalPodAutoscaler, is)->spec->base);
+    if (!is_same) controller_touch_record(arg, is ? is : was);
+}
+
+static void start(controller_t *c) {
+    informer_subscribe(controller_cache(c, AUTOSCALERS), on_autoscaler, c);
+}
+
+// ---- the target ---------------------------------------------------------------------------------
+typedef struct {
+    const kind_t *kind;
+    const ProtobufCMessage *object; // NULL: `why` says why there is none
+    const char *why;                // NULL, too: it has been asked for
+} target_t;
+
+// The only object of a list; NULL: none.
+static const ProtobufCMessage *only_object(arena_t *arena, const blob_t *answer,
+                                           const kind_t *kind) {
+    const Api__ListReply *list =
+        msg_unpack_own(arena, &api__list_reply__descriptor, blob_bytes(answer));
+    if (!list || !list->n_items) return NULL;
+    return msg_unpack_own(arena, kind->type, (bytes_t){list->items[0].data, list->items[0].len});
+}
+
+static target_t target_of(controller_t *c, const record_t *hpa, const memory_t *m) {
+    arena_t *arena = controller_arena(c);
+    const AutoscalingV2__CrossVersionObjectReference *ref =
+        RECORD_AS(AutoscalingV2__HorizontalPodAutoscaler, hpa)->spec->scaletargetref;
+    const char *version = or_empty(ref->apiversion), *name = or_empty(ref->name);
+    const kind_t *kind = scheme_by_api_version(controller_scheme(c), version, or_empty(ref->kind));
+    if (!kind || !kind_stored(kind)->scale)
+        return (target_t){.why = arena_printf(arena, "no matches for kind \"%s\" in group \"%.*s\"",
+                                              or_empty(ref->kind), (int)strcspn(version, "/"),
+                                              version)};
+    target_t target = {.kind = kind_stored(kind)};
+    if (kind_is_custom(target.kind) && !m->target) {
+        controller_list(c, target.kind, hpa->namespace_, NULL,
+                        arena_printf(arena, "metadata.name=%s", name));
+        return target;
+    }
+    informer_t *informer = controller_informer_of(c, target.kind);
+    const record_t *r = informer ? informer_get(informer, hpa->namespace_, name) : NULL;
+    target.object = kind_is_custom(target.kind) ? only_object(arena, m->target, target.kind)
+                    : r                         ? r->object
+                                                : NULL;
+    if (!target.object)
+        target.why = arena_printf(arena, "%s \"%s\" not found",
+                                  kind_qualified_plural(arena, target.kind), name);
+    return target;
+}
+
+static int32_t replicas_of(const target_t *target) {
+    int64_t replicas = 0;
+    msg_int_at(target->object, target->kind->scale->spec_replicas, &replicas);
+    return (int32_t)replicas;
+}
+
+static const char *selector_of(controller_t *c, const target_t *target) {
+    const char *path = target->kind->scale->label_selector;
+    return path ? or_empty(selector_text_at(controller_arena(c), target->object, path)) : "";
+}
+
+static void set_replicas(controller_t *c, const target_t *target, int32_t replicas) {
+    const Meta__ObjectMeta *meta = object_meta_read(target->object);
+    controller_patch(c, target->kind, meta->namespace_, meta->name, "scale",
+                     arena_printf(controller_arena(c), "{\"spec\":{\"replicas\":%d}}", replicas),
+                     0);
+}
+
+// ---- its pods -----------------------------------------------------------------------------------
+typedef struct {
+    const MetricsV1beta1__PodMetrics **at;
+    size_t len;
+} usages_t;
+
+static usages_t usages_read(controller_t *c, const blob_t *answer) {
+    arena_t *arena = controller_arena(c);
+    const Api__ListReply *list =
+        answer ? msg_unpack_own(arena, &api__list_reply__descriptor, blob_bytes(answer)) : NULL;
+    if (!list) return (usages_t){0};
+    usages_t all = {.at =
+                        ARENA_ARRAY(arena, const MetricsV1beta1__PodMetrics *, list->n_items + 1)};
+    for (size_t i = 0; i < list->n_items; i++) {
+        const MetricsV1beta1__PodMetrics *one =
+            msg_unpack_own(arena, &metrics_v1beta1__pod_metrics__descriptor,
+                           (bytes_t){list->items[i].data, list->items[i].len});
+        if (one && one->metadata) all.at[all.len++] = one;
+    }
+    return all;
+}
+
+static const MetricsV1beta1__PodMetrics *usage_of(const usages_t *all, const char *pod) {
+    for (size_t i = 0; i < all->len; i++)
+        if (streq(or_empty(all->at[i]->metadata->name), pod)) return all->at[i];
+    return NULL;
+}
+
+static void gather_pods(controller_t *c, const record_t *hpa, const char *selector,
+                        const usages_t *usages, load_view_t *ret_load) {
+    arena_t *arena = controller_arena(c);
+    const selector_t *labels;
+    why_t why;
+    if (selector_parse(arena, selector, &labels, &why)) return;
+    records_t all = controller_by(c, PODS, index_by_namespace, hpa->namespace_);
+    load_pod_t *pods = ARENA_ARRAY(arena, load_pod_t, all.len + 1);
+    for (size_t i = 0; i < all.len; i++)
+        if (selector_matches(labels, all.at[i]->object))
+            pods[ret_load->pods_len++] =
+                (load_pod_t){RECORD_AS(Core__Pod, all.at[i]), usage_of(usages, all.at[i]->name)};
+    ret_load->pods = pods;
+}
+
+// ---- sync ---------------------------------------------------------------------------------------
+static void perform(controller_t *c, const record_t *r, const autoscaler_plan_t *plan) {
+    if (plan->status) controller_write_status(c, AUTOSCALERS, r->object, &plan->status->base);
+    for (size_t i = 0; i < plan->events_len; i++)
+        controller_event(c, controller_kind(c, AUTOSCALERS), r->object, plan->events[i].type,
+                         plan->events[i].reason, "%s", plan->events[i].message);
+}
+
+// What was measured, and why nothing was.
+static void use_answer(controller_t *c, const record_t *r, const char *selector, memory_t *m,
+                       autoscaler_view_t *view) {
+    usages_t usages = usages_read(c, m->usage);
+    if (m->no_usage)
+        view->no_metrics =
+            arena_printf(controller_arena(c),
+                         "unable to fetch metrics from resource metrics API: %s", m->no_usage);
+    else if (!usages.len)
+        view->no_metrics = "no metrics returned from resource metrics API";
+    gather_pods(c, r, selector, &usages, &view->load);
+}
+
+static void scale(controller_t *c, const record_t *r, memory_t *m, autoscaler_view_t *view) {
+    target_t target = target_of(c, r, m);
+    view->no_scale = target.why;
+    if (!target.object && !target.why) return; // the outcome touches the key
+    if (target.object) {
+        const char *selector = selector_of(c, &target);
+        view->lacks_selector = is_empty(selector);
+        if (!view->lacks_selector && !m->usage && !m->no_usage) {
+            controller_list(c, &podmetrics_kind, r->namespace_, selector, NULL);
+            return;
+        }
+        if (!view->lacks_selector) use_answer(c, r, selector, m, view);
+        view->load.replicas = replicas_of(&target);
+    }
+    autoscaler_plan_t plan;
+    autoscaler_plan(view, &m->past, controller_arena(c), &plan);
+    forget_answers(m); // each is used once
+    if (target.object && plan.replicas >= 0) {
+        forget_rescale(m);
+        m->rescale = str_dup(plan.rescale);
+        set_replicas(c, &target, plan.replicas);
+    }
+    perform(c, r, &plan);
+    controller_touch_after(c, r->key, PERIOD_MS);
+}
+
+static void sync(controller_t *c, const char *key) {
+    const record_t *r = informer_get_key(controller_cache(c, AUTOSCALERS), key);
+    if (!r) {
+        controller_forget(c, key);
+        return;
+    }
+    memory_t *m = controller_memory(c, key);
+    autoscaler_view_t view = {.hpa = RECORD_AS(AutoscalingV2__HorizontalPodAutoscaler, r)};
+    view.load.now_wall_ms = actor_wall_ms(controller_actor(c));
+    if (!m->refusal) {
+        scale(c, r, m, &view);
+        return;
+    }
+    autoscaler_plan_t plan;
+    autoscaler_refused(&view, m->rescale, m->refusal, &m->past, controller_arena(c), &plan);
+    forget_rescale(m);
+    perform(c, r, &plan);
+    controller_touch_after(c, key, PERIOD_MS);
+}
+
+static void on_scaled(controller_t *c, const char *key, memory_t *m, const api_failure_t *failure) {
+    const record_t *r = informer_get_key(controller_cache(c, AUTOSCALERS), key);
+    if (failure)
+        m->refusal = str_dup(failure->why);
+    else if (r)
+        controller_event(c, controller_kind(c, AUTOSCALERS), r->object, "Normal",
+                         "SuccessfulRescale", "%s", m->rescale);
+}
+
+// A target that could not be read passes for one that is not there: it is asked for again soon.
+static void keep_answer(memory_t *m, const write_t *w, const ProtobufCMessage *obj,
+                        const api_failure_t *failure) {
+    static const Api__ListReply none = {.base.descriptor = &api__list_reply__descriptor,
+                                        .api_version = "",
+                                        .kind = "",
+                                        .continue_ = ""};
+    if (w->kind != &podmetrics_kind) {
+        blob_unref(&m->target);
+        m->target = msg_blob(failure ? &none.base : obj);
+        return;
+    }
+    blob_unref(&m->usage);
+    free(x_steal(&m->no_usage));
+    if (failure)
+        m->no_usage = str_dup(failure->why);
+    else
+        m->usage = msg_blob(obj);
+}
+
+static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *obj,
+                    const api_failure_t *failure) {
+    memory_t *m = controller_memory(c, w->key);
+    if (w->verb == WRITE_LIST) {
+        keep_answer(m, w, obj, failure);
+        controller_touch(c, w->key);
+    } else if (w->verb == WRITE_PATCH) {
+        on_scaled(c, w->key, m, failure);
+    }
+}
+
+const controller_def_t autoscaler_controller = {
+    .name = "horizontal-pod-autoscaler",
+    .follows = follows,
+    .memory_size = sizeof(memory_t),
+    .forget = forget,
+    .start = start,
+    .sync = sync,
+    .outcome = outcome,
+};

@@ -1,0 +1,186 @@
+#include "actors/controllers/storage/claims_plan.h"
+#include "runtime/api/kinds.h"
+#include "runtime/base/text.h"
+
+#define PROTECTION "kubernetes.io/pvc-protection"
+#define IN_TREE    "kubernetes.io/"
+
+static claim_plan_t say(bool is_warning, const char *reason, const char *text) {
+    return (claim_plan_t){.is_warning = is_warning, .reason = reason, .text = text};
+}
+
+static const char *phase_of(const Core__PersistentVolumeClaim *claim) {
+    return claim->status ? or_empty(claim->status->phase) : "";
+}
+
+static claim_plan_t with_phase(const claim_view_t *v, const char *phase, claim_plan_t plan) {
+    if (streq(phase_of(v->claim), phase)) return plan;
+    plan.step = CLAIM_STEP_SET_STATUS;
+    plan.phase = phase;
+    return plan;
+}
+
+// ---- bound claims -------------------------------------------------------------------------------
+static quantity_t status_size(const Core__PersistentVolumeClaim *claim) {
+    quantity_t size = {0};
+    for (size_t i = 0; claim->status && i < claim->status->n_capacity; i++)
+        if (streq(or_empty(claim->status->capacity[i]->key), "storage") &&
+            claim->status->capacity[i]->value &&
+            quantity_parse(or_empty(claim->status->capacity[i]->value->string), &size))
+            return (quantity_t){0};
+    return size;
+}
+
+static claim_plan_t plan_bound(const claim_view_t *v) {
+    if (!v->named)
+        return with_phase(v, "Lost",
+                          streq(phase_of(v->claim), "Lost")
+                              ? (claim_plan_t){0}
+                              : say(true, "ClaimLost",
+                                    "Bound claim has lost its PersistentVolume. Data on the volume "
+                                    "is lost!"));
+    const Core__ObjectReference *ref = v->named->spec ? v->named->spec->claimref : NULL;
+    if (!ref) return (claim_plan_t){.step = CLAIM_STEP_RESERVE, .volume = v->named};
+    if (!volume_is_for(v->named, v->claim))
+        return with_phase(v, "Lost",
+                          streq(phase_of(v->claim), "Lost")
+                              ? (claim_plan_t){0}
+                              : say(true, "ClaimMisbound",
+                                    "Two claims are bound to the same volume, this one is bound "
+                                    "incorrectly"));
+    if (is_empty(ref->uid)) return (claim_plan_t){.step = CLAIM_STEP_RESERVE, .volume = v->named};
+    quantity_t size = volume_size(v->named);
+    if (volume_local_folder(v->named) && quantity_cmp(size, claim_size(v->claim)) < 0)
+        return (claim_plan_t){.step = CLAIM_STEP_GROW, .volume = v->named};
+    // The size of a volume that others made grow is written by those who did.
+    bool is_known = quantity_cmp(status_size(v->claim), size) == 0 ||
+                    (status_size(v->claim).nano > 0 && !volume_local_folder(v->named));
+    if (streq(phase_of(v->claim), "Bound") && is_known)
+        return v->is_first_use ? (claim_plan_t){.step = CLAIM_STEP_MARK_USED, .volume = v->named}
+                               : (claim_plan_t){0};
+    return (claim_plan_t){.step = CLAIM_STEP_SET_STATUS, .phase = "Bound", .volume = v->named};
+}
+
+// ---- claims without a volume --------------------------------------------------------------------
+static claim_plan_t take(const claim_view_t *v, const Core__PersistentVolume *volume) {
+    const Core__ObjectReference *ref = volume->spec ? volume->spec->claimref : NULL;
+    bool is_reserved = ref && !is_empty(ref->uid) && volume_is_for(volume, v->claim);
+    return (claim_plan_t){.step = is_reserved ? CLAIM_STEP_NAME : CLAIM_STEP_RESERVE,
+                          .volume = volume};
+}
+
+static claim_plan_t plan_named(arena_t *arena, const claim_view_t *v) {
+    const Core__PersistentVolume *volume = v->named;
+    const char *name = v->claim->spec->volumename;
+    if (!volume) return with_phase(v, "Pending", (claim_plan_t){0});
+    if (volume->spec && volume->spec->claimref) {
+        if (volume_is_for(volume, v->claim)) return take(v, volume);
+        return with_phase(
+            v, "Pending",
+            say(true, "FailedBinding",
+                arena_printf(arena, "volume \"%s\" already bound to a different claim.", name)));
+    }
+    const char *why = object_meta_read(&volume->base)->deletiontimestamp
+                          ? "the volume is marked for deletion"
+                          : volume_mismatch(volume, v->claim);
+    if (!why) return take(v, volume);
+    return with_phase(v, "Pending",
+                      say(true, "VolumeMismatch",
+                          arena_printf(arena, "Cannot bind to requested volume \"%s\": %s", name,
+                                       why)));
+}
+
+static bool waits_for_pod(const claim_view_t *v) {
+    return v->class && streq(or_empty(v->class->volumebindingmode), "WaitForFirstConsumer") &&
+           !v->node;
+}
+
+static claim_plan_t plan_made(arena_t *arena, const claim_view_t *v) {
+    const char *class = claim_class(v->claim);
+    if (is_empty(class))
+        return say(false, "FailedBinding",
+                   "no persistent volumes available for this claim and no storage class is set");
+    if (!v->class)
+        return say(true, "ProvisioningFailed",
+                   arena_printf(arena, "storageclass.storage.k8s.io \"%s\" not found", class));
+    const char *provisioner = or_empty(v->class->provisioner);
+    if (streq(provisioner, LOCAL_PATH))
+        return v->node ? (claim_plan_t){.step = CLAIM_STEP_MAKE}
+                       : say(true, "ProvisioningFailed", "no node is ready for a new volume");
+    if (has_prefix(provisioner, IN_TREE))
+        return say(true, "ProvisioningFailed",
+                   arena_printf(arena, "no volume plugin matched name: %s", provisioner));
+    claim_plan_t plan = say(
+        false, "ExternalProvisioning",
+        arena_printf(arena,
+                     "Waiting for a volume to be created either by the external provisioner '%s' "
+                     "or manually by the system administrator. If volume creation is delayed, "
+                     "please verify that the provisioner is running and correctly registered.",
+                     provisioner));
+    const char *asked =
+        object_annotation(&v->claim->base, "volume.kubernetes.io/storage-provisioner");
+    if (!asked || !streq(asked, provisioner)) {
+        plan.step = CLAIM_STEP_ASK;
+        plan.provisioner = provisioner;
+    }
+    return plan;
+}
+
+static claim_plan_t plan_unbound(arena_t *arena, const claim_view_t *v) {
+    if (!is_empty(v->claim->spec->volumename)) return plan_named(arena, v);
+    if (!claim_class(v->claim) && v->default_class)
+        return (claim_plan_t){.step = CLAIM_STEP_SET_CLASS, .class = v->default_class};
+    bool waits = waits_for_pod(v);
+    const Core__PersistentVolume *volume =
+        volume_for(arena, v->claim, v->volumes, v->volumes_len, v->node, waits);
+    if (volume) return take(v, volume);
+    bool is_static = v->class && streq(or_empty(v->class->provisioner), NO_PROVISIONER);
+    if (is_static && object_annotation(&v->claim->base, ANNOTATION_SELECTED_NODE))
+        return (claim_plan_t){.step = CLAIM_STEP_UNSELECT};
+    if (!waits) return with_phase(v, "Pending", plan_made(arena, v));
+    return with_phase(v, "Pending",
+                      v->waiting_pod
+                          ? say(false, "WaitForPodScheduled",
+                                arena_printf(arena, "waiting for pod %s to be scheduled",
+                                             v->waiting_pod))
+                          : say(false, "WaitForFirstConsumer",
+                                "waiting for first consumer to be created before binding"));
+}
+
+// ---- all ----------------------------------------------------------------------------------------
+static bool is_protected(const Core__PersistentVolumeClaim *claim) {
+    const Meta__ObjectMeta *meta = object_meta_read(&claim->base);
+    for (size_t i = 0; i < meta->n_finalizers; i++)
+        if (streq(meta->finalizers[i], PROTECTION)) return true;
+    return false;
+}
+
+claim_plan_t claims_plan(arena_t *arena, const claim_view_t *view) {
+    assert(view->claim);
+    if (!view->claim->spec) return (claim_plan_t){0};
+    if (object_meta_read(&view->claim->base)->deletiontimestamp) {
+        bool may_go = is_protected(view->claim) && !view->is_used;
+        return (claim_plan_t){.step = may_go ? CLAIM_STEP_UNPROTECT : CLAIM_STEP_NONE};
+    }
+    return claim_is_bound(view->claim) ? plan_bound(view) : plan_unbound(arena, view);
+}
+
+const char *claims_plan_print(arena_t *arena, const claim_plan_t *plan) {
+    static const char *const steps[] = {
+        [CLAIM_STEP_NONE] = "nothing to do",     [CLAIM_STEP_SET_CLASS] = "set class",
+        [CLAIM_STEP_RESERVE] = "reserve",        [CLAIM_STEP_NAME] = "name",
+        [CLAIM_STEP_SET_STATUS] = "status",      [CLAIM_STEP_MAKE] = "make a volume",
+        [CLAIM_STEP_ASK] = "ask provisioner",    [CLAIM_STEP_GROW] = "grow",
+        [CLAIM_STEP_UNPROTECT] = "let go",       [CLAIM_STEP_UNSELECT] = "forget the node",
+        [CLAIM_STEP_MARK_USED] = "mark as used",
+    };
+    const char *volume = plan->volume ? object_meta_read(&plan->volume->base)->name : NULL;
+    text_t out = {.arena = arena};
+    text_add(&out, steps[plan->step]);
+    if (plan->phase) text_addf(&out, " %s", plan->phase);
+    if (plan->class) text_addf(&out, " %s", plan->class);
+    if (plan->provisioner) text_addf(&out, " %s", plan->provisioner);
+    if (volume) text_addf(&out, " %s", volume);
+    if (plan->reason) text_addf(&out, "; %s: %s", plan->reason, plan->text);
+    return text_str(&out);
+}

@@ -1,0 +1,161 @@
+#include "actors/gateway/auth/users.h"
+#include "actors/gateway/auth/token_file.h"
+#include "runtime/io/typed_file.h"
+#include <strings.h>
+
+// Returns the groups that a row of the token file lists, and the one that every authenticated user
+// has.
+static const char *const *groups_of(arena_t *arena, const char *list) {
+    size_t max = 3; // the last of the list, the common one, NULL
+    for (const char *c = list; *c; c++) max += *c == ',';
+    const char **groups = ARENA_ARRAY(arena, const char *, max);
+    size_t count = 0;
+    while (*list) {
+        size_t len = strcspn(list, ",");
+        if (len) groups[count++] = arena_strndup(arena, list, len);
+        list += len + (list[len] == ',');
+    }
+    groups[count] = "system:authenticated";
+    return groups;
+}
+
+static void add_user(void *arg, const token_file_row_t *row) {
+    users_t *users = arg;
+    user_t *user = ARENA_NEW(&users->arena, user_t);
+    *user = (user_t){.name = row->user,
+                     .uid = row->uid,
+                     .groups = groups_of(&users->arena, row->groups)};
+    map_put(&users->by_token, row->token, user);
+}
+
+err_t users_load(users_t *users, const char *path, why_t *why) {
+    if (is_empty(path)) return ERR_OK;
+    text_t text;
+    err_t err = typed_file_read(&users->arena, path, &text, why);
+    return err ? err : token_file_parse(&users->arena, path, text.at, add_user, users, NULL, why);
+}
+
+void users_done(users_t *users) {
+    map_done(&users->by_token);
+    arena_done(&users->arena);
+}
+
+static const user_t *user_of_certificate(arena_t *arena, const http_exchange_t *x) {
+    size_t len = 0;
+    while (x->organizations[len]) len++;
+    const char **groups = ARENA_ARRAY(arena, const char *, len + 2);
+    for (size_t i = 0; i < len; i++) groups[i] = arena_strdup(arena, x->organizations[i]);
+    groups[len] = "system:authenticated";
+    user_t *user = ARENA_NEW(arena, user_t);
+    *user = (user_t){.name = x->common_name, .uid = "", .groups = groups};
+    return user;
+}
+
+static const char *const no_groups[] = {NULL};
+
+const user_t *users_authenticate(const users_t *users, arena_t *arena, const http_exchange_t *x) {
+    static const char *const unauthenticated[] = {"system:unauthenticated", NULL};
+    static const user_t anonymous = {.name = "system:anonymous",
+                                     .uid = "",
+                                     .groups = unauthenticated};
+    if (*x->common_name) return user_of_certificate(arena, x);
+    static const char scheme[] = "Bearer ";
+    const char *header = http_request_header(x, "Authorization");
+    bool is_bearer = header && strncasecmp(header, scheme, strlen(scheme)) == 0;
+    const char *token = is_bearer ? header + strlen(scheme) : "";
+    token += strspn(token, " ");
+    if (!*token) return x->is_certificate_refused ? NULL : &anonymous;
+    const user_t *known = map_get(&users->by_token, token);
+    if (known) return known;
+    user_t *account = ARENA_NEW(arena, user_t);
+    *account =
+        (user_t){.name = "", .uid = "", .groups = no_groups, .token = arena_strdup(arena, token)};
+    return account;
+}
+
+// ---- acting as another user ---------------------------------------------------------------------
+enum { GROUPS_MAX = 64, EXTRA_MAX = 64 };
+#define EXTRA "Impersonate-Extra-"
+
+typedef struct {
+    arena_t *arena;
+    user_t *user;
+} extra_t;
+
+static int hex(char c) {
+    return c >= '0' && c <= '9'   ? c - '0'
+           : c >= 'a' && c <= 'f' ? c - 'a' + 10
+           : c >= 'A' && c <= 'F' ? c - 'A' + 10
+                                  : -1;
+}
+
+// The key in the name of a header: small letters, with %XX for those that a name cannot have.
+static const char *extra_key(arena_t *arena, const char *name) {
+    text_t out = {.arena = arena};
+    for (const char *c = name; *c; c++) {
+        int high = *c == '%' ? hex(c[1]) : -1, low = high >= 0 ? hex(c[2]) : -1;
+        if (low > 0 || (low == 0 && high > 0)) {
+            text_addc(&out, (char)(high * 16 + low));
+            c += 2;
+        } else {
+            text_addc(&out, *c >= 'A' && *c <= 'Z' ? (char)(*c - 'A' + 'a') : *c);
+        }
+    }
+    return text_str(&out);
+}
+
+static void add_extra(void *arg, const char *name, const char *value) {
+    extra_t *in = arg;
+    user_t *user = in->user;
+    if (strncasecmp(name, EXTRA, strlen(EXTRA)) != 0 || user->extra_len == EXTRA_MAX) return;
+    Api__Extra *extra = ARENA_NEW(in->arena, Api__Extra);
+    api__extra__init(extra);
+    extra->key = extra_key(in->arena, name + strlen(EXTRA));
+    value = arena_strdup(in->arena, value);
+    extra->values = arena_dup(in->arena, &value, sizeof value);
+    extra->n_values = 1;
+    user->extra[user->extra_len++] = extra;
+}
+
+const user_t *users_impersonate(arena_t *arena, const user_t *user, const http_exchange_t *x,
+                                const char **ret_what) {
+    const char *name = http_request_header(x, "Impersonate-User");
+    const char *uid = http_request_header(x, "Impersonate-Uid");
+    const char **groups = ARENA_ARRAY(arena, const char *, GROUPS_MAX + 1);
+    size_t count = http_request_headers(x, "Impersonate-Group", groups, GROUPS_MAX);
+    user_t *other = ARENA_NEW(arena, user_t);
+    *other = (user_t){.name = arena_strdup(arena, or_empty(name)),
+                      .uid = arena_strdup(arena, or_empty(uid)),
+                      .groups = groups,
+                      .extra = ARENA_ARRAY(arena, Api__Extra *, EXTRA_MAX),
+                      .by = user};
+    http_each_header(x, add_extra, &(extra_t){arena, other});
+    if (!name && !uid && !count && !other->extra_len) return user;
+    if (!is_empty(name)) return other;
+    text_t what = {.arena = arena};
+    for (size_t i = 0; i < count && i < GROUPS_MAX; i++)
+        text_addf(&what, "%s{Group  %s    }", i ? " " : "", groups[i]);
+    *ret_what = text_str(&what);
+    return NULL;
+}
+
+bool user_is_master(const user_t *user) {
+    if (user->by || user->token) return false;
+    for (const char *const *g = user->groups; *g; g++)
+        if (streq(*g, "system:masters")) return true;
+    return false;
+}
+
+Api__Identity *user_identity(arena_t *arena, const user_t *user) {
+    Api__Identity *as = ARENA_NEW(arena, Api__Identity);
+    api__identity__init(as);
+    as->user = user->name;
+    as->uid = user->uid;
+    while (user->groups[as->n_groups]) as->n_groups++;
+    as->groups = (const char **)user->groups;
+    as->extra = user->extra;
+    as->n_extra = user->extra_len;
+    as->token = or_empty(user->token);
+    if (user->by) as->by = user_identity(arena, user->by);
+    return as;
+}

@@ -1,0 +1,89 @@
+#include "actors/gateway/rest/apply.h"
+#include "actors/gateway/rest/yaml_words.h"
+#include "runtime/api/codec/codec.h"
+#include "runtime/api/patch/patch_text.h"
+#include "runtime/api/schema/schema.h"
+
+const char *apply_manager(arena_t *arena, const call_t *call) {
+    enum { NAME_MAX_BYTES = 128 };
+    const char *given = or_empty(call->query(call->arg, "fieldManager"));
+    if (*given) return given;
+    const char *agent = or_empty(call->user_agent);
+    size_t len = strcspn(agent, "/");
+    const char *name = arena_strndup(arena, agent, len < NAME_MAX_BYTES ? len : NAME_MAX_BYTES);
+    return *name ? name : "unknown";
+}
+
+bool apply_is_asked(const call_t *call) {
+    static const char TYPE[] = "application/apply-patch+yaml";
+    const char *type = or_empty(call->content_type);
+    return strcspn(type, "; ") == strlen(TYPE) && has_prefix(type, TYPE);
+}
+
+Meta__Status *apply_read(arena_t *arena, const call_t *call, ProtobufCBinaryData *ret_json,
+                         translated_t *out) {
+    why_t why = {0};
+    nodes_t documents = {0};
+    if (node_parse_yaml(arena, (const char *)call->body.at, call->body.len, CODEC_NODES_MAX, 1,
+                        &documents, &why))
+        return status_bad_request(
+            arena,
+            arena_printf(arena, "error decoding YAML: error converting YAML to JSON: yaml: %s",
+                         yaml_error_words(arena, call->body, why.text)));
+    const node_t *tree = documents.len ? documents.at[0] : node_new(arena, NODE_MAP);
+    const char *validation = or_empty(call->query(call->arg, "fieldValidation"));
+    text_t repeated = {.arena = arena}, json = {.arena = arena};
+    if (!streq(validation, "Ignore")) yaml_repeated_words(tree, &repeated);
+    if (repeated.len && streq(validation, "Strict"))
+        return status_bad_request(arena,
+                                  arena_printf(arena,
+                                               "error strict decoding YAML: error converting YAML "
+                                               "to JSON: yaml: unmarshal errors:\n  %s",
+                                               text_str(&repeated)));
+    if (repeated.len) warnings_add(&out->warnings, "%s", text_str(&repeated));
+    node_write_json(tree, &json);
+    *ret_json = (ProtobufCBinaryData){json.len, (uint8_t *)json.at};
+    return NULL;
+}
+
+// ---- patches ------------------------------------------------------------------------------------
+typedef struct {
+    arena_t *arena;
+    text_t unknown; // unknown field "spec.x", …
+} strict_t;
+
+static void find_unknown(strict_t *c, const schema_t *schema, const node_t *v, const char *path) {
+    size_t i = 0;
+    schema_t item = v->type == NODE_LIST ? schema_item(schema) : (schema_t){0};
+    if (v->type != NODE_MAP && v->type != NODE_LIST) return;
+    for (const node_t *n = v->first; n; n = n->next, i++) {
+        if (v->type == NODE_LIST) {
+            find_unknown(c, &item, n, arena_printf(c->arena, "%s[%zu]", path, i));
+            continue;
+        }
+        if (n->key[0] == '$') continue; // a directive
+        const char *here = arena_printf(c->arena, "%s%s%s", path, *path ? "." : "", n->key);
+        schema_t inner = schema_field(schema, n->key, n->key_len);
+        if (inner.form != SCHEMA_UNKNOWN)
+            find_unknown(c, &inner, n, here);
+        else
+            text_addf(&c->unknown, "%sunknown field \"%s\"", c->unknown.len ? ", " : "", here);
+    }
+}
+
+Meta__Status *apply_check_patch(arena_t *arena, const kind_t *k, const call_t *call) {
+    node_t *patch;
+    if (!streq(or_empty(call->query(call->arg, "fieldValidation")), "Strict") ||
+        node_parse_json(arena, (const char *)call->body.at, call->body.len, CODEC_NODES_MAX, &patch,
+                        NULL) ||
+        patch->type != NODE_MAP)
+        return NULL; // what is no patch, the API server refuses
+    strict_t c = {arena, {.arena = arena}};
+    schema_t schema = schema_of_kind(k);
+    find_unknown(&c, &schema, patch, "");
+    if (!c.unknown.len) return NULL;
+    field_errors_t errors = {.arena = arena};
+    field_invalid_str(&errors, "patch", patch_go_text(arena, patch),
+                      arena_printf(arena, "strict decoding error: %s", text_str(&c.unknown)));
+    return status_invalid(arena, "", "", "", &errors);
+}

@@ -1,0 +1,172 @@
+#include "actors/gateway/streams/remote.h"
+#include "actors/gateway/rest/answer.h"
+#include "actors/gateway/streams/channels.h"
+#include "runtime/api/codec/json_read.h"
+#include "runtime/net/upgrade.h"
+
+struct remote {
+    actor_t *me;
+    http_exchange_t *http;
+    uint64_t ask; // 0: the stream has ended
+    int fd;
+    uint32_t events; // that are waited for
+    channels_t *channels;
+    bool is_held, has_status;
+    bool has_plain_errors; // no Status, only the text of a failure
+};
+
+// ---- from the client ----------------------------------------------------------------------------
+static void read_size(const remote_t *r, bytes_t json, Api__ExecInput *input) {
+    node_t *tree;
+    int64_t width = 0, height = 0;
+    if (node_parse_json(actor_arena(r->me), (const char *)json.at, json.len, 16, &tree, NULL))
+        return;
+    const node_t *w = node_get(tree, "Width"), *h = node_get(tree, "Height");
+    if (w && h && node_is_int(w, &width) && node_is_int(h, &height) && width > 0 && height > 0) {
+        input->columns = (uint32_t)width;
+        input->rows = (uint32_t)height;
+    }
+}
+
+static bool on_message(void *arg, uint8_t channel, bytes_t payload) {
+    const remote_t *r = arg;
+    if (!r->ask) return true; // the command has ended: its input is dropped
+    Api__ExecInput input = API__EXEC_INPUT__INIT;
+    switch (channel) {
+    case CHANNEL_STDIN:
+        if (!payload.len) return true;
+        input.data = (ProtobufCBinaryData){payload.len, (uint8_t *)payload.at};
+        break;
+    case CHANNEL_RESIZE:
+        read_size(r, payload, &input);
+        if (!input.columns) return true;
+        break;
+    case CHANNEL_CLOSE:
+        if (payload.len != 1 || payload.at[0] != CHANNEL_STDIN) return true;
+        input.end = true;
+        break;
+    default: return true;
+    }
+    return actor_push(r->me, r->ask, &input.base);
+}
+
+// ---- to the client ------------------------------------------------------------------------------
+static void watch(remote_t *r) {
+    uint32_t events = channels_events(r->channels);
+    if (events == r->events) return;
+    r->events = events;
+    if (events)
+        actor_watch_fd(r->me, r->fd, events);
+    else // the container takes no input now: remote_run is called when it does
+        actor_unwatch_fd(r->me, r->fd);
+}
+
+void remote_run(remote_t *r) {
+    enum { QUEUE_MAX_BYTES = 1 << 20 };
+    if (!channels_run(r->channels)) {
+        http_close(r->http); // on_gone ends the rest
+        return;
+    }
+    bool is_full = channels_queued(r->channels) > QUEUE_MAX_BYTES;
+    if (r->ask && is_full != r->is_held) actor_stream_hold(r->me, r->ask, is_full);
+    r->is_held = is_full;
+    watch(r);
+}
+
+static void send_status(remote_t *r, const Meta__Status *status) {
+    r->has_status = true;
+    if (r->has_plain_errors) {
+        bytes_t text = bytes_of_str(or_empty(status->message));
+        if (text.len) channels_send(r->channels, CHANNEL_ERROR, text);
+        return;
+    }
+    text_t json = TEXT_HEAP;
+    answer_status(actor_arena(r->me), MEDIA_JSON, status, &json);
+    channels_send(r->channels, CHANNEL_ERROR, (bytes_t){(const uint8_t *)json.at, json.len});
+    text_done(&json);
+}
+
+// A command's exit code stands in the Status' causes.
+static void send_exit(remote_t *r, const Api__ExecOutput *output) {
+    arena_t *arena = actor_arena(r->me);
+    Meta__Status *status = status_new(arena, 0, "", "");
+    status->status = "Success";
+    if (output->exit_code) {
+        const char *code = arena_printf(arena, "%d", output->exit_code);
+        status = status_new(arena, 0, "NonZeroExitCode",
+                            arena_printf(arena,
+                                         "command terminated with non-zero exit code: exit "
+                                         "status %s",
+                                         code));
+        status->status = "Failure"; // without an HTTP code it would be a success
+        Meta__StatusCause *cause =
+            MSG_NEW(arena, Meta__StatusCause, meta__status_cause__descriptor);
+        cause->reason = "ExitCode";
+        cause->message = (char *)code;
+        status->details = MSG_NEW(arena, Meta__StatusDetails, meta__status_details__descriptor);
+        status->details->n_causes = 1;
+        status->details->causes = ARENA_ARRAY(arena, Meta__StatusCause *, 1);
+        status->details->causes[0] = cause;
+    }
+    send_status(r, status);
+}
+
+void remote_output(remote_t *r, const Api__ExecOutput *output) {
+    bytes_t data = {output->data.data, output->data.len};
+    if (output->channel == API__EXEC_OUTPUT__CHANNEL__EXIT)
+        send_exit(r, output);
+    else
+        channels_send(r->channels,
+                      output->channel == API__EXEC_OUTPUT__CHANNEL__STDERR ? CHANNEL_STDERR
+                                                                           : CHANNEL_STDOUT,
+                      data);
+    remote_run(r);
+}
+
+void remote_log(remote_t *r, bytes_t lines) {
+    channels_send(r->channels, CHANNEL_STDOUT, lines);
+    remote_run(r);
+}
+
+void remote_end(remote_t *r, const Meta__Status *failure) {
+    r->ask = 0;
+    Api__ExecOutput well = API__EXEC_OUTPUT__INIT;
+    if (!r->has_status && failure)
+        send_status(r, failure);
+    else if (!r->has_status)
+        send_exit(r, &well);
+    channels_close(r->channels);
+    remote_run(r);
+}
+
+// ---- life ---------------------------------------------------------------------------------------
+remote_t *remote_new(actor_t *me, http_exchange_t *x, uint64_t ask, int fd, bytes_t extra) {
+    bool is_spdy = upgrade_of(x) == UPGRADE_SPDY;
+    remote_t *r = NEW(remote_t);
+    *r = (remote_t){.me = me, .http = x, .ask = ask, .fd = fd};
+    r->has_plain_errors = upgrade_has_plain_errors(x);
+    r->channels = channels_new(fd, extra, is_spdy, on_message, r);
+    if (upgrade_has_base64(x, UPGRADE_FOR_COMMAND)) channels_use_base64(r->channels);
+    watch(r);
+    return r;
+}
+
+static bool ignore_message(void *arg, uint8_t channel, bytes_t payload) { return true; }
+
+remote_t *remote_new_log(actor_t *me, http_exchange_t *x, uint64_t ask, int fd, bytes_t extra) {
+    remote_t *r = NEW(remote_t);
+    *r = (remote_t){.me = me, .http = x, .ask = ask, .fd = fd, .has_status = true};
+    r->channels = channels_new_plain(fd, extra, ignore_message, r);
+    if (upgrade_has_base64(x, UPGRADE_FOR_LOG)) channels_use_base64(r->channels);
+    watch(r);
+    return r;
+}
+
+void remote_destroy(remote_t **remote) {
+    remote_t *r = *remote;
+    if (!r) return;
+    if (r->events) actor_unwatch_fd(r->me, r->fd);
+    channels_destroy(&r->channels);
+    free(r);
+    *remote = NULL;
+}

@@ -1,0 +1,139 @@
+// Takes or refuses pods that are new on this node (pod_admit.h decides).
+//
+//     NEW ──fits──────────────────────────────► TAKEN: its actor starts
+//      └──does not fit─► WAITS_FOR_NODE ─► HAS_NODE ──fits──► TAKEN
+//                        (reads the Node)      └──────────► REFUSED: phase Failed, with the reason
+#include "actors/kubelet/agent/kubelet_state.h"
+#include "actors/kubelet/plan/apparmor.h"
+#include "runtime/api/helpers/pod.h"
+#include "runtime/api/helpers/pod_level.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/base/log.h"
+
+enum { REFUSE_EVERY_MS = 1000 };
+
+static const Core__Pod *pod_of(const entry_t *e) {
+    const record_t *record = e->record && !e->is_static ? e->record : e->own;
+    return record ? RECORD_AS(Core__Pod, record) : NULL;
+}
+
+// A pod with a start time was taken before this kubelet started. Static pods are always taken.
+static bool is_new(const kubelet_t *self, const entry_t *e, const Core__Pod *pod) {
+    return !e->is_static && !e->gone && pod->spec && !pod_has_ended(pod) &&
+           !(pod->status && pod->status->starttime) && !map_get(&self->on_runtime, e->uid) &&
+           !object_meta_read(&pod->base)->deletiontimestamp;
+}
+
+size_t kubelet_others(const kubelet_t *self, const entry_t *e, pod_on_node_t *ret) {
+    size_t len = 0, at = 0;
+    uint64_t number;
+    void *value;
+    while (imap_next(&self->by_number, &at, &number, &value)) {
+        const entry_t *other = value;
+        const Core__Pod *pod = pod_of(other);
+        if (other == e || other->admission != POD_TAKEN || other->gone || other->done) continue;
+        if (pod && pod->spec && !pod_has_ended(pod))
+            ret[len++] = (pod_on_node_t){pod->spec, other->use};
+    }
+    return len;
+}
+
+static void refuse(actor_t *me, entry_t *e, const Core__Pod *pod, const pod_refusal_t *refusal) {
+    kubelet_t *self = actor_state(me);
+    arena_t *arena = actor_arena(me);
+    recorder_event(&self->recorder, me, &pod_kind, &pod->base, NULL, EVENT_WARNING, refusal->reason,
+                   "%s", refusal->message);
+    Core__PodStatus *status = MSG_NEW(arena, Core__PodStatus, core__pod_status__descriptor);
+    if (pod->status) {
+        status->n_conditions = pod->status->n_conditions;
+        status->conditions = pod->status->conditions;
+    }
+    status->observedgeneration = object_meta_read(&pod->base)->generation;
+    status->has_observedgeneration = status->observedgeneration > 0;
+    status->phase = "Failed";
+    status->reason = refusal->reason;
+    status->message = arena_printf(arena, "Pod was rejected: %s", refusal->message);
+    status->qosclass = pod_running_qos_class(pod);
+    status->starttime = time_new(arena, actor_wall_ms(me));
+    bytes_t packed = msg_pack(arena, &status->base);
+    blob_unref(&e->status);
+    e->status = blob_from(packed.at, packed.len);
+    e->admission = POD_REFUSED;
+    e->done = true; // nothing of it is on this node
+}
+
+// Controllers replace a refused pod at once, and the next one is refused, too: one a second.
+static bool must_wait(actor_t *me, entry_t *e) {
+    kubelet_t *self = actor_state(me);
+    int64_t now_ms = actor_now_ms(me), next_ms = self->refused_ms + REFUSE_EVERY_MS;
+    if (!self->refused_ms || now_ms >= next_ms) {
+        self->refused_ms = now_ms;
+        return false;
+    }
+    e->admission = POD_NEW;
+    actor_timer(me, kubelet_pod_tag(e, K_TAG_POD_RETRY), next_ms - now_ms);
+    return true;
+}
+
+static bool take(actor_t *me, entry_t *e, const Core__Pod *pod) {
+    if (pod && pod->spec) e->use = pod_use(actor_arena(me), pod->spec);
+    e->admission = POD_TAKEN;
+    return true;
+}
+
+bool kubelet_takes(actor_t *me, entry_t *e) {
+    kubelet_t *self = actor_state(me);
+    arena_t *arena = actor_arena(me);
+    const Core__Pod *pod = pod_of(e);
+    if (e->admission == POD_TAKEN) return true;
+    if (e->admission == POD_REFUSED) return false;
+    if (!pod || !is_new(self, e, pod)) return take(me, e, pod);
+    if (e->admission == POD_WAITS_FOR_NODE) return false;
+    const record_t *node = informer_get(self->node, NULL, actor_name(me));
+    pod_refusal_t refusal = {0};
+    if (node) {
+        pod_on_node_t *others = ARENA_ARRAY(arena, pod_on_node_t, imap_len(&self->by_number) + 1);
+        pod_admit_view_t view = {.node = RECORD_AS(Core__Node, node),
+                                 .pod = {pod->spec, pod_use(arena, pod->spec)},
+                                 .others = others,
+                                 .unsafe_sysctls = self->args.unsafe_sysctls.at,
+                                 .unsafe_sysctls_len = self->args.unsafe_sysctls.len,
+                                 .others_len = kubelet_others(self, e, others)};
+        view.lacks_apparmor =
+            !self->args.simulated && apparmor_is_named(pod, arena) && !apparmor_is_enabled();
+        refusal = pod_admit(&view, arena);
+    }
+    if ((node && !refusal.reason) || (!node && e->admission == POD_HAS_NODE))
+        return take(me, e, pod);
+    if (e->admission == POD_HAS_NODE && must_wait(me, e)) return false;
+    if (e->admission == POD_HAS_NODE) {
+        refuse(me, e, pod, &refusal);
+        return false;
+    }
+    e->admission = POD_WAITS_FOR_NODE;
+    api_get(me, kubelet_node_kind(), NULL, actor_name(me), kubelet_pod_tag(e, K_TAG_POD_ADMIT));
+    return false;
+}
+
+static void decide_again(kubelet_t *self, entry_t *e) {
+    if (e->admission != POD_WAITS_FOR_NODE) return;
+    e->admission = POD_HAS_NODE;
+    e->dirty = self->stirred = true;
+}
+
+void kubelet_admit_answered(actor_t *me, entry_t *e, const Api__Reply *reply) {
+    kubelet_t *self = actor_state(me);
+    void *node;
+    if (api_reply_object(actor_arena(me), reply, kubelet_node_kind(), &node) == ERR_OK)
+        informer_learn(self->node, node);
+    decide_again(self, e);
+}
+
+void kubelet_admit_failed(actor_t *me, entry_t *e, err_t err) {
+    if (err == ERR_NOT_FOUND) {
+        decide_again(actor_state(me), e);
+        return;
+    }
+    if (e->admission == POD_WAITS_FOR_NODE) e->admission = POD_NEW;
+    actor_timer(me, kubelet_pod_tag(e, K_TAG_POD_RETRY), KUBELET_RETRY_MS);
+}

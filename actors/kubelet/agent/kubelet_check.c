@@ -1,0 +1,151 @@
+// Checks the machine at the start and every 10 s, and keeps the findings for the Node's conditions.
+//
+//     kubelet ── NetworkCheck ──► dns/NODE     its own findings
+//     kubelet ── NetworkCheck ──► proxy/NODE   the same, and the cluster's ranges
+//     kubelet ── HostCheck ─────► host/NODE    loads br_netfilter and other modules, sets switches,
+//                                              checks the rest
+//
+// The runtime gets the node's pod range only after a check: the bridge must not take the address of
+// the machine's router.
+#include "actors/kubelet/agent/kubelet_state.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/base/log.h"
+#include "runtime/linux/host_check.h"
+
+enum {
+    CHECK_PERIOD_MS = 10 * 1000, // or leaseInterval, if that is shorter
+    CHECK_RETRY_MS = 100,        // host/NODE starts at the same time as the kubelet
+    CHECK_TIMEOUT_MS = 60 * 1000,
+};
+
+const Node__HostCheckReply *kubelet_last_check(actor_t *me) {
+    const kubelet_t *self = actor_state(me);
+    return self->check ? msg_unpack_own(actor_arena(me), &node__host_check_reply__descriptor,
+                                        blob_bytes(self->check))
+                       : NULL;
+}
+
+bool kubelet_may_use_range(actor_t *me, const char *range) {
+    const kubelet_t *self = actor_state(me);
+    return self->args.simulated ||
+           (streq(or_empty(self->checked_range), range) && !self->is_range_refused);
+}
+
+// The runtime may have a network configuration from an earlier start.
+bool kubelet_is_network_ready(const kubelet_t *self) {
+    return self->runtime.network_ready &&
+           (self->args.simulated || (self->check && !self->is_range_refused));
+}
+
+static const char *address_beside(actor_t *me, const char *role) {
+    return arena_printf(actor_arena(me), "%s/%s", role, actor_name(me));
+}
+
+static void ask_host(actor_t *me, const Node__NetworkCheckReply *network) {
+    Node__HostCheck request = {.base.descriptor = &node__host_check__descriptor,
+                               .node_range = kubelet_wanted_range(me),
+                               .network = (Node__NetworkCheckReply *)network};
+    actor_ask(me, address_beside(me, "host"), &request.base, CHECK_TIMEOUT_MS, K_TAG_CHECK_HOST);
+}
+
+static void ask_proxy(actor_t *me, const Node__NetworkCheckReply *of_dns) {
+    Node__NetworkCheck request = {.base.descriptor = &node__network_check__descriptor,
+                                  .findings = of_dns ? of_dns->findings : NULL,
+                                  .n_findings = of_dns ? of_dns->n_findings : 0};
+    const char *proxy = address_beside(me, "proxy");
+    if (actor_is_known(me, proxy))
+        actor_ask(me, proxy, &request.base, KUBELET_HEARD_TIMEOUT_MS, K_TAG_CHECK_NETWORK);
+    else
+        ask_host(me, of_dns);
+}
+
+static void begin_check(actor_t *me) {
+    kubelet_t *self = actor_state(me);
+    Node__NetworkCheck request = {.base.descriptor = &node__network_check__descriptor};
+    const char *dns = address_beside(me, "dns");
+    self->is_checking = true;
+    self->is_check_due = false;
+    if (actor_is_known(me, dns))
+        actor_ask(me, dns, &request.base, KUBELET_HEARD_TIMEOUT_MS, K_TAG_CHECK_DNS);
+    else
+        ask_proxy(me, NULL);
+}
+
+void kubelet_on_network_checked(actor_t *me, const message_t *msg, const void *body) {
+    if (msg->tag == K_TAG_CHECK_DNS)
+        ask_proxy(me, body);
+    else
+        ask_host(me, body);
+}
+
+bool kubelet_check_failed(actor_t *me, uint64_t tag) {
+    kubelet_t *self = actor_state(me);
+    if (tag == K_TAG_CHECK_DNS) ask_proxy(me, NULL);
+    if (tag == K_TAG_CHECK_NETWORK) ask_host(me, NULL);
+    if (tag == K_TAG_CHECK_HOST) {
+        self->is_checking = false;
+        self->is_check_paused = true;
+        actor_timer(me, K_TIMER_CHECK, CHECK_RETRY_MS);
+    }
+    return tag == K_TAG_CHECK_DNS || tag == K_TAG_CHECK_NETWORK || tag == K_TAG_CHECK_HOST;
+}
+
+// Logs the findings of `check` that `other` lacks, and returns whether there are any.
+static bool log_missing(actor_t *me, const Node__HostCheckReply *check,
+                        const Node__HostCheckReply *other, bool are_solved) {
+    bool any = false;
+    for (size_t i = 0; check && i < check->n_findings; i++) {
+        const Node__HostFinding *finding = check->findings[i];
+        bool is_in_both = false;
+        for (size_t k = 0; other && k < other->n_findings; k++)
+            is_in_both |= streq(other->findings[k]->text, finding->text) &&
+                          other->findings[k]->is_error == finding->is_error;
+        if (is_in_both) continue;
+        any = true;
+        if (are_solved)
+            log_info(actor_address(me), "%s is solved", finding->name);
+        else
+            log_warn(actor_address(me), "%s", finding->text);
+    }
+    return any;
+}
+
+void kubelet_on_host_checked(actor_t *me, const message_t *msg, const void *body) {
+    kubelet_t *self = actor_state(me);
+    const Node__HostCheckReply *check = body, *last = kubelet_last_check(me);
+    bool has_solved = log_missing(me, last, check, true);
+    bool has_new = log_missing(me, check, last, false);
+    // Until the runtime is ready, the first result changes nothing that must be written.
+    self->node_dirty |= has_solved || has_new || (!last && self->runtime.ready);
+    self->has_new_findings |= has_new;
+    self->is_checking = self->is_range_refused = false;
+    for (size_t i = 0; i < check->n_findings; i++)
+        self->is_range_refused |=
+            check->findings[i]->is_error && streq(check->findings[i]->name, HOST_RANGE_FINDING);
+    free(self->checked_range);
+    self->checked_range = str_dup(check->node_range);
+    blob_unref(&self->check);
+    self->check = blob_ref(msg->body);
+    int64_t lease_ms = self->args.lease_interval_ms;
+    actor_beat(me, K_TIMER_CHECK, lease_ms < CHECK_PERIOD_MS ? lease_ms : CHECK_PERIOD_MS);
+}
+
+static void write_events(actor_t *me) {
+    kubelet_t *self = actor_state(me);
+    const record_t *node = informer_get(self->node, NULL, actor_name(me));
+    if (!node) return;
+    const Node__HostCheckReply *check = kubelet_last_check(me);
+    self->has_new_findings = false;
+    for (size_t i = 0; i < check->n_findings; i++)
+        recorder_event(&self->recorder, me, kubelet_node_kind(), node->object, NULL, EVENT_WARNING,
+                       check->findings[i]->name, "%s", check->findings[i]->text);
+}
+
+void kubelet_check_sync(actor_t *me) {
+    kubelet_t *self = actor_state(me);
+    if (self->args.simulated) return;
+    if (self->has_new_findings && self->registered) write_events(me);
+    if (self->is_checking || self->is_check_paused) return;
+    if (self->is_check_due || !streq(or_empty(self->checked_range), kubelet_wanted_range(me)))
+        begin_check(me);
+}

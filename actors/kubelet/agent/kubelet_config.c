@@ -1,0 +1,132 @@
+// What kubelet.yaml may say, and what holds where it says nothing.
+#include "actors/kubelet/agent/kubelet_state.h"
+#include "actors/kubelet/runtime/logs.h"
+#include "runtime/linux/own_address.h"
+#include <unistd.h>
+
+#define FIELD(key, type, member, low, high, help) \
+    { key, type, offsetof(kubelet_args_t, member), low, high, help }
+const config_field_t kubelet_config[] = {
+    FIELD("nodeIP", CONFIG_STRING, node_ip, 0, 0,
+          "address of this node; default: the default route's interface"),
+    FIELD("hostname", CONFIG_STRING, hostname, 0, 0,
+          "host name in the Node object; default: the node's name"),
+    FIELD("dataDir", CONFIG_STRING, data_dir, 0, 0, "data folder; default /var/lib/troupe"),
+    FIELD("runDir", CONFIG_STRING, run_dir, 0, 0, "folder of sockets; default /run/troupe"),
+    FIELD("imagesDir", CONFIG_STRING, images_dir, 0, 0,
+          "images served without a registry; default DATA/images"),
+    FIELD("containerdSocket", CONFIG_STRING, socket, 0, 0,
+          "socket of a running containerd; default: Troupe starts its own"),
+    FIELD("ociRuntime", CONFIG_STRING, oci_runtime, 0, 0,
+          "OCI runtime: runc, crun or auto (default)"),
+    FIELD("runtimeHandlers", CONFIG_STRINGS, runtimes, 0, 0,
+          "more handlers for RuntimeClasses: NAME=/path/of/runtime or NAME=io.containerd.SHIM.v1"),
+    FIELD("allowedUnsafeSysctls", CONFIG_STRINGS, unsafe_sysctls, 0, 0,
+          "sysctls that pods may set besides the safe ones: names, or prefixes such as net.core.*"),
+    FIELD("sandboxImage", CONFIG_STRING, sandbox_image, 0, 0,
+          "image of the pods' sandboxes; default registry.k8s.io/pause:3.9"),
+    FIELD("cniBinDir", CONFIG_STRING, cni_bin_dir, 0, 0,
+          "folder of the CNI plugins; default /usr/lib/cni, else /opt/cni/bin"),
+    FIELD("bridge", CONFIG_STRING, bridge, 0, 0, "the pods' bridge; default cni0"),
+    FIELD("cgroupRoot", CONFIG_STRING, cgroup_root, 0, 0,
+          "prefix of the pods' cgroups; default none"),
+    FIELD("podLogDir", CONFIG_STRING, pod_log_dir, 0, 0,
+          "folder of the containers' logs; default /var/log/pods"),
+    FIELD("containerLogMaxSize", CONFIG_BYTES, log_max_bytes, 0, 0,
+          "a container's log that is larger is renamed; default 10Mi"),
+    FIELD("containerLogMaxFiles", CONFIG_INT, log_files_max, 2, LOG_FILES_MAX,
+          "log files kept for each container; default 5"),
+    FIELD("staticPodPath", CONFIG_STRING, manifest_dir, 0, 0,
+          "folder of pods that run without the API"),
+    FIELD("podCIDR", CONFIG_STRING, pod_range, 0, 0,
+          "this node's pod range; default: as the controllers give it"),
+    FIELD("clusterDomain", CONFIG_STRING, cluster_domain, 0, 0,
+          "domain of the services' names; default cluster.local"),
+    FIELD("clusterDNS", CONFIG_STRINGS, cluster_dns, 0, 0,
+          "name servers of pods; default: the cluster's own"),
+    FIELD("resolvConf", CONFIG_STRING, resolv_conf, 0, 0,
+          "the node's name servers and search domains for pods; default /etc/resolv.conf, or the "
+          "servers behind its local resolver"),
+    FIELD("nodeLabels", CONFIG_STRINGS, labels, 0, 0, "labels of the new Node object: key=value"),
+    FIELD("registerWithTaints", CONFIG_STRINGS, taints, 0, 0,
+          "taints of the new Node object: key=value:Effect"),
+    FIELD("maxPods", CONFIG_INT, pods_max, 1, KUBELET_PODS_MAX,
+          "pods that the node accepts; default 110"),
+    FIELD("cpuMilli", CONFIG_INT, cpu_milli, 0, 0,
+          "processors of the node, in thousandths; default: those of the machine"),
+    FIELD("memory", CONFIG_BYTES, memory_bytes, 0, 0,
+          "memory of the node; default: that of the machine"),
+    FIELD("reservedMemory", CONFIG_BYTES, reserved_memory_bytes, 0, 0,
+          "part of the memory that pods do not get; default 100Mi"),
+    FIELD("podPidsLimit", CONFIG_INT, pod_pids_max, -1, INT32_MAX,
+          "threads of one pod; -1: no limit; default: half of what the machine allows"),
+    FIELD("evictionHard", CONFIG_STRINGS, eviction_hard, 0, 0,
+          "pods are evicted below these: memory.available<100Mi, nodefs.available<5% (default: at "
+          "most 1Gi), nodefs.inodesFree<1%, pid.available<10%; 0 turns one off"),
+    FIELD("evictionPressureTransitionPeriod", CONFIG_DURATION_MS, pressure_transition_ms, 1000,
+          INT32_MAX, "a pressure condition ends this long after its cause; default 30s"),
+    FIELD("imageGCHighThresholdPercent", CONFIG_INT, image_gc_high_percent, 1, 100,
+          "unused images are deleted when the disk is so full; 100: never; default 85"),
+    FIELD("imageGCLowThresholdPercent", CONFIG_INT, image_gc_low_percent, 1, 99,
+          "and until it is only so full; default 80"),
+    FIELD("imageMinimumGCAge", CONFIG_DURATION_MS, image_min_age_ms, 1, INT32_MAX,
+          "a younger image is not deleted; default 2m"),
+    FIELD("aliveInterval", CONFIG_DURATION_MS, alive_interval_ms, 0, 0,
+          "how often the node reports to the API server; default 200ms"),
+    FIELD("leaseInterval", CONFIG_DURATION_MS, lease_interval_ms, 0, 0,
+          "how often the Lease object is renewed; default 10s"),
+    FIELD("nodeStatusReportFrequency", CONFIG_DURATION_MS, status_interval_ms, 0, 0,
+          "node status without a change; default 5m"),
+    FIELD("simulated", CONFIG_BOOL, simulated, 0, 0, "a node without containers"),
+    FIELD("simulatedSandbox", CONFIG_DURATION_MS, sim_sandbox_ms, 0, 0,
+          "how long a simulated sandbox takes; default 120ms"),
+    FIELD("simulatedCreate", CONFIG_DURATION_MS, sim_create_ms, 0, 0,
+          "how long the creation of a simulated container takes; default 10ms"),
+    FIELD("simulatedStart", CONFIG_DURATION_MS, sim_start_ms, 0, 0,
+          "the same for its start; default 65ms"),
+    FIELD("simulatedPull", CONFIG_DURATION_MS, sim_pull_ms, 0, 0,
+          "the same for an image; default 30ms"),
+    FIELD("simulatedStop", CONFIG_DURATION_MS, sim_stop_ms, 0, 0,
+          "the same for its end; default 50ms"),
+    {0},
+};
+
+static const char *or_default(const char *value, const char *other) {
+    return is_empty(value) ? other : value;
+}
+
+kubelet_args_t kubelet_args_filled(arena_t *arena, const kubelet_args_t *args, const char *node) {
+    kubelet_args_t a = args ? *args : (kubelet_args_t){0};
+    a.hostname = or_default(a.hostname, node);
+    a.data_dir = or_default(a.data_dir, "/var/lib/troupe");
+    a.run_dir = or_default(a.run_dir, "/run/troupe");
+    a.images_dir =
+        is_empty(a.images_dir) ? arena_printf(arena, "%s/images", a.data_dir) : a.images_dir;
+    a.oci_runtime = or_default(a.oci_runtime, "auto");
+    a.sandbox_image = or_default(a.sandbox_image, "registry.k8s.io/pause:3.9");
+    a.cni_bin_dir =
+        or_default(a.cni_bin_dir,
+                   access("/usr/lib/cni/bridge", X_OK) == 0 ? "/usr/lib/cni" : "/opt/cni/bin");
+    a.bridge = or_default(a.bridge, "cni0");
+    a.cgroup_root = or_default(a.cgroup_root, "");
+    a.pod_log_dir = or_default(a.pod_log_dir, "/var/log/pods");
+    a.cluster_domain = or_default(a.cluster_domain, "cluster.local");
+    if (is_empty(a.node_ip)) a.node_ip = a.simulated ? "192.0.2.1" : own_address(arena);
+    if (!a.log_max_bytes) a.log_max_bytes = KUBELET_LOG_MAX_BYTES;
+    if (!a.log_files_max) a.log_files_max = KUBELET_LOG_FILES;
+    if (!a.pods_max) a.pods_max = 110;
+    if (!a.reserved_memory_bytes) a.reserved_memory_bytes = 100 << 20;
+    if (!a.pressure_transition_ms) a.pressure_transition_ms = 30 * 1000;
+    if (!a.image_gc_high_percent) a.image_gc_high_percent = 85;
+    if (!a.image_gc_low_percent) a.image_gc_low_percent = 80;
+    if (!a.image_min_age_ms) a.image_min_age_ms = 2 * 60 * 1000;
+    if (!a.alive_interval_ms) a.alive_interval_ms = 200;
+    if (!a.lease_interval_ms) a.lease_interval_ms = 10 * 1000;
+    if (!a.status_interval_ms) a.status_interval_ms = 5 * 60 * 1000;
+    if (!a.sim_sandbox_ms) a.sim_sandbox_ms = 120;
+    if (!a.sim_create_ms) a.sim_create_ms = 10;
+    if (!a.sim_start_ms) a.sim_start_ms = 65;
+    if (!a.sim_pull_ms) a.sim_pull_ms = 30;
+    if (!a.sim_stop_ms) a.sim_stop_ms = 50;
+    return a;
+}

@@ -1,0 +1,390 @@
+#include "actors/kubelet/host/host.h"
+#include "actors/kubelet/runtime/containerd.h"
+#include "actors/kubelet/host/mounts.h"
+#include "actors/kubelet/host/payload.h"
+#include "runtime/base/log.h"
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <sys/mount.h>
+#include <sys/stat.h>
+#include <sys/vfs.h>
+#include <unistd.h>
+
+enum { CGROUP2_MAGIC = 0x63677270, CPU_PERIOD_US = 100 * 1000, SHARES_DEFAULT = 1024 };
+#define CGROUPS HOST_CGROUPS
+
+// ---- memory-backed folders --------------------------------------------------------------------
+static bool is_mounted(const char *path) {
+    char *parent CLEANUP(free_charp) = str_printf("%s/..", path);
+    struct stat here, above;
+    return !stat(path, &here) && !stat(parent, &above) && here.st_dev != above.st_dev;
+}
+
+static err_t mount_tmpfs(void *arg, why_t *why) {
+    const Node__HostStep *s = arg;
+    if (is_mounted(s->path)) return ERR_OK;
+    char owner[64] = "", size[64] = "", options[192];
+    if (s->owner > 0) snprintf(owner, sizeof owner, ",gid=%lld", (long long)s->owner);
+    if (s->size_limit > 0) snprintf(size, sizeof size, ",size=%lld", (long long)s->size_limit);
+    unsigned mode = (s->mode ? s->mode : 0777) | (s->owner > 0 ? S_ISGID : 0);
+    snprintf(options, sizeof options, "mode=%o%s%s", mode, owner, size);
+    return mount("tmpfs", s->path, "tmpfs", 0, options)
+               ? why_errno(why, errno, "mount tmpfs on %s", s->path)
+               : ERR_OK;
+}
+
+static err_t put_tmpfs(const Node__HostStep *s, pid_t mounts_of, why_t *why) {
+    err_t err = make_dirs(s->path, 0777, why);
+    return err ? err : mounts_call(mounts_of, mount_tmpfs, (void *)s, why);
+}
+
+typedef struct {
+    const char *path;
+    int fd; // a copy of the mount at `path` that is attached nowhere; -1: none
+} mount_copy_t;
+
+static err_t copy_mount(void *arg, why_t *why) {
+    mount_copy_t *copy = arg;
+    if (copy->fd >= 0 || !is_mounted(copy->path)) return ERR_OK;
+    copy->fd = open_tree(AT_FDCWD, copy->path, OPEN_TREE_CLONE | OPEN_TREE_CLOEXEC);
+    return copy->fd < 0 ? why_errno(why, errno, "copy the mount at %s", copy->path) : ERR_OK;
+}
+
+static err_t attach_mount(void *arg, why_t *why) {
+    const mount_copy_t *copy = arg;
+    if (is_mounted(copy->path) ||
+        move_mount(copy->fd, "", AT_FDCWD, copy->path, MOVE_MOUNT_F_EMPTY_PATH) == 0)
+        return ERR_OK;
+    return why_errno(why, errno, "mount %s", copy->path);
+}
+
+static bool is_empty_folder(const char *path) {
+    DIR *dir = opendir(path);
+    size_t entries = 0;
+    while (dir && entries < 3 && readdir(dir)) entries++;
+    if (dir) closedir(dir);
+    return entries == 2;
+}
+
+// Mounts a tmpfs that this process writes to and the runtime reads. If the runtime has a mount
+// namespace of its own, both get the same one; a runtime that starts later inherits ours.
+static err_t put_secrets_folder(const Node__HostStep *s, pid_t mounts_of, why_t *why) {
+    err_t err = make_dirs(s->path, s->mode, why);
+    // An earlier release has written the files to the disk, and containers use that folder.
+    if (err || (!is_mounted(s->path) && !is_empty_folder(s->path))) return err;
+    if (!mounts_of) return mount_tmpfs((void *)s, why);
+    mount_copy_t copy = {s->path, -1};
+    err = mounts_call(mounts_of, copy_mount, &copy, why);
+    bool runtime_has_it = copy.fd >= 0;
+    if (!err && !runtime_has_it) err = mount_tmpfs((void *)s, why);
+    if (!err) err = copy_mount(&copy, why);
+    if (!err) err = mounts_call(runtime_has_it ? 0 : mounts_of, attach_mount, &copy, why);
+    close_fdp(&copy.fd);
+    return err;
+}
+
+// ---- hostPath ---------------------------------------------------------------------------------
+static err_t require_path(const Node__HostStep *s, why_t *why) {
+    struct stat st;
+    const char *type = or_empty(s->host_path_type);
+    bool exists = stat(s->path, &st) == 0;
+    if (streq(type, "DirectoryOrCreate")) return exists ? ERR_OK : make_dirs(s->path, 0755, why);
+    if (streq(type, "FileOrCreate")) {
+        int fd CLEANUP(close_fdp) = open(s->path, O_WRONLY | O_CREAT | O_CLOEXEC, 0644);
+        return fd >= 0 ? ERR_OK : why_errno(why, errno, "%s", s->path);
+    }
+    // With no type given the runtime makes a folder of what is missing, as Docker does.
+    if (!*type) return exists ? ERR_OK : make_dirs(s->path, 0755, why);
+    bool fits = exists && ((streq(type, "Directory") && S_ISDIR(st.st_mode)) ||
+                           (streq(type, "File") && S_ISREG(st.st_mode)) ||
+                           (streq(type, "Socket") && S_ISSOCK(st.st_mode)) ||
+                           (streq(type, "CharDevice") && S_ISCHR(st.st_mode)) ||
+                           (streq(type, "BlockDevice") && S_ISBLK(st.st_mode)));
+    return fits ? ERR_OK
+                : why_set(why, ERR_NOT_FOUND, "hostPath type check failed: %s is not a %s", s->path,
+                          type);
+}
+
+// A container may put symbolic links into its own volume: the way to a sub-path must not follow
+// them, or it would lead anywhere on the host. The descriptor stays what was checked, whatever the
+// containers do to the way meanwhile.
+static err_t open_subpath(const Node__HostStep *s, int *ret_fd, why_t *why) {
+    char *rest CLEANUP(free_charp) = str_dup(s->below);
+    int dir CLEANUP(close_fdp) = open(s->path, O_PATH | O_DIRECTORY | O_CLOEXEC);
+    struct stat volume;
+    if (dir < 0 || fstat(dir, &volume)) return why_errno(why, errno, "%s", s->path);
+    char *at = rest;
+    while (at && *at) {
+        char *slash = strchr(at, '/');
+        if (slash) *slash++ = 0;
+        if (streq(at, ".."))
+            return why_set(why, ERR_INVALID, "subPath \"%s\" must not leave its volume", s->below);
+        bool is_step = *at && !streq(at, ".");
+        int next = is_step ? openat(dir, at, O_PATH | O_NOFOLLOW | O_CLOEXEC) : -1;
+        // A container that may write to the volume may write to its sub-paths.
+        if (is_step && next < 0 && errno == ENOENT && mkdirat(dir, at, 0755) == 0 &&
+            fchmodat(dir, at, volume.st_mode & 07777, 0) == 0)
+            next = openat(dir, at, O_PATH | O_NOFOLLOW | O_CLOEXEC);
+        struct stat st;
+        if (is_step && (next < 0 || fstat(next, &st) || S_ISLNK(st.st_mode))) {
+            if (next >= 0) close(next);
+            return why_set(why, ERR_INVALID, "subPath \"%s\" cannot be followed at \"%s\"",
+                           s->below, at);
+        }
+        if (is_step) {
+            close(dir);
+            dir = next;
+        }
+        at = slash;
+    }
+    *ret_fd = dir;
+    dir = -1;
+    return ERR_OK;
+}
+
+static err_t make_mount_point(const char *path, bool is_folder, why_t *why) {
+    char *parent CLEANUP(free_charp) = str_dup(path);
+    *strrchr(parent, '/') = 0;
+    err_t err = make_dirs(parent, 0750, why);
+    if (err) return err;
+    // Of an earlier container; the sub-path may have been a file then.
+    while (umount2(path, MNT_DETACH | UMOUNT_NOFOLLOW) == 0) {}
+    (void)remove(path);
+    if (is_folder) return mkdir(path, 0750) ? why_errno(why, errno, "%s", path) : ERR_OK;
+    int fd CLEANUP(close_fdp) = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0640);
+    return fd < 0 ? why_errno(why, errno, "%s", path) : ERR_OK;
+}
+
+static err_t mount_subpath(void *arg, why_t *why) {
+    const Node__HostStep *s = arg;
+    int fd CLEANUP(close_fdp) = -1;
+    struct stat st;
+    char found[64];
+    err_t err = open_subpath(s, &fd, why);
+    if (err || is_empty(s->mount_at)) return err;
+    if (fstat(fd, &st)) return why_errno(why, errno, "subPath \"%s\"", s->below);
+    err = make_mount_point(s->mount_at, S_ISDIR(st.st_mode), why);
+    snprintf(found, sizeof found, "/proc/self/fd/%d", fd);
+    if (!err && mount(found, s->mount_at, NULL, MS_BIND, NULL))
+        err = why_errno(why, errno, "mount subPath \"%s\"", s->below);
+    return err;
+}
+
+// ---- cgroups ----------------------------------------------------------------------------------
+bool host_has_cgroup_v2(void) {
+    struct statfs fs;
+    return statfs(CGROUPS, &fs) == 0 && fs.f_type == CGROUP2_MAGIC;
+}
+
+static bool put_number(const char *dir, const char *file, int64_t value) {
+    char path[512], text[32];
+    snprintf(path, sizeof path, "%s/%s", dir, file);
+    int len = snprintf(text, sizeof text, "%lld", (long long)value);
+    int fd CLEANUP(close_fdp) = open(path, O_WRONLY | O_CLOEXEC);
+    return fd >= 0 && write(fd, text, (size_t)len) == len;
+}
+
+static bool put_text(const char *dir, const char *file, const char *text) {
+    char path[512];
+    snprintf(path, sizeof path, "%s/%s", dir, file);
+    int fd CLEANUP(close_fdp) = open(path, O_WRONLY | O_CLOEXEC);
+    return fd >= 0 && write(fd, text, strlen(text)) == (ssize_t)strlen(text);
+}
+
+// A kernel may lack this controller; pods run without the limit then.
+static void limit_pids(const char *dir, int64_t limit) {
+    if (limit > 0 && make_dirs(dir, 0755, NULL) == ERR_OK) (void)put_number(dir, "pids.max", limit);
+}
+
+static err_t cgroup_v1(const Node__HostStep *s, why_t *why) {
+    char *pids CLEANUP(free_charp) = str_printf(CGROUPS "/pids%s", s->path);
+    if (access(CGROUPS "/pids/tasks", F_OK) == 0) limit_pids(pids, s->pids_limit);
+    char *cpu CLEANUP(free_charp) = str_printf(CGROUPS "/cpu%s", s->path);
+    char *memory CLEANUP(free_charp) = str_printf(CGROUPS "/memory%s", s->path);
+    err_t err = s->cpu_shares || s->cpu_quota_us ? make_dirs(cpu, 0755, why) : ERR_OK;
+    if (!err && s->memory_limit) err = make_dirs(memory, 0755, why);
+    if (err) return err;
+    bool done = !s->cpu_shares || put_number(cpu, "cpu.shares", s->cpu_shares);
+    if (s->cpu_quota_us)
+        done &= put_number(cpu, "cpu.cfs_period_us", CPU_PERIOD_US) &&
+                put_number(cpu, "cpu.cfs_quota_us", s->cpu_quota_us);
+    if (s->memory_limit) done &= put_number(memory, "memory.limit_in_bytes", s->memory_limit);
+    return done ? ERR_OK : why_errno(why, errno, "set limits of cgroup %s", s->path);
+}
+
+static err_t cgroup_v2(const Node__HostStep *s, why_t *why) {
+    char *dir CLEANUP(free_charp) = str_printf(CGROUPS "%s", s->path);
+    // Controllers are handed down from the root, level by level.
+    for (char *at = dir + strlen(CGROUPS); at; at = strchr(at + 1, '/')) {
+        char *level CLEANUP(free_charp) = str_dup_n(dir, (size_t)(at - dir));
+        if (mkdir(level, 0755) && errno != EEXIST)
+            return why_errno(why, errno, "make cgroup %s", level);
+        static const char *const controllers[] = {"+cpu", "+memory", "+pids", "+cpuset", "+io"};
+        for (size_t i = 0; i < LENGTH_OF(controllers); i++)
+            (void)put_text(level, "cgroup.subtree_control", controllers[i]);
+    }
+    if (mkdir(dir, 0755) && errno != EEXIST) return why_errno(why, errno, "make cgroup %s", dir);
+    limit_pids(dir, s->pids_limit);
+    bool done = true;
+    // The weight that runc derives from shares: 2…262144 to 1…10000.
+    if (s->cpu_shares)
+        done &= put_number(dir, "cpu.weight", 1 + (s->cpu_shares - 2) * 9999 / 262142);
+    char quota[64];
+    snprintf(quota, sizeof quota, "%lld %d", (long long)s->cpu_quota_us, CPU_PERIOD_US);
+    if (s->cpu_quota_us) done &= put_text(dir, "cpu.max", quota);
+    if (s->memory_limit) done &= put_number(dir, "memory.max", s->memory_limit);
+    return done ? ERR_OK : why_errno(why, errno, "set limits of cgroup %s", s->path);
+}
+
+static void remove_cgroup_tree(const char *dir) {
+    DIR *d = opendir(dir);
+    for (const struct dirent *e; d && (e = readdir(d));) {
+        if (e->d_type != DT_DIR || e->d_name[0] == '.') continue;
+        char *child CLEANUP(free_charp) = str_printf("%s/%s", dir, e->d_name);
+        remove_cgroup_tree(child);
+    }
+    if (d) closedir(d);
+    (void)rmdir(dir);
+}
+
+static void remove_cgroup(const char *path) {
+    assert(strlen(path) > 1); // never the root
+    if (host_has_cgroup_v2()) {
+        char *dir CLEANUP(free_charp) = str_printf(CGROUPS "%s", path);
+        remove_cgroup_tree(dir);
+        return;
+    }
+    DIR *d = opendir(CGROUPS);
+    for (const struct dirent *e; d && (e = readdir(d));) {
+        if (e->d_name[0] == '.') continue;
+        char *dir CLEANUP(free_charp) = str_printf(CGROUPS "/%s%s", e->d_name, path);
+        remove_cgroup_tree(dir);
+    }
+    if (d) closedir(d);
+}
+
+// ---- the steps --------------------------------------------------------------------------------
+static err_t put_file(const Node__HostStep *s, why_t *why) {
+    char *parent CLEANUP(free_charp) = str_dup(s->path);
+    char *slash = strrchr(parent, '/');
+    if (slash && slash != parent) {
+        *slash = 0;
+        err_t err = make_dirs(parent, 0755, why);
+        if (err) return err;
+    }
+    return file_replace(s->path, s->data.data, s->data.len, s->mode ? s->mode : 0644, why);
+}
+
+static err_t put_folder(const Node__HostStep *s, why_t *why) {
+    mode_t mode = s->mode ? s->mode : 0755;
+    err_t err = make_dirs(s->path, mode, why);
+    if (!err && s->owner > 0 && chown(s->path, (uid_t)-1, (gid_t)s->owner))
+        err = why_errno(why, errno, "%s", s->path);
+    // With this bit, what is made in the folder belongs to its group, too.
+    if (s->owner > 0) mode |= S_ISGID;
+    if (!err && chmod(s->path, mode)) err = why_errno(why, errno, "%s", s->path);
+    return err;
+}
+
+// A folder that exists keeps its mode: databases check it. An empty folder in place of a lost one
+// would look like a new volume to them.
+static err_t put_volume(const Node__HostStep *s, why_t *why) {
+    struct stat st;
+    if (stat(s->path, &st) == 0) {
+        Node__HostStep for_group = *s;
+        for_group.mode = (st.st_mode & 07777) | S_IRWXG;
+        return s->owner > 0 ? put_folder(&for_group, why) : ERR_OK;
+    }
+    if (!s->must_exist) return put_folder(s, why);
+    return why_set(why, ERR_NOT_FOUND,
+                   "the volume's folder %s is missing; restore it, or create it to start without "
+                   "its data",
+                   s->path);
+}
+
+// The runtime cannot make it: the volume around it is read-only by then.
+static err_t put_mount_point(const Node__HostStep *s, why_t *why) {
+    struct stat st;
+    if (stat(s->path, &st) == 0) return ERR_OK;
+    bool is_file = stat(s->source, &st) == 0 && !S_ISDIR(st.st_mode);
+    return is_file ? put_file(s, why) : put_folder(s, why);
+}
+
+err_t host_prepare(const Node__HostPrepare *wanted, pid_t mounts_of, why_t *why) {
+    for (size_t i = 0; i < wanted->n_steps; i++) {
+        const Node__HostStep *s = wanted->steps[i];
+        if (s->path[0] != '/') return why_set(why, ERR_INVALID, "path %s is not absolute", s->path);
+        err_t err = ERR_OK;
+        switch (s->kind) {
+        case NODE__HOST_STEP__KIND__DIRECTORY: err = put_folder(s, why); break;
+        case NODE__HOST_STEP__KIND__VOLUME: err = put_volume(s, why); break;
+        case NODE__HOST_STEP__KIND__MOUNT_POINT: err = put_mount_point(s, why); break;
+        case NODE__HOST_STEP__KIND__FILE: err = put_file(s, why); break;
+        case NODE__HOST_STEP__KIND__FILES: err = payload_put(s, why); break;
+        case NODE__HOST_STEP__KIND__TMPFS: err = put_tmpfs(s, mounts_of, why); break;
+        case NODE__HOST_STEP__KIND__SECRETS: err = put_secrets_folder(s, mounts_of, why); break;
+        case NODE__HOST_STEP__KIND__CGROUP:
+            err = host_has_cgroup_v2() ? cgroup_v2(s, why) : cgroup_v1(s, why);
+            if (s->is_parent) err = ERR_OK;
+            break;
+        case NODE__HOST_STEP__KIND__SUBPATH:
+            err = mounts_call(mounts_of, mount_subpath, (void *)s, why);
+            break;
+        case NODE__HOST_STEP__KIND__REQUIRE: err = require_path(s, why); break;
+        default: err = why_set(why, ERR_INVALID, "unknown step %d", (int)s->kind);
+        }
+        if (err) return err;
+    }
+    return ERR_OK;
+}
+
+// The trash folder is two levels below the data folder: DATA/pods/.removed. What else is below that
+// is on the same file system.
+static bool is_of_same_data(const char *path, const char *trash) {
+    size_t len = strlen(trash);
+    for (int levels = 0; levels < 2; levels++)
+        while (len && trash[--len] != '/') {}
+    return len && !strncmp(path, trash, len) && path[len] == '/';
+}
+
+void host_remove_folder(const char *path) {
+    removal_t here;
+    removal_init(&here, path);
+    while (removal_step(&here, INT64_MAX / 2)) {}
+    removal_done(&here);
+    if (remove(path) && errno != ENOENT) log_warn("host", "%s stays: %s", path, strerror(errno));
+}
+
+void host_remove(const Node__HostRemove *wanted, removal_t *later, pid_t mounts_of) {
+    for (size_t i = 0; i < wanted->n_paths; i++) {
+        const char *path = wanted->paths[i];
+        if (path[0] != '/' || strlen(path) < 5) continue;
+        mounts_remove(mounts_of, path);
+        if (mounts_of) mounts_remove(0, path);
+        why_t why;
+        bool moved = later && is_of_same_data(path, later->trash);
+        if (moved && removal_add(later, path, &why)) {
+            log_warn("host", "%s", why.text);
+            moved = false;
+        }
+        if (!moved) host_remove_folder(path);
+    }
+    for (size_t i = 0; i < wanted->n_cgroups; i++) remove_cgroup(wanted->cgroups[i]);
+}
+
+err_t host_read(const char *path, size_t max_bytes, bool tail, text_t *out) {
+    int fd CLEANUP(close_fdp) = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
+    struct stat st;
+    if (fd < 0 || fstat(fd, &st) || !S_ISREG(st.st_mode)) return ERR_NOT_FOUND;
+    if (tail && st.st_size > (off_t)max_bytes)
+        (void)lseek(fd, st.st_size - (off_t)max_bytes, SEEK_SET);
+    char buf[4096];
+    while (out->len < max_bytes) {
+        size_t part = max_bytes - out->len < sizeof buf ? max_bytes - out->len : sizeof buf;
+        ssize_t got = read(fd, buf, part);
+        if (got <= 0) break;
+        text_addn(out, buf, (size_t)got);
+    }
+    return ERR_OK;
+}

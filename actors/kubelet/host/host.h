@@ -1,0 +1,23 @@
+// host - what a pod needs of its machine beside the runtime: folders, files, memory-backed folders,
+// cgroups; and their removal. All of it may block; host_actor.c calls it on a thread of its own.
+#pragma once
+#include "actors/kubelet/host/removal.h"
+#include "runtime/base/text.h"
+#include "runtime/base/why.h"
+#include "troupe/node.pb-c.h"
+#include <sys/types.h>
+
+#define HOST_CGROUPS "/sys/fs/cgroup"
+
+// `mounts_of`: a process in whose mount namespace file systems are mounted (containerd's, when it
+// has one of its own); 0: ours. Steps are done in order; the first failure ends it.
+err_t host_prepare(const Node__HostPrepare *wanted, pid_t mounts_of, why_t *why) MUST_USE;
+// Mounts below the paths first, then the folders; cgroups deepest first, in every hierarchy.
+// What is below the data folder is moved to the trash folder of `later`, for removal_step; all else
+// is deleted when this returns. `later` may be NULL.
+void host_remove(const Node__HostRemove *wanted, removal_t *later, pid_t mounts_of);
+// Everything below the folder, however much that is, then the folder.
+void host_remove_folder(const char *path);
+// At most `max_bytes` of the file, from its start or its end. ERR_NOT_FOUND.
+err_t host_read(const char *path, size_t max_bytes, bool tail, text_t *out) MUST_USE;
+bool host_has_cgroup_v2(void);

@@ -1,0 +1,285 @@
+// host_actor - host/NODE: the part of a pod's life on its machine that can block. Folders, files,
+// mounts, cgroups, and their removal.
+//
+//     pod/… ── HostPrepare, HostRemove, HostRead, HostMeasure ──► host/NODE ──► host.c, removal.c,
+//     disk_use.c
+//     kubelet/NODE ── HostCheck ──► host/NODE ──► runtime/linux/host_repair.h, host_check.h
+//     kubelet/NODE ── HostSupply ──► host/NODE ──► host_supply.h, runtime/io/disk_reserve.h
+//
+// It runs on a thread of its own beside every kubelet (roles.c), so a slow disk or a volume with
+// millions of files delays neither the kubelet nor the container runtime. Removing a pod's folder
+// means moving it to DATA/pods/.removed; it is emptied in slices of a few milliseconds. Volumes are
+// measured in such slices, too.
+// Between two slices requests of other pods are handled, and others get the processor and the disk.
+#include "actors/kubelet/host/disk_use.h"
+#include "actors/kubelet/host/host.h"
+#include "actors/kubelet/host/host_supply.h"
+#include "actors/kubelet/host/mounts.h"
+#include "actors/kubelet/host/user_range.h"
+#include "actors/kubelet/runtime/containerd.h"
+#include "actors/kubelet/stats/cgroup_counts.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/log.h"
+#include "runtime/io/disk_reserve.h"
+#include "runtime/linux/host_check.h"
+#include "runtime/linux/host_repair.h"
+#include <sys/statvfs.h>
+
+enum {
+    SLICE_US = 10 * 1000,
+    PAUSE_MS = 5,
+    FIREWALL_MS = 5 * 60 * 1000, // between two readings of a firewall that blocks nothing
+    TIMER_REMOVE = 1,
+    TIMER_MEASURE,
+};
+
+// A pod that waits for the sizes of its folders.
+typedef struct {
+    caller_t *caller;
+    blob_t *request;    // HostMeasure
+    VEC(int64_t) bytes; // of the folders that are done
+    VEC(int64_t) files;
+    int64_t busy_us;
+} measurement_t;
+
+typedef struct {
+    arena_t arena;
+    kubelet_args_t args;
+    removal_t removal;
+    VEC(measurement_t) measurements; // the first one is under way
+    disk_use_t use;
+    bool is_measuring;                        // `use` has begun
+    int64_t firewall_due_ms;                  // when the firewall is read again
+    uint32_t firewall_port, firewall_changes; // from NetworkCheckReply, at the last reading
+} host_t;
+
+// The process in whose mount namespace containers find their volumes; 0: it is ours.
+static pid_t mounts_of(const host_t *self) {
+    pid_t pid = is_empty(self->args.socket) ? containerd_find(&self->args) : 0;
+    return pid && mounts_differ(pid) ? pid : 0;
+}
+
+static void on_prepare(actor_t *me, const message_t *msg, const void *body) {
+    why_t why = {0};
+    const Node__HostPrepare *wanted = body;
+    Node__HostPrepareReply reply = {.base.descriptor = &node__host_prepare_reply__descriptor};
+    err_t err = host_prepare(wanted, mounts_of(actor_state(me)), &why);
+    if (!err && !is_empty(wanted->user_range_of))
+        err = user_range_take(wanted->user_range_of, &reply.first_user, &why);
+    if (err)
+        actor_fail(me, msg, err, why.text);
+    else
+        actor_reply(me, msg, &reply.base);
+}
+
+static void on_remove(actor_t *me, const message_t *msg, const void *body) {
+    host_t *self = actor_state(me);
+    host_remove(body, &self->removal, mounts_of(self));
+    actor_timer(me, TIMER_REMOVE, PAUSE_MS);
+    actor_reply(me, msg, msg_new(actor_arena(me), &node__host_remove_reply__descriptor));
+}
+
+static void on_read(actor_t *me, const message_t *msg, const void *body) {
+    const Node__HostRead *wanted = body;
+    text_t data = {.arena = actor_arena(me)};
+    char *real CLEANUP(free_charp) = wanted->follows_links ? realpath(wanted->path, NULL) : NULL;
+    err_t err = host_read(real ? real : wanted->path, wanted->max_bytes, wanted->tail, &data);
+    if (err) {
+        actor_fail(me, msg, err, wanted->path);
+        return;
+    }
+    Node__HostReadReply reply = {.base.descriptor = &node__host_read_reply__descriptor,
+                                 .data = {data.len, (uint8_t *)data.at}};
+    actor_reply(me, msg, &reply.base);
+}
+
+static void on_count(actor_t *me, const message_t *msg, const void *body) {
+    const host_t *self = actor_state(me);
+    arena_t *arena = actor_arena(me);
+    const Node__HostCount *wanted = body;
+    struct statvfs disk = {0};
+    (void)statvfs(self->args.data_dir, &disk);
+    int64_t block = (int64_t)disk.f_frsize;
+    Node__HostCountReply reply = {.base.descriptor = &node__host_count_reply__descriptor,
+                                  .disk_bytes = (int64_t)disk.f_blocks * block,
+                                  .disk_used = (int64_t)(disk.f_blocks - disk.f_bfree) * block,
+                                  .inodes = (int64_t)disk.f_files,
+                                  .inodes_free = (int64_t)disk.f_ffree,
+                                  .n_cgroups = wanted->n_cgroups,
+                                  .cgroups = ARENA_ARRAY(arena, Node__CgroupCounts *,
+                                                         wanted->n_cgroups + 1)};
+    for (size_t i = 0; i < wanted->n_cgroups; i++)
+        reply.cgroups[i] = cgroup_counts(arena, HOST_CGROUPS, wanted->cgroups[i]->path,
+                                         wanted->cgroups[i]->has_network);
+    actor_reply(me, msg, &reply.base);
+}
+
+// ---- the machine --------------------------------------------------------------------------------
+static void repair(actor_t *me) {
+    text_t done = {.arena = actor_arena(me)};
+    host_repair_modules(&done);
+    host_repair_switches(&done);
+    for (char *rest = done.at, *line; (line = strsep(&rest, "\n")) && *line;)
+        log_info(actor_address(me), "%s", line);
+}
+
+static bool is_firewall_due(actor_t *me, const Node__NetworkCheckReply *network) {
+    const host_t *self = actor_state(me);
+    if (!network || is_empty(network->pod_range)) return false;
+    return actor_now_ms(me) >= self->firewall_due_ms || network->api_port != self->firewall_port ||
+           network->rule_changes != self->firewall_changes;
+}
+
+static void check(actor_t *me, const Node__HostCheck *request, host_findings_t *findings) {
+    host_t *self = actor_state(me);
+    const Node__NetworkCheckReply *network = request->network;
+    uint16_t port = network ? (uint16_t)network->api_port : 0;
+    bool has_other_runtime = !is_empty(self->args.socket); // and with it another pod network
+    host_needs_t needs = {.is_running = true,
+                          .has_other_runtime = has_other_runtime,
+                          .pod_range = network && !has_other_runtime ? network->pod_range : NULL,
+                          .service_range = network ? network->service_range : NULL,
+                          .node_range = has_other_runtime ? NULL : request->node_range,
+                          .node_ip = self->args.node_ip,
+                          .bridge = self->args.bridge,
+                          .data_dir = self->args.data_dir,
+                          .resolv_conf = is_empty(self->args.resolv_conf) ? "/etc/resolv.conf"
+                                                                          : self->args.resolv_conf,
+                          .with_firewall = is_firewall_due(me, network),
+                          .ports = &port,
+                          .ports_len = port != 0};
+    host_facts_t facts;
+    host_facts_read(&needs, actor_arena(me), &facts);
+    host_check(&needs, &facts, actor_arena(me), findings);
+    if (!network || !needs.with_firewall) return;
+    self->firewall_port = network->api_port;
+    self->firewall_changes = network->rule_changes;
+    self->firewall_due_ms = actor_now_ms(me) + FIREWALL_MS;
+    for (size_t i = 0; i < findings->len; i++)
+        if (streq(findings->at[i].name, HOST_FIREWALL_FINDING)) self->firewall_due_ms = 0;
+}
+
+static void on_check(actor_t *me, const message_t *msg, const void *body) {
+    arena_t *arena = actor_arena(me);
+    const Node__HostCheck *request = body;
+    size_t others_len = request->network ? request->network->n_findings : 0;
+    host_findings_t findings = {0};
+    repair(me);
+    check(me, request, &findings);
+    Node__HostCheckReply reply = {.base.descriptor = &node__host_check_reply__descriptor,
+                                  .node_range = request->node_range,
+                                  .findings = ARENA_ARRAY(arena, Node__HostFinding *,
+                                                          findings.len + others_len + 1)};
+    for (size_t i = 0; i < findings.len; i++)
+        reply.findings[reply.n_findings++] = host_finding_pack(arena, &findings.at[i]);
+    for (size_t i = 0; i < others_len; i++)
+        reply.findings[reply.n_findings++] = request->network->findings[i];
+    actor_reply(me, msg, &reply.base);
+}
+
+// ---- disk space ---------------------------------------------------------------------------------
+static void on_supply(actor_t *me, const message_t *msg, const void *body) {
+    const host_t *self = actor_state(me);
+    const Node__HostSupply *request = body;
+    if (request->container_has_ended) disk_reserve_give_part(self->args.data_dir);
+    actor_reply(me, msg, &host_supply(&self->args, actor_arena(me))->base);
+    disk_reserve_fill(self->args.data_dir);
+}
+
+static void on_measure(actor_t *me, const message_t *msg, const void *body) {
+    host_t *self = actor_state(me);
+    vec_push(&self->measurements, ((measurement_t){.caller = actor_keep_caller(me, msg),
+                                                   .request = blob_ref(msg->body)}));
+    if (self->measurements.len == 1) actor_timer(me, TIMER_MEASURE, 1);
+}
+
+static void measurement_done(measurement_t *m) {
+    caller_drop(&m->caller);
+    blob_unref(&m->request);
+    vec_done(&m->bytes);
+    vec_done(&m->files);
+}
+
+static void answer_first(actor_t *me) {
+    host_t *self = actor_state(me);
+    measurement_t *m = &self->measurements.at[0];
+    Node__HostMeasureReply reply = {.base.descriptor = &node__host_measure_reply__descriptor,
+                                    .n_bytes = m->bytes.len,
+                                    .bytes = m->bytes.at,
+                                    .n_files = m->files.len,
+                                    .files = m->files.at,
+                                    .busy_ms = m->busy_us / 1000};
+    caller_reply(me, &m->caller, &reply.base);
+    measurement_done(m);
+    vec_remove(&self->measurements, 0);
+}
+
+static void measure_slice(actor_t *me) {
+    host_t *self = actor_state(me);
+    measurement_t *m = &self->measurements.at[0];
+    const Node__HostMeasure *wanted =
+        msg_unpack_own(actor_arena(me), &node__host_measure__descriptor, blob_bytes(m->request));
+    int64_t begin_us = clock_monotonic_us(), used_us = 0;
+    while (m->bytes.len < wanted->n_paths && used_us < SLICE_US) {
+        if (!self->is_measuring) disk_use_begin(&self->use, wanted->paths[m->bytes.len]);
+        self->is_measuring = disk_use_step(&self->use, SLICE_US - used_us);
+        if (!self->is_measuring) {
+            vec_push(&m->bytes, self->use.bytes);
+            vec_push(&m->files, self->use.files);
+            disk_use_done(&self->use);
+        }
+        used_us = clock_monotonic_us() - begin_us;
+    }
+    m->busy_us += used_us;
+    if (m->bytes.len == wanted->n_paths) answer_first(me);
+    if (self->measurements.len) actor_timer(me, TIMER_MEASURE, PAUSE_MS);
+}
+
+static void on_timer(actor_t *me, uint64_t tag) {
+    host_t *self = actor_state(me);
+    if (tag == TIMER_MEASURE)
+        measure_slice(me);
+    else if (removal_step(&self->removal, SLICE_US))
+        actor_timer(me, TIMER_REMOVE, PAUSE_MS);
+}
+
+static err_t start(actor_t *me, const void *args, why_t *why) {
+    host_t *self = actor_state(me);
+    self->args = kubelet_args_filled(&self->arena, args, actor_name(me));
+    removal_init(&self->removal,
+                 arena_printf(&self->arena, "%s/pods/.removed", self->args.data_dir));
+    // An earlier process may have left something.
+    if (!self->args.simulated) actor_timer(me, TIMER_REMOVE, PAUSE_MS);
+    return ERR_OK;
+}
+
+static void stop(actor_t *me) {
+    host_t *self = actor_state(me);
+    removal_done(&self->removal);
+    disk_use_done(&self->use);
+    for (size_t i = 0; i < self->measurements.len; i++) measurement_done(&self->measurements.at[i]);
+    vec_done(&self->measurements);
+    arena_done(&self->arena);
+}
+
+static const handler_t handlers[] = {
+    {&node__host_prepare__descriptor, on_prepare, "pod test", false},
+    {&node__host_remove__descriptor, on_remove, "pod kubelet test", false},
+    {&node__host_read__descriptor, on_read, "pod test", false},
+    {&node__host_count__descriptor, on_count, "kubelet pod test", false},
+    {&node__host_measure__descriptor, on_measure, "kubelet pod test", false},
+    {&node__host_supply__descriptor, on_supply, "kubelet test", false},
+    {&node__host_check__descriptor, on_check, "kubelet test", false},
+    {0},
+};
+
+const actor_def_t host_actor = {
+    .role = "host",
+    .state_size = sizeof(host_t),
+    .may_block = true,
+    .start = start,
+    .handlers = handlers,
+    .on_timer = on_timer,
+    .stop = stop,
+};

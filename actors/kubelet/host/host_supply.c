@@ -1,0 +1,76 @@
+#include "actors/kubelet/host/host_supply.h"
+#include "actors/kubelet/host/host.h"
+#include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/plan/pressure.h"
+#include "actors/kubelet/stats/cgroup_counts.h"
+#include "runtime/api/message/msg.h"
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+// Returns the number behind the first `mark` in the file's first lines; 0: there is none.
+static int64_t number_after(const char *path, const char *mark) {
+    char text[256] = "";
+    CLEANUP(close_fdp) int fd = open(path, O_RDONLY | O_CLOEXEC);
+    const char *at = fd >= 0 && read(fd, text, sizeof text - 1) > 0 ? strstr(text, mark) : NULL;
+    return at ? strtoll(at + strlen(mark), NULL, 10) : 0;
+}
+
+static int64_t lower_limit(int64_t a, int64_t b) { return !a || (b && b < a) ? b : a; }
+
+static int64_t kernel_pid_capacity(void) {
+    return lower_limit(number_after("/proc/sys/kernel/pid_max", ""),
+                       number_after("/proc/sys/kernel/threads-max", ""));
+}
+
+int64_t host_pid_capacity(const char *cgroup_root) {
+    const char *hierarchy = host_has_cgroup_v2() ? HOST_CGROUPS : HOST_CGROUPS "/pids";
+    int64_t capacity = kernel_pid_capacity();
+    for (size_t len = 0; len <= strlen(cgroup_root); len++) {
+        if (cgroup_root[len] && cgroup_root[len] != '/') continue;
+        CLEANUP(free_charp)
+        char *path = str_printf("%s%.*s/pids.max", hierarchy, (int)len, cgroup_root);
+        capacity = lower_limit(capacity, number_after(path, ""));
+    }
+    return capacity;
+}
+
+static void set(Node__HostSupplyReply *reply, pressure_signal_t signal, int64_t available,
+                int64_t capacity) {
+    reply->supplies[signal]->available = available > 0 ? available : 0;
+    reply->supplies[signal]->capacity = capacity;
+}
+
+// Blocks that the file system keeps for root are left out of its size, as in `df`.
+static void read_disk(const kubelet_args_t *args, Node__HostSupplyReply *reply) {
+    struct statvfs disk;
+    struct stat data, logs;
+    if (statvfs(args->data_dir, &disk)) return;
+    int64_t block = (int64_t)disk.f_frsize, available = (int64_t)disk.f_bavail * block;
+    set(reply, SIGNAL_DISK, available, (int64_t)(disk.f_blocks - disk.f_bfree) * block + available);
+    set(reply, SIGNAL_INODES, (int64_t)disk.f_ffree, (int64_t)disk.f_files);
+    reply->disk_has_logs = stat(args->data_dir, &data) == 0 &&
+                           stat(args->pod_log_dir, &logs) == 0 && data.st_dev == logs.st_dev;
+}
+
+Node__HostSupplyReply *host_supply(const kubelet_args_t *args, arena_t *arena) {
+    Node__HostSupplyReply *reply =
+        MSG_NEW(arena, Node__HostSupplyReply, node__host_supply_reply__descriptor);
+    reply->supplies = ARENA_ARRAY(arena, Node__HostAmount *, SIGNAL_COUNT);
+    while (reply->n_supplies < SIGNAL_COUNT)
+        reply->supplies[reply->n_supplies++] =
+            MSG_NEW(arena, Node__HostAmount, node__host_amount__descriptor);
+    const Node__CgroupCounts *pods =
+        cgroup_counts(arena, HOST_CGROUPS, all_pods_cgroup(args, arena), false);
+    set(reply, SIGNAL_MEMORY, number_after("/proc/meminfo", "MemAvailable:") * 1024,
+        number_after("/proc/meminfo", "MemTotal:") * 1024);
+    set(reply, SIGNAL_PODS_MEMORY, pods->memory_limit - cgroup_working_set(pods),
+        pods->memory_limit);
+    read_disk(args, reply);
+    int64_t pids = kernel_pid_capacity() - number_after("/proc/loadavg", "/");
+    if (pods->threads_max && pods->threads_max - pods->threads < pids)
+        pids = pods->threads_max - pods->threads;
+    set(reply, SIGNAL_PIDS, pids, host_pid_capacity(args->cgroup_root));
+    return reply;
+}

@@ -1,0 +1,87 @@
+#include "actors/kubelet/host/mounts.h"
+#include "runtime/base/log.h"
+#include "runtime/base/text.h"
+#include "runtime/base/vec.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <sched.h>
+#include <sys/mount.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+static int open_namespace(pid_t pid) {
+    char path[64];
+    snprintf(path, sizeof path, pid ? "/proc/%d/ns/mnt" : "/proc/thread-self/ns/mnt", (int)pid);
+    return open(path, O_RDONLY | O_CLOEXEC);
+}
+
+bool mounts_differ(pid_t pid) {
+    int ours CLEANUP(close_fdp) = open_namespace(0);
+    int theirs CLEANUP(close_fdp) = open_namespace(pid);
+    struct stat a, b;
+    return !fstat(ours, &a) && !fstat(theirs, &b) && a.st_ino != b.st_ino;
+}
+
+err_t mounts_call(pid_t pid, err_t (*call)(void *arg, why_t *why), void *arg, why_t *why) {
+    if (!pid) return call(arg, why);
+    int ours CLEANUP(close_fdp) = open_namespace(0);
+    int theirs CLEANUP(close_fdp) = open_namespace(pid);
+    if (ours < 0 || theirs < 0)
+        return why_errno(why, errno, "mount namespace of process %d", (int)pid);
+    // A thread that shares these attributes with others may not change its namespace.
+    if (unshare(CLONE_FS) || setns(theirs, CLONE_NEWNS))
+        return why_errno(why, errno, "enter the mount namespace of process %d", (int)pid);
+    err_t err = call(arg, why);
+    int left = setns(ours, CLONE_NEWNS);
+    assert(left == 0); // this thread has just been there
+    (void)left;
+    return err;
+}
+
+// In mountinfo, spaces and some others are written as a backslash and three octal digits.
+static void unescape(char *path) {
+    char *to = path;
+    for (const char *from = path; *from; from++) {
+        bool escaped = from[0] == '\\' && from[1] >= '0' && from[1] <= '3' && from[2] && from[3];
+        *to++ =
+            escaped ? (char)((from[1] - '0') << 6 | (from[2] - '0') << 3 | (from[3] - '0')) : *from;
+        if (escaped) from += 3;
+    }
+    *to = 0;
+}
+
+static bool is_at_or_below(const char *path, const char *folder) {
+    size_t len = strlen(folder);
+    return !strncmp(path, folder, len) && (!path[len] || path[len] == '/');
+}
+
+static err_t unmount_below(void *arg, why_t *why) {
+    const char *folder = arg;
+    FILE *file = fopen("/proc/thread-self/mountinfo", "re");
+    VEC(char *) points = {0};
+    char *line = NULL;
+    size_t size = 0;
+    while (file && getline(&line, &size, file) > 0) {
+        char *point = NULL;
+        if (sscanf(line, "%*s %*s %*s %*s %ms", &point) != 1) continue;
+        unescape(point);
+        if (is_at_or_below(point, folder))
+            vec_push(&points, point);
+        else
+            free(point);
+    }
+    free(line);
+    if (file) fclose(file);
+    for (size_t i = points.len; i-- > 0;) {
+        if (umount2(points.at[i], MNT_DETACH | UMOUNT_NOFOLLOW))
+            log_warn("host", "unmount %s: %s", points.at[i], strerror(errno));
+        free(points.at[i]);
+    }
+    vec_done(&points);
+    return ERR_OK;
+}
+
+void mounts_remove(pid_t pid, const char *path) {
+    why_t why;
+    if (mounts_call(pid, unmount_below, (void *)path, &why)) log_warn("host", "%s", why.text);
+}

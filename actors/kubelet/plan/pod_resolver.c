@@ -1,0 +1,216 @@
+#include "actors/kubelet/plan/pod_resolver.h"
+#include "runtime/api/message/msg.h"
+
+// glibc reads no more than three servers; the others are Kubernetes' limits.
+enum { SERVERS_MAX = 3, SEARCHES_MAX = 32, NDOTS = 5 };
+#define BLANKS " \t\r\n"
+
+// ---- lists without duplicates -----------------------------------------------------------------
+typedef struct {
+    arena_t *arena;
+    const char **at;
+    size_t len, cap;
+} names_t;
+
+static void append(names_t *n, const char *name) {
+    if (n->len == n->cap) {
+        const char **grown = ARENA_ARRAY(n->arena, const char *, n->cap ? n->cap * 2 : 8);
+        if (n->len) memcpy(grown, n->at, n->len * sizeof *grown);
+        n->at = grown;
+        n->cap = n->cap ? n->cap * 2 : 8;
+    }
+    n->at[n->len++] = name;
+}
+
+static void add_name(names_t *n, const char *name) {
+    for (size_t i = 0; i < n->len; i++)
+        if (streq(n->at[i], name)) return;
+    append(n, name);
+}
+
+// "ndots:5": a later value replaces an earlier one of the same name.
+static void add_option(names_t *n, const char *option) {
+    size_t name_len = strcspn(option, ":");
+    for (size_t i = 0; i < n->len; i++) {
+        if (strcspn(n->at[i], ":") != name_len || strncmp(n->at[i], option, name_len) != 0)
+            continue;
+        n->at[i] = option;
+        return;
+    }
+    append(n, option);
+}
+
+// ---- resolv.conf ------------------------------------------------------------------------------
+typedef struct {
+    names_t servers, searches, options;
+} resolv_t;
+
+static resolv_t resolv_new(arena_t *arena) {
+    return (resolv_t){{.arena = arena}, {.arena = arena}, {.arena = arena}};
+}
+
+static void parse_line(resolv_t *r, char *line, arena_t *arena) {
+    char *rest = NULL, *word = strtok_r(line, BLANKS, &rest);
+    if (!word || word[0] == '#' || word[0] == ';') return;
+    bool is_search = streq(word, "search") || streq(word, "domain");
+    bool is_options = streq(word, "options");
+    if (streq(word, "nameserver") && (word = strtok_r(NULL, BLANKS, &rest)))
+        add_name(&r->servers, word);
+    if (is_search) r->searches = (names_t){.arena = arena}; // the last such line counts
+    while ((is_search || is_options) && (word = strtok_r(NULL, BLANKS, &rest))) {
+        size_t len = strlen(word);
+        if (is_options)
+            add_option(&r->options, word);
+        else if (len > 1)
+            add_name(&r->searches,
+                     word[len - 1] == '.' ? arena_strndup(arena, word, len - 1) : word);
+    }
+}
+
+static resolv_t resolv_parse(const char *text, arena_t *arena) {
+    resolv_t r = resolv_new(arena);
+    char *rest = NULL;
+    for (char *line = strtok_r(arena_strdup(arena, text), "\n", &rest); line;
+         line = strtok_r(NULL, "\n", &rest))
+        parse_line(&r, line, arena);
+    return r;
+}
+
+// ---- the cluster's servers --------------------------------------------------------------------
+static bool wants_cluster_dns(const Core__PodSpec *spec) {
+    const char *policy = or_empty(spec->dnspolicy);
+    bool is_first = (is_empty(policy) || streq(policy, "ClusterFirst")) && !spec->hostnetwork;
+    return is_first || streq(policy, "ClusterFirstWithHostNet");
+}
+
+bool pod_needs_dns_service(const kubelet_args_t *args, const Core__Pod *pod) {
+    return wants_cluster_dns(pod->spec) && !args->cluster_dns.len && args->has_dns &&
+           !args->simulated;
+}
+
+static names_t cluster_servers(const pod_scene_t *s, arena_t *arena) {
+    names_t servers = {.arena = arena};
+    if (!wants_cluster_dns(s->pod->spec)) return servers;
+    for (size_t i = 0; i < s->args->cluster_dns.len; i++)
+        add_name(&servers, s->args->cluster_dns.at[i]);
+    const Core__Service *service = pod_needs_dns_service(s->args, s->pod)
+                                       ? s->find(s->find_arg, OBJECT_DNS, DNS_SERVICE)
+                                       : NULL;
+    const char *ip = service && service->spec ? or_empty(service->spec->clusterip) : "";
+    if (*ip && !streq(ip, "None")) add_name(&servers, arena_strdup(arena, ip));
+    return servers;
+}
+
+// Only these servers are asked; they forward what is not theirs.
+static resolv_t resolv_of_cluster(const pod_scene_t *s, names_t servers, const resolv_t *node,
+                                  arena_t *arena) {
+    resolv_t r = resolv_new(arena);
+    const char *domain = s->args->cluster_domain;
+    r.servers = servers;
+    add_name(&r.searches,
+             arena_printf(arena, "%s.svc.%s", or_empty(s->pod->metadata->namespace_), domain));
+    add_name(&r.searches, arena_printf(arena, "svc.%s", domain));
+    add_name(&r.searches, domain);
+    for (size_t i = 0; i < node->searches.len; i++) add_name(&r.searches, node->searches.at[i]);
+    add_option(&r.options, arena_printf(arena, "ndots:%d", NDOTS));
+    return r;
+}
+
+static void merge(resolv_t *r, const Core__PodDNSConfig *own, arena_t *arena) {
+    for (size_t i = 0; i < own->n_nameservers; i++) add_name(&r->servers, own->nameservers[i]);
+    for (size_t i = 0; i < own->n_searches; i++) add_name(&r->searches, own->searches[i]);
+    for (size_t i = 0; i < own->n_options; i++) {
+        const char *value = own->options[i]->value, *name = or_empty(own->options[i]->name);
+        add_option(&r->options, is_empty(value) ? name : arena_printf(arena, "%s:%s", name, value));
+    }
+}
+
+static bool has_cluster_servers(const pod_scene_t *s) {
+    return wants_cluster_dns(s->pod->spec) && (s->args->cluster_dns.len || s->args->has_dns);
+}
+
+bool pod_can_reach_servers(const char *resolv_conf, arena_t *arena) {
+    const resolv_t r = resolv_parse(resolv_conf, arena);
+    for (size_t i = 0; i < r.servers.len; i++)
+        if (!has_prefix(r.servers.at[i], "127.") && !streq(r.servers.at[i], "::1")) return true;
+    return false;
+}
+
+const char *pod_resolv_conf_to_read(const pod_scene_t *s, unsigned reads, arena_t *arena) {
+    static const char *const files[] = {NODE_RESOLV_CONF, "/run/systemd/resolve/resolv.conf",
+                                        "/run/NetworkManager/no-stub-resolv.conf"};
+    const Core__PodSpec *spec = s->pod->spec;
+    if (streq(or_empty(spec->dnspolicy), "None")) return NULL;
+    if (!is_empty(s->args->resolv_conf)) return reads ? NULL : s->args->resolv_conf;
+    bool asks_node_servers = !has_cluster_servers(s) && !spec->hostnetwork && !s->args->simulated;
+    if (!reads)
+        return asks_node_servers || has_cluster_servers(s) || spec->dnsconfig ? files[0] : NULL;
+    if (!asks_node_servers || reads >= LENGTH_OF(files)) return NULL;
+    return pod_can_reach_servers(or_empty(s->resolv_conf), arena) ? NULL : files[reads];
+}
+
+Cri__DNSConfig *pod_dns_config(const pod_scene_t *s, arena_t *arena) {
+    bool is_none = streq(or_empty(s->pod->spec->dnspolicy), "None");
+    names_t servers = cluster_servers(s, arena);
+    if (!is_none && !servers.len && !s->pod->spec->dnsconfig && !s->has_other_resolv_conf)
+        return NULL;
+    resolv_t r = is_none ? resolv_new(arena) : resolv_parse(or_empty(s->resolv_conf), arena);
+    if (servers.len) r = resolv_of_cluster(s, servers, &r, arena);
+    if (s->pod->spec->dnsconfig) merge(&r, s->pod->spec->dnsconfig, arena);
+    Cri__DNSConfig *d = MSG_NEW(arena, Cri__DNSConfig, cri__dnsconfig__descriptor);
+    d->servers = r.servers.at;
+    d->n_servers = r.servers.len < SERVERS_MAX ? r.servers.len : SERVERS_MAX;
+    d->searches = r.searches.at;
+    d->n_searches = r.searches.len < SEARCHES_MAX ? r.searches.len : SEARCHES_MAX;
+    d->options = r.options.at;
+    d->n_options = r.options.len;
+    return d;
+}
+
+// ---- hosts ------------------------------------------------------------------------------------
+static void add_aliases(text_t *t, const Core__PodSpec *spec) {
+    if (spec->n_hostaliases) text_add(t, "\n# Entries added by HostAliases.\n");
+    for (size_t i = 0; i < spec->n_hostaliases; i++) {
+        text_add(t, or_empty(spec->hostaliases[i]->ip));
+        for (size_t k = 0; k < spec->hostaliases[i]->n_hostnames; k++)
+            text_addf(t, "\t%s", spec->hostaliases[i]->hostnames[k]);
+        text_addc(t, '\n');
+    }
+}
+
+static void add_own_address(text_t *t, const pod_scene_t *s) {
+    const Core__PodSpec *spec = s->pod->spec;
+    const Meta__ObjectMeta *meta = s->pod->metadata;
+    const char *name = !is_empty(spec->hostname) ? spec->hostname : or_empty(meta->name);
+    if (is_empty(s->pod_ip)) return;
+    text_addf(t, "%s", s->pod_ip);
+    if (!is_empty(spec->subdomain))
+        text_addf(t, "\t%s.%s.%s.svc.%s", name, spec->subdomain, or_empty(meta->namespace_),
+                  s->args->cluster_domain);
+    text_addf(t, "\t%s\n", name);
+}
+
+bool pod_needs_hosts(const pod_scene_t *s) {
+    return s->pod->spec->hostnetwork && s->pod->spec->n_hostaliases > 0;
+}
+
+const char *pod_hosts_text(const pod_scene_t *s, arena_t *arena) {
+    text_t t = {.arena = arena};
+    if (pod_needs_hosts(s)) {
+        text_add(&t, "# Kubernetes-managed hosts file (host network).\n");
+        text_add(&t, or_empty(s->hosts));
+    } else if (s->pod->spec->hostnetwork) {
+        return NULL;
+    } else {
+        text_add(&t, "# Kubernetes-managed hosts file.\n"
+                     "127.0.0.1\tlocalhost\n"
+                     "::1\tlocalhost ip6-localhost ip6-loopback\n"
+                     "fe00::0\tip6-localnet\n"
+                     "fe00::0\tip6-mcastprefix\n"
+                     "fe00::1\tip6-allnodes\n"
+                     "fe00::2\tip6-allrouters\n");
+        add_own_address(&t, s);
+    }
+    add_aliases(&t, s->pod->spec);
+    return text_str(&t);
+}

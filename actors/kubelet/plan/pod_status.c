@@ -1,0 +1,401 @@
+#include "actors/kubelet/plan/pod_status.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/api/helpers/pod.h"
+#include "runtime/api/helpers/pod_level.h"
+#include "runtime/api/helpers/pod_sizes.h"
+
+static Meta__Time *time_of(arena_t *arena, int64_t wall_ms) {
+    Meta__Time *t = MSG_NEW(arena, Meta__Time, meta__time__descriptor);
+    t->has_seconds = t->has_nanos = true;
+    t->seconds = wall_ms / 1000; // the API knows whole seconds only
+    return t;
+}
+
+// ---- one container ----------------------------------------------------------------------------
+typedef struct {
+    const pod_view_t *v;
+    const pod_facts_t *facts;
+    arena_t *arena;
+} reporter_t;
+
+static Core__ContainerStateTerminated *terminated_of(reporter_t *r, const pod_container_t *c) {
+    Core__ContainerStateTerminated *t = MSG_NEW(r->arena, Core__ContainerStateTerminated,
+                                                core__container_state_terminated__descriptor);
+    t->has_exitcode = true;
+    t->exitcode = c->exit_code;
+    // CRI leaves the reason open where nothing special happened.
+    t->reason = !is_empty(c->reason) ? c->reason : c->exit_code ? "Error" : "Completed";
+    if (!is_empty(c->message)) t->message = c->message;
+    if (c->started_ms) t->startedat = time_of(r->arena, c->started_ms);
+    if (c->finished_ms) t->finishedat = time_of(r->arena, c->finished_ms);
+    t->containerid = arena_printf(r->arena, "containerd://%s", c->id);
+    return t;
+}
+
+static Core__ContainerState *state_waiting(reporter_t *r, const char *reason, const char *message) {
+    Core__ContainerState *s =
+        MSG_NEW(r->arena, Core__ContainerState, core__container_state__descriptor);
+    s->waiting =
+        MSG_NEW(r->arena, Core__ContainerStateWaiting, core__container_state_waiting__descriptor);
+    s->waiting->reason = reason;
+    if (!is_empty(message)) s->waiting->message = message;
+    return s;
+}
+
+static const pod_container_t *previous_of(reporter_t *r, const pod_container_t *newest) {
+    const pod_container_t *best = NULL;
+    for (size_t i = 0; i < r->v->containers_len; i++) {
+        const pod_container_t *c = &r->v->containers[i];
+        if (c == newest || !streq(c->name, newest->name) || c->state != CONTAINER_EXITED) continue;
+        if (!best || c->attempt > best->attempt) best = c;
+    }
+    return best;
+}
+
+static const char *go_seconds(arena_t *arena, int64_t ms) {
+    int64_t s = ms / 1000;
+    if (s >= 60) return arena_printf(arena, "%lldm%llds", (long long)(s / 60), (long long)(s % 60));
+    return arena_printf(arena, "%llds", (long long)s);
+}
+
+static Core__ContainerState *state_of(reporter_t *r, const pod_member_t *m,
+                                      const pod_container_t *c) {
+    Core__ContainerState *s =
+        MSG_NEW(r->arena, Core__ContainerState, core__container_state__descriptor);
+    bool comes_back = !r->v->leaving && !r->v->final_ &&
+                      (!c || c->state != CONTAINER_EXITED || pod_restarts(r->v, m, c));
+    if (pod_is_up(c)) {
+        s->running = MSG_NEW(r->arena, Core__ContainerStateRunning,
+                             core__container_state_running__descriptor);
+        s->running->startedat = time_of(r->arena, c->started_ms);
+        return s;
+    }
+    // What ended with its sandbox starts anew at once: no loop of crashes.
+    const pod_sandbox_t *sandbox = pod_sandbox(r->v);
+    bool in_place = c && sandbox && streq(c->sandbox_id, sandbox->id);
+    bool backs_off = in_place && !c->replaced && m->crash_delay_ms > 0;
+    if (c && c->state == CONTAINER_EXITED && !(comes_back && (m->waiting_reason || backs_off))) {
+        s->terminated = terminated_of(r, c);
+        return s;
+    }
+    if (!c && !comes_back && m->last_end) { // removed with its pod
+        s->terminated = (Core__ContainerStateTerminated *)m->last_end;
+        return s;
+    }
+    if (comes_back && m->waiting_reason)
+        return state_waiting(r, m->waiting_reason, m->waiting_message);
+    if (c && c->state == CONTAINER_EXITED) {
+        const Meta__ObjectMeta *meta = r->v->pod->metadata;
+        const char *text =
+            arena_printf(r->arena, "back-off %s restarting failed container=%s pod=%s_%s(%s)",
+                         go_seconds(r->arena, m->crash_delay_ms), m->spec->name,
+                         or_empty(meta->name), or_empty(meta->namespace_), or_empty(meta->uid));
+        return state_waiting(r, "CrashLoopBackOff", text);
+    }
+    // In a pod with init containers all wait for its initialization, the first one too.
+    bool has_init = r->v->members_len && r->v->members[0].is_init;
+    return state_waiting(r, has_init ? "PodInitializing" : "ContainerCreating",
+                         sandbox ? NULL : r->facts->sandbox_error);
+}
+
+static bool is_ready(reporter_t *r, const pod_member_t *m, const pod_container_t *c) {
+    if (!c) return false;
+    if (m->is_init && !m->is_sidecar) return c->state == CONTAINER_EXITED && c->exit_code == 0;
+    return pod_is_up(c) && m->ready && pod_settled_at_ms(r->v, m, c) <= r->v->now_ms;
+}
+
+static Core__ContainerStatus *status_in(Core__ContainerStatus *const *at, size_t len,
+                                        const char *name) {
+    for (size_t i = 0; i < len; i++)
+        if (streq(or_empty(at[i]->name), name)) return at[i];
+    return NULL;
+}
+
+static Core__ContainerStatus *old_status(const Core__PodStatus *s, const char *name) {
+    if (!s) return NULL;
+    Core__ContainerStatus *found = status_in(s->containerstatuses, s->n_containerstatuses, name);
+    return found ? found : status_in(s->initcontainerstatuses, s->n_initcontainerstatuses, name);
+}
+
+// While a container is replaced, its status stays that of the old one until the new one is up: a
+// container in a crash loop never goes back to ContainerCreating. NULL: nothing to keep.
+static Core__ContainerStatus *kept_status(reporter_t *r, const pod_member_t *m,
+                                          const pod_container_t *c) {
+    bool is_coming =
+        c && !m->waiting_reason &&
+        (c->state == CONTAINER_CREATED || (c->state == CONTAINER_RUNNING && c->hooking));
+    Core__ContainerStatus *old = old_status(r->facts->old, m->spec->name);
+    if (!old || !old->state || old->state->running) return NULL;
+    if (!c && r->v->final_ && old->state->terminated) return old; // removed to free disk space
+    if (!is_coming) return NULL;
+    bool has_ended = old->state->terminated || (old->laststate && old->laststate->terminated);
+    return has_ended ? old : NULL;
+}
+
+// What does not run is given its size when it starts.
+static void add_size(reporter_t *r, const pod_member_t *m, const pod_container_t *c,
+                     Core__ContainerStatus *s) {
+    const Core__ResourceRequirements *wanted = m->spec->resources;
+    s->resources =
+        MSG_NEW(r->arena, Core__ResourceRequirements, core__resource_requirements__descriptor);
+    if (wanted) *s->resources = *wanted;
+    if (pod_size_differs(m, c)) s->resources = container_size_write(r->arena, &c->size, wanted);
+    size_t len = wanted ? wanted->n_requests : 0;
+    s->allocatedresources =
+        ARENA_ARRAY(r->arena, Core__ContainerStatus__AllocatedResourcesEntry *, len + 1);
+    for (size_t i = 0; i < len; i++) {
+        Core__ContainerStatus__AllocatedResourcesEntry *entry =
+            MSG_NEW(r->arena, Core__ContainerStatus__AllocatedResourcesEntry,
+                    core__container_status__allocated_resources_entry__descriptor);
+        entry->key = wanted->requests[i]->key;
+        entry->value = wanted->requests[i]->value;
+        s->allocatedresources[s->n_allocatedresources++] = entry;
+    }
+}
+
+static Core__ContainerStatus *container_status(reporter_t *r, const pod_member_t *m) {
+    const pod_container_t *c = pod_newest(r->v, m);
+    Core__ContainerStatus *kept = kept_status(r, m, c);
+    if (kept) return kept;
+    Core__ContainerStatus *s =
+        MSG_NEW(r->arena, Core__ContainerStatus, core__container_status__descriptor);
+    s->name = m->spec->name;
+    s->image = c && !is_empty(c->image) ? c->image : m->spec->image;
+    s->imageid = c ? or_empty(c->image_ref) : "";
+    if (c) s->containerid = arena_printf(r->arena, "containerd://%s", c->id);
+    s->has_restartcount = s->has_ready = s->has_started = true;
+    s->restartcount = (int32_t)(c && c->attempt > m->restarts ? c->attempt : m->restarts);
+    s->state = state_of(r, m, c);
+    s->ready = is_ready(r, m, c);
+    s->started = pod_is_up(c) && m->started;
+    if (c && !m->is_ephemeral) add_size(r, m, c, s);
+    s->laststate = MSG_NEW(r->arena, Core__ContainerState, core__container_state__descriptor);
+    if (!s->state->terminated) {
+        const pod_container_t *ended = c && c->state == CONTAINER_EXITED ? c
+                                       : c                               ? previous_of(r, c)
+                                                                         : NULL;
+        if (ended)
+            s->laststate->terminated = terminated_of(r, ended);
+        else if (m->last_end)
+            s->laststate->terminated = (Core__ContainerStateTerminated *)m->last_end;
+    } else if (c && previous_of(r, c)) {
+        s->laststate->terminated = terminated_of(r, previous_of(r, c));
+    }
+    return s;
+}
+
+// ---- phase and conditions ---------------------------------------------------------------------
+// A pod without readiness probes becomes Running and Ready at once: clients rely on it.
+static bool has_begun(reporter_t *r, const pod_member_t *m) {
+    const pod_container_t *c = pod_newest(r->v, m);
+    bool has_settled = pod_is_up(c) && pod_settled_at_ms(r->v, m, c) <= r->v->now_ms;
+    return m->last_end || has_settled || (c && c->state == CONTAINER_EXITED);
+}
+
+// A deleted pod starts nothing more, so it is over when its last container has ended.
+static bool has_stopped_for_good(const pod_view_t *v) {
+    for (size_t i = 0; i < v->containers_len; i++)
+        if (v->containers[i].state != CONTAINER_EXITED) return false;
+    return v->leaving;
+}
+
+static const char *phase_of(reporter_t *r) {
+    const char *old = r->facts->old ? or_empty(r->facts->old->phase) : "";
+    if (streq(old, "Succeeded") || streq(old, "Failed")) return old; // a phase never goes back
+    if (r->facts->failed) return "Failed";
+    bool failed = false;
+    if (pod_is_over(r->v, &failed)) return failed ? "Failed" : "Succeeded";
+    if (has_stopped_for_good(r->v)) return "Failed"; // some of its containers have never run
+    if (streq(old, "Running")) return old;
+    if (!pod_is_initialized(r->v)) return "Pending";
+    for (size_t i = 0; i < r->v->members_len; i++)
+        if (!r->v->members[i].is_init && !r->v->members[i].is_ephemeral &&
+            !has_begun(r, &r->v->members[i]))
+            return "Pending";
+    return "Running";
+}
+
+static const Core__PodCondition *old_condition(reporter_t *r, const char *type) {
+    const Core__PodStatus *old = r->facts->old;
+    for (size_t i = 0; old && i < old->n_conditions; i++)
+        if (streq(or_empty(old->conditions[i]->type), type)) return old->conditions[i];
+    return NULL;
+}
+
+// Of another part of the cluster.
+static const Core__PodCondition *foreign_condition(const reporter_t *r, const char *type) {
+    const Core__PodStatus *stored = r->facts->stored;
+    for (size_t i = 0; stored && i < stored->n_conditions; i++)
+        if (streq(or_empty(stored->conditions[i]->type), type)) return stored->conditions[i];
+    return NULL;
+}
+
+static Core__PodCondition *condition(reporter_t *r, const char *type, bool is_true,
+                                     const char *reason, const char *message) {
+    Core__PodCondition *c = MSG_NEW(r->arena, Core__PodCondition, core__pod_condition__descriptor);
+    const Core__PodCondition *old = old_condition(r, type);
+    c->type = type;
+    c->status = is_true ? "True" : "False";
+    if (reason) c->reason = reason;
+    if (message) c->message = message;
+    int64_t generation = object_meta_read(&r->v->pod->base)->generation;
+    if (generation) c->has_observedgeneration = true, c->observedgeneration = generation;
+    bool moved = !old || !streq(or_empty(old->status), c->status) || !old->lasttransitiontime;
+    c->lasttransitiontime = moved ? time_of(r->arena, r->v->now_ms) : old->lasttransitiontime;
+    return c;
+}
+
+// "containers with unready status: [a b]" of those for which `good` is false; NULL: all are good.
+static const char *names_without(reporter_t *r, bool of_init, const char *prefix) {
+    text_t names = {.arena = r->arena};
+    for (size_t i = 0; i < r->v->members_len; i++) {
+        const pod_member_t *m = &r->v->members[i];
+        if (m->is_ephemeral || (of_init ? !m->is_init : m->is_init && !m->is_sidecar)) continue;
+        const pod_container_t *c = pod_newest(r->v, m);
+        bool good = of_init && m->is_sidecar ? pod_is_up(c) && m->started : is_ready(r, m, c);
+        if (!good) text_addf(&names, "%s%s", names.len ? " " : "", m->spec->name);
+    }
+    return names.len ? arena_printf(r->arena, "%s: [%s]", prefix, names.at) : NULL;
+}
+
+static bool gates_are_open(reporter_t *r) {
+    const Core__PodSpec *spec = r->v->pod->spec;
+    for (size_t i = 0; i < spec->n_readinessgates; i++) {
+        const Core__PodCondition *c =
+            foreign_condition(r, or_empty(spec->readinessgates[i]->conditiontype));
+        if (!c || !streq(or_empty(c->status), "True")) return false;
+    }
+    return true;
+}
+
+// They are there only while a resize is.
+static void add_resize_conditions(reporter_t *r, Core__PodStatus *status) {
+    const pod_facts_t *f = r->facts;
+    if (f->pending_reason)
+        status->conditions[status->n_conditions++] =
+            condition(r, POD_RESIZE_PENDING, true, f->pending_reason, f->pending_message);
+    if (!r->v->leaving && pod_resize_is_open(r->v))
+        status->conditions[status->n_conditions++] =
+            condition(r, POD_RESIZE_IN_PROGRESS, true, f->resize_error ? "Error" : NULL,
+                      f->resize_error);
+}
+
+static void add_conditions(reporter_t *r, Core__PodStatus *status) {
+    static const char *const ours[] = {
+        "PodReadyToStartContainers", "Initialized",  "Ready",
+        "ContainersReady",           "PodScheduled", POD_RESIZE_PENDING,
+        POD_RESIZE_IN_PROGRESS};
+    const Core__PodStatus *stored = r->facts->stored;
+    status->conditions = ARENA_ARRAY(r->arena, Core__PodCondition *,
+                                     LENGTH_OF(ours) + 1 + (stored ? stored->n_conditions : 0));
+    bool is_done = streq(status->phase, "Succeeded"), has_failed = streq(status->phase, "Failed");
+    const char *over = is_done ? "PodCompleted" : has_failed ? "PodFailed" : NULL;
+    const char *unready = names_without(r, false, "containers with unready status");
+    const char *incomplete = names_without(r, true, "containers with incomplete status");
+    bool ready = !unready && !over;
+    const char *why_not = over ? over : "ContainersNotReady";
+    Core__PodCondition *made[] = {
+        condition(r, ours[0], pod_sandbox(r->v) != NULL, NULL, NULL),
+        condition(r, ours[1], !incomplete || is_done,
+                  incomplete && !is_done ? "ContainersNotInitialized"
+                  : is_done              ? over
+                                         : NULL,
+                  is_done ? NULL : incomplete),
+        condition(r, ours[2], ready && gates_are_open(r),
+                  ready ? (gates_are_open(r) ? NULL : "ReadinessGatesNotReady") : why_not,
+                  ready || over ? NULL : unready),
+        condition(r, ours[3], ready, ready ? NULL : why_not, ready || over ? NULL : unready),
+        condition(r, ours[4], true, NULL, NULL),
+    };
+    for (size_t i = 0; i < LENGTH_OF(made); i++)
+        status->conditions[status->n_conditions++] = made[i];
+    if (!over) add_resize_conditions(r, status);
+    // A Job's podFailurePolicy reads this: the pod has not failed by its own fault.
+    bool is_disrupted = r->v->must_clear && r->v->is_evicted;
+    if (is_disrupted)
+        status->conditions[status->n_conditions++] =
+            condition(r, "DisruptionTarget", true, "TerminationByKubelet", r->facts->message);
+    for (size_t i = 0; stored && i < stored->n_conditions; i++) {
+        bool is_ours = is_disrupted && streq(or_empty(stored->conditions[i]->type), "DisruptionTarget");
+        for (size_t k = 0; k < LENGTH_OF(ours); k++)
+            is_ours |= streq(or_empty(stored->conditions[i]->type), ours[k]);
+        if (!is_ours) status->conditions[status->n_conditions++] = stored->conditions[i];
+    }
+}
+
+const char *pod_waiting_text(const Core__Pod *pod, const char *container, arena_t *arena) {
+    const Core__ContainerStatus *s = old_status(pod->status, container);
+    const Core__ContainerStateWaiting *waiting = s && s->state ? s->state->waiting : NULL;
+    const char *reason = waiting ? or_empty(waiting->reason) : "";
+    return arena_printf(arena, "container \"%s\" in pod \"%s\" is waiting to start: %s", container,
+                        or_empty(pod->metadata->name),
+                        streq(reason, "ErrImagePull")       ? "image can't be pulled"
+                        : streq(reason, "ImagePullBackOff") ? "trying and failing to pull image"
+                        : *reason                           ? reason
+                                                            : "ContainerCreating");
+}
+
+// ---- all of it --------------------------------------------------------------------------------
+static void add_addresses(reporter_t *r, Core__PodStatus *status) {
+    const pod_facts_t *f = r->facts;
+    if (!is_empty(f->host_ip)) {
+        status->hostip = f->host_ip;
+        status->hostips = ARENA_ARRAY(r->arena, Core__HostIP *, 1);
+        status->hostips[0] = MSG_NEW(r->arena, Core__HostIP, core__host_ip__descriptor);
+        status->hostips[0]->ip = f->host_ip;
+        status->n_hostips = 1;
+    }
+    // A pod that is over keeps showing the address it had.
+    bool is_over = streq(status->phase, "Succeeded") || streq(status->phase, "Failed");
+    const char *old_ip = is_over && f->old ? f->old->podip : NULL;
+    const char *pod_ip = !is_empty(f->pod_ip) ? f->pod_ip : old_ip;
+    if (!is_empty(pod_ip)) {
+        status->podip = pod_ip;
+        status->podips = ARENA_ARRAY(r->arena, Core__PodIP *, 1);
+        status->podips[0] = MSG_NEW(r->arena, Core__PodIP, core__pod_ip__descriptor);
+        status->podips[0]->ip = pod_ip;
+        status->n_podips = 1;
+    }
+}
+
+// Why it has failed stays known when the node's agent has restarted.
+static void add_reason(reporter_t *r, Core__PodStatus *status) {
+    const pod_facts_t *f = r->facts;
+    bool is_known = !is_empty(f->reason);
+    const Core__PodStatus *old = streq(status->phase, "Failed") ? f->old : NULL;
+    const char *reason = is_known ? f->reason : old ? old->reason : NULL;
+    const char *message = is_known ? f->message : old ? old->message : NULL;
+    if (!is_empty(reason)) status->reason = reason;
+    if (!is_empty(message)) status->message = message;
+}
+
+Core__PodStatus *pod_status(const pod_view_t *view, const pod_facts_t *facts, arena_t *arena) {
+    reporter_t r = {view, facts, arena};
+    Core__PodStatus *s = MSG_NEW(arena, Core__PodStatus, core__pod_status__descriptor);
+    s->phase = phase_of(&r);
+    const Meta__ObjectMeta *meta = view->pod->metadata;
+    s->has_observedgeneration = meta && meta->generation > 0;
+    if (s->has_observedgeneration) s->observedgeneration = meta->generation;
+    add_reason(&r, s);
+    add_addresses(&r, s);
+    const Core__PodStatus *old = facts->old;
+    s->starttime = old && old->starttime ? old->starttime : time_of(arena, view->now_ms);
+    if (old && old->nominatednodename) s->nominatednodename = old->nominatednodename;
+    s->qosclass = pod_running_qos_class(view->pod);
+    s->initcontainerstatuses = ARENA_ARRAY(arena, Core__ContainerStatus *, view->members_len);
+    s->containerstatuses = ARENA_ARRAY(arena, Core__ContainerStatus *, view->members_len);
+    s->ephemeralcontainerstatuses = ARENA_ARRAY(arena, Core__ContainerStatus *, view->members_len);
+    for (size_t i = 0; i < view->members_len; i++) {
+        Core__ContainerStatus *one = container_status(&r, &view->members[i]);
+        if (view->members[i]
+                .is_ephemeral) { // has no probes, and the pod's readiness is not its own
+            one->ready = one->has_started = false;
+            s->ephemeralcontainerstatuses[s->n_ephemeralcontainerstatuses++] = one;
+        } else if (view->members[i].is_init)
+            s->initcontainerstatuses[s->n_initcontainerstatuses++] = one;
+        else
+            s->containerstatuses[s->n_containerstatuses++] = one;
+    }
+    add_conditions(&r, s);
+    return s;
+}

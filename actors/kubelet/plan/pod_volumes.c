@@ -1,0 +1,699 @@
+// The host's side of a pod: folders, volumes, cgroup, and the files that are made for it.
+#include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/plan/pod_env.h"
+#include "actors/kubelet/plan/pod_resolver.h"
+#include "actors/kubelet/plan/pod_resources.h"
+#include "actors/kubelet/plan/pod_status.h"
+#include "k8s/authentication_v1.pb-c.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/api/helpers/pod.h"
+#include "runtime/api/helpers/pod_level.h"
+#include "runtime/api/values/quantity.h"
+#include "runtime/api/helpers/volumes.h"
+#include "runtime/base/hash.h"
+#include "runtime/base/nul.h"
+
+enum { FILE_MODE_DEFAULT = 0644, OWNER_ONLY = 0600, GROUP_READS = 0440 };
+enum { FILES_MAX_BYTES = 64 << 20 };
+
+// ---- paths ------------------------------------------------------------------------------------
+const char *pod_dir(const pod_scene_t *s, arena_t *arena) {
+    return arena_printf(arena, "%s/pods/%s", s->args->data_dir, or_empty(s->pod->metadata->uid));
+}
+
+const char *pod_log_dir(const kubelet_args_t *args, const char *ns, const char *name,
+                        const char *uid, arena_t *arena) {
+    return arena_printf(arena, "%s/%s_%s_%s", args->pod_log_dir, ns, name, uid);
+}
+
+const char *pod_message_path(const pod_scene_t *s, const char *container, uint32_t attempt,
+                             arena_t *arena) {
+    return arena_printf(arena, "%s/containers/%s/%u", pod_dir(s, arena), container, attempt);
+}
+
+uint32_t container_hash(const Core__Container *c) {
+    Core__Container definition = *c;
+    definition.resources = NULL;
+    definition.n_resizepolicy = 0;
+    return container_hash_with_size(&definition);
+}
+
+uint32_t container_hash_with_size(const Core__Container *c) {
+    arena_t arena = {0};
+    bytes_t packed = msg_pack(&arena, &c->base);
+    uint32_t hash = hash_fnv32a(packed.at, packed.len);
+    arena_done(&arena);
+    return hash ? hash : 1; // 0 means unknown
+}
+
+// ---- steps ------------------------------------------------------------------------------------
+typedef struct {
+    const pod_scene_t *scene;
+    arena_t *arena;
+    Node__HostPrepare *out;
+    size_t cap;
+    int64_t group;          // of the volumes (fsGroup); 0: none
+    Node__HostStep *volume; // the one whose files are being added
+    size_t files_cap;
+    size_t files_bytes; // sum over all volumes
+} steps_t;
+
+static Node__HostStep *add(steps_t *s, Node__HostStep__Kind kind, const char *path) {
+    if (s->out->n_steps == s->cap) {
+        size_t cap = s->cap ? s->cap * 2 : 16;
+        Node__HostStep **grown = ARENA_ARRAY(s->arena, Node__HostStep *, cap);
+        if (s->cap) memcpy(grown, s->out->steps, s->out->n_steps * sizeof *grown);
+        s->out->steps = grown;
+        s->cap = cap;
+    }
+    Node__HostStep *step = MSG_NEW(s->arena, Node__HostStep, node__host_step__descriptor);
+    step->kind = kind;
+    step->path = path;
+    s->out->steps[s->out->n_steps++] = step;
+    return step;
+}
+
+static steps_t steps_new(const pod_scene_t *scene, arena_t *arena) {
+    return (steps_t){scene, arena,
+                     MSG_NEW(arena, Node__HostPrepare, node__host_prepare__descriptor), 0};
+}
+
+static Node__HostFile *file_of(steps_t *s, const char *name) {
+    Node__HostStep *volume = s->volume;
+    for (size_t i = 0; i < volume->n_files; i++)
+        if (streq(volume->files[i]->path, name)) return volume->files[i];
+    if (volume->n_files == s->files_cap) {
+        s->files_cap = s->files_cap ? s->files_cap * 2 : 8;
+        Node__HostFile **grown = ARENA_ARRAY(s->arena, Node__HostFile *, s->files_cap);
+        if (volume->n_files) memcpy(grown, volume->files, volume->n_files * sizeof *grown);
+        volume->files = grown;
+    }
+    Node__HostFile *file = MSG_NEW(s->arena, Node__HostFile, node__host_file__descriptor);
+    file->path = name;
+    return volume->files[volume->n_files++] = file;
+}
+
+// The API server refuses names that lead out of the folder, and so does this function. Of two files
+// with one name the later one counts.
+static Node__HostFile *add_file(steps_t *s, const char *name, const void *data, size_t len,
+                                int32_t mode) {
+    if (is_empty(name) || !path_stays_below(name) || has_prefix(name, "..")) return NULL;
+    Node__HostFile *file = file_of(s, name);
+    file->user = 0;
+    file->data = (ProtobufCBinaryData){len, (uint8_t *)data};
+    file->mode = mode > 0 ? (uint32_t)mode : FILE_MODE_DEFAULT;
+    if (s->group) file->mode |= GROUP_READS;
+    s->files_bytes += strlen(name) + len + sizeof *file;
+    return file;
+}
+
+// A small pod can name one large object many times, and all files are in memory at once.
+static err_t check_size(const steps_t *s, why_t *why) {
+    if (s->files_bytes <= FILES_MAX_BYTES) return ERR_OK;
+    return why_set(why, ERR_INVALID, "the files of the pod's volumes exceed %d MiB",
+                   FILES_MAX_BYTES >> 20);
+}
+
+// ---- files from objects -----------------------------------------------------------------------
+// Where a key goes: all keys under their names, or the listed ones under their paths.
+static const Core__KeyToPath *item_of(Core__KeyToPath *const *items, size_t len, const char *key) {
+    for (size_t i = 0; i < len; i++)
+        if (streq(or_empty(items[i]->key), key)) return items[i];
+    return NULL;
+}
+
+typedef struct {
+    const char *name;
+    Core__KeyToPath *const *items;
+    size_t items_len;
+    bool optional;
+    int32_t mode;
+} object_files_t;
+
+static void add_key(steps_t *s, const object_files_t *o, const char *key, const void *data,
+                    size_t len) {
+    const Core__KeyToPath *item = item_of(o->items, o->items_len, key);
+    if (o->items_len && !item) return;
+    add_file(s, item ? or_empty(item->path) : key, data, len,
+             item && item->has_mode ? item->mode : o->mode);
+}
+
+static err_t add_config_map(steps_t *s, const object_files_t *o, why_t *why) {
+    if (check_size(s, why)) return ERR_INVALID;
+    const Core__ConfigMap *map = s->scene->find(s->scene->find_arg, false, o->name);
+    if (!map)
+        return o->optional ? ERR_OK
+                           : why_set(why, ERR_NOT_FOUND, "configmap \"%s\" not found", o->name);
+    for (size_t i = 0; i < map->n_data; i++) {
+        const char *value = or_empty(map->data[i]->value);
+        bytes_t content = nul_decode(s->arena, value, strlen(value));
+        add_key(s, o, or_empty(map->data[i]->key), content.at, content.len);
+    }
+    for (size_t i = 0; i < map->n_binarydata; i++)
+        add_key(s, o, or_empty(map->binarydata[i]->key), map->binarydata[i]->value.data,
+                map->binarydata[i]->value.len);
+    for (size_t i = 0; i < o->items_len && !o->optional; i++) {
+        bool found = false;
+        for (size_t k = 0; k < map->n_data; k++)
+            found |= streq(or_empty(map->data[k]->key), or_empty(o->items[i]->key));
+        for (size_t k = 0; k < map->n_binarydata; k++)
+            found |= streq(or_empty(map->binarydata[k]->key), or_empty(o->items[i]->key));
+        if (!found)
+            return why_set(why, ERR_NOT_FOUND, "configmap references non-existent config key: %s",
+                           or_empty(o->items[i]->key));
+    }
+    return ERR_OK;
+}
+
+static err_t add_secret(steps_t *s, const object_files_t *o, why_t *why) {
+    if (check_size(s, why)) return ERR_INVALID;
+    const Core__Secret *secret = s->scene->find(s->scene->find_arg, true, o->name);
+    if (!secret)
+        return o->optional ? ERR_OK
+                           : why_set(why, ERR_NOT_FOUND, "secret \"%s\" not found", o->name);
+    for (size_t i = 0; i < secret->n_data; i++)
+        add_key(s, o, or_empty(secret->data[i]->key), secret->data[i]->value.data,
+                secret->data[i]->value.len);
+    for (size_t i = 0; i < o->items_len && !o->optional; i++) {
+        bool found = false;
+        for (size_t k = 0; k < secret->n_data; k++)
+            found |= streq(or_empty(secret->data[k]->key), or_empty(o->items[i]->key));
+        if (!found)
+            return why_set(why, ERR_NOT_FOUND, "references non-existent secret key: %s",
+                           or_empty(o->items[i]->key));
+    }
+    return ERR_OK;
+}
+
+static err_t add_downward(steps_t *s, Core__DownwardAPIVolumeFile *const *items, size_t len,
+                          int32_t mode, why_t *why) {
+    for (size_t i = 0; i < len; i++) {
+        if (check_size(s, why)) return ERR_INVALID;
+        const char *text = NULL;
+        if (items[i]->fieldref)
+            text = pod_field(s->scene, or_empty(items[i]->fieldref->fieldpath), s->arena);
+        if (items[i]->resourcefieldref)
+            text = pod_resource(s->scene, items[i]->resourcefieldref, NULL, s->arena);
+        if (!text)
+            return why_set(why, ERR_UNSUPPORTED, "unsupported fieldPath in %s",
+                           or_empty(items[i]->path));
+        add_file(s, or_empty(items[i]->path), text, strlen(text),
+                 items[i]->has_mode ? items[i]->mode : mode);
+    }
+    return ERR_OK;
+}
+
+static const char *ref_name(const Core__LocalObjectReference *ref) {
+    return ref ? or_empty(ref->name) : "";
+}
+
+static const char *token_name(arena_t *arena, const char *volume, size_t source) {
+    return arena_printf(arena, "%s/%zu", volume, source);
+}
+
+// Returns the user that all containers run as, or -1.
+static int64_t common_user(const Core__PodSpec *spec) {
+    const Core__PodSecurityContext *of_pod = spec->securitycontext;
+    int64_t common = -1;
+    for (size_t i = 0; i < spec->n_containers + spec->n_initcontainers; i++) {
+        const Core__Container *c = i < spec->n_containers
+                                       ? spec->containers[i]
+                                       : spec->initcontainers[i - spec->n_containers];
+        const Core__SecurityContext *own = c->securitycontext;
+        int64_t user = own && own->has_runasuser         ? own->runasuser
+                       : of_pod && of_pod->has_runasuser ? of_pod->runasuser
+                                                         : -1;
+        if (i && user != common) return -1;
+        common = user;
+    }
+    return common;
+}
+
+static err_t add_token(steps_t *s, const char *name,
+                       const Core__ServiceAccountTokenProjection *source, int32_t mode,
+                       why_t *why) {
+    const Authentication__TokenRequest *request =
+        s->scene->find(s->scene->find_arg, OBJECT_TOKEN, name);
+    const char *token = request && request->status ? request->status->token : NULL;
+    if (!token)
+        return why_set(why, ERR_NOT_FOUND,
+                       "failed to fetch token: serviceaccounts \"%s\" not found",
+                       or_empty(s->scene->pod->spec->serviceaccountname));
+    // Where the spec names the reader, other users of the container cannot read the token.
+    const Core__PodSpec *spec = s->scene->pod->spec;
+    int64_t user = common_user(spec);
+    if (user >= 0) mode = OWNER_ONLY;
+    if (spec->securitycontext && spec->securitycontext->has_fsgroup)
+        mode = OWNER_ONLY | GROUP_READS;
+    Node__HostFile *file = add_file(s, or_empty(source->path), token, strlen(token), mode);
+    if (file && user > 0) file->user = user;
+    return ERR_OK;
+}
+
+static err_t add_projected(steps_t *s, const char *volume, const Core__ProjectedVolumeSource *p,
+                           why_t *why) {
+    int32_t mode = p->has_defaultmode ? p->defaultmode : FILE_MODE_DEFAULT;
+    err_t err = ERR_OK;
+    for (size_t i = 0; i < p->n_sources && !err; i++) {
+        const Core__VolumeProjection *one = p->sources[i];
+        if (one->configmap) {
+            const Core__ConfigMapProjection *c = one->configmap;
+            err = add_config_map(s,
+                                 &(object_files_t){ref_name(c->localobjectreference), c->items,
+                                                   c->n_items, c->optional, mode},
+                                 why);
+        } else if (one->secret) {
+            const Core__SecretProjection *c = one->secret;
+            err = add_secret(s,
+                             &(object_files_t){ref_name(c->localobjectreference), c->items,
+                                               c->n_items, c->optional, mode},
+                             why);
+        } else if (one->downwardapi) {
+            err = add_downward(s, one->downwardapi->items, one->downwardapi->n_items, mode, why);
+        } else if (one->serviceaccounttoken) {
+            err =
+                add_token(s, token_name(s->arena, volume, i), one->serviceaccounttoken, mode, why);
+        } else {
+            err =
+                why_set(why, ERR_UNSUPPORTED, "this source of a projected volume is not supported");
+        }
+    }
+    return err;
+}
+
+// ---- claims -----------------------------------------------------------------------------------
+// The volume of a claim; NULL and `why`: the pod has to wait for it.
+static const Core__PersistentVolume *claimed(const pod_scene_t *s, const char *name, why_t *why) {
+    const Core__PersistentVolumeClaim *claim = s->find(s->find_arg, OBJECT_CLAIM, name);
+    const char *volume = claim && claim->spec ? or_empty(claim->spec->volumename) : "";
+    const Core__PersistentVolume *found = NULL;
+    if (claim && claim_is_bound(claim)) found = s->find(s->find_arg, OBJECT_VOLUME, volume);
+    if (found && volume_is_for(found, claim)) return found;
+    if (!claim)
+        (void)why_set(why, ERR_NOT_FOUND, "persistentvolumeclaim \"%s\" not found", name);
+    else if (!claim_is_bound(claim))
+        (void)why_set(why, ERR_NOT_FOUND, "persistentvolumeclaim \"%s\" is not bound", name);
+    else
+        (void)why_set(why, ERR_NOT_FOUND, "persistentvolume \"%s\" not found", volume);
+    return NULL;
+}
+
+static const char *path_of_volume(const pod_scene_t *s, const Core__PersistentVolume *volume,
+                                  arena_t *arena) {
+    const Core__PersistentVolumeSource *source = volume->spec->persistentvolumesource;
+    const char *folder = volume_local_folder(volume);
+    bool is_device = streq(or_empty(volume->spec->volumemode), "Block");
+    if (!source || is_device) return NULL;
+    if (source->hostpath) return or_empty(source->hostpath->path);
+    if (source->local) return or_empty(source->local->path);
+    if (!folder || strchr(folder, '/') || !path_stays_below(folder)) return NULL;
+    return arena_printf(arena, "%s/" VOLUMES_FOLDER "/%s", s->args->data_dir, folder);
+}
+
+const char *pod_volume_path(const pod_scene_t *s, const Core__Volume *v, arena_t *arena) {
+    const char *claim = pod_claim_name(arena, s->pod, v);
+    if (claim) {
+        const Core__PersistentVolume *volume = claimed(s, claim, NULL);
+        return volume ? path_of_volume(s, volume, arena) : NULL;
+    }
+    const Core__VolumeSource *source = v->volumesource;
+    if (source && source->hostpath) return or_empty(source->hostpath->path);
+    return arena_printf(arena, "%s/volumes/%s", pod_dir(s, arena), or_empty(v->name));
+}
+
+static err_t add_claim(steps_t *s, const char *claim, why_t *why) {
+    const Core__PersistentVolume *volume = claimed(s->scene, claim, why);
+    if (!volume) return ERR_NOT_FOUND;
+    const char *path = path_of_volume(s->scene, volume, s->arena);
+    if (!path)
+        return why_set(why, ERR_UNSUPPORTED, "this kind of volume is not supported: \"%s\"",
+                       or_empty(object_meta_read(&volume->base)->name));
+    const Core__PersistentVolumeSource *source = volume->spec->persistentvolumesource;
+    if (source->csi) {
+        Node__HostStep *folder = add(s, NODE__HOST_STEP__KIND__VOLUME, path);
+        folder->mode = 0777;
+        folder->must_exist = object_annotation(&volume->base, ANNOTATION_FOLDER_USED) != NULL;
+        folder->owner = s->group;
+    } else {
+        add(s, NODE__HOST_STEP__KIND__REQUIRE, path)->host_path_type =
+            source->hostpath ? or_empty(source->hostpath->type) : "Directory";
+    }
+    return ERR_OK;
+}
+
+// The least of its own limit, of the pod's limit of memory, and of what the node has for pods.
+static int64_t memory_volume_bytes(const pod_scene_t *s, const Core__EmptyDirVolumeSource *v) {
+    quantity_t q = {0};
+    const Resource__Quantity *size = v->sizelimit;
+    if (size && !is_empty(size->string) && quantity_parse(size->string, &q)) q.nano = 0;
+    const int64_t limits[] = {s->args->memory_bytes - s->args->reserved_memory_bytes,
+                              pod_cgroup_limits(s->pod).memory_bytes, quantity_value(q)};
+    int64_t least = 0; // 0: no limit
+    for (size_t i = 0; i < LENGTH_OF(limits); i++)
+        if (limits[i] > 0 && (!least || limits[i] < least)) least = limits[i];
+    return least;
+}
+
+// ---- volumes ----------------------------------------------------------------------------------
+static err_t add_volume(steps_t *s, const Core__Volume *v, why_t *why) {
+    const Core__VolumeSource *src = v->volumesource;
+    const char *claim = pod_claim_name(s->arena, s->scene->pod, v);
+    if (claim) return add_claim(s, claim, why);
+    const char *dir =
+        arena_printf(s->arena, "%s/volumes/%s", pod_dir(s->scene, s->arena), or_empty(v->name));
+    if (src && src->hostpath) {
+        add(s, NODE__HOST_STEP__KIND__REQUIRE, or_empty(src->hostpath->path))->host_path_type =
+            or_empty(src->hostpath->type);
+        return ERR_OK;
+    }
+    Node__HostStep *folder = add(s, NODE__HOST_STEP__KIND__DIRECTORY, dir);
+    folder->mode = 0777;
+    folder->owner = s->group;
+    if (!src || src->emptydir) {
+        if (!src || !streq(or_empty(src->emptydir->medium), "Memory")) return ERR_OK;
+        folder->kind = NODE__HOST_STEP__KIND__TMPFS;
+        folder->size_limit = memory_volume_bytes(s->scene, src->emptydir);
+        return ERR_OK;
+    }
+    folder->mode = 0755;
+    if (src->secret || src->projected) folder->kind = NODE__HOST_STEP__KIND__SECRETS;
+    s->volume = add(s, NODE__HOST_STEP__KIND__FILES, dir);
+    s->files_cap = 0;
+    if (src->configmap) {
+        const Core__ConfigMapVolumeSource *c = src->configmap;
+        return add_config_map(
+            s,
+            &(object_files_t){ref_name(c->localobjectreference), c->items, c->n_items, c->optional,
+                              c->has_defaultmode ? c->defaultmode : FILE_MODE_DEFAULT},
+            why);
+    }
+    if (src->secret) {
+        const Core__SecretVolumeSource *c = src->secret;
+        return add_secret(
+            s,
+            &(object_files_t){or_empty(c->secretname), c->items, c->n_items, c->optional,
+                              c->has_defaultmode ? c->defaultmode : FILE_MODE_DEFAULT},
+            why);
+    }
+    if (src->downwardapi) {
+        const Core__DownwardAPIVolumeSource *d = src->downwardapi;
+        return add_downward(s, d->items, d->n_items,
+                            d->has_defaultmode ? d->defaultmode : FILE_MODE_DEFAULT, why);
+    }
+    if (src->projected) return add_projected(s, or_empty(v->name), src->projected, why);
+    return why_set(why, ERR_UNSUPPORTED, "this kind of volume is not supported");
+}
+
+// ---- the pod's cgroup -------------------------------------------------------------------------
+const char *all_pods_cgroup(const kubelet_args_t *args, arena_t *arena) {
+    return arena_printf(arena, "%s/kubepods", args->cgroup_root);
+}
+
+const char *pod_cgroup(const pod_scene_t *s, arena_t *arena) {
+    const char *qos = pod_running_qos_class(s->pod);
+    const char *level = streq(qos, "Guaranteed")  ? ""
+                        : streq(qos, "Burstable") ? "/burstable"
+                                                  : "/besteffort";
+    return arena_printf(arena, "%s%s/pod%s", all_pods_cgroup(s->args, arena), level,
+                        or_empty(s->pod->metadata->uid));
+}
+
+// A quarter of the process ids stays for containerd, which needs some to stop a pod.
+static void add_parent_cgroup(steps_t *s) {
+    const kubelet_args_t *args = s->scene->args;
+    int64_t allocatable = args->memory_bytes - args->reserved_memory_bytes;
+    Node__HostStep *step = add(s, NODE__HOST_STEP__KIND__CGROUP, all_pods_cgroup(args, s->arena));
+    step->is_parent = true;
+    step->memory_limit = allocatable > 0 ? allocatable : 0;
+    step->pids_limit = args->pids_max - args->pids_max / 4;
+}
+
+static void add_cgroup(steps_t *s) {
+    const kubelet_args_t *args = s->scene->args;
+    cgroup_limits_t limits =
+        s->scene->limits ? *s->scene->limits : pod_cgroup_limits(s->scene->pod);
+    Node__HostStep *step = add(s, NODE__HOST_STEP__KIND__CGROUP, pod_cgroup(s->scene, s->arena));
+    step->cpu_shares = limits.cpu_shares;
+    step->cpu_quota_us = limits.cpu_quota_us;
+    step->memory_limit = limits.memory_bytes;
+    step->pids_limit = args->pod_pids_max ? args->pod_pids_max : args->pids_max / 2;
+}
+
+Node__HostPrepare *pod_cgroup_steps(const pod_scene_t *scene, arena_t *arena) {
+    steps_t s = steps_new(scene, arena);
+    add_cgroup(&s);
+    return s.out;
+}
+
+static int64_t group_of(const Core__PodSpec *spec) {
+    const Core__PodSecurityContext *security = spec->securitycontext;
+    return security && security->has_fsgroup ? security->fsgroup : 0;
+}
+
+err_t pod_host_steps(const pod_scene_t *scene, arena_t *arena, Node__HostPrepare **ret_steps,
+                     const char **ret_volume, why_t *why) {
+    steps_t s = steps_new(scene, arena);
+    const Core__PodSpec *spec = scene->pod->spec;
+    const Meta__ObjectMeta *meta = scene->pod->metadata;
+    add(&s, NODE__HOST_STEP__KIND__DIRECTORY, pod_dir(scene, arena))->mode = 0750;
+    const char *logs = pod_log_dir(scene->args, or_empty(meta->namespace_), or_empty(meta->name),
+                                   or_empty(meta->uid), arena);
+    for (size_t i = 0; i < spec->n_initcontainers; i++)
+        add(&s, NODE__HOST_STEP__KIND__DIRECTORY,
+            arena_printf(arena, "%s/%s", logs, or_empty(spec->initcontainers[i]->name)));
+    for (size_t i = 0; i < spec->n_containers; i++)
+        add(&s, NODE__HOST_STEP__KIND__DIRECTORY,
+            arena_printf(arena, "%s/%s", logs, or_empty(spec->containers[i]->name)));
+    if (pod_has_own_users(spec)) s.out->user_range_of = pod_dir(scene, arena);
+    add_parent_cgroup(&s);
+    add_cgroup(&s);
+    s.group = group_of(spec);
+    for (size_t i = 0; i < spec->n_volumes; i++) {
+        err_t err = add_volume(&s, spec->volumes[i], why);
+        *ret_volume = or_empty(spec->volumes[i]->name);
+        if (err) return err;
+    }
+    *ret_steps = s.out;
+    return ERR_OK;
+}
+
+static bool is_made_of_objects(const Core__VolumeSource *src) {
+    return src && (src->configmap || src->secret || src->downwardapi || src->projected);
+}
+
+Node__HostPrepare *pod_file_steps(const pod_scene_t *scene, arena_t *arena) {
+    steps_t s = steps_new(scene, arena);
+    const Core__PodSpec *spec = scene->pod->spec;
+    s.group = group_of(spec);
+    for (size_t i = 0; i < spec->n_volumes; i++) {
+        why_t why;
+        size_t first = s.out->n_steps;
+        if (!is_made_of_objects(spec->volumes[i]->volumesource)) continue;
+        err_t err = add_volume(&s, spec->volumes[i], &why);
+        // A step for the volume's folder comes first: that is there.
+        if (!err) s.out->steps[first] = s.out->steps[first + 1];
+        s.out->n_steps = first + !err;
+    }
+    return s.out;
+}
+
+// ---- a container's files ----------------------------------------------------------------------
+const char *pod_subpath_mount(const pod_scene_t *scene, const char *container, size_t mount,
+                              arena_t *arena) {
+    return arena_printf(arena, "%s/subpaths/%s/%zu", pod_dir(scene, arena), container, mount);
+}
+
+// A sub-path that is missing becomes a folder; what is there stays what it is.
+static void add_subpath(steps_t *s, const Core__VolumeMount *mount, env_t *env,
+                        const char *mount_at) {
+    const Core__PodSpec *spec = s->scene->pod->spec;
+    const char *sub = mount->subpath;
+    if (!is_empty(mount->subpathexpr) && env_expand(env, mount->subpathexpr, &sub, NULL)) return;
+    for (size_t k = 0; k < spec->n_volumes && !is_empty(sub); k++) {
+        const Core__VolumeSource *src = spec->volumes[k]->volumesource;
+        if (!streq(or_empty(spec->volumes[k]->name), or_empty(mount->name)) ||
+            (src && !src->emptydir && !src->hostpath && !src->persistentvolumeclaim &&
+             !src->ephemeral))
+            continue;
+        const char *base = pod_volume_path(s->scene, spec->volumes[k], s->arena);
+        if (!base) continue; // said when the container is made
+        Node__HostStep *step = add(s, NODE__HOST_STEP__KIND__SUBPATH, base);
+        step->below = sub;
+        step->mount_at = mount_at;
+    }
+}
+
+// Returns the rest of a path below a folder, or NULL. Slashes may be repeated or trailing.
+static const char *path_below(const char *path, const char *folder) {
+    for (;;) {
+        path += strspn(path, "/");
+        folder += strspn(folder, "/");
+        if (!*folder) return *path ? path : NULL;
+        size_t len = strcspn(folder, "/");
+        if (strcspn(path, "/") != len || strncmp(path, folder, len) != 0) return NULL;
+        path += len;
+        folder += len;
+    }
+}
+
+// Returns the path on the host that a mount shows, or NULL.
+static const char *source_of(const steps_t *s, const Core__VolumeMount *mount, env_t *env,
+                             bool *ret_is_made) {
+    const Core__PodSpec *spec = s->scene->pod->spec;
+    const char *sub = or_empty(mount->subpath);
+    if (!is_empty(mount->subpathexpr) && env_expand(env, mount->subpathexpr, &sub, NULL))
+        return NULL;
+    for (size_t i = 0; i < spec->n_volumes && path_stays_below(sub); i++) {
+        if (!streq(or_empty(spec->volumes[i]->name), or_empty(mount->name))) continue;
+        const char *base = pod_volume_path(s->scene, spec->volumes[i], s->arena);
+        *ret_is_made = is_made_of_objects(spec->volumes[i]->volumesource);
+        return base && *sub ? arena_printf(s->arena, "%s/%s", base, sub) : base;
+    }
+    return NULL;
+}
+
+// Adds the mount point of a mount that lies in a volume of configuration files.
+static void add_mount_point(steps_t *s, const Core__Container *c, const Core__VolumeMount *mount,
+                            env_t *env) {
+    const Core__VolumeMount *around = NULL;
+    const char *rest = NULL;
+    for (size_t i = 0; i < c->n_volumemounts; i++) {
+        const char *below =
+            path_below(or_empty(mount->mountpath), or_empty(c->volumemounts[i]->mountpath));
+        if (!below || (rest && below < rest)) continue; // the innermost one counts
+        around = c->volumemounts[i];
+        rest = below;
+    }
+    bool is_made = false;
+    const char *folder = around ? source_of(s, around, env, &is_made) : NULL;
+    if (!folder || !is_made || !path_stays_below(rest)) return;
+    const char *source = source_of(s, mount, env, &is_made);
+    if (source)
+        add(s, NODE__HOST_STEP__KIND__MOUNT_POINT, arena_printf(s->arena, "%s/%s", folder, rest))
+            ->source = source;
+}
+
+Node__HostPrepare *pod_container_steps(const pod_scene_t *scene, const pod_member_t *m,
+                                       uint32_t attempt, arena_t *arena) {
+    steps_t s = steps_new(scene, arena);
+    const char *hosts = pod_hosts_text(scene, arena);
+    if (m->is_ephemeral) { // the others' folders were made with the pod's
+        const Meta__ObjectMeta *meta = scene->pod->metadata;
+        const char *logs = pod_log_dir(scene->args, or_empty(meta->namespace_),
+                                       or_empty(meta->name), or_empty(meta->uid), arena);
+        add(&s, NODE__HOST_STEP__KIND__DIRECTORY,
+            arena_printf(arena, "%s/%s", logs, m->spec->name));
+    }
+    if (hosts) {
+        Node__HostStep *file = add(&s, NODE__HOST_STEP__KIND__FILE,
+                                   arena_printf(arena, "%s/etc-hosts", pod_dir(scene, arena)));
+        file->data = (ProtobufCBinaryData){strlen(hosts), (uint8_t *)hosts};
+        file->mode = FILE_MODE_DEFAULT;
+    }
+    add(&s, NODE__HOST_STEP__KIND__FILE, pod_message_path(scene, m->spec->name, attempt, arena))
+        ->mode = 0666;
+    env_t env = {.arena = arena};
+    // What is wrong with the environment is said when the container is made.
+    if (pod_env(scene, m->spec, &env, NULL)) env.len = 0;
+    for (size_t i = 0; i < m->spec->n_volumemounts; i++)
+        add_subpath(&s, m->spec->volumemounts[i], &env,
+                    pod_subpath_mount(scene, m->spec->name, i, arena));
+    for (size_t i = 0; i < m->spec->n_volumemounts; i++)
+        add_mount_point(&s, m->spec, m->spec->volumemounts[i], &env);
+    return s.out;
+}
+
+Node__HostRemove *pod_volume_folders(const pod_scene_t *scene, arena_t *arena) {
+    Node__HostRemove *r = MSG_NEW(arena, Node__HostRemove, node__host_remove__descriptor);
+    const char *dir = pod_dir(scene, arena);
+    r->paths = ARENA_ARRAY(arena, const char *, 2);
+    r->paths[r->n_paths++] = arena_printf(arena, "%s/subpaths", dir);
+    r->paths[r->n_paths++] = arena_printf(arena, "%s/volumes", dir);
+    return r;
+}
+
+Node__HostRemove *pod_traces(const pod_scene_t *scene, arena_t *arena) {
+    Node__HostRemove *r = MSG_NEW(arena, Node__HostRemove, node__host_remove__descriptor);
+    const Meta__ObjectMeta *meta = scene->pod->metadata;
+    r->paths = ARENA_ARRAY(arena, const char *, 2);
+    r->paths[r->n_paths++] = pod_dir(scene, arena);
+    r->paths[r->n_paths++] = pod_log_dir(scene->args, or_empty(meta->namespace_),
+                                         or_empty(meta->name), or_empty(meta->uid), arena);
+    r->cgroups = ARENA_ARRAY(arena, const char *, 1);
+    r->cgroups[r->n_cgroups++] = pod_cgroup(scene, arena);
+    return r;
+}
+
+// ---- what must be fetched first ---------------------------------------------------------------
+typedef struct {
+    arena_t *arena;
+    object_ref_t *at;
+    size_t len, cap;
+} refs_t;
+
+static void want(refs_t *r, object_kind_t kind, const char *name) {
+    for (size_t i = 0; i < r->len; i++)
+        if (r->at[i].kind == kind && streq(r->at[i].name, name)) return;
+    if (is_empty(name)) return;
+    if (r->len == r->cap) {
+        object_ref_t *grown = ARENA_ARRAY(r->arena, object_ref_t, r->cap ? r->cap * 2 : 8);
+        if (r->len) memcpy(grown, r->at, r->len * sizeof *grown);
+        r->at = grown;
+        r->cap = r->cap ? r->cap * 2 : 8;
+    }
+    r->at[r->len++] = (object_ref_t){kind, name};
+}
+
+static void want_of_container(refs_t *r, const Core__Container *c) {
+    for (size_t i = 0; i < c->n_volumemounts; i++)
+        if (!is_empty(c->volumemounts[i]->recursivereadonly)) want(r, OBJECT_RUNTIME, "status");
+    for (size_t i = 0; i < c->n_envfrom; i++) {
+        if (c->envfrom[i]->configmapref)
+            want(r, OBJECT_CONFIG_MAP, ref_name(c->envfrom[i]->configmapref->localobjectreference));
+        if (c->envfrom[i]->secretref)
+            want(r, OBJECT_SECRET, ref_name(c->envfrom[i]->secretref->localobjectreference));
+    }
+    for (size_t i = 0; i < c->n_env; i++) {
+        const Core__EnvVarSource *from = c->env[i]->valuefrom;
+        if (from && from->configmapkeyref)
+            want(r, OBJECT_CONFIG_MAP, ref_name(from->configmapkeyref->localobjectreference));
+        if (from && from->secretkeyref)
+            want(r, OBJECT_SECRET, ref_name(from->secretkeyref->localobjectreference));
+    }
+}
+
+size_t pod_object_refs(const Core__Pod *pod, arena_t *arena, object_ref_t **ret_refs) {
+    const Core__PodSpec *spec = pod->spec;
+    refs_t r = {.arena = arena};
+    const char *ns = or_empty(pod->metadata->namespace_);
+    bool has_links = !spec->has_enableservicelinks || spec->enableservicelinks;
+    if (has_links) want(&r, OBJECT_SERVICES, ns);
+    if (!has_links || !streq(ns, "default")) want(&r, OBJECT_MASTER, "kubernetes");
+    for (size_t i = 0; i < spec->n_initcontainers; i++)
+        want_of_container(&r, spec->initcontainers[i]);
+    for (size_t i = 0; i < spec->n_containers; i++) want_of_container(&r, spec->containers[i]);
+    for (size_t i = 0; i < spec->n_volumes; i++) {
+        const Core__VolumeSource *src = spec->volumes[i]->volumesource;
+        if (src && src->configmap)
+            want(&r, OBJECT_CONFIG_MAP, ref_name(src->configmap->localobjectreference));
+        if (src && src->secret) want(&r, OBJECT_SECRET, or_empty(src->secret->secretname));
+        const char *claim = pod_claim_name(arena, pod, spec->volumes[i]);
+        if (claim) want(&r, OBJECT_CLAIM, claim);
+        for (size_t k = 0; src && src->projected && k < src->projected->n_sources; k++) {
+            const Core__VolumeProjection *one = src->projected->sources[k];
+            if (one->configmap)
+                want(&r, OBJECT_CONFIG_MAP, ref_name(one->configmap->localobjectreference));
+            if (one->secret) want(&r, OBJECT_SECRET, ref_name(one->secret->localobjectreference));
+            if (one->serviceaccounttoken)
+                want(&r, OBJECT_TOKEN, token_name(arena, or_empty(spec->volumes[i]->name), k));
+        }
+    }
+    for (size_t i = 0; i < spec->n_imagepullsecrets; i++)
+        want(&r, OBJECT_SECRET, ref_name(spec->imagepullsecrets[i]));
+    want(&r, OBJECT_RUNTIME_CLASS, or_empty(spec->runtimeclassname));
+    if (pod_has_own_users(spec) ||
+        (spec->securitycontext && !is_empty(spec->securitycontext->supplementalgroupspolicy)))
+        want(&r, OBJECT_RUNTIME, "status");
+    *ret_refs = r.at;
+    return r.len;
+}

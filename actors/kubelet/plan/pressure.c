@@ -1,0 +1,158 @@
+#include "actors/kubelet/plan/pressure.h"
+#include "runtime/api/values/quantity.h"
+
+enum {
+    PERIOD_MIN_MS = 1000,
+    PERIOD_MAX_MS = 10 * 1000,
+    GROWTH_BYTES_PER_MS = 512 << 10, // how fast a pod is expected to take memory or disk space
+    NEGLIGIBLE_PART = 100,           // of the threshold
+    PODS_MEMORY_PART = 20,           // of the pods' limit: the largest threshold below that limit
+};
+
+typedef struct {
+    const char *name, *other_name; // in evictionHard; images are on the same disk as pods
+    const char *resource;
+    int64_t percent, amount; // the default threshold is the smaller one; 0: none
+    pressure_condition_t condition;
+    bool is_bytes;
+} pressure_signal_def_t;
+
+static const pressure_signal_def_t signals[SIGNAL_COUNT] = {
+    [SIGNAL_MEMORY] = {"memory.available", NULL, "memory", 0, 100 << 20, PRESSURE_MEMORY, true},
+    [SIGNAL_PODS_MEMORY] = {"memory.available", NULL, "memory", 0, 100 << 20, PRESSURE_MEMORY,
+                            true},
+    [SIGNAL_DISK] = {"nodefs.available", "imagefs.available", "ephemeral-storage", 5, 1 << 30,
+                     PRESSURE_DISK, true},
+    [SIGNAL_INODES] = {"nodefs.inodesFree", "imagefs.inodesFree", "inodes", 1, 0, PRESSURE_DISK,
+                       false},
+    [SIGNAL_PIDS] = {"pid.available", NULL, "pids", 10, 0, PRESSURE_PID, false},
+};
+
+const char *pressure_resource(pressure_signal_t signal) { return signals[signal].resource; }
+
+// ---- thresholds ---------------------------------------------------------------------------------
+static const char *after_name(const char *text, const char *name) {
+    return name && has_prefix(text, name) && text[strlen(name)] == '<' ? text + strlen(name) + 1
+                                                                       : NULL;
+}
+
+// Returns the amount that `text` sets for the signal; -1: it is about another one, or wrong.
+static int64_t threshold_in(const char *text, pressure_signal_t signal, int64_t capacity) {
+    const char *amount = after_name(text, signals[signal].name);
+    if (!amount) amount = after_name(text, signals[signal].other_name);
+    if (!amount || *amount < '0' || *amount > '9') return -1;
+    if (has_suffix(amount, "%")) {
+        char *end;
+        double percent = strtod(amount, &end);
+        return streq(end, "%") && percent < 100 ? (int64_t)((double)capacity * percent / 100) : -1;
+    }
+    quantity_t quantity;
+    return quantity_parse(amount, &quantity) ? -1 : quantity_value(quantity);
+}
+
+bool pressure_threshold_is_valid(const char *text) {
+    for (pressure_signal_t signal = 0; signal < SIGNAL_COUNT; signal++)
+        if (threshold_in(text, signal, 0) >= 0) return true;
+    return false;
+}
+
+static int64_t threshold_of(const kubelet_args_t *args, pressure_signal_t signal,
+                            int64_t capacity) {
+    const pressure_signal_def_t *def = &signals[signal];
+    int64_t threshold = -1;
+    for (size_t i = 0; i < args->eviction_hard.len; i++) {
+        int64_t given = threshold_in(args->eviction_hard.at[i], signal, capacity);
+        if (given > threshold) threshold = given;
+    }
+    if (threshold < 0) {
+        threshold = def->percent ? capacity * def->percent / 100 : def->amount;
+        if (def->amount && threshold > def->amount) threshold = def->amount;
+    }
+    // Pods may use all that is allocatable, so this threshold lies close to their limit.
+    if (signal == SIGNAL_PODS_MEMORY && threshold > capacity / PODS_MEMORY_PART)
+        threshold = capacity / PODS_MEMORY_PART;
+    return threshold;
+}
+
+// ---- conditions ---------------------------------------------------------------------------------
+void pressure_observe(pressure_t *p, const kubelet_args_t *args, const Node__HostSupplyReply *reply,
+                      int64_t now_ms) {
+    for (pressure_signal_t signal = 0; signal < SIGNAL_COUNT && signal < reply->n_supplies;
+         signal++) {
+        const Node__HostAmount *supply = reply->supplies[signal];
+        const pressure_level_t was = p->levels[signal];
+        pressure_level_t *is = &p->levels[signal];
+        is->available = supply->available;
+        is->capacity = supply->capacity;
+        is->threshold = threshold_of(args, signal, supply->capacity);
+        is->is_low = is->capacity > 0 && is->available < is->threshold;
+        is->is_recovering =
+            was.is_low && is->available - was.available > is->threshold / NEGLIGIBLE_PART;
+        if (!was.is_low) is->low_since_ms = now_ms;
+        if (is->is_low)
+            p->until_ms[signals[signal].condition] = now_ms + args->pressure_transition_ms;
+    }
+    for (pressure_condition_t c = 0; c < PRESSURE_COUNT; c++) p->has[c] = now_ms < p->until_ms[c];
+    p->is_known = true;
+}
+
+pressure_signal_t pressure_next(const pressure_t *p, pressure_signal_t first) {
+    while (first < SIGNAL_COUNT && (!p->levels[first].is_low || p->levels[first].is_recovering))
+        first++;
+    return first;
+}
+
+int64_t pressure_period_ms(const pressure_t *p) {
+    // Each divides the longest, so that measurements share their wake-ups with other work.
+    static const int64_t periods_ms[] = {PERIOD_MAX_MS, PERIOD_MAX_MS / 2, PERIOD_MAX_MS / 5};
+    int64_t safe_ms = PERIOD_MAX_MS;
+    for (pressure_signal_t signal = 0; signal < SIGNAL_COUNT; signal++) {
+        const pressure_level_t *level = &p->levels[signal];
+        if (level->is_low || p->has[signals[signal].condition]) return PERIOD_MIN_MS;
+        if (!level->capacity || !level->threshold || !signals[signal].is_bytes) continue;
+        int64_t left_ms = (level->available - level->threshold) / GROWTH_BYTES_PER_MS;
+        if (left_ms < safe_ms) safe_ms = left_ms;
+    }
+    for (size_t i = 0; i < LENGTH_OF(periods_ms); i++)
+        if (periods_ms[i] <= safe_ms) return periods_ms[i];
+    return PERIOD_MIN_MS;
+}
+
+// ---- pods ---------------------------------------------------------------------------------------
+static bool goes_before(const pressure_pod_t *a, const pressure_pod_t *b) {
+    int64_t a_excess = a->usage - a->request, b_excess = b->usage - b->request;
+    if (a->has_ended != b->has_ended) return a->has_ended;
+    if ((a_excess > 0) != (b_excess > 0)) return a_excess > 0;
+    if (a->priority != b->priority) return a->priority < b->priority;
+    return a_excess != b_excess ? a_excess > b_excess : strcmp(a->uid, b->uid) < 0;
+}
+
+const pressure_pod_t *pressure_victim(const pressure_t *p, pressure_signal_t signal,
+                                      const pressure_pod_t *pods, size_t len) {
+    const pressure_pod_t *victim = NULL;
+    for (size_t i = 0; i < len; i++) {
+        const pressure_pod_t *pod = &pods[i];
+        if (pod->usage <= p->levels[signal].threshold / NEGLIGIBLE_PART) continue;
+        if (signal == SIGNAL_PODS_MEMORY && pod->usage <= pod->request) continue;
+        if (!victim || goes_before(pod, victim)) victim = pod;
+    }
+    return victim;
+}
+
+static const char *amount_text(pressure_signal_t signal, int64_t amount, arena_t *arena) {
+    if (!signals[signal].is_bytes || !amount) return arena_printf(arena, "%lld", (long long)amount);
+    return amount % (1 << 20) ? arena_printf(arena, "%lldKi", (long long)amount >> 10)
+                              : arena_printf(arena, "%lldMi", (long long)amount >> 20);
+}
+
+const char *pressure_message(const pressure_t *p, pressure_signal_t signal,
+                             const pressure_pod_t *victim, arena_t *arena) {
+    const pressure_level_t *level = &p->levels[signal];
+    return arena_printf(arena,
+                        "The node was low on resource: %s. Threshold quantity: %s, available: %s. "
+                        "The pod was using %s, request is %s. ",
+                        signals[signal].resource, amount_text(signal, level->threshold, arena),
+                        amount_text(signal, level->available, arena),
+                        amount_text(signal, victim->usage, arena),
+                        amount_text(signal, victim->request, arena));
+}

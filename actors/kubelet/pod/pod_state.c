@@ -1,0 +1,373 @@
+#include "actors/kubelet/pod/pod_state.h"
+#include "k8s/authentication_v1.pb-c.h"
+#include "k8s/node_v1.pb-c.h"
+#include "runtime/api/kinds.h"
+#include "runtime/api/kinds/podspec/podspec.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/base/utf8.h"
+#include "troupe/api.pb-c.h"
+
+// What the runtime and containers say becomes part of the pod's status, and the API server refuses
+// a status with a string that is not UTF-8.
+static char *dup_mended(const char *value) {
+    char *mended = utf8_mend(value);
+    return mended ? mended : str_dup(value);
+}
+
+static void set_own(char **field, const char *value) {
+    char *old = *field;
+    *field = value ? dup_mended(value) : NULL;
+    free(old);
+}
+
+void pod_set_text(const char **field, const char *value) { set_own((char **)field, value); }
+
+// ---- members ----------------------------------------------------------------------------------
+size_t pod_member_at(const pod_t *self, const char *name) {
+    for (size_t i = 0; i < self->more.len; i++)
+        if (streq(self->more.at[i].name, name)) return i;
+    return SIZE_MAX;
+}
+
+void pod_set_waiting(pod_t *self, size_t member, const char *reason, const char *message) {
+    member_more_t *more = &self->more.at[member];
+    set_own(&more->waiting_reason, reason);
+    set_own(&more->waiting_message, message);
+    self->members.at[member].waiting_reason = more->waiting_reason;
+    self->members.at[member].waiting_message = more->waiting_message;
+}
+
+static void end_destroy(member_end_t **end_p) {
+    member_end_t *end = x_steal(end_p);
+    if (!end) return;
+    free(end->reason);
+    free(end->message);
+    free(end->id);
+    free(end);
+}
+
+static void more_done(member_more_t *m) {
+    free(m->name);
+    free(m->image_ref);
+    free(m->image_username);
+    free(m->image_tag);
+    free(m->image_digest);
+    free(m->waiting_reason);
+    free(m->waiting_message);
+    free(m->unhealthy_id);
+    free(m->pull_error);
+    end_destroy(&m->end);
+    for (int i = 0; i < PROBE_KINDS; i++) free(m->probes[i].container);
+}
+
+static const Core__ContainerStatus *status_of(const Core__Pod *pod, const char *name) {
+    const Core__PodStatus *s = pod->status;
+    for (size_t i = 0; s && i < s->n_containerstatuses; i++)
+        if (streq(or_empty(s->containerstatuses[i]->name), name)) return s->containerstatuses[i];
+    for (size_t i = 0; s && i < s->n_initcontainerstatuses; i++)
+        if (streq(or_empty(s->initcontainerstatuses[i]->name), name))
+            return s->initcontainerstatuses[i];
+    for (size_t i = 0; s && i < s->n_ephemeralcontainerstatuses; i++)
+        if (streq(or_empty(s->ephemeralcontainerstatuses[i]->name), name))
+            return s->ephemeralcontainerstatuses[i];
+    return NULL;
+}
+
+// Has one of its containers run? One that was only made may be made again under the same number.
+static bool has_begun(const Core__ContainerStatus *s) {
+    return (s->state && (s->state->running || s->state->terminated)) ||
+           (s->laststate && s->laststate->terminated);
+}
+
+const Core__ContainerStatus *pod_status_told(const pod_t *self, const char *name, const char *id) {
+    const Core__ContainerStatus *known = status_of(self->pod, name);
+    const char *known_id = known ? or_empty(known->containerid) : "";
+    bool is_it =
+        has_prefix(known_id, "containerd://") && streq(known_id + strlen("containerd://"), id);
+    return is_it ? known : NULL;
+}
+
+void pod_adopt_health(pod_t *self, const char *name, const char *id) {
+    size_t at = pod_member_at(self, name);
+    const Core__ContainerStatus *known = at == SIZE_MAX ? NULL : pod_status_told(self, name, id);
+    if (!known) return;
+    self->members.at[at].ready |= known->ready;
+    self->members.at[at].started |= known->started;
+}
+
+static void add_member(pod_t *self, const Core__Container *c, bool is_init) {
+    size_t at = pod_member_at(self, or_empty(c->name));
+    if (at == SIZE_MAX) {
+        at = self->members.len;
+        pod_member_t fresh = {.is_init = is_init,
+                              .is_sidecar = is_init && streq(or_empty(c->restartpolicy), "Always")};
+        // What the API remembers is a floor: containers may have been collected since.
+        const Core__ContainerStatus *known = status_of(self->pod, or_empty(c->name));
+        if (known) fresh.restarts = known->restartcount > 0 ? (uint32_t)known->restartcount : 0;
+        if (known && has_begun(known)) fresh.attempt_next = fresh.restarts + 1;
+        fresh.ready = !c->readinessprobe;
+        fresh.started = !c->startupprobe;
+        vec_push(&self->members, fresh);
+        vec_push(&self->more, ((member_more_t){.name = str_dup(or_empty(c->name))}));
+    }
+    container_size_t size = container_size(c->resources);
+    self->members.at[at].spec = c;
+    self->members.at[at].hash = container_hash(c);
+    if (!container_size_equal(&self->members.at[at].size, &size)) pod_resize_begins_anew(self);
+    self->members.at[at].size = size;
+}
+
+void pod_take_spec(pod_t *self, const record_t *record) {
+    record_ref(record); // first: it may be the one that is there
+    record_unref((record_t **)&self->record);
+    self->record = record;
+    const Core__Pod *pod = self->pod = RECORD_AS(Core__Pod, record);
+    self->limits = pod_cgroup_limits(pod);
+    for (size_t i = 0; i < pod->spec->n_initcontainers; i++)
+        add_member(self, pod->spec->initcontainers[i], true);
+    for (size_t i = 0; i < pod->spec->n_containers; i++)
+        add_member(self, pod->spec->containers[i], false);
+    for (size_t i = 0; i < pod->spec->n_ephemeralcontainers; i++) {
+        const Core__Container *c = ephemeral_as_container(pod->spec->ephemeralcontainers[i]);
+        add_member(self, c, false);
+        self->members.at[pod_member_at(self, or_empty(c->name))].is_ephemeral = true;
+    }
+}
+
+// ---- containers, sandboxes --------------------------------------------------------------------
+size_t pod_container_at(const pod_t *self, const char *id) {
+    for (size_t i = 0; i < self->containers.len; i++)
+        if (streq(self->containers.at[i].id, id)) return i;
+    return SIZE_MAX;
+}
+
+size_t pod_sandbox_at(const pod_t *self, const char *id) {
+    for (size_t i = 0; i < self->sandboxes.len; i++)
+        if (streq(self->sandboxes.at[i].id, id)) return i;
+    return SIZE_MAX;
+}
+
+pod_container_t *pod_add_container(pod_t *self, const char *id, const char *sandbox_id,
+                                   const char *name, uint32_t attempt) {
+    size_t at = pod_container_at(self, id);
+    if (at != SIZE_MAX) return &self->containers.at[at];
+    pod_container_t c = {.id = str_dup(id),
+                         .sandbox_id = str_dup(sandbox_id),
+                         .name = str_dup(name),
+                         .attempt = attempt};
+    vec_push(&self->containers, c);
+    vec_push(&self->containers_more, ((container_more_t){.since = self->op_next}));
+    return &self->containers.at[self->containers.len - 1];
+}
+
+pod_sandbox_t *pod_add_sandbox(pod_t *self, const char *id, uint32_t attempt) {
+    size_t at = pod_sandbox_at(self, id);
+    if (at != SIZE_MAX) return &self->sandboxes.at[at];
+    vec_push(&self->sandboxes, ((pod_sandbox_t){.id = str_dup(id), .attempt = attempt}));
+    return &self->sandboxes.at[self->sandboxes.len - 1];
+}
+
+static void container_done(pod_container_t *c) {
+    const char **texts[] = {&c->id,      &c->sandbox_id, &c->name,     &c->reason,
+                            &c->message, &c->image,      &c->image_ref};
+    for (size_t i = 0; i < LENGTH_OF(texts); i++) pod_set_text(texts[i], NULL);
+}
+
+static Meta__Time time_of(int64_t wall_ms) {
+    return (Meta__Time){.base.descriptor = &meta__time__descriptor,
+                        .has_seconds = true,
+                        .seconds = wall_ms / 1000,
+                        .has_nanos = true};
+}
+
+// The end of a container that is going is kept with its member: lastState outlives it.
+static void keep_end(pod_t *self, const pod_container_t *c, bool vanished, int64_t now_ms) {
+    size_t at = pod_member_at(self, c->name);
+    if (at == SIZE_MAX) return;
+    member_more_t *more = &self->more.at[at];
+    pod_member_t *m = &self->members.at[at];
+    if (c->cut_off) { // as if it had never been
+        if (c->failed_removals < REMOVE_TRIES) m->attempt_next = c->attempt;
+        return;
+    }
+    if (c->attempt > m->restarts) m->restarts = c->attempt;
+    if (c->attempt + 1 > m->attempt_next) m->attempt_next = c->attempt + 1;
+    if (c->state != CONTAINER_EXITED && !vanished) return;
+    bool was_running = c->state != CONTAINER_EXITED;
+    if (!more->end) more->end = NEW(member_end_t);
+    member_end_t *end = more->end;
+    set_own(&end->reason, was_running            ? "ContainerStatusUnknown"
+                          : !is_empty(c->reason) ? c->reason
+                          : c->exit_code         ? "Error"
+                                                 : "Completed");
+    set_own(&end->message, was_running
+                               ? "The container could not be located when the pod was terminated"
+                               : c->message);
+    free(end->id);
+    end->id = str_printf("containerd://%s", c->id);
+    end->started = time_of(c->started_ms);
+    end->finished = time_of(c->finished_ms ? c->finished_ms : now_ms);
+    end->state = (Core__ContainerStateTerminated){.base.descriptor =
+                                                      &core__container_state_terminated__descriptor,
+                                                  .has_exitcode = true,
+                                                  .exitcode = was_running ? 137 : c->exit_code,
+                                                  .reason = end->reason,
+                                                  .message = end->message,
+                                                  .containerid = end->id,
+                                                  .startedat = c->started_ms ? &end->started : NULL,
+                                                  .finishedat = &end->finished};
+}
+
+void pod_drop_container(pod_t *self, size_t at, bool vanished, int64_t now_ms) {
+    assert(at < self->containers.len);
+    keep_end(self, &self->containers.at[at], vanished, now_ms);
+    container_done(&self->containers.at[at]);
+    vec_remove(&self->containers, at);
+    vec_remove(&self->containers_more, at);
+}
+
+void pod_drop_sandbox(pod_t *self, size_t at) {
+    assert(at < self->sandboxes.len);
+    pod_set_text(&self->sandboxes.at[at].id, NULL);
+    pod_set_text(&self->sandboxes.at[at].ip, NULL);
+    vec_remove(&self->sandboxes, at);
+}
+
+// ---- views ------------------------------------------------------------------------------------
+pod_view_t pod_view_of(pod_t *self, actor_t *me) {
+    for (size_t i = 0; i < self->members.len; i++) {
+        member_more_t *more = &self->more.at[i];
+        pod_member_t *m = &self->members.at[i];
+        m->last_end = more->end ? &more->end->state : NULL;
+        m->image_ref = more->image_ref;
+        m->image_username = more->image_username;
+        m->unhealthy_id = more->unhealthy_id;
+        m->unhealthy_probe = more->unhealthy_probe;
+    }
+    return (pod_view_t){
+        .pod = self->pod,
+        .now_ms = actor_wall_ms(me),
+        .looked = self->looked,
+        .leaving = self->leaving || self->gone,
+        .kill_at_ms = self->kill_at_ms,
+        .prepared = self->prepared,
+        .may_start = self->network_ready || self->pod->spec->hostnetwork,
+        .sandbox_busy = self->sandbox_busy,
+        .sandbox_retry_ms = self->sandbox_retry_ms,
+        .removed = self->removed,
+        .volumes_removed = self->volumes_removed,
+        .settle_ms = self->args->kubelet->simulated ? 0 : POD_SETTLE_MS,
+        .final_ = self->final_,
+        .resizing = self->resizing.is_busy,
+        .resize_retry_ms = self->resizing.retry_ms,
+        .limits = self->limits,
+        .cgroup = self->cgroup,
+        .is_evicted = self->fail_reason && streq(self->fail_reason, POD_EVICTED),
+        .must_clear = self->must_clear,
+        .members = self->members.at,
+        .members_len = self->members.len,
+        .containers = self->containers.at,
+        .containers_len = self->containers.len,
+        .sandboxes = self->sandboxes.at,
+        .sandboxes_len = self->sandboxes.len,
+    };
+}
+
+typedef struct {
+    pod_t *self;
+    arena_t *arena;
+    const void **unpacked; // by index of the object: each is unpacked only once
+    size_t unpacked_len;
+} finder_t;
+static const void *find_object(void *arg, object_kind_t kind, const char *name) {
+    static const ProtobufCMessageDescriptor *const types[] = {
+        [OBJECT_CONFIG_MAP] = &core__config_map__descriptor,
+        [OBJECT_SECRET] = &core__secret__descriptor,
+        [OBJECT_MASTER] = &core__service__descriptor,
+        [OBJECT_SERVICES] = &api__list_reply__descriptor,
+        [OBJECT_TOKEN] = &authentication__token_request__descriptor,
+        [OBJECT_CLAIM] = &core__persistent_volume_claim__descriptor,
+        [OBJECT_VOLUME] = &core__persistent_volume__descriptor,
+        [OBJECT_DNS] = &core__service__descriptor,
+        [OBJECT_RUNTIME_CLASS] = &node__runtime_class__descriptor,
+        [OBJECT_RUNTIME] = &cri__status_response__descriptor,
+    };
+    finder_t *f = arg;
+    for (size_t i = 0; i < f->self->objects.len; i++) {
+        const object_t *o = &f->self->objects.at[i];
+        if (o->kind != kind || !streq(o->name, name) || !o->packed) continue;
+        if (i >= f->unpacked_len) {
+            f->unpacked_len = f->self->objects.len;
+            f->unpacked = ARENA_ARRAY(f->arena, const void *, f->unpacked_len);
+        }
+        if (!f->unpacked[i])
+            f->unpacked[i] = msg_unpack_own(f->arena, types[kind], blob_bytes(o->packed));
+        return f->unpacked[i];
+    }
+    return NULL;
+}
+
+pod_scene_t pod_scene_of(pod_t *self, actor_t *me) {
+    const pod_view_t view = pod_view_of(self, me);
+    const pod_sandbox_t *sandbox = pod_sandbox(&view);
+    const kubelet_args_t *a = self->args->kubelet;
+    finder_t *finder = ARENA_NEW(actor_arena(me), finder_t);
+    *finder = (finder_t){self, actor_arena(me)};
+    return (pod_scene_t){
+        .args = a,
+        .node = self->args->node,
+        .pod = self->pod,
+        .pod_ip = self->pod->spec->hostnetwork ? or_empty(a->node_ip)
+                  : sandbox                    ? or_empty(sandbox->ip)
+                                               : "",
+        .host_ip = or_empty(a->node_ip),
+        .resolv_conf = self->resolv_conf,
+        .has_other_resolv_conf = self->has_other_resolv_conf,
+        .hosts = self->hosts,
+        .first_user = self->first_user,
+        .find = find_object,
+        .find_arg = finder,
+    };
+}
+
+void pod_fail(pod_t *self, const char *reason, const char *message) {
+    self->fail_reason = reason;
+    free(self->fail_message);
+    self->fail_message = str_dup(message);
+    self->final_ = true;
+}
+
+void pod_clear(pod_t *self) {
+    while (self->containers.len) {
+        container_done(&self->containers.at[self->containers.len - 1]);
+        self->containers.len--;
+    }
+    vec_done(&self->containers);
+    vec_done(&self->containers_more);
+    while (self->sandboxes.len) pod_drop_sandbox(self, self->sandboxes.len - 1);
+    vec_done(&self->sandboxes);
+    for (size_t i = 0; i < self->more.len; i++) more_done(&self->more.at[i]);
+    vec_done(&self->more);
+    vec_done(&self->members);
+    for (size_t i = 0; i < self->ops.len; i++) pod_op_done(&self->ops.at[i]);
+    vec_done(&self->ops);
+    for (size_t i = 0; i < self->objects.len; i++) {
+        free(self->objects.at[i].name);
+        blob_unref(&self->objects.at[i].packed);
+    }
+    vec_done(&self->objects);
+    pod_files_done(self);
+    record_unref((record_t **)&self->record);
+    blob_unref(&self->layers);
+    blob_unref(&self->status);
+    free(self->resizing.error);
+    free(self->pending_reason);
+    free(self->pending_message);
+    free(self->fail_message);
+    free(self->sandbox_error);
+    free(self->resolv_conf);
+    free(self->hosts);
+    free(self->kubelet);
+    free(self->runtime);
+    free(self->host);
+}

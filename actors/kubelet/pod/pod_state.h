@@ -1,0 +1,313 @@
+// pod_state - what a pod actor keeps: the wish, the view, and the questions that are under way.
+// Inside of pod_actor only.
+#pragma once
+#include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/plan/pod_status.h"
+#include "runtime/actor/kit.h"
+#include "runtime/base/map.h"
+#include "runtime/base/vec.h"
+#include "runtime/client/informer.h"
+#include "troupe/node.pb-c.h"
+
+enum {
+    POD_TAG_WAKE = 1,       // timer: the plan may have changed by time
+    POD_TAG_LOOK_SOON,      // the same, within POD_SANDBOX_LOOK_MS
+    POD_TAG_LOOK,           // timer: look at the runtime again
+    POD_TAG_DRAIN,          // timer: ask for drains again
+    POD_TAG_END,            // timer: look for ends that were told
+    POD_TAG_TELL,           // timer: tell the kubelet all again
+    POD_TAG_TOKENS,         // timer: renew the tokens of its service account
+    POD_TAG_FILES,          // timer: fetch the objects in its volumes again
+    POD_TAG_STORAGE,        // timer: measure its disk space
+    POD_TAG_PROBE = 1 << 8, // timer: + member * 4 + probe
+    POD_TAG_OP = 1 << 20,   // asks: + number
+    POD_CALL_TIMEOUT_MS = 30 * 1000,
+    POD_HEARD_TIMEOUT_MS = 5 * 1000,   // of what the kubelet is told
+    POD_START_TIMEOUT_MS = 120 * 1000, // queues included
+    POD_PULL_TIMEOUT_MS = 30 * 60 * 1000,
+    POD_HOOK_TIMEOUT_MS = 24 * 3600 * 1000, // of a postStart hook; Kubernetes sets no limit
+    POD_STOP_SLACK_MS = 120 * 1000,         // beside the grace period; queues included
+    POD_DRAIN_TIMEOUT_MS = 2500,            // the API server gives up after two seconds
+    POD_DRAIN_AGAIN_MS = 100,               // after a timeout: the API server may be restarting
+    POD_HOLD_MS = 1000,                     // after something failed that must be tried again
+    POD_SETTLE_MS = 100,
+    POD_SANDBOX_LOOK_MS = 30,
+    POD_EXIT_LOOK_MS = 250, // an exit that no further event confirmed
+    POD_END_LOOK_MS = 8,    // an end that was told and does not show yet; doubling to POD_HOLD_MS
+    POD_RETRY_FIRST_MS = 1000,
+    POD_RETRY_MAX_MS = 60 * 1000,
+    POD_DNS_TRIES = 20,
+    POD_DNS_WAIT_MS = 100,
+    POD_RESERVED_TRIES = 8, // POD_EXIT_LOOK_MS apart
+    POD_PULL_DELAY_FIRST_MS = 10 * 1000,
+    POD_PULL_DELAY_MAX_MS = 300 * 1000,
+    POD_MESSAGE_MAX_BYTES = 4096,
+    POD_NODE_FILE_MAX_BYTES = 64 << 10,
+    POD_LOG_TAIL_BYTES = 2048, // of plain text
+    POD_LOG_TAIL_LINES = 80,
+    POD_LOG_READ_BYTES = 40 << 10, // of the log file; two parts of a long line fit in
+};
+
+#define NODE_HOSTS "/etc/hosts"
+#define POD_EVICTED      "Evicted"
+
+// What was asked. One answer comes for each (kit: an ask has exactly one outcome).
+typedef enum {
+    OP_LIST_SANDBOXES,
+    OP_LIST_CONTAINERS,
+    OP_SANDBOX_STATUS,
+    OP_CONTAINER_STATUS,
+    OP_OBJECT,
+    OP_PREPARE,
+    OP_NODE_FILE,
+    OP_RUN_SANDBOX,
+    OP_STOP_SANDBOX,
+    OP_REMOVE_SANDBOX,
+    OP_IMAGE_STATUS,
+    OP_PULL,
+    OP_PULLED_IMAGE,
+    OP_FALLBACK,
+    OP_STEPS,
+    OP_CREATE,
+    OP_START,
+    OP_DRAIN,
+    OP_PRE_STOP,
+    OP_POST_START,
+    OP_STOP,
+    OP_REMOVE,
+    OP_VOLUMES,
+    OP_TRACES,
+    OP_MESSAGE,
+    OP_LOG_TAIL,
+    OP_PROBE,
+    OP_PROBE_CHECK, // does the runtime answer, after an exec probe got no answer?
+    OP_TELL,
+    OP_FILES,
+    OP_LAYERS,
+    OP_MEASURE,
+    OP_RESIZE_CGROUP,
+    OP_MEMORY,
+    OP_RESIZE,
+} op_kind_t;
+
+typedef struct {
+    uint64_t number;
+    op_kind_t kind;
+    char *id;     // container, sandbox, or an object's name; owned
+    char *member; // a member's name; owned
+    uint32_t attempt;
+    int64_t grace_s;
+    int64_t began_ms;     // monotonic
+    int probe;            // OP_PROBE: probe_kind_t
+    object_kind_t object; // OP_OBJECT
+    bool of_look;         // part of a look: counted there
+    bool of_run;          // OP_SANDBOX_STATUS: the last step of running one
+} op_t;
+
+typedef enum { PROBE_STARTUP, PROBE_LIVENESS, PROBE_READINESS, PROBE_KINDS } probe_kind_t;
+typedef struct {
+    int successes, failures; // in a row
+    int tries;               // of the current probe, that the runtime failed to make
+    bool armed, asked;
+    bool has_hung;   // the last try got no answer, although the runtime answered afterwards
+    char *container; // which these are about; owned
+} probe_state_t;
+
+// How a member's last container ended: kept when that is gone.
+typedef struct {
+    Core__ContainerStateTerminated state; // what follows is its parts
+    char *reason, *message, *id;          // owned
+    Meta__Time started, finished;
+} member_end_t;
+
+// What is remembered of a member beside the plan's part; same index.
+typedef struct {
+    char *name;
+    char *image_tag, *image_digest; // as the runtime will report them of the container; owned
+    char *image_ref, *image_username, *waiting_reason, *waiting_message,
+        *unhealthy_id; // owned; the view borrows them
+    const char *unhealthy_probe;
+    int64_t pull_delay_ms, retry_delay_ms;
+    int reserved_tries;     // creates refused because of a name that nobody shows
+    int64_t pull_failed_ms; // wall; 0: it is not failing
+    char *pull_error;
+    bool backoff_told;
+    member_end_t *end; // owned; NULL: none yet
+    probe_state_t probes[PROBE_KINDS];
+    bool post_start_done;
+} member_more_t;
+
+// What is known of a container beside the plan's part; same index.
+typedef struct {
+    uint64_t since;
+    bool message_read, noticed_end;
+    int64_t end_look_ms;    // its end was told: looked for this much later, until it shows; 0: none
+    int64_t drain_until_ms; // monotonic; its drain is asked for again until then; 0: it is not
+    int64_t drain_grace_s;
+} container_more_t;
+
+typedef struct {
+    object_kind_t kind;
+    char *name;
+    blob_t *packed;
+    bool known;
+} object_t;
+
+// A volume whose files are made from objects, as last written.
+typedef struct {
+    char *path;
+    uint64_t hash; // of its files
+} pod_files_t;
+
+// The change of a size that is under way: one at a time.
+typedef struct {
+    bool is_busy;
+    container_size_t size;      // that the container gets
+    cgroup_limits_t limits;     // that the pod's cgroup gets
+    int64_t retry_ms, delay_ms; // after a failure
+    char *error;                // of the last change; NULL: it worked
+} pod_resizing_t;
+
+typedef struct {
+    const pod_args_t *args;
+    char *kubelet, *runtime, *host; // addresses
+    const record_t *record;         // the kubelet's; NULL until the first wish
+    const Core__Pod *pod;           // its object
+    VEC(pod_member_t) members;
+    VEC(member_more_t) more;
+    VEC(pod_container_t) containers;
+    VEC(container_more_t) containers_more;
+    VEC(pod_sandbox_t) sandboxes;
+    VEC(op_t) ops;
+    uint64_t op_next;
+    VEC(object_t) objects;
+    bool objects_listed;
+    VEC(pod_files_t) files;
+    char *resolv_conf, *hosts; // the node's files; NULL: not read
+    unsigned resolv_reads;     // files that were read for resolv_conf
+    bool has_other_resolv_conf;
+    uint32_t first_user; // as in the scene
+    size_t looking;            // questions of a look that are open
+    bool look_failed;
+    bool looked, leaving, gone, prepared, preparing, sandbox_busy, removing, removed,
+        volumes_removed, final_, network_ready, done_told;
+    int64_t kill_at_ms, sandbox_retry_ms, sandbox_delay_ms;
+    int sandbox_reserved_tries, dns_tries;
+    int64_t hold_until_ms;          // wall
+    cgroup_limits_t limits, cgroup; // as in the view
+    pod_resizing_t resizing;
+    char *pending_reason, *pending_message; // why a size is not granted; NULL: all are
+    const char *fail_reason;                // DeadlineExceeded, POD_EVICTED
+    char *fail_message;
+    bool must_clear; // as in the view
+    char *sandbox_error; // why the last sandbox could not be made; NULL: it was made
+    bool stirred;    // something has come since it last settled that was no mere "heard"
+    blob_t *layers;  // ListContainerStatsResponse, while its folders are measured; else NULL
+    blob_t *status;  // packed, as last told
+    bool is_unheard; // something that the kubelet was told did not reach it
+} pod_t;
+
+// ---- state ------------------------------------------------------------------------------------
+pod_view_t pod_view_of(pod_t *self, actor_t *me);
+pod_scene_t pod_scene_of(pod_t *self, actor_t *me);
+void pod_take_spec(pod_t *self, const record_t *record);
+size_t pod_member_at(const pod_t *self, const char *name); // SIZE_MAX: none
+size_t pod_container_at(const pod_t *self, const char *id);
+size_t pod_sandbox_at(const pod_t *self, const char *id);
+// Adds, or gives the one that is there.
+pod_container_t *pod_add_container(pod_t *self, const char *id, const char *sandbox_id,
+                                   const char *name, uint32_t attempt);
+pod_sandbox_t *pod_add_sandbox(pod_t *self, const char *id, uint32_t attempt);
+// What the API has of this container; NULL: nothing.
+const Core__ContainerStatus *pod_status_told(const pod_t *self, const char *name, const char *id);
+// A running container that was there before this actor: what the API last said of its probes holds
+// on until they speak, or every restart of a node's agent would take its pods out of service.
+void pod_adopt_health(pod_t *self, const char *name, const char *id);
+void pod_drop_container(pod_t *self, size_t at, bool vanished, int64_t now_ms);
+void pod_drop_sandbox(pod_t *self, size_t at);
+void pod_set_waiting(pod_t *self, size_t member, const char *reason,
+                     const char *message); // NULL: nothing
+void pod_set_text(const char **field,
+                  const char *value); // an owned string of a container or sandbox
+void pod_fail(pod_t *self, const char *reason, const char *message); // ends it; reason: a constant
+void pod_clear(pod_t *self);
+
+// ---- asking -----------------------------------------------------------------------------------
+op_t *pod_op(pod_t *self, op_kind_t kind, const char *id, const char *member);
+void pod_ask_runtime(actor_t *me, const op_t *op, const ProtobufCMessage *body, int64_t timeout_ms);
+bool pod_take_op(pod_t *self, uint64_t tag, op_t *ret_op); // *returned*: op_done it
+void pod_op_done(op_t *op);
+void pod_fail_op(actor_t *me, const op_t *op, const char *why); // one that could not be sent
+void pod_tell(actor_t *me, const ProtobufCMessage *body); // to the kubelet; not heard: see below
+void pod_tell_blob(actor_t *me, const ProtobufCMessageDescriptor *type, blob_t *body);
+void pod_tell_again(actor_t *me); // all that the kubelet has to know, as it is now
+void pod_look(actor_t *me);
+op_t *pod_ask_container(actor_t *me, const char *id); // the op: valid until the next one
+op_t *pod_ask_sandbox(actor_t *me, const char *id);
+void pod_perform(actor_t *me, const pod_action_t *action);
+void pod_stop_drained(actor_t *me, const char *id, int64_t grace_s); // pre-stop hook, then TERM
+void pod_drain_again(actor_t *me);                                   // those whose asking failed
+void pod_seek_ends(actor_t *me);                                     // told, and not shown yet
+void pod_stop_now(actor_t *me, const char *id, int64_t grace_s);
+void pod_create_now(actor_t *me, size_t member, uint32_t attempt, const char *sandbox_id);
+void pod_ask_pull(actor_t *me, size_t member);
+// The same without an event, with the n-th of the credentials that fit the image. Without any, 0
+// asks the registry anonymously. False: there are not so many.
+bool pod_ask_pull_with(actor_t *me, size_t member, uint32_t credential);
+void pod_fetch_objects(actor_t *me);
+void pod_fetch_volume(actor_t *me, const char *claim); // of a claim that has come
+void pod_prepare(actor_t *me);
+void pod_read_node_files(actor_t *me); // those that the pod needs; then it is prepared
+void pod_event(actor_t *me, const char *member, const char *type, const char *reason,
+               const char *fmt, ...) PRINTF_LIKE(5, 6);
+
+// ---- tokens of its service account (pod_tokens.c) ----------------------------------------------
+void pod_ask_token(actor_t *me, const op_t *op);
+void pod_tokens_heard(actor_t *me); // one has come
+void pod_tokens_renew(actor_t *me);
+
+// ---- files made from objects (pod_files.c) ------------------------------------------------------
+void pod_files_written(pod_t *self, const Node__HostPrepare *wanted);
+void pod_files_watch(actor_t *me); // the pod is prepared
+void pod_files_fetch(actor_t *me); // the timer: are the objects still the same?
+void pod_files_sync(actor_t *me);  // writes what differs
+void pod_files_not_written(actor_t *me);
+void pod_files_done(pod_t *self);
+
+// ---- sizes (pod_resize.c) -----------------------------------------------------------------------
+// What its annotations say of a container: of which definition it is, and how large.
+void pod_read_marks(const pod_t *self, pod_container_t *c, const Cri__ContainerStatus *status);
+// Why the node does not grant what the spec wants; "": it does.
+void pod_set_pending(pod_t *self, const char *reason, const char *message);
+void pod_resize_begins_anew(pod_t *self); // earlier errors do not count any more
+void pod_resize_cgroup(actor_t *me);
+void pod_resize_container(actor_t *me, const pod_action_t *action);
+void pod_resize_answered(actor_t *me, const op_t *op, const void *body);
+void pod_resize_failed(actor_t *me, const op_t *op, const char *why);
+void pod_resize_told(actor_t *me, const Core__PodStatus *was, const Core__PodStatus *is);
+
+// ---- limits of disk space (pod_evict.c) ---------------------------------------------------------
+void pod_storage_watch(actor_t *me, int64_t busy_ms); // `busy_ms`: what the last measurement took
+void pod_storage_measure(actor_t *me);                // the timer
+void pod_layers_measured(actor_t *me, const void *body);
+void pod_folders_measured(actor_t *me, const Node__HostMeasureReply *reply);
+
+// ---- hearing ----------------------------------------------------------------------------------
+void pod_heard(actor_t *me, const op_t *op, const void *body);
+void pod_heard_failure(actor_t *me, const op_t *op, err_t err, const char *why);
+
+// ---- probes (pod_probes.c) ---------------------------------------------------------------------
+void pod_probes_arm(actor_t *me); // in settle: those whose container runs
+void pod_probe_due(actor_t *me, uint64_t tag);
+void pod_probe_heard(actor_t *me, const op_t *op, bool ok, const char *output);
+void pod_probe_answered(actor_t *me, const op_t *op, const Node__ProbeReply *reply);
+void pod_probe_failed(actor_t *me, const op_t *op, err_t err, const char *why); // by the runtime
+void pod_probe_checked(actor_t *me, const op_t *op); // the runtime has answered OP_PROBE_CHECK
+Node__Probe pod_http_probe(const pod_scene_t *scene, const Core__Container *c,
+                           const Core__HTTPGetAction *get, int64_t timeout_ms, arena_t *arena);
+
+// ---- hooks (pod_hooks.c) -----------------------------------------------------------------------
+// False: this kind of hook always fails. Else the op has one outcome; a sleep ends with a timer.
+bool pod_run_hook(actor_t *me, const op_t *op, const Core__Container *c,
+                  const Core__LifecycleHandler *hook, int64_t timeout_ms);
+bool pod_hook_succeeded(const void *answer); // NULL: of a sleep

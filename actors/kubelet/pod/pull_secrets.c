@@ -1,0 +1,140 @@
+#include "actors/kubelet/pod/pull_secrets.h"
+#include "actors/kubelet/runtime/registry.h"
+#include "runtime/api/message/special.h"
+#include "runtime/api/tree/node.h"
+#include "runtime/base/vec.h"
+#include <fnmatch.h>
+
+enum { NODES_MAX = 100 * 1000, PARTS_MAX = 32 };
+#define DOCKER_HUB "index.docker.io"
+
+typedef struct {
+    const char *registry; // host[:port][/path]
+    Cri__AuthConfig auth;
+    size_t order; // as found
+} entry_t;
+
+typedef struct {
+    arena_t *arena;
+    VEC(entry_t) all;
+} keyring_t;
+
+// ---- reading ------------------------------------------------------------------------------------
+// "https://index.docker.io/v1/" is how Docker names its registry: the version is no part of a path.
+static const char *registry_of(arena_t *arena, const char *name) {
+    const char *at = has_prefix(name, "https://")  ? name + 8
+                     : has_prefix(name, "http://") ? name + 7
+                                                   : name;
+    size_t host_len = strcspn(at, "/");
+    const char *path = at + host_len;
+    if (has_prefix(path, "/v1/") || has_prefix(path, "/v2/")) path += 3;
+    return arena_printf(arena, "%.*s%s", (int)host_len, at, streq(path, "/") ? "" : path);
+}
+
+// base64 of "user:password", with or without padding.
+static bool read_auth(arena_t *arena, const char *text, Cri__AuthConfig *auth) {
+    static const char *const padding[] = {"", "", "==", "="};
+    size_t len = strcspn(text, "=");
+    const char *padded = arena_printf(arena, "%.*s%s", (int)len, text, padding[len % 4]);
+    char *plain = arena_alloc(arena, len + 4);
+    size_t plain_len;
+    if (special_base64_parse(padded, strlen(padded), (uint8_t *)plain, &plain_len)) return false;
+    plain[plain_len] = 0;
+    char *colon = strchr(plain, ':');
+    if (!colon) return false;
+    *colon = 0;
+    auth->username = plain;
+    auth->password = colon + 1;
+    return true;
+}
+
+static void add_registries(keyring_t *k, const node_t *registries) {
+    if (!registries || registries->type != NODE_MAP) return;
+    for (const node_t *n = registries->first; n; n = n->next) {
+        entry_t e = {.registry = registry_of(k->arena, n->key),
+                     .auth = {.base.descriptor = &cri__auth_config__descriptor,
+                              .username = or_empty(node_get_str(n, "username")),
+                              .password = or_empty(node_get_str(n, "password"))},
+                     .order = k->all.len};
+        const char *auth = node_get_str(n, "auth");
+        if (is_empty(auth) || read_auth(k->arena, auth, &e.auth)) vec_push(&k->all, e);
+    }
+}
+
+static void add_secret(keyring_t *k, const Core__Secret *secret) {
+    bool is_new = streq(or_empty(secret->type), "kubernetes.io/dockerconfigjson");
+    if (!is_new && !streq(or_empty(secret->type), "kubernetes.io/dockercfg")) return;
+    for (size_t i = 0; i < secret->n_data; i++) {
+        const ProtobufCBinaryData *data = &secret->data[i]->value;
+        node_t *root;
+        why_t why;
+        if (!streq(or_empty(secret->data[i]->key), is_new ? ".dockerconfigjson" : ".dockercfg") ||
+            node_parse_json(k->arena, (const char *)data->data, data->len, NODES_MAX, &root, &why))
+            continue;
+        add_registries(k, is_new ? node_get(root, "auths") : root);
+    }
+}
+
+// ---- matching -----------------------------------------------------------------------------------
+typedef struct {
+    const char *parts[PARTS_MAX]; // of the host name, between dots
+    size_t parts_len;
+    const char *port, *path;
+} location_t;
+
+static location_t location_of(arena_t *arena, const char *text) {
+    size_t host_len = strcspn(text, "/");
+    char *host = arena_strndup(arena, text, host_len), *colon = strrchr(host, ':');
+    location_t l = {.port = colon ? colon + 1 : "", .path = text + host_len};
+    if (colon) *colon = 0;
+    for (char *rest = host, *part; (part = strsep(&rest, ".")) && l.parts_len < PARTS_MAX;)
+        l.parts[l.parts_len++] = part;
+    return l;
+}
+
+static bool fits(arena_t *arena, const char *registry, const char *image) {
+    location_t wanted = location_of(arena, registry), is = location_of(arena, image);
+    if (wanted.parts_len != is.parts_len || !streq(wanted.port, is.port) ||
+        !has_prefix(is.path, wanted.path))
+        return false;
+    for (size_t i = 0; i < is.parts_len; i++)
+        if (fnmatch(wanted.parts[i], is.parts[i], 0)) return false;
+    return true;
+}
+
+static int by_registry(const void *a, const void *b) {
+    const entry_t *x = a, *y = b;
+    int order = strcmp(y->registry, x->registry);
+    return order ? order : (x->order > y->order) - (x->order < y->order);
+}
+
+static size_t take(keyring_t *k, const char *image, bool of_hub, Cri__AuthConfig *out) {
+    size_t len = 0;
+    for (size_t i = 0; i < k->all.len; i++) {
+        const entry_t *e = &k->all.at[i];
+        if (of_hub ? streq(e->registry, DOCKER_HUB) : fits(k->arena, e->registry, image))
+            out[len++] = e->auth;
+    }
+    return len;
+}
+
+size_t pull_credentials(arena_t *arena, const Core__Secret *const *secrets, size_t secrets_len,
+                        const char *image, Cri__AuthConfig **ret_credentials) {
+    char *whole CLEANUP(free_charp) = image_whole_name(image);
+    keyring_t k = {.arena = arena};
+    *ret_credentials = NULL;
+    if (!whole) return 0;
+    for (size_t i = 0; i < secrets_len; i++) add_secret(&k, secrets[i]);
+    if (k.all.len > 1) qsort(k.all.at, k.all.len, sizeof *k.all.at, by_registry);
+    *ret_credentials = ARENA_ARRAY(arena, Cri__AuthConfig, k.all.len + 1);
+    size_t len = take(&k, whole, false, *ret_credentials);
+    if (!len && has_prefix(whole, "docker.io/")) len = take(&k, whole, true, *ret_credentials);
+    vec_done(&k.all);
+    return len;
+}
+
+bool pull_reached_no_registry(err_t err, const char *why) {
+    // A registry that names a token server has answered, also if that server is not reachable.
+    if (strstr(why, "failed to authorize")) return false;
+    return err == ERR_TIMEOUT || strstr(why, "failed to do request");
+}

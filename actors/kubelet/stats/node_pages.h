@@ -1,0 +1,35 @@
+// node_pages - what the kubelet tells a monitoring system: the pages /metrics/cadvisor,
+// /metrics/resource and /stats/summary.
+//
+// Pure. Names, types and labels are those of cAdvisor and of Kubernetes' kubelet, so that existing
+// dashboards and alerts work.
+#pragma once
+#include "actors/kubelet/plan/node.h"
+#include "runtime/base/text.h"
+#include "troupe/node.pb-c.h"
+
+typedef enum { PART_MACHINE, PART_POD, PART_SANDBOX, PART_CONTAINER } node_part_kind_t;
+
+// A cgroup of the node. Texts that do not apply are "".
+typedef struct {
+    node_part_kind_t kind;
+    const char *cgroup;            // cAdvisor's "id"
+    const char *id, *image;        // of a container or sandbox
+    const char *container;         // its name in the pod
+    const char *ns, *pod, *uid;    // of the pod
+    int64_t started_ms;            // wall; 0: not known
+    const Node__CgroupCounts *use; // NULL: not measured
+} node_part_t;
+
+typedef struct {
+    const char *node;
+    const node_facts_t *facts;
+    int64_t now_ms;                                     // wall
+    int64_t disk_used, disk_bytes, inodes_free, inodes; // of the file system with the data folder
+    const node_part_t *parts; // those of a pod follow each other: PART_POD first
+    size_t parts_len;
+} node_counts_t;
+
+void page_cadvisor(const node_counts_t *counts, text_t *out);
+void page_resource(const node_counts_t *counts, text_t *out);
+void page_summary(const node_counts_t *counts, text_t *out); // JSON

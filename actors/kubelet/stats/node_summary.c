@@ -1,0 +1,128 @@
+// The page /stats/summary of node_pages.h: Kubernetes' stats.v1alpha1 Summary as JSON. Rates are
+// left out: a client computes them from two pages.
+#include "actors/kubelet/stats/node_pages.h"
+#include "runtime/api/tree/node.h"
+#include "runtime/base/clock.h"
+
+static void add_name(text_t *out, const char *name) {
+    char last = text_str(out)[out->len - 1];
+    if (last != '{' && last != '[') text_addc(out, ',');
+    text_addf(out, "\"%s\":", name);
+}
+
+static void add_string(text_t *out, const char *name, const char *value) {
+    add_name(out, name);
+    json_write_string(out, value, strlen(value));
+}
+
+static void add_number(text_t *out, const char *name, int64_t value) {
+    add_name(out, name);
+    text_addf(out, "%lld", (long long)value);
+}
+
+static void add_time(text_t *out, const char *name, int64_t wall_ms) {
+    char text[TIME_TEXT_MAX];
+    add_string(out, name, clock_rfc3339(wall_ms, text));
+}
+
+static void open_part(text_t *out, const char *name, int64_t now_ms) {
+    add_name(out, name);
+    text_addc(out, '{');
+    add_time(out, "time", now_ms);
+}
+
+static void add_use(const node_counts_t *c, const Node__CgroupCounts *use, text_t *out) {
+    int64_t set = use->memory_usage - use->memory_inactive_file;
+    open_part(out, "cpu", c->now_ms);
+    add_number(out, "usageCoreNanoSeconds", use->cpu_ns);
+    text_addc(out, '}');
+    open_part(out, "memory", c->now_ms);
+    if (use->memory_limit && use->memory_limit > set)
+        add_number(out, "availableBytes", use->memory_limit - set);
+    add_number(out, "usageBytes", use->memory_usage);
+    add_number(out, "workingSetBytes", set < 0 ? 0 : set);
+    add_number(out, "rssBytes", use->memory_rss);
+    add_number(out, "pageFaults", use->page_faults);
+    add_number(out, "majorPageFaults", use->major_page_faults);
+    text_addc(out, '}');
+}
+
+static void add_interface(text_t *out, const Node__InterfaceCounts *i) {
+    add_string(out, "name", i->name);
+    add_number(out, "rxBytes", i->received_bytes);
+    add_number(out, "rxErrors", i->received_errors);
+    add_number(out, "txBytes", i->sent_bytes);
+    add_number(out, "txErrors", i->sent_errors);
+}
+
+// The first interface stands for the pod; all of them follow.
+static void add_network(const node_counts_t *c, const Node__CgroupCounts *use, text_t *out) {
+    if (!use || !use->n_interfaces) return;
+    open_part(out, "network", c->now_ms);
+    add_interface(out, use->interfaces[0]);
+    add_name(out, "interfaces");
+    text_addc(out, '[');
+    for (size_t i = 0; i < use->n_interfaces; i++) {
+        text_add(out, i ? ",{" : "{");
+        add_interface(out, use->interfaces[i]);
+        text_addc(out, '}');
+    }
+    text_add(out, "]}");
+}
+
+static void add_node(const node_counts_t *c, const node_part_t *machine, text_t *out) {
+    add_string(out, "nodeName", c->node);
+    if (machine->started_ms) add_time(out, "startTime", machine->started_ms);
+    if (machine->use) add_use(c, machine->use, out);
+    add_network(c, machine->use, out);
+    open_part(out, "fs", c->now_ms);
+    add_number(out, "availableBytes", c->disk_bytes - c->disk_used);
+    add_number(out, "capacityBytes", c->disk_bytes);
+    add_number(out, "usedBytes", c->disk_used);
+    add_number(out, "inodesFree", c->inodes_free);
+    add_number(out, "inodes", c->inodes);
+    add_number(out, "inodesUsed", c->inodes - c->inodes_free);
+    text_addc(out, '}');
+}
+
+// The parts from `at` on that belong to one pod. Returns how many.
+static size_t add_pod(const node_counts_t *c, size_t at, text_t *out) {
+    const node_part_t *pod = &c->parts[at];
+    size_t end = at + 1;
+    while (end < c->parts_len && c->parts[end].kind != PART_POD) end++;
+    add_name(out, "podRef");
+    text_addc(out, '{');
+    add_string(out, "name", pod->pod);
+    add_string(out, "namespace", pod->ns);
+    add_string(out, "uid", pod->uid);
+    text_addc(out, '}');
+    if (pod->started_ms) add_time(out, "startTime", pod->started_ms);
+    add_name(out, "containers");
+    text_addc(out, '[');
+    for (size_t i = at + 1; i < end; i++) {
+        const node_part_t *p = &c->parts[i];
+        if (p->kind != PART_CONTAINER || !p->use) continue;
+        text_add(out, text_str(out)[out->len - 1] == '[' ? "{" : ",{");
+        add_string(out, "name", p->container);
+        if (p->started_ms) add_time(out, "startTime", p->started_ms);
+        add_use(c, p->use, out);
+        text_addc(out, '}');
+    }
+    text_addc(out, ']');
+    if (pod->use) add_use(c, pod->use, out);
+    for (size_t i = at + 1; i < end; i++)
+        if (c->parts[i].kind == PART_SANDBOX) add_network(c, c->parts[i].use, out);
+    return end - at;
+}
+
+void page_summary(const node_counts_t *c, text_t *out) {
+    text_add(out, "{\"node\":{");
+    if (c->parts_len) add_node(c, &c->parts[0], out);
+    text_add(out, "},\"pods\":[");
+    for (size_t i = 1; i < c->parts_len;) {
+        text_add(out, text_str(out)[out->len - 1] == '[' ? "{" : ",{");
+        i += add_pod(c, i, out);
+        text_addc(out, '}');
+    }
+    text_add(out, "]}\n");
+}

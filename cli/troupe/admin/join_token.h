@@ -1,0 +1,34 @@
+// join_token - tokens that machines join with: the objects that make one work, and the line that a
+// person types on the new machine. Pure, but for join_token_new.
+//
+// The rights of a token are RBAC rules on the paths of the gateway: POST /cluster/join/ROLE. A
+// token for workers is in a group that may use one of them only.
+#pragma once
+#include "k8s/core_v1.pb-c.h"
+#include "runtime/api/helpers/bootstrap_token.h"
+#include "runtime/base/text.h"
+#include "runtime/base/why.h"
+
+// Groups of tokens.
+#define JOIN_GROUP_ANY     BOOTSTRAP_GROUP ":troupe:machines"
+#define JOIN_GROUP_WORKERS BOOTSTRAP_GROUP ":troupe:workers"
+
+typedef struct {
+    char token[BOOTSTRAP_TOKEN_LEN + 1];
+    int64_t ends_wall_ms; // 0: never
+    bool is_for_workers;  // only
+} join_token_t;
+
+err_t join_token_new(join_token_t *ret_token, why_t *why) MUST_USE; // random; without an end
+
+// The Secret, as YAML.
+void join_token_print(text_t *out, const join_token_t *token);
+// What every cluster needs once for its tokens, as YAML: the rights of the groups, and the
+// ConfigMap kube-public/cluster-info, which everybody may read: the address and the CA (PEM).
+void join_rights_print(text_t *out, const char *server, const char *ca);
+
+// "troupe join 10.0.0.11:6443 --token … --ca-hash sha256:…"
+void join_line_print(text_t *out, const char *address, const char *token, const char *ca_hash);
+
+// A row of `troupe token list`; `secret` NULL: the heading.
+void join_token_row(text_t *out, const Core__Secret *secret, int64_t now_wall_ms);

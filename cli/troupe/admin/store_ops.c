@@ -1,0 +1,211 @@
+#include "cli/troupe/admin/store_ops.h"
+#include "cli/troupe/topology/last_start.h"
+#include "cli/troupe/topology/lock.h"
+#include "runtime/api/print/table.h"
+#include "runtime/base/log.h"
+#include "store/lineage.h"
+#include "troupe/store.pb-c.h"
+#include <glob.h>
+#include <unistd.h>
+
+enum { CONNECT_MS = 1500, TIMEOUT_S = 30 };
+
+#define ASKED                                                                         \
+    {"yes", 'y', OPTION_FLAG, offsetof(store_ops_t, yes), NULL, "do not ask"},        \
+        {"dry-run",   0,                                                              \
+         OPTION_FLAG, offsetof(store_ops_t, dry_run),                                 \
+         NULL,        "say what would be done, and change nothing"},                  \
+        {"help", 'h', OPTION_FLAG, offsetof(store_ops_t, help), NULL, "this text"}, { \
+        NULL                                                                          \
+    }
+
+const option_t store_online_options[] = {
+    VARS_OPTIONS(store_ops_t, vars),
+    {"socket", 0, OPTION_STRING, offsetof(store_ops_t, socket), "PATH",
+     "command socket of a process with a store member [those in the run folder]"},
+    {"timeout", 0, OPTION_COUNT, offsetof(store_ops_t, timeout_s), "SECONDS", "of each call [30]"},
+    {"witness", 0, OPTION_FLAG, offsetof(store_ops_t, witness), NULL,
+     "member add: it votes, but holds no keys"},
+    ASKED,
+};
+
+const option_t store_offline_options[] = {
+    VARS_OPTIONS(store_ops_t, vars),
+    {"revision-gap", 0, OPTION_COUNT, offsetof(store_ops_t, gap), "N",
+     "added to the revision where that is ahead of the clock [1000000000]"},
+    ASKED,
+};
+
+err_t store_vars_complete(arena_t *arena, topology_vars_t *vars, why_t *why) {
+    last_start_t last;
+    err_t err = last_start_load(arena, vars_data(arena, vars), &last, NULL);
+    if (err == ERR_OK && !vars->node) vars->node = last.vars.node;
+    if (err == ERR_OK && !vars->run) vars->run = last.vars.run;
+    return vars_complete(arena, vars, why);
+}
+
+// ---- asking a store that runs -------------------------------------------------------------------
+static const ProtobufCMessageDescriptor *const replies[] = {
+    &store__status_reply__descriptor,  &store__member_reply__descriptor,
+    &store__range_reply__descriptor,   &store__lease_reply__descriptor,
+    &store__compact_reply__descriptor, NULL,
+};
+
+static err_t connect_to(const store_ops_t *o, const char *socket, const char *peer,
+                        client_t **ret_client, why_t *why) {
+    int64_t timeout_s = o->timeout_s ? o->timeout_s : TIMEOUT_S;
+    client_options_t options = {.socket = socket,
+                                .timeout_ms = CONNECT_MS,
+                                .peer = peer,
+                                .role = "admin",
+                                .replies = replies};
+    err_t err = client_new(&options, ret_client, why);
+    if (err == ERR_OK) client_set_timeout(*ret_client, timeout_s * 1000);
+    return err;
+}
+
+err_t store_connect(const store_ops_t *o, client_t **ret_client, why_t *why) {
+    return store_connect_to(o, "store", ret_client, why);
+}
+
+err_t store_connect_to(const store_ops_t *o, const char *peer, client_t **ret_client, why_t *why) {
+    if (!getenv("TROUPE_LOG")) log_set_level(LOG_LEVEL_ERROR); // answers, not the links' diary
+    if (o->socket) return connect_to(o, o->socket, peer, ret_client, why);
+    if (store_is_replaced(&o->vars, why)) return ERR_UNAVAILABLE;
+    CLEANUP(free_charp) char *parts = str_printf("%s/parts/*.sock", o->vars.run);
+    CLEANUP(free_charp) char *command = str_printf("%s/troupe.sock", o->vars.run);
+    glob_t found = {0};
+    (void)glob(parts, 0, NULL, &found);
+    (void)glob(command, GLOB_APPEND, NULL, &found);
+    err_t err = ERR_UNAVAILABLE;
+    why_t last = {0};
+    for (size_t i = 0; i < found.gl_pathc && err != ERR_OK; i++)
+        err = connect_to(o, found.gl_pathv[i], peer, ret_client, &last);
+    bool runs = found.gl_pathc > 0;
+    pid_t pid;
+    globfree(&found);
+    if (err == ERR_OK) return ERR_OK;
+    if (err == ERR_PERMISSION) return why_set(why, err, "%s", last.text);
+    arena_t arena = {0};
+    const char *no_leader = streq(peer, "store") ? store_no_leader(o, &arena, NULL) : NULL;
+    if (no_leader)
+        why_set(why, ERR_UNAVAILABLE, "%s", no_leader);
+    else if (runs)
+        why_set(why, ERR_UNAVAILABLE, "no store member answers in %s: %s", o->vars.run, last.text);
+    else if (lock_holder(vars_pid_file(&arena, &o->vars), &pid, NULL) == ERR_OK)
+        why_set(why, ERR_UNAVAILABLE, "%s",
+                client_why_no_socket(o->vars.run, "this machine is a worker and has no store: type "
+                                                  "the command on a master"));
+    else
+        why_set(why, ERR_UNAVAILABLE,
+                "Troupe is not running here: no socket in %s. Start it, or name another folder "
+                "with --run-dir",
+                o->vars.run);
+    arena_done(&arena);
+    return ERR_UNAVAILABLE;
+}
+
+err_t store_ask(client_t *client, arena_t *arena, const char *to, const ProtobufCMessage *request,
+                const ProtobufCMessageDescriptor *reply_type, void **ret_reply, why_t *why) {
+    failure_t failure;
+    err_t err = client_call(client, arena, to, request, reply_type, ret_reply, &failure);
+    return err == ERR_OK ? err : why_set(why, err, "%s: %s", to, failure.message);
+}
+
+const char *store_no_leader(const store_ops_t *o, arena_t *arena, bool *ret_lacks_majority) {
+    Store__StatusRequest request = PROTOBUF_C_MESSAGE_INIT(&store__status_request__descriptor);
+    Store__StatusReply *status = NULL;
+    client_t *client = NULL;
+    const char *address = arena_printf(arena, "store/%s", o->vars.node);
+    err_t err = store_connect_to(o, address, &client, NULL);
+    if (err == ERR_OK)
+        err = store_ask(client, arena, address, &request.base, &store__status_reply__descriptor,
+                        (void **)&status, NULL);
+    client_destroy(&client);
+    if (err != ERR_OK || is_empty(status->no_leader)) return NULL;
+    if (ret_lacks_majority) *ret_lacks_majority = status->lacks_majority;
+    return status->no_leader;
+}
+
+// ---- a data folder ------------------------------------------------------------------------------
+const char *store_dir(arena_t *arena, const store_ops_t *o, const char *named) {
+    if (!named) return arena_printf(arena, "%s/store", o->vars.data);
+    const char *dir = arena_strdup(arena, named), *below;
+    size_t len = strlen(dir);
+    while (len > 1 && dir[len - 1] == '/') len--;
+    dir = arena_strndup(arena, dir, len);
+    below = arena_printf(arena, "%s/store", dir);
+    return access(below, F_OK) == 0 ? below : dir;
+}
+
+bool store_is_replaced(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(free_charp) char *dir = str_printf("%s/store", vars->data);
+    why_t found;
+    if (lineage_check_replaced(files_real(), dir, &found) != ERR_CONFLICT) return false;
+    why_set(why, ERR_CONFLICT, "%s", found.text);
+    return true;
+}
+
+// ---- talking with people ------------------------------------------------------------------------
+err_t store_confirm(const store_ops_t *o, const char *what, why_t *why) {
+    printf("%s\n", what);
+    if (o->dry_run) return why_set(why, ERR_CANCELLED, "a dry run: nothing was changed");
+    if (o->yes) return ERR_OK;
+    printf("Go on? [y/N] ");
+    fflush(stdout);
+    char answer[16];
+    if (fgets(answer, sizeof answer, stdin) && (answer[0] == 'y' || answer[0] == 'Y'))
+        return ERR_OK;
+    return why_set(why, ERR_CANCELLED, "nothing was changed");
+}
+
+static bool progress_shown;
+
+static void show(void *arg, const char *what, uint64_t done, uint64_t of) {
+    if (!isatty(STDERR_FILENO)) return;
+    progress_shown = true;
+    if (of)
+        fprintf(stderr, "\r%s %llu of %llu (%llu%%)  ", what, (unsigned long long)done,
+                (unsigned long long)of, (unsigned long long)(done * 100 / of));
+    else if (done)
+        fprintf(stderr, "\r%s %llu  ", what, (unsigned long long)done);
+    else
+        fprintf(stderr, "\r%s  ", what);
+}
+const progress_t store_progress = {show, NULL};
+
+void store_progress_end(void) {
+    if (progress_shown) fputc('\n', stderr);
+    progress_shown = false;
+}
+
+const char *human_bytes(arena_t *arena, uint64_t bytes) {
+    static const char *const units[] = {"B", "KiB", "MiB", "GiB", "TiB"};
+    double value = (double)bytes;
+    size_t unit = 0;
+    while (value >= 1024 && unit + 1 < LENGTH_OF(units)) {
+        value /= 1024;
+        unit++;
+    }
+    return arena_printf(arena, unit ? "%.1f %s" : "%.0f %s", value, units[unit]);
+}
+
+void store_print_peers(arena_t *arena, Store__PeerStatus *const *peers, size_t len,
+                       const char *leader) {
+    printf("%-20s %-9s %-12s %-10s %-10s %s\n", "MEMBER", "ROLE", "MATCH", "LAG", "HEARD",
+           "SNAPSHOT");
+    for (size_t i = 0; i < len; i++) {
+        const Store__PeerStatus *p = peers[i];
+        bool leads = streq(p->member, or_empty(leader));
+        const char *heard = leads                  ? "leads"
+                            : p->last_heard_ms < 0 ? "not yet"
+                                                   : human_duration(arena, p->last_heard_ms);
+        const char *snapshot =
+            p->snapshot_sent_bytes
+                ? arena_printf(arena, "%s of %s", human_bytes(arena, p->snapshot_sent_bytes),
+                               human_bytes(arena, p->snapshot_bytes))
+                : "";
+        printf("%-20s %-9s %-12llu %-10llu %-10s %s\n", p->member, p->role,
+               (unsigned long long)p->match_index, (unsigned long long)p->lag, heard, snapshot);
+    }
+}

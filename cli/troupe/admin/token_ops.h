@@ -1,0 +1,15 @@
+// token_ops - makes a token for new machines: what `init` and `token create` share.
+#pragma once
+#include "cli/troupe/admin/admin_api.h"
+#include "cli/troupe/admin/join_token.h"
+
+#define GATEWAY_PORT 6443
+
+// "HOST:PORT" of a master; the port is added where `address` has none.
+const char *token_address(arena_t *arena, const char *address);
+
+// Creates the objects that the token needs. *ret_line: the command for the new machine, in the
+// arena. `address` NULL: that of this machine. DATA/pki has the cluster's CA.
+err_t token_create(client_t *client, arena_t *arena, const topology_vars_t *vars,
+                   const char *address, const join_token_t *token, const char **ret_line,
+                   why_t *why) MUST_USE;

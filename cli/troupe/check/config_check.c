@@ -1,0 +1,312 @@
+#include "cli/troupe/check/config_check.h"
+#include "actors/apiserver/apiserver_actor.h"
+#include "actors/controllers/controllers_actor.h"
+#include "actors/dns/dns_actor.h"
+#include "actors/gateway/audit/audit_policy.h"
+#include "actors/gateway/auth/token_file.h"
+#include "actors/kubelet/kubelet.h"
+#include "actors/proxy/proxy_actor.h"
+#include "actors/store/store_actor.h"
+#include "cli/troupe/check/check_host.h"
+#include "cli/troupe/check/config_values.h"
+#include "cli/troupe/topology/last_start.h"
+#include "cli/troupe/topology/role.h"
+#include "runtime/api/helpers/cluster_ranges.h"
+#include "runtime/base/log.h"
+#include "runtime/crypto/sealed.h"
+#include "runtime/format/cidr.h"
+#include "runtime/io/typed_file.h"
+#include <errno.h>
+#include <unistd.h>
+
+enum { NODE_RANGES_BITS_MAX = 16 }; // as the controllers: at most 65,536 parts of podRange
+
+// The configuration of one actor.
+typedef struct {
+    const role_t *role;
+    const void *args;
+    const char *file;
+    const config_node_t *in_file, *in_topology; // maps; NULL: there is none
+} checked_actor_t;
+
+typedef struct {
+    arena_t *arena;
+    const topology_t *topology;
+    checked_actor_t *first; // the first actor of each role, in the order of `roles`
+    config_findings_t found;
+} config_checker_t;
+
+// The place that sets an option. `node` is NULL if the option has its default.
+typedef struct {
+    const char *file;
+    const config_node_t *node;
+} config_place_t;
+
+// ---- findings -----------------------------------------------------------------------------------
+// Many actors may read the same file.
+static void add_once(text_t *out, const char *lines) {
+    if (!strstr(text_str(out), lines)) text_add(out, lines);
+}
+
+PRINTF_LIKE(3, 4) static void report(text_t *out, config_place_t at, const char *fmt, ...) {
+    if (!at.node) return;
+    text_t line = {.arena = out->arena};
+    va_list args;
+    va_start(args, fmt);
+    text_addf(&line, "%s:%zu: %s: ", at.file, at.node->line, at.node->key);
+    text_addv(&line, fmt, args);
+    va_end(args);
+    text_addc(&line, '\n');
+    add_once(out, text_str(&line));
+}
+
+static config_place_t place_of(const config_checker_t *c, const checked_actor_t *a,
+                               const char *key) {
+    const config_node_t *set = a->in_topology ? config_node_get(a->in_topology, key) : NULL;
+    if (set) return (config_place_t){c->topology->file, set};
+    return (config_place_t){a->file, a->in_file ? config_node_get(a->in_file, key) : NULL};
+}
+
+static config_place_t either(config_place_t a, config_place_t b) { return a.node ? a : b; }
+
+// ---- single values ------------------------------------------------------------------------------
+static void check_rule(config_checker_t *c, const config_rule_t *rule, config_place_t at) {
+    if (!at.node || config_node_is_null(at.node)) return;
+    bool is_list = at.node->kind == CONFIG_NODE_LIST;
+    for (const config_node_t *n = is_list ? at.node->first : at.node; n;
+         n = is_list ? n->next : NULL) {
+        const char *wanted = *n->text || rule->is_required ? rule->wanted(n->text) : NULL;
+        const config_node_t element = {.line = n->line, .key = at.node->key};
+        if (wanted)
+            report(rule->is_error ? &c->found.errors : &c->found.warnings,
+                   (config_place_t){at.file, &element}, "must be %s, but is \"%.80s\"", wanted,
+                   n->text);
+    }
+}
+
+// ---- files that options name --------------------------------------------------------------------
+static void ignore_user(void *arg, const token_file_row_t *row) {}
+
+static err_t check_tokens(const char *path, text_t *warnings, why_t *why) {
+    arena_t *arena = warnings->arena;
+    text_t text;
+    err_t err = typed_file_read(arena, path, &text, why);
+    return err ? err : token_file_parse(arena, path, text.at, ignore_user, NULL, warnings, why);
+}
+
+static err_t check_audit_policy(const char *path, text_t *warnings, why_t *why) {
+    arena_t *arena = warnings->arena;
+    const audit_policy_t *policy;
+    text_t text;
+    err_t err = typed_file_read(arena, path, &text, why);
+    return err ? err : audit_policy_parse(arena, path, text_str(&text), &policy, warnings, why);
+}
+
+static void check_named_file(config_checker_t *c, config_place_t at,
+                             err_t (*check)(const char *path, text_t *warnings, why_t *why)) {
+    if (!at.node || !*at.node->text) return;
+    text_t warnings = {.arena = c->arena};
+    why_t why = {0};
+    err_t err = check(at.node->text, &warnings, &why);
+    add_once(&c->found.warnings, text_str(&warnings));
+    if (err) report(&c->found.errors, at, "%s", why.text);
+}
+
+static void check_readable(config_checker_t *c, config_place_t at) {
+    if (at.node && *at.node->text && access(at.node->text, R_OK) < 0)
+        report(&c->found.warnings, at, "%s: %s", at.node->text, strerror(errno));
+}
+
+// A file such as kubelet.yml is not read, and nothing else would show that.
+static void check_file_name(config_checker_t *c, const checked_actor_t *a) {
+    static const char *const endings[] = {"yml", "yaml.txt", "YAML"};
+    for (size_t i = 0; i < LENGTH_OF(endings) && !a->in_file; i++) {
+        const char *other =
+            arena_printf(c->arena, "%s/%s.%s", c->topology->vars.config, a->role->role, endings[i]);
+        if (access(other, F_OK) == 0)
+            add_once(&c->found.warnings,
+                     arena_printf(c->arena, "%s:1: this file is not read; rename it to %s\n", other,
+                                  a->file));
+    }
+}
+
+// ---- options of one role ------------------------------------------------------------------------
+static void check_apiserver(config_checker_t *c, const checked_actor_t *a) {
+    check_named_file(c, place_of(c, a, "encryptionKeys"), sealed_keys_check);
+}
+
+static void check_controllers(config_checker_t *c, const checked_actor_t *a) {
+    const controllers_args_t *args = a->args;
+    cidr4_t range;
+    if (!cidr4_parse(args->pod_range, &range)) return;
+    int64_t bits = args->node_range_bits;
+    if (bits <= range.bits || bits > range.bits + NODE_RANGES_BITS_MAX)
+        report(&c->found.errors,
+               either(place_of(c, a, "nodeRangeBits"), place_of(c, a, "podRange")),
+               "%s cannot be divided into ranges of /%lld; nodeRangeBits must be %d to %d",
+               args->pod_range, (long long)bits, range.bits + 1, range.bits + NODE_RANGES_BITS_MAX);
+}
+
+static void check_dns(config_checker_t *c, const checked_actor_t *a) {
+    check_readable(c, place_of(c, a, "resolvConf"));
+}
+
+static void check_gateway(config_checker_t *c, const checked_actor_t *a) {
+    check_named_file(c, place_of(c, a, "tokenFile"), check_tokens);
+    check_named_file(c, place_of(c, a, "auditPolicy"), check_audit_policy);
+}
+
+static void check_kubelet(config_checker_t *c, const checked_actor_t *a) {
+    const kubelet_args_t *args = a->args;
+    check_readable(c, place_of(c, a, "resolvConf"));
+    check_readable(c, place_of(c, a, "cniBinDir"));
+    if (args->cpu_milli < 0)
+        report(&c->found.warnings, place_of(c, a, "cpuMilli"), "must not be negative");
+    if (args->memory_bytes && args->reserved_memory_bytes >= args->memory_bytes)
+        report(&c->found.warnings, place_of(c, a, "reservedMemory"), "must be less than memory");
+}
+
+static void check_store(config_checker_t *c, const checked_actor_t *a) {
+    const store_args_t *args = a->args;
+    if (args->election_timeout_ms && args->heartbeat_ms >= args->election_timeout_ms)
+        report(&c->found.warnings, place_of(c, a, "heartbeat"),
+               "must be shorter than electionTimeout");
+}
+
+static const struct {
+    const char *role;
+    void (*check)(config_checker_t *c, const checked_actor_t *a);
+} role_checks[] = {
+    {"apiserver", check_apiserver}, {"controllers", check_controllers}, {"dns", check_dns},
+    {"gateway", check_gateway},     {"kubelet", check_kubelet},         {"store", check_store},
+};
+
+static void check_actor(config_checker_t *c, const topology_actor_t *actor) {
+    checked_actor_t a = {.role = role_find(actor->role), .in_topology = actor->set};
+    why_t why = {0};
+    if (!a.role || !a.role->config) return; // role_check_topology reports mistakes of these
+    if (role_args(a.role, c->topology, actor, c->arena, &a.args, &why)) {
+        add_once(&c->found.errors, arena_printf(c->arena, "%s\n", why.text));
+        return;
+    }
+    CLEANUP(free_charp) char *text = NULL;
+    config_node_t *root = NULL;
+    size_t len = 0;
+    a.file = role_file(c->arena, c->topology, actor);
+    if (!config_load_file(a.file, &text, &len, NULL) &&
+        !config_tree_parse(c->arena, a.file, text, len, &root, NULL))
+        a.in_file = root;
+    if (!actor->config) check_file_name(c, &a);
+    for (const config_rule_t *rule = config_rules; rule->role; rule++)
+        if (streq(rule->role, actor->role)) check_rule(c, rule, place_of(c, &a, rule->key));
+    for (size_t i = 0; i < LENGTH_OF(role_checks); i++)
+        if (streq(role_checks[i].role, actor->role)) role_checks[i].check(c, &a);
+    if (!c->first[a.role - roles].role) c->first[a.role - roles] = a;
+}
+
+// ---- options of several roles -------------------------------------------------------------------
+// Returns a configuration without args and places if the topology has no such actor.
+static const checked_actor_t *first_of(const config_checker_t *c, const char *role) {
+    static const checked_actor_t none;
+    const role_t *found = role_find(role); // a program of tests may have other roles
+    return found ? &c->first[found - roles] : &none;
+}
+
+static void check_inside(config_checker_t *c, config_place_t at, const char *inner,
+                         const char *outer, const char *advice) {
+    cidr4_t small, large;
+    if (!cidr4_parse(inner, &small) || !cidr4_parse(outer, &large)) return;
+    if (small.bits < large.bits || !cidr4_overlaps(&small, &large))
+        report(&c->found.warnings, at, "%s is not inside %s; %s", inner, outer, advice);
+}
+
+static void check_apart(config_checker_t *c, config_place_t at, const char *pods,
+                        const char *services) {
+    cidr4_t a, b;
+    if (cidr4_parse(pods, &a) && cidr4_parse(services, &b) && cidr4_overlaps(&a, &b))
+        report(&c->found.warnings, at,
+               "the range of pods (%s) and the range of services (%s) must not overlap", pods,
+               services);
+}
+
+static void check_ranges(config_checker_t *c) {
+    const checked_actor_t *api = first_of(c, "apiserver"), *control = first_of(c, "controllers");
+    const checked_actor_t *node = first_of(c, "proxy"), *kubelet = first_of(c, "kubelet");
+    const apiserver_args_t *server = api->args;
+    const controllers_args_t *controllers = control->args;
+    const proxy_args_t *proxy = node->args;
+    const config_place_t own_pods = place_of(c, node, "clusterCIDR"),
+                         own_services = place_of(c, node, "serviceCIDR"),
+                         own_part = place_of(c, kubelet, "podCIDR");
+    if (server && controllers)
+        check_apart(c, either(place_of(c, api, "serviceRange"), place_of(c, control, "podRange")),
+                    controllers->pod_range, server->service_range);
+    else if (proxy && own_pods.node && own_services.node)
+        check_apart(c, own_services, proxy->cluster_cidr, proxy->service_cidr);
+    if (!proxy) return;
+    bool has_own_pods = !streq(proxy->cluster_cidr, CLUSTER_POD_RANGE);
+    if (controllers && controllers->allocate_node_ranges && has_own_pods && !own_part.node)
+        check_inside(c, own_pods, controllers->pod_range, proxy->cluster_cidr,
+                     "set only podRange in controllers.yaml");
+    if (server && !streq(proxy->service_cidr, CLUSTER_SERVICE_RANGE))
+        check_inside(c, own_services, server->service_range, proxy->service_cidr,
+                     "set only serviceRange in apiserver.yaml");
+    if (own_part.node && (controllers || has_own_pods))
+        check_inside(c, own_part, own_part.node->text,
+                     has_own_pods ? proxy->cluster_cidr : controllers->pod_range,
+                     "it must be a part of podRange in controllers.yaml");
+}
+
+static void check_domain(config_checker_t *c) {
+    const checked_actor_t *dns = first_of(c, "dns");
+    const kubelet_args_t *kubelet = first_of(c, "kubelet")->args;
+    if (!kubelet || !dns->args) return;
+    const char *domain = is_empty(kubelet->cluster_domain) ? dns_args_default.cluster_domain
+                                                           : kubelet->cluster_domain;
+    if (!streq(domain, ((const dns_args_t *)dns->args)->cluster_domain))
+        report(&c->found.warnings, place_of(c, dns, "clusterDomain"),
+               "pods use %s; set only clusterDomain in kubelet.yaml", domain);
+}
+
+config_findings_t config_check(arena_t *arena, const topology_t *t) {
+    size_t roles_len = 0;
+    while (roles[roles_len].role) roles_len++;
+    config_checker_t c = {.arena = arena,
+                          .topology = t,
+                          .first = ARENA_ARRAY(arena, checked_actor_t, roles_len),
+                          .found = {{.arena = arena}, {.arena = arena}}};
+    for (size_t p = 0; p < t->processes_len; p++)
+        for (size_t d = 0; d < t->processes[p].dispatchers_len; d++)
+            for (size_t a = 0; a < t->processes[p].dispatchers[d].actors_len; a++)
+                check_actor(&c, &t->processes[p].dispatchers[d].actors[a]);
+    check_ranges(&c);
+    check_domain(&c);
+    return c.found;
+}
+
+// ---- the start ----------------------------------------------------------------------------------
+bool config_check_is_new(arena_t *arena, const char *data) {
+    return access(last_start_file(arena, data), F_OK) < 0 &&
+           access(arena_printf(arena, "%s/store", data), F_OK) < 0;
+}
+
+static err_t judge(arena_t *arena, const topology_t *t, unsigned flags, why_t *why) {
+    config_findings_t found = config_check(arena, t);
+    bool is_new = config_check_is_new(arena, t->vars.data);
+    if (found.errors.len || is_new) text_add(&found.errors, text_str(&found.warnings));
+    if (found.errors.len)
+        return why_set(why, ERR_INVALID, "%.*s", (int)found.errors.len - 1, found.errors.at);
+    for (char *rest = found.warnings.at; flags & CONFIG_CHECK_LOGS && !is_empty(rest);)
+        log_warn("troupe", "%s", strsep(&rest, "\n"));
+    return is_new && flags & CONFIG_CHECK_ROUTES ? check_host_ranges(arena, t, why) : ERR_OK;
+}
+
+err_t config_check_start(const char *topology, const topology_vars_t *vars, unsigned flags,
+                         why_t *why) {
+    arena_t arena = {0};
+    topology_t t;
+    err_t err = topology_load(&arena, topology, vars, &t, why);
+    if (!err) err = judge(&arena, &t, flags, why);
+    arena_done(&arena);
+    return err;
+}

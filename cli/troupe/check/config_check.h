@@ -1,0 +1,30 @@
+// config_check - checks the values of component files, and the files that they name, before
+// anything starts.
+//
+// config.h checks keys, types and numbers. This module checks what a string must look like and
+// whether options agree with each other. It finds two classes of mistakes:
+//
+//     error      Troupe cannot start or run with this value. It is always refused.
+//     warning    Troupe runs, but not as the file intends. Earlier releases accepted such values,
+//                so they are refused only where the data folder is new.
+#pragma once
+#include "cli/troupe/topology/topology.h"
+#include "runtime/base/text.h"
+
+// Each has one line for a mistake: "FILE:LINE: KEY: what is allowed".
+typedef struct {
+    text_t errors, warnings;
+} config_findings_t;
+
+// Returns all mistakes in the configuration of the topology's actors. In the arena.
+config_findings_t config_check(arena_t *arena, const topology_t *t);
+// Was Troupe never started on this data folder?
+bool config_check_is_new(arena_t *arena, const char *data);
+
+enum {
+    CONFIG_CHECK_LOGS = 1,   // log the warnings that are not refused
+    CONFIG_CHECK_ROUTES = 2, // refuse a new cluster whose ranges overlap a network of this machine
+};
+// Refuses a start of the topology (a file or "@name") as described above.
+err_t config_check_start(const char *topology, const topology_vars_t *vars, unsigned flags,
+                         why_t *why) MUST_USE;

@@ -1,0 +1,199 @@
+#include "cli/troupe/check/config_values.h"
+#include "actors/apiserver/write/allocs.h"
+#include "actors/kubelet/plan/pressure.h"
+#include "runtime/api/helpers/cluster_ranges.h"
+#include "runtime/api/helpers/machines.h"
+#include "runtime/api/values/names.h"
+#include "runtime/format/cidr.h"
+#include <arpa/inet.h>
+#include <net/if.h>
+
+// ---- addresses ----------------------------------------------------------------------------------
+static const char *want_ipv4(const char *value) {
+    struct in_addr parsed;
+    return inet_pton(AF_INET, value, &parsed) == 1 ? NULL : "an IPv4 address, such as 192.168.1.10";
+}
+
+static const char *want_ip(const char *value) {
+    struct in6_addr parsed;
+    return inet_pton(AF_INET6, value, &parsed) == 1 || !want_ipv4(value)
+               ? NULL
+               : "one IP address, such as 10.96.0.10";
+}
+
+static const char *want_range(const char *value) {
+    cidr4_t range;
+    return cidr4_parse(value, &range) ? NULL : "one IPv4 range, such as 10.244.0.0/16";
+}
+
+// Text that is no range is left to the other rule of its option.
+static const char *want_usable_range(const char *value) {
+    static const char *const reserved[] = {"0.0.0.0/8", "127.0.0.0/8", "224.0.0.0/4"};
+    cidr4_t range, other;
+    if (!cidr4_parse(value, &range)) return NULL;
+    for (size_t i = 0; i < LENGTH_OF(reserved); i++)
+        if (cidr4_parse(reserved[i], &other) && cidr4_overlaps(&range, &other))
+            return "a range without the addresses 0.x, 127.x and 224.x to 239.x";
+    return range.address == cidr4_first(&range)
+               ? NULL
+               : "a range that begins with its first address, such as 10.244.0.0/16";
+}
+
+static const char *want_service_range(const char *value) {
+    alloc_ranges_t ranges;
+    return alloc_ranges_parse(value, "1-1", &ranges, NULL)
+               ? "one IPv4 range of /8 to /29, such as " CLUSTER_SERVICE_RANGE
+               : NULL;
+}
+
+static const char *want_ports(const char *value) {
+    alloc_ranges_t ranges;
+    return alloc_ranges_parse(CLUSTER_SERVICE_RANGE, value, &ranges, NULL)
+               ? "FIRST-LAST between 1 and 65535, such as 30000-32767"
+               : NULL;
+}
+
+// ---- names --------------------------------------------------------------------------------------
+static const char *want_domain(const char *value) {
+    return name_check_subdomain(value) ? "a DNS name in lower case, without a dot at its end"
+                                       : NULL;
+}
+
+static const char *want_host(const char *value) {
+    return machine_address_is_valid(has_prefix(value, "*.") ? value + 2 : value)
+               ? NULL
+               : "an IP address or a DNS name in lower case, without a port";
+}
+
+static const char *want_label_value(const char *value) {
+    return name_check_label_value(value) ? "at most 63 letters, digits, '-', '_' or '.'" : NULL;
+}
+
+static bool is_label(const char *text, size_t len) {
+    CLEANUP(free_charp) char *key = str_dup_n(text, len);
+    char *equals = strchr(key, '=');
+    if (equals) *equals = 0;
+    return !name_check_qualified(key) && !name_check_label_value(equals ? equals + 1 : "");
+}
+
+static const char *want_label(const char *value) {
+    return strchr(value, '=') && is_label(value, strlen(value))
+               ? NULL
+               : "one KEY=VALUE of letters, digits, '-', '_' and '.', such as disk=ssd";
+}
+
+static const char *want_taint(const char *value) {
+    const char *effect = strrchr(value, ':');
+    bool is_right = effect && is_label(value, (size_t)(effect - value)) &&
+                    (streq(effect, ":NoSchedule") || streq(effect, ":PreferNoSchedule") ||
+                     streq(effect, ":NoExecute"));
+    return is_right ? NULL : "KEY[=VALUE]:EFFECT with NoSchedule, PreferNoSchedule or NoExecute";
+}
+
+static const char *want_device(const char *value) {
+    return strlen(value) < IFNAMSIZ && !strpbrk(value, "/: \t\"\\")
+               ? NULL
+               : "a device name of at most 15 characters, such as cni0";
+}
+
+static const char *want_image(const char *value) {
+    return strpbrk(value, " \t\"\\") || strstr(value, "://")
+               ? "an image name, such as registry.k8s.io/pause:3.9"
+               : NULL;
+}
+
+static const char *want_oci_runtime(const char *value) {
+    return streq(value, "auto") || streq(value, "runc") || streq(value, "crun")
+               ? NULL
+               : "auto, runc or crun";
+}
+
+static const char *want_runtime_handler(const char *value) {
+    size_t len = strspn(value, "abcdefghijklmnopqrstuvwxyz0123456789-");
+    bool is_right = len && !strpbrk(value, " \t\r\n\"\\") &&
+                    (has_prefix(value + len, "=/") || has_prefix(value + len, "=io.containerd."));
+    return is_right ? NULL : "NAME=PATH or NAME=SHIM, such as runsc=io.containerd.runsc.v1";
+}
+
+static const char *want_sysctls(const char *value) {
+    static const char *const namespaced[] = {"net.", "fs.mqueue.", "kernel.shm", "kernel.msg",
+                                             "kernel.sem"};
+    const char *star = strchr(value, '*');
+    for (size_t i = 0; i < LENGTH_OF(namespaced) && (!star || !star[1]); i++)
+        if (has_prefix(value, namespaced[i])) return NULL;
+    return "a sysctl of the network or IPC namespace, or a prefix such as net.core.*";
+}
+
+static const char *want_threshold(const char *value) {
+    return pressure_threshold_is_valid(value)
+               ? NULL
+               : "memory.available, nodefs.available, nodefs.inodesFree or pid.available, then < "
+                 "and an amount, such as memory.available<200Mi or nodefs.available<10%";
+}
+
+static const char *want_backend(const char *value) {
+    return streq(value, "auto") || streq(value, "legacy") || streq(value, "nft")
+               ? NULL
+               : "auto, legacy or nft";
+}
+
+// ---- paths --------------------------------------------------------------------------------------
+// Other programs get these paths, and they run in other folders.
+static const char *want_absolute(const char *value) {
+    return *value == '/' ? NULL : "a path that begins with /";
+}
+
+static const char *want_path(const char *value) {
+    return *value == '~' || *value == '$' ? "a path without ~ and variables" : NULL;
+}
+
+const config_rule_t config_rules[] = {
+    {"apiserver", "serviceRange", want_service_range, .is_required = true, .is_error = true},
+    {"apiserver", "serviceRange", want_usable_range},
+    {"apiserver", "nodePortRange", want_ports, .is_required = true, .is_error = true},
+    {"apiserver", "pkiDir", want_path},
+    {"controllers", "podRange", want_range, .is_required = true, .is_error = true},
+    {"controllers", "podRange", want_usable_range},
+    {"controllers", "pkiDir", want_path},
+    {"disk", "dataDir", want_path},
+    {"dns", "clusterDomain", want_domain, .is_required = true},
+    {"gateway", "address", want_ipv4},
+    {"gateway", "nodeIP", want_ip},
+    {"gateway", "certSANs", want_host, .is_required = true, .is_error = true},
+    {"gateway", "clusterDomain", want_domain},
+    {"gateway", "pkiDir", want_path},
+    {"gateway", "auditLog", want_path},
+    {"kubelet", "nodeIP", want_ipv4},
+    {"kubelet", "hostname", want_label_value},
+    {"kubelet", "dataDir", want_absolute},
+    {"kubelet", "runDir", want_absolute},
+    {"kubelet", "imagesDir", want_path},
+    {"kubelet", "containerdSocket", want_absolute},
+    {"kubelet", "ociRuntime", want_oci_runtime},
+    {"kubelet", "runtimeHandlers", want_runtime_handler, .is_required = true, .is_error = true},
+    {"kubelet", "allowedUnsafeSysctls", want_sysctls, .is_required = true, .is_error = true},
+    {"kubelet", "evictionHard", want_threshold, .is_required = true, .is_error = true},
+    {"kubelet", "sandboxImage", want_image},
+    {"kubelet", "cniBinDir", want_absolute},
+    {"kubelet", "bridge", want_device},
+    {"kubelet", "cgroupRoot", want_absolute},
+    {"kubelet", "podLogDir", want_absolute},
+    {"kubelet", "staticPodPath", want_path},
+    {"kubelet", "podCIDR", want_range},
+    {"kubelet", "podCIDR", want_usable_range},
+    {"kubelet", "clusterDomain", want_domain},
+    {"kubelet", "clusterDNS", want_ip, .is_required = true},
+    {"kubelet", "resolvConf", want_absolute},
+    {"kubelet", "nodeLabels", want_label, .is_required = true},
+    {"kubelet", "registerWithTaints", want_taint, .is_required = true},
+    {"machines", "folder", want_path},
+    {"proxy", "node", want_domain},
+    {"proxy", "nodeIP", want_ipv4},
+    {"proxy", "clusterCIDR", want_range},
+    {"proxy", "serviceCIDR", want_range},
+    {"proxy", "serviceCIDR", want_usable_range},
+    {"proxy", "backend", want_backend, .is_required = true, .is_error = true},
+    {"scheduler", "schedulerName", want_domain, .is_required = true},
+    {"store", "dataDir", want_path},
+    {0},
+};

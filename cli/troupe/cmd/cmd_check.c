@@ -1,0 +1,172 @@
+// check - checks this machine before a start, and a running cluster with real traffic.
+#include "actors/gateway/gateway_actor.h"
+#include "cli/troupe/admin/admin_api.h"
+#include "cli/troupe/check/check_host.h"
+#include "cli/troupe/check/check_traffic.h"
+#include "cli/troupe/check/config_check.h"
+#include "cli/troupe/cmd.h"
+#include "cli/troupe/setup/requirements.h"
+#include "cli/troupe/supervisor/service.h"
+#include "cli/troupe/topology/last_start.h"
+#include "cli/troupe/topology/lock.h"
+#include "cli/troupe/topology/role.h"
+#include "cli/troupe/topology/vars.h"
+#include <unistd.h>
+
+enum { RETRY_S = 30, RETRY_MAX_S = 600, CONNECT_MS = 10 * 1000 };
+
+typedef struct {
+    topology_vars_t vars;
+    const char *image;
+    int64_t retry_s;
+    bool master, worker, witness, help;
+} check_args_t;
+
+static const option_t options[] = {
+    {"master", 0, OPTION_FLAG, offsetof(check_args_t, master), NULL,
+     "before `init` or `join --master`: check what a master needs"},
+    {"worker", 0, OPTION_FLAG, offsetof(check_args_t, worker), NULL,
+     "before `join`: check what a worker needs"},
+    {"witness", 0, OPTION_FLAG, offsetof(check_args_t, witness), NULL,
+     "before `join --witness`: check what a witness needs"},
+    {"image", 0, OPTION_STRING, offsetof(check_args_t, image), "IMAGE",
+     "the image of the test pods [busybox]"},
+    {"wait", 0, OPTION_COUNT, offsetof(check_args_t, retry_s), "SECONDS",
+     "how long a test pod retries a request [30]"},
+    VARS_OPTIONS(check_args_t, vars),
+    {"help", 'h', OPTION_FLAG, offsetof(check_args_t, help), NULL, "this text"},
+    {NULL},
+};
+
+static void print_report(check_report_t *report) {
+    fputs(text_str(&report->lines), stdout);
+    fflush(stdout);
+    text_reset(&report->lines);
+}
+
+// ---- this machine -------------------------------------------------------------------------------
+// Returns the topology of the role that the options name, else the one that `troupe up` starts.
+static const char *topology_of(arena_t *arena, const check_args_t *a, bool is_running) {
+    const char *prepared = arena_printf(arena, "%s/topology.yaml", a->vars.config);
+    last_start_t last;
+    if (!is_running && (a->master || a->worker || a->witness))
+        return a->master ? "@cluster-master" : a->worker ? "@cluster-worker" : "@cluster-witness";
+    if (!last_start_load(arena, a->vars.data, &last, NULL) && last.topology) return last.topology;
+    return access(prepared, R_OK) == 0 ? prepared : "@all-in-one";
+}
+
+static void report_files(check_report_t *report, arena_t *arena, const topology_t *t) {
+    const config_findings_t found = config_check(arena, t);
+    check_report_add(report, CHECK_FAILED, "configuration", text_str(&found.errors));
+    check_report_add(report,
+                     config_check_is_new(arena, t->vars.data) ? CHECK_FAILED : CHECK_WARNING,
+                     "configuration", text_str(&found.warnings));
+    if (!found.errors.len && !found.warnings.len)
+        check_report_add(report, CHECK_OK, "configuration", "no mistakes");
+}
+
+static unsigned needs_of(const topology_t *t) {
+    bool has_links = false;
+    for (size_t p = 0; p < t->processes_len; p++)
+        for (size_t i = 0; i < t->processes[p].listens_len; i++)
+            has_links |= has_suffix(t->processes[p].listens[i].endpoint, ":6440");
+    if (role_is_in(t, "apiserver") && has_links) return NEEDED_BY_MASTER;
+    return role_is_in(t, "kubelet") ? NEEDED_BY_WORKER : NEEDED_BY_WITNESS;
+}
+
+static void report_requirements(check_report_t *report, arena_t *arena, const topology_t *t) {
+    const gateway_args_t *gateway = role_first_args("gateway", t, arena);
+    text_t missing = {.arena = arena};
+    unsigned role = needs_of(t);
+    requirements_missing_here(&missing, role);
+    if (gateway && gateway->port && role != NEEDED_BY_MASTER)
+        requirements_port_here(&missing, arena_printf(arena, "%d", (int)gateway->port));
+    check_report_add(report, CHECK_FAILED, "machine", text_str(&missing));
+    if (!missing.len) check_report_add(report, CHECK_OK, "machine", "programs and ports");
+}
+
+static void report_host(check_report_t *report, arena_t *arena, const topology_t *t) {
+    host_findings_t found = {0};
+    if (!role_first_args("kubelet", t, arena)) return;
+    check_host(arena, t, &found);
+    for (size_t i = 0; i < found.len; i++)
+        check_report_add(report, found.at[i].severity == HOST_ERROR ? CHECK_FAILED : CHECK_WARNING,
+                         "machine", host_finding_text(arena, &found.at[i]));
+    if (!found.len)
+        check_report_add(report, CHECK_OK, "machine",
+                         "kernel, cgroups, routes, firewall, resolver, disk and clock");
+}
+
+// ---- the cluster --------------------------------------------------------------------------------
+static err_t report_nodes(check_report_t *report, arena_t *arena, client_t *client,
+                          const check_args_t *a, why_t *why) {
+    admin_list_t nodes;
+    err_t err = admin_list(client, arena, &node_kind, NULL, "", &nodes, why);
+    if (err) return why_wrap(why, err, "list the nodes (see `troupe status`)");
+    check_plan_t plan = {.image = a->image,
+                         .retry_s = a->retry_s,
+                         .targets = ARENA_ARRAY(arena, check_target_t, nodes.len + 1)};
+    if (!nodes.len) check_report_add(report, CHECK_FAILED, "cluster", "it has no node");
+    for (size_t i = 0; i < nodes.len; i++)
+        if (check_report_node(report, arena, (const Core__Node *)nodes.at[i]))
+            plan.targets[plan.len++].node = object_meta_read(nodes.at[i])->name;
+    print_report(report);
+    return plan.len ? check_traffic(client, arena, &plan, report, why) : ERR_OK;
+}
+
+static err_t report_cluster(check_report_t *report, arena_t *arena, const check_args_t *a,
+                            why_t *why) {
+    CLEANUP(close_fdp) int lock = -1;
+    client_t *client = NULL;
+    err_t err = lock_take(arena_printf(arena, "%s/check.lock", a->vars.run), 0, &lock, why);
+    if (err) return why_wrap(why, err, "another check runs, or sudo is missing");
+    err = admin_connect(&a->vars, CONNECT_MS, &client, why);
+    if (!err) err = report_nodes(report, arena, client, a, why);
+    client_destroy(&client);
+    return err;
+}
+
+static err_t check(check_report_t *report, arena_t *arena, const check_args_t *a, why_t *why) {
+    bool is_running = service_runs(&a->vars);
+    topology_t t;
+    err_t err = topology_load(arena, topology_of(arena, a, is_running), &a->vars, &t, why);
+    if (err) return err;
+    report_files(report, arena, &t);
+    if (is_running && role_is_in(&t, "apiserver")) return report_cluster(report, arena, a, why);
+    if (!is_running) report_requirements(report, arena, &t);
+    report_host(report, arena, &t);
+    check_report_add(report, CHECK_WARNING, "traffic",
+                     is_running ? "not tested; type `troupe check` on a master"
+                                : "not tested, because Troupe does not run on this machine");
+    return ERR_OK;
+}
+
+err_t cmd_check(int argc, char **argv, why_t *why) {
+    check_args_t args = {.image = "busybox", .retry_s = RETRY_S};
+    size_t len;
+    err_t err = options_parse(options, argc - 1, argv + 1, &args, NULL, 0, &len, why);
+    if (err) return err;
+    if (args.help)
+        return cmd_help(
+            "troupe check [OPTIONS]",
+            "Before a start it checks the configuration files and this machine, and changes "
+            "nothing.\nOn a running master it shows what each node has found, and sends traffic "
+            "from pods on each\nnode: to pods, to services, to DNS and to the API. It removes "
+            "these "
+            "pods afterwards.\nThe exit status is 1 if a check fails.",
+            options);
+    if (args.master + args.worker + args.witness > 1)
+        return why_set(why, ERR_USAGE, "--master, --worker and --witness: give one of them");
+    if (args.retry_s < 1 || args.retry_s > RETRY_MAX_S)
+        return why_set(why, ERR_USAGE, "--wait: must be 1 to %d", RETRY_MAX_S);
+    arena_t arena = {0};
+    check_report_t report = {.lines = {.arena = &arena}};
+    err = admin_vars_complete(&arena, &args.vars, why);
+    if (!err) err = check(&report, &arena, &args, why);
+    print_report(&report);
+    if (!err && report.failures)
+        err = why_set(why, ERR_UNAVAILABLE, "%zu check%s failed", report.failures,
+                      report.failures == 1 ? "" : "s");
+    arena_done(&arena);
+    return err;
+}

@@ -1,0 +1,161 @@
+// cmd_image - lists and deletes the images of this node, straight from the container runtime.
+#include "actors/kubelet/plan/image_gc.h"
+#include "actors/kubelet/runtime/registry.h"
+#include "cli/troupe/admin/runtime_client.h"
+#include "cli/troupe/admin/store_ops.h"
+#include "cli/troupe/cmd.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/api/print/table.h"
+#include "runtime/io/config_tree.h"
+
+enum { ID_SHOWN = 13, WORDS_MAX = 256 };
+
+typedef struct {
+    topology_vars_t vars;
+    const char *socket;
+    bool unused, help;
+} image_flags_t;
+
+static const option_t options[] = {
+    VARS_OPTIONS(image_flags_t, vars),
+    {"socket", 0, OPTION_STRING, offsetof(image_flags_t, socket), "PATH",
+     "containerd's [RUN/containerd.sock]"},
+    {"unused", 0, OPTION_FLAG, offsetof(image_flags_t, unused), NULL,
+     "remove: all images that no container uses"},
+    {"help", 'h', OPTION_FLAG, offsetof(image_flags_t, help), NULL, "this text"},
+    {NULL},
+};
+
+typedef struct {
+    runtime_client_t client;
+    const Cri__ListImagesResponse *images;
+    image_users_t users;
+} node_images_t;
+
+static const char *digits_of(const Cri__Image *image) {
+    return image->id + (has_prefix(image->id, "sha256:") ? strlen("sha256:") : 0);
+}
+
+static const char *name_of(const Cri__Image *image) {
+    return image->n_repo_tags      ? image->repo_tags[0]
+           : image->n_repo_digests ? image->repo_digests[0]
+                                   : image->id;
+}
+
+static int by_name(const void *a, const void *b) {
+    return strcmp(name_of(*(Cri__Image *const *)a), name_of(*(Cri__Image *const *)b));
+}
+
+static void list(const node_images_t *node, arena_t *arena) {
+    static const char *const header[] = {"IMAGE", "ID", "SIZE", "USED"};
+    size_t rows = node->images->n_images + 1, len = 0;
+    const char **cells = ARENA_ARRAY(arena, const char *, LENGTH_OF(header) * rows);
+    for (size_t i = 0; i < LENGTH_OF(header); i++) cells[len++] = header[i];
+    for (size_t i = 0; i < node->images->n_images; i++) {
+        const Cri__Image *image = node->images->images[i];
+        cells[len++] = name_of(image);
+        cells[len++] = arena_printf(arena, "%.*s", ID_SHOWN, digits_of(image));
+        cells[len++] = human_bytes(arena, image->size);
+        cells[len++] = image_is_used(image, &node->users) ? "yes" : "no";
+    }
+    text_t out = {.arena = arena};
+    table_print_cells(cells, rows, LENGTH_OF(header), NULL, &out);
+    fputs(text_str(&out), stdout);
+}
+
+// `word` is a name as a pod has it, or the id as `list` shows it.
+static bool is_called(const Cri__Image *image, const char *word) {
+    CLEANUP(free_charp) char *name = image_whole_name(word);
+    for (size_t i = 0; i < image->n_repo_tags; i++)
+        if (streq(image->repo_tags[i], or_empty(name))) return true;
+    for (size_t i = 0; i < image->n_repo_digests; i++)
+        if (streq(image->repo_digests[i], or_empty(name))) return true;
+    return streq(image->id, word) ||
+           (strlen(word) >= ID_SHOWN && has_prefix(digits_of(image), word));
+}
+
+static err_t choose(const node_images_t *node, const char *word, bool *chosen, why_t *why) {
+    for (size_t i = 0; i < node->images->n_images; i++) {
+        if (!is_called(node->images->images[i], word)) continue;
+        chosen[i] = true;
+        return image_is_used(node->images->images[i], &node->users)
+                   ? why_set(why, ERR_CONFLICT,
+                             "image %s is used by a container; delete its pod first", word)
+                   : ERR_OK;
+    }
+    return why_set(why, ERR_NOT_FOUND, "no image %s on this node; see `troupe image list`", word);
+}
+
+// Deletes nothing unless all words are right. Without words it deletes all unused images.
+static err_t remove_images(node_images_t *node, const char *const *words, size_t len, why_t *why) {
+    bool *chosen = ARENA_ARRAY(node->client.arena, bool, node->images->n_images + 1);
+    err_t err = ERR_OK;
+    for (size_t i = 0; !err && i < len; i++) err = choose(node, words[i], chosen, why);
+    for (size_t i = 0; !err && i < node->images->n_images; i++) {
+        const Cri__Image *image = node->images->images[i];
+        if (len ? !chosen[i] : image_is_used(image, &node->users)) continue;
+        Cri__ImageSpec spec = {.base.descriptor = &cri__image_spec__descriptor, .image = image->id};
+        Cri__RemoveImageRequest request = {.base.descriptor =
+                                               &cri__remove_image_request__descriptor,
+                                           .image = &spec};
+        err = runtime_client_call(&node->client, "ImageService/RemoveImage", &request.base,
+                                  &cri__remove_image_response__descriptor, NULL, why);
+        if (!err) printf("deleted %s\n", name_of(image));
+    }
+    return err;
+}
+
+static err_t read_node(node_images_t *node, why_t *why) {
+    err_t err =
+        runtime_client_call(&node->client, "ImageService/ListImages",
+                            msg_new(node->client.arena, &cri__list_images_request__descriptor),
+                            &cri__list_images_response__descriptor, (void **)&node->images, why);
+    if (err) return err;
+    if (node->images->n_images)
+        qsort(node->images->images, node->images->n_images, sizeof(Cri__Image *), by_name);
+    return runtime_client_containers(&node->client, &node->users.containers, why);
+}
+
+// CRI does not list sandboxes as containers.
+static void add_sandbox_image(const image_flags_t *flags, arena_t *arena, map_t *names) {
+    kubelet_args_t args = {.simulated = true}; // so that no address is looked up
+    const char *file = arena_printf(arena, "%s/kubelet.yaml", flags->vars.config);
+    CLEANUP(free_charp) char *text = NULL;
+    size_t len;
+    if (!config_load_file(file, &text, &len, NULL))
+        (void)!config_read(arena, file, text, len, "Kubelet", kubelet_config, &args, NULL);
+    CLEANUP(free_charp)
+    char *name = image_whole_name(kubelet_args_filled(arena, &args, "").sandbox_image);
+    if (name) map_put(names, name, names);
+}
+
+err_t cmd_image(int argc, char **argv, why_t *why) {
+    image_flags_t flags = {0};
+    const char *words[WORDS_MAX];
+    size_t len;
+    err_t err = options_parse(options, argc - 1, argv + 1, &flags, words, WORDS_MAX, &len, why);
+    if (err) return err;
+    if (flags.help)
+        return cmd_help("troupe image list | remove IMAGE… | remove --unused [OPTIONS]",
+                        "list     shows the images of this node, and whether they are used\n"
+                        "remove   deletes images with all their names. Those of the images folder\n"
+                        "         are unpacked again when a pod needs them",
+                        options);
+    bool lists = len == 1 && streq(words[0], "list") && !flags.unused;
+    bool removes = len && streq(words[0], "remove") && (len > 1) != flags.unused;
+    if (!lists && !removes)
+        return why_set(why, ERR_USAGE, "say `list`, `remove` and images, or `remove --unused`");
+    arena_t arena = {0};
+    map_t names = {0};
+    node_images_t node = {.users.names = &names};
+    err = vars_complete(&arena, &flags.vars, why);
+    if (!err) err = runtime_client_open(&node.client, &arena, flags.socket, flags.vars.run, why);
+    if (!err) err = read_node(&node, why);
+    if (!err) add_sandbox_image(&flags, &arena, &names);
+    if (!err && lists) list(&node, &arena);
+    if (!err && removes) err = remove_images(&node, words + 1, len - 1, why);
+    runtime_client_close(&node.client);
+    map_done(&names);
+    arena_done(&arena);
+    return err;
+}

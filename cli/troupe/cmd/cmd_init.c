@@ -1,0 +1,151 @@
+// init - makes this machine the first master of a cluster. Data of a single-machine cluster stay.
+#include "cli/troupe/admin/kubeconfig.h"
+#include "cli/troupe/admin/token_ops.h"
+#include "cli/troupe/check/config_check.h"
+#include "cli/troupe/cmd.h"
+#include "cli/troupe/setup/key_files.h"
+#include "cli/troupe/setup/machine_setup.h"
+#include "cli/troupe/setup/requirements.h"
+#include "cli/troupe/supervisor/service.h"
+#include "cli/troupe/topology/vars.h"
+#include "runtime/base/clock.h"
+#include <sys/stat.h>
+#include <unistd.h>
+
+enum { TOKEN_MS = 24 * 3600 * 1000, READY_MS = 30 * 1000 };
+
+typedef struct {
+    topology_vars_t vars;
+    const char *address;
+    bool workload, help;
+} init_args_t;
+
+static const option_t options[] = {
+    {"workload", 0, OPTION_FLAG, offsetof(init_args_t, workload), NULL,
+     "this master runs ordinary pods, too"},
+    {"address", 0, OPTION_STRING, offsetof(init_args_t, address), "HOST",
+     "where other machines reach this one [the node's address]"},
+    VARS_OPTIONS(init_args_t, vars),
+    {"help", 'h', OPTION_FLAG, offsetof(init_args_t, help), NULL, "this text"},
+    {NULL},
+};
+
+// ---- before anything is changed -----------------------------------------------------------------
+static err_t check_machine(const init_args_t *a, why_t *why) {
+    err_t err = machine_setup_check(&a->vars, why);
+    CLEANUP(free_charp) char *join = str_printf("%s/pki/ca.crt", a->vars.data);
+    if (!err && machine_setup_is_done(&a->vars) && access(join, F_OK) < 0)
+        return why_set(why, ERR_CONFLICT,
+                       "this machine belongs to a cluster already, and is no master of it. To make "
+                       "it the first master of a new one: troupe down, then troupe reset");
+    text_t missing = TEXT_HEAP;
+    if (!err && !service_runs(&a->vars)) requirements_missing_here(&missing, NEEDED_BY_MASTER);
+    if (missing.len) err = why_set(why, ERR_UNAVAILABLE, "%s", text_str(&missing));
+    text_done(&missing);
+    return err;
+}
+
+// ---- files --------------------------------------------------------------------------------------
+static err_t make_ca(arena_t *arena, const topology_vars_t *vars, why_t *why) {
+    pki_ca_t *ca = NULL;
+    err_t err = folder_make(vars->data, 0700, why);
+    if (!err) err = pki_open_or_create(arena_printf(arena, "%s/pki", vars->data), &ca, why);
+    pki_close(&ca);
+    return err;
+}
+
+static err_t set_up(arena_t *arena, const init_args_t *a, machine_entry_t *self, bool *ret_is_new,
+                    why_t *why) {
+    err_t err = make_ca(arena, &a->vars, why);
+    if (!err)
+        err = key_files_open(arena_printf(arena, "%s/keys", a->vars.config), self->name,
+                             self->public_key, why);
+    const machine_setup_t setup = {.vars = &a->vars,
+                                   .role = MACHINE_MASTER,
+                                   .takes_workload = a->workload,
+                                   .machines = self,
+                                   .machines_len = 1};
+    return err ? err : machine_setup(&setup, ret_is_new, why);
+}
+
+static err_t write_kubeconfig(arena_t *arena, const init_args_t *a, const char *address,
+                              const char **ret_path, why_t *why) {
+    const char *path = *ret_path = arena_printf(arena, "%s/admin.conf", a->vars.config);
+    const kubeconfig_t config = {
+        .server = arena_printf(arena, "https://%s", token_address(arena, address)),
+        .server_name = a->address ? "kubernetes" : NULL, // the certificate has no other host names
+        .user = "admin"};
+    return kubeconfig_save(path, arena_printf(arena, "%s/pki", a->vars.data), &config,
+                           "system:masters", why);
+}
+
+// ---- objects ------------------------------------------------------------------------------------
+static err_t add_self(client_t *client, arena_t *arena, const machine_entry_t *self, why_t *why) {
+    const char *yaml = arena_printf(arena,
+                                    "apiVersion: cluster.troupe.io/v1\nkind: Machine\n"
+                                    "metadata: {name: \"%s\"}\n"
+                                    "spec: {role: master, address: \"%s\", publicKey: '%s'}\n",
+                                    self->name, self->address, self->public_key);
+    err_t err = admin_apply(client, arena, yaml, why);
+    // A new node registers with this label. That of a cluster of one machine is there already.
+    if (!err)
+        err = admin_patch(client, arena, &node_kind, self->name,
+                          "{\"metadata\":{\"labels\":{\"node-role.kubernetes.io/control-plane\":"
+                          "\"\"}}}",
+                          why);
+    return err == ERR_NOT_FOUND ? ERR_OK : err;
+}
+
+static err_t make_token(arena_t *arena, const init_args_t *a, const machine_entry_t *self,
+                        const char **ret_line, why_t *why) {
+    client_t *client = NULL;
+    join_token_t token;
+    err_t err = join_token_new(&token, why);
+    token.ends_wall_ms = clock_wall_ms() + TOKEN_MS;
+    if (!err) err = admin_connect(&a->vars, READY_MS, &client, why);
+    if (!err) err = add_self(client, arena, self, why);
+    if (!err) err = token_create(client, arena, &a->vars, self->address, &token, ret_line, why);
+    client_destroy(&client);
+    return err;
+}
+
+static err_t init(arena_t *arena, const init_args_t *a, why_t *why) {
+    machine_entry_t self = {.name = a->vars.node,
+                            .role = MACHINE_MASTER,
+                            .address = a->address ? a->address : a->vars.node_ip};
+    const char *line = "", *kubeconfig = "";
+    bool is_new = true;
+    err_t err = check_machine(a, why);
+    if (!err) err = config_check_start("@cluster-master", &a->vars, CONFIG_CHECK_ROUTES, why);
+    if (!err) err = set_up(arena, a, &self, &is_new, why);
+    if (!err) err = write_kubeconfig(arena, a, self.address, &kubeconfig, why);
+    if (!err && (is_new || !service_has_started(&a->vars))) err = service_start(&a->vars, why);
+    if (!err) err = make_token(arena, a, &self, &line, why);
+    if (err) return err;
+    printf("%s is the first master of the cluster.\n\n"
+           "On each further machine, with --master for a master:\n\n    sudo %s\n\n"
+           "The token is valid for 24 hours; `troupe token create` makes another one.\n"
+           "For kubectl: export KUBECONFIG=%s\n",
+           self.name, line, kubeconfig);
+    return ERR_OK;
+}
+
+err_t cmd_init(int argc, char **argv, why_t *why) {
+    init_args_t args = {0};
+    size_t len;
+    err_t err = options_parse(options, argc - 1, argv + 1, &args, NULL, 0, &len, why);
+    if (err) return err;
+    if (args.help)
+        return cmd_help("troupe init [OPTIONS]",
+                        "Makes this machine the first master of a cluster, starts it, and prints "
+                        "the line that\n"
+                        "further machines join with. The data of a cluster that `troupe up` "
+                        "started here stay.\n"
+                        "After an interruption type it again.",
+                        options);
+    arena_t arena = {0};
+    err = admin_vars_complete(&arena, &args.vars, why);
+    if (!err) err = init(&arena, &args, why);
+    arena_done(&arena);
+    return err;
+}

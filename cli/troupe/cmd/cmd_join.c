@@ -1,0 +1,207 @@
+// join - makes this machine a part of a cluster, by the line that a master has printed:
+//
+//     troupe join 10.0.0.11:6443 --token … --ca-hash sha256:…
+//
+//     requirements ──► the cluster's CA, checked by its hash ──► the request, by the token
+//                  ──► the files (machine_setup.h) ──► start
+#include "cli/troupe/admin/token_ops.h"
+#include "cli/troupe/check/config_check.h"
+#include "cli/troupe/cmd.h"
+#include "cli/troupe/setup/join_answer.h"
+#include "cli/troupe/setup/key_files.h"
+#include "cli/troupe/setup/requirements.h"
+#include "cli/troupe/supervisor/service.h"
+#include "cli/troupe/topology/vars.h"
+#include "runtime/api/tree/node.h"
+#include "runtime/base/clock.h"
+#include "runtime/crypto/pki.h"
+#include "runtime/net/https_client.h"
+
+#define INFO_PATH "/api/v1/namespaces/kube-public/configmaps/cluster-info"
+enum { TIMEOUT_MS = 15 * 1000 };
+
+typedef struct {
+    topology_vars_t vars;
+    const char *token, *ca_hash, *address;
+    bool master, witness, workload, help;
+} join_args_t;
+
+static const option_t options[] = {
+    {"token", 0, OPTION_STRING, offsetof(join_args_t, token), "TOKEN",
+     "`troupe token create` on a master prints it"},
+    {"ca-hash", 0, OPTION_STRING, offsetof(join_args_t, ca_hash), "sha256:…",
+     "by which the master is known"},
+    {"master", 0, OPTION_FLAG, offsetof(join_args_t, master), NULL,
+     "it becomes a master: it stores the cluster's data and makes decisions"},
+    {"witness", 0, OPTION_FLAG, offsetof(join_args_t, witness), NULL,
+     "it becomes a witness: it only votes, between two masters"},
+    {"workload", 0, OPTION_FLAG, offsetof(join_args_t, workload), NULL,
+     "with --master: it runs ordinary pods, too"},
+    {"address", 0, OPTION_STRING, offsetof(join_args_t, address), "HOST",
+     "with --master or --witness: where others reach it [the node's address]"},
+    VARS_OPTIONS(join_args_t, vars),
+    {"help", 'h', OPTION_FLAG, offsetof(join_args_t, help), NULL, "this text"},
+    {NULL},
+};
+
+static machine_role_t role_of(const join_args_t *a) {
+    return a->master ? MACHINE_MASTER : a->witness ? MACHINE_WITNESS : MACHINE_WORKER;
+}
+
+static err_t check_args(const join_args_t *a, const char *master, why_t *why) {
+    if (!master || !a->token || !a->ca_hash)
+        return why_set(why, ERR_USAGE,
+                       "type the whole line that `troupe token create` prints on a master");
+    if (a->master && a->witness)
+        return why_set(why, ERR_USAGE, "--master and --witness: give one of them");
+    if (a->workload && !a->master) return why_set(why, ERR_USAGE, "--workload needs --master");
+    if (!bootstrap_token_is(a->token))
+        return why_set(why, ERR_USAGE,
+                       "--token \"%s\": want 6 and 16 small letters or digits, with a dot between",
+                       a->token);
+    return ERR_OK;
+}
+
+static err_t check_machine(const join_args_t *a, why_t *why) {
+    static const unsigned needs[] = {[MACHINE_MASTER] = NEEDED_BY_MASTER,
+                                     [MACHINE_WITNESS] = NEEDED_BY_WITNESS,
+                                     [MACHINE_WORKER] = NEEDED_BY_WORKER};
+    err_t err = machine_setup_check(&a->vars, why);
+    if (err) return err;
+    if (service_runs(&a->vars) && !machine_setup_is_done(&a->vars))
+        return why_set(why, ERR_CONFLICT,
+                       "a cluster runs on this machine. To give it up: troupe down, then troupe "
+                       "reset");
+    text_t missing = TEXT_HEAP;
+    if (!service_runs(&a->vars)) requirements_missing_here(&missing, needs[role_of(a)]);
+    if (missing.len) err = why_set(why, ERR_UNAVAILABLE, "%s", text_str(&missing));
+    text_done(&missing);
+    return err;
+}
+
+// ---- the master ---------------------------------------------------------------------------------
+// The first answer comes from a server that is not known yet. All that is taken from it is the CA,
+// and only if it is the one that the line names.
+static err_t fetch_ca(arena_t *arena, const char *master, const char *hash, const char **ret_ca,
+                      why_t *why) {
+    const https_client_t anyone = {.address = master, .timeout_ms = TIMEOUT_MS};
+    https_answer_t answer;
+    char found[PKI_HASH_MAX];
+    err_t err = https_call(&anyone, INFO_PATH, NULL, &answer, why);
+    if (err) return err;
+    if (answer.code != 200)
+        err = why_set(why, ERR_UNAVAILABLE,
+                      "%s does not tell its CA (%d). Is it a master of Troupe? `troupe token "
+                      "create` there prints a new line",
+                      master, answer.code);
+    if (!err) err = join_answer_ca(arena, text_str(&answer.body), ret_ca, why);
+    if (!err) err = pki_key_hash(*ret_ca, strlen(*ret_ca), found, why);
+    if (!err && !streq(found, hash))
+        err = why_set(why, ERR_PERMISSION,
+                      "%s has another CA (%s) than --ca-hash names: it is not the master that "
+                      "printed the line, or its CA was replaced since",
+                      master, found);
+    if (!err && answer.date_wall_ms)
+        err = join_answer_clock(clock_wall_ms() - answer.date_wall_ms, master, why);
+    https_answer_done(&answer);
+    return err;
+}
+
+static err_t refused(arena_t *arena, const https_answer_t *answer, why_t *why) {
+    const char *message = join_answer_message(arena, text_str(&answer->body));
+    if (answer->code == 401)
+        return why_set(why, ERR_PERMISSION,
+                       "the token is wrong or has expired; `troupe token create` on a master makes "
+                       "a new one");
+    if (answer->code == 403)
+        return why_set(why, ERR_PERMISSION,
+                       "this token is for workers only; `troupe token create` on a master makes "
+                       "one for masters");
+    return why_set(why, answer->code == 409 ? ERR_CONFLICT : ERR_UNAVAILABLE, "%s",
+                   *message ? message : text_str(&answer->body));
+}
+
+static void add_string(text_t *out, const char *before, const char *value) {
+    text_add(out, before);
+    json_write_string(out, value, strlen(value));
+}
+
+static err_t ask(arena_t *arena, const https_client_t *master, const machine_entry_t *self,
+                 join_answer_t *ret, why_t *why) {
+    text_t body = {.arena = arena};
+    https_answer_t answer;
+    add_string(&body, "{\"name\":", self->name);
+    add_string(&body, ",\"publicKey\":", self->public_key);
+    if (*self->address) add_string(&body, ",\"address\":", self->address);
+    text_addc(&body, '}');
+    const char *path = arena_printf(arena, "/cluster/join/%s", machine_role_text(self->role));
+    err_t err = https_call(master, path, text_str(&body), &answer, why);
+    if (err) return err;
+    err = answer.code == 200 ? join_answer_read(arena, text_str(&answer.body), ret, why)
+                             : refused(arena, &answer, why);
+    https_answer_done(&answer);
+    return err;
+}
+
+// ---- this machine -------------------------------------------------------------------------------
+static err_t set_up(arena_t *arena, const join_args_t *a, const machine_entry_t *self,
+                    const join_answer_t *answer, bool *ret_is_new, why_t *why) {
+    bool is_member = self->role == MACHINE_MASTER || self->role == MACHINE_WITNESS;
+    // The answer has masters and witnesses; a worker adds itself.
+    machine_entry_t *all = ARENA_ARRAY(arena, machine_entry_t, answer->machines_len + 1);
+    for (size_t i = 0; i < answer->machines_len; i++) all[i] = answer->machines[i];
+    if (!is_member) all[answer->machines_len] = *self;
+    const machine_setup_t setup = {.vars = &a->vars,
+                                   .role = self->role,
+                                   .takes_workload = a->workload,
+                                   .cluster = is_member ? answer->cluster : NULL,
+                                   .machines = all,
+                                   .machines_len = answer->machines_len + !is_member,
+                                   .pki = answer->files,
+                                   .pki_len = answer->files_len};
+    return machine_setup(&setup, ret_is_new, why);
+}
+
+static err_t join(arena_t *arena, const join_args_t *a, const char *typed, why_t *why) {
+    const char *ca = NULL, *master = token_address(arena, typed);
+    machine_entry_t self = {.name = a->vars.node, .role = role_of(a), .address = ""};
+    if (self.role != MACHINE_WORKER) self.address = a->address ? a->address : a->vars.node_ip;
+    join_answer_t answer = {0};
+    bool is_new = true;
+    err_t err = check_machine(a, why);
+    const char *topology = arena_printf(arena, "@cluster-%s", machine_role_text(self.role));
+    if (!err) err = config_check_start(topology, &a->vars, 0, why);
+    if (!err) err = fetch_ca(arena, master, a->ca_hash, &ca, why);
+    if (!err)
+        err = key_files_open(arena_printf(arena, "%s/keys", a->vars.config), self.name,
+                             self.public_key, why);
+    if (err) return err;
+    const https_client_t client = {master, ca, a->token, TIMEOUT_MS};
+    err = ask(arena, &client, &self, &answer, why);
+    if (!err) err = set_up(arena, a, &self, &answer, &is_new, why);
+    if (!err && (is_new || !service_has_started(&a->vars))) err = service_start(&a->vars, why);
+    if (!err) printf("%s is a %s of the cluster now\n", self.name, machine_role_text(self.role));
+    return err;
+}
+
+err_t cmd_join(int argc, char **argv, why_t *why) {
+    join_args_t args = {0};
+    const char *master = NULL;
+    size_t len;
+    err_t err = options_parse(options, argc - 1, argv + 1, &args, &master, 1, &len, why);
+    if (err) return err;
+    if (args.help)
+        return cmd_help("troupe join MASTER[:PORT] --token TOKEN --ca-hash sha256:… [OPTIONS]",
+                        "Makes this machine a part of a cluster and starts Troupe on it. `troupe "
+                        "init` and\n"
+                        "`troupe token create` print the whole line. After an interruption type it "
+                        "again.\n"
+                        "A worker needs no open port. A master needs 6440, 6441 and 6443.",
+                        options);
+    arena_t arena = {0};
+    err = check_args(&args, master, why);
+    if (!err) err = vars_complete(&arena, &args.vars, why);
+    if (!err) err = join(&arena, &args, master, why);
+    arena_done(&arena);
+    return err;
+}

@@ -1,0 +1,71 @@
+#include "cli/troupe/setup/key_files.h"
+#include "cli/troupe/topology/vars.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+#include <zmq.h>
+
+enum { FILE_MAX_BYTES = 4096 };
+
+static err_t save(const char *path, mode_t mode, bool force, const text_t *text, why_t *why) {
+    if (force) unlink(path);
+    CLEANUP(close_fdp) int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
+    if (fd < 0 && errno == EEXIST)
+        return why_set(why, ERR_EXISTS, "%s exists; --force replaces it", path);
+    if (fd < 0 || fchmod(fd, mode) < 0) return why_errno(why, errno, "%s", path);
+    if (write(fd, text->at, text->len) != (ssize_t)text->len || fsync(fd) < 0)
+        return why_errno(why, errno, "%s", path);
+    return ERR_OK;
+}
+
+static void print_cert(text_t *out, const char *name, const char *public_key,
+                       const char *secret_key) {
+    text_addf(out, "#  A CURVE certificate of troupe%s\nmetadata\n    name = \"%s\"\ncurve\n",
+              secret_key ? ": SECRET, keep it on its own machine" : ", public", name);
+    text_addf(out, "    public-key = \"%s\"\n", public_key);
+    if (secret_key) text_addf(out, "    secret-key = \"%s\"\n", secret_key);
+}
+
+err_t key_files_create(const char *dir, const char *name, bool force, why_t *why) {
+    char public_key[MACHINE_KEY_SIZE], secret_key[MACHINE_KEY_SIZE];
+    if (zmq_curve_keypair(public_key, secret_key) < 0)
+        return why_errno(why, errno, "make a key pair");
+    err_t made = folder_make(dir, 0755, why);
+    if (made) return made;
+    CLEANUP(free_charp) char *public_path = str_printf("%s/%s.cert", dir, name);
+    CLEANUP(free_charp) char *secret_path = str_printf("%s/%s.cert_secret", dir, name);
+    text_t public_text = TEXT_HEAP, secret_text = TEXT_HEAP;
+    print_cert(&public_text, name, public_key, NULL);
+    print_cert(&secret_text, name, public_key, secret_key);
+    err_t e = save(secret_path, 0600, force, &secret_text, why);
+    if (!e) e = save(public_path, 0644, force, &public_text, why);
+    explicit_bzero(secret_key, sizeof secret_key);
+    explicit_bzero(secret_text.at, secret_text.len);
+    text_done(&public_text);
+    text_done(&secret_text);
+    return e;
+}
+
+// The pair's public key, from the secret file: an interrupted start may have left that one alone.
+static err_t read_public(const char *path, char ret[static MACHINE_KEY_SIZE], why_t *why) {
+    char text[FILE_MAX_BYTES + 1];
+    CLEANUP(close_fdp) int fd = open(path, O_RDONLY | O_CLOEXEC);
+    if (fd < 0) return why_errno(why, errno, "%s", path);
+    ssize_t len = read(fd, text, FILE_MAX_BYTES);
+    text[len > 0 ? len : 0] = 0;
+    const char *key = strstr(text, "public-key = \"");
+    bool is_read = key && sscanf(key, "public-key = \"%40[^\"]\"", ret) == 1 &&
+                   strlen(ret) == MACHINE_KEY_SIZE - 1;
+    explicit_bzero(text, sizeof text);
+    return is_read ? ERR_OK
+                   : why_set(why, ERR_CORRUPT, "%s has no public key; delete it to get a new pair",
+                             path);
+}
+
+err_t key_files_open(const char *dir, const char *name, char ret[static MACHINE_KEY_SIZE],
+                     why_t *why) {
+    CLEANUP(free_charp) char *path = str_printf("%s/%s.cert_secret", dir, name);
+    err_t err = access(path, F_OK) == 0 ? ERR_OK : key_files_create(dir, name, false, why);
+    return err ? err : read_public(path, ret, why);
+}

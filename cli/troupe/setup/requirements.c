@@ -1,0 +1,92 @@
+#include "cli/troupe/setup/requirements.h"
+#include <arpa/inet.h>
+#include <netinet/in.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+enum {
+    NODES = NEEDED_BY_MASTER | NEEDED_BY_WORKER,
+    ALL = NODES | NEEDED_BY_WITNESS,
+    PEERS = NEEDED_BY_MASTER | NEEDED_BY_WITNESS,
+};
+
+const host_requirement_t requirements[] = {
+    {"root access", NULL, REQUIREMENT_ROOT, ALL},
+    {"containerd", "containerd", REQUIREMENT_PROGRAM, NODES},
+    {"runc", "runc", REQUIREMENT_PROGRAM, NODES},
+    {"iptables", "iptables", REQUIREMENT_PROGRAM, NODES},
+    {"/usr/lib/cni/bridge /opt/cni/bin/bridge", "containernetworking-plugins", REQUIREMENT_FILE,
+     NODES},
+    {"6440", NULL, REQUIREMENT_PORT, NEEDED_BY_MASTER}, // workers and troupectl
+    {"6441", NULL, REQUIREMENT_PORT, PEERS},            // masters among each other
+    {"6443", NULL, REQUIREMENT_PORT, NEEDED_BY_MASTER}, // HTTPS
+    {0},
+};
+
+static void say_missing(text_t *out, const host_requirement_t *r, text_t *packages) {
+    switch (r->type) {
+    case REQUIREMENT_ROOT:
+        text_add(out, "root access is missing: type sudo before the command\n");
+        break;
+    case REQUIREMENT_PORT:
+        text_addf(out, "TCP port %s is in use: `ss -ltnp 'sport = :%s'` shows the program\n",
+                  r->name, r->name);
+        break;
+    case REQUIREMENT_PROGRAM:
+    case REQUIREMENT_FILE: text_addf(packages, " %s", r->package); break;
+    }
+}
+
+void requirements_missing(text_t *out, unsigned role, requirement_has_fn *has, void *arg) {
+    text_t packages = TEXT_HEAP;
+    for (const host_requirement_t *r = requirements; r->name; r++)
+        if ((r->roles & role) && !has(arg, r->type, r->name)) say_missing(out, r, &packages);
+    if (packages.len) text_addf(out, "packages are missing: apt install%s\n", text_str(&packages));
+    text_done(&packages);
+}
+
+// ---- this machine -------------------------------------------------------------------------------
+static bool is_in_path(const char *program) {
+    // sudo and services may leave out the last two.
+    CLEANUP(free_charp) char *path = str_printf("%s:/usr/sbin:/sbin", or_empty(getenv("PATH")));
+    for (char *rest = path, *dir; (dir = strsep(&rest, ":"));) {
+        CLEANUP(free_charp) char *file = str_printf("%s/%s", dir, program);
+        if (access(file, X_OK) == 0) return true;
+    }
+    return false;
+}
+
+static bool is_any_file(const char *files) {
+    CLEANUP(free_charp) char *copy = str_dup(files);
+    for (char *rest = copy, *file; (file = strsep(&rest, " "));)
+        if (access(file, F_OK) == 0) return true;
+    return false;
+}
+
+static bool is_free(const char *port) {
+    CLEANUP(close_fdp) int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    int on = 1;
+    struct sockaddr_in at = {.sin_family = AF_INET,
+                             .sin_port = htons((uint16_t)strtoul(port, NULL, 10))};
+    // As servers do: connections of an earlier one that are not over yet do not count.
+    return fd < 0 || setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) < 0 ||
+           bind(fd, (struct sockaddr *)&at, sizeof at) == 0;
+}
+
+static bool has_here(void *arg, requirement_type_t type, const char *name) {
+    switch (type) {
+    case REQUIREMENT_ROOT: return geteuid() == 0;
+    case REQUIREMENT_PROGRAM: return is_in_path(name);
+    case REQUIREMENT_FILE: return is_any_file(name);
+    case REQUIREMENT_PORT: return is_free(name);
+    }
+    return true;
+}
+
+void requirements_missing_here(text_t *out, unsigned role) {
+    requirements_missing(out, role, has_here, NULL);
+}
+
+void requirements_port_here(text_t *out, const char *port) {
+    if (!is_free(port)) say_missing(out, &(host_requirement_t){port, NULL, REQUIREMENT_PORT}, NULL);
+}

@@ -1,0 +1,69 @@
+#include "cli/troupe/supervisor/announcement.h"
+#include "actors/machines/moved_actor.h"
+#include "cli/troupe/topology/topology_machines.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/log.h"
+
+// The announcement lasts a little longer than `moved-from`: a member may not have received it yet.
+enum { LINGER_MS = 3000, TRACE_HOPS_MAX = 16 };
+
+static bool may_speak_as(void *arg, const char *principal, const char *address) {
+    return topology_may_speak_as(arg, principal, address);
+}
+
+// Returns this machine's address if the cluster has not confirmed it, else NULL.
+static const char *new_address(const topology_t *t) {
+    const machine_entry_t *machines;
+    size_t len = machine_folder_list(t->folder, &machines);
+    for (size_t i = 0; len > 1 && i < len; i++)
+        if (streq(machines[i].name, t->vars.node) && !is_empty(machines[i].moved_from))
+            return machines[i].address;
+    return NULL;
+}
+
+static err_t begin(announcement_t *a, const topology_t *t, const topology_process_t *of,
+                   const char *address, why_t *why) {
+    const process_options_t options = {.name = arena_printf(&a->arena, "%s/moved", t->vars.node),
+                                       .host = t->vars.node,
+                                       .may_speak_as = may_speak_as,
+                                       .may_speak_as_arg = (void *)t,
+                                       .trace_hops_max = TRACE_HOPS_MAX};
+    a->address = str_dup(address);
+    err_t err = process_new(&options, &a->process, why);
+    if (!err) err = process_add_dispatcher(a->process, "moved", why);
+    if (!err)
+        err = process_spawn(a->process, "moved", &moved_actor, t->vars.node, a->address, NULL, why);
+    if (err) return err;
+    machine_links_options_t links = topology_machine_links(&a->arena, t, of);
+    links.kind = MACHINE_LINKS_OTHERS;
+    links.dispatcher = "moved";
+    a->links = machine_links_new(a->process, t->folder, &links);
+    return ERR_OK;
+}
+
+void announcement_follow(announcement_t *a, const topology_t *t, const topology_process_t *of) {
+    if (!t->folder || of->machine_links != MACHINE_LINKS_MESH) return;
+    const char *address = new_address(t);
+    int64_t now_ms = clock_monotonic_ms();
+    if (address)
+        a->end_ms = 0;
+    else if (a->process && !a->end_ms)
+        a->end_ms = now_ms + LINGER_MS;
+    if (a->process && (address ? !streq(address, a->address) : now_ms >= a->end_ms))
+        announcement_done(a);
+    why_t why;
+    if (address && !a->process && begin(a, t, of, address, &why)) {
+        log_warn("machines", "the new address %s is not announced: %s", address, why.text);
+        announcement_done(a);
+    }
+    if (a->links) (void)machine_links_follow(a->links); // the next call retries what failed
+}
+
+void announcement_done(announcement_t *a) {
+    if (a->process) process_stop(a->process);
+    machine_links_destroy(&a->links);
+    if (a->process) process_destroy(&a->process);
+    free(a->address);
+    arena_done(&a->arena);
+    *a = (announcement_t){0};
+}

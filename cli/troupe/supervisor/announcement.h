@@ -1,0 +1,21 @@
+// announcement - sends the new address of a master or witness to the other ones.
+//
+// Of two members only one connects to the other, so a member that has moved may have no link at
+// all. While its own file in the folder of machines has `moved-from`, it therefore connects to all
+// others. It does so as a separate peer, NODE/moved, since two links between the same two
+// processes would remove each other's entries from the directory.
+#pragma once
+#include "cli/troupe/topology/topology.h"
+
+typedef struct {
+    process_t *process; // NULL: there is nothing to announce
+    machine_links_t *links;
+    char *address;  // owned
+    int64_t end_ms; // 0: the cluster has not confirmed the address yet
+    arena_t arena;
+} announcement_t;
+
+// Begins or ends the announcement, as the folder t->folder requires. Call it when the folder has
+// changed, and every few seconds. Only from the thread that opened the folder.
+void announcement_follow(announcement_t *a, const topology_t *t, const topology_process_t *of);
+void announcement_done(announcement_t *a);

@@ -1,0 +1,334 @@
+#include "cli/troupe/supervisor/cluster.h"
+#include "cli/client/client.h"
+#include "cli/troupe/supervisor/child_status.h"
+#include "cli/troupe/supervisor/cluster_check.h"
+#include "cli/troupe/check/config_check.h"
+#include "cli/troupe/topology/last_start.h"
+#include "cli/troupe/topology/lock.h"
+#include "cli/troupe/supervisor/notify.h"
+#include "cli/troupe/supervisor/own_kubeconfig.h"
+#include "cli/troupe/supervisor/parent.h"
+#include "cli/troupe/topology/placement.h"
+#include "cli/troupe/topology/role.h"
+#include "cli/troupe/supervisor/service.h"
+#include "cli/troupe/admin/store_ops.h"
+#include "cli/troupe/supervisor/unit.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/log.h"
+#include "runtime/base/log_copy.h"
+#include "runtime/base/vec.h"
+#include "runtime/io/disk_reserve.h"
+#include "runtime/crypto/pki.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <spawn.h>
+#include <sys/resource.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+enum {
+    LEFTOVER_WAIT_MS = 5000, // children of a killed parent are killed by the kernel: milliseconds
+    READY_WAIT_S = 60,
+    LINKS_WAIT_S = 3, // from "ready" on; links to running masters are up by then
+    SERVE_WAIT_S = 7, // after LINKS_WAIT_S
+    CLOCK_CHECK_MS = 500,
+};
+
+static err_t make_folder(const char *path, mode_t mode, why_t *why) {
+    err_t e = folder_make(path, mode, why);
+    if (!e && access(path, W_OK | X_OK) < 0)
+        e = why_errno(why, errno, "folder %s%s", path, geteuid() ? " (not root: try sudo)" : "");
+    return e;
+}
+
+// Volumes must be writable for any user of a container, so only this folder protects them. It is
+// often made before the first start, with the mode that mkdir gives.
+static void protect_data(const char *data) {
+    why_t why;
+    if (folder_make_private(data, &why))
+        log_warn("troupe",
+                 "%s: other users of this machine can read and delete the data of volumes; name a "
+                 "private folder with --data",
+                 why.text);
+}
+
+static err_t take_locks(arena_t *arena, const topology_vars_t *vars, int *ret_data_fd,
+                        int *ret_pid_fd, why_t *why) {
+    err_t e = make_folder(vars->data, 0700, why);
+    if (!e) e = make_folder(vars->run, 0755, why);
+    if (e) return e;
+    disk_reserve_give_all(vars->data);
+    e = lock_take(vars_lock_file(arena, vars), LEFTOVER_WAIT_MS, ret_data_fd, why);
+    if (e && e != ERR_EXISTS) return disk_check_room(vars->data, why) ? ERR_DISK_FULL : e;
+    if (e)
+        return why_wrap(why, e,
+                        "Troupe is already running on data folder %s; `troupe down` stops it",
+                        vars->data);
+    e = lock_take(vars_pid_file(arena, vars), LEFTOVER_WAIT_MS, ret_pid_fd, why);
+    if (e == ERR_EXISTS)
+        return why_wrap(why, e,
+                        "Troupe is already running with run folder %s; `troupe down` stops it",
+                        vars->run);
+    return e;
+}
+
+// Commands that find no socket read this file, and do not take a master for a worker.
+static void mark_master(arena_t *arena, const topology_vars_t *vars, bool is_master) {
+    const char *path = arena_printf(arena, "%s/" CLIENT_MASTER_MARK, vars->run);
+    CLEANUP(close_fdp) int fd = is_master ? open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0644) : -1;
+    if (!is_master) unlink(path);
+}
+
+// The kernel kills pods before Troupe and containerd, which inherits the score. Without
+// CAP_SYS_RESOURCE the score stays as it is.
+static void protect_from_oom_killer(void) {
+    static const char score[] = "-999";
+    CLEANUP(close_fdp) int fd = open("/proc/self/oom_score_adj", O_WRONLY | O_CLOEXEC);
+    if (fd < 0 || write(fd, score, strlen(score)) < 0)
+        log_debug("troupe", "oom_score_adj: %s", strerror(errno));
+}
+
+// A store, hundreds of sockets, thousands of watches: the soft limit of 1024 is for select(2)
+// users.
+static void raise_file_limit(void) {
+    struct rlimit files;
+    if (getrlimit(RLIMIT_NOFILE, &files) < 0) return;
+    files.rlim_cur = files.rlim_max;
+    if (setrlimit(RLIMIT_NOFILE, &files) < 0)
+        log_debug("troupe", "RLIMIT_NOFILE: %s", strerror(errno));
+}
+
+static bool has_log_file(const cluster_options_t *o) {
+    return o->status_fd || unit_logs_to_journal();
+}
+
+const char *cluster_log(arena_t *arena, const cluster_options_t *o) {
+    return o->log ? o->log : arena_printf(arena, "%s/troupe.log", o->vars.data);
+}
+
+static void print_kubeconfig(const cluster_options_t *o, arena_t *arena) {
+    const char *path = own_kubeconfig_path(arena, &o->vars);
+    if (o->writes_kubeconfig && access(path, F_OK) == 0)
+        printf("For kubectl: export KUBECONFIG=%s\n", path);
+    fflush(stdout);
+}
+
+// A board without a clock chip boots in 1970. In the foreground, as under systemd, the first start
+// waits until NTP has set the clock.
+static err_t await_clock(const cluster_options_t *o, const topology_t *t, why_t *why) {
+    if (!pki_check_clock(why) || !cluster_makes_ca(t)) return ERR_OK;
+    if (o->status_fd) return ERR_UNAVAILABLE;
+    log_warn("troupe", "waiting: %s", why->text);
+    notify_send("STATUS=waiting for the clock to be set");
+    while (pki_check_clock(NULL)) poll(NULL, 0, CLOCK_CHECK_MS);
+    return ERR_OK;
+}
+
+static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
+    topology_t topology;
+    if (o->status_fd) fcntl((int)o->status_fd, F_SETFD, FD_CLOEXEC);
+    err_t e = topology_load(arena, o->topology, &o->vars, &topology, why);
+    if (!e) e = role_check_topology(&topology, why);
+    if (!e) e = placement_check_topology(&topology, why);
+    if (!e) e = cluster_check_links(&topology, why);
+    if (!e) e = cluster_check_node_ip(&topology, why);
+    notify_init();
+    if (!e) e = await_clock(o, &topology, why);
+    if (e) return e;
+    CLEANUP(close_fdp) int data_fd = -1;
+    CLEANUP(close_fdp) int pid_fd = -1;
+    e = take_locks(arena, &o->vars, &data_fd, &pid_fd, why);
+    if (e) return e;
+    protect_data(o->vars.data);
+    mark_master(arena, &o->vars, role_is_in(&topology, "apiserver"));
+    if (role_is_in(&topology, "kubelet")) protect_from_oom_killer();
+    machine_watch_t *watch = machine_watch_new(&topology, o->topology, o->writes_kubeconfig);
+    if (!o->status_fd) print_kubeconfig(o, arena);
+    sigset_t blocked;
+    sigemptyset(&blocked);
+    sigaddset(&blocked, SIGINT), sigaddset(&blocked, SIGTERM), sigaddset(&blocked, SIGHUP);
+    sigprocmask(SIG_BLOCK, &blocked, NULL);
+    signal(SIGPIPE, SIG_IGN);
+    raise_file_limit();
+    notify_send("STATUS=starting");
+    e = parent_run(&(parent_options_t){.topology = &topology,
+                                       .topology_file = o->topology,
+                                       .lock_fd = data_fd,
+                                       .watch = watch,
+                                       .log = has_log_file(o) ? cluster_log(arena, o) : NULL,
+                                       .status_fd = o->status_fd ? (int)o->status_fd : -1},
+                   why);
+    machine_watch_destroy(&watch);
+    mark_master(arena, &o->vars, false);
+    unlink(vars_pid_file(arena, &o->vars)); // still under its lock
+    return e;
+}
+
+// ---- in the background: the same program once more, in a session of its own --------------------
+// The next word of the parent behind `fd`; *ret_open false: it has ended.
+typedef struct {
+    int fd;
+    text_t heard, line;
+    const char *word, *sentence;
+} status_reader_t;
+
+static bool next_word(status_reader_t *r, int64_t deadline_ms, bool *ret_open) {
+    *ret_open = true;
+    while (!child_status_next(&r->heard, &r->line, &r->word, &r->sentence)) {
+        int64_t left_ms = deadline_ms - clock_monotonic_ms();
+        struct pollfd news = {r->fd, POLLIN, 0};
+        if (!*ret_open || left_ms <= 0 || poll(&news, 1, (int)left_ms) == 0) return false;
+        *ret_open = child_status_read(r->fd, &r->heard);
+    }
+    return true;
+}
+
+// Waits for "serves". A master that lacks a majority cannot serve before others are started: then
+// *ret_missing says so, and only --wait waits for them.
+static bool await_serves(status_reader_t *r, const cluster_options_t *o, int64_t deadline_ms,
+                         arena_t *arena, bool *ret_open, const char **ret_missing) {
+    int64_t links_ms = clock_monotonic_ms() + LINKS_WAIT_S * 1000;
+    *ret_missing = NULL;
+    if (o->wait_s) return next_word(r, deadline_ms, ret_open);
+    if (next_word(r, links_ms, ret_open)) return true;
+    if (!*ret_open || store_is_replaced(&o->vars, NULL)) return false;
+    *ret_missing = cluster_missing_masters(arena, o);
+    return !*ret_missing && next_word(r, links_ms + SERVE_WAIT_S * 1000, ret_open);
+}
+
+// Masters are started one after the other, so a master that does not serve yet is an error only
+// with --wait.
+static err_t await_service(status_reader_t *r, const cluster_options_t *o, int64_t deadline_ms,
+                           arena_t *arena, why_t *why) {
+    bool open;
+    const char *missing;
+    if (await_serves(r, o, deadline_ms, arena, &open, &missing)) return ERR_OK;
+    if (store_is_replaced(&o->vars, why)) return ERR_CONFLICT;
+    if (!open)
+        return why_set(why, ERR_UNAVAILABLE, "it ended; its log is %s", cluster_log(arena, o));
+    if (!missing) missing = cluster_missing(arena, o);
+    if (o->wait_s) return why_set(why, ERR_TIMEOUT, "%s", missing);
+    fprintf(stderr, "%s\n", missing);
+    return ERR_OK;
+}
+
+static err_t await_ready(int fd, const cluster_options_t *o, arena_t *arena, why_t *why) {
+    const char *log = cluster_log(arena, o);
+    int64_t wait_s = o->wait_s ? o->wait_s : READY_WAIT_S;
+    int64_t deadline_ms = clock_monotonic_ms() + wait_s * 1000;
+    status_reader_t r = {.fd = fd, .heard = TEXT_HEAP, .line = TEXT_HEAP};
+    bool open, said = next_word(&r, deadline_ms, &open);
+    err_t e = ERR_OK;
+    if (!said && open)
+        e = why_set(why, ERR_TIMEOUT, "not ready yet; it goes on starting, its log is %s", log);
+    else if (!said)
+        e = why_set(why, ERR_UNAVAILABLE, "it ended without a word; its log is %s", log);
+    else if (!streq(r.word, "ready"))
+        e = why_set(why, ERR_UNAVAILABLE, "%s", r.sentence);
+    else
+        e = await_service(&r, o, deadline_ms, arena, why);
+    text_done(&r.heard);
+    text_done(&r.line);
+    return e;
+}
+
+static err_t spawn_background(char **argv, int status_fd, const char *log, why_t *why) {
+    enum { BACKGROUND_STATUS_FD = 3 };
+    VEC(char *) args = {0};
+    for (char **at = argv; *at; at++)
+        if (!streq(*at, "-d") && !streq(*at, "--background")) vec_push(&args, *at);
+    vec_push(&args, (char *)"--status-fd=3");
+    vec_push(&args, NULL);
+    posix_spawnattr_t attr;
+    posix_spawn_file_actions_t files;
+    posix_spawnattr_init(&attr);
+    posix_spawn_file_actions_init(&files);
+    posix_spawnattr_setflags(&attr, POSIX_SPAWN_SETSID);
+    posix_spawn_file_actions_addopen(&files, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
+    posix_spawn_file_actions_addopen(&files, STDOUT_FILENO, log, O_WRONLY | O_CREAT | O_APPEND,
+                                     0640);
+    posix_spawn_file_actions_adddup2(&files, STDOUT_FILENO, STDERR_FILENO);
+    posix_spawn_file_actions_adddup2(&files, status_fd, BACKGROUND_STATUS_FD);
+    // Whoever waits for the end of a pipe that we were given must not wait for the cluster's.
+    posix_spawn_file_actions_addclosefrom_np(&files, BACKGROUND_STATUS_FD + 1);
+    pid_t pid;
+    int code = posix_spawn(&pid, "/proc/self/exe", &files, &attr, args.at, environ);
+    posix_spawn_file_actions_destroy(&files);
+    posix_spawnattr_destroy(&attr);
+    vec_done(&args);
+    return code ? why_errno(why, code, "start in the background (log %s)", log) : ERR_OK;
+}
+
+static err_t run_behind(cluster_options_t *o, char **argv, arena_t *arena, why_t *why) {
+    const char *log = cluster_log(arena, o);
+    err_t e = make_folder(o->vars.data, 0700, why);
+    if (e) return e;
+    int pipe_fds[2];
+    if (pipe2(pipe_fds, O_CLOEXEC) < 0) return why_errno(why, errno, "pipe");
+    CLEANUP(close_fdp) int read_fd = pipe_fds[0];
+    e = spawn_background(argv, pipe_fds[1], log, why);
+    close(pipe_fds[1]);
+    if (e) return e;
+    fcntl(read_fd, F_SETFL, O_NONBLOCK);
+    e = await_ready(read_fd, o, arena, why);
+    if (!e) print_kubeconfig(o, arena);
+    return e;
+}
+
+// A machine that was prepared for a larger cluster, with a new data folder: to start a cluster of
+// its own there would be a mistake. False: there is no such file.
+static bool use_prepared_topology(cluster_options_t *o, arena_t *arena, const char *data) {
+    const char *config = vars_absolute(arena, o->vars.config ? o->vars.config : "/etc/troupe");
+    const char *file = arena_printf(arena, "%s/topology.yaml", config);
+    if (o->wants_builtin || access(file, R_OK) < 0) return false;
+    o->topology = file;
+    if (!o->status_fd) printf("starting %s; nothing was started on %s before\n", file, data);
+    return true;
+}
+
+static err_t choose_topology(cluster_options_t *o, arena_t *arena, why_t *why) {
+    const char *data = vars_data(arena, &o->vars);
+    last_start_t last;
+    if (o->topology) return ERR_OK;
+    err_t e = last_start_load(arena, data, &last, why);
+    if (!e && !last.topology && use_prepared_topology(o, arena, data)) return ERR_OK;
+    if (e || !last_start_apply(&last, o->builtin, &o->topology, &o->vars)) return e;
+    if (o->wants_builtin)
+        return why_set(why, ERR_CONFLICT,
+                       "%s was last started with the topology %s: start that with `troupe up`, or "
+                       "give -f %s to start a one-machine cluster on these data",
+                       data, o->topology, o->builtin);
+    if (o->topology[0] != '@' && access(o->topology, R_OK) < 0)
+        return why_set(why, ERR_NOT_FOUND,
+                       "%s was last started with the topology %s, which cannot be read: %s. Name "
+                       "one with -f",
+                       data, o->topology, strerror(errno));
+    if (!o->status_fd)
+        printf("starting %s as node %s, as at the last start on %s\n", o->topology, o->vars.node,
+               data);
+    return ERR_OK;
+}
+
+err_t cluster_start(cluster_options_t *o, char **argv, why_t *why) {
+    arena_t arena = {0};
+    err_t e = choose_topology(o, &arena, why);
+    if (!e) e = vars_complete(&arena, &o->vars, why);
+    bool is_unit = !e && !o->background && unit_logs_to_journal();
+    if (is_unit) log_copy_to(cluster_log(&arena, o));
+    const unsigned checks = CONFIG_CHECK_LOGS | CONFIG_CHECK_ROUTES;
+    if (!e) e = config_check_start(o->topology, &o->vars, checks, why);
+    if (!e && !o->background)
+        e = run_here(o, &arena, why);
+    else if (!e)
+        e = service_is_by_unit(o) ? service_up(&arena, o, why) : run_behind(o, argv, &arena, why);
+    if (e && o->status_fd) child_status_send((int)o->status_fd, "failed", why->text);
+    if (e && is_unit) {
+        log_error("troupe", "%s", why->text);
+        notify_init();
+        notify_send(arena_printf(&arena, "STATUS=" NOTIFY_FAILED "%s", why->text));
+    }
+    arena_done(&arena);
+    return e;
+}

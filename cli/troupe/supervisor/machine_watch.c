@@ -1,0 +1,151 @@
+#include "cli/troupe/supervisor/machine_watch.h"
+#include "actors/machines/machine_files.h"
+#include "cli/troupe/supervisor/own_kubeconfig.h"
+#include "cli/troupe/topology/last_start.h"
+#include "cli/troupe/topology/node_address.h"
+#include "cli/troupe/topology/vars.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/log.h"
+
+enum {
+    SETTLE_MS = 100,            // an address and its routes come in several notifications
+    CLOCK_JUMP_MS = 240 * 1000, // certificates allow for a difference of five minutes
+    CLOCK_CHECK_MS = 60 * 1000, // if nothing else wakes the parent
+};
+
+struct machine_watch {
+    topology_t *topology;
+    const char *topology_file;
+    bool writes_kubeconfig;
+    int fd;
+    node_address_t address;
+    char node_ip[OWN_ADDRESS_SIZE]; // topology->vars.node_ip after a change
+    int64_t due_ms;                 // when the addresses are read again
+    int64_t clock_offset_ms;        // wall clock minus monotonic clock, at the last look
+};
+
+// ---- files --------------------------------------------------------------------------------------
+// An entry with another address, such as a host name, was given by --address and stays.
+static err_t move_own_entry(arena_t *arena, const topology_t *t, const char *old_ip, why_t *why) {
+    known_machine_t own;
+    err_t err = machine_files_read_one(arena, t->machines, t->vars.node, &own, why);
+    if (err || !(streq(own.address, old_ip) || streq(own.moved_from, old_ip))) return err;
+    return machine_files_move(t->machines, &own, t->vars.node_ip, why);
+}
+
+// The topology is read again, since its values have the address in them.
+static err_t write_kubeconfig(arena_t *arena, const machine_watch_t *w, why_t *why) {
+    topology_t topology;
+    err_t err = topology_load(arena, w->topology_file, &w->topology->vars, &topology, why);
+    return err ? err : own_kubeconfig_write(arena, &topology, why);
+}
+
+// Failures are only logged: a cluster must also start on a full disk. last-start.yaml comes last,
+// so the next start repeats what was interrupted.
+static void update_files(const machine_watch_t *w) {
+    const topology_t *t = w->topology;
+    arena_t arena = {0};
+    why_t why;
+    last_start_t last, now = {w->topology_file, t->vars};
+    if (now.topology[0] != '@') now.topology = vars_absolute(&arena, now.topology);
+    if (last_start_load(&arena, t->vars.data, &last, NULL)) last = (last_start_t){0};
+    const char *old_ip = is_empty(last.vars.node_ip) ? t->vars.node_ip : last.vars.node_ip;
+    // A machine without a network keeps its address in the cluster.
+    if (t->vars.node_ip_is_detected && streq(t->vars.node_ip, NODE_ADDRESS_NONE))
+        now.vars.node_ip = old_ip;
+    bool has_moved = !streq(old_ip, now.vars.node_ip);
+    if (has_moved) log_info("troupe", "the node's address is %s, was %s", now.vars.node_ip, old_ip);
+    err_t err = has_moved && t->machines ? move_own_entry(&arena, t, old_ip, &why) : ERR_OK;
+    if (!err && !last_start_eq(&last, &now)) {
+        why_t other;
+        if (own_kubeconfig_follow(&arena, &now.vars, old_ip, &other))
+            log_warn("troupe", "%s", other.text);
+        err = last_start_save(&now, &why);
+    }
+    if (err) log_warn("troupe", "%s", why.text);
+    if (own_kubeconfig_renew(&arena, &t->vars, &why)) log_warn("troupe", "%s", why.text);
+    if (w->writes_kubeconfig && write_kubeconfig(&arena, w, &why))
+        log_warn("troupe", "no configuration for kubectl: %s; `troupe kubeconfig` prints one",
+                 why.text);
+    arena_done(&arena);
+}
+
+// ---- changes ------------------------------------------------------------------------------------
+static bool has_new_address(machine_watch_t *w, int64_t now_ms) {
+    if (now_ms < w->due_ms) return false;
+    arena_t arena = {0};
+    const own_addresses_t machine = own_addresses(&arena);
+    bool was_lost = w->address.is_lost;
+    w->due_ms = node_address_step(&w->address, &machine, now_ms);
+    arena_done(&arena);
+    const char *found = w->address.current;
+    if (w->address.is_lost && !was_lost && *found)
+        log_warn("troupe", "this machine has lost its address %s; waiting for a new one", found);
+    if (!*found || streq(found, w->topology->vars.node_ip)) return false;
+    memcpy(w->node_ip, found, sizeof w->node_ip);
+    w->topology->vars.node_ip = w->node_ip;
+    return true;
+}
+
+// The monotonic clock stops while the machine sleeps, so a long sleep is a jump, too.
+static bool has_clock_jumped(machine_watch_t *w, int64_t now_ms) {
+    int64_t offset_ms = clock_wall_ms() - now_ms, jump_ms = offset_ms - w->clock_offset_ms;
+    w->clock_offset_ms = offset_ms;
+    if (llabs(jump_ms) < CLOCK_JUMP_MS) return false;
+    log_info("troupe", "the clock has jumped by %+lld s", (long long)(jump_ms / 1000));
+    return true;
+}
+
+bool machine_watch_look(machine_watch_t *w, int64_t *ret_due_ms) {
+    int64_t now_ms = clock_monotonic_ms();
+    bool has_jumped = has_clock_jumped(w, now_ms);
+    bool has_changed = has_new_address(w, now_ms) || has_jumped;
+    if (has_changed) update_files(w);
+    *ret_due_ms = w->due_ms < now_ms + CLOCK_CHECK_MS ? w->due_ms : now_ms + CLOCK_CHECK_MS;
+    return has_changed;
+}
+
+int machine_watch_fd(const machine_watch_t *w) { return w->fd; }
+
+void machine_watch_read(machine_watch_t *w) {
+    int64_t due_ms = clock_monotonic_ms() + SETTLE_MS;
+    own_addresses_drain(w->fd);
+    if (due_ms < w->due_ms) w->due_ms = due_ms;
+}
+
+// ---- life ---------------------------------------------------------------------------------------
+static void watch_addresses(machine_watch_t *w) {
+    const topology_vars_t *vars = &w->topology->vars;
+    arena_t arena = {0};
+    last_start_t last;
+    why_t why;
+    // At boot the interface of the last start may come up later than another one.
+    bool has_home = !last_start_load(&arena, vars->data, &last, NULL) &&
+                    last.vars.node_ip_is_detected &&
+                    !streq(own_addresses(&arena).of_route, vars->node_ip);
+    node_address_init(&w->address, has_home ? last.vars.node_ip : vars->node_ip, vars->node_ip);
+    arena_done(&arena);
+    if (own_addresses_watch(&w->fd, &why))
+        log_warn("troupe", "a new address is followed only at the next start: %s", why.text);
+    w->due_ms = 0; // the address may have changed since it was detected
+}
+
+machine_watch_t *machine_watch_new(topology_t *topology, const char *topology_file,
+                                   bool writes_kubeconfig) {
+    machine_watch_t *w = NEW(machine_watch_t);
+    *w = (machine_watch_t){.topology = topology,
+                           .topology_file = topology_file,
+                           .writes_kubeconfig = writes_kubeconfig,
+                           .fd = -1,
+                           .due_ms = INT64_MAX,
+                           .clock_offset_ms = clock_wall_ms() - clock_monotonic_ms()};
+    if (topology->vars.node_ip_is_detected) watch_addresses(w);
+    update_files(w);
+    return w;
+}
+
+void machine_watch_destroy(machine_watch_t **watch) {
+    machine_watch_t *w = x_steal(watch);
+    if (w) close_fdp(&w->fd);
+    free(w);
+}

@@ -1,0 +1,101 @@
+#include "cli/troupe/supervisor/own_kubeconfig.h"
+#include "actors/gateway/gateway_actor.h"
+#include "cli/troupe/admin/kubeconfig.h"
+#include "cli/troupe/topology/role.h"
+#include "runtime/api/message/special.h"
+#include <errno.h>
+#include <unistd.h>
+
+const char *own_kubeconfig_path(arena_t *arena, const topology_vars_t *vars) {
+    return arena_printf(arena, "%s/kubeconfig", vars->run);
+}
+
+static const topology_actor_t *first_gateway(const topology_t *t) {
+    for (size_t p = 0; p < t->processes_len; p++)
+        for (size_t d = 0; d < t->processes[p].dispatchers_len; d++) {
+            const topology_dispatcher_t *at = &t->processes[p].dispatchers[d];
+            for (size_t a = 0; a < at->actors_len; a++)
+                if (streq(at->actors[a].role, "gateway")) return &at->actors[a];
+        }
+    return NULL;
+}
+
+static err_t give_to_caller(const char *path, why_t *why) {
+    const char *uid = getenv("SUDO_UID");
+    if (!uid || geteuid() != 0 || lchown(path, (uid_t)strtoul(uid, NULL, 10), (gid_t)-1) == 0)
+        return ERR_OK;
+    return why_errno(why, errno, "give %s to user %s", path, uid);
+}
+
+err_t own_kubeconfig_write(arena_t *arena, const topology_t *topology, why_t *why) {
+    const char *path = own_kubeconfig_path(arena, &topology->vars);
+    const topology_actor_t *actor = first_gateway(topology);
+    unlink(path);
+    if (!actor) return ERR_OK;
+    const void *args;
+    err_t err = role_args(role_find("gateway"), topology, actor, arena, &args, why);
+    const gateway_args_t *gateway = args;
+    if (err || !gateway->port) return err; // 0: the port is not known before the start
+    const char *host = !is_empty(gateway->address)   ? gateway->address
+                       : !is_empty(gateway->node_ip) ? gateway->node_ip
+                                                     : "127.0.0.1";
+    // The certificate has this name, whatever the address is.
+    const kubeconfig_t config = {.server =
+                                     arena_printf(arena, "https://%s:%d", host, (int)gateway->port),
+                                 .server_name = is_empty(gateway->address) ? NULL : "kubernetes",
+                                 .user = "admin"};
+    pki_ca_t *ca = NULL;
+    err = pki_open_or_create(gateway->pki_dir, &ca, why);
+    pki_close(&ca);
+    if (!err) err = kubeconfig_save(path, gateway->pki_dir, &config, "system:masters", why);
+    return err ? err : give_to_caller(path, why);
+}
+
+// ---- CONFIG/admin.conf --------------------------------------------------------------------------
+static const char *admin_path(arena_t *arena, const topology_vars_t *vars) {
+    return arena_printf(arena, "%s/admin.conf", vars->config);
+}
+
+// Returns "" if the file cannot be read.
+static const char *read_admin(arena_t *arena, const topology_vars_t *vars) {
+    CLEANUP(free_charp) char *text = NULL;
+    size_t len;
+    if (config_load_file(admin_path(arena, vars), &text, &len, NULL)) return "";
+    return arena_strdup(arena, text);
+}
+
+err_t own_kubeconfig_follow(arena_t *arena, const topology_vars_t *vars, const char *old_ip,
+                            why_t *why) {
+    const char *text = read_admin(arena, vars), *server = kubeconfig_value(arena, text, "server");
+    const char *old = arena_printf(arena, "https://%s:", old_ip);
+    if (!has_prefix(server, old) || streq(old_ip, vars->node_ip)) return ERR_OK;
+    server = arena_printf(arena, "https://%s:%s", vars->node_ip, server + strlen(old));
+    return kubeconfig_replace(admin_path(arena, vars),
+                              kubeconfig_with(arena, text, "server", server), why);
+}
+
+static bool needs_certificate(arena_t *arena, const char *text) {
+    const char *encoded = kubeconfig_value(arena, text, "client-certificate-data");
+    if (!streq(kubeconfig_value(arena, text, "user"), "admin")) return false; // not our file
+    size_t len = strlen(encoded);
+    uint8_t *pem = arena_alloc(arena, len + 1);
+    return len && !special_base64_parse(encoded, len, pem, &len) && !pki_is_valid_now(pem, len);
+}
+
+err_t own_kubeconfig_renew(arena_t *arena, const topology_vars_t *vars, why_t *why) {
+    static const char *const keys[] = {"certificate-authority-data", "client-certificate-data",
+                                       "client-key-data"};
+    const char *pki = arena_printf(arena, "%s/pki", vars->data), *text = read_admin(arena, vars);
+    if (pki_check_clock(NULL) || access(arena_printf(arena, "%s/ca.key", pki), F_OK) < 0)
+        return ERR_OK;
+    pki_ca_t *ca = NULL;
+    err_t err = pki_open_or_create(pki, &ca, why);
+    pki_close(&ca);
+    if (err || !needs_certificate(arena, text)) return err;
+    text_t fresh = {.arena = arena};
+    err = kubeconfig_issue(&fresh, pki, &(kubeconfig_t){.server = "", .user = "admin"},
+                           "system:masters", why);
+    for (size_t i = 0; !err && i < LENGTH_OF(keys); i++)
+        text = kubeconfig_with(arena, text, keys[i], kubeconfig_value(arena, fresh.at, keys[i]));
+    return err ? err : kubeconfig_replace(admin_path(arena, vars), text, why);
+}

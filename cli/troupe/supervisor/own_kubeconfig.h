@@ -1,0 +1,17 @@
+// own_kubeconfig - RUN/kubeconfig: an administrator's configuration for kubectl, which `troupe up`
+// writes for the user who ran it. That user owns the command line's socket too, so gains no right.
+// The user's own ~/.kube/config is not touched: it may be for other clusters.
+#pragma once
+#include "cli/troupe/topology/topology.h"
+
+const char *own_kubeconfig_path(arena_t *arena, const topology_vars_t *vars);
+// For the topology's first gateway; without one an old file is removed.
+err_t own_kubeconfig_write(arena_t *arena, const topology_t *topology, why_t *why) MUST_USE;
+
+// These two change single values in CONFIG/admin.conf, which `troupe init` wrote, and keep what its
+// user has added. A missing file is no error.
+// Replaces `old_ip` as the server's address by vars->node_ip.
+err_t own_kubeconfig_follow(arena_t *arena, const topology_vars_t *vars, const char *old_ip,
+                            why_t *why) MUST_USE;
+// Replaces a client certificate that is not valid now. Corrects the dates of the CA first (pki.h).
+err_t own_kubeconfig_renew(arena_t *arena, const topology_vars_t *vars, why_t *why) MUST_USE;

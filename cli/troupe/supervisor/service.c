@@ -1,0 +1,110 @@
+#include "cli/troupe/supervisor/service.h"
+#include "cli/troupe/check/config_check.h"
+#include "cli/troupe/cmd.h"
+#include "cli/troupe/supervisor/cluster_check.h"
+#include "cli/troupe/supervisor/own_kubeconfig.h"
+#include "cli/troupe/supervisor/unit.h"
+#include "cli/troupe/topology/lock.h"
+#include <fcntl.h>
+#include <unistd.h>
+
+enum {
+    SETUP_WAIT_S = 180, // a slow board needs more than a minute for its first start
+    UP_WAIT_S = 10,     // as without systemd
+};
+
+// ---- by systemd ---------------------------------------------------------------------------------
+// As cluster_start does in the background: not to serve is an error only with `wait_s`.
+static err_t start_unit(arena_t *arena, const cluster_options_t *o, why_t *why) {
+    err_t err = unit_start(why);
+    if (err || unit_await_serving(o->wait_s ? o->wait_s : UP_WAIT_S)) return err;
+    if (o->wait_s) return why_set(why, ERR_TIMEOUT, "%s", cluster_missing(arena, o));
+    fprintf(stderr, "%s\n", cluster_missing(arena, o));
+    return ERR_OK;
+}
+
+bool service_is_by_unit(const cluster_options_t *o) {
+    if (!unit_applies(&o->vars) || service_runs(&o->vars) || !unit_is_enabled()) return false;
+    if (o->is_plain_up) return true;
+    fputs("systemd's unit cannot take these options, so Troupe runs without it. To return to the "
+          "unit: troupe down, then troupe up -d\n",
+          stderr);
+    return false;
+}
+
+err_t service_up(arena_t *arena, const cluster_options_t *o, why_t *why) {
+    err_t err = start_unit(arena, o, why);
+    const char *path = own_kubeconfig_path(arena, &o->vars), *user = getenv("SUDO_UID");
+    if (err || access(path, F_OK) < 0) return err;
+    // The unit has written the file, and has no calling user.
+    if (!user || lchown(path, (uid_t)strtoul(user, NULL, 10), (gid_t)-1) == 0)
+        printf("For kubectl: export KUBECONFIG=%s\n", path);
+    return ERR_OK;
+}
+
+static err_t start_by_unit(arena_t *arena, const topology_vars_t *vars, why_t *why) {
+    const cluster_options_t options = {.vars = *vars, .wait_s = SETUP_WAIT_S};
+    err_t err = config_check_start(arena_printf(arena, "%s/topology.yaml", vars->config), vars,
+                                   CONFIG_CHECK_LOGS, why);
+    if (!err) err = unit_enable(why);
+    return err ? err : start_unit(arena, &options, why);
+}
+
+// ---- in the background --------------------------------------------------------------------------
+static err_t stop(const topology_vars_t *vars, why_t *why) {
+    const char *argv[] = {"troupe", "down", "--run-dir", vars->run, NULL};
+    return cmd_down(LENGTH_OF(argv) - 2, (char **)(void *)(argv + 1), why);
+}
+
+static err_t start_in_background(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(free_charp) char *topology = str_printf("%s/topology.yaml", vars->config);
+    const char *argv[] = {"troupe",   "run",       "-f",        topology,       "--data",
+                          vars->data, "--run-dir", vars->run,   "--config-dir", vars->config,
+                          "--node",   vars->node,  "--node-ip", vars->node_ip,  NULL};
+    if (vars->node_ip_is_detected) argv[LENGTH_OF(argv) - 3] = NULL; // without --node-ip
+    cluster_options_t options = {.vars = *vars, .topology = topology, .background = true};
+    options.wait_s = SETUP_WAIT_S;
+    return cluster_start(&options, (char **)(void *)argv, why);
+}
+
+// ---- both ---------------------------------------------------------------------------------------
+bool service_runs(const topology_vars_t *vars) {
+    arena_t arena = {0};
+    pid_t pid;
+    bool runs = lock_holder(vars_pid_file(&arena, vars), &pid, NULL) == ERR_OK;
+    arena_done(&arena);
+    return runs;
+}
+
+// The file exists while service_start has not succeeded.
+static const char *unfinished_file(arena_t *arena, const topology_vars_t *vars) {
+    return arena_printf(arena, "%s/starting", vars->run);
+}
+
+bool service_has_started(const topology_vars_t *vars) {
+    arena_t arena = {0};
+    bool has_started = service_runs(vars) && access(unfinished_file(&arena, vars), F_OK) < 0;
+    arena_done(&arena);
+    return has_started;
+}
+
+err_t service_start(const topology_vars_t *vars, why_t *why) {
+    arena_t arena = {0};
+    const char *unfinished = unfinished_file(&arena, vars);
+    err_t err = service_runs(vars) ? stop(vars, why) : ERR_OK;
+    if (!err) err = folder_make(vars->run, 0755, why);
+    int fd = err ? -1 : open(unfinished, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+    close_fdp(&fd);
+    if (!err)
+        err =
+            unit_applies(vars) ? start_by_unit(&arena, vars, why) : start_in_background(vars, why);
+    if (!err) unlink(unfinished);
+    arena_done(&arena);
+    return err;
+}
+
+err_t service_remove(const topology_vars_t *vars, why_t *why) {
+    err_t err = unit_applies(vars) ? unit_remove(why) : ERR_OK;
+    if (!err && service_runs(vars)) err = stop(vars, why);
+    return err;
+}

@@ -1,0 +1,142 @@
+#include "cli/troupe/supervisor/unit.h"
+#include "cli/troupe/supervisor/notify.h"
+#include "cli/troupe/topology/builtin.h"
+#include "runtime/base/clock.h"
+#include "runtime/linux/program.h"
+#include <errno.h>
+#include <poll.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define UNIT      "/etc/systemd/system/troupe.service"
+#define UNIT_MARK "# Written by troupe.\n"
+#define PROGRAM   "ExecStart=troupe "
+enum { PATH_MAX_BYTES = 4096, POLL_MS = 100 };
+
+// ---- systemctl ----------------------------------------------------------------------------------
+static bool has_systemd(void) { return access("/run/systemd/system", F_OK) == 0; }
+
+// `first` and `second` may be NULL.
+static err_t systemctl(const char *verb, const char *first, const char *second, why_t *why) {
+    const char *argv[] = {"systemctl", "--no-ask-password", verb, first, second, NULL};
+    text_t errors = TEXT_HEAP;
+    int code = program_run(argv, NULL, NULL, &errors);
+    const char *said = text_str(&errors);
+    err_t err = code ? why_set(why, ERR_UNAVAILABLE, "systemctl %s failed: %.*s%s", verb,
+                               (int)strcspn(said, "\n"), said, geteuid() ? " (try sudo)" : "")
+                     : ERR_OK;
+    text_done(&errors);
+    return err;
+}
+
+// Returns the value of one of the unit's properties, or ""; *returned*.
+static char *property(const char *name) {
+    const char *argv[] = {"systemctl", "show", "--value", "--property", name, "troupe", NULL};
+    text_t out = TEXT_HEAP;
+    if (program_run(argv, NULL, &out, NULL)) text_reset(&out);
+    char *value = text_steal(&out);
+    value[strcspn(value, "\n")] = 0;
+    return value;
+}
+
+static bool property_is(const char *name, const char *wanted) {
+    CLEANUP(free_charp) char *value = property(name);
+    return streq(value, wanted);
+}
+
+// ---- the file -----------------------------------------------------------------------------------
+// systemd looks for a program without a path in few folders: name the one that runs now.
+static err_t write_unit(why_t *why) {
+    char self[PATH_MAX_BYTES];
+    ssize_t len = readlink("/proc/self/exe", self, sizeof self - 1);
+    if (len < 0) return why_errno(why, errno, "/proc/self/exe");
+    self[len] = 0;
+    const char *unit = builtin_service(), *start = strstr(unit, "\n" PROGRAM);
+    assert(start);
+    FILE *out = fopen(UNIT, "we");
+    if (!out) return why_errno(why, errno, "write %s", UNIT);
+    fprintf(out, UNIT_MARK "%.*s\nExecStart=%s %s", (int)(start - unit), unit, self,
+            start + 1 + strlen(PROGRAM));
+    return fclose(out) ? why_errno(why, errno, "write %s", UNIT) : ERR_OK;
+}
+
+static bool is_own_unit(void) {
+    char line[sizeof UNIT_MARK] = "";
+    FILE *in = fopen(UNIT, "re");
+    bool is_ours = in && fgets(line, sizeof line, in) && streq(line, UNIT_MARK);
+    if (in) fclose(in);
+    return is_ours;
+}
+
+static bool is_installed(void) {
+    static const char *const units[] = {UNIT, "/usr/local/lib/systemd/system/troupe.service",
+                                        "/usr/lib/systemd/system/troupe.service",
+                                        "/lib/systemd/system/troupe.service"};
+    for (size_t i = 0; i < LENGTH_OF(units); i++)
+        if (access(units[i], F_OK) == 0) return true;
+    return false;
+}
+
+bool unit_applies(const topology_vars_t *vars) {
+    return has_systemd() && streq(vars->data, "/var/lib/troupe") &&
+           streq(vars->run, "/run/troupe") && streq(vars->config, "/etc/troupe");
+}
+
+bool unit_is_enabled(void) { return property_is("UnitFileState", "enabled"); }
+
+err_t unit_enable(why_t *why) {
+    err_t err = is_installed() ? ERR_OK : write_unit(why);
+    if (!err) err = systemctl("daemon-reload", NULL, NULL, why);
+    return err ? err : systemctl("enable", "troupe", NULL, why);
+}
+
+err_t unit_remove(why_t *why) {
+    err_t err = is_installed() ? systemctl("disable", "--now", "troupe", why) : ERR_OK;
+    if (!err && is_own_unit()) unlink(UNIT);
+    return err;
+}
+
+// ---- start and stop -----------------------------------------------------------------------------
+err_t unit_start(why_t *why) {
+    (void)!systemctl("reset-failed", "troupe", NULL, NULL); // else the start limit may refuse it
+    err_t err = systemctl("restart", "troupe", NULL, why);
+    // systemctl was ended at its time limit; the unit has a longer one for reading a large store.
+    while (err && property_is("SubState", "start")) poll(NULL, 0, POLL_MS);
+    if (!err || (geteuid() == 0 && property_is("ActiveState", "active"))) return ERR_OK;
+    CLEANUP(free_charp) char *status = property("StatusText");
+    if (geteuid() != 0) return err;
+    (void)!unit_stop(true, NULL); // as without systemd: a start that has failed is not repeated
+    if (has_prefix(status, NOTIFY_FAILED))
+        return why_set(why, err, "%s", status + strlen(NOTIFY_FAILED));
+    return why_wrap(why, err, "see `journalctl -u troupe`");
+}
+
+// For systemd the unit has started when its processes run: a master cannot serve before the others
+// have started, too.
+bool unit_await_serving(int64_t wait_s) {
+    int64_t deadline_ms = clock_monotonic_ms() + wait_s * 1000;
+    while (!property_is("StatusText", NOTIFY_SERVING)) {
+        if (clock_monotonic_ms() >= deadline_ms) return false;
+        poll(NULL, 0, POLL_MS);
+    }
+    return true;
+}
+
+bool unit_runs(pid_t pid) {
+    CLEANUP(free_charp) char *text = str_printf("%d", (int)pid);
+    return has_systemd() &&
+           (pid ? property_is("MainPID", text) : property_is("ActiveState", "activating"));
+}
+
+err_t unit_stop(bool waits, why_t *why) {
+    return systemctl("stop", "troupe", waits ? NULL : "--no-block", why);
+}
+
+bool unit_logs_to_journal(void) {
+    struct stat st;
+    if (fstat(STDERR_FILENO, &st) < 0) return false;
+    CLEANUP(free_charp)
+    char *own =
+        str_printf("%llu:%llu", (unsigned long long)st.st_dev, (unsigned long long)st.st_ino);
+    return streq(or_empty(getenv("JOURNAL_STREAM")), own);
+}

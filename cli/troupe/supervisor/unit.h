@@ -1,0 +1,26 @@
+// unit - controls troupe.service, the unit with which systemd runs the cluster of the default
+// folders.
+#pragma once
+#include "cli/troupe/topology/topology.h"
+#include <sys/types.h>
+
+// Does systemd run this machine, and are these the default folders?
+bool unit_applies(const topology_vars_t *vars);
+bool unit_is_enabled(void);
+// Writes the unit if no package has installed it, and makes it start with the machine.
+err_t unit_enable(why_t *why) MUST_USE;
+// Stops and disables it. Removes the unit if unit_enable has written it.
+err_t unit_remove(why_t *why) MUST_USE;
+
+// Returns when the processes run. A failure has the reason that Troupe gave.
+err_t unit_start(why_t *why) MUST_USE;
+// Returns false if commands and pods do not work on this machine within the time.
+bool unit_await_serving(int64_t wait_s);
+
+// Does the unit run this process? With pid 0: is systemd about to start the unit again?
+bool unit_runs(pid_t pid);
+// After it systemd does not restart the unit, even if its process is killed.
+err_t unit_stop(bool waits, why_t *why) MUST_USE;
+
+// Is this process's standard error connected to systemd's journal?
+bool unit_logs_to_journal(void);

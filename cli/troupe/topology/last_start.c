@@ -1,0 +1,137 @@
+#include "cli/troupe/topology/last_start.h"
+#include "actors/store/store_actor.h"
+#include "cli/troupe/topology/role.h"
+#include "runtime/base/text.h"
+#include "runtime/io/files.h"
+#include "runtime/linux/own_address.h"
+
+#define DETECTED "# nodeIP was detected, and follows the machine.\n"
+#define GIVEN    "# nodeIP was given by --node-ip.\n"
+
+static const config_field_t fields[] = {
+    {"topology", CONFIG_STRING, offsetof(last_start_t, topology), 0, 0, "file, or @name"},
+    {"node", CONFIG_STRING, offsetof(last_start_t, vars.node), 0, 0, "--node"},
+    {"nodeIP", CONFIG_STRING, offsetof(last_start_t, vars.node_ip), 0, 0, "--node-ip"},
+    {"runDir", CONFIG_STRING, offsetof(last_start_t, vars.run), 0, 0, "--run-dir"},
+    {"configDir", CONFIG_STRING, offsetof(last_start_t, vars.config), 0, 0, "--config-dir"},
+    {NULL},
+};
+
+const char *last_start_file(arena_t *arena, const char *data) {
+    return arena_printf(arena, "%s/last-start.yaml", data);
+}
+
+static bool was_detected(arena_t *arena, const char *text, const char *ip) {
+    if (is_empty(ip) || strstr(text, GIVEN)) return false;
+    return strstr(text, DETECTED) || !own_address_is_local(ip) || streq(own_address(arena), ip);
+}
+
+err_t last_start_load(arena_t *arena, const char *data, last_start_t *ret, why_t *why) {
+    const char *file = last_start_file(arena, data);
+    CLEANUP(free_charp) char *text = NULL;
+    size_t len;
+    *ret = (last_start_t){.vars.data = data};
+    err_t e = config_load_file(file, &text, &len, why);
+    if (e) return e == ERR_NOT_FOUND ? ERR_OK : e;
+    e = config_read(arena, file, text, len, "LastStart", fields, ret, why);
+    ret->vars.node_ip_is_detected = !e && was_detected(arena, text, ret->vars.node_ip);
+    ret->lacks_origin = !strstr(text, GIVEN) && !strstr(text, DETECTED);
+    return e;
+}
+
+static const char *value_of(const last_start_t *start, const config_field_t *f) {
+    return or_empty(*(const char *const *)((const char *)start + f->offset));
+}
+
+// In YAML's single quotes only a quote needs an escape: a second one.
+static void add_quoted(text_t *out, const char *value) {
+    text_addc(out, '\'');
+    for (const char *at = value; *at; at++) {
+        if (*at == '\'') text_addc(out, '\'');
+        text_addc(out, *at);
+    }
+    text_add(out, "'\n");
+}
+
+static err_t write_file(const char *path, const text_t *text, why_t *why) {
+    file_t *out = NULL;
+    (void)!files_remove(files_real(), path, NULL); // left by a start that was interrupted
+    err_t e = files_open(files_real(), path, FILE_OPEN_CREATE, &out, why);
+    if (!e) e = file_write_at(out, 0, (bytes_t){(const uint8_t *)text->at, text->len}, why);
+    if (!e) e = file_sync(out, why);
+    file_close(&out);
+    return e;
+}
+
+err_t last_start_save(const last_start_t *start, why_t *why) {
+    arena_t arena = {0};
+    text_t text = TEXT_HEAP;
+    text_add(&text, "# Written by troupe: what was last started on this data folder.\n"
+                    "kind: LastStart\n");
+    for (const config_field_t *f = fields; f->key; f++) {
+        text_addf(&text, "%s: ", f->key);
+        add_quoted(&text, value_of(start, f));
+    }
+    text_add(&text, start->vars.node_ip_is_detected ? DETECTED : GIVEN);
+    const char *file = last_start_file(&arena, start->vars.data);
+    const char *part = arena_printf(&arena, "%s.part", file);
+    err_t e = write_file(part, &text, why);
+    if (!e) e = files_rename(files_real(), part, file, why);
+    if (!e) e = files_sync_dir(files_real(), start->vars.data, why);
+    text_done(&text);
+    arena_done(&arena);
+    return e;
+}
+
+bool last_start_eq(const last_start_t *a, const last_start_t *b) {
+    for (const config_field_t *f = fields; f->key; f++)
+        if (!streq(value_of(a, f), value_of(b, f))) return false;
+    return a->vars.node_ip_is_detected == b->vars.node_ip_is_detected &&
+           a->lacks_origin == b->lacks_origin;
+}
+
+void last_start_keep_node_ip(const last_start_t *last, topology_vars_t *vars) {
+    if (vars->node_ip) return;
+    vars->node_ip = last->vars.node_ip;
+    vars->node_ip_is_detected = last->vars.node_ip_is_detected;
+}
+
+// These start anew with what the command line says; all others belong to a larger cluster.
+static bool is_one_machine(const char *topology) { return has_prefix(topology, "@all-in-one"); }
+
+bool last_start_apply(const last_start_t *last, const char *builtin, const char **ret_topology,
+                      topology_vars_t *vars) {
+    *ret_topology = builtin;
+    if (!last->topology || is_one_machine(last->topology)) return false;
+    *ret_topology = last->topology;
+    if (!vars->node) vars->node = last->vars.node;
+    last_start_keep_node_ip(last, vars);
+    if (!vars->run) vars->run = last->vars.run;
+    if (!vars->config) vars->config = last->vars.config;
+    return true;
+}
+
+static bool is_store_of(const topology_t *t, const topology_actor_t *actor, const char *store_dir,
+                        arena_t *arena, size_t *ret_voters) {
+    const void *args_at;
+    if (!streq(actor->role, "store") ||
+        role_args(role_find("store"), t, actor, arena, &args_at, NULL))
+        return false;
+    const store_args_t *args = args_at;
+    if (!streq(or_empty(args->data_dir), store_dir)) return false;
+    *ret_voters = args->join ? 0 : args->members.len ? args->members.len : 1;
+    return true;
+}
+
+size_t last_start_voters(arena_t *arena, const last_start_t *last, const char *store_dir) {
+    topology_t t;
+    size_t voters = 0;
+    if (!last->topology || topology_load(arena, last->topology, &last->vars, &t, NULL)) return 0;
+    for (size_t p = 0; p < t.processes_len; p++)
+        for (size_t d = 0; d < t.processes[p].dispatchers_len; d++) {
+            const topology_dispatcher_t *at = &t.processes[p].dispatchers[d];
+            for (size_t a = 0; a < at->actors_len; a++)
+                if (is_store_of(&t, &at->actors[a], store_dir, arena, &voters)) return voters;
+        }
+    return voters;
+}

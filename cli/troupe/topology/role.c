@@ -1,0 +1,131 @@
+#include "cli/troupe/topology/role.h"
+#include <unistd.h>
+
+const role_t *role_find(const char *role) {
+    for (const role_t *r = roles; r->role; r++)
+        if (streq(r->role, role)) return r;
+    return NULL;
+}
+
+static err_t read_file(const role_t *role, const char *path, bool must_exist, arena_t *arena,
+                       void *args, why_t *why) {
+    if (!must_exist && access(path, F_OK) != 0) return ERR_OK;
+    CLEANUP(free_charp) char *text = NULL;
+    size_t len;
+    err_t e = config_load_file(path, &text, &len, why);
+    if (!e) e = config_read(arena, path, text, len, role->config_kind, role->config, args, why);
+    return e;
+}
+
+// `name` NULL: any.
+static const topology_actor_t *find_actor(const topology_t *t, const char *role, const char *name) {
+    for (size_t p = 0; p < t->processes_len; p++)
+        for (size_t d = 0; d < t->processes[p].dispatchers_len; d++) {
+            const topology_dispatcher_t *at = &t->processes[p].dispatchers[d];
+            for (size_t a = 0; a < at->actors_len; a++)
+                if (streq(at->actors[a].role, role) && (!name || streq(at->actors[a].name, name)))
+                    return &at->actors[a];
+        }
+    return NULL;
+}
+
+// String options whose default is an option of another role, so that each is set in one place.
+// The two actors have the same name. The rows must not form a cycle.
+static const struct {
+    const char *role, *key, *from_role, *from_key;
+} inherited[] = {
+    {"dns", "clusterDomain", "kubelet", "clusterDomain"},
+    {"dns", "resolvConf", "kubelet", "resolvConf"},
+    {"gateway", "clusterDomain", "dns", "clusterDomain"},
+};
+
+static size_t offset_of(const role_t *role, const char *key) {
+    const config_field_t *f = role->config;
+    while (f->key && !streq(f->key, key)) f++;
+    assert(f->key && f->type == CONFIG_STRING);
+    return f->offset;
+}
+
+static err_t inherit(const role_t *role, const topology_t *t, const char *name, arena_t *arena,
+                     void *args, why_t *why) {
+    for (size_t i = 0; i < LENGTH_OF(inherited); i++) {
+        if (!streq(inherited[i].role, role->role)) continue;
+        const role_t *from = role_find(inherited[i].from_role);
+        const topology_actor_t *other = find_actor(t, from->role, name);
+        const void *theirs;
+        if (!other) continue;
+        err_t e = role_args(from, t, other, arena, &theirs, why);
+        if (e) return e;
+        const char *value =
+            *(const char *const *)((const char *)theirs + offset_of(from, inherited[i].from_key));
+        if (!is_empty(value))
+            *(const char **)((char *)args + offset_of(role, inherited[i].key)) = value;
+    }
+    return ERR_OK;
+}
+
+const char *role_file(arena_t *arena, const topology_t *t, const topology_actor_t *actor) {
+    return actor->config ? actor->config
+                         : arena_printf(arena, "%s/%s.yaml", t->vars.config, actor->role);
+}
+
+err_t role_args(const role_t *role, const topology_t *t, const topology_actor_t *actor,
+                arena_t *arena, const void **ret_args, why_t *why) {
+    void *args = arena_alloc(arena, role->args_size + 1);
+    if (role->defaults) memcpy(args, role->defaults, role->args_size);
+    if (role->beside)
+        *(bool *)((char *)args + role->beside_at) = find_actor(t, role->beside, actor->name);
+    *ret_args = args;
+    if (!role->config) {
+        if (!actor->config && !actor->set) return ERR_OK;
+        return config_error(why, ERR_INVALID, t->file, actor->line,
+                            "%s/%s: this role takes no configuration", role->role, actor->name);
+    }
+    err_t e = inherit(role, t, actor->name, arena, args, why);
+    if (!e)
+        e = read_file(role, role_file(arena, t, actor), actor->config != NULL, arena, args, why);
+    if (!e && actor->set)
+        e = config_read_map(arena, t->file, actor->set, role->config_kind, role->config, args, why);
+    return e;
+}
+
+bool role_is_in(const topology_t *t, const char *role) { return find_actor(t, role, NULL); }
+
+const void *role_first_args(const char *role, const topology_t *t, arena_t *arena) {
+    const topology_actor_t *actor = find_actor(t, role, NULL);
+    const void *args = NULL;
+    return actor && !role_args(role_find(role), t, actor, arena, &args, NULL) ? args : NULL;
+}
+
+static err_t check_actor(const topology_t *t, const topology_actor_t *actor, arena_t *arena,
+                         why_t *why) {
+    const role_t *role = role_find(actor->role);
+    if (!role) {
+        const char *known[64];
+        size_t len = 0;
+        for (const role_t *r = roles; r->role && len < LENGTH_OF(known); r++)
+            known[len++] = r->role;
+        const char *near = config_nearest(actor->role, known, len);
+        return config_error(why, ERR_INVALID, t->file, actor->line,
+                            "role: no role is called %s%s%s%s", actor->role,
+                            near ? "; did you mean " : "", or_empty(near), near ? "?" : "");
+    }
+    if (role->needs_root && geteuid() != 0)
+        return why_set(why, ERR_PERMISSION, "%s/%s needs root: start it with sudo", actor->role,
+                       actor->name);
+    const void *args;
+    return role_args(role, t, actor, arena, &args, why);
+}
+
+err_t role_check_topology(const topology_t *t, why_t *why) {
+    arena_t arena = {0};
+    err_t e = ERR_OK;
+    for (size_t p = 0; p < t->processes_len && !e; p++)
+        for (size_t d = 0; d < t->processes[p].dispatchers_len && !e; d++) {
+            const topology_dispatcher_t *at = &t->processes[p].dispatchers[d];
+            for (size_t a = 0; a < at->actors_len && !e; a++)
+                e = check_actor(t, &at->actors[a], &arena, why);
+        }
+    arena_done(&arena);
+    return e;
+}

@@ -1,0 +1,48 @@
+// Which actors there are. To add one: a row, and a line in the topology files that should run it.
+#include "actors/apiserver/apiserver_actor.h"
+#include "actors/chaos/chaos_actor.h"
+#include "actors/controllers/controllers_actor.h"
+#include "actors/dns/dns_actor.h"
+#include "actors/gateway/gateway_actor.h"
+#include "actors/kubelet/kubelet.h"
+#include "actors/machines/machines_actor.h"
+#include "actors/proxy/proxy_actor.h"
+#include "actors/scheduler/scheduler_actor.h"
+#include "actors/store/disk_actor.h"
+#include "actors/store/store_actor.h"
+#include "cli/troupe/topology/role.h"
+#include "runtime/client/informers_actor.h"
+
+static const proxy_args_t proxy_args_default = PROXY_ARGS_DEFAULT;
+
+//  role · actor · args · defaults · component file's kind and fields · needs root ·
+//  whom it speaks with · why it stays · whether it goes to other machines, too
+const role_t roles[] = {
+    {"apiserver", &apiserver_actor, sizeof(apiserver_args_t), &apiserver_args_default, "ApiServer",
+     apiserver_config, false, "* cli", NULL, true},
+    {"chaos", &chaos_actor, 0, NULL, NULL, NULL, false, "*", NULL,
+     true}, // sees whom it strikes fall
+    {"controllers", &controllers_actor, sizeof(controllers_args_t), &controllers_args_default,
+     "Controllers", controllers_config, false, "apiserver", NULL, true},
+    {"disk", &disk_actor, sizeof(disk_args_t), NULL, "Disk", disk_config, false, "store",
+     "it holds the files of its store member"},
+    {"dns", &dns_actor, sizeof(dns_args_t), &dns_args_default, "Dns", dns_config, true, "apiserver",
+     "pods of this machine ask it", .beside = "proxy",
+     .beside_at = offsetof(dns_args_t, has_proxy)},
+    {"gateway", &gateway_actor, sizeof(gateway_args_t), &gateway_args_default, "Gateway",
+     gateway_config, false, "apiserver", "clients are connected to its port"},
+    {"informers", &informers_actor, 0, NULL, NULL, NULL, false, "apiserver",
+     "it serves the actors of its own process"},
+    {"kubelet", &kubelet_actor, sizeof(kubelet_args_t), NULL, "Kubelet", kubelet_config, true,
+     "apiserver", .companion = &host_actor, .beside = "dns",
+     .beside_at = offsetof(kubelet_args_t, has_dns)},
+    {"machines", &machines_actor, sizeof(machines_args_t), &machines_args_default, "Machines",
+     machines_config, false, "apiserver", "it keeps files of its machine"},
+    {"proxy", &proxy_actor, sizeof(proxy_args_t), &proxy_args_default, "Proxy", proxy_config, true,
+     "apiserver"},
+    {"scheduler", &scheduler_actor, sizeof(scheduler_args_t), &scheduler_args_default, "Scheduler",
+     scheduler_config, false, "apiserver", NULL, true},
+    {"store", &store_actor, sizeof(store_args_t), NULL, "Store", store_config, false,
+     "apiserver disk store"},
+    {NULL},
+};

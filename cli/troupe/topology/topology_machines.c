@@ -1,0 +1,81 @@
+#include "cli/troupe/topology/topology_machines.h"
+#include "runtime/link/link.h"
+
+// ---- links --------------------------------------------------------------------------------------
+static const char *key_file(arena_t *arena, const topology_t *t) {
+    return arena_printf(arena, "%s/keys/%s.cert_secret", t->vars.config, t->vars.node);
+}
+
+// Most of what members of the store send to each other is for the store: its thread serves the
+// link.
+static const char *dispatcher_of_store(const topology_process_t *of) {
+    for (size_t d = 0; d < of->dispatchers_len; d++)
+        for (size_t a = 0; a < of->dispatchers[d].actors_len; a++)
+            if (streq(of->dispatchers[d].actors[a].role, "store")) return of->dispatchers[d].name;
+    return NULL;
+}
+
+machine_links_options_t topology_machine_links(arena_t *arena, const topology_t *t,
+                                               const topology_process_t *of) {
+    return (machine_links_options_t){
+        .kind = of->machine_links,
+        .self = t->vars.node,
+        .key_file = key_file(arena, t),
+        .dispatcher = of->machine_links == MACHINE_LINKS_MESH ? dispatcher_of_store(of) : NULL,
+    };
+}
+
+// ---- before the start ---------------------------------------------------------------------------
+static err_t check_folder(const topology_t *t, machine_folder_t **ret_folder, why_t *why) {
+    err_t e = machine_folder_open(t->machines, ret_folder, why);
+    if (e != ERR_NOT_FOUND) return e;
+    return why_set(why, e,
+                   "the folder of machines %s is missing: `troupe init` begins a cluster, `troupe "
+                   "join` adds this machine to one",
+                   t->machines);
+}
+
+static err_t check_own_key(const topology_t *t, const machine_entry_t *machines, size_t len,
+                           why_t *why) {
+    arena_t arena = {0};
+    char key[LINK_KEY_TEXT];
+    const char *file = key_file(&arena, t);
+    err_t e = link_read_key(file, "public-key", key, why);
+    if (e == ERR_NOT_FOUND)
+        why_set(why, e,
+                "the secret key of this machine, %s, is missing: `troupe init` and `troupe join` "
+                "make it",
+                file);
+    for (size_t i = 0; !e && i < len; i++)
+        if (streq(machines[i].name, t->vars.node) && !streq(machines[i].public_key, key))
+            e = why_set(why, ERR_CONFLICT,
+                        "%s does not belong to %s/%s.cert: the other machines would refuse it",
+                        file, t->machines, t->vars.node);
+    arena_done(&arena);
+    return e;
+}
+
+static err_t check_masters(const topology_t *t, const machine_entry_t *machines, size_t len,
+                           why_t *why) {
+    bool wants_master = false;
+    for (size_t i = 0; i < t->processes_len; i++)
+        wants_master |= t->processes[i].machine_links == MACHINE_LINKS_MASTERS;
+    for (size_t i = 0; i < len; i++)
+        if (machines[i].role == MACHINE_MASTER) return ERR_OK;
+    if (!wants_master) return ERR_OK;
+    return why_set(why, ERR_NOT_FOUND,
+                   "%s names no master to connect to: `troupe join` writes the masters there",
+                   t->machines);
+}
+
+err_t topology_check_machines(const topology_t *t, why_t *why) {
+    machine_folder_t *folder = NULL;
+    err_t e = check_folder(t, &folder, why);
+    if (e) return e;
+    const machine_entry_t *machines;
+    size_t len = machine_folder_list(folder, &machines);
+    e = check_own_key(t, machines, len, why);
+    if (!e) e = check_masters(t, machines, len, why);
+    machine_folder_close(&folder);
+    return e;
+}

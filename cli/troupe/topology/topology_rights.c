@@ -1,0 +1,54 @@
+// Which peer may send as which actor: by the principals of the topology and the roles of machines.
+#include "cli/troupe/topology/topology.h"
+
+// ---- machines -----------------------------------------------------------------------------------
+enum { RIGHTS_MAX = 13 };
+
+// With a slash: only the actor that has the machine's name. Without: every actor of the role, since
+// these may move from master to master.
+static const char *const rights[][RIGHTS_MAX + 1] = {
+    [MACHINE_MASTER] = {"store/", "disk/", "informers/", "kubelet/", "proxy/", "dns/", "machines/",
+                        "moved/", "gateway", "apiserver", "controllers", "scheduler", "chaos"},
+    [MACHINE_WITNESS] = {"store/", "disk/", "machines/", "moved/"},
+    [MACHINE_WORKER] = {"kubelet/", "proxy/", "dns/", "machines/"},
+    [MACHINE_CLIENT] = {"cli"},
+};
+
+bool machine_may_speak_as(machine_role_t role, const char *name, const char *address) {
+    for (const char *const *right = rights[role]; *right; right++) {
+        size_t len = strlen(*right);
+        if (strncmp(address, *right, len) != 0) continue;
+        if (has_suffix(*right, "/") ? streq(address + len, name)
+                                    : address[len] == '/' || !address[len])
+            return true;
+    }
+    return false;
+}
+
+// ---- principals ---------------------------------------------------------------------------------
+static bool is_of_role(const char *address, const char *role) {
+    size_t len = strlen(role);
+    return strncmp(address, role, len) == 0 && (address[len] == '/' || !address[len]);
+}
+
+// A node's DNS server belongs to its kubelet: principals of earlier releases do not name it.
+static bool covers(const char *role, const char *address) {
+    return is_of_role(address, role) ||
+           (has_prefix(role, "kubelet") && has_prefix(address, "dns/") &&
+            is_of_role(address + strlen("dns"), role + strlen("kubelet")));
+}
+
+bool topology_may_speak_as(const topology_t *t, const char *principal, const char *address) {
+    if (streq(principal, "part")) return true;
+    if (streq(principal, "admin"))
+        return is_of_role(address, "cli") || is_of_role(address, "admin");
+    for (size_t i = 0; i < t->principals_len; i++) {
+        const topology_principal_t *p = &t->principals[i];
+        if (!streq(p->name, principal)) continue;
+        for (size_t k = 0; k < p->roles.len; k++)
+            if (streq(p->roles.at[k], "*") || covers(p->roles.at[k], address)) return true;
+    }
+    machine_role_t role;
+    return t->folder && machine_folder_role(t->folder, principal, &role) &&
+           machine_may_speak_as(role, principal, address);
+}

@@ -1,0 +1,110 @@
+#include "cli/troupe/topology/vars.h"
+#include "cli/troupe/topology/last_start.h"
+#include "cli/troupe/topology/node_address.h"
+#include <arpa/inet.h>
+#include <ctype.h>
+#include <errno.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+const char *vars_absolute(arena_t *arena, const char *path) {
+    if (path[0] == '/') return path;
+    CLEANUP(free_charp) char *here = get_current_dir_name();
+    return arena_printf(arena, "%s/%s", or_empty(here), path);
+}
+
+// A DNS subdomain, as Kubernetes wants node names (RFC 1123).
+static bool is_node_name(const char *s) {
+    size_t len = strlen(s);
+    if (len == 0 || len > 253) return false;
+    for (size_t i = 0; i < len; i++) {
+        bool inner = i > 0 && i + 1 < len && s[i - 1] != '.' && s[i + 1] != '.';
+        if (!islower((unsigned char)s[i]) && !isdigit((unsigned char)s[i]) &&
+            !(inner && (s[i] == '-' || s[i] == '.')))
+            return false;
+    }
+    return true;
+}
+
+static err_t complete_node(arena_t *arena, topology_vars_t *vars, why_t *why) {
+    char host[256] = "";
+    if (!vars->node) {
+        if (gethostname(host, sizeof host - 1) < 0) return why_errno(why, errno, "gethostname");
+        for (char *c = host; *c; c++) *c = (char)tolower((unsigned char)*c);
+        vars->node = arena_strdup(arena, host);
+    }
+    if (!is_node_name(vars->node))
+        return why_set(why, ERR_INVALID,
+                       "node name \"%s\": must be lower-case letters, digits, '-' and '.'; give "
+                       "one with --node",
+                       vars->node);
+    return ERR_OK;
+}
+
+// `last` NULL: none.
+static const char *detect_node_ip(arena_t *arena, const char *last) {
+    const own_addresses_t machine = own_addresses(arena);
+    node_address_t address;
+    node_address_init(&address, last, NULL);
+    (void)node_address_step(&address, &machine, 0);
+    return *address.current ? arena_strdup(arena, address.current) : NODE_ADDRESS_NONE;
+}
+
+static err_t complete_node_ip(arena_t *arena, topology_vars_t *vars, why_t *why) {
+    struct in_addr parsed;
+    if (vars->node_ip && streq(vars->node_ip, "auto")) vars->node_ip = NULL;
+    if (!vars->node_ip) vars->node_ip_is_detected = true;
+    if (vars->node_ip_is_detected) vars->node_ip = detect_node_ip(arena, vars->node_ip);
+    if (!*vars->node_ip) vars->node_ip = NODE_ADDRESS_NONE;
+    if (inet_pton(AF_INET, vars->node_ip, &parsed) != 1)
+        return why_set(why, ERR_INVALID, "--node-ip \"%s\": not an IPv4 address", vars->node_ip);
+    return ERR_OK;
+}
+
+const char *vars_data(arena_t *arena, const topology_vars_t *vars) {
+    return vars_absolute(arena, vars->data ? vars->data : "/var/lib/troupe");
+}
+
+err_t vars_complete(arena_t *arena, topology_vars_t *vars, why_t *why) {
+    vars->data = vars_data(arena, vars);
+    vars->run = vars_absolute(arena, vars->run ? vars->run : "/run/troupe");
+    vars->config = vars_absolute(arena, vars->config ? vars->config : "/etc/troupe");
+    last_start_t last;
+    if ((!vars->node || !vars->node_ip) && !last_start_load(arena, vars->data, &last, NULL)) {
+        if (!vars->node) vars->node = last.vars.node;
+        if (last.vars.node_ip_is_detected) last_start_keep_node_ip(&last, vars);
+    }
+    err_t e = complete_node(arena, vars, why);
+    return e ? e : complete_node_ip(arena, vars, why);
+}
+
+const char *vars_pid_file(arena_t *arena, const topology_vars_t *vars) {
+    return arena_printf(arena, "%s/troupe.pid", vars->run);
+}
+
+const char *vars_lock_file(arena_t *arena, const topology_vars_t *vars) {
+    return arena_printf(arena, "%s/troupe.lock", vars->data);
+}
+
+err_t folder_make(const char *path, mode_t mode, why_t *why) {
+    CLEANUP(free_charp) char *copy = str_dup(path);
+    for (char *at = copy + 1; *at; at++) {
+        if (*at != '/') continue;
+        *at = 0;
+        if (mkdir(copy, 0755) < 0 && errno != EEXIST)
+            return why_errno(why, errno, "make folder %s", copy);
+        *at = '/';
+    }
+    if (mkdir(path, mode) < 0 && errno != EEXIST)
+        return why_errno(why, errno, "make folder %s", path);
+    return ERR_OK;
+}
+
+err_t folder_make_private(const char *path, why_t *why) {
+    struct stat st;
+    if (stat(path, &st) < 0) return why_errno(why, errno, "%s", path);
+    if (!(st.st_mode & (S_IRWXG | S_IRWXO))) return ERR_OK;
+    if (st.st_mode & S_ISVTX)
+        return why_set(why, ERR_PERMISSION, "%s is a folder for all users", path);
+    return chmod(path, S_IRWXU) < 0 ? why_errno(why, errno, "chmod 0700 %s", path) : ERR_OK;
+}

@@ -1,0 +1,41 @@
+// vars - the options that every cluster verb has: where things lie, and which node this is.
+#pragma once
+#include "cli/options/options.h"
+#include "cli/troupe/topology/topology.h"
+
+// Rows of an option table whose struct holds a topology_vars_t called `member`.
+#define VARS_OPTIONS(type, member)                                         \
+    {                                                                      \
+        "data",        0,                                                  \
+        OPTION_STRING, offsetof(type, member.data),                        \
+        "DIR",         "data folder [/var/lib/troupe]"},                   \
+        {"run-dir",     0,                                                 \
+         OPTION_STRING, offsetof(type, member.run),                        \
+         "DIR",         "sockets, pid file [/run/troupe]"},                \
+        {"config-dir",  0,                                                 \
+         OPTION_STRING, offsetof(type, member.config),                     \
+         "DIR",         "configuration files [/etc/troupe]"},              \
+        {"node",        0,                                                 \
+         OPTION_STRING, offsetof(type, member.node),                       \
+         "NAME",        "this node's name [as before, else host name]"},   \
+    {                                                                      \
+        "node-ip", 0, OPTION_STRING, offsetof(type, member.node_ip), "IP", \
+            "this node's address, or auto [detected, and followed]"        \
+    }
+
+// Fills in what was not given, makes paths absolute, checks name and address. The name is that of
+// the last start on the data folder. A detected address is detected again (node_address.h);
+// --node-ip auto does so without regard to the last one. In the arena.
+err_t vars_complete(arena_t *arena, topology_vars_t *vars, why_t *why) MUST_USE;
+// The data folder, also before vars_complete. In the arena.
+const char *vars_data(arena_t *arena, const topology_vars_t *vars);
+// `path` itself if it is absolute, else below the current folder. In the arena.
+const char *vars_absolute(arena_t *arena, const char *path);
+// RUN/troupe.pid, DATA/troupe.lock. In the arena.
+const char *vars_pid_file(arena_t *arena, const topology_vars_t *vars);
+const char *vars_lock_file(arena_t *arena, const topology_vars_t *vars);
+// Its parents, too (0755). A folder that exists keeps its mode.
+err_t folder_make(const char *path, mode_t mode, why_t *why) MUST_USE;
+// Removes all rights of group and others from a folder. A folder with the sticky bit, such as /tmp,
+// is shared on purpose: it stays as it is (ERR_PERMISSION).
+err_t folder_make_private(const char *path, why_t *why) MUST_USE;

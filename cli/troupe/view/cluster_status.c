@@ -1,0 +1,165 @@
+#include "cli/troupe/view/cluster_status.h"
+#include "runtime/api/helpers/pod.h"
+#include "runtime/api/print/table.h"
+#include "runtime/linux/host_check.h"
+
+enum { MEMBER_COLUMNS = 3, LABEL_WIDTH = 9 };
+
+typedef struct {
+    const cluster_status_t *status;
+    arena_t *arena;
+    text_t *out, next; // what is wrong, with the next step: a line each
+} status_page_t;
+
+static void add_line(status_page_t *page, const char *label, const char *text) {
+    text_addf(page->out, "%-*s%s\n", LABEL_WIDTH, label, text);
+}
+
+// ---- members ------------------------------------------------------------------------------------
+static bool votes(const Store__PeerStatus *p) { return !streq(p->role, "learner"); }
+static bool leads(const Store__StatusReply *store, const Store__PeerStatus *p) {
+    return streq(p->member, or_empty(store->leader));
+}
+static bool is_up(const Store__StatusReply *store, const Store__PeerStatus *p) {
+    return leads(store, p) || (p->last_heard_ms >= 0 && p->last_heard_ms < STATUS_LOST_MS);
+}
+
+static size_t count_voters(const Store__StatusReply *store, bool only_up) {
+    size_t count = 0;
+    for (size_t i = 0; i < store->n_peers; i++)
+        count += votes(store->peers[i]) && (!only_up || is_up(store, store->peers[i]));
+    return count;
+}
+
+size_t status_may_fail(const Store__StatusReply *store) {
+    size_t majority = count_voters(store, false) / 2 + 1, up = count_voters(store, true);
+    return up > majority ? up - majority : 0;
+}
+
+static const char *state_of(status_page_t *page, const Store__PeerStatus *p) {
+    const Store__StatusReply *store = page->status->store;
+    if (leads(store, p)) return "leads";
+    if (p->last_heard_ms < 0) return "missing";
+    if (!is_up(store, p))
+        return arena_printf(page->arena, "missing for %s",
+                            human_duration(page->arena, p->last_heard_ms));
+    if (p->lag < STATUS_BEHIND_ENTRIES) return "up to date";
+    return arena_printf(page->arena, "%llu changes behind", (unsigned long long)p->lag);
+}
+
+// Where a Machine object stands for the member, deleting that removes the member, too.
+static bool has_machine(const cluster_status_t *s, const char *name) {
+    for (size_t i = 0; i < s->machines_len; i++)
+        if (streq(((const Machines__Machine *)s->machines[i])->metadata->name, name)) return true;
+    return false;
+}
+
+static void advise_member(status_page_t *page, const Store__PeerStatus *p) {
+    if (!is_up(page->status->store, p))
+        text_addf(&page->next,
+                  "%s does not answer. Start it there with `sudo troupe up -d`. If the machine is "
+                  "lost for good: `%s %s`.\n",
+                  p->member,
+                  has_machine(page->status, p->member) ? "troupectl delete machine"
+                                                       : "sudo troupe member remove",
+                  p->member);
+    else if (!votes(p))
+        text_addf(&page->next, "%s gets its data and has no vote yet.\n", p->member);
+}
+
+static void add_members(status_page_t *page) {
+    const Store__StatusReply *store = page->status->store;
+    if (!is_empty(store->no_leader)) {
+        add_line(page, "store:", store->no_leader);
+        text_add(&page->next,
+                 store->lacks_majority
+                     ? "Nothing can be changed until a majority of the members runs. "
+                       "Start the missing ones with `sudo troupe up -d`. If they are "
+                       "lost for good: `troupe store recover --help`. If they have new "
+                       "addresses: `troupe address --help`.\n"
+                     : "The members elect a leader. Try again in some seconds.\n");
+        return;
+    }
+    size_t may_fail = status_may_fail(store), voters = count_voters(store, false);
+    const member_links_t *links = &page->status->links;
+    if (!is_empty(links->missing) && links->may_fail < may_fail) may_fail = links->may_fail;
+    text_add(&page->next, or_empty(links->missing));
+    add_line(page, "store:",
+             arena_printf(page->arena, "%s leads. %zu of %zu members may %sfail.", store->leader,
+                          may_fail, voters, count_voters(store, true) < voters ? "still " : ""));
+    const char **cells =
+        ARENA_ARRAY(page->arena, const char *, (store->n_peers + 1) * MEMBER_COLUMNS);
+    static const char *const heads[MEMBER_COLUMNS] = {"MEMBER", "ROLE", "STATE"};
+    memcpy(cells, heads, sizeof heads);
+    for (size_t i = 0; i < store->n_peers; i++) {
+        const Store__PeerStatus *p = store->peers[i];
+        const char *row[MEMBER_COLUMNS] = {p->member, p->role, state_of(page, p)};
+        memcpy(&cells[(i + 1) * MEMBER_COLUMNS], row, sizeof row);
+        advise_member(page, p);
+    }
+    text_add(page->out, "\n");
+    table_print_cells(cells, store->n_peers + 1, MEMBER_COLUMNS, NULL, page->out);
+    text_add(page->out, "\n");
+}
+
+// ---- nodes and faults ---------------------------------------------------------------------------
+// Returns true if a finding explains why the node is not Ready. Findings of a node that does not
+// report are out of date.
+static bool advise_node(status_page_t *page, const Core__Node *node) {
+    const Core__NodeCondition *ready = node_condition(node->status, "Ready");
+    bool has_error = false;
+    if (!ready || streq(or_empty(ready->status), "Unknown")) return false;
+    for (size_t i = 0; i < node->status->n_conditions; i++) {
+        const Core__NodeCondition *c = node->status->conditions[i];
+        bool is_error = streq(or_empty(c->reason), HOST_REASON_ERROR);
+        if (is_error || streq(or_empty(c->reason), HOST_REASON_WARNING))
+            text_addf(&page->next, "%s on node %s: %s\n", is_error ? "Error" : "Warning",
+                      node->metadata->name, or_empty(c->message));
+        has_error |= is_error;
+    }
+    return has_error;
+}
+
+static void add_nodes(status_page_t *page) {
+    const cluster_status_t *s = page->status;
+    text_t missing = {.arena = page->arena};
+    size_t ready = 0, unexplained = 0;
+    for (size_t i = 0; i < s->nodes_len; i++) {
+        const Core__Node *node = (const Core__Node *)s->nodes[i];
+        bool is_ready = node_is_ready(node->status);
+        ready += is_ready;
+        unexplained += !advise_node(page, node) && !is_ready;
+        if (!is_ready) text_addf(&missing, "%s%s", missing.len ? ", " : "", node->metadata->name);
+    }
+    add_line(page, "nodes:",
+             arena_printf(page->arena, "%zu of %zu are Ready%s%s", ready, s->nodes_len,
+                          missing.len ? "; not Ready: " : "", text_str(&missing)));
+    if (unexplained)
+        text_addf(&page->next,
+                  "Nodes are not Ready: `troupectl describe node NAME` says why. Start a stopped "
+                  "one there with `sudo troupe up -d`.\n");
+}
+
+static void add_faults(status_page_t *page) {
+    const Actor__Faults *faults = page->status->faults;
+    if (!faults->n_rules) return;
+    add_line(page, "faults:", arena_printf(page->arena, "%zu are active", faults->n_rules));
+    text_add(&page->next, "Faults were injected: `troupectl chaos list` shows them, `troupectl "
+                          "chaos clear` ends them.\n");
+}
+
+void cluster_status(const cluster_status_t *status, text_t *out) {
+    arena_t arena = {0};
+    status_page_t page = {status, &arena, out, {.arena = &arena}};
+    add_members(&page);
+    for (size_t i = 0; i < status->store->n_alarms; i++)
+        text_addf(&page.next, "%s\n", status->store->alarms[i]);
+    if (status->api_problem) {
+        add_line(&page, "nodes:", arena_printf(&arena, "not known: %s", status->api_problem));
+    } else {
+        add_nodes(&page);
+        add_faults(&page);
+    }
+    if (page.next.len) text_addf(out, "\n%s", text_str(&page.next));
+    arena_done(&arena);
+}

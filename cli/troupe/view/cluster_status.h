@@ -1,0 +1,27 @@
+// cluster_status - what `troupe status` shows: the leader, the missing members, how many members
+// may still fail, and what to do next. Pure.
+#pragma once
+#include "cli/troupe/view/member_links.h"
+#include "k8s/core_v1.pb-c.h"
+#include "runtime/base/text.h"
+#include "troupe/actor.pb-c.h"
+#include "troupe/machines.pb-c.h"
+#include "troupe/store.pb-c.h"
+
+enum { STATUS_LOST_MS = 3 * 1000, STATUS_BEHIND_ENTRIES = 1000 };
+
+typedef struct {
+    const Store__StatusReply *store;      // of the leader, or of the member here if none leads
+    const ProtobufCMessage *const *nodes; // Core__Node
+    size_t nodes_len;
+    const ProtobufCMessage *const *machines; // Machines__Machine; none where keys are made by hand
+    size_t machines_len;
+    const Actor__Faults *faults;
+    const char *api_problem; // why nodes and faults are not known; NULL: they are
+    member_links_t links;    // between all members
+} cluster_status_t;
+
+// How many voters may fail before the store accepts no more changes; those that are missing now
+// have failed already.
+size_t status_may_fail(const Store__StatusReply *store);
+void cluster_status(const cluster_status_t *status, text_t *out);

@@ -1,0 +1,89 @@
+#include "cli/troupe/view/member_links.h"
+#include "runtime/base/text.h"
+
+enum { MEMBERS_MAX = 16 }; // above the store's limit
+
+// Sets of members are bit masks; bit i is the leader's peers[i].
+typedef struct {
+    size_t len;
+    unsigned voters, candidates, up;
+    unsigned lacks[MEMBERS_MAX]; // the members to which each one has no link
+} member_graph_t;
+
+static size_t count(unsigned set) { return (size_t)__builtin_popcount(set); }
+
+static size_t index_of(const Store__StatusReply *leader, const char *member) {
+    size_t i = 0;
+    while (i < leader->n_peers && !streq(leader->peers[i]->member, member)) i++;
+    return i;
+}
+
+static member_graph_t graph_of(const Store__StatusReply *const *replies, size_t len) {
+    const Store__StatusReply *leader = replies[0];
+    member_graph_t g = {.len = leader->n_peers < MEMBERS_MAX ? leader->n_peers : MEMBERS_MAX};
+    for (size_t i = 0; i < g.len; i++) {
+        if (!streq(leader->peers[i]->role, "learner")) g.voters |= 1u << i;
+        if (streq(leader->peers[i]->role, "voter")) g.candidates |= 1u << i;
+    }
+    for (size_t r = 0; r < len; r++) {
+        size_t from = index_of(leader, replies[r]->member);
+        if (from >= g.len) continue;
+        g.up |= 1u << from;
+        for (size_t p = 0; p < replies[r]->n_peers; p++) {
+            size_t to = index_of(leader, replies[r]->peers[p]->member);
+            if (to >= g.len || !replies[r]->peers[p]->lacks_link) continue;
+            g.lacks[from] |= 1u << to;
+            g.lacks[to] |= 1u << from;
+        }
+    }
+    return g;
+}
+
+// A leader needs links to a majority of the voters, itself included.
+static bool can_elect(const member_graph_t *g, unsigned up) {
+    for (size_t i = 0; i < g->len; i++)
+        if ((up & g->candidates & 1u << i) &&
+            2 * count(up & g->voters & ~g->lacks[i]) > count(g->voters))
+            return true;
+    return false;
+}
+
+static size_t count_may_fail(const member_graph_t *g) {
+    size_t fewest = g->len; // failures that leave no leader
+    for (unsigned failed = 0; failed < 1u << g->len; failed++)
+        if (count(failed) < fewest && !can_elect(g, g->up & ~failed)) fewest = count(failed);
+    return fewest ? fewest - 1 : 0;
+}
+
+member_links_t member_links_of(arena_t *arena, const Store__StatusReply *const *replies,
+                               size_t len) {
+    const member_graph_t g = graph_of(replies, len);
+    text_t missing = {.arena = arena};
+    for (size_t i = 0; i < g.len; i++)
+        for (size_t k = i + 1; k < g.len; k++)
+            if ((g.up & 1u << i) && (g.up & g.lacks[i] & 1u << k))
+                text_addf(&missing,
+                          "%s and %s have no link. Compare what `troupe address` shows on both, "
+                          "and check that TCP port 6441 is open between them.\n",
+                          replies[0]->peers[i]->member, replies[0]->peers[k]->member);
+    return (member_links_t){count_may_fail(&g), text_str(&missing)};
+}
+
+member_links_t member_links_ask(arena_t *arena, client_t *client, const char *to,
+                                const Store__StatusReply *leader) {
+    if (!is_empty(leader->no_leader)) return (member_links_t){0};
+    const Store__StatusReply **replies =
+        ARENA_ARRAY(arena, const Store__StatusReply *, leader->n_peers + 1);
+    size_t len = 0;
+    replies[len++] = leader;
+    for (size_t i = 0; i < leader->n_peers; i++) {
+        Store__StatusRequest request = STORE__STATUS_REQUEST__INIT;
+        void *reply;
+        request.member = leader->peers[i]->member;
+        if (!streq(request.member, leader->member) && !leader->peers[i]->lacks_link &&
+            !store_ask(client, arena, to, &request.base, &store__status_reply__descriptor, &reply,
+                       NULL))
+            replies[len++] = reply;
+    }
+    return member_links_of(arena, replies, len);
+}

@@ -1,0 +1,86 @@
+#include "runtime/api/codec/json_values.h"
+#include "runtime/api/codec/codec.h"
+#include "runtime/api/message/special.h"
+#include <math.h>
+
+// ---- numbers ------------------------------------------------------------------------------------
+void json_write_int(text_t *out, int64_t v) {
+    char digits[24];
+    size_t at = sizeof digits;
+    uint64_t rest = v < 0 ? -(uint64_t)v : (uint64_t)v;
+    do digits[--at] = (char)('0' + rest % 10);
+    while (rest /= 10);
+    if (v < 0) digits[--at] = '-';
+    text_addn(out, digits + at, sizeof digits - at);
+}
+
+// The shortest text that reads back the same, exponents as Go's JSON has them.
+void json_write_double(text_t *out, double v) {
+    char digits[40];
+    if (!isfinite(v)) v = 0; // JSON has no form for it; nothing we read can hold it
+    for (int precision = 1; precision <= 17; precision++) {
+        snprintf(digits, sizeof digits, "%.*g", precision, v);
+        if (strtod(digits, NULL) == v) break;
+    }
+    if (strchr(digits, 'e') && fabs(v) < 1e21 && fabs(v) >= 1e-6)
+        snprintf(digits, sizeof digits, fabs(v) < 1 ? "%.10f" : "%.0f", v);
+    char *zero = strstr(digits, "e-0"); // Go writes 1e-7
+    if (zero) memmove(zero + 2, zero + 3, strlen(zero + 3) + 1);
+    text_add(out, digits);
+}
+
+// ---- strings ------------------------------------------------------------------------------------
+void json_write_time(text_t *out, int64_t seconds, int32_t nanos, int digits) {
+    char text[SPECIAL_TEXT_MAX + 2];
+    text[0] = '"';
+    size_t len = special_time_print(seconds, nanos, digits, text + 1);
+    text[len + 1] = '"';
+    text_addn(out, text, len + 2);
+}
+
+void json_write_base64(text_t *out, bytes_t bytes) {
+    size_t len = special_base64_size(bytes.len);
+    char *to = text_extend(out, len + 2);
+    if (!to) return;
+    to[0] = to[len + 1] = '"';
+    special_base64_print(bytes.at, bytes.len, to + 1);
+}
+
+// ---- raw JSON -----------------------------------------------------------------------------------
+// Behind a key of printable ASCII that json_write_string would write just so. NULL: it is none.
+static const uint8_t *skip_plain_key(const uint8_t *at, const uint8_t *end) {
+    if (at == end || *at++ != '"') return NULL;
+    for (; at < end && *at != '"'; at++) {
+        if (*at == '\\' && (++at == end || *at != '"')) return NULL;
+        if (*at < ' ' || *at > '~' || *at == '<' || *at == '>' || *at == '&') return NULL;
+    }
+    return end - at >= 2 && at[1] == ':' ? at + 2 : NULL;
+}
+
+// Behind compact maps with nothing but maps in them, as managedFields has. NULL: something else.
+static const uint8_t *skip_plain_maps(const uint8_t *at, const uint8_t *end, int depth) {
+    if (depth == NODE_DEPTH_MAX || end - at < 2 || *at != '{') return NULL;
+    if (at[1] == '}') return at + 2;
+    do {
+        at = skip_plain_key(at + 1, end);
+        if (at) at = skip_plain_maps(at, end, depth + 1);
+        if (!at || at == end) return NULL;
+    } while (*at == ',');
+    return *at == '}' ? at + 1 : NULL;
+}
+
+// Raw JSON was checked and made compact when it was read; from protobuf it may be anything.
+void json_write_raw(text_t *out, bytes_t json) {
+    if (json.len && skip_plain_maps(json.at, json.at + json.len, 1) == json.at + json.len) {
+        text_addn(out, json.at, json.len);
+        return;
+    }
+    arena_t arena = {0};
+    node_t *tree;
+    if (!json.len ||
+        node_parse_json(&arena, (const char *)json.at, json.len, CODEC_NODES_MAX, &tree, NULL))
+        text_add(out, "null");
+    else
+        node_write_json(tree, out);
+    arena_done(&arena);
+}

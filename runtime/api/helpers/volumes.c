@@ -1,0 +1,244 @@
+#include "runtime/api/helpers/volumes.h"
+#include "runtime/api/kinds.h"
+#include "runtime/api/message/fill.h"
+#include "runtime/api/selector.h"
+
+#define CLASS_ANNOTATION "volume.beta.kubernetes.io/storage-class" // older than the field
+
+// ---- what a claim asks and a volume has ---------------------------------------------------------
+const char *claim_class(const Core__PersistentVolumeClaim *claim) {
+    const char *annotation = object_annotation(&claim->base, CLASS_ANNOTATION);
+    if (annotation) return annotation;
+    return claim->spec ? claim->spec->storageclassname : NULL;
+}
+
+const char *volume_class(const Core__PersistentVolume *volume) {
+    const char *annotation = object_annotation(&volume->base, CLASS_ANNOTATION);
+    if (annotation) return annotation;
+    return volume->spec ? or_empty(volume->spec->storageclassname) : "";
+}
+
+static quantity_t storage_of(const void *entries, size_t len) {
+    quantity_t q = {0};
+    const char *text = quantity_entry_find(entries, len, "storage");
+    return text && quantity_parse(text, &q) == ERR_OK ? q : (quantity_t){0};
+}
+
+quantity_t claim_size(const Core__PersistentVolumeClaim *claim) {
+    const Core__VolumeResourceRequirements *asked = claim->spec ? claim->spec->resources : NULL;
+    return asked ? storage_of(asked->requests, asked->n_requests) : (quantity_t){0};
+}
+
+quantity_t volume_size(const Core__PersistentVolume *volume) {
+    return volume->spec ? storage_of(volume->spec->capacity, volume->spec->n_capacity)
+                        : (quantity_t){0};
+}
+
+bool claim_is_bound(const Core__PersistentVolumeClaim *claim) {
+    return claim->spec && !is_empty(claim->spec->volumename) &&
+           object_annotation(&claim->base, ANNOTATION_BIND_DONE);
+}
+
+// ---- does a volume suit a claim? ----------------------------------------------------------------
+bool volume_is_for(const Core__PersistentVolume *volume, const Core__PersistentVolumeClaim *claim) {
+    const Core__ObjectReference *ref = volume->spec ? volume->spec->claimref : NULL;
+    const Meta__ObjectMeta *meta = object_meta_read(&claim->base);
+    return ref && streq(or_empty(ref->name), or_empty(meta->name)) &&
+           streq(or_empty(ref->namespace_), or_empty(meta->namespace_)) &&
+           (is_empty(ref->uid) || streq(ref->uid, or_empty(meta->uid)));
+}
+
+static bool has_modes(const Core__PersistentVolumeSpec *volume,
+                      const Core__PersistentVolumeClaimSpec *claim) {
+    for (size_t i = 0; i < claim->n_accessmodes; i++) {
+        bool found = false;
+        for (size_t k = 0; k < volume->n_accessmodes; k++)
+            found |= streq(volume->accessmodes[k], claim->accessmodes[i]);
+        if (!found) return false;
+    }
+    return true;
+}
+
+static const char *mode_of(const char *mode) { return is_empty(mode) ? "Filesystem" : mode; }
+
+const char *volume_mismatch(const Core__PersistentVolume *volume,
+                            const Core__PersistentVolumeClaim *claim) {
+    if (!volume->spec || !claim->spec) return "it has no spec";
+    if (quantity_cmp(volume_size(volume), claim_size(claim)) < 0)
+        return "requested PV is too small";
+    if (!streq(volume_class(volume), or_empty(claim_class(claim))))
+        return "storageClassName does not match";
+    if (!streq(mode_of(volume->spec->volumemode), mode_of(claim->spec->volumemode)))
+        return "incompatible volumeMode";
+    if (!has_modes(volume->spec, claim->spec)) return "incompatible accessMode";
+    return NULL;
+}
+
+static bool is_free(const Core__PersistentVolume *volume) {
+    return !volume->spec->claimref && volume->status &&
+           streq(or_empty(volume->status->phase), "Available") &&
+           !object_meta_read(&volume->base)->deletiontimestamp;
+}
+
+const Core__PersistentVolume *volume_for(arena_t *arena, const Core__PersistentVolumeClaim *claim,
+                                         const Core__PersistentVolume *const *volumes, size_t len,
+                                         const Core__Node *node, bool reserved_only) {
+    const Core__PersistentVolume *best = NULL;
+    const selector_t *selector = NULL;
+    bool selects = claim->spec && claim->spec->selector;
+    if (selects && selector_from_message(arena, claim->spec->selector, &selector, NULL))
+        return NULL;
+    for (size_t i = 0; i < len; i++) {
+        const Core__PersistentVolume *volume = volumes[i];
+        if (!volume->spec || volume_mismatch(volume, claim)) continue;
+        if (volume_is_for(volume, claim)) return volume;
+        if (reserved_only || !is_free(volume)) continue;
+        if (selector && !selector_matches(selector, &volume->base)) continue;
+        if (node && !node_is_selected(volume_nodes(volume), node)) continue;
+        if (!best || quantity_cmp(volume_size(volume), volume_size(best)) < 0) best = volume;
+    }
+    return best;
+}
+
+// ---- nodes --------------------------------------------------------------------------------------
+const Core__NodeSelector *volume_nodes(const Core__PersistentVolume *volume) {
+    const Core__VolumeNodeAffinity *affinity = volume->spec ? volume->spec->nodeaffinity : NULL;
+    return affinity ? affinity->required : NULL;
+}
+
+static bool has_value(const Core__NodeSelectorRequirement *r, const char *value) {
+    for (size_t i = 0; value && i < r->n_values; i++)
+        if (streq(r->values[i], value)) return true;
+    return false;
+}
+
+static bool is_met(const Core__NodeSelectorRequirement *r, const char *value) {
+    const char *how = or_empty(r->operator_);
+    if (streq(how, "In")) return has_value(r, value);
+    if (streq(how, "NotIn")) return !has_value(r, value);
+    if (streq(how, "Exists")) return value != NULL;
+    if (streq(how, "DoesNotExist")) return value == NULL;
+    if (!value || r->n_values != 1) return false;
+    long long is = strtoll(value, NULL, 10), than = strtoll(r->values[0], NULL, 10);
+    return streq(how, "Gt") ? is > than : streq(how, "Lt") && is < than;
+}
+
+static bool term_is_met(const Core__NodeSelectorTerm *term, const Core__Node *node) {
+    if (!term->n_matchexpressions && !term->n_matchfields) return false; // selects nothing
+    for (size_t i = 0; i < term->n_matchexpressions; i++) {
+        const Core__NodeSelectorRequirement *r = term->matchexpressions[i];
+        if (!is_met(r, object_label(&node->base, or_empty(r->key)))) return false;
+    }
+    for (size_t i = 0; i < term->n_matchfields; i++)
+        if (!is_met(term->matchfields[i], object_meta_read(&node->base)->name)) return false;
+    return true;
+}
+
+bool node_is_selected(const Core__NodeSelector *selector, const Core__Node *node) {
+    if (!selector) return true;
+    for (size_t i = 0; i < selector->n_nodeselectorterms; i++)
+        if (term_is_met(selector->nodeselectorterms[i], node)) return true;
+    return false;
+}
+
+const char *volume_local_folder(const Core__PersistentVolume *volume) {
+    const Core__PersistentVolumeSource *s =
+        volume->spec ? volume->spec->persistentvolumesource : NULL;
+    bool is_ours = s && s->csi && streq(or_empty(s->csi->driver), LOCAL_PATH_DRIVER);
+    return is_ours && !is_empty(s->csi->volumehandle) ? s->csi->volumehandle : NULL;
+}
+
+// ---- volumes of the built-in provisioner --------------------------------------------------------
+void volume_set_capacity(arena_t *arena, Core__PersistentVolumeSpec *spec,
+                         const Core__PersistentVolumeClaim *claim) {
+    const Core__VolumeResourceRequirements *asked = claim->spec->resources;
+    Core__PersistentVolumeSpec__CapacityEntry *entry =
+        MSG_NEW(arena, Core__PersistentVolumeSpec__CapacityEntry,
+                core__persistent_volume_spec__capacity_entry__descriptor);
+    for (size_t i = 0; asked && i < asked->n_requests; i++)
+        if (streq(or_empty(asked->requests[i]->key), "storage"))
+            entry->value = asked->requests[i]->value;
+    entry->key = "storage";
+    spec->capacity = ARENA_ARRAY(arena, Core__PersistentVolumeSpec__CapacityEntry *, 1);
+    spec->capacity[0] = entry;
+    spec->n_capacity = 1;
+}
+
+static Core__VolumeNodeAffinity *only_on(arena_t *arena, const char *hostname) {
+    Core__NodeSelectorRequirement *r =
+        MSG_NEW(arena, Core__NodeSelectorRequirement, core__node_selector_requirement__descriptor);
+    r->key = LABEL_HOSTNAME;
+    r->operator_ = "In";
+    r->values = ARENA_ARRAY(arena, const char *, 1);
+    r->values[r->n_values++] = hostname;
+    Core__NodeSelectorTerm *term =
+        MSG_NEW(arena, Core__NodeSelectorTerm, core__node_selector_term__descriptor);
+    term->matchexpressions = ARENA_ARRAY(arena, Core__NodeSelectorRequirement *, 1);
+    term->matchexpressions[term->n_matchexpressions++] = r;
+    Core__VolumeNodeAffinity *affinity =
+        MSG_NEW(arena, Core__VolumeNodeAffinity, core__volume_node_affinity__descriptor);
+    affinity->required = MSG_NEW(arena, Core__NodeSelector, core__node_selector__descriptor);
+    affinity->required->nodeselectorterms = ARENA_ARRAY(arena, Core__NodeSelectorTerm *, 1);
+    affinity->required->nodeselectorterms[affinity->required->n_nodeselectorterms++] = term;
+    return affinity;
+}
+
+static Core__PersistentVolumeSource *local_source(arena_t *arena, const char *folder) {
+    Core__PersistentVolumeSource *source =
+        MSG_NEW(arena, Core__PersistentVolumeSource, core__persistent_volume_source__descriptor);
+    source->csi = MSG_NEW(arena, Core__CSIPersistentVolumeSource,
+                          core__csipersistent_volume_source__descriptor);
+    source->csi->driver = LOCAL_PATH_DRIVER;
+    source->csi->volumehandle = folder;
+    return source;
+}
+
+Core__PersistentVolume *volume_new_local(arena_t *arena, const Core__PersistentVolumeClaim *claim,
+                                         const Storage__StorageClass *class,
+                                         const Core__Node *node) {
+    const Meta__ObjectMeta *meta = object_meta_read(&claim->base);
+    const char *hostname = object_label(&node->base, LABEL_HOSTNAME);
+    Core__PersistentVolume *volume =
+        MSG_NEW(arena, Core__PersistentVolume, core__persistent_volume__descriptor);
+    Meta__ObjectMeta *own = object_meta(arena, &volume->base);
+    own->name = arena_printf(arena, "pvc-%s", or_empty(meta->uid));
+    own->finalizers = ARENA_ARRAY(arena, const char *, 1);
+    own->finalizers[own->n_finalizers++] = LOCAL_PATH; // until the node has deleted the folder
+    object_set_annotation(arena, &volume->base, ANNOTATION_PROVISIONER, LOCAL_PATH);
+    Core__PersistentVolumeSpec *spec = volume->spec =
+        MSG_NEW(arena, Core__PersistentVolumeSpec, core__persistent_volume_spec__descriptor);
+    volume_set_capacity(arena, spec, claim);
+    spec->accessmodes = claim->spec->accessmodes;
+    spec->n_accessmodes = claim->spec->n_accessmodes;
+    spec->volumemode = claim->spec->volumemode;
+    spec->persistentvolumereclaimpolicy = class->reclaimpolicy;
+    spec->storageclassname = object_meta_read(&class->base)->name;
+    spec->claimref = MSG_NEW(arena, Core__ObjectReference, core__object_reference__descriptor);
+    spec->claimref->apiversion = "v1";
+    spec->claimref->kind = "PersistentVolumeClaim";
+    spec->claimref->namespace_ = meta->namespace_;
+    spec->claimref->name = meta->name;
+    spec->claimref->uid = meta->uid;
+    spec->persistentvolumesource = local_source(arena, own->name);
+    spec->nodeaffinity =
+        only_on(arena, hostname ? hostname : or_empty(object_meta_read(&node->base)->name));
+    return volume;
+}
+
+// ---- pods ---------------------------------------------------------------------------------------
+const char *pod_claim_name(arena_t *arena, const Core__Pod *pod, const Core__Volume *volume) {
+    const Core__VolumeSource *source = volume->volumesource;
+    if (source && source->persistentvolumeclaim)
+        return or_empty(source->persistentvolumeclaim->claimname);
+    if (!source || !source->ephemeral) return NULL;
+    return arena_printf(arena, "%s-%s", or_empty(object_meta_read(&pod->base)->name),
+                        or_empty(volume->name));
+}
+
+bool pod_uses_claim(arena_t *arena, const Core__Pod *pod, const char *claim) {
+    for (size_t i = 0; pod->spec && i < pod->spec->n_volumes; i++) {
+        const char *name = pod_claim_name(arena, pod, pod->spec->volumes[i]);
+        if (name && streq(name, claim)) return true;
+    }
+    return false;
+}

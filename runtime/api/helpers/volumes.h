@@ -1,0 +1,55 @@
+// volumes - questions about claims and volumes that controllers, scheduler and kubelet share: of
+// which class is a claim, does this volume suit it, which nodes can reach a volume. Pure.
+#pragma once
+#include "k8s/core_v1.pb-c.h"
+#include "k8s/storage_v1.pb-c.h"
+#include "runtime/api/values/quantity.h"
+#include "runtime/base/arena.h"
+
+// The built-in provisioner: a volume is a folder of the node on which its first pod runs. Such a
+// volume has a CSI source of its driver, whose handle names the folder below DATA/volumes.
+#define LOCAL_PATH               "troupe.io/local-path" // the provisioner, and the finalizer of its volumes
+#define LOCAL_PATH_DRIVER        "local-path.troupe.io"
+#define NO_PROVISIONER           "kubernetes.io/no-provisioner"
+#define ANNOTATION_SELECTED_NODE "volume.kubernetes.io/selected-node"
+#define ANNOTATION_BIND_DONE     "pv.kubernetes.io/bind-completed"
+#define ANNOTATION_BOUND_BY_US   "pv.kubernetes.io/bound-by-controller"
+#define ANNOTATION_PROVISIONER   "pv.kubernetes.io/provisioned-by"
+#define ANNOTATION_FOLDER_USED   "troupe.io/folder-used" // a pod has run on this local-path volume
+#define LABEL_HOSTNAME           "kubernetes.io/hostname"
+
+// The class that is asked for; "": none; NULL: the default one, which is not known yet.
+const char *claim_class(const Core__PersistentVolumeClaim *claim);
+const char *volume_class(const Core__PersistentVolume *volume); // never NULL
+quantity_t claim_size(const Core__PersistentVolumeClaim *claim);
+quantity_t volume_size(const Core__PersistentVolume *volume);
+// Bound for good, as the claim says.
+bool claim_is_bound(const Core__PersistentVolumeClaim *claim);
+// Is the volume meant for this claim, by name and, where it has one, by uid?
+bool volume_is_for(const Core__PersistentVolume *volume, const Core__PersistentVolumeClaim *claim);
+// Why the claim cannot have the volume: size, class, access modes, mode; NULL: it can.
+const char *volume_mismatch(const Core__PersistentVolume *volume,
+                            const Core__PersistentVolumeClaim *claim);
+// The volume that a claim is to get: one that is meant for it, else the smallest that is free and
+// suits. `node` not NULL: only what that node reaches. `reserved_only`: only what is meant for it.
+const Core__PersistentVolume *volume_for(arena_t *arena, const Core__PersistentVolumeClaim *claim,
+                                         const Core__PersistentVolume *const *volumes, size_t len,
+                                         const Core__Node *node, bool reserved_only);
+
+// NULL: all nodes.
+const Core__NodeSelector *volume_nodes(const Core__PersistentVolume *volume);
+bool node_is_selected(const Core__NodeSelector *selector, const Core__Node *node);
+// A volume of the built-in provisioner: the folder's name; NULL: another volume.
+const char *volume_local_folder(const Core__PersistentVolume *volume);
+// A new one on this node, for this claim. Shares parts with the arguments.
+Core__PersistentVolume *volume_new_local(arena_t *arena, const Core__PersistentVolumeClaim *claim,
+                                         const Storage__StorageClass *class,
+                                         const Core__Node *node);
+// The size that the claim asks for.
+void volume_set_capacity(arena_t *arena, Core__PersistentVolumeSpec *spec,
+                         const Core__PersistentVolumeClaim *claim);
+
+// ---- pods ---------------------------------------------------------------------------------------
+// The claim behind a volume of a pod, made for the pod alone if it is ephemeral; NULL: none.
+const char *pod_claim_name(arena_t *arena, const Core__Pod *pod, const Core__Volume *volume);
+bool pod_uses_claim(arena_t *arena, const Core__Pod *pod, const char *claim);

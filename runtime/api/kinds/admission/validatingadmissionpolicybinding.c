@@ -1,0 +1,109 @@
+// validatingadmissionpolicybinding - ValidatingAdmissionPolicyBinding.
+#include "runtime/api/kinds/admission/webhook.h"
+#include "runtime/api/selector.h"
+
+typedef Admissionregistration__ValidatingAdmissionPolicyBinding binding_object_t;
+
+static void binding_defaults(arena_t *arena, ProtobufCMessage *obj) {
+    object_meta(arena, obj);
+    fill_message(arena, obj, "spec");
+    match_resources_defaults(arena, ((binding_object_t *)obj)->spec->matchresources);
+}
+
+// ---- validation ---------------------------------------------------------------------------------
+static void check_actions(field_errors_t *e, const path_t *path, const char *const *at,
+                          size_t len) {
+    static const char *const known[] = {"Audit", "Deny", "Warn", NULL};
+    names_t names = names_of(e->arena, at, len, NAMES_ARE_ITEMS);
+    for (size_t i = 0; i < len; i++) {
+        if (!is_one_of(at[i], known)) tell_not_supported(e, PATH_AT(path, i), at[i], known);
+        if (names_repeat(&names, i)) tell_duplicate(e, PATH_AT(path, i), at[i]);
+    }
+    if (names_has(&names, "Deny") && names_has(&names, "Warn"))
+        tell_invalid_raw(e, path, "[]",
+                         "must not contain both Deny and Warn (repeating the same validation "
+                         "failure information in the API response and headers serves no purpose)");
+    if (!len) tell_required(e, path, "at least one validation action is required");
+}
+
+#define EXCLUSIVE "name and selector are mutually exclusive"
+
+static void binding_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old,
+                             field_errors_t *e) {
+    static const char *const missing[] = {"Deny", "Allow", NULL};
+    const Admissionregistration__ValidatingAdmissionPolicyBindingSpec *spec =
+        ((const binding_object_t *)obj)->spec;
+    const path_t *path = PATH(ROOT, "spec"), *param = PATH(path, "paramRef");
+    check_meta(e, obj, old, false, rule_dns_subdomain);
+    if (!spec) return;
+    check_required_rule(e, PATH(path, "policyName"), spec->policyname, rule_dns_subdomain);
+    const Admissionregistration__ParamRef *ref = spec->paramref;
+    if (ref) {
+        if (!is_empty(ref->name)) check_rule(e, PATH(param, "name"), ref->name, rule_path_segment);
+        if (ref->selector) check_label_selector(e, PATH(param, "selector"), ref->selector);
+        if (!is_empty(ref->name) && ref->selector) {
+            tell_forbidden(e, PATH(param, "name"), EXCLUSIVE);
+            tell_forbidden(e, PATH(param, "selector"), EXCLUSIVE);
+        }
+        if (is_empty(ref->name) && !ref->selector)
+            tell_required(e, param, "one of name or selector must be specified");
+        if (!ref->parameternotfoundaction)
+            tell_required(e, PATH(param, "parameterNotFoundAction"), NULL);
+        else if (!is_one_of(ref->parameternotfoundaction, missing))
+            tell_not_supported(e, PATH(param, "parameterNotFoundAction"),
+                               ref->parameternotfoundaction, missing);
+    }
+    if (spec->matchresources)
+        check_match_resources(e, PATH(path, "matchResouces"),
+                              spec->matchresources); // as it is told
+    check_actions(e, PATH(path, "validationActions"), spec->validationactions,
+                  spec->n_validationactions);
+}
+
+// ---- texts --------------------------------------------------------------------------------------
+CELL(binding_policy, binding_object_t) { return o->spec ? o->spec->policyname : NULL; }
+CELL(binding_param, binding_object_t) {
+    const Admissionregistration__ParamRef *ref = o->spec ? o->spec->paramref : NULL;
+    if (!ref) return "<unset>";
+    if (is_empty(ref->name)) return ref->selector ? selector_text(a, ref->selector) : "";
+    return arena_printf(a, "%s/%s", is_empty(ref->namespace_) ? "*" : ref->namespace_, ref->name);
+}
+
+static const column_t binding_columns[] = {
+    COLUMN_NAME,
+    {"PolicyName", "The policy that takes effect.", 0, binding_policy},
+    {"ParamRef", "The policy's parameters.", 0, binding_param},
+    COLUMN_AGE,
+    COLUMNS_END,
+};
+
+static const explain_text_t binding_texts[] = {
+    {"ValidatingAdmissionPolicyBinding", "Makes a policy take effect, with its parameters."},
+    {"ValidatingAdmissionPolicyBindingSpec.matchResources", "For which requests; unset: all."},
+    {"ValidatingAdmissionPolicyBindingSpec.paramRef", "The policy's parameters."},
+    {"ValidatingAdmissionPolicyBindingSpec.policyName", "The policy that takes effect."},
+    {"ValidatingAdmissionPolicyBindingSpec.validationActions",
+     "What happens when a condition is not met."},
+    {0},
+};
+
+// ---- the row ------------------------------------------------------------------------------------
+const kind_t validatingadmissionpolicybinding_kind = {
+    .group = "admissionregistration.k8s.io",
+    .version = "v1",
+    .name = "ValidatingAdmissionPolicyBinding",
+    .plural = "validatingadmissionpolicybindings",
+    .singular = "validatingadmissionpolicybinding",
+    .categories = "api-extensions",
+    .verbs = ALL_VERBS,
+    .strategy = STRATEGY_HAS_GENERATION,
+    .type = &admissionregistration__validating_admission_policy_binding__descriptor,
+    .list_type = &admissionregistration__validating_admission_policy_binding_list__descriptor,
+    .storage_prefix = "validatingadmissionpolicybindings",
+    .defaults = binding_defaults,
+    .prepare_create = counted_prepare_create,
+    .prepare_update = counted_prepare_update,
+    .validate = binding_validate,
+    .columns = binding_columns,
+    .explain = binding_texts,
+};

@@ -1,0 +1,206 @@
+// networkpolicy - NetworkPolicy, also as extensions/v1beta1.
+#include "k8s/extensions_v1beta1.pb-c.h"
+#include "k8s/networking_v1.pb-c.h"
+#include "runtime/api/kinds/podspec/workload.h"
+#include "runtime/api/selector.h"
+
+typedef Networking__NetworkPolicy policy_object_t;
+typedef Networking__NetworkPolicyPort policy_port_t;
+typedef Networking__NetworkPolicyPeer policy_peer_t;
+
+// ---- defaults -----------------------------------------------------------------------------------
+static void port_defaults(policy_port_t *const *ports, size_t len) {
+    for (size_t i = 0; i < len; i++) FILL_STR_PTR(ports[i]->protocol, "TCP");
+}
+
+static void policy_defaults(arena_t *arena, ProtobufCMessage *obj) {
+    policy_object_t *policy = (policy_object_t *)obj;
+    object_meta(arena, obj);
+    FILL_MSG(arena, policy->spec, Networking__NetworkPolicySpec,
+             networking__network_policy_spec__descriptor);
+    Networking__NetworkPolicySpec *spec = policy->spec;
+    for (size_t i = 0; i < spec->n_ingress; i++)
+        port_defaults(spec->ingress[i]->ports, spec->ingress[i]->n_ports);
+    for (size_t i = 0; i < spec->n_egress; i++)
+        port_defaults(spec->egress[i]->ports, spec->egress[i]->n_ports);
+    if (spec->n_policytypes) return;
+    spec->policytypes = ARENA_ARRAY(arena, const char *, 2);
+    spec->policytypes[spec->n_policytypes++] = "Ingress";
+    if (spec->n_egress) spec->policytypes[spec->n_policytypes++] = "Egress";
+}
+
+// ---- validation ---------------------------------------------------------------------------------
+static void check_policy_port(field_errors_t *e, const path_t *path, const policy_port_t *p) {
+    static const char *const known[] = {"TCP", "UDP", "SCTP", NULL};
+    const path_t *port = PATH(path, "port"), *end = PATH(path, "endPort");
+    if (p->protocol && !is_one_of(p->protocol, known))
+        tell_not_supported(e, PATH(path, "protocol"), p->protocol, known);
+    if (!p->port) {
+        if (p->has_endport)
+            tell_invalid_int(e, end, p->endport,
+                             "may not be specified when `port` is not specified");
+        return;
+    }
+    check_port_or_name(e, port, p->port);
+    if (!p->has_endport) return;
+    if (intstr_is_str(p->port)) {
+        tell_invalid_int(e, end, p->endport, "may not be specified when `port` is non-numeric");
+        return;
+    }
+    if (p->endport < p->port->intval) // the value that Kubernetes tells is the port's
+        tell_invalid_int(e, end, p->port->intval, "must be greater than or equal to `port`");
+    check_port(e, end, p->endport);
+}
+
+static bool prefix_is_same(const uint8_t *a, const uint8_t *b, unsigned bits) {
+    unsigned whole = bits / 8, rest = bits % 8;
+    if (memcmp(a, b, whole) != 0) return false;
+    return !rest || (a[whole] ^ b[whole]) >> (8 - rest) == 0;
+}
+
+// Is range `inner` a smaller part of `outer`? Both are valid.
+static bool is_strict_part(arena_t *arena, const char *outer, const char *inner) {
+    const char *slash = strchr(outer, '/'), *inner_slash = strchr(inner, '/');
+    ip_t a = ip_parse(arena_strndup(arena, outer, (size_t)(slash - outer)));
+    ip_t b = ip_parse(arena_strndup(arena, inner, (size_t)(inner_slash - inner)));
+    unsigned bits = (unsigned)strtoul(slash + 1, NULL, 10);
+    return a.family == b.family && strtoul(inner_slash + 1, NULL, 10) > bits &&
+           prefix_is_same(a.at, b.at, bits);
+}
+
+static void check_ip_block(field_errors_t *e, const path_t *path, const Networking__IPBlock *b) {
+    const path_t *cidr = PATH(path, "cidr"), *except = PATH(path, "except");
+    if (is_empty(b->cidr)) {
+        tell_required(e, cidr, NULL);
+        return;
+    }
+    if (cidr_family(b->cidr) == IP_NONE) {
+        tell_invalid(e, cidr, b->cidr, TEXT_CIDR);
+        return;
+    }
+    for (size_t i = 0; i < b->n_except; i++) {
+        const char *one = or_empty(b->except[i]);
+        if (cidr_family(one) == IP_NONE)
+            tell_invalid(e, PATH_AT(except, i), one, TEXT_CIDR);
+        else if (!is_strict_part(e->arena, b->cidr, one))
+            tell_invalid(e, PATH_AT(except, i), one, "must be a strict subset of `cidr`");
+    }
+}
+
+static void check_peer(field_errors_t *e, const path_t *path, const policy_peer_t *peer) {
+    check_label_selector(e, PATH(path, "podSelector"), peer->podselector);
+    check_label_selector(e, PATH(path, "namespaceSelector"), peer->namespaceselector);
+    if (peer->ipblock) check_ip_block(e, PATH(path, "ipBlock"), peer->ipblock);
+    bool selects = peer->podselector || peer->namespaceselector;
+    if (!selects && !peer->ipblock) tell_required(e, path, "must specify a peer");
+    if (selects && peer->ipblock)
+        tell_forbidden(e, path, "may not specify both ipBlock and another peer");
+}
+
+static void check_traffic(field_errors_t *e, const path_t *path, const char *to_or_from,
+                          policy_port_t *const *ports, size_t ports_len,
+                          policy_peer_t *const *peers, size_t peers_len) {
+    for (size_t i = 0; i < ports_len; i++)
+        check_policy_port(e, PATH_AT(PATH(path, "ports"), i), ports[i]);
+    for (size_t i = 0; i < peers_len; i++)
+        check_peer(e, PATH_AT(PATH(path, to_or_from), i), peers[i]);
+}
+
+static void policy_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old,
+                            field_errors_t *e) {
+    static const char *const types[] = {"Ingress", "Egress", NULL};
+    const Networking__NetworkPolicySpec *spec = ((const policy_object_t *)obj)->spec;
+    const path_t *path = PATH(ROOT, "spec"), *in = PATH(path, "ingress"),
+                 *out = PATH(path, "egress");
+    check_meta(e, obj, old, true, rule_dns_subdomain);
+    if (!spec) return;
+    check_label_selector(e, PATH(path, "podSelector"), spec->podselector);
+    for (size_t i = 0; i < spec->n_ingress; i++)
+        check_traffic(e, PATH_AT(in, i), "from", spec->ingress[i]->ports, spec->ingress[i]->n_ports,
+                      spec->ingress[i]->from, spec->ingress[i]->n_from);
+    for (size_t i = 0; i < spec->n_egress; i++)
+        check_traffic(e, PATH_AT(out, i), "to", spec->egress[i]->ports, spec->egress[i]->n_ports,
+                      spec->egress[i]->to, spec->egress[i]->n_to);
+    if (spec->n_policytypes > 2) {
+        tell_invalid_raw(e, PATH(path, "policyTypes"), "[]",
+                         "may not specify more than two policyTypes");
+        return;
+    }
+    for (size_t i = 0; i < spec->n_policytypes; i++)
+        if (!is_one_of(spec->policytypes[i], types))
+            tell_not_supported(e, PATH_AT(PATH(path, "policyTypes"), i), spec->policytypes[i],
+                               types);
+}
+
+// ---- the old version: all fields have the numbers that they have in v1 --------------------------
+static ProtobufCMessage *policy_to_stored(arena_t *arena, const ProtobufCMessage *obj) {
+    return workload_repack(arena, obj, &networking__network_policy__descriptor);
+}
+
+static ProtobufCMessage *policy_from_stored(arena_t *arena, const ProtobufCMessage *obj) {
+    return workload_repack(arena, obj, &extensions_v1beta1__network_policy__descriptor);
+}
+
+static void old_policy_defaults(arena_t *arena, ProtobufCMessage *obj) {
+    object_meta(arena, obj);
+    fill_message(arena, obj, "spec"); // the stored version gets the rest
+}
+
+// ---- texts --------------------------------------------------------------------------------------
+static const Meta__LabelSelector *pods_of(const ProtobufCMessage *obj) {
+    const void *spec = field_message(obj, "spec");
+    return spec ? field_message(spec, "podSelector") : NULL;
+}
+
+static const char *cell_pods(arena_t *a, const ProtobufCMessage *obj, int64_t now_ms) {
+    const Meta__LabelSelector *selector = pods_of(obj);
+    if (!selector) return "<none>";
+    return or_none(selector_text(a, selector));
+}
+
+static const column_t policy_columns[] = {
+    COLUMN_NAME,
+    {"Pod-Selector", "The pods that the policy is for.", 0, cell_pods},
+    COLUMN_AGE,
+    COLUMNS_END,
+};
+
+static const explain_text_t policy_texts[] = {
+    {"NetworkPolicy", "Which traffic some pods may have."},
+    {"NetworkPolicySpec.egress", "What the pods may reach; unset with type Egress: nothing."},
+    {"NetworkPolicySpec.ingress", "What may reach the pods; unset with type Ingress: nothing."},
+    {"NetworkPolicySpec.podSelector", "The pods that the policy is for. An empty one: all."},
+    {"NetworkPolicySpec.policyTypes", "Which directions the policy limits."},
+    {0},
+};
+
+// ---- the rows -----------------------------------------------------------------------------------
+#define POLICY                                                                         \
+    .name = "NetworkPolicy", .plural = "networkpolicies", .singular = "networkpolicy", \
+    .short_names = "netpol", .verbs = ALL_VERBS, .namespaced = true,                   \
+    .strategy = PLAIN | STRATEGY_HAS_GENERATION, .storage_prefix = "networkpolicies",  \
+    .columns = policy_columns, .explain = policy_texts
+
+const kind_t networkpolicy_kind = {
+    POLICY,
+    .group = "networking.k8s.io",
+    .version = "v1",
+    .type = &networking__network_policy__descriptor,
+    .list_type = &networking__network_policy_list__descriptor,
+    .defaults = policy_defaults,
+    .prepare_create = counted_prepare_create,
+    .prepare_update = counted_prepare_update,
+    .validate = policy_validate,
+};
+
+const kind_t networkpolicy_extensions_kind = {
+    POLICY,
+    .group = "extensions",
+    .version = "v1beta1",
+    .type = &extensions_v1beta1__network_policy__descriptor,
+    .list_type = &extensions_v1beta1__network_policy_list__descriptor,
+    .stored_as = &networkpolicy_kind,
+    .to_stored = policy_to_stored,
+    .from_stored = policy_from_stored,
+    .defaults = old_policy_defaults,
+};

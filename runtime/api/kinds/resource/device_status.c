@@ -1,0 +1,231 @@
+// device_status - the status of a ResourceClaim: which devices it got, who uses them, and what
+// their drivers report.
+#include "runtime/api/kinds/podspec/volume.h"
+#include "runtime/api/kinds/resource/device.h"
+#include <ctype.h>
+
+typedef Resource__ResourceClaimStatus claim_status_t;
+typedef Resource__DeviceRequestAllocationResult allocated_device_t;
+
+enum {
+    RESULTS_MAX = 32,
+    USERS_MAX = 256,
+    CONDITIONS_MAX = 8,
+    REASON_MAX = 1 << 10,
+    MESSAGE_MAX = 32 << 10,
+    INTERFACE_NAME_MAX = 256,
+    HARDWARE_ADDRESS_MAX = 128,
+    ADDRESSES_MAX = 16,
+};
+
+#define TEXT_REASON                                                                              \
+    "a condition reason must start with alphabetic character, optionally followed by a string "  \
+    "of alphanumeric characters or '_,:', and must end with an alphanumeric character or '_' "   \
+    "(e.g. 'my_name',  or 'MY_NAME',  or 'MyName',  or 'ReasonA,ReasonB',  or 'ReasonA:ReasonB'" \
+    ", regex used for validation is '[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?')"
+
+// ---- devices of an allocation -------------------------------------------------------------------
+static const char *device_id(arena_t *arena, const char *driver, const char *pool,
+                             const char *device) {
+    return arena_printf(arena, "%s/%s/%s", or_empty(driver), or_empty(pool), or_empty(device));
+}
+
+static names_t allocated_ids(arena_t *arena, const claim_status_t *status) {
+    const Resource__DeviceAllocationResult *devices =
+        status && status->allocation ? status->allocation->devices : NULL;
+    size_t len = devices ? devices->n_results : 0;
+    const char **ids = ARENA_ARRAY(arena, const char *, len + 1);
+    for (size_t i = 0; i < len; i++) {
+        const allocated_device_t *one = devices->results[i];
+        ids[i] = device_id(arena, one->driver, one->pool, one->device);
+    }
+    return names_of(arena, ids, len, NAMES_ARE_ITEMS);
+}
+
+void drop_released_devices(arena_t *arena, claim_status_t *status, const claim_status_t *old) {
+    names_t before = allocated_ids(arena, old), now = allocated_ids(arena, status);
+    size_t len = 0;
+    for (size_t i = 0; i < status->n_devices; i++) {
+        Resource__AllocatedDeviceStatus *one = status->devices[i];
+        const char *id = device_id(arena, one->driver, one->pool, one->device);
+        if (!names_has(&before, id) || names_has(&now, id)) status->devices[len++] = one;
+    }
+    status->n_devices = len;
+}
+
+// ---- what drivers report ------------------------------------------------------------------------
+static bool is_reason(const char *text) {
+    static const char signs[] = "_,:";
+    size_t len = strlen(text);
+    bool holds = isalpha((unsigned char)text[0]) &&
+                 (isalnum((unsigned char)text[len - 1]) || text[len - 1] == '_');
+    for (size_t i = 0; holds && i < len; i++)
+        holds = isalnum((unsigned char)text[i]) || strchr(signs, text[i]);
+    return holds;
+}
+
+static void check_condition(field_errors_t *e, const path_t *path, const Meta__Condition *c) {
+    static const char *const statuses[] = {"False", "True", "Unknown", NULL};
+    const char *reason = or_empty(c->reason);
+    check_rule(e, PATH(path, "type"), c->type, rule_qualified_name);
+    if (!is_one_of(c->status, statuses))
+        tell_not_supported(e, PATH(path, "status"), c->status, statuses);
+    if (c->observedgeneration < 0)
+        tell_invalid_int(e, PATH(path, "observedGeneration"), c->observedgeneration,
+                         "must be greater than or equal to zero");
+    if (!c->lasttransitiontime) tell_required(e, PATH(path, "lastTransitionTime"), NULL);
+    if (!*reason)
+        tell_required(e, PATH(path, "reason"), NULL);
+    else if (!is_reason(reason))
+        tell_invalid(e, PATH(path, "reason"), reason, TEXT_REASON);
+    if (strlen(reason) > REASON_MAX) tell_too_long(e, PATH(path, "reason"), REASON_MAX);
+    if (strlen(or_empty(c->message)) > MESSAGE_MAX)
+        tell_too_long(e, PATH(path, "message"), MESSAGE_MAX);
+}
+
+static void check_device_conditions(field_errors_t *e, const path_t *path,
+                                    Meta__Condition *const *at, size_t len) {
+    names_t types = NAMES(e->arena, at, len, Meta__Condition, type);
+    if (!check_list_len(e, path, len, CONDITIONS_MAX)) return;
+    for (size_t i = 0; i < len; i++) {
+        if (names_repeat(&types, i)) tell_duplicate(e, PATH(PATH_AT(path, i), "type"), at[i]->type);
+        check_condition(e, PATH_AT(path, i), at[i]);
+    }
+}
+
+static void check_network(field_errors_t *e, const path_t *path,
+                          const Resource__NetworkDeviceData *data) {
+    const path_t *ips = PATH(path, "ips");
+    names_t names = names_of(e->arena, data->ips, data->n_ips, NAMES_ARE_ITEMS);
+    if (strlen(or_empty(data->interfacename)) > INTERFACE_NAME_MAX)
+        tell_too_long(e, PATH(path, "interfaceName"), INTERFACE_NAME_MAX);
+    if (strlen(or_empty(data->hardwareaddress)) > HARDWARE_ADDRESS_MAX)
+        tell_too_long(e, PATH(path, "hardwareAddress"), HARDWARE_ADDRESS_MAX);
+    if (!check_list_len(e, ips, data->n_ips, ADDRESSES_MAX)) return;
+    for (size_t i = 0; i < data->n_ips; i++)
+        if (cidr_family(data->ips[i]) == IP_NONE)
+            tell_invalid(e, PATH_AT(ips, i), data->ips[i],
+                         "must be a valid address in CIDR form, (e.g. 10.9.8.7/24 or "
+                         "2001:db8::1/64)");
+    tell_repeats(e, ips, &names);
+}
+
+static void check_device_status(field_errors_t *e, const path_t *path, const names_t *allocated,
+                                const char *id, const Resource__AllocatedDeviceStatus *one) {
+    check_driver_name(e, PATH(path, "driver"), one->driver);
+    check_pool_name(e, PATH(path, "pool"), one->pool);
+    check_rule(e, PATH(path, "device"), one->device, rule_dns_label);
+    if (!names_has(allocated, id))
+        tell_invalid(e, path, id, "must be an allocated device in the claim");
+    check_device_conditions(e, PATH(path, "conditions"), one->conditions, one->n_conditions);
+    if (one->data && one->data->raw.len) check_json_object(e, PATH(path, "data"), one->data);
+    if (one->networkdata) check_network(e, PATH(path, "networkData"), one->networkdata);
+}
+
+static void check_device_statuses(field_errors_t *e, const path_t *path,
+                                  const claim_status_t *status) {
+    const char **ids = ARENA_ARRAY(e->arena, const char *, status->n_devices + 1);
+    names_t allocated = allocated_ids(e->arena, status);
+    for (size_t i = 0; i < status->n_devices; i++) {
+        const Resource__AllocatedDeviceStatus *one = status->devices[i];
+        ids[i] = device_id(e->arena, one->driver, one->pool, one->device);
+        check_device_status(e, PATH_AT(path, i), &allocated, ids[i], one);
+    }
+    names_t names = names_of(e->arena, ids, status->n_devices, NAMES_ARE_ITEMS);
+    tell_repeats(e, path, &names);
+}
+
+// ---- users --------------------------------------------------------------------------------------
+static void check_users(field_errors_t *e, const path_t *path, const claim_status_t *status) {
+    if (!check_list_len(e, path, status->n_reservedfor, USERS_MAX)) return;
+    names_t uids = NAMES(e->arena, status->reservedfor, status->n_reservedfor,
+                         Resource__ResourceClaimConsumerReference, uid);
+    for (size_t i = 0; i < status->n_reservedfor; i++) {
+        const Resource__ResourceClaimConsumerReference *user = status->reservedfor[i];
+        const path_t *at = PATH_AT(path, i);
+        if (is_empty(user->resource)) tell_required(e, PATH(at, "resource"), NULL);
+        if (is_empty(user->name)) tell_required(e, PATH(at, "name"), NULL);
+        if (is_empty(user->uid)) tell_required(e, PATH(at, "uid"), NULL);
+    }
+    tell_repeats(e, path, &uids);
+}
+
+// Devices that are to be given back get no new users.
+static void check_new_users(field_errors_t *e, const path_t *path, const claim_status_t *status,
+                            const claim_status_t *old) {
+    names_t known = {0};
+    if (old)
+        known = NAMES(e->arena, old->reservedfor, old->n_reservedfor,
+                      Resource__ResourceClaimConsumerReference, uid);
+    for (size_t i = 0; i < status->n_reservedfor; i++) {
+        if (names_has(&known, status->reservedfor[i]->uid)) continue;
+        tell_forbidden(e, path,
+                       "new entries may not be added while `deallocationRequested` or "
+                       "`deletionTimestamp` are set");
+        return;
+    }
+}
+
+// ---- allocation ---------------------------------------------------------------------------------
+static void check_results(field_errors_t *e, const path_t *path,
+                          const Resource__DeviceAllocationResult *devices,
+                          const Resource__DeviceClaim *claim) {
+    if (!check_list_len(e, path, devices->n_results, RESULTS_MAX)) return;
+    for (size_t i = 0; i < devices->n_results; i++) {
+        const allocated_device_t *one = devices->results[i];
+        const path_t *at = PATH_AT(path, i);
+        check_request_reference(e, PATH(at, "request"), claim, or_empty(one->request));
+        check_driver_name(e, PATH(at, "driver"), one->driver);
+        check_pool_name(e, PATH(at, "pool"), one->pool);
+        check_rule(e, PATH(at, "device"), one->device, rule_dns_label);
+    }
+}
+
+static void check_configurations(field_errors_t *e, const path_t *path,
+                                 const Resource__DeviceAllocationResult *devices,
+                                 const Resource__DeviceClaim *claim) {
+    static const char *const sources[] = {"FromClaim", "FromClass", NULL};
+    // Those of the class and of the claim.
+    if (!check_list_len(e, path, devices->n_config, 2 * DEVICE_CONFIGS_MAX)) return;
+    for (size_t i = 0; i < devices->n_config; i++) {
+        const Resource__DeviceAllocationConfiguration *one = devices->config[i];
+        const path_t *at = PATH_AT(path, i);
+        check_enum(e, PATH(at, "source"), one->source, sources);
+        check_request_references(e, PATH(at, "requests"), claim, one->requests, one->n_requests);
+        check_device_configuration(e, at, one->deviceconfiguration);
+    }
+}
+
+static void check_allocation(field_errors_t *e, const path_t *path,
+                             const Resource__AllocationResult *allocation,
+                             const Resource__DeviceClaim *claim) {
+    const path_t *devices = PATH(path, "devices");
+    if (allocation->devices) {
+        check_results(e, PATH(devices, "results"), allocation->devices, claim);
+        check_configurations(e, PATH(devices, "config"), allocation->devices, claim);
+    }
+    if (allocation->nodeselector)
+        check_node_selector(e, PATH(path, "nodeSelector"), allocation->nodeselector);
+}
+
+void check_claim_status(field_errors_t *e, const Resource__ResourceClaim *claim,
+                        const claim_status_t *old) {
+    static const Resource__DeviceClaim none = {.base.descriptor =
+                                                   &resource__device_claim__descriptor};
+    const claim_status_t *status = claim->status;
+    const path_t *path = PATH(ROOT, "status"), *users = PATH(path, "reservedFor"),
+                 *allocation = PATH(path, "allocation");
+    if (!status) return;
+    check_users(e, users, status);
+    check_device_statuses(e, PATH(path, "devices"), status);
+    if (status->n_reservedfor && !status->allocation)
+        tell_forbidden(e, users, "may not be specified when `allocated` is not set");
+    else if (object_meta_read(&claim->base)->deletiontimestamp)
+        check_new_users(e, users, status, old);
+    if (!status->allocation) return;
+    if (!old || !old->allocation)
+        check_allocation(e, allocation, status->allocation,
+                         claim->spec && claim->spec->devices ? claim->spec->devices : &none);
+    else if (!msg_equal(&status->allocation->base, &old->allocation->base))
+        tell_invalid_raw(e, allocation, "{}", TEXT_IMMUTABLE);
+}

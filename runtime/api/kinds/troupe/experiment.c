@@ -1,0 +1,159 @@
+// experiment - Experiment: faults set on the cluster on a schedule.
+#include "runtime/api/kinds/kind.h"
+#include "runtime/api/message/special.h"
+#include "troupe/experiments.pb-c.h"
+
+// ---- defaults and validation --------------------------------------------------------------------
+enum { EXPERIMENT_FAULTS_MAX = 32, EXPERIMENT_CHECKS_MAX = 32, EXPERIMENT_TARGETS_MAX = 16 };
+
+#define DURATION_MAX_S (24 * 3600LL)
+
+static void fill_text(const char **field, const char *value) {
+    if (is_empty(*field)) *field = value;
+}
+
+static void experiment_defaults(arena_t *arena, ProtobufCMessage *obj) {
+    Experiments__Experiment *x = (Experiments__Experiment *)obj;
+    meta_defaults(arena, obj);
+    if (!x->spec)
+        x->spec =
+            MSG_NEW(arena, Experiments__ExperimentSpec, experiments__experiment_spec__descriptor);
+    fill_text(&x->spec->duration, "30s");
+    fill_text(&x->spec->recoverytimeout, "30s");
+    if (!x->spec->has_seed) x->spec->has_seed = true, x->spec->seed = 1;
+    for (size_t i = 0; i < x->spec->n_faults; i++) {
+        Experiments__ExperimentFault *f = x->spec->faults[i];
+        fill_text(&f->at, "0s");
+        if (is_empty(f->name)) f->name = or_empty(f->action);
+    }
+}
+
+static void check_duration(field_errors_t *e, const path_t *path, const char *text, bool positive) {
+    int64_t nanos;
+    if (is_empty(text)) return;
+    if (special_duration_parse(text, strlen(text), &nanos))
+        tell_invalid(e, path, text, "must be a duration such as 500ms, 5s or 1m");
+    else if (nanos < 0 || (positive && nanos == 0) || nanos / 1000000000 > DURATION_MAX_S)
+        tell_invalid(e, path, text,
+                     positive ? "must be above 0 and at most 24h"
+                              : "must not be negative, and at most 24h");
+}
+
+static void check_fault(field_errors_t *e, const path_t *path,
+                        const Experiments__ExperimentFault *f) {
+    static const char *const actions[] = {"cpu",   "crash",     "delay", "disk-full", "disk-slow",
+                                          "drop",  "duplicate", "hang",  "kill",      "partition",
+                                          "pause", "reorder",   "skew",  NULL};
+    check_enum(e, PATH(path, "action"), f->action, actions);
+    if (!f->n_targets) tell_required(e, PATH(path, "targets"), "");
+    if (f->n_targets > EXPERIMENT_TARGETS_MAX)
+        tell_too_many(e, PATH(path, "targets"), f->n_targets, EXPERIMENT_TARGETS_MAX);
+    check_duration(e, PATH(path, "at"), f->at, false);
+    check_duration(e, PATH(path, "every"), f->every, true);
+    check_duration(e, PATH(path, "for"), f->for_, true);
+    check_duration(e, PATH(path, "delay"), f->delay, true);
+    check_duration(e, PATH(path, "jitter"), f->jitter, false);
+    if (f->has_probability && !(f->probability > 0 && f->probability <= 1))
+        tell_invalid_raw(e, PATH(path, "probability"), arena_printf(e->arena, "%g", f->probability),
+                         "must be above 0 and at most 1");
+}
+
+static void check_check(field_errors_t *e, const path_t *path,
+                        const Experiments__ExperimentCheck *c) {
+    static const char *const types[] = {"API", "HTTP", "Replicas", NULL};
+    check_enum(e, PATH(path, "type"), c->type, types);
+    if (streq(or_empty(c->type), "HTTP") && is_empty(c->address))
+        tell_required(e, PATH(path, "address"), "the ADDRESS:PORT that must answer");
+    if (streq(or_empty(c->type), "Replicas") && is_empty(c->name))
+        tell_required(e, PATH(path, "name"), "the Deployment");
+}
+
+static void experiment_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old,
+                                field_errors_t *e) {
+    const Experiments__ExperimentSpec *spec = ((const Experiments__Experiment *)obj)->spec;
+    check_meta(e, obj, old, false, rule_dns_subdomain);
+    const path_t *path = PATH(ROOT, "spec");
+    check_duration(e, PATH(path, "duration"), spec->duration, true);
+    check_duration(e, PATH(path, "recoveryTimeout"), spec->recoverytimeout, true);
+    if (spec->has_abortaftererrors)
+        check_not_negative(e, PATH(path, "abortAfterErrors"), spec->abortaftererrors);
+    check_duration(e, PATH(path, "abortAfterUnsteady"), spec->abortafterunsteady, true);
+    if (spec->n_faults > EXPERIMENT_FAULTS_MAX)
+        tell_too_many(e, PATH(path, "faults"), spec->n_faults, EXPERIMENT_FAULTS_MAX);
+    for (size_t i = 0; i < spec->n_faults; i++)
+        check_fault(e, PATH_AT(PATH(path, "faults"), i), spec->faults[i]);
+    if (spec->n_steadystate > EXPERIMENT_CHECKS_MAX)
+        tell_too_many(e, PATH(path, "steadyState"), spec->n_steadystate, EXPERIMENT_CHECKS_MAX);
+    for (size_t i = 0; i < spec->n_steadystate; i++)
+        check_check(e, PATH_AT(PATH(path, "steadyState"), i), spec->steadystate[i]);
+}
+
+// ---- columns ------------------------------------------------------------------------------------
+CELL(experiment_phase, Experiments__Experiment) {
+    return o->status && !is_empty(o->status->phase) ? o->status->phase : "Pending";
+}
+CELL(experiment_verdict, Experiments__Experiment) { return o->status ? o->status->verdict : NULL; }
+CELL(experiment_faults, Experiments__Experiment) {
+    return cell_number(a, o->status ? (int64_t)o->status->n_faults : 0);
+}
+CELL(experiment_message, Experiments__Experiment) { return o->status ? o->status->message : NULL; }
+static const column_t experiment_columns[] = {
+    COLUMN_NAME,
+    {"Phase", "How far it is.", 0, experiment_phase},
+    {"Verdict", "How the cluster fared.", 0, experiment_verdict},
+    {"Faults", "Faults set by now.", 0, experiment_faults},
+    COLUMN_AGE,
+    {"Message", "What is to be said of it.", 1, experiment_message},
+    COLUMNS_END,
+};
+
+// ---- the row ------------------------------------------------------------------------------------
+static const explain_text_t experiment_texts[] = {
+    {"Experiment",
+     "Faults on a schedule, set on this very cluster, and a verdict on how it fared."},
+    {"ExperimentCheck.address", "HTTP: the ADDRESS:PORT that must answer a GET."},
+    {"ExperimentCheck.type",
+     "API (it answers), Replicas (of a Deployment) or HTTP (of an address)."},
+    {"ExperimentComponent.name", "A role, or the process, node or link that was hit."},
+    {"ExperimentFault.action", "What goes wrong: kill, pause, partition, delay, drop, …"},
+    {"ExperimentFault.at", "When, after the start."},
+    {"ExperimentFault.every", "Again and again, up to a quarter of this later as the seed says."},
+    {"ExperimentFault.for", "How long it lasts."},
+    {"ExperimentFault.message", "Faults of the bus: only messages of this type; '*' for any run."},
+    {"ExperimentFault.oneWay", "Faults of the bus: only from the first to the second of A:B."},
+    {"ExperimentFault.targets",
+     "Roles, actors, leader/ROLE, process/NAME, node/NAME, or A:B for a link."},
+    {"ExperimentSpec.abortAfterErrors", "It ends, Failed, when clients have seen so many."},
+    {"ExperimentSpec.abortAfterUnsteady",
+     "It ends, Failed, when all has not been well for so long."},
+    {"ExperimentSpec.abortWhenBroken", "It ends, Failed, as soon as an invariant is broken."},
+    {"ExperimentSpec.duration", "How long faults are set."},
+    {"ExperimentSpec.recoveryTimeout", "How soon all must be well before, and again after them."},
+    {"ExperimentSpec.steadyState", "What must hold."},
+    {"ExperimentStatus.components", "How soon each was missed and was back, over all its strikes."},
+    {"ExperimentStatus.verdict", "Passed when every invariant holds, else Failed."},
+    {"ExperimentStrike.number", "Its place in the schedule; what was hit together shares it."},
+    {0},
+};
+
+const kind_t experiment_kind = {
+    .group = "chaos.troupe.io",
+    .version = "v1",
+    .name = "Experiment",
+    .plural = "experiments",
+    .singular = "experiment",
+    .short_names = "exp",
+    .verbs = ALL_VERBS,
+    .strategy = WITH_STATUS,
+    .type = &experiments__experiment__descriptor,
+    .list_type = &experiments__experiment_list__descriptor,
+    .storage_prefix = "chaos.troupe.io/experiments",
+    .subresources = with_status,
+    .defaults = experiment_defaults,
+    .prepare_create = plain_prepare_create,
+    .prepare_update = keep_status,
+    .prepare_status = keep_spec,
+    .columns = experiment_columns,
+    .validate = experiment_validate,
+    .explain = experiment_texts,
+};

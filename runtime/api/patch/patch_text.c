@@ -1,0 +1,42 @@
+#include "runtime/api/patch/patch_text.h"
+
+static int key_order(const void *a, const void *b) {
+    return strcmp((*(const node_t *const *)a)->key, (*(const node_t *const *)b)->key);
+}
+
+static void add_value(arena_t *arena, const node_t *v, text_t *out);
+
+static void add_map(arena_t *arena, const node_t *map, text_t *out) {
+    size_t len = node_len(map), i = 0;
+    const node_t **sorted = ARENA_ARRAY(arena, const node_t *, len + 1);
+    for (const node_t *c = map->first; c; c = c->next) sorted[i++] = c;
+    qsort(sorted, len, sizeof *sorted, key_order);
+    text_add(out, "map[");
+    for (i = 0; i < len; i++) {
+        text_addf(out, "%s%s:", i ? " " : "", sorted[i]->key);
+        add_value(arena, sorted[i], out);
+    }
+    text_addc(out, ']');
+}
+
+static void add_value(arena_t *arena, const node_t *v, text_t *out) {
+    if (v->type == NODE_MAP) {
+        add_map(arena, v, out);
+    } else if (v->type == NODE_LIST) {
+        text_addc(out, '[');
+        for (const node_t *c = v->first; c; c = c->next) {
+            add_value(arena, c, out);
+            if (c->next) text_addc(out, ' ');
+        }
+        text_addc(out, ']');
+    } else {
+        const char *text = node_scalar_text(arena, v);
+        text_add(out, text ? text : "<nil>");
+    }
+}
+
+const char *patch_go_text(arena_t *arena, const node_t *value) {
+    text_t out = {.arena = arena};
+    add_value(arena, value, &out);
+    return text_str(&out);
+}

@@ -1,0 +1,355 @@
+#include "runtime/api/schema/openapi_schema.h"
+#include "runtime/api/schema/openapi_schema_parts.h"
+
+const openapi_t openapi_any = {.type = "object",
+                               .format = "",
+                               .preserves_unknown = true,
+                               .min_length = -1,
+                               .max_length = -1,
+                               .min_items = -1,
+                               .max_items = -1,
+                               .min_properties = -1,
+                               .max_properties = -1};
+static const openapi_t inside_any = {.type = "",
+                                     .format = "",
+                                     .preserves_unknown = true,
+                                     .min_length = -1,
+                                     .max_length = -1,
+                                     .min_items = -1,
+                                     .max_items = -1,
+                                     .min_properties = -1,
+                                     .max_properties = -1};
+
+// ---- reading ------------------------------------------------------------------------------------
+typedef struct {
+    arena_t *arena;
+    why_t *why;
+} parse_t;
+
+static err_t parse_schema(parse_t *p, const node_t *tree, int depth, const openapi_t **ret);
+
+static bool is_true(const node_t *tree, const char *key) {
+    const node_t *n = node_get(tree, key);
+    return n && n->type == NODE_BOOL && n->is_true;
+}
+
+static int64_t length_at(const node_t *tree, const char *key) {
+    int64_t v;
+    return node_is_int(node_get(tree, key), &v) ? v : -1;
+}
+
+static openapi_limit_t limit_at(parse_t *p, const node_t *tree, const char *key) {
+    const node_t *n = node_get(tree, key);
+    if (!n || n->type != NODE_NUMBER) return (openapi_limit_t){0};
+    return (openapi_limit_t){n, strtod(node_scalar_text(p->arena, n), NULL)};
+}
+
+static const node_t *list_at(const node_t *tree, const char *key) {
+    const node_t *n = node_get(tree, key);
+    return n && n->type == NODE_LIST && n->first ? n : NULL;
+}
+
+static int property_order(const void *a, const void *b) {
+    return strcmp(((const openapi_property_t *)a)->name, ((const openapi_property_t *)b)->name);
+}
+
+static err_t parse_properties(parse_t *p, const node_t *tree, int depth, openapi_t *s) {
+    const node_t *map = node_get(tree, "properties");
+    if (!map || map->type != NODE_MAP) return ERR_OK;
+    openapi_property_t *at = ARENA_ARRAY(p->arena, openapi_property_t, node_len(map));
+    err_t err = ERR_OK;
+    size_t len = 0;
+    for (const node_t *c = map->first; c && !err; c = c->next, len++) {
+        const openapi_t *one = NULL;
+        err = parse_schema(p, c, depth, &one);
+        at[len] = (openapi_property_t){c->key, c->key_len, one};
+        s->has_rules |= one && one->has_rules;
+    }
+    if (err) return err;
+    qsort(at, len, sizeof *at, property_order);
+    s->properties = at;
+    s->properties_len = len;
+    return ERR_OK;
+}
+
+static err_t parse_one(parse_t *p, const node_t *tree, const char *key, int depth, openapi_t *s,
+                       const openapi_t **ret) {
+    const node_t *n = node_get(tree, key);
+    if (!n || n->type != NODE_MAP) return ERR_OK;
+    err_t err = parse_schema(p, n, depth, ret);
+    if (!err) s->has_rules |= (*ret)->has_rules;
+    return err;
+}
+
+static err_t parse_several(parse_t *p, const node_t *tree, const char *key, int depth,
+                           openapi_list_t *ret) {
+    const node_t *list = list_at(tree, key);
+    if (!list) return ERR_OK;
+    const openapi_t **at = ARENA_ARRAY(p->arena, const openapi_t *, node_len(list));
+    err_t err = ERR_OK;
+    size_t len = 0;
+    for (const node_t *c = list->first; c && !err; c = c->next)
+        err = parse_schema(p, c, depth, &at[len++]);
+    *ret = (openapi_list_t){at, len};
+    return err;
+}
+
+static const char *const *keys_of(arena_t *arena, const node_t *list) {
+    if (!list) return NULL;
+    const char **keys = ARENA_ARRAY(arena, const char *, node_len(list) + 1);
+    size_t len = 0;
+    for (const node_t *c = list->first; c; c = c->next)
+        if (c->type == NODE_STRING) keys[len++] = c->text;
+    return keys;
+}
+
+static void parse_topology(parse_t *p, const node_t *tree, openapi_t *s) {
+    const char *list = or_empty(node_get_str(tree, "x-kubernetes-list-type"));
+    const char *map = or_empty(node_get_str(tree, "x-kubernetes-map-type"));
+    s->is_set = streq(list, "set");
+    if (streq(list, "map"))
+        s->list_keys = keys_of(p->arena, list_at(tree, "x-kubernetes-list-map-keys"));
+    bool is_list = streq(s->type, "array");
+    s->is_atomic = is_list ? !s->is_set && !s->list_keys : streq(map, "atomic");
+}
+
+static void parse_limits(parse_t *p, const node_t *tree, openapi_t *s) {
+    s->maximum = limit_at(p, tree, "maximum");
+    s->minimum = limit_at(p, tree, "minimum");
+    s->multiple_of = limit_at(p, tree, "multipleOf");
+    s->excludes_maximum = is_true(tree, "exclusiveMaximum");
+    s->excludes_minimum = is_true(tree, "exclusiveMinimum");
+    s->min_length = length_at(tree, "minLength");
+    s->max_length = length_at(tree, "maxLength");
+    s->min_items = length_at(tree, "minItems");
+    s->max_items = length_at(tree, "maxItems");
+    s->min_properties = length_at(tree, "minProperties");
+    s->max_properties = length_at(tree, "maxProperties");
+    s->is_unique = is_true(tree, "uniqueItems");
+}
+
+static err_t parse_schema(parse_t *p, const node_t *tree, int depth, const openapi_t **ret) {
+    if (depth > NODE_DEPTH_MAX) return why_set(p->why, ERR_TOO_LARGE, "the schema is too deep");
+    if (tree->type != NODE_MAP)
+        return why_set(p->why, ERR_INVALID, "a schema must be a JSON object");
+    openapi_t *s = ARENA_NEW(p->arena, openapi_t);
+    if (!s) return why_set(p->why, ERR_TOO_LARGE, "the schema needs too much memory");
+    s->type = or_empty(node_get_str(tree, "type"));
+    s->format = or_empty(node_get_str(tree, "format"));
+    s->pattern = node_get_str(tree, "pattern");
+    s->preserves_unknown = is_true(tree, "x-kubernetes-preserve-unknown-fields");
+    s->int_or_string = is_true(tree, "x-kubernetes-int-or-string");
+    s->is_embedded = is_true(tree, "x-kubernetes-embedded-resource");
+    s->is_nullable = is_true(tree, "nullable");
+    openapi_read_rules(p->arena, list_at(tree, "x-kubernetes-validations"), s);
+    s->default_value = node_get(tree, "default");
+    if (s->default_value) {
+        text_t json = {.arena = p->arena};
+        node_write_json_sorted(s->default_value, &json);
+        s->default_json = text_str(&json);
+    }
+    s->values = list_at(tree, "enum");
+    s->required = list_at(tree, "required");
+    parse_topology(p, tree, s);
+    parse_limits(p, tree, s);
+    depth++;
+    err_t err = parse_properties(p, tree, depth, s);
+    if (!err) err = parse_one(p, tree, "additionalProperties", depth, s, &s->additional);
+    if (!err) err = parse_one(p, tree, "items", depth, s, &s->items);
+    if (!err) err = parse_one(p, tree, "not", depth, s, &s->not_);
+    if (!err) err = parse_several(p, tree, "allOf", depth, &s->all_of);
+    if (!err) err = parse_several(p, tree, "anyOf", depth, &s->any_of);
+    if (!err) err = parse_several(p, tree, "oneOf", depth, &s->one_of);
+    // additionalProperties: true
+    if (is_true(tree, "additionalProperties")) s->additional = &inside_any;
+    if (!err) s->differs_in_cel = openapi_differs_in_cel(p->arena, s);
+    *ret = s;
+    return err;
+}
+
+err_t openapi_parse(arena_t *arena, const node_t *tree, const openapi_t **ret_schema, why_t *why) {
+    parse_t p = {arena, why};
+    return parse_schema(&p, tree, 0, ret_schema);
+}
+
+// ---- parts --------------------------------------------------------------------------------------
+const openapi_t *openapi_property(const openapi_t *s, const char *name, size_t len) {
+    size_t low = 0, high = s->properties_len;
+    while (low < high) {
+        size_t middle = (low + high) / 2;
+        const openapi_property_t *p = &s->properties[middle];
+        size_t shorter = p->len < len ? p->len : len;
+        int order = memcmp(p->name, name, shorter);
+        if (!order) order = (p->len > len) - (p->len < len);
+        if (!order) return p->schema;
+        if (order < 0)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return NULL;
+}
+
+const openapi_t *openapi_value(const openapi_t *s, const node_t *value) {
+    const openapi_t *found = openapi_property(s, value->key, value->key_len);
+    if (!found) found = s->additional;
+    return found ? found : s->preserves_unknown ? &inside_any : NULL;
+}
+
+bool openapi_is_typed_meta(const node_t *field) {
+    return streq(field->key, "kind") || streq(field->key, "apiVersion") ||
+           streq(field->key, "metadata");
+}
+
+// ---- what a value was ---------------------------------------------------------------------------
+// The items of a list as a map, by the text of their keys.
+static node_t *by_keys(arena_t *arena, const openapi_t *s, const node_t *list) {
+    node_t *map = node_new(arena, NODE_MAP);
+    for (const node_t *c = list ? list->first : NULL; c; c = c->next) {
+        text_t key = {.arena = arena};
+        for (const char *const *k = s->list_keys; *k; k++) {
+            const node_t *value = node_get(c, *k);
+            if (value) node_write_json_sorted(value, &key);
+            text_addc(&key, ',');
+        }
+        node_t *item = arena_dup(arena, c, sizeof *c);
+        item->key = text_str(&key);
+        item->key_len = (uint32_t)key.len;
+        item->next = NULL;
+        node_add(map, item);
+    }
+    return map;
+}
+
+const node_t *const *openapi_old_parts(arena_t *arena, const openapi_t *s, const node_t *now,
+                                       const node_t *old) {
+    bool is_list = now->type == NODE_LIST;
+    if (!old || old->type != now->type || (is_list ? !s->list_keys : now->type != NODE_MAP))
+        return NULL;
+    const node_t **ret = ARENA_ARRAY(arena, const node_t *, node_len(now) + 1);
+    node_index_t olds = node_index(arena, is_list ? by_keys(arena, s, old) : (node_t *)old);
+    const node_t *part = is_list ? by_keys(arena, s, now)->first : now->first;
+    for (size_t i = 0; part; part = part->next) ret[i++] = node_index_get(&olds, part);
+    return ret;
+}
+
+// ---- unknown fields -----------------------------------------------------------------------------
+typedef struct prune_path {
+    const struct prune_path *up;
+    const char *name; // NULL: an element
+    size_t index;
+} prune_path_t;
+
+typedef struct {
+    arena_t *arena;
+    openapi_unknown_fn *unknown;
+    void *arg;
+} prune_t;
+
+static void add_path(text_t *out, const prune_path_t *path) {
+    if (path->up) add_path(out, path->up);
+    if (path->name)
+        text_addf(out, "%s%s", out->len ? "." : "", path->name);
+    else
+        text_addf(out, "[%zu]", path->index);
+}
+
+static void prune(prune_t *p, const openapi_t *s, node_t *value, bool is_object,
+                  const prune_path_t *path) {
+    size_t i = 0;
+    if (value->type == NODE_LIST && s->items)
+        for (node_t *c = value->first; c; c = c->next)
+            prune(p, s->items, c, false, &(prune_path_t){path, NULL, i++});
+    if (value->type != NODE_MAP) return;
+    for (node_t *c = value->first; c; c = c->next) {
+        if (is_object && openapi_is_typed_meta(c)) continue;
+        const openapi_t *inside = openapi_value(s, c);
+        prune_path_t here = {path, c->key, 0};
+        if (inside) {
+            prune(p, inside, c, inside->is_embedded, &here);
+            continue;
+        }
+        c->removed = true;
+        if (!p->unknown) continue;
+        text_t text = {.arena = p->arena};
+        add_path(&text, &here);
+        p->unknown(p->arg, c, text_str(&text));
+    }
+    node_sweep(value);
+}
+
+void openapi_prune(arena_t *arena, const openapi_t *schema, node_t *object,
+                   openapi_unknown_fn *unknown, void *arg) {
+    prune_t p = {arena, unknown, arg};
+    prune(&p, schema, object, true, NULL);
+}
+
+// ---- defaults -----------------------------------------------------------------------------------
+// A null that may not be, and has no default to take its place, is as if it were not there.
+static void drop_nulls(const openapi_t *s, node_t *map) {
+    for (node_t *c = map->first; c; c = c->next) {
+        const openapi_t *inside = c->type == NODE_NULL ? openapi_value(s, c) : NULL;
+        c->removed |=
+            inside && inside != &inside_any && !inside->is_nullable && !inside->default_value;
+    }
+    node_sweep(map);
+}
+
+void openapi_default(arena_t *arena, const openapi_t *s, node_t *value) {
+    if (value->type == NODE_LIST && s->items)
+        for (node_t *c = value->first; c; c = c->next) openapi_default(arena, s->items, c);
+    if (value->type != NODE_MAP) return;
+    drop_nulls(s, value);
+    node_index_t have = node_index(arena, value);
+    for (size_t i = 0; i < s->properties_len; i++) {
+        const openapi_property_t *p = &s->properties[i];
+        if (!p->schema->default_value) continue;
+        node_t key = {.key = p->name, .key_len = (uint32_t)p->len};
+        const node_t *old = node_index_get(&have, &key);
+        if (!old || (old->type == NODE_NULL && !p->schema->is_nullable))
+            node_index_put(&have, &key, node_dup(arena, p->schema->default_value));
+    }
+    for (node_t *c = value->first; c; c = c->next) {
+        const openapi_t *inside = openapi_value(s, c);
+        if (inside) openapi_default(arena, inside, c);
+    }
+}
+
+// ---- for schema.c -------------------------------------------------------------------------------
+static schema_t schema_of(const openapi_t *s, bool is_element) {
+    static const struct {
+        const char *type;
+        schema_form_t form;
+    } forms[] = {{"object", SCHEMA_STRUCT},  {"array", SCHEMA_LIST},    {"string", SCHEMA_STRING},
+                 {"integer", SCHEMA_NUMBER}, {"number", SCHEMA_NUMBER}, {"boolean", SCHEMA_BOOL}};
+    schema_t ret = {.form = SCHEMA_ANY, .open = s, .is_element = is_element};
+    ret.is_atomic = s->is_atomic;
+    if (s->int_or_string) ret.form = SCHEMA_SCALAR;
+    for (size_t i = 0; i < LENGTH_OF(forms); i++)
+        if (streq(forms[i].type, s->type)) ret.form = forms[i].form;
+    if (ret.form == SCHEMA_STRUCT && !s->properties_len && s->additional) ret.form = SCHEMA_MAP;
+    return ret;
+}
+
+schema_t openapi_field(const schema_t *s, const char *name, size_t len) {
+    const node_t key = {.key = name, .key_len = (uint32_t)len};
+    if ((s->is_root || s->open->is_embedded) && openapi_is_typed_meta(&key)) {
+        if (*name == 'm') return schema_of_type(api_type_of(&meta__object_meta__descriptor));
+        return (schema_t){.form = SCHEMA_STRING};
+    }
+    const openapi_t *inside = openapi_value(s->open, &key);
+    bool is_named = openapi_property(s->open, name, len) != NULL;
+    return inside ? schema_of(inside, !is_named) : (schema_t){0};
+}
+
+schema_t openapi_item(const schema_t *list) {
+    const openapi_t *items = list->open->items;
+    return schema_of(items ? items : &inside_any, true);
+}
+
+const char *const *openapi_list_keys(const openapi_t *list) { return list->list_keys; }
+
+const char *openapi_key_default(const openapi_t *list, const char *key) {
+    const openapi_t *p = list->items ? openapi_property(list->items, key, strlen(key)) : NULL;
+    return p ? p->default_json : NULL;
+}

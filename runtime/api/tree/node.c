@@ -1,0 +1,284 @@
+#include "runtime/api/tree/node.h"
+
+node_t *node_new(arena_t *arena, node_type_t type) {
+    node_t *n = ARENA_NEW(arena, node_t);
+    if (n) n->type = (uint8_t)type, n->weight = 1;
+    return n;
+}
+
+node_t *node_str(arena_t *arena, const char *text) {
+    node_t *n = node_new(arena, NODE_STRING);
+    if (!n) return NULL;
+    n->text = arena_strdup(arena, text);
+    n->text_len = strlen(text);
+    return n;
+}
+
+static bool has_children(const node_t *n) {
+    return n && (n->type == NODE_LIST || n->type == NODE_MAP);
+}
+
+node_t *node_dup(arena_t *arena, const node_t *n) {
+    if (!n) return NULL;
+    node_t *copy = arena_dup(arena, n, sizeof *n);
+    copy->next = NULL;
+    if (!has_children(n)) return copy;
+    copy->first = copy->last = NULL;
+    for (const node_t *c = n->first; c; c = c->next) node_add(copy, node_dup(arena, c));
+    return copy;
+}
+
+node_t *node_get(const node_t *map, const char *key) {
+    if (!map || map->type != NODE_MAP) return NULL;
+    size_t len = strlen(key);
+    node_t *found = NULL; // the last one wins, as in Go
+    for (node_t *c = map->first; c; c = c->next)
+        if (c->key_len == len && memcmp(c->key, key, len) == 0) found = c;
+    return found;
+}
+
+const char *node_get_str(const node_t *map, const char *key) {
+    const node_t *n = node_get(map, key);
+    return n && n->type == NODE_STRING ? n->text : NULL;
+}
+
+void node_add(node_t *parent, node_t *child) {
+    assert(has_children(parent) && child && !child->next);
+    if (parent->last)
+        parent->last->next = child;
+    else
+        parent->first = child;
+    parent->last = child;
+}
+
+bool node_unlink(node_t *parent, const node_t *child) {
+    assert(has_children(parent));
+    node_t *before = NULL;
+    for (node_t *c = parent->first; c; before = c, c = c->next) {
+        if (c != child) continue;
+        if (before)
+            before->next = c->next;
+        else
+            parent->first = c->next;
+        if (parent->last == c) parent->last = before;
+        c->next = NULL;
+        return true;
+    }
+    return false;
+}
+
+bool node_remove(node_t *map, const char *key) {
+    bool any = false;
+    for (node_t *c; (c = node_get(map, key)); any = true) node_unlink(map, c);
+    return any;
+}
+
+static void replace_value(node_t *old, const node_t *value) {
+    node_t *next = old->next;
+    const char *key = old->key;
+    uint32_t key_len = old->key_len;
+    *old = *value;
+    old->next = next;
+    old->key = key;
+    old->key_len = key_len;
+}
+
+void node_put(arena_t *arena, node_t *map, const char *key, node_t *value) {
+    assert(map->type == NODE_MAP && value);
+    node_t *old = node_get(map, key);
+    if (old) {
+        replace_value(old, value);
+        return;
+    }
+    value->key = arena_strdup(arena, key);
+    value->key_len = (uint32_t)strlen(key);
+    value->next = NULL;
+    node_add(map, value);
+}
+
+// ---- changing many keys of one map --------------------------------------------------------------
+enum { SEARCHED_MAX = 16 }; // children of a map that is searched faster than sorted
+
+struct node_place {
+    node_t *node;
+    size_t at; // its position in the map
+};
+
+static int key_order(const node_t *a, const node_t *b) {
+    size_t shorter = a->key_len < b->key_len ? a->key_len : b->key_len;
+    int order = memcmp(a->key, b->key, shorter);
+    return order ? order : (a->key_len > b->key_len) - (a->key_len < b->key_len);
+}
+
+static int place_order(const void *a, const void *b) {
+    const node_place_t *x = a, *y = b;
+    int order = key_order(x->node, y->node);
+    return order ? order : (x->at > y->at) - (x->at < y->at);
+}
+
+static int find_order(const void *key, const void *place) {
+    return key_order(key, ((const node_place_t *)place)->node);
+}
+
+node_index_t node_index(arena_t *arena, node_t *map) {
+    if (!map || map->type != NODE_MAP) return (node_index_t){0};
+    size_t len = node_len(map), i = 0;
+    if (len <= SEARCHED_MAX) return (node_index_t){map, NULL, len};
+    node_place_t *sorted = ARENA_ARRAY(arena, node_place_t, len);
+    for (node_t *c = map->first; c; c = c->next, i++) sorted[i] = (node_place_t){c, i};
+    qsort(sorted, len, sizeof *sorted, place_order);
+    size_t kept = 0; // of equal keys the last one counts, as in Go
+    for (i = 0; i < len; i++)
+        if (i + 1 == len || key_order(sorted[i].node, sorted[i + 1].node) != 0)
+            sorted[kept++] = sorted[i];
+    return (node_index_t){map, sorted, kept};
+}
+
+node_t *node_index_get(const node_index_t *x, const node_t *key) {
+    node_t *found = NULL;
+    if (x->sorted) {
+        node_place_t *place = bsearch(key, x->sorted, x->len, sizeof *x->sorted, find_order);
+        if (place) found = place->node;
+    } else {
+        node_t *c = x->map ? x->map->first : NULL;
+        for (size_t i = 0; i < x->len; i++, c = c->next)
+            if (c->key_len == key->key_len && memcmp(c->key, key->key, key->key_len) == 0)
+                found = c;
+    }
+    return found && !found->removed ? found : NULL;
+}
+
+void node_index_put(node_index_t *x, const node_t *key, node_t *value) {
+    node_t *old = node_index_get(x, key);
+    if (old) {
+        replace_value(old, value);
+        return;
+    }
+    value->key = key->key;
+    value->key_len = key->key_len;
+    value->next = NULL;
+    node_add(x->map, value);
+}
+
+void node_index_remove(node_index_t *x, const node_t *key) {
+    node_t *old = node_index_get(x, key);
+    if (old) old->removed = true;
+}
+
+void node_sweep(node_t *map) {
+    node_t *c = map->first;
+    map->first = map->last = NULL;
+    for (node_t *next; c; c = next) {
+        next = c->next;
+        c->next = NULL;
+        if (!c->removed) node_add(map, c);
+    }
+}
+
+size_t node_len(const node_t *n) {
+    size_t len = 0;
+    if (has_children(n))
+        for (const node_t *c = n->first; c; c = c->next) len++;
+    return len;
+}
+
+static bool same_text(const node_t *a, const node_t *b) {
+    return a->text_len == b->text_len &&
+           (a->text_len == 0 || memcmp(a->text, b->text, a->text_len) == 0);
+}
+
+static int key_cmp(const void *a, const void *b) {
+    const node_t *x = *(const node_t *const *)a, *y = *(const node_t *const *)b;
+    int order = strcmp(x->key, y->key);
+    return order ? order : (x->line > y->line) - (x->line < y->line);
+}
+
+static const node_t **sorted_by_key(const node_t *map, size_t len) {
+    const node_t **at = mem_new((len + 1) * sizeof *at);
+    size_t i = 0;
+    for (const node_t *c = map->first; c; c = c->next) at[i++] = c;
+    qsort(at, len, sizeof *at, key_cmp);
+    return at;
+}
+
+static bool maps_equal(const node_t *a, const node_t *b) {
+    size_t len = node_len(a);
+    if (len != node_len(b)) return false;
+    const node_t **x = sorted_by_key(a, len), **y = sorted_by_key(b, len);
+    bool equal = true;
+    for (size_t i = 0; equal && i < len; i++)
+        equal = streq(x[i]->key, y[i]->key) && node_equal(x[i], y[i]);
+    free(x);
+    free(y);
+    return equal;
+}
+
+bool node_equal(const node_t *a, const node_t *b) {
+    if (!a || !b) return a == b;
+    if (a->type != b->type) return false;
+    switch ((node_type_t)a->type) {
+    case NODE_NULL: return true;
+    case NODE_BOOL: return a->is_true == b->is_true;
+    case NODE_NUMBER:
+    case NODE_STRING: return same_text(a, b);
+    case NODE_LIST: {
+        const node_t *x = a->first, *y = b->first;
+        for (; x && y; x = x->next, y = y->next)
+            if (!node_equal(x, y)) return false;
+        return !x && !y;
+    }
+    case NODE_MAP: return maps_equal(a, b);
+    }
+    return false;
+}
+
+size_t node_repeated(const node_t *map, const node_t **ret_nodes, size_t max) {
+    size_t len = node_len(map), found = 0;
+    const node_t **sorted = sorted_by_key(map, len);
+    for (size_t i = 1; i < len && found < max; i++)
+        if (streq(sorted[i - 1]->key, sorted[i]->key)) ret_nodes[found++] = sorted[i];
+    free(sorted);
+    return found;
+}
+
+bool node_is_int(const node_t *n, int64_t *ret_v) {
+    if (!n || n->type != NODE_NUMBER || n->text_len == 0) return false;
+    size_t i = n->text[0] == '-';
+    bool negative = i == 1;
+    if (i == n->text_len) return false;
+    int64_t v = 0;
+    for (; i < n->text_len; i++) {
+        if (n->text[i] < '0' || n->text[i] > '9') return false;
+        int64_t digit = n->text[i] - '0';
+        if (__builtin_mul_overflow(v, 10, &v)) return false;
+        if (negative ? __builtin_sub_overflow(v, digit, &v) : __builtin_add_overflow(v, digit, &v))
+            return false;
+    }
+    *ret_v = v;
+    return true;
+}
+
+const char *node_scalar_text(arena_t *arena, const node_t *n) {
+    if (!n) return NULL;
+    if (n->type == NODE_BOOL) return n->is_true ? "true" : "false";
+    if (n->type == NODE_STRING) return n->text;
+    return n->type == NODE_NUMBER ? arena_strndup(arena, n->text, n->text_len) : NULL;
+}
+
+const char *node_error_text(const char *text) {
+    unsigned line;
+    int skip = 0;
+    return sscanf(text, "line %u: %n", &line, &skip) == 1 ? text + skip : text;
+}
+
+bool nodes_add(arena_t *arena, nodes_t *nodes, node_t *n) {
+    bool is_full = (nodes->len & (nodes->len - 1)) == 0; // at 0 and at each power of two
+    if (is_full) {
+        node_t **grown = ARENA_ARRAY(arena, node_t *, nodes->len ? nodes->len * 2 : 1);
+        if (!grown) return false;
+        if (nodes->len) memcpy(grown, nodes->at, nodes->len * sizeof *grown);
+        nodes->at = grown;
+    }
+    nodes->at[nodes->len++] = n;
+    return true;
+}

@@ -1,0 +1,164 @@
+#include "runtime/api/values/pattern.h"
+#include "runtime/api/values/pattern_re2.h"
+#include "runtime/api/values/pattern_syntax.h"
+#include "runtime/base/map.h"
+#include "runtime/base/text.h"
+#include <pthread.h>
+
+// RE2 compiles to bytes, so "\pL{1000}" needs over a million instructions. A pattern gets the
+// smallest of these memory limits that it fits into: 128 KiB, 512 KiB, …, 32 MiB.
+enum { RE2_MIN_BYTES = 128 << 10, RE2_MAX_BYTES = 32 << 20, RE2_GROWTH = 4 };
+enum { RE2_BYTES_PER_INSTRUCTION = 12 };
+
+struct pattern {
+    char *text;        // owned
+    char *error;       // owned; why Go refuses the text. NULL: Go accepts it
+    pattern_re2_t *re; // NULL: the text is not valid as PCRE syntax either
+    size_t steps;      // the work of compiling it
+    size_t bytes;      // what the cache counts
+    uint64_t last_use;
+};
+
+// ---- compiling ----------------------------------------------------------------------------------
+static void set_error(pattern_t *p, const char *text, const char *part) {
+    if (p->error) return;
+    // RE2 reports the "(?P<" that pattern_from_go wrote.
+    bool is_rewritten = has_prefix(part, "(?P<") && !strstr(p->text, part);
+    p->error = str_printf("%s: `%s%s`", text, is_rewritten ? "(?<" : "",
+                          is_rewritten ? part + strlen("(?P<") : part);
+}
+
+// Sets p->re or p->error. Returns false if the syntax is wrong.
+static bool compile(pattern_t *p, arena_t *arena, const char *go) {
+    if (pattern_is_too_large(go, &p->steps)) {
+        set_error(p, "expression too large", p->text);
+        return true;
+    }
+    const char *text = pattern_from_go(arena, go);
+    if (!text) {
+        set_error(p, "invalid escape sequence", "\\C");
+        return false;
+    }
+    for (size_t bytes = RE2_MIN_BYTES;; bytes *= RE2_GROWTH) {
+        pattern_re2_error_t error;
+        p->re = pattern_re2_new(text, bytes, &error);
+        if (!error.text) {
+            p->steps += pattern_re2_instructions(p->re);
+            p->bytes = bytes;
+            return true;
+        }
+        bool is_final = !error.is_too_large || bytes >= RE2_MAX_BYTES;
+        if (is_final) set_error(p, error.text, error.part ? error.part : p->text);
+        if (is_final && error.is_too_large) p->steps += bytes / RE2_BYTES_PER_INSTRUCTION;
+        pattern_re2_destroy(&p->re);
+        if (is_final) return error.is_too_large;
+    }
+}
+
+static pattern_t *pattern_new(const char *go) {
+    arena_t arena = {0};
+    pattern_t *p = NEW(pattern_t);
+    *p = (pattern_t){.text = str_dup(go), .steps = strlen(go), .bytes = RE2_MIN_BYTES};
+    const char *translated = compile(p, &arena, go) ? NULL : pattern_from_pcre(&arena, go);
+    if (translated) (void)compile(p, &arena, translated);
+    p->bytes += 2 * strlen(go); // the text and the error
+    arena_done(&arena);
+    return p;
+}
+
+static void pattern_free(pattern_t *p) {
+    pattern_re2_destroy(&p->re);
+    free(p->text);
+    free(p->error);
+    free(p);
+}
+
+// ---- the cache ----------------------------------------------------------------------------------
+// An open pattern is not in the cache, so no other thread can use or evict it.
+static pthread_mutex_t cache_lock = PTHREAD_MUTEX_INITIALIZER; // protects the three below
+static map_t cache = {.borrows_keys = true};
+static size_t cache_bytes;
+static uint64_t cache_uses;
+
+static pattern_t *cache_remove(const char *text) {
+    pattern_t *p = map_remove(&cache, text);
+    if (p) cache_bytes -= p->bytes;
+    return p;
+}
+
+static const pattern_t *least_recently_used(void) {
+    const pattern_t *oldest = NULL;
+    const char *key;
+    void *value;
+    for (size_t at = 0; map_next(&cache, &at, &key, &value);) {
+        const pattern_t *p = value;
+        if (!oldest || p->last_use < oldest->last_use) oldest = p;
+    }
+    assert(oldest);
+    return oldest;
+}
+
+static pattern_t *pattern_take(const char *go, size_t *steps) {
+    pthread_mutex_lock(&cache_lock);
+    pattern_t *p = cache_remove(go);
+    pthread_mutex_unlock(&cache_lock);
+    if (p) return p;
+    p = pattern_new(go);
+    if (steps) *steps += p->steps;
+    return p;
+}
+
+void pattern_close(pattern_t **pattern) {
+    pattern_t *p = *pattern;
+    *pattern = NULL;
+    if (!p) return;
+    pthread_mutex_lock(&cache_lock);
+    pattern_t *duplicate = cache_remove(p->text);
+    if (duplicate) pattern_free(duplicate);
+    p->last_use = ++cache_uses;
+    map_put(&cache, p->text, p);
+    cache_bytes += p->bytes;
+    while (cache_bytes > PATTERN_CACHE_MAX_BYTES)
+        pattern_free(cache_remove(least_recently_used()->text));
+    pthread_mutex_unlock(&cache_lock);
+}
+
+size_t pattern_cache_bytes(void) {
+    pthread_mutex_lock(&cache_lock);
+    size_t bytes = cache_bytes;
+    pthread_mutex_unlock(&cache_lock);
+    return bytes;
+}
+
+// ---- using --------------------------------------------------------------------------------------
+err_t pattern_check(const char *go, size_t *steps, why_t *why) {
+    pattern_t *p = pattern_take(go, NULL);
+    err_t err = p->error ? why_set(why, ERR_INVALID, "%s", p->error) : ERR_OK;
+    *steps += p->steps;
+    pattern_close(&p);
+    return err;
+}
+
+err_t pattern_open(const char *go, pattern_t **ret, size_t *steps, why_t *why) {
+    *ret = pattern_take(go, steps);
+    if ((*ret)->re) return ERR_OK;
+    err_t err = why_set(why, ERR_INVALID, "%s", (*ret)->error);
+    pattern_close(ret);
+    return err;
+}
+
+bool pattern_find(const pattern_t *p, const char *text, size_t len, size_t from, size_t *ret_at,
+                  size_t *ret_len) {
+    return pattern_re2_find(p->re, text, len, from, ret_at, ret_len);
+}
+
+bool pattern_has_match(const pattern_t *p, const char *text, size_t len) {
+    return pattern_re2_find(p->re, text, len, 0, NULL, NULL);
+}
+
+bool pattern_is_in(const char *go, const char *text) {
+    pattern_t *p;
+    bool is_in = !pattern_open(go, &p, NULL, NULL) && p && pattern_has_match(p, text, strlen(text));
+    pattern_close(&p);
+    return is_in;
+}

@@ -1,0 +1,215 @@
+#include "runtime/crypto/jwt.h"
+#include "runtime/api/message/special.h"
+#include "runtime/api/tree/node.h"
+#include <errno.h>
+#include <gnutls/abstract.h>
+#include <gnutls/crypto.h>
+
+enum { P256_BYTES = 32, KEY_ID_BYTES = 32, PARTS = 3 };
+
+struct jwt_key {
+    gnutls_privkey_t private_key;
+    gnutls_pubkey_t public_key;
+    bool is_rsa;
+    char *id; // base64url of the public key's hash
+};
+
+// ---- base64url (RFC 4648, section 5), without padding -------------------------------------------
+static const char *encode(arena_t *arena, const void *bytes, size_t len) {
+    char *out = arena_alloc(arena, special_base64_size(len) + 1);
+    special_base64_print(bytes, len, out);
+    out[special_base64_size(len)] = 0;
+    out[strcspn(out, "=")] = 0;
+    for (char *c = out; *c; c++) *c = *c == '+' ? '-' : *c == '/' ? '_' : *c;
+    return out;
+}
+
+// False: not base64url. The bytes end with a NUL that is not counted.
+static bool decode(arena_t *arena, const char *text, size_t len, gnutls_datum_t *ret_bytes) {
+    char *padded = arena_alloc(arena, len + 4);
+    for (size_t i = 0; i < len; i++) {
+        if (strchr("+/=", text[i])) return false;
+        padded[i] = text[i] == '-' ? '+' : text[i] == '_' ? '/' : text[i];
+    }
+    size_t padded_len = len;
+    while (padded_len % 4) padded[padded_len++] = '=';
+    uint8_t *bytes = arena_alloc(arena, padded_len + 1);
+    size_t bytes_len;
+    if (special_base64_parse(padded, padded_len, bytes, &bytes_len)) return false;
+    bytes[bytes_len] = 0;
+    *ret_bytes = (gnutls_datum_t){bytes, (unsigned)bytes_len};
+    return true;
+}
+
+// ---- the key ------------------------------------------------------------------------------------
+static int import(jwt_key_t *key, const gnutls_datum_t *pem) {
+    uint8_t id[KEY_ID_BYTES];
+    size_t id_len = sizeof id;
+    int code = gnutls_privkey_init(&key->private_key);
+    if (code >= 0) code = gnutls_pubkey_init(&key->public_key);
+    if (code >= 0)
+        code = gnutls_privkey_import_x509_raw(key->private_key, pem, GNUTLS_X509_FMT_PEM, NULL, 0);
+    if (code >= 0) code = gnutls_pubkey_import_privkey(key->public_key, key->private_key, 0, 0);
+    if (code >= 0)
+        code = gnutls_pubkey_get_key_id(key->public_key, GNUTLS_KEYID_USE_SHA256, id, &id_len);
+    if (code < 0) return code;
+    arena_t arena = {0};
+    key->id = str_dup(encode(&arena, id, id_len));
+    arena_done(&arena);
+    int algorithm = gnutls_privkey_get_pk_algorithm(key->private_key, NULL);
+    key->is_rsa = algorithm == GNUTLS_PK_RSA;
+    return key->is_rsa || algorithm == GNUTLS_PK_ECDSA ? 0 : GNUTLS_E_UNIMPLEMENTED_FEATURE;
+}
+
+err_t jwt_key_open(const char *dir, jwt_key_t **ret_key, why_t *why) {
+    char *path = str_printf("%s/sa.key", dir), *ca_path = str_printf("%s/ca.key", dir);
+    gnutls_datum_t pem = {0};
+    int code = gnutls_load_file(path, &pem);
+    if (code < 0) code = gnutls_load_file(ca_path, &pem);
+    err_t err = code < 0
+                    ? why_set(why, ERR_NOT_FOUND, "neither %s nor %s can be read", path, ca_path)
+                    : ERR_OK;
+    jwt_key_t *key = NEW(jwt_key_t);
+    if (!err) code = import(key, &pem);
+    if (!err && code < 0)
+        err = why_set(why, ERR_CORRUPT, "key in %s: %s", dir, gnutls_strerror(code));
+    if (pem.data) {
+        gnutls_memset(pem.data, 0, pem.size);
+        gnutls_free(pem.data);
+    }
+    free(path);
+    free(ca_path);
+    if (err)
+        jwt_key_close(&key);
+    else
+        *ret_key = key;
+    return err;
+}
+
+void jwt_key_close(jwt_key_t **key) {
+    jwt_key_t *k = *key;
+    if (!k) return;
+    if (k->private_key) gnutls_privkey_deinit(k->private_key);
+    if (k->public_key) gnutls_pubkey_deinit(k->public_key);
+    free(k->id);
+    free(k);
+    *key = NULL;
+}
+
+const char *jwt_key_algorithm(const jwt_key_t *key) { return key->is_rsa ? "RS256" : "ES256"; }
+
+// ---- signatures ---------------------------------------------------------------------------------
+static gnutls_sign_algorithm_t algorithm_of(const jwt_key_t *key) {
+    return key->is_rsa ? GNUTLS_SIGN_RSA_SHA256 : GNUTLS_SIGN_ECDSA_SHA256;
+}
+
+// GnuTLS gives a number without its leading zeros, or with one more.
+static void put_number(uint8_t *out, const gnutls_datum_t *number) {
+    const uint8_t *at = number->data;
+    size_t len = number->size;
+    for (; len > P256_BYTES; len--) at++;
+    memcpy(out + P256_BYTES - len, at, len);
+}
+
+// RFC 7518: the two numbers of an ECDSA signature, one behind the other.
+static const char *encode_signature(arena_t *arena, const jwt_key_t *key,
+                                    const gnutls_datum_t *signature) {
+    if (key->is_rsa) return encode(arena, signature->data, signature->size);
+    gnutls_datum_t r = {0}, s = {0};
+    if (gnutls_decode_rs_value(signature, &r, &s) < 0) return NULL;
+    uint8_t both[2 * P256_BYTES] = {0};
+    put_number(both, &r);
+    put_number(both + P256_BYTES, &s);
+    gnutls_free(r.data);
+    gnutls_free(s.data);
+    return encode(arena, both, sizeof both);
+}
+
+const char *jwt_sign(arena_t *arena, const jwt_key_t *key, const char *claims) {
+    const char *header = arena_printf(arena, "{\"alg\":\"%s\",\"kid\":\"%s\"}",
+                                      key->is_rsa ? "RS256" : "ES256", key->id);
+    const char *signed_part = arena_printf(arena, "%s.%s", encode(arena, header, strlen(header)),
+                                           encode(arena, claims, strlen(claims)));
+    gnutls_datum_t data = {(uint8_t *)signed_part, (unsigned)strlen(signed_part)}, signature = {0};
+    if (gnutls_privkey_sign_data2(key->private_key, algorithm_of(key), 0, &data, &signature) < 0)
+        return NULL;
+    const char *last = encode_signature(arena, key, &signature);
+    gnutls_free(signature.data);
+    return last ? arena_printf(arena, "%s.%s", signed_part, last) : NULL;
+}
+
+static bool is_signed(const jwt_key_t *key, const gnutls_datum_t *data, gnutls_datum_t *signature) {
+    if (key->is_rsa)
+        return gnutls_pubkey_verify_data2(key->public_key, algorithm_of(key), 0, data, signature) >=
+               0;
+    if (signature->size != 2 * P256_BYTES) return false;
+    gnutls_datum_t r = {signature->data, P256_BYTES},
+                   s = {signature->data + P256_BYTES, P256_BYTES};
+    gnutls_datum_t der = {0};
+    if (gnutls_encode_rs_value(&der, &r, &s) < 0) return false;
+    int code = gnutls_pubkey_verify_data2(key->public_key, algorithm_of(key), 0, data, &der);
+    gnutls_free(der.data);
+    return code >= 0;
+}
+
+// The header must name our algorithm: "none" and others are refused.
+static bool has_our_algorithm(arena_t *arena, const jwt_key_t *key, const gnutls_datum_t *header) {
+    enum { NODES_MAX = 64 };
+    node_t *tree;
+    why_t why;
+    if (node_parse_json(arena, (const char *)header->data, header->size, NODES_MAX, &tree, &why))
+        return false;
+    return streq(or_empty(node_get_str(tree, "alg")), key->is_rsa ? "RS256" : "ES256");
+}
+
+const char *jwt_verify(arena_t *arena, const jwt_key_t *key, const char *token) {
+    size_t len = strnlen(token, JWT_MAX_BYTES + 1);
+    if (len > JWT_MAX_BYTES) return NULL;
+    gnutls_datum_t parts[PARTS];
+    const char *at = token, *last = NULL;
+    for (size_t i = 0; i < PARTS; i++) {
+        size_t part_len = strcspn(at, ".");
+        bool is_last = i + 1 == PARTS;
+        if ((at[part_len] == 0) != is_last || !decode(arena, at, part_len, &parts[i])) return NULL;
+        if (is_last) last = at;
+        at += part_len + 1;
+    }
+    gnutls_datum_t data = {(uint8_t *)token, (unsigned)(last - token - 1)};
+    return has_our_algorithm(arena, key, &parts[0]) && is_signed(key, &data, &parts[2])
+               ? (const char *)parts[1].data
+               : NULL;
+}
+
+// ---- the public key -----------------------------------------------------------------------------
+static const char *number_text(arena_t *arena, const gnutls_datum_t *number, bool is_rsa) {
+    uint8_t fixed[P256_BYTES] = {0};
+    const uint8_t *at = number->data;
+    size_t len = number->size;
+    if (!is_rsa) {
+        put_number(fixed, number);
+        return encode(arena, fixed, sizeof fixed);
+    }
+    for (; len > 1 && !*at; len--) at++;
+    return encode(arena, at, len);
+}
+
+void jwt_key_set(const jwt_key_t *key, text_t *out) {
+    arena_t arena = {0};
+    gnutls_datum_t a = {0}, b = {0};
+    gnutls_ecc_curve_t curve;
+    int code = key->is_rsa ? gnutls_pubkey_export_rsa_raw(key->public_key, &a, &b)
+                           : gnutls_pubkey_export_ecc_raw(key->public_key, &curve, &a, &b);
+    text_add(out, "{\"keys\":[");
+    if (code >= 0) {
+        text_addf(out, "{\"use\":\"sig\",\"kty\":\"%s\",\"kid\":\"%s\",",
+                  key->is_rsa ? "RSA" : "EC", key->id);
+        text_addf(out,
+                  key->is_rsa ? "\"alg\":\"RS256\",\"n\":\"%s\",\"e\":\"%s\"}"
+                              : "\"crv\":\"P-256\",\"alg\":\"ES256\",\"x\":\"%s\",\"y\":\"%s\"}",
+                  number_text(&arena, &a, key->is_rsa), number_text(&arena, &b, key->is_rsa));
+        gnutls_free(a.data);
+        gnutls_free(b.data);
+    }
+    text_add(out, "]}");
+    arena_done(&arena);
+}

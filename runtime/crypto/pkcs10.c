@@ -1,0 +1,151 @@
+#include "runtime/crypto/pkcs10.h"
+#include "runtime/crypto/pki_inner.h"
+#include "runtime/crypto/subject_name.h"
+#include <time.h>
+
+enum { PART_MAX_BYTES = SUBJECT_NAME_MAX_BYTES, ORGANIZATIONS_MAX = 64, NAMES_MAX = 256 };
+#define OID_ALT_NAME "2.5.29.17"
+
+static err_t refuse(why_t *why, const char *text) { return why_set(why, ERR_INVALID, "%s", text); }
+
+// ---- reading ------------------------------------------------------------------------------------
+// NULL: there is no such part, or it is unreadable.
+static const char *subject_part(arena_t *arena, gnutls_x509_crq_t crq, const char *oid,
+                                unsigned index, bool *is_bad) {
+    char text[PART_MAX_BYTES];
+    size_t size = sizeof text;
+    int code = gnutls_x509_crq_get_dn_by_oid(crq, oid, (int)index, 0, text, &size);
+    if (code == GNUTLS_E_REQUESTED_DATA_NOT_AVAILABLE) return NULL;
+    const char *name = code < 0 ? NULL : subject_name_unescape(arena, text, size);
+    *is_bad |= !name;
+    return name;
+}
+
+// Two common names would be two users: each program might take another one.
+static err_t read_subject(arena_t *arena, gnutls_x509_crq_t crq, pkcs10_t *ret, why_t *why) {
+    bool is_bad = false;
+    const char *name = subject_part(arena, crq, GNUTLS_OID_X520_COMMON_NAME, 0, &is_bad);
+    if (subject_part(arena, crq, GNUTLS_OID_X520_COMMON_NAME, 1, &is_bad))
+        return refuse(why, "the subject has more than one common name");
+    const char **groups = ARENA_ARRAY(arena, const char *, ORGANIZATIONS_MAX);
+    const char *group;
+    unsigned len = 0;
+    while ((group = subject_part(arena, crq, GNUTLS_OID_X520_ORGANIZATION_NAME, len, &is_bad))) {
+        if (len == ORGANIZATIONS_MAX) return refuse(why, "the subject has too many organizations");
+        groups[len++] = group;
+    }
+    if (is_bad) return refuse(why, "the subject is unreadable");
+    ret->common_name = name ? name : "";
+    ret->organizations = groups;
+    ret->organizations_len = len;
+    return ERR_OK;
+}
+
+static err_t read_names(gnutls_x509_crq_t crq, pkcs10_t *ret, why_t *why) {
+    for (unsigned i = 0; i < NAMES_MAX; i++) {
+        char name[PART_MAX_BYTES];
+        size_t size = sizeof name;
+        unsigned type = 0;
+        int code = gnutls_x509_crq_get_subject_alt_name(crq, i, name, &size, &type, NULL);
+        if (code == GNUTLS_E_REQUESTED_DATA_NOT_AVAILABLE) return ERR_OK;
+        if (code < 0) return refuse(why, "a subjectAltName is unreadable");
+        ret->names_hosts |= type == GNUTLS_SAN_DNSNAME;
+        ret->names_addresses |= type == GNUTLS_SAN_IPADDRESS;
+        ret->names_emails |= type == GNUTLS_SAN_RFC822NAME;
+        ret->names_uris |= type == GNUTLS_SAN_URI;
+    }
+    return refuse(why, "too many subjectAltNames");
+}
+
+static int import(gnutls_x509_crq_t *ret_crq, const void *pem, size_t len) {
+    gnutls_datum_t data = {(unsigned char *)pem, (unsigned)len};
+    int code = gnutls_x509_crq_init(ret_crq);
+    if (code < 0) *ret_crq = NULL;
+    return code < 0 ? code : gnutls_x509_crq_import(*ret_crq, &data, GNUTLS_X509_FMT_PEM);
+}
+
+err_t pkcs10_parse(arena_t *arena, const void *pem, size_t len, pkcs10_t *ret, why_t *why) {
+    gnutls_x509_crq_t crq = NULL;
+    err_t err = ERR_OK;
+    *ret = (pkcs10_t){.pem = arena_strndup(arena, pem, len)};
+    int code = import(&crq, pem, len);
+    if (code < 0) err = refuse(why, "PEM block type must be CERTIFICATE REQUEST");
+    if (!err && gnutls_x509_crq_verify(crq, 0) < 0)
+        err = refuse(why, "x509: the signature of the request is wrong");
+    if (!err) err = read_subject(arena, crq, ret, why);
+    if (!err) err = read_names(crq, ret, why);
+    if (crq) gnutls_x509_crq_deinit(crq);
+    return err;
+}
+
+// ---- usages -------------------------------------------------------------------------------------
+static const struct {
+    const char *name;
+    unsigned usage;
+    const char *purpose; // OID
+} usage_table[] = {
+    {"signing", GNUTLS_KEY_DIGITAL_SIGNATURE, NULL},
+    {"digital signature", GNUTLS_KEY_DIGITAL_SIGNATURE, NULL},
+    {"content commitment", GNUTLS_KEY_NON_REPUDIATION, NULL},
+    {"key encipherment", GNUTLS_KEY_KEY_ENCIPHERMENT, NULL},
+    {"key agreement", GNUTLS_KEY_KEY_AGREEMENT, NULL},
+    {"data encipherment", GNUTLS_KEY_DATA_ENCIPHERMENT, NULL},
+    {"client auth", 0, GNUTLS_KP_TLS_WWW_CLIENT},
+    {"server auth", 0, GNUTLS_KP_TLS_WWW_SERVER},
+};
+
+static int set_usages(gnutls_x509_crt_t cert, const pkcs10_terms_t *terms) {
+    unsigned usage = 0;
+    int code = 0;
+    for (size_t u = 0; u < terms->usages_len && code >= 0; u++) {
+        size_t i = 0;
+        while (i < LENGTH_OF(usage_table) && strcmp(usage_table[i].name, terms->usages[u]) != 0)
+            i++;
+        if (i == LENGTH_OF(usage_table)) return GNUTLS_E_INVALID_REQUEST;
+        usage |= usage_table[i].usage;
+        if (usage_table[i].purpose)
+            code = gnutls_x509_crt_set_key_purpose_oid(cert, usage_table[i].purpose, 0);
+    }
+    return code < 0 || !usage ? code : gnutls_x509_crt_set_key_usage(cert, usage);
+}
+
+// ---- signing ------------------------------------------------------------------------------------
+static int set_validity(gnutls_x509_crt_t cert, const pki_ca_t *ca, int64_t seconds) {
+    time_t now = time(NULL), end = now + (time_t)seconds;
+    time_t last = gnutls_x509_crt_get_expiration_time(ca->cert);
+    int code = gnutls_x509_crt_set_activation_time(cert, now - PKI_CLOCK_SKEW_S);
+    return code < 0 ? code : gnutls_x509_crt_set_expiration_time(cert, end > last ? last : end);
+}
+
+static int fill(gnutls_x509_crt_t cert, gnutls_x509_crq_t crq, const pki_ca_t *ca,
+                const pkcs10_t *request, const pkcs10_terms_t *terms) {
+    bool has_names = request->names_hosts || request->names_addresses || request->names_emails ||
+                     request->names_uris;
+    int code = gnutls_x509_crt_set_crq(cert, crq); // subject and key
+    if (code >= 0) code = gnutls_x509_crt_set_version(cert, 3);
+    if (code >= 0) code = pki_set_serial(cert);
+    if (code >= 0) code = set_validity(cert, ca, terms->seconds);
+    if (code >= 0) code = gnutls_x509_crt_set_basic_constraints(cert, 0, -1);
+    if (code >= 0) code = set_usages(cert, terms);
+    if (code >= 0) code = pki_set_authority(cert, ca->cert);
+    if (code >= 0 && has_names)
+        code = gnutls_x509_crt_set_crq_extension_by_oid(cert, crq, OID_ALT_NAME, 0);
+    return code;
+}
+
+err_t pkcs10_sign(const pki_ca_t *ca, const pkcs10_t *request, const pkcs10_terms_t *terms,
+                  char **ret_pem, why_t *why) {
+    gnutls_x509_crq_t crq = NULL;
+    gnutls_x509_crt_t cert = NULL;
+    int code = import(&crq, request->pem, strlen(request->pem));
+    if (code >= 0) code = gnutls_x509_crt_init(&cert);
+    if (code >= 0) code = fill(cert, crq, ca, request, terms);
+    if (code >= 0) code = gnutls_x509_crt_sign2(cert, ca->cert, ca->key, GNUTLS_DIG_SHA256, 0);
+    char *pem = code >= 0 ? pki_print_cert(cert) : NULL;
+    if (cert) gnutls_x509_crt_deinit(cert);
+    if (crq) gnutls_x509_crq_deinit(crq);
+    *ret_pem = pem;
+    if (pem) return ERR_OK;
+    return why_set(why, ERR_INTERNAL, "sign the certificate: %s",
+                   gnutls_strerror(code < 0 ? code : GNUTLS_E_MEMORY_ERROR));
+}

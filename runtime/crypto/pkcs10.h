@@ -1,0 +1,26 @@
+// pkcs10 - requests for certificates (RFC 2986): what one asks for, and the certificate.
+#pragma once
+#include "runtime/base/arena.h"
+#include "runtime/crypto/pki.h"
+
+typedef struct {
+    const char *common_name; // "": none
+    const char *const *organizations;
+    size_t organizations_len;
+    bool names_hosts, names_addresses, names_emails, names_uris; // subjectAltNames
+    const char *pem;
+} pkcs10_t;
+
+// ERR_INVALID: not a request, a wrong signature, or a subject with two meanings.
+err_t pkcs10_parse(arena_t *arena, const void *pem, size_t len, pkcs10_t *ret, why_t *why) MUST_USE;
+
+typedef struct {
+    const char *const *usages; // as in certificates.k8s.io/v1: "client auth", …
+    size_t usages_len;
+    int64_t seconds; // from now on; never longer than the CA is valid
+} pkcs10_terms_t;
+
+// The certificate as PEM, *returned*. It has the subject and the names of the request, no other
+// extension.
+err_t pkcs10_sign(const pki_ca_t *ca, const pkcs10_t *request, const pkcs10_terms_t *terms,
+                  char **ret_pem, why_t *why) MUST_USE;

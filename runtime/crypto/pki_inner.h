@@ -1,0 +1,17 @@
+// pki_inner - what the files that sign certificates share. Private to them.
+#pragma once
+#include "runtime/crypto/pki.h"
+#include <gnutls/x509.h>
+
+enum { PKI_CLOCK_SKEW_S = 300 }; // certificates are valid from some minutes ago: clocks differ
+
+struct pki_ca {
+    gnutls_x509_crt_t cert;
+    gnutls_x509_privkey_t key;
+    char *pem;
+};
+
+int pki_set_serial(gnutls_x509_crt_t cert); // a random one
+// Adds the Authority Key Identifier, which strict clients require (RFC 5280, 4.2.1.1).
+int pki_set_authority(gnutls_x509_crt_t cert, gnutls_x509_crt_t ca_cert);
+char *pki_print_cert(gnutls_x509_crt_t cert); // PEM, *returned*; NULL: it failed

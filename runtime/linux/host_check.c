@@ -1,0 +1,318 @@
+#include "runtime/linux/host_check.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/text.h"
+#include "runtime/format/cidr.h"
+#include "runtime/linux/host_firewall.h"
+
+enum {
+    ROUTE_BITS_MIN = 8,      // wider routes are parts of a default route, as VPNs make them
+    DISK_FREE_PERCENT = 10,  // less is a finding, unless it is more than DISK_ENOUGH_BYTES
+    INODES_FREE_PERCENT = 2, // less is a finding
+};
+#define DISK_ENOUGH_BYTES (2LL << 30)
+#define CLOCK_EARLIEST_MS 1767225600000LL // 2026-01-01, before the first release
+
+const host_module_t host_modules[HOST_MODULE_COUNT] = {
+    [HOST_MODULE_BR_NETFILTER] = {"br_netfilter", "/proc/sys/net/bridge/bridge-nf-call-iptables",
+                                  NULL, "pods cannot reach services on their own node"},
+    [HOST_MODULE_NF_CONNTRACK] = {"nf_conntrack", "/proc/sys/net/netfilter/nf_conntrack_max", NULL,
+                                  "services cannot be reached"},
+    [HOST_MODULE_OVERLAY] = {"overlay", "/proc/filesystems", "\toverlay\n",
+                             "containers cannot start"},
+};
+
+const host_switch_t host_switches[HOST_SWITCH_COUNT] = {
+    [HOST_SWITCH_FORWARD] = {"net.ipv4.ip_forward", 1, HOST_ERROR,
+                             "packets of pods do not leave the node"},
+    [HOST_SWITCH_BRIDGE] = {"net.bridge.bridge-nf-call-iptables", 1, HOST_ERROR,
+                            "pods cannot reach services on their own node"},
+    [HOST_SWITCH_LOCALNET] = {"net.ipv4.conf.all.route_localnet", 1, HOST_WARNING,
+                              "node ports do not answer on 127.0.0.1"},
+    [HOST_SWITCH_CONNTRACK_MAX] = {"net.netfilter.nf_conntrack_max", 131072, HOST_WARNING,
+                                   "the kernel drops connections beyond that number"},
+};
+
+// ---- findings -----------------------------------------------------------------------------------
+void host_findings_add(host_findings_t *findings, host_finding_t finding) {
+    if (findings->len < HOST_FINDINGS_MAX) findings->at[findings->len++] = finding;
+}
+
+bool host_findings_have_error(const host_findings_t *findings) {
+    for (size_t i = 0; i < findings->len; i++)
+        if (findings->at[i].severity == HOST_ERROR) return true;
+    return false;
+}
+
+const char *host_finding_text(arena_t *arena, const host_finding_t *finding) {
+    return arena_printf(arena, "%s. To fix it: %s", finding->message, finding->cure);
+}
+
+Node__HostFinding *host_finding_pack(arena_t *arena, const host_finding_t *finding) {
+    Node__HostFinding *packed = MSG_NEW(arena, Node__HostFinding, node__host_finding__descriptor);
+    packed->name = finding->name;
+    packed->is_error = finding->severity == HOST_ERROR;
+    packed->text = host_finding_text(arena, finding);
+    return packed;
+}
+
+typedef struct {
+    const host_needs_t *needs;
+    const host_facts_t *facts;
+    arena_t *arena;
+    host_findings_t *findings;
+} host_checking_t;
+
+static void report(const host_checking_t *c, const char *name, host_severity_t severity,
+                   const char *message, const char *cure) {
+    host_findings_add(c->findings, (host_finding_t){name, severity, message, cure});
+}
+
+// ---- the kernel ---------------------------------------------------------------------------------
+static void check_module(const host_checking_t *c, host_module_id_t id) {
+    const host_module_t *module = &host_modules[id];
+    host_module_state_t state = c->facts->modules[id];
+    if (state == HOST_MODULE_LOADED || (state == HOST_MODULE_LOADABLE && !c->needs->is_running) ||
+        (id == HOST_MODULE_OVERLAY && c->needs->has_other_runtime))
+        return;
+    const char *cure = arena_printf(c->arena, "sudo modprobe %s", module->name);
+    if (state == HOST_MODULE_NO_MODPROBE) cure = "sudo apt install kmod";
+    if (state == HOST_MODULE_NOT_FOUND)
+        cure = arena_printf(c->arena,
+                            "install the modules of the running kernel, or reboot after a kernel "
+                            "upgrade; then `%s` succeeds",
+                            cure);
+    report(c, "ModuleMissing", HOST_ERROR,
+           arena_printf(c->arena, "kernel module %s cannot be loaded: %s", module->name,
+                        module->effect),
+           cure);
+}
+
+static void check_switch(const host_checking_t *c, host_switch_id_t id) {
+    const host_switch_t *wanted = &host_switches[id];
+    const host_switch_state_t *state = &c->facts->switches[id];
+    if (state->value < 0 || state->value >= wanted->least) return;
+    if (!c->needs->is_running && !state->is_read_only) return;
+    const char *command =
+        arena_printf(c->arena, "sudo sysctl -w %s=%lld", wanted->name, (long long)wanted->least);
+    report(c, "SysctlWrong", wanted->severity,
+           arena_printf(c->arena, "%s is %lld and cannot be changed: %s", wanted->name,
+                        (long long)state->value, wanted->effect),
+           state->is_read_only
+               ? arena_printf(c->arena, "`%s`, outside of the container if this is one", command)
+               : command);
+}
+
+static bool has_controller(const host_checking_t *c, const char *name) {
+    return strstr(arena_printf(c->arena, " %s ", or_empty(c->facts->controllers)),
+                  arena_printf(c->arena, " %s ", name));
+}
+
+// Containers without limits run without these controllers; runc needs `devices` under version 1.
+static void check_cgroups(const host_checking_t *c) {
+    static const struct {
+        const char *name, *effect;
+    } controllers[] = {{"cpu", "processor requests and limits do not work"},
+                       {"memory", "memory limits do not work"},
+                       {"pids", "processes are not counted"}};
+    if (!c->facts->has_cgroup_v2 && !has_controller(c, "devices")) {
+        report(c, "CgroupMissing", HOST_ERROR,
+               "/sys/fs/cgroup has neither cgroup v2 nor the controller devices of v1: containers "
+               "cannot start",
+               "sudo mount -t cgroup2 none /sys/fs/cgroup");
+        return;
+    }
+    for (size_t i = 0; i < LENGTH_OF(controllers); i++) {
+        const char *name = controllers[i].name;
+        if (has_controller(c, name)) continue;
+        report(c, "CgroupMissing", HOST_WARNING,
+               arena_printf(c->arena, "cgroup controller %s is not available: %s", name,
+                            controllers[i].effect),
+               arena_printf(c->arena,
+                            "remove `cgroup_disable=%s` from the kernel's command line, or add "
+                            "`cgroup_enable=%s` on a Raspberry Pi, and reboot",
+                            name, name));
+    }
+}
+
+// ---- ranges -------------------------------------------------------------------------------------
+static bool route_overlaps(const route_t *route, const cidr4_t *range, cidr4_t *ret_dst) {
+    return cidr4_parse(route->dst, ret_dst) && ret_dst->bits >= ROUTE_BITS_MIN &&
+           cidr4_overlaps(ret_dst, range);
+}
+
+// A route to a single address is no network: tunnels of pod networks have such routes.
+static bool is_attached(const route_t *route, const cidr4_t *dst) {
+    return !*route->via && *route->device && dst->bits < 32;
+}
+
+// A wider network counts if its router or the machine's own address lies in the range.
+static bool is_hidden_by(const route_t *route, const cidr4_t *range, const route_t *routes,
+                         size_t routes_len) {
+    cidr4_t dst;
+    if (!route_overlaps(route, range, &dst) || !is_attached(route, &dst)) return false;
+    if (dst.bits >= range->bits || cidr4_contains(range, route->src)) return true;
+    for (size_t i = 0; i < routes_len; i++)
+        if (streq(routes[i].dst, "0.0.0.0/0") && cidr4_contains(range, routes[i].via)) return true;
+    return false;
+}
+
+const route_t *host_network_within(const char *range, const route_t *routes, size_t routes_len) {
+    cidr4_t parsed;
+    if (!cidr4_parse(or_empty(range), &parsed)) return NULL;
+    for (size_t i = 0; i < routes_len; i++)
+        if (is_hidden_by(&routes[i], &parsed, routes, routes_len)) return &routes[i];
+    return NULL;
+}
+
+static bool is_free(const host_checking_t *c, const cidr4_t *candidate) {
+    const char *const taken[] = {c->needs->pod_range, c->needs->service_range};
+    cidr4_t other;
+    for (size_t i = 0; i < LENGTH_OF(taken); i++)
+        if (cidr4_parse(or_empty(taken[i]), &other) && cidr4_overlaps(candidate, &other))
+            return false;
+    for (size_t i = 0; i < c->facts->routes_len; i++)
+        if (route_overlaps(&c->facts->routes[i], candidate, &other)) return false;
+    return true;
+}
+
+// Pods get the first free range and services the second, so the two proposals differ.
+static const char *free_range(const host_checking_t *c, bool is_for_services) {
+    static const struct {
+        uint8_t first, from, to;
+    } blocks[] = {{10, 42, 95}, {172, 20, 30}, {100, 64, 127}};
+    size_t skip = is_for_services;
+    for (size_t i = 0; i < LENGTH_OF(blocks); i++)
+        for (uint32_t second = blocks[i].from; second <= blocks[i].to; second++) {
+            cidr4_t candidate = {(uint32_t)blocks[i].first << 24 | second << 16, 16};
+            if (is_free(c, &candidate) && !skip--)
+                return arena_printf(c->arena, "%u.%u.0.0/16", blocks[i].first, second);
+        }
+    return "A-FREE-RANGE";
+}
+
+static void report_overlap(const host_checking_t *c, bool is_of_services, const char *range,
+                           const route_t *route, host_severity_t severity) {
+    const char *setting =
+        arena_printf(c->arena, "set `%s: %s` in %s on the masters",
+                     is_of_services ? "serviceRange" : "podRange", free_range(c, is_of_services),
+                     is_of_services ? "apiserver.yaml" : "controllers.yaml");
+    report(c, HOST_RANGE_FINDING, severity,
+           arena_printf(c->arena,
+                        "%s range %s overlaps the network %s on %s: an address in both is not "
+                        "reachable in one of them",
+                        is_of_services ? "service" : "pod", range, route->dst, route->device),
+           c->needs->is_running
+               ? arena_printf(c->arena, "move that network, or %s of a new cluster", setting)
+               : setting);
+}
+
+// Routes through a router that lie within the pod range may lead to the pods of other nodes. A
+// wider route through a router does no harm to the cluster, and is no reason to refuse it.
+static void check_range(const host_checking_t *c, bool is_of_services) {
+    const char *text = is_of_services ? c->needs->service_range : c->needs->pod_range;
+    const route_t *found = NULL;
+    bool is_serious = false;
+    cidr4_t range, dst;
+    if (!cidr4_parse(or_empty(text), &range)) return;
+    for (size_t i = 0; i < c->facts->routes_len && !is_serious; i++) {
+        const route_t *route = &c->facts->routes[i];
+        if (!*route->device || !route_overlaps(route, &range, &dst)) continue;
+        is_serious = is_attached(route, &dst);
+        if (is_serious || dst.bits < range.bits || is_of_services) found = route;
+    }
+    if (found && (is_serious || !c->needs->is_running))
+        report_overlap(c, is_of_services, text, found,
+                       is_serious && !c->needs->is_running ? HOST_ERROR : HOST_WARNING);
+}
+
+static void check_ranges(const host_checking_t *all) {
+    host_facts_t facts = *all->facts;
+    route_t *routes = ARENA_ARRAY(all->arena, route_t, facts.routes_len + 1);
+    facts.routes = routes;
+    facts.routes_len = 0;
+    for (size_t i = 0; i < all->facts->routes_len; i++)
+        if (!streq(all->facts->routes[i].device, or_empty(all->needs->bridge)))
+            routes[facts.routes_len++] = all->facts->routes[i];
+    const host_checking_t c = {all->needs, &facts, all->arena, all->findings};
+    // The bridge would take the address of the router, or the route to the network.
+    const route_t *hidden = host_network_within(c.needs->node_range, routes, facts.routes_len);
+    if (hidden)
+        report_overlap(&c, false, c.needs->node_range, hidden, HOST_ERROR);
+    else
+        check_range(&c, false);
+    check_range(&c, true);
+}
+
+// ---- address, resolver, disk, clock -------------------------------------------------------------
+static void check_address(const host_checking_t *c) {
+    if (!c->facts->lacks_node_ip) return;
+    report(c, "AddressMissing", HOST_WARNING,
+           arena_printf(c->arena,
+                        "no network device has the node's address %s: other nodes cannot reach "
+                        "its pods",
+                        c->needs->node_ip),
+           "give the machine this address again, or `sudo troupe down && sudo troupe up -d "
+           "--node-ip ADDRESS`");
+}
+
+static bool names_a_server(const char *resolv_conf) {
+    for (const char *line = resolv_conf; line; line = strchr(line, '\n')) {
+        line += strspn(line, " \t\r\n");
+        if (has_prefix(line, "nameserver ") || has_prefix(line, "nameserver\t")) return true;
+    }
+    return false;
+}
+
+static void check_resolver(const host_checking_t *c) {
+    const char *path = c->needs->resolv_conf;
+    if (is_empty(path) || names_a_server(c->facts->resolv_conf)) return;
+    report(c, "ResolverMissing", HOST_WARNING,
+           arena_printf(c->arena, "%s %s: pods cannot resolve names outside of the cluster", path,
+                        c->facts->resolv_conf ? "names no server" : "cannot be read"),
+           arena_printf(c->arena, "echo nameserver ADDRESS | sudo tee -a %s", path));
+}
+
+// The messages have no current amounts: each new message is a write to the Node and an event.
+static void check_disk(const host_checking_t *c) {
+    const host_facts_t *f = c->facts;
+    const char *dir = c->needs->data_dir;
+    int64_t least_bytes = f->disk_bytes / 100 * DISK_FREE_PERCENT;
+    if (least_bytes > DISK_ENOUGH_BYTES) least_bytes = DISK_ENOUGH_BYTES;
+    if (f->disk_free_bytes < least_bytes)
+        report(c, "DiskAlmostFull", HOST_WARNING,
+               arena_printf(c->arena,
+                            "the disk of %s has less than %lld MiB free: images, logs and volumes "
+                            "cannot grow much more",
+                            dir, (long long)(least_bytes >> 20)),
+               arena_printf(c->arena, "delete files or enlarge the disk; see `sudo du -xhd1 %s`",
+                            dir));
+    if (f->inodes_free < f->inodes / 100 * INODES_FREE_PERCENT)
+        report(c, "DiskAlmostFull", HOST_WARNING,
+               arena_printf(c->arena, "the disk of %s has less than %d%% of its inodes free", dir,
+                            INODES_FREE_PERCENT),
+               arena_printf(c->arena, "delete files; see `sudo du -xd1 --inodes %s`", dir));
+}
+
+static void check_clock(const host_checking_t *c) {
+    char earliest[TIME_TEXT_MAX];
+    if (c->facts->wall_ms >= CLOCK_EARLIEST_MS) return;
+    report(c, "ClockWrong", HOST_WARNING,
+           arena_printf(c->arena, "the clock shows a time before %.10s: certificates are not valid",
+                        clock_rfc3339(CLOCK_EARLIEST_MS, earliest)),
+           "sudo timedatectl set-ntp true");
+}
+
+void host_check(const host_needs_t *needs, const host_facts_t *facts, arena_t *arena,
+                host_findings_t *findings) {
+    const host_checking_t c = {needs, facts, arena, findings};
+    for (host_module_id_t id = 0; id < HOST_MODULE_COUNT; id++) check_module(&c, id);
+    for (host_switch_id_t id = 0; id < HOST_SWITCH_COUNT; id++) check_switch(&c, id);
+    check_cgroups(&c);
+    check_ranges(&c);
+    host_firewall_check(needs, facts, arena, findings);
+    check_address(&c);
+    check_resolver(&c);
+    check_disk(&c);
+    check_clock(&c);
+}

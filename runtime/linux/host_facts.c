@@ -1,0 +1,166 @@
+// Reads the facts that host_check.c judges. Nothing here changes the machine.
+#include "runtime/base/clock.h"
+#include "runtime/linux/host_check.h"
+#include "runtime/linux/program.h"
+#include <arpa/inet.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <linux/magic.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <sys/vfs.h>
+#include <unistd.h>
+
+enum { SMALL_FILE_BYTES = 8192 };
+#define CGROUPS "/sys/fs/cgroup"
+
+static bool read_small(const char *path, char ret_text[static SMALL_FILE_BYTES]) {
+    CLEANUP(close_fdp) int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+    ssize_t got = fd < 0 ? -1 : read(fd, ret_text, SMALL_FILE_BYTES - 1);
+    ret_text[got < 0 ? 0 : got] = 0;
+    return got >= 0;
+}
+
+// ---- the kernel ---------------------------------------------------------------------------------
+bool host_module_is_loaded(host_module_id_t id) {
+    const host_module_t *module = &host_modules[id];
+    char text[SMALL_FILE_BYTES];
+    if (!module->word) return access(module->file, F_OK) == 0;
+    return read_small(module->file, text) && strstr(text, module->word);
+}
+
+static host_module_state_t read_module(host_module_id_t id) {
+    if (host_module_is_loaded(id)) return HOST_MODULE_LOADED;
+    const char *const argv[] = {"modprobe", "--dry-run", host_modules[id].name, NULL};
+    int code = program_run(argv, NULL, NULL, NULL);
+    return code == 0                   ? HOST_MODULE_LOADABLE
+           : code == PROGRAM_NOT_FOUND ? HOST_MODULE_NO_MODPROBE
+                                       : HOST_MODULE_NOT_FOUND;
+}
+
+char *host_switch_path(const char *name) {
+    char *path = str_printf("/proc/sys/%s", name);
+    for (char *at = path; (at = strchr(at, '.'));) *at = '/';
+    return path;
+}
+
+int64_t host_switch_read(const char *name) {
+    CLEANUP(free_charp) char *path = host_switch_path(name);
+    char text[SMALL_FILE_BYTES];
+    return read_small(path, text) ? strtoll(text, NULL, 10) : -1;
+}
+
+// Returns true if root cannot write it either: the caller may be another user.
+static bool is_read_only(const char *name) {
+    CLEANUP(free_charp) char *path = host_switch_path(name);
+    struct statvfs mount;
+    struct stat file;
+    return (stat(path, &file) == 0 && !(file.st_mode & S_IWUSR)) ||
+           (statvfs(path, &mount) == 0 && (mount.f_flag & ST_RDONLY));
+}
+
+static void read_cgroups(arena_t *arena, host_facts_t *facts) {
+    static const char *const hierarchies[] = {"cpu", "devices", "memory", "pids"};
+    char text[SMALL_FILE_BYTES];
+    struct statfs fs;
+    facts->has_cgroup_v2 = statfs(CGROUPS, &fs) == 0 && fs.f_type == CGROUP2_SUPER_MAGIC;
+    if (facts->has_cgroup_v2) {
+        (void)read_small(CGROUPS "/cgroup.controllers", text);
+        facts->controllers = arena_strndup(arena, text, strcspn(text, "\n"));
+        return;
+    }
+    text_t found = {.arena = arena};
+    for (size_t i = 0; i < LENGTH_OF(hierarchies); i++)
+        if (access(arena_printf(arena, CGROUPS "/%s/cgroup.procs", hierarchies[i]), F_OK) == 0)
+            text_addf(&found, "%s ", hierarchies[i]);
+    facts->controllers = text_str(&found);
+}
+
+// ---- the network --------------------------------------------------------------------------------
+static void read_routes(arena_t *arena, host_facts_t *facts) {
+    enum { TRIES = 3 }; // a list fails if a route changes meanwhile
+    netlink_t *netlink;
+    route_t *routes;
+    why_t why;
+    if (netlink_new(&netlink, &why)) return;
+    for (int i = 0; i < TRIES && !facts->routes; i++)
+        if (!netlink_other_routes(netlink, arena, &routes, &facts->routes_len, &why))
+            facts->routes = routes;
+    netlink_destroy(&netlink);
+}
+
+// Binding is cheaper than listing the devices of all pods. Any other failure counts as success.
+static bool is_own_address(const char *ip) {
+    CLEANUP(close_fdp) int fd = socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+    struct sockaddr_in at = {.sin_family = AF_INET};
+    return fd < 0 || inet_pton(AF_INET, ip, &at.sin_addr) != 1 ||
+           bind(fd, (struct sockaddr *)&at, sizeof at) == 0 || errno != EADDRNOTAVAIL;
+}
+
+static const char *output_of(arena_t *arena, const char *const *argv) {
+    text_t output = {.arena = arena};
+    return program_run(argv, NULL, &output, NULL) == 0 ? text_str(&output) : NULL;
+}
+
+// Without `-t`, iptables-legacy-save would list the tables that exist; with it, it creates one.
+static const char *read_filter_rules(arena_t *arena) {
+    char names[SMALL_FILE_BYTES];
+    const char *nft =
+        output_of(arena, (const char *const[]){"iptables-nft-save", "-t", "filter", NULL});
+    bool is_in_use = nft && (strstr(nft, "\n-A ") || strstr(nft, "\n:INPUT DROP "));
+    if (is_in_use || !read_small("/proc/self/net/ip_tables_names", names) ||
+        !strstr(names, "filter"))
+        return nft;
+    return output_of(arena, (const char *const[]){"iptables-legacy-save", "-t", "filter", NULL});
+}
+
+static const char *read_nft_tables(arena_t *arena) {
+    const char *list = output_of(arena, (const char *const[]){"nft", "list", "tables", NULL});
+    text_t tables = {.arena = arena};
+    char family[16], name[256];
+    for (const char *line = list; line && (line = strstr(line, "table ")); line++) {
+        if (sscanf(line, "table %15s %255s", family, name) != 2) continue;
+        bool is_of_iptables = streq(name, "filter") || streq(name, "nat");
+        if (!streq(family, "inet") && (!streq(family, "ip") || is_of_iptables)) continue;
+        const char *const argv[] = {"nft", "list", "table", family, name, NULL};
+        text_add(&tables, or_empty(output_of(arena, argv)));
+    }
+    return text_str(&tables);
+}
+
+// ---- all ----------------------------------------------------------------------------------------
+// A folder that does not exist yet will be on the disk of its nearest parent.
+static void read_disk(arena_t *arena, const char *data_dir, host_facts_t *facts) {
+    char *dir = arena_strdup(arena, data_dir);
+    struct statvfs disk;
+    while (statvfs(*dir ? dir : "/", &disk) != 0) {
+        char *slash = strrchr(dir, '/');
+        if (!slash) return;
+        *slash = 0;
+    }
+    facts->disk_bytes = (int64_t)(disk.f_blocks * disk.f_frsize);
+    facts->disk_free_bytes = (int64_t)(disk.f_bavail * disk.f_frsize);
+    facts->inodes = (int64_t)disk.f_files;
+    facts->inodes_free = (int64_t)disk.f_ffree;
+}
+
+void host_facts_read(const host_needs_t *needs, arena_t *arena, host_facts_t *ret_facts) {
+    host_facts_t facts = {.wall_ms = clock_wall_ms()};
+    char text[SMALL_FILE_BYTES];
+    for (host_module_id_t id = 0; id < HOST_MODULE_COUNT; id++) facts.modules[id] = read_module(id);
+    for (host_switch_id_t id = 0; id < HOST_SWITCH_COUNT; id++) {
+        host_switch_state_t *state = &facts.switches[id];
+        state->value = host_switch_read(host_switches[id].name);
+        if (state->value < host_switches[id].least)
+            state->is_read_only = is_read_only(host_switches[id].name);
+    }
+    read_cgroups(arena, &facts);
+    read_routes(arena, &facts);
+    facts.lacks_node_ip = !is_empty(needs->node_ip) && !is_own_address(needs->node_ip);
+    if (needs->with_firewall && needs->ports_len) facts.filter_rules = read_filter_rules(arena);
+    if (needs->with_firewall) facts.nft_tables = read_nft_tables(arena);
+    if (!is_empty(needs->resolv_conf) && read_small(needs->resolv_conf, text))
+        facts.resolv_conf = arena_strdup(arena, text);
+    if (!is_empty(needs->data_dir)) read_disk(arena, needs->data_dir, &facts);
+    *ret_facts = facts;
+}

@@ -1,0 +1,10 @@
+// host_firewall - the part of host_check.h that reads the rules of a firewall. Pure.
+//
+// Troupe's iptables rules come before those of ufw or Docker, and accept what pods need. Two things
+// are left to the administrator: the ports for other machines, and tables of nftables, whose
+// verdict no rule in another table can overrule. Rules that cannot be judged count as open.
+#pragma once
+#include "runtime/linux/host_check.h"
+
+void host_firewall_check(const host_needs_t *needs, const host_facts_t *facts, arena_t *arena,
+                         host_findings_t *findings);

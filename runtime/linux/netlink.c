@@ -1,0 +1,339 @@
+#include "runtime/linux/netlink.h"
+#include "runtime/format/cidr.h"
+#include "runtime/base/vec.h"
+#include <arpa/inet.h>
+#include <errno.h>
+#include <ifaddrs.h>
+#include <libmnl/libmnl.h>
+#include <linux/rtnetlink.h>
+#include <net/if.h>
+
+enum { BUFFER_BYTES = 32 * 1024 }; // the kernel fills a dump up to 32 KiB at a time
+
+struct netlink {
+    struct mnl_socket *socket; // NULL: a fake
+    uint32_t sequence;
+    VEC(route_t) routes; // of a fake; texts are owned
+    unsigned failures;   // of a fake: so many lists fail
+};
+
+// ---- routes in memory --------------------------------------------------------------------------
+
+netlink_t *netlink_fake_new(void) { return NEW(netlink_t); }
+void netlink_fake_fail(netlink_t *nl, unsigned lists) { nl->failures = lists; }
+
+static void fake_delete(netlink_t *nl, const char *dst) {
+    for (size_t i = 0; i < nl->routes.len; i++) {
+        route_t route = nl->routes.at[i];
+        if (!streq(route.dst, dst)) continue;
+        vec_remove(&nl->routes, i);
+        free((char *)route.dst);
+        free((char *)route.via);
+        free((char *)route.device);
+        free((char *)route.src);
+        return;
+    }
+}
+
+static void fake_add(netlink_t *nl, const route_t *route) {
+    fake_delete(nl, route->dst);
+    vec_push(&nl->routes, ((route_t){str_dup(route->dst), str_dup(route->via),
+                                     str_dup(route->device), str_dup(route->src)}));
+}
+
+static err_t fake_list(netlink_t *nl, arena_t *arena, route_t **ret_routes, size_t *ret_len,
+                       why_t *why) {
+    if (nl->failures) {
+        nl->failures--;
+        return why_set(why, ERR_UNAVAILABLE, "list routes: interrupted");
+    }
+    *ret_routes = arena_dup(arena, nl->routes.at, nl->routes.len * sizeof *nl->routes.at);
+    *ret_len = nl->routes.len;
+    return ERR_OK;
+}
+
+// ---- life --------------------------------------------------------------------------------------
+
+static err_t open_socket(struct mnl_socket **ret_socket, why_t *why) {
+    struct mnl_socket *socket = mnl_socket_open2(NETLINK_ROUTE, SOCK_CLOEXEC);
+    if (!socket) return why_errno(why, errno, "open a netlink socket");
+    if (mnl_socket_bind(socket, 0, MNL_SOCKET_AUTOPID) < 0) {
+        int code = errno;
+        mnl_socket_close(socket);
+        return why_errno(why, code, "bind a netlink socket");
+    }
+    *ret_socket = socket;
+    return ERR_OK;
+}
+
+// A list that ended in the middle (routes changed meanwhile: EINTR) leaves answers behind, and the
+// kernel refuses the next one (EBUSY): the old socket is of no more use.
+static void renew_socket(netlink_t *nl) {
+    struct mnl_socket *socket;
+    why_t why;
+    if (open_socket(&socket, &why)) return; // the next list fails again, and tries this again
+    mnl_socket_close(nl->socket);
+    nl->socket = socket;
+}
+
+err_t netlink_new(netlink_t **ret_netlink, why_t *why) {
+    struct mnl_socket *socket;
+    err_t err = open_socket(&socket, why);
+    if (err) return err;
+    netlink_t *nl = NEW(netlink_t);
+    nl->socket = socket;
+    *ret_netlink = nl;
+    return ERR_OK;
+}
+
+void netlink_destroy(netlink_t **p) {
+    netlink_t *nl = x_steal(p);
+    if (!nl) return;
+    if (nl->socket) mnl_socket_close(nl->socket);
+    while (nl->routes.len) fake_delete(nl, nl->routes.at[0].dst);
+    vec_done(&nl->routes);
+    free(nl);
+}
+
+int netlink_fd(const netlink_t *nl) { return mnl_socket_get_fd(nl->socket); }
+
+// ---- asking ------------------------------------------------------------------------------------
+
+static struct nlmsghdr *begin(netlink_t *nl, char *buf, uint16_t type, uint16_t flags,
+                              struct rtmsg **ret_rtm) {
+    struct nlmsghdr *header = mnl_nlmsg_put_header(buf);
+    header->nlmsg_type = type;
+    header->nlmsg_flags = NLM_F_REQUEST | flags;
+    header->nlmsg_seq = ++nl->sequence;
+    *ret_rtm = mnl_nlmsg_put_extra_header(header, sizeof **ret_rtm);
+    (*ret_rtm)->rtm_family = AF_INET;
+    return header;
+}
+
+// Send and read answers until the last; -1 with errno when the kernel refuses.
+static int ask(netlink_t *nl, const struct nlmsghdr *request, mnl_cb_t on_route, void *arg) {
+    char buf[BUFFER_BYTES];
+    if (mnl_socket_sendto(nl->socket, request, request->nlmsg_len) < 0) return -1;
+    int code;
+    do {
+        ssize_t got = mnl_socket_recvfrom(nl->socket, buf, sizeof buf);
+        if (got < 0) return -1;
+        code = mnl_cb_run(buf, (size_t)got, request->nlmsg_seq, mnl_socket_get_portid(nl->socket),
+                          on_route, arg);
+    } while (code > MNL_CB_STOP);
+    return code;
+}
+
+// ---- listing -----------------------------------------------------------------------------------
+
+typedef struct {
+    arena_t *arena;
+    bool wants_others; // instead of ours
+    VEC(route_t) found;
+} listing_t;
+
+static const char *address_text(arena_t *arena, const struct nlattr *attr) {
+    char text[INET_ADDRSTRLEN];
+    if (!attr || mnl_attr_get_payload_len(attr) < sizeof(struct in_addr)) return "";
+    return arena_strdup(arena, inet_ntop(AF_INET, mnl_attr_get_payload(attr), text, sizeof text));
+}
+
+static int on_route(const struct nlmsghdr *header, void *arg) {
+    listing_t *listing = arg;
+    const struct rtmsg *rtm = mnl_nlmsg_get_payload(header);
+    const struct nlattr *attrs[RTA_MAX + 1] = {0}, *attr;
+    if ((rtm->rtm_protocol != ROUTE_PROTOCOL) != listing->wants_others ||
+        rtm->rtm_table != RT_TABLE_MAIN || listing->found.len >= ROUTES_MAX)
+        return MNL_CB_OK;
+    mnl_attr_for_each(attr, header, sizeof *rtm) if (mnl_attr_get_type(attr) <= RTA_MAX)
+        attrs[mnl_attr_get_type(attr)] = attr;
+    char name[IF_NAMESIZE] = "";
+    const char *via = address_text(listing->arena, attrs[RTA_GATEWAY]);
+    if ((!via[0] || listing->wants_others) && attrs[RTA_OIF])
+        if_indextoname(mnl_attr_get_u32(attrs[RTA_OIF]), name);
+    const char *dst = address_text(listing->arena, attrs[RTA_DST]);
+    route_t route = {.dst = arena_printf(listing->arena, "%s/%u", dst[0] ? dst : "0.0.0.0",
+                                         rtm->rtm_dst_len),
+                     .via = via,
+                     .device = arena_strdup(listing->arena, name),
+                     .src = address_text(listing->arena, attrs[RTA_PREFSRC])};
+    vec_push(&listing->found, route);
+    return MNL_CB_OK;
+}
+
+static err_t list_routes(netlink_t *nl, bool wants_others, arena_t *arena, route_t **ret_routes,
+                         size_t *ret_len, why_t *why) {
+    char buf[BUFFER_BYTES];
+    struct rtmsg *rtm;
+    struct nlmsghdr *request = begin(nl, buf, RTM_GETROUTE, NLM_F_DUMP, &rtm);
+    listing_t listing = {.arena = arena, .wants_others = wants_others};
+    int code = ask(nl, request, on_route, &listing);
+    err_t err = code < 0 ? why_errno(why, errno, "list routes") : ERR_OK;
+    if (err) {
+        renew_socket(nl);
+    } else {
+        *ret_routes =
+            arena_dup(arena, listing.found.at, listing.found.len * sizeof *listing.found.at);
+        *ret_len = listing.found.len;
+    }
+    vec_done(&listing.found);
+    return err;
+}
+
+err_t netlink_routes(netlink_t *nl, arena_t *arena, route_t **ret_routes, size_t *ret_len,
+                     why_t *why) {
+    if (!nl->socket) return fake_list(nl, arena, ret_routes, ret_len, why);
+    return list_routes(nl, false, arena, ret_routes, ret_len, why);
+}
+
+err_t netlink_other_routes(netlink_t *nl, arena_t *arena, route_t **ret_routes, size_t *ret_len,
+                           why_t *why) {
+    *ret_routes = NULL;
+    *ret_len = 0;
+    return nl->socket ? list_routes(nl, true, arena, ret_routes, ret_len, why) : ERR_OK;
+}
+
+// ---- changing ----------------------------------------------------------------------------------
+
+static err_t change(netlink_t *nl, const route_t *route, uint16_t type, uint16_t flags,
+                    why_t *why) {
+    char buf[BUFFER_BYTES];
+    struct rtmsg *rtm;
+    struct in_addr via, src;
+    cidr4_t cidr;
+    struct nlmsghdr *request = begin(nl, buf, type, NLM_F_ACK | flags, &rtm);
+    if (!cidr4_parse(route->dst, &cidr))
+        return why_set(why, ERR_BAD_REQUEST, "route to \"%s\": not an IPv4 CIDR", route->dst);
+    struct in_addr dst = {htonl(cidr.address)};
+    rtm->rtm_dst_len = cidr.bits;
+    rtm->rtm_table = RT_TABLE_MAIN;
+    rtm->rtm_protocol = ROUTE_PROTOCOL;
+    rtm->rtm_type = RTN_UNICAST;
+    rtm->rtm_scope = route->via[0] ? RT_SCOPE_UNIVERSE : RT_SCOPE_LINK;
+    mnl_attr_put(request, RTA_DST, sizeof dst, &dst);
+    if (route->via[0]) {
+        if (inet_pton(AF_INET, route->via, &via) != 1)
+            return why_set(why, ERR_BAD_REQUEST, "route to %s: gateway \"%s\" is no IPv4 address",
+                           route->dst, route->via);
+        mnl_attr_put(request, RTA_GATEWAY, sizeof via, &via);
+    }
+    if (route->device[0]) {
+        unsigned index = if_nametoindex(route->device);
+        if (!index)
+            return why_errno(why, errno, "route to %s: device %s", route->dst, route->device);
+        mnl_attr_put_u32(request, RTA_OIF, index);
+    }
+    if (route->src[0] && inet_pton(AF_INET, route->src, &src) == 1)
+        mnl_attr_put(request, RTA_PREFSRC, sizeof src, &src);
+    if (ask(nl, request, NULL, NULL) < 0)
+        return why_errno(why, errno, "%s route to %s via %s",
+                         type == RTM_NEWROUTE ? "add" : "delete", route->dst,
+                         route->via[0] ? route->via : route->device);
+    return ERR_OK;
+}
+
+err_t netlink_add_route(netlink_t *nl, const route_t *route, why_t *why) {
+    if (!nl->socket) {
+        fake_add(nl, route);
+        return ERR_OK;
+    }
+    return change(nl, route, RTM_NEWROUTE, NLM_F_CREATE | NLM_F_REPLACE, why);
+}
+
+err_t netlink_delete_route(netlink_t *nl, const route_t *route, why_t *why) {
+    if (!nl->socket) {
+        fake_delete(nl, route->dst);
+        return ERR_OK;
+    }
+    err_t err = change(nl, route, RTM_DELROUTE, 0, why);
+    return err == ERR_NOT_FOUND ? ERR_OK : err; // gone is what was wanted
+}
+
+err_t netlink_delete_link(netlink_t *nl, const char *name, why_t *why) {
+    char buf[BUFFER_BYTES];
+    unsigned index = if_nametoindex(name);
+    if (!index) return ERR_OK;
+    struct nlmsghdr *request = mnl_nlmsg_put_header(buf);
+    request->nlmsg_type = RTM_DELLINK;
+    request->nlmsg_flags = NLM_F_REQUEST | NLM_F_ACK;
+    request->nlmsg_seq = ++nl->sequence;
+    struct ifinfomsg *link = mnl_nlmsg_put_extra_header(request, sizeof *link);
+    link->ifi_index = (int)index;
+    if (ask(nl, request, NULL, NULL) < 0)
+        return why_errno(why, errno, "delete network device %s", name);
+    return ERR_OK;
+}
+
+// ---- addresses ---------------------------------------------------------------------------------
+static err_t change_local(netlink_t *nl, const char *label, const char *ip, uint16_t type,
+                          uint16_t flags, why_t *why) {
+    char buf[BUFFER_BYTES];
+    struct in_addr address;
+    if (inet_pton(AF_INET, ip, &address) != 1)
+        return why_set(why, ERR_BAD_REQUEST, "\"%s\" is no IPv4 address", ip);
+    struct nlmsghdr *request = mnl_nlmsg_put_header(buf);
+    request->nlmsg_type = type;
+    request->nlmsg_flags = NLM_F_REQUEST | NLM_F_ACK | flags;
+    request->nlmsg_seq = ++nl->sequence;
+    struct ifaddrmsg *about = mnl_nlmsg_put_extra_header(request, sizeof *about);
+    about->ifa_family = AF_INET;
+    about->ifa_prefixlen = 32;
+    about->ifa_scope = RT_SCOPE_HOST; // never the source of packets that leave the host
+    about->ifa_index = if_nametoindex("lo");
+    mnl_attr_put(request, IFA_LOCAL, sizeof address, &address);
+    mnl_attr_put_strz(request, IFA_LABEL, label);
+    if (ask(nl, request, NULL, NULL) < 0 && errno != EEXIST && errno != EADDRNOTAVAIL)
+        return why_errno(why, errno, "%s address %s of the loopback device",
+                         type == RTM_NEWADDR ? "add" : "delete", ip);
+    return ERR_OK;
+}
+
+err_t netlink_add_local(netlink_t *nl, const char *label, const char *ip, why_t *why) {
+    return change_local(nl, label, ip, RTM_NEWADDR, NLM_F_CREATE | NLM_F_EXCL, why);
+}
+
+err_t netlink_delete_local(netlink_t *nl, const char *label, const char *ip, why_t *why) {
+    return change_local(nl, label, ip, RTM_DELADDR, 0, why);
+}
+
+const char *netlink_local_of(arena_t *arena, const char *label) {
+    struct ifaddrs *all;
+    const char *found = "";
+    char text[INET_ADDRSTRLEN];
+    if (getifaddrs(&all) != 0) return found;
+    for (struct ifaddrs *one = all; one && !found[0]; one = one->ifa_next)
+        if (one->ifa_addr && one->ifa_addr->sa_family == AF_INET && streq(one->ifa_name, label))
+            found = arena_strdup(
+                arena, inet_ntop(AF_INET, &((struct sockaddr_in *)(void *)one->ifa_addr)->sin_addr,
+                                 text, sizeof text));
+    freeifaddrs(all);
+    return found;
+}
+
+const uint32_t *netlink_own_addresses(arena_t *arena, size_t *ret_len) {
+    struct ifaddrs *all;
+    size_t cap = 1;
+    *ret_len = 0;
+    if (getifaddrs(&all) != 0) return NULL;
+    for (struct ifaddrs *one = all; one; one = one->ifa_next) cap++;
+    uint32_t *found = ARENA_ARRAY(arena, uint32_t, cap);
+    for (struct ifaddrs *one = all; one; one = one->ifa_next)
+        if (one->ifa_addr && one->ifa_addr->sa_family == AF_INET)
+            found[(*ret_len)++] =
+                ntohl(((struct sockaddr_in *)(void *)one->ifa_addr)->sin_addr.s_addr);
+    freeifaddrs(all);
+    return found;
+}
+
+const char *netlink_device_of(arena_t *arena, const char *ip) {
+    struct in_addr wanted;
+    struct ifaddrs *all, *one;
+    const char *found = "";
+    if (inet_pton(AF_INET, ip, &wanted) != 1 || getifaddrs(&all) != 0) return found;
+    for (one = all; one && !found[0]; one = one->ifa_next)
+        if (one->ifa_addr && one->ifa_addr->sa_family == AF_INET &&
+            ((struct sockaddr_in *)(void *)one->ifa_addr)->sin_addr.s_addr == wanted.s_addr)
+            found = arena_strdup(arena, one->ifa_name);
+    freeifaddrs(all);
+    return found;
+}

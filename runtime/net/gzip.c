@@ -1,0 +1,109 @@
+#include "runtime/net/gzip.h"
+#include <isa-l/crc.h>
+#include <isa-l/igzip_lib.h>
+#include <strings.h>
+#include <zlib.h>
+
+enum {
+    STEP_BYTES = 256 * 1024,
+    GROWTH_MAX_BYTES = 1024, // of a step that cannot be compressed
+};
+
+typedef struct {
+    size_t plain_len;
+    uint32_t crc;
+} kept_head_t;
+
+bool gzip_is_accepted(const char *accept_encoding) {
+    for (const char *at = or_empty(accept_encoding); *at;) {
+        at += strspn(at, " ,");
+        size_t len = strcspn(at, " ,;");
+        if (len == strlen("gzip") && strncasecmp(at, "gzip", len) == 0) return true;
+        at += strcspn(at, ",");
+    }
+    return false;
+}
+
+static void add_step(gzip_part_t *part, bytes_t plain) {
+    struct isal_zstream stream;
+    isal_deflate_stateless_init(&stream);
+    stream.level = 1; // most of an answer is repeated names
+    stream.flush = FULL_FLUSH;
+    stream.next_in = (uint8_t *)plain.at;
+    stream.avail_in = (uint32_t)plain.len;
+    stream.avail_out = stream.avail_in + GROWTH_MAX_BYTES;
+    stream.next_out = (uint8_t *)text_extend(&part->blocks, stream.avail_out);
+    assert(stream.next_out);
+    int code = isal_deflate_stateless(&stream);
+    assert(code == COMP_OK);
+    part->blocks.len -= stream.avail_out;
+    part->blocks.at[part->blocks.len] = 0;
+    part->crc = crc32_gzip_refl(part->crc, plain.at, plain.len);
+    part->plain_len += plain.len;
+}
+
+static void add_plain(gzip_part_t *part, bytes_t plain) {
+    for (size_t at = 0; at < plain.len; at += STEP_BYTES) {
+        size_t left = plain.len - at;
+        add_step(part, (bytes_t){plain.at + at, left < STEP_BYTES ? left : STEP_BYTES});
+    }
+}
+
+// Short pieces are gathered, as each step starts without knowledge of the one before.
+static void add_pieces(gzip_part_t *part, const pieces_t *plain) {
+    text_t gathered = TEXT_HEAP;
+    size_t len;
+    struct iovec *all = pieces_vectors(plain, &len);
+    for (size_t i = 0; i < len; i++) {
+        bool is_long = all[i].iov_len >= STEP_BYTES;
+        if (!is_long) text_addn(&gathered, all[i].iov_base, all[i].iov_len);
+        if (is_long || gathered.len >= STEP_BYTES || i + 1 == len) {
+            add_plain(part, (bytes_t){(const uint8_t *)gathered.at, gathered.len});
+            text_reset(&gathered);
+        }
+        if (is_long) add_plain(part, (bytes_t){all[i].iov_base, all[i].iov_len});
+    }
+    free(all);
+    text_done(&gathered);
+}
+
+static void add_blocks(gzip_part_t *part, const void *blocks, size_t len, kept_head_t head) {
+    text_addn(&part->blocks, blocks, len);
+    part->crc = (uint32_t)crc32_combine(part->crc, head.crc, (z_off_t)head.plain_len);
+    part->plain_len += head.plain_len;
+}
+
+blob_t *gzip_keep(bytes_t plain) {
+    gzip_part_t part = {0};
+    add_plain(&part, plain);
+    kept_head_t head = {part.plain_len, part.crc};
+    blob_t *kept = blob_new(sizeof head + part.blocks.len);
+    memcpy(mempcpy(kept->at, &head, sizeof head), text_str(&part.blocks), part.blocks.len);
+    text_done(&part.blocks);
+    return kept;
+}
+
+void gzip_add_kept(gzip_part_t *part, const blob_t *kept) {
+    kept_head_t head;
+    memcpy(&head, kept->at, sizeof head);
+    add_blocks(part, kept->at + sizeof head, kept->len - sizeof head, head);
+}
+
+static void add_number(text_t *out, uint32_t number) {
+    for (int shift = 0; shift < 32; shift += 8) text_addc(out, (char)(number >> shift));
+}
+
+void gzip_pack(const pieces_t *begin, const gzip_part_t *middle, bytes_t end, text_t *out) {
+    static const uint8_t header[] = {0x1f, 0x8b, Z_DEFLATED, 0, 0, 0, 0, 0, 0, 0xff};
+    static const uint8_t last_block[] = {3, 0}; // an empty one
+    gzip_part_t all = {.blocks = *out};
+    text_addn(&all.blocks, header, sizeof header);
+    add_pieces(&all, begin);
+    add_blocks(&all, text_str(&middle->blocks), middle->blocks.len,
+               (kept_head_t){middle->plain_len, middle->crc});
+    add_plain(&all, end);
+    *out = all.blocks;
+    text_addn(out, last_block, sizeof last_block);
+    add_number(out, all.crc);
+    add_number(out, (uint32_t)all.plain_len);
+}

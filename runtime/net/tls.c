@@ -1,0 +1,407 @@
+#include "runtime/net/tls.h"
+#include "runtime/base/vec.h"
+#include "runtime/crypto/subject_name.h"
+#include "runtime/net/byte_queue.h"
+#include <arpa/inet.h>
+#include <errno.h>
+#include <gnutls/gnutls.h>
+#include <gnutls/x509.h>
+#include <netinet/tcp.h>
+#include <sys/epoll.h>
+#include <unistd.h>
+
+enum {
+    RECORD_BYTES = 16 * 1024, // the most that a record of TLS holds
+    RECEIVE_BYTES = 128 * 1024,
+    EVENTS_MAX = 64,
+    ACCEPTS_MAX = 16,
+    SUBJECT_KEPT_MS = 1000, // a certificate that expires is accepted for so much longer
+    ORGANIZATIONS_MAX = 64,
+};
+
+// AES-128 comes first, as in Kubernetes: it is the fastest. So is X25519, for which nearly all
+// clients send a key at once.
+#define PRIORITIES                                                                      \
+    "NORMAL:-VERS-ALL:+VERS-TLS1.3:+VERS-TLS1.2:-CIPHER-ALL:+AES-128-GCM:+AES-256-GCM:" \
+    "+CHACHA20-POLY1305:-GROUP-ALL:+GROUP-X25519:+GROUP-SECP256R1:"                     \
+    "+GROUP-SECP384R1:+GROUP-SECP521R1:%SERVER_PRECEDENCE"
+
+// GnuTLS reads and writes memory, so that many records need one system call.
+//
+//     network ──► received ──────────────► GnuTLS ──► handler.take
+//             ◄── to_client ◄── sealed ◄── GnuTLS ◄── plain ◄── handler.give
+struct tls_link {
+    tls_t *tls;
+    int fd;
+    uint32_t events; // that are waited for
+    gnutls_session_t session;
+    const tls_handler_t *handler; // NULL: the handshake is not over
+    void *state;
+    bool net_has_ended;                      // the client sends no more
+    bool client_has_ended, server_has_ended; // the same of what is inside TLS
+    bool is_due;                             // it is in tls->due
+    bool is_over;                            // tls_send closes it
+    bool has_moved;                          // the client has taken bytes since the last tls_reap
+    int64_t since_ms;                        // it was accepted, or last seen to take bytes
+    struct sockaddr_in peer;
+    size_t index; // in tls->links
+    byte_queue_t received, to_client;
+    tls_subject_t subject; // common_name NULL: not checked yet
+    int64_t subject_ms;
+    arena_t arena; // of the subject
+};
+
+struct tls {
+    int epoll, listener;
+    uint32_t listener_events;
+    uint16_t port;
+    gnutls_certificate_credentials_t credentials;
+    VEC(gnutls_certificate_credentials_t) former; // connections may still use them
+    gnutls_priority_t priorities;
+    tls_open_fn *on_open;
+    void *arg;
+    VEC(tls_link_t *) links, due; // due: for the next tls_send
+    text_t plain, sealed;         // of the connection whose turn it is
+    uint8_t batch[RECEIVE_BYTES];
+};
+
+// A descriptor of which nothing is wanted is not watched: epoll tells that the other side has
+// closed even so, and again each time.
+static void watch(const tls_t *t, int fd, tls_link_t *link, uint32_t *events, uint32_t wanted) {
+    if (*events == wanted) return;
+    struct epoll_event event = {.events = wanted, .data.ptr = link};
+    int change = !*events ? EPOLL_CTL_ADD : wanted ? EPOLL_CTL_MOD : EPOLL_CTL_DEL;
+    epoll_ctl(t->epoll, change, fd, &event);
+    *events = wanted;
+}
+
+static void set_accepting(tls_t *t, bool accepts) {
+    watch(t, t->listener, NULL, &t->listener_events, accepts ? EPOLLIN : 0);
+}
+
+// ---- a connection's life ------------------------------------------------------------------------
+static ssize_t on_push(gnutls_transport_ptr_t link, const void *at, size_t len) {
+    text_addn(&((tls_link_t *)link)->tls->sealed, at, len);
+    return (ssize_t)len;
+}
+
+static ssize_t on_pull(gnutls_transport_ptr_t link, void *to, size_t max) {
+    tls_link_t *l = link;
+    size_t len = byte_queue_len(&l->received);
+    if (!len && l->net_has_ended) return 0;
+    if (!len) {
+        gnutls_transport_set_errno(l->session, EAGAIN);
+        return -1;
+    }
+    if (len > max) len = max;
+    byte_queue_take(&l->received, to, len);
+    return (ssize_t)len;
+}
+
+// The link is not in tls->due, or that list is not read any more.
+static void link_close(tls_link_t *l) {
+    tls_t *t = l->tls;
+    l->is_due = true; // its handler may still call tls_wake
+    if (l->handler) l->handler->on_closed(l->state);
+    gnutls_deinit(l->session);
+    byte_queue_done(&l->received);
+    byte_queue_done(&l->to_client);
+    arena_done(&l->arena);
+    // A child process between fork and exec has a copy of the descriptor, which stays in epoll.
+    watch(t, l->fd, l, &l->events, 0);
+    close(l->fd);
+    vec_swap_remove(&t->links, l->index);
+    if (l->index < t->links.len) t->links.at[l->index]->index = l->index;
+    free(l);
+    set_accepting(t, true);
+}
+
+void tls_wake(tls_link_t *l) {
+    if (l->is_due) return;
+    l->is_due = true;
+    vec_push(&l->tls->due, l);
+}
+
+static void accept_one(tls_t *t, int fd, const struct sockaddr_in *peer, int64_t now_ms) {
+    static const gnutls_datum_t protocols[] = {{(unsigned char *)"h2", 2},
+                                               {(unsigned char *)"http/1.1", 8}};
+    int yes = 1;
+    setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &yes, sizeof yes);
+    setsockopt(fd, SOL_SOCKET, SO_KEEPALIVE, &yes, sizeof yes);
+    tls_link_t *l = NEW(tls_link_t);
+    *l = (tls_link_t){.tls = t, .fd = fd, .since_ms = now_ms, .peer = *peer, .index = t->links.len};
+    gnutls_init(&l->session, GNUTLS_SERVER | GNUTLS_NONBLOCK | GNUTLS_NO_SIGNAL);
+    gnutls_priority_set(l->session, t->priorities);
+    gnutls_credentials_set(l->session, GNUTLS_CRD_CERTIFICATE, t->credentials);
+    gnutls_certificate_server_set_request(l->session, GNUTLS_CERT_REQUEST);
+    gnutls_alpn_set_protocols(l->session, protocols, LENGTH_OF(protocols),
+                              GNUTLS_ALPN_SERVER_PRECEDENCE);
+    gnutls_transport_set_ptr(l->session, l);
+    gnutls_transport_set_push_function(l->session, on_push);
+    gnutls_transport_set_pull_function(l->session, on_pull);
+    vec_push(&t->links, l);
+    watch(t, fd, l, &l->events, EPOLLIN);
+}
+
+// Without room for a connection the listener stays ready, so it is not watched for a while.
+static void accept_some(tls_t *t, int64_t now_ms) {
+    for (int i = 0; i < ACCEPTS_MAX && t->links.len < TLS_CONNECTIONS_MAX; i++) {
+        struct sockaddr_in peer;
+        socklen_t len = sizeof peer;
+        int fd = accept4(t->listener, (struct sockaddr *)&peer, &len, SOCK_NONBLOCK | SOCK_CLOEXEC);
+        if (fd < 0 && (errno == EMFILE || errno == ENFILE)) set_accepting(t, false);
+        if (fd < 0) return;
+        accept_one(t, fd, &peer, now_ms);
+    }
+    set_accepting(t, t->links.len < TLS_CONNECTIONS_MAX);
+}
+
+// ---- bytes --------------------------------------------------------------------------------------
+// Sends what GnuTLS has written.
+static void send_sealed(tls_link_t *l) {
+    text_t *sealed = &l->tls->sealed;
+    if (!byte_queue_send(&l->to_client, l->fd, (bytes_t){(const uint8_t *)sealed->at, sealed->len}))
+        l->is_over = true;
+    text_reset(sealed);
+}
+
+static void shake_hands(tls_link_t *l) {
+    int code = gnutls_handshake(l->session);
+    send_sealed(l); // also the alert that says why it failed
+    if (code == 0) l->tls->on_open(l->tls->arg, l);
+    bool goes_on = code < 0 && !gnutls_error_is_fatal(code) && !l->net_has_ended;
+    if (!l->handler && !goes_on) l->is_over = true;
+}
+
+static bool can_deliver(const tls_link_t *l) {
+    return l->handler && !l->client_has_ended && !l->server_has_ended &&
+           (byte_queue_len(&l->received) || l->net_has_ended) && l->handler->wants_input(l->state);
+}
+
+static void open_records(tls_link_t *l) {
+    uint8_t *buffer = l->tls->batch;
+    while (can_deliver(l)) {
+        ssize_t got = gnutls_record_recv(l->session, buffer, RECORD_BYTES);
+        if (got < 0 && !gnutls_error_is_fatal((int)got)) continue; // half a record, or one of TLS
+        l->client_has_ended = got <= 0;
+        l->handler->take(l->state, (bytes_t){buffer, got > 0 ? (size_t)got : 0});
+    }
+    send_sealed(l); // records of TLS itself
+}
+
+static void receive(tls_link_t *l) {
+    if (byte_queue_len(&l->received) || l->net_has_ended || l->is_over) return;
+    ssize_t got = recv(l->fd, l->tls->batch, RECEIVE_BYTES, 0);
+    if (got > 0)
+        byte_queue_add(&l->received, (bytes_t){l->tls->batch, (size_t)got});
+    else if (got == 0 || (errno != EAGAIN && errno != EINTR))
+        l->net_has_ended = true;
+    if (!l->handler) shake_hands(l);
+    open_records(l);
+}
+
+void tls_receive(tls_t *t, int64_t now_ms) {
+    struct epoll_event events[EVENTS_MAX];
+    int count = epoll_wait(t->epoll, events, EVENTS_MAX, 0);
+    for (int i = 0; i < count; i++) {
+        tls_link_t *l = events[i].data.ptr;
+        if (!l) {
+            accept_some(t, now_ms);
+            continue;
+        }
+        if (events[i].events != EPOLLOUT) receive(l);
+        tls_wake(l);
+    }
+}
+
+static tls_output_t send_output(tls_link_t *l) {
+    text_t *plain = &l->tls->plain;
+    tls_output_t output = l->handler->give(l->state, plain);
+    for (size_t at = 0; at < plain->len && !l->is_over;) {
+        ssize_t sent = gnutls_record_send(l->session, plain->at + at, plain->len - at);
+        l->is_over = sent <= 0;
+        at += (size_t)sent;
+    }
+    l->has_moved |= plain->len > 0;
+    text_reset(plain);
+    l->server_has_ended = output == TLS_OUTPUT_LAST;
+    if (l->server_has_ended) gnutls_bye(l->session, GNUTLS_SHUT_WR);
+    send_sealed(l);
+    return output;
+}
+
+// False: the connection is over.
+static bool go_on(tls_link_t *l) {
+    size_t before = byte_queue_len(&l->to_client);
+    if (l->is_over || !byte_queue_flush(&l->to_client, l->fd)) return false;
+    l->has_moved |= byte_queue_len(&l->to_client) < before;
+    open_records(l);
+    bool is_open = l->handler && !l->server_has_ended;
+    l->is_due = false; // what happens from here on needs another turn
+    bool has_more = is_open && !byte_queue_len(&l->to_client) && send_output(l) == TLS_OUTPUT_MORE;
+    bool waits = byte_queue_len(&l->to_client);
+    if (l->server_has_ended && !waits) l->is_over = true;
+    if (l->is_over || can_deliver(l)) tls_wake(l);
+    bool reads = !byte_queue_len(&l->received) && !l->net_has_ended;
+    watch(l->tls, l->fd, l, &l->events, (reads ? EPOLLIN : 0) | (waits || has_more ? EPOLLOUT : 0));
+    return true;
+}
+
+void tls_send(tls_t *t) {
+    size_t count = t->due.len;
+    for (size_t i = 0; i < count; i++)
+        if (!go_on(t->due.at[i])) link_close(t->due.at[i]);
+    vec_remove_first(&t->due, count);
+}
+
+bool tls_has_output(const tls_t *t) { return t->due.len; }
+
+void tls_reap(tls_t *t, int64_t now_ms) {
+    for (size_t i = 0; i < t->links.len; i++) {
+        tls_link_t *l = t->links.at[i];
+        if (l->handler && (l->has_moved || !(l->events & EPOLLOUT))) l->since_ms = now_ms;
+        l->has_moved = false;
+        if (now_ms - l->since_ms <= (l->handler ? TLS_STALL_MS : TLS_HANDSHAKE_MS)) continue;
+        l->is_over = true;
+        tls_wake(l);
+    }
+    set_accepting(t, t->links.len < TLS_CONNECTIONS_MAX);
+}
+
+// ---- what a handler wants to know ---------------------------------------------------------------
+void tls_attach(tls_link_t *l, const tls_handler_t *handler, void *state) {
+    l->handler = handler;
+    l->state = state;
+}
+
+bool tls_is_http2(const tls_link_t *l) {
+    gnutls_datum_t chosen;
+    return gnutls_alpn_get_selected_protocol(l->session, &chosen) == 0 &&
+           bytes_eq((bytes_t){chosen.data, chosen.size}, bytes_of_str("h2"));
+}
+
+const struct sockaddr_in *tls_peer(const tls_link_t *l) { return &l->peer; }
+
+// NULL: there is no such part. "": it is unreadable, and names no user or group.
+static const char *name_part(arena_t *arena, gnutls_x509_crt_t cert, const char *oid,
+                             unsigned index) {
+    char text[SUBJECT_NAME_MAX_BYTES];
+    size_t size = sizeof text;
+    int code = gnutls_x509_crt_get_dn_by_oid(cert, oid, index, 0, text, &size);
+    if (code == GNUTLS_E_REQUESTED_DATA_NOT_AVAILABLE) return NULL;
+    return code < 0 ? "" : or_empty(subject_name_unescape(arena, text, size));
+}
+
+static tls_subject_t subject_of(arena_t *arena, gnutls_x509_crt_t cert) {
+    const char **names = ARENA_ARRAY(arena, const char *, ORGANIZATIONS_MAX + 1);
+    size_t len = 0;
+    for (unsigned i = 0; i < ORGANIZATIONS_MAX; i++) {
+        const char *name = name_part(arena, cert, GNUTLS_OID_X520_ORGANIZATION_NAME, i);
+        if (!name) break;
+        if (*name) names[len++] = name;
+    }
+    return (tls_subject_t){or_empty(name_part(arena, cert, GNUTLS_OID_X520_COMMON_NAME, 0)), names};
+}
+
+static tls_subject_t check_subject(arena_t *arena, gnutls_session_t session) {
+    static const char *const none[] = {NULL};
+    tls_subject_t subject = {"", none};
+    unsigned count = 0, problems = 0;
+    const gnutls_datum_t *certs = gnutls_certificate_get_peers(session, &count);
+    gnutls_typed_vdata_st purpose = {.type = GNUTLS_DT_KEY_PURPOSE_OID,
+                                     .data = (void *)GNUTLS_KP_TLS_WWW_CLIENT};
+    gnutls_x509_crt_t cert;
+    if (!certs || !count) return subject;
+    subject.is_refused = true;
+    if (gnutls_certificate_verify_peers(session, &purpose, 1, &problems) < 0 || problems ||
+        gnutls_x509_crt_init(&cert) < 0)
+        return subject;
+    if (gnutls_x509_crt_import(cert, &certs[0], GNUTLS_X509_FMT_DER) == 0)
+        subject = subject_of(arena, cert);
+    gnutls_x509_crt_deinit(cert);
+    return subject;
+}
+
+tls_subject_t tls_subject(tls_link_t *l, int64_t now_ms) {
+    if (l->subject.common_name && now_ms - l->subject_ms < SUBJECT_KEPT_MS) return l->subject;
+    arena_clear(&l->arena);
+    l->subject = check_subject(&l->arena, l->session);
+    l->subject_ms = now_ms;
+    return l->subject;
+}
+
+// ---- life ---------------------------------------------------------------------------------------
+static err_t read_certificate(const tls_options_t *o, gnutls_certificate_credentials_t *ret,
+                              why_t *why) {
+    gnutls_datum_t cert = {(unsigned char *)o->cert, (unsigned)strlen(o->cert)};
+    gnutls_datum_t key = {(unsigned char *)o->key, (unsigned)strlen(o->key)};
+    gnutls_datum_t ca = {(unsigned char *)o->client_ca, (unsigned)strlen(o->client_ca)};
+    int code = gnutls_certificate_allocate_credentials(ret);
+    if (code >= 0)
+        code = gnutls_certificate_set_x509_key_mem(*ret, &cert, &key, GNUTLS_X509_FMT_PEM);
+    if (code >= 0) code = gnutls_certificate_set_x509_trust_mem(*ret, &ca, GNUTLS_X509_FMT_PEM);
+    return code < 0 ? why_set(why, ERR_INVALID, "TLS keys: %s", gnutls_strerror(code)) : ERR_OK;
+}
+
+err_t tls_renew(tls_t *t, const tls_options_t *options, why_t *why) {
+    gnutls_certificate_credentials_t fresh = NULL;
+    err_t err = read_certificate(options, &fresh, why);
+    if (err && fresh) gnutls_certificate_free_credentials(fresh);
+    if (err) return err;
+    vec_push(&t->former, t->credentials);
+    t->credentials = fresh;
+    return ERR_OK;
+}
+
+static err_t listen_at(tls_t *t, const tls_options_t *o, why_t *why) {
+    struct sockaddr_in at = {.sin_family = AF_INET, .sin_port = htons(o->port)};
+    if (o->address && inet_pton(AF_INET, o->address, &at.sin_addr) != 1)
+        return why_set(why, ERR_INVALID, "\"%s\" is not an IPv4 address", o->address);
+    int yes = 1;
+    socklen_t len = sizeof at;
+    t->listener = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+    setsockopt(t->listener, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes);
+    if (bind(t->listener, (struct sockaddr *)&at, sizeof at) || listen(t->listener, SOMAXCONN) ||
+        getsockname(t->listener, (struct sockaddr *)&at, &len))
+        return why_errno(why, errno, "listen on %s:%u", o->address ? o->address : "*", o->port);
+    t->port = ntohs(at.sin_port);
+    return ERR_OK;
+}
+
+err_t tls_new(const tls_options_t *options, tls_open_fn *on_open, void *arg, tls_t **ret,
+              why_t *why) {
+    tls_t *t = NEW(tls_t);
+    *t = (tls_t){.listener = -1, .on_open = on_open, .arg = arg};
+    t->epoll = epoll_create1(EPOLL_CLOEXEC);
+    err_t err = read_certificate(options, &t->credentials, why);
+    if (!err && gnutls_priority_init(&t->priorities, PRIORITIES, NULL) < 0)
+        err = why_set(why, ERR_INVALID, "GnuTLS does not have TLS 1.2 and 1.3");
+    if (!err) err = listen_at(t, options, why);
+    if (!err) set_accepting(t, true);
+    if (err)
+        tls_destroy(&t);
+    else
+        *ret = t;
+    return err;
+}
+
+void tls_destroy(tls_t **tls) {
+    tls_t *t = *tls;
+    if (!t) return;
+    for (size_t i = t->links.len; i-- > 0;) link_close(t->links.at[i]);
+    vec_done(&t->links);
+    vec_done(&t->due);
+    if (t->credentials) gnutls_certificate_free_credentials(t->credentials);
+    for (size_t i = 0; i < t->former.len; i++) gnutls_certificate_free_credentials(t->former.at[i]);
+    vec_done(&t->former);
+    if (t->priorities) gnutls_priority_deinit(t->priorities);
+    text_done(&t->plain);
+    text_done(&t->sealed);
+    close_fdp(&t->listener);
+    close_fdp(&t->epoll);
+    free(t);
+    *tls = NULL;
+}
+
+uint16_t tls_port(const tls_t *t) { return t->port; }
+int tls_fd(const tls_t *t) { return t->epoll; }

@@ -1,0 +1,149 @@
+#include "runtime/net/tls_client.h"
+#include <arpa/inet.h>
+#include <errno.h>
+#include <gnutls/gnutls.h>
+
+struct tls_client {
+    gnutls_session_t session;
+    gnutls_certificate_credentials_t credentials;
+    char *host;     // NULL: the certificate is not checked
+    bool is_open;   // the handshake is done
+    text_t waiting; // plain, until then
+    bytes_t in;     // during tls_client_run
+    text_t *out;
+};
+
+static ssize_t on_push(gnutls_transport_ptr_t arg, const void *at, size_t len) {
+    tls_client_t *c = arg;
+    text_addn(c->out, at, len);
+    return (ssize_t)len;
+}
+
+static ssize_t on_pull(gnutls_transport_ptr_t arg, void *at, size_t max) {
+    tls_client_t *c = arg;
+    size_t len = c->in.len < max ? c->in.len : max;
+    if (!len) {
+        gnutls_transport_set_errno(c->session, EAGAIN);
+        return -1;
+    }
+    memcpy(at, c->in.at, len);
+    c->in = (bytes_t){c->in.at + len, c->in.len - len};
+    return (ssize_t)len;
+}
+
+static bool is_address(const char *host) {
+    struct in6_addr address;
+    return inet_pton(AF_INET, host, &address) == 1 || inet_pton(AF_INET6, host, &address) == 1;
+}
+
+static err_t set_trust(tls_client_t *c, const tls_trust_t *trust, why_t *why) {
+    gnutls_datum_t pem = {(unsigned char *)trust->authorities.at, (unsigned)trust->authorities.len};
+    int found =
+        pem.size ? gnutls_certificate_set_x509_trust_mem(c->credentials, &pem, GNUTLS_X509_FMT_PEM)
+                 : gnutls_certificate_set_x509_system_trust(c->credentials);
+    if (found < 0 || (!found && pem.size))
+        return why_set(why, ERR_MALFORMED, "unable to load root certificates: %s",
+                       found < 0 ? gnutls_strerror(found) : "there is none in the bundle");
+    c->host = str_dup(trust->host);
+    if (!is_address(c->host))
+        (void)gnutls_server_name_set(c->session, GNUTLS_NAME_DNS, c->host, strlen(c->host));
+    gnutls_session_set_verify_cert(c->session, c->host, 0);
+    return ERR_OK;
+}
+
+err_t tls_client_new(const tls_trust_t *trust, tls_client_t **ret_client, why_t *why) {
+    tls_client_t *c = NEW(tls_client_t);
+    int err = gnutls_certificate_allocate_credentials(&c->credentials);
+    if (!err) err = gnutls_init(&c->session, GNUTLS_CLIENT | GNUTLS_NONBLOCK);
+    if (!err) err = gnutls_set_default_priority(c->session);
+    if (!err) err = gnutls_credentials_set(c->session, GNUTLS_CRD_CERTIFICATE, c->credentials);
+    assert(!err);
+    gnutls_transport_set_ptr(c->session, c);
+    gnutls_transport_set_push_function(c->session, on_push);
+    gnutls_transport_set_pull_function(c->session, on_pull);
+    if (trust && set_trust(c, trust, why)) {
+        tls_client_destroy(&c);
+        return ERR_MALFORMED;
+    }
+    *ret_client = c;
+    return ERR_OK;
+}
+
+err_t tls_client_set_certificate(tls_client_t *c, const char *cert, const char *key, why_t *why) {
+    gnutls_datum_t own = {(unsigned char *)cert, (unsigned)strlen(cert)};
+    gnutls_datum_t secret = {(unsigned char *)key, (unsigned)strlen(key)};
+    int code =
+        gnutls_certificate_set_x509_key_mem(c->credentials, &own, &secret, GNUTLS_X509_FMT_PEM);
+    if (code >= 0) return ERR_OK;
+    return why_set(why, ERR_MALFORMED, "the client's certificate: %s", gnutls_strerror(code));
+}
+
+void tls_client_destroy(tls_client_t **client) {
+    tls_client_t *c = *client;
+    if (!c) return;
+    gnutls_deinit(c->session);
+    gnutls_certificate_free_credentials(c->credentials);
+    text_done(&c->waiting);
+    free(c->host);
+    free(c);
+    *client = NULL;
+}
+
+void tls_client_write(tls_client_t *c, bytes_t plain) {
+    text_addn(&c->waiting, plain.at, plain.len);
+}
+
+static bool is_waiting(ssize_t code) {
+    return code == GNUTLS_E_AGAIN || code == GNUTLS_E_INTERRUPTED;
+}
+
+// Records have a largest size; the transport takes everything.
+static ssize_t send_waiting(tls_client_t *c) {
+    size_t sent = 0;
+    ssize_t put = 0;
+    while (sent < c->waiting.len && put >= 0) {
+        put = gnutls_record_send(c->session, c->waiting.at + sent, c->waiting.len - sent);
+        if (put > 0) sent += (size_t)put;
+    }
+    text_reset(&c->waiting);
+    return put;
+}
+
+// gnutls_record_recv ends also where the library has taken in a message of its own, as a session
+// ticket, though more has come behind it.
+static ssize_t receive_all(tls_client_t *c, text_t *plain) {
+    char piece[16 * 1024];
+    ssize_t code;
+    size_t left;
+    do {
+        left = c->in.len;
+        code = gnutls_record_recv(c->session, piece, sizeof piece);
+        if (code > 0) text_addn(plain, piece, (size_t)code);
+    } while (code > 0 || (is_waiting(code) && c->in.len < left));
+    return code;
+}
+
+static err_t refuse_certificate(const tls_client_t *c, why_t *why) {
+    gnutls_datum_t text = {0};
+    (void)gnutls_certificate_verification_status_print(
+        gnutls_session_get_verify_cert_status(c->session), GNUTLS_CRT_X509, &text, 0);
+    err_t err = why_set(why, ERR_IO, "tls: failed to verify certificate for %s: %s", c->host,
+                        text.data ? (const char *)text.data : "");
+    gnutls_free(text.data);
+    return err;
+}
+
+err_t tls_client_run(tls_client_t *c, bytes_t received, text_t *plain, text_t *out, why_t *why) {
+    c->in = received;
+    c->out = out;
+    ssize_t code = c->is_open ? 0 : gnutls_handshake(c->session);
+    if (is_waiting(code)) return ERR_OK;
+    c->is_open = code >= 0;
+    if (code >= 0) code = send_waiting(c);
+    if (code >= 0) code = receive_all(c, plain);
+    if (code == GNUTLS_E_CERTIFICATE_VERIFICATION_ERROR) return refuse_certificate(c, why);
+    // A server may close without saying so; then the length of its answer tells whether it is
+    // whole.
+    bool is_well = code >= 0 || is_waiting(code) || code == GNUTLS_E_PREMATURE_TERMINATION;
+    return is_well ? ERR_OK : why_set(why, ERR_IO, "TLS: %s", gnutls_strerror((int)code));
+}

@@ -1,0 +1,98 @@
+#!/usr/bin/env bash
+# Webhooks as users run them: one at an address of its own, one in a pod behind a service.
+here=$(cd "$(dirname "$0")/.." && pwd)
+. "$here/lab.sh"
+lab_m1_up
+
+openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 2 -subj /CN=hook \
+    -addext 'subjectAltName=DNS:hook.default.svc,IP:127.0.0.1' -keyout "$WORK/hook.key" -out "$WORK/hook.crt" 2> /dev/null
+AUTHORITIES=$(base64 -w0 "$WORK/hook.crt")
+cp "$here/tests/e2e/webhook_server.py" "$WORK/"
+on m1 python3 "$WORK/webhook_server.py" 8443 "$WORK/hook.crt" "$WORK/hook.key" > "$WORK/hook.log" 2>&1 &
+until_true 10 grep -q listening "$WORK/hook.log" > /dev/null || not_ok "the webhook listens"
+
+configuration() { # KIND NAME CLIENT-CONFIG [MORE]
+    cat << Y
+kind: $1
+apiVersion: admissionregistration.k8s.io/v1
+metadata: {name: $2}
+webhooks:
+- name: $2.example.com
+  admissionReviewVersions: [v1]
+  sideEffects: None
+  clientConfig: {caBundle: $AUTHORITIES, $3}
+  rules: [{apiGroups: [''], apiVersions: [v1], operations: [CREATE, UPDATE], resources: [configmaps]}]
+  ${4:-}
+Y
+}
+configuration MutatingWebhookConfiguration label 'url: "https://127.0.0.1:8443/label"' | ctl apply -f - > /dev/null
+check "an object that a webhook changes is made" ctl create configmap first
+check_text "it has the webhook's label" '^yes$' "$(ctl get configmap first -o 'jsonpath={.metadata.labels.seen}')"
+
+# In a pod.
+host_service hook "python3, $WORK/webhook_server.py, '8443', $WORK/hook.crt, $WORK/hook.key" | ctl apply -f - > /dev/null
+configuration ValidatingWebhookConfiguration check 'service: {namespace: default, name: hook, path: /check}' | ctl apply -f - > /dev/null
+check_text "a webhook without a ready pod refuses what it should see" \
+    'failed calling webhook "check.example.com": failed to call webhook: .*no endpoints available for service "hook"' \
+    "$(ctl create configmap early 2>&1)"
+check "the pod that serves the webhook is ready" ctl wait --for=condition=Ready pod/hook --timeout=60s
+makes() { ctl create configmap "$1" > /dev/null 2>&1; }
+check "what it allows is made" until_true 10 makes second
+check_text "what it refuses is not" 'admission webhook "check.example.com" denied the request: forbidden by its label' \
+    "$(ctl label configmap second forbidden=1 2>&1)"
+check_empty "and stays as it was" ctl get configmap second -o 'jsonpath={.metadata.labels.forbidden}'
+
+configuration ValidatingWebhookConfiguration stranger 'url: "https://127.0.0.1:8443/check"' | sed "s/caBundle: [^,]*,//" | ctl apply -f - > /dev/null
+check_text "a certificate of strangers is not trusted" 'failed to verify certificate' "$(ctl create configmap third 2>&1)"
+ctl delete validatingwebhookconfigurations stranger check > /dev/null
+check "without the webhook all is allowed again" ctl create configmap third
+
+configuration ValidatingWebhookConfiguration doors 'url: "https://127.0.0.1:8443/connect"' |
+    sed 's|operations: .*|operations: [CONNECT], resources: [pods/exec]}]|' | ctl apply -f - > /dev/null
+check_text "a command that a webhook refuses does not run" 'denied the request: no exec in hook' "$(ctl exec hook -- true 2>&1)"
+ctl delete validatingwebhookconfigurations doors > /dev/null
+check "without the webhook it runs" ctl exec hook -- true
+
+version() { # NAME STORED FIELD
+    echo "{name: $1, served: true, storage: $2, selectableFields: [{jsonPath: .spec.$3}], schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object, properties: {$3: {type: integer}}}}}}}"
+}
+boxes() { # V1-IS-STORED V2-IS-STORED
+    cat << Y | ctl apply -f - > /dev/null
+kind: CustomResourceDefinition
+apiVersion: apiextensions.k8s.io/v1
+metadata: {name: boxes.example.com}
+spec:
+  group: example.com
+  scope: Namespaced
+  names: {plural: boxes, kind: Box}
+  versions: [$(version v1 "$1" size), $(version v2 "$2" width)]
+  conversion:
+    strategy: Webhook
+    webhook:
+      conversionReviewVersions: [v1]
+      clientConfig: {caBundle: $AUTHORITIES, service: {namespace: default, name: hook, path: /convert}}
+Y
+}
+boxes true false
+ctl wait --for=condition=Established crd/boxes.example.com --timeout=20s > /dev/null
+for n in 1 2; do echo "{kind: Box, apiVersion: example.com/v$n, metadata: {name: b$n}, spec: {$([ $n = 1 ] && echo size || echo width): $n}}"; echo ---; done |
+    ctl apply -f - > /dev/null
+check_text "a webhook converts objects to the version that is asked for" '^1 2$' \
+    "$(ctl get boxes.v2.example.com -o 'jsonpath={.items[*].spec.width}')"
+check_text "and to the other one" '^1 2$' "$(ctl get boxes.v1.example.com -o 'jsonpath={.items[*].spec.size}')"
+check_text "fields are selected in the version that is asked for" '^box.example.com/b2$' \
+    "$(ctl get boxes.v2.example.com --field-selector spec.width=2 -o name)"
+ctl get boxes.v2.example.com --field-selector spec.width=2 --watch -o name > "$WORK/seen" 2>&1 & JOBS+=($!)
+await 10 grep -q b2 "$WORK/seen"
+ctl patch boxes.v1.example.com b1 --type merge -p '{"spec": {"size": 2}}' > /dev/null
+check "by watches as well" until_true 10 grep -q b1 "$WORK/seen"
+troupe m1 kubeconfig --data "$WORK/m1/data" --node-ip "$IP" > "$WORK/admin.conf"
+for part in certificate key; do sed -n "s/.*client-$part-data: //p" "$WORK/admin.conf" | base64 -d > "$WORK/admin.$part"; done
+echo "{kind: Box, apiVersion: example.com/v1, metadata: {name: b3}, spec: {size: 3}}" | ctl apply -f - > /dev/null
+on m1 curl -sSk --max-time 10 --cert "$WORK/admin.certificate" --key "$WORK/admin.key" -X DELETE \
+    "https://$IP:6443/apis/example.com/v2/namespaces/default/boxes?fieldSelector=spec.width%3D3" > "$WORK/deleted"
+check_text "and by the deletion of many" '^b1 b2$' "$(ctl get boxes.v1.example.com -o 'jsonpath={.items[*].metadata.name}')"
+ctl create namespace old > /dev/null
+echo "{kind: Box, apiVersion: example.com/v1, metadata: {name: b, namespace: old}, spec: {size: 1}}" | ctl apply -f - > /dev/null
+boxes false true
+check "a namespace with an object of the former stored version can go" ctl delete namespace old --timeout=20s

@@ -1,0 +1,162 @@
+#!/usr/bin/env bash
+# Ready means that it works: a node loads its modules, sets its switches, repairs its rules and routes,
+# and reports the rest with the command that fixes it. One machine with a firewall.
+# shellcheck source=tests/e2e/lab.sh
+. "$(dirname "$0")/../lab.sh"
+lab_m1
+echo 'leaseInterval: 500ms' >> "$WORK/m1/config/kubelet.yaml" # the machine is checked as often
+
+eventually() { # WHAT COMMAND…
+    local what=$1; shift
+    if until_true 60 "$@" > /dev/null; then ok "$what"; else not_ok "$what"; fi
+}
+condition() { ctl get node m1 -o jsonpath="{.status.conditions[?(@.type==\"$1\")].${2:-message}}"; }
+has_condition() { condition "$1" | grep -E -- "$2"; }
+lacks_condition() { local types; types=$(ctl get node m1 -o jsonpath='{.status.conditions[*].type}') && [[ $types != *$1* ]]; }
+has_event() { ctl get events --all-namespaces | grep -E -- "$1"; }
+status() { troupe m1 status --data "$WORK/m1/data" --run-dir "$WORK/m1/run" 2>&1; }
+switch_is() { [ "$(on m1 cat "/proc/sys/net/$1")" = "$2" ]; }
+resolves() { ctl exec client -- nslookup -timeout=2 web.default.svc.cluster.local | grep 'Address: 10\.96\.'; }
+reaches_api() { ctl exec client -- sh -c 'nc -w 2 10.96.0.1 443 < /dev/null'; }
+has_rule() { on m1 "iptables-$1-save" | grep -E -- "$2"; } # BACKEND REGEX
+lacks_rule() { local rules; rules=$(on m1 "iptables-$1-save") && ! grep -E -- "$2" <<< "$rules"; }
+has_route() { on m1 ip route show proto 84 | grep -E -- "$1"; }
+gets_page() { ctl exec client -- timeout 2 wget -q -O - http://web/ | grep Welcome; }
+
+# The machine has a firewall in nft that drops by default, old rules of Troupe in the other variant,
+# and a name server on port 53 of all its addresses.
+on m1 iptables-nft-restore << 'END'
+*filter
+:INPUT DROP [0:0]
+:FORWARD DROP [0:0]
+-A INPUT -i lo -j ACCEPT
+-A INPUT -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT
+-A INPUT -p udp --dport 30514 -j ACCEPT
+COMMIT
+END
+on m1 sh -c 'iptables-legacy -t nat -N KUBE-SERVICES && iptables-legacy -t nat -A OUTPUT -j KUBE-SERVICES'
+on m1 python3 "$here/tests/e2e/dns_server.py" 0.0.0.0 > /dev/null 2>&1 & # ends with its host
+has_name_server() { on m1 ss -lnu | grep '0.0.0.0:53 '; }
+eventually "another name server has port 53" has_name_server
+
+# ---- a kernel module that is not loaded -------------------------------------------------------------
+# The switches of br_netfilter are hidden by a mount. This modprobe removes it, once it has the module.
+on m1 sh -c 'echo 0 > /proc/sys/net/bridge/bridge-nf-call-iptables && mount -t tmpfs none /proc/sys/net/bridge'
+mkdir "$WORK/bin"
+cat > "$WORK/bin/modprobe" << END
+#!/bin/sh
+[ -e "$WORK/has-module" ] || exit 1
+[ "\$1" != br_netfilter ] || umount /proc/sys/net/bridge
+END
+chmod +x "$WORK/bin/modprobe"
+PATH=$WORK/bin:$PATH
+check "the cluster starts" m1_up
+eventually "a module that cannot be loaded is a condition" has_condition ModuleMissing 'br_netfilter cannot be loaded.*sudo modprobe br_netfilter'
+check_text "the node is not Ready, and says why" "^False kernel module br_netfilter" "$(condition Ready status) $(condition Ready)"
+check_text "status has the command" "^Error on node m1: .*sudo modprobe br_netfilter" "$(status)"
+eventually "an event has it, too" has_event 'Warning +ModuleMissing'
+touch "$WORK/has-module"
+eventually "the node loads the module and is Ready" m1_ready
+check "the condition is gone" lacks_condition ModuleMissing
+
+ctl create deployment web --image=nginx --port=80 > /dev/null
+ctl expose deployment web > /dev/null
+ctl run client --image=busybox -- sleep 600 > /dev/null
+eventually "a pod reaches a service on its own node" gets_page
+
+check "the rules are beside those of the firewall" has_rule nft KUBE-SVC-
+eventually "and no longer in the other variant" lacks_rule legacy KUBE-
+eventually "a pod reaches the API through the firewall" reaches_api
+misses_api_directly() { ! ctl exec client -- sh -c "nc -w 1 $IP 6443 < /dev/null"; }
+check "the firewall still guards the node's own address" misses_api_directly
+
+# ---- a pod with host port 53, and one behind a UDP node port -----------------------------------------
+lab_tool udp -static
+ctl create -f - > /dev/null << END
+apiVersion: v1
+kind: Pod
+metadata: {name: udp, labels: {app: udp}}
+spec:
+  containers:
+  - name: c
+    image: busybox
+    command: [/tools/udp, serve, "53"]
+    ports: [{containerPort: 53, hostPort: 53, protocol: UDP}]
+    volumeMounts: [{name: tools, mountPath: /tools}]
+  volumes: [{name: tools, hostPath: {path: $WORK}}]
+END
+host_port_answers() {
+    from_lan python3 -c "
+import socket
+s = socket.socket(socket.AF_INET, socket.SOCK_DGRAM); s.settimeout(1); s.sendto(b'?', ('$IP', 53)); assert s.recv(9) == b'udp'"
+}
+eventually "a pod answers on host port 53" host_port_answers
+check "the cluster's DNS server still gets the questions of pods" resolves
+
+ip netns exec "$LAB-lan" "$WORK/udp" ask "$IP" 30514 "$WORK/udp.log" & JOBS+=($!)
+is_tracked() { on m1 conntrack -L -p udp --dport 30514 | grep UNREPLIED; }
+eventually "a UDP client sends to a node port that does not exist yet" is_tracked
+ctl create -f - > /dev/null <<< '{apiVersion: v1, kind: Service, metadata: {name: udp}, spec: {type: NodePort, selector: {app: udp}, ports: [{port: 53, nodePort: 30514, protocol: UDP}]}}'
+eventually "it gets answers when the service exists" test -s "$WORK/udp.log"
+
+# ---- other programs remove rules, routes and addresses -----------------------------------------------
+on m1 iptables-nft -t nat -F KUBE-SERVICES
+eventually "a flushed chain is written again" gets_page
+on m1 sh -c 'iptables-nft -t nat -F; iptables-nft -t nat -X'
+eventually "so is a flushed table" gets_page
+eventually "with the host ports of pods" host_port_answers
+on m1 ip route flush proto 84
+eventually "routes come back" has_route '^10\.96\.0\.0/16'
+on m1 ip address del 10.96.0.10/32 dev lo
+eventually "and the address of the DNS server" resolves
+
+# ---- a second node, in another segment ---------------------------------------------------------------
+ctl create -f - > /dev/null <<< '{apiVersion: v1, kind: Node, metadata: {name: far}, spec: {podCIDR: 10.244.9.0/24}, status: {addresses: [{type: InternalIP, address: 198.51.100.9}]}}'
+eventually "a node in another segment is a condition" has_condition PodsUnreachable "pods of node far: 198.51.100.9 .*ip route add 10.244.0.0/16 via $NET.1"
+eventually "its pods need the API's port" has_condition FirewallBlocks 'blocks TCP port 6443'
+check_text "status shows both" "^2$" "$(status | grep -c '^Warning on node m1')"
+for type in PodsUnreachable FirewallBlocks; do
+    command=$(condition $type | grep -oE 'sudo [^`]*')
+    check "the command for $type runs" on m1 sh -c "${command#sudo }"
+    eventually "and ends the condition" lacks_condition $type
+done
+on m1 ip route del 10.244.0.0/16
+on m1 iptables-nft -D INPUT -p tcp -m multiport --dports 6443 -j ACCEPT
+eventually "a later change of the firewall is noticed" has_condition FirewallBlocks 6443
+ctl delete node far > /dev/null
+
+# ---- switches ---------------------------------------------------------------------------------------
+check "established connections have kube-proxy's timeout" switch_is netfilter/nf_conntrack_tcp_timeout_established 86400
+check "and half-closed ones" switch_is netfilter/nf_conntrack_tcp_timeout_close_wait 3600
+on m1 sh -c 'echo 0 > /proc/sys/net/bridge/bridge-nf-call-iptables; echo 0 > /proc/sys/net/ipv4/ip_forward'
+eventually "forwarding is switched on again" switch_is ipv4/ip_forward 1
+eventually "and the service answers again" gets_page
+
+# ---- a warning --------------------------------------------------------------------------------------
+: > "$WORK/resolv.conf"
+eventually "a resolver without servers is a condition" has_condition ResolverMissing 'names no server'
+check "the node stays Ready" m1_ready
+check_text "status shows the warning" "^Warning on node m1: /etc/resolv.conf names no server" "$(status)"
+echo "nameserver $NET.1" > "$WORK/resolv.conf"
+eventually "until it has a server" lacks_condition ResolverMissing
+
+# ---- reset ------------------------------------------------------------------------------------------
+check "troupe down" troupe m1 down --run-dir "$WORK/m1/run"
+check "troupe reset" troupe m1 reset --yes --data "$WORK/m1/data" --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/config" --node m1
+check "no rule of services or host ports is left" lacks_rule nft 'KUBE-|CNI-'
+check "the firewall is" has_rule nft 'dport 30514'
+
+# ---- the machine has moved into a network that lies in the pod range; iptables fails ------------------
+on m1 ip address add 10.244.0.11/24 dev eth0
+printf '#!/bin/sh\necho no such match >&2; exit 1\n' > "$WORK/bin/iptables-nft-restore"
+chmod +x "$WORK/bin/iptables-nft-restore"
+check "the cluster starts again" m1_up
+eventually "the overlap is a condition, with a free range" has_condition RangeOverlap '10.244.0.0/24 on eth0.*podRange: 10.42.0.0/16'
+eventually "so are rules that cannot be written" has_condition RulesNotWritten 'services have no rules: iptables-restore: no such match'
+check_text "both are errors" "^False HostError HostError$" "$(condition Ready status) $(condition RangeOverlap reason) $(condition RulesNotWritten reason)"
+has_no_bridge() { ! on m1 ip link show cni0; }
+check "no bridge has taken the router's address" has_no_bridge
+rm "$WORK/bin/iptables-nft-restore"
+on m1 ip address del 10.244.0.11/24 dev eth0
+eventually "without both the node is Ready" m1_ready
+eventually "and its pods work" gets_page

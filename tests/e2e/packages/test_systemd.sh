@@ -1,0 +1,69 @@
+#!/usr/bin/env bash
+# The unit for systemd under a real systemd: it starts what is installed, starts it again when its process
+# dies or hangs, and stops it; pods run through all of it.
+. "$(dirname "$0")/../lab.sh"
+. "$(dirname "$0")/../boot.sh"
+lab_new
+[ -x $SYSTEMD ] || { skip "$0" "no systemd here"; exit 0; }
+host_add m1 11; images || exit 1; lab_kubelet m1
+
+# Its programs are this machine's, /etc is a copy without the services, all else is empty.
+boot "mkdir -p usr var/lib/troupe/images
+cp -a /bin /sbin /lib* /etc .
+rm -rf etc/systemd/system/*
+mount --rbind /usr usr
+mount -t tmpfs local usr/local
+cmake --install $here/build/release --prefix usr/local > /dev/null
+mkdir -p etc/troupe etc/systemd/system/troupe.service.d
+cp $WORK/m1/config/* etc/troupe; cp $WORK/m1/data/images/* var/lib/troupe/images
+printf '[Service]\nWatchdogSec=2s\n' > etc/systemd/system/troupe.service.d/soon.conf"
+
+# ---- the unit ----------------------------------------------------------------------------------------------------
+back() { ctl get node m1 --no-headers | grep -qw Ready && [ "$(containers)" = "$pods" ]; }
+check "systemctl enable --now troupe" inside systemctl enable --now troupe
+check_text "it has said that the cluster is ready" "^Status: (running|serving)$" "$(inside systemctl show troupe -p StatusText | sed 's/StatusText=/Status: /')"
+ctl create deployment web --image=nginx --replicas=2 > /dev/null
+check "pods run" ctl rollout status deployment/web --timeout=30s
+pods=$(containers)
+victim=$(main_pid); inside kill -9 "$victim"
+until_true 10 is_another "$victim" > /dev/null && until_true 10 back > /dev/null && ok "its process dies: started again, the same containers run" || not_ok "its process dies: started again, the same containers run"
+victim=$(main_pid); inside kill -STOP "$victim"
+until_true 20 is_another "$victim" > /dev/null && until_true 10 back > /dev/null && ok "its process hangs: the watchdog does the same" || not_ok "its process hangs: the watchdog does the same"
+check "systemctl stop troupe" inside systemctl stop troupe
+check_text "nothing of it is left but containerd and the pods" "^containerd nginx$" "$(inside ps -e -o comm= | grep -E '^(troupe|exe|containerd|nginx)$' | sort -u | paste -sd' ')"
+check "systemctl start troupe" inside systemctl start troupe
+until_true 10 back > /dev/null && ok "it takes them over" || not_ok "it takes them over"
+
+# ---- the manual's commands ---------------------------------------------------------------------------------------
+state() { inside systemctl is-active troupe; }
+check "the log is in troupe.log, with the lines of the child processes" inside grep -q ' kubelet/m1: ' /var/lib/troupe/troupe.log
+check_text "and in the journal" ' kubelet/m1: ' "$(inside journalctl -u troupe --no-pager -o cat)"
+check "troupe down" inside troupe down
+check_text "stops the unit" '^inactive$' "$(state)"
+check "troupe up -d" inside env SUDO_UID=1234 troupe up -d
+check_text "starts the unit, and returns when it serves" '^active serving$' "$(state) $(inside systemctl show --value -p StatusText troupe)"
+check_text "the kubeconfig belongs to the user who called sudo" '^1234$' "$(inside stat -c %u /run/troupe/kubeconfig)"
+victim=$(main_pid)
+check_text "a second start is refused" 'already running' "$(inside troupe up -d 2>&1)"
+check_text "and changes nothing" "^$victim$" "$(main_pid)"
+inside kill -STOP "$victim"
+check "troupe down stops a process that hangs" inside troupe down --wait 1
+check_text "and systemd does not start it again" '^(inactive|failed)$' "$(state)"
+inside sh -c 'mv /var/lib/troupe/store /var/lib/troupe/kept && touch /var/lib/troupe/store'
+check_text "a start that fails prints its cause" '^troupe up: process main: .*/var/lib/troupe/store' "$(inside troupe up -d 2>&1)"
+check_text "and is not repeated" '^(inactive|failed)$' "$(state)"
+inside sh -c 'rm /var/lib/troupe/store && mv /var/lib/troupe/kept /var/lib/troupe/store'
+check_text "options that the unit lacks start Troupe without it" "runs without it" "$(inside troupe up -d --node m1 2>&1)"
+inside troupe down > /dev/null
+check "troupe up -d returns to the unit" inside troupe up -d
+await 60 back && check_text "with the same containers" '^active$' "$(state)"
+
+# ---- a cluster of several machines -------------------------------------------------------------------------------
+check "troupe init starts the first master by the same unit" inside troupe init
+check_text "it serves when the command returns" '^serving$' "$(inside systemctl show --value --property=StatusText troupe)"
+check_text "and with the machine" "^active enabled$" "$(inside systemctl is-active troupe) $(inside systemctl is-enabled troupe)"
+check "its pods run on" back
+inside troupe down > /dev/null
+check "troupe reset" inside troupe reset --yes
+check_text "leaves neither" "^inactive disabled$" "$(inside systemctl is-active troupe) $(inside systemctl is-enabled troupe)"
+[ "$FAILURES" = 0 ] || inside journalctl -u troupe -n 40 --no-pager -o cat | sed 's/^/#   /'

@@ -1,0 +1,297 @@
+// Webhooks as the API server sees them: which ones it asks, and what an answer does. The program
+// that answers is an actor in the place of the one that connects to real ones.
+#include "runtime/api/message/special.h"
+#include "runtime/net/url.h"
+#include "support/api_rig.h"
+#include "support/leaks.h"
+#include "troupe/webhook.pb-c.h"
+
+// ---- a webhook ----------------------------------------------------------------------------------
+static const char *word_after(arena_t *arena, const char *json, const char *key) {
+    const char *at = strstr(json, key);
+    return at ? arena_strndup(arena, at + strlen(key), strcspn(at + strlen(key), "\"")) : "";
+}
+
+// By the path of its address: /deny, /silent (no answer in time), /add/KEY/VALUE (a label), /allow.
+static const char *response_to(arena_t *arena, const char *path) {
+    if (has_prefix(path, "/deny"))
+        return "\"allowed\":false,\"status\":{\"code\":403,\"message\":\"not today\"}";
+    if (!has_prefix(path, "/add/")) return "\"allowed\":true,\"warnings\":[\"the name is long\"]";
+    const char *key = path + strlen("/add/"), *value = strchr(key, '/') + 1;
+    text_t patch = {.arena = arena};
+    text_addf(&patch, "[{\"op\":\"add\",\"path\":\"/metadata/labels/%.*s\",\"value\":\"%.*s\"}]",
+              (int)strcspn(key, "/"), key, (int)strcspn(value, "?"), value);
+    char *coded = arena_alloc(arena, special_base64_size(patch.len) + 1);
+    special_base64_print((const uint8_t *)patch.at, patch.len, coded);
+    coded[special_base64_size(patch.len)] = 0;
+    return arena_printf(arena, "\"allowed\":true,\"patchType\":\"JSONPatch\",\"patch\":\"%s\"",
+                        coded);
+}
+
+static void on_call(actor_t *me, const message_t *msg, const void *body) {
+    const Webhook__Call *call = body;
+    arena_t *arena = actor_arena(me);
+    text_t *story = *(text_t **)actor_state(me);
+    const char *json = arena_strndup(arena, (const char *)call->body.data, call->body.len);
+    const char *path = strchr(call->url + strlen("https://"), '/');
+    text_addf(story, "%s %s %s\n", word_after(arena, json, "\"operation\":\""),
+              word_after(arena, json, "\"resource\":\""), path);
+    if (has_prefix(path, "/silent")) {
+        actor_fail(me, msg, ERR_UNAVAILABLE, "context deadline exceeded");
+        return;
+    }
+    const char *text =
+        arena_printf(arena, "{\"response\":{\"uid\":\"%s\",%s}}",
+                     word_after(arena, json, "\"uid\":\""), response_to(arena, path));
+    Webhook__Answer answer = WEBHOOK__ANSWER__INIT;
+    answer.code = 200;
+    answer.body = (ProtobufCBinaryData){strlen(text), (uint8_t *)text};
+    actor_reply(me, msg, &answer.base);
+}
+static err_t start(actor_t *me, const void *args, why_t *why) {
+    *(const void **)actor_state(me) = args;
+    return ERR_OK;
+}
+static const handler_t rows[] = {{&webhook__call__descriptor, on_call}, {NULL}};
+static const actor_def_t program = {
+    .role = "webhooks", .state_size = sizeof(void *), .start = start, .handlers = rows};
+
+static api_rig_t *rig_with(text_t *story) {
+    api_rig_t *rig = rig_new(1);
+    why_t why;
+    cr_assert_eq(sim_spawn(rig->sim, "m1", "api", &program, "m1", story, &why), ERR_OK, "%s",
+                 why.text);
+    rig_run(rig, 100);
+    return rig;
+}
+
+static void configure(api_rig_t *rig, const char *kind, const char *name, const char *path,
+                      const char *more) {
+    const char *text = arena_printf(
+        &rig->arena,
+        "{kind: %s, apiVersion: admissionregistration.k8s.io/v1, metadata: {name: %s}, "
+        "webhooks: [{name: %s.example.com, admissionReviewVersions: [v1], sideEffects: None, "
+        "clientConfig: {url: 'https://hooks.example.com%s'}, rules: [{apiGroups: [''], "
+        "apiVersions: [v1], operations: [CREATE, UPDATE, DELETE], resources: [configmaps]}]%s}]}",
+        kind, name, name, path, more);
+    cr_assert_str_eq(rig_create(rig, text), "CREATED");
+}
+#define MUTATING   "MutatingWebhookConfiguration"
+#define VALIDATING "ValidatingWebhookConfiguration"
+#define MAP(name)                                                                            \
+    "{kind: ConfigMap, apiVersion: v1, metadata: {name: " name ", labels: {}, annotations: " \
+    "{a: b}}}"
+
+static void done(api_rig_t **rig, text_t *story) {
+    rig_destroy(rig);
+    text_done(story);
+    ASSERT_NO_LEAKS();
+}
+
+// ---- tests --------------------------------------------------------------------------------------
+Test(webhooks, those_that_change_are_asked_one_after_the_other)
+{
+    text_t story = TEXT_HEAP;
+    api_rig_t *rig = rig_with(&story);
+    configure(rig, MUTATING, "b", "/add/second/2", "");
+    configure(rig, MUTATING, "a", "/add/first/1", "");
+    // Asked only when the object has a label that another has set.
+    configure(rig, MUTATING, "c", "/add/third/3", ", objectSelector: {matchLabels: {second: '2'}}");
+    cr_expect_str_eq(rig_create(rig, "{kind: ConfigMap, apiVersion: v1, metadata: {name: x, "
+                                     "labels: {own: '1'}}}"),
+                     "CREATED");
+    cr_expect_str_eq(rig_field(rig, "metadata.labels.first"), "1");
+    cr_expect_str_eq(rig_field(rig, "metadata.labels.second"), "2");
+    cr_expect_str_eq(text_str(&story), "CREATE configmaps /add/first/1?timeout=10s\n"
+                                       "CREATE configmaps /add/second/2?timeout=10s\n"
+                                       "CREATE configmaps /add/third/3?timeout=10s\n");
+    done(&rig, &story);
+}
+
+Test(webhooks, one_that_refuses_ends_the_request_with_its_words)
+{
+    text_t story = TEXT_HEAP;
+    api_rig_t *rig = rig_with(&story);
+    cr_expect_str_eq(rig_create(rig, MAP("old")), "CREATED");
+    configure(rig, VALIDATING, "never", "/deny", "");
+    const char *refusal = "admission webhook \"never.example.com\" denied the request: not today";
+    cr_expect_str_eq(rig_create(rig, MAP("x")), refusal);
+    cr_expect_str_eq(rig_delete(rig, "v1", "ConfigMap", "default", "old"), refusal);
+    cr_expect_str_eq(rig_get(rig, "v1", "ConfigMap", "default", "x"), "configmaps \"x\" not found");
+    cr_expect_str_eq(rig_create(rig, "{kind: Secret, apiVersion: v1, metadata: {name: x}}"),
+                     "CREATED", "its rules name configmaps only");
+    // It can always be taken away again.
+    cr_expect_str_eq(rig_delete(rig, "admissionregistration.k8s.io/v1", VALIDATING, "", "never"),
+                     "DELETED");
+    cr_expect_str_eq(rig_create(rig, MAP("x")), "CREATED");
+    done(&rig, &story);
+}
+
+Test(webhooks, one_that_does_not_answer_ends_the_request_unless_it_may_fail)
+{
+    text_t story = TEXT_HEAP;
+    api_rig_t *rig = rig_with(&story);
+    configure(rig, VALIDATING, "away", "/silent", ", failurePolicy: Ignore, timeoutSeconds: 3");
+    cr_expect_str_eq(rig_create(rig, MAP("x")), "CREATED");
+    configure(rig, VALIDATING, "gone", "/silent", "");
+    cr_expect_str_eq(rig_create(rig, MAP("second")),
+                     "Internal error occurred: failed calling webhook \"gone.example.com\": failed "
+                     "to call webhook: context deadline exceeded");
+    done(&rig, &story);
+}
+
+Test(webhooks, a_webhook_is_asked_about_the_namespaces_that_it_selects)
+{
+    text_t story = TEXT_HEAP;
+    api_rig_t *rig = rig_with(&story);
+    configure(rig, VALIDATING, "some", "/deny",
+              ", namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-public}}");
+    cr_expect_str_eq(rig_create(rig, MAP("x")), "CREATED");
+    cr_expect_str_eq(rig_create(rig, "{kind: ConfigMap, apiVersion: v1, metadata: {name: x, "
+                                     "namespace: kube-public}}"),
+                     "admission webhook \"some.example.com\" denied the request: not today");
+    done(&rig, &story);
+}
+
+Test(webhooks, conditions_keep_some_objects_from_it)
+{
+    text_t story = TEXT_HEAP;
+    api_rig_t *rig = rig_with(&story);
+    configure(rig, VALIDATING, "some", "/deny",
+              ", matchConditions: [{name: all-but-free, "
+              "expression: '!object.metadata.name.startsWith(\"free\")'}]");
+    cr_expect_str_eq(rig_create(rig, MAP("free")), "CREATED");
+    cr_expect_str_eq(rig_create(rig, MAP("x")),
+                     "admission webhook \"some.example.com\" denied the request: not today");
+    configure(rig, VALIDATING, "unclear", "/allow",
+              ", matchConditions: [{name: a, expression: 'object.data.a == \"b\"'}]");
+    cr_expect_str_eq(rig_create(rig, MAP("free2")),
+                     "configmaps \"free2\" is forbidden: expression 'object.data.a == \"b\"' "
+                     "resulted in error: no such key: data");
+    done(&rig, &story);
+}
+
+// ---- addresses ----------------------------------------------------------------------------------
+Test(webhooks, urls)
+{
+    arena_t arena = {0};
+    why_t why;
+    url_t url;
+    cr_assert_eq(url_parse(&arena, "https://a.b.svc:8443/x/y?z=1", &url, &why), ERR_OK);
+    cr_expect_str_eq(arena_printf(&arena, "%s %s %s", url.host, url.port, url.path),
+                     "a.b.svc 8443 /x/y?z=1");
+    cr_assert_eq(url_parse(&arena, "https://[::1]?z", &url, &why), ERR_OK);
+    cr_expect_str_eq(arena_printf(&arena, "%s %s %s", url.host, url.port, url.path), "::1 443 /?z");
+    static const char *const wrong[] = {"",           "http://a",    "https://",    "https://:1",
+                                        "https://a:", "https://a:b", "https://[::1"};
+    for (size_t i = 0; i < LENGTH_OF(wrong); i++)
+        cr_expect_eq(url_parse(&arena, wrong[i], &url, &why), ERR_MALFORMED, "%s", wrong[i]);
+    arena_done(&arena);
+}
+
+// ---- connections --------------------------------------------------------------------------------
+typedef struct {
+    text_t *ends;
+    const ProtobufCMessage *open;
+    bool only_asks;
+} opener_t;
+static err_t open_connection(actor_t *me, const void *args, why_t *why) {
+    *(const void **)actor_state(me) = args;
+    const opener_t *o = args;
+    if (o->only_asks)
+        actor_ask(me, "apiserver", o->open, 1000, 1);
+    else
+        actor_open(me, "apiserver", o->open, 16, 1);
+    return ERR_OK;
+}
+static void on_end(actor_t *me, const message_t *msg, const void *body) {
+    text_addf((*(opener_t **)actor_state(me))->ends, "%s\n",
+              or_empty(((const Actor__StreamEnd *)body)->why));
+}
+static void on_failure(actor_t *me, const message_t *msg, const void *body) {
+    text_addf((*(opener_t **)actor_state(me))->ends, "refused: %s\n",
+              or_empty(((const Actor__Failure *)body)->why));
+}
+static const handler_t opener_rows[] = {{&actor__stream_end__descriptor, on_end},
+                                        {&actor__failure__descriptor, on_failure},
+                                        {NULL}};
+static const actor_def_t opener = {.role = "test",
+                                   .state_size = sizeof(void *),
+                                   .start = open_connection,
+                                   .handlers = opener_rows};
+
+static void open_in_turn(api_rig_t *rig, const actor_def_t *def, const opener_t *openers,
+                         size_t len) {
+    for (size_t i = 0; i < len; i++) {
+        why_t why;
+        const char *name = arena_printf(&rig->arena, "o%zu", i);
+        cr_assert_eq(sim_spawn(rig->sim, "m1", "opener", def, name, &openers[i], &why), ERR_OK);
+        rig_run(rig, 200);
+    }
+}
+
+static void deny_attaching(api_rig_t *rig) {
+    cr_assert_str_eq(
+        rig_create(rig,
+                   "{kind: " VALIDATING ", apiVersion: admissionregistration.k8s.io/v1, metadata: "
+                   "{name: a}, webhooks: [{name: a.example.com, admissionReviewVersions: [v1], "
+                   "sideEffects: None, clientConfig: {url: 'https://hooks.example.com/deny'}, "
+                   "rules: [{apiGroups: [''], apiVersions: [v1], operations: [CONNECT], "
+                   "resources: [pods/attach, services/proxy]}]}]}"),
+        "CREATED");
+}
+
+Test(webhooks, are_asked_about_connections)
+{
+    text_t story = TEXT_HEAP, ends = TEXT_HEAP;
+    api_rig_t *rig = rig_with(&story);
+    deny_attaching(rig);
+    Api__PodExec exec = API__POD_EXEC__INIT, attach = API__POD_EXEC__INIT,
+                 proxy = API__POD_EXEC__INIT;
+    exec.namespace_ = attach.namespace_ = proxy.namespace_ = "default";
+    exec.pod = attach.pod = "p";
+    attach.attach = true;
+    proxy.service = "s";
+    proxy.proxy_verb = "get";
+    const opener_t openers[] = {{&ends, &exec.base}, {&ends, &attach.base}, {&ends, &proxy.base}};
+    open_in_turn(rig, &opener, openers, LENGTH_OF(openers));
+    cr_expect_str_eq(text_str(&ends),
+                     "pods \"p\" not found\n"
+                     "admission webhook \"a.example.com\" denied the request: not today\n"
+                     "admission webhook \"a.example.com\" denied the request: not today\n");
+    cr_expect_str_eq(text_str(&story), "CONNECT pods /deny?timeout=10s\n"
+                                       "CONNECT services /deny?timeout=10s\n");
+    text_done(&ends);
+    done(&rig, &story);
+}
+
+// A gateway asks first whether a connection would be opened.
+Test(webhooks, are_asked_once_about_a_connection)
+{
+    text_t story = TEXT_HEAP, ends = TEXT_HEAP;
+    api_rig_t *rig = rig_with(&story);
+    deny_attaching(rig);
+    Api__PodExec attach = API__POD_EXEC__INIT, admitted = API__POD_EXEC__INIT;
+    attach.namespace_ = admitted.namespace_ = "default";
+    attach.pod = admitted.pod = "p";
+    attach.attach = admitted.attach = admitted.admitted = true;
+    const char *masters[] = {"system:masters"};
+    Api__Identity user = API__IDENTITY__INIT;
+    user.user = "u";
+    user.groups = masters;
+    user.n_groups = 1;
+    attach.as = admitted.as = &user;
+    actor_def_t gateway = opener;
+    gateway.role = "gateway";
+    const opener_t asks[] = {{&ends, &attach.base, true}, {&ends, &admitted.base}};
+    open_in_turn(rig, &gateway, asks, LENGTH_OF(asks));
+    open_in_turn(rig, &opener, &asks[1], 1); // only a gateway is believed
+    cr_expect_str_eq(text_str(&ends),
+                     "refused: admission webhook \"a.example.com\" denied the request: not today\n"
+                     "pods \"p\" not found\n"
+                     "admission webhook \"a.example.com\" denied the request: not today\n");
+    cr_expect_str_eq(text_str(&story), "CONNECT pods /deny?timeout=10s\n"
+                                       "CONNECT pods /deny?timeout=10s\n");
+    text_done(&ends);
+    done(&rig, &story);
+}

@@ -1,0 +1,91 @@
+// Tokens of service accounts: good while what they name is there, and for those that they are for.
+#include "actors/apiserver/auth/tokens.h"
+#include "runtime/api/kinds.h"
+#include "tests/support/leaks.h"
+
+#define NOW 1700000000000
+
+typedef struct {
+    const char *gone; // an object that does not exist any more; NULL: all are there
+} cluster_t;
+
+static const char *uid_of(void *arg, const char *plural, const char *ns, const char *name) {
+    const cluster_t *cluster = arg;
+    return streq(or_empty(cluster->gone), name) ? NULL : "u-1";
+}
+static const char *node_of(void *arg, const char *ns, const char *pod) { return "n1"; }
+
+// Claims whose signature was checked before: no key is needed here.
+static map_t verified_of(const char *token, const token_claims_t *claims) {
+    arena_t arena = {0};
+    map_t verified = {0};
+    map_put(&verified, token, str_dup(token_print(&arena, claims)));
+    arena_done(&arena);
+    return verified;
+}
+
+Test(tokens, end_with_their_time_and_with_what_they_name)
+{
+    static const char *const api[] = {TOKEN_ISSUER}, *const vault[] = {"vault"};
+    const token_claims_t claims = {.ns = "a",
+                                   .account = {"robot", "u-1"},
+                                   .pod = {"web", "u-1"},
+                                   .node = {"n1", "u-1"},
+                                   .audiences = api,
+                                   .audiences_len = 1,
+                                   .issued_s = NOW / 1000,
+                                   .expires_s = NOW / 1000 + 600,
+                                   .id = "j-1"};
+    const struct {
+        const char *token, *gone;
+        int64_t after_s;
+        const char *const *audiences;
+        size_t len;
+        token_check_t want;
+    } rows[] = {
+        {"t", NULL, 0, NULL, 0, TOKEN_OK},
+        {"t", NULL, 599, NULL, 0, TOKEN_OK},
+        {"t", NULL, 601, NULL, 0, TOKEN_INVALID},
+        {"t", NULL, -60, NULL, 0, TOKEN_INVALID}, // not yet
+        {"t", "robot", 0, NULL, 0, TOKEN_INVALID},
+        {"t", "web", 0, NULL, 0, TOKEN_INVALID},
+        {"t", NULL, 0, vault, 1, TOKEN_OTHER_AUDIENCE},
+        {"other", NULL, 0, NULL, 0, TOKEN_INVALID},
+    };
+    arena_t arena = {0};
+    map_t verified = verified_of("t", &claims);
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        cluster_t cluster = {rows[i].gone};
+        const tokens_t tokens = {.uid_of = uid_of,
+                                 .node_of = node_of,
+                                 .verified = &verified,
+                                 .arg = &cluster,
+                                 .now_wall_ms = NOW + rows[i].after_s * 1000};
+        token_claims_t found;
+        cr_expect_eq(tokens_check(&arena, &tokens, rows[i].token, rows[i].audiences, rows[i].len,
+                                  &found),
+                     rows[i].want, "row %zu", i);
+    }
+    identity_t who = token_identity(&arena, &claims);
+    cr_expect_str_eq(who.user, "system:serviceaccount:a:robot");
+    cr_expect_str_eq(who.groups[1], "system:serviceaccounts:a");
+    cr_expect_eq(who.extra_len, 5); // credential, pod and its UID, node and its UID
+    tokens_forget(&verified);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(tokens, a_request_without_a_key_is_refused)
+{
+    arena_t arena = {0};
+    const tokens_t none = {0};
+    const token_request_t of = {.ns = "a", .account = "robot", .account_uid = "u-1", .id = "j"};
+    Authentication__TokenRequest *request =
+        MSG_NEW(&arena, Authentication__TokenRequest, authentication__token_request__descriptor);
+    tokenrequest_kind.defaults(&arena, &request->base);
+    cr_expect_eq(tokens_request(&arena, &none, &of, request)->code, 503);
+    request->spec->expirationseconds = 5;
+    cr_expect_eq(tokens_request(&arena, &none, &of, request)->code, 422);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}

@@ -1,0 +1,93 @@
+// The order of groups and versions, and the documents that list them.
+#include "actors/gateway/discovery/discovery.h"
+#include "actors/gateway/discovery/group_versions.h"
+#include "actors/gateway/discovery/openapi.h"
+#include "support/leaks.h"
+
+static const char *listed(arena_t *arena, const group_versions_t *all, size_t max) {
+    text_t out = {.arena = arena};
+    for (size_t i = 0; i < all->len && i < max; i++)
+        text_addf(&out, "%s%s/%s", i ? " " : "", all->at[i].group, all->at[i].version);
+    return text_str(&out);
+}
+
+Test(group_versions, priorities_decide_then_names)
+{
+    static const registered_version_t registered[] = {
+        {"", "v1", 18000, 1},
+        {"apps", "v1", 17800, 15},
+        {"apps", "v1beta1", 17800, 9},
+        {"apps", "v1beta2", 17800, 9},
+        {"events.k8s.io", "v1", 17750, 15},
+        {"authentication.k8s.io", "v1", 17700, 15},
+        {"b.io", "v1beta1", 17760, 10, .is_external = true},
+        {"b.io", "v1", 100, 10, .is_external = true}, // the group has its highest priority
+        {"b.io", "v2alpha1", 100, 20, .is_external = true},
+        {"a.io", "v1", 17760, 1, .is_external = true},
+        {"apps", "v9", 1, 99, .is_external = true}, // a version of a group of this cluster
+    };
+    arena_t arena = {0};
+    group_versions_t all =
+        group_versions_list(&arena, &scheme_compiled, registered, LENGTH_OF(registered));
+    const char *order = listed(&arena, &all, SIZE_MAX), *apps = strstr(order, " apps/v9");
+    cr_assert_not_null(apps, "%s", order);
+    static const char want[] = " apps/v9 apps/v1 apps/v1beta2 apps/v1beta1 a.io/v1 b.io/v2alpha1 "
+                               "b.io/v1 b.io/v1beta1 events.k8s.io/v1 authentication.k8s.io/v1";
+    cr_expect(has_prefix(apps, want), "%s", apps);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(group_versions, an_external_version_stands_in_for_that_of_this_cluster)
+{
+    static const registered_version_t metrics = {"metrics.k8s.io", "v1beta1", 100, 100,
+                                                 .is_external = true};
+    arena_t arena = {0};
+    group_versions_t all = group_versions_list(&arena, &scheme_compiled, &metrics, 1);
+    size_t at = group_versions_find(&all, "metrics.k8s.io");
+    cr_assert_eq(at, all.len - 1); // by its priority
+    cr_expect_eq(all.at[at].external, &metrics);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+static const registered_version_t external[] = {
+    {"a.io", "v1", 10, 10, .is_external = true, .is_current = true, .resources = "[{}]",
+     .openapi = "/openapi/v3/apis/a.io/v1?hash=1"},
+    {"b.io", "v1", 9, 10, .is_external = true},
+};
+
+static void expect_end(const text_t *out, const char *want) {
+    const char *at = strstr(text_str(out), want);
+    cr_expect(at && strlen(at) == strlen(want), "%s", text_str(out));
+}
+
+Test(group_versions, aggregated_discovery_has_the_kinds_of_other_servers)
+{
+    arena_t arena = {0};
+    text_t out = {.arena = &arena};
+    group_versions_t all = group_versions_list(&arena, &scheme_compiled, external, 2);
+    discovery_aggregated(&scheme_compiled, &all, false, &out);
+    expect_end(&out, "{\"metadata\":{\"name\":\"a.io\",\"creationTimestamp\":null},\"versions\":[{"
+                     "\"version\":\"v1\",\"resources\":[{}],\"freshness\":\"Current\"}]},"
+                     "{\"metadata\":{\"name\":\"b.io\",\"creationTimestamp\":null},\"versions\":[{"
+                     "\"version\":\"v1\",\"freshness\":\"Stale\"}]}]}\n");
+    text_reset(&out);
+    discovery_groups(&all, &out);
+    cr_expect(
+        strstr(text_str(&out), "{\"name\":\"b.io\",\"versions\":[{\"groupVersion\":\"b.io/v1\""));
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(group_versions, the_openapi_index_names_their_documents)
+{
+    arena_t arena = {0};
+    text_t out = {.arena = &arena};
+    group_versions_t all = group_versions_list(&arena, &scheme_compiled, external, 2);
+    openapi_index(&scheme_compiled, &all, &out);
+    expect_end(&out,
+               ",\"apis/a.io/v1\":{\"serverRelativeURL\":\"/openapi/v3/apis/a.io/v1?hash=1\"}}}\n");
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}

@@ -1,0 +1,188 @@
+// Lists that are made of kept runs, compressed or not, are the lists that would be written anew.
+#include "actors/gateway/rest/answer.h"
+#include "runtime/api/codec/codec.h"
+#include "runtime/api/kinds/kind.h"
+#include "runtime/base/rng.h"
+#include "support/leaks.h"
+#include <zlib.h>
+
+enum { OBJECTS = 3000, PAGE = 500 };
+
+// By zlib, which checks the sum and the length.
+static bytes_t unpack(arena_t *arena, const text_t *packed, size_t max) {
+    enum { GZIP_FORMAT = 16 + MAX_WBITS };
+    uint8_t *plain = arena_alloc(arena, max + 1);
+    z_stream stream = {.next_in = (Bytef *)packed->at,
+                       .avail_in = (uInt)packed->len,
+                       .next_out = plain,
+                       .avail_out = (uInt)max + 1};
+    cr_assert_eq(inflateInit2(&stream, GZIP_FORMAT), Z_OK);
+    cr_expect_eq(inflate(&stream, Z_FINISH), Z_STREAM_END, "%s", or_empty(stream.msg));
+    cr_expect_eq(stream.avail_in, 0);
+    inflateEnd(&stream);
+    return (bytes_t){plain, stream.total_out};
+}
+
+static bytes_t bytes_of(const text_t *text) {
+    return (bytes_t){(const uint8_t *)text_str(text), text->len};
+}
+
+// ---- gzip ---------------------------------------------------------------------------------------
+// Of any length up to several steps: noise, one byte over and over, or words.
+static bytes_t any_bytes(arena_t *arena, rng_t *rng) {
+    size_t len = rng_next(rng) % (1U << rng_next(rng) % 21);
+    uint64_t sort = rng_next(rng) % 4;
+    uint8_t *at = arena_alloc(arena, len + 1);
+    for (size_t i = 0; i < len; i++) {
+        const uint8_t choices[] = {(uint8_t)rng_next(rng), 0, 0xff, (uint8_t) "metadata"[i % 8]};
+        at[i] = choices[sort];
+    }
+    return (bytes_t){at, len};
+}
+
+Test(gzip, parts_of_any_kind_make_one_file)
+{
+    rng_t rng;
+    rng_init(&rng, 1);
+    for (int round = 0; round < 60; round++) {
+        arena_t arena = {0};
+        pieces_t begin = {0};
+        gzip_part_t middle = {0};
+        text_t whole = TEXT_HEAP, packed = TEXT_HEAP;
+        for (uint64_t n = rng_next(&rng) % 6; n; n--) {
+            bytes_t own = any_bytes(&arena, &rng), shared = any_bytes(&arena, &rng);
+            blob_t *blob = blob_from(shared.at, shared.len);
+            text_addn(&begin.own, own.at, own.len);
+            pieces_add(&begin, blob);
+            blob_unref(&blob);
+        }
+        pieces_join(&begin, &whole);
+        for (uint64_t n = rng_next(&rng) % 4; n; n--) {
+            bytes_t plain = any_bytes(&arena, &rng);
+            blob_t *kept = gzip_keep(plain);
+            gzip_add_kept(&middle, kept);
+            text_addn(&whole, plain.at, plain.len);
+            blob_unref(&kept);
+        }
+        bytes_t end = any_bytes(&arena, &rng);
+        text_addn(&whole, end.at, end.len);
+        gzip_pack(&begin, &middle, end, &packed);
+        cr_expect(bytes_eq(unpack(&arena, &packed, whole.len), bytes_of(&whole)), "%d", round);
+        pieces_done(&begin);
+        text_done(&middle.blocks);
+        text_done(&whole);
+        text_done(&packed);
+        arena_done(&arena);
+    }
+    ASSERT_NO_LEAKS();
+}
+
+Test(gzip, is_accepted_by_its_name)
+{
+    cr_expect(gzip_is_accepted("deflate, gzip;q=1.0"));
+    cr_expect(!gzip_is_accepted("br, gzipped"));
+    cr_expect(!gzip_is_accepted(NULL));
+}
+
+// ---- lists --------------------------------------------------------------------------------------
+static ProtobufCBinaryData pod(arena_t *arena, int number, int revision) {
+    const char *json = arena_printf(
+        arena,
+        "{\"metadata\":{\"name\":\"p-%05d\",\"uid\":\"u%d\",\"resourceVersion\":\"%d\"},"
+        "\"spec\":{\"containers\":[{\"name\":\"c\",\"image\":\"%0200d\"}]}}",
+        number, number, revision, revision);
+    void *obj;
+    cr_assert_eq(json_read_msg(arena, pod_kind.type, json, strlen(json), true, &obj, NULL), ERR_OK);
+    bytes_t packed = msg_pack(arena, obj);
+    return (ProtobufCBinaryData){packed.len, (uint8_t *)packed.at};
+}
+
+static ProtobufCBinaryData *all_pods(arena_t *arena) {
+    ProtobufCBinaryData *pods = ARENA_ARRAY(arena, ProtobufCBinaryData, OBJECTS);
+    for (int i = 0; i < OBJECTS; i++) pods[i] = pod(arena, i, 1);
+    return pods;
+}
+
+// Returns whether it is gzip.
+static bool write_list(const form_t *form, bool takes_gzip, ProtobufCBinaryData *pods, size_t len,
+                       text_t *out) {
+    Api__ListReply page = API__LIST_REPLY__INIT;
+    list_items_t items = {.takes_gzip = takes_gzip};
+    for (size_t at = 0; at < len; at += PAGE) {
+        page.items = pods + at;
+        page.n_items = len - at < PAGE ? len - at : PAGE;
+        cr_assert_eq(answer_items_add(form, &pod_kind, &page, &items), ERR_OK);
+    }
+    bool is_gzip = items.compressed.plain_len > 0;
+    pieces_t pieces = {0};
+    cr_assert_eq(answer_list(out->arena, form, &pod_kind, &page, &items, &pieces), ERR_OK);
+    pieces_join(&pieces, out);
+    pieces_done(&pieces);
+    return is_gzip;
+}
+
+// In each form. Returns how many bytes were kept that had not been before.
+static size_t expect_lists(written_t *written, ProtobufCBinaryData *pods, size_t len) {
+    size_t before = written->young_bytes;
+    for (int i = 0; i < 4; i++) {
+        arena_t arena = {0};
+        bool takes_gzip = i >= 2;
+        form_t form = {.media = {i % 2 ? MEDIA_PROTOBUF : MEDIA_JSON, SHAPE_OBJECT, false}};
+        text_t wanted = {.arena = &arena}, got = {.arena = &arena};
+        cr_expect_not(write_list(&form, false, pods, len, &wanted));
+        form.written = written;
+        bool is_gzip = write_list(&form, takes_gzip, pods, len, &got);
+        cr_expect_eq(is_gzip, takes_gzip && len > PAGE);
+        if (is_gzip) cr_expect_lt(got.len, wanted.len / 5);
+        bytes_t plain = is_gzip ? unpack(&arena, &got, wanted.len) : bytes_of(&got);
+        cr_expect(bytes_eq(plain, bytes_of(&wanted)), "form %d of %zu objects", i, len);
+        arena_done(&arena);
+    }
+    return written->young_bytes - before;
+}
+
+Test(runs, a_change_or_a_deletion_leaves_most_of_them_as_they_were)
+{
+    arena_t arena = {0};
+    written_t written = {0};
+    ProtobufCBinaryData *pods = all_pods(&arena);
+    size_t all = expect_lists(&written, pods, OBJECTS);
+    cr_expect_eq(expect_lists(&written, pods, OBJECTS), 0);
+    pods[OBJECTS / 2] = pod(&arena, OBJECTS / 2, 2);
+    size_t anew = expect_lists(&written, pods, OBJECTS);
+    cr_expect(anew > 0 && anew < all / 10, "%zu of %zu", anew, all);
+    anew = expect_lists(&written, pods + 1, OBJECTS - 1); // each page ends elsewhere
+    cr_expect(anew > 0 && anew < all / 3, "%zu of %zu", anew, all);
+    written_done(&written);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(runs, any_of_them_may_be_the_first_of_a_list)
+{
+    arena_t arena = {0};
+    written_t written = {0};
+    ProtobufCBinaryData *pods = all_pods(&arena);
+    for (size_t from = 0; from <= 200; from++) expect_lists(&written, pods + from, 200 - from);
+    written_done(&written);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(runs, an_object_that_cannot_be_read_fails_the_list_each_time)
+{
+    arena_t arena = {0};
+    written_t written = {0};
+    Api__ListReply page = API__LIST_REPLY__INIT;
+    page.items = all_pods(&arena);
+    page.n_items = OBJECTS;
+    page.items[OBJECTS - 1] = (ProtobufCBinaryData){3, (uint8_t *)"\xff\xff\xff"};
+    for (int i = 0; i < 4; i++) {
+        list_items_t items = {.takes_gzip = true};
+        cr_expect_eq(runs_add(&written, &pod_kind, i % 2, &page, &items), ERR_CORRUPT);
+        list_items_done(&items);
+    }
+    written_done(&written);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}

@@ -1,0 +1,123 @@
+// pressure: measurements go in; thresholds, conditions and the pod to evict come out.
+#include "actors/kubelet/plan/pressure.h"
+#include <criterion/criterion.h>
+
+#define MIB (1LL << 20)
+#define GIB (1LL << 30)
+
+// Measures one signal; the others are not known.
+static void observe(pressure_t *p, const char *threshold, pressure_signal_t signal,
+                    int64_t available, int64_t capacity, int64_t now_ms) {
+    Node__HostAmount amounts[SIGNAL_COUNT] = {0}, *supplies[SIGNAL_COUNT];
+    for (size_t i = 0; i < SIGNAL_COUNT; i++) supplies[i] = &amounts[i];
+    amounts[signal].available = available;
+    amounts[signal].capacity = capacity;
+    const kubelet_args_t args = {.eviction_hard = {&threshold, threshold != NULL},
+                                 .pressure_transition_ms = 30000};
+    pressure_observe(p, &args,
+                     &(Node__HostSupplyReply){.n_supplies = SIGNAL_COUNT, .supplies = supplies},
+                     now_ms);
+}
+
+Test(pressure, thresholds_have_defaults_and_can_be_set)
+{
+    static const struct {
+        const char *given;
+        pressure_signal_t signal;
+        int64_t capacity, threshold;
+    } rows[] = {
+        {NULL, SIGNAL_MEMORY, 8 * GIB, 100 * MIB},
+        {NULL, SIGNAL_PODS_MEMORY, 8 * GIB, 100 * MIB},
+        {NULL, SIGNAL_PODS_MEMORY, 400 * MIB, 20 * MIB},
+        {NULL, SIGNAL_DISK, 1000 * MIB, 50 * MIB},
+        {NULL, SIGNAL_DISK, 2000 * GIB, GIB},
+        {NULL, SIGNAL_INODES, 50000, 500},
+        {NULL, SIGNAL_PIDS, 400, 40},
+        {"memory.available<1Gi", SIGNAL_MEMORY, 8 * GIB, GIB},
+        {"memory.available<1Gi", SIGNAL_DISK, 1000 * MIB, 50 * MIB},
+        {"nodefs.available<12.5%", SIGNAL_DISK, 800 * GIB, 100 * GIB},
+        {"imagefs.inodesFree<7", SIGNAL_INODES, 50000, 7},
+        {"pid.available<0", SIGNAL_PIDS, 400, 0},
+    };
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        pressure_t p = {0};
+        observe(&p, rows[i].given, rows[i].signal, rows[i].threshold, rows[i].capacity, 1);
+        cr_expect_eq(p.levels[rows[i].signal].threshold, rows[i].threshold, "row %zu", i);
+        cr_expect_eq(pressure_next(&p, 0), SIGNAL_COUNT, "row %zu", i);
+        if (!rows[i].threshold) continue;
+        observe(&p, rows[i].given, rows[i].signal, rows[i].threshold - 1, rows[i].capacity, 2);
+        cr_expect_eq(pressure_next(&p, 0), rows[i].signal, "row %zu", i);
+    }
+}
+
+Test(pressure, wrong_thresholds_are_refused)
+{
+    static const char *const wrong[] = {"",
+                                        "memory.available",
+                                        "memory.available<",
+                                        "memory.available>1Gi",
+                                        "memory.available<-1",
+                                        "memory.available<1GB",
+                                        "memory<1Gi",
+                                        "pid.available<100%",
+                                        "pid.available<5%%"};
+    for (size_t i = 0; i < LENGTH_OF(wrong); i++)
+        cr_expect_not(pressure_threshold_is_valid(wrong[i]), "%s", wrong[i]);
+    cr_expect(pressure_threshold_is_valid("nodefs.available<10%"));
+}
+
+Test(pressure, a_condition_outlasts_its_cause_and_eviction_does_not)
+{
+    pressure_t p = {0};
+    observe(&p, NULL, SIGNAL_INODES, 0, 50000, 1000);
+    cr_expect(p.has[PRESSURE_DISK] && !p.has[PRESSURE_MEMORY] && !p.has[PRESSURE_PID]);
+    observe(&p, NULL, SIGNAL_INODES, 300, 50000, 2000);
+    cr_expect_eq(pressure_next(&p, 0), SIGNAL_COUNT, "files are still being deleted");
+    observe(&p, NULL, SIGNAL_INODES, 300, 50000, 3000);
+    cr_expect_eq(pressure_next(&p, 0), SIGNAL_INODES);
+    cr_expect_eq(p.levels[SIGNAL_INODES].low_since_ms, 1000);
+    observe(&p, NULL, SIGNAL_INODES, 9000, 50000, 32999);
+    cr_expect(p.has[PRESSURE_DISK]);
+    cr_expect_eq(pressure_next(&p, 0), SIGNAL_COUNT);
+    observe(&p, NULL, SIGNAL_INODES, 9000, 50000, 33000);
+    cr_expect_not(p.has[PRESSURE_DISK]);
+}
+
+Test(pressure, the_machine_is_measured_more_often_near_a_threshold)
+{
+    static const int64_t rows[][2] = {
+        {16 * GIB, 10000}, {3 * GIB, 5000}, {2 * GIB, 2000}, {GIB, 1000}, {0, 1000}};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        pressure_t p = {0};
+        observe(&p, NULL, SIGNAL_MEMORY, rows[i][0], 16 * GIB, 1);
+        cr_expect_eq(pressure_period_ms(&p), rows[i][1], "row %zu", i);
+    }
+}
+
+// Evicts one after the other, and returns their uids.
+static const char *order_of(pressure_signal_t signal, const pressure_pod_t *pods, size_t len) {
+    static char order[16];
+    pressure_pod_t left[8];
+    pressure_t p = {0};
+    size_t evicted = 0;
+    memcpy(left, pods, len * sizeof *pods);
+    observe(&p, NULL, signal, 0, 8 * GIB, 1);
+    for (const pressure_pod_t *victim; (victim = pressure_victim(&p, signal, left, len));) {
+        order[evicted++] = victim->uid[0];
+        left[victim - left].usage = 0;
+    }
+    order[evicted] = 0;
+    return order;
+}
+
+Test(pressure, pods_are_evicted_by_excess_and_priority_and_only_if_that_helps)
+{
+    static const pressure_pod_t pods[] = {
+        {"within its request", -5, GIB, 2 * GIB},  {"high priority", 10, 4 * GIB, 0},
+        {"small excess", 0, 3 * GIB + 1, 3 * GIB}, {"large excess", 0, GIB, 0},
+        {"negligible", -10, MIB / 2, 0},           {"ended", 99, 50 * MIB, GIB, true},
+    };
+    cr_expect_str_eq(order_of(SIGNAL_DISK, pods, 6), "elshw");
+    cr_expect_str_eq(order_of(SIGNAL_MEMORY, pods, 5), "lshw");
+    cr_expect_str_eq(order_of(SIGNAL_PODS_MEMORY, pods, 5), "lsh");
+}

@@ -1,0 +1,31 @@
+#include "actors/kubelet/runtime/cni_cache.h"
+#include "actors/kubelet/runtime/containerd.h"
+#include "support/leaks.h"
+#include <criterion/criterion.h>
+#include <unistd.h>
+
+Test(cni_cache, damaged_results_of_our_networks_are_deleted_and_all_others_stay)
+{
+    static const struct {
+        const char *name, *content;
+        bool stays;
+    } files[] = {
+        {"troupe-a-eth0", "", false},     {"troupe-b-eth0", "{\"kind\":\"cniCa", false},
+        {"cni-loopback-a-lo", "", false}, {"troupe-c-eth0", "{\"kind\":\"cniCacheV1\"}", true},
+        {"podman-d-eth0", "", true},
+    };
+    char dir[] = "/tmp/troupe-cni-XXXXXX", path[64];
+    cr_assert_not_null(mkdtemp(dir));
+    for (size_t i = 0; i < LENGTH_OF(files); i++) {
+        snprintf(path, sizeof path, "%s/%s", dir, files[i].name);
+        cr_assert_not(file_replace(path, files[i].content, strlen(files[i].content), 0600, NULL));
+    }
+    cr_expect_eq(cni_cache_repair(dir), 3);
+    for (size_t i = 0; i < LENGTH_OF(files); i++) {
+        snprintf(path, sizeof path, "%s/%s", dir, files[i].name);
+        cr_expect_eq(unlink(path) == 0, files[i].stays, "%s", files[i].name);
+    }
+    rmdir(dir);
+    cr_expect_eq(cni_cache_repair(dir), 0);
+    ASSERT_NO_LEAKS();
+}

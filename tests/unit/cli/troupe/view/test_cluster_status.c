@@ -1,0 +1,146 @@
+// What `troupe status` says of healthy, damaged and stopped clusters.
+#include "cli/troupe/view/cluster_status.h"
+#include "support/leaks.h"
+
+enum { MEMBERS = 3, NODES = 2 };
+
+typedef struct {
+    Store__PeerStatus peers[MEMBERS], *peers_at[MEMBERS];
+    Store__StatusReply store;
+    Core__NodeCondition ready[NODES], *conditions[NODES][1];
+    Core__NodeStatus node_status[NODES];
+    Meta__ObjectMeta metas[NODES];
+    Core__Node nodes[NODES];
+    const ProtobufCMessage *nodes_at[NODES];
+    Actor__Faults faults;
+    cluster_status_t status;
+    text_t out;
+} status_scene_t;
+
+// Three members, m1 leads; two nodes, both Ready.
+static void scene_open(status_scene_t *s) {
+    static const char *const members[] = {"m1", "m2", "m3"}, *const nodes[] = {"n1", "n2"};
+    *s = (status_scene_t){.out = TEXT_HEAP};
+    store__status_reply__init(&s->store);
+    actor__faults__init(&s->faults);
+    for (size_t i = 0; i < MEMBERS; i++) {
+        store__peer_status__init(&s->peers[i]);
+        s->peers[i].member = members[i];
+        s->peers[i].role = "voter";
+        s->peers_at[i] = &s->peers[i];
+    }
+    s->store.leader = "m1";
+    s->store.peers = s->peers_at;
+    s->store.n_peers = MEMBERS;
+    for (size_t i = 0; i < NODES; i++) {
+        s->ready[i] =
+            (Core__NodeCondition){PROTOBUF_C_MESSAGE_INIT(&core__node_condition__descriptor)};
+        s->node_status[i] =
+            (Core__NodeStatus){PROTOBUF_C_MESSAGE_INIT(&core__node_status__descriptor)};
+        s->metas[i] = (Meta__ObjectMeta){PROTOBUF_C_MESSAGE_INIT(&meta__object_meta__descriptor)};
+        s->nodes[i] = (Core__Node){PROTOBUF_C_MESSAGE_INIT(&core__node__descriptor)};
+        s->ready[i].type = "Ready";
+        s->ready[i].status = "True";
+        s->conditions[i][0] = &s->ready[i];
+        s->node_status[i].conditions = s->conditions[i];
+        s->node_status[i].n_conditions = 1;
+        s->metas[i].name = nodes[i];
+        s->nodes[i].metadata = &s->metas[i];
+        s->nodes[i].status = &s->node_status[i];
+        s->nodes_at[i] = &s->nodes[i].base;
+    }
+    s->status = (cluster_status_t){
+        .store = &s->store, .nodes = s->nodes_at, .nodes_len = NODES, .faults = &s->faults};
+}
+
+static void scene_says(status_scene_t *s, const char *expected) {
+    cluster_status(&s->status, &s->out);
+    cr_expect_str_eq(text_str(&s->out), expected);
+    text_done(&s->out);
+    ASSERT_NO_LEAKS();
+}
+
+Test(cluster_status, a_healthy_cluster_needs_no_advice)
+{
+    status_scene_t s;
+    scene_open(&s);
+    scene_says(&s, "store:   m1 leads. 1 of 3 members may fail.\n"
+                   "\n"
+                   "MEMBER   ROLE    STATE\n"
+                   "m1       voter   leads\n"
+                   "m2       voter   up to date\n"
+                   "m3       voter   up to date\n"
+                   "\n"
+                   "nodes:   2 of 2 are Ready\n");
+}
+
+Test(cluster_status, a_missing_member_and_node_are_named_with_the_next_step)
+{
+    status_scene_t s;
+    scene_open(&s);
+    s.peers[2].last_heard_ms = 70 * 1000;
+    s.ready[1].status = "Unknown";
+    scene_says(&s, "store:   m1 leads. 0 of 3 members may still fail.\n"
+                   "\n"
+                   "MEMBER   ROLE    STATE\n"
+                   "m1       voter   leads\n"
+                   "m2       voter   up to date\n"
+                   "m3       voter   missing for 70s\n"
+                   "\n"
+                   "nodes:   1 of 2 are Ready; not Ready: n2\n"
+                   "\n"
+                   "m3 does not answer. Start it there with `sudo troupe up -d`. If the machine is "
+                   "lost for good: `sudo troupe member remove m3`.\n"
+                   "Nodes are not Ready: `troupectl describe node NAME` says why. Start a stopped "
+                   "one there with `sudo troupe up -d`.\n");
+}
+
+Test(cluster_status, a_member_with_a_machine_object_leaves_by_that)
+{
+    status_scene_t s;
+    Meta__ObjectMeta meta = {PROTOBUF_C_MESSAGE_INIT(&meta__object_meta__descriptor)};
+    Machines__Machine machine = {PROTOBUF_C_MESSAGE_INIT(&machines__machine__descriptor)};
+    const ProtobufCMessage *machines[] = {&machine.base};
+    scene_open(&s);
+    meta.name = "m3";
+    machine.metadata = &meta;
+    s.status.machines = machines;
+    s.status.machines_len = LENGTH_OF(machines);
+    s.peers[1].last_heard_ms = s.peers[2].last_heard_ms = 5000;
+    cluster_status(&s.status, &s.out);
+    cr_expect(strstr(text_str(&s.out), "lost for good: `sudo troupe member remove m2`."));
+    cr_expect(strstr(text_str(&s.out), "lost for good: `troupectl delete machine m3`."));
+    text_done(&s.out);
+    ASSERT_NO_LEAKS();
+}
+
+Test(cluster_status, without_a_leader_it_says_who_is_missing)
+{
+    status_scene_t s;
+    scene_open(&s);
+    s.store.leader = "";
+    s.store.no_leader = "no leader: 1 of 3 members is up (missing: m2, m3)";
+    s.store.lacks_majority = true;
+    s.status.api_problem = "the store has no leader";
+    scene_says(&s, "store:   no leader: 1 of 3 members is up (missing: m2, m3)\n"
+                   "nodes:   not known: the store has no leader\n"
+                   "\n"
+                   "Nothing can be changed until a majority of the members runs. Start the missing "
+                   "ones with `sudo troupe up -d`. If they are lost for good: `troupe store "
+                   "recover --help`. If they have new addresses: `troupe address --help`.\n");
+}
+
+Test(cluster_status, learners_do_not_count_and_witnesses_do)
+{
+    status_scene_t s;
+    scene_open(&s);
+    s.peers[1].role = "learner";
+    s.peers[1].lag = 5000;
+    cr_expect_eq(status_may_fail(&s.store), 0); // two vote
+    s.peers[1].role = "witness";
+    cr_expect_eq(status_may_fail(&s.store), 1);
+    s.store.n_peers = 1;
+    cr_expect_eq(status_may_fail(&s.store), 0);
+    text_done(&s.out);
+    ASSERT_NO_LEAKS();
+}

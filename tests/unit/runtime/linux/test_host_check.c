@@ -1,0 +1,261 @@
+// Findings about machines that are described by facts.
+#include "runtime/base/text.h"
+#include "runtime/linux/host_check.h"
+#include "support/leaks.h"
+
+typedef struct {
+    arena_t arena;
+    host_needs_t needs;
+    host_facts_t facts;
+    route_t routes[4];
+} host_scene_t;
+
+// A running node on which all is well.
+static void scene_open(host_scene_t *s) {
+    *s = (host_scene_t){.needs = {.is_running = true,
+                                  .pod_range = "10.244.0.0/16",
+                                  .service_range = "10.96.0.0/16",
+                                  .node_range = "10.244.0.0/24",
+                                  .node_ip = "192.168.1.5",
+                                  .bridge = "cni0",
+                                  .data_dir = "/data",
+                                  .resolv_conf = "/etc/resolv.conf"},
+                        .facts = {.switches = {{1}, {1}, {1}, {262144}},
+                                  .has_cgroup_v2 = true,
+                                  .controllers = "cpuset cpu io memory pids",
+                                  .routes = s->routes,
+                                  .routes_len = 3,
+                                  .resolv_conf = "# made by DHCP\n nameserver 192.168.1.1\n",
+                                  .disk_bytes = 1000LL << 30,
+                                  .disk_free_bytes = 3LL << 30,
+                                  .wall_ms = 1800000000000},
+                        .routes = {{"0.0.0.0/0", "192.168.1.1", "eth0", ""},
+                                   {"192.168.1.0/24", "", "eth0", "192.168.1.5"},
+                                   {"10.244.0.0/24", "", "cni0", "10.244.0.1"}}};
+}
+
+// `expected` has "NAME:E " for an error and "NAME:W " for a warning; `part` is in one of the texts.
+static void scene_finds(host_scene_t *s, const char *expected, const char *part) {
+    host_findings_t findings = {0};
+    text_t names = {.arena = &s->arena}, texts = {.arena = &s->arena};
+    host_check(&s->needs, &s->facts, &s->arena, &findings);
+    for (size_t i = 0; i < findings.len; i++) {
+        text_addf(&names, "%s:%c ", findings.at[i].name,
+                  findings.at[i].severity == HOST_ERROR ? 'E' : 'W');
+        text_add(&texts, host_finding_text(&s->arena, &findings.at[i]));
+    }
+    cr_expect_str_eq(text_str(&names), expected, "\"%s\" is not \"%s\": %s", text_str(&names),
+                     expected, text_str(&texts));
+    cr_expect_not_null(strstr(text_str(&texts), part), "no \"%s\" in: %s", part, text_str(&texts));
+    cr_expect_eq(host_findings_have_error(&findings), strstr(expected, ":E") != NULL);
+    arena_done(&s->arena);
+    s->arena = (arena_t){0};
+    ASSERT_NO_LEAKS();
+}
+
+Test(host_check, a_sound_machine_has_no_findings)
+{
+    host_scene_t s;
+    scene_open(&s);
+    scene_finds(&s, "", "");
+    s.needs.is_running = false;
+    scene_finds(&s, "", "");
+}
+
+Test(host_check, a_module_that_can_be_loaded_is_missing_only_on_a_running_node)
+{
+    host_scene_t s;
+    scene_open(&s);
+    s.facts.modules[HOST_MODULE_BR_NETFILTER] = HOST_MODULE_LOADABLE;
+    s.facts.switches[HOST_SWITCH_BRIDGE].value = -1;
+    scene_finds(&s, "ModuleMissing:E ", "To fix it: sudo modprobe br_netfilter");
+    s.needs.is_running = false;
+    scene_finds(&s, "", "");
+    s.facts.modules[HOST_MODULE_BR_NETFILTER] = HOST_MODULE_NO_MODPROBE;
+    scene_finds(&s, "ModuleMissing:E ", "sudo apt install kmod");
+    s.facts.modules[HOST_MODULE_BR_NETFILTER] = HOST_MODULE_NOT_FOUND;
+    scene_finds(&s, "ModuleMissing:E ", "reboot");
+}
+
+Test(host_check, another_runtime_needs_no_overlayfs)
+{
+    host_scene_t s;
+    scene_open(&s);
+    s.facts.modules[HOST_MODULE_OVERLAY] = HOST_MODULE_NOT_FOUND;
+    scene_finds(&s, "ModuleMissing:E ", "overlay");
+    s.needs.has_other_runtime = true;
+    scene_finds(&s, "", "");
+}
+
+Test(host_check, a_small_conntrack_table_is_a_warning_and_no_forwarding_an_error)
+{
+    host_scene_t s;
+    scene_open(&s);
+    s.facts.switches[HOST_SWITCH_CONNTRACK_MAX].value = 8192;
+    scene_finds(&s, "SysctlWrong:W ", "sudo sysctl -w net.netfilter.nf_conntrack_max=131072");
+    s.facts.switches[HOST_SWITCH_FORWARD].value = 0;
+    scene_finds(&s, "SysctlWrong:E SysctlWrong:W ", "net.ipv4.ip_forward is 0");
+    s.needs.is_running = false;
+    scene_finds(&s, "", "");
+    s.facts.switches[HOST_SWITCH_FORWARD].is_read_only = true;
+    scene_finds(&s, "SysctlWrong:E ", "outside of the container");
+}
+
+Test(host_check, a_missing_controller_is_a_warning_and_no_cgroups_an_error)
+{
+    host_scene_t s;
+    scene_open(&s);
+    s.facts.controllers = "cpuset cpu io pids";
+    scene_finds(&s, "CgroupMissing:W ", "cgroup_enable=memory");
+    s.facts.controllers = "cpuset memory pids";
+    scene_finds(&s, "CgroupMissing:W ", "controller cpu is");
+    s.facts.has_cgroup_v2 = false;
+    s.facts.controllers = "cpu devices memory pids ";
+    scene_finds(&s, "", "");
+    s.facts.controllers = "";
+    scene_finds(&s, "CgroupMissing:E ", "mount -t cgroup2");
+}
+
+Test(host_check, an_overlap_refuses_a_new_cluster_but_stops_a_node_only_in_its_own_range)
+{
+    static const struct {
+        route_t route;
+        const char *running, *before, *part;
+    } rows[] = {
+        {{"10.244.0.0/24", "", "eth1", "10.244.0.11"}, "RangeOverlap:E ", "RangeOverlap:E ", ""},
+        {{"10.244.0.0/16", "", "eth1", "10.244.0.11"}, "RangeOverlap:E ", "RangeOverlap:E ", ""},
+        {{"10.244.7.0/24", "", "eth1", "10.244.7.2"},
+         "RangeOverlap:W ",
+         "RangeOverlap:E ",
+         "`podRange: 10.42.0.0/16` in controllers.yaml"},
+        {{"10.96.1.0/24", "", "eth1", "10.96.1.2"},
+         "RangeOverlap:W ",
+         "RangeOverlap:E ",
+         "`serviceRange: 10.43.0.0/16` in apiserver.yaml"},
+        {{"10.0.0.0/8", "", "eth1", "10.1.1.1"},
+         "RangeOverlap:W RangeOverlap:W ",
+         "RangeOverlap:E RangeOverlap:E ",
+         "podRange: 172.20.0.0/16"},
+        // Through a router: a company's network, and the pods of a node in another segment.
+        {{"10.0.0.0/8", "192.168.1.2", "eth0", ""}, "", "RangeOverlap:W RangeOverlap:W ", "172.21"},
+        {{"10.244.9.0/24", "192.168.1.2", "eth0", ""}, "", "", ""},
+        {{"0.0.0.0/1", "", "tun0", ""}, "", "", ""},
+        {{"10.244.0.0/32", "", "vxlan0", ""}, "", "", ""},
+        {{"10.245.0.0/16", "", "eth1", "10.245.0.2"}, "", "", ""},
+    };
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        host_scene_t s;
+        scene_open(&s);
+        s.routes[s.facts.routes_len++] = rows[i].route;
+        scene_finds(&s, rows[i].running, "");
+        s.needs.is_running = false;
+        s.needs.node_range = NULL;
+        scene_finds(&s, rows[i].before, rows[i].part);
+    }
+}
+
+Test(host_check, a_router_in_the_range_of_the_node_is_an_error)
+{
+    host_scene_t s;
+    scene_open(&s);
+    s.routes[0].via = "10.244.0.1";
+    s.routes[1] = (route_t){"10.244.0.0/16", "", "eth0", "10.244.5.5"};
+    scene_finds(&s, "RangeOverlap:E ", "10.244.0.0/24 overlaps the network 10.244.0.0/16 on eth0");
+}
+
+Test(host_check, address_resolver_disk_and_clock_are_warnings)
+{
+    host_scene_t s;
+    scene_open(&s);
+    s.facts.lacks_node_ip = true;
+    s.facts.resolv_conf = "#nameserver 192.168.1.1\nsearch lan\n";
+    s.facts.disk_free_bytes = 1LL << 30;
+    s.facts.wall_ms = 60 * 1000;
+    scene_finds(&s, "AddressMissing:W ResolverMissing:W DiskAlmostFull:W ClockWrong:W ",
+                "less than 2048 MiB");
+    scene_open(&s);
+    s.facts.resolv_conf = NULL;
+    s.facts.inodes = 100000;
+    s.facts.inodes_free = 100;
+    scene_finds(&s, "ResolverMissing:W DiskAlmostFull:W ", "cannot be read");
+}
+
+Test(host_check, a_small_disk_needs_a_tenth_of_its_size)
+{
+    host_scene_t s;
+    scene_open(&s);
+    s.facts.disk_bytes = 2000LL << 20;
+    s.facts.disk_free_bytes = 250LL << 20;
+    scene_finds(&s, "", "");
+    s.facts.disk_free_bytes = 150LL << 20;
+    scene_finds(&s, "DiskAlmostFull:W ", "less than 200 MiB");
+}
+
+// ---- firewalls ----------------------------------------------------------------------------------
+// Shortened from what ufw 0.36 writes.
+#define UFW(user_rules)                                                          \
+    "*filter\n:INPUT DROP [0:0]\n:ufw-before-input - [0:0]\n"                    \
+    "-A INPUT -j KUBE-NODEPORTS\n-A INPUT -j ufw-before-input\n"                 \
+    "-A KUBE-NODEPORTS -s 10.244.0.0/16 -p tcp -j ACCEPT\n"                      \
+    "-A ufw-before-input -i lo -j ACCEPT\n"                                      \
+    "-A ufw-before-input -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT\n" \
+    "-A ufw-before-input -p icmp -m icmp --icmp-type 8 -j ACCEPT\n"              \
+    "-A ufw-before-input -j ufw-not-local\n"                                     \
+    "-A ufw-before-input -j ufw-user-input\n"                                    \
+    "-A ufw-not-local -m addrtype --dst-type LOCAL -j RETURN\n"                  \
+    "-A ufw-not-local -j DROP\n" user_rules "COMMIT\n"
+#define OPEN(rules) "*filter\n:INPUT ACCEPT [0:0]\n" rules "COMMIT\n"
+
+Test(host_check, ports_that_no_rule_accepts_are_named_with_the_command)
+{
+    static const uint16_t ports[] = {6440, 6443};
+    static const struct {
+        const char *rules, *cure;
+    } rows[] = {
+        {UFW(""), "sudo ufw allow 6440,6443/tcp"},
+        {UFW("-A ufw-user-input -p tcp -m tcp --dport 6443 -j ACCEPT\n"), "allow 6440/tcp"},
+        {UFW("-A ufw-user-input -p udp -m udp --dport 6443 -j ACCEPT\n"), "allow 6440,6443/tcp"},
+        {UFW("-A ufw-user-input -p tcp -m multiport --dports 22,6440:6443 -j ACCEPT\n"), NULL},
+        {UFW("-A ufw-user-input -s 192.168.1.0/24 -j ACCEPT\n"), NULL},
+        {OPEN(""), NULL},
+        {OPEN("-A INPUT -s 192.0.2.1/32 -j DROP\n"), NULL},
+        {OPEN("-A INPUT -m state --state ESTABLISHED -j ACCEPT\n-A INPUT -j REJECT\n"),
+         "sudo iptables -I INPUT -p tcp -m multiport --dports 6440,6443 -j ACCEPT"},
+        {OPEN("-A INPUT -m state --state NEW -j ACCEPT\n-A INPUT -j REJECT\n"), NULL},
+        {OPEN("-A INPUT -j a\n-A a -j a\n-A INPUT\n-A "), NULL},
+    };
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        host_scene_t s;
+        scene_open(&s);
+        s.needs.ports = ports;
+        s.needs.ports_len = LENGTH_OF(ports);
+        s.facts.filter_rules = rows[i].rules;
+        scene_finds(&s, rows[i].cure ? "FirewallBlocks:W " : "", or_empty(rows[i].cure));
+    }
+}
+
+#define NFT(name, policy, rules)                                         \
+    "table " name " {\n\tchain pass {\n"                                 \
+    "\t\ttype filter hook forward priority filter; policy " policy ";\n" \
+    "\t\t" rules "\n\t}\n}\n"
+
+Test(host_check, a_table_of_nftables_that_drops_packets_of_pods_is_named)
+{
+    static const struct {
+        const char *tables, *cure;
+    } rows[] = {
+        {NFT("inet filter", "accept", ""), NULL},
+        {NFT("inet filter", "drop", "iifname \"cni0\" accept"), NULL},
+        {NFT("inet filter", "drop", "ip saddr 10.244.0.0/16 accept"), NULL},
+        {NFT("inet a", "accept", "") NFT("ip b", "drop", ""),
+         "'insert rule ip b pass ip saddr 10.244.0.0/16 accept; insert rule ip b pass ip daddr"},
+        {NFT("inet firewalld", "accept", "reject"), "--zone=trusted --add-source=10.244.0.0/16"},
+        {"table \tchain ", NULL},
+    };
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        host_scene_t s;
+        scene_open(&s);
+        s.facts.nft_tables = rows[i].tables;
+        scene_finds(&s, rows[i].cure ? "FirewallBlocks:W " : "", or_empty(rows[i].cure));
+    }
+}
