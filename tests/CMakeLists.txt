@@ -4,8 +4,8 @@ if(TROUPE_FUZZ)
     return()
 endif()
 
-# tests/unit mirrors the tree: runtime/base/arena.c is tested by tests/unit/runtime/base/test_arena.c,
-# one binary per file. `ctest -R arena` runs it.
+# tests/unit mirrors the tree: store/mvcc/mvcc.c is tested by tests/unit/store/mvcc/test_mvcc.c,
+# one binary per file. `ctest -R mvcc` runs it.
 # Criterion does not start under ThreadSanitizer: there tests get a small stand-in of it, those with
 # parameters are left out.
 if(NOT TROUPE_SANITIZE STREQUAL "thread")
@@ -78,5 +78,6 @@ if(NOT TROUPE_SANITIZE STREQUAL "thread")
     set_tests_properties(drawings PROPERTIES ENVIRONMENT "TROUPE_BIN=$<TARGET_FILE_DIR:troupe>" TIMEOUT 120)
 endif()
 
-# Words and names: docs, messages and new files.
+# Words and names in docs, messages and new files; folders.
 add_test(NAME tidy_words COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/words.py)
+add_test(NAME tidy_layout COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/layout.py)

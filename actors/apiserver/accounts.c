@@ -1,6 +1,7 @@
 // accounts - the key for tokens of service accounts, and whether what a token names is still there.
 #include "actors/apiserver/auth/bootstrap_users.h"
 #include "actors/apiserver/server.h"
+#include "runtime/base/fs.h"
 #include "runtime/crypto/pki.h"
 #include "runtime/io/files.h"
 
@@ -26,17 +27,10 @@ static const char *node_of(void *arg, const char *ns, const char *pod) {
 }
 
 static void read_ca(server_t *s) {
-    char *path = str_printf("%s/ca.crt", s->args.pki_dir);
-    FILE *in = fopen(path, "re");
-    char *text = mem_new(CA_MAX_BYTES + 1);
-    size_t len = in ? fread(text, 1, CA_MAX_BYTES, in) : 0;
-    text[len] = 0;
-    if (in) fclose(in);
-    free(path);
-    if (len)
-        s->tokens.ca = text;
-    else
-        free(text);
+    CLEANUP(free_charp) char *path = str_printf("%s/ca.crt", s->args.pki_dir);
+    text_t text = TEXT_HEAP;
+    if (!fs_read(path, CA_MAX_BYTES, &text, NULL) && text.len) s->tokens.ca = text_steal(&text);
+    text_done(&text);
 }
 
 // The first start of the gateway makes the key. Its first client may create a pod, which needs a

@@ -337,7 +337,7 @@ static void settle(actor_t *me) {
     first_rights(me);
     definitions_look(me);
     accounts_tell_ca(me);
-    sealing_renew(me);
+    encryption_renew(me);
     jobs_run(me);
     jobs_read_revision(me);
     watches_flush(me);
@@ -376,7 +376,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     s->scheme = scheme_ref(s->args.scheme ? s->args.scheme : &scheme_compiled);
     cache_init(&s->cache, s->scheme);
     err_t err = alloc_ranges_parse(s->args.service_range, s->args.node_port_range, &s->ranges, why);
-    if (!err) err = sealing_start(&s->sealing, s->args.encryption_keys, why);
+    if (!err) err = encryption_start(&s->encryption, s->args.encryption_keys, why);
     if (err) return why_wrap(why, err, "apiserver");
     feed_start(me);
     return ERR_OK;
@@ -398,7 +398,7 @@ static void stop(actor_t *me) {
     rbac_index_done(&s->rbac);
     node_uses_done(&s->nodes);
     accounts_stop(s);
-    sealing_stop(&s->sealing);
+    encryption_stop(&s->encryption);
     members_stop(s);
     definitions_stop(s);
     conversion_calls_done(&s->conversions);

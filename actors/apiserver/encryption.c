@@ -9,11 +9,11 @@ static bool is_secret(ProtobufCBinaryData key) {
 static bytes_t bytes_in(ProtobufCBinaryData data) { return (bytes_t){data.data, data.len}; }
 
 // ---- keys ---------------------------------------------------------------------------------------
-err_t sealing_start(sealing_t *x, const char *path, why_t *why) {
+err_t encryption_start(encryption_t *x, const char *path, why_t *why) {
     return is_empty(path) ? ERR_OK : sealed_keys_read(path, &x->keys, why);
 }
 
-void sealing_read_again(sealing_t *x, const char *path) {
+void encryption_read_again(encryption_t *x, const char *path) {
     sealed_keys_t *keys = NULL;
     why_t why;
     if (is_empty(path) || sealed_keys_read(path, &keys, &why)) return;
@@ -21,7 +21,7 @@ void sealing_read_again(sealing_t *x, const char *path) {
     x->keys = keys;
 }
 
-void sealing_forget(sealing_t *x) {
+void encryption_forget(encryption_t *x) {
     size_t at = 0;
     void *path;
     while (map_next(&x->old, &at, NULL, &path)) free(path);
@@ -29,49 +29,49 @@ void sealing_forget(sealing_t *x) {
     x->old = (map_t){0};
 }
 
-void sealing_stop(sealing_t *x) {
-    sealing_forget(x);
+void encryption_stop(encryption_t *x) {
+    encryption_forget(x);
     sealed_keys_destroy(&x->keys);
 }
 
 // ---- values -------------------------------------------------------------------------------------
-void sealing_close(actor_t *me, Store__TxnRequest *txn) {
+void encryption_encrypt(actor_t *me, Store__TxnRequest *txn) {
     const server_t *s = actor_state(me);
-    for (size_t i = 0; s->sealing.keys && i < txn->n_then; i++) {
+    for (size_t i = 0; s->encryption.keys && i < txn->n_then; i++) {
         Store__PutOp *put = txn->then[i]->op_case == STORE__OP__OP_PUT ? txn->then[i]->put : NULL;
         if (!put || !is_secret(put->key)) continue;
-        bytes_t value = sealed_close(actor_arena(me), s->sealing.keys, bytes_in(put->key),
+        bytes_t value = sealed_close(actor_arena(me), s->encryption.keys, bytes_in(put->key),
                                      bytes_in(put->value));
         put->value = (ProtobufCBinaryData){value.len, (uint8_t *)value.at};
     }
 }
 
-bytes_t sealing_open(actor_t *me, const Store__KeyValue *kv) {
+bytes_t encryption_decrypt(actor_t *me, const Store__KeyValue *kv) {
     const server_t *s = actor_state(me);
-    return is_secret(kv->key) ? sealed_open(actor_arena(me), s->sealing.keys, bytes_in(kv->key),
+    return is_secret(kv->key) ? sealed_open(actor_arena(me), s->encryption.keys, bytes_in(kv->key),
                                             bytes_in(kv->value))
                               : bytes_in(kv->value);
 }
 
-const char *sealing_problem(actor_t *me, const Store__KeyValue *kv) {
+const char *encryption_problem(actor_t *me, const Store__KeyValue *kv) {
     const server_t *s = actor_state(me);
     if (!kv || !is_secret(kv->key)) return NULL;
     const char *problem =
-        sealed_problem(actor_arena(me), s->sealing.keys, bytes_in(kv->key), bytes_in(kv->value));
+        sealed_problem(actor_arena(me), s->encryption.keys, bytes_in(kv->key), bytes_in(kv->value));
     if (!problem) return NULL;
     return arena_printf(actor_arena(me), "%.*s %s", (int)kv->key.len, (const char *)kv->key.data,
                         problem);
 }
 
 // ---- the change to another key ------------------------------------------------------------------
-void sealing_note(actor_t *me, const Store__KeyValue *kv) {
+void encryption_note(actor_t *me, const Store__KeyValue *kv) {
     server_t *s = actor_state(me);
-    if (!s->sealing.keys || !is_secret(kv->key)) return;
+    if (!s->encryption.keys || !is_secret(kv->key)) return;
     const char *text = (const char *)kv->key.data + sizeof SECRETS - 1;
     char *path = str_dup_n(text, kv->key.len - (sizeof SECRETS - 1));
-    bool is_old = kv->value.len && !sealed_is_current(s->sealing.keys, bytes_in(kv->value));
+    bool is_old = kv->value.len && !sealed_is_current(s->encryption.keys, bytes_in(kv->value));
     char *before =
-        is_old ? map_put(&s->sealing.old, path, path) : map_remove(&s->sealing.old, path);
+        is_old ? map_put(&s->encryption.old, path, path) : map_remove(&s->encryption.old, path);
     free(before);
     if (!is_old) free(path);
 }
@@ -103,7 +103,7 @@ static Store__TxnRequest *write_again(actor_t *me, const cached_t *cached) {
 
 static void run(actor_t *me, job_t *job) {
     server_t *s = actor_state(me);
-    sealing_t *x = &s->sealing;
+    encryption_t *x = &s->encryption;
     size_t at = 0;
     void *path;
     while (map_next(&x->old, &at, NULL, &path)) {
@@ -124,21 +124,21 @@ static void run(actor_t *me, job_t *job) {
 // A compare that fails: another client has changed the Secret, and so used the new key already.
 static void on_txn(actor_t *me, job_t *job, const Store__TxnReply *reply) {
     server_t *s = actor_state(me);
-    s->sealing.written += reply->succeeded;
+    s->encryption.written += reply->succeeded;
     job_set_runnable(s, job);
 }
 
 static void destroy(actor_t *me, job_t *job) {
-    ((server_t *)actor_state(me))->sealing.is_writing = false;
+    ((server_t *)actor_state(me))->encryption.is_writing = false;
 }
 
-static const job_type_t sealing_job = {.run = run, .on_txn = on_txn, .destroy = destroy};
+static const job_type_t encryption_job = {.run = run, .on_txn = on_txn, .destroy = destroy};
 
-void sealing_renew(actor_t *me) {
+void encryption_renew(actor_t *me) {
     server_t *s = actor_state(me);
-    if (!s->feed.is_ready || !map_len(&s->sealing.old) || s->sealing.is_writing) return;
+    if (!s->feed.is_ready || !map_len(&s->encryption.old) || s->encryption.is_writing) return;
     Api__CurrentRevision none = API__CURRENT_REVISION__INIT;
-    s->sealing.is_writing = true;
-    s->sealing.written = 0;
-    job_start(me, job_own(me, actor_address(me), &none.base, &sealing_job, NULL, 0));
+    s->encryption.is_writing = true;
+    s->encryption.written = 0;
+    job_start(me, job_own(me, actor_address(me), &none.base, &encryption_job, NULL, 0));
 }

@@ -1,7 +1,7 @@
-// sealing - Secrets are encrypted between this server and the store; everything else is stored as
-// it is. Private to the API server.
+// encryption - Secrets are encrypted between this server and the store; everything else is stored
+// as it is. Private to the API server.
 //
-//     job_send ──► sealing_close ──► store ──► sealing_open ──► cache
+//     job_send ──► encryption_encrypt ──► store ──► encryption_decrypt ──► cache
 //
 // What the store holds under an older key, or not encrypted, is written again after each start, one
 // after the other. So a new key is in use everywhere as soon as each server has started with it.
@@ -16,17 +16,18 @@ typedef struct {
     map_t old;           // paths of Secrets that are to be written again -> themselves
     size_t written;
     bool is_writing;
-} sealing_t;
+} encryption_t;
 
-err_t sealing_start(sealing_t *x, const char *path, why_t *why) MUST_USE; // path NULL, "": no keys
-void sealing_forget(sealing_t *x);                                        // before a new load
-void sealing_read_again(sealing_t *x, const char *path); // a key may have been added
-void sealing_stop(sealing_t *x);
+err_t encryption_start(encryption_t *x, const char *path,
+                       why_t *why) MUST_USE;                   // path NULL, "": no keys
+void encryption_forget(encryption_t *x);                       // before a new load
+void encryption_read_again(encryption_t *x, const char *path); // a key may have been added
+void encryption_stop(encryption_t *x);
 
-void sealing_close(actor_t *me, Store__TxnRequest *txn);
-bytes_t sealing_open(actor_t *me, const Store__KeyValue *kv); // at NULL: damaged
+void encryption_encrypt(actor_t *me, Store__TxnRequest *txn);
+bytes_t encryption_decrypt(actor_t *me, const Store__KeyValue *kv); // at NULL: damaged
 // Returns a message if this server lacks the right key for the value, else NULL.
-const char *sealing_problem(actor_t *me, const Store__KeyValue *kv);
+const char *encryption_problem(actor_t *me, const Store__KeyValue *kv);
 // While the store is read: is this Secret to be written again? Its last value counts.
-void sealing_note(actor_t *me, const Store__KeyValue *kv);
-void sealing_renew(actor_t *me); // settle
+void encryption_note(actor_t *me, const Store__KeyValue *kv);
+void encryption_renew(actor_t *me); // settle

@@ -58,7 +58,7 @@ static void load_from(actor_t *me, int64_t revision) {
     definitions_reset(me);
     cache_reset(&s->cache, revision);
     allocs_reset(&s->allocs);
-    sealing_forget(&s->sealing);
+    encryption_forget(&s->encryption);
     rbac_index_done(&s->rbac);
     node_uses_done(&s->nodes);
     s->rights.is_loading = true;
@@ -84,13 +84,13 @@ static void update_rights(actor_t *me, const kind_t *k, bytes_t path, bytes_t va
 
 static void take_key(actor_t *me, const Store__KeyValue *kv) {
     server_t *s = actor_state(me);
-    bytes_t key = {kv->key.data, kv->key.len}, value = sealing_open(me, kv), path;
+    bytes_t key = {kv->key.data, kv->key.len}, value = encryption_decrypt(me, kv), path;
     const kind_t *k = keys_kind(s->scheme, key, &path);
     if (s->feed.phase == FEED_DEFINES) {
         if (k == &customresourcedefinition_kind) definitions_learn(me, path, value);
         return;
     }
-    sealing_note(me, kv);
+    encryption_note(me, kv);
     if (k) update_rights(me, k, path, value);
     if (k && cache_load(&s->cache, k, path, value, kv->mod_revision))
         node_uses_change(&s->nodes, NULL, cache_at(&s->cache, k, path));
@@ -133,7 +133,7 @@ static void leave(actor_t *me) {
 // it has the key. Of the past it can do without: then no watch resumes.
 static bool lacks_key(actor_t *me, const Store__KeyValue *kv) {
     server_t *s = actor_state(me);
-    const char *problem = sealing_problem(me, kv);
+    const char *problem = encryption_problem(me, kv);
     if (!problem) return false;
     if (!s->feed.is_ready && s->feed.load_revision < s->feed.target) {
         leave(me);
@@ -142,7 +142,7 @@ static bool lacks_key(actor_t *me, const Store__KeyValue *kv) {
     }
     log_error("apiserver", "%s", problem);
     leave(me);
-    sealing_read_again(&s->sealing, s->args.encryption_keys);
+    encryption_read_again(&s->encryption, s->args.encryption_keys);
     s->feed.phase = FEED_STARTS;
     actor_timer(me, TAG_FEED_RETRY, FEED_KEY_RETRY_MS);
     return true;
@@ -187,9 +187,9 @@ static void take_event(actor_t *me, const Store__Event *event) {
     server_t *s = actor_state(me);
     const Store__KeyValue *kv = event->kv;
     if (!kv || kv->mod_revision <= s->cache.revision) return;
-    bytes_t key = {kv->key.data, kv->key.len}, value = sealing_open(me, kv), path;
+    bytes_t key = {kv->key.data, kv->key.len}, value = encryption_decrypt(me, kv), path;
     const kind_t *k = keys_kind(s->scheme, key, &path);
-    if (!s->feed.is_ready) sealing_note(me, kv);
+    if (!s->feed.is_ready) encryption_note(me, kv);
     if (!k && key_is_alloc(key)) {
         if (event->deleted)
             allocs_remove(&s->allocs, key);

@@ -342,7 +342,7 @@ void job_send(actor_t *me, job_t *job, const identity_t *who, Store__TxnRequest 
         txn->epoch_key = (ProtobufCBinaryData){strlen(key), (uint8_t *)key};
         txn->epoch = job->epoch;
     }
-    sealing_close(me, txn);
+    encryption_encrypt(me, txn);
     job->state = JOB_WAITS_STORE;
     actor_set_trace(me, job->trace_id);
     actor_ask(me, "store", &txn->base, store_timeout_ms(me, job), job->id);

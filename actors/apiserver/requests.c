@@ -410,7 +410,8 @@ static void learn_namespace(actor_t *me, job_t *job, const Store__KeyValue *kv) 
     work->fresh.ns = (namespace_state_t){0};
     if (!kv) return;
     const kind_t *k = &namespace_kind;
-    const ProtobufCMessage *obj = object_decode_stored(actor_arena(me), k, sealing_open(me, kv));
+    const ProtobufCMessage *obj =
+        object_decode_stored(actor_arena(me), k, encryption_decrypt(me, kv));
     if (!obj) return;
     work->fresh.ns = (namespace_state_t){true, object_meta_read(obj)->deletiontimestamp != NULL,
                                          kv->mod_revision};
@@ -428,7 +429,7 @@ static void learn(actor_t *me, job_t *job, const Store__TxnReply *reply) {
         const Store__KeyValue *kv = first_kv(reply->replies[i]);
         if (i == 0 && kv) {
             work->fresh.exists = true;
-            bytes_t value = sealing_open(me, kv);
+            bytes_t value = encryption_decrypt(me, kv);
             work->fresh.value = blob_from(value.at, value.len);
             work->fresh.revision = kv->mod_revision;
         } else if (i == 0) {
@@ -453,7 +454,7 @@ static void on_txn(actor_t *me, job_t *job, const Store__TxnReply *answer) {
     }
     // A Secret that does not open must not count as missing: a create would overwrite it.
     const char *problem =
-        answer->n_replies ? sealing_problem(me, first_kv(answer->replies[0])) : NULL;
+        answer->n_replies ? encryption_problem(me, first_kv(answer->replies[0])) : NULL;
     if (problem) {
         job_fail(me, job, ERR_INTERNAL, problem);
         return;

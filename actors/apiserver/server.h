@@ -95,7 +95,7 @@ struct server {
         bool is_missed;
         map_t verified;
     } tokens;
-    sealing_t sealing;
+    encryption_t encryption;
     revision_ages_t ages;
     cache_t cache;
     allocs_t allocs;

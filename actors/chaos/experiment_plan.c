@@ -2,14 +2,14 @@
 #include "k8s/apps_v1.pb-c.h"
 #include "runtime/actor/targets.h"
 #include "runtime/api/values/quantity.h"
-#include "runtime/api/message/special.h"
 #include "runtime/base/hash.h"
+#include "runtime/format/duration.h"
 
 enum { WRITE_ACKED = 1, WRITE_SEEN = 2 };
 
 int64_t duration_ms(const char *text) {
     int64_t nanos;
-    if (is_empty(text) || special_duration_parse(text, strlen(text), &nanos)) return 0;
+    if (is_empty(text) || duration_parse(text, strlen(text), &nanos)) return 0;
     return nanos / 1000000;
 }
 

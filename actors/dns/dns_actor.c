@@ -3,6 +3,7 @@
 #include "actors/dns/lookups.h"
 #include "actors/dns/service.h"
 #include "actors/dns/zone.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/informer.h"
@@ -75,10 +76,9 @@ static dns_question_t question_of(const dns_query_t *q, const dns_name_t *name) 
 
 static bool read_file(const char *path, char **ret_text) {
     char text[RESOLV_CONF_BYTES];
-    CLEANUP(close_fdp) int fd = open(path, O_RDONLY | O_CLOEXEC);
-    ssize_t got = fd < 0 ? -1 : read(fd, text, sizeof text - 1);
-    *ret_text = got < 0 ? str_dup("") : str_dup_n(text, strnlen(text, (size_t)got));
-    return got >= 0;
+    bool is_read = fs_read_start(path, text, sizeof text);
+    *ret_text = str_dup(text);
+    return is_read;
 }
 
 static void read_routes(actor_t *me, dns_t *self) {

@@ -1,5 +1,5 @@
 // zone - from a question to the records of an answer, as the specification of Kubernetes' DNS
-// (github.com/kubernetes/dns, docs/specification.md) wants them. Pure.
+// (github.com/kubernetes/dns/docs/specification.md) wants them. Pure.
 //
 //     SERVICE.NS.svc.ZONE                A, AAAA: cluster IP, or the ready endpoints; CNAME
 //     HOST.SERVICE.NS.svc.ZONE           A, AAAA: the endpoint with this host name, or 10-244-0-7

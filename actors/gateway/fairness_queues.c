@@ -12,34 +12,36 @@ struct user_flow {
 
 // ---- levels -------------------------------------------------------------------------------------
 #define ACCOUNTS "system:serviceaccounts"
-static bool is_any(const flow_subject_t *s) { return true; }
-static bool is_in(const flow_subject_t *s, const char *group) {
+static bool is_any(const fairness_subject_t *s) { return true; }
+static bool is_in(const fairness_subject_t *s, const char *group) {
     for (const char *const *g = s->groups; *g; g++)
         if (streq(*g, group)) return true;
     return false;
 }
-static bool is_node(const flow_subject_t *s) { return is_in(s, "system:nodes"); }
-static bool is_node_life(const flow_subject_t *s) {
+static bool is_node(const fairness_subject_t *s) { return is_in(s, "system:nodes"); }
+static bool is_node_life(const fairness_subject_t *s) {
     return is_node(s) && (streq(s->plural, "nodes") || streq(s->plural, "leases"));
 }
-static bool is_election(const flow_subject_t *s) {
+static bool is_election(const fairness_subject_t *s) {
     bool is_part = streq(s->user, "system:kube-controller-manager") ||
                    streq(s->user, "system:kube-scheduler") || is_in(s, ACCOUNTS ":kube-system");
     return is_part && streq(s->plural, "leases");
 }
-static bool is_part(const flow_subject_t *s) {
+static bool is_part(const fairness_subject_t *s) {
     return streq(s->user, "system:kube-controller-manager") ||
            streq(s->user, "system:kube-scheduler") || is_in(s, ACCOUNTS ":kube-system");
 }
-static bool is_account(const flow_subject_t *s) { return is_in(s, ACCOUNTS); }
-static bool is_authenticated(const flow_subject_t *s) { return is_in(s, "system:authenticated"); }
+static bool is_account(const fairness_subject_t *s) { return is_in(s, ACCOUNTS); }
+static bool is_authenticated(const fairness_subject_t *s) {
+    return is_in(s, "system:authenticated");
+}
 
 // The first one that matches.
 static const struct {
     const char *name;
     size_t shares;
-    bool (*matches)(const flow_subject_t *s);
-} levels[FLOW_LEVELS] = {
+    bool (*matches)(const fairness_subject_t *s);
+} levels[FAIRNESS_LEVELS] = {
     {"leader-election", 10, is_election},
     {"node-high", 40, is_node_life},
     {"system", 30, is_node},
@@ -49,20 +51,20 @@ static const struct {
     {"catch-all", 5, is_any},
 };
 
-int flows_level(const flow_subject_t *subject) {
+int fairness_level(const fairness_subject_t *subject) {
     if (is_in(subject, "system:masters")) return -1;
     int i = 0;
     while (!levels[i].matches(subject)) i++;
     return i;
 }
 
-const char *flows_level_name(int level) { return level < 0 ? "exempt" : levels[level].name; }
+const char *fairness_level_name(int level) { return level < 0 ? "exempt" : levels[level].name; }
 
-void flows_init(flows_t *f, size_t seats) {
+void fairness_init(fairness_t *f, size_t seats) {
     size_t all = 0;
-    *f = (flows_t){0};
-    for (size_t i = 0; i < FLOW_LEVELS; i++) all += levels[i].shares;
-    for (size_t i = 0; i < FLOW_LEVELS; i++)
+    *f = (fairness_t){0};
+    for (size_t i = 0; i < FAIRNESS_LEVELS; i++) all += levels[i].shares;
+    for (size_t i = 0; i < FAIRNESS_LEVELS; i++)
         f->levels[i].seats = (seats * levels[i].shares + all - 1) / all;
 }
 
@@ -73,28 +75,29 @@ static void flow_destroy(user_flow_t *flow) {
     free(flow);
 }
 
-void flows_done(flows_t *f) {
-    for (size_t i = 0; i < FLOW_LEVELS; i++) {
-        flow_level_t *level = &f->levels[i];
+void fairness_done(fairness_t *f) {
+    for (size_t i = 0; i < FAIRNESS_LEVELS; i++) {
+        fairness_level_t *level = &f->levels[i];
         for (size_t k = 0; k < level->waiting.len; k++) flow_destroy(level->waiting.at[k]);
         vec_done(&level->waiting);
         map_done(&level->by_user);
     }
 }
 
-static void drop_at(flow_level_t *level, size_t at) {
+static void drop_at(fairness_level_t *level, size_t at) {
     user_flow_t *flow = level->waiting.at[at];
     vec_remove(&level->waiting, at);
     map_remove(&level->by_user, flow->user);
     flow_destroy(flow);
 }
 
-flow_verdict_t flows_enter(flows_t *f, int at, const char *user, uint64_t id, int64_t now_ms) {
-    if (at < 0) return FLOW_RUNS;
-    flow_level_t *level = &f->levels[at];
+fairness_verdict_t fairness_enter(fairness_t *f, int at, const char *user, uint64_t id,
+                                  int64_t now_ms) {
+    if (at < 0) return FAIRNESS_RUNS;
+    fairness_level_t *level = &f->levels[at];
     if (level->taken < level->seats) {
         level->taken++;
-        return FLOW_RUNS;
+        return FAIRNESS_RUNS;
     }
     user_flow_t *flow = map_get(&level->by_user, user);
     if (!flow) {
@@ -103,14 +106,14 @@ flow_verdict_t flows_enter(flows_t *f, int at, const char *user, uint64_t id, in
         map_put(&level->by_user, user, flow);
         vec_push(&level->waiting, flow);
     }
-    if (flow->requests.len >= FLOW_QUEUE_MAX) return FLOW_REFUSED;
+    if (flow->requests.len >= FAIRNESS_QUEUE_MAX) return FAIRNESS_REFUSED;
     vec_push(&flow->requests, ((waiting_t){id, now_ms}));
-    return FLOW_WAITS;
+    return FAIRNESS_WAITS;
 }
 
-uint64_t flows_leave(flows_t *f, int at) {
+uint64_t fairness_leave(fairness_t *f, int at) {
     if (at < 0) return 0;
-    flow_level_t *level = &f->levels[at];
+    fairness_level_t *level = &f->levels[at];
     assert(level->taken > 0);
     if (!level->waiting.len) {
         level->taken--;
@@ -128,7 +131,7 @@ uint64_t flows_leave(flows_t *f, int at) {
     return id;
 }
 
-static uint64_t take(flow_level_t *level, size_t at, size_t request) {
+static uint64_t take(fairness_level_t *level, size_t at, size_t request) {
     user_flow_t *flow = level->waiting.at[at];
     uint64_t id = flow->requests.at[request].id;
     vec_remove(&flow->requests, request);
@@ -136,8 +139,8 @@ static uint64_t take(flow_level_t *level, size_t at, size_t request) {
     return id;
 }
 
-bool flows_forget(flows_t *f, int at, const char *user, uint64_t id) {
-    flow_level_t *level = at < 0 ? NULL : &f->levels[at];
+bool fairness_forget(fairness_t *f, int at, const char *user, uint64_t id) {
+    fairness_level_t *level = at < 0 ? NULL : &f->levels[at];
     const user_flow_t *flow = level ? map_get(&level->by_user, user) : NULL;
     for (size_t i = 0; flow && i < flow->requests.len; i++) {
         if (flow->requests.at[i].id != id) continue;
@@ -149,10 +152,11 @@ bool flows_forget(flows_t *f, int at, const char *user, uint64_t id) {
     return false;
 }
 
-uint64_t flows_late(flows_t *f, int64_t now_ms) {
-    for (size_t i = 0; i < FLOW_LEVELS; i++)
+uint64_t fairness_late(fairness_t *f, int64_t now_ms) {
+    for (size_t i = 0; i < FAIRNESS_LEVELS; i++)
         for (size_t k = 0; k < f->levels[i].waiting.len; k++)
-            if (now_ms - f->levels[i].waiting.at[k]->requests.at[0].since_ms >= FLOW_WAIT_MAX_MS)
+            if (now_ms - f->levels[i].waiting.at[k]->requests.at[0].since_ms >=
+                FAIRNESS_WAIT_MAX_MS)
                 return take(&f->levels[i], k, 0);
     return 0;
 }

@@ -1,4 +1,4 @@
-// seats - requests wait for their turn (flows.h) before the API server is asked.
+// fairness_stage - requests wait for their turn (fairness_queues.h) before the API server is asked.
 //
 // A request has its seat until its answer is sent, a stream until it has begun. What waits is begun
 // after gateway_next, not where a seat gets free: that is inside of the HTTP server.
@@ -59,27 +59,27 @@ void gateway_send_too_many(actor_t *me, open_t *o, const char *level, const char
 }
 
 static void refuse(actor_t *me, open_t *o) {
-    gateway_send_too_many(me, o, flows_level_name(o->level),
+    gateway_send_too_many(me, o, fairness_level_name(o->level),
                           "Too many requests, please try again later.\n");
 }
 
 bool gateway_take_seat(actor_t *me, open_t *o, const subject_t *who) {
     gateway_t *g = actor_state(me);
     const route_t *r = &o->route;
-    const flow_subject_t subject = {who->name, who->groups, r->group, r->plural, r->ns};
-    o->level = r->kind == ROUTE_HEALTH ? -1 : flows_level(&subject);
+    const fairness_subject_t subject = {who->name, who->groups, r->group, r->plural, r->ns};
+    o->level = r->kind == ROUTE_HEALTH ? -1 : fairness_level(&subject);
     o->flow = who->name;
-    switch (flows_enter(&g->flows, o->level, o->flow, o->id, actor_now_ms(me))) {
-    case FLOW_RUNS: o->has_seat = true; return true;
-    case FLOW_WAITS: o->waits = true; return false;
-    case FLOW_REFUSED: refuse(me, o); return false;
+    switch (fairness_enter(&g->flows, o->level, o->flow, o->id, actor_now_ms(me))) {
+    case FAIRNESS_RUNS: o->has_seat = true; return true;
+    case FAIRNESS_WAITS: o->waits = true; return false;
+    case FAIRNESS_REFUSED: refuse(me, o); return false;
     }
     return false;
 }
 
 void gateway_leave_seat(gateway_t *g, open_t *o) {
-    if (o->waits) flows_forget(&g->flows, o->level, o->flow, o->id);
-    uint64_t next = o->has_seat ? flows_leave(&g->flows, o->level) : 0;
+    if (o->waits) fairness_forget(&g->flows, o->level, o->flow, o->id);
+    uint64_t next = o->has_seat ? fairness_leave(&g->flows, o->level) : 0;
     if (next) vec_push(&g->next, next);
     o->waits = o->has_seat = false;
 }
@@ -98,7 +98,7 @@ open_t *gateway_next(gateway_t *g) {
 void gateway_refuse_late(actor_t *me) {
     gateway_t *g = actor_state(me);
     uint64_t id;
-    while ((id = flows_late(&g->flows, actor_now_ms(me)))) {
+    while ((id = fairness_late(&g->flows, actor_now_ms(me)))) {
         open_t *o = imap_get(&g->open, id);
         o->waits = false;
         refuse(me, o);

@@ -81,7 +81,7 @@ typedef struct {
     forward_t *forward;
     int fd;
     audit_t audit;
-    int level; // of flows.h
+    int level; // of fairness_queues.h
     const char *flow;
     bool has_seat, waits;
     bool is_counted;     // among the watches of its user
@@ -103,20 +103,20 @@ typedef struct {
     users_t users;
     auditor_t auditor;
     const scheme_t *scheme; // the kinds as an API server has told them; one reference
-    told_kinds_t told_kinds;
+    kinds_reply_t kinds_reply;
     informers_t informers;
     informer_t *api_services;
     bool has_new_services; // they have changed
     VEC(extension_t *) extensions;
     VEC(uint64_t) await_extensions; // ids of requests
     pki_pair_t front_proxy;         // by which other API servers know the gateway
-    flows_t flows;
+    fairness_t flows;
     list_budget_t lists;
     map_t watches;      // user -> size_t *, owned: how many it has open
     map_t accounts;     // token -> name, owned
     VEC(uint64_t) next; // requests that waited, and run now
     http_server_t *http;
-    written_t written;
+    encode_cache_t written;
     imap_t open;     // id -> open_t *; of a forwarded port, too
     imap_t upgraded; // descriptor -> open_t *
     uint64_t last_id;
@@ -141,7 +141,7 @@ void gateway_ask_kinds(actor_t *me, open_t *o);                             // g
 void gateway_on_kinds(actor_t *me, const message_t *msg, const void *body); // NULL: no answer
 void gateway_go_on(actor_t *me, open_t *o);
 
-// ---- turns (seats.c) ----------------------------------------------------------------------------
+// ---- turns (fairness_stage.c) -------------------------------------------------------------------
 subject_t gateway_subject(gateway_t *g, arena_t *arena, const user_t *user); // that has sent it
 void gateway_forget_accounts(gateway_t *g);
 // False: the request waits for its turn, or is refused.

@@ -466,7 +466,7 @@ static void on_timer(actor_t *me, uint64_t tag) {
     } else if (tag == TAG_PRESENCE) {
         gateway_renew_presence(me);
         gateway_renew_certificates(me);
-        written_age(&g->written); // every few seconds is often enough
+        encode_cache_age(&g->written); // every few seconds is often enough
     } else if (tag != TAG_HTTP) {
         open_t *o = imap_get(&g->open, tag & TAG_ID);
         if (o && o->remote) http_close(o->http);
@@ -500,7 +500,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     gateway_follow_service(me);
     err = aggregator_start(me, why); // starts the informers
     if (err) return why_wrap(why, err, "gateway");
-    flows_init(&g->flows, (size_t)g->args.requests_max);
+    fairness_init(&g->flows, (size_t)g->args.requests_max);
     try_listen(me);
     return ERR_OK;
 }
@@ -513,14 +513,14 @@ static void stop(actor_t *me) {
     http_destroy(&g->http);
     imap_done(&g->open);
     imap_done(&g->upgraded);
-    written_done(&g->written);
+    encode_cache_done(&g->written);
     users_done(&g->users);
     auditor_close(&g->auditor);
     scheme_unref(&g->scheme);
-    told_kinds_done(&g->told_kinds);
+    kinds_reply_done(&g->kinds_reply);
     aggregator_stop(g);
     gateway_forget_accounts(g);
-    flows_done(&g->flows);
+    fairness_done(&g->flows);
     list_budget_done(&g->lists);
     map_done(&g->watches);
     vec_done(&g->next);

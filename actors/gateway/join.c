@@ -4,6 +4,7 @@
 #include "actors/gateway/joining.h"
 #include "runtime/actor/link_cluster.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/base/fs.h"
 
 enum { PKI_FILE_MAX_BYTES = 64 * 1024, PKI_FILES = 5 };
 
@@ -33,12 +34,9 @@ void gateway_join(actor_t *me, open_t *o) {
 
 // ---- secrets of all masters ---------------------------------------------------------------------
 static const char *read_file(arena_t *arena, const char *dir, const char *name) {
-    FILE *in = fopen(arena_printf(arena, "%s/%s", dir, name), "re");
-    if (!in) return NULL;
-    char *text = arena_alloc(arena, PKI_FILE_MAX_BYTES + 1);
-    text[fread(text, 1, PKI_FILE_MAX_BYTES, in)] = 0;
-    fclose(in);
-    return text;
+    text_t text = {.arena = arena};
+    const char *path = arena_printf(arena, "%s/%s", dir, name);
+    return fs_read(path, PKI_FILE_MAX_BYTES, &text, NULL) ? NULL : text_str(&text);
 }
 
 // ca.key signs tokens in a cluster that has no sa.key. Other API servers trust the CA in

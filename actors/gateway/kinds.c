@@ -29,7 +29,7 @@ void gateway_ask_kinds(actor_t *me, open_t *o) {
     const gateway_t *g = actor_state(me);
     Api__ListKinds ask = API__LIST_KINDS__INIT;
     ask.custom_only = true;
-    ask.known = told_kinds_state(&g->told_kinds);
+    ask.known = kinds_reply_state(&g->kinds_reply);
     actor_ask(me, API_SERVER, &ask.base, KINDS_TIMEOUT_MS, TAG_KINDS | o->id);
 }
 
@@ -37,9 +37,9 @@ void gateway_ask_kinds(actor_t *me, open_t *o) {
 static bool learn(gateway_t *g, const Api__Kinds *answer) {
     const scheme_t *scheme;
     why_t why;
-    if (told_kinds_add(&g->told_kinds, answer)) return false;
-    if (!g->told_kinds.is_changed) return true;
-    if (told_kinds_scheme(&g->told_kinds, &scheme_compiled, &scheme, &why)) {
+    if (kinds_reply_add(&g->kinds_reply, answer)) return false;
+    if (!g->kinds_reply.is_changed) return true;
+    if (kinds_reply_scheme(&g->kinds_reply, &scheme_compiled, &scheme, &why)) {
         log_warn("gateway", "the API server's kinds are not taken: %s", why.text);
         return true;
     }

@@ -16,6 +16,8 @@
 // Annotation of every pod that a kubelet has taken from a file: "file".
 #define KUBELET_CONFIG_SOURCE "kubernetes.io/config.source"
 
+enum { USER_RANGE_IDS = 1 << 16 }; // user and group ids of one pod with `hostUsers: false`
+
 // All configuration of a node. Strings NULL or "": the default.
 typedef struct {
     const char *node_ip;    // default: the address of the default route's interface

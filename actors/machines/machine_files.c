@@ -1,4 +1,5 @@
 #include "actors/machines/machine_files.h"
+#include "runtime/base/fs.h"
 #include "runtime/io/machine_file.h"
 #include <dirent.h>
 #include <errno.h>
@@ -17,11 +18,8 @@ static void read_one(arena_t *arena, const char *dir, const char *name, known_ma
         .name = name, .role = "", .address = "", .public_key = "", .moved_from = ""};
     machine_entry_t entry;
     why_t why;
-    CLEANUP(close_fdp) int fd = open(path, O_RDONLY | O_CLOEXEC);
     char *text = arena_alloc(arena, FILE_MAX_BYTES + 1);
-    ssize_t len = fd < 0 ? -1 : read(fd, text, FILE_MAX_BYTES);
-    if (len < 0) return;
-    text[len] = 0;
+    if (!fs_read_start(path, text, FILE_MAX_BYTES + 1)) return;
     ret->is_kept = strstr(text, KEPT) != NULL;
     if (machine_parse(arena, path, text, &entry, &why)) return;
     ret->role = machine_role_text(entry.role);
@@ -68,19 +66,12 @@ static err_t print_file(text_t *out, const known_machine_t *m, why_t *why) {
     return ERR_OK;
 }
 
-// `troupe address` may write at the same time as the actor, so each has its own temporary file.
 static err_t write_file(const char *dir, const known_machine_t *m, why_t *why) {
     CLEANUP(free_charp) char *path = str_printf("%s/%s.cert", dir, m->name);
-    CLEANUP(free_charp) char *part = str_printf("%s.%d.new", path, (int)getpid());
     text_t text = TEXT_HEAP;
     err_t err = print_file(&text, m, why);
-    if (!err && mkdir(dir, 0755) < 0 && errno != EEXIST) err = why_errno(why, errno, "%s", dir);
-    CLEANUP(close_fdp)
-    int fd = err ? -1 : open(part, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644);
-    if (!err && (fd < 0 || write(fd, text.at, text.len) != (ssize_t)text.len || fsync(fd) < 0 ||
-                 rename(part, path) < 0))
-        err = why_errno(why, errno, "write %s", path);
-    if (err) unlink(part);
+    if (!err) err = fs_make_dirs(dir, 0755, why);
+    if (!err) err = fs_replace(path, text.at, text.len, 0644, why);
     text_done(&text);
     return err;
 }

@@ -8,6 +8,7 @@
 #include "runtime/actor/child.h"
 #include "runtime/api/helpers/cluster_ranges.h"
 #include "runtime/base/canary.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/informer.h"
@@ -208,9 +209,8 @@ static void keep_saved(proxy_t *self) {
 // ---- the backend -------------------------------------------------------------------------------
 
 static bool has_legacy_tables(void) {
-    char buf[256];
-    int fd CLEANUP(close_fdp) = open("/proc/self/net/ip_tables_names", O_RDONLY | O_CLOEXEC);
-    return fd >= 0 && read(fd, buf, sizeof buf) > 0;
+    char names[2];
+    return fs_read_start("/proc/self/net/ip_tables_names", names, sizeof names) && *names;
 }
 
 // The CNI plugins and most firewalls call this one.

@@ -1,13 +1,13 @@
 #include "actors/scheduler/scheduler_actor.h"
 #include "actors/scheduler/sched_core.h"
 #include "actors/scheduler/volume_gate.h"
-#include "runtime/base/clock.h"
 #include "runtime/base/log.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/catch_up.h"
 #include "runtime/client/election.h"
 #include "runtime/client/recorder.h"
 #include "runtime/client/workqueue.h"
+#include "runtime/format/rfc3339.h"
 
 enum {
     TAG_ELECTION = 1,
@@ -291,7 +291,7 @@ static void explain(scheduler_t *self, const sched_action_t *action) {
     char when[TIME_TEXT_MAX];
     if (action->is_first)
         text_addf(&json, ",\"lastTransitionTime\":\"%s\"",
-                  clock_rfc3339(actor_wall_ms(self->me), when));
+                  rfc3339_of_ms(actor_wall_ms(self->me), when));
     text_add(&json, "}]}}");
     api_patch(self->me, self->pod_kind, action->namespace_, action->name, "status",
               API__PATCH__TYPE__STRATEGIC, text_str(&json), 0, TAG_CONDITION);
@@ -329,7 +329,7 @@ static void evict(scheduler_t *self, const sched_victim_t *victim, const sched_a
         "\"DisruptionTarget\",\"status\":\"True\",\"reason\":\"PreemptionByScheduler\","
         "\"message\":\"%s: preempting to accommodate a higher priority pod\","
         "\"lastTransitionTime\":\"%s\"}]}}",
-        victim->uid, sched_name(self->core), clock_rfc3339(actor_wall_ms(self->me), when));
+        victim->uid, sched_name(self->core), rfc3339_of_ms(actor_wall_ms(self->me), when));
     api_patch(self->me, self->pod_kind, victim->namespace_, victim->name, "status",
               API__PATCH__TYPE__STRATEGIC, json, 0, TAG_VICTIM);
     api_delete(self->me, self->pod_kind, victim->namespace_, victim->name,

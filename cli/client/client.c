@@ -1,5 +1,6 @@
 #include "cli/client/client.h"
 #include "cli/client/client_file.h"
+#include "runtime/base/fs.h"
 #include "runtime/process/process.h"
 #include "runtime/api/errors.h"
 #include "runtime/api/message/msg.h"
@@ -399,9 +400,8 @@ const char *client_why_no_socket(const char *run_dir, const char *of_worker) {
 // Only masters have the socket, every machine has the pid file.
 static bool is_running(const char *run_dir) {
     CLEANUP(free_charp) char *pid_file = str_printf("%s/troupe.pid", run_dir);
-    CLEANUP(close_fdp) int fd = open(pid_file, O_RDONLY | O_CLOEXEC);
-    char text[16] = "";
-    if (fd < 0 || read(fd, text, sizeof text - 1) <= 0) return false;
+    char text[16];
+    if (!fs_read_start(pid_file, text, sizeof text)) return false;
     pid_t pid = (pid_t)strtol(text, NULL, 10);
     return pid > 0 && (kill(pid, 0) == 0 || errno == EPERM);
 }

@@ -1,4 +1,5 @@
 #include "cli/options/options.h"
+#include "runtime/format/number.h"
 #include "runtime/io/config_tree.h"
 #include <errno.h>
 
@@ -64,7 +65,6 @@ static err_t invalid(const reading_t *r, const option_t *o, const char *value, c
 // value NULL: a flag given without one.
 static err_t set_value(const reading_t *r, const option_t *o, const char *value) {
     void *at = (char *)r->into + o->offset;
-    char *end;
     switch (o->type) {
     case OPTION_FLAG:
         if (value && !streq(value, "true") && !streq(value, "false"))
@@ -74,11 +74,8 @@ static err_t set_value(const reading_t *r, const option_t *o, const char *value)
     case OPTION_STRING: *(const char **)at = value; return ERR_OK;
     case OPTION_STRINGS: vec_push((words_t *)at, value); return ERR_OK;
     case OPTION_COUNT:
-        errno = 0;
-        *(int64_t *)at = strtoll(value, &end, 10);
-        if (end == value || *end || errno || *(int64_t *)at < 0)
-            return invalid(r, o, value, "a whole number");
-        return ERR_OK;
+        return number_parse(value, 0, INT64_MAX, at) ? ERR_OK
+                                                     : invalid(r, o, value, "a whole number");
     }
     abort();
 }

@@ -1,40 +1,13 @@
 // Reading what a person typed: types and names, numbers, durations.
 #include "cli/troupectl/ctl.h"
+#include "runtime/format/duration.h"
 #include <ctype.h>
 #include <errno.h>
 
-bool parse_int(const char *text, int64_t min, int64_t max, int64_t *ret_value) {
-    char *end;
-    errno = 0;
-    long long value = strtoll(text, &end, 10);
-    if (errno || end == text || *end || value < min || value > max) return false;
-    *ret_value = value;
-    return true;
-}
-
 bool parse_duration_ms(const char *text, int64_t *ret_ms) {
-    static const struct {
-        const char *unit;
-        int64_t ms;
-    } units[] = {{"ms", 1}, {"s", 1000}, {"m", 60000}, {"h", 3600000}};
-    int64_t total = 0;
-    const char *at = text;
-    if (streq(text, "0")) return *ret_ms = 0, true;
-    while (*at) {
-        char *end;
-        errno = 0;
-        long long number = strtoll(at, &end, 10);
-        if (errno || end == at || number < 0 || number > INT32_MAX) return false;
-        size_t len = 0, unit = LENGTH_OF(units);
-        while (isalpha((unsigned char)end[len])) len++;
-        for (size_t i = 0; i < LENGTH_OF(units); i++)
-            if (strlen(units[i].unit) == len && memcmp(units[i].unit, end, len) == 0) unit = i;
-        if (unit == LENGTH_OF(units)) return false;
-        total += number * units[unit].ms;
-        at = end + len;
-    }
-    if (at == text) return false;
-    *ret_ms = total;
+    int64_t nanos;
+    if (duration_parse(text, strlen(text), &nanos) || nanos < 0) return false;
+    *ret_ms = nanos / 1000000;
     return true;
 }
 

@@ -1,6 +1,7 @@
 #include "cli/troupectl/ctl.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
 #include "runtime/client/kinds_reply.h"
 #include <errno.h>
 #include <stdarg.h>
@@ -125,22 +126,12 @@ static bool is_read(const ProtobufCMessage *request) {
 }
 
 err_t ctl_read_file(ctl_t *ctl, const char *path, bytes_t *ret, why_t *why) {
-    FILE *in = fopen(path, "re");
-    if (!in) return why_errno(why, errno, "%s", path);
     text_t text = {.arena = &ctl->arena};
-    char part[16384];
-    for (size_t len; (len = fread(part, 1, sizeof part, in)) > 0;) {
-        text_addn(&text, part, len);
-        if (text.len > CODEC_TEXT_MAX_BYTES) break;
-    }
-    err_t err = ferror(in) ? why_errno(why, errno, "%s", path) : ERR_OK;
-    fclose(in);
-    if (text.len > CODEC_TEXT_MAX_BYTES)
-        return why_set(why, ERR_TOO_LARGE, "%s is larger than %d bytes", path,
-                       CODEC_TEXT_MAX_BYTES);
-    *ret = bytes_of_str(text_str(&text));
-    ret->len = text.len; // it may hold a NUL
-    return err;
+    err_t err = fs_read(path, CODEC_TEXT_MAX_BYTES, &text, why);
+    *ret = (bytes_t){(const uint8_t *)text_str(&text), text.len};
+    return err == ERR_TOO_LARGE
+               ? why_set(why, err, "%s is larger than %d bytes", path, CODEC_TEXT_MAX_BYTES)
+               : err;
 }
 
 void ctl_pause(int64_t ms) {
@@ -183,17 +174,17 @@ const scheme_t *ctl_scheme(ctl_t *ctl) {
     void *reply;
     failure_t failure;
     why_t why;
-    told_kinds_t told = {0};
+    kinds_reply_t told = {0};
     bool has_more = ctl_client(ctl) != NULL;
     while (has_more) {
-        list.known = told_kinds_state(&told);
+        list.known = kinds_reply_state(&told);
         has_more = !client_call(ctl->client, &ctl->arena, "apiserver", &list.base,
                                 &api__kinds__descriptor, &reply, &failure) &&
-                   told_kinds_add(&told, reply);
+                   kinds_reply_add(&told, reply);
     }
-    if (told_kinds_scheme(&told, &scheme_compiled, &ctl->scheme, &why))
+    if (kinds_reply_scheme(&told, &scheme_compiled, &ctl->scheme, &why))
         ctl->scheme = &scheme_compiled;
-    told_kinds_done(&told);
+    kinds_reply_done(&told);
     return ctl->scheme;
 }
 

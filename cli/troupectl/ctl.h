@@ -137,7 +137,6 @@ const char *ctl_pod_argument(ctl_t *ctl);
 // why and returns NULL.
 const char *ctl_container(ctl_t *ctl, const char *pod);
 bool parse_duration_ms(const char *text, int64_t *ret_ms); // "5s", "1m30s", "0", "2h"
-bool parse_int(const char *text, int64_t min, int64_t max, int64_t *ret_value);
 
 // ---- sessions ----------------------------------------------------------------------------------
 bool ctl_wants_terminal(const ctl_t *ctl); // -t; without a terminal says so, and is false

@@ -1,6 +1,7 @@
 // troupectl - the command line: kubectl's verbs and flags, spoken over ZeroMQ.
 #include "cli/troupectl/ctl.h"
 #include "runtime/base/log.h"
+#include "runtime/format/number.h"
 #include <signal.h>
 
 enum { LOG_FROM_VERBOSITY = 4 }; // -v: kubectl is silent below, too
@@ -372,7 +373,7 @@ int main(int argc, char **argv) {
         return finish(&ctl, 0);
     }
     int64_t level;
-    if (ctl.o.verbosity && parse_int(ctl.o.verbosity, LOG_FROM_VERBOSITY, INT32_MAX, &level))
+    if (ctl.o.verbosity && number_parse(ctl.o.verbosity, LOG_FROM_VERBOSITY, INT32_MAX, &level))
         log_set_level(LOG_LEVEL_INFO);
     int code = verb->run(&ctl);
     if ((ctl.o.trace || ctl.o.svg) && ctl.client && verb->run != cmd_trace) {

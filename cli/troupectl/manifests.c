@@ -1,26 +1,25 @@
 // -f: manifests from files, folders, addresses and standard input.
 #include "cli/troupectl/ctl.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/base/fs.h"
+#include "runtime/linux/spawn.h"
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <spawn.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 extern char **environ;
 
-static bool read_stream(ctl_t *ctl, FILE *in, const char *file, text_t *out) {
-    char buf[16384];
-    size_t got;
-    while ((got = fread(buf, 1, sizeof buf, in)) > 0) {
-        text_addn(out, buf, got);
-        if (out->len > MANIFESTS_TEXT_MAX_BYTES)
-            return refuse("%s is larger than %d MiB", file, MANIFESTS_TEXT_MAX_BYTES >> 20), false;
-    }
-    if (ferror(in)) return refuse("cannot read %s: %s", file, strerror(errno)), false;
-    return true;
+static bool read_stream(int fd, const char *file, text_t *out) {
+    why_t why;
+    err_t err = fs_read_fd(fd, file, MANIFESTS_TEXT_MAX_BYTES, out, &why);
+    if (err == ERR_TOO_LARGE)
+        refuse("%s is larger than %d MiB", file, MANIFESTS_TEXT_MAX_BYTES >> 20);
+    else if (err)
+        refuse("cannot read %s", why.text);
+    return !err;
 }
 
 // The namespace that the object goes to; NULL: it names another one than --namespace.
@@ -71,20 +70,15 @@ static bool is_address(const char *path) {
 static bool load_address(ctl_t *ctl, const char *url, wanteds_t *wanteds) {
     const char *const argv[] = {"curl", "-fsSL", "--proto", "=http,https", "--max-time",
                                 "60",   "--",    url,       NULL};
-    int fds[2], status = -1;
+    int fds[2];
     if (pipe2(fds, O_CLOEXEC)) return refuse("cannot make a pipe: %s", strerror(errno)), false;
-    posix_spawn_file_actions_t actions;
-    posix_spawn_file_actions_init(&actions);
-    posix_spawn_file_actions_adddup2(&actions, fds[1], STDOUT_FILENO);
     pid_t pid;
-    int code = posix_spawnp(&pid, "curl", &actions, NULL, (char *const *)(void *)argv, environ);
-    posix_spawn_file_actions_destroy(&actions);
+    int code = spawn_start(&(spawn_t){argv, .fds = {{fds[1], STDOUT_FILENO}}}, &pid);
     close_fdp(&fds[1]);
-    FILE *in = fdopen(fds[0], "r");
     text_t text = TEXT_HEAP;
-    bool ok = !code && in && read_stream(ctl, in, url, &text);
-    if (in) fclose(in); // curl ends when it cannot write any more
-    while (!code && waitpid(pid, &status, 0) < 0 && errno == EINTR) continue;
+    bool ok = !code && read_stream(fds[0], url, &text);
+    close(fds[0]); // curl ends when it cannot write any more
+    int status = code ? -1 : spawn_wait(pid);
     if (code)
         refuse("cannot read %s: the program curl cannot be started: %s", url, strerror(code));
     else if (ok && status)
@@ -98,8 +92,8 @@ static bool load_address(ctl_t *ctl, const char *url, wanteds_t *wanteds) {
 
 static bool load_file(ctl_t *ctl, const char *file, wanteds_t *wanteds) {
     bool is_stdin = streq(file, "-");
-    FILE *in = is_stdin ? stdin : fopen(file, "re");
-    if (!in) {
+    int in = is_stdin ? STDIN_FILENO : open(file, O_RDONLY | O_CLOEXEC);
+    if (in < 0) {
         if (errno == ENOENT)
             refuse("the path \"%s\" does not exist", file);
         else
@@ -107,9 +101,9 @@ static bool load_file(ctl_t *ctl, const char *file, wanteds_t *wanteds) {
         return false;
     }
     text_t text = TEXT_HEAP;
-    bool ok = read_stream(ctl, in, is_stdin ? "standard input" : file, &text) &&
+    bool ok = read_stream(in, is_stdin ? "standard input" : file, &text) &&
               add_text(ctl, is_stdin ? "STDIN" : file, &text, wanteds);
-    if (!is_stdin) fclose(in);
+    if (!is_stdin) close(in);
     text_done(&text);
     return ok;
 }

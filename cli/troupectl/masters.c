@@ -2,6 +2,7 @@
 // command that has worked asks for them.
 #include "cli/client/client_file.h"
 #include "cli/troupectl/ctl.h"
+#include "runtime/base/fs.h"
 #include "runtime/io/config_tree.h"
 #include <fcntl.h>
 #include <sys/stat.h>
@@ -15,14 +16,9 @@ static bool is_old(const char *file) {
     return stat(file, &st) == 0 && time(NULL) - st.st_mtime >= LEARN_EVERY_S;
 }
 
-// Whole or not at all: it holds the only copy of a key.
+// Whole or not at all: it holds the only copy of a key. In a read-only folder it stays as it is.
 static void replace(const char *file, const text_t *text) {
-    char *beside CLEANUP(free_charp) = str_printf("%s.new-%d", file, getpid());
-    int fd = open(beside, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, SECRET_MODE);
-    if (fd < 0) return; // the folder is not ours to write: the file stays as it is
-    bool is_written = write(fd, text->at, text->len) == (ssize_t)text->len && fsync(fd) == 0;
-    close(fd);
-    if (!is_written || rename(beside, file)) unlink(beside);
+    (void)!fs_replace(file, text->at, text->len, SECRET_MODE, NULL);
 }
 
 void ctl_learn_masters(ctl_t *ctl) {

@@ -1,5 +1,6 @@
 #include "cli/troupectl/session.h"
 #include "k8s/core_v1.pb-c.h"
+#include "runtime/format/number.h"
 
 enum { RUNNING_TIMEOUT_MS = 60 * 1000 };
 
@@ -50,7 +51,7 @@ static int wait_for(ctl_t *ctl, session_progress_t *p, int64_t timeout_ms) {
     if (ctl_get(ctl, pods(), ctl_namespace(ctl), p->name, &obj, &failure))
         return refuse_failure(&failure);
     int64_t revision = 0;
-    parse_int(or_empty(object_meta_read(obj)->resourceversion), 0, INT64_MAX, &revision);
+    number_parse(or_empty(object_meta_read(obj)->resourceversion), 0, INT64_MAX, &revision);
     err_t err = ERR_OK;
     if (goes_on(p, API__WATCH_EVENT__TYPE__MODIFIED, obj, 0))
         err = ctl_watch(ctl, pods(), ctl_namespace(ctl), NULL,

@@ -16,7 +16,6 @@
 #include "runtime/actor/envelope.h"
 #include "runtime/actor/faults.h"
 #include "runtime/actor/kit.h"
-#include "runtime/process/process.h"
 
 typedef struct stage stage_t;
 

@@ -1,8 +1,8 @@
 #include "runtime/actor/child.h"
+#include "runtime/linux/spawn.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
-#include <spawn.h>
 #include <sys/epoll.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
@@ -28,29 +28,6 @@ static void close_pair(int ends[2]) {
     close_fdp(&ends[1]);
 }
 
-// An actor's thread may block signals; the child must not inherit that.
-static int spawn(pid_t *pid, const char *const *argv, int in, int out, int err) {
-    posix_spawn_file_actions_t actions;
-    posix_spawnattr_t attributes;
-    sigset_t none, defaults;
-    posix_spawn_file_actions_init(&actions);
-    posix_spawnattr_init(&attributes);
-    sigemptyset(&none);
-    sigemptyset(&defaults);
-    sigaddset(&defaults, SIGPIPE);
-    posix_spawnattr_setsigmask(&attributes, &none);
-    posix_spawnattr_setsigdefault(&attributes, &defaults);
-    posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
-    posix_spawn_file_actions_adddup2(&actions, in, STDIN_FILENO);
-    posix_spawn_file_actions_adddup2(&actions, out, STDOUT_FILENO);
-    posix_spawn_file_actions_adddup2(&actions, err, STDERR_FILENO);
-    int code =
-        posix_spawnp(pid, argv[0], &actions, &attributes, (char *const *)(void *)argv, environ);
-    posix_spawn_file_actions_destroy(&actions);
-    posix_spawnattr_destroy(&attributes);
-    return code;
-}
-
 err_t child_start(child_t *c, actor_t *me, const char *const *argv, bytes_t input,
                   int64_t timeout_ms, why_t *why) {
     assert(!child_is_running(c) && timeout_ms > 0);
@@ -60,9 +37,10 @@ err_t child_start(child_t *c, actor_t *me, const char *const *argv, bytes_t inpu
     c->written = 0;
     c->timed_out = c->output_cut = false;
     int in[2] = {-1, -1}, out[2] = {-1, -1}, err[2] = {-1, -1};
-    int code = make_pipe(in, 1) && make_pipe(out, 0) && make_pipe(err, 0)
-                   ? spawn(&c->pid, argv, in[0], out[1], err[1])
-                   : errno;
+    int code =
+        make_pipe(in, 1) && make_pipe(out, 0) && make_pipe(err, 0)
+            ? spawn_start(&(spawn_t){argv, .fds = {{in[0], 0}, {out[1], 1}, {err[1], 2}}}, &c->pid)
+            : errno;
     if (!code) {
         c->pid_fd = (int)syscall(SYS_pidfd_open, c->pid, 0);
         if (c->pid_fd < 0) { // without it nobody would reap the child

@@ -1,10 +1,10 @@
 #include "runtime/api/custom.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/custom_scale.h"
-#include "runtime/api/message/special.h"
 #include "runtime/api/print/table.h"
 #include "runtime/api/schema/openapi_schema.h"
 #include "runtime/api/tree/jsonpath.h"
+#include "runtime/format/rfc3339.h"
 #include <math.h>
 
 const kind_t any_custom_kind = {.group = "",
@@ -100,7 +100,7 @@ static const char *age_text(arena_t *arena, const node_t *value, int64_t now_wal
     int64_t seconds;
     int32_t nanos;
     if (value->type != NODE_STRING) return NULL;
-    if (special_time_parse(value->text, value->text_len, &seconds, &nanos)) return "<invalid>";
+    if (rfc3339_parse(value->text, value->text_len, &seconds, &nanos)) return "<invalid>";
     return human_duration(arena, now_wall_ms - seconds * 1000);
 }
 

@@ -1,5 +1,6 @@
 #include "runtime/api/definitions.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/api/message/conditions.h"
 #include "runtime/base/text.h"
 #include <ctype.h>
 
@@ -44,9 +45,7 @@ int version_order(const char *a, const char *b) {
 // ---- conditions ---------------------------------------------------------------------------------
 const condition_t *definition_condition(const definition_t *definition, const char *type) {
     const Apiextensions__CustomResourceDefinitionStatus *status = definition->status;
-    for (size_t i = 0; status && i < status->n_conditions; i++)
-        if (streq(or_empty(status->conditions[i]->type), type)) return status->conditions[i];
-    return NULL;
+    return CONDITION_OF(status, type);
 }
 
 bool definition_is(const definition_t *definition, const char *type) {

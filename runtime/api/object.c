@@ -138,15 +138,9 @@ static const uint8_t magic[] = {'k', '8', 's', 0};
 static const uint8_t ending[] = {0x1a, 0, 0x22, 0};
 enum { TAG_TYPE_META = 0x0a, TAG_RAW = 0x12, TAG_API_VERSION = 0x0a, TAG_KIND = 0x12 };
 
-static size_t varint_len(size_t value) {
-    size_t len = 1;
-    while (value >>= 7) len++;
-    return len;
-}
-
 static uint8_t *put_field(uint8_t *at, uint8_t tag, const char *text, size_t len) {
     *at++ = tag;
-    at = packed_put_varint(at, len);
+    at = varint_put(at, len);
     memcpy(at, text, len);
     return at + len;
 }
@@ -160,7 +154,7 @@ static size_t api_version_len(const kind_t *k) {
 
 static uint8_t *put_api_version(uint8_t *at, const kind_t *k) {
     *at++ = TAG_API_VERSION;
-    at = packed_put_varint(at, api_version_len(k));
+    at = varint_put(at, api_version_len(k));
     size_t group_len = strlen(k->group), version_len = strlen(k->version);
     if (group_len) {
         memcpy(at, k->group, group_len);
@@ -183,11 +177,11 @@ blob_t *object_encode_stored(const kind_t *k, const ProtobufCMessage *obj) {
     memcpy(at, magic, sizeof magic);
     at += sizeof magic;
     *at++ = TAG_TYPE_META;
-    at = packed_put_varint(at, meta_len);
+    at = varint_put(at, meta_len);
     at = put_api_version(at, k);
     at = put_field(at, TAG_KIND, k->name, strlen(k->name));
     *at++ = TAG_RAW;
-    at = packed_put_varint(at, packed_len);
+    at = varint_put(at, packed_len);
     if (own)
         memcpy(at, own->at, own->len);
     else

@@ -5,7 +5,7 @@
 static void ask(const discovery_t *d, actor_t *me) {
     Api__ListKinds list = API__LIST_KINDS__INIT;
     list.custom_only = list.without_schemas = true;
-    list.known = told_kinds_state(&d->told);
+    list.known = kinds_reply_state(&d->told);
     actor_ask(me, API_SERVER, &list.base, API_TIMEOUT_MS, d->tag);
 }
 
@@ -18,19 +18,19 @@ void discovery_refresh(discovery_t *d, actor_t *me) { ask(d, me); }
 
 void discovery_done(discovery_t *d) {
     scheme_unref(&d->scheme);
-    told_kinds_done(&d->told);
+    kinds_reply_done(&d->told);
 }
 
 // A definition that cannot be is an API server's mistake: the kinds stay as they are.
 static void learn(discovery_t *d, actor_t *me, const Api__Kinds *answer) {
     const scheme_t *more;
     why_t why;
-    if (told_kinds_add(&d->told, answer)) {
+    if (kinds_reply_add(&d->told, answer)) {
         ask(d, me);
         return;
     }
     if (!d->told.is_changed) return;
-    if (told_kinds_scheme(&d->told, d->scheme, &more, &why)) {
+    if (kinds_reply_scheme(&d->told, d->scheme, &more, &why)) {
         log_warn("discovery", "the API server's kinds are not taken: %s", why.text);
         return;
     }

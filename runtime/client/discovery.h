@@ -12,7 +12,7 @@ enum { DISCOVERY_INTERVAL_MS = 30 * 1000, DISCOVERY_RETRY_MS = 1000 };
 
 typedef struct {
     const scheme_t *scheme; // one reference
-    told_kinds_t told;
+    kinds_reply_t told;
     uint64_t tag;       // of its ask and timer: its own within the actor
     bool has_new_kinds; // since discovery_handle was called last
 } discovery_t;

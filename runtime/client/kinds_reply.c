@@ -1,14 +1,14 @@
 #include "runtime/client/kinds_reply.h"
 
-const char *told_kinds_state(const told_kinds_t *t) { return t->state; }
+const char *kinds_reply_state(const kinds_reply_t *t) { return t->state; }
 
-static void forget(told_kinds_t *t) {
+static void forget(kinds_reply_t *t) {
     vec_reset(&t->kinds);
     arena_clear(&t->arena);
 }
 
 // Several questions may be under way: an answer counts if it goes on where the last one ended.
-bool told_kinds_add(told_kinds_t *t, const Api__Kinds *answer) {
+bool kinds_reply_add(kinds_reply_t *t, const Api__Kinds *answer) {
     scheme_state_t now = scheme_state_parse(answer->state), had = scheme_state_parse(t->state);
     if (answer->unchanged) return false;
     size_t first = now.told - answer->n_kinds;
@@ -22,15 +22,15 @@ bool told_kinds_add(told_kinds_t *t, const Api__Kinds *answer) {
     return now.told < now.len;
 }
 
-err_t told_kinds_scheme(told_kinds_t *t, const scheme_t *base, const scheme_t **ret_scheme,
-                        why_t *why) {
+err_t kinds_reply_scheme(kinds_reply_t *t, const scheme_t *base, const scheme_t **ret_scheme,
+                         why_t *why) {
     err_t err = scheme_with(base, t->kinds.at, t->kinds.len, ret_scheme, why);
     t->is_changed = false;
     forget(t); // the scheme has copies
     return err;
 }
 
-void told_kinds_done(told_kinds_t *t) {
+void kinds_reply_done(kinds_reply_t *t) {
     vec_done(&t->kinds);
     arena_done(&t->arena);
 }

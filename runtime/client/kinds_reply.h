@@ -1,10 +1,10 @@
-// told_kinds - the custom kinds as an API server tells them. Schemas are large, so one answer may
+// kinds_reply - the custom kinds as an API server sends them. Schemas are large, so one answer may
 // have a part of them; it is asked until nothing is missing.
 //
-//     ask.known = told_kinds_state(&t);
+//     ask.known = kinds_reply_state(&t);
 //     …
-//     if (told_kinds_add(&t, answer)) …          // ask again
-//     else if (t.is_changed) told_kinds_scheme(&t, base, &scheme, &why)
+//     if (kinds_reply_add(&t, answer)) …          // ask again
+//     else if (t.is_changed) kinds_reply_scheme(&t, base, &scheme, &why)
 #pragma once
 #include "runtime/api/scheme.h"
 #include "runtime/base/vec.h"
@@ -14,11 +14,11 @@ typedef struct {
     VEC(Api__Kind *) kinds;
     char state[64];
     bool is_changed; // since the last scheme
-} told_kinds_t;
+} kinds_reply_t;
 
-const char *told_kinds_state(const told_kinds_t *t);            // "": none yet
-bool told_kinds_add(told_kinds_t *t, const Api__Kinds *answer); // true: ask for more
+const char *kinds_reply_state(const kinds_reply_t *t);            // "": none yet
+bool kinds_reply_add(kinds_reply_t *t, const Api__Kinds *answer); // true: ask for more
 // `base` and these kinds. *returned*, one reference.
-err_t told_kinds_scheme(told_kinds_t *t, const scheme_t *base, const scheme_t **ret_scheme,
-                        why_t *why) MUST_USE;
-void told_kinds_done(told_kinds_t *t);
+err_t kinds_reply_scheme(kinds_reply_t *t, const scheme_t *base, const scheme_t **ret_scheme,
+                         why_t *why) MUST_USE;
+void kinds_reply_done(kinds_reply_t *t);

@@ -1,6 +1,6 @@
 #include "runtime/crypto/jwt.h"
-#include "runtime/api/message/special.h"
 #include "runtime/api/tree/node.h"
+#include "runtime/format/base64.h"
 #include <errno.h>
 #include <gnutls/abstract.h>
 #include <gnutls/crypto.h>
@@ -16,9 +16,7 @@ struct jwt_key {
 
 // ---- base64url (RFC 4648, section 5), without padding -------------------------------------------
 static const char *encode(arena_t *arena, const void *bytes, size_t len) {
-    char *out = arena_alloc(arena, special_base64_size(len) + 1);
-    special_base64_print(bytes, len, out);
-    out[special_base64_size(len)] = 0;
+    char *out = base64_encode(arena, bytes, len);
     out[strcspn(out, "=")] = 0;
     for (char *c = out; *c; c++) *c = *c == '+' ? '-' : *c == '/' ? '_' : *c;
     return out;
@@ -33,12 +31,9 @@ static bool decode(arena_t *arena, const char *text, size_t len, gnutls_datum_t 
     }
     size_t padded_len = len;
     while (padded_len % 4) padded[padded_len++] = '=';
-    uint8_t *bytes = arena_alloc(arena, padded_len + 1);
-    size_t bytes_len;
-    if (special_base64_parse(padded, padded_len, bytes, &bytes_len)) return false;
-    bytes[bytes_len] = 0;
-    *ret_bytes = (gnutls_datum_t){bytes, (unsigned)bytes_len};
-    return true;
+    char *bytes = base64_decode(arena, padded, padded_len, &len);
+    *ret_bytes = (gnutls_datum_t){(uint8_t *)bytes, bytes ? (unsigned)len : 0};
+    return bytes != NULL;
 }
 
 // ---- the key ------------------------------------------------------------------------------------

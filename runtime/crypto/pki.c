@@ -1,6 +1,7 @@
-#include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/text.h"
 #include "runtime/crypto/pki_inner.h"
+#include "runtime/format/rfc3339.h"
 #include <arpa/inet.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -184,7 +185,7 @@ err_t pki_check_clock(why_t *why) {
     return why_set(why, ERR_UNAVAILABLE,
                    "the clock shows %s, so the cluster's certificates would have expired: set the "
                    "clock first, for example with `timedatectl set-ntp true`",
-                   clock_rfc3339((int64_t)now * 1000, text));
+                   rfc3339_of_ms((int64_t)now * 1000, text));
 }
 
 err_t pki_key_hash(const void *pem, size_t len, char ret_hash[static PKI_HASH_MAX], why_t *why) {
@@ -207,34 +208,19 @@ err_t pki_key_hash(const void *pem, size_t len, char ret_hash[static PKI_HASH_MA
 
 // ---- files --------------------------------------------------------------------------------------
 static err_t read_pem(const char *dir, const char *name, char **ret_text, why_t *why) {
-    char *path = str_printf("%s/%s", dir, name);
-    int fd CLEANUP(close_fdp) = open(path, O_RDONLY | O_CLOEXEC);
-    int code = errno;
-    char *text = mem_new(PEM_MAX_BYTES + 1);
-    ssize_t got = fd < 0 ? -1 : read(fd, text, PEM_MAX_BYTES);
-    err_t err = got < 0 ? why_errno(why, fd < 0 ? code : errno, "read %s", path) : ERR_OK;
-    free(path);
-    if (err)
-        free(text);
-    else
-        *ret_text = text;
-    return err;
+    CLEANUP(free_charp) char *path = str_printf("%s/%s", dir, name);
+    CLEANUP(free_charp) char *text = mem_new(PEM_MAX_BYTES + 1);
+    if (!fs_read_start(path, text, PEM_MAX_BYTES + 1))
+        return why_errno(why, errno, "read %s", path);
+    *ret_text = x_steal(&text);
+    return ERR_OK;
 }
 
 // The file appears whole or not at all.
 static err_t write_pem(const char *dir, const char *name, mode_t mode, const char *text,
                        why_t *why) {
-    char *path = str_printf("%s/%s", dir, name), *part = str_printf("%s/.%s.part", dir, name);
-    unlink(part);
-    int fd = open(part, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
-    ssize_t len = (ssize_t)strlen(text);
-    bool ok =
-        fd >= 0 && write(fd, text, (size_t)len) == len && fsync(fd) == 0 && rename(part, path) == 0;
-    err_t err = ok ? ERR_OK : why_errno(why, errno, "write %s", path);
-    close_fdp(&fd);
-    free(path);
-    free(part);
-    return err;
+    CLEANUP(free_charp) char *path = str_printf("%s/%s", dir, name);
+    return fs_replace(path, text, strlen(text), mode, why);
 }
 
 // The key that signs the tokens of service accounts.

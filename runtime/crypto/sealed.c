@@ -1,7 +1,7 @@
 #include "runtime/crypto/sealed.h"
-#include "runtime/api/message/special.h"
 #include "runtime/base/text.h"
 #include "runtime/base/vec.h"
+#include "runtime/format/base64.h"
 #include "runtime/io/typed_file.h"
 #include <errno.h>
 #include <gnutls/crypto.h>
@@ -33,7 +33,7 @@ static bool parse_line(char *line, sealed_key_t *ret) {
     ret->is_lost = text && streq(text, "lost");
     if (ret->is_lost) return true;
     if (!text || strlen(text) > sizeof key) return false;
-    if (special_base64_parse(text, strlen(text), key, &len) || len != KEY_BYTES) return false;
+    if (base64_parse(text, strlen(text), key, &len) || len != KEY_BYTES) return false;
     memcpy(ret->key, key, KEY_BYTES);
     return true;
 }

@@ -1,7 +1,6 @@
 #include "runtime/format/time_zone.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/text.h"
-#include <fcntl.h>
-#include <unistd.h>
 
 enum {
     DAY_S = 86400,
@@ -244,16 +243,12 @@ err_t time_zone_load(arena_t *arena, const char *name, const time_zone_t **ret_z
     const char *folder = getenv("ZONEINFO");
     const char *path =
         arena_printf(arena, "%s/%s", folder && *folder ? folder : "/usr/share/zoneinfo", name);
-    int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
-    if (fd < 0) return why_set(why, ERR_NOT_FOUND, "unknown time zone %s", name);
-    uint8_t bytes[FILE_BYTES_MAX];
-    size_t len = 0;
-    ssize_t got;
-    while (len < sizeof bytes && (got = read(fd, bytes + len, sizeof bytes - len)) > 0)
-        len += (size_t)got;
-    close(fd);
-    if (!len) return why_set(why, ERR_NOT_FOUND, "unknown time zone %s", name); // a folder
-    return time_zone_parse(arena, bytes, len, ret_zone, why);
+    text_t file = TEXT_HEAP;
+    err_t err = fs_read(path, FILE_BYTES_MAX, &file, NULL) || !file.len
+                    ? why_set(why, ERR_NOT_FOUND, "unknown time zone %s", name)
+                    : time_zone_parse(arena, (const uint8_t *)file.at, file.len, ret_zone, why);
+    text_done(&file);
+    return err;
 }
 
 // ---- questions ----------------------------------------------------------------------------------

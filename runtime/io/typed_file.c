@@ -1,12 +1,9 @@
 #include "runtime/io/typed_file.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/utf8.h"
-#include <errno.h>
-#include <fcntl.h>
-#include <unistd.h>
 
 enum {
     FILE_MAX_BYTES = 64 << 20, // half a million tokens
-    CHUNK_BYTES = 4096,
     NO_BREAK_SPACE = 0xA0,
     NARROW_NO_BREAK_SPACE = 0x202F,
     ZERO_WIDTH_SPACE = 0x200B,
@@ -76,22 +73,9 @@ text_t typed_text(arena_t *arena, const char *bytes, size_t len) {
 }
 
 // ---- files --------------------------------------------------------------------------------------
-static err_t read_all(const char *path, text_t *out, why_t *why) {
-    CLEANUP(close_fdp) int fd = open(path, O_RDONLY | O_CLOEXEC);
-    if (fd < 0) return why_errno(why, errno, "%s", path);
-    while (out->len <= FILE_MAX_BYTES) {
-        char chunk[CHUNK_BYTES];
-        ssize_t got = read(fd, chunk, sizeof chunk);
-        if (got == 0) return ERR_OK;
-        if (got < 0 && errno != EINTR) return why_errno(why, errno, "%s", path);
-        if (got > 0) text_addn(out, chunk, (size_t)got);
-    }
-    return why_set(why, ERR_TOO_LARGE, "%s: larger than %d bytes", path, FILE_MAX_BYTES);
-}
-
 err_t typed_file_read(arena_t *arena, const char *path, text_t *ret_text, why_t *why) {
     text_t bytes = TEXT_HEAP;
-    err_t err = read_all(path, &bytes, why);
+    err_t err = fs_read(path, FILE_MAX_BYTES, &bytes, why);
     if (!err) *ret_text = typed_text(arena, text_str(&bytes), bytes.len);
     text_done(&bytes);
     if (err) return err;

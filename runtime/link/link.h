@@ -18,6 +18,7 @@
 // never us the process. `from` must be an address that the peer's principal may speak as.
 #pragma once
 #include "runtime/actor/actor.h"
+#include "runtime/process/process.h"
 
 enum {
     LINK_PEERS_MAX = 8192,   // of one listening link

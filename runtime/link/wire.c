@@ -1,5 +1,6 @@
 #include "runtime/link/wire.h"
 #include "runtime/actor/kit.h"
+#include "runtime/base/varint.h"
 
 // Field numbers of actor.Envelope.
 enum {
@@ -53,23 +54,9 @@ typedef struct {
     const uint8_t *at, *end;
 } cursor_t;
 
-static bool take_varint(cursor_t *c, uint64_t *ret) {
-    uint64_t value = 0;
-    for (unsigned shift = 0; c->at < c->end && shift < 64; shift += 7) {
-        uint8_t byte = *c->at++;
-        if (shift == 63 && byte > 1) return false; // more than 64 bits
-        value |= (uint64_t)(byte & 0x7f) << shift;
-        if (byte < 0x80) {
-            *ret = value;
-            return true;
-        }
-    }
-    return false;
-}
-
 static bool take_bytes(cursor_t *c, bytes_t *ret) {
     uint64_t len;
-    if (!take_varint(c, &len) || len > (uint64_t)(c->end - c->at)) return false;
+    if (!varint_take(&c->at, c->end, &len) || len > (uint64_t)(c->end - c->at)) return false;
     *ret = (bytes_t){c->at, (size_t)len};
     c->at += len;
     return true;
@@ -80,7 +67,7 @@ static bool skip(cursor_t *c, unsigned wire_type) {
     bytes_t text;
     size_t fixed = wire_type == FIXED64 ? 8 : 4;
     switch (wire_type) {
-    case VARINT: return take_varint(c, &number);
+    case VARINT: return varint_take(&c->at, c->end, &number);
     case BYTES: return take_bytes(c, &text);
     case FIXED64:
     case FIXED32:
@@ -151,7 +138,7 @@ err_t wire_read(bytes_t frame, wire_t *ret, why_t *why) {
     while (c.at < c.end) {
         uint64_t key, number;
         bytes_t text;
-        if (!take_varint(&c, &key)) return malformed(why, 0, "cut short");
+        if (!varint_take(&c.at, c.end, &key)) return malformed(why, 0, "cut short");
         uint64_t field = key >> 3;
         unsigned wire_type = key & 7;
         if (field == 0 || field >= FIELDS_END) {
@@ -165,7 +152,7 @@ err_t wire_read(bytes_t frame, wire_t *ret, why_t *why) {
         bool is_text = field == TO || field == FROM || field == TYPE || field == PRINCIPAL;
         if (wire_type != (is_text ? BYTES : VARINT))
             return malformed(why, field, "wrong wire type");
-        if (is_text ? !take_bytes(&c, &text) : !take_varint(&c, &number))
+        if (is_text ? !take_bytes(&c, &text) : !varint_take(&c.at, c.end, &number))
             return malformed(why, field, "cut short");
         err_t e = is_text ? read_text(&w, field, text, why) : read_number(&w, field, number, why);
         if (e) return e;
@@ -177,21 +164,15 @@ err_t wire_read(bytes_t frame, wire_t *ret, why_t *why) {
 }
 
 // ---- writing: fields in number order, zero values left out, as protobuf does -------------------
-static uint8_t *put_varint(uint8_t *at, uint64_t value) {
-    for (; value >= 0x80; value >>= 7) *at++ = (uint8_t)(value | 0x80);
-    *at++ = (uint8_t)value;
-    return at;
-}
-
 static uint8_t *put_number(uint8_t *at, unsigned field, uint64_t value) {
     if (!value) return at;
-    return put_varint(put_varint(at, field << 3 | VARINT), value);
+    return varint_put(varint_put(at, field << 3 | VARINT), value);
 }
 
 static uint8_t *put_text(uint8_t *at, unsigned field, bytes_t text, size_t max) {
     assert(text.len <= max);
     if (!text.len) return at;
-    at = put_varint(put_varint(at, field << 3 | BYTES), text.len);
+    at = varint_put(varint_put(at, field << 3 | BYTES), text.len);
     memcpy(at, text.at, text.len);
     return at + text.len;
 }

@@ -1,8 +1,8 @@
 #include "runtime/linux/host_check.h"
 #include "runtime/api/message/msg.h"
-#include "runtime/base/clock.h"
 #include "runtime/base/text.h"
 #include "runtime/format/cidr.h"
+#include "runtime/format/rfc3339.h"
 #include "runtime/linux/host_firewall.h"
 
 enum {
@@ -299,7 +299,7 @@ static void check_clock(const host_checking_t *c) {
     if (c->facts->wall_ms >= CLOCK_EARLIEST_MS) return;
     report(c, "ClockWrong", HOST_WARNING,
            arena_printf(c->arena, "the clock shows a time before %.10s: certificates are not valid",
-                        clock_rfc3339(CLOCK_EARLIEST_MS, earliest)),
+                        rfc3339_of_ms(CLOCK_EARLIEST_MS, earliest)),
            "sudo timedatectl set-ntp true");
 }
 

@@ -1,6 +1,8 @@
 // Reads the facts that host_check.c judges. Nothing here changes the machine.
 #include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
 #include "runtime/linux/host_check.h"
+#include "runtime/linux/own_address.h"
 #include "runtime/linux/program.h"
 #include <arpa/inet.h>
 #include <errno.h>
@@ -14,19 +16,12 @@
 enum { SMALL_FILE_BYTES = 8192 };
 #define CGROUPS "/sys/fs/cgroup"
 
-static bool read_small(const char *path, char ret_text[static SMALL_FILE_BYTES]) {
-    CLEANUP(close_fdp) int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
-    ssize_t got = fd < 0 ? -1 : read(fd, ret_text, SMALL_FILE_BYTES - 1);
-    ret_text[got < 0 ? 0 : got] = 0;
-    return got >= 0;
-}
-
 // ---- the kernel ---------------------------------------------------------------------------------
 bool host_module_is_loaded(host_module_id_t id) {
     const host_module_t *module = &host_modules[id];
     char text[SMALL_FILE_BYTES];
     if (!module->word) return access(module->file, F_OK) == 0;
-    return read_small(module->file, text) && strstr(text, module->word);
+    return fs_read_start(module->file, text, sizeof text) && strstr(text, module->word);
 }
 
 static host_module_state_t read_module(host_module_id_t id) {
@@ -47,7 +42,7 @@ char *host_switch_path(const char *name) {
 int64_t host_switch_read(const char *name) {
     CLEANUP(free_charp) char *path = host_switch_path(name);
     char text[SMALL_FILE_BYTES];
-    return read_small(path, text) ? strtoll(text, NULL, 10) : -1;
+    return fs_read_start(path, text, sizeof text) ? strtoll(text, NULL, 10) : -1;
 }
 
 // Returns true if root cannot write it either: the caller may be another user.
@@ -65,7 +60,7 @@ static void read_cgroups(arena_t *arena, host_facts_t *facts) {
     struct statfs fs;
     facts->has_cgroup_v2 = statfs(CGROUPS, &fs) == 0 && fs.f_type == CGROUP2_SUPER_MAGIC;
     if (facts->has_cgroup_v2) {
-        (void)read_small(CGROUPS "/cgroup.controllers", text);
+        (void)fs_read_start(CGROUPS "/cgroup.controllers", text, sizeof text);
         facts->controllers = arena_strndup(arena, text, strcspn(text, "\n"));
         return;
     }
@@ -89,14 +84,6 @@ static void read_routes(arena_t *arena, host_facts_t *facts) {
     netlink_destroy(&netlink);
 }
 
-// Binding is cheaper than listing the devices of all pods. Any other failure counts as success.
-static bool is_own_address(const char *ip) {
-    CLEANUP(close_fdp) int fd = socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
-    struct sockaddr_in at = {.sin_family = AF_INET};
-    return fd < 0 || inet_pton(AF_INET, ip, &at.sin_addr) != 1 ||
-           bind(fd, (struct sockaddr *)&at, sizeof at) == 0 || errno != EADDRNOTAVAIL;
-}
-
 static const char *output_of(arena_t *arena, const char *const *argv) {
     text_t output = {.arena = arena};
     return program_run(argv, NULL, &output, NULL) == 0 ? text_str(&output) : NULL;
@@ -108,7 +95,7 @@ static const char *read_filter_rules(arena_t *arena) {
     const char *nft =
         output_of(arena, (const char *const[]){"iptables-nft-save", "-t", "filter", NULL});
     bool is_in_use = nft && (strstr(nft, "\n-A ") || strstr(nft, "\n:INPUT DROP "));
-    if (is_in_use || !read_small("/proc/self/net/ip_tables_names", names) ||
+    if (is_in_use || !fs_read_start("/proc/self/net/ip_tables_names", names, sizeof names) ||
         !strstr(names, "filter"))
         return nft;
     return output_of(arena, (const char *const[]){"iptables-legacy-save", "-t", "filter", NULL});
@@ -156,10 +143,10 @@ void host_facts_read(const host_needs_t *needs, arena_t *arena, host_facts_t *re
     }
     read_cgroups(arena, &facts);
     read_routes(arena, &facts);
-    facts.lacks_node_ip = !is_empty(needs->node_ip) && !is_own_address(needs->node_ip);
+    facts.lacks_node_ip = !is_empty(needs->node_ip) && !own_address_is_local(needs->node_ip);
     if (needs->with_firewall && needs->ports_len) facts.filter_rules = read_filter_rules(arena);
     if (needs->with_firewall) facts.nft_tables = read_nft_tables(arena);
-    if (!is_empty(needs->resolv_conf) && read_small(needs->resolv_conf, text))
+    if (!is_empty(needs->resolv_conf) && fs_read_start(needs->resolv_conf, text, sizeof text))
         facts.resolv_conf = arena_strdup(arena, text);
     if (!is_empty(needs->data_dir)) read_disk(arena, needs->data_dir, &facts);
     *ret_facts = facts;

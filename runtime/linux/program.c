@@ -1,9 +1,9 @@
 // Input and output are files in memory, so neither side can wait for the other.
 #include "runtime/linux/program.h"
+#include "runtime/linux/spawn.h"
 #include <errno.h>
 #include <poll.h>
 #include <signal.h>
-#include <spawn.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
@@ -17,24 +17,6 @@ static char *program_path(const char *name) {
         if (*dir && access(file, X_OK) == 0) return x_steal(&file);
     }
     return NULL;
-}
-
-// Returns 0 on failure. The child must not inherit the blocked signals of the calling thread.
-static pid_t program_start(const char *path, const char *const *argv, const int fds[static 3]) {
-    posix_spawn_file_actions_t actions;
-    posix_spawnattr_t attributes;
-    sigset_t none;
-    pid_t pid = 0;
-    sigemptyset(&none);
-    posix_spawnattr_init(&attributes);
-    posix_spawnattr_setsigmask(&attributes, &none);
-    posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK);
-    posix_spawn_file_actions_init(&actions);
-    for (int i = 0; i < 3; i++) posix_spawn_file_actions_adddup2(&actions, fds[i], i);
-    int code = posix_spawn(&pid, path, &actions, &attributes, (char *const *)(void *)argv, environ);
-    posix_spawn_file_actions_destroy(&actions);
-    posix_spawnattr_destroy(&attributes);
-    return code ? 0 : pid;
 }
 
 static int program_wait(pid_t pid) {
@@ -63,7 +45,8 @@ int program_run(const char *const *argv, const text_t *input, text_t *output, te
     if (in < 0 || out < 0 || err < 0) return PROGRAM_FAILED;
     if (input && pwrite(in, text_str(input), input->len, 0) != (ssize_t)input->len)
         return PROGRAM_FAILED;
-    pid_t pid = program_start(path, argv, (const int[]){in, out, err});
+    pid_t pid;
+    if (spawn_start(&(spawn_t){argv, path, .fds = {{in, 0}, {out, 1}, {err, 2}}}, &pid)) pid = 0;
     if (!pid) return PROGRAM_FAILED;
     int code = program_wait(pid);
     program_read(out, output);

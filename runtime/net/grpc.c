@@ -3,6 +3,7 @@
 #include "runtime/base/utf8.h"
 #include "runtime/base/vec.h"
 #include "runtime/base/version.h"
+#include "runtime/format/percent.h"
 #include <errno.h>
 #include <nghttp2/nghttp2.h>
 #include <sys/epoll.h>
@@ -348,7 +349,7 @@ static void finish(grpc_t *g, call_t *call) {
         result.code = call->failed == ERR_TIMEOUT ? 4 : call->failed == ERR_UNAVAILABLE ? 14 : 8;
         result.message = err_text(call->failed);
     } else if (result.err && call->message.len) {
-        grpc_percent_decode(call->message.at);
+        percent_decode(call->message.at, PERCENT_PATH);
         mended = utf8_mend(call->message.at);
         result.message = mended ? mended : call->message.at;
     } else if (result.err) {
@@ -567,23 +568,4 @@ err_t grpc_code_err(int code) {
         [15] = ERR_CORRUPT,   [16] = ERR_UNAUTHENTICATED,
     };
     return code >= 0 && (size_t)code < LENGTH_OF(errs) ? errs[code] : ERR_INTERNAL;
-}
-
-static int hex_of(char c) {
-    if (c >= '0' && c <= '9') return c - '0';
-    if (c >= 'A' && c <= 'F') return c - 'A' + 10;
-    if (c >= 'a' && c <= 'f') return c - 'a' + 10;
-    return -1;
-}
-
-void grpc_percent_decode(char *text) {
-    char *to = text;
-    for (const char *from = text; *from; from++) {
-        int high = from[0] == '%' ? hex_of(from[1]) : -1;
-        int low = high >= 0 ? hex_of(from[2]) : -1;
-        bool is_escape = low >= 0 && (high || low); // %00 stays: the text ends at a NUL
-        *to++ = is_escape ? (char)(high << 4 | low) : *from;
-        if (is_escape) from += 2;
-    }
-    *to = 0;
 }

@@ -70,5 +70,3 @@ uint64_t grpc_send(grpc_t *grpc, const char *path, bytes_t request, int64_t time
 void grpc_cancel(grpc_t *grpc, uint64_t call);
 
 err_t grpc_code_err(int code);
-// %XX of a grpc-message, in place; broken sequences stay as they are.
-void grpc_percent_decode(char *text);

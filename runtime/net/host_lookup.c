@@ -21,7 +21,7 @@ static void question_free(question_t *q) {
 static void *ask(void *arg) {
     question_t *q = arg;
     struct addrinfo wanted = {.ai_socktype = SOCK_STREAM}, *found = NULL;
-    lookup_t answer = {.code = getaddrinfo(q->host, q->port, &wanted, &found)};
+    host_lookup_t answer = {.code = getaddrinfo(q->host, q->port, &wanted, &found)};
     if (!answer.code) {
         answer.len = found->ai_addrlen;
         memcpy(&answer.address, found->ai_addr, found->ai_addrlen);
@@ -34,7 +34,7 @@ static void *ask(void *arg) {
     return NULL;
 }
 
-int lookup_begin(const char *host, const char *port) {
+int host_lookup_begin(const char *host, const char *port) {
     int ends[2];
     if (pipe2(ends, O_CLOEXEC | O_NONBLOCK)) return -1;
     question_t *q = NEW(question_t);
@@ -51,8 +51,8 @@ int lookup_begin(const char *host, const char *port) {
     return ends[0];
 }
 
-lookup_t lookup_read(int fd) {
-    lookup_t answer;
+host_lookup_t host_lookup_read(int fd) {
+    host_lookup_t answer;
     ssize_t got = read(fd, &answer, sizeof answer);
-    return got == sizeof answer ? answer : (lookup_t){.code = EAI_FAIL};
+    return got == sizeof answer ? answer : (host_lookup_t){.code = EAI_FAIL};
 }

@@ -1,23 +1,8 @@
 #include "runtime/net/http_target.h"
-#include <ctype.h>
-
-// The byte that "%XX" at the start of the text means; 0: there is no such escape.
-static char escaped_byte(const char *at, size_t len) {
-    if (len < 3 || *at != '%' || !isxdigit((uint8_t)at[1]) || !isxdigit((uint8_t)at[2])) return 0;
-    return (char)strtol((const char[]){at[1], at[2], 0}, NULL, 16);
-}
+#include "runtime/format/percent.h"
 
 static const char *decode(arena_t *arena, const char *at, size_t len, bool is_query) {
-    char *out = arena_alloc(arena, len + 1), *to = out;
-    for (size_t i = 0; i < len; i++) {
-        char byte = escaped_byte(at + i, len - i);
-        if (byte)
-            i += 2;
-        else
-            byte = is_query && at[i] == '+' ? ' ' : at[i];
-        *to++ = byte;
-    }
-    return out;
+    return percent_decode(arena_strndup(arena, at, len), is_query ? PERCENT_QUERY : PERCENT_PATH);
 }
 
 const char *http_target_parse(arena_t *arena, const char *target, http_pairs_t *query) {

@@ -1,5 +1,5 @@
 // pieces - a long text in parts, some of which others have as well. They are not copied: a list
-// consists of the JSON that is kept of its objects (written.h).
+// consists of the JSON that is kept of its objects (encode_cache.h).
 //
 //     pieces_t list = {0};
 //     text_add(&list.own, "[");

@@ -1,6 +1,6 @@
 #include "runtime/net/websocket.h"
-#include "runtime/api/message/special.h"
 #include "runtime/base/vec.h"
+#include "runtime/format/base64.h"
 #include <errno.h>
 #include <gnutls/crypto.h>
 #include <sys/epoll.h>
@@ -25,7 +25,7 @@ void websocket_accept(const char *key, text_t *out) {
     uint8_t digest[SHA1_BYTES];
     char encoded[TEXT_BYTES + 1] = "";
     if (gnutls_hash_fast(GNUTLS_DIG_SHA1, joined.at, joined.len, digest) == 0)
-        special_base64_print(digest, sizeof digest, encoded);
+        base64_print(digest, sizeof digest, encoded);
     text_addn(out, encoded, strlen(encoded));
     text_done(&joined);
 }
@@ -68,7 +68,7 @@ static ssize_t on_send(wslay_event_context_ptr context, const uint8_t *data, siz
 static bool give_decoded(const websocket_t *w, uint8_t channel, bytes_t text) {
     uint8_t *decoded = mem_new(text.len + 1);
     size_t len;
-    bool is_taken = special_base64_parse((const char *)text.at, text.len, decoded, &len) ||
+    bool is_taken = base64_parse((const char *)text.at, text.len, decoded, &len) ||
                     w->on_message(w->arg, channel, (bytes_t){decoded, len});
     free(decoded);
     return is_taken;
@@ -148,9 +148,9 @@ void websocket_send(websocket_t *w, uint8_t channel, bytes_t payload) {
     text_t message = TEXT_HEAP;
     if (w->has_channels) text_addc(&message, (char)(w->is_base64 ? '0' + channel : channel));
     if (w->is_base64) {
-        text_reserve(&message, special_base64_size(payload.len));
-        special_base64_print(payload.at, payload.len, message.at + message.len);
-        message.len += special_base64_size(payload.len);
+        text_reserve(&message, base64_size(payload.len));
+        base64_print(payload.at, payload.len, message.at + message.len);
+        message.len += base64_size(payload.len);
     } else {
         text_addn(&message, payload.at, payload.len);
     }

@@ -4,6 +4,7 @@
 #include "runtime/process/bus.h"
 #include "runtime/process/dispatcher.h"
 #include "runtime/actor/trace.h"
+#include "runtime/process/process.h"
 
 const process_options_t *process_options(const process_t *p); // name and host are never NULL
 uint64_t process_boot_id(const process_t *p);                 // drawn anew at each start

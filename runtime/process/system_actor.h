@@ -2,6 +2,7 @@
 // traces, metrics. It asks one steward per dispatcher, `steward/PROCESS/DISPATCHER`, which knows
 // the actors of its own thread.
 #pragma once
+#include "runtime/process/process.h"
 #include "runtime/process/process_inner.h"
 
 enum { STEWARD_TIMEOUT_MS = 2000 };

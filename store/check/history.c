@@ -1,3 +1,4 @@
+#include "runtime/format/number.h"
 #include "store/check/history.h"
 #include <ctype.h>
 
@@ -77,11 +78,6 @@ static int64_t read_number(reader_t *r) {
     return number;
 }
 
-static int hex_digit(uint8_t c) {
-    if (!isxdigit(c)) return -1;
-    return isdigit(c) ? c - '0' : tolower(c) - 'a' + 10;
-}
-
 static bytes_t read_bytes(reader_t *r) {
     bytes_t word = raw_word(r);
     if (word.len == 0) spoil(r, "a word is missing");
@@ -91,8 +87,8 @@ static bytes_t read_bytes(reader_t *r) {
     for (size_t i = 0; i < word.len; i++) {
         to[len++] = word.at[i];
         if (word.at[i] != '%') continue;
-        int high = i + 2 < word.len ? hex_digit(word.at[i + 1]) : -1;
-        int low = i + 2 < word.len ? hex_digit(word.at[i + 2]) : -1;
+        int high = i + 2 < word.len ? number_hex_digit(word.at[i + 1]) : -1;
+        int low = i + 2 < word.len ? number_hex_digit(word.at[i + 2]) : -1;
         if (high < 0 || low < 0) {
             spoil(r, "% is followed by two hexadecimal digits");
             break;

@@ -1,10 +1,10 @@
 #include "tests/support/fake_kubelet.h"
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/helpers/pod.h"
-#include "runtime/base/clock.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/informer.h"
 #include "runtime/client/workqueue.h"
+#include "runtime/format/rfc3339.h"
 #include "tests/support/build.h"
 
 enum {
@@ -73,7 +73,7 @@ static void say_ready(fake_kubelet_t *self) {
         actor_arena(self->me),
         "{\"status\":{\"conditions\":[{\"type\":\"Ready\",\"status\":\"True\",\"reason\":"
         "\"KubeletReady\",\"lastTransitionTime\":\"%s\"}]}}",
-        clock_rfc3339(actor_wall_ms(self->me), when));
+        rfc3339_of_ms(actor_wall_ms(self->me), when));
     api_patch(self->me, &node_kind, "", actor_name(self->me), "status", API__PATCH__TYPE__STRATEGIC,
               json, 0, TAG_WRITE);
 }
@@ -108,7 +108,7 @@ static void run(fake_kubelet_t *self, const record_t *r) {
                      "[{\"type\":\"Ready\","
                      "\"status\":\"True\",\"lastTransitionTime\":\"%s\"}]}}",
                      (unsigned)(r->revision >> 8 & 255), (unsigned)(r->revision & 255),
-                     clock_rfc3339(actor_wall_ms(self->me), when));
+                     rfc3339_of_ms(actor_wall_ms(self->me), when));
     api_patch(self->me, &pod_kind, r->namespace_, r->name, "status", API__PATCH__TYPE__STRATEGIC,
               json, 0, TAG_WRITE);
 }

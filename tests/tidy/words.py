@@ -7,8 +7,7 @@ known.txt has what was there before this check. It should only get shorter: give
 module as a prefix, as in cron_field_t.
 
 Docs and messages are checked everywhere, comments and names only in files that were added after the
-first release. Exit code 1 when something is found. Without a history that reaches back to the release
-only docs and messages are checked.
+first release (first_release.txt lists the others). Exit code 1 when something is found.
 """
 import re
 import subprocess
@@ -16,7 +15,6 @@ import sys
 from collections import defaultdict
 from pathlib import Path
 
-RELEASE = "69f21e4"
 ROOT = Path(__file__).resolve().parents[2]
 KNOWN = ROOT / "tests/tidy/known.txt"
 PROGRAM_FOLDERS = ("actors", "cli", "runtime", "store")
@@ -67,7 +65,7 @@ def check_words(files: list[str], new: set[str]) -> list[str]:
         path = ROOT / name
         if path == Path(__file__).resolve():
             continue
-        is_doc = name.endswith(".md") and (name.startswith("docs/") or name == "README.md")
+        is_doc = name.endswith(".md") and (name.startswith("docs/") or "/" not in name)
         is_program = name.endswith(".c") and name.startswith(PROGRAM_FOLDERS)
         is_new = name in new and path.suffix in (".c", ".h", ".proto", ".sh", ".py")
         if not (is_doc or is_program or is_new) or not path.is_file():
@@ -102,9 +100,7 @@ def main() -> int:
     if not files:
         print("no git here: nothing was checked")
         return 0
-    new = set(git("diff", "--name-only", "--find-renames", "--diff-filter=A", RELEASE)) - {""}
-    if new:
-        new |= set(git("ls-files", "--others", "--exclude-standard")) - {""}
+    new = set(files) - set((ROOT / "tests/tidy/first_release.txt").read_text(encoding="utf-8").split())
     complaints = check_words(files, new) + taken_types(files, new)
     if "--known" in sys.argv:
         KNOWN.write_text("".join(line + "\n" for line in complaints), encoding="utf-8")

@@ -1,7 +1,7 @@
 #include "actors/apiserver/admission/webhook_review.h"
 #include "actors/apiserver/webhooks/question.h"
 #include "runtime/api/codec/codec.h"
-#include "runtime/api/message/special.h"
+#include "runtime/format/base64.h"
 #include <strings.h>
 
 // ---- the question -------------------------------------------------------------------------------
@@ -123,11 +123,8 @@ static err_t read_patch(arena_t *arena, const node_t *response, bytes_t *ret, wh
     if (is_empty(text)) return ERR_OK;
     if (!streq(or_empty(node_get_str(response, "patchType")), "JSONPatch"))
         return why_set(why, ERR_MALFORMED, "webhook returned response.patch but not JSONPatch");
-    uint8_t *patch = arena_alloc(arena, strlen(text) + 1);
-    if (special_base64_parse(text, strlen(text), patch, &ret->len))
-        return why_set(why, ERR_MALFORMED, "response.patch is not base64");
-    ret->at = patch;
-    return ERR_OK;
+    ret->at = (const uint8_t *)base64_decode(arena, text, strlen(text), &ret->len);
+    return ret->at ? ERR_OK : why_set(why, ERR_MALFORMED, "response.patch is not base64");
 }
 
 static void read_warnings(arena_t *arena, const node_t *warnings, review_answer_t *ret) {

@@ -29,7 +29,7 @@ typedef struct {
     text_t out, body; // to be sent, encrypted; the answer's
     size_t sent;
     int fd;          // -1: none
-    bool is_lookup;  // fd is that of lookup_begin
+    bool is_lookup;  // fd is that of host_lookup_begin
     bool is_open;    // fd is connected
     uint64_t stream; // to a pod; 0: none
 } call_t;
@@ -131,7 +131,7 @@ static void road_ended(actor_t *me, call_t *c, const char *why) {
 }
 
 // ---- by a socket --------------------------------------------------------------------------------
-static void connect_to(actor_t *me, call_t *c, const lookup_t *found) {
+static void connect_to(actor_t *me, call_t *c, const host_lookup_t *found) {
     close_fd(me, c);
     c->is_lookup = false;
     if (found->code) {
@@ -181,7 +181,7 @@ static void on_fd(actor_t *me, int fd, uint32_t events) {
         call_t *c = value;
         if (c->fd != fd) continue;
         if (c->is_lookup) {
-            lookup_t found = lookup_read(fd);
+            host_lookup_t found = host_lookup_read(fd);
             connect_to(me, c, &found);
         } else if (!c->is_open) {
             on_connected(me, c);
@@ -262,7 +262,7 @@ static void begin(actor_t *me, call_t *c, const url_t *url, const Webhook__Call 
     if (call->service) {
         open_stream(me, c, call->service);
     } else {
-        c->fd = lookup_begin(url->host, url->port);
+        c->fd = host_lookup_begin(url->host, url->port);
         c->is_lookup = true;
         if (c->fd < 0) {
             fail(me, c, strerror(errno));

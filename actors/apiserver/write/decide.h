@@ -69,7 +69,7 @@ bool decode_deletion(deciding_t *d, ProtobufCMessage *obj, const Api__Delete *op
 bool decode_eviction(deciding_t *d);
 bool decode_binding(deciding_t *d);
 
-// ---- owners of fields (owners.c) ----------------------------------------------------------------
+// ---- owners of fields (managed_fields.c) -------------------------------------------------------
 // Which managers own which fields after this write: `asked` is what the client made of `old` (NULL:
 // of nothing), in the version of `k`.
 void own_update(deciding_t *d, const kind_t *k, const ProtobufCMessage *old,

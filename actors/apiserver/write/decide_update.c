@@ -4,7 +4,7 @@
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/patch/patch.h"
 #include "runtime/api/patch/patch_text.h"
-#include "runtime/base/clock.h"
+#include "runtime/format/rfc3339.h"
 
 // ---- preconditions ------------------------------------------------------------------------------
 static bool conflict(deciding_t *d, const char *cause) {
@@ -47,7 +47,7 @@ static bool check_deletion(deciding_t *d, const Meta__ObjectMeta *wanted) {
         return true;
     field_errors_t errors = {.arena = d->arena};
     char text[TIME_TEXT_MAX];
-    clock_rfc3339(time_wall_ms(wanted->deletiontimestamp), text); // "2020-01-01T00:00:00Z"
+    rfc3339_of_ms(time_wall_ms(wanted->deletiontimestamp), text); // "2020-01-01T00:00:00Z"
     const char *printed = arena_printf(d->arena, "%.10s %.8s +0000 UTC", text, text + 11);
     for (int i = 0; i < 2; i++) // found by two checks, and told twice
         field_invalid_raw(&errors, "metadata.deletionTimestamp", printed, "field is immutable");

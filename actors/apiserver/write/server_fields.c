@@ -2,6 +2,7 @@
 // times of its conditions, the last phase change of a volume.
 #include "actors/apiserver/write/decide.h"
 #include "k8s/certificates_v1.pb-c.h"
+#include "runtime/api/message/conditions.h"
 
 typedef Certificates__CertificateSigningRequest csr_t;
 typedef Certificates__CertificateSigningRequestSpec csr_spec_t;
@@ -33,10 +34,7 @@ static void set_requester(deciding_t *d, csr_spec_t *spec) {
 
 static const Certificates__CertificateSigningRequestCondition *condition_of(const csr_t *csr,
                                                                             const char *type) {
-    for (size_t i = 0; csr && csr->status && i < csr->status->n_conditions; i++)
-        if (streq(or_empty(csr->status->conditions[i]->type), type))
-            return csr->status->conditions[i];
-    return NULL;
+    return CONDITION_OF(csr ? csr->status : NULL, type);
 }
 
 static void set_condition_times(deciding_t *d, csr_t *csr, const csr_t *old) {

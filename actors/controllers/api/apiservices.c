@@ -2,6 +2,7 @@
 // (condition Available). A key is the APIService's name.
 #include "actors/controllers/rows.h"
 #include "k8s/apiregistration_v1.pb-c.h"
+#include "runtime/api/message/conditions.h"
 
 typedef Apiregistration__APIService api_service_t;
 typedef Apiregistration__APIServiceCondition available_t;
@@ -99,10 +100,7 @@ static void sync(controller_t *c, const char *key) {
     is->type = "Available";
     is->lasttransitiontime = time_new(arena, actor_wall_ms(controller_actor(c)));
     judge(c, server_of(api), is);
-    const available_t *was = NULL;
-    for (size_t i = 0; api->status && i < api->status->n_conditions; i++)
-        if (streq(or_empty(api->status->conditions[i]->type), is->type))
-            was = api->status->conditions[i];
+    const available_t *was = CONDITION_OF(api->status, is->type);
     if (was && streq(or_empty(was->status), is->status)) {
         if (streq(or_empty(was->message), is->message)) return;
         is->lasttransitiontime = was->lasttransitiontime;

@@ -1,4 +1,5 @@
 #include "actors/controllers/api/namespace_conditions.h"
+#include "runtime/api/message/conditions.h"
 #include "runtime/base/text.h"
 
 static int by_text(const void *a, const void *b) {
@@ -43,9 +44,7 @@ static const char *count_objects(arena_t *arena, const namespace_rest_t *rests, 
 
 static void set(arena_t *arena, Core__NamespaceStatus *status, const char *type, bool is_true,
                 const char *reason, const char *message, int64_t now_wall_ms) {
-    Core__NamespaceCondition *condition = NULL;
-    for (size_t i = 0; i < status->n_conditions; i++)
-        if (streq(or_empty(status->conditions[i]->type), type)) condition = status->conditions[i];
+    Core__NamespaceCondition *condition = CONDITION_OF(status, type);
     if (!condition) {
         condition = MSG_NEW(arena, Core__NamespaceCondition, core__namespace_condition__descriptor);
         Core__NamespaceCondition **more =

@@ -1,6 +1,7 @@
 #include "actors/controllers/auth/certificates_plan.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/kinds.h"
+#include "runtime/api/message/conditions.h"
 
 enum {
     HOUR_MS = 60 * 60 * 1000,
@@ -89,9 +90,7 @@ static const struct {
 // ---- age ----------------------------------------------------------------------------------------
 static const condition_t *condition_of(const csr_view_t *v, const char *type) {
     const Certificates__CertificateSigningRequestStatus *status = v->csr->status;
-    for (size_t i = 0; status && i < status->n_conditions; i++)
-        if (streq(or_empty(status->conditions[i]->type), type)) return status->conditions[i];
-    return NULL;
+    return CONDITION_OF(status, type);
 }
 
 static bool is_signed(const csr_view_t *v) {

@@ -3,6 +3,7 @@
 #include "actors/controllers/jobs/job_pods.h"
 #include "runtime/api/kinds.h"
 #include "runtime/base/canary.h"
+#include "runtime/format/number.h"
 
 #define ANNOTATION_TIME "batch.kubernetes.io/cronjob-scheduled-timestamp"
 enum {
@@ -82,11 +83,11 @@ static const char *job_name(const planning_t *p, int64_t at_s) {
 static int64_t time_of(const planning_t *p, const Batch__Job *job) {
     const char *name = or_empty(object_meta_read(&job->base)->name);
     size_t len = strlen(p->view->cronjob->metadata->name);
-    char *end;
     if (strncmp(name, p->view->cronjob->metadata->name, len) != 0 || name[len] != '-')
         return NO_TIME;
-    long long minute = strtoll(name + len + 1, &end, 10);
-    return *end || end == name + len + 1 ? NO_TIME : minute * MINUTE_S;
+    int64_t minute;
+    return number_parse(name + len + 1, 0, INT64_MAX / MINUTE_S, &minute) ? minute * MINUTE_S
+                                                                          : NO_TIME;
 }
 
 static size_t active_place(const Batch__CronJobStatus *status, const char *uid) {

@@ -1,6 +1,7 @@
 #include "actors/controllers/common/owned.h"
 #include "actors/controllers/controller.h"
 #include "actors/controllers/jobs/job_inner.h"
+#include "runtime/api/message/conditions.h"
 
 // ---- for all parts ------------------------------------------------------------------------------
 void job_add_action(job_planning_t *p, job_action_kind_t kind, const Core__Pod *pod,
@@ -13,9 +14,7 @@ void job_come_back_in(job_planning_t *p, int64_t delay_ms) {
 }
 
 const Batch__JobCondition *job_condition(const Batch__JobStatus *status, const char *type) {
-    for (size_t i = 0; i < status->n_conditions; i++)
-        if (streq(or_empty(status->conditions[i]->type), type)) return status->conditions[i];
-    return NULL;
+    return CONDITION_OF(status, type);
 }
 
 bool job_pod_is_news(const job_planning_t *p, const job_pod_t *one) {

@@ -3,6 +3,7 @@
 #include "actors/controllers/controller.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/format/number.h"
 
 #define ANNOTATION_INDEX    "batch.kubernetes.io/job-completion-index" // and a label
 #define ANNOTATION_FAILURES "batch.kubernetes.io/job-index-failure-count"
@@ -32,10 +33,9 @@ bool job_pod_is_tracked(const Core__Pod *pod) {
 }
 
 static int32_t number_of(const Core__Pod *pod, const char *annotation, int32_t otherwise) {
-    const char *text = object_annotation(&pod->base, annotation);
-    char *end;
-    long value = is_empty(text) ? -1 : strtol(text, &end, 10);
-    return value < 0 || value > INT32_MAX || *end ? otherwise : (int32_t)value;
+    int64_t value = otherwise;
+    number_parse(object_annotation(&pod->base, annotation), 0, INT32_MAX, &value);
+    return (int32_t)value;
 }
 
 int32_t job_pod_index(const Core__Pod *pod) {

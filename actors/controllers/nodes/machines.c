@@ -2,6 +2,7 @@
 // deleted machine leaves (machines_plan.h). A key is a machine's name.
 #include "actors/controllers/nodes/machines_plan.h"
 #include "actors/controllers/rows.h"
+#include "runtime/api/message/conditions.h"
 
 enum {
     // Between two changes of one member, and if the store has refused one more than once.
@@ -101,10 +102,7 @@ static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *o
 
 // ---- the object ---------------------------------------------------------------------------------
 static const Meta__Condition *condition_of(const machine_object_t *m) {
-    for (size_t i = 0; m->status && i < m->status->n_conditions; i++)
-        if (streq(or_empty(m->status->conditions[i]->type), MACHINE_CONDITION_MEMBER))
-            return m->status->conditions[i];
-    return NULL;
+    return CONDITION_OF(m->status, MACHINE_CONDITION_MEMBER);
 }
 
 // True: the condition is written. It is the only one.

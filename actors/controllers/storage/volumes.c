@@ -3,6 +3,7 @@
 #include "actors/controllers/rows.h"
 #include "actors/controllers/storage/claims_plan.h"
 #include "actors/controllers/storage/volumes_plan.h"
+#include "runtime/api/message/conditions.h"
 #include "runtime/base/hash.h"
 
 static size_t index_by_volume_class(const ProtobufCMessage *object, const char *ret_keys[]);
@@ -151,10 +152,7 @@ static const char *default_class(controller_t *c) {
 
 static bool is_ready(const Core__Node *node) {
     if (!node->status || (node->spec && node->spec->unschedulable)) return false;
-    for (size_t i = 0; i < node->status->n_conditions; i++)
-        if (streq(or_empty(node->status->conditions[i]->type), "Ready"))
-            return streq(or_empty(node->status->conditions[i]->status), "True");
-    return false;
+    return CONDITION_IS_TRUE(node->status, "Ready");
 }
 
 // A volume that is made at once may be on any node that is ready.

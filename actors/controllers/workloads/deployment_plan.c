@@ -2,6 +2,7 @@
 #include "actors/controllers/controller.h"
 #include "actors/controllers/common/owned.h"
 #include "actors/controllers/workloads/revisions.h"
+#include "runtime/api/message/conditions.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/api/selector.h"
 #include "runtime/base/canary.h"
@@ -533,9 +534,7 @@ static void write_sets(planning_t *p, bool resized) {
 
 static const Apps__DeploymentCondition *condition_of(const Apps__DeploymentStatus *s,
                                                      const char *type) {
-    for (size_t i = 0; s && i < s->n_conditions; i++)
-        if (streq(or_empty(s->conditions[i]->type), type)) return s->conditions[i];
-    return NULL;
+    return CONDITION_OF(s, type);
 }
 
 static void drop_condition(Apps__DeploymentStatus *s, const char *type) {

@@ -1,5 +1,8 @@
 #include "actors/gateway/audit/audit.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/base/clock.h"
+#include "runtime/format/percent.h"
+#include "runtime/format/rfc3339.h"
 #include "runtime/io/typed_file.h"
 #include <stdio.h>
 #include <time.h>
@@ -35,34 +38,23 @@ static void add_filled(text_t *out, const char *key, const char *value) {
 }
 
 static void add_time(text_t *out, const char *key) {
-    struct timespec now;
-    struct tm at;
-    char text[32];
-    clock_gettime(CLOCK_REALTIME, &now);
-    gmtime_r(&now.tv_sec, &at);
-    strftime(text, sizeof text, "%Y-%m-%dT%H:%M:%S", &at);
-    text_addf(out, ",\"%s\":\"%s.%06ldZ\"", key, text, now.tv_nsec / 1000);
-}
-
-static void add_escaped(text_t *out, const char *text, const char *plain) {
-    for (const char *c = text; *c; c++) {
-        bool is_plain = (*c >= 'a' && *c <= 'z') || (*c >= 'A' && *c <= 'Z') ||
-                        (*c >= '0' && *c <= '9') || strchr(plain, *c);
-        text_addf(out, is_plain ? "%c" : "%%%02X", (unsigned char)*c);
-    }
+    char text[TIME_TEXT_MAX];
+    int64_t now_us = clock_wall_us();
+    rfc3339_print(now_us / 1000000, (int32_t)(now_us % 1000000 * 1000), 6, text);
+    text_addf(out, ",\"%s\":\"%s\"", key, text);
 }
 
 static void add_parameter(void *arg, const char *name, const char *value) {
     text_t *out = arg;
     text_addc(out, strchr(text_str(out), '?') ? '&' : '?');
-    add_escaped(out, name, "-_.~");
+    percent_encode(out, name, strlen(name), "-_.~");
     text_addc(out, '=');
-    add_escaped(out, or_empty(value), "-_.~");
+    percent_encode(out, or_empty(value), strlen(or_empty(value)), "-_.~");
 }
 
 static const char *uri_of(arena_t *arena, const http_exchange_t *x) {
     text_t out = {.arena = arena};
-    add_escaped(&out, x->path, "-_.~/:@!$&'()*+,;=");
+    percent_encode(&out, x->path, strlen(x->path), "-_.~/:@!$&'()*+,;=");
     http_each_query(x, add_parameter, &out);
     return text_str(&out);
 }

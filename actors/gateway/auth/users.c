@@ -1,5 +1,6 @@
 #include "actors/gateway/auth/users.h"
 #include "actors/gateway/auth/token_file.h"
+#include "runtime/format/percent.h"
 #include "runtime/io/typed_file.h"
 #include <strings.h>
 
@@ -82,26 +83,12 @@ typedef struct {
     user_t *user;
 } extra_t;
 
-static int hex(char c) {
-    return c >= '0' && c <= '9'   ? c - '0'
-           : c >= 'a' && c <= 'f' ? c - 'a' + 10
-           : c >= 'A' && c <= 'F' ? c - 'A' + 10
-                                  : -1;
-}
-
 // The key in the name of a header: small letters, with %XX for those that a name cannot have.
 static const char *extra_key(arena_t *arena, const char *name) {
-    text_t out = {.arena = arena};
-    for (const char *c = name; *c; c++) {
-        int high = *c == '%' ? hex(c[1]) : -1, low = high >= 0 ? hex(c[2]) : -1;
-        if (low > 0 || (low == 0 && high > 0)) {
-            text_addc(&out, (char)(high * 16 + low));
-            c += 2;
-        } else {
-            text_addc(&out, *c >= 'A' && *c <= 'Z' ? (char)(*c - 'A' + 'a') : *c);
-        }
-    }
-    return text_str(&out);
+    char *key = arena_strdup(arena, name);
+    for (char *c = key; *c; c++)
+        if (*c >= 'A' && *c <= 'Z') *c = (char)(*c - 'A' + 'a');
+    return percent_decode(key, PERCENT_PATH);
 }
 
 static void add_extra(void *arg, const char *name, const char *value) {

@@ -1,6 +1,6 @@
 #include "actors/gateway/discovery/discovery.h"
-#include "runtime/api/message/special.h"
 #include "runtime/api/tree/node.h"
+#include "runtime/format/base64.h"
 #include <gnutls/crypto.h>
 #include <gnutls/gnutls.h>
 
@@ -103,7 +103,7 @@ static void add_storage_hash(const kind_t *k, text_t *out) {
     text_addf(&name, "%s/%s/%s", stored->group, is_beta ? "v1beta1" : stored->version,
               stored->name);
     if (!gnutls_hash_fast(GNUTLS_DIG_SHA256, text_str(&name), name.len, hash)) {
-        special_base64_print(hash, HASH_BYTES, text);
+        base64_print(hash, HASH_BYTES, text);
         text_addf(out, ",\"storageVersionHash\":\"%s\"", text);
     }
     text_done(&name);

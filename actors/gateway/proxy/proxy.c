@@ -3,6 +3,7 @@
 #include "actors/gateway/proxy/pod_http.h"
 #include "actors/gateway/proxy/tunnel.h"
 #include "runtime/api/errors.h"
+#include "runtime/format/percent.h"
 #include <strings.h>
 
 #define PATH_CHARACTERS "-._~/:@!$&'()*+,;="
@@ -29,25 +30,17 @@ const char *proxy_path(const http_exchange_t *x, const char *name) {
 }
 
 // ---- the request --------------------------------------------------------------------------------
-static void add_escaped(text_t *out, const char *text, const char *allowed) {
-    for (const unsigned char *c = (const unsigned char *)text; *c; c++) {
-        bool is_plain = (*c >= 'a' && *c <= 'z') || (*c >= 'A' && *c <= 'Z') ||
-                        (*c >= '0' && *c <= '9') || strchr(allowed, *c);
-        text_addf(out, is_plain ? "%c" : "%%%02X", *c);
-    }
-}
-
 static void add_parameter(void *arg, const char *name, const char *value) {
     text_t *out = arg;
     text_addc(out, strchr(text_str(out), '?') ? '&' : '?');
-    add_escaped(out, name, "-._~");
+    percent_encode(out, name, strlen(name), "-._~");
     text_addc(out, '=');
-    add_escaped(out, value, "-._~/:,");
+    percent_encode(out, value, strlen(value), "-._~/:,");
 }
 
 const char *proxy_slash(arena_t *arena, const http_exchange_t *x) {
     text_t to = {.arena = arena};
-    add_escaped(&to, x->path, PATH_CHARACTERS);
+    percent_encode(&to, x->path, strlen(x->path), PATH_CHARACTERS);
     text_addc(&to, '/');
     http_each_query(x, add_parameter, &to);
     return text_str(&to);
@@ -86,7 +79,7 @@ static void add_forwarded(const http_exchange_t *x, text_t *out) {
     text_add(out, "X-Forwarded-For: ");
     for (size_t i = 0; i < len && i < PROXIES_MAX; i++) text_addf(out, "%s, ", earlier[i]);
     text_addf(out, "%s\r\nX-Forwarded-Uri: ", http_peer(x, &arena));
-    add_escaped(out, x->path, PATH_CHARACTERS);
+    percent_encode(out, x->path, strlen(x->path), PATH_CHARACTERS);
     text_add(out, "\r\n");
     arena_done(&arena);
 }
@@ -94,7 +87,7 @@ static void add_forwarded(const http_exchange_t *x, text_t *out) {
 static void add_request(const http_exchange_t *x, const char *path, const char *host,
                         const char *identity, text_t *out) {
     text_addf(out, "%s ", x->method);
-    add_escaped(out, path, PATH_CHARACTERS);
+    percent_encode(out, path, strlen(path), PATH_CHARACTERS);
     http_each_query(x, add_parameter, out);
     text_addf(out, " HTTP/1.1\r\nHost: %s\r\n", host);
     const char *protocol = http_request_header(x, "Upgrade");
@@ -253,8 +246,7 @@ http_proxy_t *proxy_new(actor_t *me, http_exchange_t *x, uint64_t stream, const 
     text_t request = TEXT_HEAP, prefix = {.arena = &p->arena};
     const char *host = http_request_header(x, "Host");
     // It comes to stand in pages: only what means nothing there stays as it is.
-    add_escaped(&prefix, arena_strndup(&p->arena, x->path, strlen(x->path) - strlen(path)),
-                "-._~/:");
+    percent_encode(&prefix, x->path, strlen(x->path) - strlen(path), "-._~/:");
     p->links = (link_proxy_t){text_str(&prefix), arena_strdup(&p->arena, or_empty(host))};
     add_request(x, *path ? path : "/", is_empty(host) ? "localhost" : host, NULL, &request);
     ask(p, stream, tls, &request);

@@ -6,8 +6,8 @@
 #include "runtime/api/custom.h"
 #include "runtime/api/kinds/kind.h"
 #include "runtime/api/message/packed.h"
-#include "runtime/api/message/special.h"
 #include "runtime/api/tree/node.h"
+#include "runtime/format/base64.h"
 
 static const kind_t *kind_of_object(const form_t *form, const Api__Object *object) {
     return scheme_by_api_version(form->scheme ? form->scheme : &scheme_compiled,
@@ -62,7 +62,7 @@ static bytes_t bytes_of(const text_t *text) {
 
 static bytes_t pack_with_zeros(arena_t *arena, const ProtobufCMessage *msg) {
     text_t out = {.arena = arena};
-    bool is_read = zeros_fill(msg->descriptor, msg_pack(arena, msg), &out);
+    bool is_read = protobuf_defaults_fill(msg->descriptor, msg_pack(arena, msg), &out);
     assert(is_read);
     return bytes_of(&out);
 }
@@ -103,10 +103,10 @@ static bool is_protobuf(const form_t *form) {
 }
 
 // *packed becomes what is sent. Metadata is field 1 of PartialObjectMetadata. False: corrupt.
-static bool make_protobuf(arena_t *arena, const form_t *form, const kind_t *k, written_use_t use,
-                          bytes_t *packed) {
+static bool make_protobuf(arena_t *arena, const form_t *form, const kind_t *k,
+                          encode_cache_use_t use, bytes_t *packed) {
     if (is_written_once(form, k)) {
-        const blob_t *known = written_protobuf(form->written, k, *packed, use);
+        const blob_t *known = encode_cache_protobuf(form->written, k, *packed, use);
         if (known) *packed = blob_bytes(known);
         return known != NULL;
     }
@@ -115,7 +115,7 @@ static bool make_protobuf(arena_t *arena, const form_t *form, const kind_t *k, w
         ProtobufCMessage *obj = msg_unpack_own(arena, k->type, *packed);
         if (!obj) return false;
         packed_add_field(&sent, 1, pack_with_zeros(arena, shapes_metadata(arena, k, obj)));
-    } else if (!zeros_fill(k->type, *packed, &sent)) {
+    } else if (!protobuf_defaults_fill(k->type, *packed, &sent)) {
         return false;
     }
     *packed = bytes_of(&sent);
@@ -123,7 +123,7 @@ static bool make_protobuf(arena_t *arena, const form_t *form, const kind_t *k, w
 }
 
 static err_t add_protobuf(arena_t *arena, const form_t *form, const kind_t *k, bytes_t packed,
-                          written_use_t use, text_t *out) {
+                          encode_cache_use_t use, text_t *out) {
     if (!make_protobuf(arena, form, k, use, &packed)) return ERR_CORRUPT;
     if (form->media.shape == SHAPE_METADATA)
         add_unknown(arena, META_VERSION, "PartialObjectMetadata", packed, out);
@@ -133,9 +133,9 @@ static err_t add_protobuf(arena_t *arena, const form_t *form, const kind_t *k, b
 }
 
 static err_t add_json(arena_t *arena, const form_t *form, const kind_t *k, bytes_t packed,
-                      written_use_t use, bool with_columns, text_t *out) {
+                      encode_cache_use_t use, bool with_columns, text_t *out) {
     if (is_written_once(form, k)) {
-        const blob_t *json = written_json(form->written, k, packed, use);
+        const blob_t *json = encode_cache_json(form->written, k, packed, use);
         if (json) add_known(k, blob_bytes(json), out);
         return json ? ERR_OK : ERR_CORRUPT;
     }
@@ -150,13 +150,13 @@ err_t answer_object(arena_t *arena, const form_t *form, const Api__Object *objec
     const kind_t *k = object ? kind_of_object(form, object) : NULL;
     if (!k) return ERR_CORRUPT;
     bytes_t packed = bytes_in(object->raw);
-    if (is_protobuf(form)) return add_protobuf(arena, form, k, packed, WRITTEN_FOR_READ, out);
+    if (is_protobuf(form)) return add_protobuf(arena, form, k, packed, ENCODE_CACHE_FOR_READ, out);
     if (form->media.type == MEDIA_YAML) {
         const ProtobufCMessage *obj = msg_unpack_own(arena, k->type, packed);
         if (obj) yaml_write_object(k, obj, out);
         return obj ? ERR_OK : ERR_CORRUPT;
     }
-    err_t err = add_json(arena, form, k, packed, WRITTEN_FOR_READ, true, out);
+    err_t err = add_json(arena, form, k, packed, ENCODE_CACHE_FOR_READ, true, out);
     if (!err) text_addc(out, '\n');
     return err;
 }
@@ -273,7 +273,7 @@ static err_t add_any_item(arena_t *arena, const form_t *form, const kind_t *k,
     pieces_t *out = &items->pieces;
     bytes_t packed = bytes_in(item);
     if (is_protobuf(form)) {
-        if (!make_protobuf(arena, form, k, WRITTEN_FOR_READ, &packed)) return ERR_CORRUPT;
+        if (!make_protobuf(arena, form, k, ENCODE_CACHE_FOR_READ, &packed)) return ERR_CORRUPT;
         packed_add_field(&out->own, 2, packed);
         return ERR_OK;
     }
@@ -357,11 +357,7 @@ static const char *blueprint(arena_t *arena, const kind_t *k) {
         arena_printf(arena,
                      "{\"kind\":\"%s\",\"apiVersion\":\"%s\",\"metadata\":{},\"items\":null}\n",
                      list_name(arena, k), kind_api_version(arena, k));
-    size_t len = strlen(list), size = special_base64_size(len);
-    char *text = arena_alloc(arena, size + 1);
-    special_base64_print((const uint8_t *)list, len, text);
-    text[size] = 0;
-    return text;
+    return base64_encode(arena, list, strlen(list));
 }
 
 static const ProtobufCMessage *bookmark(arena_t *arena, const form_t *form, const kind_t *k,
@@ -386,7 +382,7 @@ err_t answer_event(arena_t *arena, const form_t *form, const kind_t *k,
                          : bytes_in(event->object);
     if (is_protobuf(form)) {
         text_t object = {.arena = arena};
-        err_t err = add_protobuf(arena, form, k, packed, WRITTEN_FOR_WATCH, &object);
+        err_t err = add_protobuf(arena, form, k, packed, ENCODE_CACHE_FOR_WATCH, &object);
         if (!err) add_frame(arena, type, bytes_of(&object), out);
         return err;
     }
@@ -395,7 +391,7 @@ err_t answer_event(arena_t *arena, const form_t *form, const kind_t *k,
     text_add(out, "{\"type\":\"");
     text_add(out, type);
     text_add(out, "\",\"object\":");
-    err_t err = add_json(arena, form, k, packed, WRITTEN_FOR_WATCH, is_first, out);
+    err_t err = add_json(arena, form, k, packed, ENCODE_CACHE_FOR_WATCH, is_first, out);
     if (err)
         out->at[out->len = start] = 0;
     else

@@ -12,8 +12,8 @@ typedef struct {
     const scheme_t *scheme; // NULL: the compiled kinds
     media_t media;
     include_t include;
-    int64_t now_wall_ms; // for ages
-    written_t *written;  // NULL: each object is written anew
+    int64_t now_wall_ms;     // for ages
+    encode_cache_t *written; // NULL: each object is written anew
 } form_t;
 
 // The refusal of a read of one object as a list of metadata, or of a list as one; else NULL.

@@ -11,9 +11,9 @@ typedef struct {
     unsigned how;
     size_t identity_len;
     uint8_t identity[];
-} written_one_t;
+} encode_cache_one_t;
 
-static void forget(written_one_t *one) {
+static void forget(encode_cache_one_t *one) {
     if (!one) return;
     blob_unref(&one->bytes);
     free(one);
@@ -28,7 +28,7 @@ static void drop(imap_t *all) {
     *all = (imap_t){0};
 }
 
-void written_age(written_t *w) {
+void encode_cache_age(encode_cache_t *w) {
     drop(&w->old);
     w->old = w->young;
     w->young = (imap_t){0};
@@ -36,35 +36,35 @@ void written_age(written_t *w) {
     w->young_bytes = 0;
 }
 
-void written_done(written_t *w) {
+void encode_cache_done(encode_cache_t *w) {
     drop(&w->old);
     drop(&w->young);
     blob_unref(&w->unkept);
     arena_done(&w->scratch);
 }
 
-static bool is_it(const written_one_t *one, const written_key_t *key) {
+static bool is_it(const encode_cache_one_t *one, const encode_cache_key_t *key) {
     return one && one->kind == key->kind && one->how == key->how &&
            bytes_eq((bytes_t){one->identity, one->identity_len}, key->identity);
 }
 
-static size_t size_of(const written_one_t *one) {
+static size_t size_of(const encode_cache_one_t *one) {
     return sizeof *one + one->identity_len + one->bytes->len;
 }
 
-static bool has_room(const written_t *w, const written_one_t *one, size_t max) {
+static bool has_room(const encode_cache_t *w, const encode_cache_one_t *one, size_t max) {
     return w->young_bytes + w->old_bytes + size_of(one) <= max;
 }
 
-static blob_t *keep(written_t *w, uint64_t hash, written_one_t *one) {
+static blob_t *keep(encode_cache_t *w, uint64_t hash, encode_cache_one_t *one) {
     forget(imap_put(&w->young, hash, one));
     w->young_bytes += size_of(one);
     return one->bytes;
 }
 
-blob_t *written_find(written_t *w, const written_key_t *key) {
+blob_t *encode_cache_find(encode_cache_t *w, const encode_cache_key_t *key) {
     uint64_t hash = key->hash + key->how;
-    written_one_t *one = imap_get(&w->young, hash);
+    encode_cache_one_t *one = imap_get(&w->young, hash);
     if (is_it(one, key)) return one->bytes;
     one = imap_get(&w->old, hash);
     if (!is_it(one, key)) return NULL;
@@ -73,41 +73,45 @@ blob_t *written_find(written_t *w, const written_key_t *key) {
     return keep(w, hash, one);
 }
 
-blob_t *written_keep(written_t *w, const written_key_t *key, blob_t *text, written_use_t use) {
+blob_t *encode_cache_keep(encode_cache_t *w, const encode_cache_key_t *key, blob_t *text,
+                          encode_cache_use_t use) {
     uint64_t hash = key->hash + key->how;
-    written_one_t *one = mem_new(sizeof *one + key->identity.len);
-    *one = (written_one_t){key->kind, text, key->how, key->identity.len};
+    encode_cache_one_t *one = mem_new(sizeof *one + key->identity.len);
+    *one = (encode_cache_one_t){key->kind, text, key->how, key->identity.len};
     memcpy(one->identity, key->identity.at, key->identity.len);
-    if (use == WRITTEN_FOR_WATCH) {
-        while (w->young_bytes + w->old_bytes && !has_room(w, one, WRITTEN_MAX_BYTES))
-            written_age(w);
+    if (use == ENCODE_CACHE_FOR_WATCH) {
+        while (w->young_bytes + w->old_bytes && !has_room(w, one, ENCODE_CACHE_MAX_BYTES))
+            encode_cache_age(w);
         return keep(w, hash, one);
     }
-    if (has_room(w, one, WRITTEN_READS_MAX_BYTES)) return keep(w, hash, one);
+    if (has_room(w, one, ENCODE_CACHE_READS_MAX_BYTES)) return keep(w, hash, one);
     blob_unref(&w->unkept);
     w->unkept = blob_ref(one->bytes);
     forget(one);
     return w->unkept;
 }
 
-static blob_t *find_or_write(written_t *w, const kind_t *k, bool is_json, bytes_t packed,
-                             written_use_t use) {
-    written_key_t key = {k, is_json ? WRITTEN_JSON : 0, hash_object(packed.at, packed.len),
-                         packed_identity(packed)};
-    blob_t *text = written_find(w, &key);
+static blob_t *find_or_write(encode_cache_t *w, const kind_t *k, bool is_json, bytes_t packed,
+                             encode_cache_use_t use) {
+    encode_cache_key_t key = {k, is_json ? ENCODE_CACHE_JSON : 0,
+                              hash_object(packed.at, packed.len), packed_identity(packed)};
+    blob_t *text = encode_cache_find(w, &key);
     if (text) return text;
     text_t out = {.arena = &w->scratch};
     text_reserve(&out, 3 * packed.len);
-    if (is_json ? json_write_packed(k->type, packed, &out) : zeros_fill(k->type, packed, &out))
-        text = written_keep(w, &key, blob_from(out.at, out.len), use);
+    if (is_json ? json_write_packed(k->type, packed, &out)
+                : protobuf_defaults_fill(k->type, packed, &out))
+        text = encode_cache_keep(w, &key, blob_from(out.at, out.len), use);
     arena_clear(&w->scratch);
     return text;
 }
 
-blob_t *written_json(written_t *w, const kind_t *k, bytes_t packed, written_use_t use) {
+blob_t *encode_cache_json(encode_cache_t *w, const kind_t *k, bytes_t packed,
+                          encode_cache_use_t use) {
     return find_or_write(w, k, true, packed, use);
 }
 
-blob_t *written_protobuf(written_t *w, const kind_t *k, bytes_t packed, written_use_t use) {
+blob_t *encode_cache_protobuf(encode_cache_t *w, const kind_t *k, bytes_t packed,
+                              encode_cache_use_t use) {
     return find_or_write(w, k, false, packed, use);
 }

@@ -1,5 +1,5 @@
 #include "actors/gateway/rest/options.h"
-#include "runtime/api/message/special.h"
+#include "runtime/format/rfc3339.h"
 
 enum { MANAGER_MAX_BYTES = 128 };
 
@@ -96,7 +96,7 @@ static Meta__Status *read_since_time(arena_t *arena, const call_t *call, const c
                                      Api__PodLogs *logs) {
     int64_t seconds;
     int32_t nanos;
-    if (special_time_parse(text, strlen(text), &seconds, &nanos))
+    if (rfc3339_parse(text, strlen(text), &seconds, &nanos))
         return status_bad_request(
             arena, arena_printf(arena,
                                 "parsing time \"%s\" as \"2006-01-02T15:04:05Z07:00\": cannot "

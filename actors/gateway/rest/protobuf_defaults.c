@@ -5,15 +5,15 @@
 #include "runtime/api/message/packed.h"
 #include <pthread.h>
 
-typedef struct zeros_type zeros_type_t;
+typedef struct protobuf_defaults_type protobuf_defaults_type_t;
 typedef struct {
     uint32_t number;
-    uint32_t start, end;        // of its zero in the type's row
-    const zeros_type_t *inside; // NULL: a stored value is copied
-} zeros_field_t;
+    uint32_t start, end;                    // of its zero in the type's row
+    const protobuf_defaults_type_t *inside; // NULL: a stored value is copied
+} protobuf_defaults_field_t;
 
-struct zeros_type {
-    zeros_field_t *fields; // in the order of their numbers
+struct protobuf_defaults_type {
+    protobuf_defaults_field_t *fields; // in the order of their numbers
     size_t len;
     text_t row;
     bool is_time; // an unset time has no fields
@@ -21,7 +21,7 @@ struct zeros_type {
 
 enum { ENTRY_VALUE = 2 };
 
-static zeros_type_t *types; // as api_type_at() counts them; kept until the process ends
+static protobuf_defaults_type_t *types; // as api_type_at() counts them; kept until the process ends
 
 // ---- the wire -----------------------------------------------------------------------------------
 // The tag, and one byte for the length. Returns where the payload starts.
@@ -33,7 +33,7 @@ static size_t begin_payload(text_t *out, uint32_t number) {
 static void end_payload(text_t *out, size_t start) {
     uint8_t length[VARINT_MAX_BYTES];
     size_t payload_len = out->len - start;
-    size_t len = (size_t)(packed_put_varint(length, payload_len) - length);
+    size_t len = (size_t)(varint_put(length, payload_len) - length);
     if (len > 1) {
         text_addn(out, length, len - 1);
         memmove(out->at + start + len - 1, out->at + start, payload_len);
@@ -69,22 +69,22 @@ static void add_zero(text_t *out, const api_type_t *type, unsigned index) {
     end_payload(out, start);
 }
 
-static zeros_type_t *type_of(const ProtobufCMessageDescriptor *descriptor) {
+static protobuf_defaults_type_t *type_of(const ProtobufCMessageDescriptor *descriptor) {
     const api_type_t *type = api_type_of(descriptor);
     return type ? &types[type - api_type_at(0)] : NULL;
 }
 
 // An entry of a map is stored with its key and its value; only a value can lack fields.
-static const zeros_type_t *inside_of(const ProtobufCMessageDescriptor *owner,
-                                     const ProtobufCFieldDescriptor *f) {
+static const protobuf_defaults_type_t *inside_of(const ProtobufCMessageDescriptor *owner,
+                                                 const ProtobufCFieldDescriptor *f) {
     if (f->type != PROTOBUF_C_TYPE_MESSAGE) return NULL;
     if (!msg_field_is_map(owner, f)) return type_of(f->descriptor);
     const ProtobufCMessageDescriptor *entry = f->descriptor;
-    const zeros_type_t *value = inside_of(entry, &entry->fields[1]);
+    const protobuf_defaults_type_t *value = inside_of(entry, &entry->fields[1]);
     if (!value) return NULL;
-    zeros_type_t *made = NEW(zeros_type_t);
-    made->fields = NEW(zeros_field_t);
-    made->fields[made->len++] = (zeros_field_t){.number = ENTRY_VALUE, .inside = value};
+    protobuf_defaults_type_t *made = NEW(protobuf_defaults_type_t);
+    made->fields = NEW(protobuf_defaults_field_t);
+    made->fields[made->len++] = (protobuf_defaults_field_t){.number = ENTRY_VALUE, .inside = value};
     return made;
 }
 
@@ -93,14 +93,15 @@ static void make_types(void) {
     for (int t = 0; t < api_types_len(); t++) {
         const api_type_t *type = api_type_at(t);
         const ProtobufCMessageDescriptor *d = type->descriptor;
-        zeros_type_t made = {.fields = mem_new((d->n_fields + 1) * sizeof *made.fields),
-                             .len = d->n_fields,
-                             .is_time = is_time(type)};
+        protobuf_defaults_type_t made = {.fields = mem_new((d->n_fields + 1) * sizeof *made.fields),
+                                         .len = d->n_fields,
+                                         .is_time = is_time(type)};
         for (unsigned i = 0; i < d->n_fields; i++) {
             uint32_t start = (uint32_t)made.row.len;
             add_zero(&made.row, type, i);
-            made.fields[i] = (zeros_field_t){d->fields[i].id, start, (uint32_t)made.row.len,
-                                             inside_of(d, &d->fields[i])};
+            made.fields[i] =
+                (protobuf_defaults_field_t){d->fields[i].id, start, (uint32_t)made.row.len,
+                                            inside_of(d, &d->fields[i])};
         }
         types[t] = made;
     }
@@ -108,16 +109,17 @@ static void make_types(void) {
 
 // ---- filling ------------------------------------------------------------------------------------
 // Adds the row from *done up to `end`.
-static void add_missing(const zeros_type_t *type, size_t *done, size_t end, text_t *out) {
+static void add_missing(const protobuf_defaults_type_t *type, size_t *done, size_t end,
+                        text_t *out) {
     if (end <= *done) return;
     text_addn(out, type->row.at + *done, end - *done);
     *done = end;
 }
 
 // Recursion is as deep as the message, which msg_unpack has limited.
-static bool fill(const zeros_type_t *type, bytes_t rest, text_t *out) {
+static bool fill(const protobuf_defaults_type_t *type, bytes_t rest, text_t *out) {
     if (type->is_time && !rest.len) return true;
-    const zeros_field_t *f = type->fields, *end = f + type->len;
+    const protobuf_defaults_field_t *f = type->fields, *end = f + type->len;
     size_t done = 0;
     packed_field_t stored;
     while (packed_next(&rest, &stored)) {
@@ -137,10 +139,10 @@ static bool fill(const zeros_type_t *type, bytes_t rest, text_t *out) {
     return !rest.len;
 }
 
-bool zeros_fill(const ProtobufCMessageDescriptor *type, bytes_t packed, text_t *out) {
+bool protobuf_defaults_fill(const ProtobufCMessageDescriptor *type, bytes_t packed, text_t *out) {
     static pthread_once_t once = PTHREAD_ONCE_INIT;
     pthread_once(&once, make_types);
-    const zeros_type_t *zeros = type_of(type);
+    const protobuf_defaults_type_t *zeros = type_of(type);
     assert(zeros && !(out->arena && out->arena->limit));
     text_reserve(out, packed.len + packed.len / 2);
     return fill(zeros, packed, out);

@@ -8,7 +8,7 @@
 enum { RUN_MIN_OBJECTS = 16, RUN_END_ODDS = 32, RUN_MAX_BYTES = 256 * 1024, ITEMS_FIELD = 2 };
 
 typedef struct {
-    written_key_t key;
+    encode_cache_key_t key;
     const ProtobufCBinaryData *objects;
     size_t len;
     text_t identities, text, object; // used again by the next run
@@ -38,31 +38,31 @@ static void measure(list_run_t *run, size_t max) {
 static bool write_object(list_run_t *run, size_t i) {
     const ProtobufCMessageDescriptor *type = run->key.kind->type;
     bytes_t packed = {run->objects[i].data, run->objects[i].len};
-    if (run->key.how & WRITTEN_JSON) {
-        if (i || !(run->key.how & WRITTEN_FIRST)) text_addc(&run->text, ',');
+    if (run->key.how & ENCODE_CACHE_JSON) {
+        if (i || !(run->key.how & ENCODE_CACHE_FIRST)) text_addc(&run->text, ',');
         return json_write_packed(type, packed, &run->text);
     }
     text_reset(&run->object);
-    if (!zeros_fill(type, packed, &run->object)) return false;
+    if (!protobuf_defaults_fill(type, packed, &run->object)) return false;
     packed_add_field(&run->text, ITEMS_FIELD, bytes_of(&run->object));
     return true;
 }
 
-static blob_t *find_or_write(written_t *w, list_run_t *run) {
-    blob_t *text = written_find(w, &run->key);
+static blob_t *find_or_write(encode_cache_t *w, list_run_t *run) {
+    blob_t *text = encode_cache_find(w, &run->key);
     if (text) return text;
     text_reset(&run->text);
     for (size_t i = 0; i < run->len; i++)
         if (!write_object(run, i)) return NULL;
-    text = run->key.how & WRITTEN_GZIP ? gzip_keep(bytes_of(&run->text))
-                                       : blob_from(run->text.at, run->text.len);
-    return written_keep(w, &run->key, text, WRITTEN_FOR_READ);
+    text = run->key.how & ENCODE_CACHE_GZIP ? gzip_keep(bytes_of(&run->text))
+                                            : blob_from(run->text.at, run->text.len);
+    return encode_cache_keep(w, &run->key, text, ENCODE_CACHE_FOR_READ);
 }
 
-static err_t add_run(written_t *w, list_run_t *run, bool is_json, list_items_t *items) {
+static err_t add_run(encode_cache_t *w, list_run_t *run, bool is_json, list_items_t *items) {
     bool is_compressed = items->takes_gzip && pieces_len(&items->pieces) >= GZIP_MIN_BYTES;
-    run->key.how = WRITTEN_RUN | (is_json ? WRITTEN_JSON : 0) | (items->len ? 0 : WRITTEN_FIRST) |
-                   (is_compressed ? WRITTEN_GZIP : 0);
+    run->key.how = ENCODE_CACHE_RUN | (is_json ? ENCODE_CACHE_JSON : 0) |
+                   (items->len ? 0 : ENCODE_CACHE_FIRST) | (is_compressed ? ENCODE_CACHE_GZIP : 0);
     blob_t *text = find_or_write(w, run);
     if (!text) return ERR_CORRUPT;
     if (is_compressed)
@@ -73,7 +73,7 @@ static err_t add_run(written_t *w, list_run_t *run, bool is_json, list_items_t *
     return ERR_OK;
 }
 
-err_t runs_add(written_t *w, const kind_t *k, bool is_json, const Api__ListReply *page,
+err_t runs_add(encode_cache_t *w, const kind_t *k, bool is_json, const Api__ListReply *page,
                list_items_t *items) {
     list_run_t run = {.key.kind = k};
     err_t err = ERR_OK;

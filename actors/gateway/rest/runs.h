@@ -18,6 +18,6 @@ typedef struct {
 
 // Objects of a compiled kind: as JSON with commas, or as field 2 of a list in protobuf.
 // ERR_CORRUPT: one cannot be read.
-err_t runs_add(written_t *w, const kind_t *k, bool is_json, const Api__ListReply *page,
+err_t runs_add(encode_cache_t *w, const kind_t *k, bool is_json, const Api__ListReply *page,
                list_items_t *items) MUST_USE;
 void list_items_done(list_items_t *items);

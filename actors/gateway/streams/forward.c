@@ -1,6 +1,7 @@
 #include "actors/gateway/streams/forward.h"
 #include "actors/gateway/streams/port_link.h"
 #include "runtime/base/vec.h"
+#include "runtime/format/number.h"
 
 enum { QUEUE_MAX_BYTES = 1 << 20, PORTS_FORWARDED_MAX = 256 };
 
@@ -60,9 +61,8 @@ static void end_at(forward_t *f, size_t i, const char *why) {
 }
 
 static void connect_pod(forward_t *f, forwarded_t *c, const char *port) {
-    char *end;
-    unsigned long number = strtoul(port, &end, 10);
-    if (*end || number < 1 || number > UINT16_MAX) {
+    int64_t number;
+    if (!number_parse(port, 1, UINT16_MAX, &number)) {
         end_at(f, index_of(f, c->data_stream),
                arena_printf(actor_arena(f->me), "\"%s\" is no port: from 1 to 65535", port));
         return;

@@ -14,6 +14,7 @@
 #include "cri/containerd_containers.pb-c.h"
 #include "cri/containerd_tasks.pb-c.h"
 #include "cri/google.pb-c.h"
+#include "runtime/api/message/conditions.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/base/log.h"
@@ -725,12 +726,7 @@ static void on_fd(actor_t *me, int fd, uint32_t events) {
         kubelet_stream_fd(me, fd, events);
 }
 
-static bool says_ready(const Core__PodStatus *s) {
-    for (size_t i = 0; s && i < s->n_conditions; i++)
-        if (streq(or_empty(s->conditions[i]->type), "Ready"))
-            return streq(or_empty(s->conditions[i]->status), "True");
-    return false;
-}
+static bool says_ready(const Core__PodStatus *s) { return CONDITION_IS_TRUE(s, "Ready"); }
 
 // Somebody else (the node controller, while the node was silent) said otherwise of this pod. Taken
 // back once the node is ready again, else the two would contradict each other without end.

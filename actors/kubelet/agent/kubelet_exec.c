@@ -11,6 +11,7 @@
 #include "cri/containerd_process.pb-c.h"
 #include "cri/containerd_tasks.pb-c.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/fs.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <jansson.h>
@@ -64,7 +65,7 @@ static err_t make_fifos(actor_t *me, stream_t *s, why_t *why) {
     s->exec_id = str_printf("troupe-%llx-%llu", (unsigned long long)actor_incarnation(me),
                             (unsigned long long)s->number);
     s->dir = str_printf("%s/exec/%s", self->args.run_dir, s->exec_id);
-    err_t err = make_dirs(s->dir, 0700, why);
+    err_t err = fs_make_dirs(s->dir, 0700, why);
     if (err) return err;
     bool ok = (!s->wants_in || make_fifo(s, "stdin", NULL)) && make_fifo(s, "stdout", &s->out) &&
               (s->tty || make_fifo(s, "stderr", &s->err));

@@ -6,6 +6,7 @@
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
 #include <dirent.h>
@@ -24,14 +25,12 @@ enum {
 
 // ---- reading ----------------------------------------------------------------------------------
 static char *read_file(const char *path, size_t *ret_len) {
-    int fd CLEANUP(close_fdp) = open(path, O_RDONLY | O_CLOEXEC);
     struct stat st;
-    if (fd < 0 || fstat(fd, &st) || !S_ISREG(st.st_mode) || st.st_size > MANIFEST_MAX_BYTES)
-        return NULL;
-    char *text = mem_new((size_t)st.st_size + 1);
-    ssize_t got = read(fd, text, (size_t)st.st_size);
-    *ret_len = got < 0 ? 0 : (size_t)got;
-    return text;
+    text_t text = TEXT_HEAP;
+    if (stat(path, &st) || !S_ISREG(st.st_mode) || fs_read(path, MANIFEST_MAX_BYTES, &text, NULL))
+        return text_done(&text), NULL;
+    *ret_len = text.len;
+    return text_steal(&text);
 }
 
 // What the API server would have made of it.

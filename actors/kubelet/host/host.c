@@ -1,7 +1,7 @@
 #include "actors/kubelet/host/host.h"
-#include "actors/kubelet/runtime/containerd.h"
 #include "actors/kubelet/host/mounts.h"
 #include "actors/kubelet/host/payload.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include <dirent.h>
 #include <errno.h>
@@ -35,7 +35,7 @@ static err_t mount_tmpfs(void *arg, why_t *why) {
 }
 
 static err_t put_tmpfs(const Node__HostStep *s, pid_t mounts_of, why_t *why) {
-    err_t err = make_dirs(s->path, 0777, why);
+    err_t err = fs_make_dirs(s->path, 0777, why);
     return err ? err : mounts_call(mounts_of, mount_tmpfs, (void *)s, why);
 }
 
@@ -70,7 +70,7 @@ static bool is_empty_folder(const char *path) {
 // Mounts a tmpfs that this process writes to and the runtime reads. If the runtime has a mount
 // namespace of its own, both get the same one; a runtime that starts later inherits ours.
 static err_t put_secrets_folder(const Node__HostStep *s, pid_t mounts_of, why_t *why) {
-    err_t err = make_dirs(s->path, s->mode, why);
+    err_t err = fs_make_dirs(s->path, s->mode, why);
     // An earlier release has written the files to the disk, and containers use that folder.
     if (err || (!is_mounted(s->path) && !is_empty_folder(s->path))) return err;
     if (!mounts_of) return mount_tmpfs((void *)s, why);
@@ -89,13 +89,13 @@ static err_t require_path(const Node__HostStep *s, why_t *why) {
     struct stat st;
     const char *type = or_empty(s->host_path_type);
     bool exists = stat(s->path, &st) == 0;
-    if (streq(type, "DirectoryOrCreate")) return exists ? ERR_OK : make_dirs(s->path, 0755, why);
+    if (streq(type, "DirectoryOrCreate")) return exists ? ERR_OK : fs_make_dirs(s->path, 0755, why);
     if (streq(type, "FileOrCreate")) {
         int fd CLEANUP(close_fdp) = open(s->path, O_WRONLY | O_CREAT | O_CLOEXEC, 0644);
         return fd >= 0 ? ERR_OK : why_errno(why, errno, "%s", s->path);
     }
     // With no type given the runtime makes a folder of what is missing, as Docker does.
-    if (!*type) return exists ? ERR_OK : make_dirs(s->path, 0755, why);
+    if (!*type) return exists ? ERR_OK : fs_make_dirs(s->path, 0755, why);
     bool fits = exists && ((streq(type, "Directory") && S_ISDIR(st.st_mode)) ||
                            (streq(type, "File") && S_ISREG(st.st_mode)) ||
                            (streq(type, "Socket") && S_ISSOCK(st.st_mode)) ||
@@ -146,7 +146,7 @@ static err_t open_subpath(const Node__HostStep *s, int *ret_fd, why_t *why) {
 static err_t make_mount_point(const char *path, bool is_folder, why_t *why) {
     char *parent CLEANUP(free_charp) = str_dup(path);
     *strrchr(parent, '/') = 0;
-    err_t err = make_dirs(parent, 0750, why);
+    err_t err = fs_make_dirs(parent, 0750, why);
     if (err) return err;
     // Of an earlier container; the sub-path may have been a file then.
     while (umount2(path, MNT_DETACH | UMOUNT_NOFOLLOW) == 0) {}
@@ -194,7 +194,8 @@ static bool put_text(const char *dir, const char *file, const char *text) {
 
 // A kernel may lack this controller; pods run without the limit then.
 static void limit_pids(const char *dir, int64_t limit) {
-    if (limit > 0 && make_dirs(dir, 0755, NULL) == ERR_OK) (void)put_number(dir, "pids.max", limit);
+    if (limit > 0 && fs_make_dirs(dir, 0755, NULL) == ERR_OK)
+        (void)put_number(dir, "pids.max", limit);
 }
 
 static err_t cgroup_v1(const Node__HostStep *s, why_t *why) {
@@ -202,8 +203,8 @@ static err_t cgroup_v1(const Node__HostStep *s, why_t *why) {
     if (access(CGROUPS "/pids/tasks", F_OK) == 0) limit_pids(pids, s->pids_limit);
     char *cpu CLEANUP(free_charp) = str_printf(CGROUPS "/cpu%s", s->path);
     char *memory CLEANUP(free_charp) = str_printf(CGROUPS "/memory%s", s->path);
-    err_t err = s->cpu_shares || s->cpu_quota_us ? make_dirs(cpu, 0755, why) : ERR_OK;
-    if (!err && s->memory_limit) err = make_dirs(memory, 0755, why);
+    err_t err = s->cpu_shares || s->cpu_quota_us ? fs_make_dirs(cpu, 0755, why) : ERR_OK;
+    if (!err && s->memory_limit) err = fs_make_dirs(memory, 0755, why);
     if (err) return err;
     bool done = !s->cpu_shares || put_number(cpu, "cpu.shares", s->cpu_shares);
     if (s->cpu_quota_us)
@@ -270,15 +271,15 @@ static err_t put_file(const Node__HostStep *s, why_t *why) {
     char *slash = strrchr(parent, '/');
     if (slash && slash != parent) {
         *slash = 0;
-        err_t err = make_dirs(parent, 0755, why);
+        err_t err = fs_make_dirs(parent, 0755, why);
         if (err) return err;
     }
-    return file_replace(s->path, s->data.data, s->data.len, s->mode ? s->mode : 0644, why);
+    return fs_replace_unsynced(s->path, s->data.data, s->data.len, s->mode ? s->mode : 0644, why);
 }
 
 static err_t put_folder(const Node__HostStep *s, why_t *why) {
     mode_t mode = s->mode ? s->mode : 0755;
-    err_t err = make_dirs(s->path, mode, why);
+    err_t err = fs_make_dirs(s->path, mode, why);
     if (!err && s->owner > 0 && chown(s->path, (uid_t)-1, (gid_t)s->owner))
         err = why_errno(why, errno, "%s", s->path);
     // With this bit, what is made in the folder belongs to its group, too.

@@ -4,6 +4,7 @@
 #include "actors/kubelet/plan/pressure.h"
 #include "actors/kubelet/stats/cgroup_counts.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/fs.h"
 #include <fcntl.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
@@ -11,9 +12,8 @@
 
 // Returns the number behind the first `mark` in the file's first lines; 0: there is none.
 static int64_t number_after(const char *path, const char *mark) {
-    char text[256] = "";
-    CLEANUP(close_fdp) int fd = open(path, O_RDONLY | O_CLOEXEC);
-    const char *at = fd >= 0 && read(fd, text, sizeof text - 1) > 0 ? strstr(text, mark) : NULL;
+    char text[256];
+    const char *at = fs_read_start(path, text, sizeof text) ? strstr(text, mark) : NULL;
     return at ? strtoll(at + strlen(mark), NULL, 10) : 0;
 }
 

@@ -1,7 +1,7 @@
 #include "actors/kubelet/host/payload.h"
 #include "actors/kubelet/host/host.h"
-#include "actors/kubelet/runtime/containerd.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -100,7 +100,7 @@ static err_t put_files(const Node__HostStep *s, const char *folder, why_t *why) 
             err = make_folder(path, why);
             *slash = '/';
         }
-        if (!err) err = file_replace(path, f->data.data, f->data.len, mode_of(s, f), why);
+        if (!err) err = fs_replace_unsynced(path, f->data.data, f->data.len, mode_of(s, f), why);
         if (!err && f->user && chown(path, (uid_t)f->user, (gid_t)-1))
             err = why_errno(why, errno, "%s", path);
     }

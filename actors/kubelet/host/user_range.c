@@ -1,5 +1,5 @@
 #include "actors/kubelet/host/user_range.h"
-#include "actors/kubelet/runtime/containerd.h"
+#include "runtime/base/fs.h"
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -13,8 +13,7 @@ enum { RANGES = 4096 }; // more than a node has pods
 static int64_t range_in(const char *pod_dir) {
     char text[16] = "";
     CLEANUP(free_charp) char *path = str_printf("%s/" FILE_NAME, pod_dir);
-    CLEANUP(close_fdp) int fd = open(path, O_RDONLY | O_CLOEXEC);
-    if (fd < 0 || read(fd, text, sizeof text - 1) <= 0) return -1;
+    if (!fs_read_start(path, text, sizeof text)) return -1;
     int64_t offset = strtoll(text, NULL, 10) - USER_RANGE_FIRST;
     return offset >= 0 && offset / USER_RANGE_IDS < RANGES ? offset / USER_RANGE_IDS : -1;
 }
@@ -43,5 +42,5 @@ err_t user_range_take(const char *pod_dir, uint32_t *ret_first, why_t *why) {
     *ret_first = (uint32_t)(USER_RANGE_FIRST + range * USER_RANGE_IDS);
     CLEANUP(free_charp) char *path = str_printf("%s/" FILE_NAME, pod_dir);
     CLEANUP(free_charp) char *text = str_printf("%u\n", *ret_first);
-    return is_new ? file_replace(path, text, strlen(text), 0600, why) : ERR_OK;
+    return is_new ? fs_replace_unsynced(path, text, strlen(text), 0600, why) : ERR_OK;
 }

@@ -3,9 +3,9 @@
 // The first id is kept in the pod's folder, so the range outlives the kubelet and is free again
 // when the folder is removed. Ranges begin far above those that /etc/subuid usually has.
 #pragma once
-#include "runtime/base/why.h"
+#include "actors/kubelet/kubelet.h"
 
-enum { USER_RANGE_FIRST = 1 << 30, USER_RANGE_IDS = 1 << 16 };
+enum { USER_RANGE_FIRST = 1 << 30 };
 
 // Returns the first id of the pod whose folder this is. Other pods' folders are its siblings.
 // Only one thread may call this.

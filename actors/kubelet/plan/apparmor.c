@@ -1,17 +1,16 @@
 #include "actors/kubelet/plan/apparmor.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/msg.h"
-#include <fcntl.h>
+#include "runtime/base/fs.h"
 #include <unistd.h>
 
 #define ANNOTATION_PREFIX "container.apparmor.security.beta.kubernetes.io/"
 #define NAMED_PREFIX      "localhost/"
 
 bool apparmor_is_enabled(void) {
-    CLEANUP(close_fdp)
-    int fd = open("/sys/module/apparmor/parameters/enabled", O_RDONLY | O_CLOEXEC);
-    char first = 0;
-    return fd >= 0 && read(fd, &first, 1) == 1 && first == 'Y';
+    char text[2];
+    return fs_read_start("/sys/module/apparmor/parameters/enabled", text, sizeof text) &&
+           *text == 'Y';
 }
 
 // In a container that file is usually missing or read-only.

@@ -4,7 +4,6 @@
 #include "actors/kubelet/plan/pod_resolver.h"
 #include "actors/kubelet/plan/pod_resources.h"
 #include "actors/kubelet/plan/pod_status.h"
-#include "actors/kubelet/host/user_range.h"
 #include "k8s/node_v1.pb-c.h"
 #include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/message/msg.h"

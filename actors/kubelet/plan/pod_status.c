@@ -1,4 +1,5 @@
 #include "actors/kubelet/plan/pod_status.h"
+#include "runtime/api/message/conditions.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/pod_level.h"
@@ -217,17 +218,13 @@ static const char *phase_of(reporter_t *r) {
 
 static const Core__PodCondition *old_condition(reporter_t *r, const char *type) {
     const Core__PodStatus *old = r->facts->old;
-    for (size_t i = 0; old && i < old->n_conditions; i++)
-        if (streq(or_empty(old->conditions[i]->type), type)) return old->conditions[i];
-    return NULL;
+    return CONDITION_OF(old, type);
 }
 
 // Of another part of the cluster.
 static const Core__PodCondition *foreign_condition(const reporter_t *r, const char *type) {
     const Core__PodStatus *stored = r->facts->stored;
-    for (size_t i = 0; stored && i < stored->n_conditions; i++)
-        if (streq(or_empty(stored->conditions[i]->type), type)) return stored->conditions[i];
-    return NULL;
+    return CONDITION_OF(stored, type);
 }
 
 static Core__PodCondition *condition(reporter_t *r, const char *type, bool is_true,

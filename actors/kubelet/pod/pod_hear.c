@@ -8,6 +8,7 @@
 #include "runtime/base/canary.h"
 #include "runtime/base/utf8.h"
 #include "runtime/client/api_client.h"
+#include "runtime/format/duration.h"
 #include "troupe/api.pb-c.h"
 
 static int64_t ms_of(int64_t ns) { return ns / 1000000; }
@@ -242,16 +243,6 @@ static void sandbox_failed(actor_t *me, err_t err, const char *why) {
 }
 
 // ---- images -----------------------------------------------------------------------------------
-static const char *go_duration(arena_t *arena, int64_t ms) {
-    if (ms < 1000) return arena_printf(arena, "%lldms", (long long)ms);
-    if (ms % 1000 == 0) return arena_printf(arena, "%llds", (long long)(ms / 1000));
-    const char *text =
-        arena_printf(arena, "%lld.%03lld", (long long)(ms / 1000), (long long)(ms % 1000));
-    size_t len = strlen(text);
-    while (text[len - 1] == '0') len--;
-    return arena_printf(arena, "%ss", arena_strndup(arena, text, len));
-}
-
 static void image_is_here(actor_t *me, size_t at, const Cri__Image *image) {
     pod_t *self = actor_state(me);
     member_more_t *more = &self->more.at[at];
@@ -302,7 +293,8 @@ static void heard_image(actor_t *me, const op_t *op, const Cri__ImageStatusRespo
     const char *name = or_empty(m->spec->image);
     bool is_here = body->image && !is_empty(body->image->id);
     if (op->kind == OP_PULLED_IMAGE && is_here) {
-        const char *took = go_duration(actor_arena(me), op->began_ms);
+        char took[DURATION_TEXT_MAX];
+        duration_print(op->began_ms * 1000000, took);
         pod_event(me, op->member, "Normal", "Pulled",
                   "Successfully pulled image \"%s\" in %s (%s including waiting). Image size: %llu "
                   "bytes.",

@@ -1,8 +1,8 @@
 #include "actors/kubelet/pod/pull_secrets.h"
 #include "actors/kubelet/runtime/registry.h"
-#include "runtime/api/message/special.h"
 #include "runtime/api/tree/node.h"
 #include "runtime/base/vec.h"
+#include "runtime/format/base64.h"
 #include <fnmatch.h>
 
 enum { NODES_MAX = 100 * 1000, PARTS_MAX = 32 };
@@ -36,11 +36,8 @@ static bool read_auth(arena_t *arena, const char *text, Cri__AuthConfig *auth) {
     static const char *const padding[] = {"", "", "==", "="};
     size_t len = strcspn(text, "=");
     const char *padded = arena_printf(arena, "%.*s%s", (int)len, text, padding[len % 4]);
-    char *plain = arena_alloc(arena, len + 4);
-    size_t plain_len;
-    if (special_base64_parse(padded, strlen(padded), (uint8_t *)plain, &plain_len)) return false;
-    plain[plain_len] = 0;
-    char *colon = strchr(plain, ':');
+    char *plain = base64_decode(arena, padded, strlen(padded), &len);
+    char *colon = plain ? strchr(plain, ':') : NULL;
     if (!colon) return false;
     *colon = 0;
     auth->username = plain;

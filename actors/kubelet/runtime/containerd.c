@@ -1,12 +1,13 @@
 #include "actors/kubelet/runtime/containerd.h"
 #include "actors/kubelet/plan/apparmor.h"
+#include "runtime/base/fs.h"
 #include "runtime/io/config_tree.h"
+#include "runtime/linux/spawn.h"
 #include <arpa/inet.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <net/if.h>
 #include <signal.h>
-#include <spawn.h>
 #include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <sys/vfs.h>
@@ -19,34 +20,6 @@ enum {
     LOG_LINE_MAX = 16384
 };
 #define CGROUPS "/sys/fs/cgroup"
-
-// ---- files ------------------------------------------------------------------------------------
-err_t make_dirs(const char *path, mode_t mode, why_t *why) {
-    char *part CLEANUP(free_charp) = str_dup(path);
-    for (char *at = part + 1; *at; at++) {
-        if (*at != '/') continue;
-        *at = 0;
-        if (mkdir(part, 0755) && errno != EEXIST)
-            return why_errno(why, errno, "make folder %s", part);
-        *at = '/';
-    }
-    if (mkdir(part, mode) && errno != EEXIST) return why_errno(why, errno, "make folder %s", part);
-    return ERR_OK;
-}
-
-err_t file_replace(const char *path, const void *data, size_t len, mode_t mode, why_t *why) {
-    char *new CLEANUP(free_charp) = str_printf("%s.new", path);
-    int fd CLEANUP(close_fdp) = open(new, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, mode);
-    if (fd < 0) return why_errno(why, errno, "write %s", path);
-    for (size_t at = 0; at < len;) {
-        ssize_t part = write(fd, (const char *)data + at, len - at);
-        if (part < 0 && errno == EINTR) continue;
-        if (part <= 0) return why_errno(why, errno, "write %s", path);
-        at += (size_t)part;
-    }
-    if (fchmod(fd, mode) || rename(new, path)) return why_errno(why, errno, "write %s", path);
-    return ERR_OK;
-}
 
 // ---- the machine ------------------------------------------------------------------------------
 static bool root_is_shared(void) {
@@ -209,16 +182,16 @@ err_t containerd_prepare(const kubelet_args_t *a, const containerd_probe_t *p, w
     static const char *const below_run[] = {"", "/containerd", "/ipam"};
     for (size_t i = 0; i < LENGTH_OF(below_data); i++) {
         char *dir CLEANUP(free_charp) = str_printf("%s%s", a->data_dir, below_data[i]);
-        if (make_dirs(dir, 0755, why)) return ERR_IO;
+        if (fs_make_dirs(dir, 0755, why)) return ERR_IO;
     }
     for (size_t i = 0; i < LENGTH_OF(below_run); i++) {
         char *dir CLEANUP(free_charp) = str_printf("%s%s", a->run_dir, below_run[i]);
-        if (make_dirs(dir, 0755, why)) return ERR_IO;
+        if (fs_make_dirs(dir, 0755, why)) return ERR_IO;
     }
     text_t config = TEXT_HEAP;
     containerd_config(a, p, &config);
     char *path CLEANUP(free_charp) = str_printf("%s/containerd.toml", a->data_dir);
-    err_t err = file_replace(path, config.at, config.len, 0644, why);
+    err_t err = fs_replace_unsynced(path, config.at, config.len, 0644, why);
     text_done(&config);
     return err;
 }
@@ -227,7 +200,7 @@ err_t containerd_write_hosts(const kubelet_args_t *a, uint16_t registry_port, wh
     text_t hosts = TEXT_HEAP;
     containerd_hosts(registry_port, &hosts);
     char *path CLEANUP(free_charp) = str_printf("%s/registry/_default/hosts.toml", a->data_dir);
-    err_t err = file_replace(path, hosts.at, hosts.len, 0644, why);
+    err_t err = fs_replace_unsynced(path, hosts.at, hosts.len, 0644, why);
     text_done(&hosts);
     return err;
 }
@@ -264,7 +237,7 @@ err_t cni_write(const kubelet_args_t *a, const char *pod_range, why_t *why) {
     text_t config = TEXT_HEAP;
     cni_config(a, pod_range, default_mtu(), &config);
     char *path CLEANUP(free_charp) = cni_path(a);
-    err_t err = file_replace(path, config.at, config.len, 0644, why);
+    err_t err = fs_replace_unsynced(path, config.at, config.len, 0644, why);
     text_done(&config);
     return err;
 }
@@ -331,28 +304,12 @@ err_t containerd_start(const kubelet_args_t *a, const containerd_probe_t *p, pid
     argv[argc++] = "containerd";
     argv[argc++] = "--config";
     argv[argc++] = config;
-    posix_spawn_file_actions_t files;
-    posix_spawn_file_actions_init(&files);
-    posix_spawn_file_actions_addopen(&files, 0, "/dev/null", O_RDONLY, 0);
-    posix_spawn_file_actions_addopen(&files, 1, log, O_WRONLY | O_CREAT | O_APPEND, 0640);
-    posix_spawn_file_actions_adddup2(&files, 1, 2);
-    posix_spawnattr_t how;
-    posix_spawnattr_init(&how);
-    sigset_t none, all;
-    sigemptyset(&none);
-    sigfillset(&all);
-    posix_spawnattr_setsigmask(&how, &none); // a blocked SIGTERM would be inherited
-    posix_spawnattr_setsigdefault(&how, &all);
-    posix_spawnattr_setflags(&how,
-                             POSIX_SPAWN_SETSID | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
     pid_t pid = 0;
-    int code = posix_spawnp(&pid, argv[0], &files, &how, (char *const *)argv, environ);
-    posix_spawn_file_actions_destroy(&files);
-    posix_spawnattr_destroy(&how);
+    int code = spawn_start(&(spawn_t){argv, .place = SPAWN_OWN_SESSION, .log = log}, &pid);
     if (code) return why_errno(why, code, "start containerd");
     char text[64];
     int len = snprintf(text, sizeof text, "%d %llu\n", (int)pid, start_time_of(pid));
     char *path CLEANUP(free_charp) = pidfile_of(a);
     *ret_pid = pid;
-    return file_replace(path, text, (size_t)len, 0644, why);
+    return fs_replace_unsynced(path, text, (size_t)len, 0644, why);
 }

@@ -39,8 +39,3 @@ err_t containerd_start(const kubelet_args_t *args, const containerd_probe_t *pro
                        why_t *why) MUST_USE;
 
 char *containerd_socket(const kubelet_args_t *args) MUST_USE; // *returned*
-
-// Whole or not at all: written beside and renamed.
-err_t file_replace(const char *path, const void *data, size_t len, mode_t mode,
-                   why_t *why) MUST_USE;
-err_t make_dirs(const char *path, mode_t mode, why_t *why) MUST_USE; // with parents

@@ -1,26 +1,12 @@
 #include "actors/kubelet/runtime/logs.h"
+#include "runtime/format/rfc3339.h"
 #include <sys/stat.h>
-#include <time.h>
 #include <unistd.h>
 
 int64_t logs_time_ms(const char *text, size_t len) {
-    char copy[64];
-    if (len >= sizeof copy || len < 20) return -1;
-    memcpy(copy, text, len);
-    copy[len] = 0;
-    struct tm tm = {0};
-    const char *at = strptime(copy, "%Y-%m-%dT%H:%M:%S", &tm);
-    if (!at) return -1;
-    int64_t ms = (int64_t)timegm(&tm) * 1000;
-    if (*at == '.') {
-        int64_t scale = 100;
-        for (at++; *at >= '0' && *at <= '9'; at++, scale /= 10) ms += (*at - '0') * scale;
-    }
-    int hours, minutes;
-    if (streq(at, "Z")) return ms;
-    if ((*at == '+' || *at == '-') && sscanf(at + 1, "%2d:%2d", &hours, &minutes) == 2)
-        return ms - (*at == '+' ? 1 : -1) * (hours * 60 + minutes) * 60000;
-    return -1;
+    int64_t seconds;
+    int32_t nanos;
+    return rfc3339_parse(text, len, &seconds, &nanos) ? -1 : seconds * 1000 + nanos / 1000000;
 }
 
 static void one_line(log_filter_t *f, const char *line, size_t len, text_t *out) {

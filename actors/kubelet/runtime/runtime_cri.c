@@ -15,10 +15,10 @@
 #include "cri/cri.pb-c.h"
 #include "cri/google.pb-c.h"
 #include "runtime/api/message/msg.h"
-#include "runtime/base/clock.h"
 #include "runtime/base/log.h"
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"
+#include "runtime/format/rfc3339.h"
 #include "runtime/net/grpc.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -227,7 +227,7 @@ static void append_to_log(actor_t *me, const deleted_t *d, const char *path) {
     static const char *const names[OUTPUTS] = {"stdout", "stderr"};
     char seconds[TIME_TEXT_MAX];
     int64_t now_ms = actor_wall_ms(me);
-    clock_rfc3339(now_ms, seconds);
+    rfc3339_of_ms(now_ms, seconds);
     const char *time = arena_printf(actor_arena(me), "%.19s.%03dZ", seconds, (int)(now_ms % 1000));
     text_t lines = TEXT_HEAP;
     for (int i = 0; i < OUTPUTS; i++) outputs_log_lines(names[i], &d->rest[i], time, &lines);

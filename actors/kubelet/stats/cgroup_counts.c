@@ -1,5 +1,6 @@
 #include "actors/kubelet/stats/cgroup_counts.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/text.h"
 #include <dirent.h>
 #include <fcntl.h>
@@ -18,12 +19,8 @@ typedef struct {
 
 // ---- files ----------------------------------------------------------------------------------------
 static const char *read_path(arena_t *arena, const char *path) {
-    int fd CLEANUP(close_fdp) = open(path, O_RDONLY | O_CLOEXEC);
     text_t text = {.arena = arena};
-    char buf[4096];
-    ssize_t got;
-    while (fd >= 0 && text.len < FILE_MAX_BYTES && (got = read(fd, buf, sizeof buf)) > 0)
-        text_addn(&text, buf, (size_t)got);
+    fs_read(path, FILE_MAX_BYTES, &text, NULL);
     return text_str(&text);
 }
 

@@ -2,7 +2,7 @@
 // left out: a client computes them from two pages.
 #include "actors/kubelet/stats/node_pages.h"
 #include "runtime/api/tree/node.h"
-#include "runtime/base/clock.h"
+#include "runtime/format/rfc3339.h"
 
 static void add_name(text_t *out, const char *name) {
     char last = text_str(out)[out->len - 1];
@@ -22,7 +22,7 @@ static void add_number(text_t *out, const char *name, int64_t value) {
 
 static void add_time(text_t *out, const char *name, int64_t wall_ms) {
     char text[TIME_TEXT_MAX];
-    add_string(out, name, clock_rfc3339(wall_ms, text));
+    add_string(out, name, rfc3339_of_ms(wall_ms, text));
 }
 
 static void open_part(text_t *out, const char *name, int64_t now_ms) {

@@ -1,7 +1,7 @@
 #include "cli/troupe/admin/join_token.h"
 #include "cli/troupe/admin/kubeconfig.h"
-#include "runtime/api/message/special.h"
 #include "runtime/api/print/table.h"
+#include "runtime/format/rfc3339.h"
 #include <errno.h>
 #include <sys/random.h>
 
@@ -43,9 +43,9 @@ void join_token_print(text_t *out, const join_token_t *t) {
               BOOTSTRAP_ID_LEN, t->token, BOOTSTRAP_ID_LEN, t->token,
               t->token + BOOTSTRAP_ID_LEN + 1,
               t->is_for_workers ? JOIN_GROUP_WORKERS : JOIN_GROUP_ANY);
-    char end[SPECIAL_TEXT_MAX];
+    char end[TIME_TEXT_MAX];
     if (!t->ends_wall_ms) return;
-    special_time_print(t->ends_wall_ms / 1000, 0, 0, end);
+    rfc3339_print(t->ends_wall_ms / 1000, 0, 0, end);
     text_addf(out, "  expiration: \"%s\"\n", end);
 }
 
@@ -123,8 +123,8 @@ void join_token_row(text_t *out, const Core__Secret *secret, int64_t now_wall_ms
     if (secret) {
         const char *groups = bootstrap_token_value(&arena, secret, GROUPS_KEY);
         int64_t ends_ms = bootstrap_token_ends_ms(secret);
-        char end[SPECIAL_TEXT_MAX] = "<never>";
-        if (ends_ms != INT64_MAX) special_time_print(ends_ms / 1000, 0, 0, end);
+        char end[TIME_TEXT_MAX] = "<never>";
+        if (ends_ms != INT64_MAX) rfc3339_print(ends_ms / 1000, 0, 0, end);
         columns[0] =
             arena_printf(&arena, "%s.%s", bootstrap_token_value(&arena, secret, "token-id"),
                          bootstrap_token_value(&arena, secret, "token-secret"));

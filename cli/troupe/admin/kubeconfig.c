@@ -1,14 +1,11 @@
 #include "cli/troupe/admin/kubeconfig.h"
-#include "runtime/api/message/special.h"
-#include <errno.h>
-#include <fcntl.h>
-#include <sys/stat.h>
-#include <unistd.h>
+#include "runtime/base/fs.h"
+#include "runtime/format/base64.h"
 
 static void add_data(text_t *out, const char *key, const char *pem) {
     size_t len = strlen(pem);
-    char *encoded = mem_new(special_base64_size(len) + 1);
-    special_base64_print((const uint8_t *)pem, len, encoded);
+    char *encoded = mem_new(base64_size(len) + 1);
+    base64_print((const uint8_t *)pem, len, encoded);
     text_addf(out, "    %s: %s\n", key, encoded);
     free(encoded);
 }
@@ -56,12 +53,7 @@ err_t kubeconfig_save(const char *path, const char *pki, const kubeconfig_t *con
     text_t text = TEXT_HEAP;
     err_t err = kubeconfig_issue(&text, pki, config, group, why);
     if (err) return err;
-    unlink(path);
-    CLEANUP(close_fdp) int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-    if (fd < 0 || write(fd, text.at, text.len) != (ssize_t)text.len) {
-        err = why_errno(why, errno, "write %s", path);
-        if (fd >= 0) unlink(path);
-    }
+    err = fs_replace(path, text.at, text.len, 0600, why);
     if (text.at) explicit_bzero(text.at, text.len);
     text_done(&text);
     return err;
@@ -85,16 +77,5 @@ const char *kubeconfig_with(arena_t *arena, const char *text, const char *key, c
 }
 
 err_t kubeconfig_replace(const char *path, const char *text, why_t *why) {
-    CLEANUP(free_charp) char *part = str_printf("%s.part", path);
-    unlink(part);
-    CLEANUP(close_fdp) int fd = open(part, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-    ssize_t len = (ssize_t)strlen(text);
-    struct stat old;
-    if (fd >= 0 && stat(path, &old) == 0 && fchown(fd, old.st_uid, old.st_gid) == 0 &&
-        fchmod(fd, old.st_mode & ACCESSPERMS) == 0 && write(fd, text, (size_t)len) == len &&
-        fsync(fd) == 0 && rename(part, path) == 0)
-        return ERR_OK;
-    err_t err = why_errno(why, errno, "write %s", path);
-    unlink(part);
-    return err;
+    return fs_replace(path, text, strlen(text), FS_KEEP_MODE, why);
 }

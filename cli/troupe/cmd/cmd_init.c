@@ -9,6 +9,7 @@
 #include "cli/troupe/supervisor/service.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -48,7 +49,7 @@ static err_t check_machine(const init_args_t *a, why_t *why) {
 // ---- files --------------------------------------------------------------------------------------
 static err_t make_ca(arena_t *arena, const topology_vars_t *vars, why_t *why) {
     pki_ca_t *ca = NULL;
-    err_t err = folder_make(vars->data, 0700, why);
+    err_t err = fs_make_dirs(vars->data, 0700, why);
     if (!err) err = pki_open_or_create(arena_printf(arena, "%s/pki", vars->data), &ca, why);
     pki_close(&ca);
     return err;

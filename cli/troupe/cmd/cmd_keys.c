@@ -1,6 +1,7 @@
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/setup/key_files.h"
 #include "cli/troupe/topology/vars.h"
+#include "runtime/base/fs.h"
 #include <ctype.h>
 
 typedef struct {
@@ -17,7 +18,7 @@ static const option_t options[] = {
 
 static err_t make_keys(const char *dir, const char *name, bool force, why_t *why) {
     CLEANUP(free_charp) char *allowed = str_printf("%s/allowed", dir);
-    err_t err = folder_make(allowed, 0755, why);
+    err_t err = fs_make_dirs(allowed, 0755, why);
     if (!err) err = key_files_create(dir, name, force, why);
     if (!err) printf("%s/%s.cert (public)\n%s/%s.cert_secret (secret)\n", dir, name, dir, name);
     return err;

@@ -12,6 +12,7 @@
 #include "cli/troupe/setup/machine_setup.h"
 #include "cli/troupe/supervisor/service.h"
 #include "cli/troupe/topology/vars.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/vec.h"
 #include "runtime/linux/netlink.h"
 #include "runtime/linux/program.h"
@@ -52,13 +53,7 @@ static void pause_ms(int ms) {
 }
 
 static bool read_small(const char *path, text_t *out) {
-    int fd CLEANUP(close_fdp) = open(path, O_RDONLY | O_CLOEXEC);
-    char buf[8192];
-    ssize_t got;
-    if (fd < 0) return false;
-    while ((got = read(fd, buf, sizeof buf)) > 0 && out->len < OUTPUT_MAX_BYTES)
-        text_addn(out, buf, (size_t)got);
-    return got == 0;
+    return fs_read(path, OUTPUT_MAX_BYTES, out, NULL) == ERR_OK;
 }
 
 // ---- processes ---------------------------------------------------------------------------------

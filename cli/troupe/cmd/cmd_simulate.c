@@ -5,6 +5,7 @@
 #include "runtime/api/tree/node.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/io/config_tree.h"
 #include <errno.h>
@@ -202,10 +203,7 @@ static err_t write_json(const tally_t *t, const char *again, why_t *why) {
         text_addc(&out, '}');
     }
     text_add(&out, "\n}\n");
-    FILE *file = fopen(t->options->json, "we");
-    bool written = file && fputs(text_str(&out), file) >= 0;
-    if (file && fclose(file)) written = false;
-    return written ? ERR_OK : why_set(why, ERR_IO, "%s: %s", t->options->json, strerror(errno));
+    return fs_write(t->options->json, out.at, out.len, why);
 }
 
 // ---- a failure ----------------------------------------------------------------------------------

@@ -7,6 +7,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/rng.h"
 #include "runtime/base/vec.h"
+#include "runtime/format/rfc3339.h"
 #include "troupe/store.pb-c.h"
 #include <time.h>
 
@@ -183,10 +184,8 @@ static err_t status(const char *path, arena_t *arena, why_t *why) {
     if (err == ERR_OK) {
         const snapshot_header_t *h = snapshot_header(reader);
         const snapshot_tally_t *tally = snapshot_read(reader);
-        char when[32];
-        time_t made = (time_t)(h->made_ms / 1000);
-        struct tm utc;
-        strftime(when, sizeof when, "%Y-%m-%dT%H:%M:%SZ", gmtime_r(&made, &utc));
+        char when[TIME_TEXT_MAX];
+        rfc3339_of_ms(h->made_ms, when);
         printf("%s: sound\n  cluster     %016llx\n  taken       %s\n  revision    %lld\n"
                "  keys        %llu\n  leases      %llu\n  size        %s\n",
                path, (unsigned long long)h->cluster_id, when, (long long)h->revision,

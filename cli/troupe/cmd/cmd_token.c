@@ -2,8 +2,8 @@
 #include "cli/troupe/admin/token_ops.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/topology/vars.h"
-#include "runtime/api/message/special.h"
 #include "runtime/base/clock.h"
+#include "runtime/format/duration.h"
 
 enum { WORDS_MAX = 64, CONNECT_WAIT_MS = 3000, TTL_DEFAULT_H = 24 };
 
@@ -31,7 +31,7 @@ static err_t read_ttl(const char *text, int64_t *ret_ms, why_t *why) {
         *ret_ms = TTL_DEFAULT_H * 3600 * 1000ll;
         return ERR_OK;
     }
-    if (special_duration_parse(text, strlen(text), &nanos) || nanos < 0)
+    if (duration_parse(text, strlen(text), &nanos) || nanos < 0)
         return why_set(why, ERR_USAGE, "--ttl \"%s\": want a duration such as 2h or 30m", text);
     *ret_ms = nanos / 1000000;
     return ERR_OK;

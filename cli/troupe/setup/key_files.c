@@ -1,5 +1,6 @@
 #include "cli/troupe/setup/key_files.h"
 #include "cli/troupe/topology/vars.h"
+#include "runtime/base/fs.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <sys/stat.h>
@@ -9,14 +10,8 @@
 enum { FILE_MAX_BYTES = 4096 };
 
 static err_t save(const char *path, mode_t mode, bool force, const text_t *text, why_t *why) {
-    if (force) unlink(path);
-    CLEANUP(close_fdp) int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
-    if (fd < 0 && errno == EEXIST)
-        return why_set(why, ERR_EXISTS, "%s exists; --force replaces it", path);
-    if (fd < 0 || fchmod(fd, mode) < 0) return why_errno(why, errno, "%s", path);
-    if (write(fd, text->at, text->len) != (ssize_t)text->len || fsync(fd) < 0)
-        return why_errno(why, errno, "%s", path);
-    return ERR_OK;
+    err_t err = (force ? fs_replace : fs_create)(path, text->at, text->len, mode, why);
+    return err == ERR_EXISTS ? why_set(why, err, "%s exists; --force replaces it", path) : err;
 }
 
 static void print_cert(text_t *out, const char *name, const char *public_key,
@@ -31,7 +26,7 @@ err_t key_files_create(const char *dir, const char *name, bool force, why_t *why
     char public_key[MACHINE_KEY_SIZE], secret_key[MACHINE_KEY_SIZE];
     if (zmq_curve_keypair(public_key, secret_key) < 0)
         return why_errno(why, errno, "make a key pair");
-    err_t made = folder_make(dir, 0755, why);
+    err_t made = fs_make_dirs(dir, 0755, why);
     if (made) return made;
     CLEANUP(free_charp) char *public_path = str_printf("%s/%s.cert", dir, name);
     CLEANUP(free_charp) char *secret_path = str_printf("%s/%s.cert_secret", dir, name);
@@ -50,10 +45,7 @@ err_t key_files_create(const char *dir, const char *name, bool force, why_t *why
 // The pair's public key, from the secret file: an interrupted start may have left that one alone.
 static err_t read_public(const char *path, char ret[static MACHINE_KEY_SIZE], why_t *why) {
     char text[FILE_MAX_BYTES + 1];
-    CLEANUP(close_fdp) int fd = open(path, O_RDONLY | O_CLOEXEC);
-    if (fd < 0) return why_errno(why, errno, "%s", path);
-    ssize_t len = read(fd, text, FILE_MAX_BYTES);
-    text[len > 0 ? len : 0] = 0;
+    if (!fs_read_start(path, text, sizeof text)) return why_errno(why, errno, "%s", path);
     const char *key = strstr(text, "public-key = \"");
     bool is_read = key && sscanf(key, "public-key = \"%40[^\"]\"", ret) == 1 &&
                    strlen(ret) == MACHINE_KEY_SIZE - 1;

@@ -3,6 +3,7 @@
 #include "cli/troupe/topology/builtin.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/vars.h"
+#include "runtime/base/fs.h"
 #include "runtime/io/typed_file.h"
 #include <dirent.h>
 #include <errno.h>
@@ -15,13 +16,7 @@
 // ---- files --------------------------------------------------------------------------------------
 // Appears whole or not at all.
 static err_t write_file(const char *path, mode_t mode, const char *text, why_t *why) {
-    CLEANUP(free_charp) char *part = str_printf("%s.part", path);
-    unlink(part);
-    CLEANUP(close_fdp) int fd = open(part, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
-    ssize_t len = (ssize_t)strlen(text);
-    bool ok = fd >= 0 && fchmod(fd, mode) == 0 && write(fd, text, (size_t)len) == len &&
-              fsync(fd) == 0 && rename(part, path) == 0;
-    return ok ? ERR_OK : why_errno(why, errno, "write %s", path);
+    return fs_replace(path, text, strlen(text), mode, why);
 }
 
 // "": there is none.
@@ -91,7 +86,7 @@ static err_t write_store(arena_t *arena, const machine_setup_t *s, why_t *why) {
 
 static err_t write_machines(arena_t *arena, const machine_setup_t *s, why_t *why) {
     const char *dir = config_file(arena, s->vars, "machines");
-    err_t err = folder_make(dir, 0755, why);
+    err_t err = fs_make_dirs(dir, 0755, why);
     for (size_t i = 0; !err && i < s->machines_len; i++) {
         text_t text = {.arena = arena};
         err = machine_check(&s->machines[i], why);
@@ -107,8 +102,8 @@ static err_t write_pki(arena_t *arena, const machine_setup_t *s, why_t *why) {
     err_t err = ERR_OK;
     for (size_t i = 0; !err && i < s->pki_len; i++) {
         const char *path = arena_printf(arena, "%s/pki/%s", s->vars->data, s->pki[i].name);
-        err =
-            folder_make(arena_strndup(arena, path, (size_t)(strrchr(path, '/') - path)), 0755, why);
+        err = fs_make_dirs(arena_strndup(arena, path, (size_t)(strrchr(path, '/') - path)), 0755,
+                           why);
         if (!err)
             err = write_file(path, has_suffix(path, ".key") ? 0600 : 0644, s->pki[i].text, why);
     }
@@ -131,7 +126,7 @@ err_t machine_setup(const machine_setup_t *s, bool *ret_is_new, why_t *why) {
     print_topology(&topology, s);
     const char *path = config_file(&arena, s->vars, "topology.yaml");
     bool is_other = !streq(read_file(&arena, path), text_str(&topology));
-    err_t err = folder_make(s->vars->data, 0700, why);
+    err_t err = fs_make_dirs(s->vars->data, 0700, why);
     if (!err) err = write_machines(&arena, s, why);
     if (!err) err = write_pki(&arena, s, why);
     if (!err && s->cluster) err = write_store(&arena, s, why);

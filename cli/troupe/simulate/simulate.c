@@ -11,6 +11,7 @@
 #include "cli/troupe/simulate/simulate_experimenter.h"
 #include "cli/troupe/simulate/simulate_sets.h"
 #include "cli/troupe/simulate/simulate_writer.h"
+#include "runtime/process/process.h"
 #include "runtime/process/system_actor.h"
 #include "runtime/actor/targets.h"
 #include "runtime/client/informers_actor.h"

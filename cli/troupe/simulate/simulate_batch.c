@@ -1,8 +1,8 @@
 #include "cli/troupe/simulate/simulate_batch.h"
 #include "actors/controllers/jobs/job_pods.h"
 #include "runtime/api/helpers/pod.h"
-#include "runtime/api/message/special.h"
 #include "runtime/client/api_client.h"
+#include "runtime/format/rfc3339.h"
 
 enum {
     TAG_JOBS = 1,
@@ -61,8 +61,8 @@ static void make(actor_t *me) {
                         TAG_MAKE);
     } else {
         // It has not been looked after for a while: the last time that it missed is due.
-        char time[SPECIAL_TEXT_MAX];
-        special_time_print((actor_wall_ms(me) - MISSED_MS) / 1000, 0, 0, time);
+        char time[TIME_TEXT_MAX];
+        rfc3339_print((actor_wall_ms(me) - MISSED_MS) / 1000, 0, 0, time);
         api_patch(me, kind_find("batch", "v1", "CronJob"), ns,
                   arena_printf(arena, "cron-%d", number), "status", API__PATCH__TYPE__MERGE,
                   arena_printf(arena, "{\"status\":{\"lastScheduleTime\":\"%s\"}}", time), 0,

@@ -14,16 +14,17 @@
 #include "cli/troupe/admin/store_ops.h"
 #include "cli/troupe/supervisor/unit.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/base/log_copy.h"
 #include "runtime/base/vec.h"
 #include "runtime/io/disk_reserve.h"
 #include "runtime/crypto/pki.h"
+#include "runtime/linux/spawn.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
-#include <spawn.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -37,7 +38,7 @@ enum {
 };
 
 static err_t make_folder(const char *path, mode_t mode, why_t *why) {
-    err_t e = folder_make(path, mode, why);
+    err_t e = fs_make_dirs(path, mode, why);
     if (!e && access(path, W_OK | X_OK) < 0)
         e = why_errno(why, errno, "folder %s%s", path, geteuid() ? " (not root: try sudo)" : "");
     return e;
@@ -241,22 +242,15 @@ static err_t spawn_background(char **argv, int status_fd, const char *log, why_t
         if (!streq(*at, "-d") && !streq(*at, "--background")) vec_push(&args, *at);
     vec_push(&args, (char *)"--status-fd=3");
     vec_push(&args, NULL);
-    posix_spawnattr_t attr;
-    posix_spawn_file_actions_t files;
-    posix_spawnattr_init(&attr);
-    posix_spawn_file_actions_init(&files);
-    posix_spawnattr_setflags(&attr, POSIX_SPAWN_SETSID);
-    posix_spawn_file_actions_addopen(&files, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
-    posix_spawn_file_actions_addopen(&files, STDOUT_FILENO, log, O_WRONLY | O_CREAT | O_APPEND,
-                                     0640);
-    posix_spawn_file_actions_adddup2(&files, STDOUT_FILENO, STDERR_FILENO);
-    posix_spawn_file_actions_adddup2(&files, status_fd, BACKGROUND_STATUS_FD);
-    // Whoever waits for the end of a pipe that we were given must not wait for the cluster's.
-    posix_spawn_file_actions_addclosefrom_np(&files, BACKGROUND_STATUS_FD + 1);
+    // A reader that waits for the end of a pipe that we were given must not wait for the cluster.
+    const spawn_t spawn = {(const char *const *)args.at,
+                           "/proc/self/exe",
+                           SPAWN_OWN_SESSION,
+                           log,
+                           .fds = {{status_fd, BACKGROUND_STATUS_FD}},
+                           .closes_from = BACKGROUND_STATUS_FD + 1};
     pid_t pid;
-    int code = posix_spawn(&pid, "/proc/self/exe", &files, &attr, args.at, environ);
-    posix_spawn_file_actions_destroy(&files);
-    posix_spawnattr_destroy(&attr);
+    int code = spawn_start(&spawn, &pid);
     vec_done(&args);
     return code ? why_errno(why, code, "start in the background (log %s)", log) : ERR_OK;
 }

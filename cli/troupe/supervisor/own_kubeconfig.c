@@ -2,7 +2,7 @@
 #include "actors/gateway/gateway_actor.h"
 #include "cli/troupe/admin/kubeconfig.h"
 #include "cli/troupe/topology/role.h"
-#include "runtime/api/message/special.h"
+#include "runtime/format/base64.h"
 #include <errno.h>
 #include <unistd.h>
 
@@ -78,8 +78,8 @@ static bool needs_certificate(arena_t *arena, const char *text) {
     const char *encoded = kubeconfig_value(arena, text, "client-certificate-data");
     if (!streq(kubeconfig_value(arena, text, "user"), "admin")) return false; // not our file
     size_t len = strlen(encoded);
-    uint8_t *pem = arena_alloc(arena, len + 1);
-    return len && !special_base64_parse(encoded, len, pem, &len) && !pki_is_valid_now(pem, len);
+    const char *pem = len ? base64_decode(arena, encoded, len, &len) : NULL;
+    return pem && !pki_is_valid_now((const uint8_t *)pem, len);
 }
 
 err_t own_kubeconfig_renew(arena_t *arena, const topology_vars_t *vars, why_t *why) {

@@ -6,11 +6,11 @@
 #include "runtime/base/log.h"
 #include "runtime/base/text.h"
 #include "runtime/io/logfile.h"
+#include "runtime/linux/spawn.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
-#include <spawn.h>
 #include <sys/pidfd.h>
 #include <sys/signalfd.h>
 #include <sys/wait.h>
@@ -104,29 +104,13 @@ static int spawn(const parent_options_t *o, child_t *c, int status_write_fd) {
                           "--node-ip",     v->node_ip,       "--restarts", restarts,
                           "--last-reason", c->last_reason,   NULL};
     if (!c->last_reason) argv[LENGTH_OF(argv) - 3] = NULL;
-    posix_spawnattr_t attr;
-    posix_spawn_file_actions_t files;
-    sigset_t none, all;
-    sigemptyset(&none);
-    sigaddset(&none, SIGHUP); // until it is ready to hear: the default would kill it
-    sigfillset(&all);
-    posix_spawnattr_init(&attr);
-    posix_spawn_file_actions_init(&files);
-    // A child with SIGTERM blocked would ignore it. A process group of its own keeps the terminal's
-    // Ctrl-C from it: we stop the children, in order.
-    posix_spawnattr_setflags(&attr, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF |
-                                        POSIX_SPAWN_SETPGROUP);
-    posix_spawnattr_setsigmask(&attr, &none);
-    posix_spawnattr_setsigdefault(&attr, &all);
-    posix_spawnattr_setpgroup(&attr, 0);
-    posix_spawn_file_actions_addopen(&files, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
-    posix_spawn_file_actions_adddup2(&files, o->lock_fd, CHILD_LOCK_FD);
-    posix_spawn_file_actions_adddup2(&files, status_write_fd, CHILD_STATUS_FD);
-    // The very program that runs, even when its file was replaced meanwhile.
-    int code = posix_spawn(&c->pid, "/proc/self/exe", &files, &attr, (char *const *)argv, environ);
-    posix_spawn_file_actions_destroy(&files);
-    posix_spawnattr_destroy(&attr);
-    return code;
+    const spawn_t child = {
+        argv,
+        "/proc/self/exe", // the very program that runs, even when its file was replaced meanwhile
+        SPAWN_OWN_GROUP,  // we stop the children, in order; Ctrl-C does not
+        .fds = {{o->lock_fd, CHILD_LOCK_FD}, {status_write_fd, CHILD_STATUS_FD}},
+        .blocked_signal = SIGHUP}; // until it has its handler: the default would kill it
+    return spawn_start(&child, &c->pid);
 }
 
 static void died(parent_t *p, child_t *c, const char *how);

@@ -5,6 +5,7 @@
 #include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/supervisor/unit.h"
 #include "cli/troupe/topology/lock.h"
+#include "runtime/base/fs.h"
 #include <fcntl.h>
 #include <unistd.h>
 
@@ -92,7 +93,7 @@ err_t service_start(const topology_vars_t *vars, why_t *why) {
     arena_t arena = {0};
     const char *unfinished = unfinished_file(&arena, vars);
     err_t err = service_runs(vars) ? stop(vars, why) : ERR_OK;
-    if (!err) err = folder_make(vars->run, 0755, why);
+    if (!err) err = fs_make_dirs(vars->run, 0755, why);
     int fd = err ? -1 : open(unfinished, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
     close_fdp(&fd);
     if (!err)

@@ -2,6 +2,7 @@
 #include "cli/troupe/supervisor/notify.h"
 #include "cli/troupe/topology/builtin.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
 #include "runtime/linux/program.h"
 #include <errno.h>
 #include <poll.h>
@@ -53,19 +54,15 @@ static err_t write_unit(why_t *why) {
     self[len] = 0;
     const char *unit = builtin_service(), *start = strstr(unit, "\n" PROGRAM);
     assert(start);
-    FILE *out = fopen(UNIT, "we");
-    if (!out) return why_errno(why, errno, "write %s", UNIT);
-    fprintf(out, UNIT_MARK "%.*s\nExecStart=%s %s", (int)(start - unit), unit, self,
-            start + 1 + strlen(PROGRAM));
-    return fclose(out) ? why_errno(why, errno, "write %s", UNIT) : ERR_OK;
+    CLEANUP(free_charp)
+    char *text = str_printf(UNIT_MARK "%.*s\nExecStart=%s %s", (int)(start - unit), unit, self,
+                            start + 1 + strlen(PROGRAM));
+    return fs_replace(UNIT, text, strlen(text), 0644, why);
 }
 
 static bool is_own_unit(void) {
-    char line[sizeof UNIT_MARK] = "";
-    FILE *in = fopen(UNIT, "re");
-    bool is_ours = in && fgets(line, sizeof line, in) && streq(line, UNIT_MARK);
-    if (in) fclose(in);
-    return is_ours;
+    char line[sizeof UNIT_MARK];
+    return fs_read_start(UNIT, line, sizeof line) && streq(line, UNIT_MARK);
 }
 
 static bool is_installed(void) {

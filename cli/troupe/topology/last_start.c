@@ -1,6 +1,7 @@
 #include "cli/troupe/topology/last_start.h"
 #include "actors/store/store_actor.h"
 #include "cli/troupe/topology/role.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/text.h"
 #include "runtime/io/files.h"
 #include "runtime/linux/own_address.h"
@@ -53,16 +54,6 @@ static void add_quoted(text_t *out, const char *value) {
     text_add(out, "'\n");
 }
 
-static err_t write_file(const char *path, const text_t *text, why_t *why) {
-    file_t *out = NULL;
-    (void)!files_remove(files_real(), path, NULL); // left by a start that was interrupted
-    err_t e = files_open(files_real(), path, FILE_OPEN_CREATE, &out, why);
-    if (!e) e = file_write_at(out, 0, (bytes_t){(const uint8_t *)text->at, text->len}, why);
-    if (!e) e = file_sync(out, why);
-    file_close(&out);
-    return e;
-}
-
 err_t last_start_save(const last_start_t *start, why_t *why) {
     arena_t arena = {0};
     text_t text = TEXT_HEAP;
@@ -74,10 +65,7 @@ err_t last_start_save(const last_start_t *start, why_t *why) {
     }
     text_add(&text, start->vars.node_ip_is_detected ? DETECTED : GIVEN);
     const char *file = last_start_file(&arena, start->vars.data);
-    const char *part = arena_printf(&arena, "%s.part", file);
-    err_t e = write_file(part, &text, why);
-    if (!e) e = files_rename(files_real(), part, file, why);
-    if (!e) e = files_sync_dir(files_real(), start->vars.data, why);
+    err_t e = fs_replace(file, text.at, text.len, 0600, why);
     text_done(&text);
     arena_done(&arena);
     return e;

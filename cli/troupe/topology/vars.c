@@ -86,20 +86,6 @@ const char *vars_lock_file(arena_t *arena, const topology_vars_t *vars) {
     return arena_printf(arena, "%s/troupe.lock", vars->data);
 }
 
-err_t folder_make(const char *path, mode_t mode, why_t *why) {
-    CLEANUP(free_charp) char *copy = str_dup(path);
-    for (char *at = copy + 1; *at; at++) {
-        if (*at != '/') continue;
-        *at = 0;
-        if (mkdir(copy, 0755) < 0 && errno != EEXIST)
-            return why_errno(why, errno, "make folder %s", copy);
-        *at = '/';
-    }
-    if (mkdir(path, mode) < 0 && errno != EEXIST)
-        return why_errno(why, errno, "make folder %s", path);
-    return ERR_OK;
-}
-
 err_t folder_make_private(const char *path, why_t *why) {
     struct stat st;
     if (stat(path, &st) < 0) return why_errno(why, errno, "%s", path);

@@ -34,8 +34,6 @@ const char *vars_absolute(arena_t *arena, const char *path);
 // RUN/troupe.pid, DATA/troupe.lock. In the arena.
 const char *vars_pid_file(arena_t *arena, const topology_vars_t *vars);
 const char *vars_lock_file(arena_t *arena, const topology_vars_t *vars);
-// Its parents, too (0755). A folder that exists keeps its mode.
-err_t folder_make(const char *path, mode_t mode, why_t *why) MUST_USE;
 // Removes all rights of group and others from a folder. A folder with the sticky bit, such as /tmp,
 // is shared on purpose: it stays as it is (ERR_PERMISSION).
 err_t folder_make_private(const char *path, why_t *why) MUST_USE;

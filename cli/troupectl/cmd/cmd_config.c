@@ -1,6 +1,7 @@
 // config: the namespace to work in when no command names one. There is one context: the cluster of
 // this machine, or that of --server.
 #include "cli/troupectl/ctl.h"
+#include "runtime/base/fs.h"
 #include <errno.h>
 #include <sys/stat.h>
 
@@ -15,10 +16,9 @@ static const char *folder(arena_t *arena) {
 
 const char *config_namespace(arena_t *arena) {
     const char *in = folder(arena);
-    FILE *file = in ? fopen(arena_printf(arena, "%s/namespace", in), "re") : NULL;
     char line[256] = "";
-    if (file && fgets(line, sizeof line, file)) line[strcspn(line, "\r\n")] = 0;
-    if (file) fclose(file);
+    if (in) fs_read_start(arena_printf(arena, "%s/namespace", in), line, sizeof line);
+    line[strcspn(line, "\r\n")] = 0;
     return line[0] ? arena_strdup(arena, line) : NULL;
 }
 
@@ -26,13 +26,11 @@ static int save_namespace(ctl_t *ctl, const char *name) {
     const char *in = folder(&ctl->arena);
     if (!in) return refuse("HOME is not set: there is no place for settings");
     const char *parent = arena_strndup(&ctl->arena, in, (size_t)(strrchr(in, '/') - in));
-    if ((mkdir(parent, 0700) && errno != EEXIST) || (mkdir(in, 0700) && errno != EEXIST))
-        return refuse("cannot make the folder %s: %s", in, strerror(errno));
-    const char *path = arena_printf(&ctl->arena, "%s/namespace", in);
-    FILE *file = fopen(path, "we");
-    if (!file) return refuse("cannot write %s: %s", path, strerror(errno));
-    fprintf(file, "%s\n", name);
-    if (fclose(file)) return refuse("cannot write %s: %s", path, strerror(errno));
+    const char *line = arena_printf(&ctl->arena, "%s\n", name);
+    why_t why;
+    if (fs_make_dirs(parent, 0700, &why) || fs_make_dirs(in, 0700, &why) ||
+        fs_write(arena_printf(&ctl->arena, "%s/namespace", in), line, strlen(line), &why))
+        return refuse("cannot %s", why.text);
     printf("Context \"%s\" modified.\n", CONTEXT);
     return 0;
 }

@@ -1,9 +1,9 @@
 // cp: files and folders from and to containers. tar packs them on one side and unpacks them on the
 // other; the session of exec is the pipe between. The container's image must have tar.
 #include "cli/troupectl/ctl.h"
+#include "runtime/linux/spawn.h"
 #include <errno.h>
 #include <fcntl.h>
-#include <spawn.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -59,12 +59,10 @@ static int run_there(ctl_t *ctl, const cp_place_t *there, bool with_input,
 static pid_t start_tar(const char *const *argv, int ours) {
     int fds[2], mine = ours == STDIN_FILENO ? 0 : 1;
     if (pipe2(fds, O_CLOEXEC)) return refuse("cannot make a pipe: %s", strerror(errno)), -1;
-    posix_spawn_file_actions_t actions;
-    posix_spawn_file_actions_init(&actions);
-    posix_spawn_file_actions_adddup2(&actions, fds[!mine], mine ? STDIN_FILENO : STDOUT_FILENO);
     pid_t pid;
-    int code = posix_spawnp(&pid, "tar", &actions, NULL, (char *const *)(void *)argv, environ);
-    posix_spawn_file_actions_destroy(&actions);
+    int code =
+        spawn_start(&(spawn_t){argv, .fds = {{fds[!mine], mine ? STDIN_FILENO : STDOUT_FILENO}}},
+                    &pid);
     fflush(stdout);
     if (!code) dup2(fds[mine], ours);
     close(fds[0]);

@@ -1,6 +1,6 @@
 // Messages that reached nobody, as every process keeps the newest of them.
 #include "cli/troupectl/ctl.h"
-#include "runtime/base/clock.h"
+#include "runtime/format/rfc3339.h"
 
 static int by_time(const void *a, const void *b) {
     const Actor__DeadLetter *x = *(Actor__DeadLetter *const *)a,
@@ -24,7 +24,7 @@ int cmd_dead_letters(ctl_t *ctl) {
     for (size_t i = 0; i < dead->n_letters; i++) {
         const Actor__DeadLetter *l = dead->letters[i];
         char when[TIME_TEXT_MAX];
-        printf("%-20s  %-12s %-28s %-28s %-36s %s\n", clock_rfc3339(l->wall_ms, when), l->process,
+        printf("%-20s  %-12s %-28s %-28s %-36s %s\n", rfc3339_of_ms(l->wall_ms, when), l->process,
                l->from, l->to, l->type, l->why);
     }
     return 0;

@@ -1,5 +1,6 @@
 #include "cli/troupectl/ctl.h"
 #include "runtime/base/clock.h"
+#include "runtime/format/number.h"
 
 enum { GONE_TIMEOUT_MS = 5 * 60 * 1000 };
 typedef struct {
@@ -15,7 +16,7 @@ static int fill_delete(ctl_t *ctl, Api__Delete *request) {
     request->propagation = "Background"; // also where the kind itself would leave what it owns
     request->dry_run = ctl_is_dry(ctl);
     int64_t grace = -1;
-    if (o->grace_period && !parse_int(o->grace_period, -1, INT32_MAX, &grace))
+    if (o->grace_period && !number_parse(o->grace_period, -1, INT32_MAX, &grace))
         return refuse("invalid --grace-period \"%s\": want seconds, or -1 for the object's own",
                       o->grace_period);
     if (o->now) grace = 1;
@@ -87,7 +88,7 @@ static int wait_gone(ctl_t *ctl, const doomed_t *d, int64_t timeout_ms) {
     if (!is_empty(d->uid) && !streq(or_empty(object_meta_read(obj)->uid), d->uid)) return 0;
     const char *selector = arena_printf(&ctl->arena, "metadata.name=%s", d->name);
     int64_t revision = d->revision;
-    parse_int(or_empty(object_meta_read(obj)->resourceversion), 0, INT64_MAX, &revision);
+    number_parse(or_empty(object_meta_read(obj)->resourceversion), 0, INT64_MAX, &revision);
     err = ctl_watch(ctl, d->kind, d->ns, NULL, selector, revision, timeout_ms, is_gone_yet,
                     (void *)d, &failure);
     if (err == ERR_TIMEOUT)

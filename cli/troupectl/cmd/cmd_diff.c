@@ -1,8 +1,9 @@
 // diff: what apply would change, as the program diff shows it.
 #include "cli/troupectl/ctl.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/base/fs.h"
+#include "runtime/linux/spawn.h"
 #include <errno.h>
-#include <spawn.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -19,12 +20,10 @@ static int write_object(ctl_t *ctl, const char *folder, const wanted_t *w, Proto
     const char *path =
         arena_printf(&ctl->arena, "%s/%s%s%s.%s.%s.%s", folder, k->group, k->group[0] ? "." : "",
                      k->version, k->name, w->ns, or_empty(object_meta_read(w->obj)->name));
-    FILE *out = fopen(path, "we");
-    if (!out) return refuse("cannot write %s: %s", path, strerror(errno));
     text_t yaml = {.arena = &ctl->arena};
     yaml_write_object(k, obj, &yaml);
-    fputs(text_str(&yaml), out);
-    return fclose(out) ? refuse("cannot write %s: %s", path, strerror(errno)) : 0;
+    why_t why;
+    return fs_write(path, yaml.at, yaml.len, &why) ? refuse("cannot %s", why.text) : 0;
 }
 
 // Both sides without what every change moves.
@@ -52,11 +51,10 @@ static int add_object(ctl_t *ctl, const folders_t *folders, const wanted_t *w) {
 
 static int run(const char *program, const char *const argv[]) {
     pid_t pid;
-    int status = -1;
-    int code = posix_spawnp(&pid, program, NULL, NULL, (char *const *)(void *)argv, environ);
+    int code = spawn_start(&(spawn_t){argv, program}, &pid);
     if (code) return refuse("cannot start %s: %s", program, strerror(code)), EXIT_BROKEN;
-    while (waitpid(pid, &status, 0) < 0 && errno == EINTR) continue;
-    return WIFEXITED(status) ? WEXITSTATUS(status) : EXIT_BROKEN;
+    code = spawn_wait(pid);
+    return code < 0 ? EXIT_BROKEN : code;
 }
 
 int cmd_diff(ctl_t *ctl) {

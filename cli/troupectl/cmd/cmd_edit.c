@@ -3,8 +3,9 @@
 #include "cli/troupectl/objects/patch_diff.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/tree/encoding.h"
+#include "runtime/base/fs.h"
+#include "runtime/linux/spawn.h"
 #include <errno.h>
-#include <spawn.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -22,22 +23,17 @@ static int run_editor(const char *file) {
     char *command = str_printf("%s \"$1\"", editor);
     const char *const argv[] = {"sh", "-c", command, "sh", file, NULL};
     pid_t pid;
-    int status = -1,
-        code = posix_spawnp(&pid, "sh", NULL, NULL, (char *const *)(void *)argv, environ);
+    int code = spawn_start(&(spawn_t){argv}, &pid);
     free(command);
     if (code) return refuse("cannot start the editor \"%s\": %s", editor, strerror(code));
-    while (waitpid(pid, &status, 0) < 0 && errno == EINTR) continue;
-    return WIFEXITED(status) && WEXITSTATUS(status) == 0
+    return spawn_wait(pid) == 0
                ? 0
                : refuse("the editor \"%s\" ended with an error: nothing was changed", editor);
 }
 
 static bool write_file(const char *file, const char *text) {
-    FILE *out = fopen(file, "we");
-    if (!out) return refuse("cannot write %s: %s", file, strerror(errno)), false;
-    bool ok = fputs(text, out) >= 0;
-    return (fclose(out) == 0 && ok) ||
-           (refuse("cannot write %s: %s", file, strerror(errno)), false);
+    why_t why;
+    return !fs_write(file, text, strlen(text), &why) || (refuse("cannot %s", why.text), false);
 }
 
 // What follows the comments at the top: an earlier refusal does not stand there for ever.
@@ -75,7 +71,7 @@ static err_t send_change(ctl_t *ctl, const edit_t *e, const char *saved, Protobu
         snprintf(failure->message, sizeof failure->message, "%s", why.text);
         return err;
     }
-    const char *patch = patch_between(&ctl->arena, k, e->obj, manifests.at[0].obj);
+    const char *patch = patch_diff(&ctl->arena, k, e->obj, manifests.at[0].obj);
     *ret = NULL;
     return streq(patch, "{}")
                ? ERR_OK

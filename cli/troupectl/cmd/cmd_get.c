@@ -1,6 +1,7 @@
 #include "cli/troupectl/ctl.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/base/map.h"
+#include "runtime/format/number.h"
 #include "troupe/actors.pb-c.h"
 #include <time.h>
 
@@ -108,7 +109,7 @@ static int fetch(ctl_t *ctl, const target_t *target, batch_t *batch) {
                        : refuse_failure(&failure);
         vec_push(&batch->objs, obj);
         int64_t revision = 0;
-        if (parse_int(or_empty(object_meta_read(obj)->resourceversion), 0, INT64_MAX, &revision))
+        if (number_parse(or_empty(object_meta_read(obj)->resourceversion), 0, INT64_MAX, &revision))
             batch->revision = revision;
         return 0;
     }

@@ -1,8 +1,9 @@
 // logs: what containers print: one behind the other, or with --follow all at once.
 #include "cli/troupectl/ctl.h"
 #include "cli/troupectl/objects/workload.h"
-#include "runtime/api/message/special.h"
 #include "runtime/base/clock.h"
+#include "runtime/format/number.h"
+#include "runtime/format/rfc3339.h"
 #include <pthread.h>
 
 enum { CHUNK_WAIT_MS = 24 * 3600 * 1000, RESUMES_MAX = 50, SELECTED_TAIL_LINES = 10 };
@@ -82,7 +83,7 @@ static bool read_flags(ctl_t *ctl, Api__PodLogs *request) {
     request->tail_lines = SELECTED_TAIL_LINES;
     int64_t lines;
     if (o->tail) {
-        if (!parse_int(o->tail, -1, INT32_MAX, &lines))
+        if (!number_parse(o->tail, -1, INT32_MAX, &lines))
             return refuse("invalid --tail \"%s\": want a number of lines", o->tail), false;
         request->has_tail = lines >= 0;
         request->tail_lines = lines;
@@ -98,7 +99,7 @@ static bool read_flags(ctl_t *ctl, Api__PodLogs *request) {
     if (o->since && o->since_time)
         return refuse("at most one of `sinceTime` or `sinceSeconds` may be specified"), false;
     if (o->since_time) {
-        if (special_time_parse(o->since_time, strlen(o->since_time), &seconds, &nanos))
+        if (rfc3339_parse(o->since_time, strlen(o->since_time), &seconds, &nanos))
             return refuse("invalid --since-time \"%s\": want a time such as 2026-01-31T12:00:00Z",
                           o->since_time),
                    false;

@@ -5,6 +5,7 @@
 #include "cli/troupectl/objects/taints.h"
 #include "k8s/policy_v1.pb-c.h"
 #include "runtime/base/clock.h"
+#include "runtime/format/number.h"
 
 enum { EVICT_AGAIN_S = 5 }; // a disruption budget may allow it later
 
@@ -150,7 +151,7 @@ int cmd_drain(ctl_t *ctl) {
     node_drain_t drain = {.grace_s = -1};
     int64_t timeout_ms = 0;
     if (ctl->words.len == 0 && !ctl->o.selector) return refuse("want the NODE to drain");
-    if (ctl->o.grace_period && !parse_int(ctl->o.grace_period, -1, INT32_MAX, &drain.grace_s))
+    if (ctl->o.grace_period && !number_parse(ctl->o.grace_period, -1, INT32_MAX, &drain.grace_s))
         return refuse("invalid --grace-period \"%s\"", ctl->o.grace_period);
     if (ctl->o.timeout && !parse_duration_ms(ctl->o.timeout, &timeout_ms))
         return refuse("invalid --timeout \"%s\"", ctl->o.timeout);
@@ -169,7 +170,7 @@ static int taint_node(ctl_t *ctl, const target_t *t, ProtobufCMessage *obj, void
     if (t->kind->type != &core__node__descriptor) return refuse("only nodes have taints");
     if (taints_change(&ctl->arena, (Core__Node *)changed, changes, ctl->o.overwrite, &why))
         return refuse("%s", why.text);
-    const char *patch = patch_between(&ctl->arena, t->kind, obj, changed);
+    const char *patch = patch_diff(&ctl->arena, t->kind, obj, changed);
     if (ctl_patch(ctl, t->kind, "", t->name, API__PATCH__TYPE__STRATEGIC, bytes_of_str(patch), NULL,
                   &made, &failure))
         return refuse_failure(&failure);

@@ -2,6 +2,7 @@
 // to the pod's node, which connects inside of the pod's network.
 #include "cli/troupectl/ctl.h"
 #include "k8s/core_v1.pb-c.h"
+#include "runtime/format/number.h"
 #include <arpa/inet.h>
 #include <errno.h>
 #include <poll.h>
@@ -102,7 +103,7 @@ static void welcome(ctl_t *ctl, const char *pod, const port_t *port) {
 
 static const Core__ServicePort *service_port(const Core__ServiceSpec *spec, const char *word) {
     int64_t number = 0;
-    (void)parse_int(word, 1, UINT16_MAX, &number);
+    (void)number_parse(word, 1, UINT16_MAX, &number);
     for (size_t i = 0; spec && i < spec->n_ports; i++)
         if (number ? spec->ports[i]->port == number : streq(or_empty(spec->ports[i]->name), word))
             return spec->ports[i];
@@ -111,7 +112,7 @@ static const Core__ServicePort *service_port(const Core__ServiceSpec *spec, cons
 
 static bool is_number(const char *word, uint16_t *ret) {
     int64_t number;
-    if (!parse_int(word, 1, UINT16_MAX, &number)) return false;
+    if (!number_parse(word, 1, UINT16_MAX, &number)) return false;
     *ret = (uint16_t)number;
     return true;
 }

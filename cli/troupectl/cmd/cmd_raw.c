@@ -4,23 +4,14 @@
 #include "cli/troupectl/node_page.h"
 #include "runtime/api/scheme.h"
 #include "runtime/api/tree/node.h"
+#include "runtime/format/number.h"
+#include "runtime/format/percent.h"
 
 enum { PARTS_MAX = 8 };
 
 // One segment or value as it was before it became part of a URL.
 static char *decoded(arena_t *arena, const char *text) {
-    char *out = arena_strdup(arena, text), *to = out;
-    for (const char *c = text; *c; c++) {
-        unsigned byte;
-        if (*c == '%' && sscanf(c + 1, "%2x", &byte) == 1 && c[1] && c[2]) {
-            *to++ = (char)byte;
-            c += 2;
-        } else {
-            *to++ = *c;
-        }
-    }
-    *to = 0;
-    return out;
+    return percent_decode(arena_strdup(arena, text), PERCENT_PATH);
 }
 
 // ---- objects ------------------------------------------------------------------------------------
@@ -37,7 +28,7 @@ static int read_list_query(ctl_t *ctl, const char *query, Api__List *list) {
                        {"resourceVersionMatch", &list->resource_version_match}};
     char *rest = arena_strdup(&ctl->arena, or_empty(query)), *one;
     while ((one = strsep(&rest, "&"))) {
-        char *value = strchr(one, '='), *end;
+        char *value = strchr(one, '=');
         if (!*one) continue;
         if (value) *value++ = 0;
         value = decoded(&ctl->arena, or_empty(value));
@@ -46,8 +37,7 @@ static int read_list_query(ctl_t *ctl, const char *query, Api__List *list) {
         if (i < LENGTH_OF(texts)) {
             *texts[i].into = value;
         } else if (streq(one, "limit")) {
-            list->limit = strtoll(value, &end, 10);
-            if (!*value || *end || list->limit < 0)
+            if (!number_parse(value, 0, INT64_MAX, &list->limit))
                 return refuse("--raw: limit=%s is not a number of objects", value);
         } else {
             return refuse("--raw: lists do not have the parameter \"%s\"; known are labelSelector, "

@@ -7,6 +7,8 @@
 #include "runtime/api/patch/patch.h"
 #include "runtime/api/helpers/revision.h"
 #include "runtime/base/clock.h"
+#include "runtime/format/number.h"
+#include "runtime/format/rfc3339.h"
 
 #define REVISION_ANNOTATION     "deployment.kubernetes.io/revision"
 #define CHANGE_CAUSE_ANNOTATION "kubernetes.io/change-cause"
@@ -47,7 +49,7 @@ static int rollout_status(ctl_t *ctl, const target_t *t, ProtobufCMessage *obj) 
     failure_t failure;
     if (!follow(&rollout, API__WATCH_EVENT__TYPE__MODIFIED, obj, 0))
         return rollout.failed ? EXIT_FAILED : 0;
-    parse_int(or_empty(object_meta_read(obj)->resourceversion), 0, INT64_MAX, &revision);
+    number_parse(or_empty(object_meta_read(obj)->resourceversion), 0, INT64_MAX, &revision);
     const char *selector = arena_printf(&ctl->arena, "metadata.name=%s", t->name);
     err_t err = ctl_watch(ctl, t->kind, t->ns, NULL, selector, revision, timeout_ms, follow,
                           &rollout, &failure);
@@ -82,7 +84,7 @@ static revision_t revision_of(ctl_t *ctl, const kind_t *kind, ProtobufCMessage *
         r.template = revision_template(&ctl->arena, (Apps__ControllerRevision *)keeper);
     } else {
         const char *number = object_annotation(keeper, REVISION_ANNOTATION);
-        if (number && !parse_int(number, 1, INT64_MAX, &r.revision)) r.revision = 0;
+        if (number && !number_parse(number, 1, INT64_MAX, &r.revision)) r.revision = 0;
         r.template = ((Apps__ReplicaSet *)keeper)->spec->template_;
     }
     return r;
@@ -107,7 +109,7 @@ static int find_revisions(ctl_t *ctl, const target_t *t, const ProtobufCMessage 
 // One revision: its pod template, as describe prints it.
 static int show_revision(ctl_t *ctl, const target_t *t, const revisions_t *revisions) {
     int64_t wanted;
-    if (!parse_int(ctl->o.revision, 1, INT64_MAX, &wanted))
+    if (!number_parse(ctl->o.revision, 1, INT64_MAX, &wanted))
         return refuse("revision must be a positive integer: %s", ctl->o.revision);
     for (size_t i = 0; i < revisions->len; i++) {
         const revision_t *r = &revisions->at[i];
@@ -145,7 +147,7 @@ static int rollout_history(ctl_t *ctl, const target_t *t, ProtobufCMessage *obj)
 static const revision_t *choose_revision(ctl_t *ctl, const target_t *t,
                                          const revisions_t *revisions) {
     int64_t wanted = 0;
-    if (ctl->o.to_revision && !parse_int(ctl->o.to_revision, 0, INT64_MAX, &wanted))
+    if (ctl->o.to_revision && !number_parse(ctl->o.to_revision, 0, INT64_MAX, &wanted))
         return refuse("invalid --to-revision \"%s\"", ctl->o.to_revision), NULL;
     if (!wanted && revisions->len >= 2) return &revisions->at[revisions->len - 2];
     for (size_t i = 0; wanted && i < revisions->len; i++)
@@ -198,7 +200,7 @@ static int restore(ctl_t *ctl, const target_t *t, ProtobufCMessage *obj, const r
                                        (long long)chosen->revision));
     rollout_set_template(wanted, template);
     if (is_deployment(t)) restore_annotations(&ctl->arena, wanted, chosen->keeper);
-    const char *patch = patch_between(&ctl->arena, t->kind, obj, wanted);
+    const char *patch = patch_diff(&ctl->arena, t->kind, obj, wanted);
     ProtobufCMessage *made;
     failure_t failure;
     if (ctl_patch(ctl, t->kind, t->ns, t->name, API__PATCH__TYPE__STRATEGIC, bytes_of_str(patch),
@@ -239,7 +241,7 @@ static int rollout_restart(ctl_t *ctl, const target_t *t, ProtobufCMessage *obj)
                  arena_printf(&ctl->arena,
                               "{\"spec\":{\"template\":{\"metadata\":{\"annotations\":"
                               "{\"%s\":\"%s\"}}}}}",
-                              RESTARTED_ANNOTATION, clock_rfc3339(clock_wall_ms(), now)),
+                              RESTARTED_ANNOTATION, rfc3339_of_ms(clock_wall_ms(), now)),
                  "restarted");
 }
 

@@ -1,5 +1,6 @@
 #include "cli/troupectl/ctl.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/format/number.h"
 
 typedef struct {
     int64_t replicas, current; // current -1: any
@@ -63,11 +64,11 @@ static int scale(ctl_t *ctl, const target_t *target, ProtobufCMessage *obj, void
 
 int cmd_scale(ctl_t *ctl) {
     wish_t wish = {.current = -1};
-    if (!ctl->o.replicas || !parse_int(ctl->o.replicas, 0, INT32_MAX, &wish.replicas))
+    if (!ctl->o.replicas || !number_parse(ctl->o.replicas, 0, INT32_MAX, &wish.replicas))
         return refuse(
             "the --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0");
     if (ctl->o.current_replicas &&
-        !parse_int(ctl->o.current_replicas, -1, INT32_MAX, &wish.current))
+        !number_parse(ctl->o.current_replicas, -1, INT32_MAX, &wish.current))
         return refuse("invalid --current-replicas \"%s\"", ctl->o.current_replicas);
     size_t count;
     int code = ctl_each(ctl, 0, scale, &wish, &count);

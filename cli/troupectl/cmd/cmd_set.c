@@ -48,7 +48,7 @@ static int set_images(ctl_t *ctl, const target_t *t, ProtobufCMessage *obj, void
         if (!count) code = refuse("unable to find container named \"%s\"", image->container);
     }
     if (code) return code;
-    const char *patch = patch_between(&ctl->arena, t->kind, obj, changed);
+    const char *patch = patch_diff(&ctl->arena, t->kind, obj, changed);
     failure_t failure;
     if (streq(patch, "{}")) return 0;
     if (ctl_patch(ctl, t->kind, t->ns, t->name, API__PATCH__TYPE__STRATEGIC, bytes_of_str(patch),

@@ -2,6 +2,7 @@
 #include "cli/troupectl/ctl.h"
 #include "cli/troupectl/view/trace_drawing.h"
 #include "cli/troupectl/view/trace_summary.h"
+#include "runtime/base/fs.h"
 #include "runtime/client/api_client.h"
 #include <errno.h>
 #include <time.h>
@@ -65,11 +66,10 @@ static int write_perfetto(const char *file, Actor__TraceHop **hops, size_t len) 
 static int write_svg(const char *file, Actor__TraceHop **hops, size_t len) {
     text_t drawing = TEXT_HEAP;
     trace_drawing(hops, len, &drawing);
-    FILE *out = fopen(file, "we");
-    bool is_written = out && fwrite(text_str(&drawing), 1, drawing.len, out) == drawing.len;
+    why_t why;
+    err_t err = fs_write(file, drawing.at, drawing.len, &why);
     text_done(&drawing);
-    if (out && fclose(out)) is_written = false;
-    return is_written ? 0 : refuse("%s: %s", file, strerror(errno));
+    return err ? refuse("%s", why.text) : 0;
 }
 
 int cmd_trace(ctl_t *ctl) {

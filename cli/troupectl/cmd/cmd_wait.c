@@ -1,6 +1,7 @@
 // wait: until objects are created, deleted, or in a wanted state.
 #include "cli/troupectl/objects/condition.h"
 #include "cli/troupectl/ctl.h"
+#include "runtime/format/number.h"
 
 enum { WAIT_TIMEOUT_MS = 30 * 1000 };
 typedef struct {
@@ -30,7 +31,8 @@ static int wait_one(ctl_t *ctl, waiting_t *w, const target_t *t, ProtobufCMessag
     w->kind = t->kind;
     w->name = t->name;
     w->uid = obj ? or_empty(object_meta_read(obj)->uid) : "";
-    if (obj) parse_int(or_empty(object_meta_read(obj)->resourceversion), 0, INT64_MAX, &revision);
+    if (obj)
+        number_parse(or_empty(object_meta_read(obj)->resourceversion), 0, INT64_MAX, &revision);
     err_t err = ERR_OK;
     if (!obj || not_met_yet(w, API__WATCH_EVENT__TYPE__MODIFIED, obj, revision))
         err = ctl_watch(ctl, t->kind, t->ns, NULL,

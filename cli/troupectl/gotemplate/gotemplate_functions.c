@@ -1,6 +1,7 @@
 #include "cli/troupectl/gotemplate/gotemplate_functions.h"
-#include "runtime/api/message/special.h"
 #include "runtime/base/utf8.h"
+#include "runtime/format/base64.h"
+#include "runtime/format/percent.h"
 #include <ctype.h>
 #include <math.h>
 
@@ -453,9 +454,8 @@ static err_t base64decode(const arguments_t *a, const node_t **ret, why_t *why) 
         return why_set(why, ERR_INVALID, "error calling base64decode: want a string");
     const node_t *n = a->at[0];
     size_t len = 0;
-    char *bytes = ARENA_ARRAY(a->arena, char, n->text_len + 1);
-    if (special_base64_parse(n->text, n->text_len, (uint8_t *)bytes, &len))
-        return why_set(why, ERR_INVALID, "error calling base64decode: illegal base64 data");
+    char *bytes = base64_decode(a->arena, n->text, n->text_len, &len);
+    if (!bytes) return why_set(why, ERR_INVALID, "error calling base64decode: illegal base64 data");
     *ret = go_string(a->arena, bytes, len);
     return ERR_OK;
 }
@@ -502,15 +502,11 @@ static err_t js(const arguments_t *a, const node_t **ret, why_t *why) {
 static err_t urlquery(const arguments_t *a, const node_t **ret, why_t *why) {
     text_t out = {.arena = a->arena};
     const node_t *in = printed(a);
-    for (size_t i = 0; i < in->text_len; i++) {
-        char c = in->text[i];
-        if (isalnum((unsigned char)c) || (c && strchr("-_.~", c)))
-            text_addc(&out, c);
-        else if (c == ' ')
+    for (size_t i = 0; i < in->text_len; i++)
+        if (in->text[i] == ' ')
             text_addc(&out, '+');
         else
-            text_addf(&out, "%%%02X", (uint8_t)c);
-    }
+            percent_encode(&out, &in->text[i], 1, "-_.~");
     *ret = as_string(a, &out);
     return ERR_OK;
 }

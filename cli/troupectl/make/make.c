@@ -1,14 +1,13 @@
 #include "cli/troupectl/make/make.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/format/number.h"
 #include <errno.h>
 
 #define MAKE(type, descriptor) MSG_NEW(arena, type, descriptor)
 
 static bool read_port(const char *text, int32_t *ret_port) {
-    char *end;
-    errno = 0;
-    long value = strtol(text, &end, 10);
-    if (errno || end == text || *end || value < INT32_MIN || value > INT32_MAX) return false;
+    int64_t value;
+    if (!number_parse(text, INT32_MIN, INT32_MAX, &value)) return false;
     *ret_port = (int32_t)value;
     return true;
 }

@@ -2,6 +2,7 @@
 #include "cli/troupectl/ctl.h"
 #include "runtime/api/helpers/quantities.h"
 #include "runtime/api/message/fill.h"
+#include "runtime/format/number.h"
 
 // ---- quotas -------------------------------------------------------------------------------------
 static err_t read_hard(quantities_t *hard, const char *text, why_t *why) {
@@ -53,7 +54,7 @@ static Intstr__IntOrString *read_amount(arena_t *arena, const char *text) {
     int64_t number;
     if (!digits) return NULL;
     if (streq(text + digits, "%")) return intstr_str(arena, text);
-    return parse_int(text, 0, INT32_MAX, &number) ? intstr_int(arena, (int32_t)number) : NULL;
+    return number_parse(text, 0, INT32_MAX, &number) ? intstr_int(arena, (int32_t)number) : NULL;
 }
 
 static const char *budget_refusal(const flags_t *o) {
@@ -103,7 +104,7 @@ Scheduling__PriorityClass *make_priority_class(arena_t *arena, const char *name,
     Scheduling__PriorityClass *class =
         MSG_NEW(arena, Scheduling__PriorityClass, scheduling__priority_class__descriptor);
     int64_t value = 0;
-    if (o->value && !parse_int(o->value, INT32_MIN, INT32_MAX, &value))
+    if (o->value && !number_parse(o->value, INT32_MIN, INT32_MAX, &value))
         return why_set(why, ERR_USAGE, "invalid argument \"%s\" for \"--value\" flag", o->value),
                NULL;
     object_meta(arena, &class->base)->name = name;
@@ -130,7 +131,7 @@ static err_t add_metric(arena_t *arena, AutoscalingV2__HorizontalPodAutoscalerSp
     AutoscalingV2__MetricTarget *target = fill_message(arena, metric->resource, "target");
     if (text[digits] == '%') {
         const char *number = arena_strndup(arena, text, digits);
-        if (text[digits + 1] || !parse_int(number, 0, INT32_MAX, &percent))
+        if (text[digits + 1] || !number_parse(number, 0, INT32_MAX, &percent))
             return why_set(why, ERR_USAGE, "invalid percentage value: %s", number);
         target->type = "Utilization";
         SET_NUM(target, averageutilization, (int32_t)percent);
@@ -162,9 +163,9 @@ AutoscalingV2__HorizontalPodAutoscaler *make_autoscaler(arena_t *arena, const ki
                                                         const char *name, const flags_t *o,
                                                         why_t *why) {
     int64_t min = -1, max = -1;
-    if (o->min && !parse_int(o->min, -1, INT32_MAX, &min))
+    if (o->min && !number_parse(o->min, -1, INT32_MAX, &min))
         return why_set(why, ERR_USAGE, "invalid argument \"%s\" for \"--min\" flag", o->min), NULL;
-    if (o->max && !parse_int(o->max, -1, INT32_MAX, &max))
+    if (o->max && !number_parse(o->max, -1, INT32_MAX, &max))
         return why_set(why, ERR_USAGE, "invalid argument \"%s\" for \"--max\" flag", o->max), NULL;
     if (max < 1)
         return why_set(why, ERR_USAGE,

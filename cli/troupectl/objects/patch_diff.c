@@ -121,8 +121,8 @@ static node_t *map_between(arena_t *arena, const schema_t *schema, const node_t 
     return patch;
 }
 
-const char *patch_between(arena_t *arena, const kind_t *k, const ProtobufCMessage *before,
-                          const ProtobufCMessage *after) {
+const char *patch_diff(arena_t *arena, const kind_t *k, const ProtobufCMessage *before,
+                       const ProtobufCMessage *after) {
     schema_t root = schema_of_kind(k);
     node_t *patch =
         map_between(arena, &root, object_tree(arena, k, before), object_tree(arena, k, after));

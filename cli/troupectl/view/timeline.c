@@ -1,13 +1,13 @@
 #include "cli/troupectl/view/timeline.h"
-#include "runtime/api/message/special.h"
 #include "runtime/base/arena.h"
+#include "runtime/format/duration.h"
 
 enum { NANOS_PER_MS = 1000000, FOR_USUAL_MS = 10 * 1000 }; // of faults that last and name no time
 enum { CELL_EMPTY, CELL_RECOVERING, CELL_FAULT, CELL_LOST };
 
 static int64_t duration_ms(const char *text, int64_t usual_ms) {
     int64_t nanos;
-    if (is_empty(text) || special_duration_parse(text, strlen(text), &nanos)) return usual_ms;
+    if (is_empty(text) || duration_parse(text, strlen(text), &nanos)) return usual_ms;
     return nanos / NANOS_PER_MS;
 }
 

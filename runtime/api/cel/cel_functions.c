@@ -1,9 +1,9 @@
 // Operators, conversions between types, and optional values.
 #include "runtime/api/cel/cel_net.h"
 #include "runtime/api/cel/cel_parts.h"
-#include "runtime/api/message/special.h"
 #include "runtime/api/values/quantity.h"
 #include "runtime/base/utf8.h"
+#include "runtime/format/rfc3339.h"
 #include <errno.h>
 #include <math.h>
 
@@ -259,11 +259,11 @@ static const char *double_text(arena_t *arena, double v) {
 }
 
 static const char *time_text(arena_t *arena, const cel_value_t *v) {
-    char text[SPECIAL_TEXT_MAX];
+    char text[TIME_TEXT_MAX];
     if (v->type == CEL_DURATION)
         return arena_printf(arena, "%s%lld.%09llds", v->integer < 0 ? "-" : "",
                             llabs(v->integer / NANOS), llabs(v->integer % NANOS));
-    special_time_print(v->seconds, v->nanos, v->nanos ? 9 : 0, text);
+    rfc3339_print(v->seconds, v->nanos, v->nanos ? 9 : 0, text);
     return arena_strdup(arena, text);
 }
 

@@ -2,6 +2,7 @@
 #include "runtime/api/cel/cel_net.h"
 #include "runtime/api/cel/cel_parts.h"
 #include "runtime/api/check.h"
+#include "runtime/format/percent.h"
 #include <arpa/inet.h>
 
 typedef struct {
@@ -195,35 +196,24 @@ URL_PART(get_hostname, hostname)
 URL_PART(get_port, port)
 URL_PART(get_path, path)
 
-static char unescaped(const char **at) {
-    char hex[3] = {0};
-    if (**at == '+') return ' ';
-    if (**at != '%' || !(*at)[1] || !(*at)[2]) return **at;
-    memcpy(hex, *at + 1, 2);
-    *at += 2;
-    return (char)strtol(hex, NULL, 16);
-}
 // A map from each name to the list of its values.
 static cel_value_t get_query(run_t *run, const cel_value_t *a, size_t len) {
     if (a->type != CEL_URL) return cel_no_overload(run);
     const char *query = ((const url_t *)a->parts)->query;
     node_t *map = node_new(run->arena, NODE_MAP);
     for (const char *at = query; *at; at += *at == '&') {
-        text_t words[2] = {{.arena = run->arena}, {.arena = run->arena}};
-        int which = 0;
-        for (; *at && *at != '&'; at++) {
-            if (*at == '=' && !which)
-                which = 1;
-            else
-                text_addc(&words[which], unescaped(&at));
-        }
+        size_t pair_len = strcspn(at, "&");
+        char *value = arena_strndup(run->arena, at, pair_len);
+        if (!value) break;
+        char *name = percent_decode(strsep(&value, "="), PERCENT_QUERY);
+        at += pair_len;
         if (!cel_pay(run, 1)) break;
-        node_t *values = node_get(map, text_str(&words[0]));
+        node_t *values = node_get(map, name);
         if (!values) {
             values = node_new(run->arena, NODE_LIST);
-            node_put(run->arena, map, text_str(&words[0]), values);
+            node_put(run->arena, map, name, values);
         }
-        node_add(values, node_str(run->arena, text_str(&words[1])));
+        node_add(values, node_str(run->arena, value ? percent_decode(value, PERCENT_QUERY) : ""));
     }
     return cel_of_node(run->arena, map);
 }

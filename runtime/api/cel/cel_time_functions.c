@@ -1,6 +1,7 @@
 // Times and durations.
 #include "runtime/api/cel/cel_parts.h"
-#include "runtime/api/message/special.h"
+#include "runtime/format/duration.h"
+#include "runtime/format/rfc3339.h"
 #include "runtime/format/time_zone.h"
 #include <time.h>
 
@@ -12,7 +13,7 @@ static cel_value_t timestamp(run_t *run, const cel_value_t *a, size_t len) {
         return v;
     }
     if (a->type != CEL_STRING) return cel_no_overload(run);
-    return special_time_parse(a->text, a->len, &v.seconds, &v.nanos)
+    return rfc3339_parse(a->text, a->len, &v.seconds, &v.nanos)
                ? cel_error(run, "parsing time \"%s\": it is not as RFC 3339 has it", a->text)
                : v;
 }
@@ -21,7 +22,7 @@ static cel_value_t duration(run_t *run, const cel_value_t *a, size_t len) {
     cel_value_t v = {.type = CEL_DURATION};
     if (a->type == CEL_DURATION) return *a;
     if (a->type != CEL_STRING) return cel_no_overload(run);
-    return special_duration_parse(a->text, a->len, &v.integer)
+    return duration_parse(a->text, a->len, &v.integer)
                ? cel_error(run, "time: invalid duration \"%s\"", a->text)
                : v;
 }

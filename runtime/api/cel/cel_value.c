@@ -1,9 +1,10 @@
 // Values: how they are made, read from trees, compared.
 #include "runtime/api/cel/cel_net.h"
 #include "runtime/api/cel/cel_parts.h"
-#include "runtime/api/message/special.h"
 #include "runtime/api/values/quantity.h"
 #include "runtime/api/values/semver.h"
+#include "runtime/format/duration.h"
+#include "runtime/format/rfc3339.h"
 #include <math.h>
 
 // ---- making -------------------------------------------------------------------------------------
@@ -134,9 +135,8 @@ static int compare_bytes(const cel_value_t *a, const cel_value_t *b) {
 // JSON has times and durations as strings: beside one, a string is one.
 static cel_value_t as_time(const cel_value_t *text, cel_type_t type) {
     cel_value_t v = {.type = type};
-    err_t err = type == CEL_DURATION
-                    ? special_duration_parse(text->text, text->len, &v.integer)
-                    : special_time_parse(text->text, text->len, &v.seconds, &v.nanos);
+    err_t err = type == CEL_DURATION ? duration_parse(text->text, text->len, &v.integer)
+                                     : rfc3339_parse(text->text, text->len, &v.seconds, &v.nanos);
     return err ? *text : v;
 }
 

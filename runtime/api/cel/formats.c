@@ -1,15 +1,15 @@
 #include "runtime/api/cel/formats.h"
-#include "runtime/api/message/special.h"
+#include "runtime/format/rfc3339.h"
 #include <ctype.h>
 
 bool format_is_time(const char *text) {
     int64_t seconds;
     int32_t nanos;
-    return special_time_parse(text, strlen(text), &seconds, &nanos) == ERR_OK;
+    return rfc3339_parse(text, strlen(text), &seconds, &nanos) == ERR_OK;
 }
 
 bool format_is_date(const char *text) {
-    char time[SPECIAL_TEXT_MAX];
+    char time[TIME_TEXT_MAX];
     snprintf(time, sizeof time, "%.10sT00:00:00Z", text);
     return strlen(text) == 10 && format_is_time(time);
 }

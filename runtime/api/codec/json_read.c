@@ -7,10 +7,13 @@
 #include "k8s/runtime.pb-c.h"
 #include "runtime/api/custom.h"
 #include "runtime/api/message/msg_walk.h"
+#include "runtime/api/message/special.h"
 #include "runtime/api/schema/openapi_schema.h"
 #include "runtime/api/values/quantity.h"
-#include "runtime/api/message/special.h"
 #include "runtime/base/nul.h"
+#include "runtime/format/base64.h"
+#include "runtime/format/duration.h"
+#include "runtime/format/rfc3339.h"
 
 typedef const ProtobufCFieldDescriptor field_t;
 
@@ -167,8 +170,8 @@ static void read_time(read_t *r, ProtobufCMessage *msg, const node_t *node, cons
         type_error(r, node, path, msg->descriptor->short_name, "string");
         return;
     }
-    if (special_time_parse(node->text, node->text_len, &seconds, &nanos)) {
-        value_error(r, node, path, special_time_error(r->arena, node->text));
+    if (rfc3339_parse(node->text, node->text_len, &seconds, &nanos)) {
+        value_error(r, node, path, rfc3339_error(r->arena, node->text));
         return;
     }
     // Time and MicroTime have the same fields; whole seconds and microseconds are what they keep.
@@ -187,7 +190,7 @@ static void read_duration(read_t *r, ProtobufCMessage *msg, const node_t *node,
     d->has_duration = true;
     if (node->type != NODE_STRING)
         type_error(r, node, path, "Duration", "string");
-    else if (special_duration_parse(node->text, node->text_len, &d->duration))
+    else if (duration_parse(node->text, node->text_len, &d->duration))
         value_error(r, node, path,
                     arena_printf(r->arena, "time: invalid duration \"%s\"", node->text));
 }
@@ -308,7 +311,7 @@ static void read_bytes(read_t *r, ProtobufCBinaryData *to, const node_t *node, c
         return;
     }
     size_t len;
-    if (special_base64_parse(node->text, node->text_len, bytes, &len))
+    if (base64_parse(node->text, node->text_len, bytes, &len))
         value_error(r, node, path,
                     arena_printf(r->arena, "illegal base64 data at input byte %zu", len));
     else

@@ -1,6 +1,7 @@
 #include "runtime/api/codec/json_values.h"
 #include "runtime/api/codec/codec.h"
-#include "runtime/api/message/special.h"
+#include "runtime/format/base64.h"
+#include "runtime/format/rfc3339.h"
 #include <math.h>
 
 // ---- numbers ------------------------------------------------------------------------------------
@@ -31,19 +32,19 @@ void json_write_double(text_t *out, double v) {
 
 // ---- strings ------------------------------------------------------------------------------------
 void json_write_time(text_t *out, int64_t seconds, int32_t nanos, int digits) {
-    char text[SPECIAL_TEXT_MAX + 2];
+    char text[TIME_TEXT_MAX + 2];
     text[0] = '"';
-    size_t len = special_time_print(seconds, nanos, digits, text + 1);
+    size_t len = rfc3339_print(seconds, nanos, digits, text + 1);
     text[len + 1] = '"';
     text_addn(out, text, len + 2);
 }
 
 void json_write_base64(text_t *out, bytes_t bytes) {
-    size_t len = special_base64_size(bytes.len);
+    size_t len = base64_size(bytes.len);
     char *to = text_extend(out, len + 2);
     if (!to) return;
     to[0] = to[len + 1] = '"';
-    special_base64_print(bytes.at, bytes.len, to + 1);
+    base64_print(bytes.at, bytes.len, to + 1);
 }
 
 // ---- raw JSON -----------------------------------------------------------------------------------

@@ -11,6 +11,7 @@
 #include "runtime/api/message/packed.h"
 #include "runtime/api/message/special.h"
 #include "runtime/base/vec.h"
+#include "runtime/format/duration.h"
 
 typedef const ProtobufCFieldDescriptor field_t;
 
@@ -180,8 +181,8 @@ static void write_time(json_writer_t *w, const found_fields_t *time, bool has_fr
 }
 
 static void write_duration(json_writer_t *w, int64_t nanos) {
-    char text[SPECIAL_TEXT_MAX];
-    size_t len = special_duration_print(nanos, text);
+    char text[DURATION_TEXT_MAX];
+    size_t len = duration_print(nanos, text);
     json_write_string(w->out, text, len);
 }
 

@@ -1,5 +1,5 @@
 #include "runtime/api/helpers/bootstrap_token.h"
-#include "runtime/api/message/special.h"
+#include "runtime/format/rfc3339.h"
 
 static bool is_word(const char *at, size_t len) {
     for (size_t i = 0; i < len; i++)
@@ -33,8 +33,7 @@ int64_t bootstrap_token_ends_ms(const Core__Secret *secret) {
     int64_t seconds;
     int32_t nanos;
     if (!end.len) return INT64_MAX;
-    return special_time_parse((const char *)end.data, end.len, &seconds, &nanos) ? 0
-                                                                                 : seconds * 1000;
+    return rfc3339_parse((const char *)end.data, end.len, &seconds, &nanos) ? 0 : seconds * 1000;
 }
 
 // Takes the same time wherever the texts differ.

@@ -1,6 +1,7 @@
 #include "runtime/api/helpers/placement.h"
 #include "runtime/api/kinds.h"
 #include "runtime/base/text.h"
+#include "runtime/format/number.h"
 
 static bool is_one_of(const char *value, const Core__NodeSelectorRequirement *r) {
     for (size_t i = 0; i < r->n_values; i++)
@@ -15,11 +16,10 @@ static bool requirement_holds(const Core__NodeSelectorRequirement *r, const char
     if (streq(op, "NotIn")) return !value || !is_one_of(value, r);
     if (streq(op, "Exists")) return value != NULL;
     if (streq(op, "DoesNotExist")) return value == NULL;
-    if (!value || r->n_values != 1 || is_empty(value)) return false;
-    char *end, *wanted_end;
-    long long has = strtoll(value, &end, 10),
-              wanted = strtoll(or_empty(r->values[0]), &wanted_end, 10);
-    if (*end || *wanted_end) return false;
+    int64_t has, wanted;
+    if (r->n_values != 1 || !number_parse(value, INT64_MIN, INT64_MAX, &has) ||
+        !number_parse(r->values[0], INT64_MIN, INT64_MAX, &wanted))
+        return false;
     if (streq(op, "Gt")) return has > wanted;
     return streq(op, "Lt") && has < wanted;
 }

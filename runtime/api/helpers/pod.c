@@ -1,4 +1,5 @@
 #include "runtime/api/helpers/pod.h"
+#include "runtime/api/message/conditions.h"
 #include "runtime/api/message/fill.h"
 #include "runtime/api/helpers/pod_level.h"
 #include "runtime/api/values/quantity.h"
@@ -56,10 +57,7 @@ const char *pod_containers_qos_class(const Core__PodSpec *spec) {
 
 // ---- state --------------------------------------------------------------------------------------
 const Core__PodCondition *pod_condition(const Core__Pod *pod, const char *type) {
-    for (size_t i = 0; pod->status && i < pod->status->n_conditions; i++)
-        if (streq(or_empty(pod->status->conditions[i]->type), type))
-            return pod->status->conditions[i];
-    return NULL;
+    return CONDITION_OF(pod->status, type);
 }
 
 bool pod_has_ended(const Core__Pod *pod) {
@@ -68,9 +66,7 @@ bool pod_has_ended(const Core__Pod *pod) {
 }
 
 const Core__NodeCondition *node_condition(const Core__NodeStatus *status, const char *type) {
-    for (size_t i = 0; status && i < status->n_conditions; i++)
-        if (streq(or_empty(status->conditions[i]->type), type)) return status->conditions[i];
-    return NULL;
+    return CONDITION_OF(status, type);
 }
 
 bool node_is_ready(const Core__NodeStatus *status) {

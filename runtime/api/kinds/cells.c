@@ -2,7 +2,7 @@
 // (facts: k8s-print-columns).
 #include "runtime/api/kinds/kind.h"
 #include "runtime/api/print/table.h"
-#include "runtime/base/clock.h"
+#include "runtime/format/rfc3339.h"
 
 const char *cell_since(arena_t *a, int64_t wall_ms, int64_t now_ms) {
     return wall_ms ? human_duration(a, now_ms - wall_ms) : "<unknown>";
@@ -33,7 +33,7 @@ const char *cell_entries(arena_t *a, const void *entries, size_t len) {
 static const char *cell_created(arena_t *a, const ProtobufCMessage *o, int64_t now_ms) {
     char text[TIME_TEXT_MAX];
     int64_t wall_ms = time_wall_ms(object_meta_read(o)->creationtimestamp);
-    return wall_ms ? arena_strdup(a, clock_rfc3339(wall_ms, text)) : "<unknown>";
+    return wall_ms ? arena_strdup(a, rfc3339_of_ms(wall_ms, text)) : "<unknown>";
 }
 
 const column_t plain_columns[] = {COLUMN_NAME, COLUMN_AGE, COLUMNS_END};

@@ -2,8 +2,8 @@
 #include "runtime/api/custom.h"
 #include "runtime/api/kinds/kind.h"
 #include "runtime/api/kinds/meta_warnings.h"
-#include "runtime/base/clock.h"
 #include "runtime/base/text.h"
+#include "runtime/format/rfc3339.h"
 
 enum {
     ANNOTATIONS_MAX_BYTES = 256 * 1024,
@@ -197,7 +197,7 @@ static void check_same_time(field_errors_t *e, const path_t *path, const Meta__T
                             const Meta__Time *old) {
     if (time_wall_ms(value) == time_wall_ms(old)) return;
     char text[TIME_TEXT_MAX];
-    tell_invalid(e, path, value ? clock_rfc3339(time_wall_ms(value), text) : "null",
+    tell_invalid(e, path, value ? rfc3339_of_ms(time_wall_ms(value), text) : "null",
                  TEXT_IMMUTABLE);
 }
 

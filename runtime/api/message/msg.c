@@ -2,6 +2,7 @@
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/message/msg_walk.h"
 #include "runtime/base/nul.h"
+#include "runtime/base/varint.h"
 
 typedef const ProtobufCMessageDescriptor desc_t;
 typedef const ProtobufCFieldDescriptor field_t;
@@ -145,13 +146,8 @@ static void put_varint(packer_t *p, uint64_t v) {
         if (++p->len <= p->cap) p->end[-(ptrdiff_t)p->len] = (uint8_t)v;
         return;
     }
-    uint8_t out[10];
-    size_t len = 0;
-    do {
-        out[len++] = (uint8_t)(v & 0x7f) | (v > 0x7f ? 0x80 : 0);
-        v >>= 7;
-    } while (v);
-    put_bytes(p, out, len);
+    uint8_t out[VARINT_MAX_BYTES];
+    put_bytes(p, out, (size_t)(varint_put(out, v) - out));
 }
 
 // A field that takes no NUL may quote a text that has one: it gets U+FFFD.

@@ -2,6 +2,7 @@
 #include "runtime/api/custom.h"
 #include "runtime/api/message/msg_walk.h"
 #include "runtime/api/message/special.h"
+#include "runtime/format/number.h"
 #include <inttypes.h>
 
 const ProtobufCMessage *msg_holder(const ProtobufCMessage *msg,
@@ -160,11 +161,8 @@ const void *msg_message_at(const ProtobufCMessage *msg, const char *path) {
 
 bool msg_int_at(const ProtobufCMessage *msg, const char *path, int64_t *ret_number) {
     arena_t scratch = {0};
-    const char *text = msg_text_at(&scratch, msg, path);
-    char *end;
-    int64_t number = text ? strtoll(text, &end, 10) : 0;
-    bool is_number = text && end != text && !*end;
-    if (is_number) *ret_number = number;
+    bool is_number =
+        number_parse(msg_text_at(&scratch, msg, path), INT64_MIN, INT64_MAX, ret_number);
     arena_done(&scratch);
     return is_number;
 }

@@ -12,6 +12,7 @@
 #include "runtime/api/message/msg_walk.h"
 #include "runtime/base/nul.h"
 #include "runtime/base/utf8.h"
+#include "runtime/base/varint.h"
 
 typedef const ProtobufCMessageDescriptor desc_t;
 typedef const ProtobufCFieldDescriptor field_t;
@@ -68,17 +69,7 @@ static err_t count(unpack_t *u) {
 
 // ---- the wire -----------------------------------------------------------------------------------
 static bool read_long_varint(reader_t *r, uint64_t *ret_v) {
-    uint64_t v = 0;
-    for (unsigned shift = 0; shift < 70 && r->at < r->end; shift += 7) {
-        uint8_t byte = *r->at++;
-        if (shift == 63 && byte > 1) return false; // more than 64 bits
-        v |= (uint64_t)(byte & 0x7f) << shift;
-        if (!(byte & 0x80)) {
-            *ret_v = v;
-            return true;
-        }
-    }
-    return false;
+    return varint_take(&r->at, r->end, ret_v);
 }
 
 static inline bool read_varint(reader_t *r, uint64_t *ret_v) {

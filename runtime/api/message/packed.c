@@ -9,15 +9,11 @@ enum {
 };
 
 static bool take_varint(bytes_t *from, uint64_t *ret) {
-    uint64_t value = 0;
-    for (size_t i = 0; i < from->len && i < VARINT_MAX_BYTES; i++) {
-        value |= (uint64_t)(from->at[i] & 0x7f) << (7 * i);
-        if (from->at[i] & 0x80) continue;
-        *from = (bytes_t){from->at + i + 1, from->len - i - 1};
-        *ret = value;
-        return true;
-    }
-    return false;
+    if (!from->len) return false;
+    const uint8_t *end = from->at + from->len;
+    bool is_read = varint_take(&from->at, end, ret);
+    from->len = (size_t)(end - from->at);
+    return is_read;
 }
 
 bool packed_next_any(bytes_t *rest, packed_field_t *ret_field) {
@@ -76,12 +72,12 @@ static uint8_t *put(uint8_t *to, const uint8_t *from, size_t len) {
 
 void packed_add_varint(text_t *out, uint64_t value) {
     uint8_t bytes[VARINT_MAX_BYTES];
-    text_addn(out, bytes, (size_t)(packed_put_varint(bytes, value) - bytes));
+    text_addn(out, bytes, (size_t)(varint_put(bytes, value) - bytes));
 }
 
 void packed_begin_field(text_t *out, uint32_t number, size_t len) {
     uint8_t head[2 * VARINT_MAX_BYTES];
-    uint8_t *end = packed_put_varint(packed_put_varint(head, (uint64_t)number << 3 | 2), len);
+    uint8_t *end = varint_put(varint_put(head, (uint64_t)number << 3 | 2), len);
     text_addn(out, head, (size_t)(end - head));
 }
 
@@ -107,7 +103,7 @@ blob_t *packed_with_revision(bytes_t packed, int64_t revision) {
     size_t before = (size_t)(at - meta.payload.at), after = (size_t)(meta_end - end);
     size_t meta_len = before + 2 + text_len + after;
     uint8_t head[1 + VARINT_MAX_BYTES] = {TAG_METADATA};
-    size_t head_len = (size_t)(packed_put_varint(head + 1, meta_len) - head);
+    size_t head_len = (size_t)(varint_put(head + 1, meta_len) - head);
     blob_t *blob = blob_new(head_len + meta_len + rest.len);
     uint8_t *to = put(blob->at, head, head_len);
     to = put(to, meta.payload.at, before);

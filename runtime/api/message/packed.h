@@ -5,15 +5,8 @@
 #pragma once
 #include "runtime/base/bytes.h"
 #include "runtime/base/text.h"
+#include "runtime/base/varint.h"
 
-enum { VARINT_MAX_BYTES = 10 };
-
-// Returns the end of what it wrote.
-static inline uint8_t *packed_put_varint(uint8_t *to, uint64_t value) {
-    for (; value >= 0x80; value >>= 7) *to++ = (uint8_t)(value | 0x80);
-    *to++ = (uint8_t)value;
-    return to;
-}
 void packed_add_varint(text_t *out, uint64_t value);
 // The head of a length-delimited field, and a whole one.
 void packed_begin_field(text_t *out, uint32_t number, size_t len);

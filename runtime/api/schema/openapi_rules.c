@@ -1,9 +1,11 @@
 // x-kubernetes-validations: rules in CEL that a schema has for its values.
 #include "runtime/api/cel/cel.h"
 #include "runtime/api/check.h"
-#include "runtime/api/message/special.h"
 #include "runtime/api/schema/openapi_schema.h"
 #include "runtime/api/schema/openapi_schema_parts.h"
+#include "runtime/format/base64.h"
+#include "runtime/format/duration.h"
+#include "runtime/format/rfc3339.h"
 #include <ctype.h>
 
 enum { MESSAGE_MAX_BYTES = 5 << 10 }; // of one that an expression makes
@@ -106,15 +108,15 @@ static cel_value_t of_string(arena_t *arena, const openapi_t *s, const node_t *v
     if (streq(s->format, "byte")) {
         uint8_t *bytes = ARENA_ARRAY(arena, uint8_t, v->text_len + 1);
         ret = (cel_value_t){.type = CEL_BYTES, .text = (const char *)bytes};
-        if (special_base64_parse(v->text, v->text_len, bytes, &ret.len) == ERR_OK) return ret;
+        if (base64_parse(v->text, v->text_len, bytes, &ret.len) == ERR_OK) return ret;
     } else if (streq(s->format, "duration")) {
         ret.type = CEL_DURATION;
-        if (special_duration_parse(v->text, v->text_len, &ret.integer) == ERR_OK) return ret;
+        if (duration_parse(v->text, v->text_len, &ret.integer) == ERR_OK) return ret;
     } else if (has_prefix(s->format, "date")) {
         bool is_day = streq(s->format, "date");
         const char *time = is_day ? arena_printf(arena, "%sT00:00:00Z", v->text) : v->text;
         ret.type = CEL_TIMESTAMP;
-        if (special_time_parse(time, strlen(time), &ret.seconds, &ret.nanos) == ERR_OK) return ret;
+        if (rfc3339_parse(time, strlen(time), &ret.seconds, &ret.nanos) == ERR_OK) return ret;
     }
     return cel_of_node(arena, v);
 }

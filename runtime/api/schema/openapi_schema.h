@@ -12,8 +12,9 @@
 // Objects are trees (node.h). Metadata, kind and apiVersion of the object itself are left alone:
 // they are typed; rules in CEL (x-kubernetes-validations) may ask for them.
 #pragma once
-#include "runtime/api/codec/json_read.h"
+#include "runtime/api/errors.h"
 #include "runtime/api/schema/schema.h"
+#include "runtime/api/tree/node.h"
 
 extern const openapi_t openapi_any; // of a kind without a schema: everything is allowed
 

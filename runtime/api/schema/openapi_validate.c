@@ -1,10 +1,10 @@
 // What is wrong with an object of a custom kind, in the words of Kubernetes' validator.
 #include "runtime/api/cel/formats.h"
 #include "runtime/api/check.h"
-#include "runtime/api/message/special.h"
 #include "runtime/api/schema/openapi_schema.h"
 #include "runtime/api/schema/openapi_schema_parts.h"
 #include "runtime/api/values/pattern.h"
+#include "runtime/format/duration.h"
 #include <math.h>
 
 static void validate(field_errors_t *e, const openapi_t *s, const node_t *v, const node_t *old,
@@ -67,8 +67,7 @@ static bool has_format(const char *format, const node_t *v) {
     int64_t seconds;
     if (streq(format, "date-time")) return format_is_time(v->text);
     if (streq(format, "date")) return format_is_date(v->text);
-    if (streq(format, "duration"))
-        return special_duration_parse(v->text, v->text_len, &seconds) == ERR_OK;
+    if (streq(format, "duration")) return duration_parse(v->text, v->text_len, &seconds) == ERR_OK;
     if (streq(format, "ipv4")) return ip_parse(v->text).family == IP_V4;
     if (streq(format, "ipv6")) return ip_parse(v->text).family == IP_V6;
     if (streq(format, "cidr")) return cidr_family(v->text) != IP_NONE;

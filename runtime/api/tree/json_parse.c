@@ -3,6 +3,7 @@
 #include "runtime/api/tree/node.h"
 #include "runtime/base/nul.h"
 #include "runtime/base/utf8.h"
+#include "runtime/format/number.h"
 
 typedef struct {
     arena_t *arena;
@@ -48,10 +49,7 @@ static const bool STOPS[256] = {['"'] = true, ['\\'] = true, [0 ... 0x1f] = true
 static bool read_hex4(const char *s, uint32_t *ret_v) {
     uint32_t v = 0;
     for (int i = 0; i < 4; i++) {
-        char c = s[i];
-        int digit = c >= '0' && c <= '9'                 ? c - '0'
-                    : (c | 32) >= 'a' && (c | 32) <= 'f' ? (c | 32) - 'a' + 10
-                                                         : -1;
+        int digit = number_hex_digit(s[i]);
         if (digit < 0) return false;
         v = v << 4 | (uint32_t)digit;
     }

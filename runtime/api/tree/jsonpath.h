@@ -4,7 +4,7 @@
 //     {.items[?(@.status.phase=="Running")].metadata.name}   {..image}   {['kind','apiVersion']}
 //
 // Every template that kubectl accepts gives the same text, its oddities included
-// (tests/golden/jsonpath.tsv was printed by kubectl).
+// (tests/golden/jsonpath/kubectl.txt was printed by kubectl).
 #pragma once
 #include "runtime/api/tree/node.h"
 

@@ -6,6 +6,7 @@
 #pragma once
 #include "runtime/base/text.h"
 #include "runtime/base/why.h"
+#include "runtime/format/json_writer.h"
 
 enum { NODE_DEPTH_MAX = 128 }; // messages nest to 64; raw JSON inside them needs some room
 
@@ -106,5 +107,3 @@ void node_write_yaml(const node_t *n, text_t *out);        // as sigs.k8s.io/yam
 typedef const node_t *node_item_fn(void *data, size_t i, arena_t *arena);
 void node_write_list_json(node_item_fn *item, void *data, size_t len, text_t *out);
 void node_write_list_yaml(node_item_fn *item, void *data, size_t len, text_t *out);
-// A JSON string with its quotes, as Go's encoding/json escapes it.
-void json_write_string(text_t *out, const char *s, size_t len);

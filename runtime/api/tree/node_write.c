@@ -6,68 +6,6 @@
 #include <yaml.h>
 
 // ---- JSON ---------------------------------------------------------------------------------------
-static const char *short_escape(uint8_t c) {
-    switch (c) {
-    case '"': return "\\\"";
-    case '\\': return "\\\\";
-    case '\b': return "\\b";
-    case '\f': return "\\f";
-    case '\n': return "\\n";
-    case '\r': return "\\r";
-    case '\t': return "\\t";
-    default: return NULL;
-    }
-}
-
-// Bytes that do not go out as they are. Above 0x7f only E2 may begin what Go escapes (U+2028,
-// U+2029), and C0 a NUL: our strings are valid UTF-8.
-static const bool ESCAPED[256] = {['"'] = true, ['\\'] = true, ['<'] = true,  ['>'] = true,
-                                  ['&'] = true, [0xe2] = true, [0xc0] = true, [0 ... 0x1f] = true};
-
-// Most strings need no escape.
-static bool write_plain(text_t *out, const char *s, size_t len) {
-    for (size_t i = 0; i < len; i++)
-        if (ESCAPED[(uint8_t)s[i]]) return false;
-    char *to = text_extend(out, len + 2);
-    if (!to) return true;
-    to[0] = to[len + 1] = '"';
-    if (len) memcpy(to + 1, s, len);
-    return true;
-}
-
-void json_write_string(text_t *out, const char *s, size_t len) {
-    if (write_plain(out, s, len)) return;
-    text_addc(out, '"');
-    size_t start = 0;
-    for (size_t i = 0; i < len;) {
-        uint8_t c = (uint8_t)s[i];
-        if (!ESCAPED[c]) {
-            i++;
-            continue;
-        }
-        size_t step = 1;
-        bool separator = c == 0xe2 && len - i >= 3 && (uint8_t)s[i + 1] == 0x80 &&
-                         ((uint8_t)s[i + 2] | 1) == 0xa9;
-        if (c == 0xe2 && !separator) {
-            i++;
-            continue;
-        }
-        text_addn(out, s + start, i - start);
-        const char *escape = short_escape(c);
-        if (separator)
-            text_add(out, (uint8_t)s[i + 2] == 0xa8 ? "\\u2028" : "\\u2029"), step = 3;
-        else if (c == 0xc0 && len - i >= 2 && (uint8_t)s[i + 1] == 0x80)
-            text_add(out, "\\u0000"), step = 2;
-        else if (escape)
-            text_add(out, escape);
-        else
-            text_addf(out, "\\u%04x", c);
-        start = i += step;
-    }
-    text_addn(out, s + start, len - start);
-    text_addc(out, '"');
-}
-
 enum { COMPACT = -1 }; // else: the indentation of the line we are on
 
 static void new_line(text_t *out, int indent) {

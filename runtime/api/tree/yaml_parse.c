@@ -6,10 +6,10 @@
 // values, bytes and depth of the subtree count against the limits each time, which stops an alias
 // bomb. An anchor is known only once it is complete, so no tree can contain itself.
 #include "runtime/api/tree/node.h"
-#include "runtime/api/message/special.h"
 #include "runtime/base/map.h"
 #include "runtime/base/nul.h"
 #include "runtime/base/utf8.h"
+#include "runtime/format/base64.h"
 #include <errno.h>
 #include <math.h>
 #include <yaml.h>
@@ -263,7 +263,7 @@ static err_t set_word(parser_t *p, node_t *n, const char *text, size_t len) {
 static err_t set_binary(parser_t *p, node_t *n, const char *text, size_t len) {
     uint8_t *out = arena_alloc(p->arena, len + 1);
     size_t done;
-    if (!out || special_base64_parse(text, len, out, &done))
+    if (!out || base64_parse(text, len, out, &done))
         return refuse(p, ERR_MALFORMED, "!!binary value contains invalid base64 data");
     if (!utf8_is_valid((char *)out, done))
         return refuse(p, ERR_MALFORMED, "a !!binary value that is not UTF-8");

@@ -11,6 +11,7 @@
 #include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/kinds/podspec/workload.h"
 #include "runtime/api/selector.h"
+#include "runtime/format/number.h"
 
 // ---- defaults -----------------------------------------------------------------------------------
 // What differs between the versions of a Deployment.
@@ -95,11 +96,8 @@ static void rollback_to_annotation(arena_t *arena, ProtobufCMessage *obj, int64_
 
 // false: there is none, or it is no number.
 static bool rollback_from_annotation(const ProtobufCMessage *obj, int64_t *ret_revision) {
-    const char *text = object_annotation(obj, ROLLBACK_ANNOTATION);
-    if (is_empty(text)) return false;
-    char *end;
-    *ret_revision = strtoll(text, &end, 10);
-    return !*end;
+    return number_parse(object_annotation(obj, ROLLBACK_ANNOTATION), INT64_MIN, INT64_MAX,
+                        ret_revision);
 }
 
 static ProtobufCMessage *deployment_extensions_to_stored(arena_t *arena,

@@ -1,6 +1,7 @@
 // certificates_validate - the rules of a CertificateSigningRequest.
 #include "runtime/api/kinds/auth/certificates.h"
-#include "runtime/api/message/special.h"
+#include "runtime/api/message/conditions.h"
+#include "runtime/format/base64.h"
 
 enum { SIGNER_MAX = 571, EXPIRATION_SECONDS_MIN = 600 };
 
@@ -20,7 +21,7 @@ static bytes_t pem_block(arena_t *arena, ProtobufCBinaryData text, const char *t
     for (; at < to; at++)
         if (!strchr(" \t\r\n", *at)) joined[len++] = *at;
     uint8_t *out = arena_alloc(arena, len + 1);
-    if (special_base64_parse(joined, len, out, &size)) return (bytes_t){0};
+    if (base64_parse(joined, len, out, &size)) return (bytes_t){0};
     return (bytes_t){out, size};
 }
 
@@ -153,9 +154,7 @@ static void check_conditions(field_errors_t *e, const path_t *path, const csr_st
 }
 
 static const csr_condition_t *condition(const csr_status_t *status, const char *type) {
-    for (size_t i = 0; status && i < status->n_conditions; i++)
-        if (streq(or_empty(status->conditions[i]->type), type)) return status->conditions[i];
-    return NULL;
+    return CONDITION_OF(status, type);
 }
 
 static bool same_condition(const csr_condition_t *a, const csr_condition_t *b) {

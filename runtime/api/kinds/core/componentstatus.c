@@ -1,13 +1,12 @@
 // componentstatus - ComponentStatus: is the scheduler alive, are the controllers, is the store? The
 // API server answers from what it knows; nothing is stored. Kubernetes has deprecated the kind.
 #include "runtime/api/kinds/kind.h"
+#include "runtime/api/message/conditions.h"
 
 typedef Core__ComponentStatus component_object_t;
 
 static const Core__ComponentCondition *health(const component_object_t *o) {
-    for (size_t i = 0; i < o->n_conditions; i++)
-        if (streq(or_empty(o->conditions[i]->type), "Healthy")) return o->conditions[i];
-    return NULL;
+    return CONDITION_OF(o, "Healthy");
 }
 
 CELL(component_status, component_object_t) {

@@ -1,6 +1,7 @@
 // custom - what all custom kinds have in common, and how a definition becomes a row
 // (facts: k8s-strategy of custom resources).
 #include "runtime/api/custom.h"
+#include "runtime/api/codec/codec.h"
 #include "runtime/api/kinds/kind.h"
 #include "runtime/api/kinds/meta_warnings.h"
 #include "runtime/api/print/table.h"

@@ -1,6 +1,5 @@
 // customresourcedefinition - CustomResourceDefinition: a kind that is added while the cluster runs.
 #include "runtime/api/kinds/extensions/definition.h"
-#include "runtime/api/message/special.h"
 
 typedef Apiextensions__CustomResourceDefinitionStatus definition_status_t;
 

@@ -1,6 +1,6 @@
 // experiment - Experiment: faults set on the cluster on a schedule.
 #include "runtime/api/kinds/kind.h"
-#include "runtime/api/message/special.h"
+#include "runtime/format/duration.h"
 #include "troupe/experiments.pb-c.h"
 
 // ---- defaults and validation --------------------------------------------------------------------
@@ -31,7 +31,7 @@ static void experiment_defaults(arena_t *arena, ProtobufCMessage *obj) {
 static void check_duration(field_errors_t *e, const path_t *path, const char *text, bool positive) {
     int64_t nanos;
     if (is_empty(text)) return;
-    if (special_duration_parse(text, strlen(text), &nanos))
+    if (duration_parse(text, strlen(text), &nanos))
         tell_invalid(e, path, text, "must be a duration such as 500ms, 5s or 1m");
     else if (nanos < 0 || (positive && nanos == 0) || nanos / 1000000000 > DURATION_MAX_S)
         tell_invalid(e, path, text,

@@ -6,8 +6,8 @@
 static const char *const people[] = {"system:authenticated", NULL};
 
 static int level_of(const char *user, const char *const *groups, const char *plural) {
-    const flow_subject_t subject = {user, groups, "", plural, ""};
-    return flows_level(&subject);
+    const fairness_subject_t subject = {user, groups, "", plural, ""};
+    return fairness_level(&subject);
 }
 
 Test(request_flows, users_have_levels_as_kubernetes_suggests)
@@ -16,33 +16,33 @@ Test(request_flows, users_have_levels_as_kubernetes_suggests)
     static const char *const nodes[] = {"system:nodes", "system:authenticated", NULL};
     static const char *const accounts[] = {"system:serviceaccounts", "system:authenticated", NULL};
     static const char *const none[] = {"system:unauthenticated", NULL};
-    cr_expect_str_eq(flows_level_name(level_of("a", masters, "pods")), "exempt");
-    cr_expect_str_eq(flows_level_name(level_of("a", nodes, "leases")), "node-high");
-    cr_expect_str_eq(flows_level_name(level_of("a", nodes, "pods")), "system");
-    cr_expect_str_eq(flows_level_name(level_of("a", accounts, "pods")), "workload-low");
-    cr_expect_str_eq(flows_level_name(level_of("a", people, "pods")), "global-default");
-    cr_expect_str_eq(flows_level_name(level_of("a", none, "pods")), "catch-all");
+    cr_expect_str_eq(fairness_level_name(level_of("a", masters, "pods")), "exempt");
+    cr_expect_str_eq(fairness_level_name(level_of("a", nodes, "leases")), "node-high");
+    cr_expect_str_eq(fairness_level_name(level_of("a", nodes, "pods")), "system");
+    cr_expect_str_eq(fairness_level_name(level_of("a", accounts, "pods")), "workload-low");
+    cr_expect_str_eq(fairness_level_name(level_of("a", people, "pods")), "global-default");
+    cr_expect_str_eq(fairness_level_name(level_of("a", none, "pods")), "catch-all");
 }
 
 Test(request_flows, a_user_with_many_requests_does_not_delay_others)
 {
-    flows_t f;
-    flows_init(&f, 1); // one seat in each level
+    fairness_t f;
+    fairness_init(&f, 1); // one seat in each level
     int level = level_of("jane", people, "pods");
-    cr_expect_eq(flows_enter(&f, level, "jane", 1, 0), FLOW_RUNS);
-    for (uint64_t id = 2; id < 2 + FLOW_QUEUE_MAX; id++)
-        cr_expect_eq(flows_enter(&f, level, "jane", id, 0), FLOW_WAITS);
-    cr_expect_eq(flows_enter(&f, level, "jane", 100, 0), FLOW_REFUSED);
-    cr_expect_eq(flows_enter(&f, level, "joe", 101, 5), FLOW_WAITS);
-    cr_expect_eq(flows_leave(&f, level), 2);
-    cr_expect_eq(flows_leave(&f, level), 101, "joe comes before jane's third");
-    cr_expect(flows_forget(&f, level, "jane", 3));
-    cr_expect_not(flows_forget(&f, level, "jane", 3));
-    cr_expect_eq(flows_leave(&f, level), 4);
-    cr_expect_eq(flows_late(&f, FLOW_WAIT_MAX_MS - 1), 0);
-    cr_expect_eq(flows_late(&f, FLOW_WAIT_MAX_MS), 5);
-    while (flows_leave(&f, level)) continue;
-    cr_expect_eq(flows_enter(&f, level, "jane", 200, 0), FLOW_RUNS);
-    flows_done(&f);
+    cr_expect_eq(fairness_enter(&f, level, "jane", 1, 0), FAIRNESS_RUNS);
+    for (uint64_t id = 2; id < 2 + FAIRNESS_QUEUE_MAX; id++)
+        cr_expect_eq(fairness_enter(&f, level, "jane", id, 0), FAIRNESS_WAITS);
+    cr_expect_eq(fairness_enter(&f, level, "jane", 100, 0), FAIRNESS_REFUSED);
+    cr_expect_eq(fairness_enter(&f, level, "joe", 101, 5), FAIRNESS_WAITS);
+    cr_expect_eq(fairness_leave(&f, level), 2);
+    cr_expect_eq(fairness_leave(&f, level), 101, "joe comes before jane's third");
+    cr_expect(fairness_forget(&f, level, "jane", 3));
+    cr_expect_not(fairness_forget(&f, level, "jane", 3));
+    cr_expect_eq(fairness_leave(&f, level), 4);
+    cr_expect_eq(fairness_late(&f, FAIRNESS_WAIT_MAX_MS - 1), 0);
+    cr_expect_eq(fairness_late(&f, FAIRNESS_WAIT_MAX_MS), 5);
+    while (fairness_leave(&f, level)) continue;
+    cr_expect_eq(fairness_enter(&f, level, "jane", 200, 0), FAIRNESS_RUNS);
+    fairness_done(&f);
     ASSERT_NO_LEAKS();
 }

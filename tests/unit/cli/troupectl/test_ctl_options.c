@@ -1,6 +1,7 @@
 // Flags as people type them.
 #include "cli/troupectl/ctl.h"
 #include "cli/troupectl/flags.h"
+#include "runtime/format/number.h"
 #include "support/leaks.h"
 #include <criterion/parameterized.h>
 
@@ -101,7 +102,7 @@ Test(args, read_durations_and_numbers)
     cr_assert_not(parse_duration_ms("5", &ms));
     cr_assert_not(parse_duration_ms("-5s", &ms));
     cr_assert_not(parse_duration_ms("5 s", &ms));
-    cr_assert(parse_int("70000", 0, 65536, &n) == false && parse_int("80", 0, 65536, &n) &&
+    cr_assert(number_parse("70000", 0, 65536, &n) == false && number_parse("80", 0, 65536, &n) &&
               n == 80);
-    cr_assert_not(parse_int("8o", 0, 65536, &n));
+    cr_assert_not(number_parse("8o", 0, 65536, &n));
 }

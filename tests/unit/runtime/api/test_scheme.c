@@ -73,24 +73,24 @@ Test(scheme, many_large_kinds_are_told_in_parts)
     const scheme_t *server, *client;
     why_t why;
     cr_assert_eq(scheme_with(&scheme_compiled, all, KINDS, &server, &why), ERR_OK);
-    told_kinds_t told = {0};
+    kinds_reply_t told = {0};
     Api__ListKinds ask = API__LIST_KINDS__INIT;
     ask.custom_only = true;
     size_t answers = 0;
     bool has_more = true;
     for (; has_more; answers++) {
-        ask.known = told_kinds_state(&told);
-        has_more = told_kinds_add(&told, scheme_answer(&arena, server, &ask));
+        ask.known = kinds_reply_state(&told);
+        has_more = kinds_reply_add(&told, scheme_answer(&arena, server, &ask));
     }
     cr_expect_gt(answers, 1);
-    cr_assert_eq(told_kinds_scheme(&told, &scheme_compiled, &client, &why), ERR_OK);
+    cr_assert_eq(kinds_reply_scheme(&told, &scheme_compiled, &client, &why), ERR_OK);
     for (int i = 0; i < KINDS; i++)
         cr_expect(scheme_by_plural(client, "example.com", "v1", kinds[i].plural));
-    ask.known = told_kinds_state(&told);
+    ask.known = kinds_reply_state(&told);
     cr_expect(scheme_answer(&arena, server, &ask)->unchanged);
-    cr_expect_not(told_kinds_add(&told, scheme_answer(&arena, server, &ask)));
+    cr_expect_not(kinds_reply_add(&told, scheme_answer(&arena, server, &ask)));
     cr_expect_not(told.is_changed);
-    told_kinds_done(&told);
+    kinds_reply_done(&told);
     scheme_unref(&server);
     scheme_unref(&client);
     arena_done(&arena);

@@ -3,6 +3,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/text.h"
 #include "runtime/base/vec.h"
+#include "runtime/format/percent.h"
 #include "runtime/net/grpc.h"
 #include "support/leaks.h"
 #include <errno.h>
@@ -415,7 +416,7 @@ Test(grpc, percent_decoding_leaves_broken_escapes)
     };
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         char *text = str_dup(rows[i].in);
-        grpc_percent_decode(text);
+        percent_decode(text, PERCENT_PATH);
         cr_assert_str_eq(text, rows[i].out);
         free(text);
     }

@@ -1,6 +1,6 @@
 // Webhooks as the API server sees them: which ones it asks, and what an answer does. The program
 // that answers is an actor in the place of the one that connects to real ones.
-#include "runtime/api/message/special.h"
+#include "runtime/format/base64.h"
 #include "runtime/net/url.h"
 #include "support/api_rig.h"
 #include "support/leaks.h"
@@ -21,9 +21,9 @@ static const char *response_to(arena_t *arena, const char *path) {
     text_t patch = {.arena = arena};
     text_addf(&patch, "[{\"op\":\"add\",\"path\":\"/metadata/labels/%.*s\",\"value\":\"%.*s\"}]",
               (int)strcspn(key, "/"), key, (int)strcspn(value, "?"), value);
-    char *coded = arena_alloc(arena, special_base64_size(patch.len) + 1);
-    special_base64_print((const uint8_t *)patch.at, patch.len, coded);
-    coded[special_base64_size(patch.len)] = 0;
+    char *coded = arena_alloc(arena, base64_size(patch.len) + 1);
+    base64_print((const uint8_t *)patch.at, patch.len, coded);
+    coded[base64_size(patch.len)] = 0;
     return arena_printf(arena, "\"allowed\":true,\"patchType\":\"JSONPatch\",\"patch\":\"%s\"",
                         coded);
 }

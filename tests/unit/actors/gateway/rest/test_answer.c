@@ -102,7 +102,7 @@ static bytes_t list_and_event(arena_t *arena, const form_t *form, const kind_t *
 Test(answer, what_others_were_sent_is_what_would_be_written_anew)
 {
     const kind_t *k;
-    written_t written = {0};
+    encode_cache_t written = {0};
     for (size_t i = 0; (k = kind_at(i)); i++) {
         arena_t arena = {0};
         const Api__Object objects[] = {object_of(&arena, k, "{}"),
@@ -114,7 +114,7 @@ Test(answer, what_others_were_sent_is_what_would_be_written_anew)
             form.written = &written;
             cr_expect(
                 bytes_eq(list_and_event(&arena, &form, k, objects, LENGTH_OF(objects)), wanted));
-            if (round == 3) written_age(&written);
+            if (round == 3) encode_cache_age(&written);
         }
         arena_done(&arena);
     }
@@ -125,7 +125,7 @@ Test(answer, what_others_were_sent_is_what_would_be_written_anew)
     cr_expect_eq(answer_event(NULL, &form, &pod_kind, &event, false, false, &out), ERR_CORRUPT);
     cr_expect_eq(out.len, 0);
     text_done(&out);
-    written_done(&written);
+    encode_cache_done(&written);
     ASSERT_NO_LEAKS();
 }
 

@@ -3,29 +3,29 @@
 #include "runtime/api/codec/codec.h"
 #include "support/leaks.h"
 
-enum { NAME_BYTES = 1 << 20, OBJECTS = WRITTEN_MAX_BYTES / NAME_BYTES }; // each is kept twice
+enum { NAME_BYTES = 1 << 20, OBJECTS = ENCODE_CACHE_MAX_BYTES / NAME_BYTES }; // each is kept twice
 
 // The JSON of an object that begins with `number`, *returned*.
-static blob_t *json_of(written_t *w, int number, written_use_t use) {
+static blob_t *json_of(encode_cache_t *w, int number, encode_cache_use_t use) {
     arena_t arena = {0};
     ProtobufCMessage *obj = msg_new(&arena, pod_kind.type);
     object_meta(&arena, obj)->name = arena_printf(&arena, "%-*d", NAME_BYTES, number);
-    blob_t *json = written_json(w, &pod_kind, msg_pack(&arena, obj), use);
+    blob_t *json = encode_cache_json(w, &pod_kind, msg_pack(&arena, obj), use);
     cr_assert(has_prefix((const char *)json->at,
                          arena_printf(&arena, "{\"metadata\":{\"name\":\"%d ", number)));
-    cr_assert_leq(w->young_bytes + w->old_bytes, WRITTEN_MAX_BYTES);
+    cr_assert_leq(w->young_bytes + w->old_bytes, ENCODE_CACHE_MAX_BYTES);
     arena_done(&arena);
     return blob_ref(json);
 }
 
-static void ask_for_all(written_t *w, written_use_t use) {
+static void ask_for_all(encode_cache_t *w, encode_cache_use_t use) {
     for (int i = 0; i < OBJECTS; i++) {
         blob_t *json = json_of(w, i, use);
         blob_unref(&json);
     }
 }
 
-static bool is_kept(written_t *w, int number, written_use_t use) {
+static bool is_kept(encode_cache_t *w, int number, encode_cache_use_t use) {
     blob_t *first = json_of(w, number, use), *second = json_of(w, number, use);
     bool is_same = first == second;
     blob_unref(&first);
@@ -35,30 +35,30 @@ static bool is_kept(written_t *w, int number, written_use_t use) {
 
 Test(written, a_list_that_is_too_large_keeps_its_beginning_and_leaves_room_for_watches)
 {
-    written_t w = {0};
-    blob_t *first = json_of(&w, 0, WRITTEN_FOR_READ);
-    ask_for_all(&w, WRITTEN_FOR_READ);
-    written_age(&w);
-    ask_for_all(&w, WRITTEN_FOR_READ);
-    cr_expect(!is_kept(&w, OBJECTS, WRITTEN_FOR_READ));
-    cr_expect(is_kept(&w, OBJECTS, WRITTEN_FOR_WATCH));
-    blob_t *again = json_of(&w, 0, WRITTEN_FOR_READ);
+    encode_cache_t w = {0};
+    blob_t *first = json_of(&w, 0, ENCODE_CACHE_FOR_READ);
+    ask_for_all(&w, ENCODE_CACHE_FOR_READ);
+    encode_cache_age(&w);
+    ask_for_all(&w, ENCODE_CACHE_FOR_READ);
+    cr_expect(!is_kept(&w, OBJECTS, ENCODE_CACHE_FOR_READ));
+    cr_expect(is_kept(&w, OBJECTS, ENCODE_CACHE_FOR_WATCH));
+    blob_t *again = json_of(&w, 0, ENCODE_CACHE_FOR_READ);
     cr_expect_eq(again, first);
     blob_unref(&first);
     blob_unref(&again);
-    written_done(&w);
+    encode_cache_done(&w);
     ASSERT_NO_LEAKS();
 }
 
 Test(written, events_displace_older_ones_and_time_removes_all)
 {
-    written_t w = {0};
-    ask_for_all(&w, WRITTEN_FOR_WATCH);
-    cr_expect(is_kept(&w, OBJECTS, WRITTEN_FOR_WATCH));
-    written_age(&w);
-    written_age(&w);
+    encode_cache_t w = {0};
+    ask_for_all(&w, ENCODE_CACHE_FOR_WATCH);
+    cr_expect(is_kept(&w, OBJECTS, ENCODE_CACHE_FOR_WATCH));
+    encode_cache_age(&w);
+    encode_cache_age(&w);
     cr_expect_eq(imap_len(&w.young) + imap_len(&w.old) + w.young_bytes + w.old_bytes, 0);
-    written_done(&w);
+    encode_cache_done(&w);
     ASSERT_NO_LEAKS();
 }
 
@@ -66,7 +66,7 @@ Test(written, events_displace_older_ones_and_time_removes_all)
 Test(written, two_states_with_one_revision_are_kept_apart_and_only_as_json)
 {
     arena_t arena = {0};
-    written_t w = {0};
+    encode_cache_t w = {0};
     ProtobufCMessage *obj = msg_new(&arena, pod_kind.type);
     object_meta(&arena, obj)->uid = "u";
     object_meta(&arena, obj)->resourceversion = "7";
@@ -74,12 +74,13 @@ Test(written, two_states_with_one_revision_are_kept_apart_and_only_as_json)
     for (int state = 0; state < 2; state++) {
         const char *text = arena_printf(&arena, "%-*d", NAME_BYTES, state);
         object_set_annotation(&arena, obj, "a", text);
-        const blob_t *json = written_json(&w, &pod_kind, msg_pack(&arena, obj), WRITTEN_FOR_WATCH);
+        const blob_t *json =
+            encode_cache_json(&w, &pod_kind, msg_pack(&arena, obj), ENCODE_CACHE_FOR_WATCH);
         cr_expect_not_null(memmem(json->at, json->len, text, NAME_BYTES));
         json_bytes += json->len;
     }
     cr_expect_lt(w.young_bytes, json_bytes + 1000);
-    written_done(&w);
+    encode_cache_done(&w);
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }

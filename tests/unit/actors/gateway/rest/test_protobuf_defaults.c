@@ -7,7 +7,7 @@
 
 static bytes_t filled(arena_t *arena, const ProtobufCMessage *msg) {
     text_t out = {.arena = arena};
-    cr_assert(zeros_fill(msg->descriptor, msg_pack(arena, msg), &out));
+    cr_assert(protobuf_defaults_fill(msg->descriptor, msg_pack(arena, msg), &out));
     return (bytes_t){(const uint8_t *)text_str(&out), out.len};
 }
 
@@ -65,7 +65,7 @@ Test(zeros, a_random_object_of_any_kind_is_read_as_it_was_stored)
 Test(zeros, a_message_that_is_cut_off_inside_is_corrupt)
 {
     text_t out = TEXT_HEAP;
-    cr_expect(!zeros_fill(pod_kind.type, bytes_of_str("\x0a\x03\x0a\x05x"), &out));
+    cr_expect(!protobuf_defaults_fill(pod_kind.type, bytes_of_str("\x0a\x03\x0a\x05x"), &out));
     text_done(&out);
     ASSERT_NO_LEAKS();
 }

@@ -122,7 +122,7 @@ static bool write_list(const form_t *form, bool takes_gzip, ProtobufCBinaryData 
 }
 
 // In each form. Returns how many bytes were kept that had not been before.
-static size_t expect_lists(written_t *written, ProtobufCBinaryData *pods, size_t len) {
+static size_t expect_lists(encode_cache_t *written, ProtobufCBinaryData *pods, size_t len) {
     size_t before = written->young_bytes;
     for (int i = 0; i < 4; i++) {
         arena_t arena = {0};
@@ -144,7 +144,7 @@ static size_t expect_lists(written_t *written, ProtobufCBinaryData *pods, size_t
 Test(runs, a_change_or_a_deletion_leaves_most_of_them_as_they_were)
 {
     arena_t arena = {0};
-    written_t written = {0};
+    encode_cache_t written = {0};
     ProtobufCBinaryData *pods = all_pods(&arena);
     size_t all = expect_lists(&written, pods, OBJECTS);
     cr_expect_eq(expect_lists(&written, pods, OBJECTS), 0);
@@ -153,7 +153,7 @@ Test(runs, a_change_or_a_deletion_leaves_most_of_them_as_they_were)
     cr_expect(anew > 0 && anew < all / 10, "%zu of %zu", anew, all);
     anew = expect_lists(&written, pods + 1, OBJECTS - 1); // each page ends elsewhere
     cr_expect(anew > 0 && anew < all / 3, "%zu of %zu", anew, all);
-    written_done(&written);
+    encode_cache_done(&written);
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
@@ -161,10 +161,10 @@ Test(runs, a_change_or_a_deletion_leaves_most_of_them_as_they_were)
 Test(runs, any_of_them_may_be_the_first_of_a_list)
 {
     arena_t arena = {0};
-    written_t written = {0};
+    encode_cache_t written = {0};
     ProtobufCBinaryData *pods = all_pods(&arena);
     for (size_t from = 0; from <= 200; from++) expect_lists(&written, pods + from, 200 - from);
-    written_done(&written);
+    encode_cache_done(&written);
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
@@ -172,7 +172,7 @@ Test(runs, any_of_them_may_be_the_first_of_a_list)
 Test(runs, an_object_that_cannot_be_read_fails_the_list_each_time)
 {
     arena_t arena = {0};
-    written_t written = {0};
+    encode_cache_t written = {0};
     Api__ListReply page = API__LIST_REPLY__INIT;
     page.items = all_pods(&arena);
     page.n_items = OBJECTS;
@@ -182,7 +182,7 @@ Test(runs, an_object_that_cannot_be_read_fails_the_list_each_time)
         cr_expect_eq(runs_add(&written, &pod_kind, i % 2, &page, &items), ERR_CORRUPT);
         list_items_done(&items);
     }
-    written_done(&written);
+    encode_cache_done(&written);
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }

@@ -1,7 +1,7 @@
 // Files of a volume that are made from objects change all at once.
 #include "actors/kubelet/host/host.h"
 #include "actors/kubelet/host/payload.h"
-#include "actors/kubelet/runtime/containerd.h"
+#include "runtime/base/fs.h"
 #include "support/leaks.h"
 #include <dirent.h>
 #include <sys/stat.h>
@@ -106,9 +106,10 @@ Test(payload, plain_files_of_an_earlier_release_become_links)
     char *inner CLEANUP(free_charp) = str_printf("%s/sub/b", root);
     char *other CLEANUP(free_charp) = str_printf("%s/old", root);
     why_t why;
-    cr_assert_eq(make_dirs(folder, 0755, &why), ERR_OK);
-    cr_assert_eq(file_replace(file, "1", 1, 0640, &why) | file_replace(inner, "2", 1, 0640, &why) |
-                     file_replace(other, "3", 1, 0640, &why),
+    cr_assert_eq(fs_make_dirs(folder, 0755, &why), ERR_OK);
+    cr_assert_eq(fs_replace_unsynced(file, "1", 1, 0640, &why) |
+                     fs_replace_unsynced(inner, "2", 1, 0640, &why) |
+                     fs_replace_unsynced(other, "3", 1, 0640, &why),
                  ERR_OK);
     PUT("a", "1", "sub/b", "2");
     expect_file("a", "1");

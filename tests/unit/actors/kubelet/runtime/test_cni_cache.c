@@ -1,5 +1,5 @@
 #include "actors/kubelet/runtime/cni_cache.h"
-#include "actors/kubelet/runtime/containerd.h"
+#include "runtime/base/fs.h"
 #include "support/leaks.h"
 #include <criterion/criterion.h>
 #include <unistd.h>
@@ -18,7 +18,8 @@ Test(cni_cache, damaged_results_of_our_networks_are_deleted_and_all_others_stay)
     cr_assert_not_null(mkdtemp(dir));
     for (size_t i = 0; i < LENGTH_OF(files); i++) {
         snprintf(path, sizeof path, "%s/%s", dir, files[i].name);
-        cr_assert_not(file_replace(path, files[i].content, strlen(files[i].content), 0600, NULL));
+        cr_assert_not(
+            fs_replace_unsynced(path, files[i].content, strlen(files[i].content), 0600, NULL));
     }
     cr_expect_eq(cni_cache_repair(dir), 3);
     for (size_t i = 0; i < LENGTH_OF(files); i++) {

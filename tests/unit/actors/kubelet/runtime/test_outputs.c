@@ -1,7 +1,7 @@
 // The second reading end of a container's output: what a runtime that stopped reading left behind.
-#include "actors/kubelet/runtime/containerd.h"
 #include "actors/kubelet/runtime/logs.h"
 #include "actors/kubelet/runtime/outputs.h"
+#include "runtime/base/fs.h"
 #include "support/leaks.h"
 #include <fcntl.h>
 #include <ftw.h>
@@ -21,7 +21,7 @@ static void world_open(world_t *w) {
     char path[256];
     const char *dir = "io.containerd.grpc.v1.cri/containers/c1/io/123";
     snprintf(path, sizeof path, "%s/%s", w->state, dir);
-    cr_assert_eq(make_dirs(path, 0700, &why), ERR_OK, "%s", why.text);
+    cr_assert_eq(fs_make_dirs(path, 0700, &why), ERR_OK, "%s", why.text);
     for (int i = 0; i < OUTPUTS; i++) {
         snprintf(path, sizeof path, "%s/%s/c1-%s", w->state, dir, i ? "stderr" : "stdout");
         cr_assert_eq(mkfifo(path, 0600), 0);

@@ -1,6 +1,6 @@
 // The kernel's counters of a cgroup, read from a made-up hierarchy of either version.
-#include "actors/kubelet/runtime/containerd.h"
 #include "actors/kubelet/stats/cgroup_counts.h"
+#include "runtime/base/fs.h"
 #include "support/leaks.h"
 #include "support/scratch.h"
 #include <unistd.h>
@@ -12,8 +12,8 @@ static void put(const char *name, const char *text) {
     char *parent CLEANUP(free_charp) = str_dup(path);
     *strrchr(parent, '/') = 0;
     why_t why;
-    cr_assert_eq(make_dirs(parent, 0755, &why), ERR_OK, "%s", why.text);
-    cr_assert_eq(file_replace(path, text, strlen(text), 0644, &why), ERR_OK, "%s", why.text);
+    cr_assert_eq(fs_make_dirs(parent, 0755, &why), ERR_OK, "%s", why.text);
+    cr_assert_eq(fs_replace_unsynced(path, text, strlen(text), 0644, &why), ERR_OK, "%s", why.text);
 }
 
 static void set_up(void) { scratch_make(root); }

@@ -3,6 +3,7 @@
 #include "cli/troupe/setup/key_files.h"
 #include "cli/troupe/setup/machine_setup.h"
 #include "cli/troupe/topology/vars.h"
+#include "runtime/base/fs.h"
 #include "tests/support/leaks.h"
 #include "tests/support/scratch.h"
 #include <sys/stat.h>
@@ -99,7 +100,7 @@ Test(machine_setup, volumes_are_deleted_only_on_request)
     folders_make(&f);
     CLEANUP(free_charp) char *volume = str_printf("%s/volumes/pvc-1/table", f.data);
     why_t why;
-    cr_assert_eq(folder_make(volume, 0755, &why), ERR_OK, "%s", why.text);
+    cr_assert_eq(fs_make_dirs(volume, 0755, &why), ERR_OK, "%s", why.text);
     cr_assert_eq(data_remove(f.data, &why), ERR_OK, "%s", why.text);
     cr_expect_neq(mode_of(&f, "data/volumes/pvc-1/table"), 0);
     cr_expect_eq(data_count_volumes(f.data), 1);
@@ -119,7 +120,7 @@ Test(machine_setup, data_end_with_the_logs_of_their_pods)
     const char *const folders[] = {own, images, logs, others};
     why_t why;
     for (size_t i = 0; i < LENGTH_OF(folders); i++)
-        cr_assert_eq(folder_make(folders[i], 0755, &why), ERR_OK, "%s", why.text);
+        cr_assert_eq(fs_make_dirs(folders[i], 0755, &why), ERR_OK, "%s", why.text);
     CLEANUP(free_charp) char *all_logs = str_printf("%s/logs", f.dir);
     data_remove_logs(f.data, all_logs);
     cr_assert_eq(data_remove(f.data, &why), ERR_OK, "%s", why.text);

@@ -16,7 +16,7 @@ static ProtobufCMessage *deployment(arena_t *a, const char *spec) {
     return found.at[0].obj;
 }
 
-Test(patch_between, names_only_what_differs)
+Test(patch_diff, names_only_what_differs)
 {
     static const char *const rows[][3] = {
         {"replicas: 1", "replicas: 1", "{}"},
@@ -35,8 +35,8 @@ Test(patch_between, names_only_what_differs)
         char *wanted = arena_strdup(&a, rows[i][2]);
         for (char *c = wanted; *c; c++)
             if (*c == '\'') *c = '"';
-        cr_expect_str_eq(
-            patch_between(&a, k, deployment(&a, rows[i][0]), deployment(&a, rows[i][1])), wanted);
+        cr_expect_str_eq(patch_diff(&a, k, deployment(&a, rows[i][0]), deployment(&a, rows[i][1])),
+                         wanted);
     }
     arena_done(&a);
     ASSERT_NO_LEAKS();
@@ -55,7 +55,7 @@ static ProtobufCMessage *random_object(arena_t *a, rng_t *rng, const kind_t *k) 
     }
 }
 
-Test(patch_between, makes_one_object_of_the_other)
+Test(patch_diff, makes_one_object_of_the_other)
 {
     static const char *const kinds[][2] = {
         {"v1", "Pod"}, {"v1", "Service"}, {"v1", "ConfigMap"}, {"apps/v1", "Deployment"}};
@@ -67,7 +67,7 @@ Test(patch_between, makes_one_object_of_the_other)
         const kind_t *k = kind_by_api_version(kinds[i % 4][0], kinds[i % 4][1]);
         ProtobufCMessage *before = random_object(&a, &rng, k), *after = random_object(&a, &rng, k),
                          *got;
-        const char *patch = patch_between(&a, k, before, after);
+        const char *patch = patch_diff(&a, k, before, after);
         err_t err =
             patch_strategic(&a, k, before, bytes_of_str(patch), PATCH_WORDS_WITH_FIELD, &got, &why);
         cr_assert_eq(err, ERR_OK, "%zu: %s\n%s", i, why.text, patch);

@@ -1,6 +1,8 @@
 // Times, durations and base64, both ways.
 #include "k8s/intstr.pb-c.h"
-#include "runtime/api/message/special.h"
+#include "runtime/format/base64.h"
+#include "runtime/format/duration.h"
+#include "runtime/format/rfc3339.h"
 #include "support/leaks.h"
 
 Test(special, times_are_rfc_3339_and_come_back_as_utc)
@@ -39,11 +41,11 @@ Test(special, times_are_rfc_3339_and_come_back_as_utc)
     for (size_t i = 0; i < LENGTH_OF(ROWS); i++) {
         int64_t seconds;
         int32_t nanos;
-        char out[SPECIAL_TEXT_MAX];
-        err_t err = special_time_parse(ROWS[i].given, strlen(ROWS[i].given), &seconds, &nanos);
+        char out[TIME_TEXT_MAX];
+        err_t err = rfc3339_parse(ROWS[i].given, strlen(ROWS[i].given), &seconds, &nanos);
         cr_expect_eq(err, ROWS[i].printed ? ERR_OK : ERR_MALFORMED, "%s", ROWS[i].given);
         if (err) continue;
-        size_t len = special_time_print(seconds, nanos, ROWS[i].digits, out);
+        size_t len = rfc3339_print(seconds, nanos, ROWS[i].digits, out);
         cr_expect_str_eq(out, ROWS[i].printed, "%s: %s", ROWS[i].given, out);
         cr_expect_eq(len, strlen(out));
     }
@@ -52,17 +54,17 @@ Test(special, times_are_rfc_3339_and_come_back_as_utc)
 
 Test(special, every_day_of_ten_thousand_years_comes_back)
 {
-    char out[SPECIAL_TEXT_MAX];
+    char out[TIME_TEXT_MAX];
     for (int64_t day = -719528; day <= 2932896; day += 37) {
         int64_t seconds;
         int32_t nanos;
-        size_t len = special_time_print(day * 86400, 0, 0, out);
-        cr_assert_eq(special_time_parse(out, len, &seconds, &nanos), ERR_OK, "%s", out);
+        size_t len = rfc3339_print(day * 86400, 0, 0, out);
+        cr_assert_eq(rfc3339_parse(out, len, &seconds, &nanos), ERR_OK, "%s", out);
         cr_assert_eq(seconds, day * 86400, "%s", out);
     }
-    special_time_print(INT64_MAX, -5, 6, out); // what no calendar holds is held inside it
+    rfc3339_print(INT64_MAX, -5, 6, out); // what no calendar holds is held inside it
     cr_assert_str_eq(out, "9999-12-31T23:59:59.000000Z");
-    special_time_print(INT64_MIN, 0, 0, out);
+    rfc3339_print(INT64_MIN, 0, 0, out);
     cr_assert_str_eq(out, "0000-01-01T00:00:00Z");
     ASSERT_NO_LEAKS();
 }
@@ -101,15 +103,15 @@ Test(special, durations_are_those_of_go)
     };
     for (size_t i = 0; i < LENGTH_OF(ROWS); i++) {
         int64_t nanos;
-        char out[SPECIAL_TEXT_MAX];
-        err_t err = special_duration_parse(ROWS[i].given, strlen(ROWS[i].given), &nanos);
+        char out[TIME_TEXT_MAX];
+        err_t err = duration_parse(ROWS[i].given, strlen(ROWS[i].given), &nanos);
         cr_expect_eq(err, ROWS[i].printed ? ERR_OK : ERR_MALFORMED, "%s", ROWS[i].given);
         if (err) continue;
-        cr_expect_eq(special_duration_print(nanos, out), strlen(out));
+        cr_expect_eq(duration_print(nanos, out), strlen(out));
         cr_expect_str_eq(out, ROWS[i].printed, "%s: %s", ROWS[i].given, out);
     }
-    char out[SPECIAL_TEXT_MAX];
-    special_duration_print(INT64_MIN, out);
+    char out[TIME_TEXT_MAX];
+    duration_print(INT64_MIN, out);
     cr_expect_str_eq(out, "-2562047h47m16.854775808s");
     ASSERT_NO_LEAKS();
 }
@@ -132,21 +134,21 @@ Test(special, base64_is_the_standard_one_with_padding)
         char letters[32] = {0};
         uint8_t plain[32] = {0};
         size_t len = strlen(ROWS[i].plain), back;
-        special_base64_print((const uint8_t *)ROWS[i].plain, len, letters);
+        base64_print((const uint8_t *)ROWS[i].plain, len, letters);
         cr_expect_str_eq(letters, ROWS[i].letters);
-        cr_expect_eq(special_base64_size(len), strlen(letters));
-        cr_expect_eq(special_base64_parse(letters, strlen(letters), plain, &back), ERR_OK);
+        cr_expect_eq(base64_size(len), strlen(letters));
+        cr_expect_eq(base64_parse(letters, strlen(letters), plain, &back), ERR_OK);
         cr_expect(back == len && memcmp(plain, ROWS[i].plain, len) == 0);
     }
     for (size_t i = 0; i < LENGTH_OF(BAD); i++) {
         uint8_t plain[32];
         size_t back;
-        cr_expect_eq(special_base64_parse(BAD[i], strlen(BAD[i]), plain, &back), ERR_MALFORMED,
-                     "%s", BAD[i]);
+        cr_expect_eq(base64_parse(BAD[i], strlen(BAD[i]), plain, &back), ERR_MALFORMED, "%s",
+                     BAD[i]);
     }
     uint8_t plain[8];
     size_t back;
-    cr_expect_eq(special_base64_parse("Zm\n9v\r\n", 7, plain, &back), ERR_OK); // lines are fine
+    cr_expect_eq(base64_parse("Zm\n9v\r\n", 7, plain, &back), ERR_OK); // lines are fine
     cr_expect_eq(back, 3);
     ASSERT_NO_LEAKS();
 }
@@ -172,13 +174,13 @@ Test(special, errors_of_times_and_base64_have_the_words_of_go)
                    {"YWJjZ", 4}, {"YW Jj", 2}, {"e===", 1}, {"YWJj\nZA", 5}, {"YWJjZGU==", 8}};
     arena_t arena = {0};
     for (size_t i = 0; i < LENGTH_OF(TIMES); i++)
-        cr_expect_str_eq(special_time_error(&arena, TIMES[i][0]),
+        cr_expect_str_eq(rfc3339_error(&arena, TIMES[i][0]),
                          arena_printf(&arena, "parsing time \"%s\"%s", TIMES[i][0], TIMES[i][1]));
     for (size_t i = 0; i < LENGTH_OF(LETTERS); i++) {
         uint8_t plain[16];
         size_t place;
         const char *text = LETTERS[i].text;
-        cr_expect_eq(special_base64_parse(text, strlen(text), plain, &place), ERR_MALFORMED);
+        cr_expect_eq(base64_parse(text, strlen(text), plain, &place), ERR_MALFORMED);
         cr_expect_eq(place, LETTERS[i].place, "%s: %zu", text, place);
     }
     arena_done(&arena);

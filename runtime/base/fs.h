@@ -1,0 +1,30 @@
+// fs - reads and writes whole files, and makes folders. Every call may block.
+//
+// Errors name the path. The store's log uses runtime/io/files.h, which the simulator can replace.
+#pragma once
+#include "runtime/base/text.h"
+#include "runtime/base/why.h"
+#include <sys/types.h>
+
+// Adds the file's content to `out`. It may be a pipe or a file of /proc. ERR_TOO_LARGE.
+err_t fs_read(const char *path, size_t max_bytes, text_t *out, why_t *why);
+// The same for an open file, which `name` stands for in errors.
+err_t fs_read_fd(int fd, const char *name, size_t max_bytes, text_t *out, why_t *why) MUST_USE;
+// Fills `buf` with the start of the file and a NUL, without waiting for a pipe. Returns false, with
+// errno and an empty text, if the file cannot be read.
+bool fs_read_start(const char *path, char *buf, size_t size);
+
+#define FS_KEEP_MODE ((mode_t)-1) // the file must exist; its owner stays, too
+// Writes beside the file and renames, so that a reader sees the old or the new content, also after
+// a power failure. The umask has no effect on `mode`.
+err_t fs_replace(const char *path, const void *data, size_t len, mode_t mode, why_t *why) MUST_USE;
+// The same without waiting for the disk, for files that are written again at each start.
+err_t fs_replace_unsynced(const char *path, const void *data, size_t len, mode_t mode,
+                          why_t *why) MUST_USE;
+// Writes a new file and waits for the disk. ERR_EXISTS: the file stays as it is.
+err_t fs_create(const char *path, const void *data, size_t len, mode_t mode, why_t *why) MUST_USE;
+// Writes in place, as a shell's ">" does. Use it for a path that the user gave: it may be a device.
+err_t fs_write(const char *path, const void *data, size_t len, why_t *why) MUST_USE;
+
+// Makes the folder with `mode`, and missing parents with 0755. It may exist already.
+err_t fs_make_dirs(const char *path, mode_t mode, why_t *why) MUST_USE;
