@@ -8,7 +8,6 @@
 #include "runtime/api/helpers/cluster_ranges.h"
 #include "runtime/api/helpers/flowcontrol.h"
 #include "runtime/api/message/packed.h"
-#include <arpa/inet.h>
 
 static void on_told(actor_t *me, uint64_t arg, err_t err, const char *why, int64_t revision) {
     server_t *s = actor_state(me);
@@ -82,11 +81,7 @@ static void share_service_range(actor_t *me) {
     if (shared != s->args.service_range &&
         !alloc_ranges_parse(shared, s->args.node_port_range, &adopted, NULL))
         s->ranges = adopted;
-    struct in_addr net = {htonl(s->ranges.service_net)};
-    char address[INET_ADDRSTRLEN];
-    const char *range =
-        arena_printf(arena, "%s/%d", inet_ntop(AF_INET, &net, address, sizeof address),
-                     s->ranges.service_prefix_len);
+    const char *range = cidr_print(arena, s->ranges.services);
     const char *published = object_annotation(&service->base, CLUSTER_SERVICE_RANGE_KEY);
     if (streq(range, CLUSTER_SERVICE_RANGE) || streq(or_empty(published), range)) return;
     // Masters with different ranges must not overwrite each other: the Service's address decides.

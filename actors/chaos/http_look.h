@@ -1,14 +1,13 @@
 // http_look - does an address answer a GET? One question at a time, in the owner's loop, without
 // waiting. Any answer below 500 is one.
 #pragma once
-#include "runtime/base/text.h"
+#include "runtime/net/http_client.h"
 
 typedef struct {
     int fd; // -1: no question is under way
     bool ok;
-    text_t in;
+    http_client_t http;
     int64_t begun_ms;
-    char *address; // owned
 } http_look_t;
 
 // "ADDRESS:PORT", numbers. False: it is none, or no socket is to be had; nothing is under way then.

@@ -5,7 +5,7 @@
 #include "runtime/client/catch_up.h"
 #include "runtime/client/discovery.h"
 #include "runtime/client/election.h"
-#include "runtime/format/cidr.h"
+#include "runtime/format/ip.h"
 #include "troupe/store.pb-c.h"
 
 enum {
@@ -636,9 +636,9 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     controllers_t *self = actor_state(me);
     self->me = me;
     self->args = args ? args : &controllers_args_default;
-    cidr4_t range;
+    cidr_t range;
     const char *pod_range = or_empty(self->args->pod_range);
-    if (!cidr4_parse(pod_range, &range))
+    if (!cidr_parse_v4(pod_range, &range))
         return why_set(why, ERR_MALFORMED, "podRange: \"%s\" is no address range", pod_range);
     if (self->args->node_range_bits <= range.bits || self->args->node_range_bits > range.bits + 16)
         return why_set(why, ERR_INVALID, "nodeRangeBits: %lld does not cut %s into node ranges",

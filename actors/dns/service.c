@@ -1,7 +1,7 @@
 #include "actors/dns/service.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/client/api_client.h"
-#include <arpa/inet.h>
+#include "runtime/format/ip.h"
 
 // The usual address is the tenth of the range, of which default/kubernetes has the first.
 enum { USUAL_OFFSET = 9 };
@@ -27,11 +27,8 @@ const char *dns_service_address(const dns_names_t *names, bool *ret_is_own) {
 
 static const char *usual_address(arena_t *arena, const dns_names_t *names) {
     const Core__Service *api = find(names, "default/kubernetes");
-    struct in_addr ip;
-    char text[INET_ADDRSTRLEN];
-    if (!api || inet_pton(AF_INET, or_empty(api->spec->clusterip), &ip) != 1) return "";
-    ip.s_addr = htonl(ntohl(ip.s_addr) + USUAL_OFFSET);
-    return arena_strdup(arena, inet_ntop(AF_INET, &ip, text, sizeof text));
+    ip_t ip = ip_parse(api ? api->spec->clusterip : NULL);
+    return ip.family == IP_V4 ? ip_print(arena, ip_add(ip, USUAL_OFFSET)) : "";
 }
 
 static void create(actor_t *me, const kind_t *k, const char *json, uint64_t tag) {

@@ -1,4 +1,5 @@
 #include "actors/dns/zone.h"
+#include "runtime/format/ip.h"
 #include <arpa/inet.h>
 #include <ctype.h>
 
@@ -35,12 +36,11 @@ static bool wants(const zone_asked_t *a, dns_type_t type) {
 // ---- records -----------------------------------------------------------------------------------
 static void add_address(const zone_asked_t *a, dns_section_t section, const dns_name_t *owner,
                         const char *ip) {
-    uint8_t bytes[16];
-    bool all = section == DNS_ADDITIONAL;
-    if ((all || wants(a, DNS_A)) && inet_pton(AF_INET, ip, bytes) == 1)
-        dns_add_bytes(a->r, (dns_head_t){section, owner, DNS_A, DNS_TTL_S}, bytes, 4);
-    else if ((all || wants(a, DNS_AAAA)) && inet_pton(AF_INET6, ip, bytes) == 1)
-        dns_add_bytes(a->r, (dns_head_t){section, owner, DNS_AAAA, DNS_TTL_S}, bytes, 16);
+    ip_t parsed = ip_parse(ip);
+    uint16_t type = parsed.family == IP_V4 ? DNS_A : DNS_AAAA;
+    if (parsed.family && (section == DNS_ADDITIONAL || wants(a, type)))
+        dns_add_bytes(a->r, (dns_head_t){section, owner, type, DNS_TTL_S}, parsed.at,
+                      ip_len(parsed));
 }
 
 static void add_addresses(const zone_asked_t *a, dns_section_t section, const dns_name_t *owner,
@@ -194,14 +194,13 @@ static bool answer_service(zone_asked_t *a, const label_t *l, size_t len) {
 // ---- other names of the zone -------------------------------------------------------------------
 static bool answer_pod(const zone_asked_t *a, const label_t *l, size_t len) {
     char ip[INET_ADDRSTRLEN];
-    struct in_addr ignored;
     if (!map_get_n(&a->zone->names.namespaces, l[1].at, l[1].len)) return false;
     if (len == 2) return true;
     if (len > 3 || l[2].len >= sizeof ip) return false;
     snprintf(ip, sizeof ip, "%.*s", (int)l[2].len, l[2].at);
     for (char *c = ip; *c; c++)
         if (*c == '-') *c = '.';
-    if (inet_pton(AF_INET, ip, &ignored) != 1) return false;
+    if (!ip_is_v4(ip)) return false;
     add_address(a, DNS_ANSWER, a->owner, ip);
     return true;
 }

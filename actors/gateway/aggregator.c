@@ -2,6 +2,7 @@
 #include "actors/gateway/extensions.h"
 #include "k8s/apiregistration_v1.pb-c.h"
 #include "runtime/base/log.h"
+#include "runtime/net/http_client.h"
 #include "runtime/net/tls_client.h"
 
 typedef Apiregistration__APIService aggregator_service_t;
@@ -27,28 +28,14 @@ record_t *aggregator_find(const gateway_t *g, arena_t *arena, const char *group,
 }
 
 // ---- who the client is --------------------------------------------------------------------------
-// A header cannot carry control characters or spaces at its ends. They are written as %XX: cut off
-// or trimmed, "system:masters " would become another name.
-static void add_header(text_t *out, const char *name, const char *value) {
-    text_addf(out, "%s: ", name);
-    for (const char *c = value; *c; c++) {
-        bool is_outer_space = *c == ' ' && (c == value || !c[1]);
-        if ((unsigned char)*c < ' ' || is_outer_space)
-            text_addf(out, "%%%02X", (unsigned)*c);
-        else
-            text_addc(out, *c);
-    }
-    text_add(out, "\r\n");
-}
-
 // A client that acts as a service account need not name its groups.
 static void add_account_groups(arena_t *arena, const subject_t *who, text_t *out) {
     static const char accounts[] = "system:serviceaccount:";
     if (*who->groups || !has_prefix(who->name, accounts)) return;
     const char *ns = who->name + strlen(accounts);
-    add_header(out, "X-Remote-Group", "system:serviceaccounts");
-    add_header(out, "X-Remote-Group",
-               arena_printf(arena, "system:serviceaccounts:%.*s", (int)strcspn(ns, ":"), ns));
+    http_head_add(out, "X-Remote-Group", "system:serviceaccounts");
+    http_head_add(out, "X-Remote-Group",
+                  arena_printf(arena, "system:serviceaccounts:%.*s", (int)strcspn(ns, ":"), ns));
 }
 
 // The API server has checked the token, and whether the client may act as this user.
@@ -57,13 +44,13 @@ static const char *identity_of(gateway_t *g, open_t *o) {
     text_t out = {.arena = &o->arena};
     subject_t who = {user->name, user->uid, user->groups};
     if (user->token) who = gateway_subject(g, &o->arena, user);
-    add_header(&out, "X-Remote-User", who.name);
+    http_head_add(&out, "X-Remote-User", who.name);
     bool is_known = streq(who.name, "system:anonymous");
     for (const char *const *group = who.groups; *group; group++) {
-        add_header(&out, "X-Remote-Group", *group);
+        http_head_add(&out, "X-Remote-Group", *group);
         is_known |= streq(*group, "system:authenticated");
     }
-    if (!is_known) add_header(&out, "X-Remote-Group", "system:authenticated");
+    if (!is_known) http_head_add(&out, "X-Remote-Group", "system:authenticated");
     add_account_groups(&o->arena, &who, &out);
     for (size_t i = 0; i < user->extra_len; i++) {
         text_t name = {.arena = &o->arena};
@@ -71,7 +58,7 @@ static const char *identity_of(gateway_t *g, open_t *o) {
         for (const char *c = user->extra[i]->key; *c; c++)
             text_addf(&name, strchr("%/ :\r\n", *c) ? "%%%02X" : "%c", *c);
         for (size_t k = 0; k < user->extra[i]->n_values; k++)
-            add_header(&out, text_str(&name), user->extra[i]->values[k]);
+            http_head_add(&out, text_str(&name), user->extra[i]->values[k]);
     }
     return text_str(&out);
 }

@@ -16,7 +16,7 @@ static void on_service(void *arg, const record_t *was, const record_t *is) {
     gateway_t *g = arg;
     const Core__ServiceSpec *spec = is ? RECORD_AS(Core__Service, is)->spec : NULL;
     const char *ip = or_empty(spec ? spec->clusterip : NULL);
-    if (ip_parse(ip).family != IP_V4 || streq(ip, g->service_ip)) return;
+    if (ip_parse_sloppy(ip).family != IP_V4 || streq(ip, g->service_ip)) return;
     snprintf(g->service_ip, sizeof g->service_ip, "%s", ip);
     g->has_new_service_ip = true;
 }

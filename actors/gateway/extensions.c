@@ -74,22 +74,23 @@ static void close_stream(actor_t *me, extension_t *e) {
 static void write_request(const extension_t *e, text_t *out) {
     const Apiregistration__APIServiceSpec *spec = spec_of(e->service);
     const char *accept = "application/json";
+    CLEANUP(free_charp) char *kinds = str_printf("/apis/%s/%s", spec->group, spec->version);
+    const char *path = "/apis";
     switch (e->question) {
-    case QUESTION_KINDS: text_addf(out, "GET /apis/%s/%s", spec->group, spec->version); break;
-    case QUESTION_OPENAPI: text_add(out, "GET /openapi/v3"); break;
-    case QUESTION_SCHEMAS: text_add(out, "GET /openapi/v2"); break;
+    case QUESTION_KINDS: path = kinds; break;
+    case QUESTION_OPENAPI: path = "/openapi/v3"; break;
+    case QUESTION_SCHEMAS: path = "/openapi/v2"; break;
     default:
-        text_add(out, "GET /apis");
         accept = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,"
                  "application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList";
     }
-    text_addf(out,
-              " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nAccept: %s\r\n"
-              "X-Remote-User: system:kube-aggregator\r\nX-Remote-Group: system:masters\r\n",
-              accept);
-    if (e->question == QUESTION_SCHEMAS && e->etag)
-        text_addf(out, "If-None-Match: %s\r\n", e->etag);
-    text_add(out, "\r\n");
+    http_head_begin(out, "GET", path, "localhost");
+    http_head_add(out, "Connection", "close");
+    http_head_add(out, "Accept", accept);
+    http_head_add(out, "X-Remote-User", "system:kube-aggregator");
+    http_head_add(out, "X-Remote-Group", "system:masters");
+    if (e->question == QUESTION_SCHEMAS && e->etag) http_head_add(out, "If-None-Match", e->etag);
+    http_head_end(out, (bytes_t){0});
 }
 
 static void end_waiting(actor_t *me);
@@ -154,7 +155,7 @@ static void question(actor_t *me, extension_t *e, extension_question_t question)
     }
     text_t request = TEXT_HEAP;
     write_request(e, &request);
-    e->http = pod_http_new(me, e->ask, &tls, &request, false);
+    e->http = pod_http_new(me, e->ask, &tls, &request);
     actor_timer(me, e->tag, TIMEOUT_MS);
 }
 
@@ -171,7 +172,7 @@ static void learn_schemas(actor_t *me, extension_t *e, bytes_t body) {
     if (reply->code != 304) { // as it was
         text_reset(&e->schemas);
         free(e->etag);
-        e->etag = str_dup(pod_http_header(e->http, "ETag"));
+        e->etag = str_dup(http_reply_header(pod_http_reply(e->http), "ETag"));
     }
     if (reply->code == 200 &&
         openapi_external_read(actor_arena(me), body, spec->group, spec->version, &e->schemas))

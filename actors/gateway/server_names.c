@@ -26,11 +26,12 @@ server_names_t server_names(arena_t *arena, const gateway_args_t *args, const ch
     add_once(all.addresses, "127.0.0.1");
     add_once(all.addresses, service_ip);
     add_once(all.addresses, args->node_ip);
-    if (ip_parse(or_empty(args->address)).family == IP_V4 && !streq(args->address, "0.0.0.0"))
+    if (ip_parse_sloppy(or_empty(args->address)).family == IP_V4 &&
+        !streq(args->address, "0.0.0.0"))
         add_once(all.addresses, args->address);
     for (size_t i = 0; i < args->cert_sans.len; i++) {
         const char *name = args->cert_sans.at[i];
-        add_once(ip_parse(name).family == IP_NONE ? all.dns_names : all.addresses, name);
+        add_once(ip_parse_sloppy(name).family == IP_NONE ? all.dns_names : all.addresses, name);
     }
     return all;
 }

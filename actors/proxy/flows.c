@@ -1,11 +1,8 @@
 #include "actors/proxy/flows.h"
+#include "runtime/format/ip.h"
 #include "runtime/io/node_dns.h"
-#include <arpa/inet.h>
 
-static uint32_t ip_of(const char *text) {
-    struct in_addr address;
-    return inet_pton(AF_INET, text, &address) == 1 ? ntohl(address.s_addr) : 0;
-}
+static uint32_t ip_of(const char *text) { return ip_to_v4(ip_parse(text)); }
 
 // Of others there are no roads.
 static uint8_t protocol_of(const proxy_port_t *port) {

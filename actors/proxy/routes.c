@@ -1,5 +1,5 @@
 #include "actors/proxy/routes.h"
-#include "runtime/format/cidr.h"
+#include "runtime/format/ip.h"
 
 static const char *internal_ip(const Core__Node *node) {
     for (size_t i = 0; node->status && i < node->status->n_addresses; i++)
@@ -63,10 +63,10 @@ void routes_plan(const routes_view_t *v, arena_t *arena, routes_plan_t *ret_plan
 // Returns the machine's most specific other route to an address, or NULL.
 static const route_t *other_route_to(const routes_view_t *v, const char *ip, uint8_t *ret_bits) {
     const route_t *best = NULL;
-    cidr4_t dst;
+    cidr_t dst;
     *ret_bits = 0;
     for (size_t i = 0; i < v->others_len; i++) {
-        if (!cidr4_parse(v->others[i].dst, &dst) || !cidr4_contains(&dst, ip)) continue;
+        if (!cidr_parse_v4(v->others[i].dst, &dst) || !cidr_contains(dst, ip_parse(ip))) continue;
         if (best && dst.bits <= *ret_bits) continue;
         best = &v->others[i];
         *ret_bits = dst.bits;
@@ -82,10 +82,10 @@ bool routes_is_in_other_segment(const routes_view_t *v, const route_t *route) {
 
 static bool is_routed_by_hand(const routes_view_t *v, const char *range, const char *pod_range,
                               arena_t *arena) {
-    cidr4_t all;
+    cidr_t all;
     uint8_t bits;
     return other_route_to(v, arena_strndup(arena, range, strcspn(range, "/")), &bits) &&
-           cidr4_parse(pod_range, &all) && bits >= all.bits;
+           cidr_parse_v4(pod_range, &all) && bits >= all.bits;
 }
 
 static const char *node_at(const routes_view_t *v, const char *ip) {

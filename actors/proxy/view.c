@@ -1,8 +1,7 @@
 #include "actors/proxy/view.h"
-#include "runtime/format/cidr.h"
+#include "runtime/format/ip.h"
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"
-#include <arpa/inet.h>
 
 #define SERVICE_LABEL "kubernetes.io/service-name"
 
@@ -46,16 +45,9 @@ static const Discovery__EndpointPort *find_port(const Discovery__EndpointSlice *
 
 static int endpoint_order(const void *va, const void *vb) {
     const proxy_endpoint_t *a = va, *b = vb;
-    struct in_addr x, y;
-    inet_pton(AF_INET, a->ip, &x);
-    inet_pton(AF_INET, b->ip, &y);
-    if (x.s_addr != y.s_addr) return ntohl(x.s_addr) < ntohl(y.s_addr) ? -1 : 1;
+    uint32_t x = ip_to_v4(ip_parse(a->ip)), y = ip_to_v4(ip_parse(b->ip));
+    if (x != y) return x < y ? -1 : 1;
     return (a->port > b->port) - (a->port < b->port);
-}
-
-static bool is_ipv4(const char *text) {
-    struct in_addr ignored;
-    return text && inet_pton(AF_INET, text, &ignored) == 1;
 }
 
 static size_t collect(const proxy_objects_t *o, const slices_t *slices,
@@ -69,7 +61,7 @@ static size_t collect(const proxy_objects_t *o, const slices_t *slices,
         for (size_t e = 0; e < slice->n_endpoints; e++) {
             const Discovery__Endpoint *endpoint = slice->endpoints[e];
             if (!gets_traffic(endpoint->conditions, use) || endpoint->n_addresses == 0 ||
-                !is_ipv4(endpoint->addresses[0]))
+                !ip_is_v4(endpoint->addresses[0]))
                 continue;
             vec_push(&found, ((proxy_endpoint_t){endpoint->addresses[0], (uint16_t)target->port,
                                                  streq(or_empty(endpoint->nodename), o->node)}));
@@ -110,7 +102,7 @@ static void add_local_terminating(const proxy_objects_t *o, const slices_t *slic
 // ---- services ----------------------------------------------------------------------------------
 
 static bool has_rules(const Core__Service *s) {
-    return s->spec && s->metadata && is_ipv4(s->spec->clusterip) &&
+    return s->spec && s->metadata && ip_is_v4(s->spec->clusterip) &&
            !streq(or_empty(s->spec->type), "ExternalName");
 }
 
@@ -119,10 +111,10 @@ static void fill_external_ips(const Core__Service *s, arena_t *arena, proxy_port
     size_t ingress_len = balancer ? balancer->n_ingress : 0;
     const char **ips = ARENA_ARRAY(arena, const char *, s->spec->n_externalips + ingress_len);
     for (size_t i = 0; i < s->spec->n_externalips; i++)
-        if (is_ipv4(s->spec->externalips[i]))
+        if (ip_is_v4(s->spec->externalips[i]))
             ips[port->external_ips_len++] = s->spec->externalips[i];
     for (size_t i = 0; i < ingress_len; i++)
-        if (is_ipv4(balancer->ingress[i]->ip)) {
+        if (ip_is_v4(balancer->ingress[i]->ip)) {
             ips[port->external_ips_len++] = balancer->ingress[i]->ip;
             port->balancer_ips_len++;
         }
@@ -136,10 +128,10 @@ static void fill_source_ranges(const proxy_objects_t *o, const Core__ServiceSpec
         const char *text = or_empty(spec->loadbalancersourceranges[i]);
         text += strspn(text, " ");
         text = arena_strndup(arena, text, strcspn(text, " "));
-        cidr4_t range;
-        if (!cidr4_parse(text, &range)) continue; // IPv6
+        cidr_t range;
+        if (!cidr_parse_v4(text, &range)) continue; // IPv6
         ranges[port->source_ranges_len++] = text;
-        port->ranges_have_node |= cidr4_contains(&range, or_empty(o->node_ip));
+        port->ranges_have_node |= cidr_contains(range, ip_parse(o->node_ip));
     }
     port->source_ranges = ranges;
 }

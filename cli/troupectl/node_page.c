@@ -1,5 +1,5 @@
 #include "cli/troupectl/node_page.h"
-#include "runtime/net/http_reply.h"
+#include "runtime/net/http_client.h"
 
 enum { WAIT_MS = 30 * 1000 };
 
@@ -53,10 +53,11 @@ bool print_node_page(ctl_t *ctl, const char *path, int *ret_code) {
     Api__PodExec open = {PROTOBUF_C_MESSAGE_INIT(&api__pod_exec__descriptor)};
     open.node = node;
     open.proxy_verb = "get";
-    const char *request =
-        arena_printf(&ctl->arena, "GET %s HTTP/1.1\r\nHost: localhost\r\n\r\n", page);
+    text_t request = {.arena = &ctl->arena};
+    http_head_begin(&request, "GET", page, "localhost");
+    http_head_end(&request, (bytes_t){0});
     Api__ExecInput input = {PROTOBUF_C_MESSAGE_INIT(&api__exec_input__descriptor)};
-    input.data = (ProtobufCBinaryData){strlen(request), (uint8_t *)request};
+    input.data = (ProtobufCBinaryData){request.len, (uint8_t *)request.at};
     client_stream_t *stream = client_open(client, "apiserver", &open.base);
     // If the stream has been refused, it says why.
     *ret_code = client_push(stream, &input.base, WAIT_MS) == ERR_TIMEOUT

@@ -1,6 +1,5 @@
 #include "runtime/api/check.h"
 #include "runtime/base/text.h"
-#include <arpa/inet.h>
 #include <ctype.h>
 
 // ---- paths --------------------------------------------------------------------------------------
@@ -383,51 +382,18 @@ void tell_repeats(field_errors_t *e, const path_t *path, const names_t *names) {
 }
 
 // ---- addresses ----------------------------------------------------------------------------------
-// Four numbers, leading zeros allowed: objects older than the strict parser have them.
-static bool parse_v4(const char *text, uint8_t at[static 4]) {
-    for (int part = 0; part < 4; part++) {
-        unsigned value = 0, digits = 0;
-        for (; isdigit((unsigned char)*text); text++, digits++) {
-            value = value * 10 + (unsigned)(*text - '0');
-            if (value > UINT8_MAX) return false;
-        }
-        if (!digits) return false;
-        at[part] = (uint8_t)value;
-        if (part < 3 && *text++ != '.') return false;
-    }
-    return !*text;
-}
-
-ip_t ip_parse(const char *text) {
-    ip_t ip = {0};
-    if (is_empty(text)) return ip;
-    if (parse_v4(text, ip.at))
-        ip.family = IP_V4;
-    else if (inet_pton(AF_INET6, text, ip.at) == 1)
-        ip.family = IP_V6;
-    return ip;
-}
-
 ip_family_t cidr_family(const char *text) {
-    const char *slash = strchr(or_empty(text), '/');
-    char address[INET6_ADDRSTRLEN];
-    if (!slash || (size_t)(slash - text) >= sizeof address) return IP_NONE;
-    memcpy(address, text, (size_t)(slash - text));
-    address[slash - text] = 0;
-    ip_family_t family = ip_parse(address).family;
-    char *end;
-    long bits = strtol(slash + 1, &end, 10);
-    bool right = isdigit((unsigned char)slash[1]) && !*end && bits <= (family == IP_V4 ? 32 : 128);
-    return right ? family : IP_NONE;
+    cidr_t cidr;
+    return cidr_parse_sloppy(text, &cidr) ? cidr.ip.family : IP_NONE;
 }
 
 void check_ip(field_errors_t *e, const path_t *path, const char *text) {
-    if (ip_parse(text).family == IP_NONE) tell_invalid(e, path, text, TEXT_IP);
+    if (ip_parse_sloppy(text).family == IP_NONE) tell_invalid(e, path, text, TEXT_IP);
 }
 
 void check_endpoint_ip(field_errors_t *e, const path_t *path, const char *text) {
     static const uint8_t zero[16], loopback6[16] = {[15] = 1};
-    ip_t ip = ip_parse(text);
+    ip_t ip = ip_parse_sloppy(text);
     bool v4 = ip.family == IP_V4;
     if (ip.family == IP_NONE) {
         tell_invalid(e, path, text, "must be a valid IP address");

@@ -10,6 +10,7 @@
 #include "runtime/api/errors.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/fill.h"
+#include "runtime/format/ip.h"
 
 // ---- paths --------------------------------------------------------------------------------------
 typedef struct path {
@@ -98,12 +99,6 @@ bool names_repeat(const names_t *names, size_t i); // does an earlier one equal 
 // Tells each item of the list at `path` that repeats an earlier one.
 void tell_repeats(field_errors_t *e, const path_t *path, const names_t *names);
 
-typedef enum { IP_NONE, IP_V4, IP_V6 } ip_family_t;
-typedef struct {
-    ip_family_t family;
-    uint8_t at[16];
-} ip_t;                                    // at: 4 or 16 bytes
-ip_t ip_parse(const char *text);           // family IP_NONE: not an address
 ip_family_t cidr_family(const char *text); // IP_NONE: not a CIDR
 void check_ip(field_errors_t *e, const path_t *path, const char *text);
 // An address that traffic may be sent to: not unspecified, loopback or link-local.

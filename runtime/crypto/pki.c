@@ -1,8 +1,8 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/text.h"
 #include "runtime/crypto/pki_inner.h"
+#include "runtime/format/ip.h"
 #include "runtime/format/rfc3339.h"
-#include <arpa/inet.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <gnutls/crypto.h>
@@ -54,12 +54,10 @@ static int set_names(gnutls_x509_crt_t cert, const pki_subject_t *subject) {
         code = gnutls_x509_crt_set_subject_alt_name(cert, GNUTLS_SAN_DNSNAME, *n,
                                                     (unsigned)strlen(*n), GNUTLS_FSAN_APPEND);
     for (const char *const *a = subject->addresses; a && *a && code >= 0; a++) {
-        struct in6_addr ip;
-        bool is_v6 = strchr(*a, ':');
-        if (inet_pton(is_v6 ? AF_INET6 : AF_INET, *a, &ip) != 1) return GNUTLS_E_INVALID_REQUEST;
-        code = gnutls_x509_crt_set_subject_alt_name(cert, GNUTLS_SAN_IPADDRESS, &ip,
-                                                    is_v6 ? sizeof ip : sizeof(struct in_addr),
-                                                    GNUTLS_FSAN_APPEND);
+        ip_t ip = ip_parse(*a);
+        if (!ip.family) return GNUTLS_E_INVALID_REQUEST;
+        code = gnutls_x509_crt_set_subject_alt_name(cert, GNUTLS_SAN_IPADDRESS, ip.at,
+                                                    (unsigned)ip_len(ip), GNUTLS_FSAN_APPEND);
     }
     return code;
 }

@@ -1,7 +1,7 @@
 #include "runtime/linux/host_check.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/text.h"
-#include "runtime/format/cidr.h"
+#include "runtime/format/ip.h"
 #include "runtime/format/rfc3339.h"
 #include "runtime/linux/host_firewall.h"
 
@@ -136,41 +136,41 @@ static void check_cgroups(const host_checking_t *c) {
 }
 
 // ---- ranges -------------------------------------------------------------------------------------
-static bool route_overlaps(const route_t *route, const cidr4_t *range, cidr4_t *ret_dst) {
-    return cidr4_parse(route->dst, ret_dst) && ret_dst->bits >= ROUTE_BITS_MIN &&
-           cidr4_overlaps(ret_dst, range);
+static bool route_overlaps(const route_t *route, const cidr_t *range, cidr_t *ret_dst) {
+    return cidr_parse_v4(route->dst, ret_dst) && ret_dst->bits >= ROUTE_BITS_MIN &&
+           cidr_overlaps(*ret_dst, *range);
 }
 
 // A route to a single address is no network: tunnels of pod networks have such routes.
-static bool is_attached(const route_t *route, const cidr4_t *dst) {
+static bool is_attached(const route_t *route, const cidr_t *dst) {
     return !*route->via && *route->device && dst->bits < 32;
 }
 
 // A wider network counts if its router or the machine's own address lies in the range.
-static bool is_hidden_by(const route_t *route, const cidr4_t *range, const route_t *routes,
+static bool is_hidden_by(const route_t *route, const cidr_t *range, const route_t *routes,
                          size_t routes_len) {
-    cidr4_t dst;
+    cidr_t dst;
     if (!route_overlaps(route, range, &dst) || !is_attached(route, &dst)) return false;
-    if (dst.bits >= range->bits || cidr4_contains(range, route->src)) return true;
+    if (dst.bits >= range->bits || cidr_contains(*range, ip_parse(route->src))) return true;
     for (size_t i = 0; i < routes_len; i++)
-        if (streq(routes[i].dst, "0.0.0.0/0") && cidr4_contains(range, routes[i].via)) return true;
+        if (streq(routes[i].dst, "0.0.0.0/0") && cidr_contains(*range, ip_parse(routes[i].via)))
+            return true;
     return false;
 }
 
 const route_t *host_network_within(const char *range, const route_t *routes, size_t routes_len) {
-    cidr4_t parsed;
-    if (!cidr4_parse(or_empty(range), &parsed)) return NULL;
+    cidr_t parsed;
+    if (!cidr_parse_v4(range, &parsed)) return NULL;
     for (size_t i = 0; i < routes_len; i++)
         if (is_hidden_by(&routes[i], &parsed, routes, routes_len)) return &routes[i];
     return NULL;
 }
 
-static bool is_free(const host_checking_t *c, const cidr4_t *candidate) {
+static bool is_free(const host_checking_t *c, const cidr_t *candidate) {
     const char *const taken[] = {c->needs->pod_range, c->needs->service_range};
-    cidr4_t other;
+    cidr_t other;
     for (size_t i = 0; i < LENGTH_OF(taken); i++)
-        if (cidr4_parse(or_empty(taken[i]), &other) && cidr4_overlaps(candidate, &other))
-            return false;
+        if (cidr_parse_v4(taken[i], &other) && cidr_overlaps(*candidate, other)) return false;
     for (size_t i = 0; i < c->facts->routes_len; i++)
         if (route_overlaps(&c->facts->routes[i], candidate, &other)) return false;
     return true;
@@ -184,9 +184,8 @@ static const char *free_range(const host_checking_t *c, bool is_for_services) {
     size_t skip = is_for_services;
     for (size_t i = 0; i < LENGTH_OF(blocks); i++)
         for (uint32_t second = blocks[i].from; second <= blocks[i].to; second++) {
-            cidr4_t candidate = {(uint32_t)blocks[i].first << 24 | second << 16, 16};
-            if (is_free(c, &candidate) && !skip--)
-                return arena_printf(c->arena, "%u.%u.0.0/16", blocks[i].first, second);
+            cidr_t candidate = {{IP_V4, {blocks[i].first, (uint8_t)second}}, 16};
+            if (is_free(c, &candidate) && !skip--) return cidr_print(c->arena, candidate);
         }
     return "A-FREE-RANGE";
 }
@@ -213,8 +212,8 @@ static void check_range(const host_checking_t *c, bool is_of_services) {
     const char *text = is_of_services ? c->needs->service_range : c->needs->pod_range;
     const route_t *found = NULL;
     bool is_serious = false;
-    cidr4_t range, dst;
-    if (!cidr4_parse(or_empty(text), &range)) return;
+    cidr_t range, dst;
+    if (!cidr_parse_v4(text, &range)) return;
     for (size_t i = 0; i < c->facts->routes_len && !is_serious; i++) {
         const route_t *route = &c->facts->routes[i];
         if (!*route->device || !route_overlaps(route, &range, &dst)) continue;

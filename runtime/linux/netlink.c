@@ -1,5 +1,5 @@
 #include "runtime/linux/netlink.h"
-#include "runtime/format/cidr.h"
+#include "runtime/format/ip.h"
 #include "runtime/base/vec.h"
 #include <arpa/inet.h>
 #include <errno.h>
@@ -200,11 +200,11 @@ static err_t change(netlink_t *nl, const route_t *route, uint16_t type, uint16_t
     char buf[BUFFER_BYTES];
     struct rtmsg *rtm;
     struct in_addr via, src;
-    cidr4_t cidr;
+    cidr_t cidr;
     struct nlmsghdr *request = begin(nl, buf, type, NLM_F_ACK | flags, &rtm);
-    if (!cidr4_parse(route->dst, &cidr))
+    if (!cidr_parse_v4(route->dst, &cidr))
         return why_set(why, ERR_BAD_REQUEST, "route to \"%s\": not an IPv4 CIDR", route->dst);
-    struct in_addr dst = {htonl(cidr.address)};
+    struct in_addr dst = {htonl(ip_to_v4(cidr.ip))};
     rtm->rtm_dst_len = cidr.bits;
     rtm->rtm_table = RT_TABLE_MAIN;
     rtm->rtm_protocol = ROUTE_PROTOCOL;

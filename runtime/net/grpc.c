@@ -43,7 +43,8 @@ typedef struct {
 
 struct grpc {
     grpc_loop_t loop;
-    char *socket_path;
+    char *socket_path;            // NULL: an adopted socket
+    char *authority, *user_agent; // NULL: the defaults
     size_t message_max_bytes;
     char *header_name, *header_value; // NULL: none
     int fd;                           // -1: not connected
@@ -232,14 +233,16 @@ static void submit(grpc_t *g, call_t *call) {
                              : left_ms > 99999999 ? 99999999
                                                   : left_ms));
     }
+    const char *authority = g->authority ? g->authority : "localhost";
+    const char *user_agent = g->user_agent ? g->user_agent : "troupe/" TROUPE_VERSION;
     nghttp2_nv headers[] = {
         HEADER(":method", "POST"),
         HEADER(":scheme", "http"),
         HEADER(":path", call->path),
-        HEADER(":authority", "localhost"),
+        HEADER(":authority", authority),
         HEADER("content-type", "application/grpc"),
         HEADER("te", "trailers"),
-        HEADER("user-agent", "troupe/" TROUPE_VERSION),
+        HEADER("user-agent", user_agent),
         HEADER("grpc-timeout", timeout),
         HEADER("", ""),
     };
@@ -298,7 +301,7 @@ static void submit_waiting(grpc_t *g) {
 
 static int dial(const char *path) {
     struct sockaddr_un to = {.sun_family = AF_UNIX};
-    if (strlen(path) >= sizeof to.sun_path) return -1;
+    if (!path || strlen(path) >= sizeof to.sun_path) return -1;
     memcpy(to.sun_path, path, strlen(path) + 1);
     int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
     // A unix socket connects at once or not at all (EAGAIN: its backlog is full).
@@ -307,9 +310,9 @@ static int dial(const char *path) {
     return -1;
 }
 
-static void try_connect(grpc_t *g) {
+static void use_socket(grpc_t *g, int fd) {
     assert(g->fd < 0);
-    g->fd = dial(g->socket_path);
+    g->fd = fd;
     if (g->fd >= 0 && open_session(g) != ERR_OK) {
         nghttp2_session_del(x_steal(&g->session));
         close(g->fd);
@@ -413,7 +416,7 @@ static void expire(grpc_t *g) {
 
 // ---- public -----------------------------------------------------------------------------------
 grpc_t *grpc_new(const char *socket_path, const grpc_loop_t *loop, size_t message_max_bytes) {
-    assert(socket_path && loop->watch && loop->unwatch && loop->timer && loop->now_ms);
+    assert(loop->watch && loop->unwatch && loop->timer && loop->now_ms);
     grpc_t *g = NEW(grpc_t);
     g->loop = *loop;
     g->socket_path = str_dup(socket_path);
@@ -423,6 +426,15 @@ grpc_t *grpc_new(const char *socket_path, const grpc_loop_t *loop, size_t messag
     g->call_next = 1;
     g->connect_at_ms = now_ms(g);
     arm(g);
+    return g;
+}
+
+grpc_t *grpc_adopt(int *fd, const char *authority, const char *user_agent, const grpc_loop_t *loop,
+                   size_t message_max_bytes) {
+    grpc_t *g = grpc_new(NULL, loop, message_max_bytes);
+    g->authority = str_dup(authority);
+    g->user_agent = str_dup(user_agent);
+    use_socket(g, x_steal_fd(fd));
     return g;
 }
 
@@ -445,6 +457,8 @@ void grpc_destroy(grpc_t **grpc) {
     imap_done(&g->calls);
     vec_done(&g->touched);
     free(g->socket_path);
+    free(g->authority);
+    free(g->user_agent);
     free(g->header_name);
     free(g->header_value);
     free(g);
@@ -486,7 +500,7 @@ void grpc_on_fd(grpc_t *g, int fd, uint32_t epoll_events) {
 
 void grpc_on_timer(grpc_t *g) {
     if (g->broken) hang_up(g);
-    if (g->fd < 0 && g->connect_at_ms <= now_ms(g)) try_connect(g);
+    if (g->fd < 0 && g->connect_at_ms <= now_ms(g)) use_socket(g, dial(g->socket_path));
     expire(g);
     hand_on(g);
     flush(g);

@@ -1,5 +1,4 @@
-// grpc - a gRPC client (unary and server streaming) on one unix socket, inside somebody's poll
-// loop.
+// grpc - a gRPC client (unary and server streaming) on one socket, inside its owner's poll loop.
 //
 // No thread and no lock: the owner lends its loop (watch a descriptor, one timer, the time) and
 // passes events on. Calls made while the socket is away wait for it until their deadline; calls
@@ -46,6 +45,9 @@ typedef void grpc_item_fn(void *arg, bytes_t item); // one message of a stream, 
 // `message_max_bytes` 0: GRPC_MESSAGE_MAX_BYTES. Starts connecting at once.
 grpc_t *grpc_new(const char *socket_path, const grpc_loop_t *loop,
                  size_t message_max_bytes) MUST_USE;
+// The same on a connected socket, which is *taken*. This client does not connect again.
+grpc_t *grpc_adopt(int *fd, const char *authority, const char *user_agent, const grpc_loop_t *loop,
+                   size_t message_max_bytes) MUST_USE;
 // Calls that are open are dropped without a callback.
 void grpc_destroy(grpc_t **grpc);
 void grpc_on_fd(grpc_t *grpc, int fd,

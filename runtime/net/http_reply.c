@@ -40,13 +40,28 @@ static err_t read_header(http_reply_t *r, char *line, size_t *len, why_t *why) {
     return ERR_OK;
 }
 
-static err_t read_head(http_reply_t *r, const char *end, why_t *why) {
-    char *text = arena_strndup(r->arena, r->in.at, (size_t)(end - r->in.at));
-    take(&r->in, (size_t)(end - r->in.at) + 4);
-    char *line = strsep(&text, "\n");
-    int minor;
-    if (sscanf(line, "HTTP/1.%1d %3d", &minor, &r->code) != 2 || r->code < 100)
+// Returns the length of the head with its empty line; 0: it is not complete. Like Go, this accepts
+// lines that end without CR.
+static size_t head_len(const char *text) {
+    for (const char *at = text; (at = strchr(at, '\n')); at++)
+        if (at[1] == '\n' || has_prefix(at + 1, "\r\n"))
+            return (size_t)(at - text) + (at[1] == '\n' ? 2 : 3);
+    return 0;
+}
+
+static err_t read_status_line(http_reply_t *r, why_t *why) {
+    int code = 0;
+    if (sscanf(r->in.at, "HTTP/%*1d.%*1d %3d", &code) != 1 || code < 100)
         return why_set(why, ERR_MALFORMED, "no status line");
+    r->early_code = code;
+    return ERR_OK;
+}
+
+static err_t read_head(http_reply_t *r, size_t text_len, why_t *why) {
+    char *text = arena_strndup(r->arena, r->in.at, text_len);
+    take(&r->in, text_len);
+    char *line = strsep(&text, "\n");
+    r->code = r->early_code;
     r->length = LENGTH_TO_END;
     size_t len = 0;
     err_t err = ERR_OK;
@@ -104,11 +119,12 @@ static bool read_chunk(http_reply_t *r, text_t *body, err_t *ret_err) {
 err_t http_reply_read(http_reply_t *r, bytes_t bytes, text_t *body, why_t *why) {
     text_addn(&r->in, bytes.at, bytes.len);
     while (r->state == HTTP_REPLY_HEAD && r->in.len) {
-        const char *end = strstr(r->in.at, "\r\n\r\n");
-        if (!end && r->in.len > HTTP_REPLY_HEAD_MAX_BYTES)
+        if (strchr(r->in.at, '\n') && read_status_line(r, why)) return ERR_MALFORMED;
+        size_t len = head_len(r->in.at);
+        if (!len && r->in.len > HTTP_REPLY_HEAD_MAX_BYTES)
             return why_set(why, ERR_MALFORMED, "the headers are too large");
-        if (!end) return ERR_OK;
-        err_t err = read_head(r, end, why);
+        if (!len) return ERR_OK;
+        err_t err = read_head(r, len, why);
         if (err) return err;
     }
     if (r->state != HTTP_REPLY_BODY || !r->in.len) return ERR_OK;
@@ -120,6 +136,12 @@ err_t http_reply_read(http_reply_t *r, bytes_t bytes, text_t *body, why_t *why) 
     if (err) return why_set(why, err, "a chunk without a length");
     if (r->length == LENGTH_KNOWN && !r->left) r->state = HTTP_REPLY_DONE;
     return ERR_OK;
+}
+
+const char *http_reply_header(const http_reply_t *r, const char *name) {
+    for (const http_header_t *h = r->headers; h->name; h++)
+        if (strcasecmp(h->name, name) == 0) return h->value;
+    return NULL;
 }
 
 bool http_reply_end(http_reply_t *r) {

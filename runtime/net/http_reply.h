@@ -16,6 +16,7 @@ typedef struct {
     bool has_no_body; // set it for HEAD
     arena_t *arena;   // of headers
     int code;         // 101: what follows the head is another protocol's, and `body` gets it
+    int early_code;   // of a status line that is complete, even if the rest of the head is not
     http_header_t headers[HTTP_REPLY_HEADERS_MAX + 1]; // those that are about the answer itself
     // Private.
     text_t in;
@@ -26,6 +27,7 @@ typedef struct {
 
 // What belongs to the body is appended to `body`. ERR_MALFORMED: that is no HTTP.
 err_t http_reply_read(http_reply_t *r, bytes_t bytes, text_t *body, why_t *why) MUST_USE;
+const char *http_reply_header(const http_reply_t *r, const char *name); // NULL: none
 // The connection has ended. False: in the middle of the answer.
 bool http_reply_end(http_reply_t *r);
 void http_reply_done(http_reply_t *r);

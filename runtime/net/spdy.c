@@ -6,6 +6,7 @@
 // SYN_STREAM's payload: stream, associated stream, priority and slot (2 bytes), header block: a
 // piece of one zlib stream that all header blocks of the connection share (§2.6.10). Unpacked it
 // is: number of headers, then for each the length and bytes of its name and of its value.
+#include "runtime/net/http_client.h"
 #include "runtime/net/spdy.h"
 #include <string.h>
 
@@ -24,10 +25,11 @@ static uint32_t number(const uint8_t *at, int bytes) {
 }
 
 void spdy_open(text_t *out, const char *host, const char *path, const char *protocol) {
-    text_addf(out,
-              "POST %s HTTP/1.1\r\nHost: %s\r\nConnection: Upgrade\r\nUpgrade: SPDY/3.1\r\n"
-              "X-Stream-Protocol-Version: %s\r\nContent-Length: 0\r\n\r\n",
-              path, host, protocol);
+    http_head_begin(out, "POST", path, host);
+    http_head_add(out, "Connection", "Upgrade");
+    http_head_add(out, "Upgrade", "SPDY/3.1");
+    http_head_add(out, "X-Stream-Protocol-Version", protocol);
+    http_head_end(out, bytes_of_str(""));
 }
 
 err_t spdy_opened(const char *at, size_t len, size_t *ret_used, why_t *why) {

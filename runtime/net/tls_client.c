@@ -1,5 +1,5 @@
 #include "runtime/net/tls_client.h"
-#include <arpa/inet.h>
+#include "runtime/format/ip.h"
 #include <errno.h>
 #include <gnutls/gnutls.h>
 
@@ -31,11 +31,6 @@ static ssize_t on_pull(gnutls_transport_ptr_t arg, void *at, size_t max) {
     return (ssize_t)len;
 }
 
-static bool is_address(const char *host) {
-    struct in6_addr address;
-    return inet_pton(AF_INET, host, &address) == 1 || inet_pton(AF_INET6, host, &address) == 1;
-}
-
 static err_t set_trust(tls_client_t *c, const tls_trust_t *trust, why_t *why) {
     gnutls_datum_t pem = {(unsigned char *)trust->authorities.at, (unsigned)trust->authorities.len};
     int found =
@@ -45,7 +40,7 @@ static err_t set_trust(tls_client_t *c, const tls_trust_t *trust, why_t *why) {
         return why_set(why, ERR_MALFORMED, "unable to load root certificates: %s",
                        found < 0 ? gnutls_strerror(found) : "there is none in the bundle");
     c->host = str_dup(trust->host);
-    if (!is_address(c->host))
+    if (!ip_parse(c->host).family)
         (void)gnutls_server_name_set(c->session, GNUTLS_NAME_DNS, c->host, strlen(c->host));
     gnutls_session_set_verify_cert(c->session, c->host, 0);
     return ERR_OK;
@@ -145,5 +140,5 @@ err_t tls_client_run(tls_client_t *c, bytes_t received, text_t *plain, text_t *o
     // A server may close without saying so; then the length of its answer tells whether it is
     // whole.
     bool is_well = code >= 0 || is_waiting(code) || code == GNUTLS_E_PREMATURE_TERMINATION;
-    return is_well ? ERR_OK : why_set(why, ERR_IO, "TLS: %s", gnutls_strerror((int)code));
+    return is_well ? ERR_OK : why_set(why, ERR_IO, "tls: %s", gnutls_strerror((int)code));
 }

@@ -1,6 +1,5 @@
 #include "actors/apiserver/write/allocs.h"
 #include "actors/apiserver/cache/keys.h"
-#include <arpa/inet.h>
 
 // ---- what is held -------------------------------------------------------------------------------
 void allocs_set(allocs_t *a, bytes_t key, bytes_t owner) {
@@ -31,38 +30,27 @@ const char *allocs_owner(const allocs_t *a, const char *key) { return map_get(&a
 // ---- ranges -------------------------------------------------------------------------------------
 err_t alloc_ranges_parse(const char *cidr, const char *ports, alloc_ranges_t *ret_ranges,
                          why_t *why) {
-    char net[INET_ADDRSTRLEN];
-    const char *slash = strchr(cidr, '/');
+    cidr_t range;
     char *end;
-    struct in_addr address;
-    if (!slash || (size_t)(slash - cidr) >= sizeof net)
+    if (!strchr(cidr, '/'))
         return why_set(why, ERR_MALFORMED, "service range \"%s\": want ADDRESS/LENGTH", cidr);
-    snprintf(net, sizeof net, "%.*s", (int)(slash - cidr), cidr);
-    long len = strtol(slash + 1, &end, 10);
-    if (inet_pton(AF_INET, net, &address) != 1 || *end || end == slash + 1 || len < 8 || len > 29)
+    if (!cidr_parse_v4(cidr, &range) || range.bits < 8 || range.bits > 29)
         return why_set(why, ERR_MALFORMED, "service range \"%s\": want an IPv4 range of /8 to /29",
                        cidr);
     long first = strtol(ports, &end, 10), last = 0;
     if (end != ports && *end == '-') last = strtol(end + 1, &end, 10);
     if (*end || first < 1 || last < first || last > 65535)
         return why_set(why, ERR_MALFORMED, "node port range \"%s\": want FIRST-LAST", ports);
-    uint32_t mask = 0xffffffffu << (32 - len);
-    *ret_ranges =
-        (alloc_ranges_t){ntohl(address.s_addr) & mask, (int)len, (int32_t)first, (int32_t)last};
+    *ret_ranges = (alloc_ranges_t){cidr_masked(range), (int32_t)first, (int32_t)last};
     return ERR_OK;
 }
 
-static const char *ip_print(arena_t *arena, uint32_t ip) {
-    return arena_printf(arena, "%u.%u.%u.%u", ip >> 24, (ip >> 16) & 255, (ip >> 8) & 255,
-                        ip & 255);
-}
-
 static uint32_t ip_count(const alloc_ranges_t *ranges) {
-    return 1u << (32 - ranges->service_prefix_len);
+    return 1u << (32 - ranges->services.bits);
 }
 
 const char *alloc_first_ip(arena_t *arena, const alloc_ranges_t *ranges) {
-    return ip_print(arena, ranges->service_net + 1);
+    return ip_print(arena, ip_add(ranges->services.ip, 1));
 }
 
 // The static band: a 16th of the addresses (a 32nd of the ports), at least 16, at most 256 (128).
@@ -143,14 +131,12 @@ static bool is_free(const allocator_t *a, const char *key) {
 }
 
 static void check_named_ip(allocator_t *a, const char *ip) {
-    struct in_addr address;
     uint32_t size = ip_count(a->ranges);
     const char *key = keys_ip(a->arena, ip);
     const char *printed = arena_printf(a->arena, "[]string{\"%s\"}", ip);
     // Neither the network's own address nor its broadcast is given out.
-    bool inside = inet_pton(AF_INET, ip, &address) == 1 &&
-                  ntohl(address.s_addr) > a->ranges->service_net &&
-                  ntohl(address.s_addr) - a->ranges->service_net < size - 1;
+    uint32_t offset = ip_to_v4(ip_parse(ip)) - ip_to_v4(a->ranges->services.ip);
+    bool inside = ip_is_v4(ip) && offset > 0 && offset < size - 1;
     if (!inside)
         field_invalid_raw(a->errors, "spec.clusterIPs", printed,
                           arena_printf(a->arena,
@@ -176,7 +162,7 @@ static err_t draw_ip(allocator_t *a, const char **ret_ip) {
         uint32_t start = count ? (uint32_t)rng_below(a->rng, count) : 0;
         for (uint32_t i = 0; i < count; i++) {
             const char *ip =
-                ip_print(a->arena, a->ranges->service_net + from + (start + i) % count);
+                ip_print(a->arena, ip_add(a->ranges->services.ip, from + (start + i) % count));
             const char *key = keys_ip(a->arena, ip);
             if (!is_free(a, key)) continue;
             plan_add(a->want, &a->want_len, key);

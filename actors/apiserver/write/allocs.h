@@ -13,6 +13,7 @@
 #include "runtime/api/kinds.h"
 #include "runtime/base/map.h"
 #include "runtime/base/rng.h"
+#include "runtime/format/ip.h"
 #include "troupe/machines.pb-c.h"
 
 typedef struct {
@@ -25,8 +26,7 @@ void allocs_done(allocs_t *a);
 const char *allocs_owner(const allocs_t *a, const char *key); // NULL: free
 
 typedef struct {
-    uint32_t service_net; // host byte order
-    int service_prefix_len;
+    cidr_t services; // IPv4, masked
     int32_t port_first, port_last;
 } alloc_ranges_t;
 // "10.96.0.0/16", "30000-32767". ERR_MALFORMED.

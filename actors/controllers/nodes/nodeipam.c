@@ -4,7 +4,7 @@
 #include "actors/controllers/rows.h"
 #include "runtime/api/helpers/cluster_ranges.h"
 #include "runtime/api/helpers/pod.h"
-#include "runtime/format/cidr.h"
+#include "runtime/format/ip.h"
 
 enum { NODES, SERVICES };
 enum { NODE_BITS_MAX = 30, PARTS_BITS_MAX = 16 };
@@ -19,7 +19,7 @@ static const follow_t follows[] = {
 typedef struct {
     map_t told;    // names of the nodes that wait, and were told so; the value means nothing
     map_t offered; // node without a range -> the range last written to it, perhaps without a reply
-    range4_t adopted; // from another master; kept in case the Service is deleted and created again
+    cidr_t adopted;   // from another master; kept in case the Service is deleted and created again
     int adopted_bits; // 0: none
 } state_t;
 
@@ -54,27 +54,27 @@ static void start(controller_t *c) {
 static void adopt_range(controller_t *c, const Core__Service *kubernetes) {
     state_t *state = controller_state(c);
     const char *own = controller_args(c)->pod_range, *text = cluster_pod_range(own, kubernetes);
-    range4_t range;
-    if (text == own || range4_parse(text, &range, NULL)) return;
+    cidr_t range;
+    if (text == own || !cidr_parse_v4(text, &range)) return;
     long bits =
         strtol(or_empty(object_annotation(&kubernetes->base, CLUSTER_NODE_BITS_KEY)), NULL, 10);
     if (bits <= range.bits || bits > range.bits + PARTS_BITS_MAX || bits > NODE_BITS_MAX) return;
-    state->adopted = range;
+    state->adopted = cidr_masked(range);
     state->adopted_bits = (int)bits;
 }
 
 // Nodes keep their parts when podRange changes. Their proxies must keep the old range, too.
 static bool has_node_outside(const nodeipam_view_t *view) {
-    const cidr4_t all = {view->range.base, (uint8_t)view->range.bits};
-    cidr4_t part;
+    cidr_t part;
     for (size_t i = 0; i < view->nodes_len; i++)
-        if (cidr4_parse(view->nodes[i].range, &part) && !cidr4_overlaps(&all, &part)) return true;
+        if (cidr_parse_v4(view->nodes[i].range, &part) && !cidr_overlaps(view->range, part))
+            return true;
     return false;
 }
 
 static void publish_range(controller_t *c, const record_t *service, const nodeipam_view_t *view) {
     arena_t *arena = controller_arena(c);
-    const char *range = range4_print(arena, view->range);
+    const char *range = cidr_print(arena, view->range);
     const char *bits = arena_printf(arena, "%d", view->node_bits);
     if (streq(range, CLUSTER_POD_RANGE) || has_node_outside(view)) return;
     if (streq(or_empty(object_annotation(service->object, CLUSTER_POD_RANGE_KEY)), range) &&
@@ -113,8 +113,9 @@ static void sync(controller_t *c, const char *key) {
     arena_t *arena = controller_arena(c);
     const state_t *state = controller_state(c);
     nodeipam_view_t view = {.node_bits = (int)controller_args(c)->node_range_bits};
-    err_t err = range4_parse(controller_args(c)->pod_range, &view.range, NULL);
-    assert(err == ERR_OK); // the shell does not start with another
+    bool is_range = cidr_parse_v4(controller_args(c)->pod_range, &view.range);
+    assert(is_range); // the shell does not start with another
+    view.range = cidr_masked(view.range);
     records_t all = informer_all(controller_cache(c, NODES));
     nodeipam_node_t *nodes = ARENA_ARRAY(arena, nodeipam_node_t, all.len);
     for (size_t i = 0; i < all.len; i++)

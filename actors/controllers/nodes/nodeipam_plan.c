@@ -1,37 +1,15 @@
 #include "actors/controllers/nodes/nodeipam_plan.h"
 #include "runtime/base/canary.h"
-#include <arpa/inet.h>
 
 static uint32_t mask_of(int bits) { return bits ? ~UINT32_C(0) << (32 - bits) : 0; }
-
-err_t range4_parse(const char *text, range4_t *ret_range, why_t *why) {
-    const char *slash = strchr(or_empty(text), '/');
-    char address[INET_ADDRSTRLEN];
-    if (!slash || (size_t)(slash - text) >= sizeof address)
-        return why_set(why, ERR_MALFORMED, "\"%s\" is no address range", or_empty(text));
-    memcpy(address, text, (size_t)(slash - text));
-    address[slash - text] = 0;
-    struct in_addr in;
-    char *end;
-    long bits = strtol(slash + 1, &end, 10);
-    if (inet_pton(AF_INET, address, &in) != 1 || *end || end == slash + 1 || bits < 0 || bits > 32)
-        return why_set(why, ERR_MALFORMED, "\"%s\" is no address range", text);
-    *ret_range = (range4_t){ntohl(in.s_addr) & mask_of((int)bits), (int)bits};
-    return ERR_OK;
-}
-
-const char *range4_print(arena_t *arena, range4_t range) {
-    return arena_printf(arena, "%u.%u.%u.%u/%d", range.base >> 24, range.base >> 16 & 255,
-                        range.base >> 8 & 255, range.base & 255, range.bits);
-}
 
 // Marks every part that `held` touches: a node may hold a range of another size, from an older
 // configuration.
 static void mark(const nodeipam_view_t *view, const char *held, uint8_t *taken, uint32_t parts) {
-    range4_t range;
-    if (range4_parse(held, &range, NULL)) return;
-    uint32_t first = range.base, last = range.base | ~mask_of(range.bits);
-    uint32_t low = view->range.base, high = low | ~mask_of(view->range.bits);
+    cidr_t range;
+    if (!cidr_parse_v4(held, &range)) return;
+    uint32_t first = ip_to_v4(cidr_masked(range).ip), last = first | ~mask_of(range.bits);
+    uint32_t low = ip_to_v4(view->range.ip), high = low | ~mask_of(view->range.bits);
     if (last < low || first > high) return;
     if (first < low) first = low;
     if (last > high) last = high;
@@ -45,10 +23,10 @@ static void mark(const nodeipam_view_t *view, const char *held, uint8_t *taken, 
 // The part that `text` names; `parts`: it names none, or the part is not free.
 static uint32_t free_part(const nodeipam_view_t *view, const char *text, const uint8_t *taken,
                           uint32_t parts) {
-    range4_t range;
-    if (is_empty(text) || range4_parse(text, &range, NULL)) return parts;
-    if (range.bits != view->node_bits || range.base < view->range.base) return parts;
-    uint32_t part = (range.base - view->range.base) >> (32 - view->node_bits);
+    cidr_t range;
+    if (!cidr_parse_v4(text, &range)) return parts;
+    if (range.bits != view->node_bits || !cidr_contains(view->range, range.ip)) return parts;
+    uint32_t part = (ip_to_v4(range.ip) - ip_to_v4(view->range.ip)) >> (32 - view->node_bits);
     return part < parts && !taken[part] ? part : parts;
 }
 
@@ -71,8 +49,8 @@ static const uint32_t *reserve(const nodeipam_view_t *view, arena_t *arena, uint
 
 static void give(const nodeipam_view_t *view, arena_t *arena, const nodeipam_node_t *node,
                  uint32_t part, nodeipam_plan_t *plan) {
-    range4_t own = {view->range.base + (part << (32 - view->node_bits)), view->node_bits};
-    plan->actions[plan->actions_len++] = (nodeipam_action_t){node->name, range4_print(arena, own)};
+    cidr_t own = {ip_add(view->range.ip, part << (32 - view->node_bits)), view->node_bits};
+    plan->actions[plan->actions_len++] = (nodeipam_action_t){node->name, cidr_print(arena, own)};
 }
 
 void nodeipam_plan(const nodeipam_view_t *view, arena_t *arena, nodeipam_plan_t *ret_plan) {

@@ -13,16 +13,9 @@
 #include "runtime/base/arena.h"
 #include "runtime/base/text.h"
 #include "runtime/base/why.h"
+#include "runtime/format/ip.h"
 
 enum { NODEIPAM_BURST_MAX = 256 }; // ranges given out by one plan; the next plan goes on
-
-typedef struct {
-    uint32_t base; // host byte order
-    int bits;
-} range4_t;
-err_t range4_parse(const char *text, range4_t *ret_range,
-                   why_t *why) MUST_USE; // "10.244.0.0/16"; ERR_MALFORMED
-const char *range4_print(arena_t *arena, range4_t range);
 
 typedef struct {
     const char *name;
@@ -31,7 +24,7 @@ typedef struct {
     const char *offered; // by an earlier plan, to a node without a range; NULL: nothing
 } nodeipam_node_t;
 typedef struct {
-    range4_t range;
+    cidr_t range;                 // IPv4, masked
     int node_bits;                // > range.bits
     const nodeipam_node_t *nodes; // sorted by name
     size_t nodes_len;

@@ -1,17 +1,13 @@
 // pod_http - one HTTP request to a program in a pod, or to another API server: its bytes go through
 // the API server as messages (Api__ExecInput, Api__ExecOutput). Part of the gateway's shell.
 #pragma once
-#include "runtime/actor/kit.h"
-#include "runtime/net/http_reply.h"
-#include "runtime/net/tls_client.h"
+#include "runtime/client/stream_http.h"
 #include "troupe/api.pb-c.h"
 
 typedef struct pod_http pod_http_t;
 
-// `ask` is the stream. `tls` and `request` are taken; `*tls` NULL: in the clear. `has_no_body`: the
-// request is HEAD.
-pod_http_t *pod_http_new(actor_t *me, uint64_t ask, tls_client_t **tls, text_t *request,
-                         bool has_no_body) MUST_USE;
+// `ask` is the stream. `tls` and `request` are taken; `*tls` NULL: in the clear.
+pod_http_t *pod_http_new(actor_t *me, uint64_t ask, tls_client_t **tls, text_t *request) MUST_USE;
 void pod_http_destroy(pod_http_t **http);
 void pod_http_run(pod_http_t *http);                  // there is room for more of the request
 void pod_http_write(pod_http_t *http, bytes_t bytes); // behind the request: after code 101
@@ -21,4 +17,3 @@ err_t pod_http_read(pod_http_t *http, const Api__ExecOutput *output, text_t *bod
                     why_t *why) MUST_USE;
 bool pod_http_end(pod_http_t *http); // the stream has ended; false: in the middle of the answer
 const http_reply_t *pod_http_reply(const pod_http_t *http);
-const char *pod_http_header(const pod_http_t *http, const char *name); // of the answer; NULL: none

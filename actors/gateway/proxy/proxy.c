@@ -67,7 +67,7 @@ static void add_header(void *arg, const char *name, const char *value) {
     if (!to->has_identity && is_one_of_names(name, forwarded)) return; // add_forwarded has them
     if (strncasecmp(name, "Impersonate-", strlen("Impersonate-")) == 0) return;
     if (to->has_identity && strncasecmp(name, "X-Remote-", strlen("X-Remote-")) == 0) return;
-    text_addf(to->out, "%s: %s\r\n", name, value);
+    http_head_add(to->out, name, value);
 }
 
 // Where the client asked, and by which other proxies.
@@ -86,23 +86,20 @@ static void add_forwarded(const http_exchange_t *x, text_t *out) {
 
 static void add_request(const http_exchange_t *x, const char *path, const char *host,
                         const char *identity, text_t *out) {
-    text_addf(out, "%s ", x->method);
-    percent_encode(out, path, strlen(path), PATH_CHARACTERS);
-    http_each_query(x, add_parameter, out);
-    text_addf(out, " HTTP/1.1\r\nHost: %s\r\n", host);
+    text_t target = TEXT_HEAP;
+    percent_encode(&target, path, strlen(path), PATH_CHARACTERS);
+    http_each_query(x, add_parameter, &target);
+    http_head_begin(out, x->method, text_str(&target), host);
+    text_done(&target);
     const char *protocol = http_request_header(x, "Upgrade");
-    if (protocol)
-        text_addf(out, "Connection: Upgrade\r\nUpgrade: %s\r\n", protocol);
-    else
-        text_add(out, "Connection: close\r\n");
+    http_head_add(out, "Connection", protocol ? "Upgrade" : "close");
+    if (protocol) http_head_add(out, "Upgrade", protocol);
     http_each_header(x, add_header, &(headers_t){out, identity != NULL});
     if (identity)
         text_add(out, identity);
     else
         add_forwarded(x, out);
-    if (x->body.len) text_addf(out, "Content-Length: %zu\r\n", x->body.len);
-    text_add(out, "\r\n");
-    text_addn(out, x->body.at, x->body.len);
+    http_head_end(out, x->body.len ? x->body : (bytes_t){0});
 }
 
 void proxy_run(http_proxy_t *p) {
@@ -126,11 +123,11 @@ static const Meta__Status *refuse(http_proxy_t *p, const char *why) {
 }
 
 static bool is_page(const pod_http_t *pod) {
-    const char *type = or_empty(pod_http_header(pod, "Content-Type"));
+    const char *type = or_empty(http_reply_header(pod_http_reply(pod), "Content-Type"));
     size_t len = strcspn(type, "; ");
     return len == strlen("text/html") && strncasecmp(type, "text/html", len) == 0 &&
-           !pod_http_header(pod, "Location") &&
-           html_page_can_read(or_empty(pod_http_header(pod, "Content-Encoding")));
+           !http_reply_header(pod_http_reply(pod), "Location") &&
+           html_page_can_read(or_empty(http_reply_header(pod_http_reply(pod), "Content-Encoding")));
 }
 
 // A program's pages are those of this cluster's address now: which other sites may read them is not
@@ -156,7 +153,9 @@ static const http_header_t *make_headers(http_proxy_t *p, const http_reply_t *re
 static err_t rewrite(http_proxy_t *p, const http_reply_t *reply, bytes_t *bytes, text_t *out,
                      why_t *why) {
     if (!p->page && !p->is_started && p->links.prefix && is_page(p->pod))
-        p->page = html_page_new(&p->links, or_empty(pod_http_header(p->pod, "Content-Encoding")));
+        p->page =
+            html_page_new(&p->links,
+                          or_empty(http_reply_header(pod_http_reply(p->pod), "Content-Encoding")));
     if (!p->page) return ERR_OK;
     err_t err = html_page_read(p->page, *bytes, out, why);
     if (reply->state == HTTP_REPLY_DONE) html_page_end(p->page, out);
@@ -237,7 +236,7 @@ static http_proxy_t *begin(actor_t *me, http_exchange_t *x) {
 
 static void ask(http_proxy_t *p, uint64_t stream, tls_client_t **tls, text_t *request) {
     p->stream = stream;
-    p->pod = pod_http_new(p->me, stream, tls, request, streq(p->http->method, "HEAD"));
+    p->pod = pod_http_new(p->me, stream, tls, request);
 }
 
 http_proxy_t *proxy_new(actor_t *me, http_exchange_t *x, uint64_t stream, const char *path,

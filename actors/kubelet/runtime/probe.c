@@ -1,31 +1,17 @@
 #include "actors/kubelet/runtime/probe.h"
 #include "runtime/base/version.h"
-#include <arpa/inet.h>
+#include "runtime/format/ip.h"
+#include "runtime/io/typed_file.h"
 #include <ctype.h>
 #include <errno.h>
-#include <gnutls/gnutls.h>
-#include <netinet/in.h>
 #include <strings.h>
 #include <sys/epoll.h>
-#include <sys/socket.h>
-#include <unistd.h>
 
 // ---- the end of a probe -----------------------------------------------------------------------
-struct probe_tls {
-    gnutls_session_t session;
-    gnutls_certificate_credentials_t credentials;
-    bool is_open; // the handshake is done
-};
-
 static void hang_up(probe_t *p) {
-    if (p->tls) {
-        gnutls_deinit(p->tls->session);
-        gnutls_certificate_free_credentials(p->tls->credentials);
-        free(p->tls);
-        p->tls = NULL;
-    }
-    if (p->fd >= 0) close(p->fd);
-    p->fd = -1;
+    http_client_done(&p->http);
+    grpc_health_destroy(&p->health);
+    close_fdp(&p->fd);
     p->is_connected = false;
 }
 
@@ -60,44 +46,38 @@ void probe_time_out(probe_t *p) {
 }
 
 // ---- one request ------------------------------------------------------------------------------
-static bool open_tls(probe_t *p) {
-    p->tls = NEW(probe_tls_t);
-    // Without a call that verifies, GnuTLS accepts any certificate.
-    return gnutls_certificate_allocate_credentials(&p->tls->credentials) == 0 &&
-           gnutls_init(&p->tls->session, GNUTLS_CLIENT | GNUTLS_NONBLOCK | GNUTLS_NO_SIGNAL) == 0 &&
-           gnutls_set_default_priority(p->tls->session) == 0 &&
-           gnutls_credentials_set(p->tls->session, GNUTLS_CRD_CERTIFICATE, p->tls->credentials) ==
-               0;
-}
-
-static void write_request(probe_t *p) {
-    text_reset(&p->out);
-    text_reset(&p->in);
-    p->sent = 0;
-    text_addf(&p->out, "GET %s HTTP/1.1\r\n", p->path);
-    if (p->host_header)
-        text_addf(&p->out, "Host: %s\r\n", p->host_header);
-    else
-        text_addf(&p->out, "Host: %s:%u\r\n", p->host, p->port);
-    text_addf(&p->out, "%s\r\n", text_str(&p->headers));
+static void start_request(probe_t *p) {
+    char *address CLEANUP(free_charp) = str_printf("%s:%u", p->host, p->port);
+    text_t request = TEXT_HEAP;
+    tls_client_t *tls = NULL;
+    err_t err = p->is_tls ? tls_client_new(NULL, &tls, NULL) : ERR_OK;
+    assert(!err); // only certificates to trust can be wrong
+    http_head_begin(&request, "GET", p->path, p->host_header ? p->host_header : address);
+    text_add(&request, text_str(&p->headers));
+    http_head_end(&request, (bytes_t){0});
+    http_client_start(&p->http, &tls, &request);
+    text_done(&request);
 }
 
 // Connects and prepares the request. False: over.
 static bool begin(probe_t *p) {
-    struct sockaddr_in to = {.sin_family = AF_INET, .sin_port = htons((uint16_t)p->port)};
-    if (inet_pton(AF_INET, p->host, &to.sin_addr) != 1) {
+    if (!ip_is_v4(p->host)) {
         char *why CLEANUP(free_charp) = str_printf("dial tcp: lookup %s: no such host", p->host);
         return !failed(p, why);
     }
-    if (p->is_http) write_request(p);
-    if (p->health) grpc_health_send(p->health, &p->out);
-    p->fd = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
-    if (p->fd < 0 ||
-        (connect(p->fd, (const struct sockaddr *)&to, sizeof to) && errno != EINPROGRESS))
-        return !dial_failed(p, errno);
-    if (p->is_tls && !open_tls(p)) return !failed(p, "tls: no session");
-    if (p->is_tls) gnutls_transport_set_int(p->tls->session, p->fd);
+    struct sockaddr_storage to;
+    socklen_t len = ip_to_sockaddr(ip_parse(p->host), (uint16_t)p->port, &to);
+    p->fd = http_socket_connect((const struct sockaddr *)&to, len);
+    if (p->fd < 0) return !dial_failed(p, errno);
+    if (p->is_http) start_request(p);
     return true;
+}
+
+// `line` is "NAME: VALUE". Like Go, this drops the spaces around the value.
+static void add_header_line(probe_t *p, const char *line) {
+    char *copy CLEANUP(free_charp) = str_dup(line), *value = copy;
+    const char *name = strsep(&value, ":");
+    http_head_add(&p->headers, name, value ? typed_trim(value) : "");
 }
 
 static bool has_header(const Node__Probe *what, const char *name) {
@@ -116,33 +96,16 @@ bool probe_start(probe_t *p, const Node__Probe *what) {
                    .port = what->port,
                    .path = str_printf("%s%s", what->path[0] == '/' ? "" : "/", what->path),
                    .host_header = is_empty(what->host_header) ? NULL : str_dup(what->host_header)};
-    if (what->kind == NODE__PROBE__KIND__GRPC) {
-        char *authority CLEANUP(free_charp) = str_printf("%s:%u", what->host, what->port);
-        p->health = grpc_health_new(authority, what->path);
-        return begin(p);
-    }
+    if (what->kind == NODE__PROBE__KIND__GRPC) p->service = str_dup(what->path);
     if (!has_header(what, "User-Agent"))
-        text_add(&p->headers, "User-Agent: kube-probe/1." KUBERNETES_MINOR "\r\n");
-    if (!has_header(what, "Accept")) text_add(&p->headers, "Accept: */*\r\n");
-    text_add(&p->headers, "Connection: close\r\n");
-    for (size_t i = 0; i < what->n_headers; i++) text_addf(&p->headers, "%s\r\n", what->headers[i]);
+        http_head_add(&p->headers, "User-Agent", "kube-probe/1." KUBERNETES_MINOR);
+    if (!has_header(what, "Accept")) http_head_add(&p->headers, "Accept", "*/*");
+    http_head_add(&p->headers, "Connection", "close");
+    for (size_t i = 0; i < what->n_headers; i++) add_header_line(p, what->headers[i]);
     return begin(p);
 }
 
 // ---- redirects --------------------------------------------------------------------------------
-// The value of a header of a complete response head, or NULL. *returned*
-static char *header_value(const char *head, const char *name) {
-    size_t len = strlen(name);
-    for (const char *line = strchr(head, '\n'); line; line = strchr(line, '\n')) {
-        line++;
-        if (strncasecmp(line, name, len) != 0 || line[len] != ':') continue;
-        const char *from = line + len + 1;
-        from += strspn(from, " \t");
-        return str_dup_n(from, strcspn(from, "\r\n"));
-    }
-    return NULL;
-}
-
 // Where `location` leads from the current request. False: to another host, or to no address.
 static bool follow(probe_t *p, const char *location) {
     bool is_tls = p->is_tls;
@@ -176,7 +139,7 @@ static bool follow(probe_t *p, const char *location) {
 }
 
 static bool redirect(probe_t *p) {
-    char *location CLEANUP(free_charp) = header_value(text_str(&p->in), "Location");
+    const char *location = http_reply_header(&p->http.reply, "Location");
     if (p->redirects++ == PROBE_REDIRECTS_MAX) return failed(p, "stopped after 10 redirects");
     if (!location || !follow(p, location))
         return over(p, true, str_dup("Probe terminated redirects"));
@@ -189,105 +152,47 @@ static bool is_redirect(int code) {
     return code == 301 || code == 302 || code == 303 || code == 307 || code == 308;
 }
 
-// "HTTP/1.1 200 …". Only a redirect needs the whole head.
-static bool read_status(probe_t *p, bool is_end) {
-    int code = 0;
-    const char *head = text_str(&p->in);
-    if (sscanf(head, "HTTP/%*d.%*d %d", &code) != 1) return failed(p, "malformed HTTP response");
-    p->status_code = code;
-    if (is_redirect(code)) {
-        bool is_whole = strstr(head, "\r\n\r\n") || strstr(head, "\n\n");
-        return is_whole || is_end ? redirect(p) : false;
-    }
+// The status line decides, so a shell script that prints nothing else passes. Only a redirect
+// needs the whole head.
+static bool read_answer(probe_t *p) {
+    text_t body = TEXT_HEAP;
+    why_t why;
+    err_t err = http_client_on_socket(&p->http, p->fd, &body, &why);
+    text_done(&body);
+    int code = p->status_code = p->http.reply.early_code;
+    if (code < 200 && code != 101) // "100 Continue" precedes the answer
+        return err && failed(p, err == ERR_MALFORMED ? "malformed HTTP response" : why.text);
+    if (is_redirect(code)) return (err || p->http.reply.state != HTTP_REPLY_HEAD) && redirect(p);
     if (code >= 200 && code < 400) return over(p, true, str_dup(""));
     return over(p, false, str_printf("HTTP probe failed with statuscode: %d", code));
 }
 
-// ---- gRPC -------------------------------------------------------------------------------------
-static bool read_health(probe_t *p, bool is_end) {
-    bool is_http2 = grpc_health_receive(p->health, text_str(&p->in), p->in.len);
-    text_reset(&p->in);
-    if (grpc_health_is_over(p->health)) {
-        char *why = grpc_health_failure(p->health);
-        return over(p, !why, why ? why : str_dup(""));
+static bool read_health(probe_t *p, uint32_t epoll_events) {
+    if (!p->health) {
+        char *authority CLEANUP(free_charp) = str_printf("%s:%u", p->host, p->port);
+        p->health = grpc_health_new(p->fd, authority, p->service);
     }
-    if (!is_http2 || is_end)
-        return failed(p, "error: health rpc probe failed: the server does not speak gRPC");
-    text_reset(&p->out); // all of it was sent
-    p->sent = 0;
-    grpc_health_send(p->health, &p->out);
-    return false;
-}
-
-// ---- bytes, plain or encrypted ----------------------------------------------------------------
-enum { WOULD_BLOCK = -1, BROKEN = -2 };
-
-static ssize_t outcome_of(ssize_t done) {
-    if (done >= 0) return done;
-    return errno == EAGAIN || errno == EINTR ? WOULD_BLOCK : BROKEN;
-}
-static ssize_t tls_outcome(ssize_t done) {
-    if (done >= 0) return done;
-    return done == GNUTLS_E_AGAIN || done == GNUTLS_E_INTERRUPTED ||
-                   !gnutls_error_is_fatal((int)done)
-               ? WOULD_BLOCK
-               : BROKEN;
-}
-static ssize_t send_some(const probe_t *p, const char *at, size_t len) {
-    return p->tls ? tls_outcome(gnutls_record_send(p->tls->session, at, len))
-                  : outcome_of(send(p->fd, at, len, MSG_NOSIGNAL));
-}
-static ssize_t receive_some(const probe_t *p, char *at, size_t len) {
-    return p->tls ? tls_outcome(gnutls_record_recv(p->tls->session, at, len))
-                  : outcome_of(recv(p->fd, at, len, 0));
+    const char *result = grpc_health_on_fd(p->health, epoll_events);
+    return result && over(p, !*result, str_dup(result));
 }
 
 uint32_t probe_events(const probe_t *p) {
     if (!p->is_connected) return EPOLLOUT;
-    if (p->tls && !p->tls->is_open)
-        return gnutls_record_get_direction(p->tls->session) ? EPOLLOUT : EPOLLIN;
-    return p->sent < p->out.len ? EPOLLOUT : EPOLLIN;
-}
-
-static bool shake_hands(probe_t *p) {
-    int code = gnutls_handshake(p->tls->session);
-    p->tls->is_open = code == 0;
-    if (code == 0 || !gnutls_error_is_fatal(code)) return false;
-    char *why CLEANUP(free_charp) = str_printf("tls: %s", gnutls_strerror(code));
-    return failed(p, why);
+    return p->health ? grpc_health_events(p->health) : http_client_events(&p->http);
 }
 
 bool probe_on_fd(probe_t *p, uint32_t epoll_events) {
-    int code = 0;
-    socklen_t code_len = sizeof code;
-    if (getsockopt(p->fd, SOL_SOCKET, SO_ERROR, &code, &code_len) == 0 && code)
-        return dial_failed(p, code);
+    int code = p->is_connected ? 0 : http_socket_error(p->fd);
+    if (code) return dial_failed(p, code);
     p->is_connected = true;
-    if (!p->is_http && !p->health) return over(p, true, str_dup(""));
-    if (p->tls && !p->tls->is_open) return shake_hands(p);
-    if (p->sent < p->out.len) {
-        ssize_t sent = send_some(p, p->out.at + p->sent, p->out.len - p->sent);
-        if (sent == BROKEN) return failed(p, "write: connection reset by peer");
-        if (sent > 0) p->sent += (size_t)sent;
-        return false;
-    }
-    char buf[4096];
-    ssize_t got;
-    // What GnuTLS has decrypted already wakes no loop: everything is read.
-    while ((got = receive_some(p, buf, sizeof buf)) > 0 && p->in.len <= PROBE_ANSWER_MAX_BYTES)
-        text_addn(&p->in, buf, (size_t)got);
-    bool is_end = got == 0 || got == BROKEN || p->in.len > PROBE_ANSWER_MAX_BYTES;
-    if (p->health) return read_health(p, is_end);
-    if (p->in.len && memchr(p->in.at, '\n', p->in.len)) return read_status(p, is_end);
-    return is_end ? failed(p, p->in.len ? "malformed HTTP response" : "EOF") : false;
+    if (p->service) return read_health(p, epoll_events);
+    return p->is_http ? read_answer(p) : over(p, true, str_dup(""));
 }
 
 void probe_done(probe_t *p) {
     hang_up(p);
-    text_done(&p->out);
-    text_done(&p->in);
     text_done(&p->headers);
-    grpc_health_destroy(&p->health);
+    free(p->service);
     free(p->host);
     free(p->path);
     free(p->host_header);

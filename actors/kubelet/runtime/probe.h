@@ -6,14 +6,10 @@
 // Kubernetes' kubelet (pkg/probe).
 #pragma once
 #include "actors/kubelet/runtime/grpc_health.h"
+#include "runtime/net/http_client.h"
 #include "troupe/node.pb-c.h"
 
-enum {
-    PROBE_ANSWER_MAX_BYTES = 10 << 10, // of the response's head
-    PROBE_REDIRECTS_MAX = 10
-};
-
-typedef struct probe_tls probe_tls_t;
+enum { PROBE_REDIRECTS_MAX = 10 };
 
 typedef struct {
     int fd; // -1: over; a redirect continues on another descriptor
@@ -25,10 +21,9 @@ typedef struct {
     uint32_t port;
     char *host_header;     // owned; NULL: from host and port
     text_t headers;        // heap: the lines that every request repeats
-    text_t out, in;        // heap: the request, and the response's head
-    size_t sent;           // of `out`
-    probe_tls_t *tls;      // owned; NULL: plain TCP
-    grpc_health_t *health; // owned; NULL: not a gRPC health check
+    http_client_t http;
+    char *service;         // owned; NULL: not a gRPC health check
+    grpc_health_t *health; // owned; NULL until it is connected
     int redirects;
     int status_code; // of the last response; 0: none
     char *output;    // owned; with `ok`: a warning, or ""

@@ -9,7 +9,7 @@
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"
 #include "runtime/base/version.h"
-#include <arpa/inet.h>
+#include "runtime/format/ip.h"
 
 enum {
     TAG_TELL = 1,
@@ -259,13 +259,9 @@ static void on_timer(actor_t *me, uint64_t tag) {
 // ---- sandboxes --------------------------------------------------------------------------------
 static const char *address_of(actor_t *me, const sandbox_t *s) {
     sim_runtime_t *self = actor_state(me);
-    struct in_addr base = {0};
-    char *net = arena_strdup(actor_arena(me), or_empty(self->range));
-    net[strcspn(net, "/")] = 0;
-    if (inet_pton(AF_INET, net, &base) != 1) base.s_addr = htonl(0x0af40000);
-    uint32_t host = ntohl(base.s_addr) + s->address;
-    return arena_printf(actor_arena(me), "%u.%u.%u.%u", host >> 24, host >> 16 & 255,
-                        host >> 8 & 255, host & 255);
+    cidr_t range;
+    ip_t first = cidr_parse_v4(self->range, &range) ? range.ip : ip_parse("10.244.0.0");
+    return ip_print(actor_arena(me), ip_add(first, s->address));
 }
 
 static void on_run_sandbox(actor_t *me, const message_t *msg, const void *body) {

@@ -14,7 +14,7 @@
 #include "runtime/api/helpers/cluster_ranges.h"
 #include "runtime/base/log.h"
 #include "runtime/crypto/sealed.h"
-#include "runtime/format/cidr.h"
+#include "runtime/format/ip.h"
 #include "runtime/io/typed_file.h"
 #include <errno.h>
 #include <unistd.h>
@@ -137,8 +137,8 @@ static void check_apiserver(config_checker_t *c, const checked_actor_t *a) {
 
 static void check_controllers(config_checker_t *c, const checked_actor_t *a) {
     const controllers_args_t *args = a->args;
-    cidr4_t range;
-    if (!cidr4_parse(args->pod_range, &range)) return;
+    cidr_t range;
+    if (!cidr_parse_v4(args->pod_range, &range)) return;
     int64_t bits = args->node_range_bits;
     if (bits <= range.bits || bits > range.bits + NODE_RANGES_BITS_MAX)
         report(&c->found.errors,
@@ -214,16 +214,16 @@ static const checked_actor_t *first_of(const config_checker_t *c, const char *ro
 
 static void check_inside(config_checker_t *c, config_place_t at, const char *inner,
                          const char *outer, const char *advice) {
-    cidr4_t small, large;
-    if (!cidr4_parse(inner, &small) || !cidr4_parse(outer, &large)) return;
-    if (small.bits < large.bits || !cidr4_overlaps(&small, &large))
+    cidr_t small, large;
+    if (!cidr_parse_v4(inner, &small) || !cidr_parse_v4(outer, &large)) return;
+    if (small.bits < large.bits || !cidr_overlaps(small, large))
         report(&c->found.warnings, at, "%s is not inside %s; %s", inner, outer, advice);
 }
 
 static void check_apart(config_checker_t *c, config_place_t at, const char *pods,
                         const char *services) {
-    cidr4_t a, b;
-    if (cidr4_parse(pods, &a) && cidr4_parse(services, &b) && cidr4_overlaps(&a, &b))
+    cidr_t a, b;
+    if (cidr_parse_v4(pods, &a) && cidr_parse_v4(services, &b) && cidr_overlaps(a, b))
         report(&c->found.warnings, at,
                "the range of pods (%s) and the range of services (%s) must not overlap", pods,
                services);

@@ -4,37 +4,32 @@
 #include "runtime/api/helpers/cluster_ranges.h"
 #include "runtime/api/helpers/machines.h"
 #include "runtime/api/values/names.h"
-#include "runtime/format/cidr.h"
-#include <arpa/inet.h>
+#include "runtime/format/ip.h"
 #include <net/if.h>
 
 // ---- addresses ----------------------------------------------------------------------------------
 static const char *want_ipv4(const char *value) {
-    struct in_addr parsed;
-    return inet_pton(AF_INET, value, &parsed) == 1 ? NULL : "an IPv4 address, such as 192.168.1.10";
+    return ip_is_v4(value) ? NULL : "an IPv4 address, such as 192.168.1.10";
 }
 
 static const char *want_ip(const char *value) {
-    struct in6_addr parsed;
-    return inet_pton(AF_INET6, value, &parsed) == 1 || !want_ipv4(value)
-               ? NULL
-               : "one IP address, such as 10.96.0.10";
+    return ip_parse(value).family ? NULL : "one IP address, such as 10.96.0.10";
 }
 
 static const char *want_range(const char *value) {
-    cidr4_t range;
-    return cidr4_parse(value, &range) ? NULL : "one IPv4 range, such as 10.244.0.0/16";
+    cidr_t range;
+    return cidr_parse_v4(value, &range) ? NULL : "one IPv4 range, such as 10.244.0.0/16";
 }
 
 // Text that is no range is left to the other rule of its option.
 static const char *want_usable_range(const char *value) {
     static const char *const reserved[] = {"0.0.0.0/8", "127.0.0.0/8", "224.0.0.0/4"};
-    cidr4_t range, other;
-    if (!cidr4_parse(value, &range)) return NULL;
+    cidr_t range, other;
+    if (!cidr_parse_v4(value, &range)) return NULL;
     for (size_t i = 0; i < LENGTH_OF(reserved); i++)
-        if (cidr4_parse(reserved[i], &other) && cidr4_overlaps(&range, &other))
+        if (cidr_parse_v4(reserved[i], &other) && cidr_overlaps(range, other))
             return "a range without the addresses 0.x, 127.x and 224.x to 239.x";
-    return range.address == cidr4_first(&range)
+    return ip_to_v4(range.ip) == ip_to_v4(cidr_masked(range).ip)
                ? NULL
                : "a range that begins with its first address, such as 10.244.0.0/16";
 }

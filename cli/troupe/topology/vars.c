@@ -1,7 +1,7 @@
 #include "cli/troupe/topology/vars.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/node_address.h"
-#include <arpa/inet.h>
+#include "runtime/format/ip.h"
 #include <ctype.h>
 #include <errno.h>
 #include <sys/stat.h>
@@ -51,12 +51,11 @@ static const char *detect_node_ip(arena_t *arena, const char *last) {
 }
 
 static err_t complete_node_ip(arena_t *arena, topology_vars_t *vars, why_t *why) {
-    struct in_addr parsed;
     if (vars->node_ip && streq(vars->node_ip, "auto")) vars->node_ip = NULL;
     if (!vars->node_ip) vars->node_ip_is_detected = true;
     if (vars->node_ip_is_detected) vars->node_ip = detect_node_ip(arena, vars->node_ip);
     if (!*vars->node_ip) vars->node_ip = NODE_ADDRESS_NONE;
-    if (inet_pton(AF_INET, vars->node_ip, &parsed) != 1)
+    if (!ip_is_v4(vars->node_ip))
         return why_set(why, ERR_INVALID, "--node-ip \"%s\": not an IPv4 address", vars->node_ip);
     return ERR_OK;
 }

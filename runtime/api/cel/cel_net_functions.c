@@ -3,12 +3,6 @@
 #include "runtime/api/cel/cel_parts.h"
 #include "runtime/api/check.h"
 #include "runtime/format/percent.h"
-#include <arpa/inet.h>
-
-typedef struct {
-    ip_t ip;
-    int bits; // of a range's prefix
-} range_t;
 
 typedef struct {
     const char *text, *scheme, *host, *hostname, *port, *path, *query; // "" where it has none
@@ -16,24 +10,21 @@ typedef struct {
 
 const char *cel_net_text(arena_t *arena, const cel_value_t *v) {
     if (v->type == CEL_URL) return ((const url_t *)v->parts)->text;
-    const range_t *r = v->parts;
-    char text[INET6_ADDRSTRLEN];
-    inet_ntop(r->ip.family == IP_V4 ? AF_INET : AF_INET6, r->ip.at, text, sizeof text);
-    return v->type == CEL_IP ? arena_strdup(arena, text)
-                             : arena_printf(arena, "%s/%d", text, r->bits);
+    const cidr_t *r = v->parts;
+    return v->type == CEL_IP ? ip_print(arena, r->ip) : cidr_print(arena, *r);
 }
 
 // ---- addresses ----------------------------------------------------------------------------------
 static cel_value_t make(run_t *run, cel_type_t type, ip_t ip, int bits) {
-    range_t range = {ip, bits};
+    cidr_t range = {ip, bits};
     return (cel_value_t){.type = type, .parts = arena_dup(run->arena, &range, sizeof range)};
 }
 
 static cel_value_t ip(run_t *run, const cel_value_t *a, size_t len) {
     if (a->type == CEL_IP) return *a;
-    if (a->type == CEL_CIDR) return make(run, CEL_IP, ((const range_t *)a->parts)->ip, 0);
+    if (a->type == CEL_CIDR) return make(run, CEL_IP, ((const cidr_t *)a->parts)->ip, 0);
     if (a->type != CEL_STRING) return cel_no_overload(run);
-    ip_t found = ip_parse(a->text);
+    ip_t found = ip_parse_sloppy(a->text);
     return found.family == IP_NONE ? cel_error(run,
                                                "IP Address \"%s\" parse error during conversion "
                                                "from string",
@@ -41,7 +32,7 @@ static cel_value_t ip(run_t *run, const cel_value_t *a, size_t len) {
                                    : make(run, CEL_IP, found, 0);
 }
 static cel_value_t is_ip(run_t *run, const cel_value_t *a, size_t len) {
-    return a->type == CEL_STRING ? cel_of_bool(ip_parse(a->text).family != IP_NONE)
+    return a->type == CEL_STRING ? cel_of_bool(ip_parse_sloppy(a->text).family != IP_NONE)
                                  : cel_no_overload(run);
 }
 static cel_value_t is_canonical(run_t *run, const cel_value_t *a, size_t len) {
@@ -51,7 +42,7 @@ static cel_value_t is_canonical(run_t *run, const cel_value_t *a, size_t len) {
 }
 static cel_value_t family(run_t *run, const cel_value_t *a, size_t len) {
     if (a->type != CEL_IP) return cel_no_overload(run);
-    return cel_int(((const range_t *)a->parts)->ip.family == IP_V4 ? 4 : 6);
+    return cel_int(((const cidr_t *)a->parts)->ip.family == IP_V4 ? 4 : 6);
 }
 
 typedef struct {
@@ -71,7 +62,7 @@ static nature_t nature_of(const ip_t *ip) {
 #define NATURE(name, expression)                                            \
     static cel_value_t name(run_t *run, const cel_value_t *a, size_t len) { \
         if (a->type != CEL_IP) return cel_no_overload(run);                 \
-        nature_t is = nature_of(&((const range_t *)a->parts)->ip);          \
+        nature_t is = nature_of(&((const cidr_t *)a->parts)->ip);           \
         return cel_of_bool(expression);                                     \
     }
 NATURE(is_unspecified, is.is_unspecified)
@@ -81,17 +72,10 @@ NATURE(is_link_multicast, is.is_link_multicast)
 NATURE(is_global, !is.is_unspecified && !is.is_loopback && !is.is_link_local && !is.is_multicast)
 
 // ---- ranges -------------------------------------------------------------------------------------
-static bool read_range(arena_t *arena, const char *text, range_t *ret) {
-    const char *slash = strchr(text, '/');
-    if (cidr_family(text) == IP_NONE || !slash) return false;
-    *ret = (range_t){ip_parse(arena_strndup(arena, text, (size_t)(slash - text))),
-                     (int)strtol(slash + 1, NULL, 10)};
-    return ret->ip.family != IP_NONE;
-}
 static cel_value_t cidr(run_t *run, const cel_value_t *a, size_t len) {
-    range_t range;
+    cidr_t range;
     if (a->type != CEL_STRING) return cel_no_overload(run);
-    return read_range(run->arena, a->text, &range)
+    return cidr_parse_sloppy(a->text, &range)
                ? make(run, CEL_CIDR, range.ip, range.bits)
                : cel_error(run,
                            "network address parse error during conversion from string: "
@@ -99,17 +83,11 @@ static cel_value_t cidr(run_t *run, const cel_value_t *a, size_t len) {
                            a->text);
 }
 static cel_value_t is_cidr(run_t *run, const cel_value_t *a, size_t len) {
-    range_t range;
-    return a->type == CEL_STRING ? cel_of_bool(read_range(run->arena, a->text, &range))
+    cidr_t range;
+    return a->type == CEL_STRING ? cel_of_bool(cidr_parse_sloppy(a->text, &range))
                                  : cel_no_overload(run);
 }
 
-static bool share_bits(const ip_t *a, const ip_t *b, int bits) {
-    if (a->family != b->family) return false;
-    for (int i = 0; i < bits; i++)
-        if ((a->at[i / 8] ^ b->at[i / 8]) >> (7 - i % 8) & 1) return false;
-    return true;
-}
 // Of an address or a range, which may be given as text.
 static cel_value_t contains(run_t *run, const cel_value_t *a, bool is_range) {
     if (a[0].type != CEL_CIDR) return cel_no_overload(run);
@@ -117,9 +95,8 @@ static cel_value_t contains(run_t *run, const cel_value_t *a, bool is_range) {
     if (other.type == CEL_STRING) other = is_range ? cidr(run, &a[1], 1) : ip(run, &a[1], 1);
     if (other.type == CEL_ERROR) return other;
     if (other.type != (is_range ? CEL_CIDR : CEL_IP)) return cel_no_overload(run);
-    const range_t *in = a[0].parts, *of = other.parts;
-    return cel_of_bool((!is_range || of->bits >= in->bits) &&
-                       share_bits(&in->ip, &of->ip, in->bits));
+    const cidr_t *in = a[0].parts, *of = other.parts;
+    return cel_of_bool((!is_range || of->bits >= in->bits) && cidr_contains(*in, of->ip));
 }
 static cel_value_t contains_ip(run_t *run, const cel_value_t *a, size_t len) {
     return contains(run, a, false);
@@ -128,13 +105,11 @@ static cel_value_t contains_cidr(run_t *run, const cel_value_t *a, size_t len) {
     return contains(run, a, true);
 }
 static cel_value_t prefix_length(run_t *run, const cel_value_t *a, size_t len) {
-    return a->type == CEL_CIDR ? cel_int(((const range_t *)a->parts)->bits) : cel_no_overload(run);
+    return a->type == CEL_CIDR ? cel_int(((const cidr_t *)a->parts)->bits) : cel_no_overload(run);
 }
 static cel_value_t masked(run_t *run, const cel_value_t *a, size_t len) {
     if (a->type != CEL_CIDR) return cel_no_overload(run);
-    range_t range = *(const range_t *)a->parts;
-    for (int i = range.bits; i < (range.ip.family == IP_V4 ? 32 : 128); i++)
-        range.ip.at[i / 8] &= (uint8_t) ~(0x80 >> i % 8);
+    cidr_t range = cidr_masked(*(const cidr_t *)a->parts);
     return make(run, CEL_CIDR, range.ip, range.bits);
 }
 

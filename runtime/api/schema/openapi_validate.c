@@ -68,8 +68,8 @@ static bool has_format(const char *format, const node_t *v) {
     if (streq(format, "date-time")) return format_is_time(v->text);
     if (streq(format, "date")) return format_is_date(v->text);
     if (streq(format, "duration")) return duration_parse(v->text, v->text_len, &seconds) == ERR_OK;
-    if (streq(format, "ipv4")) return ip_parse(v->text).family == IP_V4;
-    if (streq(format, "ipv6")) return ip_parse(v->text).family == IP_V6;
+    if (streq(format, "ipv4")) return ip_parse_sloppy(v->text).family == IP_V4;
+    if (streq(format, "ipv6")) return ip_parse_sloppy(v->text).family == IP_V6;
     if (streq(format, "cidr")) return cidr_family(v->text) != IP_NONE;
     if (streq(format, "uuid")) return format_is_uuid(v->text);
     return true;

@@ -250,7 +250,7 @@ static void check_pod_ips(field_errors_t *e, const path_t *path, const Core__Pod
     size_t counts[IP_V6 + 1] = {0};
     for (size_t i = 0; i < status->n_podips; i++) {
         check_ip(e, PATH_AT(path, i), status->podips[i]->ip);
-        counts[ip_parse(status->podips[i]->ip).family]++;
+        counts[ip_parse_sloppy(status->podips[i]->ip).family]++;
     }
     if (counts[IP_V4] > 1 || counts[IP_V6] > 1)
         tell_invalid_raw(e, path, "[]", "may specify no more than one IP for each IP family");

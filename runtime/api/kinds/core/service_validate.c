@@ -144,7 +144,7 @@ static void check_families_of_ips(const service_check_t *c) {
     const Core__ServiceSpec *spec = c->spec;
     for (size_t i = 0; i < spec->n_clusterips && i < spec->n_ipfamilies; i++) {
         bool v4 = streq(spec->ipfamilies[i], "IPv4");
-        ip_family_t family = ip_parse(spec->clusterips[i]).family;
+        ip_family_t family = ip_parse_sloppy(spec->clusterips[i]).family;
         if (family == IP_NONE || family == (v4 ? IP_V4 : IP_V6)) continue;
         tell_invalid(c->e, PATH_AT(PATH(c->path, "clusterIPs"), i), spec->clusterips[i],
                      arena_printf(c->e->arena,
@@ -201,7 +201,7 @@ static void check_cluster_ips(const service_check_t *c) {
             right = false;
         }
         if (none) continue;
-        right &= ip_parse(spec->clusterips[i]).family != IP_NONE;
+        right &= ip_parse_sloppy(spec->clusterips[i]).family != IP_NONE;
         check_ip(c->e, PATH_AT(path, i), spec->clusterips[i]);
     }
     if (spec->n_clusterips > CLUSTER_IPS_MAX)
@@ -209,7 +209,7 @@ static void check_cluster_ips(const service_check_t *c) {
     // Wrong addresses would make what follows misleading.
     if (!right) return;
     if (spec->n_clusterips == CLUSTER_IPS_MAX &&
-        ip_parse(spec->clusterips[0]).family == ip_parse(spec->clusterips[1]).family)
+        ip_parse_sloppy(spec->clusterips[0]).family == ip_parse_sloppy(spec->clusterips[1]).family)
         tell_invalid_raw(c->e, path, printed, "may specify no more than one IP for each IP family");
     if (!is_headless(spec) && c->e->len == before) check_families_of_ips(c);
 }
@@ -218,7 +218,7 @@ static void check_external_ips(const service_check_t *c) {
     for (size_t i = 0; i < c->spec->n_externalips; i++) {
         const path_t *at = PATH_AT(PATH(c->path, "externalIPs"), i);
         const char *ip = c->spec->externalips[i];
-        if (ip_parse(ip).family == IP_NONE)
+        if (ip_parse_sloppy(ip).family == IP_NONE)
             check_ip(c->e, at, ip);
         else
             check_endpoint_ip(c->e, at, ip);
@@ -407,7 +407,7 @@ static void check_ingress(field_errors_t *e, const path_t *at,
         tell_not_supported(e, PATH(at, "ipMode"), in->ipmode, modes);
     if (is_empty(in->hostname)) return;
     check_rule(e, PATH(at, "hostname"), in->hostname, rule_dns_subdomain);
-    if (ip_parse(in->hostname).family != IP_NONE)
+    if (ip_parse_sloppy(in->hostname).family != IP_NONE)
         tell_invalid(e, PATH(at, "hostname"), in->hostname,
                      "must be a DNS name, not an IP address");
 }

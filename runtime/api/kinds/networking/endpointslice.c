@@ -64,7 +64,7 @@ static void check_hints(field_errors_t *e, const path_t *path, const Discovery__
 static void check_slice_address(field_errors_t *e, const path_t *list, size_t i, const char *text,
                                 const char *type) {
     const path_t *at = PATH_AT(list, i);
-    ip_family_t family = ip_parse(text).family;
+    ip_family_t family = ip_parse_sloppy(text).family;
     if (streq(type, "FQDN")) {
         check_rule(e, at, text, rule_dns_subdomain);
         return;

@@ -118,7 +118,7 @@ static void check_ingress_rule(field_errors_t *e, const path_t *path,
                                const Networking__IngressRule *rule) {
     const path_t *host = PATH(path, "host"), *paths = PATH(PATH(path, "http"), "paths");
     if (!is_empty(rule->host)) {
-        if (ip_parse(rule->host).family != IP_NONE)
+        if (ip_parse_sloppy(rule->host).family != IP_NONE)
             tell_invalid(e, host, rule->host, "must be a DNS name, not an IP address");
         check_host(e, host, rule->host);
     }
@@ -171,7 +171,7 @@ void ingress_validate_status(const ProtobufCMessage *obj, const ProtobufCMessage
         if (!is_empty(one->ip)) check_ip(e, PATH(at, "ip"), one->ip);
         if (is_empty(one->hostname)) continue;
         check_rule(e, host, one->hostname, rule_dns_subdomain);
-        if (ip_parse(one->hostname).family != IP_NONE)
+        if (ip_parse_sloppy(one->hostname).family != IP_NONE)
             tell_invalid(e, host, one->hostname, "must be a DNS name, not an IP address");
     }
 }

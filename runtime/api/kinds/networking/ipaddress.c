@@ -12,7 +12,7 @@ static void address_defaults(arena_t *arena, ProtobufCMessage *obj) {
 // ---- validation ---------------------------------------------------------------------------------
 static faults_t rule_ip_name(arena_t *arena, const char *value) {
     faults_t faults = {0};
-    if (ip_parse(value).family == IP_NONE) faults.at[faults.len++] = TEXT_IP;
+    if (ip_parse_sloppy(value).family == IP_NONE) faults.at[faults.len++] = TEXT_IP;
     return faults;
 }
 

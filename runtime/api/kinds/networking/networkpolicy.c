@@ -52,20 +52,11 @@ static void check_policy_port(field_errors_t *e, const path_t *path, const polic
     check_port(e, end, p->endport);
 }
 
-static bool prefix_is_same(const uint8_t *a, const uint8_t *b, unsigned bits) {
-    unsigned whole = bits / 8, rest = bits % 8;
-    if (memcmp(a, b, whole) != 0) return false;
-    return !rest || (a[whole] ^ b[whole]) >> (8 - rest) == 0;
-}
-
-// Is range `inner` a smaller part of `outer`? Both are valid.
-static bool is_strict_part(arena_t *arena, const char *outer, const char *inner) {
-    const char *slash = strchr(outer, '/'), *inner_slash = strchr(inner, '/');
-    ip_t a = ip_parse(arena_strndup(arena, outer, (size_t)(slash - outer)));
-    ip_t b = ip_parse(arena_strndup(arena, inner, (size_t)(inner_slash - inner)));
-    unsigned bits = (unsigned)strtoul(slash + 1, NULL, 10);
-    return a.family == b.family && strtoul(inner_slash + 1, NULL, 10) > bits &&
-           prefix_is_same(a.at, b.at, bits);
+// Is range `inner` a smaller part of `outer`?
+static bool is_strict_part(const char *outer, const char *inner) {
+    cidr_t a, b;
+    return cidr_parse_sloppy(outer, &a) && cidr_parse_sloppy(inner, &b) && b.bits > a.bits &&
+           cidr_contains(a, b.ip);
 }
 
 static void check_ip_block(field_errors_t *e, const path_t *path, const Networking__IPBlock *b) {
@@ -82,7 +73,7 @@ static void check_ip_block(field_errors_t *e, const path_t *path, const Networki
         const char *one = or_empty(b->except[i]);
         if (cidr_family(one) == IP_NONE)
             tell_invalid(e, PATH_AT(except, i), one, TEXT_CIDR);
-        else if (!is_strict_part(e->arena, b->cidr, one))
+        else if (!is_strict_part(b->cidr, one))
             tell_invalid(e, PATH_AT(except, i), one, "must be a strict subset of `cidr`");
     }
 }

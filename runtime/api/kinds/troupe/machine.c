@@ -39,7 +39,7 @@ static bool is_host_name(const char *text) {
 bool machine_address_is_valid(const char *address) {
     static const char *const nowhere[] = {"0.0.0.0", "::", NULL};
     return !is_one_of(address, nowhere) &&
-           (ip_parse(address).family != IP_NONE || is_host_name(address));
+           (ip_parse_sloppy(address).family != IP_NONE || is_host_name(address));
 }
 
 static void check_address(field_errors_t *e, const path_t *path,

@@ -1,5 +1,5 @@
 // cidr: ranges as text, and what lies in them.
-#include "runtime/format/cidr.h"
+#include "runtime/format/ip.h"
 #include <criterion/criterion.h>
 
 Test(cidr, an_address_is_in_a_range_or_not)
@@ -14,9 +14,9 @@ Test(cidr, an_address_is_in_a_range_or_not)
         {"10.0.0.0/8", "fd00::1", false},        {"10.0.0.0/8", "", false},
     };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        cidr4_t range;
-        cr_assert(cidr4_parse(rows[i].range, &range));
-        cr_expect_eq(cidr4_contains(&range, rows[i].address), rows[i].expected, "%s %s",
+        cidr_t range;
+        cr_assert(cidr_parse_v4(rows[i].range, &range));
+        cr_expect_eq(cidr_contains(range, ip_parse(rows[i].address)), rows[i].expected, "%s %s",
                      rows[i].range, rows[i].address);
     }
 }
@@ -28,7 +28,7 @@ Test(cidr, other_text_is_refused)
                                        "10.0.0/8",  "10.0.0.0/8x",
                                        "fd00::/8",  "1000.1000.1000.1000/8"};
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        cidr4_t range;
-        cr_expect_not(cidr4_parse(rows[i], &range), "%s", rows[i]);
+        cidr_t range;
+        cr_expect_not(cidr_parse_v4(rows[i], &range), "%s", rows[i]);
     }
 }

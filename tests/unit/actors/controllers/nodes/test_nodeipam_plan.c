@@ -7,7 +7,8 @@
 static const char *plan_of(arena_t *arena, const char *range, int node_bits,
                            const nodeipam_node_t *nodes, size_t len) {
     nodeipam_view_t view = {.node_bits = node_bits, .nodes = nodes, .nodes_len = len};
-    cr_assert_eq(range4_parse(range, &view.range, NULL), ERR_OK);
+    cr_assert(cidr_parse_v4(range, &view.range));
+    view.range = cidr_masked(view.range);
     nodeipam_plan_t plan;
     nodeipam_plan(&view, arena, &plan);
     text_t out = {.arena = arena};
@@ -106,7 +107,7 @@ Test(nodeipam_plan, a_plan_is_bounded_and_says_that_there_is_more)
     static nodeipam_node_t nodes[NODEIPAM_BURST_MAX + 1];
     for (size_t i = 0; i < LENGTH_OF(nodes); i++)
         nodes[i] = (nodeipam_node_t){arena_printf(&arena, "n%04zu", i), ""};
-    nodeipam_view_t view = {.range = {UINT32_C(10) << 24, 8},
+    nodeipam_view_t view = {.range = {ip_parse("10.0.0.0"), 8},
                             .node_bits = 24,
                             .nodes = nodes,
                             .nodes_len = LENGTH_OF(nodes)};
@@ -115,22 +116,10 @@ Test(nodeipam_plan, a_plan_is_bounded_and_says_that_there_is_more)
     cr_assert_eq(plan.actions_len, NODEIPAM_BURST_MAX);
     cr_assert(plan.cut);
     // Nothing is left to give: planning again would change nothing.
-    view.range = (range4_t){UINT32_C(10) << 24, 23};
+    view.range = (cidr_t){ip_parse("10.0.0.0"), 23};
     nodeipam_plan(&view, &arena, &plan);
     cr_assert_not(plan.cut);
     arena_done(&arena);
-    ASSERT_NO_LEAKS();
-}
-
-Test(nodeipam_plan, ranges_are_read_strictly)
-{
-    static const char *const bad[] = {"",   "10.0.0.0", "10.0.0.0/33", "10.0.0.0/-1", "10.0.0.0/8x",
-                                      "/8", "x/8"};
-    range4_t range;
-    for (size_t i = 0; i < LENGTH_OF(bad); i++)
-        cr_expect_eq(range4_parse(bad[i], &range, NULL), ERR_MALFORMED, "%s", bad[i]);
-    cr_assert_eq(range4_parse("10.1.2.3/16", &range, NULL), ERR_OK);
-    cr_assert_eq(range.base, UINT32_C(0x0a010000));
     ASSERT_NO_LEAKS();
 }
 

@@ -1,7 +1,11 @@
-// The health check against a server in the same memory.
+// The health check against a server at the other end of a socket pair.
 #include "actors/kubelet/runtime/grpc_health.h"
+#include "runtime/base/text.h"
 #include "support/leaks.h"
 #include <nghttp2/nghttp2.h>
+#include <sys/epoll.h>
+#include <sys/socket.h>
+#include <unistd.h>
 
 typedef struct {
     const char *status, *message; // trailers
@@ -67,23 +71,26 @@ static char *check(grpc_health_server_t *s, const char *service) {
     if (s->health >= 0) memcpy(s->answer, (char[]){0, 0, 0, 0, 2, 8, (char)s->health}, 7);
     s->answer_len = s->health >= 0 ? 7 : 0;
     nghttp2_session *session = session_of(s);
-    grpc_health_t *health = grpc_health_new("10.0.0.1:9000", service);
-    for (int round = 0; round < 10 && !grpc_health_is_over(health); round++) {
-        text_t sent = TEXT_HEAP;
+    int fds[2];
+    cr_assert_not(socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK, 0, fds));
+    grpc_health_t *health = grpc_health_new(fds[0], "10.0.0.1:9000", service);
+    const char *failure = NULL;
+    for (int round = 0; round < 10 && !failure; round++) {
+        uint8_t sent[1024];
         const uint8_t *data;
-        ssize_t len;
-        grpc_health_send(health, &sent);
-        cr_assert_geq(nghttp2_session_mem_recv(session, (const uint8_t *)text_str(&sent), sent.len),
-                      0);
+        ssize_t len = read(fds[1], sent, sizeof sent);
+        if (len > 0) cr_assert_geq(nghttp2_session_mem_recv(session, sent, (size_t)len), 0);
         while ((len = nghttp2_session_mem_send(session, &data)) > 0)
-            cr_assert(grpc_health_receive(health, data, (size_t)len));
-        text_done(&sent);
+            cr_assert_eq(write(fds[1], data, (size_t)len), len);
+        failure = grpc_health_on_fd(health, EPOLLIN);
     }
-    cr_assert(grpc_health_is_over(health));
-    char *failure = grpc_health_failure(health);
+    cr_assert_not_null(failure);
+    char *result = str_dup(is_empty(failure) ? "healthy" : failure);
     grpc_health_destroy(&health);
     nghttp2_session_del(session);
-    return failure ? failure : str_dup("healthy");
+    close(fds[0]);
+    close(fds[1]);
+    return result;
 }
 
 Test(grpc_health, only_a_service_that_serves_is_healthy)

@@ -79,10 +79,9 @@ static char *run(Node__Probe what) {
     probe_t probe;
     bool is_over = !probe_start(&probe, &what);
     while (!is_over) {
-        bool writes = probe_events(&probe) & EPOLLOUT;
-        struct pollfd wait = {.fd = probe.fd, .events = writes ? POLLOUT : POLLIN};
+        struct pollfd wait = {.fd = probe.fd, .events = (short)probe_events(&probe)};
         cr_assert_eq(poll(&wait, 1, TIMEOUT_MS), 1);
-        is_over = probe_on_fd(&probe, probe_events(&probe));
+        is_over = probe_on_fd(&probe, (uint32_t)wait.revents);
     }
     char *result = str_printf("%s %s", probe.ok ? "ok" : "failed", probe.output);
     probe_done(&probe);
@@ -111,6 +110,9 @@ Test(probe, the_status_of_the_response_decides)
     } rows[] = {
         {HTTP("200 OK", ""), "ok "},
         {HTTP("204 No Content", ""), "ok "},
+        {"HTTP/1.1 200 OK\n", "ok "},
+        {"HTTP/1.0 200 OK\nno colon\n\n", "ok "},
+        {"HTTP/1.1 100 Continue\r\n\r\n" HTTP("200 OK", ""), "ok "},
         {HTTP("404 Not Found", ""), "failed HTTP probe failed with statuscode: 404"},
         {HTTP("302 Found", "Location: http://elsewhere.example/\r\n"),
          "ok Probe terminated redirects"},
