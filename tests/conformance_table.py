@@ -1,5 +1,7 @@
 #!/usr/bin/env python3
-"""conformance_table.py [--reasons FILE] REPORT...: turns the reports of Kubernetes' conformance suite into a table.
+"""conformance_table.py [--reasons FILE] REPORT...: counts the results of Kubernetes' conformance suite.
+
+Tests that did not pass are listed in a table.
 
 A REPORT is a junit_01.xml that the suite wrote (--report-dir). Of several reports the last one that ran a test
 counts, so a run can be split into batches and failed tests can be run again. A test that no report ran to its end is
@@ -64,11 +66,12 @@ def read_reasons(path: Path) -> list[tuple[re.Pattern[str], str]]:
 def table(results: dict[str, tuple[str, str]], reasons: list[tuple[re.Pattern[str], str]]) -> str:
     count = Counter(result for result, _ in results.values())
     lines = [", ".join(f"{count[result]} {result}" for result in RESULTS) + f", of {len(results)}.", ""]
-    lines += ["| test | result | why |", "|---|---|---|"]
-    for name in sorted(results):
+    others = sorted(name for name, (result, _) in results.items() if result != "pass")
+    if others:
+        lines += ["| test | result | why |", "|---|---|---|"]
+    for name in others:
         result, reason = results[name]
-        if result != "pass":
-            reason = next((text for pattern, text in reasons if pattern.search(name)), reason)
+        reason = next((text for pattern, text in reasons if pattern.search(name)), reason)
         cells = [name.removesuffix(" [Conformance]"), result, reason]
         lines.append("| " + " | ".join(cell.replace("|", "\\|").replace("<", "&lt;") for cell in cells) + " |")
     return "\n".join(lines)
