@@ -1,5 +1,6 @@
 #include "actors/chaos/witness.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/format/json_writer.h"
 
 enum {
     MAKE, // tags, from the owner's first on
@@ -42,7 +43,7 @@ static void read_back(witness_t *w, actor_t *me) {
 
 static void write_next(witness_t *w, actor_t *me) {
     const char *json =
-        arena_printf(actor_arena(me), "{\"data\":{\"number\":\"%lld\"}}", (long long)++w->sent);
+        json_printf(actor_arena(me), "{'data':{'number':'%lld'}}", (long long)++w->sent);
     api_patch(me, config_map(), w->ns, w->name, NULL, API__PATCH__TYPE__MERGE, json, w->revision,
               w->tag + WRITE);
 }

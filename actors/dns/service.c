@@ -2,15 +2,16 @@
 #include "runtime/api/codec/codec.h"
 #include "runtime/client/api_client.h"
 #include "runtime/format/ip.h"
+#include "runtime/format/json_writer.h"
 
 // The usual address is the tenth of the range, of which default/kubernetes has the first.
 enum { USUAL_OFFSET = 9 };
-#define PORTS                                               \
-    "[{\"name\":\"dns\",\"port\":53,\"protocol\":\"UDP\"}," \
-    "{\"name\":\"dns-tcp\",\"port\":53,\"protocol\":\"TCP\"}]"
-#define METADATA                                                                     \
-    "\"metadata\":{\"name\":\"kube-dns\",\"namespace\":\"kube-system\",\"labels\":{" \
-    "\"k8s-app\":\"kube-dns\",\"kubernetes.io/cluster-service\":\"true\"}}"
+#define PORTS                                     \
+    "[{'name':'dns','port':53,'protocol':'UDP'}," \
+    "{'name':'dns-tcp','port':53,'protocol':'TCP'}]"
+#define METADATA                                                         \
+    "'metadata':{'name':'kube-dns','namespace':'kube-system','labels':{" \
+    "'k8s-app':'kube-dns','kubernetes.io/cluster-service':'true'}}"
 
 static const Core__Service *find(const dns_names_t *names, const char *key) {
     const record_t *record = map_get(&names->services, key);
@@ -52,8 +53,7 @@ bool dns_service_publish(actor_t *me, const dns_names_t *names, bool is_usual_ta
     if (!map_get(&names->services, DNS_SERVICE)) {
         const char *ip = is_usual_taken ? "" : usual_address(arena, names);
         create(me, &service_kind,
-               arena_printf(
-                   arena, "{" METADATA ",\"spec\":{\"clusterIP\":\"%s\",\"ports\":" PORTS "}}", ip),
+               json_printf(arena, "{" METADATA ",'spec':{'clusterIP':'%s','ports':" PORTS "}}", ip),
                tag);
         return true;
     }
@@ -63,9 +63,8 @@ bool dns_service_publish(actor_t *me, const dns_names_t *names, bool is_usual_ta
     // Without endpoints the proxies reject what the nodes themselves ask. One of the two requests
     // fails: the object is there already, or not yet.
     const char *subsets =
-        arena_printf(arena, "\"subsets\":[{\"addresses\":[{\"ip\":\"%s\"}],\"ports\":" PORTS "}]",
-                     ip);
-    create(me, &endpoints_kind, arena_printf(arena, "{" METADATA ",%s}", subsets), 0);
+        json_printf(arena, "'subsets':[{'addresses':[{'ip':'%s'}],'ports':" PORTS "}]", ip);
+    create(me, &endpoints_kind, json_printf(arena, "{" METADATA ",%s}", subsets), 0);
     api_patch(me, &endpoints_kind, "kube-system", "kube-dns", NULL, API__PATCH__TYPE__MERGE,
               arena_printf(arena, "{%s}", subsets), 0, 0);
     return true;

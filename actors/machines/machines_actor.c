@@ -4,6 +4,7 @@
 #include "runtime/base/log.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/informer.h"
+#include "runtime/format/json_writer.h"
 #include "troupe/moved.pb-c.h"
 
 enum {
@@ -73,7 +74,7 @@ static void publish_address(actor_t *me, machines_actor_t *self, const char *nam
                             const char *address) {
     if (self->is_publishing) return;
     arena_t *arena = actor_arena(me);
-    char *json = arena_printf(arena, "{\"spec\":{\"address\":\"%s\"}}", address);
+    const char *json = json_printf(arena, "{'spec':{'address':'%s'}}", address);
     Api__Resource resource = api_resource(&machine_kind, NULL, name, NULL);
     Api__Patch patch = {.base.descriptor = &api__patch__descriptor,
                         .resource = &resource,

@@ -14,12 +14,12 @@ typedef struct {
     char *ns, *service;
     uint16_t port;
     size_t local_len;
-} check_t;
+} proxy_check_t;
 
 struct health {
     int epoll_fd; // of the daemons' own
     bool is_working;
-    imap_t checks; // port -> check_t
+    imap_t checks; // port -> proxy_check_t
 };
 
 // ---- answering ---------------------------------------------------------------------------------
@@ -27,7 +27,7 @@ struct health {
 static enum MHD_Result on_request(void *arg, struct MHD_Connection *connection, const char *url,
                                   const char *method, const char *version, const char *upload,
                                   size_t *upload_len, void **state) {
-    const check_t *check = arg;
+    const proxy_check_t *check = arg;
     bool is_working = check->health->is_working;
     char *text =
         str_printf("{\n\t\"service\": {\n\t\t\"namespace\": \"%s\",\n\t\t\"name\": \"%s\"\n"
@@ -46,7 +46,7 @@ static enum MHD_Result on_request(void *arg, struct MHD_Connection *connection, 
 
 // ---- ports -------------------------------------------------------------------------------------
 
-static void close_check(health_t *h, check_t *check) {
+static void close_check(health_t *h, proxy_check_t *check) {
     imap_remove(&h->checks, check->port);
     if (check->daemon) MHD_stop_daemon(check->daemon); // its descriptor leaves the epoll set
     free(check->ns);
@@ -55,12 +55,12 @@ static void close_check(health_t *h, check_t *check) {
 }
 
 static err_t open_check(health_t *h, const health_check_t *wanted, why_t *why) {
-    check_t *check = NEW(check_t);
-    *check = (check_t){.health = h,
-                       .ns = str_dup(wanted->ns),
-                       .service = str_dup(wanted->service),
-                       .port = wanted->port,
-                       .local_len = wanted->local_len};
+    proxy_check_t *check = NEW(proxy_check_t);
+    *check = (proxy_check_t){.health = h,
+                             .ns = str_dup(wanted->ns),
+                             .service = str_dup(wanted->service),
+                             .port = wanted->port,
+                             .local_len = wanted->local_len};
     imap_put(&h->checks, check->port, check);
     check->daemon = MHD_start_daemon(MHD_USE_EPOLL, wanted->port, NULL, NULL, on_request, check,
                                      MHD_OPTION_CONNECTION_LIMIT, (unsigned)CONNECTIONS_MAX,
@@ -79,7 +79,7 @@ static err_t open_check(health_t *h, const health_check_t *wanted, why_t *why) {
                      wanted->service);
 }
 
-static const health_check_t *wanted_for(const check_t *check, const health_check_t *checks,
+static const health_check_t *wanted_for(const proxy_check_t *check, const health_check_t *checks,
                                         size_t len) {
     for (size_t i = 0; i < len; i++)
         if (checks[i].port == check->port && streq(checks[i].ns, check->ns) &&
@@ -93,7 +93,7 @@ err_t health_set(health_t *h, const health_check_t *checks, size_t len, why_t *w
     uint64_t port;
     void *value;
     while (imap_next(&h->checks, &at, &port, &value)) {
-        check_t *check = value;
+        proxy_check_t *check = value;
         const health_check_t *wanted = wanted_for(check, checks, len);
         if (wanted)
             check->local_len = wanted->local_len;
@@ -119,7 +119,7 @@ void health_serve(health_t *h) {
     size_t at = 0;
     uint64_t port;
     void *check;
-    while (imap_next(&h->checks, &at, &port, &check)) MHD_run(((check_t *)check)->daemon);
+    while (imap_next(&h->checks, &at, &port, &check)) MHD_run(((proxy_check_t *)check)->daemon);
 }
 
 int64_t health_timeout_ms(const health_t *h) {
@@ -129,7 +129,7 @@ int64_t health_timeout_ms(const health_t *h) {
     void *check;
     while (imap_next(&h->checks, &at, &port, &check)) {
         MHD_UNSIGNED_LONG_LONG ms;
-        if (MHD_get_timeout(((check_t *)check)->daemon, &ms) != MHD_YES) continue;
+        if (MHD_get_timeout(((proxy_check_t *)check)->daemon, &ms) != MHD_YES) continue;
         if (least_ms < 0 || (int64_t)ms < least_ms) least_ms = (int64_t)ms;
     }
     return least_ms;

@@ -1,6 +1,6 @@
 // rules - what services should look like in iptables. Pure: a view in, chains out.
 //
-// The chains are kube-proxy's, by name and comment (SEMANTICS: routing):
+// The chains are kube-proxy's, by name and comment:
 //
 //     nat: PREROUTING, OUTPUT ─► KUBE-SERVICES ─► KUBE-SVC-x ─► KUBE-SEP-y ─► DNAT to a pod
 //                                      │             ▲ each with probability 1/n, 1/(n-1), …, 1

@@ -71,17 +71,17 @@ typedef struct {
     const Core__NodeSelector *nodes;
     pod_volumes_t out;
     const char **unbound;
-} work_t;
+} pod_volumes_work_t;
 
-static void wait_for(work_t *w, const char *why) {
+static void wait_for(pod_volumes_work_t *w, const char *why) {
     if (w->out.state == VOLUMES_WAIT && w->out.why) return;
     w->out.state = VOLUMES_WAIT;
     w->out.why = why;
 }
 
 // Nodes that reach one of the free volumes; NULL and *ret_any: all of them.
-static const Core__NodeSelector *free_nodes(work_t *w, const Core__PersistentVolumeClaim *claim,
-                                            size_t *ret_found) {
+static const Core__NodeSelector *
+free_nodes(pod_volumes_work_t *w, const Core__PersistentVolumeClaim *claim, size_t *ret_found) {
     size_t len = 0, terms = 0;
     const Core__PersistentVolume *const *all =
         w->source->volumes(w->source->arg, or_empty(claim_class(claim)), &len);
@@ -106,7 +106,7 @@ static const Core__NodeSelector *free_nodes(work_t *w, const Core__PersistentVol
     return ret;
 }
 
-static void add_unbound(work_t *w, const Core__PersistentVolumeClaim *claim) {
+static void add_unbound(pod_volumes_work_t *w, const Core__PersistentVolumeClaim *claim) {
     const char *class_name = claim_class(claim);
     const Storage__StorageClass *class =
         is_empty(class_name) ? NULL : w->source->class(w->source->arg, class_name);
@@ -129,7 +129,7 @@ static void add_unbound(work_t *w, const Core__PersistentVolumeClaim *claim) {
     w->unbound[w->out.claims_len++] = object_meta_read(&claim->base)->name;
 }
 
-static void add_claim(work_t *w, const char *ns, const char *name) {
+static void add_claim(pod_volumes_work_t *w, const char *ns, const char *name) {
     const Core__PersistentVolumeClaim *claim = w->source->claim(w->source->arg, ns, name);
     if (!claim || !claim->spec) {
         wait_for(w, arena_printf(w->arena, "persistentvolumeclaim \"%s\" not found", name));
@@ -154,7 +154,7 @@ static void add_claim(work_t *w, const char *ns, const char *name) {
 
 pod_volumes_t pod_volumes(arena_t *arena, const Core__Pod *pod, const volume_source_t *source) {
     const char *ns = or_empty(object_meta_read(&pod->base)->namespace_);
-    work_t w = {.arena = arena, .source = source};
+    pod_volumes_work_t w = {.arena = arena, .source = source};
     w.unbound = ARENA_ARRAY(arena, const char *, pod->spec->n_volumes + 1);
     for (size_t i = 0; i < pod->spec->n_volumes; i++) {
         const char *name = pod_claim_name(arena, pod, pod->spec->volumes[i]);

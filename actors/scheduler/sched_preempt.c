@@ -80,16 +80,16 @@ typedef struct {
     int32_t highest;  // priority of a victim
     int64_t sum;      // of priorities, each counted from the lowest there is
     uint64_t arrival; // of the victim of highest priority that came last
-} candidate_t;
+} preempt_candidate_t;
 
 typedef struct {
     sched_t *s;
     const sched_class_t *class_;
     arena_t *arena;
     int32_t lowest; // priority of a pod on a node
-} search_t;
+} preempt_search_t;
 
-static void collect_pods(const search_t *q, candidate_t *c) {
+static void collect_pods(const preempt_search_t *q, preempt_candidate_t *c) {
     for (sched_pod_t *pod = q->s->nodes[c->slot].pods; pod; pod = pod->next_on_node) {
         if (pod->class_->priority >= q->class_->priority) continue;
         vec_push(&c->pods, pod);
@@ -98,11 +98,11 @@ static void collect_pods(const search_t *q, candidate_t *c) {
 }
 
 // What the waiting pod finds if all of them go.
-static int64_t room_of(const sched_t *s, const candidate_t *c, size_t resource) {
+static int64_t room_of(const sched_t *s, const preempt_candidate_t *c, size_t resource) {
     return s->allocatable[resource][c->slot] - s->used[resource][c->slot] + c->freed[resource];
 }
 
-static bool would_fit(const search_t *q, candidate_t *c) {
+static bool would_fit(const preempt_search_t *q, preempt_candidate_t *c) {
     const sched_t *s = q->s;
     const int64_t *wanted = q->class_->request;
     if (!s->nodes[c->slot].exists || q->class_->is_beyond) return false;
@@ -115,7 +115,7 @@ static bool would_fit(const search_t *q, candidate_t *c) {
 }
 
 // False: no pod has a lower priority.
-static bool find_lowest(search_t *q) {
+static bool find_lowest(preempt_search_t *q) {
     size_t at = 0;
     uint64_t hash;
     void *value;
@@ -137,7 +137,7 @@ static int by_importance(const void *a, const void *b) {
 }
 
 // Does the waiting pod still fit if this one stays? Then it does.
-static bool spare(const search_t *q, int64_t *room, const sched_pod_t *pod) {
+static bool spare(const preempt_search_t *q, int64_t *room, const sched_pod_t *pod) {
     const int64_t *wanted = q->class_->request, *used = pod->class_->request;
     if (pod->is_leaving || sched_ports_collide(q->class_, pod->class_)) return false;
     for (size_t i = 0; i < q->s->resources_len; i++)
@@ -146,7 +146,7 @@ static bool spare(const search_t *q, int64_t *room, const sched_pod_t *pod) {
     return true;
 }
 
-static void count_victim(candidate_t *c, const sched_pod_t *pod) {
+static void count_victim(preempt_candidate_t *c, const sched_pod_t *pod) {
     int32_t priority = pod->class_->priority;
     if (pod->is_leaving) return; // that one goes anyway
     if (!c->sum || priority > c->highest) c->highest = priority, c->arrival = 0;
@@ -154,7 +154,7 @@ static void count_victim(candidate_t *c, const sched_pod_t *pod) {
     c->sum += (int64_t)priority - INT32_MIN + 1;
 }
 
-static void choose_victims(const search_t *q, candidate_t *c) {
+static void choose_victims(const preempt_search_t *q, preempt_candidate_t *c) {
     const sched_t *s = q->s;
     int64_t room[SCHED_RESOURCES_MAX] = {0};
     int64_t *left = ARENA_ARRAY(q->arena, int64_t, s->budgets.len + 1);
@@ -180,7 +180,7 @@ static void choose_victims(const search_t *q, candidate_t *c) {
     }
 }
 
-static bool is_better(const candidate_t *a, const candidate_t *b) {
+static bool is_better(const preempt_candidate_t *a, const preempt_candidate_t *b) {
     if (a->overdrawn != b->overdrawn) return a->overdrawn < b->overdrawn;
     if (a->highest != b->highest) return a->highest < b->highest;
     if (a->sum != b->sum) return a->sum < b->sum;
@@ -188,15 +188,16 @@ static bool is_better(const candidate_t *a, const candidate_t *b) {
     return a->arrival > b->arrival;
 }
 
-static bool is_cheapest(const search_t *q, const candidate_t *c) {
+static bool is_cheapest(const preempt_search_t *q, const preempt_candidate_t *c) {
     return !c->overdrawn && c->victims_len == 1 && c->highest == q->lowest;
 }
 
-static void take_better(const search_t *q, candidate_t *best, candidate_t *c, bool is_first) {
+static void take_better(const preempt_search_t *q, preempt_candidate_t *best,
+                        preempt_candidate_t *c, bool is_first) {
     if (!c->victims_len) c->highest = INT32_MIN;
     choose_victims(q, c);
     if (is_first || is_better(c, best)) {
-        candidate_t worse = *best;
+        preempt_candidate_t worse = *best;
         *best = *c;
         *c = worse;
     }
@@ -205,12 +206,12 @@ static void take_better(const search_t *q, candidate_t *best, candidate_t *c, bo
 
 // Of a large cluster not every node is looked at. The next search goes on behind the last one: the
 // nodes before it have given up their pods.
-static size_t find_best(const search_t *q, candidate_t *best) {
+static size_t find_best(const preempt_search_t *q, preempt_candidate_t *best) {
     sched_t *s = q->s;
     uint32_t len = (uint32_t)s->slots_len, from = s->preempt_from < len ? s->preempt_from : 0;
     size_t seen = 0;
     for (uint32_t i = 0; i < len; i++) {
-        candidate_t c = {.slot = (from + i) % len};
+        preempt_candidate_t c = {.slot = (from + i) % len};
         if (!would_fit(q, &c)) {
             vec_done(&c.pods);
             continue;
@@ -225,8 +226,8 @@ static size_t find_best(const search_t *q, candidate_t *best) {
 
 sched_victims_t sched_preempt(sched_t *s, const sched_class_t *c, arena_t *arena) {
     sched_victims_t found = {.slot = UINT32_MAX};
-    search_t q = {s, c, arena, 0};
-    candidate_t best = {0};
+    preempt_search_t q = {s, c, arena, 0};
+    preempt_candidate_t best = {0};
     if (streq(or_empty(c->spec->spec->preemptionpolicy), "Never") || !find_lowest(&q) ||
         !find_best(&q, &best))
         return found;

@@ -7,6 +7,7 @@
 #include "runtime/client/election.h"
 #include "runtime/client/recorder.h"
 #include "runtime/client/workqueue.h"
+#include "runtime/format/json_writer.h"
 #include "runtime/format/rfc3339.h"
 
 enum {
@@ -280,17 +281,15 @@ static void bind(scheduler_t *self, const sched_action_t *action) {
 static void explain(scheduler_t *self, const sched_action_t *action) {
     arena_t *arena = actor_arena(self->me);
     text_t json = {.arena = arena};
-    text_addf(&json, "{\"metadata\":{\"uid\":\"%s\"},\"status\":{", action->uid);
-    if (action->kind == SCHED_PREEMPT)
-        text_addf(&json, "\"nominatedNodeName\":\"%s\",", action->node);
-    text_addf(&json,
-              "\"conditions\":[{\"type\":\"PodScheduled\",\"status\":\"False\",\"reason\":\"%s\","
-              "\"message\":",
-              action->reason);
-    api_json_string(&json, action->message);
+    json_addf(&json, "{'metadata':{'uid':'%s'},'status':{", action->uid);
+    if (action->kind == SCHED_PREEMPT) json_addf(&json, "'nominatedNodeName':'%s',", action->node);
+    json_addf(&json,
+              "'conditions':[{'type':'PodScheduled','status':'False','reason':'%s',"
+              "'message':'%s'",
+              action->reason, action->message);
     char when[TIME_TEXT_MAX];
     if (action->is_first)
-        text_addf(&json, ",\"lastTransitionTime\":\"%s\"",
+        json_addf(&json, ",'lastTransitionTime':'%s'",
                   rfc3339_of_ms(actor_wall_ms(self->me), when));
     text_add(&json, "}]}}");
     api_patch(self->me, self->pod_kind, action->namespace_, action->name, "status",
@@ -323,13 +322,14 @@ static void explain_waiting(scheduler_t *self) {
 static void evict(scheduler_t *self, const sched_victim_t *victim, const sched_action_t *action) {
     arena_t *arena = actor_arena(self->me);
     char when[TIME_TEXT_MAX];
-    const char *json = arena_printf(
-        arena,
-        "{\"metadata\":{\"uid\":\"%s\"},\"status\":{\"conditions\":[{\"type\":"
-        "\"DisruptionTarget\",\"status\":\"True\",\"reason\":\"PreemptionByScheduler\","
-        "\"message\":\"%s: preempting to accommodate a higher priority pod\","
-        "\"lastTransitionTime\":\"%s\"}]}}",
-        victim->uid, sched_name(self->core), rfc3339_of_ms(actor_wall_ms(self->me), when));
+    const char *json =
+        json_printf(arena,
+                    "{'metadata':{'uid':'%s'},'status':{'conditions':[{'type':"
+                    "'DisruptionTarget','status':'True','reason':'PreemptionByScheduler',"
+                    "'message':'%s: preempting to accommodate a higher priority pod',"
+                    "'lastTransitionTime':'%s'}]}}",
+                    victim->uid, sched_name(self->core),
+                    rfc3339_of_ms(actor_wall_ms(self->me), when));
     api_patch(self->me, self->pod_kind, victim->namespace_, victim->name, "status",
               API__PATCH__TYPE__STRATEGIC, json, 0, TAG_VICTIM);
     api_delete(self->me, self->pod_kind, victim->namespace_, victim->name,

@@ -1,14 +1,15 @@
 #include "actors/scheduler/volume_gate.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/client/api_client.h"
+#include "runtime/format/json_writer.h"
 
 typedef struct {
     char *why;    // to be told; NULL: nothing
     bool is_told; // `why` was
     bool was_told;
-} told_t;
+} volume_gate_told_t;
 
-static void told_free(told_t *t) {
+static void told_free(volume_gate_told_t *t) {
     if (t) free(t->why);
     free(t);
 }
@@ -126,9 +127,9 @@ void volume_gate_forget(volume_gate_t *g, const record_t *pod) {
 }
 
 static void hold(volume_gate_t *g, const char *key, const char *why) {
-    told_t *told = map_get(&g->waiting, key);
+    volume_gate_told_t *told = map_get(&g->waiting, key);
     if (!told) {
-        told = NEW(told_t);
+        told = NEW(volume_gate_told_t);
         map_put(&g->waiting, key, told);
     }
     if (why && told->why && streq(told->why, why)) return;
@@ -164,8 +165,7 @@ bool volume_gate_holds(volume_gate_t *g, const char *ns, const char *name, const
     pod_volumes_t volumes = look(g, r);
     if (volumes.state == VOLUMES_READY) return false;
     text_t json = {.arena = actor_arena(g->me)};
-    text_add(&json, "{\"metadata\":{\"annotations\":{\"" ANNOTATION_SELECTED_NODE "\":");
-    api_json_string(&json, node);
+    json_addf(&json, "{'metadata':{'annotations':{'" ANNOTATION_SELECTED_NODE "':'%s'", node);
     text_add(&json, "}}}");
     for (size_t i = 0; volumes.state == VOLUMES_NEED_NODE && i < volumes.claims_len; i++)
         api_patch(g->me, &persistentvolumeclaim_kind, ns, volumes.claims[i], NULL,
@@ -178,7 +178,7 @@ bool volume_gate_next(volume_gate_t *g, size_t *at, waiting_pod_t *ret) {
     const char *key;
     void *value;
     while (map_next(&g->waiting, at, &key, &value)) {
-        told_t *told = value;
+        volume_gate_told_t *told = value;
         const record_t *pod = informer_get_key(g->pods, key);
         if (!told->why || told->is_told || !pod) continue;
         *ret = (waiting_pod_t){pod, told->why, !told->was_told};

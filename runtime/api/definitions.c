@@ -5,8 +5,8 @@
 #include <ctype.h>
 
 typedef Apiextensions__CustomResourceDefinitionNames names_of_kind_t;
-typedef Apiextensions__CustomResourceDefinitionVersion version_t;
-typedef Apiextensions__CustomResourceDefinitionCondition condition_t;
+typedef Apiextensions__CustomResourceDefinitionVersion version_order_t;
+typedef Apiextensions__CustomResourceDefinitionCondition definition_condition_t;
 
 enum { HTTPS_PORT = 443 }; // of a webhook's service, if none is named
 
@@ -43,13 +43,14 @@ int version_order(const char *a, const char *b) {
 }
 
 // ---- conditions ---------------------------------------------------------------------------------
-const condition_t *definition_condition(const definition_t *definition, const char *type) {
+const definition_condition_t *definition_condition(const definition_t *definition,
+                                                   const char *type) {
     const Apiextensions__CustomResourceDefinitionStatus *status = definition->status;
     return CONDITION_OF(status, type);
 }
 
 bool definition_is(const definition_t *definition, const char *type) {
-    const condition_t *condition = definition_condition(definition, type);
+    const definition_condition_t *condition = definition_condition(definition, type);
     return condition && streq(or_empty(condition->status), "True");
 }
 
@@ -65,10 +66,12 @@ void definition_set_condition(arena_t *arena, definition_t *definition, const ch
                               const char *value, const char *reason, const char *message,
                               int64_t now_wall_ms) {
     Apiextensions__CustomResourceDefinitionStatus *status = status_of(arena, definition);
-    const condition_t *old = definition_condition(definition, type);
-    condition_t **all = ARENA_ARRAY(arena, condition_t *, status->n_conditions + 1);
-    condition_t *now = MSG_NEW(arena, condition_t,
-                               apiextensions__custom_resource_definition_condition__descriptor);
+    const definition_condition_t *old = definition_condition(definition, type);
+    definition_condition_t **all =
+        ARENA_ARRAY(arena, definition_condition_t *, status->n_conditions + 1);
+    definition_condition_t *now =
+        MSG_NEW(arena, definition_condition_t,
+                apiextensions__custom_resource_definition_condition__descriptor);
     size_t at = status->n_conditions;
     for (size_t i = 0; i < status->n_conditions; i++) {
         all[i] = status->conditions[i];
@@ -160,7 +163,7 @@ static names_of_kind_t *accept_names(naming_t *n) {
 
 static bool has_condition(const definition_t *definition, const char *type, const char *status,
                           const char *reason, const char *message) {
-    const condition_t *c = definition_condition(definition, type);
+    const definition_condition_t *c = definition_condition(definition, type);
     return c && streq(or_empty(c->status), status) && streq(or_empty(c->reason), reason) &&
            streq(or_empty(c->message), message);
 }
@@ -196,13 +199,13 @@ definition_t *definition_settle(arena_t *arena, const definition_t *definition,
 // ---- kinds --------------------------------------------------------------------------------------
 // "example.com/v1beta1 Box is deprecated; use example.com/v1 Box"
 static const char *deprecation_of(arena_t *arena, const definition_t *definition,
-                                  const version_t *v) {
+                                  const version_order_t *v) {
     const char *group = definition->spec->group, *kind = definition->spec->names->kind,
                *newest = NULL;
     if (!v->deprecated) return "";
     if (!is_empty(v->deprecationwarning)) return v->deprecationwarning;
     for (size_t i = 0; i < definition->spec->n_versions; i++) {
-        const version_t *other = definition->spec->versions[i];
+        const version_order_t *other = definition->spec->versions[i];
         if (!other->served || other->deprecated || version_order(other->name, v->name) >= 0)
             continue;
         if (!newest || version_order(other->name, newest) < 0) newest = other->name;
@@ -211,7 +214,7 @@ static const char *deprecation_of(arena_t *arena, const definition_t *definition
     return newest ? arena_printf(arena, "%s; use %s/%s %s", text, group, newest, kind) : text;
 }
 
-static void add_subresources(arena_t *arena, const version_t *v, Api__Kind *kind) {
+static void add_subresources(arena_t *arena, const version_order_t *v, Api__Kind *kind) {
     if (!v->subresources) return;
     const Apiextensions__CustomResourceSubresourceScale *scale = v->subresources->scale;
     if (v->subresources->status) {
@@ -226,7 +229,7 @@ static void add_subresources(arena_t *arena, const version_t *v, Api__Kind *kind
     kind->label_selector_path = or_empty(scale->labelselectorpath);
 }
 
-static void add_columns(arena_t *arena, const version_t *v, Api__Kind *kind) {
+static void add_columns(arena_t *arena, const version_order_t *v, Api__Kind *kind) {
     size_t len = v->n_additionalprintercolumns;
     kind->columns = ARENA_ARRAY(arena, Api__KindColumn *, len + 1);
     for (size_t i = 0; i < len; i++) {
@@ -242,7 +245,7 @@ static void add_columns(arena_t *arena, const version_t *v, Api__Kind *kind) {
     }
 }
 
-static const char *schema_json(arena_t *arena, const version_t *v) {
+static const char *schema_json(arena_t *arena, const version_order_t *v) {
     if (!v->schema || !v->schema->openapiv3schema) return "";
     text_t json = {.arena = arena};
     json_write_msg(&v->schema->openapiv3schema->base, &json);
@@ -271,7 +274,7 @@ static const char *const verbs[] = {"delete", "deletecollection", "get",    "lis
                                     "patch",  "create",           "update", "watch"};
 
 static Api__Kind *kind_of_version(arena_t *arena, const definition_t *definition,
-                                  const version_t *v, const char *stored) {
+                                  const version_order_t *v, const char *stored) {
     const names_of_kind_t *names = definition->status->acceptednames;
     Api__Kind *kind = MSG_NEW(arena, Api__Kind, api__kind__descriptor);
     kind->group = definition->spec->group;

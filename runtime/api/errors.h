@@ -1,5 +1,5 @@
 // errors - what the API says when it says no: field errors as validation collects them, and
-// Kubernetes' Status objects, to the letter (facts: status errors, validation).
+// Kubernetes' Status objects, to the letter.
 #pragma once
 #include "k8s/meta_v1.pb-c.h"
 #include "runtime/base/arena.h"

@@ -101,7 +101,7 @@ struct kind {
     // What a client should know about an object that is taken as it is. `old` is NULL on create.
     void (*warn)(const ProtobufCMessage *obj, const ProtobufCMessage *old, warnings_t *warnings);
     const char *deprecated; // every answer warns with this text; NULL: it does not
-    // What a client may not set is reset here, before validation (facts/k8s-strategy).
+    // What a client may not set is reset here, before validation.
     void (*prepare_create)(arena_t *arena, ProtobufCMessage *obj);
     void (*prepare_update)(arena_t *arena, ProtobufCMessage *obj, const ProtobufCMessage *old);
     // The same for an update of the status alone: everything else comes from `old`.

@@ -12,13 +12,13 @@ typedef struct {
     uint64_t hash; // of the definition
     custom_kind_t kind;
     arena_t arena;
-} made_t;
+} scheme_made_t;
 
 struct scheme {
     _Atomic uint32_t refs;      // of the compiled one: not counted
     const kind_t *const *kinds; // in discovery order
     size_t len;
-    made_t **made; // the custom ones among them: one reference each
+    scheme_made_t **made; // the custom ones among them: one reference each
     size_t made_len;
 };
 
@@ -132,7 +132,7 @@ void scheme_unref(const scheme_t **s_p) {
         atomic_fetch_sub_explicit(&s->refs, 1, memory_order_acq_rel) > 1)
         return;
     for (size_t i = 0; i < s->made_len; i++) {
-        made_t *made = s->made[i];
+        scheme_made_t *made = s->made[i];
         if (atomic_fetch_sub_explicit(&made->refs, 1, memory_order_acq_rel) > 1) continue;
         arena_done(&made->arena);
         free(made);
@@ -142,7 +142,7 @@ void scheme_unref(const scheme_t **s_p) {
     free(s);
 }
 
-static void add_made(scheme_t *s, made_t *made) {
+static void add_made(scheme_t *s, scheme_made_t *made) {
     s->made[s->made_len++] = made;
     ((const kind_t **)s->kinds)[s->len++] = &made->kind.row;
 }
@@ -162,7 +162,7 @@ static scheme_t *scheme_dup(const scheme_t *base, size_t more, const char *group
     memcpy((const kind_t **)s->kinds, rows, compiled * sizeof *rows);
     s->len = compiled;
     for (size_t i = 0; i < base->made_len; i++) {
-        made_t *made = base->made[i];
+        scheme_made_t *made = base->made[i];
         if (group && is_kind(&made->kind.row, group, plural)) continue;
         atomic_fetch_add_explicit(&made->refs, 1, memory_order_relaxed);
         add_made(s, made);
@@ -185,7 +185,7 @@ static err_t add_kind(scheme_t *s, const Api__Kind *definition, why_t *why) {
     if (has_kind(s, definition)) return ERR_OK;
     if (s->made_len == SCHEME_CUSTOM_MAX)
         return why_set(why, ERR_TOO_LARGE, "more than %d custom kinds", SCHEME_CUSTOM_MAX);
-    made_t *made = NEW(made_t);
+    scheme_made_t *made = NEW(scheme_made_t);
     atomic_init(&made->refs, 1);
     err_t err = custom_kind(&made->arena, definition, &made->kind, why);
     if (err) {
@@ -242,7 +242,7 @@ static bool has_same(const scheme_t *s, const char *group, const char *plural,
                      Api__Kind *const *definitions, size_t len) {
     size_t found = 0;
     for (size_t i = 0; i < s->made_len; i++) {
-        const made_t *made = s->made[i];
+        const scheme_made_t *made = s->made[i];
         if (!is_kind(&made->kind.row, group, plural)) continue;
         if (found == len || made->hash != hash_of(definitions[found])) return false;
         found++;
@@ -252,7 +252,8 @@ static bool has_same(const scheme_t *s, const char *group, const char *plural,
 
 // The first version of a group is the preferred one.
 static int made_order(const void *a, const void *b) {
-    const kind_t *x = &(*(made_t *const *)a)->kind.row, *y = &(*(made_t *const *)b)->kind.row;
+    const kind_t *x = &(*(scheme_made_t *const *)a)->kind.row,
+                 *y = &(*(scheme_made_t *const *)b)->kind.row;
     int order = strcmp(x->group, y->group);
     if (!order) order = version_order(x->version, y->version);
     return order ? order : strcmp(x->plural, y->plural);

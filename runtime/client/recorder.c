@@ -3,6 +3,7 @@
 #include "runtime/base/hash.h"
 #include "runtime/base/text.h"
 #include "runtime/client/api_client.h"
+#include "runtime/format/json_writer.h"
 #include "runtime/format/rfc3339.h"
 
 // Everything is found by the hash of what makes it one: a node of a thousand pods keeps numbers,
@@ -151,8 +152,8 @@ static void write_count(recorder_t *r, actor_t *me, const repeat_t *repeat) {
     told->is_raised = false;
     char when[TIME_TEXT_MAX];
     const char *json =
-        arena_printf(actor_arena(me), "{\"count\":%d,\"lastTimestamp\":\"%s\"}", told->count,
-                     rfc3339_of_ms(actor_wall_ms(me) - (actor_now_ms(me) - told->last_ms), when));
+        json_printf(actor_arena(me), "{'count':%d,'lastTimestamp':'%s'}", told->count,
+                    rfc3339_of_ms(actor_wall_ms(me) - (actor_now_ms(me) - told->last_ms), when));
     const kind_t *kind = kind_find("", "v1", "Event");
     assert(kind);
     remember_ask(r,

@@ -2,7 +2,7 @@
 //
 // Repeats of one event within ten minutes raise its count instead of making a new object; ten that
 // differ only in their message are combined; an object that causes more than 25 in a row gets one
-// in five minutes (facts: events; client-go's correlator). Events are hints: the outcome of their
+// in five minutes (as client-go's correlator). Events are hints: the outcome of their
 // writes is looked at only to make an event anew that has expired on the server.
 //
 // New ones wait RECORDER_HOLD_MS for others and are written together: what is told when a pod

@@ -9,9 +9,9 @@
 typedef struct {
     char *host, *port;
     int out;
-} question_t;
+} host_lookup_question_t;
 
-static void question_free(question_t *q) {
+static void question_free(host_lookup_question_t *q) {
     close(q->out);
     free(q->host);
     free(q->port);
@@ -19,7 +19,7 @@ static void question_free(question_t *q) {
 }
 
 static void *ask(void *arg) {
-    question_t *q = arg;
+    host_lookup_question_t *q = arg;
     struct addrinfo wanted = {.ai_socktype = SOCK_STREAM}, *found = NULL;
     host_lookup_t answer = {.code = getaddrinfo(q->host, q->port, &wanted, &found)};
     if (!answer.code) {
@@ -37,8 +37,8 @@ static void *ask(void *arg) {
 int host_lookup_begin(const char *host, const char *port) {
     int ends[2];
     if (pipe2(ends, O_CLOEXEC | O_NONBLOCK)) return -1;
-    question_t *q = NEW(question_t);
-    *q = (question_t){str_dup(host), str_dup(port), ends[1]};
+    host_lookup_question_t *q = NEW(host_lookup_question_t);
+    *q = (host_lookup_question_t){str_dup(host), str_dup(port), ends[1]};
     pthread_t thread;
     int code = pthread_create(&thread, NULL, ask, q);
     if (code) {

@@ -17,7 +17,7 @@ void sim_set_hears(sim_t *sim, sim_hears_fn hears); // before the first sim_spaw
 // Latency of a message between two processes. Between two dispatchers of one it is what a thread
 // needs to wake up, within a dispatcher none: the next round.
 void sim_set_latency(sim_t *sim, int64_t low_us, int64_t high_us);
-// Faults of ARCHITECTURE §3 by address pattern; same shape as on the live bus.
+// Faults by address pattern; same shape as on the live bus.
 void sim_set_fault(sim_t *sim, const Actor__FaultRule *rule);
 void sim_clear_faults(sim_t *sim);
 

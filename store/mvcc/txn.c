@@ -341,7 +341,7 @@ static err_t run_txn(mvcc_t *m, arena_t *arena, const Store__TxnRequest *txn,
     return ERR_OK;
 }
 
-// A leader's fence: the check and the write are one step (ARCHITECTURE, principle 6).
+// A leader's fence: the check and the write are one step.
 static err_t check_epoch(mvcc_t *m, arena_t *arena, const Store__TxnRequest *txn, why_t *why) {
     if (txn->epoch_key.len == 0 || CANARY(STORE_SKIPS_FENCE)) return ERR_OK;
     head_t head;

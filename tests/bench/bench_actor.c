@@ -1,4 +1,4 @@
-// The actor runtime against raw libzmq of the same run and machine (TARGETS, "Actor runtime"):
+// The actor runtime against raw libzmq of the same run and machine:
 //
 //     build/release/bin/bench_actor [inside|between|asks|kills|actors]
 //

@@ -1,5 +1,4 @@
-// The scheduler's core alone, on 5,000 nodes, full filter and score set (TARGETS, "API server and
-// scheduler"):
+// The scheduler's core alone, on 5,000 nodes, full filter and score set:
 //
 //     build/release/bin/bench_sched [NODES [PODS [TEMPLATES [spread|apart|displace]]]]
 //

@@ -1,6 +1,7 @@
 #include "actors/controllers/api/gc_plan.h"
 #include "actors/controllers/controller.h"
 #include "runtime/base/canary.h"
+#include "runtime/format/json_writer.h"
 
 #define FOREGROUND "foregroundDeletion"
 #define ORPHAN     "orphan"
@@ -220,17 +221,15 @@ static owner_state_t state_of(const planning_t *p, const gc_node_t *n,
 static const char *owners_json(const planning_t *p, const gc_node_t *n, const char *drop_uid) {
     const Meta__ObjectMeta *meta = meta_of(n);
     text_t json = {.arena = p->arena};
-    text_add(&json, "{\"metadata\":{\"ownerReferences\":[");
-    const char *comma = "";
+    json_addf(&json, "{'metadata':{'ownerReferences':[");
     for (size_t i = 0; i < meta->n_ownerreferences; i++) {
         const kind_t *kind;
         owner_state_t state = state_of(p, n, meta->ownerreferences[i], &kind);
         bool drop = drop_uid ? streq(or_empty(meta->ownerreferences[i]->uid), drop_uid)
                              : state == OWNER_GONE || state == OWNER_WAITING;
         if (drop) continue;
-        text_add(&json, comma);
+        json_addf(&json, ",");
         json_write_msg(&meta->ownerreferences[i]->base, &json);
-        comma = ",";
     }
     text_add(&json, "]}}");
     return text_str(&json);
@@ -239,14 +238,10 @@ static const char *owners_json(const planning_t *p, const gc_node_t *n, const ch
 static const char *finalizers_json(const planning_t *p, const gc_node_t *n, const char *without) {
     const Meta__ObjectMeta *meta = meta_of(n);
     text_t json = {.arena = p->arena};
-    text_add(&json, "{\"metadata\":{\"finalizers\":[");
-    const char *comma = "";
-    for (size_t i = 0; i < meta->n_finalizers; i++) {
-        if (streq(or_empty(meta->finalizers[i]), without)) continue;
-        text_add(&json, comma);
-        api_json_string(&json, meta->finalizers[i]);
-        comma = ",";
-    }
+    json_addf(&json, "{'metadata':{'finalizers':[");
+    for (size_t i = 0; i < meta->n_finalizers; i++)
+        if (!streq(or_empty(meta->finalizers[i]), without))
+            json_addf(&json, ",'%s'", meta->finalizers[i]);
     text_add(&json, "]}}");
     return text_str(&json);
 }

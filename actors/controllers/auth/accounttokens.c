@@ -48,7 +48,7 @@ static bool has_token(const Core__Secret *secret) {
 
 typedef struct {
     bool was_missing; // the account, when the key was synced last
-} memory_t;
+} account_tokens_memory_t;
 
 static void sync(controller_t *c, const char *key) {
     const record_t *r = informer_get_key(controller_cache(c, SECRETS), key);
@@ -56,7 +56,7 @@ static void sync(controller_t *c, const char *key) {
         controller_forget(c, key);
         return;
     }
-    memory_t *memory = controller_memory(c, key);
+    account_tokens_memory_t *memory = controller_memory(c, key);
     const char *name = or_empty(object_annotation(r->object, ACCOUNT_NAME));
     const char *uid = object_annotation(r->object, ACCOUNT_UID);
     const record_t *account = informer_get(controller_cache(c, ACCOUNTS), r->namespace_, name);
@@ -80,7 +80,7 @@ static void sync(controller_t *c, const char *key) {
 const controller_def_t accounttokens_controller = {
     .name = "tokens-controller",
     .follows = follows,
-    .memory_size = sizeof(memory_t),
+    .memory_size = sizeof(account_tokens_memory_t),
     .start = start,
     .sync = sync,
 };

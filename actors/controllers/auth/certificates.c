@@ -16,21 +16,21 @@ static const follow_t follows[] = {
     {0},
 };
 
-typedef Certificates__CertificateSigningRequest csr_t;
-typedef Certificates__CertificateSigningRequestStatus status_t;
-typedef Certificates__CertificateSigningRequestCondition condition_t;
+typedef Certificates__CertificateSigningRequest signer_csr_t;
+typedef Certificates__CertificateSigningRequestStatus signer_status_t;
+typedef Certificates__CertificateSigningRequestCondition signer_condition_t;
 
 typedef struct {
     pki_ca_t *ca; // NULL: not there yet
-} state_t;
+} signer_state_t;
 typedef struct {
     bool is_asked[CSR_RIGHTS], may[CSR_RIGHTS];
     csr_right_t asks; // the question that is under way
     int64_t asked_ms;
-} memory_t;
+} signer_memory_t;
 
 static void start(controller_t *c) { controller_touch_each(c, REQUESTS); }
-static void stop(controller_t *c) { pki_close(&((state_t *)controller_state(c))->ca); }
+static void stop(controller_t *c) { pki_close(&((signer_state_t *)controller_state(c))->ca); }
 
 // ---- rights -------------------------------------------------------------------------------------
 // May the user that made the request have such a certificate without an administrator?
@@ -57,7 +57,7 @@ static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *o
     if (w->kind != &subjectaccessreview_kind || !obj) return;
     const Authorization__SubjectAccessReview *review =
         (const Authorization__SubjectAccessReview *)obj;
-    memory_t *memory = controller_memory(c, w->key);
+    signer_memory_t *memory = controller_memory(c, w->key);
     memory->is_asked[memory->asks] = true;
     memory->may[memory->asks] = review->status && review->status->allowed;
     memory->asked_ms = actor_now_ms(controller_actor(c));
@@ -65,27 +65,28 @@ static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *o
 }
 
 // ---- the status ---------------------------------------------------------------------------------
-static status_t *with_condition(arena_t *arena, const csr_t *csr, const char *type,
-                                const char *reason, const char *message) {
-    status_t *status = csr->status
-                           ? arena_dup(arena, csr->status, sizeof *csr->status)
-                           : MSG_NEW(arena, status_t,
-                                     certificates__certificate_signing_request_status__descriptor);
-    condition_t *c = MSG_NEW(arena, condition_t,
-                             certificates__certificate_signing_request_condition__descriptor);
+static signer_status_t *with_condition(arena_t *arena, const signer_csr_t *csr, const char *type,
+                                       const char *reason, const char *message) {
+    signer_status_t *status =
+        csr->status ? arena_dup(arena, csr->status, sizeof *csr->status)
+                    : MSG_NEW(arena, signer_status_t,
+                              certificates__certificate_signing_request_status__descriptor);
+    signer_condition_t *c =
+        MSG_NEW(arena, signer_condition_t,
+                certificates__certificate_signing_request_condition__descriptor);
     c->type = type;
     c->status = "True";
     c->reason = reason;
     c->message = message;
-    condition_t **all = ARENA_ARRAY(arena, condition_t *, status->n_conditions + 1);
+    signer_condition_t **all = ARENA_ARRAY(arena, signer_condition_t *, status->n_conditions + 1);
     if (status->n_conditions) memcpy(all, status->conditions, status->n_conditions * sizeof *all);
     all[status->n_conditions++] = c;
     status->conditions = all;
     return status;
 }
 
-static void approve(controller_t *c, const csr_t *csr, const char *message) {
-    csr_t *approved = arena_dup(controller_arena(c), csr, sizeof *csr);
+static void approve(controller_t *c, const signer_csr_t *csr, const char *message) {
+    signer_csr_t *approved = arena_dup(controller_arena(c), csr, sizeof *csr);
     approved->status =
         with_condition(controller_arena(c), csr, "Approved", "AutoApproved", message);
     controller_update(c, controller_kind(c, REQUESTS), "approval", &approved->base);
@@ -93,14 +94,14 @@ static void approve(controller_t *c, const csr_t *csr, const char *message) {
 
 // ---- signing ------------------------------------------------------------------------------------
 static const pki_ca_t *open_ca(controller_t *c) {
-    state_t *state = controller_state(c);
+    signer_state_t *state = controller_state(c);
     why_t why;
     if (!state->ca && pki_open(controller_args(c)->pki_dir, &state->ca, &why))
         log_warn("controllers", "no certificate can be signed: %s", why.text);
     return state->ca;
 }
 
-static void sign(controller_t *c, const char *key, const csr_t *csr, const pkcs10_t *request,
+static void sign(controller_t *c, const char *key, const signer_csr_t *csr, const pkcs10_t *request,
                  int64_t seconds) {
     if (is_empty(controller_args(c)->pki_dir)) return; // another program may sign it
     const pki_ca_t *ca = open_ca(c);
@@ -116,7 +117,7 @@ static void sign(controller_t *c, const char *key, const csr_t *csr, const pkcs1
         controller_retry(c);
         return;
     }
-    status_t *status = arena_dup(controller_arena(c), csr->status, sizeof *csr->status);
+    signer_status_t *status = arena_dup(controller_arena(c), csr->status, sizeof *csr->status);
     status->has_certificate = true;
     status->certificate = (ProtobufCBinaryData){strlen(pem), (uint8_t *)pem};
     controller_write_status(c, REQUESTS, &csr->base, &status->base);
@@ -126,7 +127,7 @@ static void sign(controller_t *c, const char *key, const csr_t *csr, const pkcs1
 // ---- one request --------------------------------------------------------------------------------
 static void act(controller_t *c, const record_t *r, const csr_view_t *view,
                 const csr_plan_t *plan) {
-    memory_t *memory = controller_memory(c, r->key);
+    signer_memory_t *memory = controller_memory(c, r->key);
     const api_delete_options_t options = {.uid = r->uid};
     switch (plan->step) {
     case CSR_WAIT: break;
@@ -155,11 +156,11 @@ static void sync(controller_t *c, const char *key) {
         return;
     }
     arena_t *arena = controller_arena(c);
-    memory_t *memory = controller_memory(c, key);
+    signer_memory_t *memory = controller_memory(c, key);
     int64_t now_ms = actor_now_ms(controller_actor(c));
     bool is_refused = memory->is_asked[CSR_ANY_NODE] && !memory->may[CSR_ANY_NODE];
-    if (is_refused && now_ms - memory->asked_ms >= RIGHTS_AGAIN_MS) *memory = (memory_t){0};
-    const csr_t *csr = RECORD_AS(csr_t, r);
+    if (is_refused && now_ms - memory->asked_ms >= RIGHTS_AGAIN_MS) *memory = (signer_memory_t){0};
+    const signer_csr_t *csr = RECORD_AS(signer_csr_t, r);
     pkcs10_t request;
     why_t why = {0};
     csr_view_t view = {.csr = csr, .now_wall_ms = actor_wall_ms(controller_actor(c))};
@@ -180,8 +181,8 @@ static void sync(controller_t *c, const char *key) {
 
 const controller_def_t certificates_controller = {
     .name = "certificate-controller",
-    .state_size = sizeof(state_t),
-    .memory_size = sizeof(memory_t),
+    .state_size = sizeof(signer_state_t),
+    .memory_size = sizeof(signer_memory_t),
     .follows = follows,
     .start = start,
     .sync = sync,

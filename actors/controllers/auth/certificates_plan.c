@@ -15,21 +15,21 @@ enum {
 #define SIGNER_SERVING "kubernetes.io/kubelet-serving"
 #define NODE_PREFIX    "system:node:"
 
-typedef Certificates__CertificateSigningRequestSpec spec_t;
-typedef Certificates__CertificateSigningRequestCondition condition_t;
+typedef Certificates__CertificateSigningRequestSpec csr_plan_spec_t;
+typedef Certificates__CertificateSigningRequestCondition csr_plan_condition_t;
 
 const char *const csr_right_names[CSR_RIGHTS] = {
     [CSR_OWN_NODE] = "selfnodeclient", [CSR_ANY_NODE] = "nodeclient"};
 
 // ---- usages -------------------------------------------------------------------------------------
-static bool has_usage(const spec_t *spec, const char *usage) {
+static bool has_usage(const csr_plan_spec_t *spec, const char *usage) {
     for (size_t i = 0; i < spec->n_usages; i++)
         if (streq(spec->usages[i], usage)) return true;
     return false;
 }
 
 // Exactly these; "key encipherment" may be missing, as for keys that are not RSA.
-static bool has_usages(const spec_t *spec, const char *auth) {
+static bool has_usages(const csr_plan_spec_t *spec, const char *auth) {
     size_t encipherment = has_usage(spec, "key encipherment");
     return has_usage(spec, auth) && has_usage(spec, "digital signature") &&
            spec->n_usages == 2 + encipherment;
@@ -41,7 +41,7 @@ static bool is_of_nodes(const pkcs10_t *r) {
 }
 
 // NULL: accepted.
-static const char *check_client(arena_t *arena, const spec_t *spec, const pkcs10_t *r) {
+static const char *check_client(arena_t *arena, const csr_plan_spec_t *spec, const pkcs10_t *r) {
     for (size_t i = 0; i < spec->n_usages; i++) {
         const char *u = spec->usages[i];
         if (!streq(u, "digital signature") && !streq(u, "key encipherment") &&
@@ -53,7 +53,7 @@ static const char *check_client(arena_t *arena, const spec_t *spec, const pkcs10
                : "missing required usage for client certificate: client auth";
 }
 
-static const char *check_kubelet(arena_t *arena, const spec_t *spec, const pkcs10_t *r) {
+static const char *check_kubelet(arena_t *arena, const csr_plan_spec_t *spec, const pkcs10_t *r) {
     return !is_of_nodes(r)      ? "subject organization is not system:nodes"
            : r->names_hosts     ? "DNS subjectAltNames are not allowed"
            : r->names_emails    ? "Email subjectAltNames are not allowed"
@@ -66,7 +66,7 @@ static const char *check_kubelet(arena_t *arena, const spec_t *spec, const pkcs1
                : NULL;
 }
 
-static const char *check_serving(arena_t *arena, const spec_t *spec, const pkcs10_t *r) {
+static const char *check_serving(arena_t *arena, const csr_plan_spec_t *spec, const pkcs10_t *r) {
     return !is_of_nodes(r)                          ? "subject organization is not system:nodes"
            : !r->names_hosts && !r->names_addresses ? "DNS or IP subjectAltName is required"
            : r->names_emails                        ? "Email subjectAltNames are not allowed"
@@ -80,7 +80,7 @@ static const char *check_serving(arena_t *arena, const spec_t *spec, const pkcs1
 
 static const struct {
     const char *name;
-    const char *(*check)(arena_t *arena, const spec_t *spec, const pkcs10_t *r);
+    const char *(*check)(arena_t *arena, const csr_plan_spec_t *spec, const pkcs10_t *r);
 } signers[] = {
     {SIGNER_CLIENT, check_client},
     {SIGNER_KUBELET, check_kubelet},
@@ -88,7 +88,7 @@ static const struct {
 };
 
 // ---- age ----------------------------------------------------------------------------------------
-static const condition_t *condition_of(const csr_view_t *v, const char *type) {
+static const csr_plan_condition_t *condition_of(const csr_view_t *v, const char *type) {
     const Certificates__CertificateSigningRequestStatus *status = v->csr->status;
     return CONDITION_OF(status, type);
 }
@@ -105,7 +105,7 @@ static int64_t old_at_ms(const csr_view_t *v) {
         return time_wall_ms(object_meta_read(&v->csr->base)->creationtimestamp) + PENDING_MS;
     int64_t at_ms = is_signed(v) ? v->ends_wall_ms : 0;
     for (size_t i = 0; i < LENGTH_OF(ends); i++) {
-        const condition_t *c = condition_of(v, ends[i]);
+        const csr_plan_condition_t *c = condition_of(v, ends[i]);
         int64_t since_ms = c ? time_wall_ms(c->lastupdatetime) : 0;
         bool is_over = since_ms && (!streq(ends[i], "Approved") || is_signed(v));
         if (is_over && (!at_ms || since_ms + DECIDED_MS < at_ms)) at_ms = since_ms + DECIDED_MS;
@@ -119,7 +119,7 @@ static csr_plan_t approve(arena_t *arena, const csr_view_t *v) {
         [CSR_OWN_NODE] =
             "Auto approving self kubelet client certificate after SubjectAccessReview.",
         [CSR_ANY_NODE] = "Auto approving kubelet client certificate after SubjectAccessReview."};
-    const spec_t *spec = v->csr->spec;
+    const csr_plan_spec_t *spec = v->csr->spec;
     bool is_kubelet = v->request && streq(or_empty(spec->signername), SIGNER_KUBELET) &&
                       !check_kubelet(arena, spec, v->request);
     for (csr_right_t right = 0; is_kubelet && right < CSR_RIGHTS; right++) {
@@ -132,7 +132,7 @@ static csr_plan_t approve(arena_t *arena, const csr_view_t *v) {
 }
 
 static csr_plan_t sign(arena_t *arena, const csr_view_t *v) {
-    const spec_t *spec = v->csr->spec;
+    const csr_plan_spec_t *spec = v->csr->spec;
     size_t i = 0;
     while (i < LENGTH_OF(signers) && !streq(or_empty(spec->signername), signers[i].name)) i++;
     if (i == LENGTH_OF(signers)) return (csr_plan_t){0}; // another program signs it

@@ -1,5 +1,6 @@
 #include "actors/controllers/common/adoption.h"
 #include "runtime/api/selector.h"
+#include "runtime/format/json_writer.h"
 
 void adopter_done(adopter_t *a) {
     free(a->uid);
@@ -34,14 +35,10 @@ const char *finalizers_json(arena_t *arena, const ProtobufCMessage *obj, const c
                             bool add) {
     const Meta__ObjectMeta *meta = object_meta_read(obj);
     text_t json = {.arena = arena};
-    const char *comma = "[";
-    for (size_t i = 0; i < meta->n_finalizers; i++) {
-        if (streq(meta->finalizers[i], finalizer)) continue;
-        text_addf(&json, "%s\"%s\"", comma, meta->finalizers[i]);
-        comma = ",";
-    }
-    if (add) text_addf(&json, "%s\"%s\"", comma, finalizer);
-    return json.len ? (text_addc(&json, ']'), text_str(&json)) : "null";
+    for (size_t i = 0; i < meta->n_finalizers; i++)
+        if (!streq(meta->finalizers[i], finalizer)) json_addf(&json, ",'%s'", meta->finalizers[i]);
+    if (add) json_addf(&json, ",'%s'", finalizer);
+    return json.len ? json_printf(arena, "[%s]", json.at) : "null";
 }
 
 // The list of owners with this one added or taken out, as a patch that holds only for the revision
@@ -51,24 +48,21 @@ static void patch_owners(controller_t *c, const adoption_t *what, const Protobuf
     const Meta__ObjectMeta *meta = object_meta_read(owned), *by = object_meta_read(owner);
     const kind_t *kind = controller_kind(c, what->owners);
     text_t json = {.arena = controller_arena(c)};
-    text_add(&json, "{\"metadata\":{\"ownerReferences\":[");
-    const char *comma = "";
+    json_addf(&json, "{'metadata':{'ownerReferences':[");
     for (size_t i = 0; i < meta->n_ownerreferences; i++) {
         const Meta__OwnerReference *ref = meta->ownerreferences[i];
         if (streq(or_empty(ref->uid), by->uid)) continue;
-        text_add(&json, comma);
+        json_addf(&json, ",");
         json_write_msg(&ref->base, &json);
-        comma = ",";
     }
     if (adopt)
-        text_addf(&json,
-                  "%s{\"apiVersion\":\"%s\",\"kind\":\"%s\",\"name\":\"%s\",\"uid\":\"%s\","
-                  "\"controller\":true,\"blockOwnerDeletion\":true}",
-                  comma, kind_api_version(controller_arena(c), kind), kind->name, by->name,
-                  by->uid);
+        json_addf(&json,
+                  ",{'apiVersion':'%s','kind':'%s','name':'%s','uid':'%s',"
+                  "'controller':true,'blockOwnerDeletion':true}",
+                  kind_api_version(controller_arena(c), kind), kind->name, by->name, by->uid);
     text_addc(&json, ']');
     if (what->finalizer)
-        text_addf(&json, ",\"finalizers\":%s",
+        json_addf(&json, ",'finalizers':%s",
                   finalizers_json(controller_arena(c), owned, what->finalizer, adopt));
     text_add(&json, "}}");
     controller_patch(c, controller_kind(c, what->owned), meta->namespace_, meta->name, NULL,

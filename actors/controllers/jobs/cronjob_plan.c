@@ -20,13 +20,13 @@ typedef struct {
     const Batch__CronJobSpec *spec;
     Batch__CronJobStatus *status; // what it becomes
     int64_t now_s;
-} planning_t;
+} cronjob_planning_t;
 
-static void tell(planning_t *p, const char *type, const char *reason, const char *message) {
+static void tell(cronjob_planning_t *p, const char *type, const char *reason, const char *message) {
     p->plan->events[p->plan->events_len++] = (told_event_t){type, reason, message};
 }
 
-static void add_action(planning_t *p, cronjob_action_kind_t kind, const Batch__Job *job) {
+static void add_action(cronjob_planning_t *p, cronjob_action_kind_t kind, const Batch__Job *job) {
     p->plan->actions[p->plan->actions_len++] = (cronjob_action_t){kind, job};
 }
 
@@ -35,7 +35,7 @@ typedef struct {
     int64_t at_s; // the last time that is due; NO_TIME: none
     bool many;    // have been missed
     bool is_wrong;
-} due_t;
+} cronjob_due_t;
 
 // The last time from `first_s` on, which is one itself.
 static int64_t last_until(const cron_t *cron, int64_t first_s, int64_t now_s) {
@@ -47,14 +47,14 @@ static int64_t last_until(const cron_t *cron, int64_t first_s, int64_t now_s) {
     return at_s;
 }
 
-static due_t find_due(const cron_t *cron, int64_t since_s, int64_t now_s) {
+static cronjob_due_t find_due(const cron_t *cron, int64_t since_s, int64_t now_s) {
     int64_t first_s = cron_next_s(cron, since_s);
-    if (first_s == CRON_NEVER) return (due_t){NO_TIME, false, true};
-    if (first_s > now_s) return (due_t){NO_TIME, false, false};
+    if (first_s == CRON_NEVER) return (cronjob_due_t){NO_TIME, false, true};
+    if (first_s > now_s) return (cronjob_due_t){NO_TIME, false, false};
     int64_t second_s = cron_next_s(cron, first_s);
-    if (second_s > now_s) return (due_t){first_s, false, false};
-    return (due_t){last_until(cron, first_s, now_s),
-                   (now_s - first_s) / (second_s - first_s) + 1 > MISSED_MAX, false};
+    if (second_s > now_s) return (cronjob_due_t){first_s, false, false};
+    return (cronjob_due_t){last_until(cron, first_s, now_s),
+                           (now_s - first_s) / (second_s - first_s) + 1 > MISSED_MAX, false};
 }
 
 static int64_t last_time_s(const Batch__CronJob *cronjob) {
@@ -65,7 +65,7 @@ static int64_t last_time_s(const Batch__CronJob *cronjob) {
 
 int64_t cronjob_wait_ms(const Batch__CronJob *cronjob, const cron_t *cron, int64_t now_wall_ms) {
     int64_t now_s = now_wall_ms / 1000, since_s = last_time_s(cronjob);
-    due_t due = find_due(cron, since_s, now_s);
+    cronjob_due_t due = find_due(cron, since_s, now_s);
     int64_t next_s = cron_next_s(cron, due.at_s == NO_TIME ? since_s : due.at_s);
     if (next_s == CRON_NEVER) return INT64_MAX;
     int64_t left_ms = next_s * 1000 - now_wall_ms;
@@ -73,14 +73,14 @@ int64_t cronjob_wait_ms(const Batch__CronJob *cronjob, const cron_t *cron, int64
 }
 
 // ---- its Jobs -----------------------------------------------------------------------------------
-static const char *job_name(const planning_t *p, int64_t at_s) {
+static const char *job_name(const cronjob_planning_t *p, int64_t at_s) {
     int width = CANARY(CRONJOB_TRUSTS_STATUS) ? 8 + (int)(p->view->now_wall_ms % 7) : 0;
     return arena_printf(p->arena, "%s-%0*lld", p->view->cronjob->metadata->name, width,
                         (long long)(at_s / MINUTE_S));
 }
 
 // The time for which it was started; NO_TIME: by another owner.
-static int64_t time_of(const planning_t *p, const Batch__Job *job) {
+static int64_t time_of(const cronjob_planning_t *p, const Batch__Job *job) {
     const char *name = or_empty(object_meta_read(&job->base)->name);
     size_t len = strlen(p->view->cronjob->metadata->name);
     if (strncmp(name, p->view->cronjob->metadata->name, len) != 0 || name[len] != '-')
@@ -101,7 +101,7 @@ static void drop_active(Batch__CronJobStatus *status, size_t place) {
     for (size_t i = place; i < status->n_active; i++) status->active[i] = status->active[i + 1];
 }
 
-static void add_active(planning_t *p, const Batch__Job *job) {
+static void add_active(cronjob_planning_t *p, const Batch__Job *job) {
     const Meta__ObjectMeta *meta = object_meta_read(&job->base);
     Core__ObjectReference *ref =
         MSG_NEW(p->arena, Core__ObjectReference, core__object_reference__descriptor);
@@ -115,7 +115,7 @@ static void add_active(planning_t *p, const Batch__Job *job) {
 }
 
 // One that was started is remembered, one that has ended is told of.
-static void follow_job(planning_t *p, const Batch__Job *job) {
+static void follow_job(cronjob_planning_t *p, const Batch__Job *job) {
     const Meta__ObjectMeta *meta = object_meta_read(&job->base);
     Batch__CronJobStatus *s = p->status;
     size_t place = active_place(s, or_empty(meta->uid));
@@ -143,7 +143,7 @@ static void follow_job(planning_t *p, const Batch__Job *job) {
         s->lastsuccessfultime = job->status->completiontime;
 }
 
-static void forget_missing(planning_t *p) {
+static void forget_missing(cronjob_planning_t *p) {
     Batch__CronJobStatus *s = p->status;
     for (size_t i = s->n_active; i-- > 0;) {
         bool is_there = false;
@@ -168,7 +168,7 @@ static int by_start(const void *a, const void *b) {
 
 // A Job stays until the stored status has its time: it is what keeps that time from being used
 // again.
-static void trim_history(planning_t *p, const char *condition, int32_t keep) {
+static void trim_history(cronjob_planning_t *p, const char *condition, int32_t keep) {
     const Batch__Job **ended = ARENA_ARRAY(p->arena, const Batch__Job *, p->view->jobs_len + 1);
     size_t len = 0;
     for (size_t i = 0; i < p->view->jobs_len; i++)
@@ -182,7 +182,7 @@ static void trim_history(planning_t *p, const char *condition, int32_t keep) {
 }
 
 // ---- starting -----------------------------------------------------------------------------------
-static const char *shown_time(const planning_t *p, int64_t at_s) {
+static const char *shown_time(const cronjob_planning_t *p, int64_t at_s) {
     const time_zone_t *zone = is_empty(p->spec->timezone) ? NULL : p->view->cron->zone;
     time_parts_t t = time_zone_parts(zone, at_s);
     int offset_min = time_zone_offset_s(zone, at_s) / MINUTE_S, size = abs(offset_min);
@@ -193,7 +193,7 @@ static const char *shown_time(const planning_t *p, int64_t at_s) {
                         t.minute, t.second, offset);
 }
 
-static const Batch__Job *make_job(planning_t *p, int64_t at_s) {
+static const Batch__Job *make_job(cronjob_planning_t *p, int64_t at_s) {
     const Meta__ObjectMeta *owner = p->view->cronjob->metadata;
     const Batch__JobTemplateSpec *template = p->spec->jobtemplate;
     Batch__Job *job = MSG_NEW(p->arena, Batch__Job, batch__job__descriptor);
@@ -214,14 +214,14 @@ static const Batch__Job *make_job(planning_t *p, int64_t at_s) {
     return job;
 }
 
-static bool was_started(const planning_t *p, int64_t at_s) {
+static bool was_started(const cronjob_planning_t *p, int64_t at_s) {
     if (CANARY(CRONJOB_TRUSTS_STATUS)) return false;
     for (size_t i = 0; i < p->view->jobs_len; i++)
         if (time_of(p, p->view->jobs[i]) == at_s / MINUTE_S * MINUTE_S) return true;
     return false;
 }
 
-static void replace_active(planning_t *p) {
+static void replace_active(cronjob_planning_t *p) {
     for (size_t i = 0; i < p->view->jobs_len; i++) {
         const Batch__Job *job = p->view->jobs[i];
         size_t place = active_place(p->status, or_empty(object_meta_read(&job->base)->uid));
@@ -242,21 +242,21 @@ static const char *mail_time(arena_t *arena, int64_t at_s) {
 }
 
 // Nothing is due: tells of the last time that has passed its deadline unused.
-static void tell_missed(planning_t *p) {
+static void tell_missed(cronjob_planning_t *p) {
     int64_t now_s = p->now_s - p->spec->startingdeadlineseconds;
-    due_t missed = find_due(p->view->cron, last_time_s(p->view->cronjob), now_s);
+    cronjob_due_t missed = find_due(p->view->cron, last_time_s(p->view->cronjob), now_s);
     if (missed.at_s == NO_TIME || was_started(p, missed.at_s)) return;
     tell(p, EVENT_WARNING, "MissSchedule",
          arena_printf(p->arena, "Missed scheduled time to start a job: %s",
                       mail_time(p->arena, missed.at_s)));
 }
 
-static void start_due(planning_t *p) {
+static void start_due(cronjob_planning_t *p) {
     const char *policy = or_empty(p->spec->concurrencypolicy);
     int64_t since_s = last_time_s(p->view->cronjob), deadline_s = p->spec->startingdeadlineseconds;
     if (p->spec->has_startingdeadlineseconds && p->now_s - deadline_s > since_s)
         since_s = p->now_s - deadline_s;
-    due_t due = find_due(p->view->cron, since_s, p->now_s);
+    cronjob_due_t due = find_due(p->view->cron, since_s, p->now_s);
     if (due.is_wrong)
         tell(p, EVENT_WARNING, "InvalidSchedule",
              arena_printf(p->arena,
@@ -293,12 +293,12 @@ void cronjob_plan(const cronjob_view_t *view, arena_t *arena, cronjob_plan_t *re
         .actions = ARENA_ARRAY(arena, cronjob_action_t, max + 1),
         .events = ARENA_ARRAY(arena, told_event_t, max + OTHER_EVENTS_MAX),
     };
-    planning_t p = {.view = view,
-                    .arena = arena,
-                    .plan = ret_plan,
-                    .spec = cronjob->spec,
-                    .status = arena_dup(arena, was, sizeof *was),
-                    .now_s = view->now_wall_ms / 1000};
+    cronjob_planning_t p = {.view = view,
+                            .arena = arena,
+                            .plan = ret_plan,
+                            .spec = cronjob->spec,
+                            .status = arena_dup(arena, was, sizeof *was),
+                            .now_s = view->now_wall_ms / 1000};
     p.status->active = ARENA_ARRAY(arena, Core__ObjectReference *, max + 1);
     for (size_t i = 0; i < was->n_active; i++) p.status->active[i] = was->active[i];
     for (size_t i = 0; i < view->jobs_len; i++) follow_job(&p, view->jobs[i]);

@@ -3,6 +3,7 @@
 #include "actors/controllers/common/pod_control.h"
 #include "actors/controllers/jobs/job_plan.h"
 #include "actors/controllers/rows.h"
+#include "runtime/format/json_writer.h"
 
 enum { JOBS, PODS };
 static const follow_t follows[] = {
@@ -19,10 +20,10 @@ typedef struct {
     // The back-off counts, once the status that it was made with is written.
     bool has_backoff;
     job_backoff_t backoff, next_backoff;
-} memory_t;
+} job_memory_t;
 
 static void forget(void *memory) {
-    memory_t *m = memory;
+    job_memory_t *m = memory;
     pod_control_done(&m->pods);
     adopter_done(&m->adopter);
     held_events_done(&m->events);
@@ -62,8 +63,8 @@ static void untrack(controller_t *c, const Core__Pod *pod) {
     const Meta__ObjectMeta *meta = object_meta_read(&pod->base);
     arena_t *arena = controller_arena(c);
     controller_patch(c, controller_kind(c, PODS), meta->namespace_, meta->name, NULL,
-                     arena_printf(arena, "{\"metadata\":{\"finalizers\":%s}}",
-                                  finalizers_json(arena, &pod->base, JOB_FINALIZER, false)),
+                     json_printf(arena, "{'metadata':{'finalizers':%s}}",
+                                 finalizers_json(arena, &pod->base, JOB_FINALIZER, false)),
                      object_revision(&pod->base));
 }
 
@@ -74,7 +75,8 @@ static void delete_object(controller_t *c, size_t what, const ProtobufCMessage *
                       &(api_delete_options_t){.uid = meta->uid, .propagation = propagation});
 }
 
-static void perform(controller_t *c, const Batch__Job *job, memory_t *m, const job_plan_t *plan) {
+static void perform(controller_t *c, const Batch__Job *job, job_memory_t *m,
+                    const job_plan_t *plan) {
     adoption_begin(&m->adopter);
     for (size_t i = 0; i < plan->actions_len; i++) {
         const job_action_t *a = &plan->actions[i];
@@ -109,7 +111,7 @@ static void sync(controller_t *c, const char *key) {
     const Batch__Job *job = RECORD_AS(Batch__Job, r);
     if (!job->spec) return;
     arena_t *arena = controller_arena(c);
-    memory_t *m = controller_memory(c, key);
+    job_memory_t *m = controller_memory(c, key);
     pod_control_refresh(c, PODS, &m->pods, r->namespace_);
     records_t own = controller_by(c, PODS, index_by_controller_uid, r->uid);
     records_t orphans = controller_by(c, PODS, index_by_controller_uid, "");
@@ -137,7 +139,7 @@ static void sync(controller_t *c, const char *key) {
 // ---- outcomes -----------------------------------------------------------------------------------
 static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *obj,
                     const api_failure_t *failure) {
-    memory_t *m = controller_memory(c, w->key);
+    job_memory_t *m = controller_memory(c, w->key);
     if (w->kind == controller_kind(c, JOBS) && w->verb == WRITE_UPDATE && !failure) {
         m->has_backoff = true;
         m->backoff = m->next_backoff;
@@ -151,7 +153,7 @@ const controller_def_t job_controller = {
     .name = "job-controller",
     .rest_ms = CONTROLLER_REST_MS,
     .follows = follows,
-    .memory_size = sizeof(memory_t),
+    .memory_size = sizeof(job_memory_t),
     .forget = forget,
     .start = start,
     .sync = sync,

@@ -4,6 +4,7 @@
 #include "actors/controllers/common/adoption.h"
 #include "actors/controllers/jobs/job_pods.h"
 #include "actors/controllers/rows.h"
+#include "runtime/format/json_writer.h"
 
 enum { JOBS, PODS };
 static const follow_t follows[] = {
@@ -52,8 +53,8 @@ static void sync(controller_t *c, const char *key) {
     arena_t *arena = controller_arena(c);
     controller_patch(c, controller_kind(c, PODS), pod->namespace_,
                      object_meta_read(pod->object)->name, NULL,
-                     arena_printf(arena, "{\"metadata\":{\"finalizers\":%s}}",
-                                  finalizers_json(arena, pod->object, JOB_FINALIZER, false)),
+                     json_printf(arena, "{'metadata':{'finalizers':%s}}",
+                                 finalizers_json(arena, pod->object, JOB_FINALIZER, false)),
                      object_revision(pod->object));
 }
 

@@ -11,14 +11,14 @@
 #define LAST_APPLIED "kubectl.kubernetes.io/last-applied-configuration"
 #define LAST_CHANGE  "endpoints.kubernetes.io/last-change-trigger-time"
 
-typedef Discovery__EndpointSlice slice_t;
+typedef Discovery__EndpointSlice mirror_slice_t;
 typedef struct {
     const mirror_view_t *view;
     arena_t *arena;
-    slice_t **wanted;
+    mirror_slice_t **wanted;
     size_t wanted_len;
     uint64_t names; // seed: a creation that is repeated takes the same name
-} planning_t;
+} mirror_planning_t;
 
 bool mirror_made(const ProtobufCMessage *slice) {
     const char *by = object_label(slice, MANAGED_BY);
@@ -50,7 +50,7 @@ static Discovery__EndpointPort **ports_of(arena_t *arena, const Core__EndpointSu
     return ports;
 }
 
-static bool is_alike(const slice_t *slice, const char *family,
+static bool is_alike(const mirror_slice_t *slice, const char *family,
                      Discovery__EndpointPort *const *ports, size_t len) {
     if (!streq(or_empty(slice->addresstype), family) || slice->n_ports != len) return false;
     for (size_t i = 0; i < len; i++)
@@ -59,7 +59,7 @@ static bool is_alike(const slice_t *slice, const char *family,
 }
 
 // Labels and annotations of the Endpoints go along.
-static void copy_metadata(planning_t *p, slice_t *slice) {
+static void copy_metadata(mirror_planning_t *p, mirror_slice_t *slice) {
     const Meta__ObjectMeta *from = p->view->endpoints->metadata;
     for (size_t i = 0; i < from->n_labels; i++)
         object_set_label(p->arena, &slice->base, from->labels[i]->key,
@@ -73,10 +73,11 @@ static void copy_metadata(planning_t *p, slice_t *slice) {
     }
 }
 
-static slice_t *new_slice(planning_t *p, const char *family, Discovery__EndpointPort **ports,
-                          size_t len) {
+static mirror_slice_t *new_slice(mirror_planning_t *p, const char *family,
+                                 Discovery__EndpointPort **ports, size_t len) {
     const Meta__ObjectMeta *of = p->view->endpoints->metadata;
-    slice_t *slice = MSG_NEW(p->arena, slice_t, discovery__endpoint_slice__descriptor);
+    mirror_slice_t *slice =
+        MSG_NEW(p->arena, mirror_slice_t, discovery__endpoint_slice__descriptor);
     slice->metadata = MSG_NEW(p->arena, Meta__ObjectMeta, meta__object_meta__descriptor);
     slice->metadata->namespace_ = of->namespace_;
     slice->metadata->generatename = arena_printf(p->arena, "%s-", of->name);
@@ -91,17 +92,18 @@ static slice_t *new_slice(planning_t *p, const char *family, Discovery__Endpoint
     return p->wanted[p->wanted_len++] = slice;
 }
 
-static slice_t *slice_for(planning_t *p, const Core__EndpointSubset *subset, const char *family) {
+static mirror_slice_t *slice_for(mirror_planning_t *p, const Core__EndpointSubset *subset,
+                                 const char *family) {
     Discovery__EndpointPort **ports = ports_of(p->arena, subset);
     for (size_t i = 0; i < p->wanted_len; i++)
         if (is_alike(p->wanted[i], family, ports, subset->n_ports)) return p->wanted[i];
     return new_slice(p, family, ports, subset->n_ports);
 }
 
-static void add_address(planning_t *p, const Core__EndpointSubset *subset,
+static void add_address(mirror_planning_t *p, const Core__EndpointSubset *subset,
                         const Core__EndpointAddress *address, bool is_ready) {
     const char *family = strchr(or_empty(address->ip), ':') ? "IPv6" : "IPv4";
-    slice_t *slice = slice_for(p, subset, family);
+    mirror_slice_t *slice = slice_for(p, subset, family);
     if (slice->n_endpoints == MIRRORED_ADDRESSES_MAX) return;
     Discovery__Endpoint *e =
         MSG_NEW(p->arena, Discovery__Endpoint, discovery__endpoint__descriptor);
@@ -117,9 +119,9 @@ static void add_address(planning_t *p, const Core__EndpointSubset *subset,
     slice->endpoints[slice->n_endpoints++] = e;
 }
 
-static void want_slices(planning_t *p) {
+static void want_slices(mirror_planning_t *p) {
     const Core__Endpoints *e = p->view->endpoints;
-    p->wanted = ARENA_ARRAY(p->arena, slice_t *, 2 * e->n_subsets + 1); // two families
+    p->wanted = ARENA_ARRAY(p->arena, mirror_slice_t *, 2 * e->n_subsets + 1); // two families
     for (size_t i = 0; i < e->n_subsets; i++) {
         const Core__EndpointSubset *s = e->subsets[i];
         for (size_t j = 0; j < s->n_addresses; j++) add_address(p, s, s->addresses[j], true);
@@ -129,9 +131,9 @@ static void want_slices(planning_t *p) {
 }
 
 // ---- against what is there ----------------------------------------------------------------------
-static slice_t *take_wanted(planning_t *p, const slice_t *was) {
+static mirror_slice_t *take_wanted(mirror_planning_t *p, const mirror_slice_t *was) {
     for (size_t i = 0; i < p->wanted_len; i++) {
-        slice_t *wanted = p->wanted[i];
+        mirror_slice_t *wanted = p->wanted[i];
         if (!wanted || !is_alike(was, wanted->addresstype, wanted->ports, wanted->n_ports))
             continue;
         p->wanted[i] = NULL;
@@ -141,7 +143,8 @@ static slice_t *take_wanted(planning_t *p, const slice_t *was) {
 }
 
 // The wanted slice in the place of the present one.
-static void replace(planning_t *p, const slice_t *was, slice_t *wanted, endpoints_plan_t *plan) {
+static void replace(mirror_planning_t *p, const mirror_slice_t *was, mirror_slice_t *wanted,
+                    endpoints_plan_t *plan) {
     Meta__ObjectMeta *meta = msg_dup(p->arena, &was->metadata->base);
     meta->labels = wanted->metadata->labels;
     meta->n_labels = wanted->metadata->n_labels;
@@ -154,7 +157,7 @@ static void replace(planning_t *p, const slice_t *was, slice_t *wanted, endpoint
         plan->actions[plan->actions_len++] = (endpoints_action_t){ENDPOINTS_UPDATE, &wanted->base};
 }
 
-static const char *free_name(planning_t *p) {
+static const char *free_name(mirror_planning_t *p) {
     for (;;) {
         const char *name = generated_name(p->arena, p->view->endpoints->metadata->name, &p->names);
         bool is_taken = false;
@@ -165,7 +168,7 @@ static const char *free_name(planning_t *p) {
 }
 
 void mirror_plan(const mirror_view_t *view, arena_t *arena, endpoints_plan_t *ret_plan) {
-    planning_t p = {.view = view, .arena = arena};
+    mirror_planning_t p = {.view = view, .arena = arena};
     if (is_mirrored(view)) {
         const char *uid = or_empty(view->endpoints->metadata->uid);
         p.names = hash_fnv64a(uid, strlen(uid));
@@ -174,7 +177,7 @@ void mirror_plan(const mirror_view_t *view, arena_t *arena, endpoints_plan_t *re
     *ret_plan = (endpoints_plan_t){
         .actions = ARENA_ARRAY(arena, endpoints_action_t, view->slices_len + p.wanted_len + 1)};
     for (size_t i = 0; i < view->slices_len; i++) {
-        slice_t *wanted = take_wanted(&p, view->slices[i]);
+        mirror_slice_t *wanted = take_wanted(&p, view->slices[i]);
         if (wanted)
             replace(&p, view->slices[i], wanted, ret_plan);
         else

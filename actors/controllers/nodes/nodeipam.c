@@ -5,6 +5,7 @@
 #include "runtime/api/helpers/cluster_ranges.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/format/ip.h"
+#include "runtime/format/json_writer.h"
 
 enum { NODES, SERVICES };
 enum { NODE_BITS_MAX = 30, PARTS_BITS_MAX = 16 };
@@ -81,10 +82,10 @@ static void publish_range(controller_t *c, const record_t *service, const nodeip
         streq(or_empty(object_annotation(service->object, CLUSTER_NODE_BITS_KEY)), bits))
         return;
     controller_patch(c, controller_kind(c, SERVICES), "default", "kubernetes", NULL,
-                     arena_printf(arena,
-                                  "{\"metadata\":{\"annotations\":{\"" CLUSTER_POD_RANGE_KEY
-                                  "\":\"%s\",\"" CLUSTER_NODE_BITS_KEY "\":\"%s\"}}}",
-                                  range, bits),
+                     json_printf(arena,
+                                 "{'metadata':{'annotations':{'" CLUSTER_POD_RANGE_KEY
+                                 "':'%s','" CLUSTER_NODE_BITS_KEY "':'%s'}}}",
+                                 range, bits),
                      service->revision);
 }
 
@@ -102,8 +103,8 @@ static void perform(controller_t *c, const nodeipam_action_t *action) {
         return;
     }
     const char *json =
-        arena_printf(controller_arena(c), "{\"spec\":{\"podCIDR\":\"%s\",\"podCIDRs\":[\"%s\"]}}",
-                     action->range, action->range);
+        json_printf(controller_arena(c), "{'spec':{'podCIDR':'%s','podCIDRs':['%s']}}",
+                    action->range, action->range);
     // With the node's revision as precondition: a node made anew under the same name is another.
     controller_patch(c, kind, "", action->node, NULL, json, r->revision);
     free(map_put(&state->offered, action->node, str_dup(action->range)));

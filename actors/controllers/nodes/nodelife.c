@@ -13,6 +13,7 @@
 #include "actors/controllers/rows.h"
 #include "k8s/coordination_v1.pb-c.h"
 #include "runtime/base/log.h"
+#include "runtime/format/json_writer.h"
 
 enum { NODES, PODS, LEASES };
 static const follow_t follows[] = {
@@ -300,8 +301,8 @@ static repel_t repel_of(controller_t *c, life_t *life, bool wants_turn, int64_t 
 // watch instead. Each new node has a taint to lose, so this costs no write of its own.
 static void write_taints(controller_t *c, const record_t *r, const nodelife_plan_t *plan) {
     text_t json = {.arena = controller_arena(c)};
-    text_add(&json, "{\"metadata\":{\"annotations\":{\"node.alpha.kubernetes.io/ttl\":\"0\"}},"
-                    "\"spec\":{\"taints\":");
+    json_addf(&json, "{'metadata':{'annotations':{'node.alpha.kubernetes.io/ttl':'0'}},"
+                     "'spec':{'taints':");
     if (!plan->taints_len) text_add(&json, "null");
     for (size_t i = 0; i < plan->taints_len; i++) {
         text_add(&json, i ? "," : "[");

@@ -7,6 +7,7 @@
 #include "actors/controllers/rows.h"
 #include "actors/controllers/scaling/autoscaler_plan.h"
 #include "runtime/api/selector.h"
+#include "runtime/format/json_writer.h"
 
 enum { AUTOSCALERS, PODS };
 static const follow_t follows[] = {
@@ -25,21 +26,21 @@ typedef struct {
     char *no_usage; // or why there is none
     char *rescale;  // the scale that is being written
     char *refusal;  // why it was refused
-} memory_t;
+} autoscaler_memory_t;
 
-static void forget_answers(memory_t *m) {
+static void forget_answers(autoscaler_memory_t *m) {
     blob_unref(&m->target);
     blob_unref(&m->usage);
     free(x_steal(&m->no_usage));
 }
 
-static void forget_rescale(memory_t *m) {
+static void forget_rescale(autoscaler_memory_t *m) {
     free(x_steal(&m->rescale));
     free(x_steal(&m->refusal));
 }
 
 static void forget(void *memory) {
-    memory_t *m = memory;
+    autoscaler_memory_t *m = memory;
     autoscaler_past_done(&m->past);
     forget_answers(m);
     forget_rescale(m);
@@ -63,7 +64,7 @@ typedef struct {
     const kind_t *kind;
     const ProtobufCMessage *object; // NULL: `why` says why there is none
     const char *why;                // NULL, too: it has been asked for
-} target_t;
+} autoscaler_target_t;
 
 // The only object of a list; NULL: none.
 static const ProtobufCMessage *only_object(arena_t *arena, const blob_t *answer,
@@ -74,17 +75,18 @@ static const ProtobufCMessage *only_object(arena_t *arena, const blob_t *answer,
     return msg_unpack_own(arena, kind->type, (bytes_t){list->items[0].data, list->items[0].len});
 }
 
-static target_t target_of(controller_t *c, const record_t *hpa, const memory_t *m) {
+static autoscaler_target_t target_of(controller_t *c, const record_t *hpa,
+                                     const autoscaler_memory_t *m) {
     arena_t *arena = controller_arena(c);
     const AutoscalingV2__CrossVersionObjectReference *ref =
         RECORD_AS(AutoscalingV2__HorizontalPodAutoscaler, hpa)->spec->scaletargetref;
     const char *version = or_empty(ref->apiversion), *name = or_empty(ref->name);
     const kind_t *kind = scheme_by_api_version(controller_scheme(c), version, or_empty(ref->kind));
     if (!kind || !kind_stored(kind)->scale)
-        return (target_t){.why = arena_printf(arena, "no matches for kind \"%s\" in group \"%.*s\"",
-                                              or_empty(ref->kind), (int)strcspn(version, "/"),
-                                              version)};
-    target_t target = {.kind = kind_stored(kind)};
+        return (autoscaler_target_t){
+            .why = arena_printf(arena, "no matches for kind \"%s\" in group \"%.*s\"",
+                                or_empty(ref->kind), (int)strcspn(version, "/"), version)};
+    autoscaler_target_t target = {.kind = kind_stored(kind)};
     if (kind_is_custom(target.kind) && !m->target) {
         controller_list(c, target.kind, hpa->namespace_, NULL,
                         arena_printf(arena, "metadata.name=%s", name));
@@ -101,22 +103,21 @@ static target_t target_of(controller_t *c, const record_t *hpa, const memory_t *
     return target;
 }
 
-static int32_t replicas_of(const target_t *target) {
+static int32_t replicas_of(const autoscaler_target_t *target) {
     int64_t replicas = 0;
     msg_int_at(target->object, target->kind->scale->spec_replicas, &replicas);
     return (int32_t)replicas;
 }
 
-static const char *selector_of(controller_t *c, const target_t *target) {
+static const char *selector_of(controller_t *c, const autoscaler_target_t *target) {
     const char *path = target->kind->scale->label_selector;
     return path ? or_empty(selector_text_at(controller_arena(c), target->object, path)) : "";
 }
 
-static void set_replicas(controller_t *c, const target_t *target, int32_t replicas) {
+static void set_replicas(controller_t *c, const autoscaler_target_t *target, int32_t replicas) {
     const Meta__ObjectMeta *meta = object_meta_read(target->object);
     controller_patch(c, target->kind, meta->namespace_, meta->name, "scale",
-                     arena_printf(controller_arena(c), "{\"spec\":{\"replicas\":%d}}", replicas),
-                     0);
+                     json_printf(controller_arena(c), "{'spec':{'replicas':%d}}", replicas), 0);
 }
 
 // ---- its pods -----------------------------------------------------------------------------------
@@ -171,8 +172,8 @@ static void perform(controller_t *c, const record_t *r, const autoscaler_plan_t 
 }
 
 // What was measured, and why nothing was.
-static void use_answer(controller_t *c, const record_t *r, const char *selector, memory_t *m,
-                       autoscaler_view_t *view) {
+static void use_answer(controller_t *c, const record_t *r, const char *selector,
+                       autoscaler_memory_t *m, autoscaler_view_t *view) {
     usages_t usages = usages_read(c, m->usage);
     if (m->no_usage)
         view->no_metrics =
@@ -183,8 +184,9 @@ static void use_answer(controller_t *c, const record_t *r, const char *selector,
     gather_pods(c, r, selector, &usages, &view->load);
 }
 
-static void scale(controller_t *c, const record_t *r, memory_t *m, autoscaler_view_t *view) {
-    target_t target = target_of(c, r, m);
+static void scale(controller_t *c, const record_t *r, autoscaler_memory_t *m,
+                  autoscaler_view_t *view) {
+    autoscaler_target_t target = target_of(c, r, m);
     view->no_scale = target.why;
     if (!target.object && !target.why) return; // the outcome touches the key
     if (target.object) {
@@ -215,7 +217,7 @@ static void sync(controller_t *c, const char *key) {
         controller_forget(c, key);
         return;
     }
-    memory_t *m = controller_memory(c, key);
+    autoscaler_memory_t *m = controller_memory(c, key);
     autoscaler_view_t view = {.hpa = RECORD_AS(AutoscalingV2__HorizontalPodAutoscaler, r)};
     view.load.now_wall_ms = actor_wall_ms(controller_actor(c));
     if (!m->refusal) {
@@ -229,7 +231,8 @@ static void sync(controller_t *c, const char *key) {
     controller_touch_after(c, key, PERIOD_MS);
 }
 
-static void on_scaled(controller_t *c, const char *key, memory_t *m, const api_failure_t *failure) {
+static void on_scaled(controller_t *c, const char *key, autoscaler_memory_t *m,
+                      const api_failure_t *failure) {
     const record_t *r = informer_get_key(controller_cache(c, AUTOSCALERS), key);
     if (failure)
         m->refusal = str_dup(failure->why);
@@ -239,7 +242,7 @@ static void on_scaled(controller_t *c, const char *key, memory_t *m, const api_f
 }
 
 // A target that could not be read passes for one that is not there: it is asked for again soon.
-static void keep_answer(memory_t *m, const write_t *w, const ProtobufCMessage *obj,
+static void keep_answer(autoscaler_memory_t *m, const write_t *w, const ProtobufCMessage *obj,
                         const api_failure_t *failure) {
     static const Api__ListReply none = {.base.descriptor = &api__list_reply__descriptor,
                                         .api_version = "",
@@ -260,7 +263,7 @@ static void keep_answer(memory_t *m, const write_t *w, const ProtobufCMessage *o
 
 static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *obj,
                     const api_failure_t *failure) {
-    memory_t *m = controller_memory(c, w->key);
+    autoscaler_memory_t *m = controller_memory(c, w->key);
     if (w->verb == WRITE_LIST) {
         keep_answer(m, w, obj, failure);
         controller_touch(c, w->key);
@@ -272,7 +275,7 @@ static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *o
 const controller_def_t autoscaler_controller = {
     .name = "horizontal-pod-autoscaler",
     .follows = follows,
-    .memory_size = sizeof(memory_t),
+    .memory_size = sizeof(autoscaler_memory_t),
     .forget = forget,
     .start = start,
     .sync = sync,

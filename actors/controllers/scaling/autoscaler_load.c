@@ -52,10 +52,10 @@ static group_t group_of(const load_pod_t *p, int64_t use, bool is_cpu, int64_t n
 typedef struct {
     int64_t sum;         // in milli
     const char *failure; // a container requests nothing, or is not there
-} request_t;
+} autoscaler_load_request_t;
 
 static void add_request(arena_t *arena, const Core__Pod *pod, const Core__Container *c,
-                        const char *resource, request_t *request) {
+                        const char *resource, autoscaler_load_request_t *request) {
     const Core__ResourceRequirements *r = c->resources;
     quantities_t requests = quantities_read(arena, r ? r->requests : NULL, r ? r->n_requests : 0);
     const quantities_item_t *one = quantities_find(&requests, resource);
@@ -66,16 +66,19 @@ static void add_request(arena_t *arena, const Core__Pod *pod, const Core__Contai
                                         resource, or_empty(c->name), or_empty(pod->metadata->name));
 }
 
-static request_t requested_by_pod(arena_t *arena, const Core__Pod *pod, const char *resource) {
+static autoscaler_load_request_t requested_by_pod(arena_t *arena, const Core__Pod *pod,
+                                                  const char *resource) {
     quantities_t requests = pod_requests(arena, pod->spec);
     const quantities_item_t *one = quantities_find(&requests, resource);
-    if (one) return (request_t){.sum = quantity_milli(one->q)};
-    return (request_t){.failure = arena_printf(arena, "missing pod-level request for %s in Pod %s",
-                                               resource, or_empty(pod->metadata->name))};
+    if (one) return (autoscaler_load_request_t){.sum = quantity_milli(one->q)};
+    return (autoscaler_load_request_t){
+        .failure = arena_printf(arena, "missing pod-level request for %s in Pod %s", resource,
+                                or_empty(pod->metadata->name))};
 }
 
-static request_t requested(arena_t *arena, const Core__Pod *pod, const load_metric_t *m) {
-    request_t request = {0};
+static autoscaler_load_request_t requested(arena_t *arena, const Core__Pod *pod,
+                                           const load_metric_t *m) {
+    autoscaler_load_request_t request = {0};
     size_t found = 0;
     const Core__PodSpec *spec = pod->spec;
     if (!m->container && spec->resources && spec->resources->n_requests)
@@ -170,7 +173,8 @@ load_answer_t load_replicas(const load_view_t *v, const load_metric_t *m, arena_
     const char *failure = NULL;
     for (size_t i = 0; i < v->pods_len; i++) {
         const load_pod_t *p = &v->pods[i];
-        request_t request = goal.percent ? requested(arena, p->pod, m) : (request_t){0};
+        autoscaler_load_request_t request =
+            goal.percent ? requested(arena, p->pod, m) : (autoscaler_load_request_t){0};
         if (!failure) failure = request.failure;
         int64_t use = used(arena, p, m);
         group_t group = group_of(p, use, streq(m->resource, "cpu"), v->now_wall_ms);

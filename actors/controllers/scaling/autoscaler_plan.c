@@ -2,9 +2,9 @@
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/fill.h"
 
-typedef AutoscalingV2__HorizontalPodAutoscalerStatus status_t;
-typedef AutoscalingV2__HorizontalPodAutoscalerCondition condition_t;
-typedef AutoscalingV2__HPAScalingRules rules_t;
+typedef AutoscalingV2__HorizontalPodAutoscalerStatus autoscaler_status_t;
+typedef AutoscalingV2__HorizontalPodAutoscalerCondition autoscaler_condition_t;
+typedef AutoscalingV2__HPAScalingRules autoscaler_rules_t;
 
 enum {
     DOWN_WINDOW_S = 300, // where the autoscaler names none
@@ -25,7 +25,7 @@ typedef struct {
     const autoscaler_view_t *v;
     arena_t *arena;
     autoscaler_plan_t *plan;
-    status_t *status;
+    autoscaler_status_t *status;
 } draft_t;
 
 static void tell(draft_t *d, const char *type, const char *reason, const char *message) {
@@ -36,14 +36,15 @@ static void tell(draft_t *d, const char *type, const char *reason, const char *m
 // The newest condition stands first, as in Kubernetes.
 static void set_condition(draft_t *d, const char *type, bool is_true, const char *reason,
                           const char *message) {
-    status_t *s = d->status;
-    condition_t *condition = NULL;
+    autoscaler_status_t *s = d->status;
+    autoscaler_condition_t *condition = NULL;
     for (size_t i = 0; i < s->n_conditions && !condition; i++)
         if (streq(or_empty(s->conditions[i]->type), type)) condition = s->conditions[i];
     if (!condition) {
-        condition = MSG_NEW(d->arena, condition_t,
+        condition = MSG_NEW(d->arena, autoscaler_condition_t,
                             autoscaling_v2__horizontal_pod_autoscaler_condition__descriptor);
-        condition_t **more = ARENA_ARRAY(d->arena, condition_t *, s->n_conditions + 1);
+        autoscaler_condition_t **more =
+            ARENA_ARRAY(d->arena, autoscaler_condition_t *, s->n_conditions + 1);
         if (s->n_conditions) memcpy(more, s->conditions, s->n_conditions * sizeof *more);
         more[s->n_conditions++] = condition;
         s->conditions = more;
@@ -57,9 +58,9 @@ static void set_condition(draft_t *d, const char *type, bool is_true, const char
     condition->message = message;
 }
 
-static status_t *status_copy(const autoscaler_view_t *v, arena_t *arena) {
+static autoscaler_status_t *status_copy(const autoscaler_view_t *v, arena_t *arena) {
     return v->hpa->status ? msg_dup(arena, &v->hpa->status->base)
-                          : MSG_NEW(arena, status_t,
+                          : MSG_NEW(arena, autoscaler_status_t,
                                     autoscaling_v2__horizontal_pod_autoscaler_status__descriptor);
 }
 
@@ -233,7 +234,7 @@ static int32_t changed_since(const scale_pasts_t *past, int64_t now_ms, int32_t 
     return sum;
 }
 
-static int32_t window_s(const rules_t *rules, int32_t otherwise) {
+static int32_t window_s(const autoscaler_rules_t *rules, int32_t otherwise) {
     return rules && rules->has_stabilizationwindowseconds ? rules->stabilizationwindowseconds
                                                           : otherwise;
 }
@@ -267,8 +268,8 @@ static int32_t stabilize(draft_t *d, const autoscaler_past_t *past, int32_t want
 
 // ---- how fast -----------------------------------------------------------------------------------
 // How far the policies let the number go; `sign`: up or down.
-static int64_t policy_limit(const rules_t *rules, const scale_pasts_t *changes, int64_t now_ms,
-                            int32_t now, int sign) {
+static int64_t policy_limit(const autoscaler_rules_t *rules, const scale_pasts_t *changes,
+                            int64_t now_ms, int32_t now, int sign) {
     const char *select = rules->selectpolicy ? rules->selectpolicy : "Max";
     int64_t farthest = 0, nearest = INT64_MAX;
     if (streq(select, "Disabled")) return now;
@@ -363,7 +364,7 @@ static draft_t draft(const autoscaler_view_t *v, arena_t *arena, autoscaler_plan
 }
 
 static void finish(draft_t *d) {
-    const status_t *was = d->v->hpa->status;
+    const autoscaler_status_t *was = d->v->hpa->status;
     if (!was || !msg_equal(&d->status->base, &was->base)) d->plan->status = d->status;
 }
 

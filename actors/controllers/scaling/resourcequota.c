@@ -22,7 +22,7 @@ static const follow_t follows[] = {
 enum { BEHIND_WAIT_MS = 50, BEHIND_WAITS_MAX = 6 };
 typedef struct {
     unsigned waits;
-} memory_t;
+} quota_memory_t;
 
 // ---- what touches a quota -----------------------------------------------------------------------
 // Only these changes of a pod change what it uses.
@@ -88,7 +88,7 @@ static void sync(controller_t *c, const char *key) {
         controller_forget(c, key);
         return;
     }
-    memory_t *m = controller_memory(c, key);
+    quota_memory_t *m = controller_memory(c, key);
     quota_view_t view = {.quota = RECORD_AS(Core__ResourceQuota, r),
                          .now_wall_ms = actor_wall_ms(controller_actor(c))};
     if (!view.quota->spec) return;
@@ -108,7 +108,7 @@ const controller_def_t resourcequota_controller = {
     .name = "resourcequota-controller",
     .rest_ms = CONTROLLER_REST_MS,
     .follows = follows,
-    .memory_size = sizeof(memory_t),
+    .memory_size = sizeof(quota_memory_t),
     .start = start,
     .sync = sync,
 };

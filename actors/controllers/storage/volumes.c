@@ -27,7 +27,7 @@ static const follow_t follows[] = {
 typedef struct {
     uint32_t said;      // hash of the last event: it is not repeated
     bool claim_is_gone; // of a volume: a live look did not find its claim
-} memory_t;
+} volumes_memory_t;
 
 // ---- indexes ------------------------------------------------------------------------------------
 static size_t index_by_volume_class(const ProtobufCMessage *object, const char *ret_keys[]) {
@@ -222,7 +222,7 @@ static claim_view_t view_of(controller_t *c, const record_t *r) {
 // ---- steps of a claim ---------------------------------------------------------------------------
 static void say(controller_t *c, const char *key, size_t what, const ProtobufCMessage *obj,
                 bool is_warning, const char *reason, const char *text) {
-    memory_t *memory = controller_memory(c, key);
+    volumes_memory_t *memory = controller_memory(c, key);
     uint32_t hash = reason ? hash_fnv32a(text, strlen(text)) : 0;
     if (reason && memory->said != hash)
         controller_event(c, controller_kind(c, what), obj,
@@ -387,7 +387,7 @@ static const record_t *claim_of_volume(controller_t *c, const Core__PersistentVo
 
 // Data is deleted only after the API server itself has said that the claim is gone.
 static void delete_volume(controller_t *c, const char *key, const record_t *r, bool has_claim) {
-    const memory_t *memory = controller_memory(c, key);
+    const volumes_memory_t *memory = controller_memory(c, key);
     const Core__ObjectReference *ref = RECORD_AS(Core__PersistentVolume, r)->spec->claimref;
     if (has_claim || memory->claim_is_gone)
         controller_delete(c, controller_kind(c, VOLUMES), "", r->name,
@@ -474,14 +474,14 @@ static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *o
     bool is_other =
         obj && volume && !volume_is_for(volume, (const Core__PersistentVolumeClaim *)obj);
     if (!is_other && (!failure || failure->err != ERR_NOT_FOUND)) return;
-    ((memory_t *)controller_memory(c, w->key))->claim_is_gone = true;
+    ((volumes_memory_t *)controller_memory(c, w->key))->claim_is_gone = true;
     controller_touch(c, w->key);
 }
 
 const controller_def_t volumes_controller = {
     .name = "persistentvolume-controller",
     .follows = follows,
-    .memory_size = sizeof(memory_t),
+    .memory_size = sizeof(volumes_memory_t),
     .start = start,
     .sync = sync,
     .outcome = outcome,

@@ -27,10 +27,10 @@ typedef struct {
     pod_control_t pods;
     adopter_t adopter;
     VEC(rest_t) rests;
-} memory_t;
+} daemonset_memory_t;
 
 static void forget(void *memory) {
-    memory_t *m = memory;
+    daemonset_memory_t *m = memory;
     history_forget(&m->history);
     pod_control_done(&m->pods);
     adopter_done(&m->adopter);
@@ -83,7 +83,7 @@ static void start(controller_t *c) {
 }
 
 // ---- back-off -----------------------------------------------------------------------------------
-static void lengthen_rest(memory_t *m, const char *node, int64_t now_ms) {
+static void lengthen_rest(daemonset_memory_t *m, const char *node, int64_t now_ms) {
     size_t i = 0;
     while (i < m->rests.len && !streq(m->rests.at[i].node, node)) i++;
     if (i == m->rests.len) vec_push(&m->rests, ((rest_t){.node = str_dup(node)}));
@@ -94,7 +94,7 @@ static void lengthen_rest(memory_t *m, const char *node, int64_t now_ms) {
     rest->since_ms = now_ms;
 }
 
-static const daemonset_rest_t *rests_of(controller_t *c, const memory_t *m) {
+static const daemonset_rest_t *rests_of(controller_t *c, const daemonset_memory_t *m) {
     daemonset_rest_t *rests = ARENA_ARRAY(controller_arena(c), daemonset_rest_t, m->rests.len + 1);
     for (size_t i = 0; i < m->rests.len; i++)
         rests[i] = (daemonset_rest_t){m->rests.at[i].node,
@@ -103,7 +103,7 @@ static const daemonset_rest_t *rests_of(controller_t *c, const memory_t *m) {
 }
 
 // ---- sync ---------------------------------------------------------------------------------------
-static void replace(controller_t *c, const Apps__DaemonSet *set, memory_t *m,
+static void replace(controller_t *c, const Apps__DaemonSet *set, daemonset_memory_t *m,
                     const daemonset_action_t *a) {
     assert(a->pod);
     const Meta__ObjectMeta *meta = object_meta_read(&a->pod->base);
@@ -116,7 +116,7 @@ static void replace(controller_t *c, const Apps__DaemonSet *set, memory_t *m,
                      failed ? "kill" : "delete");
 }
 
-static void perform(controller_t *c, const Apps__DaemonSet *set, memory_t *m,
+static void perform(controller_t *c, const Apps__DaemonSet *set, daemonset_memory_t *m,
                     const daemonset_plan_t *plan) {
     adoption_begin(&m->adopter);
     for (size_t i = 0; i < plan->actions_len; i++) {
@@ -141,7 +141,8 @@ static void perform(controller_t *c, const Apps__DaemonSet *set, memory_t *m,
     }
 }
 
-static void sync_pods(controller_t *c, const record_t *r, memory_t *m, history_plan_t *history) {
+static void sync_pods(controller_t *c, const record_t *r, daemonset_memory_t *m,
+                      history_plan_t *history) {
     const Apps__DaemonSet *set = RECORD_AS(Apps__DaemonSet, r);
     arena_t *arena = controller_arena(c);
     pod_control_refresh(c, PODS, &m->pods, r->namespace_);
@@ -184,7 +185,7 @@ static void sync(controller_t *c, const char *key) {
     const Apps__DaemonSet *set = RECORD_AS(Apps__DaemonSet, r);
     // Of a set that is being deleted, the garbage collector may have taken the revisions already.
     if (!set->spec || !set->spec->template_ || set->metadata->deletiontimestamp) return;
-    memory_t *m = controller_memory(c, key);
+    daemonset_memory_t *m = controller_memory(c, key);
     history_view_t view = {.owner = &set->base,
                            .owner_kind = "DaemonSet",
                            .selector = set->spec->selector,
@@ -201,7 +202,7 @@ static void sync(controller_t *c, const char *key) {
 // ---- outcomes -----------------------------------------------------------------------------------
 static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *obj,
                     const api_failure_t *failure) {
-    memory_t *m = controller_memory(c, w->key);
+    daemonset_memory_t *m = controller_memory(c, w->key);
     pod_control_outcome(c, SETS, PODS, &m->pods, w, failure);
     adoption_heard(c, &pods_of_sets, &m->adopter, w, failure ? NULL : obj);
     history_outcome(c, &revisions_of_sets, &m->history, w, obj, failure);
@@ -211,7 +212,7 @@ const controller_def_t daemonset_controller = {
     .name = "daemonset-controller",
     .rest_ms = CONTROLLER_REST_MS,
     .follows = follows,
-    .memory_size = sizeof(memory_t),
+    .memory_size = sizeof(daemonset_memory_t),
     .forget = forget,
     .start = start,
     .sync = sync,

@@ -12,17 +12,18 @@ typedef struct {
     const char *node; // where it is, or shall go
     int64_t created_ms;
     bool updated, ready, available, leaving, ended, bound;
-} member_t;
+} daemonset_member_t;
 
 // A node, and the pods that are there.
 typedef struct {
     const char *name;
-    bool runs, keeps;    // shall a pod run here; may one that is here stay
-    const member_t *all; // the oldest first
+    bool runs, keeps;              // shall a pod run here; may one that is here stay
+    const daemonset_member_t *all; // the oldest first
     size_t len;
-    const member_t *fresh, *old; // the one that has the present template, and the one that has not
-    bool is_clear;               // there is at most one of each
-} place_t;
+    const daemonset_member_t *fresh,
+        *old;      // the one that has the present template, and the one that has not
+    bool is_clear; // there is at most one of each
+} daemonset_place_t;
 
 typedef struct {
     const daemonset_view_t *view;
@@ -31,13 +32,13 @@ typedef struct {
     arena_t *arena;
     daemonset_plan_t *plan;
     const Core__PodSpec *pod_spec; // of its pods, with all tolerations
-    member_t *members;             // by node and age
+    daemonset_member_t *members;   // by node and age
     size_t members_len;
-    place_t *places;
+    daemonset_place_t *places;
     int32_t surge, unavailable;
     size_t created, deleted, kept_names;
     uint64_t seed;
-} planning_t;
+} daemonset_planning_t;
 
 // ---- what its pods tolerate ---------------------------------------------------------------------
 static const struct {
@@ -107,13 +108,13 @@ static Core__Affinity *affinity_for(arena_t *arena, const Core__Affinity *from, 
     return affinity;
 }
 
-static bool is_taken(const planning_t *p, const char *name) {
+static bool is_taken(const daemonset_planning_t *p, const char *name) {
     for (size_t i = 0; i < p->view->pods_len; i++)
         if (streq(or_empty(object_meta_read(&p->view->pods[i]->base)->name), name)) return true;
     return false;
 }
 
-static const char *next_name(planning_t *p) {
+static const char *next_name(daemonset_planning_t *p) {
     while (p->kept_names < p->view->names_kept_len) {
         const char *name = p->view->names_kept[p->kept_names++];
         if (!is_taken(p, name)) return name;
@@ -121,12 +122,12 @@ static const char *next_name(planning_t *p) {
     return generated_name(p->arena, p->set->metadata->name, &p->seed);
 }
 
-static void add_action(planning_t *p, daemonset_action_kind_t kind, const Core__Pod *pod,
+static void add_action(daemonset_planning_t *p, daemonset_action_kind_t kind, const Core__Pod *pod,
                        const char *node, Core__Pod *made) {
     p->plan->actions[p->plan->actions_len++] = (daemonset_action_t){kind, pod, node, made};
 }
 
-static void make(planning_t *p, const char *node) {
+static void make(daemonset_planning_t *p, const char *node) {
     const Meta__ObjectMeta *owner = p->set->metadata;
     if (p->created == p->view->create_max) {
         p->plan->cut = true;
@@ -147,7 +148,8 @@ static void make(planning_t *p, const char *node) {
     add_action(p, DAEMONSET_CREATE, NULL, node, pod);
 }
 
-static void remove_pod(planning_t *p, const member_t *m, daemonset_action_kind_t kind) {
+static void remove_pod(daemonset_planning_t *p, const daemonset_member_t *m,
+                       daemonset_action_kind_t kind) {
     if (p->deleted == DAEMONSET_BURST_MAX) {
         p->plan->cut = true;
         return;
@@ -175,11 +177,11 @@ static const char *target_of(const Core__Pod *pod) {
     return "";
 }
 
-static void note_time(planning_t *p, int64_t left_ms) {
+static void note_time(daemonset_planning_t *p, int64_t left_ms) {
     if (left_ms < p->plan->again_in_ms) p->plan->again_in_ms = left_ms;
 }
 
-static bool is_updated(const planning_t *p, const Core__Pod *pod) {
+static bool is_updated(const daemonset_planning_t *p, const Core__Pod *pod) {
     const char *hash = object_label(&pod->base, HISTORY_POD_LABEL),
                *number = object_label(&pod->base, GENERATION_LABEL),
                *wanted = object_annotation(&p->set->base, GENERATION_ANNOTATION);
@@ -187,17 +189,17 @@ static bool is_updated(const planning_t *p, const Core__Pod *pod) {
     return hash && *hash && streq(hash, history_hash(p->view->update));
 }
 
-static member_t member_of(planning_t *p, const Core__Pod *pod) {
+static daemonset_member_t member_of(daemonset_planning_t *p, const Core__Pod *pod) {
     const Meta__ObjectMeta *meta = object_meta_read(&pod->base);
     int64_t settle_ms = (int64_t)p->spec->minreadyseconds * 1000;
-    member_t m = {.pod = pod,
-                  .node = target_of(pod),
-                  .created_ms = time_wall_ms(meta->creationtimestamp),
-                  .updated = is_updated(p, pod),
-                  .ready = pod_is_ready(pod),
-                  .leaving = meta->deletiontimestamp,
-                  .ended = pod_has_ended(pod),
-                  .bound = pod->spec && !is_empty(pod->spec->nodename)};
+    daemonset_member_t m = {.pod = pod,
+                            .node = target_of(pod),
+                            .created_ms = time_wall_ms(meta->creationtimestamp),
+                            .updated = is_updated(p, pod),
+                            .ready = pod_is_ready(pod),
+                            .leaving = meta->deletiontimestamp,
+                            .ended = pod_has_ended(pod),
+                            .bound = pod->spec && !is_empty(pod->spec->nodename)};
     int64_t left_ms = settle_ms ? pod_ready_since_ms(pod) + settle_ms - p->view->now_wall_ms : 0;
     m.available = m.ready && left_ms <= 0;
     if (m.ready && left_ms > 0) note_time(p, left_ms);
@@ -206,7 +208,7 @@ static member_t member_of(planning_t *p, const Core__Pod *pod) {
 
 // By node; there, those that are bound first, then the oldest.
 static int by_node(const void *va, const void *vb) {
-    const member_t *a = va, *b = vb;
+    const daemonset_member_t *a = va, *b = vb;
     int order = strcmp(a->node, b->node);
     if (order) return order;
     if (a->bound != b->bound) return a->bound ? -1 : 1;
@@ -214,21 +216,21 @@ static int by_node(const void *va, const void *vb) {
     return strcmp(object_meta_read(&a->pod->base)->name, object_meta_read(&b->pod->base)->name);
 }
 
-static void claim_pods(planning_t *p, const selector_t *selector) {
+static void claim_pods(daemonset_planning_t *p, const selector_t *selector) {
     for (size_t i = 0; i < p->view->pods_len; i++) {
         const Core__Pod *pod = p->view->pods[i];
         claim_t claim = claim_of(&p->set->base, selector, &pod->base, i < p->view->own_len);
         if (claim == CLAIM_ADOPT) add_action(p, DAEMONSET_ADOPT, pod, NULL, NULL);
         if (claim == CLAIM_RELEASE) add_action(p, DAEMONSET_RELEASE, pod, NULL, NULL);
         if (claim != CLAIM_OWN && claim != CLAIM_ADOPT) continue;
-        member_t m = member_of(p, pod);
+        daemonset_member_t m = member_of(p, pod);
         if (*m.node && !(m.leaving && m.ended)) p->members[p->members_len++] = m;
     }
     if (p->members_len) qsort(p->members, p->members_len, sizeof *p->members, by_node);
 }
 
 // ---- nodes --------------------------------------------------------------------------------------
-static void judge(const planning_t *p, const Core__Node *node, place_t *place) {
+static void judge(const daemonset_planning_t *p, const Core__Node *node, daemonset_place_t *place) {
     const char *name = p->spec->template_->spec ? or_empty(p->spec->template_->spec->nodename) : "";
     if ((*name && !streq(name, place->name)) || !pod_selects_node(p->pod_spec, node)) return;
     place->runs = place->keeps = true;
@@ -242,22 +244,23 @@ static void judge(const planning_t *p, const Core__Node *node, place_t *place) {
     }
 }
 
-static void look_at_pods(place_t *place) {
+static void look_at_pods(daemonset_place_t *place) {
     place->is_clear = true;
     for (size_t i = 0; i < place->len; i++) {
-        const member_t *m = &place->all[i], **at = m->updated ? &place->fresh : &place->old;
+        const daemonset_member_t *m = &place->all[i],
+                                 **at = m->updated ? &place->fresh : &place->old;
         if (m->leaving) continue;
         if (*at) place->is_clear = false;
         if (!*at) *at = m;
     }
 }
 
-static void find_places(planning_t *p) {
+static void find_places(daemonset_planning_t *p) {
     map_t first = {0}; // of a node's members
-    const member_t *end = p->members + p->members_len;
+    const daemonset_member_t *end = p->members + p->members_len;
     for (size_t i = p->members_len; i-- > 0;) map_put(&first, p->members[i].node, &p->members[i]);
     for (size_t i = 0; i < p->view->nodes_len; i++) {
-        place_t *place = &p->places[i];
+        daemonset_place_t *place = &p->places[i];
         place->name = object_meta_read(&p->view->nodes[i]->base)->name;
         judge(p, p->view->nodes[i], place);
         place->all = map_get(&first, place->name);
@@ -270,14 +273,14 @@ static void find_places(planning_t *p) {
 }
 
 // ---- one pod a node -----------------------------------------------------------------------------
-static int64_t rest_of(const planning_t *p, const char *node) {
+static int64_t rest_of(const daemonset_planning_t *p, const char *node) {
     for (size_t i = 0; i < p->view->rests_len; i++)
         if (streq(p->view->rests[i].node, node))
             return p->view->rests[i].until_wall_ms - p->view->now_wall_ms;
     return 0;
 }
 
-static void replace_ended(planning_t *p, const member_t *m) {
+static void replace_ended(daemonset_planning_t *p, const daemonset_member_t *m) {
     int64_t left_ms = streq(or_empty(m->pod->status->phase), "Failed") ? rest_of(p, m->node) : 0;
     if (left_ms > 0)
         note_time(p, left_ms);
@@ -286,10 +289,10 @@ static void replace_ended(planning_t *p, const member_t *m) {
 }
 
 // While an update surges, a node may have an old pod that serves and a new one that does not yet.
-static void keep_two(planning_t *p, const place_t *place) {
-    const member_t *fresh = NULL, *old = NULL;
+static void keep_two(daemonset_planning_t *p, const daemonset_place_t *place) {
+    const daemonset_member_t *fresh = NULL, *old = NULL;
     for (size_t i = 0; i < place->len; i++) {
-        const member_t *m = &place->all[i], **at = m->updated ? &fresh : &old;
+        const daemonset_member_t *m = &place->all[i], **at = m->updated ? &fresh : &old;
         if (m->leaving || m->ended) continue;
         if (*at)
             remove_pod(p, m, DAEMONSET_DELETE);
@@ -299,10 +302,10 @@ static void keep_two(planning_t *p, const place_t *place) {
     if (fresh && old && (!old->ready || fresh->available)) remove_pod(p, old, DAEMONSET_DELETE);
 }
 
-static void keep_one(planning_t *p, const place_t *place) {
+static void keep_one(daemonset_planning_t *p, const daemonset_place_t *place) {
     size_t running = 0;
     for (size_t i = 0; i < place->len; i++) {
-        const member_t *m = &place->all[i];
+        const daemonset_member_t *m = &place->all[i];
         if (m->leaving) continue;
         if (m->ended)
             replace_ended(p, m);
@@ -313,9 +316,9 @@ static void keep_one(planning_t *p, const place_t *place) {
     if (p->surge && !running && place->runs) make(p, place->name);
 }
 
-static void manage(planning_t *p) {
+static void manage(daemonset_planning_t *p) {
     for (size_t i = 0; i < p->view->nodes_len; i++) {
-        const place_t *place = &p->places[i];
+        const daemonset_place_t *place = &p->places[i];
         if (place->runs && !place->len)
             make(p, place->name);
         else if (place->keeps)
@@ -327,11 +330,11 @@ static void manage(planning_t *p) {
 }
 
 // Pods for nodes that are gone: no scheduler binds them, and nothing else deletes them.
-static void delete_lost(planning_t *p) {
+static void delete_lost(daemonset_planning_t *p) {
     map_t nodes = {0};
     for (size_t i = 0; i < p->view->nodes_len; i++) map_put(&nodes, p->places[i].name, p);
     for (size_t i = 0; i < p->members_len; i++) {
-        const member_t *m = &p->members[i];
+        const daemonset_member_t *m = &p->members[i];
         if (!m->bound && !m->leaving && !map_get(&nodes, m->node))
             remove_pod(p, m, DAEMONSET_DELETE);
     }
@@ -349,7 +352,7 @@ static bool is_rolling(const Apps__DaemonSetSpec *spec) {
     return spec->updatestrategy && streq(or_empty(spec->updatestrategy->type), "RollingUpdate");
 }
 
-static void resolve_limits(planning_t *p) {
+static void resolve_limits(daemonset_planning_t *p) {
     const Apps__RollingUpdateDaemonSet *rolling =
         is_rolling(p->spec) ? p->spec->updatestrategy->rollingupdate : NULL;
     int32_t wanted = 0;
@@ -361,17 +364,17 @@ static void resolve_limits(planning_t *p) {
 }
 
 // Deletes old pods; the next plan makes new ones. Those that do not serve go whatever the limit.
-static void update_in_place(planning_t *p) {
+static void update_in_place(daemonset_planning_t *p) {
     int32_t left = p->unavailable;
     for (size_t i = 0; i < p->view->nodes_len; i++) {
-        const place_t *place = &p->places[i];
+        const daemonset_place_t *place = &p->places[i];
         if (!place->runs && !place->len) continue;
         bool is_old = place->is_clear && place->old && !place->fresh;
         bool serves = place->is_clear && place->fresh && !place->old && place->fresh->available;
         left -= !is_old && !serves;
     }
     for (size_t i = 0; i < p->view->nodes_len; i++) {
-        const place_t *place = &p->places[i];
+        const daemonset_place_t *place = &p->places[i];
         if (!place->is_clear || !place->old || place->fresh) continue;
         if (place->old->available && left-- <= 0) continue;
         remove_pod(p, place->old, DAEMONSET_DELETE);
@@ -379,15 +382,15 @@ static void update_in_place(planning_t *p) {
 }
 
 // Makes new pods beside old ones; keep_two deletes the old ones when the new ones serve.
-static void update_by_surge(planning_t *p) {
+static void update_by_surge(daemonset_planning_t *p) {
     int32_t left = p->surge;
     for (size_t i = 0; i < p->view->nodes_len; i++) {
-        const place_t *place = &p->places[i];
+        const daemonset_place_t *place = &p->places[i];
         bool both = place->old && place->fresh;
         left -= place->len && (!place->is_clear || (both && !place->fresh->available));
     }
     for (size_t i = 0; i < p->view->nodes_len; i++) {
-        const place_t *place = &p->places[i];
+        const daemonset_place_t *place = &p->places[i];
         if (!place->runs || !place->is_clear || !place->old || place->fresh) continue;
         if (place->old->available && left-- <= 0) continue;
         make(p, place->name);
@@ -395,7 +398,7 @@ static void update_by_surge(planning_t *p) {
 }
 
 // ---- status -------------------------------------------------------------------------------------
-static void plan_status(planning_t *p) {
+static void plan_status(daemonset_planning_t *p) {
     const Apps__DaemonSetStatus *was = p->set->status;
     Apps__DaemonSetStatus *s =
         MSG_NEW(p->arena, Apps__DaemonSetStatus, apps__daemon_set_status__descriptor);
@@ -403,11 +406,11 @@ static void plan_status(planning_t *p) {
         s->has_numberready = s->has_observedgeneration = s->has_updatednumberscheduled =
             s->has_numberavailable = s->has_numberunavailable = true;
     for (size_t i = 0; i < p->view->nodes_len; i++) {
-        const place_t *place = &p->places[i];
+        const daemonset_place_t *place = &p->places[i];
         s->desirednumberscheduled += place->runs;
         s->numbermisscheduled += !place->runs && place->len;
         if (!place->runs || !place->len) continue;
-        const member_t *m = &place->all[0];
+        const daemonset_member_t *m = &place->all[0];
         s->currentnumberscheduled++;
         s->numberready += m->ready;
         s->numberavailable += m->available;
@@ -430,14 +433,14 @@ void daemonset_plan(const daemonset_view_t *view, arena_t *arena, daemonset_plan
     // A pod is claimed once, and deleted by each of the steps at most once.
     ret_plan->actions = ARENA_ARRAY(arena, daemonset_action_t,
                                     view->pods_len + DAEMONSET_BURST_MAX + view->create_max + 1);
-    planning_t p = {.view = view,
-                    .set = view->set,
-                    .spec = view->set->spec,
-                    .arena = arena,
-                    .plan = ret_plan,
-                    .seed = view->seed};
-    p.members = ARENA_ARRAY(arena, member_t, view->pods_len + 1);
-    p.places = ARENA_ARRAY(arena, place_t, view->nodes_len + 1);
+    daemonset_planning_t p = {.view = view,
+                              .set = view->set,
+                              .spec = view->set->spec,
+                              .arena = arena,
+                              .plan = ret_plan,
+                              .seed = view->seed};
+    p.members = ARENA_ARRAY(arena, daemonset_member_t, view->pods_len + 1);
+    p.places = ARENA_ARRAY(arena, daemonset_place_t, view->nodes_len + 1);
     p.pod_spec = tolerant_spec(arena, p.spec->template_);
     if (selector_from_message(arena, p.spec->selector, &selector, NULL)) return;
     claim_pods(&p, selector);

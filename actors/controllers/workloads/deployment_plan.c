@@ -6,6 +6,7 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/api/selector.h"
 #include "runtime/base/canary.h"
+#include "runtime/format/json_writer.h"
 
 #define HASH_LABEL       "pod-template-hash"
 #define REVISION         "deployment.kubernetes.io/revision"
@@ -145,19 +146,20 @@ static void claim_sets(planning_t *p, const selector_t *selector) {
 }
 
 // The sets as the deployment's history, in their order.
-static revision_t *history_of(const planning_t *p) {
-    revision_t *all = ARENA_ARRAY(p->arena, revision_t, p->all_len + 1);
+static revision_entry_t *history_of(const planning_t *p) {
+    revision_entry_t *all = ARENA_ARRAY(p->arena, revision_entry_t, p->all_len + 1);
     for (size_t i = 0; i < p->all_len; i++) {
         const rs_t *rs = &p->all[i];
         const Apps__ReplicaSet *set = rs->set ? rs->set : rs->made;
         int64_t observed = set->status ? set->status->observedgeneration : 0;
-        all[i] = (revision_t){.entry = rs,
-                              .name = set->metadata->name,
-                              .revision = rs->revision,
-                              .created_ms = rs->created_ms,
-                              .is_current = rs == p->fresh,
-                              .is_in_use = rs->replicas || rs->was || rs->present ||
-                                           rs->is_leaving || observed < set->metadata->generation};
+        all[i] =
+            (revision_entry_t){.entry = rs,
+                               .name = set->metadata->name,
+                               .revision = rs->revision,
+                               .created_ms = rs->created_ms,
+                               .is_current = rs == p->fresh,
+                               .is_in_use = rs->replicas || rs->was || rs->present ||
+                                            rs->is_leaving || observed < set->metadata->generation};
     }
     return all;
 }
@@ -445,7 +447,7 @@ static bool is_complete(const planning_t *p, const Apps__DeploymentStatus *s) {
 
 static void forget_history(planning_t *p) {
     if (!p->d->spec->has_revisionhistorylimit) return;
-    revision_t *all = history_of(p);
+    revision_entry_t *all = history_of(p);
     size_t len = revisions_spent(all, p->all_len, p->d->spec->revisionhistorylimit);
     for (size_t i = 0; i < len; i++) add_action(p, DEPLOYMENT_DELETE, all[i].entry);
 }
@@ -456,10 +458,8 @@ static void add_annotation(text_t *json, const Apps__ReplicaSet *set, const char
                            const char *value, size_t *len) {
     const char *has = object_annotation(&set->base, key);
     if (has && streq(has, value)) return;
-    if ((*len)++) text_addc(json, ',');
-    api_json_string(json, key);
-    text_addc(json, ':');
-    api_json_string(json, value);
+    json_addf(json, ",'%s':'%s'", key, value);
+    ++*len;
 }
 
 static const char *history_with(planning_t *p, const Apps__ReplicaSet *set) {
@@ -492,17 +492,13 @@ static void patch_set(planning_t *p, const rs_t *rs, bool resized) {
         add_annotation(&annotations, rs->set, DESIRED, size_text(p, false), &len);
         add_annotation(&annotations, rs->set, MAXIMUM, size_text(p, true), &len);
     }
-    const char *comma = "";
-    if (rs->was != rs->replicas) {
-        text_addf(&spec, "\"replicas\":%d", rs->replicas);
-        comma = ",";
-    }
+    if (rs->was != rs->replicas) json_addf(&spec, "'replicas':%d", rs->replicas);
     if (rs == p->fresh && rs->set->spec->minreadyseconds != p->d->spec->minreadyseconds)
-        text_addf(&spec, "%s\"minReadySeconds\":%d", comma, p->d->spec->minreadyseconds);
+        json_addf(&spec, ",'minReadySeconds':%d", p->d->spec->minreadyseconds);
     if (!len && !spec.len) return;
     text_addc(&json, '{');
-    if (len) text_addf(&json, "\"metadata\":{\"annotations\":{%s}}", text_str(&annotations));
-    if (spec.len) text_addf(&json, "%s\"spec\":{%s}", len ? "," : "", text_str(&spec));
+    if (len) json_addf(&json, "'metadata':{'annotations':{%s}}", text_str(&annotations));
+    if (spec.len) json_addf(&json, ",'spec':{%s}", text_str(&spec));
     text_addc(&json, '}');
     deployment_action_t *a = add_action(p, DEPLOYMENT_PATCH, rs);
     a->json = text_str(&json);
@@ -526,8 +522,7 @@ static void write_sets(planning_t *p, bool resized) {
     const char *revision = text_of(p, p->revision);
     if (!p->fresh || (has && streq(has, revision))) return;
     add_action(p, DEPLOYMENT_ANNOTATE, NULL)->json =
-        arena_printf(p->arena, "{\"metadata\":{\"annotations\":{\"" REVISION "\":\"%s\"}}}",
-                     revision);
+        json_printf(p->arena, "{'metadata':{'annotations':{'" REVISION "':'%s'}}}", revision);
 }
 
 // ---- conditions and status ---------------------------------------------------------------------

@@ -1,5 +1,6 @@
 #include "actors/controllers/workloads/history.h"
 #include "runtime/api/helpers/revision.h"
+#include "runtime/format/json_writer.h"
 
 void history_forget(history_memory_t *m) { adopter_done(&m->adopter); }
 
@@ -40,8 +41,8 @@ void history_perform(controller_t *c, const adoption_t *what, history_memory_t *
         case HISTORY_CREATE: controller_create(c, kind, &a->made->base); break;
         case HISTORY_RENUMBER:
             controller_patch(c, kind, meta->namespace_, meta->name, NULL,
-                             arena_printf(controller_arena(c), "{\"revision\":%lld}",
-                                          (long long)a->number),
+                             json_printf(controller_arena(c), "{'revision':%lld}",
+                                         (long long)a->number),
                              object_revision(&a->revision->base));
             break;
         case HISTORY_DELETE:

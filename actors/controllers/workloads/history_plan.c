@@ -50,12 +50,12 @@ static Apps__ControllerRevision *make(const history_view_t *view, arena_t *arena
     return made;
 }
 
-static revision_t entry_of(const Apps__ControllerRevision *revision) {
+static revision_entry_t entry_of(const Apps__ControllerRevision *revision) {
     const Meta__ObjectMeta *meta = object_meta_read(&revision->base);
-    return (revision_t){.entry = revision,
-                        .name = meta->name,
-                        .revision = revision->revision,
-                        .created_ms = time_wall_ms(meta->creationtimestamp)};
+    return (revision_entry_t){.entry = revision,
+                              .name = meta->name,
+                              .revision = revision->revision,
+                              .created_ms = time_wall_ms(meta->creationtimestamp)};
 }
 
 void history_plan(const history_view_t *view, arena_t *arena, history_plan_t *ret_plan) {
@@ -75,7 +75,7 @@ void history_plan(const history_view_t *view, arena_t *arena, history_plan_t *re
         bool is_later = !ret_plan->present || r->revision > ret_plan->present->revision;
         if (is_later && is_of(arena, r, view->template)) ret_plan->present = r;
     }
-    revision_t *all = ARENA_ARRAY(arena, revision_t, ret_plan->own_len + 1);
+    revision_entry_t *all = ARENA_ARRAY(arena, revision_entry_t, ret_plan->own_len + 1);
     for (size_t i = 0; i < ret_plan->own_len; i++) {
         all[i] = entry_of(ret_plan->own[i]);
         all[i].is_current = ret_plan->own[i] == ret_plan->present;
@@ -96,7 +96,7 @@ static bool is_named(const Apps__ControllerRevision *r, const char *const *in_us
 
 void history_trim(history_plan_t *plan, arena_t *arena, const char *const *in_use,
                   size_t in_use_len, int32_t limit, bool counted) {
-    revision_t *all = ARENA_ARRAY(arena, revision_t, plan->own_len + 1);
+    revision_entry_t *all = ARENA_ARRAY(arena, revision_entry_t, plan->own_len + 1);
     for (size_t i = 0; i < plan->own_len; i++) {
         bool live = is_named(plan->own[i], in_use, in_use_len);
         all[i] = entry_of(plan->own[i]);

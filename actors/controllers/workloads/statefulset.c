@@ -4,6 +4,7 @@
 #include "actors/controllers/workloads/set_pods.h"
 #include "actors/controllers/workloads/statefulset_plan.h"
 #include "runtime/base/canary.h"
+#include "runtime/format/json_writer.h"
 
 enum { SETS, PODS, REVISIONS, CLAIMS };
 static const follow_t follows[] = {
@@ -18,10 +19,10 @@ static const follow_t follows[] = {
 typedef struct {
     history_memory_t history;
     adopter_t adopter;
-} memory_t;
+} statefulset_memory_t;
 
 static void forget(void *memory) {
-    memory_t *m = memory;
+    statefulset_memory_t *m = memory;
     history_forget(&m->history);
     adopter_done(&m->adopter);
 }
@@ -73,16 +74,15 @@ static void start(controller_t *c) {
 // ---- sync ---------------------------------------------------------------------------------------
 static void label_pod(controller_t *c, const Core__Pod *pod) {
     const Meta__ObjectMeta *meta = object_meta_read(&pod->base);
-    controller_patch(
-        c, controller_kind(c, PODS), meta->namespace_, meta->name, NULL,
-        arena_printf(controller_arena(c),
-                     "{\"metadata\":{\"labels\":{\"statefulset.kubernetes.io/pod-name\":"
-                     "\"%s\"}}}",
-                     meta->name),
-        object_revision(&pod->base));
+    controller_patch(c, controller_kind(c, PODS), meta->namespace_, meta->name, NULL,
+                     json_printf(controller_arena(c),
+                                 "{'metadata':{'labels':{'statefulset.kubernetes.io/pod-name':"
+                                 "'%s'}}}",
+                                 meta->name),
+                     object_revision(&pod->base));
 }
 
-static void perform(controller_t *c, const Apps__StatefulSet *set, memory_t *m,
+static void perform(controller_t *c, const Apps__StatefulSet *set, statefulset_memory_t *m,
                     const statefulset_plan_t *plan) {
     adoption_begin(&m->adopter);
     for (size_t i = 0; i < plan->actions_len; i++) {
@@ -137,7 +137,8 @@ static const Core__PersistentVolumeClaim *find_claim(void *arg, const char *name
     return r ? RECORD_AS(Core__PersistentVolumeClaim, r) : NULL;
 }
 
-static void sync_pods(controller_t *c, const record_t *r, memory_t *m, history_plan_t *history) {
+static void sync_pods(controller_t *c, const record_t *r, statefulset_memory_t *m,
+                      history_plan_t *history) {
     const Apps__StatefulSet *set = RECORD_AS(Apps__StatefulSet, r);
     const Apps__StatefulSetStatus *status = set->status;
     set_pods_t pods = set_pods(c, PODS, r);
@@ -173,7 +174,7 @@ static void sync(controller_t *c, const char *key) {
     }
     const Apps__StatefulSet *set = RECORD_AS(Apps__StatefulSet, r);
     if (!set->spec || !set->spec->template_) return;
-    memory_t *m = controller_memory(c, key);
+    statefulset_memory_t *m = controller_memory(c, key);
     history_view_t view = {.owner = &set->base,
                            .owner_kind = "StatefulSet",
                            .selector = set->spec->selector,
@@ -232,7 +233,7 @@ static void on_claim_made(controller_t *c, const write_t *w, const api_failure_t
 
 static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *obj,
                     const api_failure_t *failure) {
-    memory_t *m = controller_memory(c, w->key);
+    statefulset_memory_t *m = controller_memory(c, w->key);
     if (w->kind == controller_kind(c, PODS)) on_pod_written(c, w, failure);
     if (w->kind == controller_kind(c, CLAIMS) && w->verb == WRITE_CREATE)
         on_claim_made(c, w, failure);
@@ -244,7 +245,7 @@ const controller_def_t statefulset_controller = {
     .name = "statefulset-controller",
     .rest_ms = CONTROLLER_REST_MS,
     .follows = follows,
-    .memory_size = sizeof(memory_t),
+    .memory_size = sizeof(statefulset_memory_t),
     .forget = forget,
     .start = start,
     .sync = sync,

@@ -2,6 +2,7 @@
 #include "actors/controllers/common/owned.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/format/json_writer.h"
 
 static bool deletes(const char *policy) { return streq(or_empty(policy), "Delete"); }
 
@@ -101,10 +102,10 @@ const char *claim_owner_patch(arena_t *arena, const Apps__StatefulSet *set, cons
     const Meta__ObjectMeta *meta = object_meta_read(&claim->base),
                            *pod_meta = object_meta_read(&pod->base);
     const ProtobufCMessage *wanted = wanted_owner(set, pod, surplus);
-    const char *uid = wanted ? or_empty(object_meta_read(wanted)->uid) : "", *comma = "";
+    const char *uid = wanted ? or_empty(object_meta_read(wanted)->uid) : "";
     bool has_it = false, has_other = false;
     text_t json = {.arena = arena};
-    text_add(&json, "{\"metadata\":{\"ownerReferences\":[");
+    json_addf(&json, "{'metadata':{'ownerReferences':[");
     for (size_t i = 0; i < meta->n_ownerreferences; i++) {
         const Meta__OwnerReference *ref = meta->ownerreferences[i];
         const char *of = or_empty(ref->uid);
@@ -113,14 +114,13 @@ const char *claim_owner_patch(arena_t *arena, const Apps__StatefulSet *set, cons
         if (ours && !streq(of, uid)) has_other = true;
         if (!ours && ref->controller) return NULL;
         if (ours) continue;
-        text_add(&json, comma);
+        json_addf(&json, ",");
         json_write_msg(&ref->base, &json);
-        comma = ",";
     }
     if (has_it == (wanted != NULL) && !has_other) return NULL;
     if (wanted) {
         bool is_set = wanted == &set->base;
-        text_add(&json, comma);
+        json_addf(&json, ",");
         json_write_msg(&controller_reference(arena, is_set ? "apps/v1" : "v1",
                                              is_set ? "StatefulSet" : "Pod",
                                              object_meta_read(wanted))

@@ -13,7 +13,7 @@ typedef struct {
     int64_t ordinal;
     const char *revision;
     bool ready, available, leaving, ended;
-} member_t;
+} statefulset_member_t;
 
 typedef struct {
     const statefulset_view_t *view;
@@ -21,12 +21,12 @@ typedef struct {
     const Apps__StatefulSetSpec *spec;
     arena_t *arena;
     statefulset_plan_t *plan;
-    member_t *all; // by ordinal
+    statefulset_member_t *all; // by ordinal
     size_t len;
     size_t first, end;   // those of `all` that are wanted
     int64_t start, stop; // wanted ordinals: start … stop - 1
     bool ordered;
-} planning_t;
+} statefulset_planning_t;
 
 // ---- pods ---------------------------------------------------------------------------------------
 // -1: no pod of this set has such a name.
@@ -40,42 +40,44 @@ static int64_t ordinal_of(const char *set, const char *pod) {
     return ordinal > INT32_MAX ? -1 : ordinal;
 }
 
-static void note_time(planning_t *p, int64_t left_ms) {
+static void note_time(statefulset_planning_t *p, int64_t left_ms) {
     if (left_ms < p->plan->again_in_ms) p->plan->again_in_ms = left_ms;
 }
 
-static member_t member_of(planning_t *p, const Core__Pod *pod, int64_t ordinal) {
+static statefulset_member_t member_of(statefulset_planning_t *p, const Core__Pod *pod,
+                                      int64_t ordinal) {
     const char *phase = pod->status ? or_empty(pod->status->phase) : "";
     int64_t settle_ms = (int64_t)p->spec->minreadyseconds * 1000;
-    member_t m = {.pod = pod,
-                  .ordinal = ordinal,
-                  .revision = or_empty(object_label(&pod->base, HISTORY_POD_LABEL)),
-                  .ready = streq(phase, "Running") && pod_is_ready(pod),
-                  .leaving = object_meta_read(&pod->base)->deletiontimestamp,
-                  .ended = pod_has_ended(pod)};
+    statefulset_member_t m = {.pod = pod,
+                              .ordinal = ordinal,
+                              .revision = or_empty(object_label(&pod->base, HISTORY_POD_LABEL)),
+                              .ready = streq(phase, "Running") && pod_is_ready(pod),
+                              .leaving = object_meta_read(&pod->base)->deletiontimestamp,
+                              .ended = pod_has_ended(pod)};
     int64_t left_ms = settle_ms ? pod_ready_since_ms(pod) + settle_ms - p->view->now_wall_ms : 0;
     m.available = m.ready && left_ms <= 0;
     if (m.ready && left_ms > 0) note_time(p, left_ms);
     return m;
 }
 
-static void add_action(planning_t *p, statefulset_action_kind_t kind, const Core__Pod *pod,
-                       Core__Pod *made) {
+static void add_action(statefulset_planning_t *p, statefulset_action_kind_t kind,
+                       const Core__Pod *pod, Core__Pod *made) {
     p->plan->actions[p->plan->actions_len++] =
         (statefulset_action_t){.kind = kind, .pod = pod, .made = made};
 }
 
-static void add_claim(planning_t *p, const Core__PersistentVolumeClaim *claim, const char *json) {
+static void add_claim(statefulset_planning_t *p, const Core__PersistentVolumeClaim *claim,
+                      const char *json) {
     p->plan->actions[p->plan->actions_len++] = (statefulset_action_t){
         .kind = json ? STATEFULSET_OWN : STATEFULSET_CLAIM, .claim = claim, .json = json};
 }
 
 static int by_ordinal(const void *va, const void *vb) {
-    const member_t *a = va, *b = vb;
+    const statefulset_member_t *a = va, *b = vb;
     return (a->ordinal > b->ordinal) - (a->ordinal < b->ordinal);
 }
 
-static void claim_pods(planning_t *p, const selector_t *selector) {
+static void claim_pods(statefulset_planning_t *p, const selector_t *selector) {
     for (size_t i = 0; i < p->view->pods_len; i++) {
         const Core__Pod *pod = p->view->pods[i];
         const Meta__ObjectMeta *meta = object_meta_read(&pod->base);
@@ -109,7 +111,8 @@ static bool is_rolling(const Apps__StatefulSetSpec *spec) {
 }
 
 // Below the partition, pods keep the revision that the set had.
-static const Apps__ControllerRevision *revision_for(const planning_t *p, int64_t ordinal) {
+static const Apps__ControllerRevision *revision_for(const statefulset_planning_t *p,
+                                                    int64_t ordinal) {
     const Apps__RollingUpdateStatefulSetStrategy *rolling = rolling_of(p->spec);
     int64_t kept = rolling          ? rolling->partition
                    : p->set->status ? p->set->status->currentreplicas
@@ -118,7 +121,7 @@ static const Apps__ControllerRevision *revision_for(const planning_t *p, int64_t
     return keeps ? p->view->current : p->view->update;
 }
 
-static Core__Pod *make_pod(const planning_t *p, int64_t ordinal) {
+static Core__Pod *make_pod(const statefulset_planning_t *p, int64_t ordinal) {
     const Apps__ControllerRevision *revision = revision_for(p, ordinal);
     const Core__PodTemplateSpec *template =
         revision == p->view->update ? p->spec->template_ : revision_template(p->arena, revision);
@@ -142,13 +145,14 @@ static Core__Pod *make_pod(const planning_t *p, int64_t ordinal) {
 }
 
 // ---- volume claims ------------------------------------------------------------------------------
-static const Core__PersistentVolumeClaim *claim_at(const planning_t *p, const char *name) {
+static const Core__PersistentVolumeClaim *claim_at(const statefulset_planning_t *p,
+                                                   const char *name) {
     return p->view->claim ? p->view->claim(p->view->claim_arg, name) : NULL;
 }
 
 // Makes the claims that the pod `ordinal` lacks. False: there are such, or one is about to go with
 // an earlier pod.
-static bool have_claims(planning_t *p, int64_t ordinal, const Core__Pod *pod) {
+static bool have_claims(statefulset_planning_t *p, int64_t ordinal, const Core__Pod *pod) {
     const char *name =
         arena_printf(p->arena, "%s-%lld", p->set->metadata->name, (long long)ordinal);
     bool all = true;
@@ -163,7 +167,7 @@ static bool have_claims(planning_t *p, int64_t ordinal, const Core__Pod *pod) {
 }
 
 // True: all claims of the pod have the owner that the policy wants.
-static bool own_claims(planning_t *p, const member_t *m, bool surplus) {
+static bool own_claims(statefulset_planning_t *p, const statefulset_member_t *m, bool surplus) {
     const char *pod = object_meta_read(&m->pod->base)->name;
     bool all = true;
     for (size_t i = 0; i < p->spec->n_volumeclaimtemplates; i++) {
@@ -181,7 +185,7 @@ static bool own_claims(planning_t *p, const member_t *m, bool surplus) {
 
 // ---- the three steps ----------------------------------------------------------------------------
 // What is to be done about one wanted pod that exists. False: an ordered set waits for it.
-static bool keep_up(planning_t *p, const member_t *m) {
+static bool keep_up(statefulset_planning_t *p, const statefulset_member_t *m) {
     if (m->ended) {
         if (!m->leaving) add_action(p, STATEFULSET_DELETE, m->pod, NULL);
         return false;
@@ -198,7 +202,7 @@ static bool keep_up(planning_t *p, const member_t *m) {
 }
 
 // From the first up. False: there is something to wait for.
-static bool make_missing(planning_t *p) {
+static bool make_missing(statefulset_planning_t *p) {
     size_t at = p->first, made = 0;
     for (int64_t ordinal = p->start; ordinal < p->stop; ordinal++) {
         bool is_there = at < p->end && p->all[at].ordinal == ordinal;
@@ -217,8 +221,8 @@ static bool make_missing(planning_t *p) {
 }
 
 // From the last down. An ordered set deletes one that is available, or the first that is not.
-static bool delete_surplus(planning_t *p) {
-    const member_t *unhealthy = NULL;
+static bool delete_surplus(statefulset_planning_t *p) {
+    const statefulset_member_t *unhealthy = NULL;
     bool owned = true; // a claim that goes with its pod has to name it first
     for (size_t i = 0; i < p->len; i++)
         if (i < p->first || i >= p->end) owned &= own_claims(p, &p->all[i], true);
@@ -227,7 +231,7 @@ static bool delete_surplus(planning_t *p) {
         if ((i < p->first || i >= p->end) && (!p->all[i].available || p->all[i].leaving))
             unhealthy = &p->all[i];
     for (size_t i = p->len; i-- > 0;) {
-        const member_t *m = &p->all[i];
+        const statefulset_member_t *m = &p->all[i];
         if (i >= p->first && i < p->end) continue;
         if (p->ordered && (m->leaving || (!m->available && m != unhealthy))) return false;
         if (!m->leaving) add_action(p, STATEFULSET_DELETE, m->pod, NULL);
@@ -237,12 +241,12 @@ static bool delete_surplus(planning_t *p) {
 }
 
 // From the last down to the partition, one at a time.
-static void replace_old(planning_t *p) {
+static void replace_old(statefulset_planning_t *p) {
     const Apps__RollingUpdateStatefulSetStrategy *rolling = rolling_of(p->spec);
     int64_t ordinal = p->stop, until = p->start + (rolling ? rolling->partition : 0);
     const char *wanted = object_meta_read(&p->view->update->base)->name;
     for (size_t i = p->end; i-- > p->first && --ordinal >= until;) {
-        const member_t *m = &p->all[i];
+        const statefulset_member_t *m = &p->all[i];
         if (m->ordinal != ordinal) return; // it is being made
         if (!m->leaving && !streq(m->revision, wanted)) {
             add_action(p, STATEFULSET_DELETE, m->pod, NULL);
@@ -253,7 +257,7 @@ static void replace_old(planning_t *p) {
 }
 
 // ---- status -------------------------------------------------------------------------------------
-static void plan_status(planning_t *p) {
+static void plan_status(statefulset_planning_t *p) {
     const Apps__StatefulSetStatus *was = p->set->status;
     const char *current = object_meta_read(&p->view->current->base)->name,
                *update = object_meta_read(&p->view->update->base)->name;
@@ -263,7 +267,7 @@ static void plan_status(planning_t *p) {
         s->has_updatedreplicas = s->has_observedgeneration = s->has_collisioncount = true;
     s->replicas = (int32_t)p->len;
     for (size_t i = 0; i < p->len; i++) {
-        const member_t *m = &p->all[i];
+        const statefulset_member_t *m = &p->all[i];
         s->readyreplicas += m->ready;
         s->availablereplicas += m->available;
         s->currentreplicas += !m->leaving && streq(m->revision, current);
@@ -294,8 +298,9 @@ void statefulset_plan(const statefulset_view_t *view, arena_t *arena,
     ret_plan->actions = ARENA_ARRAY(arena, statefulset_action_t,
                                     (view->pods_len + STATEFULSET_BURST_MAX + 1) *
                                         (spec->n_volumeclaimtemplates + 3));
-    planning_t p = {.view = view, .set = view->set, .spec = spec, .arena = arena, .plan = ret_plan};
-    p.all = ARENA_ARRAY(arena, member_t, view->pods_len + 1);
+    statefulset_planning_t p = {
+        .view = view, .set = view->set, .spec = spec, .arena = arena, .plan = ret_plan};
+    p.all = ARENA_ARRAY(arena, statefulset_member_t, view->pods_len + 1);
     p.start = spec->ordinals ? spec->ordinals->start : 0;
     p.stop = p.start + (spec->replicas > 0 ? spec->replicas : 0);
     p.ordered = !streq(or_empty(spec->podmanagementpolicy), "Parallel");

@@ -11,6 +11,7 @@
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/format/json_writer.h"
 
 enum { REQUEST_MAX_BYTES = 64 << 10, PIECE_BYTES = 32 << 10, INPUT_WINDOW = 16 };
 
@@ -46,7 +47,7 @@ static void write_pods(actor_t *me, text_t *out) {
     size_t at = 0, written = 0;
     uint64_t number;
     void *value;
-    text_add(out, "{\"kind\":\"PodList\",\"apiVersion\":\"v1\",\"metadata\":{},\"items\":[");
+    json_addf(out, "{'kind':'PodList','apiVersion':'v1','metadata':{},'items':[");
     while (imap_next(&self->by_number, &at, &number, &value)) {
         const record_t *record = record_of(value);
         if (!record) continue;
@@ -57,27 +58,22 @@ static void write_pods(actor_t *me, text_t *out) {
 }
 
 static void add_setting(text_t *out, const char *name, const char *value) {
-    text_addf(out, ",\"%s\":", name);
-    json_write_string(out, value, strlen(value));
+    json_addf(out, ",'%s':'%s'", name, value);
 }
 
 // Under the names of Kubernetes' KubeletConfiguration.
 static void write_config(actor_t *me, text_t *out) {
     const kubelet_args_t *a = &((kubelet_t *)actor_state(me))->args;
-    text_add(out, "{\"kubeletconfig\":{\"kind\":\"KubeletConfiguration\",\"apiVersion\":"
-                  "\"kubelet.config.k8s.io/v1beta1\"");
+    json_addf(out, "{'kubeletconfig':{'kind':'KubeletConfiguration','apiVersion':"
+                   "'kubelet.config.k8s.io/v1beta1'");
     add_setting(out, "clusterDomain", or_empty(a->cluster_domain));
     add_setting(out, "podLogsDir", or_empty(a->pod_log_dir));
     add_setting(out, "staticPodPath", or_empty(a->manifest_dir));
-    text_addf(out,
-              ",\"maxPods\":%lld,\"containerLogMaxSize\":\"%lld\",\"containerLogMaxFiles\":%lld",
+    json_addf(out, ",'maxPods':%lld,'containerLogMaxSize':'%lld','containerLogMaxFiles':%lld",
               (long long)a->pods_max, (long long)a->log_max_bytes, (long long)a->log_files_max);
-    text_addf(out, ",\"nodeStatusReportFrequency\":\"%llds\",\"clusterDNS\":[",
+    json_addf(out, ",'nodeStatusReportFrequency':'%llds','clusterDNS':[",
               (long long)a->status_interval_ms / 1000);
-    for (size_t i = 0; i < a->cluster_dns.len; i++) {
-        if (i) text_addc(out, ',');
-        json_write_string(out, a->cluster_dns.at[i], strlen(a->cluster_dns.at[i]));
-    }
+    for (size_t i = 0; i < a->cluster_dns.len; i++) json_addf(out, ",'%s'", a->cluster_dns.at[i]);
     text_add(out, "]}}\n");
 }
 

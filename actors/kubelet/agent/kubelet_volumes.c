@@ -11,6 +11,7 @@
 #include "actors/kubelet/plan/pod_config.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/base/log.h"
+#include "runtime/format/json_writer.h"
 #include <unistd.h>
 
 // ---- which volume is next -----------------------------------------------------------------------
@@ -63,13 +64,9 @@ void kubelet_volumes_of_pod(actor_t *me, const Core__Pod *pod) {
 static void drop_finalizer(actor_t *me, const record_t *r) {
     const Meta__ObjectMeta *meta = object_meta_read(r->object);
     text_t json = {.arena = actor_arena(me)};
-    text_add(&json, "{\"metadata\":{\"finalizers\":[");
-    size_t count = 0;
-    for (size_t i = 0; i < meta->n_finalizers; i++) {
-        if (streq(meta->finalizers[i], LOCAL_PATH)) continue;
-        if (count++) text_addc(&json, ',');
-        api_json_string(&json, meta->finalizers[i]);
-    }
+    json_addf(&json, "{'metadata':{'finalizers':[");
+    for (size_t i = 0; i < meta->n_finalizers; i++)
+        if (!streq(meta->finalizers[i], LOCAL_PATH)) json_addf(&json, ",'%s'", meta->finalizers[i]);
     text_add(&json, "]}}");
     api_patch(me, &persistentvolume_kind, NULL, r->name, NULL, API__PATCH__TYPE__MERGE,
               text_str(&json), r->revision, K_TAG_VOLUME);

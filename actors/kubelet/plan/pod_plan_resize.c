@@ -2,6 +2,7 @@
 // meanwhile (KEP-1287).
 #include "actors/kubelet/plan/pod_plan.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/format/json_writer.h"
 
 bool pod_size_differs(const pod_member_t *m, const pod_container_t *c) {
     if (!c || c->state != CONTAINER_RUNNING || !c->has_size) return false;
@@ -53,9 +54,9 @@ bool pod_resize_is_open(const pod_view_t *v) {
 // ---- events -------------------------------------------------------------------------------------
 static void add_containers(text_t *out, const char *list, Core__Container *const *at, size_t len) {
     if (!len) return;
-    text_addf(out, "\"%s\":[", list);
+    json_addf(out, "'%s':[", list);
     for (size_t i = 0; i < len; i++) {
-        text_addf(out, "%s{\"name\":\"%s\",\"resources\":", i ? "," : "", or_empty(at[i]->name));
+        json_addf(out, ",{'name':'%s','resources':", at[i]->name);
         if (at[i]->resources)
             json_write_msg(&at[i]->resources->base, out);
         else
@@ -72,11 +73,8 @@ const char *pod_resize_text(arena_t *arena, const char *prefix, const Core__Pod 
     text_addf(&out, "%s: {", prefix);
     add_containers(&out, "initContainers", spec->initcontainers, spec->n_initcontainers);
     add_containers(&out, "containers", spec->containers, spec->n_containers);
-    text_addf(&out, "\"generation\":%lld", (long long)object_meta_read(&pod->base)->generation);
-    if (error) {
-        text_add(&out, ",\"error\":");
-        json_write_string(&out, error, strlen(error));
-    }
+    json_addf(&out, "'generation':%lld", (long long)object_meta_read(&pod->base)->generation);
+    if (error) json_addf(&out, ",'error':'%s'", error);
     text_addc(&out, '}');
     return text_str(&out);
 }

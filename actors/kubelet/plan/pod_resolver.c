@@ -10,9 +10,9 @@ typedef struct {
     arena_t *arena;
     const char **at;
     size_t len, cap;
-} names_t;
+} pod_resolver_names_t;
 
-static void append(names_t *n, const char *name) {
+static void append(pod_resolver_names_t *n, const char *name) {
     if (n->len == n->cap) {
         const char **grown = ARENA_ARRAY(n->arena, const char *, n->cap ? n->cap * 2 : 8);
         if (n->len) memcpy(grown, n->at, n->len * sizeof *grown);
@@ -22,14 +22,14 @@ static void append(names_t *n, const char *name) {
     n->at[n->len++] = name;
 }
 
-static void add_name(names_t *n, const char *name) {
+static void add_name(pod_resolver_names_t *n, const char *name) {
     for (size_t i = 0; i < n->len; i++)
         if (streq(n->at[i], name)) return;
     append(n, name);
 }
 
 // "ndots:5": a later value replaces an earlier one of the same name.
-static void add_option(names_t *n, const char *option) {
+static void add_option(pod_resolver_names_t *n, const char *option) {
     size_t name_len = strcspn(option, ":");
     for (size_t i = 0; i < n->len; i++) {
         if (strcspn(n->at[i], ":") != name_len || strncmp(n->at[i], option, name_len) != 0)
@@ -42,7 +42,7 @@ static void add_option(names_t *n, const char *option) {
 
 // ---- resolv.conf ------------------------------------------------------------------------------
 typedef struct {
-    names_t servers, searches, options;
+    pod_resolver_names_t servers, searches, options;
 } resolv_t;
 
 static resolv_t resolv_new(arena_t *arena) {
@@ -56,7 +56,8 @@ static void parse_line(resolv_t *r, char *line, arena_t *arena) {
     bool is_options = streq(word, "options");
     if (streq(word, "nameserver") && (word = strtok_r(NULL, BLANKS, &rest)))
         add_name(&r->servers, word);
-    if (is_search) r->searches = (names_t){.arena = arena}; // the last such line counts
+    if (is_search)
+        r->searches = (pod_resolver_names_t){.arena = arena}; // the last such line counts
     while ((is_search || is_options) && (word = strtok_r(NULL, BLANKS, &rest))) {
         size_t len = strlen(word);
         if (is_options)
@@ -88,8 +89,8 @@ bool pod_needs_dns_service(const kubelet_args_t *args, const Core__Pod *pod) {
            !args->simulated;
 }
 
-static names_t cluster_servers(const pod_scene_t *s, arena_t *arena) {
-    names_t servers = {.arena = arena};
+static pod_resolver_names_t cluster_servers(const pod_scene_t *s, arena_t *arena) {
+    pod_resolver_names_t servers = {.arena = arena};
     if (!wants_cluster_dns(s->pod->spec)) return servers;
     for (size_t i = 0; i < s->args->cluster_dns.len; i++)
         add_name(&servers, s->args->cluster_dns.at[i]);
@@ -102,8 +103,8 @@ static names_t cluster_servers(const pod_scene_t *s, arena_t *arena) {
 }
 
 // Only these servers are asked; they forward what is not theirs.
-static resolv_t resolv_of_cluster(const pod_scene_t *s, names_t servers, const resolv_t *node,
-                                  arena_t *arena) {
+static resolv_t resolv_of_cluster(const pod_scene_t *s, pod_resolver_names_t servers,
+                                  const resolv_t *node, arena_t *arena) {
     resolv_t r = resolv_new(arena);
     const char *domain = s->args->cluster_domain;
     r.servers = servers;
@@ -151,7 +152,7 @@ const char *pod_resolv_conf_to_read(const pod_scene_t *s, unsigned reads, arena_
 
 Cri__DNSConfig *pod_dns_config(const pod_scene_t *s, arena_t *arena) {
     bool is_none = streq(or_empty(s->pod->spec->dnspolicy), "None");
-    names_t servers = cluster_servers(s, arena);
+    pod_resolver_names_t servers = cluster_servers(s, arena);
     if (!is_none && !servers.len && !s->pod->spec->dnsconfig && !s->has_other_resolv_conf)
         return NULL;
     resolv_t r = is_none ? resolv_new(arena) : resolv_parse(or_empty(s->resolv_conf), arena);

@@ -22,22 +22,22 @@ typedef struct {
     const Core__PodSpec *spec;
     const char *resource;
     bool of_limits, in_milli;
-} amount_t;
+} pod_resources_amount_t;
 
 // A request that is not set is the limit.
-static int64_t amount_of(const amount_t *a, const Core__Container *c) {
+static int64_t amount_of(const pod_resources_amount_t *a, const Core__Container *c) {
     int64_t limit = container_amount(c, true, a->resource, a->in_milli, 0);
     return a->of_limits ? limit : container_amount(c, false, a->resource, a->in_milli, limit);
 }
 
-static int64_t overhead_of(const amount_t *a) {
+static int64_t overhead_of(const pod_resources_amount_t *a) {
     quantity_t q;
     const char *text = quantity_entry_find(a->spec->overhead, a->spec->n_overhead, a->resource);
     if (!text || quantity_parse(text, &q)) return 0;
     return a->in_milli ? quantity_milli(q) : quantity_value(q);
 }
 
-static int64_t containers_amount(const amount_t *a) {
+static int64_t containers_amount(const pod_resources_amount_t *a) {
     int64_t running = 0, sidecars = 0, starting = 0;
     for (size_t i = 0; i < a->spec->n_containers; i++)
         running += amount_of(a, a->spec->containers[i]);
@@ -54,7 +54,7 @@ static int64_t containers_amount(const amount_t *a) {
 // 0: a container is without one.
 static int64_t pod_limit(const Core__Pod *pod, const char *resource, bool in_milli) {
     const Core__PodSpec *spec = pod->spec;
-    const amount_t a = {spec, resource, true, in_milli};
+    const pod_resources_amount_t a = {spec, resource, true, in_milli};
     int64_t own = resources_amount(pod_level_enforced(pod), true, resource, in_milli, 0);
     if (own > 0) return own + overhead_of(&a);
     for (size_t i = 0; i < spec->n_containers; i++)
@@ -65,13 +65,13 @@ static int64_t pod_limit(const Core__Pod *pod, const char *resource, bool in_mil
 }
 
 // Returns the request without overhead.
-static int64_t pod_request(const Core__Pod *pod, const amount_t *a) {
+static int64_t pod_request(const Core__Pod *pod, const pod_resources_amount_t *a) {
     return resources_amount(pod_level_enforced(pod), false, a->resource, a->in_milli,
                             containers_amount(a));
 }
 
 cgroup_limits_t pod_cgroup_limits(const Core__Pod *pod) {
-    const amount_t cpu = {pod->spec, "cpu", false, true};
+    const pod_resources_amount_t cpu = {pod->spec, "cpu", false, true};
     int64_t cpu_request = pod_request(pod, &cpu) + overhead_of(&cpu);
     return (cgroup_limits_t){.cpu_shares = cpu_shares_of(cpu_request),
                              .cpu_quota_us = cpu_quota_us_of(pod_limit(pod, "cpu", true)),
@@ -79,7 +79,7 @@ cgroup_limits_t pod_cgroup_limits(const Core__Pod *pod) {
 }
 
 int64_t pod_memory_share(const Core__Pod *pod) {
-    const amount_t memory = {pod->spec, "memory", false, false};
+    const pod_resources_amount_t memory = {pod->spec, "memory", false, false};
     int64_t containers = (int64_t)(pod->spec->n_containers + pod->spec->n_initcontainers);
     if (!containers || !pod_level_enforced(pod)) return 0;
     int64_t rest = pod_request(pod, &memory) - containers_amount(&memory);

@@ -48,7 +48,7 @@ const char *pressure_resource(pressure_signal_t signal);
 typedef struct {
     const char *uid;
     int32_t priority;
-    int64_t usage, request; // of the resource that is low
+    int64_t usage, request; // amounts of the resource that is low
     bool has_ended;         // only its files are left; they go first
 } pressure_pod_t;
 

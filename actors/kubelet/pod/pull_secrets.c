@@ -12,11 +12,11 @@ typedef struct {
     const char *registry; // host[:port][/path]
     Cri__AuthConfig auth;
     size_t order; // as found
-} entry_t;
+} pull_secret_entry_t;
 
 typedef struct {
     arena_t *arena;
-    VEC(entry_t) all;
+    VEC(pull_secret_entry_t) all;
 } keyring_t;
 
 // ---- reading ------------------------------------------------------------------------------------
@@ -48,11 +48,11 @@ static bool read_auth(arena_t *arena, const char *text, Cri__AuthConfig *auth) {
 static void add_registries(keyring_t *k, const node_t *registries) {
     if (!registries || registries->type != NODE_MAP) return;
     for (const node_t *n = registries->first; n; n = n->next) {
-        entry_t e = {.registry = registry_of(k->arena, n->key),
-                     .auth = {.base.descriptor = &cri__auth_config__descriptor,
-                              .username = or_empty(node_get_str(n, "username")),
-                              .password = or_empty(node_get_str(n, "password"))},
-                     .order = k->all.len};
+        pull_secret_entry_t e = {.registry = registry_of(k->arena, n->key),
+                                 .auth = {.base.descriptor = &cri__auth_config__descriptor,
+                                          .username = or_empty(node_get_str(n, "username")),
+                                          .password = or_empty(node_get_str(n, "password"))},
+                                 .order = k->all.len};
         const char *auth = node_get_str(n, "auth");
         if (is_empty(auth) || read_auth(k->arena, auth, &e.auth)) vec_push(&k->all, e);
     }
@@ -100,7 +100,7 @@ static bool fits(arena_t *arena, const char *registry, const char *image) {
 }
 
 static int by_registry(const void *a, const void *b) {
-    const entry_t *x = a, *y = b;
+    const pull_secret_entry_t *x = a, *y = b;
     int order = strcmp(y->registry, x->registry);
     return order ? order : (x->order > y->order) - (x->order < y->order);
 }
@@ -108,7 +108,7 @@ static int by_registry(const void *a, const void *b) {
 static size_t take(keyring_t *k, const char *image, bool of_hub, Cri__AuthConfig *out) {
     size_t len = 0;
     for (size_t i = 0; i < k->all.len; i++) {
-        const entry_t *e = &k->all.at[i];
+        const pull_secret_entry_t *e = &k->all.at[i];
         if (of_hub ? streq(e->registry, DOCKER_HUB) : fits(k->arena, e->registry, image))
             out[len++] = e->auth;
     }

@@ -1,6 +1,7 @@
 #include "actors/kubelet/runtime/containerd.h"
 #include "actors/kubelet/plan/apparmor.h"
 #include "runtime/base/fs.h"
+#include "runtime/format/json_writer.h"
 #include "runtime/io/config_tree.h"
 #include "runtime/linux/spawn.h"
 #include <arpa/inet.h>
@@ -161,18 +162,18 @@ void containerd_hosts(uint16_t registry_port, text_t *out) {
 }
 
 void cni_config(const kubelet_args_t *a, const char *pod_range, int mtu, text_t *out) {
-    text_add(out, "{\"cniVersion\": \"0.4.0\", \"name\": \"troupe\", \"plugins\": [\n");
-    text_addf(out,
-              "  {\"type\": \"bridge\", \"bridge\": \"%s\", \"isGateway\": true, \"ipMasq\": "
-              "false, \"forceAddress\": true, \"hairpinMode\": true, \"promiscMode\": false",
+    json_addf(out, "{'cniVersion': '0.4.0', 'name': 'troupe', 'plugins': [\n");
+    json_addf(out,
+              "  {'type': 'bridge', 'bridge': '%s', 'isGateway': true, 'ipMasq': "
+              "false, 'forceAddress': true, 'hairpinMode': true, 'promiscMode': false",
               a->bridge);
-    if (mtu) text_addf(out, ", \"mtu\": %d", mtu);
-    text_addf(out,
-              ",\n   \"ipam\": {\"type\": \"host-local\", \"dataDir\": \"%s/ipam\", \"ranges\": "
-              "[[{\"subnet\": \"%s\"}]], "
-              "\"routes\": [{\"dst\": \"0.0.0.0/0\"}]}},\n",
+    if (mtu) json_addf(out, ", 'mtu': %d", mtu);
+    json_addf(out,
+              ",\n   'ipam': {'type': 'host-local', 'dataDir': '%s/ipam', 'ranges': "
+              "[[{'subnet': '%s'}]], "
+              "'routes': [{'dst': '0.0.0.0/0'}]}},\n",
               a->run_dir, pod_range);
-    text_add(out, "  {\"type\": \"portmap\", \"capabilities\": {\"portMappings\": true}}\n]}\n");
+    json_addf(out, "  {'type': 'portmap', 'capabilities': {'portMappings': true}}\n]}\n");
 }
 
 // ---- making them true -------------------------------------------------------------------------

@@ -1,23 +1,17 @@
 // The page /stats/summary of node_pages.h: Kubernetes' stats.v1alpha1 Summary as JSON. Rates are
 // left out: a client computes them from two pages.
+#include "actors/kubelet/stats/cgroup_counts.h"
 #include "actors/kubelet/stats/node_pages.h"
 #include "runtime/api/tree/node.h"
+#include "runtime/format/json_writer.h"
 #include "runtime/format/rfc3339.h"
 
-static void add_name(text_t *out, const char *name) {
-    char last = text_str(out)[out->len - 1];
-    if (last != '{' && last != '[') text_addc(out, ',');
-    text_addf(out, "\"%s\":", name);
-}
-
 static void add_string(text_t *out, const char *name, const char *value) {
-    add_name(out, name);
-    json_write_string(out, value, strlen(value));
+    json_addf(out, ",'%s':'%s'", name, value);
 }
 
 static void add_number(text_t *out, const char *name, int64_t value) {
-    add_name(out, name);
-    text_addf(out, "%lld", (long long)value);
+    json_addf(out, ",'%s':%lld", name, (long long)value);
 }
 
 static void add_time(text_t *out, const char *name, int64_t wall_ms) {
@@ -26,13 +20,12 @@ static void add_time(text_t *out, const char *name, int64_t wall_ms) {
 }
 
 static void open_part(text_t *out, const char *name, int64_t now_ms) {
-    add_name(out, name);
-    text_addc(out, '{');
+    json_addf(out, ",'%s':{", name);
     add_time(out, "time", now_ms);
 }
 
 static void add_use(const node_counts_t *c, const Node__CgroupCounts *use, text_t *out) {
-    int64_t set = use->memory_usage - use->memory_inactive_file;
+    int64_t set = cgroup_working_set(use);
     open_part(out, "cpu", c->now_ms);
     add_number(out, "usageCoreNanoSeconds", use->cpu_ns);
     text_addc(out, '}');
@@ -40,7 +33,7 @@ static void add_use(const node_counts_t *c, const Node__CgroupCounts *use, text_
     if (use->memory_limit && use->memory_limit > set)
         add_number(out, "availableBytes", use->memory_limit - set);
     add_number(out, "usageBytes", use->memory_usage);
-    add_number(out, "workingSetBytes", set < 0 ? 0 : set);
+    add_number(out, "workingSetBytes", set);
     add_number(out, "rssBytes", use->memory_rss);
     add_number(out, "pageFaults", use->page_faults);
     add_number(out, "majorPageFaults", use->major_page_faults);
@@ -60,8 +53,7 @@ static void add_network(const node_counts_t *c, const Node__CgroupCounts *use, t
     if (!use || !use->n_interfaces) return;
     open_part(out, "network", c->now_ms);
     add_interface(out, use->interfaces[0]);
-    add_name(out, "interfaces");
-    text_addc(out, '[');
+    json_addf(out, ",'interfaces':[");
     for (size_t i = 0; i < use->n_interfaces; i++) {
         text_add(out, i ? ",{" : "{");
         add_interface(out, use->interfaces[i]);
@@ -90,19 +82,17 @@ static size_t add_pod(const node_counts_t *c, size_t at, text_t *out) {
     const node_part_t *pod = &c->parts[at];
     size_t end = at + 1;
     while (end < c->parts_len && c->parts[end].kind != PART_POD) end++;
-    add_name(out, "podRef");
-    text_addc(out, '{');
+    json_addf(out, ",'podRef':{");
     add_string(out, "name", pod->pod);
     add_string(out, "namespace", pod->ns);
     add_string(out, "uid", pod->uid);
     text_addc(out, '}');
     if (pod->started_ms) add_time(out, "startTime", pod->started_ms);
-    add_name(out, "containers");
-    text_addc(out, '[');
+    json_addf(out, ",'containers':[");
     for (size_t i = at + 1; i < end; i++) {
         const node_part_t *p = &c->parts[i];
         if (p->kind != PART_CONTAINER || !p->use) continue;
-        text_add(out, text_str(out)[out->len - 1] == '[' ? "{" : ",{");
+        json_addf(out, ",{");
         add_string(out, "name", p->container);
         if (p->started_ms) add_time(out, "startTime", p->started_ms);
         add_use(c, p->use, out);
@@ -116,11 +106,11 @@ static size_t add_pod(const node_counts_t *c, size_t at, text_t *out) {
 }
 
 void page_summary(const node_counts_t *c, text_t *out) {
-    text_add(out, "{\"node\":{");
+    json_addf(out, "{'node':{");
     if (c->parts_len) add_node(c, &c->parts[0], out);
-    text_add(out, "},\"pods\":[");
+    json_addf(out, "},'pods':[");
     for (size_t i = 1; i < c->parts_len;) {
-        text_add(out, text_str(out)[out->len - 1] == '[' ? "{" : ",{");
+        json_addf(out, ",{");
         i += add_pod(c, i, out);
         text_addc(out, '}');
     }

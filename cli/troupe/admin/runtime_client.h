@@ -8,10 +8,10 @@
 // Must not move while it is open.
 typedef struct {
     grpc_t *grpc;
-    arena_t *arena; // of replies
+    arena_t *arena; // holds the replies
     int fd;
     short events;
-    int64_t due_ms; // of the gRPC client's timer; INT64_MAX: none
+    int64_t due_ms; // when the gRPC client's timer is due; INT64_MAX: none
     // Of the call that is under way:
     const ProtobufCMessageDescriptor *type;
     bool is_done;

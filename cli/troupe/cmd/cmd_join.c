@@ -15,6 +15,7 @@
 #include "runtime/api/tree/node.h"
 #include "runtime/base/clock.h"
 #include "runtime/crypto/pki.h"
+#include "runtime/format/json_writer.h"
 #include "runtime/net/https_client.h"
 
 #define INFO_PATH "/api/v1/namespaces/kube-public/configmaps/cluster-info"
@@ -121,18 +122,12 @@ static err_t refused(arena_t *arena, const https_answer_t *answer, why_t *why) {
                    *message ? message : text_str(&answer->body));
 }
 
-static void add_string(text_t *out, const char *before, const char *value) {
-    text_add(out, before);
-    json_write_string(out, value, strlen(value));
-}
-
 static err_t ask(arena_t *arena, const https_client_t *master, const machine_entry_t *self,
                  join_answer_t *ret, why_t *why) {
     text_t body = {.arena = arena};
     https_answer_t answer;
-    add_string(&body, "{\"name\":", self->name);
-    add_string(&body, ",\"publicKey\":", self->public_key);
-    if (*self->address) add_string(&body, ",\"address\":", self->address);
+    json_addf(&body, "{'name':'%s','publicKey':'%s'", self->name, self->public_key);
+    if (*self->address) json_addf(&body, ",'address':'%s'", self->address);
     text_addc(&body, '}');
     const char *path = arena_printf(arena, "/cluster/join/%s", machine_role_text(self->role));
     err_t err = https_call(master, path, text_str(&body), &answer, why);

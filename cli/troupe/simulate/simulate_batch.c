@@ -2,6 +2,7 @@
 #include "actors/controllers/jobs/job_pods.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/client/api_client.h"
+#include "runtime/format/json_writer.h"
 #include "runtime/format/rfc3339.h"
 
 enum {
@@ -33,9 +34,9 @@ static void say(simulate_batch_t *b, const char *fmt, ...) {
 }
 
 // ---- making objects -----------------------------------------------------------------------------
-#define POD_TEMPLATE                                                                       \
-    "\"template\":{\"spec\":{\"restartPolicy\":\"Never\",\"containers\":[{\"name\":\"c\"," \
-    "\"image\":\"busybox\",\"command\":[\"sleep\",\"%d\"]}]}}"
+#define POD_TEMPLATE                                                         \
+    "'template':{'spec':{'restartPolicy':'Never','containers':[{'name':'c'," \
+    "'image':'busybox','command':['sleep','%d']}]}}"
 
 static void make(actor_t *me) {
     simulate_batch_t *b = self_of(me);
@@ -44,20 +45,20 @@ static void make(actor_t *me) {
     b->is_asked = true;
     if (b->making == BATCH_JOB) {
         simulate_create(me,
-                        arena_printf(arena,
-                                     "{\"kind\":\"Job\",\"apiVersion\":\"batch/v1\",\"metadata\":"
-                                     "{\"name\":\"job-%d\",\"namespace\":\"%s\"},\"spec\":"
-                                     "{\"completions\":%d,\"parallelism\":%d," POD_TEMPLATE "}}",
-                                     number, ns, 1 + number % 4, 1 + number % 3, number % 2),
+                        json_printf(arena,
+                                    "{'kind':'Job','apiVersion':'batch/v1','metadata':"
+                                    "{'name':'job-%d','namespace':'%s'},'spec':"
+                                    "{'completions':%d,'parallelism':%d," POD_TEMPLATE "}}",
+                                    number, ns, 1 + number % 4, 1 + number % 3, number % 2),
                         TAG_MAKE);
     } else if (b->making == BATCH_CRONJOB) {
         simulate_create(me,
-                        arena_printf(arena,
-                                     "{\"kind\":\"CronJob\",\"apiVersion\":\"batch/v1\","
-                                     "\"metadata\":{\"name\":\"cron-%d\",\"namespace\":\"%s\"},"
-                                     "\"spec\":{\"schedule\":\"* * * * *\",\"jobTemplate\":"
-                                     "{\"spec\":{" POD_TEMPLATE "}}}}",
-                                     number, ns, 1),
+                        json_printf(arena,
+                                    "{'kind':'CronJob','apiVersion':'batch/v1',"
+                                    "'metadata':{'name':'cron-%d','namespace':'%s'},"
+                                    "'spec':{'schedule':'* * * * *','jobTemplate':"
+                                    "{'spec':{" POD_TEMPLATE "}}}}",
+                                    number, ns, 1),
                         TAG_MAKE);
     } else {
         // It has not been looked after for a while: the last time that it missed is due.
@@ -65,8 +66,7 @@ static void make(actor_t *me) {
         rfc3339_print((actor_wall_ms(me) - MISSED_MS) / 1000, 0, 0, time);
         api_patch(me, kind_find("batch", "v1", "CronJob"), ns,
                   arena_printf(arena, "cron-%d", number), "status", API__PATCH__TYPE__MERGE,
-                  arena_printf(arena, "{\"status\":{\"lastScheduleTime\":\"%s\"}}", time), 0,
-                  TAG_MAKE);
+                  json_printf(arena, "{'status':{'lastScheduleTime':'%s'}}", time), 0, TAG_MAKE);
     }
 }
 

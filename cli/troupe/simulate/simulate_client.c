@@ -5,6 +5,7 @@
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/client/api_client.h"
+#include "runtime/format/json_writer.h"
 #include "troupe/store.pb-c.h"
 
 enum {
@@ -112,29 +113,27 @@ void simulate_create(actor_t *me, const char *json, uint64_t tag) {
 }
 
 static const char *deployment_json(arena_t *arena, const slot_t *slot) {
-    return arena_printf(
-        arena,
-        "{\"kind\":\"Deployment\",\"apiVersion\":\"apps/v1\",\"metadata\":{\"name\":\"%s\","
-        "\"namespace\":\"%s\"},\"spec\":{\"replicas\":%d,\"selector\":{\"matchLabels\":"
-        "{\"app\":\"%s\"}},\"template\":{\"metadata\":{\"labels\":{\"app\":\"%s\"}},\"spec\":"
-        "{\"containers\":[{\"name\":\"c\",\"image\":\"nginx:%d\",\"resources\":{\"requests\":"
-        "{\"cpu\":\"%dm\"}}}]}}}}",
-        slot->name, ns, slot->replicas, slot->name, slot->name, slot->image,
-        SIMULATE_POD_CPU_MILLI);
+    return json_printf(arena,
+                       "{'kind':'Deployment','apiVersion':'apps/v1','metadata':{'name':'%s',"
+                       "'namespace':'%s'},'spec':{'replicas':%d,'selector':{'matchLabels':"
+                       "{'app':'%s'}},'template':{'metadata':{'labels':{'app':'%s'}},'spec':"
+                       "{'containers':[{'name':'c','image':'nginx:%d','resources':{'requests':"
+                       "{'cpu':'%dm'}}}]}}}}",
+                       slot->name, ns, slot->replicas, slot->name, slot->name, slot->image,
+                       SIMULATE_POD_CPU_MILLI);
 }
 
 // It stays, whatever becomes of its deployment.
 static void ask_service(client_t *self, size_t i) {
     slot_t *slot = &self->slots[i];
     slot->service = SERVICE_ASKED;
-    simulate_create(
-        self->me,
-        arena_printf(actor_arena(self->me),
-                     "{\"kind\":\"Service\",\"apiVersion\":\"v1\",\"metadata\":{\"name\":\"%s\","
-                     "\"namespace\":\"%s\"},\"spec\":{\"selector\":{\"app\":\"%s\"},\"ports\":"
-                     "[{\"port\":80}]}}",
-                     slot->name, ns, slot->name),
-        TAG_SERVICE + i);
+    simulate_create(self->me,
+                    json_printf(actor_arena(self->me),
+                                "{'kind':'Service','apiVersion':'v1','metadata':{'name':'%s',"
+                                "'namespace':'%s'},'spec':{'selector':{'app':'%s'},'ports':"
+                                "[{'port':80}]}}",
+                                slot->name, ns, slot->name),
+                    TAG_SERVICE + i);
 }
 
 static void ask(client_t *self, size_t i) {
@@ -148,14 +147,14 @@ static void ask(client_t *self, size_t i) {
     case SLOT_CREATE: simulate_create(self->me, deployment_json(arena, slot), tag); break;
     case SLOT_SCALE:
         api_patch(self->me, self->deployment, ns, slot->name, NULL, API__PATCH__TYPE__MERGE,
-                  arena_printf(arena, "{\"spec\":{\"replicas\":%d}}", slot->replicas), 0, tag);
+                  json_printf(arena, "{'spec':{'replicas':%d}}", slot->replicas), 0, tag);
         break;
     case SLOT_UPDATE:
         api_patch(self->me, self->deployment, ns, slot->name, NULL, API__PATCH__TYPE__STRATEGIC,
-                  arena_printf(arena,
-                               "{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\"c\","
-                               "\"image\":\"nginx:%d\"}]}}}}",
-                               slot->image),
+                  json_printf(arena,
+                              "{'spec':{'template':{'spec':{'containers':[{'name':'c',"
+                              "'image':'nginx:%d'}]}}}}",
+                              slot->image),
                   0, tag);
         break;
     case SLOT_DELETE:

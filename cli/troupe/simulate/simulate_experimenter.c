@@ -1,5 +1,6 @@
 #include "cli/troupe/simulate/simulate_experimenter.h"
 #include "runtime/client/api_client.h"
+#include "runtime/format/json_writer.h"
 #include "troupe/experiments.pb-c.h"
 
 enum {
@@ -32,15 +33,14 @@ static void order(actor_t *me) {
     checks_disturb(&e->book->checks, true, actor_now_ms(me) + DISTURBS_MS);
     simulate_create(
         me,
-        arena_printf(
-            arena,
-            "{\"kind\":\"Experiment\",\"apiVersion\":\"chaos.troupe.io/v1\",\"metadata\":"
-            "{\"name\":\"%s\"},\"spec\":{\"duration\":\"3s\",\"recoveryTimeout\":\"5s\",\"faults\":"
-            "[{\"name\":\"a\",\"action\":\"kill\",\"targets\":[\"%s\"],\"at\":\"300ms\",\"every\":"
-            "\"1s\"},{\"name\":\"b\",\"action\":\"pause\",\"targets\":[\"%s\"],\"at\":\"1s\","
-            "\"for\":\"500ms\"}]}}",
-            name_of(arena, e), one_of(me, mortals, LENGTH_OF(mortals)),
-            one_of(me, sleepers, LENGTH_OF(sleepers))),
+        json_printf(arena,
+                    "{'kind':'Experiment','apiVersion':'chaos.troupe.io/v1','metadata':"
+                    "{'name':'%s'},'spec':{'duration':'3s','recoveryTimeout':'5s','faults':"
+                    "[{'name':'a','action':'kill','targets':['%s'],'at':'300ms','every':"
+                    "'1s'},{'name':'b','action':'pause','targets':['%s'],'at':'1s',"
+                    "'for':'500ms'}]}}",
+                    name_of(arena, e), one_of(me, mortals, LENGTH_OF(mortals)),
+                    one_of(me, sleepers, LENGTH_OF(sleepers))),
         TAG_CREATE);
 }
 

@@ -1,6 +1,7 @@
 #include "cli/troupe/simulate/simulate_sets.h"
 #include "k8s/apps_v1.pb-c.h"
 #include "runtime/client/api_client.h"
+#include "runtime/format/json_writer.h"
 
 enum { TAG_STATEFUL = 1, TAG_DAEMONS, TAG_NODES, TAG_TURN, TAG_ASK, REPLICAS_MAX = 4 };
 static const char *const ns = "default";
@@ -9,10 +10,10 @@ static simulate_sets_t *self_of(actor_t *me) { return *(simulate_sets_t **)actor
 
 // ---- as they are wanted -------------------------------------------------------------------------
 static const char *template_json(arena_t *arena, const char *app, int image) {
-    return arena_printf(arena,
-                        "\"template\":{\"metadata\":{\"labels\":{\"set\":\"%s\"}},\"spec\":"
-                        "{\"containers\":[{\"name\":\"c\",\"image\":\"nginx:%d\"}]}}",
-                        app, image);
+    return json_printf(arena,
+                       "'template':{'metadata':{'labels':{'set':'%s'}},'spec':"
+                       "{'containers':[{'name':'c','image':'nginx:%d'}]}}",
+                       app, image);
 }
 
 static const char *image_of(const Core__PodTemplateSpec *template) {
@@ -28,14 +29,14 @@ static bool put_right(actor_t *me, informer_t *cache, const char *name, const ch
     const kind_t *kind = informer_kind(cache);
     const char *template = template_json(arena, name, s->image);
     bool has_replicas = kind == &statefulset_kind;
-    const char *replicas = has_replicas ? arena_printf(arena, "\"replicas\":%d,", s->replicas) : "";
+    const char *replicas = has_replicas ? json_printf(arena, "'replicas':%d,", s->replicas) : "";
     if (!informer_get(cache, ns, name)) {
         simulate_create(me,
-                        arena_printf(arena,
-                                     "{\"kind\":\"%s\",\"apiVersion\":\"apps/v1\",\"metadata\":"
-                                     "{\"name\":\"%s\",\"namespace\":\"%s\"},\"spec\":{%s"
-                                     "\"selector\":{\"matchLabels\":{\"set\":\"%s\"}},%s}}",
-                                     kind->name, name, ns, replicas, name, template),
+                        json_printf(arena,
+                                    "{'kind':'%s','apiVersion':'apps/v1','metadata':"
+                                    "{'name':'%s','namespace':'%s'},'spec':{%s"
+                                    "'selector':{'matchLabels':{'set':'%s'}},%s}}",
+                                    kind->name, name, ns, replicas, name, template),
                         TAG_ASK);
         return true;
     }
@@ -43,7 +44,7 @@ static bool put_right(actor_t *me, informer_t *cache, const char *name, const ch
         (!has_replicas || replicas_now == s->replicas))
         return false;
     api_patch(me, kind, ns, name, NULL, API__PATCH__TYPE__STRATEGIC,
-              arena_printf(arena, "{\"spec\":{%s%s}}", replicas, template), 0, TAG_ASK);
+              json_printf(arena, "{'spec':{%s%s}}", replicas, template), 0, TAG_ASK);
     return true;
 }
 

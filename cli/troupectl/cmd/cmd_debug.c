@@ -2,6 +2,7 @@
 #include "cli/troupectl/make/make.h"
 #include "cli/troupectl/session.h"
 #include "runtime/api/patch/patch.h"
+#include "runtime/format/json_writer.h"
 #include <sys/random.h>
 
 static const kind_t *pods(void) { return kind_find("", "v1", "Pod"); }
@@ -27,13 +28,10 @@ static int finish(ctl_t *ctl, const char *pod, const char *container, ProtobufCM
 // The container as `run` would make it, as an ephemeral one.
 static const char *container_patch(ctl_t *ctl, const Core__Container *container) {
     text_t out = {.arena = &ctl->arena};
-    text_add(&out, "{\"spec\":{\"ephemeralContainers\":[");
+    json_addf(&out, "{'spec':{'ephemeralContainers':[");
     json_write_msg(&container->base, &out);
     out.len--; // its closing brace
-    if (ctl->o.target) {
-        text_add(&out, ",\"targetContainerName\":");
-        json_write_string(&out, ctl->o.target, strlen(ctl->o.target));
-    }
+    if (ctl->o.target) json_addf(&out, ",'targetContainerName':'%s'", ctl->o.target);
     text_add(&out, "}]}}");
     return text_str(&out);
 }
@@ -56,14 +54,12 @@ static int debug_pod(ctl_t *ctl, Core__Container *container) {
 // ---- on a node ----------------------------------------------------------------------------------
 static int debug_node(ctl_t *ctl, const char *node, Core__Pod *pod) {
     text_t patch = {.arena = &ctl->arena};
-    text_add(&patch, "{\"spec\":{\"nodeName\":");
-    json_write_string(&patch, node, strlen(node));
-    text_add(&patch,
-             ",\"hostNetwork\":true,\"hostPID\":true,\"hostIPC\":true,\"restartPolicy\":\"Never\","
-             "\"tolerations\":[{\"operator\":\"Exists\"}],"
-             "\"volumes\":[{\"name\":\"host-root\",\"hostPath\":{\"path\":\"/\"}}],"
-             "\"containers\":[{\"name\":\"debugger\",\"volumeMounts\":[{\"name\":\"host-root\","
-             "\"mountPath\":\"/host\"}]}]}}");
+    json_addf(&patch, "{'spec':{'nodeName':'%s'", node);
+    json_addf(&patch, ",'hostNetwork':true,'hostPID':true,'hostIPC':true,'restartPolicy':'Never',"
+                      "'tolerations':[{'operator':'Exists'}],"
+                      "'volumes':[{'name':'host-root','hostPath':{'path':'/'}}],"
+                      "'containers':[{'name':'debugger','volumeMounts':[{'name':'host-root',"
+                      "'mountPath':'/host'}]}]}}");
     ProtobufCMessage *whole, *made;
     why_t why;
     failure_t failure;

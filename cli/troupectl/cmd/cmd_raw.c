@@ -4,6 +4,7 @@
 #include "cli/troupectl/node_page.h"
 #include "runtime/api/scheme.h"
 #include "runtime/api/tree/node.h"
+#include "runtime/format/json_writer.h"
 #include "runtime/format/number.h"
 #include "runtime/format/percent.h"
 
@@ -60,16 +61,12 @@ static int print_list(ctl_t *ctl, const kind_t *k, const char *ns, const char *q
                 : ctl_list(ctl, k, ns, list.label_selector, list.field_selector, &found, &failure))
         return refuse_failure(&failure);
     text_t out = {.arena = &ctl->arena};
-    text_addf(&out, "{\"kind\":\"%sList\",\"apiVersion\":\"%s\",", k->name,
+    json_addf(&out, "{'kind':'%sList','apiVersion':'%s',", k->name,
               kind_api_version(&ctl->arena, k));
-    text_addf(&out, "\"metadata\":{\"resourceVersion\":\"%lld\"", (long long)found.revision);
-    if (*found.continue_) {
-        text_add(&out, ",\"continue\":");
-        json_write_string(&out, found.continue_, strlen(found.continue_));
-    }
-    if (found.remaining)
-        text_addf(&out, ",\"remainingItemCount\":%lld", (long long)found.remaining);
-    text_add(&out, "},\"items\":[");
+    json_addf(&out, "'metadata':{'resourceVersion':'%lld'", (long long)found.revision);
+    if (*found.continue_) json_addf(&out, ",'continue':'%s'", found.continue_);
+    if (found.remaining) json_addf(&out, ",'remainingItemCount':%lld", (long long)found.remaining);
+    json_addf(&out, "},'items':[");
     for (size_t i = 0; i < found.len; i++) {
         if (i) text_addc(&out, ',');
         json_write_msg(found.at[i], &out);

@@ -7,6 +7,7 @@
 #include "runtime/api/patch/patch.h"
 #include "runtime/api/helpers/revision.h"
 #include "runtime/base/clock.h"
+#include "runtime/format/json_writer.h"
 #include "runtime/format/number.h"
 #include "runtime/format/rfc3339.h"
 
@@ -238,10 +239,10 @@ static int rollout_restart(ctl_t *ctl, const target_t *t, ProtobufCMessage *obj)
         return refuse("%s \"%s\" can't restart paused deployment (run rollout resume first)",
                       t->kind->plural, t->name);
     return patch(ctl, t,
-                 arena_printf(&ctl->arena,
-                              "{\"spec\":{\"template\":{\"metadata\":{\"annotations\":"
-                              "{\"%s\":\"%s\"}}}}}",
-                              RESTARTED_ANNOTATION, rfc3339_of_ms(clock_wall_ms(), now)),
+                 json_printf(&ctl->arena,
+                             "{'spec':{'template':{'metadata':{'annotations':"
+                             "{'%s':'%s'}}}}}",
+                             RESTARTED_ANNOTATION, rfc3339_of_ms(clock_wall_ms(), now)),
                  "restarted");
 }
 

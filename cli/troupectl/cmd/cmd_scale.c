@@ -1,5 +1,6 @@
 #include "cli/troupectl/ctl.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/format/json_writer.h"
 #include "runtime/format/number.h"
 
 typedef struct {
@@ -13,8 +14,7 @@ static bytes_t patch_of(arena_t *arena, const char *path, int64_t replicas, cons
     for (const char *at = path; *at; at += strcspn(at, "."), depth++) {
         at++;
         text_addc(&patch, '{');
-        if (!depth && revision)
-            text_addf(&patch, "\"metadata\":{\"resourceVersion\":\"%s\"},", revision);
+        if (!depth && revision) json_addf(&patch, "'metadata':{'resourceVersion':'%s'},", revision);
         json_write_string(&patch, at, strcspn(at, "."));
         text_addc(&patch, ':');
     }

@@ -4,6 +4,7 @@
 #include "cli/troupectl/view/trace_summary.h"
 #include "runtime/base/fs.h"
 #include "runtime/client/api_client.h"
+#include "runtime/format/json_writer.h"
 #include <errno.h>
 #include <time.h>
 
@@ -29,47 +30,38 @@ static void print_hops(Actor__TraceHop **hops, size_t len) {
 
 // Chrome's trace events, which ui.perfetto.dev reads: a process a row group, an actor a row; for
 // each hop its time in the queue and its time in the handler.
-static void perfetto_event(FILE *out, const char *process, const char *actor, const char *name,
+static void perfetto_event(text_t *out, const Actor__TraceHop *h, const char *name,
                            const char *part, int64_t at_us, int64_t spent_us) {
-    text_t line = TEXT_HEAP;
-    text_add(&line, "{\"ph\":\"X\",\"cat\":");
-    api_json_string(&line, part);
-    text_add(&line, ",\"name\":");
-    api_json_string(&line, name);
-    text_add(&line, ",\"pid\":");
-    api_json_string(&line, process);
-    text_add(&line, ",\"tid\":");
-    api_json_string(&line, actor);
-    text_addf(&line, ",\"ts\":%lld,\"dur\":%lld}", (long long)at_us, (long long)spent_us);
-    fputs(text_str(&line), out);
-    text_done(&line);
+    json_addf(out,
+              ",\n{'ph':'X','cat':'%s','name':'%s','pid':'%s','tid':'%s','ts':%lld,'dur':%lld}",
+              part, name, h->process, h->to, (long long)at_us, (long long)spent_us);
+}
+
+// Frees the text.
+static int save(const char *file, text_t *text) {
+    why_t why;
+    err_t err = fs_write(file, text->at, text->len, &why);
+    text_done(text);
+    return err ? refuse("%s", why.text) : 0;
 }
 
 static int write_perfetto(const char *file, Actor__TraceHop **hops, size_t len) {
-    FILE *out = fopen(file, "we");
-    if (!out) return refuse("%s: %s", file, strerror(errno));
-    fputs("{\"traceEvents\":[\n", out);
+    text_t out = TEXT_HEAP;
+    json_addf(&out, "{'traceEvents':[");
     for (size_t i = 0; i < len; i++) {
         const Actor__TraceHop *h = hops[i];
-        if (i) fputs(",\n", out);
-        perfetto_event(out, h->process, h->to, "queue", short_type(h->type), h->sent_us,
-                       h->queued_us);
-        fputs(",\n", out);
-        perfetto_event(out, h->process, h->to, short_type(h->type), h->from,
-                       h->sent_us + h->queued_us, h->handled_us);
+        perfetto_event(&out, h, "queue", short_type(h->type), h->sent_us, h->queued_us);
+        perfetto_event(&out, h, short_type(h->type), h->from, h->sent_us + h->queued_us,
+                       h->handled_us);
     }
-    fputs("\n]}\n", out);
-    if (fclose(out)) return refuse("%s: %s", file, strerror(errno));
-    return 0;
+    text_add(&out, "\n]}\n");
+    return save(file, &out);
 }
 
 static int write_svg(const char *file, Actor__TraceHop **hops, size_t len) {
     text_t drawing = TEXT_HEAP;
     trace_drawing(hops, len, &drawing);
-    why_t why;
-    err_t err = fs_write(file, drawing.at, drawing.len, &why);
-    text_done(&drawing);
-    return err ? refuse("%s", why.text) : 0;
+    return save(file, &drawing);
 }
 
 int cmd_trace(ctl_t *ctl) {

@@ -125,9 +125,9 @@ typedef struct {
     text_t path;
     field_set_fn *fn;
     void *arg;
-} walk_t;
+} field_set_walk_t;
 
-static void walk(walk_t *w, const field_set_t *set) {
+static void walk(field_set_walk_t *w, const field_set_t *set) {
     size_t len = w->path.len;
     for (int below = 0; below < 2; below++) // first the members, then what is below
         for (const field_set_t *c = set->first; c; c = c->next) {
@@ -143,7 +143,7 @@ static void walk(walk_t *w, const field_set_t *set) {
 }
 
 void field_set_each(arena_t *arena, const field_set_t *set, field_set_fn *fn, void *arg) {
-    walk_t w = {arena, {.arena = arena}, fn, arg};
+    field_set_walk_t w = {arena, {.arena = arena}, fn, arg};
     if (set) walk(&w, set);
 }
 

@@ -5,7 +5,7 @@ typedef struct {
     arena_t *arena;
     text_t errors; // one a line
     size_t len;
-} check_t;
+} merge_check_t;
 
 typedef struct where {
     const struct where *up;
@@ -18,7 +18,7 @@ static void add_where(arena_t *arena, const where_t *at, text_t *out) {
     field_set_add_name(arena, at->name, out);
 }
 
-static void refuse(check_t *c, const where_t *at, const char *what) {
+static void refuse(merge_check_t *c, const where_t *at, const char *what) {
     enum { ERRORS_MAX = 32 };
     if (c->len++ >= ERRORS_MAX) return;
     if (c->len > 1) text_add(&c->errors, "\n  ");
@@ -52,7 +52,7 @@ static void add_go_value(const node_t *v, text_t *out) {
     }
 }
 
-static void refuse_type(check_t *c, const where_t *at, const char *wanted, const node_t *v) {
+static void refuse_type(merge_check_t *c, const where_t *at, const char *wanted, const node_t *v) {
     text_t out = {.arena = c->arena};
     text_addf(&out, "expected %s, got &value.valueUnstructured{Value:", wanted);
     add_go_value(v, &out);
@@ -60,9 +60,10 @@ static void refuse_type(check_t *c, const where_t *at, const char *wanted, const
     refuse(c, at, text_str(&out));
 }
 
-static void check(check_t *c, const schema_t *s, const node_t *v, const where_t *at);
+static void check(merge_check_t *c, const schema_t *s, const node_t *v, const where_t *at);
 
-static void check_fields(check_t *c, const schema_t *s, const node_t *map, const where_t *at) {
+static void check_fields(merge_check_t *c, const schema_t *s, const node_t *map,
+                         const where_t *at) {
     for (const node_t *f = map->first; f; f = f->next) {
         schema_t inner = schema_field(s, f->key, f->key_len);
         where_t here = {at, place_of_field(c->arena, f)};
@@ -73,7 +74,8 @@ static void check_fields(check_t *c, const schema_t *s, const node_t *map, const
     }
 }
 
-static void check_items(check_t *c, const schema_t *s, const node_t *list, const where_t *at) {
+static void check_items(merge_check_t *c, const schema_t *s, const node_t *list,
+                        const where_t *at) {
     schema_t inner = schema_item(s);
     place_items_t items = s->is_atomic ? (place_items_t){0} : place_items(c->arena, s, list);
     size_t i = 0;
@@ -94,7 +96,7 @@ static void check_items(check_t *c, const schema_t *s, const node_t *list, const
     }
 }
 
-static void check(check_t *c, const schema_t *s, const node_t *v, const where_t *at) {
+static void check(merge_check_t *c, const schema_t *s, const node_t *v, const where_t *at) {
     if (v->type == NODE_NULL) return;
     switch (s->form) {
     case SCHEMA_UNKNOWN:
@@ -128,7 +130,7 @@ static void check(check_t *c, const schema_t *s, const node_t *v, const where_t 
 }
 
 const char *merge_refusal(arena_t *arena, const schema_t *schema, const node_t *wanted) {
-    check_t c = {.arena = arena, .errors = {.arena = arena}};
+    merge_check_t c = {.arena = arena, .errors = {.arena = arena}};
     check(&c, schema, wanted, NULL);
     if (!c.len) return NULL;
     return c.len == 1 ? text_str(&c.errors)
@@ -157,20 +159,20 @@ typedef struct {
     const place_item_t **partner; // of each live item, in `wanted`; NULL: none
     size_t next_shared;           // in `wanted`: the next one that the live list has too
     node_t *out;
-} order_t;
+} merge_order_t;
 
-static void find_next_shared(order_t *o, size_t from) {
+static void find_next_shared(merge_order_t *o, size_t from) {
     while (from < o->wanted.len && !place_items_find(&o->live, o->wanted.in_order[from].name))
         from++;
     o->next_shared = from;
 }
 
-static void add_item(order_t *o, node_t *item) {
+static void add_item(merge_order_t *o, node_t *item) {
     item->next = NULL;
     node_add(o->out, item);
 }
 
-static void take_wanted(order_t *o, size_t r) {
+static void take_wanted(merge_order_t *o, size_t r) {
     const place_item_t *wanted = &o->wanted.in_order[r],
                        *live = place_items_find(&o->live, wanted->name);
     add_item(o, merged(o->arena, &o->item, live ? live->node : NULL, wanted->node));
@@ -178,7 +180,7 @@ static void take_wanted(order_t *o, size_t r) {
     if (r == o->next_shared) find_next_shared(o, r + 1);
 }
 
-static void merge_order(order_t *o) {
+static void merge_order(merge_order_t *o) {
     size_t l = 0, r = 0;
     while (l < o->live.len || r < o->wanted.len) {
         const place_item_t *partner = l < o->live.len ? o->partner[l] : NULL;
@@ -199,11 +201,11 @@ static void merge_order(order_t *o) {
 }
 
 static void merge_items(arena_t *arena, const schema_t *s, node_t *live, const node_t *wanted) {
-    order_t o = {.arena = arena,
-                 .item = schema_item(s),
-                 .live = place_items(arena, s, live),
-                 .wanted = place_items(arena, s, wanted),
-                 .out = live};
+    merge_order_t o = {.arena = arena,
+                       .item = schema_item(s),
+                       .live = place_items(arena, s, live),
+                       .wanted = place_items(arena, s, wanted),
+                       .out = live};
     o.is_done = ARENA_ARRAY(arena, bool, o.wanted.len + 1);
     o.partner = ARENA_ARRAY(arena, const place_item_t *, o.live.len + 1);
     for (size_t i = 0; i < o.live.len; i++)

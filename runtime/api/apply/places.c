@@ -1,4 +1,5 @@
 #include "runtime/api/apply/places.h"
+#include "runtime/format/json_writer.h"
 
 // ---- one place ----------------------------------------------------------------------------------
 static bool is_map(const node_t *v) { return v && v->type == NODE_MAP; }
@@ -49,7 +50,7 @@ static const char *place_by_keys(arena_t *arena, const schema_t *list, const cha
                                                   "omits key field \"%s\" (and doesn't have "
                                                   "default value)",
                                                   sorted[i]));
-        text_addf(&out, "%s\"%s\":", i ? "," : "", sorted[i]);
+        json_addf(&out, "%s'%s':", i ? "," : "", sorted[i]);
         if (value)
             node_write_json_sorted(value, &out);
         else

@@ -2,9 +2,9 @@
 // it where another part decides.
 #include "runtime/api/cel/cel_parts.h"
 
-static cel_value_t eval(run_t *run, const expr_t *e);
+static cel_value_t eval(cel_run_t *run, const expr_t *e);
 
-bool cel_pay(run_t *run, size_t steps) {
+bool cel_pay(cel_run_t *run, size_t steps) {
     run->cost = run->cost > (int64_t)steps ? run->cost - (int64_t)steps : 0;
     return run->cost > 0;
 }
@@ -37,8 +37,8 @@ static cel_value_t opened(const cel_value_t *v, bool *ret_was_optional, bool *re
     return *ret_was_optional && v->of ? *v->of : *v;
 }
 
-static bool find_item(run_t *run, const cel_value_t *in, const cel_value_t *key, cel_value_t *ret,
-                      cel_value_t *ret_error) {
+static bool find_item(cel_run_t *run, const cel_value_t *in, const cel_value_t *key,
+                      cel_value_t *ret, cel_value_t *ret_error) {
     if (in->type == CEL_MAP) {
         if (cel_map_get(run, in, key, ret)) return true;
         *ret_error = key->type == CEL_STRING ? cel_error(run, "no such key: %s", key->text)
@@ -56,7 +56,7 @@ static bool find_item(run_t *run, const cel_value_t *in, const cel_value_t *key,
     return true;
 }
 
-static cel_value_t get_item(run_t *run, const expr_t *e, const cel_value_t *from,
+static cel_value_t get_item(cel_run_t *run, const expr_t *e, const cel_value_t *from,
                             const cel_value_t *key) {
     bool was_optional, is_none;
     cel_value_t in = opened(from, &was_optional, &is_none), found, error;
@@ -66,7 +66,7 @@ static cel_value_t get_item(run_t *run, const expr_t *e, const cel_value_t *from
     return cel_optional(run->arena, is_found ? &found : NULL);
 }
 
-static cel_value_t eval_select(run_t *run, const expr_t *e) {
+static cel_value_t eval_select(cel_run_t *run, const expr_t *e) {
     cel_value_t from = eval(run, e->args[0]), key = cel_of_text(e->name), found;
     if (from.type == CEL_ERROR) return from;
     if (e->kind == EXPR_SELECT) return get_item(run, e, &from, &key);
@@ -77,7 +77,7 @@ static cel_value_t eval_select(run_t *run, const expr_t *e) {
                               : cel_no_overload(run);
 }
 
-static cel_value_t eval_index(run_t *run, const expr_t *e) {
+static cel_value_t eval_index(cel_run_t *run, const expr_t *e) {
     cel_value_t from = eval(run, e->args[0]);
     if (from.type == CEL_ERROR) return from;
     cel_value_t key = eval(run, e->args[1]);
@@ -86,7 +86,7 @@ static cel_value_t eval_index(run_t *run, const expr_t *e) {
 
 // ---- lists and maps as they are written ---------------------------------------------------------
 // The value of a part; false: it is `?x`, and x has none.
-static bool eval_part(run_t *run, const expr_t *e, bool is_optional, cel_value_t *ret) {
+static bool eval_part(cel_run_t *run, const expr_t *e, bool is_optional, cel_value_t *ret) {
     *ret = eval(run, e);
     if (!is_optional || ret->type == CEL_ERROR) return true;
     if (ret->type != CEL_OPTIONAL) {
@@ -98,7 +98,7 @@ static bool eval_part(run_t *run, const expr_t *e, bool is_optional, cel_value_t
     return true;
 }
 
-static cel_value_t eval_list(run_t *run, const expr_t *e) {
+static cel_value_t eval_list(cel_run_t *run, const expr_t *e) {
     cel_value_t *at = ARENA_ARRAY(run->arena, cel_value_t, e->args_len + 1);
     size_t len = 0;
     for (size_t i = 0; i < e->args_len; i++) {
@@ -109,7 +109,7 @@ static cel_value_t eval_list(run_t *run, const expr_t *e) {
     return cel_list(run->arena, at, len);
 }
 
-static cel_value_t eval_map(run_t *run, const expr_t *e) {
+static cel_value_t eval_map(cel_run_t *run, const expr_t *e) {
     cel_value_t *keys = ARENA_ARRAY(run->arena, cel_value_t, e->args_len / 2 + 1);
     cel_value_t *at = ARENA_ARRAY(run->arena, cel_value_t, e->args_len / 2 + 1);
     cel_items_t *items = ARENA_NEW(run->arena, cel_items_t);
@@ -127,7 +127,7 @@ static cel_value_t eval_map(run_t *run, const expr_t *e) {
 
 // ---- logic --------------------------------------------------------------------------------------
 // One more part of a conjunction (`decides` false) or disjunction (true). False: it is decided.
-static bool take_part(run_t *run, const cel_value_t *part, bool decides, cel_value_t *result) {
+static bool take_part(cel_run_t *run, const cel_value_t *part, bool decides, cel_value_t *result) {
     if (part->type == CEL_BOOL && part->is_true == decides) {
         *result = *part;
         return false;
@@ -137,7 +137,7 @@ static bool take_part(run_t *run, const cel_value_t *part, bool decides, cel_val
     return true;
 }
 
-static cel_value_t eval_logic(run_t *run, const expr_t *e, bool decides) {
+static cel_value_t eval_logic(cel_run_t *run, const expr_t *e, bool decides) {
     cel_value_t result = cel_of_bool(!decides);
     for (size_t i = 0; i < e->args_len; i++) {
         cel_value_t part = eval(run, e->args[i]);
@@ -146,7 +146,7 @@ static cel_value_t eval_logic(run_t *run, const expr_t *e, bool decides) {
     return result;
 }
 
-static cel_value_t eval_if(run_t *run, const expr_t *e) {
+static cel_value_t eval_if(cel_run_t *run, const expr_t *e) {
     cel_value_t condition = eval(run, e->args[0]);
     if (condition.type == CEL_ERROR) return condition;
     if (condition.type != CEL_BOOL) return cel_no_overload(run);
@@ -161,13 +161,13 @@ typedef struct {
     size_t len;
 } macro_range_t;
 
-static const cel_value_t *indexes(run_t *run, size_t len) {
+static const cel_value_t *indexes(cel_run_t *run, size_t len) {
     cel_value_t *at = ARENA_ARRAY(run->arena, cel_value_t, len + 1);
     for (size_t i = 0; i < len; i++) at[i] = cel_int((int64_t)i);
     return at;
 }
 
-static bool range_of(run_t *run, const expr_t *e, const cel_value_t *v, macro_range_t *ret) {
+static bool range_of(cel_run_t *run, const expr_t *e, const cel_value_t *v, macro_range_t *ret) {
     if (v->type != CEL_LIST && v->type != CEL_MAP) return false;
     const cel_items_t *items = cel_items(run, v);
     *ret = (macro_range_t){v->type == CEL_MAP ? items->keys : items->at, NULL, items->len};
@@ -177,18 +177,18 @@ static bool range_of(run_t *run, const expr_t *e, const cel_value_t *v, macro_ra
     return true;
 }
 
-static cel_value_t eval_with(run_t *run, const expr_t *e, size_t arg, const cel_value_t *item) {
+static cel_value_t eval_with(cel_run_t *run, const expr_t *e, size_t arg, const cel_value_t *item) {
     run->slots[e->slot] = *item;
     return eval(run, e->args[arg]);
 }
 
-static cel_value_t eval_at(run_t *run, const expr_t *e, size_t arg, const macro_range_t *r,
+static cel_value_t eval_at(cel_run_t *run, const expr_t *e, size_t arg, const macro_range_t *r,
                            size_t i) {
     if (r->values) run->slots[e->slot + 1] = r->values[i];
     return eval_with(run, e, arg, &r->at[i]);
 }
 
-static cel_value_t eval_quantifier(run_t *run, const expr_t *e, const macro_range_t *r) {
+static cel_value_t eval_quantifier(cel_run_t *run, const expr_t *e, const macro_range_t *r) {
     bool decides = e->kind == EXPR_EXISTS;
     cel_value_t result = cel_of_bool(!decides);
     for (size_t i = 0; i < r->len; i++) {
@@ -198,7 +198,7 @@ static cel_value_t eval_quantifier(run_t *run, const expr_t *e, const macro_rang
     return result;
 }
 
-static cel_value_t eval_exists_one(run_t *run, const expr_t *e, const macro_range_t *r) {
+static cel_value_t eval_exists_one(cel_run_t *run, const expr_t *e, const macro_range_t *r) {
     size_t found = 0;
     for (size_t i = 0; i < r->len; i++) {
         cel_value_t part = eval_at(run, e, 1, r, i);
@@ -209,7 +209,8 @@ static cel_value_t eval_exists_one(run_t *run, const expr_t *e, const macro_rang
 }
 
 // One more key of a map that a macro makes; false: it is there already.
-static bool add_key(run_t *run, cel_items_t *to, const cel_value_t *key, const cel_value_t *value) {
+static bool add_key(cel_run_t *run, cel_items_t *to, const cel_value_t *key,
+                    const cel_value_t *value) {
     cel_value_t there;
     cel_value_t map = {.type = CEL_MAP, .items = to};
     if (cel_map_get(run, &map, key, &there)) return false;
@@ -219,7 +220,7 @@ static bool add_key(run_t *run, cel_items_t *to, const cel_value_t *key, const c
 }
 
 // transformMap(k, v, value), transformMapEntry(k, v, {key: value}), both perhaps with a condition
-static cel_value_t eval_to_map(run_t *run, const expr_t *e, const macro_range_t *r) {
+static cel_value_t eval_to_map(cel_run_t *run, const expr_t *e, const macro_range_t *r) {
     cel_items_t *to = ARENA_NEW(run->arena, cel_items_t);
     to->keys = ARENA_ARRAY(run->arena, cel_value_t, r->len + 1);
     to->at = ARENA_ARRAY(run->arena, cel_value_t, r->len + 1);
@@ -242,7 +243,7 @@ static cel_value_t eval_to_map(run_t *run, const expr_t *e, const macro_range_t 
     return (cel_value_t){.type = CEL_MAP, .items = to};
 }
 
-static cel_value_t eval_sort_by(run_t *run, const expr_t *e, const macro_range_t *r) {
+static cel_value_t eval_sort_by(cel_run_t *run, const expr_t *e, const macro_range_t *r) {
     cel_value_t *keys = ARENA_ARRAY(run->arena, cel_value_t, r->len + 1);
     for (size_t i = 0; i < r->len; i++)
         if ((keys[i] = eval_at(run, e, 1, r, i)).type == CEL_ERROR) return keys[i];
@@ -250,7 +251,7 @@ static cel_value_t eval_sort_by(run_t *run, const expr_t *e, const macro_range_t
 }
 
 // filter(x, condition), map(x, value), map(x, condition, value), transformList(i, v, …)
-static cel_value_t eval_selection(run_t *run, const expr_t *e, const macro_range_t *r) {
+static cel_value_t eval_selection(cel_run_t *run, const expr_t *e, const macro_range_t *r) {
     bool has_condition = e->kind == EXPR_FILTER || e->args_len == 3;
     cel_value_t *out = ARENA_ARRAY(run->arena, cel_value_t, r->len + 1);
     size_t out_len = 0;
@@ -267,7 +268,7 @@ static cel_value_t eval_selection(run_t *run, const expr_t *e, const macro_range
     return cel_list(run->arena, out, out_len);
 }
 
-static cel_value_t eval_macro(run_t *run, const expr_t *e) {
+static cel_value_t eval_macro(cel_run_t *run, const expr_t *e) {
     cel_value_t over = eval(run, e->args[0]);
     macro_range_t range;
     if (over.type == CEL_ERROR) return over;
@@ -283,7 +284,7 @@ static cel_value_t eval_macro(run_t *run, const expr_t *e) {
     }
 }
 
-static cel_value_t eval_optional_macro(run_t *run, const expr_t *e) {
+static cel_value_t eval_optional_macro(cel_run_t *run, const expr_t *e) {
     cel_value_t from = eval(run, e->args[0]);
     if (from.type == CEL_ERROR || (from.type == CEL_OPTIONAL && !from.of)) return from;
     if (from.type != CEL_OPTIONAL) return cel_no_overload(run);
@@ -291,13 +292,13 @@ static cel_value_t eval_optional_macro(run_t *run, const expr_t *e) {
     return to.type == CEL_ERROR || e->kind == EXPR_OPT_FLAT ? to : cel_optional(run->arena, &to);
 }
 
-static cel_value_t eval_bind(run_t *run, const expr_t *e) {
+static cel_value_t eval_bind(cel_run_t *run, const expr_t *e) {
     cel_value_t value = eval(run, e->args[0]);
     return value.type == CEL_ERROR ? value : eval_with(run, e, 1, &value);
 }
 
 // ---- all ----------------------------------------------------------------------------------------
-static cel_value_t eval_call(run_t *run, const expr_t *e) {
+static cel_value_t eval_call(cel_run_t *run, const expr_t *e) {
     cel_value_t args[8] = {0};
     assert(e->args_len <= LENGTH_OF(args));
     for (size_t i = 0; i < e->args_len; i++) {
@@ -307,7 +308,7 @@ static cel_value_t eval_call(run_t *run, const expr_t *e) {
     return e->function->call(run, args, e->args_len);
 }
 
-static cel_value_t eval(run_t *run, const expr_t *e) {
+static cel_value_t eval(cel_run_t *run, const expr_t *e) {
     if (!cel_pay(run, 1)) return cel_error(run, CEL_COSTLY);
     switch (e->kind) {
     case EXPR_LITERAL: return e->value;
@@ -336,7 +337,7 @@ err_t cel_eval(arena_t *arena, const cel_t *cel, const cel_value_t *values, cel_
 
 err_t cel_eval_within(arena_t *arena, const cel_t *cel, const cel_value_t *values, int64_t *steps,
                       cel_value_t *ret_value, why_t *why) {
-    run_t run = {.arena = arena, .cost = *steps};
+    cel_run_t run = {.arena = arena, .cost = *steps};
     run.slots = ARENA_ARRAY(arena, cel_value_t, cel->slots + 1);
     if (cel->inputs) memcpy(run.slots, values, cel->inputs * sizeof *values);
     *ret_value = eval(&run, cel->root);

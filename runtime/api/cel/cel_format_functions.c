@@ -49,14 +49,14 @@ static cel_value_t form(const char *name) {
     return (cel_value_t){.type = CEL_NULL};
 }
 
-static cel_value_t named(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t named(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (a->type != CEL_STRING) return cel_no_overload(run);
     cel_value_t found = form(a->text);
     return cel_optional(run->arena, found.type == CEL_FORMAT ? &found : NULL);
 }
 
 // none: it is right; else a list with what is wrong.
-static cel_value_t validate(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t validate(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (a[0].type != CEL_FORMAT || a[1].type != CEL_STRING) return cel_no_overload(run);
     const text_form_t *f = a[0].parts;
     const char *text = a[1].text;
@@ -71,9 +71,9 @@ static cel_value_t validate(run_t *run, const cel_value_t *a, size_t len) {
     return cel_optional(run->arena, &faults);
 }
 
-#define FORM(name)                                                                 \
-    static cel_value_t form_##name(run_t *run, const cel_value_t *a, size_t len) { \
-        return form(#name);                                                        \
+#define FORM(name)                                                                     \
+    static cel_value_t form_##name(cel_run_t *run, const cel_value_t *a, size_t len) { \
+        return form(#name);                                                            \
     }
 #define ROW(name) \
     { "format." #name, form_##name, 0, 0, .is_global = true }

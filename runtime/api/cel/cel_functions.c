@@ -10,25 +10,25 @@
 #define NANOS 1000000000ll
 
 // ---- comparing ----------------------------------------------------------------------------------
-static cel_value_t equal(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t equal(cel_run_t *run, const cel_value_t *a, size_t len) {
     return cel_of_bool(cel_is_equal(run, &a[0], &a[1]));
 }
-static cel_value_t not_equal(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t not_equal(cel_run_t *run, const cel_value_t *a, size_t len) {
     return cel_of_bool(!cel_is_equal(run, &a[0], &a[1]));
 }
 
-#define ORDER(name, condition)                                               \
-    static cel_value_t name(run_t *run, const cel_value_t *a, size_t len) {  \
-        int order;                                                           \
-        if (!cel_compare(&a[0], &a[1], &order)) return cel_no_overload(run); \
-        return cel_of_bool(condition);                                       \
+#define ORDER(name, condition)                                                  \
+    static cel_value_t name(cel_run_t *run, const cel_value_t *a, size_t len) { \
+        int order;                                                              \
+        if (!cel_compare(&a[0], &a[1], &order)) return cel_no_overload(run);    \
+        return cel_of_bool(condition);                                          \
     }
 ORDER(less, order < 0)
 ORDER(more, order > 0)
 ORDER(at_most, order <= 0)
 ORDER(at_least, order >= 0)
 
-static cel_value_t in(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t in(cel_run_t *run, const cel_value_t *a, size_t len) {
     cel_value_t found;
     if (a[1].type == CEL_MAP) return cel_of_bool(cel_map_get(run, &a[1], &a[0], &found));
     if (a[1].type != CEL_LIST) return cel_no_overload(run);
@@ -38,14 +38,14 @@ static cel_value_t in(run_t *run, const cel_value_t *a, size_t len) {
     return cel_of_bool(false);
 }
 
-static cel_value_t not(run_t * run, const cel_value_t *a, size_t len) {
+static cel_value_t not(cel_run_t * run, const cel_value_t *a, size_t len) {
     return a->type == CEL_BOOL ? cel_of_bool(!a->is_true) : cel_no_overload(run);
 }
 
 // ---- calculating --------------------------------------------------------------------------------
-static cel_value_t overflow(run_t *run) { return cel_error(run, "return error for overflow"); }
+static cel_value_t overflow(cel_run_t *run) { return cel_error(run, "return error for overflow"); }
 
-static cel_value_t timestamp_of(run_t *run, __int128 nanos) {
+static cel_value_t timestamp_of(cel_run_t *run, __int128 nanos) {
     __int128 seconds = nanos / NANOS, rest = nanos % NANOS;
     if (rest < 0) rest += NANOS, seconds--;
     // From the year 1 to the year 9999.
@@ -59,12 +59,12 @@ static __int128 nanos_of(const cel_value_t *v) {
     return v->type == CEL_DURATION ? v->integer : (__int128)v->seconds * NANOS + v->nanos;
 }
 
-static cel_value_t duration_of(run_t *run, __int128 nanos) {
+static cel_value_t duration_of(cel_run_t *run, __int128 nanos) {
     if (nanos > INT64_MAX || nanos < INT64_MIN) return overflow(run);
     return (cel_value_t){.type = CEL_DURATION, .integer = (int64_t)nanos};
 }
 
-static cel_value_t joined(run_t *run, const cel_value_t *a, const cel_value_t *b) {
+static cel_value_t joined(cel_run_t *run, const cel_value_t *a, const cel_value_t *b) {
     cel_pay(run, (a->len + b->len) / 10);
     char *text = arena_alloc(run->arena, a->len + b->len + 1);
     memcpy(text, a->text, a->len);
@@ -72,7 +72,7 @@ static cel_value_t joined(run_t *run, const cel_value_t *a, const cel_value_t *b
     return (cel_value_t){.type = a->type, .text = text, .len = a->len + b->len};
 }
 
-static cel_value_t joined_lists(run_t *run, const cel_value_t *a, const cel_value_t *b) {
+static cel_value_t joined_lists(cel_run_t *run, const cel_value_t *a, const cel_value_t *b) {
     const cel_items_t *x = cel_items(run, a), *y = cel_items(run, b);
     cel_pay(run, x->len + y->len);
     cel_value_t *at = ARENA_ARRAY(run->arena, cel_value_t, x->len + y->len + 1);
@@ -81,7 +81,7 @@ static cel_value_t joined_lists(run_t *run, const cel_value_t *a, const cel_valu
     return cel_list(run->arena, at, x->len + y->len);
 }
 
-static cel_value_t add_others(run_t *run, const cel_value_t *a) {
+static cel_value_t add_others(cel_run_t *run, const cel_value_t *a) {
     bool is_time = a[0].type == CEL_TIMESTAMP || a[1].type == CEL_TIMESTAMP;
     if ((a[0].type == CEL_DURATION || a[1].type == CEL_DURATION) &&
         (is_time || a[0].type == a[1].type))
@@ -92,7 +92,7 @@ static cel_value_t add_others(run_t *run, const cel_value_t *a) {
     return a[0].type == CEL_LIST ? joined_lists(run, &a[0], &a[1]) : cel_no_overload(run);
 }
 
-static cel_value_t subtract_others(run_t *run, const cel_value_t *a) {
+static cel_value_t subtract_others(cel_run_t *run, const cel_value_t *a) {
     bool are_times = a[0].type == CEL_TIMESTAMP && a[1].type == CEL_TIMESTAMP;
     if (a[1].type != CEL_DURATION && !are_times) return cel_no_overload(run);
     if (a[0].type == CEL_TIMESTAMP && !are_times)
@@ -102,7 +102,9 @@ static cel_value_t subtract_others(run_t *run, const cel_value_t *a) {
                : cel_no_overload(run);
 }
 
-static cel_value_t other_types(run_t *run, const cel_value_t *a) { return cel_no_overload(run); }
+static cel_value_t other_types(cel_run_t *run, const cel_value_t *a) {
+    return cel_no_overload(run);
+}
 
 // A whole number in JSON may stand for a double: beside one it is one.
 static bool make_doubles(const cel_value_t *a, double ret[2]) {
@@ -115,7 +117,7 @@ static bool make_doubles(const cel_value_t *a, double ret[2]) {
 }
 
 #define CALCULATION(name, sign, builtin, others)                                        \
-    static cel_value_t name(run_t *run, const cel_value_t *a, size_t len) {             \
+    static cel_value_t name(cel_run_t *run, const cel_value_t *a, size_t len) {         \
         cel_value_t v = {.type = a[0].type};                                            \
         double reals[2];                                                                \
         if (a[0].type == a[1].type && v.type == CEL_INT)                                \
@@ -129,7 +131,7 @@ CALCULATION(add, +, __builtin_add_overflow, add_others)
 CALCULATION(subtract, -, __builtin_sub_overflow, subtract_others)
 CALCULATION(multiply, *, __builtin_mul_overflow, other_types)
 
-static cel_value_t divide(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t divide(cel_run_t *run, const cel_value_t *a, size_t len) {
     double reals[2];
     if (make_doubles(a, reals))
         return (cel_value_t){.type = CEL_DOUBLE, .real = reals[0] / reals[1]};
@@ -142,7 +144,7 @@ static cel_value_t divide(run_t *run, const cel_value_t *a, size_t len) {
     return is_too_large ? overflow(run) : cel_int(a[0].integer / a[1].integer);
 }
 
-static cel_value_t modulo(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t modulo(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (a[0].type != a[1].type || (a[0].type != CEL_INT && a[0].type != CEL_UINT))
         return cel_no_overload(run);
     if (!a[1].natural) return cel_error(run, "modulus by zero");
@@ -151,7 +153,7 @@ static cel_value_t modulo(run_t *run, const cel_value_t *a, size_t len) {
     return a[1].integer == -1 ? cel_int(0) : cel_int(a[0].integer % a[1].integer);
 }
 
-static cel_value_t negate(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t negate(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (a->type == CEL_DOUBLE) return (cel_value_t){.type = CEL_DOUBLE, .real = -a->real};
     if (a->type != CEL_INT && a->type != CEL_DURATION) return cel_no_overload(run);
     if (a->integer == INT64_MIN) return overflow(run);
@@ -177,7 +179,7 @@ const cel_function_t cel_operators[] = {
 };
 
 // ---- conversions --------------------------------------------------------------------------------
-static cel_value_t to_int(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t to_int(cel_run_t *run, const cel_value_t *a, size_t len) {
     char *end;
     errno = 0;
     switch (a->type) {
@@ -199,7 +201,7 @@ static cel_value_t to_int(run_t *run, const cel_value_t *a, size_t len) {
     }
 }
 
-static cel_value_t to_uint(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t to_uint(cel_run_t *run, const cel_value_t *a, size_t len) {
     char *end;
     cel_value_t v = {.type = CEL_UINT};
     errno = 0;
@@ -219,7 +221,7 @@ static cel_value_t to_uint(run_t *run, const cel_value_t *a, size_t len) {
     }
 }
 
-static cel_value_t to_double(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t to_double(cel_run_t *run, const cel_value_t *a, size_t len) {
     char *end;
     cel_value_t v = {.type = CEL_DOUBLE};
     switch (a->type) {
@@ -235,7 +237,7 @@ static cel_value_t to_double(run_t *run, const cel_value_t *a, size_t len) {
     }
 }
 
-static cel_value_t to_bool(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t to_bool(cel_run_t *run, const cel_value_t *a, size_t len) {
     static const char *const yes[] = {"1", "t", "T", "true", "TRUE", "True"};
     static const char *const no[] = {"0", "f", "F", "false", "FALSE", "False"};
     if (a->type == CEL_BOOL) return *a;
@@ -275,7 +277,7 @@ static const char *without_zeros(arena_t *arena, const char *text) {
     return arena_printf(arena, "%.*s%c", (int)len, text, text[strlen(text) - 1]);
 }
 
-static cel_value_t to_string(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t to_string(cel_run_t *run, const cel_value_t *a, size_t len) {
     arena_t *arena = run->arena;
     switch (a->type) {
     case CEL_STRING: return *a;
@@ -297,27 +299,27 @@ static cel_value_t to_string(run_t *run, const cel_value_t *a, size_t len) {
     }
 }
 
-static cel_value_t to_bytes(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t to_bytes(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (a->type != CEL_STRING && a->type != CEL_BYTES) return cel_no_overload(run);
     return (cel_value_t){.type = CEL_BYTES, .text = a->text, .len = a->len};
 }
 
-static cel_value_t to_dyn(run_t *run, const cel_value_t *a, size_t len) { return *a; }
+static cel_value_t to_dyn(cel_run_t *run, const cel_value_t *a, size_t len) { return *a; }
 
-static cel_value_t type_of(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t type_of(cel_run_t *run, const cel_value_t *a, size_t len) {
     const char *name = cel_type_name(a);
     return (cel_value_t){.type = CEL_TYPE, .text = name, .len = strlen(name)};
 }
 
 // ---- optional values ----------------------------------------------------------------------------
-static cel_value_t optional_of(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t optional_of(cel_run_t *run, const cel_value_t *a, size_t len) {
     return cel_optional(run->arena, a);
 }
-static cel_value_t optional_none(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t optional_none(cel_run_t *run, const cel_value_t *a, size_t len) {
     return cel_optional(run->arena, NULL);
 }
 
-static bool is_zero(run_t *run, const cel_value_t *v) {
+static bool is_zero(cel_run_t *run, const cel_value_t *v) {
     switch (v->type) {
     case CEL_NULL: return true;
     case CEL_BOOL: return !v->is_true;
@@ -333,21 +335,21 @@ static bool is_zero(run_t *run, const cel_value_t *v) {
     }
 }
 
-static cel_value_t optional_of_value(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t optional_of_value(cel_run_t *run, const cel_value_t *a, size_t len) {
     return cel_optional(run->arena, is_zero(run, a) ? NULL : a);
 }
-static cel_value_t has_value(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t has_value(cel_run_t *run, const cel_value_t *a, size_t len) {
     return a->type == CEL_OPTIONAL ? cel_of_bool(a->of != NULL) : cel_no_overload(run);
 }
-static cel_value_t value_of(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t value_of(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (a->type != CEL_OPTIONAL) return cel_no_overload(run);
     return a->of ? *a->of : cel_error(run, "optional.none() dereference");
 }
-static cel_value_t or_value(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t or_value(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (a->type != CEL_OPTIONAL) return cel_no_overload(run);
     return a->of ? *a->of : a[1];
 }
-static cel_value_t or_other(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t or_other(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (a->type != CEL_OPTIONAL || a[1].type != CEL_OPTIONAL) return cel_no_overload(run);
     return a->of ? *a : a[1];
 }

@@ -4,14 +4,14 @@
 #include <errno.h>
 #include <math.h>
 
-static token_t token(lexer_t *l, token_kind_t kind, size_t len) {
-    token_t t = {.kind = kind, .at = l->at, .len = len};
+static cel_token_t token(lexer_t *l, token_kind_t kind, size_t len) {
+    cel_token_t t = {.kind = kind, .at = l->at, .len = len};
     l->at += len;
     return t;
 }
 
-static token_t bad(lexer_t *l, const char *why) {
-    token_t t = {.kind = TOKEN_BAD, .at = l->at, .value = {.text = why, .len = strlen(why)}};
+static cel_token_t bad(lexer_t *l, const char *why) {
+    cel_token_t t = {.kind = TOKEN_BAD, .at = l->at, .value = {.text = why, .len = strlen(why)}};
     l->at += strlen(l->at);
     return t;
 }
@@ -25,7 +25,7 @@ static void skip_blanks(lexer_t *l) {
 }
 
 // ---- numbers ------------------------------------------------------------------------------------
-static token_t read_number(lexer_t *l) {
+static cel_token_t read_number(lexer_t *l) {
     const char *at = l->at;
     bool is_hex = at[0] == '0' && (at[1] == 'x' || at[1] == 'X');
     size_t len = is_hex ? 2 + strspn(at + 2, "0123456789abcdefABCDEF") : strspn(at, "0123456789");
@@ -50,7 +50,7 @@ static token_t read_number(lexer_t *l) {
     if (errno == ERANGE && !(is_real && isfinite(value.real))) return bad(l, "invalid number");
     if (value.type == CEL_INT && value.natural > INT64_MAX && !is_least)
         return bad(l, "invalid int literal");
-    token_t t = token(l, TOKEN_VALUE, len + is_natural);
+    cel_token_t t = token(l, TOKEN_VALUE, len + is_natural);
     t.value = value;
     return t;
 }
@@ -113,7 +113,7 @@ static size_t read_escape(const char *at, bool is_bytes, text_t *out) {
     return digits + is_hex;
 }
 
-static token_t read_string(lexer_t *l) {
+static cel_token_t read_string(lexer_t *l) {
     prefix_t prefix;
     size_t at = read_prefix(l->at, &prefix);
     char quote = l->at[at];
@@ -133,7 +133,7 @@ static token_t read_string(lexer_t *l) {
         }
         at += used;
     }
-    token_t t = token(l, TOKEN_VALUE, at + quotes);
+    cel_token_t t = token(l, TOKEN_VALUE, at + quotes);
     t.value = (cel_value_t){.type = prefix.is_bytes ? CEL_BYTES : CEL_STRING,
                             .text = text_str(&out),
                             .len = out.len};
@@ -141,16 +141,16 @@ static token_t read_string(lexer_t *l) {
 }
 
 // ---- all ----------------------------------------------------------------------------------------
-static token_t read_quoted_name(lexer_t *l) {
+static cel_token_t read_quoted_name(lexer_t *l) {
     size_t len = strcspn(l->at + 1, "`");
     if (!l->at[len + 1]) return bad(l, "Syntax error: token recognition error");
-    token_t t = token(l, TOKEN_QUOTED_NAME, len + 2);
+    cel_token_t t = token(l, TOKEN_QUOTED_NAME, len + 2);
     t.at++;
     t.len = len;
     return t;
 }
 
-token_t lexer_next(lexer_t *l) {
+cel_token_t lexer_next(lexer_t *l) {
     skip_blanks(l);
     const unsigned char *c = (const unsigned char *)l->at;
     if (!*c) return token(l, TOKEN_END, 0);

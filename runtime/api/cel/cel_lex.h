@@ -16,11 +16,11 @@ typedef struct {
     const char *at;
     size_t len;
     cel_value_t value;
-} token_t;
+} cel_token_t;
 
 typedef struct {
     arena_t *arena;
     const char *text, *at;
 } lexer_t;
 
-token_t lexer_next(lexer_t *l);
+cel_token_t lexer_next(lexer_t *l);

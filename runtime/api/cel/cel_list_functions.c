@@ -16,7 +16,7 @@ static const char *last_place(const cel_value_t *in, const cel_value_t *what) {
     return NULL;
 }
 
-static cel_value_t index_in_text(run_t *run, const cel_value_t *a, size_t len, bool is_last) {
+static cel_value_t index_in_text(cel_run_t *run, const cel_value_t *a, size_t len, bool is_last) {
     if (a[1].type != CEL_STRING || (len > 2 && (a[2].type != CEL_INT || is_last)))
         return cel_no_overload(run);
     cel_pay(run, a->len / 10 + (is_last ? a->len * a[1].len / 10 : 0));
@@ -31,7 +31,7 @@ static cel_value_t index_in_text(run_t *run, const cel_value_t *a, size_t len, b
     return cel_int(at ? characters_before(a->text, at) : -1);
 }
 
-static cel_value_t index_in_list(run_t *run, const cel_value_t *a, bool is_last) {
+static cel_value_t index_in_list(cel_run_t *run, const cel_value_t *a, bool is_last) {
     if (a[0].type != CEL_LIST) return cel_no_overload(run);
     const cel_items_t *items = cel_items(run, a);
     for (size_t i = 0; i < items->len; i++) {
@@ -41,15 +41,15 @@ static cel_value_t index_in_list(run_t *run, const cel_value_t *a, bool is_last)
     return cel_int(-1);
 }
 
-static cel_value_t index_of(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t index_of(cel_run_t *run, const cel_value_t *a, size_t len) {
     return a->type == CEL_STRING ? index_in_text(run, a, len, false) : index_in_list(run, a, false);
 }
-static cel_value_t last_index_of(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t last_index_of(cel_run_t *run, const cel_value_t *a, size_t len) {
     return a->type == CEL_STRING ? index_in_text(run, a, len, true) : index_in_list(run, a, true);
 }
 
 // ---- order and sums -----------------------------------------------------------------------------
-static cel_value_t is_sorted(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t is_sorted(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (a->type != CEL_LIST) return cel_no_overload(run);
     const cel_items_t *items = cel_items(run, a);
     for (size_t i = 1; i < items->len; i++) {
@@ -60,7 +60,7 @@ static cel_value_t is_sorted(run_t *run, const cel_value_t *a, size_t len) {
     return cel_of_bool(true);
 }
 
-static cel_value_t extreme(run_t *run, const cel_value_t *a, const char *name, int wanted) {
+static cel_value_t extreme(cel_run_t *run, const cel_value_t *a, const char *name, int wanted) {
     if (a->type != CEL_LIST) return cel_no_overload(run);
     const cel_items_t *items = cel_items(run, a);
     if (!items->len) return cel_error(run, "%s called on empty list", name);
@@ -72,14 +72,14 @@ static cel_value_t extreme(run_t *run, const cel_value_t *a, const char *name, i
     }
     return *best;
 }
-static cel_value_t min(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t min(cel_run_t *run, const cel_value_t *a, size_t len) {
     return extreme(run, a, "min", -1);
 }
-static cel_value_t max(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t max(cel_run_t *run, const cel_value_t *a, size_t len) {
     return extreme(run, a, "max", 1);
 }
 
-static cel_value_t sum(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t sum(cel_run_t *run, const cel_value_t *a, size_t len) {
     bool is_known;
     const cel_function_t *add = cel_find_function("_+_", false, 2, &is_known);
     if (a->type != CEL_LIST) return cel_no_overload(run);
@@ -91,13 +91,13 @@ static cel_value_t sum(run_t *run, const cel_value_t *a, size_t len) {
 }
 
 // ---- sets ---------------------------------------------------------------------------------------
-static bool has_item(run_t *run, const cel_items_t *items, const cel_value_t *v) {
+static bool has_item(cel_run_t *run, const cel_items_t *items, const cel_value_t *v) {
     for (size_t i = 0; i < items->len; i++)
         if (cel_is_equal(run, &items->at[i], v)) return true;
     return false;
 }
 
-static size_t common(run_t *run, const cel_value_t *in, const cel_value_t *of) {
+static size_t common(cel_run_t *run, const cel_value_t *in, const cel_value_t *of) {
     const cel_items_t *x = cel_items(run, in), *y = cel_items(run, of);
     size_t count = 0;
     for (size_t i = 0; i < y->len; i++) count += has_item(run, x, &y->at[i]);
@@ -105,7 +105,7 @@ static size_t common(run_t *run, const cel_value_t *in, const cel_value_t *of) {
 }
 
 #define SET_FUNCTION(name, expression)                                                   \
-    static cel_value_t name(run_t *run, const cel_value_t *a, size_t len) {              \
+    static cel_value_t name(cel_run_t *run, const cel_value_t *a, size_t len) {          \
         if (a[0].type != CEL_LIST || a[1].type != CEL_LIST) return cel_no_overload(run); \
         return cel_of_bool(expression);                                                  \
     }

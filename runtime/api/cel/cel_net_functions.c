@@ -6,21 +6,21 @@
 
 typedef struct {
     const char *text, *scheme, *host, *hostname, *port, *path, *query; // "" where it has none
-} url_t;
+} cel_url_t;
 
 const char *cel_net_text(arena_t *arena, const cel_value_t *v) {
-    if (v->type == CEL_URL) return ((const url_t *)v->parts)->text;
+    if (v->type == CEL_URL) return ((const cel_url_t *)v->parts)->text;
     const cidr_t *r = v->parts;
     return v->type == CEL_IP ? ip_print(arena, r->ip) : cidr_print(arena, *r);
 }
 
 // ---- addresses ----------------------------------------------------------------------------------
-static cel_value_t make(run_t *run, cel_type_t type, ip_t ip, int bits) {
+static cel_value_t make(cel_run_t *run, cel_type_t type, ip_t ip, int bits) {
     cidr_t range = {ip, bits};
     return (cel_value_t){.type = type, .parts = arena_dup(run->arena, &range, sizeof range)};
 }
 
-static cel_value_t ip(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t ip(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (a->type == CEL_IP) return *a;
     if (a->type == CEL_CIDR) return make(run, CEL_IP, ((const cidr_t *)a->parts)->ip, 0);
     if (a->type != CEL_STRING) return cel_no_overload(run);
@@ -31,16 +31,16 @@ static cel_value_t ip(run_t *run, const cel_value_t *a, size_t len) {
                                                a->text)
                                    : make(run, CEL_IP, found, 0);
 }
-static cel_value_t is_ip(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t is_ip(cel_run_t *run, const cel_value_t *a, size_t len) {
     return a->type == CEL_STRING ? cel_of_bool(ip_parse_sloppy(a->text).family != IP_NONE)
                                  : cel_no_overload(run);
 }
-static cel_value_t is_canonical(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t is_canonical(cel_run_t *run, const cel_value_t *a, size_t len) {
     cel_value_t found = ip(run, a, len);
     if (found.type == CEL_ERROR) return found;
     return cel_of_bool(streq(cel_net_text(run->arena, &found), a->text));
 }
-static cel_value_t family(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t family(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (a->type != CEL_IP) return cel_no_overload(run);
     return cel_int(((const cidr_t *)a->parts)->ip.family == IP_V4 ? 4 : 6);
 }
@@ -59,11 +59,11 @@ static nature_t nature_of(const ip_t *ip) {
                       b[0] == 0xfe && (b[1] & 0xc0) == 0x80, b[0] == 0xff,
                       b[0] == 0xff && (b[1] & 15) == 2};
 }
-#define NATURE(name, expression)                                            \
-    static cel_value_t name(run_t *run, const cel_value_t *a, size_t len) { \
-        if (a->type != CEL_IP) return cel_no_overload(run);                 \
-        nature_t is = nature_of(&((const cidr_t *)a->parts)->ip);           \
-        return cel_of_bool(expression);                                     \
+#define NATURE(name, expression)                                                \
+    static cel_value_t name(cel_run_t *run, const cel_value_t *a, size_t len) { \
+        if (a->type != CEL_IP) return cel_no_overload(run);                     \
+        nature_t is = nature_of(&((const cidr_t *)a->parts)->ip);               \
+        return cel_of_bool(expression);                                         \
     }
 NATURE(is_unspecified, is.is_unspecified)
 NATURE(is_loopback, is.is_loopback)
@@ -72,7 +72,7 @@ NATURE(is_link_multicast, is.is_link_multicast)
 NATURE(is_global, !is.is_unspecified && !is.is_loopback && !is.is_link_local && !is.is_multicast)
 
 // ---- ranges -------------------------------------------------------------------------------------
-static cel_value_t cidr(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t cidr(cel_run_t *run, const cel_value_t *a, size_t len) {
     cidr_t range;
     if (a->type != CEL_STRING) return cel_no_overload(run);
     return cidr_parse_sloppy(a->text, &range)
@@ -82,14 +82,14 @@ static cel_value_t cidr(run_t *run, const cel_value_t *a, size_t len) {
                            "netip.ParsePrefix(\"%s\")",
                            a->text);
 }
-static cel_value_t is_cidr(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t is_cidr(cel_run_t *run, const cel_value_t *a, size_t len) {
     cidr_t range;
     return a->type == CEL_STRING ? cel_of_bool(cidr_parse_sloppy(a->text, &range))
                                  : cel_no_overload(run);
 }
 
 // Of an address or a range, which may be given as text.
-static cel_value_t contains(run_t *run, const cel_value_t *a, bool is_range) {
+static cel_value_t contains(cel_run_t *run, const cel_value_t *a, bool is_range) {
     if (a[0].type != CEL_CIDR) return cel_no_overload(run);
     cel_value_t other = a[1];
     if (other.type == CEL_STRING) other = is_range ? cidr(run, &a[1], 1) : ip(run, &a[1], 1);
@@ -98,16 +98,16 @@ static cel_value_t contains(run_t *run, const cel_value_t *a, bool is_range) {
     const cidr_t *in = a[0].parts, *of = other.parts;
     return cel_of_bool((!is_range || of->bits >= in->bits) && cidr_contains(*in, of->ip));
 }
-static cel_value_t contains_ip(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t contains_ip(cel_run_t *run, const cel_value_t *a, size_t len) {
     return contains(run, a, false);
 }
-static cel_value_t contains_cidr(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t contains_cidr(cel_run_t *run, const cel_value_t *a, size_t len) {
     return contains(run, a, true);
 }
-static cel_value_t prefix_length(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t prefix_length(cel_run_t *run, const cel_value_t *a, size_t len) {
     return a->type == CEL_CIDR ? cel_int(((const cidr_t *)a->parts)->bits) : cel_no_overload(run);
 }
-static cel_value_t masked(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t masked(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (a->type != CEL_CIDR) return cel_no_overload(run);
     cidr_t range = cidr_masked(*(const cidr_t *)a->parts);
     return make(run, CEL_CIDR, range.ip, range.bits);
@@ -115,9 +115,9 @@ static cel_value_t masked(run_t *run, const cel_value_t *a, size_t len) {
 
 // ---- URLs ---------------------------------------------------------------------------------------
 // An absolute URL, or an absolute path.
-static bool read_url(arena_t *arena, const char *text, url_t *ret) {
+static bool read_url(arena_t *arena, const char *text, cel_url_t *ret) {
     const char *colon = strstr(text, "://"), *rest = text;
-    *ret = (url_t){text, "", "", "", "", "", ""};
+    *ret = (cel_url_t){text, "", "", "", "", "", ""};
     if (strpbrk(text, " \t\n\"<>\\^`{|}") || (!colon && *text != '/')) return false;
     if (colon && (size_t)(colon - text) == strcspn(text, ":/?#")) {
         ret->scheme = arena_strndup(arena, text, (size_t)(colon - text));
@@ -140,13 +140,13 @@ static bool read_url(arena_t *arena, const char *text, url_t *ret) {
 }
 bool cel_net_is_url(const char *text) {
     arena_t arena = {0};
-    url_t found;
+    cel_url_t found;
     bool is_url = read_url(&arena, text, &found);
     arena_done(&arena);
     return is_url;
 }
-static cel_value_t url(run_t *run, const cel_value_t *a, size_t len) {
-    url_t found;
+static cel_value_t url(cel_run_t *run, const cel_value_t *a, size_t len) {
+    cel_url_t found;
     if (a->type != CEL_STRING) return cel_no_overload(run);
     if (!read_url(run->arena, a->text, &found))
         return cel_error(run,
@@ -155,15 +155,15 @@ static cel_value_t url(run_t *run, const cel_value_t *a, size_t len) {
                          a->text);
     return (cel_value_t){.type = CEL_URL, .parts = arena_dup(run->arena, &found, sizeof found)};
 }
-static cel_value_t is_url(run_t *run, const cel_value_t *a, size_t len) {
-    url_t found;
+static cel_value_t is_url(cel_run_t *run, const cel_value_t *a, size_t len) {
+    cel_url_t found;
     return a->type == CEL_STRING ? cel_of_bool(read_url(run->arena, a->text, &found))
                                  : cel_no_overload(run);
 }
-#define URL_PART(name, field)                                                     \
-    static cel_value_t name(run_t *run, const cel_value_t *a, size_t len) {       \
-        return a->type == CEL_URL ? cel_of_text(((const url_t *)a->parts)->field) \
-                                  : cel_no_overload(run);                         \
+#define URL_PART(name, field)                                                         \
+    static cel_value_t name(cel_run_t *run, const cel_value_t *a, size_t len) {       \
+        return a->type == CEL_URL ? cel_of_text(((const cel_url_t *)a->parts)->field) \
+                                  : cel_no_overload(run);                             \
     }
 URL_PART(get_scheme, scheme)
 URL_PART(get_host, host)
@@ -172,9 +172,9 @@ URL_PART(get_port, port)
 URL_PART(get_path, path)
 
 // A map from each name to the list of its values.
-static cel_value_t get_query(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t get_query(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (a->type != CEL_URL) return cel_no_overload(run);
-    const char *query = ((const url_t *)a->parts)->query;
+    const char *query = ((const cel_url_t *)a->parts)->query;
     node_t *map = node_new(run->arena, NODE_MAP);
     for (const char *at = query; *at; at += *at == '&') {
         size_t pair_len = strcspn(at, "&");

@@ -15,7 +15,7 @@ static int by_key(const void *a, const void *b) {
     return order ? order : (x->at > y->at) - (x->at < y->at);
 }
 
-cel_value_t cel_sorted_by(run_t *run, const cel_value_t *values, const cel_value_t *keys,
+cel_value_t cel_sorted_by(cel_run_t *run, const cel_value_t *values, const cel_value_t *keys,
                           size_t len) {
     sorted_t *all = ARENA_ARRAY(run->arena, sorted_t, len + 1);
     cel_value_t *out = ARENA_ARRAY(run->arena, cel_value_t, len + 1);
@@ -33,13 +33,13 @@ cel_value_t cel_sorted_by(run_t *run, const cel_value_t *values, const cel_value
     return cel_list(run->arena, out, len);
 }
 
-static cel_value_t sort(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t sort(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (a->type != CEL_LIST) return cel_no_overload(run);
     const cel_items_t *items = cel_items(run, a);
     return cel_sorted_by(run, items->at, items->at, items->len);
 }
 
-cel_value_t cel_reversed(run_t *run, const cel_value_t *list) {
+cel_value_t cel_reversed(cel_run_t *run, const cel_value_t *list) {
     const cel_items_t *items = cel_items(run, list);
     cel_value_t *out = ARENA_ARRAY(run->arena, cel_value_t, items->len + 1);
     cel_pay(run, items->len);
@@ -48,7 +48,7 @@ cel_value_t cel_reversed(run_t *run, const cel_value_t *list) {
 }
 
 // ---- parts --------------------------------------------------------------------------------------
-static cel_value_t slice(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t slice(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (a[0].type != CEL_LIST || a[1].type != CEL_INT || a[2].type != CEL_INT)
         return cel_no_overload(run);
     const cel_items_t *items = cel_items(run, a);
@@ -67,19 +67,19 @@ static cel_value_t slice(run_t *run, const cel_value_t *a, size_t len) {
     return cel_list(run->arena, items->at + from, (size_t)(to - from));
 }
 
-static cel_value_t one_end(run_t *run, const cel_value_t *a, bool is_last) {
+static cel_value_t one_end(cel_run_t *run, const cel_value_t *a, bool is_last) {
     if (a->type != CEL_LIST) return cel_no_overload(run);
     const cel_items_t *items = cel_items(run, a);
     return cel_optional(run->arena, items->len ? &items->at[is_last ? items->len - 1 : 0] : NULL);
 }
-static cel_value_t first(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t first(cel_run_t *run, const cel_value_t *a, size_t len) {
     return one_end(run, a, false);
 }
-static cel_value_t last(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t last(cel_run_t *run, const cel_value_t *a, size_t len) {
     return one_end(run, a, true);
 }
 
-static cel_value_t distinct(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t distinct(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (a->type != CEL_LIST) return cel_no_overload(run);
     const cel_items_t *items = cel_items(run, a);
     cel_value_t *out = ARENA_ARRAY(run->arena, cel_value_t, items->len + 1);
@@ -95,7 +95,7 @@ static cel_value_t distinct(run_t *run, const cel_value_t *a, size_t len) {
 
 // ---- flat ---------------------------------------------------------------------------------------
 // One list may stand in another many times: the steps that are left limit the length.
-static size_t flat_len(run_t *run, const cel_items_t *items, int64_t depth) {
+static size_t flat_len(cel_run_t *run, const cel_items_t *items, int64_t depth) {
     size_t len = 0;
     cel_pay(run, items->len);
     for (size_t i = 0; i < items->len && run->cost > 0; i++)
@@ -105,7 +105,7 @@ static size_t flat_len(run_t *run, const cel_items_t *items, int64_t depth) {
     return len;
 }
 
-static cel_value_t *flatten_into(run_t *run, const cel_items_t *items, int64_t depth,
+static cel_value_t *flatten_into(cel_run_t *run, const cel_items_t *items, int64_t depth,
                                  cel_value_t *out) {
     for (size_t i = 0; i < items->len; i++) {
         if (depth > 0 && items->at[i].type == CEL_LIST)
@@ -116,7 +116,7 @@ static cel_value_t *flatten_into(run_t *run, const cel_items_t *items, int64_t d
     return out;
 }
 
-static cel_value_t flatten(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t flatten(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (a[0].type != CEL_LIST || (len > 1 && a[1].type != CEL_INT)) return cel_no_overload(run);
     int64_t depth = len > 1 ? a[1].integer : 1;
     if (depth < 0) return cel_error(run, "level must be non-negative");
@@ -128,7 +128,7 @@ static cel_value_t flatten(run_t *run, const cel_value_t *a, size_t len) {
     return cel_list(run->arena, out, out_len);
 }
 
-static cel_value_t range(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t range(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (a->type != CEL_INT) return cel_no_overload(run);
     int64_t count = a->integer > 0 ? a->integer : 0;
     if (count > run->cost || !cel_pay(run, (size_t)count * RANGE_STEPS))

@@ -7,19 +7,19 @@ enum { NAMES_MAX = 64 }; // variables of the caller, and of macros around an exp
 typedef struct {
     arena_t *arena;
     lexer_t lexer;
-    token_t at; // the next one
+    cel_token_t at; // the next one
     const char *names[NAMES_MAX];
     size_t names_len, inputs, slots;
     size_t depth;
     why_t *why;
     bool has_failed;
-} parser_t;
+} cel_parser_t;
 
-static const expr_t *parse_expr(parser_t *p);
+static const expr_t *parse_expr(cel_parser_t *p);
 
 // ---- errors -------------------------------------------------------------------------------------
 // cel-go's form: the place, the line, and a mark below it.
-static const expr_t *fail_at(parser_t *p, const token_t *token, const char *what) {
+static const expr_t *fail_at(cel_parser_t *p, const cel_token_t *token, const char *what) {
     if (p->has_failed) return NULL;
     p->has_failed = true;
     const char *start = token->at;
@@ -32,7 +32,7 @@ static const expr_t *fail_at(parser_t *p, const token_t *token, const char *what
     return NULL;
 }
 
-static const expr_t *fail_with(parser_t *p, const char *advice) {
+static const expr_t *fail_with(cel_parser_t *p, const char *advice) {
     if (p->at.kind == TOKEN_BAD) return fail_at(p, &p->at, p->at.value.text);
     const char *input =
         p->at.kind == TOKEN_END ? "<EOF>" : arena_strndup(p->arena, p->at.at, p->at.len);
@@ -40,12 +40,12 @@ static const expr_t *fail_with(parser_t *p, const char *advice) {
                    arena_printf(p->arena, "Syntax error: mismatched input '%s'%s", input, advice));
 }
 
-static const expr_t *fail(parser_t *p) { return fail_with(p, ""); }
+static const expr_t *fail(cel_parser_t *p) { return fail_with(p, ""); }
 
 // ---- tokens -------------------------------------------------------------------------------------
-static void next(parser_t *p) { p->at = lexer_next(&p->lexer); }
+static void next(cel_parser_t *p) { p->at = lexer_next(&p->lexer); }
 
-static bool take(parser_t *p, const char *sign) {
+static bool take(cel_parser_t *p, const char *sign) {
     if (p->at.kind != TOKEN_SIGN || strlen(sign) != p->at.len ||
         strncmp(p->at.at, sign, p->at.len) != 0)
         return false;
@@ -53,10 +53,10 @@ static bool take(parser_t *p, const char *sign) {
     return true;
 }
 
-static bool expect(parser_t *p, const char *sign) { return take(p, sign) || fail(p); }
+static bool expect(cel_parser_t *p, const char *sign) { return take(p, sign) || fail(p); }
 
 // ---- building -----------------------------------------------------------------------------------
-static expr_t *expr_new(const parser_t *p, expr_kind_t kind, size_t args_len) {
+static expr_t *expr_new(const cel_parser_t *p, expr_kind_t kind, size_t args_len) {
     expr_t *e = ARENA_NEW(p->arena, expr_t);
     e->kind = kind;
     e->args = ARENA_ARRAY(p->arena, const expr_t *, args_len + 1);
@@ -64,13 +64,13 @@ static expr_t *expr_new(const parser_t *p, expr_kind_t kind, size_t args_len) {
     return e;
 }
 
-static const expr_t *literal(const parser_t *p, cel_value_t value) {
+static const expr_t *literal(const cel_parser_t *p, cel_value_t value) {
     expr_t *e = expr_new(p, EXPR_LITERAL, 0);
     e->value = value;
     return e;
 }
 
-static const expr_t *operation(const parser_t *p, const char *name, const expr_t *a,
+static const expr_t *operation(const cel_parser_t *p, const char *name, const expr_t *a,
                                const expr_t *b) {
     bool is_known;
     expr_t *e = expr_new(p, EXPR_CALL, b ? 2 : 1);
@@ -86,7 +86,7 @@ typedef struct {
     size_t len, cap;
 } exprs_t;
 
-static void add(const parser_t *p, exprs_t *all, const expr_t *one) {
+static void add(const cel_parser_t *p, exprs_t *all, const expr_t *one) {
     if (all->len == all->cap) {
         size_t cap = all->cap ? all->cap * 2 : 4;
         const expr_t **at = ARENA_ARRAY(p->arena, const expr_t *, cap);
@@ -97,14 +97,14 @@ static void add(const parser_t *p, exprs_t *all, const expr_t *one) {
     all->at[all->len++] = one;
 }
 
-static const expr_t *with_args(const parser_t *p, expr_kind_t kind, const exprs_t *args) {
+static const expr_t *with_args(const cel_parser_t *p, expr_kind_t kind, const exprs_t *args) {
     expr_t *e = expr_new(p, kind, args->len);
     if (args->len) memcpy(e->args, args->at, args->len * sizeof *e->args);
     return e;
 }
 
 // ---- names --------------------------------------------------------------------------------------
-static const expr_t *variable(parser_t *p, const token_t *token, const char *name) {
+static const expr_t *variable(cel_parser_t *p, const cel_token_t *token, const char *name) {
     static const char *const types[] = {"bool",   "bytes", "double", "int",       "list", "map",
                                         "string", "uint",  "type",   "null_type", NULL};
     for (size_t i = p->names_len; i-- > 0;) {
@@ -122,7 +122,7 @@ static const expr_t *variable(parser_t *p, const token_t *token, const char *nam
 }
 
 // The body of a macro sees one more variable, or two: `second` may be NULL.
-static const expr_t *parse_with(parser_t *p, const char *name, const char *second,
+static const expr_t *parse_with(cel_parser_t *p, const char *name, const char *second,
                                 uint32_t *ret_slot) {
     size_t before = p->names_len;
     if (before + 2 > NAMES_MAX) return fail_at(p, &p->at, "too many variables");
@@ -153,7 +153,7 @@ static const struct {
               {"transformMapEntry", EXPR_TO_ENTRIES}};
 
 // A name and the comma behind it. NULL: refused.
-static const char *parse_variable(parser_t *p) {
+static const char *parse_variable(cel_parser_t *p) {
     if (p->at.kind != TOKEN_NAME) {
         fail_at(p, &p->at, "argument must be a simple name");
         return NULL;
@@ -164,17 +164,17 @@ static const char *parse_variable(parser_t *p) {
 }
 
 // Behind the first variable: does a second one follow? all(i, v, body), but all(x, body).
-static bool has_second_variable(const parser_t *p, expr_kind_t kind) {
+static bool has_second_variable(const cel_parser_t *p, expr_kind_t kind) {
     if (kind == EXPR_TO_LIST || kind == EXPR_TO_MAP || kind == EXPR_TO_ENTRIES) return true;
     bool may_have = kind == EXPR_ALL || kind == EXPR_EXISTS || kind == EXPR_EXISTS_ONE;
     if (!may_have || p->at.kind != TOKEN_NAME) return false;
     lexer_t ahead = p->lexer;
-    token_t behind = lexer_next(&ahead);
+    cel_token_t behind = lexer_next(&ahead);
     return behind.kind == TOKEN_SIGN && behind.len == 1 && *behind.at == ',';
 }
 
 // Behind "NAME(" of a macro: `x, body)`, of `map` also `x, condition, body)`.
-static const expr_t *parse_macro(parser_t *p, expr_kind_t kind, const expr_t *target) {
+static const expr_t *parse_macro(cel_parser_t *p, expr_kind_t kind, const expr_t *target) {
     exprs_t args = {0};
     uint32_t slot = 0;
     const char *name = parse_variable(p), *second = NULL;
@@ -193,7 +193,7 @@ static const expr_t *parse_macro(parser_t *p, expr_kind_t kind, const expr_t *ta
     return e;
 }
 
-static const expr_t *parse_has(parser_t *p, const token_t *token) {
+static const expr_t *parse_has(cel_parser_t *p, const cel_token_t *token) {
     const expr_t *field = parse_expr(p);
     if (!field || !expect(p, ")")) return NULL;
     if (field->kind != EXPR_SELECT) return fail_at(p, token, "invalid argument to has() macro");
@@ -203,7 +203,7 @@ static const expr_t *parse_has(parser_t *p, const token_t *token) {
 }
 
 // cel.bind(x, value, body)
-static const expr_t *parse_bind(parser_t *p) {
+static const expr_t *parse_bind(cel_parser_t *p) {
     exprs_t args = {0};
     uint32_t slot = 0;
     if (p->at.kind != TOKEN_NAME) return fail_at(p, &p->at, "argument must be a simple name");
@@ -221,7 +221,7 @@ static const expr_t *parse_bind(parser_t *p) {
 
 // ---- calls --------------------------------------------------------------------------------------
 // Up to the closing sign.
-static bool parse_args(parser_t *p, exprs_t *args, const char *end) {
+static bool parse_args(cel_parser_t *p, exprs_t *args, const char *end) {
     while (!take(p, end)) {
         bool is_optional = take(p, "?");
         const expr_t *one = parse_expr(p);
@@ -238,7 +238,7 @@ static bool parse_args(parser_t *p, exprs_t *args, const char *end) {
     return true;
 }
 
-static const expr_t *call(parser_t *p, const token_t *token, const char *name,
+static const expr_t *call(cel_parser_t *p, const cel_token_t *token, const char *name,
                           const expr_t *target) {
     exprs_t args = {0};
     bool is_known;
@@ -256,7 +256,7 @@ static const expr_t *call(parser_t *p, const token_t *token, const char *name,
     return e;
 }
 
-static const expr_t *method(parser_t *p, const token_t *token, const char *name,
+static const expr_t *method(cel_parser_t *p, const cel_token_t *token, const char *name,
                             const expr_t *target) {
     for (size_t i = 0; i < LENGTH_OF(macros); i++)
         if (streq(macros[i].name, name)) return parse_macro(p, macros[i].kind, target);
@@ -265,7 +265,7 @@ static const expr_t *method(parser_t *p, const token_t *token, const char *name,
 
 // ---- from the innermost out ---------------------------------------------------------------------
 // Namespaces of functions, which are no variables: `sets.contains(a, b)`, `optional.of(x)`.
-static const expr_t *parse_space(parser_t *p, const char *space, const token_t *token) {
+static const expr_t *parse_space(cel_parser_t *p, const char *space, const cel_token_t *token) {
     next(p); // "."
     const char *name = arena_printf(p->arena, "%s.%.*s", space, (int)p->at.len, p->at.at);
     next(p);
@@ -273,7 +273,7 @@ static const expr_t *parse_space(parser_t *p, const char *space, const token_t *
     return streq(name, "cel.bind") ? parse_bind(p) : call(p, token, name, NULL);
 }
 
-static bool is_space(const parser_t *p, const char *name) {
+static bool is_space(const cel_parser_t *p, const char *name) {
     static const char *const spaces[] = {"sets",    "optional", "cel",    "ip",
                                          "strings", "math",     "format", "lists"};
     for (size_t i = 0; i < p->names_len; i++)
@@ -283,8 +283,8 @@ static bool is_space(const parser_t *p, const char *name) {
     return false;
 }
 
-static const expr_t *parse_name(parser_t *p) {
-    token_t token = p->at;
+static const expr_t *parse_name(cel_parser_t *p) {
+    cel_token_t token = p->at;
     const char *name = arena_strndup(p->arena, token.at, token.len);
     next(p);
     if (streq(name, "true") || streq(name, "false"))
@@ -295,7 +295,7 @@ static const expr_t *parse_name(parser_t *p) {
     return streq(name, "has") ? parse_has(p, &token) : call(p, &token, name, NULL);
 }
 
-static const expr_t *parse_map(parser_t *p) {
+static const expr_t *parse_map(cel_parser_t *p) {
     exprs_t parts = {0};
     while (!take(p, "}")) {
         exprs_t key = {0};
@@ -314,7 +314,7 @@ static const expr_t *parse_map(parser_t *p) {
     return with_args(p, EXPR_MAP, &parts);
 }
 
-static const expr_t *parse_primary(parser_t *p) {
+static const expr_t *parse_primary(cel_parser_t *p) {
     exprs_t parts = {0};
     if (p->at.kind == TOKEN_NAME) return parse_name(p);
     if (p->at.kind == TOKEN_VALUE) {
@@ -332,9 +332,9 @@ static const expr_t *parse_primary(parser_t *p) {
                         "NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}");
 }
 
-static const expr_t *parse_field(parser_t *p, const expr_t *target) {
+static const expr_t *parse_field(cel_parser_t *p, const expr_t *target) {
     bool is_optional = take(p, "?");
-    token_t token = p->at;
+    cel_token_t token = p->at;
     if (token.kind == TOKEN_END)
         return fail_at(p, &token, "Syntax error: no viable alternative at input '.'");
     if (token.kind != TOKEN_NAME && token.kind != TOKEN_QUOTED_NAME) return fail(p);
@@ -349,7 +349,7 @@ static const expr_t *parse_field(parser_t *p, const expr_t *target) {
     return e;
 }
 
-static const expr_t *parse_index(parser_t *p, const expr_t *target) {
+static const expr_t *parse_index(cel_parser_t *p, const expr_t *target) {
     bool is_optional = take(p, "?");
     const expr_t *index = parse_expr(p);
     if (!index || !expect(p, "]")) return NULL;
@@ -360,7 +360,7 @@ static const expr_t *parse_index(parser_t *p, const expr_t *target) {
     return e;
 }
 
-static const expr_t *parse_member(parser_t *p) {
+static const expr_t *parse_member(cel_parser_t *p) {
     const expr_t *e = parse_primary(p);
     for (size_t steps = 0; e; steps++) {
         if (steps > CEL_DEPTH_MAX) return fail_at(p, &p->at, "expression recursion limit exceeded");
@@ -374,7 +374,7 @@ static const expr_t *parse_member(parser_t *p) {
     return e;
 }
 
-static const expr_t *parse_unary(parser_t *p) {
+static const expr_t *parse_unary(cel_parser_t *p) {
     const char *name = take(p, "!") ? "!_" : take(p, "-") ? "-_" : NULL;
     if (!name) return parse_member(p);
     if (++p->depth > CEL_DEPTH_MAX)
@@ -396,13 +396,13 @@ static const struct {
                 {"-", "_-_", 1},   {"*", "_*_", 2},   {"/", "_/_", 2},   {"%", "_%_", 2}};
 enum { LEVELS = 3 };
 
-static const char *take_binary(parser_t *p, int level) {
+static const char *take_binary(cel_parser_t *p, int level) {
     for (size_t i = 0; i < LENGTH_OF(binaries); i++)
         if (binaries[i].level == level && take(p, binaries[i].sign)) return binaries[i].name;
     return NULL;
 }
 
-static const expr_t *parse_binary(parser_t *p, int level) {
+static const expr_t *parse_binary(cel_parser_t *p, int level) {
     if (level == LEVELS) return parse_unary(p);
     const expr_t *e = parse_binary(p, level + 1);
     const char *name;
@@ -416,7 +416,7 @@ static const expr_t *parse_binary(parser_t *p, int level) {
 }
 
 // Any number of them is one expression: none nests in another.
-static const expr_t *parse_logic(parser_t *p, const char *sign, expr_kind_t kind) {
+static const expr_t *parse_logic(cel_parser_t *p, const char *sign, expr_kind_t kind) {
     exprs_t parts = {0};
     do {
         const expr_t *part = kind == EXPR_OR ? parse_logic(p, "&&", EXPR_AND) : parse_binary(p, 0);
@@ -426,7 +426,7 @@ static const expr_t *parse_logic(parser_t *p, const char *sign, expr_kind_t kind
     return parts.len == 1 ? parts.at[0] : with_args(p, kind, &parts);
 }
 
-static const expr_t *parse_condition(parser_t *p) {
+static const expr_t *parse_condition(cel_parser_t *p) {
     exprs_t parts = {0};
     add(p, &parts, parse_logic(p, "||", EXPR_OR));
     if (p->has_failed || !take(p, "?")) return parts.at[0];
@@ -436,7 +436,7 @@ static const expr_t *parse_condition(parser_t *p) {
     return p->has_failed ? NULL : with_args(p, EXPR_IF, &parts);
 }
 
-static const expr_t *parse_expr(parser_t *p) {
+static const expr_t *parse_expr(cel_parser_t *p) {
     if (++p->depth > CEL_DEPTH_MAX)
         return fail_at(p, &p->at, "expression recursion limit exceeded");
     const expr_t *e = parse_condition(p);
@@ -463,7 +463,9 @@ const char *cel_gives(const cel_t *cel) {
 
 err_t cel_compile(arena_t *arena, const char *text, const char *const *variables,
                   const cel_t **ret_cel, why_t *why) {
-    parser_t p = {.arena = arena, .lexer = {.arena = arena, .text = text, .at = text}, .why = why};
+    cel_parser_t p = {.arena = arena,
+                      .lexer = {.arena = arena, .text = text, .at = text},
+                      .why = why};
     if (strlen(text) > CEL_TEXT_MAX_BYTES)
         return why_set(why, ERR_INVALID, "an expression has at most %d bytes", CEL_TEXT_MAX_BYTES);
     for (; variables[p.inputs]; p.inputs++) {

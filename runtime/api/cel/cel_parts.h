@@ -54,14 +54,14 @@ typedef struct {
     arena_t *arena;
     cel_value_t *slots;
     int64_t cost; // steps left
-} run_t;
+} cel_run_t;
 
 #define CEL_COSTLY "operation cancelled: actual cost limit exceeded"
 // Takes `steps` off what the evaluation may cost; false: it has none left.
-bool cel_pay(run_t *run, size_t steps);
+bool cel_pay(cel_run_t *run, size_t steps);
 
 // ---- functions ----------------------------------------------------------------------------------
-typedef cel_value_t cel_call_fn(run_t *run, const cel_value_t *args, size_t len);
+typedef cel_value_t cel_call_fn(cel_run_t *run, const cel_value_t *args, size_t len);
 struct cel_function {
     const char *name; // operators have names that cannot be written: "_+_"
     cel_call_fn *call;
@@ -83,18 +83,18 @@ struct cel_items {
     const cel_value_t *at;
     size_t len;
 };
-cel_value_t cel_error(run_t *run, const char *fmt, ...) PRINTF_LIKE(2, 3);
-cel_value_t cel_no_overload(run_t *run);
+cel_value_t cel_error(cel_run_t *run, const char *fmt, ...) PRINTF_LIKE(2, 3);
+cel_value_t cel_no_overload(cel_run_t *run);
 cel_value_t cel_string(const char *text, size_t len);
 cel_value_t cel_int(int64_t v);
-const cel_items_t *cel_items(run_t *run, const cel_value_t *v); // of a list or map, read now
-bool cel_map_get(run_t *run, const cel_value_t *map, const cel_value_t *key, cel_value_t *ret);
-bool cel_is_equal(run_t *run, const cel_value_t *a, const cel_value_t *b);
+const cel_items_t *cel_items(cel_run_t *run, const cel_value_t *v); // of a list or map, read now
+bool cel_map_get(cel_run_t *run, const cel_value_t *map, const cel_value_t *key, cel_value_t *ret);
+bool cel_is_equal(cel_run_t *run, const cel_value_t *a, const cel_value_t *b);
 // -1, 0, 1; false: they have no order.
 bool cel_compare(const cel_value_t *a, const cel_value_t *b, int *ret_order);
-cel_value_t cel_reversed(run_t *run, const cel_value_t *list);
+cel_value_t cel_reversed(cel_run_t *run, const cel_value_t *list);
 // The values in the order of their keys.
-cel_value_t cel_sorted_by(run_t *run, const cel_value_t *values, const cel_value_t *keys,
+cel_value_t cel_sorted_by(cel_run_t *run, const cel_value_t *values, const cel_value_t *keys,
                           size_t len);
 const char *cel_type_name(const cel_value_t *v);
 static inline bool cel_is_text(const cel_value_t *v, const char *text) {

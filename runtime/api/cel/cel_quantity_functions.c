@@ -7,11 +7,11 @@
 
 static const quantity_t *of(const cel_value_t *v) { return v->parts; }
 
-static cel_value_t make(run_t *run, quantity_t q) {
+static cel_value_t make(cel_run_t *run, quantity_t q) {
     return (cel_value_t){.type = CEL_QUANTITY, .parts = arena_dup(run->arena, &q, sizeof q)};
 }
 
-static cel_value_t quantity(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t quantity(cel_run_t *run, const cel_value_t *a, size_t len) {
     quantity_t q;
     if (a->type != CEL_STRING) return cel_no_overload(run);
     return quantity_parse(a->text, &q) ? cel_error(run, "quantities must match the regular "
@@ -20,13 +20,13 @@ static cel_value_t quantity(run_t *run, const cel_value_t *a, size_t len) {
                                        : make(run, q);
 }
 
-static cel_value_t is_quantity(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t is_quantity(cel_run_t *run, const cel_value_t *a, size_t len) {
     quantity_t q;
     return a->type == CEL_STRING ? cel_of_bool(quantity_parse(a->text, &q) == ERR_OK)
                                  : cel_no_overload(run);
 }
 
-static cel_value_t sign(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t sign(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (a->type != CEL_QUANTITY) return cel_no_overload(run);
     return cel_int((of(a)->nano > 0) - (of(a)->nano < 0));
 }
@@ -35,29 +35,29 @@ static bool fits_int(const cel_value_t *a) {
     __int128 whole = of(a)->nano / NANO;
     return of(a)->nano % NANO == 0 && whole <= INT64_MAX && whole >= INT64_MIN;
 }
-static cel_value_t is_integer(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t is_integer(cel_run_t *run, const cel_value_t *a, size_t len) {
     return a->type == CEL_QUANTITY ? cel_of_bool(fits_int(a)) : cel_no_overload(run);
 }
-static cel_value_t as_integer(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t as_integer(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (a->type != CEL_QUANTITY) return cel_no_overload(run);
     return fits_int(a) ? cel_int((int64_t)(of(a)->nano / NANO))
                        : cel_error(run, "cannot convert value to integer");
 }
-static cel_value_t as_double(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t as_double(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (a->type != CEL_QUANTITY) return cel_no_overload(run);
     return (cel_value_t){.type = CEL_DOUBLE, .real = (double)((long double)of(a)->nano / NANO)};
 }
 
 // The second operand may be an integer.
-static cel_value_t sum(run_t *run, const cel_value_t *a, int factor) {
+static cel_value_t sum(cel_run_t *run, const cel_value_t *a, int factor) {
     bool is_int = a[1].type == CEL_INT;
     if (a[0].type != CEL_QUANTITY || (!is_int && a[1].type != CEL_QUANTITY))
         return cel_no_overload(run);
     __int128 other = is_int ? (__int128)a[1].integer * NANO : of(&a[1])->nano;
     return make(run, (quantity_t){of(a)->nano + factor * other});
 }
-static cel_value_t add(run_t *run, const cel_value_t *a, size_t len) { return sum(run, a, 1); }
-static cel_value_t subtract(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t add(cel_run_t *run, const cel_value_t *a, size_t len) { return sum(run, a, 1); }
+static cel_value_t subtract(cel_run_t *run, const cel_value_t *a, size_t len) {
     return sum(run, a, -1);
 }
 
@@ -70,15 +70,15 @@ static bool have_order(const cel_value_t *a, int *ret_order) {
     return true;
 }
 
-static cel_value_t is_less(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t is_less(cel_run_t *run, const cel_value_t *a, size_t len) {
     int order;
     return have_order(a, &order) ? cel_of_bool(order < 0) : cel_no_overload(run);
 }
-static cel_value_t is_greater(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t is_greater(cel_run_t *run, const cel_value_t *a, size_t len) {
     int order;
     return have_order(a, &order) ? cel_of_bool(order > 0) : cel_no_overload(run);
 }
-static cel_value_t compare_to(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t compare_to(cel_run_t *run, const cel_value_t *a, size_t len) {
     int order;
     return have_order(a, &order) ? cel_int(order) : cel_no_overload(run);
 }

@@ -18,7 +18,7 @@ static const char *normalized(arena_t *arena, const char *text) {
     return text_str(&out);
 }
 
-static bool parse(run_t *run, const cel_value_t *a, size_t len, semver_t *ret_version) {
+static bool parse(cel_run_t *run, const cel_value_t *a, size_t len, semver_t *ret_version) {
     bool is_lax = len > 1 && a[1].is_true;
     return !semver_parse(is_lax ? normalized(run->arena, a->text) : a->text, ret_version);
 }
@@ -27,7 +27,7 @@ static bool are_texts(const cel_value_t *a, size_t len) {
     return a[0].type == CEL_STRING && (len < 2 || a[1].type == CEL_BOOL);
 }
 
-static cel_value_t semver(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t semver(cel_run_t *run, const cel_value_t *a, size_t len) {
     semver_t version;
     if (!are_texts(a, len)) return cel_no_overload(run);
     if (!parse(run, a, len, &version)) return cel_error(run, "invalid version: %s", a->text);
@@ -35,15 +35,15 @@ static cel_value_t semver(run_t *run, const cel_value_t *a, size_t len) {
                          .parts = arena_dup(run->arena, &version, sizeof version)};
 }
 
-static cel_value_t is_semver(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t is_semver(cel_run_t *run, const cel_value_t *a, size_t len) {
     semver_t version;
     return are_texts(a, len) ? cel_of_bool(parse(run, a, len, &version)) : cel_no_overload(run);
 }
 
-#define NUMBER(name)                                                        \
-    static cel_value_t name(run_t *run, const cel_value_t *a, size_t len) { \
-        if (a->type != CEL_SEMVER) return cel_no_overload(run);             \
-        return cel_int((int64_t)((const semver_t *)a->parts)->name);        \
+#define NUMBER(name)                                                            \
+    static cel_value_t name(cel_run_t *run, const cel_value_t *a, size_t len) { \
+        if (a->type != CEL_SEMVER) return cel_no_overload(run);                 \
+        return cel_int((int64_t)((const semver_t *)a->parts)->name);            \
     }
 NUMBER(major)
 NUMBER(minor)

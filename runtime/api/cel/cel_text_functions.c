@@ -6,7 +6,7 @@
 #include <ctype.h>
 #include <math.h>
 
-static bool are_strings(run_t *run, const cel_value_t *a, size_t len) {
+static bool are_strings(cel_run_t *run, const cel_value_t *a, size_t len) {
     for (size_t i = 0; i < len; i++) {
         if (a[i].type != CEL_STRING) return false;
         cel_pay(run, a[i].len / 10);
@@ -33,7 +33,7 @@ static bool byte_of(const cel_value_t *s, int64_t index, size_t *ret) {
     return index == 0;
 }
 
-static cel_value_t size(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t size(cel_run_t *run, const cel_value_t *a, size_t len) {
     switch (a->type) {
     case CEL_STRING:
         cel_pay(run, a->len / 10);
@@ -45,7 +45,7 @@ static cel_value_t size(run_t *run, const cel_value_t *a, size_t len) {
     }
 }
 
-static cel_value_t char_at(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t char_at(cel_run_t *run, const cel_value_t *a, size_t len) {
     size_t at, used = 0;
     if (a[0].type != CEL_STRING || a[1].type != CEL_INT) return cel_no_overload(run);
     if (!byte_of(&a[0], a[1].integer, &at))
@@ -54,7 +54,7 @@ static cel_value_t char_at(run_t *run, const cel_value_t *a, size_t len) {
     return cel_string(arena_strndup(run->arena, a->text + at, used), used);
 }
 
-static cel_value_t substring(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t substring(cel_run_t *run, const cel_value_t *a, size_t len) {
     size_t from, to = a->len;
     if (a[0].type != CEL_STRING || a[1].type != CEL_INT || (len > 2 && a[2].type != CEL_INT))
         return cel_no_overload(run);
@@ -69,22 +69,22 @@ static cel_value_t substring(run_t *run, const cel_value_t *a, size_t len) {
 }
 
 // ---- looking ------------------------------------------------------------------------------------
-static cel_value_t contains(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t contains(cel_run_t *run, const cel_value_t *a, size_t len) {
     NEEDS_STRINGS(2);
     return cel_of_bool(memmem(a[0].text, a[0].len, a[1].text, a[1].len) != NULL);
 }
-static cel_value_t starts_with(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t starts_with(cel_run_t *run, const cel_value_t *a, size_t len) {
     NEEDS_STRINGS(2);
     return cel_of_bool(a[0].len >= a[1].len && memcmp(a[0].text, a[1].text, a[1].len) == 0);
 }
-static cel_value_t ends_with(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t ends_with(cel_run_t *run, const cel_value_t *a, size_t len) {
     NEEDS_STRINGS(2);
     return cel_of_bool(a[0].len >= a[1].len &&
                        memcmp(a[0].text + a[0].len - a[1].len, a[1].text, a[1].len) == 0);
 }
 
 // A pattern can come from the object, so compiling it has a cost.
-static pattern_t *open_pattern(run_t *run, const cel_value_t *text, why_t *why) {
+static pattern_t *open_pattern(cel_run_t *run, const cel_value_t *text, why_t *why) {
     enum { COST_PER_STEP = 2 };
     pattern_t *pattern;
     size_t steps = 0;
@@ -93,7 +93,7 @@ static pattern_t *open_pattern(run_t *run, const cel_value_t *text, why_t *why) 
     return err ? NULL : pattern;
 }
 
-static cel_value_t matches(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t matches(cel_run_t *run, const cel_value_t *a, size_t len) {
     why_t why;
     NEEDS_STRINGS(2);
     pattern_t *pattern = open_pattern(run, &a[1], &why);
@@ -104,7 +104,7 @@ static cel_value_t matches(run_t *run, const cel_value_t *a, size_t len) {
 }
 
 // Up to `max` matches of the whole pattern.
-static cel_value_t find_matches(run_t *run, const cel_value_t *a, int64_t max) {
+static cel_value_t find_matches(cel_run_t *run, const cel_value_t *a, int64_t max) {
     enum { BYTES_PER_COST = 256 };
     why_t why;
     pattern_t *pattern = open_pattern(run, &a[1], &why);
@@ -126,34 +126,34 @@ static cel_value_t find_matches(run_t *run, const cel_value_t *a, int64_t max) {
     pattern_close(&pattern);
     return run->cost ? cel_list(run->arena, found, found_len) : cel_error(run, CEL_COSTLY);
 }
-static cel_value_t find(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t find(cel_run_t *run, const cel_value_t *a, size_t len) {
     NEEDS_STRINGS(2);
     cel_value_t found = find_matches(run, a, 1);
     if (found.type == CEL_ERROR) return found;
     return found.items->len ? found.items->at[0] : cel_of_text("");
 }
-static cel_value_t find_all(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t find_all(cel_run_t *run, const cel_value_t *a, size_t len) {
     NEEDS_STRINGS(2);
     if (len > 2 && a[2].type != CEL_INT) return cel_no_overload(run);
     return find_matches(run, a, len > 2 ? a[2].integer : -1);
 }
 
 // ---- changing -----------------------------------------------------------------------------------
-static cel_value_t in_case(run_t *run, const cel_value_t *a, int (*of)(int c)) {
+static cel_value_t in_case(cel_run_t *run, const cel_value_t *a, int (*of)(int c)) {
     NEEDS_STRINGS(1);
     char *text = arena_strndup(run->arena, a->text, a->len);
     for (size_t i = 0; i < a->len; i++)
         if ((uint8_t)text[i] < 0x80) text[i] = (char)of((uint8_t)text[i]);
     return cel_string(text, a->len);
 }
-static cel_value_t lower(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t lower(cel_run_t *run, const cel_value_t *a, size_t len) {
     return in_case(run, a, tolower);
 }
-static cel_value_t upper(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t upper(cel_run_t *run, const cel_value_t *a, size_t len) {
     return in_case(run, a, toupper);
 }
 
-static cel_value_t trim(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t trim(cel_run_t *run, const cel_value_t *a, size_t len) {
     NEEDS_STRINGS(1);
     static const char blanks[] = " \t\n\v\f\r";
     size_t from = strspn(a->text, blanks), to = a->len;
@@ -169,7 +169,7 @@ static const char *next_place(const char *at, const char *end, const cel_value_t
     return at + used < end ? at + used : NULL;
 }
 
-static cel_value_t split(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t split(cel_run_t *run, const cel_value_t *a, size_t len) {
     NEEDS_STRINGS(2);
     if (len > 2 && a[2].type != CEL_INT) return cel_no_overload(run);
     int64_t max = len > 2 && a[2].integer >= 0 ? a[2].integer : INT64_MAX;
@@ -186,7 +186,7 @@ static cel_value_t split(run_t *run, const cel_value_t *a, size_t len) {
     return cel_list(run->arena, parts, count);
 }
 
-static cel_value_t replace(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t replace(cel_run_t *run, const cel_value_t *a, size_t len) {
     NEEDS_STRINGS(3);
     if (len > 3 && a[3].type != CEL_INT) return cel_no_overload(run);
     int64_t max = len > 3 && a[3].integer >= 0 ? a[3].integer : INT64_MAX;
@@ -204,7 +204,7 @@ static cel_value_t replace(run_t *run, const cel_value_t *a, size_t len) {
     return cel_string(text_str(&out), out.len);
 }
 
-static cel_value_t join(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t join(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (a[0].type != CEL_LIST || (len > 1 && a[1].type != CEL_STRING)) return cel_no_overload(run);
     const cel_items_t *items = cel_items(run, a);
     text_t out = {.arena = run->arena};
@@ -217,7 +217,7 @@ static cel_value_t join(run_t *run, const cel_value_t *a, size_t len) {
     return cel_string(text_str(&out), out.len);
 }
 
-static cel_value_t reverse(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t reverse(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (a->type == CEL_LIST) return cel_reversed(run, a);
     NEEDS_STRINGS(1);
     char *text = arena_alloc(run->arena, a->len + 1);
@@ -249,7 +249,7 @@ static bool add_number(text_t *out, char verb, int precision, const cel_value_t 
     return true;
 }
 
-static void add_value(run_t *run, text_t *out, const cel_value_t *v) {
+static void add_value(cel_run_t *run, text_t *out, const cel_value_t *v) {
     if (v->type == CEL_LIST || v->type == CEL_MAP) {
         const cel_items_t *items = cel_items(run, v);
         text_addc(out, v->type == CEL_LIST ? '[' : '{');
@@ -269,7 +269,7 @@ static void add_value(run_t *run, text_t *out, const cel_value_t *v) {
 }
 
 // "%s is %d".format([a, b])
-static cel_value_t format(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t format(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (a[0].type != CEL_STRING || a[1].type != CEL_LIST) return cel_no_overload(run);
     const cel_items_t *items = cel_items(run, &a[1]);
     text_t out = {.arena = run->arena};
@@ -296,7 +296,7 @@ static cel_value_t format(run_t *run, const cel_value_t *a, size_t len) {
     return cel_string(text_str(&out), out.len);
 }
 
-static cel_value_t quote(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t quote(cel_run_t *run, const cel_value_t *a, size_t len) {
     NEEDS_STRINGS(1);
     text_t out = {.arena = run->arena};
     json_write_string(&out, a->text, a->len);

@@ -5,7 +5,7 @@
 #include "runtime/format/time_zone.h"
 #include <time.h>
 
-static cel_value_t timestamp(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t timestamp(cel_run_t *run, const cel_value_t *a, size_t len) {
     cel_value_t v = {.type = CEL_TIMESTAMP};
     if (a->type == CEL_TIMESTAMP) return *a;
     if (a->type == CEL_INT) {
@@ -18,7 +18,7 @@ static cel_value_t timestamp(run_t *run, const cel_value_t *a, size_t len) {
                : v;
 }
 
-static cel_value_t duration(run_t *run, const cel_value_t *a, size_t len) {
+static cel_value_t duration(cel_run_t *run, const cel_value_t *a, size_t len) {
     cel_value_t v = {.type = CEL_DURATION};
     if (a->type == CEL_DURATION) return *a;
     if (a->type != CEL_STRING) return cel_no_overload(run);
@@ -28,7 +28,7 @@ static cel_value_t duration(run_t *run, const cel_value_t *a, size_t len) {
 }
 
 // "+02:00", "-08:30", or the name of a place.
-static bool zone_offset(run_t *run, const char *zone, int64_t unix_s, int64_t *ret_s) {
+static bool zone_offset(cel_run_t *run, const char *zone, int64_t unix_s, int64_t *ret_s) {
     int hours, minutes;
     char sign;
     if (sscanf(zone, "%c%2d:%2d", &sign, &hours, &minutes) == 3 && (sign == '+' || sign == '-')) {
@@ -43,7 +43,7 @@ static bool zone_offset(run_t *run, const char *zone, int64_t unix_s, int64_t *r
 }
 
 // The calendar's view of a time, in UTC or in the zone that the second argument names.
-static bool calendar(run_t *run, const cel_value_t *a, size_t len, struct tm *ret,
+static bool calendar(cel_run_t *run, const cel_value_t *a, size_t len, struct tm *ret,
                      cel_value_t *ret_error) {
     int64_t offset = 0;
     *ret_error = cel_no_overload(run);
@@ -57,21 +57,21 @@ static bool calendar(run_t *run, const cel_value_t *a, size_t len, struct tm *re
     return true;
 }
 
-#define PART(name, expression)                                              \
-    static cel_value_t name(run_t *run, const cel_value_t *a, size_t len) { \
-        struct tm tm;                                                       \
-        cel_value_t error;                                                  \
-        if (!calendar(run, a, len, &tm, &error)) return error;              \
-        return cel_int(expression);                                         \
+#define PART(name, expression)                                                  \
+    static cel_value_t name(cel_run_t *run, const cel_value_t *a, size_t len) { \
+        struct tm tm;                                                           \
+        cel_value_t error;                                                      \
+        if (!calendar(run, a, len, &tm, &error)) return error;                  \
+        return cel_int(expression);                                             \
     }
 // Of a duration the same functions give its length in that unit.
-#define LENGTH_OR_PART(name, expression, nanos)                             \
-    static cel_value_t name(run_t *run, const cel_value_t *a, size_t len) { \
-        struct tm tm;                                                       \
-        cel_value_t error;                                                  \
-        if (a->type == CEL_DURATION) return cel_int(a->integer / (nanos));  \
-        if (!calendar(run, a, len, &tm, &error)) return error;              \
-        return cel_int(expression);                                         \
+#define LENGTH_OR_PART(name, expression, nanos)                                 \
+    static cel_value_t name(cel_run_t *run, const cel_value_t *a, size_t len) { \
+        struct tm tm;                                                           \
+        cel_value_t error;                                                      \
+        if (a->type == CEL_DURATION) return cel_int(a->integer / (nanos));      \
+        if (!calendar(run, a, len, &tm, &error)) return error;                  \
+        return cel_int(expression);                                             \
     }
 PART(year, tm.tm_year + 1900)
 PART(month, tm.tm_mon)

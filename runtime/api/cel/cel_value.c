@@ -8,7 +8,7 @@
 #include <math.h>
 
 // ---- making -------------------------------------------------------------------------------------
-cel_value_t cel_error(run_t *run, const char *fmt, ...) {
+cel_value_t cel_error(cel_run_t *run, const char *fmt, ...) {
     text_t text = {.arena = run->arena};
     va_list args;
     va_start(args, fmt);
@@ -17,7 +17,7 @@ cel_value_t cel_error(run_t *run, const char *fmt, ...) {
     return (cel_value_t){.type = CEL_ERROR, .text = text_str(&text), .len = text.len};
 }
 
-cel_value_t cel_no_overload(run_t *run) { return cel_error(run, "no such overload"); }
+cel_value_t cel_no_overload(cel_run_t *run) { return cel_error(run, "no such overload"); }
 cel_value_t cel_int(int64_t v) { return (cel_value_t){.type = CEL_INT, .integer = v}; }
 cel_value_t cel_of_text(const char *text) { return cel_string(text, strlen(text)); }
 cel_value_t cel_string(const char *text, size_t len) {
@@ -66,7 +66,7 @@ cel_value_t cel_of_node(arena_t *arena, const node_t *node) {
     return (cel_value_t){.type = node->type == NODE_MAP ? CEL_MAP : CEL_LIST, .items = items};
 }
 
-const cel_items_t *cel_items(run_t *run, const cel_value_t *v) {
+const cel_items_t *cel_items(cel_run_t *run, const cel_value_t *v) {
     cel_items_t *items = v->items;
     if (!items->node) return items;
     size_t len = node_len(items->node);
@@ -82,7 +82,7 @@ const cel_items_t *cel_items(run_t *run, const cel_value_t *v) {
     return items;
 }
 
-bool cel_map_get(run_t *run, const cel_value_t *map, const cel_value_t *key, cel_value_t *ret) {
+bool cel_map_get(cel_run_t *run, const cel_value_t *map, const cel_value_t *key, cel_value_t *ret) {
     cel_items_t *items = map->items;
     if (items->node) {
         if (key->type != CEL_STRING) return false;
@@ -166,7 +166,7 @@ bool cel_compare(const cel_value_t *a, const cel_value_t *b, int *ret_order) {
     }
 }
 
-static bool are_equal_lists(run_t *run, const cel_value_t *a, const cel_value_t *b) {
+static bool are_equal_lists(cel_run_t *run, const cel_value_t *a, const cel_value_t *b) {
     const cel_items_t *x = cel_items(run, a), *y = cel_items(run, b);
     if (x->len != y->len) return false;
     for (size_t i = 0; i < x->len; i++)
@@ -174,7 +174,7 @@ static bool are_equal_lists(run_t *run, const cel_value_t *a, const cel_value_t 
     return true;
 }
 
-static bool are_equal_maps(run_t *run, const cel_value_t *a, const cel_value_t *b) {
+static bool are_equal_maps(cel_run_t *run, const cel_value_t *a, const cel_value_t *b) {
     const cel_items_t *x = cel_items(run, a);
     size_t len = b->items->node ? node_len(b->items->node) : b->items->len;
     if (x->len != len) return false;
@@ -186,7 +186,7 @@ static bool are_equal_maps(run_t *run, const cel_value_t *a, const cel_value_t *
     return true;
 }
 
-bool cel_is_equal(run_t *run, const cel_value_t *a, const cel_value_t *b) {
+bool cel_is_equal(cel_run_t *run, const cel_value_t *a, const cel_value_t *b) {
     int order;
     if (!cel_pay(run, 1)) return false;
     if (cel_compare(a, b, &order)) return order == 0;

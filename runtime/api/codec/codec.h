@@ -1,9 +1,8 @@
 // codec - JSON and YAML text of API objects, both ways, straight from the descriptors.
 //
-// Byte-exact as a Kubernetes 1.33 server writes it: field order, empty fields, special types
-// (facts: field optionality, json special). Reading is strict on request: unknown fields,
-// duplicates and wrong types are errors that name the path ("spec.containers[0].imag") and, for
-// YAML, the line; all of them at once, up to a limit.
+// Byte-exact as a Kubernetes 1.33 server writes it: field order, empty fields, special types.
+// Reading is strict on request: unknown fields, duplicates and wrong types are errors that name the
+// path ("spec.containers[0].imag") and, for YAML, the line; all of them at once, up to a limit.
 #pragma once
 #include "runtime/api/kinds.h"
 #include "runtime/api/tree/node.h"

@@ -1,5 +1,4 @@
-// pod_summary - what a person is told about a pod in one word, told as kubectl tells it
-// (facts: k8s-print-columns, Pod).
+// pod_summary - what a person is told about a pod in one word, told as kubectl tells it.
 #include "runtime/api/helpers/pod.h"
 
 typedef struct {

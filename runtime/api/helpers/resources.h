@@ -1,6 +1,5 @@
 // resources - the names of resources ("cpu", "hugepages-2Mi", "example.com/gpu"): what each may be
-// used for, and the checks of names and amounts that containers, limit ranges and quotas share
-// (facts: k8s-validation).
+// used for, and the checks of names and amounts that containers, limit ranges and quotas share.
 #pragma once
 #include "runtime/api/check.h"
 #include "runtime/api/values/quantity.h"

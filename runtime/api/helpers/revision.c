@@ -1,6 +1,7 @@
 #include "runtime/api/helpers/revision.h"
 #include "runtime/api/codec/json_read.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/format/json_writer.h"
 
 // Since 1.34 Kubernetes leaves out "creationTimestamp":null, of a template and of its claims.
 static void drop_unset_times(node_t *node) {
@@ -13,7 +14,7 @@ static void drop_unset_times(node_t *node) {
 Runtime__RawExtension *revision_data(arena_t *arena, const Core__PodTemplateSpec *template) {
     text_t json = {.arena = arena}, inner = {.arena = arena}, sorted = {.arena = arena};
     json_write_msg(&template->base, &inner);
-    text_addf(&json, "{\"spec\":{\"template\":{\"$patch\":\"replace\",%s}}", text_str(&inner) + 1);
+    json_addf(&json, "{'spec':{'template':{'$patch':'replace',%s}}", text_str(&inner) + 1);
     // Clients find the revision of a template by equal bytes: Go sorts the keys.
     node_t *node;
     err_t err = node_parse_json(arena, text_str(&json), json.len, CODEC_NODES_MAX, &node, NULL);

@@ -1,5 +1,4 @@
-// cells - the columns that all kinds have, and the pieces that cells of several kinds are made of
-// (facts: k8s-print-columns).
+// cells - the columns that all kinds have, and the pieces that cells of several kinds are made of.
 #include "runtime/api/kinds/kind.h"
 #include "runtime/api/print/table.h"
 #include "runtime/format/rfc3339.h"

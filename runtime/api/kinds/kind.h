@@ -12,7 +12,7 @@
 #define STATUS_VERBS "get patch update"
 #define PROXY_VERBS  "create delete get patch update"
 enum {
-    // The usual strategies: see facts/k8s-strategy. Most kinds take a PUT without resourceVersion.
+    // Kubernetes' usual strategies. Most kinds take a PUT without resourceVersion.
     PLAIN = STRATEGY_UNCONDITIONAL_UPDATE,
     WITH_STATUS = PLAIN | STRATEGY_HAS_STATUS,
     WORKLOAD = WITH_STATUS | STRATEGY_HAS_GENERATION,

@@ -1,4 +1,4 @@
-// meta_validate - metadata of every kind, and label selectors (facts: k8s-validation, ObjectMeta).
+// meta_validate - metadata of every kind, and label selectors.
 #include "runtime/api/custom.h"
 #include "runtime/api/kinds/kind.h"
 #include "runtime/api/kinds/meta_warnings.h"

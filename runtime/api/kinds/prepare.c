@@ -1,5 +1,4 @@
-// prepare - what a client may not set is put right before validation: what the kinds share (facts:
-// k8s-strategy).
+// prepare - what a client may not set is put right before validation: what the kinds share.
 //
 // After an update `obj` may share parts with `old`: it lives no longer than the older object.
 #include "runtime/api/kinds/kind.h"

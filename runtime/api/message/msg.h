@@ -1,7 +1,7 @@
 // msg - protobuf-c messages by their descriptors: make, copy, compare, pack, and unpack what a
 // stranger sent.
 //
-// Every message of an API object lives in an arena. Presence follows facts: only fields of kind
+// Every message of an API object lives in an arena. Presence follows Go: only fields of kind
 // "pointer" have an unset state of their own; a scalar with has_x and value zero means unset, and
 // so does an empty string.
 #pragma once

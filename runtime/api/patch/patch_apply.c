@@ -11,7 +11,7 @@ static err_t apply_map(merge_t *m, const schema_t *schema, node_t *live, node_t 
 static err_t apply_items(merge_t *m, const schema_t *schema, items_t *merged, items_t *live,
                          const items_t *last, const items_t *wanted, size_t ids) {
     schema_t element = schema_item(schema);
-    chains_t have = items_chain(m->arena, live, ids), was = items_chain(m->arena, last, ids);
+    patch_chains_t have = items_chain(m->arena, live, ids), was = items_chain(m->arena, last, ids);
     for (size_t i = 0; i < wanted->len; i++) {
         size_t id = wanted->ids[i], at;
         if (!chain_take(&have, id, &at)) {

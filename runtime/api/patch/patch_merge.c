@@ -63,10 +63,11 @@ items_t items_of(arena_t *arena, const node_t *list, size_t room) {
 typedef struct {
     const char *text; // equal for the same item
     size_t *ret_id;
-} identity_t;
+} patch_merge_identity_t;
 
 static int identity_order(const void *a, const void *b) {
-    return strcmp(((const identity_t *)a)->text, ((const identity_t *)b)->text);
+    return strcmp(((const patch_merge_identity_t *)a)->text,
+                  ((const patch_merge_identity_t *)b)->text);
 }
 
 // The merge key's value as JSON; without one, all of the item.
@@ -81,11 +82,12 @@ static const char *identity_text(arena_t *arena, const node_t *item, const char 
 size_t items_identify(arena_t *arena, const char *merge_key, items_t *const *lists, size_t len) {
     size_t total = 0, at = 0, ids = 0;
     for (size_t l = 0; l < len; l++) total += lists[l]->len;
-    identity_t *all = ARENA_ARRAY(arena, identity_t, total);
+    patch_merge_identity_t *all = ARENA_ARRAY(arena, patch_merge_identity_t, total);
     for (size_t l = 0; l < len; l++)
         for (size_t i = 0; i < lists[l]->len; i++)
-            all[at++] = (identity_t){identity_text(arena, lists[l]->nodes[i], merge_key),
-                                     &lists[l]->ids[i]};
+            all[at++] =
+                (patch_merge_identity_t){identity_text(arena, lists[l]->nodes[i], merge_key),
+                                         &lists[l]->ids[i]};
     qsort(all, total, sizeof *all, identity_order);
     for (size_t i = 0; i < total; i++) {
         if (i > 0 && !streq(all[i - 1].text, all[i].text)) ids++;
@@ -94,8 +96,9 @@ size_t items_identify(arena_t *arena, const char *merge_key, items_t *const *lis
     return ids + 1;
 }
 
-chains_t items_chain(arena_t *arena, const items_t *items, size_t ids) {
-    chains_t c = {ARENA_ARRAY(arena, size_t, ids), ARENA_ARRAY(arena, size_t, items->len + 1)};
+patch_chains_t items_chain(arena_t *arena, const items_t *items, size_t ids) {
+    patch_chains_t c = {ARENA_ARRAY(arena, size_t, ids),
+                        ARENA_ARRAY(arena, size_t, items->len + 1)};
     for (size_t i = items->len; i > 0; i--) {
         c.next[i - 1] = c.first[items->ids[i - 1]];
         c.first[items->ids[i - 1]] = i;
@@ -103,7 +106,7 @@ chains_t items_chain(arena_t *arena, const items_t *items, size_t ids) {
     return c;
 }
 
-bool chain_take(chains_t *c, size_t id, size_t *ret_index) {
+bool chain_take(patch_chains_t *c, size_t id, size_t *ret_index) {
     size_t at = c->first[id];
     if (!at) return false;
     c->first[id] = c->next[at - 1];
@@ -120,9 +123,9 @@ void items_order(arena_t *arena, items_t *merged, const items_t *wanted, const i
                  size_t ids) {
     items_t named = items_of(arena, NULL, merged->len), out = items_of(arena, NULL, merged->len);
     bool *taken = ARENA_ARRAY(arena, bool, merged->len);
-    chains_t left = items_chain(arena, merged, ids), stood = items_chain(arena, live, ids);
+    patch_chains_t left = items_chain(arena, merged, ids), stood = items_chain(arena, live, ids);
     size_t at, n = 0;
-    chains_t unread = items_chain(arena, wanted, ids);
+    patch_chains_t unread = items_chain(arena, wanted, ids);
     for (size_t w = 0; w < wanted->len; w++) {
         size_t id = wanted->ids[w];
         // Items with one key, such as a port for TCP and UDP, follow the last that names the key.

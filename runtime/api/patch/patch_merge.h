@@ -37,9 +37,9 @@ size_t items_identify(arena_t *arena, const char *merge_key, items_t *const *lis
 typedef struct {
     size_t *first; // by id: index + 1; 0: none (left)
     size_t *next;  // by index: the next one of that id, index + 1
-} chains_t;
-chains_t items_chain(arena_t *arena, const items_t *items, size_t ids);
-bool chain_take(chains_t *c, size_t id, size_t *ret_index); // the first one that is left
+} patch_chains_t;
+patch_chains_t items_chain(arena_t *arena, const items_t *items, size_t ids);
+bool chain_take(patch_chains_t *c, size_t id, size_t *ret_index); // the first one that is left
 
 // Kubernetes' order of a merged list: what `wanted` names in its order; the others in between, each
 // where it stood in `live` relative to its neighbours; new items first.

@@ -24,7 +24,7 @@ static err_t unknown_directive(merge_t *m, const node_t *patch) {
 static err_t merge_items(merge_t *m, const schema_t *schema, items_t *merged, const items_t *patch,
                          size_t ids) {
     schema_t element = schema_item(schema);
-    chains_t have = items_chain(m->arena, merged, ids);
+    patch_chains_t have = items_chain(m->arena, merged, ids);
     for (size_t i = 0; i < patch->len; i++) {
         node_t *c = patch->nodes[i];
         const char *directive = node_get_str(c, PATCH_DIRECTIVE);
@@ -103,7 +103,7 @@ static err_t delete_items(merge_t *m, node_t *list, const node_t *gone) {
     items_t live = items_of(m->arena, list, 0), dead = items_of(m->arena, gone, 0);
     items_t *lists[] = {&live, &dead};
     size_t ids = items_identify(m->arena, NULL, lists, LENGTH_OF(lists));
-    chains_t is_dead = items_chain(m->arena, &dead, ids);
+    patch_chains_t is_dead = items_chain(m->arena, &dead, ids);
     for (size_t i = 0; i < live.len; i++)
         if (is_dead.first[live.ids[i]]) live.nodes[i] = NULL;
     items_relink(list, &live);

@@ -144,12 +144,12 @@ static cel_value_t value_of(arena_t *arena, const openapi_t *s, const node_t *v)
 typedef struct {
     field_errors_t *errors;
     int64_t steps; // left for all rules of the object
-} rules_t;
+} openapi_rules_rules_t;
 
 // A value and what it was; old NULL: there was none, or it is not known.
 typedef struct {
     const node_t *now, *old;
-} change_t;
+} openapi_rules_change_t;
 
 static void tell_steps(field_errors_t *e, const openapi_t *s, const path_t *path,
                        const openapi_rule_t *rule, const char *problem) {
@@ -168,7 +168,8 @@ static void tell_steps(field_errors_t *e, const openapi_t *s, const path_t *path
 }
 
 // The message of a rule that does not hold.
-static const char *message_of(rules_t *r, const openapi_rule_t *rule, const cel_value_t *values) {
+static const char *message_of(openapi_rules_rules_t *r, const openapi_rule_t *rule,
+                              const cel_value_t *values) {
     arena_t *arena = r->errors->arena;
     cel_value_t said;
     why_t why;
@@ -194,8 +195,8 @@ static void tell_broken(field_errors_t *e, const openapi_t *s, const path_t *pat
 }
 
 // What was as wrong before, and did not change, is let be.
-static void run_rules(rules_t *r, const openapi_t *s, const change_t *v, const change_t *known,
-                      const path_t *path) {
+static void run_rules(openapi_rules_rules_t *r, const openapi_t *s, const openapi_rules_change_t *v,
+                      const openapi_rules_change_t *known, const path_t *path) {
     field_errors_t *e = r->errors;
     bool is_same = known->old && node_equal(known->now, known->old);
     cel_value_t self = value_of(e->arena, s, v->now), old = {.type = CEL_NULL};
@@ -217,8 +218,8 @@ static void run_rules(rules_t *r, const openapi_t *s, const change_t *v, const c
     }
 }
 
-static void check(rules_t *r, const openapi_t *s, change_t v, const change_t *known,
-                  const path_t *path) {
+static void check(openapi_rules_rules_t *r, const openapi_t *s, openapi_rules_change_t v,
+                  const openapi_rules_change_t *known, const path_t *path) {
     if (!s->has_rules || v.now->type == NODE_NULL || r->steps <= 0) return;
     if (v.old && v.old->type == NODE_NULL) v.old = NULL;
     if (v.old) known = &v;
@@ -231,7 +232,7 @@ static void check(rules_t *r, const openapi_t *s, change_t v, const change_t *kn
         const openapi_t *inside = is_item ? s->items : openapi_value(s, c);
         if (!inside) continue;
         bool is_property = !is_item && openapi_property(s, c->key, c->key_len);
-        check(r, inside, (change_t){c, olds ? olds[i] : NULL}, known,
+        check(r, inside, (openapi_rules_change_t){c, olds ? olds[i] : NULL}, known,
               is_item       ? PATH_AT(path, i)
               : is_property ? PATH(path, c->key)
                             : PATH_KEY(path, c->key));
@@ -240,6 +241,6 @@ static void check(rules_t *r, const openapi_t *s, change_t v, const change_t *kn
 
 void openapi_check_rules(const openapi_t *schema, const node_t *object, const node_t *old,
                          field_errors_t *errors) {
-    rules_t r = {errors, CEL_COST_MAX};
-    check(&r, schema, (change_t){object, old}, &(change_t){0}, ROOT);
+    openapi_rules_rules_t r = {errors, CEL_COST_MAX};
+    check(&r, schema, (openapi_rules_change_t){object, old}, &(openapi_rules_change_t){0}, ROOT);
 }

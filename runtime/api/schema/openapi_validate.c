@@ -143,10 +143,10 @@ static void check_values(field_errors_t *e, const openapi_t *s, const node_t *v,
 typedef struct {
     const char *text;
     size_t at;
-} identity_t;
+} openapi_identity_t;
 
 static int identity_order(const void *a, const void *b) {
-    const identity_t *x = a, *y = b;
+    const openapi_identity_t *x = a, *y = b;
     int order = strcmp(x->text, y->text);
     return order ? order : (x->at > y->at) - (x->at < y->at);
 }
@@ -173,13 +173,13 @@ static const char *identity_of(field_errors_t *e, const openapi_t *s, const node
 
 // Places of the items that equal an earlier one, in their order.
 static size_t *repeated(field_errors_t *e, const openapi_t *s, const node_t *list,
-                        const identity_t **ret_all, size_t *ret_len) {
+                        const openapi_identity_t **ret_all, size_t *ret_len) {
     size_t len = node_len(list), i = 0, found = 0;
-    identity_t *all = ARENA_ARRAY(e->arena, identity_t, len + 1),
-               *sorted = ARENA_ARRAY(e->arena, identity_t, len + 1);
+    openapi_identity_t *all = ARENA_ARRAY(e->arena, openapi_identity_t, len + 1),
+                       *sorted = ARENA_ARRAY(e->arena, openapi_identity_t, len + 1);
     size_t *places = ARENA_ARRAY(e->arena, size_t, len + 1);
     for (const node_t *c = list->first; c; c = c->next, i++)
-        all[i] = (identity_t){identity_of(e, s, c), i};
+        all[i] = (openapi_identity_t){identity_of(e, s, c), i};
     memcpy(sorted, all, len * sizeof *all);
     qsort(sorted, len, sizeof *sorted, identity_order);
     for (i = 1; i < len; i++)
@@ -193,7 +193,7 @@ static size_t *repeated(field_errors_t *e, const openapi_t *s, const node_t *lis
 static void check_list(field_errors_t *e, const openapi_t *s, const node_t *v,
                        const node_t *const *olds, const path_t *path) {
     size_t len = node_len(v), i = 0, again;
-    const identity_t *all;
+    const openapi_identity_t *all;
     if (s->items)
         for (const node_t *c = v->first; c; c = c->next, i++)
             validate(e, s->items, c, olds ? olds[i] : NULL, PATH_AT(path, i));
@@ -304,7 +304,7 @@ static void check_unique(field_errors_t *e, const openapi_t *s, const node_t *v,
         }
     if (v->type != NODE_LIST) return;
     if (s->is_set || s->list_keys) {
-        const identity_t *all;
+        const openapi_identity_t *all;
         const size_t *places = repeated(e, s, v, &all, &len);
         for (size_t p = 0; p < len; p++)
             field_duplicate_raw(e, path_text(e, PATH_AT(path, places[p])), all[places[p]].text);

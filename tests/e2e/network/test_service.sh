@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# A deployment and its service, as the session of MAIN_JOB has it: run, expose, heal, apply a file of
+# A deployment and its service, as a user works with them: run, expose, heal, apply a file of
 # an old API group, balance, roll, and what iptables shows. One machine.
 . "$(dirname "$0")/../lab.sh"
 lab_m1_up

@@ -1,10 +1,10 @@
 // mutatingwebhookconfiguration - MutatingWebhookConfiguration.
 #include "runtime/api/kinds/admission/webhook.h"
 
-typedef Admissionregistration__MutatingWebhookConfiguration hooks_object_t;
+typedef Admissionregistration__MutatingWebhookConfiguration mutating_hooks_object_t;
 
 static void hooks_defaults(arena_t *arena, ProtobufCMessage *obj) {
-    hooks_object_t *hooks = (hooks_object_t *)obj;
+    mutating_hooks_object_t *hooks = (mutating_hooks_object_t *)obj;
     object_meta(arena, obj);
     for (size_t i = 0; i < hooks->n_webhooks; i++) {
         Admissionregistration__MutatingWebhook *hook = hooks->webhooks[i];
@@ -21,7 +21,7 @@ static void hooks_defaults(arena_t *arena, ProtobufCMessage *obj) {
 
 static void hooks_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old,
                            field_errors_t *e) {
-    const hooks_object_t *hooks = (const hooks_object_t *)obj;
+    const mutating_hooks_object_t *hooks = (const mutating_hooks_object_t *)obj;
     webhook_t *all = ARENA_ARRAY(e->arena, webhook_t, hooks->n_webhooks + 1);
     for (size_t i = 0; i < hooks->n_webhooks; i++)
         all[i] = (webhook_t){WEBHOOK_OF(hooks->webhooks[i]),
@@ -31,7 +31,7 @@ static void hooks_validate(const ProtobufCMessage *obj, const ProtobufCMessage *
 }
 
 // ---- texts --------------------------------------------------------------------------------------
-CELL(hooks_count, hooks_object_t) { return cell_number(a, (int64_t)o->n_webhooks); }
+CELL(hooks_count, mutating_hooks_object_t) { return cell_number(a, (int64_t)o->n_webhooks); }
 
 static const column_t hooks_columns[] = {
     COLUMN_NAME,

@@ -1,13 +1,13 @@
 // validatingadmissionpolicy - ValidatingAdmissionPolicy.
 #include "runtime/api/kinds/admission/webhook.h"
 
-typedef Admissionregistration__ValidatingAdmissionPolicy policy_object_t;
+typedef Admissionregistration__ValidatingAdmissionPolicy admission_policy_object_t;
 typedef Admissionregistration__ValidatingAdmissionPolicySpec policy_spec_t;
 enum { ANNOTATIONS_MAX = 20, VALUE_MAX_BYTES = 5 << 10 };
 
 // ---- defaults and preparation -------------------------------------------------------------------
 static void policy_defaults(arena_t *arena, ProtobufCMessage *obj) {
-    policy_object_t *policy = (policy_object_t *)obj;
+    admission_policy_object_t *policy = (admission_policy_object_t *)obj;
     object_meta(arena, obj);
     fill_message(arena, obj, "spec");
     fill_message(arena, obj, "status");
@@ -94,7 +94,7 @@ static void check_annotations_of(field_errors_t *e, const path_t *path, const ch
 
 static void policy_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old,
                             field_errors_t *e) {
-    const policy_spec_t *spec = ((const policy_object_t *)obj)->spec;
+    const policy_spec_t *spec = ((const admission_policy_object_t *)obj)->spec;
     const path_t *path = PATH(ROOT, "spec"), *match = PATH(path, "matchConstraints");
     const path_t *validations = PATH(path, "validations"), *notes = PATH(path, "auditAnnotations");
     check_meta(e, obj, old, false, rule_dns_subdomain);
@@ -125,7 +125,7 @@ static void policy_validate(const ProtobufCMessage *obj, const ProtobufCMessage 
 static void policy_validate_status(const ProtobufCMessage *obj, const ProtobufCMessage *old,
                                    field_errors_t *e) {
     const Admissionregistration__ValidatingAdmissionPolicyStatus *status =
-        ((const policy_object_t *)obj)->status;
+        ((const admission_policy_object_t *)obj)->status;
     const Admissionregistration__TypeChecking *types = status ? status->typechecking : NULL;
     const path_t *path = PATH(PATH(PATH(ROOT, "status"), "typeChecking"), "expressionWarnings");
     check_meta(e, obj, old, false, rule_dns_subdomain);
@@ -139,10 +139,10 @@ static void policy_validate_status(const ProtobufCMessage *obj, const ProtobufCM
 }
 
 // ---- texts --------------------------------------------------------------------------------------
-CELL(policy_validations, policy_object_t) {
+CELL(policy_validations, admission_policy_object_t) {
     return cell_number(a, o->spec ? (int64_t)o->spec->n_validations : 0);
 }
-CELL(policy_param, policy_object_t) {
+CELL(policy_param, admission_policy_object_t) {
     const Admissionregistration__ParamKind *kind = o->spec ? o->spec->paramkind : NULL;
     if (!kind) return "<unset>";
     return arena_printf(a, "%s/%s", or_empty(kind->apiversion), or_empty(kind->kind));

@@ -1,4 +1,4 @@
-// autoscaler_validate - what must hold of a HorizontalPodAutoscaler (facts: k8s-validation).
+// autoscaler_validate - what must hold of a HorizontalPodAutoscaler.
 #include "runtime/api/helpers/resources.h"
 #include "runtime/api/kinds/autoscaling/autoscaler.h"
 

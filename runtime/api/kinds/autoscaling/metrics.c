@@ -3,14 +3,14 @@
 #include "runtime/api/kinds/kind.h"
 #include "runtime/api/values/quantity.h"
 
-typedef MetricsV1beta1__NodeMetrics node_metrics_t;
-typedef MetricsV1beta1__PodMetrics pod_metrics_t;
-typedef MetricsV1beta1__NodeMetrics__UsageEntry amount_t; // both maps have this layout
+typedef MetricsV1beta1__NodeMetrics metrics_node_metrics_t;
+typedef MetricsV1beta1__PodMetrics metrics_pod_metrics_t;
+typedef MetricsV1beta1__NodeMetrics__UsageEntry metrics_amount_t; // both maps have this layout
 
 enum { MILLI, MEBI };
 
 // ---- columns ------------------------------------------------------------------------------------
-static __int128 nano_of(const amount_t *const *usage, size_t len, const char *name) {
+static __int128 nano_of(const metrics_amount_t *const *usage, size_t len, const char *name) {
     quantity_t q;
     for (size_t i = 0; i < len; i++)
         if (usage[i]->value && streq(or_empty(usage[i]->key), name) &&
@@ -25,15 +25,18 @@ static const char *amount_text(arena_t *a, __int128 nano, int unit) {
                          : arena_printf(a, "%lldMi", (long long)(quantity_value(q) >> 20));
 }
 
-static const char *node_amount(arena_t *a, const node_metrics_t *m, const char *name, int unit) {
-    return amount_text(a, nano_of((const amount_t *const *)m->usage, m->n_usage, name), unit);
+static const char *node_amount(arena_t *a, const metrics_node_metrics_t *m, const char *name,
+                               int unit) {
+    return amount_text(a, nano_of((const metrics_amount_t *const *)m->usage, m->n_usage, name),
+                       unit);
 }
 
-static const char *pod_amount(arena_t *a, const pod_metrics_t *m, const char *name, int unit) {
+static const char *pod_amount(arena_t *a, const metrics_pod_metrics_t *m, const char *name,
+                              int unit) {
     __int128 sum = 0;
     for (size_t i = 0; i < m->n_containers; i++)
-        sum += nano_of((const amount_t *const *)m->containers[i]->usage, m->containers[i]->n_usage,
-                       name);
+        sum += nano_of((const metrics_amount_t *const *)m->containers[i]->usage,
+                       m->containers[i]->n_usage, name);
     return amount_text(a, sum, unit);
 }
 
@@ -41,12 +44,12 @@ static const char *window_text(arena_t *a, const Meta__Duration *window) {
     return arena_printf(a, "%.1fs", window ? (double)window->duration / 1e9 : 0);
 }
 
-CELL(node_cpu, node_metrics_t) { return node_amount(a, o, "cpu", MILLI); }
-CELL(node_memory, node_metrics_t) { return node_amount(a, o, "memory", MEBI); }
-CELL(node_window, node_metrics_t) { return window_text(a, o->window); }
-CELL(pod_cpu, pod_metrics_t) { return pod_amount(a, o, "cpu", MILLI); }
-CELL(pod_memory, pod_metrics_t) { return pod_amount(a, o, "memory", MEBI); }
-CELL(pod_window, pod_metrics_t) { return window_text(a, o->window); }
+CELL(node_cpu, metrics_node_metrics_t) { return node_amount(a, o, "cpu", MILLI); }
+CELL(node_memory, metrics_node_metrics_t) { return node_amount(a, o, "memory", MEBI); }
+CELL(node_window, metrics_node_metrics_t) { return window_text(a, o->window); }
+CELL(pod_cpu, metrics_pod_metrics_t) { return pod_amount(a, o, "cpu", MILLI); }
+CELL(pod_memory, metrics_pod_metrics_t) { return pod_amount(a, o, "memory", MEBI); }
+CELL(pod_window, metrics_pod_metrics_t) { return window_text(a, o->window); }
 
 #define USAGE_COLUMNS(of)                                                               \
     {                                                                                   \

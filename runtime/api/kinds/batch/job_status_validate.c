@@ -12,14 +12,14 @@ typedef struct {
     const Batch__JobStatus *now, *was;
     bool is_complete, has_failed, is_finished;
     bool complete_changes, failed_changes, finished_changes;
-} check_t;
+} job_status_check_t;
 
 // ---- small parts --------------------------------------------------------------------------------
-static void tell_conditions(const check_t *c, const char *detail) {
+static void tell_conditions(const job_status_check_t *c, const char *detail) {
     tell_invalid_raw(c->e, PATH(c->path, "conditions"), detail, NULL);
 }
 
-static const char *time_text(const check_t *c, const Meta__Time *time) {
+static const char *time_text(const job_status_check_t *c, const Meta__Time *time) {
     return go_message(c->e, time ? &time->base : NULL);
 }
 
@@ -27,9 +27,13 @@ static bool same_time(const Meta__Time *a, const Meta__Time *b) {
     return time_wall_ms(a) == time_wall_ms(b);
 }
 
-static bool is_now(const check_t *c, const char *type) { return job_has_condition(c->job, type); }
-static bool was_then(const check_t *c, const char *type) { return job_has_condition(c->old, type); }
-static bool changes(const check_t *c, const char *type) {
+static bool is_now(const job_status_check_t *c, const char *type) {
+    return job_has_condition(c->job, type);
+}
+static bool was_then(const job_status_check_t *c, const char *type) {
+    return job_has_condition(c->old, type);
+}
+static bool changes(const job_status_check_t *c, const char *type) {
     return is_now(c, type) != was_then(c, type);
 }
 
@@ -39,8 +43,8 @@ static size_t uncounted(const Batch__JobStatus *status) {
 }
 
 // ---- the status alone ---------------------------------------------------------------------------
-static void check_uids(const check_t *c, const char *name, const char *const *at, size_t len,
-                       const names_t *all, size_t before) {
+static void check_uids(const job_status_check_t *c, const char *name, const char *const *at,
+                       size_t len, const names_t *all, size_t before) {
     const path_t *path = PATH(PATH(c->path, "uncountedTerminatedPods"), name);
     for (size_t i = 0; i < len; i++) {
         if (is_empty(at[i]))
@@ -50,7 +54,7 @@ static void check_uids(const check_t *c, const char *name, const char *const *at
     }
 }
 
-static void check_counts(const check_t *c) {
+static void check_counts(const job_status_check_t *c) {
     const Batch__JobStatus *s = c->now;
     check_not_negative(c->e, PATH(c->path, "active"), s->active);
     check_not_negative(c->e, PATH(c->path, "succeeded"), s->succeeded);
@@ -67,7 +71,7 @@ static void check_counts(const check_t *c) {
     check_uids(c, "failed", u->failed, u->n_failed, &all, u->n_succeeded);
 }
 
-static void check_times(const check_t *c) {
+static void check_times(const job_status_check_t *c) {
     const Batch__JobStatus *s = c->now;
     const path_t *path = PATH(c->path, "completionTime");
     bool completion_changes = !same_time(s->completiontime, c->was->completiontime);
@@ -85,7 +89,7 @@ static void check_times(const check_t *c) {
                          "must be equal to or after `startTime`");
 }
 
-static void check_end(const check_t *c) {
+static void check_end(const job_status_check_t *c) {
     const Batch__JobStatus *s = c->now;
     if ((c->failed_changes ||
          !streq(or_empty(s->failedindexes), or_empty(c->was->failedindexes))) &&
@@ -110,7 +114,7 @@ static void check_end(const check_t *c) {
                          "must be empty for finished job");
 }
 
-static void check_indexes(const check_t *c) {
+static void check_indexes(const job_status_check_t *c) {
     const Batch__JobStatus *s = c->now;
     const char *completed = or_empty(s->completedindexes), *failed = s->failedindexes;
     const path_t *completed_path = PATH(c->path, "completedIndexes"),
@@ -153,7 +157,7 @@ static void check_indexes(const check_t *c) {
     }
 }
 
-static void check_running(const check_t *c) {
+static void check_running(const job_status_check_t *c) {
     const Batch__JobStatus *s = c->now;
     bool terminating_changes = s->terminating != c->was->terminating;
     if ((c->finished_changes || terminating_changes) && c->is_finished && s->terminating > 0)
@@ -173,7 +177,7 @@ static void check_running(const check_t *c) {
 }
 
 // ---- what it was before -------------------------------------------------------------------------
-static void check_change(const check_t *c) {
+static void check_change(const job_status_check_t *c) {
     static const char *const terminal[] = {"Failed", "Complete", "FailureTarget"};
     const Batch__JobStatus *s = c->now, *was = c->was;
     for (size_t i = 0; i < LENGTH_OF(terminal); i++)
@@ -211,7 +215,7 @@ void job_validate_status(const ProtobufCMessage *obj, const ProtobufCMessage *ol
     static const Batch__JobStatus no_status = {.base.descriptor = &batch__job_status__descriptor};
     static const Batch__JobSpec no_spec = {.base.descriptor = &batch__job_spec__descriptor};
     const Batch__Job *job = (const Batch__Job *)obj, *before = (const Batch__Job *)old;
-    check_t c = {.e = e, .path = PATH(ROOT, "status"), .job = job, .old = before};
+    job_status_check_t c = {.e = e, .path = PATH(ROOT, "status"), .job = job, .old = before};
     c.spec = job->spec ? job->spec : &no_spec;
     c.now = job->status ? job->status : &no_status;
     c.was = before->status ? before->status : &no_status;

@@ -270,7 +270,7 @@ static void add_system(page_t *page, const Core__NodeSystemInfo *info) {
 
 typedef struct {
     __int128 requests, limits;
-} ask_t; // in nano units
+} node_ask_t; // in nano units
 
 static __int128 amount(const void *entries, size_t len, const char *resource) {
     const char *text = quantity_entry_find(entries, len, resource);
@@ -278,12 +278,13 @@ static __int128 amount(const void *entries, size_t len, const char *resource) {
     return text && quantity_parse(text, &q) == ERR_OK ? q.nano : 0;
 }
 
-static ask_t pod_asks(arena_t *arena, const Core__Pod *pod, const char *resource) {
-    if (!pod->spec) return (ask_t){0};
+static node_ask_t pod_asks(arena_t *arena, const Core__Pod *pod, const char *resource) {
+    if (!pod->spec) return (node_ask_t){0};
     quantities_t requests = pod_requests(arena, pod->spec), limits = pod_limits(arena, pod->spec);
     const quantities_item_t *request = quantities_find(&requests, resource);
     const quantities_item_t *limit = quantities_find(&limits, resource);
-    return (ask_t){.requests = request ? request->q.nano : 0, .limits = limit ? limit->q.nano : 0};
+    return (node_ask_t){.requests = request ? request->q.nano : 0,
+                        .limits = limit ? limit->q.nano : 0};
 }
 
 enum { PERCENT = 100 };
@@ -311,7 +312,7 @@ static void add_pods(page_t *page, const Core__NodeStatus *status) {
         status->n_allocatable ? (const void *)status->allocatable : (const void *)status->capacity;
     size_t room_len = status->n_allocatable ? status->n_allocatable : status->n_capacity;
     __int128 cpu = amount(room, room_len, "cpu"), memory = amount(room, room_len, "memory");
-    ask_t sums[LENGTH_OF(resources)] = {0};
+    node_ask_t sums[LENGTH_OF(resources)] = {0};
     size_t count = 0;
     for (size_t i = 0; i < page->extra->pods_len; i++)
         count += !pod_has_ended(page->extra->pods[i]);
@@ -326,14 +327,14 @@ static void add_pods(page_t *page, const Core__NodeStatus *status) {
         const Core__Pod *pod = page->extra->pods[i];
         if (pod_has_ended(pod)) continue;
         const Meta__ObjectMeta *meta = object_meta_read(&pod->base);
-        ask_t c = pod_asks(page->arena, pod, "cpu"), m = pod_asks(page->arena, pod, "memory");
+        node_ask_t c = pod_asks(page->arena, pod, "cpu"), m = pod_asks(page->arena, pod, "memory");
         page_add(page, 1, "%s\t%s\t\t%s\t%s\t%s\t%s\t%s\n", or_empty(meta->namespace_),
                  or_empty(meta->name), share(page, c.requests, cpu, false),
                  share(page, c.limits, cpu, false), share(page, m.requests, memory, true),
                  share(page, m.limits, memory, true),
                  page_since(page, time_wall_ms(meta->creationtimestamp)));
         for (size_t r = 0; r < LENGTH_OF(resources); r++) {
-            ask_t one = pod_asks(page->arena, pod, resources[r]);
+            node_ask_t one = pod_asks(page->arena, pod, resources[r]);
             sums[r].requests += one.requests;
             sums[r].limits += one.limits;
         }

@@ -1,4 +1,4 @@
-// pod_validate - a pod: created, updated, its status (facts: k8s-validation, Pod).
+// pod_validate - a pod: created, updated, its status.
 #include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/helpers/pod.h"
 #include <ctype.h>

@@ -5,7 +5,7 @@
 #include "runtime/api/kinds/podspec/workload.h"
 
 typedef Core__ReplicationController controller_t;
-typedef Core__ReplicationControllerSpec spec_t;
+typedef Core__ReplicationControllerSpec replication_spec_t;
 
 // ---- defaults -----------------------------------------------------------------------------------
 // Every map<string, string> has entries of one shape, so the template's serve as the selector's.
@@ -25,7 +25,7 @@ selector_of_labels(arena_t *arena, const Meta__ObjectMeta *from) {
 static void replicationcontroller_defaults(arena_t *arena, ProtobufCMessage *obj) {
     Meta__ObjectMeta *meta = object_meta(arena, obj);
     fill_message(arena, obj, "status");
-    spec_t *spec = fill_message(arena, obj, "spec");
+    replication_spec_t *spec = fill_message(arena, obj, "spec");
     FILL_PTR(spec, replicas, 1);
     if (!spec->template_) return;
     template_defaults(arena, spec->template_);
@@ -42,7 +42,7 @@ static void replicationcontroller_defaults(arena_t *arena, ProtobufCMessage *obj
 }
 
 // ---- validation ---------------------------------------------------------------------------------
-static bool selects(const spec_t *spec, const Core__PodTemplateSpec *template) {
+static bool selects(const replication_spec_t *spec, const Core__PodTemplateSpec *template) {
     const Meta__ObjectMeta *meta = object_meta_read(&template->base);
     for (size_t i = 0; i < spec->n_selector; i++) {
         const char *value =
@@ -52,7 +52,8 @@ static bool selects(const spec_t *spec, const Core__PodTemplateSpec *template) {
     return true;
 }
 
-static void check_rc_template(field_errors_t *e, const path_t *path, const spec_t *spec) {
+static void check_rc_template(field_errors_t *e, const path_t *path,
+                              const replication_spec_t *spec) {
     const Core__PodTemplateSpec *template = spec->template_;
     if (!template) {
         tell_required(e, path, NULL);
@@ -69,9 +70,10 @@ static void check_rc_template(field_errors_t *e, const path_t *path, const spec_
 
 static void replicationcontroller_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old,
                                            field_errors_t *e) {
-    static const spec_t empty = {.base.descriptor = &core__replication_controller_spec__descriptor};
+    static const replication_spec_t empty = {.base.descriptor =
+                                                 &core__replication_controller_spec__descriptor};
     const path_t *path = PATH(ROOT, "spec");
-    const spec_t *spec = ((const controller_t *)obj)->spec;
+    const replication_spec_t *spec = ((const controller_t *)obj)->spec;
     if (!spec) spec = &empty;
     check_meta(e, obj, old, true, rule_dns_subdomain);
     check_template_pod_level(e, obj, old);

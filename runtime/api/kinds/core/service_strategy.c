@@ -1,5 +1,5 @@
 // service_strategy - what a Service keeps over updates although the client did not send it, and
-// what it loses when its type changes (facts: k8s-strategy, Service).
+// what it loses when its type changes.
 //
 // Allocating addresses and node ports is the API server's work; here only values that are already
 // allocated move, so that a PUT without clusterIP or nodePort keeps them.

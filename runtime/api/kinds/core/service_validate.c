@@ -1,4 +1,4 @@
-// service_validate - Service (facts: k8s-validation). Node ports and addresses are checked against
+// service_validate - Service. Node ports and addresses are checked against
 // what is free by whoever allocates them.
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/kinds/core/service.h"

@@ -1,5 +1,4 @@
-// custom - what all custom kinds have in common, and how a definition becomes a row
-// (facts: k8s-strategy of custom resources).
+// custom - what all custom kinds have in common, and how a definition becomes a row.
 #include "runtime/api/custom.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/kinds/kind.h"

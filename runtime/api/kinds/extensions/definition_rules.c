@@ -2,7 +2,7 @@
 #include "runtime/api/cel/cel.h"
 #include "runtime/api/kinds/extensions/definition.h"
 
-typedef Apiextensions__ValidationRule rule_t;
+typedef Apiextensions__ValidationRule definition_rules_rule_t;
 
 static bool is_blank(const char *text) {
     text = or_empty(text);
@@ -12,7 +12,7 @@ static bool is_blank(const char *text) {
 static bool has_break(const char *text) { return strpbrk(or_empty(text), "\r\n") != NULL; }
 
 // ---- what stands around an expression -----------------------------------------------------------
-static void check_texts(field_errors_t *e, const path_t *at, const rule_t *rule) {
+static void check_texts(field_errors_t *e, const path_t *at, const definition_rules_rule_t *rule) {
     static const char *const reasons[] = {"FieldValueDuplicate", "FieldValueForbidden",
                                           "FieldValueInvalid", "FieldValueRequired", NULL};
     const char *message = or_empty(rule->message), *field = or_empty(rule->fieldpath);
@@ -44,7 +44,7 @@ void check_rule_texts(field_errors_t *e, const path_t *path, const schema_props_
 
 // ---- expressions --------------------------------------------------------------------------------
 // The rule as Go prints it.
-static const char *go_rule(field_errors_t *e, const rule_t *rule) {
+static const char *go_rule(field_errors_t *e, const definition_rules_rule_t *rule) {
     return arena_printf(e->arena,
                         "apiextensions.ValidationRule{Rule:%s, Message:%s, MessageExpression:%s, "
                         "Reason:(*apiextensions.FieldValueErrorReason)(nil), FieldPath:%s, "
@@ -55,8 +55,9 @@ static const char *go_rule(field_errors_t *e, const rule_t *rule) {
                         field_quoted(e, or_empty(rule->fieldpath)));
 }
 
-static void check_compiles(field_errors_t *e, const path_t *path, const rule_t *rule,
-                           const char *text, const char *what, const char *wants) {
+static void check_compiles(field_errors_t *e, const path_t *path,
+                           const definition_rules_rule_t *rule, const char *text, const char *what,
+                           const char *wants) {
     static const char *const variables[] = {"self", "oldSelf", NULL};
     bool is_message = streq(wants, "string");
     const cel_t *cel;
@@ -74,7 +75,7 @@ static void check_compiles(field_errors_t *e, const path_t *path, const rule_t *
 }
 
 // `lost`: the list or map above, whose parts cannot be told from what they were; NULL: none.
-static void check_rule_of(field_errors_t *e, const path_t *at, const rule_t *rule,
+static void check_rule_of(field_errors_t *e, const path_t *at, const definition_rules_rule_t *rule,
                           const path_t *lost) {
     static const char *const variables[] = {"self", NULL};
     const cel_t *cel;

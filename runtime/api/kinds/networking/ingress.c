@@ -15,9 +15,10 @@ static void ingress_defaults(arena_t *arena, ProtobufCMessage *obj) {
 // Names a backend's service in one text and one number or name; all other fields have the numbers
 // that they have in v1.
 typedef ExtensionsV1beta1__IngressBackend old_backend_t;
-typedef Networking__IngressBackend backend_t;
+typedef Networking__IngressBackend ingress_backend_t;
 
-static void backend_to_stored(arena_t *arena, const old_backend_t *old, backend_t *ret_now) {
+static void backend_to_stored(arena_t *arena, const old_backend_t *old,
+                              ingress_backend_t *ret_now) {
     if (!old || !ret_now || is_empty(old->servicename)) return;
     ret_now->service = MSG_NEW(arena, Networking__IngressServiceBackend,
                                networking__ingress_service_backend__descriptor);
@@ -31,7 +32,8 @@ static void backend_to_stored(arena_t *arena, const old_backend_t *old, backend_
         SET_NUM(ret_now->service->port, number, port->intval);
 }
 
-static void backend_from_stored(arena_t *arena, const backend_t *now, old_backend_t *ret_old) {
+static void backend_from_stored(arena_t *arena, const ingress_backend_t *now,
+                                old_backend_t *ret_old) {
     if (!now || !ret_old || !now->service) return;
     const Networking__ServiceBackendPort *port = now->service->port;
     ret_old->servicename = now->service->name;
@@ -42,12 +44,12 @@ static void backend_from_stored(arena_t *arena, const backend_t *now, old_backen
 
 typedef ExtensionsV1beta1__HTTPIngressRuleValue old_http_t;
 typedef Networking__HTTPIngressRuleValue http_t;
-typedef void backend_fn(arena_t *arena, old_backend_t *old, backend_t *now);
+typedef void backend_fn(arena_t *arena, old_backend_t *old, ingress_backend_t *now);
 
-static void to_stored(arena_t *arena, old_backend_t *old, backend_t *now) {
+static void to_stored(arena_t *arena, old_backend_t *old, ingress_backend_t *now) {
     backend_to_stored(arena, old, now);
 }
-static void from_stored(arena_t *arena, old_backend_t *old, backend_t *now) {
+static void from_stored(arena_t *arena, old_backend_t *old, ingress_backend_t *now) {
     backend_from_stored(arena, now, old);
 }
 

@@ -1,4 +1,4 @@
-// ingress_validate - the rules of an Ingress (facts: k8s-validation).
+// ingress_validate - the rules of an Ingress.
 #include "runtime/api/kinds/networking/ingress.h"
 
 #define CLASS_KEY "kubernetes.io/ingress.class" // older than the field

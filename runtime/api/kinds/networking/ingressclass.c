@@ -1,11 +1,11 @@
 // ingressclass - IngressClass.
 #include "runtime/api/kinds/networking/ingress.h"
 
-typedef Networking__IngressClass class_object_t;
+typedef Networking__IngressClass ingress_class_object_t;
 enum { CONTROLLER_MAX = 250 };
 
 static void class_defaults(arena_t *arena, ProtobufCMessage *obj) {
-    class_object_t *class = (class_object_t *)obj;
+    ingress_class_object_t *class = (ingress_class_object_t *)obj;
     object_meta(arena, obj);
     FILL_MSG(arena, class->spec, Networking__IngressClassSpec,
              networking__ingress_class_spec__descriptor);
@@ -35,8 +35,9 @@ static void check_parameters(field_errors_t *e, const path_t *path,
 
 static void class_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old,
                            field_errors_t *e) {
-    const Networking__IngressClassSpec *spec = ((const class_object_t *)obj)->spec;
-    const Networking__IngressClassSpec *before = old ? ((const class_object_t *)old)->spec : NULL;
+    const Networking__IngressClassSpec *spec = ((const ingress_class_object_t *)obj)->spec;
+    const Networking__IngressClassSpec *before =
+        old ? ((const ingress_class_object_t *)old)->spec : NULL;
     const path_t *path = PATH(ROOT, "spec"), *controller = PATH(path, "controller");
     check_meta(e, obj, old, false, rule_dns_subdomain);
     if (!spec) return;
@@ -49,8 +50,8 @@ static void class_validate(const ProtobufCMessage *obj, const ProtobufCMessage *
 }
 
 // ---- texts --------------------------------------------------------------------------------------
-CELL(class_controller, class_object_t) { return o->spec ? o->spec->controller : NULL; }
-CELL(class_parameters, class_object_t) {
+CELL(class_controller, ingress_class_object_t) { return o->spec ? o->spec->controller : NULL; }
+CELL(class_parameters, ingress_class_object_t) {
     const Networking__IngressClassParametersReference *p = o->spec ? o->spec->parameters : NULL;
     if (!p) return "<none>";
     return arena_printf(a, "%s%s%s/%s", or_empty(p->kind), p->apigroup ? "." : "",
@@ -66,7 +67,7 @@ static const column_t class_columns[] = {
 };
 
 static void describe_class(page_t *page, const ProtobufCMessage *obj) {
-    const Networking__IngressClassSpec *spec = ((const class_object_t *)obj)->spec;
+    const Networking__IngressClassSpec *spec = ((const ingress_class_object_t *)obj)->spec;
     const Networking__IngressClassParametersReference *p = spec ? spec->parameters : NULL;
     page_meta(page, obj);
     page_add(page, 0, "Controller:\t%s\n", spec ? or_empty(spec->controller) : "");

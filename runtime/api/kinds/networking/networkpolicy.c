@@ -4,7 +4,7 @@
 #include "runtime/api/kinds/podspec/workload.h"
 #include "runtime/api/selector.h"
 
-typedef Networking__NetworkPolicy policy_object_t;
+typedef Networking__NetworkPolicy network_policy_object_t;
 typedef Networking__NetworkPolicyPort policy_port_t;
 typedef Networking__NetworkPolicyPeer policy_peer_t;
 
@@ -14,7 +14,7 @@ static void port_defaults(policy_port_t *const *ports, size_t len) {
 }
 
 static void policy_defaults(arena_t *arena, ProtobufCMessage *obj) {
-    policy_object_t *policy = (policy_object_t *)obj;
+    network_policy_object_t *policy = (network_policy_object_t *)obj;
     object_meta(arena, obj);
     FILL_MSG(arena, policy->spec, Networking__NetworkPolicySpec,
              networking__network_policy_spec__descriptor);
@@ -100,7 +100,7 @@ static void check_traffic(field_errors_t *e, const path_t *path, const char *to_
 static void policy_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old,
                             field_errors_t *e) {
     static const char *const types[] = {"Ingress", "Egress", NULL};
-    const Networking__NetworkPolicySpec *spec = ((const policy_object_t *)obj)->spec;
+    const Networking__NetworkPolicySpec *spec = ((const network_policy_object_t *)obj)->spec;
     const path_t *path = PATH(ROOT, "spec"), *in = PATH(path, "ingress"),
                  *out = PATH(path, "egress");
     check_meta(e, obj, old, true, rule_dns_subdomain);

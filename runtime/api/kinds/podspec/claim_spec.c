@@ -1,5 +1,5 @@
 // claim_spec - the spec of a PersistentVolumeClaim, which stateful sets and ephemeral volumes have
-// too, and what claims and volumes have in common (facts: k8s-validation, k8s-print-columns).
+// too, and what claims and volumes have in common.
 #include "runtime/api/kinds/podspec/volume.h"
 #include "runtime/api/values/quantity.h"
 

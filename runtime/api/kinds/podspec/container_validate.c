@@ -1,4 +1,4 @@
-// container_validate - the containers of a pod (facts: k8s-validation, PodSpec spec.containers).
+// container_validate - the containers of a pod.
 #include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/values/quantity.h"

@@ -1,5 +1,4 @@
-// placement_validate - where a pod may go: affinity, tolerations, spreading (facts:
-// k8s-validation).
+// placement_validate - where a pod may go: affinity, tolerations, spreading.
 #include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/kinds/podspec/volume.h"
 

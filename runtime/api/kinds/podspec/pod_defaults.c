@@ -1,5 +1,4 @@
-// pod_defaults - what a pod, or the template of one, is given where its author said nothing
-// (facts: k8s-defaults).
+// pod_defaults - what a pod, or the template of one, is given where its author said nothing.
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/kinds/podspec/volume.h"

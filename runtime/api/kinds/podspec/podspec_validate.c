@@ -1,4 +1,4 @@
-// podspec_validate - a pod's spec, alone or in a template (facts: k8s-validation, PodSpec).
+// podspec_validate - a pod's spec, alone or in a template.
 #include "runtime/api/kinds/podspec/podspec.h"
 
 enum { NAMESERVERS_MAX = 3, SEARCHES_MAX = 32, SEARCHES_MAX_BYTES = 2048 };

@@ -1,4 +1,4 @@
-// resource_validate - requests and limits of containers (facts: k8s-validation, resources).
+// resource_validate - requests and limits of containers.
 #include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/helpers/resources.h"
 

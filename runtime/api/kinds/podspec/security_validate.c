@@ -1,4 +1,4 @@
-// security_validate - security contexts of pods and containers (facts: k8s-validation).
+// security_validate - security contexts of pods and containers.
 #include "runtime/api/kinds/podspec/podspec.h"
 
 enum { SYSCTL_NAME_MAX = 253, APPARMOR_PROFILE_MAX = 4095 };

@@ -1,5 +1,4 @@
-// volume_spec - the spec of a PersistentVolume, which a VolumeAttachment may have inside (facts:
-// k8s-validation).
+// volume_spec - the spec of a PersistentVolume, which a VolumeAttachment may have inside.
 #include "runtime/api/kinds/podspec/volume.h"
 
 #define NOT_INLINE "may not be specified in the context of inline volumes"

@@ -1,4 +1,4 @@
-// volume_validate - the volumes of a pod (facts: k8s-validation, PodSpec spec.volumes).
+// volume_validate - the volumes of a pod.
 #include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/kinds/podspec/volume.h"
 #include "runtime/api/values/quantity.h"

@@ -2,12 +2,12 @@
 #include "k8s/storage_v1.pb-c.h"
 #include "runtime/api/kinds/podspec/volume.h"
 
-typedef Storage__StorageClass class_object_t;
+typedef Storage__StorageClass storage_class_object_t;
 enum { PARAMETERS_MAX = 512, PARAMETERS_MAX_BYTES = 256 << 10 };
 
 // ---- defaults -----------------------------------------------------------------------------------
 static void class_defaults(arena_t *arena, ProtobufCMessage *obj) {
-    class_object_t *class = (class_object_t *)obj;
+    storage_class_object_t *class = (storage_class_object_t *)obj;
     object_meta(arena, obj);
     FILL_STR_PTR(class->reclaimpolicy, "Delete");
     FILL_STR_PTR(class->volumebindingmode, "Immediate");
@@ -65,7 +65,7 @@ static void check_topology(field_errors_t *e, const path_t *path,
     }
 }
 
-static void check_topologies(field_errors_t *e, const class_object_t *class) {
+static void check_topologies(field_errors_t *e, const storage_class_object_t *class) {
     const path_t *path = PATH(ROOT, "allowedTopologies");
     size_t len = class->n_allowedtopologies;
     const char **texts = ARENA_ARRAY(e->arena, const char *, len + 1);
@@ -86,8 +86,8 @@ static void check_topologies(field_errors_t *e, const class_object_t *class) {
             tell_duplicate(e, PATH(PATH_AT(path, i), "matchLabelExpressions"), "");
 }
 
-static void check_class_update(field_errors_t *e, const class_object_t *class,
-                               const class_object_t *old) {
+static void check_class_update(field_errors_t *e, const storage_class_object_t *class,
+                               const storage_class_object_t *old) {
     if (!same_entries(class->parameters, class->n_parameters, old->parameters, old->n_parameters))
         tell_forbidden(e, PATH(ROOT, "parameters"), "updates to parameters are forbidden.");
     if (!streq(or_empty(class->provisioner), or_empty(old->provisioner)))
@@ -102,10 +102,10 @@ static void class_validate(const ProtobufCMessage *obj, const ProtobufCMessage *
                            field_errors_t *e) {
     static const char *const policies[] = {"Delete", "Retain", NULL};
     static const char *const modes[] = {"Immediate", "WaitForFirstConsumer", NULL};
-    const class_object_t *class = (const class_object_t *)obj;
+    const storage_class_object_t *class = (const storage_class_object_t *)obj;
     check_meta(e, obj, old, false, rule_dns_subdomain);
     if (old) {
-        check_class_update(e, class, (const class_object_t *)old);
+        check_class_update(e, class, (const storage_class_object_t *)old);
         return;
     }
     check_provisioner(e, PATH(ROOT, "provisioner"), class->provisioner);
@@ -125,18 +125,18 @@ bool is_default_class(const ProtobufCMessage *obj) {
     return false;
 }
 
-CELL(class_name, class_object_t) {
+CELL(class_name, storage_class_object_t) {
     const char *name = or_empty(object_meta_read(&o->base)->name);
     return is_default_class(&o->base) ? arena_printf(a, "%s (default)", name) : name;
 }
-CELL(class_provisioner, class_object_t) { return o->provisioner; }
-CELL(class_policy, class_object_t) {
+CELL(class_provisioner, storage_class_object_t) { return o->provisioner; }
+CELL(class_policy, storage_class_object_t) {
     return is_empty(o->reclaimpolicy) ? "Delete" : o->reclaimpolicy;
 }
-CELL(class_mode, class_object_t) {
+CELL(class_mode, storage_class_object_t) {
     return is_empty(o->volumebindingmode) ? "Immediate" : o->volumebindingmode;
 }
-CELL(class_expansion, class_object_t) { return o->allowvolumeexpansion ? "true" : "false"; }
+CELL(class_expansion, storage_class_object_t) { return o->allowvolumeexpansion ? "true" : "false"; }
 
 static const column_t class_columns[] = {
     {"Name", "Name must be unique within a namespace.", 0, class_name},
@@ -149,7 +149,7 @@ static const column_t class_columns[] = {
     COLUMNS_END,
 };
 
-static void add_topologies(page_t *page, const class_object_t *class) {
+static void add_topologies(page_t *page, const storage_class_object_t *class) {
     if (!class->n_allowedtopologies) return;
     page_add(page, 0, "AllowedTopologies:\t\n");
     for (size_t t = 0; t < class->n_allowedtopologies; t++) {
@@ -167,7 +167,7 @@ static void add_topologies(page_t *page, const class_object_t *class) {
 }
 
 static void describe_class(page_t *page, const ProtobufCMessage *obj) {
-    const class_object_t *class = (const class_object_t *)obj;
+    const storage_class_object_t *class = (const storage_class_object_t *)obj;
     const Meta__ObjectMeta *meta = object_meta_read(obj);
     page_head(page, obj);
     page_add(page, 0, "IsDefaultClass:\t%s\n", is_default_class(obj) ? "Yes" : "No");

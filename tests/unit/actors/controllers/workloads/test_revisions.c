@@ -5,7 +5,7 @@
 
 Test(revisions, the_current_one_has_the_highest_number)
 {
-    revision_t all[] = {{.revision = 3}, {.revision = 1}, {.revision = 2}};
+    revision_entry_t all[] = {{.revision = 3}, {.revision = 1}, {.revision = 2}};
     cr_expect_eq(revisions_number(all, 0), 1);
     cr_expect_eq(revisions_number(all, 3), 4, "none is current yet");
     all[0].is_current = true;
@@ -17,10 +17,10 @@ Test(revisions, the_current_one_has_the_highest_number)
 
 Test(revisions, the_oldest_that_are_not_in_use_go)
 {
-    revision_t all[] = {{.name = "d", .revision = 4, .is_current = true},
-                        {.name = "c", .revision = 3},
-                        {.name = "a", .revision = 1, .is_in_use = true},
-                        {.name = "b", .revision = 2}};
+    revision_entry_t all[] = {{.name = "d", .revision = 4, .is_current = true},
+                              {.name = "c", .revision = 3},
+                              {.name = "a", .revision = 1, .is_in_use = true},
+                              {.name = "b", .revision = 2}};
     cr_expect_eq(revisions_spent(all, LENGTH_OF(all), 3), 0);
     cr_expect_eq(revisions_spent(all, LENGTH_OF(all), 2), 1);
     cr_expect_str_eq(all[0].name, "b");

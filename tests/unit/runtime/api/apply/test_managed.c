@@ -11,7 +11,7 @@ typedef struct {
     const char *sent;
     const char *owners; // "a Apply {…}", joined by "; ", or the refusal
     const char *holds;  // part of the object's JSON; NULL: not looked at
-} step_t;
+} managed_step_t;
 
 static const char *quoted(arena_t *a, const char *text, char from, char to) {
     char *out = arena_strdup(a, text);
@@ -32,7 +32,7 @@ static const char *owners_of(arena_t *a, const ProtobufCMessage *obj) {
     return quoted(a, text_str(&out), '"', '\'');
 }
 
-static const char *run_step(arena_t *a, const kind_t *k, const step_t *step, int64_t now_ms,
+static const char *run_step(arena_t *a, const kind_t *k, const managed_step_t *step, int64_t now_ms,
                             ProtobufCMessage **obj) {
     char *manager = arena_strdup(a, step->manager);
     bool forces = has_suffix(manager, "!");
@@ -58,7 +58,7 @@ static const char *run_step(arena_t *a, const kind_t *k, const step_t *step, int
     return owners_of(a, made);
 }
 
-static void tell(const kind_t *k, const step_t *steps, size_t len) {
+static void tell(const kind_t *k, const managed_step_t *steps, size_t len) {
     arena_t a = {0};
     ProtobufCMessage *obj = NULL;
     for (size_t i = 0; i < len; i++) {
@@ -77,7 +77,7 @@ static void tell(const kind_t *k, const step_t *steps, size_t len) {
 
 Test(managed, shares_takes_and_gives_up_fields)
 {
-    static const step_t steps[] = {
+    static const managed_step_t steps[] = {
         {"a", true, "{'data':{'a':'1','b':'2'}}", "a Apply {'f:data':{'f:a':{},'f:b':{}}}", NULL},
         {"a", true, "{'data':{'a':'1'}}", "a Apply {'f:data':{'f:a':{}}}", "'data':{'a':'1'}"},
         {"b", true, "{'data':{'a':'1','c':'3'}}",
@@ -106,7 +106,7 @@ Test(managed, shares_takes_and_gives_up_fields)
 
 Test(managed, knows_items_by_their_keys)
 {
-    static const step_t steps[] = {
+    static const managed_step_t steps[] = {
         {"a", true, "{'spec':{'clusterIP':'None','ports':[{'port':80}]}}",
          "a Apply {'f:spec':{'f:clusterIP':{},'f:ports':{'k:{\\'port\\':80,\\'protocol\\':\\'TCP\\'"
          "}':{'.':{},'f:port':{}}}}}",
@@ -136,7 +136,7 @@ Test(managed, knows_items_by_their_keys)
 
 Test(managed, owns_what_a_client_created)
 {
-    static const step_t steps[] = {
+    static const managed_step_t steps[] = {
         {"m", false,
          "{'metadata':{'name':'d','labels':{'x':'y'}},'spec':{'replicas':2,'selector':{"
          "'matchLabels':{'a':'b'}},'template':{'metadata':{'labels':{'a':'b'}},'spec':{"
@@ -162,7 +162,7 @@ Test(managed, owns_what_a_client_created)
 // [] is a value, where a list must be there; what was left out is none.
 Test(managed, owns_an_empty_list)
 {
-    static const step_t limits[] = {
+    static const managed_step_t limits[] = {
         {"m", false, "{'metadata':{'name':'l'},'spec':{'limits':[]}}",
          "m Update {'f:spec':{'f:limits':{}}}", "'spec':{'limits':null}"},
         {"u", false, "{'metadata':{'labels':{'x':'y'}}}",
@@ -170,7 +170,7 @@ Test(managed, owns_an_empty_list)
          "}}}",
          NULL},
     };
-    static const step_t slice[] = {
+    static const managed_step_t slice[] = {
         {"m", false, "{'metadata':{'name':'s'},'addressType':'IPv4'}",
          "m Update {'f:addressType':{},'f:endpoints':{}}", "'ports':null"},
     };
@@ -181,7 +181,7 @@ Test(managed, owns_an_empty_list)
 // What controllers wrote has no owner. It stays when the only manager gives up its own fields.
 Test(managed, leaves_what_is_not_its_own)
 {
-    static const step_t deployment[] = {
+    static const managed_step_t deployment[] = {
         {"a", true, "{'metadata':{'name':'d','labels':{'x':'1'},'annotations':{'y':'1'}}}",
          "a Apply {'f:metadata':{'f:annotations':{'f:y':{}},'f:labels':{'f:x':{}}}}", NULL},
         {"", false, "{'metadata':{'annotations':{'revision':'1'},'uid':'u','finalizers':['f']}}",
@@ -190,7 +190,7 @@ Test(managed, leaves_what_is_not_its_own)
          "'metadata':{'name':'d','uid':'u','creationTimestamp':null,'annotations':{'revision':'1'},"
          "'finalizers':['f']}"},
     };
-    static const step_t node[] = {
+    static const managed_step_t node[] = {
         {"a", true, "{'metadata':{'name':'n'},'spec':{'unschedulable':true}}",
          "a Apply {'f:spec':{'f:unschedulable':{}}}", NULL},
         {"", false, "{'spec':{'taints':[{'key':'k','effect':'NoSchedule'}]}}",
@@ -208,8 +208,8 @@ Test(managed, keeps_ten_updaters)
     ProtobufCMessage *obj = NULL;
     const char *owners = "";
     for (int i = 0; i < 13; i++) {
-        step_t step = {arena_printf(&a, "m%02d", i), false,
-                       arena_printf(&a, "{'data':{'k%02d':'1'}}", i), NULL, NULL};
+        managed_step_t step = {arena_printf(&a, "m%02d", i), false,
+                               arena_printf(&a, "{'data':{'k%02d':'1'}}", i), NULL, NULL};
         owners = run_step(&a, &configmap_kind, &step, (i + 1) * 1000, &obj);
     }
     cr_expect_eq(object_meta_read(obj)->n_managedfields, 10);
@@ -224,7 +224,7 @@ Test(managed, compares_managers_without_their_times)
 {
     arena_t a = {0};
     ProtobufCMessage *one = NULL, *two = NULL;
-    static const step_t step = {"a", true, "{'data':{'a':'1'}}", NULL, NULL};
+    static const managed_step_t step = {"a", true, "{'data':{'a':'1'}}", NULL, NULL};
     run_step(&a, &configmap_kind, &step, 1000, &one);
     run_step(&a, &configmap_kind, &step, 9000, &two);
     cr_expect(!msg_equal(one, two));
@@ -237,13 +237,15 @@ Test(managed, gives_up_what_was_changed_in_another_version)
 {
     const kind_t *v2 = kind_find("autoscaling", "v2", "HorizontalPodAutoscaler"),
                  *v1 = kind_find("autoscaling", "v1", "HorizontalPodAutoscaler");
-    static const step_t made = {"a", false,
-                                "{'spec':{'maxReplicas':5,'metrics':[{'type':'Resource','resource':"
-                                "{'name':'cpu','target':{'type':'Utilization','averageUtilization':"
-                                "60}}}]}}",
-                                NULL, NULL};
-    static const step_t changed = {"b", false, "{'spec':{'targetCPUUtilizationPercentage':70}}",
-                                   NULL, NULL};
+    static const managed_step_t made = {
+        "a", false,
+        "{'spec':{'maxReplicas':5,'metrics':[{'type':'Resource','resource':"
+        "{'name':'cpu','target':{'type':'Utilization','averageUtilization':"
+        "60}}}]}}",
+        NULL, NULL};
+    static const managed_step_t changed = {"b", false,
+                                           "{'spec':{'targetCPUUtilizationPercentage':70}}", NULL,
+                                           NULL};
     arena_t a = {0};
     ProtobufCMessage *obj = NULL;
     cr_expect_str_eq(run_step(&a, v2, &made, 1000, &obj),
