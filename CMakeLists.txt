@@ -76,7 +76,6 @@ pkg_check_modules(RE2 REQUIRED IMPORTED_TARGET re2)
 pkg_check_modules(MNL REQUIRED IMPORTED_TARGET libmnl)
 pkg_check_modules(MICROHTTPD REQUIRED IMPORTED_TARGET libmicrohttpd)
 find_library(WSLAY wslay REQUIRED)
-pkg_check_modules(JANSSON REQUIRED IMPORTED_TARGET jansson)
 # libzmq names Kerberos' headers (which nobody here includes) with -isystem: CMake reads that as a folder
 # when it first configures, as an option ever after, and each object would be compiled a second time.
 foreach(target ZMQ CZMQ)

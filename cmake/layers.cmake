@@ -45,7 +45,7 @@ target_link_libraries(troupe_store ${scope} troupe_runtime ${ROCKSDB})
 
 troupe_layer(troupe_actors ${CMAKE_SOURCE_DIR}/actors/*.c)
 troupe_scope_of(troupe_actors scope)
-target_link_libraries(troupe_actors ${scope} troupe_store troupe_runtime PkgConfig::JANSSON)
+target_link_libraries(troupe_actors ${scope} troupe_store troupe_runtime)
 
 troupe_layer(cli_options ${CMAKE_SOURCE_DIR}/cli/options/*.c)
 target_link_libraries(cli_options PUBLIC troupe_runtime)
@@ -74,7 +74,7 @@ function(troupe_program name)
     endif()
 endfunction()
 troupe_program(troupe cli_options cli_client troupe_actors)
-troupe_program(troupectl cli_options cli_client troupe_runtime PkgConfig::JANSSON)
+troupe_program(troupectl cli_options cli_client troupe_runtime)
 
 # The ready topologies are part of the program (cli/troupe/topology/builtin.c).
 file(GLOB topologies CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/configs/*.yaml

@@ -11,10 +11,10 @@
 #include "cri/containerd_process.pb-c.h"
 #include "cri/containerd_tasks.pb-c.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/api/tree/node.h"
 #include "runtime/base/fs.h"
 #include <errno.h>
 #include <fcntl.h>
-#include <jansson.h>
 #include <signal.h>
 #include <sys/epoll.h>
 #include <sys/stat.h>
@@ -29,12 +29,11 @@ enum {
 #define PROCESS_TYPE "types.containerd.io/opencontainers/runtime-spec/1/Process"
 
 char *exec_argv(const Api__PodExec *wanted) {
-    json_t *argv = json_array();
-    for (size_t i = 0; i < wanted->n_command; i++)
-        json_array_append_new(argv, json_string(wanted->command[i]));
-    char *text = json_dumps(argv, JSON_COMPACT);
-    json_decref(argv);
-    return text;
+    text_t argv = TEXT_HEAP;
+    json_addf(&argv, "[");
+    for (size_t i = 0; i < wanted->n_command; i++) json_addf(&argv, ",'%s'", wanted->command[i]);
+    json_addf(&argv, "]");
+    return text_steal(&argv);
 }
 
 static void exec_found(actor_t *me, stream_t *s, const Cri__Container *c) {
@@ -96,23 +95,26 @@ static void exec_done(actor_t *me, stream_t *s) {
 
 // ---- starting ---------------------------------------------------------------------------------
 // The process as the container's own one is (user, environment, capabilities), with our command.
+// All other fields stay as they are, also numbers above INT64_MAX.
 static char *process_json(const stream_t *s, const Containerd__Container *c) {
-    json_t *spec = c && c->spec
-                       ? json_loadb((const char *)c->spec->value.data, c->spec->value.len, 0, NULL)
-                       : NULL;
-    json_t *process = json_object_get(spec, "process");
-    char *text = NULL;
-    if (process) {
-        json_object_set_new(process, "args", json_loads(s->argv_json, 0, NULL));
-        json_object_set_new(process, "terminal", json_boolean(s->tty));
-        if (s->tty && s->columns)
-            json_object_set_new(process, "consoleSize",
-                                json_pack("{s:i, s:i}", "height", (int)s->rows, "width",
-                                          (int)s->columns));
-        text = json_dumps(process, JSON_COMPACT);
-    }
-    json_decref(spec);
-    return text;
+    if (!c || !c->spec || !c->spec->value.len) return NULL;
+    CLEANUP(arena_done) arena_t arena = {0};
+    text_t own = {.arena = &arena}, out = TEXT_HEAP;
+    json_addf(&own, "{'args':%s,'terminal':%s", s->argv_json, json_bool(s->tty));
+    if (s->tty && s->columns)
+        json_addf(&own, ",'consoleSize':{'height':%d,'width':%d}", (int)s->rows, (int)s->columns);
+    json_addf(&own, "}");
+    node_t *spec, *changes;
+    const ProtobufCBinaryData json = c->spec->value;
+    if (node_parse_json(&arena, (const char *)json.data, json.len, SIZE_MAX, &spec, NULL) ||
+        node_parse_json(&arena, own.at, own.len, SIZE_MAX, &changes, NULL))
+        return NULL;
+    node_t *process = node_get(spec, "process");
+    if (!process || process->type != NODE_MAP) return NULL;
+    for (const node_t *n = changes->first; n; n = n->next)
+        node_put(&arena, process, n->key, node_dup(&arena, n));
+    node_write_json(process, &out);
+    return text_steal(&out);
 }
 
 static void heard_spec(actor_t *me, stream_t *s, const Containerd__GetContainerResponse *body) {

@@ -1,15 +1,16 @@
 #include "actors/kubelet/runtime/cni_cache.h"
-#include "runtime/base/text.h"
+#include "runtime/api/tree/node.h"
+#include "runtime/base/fs.h"
 #include <dirent.h>
-#include <jansson.h>
 #include <unistd.h>
 
 static bool is_damaged(const char *path) {
-    json_error_t error;
-    json_t *result = json_load_file(path, 0, &error);
-    bool has_failed = !result && json_error_code(&error) != json_error_cannot_open_file;
-    json_decref(result);
-    return has_failed;
+    CLEANUP(arena_done) arena_t arena = {0};
+    text_t text = {.arena = &arena};
+    node_t *result = NULL;
+    if (fs_read(path, SIZE_MAX, &text, NULL)) return false;
+    return node_parse_json(&arena, text_str(&text), text.len, SIZE_MAX, &result, NULL) ||
+           result->type != NODE_MAP;
 }
 
 size_t cni_cache_repair(const char *dir) {

@@ -1,4 +1,5 @@
 #include "actors/kubelet/runtime/registry.h"
+#include "runtime/api/tree/node.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/map.h"
 #include "runtime/base/text.h"
@@ -6,7 +7,6 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <jansson.h>
 #include <microhttpd.h>
 #include <netinet/in.h>
 #include <sys/stat.h>
@@ -98,9 +98,9 @@ static void add_blob(registry_t *r, const char *hex, const char *path, int64_t o
 
 // The image specification's own annotation holds a whole name or only a tag. A tag belongs to the
 // name of the archive: "1.27" in nginx.tar is nginx:1.27. *returned*; NULL: it has no name.
-static char *name_of(const json_t *annotations, const char *archive) {
-    const char *name = json_string_value(json_object_get(annotations, NAME_ANNOTATION));
-    const char *ref = json_string_value(json_object_get(annotations, REF_ANNOTATION));
+static char *name_of(const node_t *annotations, const char *archive) {
+    const char *name = node_get_str(annotations, NAME_ANNOTATION);
+    const char *ref = node_get_str(annotations, REF_ANNOTATION);
     if (name || !ref || strpbrk(ref, "/:@")) return image_whole_name(name ? name : ref);
     const char *slash = strrchr(archive, '/'), *base = slash ? slash + 1 : archive;
     size_t len = strlen(base) - (has_suffix(base, ".tar") ? strlen(".tar") : 0);
@@ -108,16 +108,21 @@ static char *name_of(const json_t *annotations, const char *archive) {
     return image_whole_name(whole);
 }
 
+// Returns NULL if the text is NULL or no JSON. The text's size bounds the tree.
+static const node_t *parse_json(arena_t *arena, const char *json, size_t len) {
+    node_t *root;
+    return !json || node_parse_json(arena, json, len, SIZE_MAX, &root, NULL) ? NULL : root;
+}
+
 // `archive`: path of the file or folder that it is from.
 static void add_index(registry_t *r, const char *archive, const char *json, size_t len) {
-    json_t *root = json_loadb(json, len, 0, NULL);
-    const json_t *manifests = json_object_get(root, "manifests");
-    size_t i;
-    json_t *one;
-    json_array_foreach(manifests, i, one) {
-        const char *digest = json_string_value(json_object_get(one, "digest"));
-        const char *type = json_string_value(json_object_get(one, "mediaType"));
-        char *whole = digest ? name_of(json_object_get(one, "annotations"), archive) : NULL;
+    CLEANUP(arena_done) arena_t arena = {0};
+    const node_t *manifests = node_get(parse_json(&arena, json, len), "manifests");
+    if (!manifests || manifests->type != NODE_LIST) return;
+    for (const node_t *one = manifests->first; one; one = one->next) {
+        const char *digest = node_get_str(one, "digest");
+        const char *type = node_get_str(one, "mediaType");
+        char *whole = digest ? name_of(node_get(one, "annotations"), archive) : NULL;
         if (whole && !map_get(&r->images, whole) && map_len(&r->images) < REGISTRY_IMAGES_MAX) {
             manifest_ref_t *m = NEW(manifest_ref_t);
             *m = (manifest_ref_t){str_dup(digest), str_dup(type ? type : INDEX_TYPE)};
@@ -125,7 +130,6 @@ static void add_index(registry_t *r, const char *archive, const char *json, size
         }
         free(whole);
     }
-    json_decref(root);
 }
 
 static char *read_part(int fd, int64_t offset, int64_t size) {
@@ -292,10 +296,10 @@ static enum MHD_Result answer_blob(struct MHD_Connection *c, const place_t *plac
 static char *media_type_of(const place_t *place) {
     int fd CLEANUP(close_fdp) = open(place->path, O_RDONLY | O_CLOEXEC);
     char *json = fd < 0 ? NULL : read_part(fd, place->offset, place->size);
-    json_t *root = json ? json_loadb(json, (size_t)place->size, 0, NULL) : NULL;
-    const char *type = json_string_value(json_object_get(root, "mediaType"));
+    CLEANUP(arena_done) arena_t arena = {0};
+    const node_t *root = parse_json(&arena, json, (size_t)place->size);
+    const char *type = node_get_str(root, "mediaType");
     char *result = str_dup(type ? type : "application/vnd.oci.image.manifest.v1+json");
-    json_decref(root);
     free(json);
     return result;
 }

@@ -1,6 +1,6 @@
 // label and annotate: one merge patch per object.
 #include "cli/troupectl/ctl.h"
-#include <jansson.h>
+#include "runtime/format/json_writer.h"
 
 typedef struct {
     const char *key, *value;
@@ -50,13 +50,21 @@ static int list_values(const field_t *field, ProtobufCMessage *obj) {
     return 0;
 }
 
+// Of several changes of one key, the last one counts.
+static bool is_overridden(const changes_t *changes, size_t i) {
+    for (size_t later = i + 1; later < changes->len; later++)
+        if (streq(changes->at[later].key, changes->at[i].key)) return true;
+    return false;
+}
+
 static int change_one(ctl_t *ctl, const target_t *target, ProtobufCMessage *obj, void *arg) {
     const wish_t *wish = arg;
     const changes_t *changes = &wish->changes;
     const field_t *field = wish->field;
     const kind_t *k = target->kind;
     if (ctl->o.list) return list_values(field, obj);
-    json_t *values = json_object();
+    CLEANUP(text_done) text_t patch = TEXT_HEAP;
+    json_addf(&patch, "{'metadata':{'%s':{", field->what);
     int code = 0;
     for (size_t i = 0; i < changes->len && !code; i++) {
         const change_t *c = &changes->at[i];
@@ -66,23 +74,24 @@ static int change_one(ctl_t *ctl, const target_t *target, ProtobufCMessage *obj,
         if (!c->value && !now)
             printf("%s \"%s\" not found.\n", streq(field->what, "labels") ? "label" : "annotation",
                    c->key);
-        json_object_set_new(values, c->key, c->value ? json_string(c->value) : json_null());
+        if (is_overridden(changes, i)) continue;
+        if (c->value)
+            json_addf(&patch, ",'%s':'%s'", c->key, c->value);
+        else
+            json_addf(&patch, ",'%s':null", c->key);
     }
-    json_t *patch = json_pack("{s:{s:o}}", "metadata", field->what, values);
-    char *text = json_dumps(patch, JSON_COMPACT);
-    json_decref(patch);
+    json_addf(&patch, "}}}");
     failure_t failure;
     Api__Reply *reply;
     ProtobufCMessage *made;
     if (!code && ctl_patch(ctl, k, target->ns, target->name, API__PATCH__TYPE__MERGE,
-                           bytes_of_str(text), &reply, &made, &failure))
+                           bytes_of_str(patch.at), &reply, &made, &failure))
         code = refuse_failure(&failure);
     else if (!code)
         code = print_done(ctl, k, made,
                           reply->outcome == API__OUTCOME__UNCHANGED
                               ? arena_printf(&ctl->arena, "not %s", field->done)
                               : field->done);
-    free(text);
     return code;
 }
 
