@@ -13,14 +13,15 @@ typedef struct {
     topology_vars_t vars;
     const char *socket;
     bool all, help;
-} node_t;
+} node_options_t;
 
 static const option_t options[] = {
-    VARS_OPTIONS(node_t, vars),
-    {"socket", 0, OPTION_STRING, offsetof(node_t, socket), "PATH",
+    VARS_OPTIONS(node_options_t, vars),
+    {"socket", 0, OPTION_STRING, offsetof(node_options_t, socket), "PATH",
      "containerd's [RUN/containerd.sock]"},
-    {"all", 'a', OPTION_FLAG, offsetof(node_t, all), NULL, "ps: also those that have ended"},
-    {"help", 'h', OPTION_FLAG, offsetof(node_t, help), NULL, "this text"},
+    {"all", 'a', OPTION_FLAG, offsetof(node_options_t, all), NULL,
+     "ps: also those that have ended"},
+    {"help", 'h', OPTION_FLAG, offsetof(node_options_t, help), NULL, "this text"},
     {NULL},
 };
 
@@ -101,7 +102,7 @@ static err_t rm(runtime_client_t *client, const char *const *ids, size_t len, wh
 }
 
 err_t cmd_node(int argc, char **argv, why_t *why) {
-    node_t node = {0};
+    node_options_t node = {0};
     const char *words[ARGS_MAX];
     size_t len;
     err_t e = options_parse(options, argc - 1, argv + 1, &node, words, ARGS_MAX, &len, why);
