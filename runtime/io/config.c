@@ -9,7 +9,7 @@ static const config_field_t *find_field(const config_field_t *fields, const char
     return NULL;
 }
 
-static err_t unknown_key(arena_t *arena, const config_node_t *n, const char *file, const char *kind,
+static err_t unknown_key(arena_t *arena, const node_t *n, const char *file, const char *kind,
                          const config_field_t *fields, why_t *why) {
     VEC(const char *) known = {0};
     text_t all = {.arena = arena};
@@ -27,8 +27,8 @@ static err_t unknown_key(arena_t *arena, const config_node_t *n, const char *fil
                         "%s: unknown key of %s; allowed are %s", n->key, kind, text_str(&all));
 }
 
-static err_t check_kind(const config_node_t *root, const char *file, const char *kind, why_t *why) {
-    const config_node_t *n = config_node_get(root, "kind");
+static err_t check_kind(const node_t *root, const char *file, const char *kind, why_t *why) {
+    const node_t *n = node_get(root, "kind");
     if (!n)
         return config_error(why, ERR_INVALID, file, root->line,
                             "kind: missing; this file needs \"kind: %s\"", kind);
@@ -41,8 +41,8 @@ static err_t check_kind(const config_node_t *root, const char *file, const char 
     return ERR_OK;
 }
 
-static err_t check_range(const config_node_t *n, const char *file, const config_field_t *f,
-                         int64_t value, why_t *why) {
+static err_t check_range(const node_t *n, const char *file, const config_field_t *f, int64_t value,
+                         why_t *why) {
     if ((f->min == 0 && f->max == 0) || (value >= f->min && value <= f->max)) return ERR_OK;
     const char *unit = f->type == CONFIG_DURATION_MS ? "ms"
                        : f->type == CONFIG_BYTES     ? " bytes"
@@ -52,18 +52,18 @@ static err_t check_range(const config_node_t *n, const char *file, const config_
                         (long long)f->min, unit, (long long)f->max, unit);
 }
 
-static err_t read_strings(arena_t *arena, const config_node_t *n, const char *file,
-                          config_strings_t *out, why_t *why) {
-    if (n->kind == CONFIG_NODE_MAP)
+static err_t read_strings(arena_t *arena, const node_t *n, const char *file, config_strings_t *out,
+                          why_t *why) {
+    if (n->type == NODE_MAP)
         return config_error(why, ERR_INVALID, file, n->line,
                             "%s: must be a list of strings, but is a map", n->key);
-    if (n->kind == CONFIG_NODE_SCALAR) { // a list of one, or a key whose elements are commented out
-        *out = (config_strings_t){&n->text, !config_node_is_null(n) && *n->text};
+    if (config_is_scalar(n)) { // a list of one, or a key whose elements are commented out
+        *out = (config_strings_t){&n->text, n->type != NODE_NULL && *n->text};
         return ERR_OK;
     }
-    const char **at = ARENA_ARRAY(arena, const char *, n->len + 1);
+    const char **at = ARENA_ARRAY(arena, const char *, node_len(n) + 1);
     size_t len = 0;
-    for (const config_node_t *element = n->first; element; element = element->next) {
+    for (const node_t *element = n->first; element; element = element->next) {
         err_t e = config_as_string(element, file, &at[len], why);
         if (e) return e;
         len++;
@@ -72,8 +72,8 @@ static err_t read_strings(arena_t *arena, const config_node_t *n, const char *fi
     return ERR_OK;
 }
 
-static err_t read_number(const config_node_t *n, const char *file, const config_field_t *f,
-                         int64_t *out, why_t *why) {
+static err_t read_number(const node_t *n, const char *file, const config_field_t *f, int64_t *out,
+                         why_t *why) {
     int64_t value = 0;
     err_t e = f->type == CONFIG_DURATION_MS ? config_as_duration_ms(n, file, &value, why)
               : f->type == CONFIG_BYTES     ? config_as_bytes(n, file, &value, why)
@@ -83,8 +83,8 @@ static err_t read_number(const config_node_t *n, const char *file, const config_
     return e;
 }
 
-static err_t read_field(arena_t *arena, const config_node_t *n, const char *file,
-                        const config_field_t *f, void *at, why_t *why) {
+static err_t read_field(arena_t *arena, const node_t *n, const char *file, const config_field_t *f,
+                        void *at, why_t *why) {
     switch (f->type) {
     case CONFIG_STRING: return config_as_string(n, file, at, why);
     case CONFIG_BOOL: return config_as_bool(n, file, at, why);
@@ -96,14 +96,14 @@ static err_t read_field(arena_t *arena, const config_node_t *n, const char *file
     abort();
 }
 
-err_t config_read_map(arena_t *arena, const char *file, const config_node_t *map, const char *kind,
+err_t config_read_map(arena_t *arena, const char *file, const node_t *map, const char *kind,
                       const config_field_t *fields, void *ret_struct, why_t *why) {
     assert(arena && file && map && kind && fields && ret_struct);
-    if (map->kind != CONFIG_NODE_MAP)
+    if (map->type != NODE_MAP)
         return config_error(why, ERR_INVALID, file, map->line, "must be keys and values, but is %s",
-                            config_node_kind_text(map));
+                            config_type_text(map));
     err_t e = ERR_OK;
-    for (const config_node_t *n = map->first; n && !e; n = n->next) {
+    for (const node_t *n = map->first; n && !e; n = n->next) {
         if (streq(n->key, "kind")) continue;
         const config_field_t *f = find_field(fields, n->key);
         e = f ? read_field(arena, n, file, f, (char *)ret_struct + f->offset, why)
@@ -114,9 +114,9 @@ err_t config_read_map(arena_t *arena, const char *file, const config_node_t *map
 
 err_t config_read(arena_t *arena, const char *file, const char *text, size_t len, const char *kind,
                   const config_field_t *fields, void *ret_struct, why_t *why) {
-    config_node_t *root;
+    node_t *root;
     err_t e = config_tree_parse(arena, file, text, len, &root, why);
-    if (!e && root->kind == CONFIG_NODE_MAP) e = check_kind(root, file, kind, why);
+    if (!e && root->type == NODE_MAP) e = check_kind(root, file, kind, why);
     if (!e) e = config_read_map(arena, file, root, kind, fields, ret_struct, why);
     return e;
 }

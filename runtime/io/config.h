@@ -33,7 +33,6 @@ typedef struct {
 err_t config_read(arena_t *arena, const char *file, const char *text, size_t len, const char *kind,
                   const config_field_t *fields, void *ret_struct, why_t *why) MUST_USE;
 // The same for a map of a larger file (a topology's `set:`), where `kind` serves the messages only.
-struct config_node;
-err_t config_read_map(arena_t *arena, const char *file, const struct config_node *map,
-                      const char *kind, const config_field_t *fields, void *ret_struct,
-                      why_t *why) MUST_USE;
+struct node;
+err_t config_read_map(arena_t *arena, const char *file, const struct node *map, const char *kind,
+                      const config_field_t *fields, void *ret_struct, why_t *why) MUST_USE;

@@ -1,12 +1,11 @@
 #include "runtime/io/config_tree.h"
-#include "runtime/base/text.h"
+#include "runtime/base/fs.h"
 #include "runtime/io/typed_file.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <stdarg.h>
 #include <strings.h>
 #include <sys/stat.h>
-#include <unistd.h>
 #include <yaml.h>
 
 typedef struct {
@@ -54,33 +53,22 @@ static err_t next_event(reader_t *r, yaml_event_t *event) {
     return ERR_OK;
 }
 
-static err_t read_node(reader_t *r, const yaml_event_t *event, int depth, config_node_t **ret);
+static err_t read_node(reader_t *r, const yaml_event_t *event, int depth, node_t **ret);
 
-static void chain(config_node_t *parent, config_node_t **last, config_node_t *child) {
-    if (*last)
-        (*last)->next = child;
-    else
-        parent->first = child;
-    *last = child;
-    parent->len++;
-}
-
-static err_t read_list(reader_t *r, config_node_t *list, int depth) {
-    config_node_t *last = NULL;
+static err_t read_list(reader_t *r, node_t *list, int depth) {
     for (;;) {
         CLEANUP(yaml_event_delete) yaml_event_t event = {0};
         err_t e = next_event(r, &event);
         if (e) return e;
         if (event.type == YAML_SEQUENCE_END_EVENT) return ERR_OK;
-        config_node_t *element;
+        node_t *element;
         e = read_node(r, &event, depth + 1, &element);
         if (e) return e;
-        chain(list, &last, element);
+        node_add(list, element);
     }
 }
 
-static err_t read_map(reader_t *r, config_node_t *map, int depth) {
-    config_node_t *last = NULL;
+static err_t read_map(reader_t *r, node_t *map, int depth) {
     for (;;) {
         CLEANUP(yaml_event_delete) yaml_event_t key = {0};
         err_t e = next_event(r, &key);
@@ -93,38 +81,54 @@ static err_t read_map(reader_t *r, config_node_t *map, int depth) {
         const char *name = (const char *)key.data.scalar.value;
         if (strlen(name) != key.data.scalar.length)
             return config_error(r->why, ERR_MALFORMED, r->file, key_line, "a key holds a NUL byte");
-        const config_node_t *twin = config_node_get(map, name);
+        const node_t *twin = node_get(map, name);
         if (twin)
             return config_error(r->why, ERR_MALFORMED, r->file, key_line,
-                                "%s: given twice (first in line %zu)", name, twin->key_line);
+                                "%s: given twice (first in line %u)", name, twin->key_line);
         CLEANUP(yaml_event_delete) yaml_event_t value = {0};
         e = next_event(r, &value);
         if (e) return e;
-        config_node_t *member;
+        node_t *member;
         e = read_node(r, &value, depth + 1, &member);
         if (e) return e;
         member->key = arena_strdup(r->arena, name);
-        member->key_line = key_line;
-        chain(map, &last, member);
+        member->key_len = (uint32_t)strlen(name);
+        member->key_line = (uint32_t)key_line;
+        node_add(map, member);
     }
 }
 
-static err_t read_scalar(reader_t *r, const yaml_event_t *event, config_node_t *n) {
+// A plain word that YAML takes for a number: 5, -1.5, 1e3.
+static bool is_number_word(const char *text) {
+    char *end;
+    return (*text == '-' || *text == '.' || (*text >= '0' && *text <= '9')) &&
+           (strtod(text, &end), end != text && !*end);
+}
+
+static node_type_t type_of_plain(const char *text) {
+    if (!*text || streq(text, "~") || streq(text, "null")) return NODE_NULL;
+    if (streq(text, "true") || streq(text, "false")) return NODE_BOOL;
+    return is_number_word(text) ? NODE_NUMBER : NODE_STRING;
+}
+
+static err_t read_scalar(reader_t *r, const yaml_event_t *event, node_t *n) {
     const char *text = (const char *)event->data.scalar.value;
     if (strlen(text) != event->data.scalar.length)
         return config_error(r->why, ERR_MALFORMED, r->file, n->line, "a value holds a NUL byte");
     n->text = arena_strdup(r->arena, text);
-    n->quoted = event->data.scalar.style != YAML_PLAIN_SCALAR_STYLE;
+    n->text_len = event->data.scalar.length;
+    if (event->data.scalar.style == YAML_PLAIN_SCALAR_STYLE) n->type = (uint8_t)type_of_plain(text);
+    n->is_true = n->type == NODE_BOOL && streq(text, "true");
     return ERR_OK;
 }
 
-static err_t read_node(reader_t *r, const yaml_event_t *event, int depth, config_node_t **ret) {
+static err_t read_node(reader_t *r, const yaml_event_t *event, int depth, node_t **ret) {
     size_t line = line_of(&event->start_mark);
     if (depth > CONFIG_DEPTH_MAX)
         return config_error(r->why, ERR_TOO_LARGE, r->file, line, "nested deeper than %d levels",
                             CONFIG_DEPTH_MAX);
-    config_node_t *n = ARENA_NEW(r->arena, config_node_t);
-    n->line = line;
+    node_t *n = node_new(r->arena, NODE_STRING);
+    n->line = (uint32_t)line;
     *ret = n;
     const yaml_char_t *anchor = NULL, *tag = NULL;
     switch (event->type) {
@@ -148,14 +152,14 @@ static err_t read_node(reader_t *r, const yaml_event_t *event, int depth, config
         return config_error(r->why, ERR_MALFORMED, r->file, line, "%s: tags are not allowed here",
                             (const char *)tag);
     if (event->type == YAML_SCALAR_EVENT) return read_scalar(r, event, n);
-    n->kind = event->type == YAML_MAPPING_START_EVENT ? CONFIG_NODE_MAP : CONFIG_NODE_LIST;
-    return n->kind == CONFIG_NODE_MAP ? read_map(r, n, depth) : read_list(r, n, depth);
+    n->type = event->type == YAML_MAPPING_START_EVENT ? NODE_MAP : NODE_LIST;
+    return n->type == NODE_MAP ? read_map(r, n, depth) : read_list(r, n, depth);
 }
 
 // stream start · (document start · node · document end)* · stream end
 // Empty documents do not count: people put "---" above and below their text.
-static err_t read_stream(reader_t *r, config_node_t **ret_root) {
-    config_node_t *root = NULL, *document;
+static err_t read_stream(reader_t *r, node_t **ret_root) {
+    node_t *root = NULL, *document;
     size_t start_line = 1;
     for (;;) {
         CLEANUP(yaml_event_delete) yaml_event_t event = {0};
@@ -167,8 +171,7 @@ static err_t read_stream(reader_t *r, config_node_t **ret_root) {
         case YAML_DOCUMENT_START_EVENT: start_line = line_of(&event.start_mark); break;
         case YAML_STREAM_END_EVENT:
             if (!root) {
-                root = ARENA_NEW(r->arena, config_node_t);
-                root->kind = CONFIG_NODE_MAP;
+                root = node_new(r->arena, NODE_MAP);
                 root->line = 1;
             }
             *ret_root = root;
@@ -176,7 +179,7 @@ static err_t read_stream(reader_t *r, config_node_t **ret_root) {
         default:
             e = read_node(r, &event, 1, &document);
             if (e) return e;
-            if (config_node_is_null(document)) break;
+            if (document->type == NODE_NULL) break;
             if (root)
                 return config_error(r->why, ERR_MALFORMED, r->file, start_line,
                                     "a second document; only one is allowed");
@@ -186,7 +189,7 @@ static err_t read_stream(reader_t *r, config_node_t **ret_root) {
 }
 
 err_t config_tree_parse(arena_t *arena, const char *file, const char *text, size_t len,
-                        config_node_t **ret_root, why_t *why) {
+                        node_t **ret_root, why_t *why) {
     assert(arena && file && ret_root);
     if (len > CONFIG_TEXT_MAX_BYTES)
         return why_set(why, ERR_TOO_LARGE, "%s: %zu bytes; at most %d are read", file, len,
@@ -200,19 +203,8 @@ err_t config_tree_parse(arena_t *arena, const char *file, const char *text, size
     return e;
 }
 
-const config_node_t *config_node_get(const config_node_t *map, const char *key) {
-    for (const config_node_t *n = map->first; n; n = n->next)
-        if (n->key && streq(n->key, key)) return n;
-    return NULL;
-}
-
-bool config_node_is_null(const config_node_t *n) {
-    return n->kind == CONFIG_NODE_SCALAR && !n->quoted &&
-           (!*n->text || streq(n->text, "~") || streq(n->text, "null"));
-}
-
 // ---- variables ---
-static err_t expand_scalar(arena_t *arena, const char *file, config_node_t *n,
+static err_t expand_scalar(arena_t *arena, const char *file, node_t *n,
                            const char *(*value_of)(void *arg, const char *name), void *arg,
                            why_t *why) {
     text_t out = {.arena = arena};
@@ -233,64 +225,50 @@ static err_t expand_scalar(arena_t *arena, const char *file, config_node_t *n,
     if (at == n->text) return ERR_OK;
     text_add(&out, at);
     n->text = text_str(&out);
-    n->quoted = true;
+    n->text_len = out.len;
+    n->type = NODE_STRING;
     return ERR_OK;
 }
 
-err_t config_tree_expand(arena_t *arena, const char *file, config_node_t *root,
+err_t config_tree_expand(arena_t *arena, const char *file, node_t *root,
                          const char *(*value_of)(void *arg, const char *name), void *arg,
                          why_t *why) {
-    if (root->kind == CONFIG_NODE_SCALAR)
-        return expand_scalar(arena, file, root, value_of, arg, why);
+    if (config_is_scalar(root)) return expand_scalar(arena, file, root, value_of, arg, why);
     err_t e = ERR_OK;
-    for (config_node_t *n = root->first; n && !e; n = n->next)
+    for (node_t *n = root->first; n && !e; n = n->next)
         e = config_tree_expand(arena, file, n, value_of, arg, why);
     return e;
 }
 
 // ---- scalars ------------------------------------------------------------------------------------
-static bool is_bool_word(const char *text) { return streq(text, "true") || streq(text, "false"); }
-
-// A plain word that YAML takes for a number: 5, -1.5, 1e3.
-static bool is_number_word(const char *text) {
-    char *end;
-    return (*text == '-' || *text == '.' || (*text >= '0' && *text <= '9')) &&
-           (strtod(text, &end), end != text && !*end);
+const char *config_type_text(const node_t *n) {
+    static const char *const texts[] = {
+        [NODE_NULL] = "empty",      [NODE_BOOL] = "a boolean", [NODE_NUMBER] = "a number",
+        [NODE_STRING] = "a string", [NODE_LIST] = "a list",    [NODE_MAP] = "a map"};
+    return texts[n->type];
 }
 
-const char *config_node_kind_text(const config_node_t *n) {
-    switch (n->kind) {
-    case CONFIG_NODE_LIST: return "a list";
-    case CONFIG_NODE_MAP: return "a map";
-    case CONFIG_NODE_SCALAR: break;
-    }
-    if (config_node_is_null(n)) return "empty";
-    if (n->quoted) return "a string";
-    if (is_bool_word(n->text)) return "a boolean";
-    return is_number_word(n->text) ? "a number" : "a string";
-}
+static const char *label(const node_t *n) { return n->key ? n->key : "element"; }
 
-static const char *label(const config_node_t *n) { return n->key ? n->key : "element"; }
-
-static err_t wants(const config_node_t *n, const char *file, const char *what, why_t *why) {
-    const char *shown = n->kind == CONFIG_NODE_SCALAR && !config_node_is_null(n) ? n->text : NULL;
+static err_t wants(const node_t *n, const char *file, const char *what, why_t *why) {
+    const char *shown = config_is_scalar(n) && n->type != NODE_NULL ? n->text : NULL;
     if (!shown)
         return config_error(why, ERR_INVALID, file, n->line, "%s: must be %s, but is %s", label(n),
-                            what, config_node_kind_text(n));
+                            what, config_type_text(n));
     return config_error(why, ERR_INVALID, file, n->line, "%s: must be %s, but \"%.80s\" is %s",
-                        label(n), what, shown, config_node_kind_text(n));
+                        label(n), what, shown, config_type_text(n));
 }
 
-err_t config_as_string(const config_node_t *n, const char *file, const char **ret, why_t *why) {
-    if (config_node_is_null(n)) return wants(n, file, "a string (\"\" for an empty one)", why);
-    if (n->kind != CONFIG_NODE_SCALAR) return wants(n, file, "a string", why);
+err_t config_as_string(const node_t *n, const char *file, const char **ret, why_t *why) {
+    if (n->type == NODE_NULL) return wants(n, file, "a string (\"\" for an empty one)", why);
+    if (!config_is_scalar(n)) return wants(n, file, "a string", why);
     *ret = n->text;
     return ERR_OK;
 }
 
-err_t config_as_bool(const config_node_t *n, const char *file, bool *ret, why_t *why) {
+err_t config_as_bool(const node_t *n, const char *file, bool *ret, why_t *why) {
     static const char *const words[] = {"false", "true", "no", "yes", "off", "on"};
-    for (size_t i = 0; n->kind == CONFIG_NODE_SCALAR && i < LENGTH_OF(words); i++) {
+    for (size_t i = 0; config_is_scalar(n) && i < LENGTH_OF(words); i++) {
         if (strcasecmp(n->text, words[i]) != 0) continue;
         *ret = i % 2;
         return ERR_OK;
@@ -324,8 +302,8 @@ static bool take_decimal(const char **text, config_decimal_t *ret) {
 }
 
 // "10.000" is refused: in many countries it means ten thousand.
-err_t config_as_int(const config_node_t *n, const char *file, int64_t *ret, why_t *why) {
-    const char *at = n->kind == CONFIG_NODE_SCALAR ? n->text : "";
+err_t config_as_int(const node_t *n, const char *file, int64_t *ret, why_t *why) {
+    const char *at = config_is_scalar(n) ? n->text : "";
     bool is_negative = *at == '-';
     config_decimal_t number;
     at += is_negative || *at == '+';
@@ -357,11 +335,10 @@ static bool take_amount(const char **text, const unit_t *units, int64_t *ret) {
     return false;
 }
 
-err_t config_as_duration_ms(const config_node_t *n, const char *file, int64_t *ret, why_t *why) {
+err_t config_as_duration_ms(const node_t *n, const char *file, int64_t *ret, why_t *why) {
     static const unit_t units[] = {{"ms", 1},      {"s", 1000},     {"m", 60000}, {"min", 60000},
                                    {"h", 3600000}, {"d", 86400000}, {NULL, 0}};
-    if (n->kind != CONFIG_NODE_SCALAR)
-        return wants(n, file, "a duration such as 500ms or 1m30s", why);
+    if (!config_is_scalar(n)) return wants(n, file, "a duration such as 500ms or 1m30s", why);
     const char *at = n->text;
     int64_t total = 0, part;
     if (streq(at, "0")) {
@@ -377,13 +354,13 @@ err_t config_as_duration_ms(const config_node_t *n, const char *file, int64_t *r
 }
 
 // "MB" and "GB" are refused: people use them for powers of 1000 and of 1024.
-err_t config_as_bytes(const config_node_t *n, const char *file, int64_t *ret, why_t *why) {
+err_t config_as_bytes(const node_t *n, const char *file, int64_t *ret, why_t *why) {
     static const unit_t units[] = {
         {"", 1},         {"k", 1000},      {"M", 1000000},    {"G", 1000000000},
         {"Ki", 1 << 10}, {"KiB", 1 << 10}, {"Mi", 1 << 20},   {"MiB", 1 << 20},
         {"Gi", 1 << 30}, {"GiB", 1 << 30}, {"Ti", 1ll << 40}, {"TiB", 1ll << 40},
         {NULL, 0}};
-    if (n->kind != CONFIG_NODE_SCALAR) return wants(n, file, "a size such as 64Mi or 1500000", why);
+    if (!config_is_scalar(n)) return wants(n, file, "a size such as 64Mi or 1500000", why);
     const char *at = n->text;
     if (!take_amount(&at, units, ret) || *at)
         return wants(n, file, "a size such as 64Mi or 1500000", why);
@@ -428,18 +405,10 @@ err_t config_load_file(const char *path, char **ret_text, size_t *ret_len, why_t
     struct stat st;
     if (fstat(fd, &st) < 0) return why_errno(why, errno, "%s", path);
     if (!S_ISREG(st.st_mode)) return why_set(why, ERR_INVALID, "%s: not a file", path);
-    if (st.st_size > CONFIG_TEXT_MAX_BYTES)
-        return why_set(why, ERR_TOO_LARGE, "%s: larger than %d bytes", path, CONFIG_TEXT_MAX_BYTES);
-    CLEANUP(free_charp) char *text = mem_new((size_t)st.st_size + 1);
-    size_t len = 0;
-    while (len < (size_t)st.st_size) {
-        ssize_t n = read(fd, text + len, (size_t)st.st_size - len);
-        if (n < 0 && errno == EINTR) continue;
-        if (n < 0) return why_errno(why, errno, "%s", path);
-        if (n == 0) break;
-        len += (size_t)n;
-    }
-    *ret_len = len;
-    *ret_text = x_steal(&text);
+    CLEANUP(text_done) text_t text = TEXT_HEAP;
+    err_t e = fs_read_fd(fd, path, CONFIG_TEXT_MAX_BYTES, &text, why);
+    if (e) return e;
+    *ret_len = text.len;
+    *ret_text = text_steal(&text);
     return ERR_OK;
 }

@@ -25,7 +25,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     arena_t a = {0};
     why_t why = {0};
     all_t all = {0};
-    config_node_t *root;
+    node_t *root;
     if (config_read(&a, "f", (const char *)data, size, "All", fields, &all, &why) != ERR_OK) {
         if (strncmp(why.text, "f:", 2) != 0) abort();
     } else if (all.count < -5 || all.count > 500) {

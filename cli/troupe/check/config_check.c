@@ -26,7 +26,7 @@ typedef struct {
     const role_t *role;
     const void *args;
     const char *file;
-    const config_node_t *in_file, *in_topology; // maps; NULL: there is none
+    const node_t *in_file, *in_topology; // maps; NULL: there is none
 } checked_actor_t;
 
 typedef struct {
@@ -39,7 +39,7 @@ typedef struct {
 // The place that sets an option. `node` is NULL if the option has its default.
 typedef struct {
     const char *file;
-    const config_node_t *node;
+    const node_t *node;
 } config_place_t;
 
 // ---- findings -----------------------------------------------------------------------------------
@@ -53,7 +53,7 @@ PRINTF_LIKE(3, 4) static void report(text_t *out, config_place_t at, const char 
     text_t line = {.arena = out->arena};
     va_list args;
     va_start(args, fmt);
-    text_addf(&line, "%s:%zu: %s: ", at.file, at.node->line, at.node->key);
+    text_addf(&line, "%s:%u: %s: ", at.file, at.node->line, at.node->key);
     text_addv(&line, fmt, args);
     va_end(args);
     text_addc(&line, '\n');
@@ -62,21 +62,20 @@ PRINTF_LIKE(3, 4) static void report(text_t *out, config_place_t at, const char 
 
 static config_place_t place_of(const config_checker_t *c, const checked_actor_t *a,
                                const char *key) {
-    const config_node_t *set = a->in_topology ? config_node_get(a->in_topology, key) : NULL;
+    const node_t *set = a->in_topology ? node_get(a->in_topology, key) : NULL;
     if (set) return (config_place_t){c->topology->file, set};
-    return (config_place_t){a->file, a->in_file ? config_node_get(a->in_file, key) : NULL};
+    return (config_place_t){a->file, a->in_file ? node_get(a->in_file, key) : NULL};
 }
 
 static config_place_t either(config_place_t a, config_place_t b) { return a.node ? a : b; }
 
 // ---- single values ------------------------------------------------------------------------------
 static void check_rule(config_checker_t *c, const config_rule_t *rule, config_place_t at) {
-    if (!at.node || config_node_is_null(at.node)) return;
-    bool is_list = at.node->kind == CONFIG_NODE_LIST;
-    for (const config_node_t *n = is_list ? at.node->first : at.node; n;
-         n = is_list ? n->next : NULL) {
+    if (!at.node || at.node->type == NODE_NULL) return;
+    bool is_list = at.node->type == NODE_LIST;
+    for (const node_t *n = is_list ? at.node->first : at.node; n; n = is_list ? n->next : NULL) {
         const char *wanted = *n->text || rule->is_required ? rule->wanted(n->text) : NULL;
-        const config_node_t element = {.line = n->line, .key = at.node->key};
+        const node_t element = {.line = n->line, .key = at.node->key};
         if (wanted)
             report(rule->is_error ? &c->found.errors : &c->found.warnings,
                    (config_place_t){at.file, &element}, "must be %s, but is \"%.80s\"", wanted,
@@ -190,7 +189,7 @@ static void check_actor(config_checker_t *c, const topology_actor_t *actor) {
         return;
     }
     CLEANUP(free_charp) char *text = NULL;
-    config_node_t *root = NULL;
+    node_t *root = NULL;
     size_t len = 0;
     a.file = role_file(c->arena, c->topology, actor);
     if (!config_load_file(a.file, &text, &len, NULL) &&

@@ -8,16 +8,16 @@ const char *placement_file(arena_t *arena, const topology_vars_t *vars) {
     return arena_printf(arena, "%s/placement.yaml", vars->data);
 }
 
-static err_t read_moves(arena_t *arena, const char *file, const config_node_t *root,
-                        placement_t *ret, why_t *why) {
-    const config_node_t *kind = config_node_get(root, "kind");
-    const config_node_t *actors = config_node_get(root, "actors");
-    if (!kind || kind->kind != CONFIG_NODE_SCALAR || !streq(kind->text, "Placement"))
+static err_t read_moves(arena_t *arena, const char *file, const node_t *root, placement_t *ret,
+                        why_t *why) {
+    const node_t *kind = node_get(root, "kind");
+    const node_t *actors = node_get(root, "actors");
+    if (!kind || !config_is_scalar(kind) || !streq(kind->text, "Placement"))
         return config_error(why, ERR_INVALID, file, root->line, "kind: must be Placement");
-    if (!actors || actors->kind != CONFIG_NODE_MAP)
+    if (!actors || actors->type != NODE_MAP)
         return config_error(why, ERR_INVALID, file, root->line,
                             "actors: must be addresses and processes");
-    for (const config_node_t *n = actors->first; n; n = n->next) {
+    for (const node_t *n = actors->first; n; n = n->next) {
         const char *process;
         err_t e = config_as_string(n, file, &process, why);
         if (e) return e;
@@ -32,7 +32,7 @@ err_t placement_load(arena_t *arena, const char *file, placement_t *ret, why_t *
     *ret = (placement_t){0};
     err_t e = config_load_file(file, &text, &len, why);
     if (e) return e == ERR_NOT_FOUND ? ERR_OK : e;
-    config_node_t *root;
+    node_t *root;
     e = config_tree_parse(arena, file, text, len, &root, why);
     return e ? e : read_moves(arena, file, root, ret, why);
 }

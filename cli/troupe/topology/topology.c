@@ -15,24 +15,23 @@ typedef struct {
 typedef struct {
     const char *key;
     bool required;
-    err_t (*read)(reader_t *r, const config_node_t *n, void *into);
+    err_t (*read)(reader_t *r, const node_t *n, void *into);
 } member_t;
 
-static err_t bad(reader_t *r, const config_node_t *n, const char *text) {
+static err_t bad(reader_t *r, const node_t *n, const char *text) {
     return config_error(r->why, ERR_INVALID, r->file, n->line, "%s%s%s", or_empty(n->key),
                         n->key ? ": " : "", text);
 }
 
-static err_t read_map(reader_t *r, const config_node_t *map, const char *what,
-                      const member_t *members, size_t members_len, void *into) {
+static err_t read_map(reader_t *r, const node_t *map, const char *what, const member_t *members,
+                      size_t members_len, void *into) {
     const char *known[16];
     assert(members_len <= LENGTH_OF(known));
     for (size_t i = 0; i < members_len; i++) known[i] = members[i].key;
-    if (map->kind != CONFIG_NODE_MAP)
+    if (map->type != NODE_MAP)
         return config_error(r->why, ERR_INVALID, r->file, map->line,
-                            "%s: must be keys and values, but is %s", what,
-                            config_node_kind_text(map));
-    for (const config_node_t *n = map->first; n; n = n->next) {
+                            "%s: must be keys and values, but is %s", what, config_type_text(map));
+    for (const node_t *n = map->first; n; n = n->next) {
         const member_t *found = NULL;
         for (size_t i = 0; i < members_len && !found; i++)
             if (streq(members[i].key, n->key)) found = &members[i];
@@ -46,7 +45,7 @@ static err_t read_map(reader_t *r, const config_node_t *map, const char *what,
         if (e) return e;
     }
     for (size_t i = 0; i < members_len; i++)
-        if (members[i].required && !config_node_get(map, members[i].key))
+        if (members[i].required && !node_get(map, members[i].key))
             return config_error(r->why, ERR_INVALID, r->file, map->line, "%s: %s is missing", what,
                                 members[i].key);
     return ERR_OK;
@@ -55,13 +54,13 @@ static err_t read_map(reader_t *r, const config_node_t *map, const char *what,
     read_map((r), (map), (what), (members), LENGTH_OF(members), (into))
 
 // Reads a list whose elements are maps into an array of elements of `size` bytes.
-static err_t read_list(reader_t *r, const config_node_t *n, size_t size,
-                       err_t (*read)(reader_t *r, const config_node_t *n, void *into),
-                       void *ret_array, size_t *ret_len) {
-    if (n->kind != CONFIG_NODE_LIST) return bad(r, n, "must be a list");
-    char *at = arena_alloc(r->arena, size * (n->len + 1));
+static err_t read_list(reader_t *r, const node_t *n, size_t size,
+                       err_t (*read)(reader_t *r, const node_t *n, void *into), void *ret_array,
+                       size_t *ret_len) {
+    if (n->type != NODE_LIST) return bad(r, n, "must be a list");
+    char *at = arena_alloc(r->arena, size * (node_len(n) + 1));
     size_t len = 0;
-    for (const config_node_t *element = n->first; element; element = element->next) {
+    for (const node_t *element = n->first; element; element = element->next) {
         err_t e = read(r, element, at + len * size);
         if (e) return e;
         len++;
@@ -74,8 +73,7 @@ static err_t read_list(reader_t *r, const config_node_t *n, size_t size,
 // Names appear in addresses and file names: letters, digits, '-', '.', inside also '/' for
 // processes.
 enum { NAME_LEN_MAX = 253 };
-static err_t read_name_with(reader_t *r, const config_node_t *n, const char *also,
-                            const char **into) {
+static err_t read_name_with(reader_t *r, const node_t *n, const char *also, const char **into) {
     err_t e = config_as_string(n, r->file, into, r->why);
     if (e) return e;
     const char *s = *into;
@@ -85,18 +83,18 @@ static err_t read_name_with(reader_t *r, const config_node_t *n, const char *als
     if (!good) return bad(r, n, "must be a name of letters, digits, '-', '.' (at most 253)");
     return ERR_OK;
 }
-static err_t read_name(reader_t *r, const config_node_t *n, const char **into) {
+static err_t read_name(reader_t *r, const node_t *n, const char **into) {
     return read_name_with(r, n, "", into);
 }
 
 // ---- actors -------------------------------------------------------------------------------------
-static err_t actor_role(reader_t *r, const config_node_t *n, void *into) {
+static err_t actor_role(reader_t *r, const node_t *n, void *into) {
     return read_name(r, n, &((topology_actor_t *)into)->role);
 }
-static err_t actor_name_of(reader_t *r, const config_node_t *n, void *into) {
+static err_t actor_name_of(reader_t *r, const node_t *n, void *into) {
     return read_name(r, n, &((topology_actor_t *)into)->name);
 }
-static err_t actor_config(reader_t *r, const config_node_t *n, void *into) {
+static err_t actor_config(reader_t *r, const node_t *n, void *into) {
     const char *path;
     err_t e = config_as_string(n, r->file, &path, r->why);
     if (e) return e;
@@ -104,20 +102,20 @@ static err_t actor_config(reader_t *r, const config_node_t *n, void *into) {
         path[0] == '/' ? path : arena_printf(r->arena, "%s/%s", r->vars->config, path);
     return ERR_OK;
 }
-static err_t actor_set(reader_t *r, const config_node_t *n, void *into) {
-    if (n->kind != CONFIG_NODE_MAP)
+static err_t actor_set(reader_t *r, const node_t *n, void *into) {
+    if (n->type != NODE_MAP)
         return bad(r, n, "must be keys and values of the role's configuration file");
     ((topology_actor_t *)into)->set = n;
     return ERR_OK;
 }
-static err_t actor_process(reader_t *r, const config_node_t *n, void *into) {
-    if (n->kind != CONFIG_NODE_SCALAR || !streq(n->text, "own"))
+static err_t actor_process(reader_t *r, const node_t *n, void *into) {
+    if (!config_is_scalar(n) || !streq(n->text, "own"))
         return bad(r, n, "must be own; left out, the actor runs in the process that names it");
     ((topology_actor_t *)into)->is_alone = true;
     r->alone_total++;
     return ERR_OK;
 }
-static err_t read_actor(reader_t *r, const config_node_t *n, void *into) {
+static err_t read_actor(reader_t *r, const node_t *n, void *into) {
     static const member_t members[] = {{"role", true, actor_role},
                                        {"name", true, actor_name_of},
                                        {"config", false, actor_config},
@@ -130,14 +128,14 @@ static err_t read_actor(reader_t *r, const config_node_t *n, void *into) {
     return READ_MAP(r, n, "actor", members, into);
 }
 
-static err_t dispatcher_name(reader_t *r, const config_node_t *n, void *into) {
+static err_t dispatcher_name(reader_t *r, const node_t *n, void *into) {
     return read_name(r, n, &((topology_dispatcher_t *)into)->name);
 }
-static err_t dispatcher_actors(reader_t *r, const config_node_t *n, void *into) {
+static err_t dispatcher_actors(reader_t *r, const node_t *n, void *into) {
     topology_dispatcher_t *d = into;
     return read_list(r, n, sizeof *d->actors, read_actor, &d->actors, &d->actors_len);
 }
-static err_t dispatcher_strategy(reader_t *r, const config_node_t *n, void *into) {
+static err_t dispatcher_strategy(reader_t *r, const node_t *n, void *into) {
     static const char *const names[] = {[SUPERVISE_ONE_FOR_ONE] = "one_for_one",
                                         [SUPERVISE_ONE_FOR_ALL] = "one_for_all",
                                         [SUPERVISE_REST_FOR_ONE] = "rest_for_one"};
@@ -150,7 +148,7 @@ static err_t dispatcher_strategy(reader_t *r, const config_node_t *n, void *into
         }
     return e ? e : bad(r, n, "must be one_for_one, one_for_all or rest_for_one");
 }
-static err_t read_dispatcher(reader_t *r, const config_node_t *n, void *into) {
+static err_t read_dispatcher(reader_t *r, const node_t *n, void *into) {
     static const member_t members[] = {{"name", true, dispatcher_name},
                                        {"actors", true, dispatcher_actors},
                                        {"strategy", false, dispatcher_strategy}};
@@ -158,7 +156,7 @@ static err_t read_dispatcher(reader_t *r, const config_node_t *n, void *into) {
 }
 
 // ---- links --------------------------------------------------------------------------------------
-static err_t read_endpoint(reader_t *r, const config_node_t *n, const char **into) {
+static err_t read_endpoint(reader_t *r, const node_t *n, const char **into) {
     err_t e = config_as_string(n, r->file, into, r->why);
     if (e) return e;
     enum { SUN_PATH_MAX = 107 }; // unix(7)
@@ -174,10 +172,10 @@ static err_t read_endpoint(reader_t *r, const config_node_t *n, const char **int
         return ERR_OK;
     return bad(r, n, "must be ipc:///PATH or tcp://ADDRESS:PORT");
 }
-static err_t listen_endpoint(reader_t *r, const config_node_t *n, void *into) {
+static err_t listen_endpoint(reader_t *r, const node_t *n, void *into) {
     return read_endpoint(r, n, &((listen_options_t *)into)->endpoint);
 }
-static err_t listen_mode(reader_t *r, const config_node_t *n, void *into) {
+static err_t listen_mode(reader_t *r, const node_t *n, void *into) {
     const char *text;
     err_t e = config_as_string(n, r->file, &text, r->why);
     if (e) return e;
@@ -186,22 +184,22 @@ static err_t listen_mode(reader_t *r, const config_node_t *n, void *into) {
     ((listen_options_t *)into)->socket_mode = streq(text, "0660") ? 0660 : 0600;
     return ERR_OK;
 }
-static err_t listen_group(reader_t *r, const config_node_t *n, void *into) {
+static err_t listen_group(reader_t *r, const node_t *n, void *into) {
     return config_as_string(n, r->file, &((listen_options_t *)into)->socket_group, r->why);
 }
-static err_t listen_principal(reader_t *r, const config_node_t *n, void *into) {
+static err_t listen_principal(reader_t *r, const node_t *n, void *into) {
     return read_name(r, n, &((listen_options_t *)into)->principal);
 }
-static err_t listen_key(reader_t *r, const config_node_t *n, void *into) {
+static err_t listen_key(reader_t *r, const node_t *n, void *into) {
     return config_as_string(n, r->file, &((listen_options_t *)into)->key_file, r->why);
 }
-static err_t listen_allowed(reader_t *r, const config_node_t *n, void *into) {
+static err_t listen_allowed(reader_t *r, const node_t *n, void *into) {
     return config_as_string(n, r->file, &((listen_options_t *)into)->allowed_keys_dir, r->why);
 }
-static err_t listen_dispatcher(reader_t *r, const config_node_t *n, void *into) {
+static err_t listen_dispatcher(reader_t *r, const node_t *n, void *into) {
     return read_name(r, n, &((listen_options_t *)into)->dispatcher);
 }
-static err_t read_listen(reader_t *r, const config_node_t *n, void *into) {
+static err_t read_listen(reader_t *r, const node_t *n, void *into) {
     static const member_t members[] = {{"endpoint", true, listen_endpoint},
                                        {"mode", false, listen_mode},
                                        {"group", false, listen_group},
@@ -225,22 +223,22 @@ static err_t read_listen(reader_t *r, const config_node_t *n, void *into) {
     return ERR_OK;
 }
 
-static err_t connect_peer(reader_t *r, const config_node_t *n, void *into) {
+static err_t connect_peer(reader_t *r, const node_t *n, void *into) {
     return read_name_with(r, n, "/", &((connect_options_t *)into)->peer);
 }
-static err_t connect_endpoint(reader_t *r, const config_node_t *n, void *into) {
+static err_t connect_endpoint(reader_t *r, const node_t *n, void *into) {
     return read_endpoint(r, n, &((connect_options_t *)into)->endpoint);
 }
-static err_t connect_key(reader_t *r, const config_node_t *n, void *into) {
+static err_t connect_key(reader_t *r, const node_t *n, void *into) {
     return config_as_string(n, r->file, &((connect_options_t *)into)->key_file, r->why);
 }
-static err_t connect_server_key(reader_t *r, const config_node_t *n, void *into) {
+static err_t connect_server_key(reader_t *r, const node_t *n, void *into) {
     return config_as_string(n, r->file, &((connect_options_t *)into)->server_key_file, r->why);
 }
-static err_t connect_dispatcher(reader_t *r, const config_node_t *n, void *into) {
+static err_t connect_dispatcher(reader_t *r, const node_t *n, void *into) {
     return read_name(r, n, &((connect_options_t *)into)->dispatcher);
 }
-static err_t read_connect(reader_t *r, const config_node_t *n, void *into) {
+static err_t read_connect(reader_t *r, const node_t *n, void *into) {
     static const member_t members[] = {{"peer", true, connect_peer},
                                        {"endpoint", true, connect_endpoint},
                                        {"key", false, connect_key},
@@ -258,34 +256,34 @@ static err_t read_connect(reader_t *r, const config_node_t *n, void *into) {
 }
 
 // ---- processes ----------------------------------------------------------------------------------
-static err_t process_name_of(reader_t *r, const config_node_t *n, void *into) {
+static err_t process_name_of(reader_t *r, const node_t *n, void *into) {
     return read_name_with(r, n, "/", &((topology_process_t *)into)->name);
 }
-static err_t process_dispatchers(reader_t *r, const config_node_t *n, void *into) {
+static err_t process_dispatchers(reader_t *r, const node_t *n, void *into) {
     topology_process_t *p = into;
     return read_list(r, n, sizeof *p->dispatchers, read_dispatcher, &p->dispatchers,
                      &p->dispatchers_len);
 }
-static err_t process_listens(reader_t *r, const config_node_t *n, void *into) {
+static err_t process_listens(reader_t *r, const node_t *n, void *into) {
     topology_process_t *p = into;
     return read_list(r, n, sizeof *p->listens, read_listen, &p->listens, &p->listens_len);
 }
 // In place of a list: the links follow the folder of machines.
-static err_t follow_machines(reader_t *r, const config_node_t *n, topology_process_t *p,
+static err_t follow_machines(reader_t *r, const node_t *n, topology_process_t *p,
                              machine_links_kind_t kind) {
-    if (n->kind != CONFIG_NODE_SCALAR || !streq(n->text, "machines"))
+    if (!config_is_scalar(n) || !streq(n->text, "machines"))
         return bad(r, n, "must be a list, or the word machines");
     if (p->machine_links)
         return bad(r, n, "a process is linked to machines by `mesh` or `connect`, not both");
     p->machine_links = kind;
     return ERR_OK;
 }
-static err_t process_connects(reader_t *r, const config_node_t *n, void *into) {
+static err_t process_connects(reader_t *r, const node_t *n, void *into) {
     topology_process_t *p = into;
-    if (n->kind != CONFIG_NODE_LIST) return follow_machines(r, n, p, MACHINE_LINKS_MASTERS);
+    if (n->type != NODE_LIST) return follow_machines(r, n, p, MACHINE_LINKS_MASTERS);
     return read_list(r, n, sizeof *p->connects, read_connect, &p->connects, &p->connects_len);
 }
-static err_t process_hang(reader_t *r, const config_node_t *n, void *into) {
+static err_t process_hang(reader_t *r, const node_t *n, void *into) {
     int64_t *hang_ms = &((topology_process_t *)into)->hang_ms;
     err_t e = config_as_duration_ms(n, r->file, hang_ms, r->why);
     if (!e && *hang_ms && (*hang_ms < HANG_MIN_MS || *hang_ms > HANG_MAX_MS))
@@ -293,9 +291,9 @@ static err_t process_hang(reader_t *r, const config_node_t *n, void *into) {
     return e;
 }
 
-static err_t process_mesh(reader_t *r, const config_node_t *n, void *into) {
+static err_t process_mesh(reader_t *r, const node_t *n, void *into) {
     topology_process_t *p = into;
-    if (n->kind != CONFIG_NODE_LIST) return follow_machines(r, n, p, MACHINE_LINKS_MESH);
+    if (n->type != NODE_LIST) return follow_machines(r, n, p, MACHINE_LINKS_MESH);
     return read_list(r, n, sizeof *p->mesh, read_connect, &p->mesh, &p->mesh_len);
 }
 
@@ -310,11 +308,12 @@ static void join_mesh(reader_t *r, topology_process_t *p) {
 }
 
 // `links`: "listen", "connect" or "mesh". Dispatchers may stand below them in the file.
-static err_t check_links(reader_t *r, const config_node_t *process, const char *links,
+static err_t check_links(reader_t *r, const node_t *process, const char *links,
                          const topology_process_t *p) {
-    const config_node_t *list = config_node_get(process, links);
-    for (const config_node_t *link = list ? list->first : NULL; link; link = link->next) {
-        const config_node_t *n = config_node_get(link, "dispatcher");
+    const node_t *list = node_get(process, links);
+    if (!list || list->type != NODE_LIST) return ERR_OK;
+    for (const node_t *link = list->first; link; link = link->next) {
+        const node_t *n = node_get(link, "dispatcher");
         bool found = !n;
         for (size_t i = 0; i < p->dispatchers_len && !found; i++)
             found = streq(p->dispatchers[i].name, n->text);
@@ -323,7 +322,7 @@ static err_t check_links(reader_t *r, const config_node_t *process, const char *
     return ERR_OK;
 }
 
-static err_t read_process(reader_t *r, const config_node_t *n, void *into) {
+static err_t read_process(reader_t *r, const node_t *n, void *into) {
     static const member_t members[] = {
         {"name", true, process_name_of},    {"dispatchers", true, process_dispatchers},
         {"listen", false, process_listens}, {"connect", false, process_connects},
@@ -339,33 +338,32 @@ static err_t read_process(reader_t *r, const config_node_t *n, void *into) {
     return e;
 }
 
-static err_t principal_name(reader_t *r, const config_node_t *n, void *into) {
+static err_t principal_name(reader_t *r, const node_t *n, void *into) {
     return read_name(r, n, &((topology_principal_t *)into)->name);
 }
-static err_t principal_roles(reader_t *r, const config_node_t *n, void *into) {
-    if (n->kind != CONFIG_NODE_LIST) return bad(r, n, "must be a list of roles");
-    const char **at = ARENA_ARRAY(r->arena, const char *, n->len + 1);
+static err_t principal_roles(reader_t *r, const node_t *n, void *into) {
+    if (n->type != NODE_LIST) return bad(r, n, "must be a list of roles");
+    const char **at = ARENA_ARRAY(r->arena, const char *, node_len(n) + 1);
     size_t len = 0;
-    for (const config_node_t *element = n->first; element; element = element->next) {
+    for (const node_t *element = n->first; element; element = element->next) {
         err_t e = config_as_string(element, r->file, &at[len++], r->why);
         if (e) return e;
     }
     ((topology_principal_t *)into)->roles = (config_strings_t){at, len};
     return ERR_OK;
 }
-static err_t read_principal(reader_t *r, const config_node_t *n, void *into) {
+static err_t read_principal(reader_t *r, const node_t *n, void *into) {
     static const member_t members[] = {{"name", true, principal_name},
                                        {"roles", true, principal_roles}};
     return READ_MAP(r, n, "principal", members, into);
 }
 
 // ---- the whole ----------------------------------------------------------------------------------
-static err_t topology_kind(reader_t *r, const config_node_t *n, void *into) {
-    if (n->kind != CONFIG_NODE_SCALAR || !streq(n->text, "Topology"))
-        return bad(r, n, "must be Topology");
+static err_t topology_kind(reader_t *r, const node_t *n, void *into) {
+    if (!config_is_scalar(n) || !streq(n->text, "Topology")) return bad(r, n, "must be Topology");
     return ERR_OK;
 }
-static err_t topology_processes(reader_t *r, const config_node_t *n, void *into) {
+static err_t topology_processes(reader_t *r, const node_t *n, void *into) {
     topology_t *t = into;
     err_t e = read_list(r, n, sizeof *t->processes, read_process, &t->processes, &t->processes_len);
     if (!e && t->processes_len + r->alone_total > TOPOLOGY_PROCESSES_MAX)
@@ -373,13 +371,13 @@ static err_t topology_processes(reader_t *r, const config_node_t *n, void *into)
     if (!e && t->processes_len == 0) e = bad(r, n, "must name at least one process");
     return e;
 }
-static err_t topology_principals(reader_t *r, const config_node_t *n, void *into) {
+static err_t topology_principals(reader_t *r, const node_t *n, void *into) {
     topology_t *t = into;
     return read_list(r, n, sizeof *t->principals, read_principal, &t->principals,
                      &t->principals_len);
 }
 
-static err_t topology_folder(reader_t *r, const config_node_t *n, void *into) {
+static err_t topology_folder(reader_t *r, const node_t *n, void *into) {
     const char **folder = &((topology_t *)into)->machines;
     err_t e = config_as_string(n, r->file, folder, r->why);
     return e || **folder == '/' ? e : bad(r, n, "must be the absolute path of a folder");
@@ -460,7 +458,7 @@ err_t topology_parse(arena_t *arena, const char *file, const char *text, size_t 
                                        {"machines", false, topology_folder}};
     assert(vars->data && vars->run && vars->config && vars->node && vars->node_ip);
     reader_t r = {.arena = arena, .file = file, .vars = vars, .why = why};
-    config_node_t *root;
+    node_t *root;
     err_t e = config_tree_parse(arena, file, text, len, &root, why);
     if (!e) e = config_tree_expand(arena, file, root, value_of, (void *)vars, why);
     topology_t t = {.file = file, .vars = *vars};

@@ -35,7 +35,7 @@ typedef struct {
 typedef struct {
     const char *role, *name;
     const char *config;       // component file, absolute; NULL: CONFIG/ROLE.yaml where it exists
-    const config_node_t *set; // fields of it given in the topology itself; NULL: none
+    const node_t *set;        // fields of it given in the topology itself; NULL: none
     bool is_alone;            // `process: own`: runs in one that bears its address as its name
     size_t line;
 } topology_actor_t;

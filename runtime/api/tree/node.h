@@ -18,7 +18,10 @@ struct node {
     bool removed;  // by node_index_remove; still linked until node_sweep
     uint32_t line; // from 1; 0: unknown
     uint32_t key_len;
-    uint32_t weight; // nodes from here down, itself included (as read; patches ignore it)
+    union {
+        uint32_t weight;   // nodes from here down, itself included (as read; patches ignore it)
+        uint32_t key_line; // instead, in the trees of runtime/io/config_tree.h
+    };
     const char *key; // inside a map; NUL-terminated
     node_t *next;    // sibling in a list or map
     union {

@@ -49,7 +49,7 @@ Test(topology, reads_processes_links_and_principals)
     cr_assert_eq(topology_process(&t, "n1/node")->hang_ms, HANG_DEFAULT_MS);
     cr_assert_eq(main_process->dispatchers[0].strategy, SUPERVISE_REST_FOR_ONE);
     cr_assert_str_eq(actor->config, "/c/api.yaml");
-    cr_assert_str_eq(config_node_get(actor->set, "dataDir")->text, "/d/x");
+    cr_assert_str_eq(node_get(actor->set, "dataDir")->text, "/d/x");
     cr_assert_str_eq(main_process->listens[0].endpoint, "ipc:///r/t.sock");
     cr_assert_eq(main_process->listens[0].socket_mode, 0660);
     cr_assert_str_eq(main_process->listens[1].key_file, "/c/k");
