@@ -1,6 +1,7 @@
 # Every .proto below proto/ becomes C at build time; nothing generated lives in git. The compiler
 # sees all files in one run, so adding a schema means adding a file and nothing else.
 find_program(PROTOC_C protoc-c REQUIRED)
+find_program(PYTHON3 python3 REQUIRED)
 set(PROTO_DIR ${CMAKE_SOURCE_DIR}/proto)
 set(PROTO_OUT ${CMAKE_BINARY_DIR}/proto)
 file(GLOB PROTO_K8S CONFIGURE_DEPENDS ${PROTO_DIR}/k8s/*.proto)
@@ -33,3 +34,11 @@ else()
 endif()
 troupe_proto(proto_troupe ${PROTO_OWN})
 target_link_libraries(proto_troupe PUBLIC proto_k8s)
+
+# The side table that runtime/api/message/fields.c includes.
+add_custom_command(
+    OUTPUT ${PROTO_OUT}/fields.inc
+    COMMAND ${PYTHON3} ${PROTO_DIR}/gen/gen.py ${PROTO_DIR} ${PROTO_OUT}/fields.inc
+    DEPENDS ${PROTO_DIR}/gen/gen.py ${PROTO_K8S} ${PROTO_OWN}
+    VERBATIM)
+target_sources(proto_troupe PRIVATE ${PROTO_OUT}/fields.inc)

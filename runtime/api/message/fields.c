@@ -9,7 +9,7 @@ typedef struct {
 
 #define F(json, at, via0, via1, flags, type, merge_keys) \
     { json, merge_keys, sizeof(json) - 1, at, {via0, via1}, flags, type }
-#include "runtime/api/message/fields.inc"
+#include "fields.inc" // in the build folder, made by proto/gen/gen.py
 #undef F
 
 // Descriptors are found by address: a table of twice the size, filled once.

@@ -1,6 +1,6 @@
 // fields - what protobuf descriptors cannot say about the messages of API objects: Go's field order
 // (which is the order in JSON), JSON names, inlined messages, what is written when empty, how
-// lists merge. One const table, made by gen/gen.py from the fact tables.
+// lists merge. One const table, made by proto/gen/gen.py from the tags in the schemas.
 #pragma once
 #include "runtime/base/check.h"
 #include <protobuf-c/protobuf-c.h>
