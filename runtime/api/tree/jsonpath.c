@@ -6,19 +6,20 @@
 // is surprising, the line says so: templates are written against what it prints.
 typedef struct {
     arena_t *arena;
-    parts_t parts;
+    jsonpath_parts_t parts;
     bool strict;
     size_t ranges;   // that we are inside of
     size_t last_end; // the part with the {end} that was met last
     text_t *out;
     why_t *why;
-} run_t;
+} jsonpath_run_t;
 
-static err_t select_values(run_t *r, const steps_t *steps, const nodes_t *from, nodes_t *ret_found);
+static err_t select_values(jsonpath_run_t *r, const jsonpath_steps_t *steps, const nodes_t *from,
+                           nodes_t *ret_found);
 
 static bool is_container(const node_t *n) { return n->type == NODE_MAP || n->type == NODE_LIST; }
 
-static err_t add(run_t *r, nodes_t *to, node_t *value) {
+static err_t add(jsonpath_run_t *r, nodes_t *to, node_t *value) {
     if (to->len == JSONPATH_RESULTS_MAX) return why_set(r->why, ERR_TOO_LARGE, "too many results");
     return nodes_add(r->arena, to, value) ? ERR_OK : ERR_TOO_LARGE;
 }
@@ -85,7 +86,7 @@ static void add_go_value(arena_t *arena, const node_t *n, text_t *out) {
 }
 
 // ---- steps --------------------------------------------------------------------------------------
-static err_t take_children(run_t *r, node_t *n, nodes_t *found) {
+static err_t take_children(jsonpath_run_t *r, node_t *n, nodes_t *found) {
     err_t err = ERR_OK;
     for (node_t *c = is_container(n) ? n->first : NULL; c && !err; c = c->next)
         err = add(r, found, c);
@@ -100,7 +101,7 @@ static err_t take_children(run_t *r, node_t *n, nodes_t *found) {
 }
 
 // The value and all below it that is not empty; of scalars only strings.
-static err_t take_deep(run_t *r, node_t *n, nodes_t *found) {
+static err_t take_deep(jsonpath_run_t *r, node_t *n, nodes_t *found) {
     bool counts = is_container(n) ? n->first != NULL : n->type == NODE_STRING && n->text_len;
     err_t err = counts ? add(r, found, n) : ERR_OK;
     for (node_t *c = is_container(n) ? n->first : NULL; c && !err; c = c->next)
@@ -113,7 +114,8 @@ static const char *type_name(const node_t *n) {
     return NAMES[n->type];
 }
 
-static err_t take_slice(run_t *r, const step_t *s, node_t *n, nodes_t *found, bool *ret_goes_on) {
+static err_t take_slice(jsonpath_run_t *r, const step_t *s, node_t *n, nodes_t *found,
+                        bool *ret_goes_on) {
     if (n->type == NODE_NULL) return ERR_OK;
     if (n->type != NODE_LIST)
         return why_set(r->why, ERR_USAGE, "%s is not array or slice", type_name(n));
@@ -141,7 +143,8 @@ static err_t take_slice(run_t *r, const step_t *s, node_t *n, nodes_t *found, bo
 
 // ---- filters ------------------------------------------------------------------------------------
 // < 0, 0, > 0 into ret_order. Whole numbers and others do not compare, as in Go.
-static err_t compare(run_t *r, const node_t *a, const node_t *b, bool for_order, int *ret_order) {
+static err_t compare(jsonpath_run_t *r, const node_t *a, const node_t *b, bool for_order,
+                     int *ret_order) {
     int64_t x, y;
     bool is_int = node_is_int(a, &x), other_is_int = node_is_int(b, &y);
     if (a->type == NODE_NULL || is_container(a) || (for_order && a->type == NODE_BOOL))
@@ -162,7 +165,8 @@ static err_t compare(run_t *r, const node_t *a, const node_t *b, bool for_order,
     return ERR_OK;
 }
 
-static err_t holds(run_t *r, const char *operator, const node_t * a, const node_t *b, bool *ret) {
+static err_t holds(jsonpath_run_t *r, const char *operator, const node_t * a, const node_t *b,
+                   bool *ret) {
     static const struct {
         const char *text;
         bool below, equal, above;
@@ -182,7 +186,7 @@ static err_t holds(run_t *r, const char *operator, const node_t * a, const node_
     return why_set(r->why, ERR_USAGE, "unrecognized filter operator %s", operator);
 }
 
-static err_t passes(run_t *r, const step_t *s, node_t *item, bool *ret_passes) {
+static err_t passes(jsonpath_run_t *r, const step_t *s, node_t *item, bool *ret_passes) {
     nodes_t self = {0}, left = {0}, right = {0};
     err_t err = add(r, &self, item);
     if (!err) err = select_values(r, &s->left, &self, &left);
@@ -198,7 +202,7 @@ static err_t passes(run_t *r, const step_t *s, node_t *item, bool *ret_passes) {
     return holds(r, s->operator, left.at[0], right.at[0], ret_passes);
 }
 
-static err_t take_passing(run_t *r, const step_t *s, const node_t *n, nodes_t *found) {
+static err_t take_passing(jsonpath_run_t *r, const step_t *s, const node_t *n, nodes_t *found) {
     if (n->type != NODE_LIST)
         return why_set(r->why, ERR_USAGE, "%s is not array or slice and cannot be filtered",
                        type_name(n));
@@ -212,7 +216,7 @@ static err_t take_passing(run_t *r, const step_t *s, const node_t *n, nodes_t *f
 }
 
 // ---- evaluation ---------------------------------------------------------------------------------
-static err_t take_field(run_t *r, const step_t *s, const nodes_t *from, nodes_t *found) {
+static err_t take_field(jsonpath_run_t *r, const step_t *s, const nodes_t *from, nodes_t *found) {
     err_t err = ERR_OK;
     for (size_t i = 0; i < from->len && !err; i++) {
         node_t *value = node_get(from->at[i], s->value.key);
@@ -223,7 +227,7 @@ static err_t take_field(run_t *r, const step_t *s, const nodes_t *from, nodes_t 
     return err;
 }
 
-static err_t do_step(run_t *r, const step_t *s, const nodes_t *from, nodes_t *found) {
+static err_t do_step(jsonpath_run_t *r, const step_t *s, const nodes_t *from, nodes_t *found) {
     err_t err = ERR_OK;
     bool goes_on = true;
     switch (s->type) {
@@ -259,7 +263,7 @@ static err_t do_step(run_t *r, const step_t *s, const nodes_t *from, nodes_t *fo
     return err;
 }
 
-static err_t select_values(run_t *r, const steps_t *steps, const nodes_t *from,
+static err_t select_values(jsonpath_run_t *r, const jsonpath_steps_t *steps, const nodes_t *from,
                            nodes_t *ret_found) {
     nodes_t have = *from;
     for (const step_t *s = steps->first; s; s = s->next) {
@@ -272,17 +276,17 @@ static err_t select_values(run_t *r, const steps_t *steps, const nodes_t *from,
     return ERR_OK;
 }
 
-static bool has_step(const steps_t *steps, step_type_t type) {
+static bool has_step(const jsonpath_steps_t *steps, step_type_t type) {
     for (const step_t *s = steps->first; s; s = s->next)
         if (s->type == type) return true;
     return false;
 }
 
-static err_t print_parts(run_t *r, size_t from, node_t *value);
+static err_t print_parts(jsonpath_run_t *r, size_t from, node_t *value);
 
 // The parts behind {range …} once for each value, up to the {end}. Without an {end} the rest of the
 // template is printed for each value, then once more: so does kubectl.
-static err_t print_range(run_t *r, size_t *at, const nodes_t *found) {
+static err_t print_range(jsonpath_run_t *r, size_t *at, const nodes_t *found) {
     node_t nothing = {.type = NODE_NULL};
     text_t ignored = {.arena = r->arena}, *out = r->out;
     err_t err = ERR_OK;
@@ -298,11 +302,11 @@ static err_t print_range(run_t *r, size_t *at, const nodes_t *found) {
     return err;
 }
 
-static err_t print_parts(run_t *r, size_t from, node_t *value) {
+static err_t print_parts(jsonpath_run_t *r, size_t from, node_t *value) {
     nodes_t self = {0};
     err_t err = add(r, &self, value);
     for (size_t i = from; i < r->parts.len && !err; i++) {
-        const part_t *part = &r->parts.at[i];
+        const jsonpath_part_t *part = &r->parts.at[i];
         if (part->text) {
             text_addn(r->out, part->text, part->len);
             continue;
@@ -325,7 +329,7 @@ static err_t print_parts(run_t *r, size_t from, node_t *value) {
     return err;
 }
 
-static err_t start(run_t *r, const char *template_) {
+static err_t start(jsonpath_run_t *r, const char *template_) {
     const char *problem = jsonpath_parse(r->arena, template_, &r->parts);
     if (!problem) return ERR_OK;
     return why_set(r->why, ERR_USAGE, "error parsing jsonpath %s, %s", template_, problem);
@@ -334,7 +338,7 @@ static err_t start(run_t *r, const char *template_) {
 err_t jsonpath_print(arena_t *arena, const char *template_, node_t *root, bool strict, text_t *out,
                      why_t *why) {
     text_t text = TEXT_HEAP; // nothing is printed when a part of it fails
-    run_t r = {.arena = arena, .strict = strict, .out = &text, .why = why};
+    jsonpath_run_t r = {.arena = arena, .strict = strict, .out = &text, .why = why};
     err_t err = start(&r, template_);
     if (err) return err;
     err = print_parts(&r, 0, root);
@@ -347,7 +351,7 @@ err_t jsonpath_print(arena_t *arena, const char *template_, node_t *root, bool s
 }
 
 // The values at one path, however it is written.
-static err_t find_values(run_t *r, const char *path, node_t *root, nodes_t *ret_found) {
+static err_t find_values(jsonpath_run_t *r, const char *path, node_t *root, nodes_t *ret_found) {
     size_t len = strlen(path);
     bool in_braces = len >= 2 && path[0] == '{' && path[len - 1] == '}';
     char *inside =
@@ -367,14 +371,14 @@ static err_t find_values(run_t *r, const char *path, node_t *root, nodes_t *ret_
 
 node_t *jsonpath_first(arena_t *arena, const char *path, node_t *root) {
     why_t why;
-    run_t r = {.arena = arena, .why = &why};
+    jsonpath_run_t r = {.arena = arena, .why = &why};
     nodes_t found = {0};
     return find_values(&r, path, root, &found) || !found.len ? NULL : found.at[0];
 }
 
 err_t jsonpath_value(arena_t *arena, const char *path, node_t *root, const char *join, text_t *out,
                      size_t *ret_found, why_t *why) {
-    run_t r = {.arena = arena, .why = why};
+    jsonpath_run_t r = {.arena = arena, .why = why};
     nodes_t found = {0};
     err_t err = find_values(&r, path, root, &found);
     if (err) return err;

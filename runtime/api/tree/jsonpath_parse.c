@@ -6,11 +6,11 @@ typedef struct {
     arena_t *arena;
     const char *at, *end;
     bool is_inner; // a part of an action: ends without a brace
-} parser_t;
+} jsonpath_parser_t;
 
-static const char *parse_steps(parser_t *p, steps_t *steps);
+static const char *parse_steps(jsonpath_parser_t *p, jsonpath_steps_t *steps);
 
-static step_t *add_step(parser_t *p, steps_t *steps, step_type_t type) {
+static step_t *add_step(jsonpath_parser_t *p, jsonpath_steps_t *steps, step_type_t type) {
     step_t *s = ARENA_NEW(p->arena, step_t);
     s->type = type;
     if (steps->last)
@@ -21,7 +21,7 @@ static step_t *add_step(parser_t *p, steps_t *steps, step_type_t type) {
     return s;
 }
 
-static bool at_prefix(const parser_t *p, const char *prefix) {
+static bool at_prefix(const jsonpath_parser_t *p, const char *prefix) {
     size_t len = strlen(prefix);
     return (size_t)(p->end - p->at) >= len && memcmp(p->at, prefix, len) == 0;
 }
@@ -31,15 +31,15 @@ static bool is_letter(char c) { return c == '_' || isalnum((uint8_t)c) || (uint8
 static bool ends_word(char c) { return c == 0 || strchr(" \t\r\n.,[]$@{}", c); }
 
 // Steps of a text that stands inside an action.
-static const char *parse_inner(parser_t *p, const char *text, steps_t *steps) {
-    parser_t inner = {p->arena, text, text + strlen(text), true};
+static const char *parse_inner(jsonpath_parser_t *p, const char *text, jsonpath_steps_t *steps) {
+    jsonpath_parser_t inner = {p->arena, text, text + strlen(text), true};
     return parse_steps(&inner, steps);
 }
 
 // ---- words and values ---------------------------------------------------------------------------
 // Behind the dot. A backslash takes the next character as it is:
 // ".labels.app\.kubernetes\.io/name".
-static const char *parse_field(parser_t *p, steps_t *steps) {
+static const char *parse_field(jsonpath_parser_t *p, jsonpath_steps_t *steps) {
     char *name = arena_alloc(p->arena, (size_t)(p->end - p->at) + 1);
     size_t len = 0;
     for (; p->at < p->end && !ends_word(*p->at); p->at++) {
@@ -51,7 +51,7 @@ static const char *parse_field(parser_t *p, steps_t *steps) {
     return NULL;
 }
 
-static const char *parse_word(parser_t *p, steps_t *steps) {
+static const char *parse_word(jsonpath_parser_t *p, jsonpath_steps_t *steps) {
     const char *from = p->at;
     while (p->at < p->end && !ends_word(*p->at)) p->at++;
     char *word = arena_strndup(p->arena, from, (size_t)(p->at - from));
@@ -67,7 +67,7 @@ static const char *parse_word(parser_t *p, steps_t *steps) {
     return NULL;
 }
 
-static const char *parse_number(parser_t *p, steps_t *steps) {
+static const char *parse_number(jsonpath_parser_t *p, jsonpath_steps_t *steps) {
     const char *from = p->at;
     if (*p->at == '+' || *p->at == '-') p->at++;
     while (p->at < p->end && (isdigit((uint8_t)*p->at) || *p->at == '.')) p->at++;
@@ -103,7 +103,7 @@ static bool unescape(const char **at, char quote, char **out) {
     return true;
 }
 
-static const char *parse_quoted(parser_t *p, steps_t *steps) {
+static const char *parse_quoted(jsonpath_parser_t *p, jsonpath_steps_t *steps) {
     const char *from = p->at++;
     while (p->at < p->end && *p->at != '\n' && (*p->at != *from || p->at[-1] == '\\')) p->at++;
     if (p->at >= p->end || *p->at == '\n') return "unterminated quoted string";
@@ -123,7 +123,7 @@ static const char *parse_quoted(parser_t *p, steps_t *steps) {
 
 // ---- brackets -----------------------------------------------------------------------------------
 // "1", "0:2", "::2": each number may be missing.
-static const char *parse_slice(parser_t *p, const char *text, steps_t *steps) {
+static const char *parse_slice(jsonpath_parser_t *p, const char *text, jsonpath_steps_t *steps) {
     long numbers[3] = {0, 0, 1};
     bool known[3] = {false};
     size_t n = 0;
@@ -155,11 +155,11 @@ static const char *trim(arena_t *arena, const char *text, size_t len) {
     return arena_strndup(arena, text, len);
 }
 
-static const char *parse_union(parser_t *p, const char *text, steps_t *steps) {
+static const char *parse_union(jsonpath_parser_t *p, const char *text, jsonpath_steps_t *steps) {
     step_t *s = add_step(p, steps, STEP_UNION);
     size_t commas = 0;
     for (const char *c = text; *c; c++) commas += *c == ',';
-    s->branches = ARENA_ARRAY(p->arena, steps_t, commas + 1);
+    s->branches = ARENA_ARRAY(p->arena, jsonpath_steps_t, commas + 1);
     while (s->branches_len <= commas) {
         size_t len = strcspn(text, ",");
         const char *one = arena_printf(p->arena, "[%s]", trim(p->arena, text, len));
@@ -170,7 +170,7 @@ static const char *parse_union(parser_t *p, const char *text, steps_t *steps) {
     return NULL;
 }
 
-static const char *parse_array(parser_t *p, steps_t *steps) {
+static const char *parse_array(jsonpath_parser_t *p, jsonpath_steps_t *steps) {
     const char *from = ++p->at;
     while (p->at < p->end && *p->at != ']' && *p->at != '\n') p->at++;
     if (p->at >= p->end || *p->at != ']') return "unterminated array";
@@ -186,7 +186,7 @@ static const char *parse_array(parser_t *p, steps_t *steps) {
 }
 
 // The parenthesis that ends a filter; those inside a quoted string do not.
-static const char *filter_end(const parser_t *p) {
+static const char *filter_end(const jsonpath_parser_t *p) {
     char quote = 0;
     bool closed = false;
     for (const char *at = p->at; at < p->end && *at != '\n'; at++) {
@@ -200,7 +200,7 @@ static const char *filter_end(const parser_t *p) {
     return NULL;
 }
 
-static const char *parse_filter(parser_t *p, steps_t *steps) {
+static const char *parse_filter(jsonpath_parser_t *p, jsonpath_steps_t *steps) {
     static const char OPERATORS[] = "!<>=";
     p->at += strlen("[?(");
     const char *end = filter_end(p);
@@ -218,7 +218,7 @@ static const char *parse_filter(parser_t *p, steps_t *steps) {
 }
 
 // ---- actions ------------------------------------------------------------------------------------
-static const char *parse_step(parser_t *p, steps_t *steps) {
+static const char *parse_step(jsonpath_parser_t *p, jsonpath_steps_t *steps) {
     if (at_prefix(p, "[?(")) return parse_filter(p, steps);
     if (at_prefix(p, "..")) {
         if (steps->last && steps->last->type == STEP_DEEP)
@@ -239,7 +239,7 @@ static const char *parse_step(parser_t *p, steps_t *steps) {
 }
 
 // Up to the closing brace, which is passed.
-static const char *parse_steps(parser_t *p, steps_t *steps) {
+static const char *parse_steps(jsonpath_parser_t *p, jsonpath_steps_t *steps) {
     while (p->at < p->end && *p->at != '}') {
         const char *problem = parse_step(p, steps);
         if (problem) return problem;
@@ -249,16 +249,16 @@ static const char *parse_steps(parser_t *p, steps_t *steps) {
     return NULL;
 }
 
-const char *jsonpath_parse(arena_t *arena, const char *template_, parts_t *ret_parts) {
-    parser_t p = {arena, template_, template_ + strlen(template_), false};
+const char *jsonpath_parse(arena_t *arena, const char *template_, jsonpath_parts_t *ret_parts) {
+    jsonpath_parser_t p = {arena, template_, template_ + strlen(template_), false};
     size_t braces = 0;
     for (const char *c = template_; *c; c++) braces += *c == '{';
-    parts_t parts = {ARENA_ARRAY(arena, part_t, 2 * braces + 1), 0};
+    jsonpath_parts_t parts = {ARENA_ARRAY(arena, jsonpath_part_t, 2 * braces + 1), 0};
     while (p.at < p.end) {
-        part_t *part = &parts.at[parts.len++];
+        jsonpath_part_t *part = &parts.at[parts.len++];
         size_t len = strcspn(p.at, "{");
         if (len) {
-            *part = (part_t){.text = p.at, .len = len};
+            *part = (jsonpath_part_t){.text = p.at, .len = len};
             p.at += len;
             continue;
         }

@@ -18,7 +18,7 @@ typedef enum {
 typedef struct step step_t;
 typedef struct {
     step_t *first, *last;
-} steps_t;
+} jsonpath_steps_t;
 struct step {
     step_type_t type;
     step_t *next;
@@ -27,9 +27,9 @@ struct step {
         long from, to, stride;
         bool has_from, has_to, is_index; // is_index: [n] without a colon
     } slice;
-    steps_t left, right;  // of a filter; `right` is empty for [?(@.a)]
-    const char *operator; // of a filter; NULL: does the left side exist?
-    steps_t *branches;    // of a union
+    jsonpath_steps_t left, right; // of a filter; `right` is empty for [?(@.a)]
+    const char *operator;         // of a filter; NULL: does the left side exist?
+    jsonpath_steps_t *branches;   // of a union
     size_t branches_len;
 };
 
@@ -37,11 +37,11 @@ struct step {
 typedef struct {
     const char *text; // NULL: an action
     size_t len;
-    steps_t steps;
-} part_t;
+    jsonpath_steps_t steps;
+} jsonpath_part_t;
 typedef struct {
-    part_t *at;
+    jsonpath_part_t *at;
     size_t len;
-} parts_t;
+} jsonpath_parts_t;
 // On failure the reason is returned, else NULL.
-const char *jsonpath_parse(arena_t *arena, const char *template_, parts_t *ret_parts);
+const char *jsonpath_parse(arena_t *arena, const char *template_, jsonpath_parts_t *ret_parts);
