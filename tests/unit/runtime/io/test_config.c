@@ -166,3 +166,21 @@ Test(config, refuses_depth_and_size_bombs)
     arena_done(&a);
     ASSERT_NO_LEAKS();
 }
+
+Test(config, scalars_keep_their_text_and_keys_keep_their_line)
+{
+    static const char text[] = "a: 0x10\nb: \"5\"\nc: ~\nd: true\ne:\n\n  - x\n";
+    arena_t a = {0};
+    node_t *root;
+    cr_assert_eq(config_tree_parse(&a, "f", text, strlen(text), &root, NULL), ERR_OK);
+    cr_expect_eq(node_get(root, "a")->type, NODE_NUMBER);
+    cr_expect_str_eq(node_get(root, "a")->text, "0x10");
+    cr_expect_str_eq(node_get_str(root, "b"), "5");
+    cr_expect_eq(node_get(root, "c")->type, NODE_NULL);
+    cr_expect_str_eq(node_get(root, "c")->text, "~");
+    cr_expect(node_get(root, "d")->is_true);
+    cr_expect_eq(node_get(root, "e")->key_line, 5);
+    cr_expect_eq(node_get(root, "e")->line, 7);
+    arena_done(&a);
+    ASSERT_NO_LEAKS();
+}
