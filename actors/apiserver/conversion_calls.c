@@ -1,6 +1,6 @@
 #include "actors/apiserver/cache/conversion.h"
 #include "actors/apiserver/server.h"
-#include "actors/apiserver/webhooks/calls.h"
+#include "actors/apiserver/webhook_calls.h"
 
 typedef struct {
     const scheme_t *scheme; // one reference: it has the kind

@@ -8,7 +8,7 @@
 // side gets no credit until it has passed: a slow reader slows the container, nothing piles up.
 #include "actors/apiserver/proxy_target.h"
 #include "actors/apiserver/server.h"
-#include "actors/apiserver/webhooks/calls.h"
+#include "actors/apiserver/webhook_calls.h"
 
 enum { RELAY_PUSH_WINDOW = 64 };
 

@@ -14,7 +14,7 @@
 #include "actors/apiserver/operator/actors.h"
 #include "actors/apiserver/server.h"
 #include "actors/apiserver/unstored.h"
-#include "actors/apiserver/webhooks/calls.h"
+#include "actors/apiserver/webhook_calls.h"
 #include "runtime/api/message/packed.h"
 #include "runtime/base/canary.h"
 

@@ -17,7 +17,7 @@
 #include "actors/apiserver/operator/lasting.h"
 #include "actors/apiserver/operator/rounds.h"
 #include "actors/apiserver/operator/traces.h"
-#include "actors/apiserver/write/request.h"
+#include "actors/apiserver/decision/request.h"
 #include "actors/apiserver/cache/revision_ages.h"
 #include "actors/apiserver/encryption.h"
 #include "actors/apiserver/cache/watchers.h"

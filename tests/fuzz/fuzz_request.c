@@ -1,7 +1,7 @@
 // Requests with any body, on a present object or none: refused, answered, or a whole object to be
 // written that can be read back. First four bytes: verb, kind, subresource, what is there.
 #include "actors/apiserver/admission/admission.h"
-#include "actors/apiserver/write/request.h"
+#include "actors/apiserver/decision/request.h"
 #include "runtime/api/codec/codec.h"
 #include <string.h>
 

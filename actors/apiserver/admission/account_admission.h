@@ -1,7 +1,7 @@
 // account_admission - what service accounts give to pods and Secrets: the image pull secrets and
 // the volume with a token of a pod's account; and the token of a Secret that is for one.
 #pragma once
-#include "actors/apiserver/write/decide.h"
+#include "actors/apiserver/decision/decide.h"
 
 // Two admission plugins' `mutate`.
 bool account_admit_pod(deciding_t *d);

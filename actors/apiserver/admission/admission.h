@@ -1,6 +1,6 @@
 // admission - what the cluster adds to objects, and what it refuses, between defaults and storage.
 #pragma once
-#include "actors/apiserver/write/request.h"
+#include "actors/apiserver/decision/request.h"
 
 typedef struct deciding deciding_t;
 

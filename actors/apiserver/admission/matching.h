@@ -1,7 +1,7 @@
 // matching - which webhooks and policies concern a change: their rules, selectors and conditions.
 // Pure.
 #pragma once
-#include "actors/apiserver/write/decide.h"
+#include "actors/apiserver/decision/decide.h"
 #include "runtime/api/cel/cel.h"
 #include "runtime/api/kinds/admission/webhook.h"
 

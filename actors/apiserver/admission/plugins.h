@@ -1,7 +1,7 @@
 // plugins - the admission plugins that look at other objects, each in the file of its name; the
 // table of all is in admission.c.
 #pragma once
-#include "actors/apiserver/write/decide.h"
+#include "actors/apiserver/decision/decide.h"
 
 bool limits_mutate(deciding_t *d); // LimitRanger
 bool limits_validate(deciding_t *d);

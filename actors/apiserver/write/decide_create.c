@@ -1,5 +1,5 @@
 // Create: POST of an object, apply of one that is not there, PUT of one where the kind allows it.
-#include "actors/apiserver/write/decide.h"
+#include "actors/apiserver/decision/decide.h"
 
 // ---- decode -------------------------------------------------------------------------------------
 // False: refused.

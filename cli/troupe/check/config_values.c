@@ -1,5 +1,5 @@
 #include "cli/troupe/check/config_values.h"
-#include "actors/apiserver/write/allocs.h"
+#include "actors/apiserver/decision/allocs.h"
 #include "actors/kubelet/plan/pressure.h"
 #include "runtime/api/helpers/cluster_ranges.h"
 #include "runtime/api/helpers/machines.h"

@@ -1,5 +1,5 @@
 // transaction - a decision as a transaction of the store, and as text.
-#include "actors/apiserver/write/addresses.h"
+#include "actors/apiserver/decision/addresses.h"
 
 static ProtobufCBinaryData binary(const char *text) {
     return (ProtobufCBinaryData){strlen(text), (uint8_t *)text};

@@ -1,4 +1,4 @@
-#include "actors/apiserver/write/decide.h"
+#include "actors/apiserver/decision/decide.h"
 #include "actors/apiserver/cache/selection.h"
 #include "runtime/api/selector_clause.h"
 #include <stddef.h>

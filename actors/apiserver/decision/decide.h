@@ -12,7 +12,7 @@
 #pragma once
 #include "actors/apiserver/admission/admission.h"
 #include "actors/apiserver/cache/keys.h"
-#include "actors/apiserver/write/request.h"
+#include "actors/apiserver/decision/request.h"
 #include "runtime/api/custom.h"
 
 typedef enum {

@@ -1,7 +1,7 @@
 // addresses - the IPAddress object of each cluster IP. The transaction that takes an address for a
 // service writes it, and the one that gives the address back removes it. Pure.
 #pragma once
-#include "actors/apiserver/write/decide.h"
+#include "actors/apiserver/decision/decide.h"
 
 // The address that a key of allocs.h is about; NULL: it is a node port.
 const char *address_of_key(arena_t *arena, const char *alloc_key);

@@ -1,4 +1,4 @@
-#include "actors/apiserver/write/addresses.h"
+#include "actors/apiserver/decision/addresses.h"
 #include "k8s/networking_v1.pb-c.h"
 #include "runtime/api/codec/codec.h"
 

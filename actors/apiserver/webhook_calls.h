@@ -1,7 +1,7 @@
 // webhook_calls - the questions of one request to webhooks: asked all at once, their answers kept
 // as long as the request lives.
 #pragma once
-#include "actors/apiserver/write/request.h"
+#include "actors/apiserver/decision/request.h"
 #include "runtime/actor/kit.h"
 
 typedef struct webhook_calls webhook_calls_t;

@@ -1,4 +1,4 @@
-#include "actors/apiserver/write/decide.h"
+#include "actors/apiserver/decision/decide.h"
 #include "actors/apiserver/write/reviews.h"
 #include "runtime/api/custom.h"
 

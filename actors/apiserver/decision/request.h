@@ -11,7 +11,7 @@
 // enough to write on, because the transaction compares its revision. It is not good enough to
 // refuse on, or to find nothing to do: the decision is then to read the store's state first.
 #pragma once
-#include "actors/apiserver/write/allocs.h"
+#include "actors/apiserver/decision/allocs.h"
 #include "actors/apiserver/auth/rights.h"
 #include "actors/apiserver/auth/tokens.h"
 #include "runtime/api/scheme.h"

@@ -1,5 +1,5 @@
 // scale - the scale subresource of a kind, by the paths that its row names.
-#include "actors/apiserver/write/decide.h"
+#include "actors/apiserver/decision/decide.h"
 #include "k8s/autoscaling_v1.pb-c.h"
 #include "runtime/api/selector.h"
 

@@ -2,7 +2,7 @@
 // the stages go on with the object as it is, and what they decide is dropped: so each of them can
 // convert where it must, and all questions that are known by then are asked at once.
 #include "actors/apiserver/cache/conversion.h"
-#include "actors/apiserver/write/decide.h"
+#include "actors/apiserver/decision/decide.h"
 
 struct conversions {
     call_t *calls; // not yet answered

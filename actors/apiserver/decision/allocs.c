@@ -1,4 +1,4 @@
-#include "actors/apiserver/write/allocs.h"
+#include "actors/apiserver/decision/allocs.h"
 #include "actors/apiserver/cache/keys.h"
 
 // ---- what is held -------------------------------------------------------------------------------

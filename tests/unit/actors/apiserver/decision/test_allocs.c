@@ -1,5 +1,5 @@
 // Addresses of services: what a write takes and gives back.
-#include "actors/apiserver/write/allocs.h"
+#include "actors/apiserver/decision/allocs.h"
 #include "actors/apiserver/cache/keys.h"
 #include "runtime/base/text.h"
 #include "tests/support/build.h"

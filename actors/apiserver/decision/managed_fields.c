@@ -4,7 +4,7 @@
 // troupectl. Troupe's own actors name none: what they write most, such as pods, their status and
 // leases, carries no managers, and costs neither memory nor time for them. The first apply of such
 // an object gives its fields to "before-first-apply", as Kubernetes does.
-#include "actors/apiserver/write/decide.h"
+#include "actors/apiserver/decision/decide.h"
 #include "runtime/api/apply/managed.h"
 #include "runtime/api/codec/codec.h"
 

@@ -1,4 +1,4 @@
-#include "actors/apiserver/webhooks/calls.h"
+#include "actors/apiserver/webhook_calls.h"
 #include "actors/apiserver/webhooks/webhooks_actor.h"
 #include "runtime/base/vec.h"
 #include "troupe/webhook.pb-c.h"
