@@ -1,6 +1,7 @@
 // connects - asks admission whether a client may open a connection to a pod or service.
 #include "actors/apiserver/server.h"
 #include "actors/apiserver/webhook_calls.h"
+#include "actors/apiserver/write/stages.h"
 
 // Webhooks are reached through such connections, too: they cannot be asked about their own.
 // Requests to other API servers (actors/gateway/aggregator.c) are no connections to a service.

@@ -4,6 +4,7 @@
 // what is allowed goes to the store as one transaction, so that a node's news of a moment costs one
 // question, one log entry and one answer. What is refused is counted: events are hints.
 #include "actors/apiserver/server.h"
+#include "actors/apiserver/write/stages.h"
 
 enum { RECORD_ATTEMPTS_MAX = 4 };
 

@@ -15,6 +15,7 @@
 #include "actors/apiserver/server.h"
 #include "actors/apiserver/unstored.h"
 #include "actors/apiserver/webhook_calls.h"
+#include "actors/apiserver/write/stages.h"
 #include "runtime/api/message/packed.h"
 #include "runtime/base/canary.h"
 

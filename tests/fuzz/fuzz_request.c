@@ -2,6 +2,7 @@
 // written that can be read back. First four bytes: verb, kind, subresource, what is there.
 #include "actors/apiserver/admission/admission.h"
 #include "actors/apiserver/decision/request.h"
+#include "actors/apiserver/write/stages.h"
 #include "runtime/api/codec/codec.h"
 #include <string.h>
 

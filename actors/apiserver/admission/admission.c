@@ -6,22 +6,6 @@
 #define TAINT_NOT_READY   "node.kubernetes.io/not-ready"
 #define TAINT_UNREACHABLE "node.kubernetes.io/unreachable"
 
-// ---- what plugins share -------------------------------------------------------------------------
-bool plugin_forbid(deciding_t *d, const char *why) {
-    const request_t *r = d->r;
-    return decide_fail(d,
-                       status_forbidden(d->arena, r->asked->group, r->asked->plural, r->name, why));
-}
-
-Core__PodSpec *plugin_new_pod(const deciding_t *d) {
-    bool is_new = d->change == CHANGE_CREATE && d->r->stored == &pod_kind;
-    return is_new ? ((Core__Pod *)d->obj)->spec : NULL;
-}
-
-bool plugin_is_resize(const deciding_t *d) {
-    return d->r->stored == &pod_kind && d->change == CHANGE_STATUS && streq(d->r->sub, "resize");
-}
-
 // ---- DefaultTolerationSeconds -------------------------------------------------------------------
 static bool tolerates(const Core__PodSpec *spec, const char *taint) {
     for (size_t i = 0; i < spec->n_tolerations; i++) {

@@ -1,8 +1,6 @@
 // admission - what the cluster adds to objects, and what it refuses, between defaults and storage.
 #pragma once
-#include "actors/apiserver/decision/request.h"
-
-typedef struct deciding deciding_t;
+#include "actors/apiserver/decision/decide.h"
 
 // A plugin, by the name that Kubernetes gives it. Each function sees the change (decide.h) and goes
 // on (true), refuses, or calls others first. NULL: it has nothing to do there.

@@ -1,5 +1,5 @@
 // admission_classes - what storage and ingress classes mean for objects that name them or no class.
-#include "actors/apiserver/decision/decide.h"
+#include "actors/apiserver/admission/admission.h"
 #include "k8s/networking_v1.pb-c.h"
 #include "k8s/storage_v1.pb-c.h"
 #include "runtime/api/values/quantity.h"

@@ -5,12 +5,6 @@
 #include "runtime/api/selector.h"
 
 // ---- the change ---------------------------------------------------------------------------------
-const char *change_operation(const deciding_t *d) {
-    if (d->change == CHANGE_CREATE) return "CREATE";
-    if (d->change == CHANGE_CONNECT) return "CONNECT";
-    return d->change == CHANGE_DELETE ? "DELETE" : "UPDATE";
-}
-
 bool change_is_internal(const deciding_t *d) {
     bool is_other_sub = *d->r->sub && !streq(d->r->sub, "status") && !plugin_is_resize(d) &&
                         d->change != CHANGE_CONNECT;

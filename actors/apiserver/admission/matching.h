@@ -12,7 +12,6 @@ typedef struct {
 } view_t;
 view_t view_in(const deciding_t *d, const kind_t *k);
 
-const char *change_operation(const deciding_t *d); // "CREATE", "UPDATE", "DELETE", "CONNECT"
 bool change_is_internal(const deciding_t *d); // a subresource that webhooks are not asked about
 bool rule_matches(const deciding_t *d, const kind_t *k, const admission_rule_t *rule);
 bool labels_match(const deciding_t *d, const Meta__LabelSelector *namespaces,

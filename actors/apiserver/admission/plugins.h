@@ -24,4 +24,5 @@ bool webhooks_validate(deciding_t *d);     // ValidatingAdmissionWebhook
 bool plugin_forbid(deciding_t *d, const char *why);
 // The spec of a pod that is created; NULL: the request is another one.
 Core__PodSpec *plugin_new_pod(const deciding_t *d);
-bool plugin_is_resize(const deciding_t *d); // of a running pod's containers
+bool plugin_is_resize(const deciding_t *d);        // of a running pod's containers
+const char *change_operation(const deciding_t *d); // "CREATE", "UPDATE", "DELETE", "CONNECT"

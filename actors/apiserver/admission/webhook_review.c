@@ -1,4 +1,5 @@
 #include "actors/apiserver/admission/webhook_review.h"
+#include "actors/apiserver/admission/plugins.h"
 #include "actors/apiserver/webhooks/question.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/format/base64.h"

@@ -26,3 +26,24 @@ blob_t *address_stored(deciding_t *d, const char *ip) {
     parent->name = object_meta_read(d->obj)->name;
     return object_encode_stored(&ipaddress_kind, &address->base);
 }
+
+bool decide_allocate(deciding_t *d, alloc_plan_t *ret_plan) {
+    bool is_new_machine = d->r->stored == &machine_kind && !d->old;
+    if (d->r->stored != &service_kind && !is_new_machine) return true;
+    field_errors_t errors = {.arena = d->arena};
+    why_t why;
+    rng_t same; // a dry run names the same address each time
+    rng_init(&same, 0);
+    err_t err = ERR_OK;
+    if (is_new_machine)
+        machine_allocate(d->arena, d->world->allocs, (const Machines__Machine *)d->obj, &errors,
+                         ret_plan);
+    else
+        err = service_allocate(d->arena, &d->world->ranges, d->world->allocs,
+                               d->r->dry_run ? &same : &d->rng, (Core__Service *)d->obj,
+                               (const Core__Service *)d->old, &errors, ret_plan, &why);
+    if (err) return decide_fail_err(d, err, why.text);
+    if (errors.len == 0) return true;
+    return decide_fail(d, status_invalid(d->arena, d->r->stored->group, d->r->stored->name,
+                                         object_meta_read(d->obj)->name, &errors));
+}

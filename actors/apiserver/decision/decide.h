@@ -1,18 +1,14 @@
-// decide - a request's way from its message to its transaction, in stages. Private to decide*.c,
-// admission.c and scale.c.
+// decide - a decision in progress, and the library that the stages (write/stages.h) and the
+// admission plugins share. Pure.
 //
-//     decode ──► mutate ──► default ──► validate ──► admit ──► commit
-//     d->obj     plugins    defaults    the kind's   plugins   the transaction
-//                           again       rules
-//
-// Each stage is a pure function that goes on (true), or says in d->out how the request ends. It may
-// also end in calls: questions to others, of the store or of a webhook. The shell asks them and
-// decides again from the beginning with the answers (world->answers); the same input gives the same
-// bytes, so the request arrives at that stage again and goes on.
+// A stage or plugin goes on (true), or says in d->out how the request ends. It may also end in
+// calls: questions to the store or to a webhook. The shell asks them and decides again from the
+// beginning with the answers (world->answers). The same input gives the same bytes, so the request
+// arrives at that stage again and goes on.
 #pragma once
-#include "actors/apiserver/admission/admission.h"
 #include "actors/apiserver/cache/keys.h"
 #include "actors/apiserver/decision/request.h"
+#include "runtime/api/apply/managed.h"
 #include "runtime/api/custom.h"
 
 typedef enum {
@@ -33,6 +29,7 @@ typedef struct {
 } also_t;
 
 typedef struct conversions conversions_t;
+typedef struct deciding deciding_t;
 
 struct deciding {
     arena_t *arena;
@@ -53,44 +50,14 @@ struct deciding {
     conversions_t *conversions; // that webhooks have to make
 };
 
-// ---- decode: true, d->change, d->obj and d->old are set -----------------------------------------
-bool decode_create(deciding_t *d);
-// From an object of the asked version; a PUT or an apply may create one, too.
-bool decode_new(deciding_t *d, ProtobufCMessage *asked);
-// From one of the asked version that is to replace the present one. (`is_owned`: its managedFields
-// are as they are to be.)
-bool decode_over(deciding_t *d, ProtobufCMessage *wanted, bool is_owned);
-bool decode_check_names(deciding_t *d, const Meta__ObjectMeta *meta);
-bool decode_update(deciding_t *d);
-bool decode_patch(deciding_t *d);
-bool decode_delete(deciding_t *d);
-// Of `obj`, a copy of the present object that may be changed, too.
-bool decode_deletion(deciding_t *d, ProtobufCMessage *obj, const Api__Delete *options);
-bool decode_eviction(deciding_t *d);
-bool decode_binding(deciding_t *d);
-
 // ---- owners of fields (managed_fields.c) -------------------------------------------------------
+field_writer_t own_writer(deciding_t *d, const kind_t *k); // the manager of this request
 // Which managers own which fields after this write: `asked` is what the client made of `old` (NULL:
 // of nothing), in the version of `k`.
 void own_update(deciding_t *d, const kind_t *k, const ProtobufCMessage *old,
                 ProtobufCMessage *asked);
-// The server itself has changed the status of another object.
-void own_status_change(deciding_t *d, const kind_t *k, const ProtobufCMessage *old,
-                       ProtobufCMessage *obj);
 void own_prepared(deciding_t *d); // puts them into d->obj, after the kind has prepared it
 bool own_same(deciding_t *d);     // does d->obj equal d->old, but for the times of its managers?
-bool decode_apply(deciding_t *d); // server-side apply
-
-// ---- default: what only the server says ---------------------------------------------------------
-void prepare_create(deciding_t *d);
-void prepare_update(deciding_t *d);
-void prepare_status(deciding_t *d);
-void fill_server_fields(deciding_t *d); // server_fields.c: the asking user, times of changes
-
-// ---- commit: each fills d->out ------------------------------------------------------------------
-void commit_create(deciding_t *d);
-void commit_update(deciding_t *d);
-void commit_delete(deciding_t *d);
 
 // ---- outcomes: each returns false, so that a stage can end with it -------------------------------
 bool decide_fail(deciding_t *d, Meta__Status *status);
@@ -121,10 +88,6 @@ bool decide_allocate(deciding_t *d, alloc_plan_t *ret_plan);
 const char *decide_uuid(deciding_t *d); // a new one
 // `base` with five random letters behind it, as Kubernetes generates names.
 const char *decide_name(arena_t *arena, const char *base, uint64_t dice);
-void decide_set_deletion(deciding_t *d, ProtobufCMessage *obj, int64_t grace_s);
-// A condition with status True. Changes copies: the present state may be shared with `pod`.
-void decide_set_condition(deciding_t *d, Core__Pod *pod, const char *type, const char *reason,
-                          const char *message);
 
 // ---- versions of custom kinds (decide_convert.c) ------------------------------------------------
 conversions_t *conversions_new(arena_t *arena);

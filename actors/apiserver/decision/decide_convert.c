@@ -62,6 +62,22 @@ ProtobufCMessage *decide_convert(const deciding_t *d, const char *from, const ki
     return obj;
 }
 
+ProtobufCMessage *decide_to_stored(deciding_t *d, ProtobufCMessage *asked) {
+    const request_t *r = d->r;
+    decide_defaults(d, r->asked, asked);
+    if (r->asked == r->stored) return asked;
+    ProtobufCMessage *obj =
+        decide_convert(d, r->asked->version, r->stored, r->asked->to_stored(d->arena, asked));
+    decide_defaults(d, r->stored, obj);
+    return obj;
+}
+
+ProtobufCMessage *decide_completed(const deciding_t *d, ProtobufCMessage *asked,
+                                   const ProtobufCMessage *obj) {
+    const kind_t *k = d->r->asked;
+    return k == d->r->stored || kind_is_custom(k) ? asked : k->from_stored(d->arena, obj);
+}
+
 // ---- the decision -------------------------------------------------------------------------------
 conversions_t *conversions_new(arena_t *arena) { return ARENA_NEW(arena, conversions_t); }
 

@@ -1,12 +1,10 @@
-// Owners of fields (metadata.managedFields): which writes are recorded, and server-side apply.
+// Owners of fields (metadata.managedFields): which writes are recorded.
 //
 // A write that names its field manager is recorded: all that come through the gateway, and those of
 // troupectl. Troupe's own actors name none: what they write most, such as pods, their status and
 // leases, carries no managers, and costs neither memory nor time for them. The first apply of such
 // an object gives its fields to "before-first-apply", as Kubernetes does.
 #include "actors/apiserver/decision/decide.h"
-#include "runtime/api/apply/managed.h"
-#include "runtime/api/codec/codec.h"
 
 static const char *manager_of(const request_t *r) {
     switch (r->verb) {
@@ -18,20 +16,20 @@ static const char *manager_of(const request_t *r) {
     }
 }
 
-static field_writer_t writer_of(deciding_t *d, const kind_t *k) {
+field_writer_t own_writer(deciding_t *d, const kind_t *k) {
     return (field_writer_t){k, manager_of(d->r), d->r->sub, d->world->now_wall_ms};
 }
 
 void own_update(deciding_t *d, const kind_t *k, const ProtobufCMessage *old,
                 ProtobufCMessage *asked) {
-    field_writer_t writer = writer_of(d, k);
+    field_writer_t writer = own_writer(d, k);
     static const Meta__ObjectMeta no_owner;
     if (*writer.manager) managed_update(d->arena, &writer, old, asked);
     d->owners = *writer.manager ? object_meta_read(asked) : old ? object_meta_read(old) : &no_owner;
 }
 
-void own_status_change(deciding_t *d, const kind_t *k, const ProtobufCMessage *old,
-                       ProtobufCMessage *obj) {
+static void own_status_change(deciding_t *d, const kind_t *k, const ProtobufCMessage *old,
+                              ProtobufCMessage *obj) {
     field_writer_t writer = {k, "kube-apiserver", "status", d->world->now_wall_ms};
     if (*manager_of(d->r)) managed_update(d->arena, &writer, old, obj);
 }
@@ -56,82 +54,11 @@ bool own_same(deciding_t *d) {
     return is_same;
 }
 
-// ---- server-side apply --------------------------------------------------------------------------
-static bool refuse_options(deciding_t *d) {
-    field_errors_t errors = {.arena = d->arena};
-    field_required(&errors, "fieldManager", "is required for apply patch");
-    return decide_fail(d, status_invalid(d->arena, "meta.k8s.io", "PatchOptions", "", &errors));
-}
-
-// A Scale, as the part of its object that it stands for.
-static node_t *unscaled(arena_t *arena, const kind_t *k, const node_t *scale) {
-    node_t *tree = node_new(arena, NODE_MAP), *at = tree;
-    const node_t *replicas = node_get(node_get(scale, "spec"), "replicas");
-    node_put(arena, tree, "apiVersion", node_str(arena, kind_api_version(arena, k)));
-    node_put(arena, tree, "kind", node_str(arena, k->name));
-    if (!replicas) return tree;
-    char *path = arena_strdup(arena, k->scale->spec_replicas + 1), *name;
-    while ((name = strsep(&path, "."))) {
-        node_put(arena, at, name, path ? node_new(arena, NODE_MAP) : node_dup(arena, replicas));
-        at = node_get(at, name);
-    }
-    return tree;
-}
-
-// The manifest as a tree; NULL: refused.
-static node_t *parse_wanted(deciding_t *d) {
-    const ProtobufCBinaryData *json = &d->r->apply->json;
-    why_t why = {0};
-    node_t *tree = NULL;
-    err_t err = json->len > CODEC_TEXT_MAX_BYTES
-                    ? why_set(&why, ERR_TOO_LARGE, "the manifest is too large")
-                    : node_parse_json(d->arena, (const char *)json->data, json->len,
-                                      CODEC_NODES_MAX, &tree, &why);
-    if (tree && !err && tree->type == NODE_MAP) return tree;
-    if (!err) err = why_set(&why, ERR_MALFORMED, "error decoding YAML: an object is wanted");
-    decide_fail_err(d, err == ERR_MALFORMED ? ERR_BAD_REQUEST : err, why.text);
-    return NULL;
-}
-
-static bool apply_scale(deciding_t *d, node_t *scale) {
-    const kind_t *k = d->r->stored;
-    ProtobufCMessage *obj;
-    field_writer_t writer = writer_of(d, k);
-    if (!streq(or_empty(node_get_str(scale, "kind")), scale_kind.name))
-        return decide_fail(d,
-                           status_bad_request(d->arena, "invalid object type: a Scale is wanted"));
-    Meta__Status *status = managed_apply(d->arena, &writer, d->r->apply->force, d->present->obj,
-                                         unscaled(d->arena, k, scale), &obj);
-    if (status) return decide_fail(d, status);
-    d->old = d->present->obj;
-    d->change = CHANGE_UPDATE;
-    d->obj = obj;
-    d->owners = object_meta_read(obj);
-    return true;
-}
-
-bool decode_apply(deciding_t *d) {
-    const request_t *r = d->r;
-    if (is_empty(r->apply->field_manager)) return refuse_options(d);
-    node_t *wanted = parse_wanted(d);
-    if (!wanted) return false;
-    if (!d->present->exists && *r->sub) return decide_not_found(d);
-    if (streq(r->sub, "scale")) return apply_scale(d, wanted);
-    const kind_t *k;
-    const ProtobufCMessage *live =
-        d->present->exists ? decide_answer(d, d->present->obj, &k) : NULL;
-    field_writer_t writer = writer_of(d, r->asked);
-    ProtobufCMessage *obj;
-    Meta__Status *status = managed_apply(d->arena, &writer, r->apply->force, live, wanted, &obj);
-    if (status) return decide_fail(d, status);
-    Meta__ObjectMeta *meta = object_meta(d->arena, obj);
-    if (is_empty(meta->name)) meta->name = r->name;
-    // All metadata may have been the manager's, which wants none of it any more.
-    if (live && is_empty(meta->resourceversion))
-        meta->resourceversion = object_meta_read(live)->resourceversion;
-    if (!decode_check_names(d, meta)) return false;
-    d->owners = arena_dup(d->arena, meta, sizeof *meta);
-    if (live) return decode_over(d, obj, true);
-    meta->uid = meta->resourceversion = "";
-    return decode_new(d, obj);
+void decide_also(deciding_t *d, const kind_t *k, const ProtobufCMessage *old,
+                 ProtobufCMessage *obj) {
+    own_status_change(d, k, old, obj);
+    also_t *more = ARENA_ARRAY(d->arena, also_t, d->also_len + 1);
+    if (d->also_len) memcpy(more, d->also, d->also_len * sizeof *more);
+    more[d->also_len++] = (also_t){k, obj};
+    d->also = more;
 }

@@ -6,7 +6,7 @@
 //                                         │                  │
 //                                         └──────────────────┴──► CALL: the answers are there
 //
-// Deciding is pure: the whole present in, one decision out (its stages: decide.h); the same request
+// Deciding is pure: the whole present in, one decision out (write/stages.h); the same request
 // on the same present with the same random numbers gives the same bytes. The cached state is good
 // enough to write on, because the transaction compares its revision. It is not good enough to
 // refuse on, or to find nothing to do: the decision is then to read the store's state first.
@@ -148,13 +148,6 @@ bool request_may_create(const request_t *r); // the state of its namespace matte
 // Reads what the store holds under that name, then the namespace, if one may be needed.
 Store__TxnRequest *request_state(arena_t *arena, const request_t *r);
 
-void request_decide(arena_t *arena, const request_t *r, const present_t *present,
-                    const world_t *world, decision_t *ret);
-// Connections to pods and services (decide_connect.c): admission is asked whether they may be
-// opened. DECISION_REPLY: yes.
-request_t connect_request(const identity_t *who, const Api__PodExec *exec, uint64_t seed);
-void connect_decide(arena_t *arena, const request_t *r, const Api__PodExec *exec,
-                    const world_t *world, decision_t *ret);
 // One line, for the log and for tests: "write CONFIGURED if /registry/pods/default/x at 7: put …".
 void decision_print(const decision_t *d, text_t *out);
 

@@ -1,6 +1,7 @@
 // Connections through the API server: exec, attach, port-forward and proxy. Webhooks and policies
 // see the options of the request in place of an object.
 #include "actors/apiserver/admission/plugins.h"
+#include "actors/apiserver/write/stages.h"
 
 #define OPTIONS(name_, kind, resource, message, in_ns)  \
     static const kind_t name_ = {.group = "",           \

@@ -1,5 +1,5 @@
 // Create: POST of an object, apply of one that is not there, PUT of one where the kind allows it.
-#include "actors/apiserver/decision/decide.h"
+#include "actors/apiserver/write/stages.h"
 
 // ---- decode -------------------------------------------------------------------------------------
 // False: refused.
@@ -37,15 +37,6 @@ bool decode_create(deciding_t *d) {
 }
 
 // ---- default ------------------------------------------------------------------------------------
-// RFC 4122, version 4, from the request's dice.
-const char *decide_uuid(deciding_t *d) {
-    uint64_t a = rng_next(&d->rng), b = rng_next(&d->rng);
-    return arena_printf(d->arena, "%08x-%04x-4%03x-%04x-%012llx", (unsigned)(a >> 32),
-                        (unsigned)(a >> 16) & 0xffff, (unsigned)a & 0xfff,
-                        (unsigned)(b >> 48 & 0x3fff) | 0x8000,
-                        (unsigned long long)(b & 0xffffffffffff));
-}
-
 // What the server alone says about a new object.
 static void fill_system_fields(deciding_t *d) {
     Meta__ObjectMeta *meta = object_meta(d->arena, d->obj);

@@ -3,7 +3,7 @@
 //     pod:         delete ──► deletionTimestamp = now + grace ──► the kubelet stops it
 //                         ──► delete with grace 0 ──► gone
 //     finalizers:  delete ──► deletionTimestamp = now ──► taken one by one ──► gone
-#include "actors/apiserver/decision/decide.h"
+#include "actors/apiserver/write/stages.h"
 
 #define FOREGROUND "foregroundDeletion"
 #define ORPHAN     "orphan"

@@ -4,7 +4,7 @@
 //     one budget ──► disruptionsAllowed > 0 ──► deletion, and one less is allowed: one transaction
 //                ──► none is allowed        ──► 429, the client tries again later
 //     several    ──► 500, as in Kubernetes
-#include "actors/apiserver/decision/decide.h"
+#include "actors/apiserver/write/stages.h"
 #include "k8s/policy_v1.pb-c.h"
 #include "runtime/api/helpers/budget.h"
 #include "runtime/api/helpers/pod.h"

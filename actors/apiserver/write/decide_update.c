@@ -1,5 +1,5 @@
 // Update and patch: of an object, of its status, of its scale, of a namespace's finalizers.
-#include "actors/apiserver/decision/decide.h"
+#include "actors/apiserver/write/stages.h"
 #include "k8s/autoscaling_v1.pb-c.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/patch/patch.h"

@@ -1,6 +1,6 @@
 // server_fields - fields that only the API server can fill in: who requested a certificate, the
 // times of its conditions, the last phase change of a volume.
-#include "actors/apiserver/decision/decide.h"
+#include "actors/apiserver/write/stages.h"
 #include "k8s/certificates_v1.pb-c.h"
 #include "runtime/api/message/conditions.h"
 

@@ -1,5 +1,5 @@
 // What the cluster adds to new objects.
-#include "actors/apiserver/decision/decide.h"
+#include "actors/apiserver/admission/admission.h"
 #include "support/leaks.h"
 
 static Core__LocalObjectReference account_secret = {.base.descriptor =

@@ -1,5 +1,6 @@
 // Decisions on requests, as text: what is compared, what is written.
-#include "actors/apiserver/decision/decide.h"
+#include "actors/apiserver/admission/admission.h"
+#include "actors/apiserver/write/stages.h"
 #include "k8s/apps_v1.pb-c.h"
 #include "runtime/api/codec/codec.h"
 #include "tests/support/leaks.h"

@@ -1,0 +1,90 @@
+#include "actors/apiserver/decision/decide.h"
+
+// ---- messages by reflection ---------------------------------------------------------------------
+ProtobufCMessage **object_slot(ProtobufCMessage *obj, const char *name) {
+    const ProtobufCFieldDescriptor *field =
+        protobuf_c_message_descriptor_get_field_by_name(obj->descriptor, name);
+    if (!field || field->type != PROTOBUF_C_TYPE_MESSAGE ||
+        field->label == PROTOBUF_C_LABEL_REPEATED)
+        return NULL;
+    return (ProtobufCMessage **)((char *)obj + field->offset);
+}
+
+void *object_shallow(arena_t *arena, const ProtobufCMessage *obj) {
+    return arena_dup(arena, obj, obj->descriptor->sizeof_message);
+}
+
+// ---- steps --------------------------------------------------------------------------------------
+ProtobufCMessage *decide_unpack(deciding_t *d, const kind_t *k, ProtobufCBinaryData body) {
+    why_t why;
+    void *obj;
+    if (body.len > OBJECT_MAX_BYTES) {
+        decide_fail(d, status_new(d->arena, 413, "RequestEntityTooLarge",
+                                  arena_printf(d->arena, "Request entity too large: limit is %d",
+                                               OBJECT_MAX_BYTES)));
+        return NULL;
+    }
+    err_t err = msg_unpack(d->arena, k->type, (bytes_t){body.data, body.len}, &obj, &why);
+    if (!err) return obj;
+    decide_fail(d, status_bad_request(
+                       d->arena,
+                       arena_printf(d->arena, "%s in version \"%s\" cannot be handled as a %s: %s",
+                                    k->name, k->version, k->name, why.text)));
+    return NULL;
+}
+
+void decide_defaults(deciding_t *d, const kind_t *k, ProtobufCMessage *obj) {
+    if (k->defaults) k->defaults(d->arena, obj);
+    custom_conform(d->arena, k, obj);
+}
+
+// RFC 4122, version 4, from the request's seed.
+const char *decide_uuid(deciding_t *d) {
+    uint64_t a = rng_next(&d->rng), b = rng_next(&d->rng);
+    return arena_printf(d->arena, "%08x-%04x-4%03x-%04x-%012llx", (unsigned)(a >> 32),
+                        (unsigned)(a >> 16) & 0xffff, (unsigned)a & 0xfff,
+                        (unsigned)(b >> 48 & 0x3fff) | 0x8000,
+                        (unsigned long long)(b & 0xffffffffffff));
+}
+
+// ---- other objects ------------------------------------------------------------------------------
+const void *decide_find(const deciding_t *d, const kind_t *k, const char *ns, const char *name) {
+    return d->world->find ? d->world->find(d->world->lookup_arg, k, ns, name) : NULL;
+}
+
+found_t decide_list(const deciding_t *d, const kind_t *k, const char *ns) {
+    return d->world->list ? d->world->list(d->world->lookup_arg, k, ns) : (found_t){0};
+}
+
+// ---- outcomes -----------------------------------------------------------------------------------
+bool decide_fail(deciding_t *d, Meta__Status *status) {
+    *d->out = (decision_t){.kind = DECISION_FAIL, .status = status};
+    return false;
+}
+
+bool decide_fail_err(deciding_t *d, err_t err, const char *why) {
+    return decide_fail(d, status_from_err(d->arena, err, why));
+}
+
+bool decide_not_found(deciding_t *d) {
+    return decide_fail(d, status_not_found(d->arena, d->r->asked->group, d->r->asked->plural,
+                                           d->r->name));
+}
+
+bool decide_reply(deciding_t *d, ProtobufCMessage *obj, Api__Outcome outcome) {
+    *d->out = (decision_t){
+        .kind = DECISION_REPLY, .obj = obj, .revision = d->present->revision, .outcome = outcome};
+    return false;
+}
+
+const answer_t *decide_call(deciding_t *d, const call_t *call) {
+    for (size_t i = 0; i < d->world->answers_len; i++)
+        if (streq(d->world->answers[i].name, call->name)) return &d->world->answers[i];
+    decision_t *out = d->out;
+    if (out->kind != DECISION_CALL) *out = (decision_t){.kind = DECISION_CALL};
+    call_t *calls = ARENA_ARRAY(d->arena, call_t, out->calls_len + 1);
+    if (out->calls_len) memcpy(calls, out->calls, out->calls_len * sizeof *calls);
+    calls[out->calls_len++] = *call;
+    out->calls = calls;
+    return NULL;
+}
