@@ -1,6 +1,11 @@
 #include "actors/apiserver/apiserver_actor.h"
-#include "actors/apiserver/operator/actors.h"
-#include "actors/apiserver/server.h"
+#include "actors/apiserver/cluster/cluster.h"
+#include "actors/apiserver/cluster/drains.h"
+#include "actors/apiserver/definitions.h"
+#include "actors/apiserver/operator/lasting.h"
+#include "actors/apiserver/operator/rounds.h"
+#include "actors/apiserver/operator/traces.h"
+#include "actors/apiserver/verbs.h"
 #include "runtime/base/version.h"
 #include "troupe/chaos.pb-c.h"
 #include "troupe/usage.pb-c.h"
@@ -142,11 +147,6 @@ static void on_elect(actor_t *me, const message_t *msg, const void *body) {
 static void on_renew(actor_t *me, const message_t *msg, const void *body) {
     leaders_on_renew(me, msg, body);
 }
-static void on_down(actor_t *me, const message_t *msg, const void *body) {
-    const char *address = ((const Actor__Down *)body)->address;
-    leaders_on_down(me, address);
-    drains_on_down(me, address);
-}
 static void on_up(actor_t *me, const message_t *msg, const void *body) { lasting_on_up(me, body); }
 static void on_clear_faults(actor_t *me, const message_t *msg, const void *body) {
     lasting_on_clear(me, msg, body);
@@ -167,147 +167,11 @@ static void on_await_drain(actor_t *me, const message_t *msg, const void *body) 
 static void on_trace_query(actor_t *me, const message_t *msg, const void *body) {
     traces_on_query(me, msg, body);
 }
-static void on_trace_hops(actor_t *me, const message_t *msg, const void *body) {
-    traces_on_hops(me, TAG_REST(msg->tag), msg->body);
-}
 static void on_endpoints_synced(actor_t *me, const message_t *msg, const void *body) {
     drains_on_synced(me, msg, body);
 }
 
-// ---- the store ----------------------------------------------------------------------------------
-static void on_range(actor_t *me, const message_t *msg, const void *body) {
-    const Store__RangeReply *reply = body;
-    if (msg->tag == TAG_FEED_PAGE)
-        feed_on_page(me, reply);
-    else if (msg->tag == TAG_READ)
-        jobs_on_revision(me, reply->revision);
-    else if (msg->tag == TAG_LIVES_CHECK)
-        lives_on_check(me, true);
-}
-
-static void on_txn(actor_t *me, const message_t *msg, const void *body) {
-    if (TAG_KIND(msg->tag) == TAG_ELECTION)
-        leaders_on_swap(me, TAG_REST(msg->tag), body);
-    else
-        jobs_on_txn(me, msg->tag, body);
-}
-
-static void on_store_status(actor_t *me, const message_t *msg, const void *body) {
-    refusal_on_status(me, body);
-}
-
-static void on_usage(actor_t *me, const message_t *msg, const void *body) {
-    usage_on_answer(me, TAG_REST(msg->tag), msg->body);
-}
-
-static void on_webhook(actor_t *me, const message_t *msg, const void *body) {
-    if (TAG_KIND(msg->tag) == TAG_CONVERSION)
-        conversion_calls_take(me, TAG_REST(msg->tag), body, NULL);
-    else
-        requests_on_webhook(me, msg->tag, msg->body, NULL);
-}
-
-static void on_store_events(actor_t *me, const message_t *msg, const void *body) {
-    if (msg->tag == TAG_FEED_WATCH) feed_on_events(me, body);
-}
-
-static void on_round(actor_t *me, const message_t *msg, const void *body) {
-    rounds_on_answer(me, TAG_REST(msg->tag), msg, ERR_OK, NULL);
-}
-static void on_faults(actor_t *me, const message_t *msg, const void *body) {
-    if (msg->in_reply_to)
-        on_round(me, msg, body);
-    else
-        lasting_on_report(me, msg, body);
-}
-static void on_infos(actor_t *me, const message_t *msg, const void *body) {
-    if (TAG_KIND(msg->tag) == TAG_ROUND)
-        on_round(me, msg, body);
-    else
-        actors_on_infos(me, TAG_REST(msg->tag), msg->body);
-}
-static void on_done(actor_t *me, const message_t *msg, const void *body) {
-    if (TAG_KIND(msg->tag) == TAG_ROUND)
-        on_round(me, msg, body);
-    else
-        actors_on_killed(me, TAG_REST(msg->tag), ERR_OK, NULL);
-}
-
-static void on_lease(actor_t *me, const message_t *msg, const void *body) {
-    event_lease_on_reply(me, body);
-}
-
-static void on_failure(actor_t *me, const message_t *msg, const void *body) {
-    const Actor__Failure *failure = body;
-    err_t err = failure->err > 0 && failure->err < ERR_MAX ? (err_t)failure->err : ERR_INTERNAL;
-    uint64_t kind = TAG_KIND(msg->tag);
-    if (kind == 0 || kind == TAG_FEED_PAGE || kind == TAG_FEED_WATCH || kind == TAG_READ)
-        refusal_learn(me, msg->tag, err, or_empty(failure->why));
-    switch (TAG_KIND(msg->tag)) {
-    case TAG_FEED_PAGE:
-    case TAG_FEED_WATCH: feed_on_lost(me, err, or_empty(failure->why)); break;
-    case TAG_RELAY: // the kubelet is not there, or refused to open
-        relay_on_end(me, TAG_REST(msg->tag), err, or_empty(failure->why),
-                     (bytes_t){failure->status.data, failure->status.len});
-        break;
-    case TAG_READ: jobs_on_read_failed(me); break;
-    case TAG_LIVES_CHECK: lives_on_check(me, false); break;
-    case TAG_LEASE: event_lease_on_reply(me, NULL); break;
-    case TAG_ELECTION: leaders_on_swap(me, TAG_REST(msg->tag), NULL); break;
-    case TAG_ACTORS: actors_on_silence(me, TAG_REST(msg->tag), msg->from); break;
-    case TAG_ROUND:
-        rounds_on_answer(me, TAG_REST(msg->tag), msg, err, or_empty(failure->why));
-        break;
-    case TAG_TRACE: traces_on_hops(me, TAG_REST(msg->tag), NULL); break;
-    case TAG_WEBHOOK: requests_on_webhook(me, msg->tag, NULL, or_empty(failure->why)); break;
-    case TAG_CONVERSION:
-        conversion_calls_take(me, TAG_REST(msg->tag), NULL, or_empty(failure->why));
-        break;
-    case TAG_USAGE: usage_on_answer(me, TAG_REST(msg->tag), NULL); break;
-    case TAG_KILL: actors_on_killed(me, TAG_REST(msg->tag), err, or_empty(failure->why)); break;
-    case TAG_MEMBERS: members_on_failure(me, msg->in_reply_to, err, or_empty(failure->why)); break;
-    case 0: jobs_on_txn_failed(me, msg->tag, err, or_empty(failure->why)); break;
-    default: break;
-    }
-}
-
-// ---- streams ------------------------------------------------------------------------------------
-static void on_stream_end(actor_t *me, const message_t *msg, const void *body) {
-    const Actor__StreamEnd *end = body;
-    err_t err = end->err >= 0 && end->err < ERR_MAX ? (err_t)end->err : ERR_INTERNAL;
-    if (msg->tag == TAG_FEED_WATCH)
-        feed_on_lost(me, err, or_empty(end->why));
-    else if (TAG_KIND(msg->tag) == TAG_RELAY)
-        relay_on_end(me, TAG_REST(msg->tag), err, or_empty(end->why),
-                     (bytes_t){end->status.data, end->status.len});
-}
-
-static void on_stream_credit(actor_t *me, const message_t *msg, const void *body) {
-    if (TAG_KIND(msg->tag) == TAG_RELAY) {
-        relay_on_push_credit(me, TAG_REST(msg->tag));
-        return;
-    }
-    server_t *s = actor_state(me);
-    uint64_t stream = ((const Actor__StreamCredit *)body)->stream;
-    watcher_t *one = watchers_get(&s->watchers, stream);
-    if (one) watcher_make_dirty(&s->watchers, one);
-    relay_on_credit(me, stream);
-    for (size_t i = 0; i < s->listening.len; i++)
-        if (s->listening.at[i].stream == stream) s->listeners_dirty = true;
-}
-
-static void on_stream_gone(actor_t *me, const message_t *msg, const void *body) {
-    server_t *s = actor_state(me);
-    uint64_t stream = ((const Actor__StreamGone *)body)->stream;
-    watchers_remove(&s->watchers, stream);
-    lives_close(s, stream);
-    relay_close(me, stream);
-    actor_gauge(me, "apiserver_watchers", (int64_t)s->watchers.all.len);
-}
-
-static void on_relay_chunk(actor_t *me, const message_t *msg, const void *body) {
-    relay_on_chunk(me, msg);
-}
+// ---- streams, kinds -----------------------------------------------------------------------------
 static void on_relay_push(actor_t *me, const message_t *msg, const void *body) {
     relay_on_push(me, msg, body);
 }
@@ -331,41 +195,81 @@ static void on_new_kinds(actor_t *me, const message_t *msg, const void *body) {
     actor_reply(me, msg, &scheme_message(actor_arena(me), s->scheme, true)->base);
 }
 
-// ---- settle -------------------------------------------------------------------------------------
-static void settle(actor_t *me) {
-    first_objects(me);
-    first_rights(me);
-    definitions_look(me);
-    accounts_tell_ca(me);
-    encryption_renew(me);
-    jobs_run(me);
-    jobs_read_revision(me);
-    watches_flush(me);
-    lives_tell(me);
-    drains_look(me);
+// ---- modules ------------------------------------------------------------------------------------
+#define MODULE_ROW(id, module) [MODULE_##id] = &(module),
+static const module_t no_module; // of messages without a tag
+static const module_t *const modules[MODULES_END] = {[MODULE_NONE] = &no_module,
+                                                     MODULES(MODULE_ROW)};
+
+// Tags never leave this process, so they are all our own.
+static const module_t *module_of(uint64_t tag) {
+    assert(tag_module(tag) < MODULES_END);
+    return modules[tag_module(tag)];
 }
 
-static void on_timer(actor_t *me, uint64_t tag) {
-    server_t *s = actor_state(me);
-    switch (TAG_KIND(tag)) {
-    case TAG_FEED_RETRY: feed_on_retry(me); break;
-    case TAG_READ_RETRY: s->is_reading = false; break; // settle reads again
-    case TAG_SWEEP: jobs_sweep(me); break;
-    case TAG_MARKS: watches_mark(me); break;
-    case TAG_WAKE: watches_wake(me); break;
-    case TAG_ELECTION: leaders_look(me); break;
-    case TAG_LISTENERS: s->listeners_dirty = true; break;
-    case TAG_LIVES_CHECK: lives_check(me); break;
-    case TAG_GOSSIP: lives_gossip(me); break;
-    case TAG_DRAIN: s->drains.is_dirty = true; break; // settle looks
-    case TAG_DEFINITIONS: s->definitions.is_resting = false; break;
-    default: break;
+static void on_reply(actor_t *me, const message_t *msg, const void *body) {
+    const ProtobufCMessageDescriptor *type = ((const ProtobufCMessage *)body)->descriptor;
+    const module_reply_t *row = module_of(msg->tag)->replies;
+    while (row && row->type && row->type != type) row++;
+    if (row && row->type) row->handle(me, msg, body);
+}
+
+static void on_faults(actor_t *me, const message_t *msg, const void *body) {
+    if (msg->in_reply_to)
+        on_reply(me, msg, body);
+    else
+        lasting_on_report(me, msg, body);
+}
+
+static void on_failure(actor_t *me, const message_t *msg, const void *body) {
+    const Actor__Failure *sent = body;
+    const module_t *module = module_of(msg->tag);
+    err_t err = sent->err > 0 && sent->err < ERR_MAX ? (err_t)sent->err : ERR_INTERNAL;
+    module_failure_t failure = {err, or_empty(sent->why), {sent->status.data, sent->status.len}};
+    if (module->on_failure) module->on_failure(me, msg, &failure);
+}
+
+static void on_stream_end(actor_t *me, const message_t *msg, const void *body) {
+    const Actor__StreamEnd *sent = body;
+    const module_t *module = module_of(msg->tag);
+    err_t err = sent->err >= 0 && sent->err < ERR_MAX ? (err_t)sent->err : ERR_INTERNAL;
+    module_failure_t end = {err, or_empty(sent->why), {sent->status.data, sent->status.len}};
+    if (module->on_stream_end) module->on_stream_end(me, msg, &end);
+}
+
+static void on_stream_credit(actor_t *me, const message_t *msg, const void *body) {
+    if (msg->tag) { // for pushes into a stream that a module opened
+        on_reply(me, msg, body);
+        return;
     }
+    uint64_t stream = ((const Actor__StreamCredit *)body)->stream;
+    for (size_t i = 0; i < MODULES_END; i++)
+        if (modules[i]->on_client_credit) modules[i]->on_client_credit(me, stream);
+}
+
+static void on_stream_gone(actor_t *me, const message_t *msg, const void *body) {
+    uint64_t stream = ((const Actor__StreamGone *)body)->stream;
+    for (size_t i = 0; i < MODULES_END; i++)
+        if (modules[i]->on_client_gone) modules[i]->on_client_gone(me, stream);
+}
+
+static void on_down(actor_t *me, const message_t *msg, const void *body) {
+    for (size_t i = 0; i < MODULES_END; i++)
+        if (modules[i]->on_down) modules[i]->on_down(me, ((const Actor__Down *)body)->address);
+}
+
+static void on_timer(actor_t *me, uint64_t tag) { module_of(tag)->on_timer(me, tag_id(tag)); }
+
+static void settle(actor_t *me) {
+    for (size_t i = 0; i < MODULES_END; i++)
+        if (modules[i]->settle) modules[i]->settle(me);
 }
 
 // ---- life ---------------------------------------------------------------------------------------
 static err_t start(actor_t *me, const void *args, why_t *why) {
     server_t *s = actor_state(me);
+    for (size_t i = 0; i < MODULES_END; i++)
+        if (modules[i]->state_size) s->module_states[i] = mem_new(modules[i]->state_size);
     s->args = args ? *(const apiserver_args_t *)args : apiserver_args_default;
     s->rights = rights_builtin;
     s->rights.rbac = &s->rbac;
@@ -378,33 +282,23 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     err_t err = alloc_ranges_parse(s->args.service_range, s->args.node_port_range, &s->ranges, why);
     if (!err) err = encryption_start(&s->encryption, s->args.encryption_keys, why);
     if (err) return why_wrap(why, err, "apiserver");
-    feed_start(me);
+    for (size_t i = 0; i < MODULES_END; i++)
+        if (modules[i]->start) modules[i]->start(me);
     return ERR_OK;
 }
 
 static void stop(actor_t *me) {
     server_t *s = actor_state(me);
-    jobs_stop(me);
-    vec_done(&s->event_lease.waiting);
-    relays_stop(s);
-    leaders_stop(s);
-    drains_done(&s->drains);
-    traces_done(&s->traces);
-    rounds_done(&s->rounds);
-    lasting_done(&s->lasting);
-    lives_stop(s);
+    for (size_t i = 0; i < MODULES_END; i++)
+        if (modules[i]->stop) modules[i]->stop(me);
+    for (size_t i = 0; i < MODULES_END; i++) free(s->module_states[i]);
     watchers_done(&s->watchers);
     allocs_done(&s->allocs);
     rbac_index_done(&s->rbac);
     node_uses_done(&s->nodes);
-    accounts_stop(s);
     encryption_stop(&s->encryption);
-    members_stop(s);
-    definitions_stop(s);
-    conversion_calls_done(&s->conversions);
     cache_done(&s->cache);
     scheme_unref(&s->scheme);
-    feed_stop(s);
 }
 
 // ---- what it takes ------------------------------------------------------------------------------
@@ -428,19 +322,19 @@ static const handler_t handlers[] = {
     {&api__pod_logs__descriptor, on_relay},
     {&api__pod_exec__descriptor, on_relay},
     {&api__exec_input__descriptor, on_relay_push},
-    {&api__log_chunk__descriptor, on_relay_chunk, .from = "kubelet test"},
-    {&api__exec_output__descriptor, on_relay_chunk, .from = "kubelet test"},
+    {&api__log_chunk__descriptor, on_reply, .from = "kubelet test"},
+    {&api__exec_output__descriptor, on_reply, .from = "kubelet test"},
     {&api__elect__descriptor, on_elect, .from = "scheduler controllers chaos test",
      .control = true},
     {&api__renew__descriptor, on_renew, .from = "scheduler controllers chaos apiserver test",
      .control = true},
-    {&usage__node_usage__descriptor, on_usage, .from = "kubelet test"},
-    {&webhook__answer__descriptor, on_webhook, .from = "webhooks test"},
+    {&usage__node_usage__descriptor, on_reply, .from = "kubelet test"},
+    {&webhook__answer__descriptor, on_reply, .from = "webhooks test"},
     {&api__node_alive__descriptor, on_alive, .from = "kubelet test", .control = true},
     {&api__node_ages__descriptor, on_gossip, .from = "apiserver", .control = true},
     {&api__watch_node_ages__descriptor, on_node_ages, .from = "controllers test"},
     {&actor__trace_query__descriptor, on_trace_query, .from = "cli admin test"},
-    {&actor__trace_hops__descriptor, on_trace_hops, .from = "system test"},
+    {&actor__trace_hops__descriptor, on_reply, .from = "system test"},
     {&chaos__inject__descriptor, rounds_on_inject, .from = ADMINISTRATORS},
     {&actor__move_actor__descriptor, rounds_on_move, .from = ADMINISTRATORS},
     {&actor__list_faults__descriptor, rounds_on_question, .from = ADMINISTRATORS},
@@ -449,22 +343,22 @@ static const handler_t handlers[] = {
     {&actor__get_metrics__descriptor, rounds_on_question, .from = ADMINISTRATORS " gateway"},
     {&actor__list_dead_letters__descriptor, rounds_on_question, .from = ADMINISTRATORS},
     {&actor__faults__descriptor, on_faults, .from = "system"},
-    {&actor__metrics__descriptor, on_round, .from = "system"},
-    {&actor__dead_letters__descriptor, on_round, .from = "system"},
+    {&actor__metrics__descriptor, on_reply, .from = "system"},
+    {&actor__dead_letters__descriptor, on_reply, .from = "system"},
     {&api__await_drain__descriptor, on_await_drain, .from = "kubelet pod test"},
     {&api__endpoints_synced__descriptor, on_endpoints_synced, .from = "proxy test"},
     {&store__member_list__descriptor, members_on_wish, .from = "controllers"},
     {&store__member_add__descriptor, members_on_wish, .from = "controllers"},
     {&store__member_promote__descriptor, members_on_wish, .from = "controllers"},
     {&store__member_remove__descriptor, members_on_wish, .from = "controllers"},
-    {&store__member_reply__descriptor, members_on_reply, .from = "store"},
-    {&store__range_reply__descriptor, on_range, .from = "store"},
-    {&store__status_reply__descriptor, on_store_status, .from = "store"},
-    {&store__txn_reply__descriptor, on_txn, .from = "store"},
-    {&store__lease_reply__descriptor, on_lease, .from = "store"},
-    {&store__watch_events__descriptor, on_store_events, .from = "store"},
-    {&actor__actor_infos__descriptor, on_infos, .from = "system"},
-    {&actor__done__descriptor, on_done, .from = "system"},
+    {&store__member_reply__descriptor, on_reply, .from = "store"},
+    {&store__range_reply__descriptor, on_reply, .from = "store"},
+    {&store__status_reply__descriptor, on_reply, .from = "store"},
+    {&store__txn_reply__descriptor, on_reply, .from = "store"},
+    {&store__lease_reply__descriptor, on_reply, .from = "store"},
+    {&store__watch_events__descriptor, on_reply, .from = "store"},
+    {&actor__actor_infos__descriptor, on_reply, .from = "system"},
+    {&actor__done__descriptor, on_reply, .from = "system"},
     {&actor__failure__descriptor, on_failure},
     {&actor__stream_end__descriptor, on_stream_end},
     {&actor__stream_credit__descriptor, on_stream_credit},

@@ -1,6 +1,5 @@
 // connects - asks admission whether a client may open a connection to a pod or service.
-#include "actors/apiserver/server.h"
-#include "actors/apiserver/webhook_calls.h"
+#include "actors/apiserver/verbs.h"
 #include "actors/apiserver/write/stages.h"
 
 // Webhooks are reached through such connections, too: they cannot be asked about their own.
@@ -24,7 +23,7 @@ bool connect_is_admitted(actor_t *me, job_t *job, const ProtobufCMessage *body) 
     if (is_exempt(&who) || (exec->admitted && streq(who.role, "gateway"))) return true;
     request_t r = connect_request(&who, exec, job->seed);
     world_t world = request_world(me, &r);
-    world.answers = webhook_calls_answers(arena, job->work, &world.answers_len);
+    world.answers = webhook_calls_answers(arena, job->webhooks, &world.answers_len);
     decision_t decision = {0};
     connect_decide(arena, &r, exec, &world, &decision);
     if (decision.kind == DECISION_REPLY) return true;
@@ -32,9 +31,6 @@ bool connect_is_admitted(actor_t *me, job_t *job, const ProtobufCMessage *body) 
         job_fail_status(me, job, decision.status);
         return false;
     }
-    webhook_calls_t *calls = job->work;
-    job->state = JOB_WAITS_OTHERS;
-    webhook_calls_ask(me, &calls, &decision, TAG_WEBHOOK | job->id << WEBHOOK_INDEX_BITS);
-    job->work = calls;
+    job_ask_webhooks(me, job, &decision);
     return false;
 }

@@ -1,3 +1,4 @@
+#include "actors/apiserver/conversion_calls.h"
 #include "actors/apiserver/cache/conversion.h"
 #include "actors/apiserver/server.h"
 #include "actors/apiserver/webhook_calls.h"
@@ -10,6 +11,11 @@ typedef struct {
     conversion_told_fn told;
     uint64_t arg;
 } conversion_call_t;
+
+typedef struct {
+    imap_t under_way; // id -> what was asked
+    uint64_t last;
+} conversion_calls_t;
 
 static void call_free(conversion_call_t *call) {
     cached_list_done(&call->objects);
@@ -29,7 +35,7 @@ static const versioned_t *objects_of(arena_t *arena, const conversion_call_t *ca
 
 void conversion_calls_ask(actor_t *me, const scheme_t *scheme, const kind_t *asked,
                           cached_list_t *objects, conversion_told_fn told, uint64_t arg) {
-    server_t *s = actor_state(me);
+    conversion_calls_t *calls = module_state(me, MODULE_CONVERSION_CALLS);
     arena_t *arena = actor_arena(me);
     conversion_call_t *call = NEW(conversion_call_t);
     *call = (conversion_call_t){.scheme = scheme_ref(scheme),
@@ -38,13 +44,13 @@ void conversion_calls_ask(actor_t *me, const scheme_t *scheme, const kind_t *ask
                                 .told = told,
                                 .arg = arg};
     *objects = (cached_list_t){0};
-    uint64_t id = ++s->conversions.last;
+    uint64_t id = ++calls->last;
     conversion_question_t question =
         conversion_ask(arena, asked, id, objects_of(arena, call), call->objects.len);
     call->uid = str_dup(question.uid);
-    imap_put(&s->conversions.under_way, id, call);
+    imap_put(&calls->under_way, id, call);
     actor_ask(me, webhook_caller(me), &question.call->base,
-              question.call->timeout_ms + ANSWER_AHEAD_MS, TAG_CONVERSION | id);
+              question.call->timeout_ms + ANSWER_AHEAD_MS, module_tag(MODULE_CONVERSION_CALLS, id));
 }
 
 static void run_job(actor_t *me, uint64_t id, const char *why) {
@@ -63,11 +69,11 @@ bool conversion_calls_job(actor_t *me, job_t *job, const kind_t *asked, cached_l
     return false;
 }
 
-void conversion_calls_take(actor_t *me, uint64_t id, const Webhook__Answer *answer,
-                           const char *why) {
-    server_t *s = actor_state(me);
+// Takes the answer to the call `id`, or the reason why there is none.
+static void take(actor_t *me, uint64_t id, const Webhook__Answer *answer, const char *why) {
+    conversion_calls_t *calls = module_state(me, MODULE_CONVERSION_CALLS);
     arena_t *arena = actor_arena(me);
-    conversion_call_t *call = imap_remove(&s->conversions.under_way, id);
+    conversion_call_t *call = imap_remove(&calls->under_way, id);
     if (!call) return;
     size_t len = call->objects.len;
     ProtobufCMessage **converted = ARENA_ARRAY(arena, ProtobufCMessage *, len + 1);
@@ -82,10 +88,31 @@ void conversion_calls_take(actor_t *me, uint64_t id, const Webhook__Answer *answ
     call_free(call);
 }
 
-void conversion_calls_done(conversion_calls_t *calls) {
+static void on_answer(actor_t *me, const message_t *msg, const void *body) {
+    take(me, tag_id(msg->tag), body, NULL);
+}
+
+static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
+    take(me, tag_id(msg->tag), NULL, failure->why);
+}
+
+static void stop(actor_t *me) {
+    conversion_calls_t *calls = module_state(me, MODULE_CONVERSION_CALLS);
     size_t at = 0;
     uint64_t id;
     void *call;
     while (imap_next(&calls->under_way, &at, &id, &call)) call_free(call);
     imap_done(&calls->under_way);
 }
+
+static const module_reply_t replies[] = {
+    {&webhook__answer__descriptor, on_answer},
+    {NULL},
+};
+
+const module_t conversion_calls_module = {
+    .state_size = sizeof(conversion_calls_t),
+    .stop = stop,
+    .on_failure = on_failure,
+    .replies = replies,
+};

@@ -4,16 +4,11 @@
 #include "actors/apiserver/cache/cache.h"
 #include "actors/apiserver/jobs.h"
 #include "runtime/actor/kit.h"
-#include "troupe/webhook.pb-c.h"
 
 enum { CONVERSION_MAX_BYTES = 1 << 20 }; // of packed objects in one call, if there are several
 
 // `why` NULL: the objects have that version now.
 typedef void (*conversion_told_fn)(actor_t *me, uint64_t arg, const char *why);
-typedef struct {
-    imap_t under_way; // id -> what was asked
-    uint64_t last;
-} conversion_calls_t;
 
 // `objects` (taken): those that have no form of the version `asked`, a kind of `scheme`. `told`
 // comes later, in any case.
@@ -22,7 +17,3 @@ void conversion_calls_ask(actor_t *me, const scheme_t *scheme, const kind_t *ask
 // The same for a job, which waits for it and is run again, or fails. True: there are no such
 // objects.
 bool conversion_calls_job(actor_t *me, job_t *job, const kind_t *asked, cached_list_t *objects);
-// An answer to the call `id`, or why there is none.
-void conversion_calls_take(actor_t *me, uint64_t id, const Webhook__Answer *answer,
-                           const char *why);
-void conversion_calls_done(conversion_calls_t *calls);

@@ -8,13 +8,20 @@
 //
 // Every API server does this by itself. Where several write the same, the first one's write counts.
 #include "runtime/api/definitions.h"
-#include "actors/apiserver/server.h"
+#include "actors/apiserver/definitions.h"
+#include "actors/apiserver/verbs.h"
 
 #define CRD (&customresourcedefinition_kind)
 enum {
     REST_MS = 25,      // until the cache has what was written
     DELETE_ONCE = 100, // objects of a kind that goes
 };
+
+typedef struct {
+    VEC(char *) groups; // whose definitions need a look
+    size_t pending;     // writes under way
+    bool is_resting;
+} definitions_state_t;
 
 // ---- the scheme ---------------------------------------------------------------------------------
 void definitions_set_scheme(actor_t *me, const scheme_t *scheme) {
@@ -60,12 +67,13 @@ static void tell_kinds(actor_t *me, job_t *job) {
 const job_type_t kinds_job = {.run = tell_kinds};
 
 // ---- what needs a look --------------------------------------------------------------------------
-static void want_look(server_t *s, const char *name) {
+static void want_look(actor_t *me, const char *name) {
+    definitions_state_t *state = module_state(me, MODULE_DEFINITIONS);
     const char *dot = strchr(name, '.');
     if (!dot) return;
-    for (size_t i = 0; i < s->definitions.groups.len; i++)
-        if (streq(s->definitions.groups.at[i], dot + 1)) return;
-    vec_push(&s->definitions.groups, str_dup(dot + 1));
+    for (size_t i = 0; i < state->groups.len; i++)
+        if (streq(state->groups.at[i], dot + 1)) return;
+    vec_push(&state->groups, str_dup(dot + 1));
 }
 
 static bool is_settled(const definition_t *definition) {
@@ -76,34 +84,32 @@ static bool is_settled(const definition_t *definition) {
 }
 
 void definitions_learn(actor_t *me, bytes_t path, bytes_t value) {
-    server_t *s = actor_state(me);
     arena_t *arena = actor_arena(me);
     const char *name = arena_strndup(arena, (const char *)path.at, path.len);
     const definition_t *definition = value.len ? object_decode_stored(arena, CRD, value) : NULL;
     set_kinds(me, name, definition);
-    if (!definition || !is_settled(definition)) want_look(s, name); // names may have become free
+    if (!definition || !is_settled(definition)) want_look(me, name); // names may have become free
 }
 
 void definitions_on_removed(actor_t *me, const kind_t *k) {
-    server_t *s = actor_state(me);
     if (!(k->strategy & STRATEGY_ENDING)) return;
-    want_look(s, arena_printf(actor_arena(me), "%s.%s", k->plural, k->group));
+    want_look(me, arena_printf(actor_arena(me), "%s.%s", k->plural, k->group));
 }
 
 // ---- writes -------------------------------------------------------------------------------------
 static void on_told(actor_t *me, uint64_t arg, err_t err, const char *why, int64_t revision) {
-    server_t *s = actor_state(me);
-    assert(s->definitions.pending > 0);
-    s->definitions.pending--;
+    definitions_state_t *state = module_state(me, MODULE_DEFINITIONS);
+    assert(state->pending > 0);
+    state->pending--;
     // Another API server does the same at the same time.
     if (err && err != ERR_CONFLICT && err != ERR_NOT_FOUND)
         log_warn("apiserver", "custom resource definitions: %s", why);
-    if (!s->definitions.is_resting) actor_timer(me, TAG_DEFINITIONS, REST_MS);
-    s->definitions.is_resting = true;
+    if (!state->is_resting) actor_timer(me, module_tag(MODULE_DEFINITIONS, 0), REST_MS);
+    state->is_resting = true;
 }
 
 static void write_status(actor_t *me, const definition_t *definition) {
-    server_t *s = actor_state(me);
+    definitions_state_t *state = module_state(me, MODULE_DEFINITIONS);
     arena_t *arena = actor_arena(me);
     bytes_t packed = msg_pack(arena, &definition->base);
     Api__Resource resource = API__RESOURCE__INIT;
@@ -116,14 +122,14 @@ static void write_status(actor_t *me, const definition_t *definition) {
     update.resource = &resource;
     update.object = (ProtobufCBinaryData){packed.len, (uint8_t *)packed.at};
     update.field_manager = "kube-apiserver";
-    s->definitions.pending++;
-    want_look(s, resource.name); // until the cache shows that it is done
+    state->pending++;
+    want_look(me, resource.name); // until the cache shows that it is done
     job_start(me, job_own(me, actor_address(me), &update.base, &request_job, on_told, 0));
 }
 
 // ---- deletion -----------------------------------------------------------------------------------
 static void delete_object(actor_t *me, const kind_t *k, const cached_t *one) {
-    server_t *s = actor_state(me);
+    definitions_state_t *state = module_state(me, MODULE_DEFINITIONS);
     size_t ns_len = one->name > one->path ? (size_t)(one->name - one->path) - 1 : 0;
     Api__Resource resource = API__RESOURCE__INIT;
     resource.group = k->group;
@@ -133,8 +139,8 @@ static void delete_object(actor_t *me, const kind_t *k, const cached_t *one) {
     resource.name = one->name;
     Api__Delete ask = API__DELETE__INIT;
     ask.resource = &resource;
-    s->definitions.pending++;
-    want_look(s, arena_printf(actor_arena(me), "%s.%s", k->plural, k->group));
+    state->pending++;
+    want_look(me, arena_printf(actor_arena(me), "%s.%s", k->plural, k->group));
     job_start(me, job_own(me, actor_address(me), &ask.base, &request_job, on_told, 0));
 }
 
@@ -195,10 +201,10 @@ static const definition_t **of_group(actor_t *me, const char *group, size_t *ret
 
 // One definition at a time: the next one sees the names that it was given.
 static void look_at_group(actor_t *me, const char *group) {
-    const server_t *s = actor_state(me);
+    const definitions_state_t *state = module_state(me, MODULE_DEFINITIONS);
     size_t len;
     const definition_t **all = of_group(me, group, &len);
-    for (size_t i = 0; i < len && !s->definitions.pending; i++) {
+    for (size_t i = 0; i < len && !state->pending; i++) {
         if (object_meta_read(&all[i]->base)->deletiontimestamp) {
             end_definition(me, all[i]);
             continue;
@@ -209,18 +215,33 @@ static void look_at_group(actor_t *me, const char *group) {
     }
 }
 
-void definitions_look(actor_t *me) {
+static void settle(actor_t *me) {
     server_t *s = actor_state(me);
-    if (!s->feed.is_ready || s->definitions.pending || s->definitions.is_resting) return;
-    while (s->definitions.groups.len && !s->definitions.pending) {
-        char *group = s->definitions.groups.at[0];
-        vec_remove(&s->definitions.groups, 0);
+    definitions_state_t *state = module_state(me, MODULE_DEFINITIONS);
+    if (!s->feed.is_ready || state->pending || state->is_resting) return;
+    while (state->groups.len && !state->pending) {
+        char *group = state->groups.at[0];
+        vec_remove(&state->groups, 0);
         look_at_group(me, group);
         free(group);
     }
 }
 
-void definitions_stop(server_t *s) {
-    for (size_t i = 0; i < s->definitions.groups.len; i++) free(s->definitions.groups.at[i]);
-    vec_done(&s->definitions.groups);
+// What was written is in the cache by now.
+static void on_timer(actor_t *me, uint64_t id) {
+    definitions_state_t *state = module_state(me, MODULE_DEFINITIONS);
+    state->is_resting = false;
 }
+
+static void stop(actor_t *me) {
+    definitions_state_t *state = module_state(me, MODULE_DEFINITIONS);
+    for (size_t i = 0; i < state->groups.len; i++) free(state->groups.at[i]);
+    vec_done(&state->groups);
+}
+
+const module_t definitions_module = {
+    .state_size = sizeof(definitions_state_t),
+    .stop = stop,
+    .settle = settle,
+    .on_timer = on_timer,
+};

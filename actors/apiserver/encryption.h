@@ -6,16 +6,17 @@
 // What the store holds under an older key, or not encrypted, is written again after each start, one
 // after the other. So a new key is in use everywhere as soon as each server has started with it.
 #pragma once
+#include "actors/apiserver/cache/keys.h"
 #include "runtime/actor/kit.h"
 #include "runtime/base/map.h"
 #include "runtime/crypto/sealed.h"
 #include "troupe/store.pb-c.h"
 
+#define KEYS_SECRETS KEYS_REGISTRY "secrets/"
+
 typedef struct {
     sealed_keys_t *keys; // NULL: nothing is encrypted
     map_t old;           // paths of Secrets that are to be written again -> themselves
-    size_t written;
-    bool is_writing;
 } encryption_t;
 
 err_t encryption_start(encryption_t *x, const char *path,
@@ -30,4 +31,3 @@ bytes_t encryption_decrypt(actor_t *me, const Store__KeyValue *kv); // at NULL: 
 const char *encryption_problem(actor_t *me, const Store__KeyValue *kv);
 // While the store is read: is this Secret to be written again? Its last value counts.
 void encryption_note(actor_t *me, const Store__KeyValue *kv);
-void encryption_renew(actor_t *me); // settle

@@ -8,7 +8,9 @@
 // Loading begins a little in the past, so that the window holds the last changes when requests run:
 // watchers of an API server that was killed resume instead of listing everything again.
 // CustomResourceDefinitions are read first: without them, custom objects are unknown keys.
-#include "actors/apiserver/server.h"
+#include "actors/apiserver/cluster/cluster.h"
+#include "actors/apiserver/definitions.h"
+#include "actors/apiserver/verbs.h"
 
 enum { FEED_KEY_RETRY_MS = 5 * 1000 };
 #define FEED_FIRST      KEYS_REGISTRY
@@ -16,45 +18,56 @@ enum { FEED_KEY_RETRY_MS = 5 * 1000 };
 #define DEFINITIONS     KEYS_REGISTRY "apiextensions.k8s.io/customresourcedefinitions/"
 #define DEFINITIONS_END KEYS_REGISTRY "apiextensions.k8s.io/customresourcedefinitions0"
 
+enum { ASK_PAGE, ASK_WATCH };
+
+typedef struct {
+    enum { FEED_STARTS, FEED_DEFINES, FEED_LOADS, FEED_WATCHES } phase;
+    int64_t target; // loading is over when the cache is here
+    int64_t load_revision;
+    char *load_from; // next key to read
+    int64_t backoff_ms;
+} feed_state_t;
+
 static ProtobufCBinaryData binary(const char *text) {
     return (ProtobufCBinaryData){strlen(text), (uint8_t *)text};
 }
 
 static void retry_later(actor_t *me) {
-    server_t *s = actor_state(me);
-    s->feed.backoff_ms = s->feed.backoff_ms ? s->feed.backoff_ms * 2 : 20;
-    if (s->feed.backoff_ms > FEED_RETRY_MAX_MS) s->feed.backoff_ms = FEED_RETRY_MAX_MS;
-    actor_timer(me, TAG_FEED_RETRY, s->feed.backoff_ms);
+    feed_state_t *feed = module_state(me, MODULE_FEED);
+    feed->backoff_ms = feed->backoff_ms ? feed->backoff_ms * 2 : 20;
+    if (feed->backoff_ms > FEED_RETRY_MAX_MS) feed->backoff_ms = FEED_RETRY_MAX_MS;
+    actor_timer(me, module_tag(MODULE_FEED, 0), feed->backoff_ms);
 }
 
 // ---- loading ------------------------------------------------------------------------------------
 static void ask_page(actor_t *me) {
-    server_t *s = actor_state(me);
+    feed_state_t *feed = module_state(me, MODULE_FEED);
     Store__RangeRequest range = STORE__RANGE_REQUEST__INIT;
-    if (s->feed.phase == FEED_STARTS) {
+    if (feed->phase == FEED_STARTS) {
         range.key = binary(KEYS_NOTHING);
         range.keys_only = true;
     } else {
-        range.key = binary(s->feed.load_from);
-        range.range_end = binary(s->feed.phase == FEED_DEFINES ? DEFINITIONS_END : FEED_END);
+        range.key = binary(feed->load_from);
+        range.range_end = binary(feed->phase == FEED_DEFINES ? DEFINITIONS_END : FEED_END);
         range.limit = FEED_PAGE;
-        range.revision = s->feed.load_revision;
+        range.revision = feed->load_revision;
     }
-    actor_ask(me, "store", &range.base, STORE_TIMEOUT_MS, TAG_FEED_PAGE);
+    actor_ask(me, "store", &range.base, STORE_TIMEOUT_MS, module_tag(MODULE_FEED, ASK_PAGE));
 }
 
-void feed_start(actor_t *me) {
-    server_t *s = actor_state(me);
-    s->feed.phase = FEED_STARTS;
+static void feed_start(actor_t *me) {
+    feed_state_t *feed = module_state(me, MODULE_FEED);
+    feed->phase = FEED_STARTS;
     ask_page(me);
 }
 
 static void load_from(actor_t *me, int64_t revision) {
     server_t *s = actor_state(me);
-    s->feed.phase = FEED_DEFINES;
-    s->feed.load_revision = revision;
-    free(s->feed.load_from);
-    s->feed.load_from = str_dup(DEFINITIONS);
+    feed_state_t *feed = module_state(me, MODULE_FEED);
+    feed->phase = FEED_DEFINES;
+    feed->load_revision = revision;
+    free(feed->load_from);
+    feed->load_from = str_dup(DEFINITIONS);
     definitions_reset(me);
     cache_reset(&s->cache, revision);
     allocs_reset(&s->allocs);
@@ -84,9 +97,10 @@ static void update_rights(actor_t *me, const kind_t *k, bytes_t path, bytes_t va
 
 static void take_key(actor_t *me, const Store__KeyValue *kv) {
     server_t *s = actor_state(me);
+    feed_state_t *feed = module_state(me, MODULE_FEED);
     bytes_t key = {kv->key.data, kv->key.len}, value = encryption_decrypt(me, kv), path;
     const kind_t *k = keys_kind(s->scheme, key, &path);
-    if (s->feed.phase == FEED_DEFINES) {
+    if (feed->phase == FEED_DEFINES) {
         if (k == &customresourcedefinition_kind) definitions_learn(me, path, value);
         return;
     }
@@ -104,18 +118,21 @@ static void take_key(actor_t *me, const Store__KeyValue *kv) {
 
 static void open_watch(actor_t *me) {
     server_t *s = actor_state(me);
+    feed_state_t *feed = module_state(me, MODULE_FEED);
     Store__WatchRequest watch = STORE__WATCH_REQUEST__INIT;
     watch.key = binary(FEED_FIRST);
     watch.range_end = binary(FEED_END);
     watch.from_revision = s->cache.revision + 1;
-    s->feed.phase = FEED_WATCHES;
+    feed->phase = FEED_WATCHES;
     s->feed.progress_asked = false;
-    s->feed.stream = actor_open(me, "store", &watch.base, STREAM_WINDOW_DEFAULT, TAG_FEED_WATCH);
+    s->feed.stream = actor_open(me, "store", &watch.base, STREAM_WINDOW_DEFAULT,
+                                module_tag(MODULE_FEED, ASK_WATCH));
 }
 
 static void become_ready_if_caught_up(actor_t *me) {
     server_t *s = actor_state(me);
-    if (s->feed.is_ready || s->cache.revision < s->feed.target) return;
+    feed_state_t *feed = module_state(me, MODULE_FEED);
+    if (s->feed.is_ready || s->cache.revision < feed->target) return;
     s->feed.is_ready = true;
     s->rights.is_loading = false;
     jobs_on_ready(me);
@@ -133,27 +150,31 @@ static void leave(actor_t *me) {
 // it has the key. Of the past it can do without: then no watch resumes.
 static bool lacks_key(actor_t *me, const Store__KeyValue *kv) {
     server_t *s = actor_state(me);
+    feed_state_t *feed = module_state(me, MODULE_FEED);
     const char *problem = encryption_problem(me, kv);
     if (!problem) return false;
-    if (!s->feed.is_ready && s->feed.load_revision < s->feed.target) {
+    if (!s->feed.is_ready && feed->load_revision < feed->target) {
         leave(me);
-        load_from(me, s->feed.target);
+        load_from(me, feed->target);
         return true;
     }
     log_error("apiserver", "%s", problem);
     leave(me);
     encryption_read_again(&s->encryption, s->args.encryption_keys);
-    s->feed.phase = FEED_STARTS;
-    actor_timer(me, TAG_FEED_RETRY, FEED_KEY_RETRY_MS);
+    feed->phase = FEED_STARTS;
+    actor_timer(me, module_tag(MODULE_FEED, 0), FEED_KEY_RETRY_MS);
     return true;
 }
 
-void feed_on_page(actor_t *me, const Store__RangeReply *page) {
+static void on_page(actor_t *me, const message_t *msg, const void *body) {
+    if (tag_id(msg->tag) != ASK_PAGE) return;
+    const Store__RangeReply *page = body;
     server_t *s = actor_state(me);
+    feed_state_t *feed = module_state(me, MODULE_FEED);
     refusal_over(me);
-    s->feed.backoff_ms = 0;
-    if (s->feed.phase == FEED_STARTS) {
-        s->feed.target = page->revision;
+    feed->backoff_ms = 0;
+    if (feed->phase == FEED_STARTS) {
+        feed->target = page->revision;
         int64_t back = page->revision - s->args.history_revisions;
         if (back < 1) back = 1; // the first revision of a young store
         load_from(me, back < page->revision ? back : page->revision);
@@ -162,10 +183,10 @@ void feed_on_page(actor_t *me, const Store__RangeReply *page) {
     for (size_t i = 0; i < page->n_kvs; i++)
         if (lacks_key(me, page->kvs[i])) return;
     for (size_t i = 0; i < page->n_kvs; i++) take_key(me, page->kvs[i]);
-    if ((!page->more || page->n_kvs == 0) && s->feed.phase == FEED_DEFINES) {
-        s->feed.phase = FEED_LOADS;
-        free(s->feed.load_from);
-        s->feed.load_from = str_dup(FEED_FIRST);
+    if ((!page->more || page->n_kvs == 0) && feed->phase == FEED_DEFINES) {
+        feed->phase = FEED_LOADS;
+        free(feed->load_from);
+        feed->load_from = str_dup(FEED_FIRST);
         ask_page(me);
         return;
     }
@@ -177,8 +198,8 @@ void feed_on_page(actor_t *me, const Store__RangeReply *page) {
     // The next key in byte order: the last one with a zero byte behind it, which a key of ours
     // never has; '\1' is the first that can follow in text.
     const Store__KeyValue *last = page->kvs[page->n_kvs - 1];
-    free(s->feed.load_from);
-    s->feed.load_from = str_printf("%.*s\1", (int)last->key.len, (const char *)last->key.data);
+    free(feed->load_from);
+    feed->load_from = str_printf("%.*s\1", (int)last->key.len, (const char *)last->key.data);
     ask_page(me);
 }
 
@@ -229,9 +250,12 @@ static void start_over(actor_t *me, const char *why) {
     feed_start(me);
 }
 
-void feed_on_events(actor_t *me, const Store__WatchEvents *events) {
+static void on_events(actor_t *me, const message_t *msg, const void *body) {
+    if (tag_id(msg->tag) != ASK_WATCH) return;
+    const Store__WatchEvents *events = body;
     server_t *s = actor_state(me);
-    s->feed.backoff_ms = 0;
+    feed_state_t *feed = module_state(me, MODULE_FEED);
+    feed->backoff_ms = 0;
     if (is_another_store(s, events)) {
         start_over(me, "its revisions went back");
         return;
@@ -240,7 +264,7 @@ void feed_on_events(actor_t *me, const Store__WatchEvents *events) {
         if (lacks_key(me, events->events[i]->kv)) return;
     for (size_t i = 0; i < events->n_events; i++) take_event(me, events->events[i]);
     if (events->created) {
-        if (!s->feed.is_ready) feed_ask_progress(me);
+        if (!s->feed.is_ready) jobs_ask_progress(me);
         return;
     }
     s->feed.progress_asked = false;
@@ -251,36 +275,56 @@ void feed_on_events(actor_t *me, const Store__WatchEvents *events) {
     jobs_on_cache(me);
 }
 
-void feed_ask_progress(actor_t *me) {
-    server_t *s = actor_state(me);
-    if (!s->feed.stream || s->feed.progress_asked) return;
-    Store__WatchProgress progress = STORE__WATCH_PROGRESS__INIT;
-    s->feed.progress_asked = actor_push(me, s->feed.stream, &progress.base);
-}
-
 // ---- trouble ------------------------------------------------------------------------------------
-void feed_on_lost(actor_t *me, err_t err, const char *why) {
+// A page failed, or the stream ended.
+static void on_lost(actor_t *me, const message_t *msg, const module_failure_t *failure) {
+    err_t err = failure->err;
     server_t *s = actor_state(me);
+    feed_state_t *feed = module_state(me, MODULE_FEED);
     s->feed.stream = 0;
     bool is_too_old = err == ERR_COMPACTED || err == ERR_EXPIRED || err == ERR_FUTURE_REVISION;
-    bool is_loading = s->feed.phase == FEED_LOADS || s->feed.phase == FEED_DEFINES;
-    bool reads_past = is_loading && s->feed.load_revision < s->feed.target;
-    if (is_too_old && s->feed.phase == FEED_WATCHES) {
-        start_over(me, why);
+    bool is_loading = feed->phase == FEED_LOADS || feed->phase == FEED_DEFINES;
+    bool reads_past = is_loading && feed->load_revision < feed->target;
+    if (is_too_old && feed->phase == FEED_WATCHES) {
+        start_over(me, failure->why);
     } else if (reads_past && !err_is_retryable(err)) {
-        load_from(me, s->feed.target); // the past is compacted: no history then
+        load_from(me, feed->target); // the past is compacted: no history then
     } else {
-        if (is_too_old) s->feed.phase = FEED_STARTS;
+        if (is_too_old) feed->phase = FEED_STARTS;
         retry_later(me);
     }
 }
 
-void feed_on_retry(actor_t *me) {
-    server_t *s = actor_state(me);
-    if (s->feed.phase == FEED_WATCHES)
+static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
+    refusal_learn(me, failure, tag_id(msg->tag) == ASK_PAGE);
+    on_lost(me, msg, failure);
+}
+
+static void on_timer(actor_t *me, uint64_t id) {
+    feed_state_t *feed = module_state(me, MODULE_FEED);
+    if (feed->phase == FEED_WATCHES)
         open_watch(me);
     else
         ask_page(me);
 }
 
-void feed_stop(server_t *s) { free(s->feed.load_from); }
+static void stop(actor_t *me) {
+    feed_state_t *feed = module_state(me, MODULE_FEED);
+    free(feed->load_from);
+}
+
+static const module_reply_t replies[] = {
+    {&store__watch_events__descriptor, on_events},
+    {&store__range_reply__descriptor, on_page},
+    {NULL},
+};
+
+const module_t feed_module = {
+    .state_size = sizeof(feed_state_t),
+    .start = feed_start,
+    .stop = stop,
+    .on_timer = on_timer,
+    .on_failure = on_failure,
+    .on_stream_end = on_lost,
+    .replies = replies,
+};

@@ -1,67 +1,13 @@
 // first_objects - what an API cannot do without: its first namespaces, the priority classes of the
 // cluster's own pods, the range of cluster addresses, the `kubernetes` service, flow control and
 // local APIServices.
-#include "actors/apiserver/server.h"
+#include "actors/apiserver/startup.h"
 #include "k8s/networking_v1.pb-c.h"
 #include "k8s/scheduling_v1.pb-c.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/helpers/cluster_ranges.h"
 #include "runtime/api/helpers/flowcontrol.h"
 #include "runtime/api/message/packed.h"
-
-static void on_told(actor_t *me, uint64_t arg, err_t err, const char *why, int64_t revision) {
-    server_t *s = actor_state(me);
-    assert(s->first_objects_pending > 0);
-    s->first_objects_pending--;
-    // Another API server does the same at the same time.
-    if (err && err != ERR_EXISTS && err != ERR_NOT_FOUND && err != ERR_CONFLICT)
-        log_warn("apiserver", "first objects: %s", why);
-}
-
-// As Kubernetes names the parts of its API server that write them.
-static const char *manager_of(const kind_t *k) {
-    bool is_flow = k == &flowschema_kind || k == &prioritylevelconfiguration_kind;
-    return is_flow                 ? "api-priority-and-fairness-config-producer-v1"
-           : k == &apiservice_kind ? "kube-apiserver"
-                                   : "";
-}
-
-static Api__Resource resource_of(const kind_t *k, const char *name) {
-    Api__Resource resource = API__RESOURCE__INIT;
-    resource.group = k->group;
-    resource.version = k->version;
-    resource.plural = k->plural;
-    resource.name = name;
-    return resource;
-}
-
-static void ask_self(actor_t *me, const ProtobufCMessage *request) {
-    server_t *s = actor_state(me);
-    s->first_objects_pending++;
-    job_start(me, job_own(me, actor_address(me), request, &request_job, on_told, 0));
-}
-
-void first_object(actor_t *me, const kind_t *k, ProtobufCMessage *obj) {
-    server_t *s = actor_state(me);
-    arena_t *arena = actor_arena(me);
-    const Meta__ObjectMeta *meta = object_meta_read(obj);
-    if (cache_get(&s->cache, k, keys_path(arena, k, meta->namespace_, meta->name))) return;
-    bytes_t packed = msg_pack(arena, obj);
-    Api__Resource resource = resource_of(k, "");
-    resource.namespace_ = or_empty(meta->namespace_);
-    Api__Create create = API__CREATE__INIT;
-    create.resource = &resource;
-    create.object = (ProtobufCBinaryData){packed.len, (uint8_t *)packed.at};
-    create.field_manager = manager_of(k);
-    ask_self(me, &create.base);
-}
-
-void first_object_drop(actor_t *me, const kind_t *k, const char *name) {
-    Api__Resource resource = resource_of(k, name);
-    Api__Delete ask = API__DELETE__INIT;
-    ask.resource = &resource;
-    ask_self(me, &ask.base);
-}
 
 static void want_namespace(actor_t *me, const char *name) {
     Core__Namespace *ns = MSG_NEW(actor_arena(me), Core__Namespace, core__namespace__descriptor);
@@ -91,13 +37,13 @@ static void share_service_range(actor_t *me) {
         arena_printf(arena,
                      "{\"metadata\":{\"annotations\":{\"" CLUSTER_SERVICE_RANGE_KEY "\":\"%s\"}}}",
                      range);
-    Api__Resource resource = resource_of(&service_kind, "kubernetes");
+    Api__Resource resource = first_resource(&service_kind, "kubernetes");
     resource.namespace_ = "default";
     Api__Patch patch = API__PATCH__INIT;
     patch.resource = &resource;
     patch.type = API__PATCH__TYPE__MERGE;
     patch.patch = (ProtobufCBinaryData){strlen(json), (uint8_t *)json};
-    ask_self(me, &patch.base);
+    first_request(me, &patch.base);
 }
 
 // The API inside the cluster. Its endpoint is the gateway's to tell, once there is one.
@@ -179,14 +125,14 @@ static void apply_flow_status(actor_t *me, const char *name, const char *level) 
               kind_api_version(arena, k), k->name);
     json_write_msg(&dangling->base, &json);
     text_add(&json, "]}}");
-    Api__Resource resource = resource_of(k, name);
+    Api__Resource resource = first_resource(k, name);
     resource.subresource = "status";
     Apply__Manifest apply = APPLY__MANIFEST__INIT;
     apply.resource = &resource;
     apply.json = (ProtobufCBinaryData){json.len, (uint8_t *)json.at};
     apply.field_manager = "api-priority-and-fairness-config-consumer-v1";
     apply.force = true;
-    ask_self(me, &apply.base);
+    first_request(me, &apply.base);
 }
 
 // The first schemas have their condition when the API is ready. Later a controller keeps it right.
@@ -204,7 +150,7 @@ static void want_flow_status(actor_t *me) {
 }
 
 // Runs again whenever one of them may be missing: what the API cannot do without comes back.
-void first_objects(actor_t *me) {
+static void settle(actor_t *me) {
     static const char *const namespaces[] = {"default", "kube-node-lease", "kube-public",
                                              "kube-system"};
     server_t *s = actor_state(me);
@@ -224,3 +170,7 @@ void first_objects(actor_t *me) {
     s->first_objects_done = true;
     actor_set_ready(me, true);
 }
+
+const module_t first_objects_module = {
+    .settle = settle,
+};

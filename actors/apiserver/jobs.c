@@ -1,18 +1,21 @@
 #include "actors/apiserver/jobs.h"
 #include "actors/apiserver/server.h"
 
+// The id of a transaction is that of its job, which is never 0.
+enum { ASK_REVISION };
+enum { TIMER_SWEEP, TIMER_READ_RETRY };
+
 // ---- life ---------------------------------------------------------------------------------------
 static job_t *job_new(actor_t *me, const job_type_t *type, const ProtobufCMessageDescriptor *body) {
     server_t *s = actor_state(me);
     job_t *job = NEW(job_t);
     job->id = ++s->last_job;
-    assert(TAG_KIND(job->id) == 0);
     job->type = type;
     job->body_type = body;
     job->seed = rng_next(actor_rng(me));
     job->deadline_ms = actor_now_ms(me) + JOB_TIMEOUT_MS;
     imap_put(&s->jobs, job->id, job);
-    if (!s->sweep_is_set) actor_timer(me, TAG_SWEEP, 250);
+    if (!s->sweep_is_set) actor_timer(me, module_tag(MODULE_JOBS, TIMER_SWEEP), 250);
     s->sweep_is_set = true;
     actor_gauge(me, "apiserver_jobs", (int64_t)imap_len(&s->jobs));
     return job;
@@ -26,6 +29,7 @@ static void job_destroy(actor_t *me, job_t **job) {
     free(one->principal);
     blob_unref(&one->body);
     scheme_unref(&one->scheme);
+    webhook_calls_destroy(&one->webhooks);
     free(one);
 }
 
@@ -81,7 +85,7 @@ void job_become(actor_t *me, job_t *job, const job_type_t *type) {
     type->run(me, job);
 }
 
-void jobs_stop(actor_t *me) {
+static void jobs_stop(actor_t *me) {
     server_t *s = actor_state(me);
     size_t at = 0;
     void *value;
@@ -161,6 +165,13 @@ void job_set_runnable(server_t *s, job_t *job) {
     vec_push(&s->runnable, job->id);
 }
 
+void jobs_ask_progress(actor_t *me) {
+    server_t *s = actor_state(me);
+    if (!s->feed.stream || s->feed.progress_asked) return;
+    Store__WatchProgress progress = STORE__WATCH_PROGRESS__INIT;
+    s->feed.progress_asked = actor_push(me, s->feed.stream, &progress.base);
+}
+
 void job_wait_cache(actor_t *me, job_t *job, int64_t revision) {
     server_t *s = actor_state(me);
     job->need_revision = revision;
@@ -171,7 +182,7 @@ void job_wait_cache(actor_t *me, job_t *job, int64_t revision) {
     job->state = JOB_WAITS_CACHE;
     job->cache_wait_until_ms = actor_now_ms(me) + CACHE_WAIT_MAX_MS;
     vec_push(&s->wait_cache, job->id);
-    feed_ask_progress(me);
+    jobs_ask_progress(me);
 }
 
 void job_start(actor_t *me, job_t *job) {
@@ -210,11 +221,11 @@ void jobs_on_cache(actor_t *me) {
             s->wait_cache.at[kept++] = job->id;
     }
     s->wait_cache.len = kept;
-    if (kept) feed_ask_progress(me);
+    if (kept) jobs_ask_progress(me);
 }
 
 // ---- the store's revision -----------------------------------------------------------------------
-void jobs_read_revision(actor_t *me) {
+static void jobs_read_revision(actor_t *me) {
     server_t *s = actor_state(me);
     if (s->is_reading || s->wait_revision.len == 0) return;
     id_list_t batch = s->reading;
@@ -224,11 +235,13 @@ void jobs_read_revision(actor_t *me) {
     Store__RangeRequest range = STORE__RANGE_REQUEST__INIT;
     range.key = (ProtobufCBinaryData){sizeof KEYS_NOTHING - 1, (uint8_t *)KEYS_NOTHING};
     range.keys_only = true;
-    actor_ask(me, "store", &range.base, STORE_TIMEOUT_MS, TAG_READ);
+    actor_ask(me, "store", &range.base, STORE_TIMEOUT_MS, module_tag(MODULE_JOBS, ASK_REVISION));
     s->is_reading = true;
 }
 
-void jobs_on_revision(actor_t *me, int64_t revision) {
+static void jobs_on_revision(actor_t *me, const message_t *msg, const void *body) {
+    if (tag_id(msg->tag) != ASK_REVISION) return;
+    int64_t revision = ((const Store__RangeReply *)body)->revision;
     server_t *s = actor_state(me);
     refusal_over(me);
     s->is_reading = false;
@@ -244,18 +257,21 @@ void jobs_on_revision(actor_t *me, int64_t revision) {
     vec_reset(&s->reading);
 }
 
-void jobs_on_read_failed(actor_t *me) {
+static void jobs_on_read_failed(actor_t *me) {
     server_t *s = actor_state(me);
     for (size_t i = 0; i < s->reading.len; i++) vec_push(&s->wait_revision, s->reading.at[i]);
     vec_reset(&s->reading);
-    actor_timer(me, TAG_READ_RETRY, RETRY_MS); // is_reading stays until then
+    actor_timer(me, module_tag(MODULE_JOBS, TIMER_READ_RETRY),
+                RETRY_MS); // is_reading stays until then
 }
 
 void job_retry(actor_t *me, job_t *job) {
     server_t *s = actor_state(me);
     job->state = JOB_WAITS_RETRY;
     job->retry_at_ms = actor_now_ms(me) + RETRY_MS;
-    if (!s->retry_is_set) actor_timer(me, TAG_SWEEP, RETRY_MS); // sooner than the next sweep
+    if (!s->retry_is_set)
+        actor_timer(me, module_tag(MODULE_JOBS, TIMER_SWEEP),
+                    RETRY_MS); // sooner than the next sweep
     s->retry_is_set = true;
 }
 
@@ -269,8 +285,8 @@ static void fail_late(actor_t *me, job_t *job) {
     arena_t *arena = actor_arena(me);
     if (job->state != JOB_WAITS_CACHE || job->is_unknown) {
         const char *text = "request did not complete within the allotted timeout";
-        if (*s->store_refusal)
-            text = arena_printf(arena, "%s; the store refuses: %s", text, s->store_refusal);
+        if (*refusal_text(me))
+            text = arena_printf(arena, "%s; the store refuses: %s", text, refusal_text(me));
         job_fail(me, job, ERR_TIMEOUT, text);
         return;
     }
@@ -297,7 +313,7 @@ static void keep_first(server_t *s, id_list_t *ids) {
     ids->len = 1;
 }
 
-void jobs_sweep(actor_t *me) {
+static void jobs_sweep(actor_t *me) {
     server_t *s = actor_state(me);
     int64_t now_ms = actor_now_ms(me);
     id_list_t late = {0}, again = {0};
@@ -326,7 +342,8 @@ void jobs_sweep(actor_t *me) {
     vec_done(&late);
     vec_done(&again);
     s->sweep_is_set = imap_len(&s->jobs) > 0;
-    if (s->sweep_is_set) actor_timer(me, TAG_SWEEP, s->retry_is_set ? RETRY_MS : 100);
+    if (s->sweep_is_set)
+        actor_timer(me, module_tag(MODULE_JOBS, TIMER_SWEEP), s->retry_is_set ? RETRY_MS : 100);
 }
 
 // ---- transactions -------------------------------------------------------------------------------
@@ -345,17 +362,17 @@ void job_send(actor_t *me, job_t *job, const identity_t *who, Store__TxnRequest 
     encryption_encrypt(me, txn);
     job->state = JOB_WAITS_STORE;
     actor_set_trace(me, job->trace_id);
-    actor_ask(me, "store", &txn->base, store_timeout_ms(me, job), job->id);
+    actor_ask(me, "store", &txn->base, store_timeout_ms(me, job), module_tag(MODULE_JOBS, job->id));
 }
 
-void jobs_on_txn(actor_t *me, uint64_t id, const Store__TxnReply *reply) {
+static void jobs_on_txn(actor_t *me, const message_t *msg, const void *body) {
     server_t *s = actor_state(me);
-    job_t *job = job_of(s, id);
+    job_t *job = job_of(s, tag_id(msg->tag));
     s->store_is_away = false;
     refusal_over(me);
     if (!job || job->state != JOB_WAITS_STORE) return;
     actor_set_trace(me, job->trace_id);
-    job->type->on_txn(me, job, reply);
+    job->type->on_txn(me, job, body);
 }
 
 // Refused without being carried out: certain. All else may have happened.
@@ -363,7 +380,7 @@ static bool is_certain(err_t err) {
     return err == ERR_NOT_LEADER || err == ERR_OVERLOADED || err == ERR_DISK_FULL;
 }
 
-void jobs_on_txn_failed(actor_t *me, uint64_t id, err_t err, const char *why) {
+static void jobs_on_txn_failed(actor_t *me, uint64_t id, err_t err, const char *why) {
     server_t *s = actor_state(me);
     job_t *job = job_of(s, id);
     if (!job || job->state != JOB_WAITS_STORE) return;
@@ -388,7 +405,7 @@ void jobs_on_txn_failed(actor_t *me, uint64_t id, err_t err, const char *why) {
 }
 
 // ---- running ------------------------------------------------------------------------------------
-void jobs_run(actor_t *me) {
+static void jobs_run(actor_t *me) {
     server_t *s = actor_state(me);
     if (!s->feed.is_ready) return;
     uint64_t slice[SLICE_REQUESTS];
@@ -407,3 +424,40 @@ void jobs_run(actor_t *me) {
     }
     if (s->runnable.len > 0) actor_settle_again(me);
 }
+
+// ---- the module ---------------------------------------------------------------------------------
+static void settle(actor_t *me) {
+    jobs_run(me);
+    jobs_read_revision(me);
+}
+
+static void on_timer(actor_t *me, uint64_t id) {
+    server_t *s = actor_state(me);
+    if (id == TIMER_SWEEP)
+        jobs_sweep(me);
+    else
+        s->is_reading = false; // settle reads again
+}
+
+static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
+    uint64_t id = tag_id(msg->tag);
+    refusal_learn(me, failure, id == ASK_REVISION);
+    if (id == ASK_REVISION)
+        jobs_on_read_failed(me);
+    else
+        jobs_on_txn_failed(me, id, failure->err, failure->why);
+}
+
+static const module_reply_t replies[] = {
+    {&store__txn_reply__descriptor, jobs_on_txn},
+    {&store__range_reply__descriptor, jobs_on_revision},
+    {NULL},
+};
+
+const module_t jobs_module = {
+    .stop = jobs_stop,
+    .settle = settle,
+    .on_timer = on_timer,
+    .on_failure = on_failure,
+    .replies = replies,
+};

@@ -21,6 +21,7 @@
 // whether it was answered, refused, timed out or stopped with the server.
 #pragma once
 #include "actors/apiserver/auth/rights.h"
+#include "actors/apiserver/webhook_calls.h"
 #include "k8s/meta_v1.pb-c.h"
 #include "runtime/actor/kit.h"
 #include "runtime/api/scheme.h"
@@ -73,6 +74,7 @@ struct job {
     const scheme_t *scheme; // that its work refers to; one reference, NULL: none yet
     const ProtobufCMessageDescriptor *body_type;
     blob_t *body;
+    webhook_calls_t *webhooks; // calls of admission and conversion webhooks; NULL: none
     uint64_t seed;
     unsigned attempt;
     size_t weight; // decisions that it takes to run it; 0: one
@@ -115,13 +117,6 @@ void job_retry(actor_t *me, job_t *job); // soon
 void job_send(actor_t *me, job_t *job, const identity_t *who, Store__TxnRequest *txn);
 
 // ---- all of them --------------------------------------------------------------------------------
-void jobs_run(actor_t *me);           // settle: what is runnable, a slice
-void jobs_read_revision(actor_t *me); // settle: one read for all who wait
-void jobs_on_revision(actor_t *me, int64_t revision);
-void jobs_on_read_failed(actor_t *me);
 void jobs_on_cache(actor_t *me); // the cache went ahead
 void jobs_on_ready(actor_t *me);
-void jobs_on_txn(actor_t *me, uint64_t id, const Store__TxnReply *reply);
-void jobs_on_txn_failed(actor_t *me, uint64_t id, err_t err, const char *why);
-void jobs_sweep(actor_t *me); // timer: deadlines
-void jobs_stop(actor_t *me);
+void jobs_ask_progress(actor_t *me); // asks the store's watch to report its revision

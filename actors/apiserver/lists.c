@@ -9,6 +9,8 @@
 //                     "0" whatever the cache holds
 //                     N   not older than N, or with match Exact: as of N
 #include "actors/apiserver/unstored.h"
+#include "actors/apiserver/verbs.h"
+#include "actors/apiserver/conversion_calls.h"
 #include "runtime/api/custom.h"
 
 typedef struct {

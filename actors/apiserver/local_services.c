@@ -1,6 +1,6 @@
 // local_services - an APIService for each group and version that this API server answers itself.
 // Those of custom kinds go with the last definition of their group and version.
-#include "actors/apiserver/server.h"
+#include "actors/apiserver/startup.h"
 #include "k8s/apiregistration_v1.pb-c.h"
 #include "runtime/api/custom.h"
 

@@ -3,7 +3,7 @@
 // Most writes of a cluster that starts pods are events. Each is decided like a creation of its own;
 // what is allowed goes to the store as one transaction, so that a node's news of a moment costs one
 // question, one log entry and one answer. What is refused is counted: events are hints.
-#include "actors/apiserver/server.h"
+#include "actors/apiserver/verbs.h"
 #include "actors/apiserver/write/stages.h"
 
 enum { RECORD_ATTEMPTS_MAX = 4 };

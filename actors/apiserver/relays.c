@@ -7,8 +7,7 @@
 // Chunks pass as the bytes they came as. What one side has no room for waits here, and the other
 // side gets no credit until it has passed: a slow reader slows the container, nothing piles up.
 #include "actors/apiserver/proxy_target.h"
-#include "actors/apiserver/server.h"
-#include "actors/apiserver/webhook_calls.h"
+#include "actors/apiserver/verbs.h"
 
 enum { RELAY_PUSH_WINDOW = 64 };
 
@@ -18,7 +17,7 @@ typedef struct {
 } chunk_t;
 typedef VEC(chunk_t) chunk_list_t;
 
-struct relay {
+typedef struct {
     uint64_t id;
     uint64_t client;  // our stream to the client
     uint64_t kubelet; // our opening ask; 0: not open yet
@@ -28,7 +27,14 @@ struct relay {
     err_t err;
     char *why;
     blob_t *status;
-};
+} relay_t;
+
+typedef struct {
+    imap_t all; // id -> relay_t *
+    uint64_t last_id;
+} relays_t;
+
+static relays_t *relays_of(actor_t *me) { return module_state(me, MODULE_RELAYS); }
 
 // ---- life ---------------------------------------------------------------------------------------
 static void chunks_done(chunk_list_t *chunks) {
@@ -45,27 +51,27 @@ static void relay_destroy(relay_t **relay) {
     free(one);
 }
 
-static void relay_remove(server_t *s, relay_t *relay) {
-    imap_remove(&s->relays, relay->id);
+static void relay_remove(actor_t *me, relay_t *relay) {
+    imap_remove(&relays_of(me)->all, relay->id);
     relay_destroy(&relay);
 }
 
-void relays_stop(server_t *s) {
+static void stop(actor_t *me) {
     size_t at = 0;
     uint64_t id;
     void *value;
-    while (imap_next(&s->relays, &at, &id, &value)) {
+    while (imap_next(&relays_of(me)->all, &at, &id, &value)) {
         relay_t *one = value;
         relay_destroy(&one);
     }
-    imap_done(&s->relays);
+    imap_done(&relays_of(me)->all);
 }
 
-static relay_t *relay_of_stream(server_t *s, uint64_t stream) {
+static relay_t *relay_of_stream(actor_t *me, uint64_t stream) {
     size_t at = 0;
     uint64_t id;
     void *value;
-    while (imap_next(&s->relays, &at, &id, &value)) {
+    while (imap_next(&relays_of(me)->all, &at, &id, &value)) {
         relay_t *one = value;
         if (one->client == stream) return one;
     }
@@ -76,7 +82,7 @@ static relay_t *relay_of_stream(server_t *s, uint64_t stream) {
 static void end_client(actor_t *me, relay_t *relay) {
     actor_stream_end_status(me, relay->client, relay->err, or_empty(relay->why),
                             blob_bytes(relay->status));
-    relay_remove(actor_state(me), relay);
+    relay_remove(me, relay);
 }
 
 static void pass_down(actor_t *me, relay_t *relay) {
@@ -109,51 +115,48 @@ static void pass_up(actor_t *me, relay_t *relay) {
     actor_push_hold(me, relay->client, relay->up.len > 0);
 }
 
-void relay_on_chunk(actor_t *me, const message_t *msg) {
-    server_t *s = actor_state(me);
-    relay_t *relay = imap_get(&s->relays, TAG_REST(msg->tag));
+static void on_chunk(actor_t *me, const message_t *msg, const void *body) {
+    relay_t *relay = imap_get(&relays_of(me)->all, tag_id(msg->tag));
     if (!relay) return;
-    const ProtobufCMessageDescriptor *type = streq(msg->type, api__log_chunk__descriptor.name)
-                                                 ? &api__log_chunk__descriptor
-                                                 : &api__exec_output__descriptor;
+    const ProtobufCMessageDescriptor *type = ((const ProtobufCMessage *)body)->descriptor;
     vec_push(&relay->down, ((chunk_t){type, blob_ref(msg->body)}));
     pass_down(me, relay);
 }
 
 void relay_on_push(actor_t *me, const message_t *msg, const ProtobufCMessage *body) {
-    relay_t *relay = relay_of_stream(actor_state(me), msg->stream);
+    relay_t *relay = relay_of_stream(me, msg->stream);
     if (!relay || relay->is_ended) return;
     vec_push(&relay->up, ((chunk_t){body->descriptor, blob_ref(msg->body)}));
     pass_up(me, relay);
 }
 
-void relay_on_credit(actor_t *me, uint64_t stream) {
-    relay_t *relay = relay_of_stream(actor_state(me), stream);
+static void on_client_credit(actor_t *me, uint64_t stream) {
+    relay_t *relay = relay_of_stream(me, stream);
     if (relay) pass_down(me, relay);
 }
 
-void relay_on_push_credit(actor_t *me, uint64_t id) {
-    relay_t *relay = imap_get(&((server_t *)actor_state(me))->relays, id);
+// The kubelet has room again.
+static void on_push_credit(actor_t *me, const message_t *msg, const void *body) {
+    relay_t *relay = imap_get(&relays_of(me)->all, tag_id(msg->tag));
     if (relay) pass_up(me, relay);
 }
 
-void relay_on_end(actor_t *me, uint64_t id, err_t err, const char *why, bytes_t status) {
-    relay_t *relay = imap_get(&((server_t *)actor_state(me))->relays, id);
+// The kubelet has ended the stream, refused to open it, or is not reachable.
+static void on_end(actor_t *me, const message_t *msg, const module_failure_t *end) {
+    relay_t *relay = imap_get(&relays_of(me)->all, tag_id(msg->tag));
     if (!relay) return;
     relay->is_ended = true;
-    relay->err = err;
-    relay->why = str_dup(why);
-    relay->status = blob_from(status.at, status.len);
+    relay->err = end->err;
+    relay->why = str_dup(end->why);
+    relay->status = blob_from(end->status.at, end->status.len);
     pass_down(me, relay);
 }
 
-bool relay_close(actor_t *me, uint64_t stream) {
-    server_t *s = actor_state(me);
-    relay_t *relay = relay_of_stream(s, stream);
-    if (!relay) return false;
+static void on_client_gone(actor_t *me, uint64_t stream) {
+    relay_t *relay = relay_of_stream(me, stream);
+    if (!relay) return;
     if (relay->kubelet && !relay->is_ended) actor_cancel(me, relay->kubelet);
-    relay_remove(s, relay);
-    return true;
+    relay_remove(me, relay);
 }
 
 // ---- opening ------------------------------------------------------------------------------------
@@ -279,7 +282,7 @@ static const Meta__Status *find_kubelet(actor_t *me, ProtobufCMessage **body,
 }
 
 static void run(actor_t *me, job_t *job) {
-    relay_t *relay = relay_of_stream(actor_state(me), job->stream);
+    relay_t *relay = relay_of_stream(me, job->stream);
     if (!relay) { // its client is gone
         job_end(me, job);
         return;
@@ -292,7 +295,8 @@ static void run(actor_t *me, job_t *job) {
         job_fail_status(me, job, refusal);
         return;
     }
-    relay->kubelet = actor_open(me, kubelet, body, relay->window, TAG_RELAY | relay->id);
+    relay->kubelet =
+        actor_open(me, kubelet, body, relay->window, module_tag(MODULE_RELAYS, relay->id));
     pass_up(me, relay);
     job->stream = 0; // the relay's from here on
     job_end(me, job);
@@ -300,11 +304,8 @@ static void run(actor_t *me, job_t *job) {
 
 // The relay of a job that was refused or timed out has not begun.
 static void destroy(actor_t *me, job_t *job) {
-    server_t *s = actor_state(me);
-    relay_t *relay = job->stream ? relay_of_stream(s, job->stream) : NULL;
-    if (relay) relay_remove(s, relay);
-    webhook_calls_t *calls = job->work;
-    webhook_calls_destroy(&calls);
+    relay_t *relay = job->stream ? relay_of_stream(me, job->stream) : NULL;
+    if (relay) relay_remove(me, relay);
 }
 
 const job_type_t relay_job = {.run = run, .destroy = destroy};
@@ -324,7 +325,7 @@ static void check(actor_t *me, job_t *job) {
     job_end(me, job);
 }
 
-const job_type_t question_job = {.run = check, .destroy = destroy};
+const job_type_t question_job = {.run = check};
 
 static const Meta__Status *authorize(actor_t *me, const message_t *msg,
                                      const ProtobufCMessage *body) {
@@ -348,7 +349,6 @@ static const Meta__Status *authorize(actor_t *me, const message_t *msg,
 }
 
 void relay_open(actor_t *me, const message_t *msg, const ProtobufCMessage *body) {
-    server_t *s = actor_state(me);
     arena_t *arena = actor_arena(me);
     const Meta__Status *status = authorize(me, msg, body);
     if (status) {
@@ -363,7 +363,7 @@ void relay_open(actor_t *me, const message_t *msg, const ProtobufCMessage *body)
         job_start(me, question);
         return;
     }
-    if (imap_len(&s->relays) >= RELAYS_MAX) {
+    if (imap_len(&relays_of(me)->all) >= RELAYS_MAX) {
         actor_fail(me, msg, ERR_OVERLOADED, "too many log and exec streams");
         return;
     }
@@ -374,7 +374,26 @@ void relay_open(actor_t *me, const message_t *msg, const ProtobufCMessage *body)
         actor_stream_accept(me, msg,
                             body->descriptor == &api__pod_exec__descriptor ? RELAY_PUSH_WINDOW : 0);
     relay_t *relay = NEW(relay_t);
-    *relay = (relay_t){.id = ++s->last_relay, .client = job->stream, .window = msg->stream_window};
-    imap_put(&s->relays, relay->id, relay);
+    *relay = (relay_t){.id = ++relays_of(me)->last_id,
+                       .client = job->stream,
+                       .window = msg->stream_window};
+    imap_put(&relays_of(me)->all, relay->id, relay);
     job_start(me, job);
 }
+
+static const module_reply_t replies[] = {
+    {&api__log_chunk__descriptor, on_chunk},
+    {&api__exec_output__descriptor, on_chunk},
+    {&actor__stream_credit__descriptor, on_push_credit},
+    {NULL},
+};
+
+const module_t relays_module = {
+    .state_size = sizeof(relays_t),
+    .stop = stop,
+    .on_failure = on_end,
+    .on_stream_end = on_end,
+    .on_client_credit = on_client_credit,
+    .on_client_gone = on_client_gone,
+    .replies = replies,
+};

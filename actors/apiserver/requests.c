@@ -11,10 +11,8 @@
 // was to be created, too, even if it has been changed since. Else the changes since then tell
 // (fate.h).
 #include "actors/apiserver/cache/fate.h"
-#include "actors/apiserver/operator/actors.h"
-#include "actors/apiserver/server.h"
 #include "actors/apiserver/unstored.h"
-#include "actors/apiserver/webhook_calls.h"
+#include "actors/apiserver/verbs.h"
 #include "actors/apiserver/write/stages.h"
 #include "runtime/api/message/packed.h"
 #include "runtime/base/canary.h"
@@ -47,7 +45,6 @@ typedef struct {
     bool rests_on_cache; // the last decision looked at other cached objects
     char *turn;          // the namespace where it writes alone, or will
     int64_t wrote;       // revision of its write
-    webhook_calls_t *webhooks;
 } request_work_t;
 
 // ---- life ---------------------------------------------------------------------------------------
@@ -83,7 +80,6 @@ static void destroy(actor_t *me, job_t *job) {
     blob_unref(&work->answer);
     fresh_reset(&work->fresh);
     forget_warnings(work);
-    webhook_calls_destroy(&work->webhooks);
     free(work);
 }
 
@@ -151,9 +147,9 @@ static world_t world_of(actor_t *me, job_t *job, const request_t *r) {
     const fresh_t *fresh = &work->fresh;
     world_t world = request_world(me, r);
     if (fresh->ns_is_known) world.ns = fresh->ns;
-    if (work->webhooks) {
-        world.now_wall_ms = webhook_calls_since_ms(work->webhooks);
-        add_answers(actor_arena(me), work->webhooks, &world);
+    if (job->webhooks) {
+        world.now_wall_ms = webhook_calls_since_ms(job->webhooks);
+        add_answers(actor_arena(me), job->webhooks, &world);
     }
     return world;
 }
@@ -327,10 +323,7 @@ static bool settle_unknown(actor_t *me, job_t *job, const request_t *r) {
 static void perform(actor_t *me, job_t *job, const request_t *r, const decision_t *decision) {
     const call_t *call = decision->calls;
     if (has_prefix(call->name, CALL_WEBHOOK)) {
-        request_work_t *work = job->work;
-        job->state = JOB_WAITS_OTHERS;
-        webhook_calls_ask(me, &work->webhooks, decision,
-                          TAG_WEBHOOK | job->id << WEBHOOK_INDEX_BITS);
+        job_ask_webhooks(me, job, decision);
         return;
     }
     assert(decision->calls_len == 1);
@@ -474,24 +467,6 @@ static void on_txn(actor_t *me, job_t *job, const Store__TxnReply *answer) {
 static void on_txn_lost(job_t *job) {
     request_work_t *work = job->work;
     fresh_reset(&work->fresh);
-}
-
-// Those that the job waits for. NULL: none.
-static webhook_calls_t *calls_of(const job_t *job) {
-    const request_work_t *work = job->type == &request_job ? job->work : NULL;
-    if (work) return work->webhooks;
-    bool is_connection = job->type == &relay_job || job->type == &question_job;
-    return is_connection ? job->work : NULL;
-}
-
-void requests_on_webhook(actor_t *me, uint64_t tag, blob_t *answer, const char *why) {
-    server_t *s = actor_state(me);
-    job_t *job = job_of(s, TAG_REST(tag) >> WEBHOOK_INDEX_BITS);
-    webhook_calls_t *calls = job ? calls_of(job) : NULL;
-    if (!calls) return;
-    size_t index = tag & ((1u << WEBHOOK_INDEX_BITS) - 1);
-    bool is_last = webhook_calls_take(calls, index, answer, why);
-    if (is_last && job->state == JOB_WAITS_OTHERS) job_set_runnable(s, job);
 }
 
 const job_type_t request_job = {

@@ -1,5 +1,5 @@
 // revisions - how far is the store? Answered with what every job of this kind waits for.
-#include "actors/apiserver/server.h"
+#include "actors/apiserver/verbs.h"
 
 static void run(actor_t *me, job_t *job) {
     Api__CurrentRevisionReply reply = API__CURRENT_REVISION_REPLY__INIT;

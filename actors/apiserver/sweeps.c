@@ -1,6 +1,7 @@
 // sweeps - deletions of many, each a request by itself, some at once. The answer lists them as they
 // were before.
-#include "actors/apiserver/server.h"
+#include "actors/apiserver/conversion_calls.h"
+#include "actors/apiserver/verbs.h"
 #include "runtime/api/custom.h"
 
 enum { SWEEP_AT_ONCE = 32 };

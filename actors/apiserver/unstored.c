@@ -1,10 +1,5 @@
 #include "actors/apiserver/unstored.h"
 
-const job_type_t *unstored_job(const kind_t *k) {
-    if (k == &actor_kind) return &actors_job;
-    return k == &componentstatus_kind ? &components_job : &usage_job;
-}
-
 void unstored_answer_list(actor_t *me, job_t *job, const kind_t *k, ProtobufCMessage *const *objs,
                           size_t len, const char *label_selector) {
     const server_t *s = actor_state(me);

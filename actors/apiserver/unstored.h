@@ -4,8 +4,13 @@
 #pragma once
 #include "actors/apiserver/server.h"
 
-// The type of job that answers for this kind.
-const job_type_t *unstored_job(const kind_t *k);
+extern const job_type_t actors_job, components_job, usage_job;
+
+// Returns the type of job that answers for this kind.
+static inline const job_type_t *unstored_job(const kind_t *k) {
+    if (k == &actor_kind) return &actors_job;
+    return k == &componentstatus_kind ? &components_job : &usage_job;
+}
 
 // Those that the label selector means. The job ends.
 void unstored_answer_list(actor_t *me, job_t *job, const kind_t *k, ProtobufCMessage *const *objs,

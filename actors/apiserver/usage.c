@@ -96,7 +96,7 @@ static void ask(actor_t *me, job_t *job) {
     Usage__Measure measure = USAGE__MEASURE__INIT;
     work->pending = kubelets.len;
     for (size_t i = 0; i < kubelets.len; i++) {
-        actor_ask(me, kubelets.at[i], &measure.base, MEASURE_MS, TAG_USAGE | job->id);
+        actor_ask(me, kubelets.at[i], &measure.base, MEASURE_MS, module_tag(MODULE_USAGE, job->id));
         free(kubelets.at[i]);
     }
     vec_done(&kubelets);
@@ -231,7 +231,8 @@ static void finish(actor_t *me, job_t *job) {
     vec_done(&all);
 }
 
-void usage_on_answer(actor_t *me, uint64_t id, blob_t *usage) {
+// `usage` NULL: the node did not answer.
+static void take(actor_t *me, uint64_t id, blob_t *usage) {
     job_t *job = job_of(actor_state(me), id);
     usage_work_t *work = job ? job->work : NULL;
     if (!work || !work->pending) return;
@@ -256,3 +257,21 @@ static void run(actor_t *me, job_t *job) {
 }
 
 const job_type_t usage_job = {.run = run, .destroy = destroy};
+
+static void on_usage(actor_t *me, const message_t *msg, const void *body) {
+    take(me, tag_id(msg->tag), msg->body);
+}
+
+static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
+    take(me, tag_id(msg->tag), NULL);
+}
+
+static const module_reply_t replies[] = {
+    {&usage__node_usage__descriptor, on_usage},
+    {NULL},
+};
+
+const module_t usage_module = {
+    .on_failure = on_failure,
+    .replies = replies,
+};

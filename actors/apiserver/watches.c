@@ -1,8 +1,15 @@
 // watches - streams of changes to clients.
-#include "actors/apiserver/server.h"
+#include "actors/apiserver/verbs.h"
+#include "actors/apiserver/conversion_calls.h"
 #include "runtime/api/custom.h"
 
 enum { WATCH_SELECTION_BYTES = 256 }; // most are no longer: thousands of kubelets watch their own
+
+enum { TIMER_MARKS, TIMER_WAKE };
+
+typedef struct {
+    bool marks_are_set, wake_is_set;
+} watch_timers_t;
 
 // ---- opening ------------------------------------------------------------------------------------
 // Limits a proxy's watch of Nodes. A selector would reveal the fields that are left out.
@@ -168,8 +175,9 @@ static size_t send_some(actor_t *me, watcher_t *one, size_t budget) {
     return spent;
 }
 
-void watches_flush(actor_t *me) {
+static void watches_flush(actor_t *me) {
     server_t *s = actor_state(me);
+    watch_timers_t *timers = module_state(me, MODULE_WATCHES);
     size_t budget = SLICE_OBJECTS, served = 0;
     while (served < s->watchers.dirty.len && budget > 0) {
         // Out of the list: nothing left, no credit (its return brings it back), or to the end of
@@ -186,27 +194,29 @@ void watches_flush(actor_t *me) {
     }
     vec_remove_first(&s->watchers.dirty, served);
     if (s->watchers.dirty.len > 0) actor_settle_again(me);
-    if (s->watchers.all.len > 0 && !s->marks_are_set && s->args.bookmark_interval_ms > 0) {
-        actor_timer(me, TAG_MARKS, s->args.bookmark_interval_ms);
-        s->marks_are_set = true;
+    if (s->watchers.all.len > 0 && !timers->marks_are_set && s->args.bookmark_interval_ms > 0) {
+        actor_timer(me, module_tag(MODULE_WATCHES, TIMER_MARKS), s->args.bookmark_interval_ms);
+        timers->marks_are_set = true;
     }
-    if (s->watchers.resting.len > 0 && !s->wake_is_set) {
-        actor_timer(me, TAG_WAKE, watchers_rest_ms(&s->watchers));
-        s->wake_is_set = true;
+    if (s->watchers.resting.len > 0 && !timers->wake_is_set) {
+        actor_timer(me, module_tag(MODULE_WATCHES, TIMER_WAKE), watchers_rest_ms(&s->watchers));
+        timers->wake_is_set = true;
     }
 }
 
-void watches_wake(actor_t *me) {
+static void watches_wake(actor_t *me) {
     server_t *s = actor_state(me);
-    s->wake_is_set = false;
+    watch_timers_t *timers = module_state(me, MODULE_WATCHES);
+    timers->wake_is_set = false;
     watchers_wake(&s->watchers);
 }
 
 // Idle watchers are told how far they have come, so that they need not list again when this server
 // is replaced. Nothing happened: nothing is told.
-void watches_mark(actor_t *me) {
+static void watches_mark(actor_t *me) {
     server_t *s = actor_state(me);
-    s->marks_are_set = false;
+    watch_timers_t *timers = module_state(me, MODULE_WATCHES);
+    timers->marks_are_set = false;
     for (size_t i = 0; i < s->watchers.all.len; i++) {
         watcher_t *one = s->watchers.all.at[i];
         bool has_started = one->seen != INT64_MAX && one->sent > 0;
@@ -246,3 +256,31 @@ void watches_set_scheme(actor_t *me, const scheme_t *scheme) {
         actor_stream_end(me, stream, ERR_EXPIRED, "the kind is not served any more");
     }
 }
+
+// ---- the module ---------------------------------------------------------------------------------
+static void on_timer(actor_t *me, uint64_t id) {
+    if (id == TIMER_MARKS)
+        watches_mark(me);
+    else
+        watches_wake(me);
+}
+
+static void on_client_credit(actor_t *me, uint64_t stream) {
+    server_t *s = actor_state(me);
+    watcher_t *one = watchers_get(&s->watchers, stream);
+    if (one) watcher_make_dirty(&s->watchers, one);
+}
+
+static void on_client_gone(actor_t *me, uint64_t stream) {
+    server_t *s = actor_state(me);
+    watchers_remove(&s->watchers, stream);
+    actor_gauge(me, "apiserver_watchers", (int64_t)s->watchers.all.len);
+}
+
+const module_t watches_module = {
+    .state_size = sizeof(watch_timers_t),
+    .settle = watches_flush,
+    .on_timer = on_timer,
+    .on_client_credit = on_client_credit,
+    .on_client_gone = on_client_gone,
+};

@@ -2,7 +2,35 @@
 #include "actors/apiserver/server.h"
 #include "k8s/discovery_v1.pb-c.h"
 
-static drains_t *drains_of(actor_t *me) { return &((server_t *)actor_state(me))->drains; }
+// How the slices of its namespace speak of a pod.
+typedef struct {
+    bool is_served;
+    int64_t revision;  // 0: no slice names it
+    int64_t looked_at; // the newest slice's when they were looked at; 0: not yet
+} standing_t;
+
+typedef struct {
+    caller_t *caller;
+    char *ns, *uid; // owned
+    int64_t give_up_ms;
+    int64_t drained_ms; // since when nothing new is sent to it; 0: not yet
+    standing_t standing;
+} drain_t;
+
+// What is known of a proxy.
+typedef struct {
+    int64_t revision; // EndpointSlices applied up to this one
+    int64_t down_ms;  // since when it is gone; 0: it is there
+} proxy_word_t;
+typedef struct {
+    VEC(drain_t) waiting;
+    map_t proxies;     // "proxy/NODE" -> proxy_word_t *
+    int64_t began_ms;  // 0: not yet
+    int64_t looked_at; // the cache's revision at the last look
+    bool is_dirty;     // a wait or a proxy's word has come since
+} drains_t;
+
+static drains_t *drains_of(actor_t *me) { return module_state(me, MODULE_DRAINS); }
 
 // ---- handlers -----------------------------------------------------------------------------------
 
@@ -34,7 +62,7 @@ void drains_on_synced(actor_t *me, const message_t *msg, const Api__EndpointsSyn
     d->is_dirty = true;
 }
 
-void drains_on_down(actor_t *me, const char *address) {
+static void on_down(actor_t *me, const char *address) {
     drains_t *d = drains_of(me);
     proxy_word_t *word = map_get(&d->proxies, address);
     if (!word) return;
@@ -163,9 +191,9 @@ static bool is_drained(actor_t *me, imap_t *read, drain_t *wait, int64_t *again_
     return due_ms <= now_ms;
 }
 
-void drains_look(actor_t *me) {
+static void settle(actor_t *me) {
     server_t *s = actor_state(me);
-    drains_t *d = &s->drains;
+    drains_t *d = drains_of(me);
     int64_t now_ms = actor_now_ms(me), next_ms = INT64_MAX;
     if (!d->began_ms) d->began_ms = now_ms;
     bool news = d->is_dirty || d->looked_at != s->cache.revision;
@@ -185,10 +213,13 @@ void drains_look(actor_t *me) {
         vec_swap_remove(&d->waiting, i);
     }
     imap_done(&read);
-    if (next_ms != INT64_MAX) actor_timer(me, TAG_DRAIN, next_ms - now_ms);
+    if (next_ms != INT64_MAX) actor_timer(me, module_tag(MODULE_DRAINS, 0), next_ms - now_ms);
 }
 
-void drains_done(drains_t *d) {
+static void on_timer(actor_t *me, uint64_t id) { drains_of(me)->is_dirty = true; }
+
+static void stop(actor_t *me) {
+    drains_t *d = drains_of(me);
     for (size_t i = 0; i < d->waiting.len; i++) {
         caller_drop(&d->waiting.at[i].caller);
         free(d->waiting.at[i].ns);
@@ -200,3 +231,11 @@ void drains_done(drains_t *d) {
     while (map_next(&d->proxies, &at, NULL, &value)) free(value);
     map_done(&d->proxies);
 }
+
+const module_t drains_module = {
+    .state_size = sizeof(drains_t),
+    .stop = stop,
+    .settle = settle,
+    .on_timer = on_timer,
+    .on_down = on_down,
+};

@@ -11,8 +11,6 @@
 // heard.
 #pragma once
 #include "runtime/actor/kit.h"
-#include "runtime/base/map.h"
-#include "runtime/base/vec.h"
 #include "troupe/api.pb-c.h"
 
 enum {
@@ -22,36 +20,5 @@ enum {
     PROXY_BACK_MS = 1000,
 };
 
-// How the slices of its namespace speak of a pod.
-typedef struct {
-    bool is_served;
-    int64_t revision;  // 0: no slice names it
-    int64_t looked_at; // the newest slice's when they were looked at; 0: not yet
-} standing_t;
-
-typedef struct {
-    caller_t *caller;
-    char *ns, *uid; // owned
-    int64_t give_up_ms;
-    int64_t drained_ms; // since when nothing new is sent to it; 0: not yet
-    standing_t standing;
-} drain_t;
-
-// What is known of a proxy.
-typedef struct {
-    int64_t revision; // EndpointSlices applied up to this one
-    int64_t down_ms;  // since when it is gone; 0: it is there
-} proxy_word_t;
-typedef struct {
-    VEC(drain_t) waiting;
-    map_t proxies;     // "proxy/NODE" -> proxy_word_t *
-    int64_t began_ms;  // 0: not yet
-    int64_t looked_at; // the cache's revision at the last look
-    bool is_dirty;     // a wait or a proxy's word has come since
-} drains_t;
-
 void drains_on_await(actor_t *me, const message_t *msg, const Api__AwaitDrain *await);
 void drains_on_synced(actor_t *me, const message_t *msg, const Api__EndpointsSynced *synced);
-void drains_on_down(actor_t *me, const char *address); // any address
-void drains_look(actor_t *me);                         // settle, and timer
-void drains_done(drains_t *d);

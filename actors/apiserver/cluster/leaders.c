@@ -2,10 +2,31 @@
 //
 // The epoch of a role lies under /troupe/epoch/ROLE. Taking over is one transaction: if the key is
 // as this server last knew it, the next epoch, and the Lease object that shows who leads.
-#include "actors/apiserver/server.h"
+#include "actors/apiserver/cluster/cluster.h"
 #include "k8s/coordination_v1.pb-c.h"
 
 enum { ANSWER_MARGIN_MS = 300 }; // a held answer leaves so long before the asker's deadline
+
+typedef struct {
+    caller_t *caller;
+    char *role;
+    uint64_t seen_epoch, incarnation;
+    int64_t answer_by_ms;
+} candidate_t;
+
+typedef struct {
+    cluster_state_t cluster;
+    VEC(candidate_t) candidates; // held answers
+    int64_t woke_ms;             // this process had not run for a while until then; 0: never
+    int64_t peers_at_ms;
+} leaders_t;
+
+static void leaders_look(actor_t *me);
+
+cluster_state_t *cluster_state(actor_t *me) {
+    leaders_t *leaders = module_state(me, MODULE_LEADERS);
+    return &leaders->cluster;
+}
 
 static ProtobufCBinaryData binary(const char *text) {
     return (ProtobufCBinaryData){strlen(text), (uint8_t *)text};
@@ -50,7 +71,7 @@ static void learn_from_store(actor_t *me, election_t *one, uint64_t epoch) {
 // Epochs come with the first reading and with the watch. Our own swaps we know already; one that
 // another API server made names its leader in the Lease object of the same transaction.
 void leaders_on_key(actor_t *me, bytes_t key, bytes_t value) {
-    server_t *s = actor_state(me);
+    leaders_t *leaders = module_state(me, MODULE_LEADERS);
     size_t prefix = strlen(KEYS_EPOCHS);
     uint64_t epoch;
     if (key.len <= prefix || memcmp(key.at, KEYS_EPOCHS, prefix) != 0 ||
@@ -58,7 +79,7 @@ void leaders_on_key(actor_t *me, bytes_t key, bytes_t value) {
         return;
     const char *role =
         arena_strndup(actor_arena(me), (const char *)key.at + prefix, key.len - prefix);
-    election_t *one = elections_of(&s->elections, role);
+    election_t *one = elections_of(&leaders->cluster.elections, role);
     // A swap of our own is told by its answer, which also knows the leader's incarnation.
     if (!one || one->is_taking) return;
     learn_from_store(me, one, epoch);
@@ -110,7 +131,7 @@ static blob_t *lease_value(actor_t *me, const election_t *one, const char *holde
 }
 
 static void swap_epoch(actor_t *me, election_t *one, const char *candidate) {
-    server_t *s = actor_state(me);
+    leaders_t *leaders = module_state(me, MODULE_LEADERS);
     arena_t *arena = actor_arena(me);
     const char *key = keys_epoch(arena, one->role);
     const char *next = arena_printf(arena, "%llu", (unsigned long long)one->epoch + 1);
@@ -146,22 +167,23 @@ static void swap_epoch(actor_t *me, election_t *one, const char *candidate) {
     txn.else_ = otherwise;
     txn.frees_space = true; // without a leader of the controllers, no owner's pods are deleted
     actor_ask(me, "store", &txn.base, STORE_TIMEOUT_MS,
-              TAG_ELECTION | (uint64_t)(one - s->elections.all.at));
+              module_tag(MODULE_LEADERS, (uint64_t)(one - leaders->cluster.elections.all.at)));
     blob_unref(&lease);
 }
 
 // The candidate whose swap is under way stands first among those of its role.
-static candidate_t *swapping(server_t *s, const char *role) {
-    for (size_t i = 0; i < s->candidates.len; i++)
-        if (streq(s->candidates.at[i].role, role)) return &s->candidates.at[i];
+static candidate_t *swapping(leaders_t *leaders, const char *role) {
+    for (size_t i = 0; i < leaders->candidates.len; i++)
+        if (streq(leaders->candidates.at[i].role, role)) return &leaders->candidates.at[i];
     return NULL;
 }
 
-void leaders_on_swap(actor_t *me, uint64_t role, const Store__TxnReply *reply) {
-    server_t *s = actor_state(me);
-    if (role >= s->elections.all.len) return;
-    election_t *one = &s->elections.all.at[role];
-    candidate_t *candidate = swapping(s, one->role);
+// `reply` NULL: the outcome is unknown.
+static void take_swap(actor_t *me, uint64_t role, const Store__TxnReply *reply) {
+    leaders_t *leaders = module_state(me, MODULE_LEADERS);
+    if (role >= leaders->cluster.elections.all.len) return;
+    election_t *one = &leaders->cluster.elections.all.at[role];
+    candidate_t *candidate = swapping(leaders, one->role);
     if (!one->is_taking) return;
     if (reply && reply->succeeded && candidate) {
         const char *leader = caller_address(candidate->caller);
@@ -188,34 +210,35 @@ void leaders_on_swap(actor_t *me, uint64_t role, const Store__TxnReply *reply) {
 // What is said to one of us, all must hear: a candidate, or whoever listens to the nodes, may be
 // with another. Nothing of it needs to arrive.
 typedef struct {
-    server_t *s;
+    cluster_state_t *cluster;
     const char *me;
 } peers_t;
 
 static void add_peer(void *arg, const char *address, const char *process) {
     const peers_t *p = arg;
-    if (!streq(address, p->me)) vec_push(&p->s->peers, str_dup(address));
+    if (!streq(address, p->me)) vec_push(&p->cluster->peers, str_dup(address));
 }
 
-static void forget_peers(server_t *s) {
-    for (size_t i = 0; i < s->peers.len; i++) free(s->peers.at[i]);
-    vec_reset(&s->peers);
+static void forget_peers(leaders_t *leaders) {
+    for (size_t i = 0; i < leaders->cluster.peers.len; i++) free(leaders->cluster.peers.at[i]);
+    vec_reset(&leaders->cluster.peers);
 }
 
 void look_for_peers(actor_t *me) {
     enum { PEERS_KEPT_MS = 100 }; // a new one must hear the leader before it gives it up
-    server_t *s = actor_state(me);
-    if (s->peers_at_ms && actor_now_ms(me) - s->peers_at_ms < PEERS_KEPT_MS) return;
-    forget_peers(s);
-    actor_each_known(me, "apiserver", add_peer, &(peers_t){s, actor_address(me)});
-    s->peers_at_ms = actor_now_ms(me);
+    leaders_t *leaders = module_state(me, MODULE_LEADERS);
+    if (leaders->peers_at_ms && actor_now_ms(me) - leaders->peers_at_ms < PEERS_KEPT_MS) return;
+    forget_peers(leaders);
+    actor_each_known(me, "apiserver", add_peer, &(peers_t){&leaders->cluster, actor_address(me)});
+    leaders->peers_at_ms = actor_now_ms(me);
 }
 
 static void tell_peers(actor_t *me, const Api__Renew *renew, const char *but) {
-    server_t *s = actor_state(me);
+    leaders_t *leaders = module_state(me, MODULE_LEADERS);
     look_for_peers(me);
-    for (size_t i = 0; i < s->peers.len; i++)
-        if (!streq(s->peers.at[i], but)) actor_tell(me, s->peers.at[i], &renew->base);
+    for (size_t i = 0; i < leaders->cluster.peers.len; i++)
+        if (!streq(leaders->cluster.peers.at[i], but))
+            actor_tell(me, leaders->cluster.peers.at[i], &renew->base);
 }
 
 static void pass_renewal_on(actor_t *me, const message_t *msg, const Api__Renew *renew) {
@@ -241,39 +264,41 @@ static void relay_renewal(actor_t *me, const message_t *msg, const Api__Renew *r
 // silent, and links are lost that stand again in a moment.
 void mind_absence(actor_t *me) {
     enum { ABSENT_MS = 200 };
-    server_t *s = actor_state(me);
+    leaders_t *leaders = module_state(me, MODULE_LEADERS);
     int64_t now_ms = actor_now_ms(me);
-    if (actor_late_ms(me) < ABSENT_MS || s->woke_ms == now_ms) return;
-    s->woke_ms = s->liveness.since_ms = now_ms;
-    elections_woke(&s->elections, now_ms);
+    if (actor_late_ms(me) < ABSENT_MS || leaders->woke_ms == now_ms) return;
+    leaders->woke_ms = leaders->cluster.liveness.since_ms = now_ms;
+    elections_woke(&leaders->cluster.elections, now_ms);
 }
 
-static bool has_just_woken(const actor_t *me, const server_t *s) {
-    return s->woke_ms && actor_now_ms(me) - s->woke_ms < ELECTION_SILENCE_MAX_MS;
+static bool has_just_woken(const actor_t *me, const leaders_t *leaders) {
+    return leaders->woke_ms && actor_now_ms(me) - leaders->woke_ms < ELECTION_SILENCE_MAX_MS;
 }
 
 // ---- messages -----------------------------------------------------------------------------------
 
 static void hold(actor_t *me, const message_t *msg, const Api__Elect *elect, bool first) {
-    server_t *s = actor_state(me);
+    leaders_t *leaders = module_state(me, MODULE_LEADERS);
     int64_t by = msg->deadline_ms ? msg->deadline_ms - ANSWER_MARGIN_MS
                                   : actor_now_ms(me) + ASK_TIMEOUT_DEFAULT_MS;
     candidate_t one = {actor_keep_caller(me, msg), str_dup(elect->role), elect->seen_epoch,
                        msg->from_incarnation, by};
     if (first)
-        vec_insert(&s->candidates, 0, one);
+        vec_insert(&leaders->candidates, 0, one);
     else
-        vec_push(&s->candidates, one);
+        vec_push(&leaders->candidates, one);
 }
 
 void leaders_on_elect(actor_t *me, const message_t *msg, const Api__Elect *elect) {
     server_t *s = actor_state(me);
+    leaders_t *leaders = module_state(me, MODULE_LEADERS);
     if (!s->feed.is_ready) {
         actor_fail(me, msg, ERR_UNAVAILABLE, "the API server is starting");
         return;
     }
     mind_absence(me);
-    election_t *one = is_empty(elect->role) ? NULL : elections_of(&s->elections, elect->role);
+    election_t *one =
+        is_empty(elect->role) ? NULL : elections_of(&leaders->cluster.elections, elect->role);
     if (!one) {
         actor_fail(me, msg, ERR_BAD_REQUEST, "no such role");
         return;
@@ -297,11 +322,13 @@ void leaders_on_elect(actor_t *me, const message_t *msg, const Api__Elect *elect
 
 void leaders_on_renew(actor_t *me, const message_t *msg, const Api__Renew *renew) {
     server_t *s = actor_state(me);
+    leaders_t *leaders = module_state(me, MODULE_LEADERS);
     if (!s->feed.is_ready) { // nothing is known yet: no leader is to hear that he is none
         if (msg->deadline_ms) actor_fail(me, msg, ERR_UNAVAILABLE, "the API server is starting");
         return;
     }
-    election_t *one = is_empty(renew->role) ? NULL : elections_of(&s->elections, renew->role);
+    election_t *one =
+        is_empty(renew->role) ? NULL : elections_of(&leaders->cluster.elections, renew->role);
     bool is_passed = has_prefix(msg->from, "apiserver/");
     const char *leader = is_passed ? or_empty(renew->leader) : msg->from;
     uint64_t incarnation = is_passed ? renew->incarnation : msg->from_incarnation;
@@ -319,12 +346,12 @@ void leaders_on_renew(actor_t *me, const message_t *msg, const Api__Renew *renew
     actor_reply(me, msg, &reply.base);
 }
 
-void leaders_on_down(actor_t *me, const char *address) {
-    server_t *s = actor_state(me);
+static void on_down(actor_t *me, const char *address) {
+    leaders_t *leaders = module_state(me, MODULE_LEADERS);
     mind_absence(me);
-    if (has_just_woken(me, s)) return;
-    for (size_t i = 0; i < s->elections.all.len; i++) {
-        election_t *one = &s->elections.all.at[i];
+    if (has_just_woken(me, leaders)) return;
+    for (size_t i = 0; i < leaders->cluster.elections.all.len; i++) {
+        election_t *one = &leaders->cluster.elections.all.at[i];
         if (one->leader && streq(one->leader, address)) one->is_gone = true;
     }
     leaders_look(me);
@@ -333,8 +360,8 @@ void leaders_on_down(actor_t *me, const char *address) {
 // ---- held answers -------------------------------------------------------------------------------
 // What this candidate is to hear now; true: it was answered, or its swap began.
 static bool look_at(actor_t *me, candidate_t *candidate, int64_t *ret_next_ms) {
-    server_t *s = actor_state(me);
-    election_t *one = elections_of(&s->elections, candidate->role);
+    leaders_t *leaders = module_state(me, MODULE_LEADERS);
+    election_t *one = elections_of(&leaders->cluster.elections, candidate->role);
     int64_t now_ms = actor_now_ms(me), silent_ms = election_deadline_ms(one);
     if (!one->is_taking &&
         (one->epoch != candidate->seen_epoch || now_ms >= candidate->answer_by_ms))
@@ -353,31 +380,59 @@ static bool look_at(actor_t *me, candidate_t *candidate, int64_t *ret_next_ms) {
     return false;
 }
 
-void leaders_look(actor_t *me) {
-    server_t *s = actor_state(me);
+static void leaders_look(actor_t *me) {
+    leaders_t *leaders = module_state(me, MODULE_LEADERS);
     mind_absence(me);
     int64_t next_ms = INT64_MAX;
-    for (size_t i = 0; i < s->candidates.len;) {
-        candidate_t *candidate = &s->candidates.at[i];
+    for (size_t i = 0; i < leaders->candidates.len;) {
+        candidate_t *candidate = &leaders->candidates.at[i];
         if (look_at(me, candidate, &next_ms)) {
-            answer_candidate(me, elections_of(&s->elections, candidate->role), candidate);
-            vec_remove(&s->candidates, i);
+            answer_candidate(me, elections_of(&leaders->cluster.elections, candidate->role),
+                             candidate);
+            vec_remove(&leaders->candidates, i);
         } else {
             i++;
         }
     }
     if (next_ms == INT64_MAX) return;
     int64_t delay_ms = next_ms - actor_now_ms(me);
-    actor_timer(me, TAG_ELECTION, delay_ms > 1 ? delay_ms : 1);
+    actor_timer(me, module_tag(MODULE_LEADERS, 0), delay_ms > 1 ? delay_ms : 1);
 }
 
-void leaders_stop(server_t *s) {
-    for (size_t i = 0; i < s->candidates.len; i++) {
-        caller_drop(&s->candidates.at[i].caller);
-        free(s->candidates.at[i].role);
-    }
-    vec_done(&s->candidates);
-    elections_done(&s->elections);
-    forget_peers(s);
-    vec_done(&s->peers);
+// ---- the module ---------------------------------------------------------------------------------
+static void on_timer(actor_t *me, uint64_t id) { leaders_look(me); }
+
+static void on_swap(actor_t *me, const message_t *msg, const void *body) {
+    take_swap(me, tag_id(msg->tag), body);
 }
+
+static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
+    take_swap(me, tag_id(msg->tag), NULL);
+}
+
+static void stop(actor_t *me) {
+    leaders_t *leaders = module_state(me, MODULE_LEADERS);
+    for (size_t i = 0; i < leaders->candidates.len; i++) {
+        caller_drop(&leaders->candidates.at[i].caller);
+        free(leaders->candidates.at[i].role);
+    }
+    vec_done(&leaders->candidates);
+    elections_done(&leaders->cluster.elections);
+    liveness_done(&leaders->cluster.liveness);
+    forget_peers(leaders);
+    vec_done(&leaders->cluster.peers);
+}
+
+static const module_reply_t replies[] = {
+    {&store__txn_reply__descriptor, on_swap},
+    {NULL},
+};
+
+const module_t leaders_module = {
+    .state_size = sizeof(leaders_t),
+    .stop = stop,
+    .on_timer = on_timer,
+    .on_failure = on_failure,
+    .on_down = on_down,
+    .replies = replies,
+};

@@ -1,51 +1,67 @@
 // lives - receives the nodes' reports, and tells other API servers and the node controller: the
 // shell of liveness.c.
-#include "actors/apiserver/server.h"
+#include "actors/apiserver/cluster/cluster.h"
 
 enum { CHECK_RETRY_MS = 100 };
 
+enum { TIMER_LISTENERS, TIMER_GOSSIP, TIMER_CHECK };
+
+typedef struct {
+    uint64_t stream;
+    listener_t listener;
+} listening_t;
+
+typedef struct {
+    VEC(listening_t) listening;
+    bool listeners_dirty, gossip_is_set;
+    int64_t listeners_told_ms, gossiped_ms;
+} lives_t;
+
 static void hear_node(actor_t *me, const char *node, uint64_t incarnation, int64_t heard_ms) {
-    server_t *s = actor_state(me);
+    cluster_state_t *cluster = cluster_state(me);
+    lives_t *lives = module_state(me, MODULE_LIVES);
     if (is_empty(node)) return;
-    if (!liveness_heard(&s->liveness, node, incarnation, heard_ms))
+    if (!liveness_heard(&cluster->liveness, node, incarnation, heard_ms))
         actor_count(me, "apiserver_nodes_refused_total", 1);
     // Only news needs a look at the listeners: thousands of nodes report several times a second.
-    for (size_t i = 0; i < s->listening.len; i++)
-        if (listener_wants(&s->listening.at[i].listener, node)) s->listeners_dirty = true;
+    for (size_t i = 0; i < lives->listening.len; i++)
+        if (listener_wants(&lives->listening.at[i].listener, node)) lives->listeners_dirty = true;
 }
 
 // The nodes that reported since the last time, in one message.
-void lives_gossip(actor_t *me) {
-    server_t *s = actor_state(me);
+static void lives_gossip(actor_t *me) {
+    cluster_state_t *cluster = cluster_state(me);
+    lives_t *lives = module_state(me, MODULE_LIVES);
     arena_t *arena = actor_arena(me);
     int64_t now_ms = actor_now_ms(me);
     Api__NodeAges ages = API__NODE_AGES__INIT;
-    ages.ages = ARENA_ARRAY(arena, Api__NodeAge *, map_len(&s->liveness.nodes));
+    ages.ages = ARENA_ARRAY(arena, Api__NodeAge *, map_len(&cluster->liveness.nodes));
     size_t at = 0;
     const char *name;
     void *value;
-    while (map_next(&s->liveness.nodes, &at, &name, &value)) {
+    while (map_next(&cluster->liveness.nodes, &at, &name, &value)) {
         const node_life_t *life = value;
-        if (life->heard_ms < s->gossiped_ms) continue;
+        if (life->heard_ms < lives->gossiped_ms) continue;
         Api__NodeAge *age = MSG_NEW(arena, Api__NodeAge, api__node_age__descriptor);
         age->node = life->name;
         age->age_ms = now_ms - life->heard_ms;
         age->incarnation = life->incarnation;
         ages.ages[ages.n_ages++] = age;
     }
-    s->gossip_is_set = false;
-    s->gossiped_ms = now_ms;
-    for (size_t i = 0; ages.n_ages && i < s->peers.len; i++)
-        actor_tell(me, s->peers.at[i], &ages.base);
+    lives->gossip_is_set = false;
+    lives->gossiped_ms = now_ms;
+    for (size_t i = 0; ages.n_ages && i < cluster->peers.len; i++)
+        actor_tell(me, cluster->peers.at[i], &ages.base);
 }
 
 static void gossip_soon(actor_t *me) {
     enum { GOSSIP_MS = 100 };
-    server_t *s = actor_state(me);
+    cluster_state_t *cluster = cluster_state(me);
+    lives_t *lives = module_state(me, MODULE_LIVES);
     look_for_peers(me);
-    if (s->peers.len == 0 || s->gossip_is_set) return;
-    s->gossip_is_set = true;
-    actor_timer(me, TAG_GOSSIP, GOSSIP_MS);
+    if (cluster->peers.len == 0 || lives->gossip_is_set) return;
+    lives->gossip_is_set = true;
+    actor_timer(me, module_tag(MODULE_LIVES, TIMER_GOSSIP), GOSSIP_MS);
 }
 
 void lives_on_alive(actor_t *me, const message_t *msg, const Api__NodeAlive *alive) {
@@ -56,18 +72,18 @@ void lives_on_alive(actor_t *me, const message_t *msg, const Api__NodeAlive *ali
 }
 
 void lives_on_gossip(actor_t *me, const Api__NodeAges *ages) {
-    server_t *s = actor_state(me);
+    lives_t *lives = module_state(me, MODULE_LIVES);
     for (size_t i = 0; i < ages->n_ages; i++) {
         const Api__NodeAge *age = ages->ages[i];
         hear_node(me, or_empty(age->node), age->incarnation, actor_now_ms(me) - age->age_ms);
     }
     // Reports that others received need not be passed on again.
-    if (!s->gossip_is_set) s->gossiped_ms = actor_now_ms(me);
+    if (!lives->gossip_is_set) lives->gossiped_ms = actor_now_ms(me);
 }
 
 void lives_open(actor_t *me, const message_t *msg, const Api__WatchNodeAges *open) {
     enum { SILENT_AFTER_DEFAULT_MS = 800 };
-    server_t *s = actor_state(me);
+    lives_t *lives = module_state(me, MODULE_LIVES);
     if (!msg->stream_window) {
         actor_fail(me, msg, ERR_BAD_REQUEST, "node ages are opened as a stream");
         return;
@@ -76,37 +92,38 @@ void lives_open(actor_t *me, const message_t *msg, const Api__WatchNodeAges *ope
         open->silent_after_ms > 0 ? open->silent_after_ms : SILENT_AFTER_DEFAULT_MS;
     listening_t one = {actor_stream_accept(me, msg, 0),
                        {.silent_after_ms = silent_after_ms, .since_ms = actor_now_ms(me)}};
-    vec_push(&s->listening, one);
-    s->listeners_dirty = true;
+    vec_push(&lives->listening, one);
+    lives->listeners_dirty = true;
 }
 
 // A read is answered only to a server that reaches a majority of the store's members.
-void lives_check(actor_t *me) {
+static void lives_check(actor_t *me) {
     Store__RangeRequest range = STORE__RANGE_REQUEST__INIT;
     range.key = (ProtobufCBinaryData){strlen(KEYS_NOTHING), (uint8_t *)KEYS_NOTHING};
     range.keys_only = true;
-    actor_ask(me, "store", &range.base, STORE_TIMEOUT_MS, TAG_LIVES_CHECK);
+    actor_ask(me, "store", &range.base, STORE_TIMEOUT_MS, module_tag(MODULE_LIVES, 0));
 }
 
-void lives_on_check(actor_t *me, bool is_answered) {
-    server_t *s = actor_state(me);
-    if (!is_answered) {
-        actor_timer(me, TAG_LIVES_CHECK, CHECK_RETRY_MS);
-        return;
-    }
-    liveness_end_check(&s->liveness, actor_now_ms(me));
-    s->listeners_dirty = true;
+static void on_checked(actor_t *me, const message_t *msg, const void *body) {
+    cluster_state_t *cluster = cluster_state(me);
+    lives_t *lives = module_state(me, MODULE_LIVES);
+    liveness_end_check(&cluster->liveness, actor_now_ms(me));
+    lives->listeners_dirty = true;
+}
+
+static void on_check_failed(actor_t *me, const message_t *msg, const module_failure_t *failure) {
+    actor_timer(me, module_tag(MODULE_LIVES, TIMER_CHECK), CHECK_RETRY_MS);
 }
 
 static void tell_listener(actor_t *me, listening_t *one, int64_t *next_ms) {
-    server_t *s = actor_state(me);
+    cluster_state_t *cluster = cluster_state(me);
     arena_t *arena = actor_arena(me);
     if (actor_stream_credit(me, one->stream) == 0) return; // told when credit returns
     node_news_list_t news = {0};
     int64_t own_next_ms;
     bool wants_check =
-        listener_news(&one->listener, &s->liveness, actor_now_ms(me), &news, &own_next_ms);
-    if (wants_check && liveness_begin_check(&s->liveness, actor_now_ms(me))) lives_check(me);
+        listener_news(&one->listener, &cluster->liveness, actor_now_ms(me), &news, &own_next_ms);
+    if (wants_check && liveness_begin_check(&cluster->liveness, actor_now_ms(me))) lives_check(me);
     if (own_next_ms < *next_ms) *next_ms = own_next_ms;
     if (news.len > 0) {
         Api__NodeAges ages = API__NODE_AGES__INIT;
@@ -125,46 +142,82 @@ static void tell_listener(actor_t *me, listening_t *one, int64_t *next_ms) {
     vec_done(&news);
 }
 
-void lives_tell(actor_t *me) {
-    server_t *s = actor_state(me);
+static void settle(actor_t *me) {
+    lives_t *lives = module_state(me, MODULE_LIVES);
     enum { PAUSE_MS = 20 };
-    if (!s->listeners_dirty) return;
+    if (!lives->listeners_dirty) return;
     mind_absence(me);
-    s->listeners_dirty = false;
+    lives->listeners_dirty = false;
     // Each look is at all nodes, and a thousand that come at once bring one in every round.
-    int64_t pause_ms = s->listeners_told_ms + PAUSE_MS - actor_now_ms(me);
+    int64_t pause_ms = lives->listeners_told_ms + PAUSE_MS - actor_now_ms(me);
     if (pause_ms > 0) {
-        actor_timer(me, TAG_LISTENERS, pause_ms);
+        actor_timer(me, module_tag(MODULE_LIVES, TIMER_LISTENERS), pause_ms);
         return;
     }
-    s->listeners_told_ms = actor_now_ms(me);
+    lives->listeners_told_ms = actor_now_ms(me);
     int64_t next_ms = INT64_MAX;
-    for (size_t i = 0; i < s->listening.len; i++) tell_listener(me, &s->listening.at[i], &next_ms);
+    for (size_t i = 0; i < lives->listening.len; i++)
+        tell_listener(me, &lives->listening.at[i], &next_ms);
     if (next_ms == INT64_MAX) return;
     int64_t delay_ms = next_ms - actor_now_ms(me);
-    actor_timer(me, TAG_LISTENERS, delay_ms > 1 ? delay_ms : 1);
+    actor_timer(me, module_tag(MODULE_LIVES, TIMER_LISTENERS), delay_ms > 1 ? delay_ms : 1);
 }
 
-void lives_close(server_t *s, uint64_t stream) {
-    for (size_t i = 0; i < s->listening.len; i++) {
-        if (s->listening.at[i].stream != stream) continue;
-        listener_done(&s->listening.at[i].listener);
-        vec_swap_remove(&s->listening, i);
+static void on_client_credit(actor_t *me, uint64_t stream) {
+    lives_t *lives = module_state(me, MODULE_LIVES);
+    for (size_t i = 0; i < lives->listening.len; i++)
+        if (lives->listening.at[i].stream == stream) lives->listeners_dirty = true;
+}
+
+static void on_client_gone(actor_t *me, uint64_t stream) {
+    lives_t *lives = module_state(me, MODULE_LIVES);
+    for (size_t i = 0; i < lives->listening.len; i++) {
+        if (lives->listening.at[i].stream != stream) continue;
+        listener_done(&lives->listening.at[i].listener);
+        vec_swap_remove(&lives->listening, i);
         return;
     }
 }
 
 // A kubelet that goes on reporting counts as a new one.
 void lives_forget(actor_t *me, bytes_t node) {
-    server_t *s = actor_state(me);
+    cluster_state_t *cluster = cluster_state(me);
+    lives_t *lives = module_state(me, MODULE_LIVES);
     const char *name = arena_strndup(actor_arena(me), (const char *)node.at, node.len);
-    liveness_forget(&s->liveness, name);
-    for (size_t i = 0; i < s->listening.len; i++)
-        listener_forget(&s->listening.at[i].listener, name);
+    liveness_forget(&cluster->liveness, name);
+    for (size_t i = 0; i < lives->listening.len; i++)
+        listener_forget(&lives->listening.at[i].listener, name);
 }
 
-void lives_stop(server_t *s) {
-    for (size_t i = 0; i < s->listening.len; i++) listener_done(&s->listening.at[i].listener);
-    vec_done(&s->listening);
-    liveness_done(&s->liveness);
+static void on_timer(actor_t *me, uint64_t id) {
+    lives_t *lives = module_state(me, MODULE_LIVES);
+    if (id == TIMER_GOSSIP)
+        lives_gossip(me);
+    else if (id == TIMER_CHECK)
+        lives_check(me);
+    else
+        lives->listeners_dirty = true;
 }
+
+static void stop(actor_t *me) {
+    lives_t *lives = module_state(me, MODULE_LIVES);
+    for (size_t i = 0; i < lives->listening.len; i++)
+        listener_done(&lives->listening.at[i].listener);
+    vec_done(&lives->listening);
+}
+
+static const module_reply_t replies[] = {
+    {&store__range_reply__descriptor, on_checked},
+    {NULL},
+};
+
+const module_t lives_module = {
+    .state_size = sizeof(lives_t),
+    .stop = stop,
+    .settle = settle,
+    .on_timer = on_timer,
+    .on_failure = on_check_failed,
+    .on_client_credit = on_client_credit,
+    .on_client_gone = on_client_gone,
+    .replies = replies,
+};

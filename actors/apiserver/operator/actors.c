@@ -37,7 +37,8 @@ static void ask_all(actor_t *me, job_t *job) {
     Actor__ListActors list = {PROTOBUF_C_MESSAGE_INIT(&actor__list_actors__descriptor)};
     ((actors_work_t *)job->work)->pending = systems.len;
     for (size_t i = 0; i < systems.len; i++) {
-        actor_ask(me, systems.at[i], &list.base, ACTORS_TIMEOUT_MS, TAG_ACTORS | job->id);
+        actor_ask(me, systems.at[i], &list.base, ACTORS_TIMEOUT_MS,
+                  module_tag(MODULE_ACTORS, job->id));
         free(systems.at[i]);
     }
     vec_done(&systems);
@@ -139,7 +140,7 @@ static void kill_it(actor_t *me, job_t *job, const Actors__Actor *one) {
     kill.reason = arena_printf(arena, "deleted by %s", job->from);
     const char *system = arena_printf(arena, "system/%s", one->spec->process);
     if (!is_me) {
-        actor_ask(me, system, &kill.base, ACTORS_TIMEOUT_MS, TAG_KILL | job->id);
+        actor_ask(me, system, &kill.base, ACTORS_TIMEOUT_MS, module_tag(MODULE_ACTORS, job->id));
         return;
     }
     // Nobody would be left to answer.
@@ -166,7 +167,7 @@ static void finish(actor_t *me, job_t *job) {
         unstored_answer(me, job, &actor_kind, msg_pack(arena, &one->base), API__OUTCOME__UNCHANGED);
 }
 
-void actors_on_infos(actor_t *me, uint64_t id, blob_t *infos) {
+static void actors_on_infos(actor_t *me, uint64_t id, blob_t *infos) {
     job_t *job = job_of(actor_state(me), id);
     actors_work_t *work = job ? job->work : NULL;
     if (!work || work->pending == 0) return;
@@ -174,7 +175,7 @@ void actors_on_infos(actor_t *me, uint64_t id, blob_t *infos) {
     if (--work->pending == 0) finish(me, job);
 }
 
-void actors_on_silence(actor_t *me, uint64_t id, const char *system) {
+static void actors_on_silence(actor_t *me, uint64_t id, const char *system) {
     Actor__ActorInfos infos = actors_silent(me, system);
     blob_t *packed = msg_blob(&infos.base);
     actors_on_infos(me, id, packed);
@@ -212,7 +213,7 @@ Actor__ActorInfos actors_silent(actor_t *me, const char *system) {
 }
 
 // An actor that dies with the process that should have answered is dead all the same.
-void actors_on_killed(actor_t *me, uint64_t id, err_t err, const char *why) {
+static void actors_on_killed(actor_t *me, uint64_t id, err_t err, const char *why) {
     job_t *job = job_of(actor_state(me), id);
     const actors_work_t *work = job ? job->work : NULL;
     if (!work || !work->killed) return;
@@ -223,3 +224,34 @@ void actors_on_killed(actor_t *me, uint64_t id, err_t err, const char *why) {
 }
 
 const job_type_t actors_job = {.run = run, .destroy = destroy};
+
+// ---- the module ---------------------------------------------------------------------------------
+static void on_infos(actor_t *me, const message_t *msg, const void *body) {
+    actors_on_infos(me, tag_id(msg->tag), msg->body);
+}
+
+static void on_done(actor_t *me, const message_t *msg, const void *body) {
+    actors_on_killed(me, tag_id(msg->tag), ERR_OK, NULL);
+}
+
+// A job sends its KillActor only after all of its ListActors have an outcome.
+static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
+    uint64_t id = tag_id(msg->tag);
+    const job_t *job = job_of(actor_state(me), id);
+    const actors_work_t *work = job ? job->work : NULL;
+    if (work && work->killed)
+        actors_on_killed(me, id, failure->err, failure->why);
+    else
+        actors_on_silence(me, id, msg->from);
+}
+
+static const module_reply_t replies[] = {
+    {&actor__actor_infos__descriptor, on_infos},
+    {&actor__done__descriptor, on_done},
+    {NULL},
+};
+
+const module_t actors_module = {
+    .on_failure = on_failure,
+    .replies = replies,
+};

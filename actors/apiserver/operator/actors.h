@@ -8,8 +8,5 @@
 
 enum { ACTORS_TIMEOUT_MS = 1000 };
 
-void actors_on_infos(actor_t *me, uint64_t job, blob_t *infos);
-void actors_on_silence(actor_t *me, uint64_t job, const char *system); // no answer from there
 // Who runs in the process of `system`, as far as others know: all in the state ACTOR_SILENT.
 Actor__ActorInfos actors_silent(actor_t *me, const char *system);
-void actors_on_killed(actor_t *me, uint64_t job, err_t err, const char *why);

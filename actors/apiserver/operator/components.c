@@ -1,13 +1,14 @@
 // components - ComponentStatus objects, made from what this API server knows: which actor leads a
 // role, and whether its cache follows the store.
-#include "actors/apiserver/server.h"
+#include "actors/apiserver/cluster/cluster.h"
+#include "actors/apiserver/unstored.h"
 
 enum { LEADER_SILENCE_MAX_MS = 5000 };
 
 static bool is_led(actor_t *me, const char *role) {
-    const server_t *s = actor_state(me);
-    for (size_t i = 0; i < s->elections.all.len; i++) {
-        const election_t *one = &s->elections.all.at[i];
+    const elections_t *elections = &cluster_state(me)->elections;
+    for (size_t i = 0; i < elections->all.len; i++) {
+        const election_t *one = &elections->all.at[i];
         if (streq(one->role, role))
             return !is_empty(one->leader) && !one->is_gone &&
                    actor_now_ms(me) - one->heard_ms < LEADER_SILENCE_MAX_MS;

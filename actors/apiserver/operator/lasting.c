@@ -11,6 +11,10 @@ typedef struct {
     uint64_t incarnation; // its life that knows of them all; 0: none yet
 } told_t;
 
+typedef struct {
+    map_t told; // "system/PROCESS" -> told_t *
+} lasting_t;
+
 static void told_free(told_t *t) {
     faults_destroy(&t->faults);
     faults_destroy(&t->unheard);
@@ -30,7 +34,7 @@ static Actor__Faults left(actor_t *me, faults_t *faults) {
 }
 
 static void forget_the_over(actor_t *me) {
-    lasting_t *s = &((server_t *)actor_state(me))->lasting;
+    lasting_t *s = module_state(me, MODULE_LASTING);
     size_t at = 0;
     const char *system;
     void *value;
@@ -45,7 +49,7 @@ static void forget_the_over(actor_t *me) {
 
 static void note(actor_t *me, const char *system, Actor__FaultRule *const *rules, size_t len,
                  uint64_t incarnation) {
-    lasting_t *s = &((server_t *)actor_state(me))->lasting;
+    lasting_t *s = module_state(me, MODULE_LASTING);
     for (size_t i = 0; i < len; i++) {
         if (!outlasts(rules[i])) continue;
         told_t *told = map_get(&s->told, system);
@@ -77,14 +81,14 @@ static void tell_life(actor_t *me, const char *system, told_t *told, uint64_t in
 }
 
 void lasting_on_up(actor_t *me, const Actor__Up *up) {
-    const lasting_t *s = &((server_t *)actor_state(me))->lasting;
+    const lasting_t *s = module_state(me, MODULE_LASTING);
     told_t *told = map_get(&s->told, up->address);
     if (told && told->incarnation != up->incarnation)
         tell_life(me, up->address, told, up->incarnation);
 }
 
 void lasting_on_report(actor_t *me, const message_t *msg, const Actor__Faults *on) {
-    const lasting_t *s = &((server_t *)actor_state(me))->lasting;
+    const lasting_t *s = module_state(me, MODULE_LASTING);
     told_t *told = map_get(&s->told, msg->from);
     if (told && told->incarnation != msg->from_incarnation) {
         tell_life(me, msg->from, told, msg->from_incarnation);
@@ -127,7 +131,7 @@ static void clear_told(actor_t *me, const char *system, told_t *told,
 }
 
 void lasting_on_clear(actor_t *me, const message_t *msg, const Actor__ClearFaults *clear) {
-    lasting_t *s = &((server_t *)actor_state(me))->lasting;
+    lasting_t *s = module_state(me, MODULE_LASTING);
     size_t at = 0;
     const char *system;
     void *told;
@@ -143,7 +147,7 @@ void lasting_on_clear(actor_t *me, const message_t *msg, const Actor__ClearFault
 }
 
 Actor__Faults lasting_of(actor_t *me, const char *system) {
-    const lasting_t *s = &((server_t *)actor_state(me))->lasting;
+    const lasting_t *s = module_state(me, MODULE_LASTING);
     VEC(Actor__FaultRule *) all = {0};
     size_t at = 0;
     const char *key;
@@ -169,9 +173,15 @@ Actor__Faults lasting_of(actor_t *me, const char *system) {
     return faults;
 }
 
-void lasting_done(lasting_t *s) {
+static void stop(actor_t *me) {
+    lasting_t *s = module_state(me, MODULE_LASTING);
     size_t at = 0;
     void *told;
     while (map_next(&s->told, &at, NULL, &told)) told_free(told);
     map_done(&s->told);
 }
+
+const module_t lasting_module = {
+    .state_size = sizeof(lasting_t),
+    .stop = stop,
+};

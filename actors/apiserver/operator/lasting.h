@@ -7,12 +7,7 @@
 // since, and those that others were asked instead of. Private to the API server.
 #pragma once
 #include "runtime/actor/kit.h"
-#include "runtime/base/map.h"
 #include "troupe/chaos.pb-c.h"
-
-typedef struct {
-    map_t told; // "system/PROCESS" -> told_t *
-} lasting_t;
 
 void lasting_note(actor_t *me, const Chaos__Order *order);
 void lasting_on_report(actor_t *me, const message_t *msg, const Actor__Faults *on);
@@ -21,4 +16,3 @@ void lasting_on_clear(actor_t *me, const message_t *msg, const Actor__ClearFault
 void lasting_on_up(actor_t *me, const Actor__Up *up);
 // What this process would say if it answered. NULL: what those will be told who are gone.
 Actor__Faults lasting_of(actor_t *me, const char *system);
-void lasting_done(lasting_t *s);

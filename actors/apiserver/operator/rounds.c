@@ -1,6 +1,7 @@
 #include "actors/apiserver/operator/rounds.h"
 #include "actors/apiserver/operator/actors.h"
 #include "actors/apiserver/server.h"
+#include "actors/apiserver/operator/lasting.h"
 #include "troupe/chaos.pb-c.h"
 
 typedef struct {
@@ -17,6 +18,11 @@ typedef struct {
     size_t joined_len;
     VEC(outcome_t) failed;
 } round_t;
+
+typedef struct {
+    imap_t all; // id -> round_t
+    uint64_t last_id;
+} rounds_t;
 
 static const struct {
     const ProtobufCMessageDescriptor *question, *answer;
@@ -39,7 +45,8 @@ static void round_free(round_t *r) {
     free(r);
 }
 
-void rounds_done(rounds_t *r) {
+static void stop(actor_t *me) {
+    rounds_t *r = module_state(me, MODULE_ROUNDS);
     size_t at = 0;
     void *round;
     while (imap_next(&r->all, &at, NULL, &round)) round_free(round);
@@ -47,7 +54,7 @@ void rounds_done(rounds_t *r) {
 }
 
 static void answer(actor_t *me, uint64_t id, round_t *r) {
-    server_t *s = actor_state(me);
+    rounds_t *rounds = module_state(me, MODULE_ROUNDS);
     arena_t *arena = actor_arena(me);
     Chaos__Injected injected = {PROTOBUF_C_MESSAGE_INIT(&chaos__injected__descriptor)};
     if (r->reply == &chaos__injected__descriptor) {
@@ -67,7 +74,7 @@ static void answer(actor_t *me, uint64_t id, round_t *r) {
         caller_reply_blob(me, &r->caller, r->reply, body);
         blob_unref(&body);
     }
-    imap_remove(&s->rounds.all, id);
+    imap_remove(&rounds->all, id);
     round_free(r);
 }
 
@@ -89,9 +96,10 @@ static void answer_for(actor_t *me, round_t *r, const char *system) {
     }
 }
 
-void rounds_on_answer(actor_t *me, uint64_t id, const message_t *msg, err_t err, const char *why) {
-    server_t *s = actor_state(me);
-    round_t *r = imap_get(&s->rounds.all, id);
+static void take(actor_t *me, const message_t *msg, err_t err, const char *why) {
+    uint64_t id = tag_id(msg->tag);
+    rounds_t *rounds = module_state(me, MODULE_ROUNDS);
+    round_t *r = imap_get(&rounds->all, id);
     if (!r) return;
     if (err) {
         outcome_t failed = {str_dup(msg->from + strcspn(msg->from, "/") + 1), str_dup(why), err};
@@ -106,16 +114,16 @@ void rounds_on_answer(actor_t *me, uint64_t id, const message_t *msg, err_t err,
 // NULL: too many are under way, the asker has been told.
 static round_t *round_new(actor_t *me, const message_t *msg,
                           const ProtobufCMessageDescriptor *reply, uint64_t *ret_id) {
-    server_t *s = actor_state(me);
-    if (imap_len(&s->rounds.all) >= ROUNDS_MAX) {
+    rounds_t *rounds = module_state(me, MODULE_ROUNDS);
+    if (imap_len(&rounds->all) >= ROUNDS_MAX) {
         actor_fail(me, msg, ERR_OVERLOADED, "too many rounds through the processes are under way");
         return NULL;
     }
     round_t *r = NEW(round_t);
     r->caller = actor_keep_caller(me, msg);
     r->reply = reply;
-    *ret_id = ++s->rounds.last_id;
-    imap_put(&s->rounds.all, *ret_id, r);
+    *ret_id = ++rounds->last_id;
+    imap_put(&rounds->all, *ret_id, r);
     return r;
 }
 
@@ -135,7 +143,7 @@ void rounds_on_question(actor_t *me, const message_t *msg, const void *body) {
     r->pending = systems.len;
     for (size_t i = 0; i < systems.len; i++) {
         actor_ask_blob(me, systems.at[i], questions[row].question, msg->body, ROUND_TIMEOUT_MS,
-                       TAG_ROUND | id);
+                       module_tag(MODULE_ROUNDS, id));
         free(systems.at[i]);
     }
     vec_done(&systems);
@@ -155,7 +163,7 @@ void rounds_on_inject(actor_t *me, const message_t *msg, const void *body) {
         set.n_rules = inject->orders[i]->n_rules;
         const char *system = arena_printf(actor_arena(me), "system/%s", inject->orders[i]->process);
         lasting_note(me, inject->orders[i]);
-        actor_ask(me, system, &set.base, ROUND_TIMEOUT_MS, TAG_ROUND | id);
+        actor_ask(me, system, &set.base, ROUND_TIMEOUT_MS, module_tag(MODULE_ROUNDS, id));
     }
     if (!r->pending) answer(me, id, r);
 }
@@ -169,5 +177,26 @@ void rounds_on_move(actor_t *me, const message_t *msg, const void *body) {
     r->is_order = true;
     const char *process = is_empty(move->from) ? move->to : move->from;
     actor_ask_blob(me, arena_printf(actor_arena(me), "system/%s", process), move->base.descriptor,
-                   msg->body, ROUND_TIMEOUT_MS, TAG_ROUND | id);
+                   msg->body, ROUND_TIMEOUT_MS, module_tag(MODULE_ROUNDS, id));
 }
+
+static void on_answer(actor_t *me, const message_t *msg, const void *body) {
+    take(me, msg, ERR_OK, NULL);
+}
+
+static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
+    take(me, msg, failure->err, failure->why);
+}
+
+static const module_reply_t replies[] = {
+    {&actor__actor_infos__descriptor, on_answer},  {&actor__metrics__descriptor, on_answer},
+    {&actor__dead_letters__descriptor, on_answer}, {&actor__faults__descriptor, on_answer},
+    {&actor__done__descriptor, on_answer},         {NULL},
+};
+
+const module_t rounds_module = {
+    .state_size = sizeof(rounds_t),
+    .stop = stop,
+    .on_failure = on_failure,
+    .replies = replies,
+};

@@ -1,12 +1,17 @@
 #include "actors/apiserver/operator/traces.h"
 #include "actors/apiserver/server.h"
 
-struct trace_work {
+typedef struct {
     caller_t *caller;
     Actor__TraceQuery query;
     size_t pending;        // processes that have not answered yet
     VEC(blob_t *) answers; // packed TraceHops
-};
+} trace_work_t;
+
+typedef struct {
+    imap_t works; // id -> trace_work_t *
+    uint64_t last_id;
+} traces_t;
 
 static void work_free(trace_work_t *work) {
     caller_drop(&work->caller);
@@ -15,7 +20,8 @@ static void work_free(trace_work_t *work) {
     free(work);
 }
 
-void traces_done(traces_t *t) {
+static void stop(actor_t *me) {
+    traces_t *t = module_state(me, MODULE_TRACES);
     size_t at = 0;
     uint64_t id;
     void *work;
@@ -40,7 +46,8 @@ static void ask_all(actor_t *me, uint64_t id, trace_work_t *work) {
     actor_each_known(me, "system", collect, &systems);
     work->pending = systems.len;
     for (size_t i = 0; i < systems.len; i++) {
-        actor_ask(me, systems.at[i], &work->query.base, TRACES_TIMEOUT_MS, TAG_TRACE | id);
+        actor_ask(me, systems.at[i], &work->query.base, TRACES_TIMEOUT_MS,
+                  module_tag(MODULE_TRACES, id));
         free(systems.at[i]);
     }
     vec_done(&systems);
@@ -54,7 +61,7 @@ static bool is_own(const char *type) {
 
 // "The last" is asked of each process, and each answers with its own: the newest of them is meant.
 static void finish(actor_t *me, uint64_t id, trace_work_t *work) {
-    server_t *s = actor_state(me);
+    traces_t *traces = module_state(me, MODULE_TRACES);
     arena_t *arena = actor_arena(me);
     Actor__TraceHops all = {PROTOBUF_C_MESSAGE_INIT(&actor__trace_hops__descriptor)};
     all.hops = ARENA_ARRAY(arena, Actor__TraceHop *, TRACE_HOPS_MAX);
@@ -74,19 +81,19 @@ static void finish(actor_t *me, uint64_t id, trace_work_t *work) {
         if (work->pending) return;
     }
     caller_reply(me, &work->caller, &all.base);
-    imap_remove(&s->traces.works, id);
+    imap_remove(&traces->works, id);
     work_free(work);
 }
 
 void traces_on_query(actor_t *me, const message_t *msg, const Actor__TraceQuery *query) {
-    server_t *s = actor_state(me);
-    if (imap_len(&s->traces.works) >= TRACES_MAX) {
+    traces_t *traces = module_state(me, MODULE_TRACES);
+    if (imap_len(&traces->works) >= TRACES_MAX) {
         actor_fail(me, msg, ERR_OVERLOADED, "too many traces are being put together");
         return;
     }
     trace_work_t *work = NEW(trace_work_t);
-    uint64_t id = ++s->traces.last_id;
-    imap_put(&s->traces.works, id, work);
+    uint64_t id = ++traces->last_id;
+    imap_put(&traces->works, id, work);
     work->caller = actor_keep_caller(me, msg);
     work->query =
         (Actor__TraceQuery){.base = PROTOBUF_C_MESSAGE_INIT(&actor__trace_query__descriptor),
@@ -96,10 +103,31 @@ void traces_on_query(actor_t *me, const message_t *msg, const Actor__TraceQuery 
     if (!work->pending) finish(me, id, work);
 }
 
-void traces_on_hops(actor_t *me, uint64_t id, blob_t *hops) {
-    server_t *s = actor_state(me);
-    trace_work_t *work = imap_get(&s->traces.works, id);
+// `hops` NULL: the process did not answer.
+static void take(actor_t *me, uint64_t id, blob_t *hops) {
+    traces_t *traces = module_state(me, MODULE_TRACES);
+    trace_work_t *work = imap_get(&traces->works, id);
     if (!work) return;
     if (hops) vec_push(&work->answers, blob_ref(hops));
     if (--work->pending == 0) finish(me, id, work);
 }
+
+static void on_hops(actor_t *me, const message_t *msg, const void *body) {
+    take(me, tag_id(msg->tag), msg->body);
+}
+
+static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
+    take(me, tag_id(msg->tag), NULL);
+}
+
+static const module_reply_t replies[] = {
+    {&actor__trace_hops__descriptor, on_hops},
+    {NULL},
+};
+
+const module_t traces_module = {
+    .state_size = sizeof(traces_t),
+    .stop = stop,
+    .on_failure = on_failure,
+    .replies = replies,
+};

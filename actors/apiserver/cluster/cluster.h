@@ -1,0 +1,33 @@
+// cluster - leaders of roles, reachable nodes and the store's members. Private to the API server.
+//
+//     leaders.c  the shell of elections.c
+//     lives.c    the shell of liveness.c
+//     members.c  passes changes of the store's members on
+#pragma once
+#include "actors/apiserver/cluster/elections.h"
+#include "actors/apiserver/cluster/liveness.h"
+#include "actors/apiserver/server.h"
+
+// What the modules of this folder share.
+typedef struct {
+    elections_t elections;
+    liveness_t liveness;
+    VEC(char *) peers; // the other API servers; see look_for_peers
+} cluster_state_t;
+
+// ---- leaders.c ----------------------------------------------------------------------------------
+cluster_state_t *cluster_state(actor_t *me);
+void leaders_on_elect(actor_t *me, const message_t *msg, const Api__Elect *elect);
+void leaders_on_renew(actor_t *me, const message_t *msg, const Api__Renew *renew);
+void leaders_on_key(actor_t *me, bytes_t key, bytes_t value); // called by the feed
+void look_for_peers(actor_t *me);                             // updates `peers`
+void mind_absence(actor_t *me);                               // call before a timeout is decided
+
+// ---- lives.c ------------------------------------------------------------------------------------
+void lives_on_alive(actor_t *me, const message_t *msg, const Api__NodeAlive *alive);
+void lives_on_gossip(actor_t *me, const Api__NodeAges *ages); // from another API server
+void lives_open(actor_t *me, const message_t *msg, const Api__WatchNodeAges *open);
+void lives_forget(actor_t *me, bytes_t node); // the Node object is gone
+
+// ---- members.c ----------------------------------------------------------------------------------
+void members_on_wish(actor_t *me, const message_t *msg, const void *body);
