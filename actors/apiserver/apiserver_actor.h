@@ -10,7 +10,7 @@
 // Also: elections of leader-elected roles, liveness of nodes, logs and exec of pods passed on to
 // the node's kubelet.
 #pragma once
-#include "actors/apiserver/args.h"
+#include "actors/apiserver/server/args.h"
 #include "runtime/actor/kit.h"
 #include "runtime/io/config.h"
 

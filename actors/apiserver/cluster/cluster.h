@@ -6,7 +6,7 @@
 #pragma once
 #include "actors/apiserver/cluster/elections.h"
 #include "actors/apiserver/cluster/liveness.h"
-#include "actors/apiserver/server.h"
+#include "actors/apiserver/server/server.h"
 
 // What the modules of this folder share.
 typedef struct {

@@ -1,5 +1,5 @@
 #include "actors/apiserver/cluster/drains.h"
-#include "actors/apiserver/server.h"
+#include "actors/apiserver/server/server.h"
 #include "k8s/discovery_v1.pb-c.h"
 
 // How the slices of its namespace speak of a pod.

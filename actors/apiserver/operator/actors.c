@@ -1,5 +1,5 @@
 #include "actors/apiserver/operator/actors.h"
-#include "actors/apiserver/unstored.h"
+#include "actors/apiserver/operator/unstored.h"
 #include "troupe/actors.pb-c.h"
 
 typedef struct {

@@ -4,7 +4,7 @@
 // watch of them is a quiet one: whoever follows every kind may follow this one too.
 // Private to the API server.
 #pragma once
-#include "actors/apiserver/server.h"
+#include "actors/apiserver/server/server.h"
 
 enum { ACTORS_TIMEOUT_MS = 1000 };
 

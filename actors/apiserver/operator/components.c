@@ -1,7 +1,7 @@
 // components - ComponentStatus objects, made from what this API server knows: which actor leads a
 // role, and whether its cache follows the store.
 #include "actors/apiserver/cluster/cluster.h"
-#include "actors/apiserver/unstored.h"
+#include "actors/apiserver/operator/unstored.h"
 
 enum { LEADER_SILENCE_MAX_MS = 5000 };
 

@@ -1,5 +1,5 @@
 #include "actors/apiserver/operator/lasting.h"
-#include "actors/apiserver/server.h"
+#include "actors/apiserver/server/server.h"
 #include "runtime/actor/faults.h"
 
 #define SYSTEM "system/"

@@ -1,6 +1,6 @@
 #include "actors/apiserver/operator/rounds.h"
 #include "actors/apiserver/operator/actors.h"
-#include "actors/apiserver/server.h"
+#include "actors/apiserver/server/server.h"
 #include "actors/apiserver/operator/lasting.h"
 #include "troupe/chaos.pb-c.h"
 

@@ -1,5 +1,5 @@
 #include "actors/apiserver/operator/traces.h"
-#include "actors/apiserver/server.h"
+#include "actors/apiserver/server/server.h"
 
 typedef struct {
     caller_t *caller;

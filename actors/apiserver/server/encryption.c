@@ -1,0 +1,76 @@
+#include "actors/apiserver/server/server.h"
+
+static bool is_secret(ProtobufCBinaryData key) {
+    return key.len > sizeof KEYS_SECRETS - 1 &&
+           memcmp(key.data, KEYS_SECRETS, sizeof KEYS_SECRETS - 1) == 0;
+}
+
+static bytes_t bytes_in(ProtobufCBinaryData data) { return (bytes_t){data.data, data.len}; }
+
+// ---- keys ---------------------------------------------------------------------------------------
+err_t encryption_start(encryption_t *x, const char *path, why_t *why) {
+    return is_empty(path) ? ERR_OK : sealed_keys_read(path, &x->keys, why);
+}
+
+void encryption_read_again(encryption_t *x, const char *path) {
+    sealed_keys_t *keys = NULL;
+    why_t why;
+    if (is_empty(path) || sealed_keys_read(path, &keys, &why)) return;
+    sealed_keys_destroy(&x->keys);
+    x->keys = keys;
+}
+
+void encryption_forget(encryption_t *x) {
+    size_t at = 0;
+    void *path;
+    while (map_next(&x->old, &at, NULL, &path)) free(path);
+    map_done(&x->old);
+    x->old = (map_t){0};
+}
+
+void encryption_stop(encryption_t *x) {
+    encryption_forget(x);
+    sealed_keys_destroy(&x->keys);
+}
+
+// ---- values -------------------------------------------------------------------------------------
+void encryption_encrypt(actor_t *me, Store__TxnRequest *txn) {
+    const server_t *s = actor_state(me);
+    for (size_t i = 0; s->encryption.keys && i < txn->n_then; i++) {
+        Store__PutOp *put = txn->then[i]->op_case == STORE__OP__OP_PUT ? txn->then[i]->put : NULL;
+        if (!put || !is_secret(put->key)) continue;
+        bytes_t value = sealed_close(actor_arena(me), s->encryption.keys, bytes_in(put->key),
+                                     bytes_in(put->value));
+        put->value = (ProtobufCBinaryData){value.len, (uint8_t *)value.at};
+    }
+}
+
+bytes_t encryption_decrypt(actor_t *me, const Store__KeyValue *kv) {
+    const server_t *s = actor_state(me);
+    return is_secret(kv->key) ? sealed_open(actor_arena(me), s->encryption.keys, bytes_in(kv->key),
+                                            bytes_in(kv->value))
+                              : bytes_in(kv->value);
+}
+
+const char *encryption_problem(actor_t *me, const Store__KeyValue *kv) {
+    const server_t *s = actor_state(me);
+    if (!kv || !is_secret(kv->key)) return NULL;
+    const char *problem =
+        sealed_problem(actor_arena(me), s->encryption.keys, bytes_in(kv->key), bytes_in(kv->value));
+    if (!problem) return NULL;
+    return arena_printf(actor_arena(me), "%.*s %s", (int)kv->key.len, (const char *)kv->key.data,
+                        problem);
+}
+
+// ---- the change to another key ------------------------------------------------------------------
+void encryption_note(actor_t *me, const Store__KeyValue *kv) {
+    server_t *s = actor_state(me);
+    if (!s->encryption.keys || !is_secret(kv->key)) return;
+    const char *text = (const char *)kv->key.data + sizeof KEYS_SECRETS - 1;
+    char *path = str_dup_n(text, kv->key.len - (sizeof KEYS_SECRETS - 1));
+    bool is_old = kv->value.len && !sealed_is_current(s->encryption.keys, bytes_in(kv->value));
+    char *before =
+        is_old ? map_put(&s->encryption.old, path, path) : map_remove(&s->encryption.old, path);
+    free(before);
+    if (!is_old) free(path);
+}

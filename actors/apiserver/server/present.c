@@ -1,0 +1,95 @@
+// present - what the cache tells of a request's object and of the cluster around it.
+#include "actors/apiserver/admission/admission.h"
+#include "actors/apiserver/server/server.h"
+
+present_t request_present(actor_t *me, const request_t *r) {
+    server_t *s = actor_state(me);
+    arena_t *arena = actor_arena(me);
+    const cached_t *cached =
+        cache_get(&s->cache, r->stored, keys_path(arena, r->stored, r->ns, r->name));
+    // A read has waited for the store's revision: the cache is as good as the store.
+    // A review has no state.
+    bool is_fresh = r->verb == VERB_GET || (r->stored->strategy & STRATEGY_ANSWERED);
+    present_t present = {.is_fresh = is_fresh, .revision = s->cache.revision};
+    if (!cached) return present;
+    present.exists = true;
+    present.obj = cached_object(arena, cached);
+    present.revision = cached->revision;
+    present.version = cached->version;
+    return present;
+}
+
+// ---- objects that admission looks up -----------------------------------------------------------
+typedef struct {
+    actor_t *me;
+    bool is_used;
+} lookup_t;
+
+// Pods are many and seldom looked up, so the cache does not keep them unpacked.
+static const ProtobufCMessage *object_of(arena_t *arena, cached_t *cached) {
+    if (cached->kind == &pod_kind) return cached_object(arena, cached);
+    return cached_setting(cached);
+}
+
+static const ProtobufCMessage *find_object(void *arg, const kind_t *k, const char *ns,
+                                           const char *name) {
+    lookup_t *lookup = arg;
+    const server_t *s = actor_state(lookup->me);
+    lookup->is_used = true;
+    cached_t *cached = cache_get(&s->cache, k, keys_path(actor_arena(lookup->me), k, ns, name));
+    return cached ? object_of(actor_arena(lookup->me), cached) : NULL;
+}
+
+static found_t list_objects(void *arg, const kind_t *k, const char *ns) {
+    lookup_t *lookup = arg;
+    const server_t *s = actor_state(lookup->me);
+    arena_t *arena = actor_arena(lookup->me);
+    cached_list_t cached = {0};
+    lookup->is_used = true;
+    if (!cache_has_any(&s->cache, k)) return (found_t){0};
+    err_t err = cache_snapshot(&s->cache, k, *ns ? arena_printf(arena, "%s/", ns) : "", NULL, 0, 0,
+                               &cached);
+    assert(err == ERR_OK); // the present is always there
+    const ProtobufCMessage **at = ARENA_ARRAY(arena, const ProtobufCMessage *, cached.len + 1);
+    for (size_t i = 0; i < cached.len; i++)
+        at[i] = k != &pod_kind || i < FOUND_PODS_MAX ? object_of(arena, cached.at[i]) : NULL;
+    found_t found = {at, cached.len};
+    cached_list_done(&cached);
+    return found;
+}
+
+static namespace_state_t namespace_of(const server_t *s, const request_t *r) {
+    if (!r->stored->namespaced || !request_may_create(r)) return (namespace_state_t){0};
+    cached_t *cached = cache_get(&s->cache, &namespace_kind, r->ns);
+    if (!cached) return (namespace_state_t){0};
+    const Meta__ObjectMeta *meta = object_meta_read(cached_setting(cached));
+    return (namespace_state_t){true, meta->deletiontimestamp != NULL, cached->revision};
+}
+
+bool world_was_searched(const world_t *world) {
+    return ((const lookup_t *)world->lookup_arg)->is_used;
+}
+
+world_t request_world(actor_t *me, const request_t *r) {
+    server_t *s = actor_state(me);
+    lookup_t *lookup = ARENA_NEW(actor_arena(me), lookup_t);
+    *lookup = (lookup_t){.me = me};
+    world_t world = {
+        .now_wall_ms = actor_wall_ms(me),
+        .ns = namespace_of(s, r),
+        .allocs = &s->allocs,
+        .ranges = s->ranges,
+        .not_ready_toleration_s = s->args.default_toleration_seconds,
+        .unreachable_toleration_s = s->args.default_toleration_seconds,
+        .event_ttl_ms = s->args.event_ttl_ms,
+        .find = find_object,
+        .list = list_objects,
+        .lookup_arg = lookup,
+        .plugins = admission_plugins,
+        .rights = &s->rights,
+        .tokens = accounts_tokens(me),
+    };
+    if (r->stored->strategy & STRATEGY_EXPIRES)
+        world.answers = event_lease_answer(me, &world.answers_len);
+    return world;
+}

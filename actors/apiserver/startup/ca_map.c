@@ -1,0 +1,87 @@
+// ca_map - publishes the certificates by which other API servers check clients, in a ConfigMap.
+#include "actors/apiserver/startup/startup.h"
+#include "runtime/crypto/pki.h"
+
+#define CA_MAP "extension-apiserver-authentication"
+
+typedef struct {
+    bool is_written;
+} ca_map_t;
+
+static void on_told(actor_t *me, uint64_t arg, err_t err, const char *why, int64_t revision) {
+    ca_map_t *state = module_state(me, MODULE_CA_MAP);
+    if (!err || err == ERR_EXISTS || err == ERR_CONFLICT) return;
+    log_warn("apiserver", "the cluster's certificate in " CA_MAP ": %s", why);
+    if (err_is_retryable(err)) state->is_written = false;
+}
+
+// The CA by which a gateway is known to other API servers. Each master may have its own.
+static const char *front_proxy_ca(actor_t *me) {
+    const server_t *s = actor_state(me);
+    pki_ca_t *ca;
+    why_t why;
+    if (pki_open_or_create(arena_printf(actor_arena(me), "%s/front-proxy", s->args.pki_dir), &ca,
+                           &why)) {
+        log_warn("apiserver", "other API servers will not know the gateway: %s", why.text);
+        return "";
+    }
+    const char *pem = arena_strdup(actor_arena(me), pki_ca_cert(ca));
+    pki_close(&ca);
+    return pem;
+}
+
+static const char *value_of(const Core__ConfigMap *map, const char *key) {
+    for (size_t i = 0; i < map->n_data; i++)
+        if (streq(map->data[i]->key, key)) return or_empty(map->data[i]->value);
+    return "";
+}
+
+typedef Core__ConfigMap__DataEntry data_entry_t;
+static void set_data(actor_t *me, Core__ConfigMap *map, const char *ca) {
+    arena_t *arena = actor_arena(me);
+    const char *own = front_proxy_ca(me), *all = value_of(map, "requestheader-client-ca-file");
+    if (!strstr(all, own)) all = arena_printf(arena, "%s%s", all, own);
+    const struct {
+        const char *key, *value;
+    } rows[] = {{"client-ca-file", ca}, // sorted, as all maps are
+                {"requestheader-allowed-names", "[\"front-proxy-client\"]"},
+                {"requestheader-client-ca-file", all},
+                {"requestheader-extra-headers-prefix", "[\"X-Remote-Extra-\"]"},
+                {"requestheader-group-headers", "[\"X-Remote-Group\"]"},
+                {"requestheader-username-headers", "[\"X-Remote-User\"]"}};
+    map->data = ARENA_ARRAY(arena, data_entry_t *, LENGTH_OF(rows));
+    map->n_data = 0;
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        data_entry_t *entry =
+            MSG_NEW(arena, data_entry_t, core__config_map__data_entry__descriptor);
+        entry->key = rows[i].key;
+        entry->value = rows[i].value;
+        map->data[map->n_data++] = entry;
+    }
+}
+
+// The map has the keys that Kubernetes writes. A controller copies the first one to each namespace.
+static void settle(actor_t *me) {
+    server_t *s = actor_state(me);
+    ca_map_t *state = module_state(me, MODULE_CA_MAP);
+    if (!s->first_objects_done || state->is_written || is_empty(s->args.pki_dir)) return;
+    const char *ca = accounts_ca(me);
+    if (!ca) return;
+    state->is_written = true;
+    arena_t *arena = actor_arena(me);
+    const char *path = keys_path(arena, &configmap_kind, "kube-system", CA_MAP);
+    const cached_t *cached = cache_get(&s->cache, &configmap_kind, path);
+    Core__ConfigMap *map = cached ? cached_object(arena, cached)
+                                  : MSG_NEW(arena, Core__ConfigMap, core__config_map__descriptor);
+    Meta__ObjectMeta *meta = object_meta(arena, &map->base);
+    meta->name = CA_MAP;
+    meta->namespace_ = "kube-system";
+    set_data(me, map, ca);
+    if (!cached || !msg_equal(&map->base, cached_object(arena, cached)))
+        first_write(me, &configmap_kind, &map->base, cached != NULL, on_told);
+}
+
+const module_t ca_map_module = {
+    .state_size = sizeof(ca_map_t),
+    .settle = settle,
+};

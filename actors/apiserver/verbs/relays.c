@@ -1,0 +1,399 @@
+// relays - logs, exec, attach and port-forward: a stream to the client on one side, one to the
+// kubelet of the pod's node on the other.
+//
+//     client ◄── chunks ── relay ◄── chunks ── kubelet/NODE
+//            ── pushes ──►       ── pushes ──►
+//
+// Chunks pass as the bytes they came as. What one side has no room for waits here, and the other
+// side gets no credit until it has passed: a slow reader slows the container, nothing piles up.
+#include "actors/apiserver/verbs/proxy_target.h"
+#include "actors/apiserver/verbs/verbs.h"
+
+enum { RELAY_PUSH_WINDOW = 64 };
+
+typedef struct {
+    const ProtobufCMessageDescriptor *type;
+    blob_t *body;
+} chunk_t;
+typedef VEC(chunk_t) chunk_list_t;
+
+typedef struct {
+    uint64_t id;
+    uint64_t client;  // our stream to the client
+    uint64_t kubelet; // our opening ask; 0: not open yet
+    uint32_t window;
+    chunk_list_t down, up; // to the client; to the kubelet
+    bool is_ended;         // the kubelet is done: end when `down` is empty
+    err_t err;
+    char *why;
+    blob_t *status;
+} relay_t;
+
+typedef struct {
+    imap_t all; // id -> relay_t *
+    uint64_t last_id;
+} relays_t;
+
+static relays_t *relays_of(actor_t *me) { return module_state(me, MODULE_RELAYS); }
+
+// ---- life ---------------------------------------------------------------------------------------
+static void chunks_done(chunk_list_t *chunks) {
+    for (size_t i = 0; i < chunks->len; i++) blob_unref(&chunks->at[i].body);
+    vec_done(chunks);
+}
+
+static void relay_destroy(relay_t **relay) {
+    relay_t *one = x_steal(relay);
+    chunks_done(&one->down);
+    chunks_done(&one->up);
+    free(one->why);
+    blob_unref(&one->status);
+    free(one);
+}
+
+static void relay_remove(actor_t *me, relay_t *relay) {
+    imap_remove(&relays_of(me)->all, relay->id);
+    relay_destroy(&relay);
+}
+
+static void stop(actor_t *me) {
+    size_t at = 0;
+    uint64_t id;
+    void *value;
+    while (imap_next(&relays_of(me)->all, &at, &id, &value)) {
+        relay_t *one = value;
+        relay_destroy(&one);
+    }
+    imap_done(&relays_of(me)->all);
+}
+
+static relay_t *relay_of_stream(actor_t *me, uint64_t stream) {
+    size_t at = 0;
+    uint64_t id;
+    void *value;
+    while (imap_next(&relays_of(me)->all, &at, &id, &value)) {
+        relay_t *one = value;
+        if (one->client == stream) return one;
+    }
+    return NULL;
+}
+
+// ---- passing on ---------------------------------------------------------------------------------
+static void end_client(actor_t *me, relay_t *relay) {
+    actor_stream_end_status(me, relay->client, relay->err, or_empty(relay->why),
+                            blob_bytes(relay->status));
+    relay_remove(me, relay);
+}
+
+static void pass_down(actor_t *me, relay_t *relay) {
+    size_t sent = 0;
+    while (sent < relay->down.len &&
+           actor_stream_send_blob(me, relay->client, relay->down.at[sent].type,
+                                  relay->down.at[sent].body))
+        blob_unref(&relay->down.at[sent++].body);
+    if (sent > 0)
+        memmove(relay->down.at, relay->down.at + sent,
+                (relay->down.len - sent) * sizeof *relay->down.at);
+    relay->down.len -= sent;
+    if (relay->kubelet) actor_stream_hold(me, relay->kubelet, relay->down.len > 0);
+    if (relay->is_ended && relay->down.len == 0) end_client(me, relay);
+}
+
+static void pass_up(actor_t *me, relay_t *relay) {
+    size_t sent = 0;
+    while (relay->kubelet && sent < relay->up.len) {
+        const chunk_t *chunk = &relay->up.at[sent];
+        const ProtobufCMessage *body =
+            msg_unpack_own(actor_arena(me), chunk->type, blob_bytes(chunk->body));
+        assert(body);
+        if (!actor_push(me, relay->kubelet, body)) break;
+        blob_unref(&relay->up.at[sent++].body);
+    }
+    if (sent > 0)
+        memmove(relay->up.at, relay->up.at + sent, (relay->up.len - sent) * sizeof *relay->up.at);
+    relay->up.len -= sent;
+    actor_push_hold(me, relay->client, relay->up.len > 0);
+}
+
+static void on_chunk(actor_t *me, const message_t *msg, const void *body) {
+    relay_t *relay = imap_get(&relays_of(me)->all, tag_id(msg->tag));
+    if (!relay) return;
+    const ProtobufCMessageDescriptor *type = ((const ProtobufCMessage *)body)->descriptor;
+    vec_push(&relay->down, ((chunk_t){type, blob_ref(msg->body)}));
+    pass_down(me, relay);
+}
+
+void relay_on_push(actor_t *me, const message_t *msg, const ProtobufCMessage *body) {
+    relay_t *relay = relay_of_stream(me, msg->stream);
+    if (!relay || relay->is_ended) return;
+    vec_push(&relay->up, ((chunk_t){body->descriptor, blob_ref(msg->body)}));
+    pass_up(me, relay);
+}
+
+static void on_client_credit(actor_t *me, uint64_t stream) {
+    relay_t *relay = relay_of_stream(me, stream);
+    if (relay) pass_down(me, relay);
+}
+
+// The kubelet has room again.
+static void on_push_credit(actor_t *me, const message_t *msg, const void *body) {
+    relay_t *relay = imap_get(&relays_of(me)->all, tag_id(msg->tag));
+    if (relay) pass_up(me, relay);
+}
+
+// The kubelet has ended the stream, refused to open it, or is not reachable.
+static void on_end(actor_t *me, const message_t *msg, const module_failure_t *end) {
+    relay_t *relay = imap_get(&relays_of(me)->all, tag_id(msg->tag));
+    if (!relay) return;
+    relay->is_ended = true;
+    relay->err = end->err;
+    relay->why = str_dup(end->why);
+    relay->status = blob_from(end->status.at, end->status.len);
+    pass_down(me, relay);
+}
+
+static void on_client_gone(actor_t *me, uint64_t stream) {
+    relay_t *relay = relay_of_stream(me, stream);
+    if (!relay) return;
+    if (relay->kubelet && !relay->is_ended) actor_cancel(me, relay->kubelet);
+    relay_remove(me, relay);
+}
+
+// ---- opening ------------------------------------------------------------------------------------
+typedef struct {
+    const char *ns, *pod, *container, *sub, *verb;
+    const char *service; // of a proxy, instead of the pod; "": none
+    const char *node;    // the same
+} target_t;
+
+static target_t target_of(const ProtobufCMessage *body) {
+    if (body->descriptor == &api__pod_logs__descriptor) {
+        const Api__PodLogs *logs = (const Api__PodLogs *)body;
+        return (target_t){or_empty(logs->namespace_),
+                          or_empty(logs->pod),
+                          or_empty(logs->container),
+                          "log",
+                          "get",
+                          "",
+                          ""};
+    }
+    const Api__PodExec *exec = (const Api__PodExec *)body;
+    bool is_proxy = !is_empty(exec->proxy_verb);
+    return (target_t){or_empty(exec->namespace_),
+                      or_empty(exec->pod),
+                      or_empty(exec->container),
+                      is_proxy       ? "proxy"
+                      : exec->port   ? "portforward"
+                      : exec->attach ? "attach"
+                                     : "exec",
+                      is_proxy ? exec->proxy_verb : "create",
+                      or_empty(exec->service),
+                      or_empty(exec->node)};
+}
+
+// Who are the containers of the pod? In the order Kubernetes names them.
+static void container_names(arena_t *arena, const Core__PodSpec *spec, const char ***ret_names,
+                            size_t *ret_len) {
+    size_t len = 0;
+    const char **names =
+        ARENA_ARRAY(arena, const char *,
+                    spec->n_initcontainers + spec->n_containers + spec->n_ephemeralcontainers);
+    for (size_t i = 0; i < spec->n_initcontainers; i++)
+        names[len++] = or_empty(spec->initcontainers[i]->name);
+    for (size_t i = 0; i < spec->n_containers; i++)
+        names[len++] = or_empty(spec->containers[i]->name);
+    for (size_t i = 0; i < spec->n_ephemeralcontainers; i++)
+        names[len++] = or_empty(spec->ephemeralcontainers[i]->ephemeralcontainercommon
+                                    ? spec->ephemeralcontainers[i]->ephemeralcontainercommon->name
+                                    : "");
+    *ret_names = names;
+    *ret_len = len;
+}
+
+static const Meta__Status *check_container(arena_t *arena, const Core__Pod *pod,
+                                           const target_t *to) {
+    const char **names;
+    size_t len;
+    container_names(arena, pod->spec, &names, &len);
+    if (!*to->container &&
+        (pod->spec->n_containers == 1 || streq(to->sub, "portforward") ||
+         streq(to->sub, "proxy") || // any of the pod will do
+         object_annotation(&pod->base, "kubectl.kubernetes.io/default-container")))
+        return NULL;
+    if (!*to->container) {
+        text_t all = {.arena = arena};
+        for (size_t i = 0; i < len; i++) text_addf(&all, "%s%s", i ? " " : "", names[i]);
+        return status_bad_request(
+            arena, arena_printf(arena,
+                                "a container name must be specified for pod %s, choose one "
+                                "of: [%s]",
+                                to->pod, text_str(&all)));
+    }
+    for (size_t i = 0; i < len; i++)
+        if (streq(names[i], to->container)) return NULL;
+    return status_bad_request(arena, arena_printf(arena, "container %s is not valid for pod %s",
+                                                  to->container, to->pod));
+}
+
+// The body for the kubelet names the container that the client left out.
+static const ProtobufCMessage *with_container(arena_t *arena, const Core__Pod *pod,
+                                              ProtobufCMessage *body) {
+    const char *chosen = object_annotation(&pod->base, "kubectl.kubernetes.io/default-container");
+    if (!chosen) chosen = pod->spec->containers[0]->name;
+    ProtobufCMessage *copy = arena_dup(arena, body, body->descriptor->sizeof_message);
+    if (body->descriptor == &api__pod_logs__descriptor)
+        ((Api__PodLogs *)copy)->container = chosen;
+    else
+        ((Api__PodExec *)copy)->container = chosen;
+    return copy;
+}
+
+// The kubelet that the connection leads to, and what it is told. NULL: there is one.
+static const Meta__Status *find_kubelet(actor_t *me, ProtobufCMessage **body,
+                                        const char **ret_kubelet) {
+    const server_t *s = actor_state(me);
+    arena_t *arena = actor_arena(me);
+    const char *node = target_of(*body).node, *why_not;
+    if (*node) {
+        if (!cache_get(&s->cache, &node_kind, node))
+            return status_not_found(arena, "", "nodes", node);
+        why_not = arena_printf(arena, "node %s is not reachable", node);
+    } else {
+        const Meta__Status *refusal = streq(target_of(*body).sub, "proxy")
+                                          ? proxy_target(me, (const Api__PodExec *)*body, body)
+                                          : NULL;
+        if (refusal) return refusal;
+        target_t to = target_of(*body);
+        const cached_t *cached =
+            cache_get(&s->cache, &pod_kind, arena_printf(arena, "%s/%s", to.ns, to.pod));
+        if (!cached) return status_not_found(arena, "", "pods", to.pod);
+        const Core__Pod *pod = cached_object(arena, cached);
+        refusal = pod->spec ? check_container(arena, pod, &to) : NULL;
+        if (refusal) return refusal;
+        node = cached->indexed;
+        if (is_empty(node)) return status_unbound(arena, to.pod);
+        if (!*to.container) *body = (ProtobufCMessage *)with_container(arena, pod, *body);
+        why_not = arena_printf(arena, "node %s, which runs pod %s, is not reachable", node, to.pod);
+    }
+    *ret_kubelet = arena_printf(arena, "kubelet/%s", node);
+    if (actor_is_known(me, *ret_kubelet)) return NULL;
+    return cache_get(&s->cache, &node_kind, node) ? status_from_err(arena, ERR_UNAVAILABLE, why_not)
+                                                  : status_not_found(arena, "", "nodes", node);
+}
+
+static void run(actor_t *me, job_t *job) {
+    relay_t *relay = relay_of_stream(me, job->stream);
+    if (!relay) { // its client is gone
+        job_end(me, job);
+        return;
+    }
+    ProtobufCMessage *body = job_body(me, job);
+    if (!connect_is_admitted(me, job, body)) return;
+    const char *kubelet = NULL;
+    const Meta__Status *refusal = find_kubelet(me, &body, &kubelet);
+    if (refusal) {
+        job_fail_status(me, job, refusal);
+        return;
+    }
+    relay->kubelet =
+        actor_open(me, kubelet, body, relay->window, module_tag(MODULE_RELAYS, relay->id));
+    pass_up(me, relay);
+    job->stream = 0; // the relay's from here on
+    job_end(me, job);
+}
+
+// The relay of a job that was refused or timed out has not begun.
+static void destroy(actor_t *me, job_t *job) {
+    relay_t *relay = job->stream ? relay_of_stream(me, job->stream) : NULL;
+    if (relay) relay_remove(me, relay);
+}
+
+const job_type_t relay_job = {.run = run, .destroy = destroy};
+
+// Would a stream be opened?
+static void check(actor_t *me, job_t *job) {
+    ProtobufCMessage *body = job_body(me, job);
+    if (!connect_is_admitted(me, job, body)) return;
+    const char *kubelet = NULL;
+    const Meta__Status *refusal = find_kubelet(me, &body, &kubelet);
+    if (refusal) {
+        job_fail_status(me, job, refusal);
+        return;
+    }
+    Api__Reply yes = API__REPLY__INIT;
+    caller_reply(me, &job->caller, &yes.base);
+    job_end(me, job);
+}
+
+const job_type_t question_job = {.run = check};
+
+static const Meta__Status *authorize(actor_t *me, const message_t *msg,
+                                     const ProtobufCMessage *body) {
+    const server_t *s = actor_state(me);
+    arena_t *arena = actor_arena(me);
+    target_t to = target_of(body);
+    access_t access = {.verb = to.verb,
+                       .group = "",
+                       .plural = *to.node      ? "nodes"
+                                 : *to.service ? "services"
+                                               : "pods",
+                       .subresource = to.sub,
+                       .ns = to.ns,
+                       .name = *to.node      ? to.node
+                               : *to.service ? to.service
+                                             : to.pod};
+    identity_t who;
+    const Meta__Status *status =
+        request_authenticate(arena, &s->rights, msg->from, msg->principal, body, &who);
+    return status ? status : rights_check(arena, &s->rights, &who, &access);
+}
+
+void relay_open(actor_t *me, const message_t *msg, const ProtobufCMessage *body) {
+    arena_t *arena = actor_arena(me);
+    const Meta__Status *status = authorize(me, msg, body);
+    if (status) {
+        actor_fail_status(me, msg, status_err(status), status->message,
+                          msg_pack(arena, &status->base));
+        return;
+    }
+    if (!msg->stream_window) {
+        job_t *question = job_from_message(me, msg, body, &question_job);
+        if (!question) return;
+        question->wants_revision = true;
+        job_start(me, question);
+        return;
+    }
+    if (imap_len(&relays_of(me)->all) >= RELAYS_MAX) {
+        actor_fail(me, msg, ERR_OVERLOADED, "too many log and exec streams");
+        return;
+    }
+    job_t *job = job_from_message(me, msg, body, &relay_job);
+    if (!job) return;
+    job->wants_revision = true;
+    job->stream =
+        actor_stream_accept(me, msg,
+                            body->descriptor == &api__pod_exec__descriptor ? RELAY_PUSH_WINDOW : 0);
+    relay_t *relay = NEW(relay_t);
+    *relay = (relay_t){.id = ++relays_of(me)->last_id,
+                       .client = job->stream,
+                       .window = msg->stream_window};
+    imap_put(&relays_of(me)->all, relay->id, relay);
+    job_start(me, job);
+}
+
+static const module_reply_t replies[] = {
+    {&api__log_chunk__descriptor, on_chunk},
+    {&api__exec_output__descriptor, on_chunk},
+    {&actor__stream_credit__descriptor, on_push_credit},
+    {NULL},
+};
+
+const module_t relays_module = {
+    .state_size = sizeof(relays_t),
+    .stop = stop,
+    .on_failure = on_end,
+    .on_stream_end = on_end,
+    .on_client_credit = on_client_credit,
+    .on_client_gone = on_client_gone,
+    .replies = replies,
+};
