@@ -3,95 +3,62 @@
 #include "actors/apiserver/webhooks/question.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/format/base64.h"
+#include "runtime/format/json_writer.h"
 #include <strings.h>
 
 // ---- the question -------------------------------------------------------------------------------
-static void add_string(text_t *out, const char *key, const char *value) {
-    text_addf(out, "\"%s\":", key);
-    json_write_string(out, value, strlen(value));
-}
-
 static void add_strings(text_t *out, const char *key, const char *const *values, size_t len) {
-    text_addf(out, "\"%s\":[", key);
-    for (size_t i = 0; i < len; i++) {
-        if (i) text_addc(out, ',');
-        json_write_string(out, values[i], strlen(values[i]));
-    }
-    text_addc(out, ']');
+    json_addf(out, ",'%s':[", key);
+    for (size_t i = 0; i < len; i++) json_addf(out, ",'%s'", values[i]);
+    json_addf(out, "]");
 }
 
-static void add_kind(text_t *out, const char *key, const kind_t *k) {
-    text_addf(out, "\"%s\":{\"group\":\"%s\",\"version\":\"%s\",\"kind\":\"%s\"},", key, k->group,
+static void add_kind(text_t *out, const char *kind_key, const char *resource_key, const kind_t *k) {
+    json_addf(out, ",'%s':{'group':'%s','version':'%s','kind':'%s'}", kind_key, k->group,
               k->version, k->name);
-}
-
-static void add_resource(text_t *out, const char *key, const kind_t *k) {
-    text_addf(out, "\"%s\":{\"group\":\"%s\",\"version\":\"%s\",\"resource\":\"%s\"},", key,
-              k->group, k->version, k->plural);
+    json_addf(out, ",'%s':{'group':'%s','version':'%s','resource':'%s'}", resource_key, k->group,
+              k->version, k->plural);
 }
 
 static void add_user(text_t *out, const identity_t *who) {
-    text_add(out, "\"userInfo\":{");
-    add_string(out, "username", who->user);
-    if (!is_empty(who->uid)) {
-        text_addc(out, ',');
-        add_string(out, "uid", who->uid);
-    }
-    text_addc(out, ',');
+    json_addf(out, ",'userInfo':{'username':'%s'", who->user);
+    if (!is_empty(who->uid)) json_addf(out, ",'uid':'%s'", who->uid);
     add_strings(out, "groups", who->groups, who->groups_len);
-    if (who->extra_len) text_add(out, ",\"extra\":{");
-    for (size_t i = 0; i < who->extra_len; i++) {
-        const Api__Extra *extra = who->extra[i];
-        if (i) text_addc(out, ',');
-        json_write_string(out, extra->key, strlen(extra->key));
-        text_add(out, ":[");
-        for (size_t j = 0; j < extra->n_values; j++) {
-            if (j) text_addc(out, ',');
-            json_write_string(out, extra->values[j], strlen(extra->values[j]));
-        }
-        text_addc(out, ']');
-    }
-    text_add(out, who->extra_len ? "}}," : "},");
+    if (who->extra_len) json_addf(out, ",'extra':{");
+    for (size_t i = 0; i < who->extra_len; i++)
+        add_strings(out, who->extra[i]->key, who->extra[i]->values, who->extra[i]->n_values);
+    json_addf(out, who->extra_len ? "}}" : "}");
 }
 
 static void add_object(text_t *out, const char *key, const kind_t *k, const ProtobufCMessage *obj) {
-    text_addf(out, "\"%s\":", key);
+    json_addf(out, ",'%s':", key);
     if (obj)
         json_write_object(k, obj, out);
     else
-        text_add(out, "null");
-    text_addc(out, ',');
+        json_addf(out, "null");
 }
 
 static void add_about(const deciding_t *d, const kind_t *k, text_t *out) {
     const request_t *r = d->r;
     const char *operation = change_operation(d);
-    add_kind(out, "kind", k);
-    add_resource(out, "resource", k);
-    if (*r->sub) text_addf(out, "\"subResource\":\"%s\",", r->sub);
-    add_kind(out, "requestKind", r->asked);
-    add_resource(out, "requestResource", r->asked);
-    if (*r->sub) text_addf(out, "\"requestSubResource\":\"%s\",", r->sub);
-    if (*r->name) {
-        add_string(out, "name", r->name);
-        text_addc(out, ',');
-    }
+    add_kind(out, "kind", "resource", k);
+    if (*r->sub) json_addf(out, ",'subResource':'%s'", r->sub);
+    add_kind(out, "requestKind", "requestResource", r->asked);
+    if (*r->sub) json_addf(out, ",'requestSubResource':'%s'", r->sub);
+    if (*r->name) json_addf(out, ",'name':'%s'", r->name);
     const char *ns = r->stored == &namespace_kind ? r->name : r->ns;
-    if (*ns) {
-        add_string(out, "namespace", ns);
-        text_addc(out, ',');
-    }
-    text_addf(out, "\"operation\":\"%s\",", operation);
+    if (*ns) json_addf(out, ",'namespace':'%s'", ns);
+    json_addf(out, ",'operation':'%s'", operation);
     add_user(out, &r->who);
-    text_addf(out, "\"dryRun\":%s,", r->dry_run ? "true" : "false");
+    json_addf(out, ",'dryRun':%s", json_bool(r->dry_run));
     static const char *const options[] = {"CreateOptions", "UpdateOptions", "DeleteOptions"};
     const char *kind = NULL;
     for (size_t i = 0; i < LENGTH_OF(options); i++)
         if (strncasecmp(options[i], operation, strlen(operation)) == 0) kind = options[i];
     if (kind)
-        text_addf(out, "\"options\":{\"kind\":\"%s\",\"apiVersion\":\"meta.k8s.io/v1\"}", kind);
+        json_addf(out, ",'options':{'kind':'%s','apiVersion':'meta.k8s.io/v1'}", kind);
     else
-        text_add(out, "\"options\":null"); // of a connection, they are the object
+        json_addf(out, ",'options':null"); // a connection has its options as the object
 }
 
 const text_t *webhook_review_about(const deciding_t *d, const kind_t *k) {
@@ -109,12 +76,10 @@ review_question_t webhook_review_ask(const deciding_t *d, const view_t *view) {
     add_object(&request, "oldObject", view->kind, view->old);
     add_about(d, view->kind, &request);
     const char *uid = question_uid(d->arena, d->r->seed, &request);
-    text_addf(&json,
-              "{\"kind\":\"AdmissionReview\",\"apiVersion\":\"admission.k8s.io/v1\","
-              "\"request\":{\"uid\":\"%s\",",
-              uid);
-    text_addn(&json, request.at, request.len);
-    text_add(&json, "}}");
+    json_addf(&json,
+              "{'kind':'AdmissionReview','apiVersion':'admission.k8s.io/v1',"
+              "'request':{'uid':'%s',%s}}",
+              uid, text_str(&request));
     return (review_question_t){uid, json};
 }
 

@@ -1,8 +1,7 @@
 #include "actors/apiserver/cache/conversion.h"
 #include "actors/apiserver/webhooks/question.h"
 #include "runtime/api/codec/json_read.h"
-
-#define REVIEW "\"kind\":\"ConversionReview\",\"apiVersion\":\"apiextensions.k8s.io/v1\""
+#include "runtime/format/json_writer.h"
 
 // ---- the question -------------------------------------------------------------------------------
 // The row only names the version here: group and kind are the same for all.
@@ -16,15 +15,16 @@ conversion_question_t conversion_ask(arena_t *arena, const kind_t *to, uint64_t 
                                      const versioned_t *objects, size_t len) {
     const Api__KindConversion *conversion = custom_conversion(to);
     text_t request = {.arena = arena}, json = {.arena = arena};
-    text_addf(&request, "\"desiredAPIVersion\":\"%s\",\"objects\":[", kind_api_version(arena, to));
+    json_addf(&request, "'desiredAPIVersion':'%s','objects':[", kind_api_version(arena, to));
     for (size_t i = 0; i < len; i++) {
         if (i) text_addc(&request, ',');
         add_object(&request, to, &objects[i]);
     }
     const char *uid = question_uid(arena, seed, &request);
-    text_addf(&json, "{" REVIEW ",\"request\":{\"uid\":\"%s\",", uid);
-    text_addn(&json, request.at, request.len);
-    text_add(&json, "]}}");
+    json_addf(&json,
+              "{'kind':'ConversionReview','apiVersion':'apiextensions.k8s.io/v1',"
+              "'request':{'uid':'%s',%s]}}",
+              uid, text_str(&request));
     const webhook_place_t place = {.url = conversion->url,
                                    .ns = conversion->namespace_,
                                    .name = conversion->service,

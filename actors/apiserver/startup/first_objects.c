@@ -8,6 +8,7 @@
 #include "runtime/api/helpers/cluster_ranges.h"
 #include "runtime/api/helpers/flowcontrol.h"
 #include "runtime/api/message/packed.h"
+#include "runtime/format/json_writer.h"
 
 static void want_namespace(actor_t *me, const char *name) {
     Core__Namespace *ns = MSG_NEW(actor_arena(me), Core__Namespace, core__namespace__descriptor);
@@ -33,10 +34,8 @@ static void share_service_range(actor_t *me) {
     // Masters with different ranges must not overwrite each other: the Service's address decides.
     if (published && !streq(or_empty(service->spec->clusterip), alloc_first_ip(arena, &s->ranges)))
         return;
-    const char *json =
-        arena_printf(arena,
-                     "{\"metadata\":{\"annotations\":{\"" CLUSTER_SERVICE_RANGE_KEY "\":\"%s\"}}}",
-                     range);
+    const char *json = json_printf(arena, "{'metadata':{'annotations':{'%s':'%s'}}}",
+                                   CLUSTER_SERVICE_RANGE_KEY, range);
     Api__Resource resource = first_resource(&service_kind, "kubernetes");
     resource.namespace_ = "default";
     Api__Patch patch = API__PATCH__INIT;
@@ -121,10 +120,10 @@ static void apply_flow_status(actor_t *me, const char *name, const char *level) 
     dangling->lasttransitiontime = time_new(arena, actor_wall_ms(me));
     const kind_t *k = &flowschema_kind;
     text_t json = {.arena = arena};
-    text_addf(&json, "{\"apiVersion\":\"%s\",\"kind\":\"%s\",\"status\":{\"conditions\":[",
+    json_addf(&json, "{'apiVersion':'%s','kind':'%s','status':{'conditions':[",
               kind_api_version(arena, k), k->name);
     json_write_msg(&dangling->base, &json);
-    text_add(&json, "]}}");
+    json_addf(&json, "]}}");
     Api__Resource resource = first_resource(k, name);
     resource.subresource = "status";
     Apply__Manifest apply = APPLY__MANIFEST__INIT;
