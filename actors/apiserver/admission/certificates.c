@@ -6,7 +6,7 @@
 #define GROUP_NAME    "certificates.k8s.io"
 #define SIGNER_CLIENT "kubernetes.io/kube-apiserver-client"
 
-typedef Certificates__CertificateSigningRequest csr_t;
+typedef Certificates__CertificateSigningRequest admitted_csr_t;
 
 // The right is one to the signer's name, or to all of its domain: "kubernetes.io/*".
 static bool may_use(const deciding_t *d, const char *verb, const char *signer) {
@@ -17,16 +17,16 @@ static bool may_use(const deciding_t *d, const char *verb, const char *signer) {
     return rights_allow(d->world->rights, &d->r->who, &what);
 }
 
-static bool is_same_status(const csr_t *a, const csr_t *b) {
+static bool is_same_status(const admitted_csr_t *a, const admitted_csr_t *b) {
     return a->status && b->status ? msg_equal(&a->status->base, &b->status->base)
                                   : a->status == b->status;
 }
 
 static bool check_decider(deciding_t *d) {
-    const csr_t *old = (const csr_t *)d->old;
+    const admitted_csr_t *old = (const admitted_csr_t *)d->old;
     const char *signer = old->spec ? or_empty(old->spec->signername) : "";
     bool approves = streq(d->r->sub, "approval");
-    if (!approves && is_same_status(old, (const csr_t *)d->obj)) return true;
+    if (!approves && is_same_status(old, (const admitted_csr_t *)d->obj)) return true;
     if (may_use(d, approves ? "approve" : "sign", signer)) return true;
     return plugin_forbid(d, arena_printf(d->arena,
                                          "user not permitted to %s requests with signerName \"%s\"",
@@ -35,7 +35,8 @@ static bool check_decider(deciding_t *d) {
 
 // A certificate of this group could never be taken back.
 static bool check_request(deciding_t *d) {
-    const Certificates__CertificateSigningRequestSpec *spec = ((const csr_t *)d->obj)->spec;
+    const Certificates__CertificateSigningRequestSpec *spec =
+        ((const admitted_csr_t *)d->obj)->spec;
     if (!spec || !streq(or_empty(spec->signername), SIGNER_CLIENT)) return true;
     pkcs10_t request;
     why_t why;

@@ -84,10 +84,10 @@ typedef struct {
     quantities_t requests, limits;
     text_t told; // what is wrong
     size_t told_len;
-} check_t;
+} limits_check_t;
 
-static void tell(check_t *c, const char *fmt, ...) PRINTF_LIKE(2, 3);
-static void tell(check_t *c, const char *fmt, ...) {
+static void tell(limits_check_t *c, const char *fmt, ...) PRINTF_LIKE(2, 3);
+static void tell(limits_check_t *c, const char *fmt, ...) {
     va_list args;
     va_start(args, fmt);
     if (c->told_len++) text_add(&c->told, ", ");
@@ -95,7 +95,7 @@ static void tell(check_t *c, const char *fmt, ...) {
     va_end(args);
 }
 
-static void check_min(check_t *c, const quantities_item_t *min) {
+static void check_min(limits_check_t *c, const quantities_item_t *min) {
     const quantities_item_t *request = quantities_find(&c->requests, min->name);
     const quantities_item_t *limit = quantities_find(&c->limits, min->name);
     const char *least = quantities_text(c->arena, min);
@@ -111,7 +111,7 @@ static void check_min(check_t *c, const quantities_item_t *min) {
 }
 
 // Volume claims have requests only.
-static void check_max(check_t *c, const quantities_item_t *max, bool has_limits) {
+static void check_max(limits_check_t *c, const quantities_item_t *max, bool has_limits) {
     const quantities_item_t *request = quantities_find(&c->requests, max->name);
     const quantities_item_t *limit = quantities_find(&c->limits, max->name);
     const char *most = quantities_text(c->arena, max);
@@ -126,7 +126,7 @@ static void check_max(check_t *c, const quantities_item_t *max, bool has_limits)
              quantities_text(c->arena, request));
 }
 
-static void check_ratio(check_t *c, const quantities_item_t *max) {
+static void check_ratio(limits_check_t *c, const quantities_item_t *max) {
     const quantities_item_t *request = quantities_find(&c->requests, max->name);
     const quantities_item_t *limit = quantities_find(&c->limits, max->name);
     const char *most = quantities_text(c->arena, max);
@@ -144,7 +144,7 @@ static void check_ratio(check_t *c, const quantities_item_t *max) {
              c->type, most, ratio);
 }
 
-static void check_item(check_t *c, const Core__LimitRangeItem *item, bool has_limits) {
+static void check_item(limits_check_t *c, const Core__LimitRangeItem *item, bool has_limits) {
     quantities_t min = quantities_read(c->arena, item->min, item->n_min);
     quantities_t max = quantities_read(c->arena, item->max, item->n_max);
     quantities_t ratio =
@@ -154,7 +154,7 @@ static void check_item(check_t *c, const Core__LimitRangeItem *item, bool has_li
     for (size_t i = 0; has_limits && i < ratio.len; i++) check_ratio(c, &ratio.at[i]);
 }
 
-static void check_container(check_t *c, const Core__LimitRangeItem *item,
+static void check_container(limits_check_t *c, const Core__LimitRangeItem *item,
                             const Core__Container *container) {
     const Core__ResourceRequirements *r = container->resources;
     c->requests = quantities_read(c->arena, r ? r->requests : NULL, r ? r->n_requests : 0);
@@ -162,7 +162,8 @@ static void check_container(check_t *c, const Core__LimitRangeItem *item,
     check_item(c, item, true);
 }
 
-static void check_pod(check_t *c, const Core__LimitRangeItem *item, const Core__PodSpec *spec) {
+static void check_pod(limits_check_t *c, const Core__LimitRangeItem *item,
+                      const Core__PodSpec *spec) {
     if (streq(c->type, "Pod")) {
         c->requests = pod_requests(c->arena, spec);
         c->limits = pod_limits(c->arena, spec);
@@ -174,7 +175,7 @@ static void check_pod(check_t *c, const Core__LimitRangeItem *item, const Core__
         check_container(c, item, spec->initcontainers[i]);
 }
 
-static void check_claim(check_t *c, const Core__LimitRangeItem *item,
+static void check_claim(limits_check_t *c, const Core__LimitRangeItem *item,
                         const Core__PersistentVolumeClaimSpec *spec) {
     const Core__VolumeResourceRequirements *r = spec ? spec->resources : NULL;
     if (!streq(c->type, "PersistentVolumeClaim")) return;
@@ -191,7 +192,7 @@ bool limits_validate(deciding_t *d) {
     found_t ranges = decide_list(d, &limitrange_kind, d->r->ns);
     for (size_t i = 0; i < ranges.len; i++) {
         const Core__LimitRangeSpec *spec = ((const Core__LimitRange *)ranges.at[i])->spec;
-        check_t c = {.arena = d->arena, .told.arena = d->arena};
+        limits_check_t c = {.arena = d->arena, .told.arena = d->arena};
         for (size_t k = 0; spec && k < spec->n_limits; k++) {
             c.type = or_empty(spec->limits[k]->type);
             if (pod)

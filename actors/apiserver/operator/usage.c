@@ -20,8 +20,8 @@ typedef struct {
     char *label_selector;
 } usage_work_t;
 
-typedef MetricsV1beta1__PodMetrics pod_metrics_t;
-typedef MetricsV1beta1__NodeMetrics node_metrics_t;
+typedef MetricsV1beta1__PodMetrics usage_pod_metrics_t;
+typedef MetricsV1beta1__NodeMetrics usage_node_metrics_t;
 
 static void destroy(actor_t *me, job_t *job) {
     usage_work_t *work = job->work;
@@ -35,10 +35,10 @@ static void destroy(actor_t *me, job_t *job) {
 }
 
 // ---- asking -------------------------------------------------------------------------------------
-typedef VEC(char *) names_t;
+typedef VEC(char *) usage_names_t;
 
 static void collect(void *arg, const char *address, const char *process) {
-    vec_push((names_t *)arg, str_dup(address));
+    vec_push((usage_names_t *)arg, str_dup(address));
 }
 
 static const cached_t *pod_of(actor_t *me, const char *ns, const char *name) {
@@ -59,7 +59,7 @@ static const char *only_kubelet(actor_t *me, const usage_work_t *work) {
 
 // Of a list of one namespace only the nodes of its pods are asked: each autoscaler lists its own
 // pods every few seconds.
-static void collect_nodes(actor_t *me, const usage_work_t *work, names_t *kubelets) {
+static void collect_nodes(actor_t *me, const usage_work_t *work, usage_names_t *kubelets) {
     const server_t *s = actor_state(me);
     arena_t *arena = actor_arena(me);
     const selector_t *labels;
@@ -86,7 +86,7 @@ static void collect_nodes(actor_t *me, const usage_work_t *work, names_t *kubele
 static void ask(actor_t *me, job_t *job) {
     usage_work_t *work = job->work;
     const char *only = only_kubelet(me, work);
-    names_t kubelets = {0};
+    usage_names_t kubelets = {0};
     if (!only && work->kind == &podmetrics_kind && *work->ns)
         collect_nodes(me, work, &kubelets);
     else if (!only)
@@ -107,10 +107,10 @@ static const char *quantity_text(arena_t *arena, int64_t amount, const char *suf
     return arena_printf(arena, "%lld%s", (long long)amount, amount ? suffix : "");
 }
 
-typedef MetricsV1beta1__NodeMetrics__UsageEntry amount_t;
-static amount_t *amount(arena_t *arena, const ProtobufCMessageDescriptor *entry, const char *name,
-                        const char *text) {
-    amount_t *one = MSG_NEW(arena, amount_t, *entry);
+typedef MetricsV1beta1__NodeMetrics__UsageEntry usage_amount_t;
+static usage_amount_t *amount(arena_t *arena, const ProtobufCMessageDescriptor *entry,
+                              const char *name, const char *text) {
+    usage_amount_t *one = MSG_NEW(arena, usage_amount_t, *entry);
     one->key = name;
     one->value = MSG_NEW(arena, Resource__Quantity, resource__quantity__descriptor);
     one->value->string = text;
@@ -118,9 +118,9 @@ static amount_t *amount(arena_t *arena, const ProtobufCMessageDescriptor *entry,
 }
 
 // Entries of both kinds of map have one layout.
-static amount_t **amounts(arena_t *arena, const ProtobufCMessageDescriptor *entry,
-                          const Usage__Amounts *used) {
-    amount_t **two = ARENA_ARRAY(arena, amount_t *, 2);
+static usage_amount_t **amounts(arena_t *arena, const ProtobufCMessageDescriptor *entry,
+                                const Usage__Amounts *used) {
+    usage_amount_t **two = ARENA_ARRAY(arena, usage_amount_t *, 2);
     two[0] = amount(arena, entry, "cpu", quantity_text(arena, used->cpu_nanocores, "n"));
     two[1] = amount(arena, entry, "memory", quantity_text(arena, used->memory_bytes / 1024, "Ki"));
     return two;
@@ -136,7 +136,8 @@ static Meta__Duration *window(arena_t *arena, const Usage__NodeUsage *usage) {
 static ProtobufCMessage *node_metrics(actor_t *me, const Usage__NodeUsage *usage) {
     const server_t *s = actor_state(me);
     arena_t *arena = actor_arena(me);
-    node_metrics_t *m = MSG_NEW(arena, node_metrics_t, metrics_v1beta1__node_metrics__descriptor);
+    usage_node_metrics_t *m =
+        MSG_NEW(arena, usage_node_metrics_t, metrics_v1beta1__node_metrics__descriptor);
     Meta__ObjectMeta *meta = object_meta(arena, &m->base);
     const cached_t *node = cache_get(&s->cache, &node_kind, usage->node);
     const Meta__ObjectMeta *of = node ? object_meta_read(cached_object(arena, node)) : NULL;
@@ -154,7 +155,8 @@ static ProtobufCMessage *node_metrics(actor_t *me, const Usage__NodeUsage *usage
 static ProtobufCMessage *pod_metrics(actor_t *me, const Usage__NodeUsage *usage, size_t *at) {
     arena_t *arena = actor_arena(me);
     const Usage__ContainerUsage *first = usage->containers[*at];
-    pod_metrics_t *m = MSG_NEW(arena, pod_metrics_t, metrics_v1beta1__pod_metrics__descriptor);
+    usage_pod_metrics_t *m =
+        MSG_NEW(arena, usage_pod_metrics_t, metrics_v1beta1__pod_metrics__descriptor);
     Meta__ObjectMeta *meta = object_meta(arena, &m->base);
     const cached_t *pod = pod_of(me, first->namespace_, first->pod);
     const Meta__ObjectMeta *of = pod ? object_meta_read(cached_object(arena, pod)) : NULL;
@@ -181,10 +183,10 @@ static ProtobufCMessage *pod_metrics(actor_t *me, const Usage__NodeUsage *usage,
     return pod ? &m->base : NULL; // deleted meanwhile
 }
 
-typedef VEC(ProtobufCMessage *) objects_t;
+typedef VEC(ProtobufCMessage *) usage_objects_t;
 
 static void add_objects(actor_t *me, const usage_work_t *work, const Usage__NodeUsage *usage,
-                        objects_t *all) {
+                        usage_objects_t *all) {
     if (work->kind == &nodemetrics_kind) {
         vec_push(all, node_metrics(me, usage));
         return;
@@ -203,7 +205,7 @@ static int by_name(const void *a, const void *b) {
     return order ? order : strcmp(x->name, y->name);
 }
 
-static const ProtobufCMessage *find(const objects_t *all, const char *name) {
+static const ProtobufCMessage *find(const usage_objects_t *all, const char *name) {
     for (size_t i = 0; i < all->len; i++)
         if (streq(object_meta_read(all->at[i])->name, name)) return all->at[i];
     return NULL;
@@ -213,7 +215,7 @@ static void finish(actor_t *me, job_t *job) {
     arena_t *arena = actor_arena(me);
     const usage_work_t *work = job->work;
     const kind_t *k = work->kind;
-    objects_t all = {0};
+    usage_objects_t all = {0};
     for (size_t i = 0; i < work->usages.len; i++) {
         const Usage__NodeUsage *usage =
             msg_unpack_own(arena, &usage__node_usage__descriptor, blob_bytes(work->usages.at[i]));

@@ -23,7 +23,7 @@ present_t request_present(actor_t *me, const request_t *r) {
 typedef struct {
     actor_t *me;
     bool is_used;
-} lookup_t;
+} present_lookup_t;
 
 // Pods are many and seldom looked up, so the cache does not keep them unpacked.
 static const ProtobufCMessage *object_of(arena_t *arena, cached_t *cached) {
@@ -33,7 +33,7 @@ static const ProtobufCMessage *object_of(arena_t *arena, cached_t *cached) {
 
 static const ProtobufCMessage *find_object(void *arg, const kind_t *k, const char *ns,
                                            const char *name) {
-    lookup_t *lookup = arg;
+    present_lookup_t *lookup = arg;
     const server_t *s = actor_state(lookup->me);
     lookup->is_used = true;
     cached_t *cached = cache_get(&s->cache, k, keys_path(actor_arena(lookup->me), k, ns, name));
@@ -41,7 +41,7 @@ static const ProtobufCMessage *find_object(void *arg, const kind_t *k, const cha
 }
 
 static found_t list_objects(void *arg, const kind_t *k, const char *ns) {
-    lookup_t *lookup = arg;
+    present_lookup_t *lookup = arg;
     const server_t *s = actor_state(lookup->me);
     arena_t *arena = actor_arena(lookup->me);
     cached_list_t cached = {0};
@@ -67,13 +67,13 @@ static namespace_state_t namespace_of(const server_t *s, const request_t *r) {
 }
 
 bool world_was_searched(const world_t *world) {
-    return ((const lookup_t *)world->lookup_arg)->is_used;
+    return ((const present_lookup_t *)world->lookup_arg)->is_used;
 }
 
 world_t request_world(actor_t *me, const request_t *r) {
     server_t *s = actor_state(me);
-    lookup_t *lookup = ARENA_NEW(actor_arena(me), lookup_t);
-    *lookup = (lookup_t){.me = me};
+    present_lookup_t *lookup = ARENA_NEW(actor_arena(me), present_lookup_t);
+    *lookup = (present_lookup_t){.me = me};
     world_t world = {
         .now_wall_ms = actor_wall_ms(me),
         .ns = namespace_of(s, r),

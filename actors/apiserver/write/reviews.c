@@ -117,10 +117,10 @@ typedef struct {
     Authorization__ResourceRule **resources;
     Authorization__NonResourceRule **paths;
     size_t resources_len, paths_len; // counted first, then filled
-} rules_t;
+} review_rules_t;
 
 static bool count_rule(void *arg, const rbac_binding_t *by, const Rbac__PolicyRule *rule) {
-    rules_t *rules = arg;
+    review_rules_t *rules = arg;
     rules->resources_len += rule->n_resources > 0;
     rules->paths_len += rule->n_nonresourceurls > 0;
     return true;
@@ -128,7 +128,7 @@ static bool count_rule(void *arg, const rbac_binding_t *by, const Rbac__PolicyRu
 
 // The rules belong to the index, which lives longer than this decision.
 static bool add_rule(void *arg, const rbac_binding_t *by, const Rbac__PolicyRule *rule) {
-    rules_t *rules = arg;
+    review_rules_t *rules = arg;
     if (rule->n_resources) {
         Authorization__ResourceRule *r = MSG_NEW(rules->arena, Authorization__ResourceRule,
                                                  authorization__resource_rule__descriptor);
@@ -152,7 +152,7 @@ static bool review_rules(deciding_t *d, ProtobufCMessage *obj) {
     Authorization__SelfSubjectRulesReview *review = (Authorization__SelfSubjectRulesReview *)obj;
     const char *ns = review->spec ? or_empty(review->spec->namespace_) : "";
     if (!*ns) return decide_fail(d, status_bad_request(d->arena, "no namespace on request"));
-    rules_t rules = {.arena = d->arena};
+    review_rules_t rules = {.arena = d->arena};
     const rbac_index_t *rbac = d->world->rights->rbac;
     if (rbac) rbac_index_visit(rbac, &d->r->who, ns, count_rule, &rules);
     rules.resources = ARENA_ARRAY(d->arena, Authorization__ResourceRule *, rules.resources_len + 1);

@@ -4,9 +4,9 @@
 #include "k8s/certificates_v1.pb-c.h"
 #include "runtime/api/message/conditions.h"
 
-typedef Certificates__CertificateSigningRequest csr_t;
+typedef Certificates__CertificateSigningRequest server_csr_t;
 typedef Certificates__CertificateSigningRequestSpec csr_spec_t;
-typedef Certificates__CertificateSigningRequestSpec__ExtraEntry extra_t;
+typedef Certificates__CertificateSigningRequestSpec__ExtraEntry server_csr_extra_t;
 
 // ---- certificate requests -----------------------------------------------------------------------
 static void set_requester(deciding_t *d, csr_spec_t *spec) {
@@ -18,10 +18,10 @@ static void set_requester(deciding_t *d, csr_spec_t *spec) {
                        ? arena_dup(d->arena, who->groups, who->groups_len * sizeof *who->groups)
                        : NULL;
     spec->n_extra = 0;
-    spec->extra = ARENA_ARRAY(d->arena, extra_t *, who->extra_len + 1);
+    spec->extra = ARENA_ARRAY(d->arena, server_csr_extra_t *, who->extra_len + 1);
     for (size_t i = 0; i < who->extra_len; i++) {
-        extra_t *entry =
-            MSG_NEW(d->arena, extra_t,
+        server_csr_extra_t *entry =
+            MSG_NEW(d->arena, server_csr_extra_t,
                     certificates__certificate_signing_request_spec__extra_entry__descriptor);
         entry->key = who->extra[i]->key;
         entry->value =
@@ -32,12 +32,12 @@ static void set_requester(deciding_t *d, csr_spec_t *spec) {
     }
 }
 
-static const Certificates__CertificateSigningRequestCondition *condition_of(const csr_t *csr,
+static const Certificates__CertificateSigningRequestCondition *condition_of(const server_csr_t *csr,
                                                                             const char *type) {
     return CONDITION_OF(csr ? csr->status : NULL, type);
 }
 
-static void set_condition_times(deciding_t *d, csr_t *csr, const csr_t *old) {
+static void set_condition_times(deciding_t *d, server_csr_t *csr, const server_csr_t *old) {
     Meta__Time *now = time_new(d->arena, d->world->now_wall_ms);
     for (size_t i = 0; csr->status && i < csr->status->n_conditions; i++) {
         Certificates__CertificateSigningRequestCondition *c = csr->status->conditions[i];
@@ -67,9 +67,9 @@ void fill_server_fields(deciding_t *d) {
     const kind_t *k = d->r->stored;
     bool is_status = d->change == CHANGE_STATUS;
     if (k == &certificatesigningrequest_kind && d->change == CHANGE_CREATE)
-        set_requester(d, ((csr_t *)d->obj)->spec);
+        set_requester(d, ((server_csr_t *)d->obj)->spec);
     else if (k == &certificatesigningrequest_kind && is_status)
-        set_condition_times(d, (csr_t *)d->obj, (const csr_t *)d->old);
+        set_condition_times(d, (server_csr_t *)d->obj, (const server_csr_t *)d->old);
     else if (k == &persistentvolume_kind && is_status)
         set_phase_time(d, (Core__PersistentVolume *)d->obj, (const Core__PersistentVolume *)d->old);
 }
