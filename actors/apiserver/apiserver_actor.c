@@ -209,9 +209,9 @@ static const module_t *module_of(uint64_t tag) {
 
 static void on_reply(actor_t *me, const message_t *msg, const void *body) {
     const ProtobufCMessageDescriptor *type = ((const ProtobufCMessage *)body)->descriptor;
-    const module_reply_t *row = module_of(msg->tag)->replies;
-    while (row && row->type && row->type != type) row++;
-    if (row && row->type) row->handle(me, msg, body);
+    const module_reply_t *rows = module_of(msg->tag)->replies;
+    for (size_t i = 0; i < MODULE_REPLIES_MAX && rows[i].type; i++)
+        if (rows[i].type == type) rows[i].handle(me, msg, body);
 }
 
 static void on_faults(actor_t *me, const message_t *msg, const void *body) {

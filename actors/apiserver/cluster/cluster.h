@@ -13,10 +13,10 @@ typedef struct {
     elections_t elections;
     liveness_t liveness;
     VEC(char *) peers; // the other API servers; see look_for_peers
-} cluster_state_t;
+} cluster_shared_t;
 
 // ---- leaders.c ----------------------------------------------------------------------------------
-cluster_state_t *cluster_state(actor_t *me);
+cluster_shared_t *cluster_shared(actor_t *me);
 void leaders_on_elect(actor_t *me, const message_t *msg, const Api__Elect *elect);
 void leaders_on_renew(actor_t *me, const message_t *msg, const Api__Renew *renew);
 void leaders_on_key(actor_t *me, bytes_t key, bytes_t value); // called by the feed

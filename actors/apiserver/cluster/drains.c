@@ -232,10 +232,8 @@ static void stop(actor_t *me) {
     map_done(&d->proxies);
 }
 
-const module_t drains_module = {
-    .state_size = sizeof(drains_t),
-    .stop = stop,
-    .settle = settle,
-    .on_timer = on_timer,
-    .on_down = on_down,
-};
+const module_t drains_module = {.state_size = sizeof(drains_t),
+                                .stop = stop,
+                                .settle = settle,
+                                .on_timer = on_timer,
+                                .on_down = on_down};

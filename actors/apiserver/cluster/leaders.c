@@ -15,7 +15,7 @@ typedef struct {
 } candidate_t;
 
 typedef struct {
-    cluster_state_t cluster;
+    cluster_shared_t cluster;
     VEC(candidate_t) candidates; // held answers
     int64_t woke_ms;             // this process had not run for a while until then; 0: never
     int64_t peers_at_ms;
@@ -23,7 +23,7 @@ typedef struct {
 
 static void leaders_look(actor_t *me);
 
-cluster_state_t *cluster_state(actor_t *me) {
+cluster_shared_t *cluster_shared(actor_t *me) {
     leaders_t *leaders = module_state(me, MODULE_LEADERS);
     return &leaders->cluster;
 }
@@ -210,7 +210,7 @@ static void take_swap(actor_t *me, uint64_t role, const Store__TxnReply *reply) 
 // What is said to one of us, all must hear: a candidate, or whoever listens to the nodes, may be
 // with another. Nothing of it needs to arrive.
 typedef struct {
-    cluster_state_t *cluster;
+    cluster_shared_t *cluster;
     const char *me;
 } peers_t;
 
@@ -423,16 +423,9 @@ static void stop(actor_t *me) {
     vec_done(&leaders->cluster.peers);
 }
 
-static const module_reply_t replies[] = {
-    {&store__txn_reply__descriptor, on_swap},
-    {NULL},
-};
-
-const module_t leaders_module = {
-    .state_size = sizeof(leaders_t),
-    .stop = stop,
-    .on_timer = on_timer,
-    .on_failure = on_failure,
-    .on_down = on_down,
-    .replies = replies,
-};
+const module_t leaders_module = {.state_size = sizeof(leaders_t),
+                                 .stop = stop,
+                                 .on_timer = on_timer,
+                                 .on_failure = on_failure,
+                                 .on_down = on_down,
+                                 .replies = {{&store__txn_reply__descriptor, on_swap}}};

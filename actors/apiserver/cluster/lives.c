@@ -18,7 +18,7 @@ typedef struct {
 } lives_t;
 
 static void hear_node(actor_t *me, const char *node, uint64_t incarnation, int64_t heard_ms) {
-    cluster_state_t *cluster = cluster_state(me);
+    cluster_shared_t *cluster = cluster_shared(me);
     lives_t *lives = module_state(me, MODULE_LIVES);
     if (is_empty(node)) return;
     if (!liveness_heard(&cluster->liveness, node, incarnation, heard_ms))
@@ -30,7 +30,7 @@ static void hear_node(actor_t *me, const char *node, uint64_t incarnation, int64
 
 // The nodes that reported since the last time, in one message.
 static void lives_gossip(actor_t *me) {
-    cluster_state_t *cluster = cluster_state(me);
+    cluster_shared_t *cluster = cluster_shared(me);
     lives_t *lives = module_state(me, MODULE_LIVES);
     arena_t *arena = actor_arena(me);
     int64_t now_ms = actor_now_ms(me);
@@ -56,7 +56,7 @@ static void lives_gossip(actor_t *me) {
 
 static void gossip_soon(actor_t *me) {
     enum { GOSSIP_MS = 100 };
-    cluster_state_t *cluster = cluster_state(me);
+    cluster_shared_t *cluster = cluster_shared(me);
     lives_t *lives = module_state(me, MODULE_LIVES);
     look_for_peers(me);
     if (cluster->peers.len == 0 || lives->gossip_is_set) return;
@@ -105,7 +105,7 @@ static void lives_check(actor_t *me) {
 }
 
 static void on_checked(actor_t *me, const message_t *msg, const void *body) {
-    cluster_state_t *cluster = cluster_state(me);
+    cluster_shared_t *cluster = cluster_shared(me);
     lives_t *lives = module_state(me, MODULE_LIVES);
     liveness_end_check(&cluster->liveness, actor_now_ms(me));
     lives->listeners_dirty = true;
@@ -116,7 +116,7 @@ static void on_check_failed(actor_t *me, const message_t *msg, const module_fail
 }
 
 static void tell_listener(actor_t *me, listening_t *one, int64_t *next_ms) {
-    cluster_state_t *cluster = cluster_state(me);
+    cluster_shared_t *cluster = cluster_shared(me);
     arena_t *arena = actor_arena(me);
     if (actor_stream_credit(me, one->stream) == 0) return; // told when credit returns
     node_news_list_t news = {0};
@@ -181,7 +181,7 @@ static void on_client_gone(actor_t *me, uint64_t stream) {
 
 // A kubelet that goes on reporting counts as a new one.
 void lives_forget(actor_t *me, bytes_t node) {
-    cluster_state_t *cluster = cluster_state(me);
+    cluster_shared_t *cluster = cluster_shared(me);
     lives_t *lives = module_state(me, MODULE_LIVES);
     const char *name = arena_strndup(actor_arena(me), (const char *)node.at, node.len);
     liveness_forget(&cluster->liveness, name);
@@ -206,18 +206,11 @@ static void stop(actor_t *me) {
     vec_done(&lives->listening);
 }
 
-static const module_reply_t replies[] = {
-    {&store__range_reply__descriptor, on_checked},
-    {NULL},
-};
-
-const module_t lives_module = {
-    .state_size = sizeof(lives_t),
-    .stop = stop,
-    .settle = settle,
-    .on_timer = on_timer,
-    .on_failure = on_check_failed,
-    .on_client_credit = on_client_credit,
-    .on_client_gone = on_client_gone,
-    .replies = replies,
-};
+const module_t lives_module = {.state_size = sizeof(lives_t),
+                               .stop = stop,
+                               .settle = settle,
+                               .on_timer = on_timer,
+                               .on_failure = on_check_failed,
+                               .on_client_credit = on_client_credit,
+                               .on_client_gone = on_client_gone,
+                               .replies = {{&store__range_reply__descriptor, on_checked}}};

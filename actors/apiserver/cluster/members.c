@@ -6,7 +6,7 @@ enum { MEMBER_ASKS_MAX = 64 };
 
 void members_on_wish(actor_t *me, const message_t *msg, const void *body) {
     imap_t *asks = module_state(me, MODULE_MEMBERS); // ask id -> caller_t *
-    const election_t *controllers = elections_of(&cluster_state(me)->elections, "controllers");
+    const election_t *controllers = elections_of(&cluster_shared(me)->elections, "controllers");
     // The store does not compare epochs of these messages.
     if (!msg->epoch || (controllers && msg->epoch < controllers->epoch)) {
         actor_fail(me, msg, ERR_DEPOSED, "another controllers actor leads");
@@ -46,14 +46,7 @@ static void stop(actor_t *me) {
     imap_done(asks);
 }
 
-static const module_reply_t replies[] = {
-    {&store__member_reply__descriptor, on_reply},
-    {NULL},
-};
-
-const module_t members_module = {
-    .state_size = sizeof(imap_t),
-    .stop = stop,
-    .on_failure = on_failure,
-    .replies = replies,
-};
+const module_t members_module = {.state_size = sizeof(imap_t),
+                                 .stop = stop,
+                                 .on_failure = on_failure,
+                                 .replies = {{&store__member_reply__descriptor, on_reply}}};

@@ -239,9 +239,7 @@ static void stop(actor_t *me) {
     vec_done(&state->groups);
 }
 
-const module_t definitions_module = {
-    .state_size = sizeof(definitions_state_t),
-    .stop = stop,
-    .settle = settle,
-    .on_timer = on_timer,
-};
+const module_t definitions_module = {.state_size = sizeof(definitions_state_t),
+                                     .stop = stop,
+                                     .settle = settle,
+                                     .on_timer = on_timer};

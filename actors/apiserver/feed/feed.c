@@ -313,18 +313,11 @@ static void stop(actor_t *me) {
     free(feed->load_from);
 }
 
-static const module_reply_t replies[] = {
-    {&store__watch_events__descriptor, on_events},
-    {&store__range_reply__descriptor, on_page},
-    {NULL},
-};
-
-const module_t feed_module = {
-    .state_size = sizeof(feed_state_t),
-    .start = feed_start,
-    .stop = stop,
-    .on_timer = on_timer,
-    .on_failure = on_failure,
-    .on_stream_end = on_lost,
-    .replies = replies,
-};
+const module_t feed_module = {.state_size = sizeof(feed_state_t),
+                              .start = feed_start,
+                              .stop = stop,
+                              .on_timer = on_timer,
+                              .on_failure = on_failure,
+                              .on_stream_end = on_lost,
+                              .replies = {{&store__watch_events__descriptor, on_events},
+                                          {&store__range_reply__descriptor, on_page}}};

@@ -245,13 +245,6 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
         actors_on_silence(me, id, msg->from);
 }
 
-static const module_reply_t replies[] = {
-    {&actor__actor_infos__descriptor, on_infos},
-    {&actor__done__descriptor, on_done},
-    {NULL},
-};
-
-const module_t actors_module = {
-    .on_failure = on_failure,
-    .replies = replies,
-};
+const module_t actors_module = {.on_failure = on_failure,
+                                .replies = {{&actor__actor_infos__descriptor, on_infos},
+                                            {&actor__done__descriptor, on_done}}};

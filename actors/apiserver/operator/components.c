@@ -6,7 +6,7 @@
 enum { LEADER_SILENCE_MAX_MS = 5000 };
 
 static bool is_led(actor_t *me, const char *role) {
-    const elections_t *elections = &cluster_state(me)->elections;
+    const elections_t *elections = &cluster_shared(me)->elections;
     for (size_t i = 0; i < elections->all.len; i++) {
         const election_t *one = &elections->all.at[i];
         if (streq(one->role, role))

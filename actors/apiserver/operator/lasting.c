@@ -181,7 +181,4 @@ static void stop(actor_t *me) {
     map_done(&s->told);
 }
 
-const module_t lasting_module = {
-    .state_size = sizeof(lasting_t),
-    .stop = stop,
-};
+const module_t lasting_module = {.state_size = sizeof(lasting_t), .stop = stop};

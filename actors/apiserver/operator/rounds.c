@@ -188,15 +188,11 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
     take(me, msg, failure->err, failure->why);
 }
 
-static const module_reply_t replies[] = {
-    {&actor__actor_infos__descriptor, on_answer},  {&actor__metrics__descriptor, on_answer},
-    {&actor__dead_letters__descriptor, on_answer}, {&actor__faults__descriptor, on_answer},
-    {&actor__done__descriptor, on_answer},         {NULL},
-};
-
-const module_t rounds_module = {
-    .state_size = sizeof(rounds_t),
-    .stop = stop,
-    .on_failure = on_failure,
-    .replies = replies,
-};
+const module_t rounds_module = {.state_size = sizeof(rounds_t),
+                                .stop = stop,
+                                .on_failure = on_failure,
+                                .replies = {{&actor__actor_infos__descriptor, on_answer},
+                                            {&actor__metrics__descriptor, on_answer},
+                                            {&actor__dead_letters__descriptor, on_answer},
+                                            {&actor__faults__descriptor, on_answer},
+                                            {&actor__done__descriptor, on_answer}}};

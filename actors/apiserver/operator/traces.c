@@ -120,14 +120,7 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
     take(me, tag_id(msg->tag), NULL);
 }
 
-static const module_reply_t replies[] = {
-    {&actor__trace_hops__descriptor, on_hops},
-    {NULL},
-};
-
-const module_t traces_module = {
-    .state_size = sizeof(traces_t),
-    .stop = stop,
-    .on_failure = on_failure,
-    .replies = replies,
-};
+const module_t traces_module = {.state_size = sizeof(traces_t),
+                                .stop = stop,
+                                .on_failure = on_failure,
+                                .replies = {{&actor__trace_hops__descriptor, on_hops}}};

@@ -268,12 +268,5 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
     take(me, tag_id(msg->tag), NULL);
 }
 
-static const module_reply_t replies[] = {
-    {&usage__node_usage__descriptor, on_usage},
-    {NULL},
-};
-
-const module_t usage_module = {
-    .on_failure = on_failure,
-    .replies = replies,
-};
+const module_t usage_module = {.on_failure = on_failure,
+                               .replies = {{&usage__node_usage__descriptor, on_usage}}};

@@ -104,7 +104,4 @@ static void stop(actor_t *me) {
     tokens_forget(&accounts->verified);
 }
 
-const module_t accounts_module = {
-    .state_size = sizeof(accounts_t),
-    .stop = stop,
-};
+const module_t accounts_module = {.state_size = sizeof(accounts_t), .stop = stop};

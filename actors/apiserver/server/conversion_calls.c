@@ -105,14 +105,7 @@ static void stop(actor_t *me) {
     imap_done(&calls->under_way);
 }
 
-static const module_reply_t replies[] = {
-    {&webhook__answer__descriptor, on_answer},
-    {NULL},
-};
-
-const module_t conversion_calls_module = {
-    .state_size = sizeof(conversion_calls_t),
-    .stop = stop,
-    .on_failure = on_failure,
-    .replies = replies,
-};
+const module_t conversion_calls_module = {.state_size = sizeof(conversion_calls_t),
+                                          .stop = stop,
+                                          .on_failure = on_failure,
+                                          .replies = {{&webhook__answer__descriptor, on_answer}}};

@@ -61,14 +61,7 @@ static void stop(actor_t *me) {
     vec_done(&lease->waiting);
 }
 
-static const module_reply_t replies[] = {
-    {&store__lease_reply__descriptor, on_reply},
-    {NULL},
-};
-
-const module_t event_lease_module = {
-    .state_size = sizeof(event_lease_t),
-    .stop = stop,
-    .on_failure = on_failure,
-    .replies = replies,
-};
+const module_t event_lease_module = {.state_size = sizeof(event_lease_t),
+                                     .stop = stop,
+                                     .on_failure = on_failure,
+                                     .replies = {{&store__lease_reply__descriptor, on_reply}}};

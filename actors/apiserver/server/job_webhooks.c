@@ -27,12 +27,5 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
     take(me, tag_id(msg->tag), NULL, failure->why);
 }
 
-static const module_reply_t replies[] = {
-    {&webhook__answer__descriptor, on_answer},
-    {NULL},
-};
-
-const module_t job_webhooks_module = {
-    .on_failure = on_failure,
-    .replies = replies,
-};
+const module_t job_webhooks_module = {.on_failure = on_failure,
+                                      .replies = {{&webhook__answer__descriptor, on_answer}}};

@@ -448,16 +448,9 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
         jobs_on_txn_failed(me, id, failure->err, failure->why);
 }
 
-static const module_reply_t replies[] = {
-    {&store__txn_reply__descriptor, jobs_on_txn},
-    {&store__range_reply__descriptor, jobs_on_revision},
-    {NULL},
-};
-
-const module_t jobs_module = {
-    .stop = jobs_stop,
-    .settle = settle,
-    .on_timer = on_timer,
-    .on_failure = on_failure,
-    .replies = replies,
-};
+const module_t jobs_module = {.stop = jobs_stop,
+                              .settle = settle,
+                              .on_timer = on_timer,
+                              .on_failure = on_failure,
+                              .replies = {{&store__txn_reply__descriptor, jobs_on_txn},
+                                          {&store__range_reply__descriptor, jobs_on_revision}}};

@@ -49,7 +49,9 @@ typedef struct {
     bytes_t status;  // a packed Meta__Status, or empty
 } module_failure_t;
 
-// Each member may be NULL.
+enum { MODULE_REPLIES_MAX = 5 };
+
+// Each member may be left out.
 typedef struct {
     size_t state_size; // zeroed before the first module starts; see module_state
     void (*start)(actor_t *me);
@@ -57,7 +59,7 @@ typedef struct {
     void (*settle)(actor_t *me); // once per round
     // Called for the module's own tags only.
     void (*on_timer)(actor_t *me, uint64_t id);
-    const module_reply_t *replies; // and chunks; ends with a NULL type. Other types are dropped.
+    module_reply_t replies[MODULE_REPLIES_MAX]; // and chunks; other types are dropped
     void (*on_failure)(actor_t *me, const message_t *msg, const module_failure_t *failure);
     void (*on_stream_end)(actor_t *me, const message_t *msg, const module_failure_t *end);
     // Called for all streams to clients and all monitored actors, also those of other modules.

@@ -60,12 +60,5 @@ const char *refusal_text(actor_t *me) {
     return refusal->text;
 }
 
-static const module_reply_t replies[] = {
-    {&store__status_reply__descriptor, on_status},
-    {NULL},
-};
-
-const module_t refusal_module = {
-    .state_size = sizeof(store_refusal_t),
-    .replies = replies,
-};
+const module_t refusal_module = {.state_size = sizeof(store_refusal_t),
+                                 .replies = {{&store__status_reply__descriptor, on_status}}};

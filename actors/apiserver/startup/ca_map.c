@@ -81,7 +81,4 @@ static void settle(actor_t *me) {
         first_write(me, &configmap_kind, &map->base, cached != NULL, on_told);
 }
 
-const module_t ca_map_module = {
-    .state_size = sizeof(ca_map_t),
-    .settle = settle,
-};
+const module_t ca_map_module = {.state_size = sizeof(ca_map_t), .settle = settle};

@@ -170,6 +170,4 @@ static void settle(actor_t *me) {
     actor_set_ready(me, true);
 }
 
-const module_t first_objects_module = {
-    .settle = settle,
-};
+const module_t first_objects_module = {.settle = settle};

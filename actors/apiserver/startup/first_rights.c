@@ -39,7 +39,4 @@ static void settle(actor_t *me) {
     }
 }
 
-const module_t first_rights_module = {
-    .state_size = sizeof(first_rights_t),
-    .settle = settle,
-};
+const module_t first_rights_module = {.state_size = sizeof(first_rights_t), .settle = settle};

@@ -77,7 +77,4 @@ static void settle(actor_t *me) {
     job_start(me, job_own(me, actor_address(me), &none.base, &encryption_job, NULL, 0));
 }
 
-const module_t key_rotation_module = {
-    .state_size = sizeof(key_rotation_t),
-    .settle = settle,
-};
+const module_t key_rotation_module = {.state_size = sizeof(key_rotation_t), .settle = settle};

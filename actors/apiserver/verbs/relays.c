@@ -381,19 +381,12 @@ void relay_open(actor_t *me, const message_t *msg, const ProtobufCMessage *body)
     job_start(me, job);
 }
 
-static const module_reply_t replies[] = {
-    {&api__log_chunk__descriptor, on_chunk},
-    {&api__exec_output__descriptor, on_chunk},
-    {&actor__stream_credit__descriptor, on_push_credit},
-    {NULL},
-};
-
-const module_t relays_module = {
-    .state_size = sizeof(relays_t),
-    .stop = stop,
-    .on_failure = on_end,
-    .on_stream_end = on_end,
-    .on_client_credit = on_client_credit,
-    .on_client_gone = on_client_gone,
-    .replies = replies,
-};
+const module_t relays_module = {.state_size = sizeof(relays_t),
+                                .stop = stop,
+                                .on_failure = on_end,
+                                .on_stream_end = on_end,
+                                .on_client_credit = on_client_credit,
+                                .on_client_gone = on_client_gone,
+                                .replies = {{&api__log_chunk__descriptor, on_chunk},
+                                            {&api__exec_output__descriptor, on_chunk},
+                                            {&actor__stream_credit__descriptor, on_push_credit}}};

@@ -277,10 +277,8 @@ static void on_client_gone(actor_t *me, uint64_t stream) {
     actor_gauge(me, "apiserver_watchers", (int64_t)s->watchers.all.len);
 }
 
-const module_t watches_module = {
-    .state_size = sizeof(watch_timers_t),
-    .settle = watches_flush,
-    .on_timer = on_timer,
-    .on_client_credit = on_client_credit,
-    .on_client_gone = on_client_gone,
-};
+const module_t watches_module = {.state_size = sizeof(watch_timers_t),
+                                 .settle = watches_flush,
+                                 .on_timer = on_timer,
+                                 .on_client_credit = on_client_credit,
+                                 .on_client_gone = on_client_gone};
