@@ -98,23 +98,6 @@ static const struct {
     {"webhooks", "system:apiserver", GROUP_MASTERS, false}, // a part of the API server
 };
 
-bool identity_is_in(const identity_t *who, const char *group) {
-    for (size_t i = 0; i < who->groups_len; i++)
-        if (streq(who->groups[i], group)) return true;
-    return false;
-}
-
-// A node is a user with the name of one, in the nodes' group.
-const char *identity_node(const identity_t *who) {
-    return has_prefix(who->user, USER_NODE) && identity_is_in(who, GROUP_NODES)
-               ? who->user + strlen(USER_NODE)
-               : NULL;
-}
-
-bool identity_is_role(const identity_t *who, const char *role) {
-    return !who->is_client && streq(or_empty(who->role), role);
-}
-
 static void set_groups(arena_t *arena, identity_t *who, const char *first) {
     const char **groups = ARENA_ARRAY(arena, const char *, 2);
     if (first) groups[who->groups_len++] = first;
@@ -235,52 +218,6 @@ Meta__Status *rights_impersonate(arena_t *arena, const rights_t *rights, const i
 }
 
 // ---- what may it do -----------------------------------------------------------------------------
-static bool has(const char *const *words, size_t len, const char *word) {
-    for (size_t i = 0; i < len; i++)
-        if (streq(words[i], "*") || streq(words[i], word)) return true;
-    return false;
-}
-
-// "*", "pods", "pods/status", "*/status".
-static bool is_resource(const char *rule, const access_t *what) {
-    const char *sub = or_empty(what->subresource);
-    if (streq(rule, "*")) return true;
-    if (!*sub) return streq(rule, what->plural);
-    const char *slash = strchr(rule, '/');
-    if (!slash || !streq(slash + 1, sub)) return false;
-    size_t len = (size_t)(slash - rule);
-    return (len == 1 && *rule == '*') ||
-           (strlen(what->plural) == len && memcmp(rule, what->plural, len) == 0);
-}
-
-static bool rule_has_path(const Rbac__PolicyRule *rule, const char *path) {
-    for (size_t i = 0; i < rule->n_nonresourceurls; i++) {
-        const char *url = rule->nonresourceurls[i];
-        size_t len = strlen(url);
-        bool is_prefix = len > 0 && url[len - 1] == '*';
-        if (is_prefix ? strncmp(path, url, len - 1) == 0 : streq(path, url)) return true;
-    }
-    return false;
-}
-
-static bool rule_allows(const Rbac__PolicyRule *rule, const access_t *what) {
-    if (!has(rule->verbs, rule->n_verbs, what->verb)) return false;
-    if (what->path) return rule_has_path(rule, what->path);
-    if (!has(rule->apigroups, rule->n_apigroups, or_empty(what->group))) return false;
-    bool is_named = rule->n_resourcenames == 0;
-    for (size_t i = 0; i < rule->n_resourcenames; i++)
-        is_named |= streq(rule->resourcenames[i], or_empty(what->name));
-    for (size_t i = 0; is_named && i < rule->n_resources; i++)
-        if (is_resource(rule->resources[i], what)) return true;
-    return false;
-}
-
-bool rights_rules_allow(const Rbac__PolicyRule *const *rules, size_t len, const access_t *what) {
-    for (size_t i = 0; i < len; i++)
-        if (rule_allows(rules[i], what)) return true;
-    return false;
-}
-
 typedef struct {
     const access_t *what;
     const rbac_binding_t *by; // that allows it
@@ -288,7 +225,7 @@ typedef struct {
 
 static bool look_at(void *arg, const rbac_binding_t *by, const Rbac__PolicyRule *rule) {
     search_t *search = arg;
-    if (!rule_allows(rule, search->what)) return true;
+    if (!rights_rules_allow(&rule, 1, search->what)) return true;
     search->by = by;
     return false;
 }
