@@ -19,7 +19,7 @@ static const Apiregistration__APIServiceSpec *spec_of(const record_t *r) {
     return api->spec && api->spec->service ? api->spec : NULL;
 }
 
-record_t *aggregator_find(const gateway_t *g, arena_t *arena, const char *group,
+record_t *aggregator_find(const gateway_state_t *g, arena_t *arena, const char *group,
                           const char *version) {
     if (!*group || !*version) return NULL;
     const char *name = arena_printf(arena, "%s.%s", version, group); // no other one is valid
@@ -39,7 +39,7 @@ static void add_account_groups(arena_t *arena, const subject_t *who, text_t *out
 }
 
 // The API server has checked the token, and whether the client may act as this user.
-static const char *identity_of(gateway_t *g, open_t *o) {
+static const char *identity_of(gateway_state_t *g, open_t *o) {
     const user_t *user = o->user;
     text_t out = {.arena = &o->arena};
     subject_t who = {user->name, user->uid, user->groups};
@@ -64,7 +64,7 @@ static const char *identity_of(gateway_t *g, open_t *o) {
 }
 
 // ---- passing on ---------------------------------------------------------------------------------
-static err_t start_tls(const gateway_t *g, arena_t *arena,
+static err_t start_tls(const gateway_state_t *g, arena_t *arena,
                        const Apiregistration__APIServiceSpec *spec, tls_client_t **ret,
                        why_t *why) {
     tls_trust_t trust = {arena_printf(arena, "%s.%s.svc", spec->service->name,
@@ -98,7 +98,7 @@ err_t aggregator_connect(actor_t *me, const record_t *service, uint64_t tag, uin
 }
 
 void aggregator_begin(actor_t *me, open_t *o) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     tls_client_t *tls = NULL;
     why_t why;
     if (aggregator_connect(me, o->service, o->id, &o->ask, &tls, &why)) {
@@ -112,7 +112,7 @@ void aggregator_begin(actor_t *me, open_t *o) {
 
 // ---- life ---------------------------------------------------------------------------------------
 err_t aggregator_renew(actor_t *me, why_t *why) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     pki_ca_t *ca = NULL;
     pki_pair_t pair;
     const char *dir = arena_printf(actor_arena(me), "%s/" FRONT_PROXY, g->args.pki_dir);
@@ -127,7 +127,7 @@ err_t aggregator_renew(actor_t *me, why_t *why) {
 }
 
 err_t aggregator_start(actor_t *me, why_t *why) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     const informer_spec_t spec = {.kind = &apiservice_kind,
                                   .tag = TAG_API_SERVICES,
                                   .shared = true};
@@ -137,7 +137,7 @@ err_t aggregator_start(actor_t *me, why_t *why) {
     return aggregator_renew(me, why);
 }
 
-void aggregator_stop(gateway_t *g) {
+void aggregator_stop(gateway_state_t *g) {
     extensions_stop(g);
     informers_done(&g->informers);
     pki_pair_done(&g->front_proxy);

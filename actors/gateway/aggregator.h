@@ -7,9 +7,9 @@
 err_t aggregator_start(actor_t *me, why_t *why) MUST_USE;
 // A new certificate for the connections to other API servers.
 err_t aggregator_renew(actor_t *me, why_t *why) MUST_USE;
-void aggregator_stop(gateway_t *g);
+void aggregator_stop(gateway_state_t *g);
 // The APIService that leads to another server. *returned*, one reference; NULL: there is none.
-record_t *aggregator_find(const gateway_t *g, arena_t *arena, const char *group,
+record_t *aggregator_find(const gateway_state_t *g, arena_t *arena, const char *group,
                           const char *version);
 void aggregator_begin(actor_t *me, open_t *o); // passes the request on to o->service
 // Opens a connection to a ready pod of the APIService's server: a stream of Api__ExecOutput.

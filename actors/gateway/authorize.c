@@ -2,7 +2,7 @@
 #include "actors/gateway/gateway.h"
 #include "runtime/api/selector_clause.h"
 
-const user_t *gateway_identify(const gateway_t *g, open_t *o) {
+const user_t *gateway_identify(const gateway_state_t *g, open_t *o) {
     const char *what = "";
     const user_t *user = users_authenticate(&g->users, &o->arena, o->http);
     if (!user) {
@@ -27,7 +27,7 @@ const char *gateway_verb_of_path(arena_t *arena, const char *method) {
     return verb;
 }
 
-static bool authorize_route(actor_t *me, open_t *o, const route_t *route, const user_t *user,
+static bool authorize_route(actor_t *me, open_t *o, const rest_route_t *route, const user_t *user,
                             const char *verb) {
     // Probes must work without an API server.
     bool is_probe = route->kind == ROUTE_HEALTH && !user->token && !user->by;
@@ -61,7 +61,7 @@ bool gateway_authorize(actor_t *me, open_t *o, const user_t *user, const char *v
 // The question must be the one that the API server asks itself about the translated request.
 bool gateway_authorize_body(actor_t *me, open_t *o, const char *verb) {
     if (o->is_allowed || !o->http->body.len || !translate_reads_body(&o->route, verb)) return true;
-    route_t route = *translate_unalias(&o->arena, &o->route);
+    rest_route_t route = *translate_unalias(&o->arena, &o->route);
     if (streq(verb, "deletecollection"))
         route.name = or_empty(
             field_selector_value(&o->arena, http_query(o->http, "fieldSelector"), "metadata.name"));

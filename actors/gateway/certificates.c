@@ -13,7 +13,7 @@ enum { RENEW_AFTER_MS_PER_DAY = 24 * 3600 * 1000 / 2, SET_BACK_MS = 60 * 1000 };
 #define USUAL_SERVICE_IP "10.96.0.1"
 
 static void on_service(void *arg, const record_t *was, const record_t *is) {
-    gateway_t *g = arg;
+    gateway_state_t *g = arg;
     const Core__ServiceSpec *spec = is ? RECORD_AS(Core__Service, is)->spec : NULL;
     const char *ip = or_empty(spec ? spec->clusterip : NULL);
     if (ip_parse_sloppy(ip).family != IP_V4 || streq(ip, g->service_ip)) return;
@@ -24,7 +24,7 @@ static void on_service(void *arg, const record_t *was, const record_t *is) {
 // Pods reach the API at the address of this Service. The configuration does not show it: a master
 // may have taken the range of services from another one.
 void gateway_follow_service(actor_t *me) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     const informer_spec_t spec = {.kind = &service_kind,
                                   .namespace_ = "default",
                                   .field_selector = "metadata.name=kubernetes",
@@ -34,7 +34,7 @@ void gateway_follow_service(actor_t *me) {
 }
 
 err_t gateway_issue(actor_t *me, pki_pair_t *ret_pair, why_t *why) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     server_names_t names = server_names(actor_arena(me), &g->args, actor_name(me), g->service_ip);
     const pki_subject_t subject = {.common_name = "kube-apiserver",
                                    .is_server = true,
@@ -45,7 +45,7 @@ err_t gateway_issue(actor_t *me, pki_pair_t *ret_pair, why_t *why) {
     return pki_issue(g->ca, &subject, ret_pair, why);
 }
 
-tls_options_t gateway_tls_options(const gateway_t *g, const pki_pair_t *pair) {
+tls_options_t gateway_tls_options(const gateway_state_t *g, const pki_pair_t *pair) {
     return (tls_options_t){.address = is_empty(g->args.address) ? NULL : g->args.address,
                            .port = (uint16_t)g->args.port,
                            .cert = pair->cert,
@@ -54,7 +54,7 @@ tls_options_t gateway_tls_options(const gateway_t *g, const pki_pair_t *pair) {
 }
 
 static err_t renew(actor_t *me, why_t *why) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     pki_pair_t pair;
     err_t err = gateway_issue(me, &pair, why);
     if (err) return err;
@@ -65,7 +65,7 @@ static err_t renew(actor_t *me, why_t *why) {
 }
 
 void gateway_renew_certificates(actor_t *me) {
-    const gateway_t *g = actor_state(me);
+    const gateway_state_t *g = actor_state(me);
     why_t why;
     int64_t age_ms = actor_wall_ms(me) - g->issued_ms;
     bool is_fresh =

@@ -51,13 +51,13 @@ static const Apiregistration__APIServiceSpec *spec_of(const record_t *r) {
 
 static bool is_external(const record_t *r) { return spec_of(r) && spec_of(r)->service; }
 
-static extension_t *find(const gateway_t *g, const char *name) {
+static extension_t *find(const gateway_state_t *g, const char *name) {
     for (size_t i = 0; i < g->extensions.len; i++)
         if (streq(g->extensions.at[i]->service->name, name)) return g->extensions.at[i];
     return NULL;
 }
 
-static extension_t *find_by_tag(const gateway_t *g, uint64_t tag) {
+static extension_t *find_by_tag(const gateway_state_t *g, uint64_t tag) {
     for (size_t i = 0; i < g->extensions.len; i++)
         if (g->extensions.at[i]->tag == tag) return g->extensions.at[i];
     return NULL;
@@ -243,14 +243,14 @@ bool extensions_handle(actor_t *me, const message_t *msg, const void *body) {
 }
 
 // ---- requests that wait -------------------------------------------------------------------------
-static bool is_awaited(const gateway_t *g, int64_t now_ms) {
+static bool is_awaited(const gateway_state_t *g, int64_t now_ms) {
     for (size_t i = 0; i < g->extensions.len; i++)
         if (g->extensions.at[i]->awaited_until_ms > now_ms) return true;
     return false;
 }
 
 bool extensions_wait(actor_t *me, open_t *o) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     if (o->has_waited || !is_awaited(g, actor_now_ms(me))) return false;
     o->has_waited = true;
     if (!g->await_extensions.len) actor_timer(me, TAG_EXTENSIONS, WAIT_MS);
@@ -259,7 +259,7 @@ bool extensions_wait(actor_t *me, open_t *o) {
 }
 
 static void let_go_on(actor_t *me) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     while (g->await_extensions.len) {
         open_t *o = imap_get(&g->open, g->await_extensions.at[--g->await_extensions.len]);
         if (o) gateway_go_on(me, o);
@@ -299,7 +299,7 @@ static void extension_destroy(extension_t **extension) {
 }
 
 static void follow(actor_t *me, const record_t *service) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     extension_t *e = find(g, service->name);
     if (e && e->service->revision == service->revision) return;
     if (!e) {
@@ -314,7 +314,7 @@ static void follow(actor_t *me, const record_t *service) {
 }
 
 static void forget_deleted(actor_t *me) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     for (size_t i = g->extensions.len; i-- > 0;) {
         extension_t *e = g->extensions.at[i];
         const record_t *service = informer_get(g->api_services, "", e->service->name);
@@ -327,7 +327,7 @@ static void forget_deleted(actor_t *me) {
 }
 
 void extensions_settle(actor_t *me) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     if (!g->has_new_services || informer_is_listing(g->api_services)) return;
     g->has_new_services = false;
     forget_deleted(me);
@@ -336,7 +336,8 @@ void extensions_settle(actor_t *me) {
         if (is_external(all.at[i])) follow(me, all.at[i]);
 }
 
-const registered_version_t *extensions_registered(gateway_t *g, arena_t *arena, size_t *ret_len) {
+const registered_version_t *extensions_registered(gateway_state_t *g, arena_t *arena,
+                                                  size_t *ret_len) {
     records_t all = informer_all(g->api_services);
     registered_version_t *rows = ARENA_ARRAY(arena, registered_version_t, all.len + 1);
     size_t len = 0;
@@ -362,16 +363,16 @@ const registered_version_t *extensions_registered(gateway_t *g, arena_t *arena, 
 
 // ---- life ---------------------------------------------------------------------------------------
 static void on_change(void *arg, const record_t *was, const record_t *is) {
-    gateway_t *g = arg;
+    gateway_state_t *g = arg;
     g->has_new_services = true;
 }
 
 void extensions_start(actor_t *me) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     informer_subscribe(g->api_services, on_change, g);
 }
 
-void extensions_stop(gateway_t *g) {
+void extensions_stop(gateway_state_t *g) {
     for (size_t i = 0; i < g->extensions.len; i++) extension_destroy(&g->extensions.at[i]);
     vec_done(&g->extensions);
     vec_done(&g->await_extensions);

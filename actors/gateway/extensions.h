@@ -6,11 +6,12 @@
 #include "actors/gateway/gateway.h"
 
 void extensions_start(actor_t *me);
-void extensions_stop(gateway_t *g);
+void extensions_stop(gateway_state_t *g);
 void extensions_settle(actor_t *me); // begins to ask the servers of changed APIServices
 
 // All APIServices with what is known of their servers. Valid until the next handler.
-const registered_version_t *extensions_registered(gateway_t *g, arena_t *arena, size_t *ret_len);
+const registered_version_t *extensions_registered(gateway_state_t *g, arena_t *arena,
+                                                  size_t *ret_len);
 // True: the request waits for servers that were added or changed just now. gateway_go_on follows,
 // after a second at the latest.
 bool extensions_wait(actor_t *me, open_t *o);

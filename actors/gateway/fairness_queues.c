@@ -4,10 +4,10 @@
 typedef struct {
     uint64_t id;
     int64_t since_ms;
-} waiting_t;
+} fairness_waiter_t;
 struct user_flow {
     char *user;
-    VEC(waiting_t) requests; // the oldest first
+    VEC(fairness_waiter_t) requests; // the oldest first
 };
 
 // ---- levels -------------------------------------------------------------------------------------
@@ -107,7 +107,7 @@ fairness_verdict_t fairness_enter(fairness_t *f, int at, const char *user, uint6
         vec_push(&level->waiting, flow);
     }
     if (flow->requests.len >= FAIRNESS_QUEUE_MAX) return FAIRNESS_REFUSED;
-    vec_push(&flow->requests, ((waiting_t){id, now_ms}));
+    vec_push(&flow->requests, ((fairness_waiter_t){id, now_ms}));
     return FAIRNESS_WAITS;
 }
 

@@ -10,7 +10,7 @@ enum { SUBJECTS_MAX = 4096 };
 // ---- who asks -----------------------------------------------------------------------------------
 // The account of a token that this cluster has signed; "": another token. Checking a signature
 // takes long, so the last ones are remembered.
-static const char *account_of(gateway_t *g, arena_t *arena, const char *token) {
+static const char *account_of(gateway_state_t *g, arena_t *arena, const char *token) {
     const char *known = map_get(&g->accounts, token);
     if (known) return known;
     const char *claims = jwt_verify(arena, g->token_key, token), *name = NULL;
@@ -25,7 +25,7 @@ static const char *account_of(gateway_t *g, arena_t *arena, const char *token) {
     return kept;
 }
 
-void gateway_forget_accounts(gateway_t *g) {
+void gateway_forget_accounts(gateway_state_t *g) {
     size_t at = 0;
     void *name;
     while (map_next(&g->accounts, &at, NULL, &name)) free(name);
@@ -33,7 +33,7 @@ void gateway_forget_accounts(gateway_t *g) {
     g->accounts = (map_t){0};
 }
 
-subject_t gateway_subject(gateway_t *g, arena_t *arena, const user_t *user) {
+subject_t gateway_subject(gateway_state_t *g, arena_t *arena, const user_t *user) {
     static const char *const none[] = {"system:unauthenticated", NULL};
     static const char accounts[] = "system:serviceaccount:";
     while (user->by) user = user->by; // whether it may act as another one is not decided yet
@@ -64,8 +64,8 @@ static void refuse(actor_t *me, open_t *o) {
 }
 
 bool gateway_take_seat(actor_t *me, open_t *o, const subject_t *who) {
-    gateway_t *g = actor_state(me);
-    const route_t *r = &o->route;
+    gateway_state_t *g = actor_state(me);
+    const rest_route_t *r = &o->route;
     const fairness_subject_t subject = {who->name, who->groups, r->group, r->plural, r->ns};
     o->level = r->kind == ROUTE_HEALTH ? -1 : fairness_level(&subject);
     o->flow = who->name;
@@ -77,14 +77,14 @@ bool gateway_take_seat(actor_t *me, open_t *o, const subject_t *who) {
     return false;
 }
 
-void gateway_leave_seat(gateway_t *g, open_t *o) {
+void gateway_leave_seat(gateway_state_t *g, open_t *o) {
     if (o->waits) fairness_forget(&g->flows, o->level, o->flow, o->id);
     uint64_t next = o->has_seat ? fairness_leave(&g->flows, o->level) : 0;
     if (next) vec_push(&g->next, next);
     o->waits = o->has_seat = false;
 }
 
-open_t *gateway_next(gateway_t *g) {
+open_t *gateway_next(gateway_state_t *g) {
     while (g->next.len) {
         open_t *o = imap_get(&g->open, g->next.at[--g->next.len]);
         if (!o) continue;
@@ -96,7 +96,7 @@ open_t *gateway_next(gateway_t *g) {
 }
 
 void gateway_refuse_late(actor_t *me) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     uint64_t id;
     while ((id = fairness_late(&g->flows, actor_now_ms(me)))) {
         open_t *o = imap_get(&g->open, id);
@@ -107,7 +107,7 @@ void gateway_refuse_late(actor_t *me) {
 
 // ---- watches ------------------------------------------------------------------------------------
 bool gateway_count_watch(actor_t *me, open_t *o) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     size_t *count = map_get(&g->watches, o->flow);
     if (count && *count >= (size_t)g->args.watches_max) {
         gateway_send_too_many(
@@ -124,7 +124,7 @@ bool gateway_count_watch(actor_t *me, open_t *o) {
     return true;
 }
 
-void gateway_uncount_watch(gateway_t *g, open_t *o) {
+void gateway_uncount_watch(gateway_state_t *g, open_t *o) {
     size_t *count = o->is_counted ? map_get(&g->watches, o->flow) : NULL;
     if (count && !--*count) free(map_remove(&g->watches, o->flow));
     o->is_counted = false;

@@ -66,9 +66,9 @@ typedef struct {
     bool is_allowed;        // the body may be parsed
     bool has_waited;        // for other API servers
     translated_t request;
-    route_t route;
+    rest_route_t route;
     const Meta__Status *refusal; // told only to a user who may ask for it; NULL: a document
-    form_t form;
+    answer_form_t form;
     bool is_upgrade;            // to another protocol, when the API server has agreed
     bool is_stream, is_started; // is_started: the headers of a stream are sent
     bool is_held;               // the client reads slowly: the API server sends no more
@@ -122,11 +122,11 @@ typedef struct {
     uint64_t last_id;
     size_t queued_bytes; // watches and logs: queued at the last count, plus all written since
     bool is_running;     // http_run is on the stack
-} gateway_t;
+} gateway_state_t;
 
 // ---- who may do what (authorize.c) --------------------------------------------------------------
 // The user that the request is for. NULL: it is answered.
-const user_t *gateway_identify(const gateway_t *g, open_t *o);
+const user_t *gateway_identify(const gateway_state_t *g, open_t *o);
 const char *gateway_verb_of_path(arena_t *arena, const char *method); // "get"
 // Asks the API server whether the user may do what the gateway answers by itself: read a document,
 // or be told why a request is refused. True: it may, without a question.
@@ -142,22 +142,24 @@ void gateway_on_kinds(actor_t *me, const message_t *msg, const void *body); // N
 void gateway_go_on(actor_t *me, open_t *o);
 
 // ---- turns (fairness_stage.c) -------------------------------------------------------------------
-subject_t gateway_subject(gateway_t *g, arena_t *arena, const user_t *user); // that has sent it
-void gateway_forget_accounts(gateway_t *g);
+subject_t gateway_subject(gateway_state_t *g, arena_t *arena,
+                          const user_t *user); // that has sent it
+void gateway_forget_accounts(gateway_state_t *g);
 // False: the request waits for its turn, or is refused.
 bool gateway_take_seat(actor_t *me, open_t *o, const subject_t *who);
-void gateway_leave_seat(gateway_t *g, open_t *o);
-open_t *gateway_next(gateway_t *g);    // NULL: none that waited can run now
-void gateway_refuse_late(actor_t *me); // those that have waited too long
+void gateway_leave_seat(gateway_state_t *g, open_t *o);
+open_t *gateway_next(gateway_state_t *g); // NULL: none that waited can run now
+void gateway_refuse_late(actor_t *me);    // those that have waited too long
 // Answers 429 with Retry-After, and counts the refusal for this level.
 void gateway_send_too_many(actor_t *me, open_t *o, const char *level, const char *text);
 // A watch or a log begins. False: its user has too many, and it is refused.
 bool gateway_count_watch(actor_t *me, open_t *o);
-void gateway_uncount_watch(gateway_t *g, open_t *o);
+void gateway_uncount_watch(gateway_state_t *g, open_t *o);
 
 // ---- tokens of service accounts (issuer.c) -------------------------------------------------------
 #define PUBLIC_KEYS_PATH "/openid/v1/jwks"
-bool gateway_send_issuer(const gateway_t *g, open_t *o); // false: the path asks for something else
+bool gateway_send_issuer(const gateway_state_t *g,
+                         open_t *o); // false: the path asks for something else
 
 // ---- new machines (join.c) ----------------------------------------------------------------------
 void gateway_join(actor_t *me, open_t *o); // the client may do it
@@ -170,7 +172,7 @@ void gateway_renew_presence(actor_t *me);
 
 // ---- its own certificates (certificates.c) ------------------------------------------------------
 err_t gateway_issue(actor_t *me, pki_pair_t *ret_pair, why_t *why) MUST_USE; // the server's
-tls_options_t gateway_tls_options(const gateway_t *g, const pki_pair_t *pair);
+tls_options_t gateway_tls_options(const gateway_state_t *g, const pki_pair_t *pair);
 void gateway_follow_service(actor_t *me);     // before the informers are started
 void gateway_renew_certificates(actor_t *me); // when half their time is over
 
@@ -195,7 +197,7 @@ void gateway_on_swept(actor_t *me, const message_t *msg, const void *body);
 void gateway_resume_lists(actor_t *me); // starts the waiting lists that have memory now
 // Refuses lists that have waited too long, and aborts unread ones that keep others waiting.
 void gateway_check_lists(actor_t *me);
-void gateway_list_done(gateway_t *g, gateway_list_t *list); // may be called more than once
+void gateway_list_done(gateway_state_t *g, gateway_list_t *list); // may be called more than once
 
 // ---- streams (streams.c) ------------------------------------------------------------------------
 void gateway_start_stream(actor_t *me, open_t *o); // sends its headers, once

@@ -72,8 +72,8 @@ static void send_found(const open_t *o, http_document_t *document) {
     http_answer_pieces(o->http, document->code, document->content_type, document->headers, &body);
 }
 
-static void send_document(actor_t *me, open_t *o, const route_t *route) {
-    gateway_t *g = actor_state(me);
+static void send_document(actor_t *me, open_t *o, const rest_route_t *route) {
+    gateway_state_t *g = actor_state(me);
     size_t registered_len;
     const registered_version_t *registered = extensions_registered(g, &o->arena, &registered_len);
     const char *ip = is_empty(g->args.node_ip) ? "127.0.0.1" : g->args.node_ip;
@@ -235,15 +235,15 @@ static bool choose_text(open_t *o) {
 }
 
 static void serve_objects(actor_t *me, open_t *o, const user_t *user) {
-    call_t call = {.scheme = o->scheme,
-                   .method = o->http->method,
-                   .content_type = http_request_header(o->http, "Content-Type"),
-                   .user_agent = http_request_header(o->http, "User-Agent"),
-                   .body = o->http->body,
-                   .now_wall_ms = actor_wall_ms(me),
-                   .query = query_of,
-                   .query_all = query_all_of,
-                   .arg = o->http};
+    rest_call_t call = {.scheme = o->scheme,
+                        .method = o->http->method,
+                        .content_type = http_request_header(o->http, "Content-Type"),
+                        .user_agent = http_request_header(o->http, "User-Agent"),
+                        .body = o->http->body,
+                        .now_wall_ms = actor_wall_ms(me),
+                        .query = query_of,
+                        .query_all = query_all_of,
+                        .arg = o->http};
     // Of a custom group, only what is served is a path.
     bool is_known = discovery_has_group(&scheme_compiled, o->route.group) ||
                     scheme_by_plural(o->scheme, o->route.group, o->route.version, o->route.plural);
@@ -267,7 +267,7 @@ static void serve_objects(actor_t *me, open_t *o, const user_t *user) {
 
 static bool is_public(route_kind_t kind) { return kind == ROUTE_HEALTH || kind == ROUTE_VERSION; }
 
-static const Meta__Status *check_request(open_t *o, const route_t *route) {
+static const Meta__Status *check_request(open_t *o, const rest_route_t *route) {
     bool is_discovery = route->kind == ROUTE_CORE || route->kind == ROUTE_GROUPS;
     unsigned shapes = is_discovery ? MEDIA_SHAPES_OF_DISCOVERY : MEDIA_SHAPES_OF_OBJECTS;
     // Logs, metrics and schemas have types of their own.
@@ -296,8 +296,8 @@ static void on_authorized(actor_t *me, const message_t *msg, const void *body) {
 }
 
 static void begin_audit(actor_t *me, open_t *o, const user_t *user, const subject_t *who) {
-    const gateway_t *g = actor_state(me);
-    const call_t call = {.method = o->http->method, .query = query_of, .arg = o->http};
+    const gateway_state_t *g = actor_state(me);
+    const rest_call_t call = {.method = o->http->method, .query = query_of, .arg = o->http};
     const audit_ask_t ask = {.http = o->http,
                              .route = &o->route,
                              .user = user,
@@ -311,20 +311,20 @@ static void begin_audit(actor_t *me, open_t *o, const user_t *user, const subjec
 
 // True: another server answers, once the client is authorized. It judges the request's form itself.
 static bool pass_on(actor_t *me, open_t *o) {
-    const route_t *route = &o->route;
+    const rest_route_t *route = &o->route;
     bool is_object = route->kind == ROUTE_OBJECTS;
     bool is_document = route->kind == ROUTE_RESOURCES || route->kind == ROUTE_OPENAPI;
     if ((!is_object && !is_document) || o->http->is_body_too_large) return false;
     o->service = aggregator_find(actor_state(me), &o->arena, route->group, route->version);
     if (!o->service) return false;
-    const call_t call = {.method = o->http->method, .query = query_of, .arg = o->http};
+    const rest_call_t call = {.method = o->http->method, .query = query_of, .arg = o->http};
     if (gateway_authorize(me, o, o->user, is_object ? translate_verb(route, &call) : NULL))
         answer_now(me, o);
     return true;
 }
 
 void gateway_go_on(actor_t *me, open_t *o) {
-    const gateway_t *g = actor_state(me);
+    const gateway_state_t *g = actor_state(me);
     bool is_index = o->route.kind == ROUTE_OPENAPI && !*o->route.version;
     if ((is_index || o->route.kind == ROUTE_GROUPS) && extensions_wait(me, o)) return;
     o->form.scheme = o->scheme = scheme_ref(g->scheme);
@@ -350,7 +350,7 @@ static void serve(actor_t *me, open_t *o) {
 
 static void on_request(void *arg, http_exchange_t *x) {
     actor_t *me = arg;
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     open_t *o = NEW(open_t);
     o->id = ++g->last_id;
     o->http = x;
@@ -372,7 +372,7 @@ static void on_request(void *arg, http_exchange_t *x) {
 
 static void on_gone(void *arg, http_exchange_t *x) {
     actor_t *me = arg;
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     open_t *o = x->owner;
     gateway_leave_seat(g, o);
     gateway_uncount_watch(g, o);
@@ -404,7 +404,7 @@ static void on_drained(void *arg, http_exchange_t *x) {
 
 // ---- time and sockets ---------------------------------------------------------------------------
 static void run(actor_t *me) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     if (!g->http) return;
     http_run(g->http, actor_now_ms(me));
     for (open_t *o; (o = gateway_next(g)); http_run(g->http, actor_now_ms(me))) serve(me, o);
@@ -417,14 +417,14 @@ static void run(actor_t *me) {
 }
 
 static void on_fd(actor_t *me, int fd, uint32_t events) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     const open_t *o = imap_get(&g->upgraded, (uint64_t)fd);
     if (o) gateway_run_upgraded(o);
     run(me);
 }
 
 static err_t listen_now(actor_t *me, why_t *why) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     pki_pair_t pair;
     err_t err = gateway_issue(me, &pair, why);
     if (err) return err;
@@ -437,7 +437,7 @@ static err_t listen_now(actor_t *me, why_t *why) {
 
 // A port that is in use must not end the process, which may hold the store too.
 static void try_listen(actor_t *me) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     why_t why;
     if (listen_now(me, &why)) {
         log_warn("gateway", "Kubernetes' HTTPS API is not served: %s; trying again", why.text);
@@ -454,7 +454,7 @@ static void try_listen(actor_t *me) {
 }
 
 static void on_timer(actor_t *me, uint64_t tag) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     if (informers_timer(&g->informers, me, tag) || extensions_timer(me, tag)) return;
     if (tag == TAG_LISTEN) {
         try_listen(me);
@@ -480,14 +480,14 @@ static void on_timer(actor_t *me, uint64_t tag) {
 }
 
 static void settle(actor_t *me) {
-    const gateway_t *g = actor_state(me);
+    const gateway_state_t *g = actor_state(me);
     if (g->has_new_service_ip) gateway_renew_certificates(me);
     extensions_settle(me);
     run(me);
 }
 
 static err_t start(actor_t *me, const void *args, why_t *why) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     g->args = args ? *(const gateway_args_t *)args : gateway_args_default;
     g->scheme = &scheme_compiled;
     err_t err = pki_open_or_create(g->args.pki_dir, &g->ca, why);
@@ -506,7 +506,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
 }
 
 static void stop(actor_t *me) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     int fds[2];
     if (g->http) http_fds(g->http, fds);
     for (size_t i = 0; g->http && i < LENGTH_OF(fds); i++) actor_unwatch_fd(me, fds[i]);
@@ -531,7 +531,7 @@ static void stop(actor_t *me) {
 // It was for an informer, or from another API server that the gateway has asked by itself.
 static bool is_own(actor_t *me, const message_t *msg, const void *body) {
     return extensions_handle(me, msg, body) ||
-           informers_handle(&((gateway_t *)actor_state(me))->informers, me, msg, body);
+           informers_handle(&((gateway_state_t *)actor_state(me))->informers, me, msg, body);
 }
 
 static void on_events(actor_t *me, const message_t *msg, const void *body) {
@@ -551,7 +551,7 @@ static void on_credit(actor_t *me, const message_t *msg, const void *body) {
 }
 
 static void on_reply(actor_t *me, const message_t *msg, const void *body) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     if (msg->tag == TAG_PRESENCE)
         g->is_present = true;
     else
@@ -584,7 +584,7 @@ static const handler_t handlers[] = {
 
 const actor_def_t gateway_actor = {
     .role = "gateway",
-    .state_size = sizeof(gateway_t),
+    .state_size = sizeof(gateway_state_t),
     .start = start,
     .handlers = handlers,
     .settle = settle,

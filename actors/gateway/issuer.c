@@ -4,7 +4,7 @@
 
 #define KEY_SET_TYPE "application/jwk-set+json"
 
-static void add_configuration(const gateway_t *g, text_t *out) {
+static void add_configuration(const gateway_state_t *g, text_t *out) {
     const char *ip = is_empty(g->args.node_ip) ? "127.0.0.1" : g->args.node_ip;
     text_addf(
         out,
@@ -14,7 +14,7 @@ static void add_configuration(const gateway_t *g, text_t *out) {
         ip, http_port(g->http), jwt_key_algorithm(g->token_key));
 }
 
-bool gateway_send_issuer(const gateway_t *g, open_t *o) {
+bool gateway_send_issuer(const gateway_state_t *g, open_t *o) {
     bool is_key = streq(o->http->path, PUBLIC_KEYS_PATH);
     if (!is_key && !streq(o->http->path, "/.well-known/openid-configuration")) return false;
     if (!streq(o->http->method, "GET")) return false;

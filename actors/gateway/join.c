@@ -41,7 +41,7 @@ static const char *read_file(arena_t *arena, const char *dir, const char *name) 
 
 // ca.key signs tokens in a cluster that has no sa.key. Other API servers trust the CA in
 // front-proxy: all gateways have the same.
-static size_t read_files(const gateway_t *g, arena_t *arena, joining_file_t *ret) {
+static size_t read_files(const gateway_state_t *g, arena_t *arena, joining_file_t *ret) {
     static const char *const names[PKI_FILES] = {"ca.crt", "ca.key", "sa.key", "front-proxy/ca.crt",
                                                  "front-proxy/ca.key"};
     size_t len = 0;

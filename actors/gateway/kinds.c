@@ -26,7 +26,7 @@ bool gateway_needs_kinds(const open_t *o) {
 }
 
 void gateway_ask_kinds(actor_t *me, open_t *o) {
-    const gateway_t *g = actor_state(me);
+    const gateway_state_t *g = actor_state(me);
     Api__ListKinds ask = API__LIST_KINDS__INIT;
     ask.custom_only = true;
     ask.known = kinds_reply_state(&g->kinds_reply);
@@ -34,7 +34,7 @@ void gateway_ask_kinds(actor_t *me, open_t *o) {
 }
 
 // False: a part of them is missing.
-static bool learn(gateway_t *g, const Api__Kinds *answer) {
+static bool learn(gateway_state_t *g, const Api__Kinds *answer) {
     const scheme_t *scheme;
     why_t why;
     if (kinds_reply_add(&g->kinds_reply, answer)) return false;
@@ -49,7 +49,7 @@ static bool learn(gateway_t *g, const Api__Kinds *answer) {
 }
 
 void gateway_on_kinds(actor_t *me, const message_t *msg, const void *body) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     bool has_all = !body || learn(g, body);
     open_t *o = imap_get(&g->open, msg->tag & TAG_ID);
     if (!o) return; // its client is gone

@@ -18,7 +18,7 @@ enum {
     SLOW_CHECKS = 2,
 };
 
-static const form_t audit_form = {.media = {MEDIA_JSON, SHAPE_OBJECT, false}};
+static const answer_form_t audit_form = {.media = {MEDIA_JSON, SHAPE_OBJECT, false}};
 
 // ---- pages --------------------------------------------------------------------------------------
 // With `max_bytes` above 0 the API server sends the page only if it is not larger.
@@ -30,7 +30,7 @@ static void ask_first_page(actor_t *me, open_t *o, int64_t max_bytes) {
 }
 
 void gateway_begin_list(actor_t *me, open_t *o) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     Api__List *ask = (Api__List *)o->request.message;
     o->list.is_whole = ask->limit <= 0;
     o->list.began_ms = actor_now_ms(me);
@@ -78,7 +78,7 @@ static size_t items_bytes(const list_items_t *items) {
     return pieces_len(&items->pieces) + items->compressed.blocks.len;
 }
 
-void gateway_list_done(gateway_t *g, gateway_list_t *list) {
+void gateway_list_done(gateway_state_t *g, gateway_list_t *list) {
     list_items_done(&list->items);
     list_items_done(&list->audited);
     list_budget_leave(&g->lists, &list->claim);
@@ -86,7 +86,7 @@ void gateway_list_done(gateway_t *g, gateway_list_t *list) {
 }
 
 static void wait_for_memory(actor_t *me, open_t *o, size_t wanted_bytes) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     if (o->ask) actor_forget(me, o->ask);
     o->ask = 0;
     gateway_list_done(g, &o->list);
@@ -96,7 +96,7 @@ static void wait_for_memory(actor_t *me, open_t *o, size_t wanted_bytes) {
 }
 
 static void continue_list(actor_t *me, open_t *o, const Api__ListReply *page) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     gateway_list_t *list = &o->list;
     ask_next_page(me, o, page->continue_);
     add_page(o, page);
@@ -106,7 +106,7 @@ static void continue_list(actor_t *me, open_t *o, const Api__ListReply *page) {
 }
 
 static void finish_list(actor_t *me, open_t *o, const Api__ListReply *last) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     gateway_list_t *list = &o->list;
     pieces_t out = {0};
     err_t err = make_answer(o, last, &out);
@@ -127,7 +127,7 @@ static void finish_list(actor_t *me, open_t *o, const Api__ListReply *last) {
 }
 
 void gateway_resume_lists(actor_t *me) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     for (const list_claim_t *claim; (claim = list_budget_next(&g->lists));) {
         open_t *o = imap_get(&g->open, claim->id);
         o->form.now_wall_ms = actor_wall_ms(me);
@@ -152,7 +152,7 @@ static int by_most_bytes(const void *a, const void *b) {
 }
 
 static void abort_if_others_wait(actor_t *me, open_t *o) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     if (!o->list.is_sending || !g->lists.waiting.len) return;
     http_abort(o->http);
     text_done(&o->audit.reply);
@@ -162,7 +162,7 @@ static void abort_if_others_wait(actor_t *me, open_t *o) {
 }
 
 static void abort_slow_readers(actor_t *me) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     VEC(open_t *) slow = {0};
     size_t at = 0;
     void *value;
@@ -179,7 +179,7 @@ static void abort_slow_readers(actor_t *me) {
 }
 
 void gateway_check_lists(actor_t *me) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     if (g->lists.pooled_bytes || g->lists.outside) abort_slow_readers(me);
     for (size_t i = g->lists.waiting.len; i-- > 0;) {
         open_t *o = imap_get(&g->open, g->lists.waiting.at[i]->id);

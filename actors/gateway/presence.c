@@ -8,7 +8,7 @@
 enum { RENEW_MS = 10 * 1000, LEASE_S = 30 };
 
 // The first write is retried soon: after a change of address, pods cannot reach the API before it.
-static int64_t next_delay_ms(gateway_t *g) {
+static int64_t next_delay_ms(gateway_state_t *g) {
     if (g->is_present || is_empty(g->args.node_ip)) return RENEW_MS;
     int64_t delay_ms = g->presence_delay_ms ? g->presence_delay_ms * 5 / 4 : PRESENCE_FIRST_MS;
     g->presence_delay_ms = delay_ms < RENEW_MS ? delay_ms : RENEW_MS;
@@ -17,7 +17,7 @@ static int64_t next_delay_ms(gateway_t *g) {
 
 // The answers are not waited for: the next renewal repeats what was lost.
 void gateway_renew_presence(actor_t *me) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     actor_timer(me, TAG_PRESENCE, next_delay_ms(g));
     if (is_empty(g->args.node_ip) || !actor_is_known(me, API_SERVER)) return;
     arena_t *arena = actor_arena(me);

@@ -89,7 +89,7 @@ void gateway_send_text(open_t *o, int code, const char *content_type, const char
 
 // ---- messages -----------------------------------------------------------------------------------
 open_t *gateway_open_of(actor_t *me, const message_t *msg) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     return imap_get(&g->open, msg->tag);
 }
 
@@ -125,7 +125,7 @@ void gateway_on_reply(actor_t *me, const message_t *msg, const void *body) {
         return;
     }
     pieces_t out = {0};
-    const form_t plain = {.media = {MEDIA_JSON, SHAPE_OBJECT, false}};
+    const answer_form_t plain = {.media = {MEDIA_JSON, SHAPE_OBJECT, false}};
     if (audit_wants(&o->audit, AUDIT_RESPONSE) &&
         answer_object(&o->arena, &plain, reply->object, &o->audit.reply))
         text_reset(&o->audit.reply);
@@ -135,7 +135,7 @@ void gateway_on_reply(actor_t *me, const message_t *msg, const void *body) {
 }
 
 void gateway_on_metrics(actor_t *me, const message_t *msg, const void *body) {
-    open_t *o = imap_get(&((gateway_t *)actor_state(me))->open, msg->tag);
+    open_t *o = imap_get(&((gateway_state_t *)actor_state(me))->open, msg->tag);
     if (!o) return;
     o->ask = 0;
     text_t out = TEXT_HEAP;

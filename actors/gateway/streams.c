@@ -37,7 +37,7 @@ static int by_longest_wait(const void *a, const void *b) {
 // Counts what waits for clients, and aborts the streams that have waited longest until a quarter of
 // the limit is free. The next count is therefore many writes away.
 static void limit_queues(actor_t *me) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     VEC(open_t *) waiting = {0};
     size_t at = 0;
     uint64_t id;
@@ -62,7 +62,7 @@ static void limit_queues(actor_t *me) {
 }
 
 static void write_stream(actor_t *me, open_t *o, bytes_t bytes) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     gateway_start_stream(me, o);
     if (!http_queued(o->http)) o->queued_since_ms = actor_now_ms(me);
     http_write(o->http, bytes);
@@ -118,14 +118,14 @@ void gateway_on_log(actor_t *me, const message_t *msg, const void *body) {
 
 // ---- upgraded connections -----------------------------------------------------------------------
 static uint64_t open_port(actor_t *me, void *arg, const Api__PodExec *request, uint64_t *ret_tag) {
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     *ret_tag = ++g->last_id;
     imap_put(&g->open, *ret_tag, arg);
     return actor_open(me, API_SERVER, &request->base, STREAM_WINDOW, *ret_tag);
 }
 
 static void forget_port(actor_t *me, uint64_t tag) {
-    imap_remove(&((gateway_t *)actor_state(me))->open, tag);
+    imap_remove(&((gateway_state_t *)actor_state(me))->open, tag);
 }
 
 static bool lacks_ports(const open_t *o) {
@@ -152,7 +152,7 @@ void gateway_upgrade(open_t *o) {
 
 void gateway_on_upgraded(void *arg, http_exchange_t *x, int fd, bytes_t extra) {
     actor_t *me = arg;
-    gateway_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
     open_t *o = x->owner;
     o->is_stream = true;
     o->fd = fd;

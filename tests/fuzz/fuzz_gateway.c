@@ -17,7 +17,7 @@ static char *take(arena_t *arena, const char **at, char end) {
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len) {
     arena_t arena = {0};
     const char *at = arena_strndup(&arena, (const char *)data, len);
-    call_t call = {.method = take(&arena, &at, ' '), .query = query_of};
+    rest_call_t call = {.method = take(&arena, &at, ' '), .query = query_of};
     char *path = take(&arena, &at, '\n');
     call.arg = path;
     call.content_type = take(&arena, &at, '\n');
@@ -25,7 +25,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len) {
     if (!media_negotiate(take(&arena, &at, '\n'), MEDIA_SHAPES_OF_OBJECTS, &media))
         assert(media.type == MEDIA_JSON);
     call.body = bytes_of_str(at);
-    route_t route = route_parse(&arena, path);
+    rest_route_t route = route_parse(&arena, path);
     translated_t out;
     if (route.kind == ROUTE_OBJECTS) {
         const Meta__Status *status = translate(&arena, &route, &call, &out);

@@ -80,7 +80,7 @@ static const char *new_id(actor_t *me, arena_t *arena) {
                         (unsigned long long)(b & 0xffffffffffff));
 }
 
-static void add_object_ref(text_t *out, const route_t *r) {
+static void add_object_ref(text_t *out, const rest_route_t *r) {
     if (r->kind != ROUTE_OBJECTS) return;
     text_add(out, ",\"objectRef\":{");
     add_string(out, "resource", r->plural);
@@ -96,7 +96,7 @@ void audit_begin(actor_t *me, const auditor_t *a, arena_t *arena, const audit_as
                  audit_t *ret) {
     *ret = (audit_t){.request = TEXT_HEAP, .reply = TEXT_HEAP};
     if (!a->policy) return;
-    const route_t *r = ask->route;
+    const rest_route_t *r = ask->route;
     bool is_object = r->kind == ROUTE_OBJECTS;
     const subject_t *who = ask->who;
     const audit_subject_t subject = {.user = who->name,

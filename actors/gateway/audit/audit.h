@@ -32,7 +32,7 @@ typedef struct {
 
 typedef struct {
     const http_exchange_t *http;
-    const route_t *route;
+    const rest_route_t *route;
     const user_t *user;   // that the request is for
     const subject_t *who; // that has sent it
     const char *verb;

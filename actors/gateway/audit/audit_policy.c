@@ -13,9 +13,9 @@ typedef struct {
     audit_level_t level;
     unsigned omitted;
     const node_t *users, *groups, *verbs, *namespaces, *resources, *urls; // lists; NULL: any
-} rule_t;
+} audit_rule_t;
 struct audit_policy {
-    rule_t *rules;
+    audit_rule_t *rules;
     size_t len;
 };
 
@@ -140,12 +140,13 @@ static void check_urls(const policy_reader_t *r, const node_t *urls) {
     }
 }
 
-static err_t read_rule(const policy_reader_t *r, const node_t *n, unsigned omitted, rule_t *ret) {
+static err_t read_rule(const policy_reader_t *r, const node_t *n, unsigned omitted,
+                       audit_rule_t *ret) {
     static const char *const keys[] = {
         "level",           "users",      "userGroups",        "verbs", "namespaces", "resources",
         "nonResourceURLs", "omitStages", "omitManagedFields", NULL};
     const char *level = node_get_str(n, "level");
-    *ret = (rule_t){.omitted = omitted};
+    *ret = (audit_rule_t){.omitted = omitted};
     size_t i = 0;
     while (level && audit_level_names[i] && !streq(level, audit_level_names[i])) i++;
     if (!level || !audit_level_names[i])
@@ -202,7 +203,7 @@ err_t audit_policy_parse(arena_t *arena, const char *file, const char *text,
                             "rules: must be a list of at least one rule, such as "
                             "[{level: Metadata}]");
     audit_policy_t *policy = ARENA_NEW(arena, audit_policy_t);
-    policy->rules = ARENA_ARRAY(arena, rule_t, node_len(rules));
+    policy->rules = ARENA_ARRAY(arena, audit_rule_t, node_len(rules));
     unsigned omitted = 0;
     err = read_omitted(&r, root, &omitted);
     for (const node_t *n = rules->first; n && !err; n = n->next)
@@ -258,7 +259,7 @@ static bool has_resource(const node_t *resources, const audit_subject_t *s) {
     return false;
 }
 
-static bool matches(const rule_t *r, const audit_subject_t *s) {
+static bool matches(const audit_rule_t *r, const audit_subject_t *s) {
     if (r->users && !has(r->users, s->user)) return false;
     if (r->groups && !has_group(r->groups, s->groups)) return false;
     if (r->verbs && !has(r->verbs, s->verb)) return false;

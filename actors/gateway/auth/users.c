@@ -81,7 +81,7 @@ enum { GROUPS_MAX = 64, EXTRA_MAX = 64 };
 typedef struct {
     arena_t *arena;
     user_t *user;
-} extra_t;
+} users_extra_t;
 
 // The key in the name of a header: small letters, with %XX for those that a name cannot have.
 static const char *extra_key(arena_t *arena, const char *name) {
@@ -92,7 +92,7 @@ static const char *extra_key(arena_t *arena, const char *name) {
 }
 
 static void add_extra(void *arg, const char *name, const char *value) {
-    extra_t *in = arg;
+    users_extra_t *in = arg;
     user_t *user = in->user;
     if (strncasecmp(name, EXTRA, strlen(EXTRA)) != 0 || user->extra_len == EXTRA_MAX) return;
     Api__Extra *extra = ARENA_NEW(in->arena, Api__Extra);
@@ -116,7 +116,7 @@ const user_t *users_impersonate(arena_t *arena, const user_t *user, const http_e
                       .groups = groups,
                       .extra = ARENA_ARRAY(arena, Api__Extra *, EXTRA_MAX),
                       .by = user};
-    http_each_header(x, add_extra, &(extra_t){arena, other});
+    http_each_header(x, add_extra, &(users_extra_t){arena, other});
     if (!name && !uid && !count && !other->extra_len) return user;
     if (!is_empty(name)) return other;
     text_t what = {.arena = arena};

@@ -12,8 +12,8 @@
 typedef struct {
     const char *name;
     bool needs_api_server;
-} health_check_t;
-static const health_check_t health_checks[] = {{"ping", false}, {"log", false}, {"etcd", true}};
+} document_check_t;
+static const document_check_t health_checks[] = {{"ping", false}, {"log", false}, {"etcd", true}};
 
 static void add_health(const document_ask_t *ask, const char *probe, const char *only,
                        http_document_t *ret) {
@@ -21,7 +21,7 @@ static void add_health(const document_ask_t *ask, const char *probe, const char 
     const char *excluded = or_empty(ask->query(ask->arg, "exclude"));
     text_t details = TEXT_HEAP;
     for (size_t i = 0; i < LENGTH_OF(health_checks); i++) {
-        const health_check_t *check = &health_checks[i];
+        const document_check_t *check = &health_checks[i];
         if (*only && !streq(only, check->name)) continue;
         // Liveness is the gateway's own: a restart of it would not bring an API server back.
         bool holds = ask->is_ready || !check->needs_api_server || streq(probe, "livez");
@@ -126,7 +126,7 @@ static void add_openapi_2(const document_ask_t *ask, const group_versions_t *all
     ret->content_type = "application/com.github.proto-openapi.spec.v2.v1.0+protobuf";
 }
 
-static bool add_document(arena_t *arena, const route_t *route, const document_ask_t *ask,
+static bool add_document(arena_t *arena, const rest_route_t *route, const document_ask_t *ask,
                          http_document_t *ret) {
     text_t *out = &ret->body;
     const scheme_t *s = ask->scheme;
@@ -172,8 +172,8 @@ static void make_yaml(arena_t *arena, http_document_t *ret) {
     ret->content_type = "application/yaml";
 }
 
-document_result_t document_make(arena_t *arena, const route_t *route, const document_ask_t *asked,
-                                http_document_t *ret) {
+document_result_t document_make(arena_t *arena, const rest_route_t *route,
+                                const document_ask_t *asked, http_document_t *ret) {
     document_ask_t with_scheme = *asked, *ask = &with_scheme;
     if (!ask->scheme) ask->scheme = &scheme_compiled;
     *ret = (http_document_t){.code = 200, .content_type = "application/json", .body = TEXT_HEAP};

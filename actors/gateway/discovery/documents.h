@@ -36,5 +36,5 @@ typedef struct {
     text_t body;              // *owned* by the caller, where the document is found
 } http_document_t;
 
-document_result_t document_make(arena_t *arena, const route_t *route, const document_ask_t *ask,
-                                http_document_t *ret);
+document_result_t document_make(arena_t *arena, const rest_route_t *route,
+                                const document_ask_t *ask, http_document_t *ret);

@@ -9,12 +9,13 @@
 #include "runtime/api/tree/node.h"
 #include "runtime/format/base64.h"
 
-static const kind_t *kind_of_object(const form_t *form, const Api__Object *object) {
+static const kind_t *kind_of_object(const answer_form_t *form, const Api__Object *object) {
     return scheme_by_api_version(form->scheme ? form->scheme : &scheme_compiled,
                                  object->api_version, object->kind);
 }
 
-Meta__Status *answer_check_shape(arena_t *arena, const form_t *form, const translated_t *request) {
+Meta__Status *answer_check_shape(arena_t *arena, const answer_form_t *form,
+                                 const translated_t *request) {
     bool is_list = request->answer == ANSWER_LIST;
     bool is_read = is_list || (request->answer == ANSWER_OBJECT && streq(request->verb, "get"));
     if (form->media.shape != SHAPE_METADATA || !is_read || is_list == form->media.is_list)
@@ -68,7 +69,7 @@ static bytes_t pack_with_zeros(arena_t *arena, const ProtobufCMessage *msg) {
 }
 
 // ---- objects that others were sent ---------------------------------------------------------------
-static bool is_written_once(const form_t *form, const kind_t *k) {
+static bool is_written_once(const answer_form_t *form, const kind_t *k) {
     return form->written && form->media.shape == SHAPE_OBJECT && !kind_is_custom(k);
 }
 
@@ -83,8 +84,8 @@ static void add_known(const kind_t *k, bytes_t json, text_t *out) {
 }
 
 // ---- one object ---------------------------------------------------------------------------------
-static void add_object(arena_t *arena, const form_t *form, const kind_t *k, ProtobufCMessage *obj,
-                       bool with_columns, text_t *out) {
+static void add_object(arena_t *arena, const answer_form_t *form, const kind_t *k,
+                       ProtobufCMessage *obj, bool with_columns, text_t *out) {
     switch (form->media.shape) {
     case SHAPE_TABLE:
         shapes_begin_table(form, k, or_empty(object_meta_read(obj)->resourceversion), with_columns,
@@ -98,12 +99,12 @@ static void add_object(arena_t *arena, const form_t *form, const kind_t *k, Prot
 }
 
 // There is no Table in protobuf, and none in YAML.
-static bool is_protobuf(const form_t *form) {
+static bool is_protobuf(const answer_form_t *form) {
     return form->media.type == MEDIA_PROTOBUF && form->media.shape != SHAPE_TABLE;
 }
 
 // *packed becomes what is sent. Metadata is field 1 of PartialObjectMetadata. False: corrupt.
-static bool make_protobuf(arena_t *arena, const form_t *form, const kind_t *k,
+static bool make_protobuf(arena_t *arena, const answer_form_t *form, const kind_t *k,
                           encode_cache_use_t use, bytes_t *packed) {
     if (is_written_once(form, k)) {
         const blob_t *known = encode_cache_protobuf(form->written, k, *packed, use);
@@ -122,8 +123,8 @@ static bool make_protobuf(arena_t *arena, const form_t *form, const kind_t *k,
     return true;
 }
 
-static err_t add_protobuf(arena_t *arena, const form_t *form, const kind_t *k, bytes_t packed,
-                          encode_cache_use_t use, text_t *out) {
+static err_t add_protobuf(arena_t *arena, const answer_form_t *form, const kind_t *k,
+                          bytes_t packed, encode_cache_use_t use, text_t *out) {
     if (!make_protobuf(arena, form, k, use, &packed)) return ERR_CORRUPT;
     if (form->media.shape == SHAPE_METADATA)
         add_unknown(arena, META_VERSION, "PartialObjectMetadata", packed, out);
@@ -132,7 +133,7 @@ static err_t add_protobuf(arena_t *arena, const form_t *form, const kind_t *k, b
     return ERR_OK;
 }
 
-static err_t add_json(arena_t *arena, const form_t *form, const kind_t *k, bytes_t packed,
+static err_t add_json(arena_t *arena, const answer_form_t *form, const kind_t *k, bytes_t packed,
                       encode_cache_use_t use, bool with_columns, text_t *out) {
     if (is_written_once(form, k)) {
         const blob_t *json = encode_cache_json(form->written, k, packed, use);
@@ -146,7 +147,8 @@ static err_t add_json(arena_t *arena, const form_t *form, const kind_t *k, bytes
     return obj ? ERR_OK : ERR_CORRUPT;
 }
 
-err_t answer_object(arena_t *arena, const form_t *form, const Api__Object *object, text_t *out) {
+err_t answer_object(arena_t *arena, const answer_form_t *form, const Api__Object *object,
+                    text_t *out) {
     const kind_t *k = object ? kind_of_object(form, object) : NULL;
     if (!k) return ERR_CORRUPT;
     bytes_t packed = bytes_in(object->raw);
@@ -173,7 +175,7 @@ void answer_status(arena_t *arena, media_type_t type, const Meta__Status *status
     }
 }
 
-Meta__Status *answer_deleted(arena_t *arena, const form_t *form, const kind_t *k,
+Meta__Status *answer_deleted(arena_t *arena, const answer_form_t *form, const kind_t *k,
                              const Api__Object *object) {
     Meta__Status *status = status_new(arena, 0, "", "");
     status->status = "Success";
@@ -206,7 +208,7 @@ static const Meta__ListMeta *list_meta(arena_t *arena, const Api__ListReply *lis
 }
 
 // The items are packed already: a list in protobuf is them, one behind the other.
-static void begin_protobuf_list(arena_t *arena, const form_t *form, const kind_t *k,
+static void begin_protobuf_list(arena_t *arena, const answer_form_t *form, const kind_t *k,
                                 const Api__ListReply *list, size_t items_bytes, text_t *out) {
     bool is_partial = form->media.shape == SHAPE_METADATA;
     text_t meta = {.arena = arena};
@@ -231,7 +233,7 @@ static void add_custom_list_meta(const Api__ListReply *list, text_t *out) {
     text_addf(out, ",\"resourceVersion\":\"%lld\"}", (long long)list->revision);
 }
 
-static void begin_list(arena_t *arena, const form_t *form, const kind_t *k,
+static void begin_list(arena_t *arena, const answer_form_t *form, const kind_t *k,
                        const Api__ListReply *list, text_t *out) {
     if (form->media.shape == SHAPE_TABLE) {
         text_addf(out,
@@ -253,7 +255,7 @@ static void begin_list(arena_t *arena, const form_t *form, const kind_t *k,
     text_add(out, ",\"items\":");
 }
 
-static err_t add_item(arena_t *arena, const form_t *form, const kind_t *k,
+static err_t add_item(arena_t *arena, const answer_form_t *form, const kind_t *k,
                       ProtobufCBinaryData packed, text_t *out) {
     ProtobufCMessage *obj = msg_unpack_own(arena, k->type, bytes_in(packed));
     if (!obj) return ERR_CORRUPT;
@@ -268,7 +270,7 @@ static err_t add_item(arena_t *arena, const form_t *form, const kind_t *k,
     return ERR_OK;
 }
 
-static err_t add_any_item(arena_t *arena, const form_t *form, const kind_t *k,
+static err_t add_any_item(arena_t *arena, const answer_form_t *form, const kind_t *k,
                           ProtobufCBinaryData item, list_items_t *items) {
     pieces_t *out = &items->pieces;
     bytes_t packed = bytes_in(item);
@@ -281,7 +283,7 @@ static err_t add_any_item(arena_t *arena, const form_t *form, const kind_t *k,
     return add_item(arena, form, k, item, &out->own);
 }
 
-err_t answer_items_add(const form_t *form, const kind_t *k, const Api__ListReply *page,
+err_t answer_items_add(const answer_form_t *form, const kind_t *k, const Api__ListReply *page,
                        list_items_t *items) {
     if (is_written_once(form, k))
         return runs_add(form->written, k, !is_protobuf(form), page, items);
@@ -309,8 +311,8 @@ static void end_list(list_items_t *items, const text_t *end, pieces_t *out) {
     list_items_done(items);
 }
 
-err_t answer_list(arena_t *arena, const form_t *form, const kind_t *k, const Api__ListReply *last,
-                  list_items_t *items, pieces_t *out) {
+err_t answer_list(arena_t *arena, const answer_form_t *form, const kind_t *k,
+                  const Api__ListReply *last, list_items_t *items, pieces_t *out) {
     text_t end = {.arena = arena};
     if (is_protobuf(form)) {
         size_t items_bytes = pieces_len(&items->pieces) + items->compressed.plain_len;
@@ -360,7 +362,7 @@ static const char *blueprint(arena_t *arena, const kind_t *k) {
     return base64_encode(arena, list, strlen(list));
 }
 
-static const ProtobufCMessage *bookmark(arena_t *arena, const form_t *form, const kind_t *k,
+static const ProtobufCMessage *bookmark(arena_t *arena, const answer_form_t *form, const kind_t *k,
                                         int64_t revision, bool ends_initial) {
     ProtobufCMessage *obj = msg_new(arena, k->type);
     object_meta(arena, obj)->resourceversion = arena_printf(arena, "%lld", (long long)revision);
@@ -372,7 +374,7 @@ static const ProtobufCMessage *bookmark(arena_t *arena, const form_t *form, cons
     return obj;
 }
 
-err_t answer_event(arena_t *arena, const form_t *form, const kind_t *k,
+err_t answer_event(arena_t *arena, const answer_form_t *form, const kind_t *k,
                    const Api__WatchEvent *event, bool is_first, bool ends_initial, text_t *out) {
     static const char *const types[] = {"ADDED", "MODIFIED", "DELETED", "BOOKMARK"};
     bool is_bookmark = event->type == API__WATCH_EVENT__TYPE__BOOKMARK;
@@ -399,7 +401,7 @@ err_t answer_event(arena_t *arena, const form_t *form, const kind_t *k,
     return err;
 }
 
-void answer_event_error(arena_t *arena, const form_t *form, const Meta__Status *status,
+void answer_event_error(arena_t *arena, const answer_form_t *form, const Meta__Status *status,
                         text_t *out) {
     if (is_protobuf(form)) {
         text_t object = {.arena = arena};

@@ -14,32 +14,33 @@ typedef struct {
     include_t include;
     int64_t now_wall_ms;     // for ages
     encode_cache_t *written; // NULL: each object is written anew
-} form_t;
+} answer_form_t;
 
 // The refusal of a read of one object as a list of metadata, or of a list as one; else NULL.
-Meta__Status *answer_check_shape(arena_t *arena, const form_t *form, const translated_t *request);
+Meta__Status *answer_check_shape(arena_t *arena, const answer_form_t *form,
+                                 const translated_t *request);
 
 void answer_status(arena_t *arena, media_type_t type, const Meta__Status *status, text_t *out);
-err_t answer_object(arena_t *arena, const form_t *form, const Api__Object *object,
+err_t answer_object(arena_t *arena, const answer_form_t *form, const Api__Object *object,
                     text_t *out) MUST_USE; // ERR_CORRUPT: the object cannot be read
 
 // The items of a list are written page by page; list_items_done ends it early.
-err_t answer_items_add(const form_t *form, const kind_t *k, const Api__ListReply *page,
+err_t answer_items_add(const answer_form_t *form, const kind_t *k, const Api__ListReply *page,
                        list_items_t *items) MUST_USE;
 // The list around these items, which it takes. Its metadata is that of the last page.
 // If some items are compressed, `out` is gzip.
-err_t answer_list(arena_t *arena, const form_t *form, const kind_t *k, const Api__ListReply *last,
-                  list_items_t *items, pieces_t *out) MUST_USE;
+err_t answer_list(arena_t *arena, const answer_form_t *form, const kind_t *k,
+                  const Api__ListReply *last, list_items_t *items, pieces_t *out) MUST_USE;
 
 // The Status that tells of a finished deletion.
-Meta__Status *answer_deleted(arena_t *arena, const form_t *form, const kind_t *k,
+Meta__Status *answer_deleted(arena_t *arena, const answer_form_t *form, const kind_t *k,
                              const Api__Object *object);
 
 // One event of a watch, as a line of JSON or a frame of protobuf. `is_first`: a Table names its
 // columns. A bookmark's object has nothing but its revision; `ends_initial`: and the annotation
 // that says so.
-err_t answer_event(arena_t *arena, const form_t *form, const kind_t *k,
+err_t answer_event(arena_t *arena, const answer_form_t *form, const kind_t *k,
                    const Api__WatchEvent *event, bool is_first, bool ends_initial,
                    text_t *out) MUST_USE;
-void answer_event_error(arena_t *arena, const form_t *form, const Meta__Status *status,
+void answer_event_error(arena_t *arena, const answer_form_t *form, const Meta__Status *status,
                         text_t *out);

@@ -4,7 +4,7 @@
 #include "runtime/api/patch/patch_text.h"
 #include "runtime/api/schema/schema.h"
 
-const char *apply_manager(arena_t *arena, const call_t *call) {
+const char *apply_manager(arena_t *arena, const rest_call_t *call) {
     enum { NAME_MAX_BYTES = 128 };
     const char *given = or_empty(call->query(call->arg, "fieldManager"));
     if (*given) return given;
@@ -14,13 +14,13 @@ const char *apply_manager(arena_t *arena, const call_t *call) {
     return *name ? name : "unknown";
 }
 
-bool apply_is_asked(const call_t *call) {
+bool apply_is_asked(const rest_call_t *call) {
     static const char TYPE[] = "application/apply-patch+yaml";
     const char *type = or_empty(call->content_type);
     return strcspn(type, "; ") == strlen(TYPE) && has_prefix(type, TYPE);
 }
 
-Meta__Status *apply_read(arena_t *arena, const call_t *call, ProtobufCBinaryData *ret_json,
+Meta__Status *apply_read(arena_t *arena, const rest_call_t *call, ProtobufCBinaryData *ret_json,
                          translated_t *out) {
     why_t why = {0};
     nodes_t documents = {0};
@@ -71,7 +71,7 @@ static void find_unknown(strict_t *c, const schema_t *schema, const node_t *v, c
     }
 }
 
-Meta__Status *apply_check_patch(arena_t *arena, const kind_t *k, const call_t *call) {
+Meta__Status *apply_check_patch(arena_t *arena, const kind_t *k, const rest_call_t *call) {
     node_t *patch;
     if (!streq(or_empty(call->query(call->arg, "fieldValidation")), "Strict") ||
         node_parse_json(arena, (const char *)call->body.at, call->body.len, CODEC_NODES_MAX, &patch,

@@ -96,7 +96,7 @@ static void tell_repeated_yaml(arena_t *arena, const node_t *tree, const char *p
 
 // fieldValidation: Strict refuses unknown and repeated fields, Warn (the default) names them in
 // headers, Ignore passes them over.
-static Meta__Status *read_tree(arena_t *arena, const kind_t *k, const call_t *call,
+static Meta__Status *read_tree(arena_t *arena, const kind_t *k, const rest_call_t *call,
                                const node_t *tree, bool is_yaml, ProtobufCMessage **ret_obj,
                                translated_t *out) {
     const char *validation = or_empty(call->query(call->arg, "fieldValidation"));
@@ -228,7 +228,7 @@ static Meta__Status *check_custom_kind(arena_t *arena, const kind_t *k, const no
 }
 
 // ---- one object ---------------------------------------------------------------------------------
-Meta__Status *body_read(arena_t *arena, const kind_t *k, const call_t *call,
+Meta__Status *body_read(arena_t *arena, const kind_t *k, const rest_call_t *call,
                         ProtobufCMessage **ret_obj, translated_t *out) {
     media_type_t type;
     if (!media_of_body(call->content_type, &type))

@@ -4,41 +4,41 @@
 typedef struct {
     const char *at;
     size_t len;
-} word_t;
+} media_word_t;
 
-static word_t trimmed(const char *at, size_t len) {
+static media_word_t trimmed(const char *at, size_t len) {
     while (len && *at == ' ') at++, len--;
     while (len && at[len - 1] == ' ') len--;
-    return (word_t){at, len};
+    return (media_word_t){at, len};
 }
 
-static bool word_is(word_t word, const char *text) {
+static bool word_is(media_word_t word, const char *text) {
     return word.len == strlen(text) && strncasecmp(word.at, text, word.len) == 0;
 }
 
 // The value of a parameter in "application/json;as=Table;v=v1"; an empty word: not given.
-static word_t parameter(word_t range, const char *name) {
+static media_word_t parameter(media_word_t range, const char *name) {
     size_t name_len = strlen(name);
     for (size_t at = 0; at < range.len;) {
         size_t len = 0;
         while (at + len < range.len && range.at[at + len] != ';') len++;
-        word_t part = trimmed(range.at + at, len);
+        media_word_t part = trimmed(range.at + at, len);
         if (part.len > name_len && part.at[name_len] == '=' &&
             strncasecmp(part.at, name, name_len) == 0)
-            return (word_t){part.at + name_len + 1, part.len - name_len - 1};
+            return (media_word_t){part.at + name_len + 1, part.len - name_len - 1};
         at += len + 1;
     }
-    return (word_t){"", 0};
+    return (media_word_t){"", 0};
 }
 
-static word_t type_of(word_t range) {
+static media_word_t type_of(media_word_t range) {
     size_t len = 0;
     while (len < range.len && range.at[len] != ';') len++;
     return trimmed(range.at, len);
 }
 
-static bool read_type(word_t range, media_type_t *ret_type) {
-    word_t type = type_of(range);
+static bool read_type(media_word_t range, media_type_t *ret_type) {
+    media_word_t type = type_of(range);
     if (word_is(type, "application/json") || word_is(type, "*/*"))
         *ret_type = MEDIA_JSON;
     else if (word_is(type, "application/yaml"))
@@ -50,8 +50,9 @@ static bool read_type(word_t range, media_type_t *ret_type) {
     return true;
 }
 
-static bool read_shape(word_t range, media_t *ret) {
-    word_t as = parameter(range, "as"), group = parameter(range, "g"), v = parameter(range, "v");
+static bool read_shape(media_word_t range, media_t *ret) {
+    media_word_t as = parameter(range, "as"), group = parameter(range, "g"),
+                 v = parameter(range, "v");
     ret->is_beta = word_is(v, "v1beta1");
     ret->is_list = word_is(as, "PartialObjectMetadataList");
     if (!as.len)
@@ -70,8 +71,8 @@ static bool read_shape(word_t range, media_t *ret) {
     return true;
 }
 
-static double quality(word_t range) {
-    word_t q = parameter(range, "q");
+static double quality(media_word_t range) {
+    media_word_t q = parameter(range, "q");
     if (!q.len) return 1;
     char text[16] = "";
     memcpy(text, q.at, q.len < sizeof text ? q.len : sizeof text - 1);
@@ -84,7 +85,7 @@ static bool negotiate(const char *accept, unsigned shapes, bool has_protobuf, me
     double best = 0;
     for (const char *at = accept; *at;) {
         size_t len = strcspn(at, ",");
-        word_t range = trimmed(at, len);
+        media_word_t range = trimmed(at, len);
         media_t one = {0};
         double q = quality(range);
         bool is_read = q > best && read_type(range, &one.type) && read_shape(range, &one) &&
@@ -121,7 +122,7 @@ bool media_is_known(const char *accept) {
 bool media_takes(const char *accept, const char *type) {
     for (const char *at = or_empty(accept); *at;) {
         size_t len = strcspn(at, ",");
-        word_t named = type_of(trimmed(at, len));
+        media_word_t named = type_of(trimmed(at, len));
         if (word_is(named, type) || word_is(named, "*/*")) return true;
         at += len + (at[len] == ',');
     }

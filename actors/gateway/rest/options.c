@@ -3,12 +3,12 @@
 
 enum { MANAGER_MAX_BYTES = 128 };
 
-static const char *query(const call_t *call, const char *name) {
+static const char *query(const rest_call_t *call, const char *name) {
     return or_empty(call->query(call->arg, name));
 }
 
-Meta__Status *options_int(arena_t *arena, const call_t *call, const char *name, int64_t *ret_value,
-                          bool *ret_given) {
+Meta__Status *options_int(arena_t *arena, const rest_call_t *call, const char *name,
+                          int64_t *ret_value, bool *ret_given) {
     const char *text = query(call, name);
     *ret_given = *text != 0;
     if (!*text) return NULL;
@@ -47,7 +47,7 @@ static void check_dry_run(field_errors_t *errors, const char *dry_run) {
     field_not_supported_raw(errors, "dryRun", printed, known);
 }
 
-Meta__Status *options_check_write(arena_t *arena, const char *name, const call_t *call) {
+Meta__Status *options_check_write(arena_t *arena, const char *name, const rest_call_t *call) {
     static const char *const levels[] = {"", "Ignore", "Strict", "Warn", NULL};
     field_errors_t errors = {.arena = arena};
     bool applies = has_prefix(or_empty(call->content_type), "application/apply-patch");
@@ -65,14 +65,14 @@ Meta__Status *options_check_write(arena_t *arena, const char *name, const call_t
 // ---- reads --------------------------------------------------------------------------------------
 #define MATCH "resourceVersionMatch"
 
-Meta__Status *options_check_list(arena_t *arena, const call_t *call) {
+Meta__Status *options_check_list(arena_t *arena, const rest_call_t *call) {
     field_errors_t errors = {.arena = arena};
     if (call->query(call->arg, "sendInitialEvents"))
         field_forbidden(&errors, "sendInitialEvents", "sendInitialEvents is forbidden for list");
     return refuse("ListOptions", &errors);
 }
 
-Meta__Status *options_check_watch(arena_t *arena, const call_t *call) {
+Meta__Status *options_check_watch(arena_t *arena, const rest_call_t *call) {
     static const char *const known[] = {"NotOlderThan", NULL};
     field_errors_t errors = {.arena = arena};
     const char *match = query(call, MATCH);
@@ -92,7 +92,7 @@ Meta__Status *options_check_watch(arena_t *arena, const call_t *call) {
 enum { SECOND_MS = 1000 };
 
 // "Since" a time is as many seconds ago, rounded up.
-static Meta__Status *read_since_time(arena_t *arena, const call_t *call, const char *text,
+static Meta__Status *read_since_time(arena_t *arena, const rest_call_t *call, const char *text,
                                      Api__PodLogs *logs) {
     int64_t seconds;
     int32_t nanos;
@@ -107,7 +107,7 @@ static Meta__Status *read_since_time(arena_t *arena, const call_t *call, const c
     return NULL;
 }
 
-Meta__Status *options_read_log(arena_t *arena, const call_t *call, Api__PodLogs *logs) {
+Meta__Status *options_read_log(arena_t *arena, const rest_call_t *call, Api__PodLogs *logs) {
     bool has_tail, has_since, has_limit;
     const char *since_time = query(call, "sinceTime");
     Meta__Status *status = options_int(arena, call, "tailLines", &logs->tail_lines, &has_tail);

@@ -3,11 +3,11 @@
 #include "actors/gateway/rest/translate.h"
 
 // A parameter that is a number; it is not touched if the client does not give it.
-Meta__Status *options_int(arena_t *arena, const call_t *call, const char *name, int64_t *ret_value,
-                          bool *ret_given);
+Meta__Status *options_int(arena_t *arena, const rest_call_t *call, const char *name,
+                          int64_t *ret_value, bool *ret_given);
 // Of a write; `name` as Kubernetes names these options: "CreateOptions". NULL: they are good.
-Meta__Status *options_check_write(arena_t *arena, const char *name, const call_t *call);
-Meta__Status *options_check_list(arena_t *arena, const call_t *call);
-Meta__Status *options_check_watch(arena_t *arena, const call_t *call);
+Meta__Status *options_check_write(arena_t *arena, const char *name, const rest_call_t *call);
+Meta__Status *options_check_list(arena_t *arena, const rest_call_t *call);
+Meta__Status *options_check_watch(arena_t *arena, const rest_call_t *call);
 // Which part of a pod's log is wanted: fills the fields of `logs` for it.
-Meta__Status *options_read_log(arena_t *arena, const call_t *call, Api__PodLogs *logs);
+Meta__Status *options_read_log(arena_t *arena, const rest_call_t *call, Api__PodLogs *logs);

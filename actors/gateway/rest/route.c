@@ -4,11 +4,11 @@ enum { PARTS_MAX = 12 };
 typedef struct {
     const char *at[PARTS_MAX + 1]; // behind the last part stands ""
     size_t len;
-} parts_t;
+} route_parts_t;
 
 // Slashes at both ends do not count. Between two others stands an empty part.
-static parts_t split(arena_t *arena, const char *path) {
-    parts_t parts = {0};
+static route_parts_t split(arena_t *arena, const char *path) {
+    route_parts_t parts = {0};
     for (const char *at = path + strspn(path, "/"); *at && parts.len < PARTS_MAX;) {
         size_t len = strcspn(at, "/");
         parts.at[parts.len++] = arena_strndup(arena, at, len);
@@ -25,7 +25,7 @@ static bool is_namespace_sub(const char *word) {
     return streq(word, "status") || streq(word, "finalize");
 }
 
-static void read_objects(const parts_t *parts, size_t i, route_t *route) {
+static void read_objects(const route_parts_t *parts, size_t i, rest_route_t *route) {
     const char *const *at = parts->at;
     if (streq(at[i], "watch")) {
         route->is_watch = true;
@@ -50,10 +50,10 @@ static bool is_health(const char *word) {
     return streq(word, "healthz") || streq(word, "livez") || streq(word, "readyz");
 }
 
-route_t route_parse(arena_t *arena, const char *path) {
-    parts_t parts = split(arena, path);
+rest_route_t route_parse(arena_t *arena, const char *path) {
+    route_parts_t parts = split(arena, path);
     const char *const *at = parts.at;
-    route_t route = {ROUTE_UNKNOWN, "", "", "", "", "", "", false};
+    rest_route_t route = {ROUTE_UNKNOWN, "", "", "", "", "", "", false};
     if (is_health(at[0])) {
         route.kind = ROUTE_HEALTH;
     } else if (streq(at[0], "version") && parts.len == 1) {

@@ -27,6 +27,6 @@ typedef struct {
     route_kind_t kind;
     const char *group, *version, *ns, *plural, *name, *sub;
     bool is_watch; // the old form /api/v1/watch/…
-} route_t;
+} rest_route_t;
 
-route_t route_parse(arena_t *arena, const char *path);
+rest_route_t route_parse(arena_t *arena, const char *path);

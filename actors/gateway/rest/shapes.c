@@ -3,7 +3,7 @@
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/kinds/kind.h"
 
-const char *shapes_version(const form_t *form) {
+const char *shapes_version(const answer_form_t *form) {
     return form->media.is_beta ? META_VERSION "beta1" : META_VERSION;
 }
 
@@ -15,8 +15,8 @@ const ProtobufCMessage *shapes_metadata(arena_t *arena, const kind_t *k, Protobu
     return &object_meta_read(obj)->base;
 }
 
-void shapes_add_metadata(arena_t *arena, const form_t *form, const kind_t *k, ProtobufCMessage *obj,
-                         text_t *out) {
+void shapes_add_metadata(arena_t *arena, const answer_form_t *form, const kind_t *k,
+                         ProtobufCMessage *obj, text_t *out) {
     text_addf(out, "{\"kind\":\"PartialObjectMetadata\",\"apiVersion\":\"%s\",\"metadata\":",
               shapes_version(form));
     json_write_msg(shapes_metadata(arena, k, obj), out);
@@ -56,8 +56,8 @@ static bool is_text_cell(column_type_t type, const char *cell) {
            (type == COLUMN_COUNT && is_word);
 }
 
-void shapes_add_row(arena_t *arena, const form_t *form, const kind_t *k, ProtobufCMessage *obj,
-                    text_t *out) {
+void shapes_add_row(arena_t *arena, const answer_form_t *form, const kind_t *k,
+                    ProtobufCMessage *obj, text_t *out) {
     text_add(out, "{\"cells\":[");
     const char *separator = "";
     for (const column_t *c = kind_columns(k); c->name; c++) {
@@ -85,7 +85,7 @@ void shapes_add_row(arena_t *arena, const form_t *form, const kind_t *k, Protobu
     text_addc(out, '}');
 }
 
-void shapes_begin_table(const form_t *form, const kind_t *k, const char *revision,
+void shapes_begin_table(const answer_form_t *form, const kind_t *k, const char *revision,
                         bool with_columns, text_t *out) {
     text_addf(out, "{\"kind\":\"Table\",\"apiVersion\":\"%s\",\"metadata\":{\"resourceVersion\":",
               shapes_version(form));

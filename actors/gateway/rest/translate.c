@@ -6,18 +6,19 @@
 #include "runtime/api/codec/json_read.h"
 #include "troupe/apply.pb-c.h"
 
-static const char *query(const call_t *call, const char *name) {
+static const char *query(const rest_call_t *call, const char *name) {
     return or_empty(call->query(call->arg, name));
 }
 
 // Go's url.Values: anything but "false" and "0" is true, also an empty value that was given.
-static bool query_bool(const call_t *call, const char *name) {
+static bool query_bool(const rest_call_t *call, const char *name) {
     const char *text = call->query(call->arg, name);
     return text && !streq(text, "false") && !streq(text, "0");
 }
 
 // Kubernetes answers a revision that is no number with 500.
-static Meta__Status *query_revision(arena_t *arena, const call_t *call, int64_t *ret_revision) {
+static Meta__Status *query_revision(arena_t *arena, const rest_call_t *call,
+                                    int64_t *ret_revision) {
     const char *text = query(call, "resourceVersion");
     if (!*text) return NULL;
     char *end;
@@ -51,7 +52,7 @@ Meta__Status *translate_not_allowed(arena_t *arena) {
 }
 
 // ---- the resource -------------------------------------------------------------------------------
-static Api__Resource *resource_of(arena_t *arena, const route_t *route) {
+static Api__Resource *resource_of(arena_t *arena, const rest_route_t *route) {
     Api__Resource *r = MSG_NEW(arena, Api__Resource, api__resource__descriptor);
     r->group = route->group;
     r->version = route->version;
@@ -62,7 +63,7 @@ static Api__Resource *resource_of(arena_t *arena, const route_t *route) {
     return r;
 }
 
-const char *translate_verb(const route_t *route, const call_t *call) {
+const char *translate_verb(const rest_route_t *route, const rest_call_t *call) {
     bool has_name = *route->name;
     bool only_asks = streq(call->method, "HEAD") || streq(call->method, "OPTIONS");
     if (streq(route->sub, "proxy") && only_asks) return "get";
@@ -83,7 +84,7 @@ static ProtobufCBinaryData packed(arena_t *arena, const ProtobufCMessage *obj) {
 }
 
 // ---- one function a verb ------------------------------------------------------------------------
-static Meta__Status *make_get(arena_t *arena, const route_t *route, const call_t *call,
+static Meta__Status *make_get(arena_t *arena, const rest_route_t *route, const rest_call_t *call,
                               translated_t *out) {
     Api__Get *get = MSG_NEW(arena, Api__Get, api__get__descriptor);
     get->resource = resource_of(arena, route);
@@ -101,7 +102,7 @@ static void follow_old_rules(Api__List *list) {
         list->resource_version_match = "Exact";
 }
 
-static Meta__Status *make_list(arena_t *arena, const route_t *route, const call_t *call,
+static Meta__Status *make_list(arena_t *arena, const rest_route_t *route, const rest_call_t *call,
                                translated_t *out) {
     Api__List *list = MSG_NEW(arena, Api__List, api__list__descriptor);
     list->resource = resource_of(arena, route);
@@ -120,7 +121,7 @@ static Meta__Status *make_list(arena_t *arena, const route_t *route, const call_
     return status;
 }
 
-static Meta__Status *make_watch(arena_t *arena, const route_t *route, const call_t *call,
+static Meta__Status *make_watch(arena_t *arena, const rest_route_t *route, const rest_call_t *call,
                                 translated_t *out) {
     Api__Watch *watch = MSG_NEW(arena, Api__Watch, api__watch__descriptor);
     watch->resource = resource_of(arena, route);
@@ -140,7 +141,7 @@ static Meta__Status *make_watch(arena_t *arena, const route_t *route, const call
     return status;
 }
 
-static Meta__Status *make_log(arena_t *arena, const route_t *route, const call_t *call,
+static Meta__Status *make_log(arena_t *arena, const rest_route_t *route, const rest_call_t *call,
                               translated_t *out) {
     Api__PodLogs *logs = MSG_NEW(arena, Api__PodLogs, api__pod_logs__descriptor);
     logs->namespace_ = route->ns;
@@ -154,7 +155,7 @@ static Meta__Status *make_log(arena_t *arena, const route_t *route, const call_t
     return options_read_log(arena, call, logs);
 }
 
-static Meta__Status *make_exec(arena_t *arena, const route_t *route, const call_t *call,
+static Meta__Status *make_exec(arena_t *arena, const rest_route_t *route, const rest_call_t *call,
                                translated_t *out) {
     enum { WORDS_MAX = 4096 };
     Api__PodExec *exec = MSG_NEW(arena, Api__PodExec, api__pod_exec__descriptor);
@@ -177,7 +178,7 @@ static Meta__Status *make_exec(arena_t *arena, const route_t *route, const call_
 }
 
 // The client names the ports when it connects to them.
-static Meta__Status *make_forward(arena_t *arena, const route_t *route, translated_t *out) {
+static Meta__Status *make_forward(arena_t *arena, const rest_route_t *route, translated_t *out) {
     Api__PodExec *forward = MSG_NEW(arena, Api__PodExec, api__pod_exec__descriptor);
     forward->namespace_ = route->ns;
     forward->pod = route->name;
@@ -187,7 +188,7 @@ static Meta__Status *make_forward(arena_t *arena, const route_t *route, translat
 }
 
 // The name is that of a pod or a service, perhaps between a scheme and a port: "https:web:443".
-static Meta__Status *make_proxy(arena_t *arena, const route_t *route, translated_t *out) {
+static Meta__Status *make_proxy(arena_t *arena, const rest_route_t *route, translated_t *out) {
     Api__PodExec *proxy = MSG_NEW(arena, Api__PodExec, api__pod_exec__descriptor);
     char *name = arena_strdup(arena, route->name), *port = strchr(name, ':');
     char *second = port ? strchr(port + 1, ':') : NULL;
@@ -222,7 +223,7 @@ static bool is_dry_eviction(const kind_t *body, const ProtobufCMessage *obj) {
     return options && options->n_dryrun;
 }
 
-static Meta__Status *make_create(arena_t *arena, const route_t *route, const call_t *call,
+static Meta__Status *make_create(arena_t *arena, const rest_route_t *route, const rest_call_t *call,
                                  const kind_t *body, translated_t *out) {
     Api__Create *create = MSG_NEW(arena, Api__Create, api__create__descriptor);
     ProtobufCMessage *obj = NULL;
@@ -241,7 +242,7 @@ static Meta__Status *make_create(arena_t *arena, const route_t *route, const cal
     return NULL;
 }
 
-static Meta__Status *make_update(arena_t *arena, const route_t *route, const call_t *call,
+static Meta__Status *make_update(arena_t *arena, const rest_route_t *route, const rest_call_t *call,
                                  const kind_t *body, translated_t *out) {
     Api__Update *update = MSG_NEW(arena, Api__Update, api__update__descriptor);
     ProtobufCMessage *obj = NULL;
@@ -265,7 +266,7 @@ static Meta__Status *make_update(arena_t *arena, const route_t *route, const cal
 }
 
 // The manager must be named: the API server refuses an apply without one.
-static Meta__Status *make_apply(arena_t *arena, const route_t *route, const call_t *call,
+static Meta__Status *make_apply(arena_t *arena, const rest_route_t *route, const rest_call_t *call,
                                 translated_t *out) {
     Apply__Manifest *apply = MSG_NEW(arena, Apply__Manifest, apply__manifest__descriptor);
     apply->resource = resource_of(arena, route);
@@ -277,7 +278,7 @@ static Meta__Status *make_apply(arena_t *arena, const route_t *route, const call
     return apply_read(arena, call, &apply->json, out);
 }
 
-static Meta__Status *make_patch(arena_t *arena, const route_t *route, const call_t *call,
+static Meta__Status *make_patch(arena_t *arena, const rest_route_t *route, const rest_call_t *call,
                                 const kind_t *body, translated_t *out) {
     if (apply_is_asked(call)) return make_apply(arena, route, call, out);
     static const struct {
@@ -310,7 +311,7 @@ static Meta__Status *make_patch(arena_t *arena, const route_t *route, const call
 }
 
 // ---- deletions ----------------------------------------------------------------------------------
-static Meta__Status *read_delete_options(arena_t *arena, const call_t *call,
+static Meta__Status *read_delete_options(arena_t *arena, const rest_call_t *call,
                                          Meta__DeleteOptions **ret_options) {
     const ProtobufCMessageDescriptor *type = &meta__delete_options__descriptor;
     void *options = msg_new(arena, type);
@@ -328,7 +329,7 @@ static Meta__Status *read_delete_options(arena_t *arena, const call_t *call,
 }
 
 // Options may stand in the body or in the query.
-static Meta__Status *delete_of(arena_t *arena, const call_t *call, Api__Delete *out) {
+static Meta__Status *delete_of(arena_t *arena, const rest_call_t *call, Api__Delete *out) {
     Meta__DeleteOptions *options;
     Meta__Status *status = read_delete_options(arena, call, &options);
     if (status) return status;
@@ -362,7 +363,7 @@ static void warn_of_orphans(const Api__Delete *options, translated_t *out) {
                  "suppress this warning");
 }
 
-static Meta__Status *make_delete(arena_t *arena, const route_t *route, const call_t *call,
+static Meta__Status *make_delete(arena_t *arena, const rest_route_t *route, const rest_call_t *call,
                                  translated_t *out) {
     Api__Delete *delete_ = MSG_NEW(arena, Api__Delete, api__delete__descriptor);
     delete_->resource = resource_of(arena, route);
@@ -373,7 +374,7 @@ static Meta__Status *make_delete(arena_t *arena, const route_t *route, const cal
     return status;
 }
 
-static Meta__Status *make_sweep(arena_t *arena, const route_t *route, const call_t *call,
+static Meta__Status *make_sweep(arena_t *arena, const rest_route_t *route, const rest_call_t *call,
                                 translated_t *out) {
     Api__DeleteCollection *sweep =
         MSG_NEW(arena, Api__DeleteCollection, api__delete_collection__descriptor);
@@ -392,7 +393,7 @@ static Meta__Status *make_sweep(arena_t *arena, const route_t *route, const call
 
 // ---- options of writes --------------------------------------------------------------------------
 static Meta__Status *check_options(arena_t *arena, const char *verb, const subresource_t *sub,
-                                   const call_t *call) {
+                                   const rest_call_t *call) {
     static const struct {
         const char *verb, *name;
     } rows[] = {{"create", "CreateOptions"},
@@ -405,21 +406,21 @@ static Meta__Status *check_options(arena_t *arena, const char *verb, const subre
 }
 
 // ---- all of it ----------------------------------------------------------------------------------
-bool translate_reads_body(const route_t *route, const char *verb) {
+bool translate_reads_body(const rest_route_t *route, const char *verb) {
     return !kind_has_word("get list watch", verb) &&
            !kind_has_word("log exec attach portforward proxy", route->sub);
 }
 
-const route_t *translate_unalias(arena_t *arena, const route_t *route) {
+const rest_route_t *translate_unalias(arena_t *arena, const rest_route_t *route) {
     bool is_alias = !*route->group && streq(route->plural, "bindings") && !*route->name;
     if (!is_alias) return route;
-    route_t *of_pod = arena_dup(arena, route, sizeof *route);
+    rest_route_t *of_pod = arena_dup(arena, route, sizeof *route);
     of_pod->plural = "pods";
     of_pod->sub = "binding";
     return of_pod;
 }
 
-Meta__Status *translate(arena_t *arena, const route_t *route, const call_t *call,
+Meta__Status *translate(arena_t *arena, const rest_route_t *route, const rest_call_t *call,
                         translated_t *out) {
     *out = (translated_t){.warnings = {.arena = arena}};
     route = translate_unalias(arena, route);

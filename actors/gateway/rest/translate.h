@@ -16,7 +16,7 @@ typedef struct {
     // All values of one that may be repeated: how many there are; at most `max` are written.
     size_t (*query_all)(const void *arg, const char *name, const char **ret_values, size_t max);
     const void *arg;
-} call_t;
+} rest_call_t;
 
 typedef enum {
     ANSWER_OBJECT,  // Api__Reply
@@ -55,12 +55,12 @@ const char *translate_package(arena_t *arena, const kind_t *k);
 
 // NULL: *ret is filled. Else the Status to answer with. The message asks for the gateway itself
 // until translate_set_user names the user.
-Meta__Status *translate(arena_t *arena, const route_t *route, const call_t *call,
+Meta__Status *translate(arena_t *arena, const rest_route_t *route, const rest_call_t *call,
                         translated_t *ret);
 // What authorization calls the request; "": a method that no resource has.
-const char *translate_verb(const route_t *route, const call_t *call);
+const char *translate_verb(const rest_route_t *route, const rest_call_t *call);
 void translate_set_user(arena_t *arena, const user_t *user, translated_t *translated);
 // False: the body is ignored, or passed on as it is.
-bool translate_reads_body(const route_t *route, const char *verb);
+bool translate_reads_body(const rest_route_t *route, const char *verb);
 // POST namespaces/x/bindings is POST namespaces/x/pods/NAME/binding, with the name in the body.
-const route_t *translate_unalias(arena_t *arena, const route_t *route);
+const rest_route_t *translate_unalias(arena_t *arena, const rest_route_t *route);

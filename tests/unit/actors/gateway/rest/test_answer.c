@@ -22,7 +22,7 @@ static Api__Object object_of(arena_t *arena, const kind_t *k, const char *json) 
 }
 
 static const node_t *table_of(arena_t *arena, const kind_t *k, const char *json, bool is_beta) {
-    form_t form = {.media = {MEDIA_JSON, SHAPE_TABLE, is_beta}, .include = INCLUDE_NONE};
+    answer_form_t form = {.media = {MEDIA_JSON, SHAPE_TABLE, is_beta}, .include = INCLUDE_NONE};
     Api__Object object = object_of(arena, k, json);
     text_t out = {.arena = arena};
     cr_assert_eq(answer_object(arena, &form, &object, &out), ERR_OK);
@@ -74,7 +74,7 @@ Test(answer, a_table_of_any_kind_is_json)
     ASSERT_NO_LEAKS();
 }
 
-static bytes_t list_and_event(arena_t *arena, const form_t *form, const kind_t *k,
+static bytes_t list_and_event(arena_t *arena, const answer_form_t *form, const kind_t *k,
                               const Api__Object *objects, size_t len) {
     text_t out = {.arena = arena};
     pieces_t pieces = {0};
@@ -109,7 +109,8 @@ Test(answer, what_others_were_sent_is_what_would_be_written_anew)
                                        object_of(&arena, k, "{\"metadata\":{\"name\":\"a\"}}"),
                                        object_of(&arena, k, "{\"metadata\":{\"name\":\"b\"}}")};
         for (int round = 0; round < 6; round++) {
-            form_t form = {.media = {round % 2 ? MEDIA_PROTOBUF : MEDIA_JSON, SHAPE_OBJECT, false}};
+            answer_form_t form = {
+                .media = {round % 2 ? MEDIA_PROTOBUF : MEDIA_JSON, SHAPE_OBJECT, false}};
             bytes_t wanted = list_and_event(&arena, &form, k, objects, LENGTH_OF(objects));
             form.written = &written;
             cr_expect(
@@ -120,7 +121,7 @@ Test(answer, what_others_were_sent_is_what_would_be_written_anew)
     }
     Api__WatchEvent event = API__WATCH_EVENT__INIT;
     event.object = (ProtobufCBinaryData){3, (uint8_t *)"\xff\xff\xff"};
-    const form_t form = {.media = {MEDIA_JSON, SHAPE_OBJECT, false}, .written = &written};
+    const answer_form_t form = {.media = {MEDIA_JSON, SHAPE_OBJECT, false}, .written = &written};
     text_t out = TEXT_HEAP;
     cr_expect_eq(answer_event(NULL, &form, &pod_kind, &event, false, false, &out), ERR_CORRUPT);
     cr_expect_eq(out.len, 0);
@@ -156,7 +157,7 @@ static const char *query_of(const void *arg, const char *name) {
 
 static document_result_t document(arena_t *arena, const char *method, const char *path,
                                   parameter_t parameter, const char *etag, http_document_t *ret) {
-    route_t route = route_parse(arena, path);
+    rest_route_t route = route_parse(arena, path);
     document_ask_t ask = {.method = method,
                           .path = path,
                           .if_none_match = etag,
@@ -170,7 +171,7 @@ static document_result_t document(arena_t *arena, const char *method, const char
 Test(documents, lists_of_kinds_may_be_yaml)
 {
     arena_t arena = {0};
-    route_t route = route_parse(&arena, "/apis/scheduling.k8s.io");
+    rest_route_t route = route_parse(&arena, "/apis/scheduling.k8s.io");
     const document_ask_t ask = {.method = "GET", .path = "/apis", .wants_yaml = true};
     http_document_t made;
     cr_assert_eq(document_make(&arena, &route, &ask, &made), DOCUMENT_FOUND);

@@ -9,7 +9,7 @@ static const char *const kinds[] = {"unknown",   "root",   "metrics", "health", 
                                     "openapi 2", "join",   "objects"};
 
 // "objects apps/v1 ns=default deployments/web/scale"
-static void print_route(const route_t *r, text_t *out) {
+static void print_route(const rest_route_t *r, text_t *out) {
     text_add(out, kinds[r->kind]);
     if (r->kind == ROUTE_UNKNOWN) return;
     if (*r->version) text_addf(out, " %s/%s", r->group, r->version);
@@ -75,7 +75,7 @@ Test(route, reads_each_form_of_path)
     };
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         arena_t arena = {0};
-        route_t route = route_parse(&arena, rows[i].path);
+        rest_route_t route = route_parse(&arena, rows[i].path);
         text_t out = {.arena = &arena};
         print_route(&route, &out);
         cr_expect_str_eq(text_str(&out), rows[i].route, "%s", rows[i].path);

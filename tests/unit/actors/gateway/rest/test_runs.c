@@ -104,8 +104,8 @@ static ProtobufCBinaryData *all_pods(arena_t *arena) {
 }
 
 // Returns whether it is gzip.
-static bool write_list(const form_t *form, bool takes_gzip, ProtobufCBinaryData *pods, size_t len,
-                       text_t *out) {
+static bool write_list(const answer_form_t *form, bool takes_gzip, ProtobufCBinaryData *pods,
+                       size_t len, text_t *out) {
     Api__ListReply page = API__LIST_REPLY__INIT;
     list_items_t items = {.takes_gzip = takes_gzip};
     for (size_t at = 0; at < len; at += PAGE) {
@@ -127,7 +127,7 @@ static size_t expect_lists(encode_cache_t *written, ProtobufCBinaryData *pods, s
     for (int i = 0; i < 4; i++) {
         arena_t arena = {0};
         bool takes_gzip = i >= 2;
-        form_t form = {.media = {i % 2 ? MEDIA_PROTOBUF : MEDIA_JSON, SHAPE_OBJECT, false}};
+        answer_form_t form = {.media = {i % 2 ? MEDIA_PROTOBUF : MEDIA_JSON, SHAPE_OBJECT, false}};
         text_t wanted = {.arena = &arena}, got = {.arena = &arena};
         cr_expect_not(write_list(&form, false, pods, len, &wanted));
         form.written = written;

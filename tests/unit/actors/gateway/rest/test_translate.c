@@ -27,8 +27,8 @@ static Meta__Status *ask_bytes(asked_t *asked, const char *method, const char *p
     const char *mark = strchr(path, '?');
     asked->query = mark ? mark + 1 : NULL;
     const char *plain = mark ? arena_strndup(&asked->arena, path, (size_t)(mark - path)) : path;
-    route_t route = route_parse(&asked->arena, plain);
-    call_t call = {
+    rest_route_t route = route_parse(&asked->arena, plain);
+    rest_call_t call = {
         .method = method, .content_type = type, .body = body, .query = query_of, .arg = asked};
     return translate(&asked->arena, &route, &call, ret);
 }
