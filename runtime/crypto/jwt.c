@@ -5,7 +5,7 @@
 #include <gnutls/abstract.h>
 #include <gnutls/crypto.h>
 
-enum { P256_BYTES = 32, KEY_ID_BYTES = 32, PARTS = 3 };
+enum { P256_BYTES = 32, KEY_ID_BYTES = 32, PARTS = 3, CACHED_MAX = 4096 };
 
 struct jwt_key {
     gnutls_privkey_t private_key;
@@ -173,6 +173,32 @@ const char *jwt_verify(arena_t *arena, const jwt_key_t *key, const char *token) 
     return has_our_algorithm(arena, key, &parts[0]) && is_signed(key, &data, &parts[2])
                ? (const char *)parts[1].data
                : NULL;
+}
+
+void jwt_cache_done(map_t *cache) {
+    size_t at = 0;
+    void *verified;
+    while (map_next(cache, &at, NULL, &verified)) free(verified);
+    map_done(cache);
+    *cache = (map_t){0};
+}
+
+const jwt_verified_t *jwt_verify_cached(arena_t *arena, const jwt_key_t *key, map_t *cache,
+                                        const char *token) {
+    jwt_verified_t *verified = map_get(cache, token);
+    if (verified || !key) return verified;
+    const char *claims = jwt_verify(arena, key, token), *subject = "";
+    if (!claims) return NULL;
+    node_t *tree;
+    if (!node_parse_json(arena, claims, strlen(claims), JWT_MAX_BYTES, &tree, NULL))
+        subject = or_empty(node_get_str(tree, "sub"));
+    size_t claims_size = strlen(claims) + 1, subject_size = strlen(subject) + 1;
+    verified = mem_new(sizeof *verified + claims_size + subject_size);
+    memcpy(verified->claims, claims, claims_size);
+    verified->subject = memcpy(verified->claims + claims_size, subject, subject_size);
+    if (map_len(cache) >= CACHED_MAX) jwt_cache_done(cache);
+    map_put(cache, token, verified);
+    return verified;
 }
 
 // ---- the public key -----------------------------------------------------------------------------

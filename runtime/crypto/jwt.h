@@ -3,6 +3,7 @@
 // The key is DIR/sa.key. A cluster from before that file existed signs with the key of its CA,
 // which all of its masters share. ECDSA P-256 keys sign ES256, RSA keys RS256.
 #pragma once
+#include "runtime/base/map.h"
 #include "runtime/base/text.h"
 #include "runtime/base/why.h"
 
@@ -18,6 +19,18 @@ void jwt_key_close(jwt_key_t **key);
 const char *jwt_sign(arena_t *arena, const jwt_key_t *key, const char *claims);
 // The claims, if this key has signed them; else NULL. What they say is for the caller to check.
 const char *jwt_verify(arena_t *arena, const jwt_key_t *key, const char *token);
+
+typedef struct {
+    const char *subject; // the claim "sub"; "": it has none
+    char claims[];       // JSON
+} jwt_verified_t;
+// Does the same, but checks each signature only once: a client sends one token with all requests.
+// `cache` is zeroed at first, and serves one key; with a NULL key only the cache is read. The
+// result is valid until the next use of the cache.
+const jwt_verified_t *jwt_verify_cached(arena_t *arena, const jwt_key_t *key, map_t *cache,
+                                        const char *token);
+void jwt_cache_done(map_t *cache); // leaves it empty and usable
+
 const char *jwt_key_algorithm(const jwt_key_t *key); // "ES256", "RS256"
 // The public key as a JSON Web Key Set (RFC 7517).
 void jwt_key_set(const jwt_key_t *key, text_t *out);

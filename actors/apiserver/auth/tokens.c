@@ -8,7 +8,7 @@
 #define NODE_NAME     "authentication.kubernetes.io/node-name"
 #define NODE_UID      "authentication.kubernetes.io/node-uid"
 
-enum { SECONDS_MIN = 600, NODES_MAX = 1000, SKEW_S = 10, VERIFIED_MAX = 4096 };
+enum { SECONDS_MIN = 600, NODES_MAX = 1000, SKEW_S = 10 };
 static const int64_t SECONDS_MAX = 1ll << 32;
 static const char *const api_audience[] = {TOKEN_ISSUER};
 
@@ -125,23 +125,12 @@ static bool is_there(const tokens_t *tokens, const char *plural, const char *ns,
     return uid && (!ref->uid || streq(uid, ref->uid));
 }
 
-void tokens_forget(map_t *verified) {
-    size_t at = 0;
-    void *claims;
-    while (map_next(verified, &at, NULL, &claims)) free(claims);
-    map_done(verified);
-    *verified = (map_t){0};
-}
+void tokens_forget(map_t *verified) { jwt_cache_done(verified); }
 
-// A client sends the same token with each request: its signature is checked once.
 static const char *verify(arena_t *arena, const tokens_t *tokens, const char *token) {
-    const char *known = tokens->verified ? map_get(tokens->verified, token) : NULL;
-    if (known || !tokens->key) return known;
-    const char *json = jwt_verify(arena, tokens->key, token);
-    if (!json || !tokens->verified) return json;
-    if (map_len(tokens->verified) >= VERIFIED_MAX) tokens_forget(tokens->verified);
-    map_put(tokens->verified, token, str_dup(json));
-    return json;
+    if (!tokens->verified) return tokens->key ? jwt_verify(arena, tokens->key, token) : NULL;
+    const jwt_verified_t *verified = jwt_verify_cached(arena, tokens->key, tokens->verified, token);
+    return verified ? verified->claims : NULL;
 }
 
 token_check_t tokens_check(arena_t *arena, const tokens_t *tokens, const char *token,

@@ -36,7 +36,7 @@ typedef struct {
     // The node of a pod; NULL: it has none, or does not exist.
     const char *(*node_of)(void *arg, const char *ns, const char *pod);
     const char *ca;  // the cluster's certificate, PEM
-    map_t *verified; // token -> its claims, of signatures that were checked before; NULL: no memory
+    map_t *verified; // the cache of jwt_verify_cached; NULL: none
     void *arg;
     int64_t now_wall_ms;
 } tokens_t;

@@ -58,3 +58,28 @@ Test(jwt, accepts_what_this_key_signed)
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(jwt, the_cache_keeps_only_tokens_with_a_valid_signature)
+{
+    char dir[] = "/tmp/troupe-jwt-XXXXXX";
+    cr_assert(mkdtemp(dir));
+    jwt_key_t *key = key_in(dir);
+    arena_t arena = {0};
+    map_t cache = {0};
+    const char *token = jwt_sign(&arena, key, "{\"sub\":\"x\"}");
+    cr_expect_null(jwt_verify_cached(&arena, NULL, &cache, token));
+    const jwt_verified_t *verified = jwt_verify_cached(&arena, key, &cache, token);
+    cr_assert_not_null(verified);
+    cr_expect_str_eq(verified->claims, "{\"sub\":\"x\"}");
+    cr_expect_str_eq(verified->subject, "x");
+    cr_expect_eq(jwt_verify_cached(&arena, NULL, &cache, token), verified);
+    cr_expect_null(jwt_verify_cached(&arena, key, &cache, "e30.e30."));
+    cr_expect_eq(map_len(&cache), 1);
+    const char *nameless = jwt_sign(&arena, key, "{}");
+    cr_expect_str_eq(jwt_verify_cached(&arena, key, &cache, nameless)->subject, "");
+    jwt_cache_done(&cache);
+    jwt_key_close(&key);
+    remove_dir(dir);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}

@@ -19,7 +19,10 @@ static const char *node_of(void *arg, const char *ns, const char *pod) { return 
 static map_t verified_of(const char *token, const token_claims_t *claims) {
     arena_t arena = {0};
     map_t verified = {0};
-    map_put(&verified, token, str_dup(token_print(&arena, claims)));
+    const char *json = token_print(&arena, claims);
+    jwt_verified_t *entry = mem_new(sizeof *entry + strlen(json) + 1);
+    memcpy(entry->claims, json, strlen(json));
+    map_put(&verified, token, entry);
     arena_done(&arena);
     return verified;
 }
