@@ -1,7 +1,6 @@
 #include "actors/gateway/aggregator.h"
-#include "actors/gateway/extensions.h"
+#include "actors/gateway/tables.h"
 #include "k8s/apiregistration_v1.pb-c.h"
-#include "runtime/base/log.h"
 #include "runtime/net/http_client.h"
 #include "runtime/net/tls_client.h"
 
@@ -13,17 +12,27 @@ typedef Apiregistration__APIService aggregator_service_t;
 // (connects.c) asks no webhook about them.
 #define AGGREGATOR  "system:aggregator"
 
+typedef struct {
+    informer_t *services;
+    pki_pair_t front_proxy; // the certificate that other API servers get
+} aggregator_state_t;
+
+static aggregator_state_t *state_of(actor_t *me) {
+    return gateway_module_state(me, &aggregator_module);
+}
+
+informer_t *aggregator_services(actor_t *me) { return state_of(me)->services; }
+
 // ---- which --------------------------------------------------------------------------------------
 static const Apiregistration__APIServiceSpec *spec_of(const record_t *r) {
     const aggregator_service_t *api = RECORD_AS(aggregator_service_t, r);
     return api->spec && api->spec->service ? api->spec : NULL;
 }
 
-record_t *aggregator_find(const gateway_state_t *g, arena_t *arena, const char *group,
-                          const char *version) {
+record_t *aggregator_find(actor_t *me, arena_t *arena, const char *group, const char *version) {
     if (!*group || !*version) return NULL;
     const char *name = arena_printf(arena, "%s.%s", version, group); // no other one is valid
-    const record_t *r = informer_get(g->api_services, "", name);
+    const record_t *r = informer_get(aggregator_services(me), "", name);
     return r && spec_of(r) ? record_ref(r) : NULL;
 }
 
@@ -39,11 +48,11 @@ static void add_account_groups(arena_t *arena, const subject_t *who, text_t *out
 }
 
 // The API server has checked the token, and whether the client may act as this user.
-static const char *identity_of(gateway_state_t *g, open_t *o) {
-    const user_t *user = o->user;
-    text_t out = {.arena = &o->arena};
+const char *aggregator_identity(actor_t *me, gateway_request_t *r) {
+    const user_t *user = r->user;
+    text_t out = {.arena = &r->arena};
     subject_t who = {user->name, user->uid, user->groups};
-    if (user->token) who = gateway_subject(g, &o->arena, user);
+    if (user->token) who = gateway_subject(me, &r->arena, user);
     http_head_add(&out, "X-Remote-User", who.name);
     bool is_known = streq(who.name, "system:anonymous");
     for (const char *const *group = who.groups; *group; group++) {
@@ -51,9 +60,9 @@ static const char *identity_of(gateway_state_t *g, open_t *o) {
         is_known |= streq(*group, "system:authenticated");
     }
     if (!is_known) http_head_add(&out, "X-Remote-Group", "system:authenticated");
-    add_account_groups(&o->arena, &who, &out);
+    add_account_groups(&r->arena, &who, &out);
     for (size_t i = 0; i < user->extra_len; i++) {
-        text_t name = {.arena = &o->arena};
+        text_t name = {.arena = &r->arena};
         text_add(&name, "X-Remote-Extra-");
         for (const char *c = user->extra[i]->key; *c; c++)
             text_addf(&name, strchr("%/ :\r\n", *c) ? "%%%02X" : "%c", *c);
@@ -64,14 +73,15 @@ static const char *identity_of(gateway_state_t *g, open_t *o) {
 }
 
 // ---- passing on ---------------------------------------------------------------------------------
-static err_t start_tls(const gateway_state_t *g, arena_t *arena,
+static err_t start_tls(const aggregator_state_t *own, arena_t *arena,
                        const Apiregistration__APIServiceSpec *spec, tls_client_t **ret,
                        why_t *why) {
     tls_trust_t trust = {arena_printf(arena, "%s.%s.svc", spec->service->name,
                                       spec->service->namespace_),
                          {spec->cabundle.data, spec->cabundle.len}};
     err_t err = tls_client_new(spec->insecureskiptlsverify ? NULL : &trust, ret, why);
-    if (!err) err = tls_client_set_certificate(*ret, g->front_proxy.cert, g->front_proxy.key, why);
+    if (!err)
+        err = tls_client_set_certificate(*ret, own->front_proxy.cert, own->front_proxy.key, why);
     if (err) tls_client_destroy(ret);
     return err;
 }
@@ -80,7 +90,7 @@ err_t aggregator_connect(actor_t *me, const record_t *service, uint64_t tag, uin
                          tls_client_t **ret_tls, why_t *why) {
     const Apiregistration__APIServiceSpec *spec = spec_of(service);
     arena_t *arena = actor_arena(me);
-    err_t err = start_tls(actor_state(me), arena, spec, ret_tls, why);
+    err_t err = start_tls(state_of(me), arena, spec, ret_tls, why);
     if (err) return err;
     static const char *masters[] = {"system:masters"};
     Api__Identity as = API__IDENTITY__INIT;
@@ -97,22 +107,10 @@ err_t aggregator_connect(actor_t *me, const record_t *service, uint64_t tag, uin
     return ERR_OK;
 }
 
-void aggregator_begin(actor_t *me, open_t *o) {
-    gateway_state_t *g = actor_state(me);
-    tls_client_t *tls = NULL;
-    why_t why;
-    if (aggregator_connect(me, o->service, o->id, &o->ask, &tls, &why)) {
-        gateway_send_status(o, status_new(&o->arena, 503, "ServiceUnavailable", why.text));
-        return;
-    }
-    gateway_leave_seat(g, o); // the other server has its own limits
-    o->is_stream = true;
-    o->proxy = proxy_new_server(me, o->http, o->ask, &tls, identity_of(g, o));
-}
-
 // ---- life ---------------------------------------------------------------------------------------
 err_t aggregator_renew(actor_t *me, why_t *why) {
     gateway_state_t *g = actor_state(me);
+    aggregator_state_t *own = state_of(me);
     pki_ca_t *ca = NULL;
     pki_pair_t pair;
     const char *dir = arena_printf(actor_arena(me), "%s/" FRONT_PROXY, g->args.pki_dir);
@@ -121,24 +119,22 @@ err_t aggregator_renew(actor_t *me, why_t *why) {
     if (!err) err = pki_issue(ca, &subject, &pair, why);
     pki_close(&ca);
     if (err) return err;
-    pki_pair_done(&g->front_proxy);
-    g->front_proxy = pair;
+    pki_pair_done(&own->front_proxy);
+    own->front_proxy = pair;
     return ERR_OK;
 }
 
-err_t aggregator_start(actor_t *me, why_t *why) {
+static err_t start(actor_t *me, why_t *why) {
     gateway_state_t *g = actor_state(me);
     const informer_spec_t spec = {.kind = &apiservice_kind,
-                                  .tag = TAG_API_SERVICES,
+                                  .tag = gateway_tag(&aggregator_module, 0),
                                   .shared = true};
-    g->api_services = informers_add(&g->informers, &spec);
-    extensions_start(me);
-    informers_start(&g->informers, me);
+    state_of(me)->services = informers_add(&g->informers, &spec);
     return aggregator_renew(me, why);
 }
 
-void aggregator_stop(gateway_state_t *g) {
-    extensions_stop(g);
-    informers_done(&g->informers);
-    pki_pair_done(&g->front_proxy);
-}
+static void stop(actor_t *me) { pki_pair_done(&state_of(me)->front_proxy); }
+
+const gateway_module_t aggregator_module = {.state_size = sizeof(aggregator_state_t),
+                                            .start = start,
+                                            .stop = stop};

@@ -3,15 +3,15 @@
 // and a certificate that these servers trust. Part of the gateway's shell.
 #pragma once
 #include "actors/gateway/gateway.h"
+#include "runtime/net/tls_client.h"
 
-err_t aggregator_start(actor_t *me, why_t *why) MUST_USE;
+informer_t *aggregator_services(actor_t *me); // the APIServices
 // A new certificate for the connections to other API servers.
 err_t aggregator_renew(actor_t *me, why_t *why) MUST_USE;
-void aggregator_stop(gateway_state_t *g);
 // The APIService that leads to another server. *returned*, one reference; NULL: there is none.
-record_t *aggregator_find(const gateway_state_t *g, arena_t *arena, const char *group,
-                          const char *version);
-void aggregator_begin(actor_t *me, open_t *o); // passes the request on to o->service
+record_t *aggregator_find(actor_t *me, arena_t *arena, const char *group, const char *version);
+// Returns the headers that name the client to the other server.
+const char *aggregator_identity(actor_t *me, gateway_request_t *r);
 // Opens a connection to a ready pod of the APIService's server: a stream of Api__ExecOutput.
 err_t aggregator_connect(actor_t *me, const record_t *service, uint64_t tag, uint64_t *ret_ask,
                          tls_client_t **ret_tls, why_t *why) MUST_USE;

@@ -1,24 +1,61 @@
-// authorize - users of requests, and what they may be told. Rights are the API server's to decide.
-#include "actors/gateway/gateway.h"
+// authorize - has the stages that find the user of a request and ask the API server for its rights.
+#include "actors/gateway/tables.h"
 #include "runtime/api/selector_clause.h"
 
-const user_t *gateway_identify(const gateway_state_t *g, open_t *o) {
-    const char *what = "";
-    const user_t *user = users_authenticate(&g->users, &o->arena, o->http);
-    if (!user) {
-        gateway_send_status(o, status_new(&o->arena, 401, "Unauthorized", "Unauthorized"));
-        return NULL;
-    }
-    const user_t *other = users_impersonate(&o->arena, user, o->http, &what);
-    if (!other)
-        gateway_send_text(o, 500, "text/plain; charset=utf-8",
-                          arena_printf(&o->arena,
-                                       "Internal Server Error: \"%s\": requested [%s] without "
-                                       "impersonating a user\n",
-                                       o->http->path, what));
-    return other;
+typedef struct {
+    users_t users;
+    map_t verified; // see jwt_verify_cached
+} authorize_state_t;
+
+// ---- users --------------------------------------------------------------------------------------
+// The name decides only the level of fairness and the entry in the audit log. The API server checks
+// the token's claims when it authorizes the request.
+static const char *account_of(actor_t *me, arena_t *arena, const char *token) {
+    const gateway_state_t *g = actor_state(me);
+    authorize_state_t *state = gateway_module_state(me, &authorize_module);
+    const jwt_verified_t *verified =
+        jwt_verify_cached(arena, g->token_key, &state->verified, token);
+    return verified ? verified->subject : "";
 }
 
+subject_t gateway_subject(actor_t *me, arena_t *arena, const user_t *user) {
+    static const char *const none[] = {"system:unauthenticated", NULL};
+    static const char accounts[] = "system:serviceaccount:";
+    while (user->by) user = user->by; // whether it may act as another one is not decided yet
+    if (!user->token) return (subject_t){user->name, user->uid, user->groups};
+    const char *name = account_of(me, arena, user->token);
+    if (strncmp(name, accounts, strlen(accounts)) != 0)
+        return (subject_t){"system:anonymous", "", none};
+    const char *ns = name + strlen(accounts);
+    const char **groups = ARENA_ARRAY(arena, const char *, 4);
+    groups[0] = "system:serviceaccounts";
+    groups[1] = arena_printf(arena, "system:serviceaccounts:%.*s", (int)strcspn(ns, ":"), ns);
+    groups[2] = "system:authenticated";
+    return (subject_t){arena_strdup(arena, name), "", groups};
+}
+
+bool gateway_authenticate(actor_t *me, gateway_request_t *r) {
+    const authorize_state_t *state = gateway_module_state(me, &authorize_module);
+    const char *what = "";
+    const user_t *user = users_authenticate(&state->users, &r->arena, r->http);
+    if (!user) {
+        gateway_send_status(r, status_new(&r->arena, 401, "Unauthorized", "Unauthorized"));
+        return false;
+    }
+    r->user = users_impersonate(&r->arena, user, r->http, &what);
+    if (!r->user) {
+        gateway_send_text(r, 500, "text/plain; charset=utf-8",
+                          arena_printf(&r->arena,
+                                       "Internal Server Error: \"%s\": requested [%s] without "
+                                       "impersonating a user\n",
+                                       r->http->path, what));
+        return false;
+    }
+    r->sender = gateway_subject(me, &r->arena, r->user);
+    return true;
+}
+
+// ---- rights -------------------------------------------------------------------------------------
 // GET /apis is the verb "get" on that path.
 const char *gateway_verb_of_path(arena_t *arena, const char *method) {
     char *verb = arena_strdup(arena, method);
@@ -27,15 +64,17 @@ const char *gateway_verb_of_path(arena_t *arena, const char *method) {
     return verb;
 }
 
-static bool authorize_route(actor_t *me, open_t *o, const rest_route_t *route, const user_t *user,
-                            const char *verb) {
+// Returns true if the user is allowed without a question to the API server.
+static bool authorize_route(actor_t *me, gateway_request_t *r, const rest_route_t *route) {
+    const user_t *user = r->user;
     // Probes must work without an API server.
     bool is_probe = route->kind == ROUTE_HEALTH && !user->token && !user->by;
-    if (is_probe || user_is_master(user)) return true;
+    r->is_allowed = is_probe || user_is_master(user);
+    if (r->is_allowed) return true;
     Api__Authorize ask = API__AUTHORIZE__INIT;
     Api__Resource resource = API__RESOURCE__INIT;
-    ask.as = user_identity(&o->arena, user);
-    if (verb) {
+    ask.as = user_identity(&r->arena, user);
+    if (r->verb) {
         resource.group = route->group;
         resource.version = route->version;
         resource.plural = route->plural;
@@ -45,27 +84,59 @@ static bool authorize_route(actor_t *me, open_t *o, const rest_route_t *route, c
         resource.name = route->name;
         resource.subresource = route->sub;
         ask.resource = &resource;
-        ask.verb = verb;
+        ask.verb = r->verb;
     } else {
-        ask.verb = gateway_verb_of_path(&o->arena, o->http->method);
-        ask.path = o->http->path;
+        ask.verb = gateway_verb_of_path(&r->arena, r->http->method);
+        ask.path = r->http->path;
     }
-    o->ask = actor_ask(me, API_SERVER, &ask.base, ANSWER_TIMEOUT_MS, o->id);
+    r->ask = actor_ask(me, API_SERVER, &ask.base, ANSWER_TIMEOUT_MS,
+                       gateway_tag(&authorize_module, r->id));
     return false;
 }
 
-bool gateway_authorize(actor_t *me, open_t *o, const user_t *user, const char *verb) {
-    return authorize_route(me, o, &o->route, user, verb);
+// The question must be the one that the API server asks itself about the translated request.
+bool gateway_authorize_body(actor_t *me, gateway_request_t *r) {
+    if (r->handler != &objects_route || r->refusal || !r->http->body.len ||
+        !translate_reads_body(&r->route, r->verb))
+        return true;
+    rest_route_t route = *translate_unalias(&r->arena, &r->route);
+    if (streq(r->verb, "deletecollection"))
+        route.name = or_empty(
+            field_selector_value(&r->arena, http_query(r->http, "fieldSelector"), "metadata.name"));
+    return authorize_route(me, r, &route);
 }
 
-// The question must be the one that the API server asks itself about the translated request.
-bool gateway_authorize_body(actor_t *me, open_t *o, const char *verb) {
-    if (o->is_allowed || !o->http->body.len || !translate_reads_body(&o->route, verb)) return true;
-    rest_route_t route = *translate_unalias(&o->arena, &o->route);
-    if (streq(verb, "deletecollection"))
-        route.name = or_empty(
-            field_selector_value(&o->arena, http_query(o->http, "fieldSelector"), "metadata.name"));
-    o->is_allowed = authorize_route(me, o, &route, o->user, verb);
-    o->awaits_rights = !o->is_allowed;
-    return o->is_allowed;
+bool gateway_authorize(actor_t *me, gateway_request_t *r) {
+    // The message of such a request names the user, and the API server authorizes it.
+    bool is_translated = r->handler == &objects_route && !r->refusal;
+    return is_translated || r->is_allowed || authorize_route(me, r, &r->route);
 }
+
+// ---- the module ---------------------------------------------------------------------------------
+static void on_message(actor_t *me, uint64_t id, const ProtobufCMessage *body) {
+    gateway_request_t *r = gateway_find(me, id);
+    if (!r) return;
+    r->ask = 0;
+    r->is_allowed = body->descriptor == &api__authorized__descriptor;
+    if (r->is_allowed)
+        gateway_continue(me, r);
+    else if (body->descriptor == &actor__failure__descriptor)
+        gateway_send_status(r, gateway_failure(r, (const Actor__Failure *)body));
+}
+
+static err_t start(actor_t *me, why_t *why) {
+    const gateway_state_t *g = actor_state(me);
+    authorize_state_t *state = gateway_module_state(me, &authorize_module);
+    return users_load(&state->users, g->args.token_file, why);
+}
+
+static void stop(actor_t *me) {
+    authorize_state_t *state = gateway_module_state(me, &authorize_module);
+    users_done(&state->users);
+    jwt_cache_done(&state->verified);
+}
+
+const gateway_module_t authorize_module = {.state_size = sizeof(authorize_state_t),
+                                           .start = start,
+                                           .on_message = on_message,
+                                           .stop = stop};

@@ -2,50 +2,67 @@
 // servers. Only the CAs are kept on disk. Certificates are made at each start, and again after half
 // their time, so that a gateway may run for years; also when the clock was set back.
 #include "actors/gateway/aggregator.h"
-#include "actors/gateway/gateway.h"
 #include "actors/gateway/server_names.h"
+#include "actors/gateway/tables.h"
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/check.h"
 #include "runtime/base/log.h"
 
-enum { RENEW_AFTER_MS_PER_DAY = 24 * 3600 * 1000 / 2, SET_BACK_MS = 60 * 1000 };
+enum {
+    RENEW_AFTER_MS_PER_DAY = 24 * 3600 * 1000 / 2,
+    SET_BACK_MS = 60 * 1000,
+    CHECK_MS = 10 * 1000
+};
 
 #define USUAL_SERVICE_IP "10.96.0.1"
 
+typedef struct {
+    int64_t issued_ms;
+    char service_ip[sizeof "255.255.255.255"]; // address of Service default/kubernetes
+    bool has_new_service_ip;                   // the certificate lacks it
+} gateway_certificates_t;
+
+static gateway_certificates_t *state_of(actor_t *me) {
+    return gateway_module_state(me, &certificates_module);
+}
+
 static void on_service(void *arg, const record_t *was, const record_t *is) {
-    gateway_state_t *g = arg;
+    gateway_certificates_t *own = arg;
     const Core__ServiceSpec *spec = is ? RECORD_AS(Core__Service, is)->spec : NULL;
     const char *ip = or_empty(spec ? spec->clusterip : NULL);
-    if (ip_parse_sloppy(ip).family != IP_V4 || streq(ip, g->service_ip)) return;
-    snprintf(g->service_ip, sizeof g->service_ip, "%s", ip);
-    g->has_new_service_ip = true;
+    if (ip_parse_sloppy(ip).family != IP_V4 || streq(ip, own->service_ip)) return;
+    snprintf(own->service_ip, sizeof own->service_ip, "%s", ip);
+    own->has_new_service_ip = true;
 }
 
 // Pods reach the API at the address of this Service. The configuration does not show it: a master
 // may have taken the range of services from another one.
-void gateway_follow_service(actor_t *me) {
+static err_t follow_service(actor_t *me, why_t *why) {
+    gateway_certificates_t *own = state_of(me);
     gateway_state_t *g = actor_state(me);
     const informer_spec_t spec = {.kind = &service_kind,
                                   .namespace_ = "default",
                                   .field_selector = "metadata.name=kubernetes",
-                                  .tag = TAG_SERVICE};
-    snprintf(g->service_ip, sizeof g->service_ip, USUAL_SERVICE_IP);
-    informer_subscribe(informers_add(&g->informers, &spec), on_service, g);
+                                  .tag = gateway_tag(&certificates_module, 0)};
+    snprintf(own->service_ip, sizeof own->service_ip, USUAL_SERVICE_IP);
+    informer_subscribe(informers_add(&g->informers, &spec), on_service, own);
+    return ERR_OK;
 }
 
-err_t gateway_issue(actor_t *me, pki_pair_t *ret_pair, why_t *why) {
+static err_t issue(actor_t *me, pki_pair_t *ret_pair, why_t *why) {
+    gateway_certificates_t *own = state_of(me);
     gateway_state_t *g = actor_state(me);
-    server_names_t names = server_names(actor_arena(me), &g->args, actor_name(me), g->service_ip);
+    server_names_t names = server_names(actor_arena(me), &g->args, actor_name(me), own->service_ip);
     const pki_subject_t subject = {.common_name = "kube-apiserver",
                                    .is_server = true,
                                    .dns_names = names.dns_names,
                                    .addresses = names.addresses};
-    g->issued_ms = actor_wall_ms(me);
-    g->has_new_service_ip = false;
+    own->issued_ms = actor_wall_ms(me);
+    own->has_new_service_ip = false;
     return pki_issue(g->ca, &subject, ret_pair, why);
 }
 
-tls_options_t gateway_tls_options(const gateway_state_t *g, const pki_pair_t *pair) {
+static tls_options_t tls_options(const gateway_state_t *g, const pki_pair_t *pair) {
     return (tls_options_t){.address = is_empty(g->args.address) ? NULL : g->args.address,
                            .port = (uint16_t)g->args.port,
                            .cert = pair->cert,
@@ -53,27 +70,39 @@ tls_options_t gateway_tls_options(const gateway_state_t *g, const pki_pair_t *pa
                            .client_ca = pki_ca_cert(g->ca)};
 }
 
-static err_t renew(actor_t *me, why_t *why) {
+err_t gateway_listen(actor_t *me, why_t *why) {
     gateway_state_t *g = actor_state(me);
     pki_pair_t pair;
-    err_t err = gateway_issue(me, &pair, why);
+    err_t err = issue(me, &pair, why);
     if (err) return err;
-    tls_options_t options = gateway_tls_options(g, &pair);
-    err = http_renew(g->http, &options, why);
+    tls_options_t options = tls_options(g, &pair);
+    err = g->http ? http_renew(g->http, &options, why)
+                  : http_new(&options, &gateway_http_handler, me, &g->http, why);
     pki_pair_done(&pair);
-    return err ? err : aggregator_renew(me, why);
+    return err;
 }
 
-void gateway_renew_certificates(actor_t *me) {
+static void renew_if_due(actor_t *me) {
+    const gateway_certificates_t *own = state_of(me);
     const gateway_state_t *g = actor_state(me);
     why_t why;
-    int64_t age_ms = actor_wall_ms(me) - g->issued_ms;
+    int64_t age_ms = actor_wall_ms(me) - own->issued_ms;
     bool is_fresh =
         age_ms > -SET_BACK_MS && age_ms < (int64_t)PKI_SERVER_DAYS * RENEW_AFTER_MS_PER_DAY;
-    if (!g->http || (is_fresh && !g->has_new_service_ip)) return;
-    if (renew(me, &why))
+    if (!g->http || (is_fresh && !own->has_new_service_ip)) return;
+    if (gateway_listen(me, &why) || aggregator_renew(me, &why))
         log_error("gateway", "its certificates are not renewed, and end in some months: %s",
                   why.text);
     else
         log_info("gateway", "has new certificates");
 }
+
+static void settle(actor_t *me) {
+    if (state_of(me)->has_new_service_ip) renew_if_due(me);
+}
+
+const gateway_module_t certificates_module = {.state_size = sizeof(gateway_certificates_t),
+                                              .start = follow_service,
+                                              .on_tick = renew_if_due,
+                                              .tick_ms = CHECK_MS,
+                                              .settle = settle};

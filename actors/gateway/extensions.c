@@ -7,6 +7,7 @@
 #include "actors/gateway/discovery/discovery_answer.h"
 #include "actors/gateway/discovery/openapi_external.h"
 #include "actors/gateway/proxy/pod_http.h"
+#include "actors/gateway/tables.h"
 #include "k8s/apiregistration_v1.pb-c.h"
 #include "runtime/base/log.h"
 
@@ -26,7 +27,8 @@ typedef enum {
     QUESTION_SCHEMAS, // the document of version 2
 } extension_question_t;
 
-struct extension {
+// Another API server, as an APIService names it.
+typedef struct {
     uint64_t tag;
     record_t *service; // the APIService
     extension_question_t question;
@@ -43,7 +45,18 @@ struct extension {
     char *openapi;  // NULL: it has no such document
     text_t schemas; // of its kinds
     char *etag;     // of the document that they come from; NULL: none
-};
+} extension_t;
+
+typedef struct {
+    VEC(extension_t *) all;
+    VEC(uint64_t) waiting; // ids of requests
+    bool has_new_services; // the APIServices have changed
+    uint64_t last_number;  // of a server's tag; the timer of waiting requests has 0
+} extensions_state_t;
+
+static extensions_state_t *state_of(actor_t *me) {
+    return gateway_module_state(me, &extensions_module);
+}
 
 static const Apiregistration__APIServiceSpec *spec_of(const record_t *r) {
     return RECORD_AS(Apiregistration__APIService, r)->spec;
@@ -51,15 +64,15 @@ static const Apiregistration__APIServiceSpec *spec_of(const record_t *r) {
 
 static bool is_external(const record_t *r) { return spec_of(r) && spec_of(r)->service; }
 
-static extension_t *find(const gateway_state_t *g, const char *name) {
-    for (size_t i = 0; i < g->extensions.len; i++)
-        if (streq(g->extensions.at[i]->service->name, name)) return g->extensions.at[i];
+static extension_t *find(const extensions_state_t *own, const char *name) {
+    for (size_t i = 0; i < own->all.len; i++)
+        if (streq(own->all.at[i]->service->name, name)) return own->all.at[i];
     return NULL;
 }
 
-static extension_t *find_by_tag(const gateway_state_t *g, uint64_t tag) {
-    for (size_t i = 0; i < g->extensions.len; i++)
-        if (g->extensions.at[i]->tag == tag) return g->extensions.at[i];
+static extension_t *find_by_tag(const extensions_state_t *own, uint64_t tag) {
+    for (size_t i = 0; i < own->all.len; i++)
+        if (own->all.at[i]->tag == tag) return own->all.at[i];
     return NULL;
 }
 
@@ -226,60 +239,57 @@ static void on_end(actor_t *me, extension_t *e, const char *why) {
         fail(me, e, is_empty(why) ? "it closed the connection" : why);
 }
 
-bool extensions_handle(actor_t *me, const message_t *msg, const void *body) {
-    if ((msg->tag & ~TAG_ID) != TAG_EXTENSIONS) return false;
-    extension_t *e = find_by_tag(actor_state(me), msg->tag);
-    const ProtobufCMessage *message = body;
-    if (!e) return true; // its APIService is gone
-    if (message->descriptor == &api__exec_output__descriptor)
-        on_output(me, e, body);
-    else if (message->descriptor == &actor__stream_end__descriptor)
+static void on_message(actor_t *me, uint64_t number, const ProtobufCMessage *body) {
+    extension_t *e = find_by_tag(state_of(me), gateway_tag(&extensions_module, number));
+    if (!e) return; // its APIService is gone
+    if (body->descriptor == &api__exec_output__descriptor)
+        on_output(me, e, (const Api__ExecOutput *)body);
+    else if (body->descriptor == &actor__stream_end__descriptor)
         on_end(me, e, ((const Actor__StreamEnd *)body)->why);
-    else if (message->descriptor == &actor__failure__descriptor)
+    else if (body->descriptor == &actor__failure__descriptor)
         on_end(me, e, ((const Actor__Failure *)body)->why);
     else if (e->http)
         pod_http_run(e->http);
-    return true;
 }
 
 // ---- requests that wait -------------------------------------------------------------------------
-static bool is_awaited(const gateway_state_t *g, int64_t now_ms) {
-    for (size_t i = 0; i < g->extensions.len; i++)
-        if (g->extensions.at[i]->awaited_until_ms > now_ms) return true;
+static bool is_awaited(const extensions_state_t *own, int64_t now_ms) {
+    for (size_t i = 0; i < own->all.len; i++)
+        if (own->all.at[i]->awaited_until_ms > now_ms) return true;
     return false;
 }
 
-bool extensions_wait(actor_t *me, open_t *o) {
-    gateway_state_t *g = actor_state(me);
-    if (o->has_waited || !is_awaited(g, actor_now_ms(me))) return false;
-    o->has_waited = true;
-    if (!g->await_extensions.len) actor_timer(me, TAG_EXTENSIONS, WAIT_MS);
-    vec_push(&g->await_extensions, o->id);
-    return true;
+// A list of all groups waits up to WAIT_MS for servers that were added or changed just now.
+bool gateway_await_extensions(actor_t *me, gateway_request_t *r) {
+    bool is_index = r->route.kind == ROUTE_OPENAPI && !*r->route.version;
+    if (!is_index && r->route.kind != ROUTE_GROUPS) return true;
+    extensions_state_t *own = state_of(me);
+    if (!is_awaited(own, actor_now_ms(me))) return true;
+    if (!own->waiting.len) actor_timer(me, gateway_tag(&extensions_module, 0), WAIT_MS);
+    vec_push(&own->waiting, r->id);
+    return false;
 }
 
 static void let_go_on(actor_t *me) {
-    gateway_state_t *g = actor_state(me);
-    while (g->await_extensions.len) {
-        open_t *o = imap_get(&g->open, g->await_extensions.at[--g->await_extensions.len]);
-        if (o) gateway_go_on(me, o);
+    extensions_state_t *own = state_of(me);
+    while (own->waiting.len) {
+        gateway_request_t *r = gateway_find(me, own->waiting.at[--own->waiting.len]);
+        if (r) gateway_continue(me, r);
     }
 }
 
 static void end_waiting(actor_t *me) {
-    if (!is_awaited(actor_state(me), actor_now_ms(me))) let_go_on(me);
+    if (!is_awaited(state_of(me), actor_now_ms(me))) let_go_on(me);
 }
 
-bool extensions_timer(actor_t *me, uint64_t tag) {
-    if ((tag & ~TAG_ID) != TAG_EXTENSIONS) return false;
-    extension_t *e = find_by_tag(actor_state(me), tag);
+static void on_timer(actor_t *me, uint64_t number) {
+    extension_t *e = find_by_tag(state_of(me), gateway_tag(&extensions_module, number));
     if (!e)
         let_go_on(me);
     else if (e->question == QUESTION_NONE)
         question(me, e, QUESTION_GROUPS);
     else
         fail(me, e, "timed out");
-    return true;
 }
 
 // ---- which --------------------------------------------------------------------------------------
@@ -299,13 +309,13 @@ static void extension_destroy(extension_t **extension) {
 }
 
 static void follow(actor_t *me, const record_t *service) {
-    gateway_state_t *g = actor_state(me);
-    extension_t *e = find(g, service->name);
+    extensions_state_t *own = state_of(me);
+    extension_t *e = find(own, service->name);
     if (e && e->service->revision == service->revision) return;
     if (!e) {
         e = NEW(extension_t);
-        e->tag = TAG_EXTENSIONS | ++g->last_id;
-        vec_push(&g->extensions, e);
+        e->tag = gateway_tag(&extensions_module, ++own->last_number);
+        vec_push(&own->all, e);
     }
     record_unref(&e->service);
     e->service = record_ref(service);
@@ -314,31 +324,31 @@ static void follow(actor_t *me, const record_t *service) {
 }
 
 static void forget_deleted(actor_t *me) {
-    gateway_state_t *g = actor_state(me);
-    for (size_t i = g->extensions.len; i-- > 0;) {
-        extension_t *e = g->extensions.at[i];
-        const record_t *service = informer_get(g->api_services, "", e->service->name);
+    extensions_state_t *own = state_of(me);
+    for (size_t i = own->all.len; i-- > 0;) {
+        extension_t *e = own->all.at[i];
+        const record_t *service = informer_get(aggregator_services(me), "", e->service->name);
         if (service && is_external(service)) continue;
         actor_timer_cancel(me, e->tag);
         close_stream(me, e);
-        vec_swap_remove(&g->extensions, i);
+        vec_swap_remove(&own->all, i);
         extension_destroy(&e);
     }
 }
 
-void extensions_settle(actor_t *me) {
-    gateway_state_t *g = actor_state(me);
-    if (!g->has_new_services || informer_is_listing(g->api_services)) return;
-    g->has_new_services = false;
+static void settle(actor_t *me) {
+    extensions_state_t *own = state_of(me);
+    if (!own->has_new_services || informer_is_listing(aggregator_services(me))) return;
+    own->has_new_services = false;
     forget_deleted(me);
-    records_t all = informer_all(g->api_services);
+    records_t all = informer_all(aggregator_services(me));
     for (size_t i = 0; i < all.len; i++)
         if (is_external(all.at[i])) follow(me, all.at[i]);
 }
 
-const registered_version_t *extensions_registered(gateway_state_t *g, arena_t *arena,
-                                                  size_t *ret_len) {
-    records_t all = informer_all(g->api_services);
+const registered_version_t *extensions_registered(actor_t *me, arena_t *arena, size_t *ret_len) {
+    const extensions_state_t *own = state_of(me);
+    records_t all = informer_all(aggregator_services(me));
     registered_version_t *rows = ARENA_ARRAY(arena, registered_version_t, all.len + 1);
     size_t len = 0;
     for (size_t i = 0; i < all.len; i++) {
@@ -350,7 +360,7 @@ const registered_version_t *extensions_registered(gateway_state_t *g, arena_t *a
                                       .group_priority = spec->grouppriorityminimum,
                                       .version_priority = spec->versionpriority,
                                       .is_external = spec->service != NULL};
-        const extension_t *e = row->is_external ? find(g, all.at[i]->name) : NULL;
+        const extension_t *e = row->is_external ? find(own, all.at[i]->name) : NULL;
         if (!e) continue;
         row->is_current = e->is_current;
         row->resources = e->resources.len ? e->resources.at : NULL;
@@ -363,17 +373,25 @@ const registered_version_t *extensions_registered(gateway_state_t *g, arena_t *a
 
 // ---- life ---------------------------------------------------------------------------------------
 static void on_change(void *arg, const record_t *was, const record_t *is) {
-    gateway_state_t *g = arg;
-    g->has_new_services = true;
+    extensions_state_t *own = arg;
+    own->has_new_services = true;
 }
 
-void extensions_start(actor_t *me) {
-    gateway_state_t *g = actor_state(me);
-    informer_subscribe(g->api_services, on_change, g);
+static err_t start(actor_t *me, why_t *why) {
+    informer_subscribe(aggregator_services(me), on_change, state_of(me));
+    return ERR_OK;
 }
 
-void extensions_stop(gateway_state_t *g) {
-    for (size_t i = 0; i < g->extensions.len; i++) extension_destroy(&g->extensions.at[i]);
-    vec_done(&g->extensions);
-    vec_done(&g->await_extensions);
+static void stop(actor_t *me) {
+    extensions_state_t *own = state_of(me);
+    for (size_t i = 0; i < own->all.len; i++) extension_destroy(&own->all.at[i]);
+    vec_done(&own->all);
+    vec_done(&own->waiting);
 }
+
+const gateway_module_t extensions_module = {.state_size = sizeof(extensions_state_t),
+                                            .start = start,
+                                            .on_timer = on_timer,
+                                            .on_message = on_message,
+                                            .settle = settle,
+                                            .stop = stop};

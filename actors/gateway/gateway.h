@@ -1,214 +1,175 @@
-// gateway - the state of the gateway's shell, and what its files do for each other.
+// gateway - declares what the files of the gateway share: the request, handlers and modules.
+// docs/dev/gateway.md says how to add a route, a stage or a module.
 //
-//     gateway_actor.c   requests, configuration, sockets
-//     replies.c         answers of the API server that are one message
-//     lists.c           lists, whose pages are put together
-//     streams.c         watches, logs, commands, forwarded ports
+//     gateway_actor.c   configuration and sockets; passes timers and replies to modules
+//     tables.h          the tables of routes and of modules
+//     stages.c          the table of stages that each request passes before its handler
+//     requests.c        the life of a request; passes timers and replies to its handler
+//     replies.c         sends answers
+//     routes/           the handlers
 #pragma once
 #include "actors/gateway/audit/audit.h"
 #include "actors/gateway/auth/users.h"
-#include "actors/gateway/fairness_queues.h"
 #include "actors/gateway/gateway_actor.h"
-#include "actors/gateway/proxy/proxy.h"
 #include "actors/gateway/rest/answer.h"
-#include "actors/gateway/rest/list_budget.h"
 #include "actors/gateway/rest/translate.h"
-#include "actors/gateway/streams/forward.h"
-#include "actors/gateway/streams/remote.h"
 #include "runtime/base/vec.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/informer.h"
-#include "runtime/client/kinds_reply.h"
 #include "runtime/crypto/jwt.h"
 #include "runtime/crypto/pki.h"
 
 enum {
     STREAM_WINDOW = 64,
-    STREAMS_QUEUED_MAX_BYTES = 128 << 20, // that wait for all clients of watches and logs
-    PRESENCE_FIRST_MS = 100,
     ANSWER_TIMEOUT_MS = 30 * 1000,
+    GATEWAY_TICK_MS = 2000,
+    GATEWAY_TIMERS = 8, // of one request
 };
-// Timers; an exchange's own has its id.
-#define TAG_HTTP         (1ull << 56)
-#define TAG_REAP         (2ull << 56)
-#define TAG_LISTEN       (3ull << 56)
-#define TAG_START        (4ull << 56)  // | id of a watch: its headers are due
-#define TAG_MARK         (5ull << 56)  // | id of a watch: its last bookmark is due
-#define TAG_PRESENCE     (6ull << 56)  // and of what is asked for it
-#define TAG_KINDS        (7ull << 56)  // | id of an exchange that waits for the custom kinds
-#define TAG_API_SERVICES (8ull << 56)  // of their informer
-#define TAG_EXTENSIONS   (9ull << 56)  // | id of an extension; without: requests have waited enough
-#define TAG_SERVICE      (10ull << 56) // the informer of Service default/kubernetes
-#define TAG_ID           ((1ull << 56) - 1)
 
-typedef struct join join_t;
-typedef struct extension extension_t; // another API server, as an APIService names it
+typedef struct gateway_handler gateway_handler_t;
 
+// Lives from the HTTP request until its answer is sent or its client is gone.
 typedef struct {
-    bool is_whole; // the client has named no limit
-    bool is_gzip;  // its body is, already
-    list_items_t items, audited;
-    err_t err; // an item cannot be read
-    list_claim_t claim;
-    int64_t began_ms;
-    bool is_sending;     // it is answered, and the answer counts in the budget
-    size_t unsent_bytes; // at the last check
-    int slow_checks;     // consecutive checks at which its client had read too little
-} gateway_list_t;
-
-typedef struct {
-    uint64_t id, ask; // ask 0: nothing is under way
+    uint64_t id; // the tag of its messages: a late reply finds no request
     http_exchange_t *http;
-    const scheme_t *scheme; // one reference
-    const user_t *user;     // that the request is for
-    bool lacks_kinds;       // no API server has told them
-    bool awaits_rights;     // the API server is asked before the body is parsed
-    bool is_allowed;        // the body may be parsed
-    bool has_waited;        // for other API servers
-    translated_t request;
-    rest_route_t route;
-    const Meta__Status *refusal; // told only to a user who may ask for it; NULL: a document
-    answer_form_t form;
-    bool is_upgrade;            // to another protocol, when the API server has agreed
-    bool is_stream, is_started; // is_started: the headers of a stream are sent
-    bool is_held;               // the client reads slowly: the API server sends no more
-    int64_t queued_since_ms;    // when its queue was last empty
-    bool has_events, is_past_initial;
-    int64_t revision; // of a watch: everything up to here was sent
-    gateway_list_t list;
-    // Of an upgraded connection; NULL: it is none.
-    remote_t *remote;
-    forward_t *forward;
-    int fd;
-    audit_t audit;
-    int level; // of fairness_queues.h
-    const char *flow;
-    bool has_seat, waits;
-    bool is_counted;     // among the watches of its user
-    http_proxy_t *proxy; // NULL: the answer comes from no program in a pod
-    join_t *join;        // of a machine that joins the cluster; NULL: it is another request
-    record_t *service;   // the APIService of the server that answers; NULL: this cluster's
     arena_t arena;
-} open_t;
+    const gateway_handler_t *handler;
+    void *state; // of the handler, *owned*
 
+    // The stages fill these.
+    rest_route_t route;          // the parts of the path
+    const char *verb;            // as authorization names it; NULL: the path is no resource
+    answer_form_t form;          // how answers are written; holds one reference to its scheme
+    const user_t *user;          // that the request is for
+    subject_t sender;            // differs from `user` with impersonation
+    translated_t translated;     // the message of a request for objects, and the warnings of any
+    const Meta__Status *refusal; // sent only to a user who is authorized
+    audit_t audit;
+    struct {
+        int level; // of fairness_queues.h
+        bool is_taken, is_awaited;
+    } seat;
+    bool lacks_kinds; // no API server has sent the custom kinds
+    bool is_allowed;  // the user is authorized
+
+    // stages.c and requests.c keep these.
+    uint8_t stage;   // the next one
+    uint8_t timers;  // one bit for each timer that was set
+    bool is_started; // the handler has the request
+    bool is_stream;  // `ask` is a stream
+    bool is_held;    // the client reads slowly: the stream gets no credit
+    int fd;          // of an upgraded connection
+    uint64_t ask;    // 0: no message to the API server is open
+} gateway_request_t;
+
+// Answers one sort of request. Only `start` is required, and `matches` for a row of GATEWAY_ROUTES.
+struct gateway_handler {
+    bool (*matches)(const gateway_request_t *r); // may read r->http and r->route
+    bool ignores_accept;                         // it has its own media types: no 406 by the stages
+    size_t state_size;                           // of r->state, which is zeroed at first
+    // Runs after all stages. The handler answers here, or in one of the other callbacks.
+    void (*start)(actor_t *me, gateway_request_t *r);
+    // Receive the replies to gateway_ask and the chunks of gateway_open.
+    struct {
+        const ProtobufCMessageDescriptor *type;
+        void (*handle)(actor_t *me, gateway_request_t *r, uint64_t tag, const void *body);
+    } replies[3];
+    // An ask has failed, or a stream has ended (`failure` NULL: without an error). Without this
+    // callback the client gets the failure as a Status.
+    void (*on_end)(actor_t *me, gateway_request_t *r, uint64_t tag, const Meta__Status *failure);
+    void (*on_timer)(actor_t *me, gateway_request_t *r, unsigned timer);
+    // Follows http_upgrade. The socket is r->fd; `extra` was read behind the request.
+    void (*on_upgraded)(actor_t *me, gateway_request_t *r, bytes_t extra);
+    // The upgraded socket is ready, or the stream to the API server has room for input again.
+    void (*on_ready)(gateway_request_t *r);
+    // Frees what r->state holds. Also runs if a stage has ended the request before `start`.
+    void (*done)(actor_t *me, gateway_request_t *r);
+};
+
+// A part of the gateway with state, timers or messages that belong to no single request.
+// Each callback may be NULL.
+typedef struct {
+    size_t state_size; // see gateway_module_state
+    err_t (*start)(actor_t *me, why_t *why);
+    void (*on_listen)(actor_t *me); // the port is open
+    // Both receive the `number` that the module gave to gateway_tag.
+    void (*on_timer)(actor_t *me, uint64_t number);
+    void (*on_message)(actor_t *me, uint64_t number, const ProtobufCMessage *body);
+    // Runs each `tick_ms`, a multiple of GATEWAY_TICK_MS. All modules share one wake-up.
+    void (*on_tick)(actor_t *me);
+    int64_t tick_ms;
+    void (*settle)(actor_t *me);
+    // Runs after the HTTP server, which may have ended requests. Returns true if the server must
+    // run again.
+    bool (*after_http)(actor_t *me);
+    void (*stop)(actor_t *me); // runs after all requests have ended, also if `start` has not run
+} gateway_module_t;
+
+// The actor's state: what several modules need.
 typedef struct {
     gateway_args_t args;
     pki_ca_t *ca;
-    int64_t issued_ms;                         // its certificates
-    char service_ip[sizeof "255.255.255.255"]; // address of Service default/kubernetes
-    bool has_new_service_ip;                   // the certificate lacks it
-    bool is_present;                           // its Lease was written since the start
-    int64_t presence_delay_ms;                 // until then: the back-off
     jwt_key_t *token_key;
-    users_t users;
     auditor_t auditor;
-    const scheme_t *scheme; // the kinds as an API server has told them; one reference
-    kinds_reply_t kinds_reply;
-    informers_t informers;
-    informer_t *api_services;
-    bool has_new_services; // they have changed
-    VEC(extension_t *) extensions;
-    VEC(uint64_t) await_extensions; // ids of requests
-    pki_pair_t front_proxy;         // by which other API servers know the gateway
-    fairness_t flows;
-    list_budget_t lists;
-    map_t watches;      // user -> size_t *, owned: how many it has open
-    map_t accounts;     // token -> name, owned
-    VEC(uint64_t) next; // requests that waited, and run now
-    http_server_t *http;
+    informers_t informers; // modules add theirs in `start`, with a tag from gateway_tag
+    http_server_t *http;   // NULL: the port is not open yet
     encode_cache_t written;
-    imap_t open;     // id -> open_t *; of a forwarded port, too
-    imap_t upgraded; // descriptor -> open_t *
+    imap_t requests; // id, or tag of a forwarded port -> gateway_request_t *
+    imap_t upgraded; // file descriptor -> gateway_request_t *
     uint64_t last_id;
-    size_t queued_bytes; // watches and logs: queued at the last count, plus all written since
-    bool is_running;     // http_run is on the stack
+    void **modules; // their states, in the order of GATEWAY_MODULES
 } gateway_state_t;
 
-// ---- who may do what (authorize.c) --------------------------------------------------------------
-// The user that the request is for. NULL: it is answered.
-const user_t *gateway_identify(const gateway_state_t *g, open_t *o);
+// ---- modules (gateway_actor.c) ------------------------------------------------------------------
+void *gateway_module_state(actor_t *me, const gateway_module_t *module);
+// Returns a tag whose timer and replies go to this module. `number` is below 2^56.
+uint64_t gateway_tag(const gateway_module_t *module, uint64_t number);
+const char *gateway_address(actor_t *me, arena_t *arena); // "10.0.0.1:6443"
+
+// ---- requests (requests.c) ----------------------------------------------------------------------
+extern const http_handler_t gateway_http_handler;
+gateway_request_t *gateway_find(actor_t *me, uint64_t id); // NULL: it has ended
+// Replaces the handler, which must hold nothing yet, and allocates the state of the new one.
+void gateway_set_handler(gateway_request_t *r, const gateway_handler_t *handler);
+// Send a message to the API server. A request has one at a time, which is cancelled at its end.
+void gateway_ask(actor_t *me, gateway_request_t *r, const ProtobufCMessage *message);
+void gateway_open(actor_t *me, gateway_request_t *r, const ProtobufCMessage *message); // a stream
+void gateway_hold_if_full(actor_t *me, gateway_request_t *r); // pauses it for a slow client
+// Sets a timer of the handler, which is cancelled with the request. `timer` < GATEWAY_TIMERS.
+void gateway_timer(actor_t *me, gateway_request_t *r, unsigned timer, int64_t delay_ms);
+// Returns the Status of a Failure, and keeps its warnings for the answer.
+const Meta__Status *gateway_failure(gateway_request_t *r, const Actor__Failure *failure);
+
+// ---- stages (stages.c has their order) ----------------------------------------------------------
+// Returns true if the next stage follows now. Otherwise the stage has answered the request, or
+// calls gateway_continue later.
+typedef bool gateway_stage_fn(actor_t *me, gateway_request_t *r);
+gateway_stage_fn gateway_authenticate, gateway_take_seat, gateway_await_kinds,
+    gateway_await_extensions, gateway_aggregate, gateway_authorize_body, gateway_authorize;
+void gateway_continue(actor_t *me, gateway_request_t *r);      // runs the remaining stages
+const char *gateway_query(const void *http, const char *name); // http_query, for pure functions
+
+// ---- what modules do for others -----------------------------------------------------------------
+// Returns the name and groups of the user that has sent a request (authorize.c).
+subject_t gateway_subject(actor_t *me, arena_t *arena, const user_t *user);
 const char *gateway_verb_of_path(arena_t *arena, const char *method); // "get"
-// Asks the API server whether the user may do what the gateway answers by itself: read a document,
-// or be told why a request is refused. True: it may, without a question.
-bool gateway_authorize(actor_t *me, open_t *o, const user_t *user, const char *verb);
-// Asks the same before the body of a request for objects is parsed. True: the request goes on now.
-bool gateway_authorize_body(actor_t *me, open_t *o, const char *verb);
-
-// ---- custom kinds (kinds.c) ---------------------------------------------------------------------
-// Does the request need to know all custom kinds as they are now?
-bool gateway_needs_kinds(const open_t *o);
-void gateway_ask_kinds(actor_t *me, open_t *o);                             // gateway_go_on follows
-void gateway_on_kinds(actor_t *me, const message_t *msg, const void *body); // NULL: no answer
-void gateway_go_on(actor_t *me, open_t *o);
-
-// ---- turns (fairness_stage.c) -------------------------------------------------------------------
-subject_t gateway_subject(gateway_state_t *g, arena_t *arena,
-                          const user_t *user); // that has sent it
-void gateway_forget_accounts(gateway_state_t *g);
-// False: the request waits for its turn, or is refused.
-bool gateway_take_seat(actor_t *me, open_t *o, const subject_t *who);
-void gateway_leave_seat(gateway_state_t *g, open_t *o);
-open_t *gateway_next(gateway_state_t *g); // NULL: none that waited can run now
-void gateway_refuse_late(actor_t *me);    // those that have waited too long
-// Answers 429 with Retry-After, and counts the refusal for this level.
-void gateway_send_too_many(actor_t *me, open_t *o, const char *level, const char *text);
-// A watch or a log begins. False: its user has too many, and it is refused.
-bool gateway_count_watch(actor_t *me, open_t *o);
-void gateway_uncount_watch(gateway_state_t *g, open_t *o);
-
-// ---- tokens of service accounts (issuer.c) -------------------------------------------------------
-#define PUBLIC_KEYS_PATH "/openid/v1/jwks"
-bool gateway_send_issuer(const gateway_state_t *g,
-                         open_t *o); // false: the path asks for something else
-
-// ---- new machines (join.c) ----------------------------------------------------------------------
-void gateway_join(actor_t *me, open_t *o); // the client may do it
-void gateway_on_machines(actor_t *me, open_t *o, const Api__ListReply *list);
-void gateway_on_joined(actor_t *me, open_t *o);
-
-// ---- where it is (presence.c) -------------------------------------------------------------------
-#define GATEWAY_LABEL "troupe.io/gateway" // of the Lease
-void gateway_renew_presence(actor_t *me);
-
-// ---- its own certificates (certificates.c) ------------------------------------------------------
-err_t gateway_issue(actor_t *me, pki_pair_t *ret_pair, why_t *why) MUST_USE; // the server's
-tls_options_t gateway_tls_options(const gateway_state_t *g, const pki_pair_t *pair);
-void gateway_follow_service(actor_t *me);     // before the informers are started
-void gateway_renew_certificates(actor_t *me); // when half their time is over
+// Lets the next request run. A handler that may last for hours calls it (fairness_stage.c).
+void gateway_leave_seat(actor_t *me, gateway_request_t *r);
+const scheme_t *gateway_scheme(actor_t *me); // the kinds that an API server sent last (kinds.c)
+// Gives g->http a new certificate, or creates it with one (certificates.c).
+err_t gateway_listen(actor_t *me, why_t *why) MUST_USE;
 
 // ---- answers (replies.c) ------------------------------------------------------------------------
-open_t *gateway_open_of(actor_t *me,
-                        const message_t *msg); // whose answer this is; NULL: it is gone
-void gateway_send_text(open_t *o, int code, const char *content_type, const char *text);
-void gateway_send_status(open_t *o, const Meta__Status *status);
-// Takes the body. With `err` it could not be made, and the client is told so.
-void gateway_send_made(open_t *o, int code, err_t err, pieces_t *body);
-http_header_t *gateway_headers(open_t *o, size_t more, size_t *ret_len);
-bool gateway_takes_gzip(const open_t *o);
-// A large body, for a client that takes it so; the headers are those that this needs.
-void gateway_pack(const open_t *o, pieces_t *body, http_header_t ret_headers[static 2]);
-void gateway_on_reply(actor_t *me, const message_t *msg, const void *body);
-void gateway_on_metrics(actor_t *me, const message_t *msg, const void *body);
-
-// ---- lists (lists.c) ----------------------------------------------------------------------------
-void gateway_begin_list(actor_t *me, open_t *o);
-void gateway_on_list(actor_t *me, const message_t *msg, const void *body);
-void gateway_on_swept(actor_t *me, const message_t *msg, const void *body);
-void gateway_resume_lists(actor_t *me); // starts the waiting lists that have memory now
-// Refuses lists that have waited too long, and aborts unread ones that keep others waiting.
-void gateway_check_lists(actor_t *me);
-void gateway_list_done(gateway_state_t *g, gateway_list_t *list); // may be called more than once
-
-// ---- streams (streams.c) ------------------------------------------------------------------------
-void gateway_start_stream(actor_t *me, open_t *o); // sends its headers, once
-void gateway_send_last_mark(actor_t *me, open_t *o);
-void gateway_upgrade(open_t *o);
-void gateway_on_upgraded(void *arg, http_exchange_t *x, int fd, bytes_t extra);
-void gateway_run_upgraded(const open_t *o);
-void gateway_begin_proxy(actor_t *me, open_t *o, const char *name);
-void gateway_on_events(actor_t *me, const message_t *msg, const void *body);
-void gateway_on_log(actor_t *me, const message_t *msg, const void *body);
-void gateway_on_output(actor_t *me, const message_t *msg, const void *body);
-void gateway_on_credit(actor_t *me, const message_t *msg, const void *body);
-void gateway_on_failure(actor_t *me, const message_t *msg, const void *body);
-void gateway_on_stream_end(actor_t *me, const message_t *msg, const void *body);
+void gateway_send_text(gateway_request_t *r, int code, const char *content_type, const char *text);
+void gateway_send_status(gateway_request_t *r, const Meta__Status *status);
+// Answers 429 with Retry-After, and counts the refusal for this level.
+void gateway_send_too_many(actor_t *me, gateway_request_t *r, const char *level, const char *text);
+// Sends objects and takes `body`, which `is_gzip` already or not. With `err` it sends an error.
+void gateway_send_made(gateway_request_t *r, int code, err_t err, pieces_t *body, bool is_gzip);
+// Answers a request for a stream that could not be opened.
+void gateway_refuse_stream(gateway_request_t *r, const Meta__Status *status);
+// Returns the headers of an answer about objects, with room for `more`, and a last row of NULL.
+http_header_t *gateway_headers(gateway_request_t *r, size_t more, size_t *ret_len);
+bool gateway_takes_gzip(const gateway_request_t *r);
+// Compresses a large body if the client accepts that, and then fills the two headers.
+void gateway_pack(const gateway_request_t *r, pieces_t *body, http_header_t ret_headers[static 2]);

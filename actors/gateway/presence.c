@@ -1,24 +1,32 @@
 // presence - tells the cluster where this gateway is: a Lease that is renewed while it serves. The
 // endpoints of Service default/kubernetes follow from these
 // (actors/controllers/network/gateways.c).
-#include "actors/gateway/gateway.h"
+#include "actors/gateway/tables.h"
 #include "k8s/coordination_v1.pb-c.h"
 #include "runtime/api/codec/codec.h"
 
-enum { RENEW_MS = 10 * 1000, LEASE_S = 30 };
+#define GATEWAY_LABEL "troupe.io/gateway"
+
+enum { FIRST_MS = 100, RENEW_MS = 10 * 1000, LEASE_S = 30 };
+
+typedef struct {
+    bool is_written;  // the Lease, since the start
+    int64_t delay_ms; // until then: the back-off
+} gateway_presence_t;
 
 // The first write is retried soon: after a change of address, pods cannot reach the API before it.
-static int64_t next_delay_ms(gateway_state_t *g) {
-    if (g->is_present || is_empty(g->args.node_ip)) return RENEW_MS;
-    int64_t delay_ms = g->presence_delay_ms ? g->presence_delay_ms * 5 / 4 : PRESENCE_FIRST_MS;
-    g->presence_delay_ms = delay_ms < RENEW_MS ? delay_ms : RENEW_MS;
-    return g->presence_delay_ms;
+static int64_t next_delay_ms(const gateway_state_t *g, gateway_presence_t *presence) {
+    if (presence->is_written || is_empty(g->args.node_ip)) return RENEW_MS;
+    int64_t delay_ms = presence->delay_ms ? presence->delay_ms * 5 / 4 : FIRST_MS;
+    presence->delay_ms = delay_ms < RENEW_MS ? delay_ms : RENEW_MS;
+    return presence->delay_ms;
 }
 
 // The answers are not waited for: the next renewal repeats what was lost.
-void gateway_renew_presence(actor_t *me) {
-    gateway_state_t *g = actor_state(me);
-    actor_timer(me, TAG_PRESENCE, next_delay_ms(g));
+static void renew(actor_t *me, uint64_t number) {
+    const gateway_state_t *g = actor_state(me);
+    uint64_t tag = gateway_tag(&presence_module, 0);
+    actor_timer(me, tag, next_delay_ms(g, gateway_module_state(me, &presence_module)));
     if (is_empty(g->args.node_ip) || !actor_is_known(me, API_SERVER)) return;
     arena_t *arena = actor_arena(me);
     Coordination__Lease *lease =
@@ -35,7 +43,19 @@ void gateway_renew_presence(actor_t *me) {
     text_t json = {.arena = arena};
     json_write_object(&lease_kind, &lease->base, &json);
     // One of the two fails: it is there already, or not yet.
-    api_create(me, &lease_kind, &lease->base, TAG_PRESENCE);
+    api_create(me, &lease_kind, &lease->base, tag);
     api_patch(me, &lease_kind, "kube-system", meta->name, NULL, API__PATCH__TYPE__MERGE,
-              text_str(&json), 0, TAG_PRESENCE);
+              text_str(&json), 0, tag);
 }
+
+static void on_listen(actor_t *me) { actor_timer(me, gateway_tag(&presence_module, 0), FIRST_MS); }
+
+static void on_message(actor_t *me, uint64_t number, const ProtobufCMessage *body) {
+    gateway_presence_t *presence = gateway_module_state(me, &presence_module);
+    if (body->descriptor == &api__reply__descriptor) presence->is_written = true;
+}
+
+const gateway_module_t presence_module = {.state_size = sizeof(gateway_presence_t),
+                                          .on_listen = on_listen,
+                                          .on_timer = renew,
+                                          .on_message = on_message};

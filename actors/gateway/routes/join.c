@@ -1,35 +1,36 @@
 // join - lets a machine into the cluster (joining.h): list the machines, create or update its
 // Machine object, answer. The right to POST to the path of the role was checked before.
-#include "actors/gateway/gateway.h"
 #include "actors/gateway/joining.h"
+#include "actors/gateway/tables.h"
 #include "runtime/actor/link_cluster.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/base/fs.h"
+#include "runtime/format/json_writer.h"
 
 enum { PKI_FILE_MAX_BYTES = 64 * 1024, PKI_FILES = 5 };
 
-struct join {
+typedef struct {
     Machines__Machine *wanted;
     machines_t all;
-};
+} join_state_t;
 
-static void refuse(open_t *o, int code, const char *reason, const char *why) {
-    gateway_send_status(o, status_new(&o->arena, code, reason, why));
+static void refuse(gateway_request_t *r, int code, const char *reason, const char *why) {
+    gateway_send_status(r, status_new(&r->arena, code, reason, why));
 }
 
-void gateway_join(actor_t *me, open_t *o) {
+static void start(actor_t *me, gateway_request_t *r) {
     const char *why;
-    if (!streq(o->http->method, "POST")) {
-        gateway_send_status(o, translate_not_allowed(&o->arena));
+    if (!streq(r->http->method, "POST")) {
+        gateway_send_status(r, translate_not_allowed(&r->arena));
         return;
     }
-    join_t *join = o->join = ARENA_NEW(&o->arena, join_t);
-    join->wanted = joining_read(&o->arena, o->route.name, o->http->body, &why);
+    join_state_t *join = r->state;
+    join->wanted = joining_read(&r->arena, r->route.name, r->http->body, &why);
     if (!join->wanted) {
-        refuse(o, 400, "BadRequest", why);
+        refuse(r, 400, "BadRequest", why);
         return;
     }
-    o->ask = api_list(me, &machine_kind, NULL, NULL, NULL, 0, NULL, o->id);
+    r->ask = api_list(me, &machine_kind, NULL, NULL, NULL, 0, NULL, r->id);
 }
 
 // ---- secrets of all masters ---------------------------------------------------------------------
@@ -52,15 +53,15 @@ static size_t read_files(const gateway_state_t *g, arena_t *arena, joining_file_
     return len;
 }
 
-static void answer(actor_t *me, open_t *o) {
-    const join_t *join = o->join;
+static void answer(actor_t *me, gateway_request_t *r) {
+    const join_state_t *join = r->state;
     joining_file_t files[PKI_FILES];
     bool is_master = streq(machine_role(join->wanted), MACHINE_ROLE_MASTER);
-    size_t files_len = is_master ? read_files(actor_state(me), &o->arena, files) : 0;
+    size_t files_len = is_master ? read_files(actor_state(me), &r->arena, files) : 0;
     uint64_t cluster_id = link_cluster_claim(actor_cluster(me)).id;
     text_t body = TEXT_HEAP;
     joining_answer(&body, &join->all, join->wanted, cluster_id, files, files_len);
-    http_answer(o->http, 200, "application/json", NULL, &body);
+    http_answer(r->http, 200, "application/json", NULL, &body);
 }
 
 // ---- answers of the API server ------------------------------------------------------------------
@@ -77,34 +78,41 @@ static err_t read_machines(arena_t *arena, const Api__ListReply *list, machines_
     return ERR_OK;
 }
 
-static uint64_t update(actor_t *me, open_t *o) {
-    const Machines__Machine *m = o->join->wanted;
-    text_t json = {.arena = &o->arena};
-    text_add(&json, "{\"spec\":{\"address\":");
-    if (is_empty(m->spec->address))
-        text_add(&json, "null");
-    else
-        api_json_string(&json, m->spec->address);
-    text_add(&json, "}}");
+static uint64_t update(actor_t *me, gateway_request_t *r) {
+    const Machines__Machine *m = ((const join_state_t *)r->state)->wanted;
+    const char *patch = is_empty(m->spec->address)
+                            ? json_printf(&r->arena, "{'spec':{'address':null}}")
+                            : json_printf(&r->arena, "{'spec':{'address':'%s'}}", m->spec->address);
     return api_patch(me, &machine_kind, NULL, m->metadata->name, NULL, API__PATCH__TYPE__MERGE,
-                     text_str(&json), 0, o->id);
+                     patch, 0, r->id);
 }
 
-void gateway_on_machines(actor_t *me, open_t *o, const Api__ListReply *list) {
-    join_t *join = o->join;
+static void on_machines(actor_t *me, gateway_request_t *r, uint64_t tag, const void *list) {
+    join_state_t *join = r->state;
     why_t why;
     const char *refusal = "";
-    err_t err = read_machines(&o->arena, list, &join->all, &why);
+    err_t err = read_machines(&r->arena, list, &join->all, &why);
     if (err) {
-        gateway_send_status(o, status_from_err(&o->arena, err, why.text));
+        gateway_send_status(r, status_from_err(&r->arena, err, why.text));
         return;
     }
-    switch (joining_plan(&o->arena, &join->all, join->wanted, &refusal)) {
-    case JOINING_CREATE: o->ask = api_create(me, &machine_kind, &join->wanted->base, o->id); break;
-    case JOINING_UPDATE: o->ask = update(me, o); break;
-    case JOINING_DONE: answer(me, o); break;
-    case JOINING_REFUSE: refuse(o, 409, "Conflict", refusal); break;
+    switch (joining_plan(&r->arena, &join->all, join->wanted, &refusal)) {
+    case JOINING_CREATE: r->ask = api_create(me, &machine_kind, &join->wanted->base, r->id); break;
+    case JOINING_UPDATE: r->ask = update(me, r); break;
+    case JOINING_DONE: answer(me, r); break;
+    case JOINING_REFUSE: refuse(r, 409, "Conflict", refusal); break;
     }
 }
 
-void gateway_on_joined(actor_t *me, open_t *o) { answer(me, o); }
+static void on_written(actor_t *me, gateway_request_t *r, uint64_t tag, const void *reply) {
+    answer(me, r);
+}
+
+static bool matches(const gateway_request_t *r) { return r->route.kind == ROUTE_JOIN; }
+
+const gateway_handler_t join_route = {
+    .matches = matches,
+    .state_size = sizeof(join_state_t),
+    .start = start,
+    .replies = {{&api__list_reply__descriptor, on_machines}, {&api__reply__descriptor, on_written}},
+};

@@ -1,0 +1,168 @@
+// requests - keeps each request until the HTTP server is done with it, and passes its replies and
+// timers to its handler.
+#include "actors/gateway/tables.h"
+
+enum {
+    TIMER_SHIFT = 48, // the tag of a timer is its number, then the request's id
+    CACHE_AGE_MS = 10 * 1000,
+};
+
+gateway_request_t *gateway_find(actor_t *me, uint64_t id) {
+    const gateway_state_t *g = actor_state(me);
+    return imap_get(&g->requests, id);
+}
+
+void gateway_set_handler(gateway_request_t *r, const gateway_handler_t *handler) {
+    free(r->state);
+    r->handler = handler;
+    r->state = handler->state_size ? mem_new(handler->state_size) : NULL;
+}
+
+// ---- messages -----------------------------------------------------------------------------------
+void gateway_ask(actor_t *me, gateway_request_t *r, const ProtobufCMessage *message) {
+    r->is_stream = false;
+    r->ask = actor_ask(me, API_SERVER, message, ANSWER_TIMEOUT_MS, r->id);
+}
+
+void gateway_open(actor_t *me, gateway_request_t *r, const ProtobufCMessage *message) {
+    r->is_stream = true;
+    r->ask = actor_open(me, API_SERVER, message, STREAM_WINDOW, r->id);
+}
+
+void gateway_hold_if_full(actor_t *me, gateway_request_t *r) {
+    if (r->is_held || !r->ask || http_queued(r->http) < HTTP_QUEUE_MAX_BYTES) return;
+    r->is_held = true;
+    actor_stream_hold(me, r->ask, true);
+}
+
+const Meta__Status *gateway_failure(gateway_request_t *r, const Actor__Failure *failure) {
+    for (size_t i = 0; i < failure->n_warnings; i++)
+        warnings_add(&r->translated.warnings, "%s", failure->warnings[i]);
+    api_failure_t f = api_failure(&r->arena, failure);
+    return f.status ? f.status : status_from_err(&r->arena, f.err, f.why);
+}
+
+static const Meta__Status *failure_of_end(gateway_request_t *r, const Actor__StreamEnd *end) {
+    Actor__Failure failure = ACTOR__FAILURE__INIT;
+    failure.err = end->err;
+    failure.why = end->why;
+    failure.status = end->status;
+    return end->err ? gateway_failure(r, &failure) : NULL;
+}
+
+static void on_end(actor_t *me, gateway_request_t *r, uint64_t tag, const Meta__Status *failure) {
+    r->ask = 0;
+    if (r->handler->on_end)
+        r->handler->on_end(me, r, tag, failure);
+    else if (failure)
+        gateway_send_status(r, failure);
+}
+
+static void on_reply(actor_t *me, gateway_request_t *r, uint64_t tag,
+                     const ProtobufCMessage *body) {
+    const gateway_handler_t *handler = r->handler;
+    if (!r->is_stream) r->ask = 0;
+    for (size_t i = 0; i < LENGTH_OF(handler->replies); i++) {
+        if (handler->replies[i].type != body->descriptor) continue;
+        handler->replies[i].handle(me, r, tag, body);
+        return;
+    }
+    if (!r->is_stream)
+        gateway_send_status(
+            r, status_from_err(&r->arena, ERR_CORRUPT,
+                               arena_printf(&r->arena, "unexpected reply %s from the API server",
+                                            body->descriptor->name)));
+}
+
+static void on_message(actor_t *me, uint64_t tag, const ProtobufCMessage *body) {
+    gateway_request_t *r = gateway_find(me, tag);
+    if (!r || !r->is_started) return;
+    if (body->descriptor == &actor__failure__descriptor)
+        on_end(me, r, tag, gateway_failure(r, (const Actor__Failure *)body));
+    else if (body->descriptor == &actor__stream_end__descriptor)
+        on_end(me, r, tag, failure_of_end(r, (const Actor__StreamEnd *)body));
+    else if (body->descriptor != &actor__stream_credit__descriptor)
+        on_reply(me, r, tag, body);
+    else if (r->handler->on_ready)
+        r->handler->on_ready(r);
+}
+
+// ---- time ---------------------------------------------------------------------------------------
+static uint64_t timer_tag(const gateway_request_t *r, unsigned timer) {
+    return (uint64_t)timer << TIMER_SHIFT | r->id;
+}
+
+void gateway_timer(actor_t *me, gateway_request_t *r, unsigned timer, int64_t delay_ms) {
+    assert(timer < GATEWAY_TIMERS && r->handler->on_timer);
+    r->timers |= 1U << timer;
+    actor_timer(me, timer_tag(r, timer), delay_ms);
+}
+
+static void on_timer(actor_t *me, uint64_t tag) {
+    gateway_request_t *r = gateway_find(me, tag & ((1ULL << TIMER_SHIFT) - 1));
+    if (r) r->handler->on_timer(me, r, (unsigned)(tag >> TIMER_SHIFT));
+}
+
+static void age_cache(actor_t *me) {
+    gateway_state_t *g = actor_state(me);
+    encode_cache_age(&g->written);
+}
+
+const gateway_module_t requests_module = {
+    .on_timer = on_timer, .on_message = on_message, .on_tick = age_cache, .tick_ms = CACHE_AGE_MS};
+
+// ---- the HTTP server ----------------------------------------------------------------------------
+static void on_request(void *arg, http_exchange_t *x) {
+    actor_t *me = arg;
+    gateway_state_t *g = actor_state(me);
+    gateway_request_t *r = NEW(gateway_request_t);
+    r->id = ++g->last_id;
+    r->http = x;
+    arena_reserve(&r->arena, HTTP_FIRST_ARENA_BYTES);
+    r->translated.warnings.arena = &r->arena;
+    r->form.now_wall_ms = actor_wall_ms(me);
+    // What a write returns is seldom asked for again, and would fill the memory.
+    if (streq(x->method, "GET")) r->form.written = &g->written;
+    x->owner = r;
+    imap_put(&g->requests, r->id, r);
+    actor_count(me, "gateway_requests_total", 1);
+    gateway_continue(me, r);
+}
+
+static void on_drained(void *arg, http_exchange_t *x) {
+    gateway_request_t *r = x->owner;
+    if (!r->is_held || !r->ask) return;
+    r->is_held = false;
+    actor_stream_hold(arg, r->ask, false);
+}
+
+static void on_upgraded(void *arg, http_exchange_t *x, int fd, bytes_t extra) {
+    gateway_state_t *g = actor_state(arg);
+    gateway_request_t *r = x->owner;
+    r->is_stream = true;
+    r->fd = fd;
+    imap_put(&g->upgraded, (uint64_t)fd, r);
+    r->handler->on_upgraded(arg, r, extra);
+}
+
+static void on_gone(void *arg, http_exchange_t *x) {
+    actor_t *me = arg;
+    gateway_state_t *g = actor_state(me);
+    gateway_request_t *r = x->owner;
+    gateway_leave_seat(me, r);
+    imap_remove(&g->requests, r->id);
+    audit_event(me, &r->arena, &r->audit, AUDIT_COMPLETE, x->code);
+    audit_done(&r->audit);
+    if (r->ask && r->is_stream) actor_cancel(me, r->ask);
+    if (r->ask && !r->is_stream) actor_forget(me, r->ask);
+    for (unsigned timer = 0; r->timers >> timer; timer++)
+        actor_timer_cancel(me, timer_tag(r, timer));
+    if (imap_get(&g->upgraded, (uint64_t)r->fd) == r) imap_remove(&g->upgraded, (uint64_t)r->fd);
+    if (r->handler->done) r->handler->done(me, r);
+    free(r->state);
+    scheme_unref(&r->form.scheme);
+    arena_done(&r->arena);
+    free(r);
+}
+
+const http_handler_t gateway_http_handler = {on_request, on_drained, on_upgraded, on_gone};

@@ -1,0 +1,84 @@
+// objects - serves the paths of resources. The stages have translated the request to a message; the
+// sort of its answer selects the handler. This file also has the handler for one object.
+#include "actors/gateway/tables.h"
+#include "runtime/net/upgrade.h"
+
+// ---- one object ---------------------------------------------------------------------------------
+static void ask(actor_t *me, gateway_request_t *r) { gateway_ask(me, r, r->translated.message); }
+
+static void send_done(gateway_request_t *r) {
+    Meta__Status *status = status_new(&r->arena, 201, "", "");
+    status->status = "Success";
+    gateway_send_status(r, status);
+}
+
+static void on_reply(actor_t *me, gateway_request_t *r, uint64_t tag, const void *body) {
+    const Api__Reply *reply = body;
+    for (size_t i = 0; i < reply->n_warnings; i++)
+        warnings_add(&r->translated.warnings, "%s", reply->warnings[i]);
+    bool returns_object = kind_stored(r->translated.kind)->strategy & STRATEGY_RETURNS_DELETED;
+    if (r->translated.answer == ANSWER_DELETED && reply->outcome == API__OUTCOME__DELETED &&
+        !returns_object) {
+        gateway_send_status(r,
+                            answer_deleted(&r->arena, &r->form, r->translated.kind, reply->object));
+        return;
+    }
+    if (r->translated.answer == ANSWER_DONE) {
+        send_done(r);
+        return;
+    }
+    pieces_t out = {0};
+    const answer_form_t plain = {.media = {MEDIA_JSON, SHAPE_OBJECT, false}};
+    if (audit_wants(&r->audit, AUDIT_RESPONSE) &&
+        answer_object(&r->arena, &plain, reply->object, &r->audit.reply))
+        text_reset(&r->audit.reply);
+    err_t err = answer_object(&r->arena, &r->form, reply->object, &out.own);
+    bool is_made =
+        r->translated.answer == ANSWER_CREATED || reply->outcome == API__OUTCOME__CREATED;
+    gateway_send_made(r, is_made ? 201 : 200, err, &out, false);
+}
+
+static const gateway_handler_t object_handler = {.start = ask,
+                                                 .replies = {{&api__reply__descriptor, on_reply}}};
+
+// ---- the route ----------------------------------------------------------------------------------
+static const gateway_handler_t *const handlers[] = {
+    [ANSWER_OBJECT] = &object_handler,   [ANSWER_CREATED] = &object_handler,
+    [ANSWER_DONE] = &object_handler,     [ANSWER_DELETED] = &object_handler,
+    [ANSWER_LIST] = &list_handler,       [ANSWER_SWEPT] = &delete_collection_handler,
+    [ANSWER_WATCH] = &watch_handler,     [ANSWER_LOG] = &log_handler,
+    [ANSWER_REMOTE] = &remote_handler,   [ANSWER_FORWARD] = &forward_handler,
+    [ANSWER_PROXY] = &pod_proxy_handler,
+};
+
+// What the rows of a Table hold besides their cells. False: refused.
+static bool read_include(gateway_request_t *r) {
+    const char *text = or_empty(http_query(r->http, "includeObject"));
+    r->form.include = streq(text, "None")     ? INCLUDE_NONE
+                      : streq(text, "Object") ? INCLUDE_OBJECT
+                                              : INCLUDE_METADATA;
+    if (r->form.media.shape != SHAPE_TABLE || r->form.include != INCLUDE_METADATA || !*text ||
+        streq(text, "Metadata"))
+        return true;
+    const char *why = arena_printf(&r->arena,
+                                   "Unable to convert to Table as requested: includeObject: "
+                                   "Invalid value: \"%s\": must be 'Metadata', 'Object', 'None', "
+                                   "or empty",
+                                   text);
+    gateway_send_status(r, status_bad_request(&r->arena, why));
+    return false;
+}
+
+static void start(actor_t *me, gateway_request_t *r) {
+    if (r->is_allowed) audit_body(&r->arena, &r->audit, r->http, r->translated.kind);
+    translate_set_user(&r->arena, r->user, &r->translated);
+    if (!read_include(r)) return;
+    answer_kind_t answer = r->translated.answer;
+    bool is_websocket_log = answer == ANSWER_LOG && upgrade_of(r->http) == UPGRADE_WEBSOCKET;
+    gateway_set_handler(r, is_websocket_log ? &remote_handler : handlers[answer]);
+    r->handler->start(me, r);
+}
+
+static bool matches(const gateway_request_t *r) { return r->route.kind == ROUTE_OBJECTS; }
+
+const gateway_handler_t objects_route = {.matches = matches, .start = start};

@@ -1,0 +1,38 @@
+// tables - lists the routes and the modules of the gateway. A row also declares its struct.
+#pragma once
+#include "actors/gateway/gateway.h"
+
+// The first route that matches gets the request. Each is defined in a file of routes/.
+#define GATEWAY_ROUTES(ROW) \
+    ROW(objects_route)      \
+    ROW(public_keys_route)  \
+    ROW(issuer_route)       \
+    ROW(metrics_route)      \
+    ROW(join_route)         \
+    ROW(plain_pages_route)  \
+    ROW(pages_route) /* matches every path, so it is the last row */
+
+// Modules start in this order, and stop in the opposite one. requests_module is the first, so the
+// id of a request is a tag.
+#define GATEWAY_MODULES(ROW) \
+    ROW(requests_module)     \
+    ROW(listener_module)     \
+    ROW(authorize_module)    \
+    ROW(fairness_module)     \
+    ROW(kinds_module)        \
+    ROW(certificates_module) \
+    ROW(aggregator_module)   \
+    ROW(extensions_module)   \
+    ROW(presence_module)     \
+    ROW(lists_module)        \
+    ROW(watches_module)
+
+#define GATEWAY_DECLARE_ROUTE(name)  extern const gateway_handler_t name;
+#define GATEWAY_DECLARE_MODULE(name) extern const gateway_module_t name;
+#define GATEWAY_ADDRESS_OF(name)     &(name),
+GATEWAY_ROUTES(GATEWAY_DECLARE_ROUTE)
+GATEWAY_MODULES(GATEWAY_DECLARE_MODULE)
+
+// routes/objects.c passes requests on to these.
+extern const gateway_handler_t list_handler, delete_collection_handler, watch_handler, log_handler,
+    remote_handler, forward_handler, pod_proxy_handler;
