@@ -2,6 +2,7 @@
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/api/tree/node.h"
+#include "runtime/format/json_writer.h"
 
 enum { NODES_MAX = 32 };
 
@@ -62,35 +63,21 @@ joining_step_t joining_plan(arena_t *arena, const machines_t *all, const Machine
     return JOINING_REFUSE;
 }
 
-// ---- the answer ---------------------------------------------------------------------------------
-static void add_string(text_t *out, const char *before, const char *value) {
-    text_add(out, before);
-    json_write_string(out, value, strlen(value));
-}
-
-static void add_machine(text_t *out, const Machines__Machine *m, bool *is_first) {
+static void add_machine(text_t *out, const Machines__Machine *m) {
     if (!machine_role_stores(machine_role(m)) || m->metadata->deletiontimestamp) return;
-    if (!*is_first) text_addc(out, ',');
-    *is_first = false;
-    add_string(out, "{\"name\":", or_empty(m->metadata->name));
-    add_string(out, ",\"role\":", machine_role(m));
-    add_string(out, ",\"address\":", address_of(m));
-    add_string(out, ",\"publicKey\":", key_of(m));
-    text_addc(out, '}');
+    json_addf(out, ",{'name':'%s','role':'%s','address':'%s','publicKey':'%s'}", m->metadata->name,
+              machine_role(m), address_of(m), key_of(m));
 }
 
 void joining_answer(text_t *out, const machines_t *all, const Machines__Machine *joined,
                     uint64_t cluster_id, const joining_file_t *files, size_t files_len) {
-    bool is_first = true;
-    text_addf(out, "{\"cluster\":\"%016llx\",\"machines\":[", (unsigned long long)cluster_id);
+    json_addf(out, "{'cluster':'%016llx','machines':[", (unsigned long long)cluster_id);
     for (size_t i = 0; i < all->len; i++)
         if (!streq(or_empty(all->at[i]->metadata->name), joined->metadata->name))
-            add_machine(out, all->at[i], &is_first);
-    add_machine(out, joined, &is_first);
-    text_add(out, "],\"files\":{");
-    for (size_t i = 0; i < files_len; i++) {
-        add_string(out, i ? "," : "", files[i].name);
-        add_string(out, ":", files[i].text);
-    }
+            add_machine(out, all->at[i]);
+    add_machine(out, joined);
+    json_addf(out, "],'files':{");
+    for (size_t i = 0; i < files_len; i++)
+        json_addf(out, ",'%s':'%s'", files[i].name, files[i].text);
     text_add(out, "}}\n");
 }

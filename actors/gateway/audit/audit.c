@@ -1,6 +1,7 @@
 #include "actors/gateway/audit/audit.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/base/clock.h"
+#include "runtime/format/json_writer.h"
 #include "runtime/format/percent.h"
 #include "runtime/format/rfc3339.h"
 #include "runtime/io/typed_file.h"
@@ -27,21 +28,15 @@ void auditor_close(auditor_t *a) {
     arena_done(&a->arena);
 }
 
-// ---- texts --------------------------------------------------------------------------------------
-static void add_string(text_t *out, const char *key, const char *value) {
-    text_addf(out, "%s\"%s\":", out->len && out->at[out->len - 1] != '{' ? "," : "", key);
-    json_write_string(out, value, strlen(value));
-}
-
 static void add_filled(text_t *out, const char *key, const char *value) {
-    if (!is_empty(value)) add_string(out, key, value);
+    if (!is_empty(value)) json_addf(out, ",'%s':'%s'", key, value);
 }
 
 static void add_time(text_t *out, const char *key) {
     char text[TIME_TEXT_MAX];
     int64_t now_us = clock_wall_us();
     rfc3339_print(now_us / 1000000, (int32_t)(now_us % 1000000 * 1000), 6, text);
-    text_addf(out, ",\"%s\":\"%s\"", key, text);
+    json_addf(out, ",'%s':'%s'", key, text);
 }
 
 static void add_parameter(void *arg, const char *name, const char *value) {
@@ -62,13 +57,10 @@ static const char *uri_of(arena_t *arena, const http_exchange_t *x) {
 // ---- one request --------------------------------------------------------------------------------
 static void add_user(text_t *out, const char *key, const char *name, const char *uid,
                      const char *const *groups) {
-    text_addf(out, ",\"%s\":{", key);
-    add_string(out, "username", name);
+    json_addf(out, ",'%s':{'username':'%s'", key, name);
     add_filled(out, "uid", uid);
-    for (const char *const *g = groups; *g; g++) {
-        text_add(out, g == groups ? ",\"groups\":[" : ",");
-        json_write_string(out, *g, strlen(*g));
-    }
+    if (*groups) json_addf(out, ",'groups':[");
+    for (const char *const *g = groups; *g; g++) json_addf(out, ",'%s'", *g);
     text_add(out, *groups ? "]}" : "}");
 }
 
@@ -82,8 +74,7 @@ static const char *new_id(actor_t *me, arena_t *arena) {
 
 static void add_object_ref(text_t *out, const rest_route_t *r) {
     if (r->kind != ROUTE_OBJECTS) return;
-    text_add(out, ",\"objectRef\":{");
-    add_string(out, "resource", r->plural);
+    json_addf(out, ",'objectRef':{'resource':'%s'", r->plural);
     add_filled(out, "namespace", r->ns);
     add_filled(out, "name", r->name);
     add_filled(out, "apiGroup", r->group);
@@ -112,14 +103,13 @@ void audit_begin(actor_t *me, const auditor_t *a, arena_t *arena, const audit_as
     if (ret->level == AUDIT_NONE) return;
     ret->by = a;
     text_t out = {.arena = arena};
-    add_string(&out, "auditID", new_id(me, arena));
-    add_string(&out, "requestURI", uri_of(arena, ask->http));
-    add_string(&out, "verb", ask->verb);
+    json_addf(&out, "'auditID':'%s','requestURI':'%s','verb':'%s'", new_id(me, arena),
+              uri_of(arena, ask->http), ask->verb);
     add_user(&out, "user", who->name, who->uid, who->groups);
     if (ask->user->by)
         add_user(&out, "impersonatedUser", ask->user->name, ask->user->uid, ask->user->groups);
     const char *peer = http_peer(ask->http, arena);
-    if (*peer) text_addf(&out, ",\"sourceIPs\":[\"%s\"]", peer);
+    if (*peer) json_addf(&out, ",'sourceIPs':['%s']", peer);
     add_filled(&out, "userAgent", http_request_header(ask->http, "User-Agent"));
     add_object_ref(&out, r);
     add_time(&out, "requestReceivedTimestamp");
@@ -158,7 +148,7 @@ static void add_object(text_t *out, const char *key, const text_t *json, bool *i
     if (!json->len || json->len > OBJECT_TEXT_MAX_BYTES) return;
     size_t len = json->len;
     while (len && (json->at[len - 1] == '\n' || json->at[len - 1] == ' ')) len--;
-    text_addf(out, ",\"%s\":", key);
+    json_addf(out, ",'%s':", key);
     text_addn(out, json->at, len);
 }
 
@@ -187,18 +177,18 @@ void audit_event(actor_t *me, arena_t *arena, const audit_t *audit, audit_stage_
     if (!audit->by || (audit->omitted & 1u << stage)) return;
     bool is_cut = false;
     text_t out = TEXT_HEAP;
-    text_addf(&out,
-              "{\"kind\":\"Event\",\"apiVersion\":\"audit.k8s.io/v1\",\"level\":\"%s\","
-              "\"stage\":\"%s\",%s",
+    json_addf(&out,
+              "{'kind':'Event','apiVersion':'audit.k8s.io/v1','level':'%s',"
+              "'stage':'%s',%s",
               audit_level_names[audit->level], audit_stage_names[stage], audit->head);
     if (code && stage != AUDIT_RECEIVED) {
-        text_add(&out, ",\"responseStatus\":{\"metadata\":{}");
+        json_addf(&out, ",'responseStatus':{'metadata':{}");
         if (audit->status) {
             add_filled(&out, "status", audit->status->status);
             add_filled(&out, "message", audit->status->message);
             add_filled(&out, "reason", audit->status->reason);
         }
-        text_addf(&out, ",\"code\":%d}", code);
+        json_addf(&out, ",'code':%d}", code);
     }
     if (stage == AUDIT_COMPLETE) {
         const text_t request = as_written(arena, audit, &audit->request);
@@ -207,7 +197,8 @@ void audit_event(actor_t *me, arena_t *arena, const audit_t *audit, audit_stage_
         add_object(&out, "responseObject", &reply, &is_cut);
     }
     add_time(&out, "stageTimestamp");
-    text_add(&out, is_cut ? ",\"annotations\":{\"audit.k8s.io/truncated\":\"true\"}}" : "}");
+    if (is_cut) json_addf(&out, ",'annotations':{'audit.k8s.io/truncated':'true'}");
+    text_addc(&out, '}');
     if (!line_log_add(audit->by->log, &out)) actor_count(me, "gateway_audit_dropped_total", 1);
     text_done(&out);
 }

@@ -1,12 +1,9 @@
 #include "actors/gateway/discovery/discovery.h"
 #include "runtime/api/tree/node.h"
 #include "runtime/format/base64.h"
+#include "runtime/format/json_writer.h"
 #include <gnutls/crypto.h>
 #include <gnutls/gnutls.h>
-
-static void add_string(text_t *out, const char *text) {
-    json_write_string(out, text, strlen(text));
-}
 
 // The words of a blank-separated list as a JSON array.
 static void add_words(text_t *out, const char *words) {
@@ -22,7 +19,7 @@ static void add_words(text_t *out, const char *words) {
 
 static void add_optional_words(text_t *out, const char *key, const char *words) {
     if (is_empty(words)) return;
-    text_addf(out, ",\"%s\":", key);
+    json_addf(out, ",'%s':", key);
     add_words(out, words);
 }
 
@@ -37,38 +34,36 @@ static void add_nicknames(const kind_t *k, text_t *out) {
 
 // ---- groups and their versions ------------------------------------------------------------------
 static void add_version(const group_version_t *one, text_t *out) {
-    text_addf(out, "{\"groupVersion\":\"%s/%s\",\"version\":\"%s\"}", one->group, one->version,
+    json_addf(out, "{'groupVersion':'%s/%s','version':'%s'}", one->group, one->version,
               one->version);
 }
 
 // The first version is the preferred one.
 static void add_group(const group_versions_t *all, size_t first, text_t *out) {
     const char *group = all->at[first].group;
-    text_addf(out, "\"name\":\"%s\",\"versions\":[", group);
+    json_addf(out, "'name':'%s','versions':[", group);
     for (size_t i = first; i < all->len && streq(all->at[i].group, group); i++) {
         if (i > first) text_addc(out, ',');
         add_version(&all->at[i], out);
     }
-    text_add(out, "],\"preferredVersion\":");
+    json_addf(out, "],'preferredVersion':");
     add_version(&all->at[first], out);
 }
 
 void discovery_core(const char *server_address, text_t *out) {
-    text_add(out, "{\"kind\":\"APIVersions\",\"versions\":[\"v1\"],\"serverAddressByClientCIDRs\":"
-                  "[{\"clientCIDR\":\"0.0.0.0/0\",\"serverAddress\":");
-    add_string(out, server_address);
-    text_add(out, "}]}\n");
+    json_addf(out,
+              "{'kind':'APIVersions','versions':['v1'],'serverAddressByClientCIDRs':"
+              "[{'clientCIDR':'0.0.0.0/0','serverAddress':'%s'}]}\n",
+              server_address);
 }
 
 void discovery_groups(const group_versions_t *all, text_t *out) {
-    text_add(out, "{\"kind\":\"APIGroupList\",\"apiVersion\":\"v1\",\"groups\":[");
-    const char *separator = "";
+    json_addf(out, "{'kind':'APIGroupList','apiVersion':'v1','groups':[");
     for (size_t i = 0; i < all->len; i++) {
         if (!*all->at[i].group || !group_versions_is_first(all, i)) continue;
-        text_addf(out, "%s{", separator);
+        json_addf(out, ",{");
         add_group(all, i, out);
         text_addc(out, '}');
-        separator = ",";
     }
     text_add(out, "]}\n");
 }
@@ -83,7 +78,7 @@ bool discovery_has_group(const scheme_t *s, const char *group) {
 bool discovery_group(const group_versions_t *all, const char *group, text_t *out) {
     size_t first = group_versions_find(all, group);
     if (!*group || first == all->len) return false;
-    text_add(out, "{\"kind\":\"APIGroup\",\"apiVersion\":\"v1\",");
+    json_addf(out, "{'kind':'APIGroup','apiVersion':'v1',");
     add_group(all, first, out);
     text_add(out, "}\n");
     return true;
@@ -104,16 +99,16 @@ static void add_storage_hash(const kind_t *k, text_t *out) {
               stored->name);
     if (!gnutls_hash_fast(GNUTLS_DIG_SHA256, text_str(&name), name.len, hash)) {
         base64_print(hash, HASH_BYTES, text);
-        text_addf(out, ",\"storageVersionHash\":\"%s\"", text);
+        json_addf(out, ",'storageVersionHash':'%s'", text);
     }
     text_done(&name);
 }
 
 // ---- resources ----------------------------------------------------------------------------------
 static void add_resource(const kind_t *k, text_t *out) {
-    text_addf(out, "{\"name\":\"%s\",\"singularName\":\"%s\",\"namespaced\":%s,\"kind\":\"%s\",",
-              k->plural, k->singular, k->namespaced ? "true" : "false", k->name);
-    text_add(out, "\"verbs\":");
+    json_addf(out,
+              "{'name':'%s','singularName':'%s','namespaced':%s,'kind':'%s','verbs':", k->plural,
+              k->singular, json_bool(k->namespaced), k->name);
     add_words(out, k->verbs);
     add_nicknames(k, out);
     add_storage_hash(k, out);
@@ -122,11 +117,11 @@ static void add_resource(const kind_t *k, text_t *out) {
 
 static void add_subresource(const kind_t *k, const subresource_t *sub, text_t *out) {
     const kind_t *body = sub->body ? sub->body : k;
-    text_addf(out, ",{\"name\":\"%s/%s\",\"singularName\":\"\",\"namespaced\":%s,", k->plural,
-              sub->name, k->namespaced ? "true" : "false");
+    json_addf(out, ",{'name':'%s/%s','singularName':'','namespaced':%s,", k->plural, sub->name,
+              json_bool(k->namespaced));
     if (!streq(body->group, k->group) || !streq(body->version, k->version))
-        text_addf(out, "\"group\":\"%s\",\"version\":\"%s\",", body->group, body->version);
-    text_addf(out, "\"kind\":\"%s\",\"verbs\":", sub->options ? sub->options : body->name);
+        json_addf(out, "'group':'%s','version':'%s',", body->group, body->version);
+    json_addf(out, "'kind':'%s','verbs':", sub->options ? sub->options : body->name);
     add_words(out, sub->verbs);
     text_addc(out, '}');
 }
@@ -138,9 +133,10 @@ bool discovery_resources(const scheme_t *s, const char *group, const char *versi
         if (!streq(k->group, group) || !streq(k->version, version)) continue;
         if (!*separator) {
             // The core group's list has no apiVersion: clients of old expect it so.
-            text_addf(out, "{\"kind\":\"APIResourceList\",%s\"groupVersion\":\"%s%s%s\",",
-                      *group ? "\"apiVersion\":\"v1\"," : "", group, *group ? "/" : "", version);
-            text_add(out, "\"resources\":[");
+            json_addf(out, "{'kind':'APIResourceList'");
+            if (*group) json_addf(out, ",'apiVersion':'v1'");
+            json_addf(out, ",'groupVersion':'%s%s%s','resources':[", group, *group ? "/" : "",
+                      version);
         }
         text_add(out, separator);
         add_resource(k, out);
@@ -157,23 +153,23 @@ bool discovery_resources(const scheme_t *s, const char *group, const char *versi
 static void add_response_kind(const kind_t *around, const kind_t *body, const char *name,
                               text_t *out) {
     bool same = streq(around->group, body->group) && streq(around->version, body->version);
-    text_addf(out, "\"responseKind\":{\"group\":\"%s\",\"version\":\"%s\",\"kind\":\"%s\"}",
+    json_addf(out, "'responseKind':{'group':'%s','version':'%s','kind':'%s'}",
               same ? "" : body->group, same ? "" : body->version, name);
 }
 
 static void add_aggregated_resource(const kind_t *k, text_t *out) {
-    text_addf(out, "{\"resource\":\"%s\",", k->plural);
+    json_addf(out, ",{'resource':'%s',", k->plural);
     add_response_kind(k, k, k->name, out);
-    text_addf(out, ",\"scope\":\"%s\",\"singularResource\":\"%s\",\"verbs\":",
+    json_addf(out, ",'scope':'%s','singularResource':'%s','verbs':",
               k->namespaced ? "Namespaced" : "Cluster", k->singular);
     add_words(out, k->verbs);
     add_nicknames(k, out);
-    if (k->subresources && k->subresources->name) text_add(out, ",\"subresources\":[");
+    if (k->subresources && k->subresources->name) json_addf(out, ",'subresources':[");
     for (const subresource_t *s = k->subresources; s && s->name; s++) {
-        text_addf(out, "%s{\"subresource\":\"%s\",", s == k->subresources ? "" : ",", s->name);
+        json_addf(out, ",{'subresource':'%s',", s->name);
         const kind_t *body = s->body ? s->body : k;
         add_response_kind(k, body, s->options ? s->options : body->name, out);
-        text_add(out, ",\"verbs\":");
+        json_addf(out, ",'verbs':");
         add_words(out, s->verbs);
         text_add(out, s[1].name ? "}" : "}]");
     }
@@ -181,33 +177,29 @@ static void add_aggregated_resource(const kind_t *k, text_t *out) {
 }
 
 static void add_aggregated_version(const scheme_t *s, const group_version_t *one, text_t *out) {
-    text_addf(out, "{\"version\":\"%s\",\"resources\":[", one->version);
-    const char *separator = "";
+    json_addf(out, ",{'version':'%s','resources':[", one->version);
     const kind_t *k;
     for (size_t i = 0; (k = scheme_at(s, i)); i++) {
         if (!streq(k->group, one->group) || !streq(k->version, one->version)) continue;
-        text_add(out, separator);
         add_aggregated_resource(k, out);
-        separator = ",";
     }
-    text_add(out, "],\"freshness\":\"Current\"}");
+    json_addf(out, "],'freshness':'Current'}");
 }
 
 // Clients report a stale version as one whose kinds they cannot know.
 static void add_external_version(const registered_version_t *r, text_t *out) {
-    text_addf(out, "{\"version\":\"%s\",", r->version);
-    if (r->resources) text_addf(out, "\"resources\":%s,", r->resources);
-    text_addf(out, "\"freshness\":\"%s\"}", r->is_current ? "Current" : "Stale");
+    json_addf(out, ",{'version':'%s',", r->version);
+    if (r->resources) json_addf(out, "'resources':%s,", r->resources);
+    json_addf(out, "'freshness':'%s'}", r->is_current ? "Current" : "Stale");
 }
 
 static void add_aggregated_group(const scheme_t *s, const group_versions_t *all, size_t first,
                                  text_t *out) {
     const char *group = all->at[first].group;
-    text_add(out, "{\"metadata\":{");
-    if (*group) text_addf(out, "\"name\":\"%s\",", group);
-    text_add(out, "\"creationTimestamp\":null},\"versions\":[");
+    json_addf(out, ",{'metadata':{");
+    if (*group) json_addf(out, "'name':'%s',", group);
+    json_addf(out, "'creationTimestamp':null},'versions':[");
     for (size_t i = first; i < all->len && streq(all->at[i].group, group); i++) {
-        if (i > first) text_addc(out, ',');
         if (all->at[i].external)
             add_external_version(all->at[i].external, out);
         else
@@ -218,14 +210,11 @@ static void add_aggregated_group(const scheme_t *s, const group_versions_t *all,
 
 void discovery_aggregated(const scheme_t *s, const group_versions_t *all, bool is_core,
                           text_t *out) {
-    text_add(out, "{\"kind\":\"APIGroupDiscoveryList\",\"apiVersion\":\"apidiscovery.k8s.io/v2\","
-                  "\"metadata\":{},\"items\":[");
-    const char *separator = "";
+    json_addf(out, "{'kind':'APIGroupDiscoveryList','apiVersion':'apidiscovery.k8s.io/v2',"
+                   "'metadata':{},'items':[");
     for (size_t i = 0; i < all->len; i++) {
         if (is_core != !*all->at[i].group || !group_versions_is_first(all, i)) continue;
-        text_add(out, separator);
         add_aggregated_group(s, all, i, out);
-        separator = ",";
     }
     text_add(out, "]}\n");
 }
@@ -234,7 +223,7 @@ void discovery_paths(const group_versions_t *all, text_t *out) {
     for (size_t i = 0; i < all->len; i++) {
         const group_version_t *one = &all->at[i];
         if (!*one->group) continue;
-        if (group_versions_is_first(all, i)) text_addf(out, ",\n    \"/apis/%s\"", one->group);
-        text_addf(out, ",\n    \"/apis/%s/%s\"", one->group, one->version);
+        if (group_versions_is_first(all, i)) json_addf(out, ",\n    '/apis/%s'", one->group);
+        json_addf(out, ",\n    '/apis/%s/%s'", one->group, one->version);
     }
 }

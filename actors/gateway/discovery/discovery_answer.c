@@ -1,6 +1,7 @@
 #include "actors/gateway/discovery/discovery_answer.h"
 #include "runtime/api/tree/node.h"
 #include "runtime/base/map.h"
+#include "runtime/format/json_writer.h"
 
 enum { NODES_MAX = 200 * 1000 };
 
@@ -18,15 +19,11 @@ static const node_t *list_of(const node_t *map, const char *key) {
 }
 
 // ---- writing ------------------------------------------------------------------------------------
-static void add_key(text_t *out, const char *key) {
-    text_addf(out, "%s\"%s\":", out->at[out->len - 1] == '{' ? "" : ",", key);
-}
+static void add_key(text_t *out, const char *key) { json_addf(out, ",'%s':", key); }
 
 static void add_text(const node_t *map, const char *key, text_t *out) {
     const char *text = node_get_str(map, key);
-    if (!text) return;
-    add_key(out, key);
-    json_write_string(out, text, strlen(text));
+    if (text) json_addf(out, ",'%s':'%s'", key, text);
 }
 
 static void add_texts(const node_t *map, const char *key, text_t *out) {
@@ -47,14 +44,8 @@ static void add_optional_texts(const node_t *map, const char *key, text_t *out) 
 }
 
 static void add_kind(const node_t *kind, text_t *out) {
-    static const char *const keys[] = {"group", "version", "kind"};
-    text_addc(out, '{');
-    for (size_t i = 0; i < LENGTH_OF(keys); i++) {
-        const char *text = or_empty(node_get_str(kind, keys[i]));
-        add_key(out, keys[i]);
-        json_write_string(out, text, strlen(text));
-    }
-    text_addc(out, '}');
+    json_addf(out, "{'group':'%s','version':'%s','kind':'%s'}", node_get_str(kind, "group"),
+              node_get_str(kind, "version"), node_get_str(kind, "kind"));
 }
 
 // Old clients expect a kind everywhere, if only an empty one.

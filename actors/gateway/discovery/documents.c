@@ -4,6 +4,7 @@
 #include "runtime/api/tree/node.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/version.h"
+#include "runtime/format/json_writer.h"
 
 #define PLAIN_TEXT "text/plain; charset=utf-8"
 
@@ -59,21 +60,21 @@ static document_result_t make_health(arena_t *arena, const document_ask_t *ask,
 
 // ---- version and paths --------------------------------------------------------------------------
 static void add_version(text_t *out) {
-    text_addf(out,
+    json_addf(out,
               "{\n"
-              "  \"major\": \"1\",\n"
-              "  \"minor\": \"" KUBERNETES_MINOR "\",\n"
-              "  \"emulationMajor\": \"1\",\n"
-              "  \"emulationMinor\": \"" KUBERNETES_MINOR "\",\n"
-              "  \"minCompatibilityMajor\": \"1\",\n"
-              "  \"minCompatibilityMinor\": \"" KUBERNETES_MINOR_BEFORE "\",\n"
-              "  \"gitVersion\": \"" KUBERNETES_VERSION "+troupe." TROUPE_VERSION "\",\n"
-              "  \"gitCommit\": \"%s\",\n"
-              "  \"gitTreeState\": \"%s\",\n"
-              "  \"buildDate\": \"1970-01-01T00:00:00Z\",\n"
-              "  \"goVersion\": \"\",\n"
-              "  \"compiler\": \"gcc\",\n"
-              "  \"platform\": \"linux/" TROUPE_ARCH "\"\n"
+              "  'major': '1',\n"
+              "  'minor': '" KUBERNETES_MINOR "',\n"
+              "  'emulationMajor': '1',\n"
+              "  'emulationMinor': '" KUBERNETES_MINOR "',\n"
+              "  'minCompatibilityMajor': '1',\n"
+              "  'minCompatibilityMinor': '" KUBERNETES_MINOR_BEFORE "',\n"
+              "  'gitVersion': '" KUBERNETES_VERSION "+troupe." TROUPE_VERSION "',\n"
+              "  'gitCommit': '%s',\n"
+              "  'gitTreeState': '%s',\n"
+              "  'buildDate': '1970-01-01T00:00:00Z',\n"
+              "  'goVersion': '',\n"
+              "  'compiler': 'gcc',\n"
+              "  'platform': 'linux/" TROUPE_ARCH "'\n"
               "}",
               version_commit(), strstr(version_commit(), "dirty") ? "dirty" : "clean");
 }
@@ -81,9 +82,9 @@ static void add_version(text_t *out) {
 static void add_paths(const group_versions_t *all, text_t *out) {
     static const char *const others[] = {"/healthz",    "/livez",  "/metrics", "/openapi/v2",
                                          "/openapi/v3", "/readyz", "/version"};
-    text_add(out, "{\n  \"paths\": [\n    \"/api\",\n    \"/api/v1\",\n    \"/apis\"");
+    json_addf(out, "{\n  'paths': [\n    '/api',\n    '/api/v1',\n    '/apis'");
     discovery_paths(all, out);
-    for (size_t i = 0; i < LENGTH_OF(others); i++) text_addf(out, ",\n    \"%s\"", others[i]);
+    for (size_t i = 0; i < LENGTH_OF(others); i++) json_addf(out, ",\n    '%s'", others[i]);
     text_add(out, "\n  ]\n}");
 }
 

@@ -4,18 +4,11 @@
 #include "runtime/api/tree/node.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/version.h"
+#include "runtime/format/json_writer.h"
+#include <stdio.h>
 
 bool openapi_has(const document_t *d, const kind_t *k) {
     return d->is_2 || (streq(k->group, d->group) && streq(k->version, d->version));
-}
-
-void openapi_add_gvk(const char *group, const char *version, const char *kind, text_t *out) {
-    text_addf(out, "{\"group\":\"%s\",\"kind\":\"%s\",\"version\":\"%s\"}", group, kind, version);
-}
-
-void openapi_separate(text_t *out) {
-    char last = out->len ? out->at[out->len - 1] : '{';
-    if (last != '{' && last != '[') text_addc(out, ',');
 }
 
 // ---- documents ----------------------------------------------------------------------------------
@@ -23,16 +16,16 @@ static void begin(document_t *d, bool is_custom) {
     size_t count = (size_t)api_types_len();
     d->is_known = mem_new(count * sizeof(bool));
     d->types = mem_new(count * sizeof(int));
-    text_addf(d->out, "{\"%s\",\"info\":{\"title\":\"%s\",\"version\":\"%s\"},\"paths\":{",
-              d->is_2 ? "swagger\":\"2.0" : "openapi\":\"3.0.0",
+    json_addf(d->out, "{'%s':'%s','info':{'title':'%s','version':'%s'},'paths':{",
+              d->is_2 ? "swagger" : "openapi", d->is_2 ? "2.0" : "3.0.0",
               is_custom ? "Kubernetes CRD Swagger" : "Kubernetes",
               is_custom ? "v0.1.0" : KUBERNETES_VERSION);
 }
 
 static void end(document_t *d) {
-    text_add(d->out, d->is_2 ? "},\"definitions\":{" : "},\"components\":{\"schemas\":{");
+    json_addf(d->out, d->is_2 ? "},'definitions':{" : "},'components':{'schemas':{");
     openapi_add_schemas(d);
-    if (d->is_2) text_add(d->out, "},\"parameters\":{");
+    if (d->is_2) json_addf(d->out, "},'parameters':{");
     if (d->is_2) openapi_add_parameters(d);
     text_add(d->out, d->is_2 ? "}}\n" : "}}}\n");
     free(d->is_known);
@@ -104,31 +97,32 @@ static uint64_t hash_of_version(const scheme_t *s, const group_version_t *one) {
     return hash;
 }
 
-static void add_entry(const char *name, const char *group, uint64_t hash, text_t *out) {
-    openapi_separate(out);
-    text_addf(out, "\"%s%s\":{\"serverRelativeURL\":\"/openapi/v3/%s%s?hash=%016llX\"}", name,
-              group, name, group, (unsigned long long)hash);
+// The name of the entry is `root`, `group`, and a slash with `version` if there is one.
+static void add_entry(const char *root, const char *group, const char *version, uint64_t hash,
+                      text_t *out) {
+    char hex[sizeof "0123456789ABCDEF"];
+    snprintf(hex, sizeof hex, "%016llX", (unsigned long long)hash);
+    const char *slash = *version ? "/" : "";
+    json_addf(out, ",'%s%s%s%s':{'serverRelativeURL':'/openapi/v3/%s%s%s%s?hash=%s'}", root, group,
+              slash, version, root, group, slash, version, hex);
 }
 
 void openapi_index(const scheme_t *s, const group_versions_t *all, text_t *out) {
     uint64_t own = hash_fnv64a(version_build(), strlen(version_build()));
     const char *name;
-    text_add(out, "{\"paths\":{");
-    for (size_t i = 0; (name = openapi_other_path(i)); i++) add_entry(name, "", own, out);
+    json_addf(out, "{'paths':{");
+    for (size_t i = 0; (name = openapi_other_path(i)); i++) add_entry(name, "", "", own, out);
     for (size_t i = 0; i < all->len; i++) {
         const group_version_t *one = &all->at[i];
         if (one->external && !one->external->openapi) continue;
         if (!one->external && *one->group && group_versions_is_first(all, i))
-            add_entry("apis/", one->group, own, out);
+            add_entry("apis/", one->group, "", own, out);
         const char *root = *one->group ? "apis/" : "api";
-        openapi_separate(out);
-        text_addf(out, "\"%s%s/%s\":{\"serverRelativeURL\":", root, one->group, one->version);
         if (one->external)
-            json_write_string(out, one->external->openapi, strlen(one->external->openapi));
+            json_addf(out, ",'%s%s/%s':{'serverRelativeURL':'%s'}", root, one->group, one->version,
+                      one->external->openapi);
         else
-            text_addf(out, "\"/openapi/v3/%s%s/%s?hash=%016llX\"", root, one->group, one->version,
-                      (unsigned long long)hash_of_version(s, one));
-        text_addc(out, '}');
+            add_entry(root, one->group, one->version, hash_of_version(s, one), out);
     }
     text_add(out, "}}\n");
 }

@@ -2,9 +2,11 @@
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/custom.h"
 #include "runtime/api/tree/node.h"
+#include "runtime/format/json_writer.h"
 
 // example.com, v1, Backup: "com.example.v1.Backup"
-static void add_name(const kind_t *k, text_t *out) {
+static const char *name_of(arena_t *arena, const kind_t *k) {
+    text_t name = {.arena = arena}, *out = &name;
     for (size_t end = strlen(k->group); end > 0;) {
         size_t start = end;
         while (start > 0 && k->group[start - 1] != '.') start--;
@@ -13,12 +15,14 @@ static void add_name(const kind_t *k, text_t *out) {
         end = start ? start - 1 : 0;
     }
     text_addf(out, "%s.%s", k->version, k->name);
+    return text_str(out);
 }
 
 void openapi_custom_reference(const kind_t *k, bool is_2, bool is_list, text_t *out) {
-    text_addf(out, "\"$ref\":\"#/%s/", is_2 ? "definitions" : "components/schemas");
-    add_name(k, out);
-    text_add(out, is_list ? "List\"" : "\"");
+    arena_t arena = {0};
+    json_addf(out, "'$ref':'#/%s/%s%s'", is_2 ? "definitions" : "components/schemas",
+              name_of(&arena, k), is_list ? "List" : "");
+    arena_done(&arena);
 }
 
 static bool is_set(const node_t *schema, const char *name) {
@@ -63,29 +67,27 @@ static void add_common_fields(arena_t *arena, node_t *schema, bool is_2, const c
     if (!node_get(schema, "properties"))
         node_put(arena, schema, "properties", node_new(arena, NODE_MAP));
     node_t *properties = node_get(schema, "properties");
-    node_put(arena, properties, "apiVersion", parse(arena, "{" OPENAPI_API_VERSION "}"));
-    node_put(arena, properties, "kind", parse(arena, "{" OPENAPI_KIND "}"));
+    node_put(arena, properties, "apiVersion",
+             parse(arena, json_printf(arena, OPENAPI_API_VERSION)));
+    node_put(arena, properties, "kind", parse(arena, json_printf(arena, OPENAPI_KIND)));
     const char *reference =
-        arena_printf(arena, is_2 ? "{%s,%s}" : "{\"allOf\":[{%s}],%s}", metadata,
-                     "\"description\":\"Standard object's metadata: name, labels and others.\"");
+        json_printf(arena, is_2 ? "{%s,'description':'%s'}" : "{'allOf':[{%s}],'description':'%s'}",
+                    metadata, "Standard object's metadata: name, labels and others.");
     node_put(arena, properties, "metadata", parse(arena, reference));
 }
 
-static void add_list(const kind_t *k, bool is_2, const char *metadata, text_t *out) {
-    text_addc(out, '"');
-    add_name(k, out);
-    text_addf(out, "List\":{\"description\":\"%sList is a list of %s.\",\"type\":\"object\",",
+static void add_list(const kind_t *k, const char *name, bool is_2, const char *metadata,
+                     text_t *out) {
+    json_addf(out, ",'%sList':{'description':'%sList is a list of %s.','type':'object',", name,
               k->name, k->name);
-    text_add(out, "\"required\":[\"items\"],\"properties\":{\"apiVersion\":{" OPENAPI_API_VERSION
-                  "},\"items\":{\"description\":\"The objects.\",\"type\":\"array\",\"items\":{");
+    json_addf(out, "'required':['items'],'properties':{'apiVersion':" OPENAPI_API_VERSION
+                   ",'items':{'description':'The objects.','type':'array','items':{");
     openapi_custom_reference(k, is_2, false, out);
-    text_addf(out, "}},\"kind\":{" OPENAPI_KIND "},\"metadata\":%s%s%s},",
-              is_2 ? "{" : "{\"allOf\":[{", metadata, is_2 ? "}" : "}]}");
-    text_addf(
-        out,
-        "\"x-kubernetes-group-version-kind\":[{\"group\":\"%s\",\"kind\":\"%sList\",\"version\":"
-        "\"%s\"}]}",
-        k->group, k->name, k->version);
+    json_addf(out, "}},'kind':" OPENAPI_KIND ",'metadata':");
+    json_addf(out, is_2 ? "{%s}}" : "{'allOf':[{%s}]}}", metadata);
+    json_addf(out,
+              ",'x-kubernetes-group-version-kind':[{'group':'%s','kind':'%sList','version':'%s'}]}",
+              k->group, k->name, k->version);
 }
 
 void openapi_custom_schemas(const kind_t *k, bool is_2, const char *metadata,
@@ -100,15 +102,12 @@ void openapi_custom_schemas(const kind_t *k, bool is_2, const char *metadata,
         if (is_2) make_version_2(schema);
         add_common_fields(&arena, schema, is_2, metadata);
     }
-    const char *gvk =
-        arena_printf(&arena, "[{\"group\":\"%s\",\"kind\":\"%s\",\"version\":\"%s\"}]", k->group,
-                     k->name, k->version);
+    const char *gvk = json_printf(&arena, "[{'group':'%s','kind':'%s','version':'%s'}]", k->group,
+                                  k->name, k->version);
     node_put(&arena, schema, "x-kubernetes-group-version-kind", parse(&arena, gvk));
-    text_addc(out, '"');
-    add_name(k, out);
-    text_add(out, "\":");
+    const char *name = name_of(&arena, k);
+    json_addf(out, ",'%s':", name);
     node_write_json(schema, out);
+    add_list(k, name, is_2, list_metadata, out);
     arena_done(&arena);
-    text_addc(out, ',');
-    add_list(k, is_2, list_metadata, out);
 }

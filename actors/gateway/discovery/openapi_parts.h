@@ -19,9 +19,6 @@ typedef struct {
 } document_t;
 
 bool openapi_has(const document_t *d, const kind_t *k); // is it one of the document's kinds?
-void openapi_add_gvk(const char *group, const char *version, const char *kind, text_t *out);
-// A comma, unless something begins here.
-void openapi_separate(text_t *out);
 
 // ---- schemas (openapi_schemas.c) ----------------------------------------------------------------
 // `"$ref":"#/…"`: the document must have that schema then.

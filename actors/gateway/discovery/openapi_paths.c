@@ -1,6 +1,7 @@
 // openapi_paths - the operations in an OpenAPI document: what a client may do with each path.
 #include "actors/gateway/discovery/openapi_custom.h"
 #include "actors/gateway/discovery/openapi_parts.h"
+#include "runtime/format/json_writer.h"
 #include <ctype.h>
 
 // ---- parameters ---------------------------------------------------------------------------------
@@ -59,19 +60,27 @@ static const struct {
     "container follow insecureSkipTLSVerifyBackend limitBytes pretty previous " \
     "sinceSeconds stream tailLines timestamps"
 
+static void add_parameter_fields(const document_t *d, const char *name, const char *in,
+                                 const char *type, const char *help) {
+    json_addf(d->out, "'name':'%s','in':'%s','description':'%s'", name, in, help);
+    if (streq(in, "path")) json_addf(d->out, ",'required':true");
+    json_addf(d->out, d->is_2 ? ",'type':'%s'" : ",'schema':{'type':'%s'}", type);
+}
+
 static void add_parameter(const document_t *d, const char *name, const char *in, const char *type,
                           const char *help) {
-    text_addf(d->out, "{\"name\":\"%s\",\"in\":\"%s\",\"description\":\"%s\"%s,", name, in, help,
-              streq(in, "path") ? ",\"required\":true" : "");
-    text_addf(d->out, d->is_2 ? "\"type\":\"%s\"}" : "\"schema\":{\"type\":\"%s\"}}", type);
+    json_addf(d->out, ",{");
+    add_parameter_fields(d, name, in, type, help);
+    text_addc(d->out, '}');
 }
 
 static void add_query(const document_t *d, const char *names) {
     for (size_t i = 0; i < LENGTH_OF(parameters); i++) {
-        if (!kind_has_word(names, parameters[i].name)) continue;
-        openapi_separate(d->out);
+        // strstr is faster, and excludes most names.
+        if (!strstr(names, parameters[i].name) || !kind_has_word(names, parameters[i].name))
+            continue;
         if (d->is_2 && !parameters[i].is_inline)
-            text_addf(d->out, "{\"$ref\":\"#/parameters/%s\"}", parameters[i].name);
+            json_addf(d->out, ",{'$ref':'#/parameters/%s'}", parameters[i].name);
         else
             add_parameter(d, parameters[i].name, "query", parameters[i].type, parameters[i].help);
     }
@@ -80,9 +89,10 @@ static void add_query(const document_t *d, const char *names) {
 void openapi_add_parameters(document_t *d) {
     for (size_t i = 0; i < LENGTH_OF(parameters); i++) {
         if (parameters[i].is_inline) continue;
-        openapi_separate(d->out);
-        text_addf(d->out, "\"%s\":", parameters[i].name);
-        add_parameter(d, parameters[i].name, "query", parameters[i].type, parameters[i].help);
+        json_addf(d->out, ",'%s':{", parameters[i].name);
+        add_parameter_fields(d, parameters[i].name, "query", parameters[i].type,
+                             parameters[i].help);
+        text_addc(d->out, '}');
     }
 }
 
@@ -106,17 +116,17 @@ static void add_group(const char *group, bool is_capital, text_t *out) {
     }
 }
 
-static void add_tag(const char *group, const char *version, text_t *out) {
-    text_add(out, ",\"tags\":[\"");
-    add_group(group, false, out);
-    text_addf(out, "%s%s\"]", *version ? "_" : "", version);
-}
-
-// "list" + "AppsV1"
-static void begin_id(const char *verb, const char *group, const char *version, text_t *out) {
-    text_addf(out, "\"operationId\":\"%s", verb);
-    add_group(group, true, out);
-    add_word(version, strlen(version), true, out);
+// Adds the id of an operation, "list" + "AppsV1" + `rest`, and its tag, "apps_v1".
+static void add_names(const char *verb, const char *group, const char *version, const char *rest,
+                      text_t *out) {
+    text_t name = TEXT_HEAP;
+    add_group(group, true, &name);
+    add_word(version, strlen(version), true, &name);
+    json_addf(out, "'operationId':'%s%s%s'", verb, text_str(&name), rest);
+    text_reset(&name);
+    add_group(group, false, &name);
+    json_addf(out, ",'tags':['%s%s%s']", text_str(&name), *version ? "_" : "", version);
+    text_done(&name);
 }
 
 // ---- operations ---------------------------------------------------------------------------------
@@ -167,9 +177,9 @@ static void add_schema(document_t *d, const operation_t *o, const kind_t *k) {
     bool is_status =
         o->gives == GIVES_STATUS ||
         (o->gives == GIVES_DELETED && !(kind_stored(k)->strategy & STRATEGY_RETURNS_DELETED));
-    text_add(d->out, "\"schema\":{");
+    json_addf(d->out, "'schema':{");
     if (o->gives == GIVES_TEXT)
-        text_add(d->out, "\"type\":\"string\"");
+        json_addf(d->out, "'type':'string'");
     else if (o->gives == GIVES_EVENTS)
         openapi_refer(d, &meta__watch_event__descriptor);
     else if (is_status)
@@ -183,19 +193,19 @@ static void add_schema(document_t *d, const operation_t *o, const kind_t *k) {
 
 static void add_answers(document_t *d, const operation_t *o, const kind_t *k) {
     static const char *const texts[] = {"200", "OK", "201", "Created", "202", "Accepted"};
-    text_add(d->out, ",\"responses\":{");
+    json_addf(d->out, ",'responses':{");
     for (size_t i = 0; i < LENGTH_OF(texts); i += 2) {
         if (!kind_has_word(o->codes, texts[i])) continue;
-        text_addf(d->out, "\"%s\":{\"description\":\"%s\",", texts[i], texts[i + 1]);
-        if (!d->is_2) text_add(d->out, "\"content\":{\"application/json\":{");
+        json_addf(d->out, "'%s':{'description':'%s',", texts[i], texts[i + 1]);
+        if (!d->is_2) json_addf(d->out, "'content':{'application/json':{");
         add_schema(d, o, k);
         text_add(d->out, d->is_2 ? "}," : "}}},");
     }
-    text_add(d->out, "\"401\":{\"description\":\"Unauthorized\"}}");
+    json_addf(d->out, "'401':{'description':'Unauthorized'}}");
 }
 
 static void add_body_schema(document_t *d, const operation_t *o, const kind_t *k) {
-    text_add(d->out, "\"schema\":{");
+    json_addf(d->out, "'schema':{");
     if (o->body == BODY_PATCH)
         openapi_refer(d, &meta__patch__descriptor);
     else if (o->body == BODY_OPTIONS)
@@ -222,21 +232,19 @@ static size_t body_types(const operation_t *o, const kind_t *k, const char *cons
 static void add_input(document_t *d, const operation_t *o, const kind_t *k) {
     const char *const *types = NULL;
     size_t len = o->body ? body_types(o, k, &types) : 0;
-    const char *required = o->body == BODY_OPTIONS ? "" : "\"required\":true,";
-    text_add(d->out, ",\"parameters\":[");
+    const char *required = o->body == BODY_OPTIONS ? "" : "\"required\":true,"; // JSON already
+    json_addf(d->out, ",'parameters':[");
     add_query(d, o->query);
     if (d->is_2 && len) {
-        openapi_separate(d->out);
-        text_addf(d->out, "{\"name\":\"body\",\"in\":\"body\",%s", required);
+        json_addf(d->out, ",{'name':'body','in':'body',%s", required);
         add_body_schema(d, o, k);
         text_addc(d->out, '}');
     }
     text_addc(d->out, ']');
     if (!len) return;
-    text_addf(d->out, d->is_2 ? ",\"consumes\":[" : ",\"requestBody\":{%s\"content\":{", required);
+    json_addf(d->out, d->is_2 ? ",'consumes':[" : ",'requestBody':{%s'content':{", required);
     for (size_t i = 0; i < len; i++) {
-        openapi_separate(d->out);
-        text_addf(d->out, "\"%s\"", types[i]);
+        json_addf(d->out, ",'%s'", types[i]);
         if (d->is_2) continue;
         text_add(d->out, ":{");
         add_body_schema(d, o, k);
@@ -248,26 +256,24 @@ static void add_input(document_t *d, const operation_t *o, const kind_t *k) {
 static void add_operation(document_t *d, const operation_t *o, const operation_place_t *place) {
     const kind_t *k = place->around;
     bool is_list = streq(o->action, "watchlist");
-    openapi_separate(d->out);
-    text_addf(d->out, "\"%s\":{", o->method);
-    begin_id(o->id, k->group, k->version, d->out);
-    text_addf(d->out, "%s%s%s%s%s%s\"", o->infix,
-              k->namespaced && !place->is_of_all ? "Namespaced" : "", k->name, place->suffix,
-              is_list ? "List" : "", place->is_of_all ? "ForAllNamespaces" : "");
-    add_tag(k->group, k->version, d->out);
+    json_addf(d->out, ",'%s':{", o->method);
+    const char *rest =
+        arena_printf(&d->arena, "%s%s%s%s%s%s", o->infix,
+                     k->namespaced && !place->is_of_all ? "Namespaced" : "", k->name, place->suffix,
+                     is_list ? "List" : "", place->is_of_all ? "ForAllNamespaces" : "");
+    add_names(o->id, k->group, k->version, rest, d->out);
     add_input(d, o, place->body);
     add_answers(d, o, place->body);
-    text_addf(d->out,
-              ",\"x-kubernetes-action\":\"%s\",\"x-kubernetes-group-version-kind\":", o->action);
-    openapi_add_gvk(place->body->group, place->body->version, place->kind, d->out);
-    text_addc(d->out, '}');
+    json_addf(d->out,
+              ",'x-kubernetes-action':'%s','x-kubernetes-group-version-kind':"
+              "{'group':'%s','kind':'%s','version':'%s'}}",
+              o->action, place->body->group, place->kind, place->body->version);
 }
 
 // ---- paths --------------------------------------------------------------------------------------
 static void begin_path(const document_t *d, const kind_t *k, const char *watch, bool is_of_all,
                        const char *rest) {
-    openapi_separate(d->out);
-    text_addf(d->out, "\"/%s%s/%s%s%s/%s%s\":{", *k->group ? "apis/" : "api", k->group, k->version,
+    json_addf(d->out, ",'/%s%s/%s%s%s/%s%s':{", *k->group ? "apis/" : "api", k->group, k->version,
               watch, k->namespaced && !is_of_all ? "/namespaces/{namespace}" : "", k->plural, rest);
 }
 
@@ -275,13 +281,10 @@ static void begin_path(const document_t *d, const kind_t *k, const char *watch, 
 static void end_path(const document_t *d, const kind_t *k, bool is_of_all, const char *rest) {
     bool has_namespace = k->namespaced && !is_of_all, has_name = *rest;
     if (has_namespace || has_name) {
-        openapi_separate(d->out);
-        text_add(d->out, "\"parameters\":[");
+        json_addf(d->out, ",'parameters':[");
         if (has_name) add_parameter(d, "name", "path", "string", "Name of the object.");
-        if (has_name && has_namespace) text_addc(d->out, ',');
         if (has_namespace)
             add_parameter(d, "namespace", "path", "string", "Namespace of the object.");
-        if (strstr(rest, "{path}")) text_addc(d->out, ',');
         if (strstr(rest, "{path}"))
             add_parameter(d, "path", "path", "string", "Path of the request.");
         text_addc(d->out, ']');
@@ -389,41 +392,36 @@ void openapi_add_paths(document_t *d, const kind_t *k) {
 
 // ---- what there is ------------------------------------------------------------------------------
 static void begin_reading(document_t *d, const char *path, const char *id) {
-    openapi_separate(d->out);
-    text_addf(d->out, "\"%s/\":{\"get\":{", path);
-    if (id) text_addf(d->out, "\"operationId\":\"%s\"", id);
+    json_addf(d->out, ",'%s/':{'get':{", path);
+    if (id) json_addf(d->out, "'operationId':'%s'", id);
 }
 
 // `type` NULL: a text, or the version.
 static void end_reading(document_t *d, const ProtobufCMessageDescriptor *type) {
-    text_add(d->out, ",\"responses\":{\"200\":{\"description\":\"OK\",");
-    if (!d->is_2) text_add(d->out, "\"content\":{\"application/json\":{");
-    text_add(d->out, "\"schema\":{");
+    json_addf(d->out, ",'responses':{'200':{'description':'OK',");
+    if (!d->is_2) json_addf(d->out, "'content':{'application/json':{");
+    json_addf(d->out, "'schema':{");
     if (type)
         openapi_refer(d, type);
     else if (d->has_version)
-        text_addf(d->out, "\"$ref\":\"#/%s/" OPENAPI_VERSION_NAME "\"",
+        json_addf(d->out, "'$ref':'#/%s/" OPENAPI_VERSION_NAME "'",
                   d->is_2 ? "definitions" : "components/schemas");
     else
-        text_add(d->out, "\"type\":\"string\"");
+        json_addf(d->out, "'type':'string'");
     text_add(d->out, d->is_2 ? "}}," : "}}}},");
-    text_add(d->out, "\"401\":{\"description\":\"Unauthorized\"}}}}");
+    json_addf(d->out, "'401':{'description':'Unauthorized'}}}}");
 }
 
 void openapi_add_group_path(document_t *d, const char *group) {
     begin_reading(d, arena_printf(&d->arena, "/apis/%s", group), NULL);
-    begin_id("get", group, "", d->out);
-    text_add(d->out, "APIGroup\"");
-    add_tag(group, "", d->out);
+    add_names("get", group, "", "APIGroup", d->out);
     end_reading(d, &meta__apigroup__descriptor);
 }
 
 void openapi_add_version_path(document_t *d, const char *group, const char *version) {
     begin_reading(d, arena_printf(&d->arena, "/%s%s/%s", *group ? "apis/" : "api", group, version),
                   NULL);
-    begin_id("get", group, version, d->out);
-    text_add(d->out, "APIResources\"");
-    add_tag(group, version, d->out);
+    add_names("get", group, version, "APIResources", d->out);
     end_reading(d, &meta__apiresource_list__descriptor);
 }
 
@@ -447,7 +445,7 @@ bool openapi_add_other_paths(document_t *d, const char *name) {
         if (name && !streq(others[i].name, name)) continue;
         is_found = true;
         begin_reading(d, arena_printf(&d->arena, "/%s", others[i].name), others[i].id);
-        text_addf(d->out, ",\"tags\":[\"%s\"]", others[i].tag);
+        json_addf(d->out, ",'tags':['%s']", others[i].tag);
         d->has_version = streq(others[i].name, "version"); // the last one
         end_reading(d, others[i].type);
     }

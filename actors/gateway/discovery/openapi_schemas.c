@@ -6,18 +6,22 @@
 #include "runtime/api/message/msg_walk.h"
 #include "runtime/api/print/explain_text.h"
 #include "runtime/api/tree/node.h"
+#include "runtime/format/json_writer.h"
 
 typedef const ProtobufCFieldDescriptor proto_field_t;
+
+enum { NAME_MAX_BYTES = 256 }; // of a compiled type or field
 
 // ---- names --------------------------------------------------------------------------------------
 // "k8s.io.api.core.v1.Pod" is "io.k8s.api.core.v1.Pod" to clients.
 // Names of protobuf have no dashes, those of Go's packages have no underscores.
-static void add_type_name(const api_type_t *type, text_t *out) {
+static const char *type_name(const api_type_t *type, char ret_name[static NAME_MAX_BYTES]) {
     const char *name = type->descriptor->name;
-    bool is_kubernetes = has_prefix(name, "k8s.io.");
-    if (is_kubernetes) text_add(out, "io.k8s.");
-    for (name += is_kubernetes ? strlen("k8s.io.") : 0; *name; name++)
-        text_addc(out, *name == '_' ? '-' : *name);
+    size_t len = strlen(name);
+    assert(len < NAME_MAX_BYTES);
+    for (size_t i = 0; i <= len; i++) ret_name[i] = (char)(name[i] == '_' ? '-' : name[i]);
+    if (has_prefix(name, "k8s.io.")) memcpy(ret_name, "io.k8s.", sizeof "io.k8s." - 1);
+    return ret_name;
 }
 
 static void add_reference(document_t *d, int index) {
@@ -25,9 +29,9 @@ static void add_reference(document_t *d, int index) {
         d->is_known[index] = true;
         d->types[d->len++] = index;
     }
-    text_addf(d->out, "\"$ref\":\"#/%s/", d->is_2 ? "definitions" : "components/schemas");
-    add_type_name(api_type_at(index), d->out);
-    text_addc(d->out, '"');
+    char name[NAME_MAX_BYTES];
+    json_addf(d->out, ",'$ref':'#/%s/%s'", d->is_2 ? "definitions" : "components/schemas",
+              type_name(api_type_at(index), name));
 }
 
 void openapi_refer(document_t *d, const ProtobufCMessageDescriptor *type) {
@@ -38,25 +42,33 @@ void openapi_refer(document_t *d, const ProtobufCMessageDescriptor *type) {
 
 // A text may belong to one kind only: each kind of the document is asked.
 static void add_description(const document_t *d, const char *owner, const char *field) {
-    char name[256];
+    char name[NAME_MAX_BYTES];
     snprintf(name, sizeof name, "%s%s%s", owner, field ? "." : "", or_empty(field));
     const char *text = NULL;
     const kind_t *k;
-    for (size_t i = 0; !text && (k = scheme_at(d->scheme, i)); i++)
-        if (openapi_has(d, k)) text = explain_text(k, name);
-    text_add(d->out, "\"description\":");
-    json_write_string(d->out, or_empty(text), strlen(or_empty(text)));
+    bool lacks_common = false; // then only the kinds with texts of their own are left
+    for (size_t i = 0; !text && (k = scheme_at(d->scheme, i)); i++) {
+        if ((lacks_common && !k->explain) || !openapi_has(d, k)) continue;
+        text = explain_text(k, name);
+        lacks_common = true;
+    }
+    json_addf(d->out, "'description':'%s'", text);
 }
 
 // ---- values -------------------------------------------------------------------------------------
-static const char *scalar_schema(proto_field_t *f) {
+static void add_type(const char *type, const char *format, text_t *out) {
+    json_addf(out, ",'type':'%s'", type);
+    if (format) json_addf(out, ",'format':'%s'", format);
+}
+
+static void add_scalar(proto_field_t *f, text_t *out) {
     switch (f->type) {
-    case PROTOBUF_C_TYPE_INT32: return "\"type\":\"integer\",\"format\":\"int32\"";
-    case PROTOBUF_C_TYPE_INT64: return "\"type\":\"integer\",\"format\":\"int64\"";
-    case PROTOBUF_C_TYPE_DOUBLE: return "\"type\":\"number\",\"format\":\"double\"";
-    case PROTOBUF_C_TYPE_BOOL: return "\"type\":\"boolean\"";
-    case PROTOBUF_C_TYPE_BYTES: return "\"type\":\"string\",\"format\":\"byte\"";
-    default: return "\"type\":\"string\"";
+    case PROTOBUF_C_TYPE_INT32: add_type("integer", "int32", out); break;
+    case PROTOBUF_C_TYPE_INT64: add_type("integer", "int64", out); break;
+    case PROTOBUF_C_TYPE_DOUBLE: add_type("number", "double", out); break;
+    case PROTOBUF_C_TYPE_BOOL: add_type("boolean", NULL, out); break;
+    case PROTOBUF_C_TYPE_BYTES: add_type("string", "byte", out); break;
+    default: add_type("string", NULL, out);
     }
 }
 
@@ -70,33 +82,37 @@ static const char *zero_of(proto_field_t *f) {
 }
 
 // Version 2 cannot say that a value has one of several types.
-static const char *special_schema(const document_t *d, special_t special) {
-    if (d->is_2 && special == SPECIAL_QUANTITY) return "\"type\":\"string\"";
-    if (d->is_2 && special == SPECIAL_INT_OR_STRING)
-        return "\"type\":\"string\",\"format\":\"int-or-string\"";
+static void add_special(const document_t *d, special_t special) {
+    text_t *out = d->out;
     switch (special) {
     case SPECIAL_TIME:
-    case SPECIAL_MICRO_TIME: return "\"type\":\"string\",\"format\":\"date-time\"";
-    case SPECIAL_QUANTITY: return "\"oneOf\":[{\"type\":\"string\"},{\"type\":\"number\"}]";
+    case SPECIAL_MICRO_TIME: add_type("string", "date-time", out); break;
+    case SPECIAL_QUANTITY:
+        json_addf(out,
+                  d->is_2 ? ",'type':'string'" : ",'oneOf':[{'type':'string'},{'type':'number'}]");
+        break;
     case SPECIAL_INT_OR_STRING:
-        return "\"format\":\"int-or-string\",\"oneOf\":[{\"type\":\"integer\"},{\"type\":"
-               "\"string\"}]";
-    case SPECIAL_STRINGS: return "\"type\":\"array\",\"items\":{\"type\":\"string\"}";
-    case SPECIAL_DURATION: return "\"type\":\"string\"";
+        json_addf(out,
+                  d->is_2
+                      ? ",'type':'string','format':'int-or-string'"
+                      : ",'format':'int-or-string','oneOf':[{'type':'integer'},{'type':'string'}]");
+        break;
+    case SPECIAL_STRINGS: json_addf(out, ",'type':'array','items':{'type':'string'}"); break;
+    case SPECIAL_DURATION: add_type("string", NULL, out); break;
     case SPECIAL_SCHEMA_OR_BOOL:
     case SPECIAL_SCHEMA_OR_LIST:
-    case SPECIAL_SCHEMA_OR_STRINGS: return "";
-    default: return "\"type\":\"object\"";
+    case SPECIAL_SCHEMA_OR_STRINGS: break;
+    default: add_type("object", NULL, out);
     }
 }
 
 // Version 3 allows nothing beside a reference. Lists of strings have no schema of their own.
 static void add_type_of(document_t *d, const api_field_t *row) {
     if (api_type_at(row->type)->special == SPECIAL_STRINGS) {
-        text_add(d->out, special_schema(d, SPECIAL_STRINGS));
+        add_special(d, SPECIAL_STRINGS);
         return;
     }
-    if (!d->is_2) text_add(d->out, "\"allOf\":[{");
+    if (!d->is_2) json_addf(d->out, ",'allOf':[{");
     add_reference(d, row->type);
     if (!d->is_2) text_add(d->out, "}]");
 }
@@ -110,10 +126,10 @@ static bool has_zero(const api_field_t *row, proto_field_t *f) {
 static void add_element(document_t *d, const api_field_t *row, proto_field_t *f) {
     text_addc(d->out, '{');
     if (row->type < 0)
-        text_add(d->out, scalar_schema(f));
+        add_scalar(f, d->out);
     else
         add_type_of(d, row);
-    if (!d->is_2 && has_zero(row, f)) text_addf(d->out, ",\"default\":%s", zero_of(f));
+    if (!d->is_2 && has_zero(row, f)) json_addf(d->out, ",'default':%s", zero_of(f));
     text_addc(d->out, '}');
 }
 
@@ -123,8 +139,7 @@ static void add_words(const char *words, text_t *out) {
     text_addc(out, '[');
     for (const char *at = words; *at;) {
         size_t len = strcspn(at, ",");
-        openapi_separate(out);
-        json_write_string(out, at, has_prefix(at, "\"\"") ? 0 : len);
+        json_addf(out, ",'%.*s'", has_prefix(at, "\"\"") ? 0 : (int)len, at);
         at += len;
         at += strspn(at, ", ");
     }
@@ -137,9 +152,9 @@ static void add_default(const api_field_t *row, proto_field_t *f, text_t *out) {
     bool is_value = !(row->flags & (API_POINTER | API_MAP)) &&
                     f->label != PROTOBUF_C_LABEL_REPEATED && has_zero(row, f);
     if (named)
-        text_addf(out, ",\"default\":%s", named);
+        json_addf(out, ",'default':%s", named);
     else if (is_value && (is_struct || row->flags & API_EMITTED))
-        text_addf(out, ",\"default\":%s", zero_of(f));
+        json_addf(out, ",'default':%s", zero_of(f));
 }
 
 // How strategic merge patches change it.
@@ -150,15 +165,14 @@ static void add_merge_rule(const api_field_t *row, text_t *out) {
     } strategies[] = {{API_MERGE, "merge"},
                       {API_RETAIN_KEYS, "retainKeys"},
                       {API_REPLACE, "replace"}};
-    const char *separator = ",\"x-kubernetes-patch-strategy\":\"";
-    for (size_t i = 0; i < LENGTH_OF(strategies); i++) {
-        if (!(row->flags & strategies[i].flag)) continue;
-        text_addf(out, "%s%s", separator, strategies[i].word);
-        separator = ",";
-    }
-    if (streq(separator, ",")) text_addc(out, '"');
+    text_t words = TEXT_HEAP;
+    for (size_t i = 0; i < LENGTH_OF(strategies); i++)
+        if (row->flags & strategies[i].flag)
+            text_addf(&words, "%s%s", words.len ? "," : "", strategies[i].word);
+    if (words.len) json_addf(out, ",'x-kubernetes-patch-strategy':'%s'", text_str(&words));
+    text_done(&words);
     const char *key = api_merge_key(row);
-    if (key) text_addf(out, ",\"x-kubernetes-patch-merge-key\":\"%s\"", key);
+    if (key) json_addf(out, ",'x-kubernetes-patch-merge-key':'%s'", key);
 }
 
 // How server-side apply merges it.
@@ -166,40 +180,35 @@ static void add_apply_rule(const api_field_t *row, proto_field_t *f, text_t *out
     bool is_atomic = row->flags & API_ATOMIC || f->label != PROTOBUF_C_LABEL_REPEATED;
     const char *const *keys = is_atomic ? NULL : row->merge_keys;
     if (row->flags & API_MAP_TOLD)
-        text_addf(out, ",\"x-kubernetes-map-type\":\"%s\"",
+        json_addf(out, ",'x-kubernetes-map-type':'%s'",
                   row->flags & API_ATOMIC ? "atomic" : "granular");
     if (!(row->flags & API_LIST_TOLD)) return;
     const char *type = is_atomic ? "atomic" : keys ? "map" : "set";
-    text_addf(out, ",\"x-kubernetes-list-type\":\"%s\"", type);
+    json_addf(out, ",'x-kubernetes-list-type':'%s'", type);
     if (!keys) return;
-    text_add(out, ",\"x-kubernetes-list-map-keys\":[");
-    for (; *keys; keys++) {
-        openapi_separate(out);
-        text_addf(out, "\"%s\"", *keys);
-    }
+    json_addf(out, ",'x-kubernetes-list-map-keys':[");
+    for (; *keys; keys++) json_addf(out, ",'%s'", *keys);
     text_addc(out, ']');
 }
 
 static void add_property(document_t *d, const api_type_t *type, const api_field_t *row) {
     proto_field_t *f;
     msg_holder(NULL, type->descriptor, row, &f);
-    json_write_string(d->out, row->json, row->json_len);
-    text_add(d->out, ":{");
+    json_addf(d->out, ",'%.*s':{", (int)row->json_len, row->json);
     add_description(d, type->descriptor->short_name, row->json);
-    text_addc(d->out, ',');
     if (row->flags & API_MAP) {
-        text_add(d->out, "\"type\":\"object\",\"additionalProperties\":");
+        json_addf(d->out, ",'type':'object','additionalProperties':");
         add_element(d, row, &((const ProtobufCMessageDescriptor *)f->descriptor)->fields[1]);
     } else if (f->label == PROTOBUF_C_LABEL_REPEATED) {
-        text_add(d->out, "\"type\":\"array\",\"items\":");
+        json_addf(d->out, ",'type':'array','items':");
         add_element(d, row, f);
     } else if (row->type < 0) {
-        text_add(d->out, scalar_schema(f));
+        add_scalar(f, d->out);
     } else {
         add_type_of(d, row);
     }
     const char *values = !d->is_2 && row->flags & API_ENUM_TOLD ? api_field_enum(row) : NULL;
-    if (values) text_add(d->out, ",\"enum\":");
+    if (values) json_addf(d->out, ",'enum':");
     if (values) add_words(values, d->out);
     if (!d->is_2) add_default(row, f, d->out);
     add_merge_rule(row, d->out);
@@ -207,26 +216,19 @@ static void add_property(document_t *d, const api_type_t *type, const api_field_
     text_addc(d->out, '}');
 }
 
-// ---- schemas ------------------------------------------------------------------------------------
-static void add_type_meta(text_t *out) {
-    text_add(out, "\"apiVersion\":{" OPENAPI_API_VERSION "},\"kind\":{" OPENAPI_KIND "}");
-}
-
 static void add_required(const api_type_t *type, text_t *out) {
-    const char *separator = ",\"required\":[";
     const api_field_t *rows = api_fields(type);
+    size_t count = 0;
     for (size_t i = 0; i < type->len; i++) {
         if (!(rows[i].flags & API_REQUIRED)) continue;
-        text_add(out, separator);
-        json_write_string(out, rows[i].json, rows[i].json_len);
-        separator = ",";
+        if (!count++) json_addf(out, ",'required':[");
+        json_addf(out, ",'%.*s'", (int)rows[i].json_len, rows[i].json);
     }
-    if (streq(separator, ",")) text_addc(out, ']');
+    if (count) text_addc(out, ']');
 }
 
 static void add_kind(const kind_t *k, const char *name, text_t *out) {
-    openapi_separate(out);
-    openapi_add_gvk(k->group, k->version, name, out);
+    json_addf(out, ",{'group':'%s','kind':'%s','version':'%s'}", k->group, name, k->version);
 }
 
 // Of kinds that are sent to a subresource only, such as Scale.
@@ -252,7 +254,7 @@ static void add_meta_kinds(const document_t *d, const api_type_t *type) {
 static void add_kinds_of(const document_t *d, const api_type_t *type) {
     text_t *out = d->out;
     size_t before = out->len;
-    text_add(out, ",\"x-kubernetes-group-version-kind\":[");
+    json_addf(out, ",'x-kubernetes-group-version-kind':[");
     size_t empty = out->len;
     const kind_t *k, *body = NULL;
     for (size_t i = 0; (k = scheme_at(d->scheme, i)); i++) {
@@ -286,35 +288,31 @@ static void add_union(const api_type_t *type, text_t *out) {
     for (size_t i = 0; i < LENGTH_OF(unions); i++)
         if (streq(type->descriptor->short_name, unions[i].type) &&
             type->descriptor != &rbac__subject__descriptor)
-            text_addf(out,
-                      ",\"x-kubernetes-unions\":[{\"discriminator\":\"%s\",\"fields-to-"
-                      "discriminateBy\":{%s}}]",
+            json_addf(out,
+                      ",'x-kubernetes-unions':[{'discriminator':'%s','fields-to-"
+                      "discriminateBy':{%s}}]",
                       unions[i].discriminator, unions[i].fields);
 }
 
 static void add_schema(document_t *d, const api_type_t *type) {
-    openapi_separate(d->out);
-    text_addc(d->out, '"');
-    add_type_name(type, d->out);
-    text_add(d->out, "\":{");
+    char name[NAME_MAX_BYTES];
+    json_addf(d->out, ",'%s':{", type_name(type, name));
     add_description(d, type->descriptor->short_name, NULL);
     if (type->special) {
         bool is_any = type->descriptor == &apiextensions__json__descriptor;
-        const char *schema = is_any ? "" : special_schema(d, type->special);
-        text_addf(d->out, "%s%s}", *schema ? "," : "", schema);
+        if (!is_any) add_special(d, type->special);
+        text_addc(d->out, '}');
         return;
     }
-    text_add(d->out, ",\"type\":\"object\",\"properties\":{");
-    if (type->type_meta) add_type_meta(d->out);
-    for (size_t i = 0; i < type->len; i++) {
-        openapi_separate(d->out);
-        add_property(d, type, &api_fields(type)[i]);
-    }
+    json_addf(d->out, ",'type':'object','properties':{");
+    if (type->type_meta)
+        json_addf(d->out, "'apiVersion':" OPENAPI_API_VERSION ",'kind':" OPENAPI_KIND);
+    for (size_t i = 0; i < type->len; i++) add_property(d, type, &api_fields(type)[i]);
     text_addc(d->out, '}');
     add_required(type, d->out);
     add_kinds_of(d, type);
     add_union(type, d->out);
-    if (type->atomic) text_add(d->out, ",\"x-kubernetes-map-type\":\"atomic\"");
+    if (type->atomic) json_addf(d->out, ",'x-kubernetes-map-type':'atomic'");
     text_addc(d->out, '}');
 }
 
@@ -331,7 +329,6 @@ static void add_custom_schemas(document_t *d) {
     const kind_t *k;
     for (size_t i = 0; (k = scheme_at(d->scheme, i)); i++) {
         if (!openapi_has(d, k) || !kind_is_custom(k)) continue;
-        openapi_separate(d->out);
         openapi_custom_schemas(k, d->is_2, reference_to(d, &meta__object_meta__descriptor),
                                reference_to(d, &meta__list_meta__descriptor), d->out);
     }
@@ -350,19 +347,17 @@ static void add_version_schema(const document_t *d) {
                                            "goVersion", "compiler",     "platform"},
                              *const others[] = {"emulationMajor", "emulationMinor",
                                                 "minCompatibilityMajor", "minCompatibilityMinor"};
-    text_t names = {.arena = (arena_t *)&d->arena};
-    openapi_separate(d->out);
-    text_add(d->out, "\"" OPENAPI_VERSION_NAME "\":{\"description\":\"Version of the API "
-                     "server.\",\"type\":\"object\",\"properties\":{");
-    for (size_t i = 0; i < LENGTH_OF(required); i++) {
-        openapi_separate(d->out);
-        text_addf(d->out, "\"%s\":{\"type\":\"string\"%s}", required[i],
-                  d->is_2 ? "" : ",\"default\":\"\"");
-        text_addf(&names, "%s\"%s\"", i ? "," : "", required[i]);
-    }
+    json_addf(d->out, ",'" OPENAPI_VERSION_NAME "':{'description':'Version of the API "
+                      "server.','type':'object','properties':{");
+    for (size_t i = 0; i < LENGTH_OF(required); i++)
+        json_addf(d->out,
+                  d->is_2 ? ",'%s':{'type':'string'}" : ",'%s':{'type':'string','default':''}",
+                  required[i]);
     for (size_t i = 0; i < LENGTH_OF(others); i++)
-        text_addf(d->out, ",\"%s\":{\"type\":\"string\"}", others[i]);
-    text_addf(d->out, "},\"required\":[%s]}", text_str(&names));
+        json_addf(d->out, ",'%s':{'type':'string'}", others[i]);
+    json_addf(d->out, "},'required':[");
+    for (size_t i = 0; i < LENGTH_OF(required); i++) json_addf(d->out, ",'%s'", required[i]);
+    text_add(d->out, "]}");
 }
 
 void openapi_add_schemas(document_t *d) {

@@ -8,6 +8,7 @@
 #include "runtime/api/message/packed.h"
 #include "runtime/api/tree/node.h"
 #include "runtime/format/base64.h"
+#include "runtime/format/json_writer.h"
 
 static const kind_t *kind_of_object(const answer_form_t *form, const Api__Object *object) {
     return scheme_by_api_version(form->scheme ? form->scheme : &scheme_compiled,
@@ -226,18 +227,15 @@ static const char *list_name(arena_t *arena, const kind_t *k) {
 
 // Lists of custom objects always have a token, perhaps an empty one.
 static void add_custom_list_meta(const Api__ListReply *list, text_t *out) {
-    const char *token = or_empty(list->continue_);
-    text_add(out, "{\"continue\":");
-    json_write_string(out, token, strlen(token));
-    if (list->remaining) text_addf(out, ",\"remainingItemCount\":%lld", (long long)list->remaining);
-    text_addf(out, ",\"resourceVersion\":\"%lld\"}", (long long)list->revision);
+    json_addf(out, "{'continue':'%s'", list->continue_);
+    if (list->remaining) json_addf(out, ",'remainingItemCount':%lld", (long long)list->remaining);
+    json_addf(out, ",'resourceVersion':'%lld'}", (long long)list->revision);
 }
 
 static void begin_list(arena_t *arena, const answer_form_t *form, const kind_t *k,
                        const Api__ListReply *list, text_t *out) {
     if (form->media.shape == SHAPE_TABLE) {
-        text_addf(out,
-                  "{\"kind\":\"Table\",\"apiVersion\":\"%s\",\"metadata\":", shapes_version(form));
+        json_addf(out, "{'kind':'Table','apiVersion':'%s','metadata':", shapes_version(form));
         json_write_msg(&list_meta(arena, list)->base, out);
         text_add(out, ",\"columnDefinitions\":[");
         shapes_add_columns(k, out);
@@ -245,7 +243,7 @@ static void begin_list(arena_t *arena, const answer_form_t *form, const kind_t *
         return;
     }
     bool is_partial = form->media.shape == SHAPE_METADATA;
-    text_addf(out, "{\"kind\":\"%s\",\"apiVersion\":\"%s\",\"metadata\":",
+    json_addf(out, "{'kind':'%s','apiVersion':'%s','metadata':",
               is_partial ? "PartialObjectMetadataList" : list_name(arena, k),
               is_partial ? shapes_version(form) : kind_api_version(arena, k));
     if (kind_is_custom(k) && !is_partial)
@@ -356,9 +354,8 @@ static void add_frame(arena_t *arena, const char *type, bytes_t object, text_t *
 // An empty list of the kind, in base64: clients make their own list from it.
 static const char *blueprint(arena_t *arena, const kind_t *k) {
     const char *list =
-        arena_printf(arena,
-                     "{\"kind\":\"%s\",\"apiVersion\":\"%s\",\"metadata\":{},\"items\":null}\n",
-                     list_name(arena, k), kind_api_version(arena, k));
+        json_printf(arena, "{'kind':'%s','apiVersion':'%s','metadata':{},'items':null}\n",
+                    list_name(arena, k), kind_api_version(arena, k));
     return base64_encode(arena, list, strlen(list));
 }
 

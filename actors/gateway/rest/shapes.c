@@ -2,6 +2,7 @@
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/kinds/kind.h"
+#include "runtime/format/json_writer.h"
 
 const char *shapes_version(const answer_form_t *form) {
     return form->media.is_beta ? META_VERSION "beta1" : META_VERSION;
@@ -17,24 +18,20 @@ const ProtobufCMessage *shapes_metadata(arena_t *arena, const kind_t *k, Protobu
 
 void shapes_add_metadata(arena_t *arena, const answer_form_t *form, const kind_t *k,
                          ProtobufCMessage *obj, text_t *out) {
-    text_addf(out, "{\"kind\":\"PartialObjectMetadata\",\"apiVersion\":\"%s\",\"metadata\":",
-              shapes_version(form));
+    // Without a template: this runs for each item of a list.
+    text_add(out, "{\"kind\":\"PartialObjectMetadata\",\"apiVersion\":\"");
+    text_add(out, shapes_version(form));
+    text_add(out, "\",\"metadata\":");
     json_write_msg(shapes_metadata(arena, k, obj), out);
     text_addc(out, '}');
 }
 
 void shapes_add_columns(const kind_t *k, text_t *out) {
-    const char *separator = "";
-    for (const column_t *c = kind_columns(k); c->name; c++) {
-        text_addf(out, "%s{\"name\":", separator);
-        json_write_string(out, c->name, strlen(c->name));
-        text_addf(out,
-                  ",\"type\":\"%s\",\"format\":\"%s\",\"description\":", column_type_name(c->type),
-                  streq(c->name, "Name") && k != &scale_kind ? "name" : or_empty(c->format));
-        json_write_string(out, or_empty(c->description), strlen(or_empty(c->description)));
-        text_addf(out, ",\"priority\":%d}", c->priority);
-        separator = ",";
-    }
+    for (const column_t *c = kind_columns(k); c->name; c++)
+        json_addf(out, ",{'name':'%s','type':'%s','format':'%s','description':'%s','priority':%d}",
+                  c->name, column_type_name(c->type),
+                  streq(c->name, "Name") && k != &scale_kind ? "name" : c->format, c->description,
+                  c->priority);
 }
 
 // Clients may leave out rows of pods that have ended.
@@ -42,9 +39,9 @@ static void add_row_conditions(const Core__Pod *pod, text_t *out) {
     const char *phase = pod->status ? or_empty(pod->status->phase) : "";
     bool is_good = streq(phase, "Succeeded");
     if (!is_good && !streq(phase, "Failed")) return;
-    text_addf(out,
-              ",\"conditions\":[{\"type\":\"Completed\",\"status\":\"True\",\"reason\":\"%s\","
-              "\"message\":\"%s\"}]",
+    json_addf(out,
+              ",'conditions':[{'type':'Completed','status':'True','reason':'%s',"
+              "'message':'%s'}]",
               phase, is_good ? "The pod has completed successfully." : "The pod failed.");
 }
 
@@ -72,7 +69,7 @@ void shapes_add_row(arena_t *arena, const answer_form_t *form, const kind_t *k,
         separator = ",";
     }
     if (k == &ipaddress_kind) // Kubernetes sends their age, and no column for it
-        text_addf(out, ",\"%s\"", cell_age(arena, obj, form->now_wall_ms));
+        json_addf(out, ",'%s'", cell_age(arena, obj, form->now_wall_ms));
     text_addc(out, ']');
     if (k == &pod_kind) add_row_conditions((const Core__Pod *)obj, out);
     text_add(out, ",\"object\":");
@@ -87,10 +84,10 @@ void shapes_add_row(arena_t *arena, const answer_form_t *form, const kind_t *k,
 
 void shapes_begin_table(const answer_form_t *form, const kind_t *k, const char *revision,
                         bool with_columns, text_t *out) {
-    text_addf(out, "{\"kind\":\"Table\",\"apiVersion\":\"%s\",\"metadata\":{\"resourceVersion\":",
-              shapes_version(form));
-    json_write_string(out, revision, strlen(revision));
-    text_add(out, "},\"columnDefinitions\":");
+    json_addf(out,
+              "{'kind':'Table','apiVersion':'%s','metadata':{'resourceVersion':'%s'},'"
+              "columnDefinitions':",
+              shapes_version(form), revision);
     if (with_columns) {
         text_addc(out, '[');
         shapes_add_columns(k, out);
