@@ -84,7 +84,6 @@ void gateway_send_text(gateway_request_t *r, int code, const char *content_type,
     http_answer(r->http, code, content_type, NULL, &body);
 }
 
-// ---- turns --------------------------------------------------------------------------------------
 void gateway_send_too_many(actor_t *me, gateway_request_t *r, const char *level, const char *text) {
     static const http_header_t headers[] = {{"Retry-After", "1"}, {NULL, NULL}};
     text_t body = TEXT_HEAP;

@@ -41,7 +41,6 @@ static void done(actor_t *me, gateway_request_t *r) {
     }
 
 // ---- programs in pods ---------------------------------------------------------------------------
-// ---- programs in pods ---------------------------------------------------------------------------
 static void send_to_slash(gateway_request_t *r) {
     text_t body = TEXT_HEAP;
     const http_header_t headers[] = {{"Location", proxy_slash(&r->arena, r->http)}, {0}};

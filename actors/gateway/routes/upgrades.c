@@ -104,7 +104,6 @@ static void on_forward_allowed(actor_t *me, gateway_request_t *r, uint64_t tag, 
 }
 
 // Each connection to a port is a stream with its own tag, which is one more id of the request.
-// ---- upgraded connections -----------------------------------------------------------------------
 static uint64_t open_port(actor_t *me, void *arg, const Api__PodExec *request, uint64_t *ret_tag) {
     gateway_state_t *g = actor_state(me);
     *ret_tag = ++g->last_id;

@@ -29,7 +29,6 @@ static gateway_stream_t *stream_of(const gateway_request_t *r) { return r->state
 static watches_state_t *state_of(actor_t *me) { return gateway_module_state(me, &watches_module); }
 
 // ---- limits -------------------------------------------------------------------------------------
-// ---- watches ------------------------------------------------------------------------------------
 // Returns false if the user has too many watches and logs; the request is refused then.
 static bool count_stream(actor_t *me, gateway_request_t *r) {
     const gateway_state_t *g = actor_state(me);
@@ -104,9 +103,7 @@ static void open_stream(actor_t *me, gateway_request_t *r) {
     if (count_stream(me, r)) gateway_open(me, r, r->translated.message);
 }
 
-static // ---- watches and logs ---------------------------------------------------------------------------
-    void
-    send_headers(actor_t *me, gateway_request_t *r) {
+static void send_headers(actor_t *me, gateway_request_t *r) {
     if (stream_of(r)->has_headers) return;
     stream_of(r)->has_headers = true;
     audit_event(me, &r->arena, &r->audit, AUDIT_STARTED, 200);
