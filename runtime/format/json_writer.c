@@ -119,16 +119,15 @@ static void add_template(text_t *out, const char *at, va_list *args) {
     if (*at == ',' && (!out->len || strchr("{[", out->at[out->len - 1]))) at++;
     bool is_quoted = false;
     while (*at) {
-        size_t plain = strcspn(at, "'\"%");
-        text_addn(out, at, plain);
-        at += plain;
-        if (*at == '%') {
-            at = add_conversion(out, at, is_quoted, args);
-        } else if (*at) {
-            text_addc(out, '"');
-            is_quoted = !is_quoted;
-            at++;
+        size_t len = (size_t)(strchrnul(at, '%') - at);
+        char *to = text_extend(out, len); // in one piece: a call for each quote is slow
+        for (size_t i = 0; i < len; i++) {
+            bool is_quote = at[i] == '\'' || at[i] == '"';
+            is_quoted ^= is_quote;
+            if (to) to[i] = (char)(is_quote ? '"' : at[i]);
         }
+        at += len;
+        if (*at) at = add_conversion(out, at, is_quoted, args);
     }
     assert(!is_quoted);
 }
