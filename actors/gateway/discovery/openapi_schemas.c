@@ -35,9 +35,7 @@ static void add_reference(document_t *d, int index) {
 }
 
 void openapi_refer(document_t *d, const ProtobufCMessageDescriptor *type) {
-    int i = 0;
-    while (api_type_at(i)->descriptor != type) i++;
-    add_reference(d, i);
+    add_reference(d, (int)(api_type_of(type) - api_type_at(0)));
 }
 
 // A text may belong to one kind only: each kind of the document is asked.
