@@ -17,16 +17,17 @@ typedef struct {
 
 // ---- leaders.c ----------------------------------------------------------------------------------
 cluster_shared_t *cluster_shared(actor_t *me);
-void leaders_on_elect(actor_t *me, const message_t *msg, const Api__Elect *elect);
-void leaders_on_renew(actor_t *me, const message_t *msg, const Api__Renew *renew);
+void leaders_on_elect(actor_t *me, const message_t *msg, const void *body);
+void leaders_on_renew(actor_t *me, const message_t *msg, const void *body);
 void leaders_on_key(actor_t *me, bytes_t key, bytes_t value); // called by the feed
 void look_for_peers(actor_t *me);                             // updates `peers`
 void mind_absence(actor_t *me);                               // call before a timeout is decided
 
 // ---- lives.c ------------------------------------------------------------------------------------
-void lives_on_alive(actor_t *me, const message_t *msg, const Api__NodeAlive *alive);
-void lives_on_gossip(actor_t *me, const Api__NodeAges *ages); // from another API server
-void lives_open(actor_t *me, const message_t *msg, const Api__WatchNodeAges *open);
+void lives_on_alive(actor_t *me, const message_t *msg, const void *body);
+void lives_on_gossip(actor_t *me, const message_t *msg,
+                     const void *body); // from another API server
+void lives_open(actor_t *me, const message_t *msg, const void *body);
 void lives_forget(actor_t *me, bytes_t node); // the Node object is gone
 
 // ---- members.c ----------------------------------------------------------------------------------

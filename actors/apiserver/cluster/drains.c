@@ -34,7 +34,8 @@ static drains_t *drains_of(actor_t *me) { return module_state(me, MODULE_DRAINS)
 
 // ---- handlers -----------------------------------------------------------------------------------
 
-void drains_on_await(actor_t *me, const message_t *msg, const Api__AwaitDrain *await) {
+void drains_on_await(actor_t *me, const message_t *msg, const void *body) {
+    const Api__AwaitDrain *await = body;
     drains_t *d = drains_of(me);
     if (d->waiting.len >= DRAINS_MAX) {
         actor_fail(me, msg, ERR_OVERLOADED, "too many pods are waiting to be drained");
@@ -50,7 +51,8 @@ void drains_on_await(actor_t *me, const message_t *msg, const Api__AwaitDrain *a
     d->is_dirty = true;
 }
 
-void drains_on_synced(actor_t *me, const message_t *msg, const Api__EndpointsSynced *synced) {
+void drains_on_synced(actor_t *me, const message_t *msg, const void *body) {
+    const Api__EndpointsSynced *synced = body;
     drains_t *d = drains_of(me);
     proxy_word_t *word = map_get(&d->proxies, msg->from);
     if (!word) {

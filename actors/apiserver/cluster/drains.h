@@ -20,5 +20,5 @@ enum {
     PROXY_BACK_MS = 1000,
 };
 
-void drains_on_await(actor_t *me, const message_t *msg, const Api__AwaitDrain *await);
-void drains_on_synced(actor_t *me, const message_t *msg, const Api__EndpointsSynced *synced);
+void drains_on_await(actor_t *me, const message_t *msg, const void *body);
+void drains_on_synced(actor_t *me, const message_t *msg, const void *body);

@@ -289,7 +289,8 @@ static void hold(actor_t *me, const message_t *msg, const Api__Elect *elect, boo
         vec_push(&leaders->candidates, one);
 }
 
-void leaders_on_elect(actor_t *me, const message_t *msg, const Api__Elect *elect) {
+void leaders_on_elect(actor_t *me, const message_t *msg, const void *body) {
+    const Api__Elect *elect = body;
     server_t *s = actor_state(me);
     leaders_t *leaders = module_state(me, MODULE_LEADERS);
     if (!s->feed.is_ready) {
@@ -320,7 +321,8 @@ void leaders_on_elect(actor_t *me, const message_t *msg, const Api__Elect *elect
     leaders_look(me);
 }
 
-void leaders_on_renew(actor_t *me, const message_t *msg, const Api__Renew *renew) {
+void leaders_on_renew(actor_t *me, const message_t *msg, const void *body) {
+    const Api__Renew *renew = body;
     server_t *s = actor_state(me);
     leaders_t *leaders = module_state(me, MODULE_LEADERS);
     if (!s->feed.is_ready) { // nothing is known yet: no leader is to hear that he is none

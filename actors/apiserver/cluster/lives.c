@@ -64,14 +64,16 @@ static void gossip_soon(actor_t *me) {
     actor_timer(me, module_tag(MODULE_LIVES, TIMER_GOSSIP), GOSSIP_MS);
 }
 
-void lives_on_alive(actor_t *me, const message_t *msg, const Api__NodeAlive *alive) {
+void lives_on_alive(actor_t *me, const message_t *msg, const void *body) {
+    const Api__NodeAlive *alive = body;
     identity_t who = rights_identify(actor_arena(me), msg->from, msg->principal);
     if (who.node && !streq(who.node, or_empty(alive->node))) return;
     hear_node(me, alive->node, alive->incarnation, actor_now_ms(me));
     gossip_soon(me);
 }
 
-void lives_on_gossip(actor_t *me, const Api__NodeAges *ages) {
+void lives_on_gossip(actor_t *me, const message_t *msg, const void *body) {
+    const Api__NodeAges *ages = body;
     lives_t *lives = module_state(me, MODULE_LIVES);
     for (size_t i = 0; i < ages->n_ages; i++) {
         const Api__NodeAge *age = ages->ages[i];
@@ -81,7 +83,8 @@ void lives_on_gossip(actor_t *me, const Api__NodeAges *ages) {
     if (!lives->gossip_is_set) lives->gossiped_ms = actor_now_ms(me);
 }
 
-void lives_open(actor_t *me, const message_t *msg, const Api__WatchNodeAges *open) {
+void lives_open(actor_t *me, const message_t *msg, const void *body) {
+    const Api__WatchNodeAges *open = body;
     enum { SILENT_AFTER_DEFAULT_MS = 800 };
     lives_t *lives = module_state(me, MODULE_LIVES);
     if (!msg->stream_window) {

@@ -80,7 +80,7 @@ static void tell_life(actor_t *me, const char *system, told_t *told, uint64_t in
     if (set.n_rules) actor_tell(me, system, &set.base);
 }
 
-void lasting_on_up(actor_t *me, const Actor__Up *up) {
+static void on_up(actor_t *me, const Actor__Up *up) {
     const lasting_t *s = module_state(me, MODULE_LASTING);
     told_t *told = map_get(&s->told, up->address);
     if (told && told->incarnation != up->incarnation)
@@ -181,4 +181,4 @@ static void stop(actor_t *me) {
     map_done(&s->told);
 }
 
-const module_t lasting_module = {.state_size = sizeof(lasting_t), .stop = stop};
+const module_t lasting_module = {.state_size = sizeof(lasting_t), .stop = stop, .on_up = on_up};

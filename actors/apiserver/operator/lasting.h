@@ -13,6 +13,5 @@ void lasting_note(actor_t *me, const Chaos__Order *order);
 void lasting_on_report(actor_t *me, const message_t *msg, const Actor__Faults *on);
 // They are over: here, and at the other API servers unless one of them says so.
 void lasting_on_clear(actor_t *me, const message_t *msg, const Actor__ClearFaults *clear);
-void lasting_on_up(actor_t *me, const Actor__Up *up);
 // What this process would say if it answered. NULL: what those will be told who are gone.
 Actor__Faults lasting_of(actor_t *me, const char *system);

@@ -85,7 +85,8 @@ static void finish(actor_t *me, uint64_t id, trace_work_t *work) {
     work_free(work);
 }
 
-void traces_on_query(actor_t *me, const message_t *msg, const Actor__TraceQuery *query) {
+void traces_on_query(actor_t *me, const message_t *msg, const void *body) {
+    const Actor__TraceQuery *query = body;
     traces_t *traces = module_state(me, MODULE_TRACES);
     if (imap_len(&traces->works) >= TRACES_MAX) {
         actor_fail(me, msg, ERR_OVERLOADED, "too many traces are being put together");

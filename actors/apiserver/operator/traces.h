@@ -5,4 +5,4 @@
 
 enum { TRACES_TIMEOUT_MS = 1000, TRACES_MAX = 64, TRACE_HOPS_MAX = 16 * 1024 };
 
-void traces_on_query(actor_t *me, const message_t *msg, const Actor__TraceQuery *query);
+void traces_on_query(actor_t *me, const message_t *msg, const void *body);

@@ -5,7 +5,7 @@
 #include "actors/apiserver/server/gates.h"
 #include "actors/apiserver/server/jobs.h"
 #include "actors/apiserver/cache/keys.h"
-#include "actors/apiserver/server/module.h"
+#include "actors/apiserver/server/modules.h"
 #include "actors/apiserver/decision/request.h"
 #include "actors/apiserver/cache/revision_ages.h"
 #include "actors/apiserver/server/encryption.h"
@@ -29,6 +29,7 @@ enum {
 
 // ---- the state ----------------------------------------------------------------------------------
 struct server {
+    modules_t modules;
     apiserver_args_t args;
     alloc_ranges_t ranges;
     const scheme_t *scheme; // all kinds; one reference
@@ -60,13 +61,7 @@ struct server {
 
     size_t first_objects_pending;
     bool first_objects_done, local_services_done; // false: the objects are checked again
-
-    void *module_states[MODULES_END];
 };
-
-static inline void *module_state(actor_t *me, module_id_t module) {
-    return ((server_t *)actor_state(me))->module_states[module];
-}
 
 // ---- refusal.c: why the store does not answer ---------------------------------------------------
 // Learns from a failed ask of the store. `is_repeated`: the caller retries it, one ask at a time.

@@ -120,7 +120,8 @@ static const Meta__Status *read_list(actor_t *me, job_t *job, const Api__List *a
     return err ? status_bad_request(arena, why.text) : read_revision(arena, job, ask);
 }
 
-void list_open(actor_t *me, const message_t *msg, const Api__List *ask) {
+void list_open(actor_t *me, const message_t *msg, const void *body) {
+    const Api__List *ask = body;
     job_t *job = job_from_message(me, msg, &ask->base, &list_job);
     if (!job) return;
     const Meta__Status *status = read_list(me, job, ask);

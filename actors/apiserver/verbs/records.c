@@ -110,7 +110,8 @@ static void on_txn(actor_t *me, job_t *job, const Store__TxnReply *reply) {
 
 const job_type_t record_job = {.run = run, .destroy = destroy, .on_txn = on_txn};
 
-void record_open(actor_t *me, const message_t *msg, const Api__Record *record) {
+void record_open(actor_t *me, const message_t *msg, const void *body) {
+    const Api__Record *record = body;
     if (record->n_events == 0 || record->n_events > API_RECORD_MAX) {
         actor_fail(me, msg, ERR_TOO_LARGE, "too many events at once, or none");
         return;

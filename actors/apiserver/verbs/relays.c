@@ -123,7 +123,8 @@ static void on_chunk(actor_t *me, const message_t *msg, const void *body) {
     pass_down(me, relay);
 }
 
-void relay_on_push(actor_t *me, const message_t *msg, const ProtobufCMessage *body) {
+void relay_on_push(actor_t *me, const message_t *msg, const void *message) {
+    const ProtobufCMessage *body = message;
     relay_t *relay = relay_of_stream(me, msg->stream);
     if (!relay || relay->is_ended) return;
     vec_push(&relay->up, ((chunk_t){body->descriptor, blob_ref(msg->body)}));
@@ -348,7 +349,8 @@ static const Meta__Status *authorize(actor_t *me, const message_t *msg,
     return status ? status : rights_check(arena, &s->rights, &who, &access);
 }
 
-void relay_open(actor_t *me, const message_t *msg, const ProtobufCMessage *body) {
+void relay_open(actor_t *me, const message_t *msg, const void *message) {
+    const ProtobufCMessage *body = message;
     arena_t *arena = actor_arena(me);
     const Meta__Status *status = authorize(me, msg, body);
     if (status) {

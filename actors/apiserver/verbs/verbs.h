@@ -11,11 +11,11 @@ extern const job_type_t relay_job;    // logs and exec, until they begin
 extern const job_type_t question_job; // would logs or exec begin?
 extern const job_type_t revision_job; // how far is the store?
 
-void record_open(actor_t *me, const message_t *msg, const Api__Record *record);
-void list_open(actor_t *me, const message_t *msg, const Api__List *list);
+void record_open(actor_t *me, const message_t *msg, const void *body);
+void list_open(actor_t *me, const message_t *msg, const void *body);
 
 // ---- watches.c ----------------------------------------------------------------------------------
-void watch_open(actor_t *me, const message_t *msg, const Api__Watch *watch);
+void watch_open(actor_t *me, const message_t *msg, const void *body);
 void watches_end_all(actor_t *me, err_t err, const char *why);
 // Definitions have changed: watches of kinds that are served no more end.
 void watches_set_scheme(actor_t *me, const scheme_t *scheme);
@@ -25,5 +25,5 @@ void watches_set_scheme(actor_t *me, const scheme_t *scheme);
 bool connect_is_admitted(actor_t *me, job_t *job, const ProtobufCMessage *body);
 
 // ---- relays.c -----------------------------------------------------------------------------------
-void relay_open(actor_t *me, const message_t *msg, const ProtobufCMessage *body);
-void relay_on_push(actor_t *me, const message_t *msg, const ProtobufCMessage *body);
+void relay_open(actor_t *me, const message_t *msg, const void *message);
+void relay_on_push(actor_t *me, const message_t *msg, const void *message);

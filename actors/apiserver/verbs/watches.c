@@ -44,7 +44,8 @@ static const Meta__Status *read_watch(actor_t *me, const message_t *msg, const A
     return k == &node_kind && identity_is_role(&who, "proxy") ? limit_to_routing(round, ret) : NULL;
 }
 
-void watch_open(actor_t *me, const message_t *msg, const Api__Watch *watch) {
+void watch_open(actor_t *me, const message_t *msg, const void *body) {
+    const Api__Watch *watch = body;
     server_t *s = actor_state(me);
     if (!msg->stream_window) {
         actor_fail(me, msg, ERR_BAD_REQUEST, "a watch is opened as a stream");
