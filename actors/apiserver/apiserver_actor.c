@@ -82,19 +82,23 @@ static void on_current_revision(actor_t *me, const message_t *msg, const void *b
     begin(me, msg, body, &revision_job, true);
 }
 
-static void on_version(actor_t *me, const message_t *msg, const void *body) {
+// Fails the request and returns false if its sender lacks the right.
+static bool is_allowed(actor_t *me, const message_t *msg, const void *body,
+                       const access_t *access) {
     arena_t *arena = actor_arena(me);
     const server_t *s = actor_state(me);
-    const access_t access = {.verb = "get", .path = "/version"};
     identity_t who;
     const Meta__Status *status =
         request_authenticate(arena, &s->rights, msg->from, msg->principal, body, &who);
-    if (!status) status = rights_check(arena, &s->rights, &who, &access);
-    if (status) {
+    if (!status) status = rights_check(arena, &s->rights, &who, access);
+    if (status)
         actor_fail_status(me, msg, status_err(status), or_empty(status->message),
                           msg_pack(arena, &status->base));
-        return;
-    }
+    return !status;
+}
+
+static void on_version(actor_t *me, const message_t *msg, const void *body) {
+    if (!is_allowed(me, msg, body, &(access_t){.verb = "get", .path = "/version"})) return;
     Api__VersionReply reply = API__VERSION_REPLY__INIT;
     reply.version = TROUPE_VERSION;
     reply.kubernetes_version = KUBERNETES_VERSION;
@@ -104,8 +108,6 @@ static void on_version(actor_t *me, const message_t *msg, const void *body) {
 
 // The gateway answers paths and unknown resources itself, and asks here whether a user may.
 static void on_authorize(actor_t *me, const message_t *msg, const void *body) {
-    arena_t *arena = actor_arena(me);
-    const server_t *s = actor_state(me);
     const Api__Authorize *ask = body;
     const Api__Resource *resource = ask->resource;
     access_t access = {.verb = ask->verb, .path = resource ? NULL : ask->path};
@@ -116,16 +118,8 @@ static void on_authorize(actor_t *me, const message_t *msg, const void *body) {
                             .subresource = resource->subresource,
                             .ns = resource->namespace_,
                             .name = resource->name};
-    identity_t who;
-    const Meta__Status *status =
-        request_authenticate(arena, &s->rights, msg->from, msg->principal, body, &who);
-    if (!status) status = rights_check(arena, &s->rights, &who, &access);
     Api__Authorized reply = API__AUTHORIZED__INIT;
-    if (status)
-        actor_fail_status(me, msg, status_err(status), or_empty(status->message),
-                          msg_pack(arena, &status->base));
-    else
-        actor_reply(me, msg, &reply.base);
+    if (is_allowed(me, msg, body, &access)) actor_reply(me, msg, &reply.base);
 }
 
 // ---- faults, kinds ------------------------------------------------------------------------------

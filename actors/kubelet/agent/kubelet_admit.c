@@ -26,10 +26,7 @@ static bool is_new(const kubelet_t *self, const entry_t *e, const Core__Pod *pod
 
 size_t kubelet_others(const kubelet_t *self, const entry_t *e, pod_on_node_t *ret) {
     size_t len = 0, at = 0;
-    uint64_t number;
-    void *value;
-    while (imap_next(&self->by_number, &at, &number, &value)) {
-        const entry_t *other = value;
+    for (entry_t *other; (other = kubelet_next_entry(self, &at));) {
         const Core__Pod *pod = pod_of(other);
         if (other == e || other->admission != POD_TAKEN || other->gone || other->done) continue;
         if (pod && pod->spec && !pod_has_ended(pod))
@@ -64,14 +61,14 @@ static void refuse(actor_t *me, entry_t *e, const Core__Pod *pod, const pod_refu
 
 // Controllers replace a refused pod at once, and the next one is refused, too: one a second.
 static bool must_wait(actor_t *me, entry_t *e) {
-    kubelet_t *self = actor_state(me);
-    int64_t now_ms = actor_now_ms(me), next_ms = self->refused_ms + REFUSE_EVERY_MS;
-    if (!self->refused_ms || now_ms >= next_ms) {
-        self->refused_ms = now_ms;
+    int64_t *refused_ms = module_state(me, MODULE_ADMIT); // the last refusal; 0: none
+    int64_t now_ms = actor_now_ms(me), next_ms = *refused_ms + REFUSE_EVERY_MS;
+    if (!*refused_ms || now_ms >= next_ms) {
+        *refused_ms = now_ms;
         return false;
     }
     e->admission = POD_NEW;
-    actor_timer(me, kubelet_pod_tag(e, K_TAG_POD_RETRY), next_ms - now_ms);
+    actor_timer(me, kubelet_pod_tag(e, POD_TAG_RETRY), next_ms - now_ms);
     return true;
 }
 
@@ -111,7 +108,7 @@ bool kubelet_takes(actor_t *me, entry_t *e) {
         return false;
     }
     e->admission = POD_WAITS_FOR_NODE;
-    api_get(me, kubelet_node_kind(), NULL, actor_name(me), kubelet_pod_tag(e, K_TAG_POD_ADMIT));
+    api_get(me, kubelet_node_kind(), NULL, actor_name(me), module_tag(MODULE_ADMIT, e->number));
     return false;
 }
 
@@ -121,19 +118,28 @@ static void decide_again(kubelet_t *self, entry_t *e) {
     e->dirty = self->stirred = true;
 }
 
-void kubelet_admit_answered(actor_t *me, entry_t *e, const Api__Reply *reply) {
+static void on_node(actor_t *me, const message_t *msg, const void *body) {
     kubelet_t *self = actor_state(me);
+    entry_t *e = imap_get(&self->by_number, tag_id(msg->tag));
     void *node;
-    if (api_reply_object(actor_arena(me), reply, kubelet_node_kind(), &node) == ERR_OK)
+    if (!e) return;
+    if (api_reply_object(actor_arena(me), body, kubelet_node_kind(), &node) == ERR_OK)
         informer_learn(self->node, node);
     decide_again(self, e);
 }
 
-void kubelet_admit_failed(actor_t *me, entry_t *e, err_t err) {
-    if (err == ERR_NOT_FOUND) {
-        decide_again(actor_state(me), e);
+static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
+    kubelet_t *self = actor_state(me);
+    entry_t *e = imap_get(&self->by_number, tag_id(msg->tag));
+    if (!e) return;
+    if (failure->err == ERR_NOT_FOUND) {
+        decide_again(self, e);
         return;
     }
     if (e->admission == POD_WAITS_FOR_NODE) e->admission = POD_NEW;
-    actor_timer(me, kubelet_pod_tag(e, K_TAG_POD_RETRY), KUBELET_RETRY_MS);
+    actor_timer(me, kubelet_pod_tag(e, POD_TAG_RETRY), KUBELET_RETRY_MS);
 }
+
+const module_t kubelet_admit_module = {.state_size = sizeof(int64_t),
+                                       .replies = {{&api__reply__descriptor, on_node}},
+                                       .on_failure = on_failure};

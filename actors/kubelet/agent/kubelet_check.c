@@ -18,23 +18,43 @@ enum {
     CHECK_TIMEOUT_MS = 60 * 1000,
 };
 
+enum { TAG_DNS, TAG_PROXY, TAG_HOST };
+
+typedef struct {
+    blob_t *check;       // HostCheckReply: the last check of the machine; NULL: none yet
+    char *checked_range; // the node's pod range that it covers
+    bool is_checking;
+    bool is_fresh;         // the next check is not due yet
+    bool is_check_paused;  // after a failure, until the timer
+    bool has_new_findings; // their events are due
+    bool is_range_refused; // checked_range overlaps a network of the machine
+} kubelet_check_t;
+
+bool kubelet_is_checked(actor_t *me) {
+    kubelet_check_t *k = module_state(me, MODULE_CHECK);
+    return k->check != NULL;
+}
+
 const Node__HostCheckReply *kubelet_last_check(actor_t *me) {
-    const kubelet_t *self = actor_state(me);
-    return self->check ? msg_unpack_own(actor_arena(me), &node__host_check_reply__descriptor,
-                                        blob_bytes(self->check))
-                       : NULL;
+    kubelet_check_t *k = module_state(me, MODULE_CHECK);
+    return k->check ? msg_unpack_own(actor_arena(me), &node__host_check_reply__descriptor,
+                                     blob_bytes(k->check))
+                    : NULL;
 }
 
 bool kubelet_may_use_range(actor_t *me, const char *range) {
     const kubelet_t *self = actor_state(me);
+    kubelet_check_t *k = module_state(me, MODULE_CHECK);
     return self->args.simulated ||
-           (streq(or_empty(self->checked_range), range) && !self->is_range_refused);
+           (streq(or_empty(k->checked_range), range) && !k->is_range_refused);
 }
 
 // The runtime may have a network configuration from an earlier start.
-bool kubelet_is_network_ready(const kubelet_t *self) {
+bool kubelet_is_network_ready(actor_t *me) {
+    const kubelet_t *self = actor_state(me);
+    kubelet_check_t *k = module_state(me, MODULE_CHECK);
     return self->runtime.network_ready &&
-           (self->args.simulated || (self->check && !self->is_range_refused));
+           (self->args.simulated || (k->check && !k->is_range_refused));
 }
 
 static const char *address_beside(actor_t *me, const char *role) {
@@ -45,7 +65,8 @@ static void ask_host(actor_t *me, const Node__NetworkCheckReply *network) {
     Node__HostCheck request = {.base.descriptor = &node__host_check__descriptor,
                                .node_range = kubelet_wanted_range(me),
                                .network = (Node__NetworkCheckReply *)network};
-    actor_ask(me, address_beside(me, "host"), &request.base, CHECK_TIMEOUT_MS, K_TAG_CHECK_HOST);
+    actor_ask(me, address_beside(me, "host"), &request.base, CHECK_TIMEOUT_MS,
+              module_tag(MODULE_CHECK, TAG_HOST));
 }
 
 static void ask_proxy(actor_t *me, const Node__NetworkCheckReply *of_dns) {
@@ -54,40 +75,43 @@ static void ask_proxy(actor_t *me, const Node__NetworkCheckReply *of_dns) {
                                   .n_findings = of_dns ? of_dns->n_findings : 0};
     const char *proxy = address_beside(me, "proxy");
     if (actor_is_known(me, proxy))
-        actor_ask(me, proxy, &request.base, KUBELET_HEARD_TIMEOUT_MS, K_TAG_CHECK_NETWORK);
+        actor_ask(me, proxy, &request.base, KUBELET_HEARD_TIMEOUT_MS,
+                  module_tag(MODULE_CHECK, TAG_PROXY));
     else
         ask_host(me, of_dns);
 }
 
 static void begin_check(actor_t *me) {
-    kubelet_t *self = actor_state(me);
+    kubelet_check_t *k = module_state(me, MODULE_CHECK);
     Node__NetworkCheck request = {.base.descriptor = &node__network_check__descriptor};
     const char *dns = address_beside(me, "dns");
-    self->is_checking = true;
-    self->is_check_due = false;
+    k->is_checking = true;
+    k->is_fresh = true;
     if (actor_is_known(me, dns))
-        actor_ask(me, dns, &request.base, KUBELET_HEARD_TIMEOUT_MS, K_TAG_CHECK_DNS);
+        actor_ask(me, dns, &request.base, KUBELET_HEARD_TIMEOUT_MS,
+                  module_tag(MODULE_CHECK, TAG_DNS));
     else
         ask_proxy(me, NULL);
 }
 
-void kubelet_on_network_checked(actor_t *me, const message_t *msg, const void *body) {
-    if (msg->tag == K_TAG_CHECK_DNS)
+static void on_network_checked(actor_t *me, const message_t *msg, const void *body) {
+    if (tag_id(msg->tag) == TAG_DNS)
         ask_proxy(me, body);
     else
         ask_host(me, body);
 }
 
-bool kubelet_check_failed(actor_t *me, uint64_t tag) {
-    kubelet_t *self = actor_state(me);
-    if (tag == K_TAG_CHECK_DNS) ask_proxy(me, NULL);
-    if (tag == K_TAG_CHECK_NETWORK) ask_host(me, NULL);
-    if (tag == K_TAG_CHECK_HOST) {
-        self->is_checking = false;
-        self->is_check_paused = true;
-        actor_timer(me, K_TIMER_CHECK, CHECK_RETRY_MS);
+static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
+    kubelet_check_t *k = module_state(me, MODULE_CHECK);
+    if (tag_id(msg->tag) == TAG_DNS) {
+        ask_proxy(me, NULL);
+    } else if (tag_id(msg->tag) == TAG_PROXY) {
+        ask_host(me, NULL);
+    } else {
+        k->is_checking = false;
+        k->is_check_paused = true;
+        actor_timer(me, module_tag(MODULE_CHECK, 0), CHECK_RETRY_MS);
     }
-    return tag == K_TAG_CHECK_DNS || tag == K_TAG_CHECK_NETWORK || tag == K_TAG_CHECK_HOST;
 }
 
 // Logs the findings of `check` that `other` lacks, and returns whether there are any.
@@ -110,42 +134,66 @@ static bool log_missing(actor_t *me, const Node__HostCheckReply *check,
     return any;
 }
 
-void kubelet_on_host_checked(actor_t *me, const message_t *msg, const void *body) {
+static void on_host_checked(actor_t *me, const message_t *msg, const void *body) {
     kubelet_t *self = actor_state(me);
+    kubelet_check_t *k = module_state(me, MODULE_CHECK);
     const Node__HostCheckReply *check = body, *last = kubelet_last_check(me);
     bool has_solved = log_missing(me, last, check, true);
     bool has_new = log_missing(me, check, last, false);
     // Until the runtime is ready, the first result changes nothing that must be written.
     self->node_dirty |= has_solved || has_new || (!last && self->runtime.ready);
-    self->has_new_findings |= has_new;
-    self->is_checking = self->is_range_refused = false;
+    k->has_new_findings |= has_new;
+    k->is_checking = k->is_range_refused = false;
     for (size_t i = 0; i < check->n_findings; i++)
-        self->is_range_refused |=
+        k->is_range_refused |=
             check->findings[i]->is_error && streq(check->findings[i]->name, HOST_RANGE_FINDING);
-    free(self->checked_range);
-    self->checked_range = str_dup(check->node_range);
-    blob_unref(&self->check);
-    self->check = blob_ref(msg->body);
+    free(k->checked_range);
+    k->checked_range = str_dup(check->node_range);
+    blob_unref(&k->check);
+    k->check = blob_ref(msg->body);
     int64_t lease_ms = self->args.lease_interval_ms;
-    actor_beat(me, K_TIMER_CHECK, lease_ms < CHECK_PERIOD_MS ? lease_ms : CHECK_PERIOD_MS);
+    actor_beat(me, module_tag(MODULE_CHECK, 0),
+               lease_ms < CHECK_PERIOD_MS ? lease_ms : CHECK_PERIOD_MS);
 }
 
 static void write_events(actor_t *me) {
     kubelet_t *self = actor_state(me);
+    kubelet_check_t *k = module_state(me, MODULE_CHECK);
     const record_t *node = informer_get(self->node, NULL, actor_name(me));
     if (!node) return;
     const Node__HostCheckReply *check = kubelet_last_check(me);
-    self->has_new_findings = false;
+    k->has_new_findings = false;
     for (size_t i = 0; i < check->n_findings; i++)
         recorder_event(&self->recorder, me, kubelet_node_kind(), node->object, NULL, EVENT_WARNING,
                        check->findings[i]->name, "%s", check->findings[i]->text);
 }
 
-void kubelet_check_sync(actor_t *me) {
+static void settle(actor_t *me) {
     kubelet_t *self = actor_state(me);
+    kubelet_check_t *k = module_state(me, MODULE_CHECK);
     if (self->args.simulated) return;
-    if (self->has_new_findings && self->registered) write_events(me);
-    if (self->is_checking || self->is_check_paused) return;
-    if (self->is_check_due || !streq(or_empty(self->checked_range), kubelet_wanted_range(me)))
+    if (k->has_new_findings && self->registered) write_events(me);
+    if (k->is_checking || k->is_check_paused) return;
+    if (!k->is_fresh || !streq(or_empty(k->checked_range), kubelet_wanted_range(me)))
         begin_check(me);
 }
+
+static void on_timer(actor_t *me, uint64_t id) {
+    kubelet_check_t *k = module_state(me, MODULE_CHECK);
+    k->is_fresh = k->is_check_paused = false;
+}
+
+static void stop(actor_t *me) {
+    kubelet_check_t *k = module_state(me, MODULE_CHECK);
+    free(k->checked_range);
+    blob_unref(&k->check);
+}
+
+const module_t kubelet_check_module = {
+    .state_size = sizeof(kubelet_check_t),
+    .stop = stop,
+    .settle = settle,
+    .on_timer = on_timer,
+    .replies = {{&node__network_check_reply__descriptor, on_network_checked},
+                {&node__host_check_reply__descriptor, on_host_checked}},
+    .on_failure = on_failure};

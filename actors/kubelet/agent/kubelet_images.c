@@ -18,49 +18,66 @@ enum {
     REMOVE_TIMEOUT_MS = 2 * 60 * 1000,
 };
 
-void kubelet_images_changed(actor_t *me) {
-    kubelet_t *self = actor_state(me);
-    if (self->args.simulated || self->images.is_list_due) return;
-    self->images.is_list_due = true;
-    actor_timer(me, K_TIMER_IMAGES, LIST_DELAY_MS);
+enum { TAG_LIST, TAG_REMOVE };
+
+typedef struct {
+    image_gc_t gc;
+    blob_t *list;      // ListImagesResponse, while containers are listed
+    int64_t paused_ms; // when no image could be deleted; 0: one could
+    bool is_busy, is_list_due, is_collecting;
+} kubelet_images_t;
+
+bool kubelet_images_are_busy(actor_t *me) {
+    kubelet_images_t *k = module_state(me, MODULE_IMAGES);
+    return k->is_busy;
 }
 
-void kubelet_images_list(actor_t *me) {
+void kubelet_images_changed(actor_t *me) {
     kubelet_t *self = actor_state(me);
-    self->images.is_list_due = false;
-    if (self->images.is_busy) {
+    kubelet_images_t *k = module_state(me, MODULE_IMAGES);
+    if (self->args.simulated || k->is_list_due) return;
+    k->is_list_due = true;
+    actor_timer(me, module_tag(MODULE_IMAGES, TAG_LIST), LIST_DELAY_MS);
+}
+
+static void list_images(actor_t *me) {
+    kubelet_t *self = actor_state(me);
+    kubelet_images_t *k = module_state(me, MODULE_IMAGES);
+    k->is_list_due = false;
+    if (k->is_busy) {
         kubelet_images_changed(me);
         return;
     }
-    self->images.is_busy = true;
+    k->is_busy = true;
     actor_ask(me, self->runtime_address,
               msg_new(actor_arena(me), &cri__list_images_request__descriptor),
-              KUBELET_LOOK_TIMEOUT_MS, K_TAG_IMAGES);
+              KUBELET_LOOK_TIMEOUT_MS, module_tag(MODULE_IMAGES, TAG_LIST));
 }
 
 void kubelet_images_collect(actor_t *me) {
     kubelet_t *self = actor_state(me);
-    kubelet_images_t *k = &self->images;
-    const pressure_level_t *disk = &self->pressure.state.levels[SIGNAL_DISK];
+    kubelet_images_t *k = module_state(me, MODULE_IMAGES);
+    const pressure_level_t *disk = &self->pressure.levels[SIGNAL_DISK];
     k->is_collecting =
         image_gc_is_due(&self->args, disk->available, disk->capacity, k->is_collecting);
     int64_t pause_ms = disk->is_low ? PAUSE_UNDER_PRESSURE_MS : PAUSE_MS;
     if (k->is_collecting && !k->is_busy && self->runtime.ready &&
         (!k->paused_ms || actor_now_ms(me) - k->paused_ms >= pause_ms))
-        kubelet_images_list(me);
+        list_images(me);
 }
 
-void kubelet_images_on_list(actor_t *me, const message_t *msg, const void *body) {
+static void on_list(actor_t *me, const message_t *msg, const void *body) {
     kubelet_t *self = actor_state(me);
-    kubelet_images_t *k = &self->images;
+    kubelet_images_t *k = module_state(me, MODULE_IMAGES);
     blob_t *status = msg_blob(&image_status(body, actor_arena(me))->base);
-    self->node_dirty |= !k->status || !bytes_eq(blob_bytes(k->status), blob_bytes(status));
-    blob_unref(&k->status);
-    k->status = status;
+    self->node_dirty |=
+        !self->image_status || !bytes_eq(blob_bytes(self->image_status), blob_bytes(status));
+    blob_unref(&self->image_status);
+    self->image_status = status;
     k->list = blob_ref(msg->body);
     actor_ask(me, self->runtime_address,
               msg_new(actor_arena(me), &cri__list_containers_request__descriptor),
-              KUBELET_LOOK_TIMEOUT_MS, K_TAG_IMAGES);
+              KUBELET_LOOK_TIMEOUT_MS, module_tag(MODULE_IMAGES, TAG_LIST));
 }
 
 static void add_name(map_t *names, const char *image) {
@@ -71,10 +88,7 @@ static void add_name(map_t *names, const char *image) {
 // A pod needs its images also while it has no container.
 static void add_names_of_pods(const kubelet_t *self, map_t *names) {
     size_t at = 0;
-    uint64_t number;
-    void *value;
-    while (imap_next(&self->by_number, &at, &number, &value)) {
-        const entry_t *e = value;
+    for (entry_t *e; (e = kubelet_next_entry(self, &at));) {
         const record_t *record = e->own ? e->own : e->record;
         const Core__Pod *pod = record ? RECORD_AS(Core__Pod, record) : NULL;
         if (!pod || !pod->spec || pod_has_ended(pod)) continue;
@@ -87,28 +101,29 @@ static void add_names_of_pods(const kubelet_t *self, map_t *names) {
 
 static void remove_image(actor_t *me, const Cri__Image *image) {
     kubelet_t *self = actor_state(me);
+    kubelet_images_t *k = module_state(me, MODULE_IMAGES);
     Cri__ImageSpec spec = {.base.descriptor = &cri__image_spec__descriptor, .image = image->id};
     Cri__RemoveImageRequest request = {.base.descriptor = &cri__remove_image_request__descriptor,
                                        .image = &spec};
     log_info(actor_address(me), "deleting the unused image %s: the disk is more than %lld%% full",
              image->n_repo_tags ? image->repo_tags[0] : image->id,
              (long long)self->args.image_gc_low_percent);
-    image_gc_postpone(&self->images.gc, image->id, actor_now_ms(me));
-    actor_ask(me, self->runtime_address, &request.base, REMOVE_TIMEOUT_MS, K_TAG_REMOVE_IMAGE);
+    image_gc_postpone(&k->gc, image->id, actor_now_ms(me));
+    actor_ask(me, self->runtime_address, &request.base, REMOVE_TIMEOUT_MS,
+              module_tag(MODULE_IMAGES, TAG_REMOVE));
 }
 
-void kubelet_images_on_containers(actor_t *me, const Cri__ListContainersResponse *containers) {
+static void on_containers(actor_t *me, const message_t *msg, const void *body) {
     kubelet_t *self = actor_state(me);
-    kubelet_images_t *k = &self->images;
+    kubelet_images_t *k = module_state(me, MODULE_IMAGES);
     const Cri__ListImagesResponse *images =
         msg_unpack_own(actor_arena(me), &cri__list_images_response__descriptor,
                        blob_bytes(k->list));
     map_t names = {0};
     add_name(&names, self->args.sandbox_image);
     add_names_of_pods(self, &names);
-    const Cri__Image *unused =
-        image_gc_observe(&k->gc, images, &(image_users_t){containers, &names},
-                         self->args.image_min_age_ms, actor_now_ms(me));
+    const Cri__Image *unused = image_gc_observe(&k->gc, images, &(image_users_t){body, &names},
+                                                self->args.image_min_age_ms, actor_now_ms(me));
     k->is_busy = unused && k->is_collecting && informer_is_synced(self->pods);
     if (k->is_busy)
         remove_image(me, unused);
@@ -118,27 +133,39 @@ void kubelet_images_on_containers(actor_t *me, const Cri__ListContainersResponse
     blob_unref(&k->list);
 }
 
-void kubelet_images_on_removed(actor_t *me, const message_t *msg, const void *body) {
-    kubelet_images_t *k = &((kubelet_t *)actor_state(me))->images;
+static void on_removed(actor_t *me, const message_t *msg, const void *body) {
+    kubelet_images_t *k = module_state(me, MODULE_IMAGES);
     k->is_busy = false;
     k->paused_ms = 0;
     kubelet_images_changed(me);
     kubelet_pressure_measure(me);
 }
 
-bool kubelet_images_failed(actor_t *me, uint64_t tag, const char *why) {
-    kubelet_images_t *k = &((kubelet_t *)actor_state(me))->images;
-    if (tag != K_TAG_IMAGES && tag != K_TAG_REMOVE_IMAGE) return false;
-    if (tag == K_TAG_REMOVE_IMAGE) log_warn(actor_address(me), "cannot delete an image: %s", why);
+static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
+    kubelet_images_t *k = module_state(me, MODULE_IMAGES);
+    if (tag_id(msg->tag) == TAG_REMOVE)
+        log_warn(actor_address(me), "cannot delete an image: %s",
+                 api_failure(actor_arena(me), failure->body).why);
     k->is_busy = false;
     k->paused_ms = actor_now_ms(me);
     blob_unref(&k->list);
-    return true;
 }
 
-void kubelet_images_end(actor_t *me) {
-    kubelet_images_t *k = &((kubelet_t *)actor_state(me))->images;
+static void on_timer(actor_t *me, uint64_t id) { list_images(me); }
+
+static void stop(actor_t *me) {
+    kubelet_t *self = actor_state(me);
+    kubelet_images_t *k = module_state(me, MODULE_IMAGES);
     image_gc_done(&k->gc);
     blob_unref(&k->list);
-    blob_unref(&k->status);
+    blob_unref(&self->image_status);
 }
+
+const module_t kubelet_images_module = {
+    .state_size = sizeof(kubelet_images_t),
+    .stop = stop,
+    .on_timer = on_timer,
+    .replies = {{&cri__list_images_response__descriptor, on_list},
+                {&cri__list_containers_response__descriptor, on_containers},
+                {&cri__remove_image_response__descriptor, on_removed}},
+    .on_failure = on_failure};

@@ -7,6 +7,27 @@
 #include "runtime/api/helpers/pod.h"
 #include "runtime/base/log.h"
 
+enum { TAG_GET, TAG_CREATE, TAG_STATUS, TAG_LEASE, TAG_RANGE, TAG_ALIVE }; // asks, and their timers
+
+typedef struct {
+    int64_t register_delay_ms;
+    int64_t contradicted_ms; // when it last took back that the node is gone; 0: never
+    uint64_t alive_turn;     // which API server is told next
+    int64_t reported_ms;     // last report that the node is alive; 0: none
+    // Longest time between two reports: in the period at hand, and in the one before.
+    int64_t gap_ms, last_gap_ms, gap_since_ms;
+    bool node_writing, was_ready, lease_writing;
+    char *range;      // as told to the runtime
+    char *pods_range; // the range that the bridge and its pods use; NULL: unknown, or none
+    blob_t *lease;    // as last read; NULL: to be created
+} kubelet_node_t;
+
+static uint64_t tag_of(uint64_t id) { return module_tag(MODULE_NODE, id); }
+
+void kubelet_write_node_in(actor_t *me, int64_t delay_ms) {
+    actor_timer(me, tag_of(TAG_STATUS), delay_ms);
+}
+
 const kind_t *kubelet_node_kind(void) { return kind_find("", "v1", "Node"); }
 
 // A node that was ready stays so while the runtime starts again, or while we do and have not heard
@@ -21,37 +42,38 @@ static node_state_t node_state(actor_t *me, const Core__NodeStatus *known) {
                           .runtime_version = self->runtime_version,
                           .message = self->runtime_message,
                           .now_ms = actor_wall_ms(me),
-                          .pressure = self->pressure.state.is_known ? &self->pressure.state : NULL,
-                          .images = self->images.status
-                                        ? msg_unpack_own(actor_arena(me),
-                                                         &core__node_status__descriptor,
-                                                         blob_bytes(self->images.status))
-                                        : NULL,
+                          .pressure = self->pressure.is_known ? &self->pressure : NULL,
+                          .images =
+                              self->image_status
+                                  ? msg_unpack_own(actor_arena(me), &core__node_status__descriptor,
+                                                   blob_bytes(self->image_status))
+                                  : NULL,
                           .check = kubelet_last_check(me),
-                          .waits_for_check = !self->check && !self->args.simulated};
+                          .waits_for_check = !kubelet_is_checked(me) && !self->args.simulated};
 }
 
 // At our birth the API server is often being born too.
 static void register_later(actor_t *me) {
     enum { UNLINKED_MS = 100 };
-    kubelet_t *self = actor_state(me);
-    int64_t delay_ms = self->register_delay_ms ? self->register_delay_ms : KUBELET_REGISTER_MS;
-    self->register_delay_ms = delay_ms * 2 < KUBELET_RETRY_MS ? delay_ms * 2 : KUBELET_RETRY_MS;
+    kubelet_node_t *k = module_state(me, MODULE_NODE);
+    int64_t delay_ms = k->register_delay_ms ? k->register_delay_ms : KUBELET_REGISTER_MS;
+    k->register_delay_ms = delay_ms * 2 < KUBELET_RETRY_MS ? delay_ms * 2 : KUBELET_RETRY_MS;
     // Without a link no message is sent, so a short delay costs the masters nothing.
     if (!actor_is_known(me, API_SERVER) && delay_ms > UNLINKED_MS) delay_ms = UNLINKED_MS;
-    actor_timer(me, K_TIMER_REGISTER, delay_ms);
+    actor_timer(me, tag_of(TAG_GET), delay_ms);
 }
 
-void kubelet_register_node(actor_t *me) {
-    api_get(me, kubelet_node_kind(), NULL, actor_name(me), K_TAG_GET_NODE);
+static void register_node(actor_t *me) {
+    api_get(me, kubelet_node_kind(), NULL, actor_name(me), tag_of(TAG_GET));
 }
 
 // After a restart: the network configuration on disk has the range that the bridge was made with.
 static const char *pods_range(actor_t *me) {
     kubelet_t *self = actor_state(me);
+    kubelet_node_t *k = module_state(me, MODULE_NODE);
     bool is_ours = !self->args.simulated && is_empty(self->args.socket);
-    if (!self->pods_range && is_ours) self->pods_range = cni_range(&self->args);
-    return self->pods_range;
+    if (!k->pods_range && is_ours) k->pods_range = cni_range(&self->args);
+    return k->pods_range;
 }
 
 static void create_node(actor_t *me) {
@@ -63,13 +85,14 @@ static void create_node(actor_t *me) {
     const char *range = is_empty(self->args.pod_range) ? pods_range(me) : NULL;
     if (range) object_set_annotation(actor_arena(me), &node->base, NODE_RANGE_WANTED, range);
     self->node_dirty = false; // what changes from here on is told later
-    api_create(me, kubelet_node_kind(), &node->base, K_TAG_CREATE_NODE);
+    api_create(me, kubelet_node_kind(), &node->base, tag_of(TAG_CREATE));
 }
 
 static void tell_ready(actor_t *me, const Core__Node *node, bool ready) {
     kubelet_t *self = actor_state(me);
-    if (ready == self->was_ready) return;
-    self->was_ready = ready;
+    kubelet_node_t *k = module_state(me, MODULE_NODE);
+    if (ready == k->was_ready) return;
+    k->was_ready = ready;
     recorder_event(&self->recorder, me, kubelet_node_kind(), &node->base, NULL, EVENT_NORMAL,
                    ready ? "NodeReady" : "NodeNotReady", "Node %s status is now: %s",
                    actor_name(me), ready ? "NodeReady" : "NodeNotReady");
@@ -77,23 +100,25 @@ static void tell_ready(actor_t *me, const Core__Node *node, bool ready) {
 
 static void node_is_known(actor_t *me, const Core__Node *node) {
     kubelet_t *self = actor_state(me);
+    kubelet_node_t *k = module_state(me, MODULE_NODE);
     if (self->registered) return;
     self->registered = true;
     actor_set_ready(me, true);
     informer_learn(self->node, &node->base);
     // The first report precedes the status: a Ready node without reports would be marked Unknown.
-    if (self->args.alive_interval_ms > 0) api_tell_alive(me, &self->alive_turn);
-    actor_timer(me, K_TIMER_LEASE, 1);
-    actor_timer(me, K_TIMER_STATUS, self->args.status_interval_ms);
+    if (self->args.alive_interval_ms > 0) api_tell_alive(me, &k->alive_turn);
+    actor_timer(me, tag_of(TAG_LEASE), 1);
+    kubelet_write_node_in(me, self->args.status_interval_ms);
     recorder_event(&self->recorder, me, kubelet_node_kind(), &node->base, NULL, EVENT_NORMAL,
                    "Starting", "Starting kubelet.");
     if (node_is_ready(node->status)) tell_ready(me, node, true);
     log_info(actor_address(me), "node is registered");
 }
 
-void kubelet_write_node(actor_t *me) {
+static void write_node(actor_t *me) {
     kubelet_t *self = actor_state(me);
-    if (!self->registered || !self->node_dirty || self->node_writing) return;
+    kubelet_node_t *k = module_state(me, MODULE_NODE);
+    if (!self->registered || !self->node_dirty || k->node_writing) return;
     const record_t *record = informer_get(self->node, NULL, actor_name(me));
     if (!record) return;
     arena_t *arena = actor_arena(me);
@@ -102,11 +127,11 @@ void kubelet_write_node(actor_t *me) {
     node->status = node_status(&self->args, actor_name(me), &self->facts, &state,
                                RECORD_AS(Core__Node, record)->status, arena);
     self->node_dirty = false;
-    self->node_writing = true;
+    k->node_writing = true;
     object_meta(arena, &node->base)->resourceversion = NULL; // its state is ours to tell
     tell_ready(me, node, node_is_ready(node->status));
-    api_update(me, kubelet_node_kind(), "status", &node->base, K_TAG_NODE_STATUS);
-    actor_timer(me, K_TIMER_STATUS, self->args.status_interval_ms);
+    api_update(me, kubelet_node_kind(), "status", &node->base, tag_of(TAG_STATUS));
+    kubelet_write_node_in(me, self->args.status_interval_ms);
 }
 
 static const char *given_range(actor_t *me) {
@@ -119,29 +144,30 @@ static const char *given_range(actor_t *me) {
 }
 
 const char *kubelet_wanted_range(actor_t *me) {
-    const kubelet_t *self = actor_state(me);
+    kubelet_node_t *k = module_state(me, MODULE_NODE);
     const char *range = given_range(me);
     if (!is_empty(range)) return range;
-    return or_empty(self->check ? self->pods_range : pods_range(me)); // reads the disk
+    return or_empty(kubelet_is_checked(me) ? k->pods_range : pods_range(me)); // reads the disk
 }
 
-void kubelet_tell_range(actor_t *me) {
+static void tell_range(actor_t *me) {
     kubelet_t *self = actor_state(me);
+    kubelet_node_t *k = module_state(me, MODULE_NODE);
     const char *range = given_range(me);
-    if (is_empty(range) || streq(or_empty(self->range), range)) return;
+    if (is_empty(range) || streq(or_empty(k->range), range)) return;
     if (!kubelet_may_use_range(me, range)) return;
     (void)pods_range(me); // before the runtime writes another one
-    free(self->range);
-    self->range = str_dup(range);
+    free(k->range);
+    k->range = str_dup(range);
     Node__SetPodRange tell = {.base.descriptor = &node__set_pod_range__descriptor,
                               .pod_range = range};
-    actor_ask(me, self->runtime_address, &tell.base, KUBELET_HEARD_TIMEOUT_MS, K_TAG_SET_RANGE);
+    actor_ask(me, self->runtime_address, &tell.base, KUBELET_HEARD_TIMEOUT_MS, tag_of(TAG_RANGE));
 }
 
 void kubelet_forget_range(actor_t *me) {
-    kubelet_t *self = actor_state(me);
-    free(self->range);
-    self->range = NULL;
+    kubelet_node_t *k = module_state(me, MODULE_NODE);
+    free(k->range);
+    k->range = NULL;
 }
 
 // Their addresses are not routed to this node any more. Each pod makes itself a new sandbox when
@@ -159,34 +185,33 @@ static void stop_sandboxes(actor_t *me) {
         Cri__StopPodSandboxRequest stop = {.base.descriptor =
                                                &cri__stop_pod_sandbox_request__descriptor,
                                            .pod_sandbox_id = id};
-        actor_ask(me, self->runtime_address, &stop.base, KUBELET_LOOK_TIMEOUT_MS, K_TAG_REOPEN);
+        actor_ask(me, self->runtime_address, &stop.base, KUBELET_LOOK_TIMEOUT_MS, 0);
     }
 }
 
-void kubelet_range_is_set(actor_t *me) {
+static void on_range_set(actor_t *me, const message_t *msg, const void *body) {
     kubelet_t *self = actor_state(me);
+    kubelet_node_t *k = module_state(me, MODULE_NODE);
     const record_t *node = informer_get(self->node, NULL, actor_name(me));
-    if (!self->range || streq(or_empty(self->pods_range), self->range)) return;
-    if (self->pods_range) {
+    if (!k->range || streq(or_empty(k->pods_range), k->range)) return;
+    if (k->pods_range) {
         log_warn(actor_address(me), "pod range changed from %s to %s: pods get new addresses",
-                 self->pods_range, self->range);
+                 k->pods_range, k->range);
         if (node)
             recorder_event(&self->recorder, me, kubelet_node_kind(), node->object, NULL,
                            EVENT_WARNING, "PodRangeChanged",
-                           "Pod range changed from %s to %s: pods get new addresses",
-                           self->pods_range, self->range);
+                           "Pod range changed from %s to %s: pods get new addresses", k->pods_range,
+                           k->range);
         stop_sandboxes(me);
     }
-    free(self->pods_range);
-    self->pods_range = str_dup(self->range);
+    free(k->pods_range);
+    k->pods_range = str_dup(k->range);
 }
 
 // While the node was not ready its pods were marked so, too: nobody but us can take that back.
 static void doubt_all(kubelet_t *self) {
     size_t at = 0;
-    uint64_t number;
-    void *value;
-    while (imap_next(&self->by_number, &at, &number, &value)) ((entry_t *)value)->doubted = true;
+    for (entry_t *e; (e = kubelet_next_entry(self, &at));) e->doubted = true;
     self->stirred = true;
 }
 
@@ -196,17 +221,17 @@ static void doubt_all(kubelet_t *self) {
 // lost.
 static void contradict(actor_t *me) {
     enum { FIRST_MS = 10, AGAIN_MS = 500, AGAIN_WITHIN_MS = 10 * 1000 };
-    kubelet_t *self = actor_state(me);
+    kubelet_node_t *k = module_state(me, MODULE_NODE);
     int64_t now_ms = actor_now_ms(me);
-    bool again = self->contradicted_ms && now_ms - self->contradicted_ms < AGAIN_WITHIN_MS;
-    self->contradicted_ms = now_ms;
-    actor_timer(me, K_TIMER_STATUS, again ? AGAIN_MS : FIRST_MS);
+    bool again = k->contradicted_ms && now_ms - k->contradicted_ms < AGAIN_WITHIN_MS;
+    k->contradicted_ms = now_ms;
+    kubelet_write_node_in(me, again ? AGAIN_MS : FIRST_MS);
 }
 
 // While a report is under way nobody knows which of the two came last: its answer tells.
 static void contradict_if_doubted(actor_t *me, const Core__Node *node) {
-    const kubelet_t *self = actor_state(me);
-    if (self->was_ready && !self->node_writing && !node_is_ready(node->status)) contradict(me);
+    kubelet_node_t *k = module_state(me, MODULE_NODE);
+    if (k->was_ready && !k->node_writing && !node_is_ready(node->status)) contradict(me);
 }
 
 void kubelet_on_node_changed(void *arg, const record_t *was, const record_t *is) {
@@ -223,19 +248,19 @@ void kubelet_on_node_changed(void *arg, const record_t *was, const record_t *is)
         return;
     }
     self->registered = false;
-    actor_timer(me, K_TIMER_REGISTER, KUBELET_RETRY_MS);
+    actor_timer(me, tag_of(TAG_GET), KUBELET_RETRY_MS);
 }
 
 // ---- the lease --------------------------------------------------------------------------------
-void kubelet_write_lease(actor_t *me) {
+static void write_lease(actor_t *me) {
     kubelet_t *self = actor_state(me);
-    actor_timer(me, K_TIMER_LEASE, self->args.lease_interval_ms);
-    if (self->lease_writing || !self->registered) return;
+    kubelet_node_t *k = module_state(me, MODULE_NODE);
+    actor_timer(me, tag_of(TAG_LEASE), self->args.lease_interval_ms);
+    if (k->lease_writing || !self->registered) return;
     arena_t *arena = actor_arena(me);
     Coordination__Lease *lease =
-        self->lease
-            ? msg_unpack_own(arena, &coordination__lease__descriptor, blob_bytes(self->lease))
-            : NULL;
+        k->lease ? msg_unpack_own(arena, &coordination__lease__descriptor, blob_bytes(k->lease))
+                 : NULL;
     bool exists = lease != NULL;
     if (!exists) lease = MSG_NEW(arena, Coordination__Lease, coordination__lease__descriptor);
     Meta__ObjectMeta *meta = object_meta(arena, &lease->base);
@@ -250,65 +275,127 @@ void kubelet_write_lease(actor_t *me) {
     lease->spec->renewtime->has_seconds = lease->spec->renewtime->has_nanos = true;
     lease->spec->renewtime->seconds = actor_wall_ms(me) / 1000;
     lease->spec->renewtime->nanos = (int32_t)(actor_wall_ms(me) % 1000 * 1000000);
-    self->lease_writing = true;
+    k->lease_writing = true;
     if (exists)
-        api_update(me, &lease_kind, NULL, &lease->base, K_TAG_LEASE);
+        api_update(me, &lease_kind, NULL, &lease->base, tag_of(TAG_LEASE));
     else
-        api_create(me, &lease_kind, &lease->base, K_TAG_LEASE);
+        api_create(me, &lease_kind, &lease->base, tag_of(TAG_LEASE));
 }
 
 // ---- answers of the API server ----------------------------------------------------------------
-void kubelet_node_answered(actor_t *me, uint64_t tag, const Api__Reply *reply) {
+static void on_reply(actor_t *me, const message_t *msg, const void *body) {
     kubelet_t *self = actor_state(me);
+    kubelet_node_t *k = module_state(me, MODULE_NODE);
+    const Api__Reply *reply = body;
+    uint64_t tag = tag_id(msg->tag);
     void *object;
-    if (tag == K_TAG_LEASE) {
-        self->lease_writing = false;
-        blob_unref(&self->lease);
-        if (reply->object) self->lease = blob_from(reply->object->raw.data, reply->object->raw.len);
-    } else if (tag != K_TAG_GET_NODE && tag != K_TAG_CREATE_NODE && tag != K_TAG_NODE_STATUS) {
-        return;
+    if (tag == TAG_LEASE) {
+        k->lease_writing = false;
+        blob_unref(&k->lease);
+        if (reply->object) k->lease = blob_from(reply->object->raw.data, reply->object->raw.len);
     } else if (api_reply_object(actor_arena(me), reply, kubelet_node_kind(), &object)) {
         return;
-    } else if (tag == K_TAG_NODE_STATUS) {
-        self->node_writing = false;
+    } else if (tag == TAG_STATUS) {
+        k->node_writing = false;
         informer_learn(self->node, object);
         const record_t *newest = informer_get(self->node, NULL, actor_name(me));
         if (newest) contradict_if_doubted(me, RECORD_AS(Core__Node, newest));
     } else {
-        self->node_dirty |= tag == K_TAG_GET_NODE;
+        self->node_dirty |= tag == TAG_GET;
         node_is_known(me, object);
     }
 }
 
-void kubelet_node_failed(actor_t *me, uint64_t tag, const api_failure_t *failure) {
-    kubelet_t *self = actor_state(me);
-    switch (tag) {
-    case K_TAG_GET_NODE:
+static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
+    kubelet_node_t *k = module_state(me, MODULE_NODE);
+    switch (tag_id(msg->tag)) {
+    case TAG_GET:
         if (failure->err == ERR_NOT_FOUND)
             create_node(me);
         else
             register_later(me);
         break;
-    case K_TAG_CREATE_NODE:
+    case TAG_CREATE:
         if (failure->err != ERR_EXISTS)
-            log_warn(actor_address(me), "cannot register the node: %s", failure->why);
+            log_warn(actor_address(me), "cannot register the node: %s",
+                     api_failure(actor_arena(me), failure->body).why);
         register_later(me);
         break;
-    case K_TAG_NODE_STATUS:
-        self->node_writing = false;
+    case TAG_STATUS:
+        k->node_writing = false;
         // Not at once: without an API server it fails at once.
-        actor_timer(me, K_TIMER_STATUS, KUBELET_RETRY_MS / 5);
+        kubelet_write_node_in(me, KUBELET_RETRY_MS / 5);
         break;
-    case K_TAG_SET_RANGE: actor_timer(me, K_TIMER_SET_RANGE, KUBELET_RETRY_MS); break;
-    case K_TAG_LEASE:
-        self->lease_writing = false;
+    case TAG_RANGE: actor_timer(me, tag_of(TAG_RANGE), KUBELET_RETRY_MS); break;
+    case TAG_LEASE:
+        k->lease_writing = false;
         // Written by another hand, or there already: read anew by creating (EXISTS) or by nothing.
-        blob_unref(&self->lease);
+        blob_unref(&k->lease);
         if (failure->err == ERR_EXISTS)
-            api_get(me, &lease_kind, "kube-node-lease", actor_name(me), K_TAG_LEASE);
+            api_get(me, &lease_kind, "kube-node-lease", actor_name(me), tag_of(TAG_LEASE));
         else
-            actor_timer(me, K_TIMER_LEASE, KUBELET_RETRY_MS);
+            actor_timer(me, tag_of(TAG_LEASE), KUBELET_RETRY_MS);
         break;
     default: break;
     }
 }
+
+// ---- timers, and reports that the node is alive -------------------------------------------------
+// The gauge shows the last 10 to 20 seconds: what delays this thread is seen, and then forgotten.
+static void note_gap(actor_t *me, int64_t now_ms) {
+    kubelet_node_t *k = module_state(me, MODULE_NODE);
+    int64_t gap_ms = k->reported_ms ? now_ms - k->reported_ms : 0;
+    k->reported_ms = now_ms;
+    if (now_ms - k->gap_since_ms >= KUBELET_GAP_PERIOD_MS) {
+        k->last_gap_ms = k->gap_ms;
+        k->gap_ms = 0;
+        k->gap_since_ms = now_ms;
+    }
+    if (gap_ms > k->gap_ms) k->gap_ms = gap_ms;
+    actor_gauge(me, "kubelet_longest_report_gap_ms",
+                k->gap_ms > k->last_gap_ms ? k->gap_ms : k->last_gap_ms);
+}
+
+static void on_timer(actor_t *me, uint64_t id) {
+    kubelet_t *self = actor_state(me);
+    kubelet_node_t *k = module_state(me, MODULE_NODE);
+    switch (id) {
+    case TAG_GET: register_node(me); break;
+    case TAG_STATUS: self->node_dirty = true; break;
+    case TAG_LEASE: write_lease(me); break;
+    case TAG_RANGE: kubelet_forget_range(me); break;
+    default: // TAG_ALIVE
+        if (self->registered) {
+            api_tell_alive(me, &k->alive_turn);
+            note_gap(me, actor_now_ms(me));
+        }
+        actor_beat(me, tag_of(TAG_ALIVE), self->args.alive_interval_ms);
+    }
+}
+
+static void start(actor_t *me) {
+    const kubelet_t *self = actor_state(me);
+    register_node(me);
+    if (self->args.alive_interval_ms > 0) actor_timer(me, tag_of(TAG_ALIVE), 1);
+}
+
+static void settle(actor_t *me) {
+    tell_range(me);
+    write_node(me);
+}
+
+static void stop(actor_t *me) {
+    kubelet_node_t *k = module_state(me, MODULE_NODE);
+    blob_unref(&k->lease);
+    free(k->range);
+    free(k->pods_range);
+}
+
+const module_t kubelet_node_module = {.state_size = sizeof(kubelet_node_t),
+                                      .start = start,
+                                      .stop = stop,
+                                      .settle = settle,
+                                      .on_timer = on_timer,
+                                      .replies = {{&api__reply__descriptor, on_reply},
+                                                  {&node__heard__descriptor, on_range_set}},
+                                      .on_failure = on_failure};

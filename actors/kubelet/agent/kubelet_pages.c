@@ -45,11 +45,9 @@ static const record_t *record_of(const entry_t *e) {
 static void write_pods(actor_t *me, text_t *out) {
     const kubelet_t *self = actor_state(me);
     size_t at = 0, written = 0;
-    uint64_t number;
-    void *value;
     json_addf(out, "{'kind':'PodList','apiVersion':'v1','metadata':{},'items':[");
-    while (imap_next(&self->by_number, &at, &number, &value)) {
-        const record_t *record = record_of(value);
+    for (entry_t *e; (e = kubelet_next_entry(self, &at));) {
+        const record_t *record = record_of(e);
         if (!record) continue;
         if (written++) text_addc(out, ',');
         json_write_msg(record->object, out);
@@ -80,10 +78,8 @@ static void write_config(actor_t *me, text_t *out) {
 static void write_metrics(actor_t *me, text_t *out) {
     const kubelet_t *self = actor_state(me);
     size_t at = 0, pods = 0, containers = 0;
-    uint64_t number;
-    void *value;
-    while (imap_next(&self->by_number, &at, &number, &value)) {
-        const record_t *record = record_of(value);
+    for (entry_t *e; (e = kubelet_next_entry(self, &at));) {
+        const record_t *record = record_of(e);
         const Core__PodStatus *s = record ? RECORD_AS(Core__Pod, record)->status : NULL;
         size_t running = 0;
         for (size_t i = 0; s && i < s->n_containerstatuses; i++)

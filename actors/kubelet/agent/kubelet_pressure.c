@@ -23,6 +23,21 @@ enum {
     MEASURE_TIMEOUT_MS = 5 * 60 * 1000,
 };
 
+enum { TAG_SUPPLY, TAG_POD_USE };
+
+typedef struct {
+    uint64_t number; // the entry's number
+    int64_t usage;
+} kubelet_candidate_t;
+
+typedef struct {
+    pressure_signal_t signal;            // for which pods are being measured
+    VEC(kubelet_candidate_t) candidates; // those pods
+    uint64_t victim;                     // the entry that was evicted last; 0: it is removed
+    int64_t next_eviction_ms, folders_due_ms;
+    bool is_asking, is_relieving, disk_has_logs;
+} kubelet_pressure_t;
+
 static bool is_of_disk(pressure_signal_t signal) {
     return signal == SIGNAL_DISK || signal == SIGNAL_INODES;
 }
@@ -30,13 +45,14 @@ static bool is_of_disk(pressure_signal_t signal) {
 // A simulated node is measured only if it has thresholds of its own.
 void kubelet_pressure_measure(actor_t *me) {
     kubelet_t *self = actor_state(me);
-    kubelet_pressure_t *k = &self->pressure;
+    kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
     if (k->is_asking || (self->args.simulated && !self->args.eviction_hard.len)) return;
     Node__HostSupply request = {.base.descriptor = &node__host_supply__descriptor,
-                                .container_has_ended = k->container_has_ended};
+                                .container_has_ended = self->container_has_ended};
     k->is_asking = true;
-    k->container_has_ended = false;
-    actor_ask(me, self->host_address, &request.base, KUBELET_LOOK_TIMEOUT_MS, K_TAG_SUPPLY);
+    self->container_has_ended = false;
+    actor_ask(me, self->host_address, &request.base, KUBELET_LOOK_TIMEOUT_MS,
+              module_tag(MODULE_PRESSURE, TAG_SUPPLY));
 }
 
 // ---- what pods use ------------------------------------------------------------------------------
@@ -47,73 +63,78 @@ static const Core__Pod *evictable_pod(const entry_t *e, pressure_signal_t signal
     return (pod_has_ended(pod) ? is_of_disk(signal) : !pod_is_never_evicted(pod)) ? pod : NULL;
 }
 
-static void list_candidates(kubelet_t *self) {
-    kubelet_pressure_t *k = &self->pressure;
+static void list_candidates(actor_t *me) {
+    const kubelet_t *self = actor_state(me);
+    kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
     size_t at = 0;
-    uint64_t number;
-    void *value;
     vec_reset(&k->candidates);
-    while (imap_next(&self->by_number, &at, &number, &value))
-        if (evictable_pod(value, k->signal))
-            vec_push(&k->candidates, ((kubelet_candidate_t){.number = number}));
+    for (entry_t *e; (e = kubelet_next_entry(self, &at));)
+        if (evictable_pod(e, k->signal))
+            vec_push(&k->candidates, ((kubelet_candidate_t){.number = e->number}));
 }
 
-static pod_scene_t scene_of(const kubelet_t *self, size_t candidate) {
-    const entry_t *e = imap_get(&self->by_number, self->pressure.candidates.at[candidate].number);
+static pod_scene_t scene_of(actor_t *me, size_t candidate) {
+    const kubelet_t *self = actor_state(me);
+    kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
+    const entry_t *e = imap_get(&self->by_number, k->candidates.at[candidate].number);
     return (pod_scene_t){.args = &self->args, .pod = RECORD_AS(Core__Pod, e->record)};
 }
 
 static void ask_cgroups(actor_t *me) {
     kubelet_t *self = actor_state(me);
+    kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
     arena_t *arena = actor_arena(me);
-    size_t len = self->pressure.candidates.len;
+    size_t len = k->candidates.len;
     Node__HostCount request = {.base.descriptor = &node__host_count__descriptor,
                                .n_cgroups = len,
                                .cgroups = ARENA_ARRAY(arena, Node__CgroupRef *, len + 1)};
     for (size_t i = 0; i < len; i++) {
-        pod_scene_t scene = scene_of(self, i);
+        pod_scene_t scene = scene_of(me, i);
         request.cgroups[i] = MSG_NEW(arena, Node__CgroupRef, node__cgroup_ref__descriptor);
         request.cgroups[i]->path = pod_cgroup(&scene, arena);
     }
-    actor_ask(me, self->host_address, &request.base, KUBELET_LOOK_TIMEOUT_MS, K_TAG_POD_USE);
+    actor_ask(me, self->host_address, &request.base, KUBELET_LOOK_TIMEOUT_MS,
+              module_tag(MODULE_PRESSURE, TAG_POD_USE));
 }
 
 // The pod's own folder, and its logs if they are on the same disk.
 static void ask_folders(actor_t *me) {
     kubelet_t *self = actor_state(me);
+    kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
     arena_t *arena = actor_arena(me);
-    size_t len = self->pressure.candidates.len;
+    size_t len = k->candidates.len;
     Node__HostMeasure request = {.base.descriptor = &node__host_measure__descriptor,
                                  .paths = ARENA_ARRAY(arena, const char *, 2 * len + 1)};
     for (size_t i = 0; i < len; i++) {
-        pod_scene_t scene = scene_of(self, i);
+        pod_scene_t scene = scene_of(me, i);
         const Node__HostRemove *folders = pod_traces(&scene, arena);
         request.paths[request.n_paths++] = folders->paths[0];
-        request.paths[request.n_paths++] = self->pressure.disk_has_logs ? folders->paths[1] : "";
+        request.paths[request.n_paths++] = k->disk_has_logs ? folders->paths[1] : "";
     }
-    actor_ask(me, self->host_address, &request.base, MEASURE_TIMEOUT_MS, K_TAG_POD_USE);
+    actor_ask(me, self->host_address, &request.base, MEASURE_TIMEOUT_MS,
+              module_tag(MODULE_PRESSURE, TAG_POD_USE));
 }
 
 static bool may_evict_for(actor_t *me, pressure_signal_t signal) {
-    const kubelet_t *self = actor_state(me);
+    kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
     return !is_of_disk(signal) ||
-           (!self->images.is_busy && actor_now_ms(me) >= self->pressure.folders_due_ms);
+           (!kubelet_images_are_busy(me) && actor_now_ms(me) >= k->folders_due_ms);
 }
 
 // Measures the pods for the first low signal from `first` on.
 static void relieve(actor_t *me, pressure_signal_t first) {
     kubelet_t *self = actor_state(me);
-    kubelet_pressure_t *k = &self->pressure;
-    k->signal = pressure_next(&k->state, first);
+    kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
+    k->signal = pressure_next(&self->pressure, first);
     k->is_relieving = k->signal < SIGNAL_COUNT && may_evict_for(me, k->signal);
     if (!k->is_relieving) {
         if (k->signal < SIGNAL_COUNT) relieve(me, k->signal + 1);
     } else if (is_of_disk(k->signal)) {
         actor_ask(me, self->runtime_address,
                   msg_new(actor_arena(me), &cri__list_container_stats_request__descriptor),
-                  KUBELET_LOOK_TIMEOUT_MS, K_TAG_POD_USE);
+                  KUBELET_LOOK_TIMEOUT_MS, module_tag(MODULE_PRESSURE, TAG_POD_USE));
     } else {
-        list_candidates(self);
+        list_candidates(me);
         ask_cgroups(me);
     }
 }
@@ -121,10 +142,10 @@ static void relieve(actor_t *me, pressure_signal_t first) {
 // ---- eviction -----------------------------------------------------------------------------------
 static void evict(actor_t *me, const pressure_pod_t *victim) {
     kubelet_t *self = actor_state(me);
-    kubelet_pressure_t *k = &self->pressure;
+    kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
     entry_t *e = map_get(&self->by_uid, victim->uid);
     const record_t *node = informer_get(self->node, NULL, actor_name(me));
-    e->eviction = str_dup(pressure_message(&k->state, k->signal, victim, actor_arena(me)));
+    e->eviction = str_dup(pressure_message(&self->pressure, k->signal, victim, actor_arena(me)));
     e->dirty = self->stirred = true;
     k->victim = e->number;
     k->next_eviction_ms = actor_now_ms(me) + CLEANUP_MS;
@@ -139,7 +160,7 @@ static void evict(actor_t *me, const pressure_pod_t *victim) {
 // Returns false if no pod is evicted.
 static bool decide(actor_t *me) {
     kubelet_t *self = actor_state(me);
-    kubelet_pressure_t *k = &self->pressure;
+    kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
     pressure_pod_t *pods = ARENA_ARRAY(actor_arena(me), pressure_pod_t, k->candidates.len + 1);
     size_t len = 0;
     for (size_t i = 0; i < k->candidates.len; i++) {
@@ -155,16 +176,17 @@ static bool decide(actor_t *me) {
                                        .has_ended = pod_has_ended(pod)};
     }
     vec_done(&k->candidates);
-    bool is_still_low = pressure_next(&k->state, k->signal) == k->signal;
+    bool is_still_low = pressure_next(&self->pressure, k->signal) == k->signal;
     const pressure_pod_t *victim =
-        is_still_low ? pressure_victim(&k->state, k->signal, pods, len) : NULL;
+        is_still_low ? pressure_victim(&self->pressure, k->signal, pods, len) : NULL;
     if (victim) evict(me, victim);
     relieve(me, victim ? SIGNAL_COUNT : k->signal + 1);
     return victim != NULL;
 }
 
-void kubelet_pressure_on_cgroups(actor_t *me, const Node__HostCountReply *reply) {
-    kubelet_pressure_t *k = &((kubelet_t *)actor_state(me))->pressure;
+static void on_cgroups(actor_t *me, const message_t *msg, const void *body) {
+    kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
+    const Node__HostCountReply *reply = body;
     for (size_t i = 0; i < k->candidates.len && i < reply->n_cgroups; i++)
         k->candidates.at[i].usage = k->signal == SIGNAL_PIDS
                                         ? reply->cgroups[i]->threads
@@ -172,8 +194,9 @@ void kubelet_pressure_on_cgroups(actor_t *me, const Node__HostCountReply *reply)
     (void)decide(me);
 }
 
-static void add_layer(kubelet_t *self, const Cri__ContainerStats *stats) {
-    kubelet_pressure_t *k = &self->pressure;
+static void add_layer(actor_t *me, const Cri__ContainerStats *stats) {
+    const kubelet_t *self = actor_state(me);
+    kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
     const Cri__UInt64Value *used = k->signal == SIGNAL_DISK ? stats->writable_layer->used_bytes
                                                             : stats->writable_layer->inodes_used;
     const entry_t *e = NULL;
@@ -186,18 +209,19 @@ static void add_layer(kubelet_t *self, const Cri__ContainerStats *stats) {
 }
 
 // Sizes from before the disk became full would point to the wrong pod.
-void kubelet_pressure_on_layers(actor_t *me, const Cri__ListContainerStatsResponse *reply) {
+static void on_layers(actor_t *me, const message_t *msg, const void *body) {
     enum { NS_PER_MS = 1000 * 1000 };
     kubelet_t *self = actor_state(me);
-    kubelet_pressure_t *k = &self->pressure;
-    int64_t low_for_ms = actor_now_ms(me) - k->state.levels[k->signal].low_since_ms;
+    kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
+    const Cri__ListContainerStatsResponse *reply = body;
+    int64_t low_for_ms = actor_now_ms(me) - self->pressure.levels[k->signal].low_since_ms;
     bool are_fresh = true;
-    list_candidates(self);
+    list_candidates(me);
     for (size_t i = 0; i < reply->n_stats; i++) {
         const Cri__ContainerStats *stats = reply->stats[i];
         if (!stats->writable_layer || !stats->attributes) continue;
         are_fresh &= stats->writable_layer->timestamp / NS_PER_MS >= actor_wall_ms(me) - low_for_ms;
-        add_layer(self, stats);
+        add_layer(me, stats);
     }
     if (are_fresh || low_for_ms >= FRESH_MS)
         ask_folders(me);
@@ -205,8 +229,8 @@ void kubelet_pressure_on_layers(actor_t *me, const Cri__ListContainerStatsRespon
         relieve(me, k->signal + 1);
 }
 
-void kubelet_pressure_on_folders(actor_t *me, const message_t *msg, const void *body) {
-    kubelet_pressure_t *k = &((kubelet_t *)actor_state(me))->pressure;
+static void on_folders(actor_t *me, const message_t *msg, const void *body) {
+    kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
     const Node__HostMeasureReply *reply = body;
     const int64_t *used = k->signal == SIGNAL_DISK ? reply->bytes : reply->files;
     for (size_t i = 0; i < 2 * k->candidates.len && i < reply->n_files; i++)
@@ -218,7 +242,7 @@ void kubelet_pressure_on_folders(actor_t *me, const message_t *msg, const void *
 // ---- the machine --------------------------------------------------------------------------------
 static bool waits_for_victim(actor_t *me) {
     kubelet_t *self = actor_state(me);
-    kubelet_pressure_t *k = &self->pressure;
+    kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
     const entry_t *victim = imap_get(&self->by_number, k->victim);
     if (k->victim && (!victim || victim->done)) {
         k->victim = 0;
@@ -227,28 +251,46 @@ static bool waits_for_victim(actor_t *me) {
     return actor_now_ms(me) < k->next_eviction_ms;
 }
 
-void kubelet_pressure_on_supply(actor_t *me, const message_t *msg, const void *body) {
+static void on_supply(actor_t *me, const message_t *msg, const void *body) {
     kubelet_t *self = actor_state(me);
-    kubelet_pressure_t *k = &self->pressure;
+    kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
     const Node__HostSupplyReply *reply = body;
     k->is_asking = false;
     k->disk_has_logs = reply->disk_has_logs;
-    pressure_observe(&k->state, &self->args, reply, actor_now_ms(me));
+    pressure_observe(&self->pressure, &self->args, reply, actor_now_ms(me));
     const record_t *node = informer_get(self->node, NULL, actor_name(me));
     self->node_dirty |=
-        node && !node_shows_pressure(RECORD_AS(Core__Node, node)->status, &k->state);
+        node && !node_shows_pressure(RECORD_AS(Core__Node, node)->status, &self->pressure);
     kubelet_images_collect(me);
     if (!k->is_relieving && !waits_for_victim(me)) relieve(me, SIGNAL_MEMORY);
-    actor_beat(me, K_TIMER_SUPPLY,
-               imap_len(&self->by_number) ? pressure_period_ms(&k->state) : IDLE_MS);
+    actor_beat(me, module_tag(MODULE_PRESSURE, TAG_SUPPLY),
+               imap_len(&self->by_number) ? pressure_period_ms(&self->pressure) : IDLE_MS);
 }
 
-bool kubelet_pressure_failed(actor_t *me, uint64_t tag) {
-    kubelet_pressure_t *k = &((kubelet_t *)actor_state(me))->pressure;
-    if (tag == K_TAG_POD_USE) relieve(me, k->signal + 1);
-    if (tag == K_TAG_SUPPLY) {
+static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
+    kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
+    if (tag_id(msg->tag) == TAG_POD_USE) {
+        relieve(me, k->signal + 1);
+    } else {
         k->is_asking = false;
-        actor_timer(me, K_TIMER_SUPPLY, RETRY_MS);
+        actor_timer(me, module_tag(MODULE_PRESSURE, TAG_SUPPLY), RETRY_MS);
     }
-    return tag == K_TAG_POD_USE || tag == K_TAG_SUPPLY;
 }
+
+static void on_timer(actor_t *me, uint64_t id) { kubelet_pressure_measure(me); }
+
+static void stop(actor_t *me) {
+    kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
+    vec_done(&k->candidates);
+}
+
+const module_t kubelet_pressure_module = {
+    .state_size = sizeof(kubelet_pressure_t),
+    .start = kubelet_pressure_measure,
+    .stop = stop,
+    .on_timer = on_timer,
+    .replies = {{&node__host_supply_reply__descriptor, on_supply},
+                {&node__host_count_reply__descriptor, on_cgroups},
+                {&cri__list_container_stats_response__descriptor, on_layers},
+                {&node__host_measure_reply__descriptor, on_folders}},
+    .on_failure = on_failure};

@@ -5,60 +5,55 @@
 
 enum { RELAYS_MAX = 4096 };
 
-static void relay(actor_t *me, const message_t *msg, const ProtobufCMessageDescriptor *type) {
-    kubelet_t *self = actor_state(me);
+typedef struct {
+    imap_t relays; // number -> caller_t: pods that wait for the API server
+    uint64_t relay_next;
+} kubelet_relay_t;
+
+static const ProtobufCMessageDescriptor *type_of(const void *body) {
+    return ((const ProtobufCMessage *)body)->descriptor;
+}
+
+void kubelet_on_relay(actor_t *me, const message_t *msg, const void *body) {
+    kubelet_relay_t *k = module_state(me, MODULE_RELAY);
     int64_t left_ms = msg->deadline_ms ? msg->deadline_ms - actor_now_ms(me) : API_TIMEOUT_MS;
-    if (imap_len(&self->relays) >= RELAYS_MAX || left_ms <= 0) {
+    if (imap_len(&k->relays) >= RELAYS_MAX || left_ms <= 0) {
         actor_fail(me, msg, left_ms <= 0 ? ERR_TIMEOUT : ERR_OVERLOADED,
                    "too many questions of pods");
         return;
     }
-    uint64_t number = ++self->relay_next;
-    imap_put(&self->relays, number, actor_keep_caller(me, msg));
-    actor_ask_blob(me, API_SERVER, type, msg->body, left_ms, K_TAG_RELAY + number);
+    uint64_t number = ++k->relay_next;
+    imap_put(&k->relays, number, actor_keep_caller(me, msg));
+    actor_ask_blob(me, API_SERVER, type_of(body), msg->body, left_ms,
+                   module_tag(MODULE_RELAY, number));
 }
 
-void kubelet_on_get(actor_t *me, const message_t *msg, const void *body) {
-    relay(me, msg, &api__get__descriptor);
-}
-void kubelet_on_list(actor_t *me, const message_t *msg, const void *body) {
-    relay(me, msg, &api__list__descriptor);
-}
-// Tokens of service accounts.
-void kubelet_on_create(actor_t *me, const message_t *msg, const void *body) {
-    relay(me, msg, &api__create__descriptor);
-}
-void kubelet_on_await_drain(actor_t *me, const message_t *msg, const void *body) {
-    relay(me, msg, &api__await_drain__descriptor);
+static void on_reply(actor_t *me, const message_t *msg, const void *body) {
+    kubelet_relay_t *k = module_state(me, MODULE_RELAY);
+    caller_t *caller = imap_remove(&k->relays, tag_id(msg->tag));
+    if (caller) caller_reply_blob(me, &caller, type_of(body), msg->body);
 }
 
-static caller_t *take(kubelet_t *self, uint64_t tag) {
-    return tag > K_TAG_RELAY ? imap_remove(&self->relays, tag - K_TAG_RELAY) : NULL;
+static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
+    kubelet_relay_t *k = module_state(me, MODULE_RELAY);
+    caller_t *caller = imap_remove(&k->relays, tag_id(msg->tag));
+    if (caller)
+        caller_fail(me, &caller, failure->err, api_failure(actor_arena(me), failure->body).why);
 }
 
-bool kubelet_relay_answer(actor_t *me, const message_t *msg,
-                          const ProtobufCMessageDescriptor *type) {
-    caller_t *caller = take(actor_state(me), msg->tag);
-    if (!caller) return false;
-    caller_reply_blob(me, &caller, type, msg->body);
-    return true;
-}
-
-bool kubelet_relay_failure(actor_t *me, const message_t *msg, err_t err, const char *why) {
-    caller_t *caller = take(actor_state(me), msg->tag);
-    if (!caller) return false;
-    caller_fail(me, &caller, err, why);
-    return true;
-}
-
-void kubelet_relays_end(actor_t *me) {
-    kubelet_t *self = actor_state(me);
+static void stop(actor_t *me) {
+    kubelet_relay_t *k = module_state(me, MODULE_RELAY);
     size_t at = 0;
     uint64_t number;
     void *value;
-    while (imap_next(&self->relays, &at, &number, &value)) {
+    while (imap_next(&k->relays, &at, &number, &value)) {
         caller_t *caller = value;
         caller_drop(&caller);
     }
-    imap_done(&self->relays);
+    imap_done(&k->relays);
 }
+
+const module_t kubelet_relay_module = {.state_size = sizeof(kubelet_relay_t),
+                                       .stop = stop,
+                                       .on_other_reply = on_reply,
+                                       .on_failure = on_failure};

@@ -167,12 +167,8 @@ void kubelet_resize(actor_t *me, entry_t *e) {
 void kubelet_resizes_again(actor_t *me) {
     kubelet_t *self = actor_state(me);
     size_t at = 0;
-    uint64_t number;
-    void *value;
-    while (self->resizes_waiting && imap_next(&self->by_number, &at, &number, &value)) {
-        entry_t *e = value;
+    for (entry_t *e; self->resizes_waiting && (e = kubelet_next_entry(self, &at));)
         if (e->resize_reason) e->dirty = self->stirred = true;
-    }
 }
 
 void kubelet_resize_done(kubelet_t *self, entry_t *e) {

@@ -23,6 +23,13 @@ enum {
     SETTLE_MS = 50
 };
 
+enum { TAG_MANIFESTS }; // other ids are numbers of entries, for their mirrors
+
+typedef struct {
+    int manifests_fd; // inotify on the folder of static pods
+    bool has_fd;
+} kubelet_static_t;
+
 // ---- reading ----------------------------------------------------------------------------------
 static char *read_file(const char *path, size_t *ret_len) {
     struct stat st;
@@ -93,13 +100,11 @@ static bool is_manifest(const char *name) {
            (has_suffix(name, ".yaml") || has_suffix(name, ".yml") || has_suffix(name, ".json"));
 }
 
-void kubelet_static_read(actor_t *me) {
+static void read_manifests(actor_t *me) {
     kubelet_t *self = actor_state(me);
     if (is_empty(self->args.manifest_dir)) return;
     size_t at = 0, read = 0;
-    uint64_t number;
-    void *value;
-    while (imap_next(&self->by_number, &at, &number, &value)) ((entry_t *)value)->seen = false;
+    for (entry_t *e; (e = kubelet_next_entry(self, &at));) e->seen = false;
     DIR *dir = opendir(self->args.manifest_dir);
     for (const struct dirent *one; dir && (one = readdir(dir)) && read < MANIFESTS_MAX;) {
         if (!is_manifest(one->d_name)) continue;
@@ -109,38 +114,40 @@ void kubelet_static_read(actor_t *me) {
     }
     if (dir) closedir(dir);
     at = 0;
-    while (imap_next(&self->by_number, &at, &number, &value)) {
-        entry_t *e = value;
+    for (entry_t *e; (e = kubelet_next_entry(self, &at));)
         if (e->is_static && !e->seen && !e->gone) e->gone = e->dirty = self->stirred = true;
-    }
     // The folder's events come at once; the timer is for file systems that tell of nothing.
-    actor_timer(me, K_TIMER_MANIFESTS, LOOK_AGAIN_MS);
+    actor_timer(me, module_tag(MODULE_STATIC, TAG_MANIFESTS), LOOK_AGAIN_MS);
 }
 
-void kubelet_static_start(actor_t *me) {
+static void start(actor_t *me) {
     kubelet_t *self = actor_state(me);
+    kubelet_static_t *k = module_state(me, MODULE_STATIC);
     if (is_empty(self->args.manifest_dir)) return;
-    kubelet_static_read(me);
+    read_manifests(me);
     if (self->args.simulated) return;
-    self->manifests_fd = inotify_init1(IN_NONBLOCK | IN_CLOEXEC);
-    if (self->manifests_fd < 0) return;
-    if (inotify_add_watch(self->manifests_fd, self->args.manifest_dir,
+    k->manifests_fd = inotify_init1(IN_NONBLOCK | IN_CLOEXEC);
+    k->has_fd = k->manifests_fd >= 0;
+    if (!k->has_fd) return;
+    if (inotify_add_watch(k->manifests_fd, self->args.manifest_dir,
                           IN_CLOSE_WRITE | IN_MOVED_FROM | IN_MOVED_TO | IN_DELETE) >= 0)
-        actor_watch_fd(me, self->manifests_fd, EPOLLIN);
+        actor_watch_fd(me, k->manifests_fd, EPOLLIN);
 }
 
-void kubelet_static_fd(actor_t *me) {
-    kubelet_t *self = actor_state(me);
+static void on_fd(actor_t *me, int fd, uint32_t epoll_events) {
+    kubelet_static_t *k = module_state(me, MODULE_STATIC);
+    if (!k->has_fd || fd != k->manifests_fd) return;
     char events[4096];
-    while (read(self->manifests_fd, events, sizeof events) > 0) {}
-    actor_timer(me, K_TIMER_MANIFESTS, SETTLE_MS); // an editor's save is several events
+    while (read(k->manifests_fd, events, sizeof events) > 0) {}
+    actor_timer(me, module_tag(MODULE_STATIC, TAG_MANIFESTS),
+                SETTLE_MS); // an editor's save is several events
 }
 
-void kubelet_static_end(actor_t *me) {
-    kubelet_t *self = actor_state(me);
-    if (self->manifests_fd < 0) return;
-    actor_unwatch_fd(me, self->manifests_fd);
-    close(self->manifests_fd);
+static void stop(actor_t *me) {
+    kubelet_static_t *k = module_state(me, MODULE_STATIC);
+    if (!k->has_fd) return;
+    actor_unwatch_fd(me, k->manifests_fd);
+    close(k->manifests_fd);
 }
 
 // ---- mirrors ----------------------------------------------------------------------------------
@@ -167,24 +174,45 @@ void kubelet_mirror_changed(actor_t *me, const record_t *was, const record_t *is
     bool unwanted = is && (!e || e->gone || object_meta_read(is->object)->deletiontimestamp);
     if (!unwanted || !informer_is_synced(self->pods)) return;
     api_delete_options_t options = {.uid = is->uid, .has_grace = true, .grace_seconds = 0};
-    api_delete(me, &pod_kind, is->namespace_, is->name, &options, K_TAG_MIRROR_DELETE);
+    api_delete(me, &pod_kind, is->namespace_, is->name, &options, 0);
 }
 
-// In settle: each static pod that is known to have no mirror gets one.
-void kubelet_mirrors_sync(actor_t *me) {
+// Each static pod that is known to have no mirror gets one.
+static void settle(actor_t *me) {
     kubelet_t *self = actor_state(me);
     size_t at = 0;
-    uint64_t number;
-    void *value;
     if (is_empty(self->args.manifest_dir) || !self->registered || !informer_is_synced(self->pods))
         return;
-    while (imap_next(&self->by_number, &at, &number, &value)) {
-        entry_t *e = value;
+    for (entry_t *e; (e = kubelet_next_entry(self, &at));) {
         if (!e->is_static || e->gone || e->record || e->mirroring) continue;
         Core__Pod *pod = msg_dup(actor_arena(me), e->own->object);
         object_set_annotation(actor_arena(me), &pod->base, KUBELET_MIRROR, e->uid);
         pod->metadata->uid = NULL;
         e->mirroring = true;
-        api_create(me, &pod_kind, &pod->base, kubelet_pod_tag(e, K_TAG_POD_MIRROR));
+        api_create(me, &pod_kind, &pod->base, module_tag(MODULE_STATIC, e->number));
     }
 }
+
+static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
+    const kubelet_t *self = actor_state(me);
+    const entry_t *e = imap_get(&self->by_number, tag_id(msg->tag));
+    if (!e) return;
+    log_debug(actor_address(me), "mirror of %s: %s", e->address,
+              api_failure(actor_arena(me), failure->body).why);
+    actor_timer(me, msg->tag, KUBELET_RETRY_MS);
+}
+
+static void on_timer(actor_t *me, uint64_t id) {
+    const kubelet_t *self = actor_state(me);
+    entry_t *e = imap_get(&self->by_number, id);
+    if (e) e->mirroring = false;
+    if (id == TAG_MANIFESTS) read_manifests(me);
+}
+
+const module_t kubelet_static_module = {.state_size = sizeof(kubelet_static_t),
+                                        .start = start,
+                                        .stop = stop,
+                                        .settle = settle,
+                                        .on_timer = on_timer,
+                                        .on_failure = on_failure,
+                                        .on_fd = on_fd};

@@ -25,28 +25,35 @@ enum {
     INPUT_MAX_BYTES = 32 << 20, // more than what was under way when it was told to wait
 };
 
+typedef struct {
+    VEC(stream_t *) streams;
+    uint64_t stream_next;
+} kubelet_streams_t;
+
 // ---- streams ----------------------------------------------------------------------------------
 uint64_t stream_tag(const stream_t *s, stream_step_t step) {
-    return K_TAG_STREAM + s->number * 16 + step;
+    return module_tag(MODULE_STREAMS, s->number * 16 + step);
 }
 
-static stream_t *by_handle(const kubelet_t *self, uint64_t handle) {
-    for (size_t i = 0; i < self->streams.len; i++)
-        if (self->streams.at[i]->handle == handle) return self->streams.at[i];
+static stream_t *by_handle(actor_t *me, uint64_t handle) {
+    kubelet_streams_t *k = module_state(me, MODULE_STREAMS);
+    for (size_t i = 0; i < k->streams.len; i++)
+        if (k->streams.at[i]->handle == handle) return k->streams.at[i];
     return NULL;
 }
 
-static stream_t *by_tag(const kubelet_t *self, uint64_t tag) {
-    for (size_t i = 0; i < self->streams.len && tag >= K_TAG_STREAM; i++)
-        if (self->streams.at[i]->number == (tag - K_TAG_STREAM) / 16) return self->streams.at[i];
+static stream_t *by_id(actor_t *me, uint64_t id) {
+    kubelet_streams_t *k = module_state(me, MODULE_STREAMS);
+    for (size_t i = 0; i < k->streams.len; i++)
+        if (k->streams.at[i]->number == id / 16) return k->streams.at[i];
     return NULL;
 }
 
 static void stream_free(actor_t *me, stream_t *s) {
-    kubelet_t *self = actor_state(me);
-    for (size_t i = 0; i < self->streams.len; i++) {
-        if (self->streams.at[i] != s) continue;
-        vec_remove(&self->streams, i);
+    kubelet_streams_t *k = module_state(me, MODULE_STREAMS);
+    for (size_t i = 0; i < k->streams.len; i++) {
+        if (k->streams.at[i] != s) continue;
+        vec_remove(&k->streams, i);
         break;
     }
     for (int step = 0; step < STEP_MAX; step++)
@@ -128,13 +135,13 @@ static void ask_containers(actor_t *me, const stream_t *s, const char *uid) {
 }
 
 stream_t *stream_add(actor_t *me, const message_t *msg, uint32_t push_window) {
-    kubelet_t *self = actor_state(me);
-    if (self->streams.len >= STREAMS_MAX) {
+    kubelet_streams_t *k = module_state(me, MODULE_STREAMS);
+    if (k->streams.len >= STREAMS_MAX) {
         actor_fail(me, msg, ERR_OVERLOADED, "too many streams on this node");
         return NULL;
     }
     stream_t *s = NEW(stream_t);
-    *s = (stream_t){.number = ++self->stream_next,
+    *s = (stream_t){.number = ++k->stream_next,
                     .handle = actor_stream_accept(me, msg, push_window),
                     .file = -1,
                     .inotify = -1,
@@ -142,7 +149,7 @@ stream_t *stream_add(actor_t *me, const message_t *msg, uint32_t push_window) {
                     .out = -1,
                     .err = -1,
                     .link = {.fd = -1}};
-    vec_push(&self->streams, s);
+    vec_push(&k->streams, s);
     return s;
 }
 
@@ -289,7 +296,7 @@ void kubelet_on_exec(actor_t *me, const message_t *msg, const void *body) {
 
 void kubelet_on_exec_input(actor_t *me, const message_t *msg, const void *body) {
     const Api__ExecInput *input = body;
-    stream_t *s = by_handle(actor_state(me), msg->stream);
+    stream_t *s = by_handle(me, msg->stream);
     if (!s || !s->kind) return;
     s->resized = input->columns > 0;
     if (s->resized) {
@@ -353,42 +360,36 @@ static void listed(actor_t *me, stream_t *s, const Cri__ListContainersResponse *
         stream_end(me, s, ERR_BAD_REQUEST, s->waiting);
 }
 
-bool kubelet_stream_answer(actor_t *me, const message_t *msg, const void *body) {
-    kubelet_t *self = actor_state(me);
-    stream_t *s = by_tag(self, msg->tag);
-    if (!s) return msg->tag >= K_TAG_STREAM; // of one that has ended meanwhile
-    stream_step_t step = (stream_step_t)((msg->tag - K_TAG_STREAM) % 16);
+static void on_reply(actor_t *me, const message_t *msg, const void *body) {
+    stream_t *s = by_id(me, tag_id(msg->tag));
+    if (!s) return; // it has ended meanwhile
+    stream_step_t step = (stream_step_t)(tag_id(msg->tag) % 16);
     if (step == STEP_LIST)
         listed(me, s, body);
     else
         s->kind->heard(me, s, step, body);
-    return true;
 }
 
-bool kubelet_stream_failure(actor_t *me, const message_t *msg, err_t err, const char *why) {
-    kubelet_t *self = actor_state(me);
-    stream_t *s = by_tag(self, msg->tag);
-    if (!s) return msg->tag >= K_TAG_STREAM;
-    stream_step_t step = (stream_step_t)((msg->tag - K_TAG_STREAM) % 16);
+static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
+    stream_t *s = by_id(me, tag_id(msg->tag));
+    if (!s) return;
+    stream_step_t step = (stream_step_t)(tag_id(msg->tag) % 16);
+    const char *why = api_failure(actor_arena(me), failure->body).why;
     if (step == STEP_LIST)
-        stream_end(me, s, err, why);
+        stream_end(me, s, failure->err, why);
     else
-        s->kind->failed(me, s, step, err, why);
-    return true;
+        s->kind->failed(me, s, step, failure->err, why);
 }
 
-bool kubelet_stream_timer(actor_t *me, uint64_t tag) {
-    kubelet_t *self = actor_state(me);
-    if (tag < K_TAG_STREAM) return false;
-    stream_t *s = by_tag(self, tag);
-    if (!s) return true;
+static void on_timer(actor_t *me, uint64_t id) {
+    stream_t *s = by_id(me, id);
+    if (!s) return;
     if (!s->kind) { // a log: STEP_POLL
-        if (s->inotify < 0) actor_timer(me, tag, FOLLOW_POLL_MS);
+        if (s->inotify < 0) actor_timer(me, stream_tag(s, STEP_POLL), FOLLOW_POLL_MS);
         pump_log(me, s);
     } else if (s->kind->timer) {
-        s->kind->timer(me, s, (stream_step_t)((tag - K_TAG_STREAM) % 16));
+        s->kind->timer(me, s, (stream_step_t)(id % 16));
     }
-    return true;
 }
 
 // The log grew, or moved aside: then the rest of the old file comes before the new one.
@@ -408,10 +409,10 @@ static void log_changed(actor_t *me, stream_t *s) {
     pump_log(me, s);
 }
 
-void kubelet_stream_fd(actor_t *me, int fd, uint32_t events) {
-    kubelet_t *self = actor_state(me);
-    for (size_t i = 0; i < self->streams.len; i++) {
-        stream_t *s = self->streams.at[i];
+static void on_fd(actor_t *me, int fd, uint32_t events) {
+    kubelet_streams_t *k = module_state(me, MODULE_STREAMS);
+    for (size_t i = 0; i < k->streams.len; i++) {
+        stream_t *s = k->streams.at[i];
         if (fd == s->inotify) {
             log_changed(me, s);
             return;
@@ -423,9 +424,8 @@ void kubelet_stream_fd(actor_t *me, int fd, uint32_t events) {
     }
 }
 
-void kubelet_on_stream_credit(actor_t *me, const message_t *msg, const void *body) {
-    kubelet_t *self = actor_state(me);
-    stream_t *s = by_handle(self, ((const Actor__StreamCredit *)body)->stream);
+static void on_client_credit(actor_t *me, uint64_t handle) {
+    stream_t *s = by_handle(me, handle);
     if (!s) return;
     if (s->kind)
         s->kind->credit(me, s);
@@ -433,9 +433,8 @@ void kubelet_on_stream_credit(actor_t *me, const message_t *msg, const void *bod
         pump_log(me, s);
 }
 
-void kubelet_on_stream_gone(actor_t *me, const message_t *msg, const void *body) {
-    kubelet_t *self = actor_state(me);
-    stream_t *s = by_handle(self, ((const Actor__StreamGone *)body)->stream);
+static void on_client_gone(actor_t *me, uint64_t handle) {
+    stream_t *s = by_handle(me, handle);
     if (!s) return;
     s->is_gone = true;
     if (s->kind && s->kind->gone)
@@ -446,9 +445,9 @@ void kubelet_on_stream_gone(actor_t *me, const message_t *msg, const void *body)
 
 // A container ended: who follows its log, or has joined it, gets the rest, then the end.
 void kubelet_stream_container_ended(actor_t *me, const Node__ContainerChange *deleted) {
-    kubelet_t *self = actor_state(me);
-    for (size_t i = self->streams.len; i-- > 0;) {
-        stream_t *s = self->streams.at[i];
+    kubelet_streams_t *k = module_state(me, MODULE_STREAMS);
+    for (size_t i = k->streams.len; i-- > 0;) {
+        stream_t *s = k->streams.at[i];
         if (!s->id || !streq(s->id, deleted->id)) continue;
         if (s->kind) {
             if (s->kind->deleted) s->kind->deleted(me, s, deleted);
@@ -459,10 +458,20 @@ void kubelet_stream_container_ended(actor_t *me, const Node__ContainerChange *de
     }
 }
 
-void kubelet_streams_end(actor_t *me) {
-    kubelet_t *self = actor_state(me);
-    while (self->streams.len) {
-        self->streams.at[self->streams.len - 1]->is_gone = true;
-        stream_free(me, self->streams.at[self->streams.len - 1]);
+static void stop(actor_t *me) {
+    kubelet_streams_t *k = module_state(me, MODULE_STREAMS);
+    while (k->streams.len) {
+        k->streams.at[k->streams.len - 1]->is_gone = true;
+        stream_free(me, k->streams.at[k->streams.len - 1]);
     }
+    vec_done(&k->streams);
 }
+
+const module_t kubelet_streams_module = {.state_size = sizeof(kubelet_streams_t),
+                                         .stop = stop,
+                                         .on_timer = on_timer,
+                                         .on_other_reply = on_reply,
+                                         .on_failure = on_failure,
+                                         .on_client_credit = on_client_credit,
+                                         .on_client_gone = on_client_gone,
+                                         .on_fd = on_fd};

@@ -11,27 +11,26 @@ enum {
     CALL_MS = 3 * 1000,
 };
 
-struct usage {
+typedef struct {
     VEC(caller_t *) callers;
     blob_t *look; // the last ListContainerStatsResponse; NULL: none
     machine_use_t machine;
     blob_t *answer; // NULL: none
     int64_t answered_ms;
     bool is_looking;
-};
+} kubelet_usage_t;
 
 static void look(actor_t *me) {
     kubelet_t *self = actor_state(me);
-    self->usage->is_looking = true;
+    kubelet_usage_t *u = module_state(me, MODULE_USAGE);
+    u->is_looking = true;
     Cri__ListContainerStatsRequest request = {.base.descriptor =
                                                   &cri__list_container_stats_request__descriptor};
-    actor_ask(me, self->runtime_address, &request.base, CALL_MS, K_TAG_USAGE);
+    actor_ask(me, self->runtime_address, &request.base, CALL_MS, module_tag(MODULE_USAGE, 0));
 }
 
 void kubelet_on_measure(actor_t *me, const message_t *msg, const void *body) {
-    kubelet_t *self = actor_state(me);
-    if (!self->usage) self->usage = NEW(struct usage);
-    struct usage *u = self->usage;
+    kubelet_usage_t *u = module_state(me, MODULE_USAGE);
     if (u->answer && actor_now_ms(me) - u->answered_ms < FRESH_MS) {
         caller_t *caller = actor_keep_caller(me, msg);
         caller_reply_blob(me, &caller, &usage__node_usage__descriptor, u->answer);
@@ -41,15 +40,15 @@ void kubelet_on_measure(actor_t *me, const message_t *msg, const void *body) {
     if (!u->is_looking) look(me);
 }
 
-static void answer_all(actor_t *me, struct usage *u) {
+static void answer_all(actor_t *me, kubelet_usage_t *u) {
     for (size_t i = 0; i < u->callers.len; i++)
         caller_reply_blob(me, &u->callers.at[i], &usage__node_usage__descriptor, u->answer);
     vec_reset(&u->callers);
 }
 
-void kubelet_on_stats(actor_t *me, const message_t *msg, const void *body) {
+static void on_stats(actor_t *me, const message_t *msg, const void *body) {
     kubelet_t *self = actor_state(me);
-    struct usage *u = self->usage;
+    kubelet_usage_t *u = module_state(me, MODULE_USAGE);
     arena_t *arena = actor_arena(me);
     int64_t wall_ms = actor_wall_ms(me);
     usage_look_t now = {body, self->args.simulated ? (machine_use_t){.wall_ms = wall_ms}
@@ -66,28 +65,35 @@ void kubelet_on_stats(actor_t *me, const message_t *msg, const void *body) {
         u->is_looking = false;
         answer_all(me, u);
     } else {
-        actor_timer(me, K_TIMER_USAGE, WINDOW_MS);
+        actor_timer(me, module_tag(MODULE_USAGE, 0), WINDOW_MS);
     }
     blob_unref(&u->look);
     u->look = blob_ref(msg->body);
     u->machine = now.machine;
 }
 
-void kubelet_usage_again(actor_t *me) { look(me); }
+static void on_timer(actor_t *me, uint64_t id) { look(me); }
 
-void kubelet_usage_failed(actor_t *me, err_t err, const char *why) {
-    struct usage *u = ((kubelet_t *)actor_state(me))->usage;
+static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
+    kubelet_usage_t *u = module_state(me, MODULE_USAGE);
+    const char *why = api_failure(actor_arena(me), failure->body).why;
     u->is_looking = false;
-    for (size_t i = 0; i < u->callers.len; i++) caller_fail(me, &u->callers.at[i], err, why);
+    for (size_t i = 0; i < u->callers.len; i++)
+        caller_fail(me, &u->callers.at[i], failure->err, why);
     vec_reset(&u->callers);
 }
 
-void kubelet_usage_end(actor_t *me) {
-    struct usage *u = x_steal(&((kubelet_t *)actor_state(me))->usage);
-    if (!u) return;
+static void stop(actor_t *me) {
+    kubelet_usage_t *u = module_state(me, MODULE_USAGE);
     for (size_t i = 0; i < u->callers.len; i++) caller_drop(&u->callers.at[i]);
     vec_done(&u->callers);
     blob_unref(&u->look);
     blob_unref(&u->answer);
-    free(u);
 }
+
+const module_t kubelet_usage_module = {.state_size = sizeof(kubelet_usage_t),
+                                       .stop = stop,
+                                       .on_timer = on_timer,
+                                       .replies = {{&cri__list_container_stats_response__descriptor,
+                                                    on_stats}},
+                                       .on_failure = on_failure};

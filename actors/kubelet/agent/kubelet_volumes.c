@@ -14,6 +14,12 @@
 #include "runtime/format/json_writer.h"
 #include <unistd.h>
 
+typedef struct {
+    informer_t *volumes; // NULL: no pod has used a claim yet
+    char *removing;      // the volume whose folder is being removed; NULL: none
+    bool volumes_dirty;
+} kubelet_volumes_t;
+
 // ---- which volume is next -----------------------------------------------------------------------
 static bool has_finalizer(const record_t *r) {
     const Meta__ObjectMeta *meta = object_meta_read(r->object);
@@ -35,21 +41,22 @@ static bool is_to_be_removed(actor_t *me, const record_t *r) {
 }
 
 static void on_volume(void *arg, const record_t *was, const record_t *is) {
-    kubelet_t *self = actor_state(arg);
-    self->volumes_dirty |= !is || object_meta_read(is->object)->deletiontimestamp;
+    kubelet_volumes_t *k = module_state(arg, MODULE_VOLUMES);
+    k->volumes_dirty |= !is || object_meta_read(is->object)->deletiontimestamp;
 }
 
 static void follow(actor_t *me) {
     kubelet_t *self = actor_state(me);
-    if (self->volumes || self->args.simulated) return;
-    self->volumes =
-        informers_add(&self->informers,
-                      &(informer_spec_t){.kind = &persistentvolume_kind, .tag = K_TAG_VOLUMES});
-    informer_subscribe(self->volumes, on_volume, me);
-    informer_start(self->volumes, me);
+    kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
+    if (k->volumes || self->args.simulated) return;
+    k->volumes = informers_add(&self->informers,
+                               &(informer_spec_t){.kind = &persistentvolume_kind,
+                                                  .tag = kubelet_informer_tag(MODULE_VOLUMES)});
+    informer_subscribe(k->volumes, on_volume, me);
+    informer_start(k->volumes, me);
 }
 
-void kubelet_volumes_start(actor_t *me) {
+static void start(actor_t *me) {
     kubelet_t *self = actor_state(me);
     const char *folder = arena_printf(actor_arena(me), "%s/" VOLUMES_FOLDER, self->args.data_dir);
     if (!self->args.simulated && access(folder, F_OK) == 0) follow(me);
@@ -69,18 +76,19 @@ static void drop_finalizer(actor_t *me, const record_t *r) {
         if (!streq(meta->finalizers[i], LOCAL_PATH)) json_addf(&json, ",'%s'", meta->finalizers[i]);
     text_add(&json, "]}}");
     api_patch(me, &persistentvolume_kind, NULL, r->name, NULL, API__PATCH__TYPE__MERGE,
-              text_str(&json), r->revision, K_TAG_VOLUME);
+              text_str(&json), r->revision, module_tag(MODULE_VOLUMES, 0));
 }
 
-void kubelet_volumes_sync(actor_t *me) {
+static void settle(actor_t *me) {
     kubelet_t *self = actor_state(me);
-    if (!self->volumes_dirty || self->removing) return;
-    self->volumes_dirty = false;
-    records_t all = informer_all(self->volumes);
-    for (size_t i = 0; i < all.len && !self->removing; i++) {
+    kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
+    if (self->args.simulated || !k->volumes_dirty || k->removing) return;
+    k->volumes_dirty = false;
+    records_t all = informer_all(k->volumes);
+    for (size_t i = 0; i < all.len && !k->removing; i++) {
         if (!is_to_be_removed(me, all.at[i])) continue;
         const Core__PersistentVolume *volume = RECORD_AS(Core__PersistentVolume, all.at[i]);
-        self->removing = str_dup(all.at[i]->name);
+        k->removing = str_dup(all.at[i]->name);
         if (!streq(or_empty(volume->spec->persistentvolumereclaimpolicy), "Delete")) {
             drop_finalizer(me, all.at[i]);
             return;
@@ -91,20 +99,20 @@ void kubelet_volumes_sync(actor_t *me) {
                                    .n_paths = 1,
                                    .paths = &path};
         actor_ask(me, arena_printf(actor_arena(me), "host/%s", actor_name(me)), &remove.base,
-                  KUBELET_VOLUME_TIMEOUT_MS, K_TAG_VOLUME);
+                  KUBELET_VOLUME_TIMEOUT_MS, module_tag(MODULE_VOLUMES, 0));
     }
 }
 
 static void next(actor_t *me) {
-    kubelet_t *self = actor_state(me);
-    free(self->removing);
-    self->removing = NULL;
-    self->volumes_dirty = true;
+    kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
+    free(k->removing);
+    k->removing = NULL;
+    k->volumes_dirty = true;
 }
 
-void kubelet_on_folder_removed(actor_t *me, const message_t *msg, const void *body) {
-    kubelet_t *self = actor_state(me);
-    const record_t *r = self->removing ? informer_get(self->volumes, "", self->removing) : NULL;
+static void on_folder_removed(actor_t *me, const message_t *msg, const void *body) {
+    kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
+    const record_t *r = k->removing ? informer_get(k->volumes, "", k->removing) : NULL;
     if (!r) {
         next(me);
         return;
@@ -112,18 +120,30 @@ void kubelet_on_folder_removed(actor_t *me, const message_t *msg, const void *bo
     drop_finalizer(me, r);
 }
 
-bool kubelet_volume_answered(actor_t *me, uint64_t tag, const api_failure_t *failure) {
-    if (tag != K_TAG_VOLUME) return false;
-    if (failure && failure->err != ERR_NOT_FOUND) {
-        log_debug(actor_address(me), "volume folder: %s", failure->why);
-        actor_timer(me, K_TAG_VOLUME, KUBELET_RETRY_MS);
-    } else {
+static void on_patched(actor_t *me, const message_t *msg, const void *body) { next(me); }
+static void on_timer(actor_t *me, uint64_t id) { next(me); }
+
+static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
+    if (failure->err == ERR_NOT_FOUND) {
         next(me);
+        return;
     }
-    return true;
+    log_debug(actor_address(me), "volume folder: %s",
+              api_failure(actor_arena(me), failure->body).why);
+    actor_timer(me, module_tag(MODULE_VOLUMES, 0), KUBELET_RETRY_MS);
 }
 
-bool kubelet_volume_timer(actor_t *me, uint64_t tag) {
-    if (tag == K_TAG_VOLUME) next(me);
-    return tag == K_TAG_VOLUME;
+static void stop(actor_t *me) {
+    kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
+    free(k->removing);
 }
+
+const module_t kubelet_volumes_module = {.state_size = sizeof(kubelet_volumes_t),
+                                         .start = start,
+                                         .stop = stop,
+                                         .settle = settle,
+                                         .on_timer = on_timer,
+                                         .replies = {{&node__host_remove_reply__descriptor,
+                                                      on_folder_removed},
+                                                     {&api__reply__descriptor, on_patched}},
+                                         .on_failure = on_failure};

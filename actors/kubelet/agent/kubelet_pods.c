@@ -1,0 +1,257 @@
+// kubelet_pods - keeps an entry and a pod actor for each pod of the node, and sends the actor the
+// pod as it is wanted.
+#include "actors/kubelet/agent/kubelet_state.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/base/log.h"
+
+// ---- entries ----------------------------------------------------------------------------------
+entry_t *kubelet_entry(actor_t *me, const char *uid, const char *ns, const char *name) {
+    kubelet_t *self = actor_state(me);
+    entry_t *e = map_get(&self->by_uid, uid);
+    if (e) return e;
+    e = NEW(entry_t);
+    e->number = ++self->entry_next;
+    e->uid = str_dup(uid);
+    e->address = str_printf("pod/%.63s.%.180s.%.40s", ns, name, uid);
+    e->args = (pod_args_t){&self->args, actor_name(me), e->uid};
+    map_put(&self->by_uid, e->uid, e);
+    imap_put(&self->by_number, e->number, e);
+    return e;
+}
+
+void kubelet_entry_drop(actor_t *me, entry_t *e) {
+    kubelet_t *self = actor_state(me);
+    if (e->spawned) {
+        actor_demonitor(me, e->address);
+        actor_stop_child(me, e->address);
+    }
+    size_t at = 0;
+    const char *id;
+    void *owner;
+    while (map_next(&self->owners, &at, &id, &owner))
+        if (owner == e) map_remove(&self->owners, id);
+    map_remove(&self->by_uid, e->uid);
+    map_remove(&self->on_runtime, e->uid);
+    imap_remove(&self->by_number, e->number);
+    kubelet_resize_done(self, e);
+    self->room_changed = true;
+    record_unref((record_t **)&e->record);
+    record_unref((record_t **)&e->own);
+    blob_unref(&e->status);
+    blob_unref(&e->sent);
+    free(e->eviction);
+    free(e->uid);
+    free(e->address);
+    free(e);
+}
+
+void kubelet_on_pod_changed(void *arg, const record_t *was, const record_t *is) {
+    actor_t *me = arg;
+    kubelet_t *self = actor_state(me);
+    if (kubelet_is_mirror(is ? is : was)) {
+        kubelet_mirror_changed(me, was, is);
+        return;
+    }
+    // A pod of the same name may be another one: compare the UIDs.
+    if (was && (!is || !streq(was->uid, is->uid))) {
+        entry_t *old = map_get(&self->by_uid, was->uid);
+        if (old) {
+            record_unref((record_t **)&old->record);
+            if (!old->own) old->own = record_ref(was);
+            old->gone = old->dirty = self->stirred = true;
+        }
+    }
+    if (!is) return;
+    entry_t *e = kubelet_entry(me, is->uid, is->namespace_, is->name);
+    self->room_changed = true;
+    record_unref((record_t **)&e->record);
+    e->record = record_ref(is);
+    kubelet_volumes_of_pod(me, RECORD_AS(Core__Pod, is));
+    e->gone = false;
+    e->dirty = e->doubted = self->stirred = true;
+}
+
+// ---- wishes -----------------------------------------------------------------------------------
+static void drop_record(void *record) { record_unref(&(record_t *){record}); }
+
+void kubelet_send_wish(actor_t *me, entry_t *e, bool with_pod) {
+    kubelet_t *self = actor_state(me);
+    Node__PodWish wish = {.base.descriptor = &node__pod_wish__descriptor,
+                          .gone = e->gone,
+                          .grace_seconds = KUBELET_ORPHAN_GRACE_S,
+                          .eviction = or_empty(e->eviction),
+                          .network_ready = self->told_network_ready,
+                          .fresh = !map_get(&self->on_runtime, e->uid)};
+    if (with_pod) {
+        const record_t *pod = e->granted && !e->gone       ? e->granted
+                              : e->record && !e->is_static ? e->record
+                                                           : e->own;
+        wish.resize_reason = or_empty(e->resize_reason);
+        wish.resize_message = or_empty(e->resize_message);
+        blob_t *blob =
+            blob_with(msg_pack(actor_arena(me), &wish.base), record_ref(pod), drop_record);
+        actor_ask_blob(me, e->address, wish.base.descriptor, blob, KUBELET_HEARD_TIMEOUT_MS,
+                       kubelet_pod_tag(e, POD_TAG_WISH));
+        blob_unref(&blob);
+    } else {
+        actor_ask(me, e->address, &wish.base, KUBELET_HEARD_TIMEOUT_MS,
+                  kubelet_pod_tag(e, POD_TAG_WISH));
+    }
+    // From now on the runtime may have a sandbox of this pod.
+    map_put(&self->on_runtime, e->uid, e);
+}
+
+void kubelet_send_look(actor_t *me, const entry_t *e) {
+    Node__PodLook look = {.base.descriptor = &node__pod_look__descriptor};
+    if (e->spawned)
+        actor_ask(me, e->address, &look.base, KUBELET_HEARD_TIMEOUT_MS,
+                  kubelet_pod_tag(e, POD_TAG_LOOK));
+}
+
+static void spawn_pod(actor_t *me, entry_t *e) {
+    why_t why;
+    if (actor_spawn(me, &pod_actor, strchr(e->address, '/') + 1, &e->args, &why)) {
+        log_error(actor_address(me), "%s", why.text);
+        actor_timer(me, kubelet_pod_tag(e, POD_TAG_RETRY), KUBELET_RETRY_MS);
+        return;
+    }
+    e->spawned = true;
+    actor_monitor(me, e->address);
+}
+
+static void sync_pod(actor_t *me, entry_t *e) {
+    e->dirty = false;
+    if (e->gone && (!e->spawned || e->done)) {
+        kubelet_entry_drop(me, e);
+        return;
+    }
+    if (!e->spawned && !kubelet_takes(me, e)) {
+        kubelet_write_status(me, e);
+        if (e->done) kubelet_delete_pod(me, e);
+        return;
+    }
+    kubelet_resize(me, e);
+    if (!e->spawned) spawn_pod(me, e);
+    if (e->spawned) kubelet_send_wish(me, e, true);
+    if (e->done && e->record)
+        kubelet_delete_pod(me, e); // an evicted pod is done before it is deleted
+}
+
+// Starts an actor for each pod that the runtime has and the API does not. It removes the pod.
+static void take_orphans(actor_t *me) {
+    kubelet_t *self = actor_state(me);
+    for (size_t i = 0; i < self->orphans.len; i++) {
+        record_t *pod = self->orphans.at[i];
+        if (!map_get(&self->by_uid, pod->uid)) {
+            entry_t *e = kubelet_entry(me, pod->uid, pod->namespace_, pod->name);
+            e->own = record_ref(pod);
+            e->gone = true;
+            spawn_pod(me, e);
+            if (e->spawned) kubelet_send_wish(me, e, true);
+            log_info(actor_address(me), "pod %s/%s (%s) is no longer in the API: removed",
+                     pod->namespace_, pod->name, pod->uid);
+        }
+        record_unref(&self->orphans.at[i]);
+    }
+    vec_reset(&self->orphans);
+}
+
+static int64_t created_ms(const entry_t *e) {
+    return e->record ? time_wall_ms(object_meta_read(e->record->object)->creationtimestamp) : 0;
+}
+
+// If several new pods do not fit together, the oldest ones are taken.
+static int by_age(const void *a, const void *b) {
+    const entry_t *x = *(entry_t *const *)a, *y = *(entry_t *const *)b;
+    int64_t x_ms = created_ms(x), y_ms = created_ms(y);
+    if (x_ms != y_ms) return x_ms < y_ms ? -1 : 1;
+    return x->number < y->number ? -1 : x->number > y->number;
+}
+
+static void sync_pods(actor_t *me) {
+    kubelet_t *self = actor_state(me);
+    if (self->room_changed) kubelet_resizes_again(me);
+    self->room_changed = false;
+    if (!self->stirred || !self->known) return;
+    // Static pods start at once. All others wait until the pods of the API are listed.
+    bool is_synced = informer_is_synced(self->pods);
+    if (is_synced) take_orphans(me);
+    self->stirred = !is_synced;
+    VEC(entry_t *) dirty = {0};
+    size_t at = 0;
+    for (entry_t *e; (e = kubelet_next_entry(self, &at));)
+        if (e->dirty && (is_synced || e->is_static)) vec_push(&dirty, e);
+    if (dirty.len > 1) qsort(dirty.at, dirty.len, sizeof *dirty.at, by_age);
+    for (size_t i = 0; i < dirty.len; i++) sync_pod(me, dirty.at[i]);
+    vec_done(&dirty);
+}
+
+// ---- pod actors ---------------------------------------------------------------------------------
+void kubelet_on_owns(actor_t *me, const message_t *msg, const void *body) {
+    kubelet_t *self = actor_state(me);
+    const Node__PodOwns *owns = body;
+    kubelet_confirm(me, msg);
+    entry_t *e = map_get(&self->by_uid, owns->uid);
+    if (e) map_put(&self->owners, owns->id, e);
+    kubelet_images_changed(me);
+}
+
+static void on_up(actor_t *me, const Actor__Up *up) {
+    const kubelet_t *self = actor_state(me);
+    size_t at = 0;
+    for (entry_t *e; (e = kubelet_next_entry(self, &at));) {
+        if (!streq(e->address, up->address)) continue;
+        // A new actor has its wish already. A restarted one has lost it.
+        if (e->up_seen) kubelet_send_wish(me, e, true);
+        e->up_seen = true;
+        return;
+    }
+}
+
+// The pod's actor has not confirmed a message.
+static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
+    const kubelet_t *self = actor_state(me);
+    if (imap_get(&self->by_number, tag_id(msg->tag) / POD_TAGS))
+        actor_timer(me, msg->tag, KUBELET_RETRY_MS);
+}
+
+static void on_timer(actor_t *me, uint64_t id) {
+    kubelet_t *self = actor_state(me);
+    entry_t *e = imap_get(&self->by_number, id / POD_TAGS);
+    uint64_t what = id % POD_TAGS;
+    if (!e) return;
+    if (what == POD_TAG_WISH) {
+        e->dirty = self->stirred = true;
+    } else if (what == POD_TAG_LOOK) {
+        kubelet_send_look(me, e);
+    } else {
+        e->dirty |= !e->spawned;
+        self->stirred |= e->dirty;
+        kubelet_write_status(me, e);
+        if (e->done && e->record) kubelet_delete_pod(me, e);
+    }
+}
+
+static void stop(actor_t *me) {
+    kubelet_t *self = actor_state(me);
+    size_t at = 0;
+    VEC(entry_t *) all = {0};
+    for (entry_t *e; (e = kubelet_next_entry(self, &at));) vec_push(&all, e);
+    for (size_t i = 0; i < all.len; i++) {
+        all.at[i]->spawned = false; // children stop with this actor
+        kubelet_entry_drop(me, all.at[i]);
+    }
+    vec_done(&all);
+    map_done(&self->by_uid);
+    imap_done(&self->by_number);
+    map_done(&self->owners);
+    map_done(&self->on_runtime);
+    for (size_t i = 0; i < self->orphans.len; i++) record_unref(&self->orphans.at[i]);
+    vec_done(&self->orphans);
+}
+
+const module_t kubelet_pods_module = {.stop = stop,
+                                      .settle = sync_pods,
+                                      .on_timer = on_timer,
+                                      .on_failure = on_failure,
+                                      .on_up = on_up};

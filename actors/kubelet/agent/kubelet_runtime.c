@@ -1,0 +1,208 @@
+// kubelet_runtime - follows the state of runtime/NODE and passes its events to the pod actors.
+// Lists sandboxes and containers when it connects and every two minutes, and rotates logs then.
+#include "actors/kubelet/agent/kubelet_state.h"
+#include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/runtime/logs.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/base/log.h"
+#include "runtime/io/logfile.h"
+
+typedef struct {
+    size_t listing; // replies that are still missing
+    bool listing_failed, runtime_seen;
+} kubelet_runtime_t;
+
+// ---- lists --------------------------------------------------------------------------------------
+static void list_runtime(actor_t *me) {
+    kubelet_t *self = actor_state(me);
+    kubelet_runtime_t *k = module_state(me, MODULE_RUNTIME);
+    if (k->listing) { // its result may be older than the cause of this call
+        actor_timer(me, module_tag(MODULE_RUNTIME, 0), KUBELET_RETRY_MS);
+        return;
+    }
+    kubelet_images_changed(me);
+    k->listing = 2;
+    k->listing_failed = false;
+    Cri__ListPodSandboxRequest sandboxes = {.base.descriptor =
+                                                &cri__list_pod_sandbox_request__descriptor};
+    Cri__ListContainersRequest containers = {.base.descriptor =
+                                                 &cri__list_containers_request__descriptor};
+    actor_ask(me, self->runtime_address, &sandboxes.base, KUBELET_LOOK_TIMEOUT_MS,
+              module_tag(MODULE_RUNTIME, 0));
+    actor_ask(me, self->runtime_address, &containers.base, KUBELET_LOOK_TIMEOUT_MS,
+              module_tag(MODULE_RUNTIME, 0));
+    actor_timer(me, module_tag(MODULE_RUNTIME, 0), KUBELET_RELIST_MS);
+}
+
+static void list_done(actor_t *me) {
+    kubelet_t *self = actor_state(me);
+    kubelet_runtime_t *k = module_state(me, MODULE_RUNTIME);
+    assert(k->listing);
+    if (--k->listing) return;
+    if (k->listing_failed) { // ignore a partial list: a missing container may still exist
+        actor_timer(me, module_tag(MODULE_RUNTIME, 0), KUBELET_RETRY_MS);
+        return;
+    }
+    if (!self->known) {
+        self->known = true;
+        return;
+    }
+    // After a later list, each pod actor checks its own containers.
+    size_t at = 0;
+    for (entry_t *e; (e = kubelet_next_entry(self, &at));) kubelet_send_look(me, e);
+}
+
+// Returns a pod with a sandbox's metadata, which is enough to find and remove its leftovers.
+static record_t *pod_of_labels(arena_t *arena, const char *ns, const char *name, const char *uid) {
+    Core__Pod *pod = MSG_NEW(arena, Core__Pod, core__pod__descriptor);
+    Meta__ObjectMeta *meta = object_meta(arena, &pod->base);
+    meta->name = name;
+    meta->namespace_ = ns;
+    meta->uid = uid;
+    pod->spec = MSG_NEW(arena, Core__PodSpec, core__pod_spec__descriptor);
+    return record_new(&pod->base);
+}
+
+static void on_list_sandboxes(actor_t *me, const message_t *msg, const void *body) {
+    kubelet_t *self = actor_state(me);
+    const Cri__ListPodSandboxResponse *list = body;
+    bool orphans_wanted = !self->known;
+    for (size_t i = 0; i < list->n_items; i++) {
+        const Cri__PodSandboxMetadata *m = list->items[i]->metadata;
+        if (!m || is_empty(m->uid)) continue;
+        if (!map_get(&self->on_runtime, m->uid)) {
+            map_put(&self->on_runtime, m->uid, self);
+            if (orphans_wanted)
+                vec_push(&self->orphans,
+                         pod_of_labels(actor_arena(me), m->namespace_, m->name, m->uid));
+        }
+    }
+    list_done(me);
+}
+
+static const char *label_of(const Cri__Container *c, const char *key) {
+    for (size_t i = 0; i < c->n_labels; i++)
+        if (streq(c->labels[i]->key, key)) return c->labels[i]->value;
+    return "";
+}
+
+static void rotate_runtime_log(actor_t *me) {
+    kubelet_t *self = actor_state(me);
+    why_t why;
+    if (logfile_turn(arena_printf(actor_arena(me), "%s/containerd.log", self->args.data_dir),
+                     self->args.log_max_bytes, &why))
+        log_warn(actor_address(me), "%s", why.text);
+}
+
+// Rotates the container's log if it is too large.
+static void rotate_log(actor_t *me, const Cri__Container *c) {
+    kubelet_t *self = actor_state(me);
+    arena_t *arena = actor_arena(me);
+    if (c->state != CRI__CONTAINER_STATE__CONTAINER_RUNNING || !c->metadata) return;
+    const char *dir = pod_log_dir(&self->args, label_of(c, LABEL_POD_NAMESPACE),
+                                  label_of(c, LABEL_POD_NAME), label_of(c, LABEL_POD_UID), arena);
+    const char *path =
+        arena_printf(arena, "%s/%s/%u.log", dir, c->metadata->name, c->metadata->attempt);
+    if (!logs_rotate(path, self->args.log_max_bytes, self->args.log_files_max)) return;
+    Cri__ReopenContainerLogRequest reopen = {.base.descriptor =
+                                                 &cri__reopen_container_log_request__descriptor,
+                                             .container_id = c->id};
+    actor_ask(me, self->runtime_address, &reopen.base, KUBELET_LOOK_TIMEOUT_MS, 0);
+}
+
+static void on_list_containers(actor_t *me, const message_t *msg, const void *body) {
+    kubelet_t *self = actor_state(me);
+    const Cri__ListContainersResponse *list = body;
+    for (size_t i = 0; i < list->n_containers; i++) {
+        const char *uid = label_of(list->containers[i], LABEL_POD_UID);
+        if (!is_empty(uid) && !map_get(&self->on_runtime, uid))
+            map_put(&self->on_runtime, uid, self);
+        if (!is_empty(uid) && !self->args.simulated) rotate_log(me, list->containers[i]);
+    }
+    if (!self->args.simulated) rotate_runtime_log(me);
+    list_done(me);
+}
+
+static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
+    kubelet_runtime_t *k = module_state(me, MODULE_RUNTIME);
+    k->listing_failed = true;
+    list_done(me);
+}
+
+static void on_timer(actor_t *me, uint64_t id) { list_runtime(me); }
+
+// ---- state and events ---------------------------------------------------------------------------
+void kubelet_on_runtime_state(actor_t *me, const message_t *msg, const void *body) {
+    kubelet_t *self = actor_state(me);
+    const Node__RuntimeState *now = body;
+    kubelet_confirm(me, msg);
+    bool session_changed = now->session != self->runtime.session;
+    bool was_ready = self->runtime.ready;
+    if (now->ready)
+        self->runtime_lost_ms = 0;
+    else if (was_ready)
+        self->runtime_lost_ms = actor_now_ms(me);
+    char *name = str_dup(now->name), *version = str_dup(now->version),
+         *message = str_dup(now->message);
+    free(self->runtime_name);
+    free(self->runtime_version);
+    free(self->runtime_message);
+    self->runtime = *now;
+    self->runtime.name = self->runtime_name = name;
+    self->runtime.version = self->runtime_version = version;
+    self->runtime.message = self->runtime_message = message;
+    if (self->runtime_lost_ms)
+        kubelet_write_node_in(me, KUBELET_RUNTIME_GRACE_MS);
+    else
+        self->node_dirty = true;
+    if (now->ready && (session_changed || !was_ready)) {
+        list_runtime(me);
+        // List again: an exit is lost if it comes before its pod has reported the container id.
+        actor_timer(me, module_tag(MODULE_RUNTIME, 0), KUBELET_SECOND_LOOK_MS);
+    }
+}
+
+static void send_network(actor_t *me) {
+    kubelet_t *self = actor_state(me);
+    if (self->told_network_ready == kubelet_is_network_ready(me)) return;
+    self->told_network_ready = !self->told_network_ready;
+    size_t at = 0;
+    for (entry_t *e; (e = kubelet_next_entry(self, &at));)
+        if (e->spawned) kubelet_send_wish(me, e, false);
+}
+
+void kubelet_on_container_change(actor_t *me, const message_t *msg, const void *body) {
+    kubelet_t *self = actor_state(me);
+    const Node__ContainerChange *change = body;
+    kubelet_confirm(me, msg);
+    self->container_has_ended |= change->what == NODE__CONTAINER_CHANGE__WHAT__EXITED;
+    const entry_t *e = map_get(&self->owners, change->id);
+    Node__ContainerChange news = *change;
+    news.stdout = news.stderr = (ProtobufCBinaryData){0}; // for streams only
+    if (e && e->spawned)
+        actor_ask(me, e->address, &news.base, KUBELET_HEARD_TIMEOUT_MS,
+                  kubelet_pod_tag(e, POD_TAG_LOOK));
+    if (change->what == NODE__CONTAINER_CHANGE__WHAT__DELETED)
+        kubelet_stream_container_ended(me, change);
+}
+
+static void on_up(actor_t *me, const Actor__Up *up) {
+    kubelet_t *self = actor_state(me);
+    kubelet_runtime_t *k = module_state(me, MODULE_RUNTIME);
+    if (!streq(up->address, self->runtime_address)) return;
+    // A restarted runtime actor has lost the range and its sessions.
+    if (k->runtime_seen) {
+        kubelet_forget_range(me);
+        self->runtime.session = 0;
+    }
+    k->runtime_seen = true;
+}
+
+const module_t kubelet_runtime_module = {
+    .state_size = sizeof(kubelet_runtime_t),
+    .settle = send_network,
+    .on_timer = on_timer,
+    .replies = {{&cri__list_pod_sandbox_response__descriptor, on_list_sandboxes},
+                {&cri__list_containers_response__descriptor, on_list_containers}},
+    .on_failure = on_failure,
+    .on_up = on_up};
