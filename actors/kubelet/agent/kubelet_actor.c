@@ -84,9 +84,9 @@ static void stop(actor_t *me) {
     modules_stop(me);
     informers_done(&self->informers);
     recorder_done(&self->recorder);
-    free(self->runtime_name);
-    free(self->runtime_version);
-    free(self->runtime_message);
+    free((char *)self->runtime.name);
+    free((char *)self->runtime.version);
+    free((char *)self->runtime.message);
     free(self->runtime_address);
     arena_done(&self->arena);
 }

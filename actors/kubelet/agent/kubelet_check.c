@@ -21,8 +21,7 @@ enum {
 enum { TAG_DNS, TAG_PROXY, TAG_HOST };
 
 typedef struct {
-    blob_t *check;       // HostCheckReply: the last check of the machine; NULL: none yet
-    char *checked_range; // the node's pod range that it covers
+    char *checked_range; // the node's pod range that the last check covers
     bool is_checking;
     bool is_fresh;         // the next check is not due yet
     bool is_check_paused;  // after a failure, until the timer
@@ -30,16 +29,11 @@ typedef struct {
     bool is_range_refused; // checked_range overlaps a network of the machine
 } kubelet_check_t;
 
-bool kubelet_is_checked(actor_t *me) {
-    kubelet_check_t *k = module_state(me, MODULE_CHECK);
-    return k->check != NULL;
-}
-
 const Node__HostCheckReply *kubelet_last_check(actor_t *me) {
-    kubelet_check_t *k = module_state(me, MODULE_CHECK);
-    return k->check ? msg_unpack_own(actor_arena(me), &node__host_check_reply__descriptor,
-                                     blob_bytes(k->check))
-                    : NULL;
+    kubelet_t *self = actor_state(me);
+    return self->check ? msg_unpack_own(actor_arena(me), &node__host_check_reply__descriptor,
+                                        blob_bytes(self->check))
+                       : NULL;
 }
 
 bool kubelet_may_use_range(actor_t *me, const char *range) {
@@ -54,7 +48,7 @@ bool kubelet_is_network_ready(actor_t *me) {
     const kubelet_t *self = actor_state(me);
     kubelet_check_t *k = module_state(me, MODULE_CHECK);
     return self->runtime.network_ready &&
-           (self->args.simulated || (k->check && !k->is_range_refused));
+           (self->args.simulated || (self->check && !k->is_range_refused));
 }
 
 static const char *address_beside(actor_t *me, const char *role) {
@@ -85,8 +79,7 @@ static void begin_check(actor_t *me) {
     kubelet_check_t *k = module_state(me, MODULE_CHECK);
     Node__NetworkCheck request = {.base.descriptor = &node__network_check__descriptor};
     const char *dns = address_beside(me, "dns");
-    k->is_checking = true;
-    k->is_fresh = true;
+    k->is_checking = k->is_fresh = true;
     if (actor_is_known(me, dns))
         actor_ask(me, dns, &request.base, KUBELET_HEARD_TIMEOUT_MS,
                   module_tag(MODULE_CHECK, TAG_DNS));
@@ -149,8 +142,8 @@ static void on_host_checked(actor_t *me, const message_t *msg, const void *body)
             check->findings[i]->is_error && streq(check->findings[i]->name, HOST_RANGE_FINDING);
     free(k->checked_range);
     k->checked_range = str_dup(check->node_range);
-    blob_unref(&k->check);
-    k->check = blob_ref(msg->body);
+    blob_unref(&self->check);
+    self->check = blob_ref(msg->body);
     int64_t lease_ms = self->args.lease_interval_ms;
     actor_beat(me, module_tag(MODULE_CHECK, 0),
                lease_ms < CHECK_PERIOD_MS ? lease_ms : CHECK_PERIOD_MS);
@@ -184,9 +177,10 @@ static void on_timer(actor_t *me, uint64_t id) {
 }
 
 static void stop(actor_t *me) {
+    kubelet_t *self = actor_state(me);
     kubelet_check_t *k = module_state(me, MODULE_CHECK);
     free(k->checked_range);
-    blob_unref(&k->check);
+    blob_unref(&self->check);
 }
 
 const module_t kubelet_check_module = {

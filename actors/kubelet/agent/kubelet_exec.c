@@ -171,13 +171,11 @@ static bool finish(actor_t *me, stream_t *s) {
     if (!s->exited || ((s->out >= 0 || s->err >= 0) && !s->is_gone)) return false;
     if (!s->is_gone && actor_stream_credit(me, s->handle) == 0) return false;
     stream_say(me, s, API__EXEC_OUTPUT__CHANNEL__EXIT, NULL, 0, s->exit_code, "");
-    kubelet_t *self = actor_state(me);
     Containerd__DeleteProcessRequest request = {.base.descriptor =
                                                     &containerd__delete_process_request__descriptor,
                                                 .container_id = s->id,
                                                 .exec_id = s->exec_id};
-    actor_ask(me, self->runtime_address, &request.base, KUBELET_LOOK_TIMEOUT_MS,
-              stream_tag(s, STEP_DELETE));
+    kubelet_ask_runtime(me, &request.base, stream_tag(s, STEP_DELETE));
     stream_end(me, s, ERR_OK, NULL);
     return true;
 }

@@ -41,7 +41,6 @@ void kubelet_images_changed(actor_t *me) {
 }
 
 static void list_images(actor_t *me) {
-    kubelet_t *self = actor_state(me);
     kubelet_images_t *k = module_state(me, MODULE_IMAGES);
     k->is_list_due = false;
     if (k->is_busy) {
@@ -49,9 +48,8 @@ static void list_images(actor_t *me) {
         return;
     }
     k->is_busy = true;
-    actor_ask(me, self->runtime_address,
-              msg_new(actor_arena(me), &cri__list_images_request__descriptor),
-              KUBELET_LOOK_TIMEOUT_MS, module_tag(MODULE_IMAGES, TAG_LIST));
+    kubelet_ask_runtime(me, msg_new(actor_arena(me), &cri__list_images_request__descriptor),
+                        module_tag(MODULE_IMAGES, TAG_LIST));
 }
 
 void kubelet_images_collect(actor_t *me) {
@@ -75,9 +73,8 @@ static void on_list(actor_t *me, const message_t *msg, const void *body) {
     blob_unref(&self->image_status);
     self->image_status = status;
     k->list = blob_ref(msg->body);
-    actor_ask(me, self->runtime_address,
-              msg_new(actor_arena(me), &cri__list_containers_request__descriptor),
-              KUBELET_LOOK_TIMEOUT_MS, module_tag(MODULE_IMAGES, TAG_LIST));
+    kubelet_ask_runtime(me, msg_new(actor_arena(me), &cri__list_containers_request__descriptor),
+                        module_tag(MODULE_IMAGES, TAG_LIST));
 }
 
 static void add_name(map_t *names, const char *image) {

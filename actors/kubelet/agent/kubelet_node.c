@@ -38,9 +38,9 @@ static node_state_t node_state(actor_t *me, const Core__NodeStatus *known) {
                   actor_now_ms(me) - self->runtime_lost_ms < KUBELET_RUNTIME_GRACE_MS;
     return (node_state_t){.runtime_ready = self->runtime.ready || blinks,
                           .network_ready = self->runtime.network_ready || blinks,
-                          .runtime_name = self->runtime_name,
-                          .runtime_version = self->runtime_version,
-                          .message = self->runtime_message,
+                          .runtime_name = self->runtime.name,
+                          .runtime_version = self->runtime.version,
+                          .message = self->runtime.message,
                           .now_ms = actor_wall_ms(me),
                           .pressure = self->pressure.is_known ? &self->pressure : NULL,
                           .images =
@@ -49,7 +49,7 @@ static node_state_t node_state(actor_t *me, const Core__NodeStatus *known) {
                                                    blob_bytes(self->image_status))
                                   : NULL,
                           .check = kubelet_last_check(me),
-                          .waits_for_check = !kubelet_is_checked(me) && !self->args.simulated};
+                          .waits_for_check = !self->check && !self->args.simulated};
 }
 
 // At our birth the API server is often being born too.
@@ -144,10 +144,11 @@ static const char *given_range(actor_t *me) {
 }
 
 const char *kubelet_wanted_range(actor_t *me) {
+    kubelet_t *self = actor_state(me);
     kubelet_node_t *k = module_state(me, MODULE_NODE);
     const char *range = given_range(me);
     if (!is_empty(range)) return range;
-    return or_empty(kubelet_is_checked(me) ? k->pods_range : pods_range(me)); // reads the disk
+    return or_empty(self->check ? k->pods_range : pods_range(me)); // reads the disk
 }
 
 static void tell_range(actor_t *me) {
@@ -185,7 +186,7 @@ static void stop_sandboxes(actor_t *me) {
         Cri__StopPodSandboxRequest stop = {.base.descriptor =
                                                &cri__stop_pod_sandbox_request__descriptor,
                                            .pod_sandbox_id = id};
-        actor_ask(me, self->runtime_address, &stop.base, KUBELET_LOOK_TIMEOUT_MS, 0);
+        kubelet_ask_runtime(me, &stop.base, 0);
     }
 }
 

@@ -235,13 +235,10 @@ static void on_timer(actor_t *me, uint64_t id) {
 static void stop(actor_t *me) {
     kubelet_t *self = actor_state(me);
     size_t at = 0;
-    VEC(entry_t *) all = {0};
-    for (entry_t *e; (e = kubelet_next_entry(self, &at));) vec_push(&all, e);
-    for (size_t i = 0; i < all.len; i++) {
-        all.at[i]->spawned = false; // children stop with this actor
-        kubelet_entry_drop(me, all.at[i]);
+    for (entry_t *e; (e = kubelet_next_entry(self, &at));) {
+        e->spawned = false; // children stop with this actor
+        kubelet_entry_drop(me, e);
     }
-    vec_done(&all);
     map_done(&self->by_uid);
     imap_done(&self->by_number);
     map_done(&self->owners);

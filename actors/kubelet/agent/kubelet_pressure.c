@@ -130,9 +130,9 @@ static void relieve(actor_t *me, pressure_signal_t first) {
     if (!k->is_relieving) {
         if (k->signal < SIGNAL_COUNT) relieve(me, k->signal + 1);
     } else if (is_of_disk(k->signal)) {
-        actor_ask(me, self->runtime_address,
-                  msg_new(actor_arena(me), &cri__list_container_stats_request__descriptor),
-                  KUBELET_LOOK_TIMEOUT_MS, module_tag(MODULE_PRESSURE, TAG_POD_USE));
+        kubelet_ask_runtime(
+            me, msg_new(actor_arena(me), &cri__list_container_stats_request__descriptor),
+            module_tag(MODULE_PRESSURE, TAG_POD_USE));
     } else {
         list_candidates(me);
         ask_cgroups(me);

@@ -46,10 +46,7 @@ static void stop(actor_t *me) {
     size_t at = 0;
     uint64_t number;
     void *value;
-    while (imap_next(&k->relays, &at, &number, &value)) {
-        caller_t *caller = value;
-        caller_drop(&caller);
-    }
+    while (imap_next(&k->relays, &at, &number, &value)) caller_drop(&(caller_t *){value});
     imap_done(&k->relays);
 }
 

@@ -14,24 +14,19 @@ typedef struct {
 
 // ---- lists --------------------------------------------------------------------------------------
 static void list_runtime(actor_t *me) {
-    kubelet_t *self = actor_state(me);
     kubelet_runtime_t *k = module_state(me, MODULE_RUNTIME);
+    uint64_t tag = module_tag(MODULE_RUNTIME, 0);
     if (k->listing) { // its result may be older than the cause of this call
-        actor_timer(me, module_tag(MODULE_RUNTIME, 0), KUBELET_RETRY_MS);
+        actor_timer(me, tag, KUBELET_RETRY_MS);
         return;
     }
     kubelet_images_changed(me);
     k->listing = 2;
     k->listing_failed = false;
-    Cri__ListPodSandboxRequest sandboxes = {.base.descriptor =
-                                                &cri__list_pod_sandbox_request__descriptor};
-    Cri__ListContainersRequest containers = {.base.descriptor =
-                                                 &cri__list_containers_request__descriptor};
-    actor_ask(me, self->runtime_address, &sandboxes.base, KUBELET_LOOK_TIMEOUT_MS,
-              module_tag(MODULE_RUNTIME, 0));
-    actor_ask(me, self->runtime_address, &containers.base, KUBELET_LOOK_TIMEOUT_MS,
-              module_tag(MODULE_RUNTIME, 0));
-    actor_timer(me, module_tag(MODULE_RUNTIME, 0), KUBELET_RELIST_MS);
+    arena_t *arena = actor_arena(me);
+    kubelet_ask_runtime(me, msg_new(arena, &cri__list_pod_sandbox_request__descriptor), tag);
+    kubelet_ask_runtime(me, msg_new(arena, &cri__list_containers_request__descriptor), tag);
+    actor_timer(me, tag, KUBELET_RELIST_MS);
 }
 
 static void list_done(actor_t *me) {
@@ -66,16 +61,14 @@ static record_t *pod_of_labels(arena_t *arena, const char *ns, const char *name,
 static void on_list_sandboxes(actor_t *me, const message_t *msg, const void *body) {
     kubelet_t *self = actor_state(me);
     const Cri__ListPodSandboxResponse *list = body;
-    bool orphans_wanted = !self->known;
     for (size_t i = 0; i < list->n_items; i++) {
         const Cri__PodSandboxMetadata *m = list->items[i]->metadata;
         if (!m || is_empty(m->uid)) continue;
-        if (!map_get(&self->on_runtime, m->uid)) {
-            map_put(&self->on_runtime, m->uid, self);
-            if (orphans_wanted)
-                vec_push(&self->orphans,
-                         pod_of_labels(actor_arena(me), m->namespace_, m->name, m->uid));
-        }
+        if (map_get(&self->on_runtime, m->uid)) continue;
+        map_put(&self->on_runtime, m->uid, self);
+        if (!self->known)
+            vec_push(&self->orphans,
+                     pod_of_labels(actor_arena(me), m->namespace_, m->name, m->uid));
     }
     list_done(me);
 }
@@ -107,7 +100,7 @@ static void rotate_log(actor_t *me, const Cri__Container *c) {
     Cri__ReopenContainerLogRequest reopen = {.base.descriptor =
                                                  &cri__reopen_container_log_request__descriptor,
                                              .container_id = c->id};
-    actor_ask(me, self->runtime_address, &reopen.base, KUBELET_LOOK_TIMEOUT_MS, 0);
+    kubelet_ask_runtime(me, &reopen.base, 0);
 }
 
 static void on_list_containers(actor_t *me, const message_t *msg, const void *body) {
@@ -142,15 +135,13 @@ void kubelet_on_runtime_state(actor_t *me, const message_t *msg, const void *bod
         self->runtime_lost_ms = 0;
     else if (was_ready)
         self->runtime_lost_ms = actor_now_ms(me);
-    char *name = str_dup(now->name), *version = str_dup(now->version),
-         *message = str_dup(now->message);
-    free(self->runtime_name);
-    free(self->runtime_version);
-    free(self->runtime_message);
+    free((char *)self->runtime.name);
+    free((char *)self->runtime.version);
+    free((char *)self->runtime.message);
     self->runtime = *now;
-    self->runtime.name = self->runtime_name = name;
-    self->runtime.version = self->runtime_version = version;
-    self->runtime.message = self->runtime_message = message;
+    self->runtime.name = str_dup(now->name);
+    self->runtime.version = str_dup(now->version);
+    self->runtime.message = str_dup(now->message);
     if (self->runtime_lost_ms)
         kubelet_write_node_in(me, KUBELET_RUNTIME_GRACE_MS);
     else

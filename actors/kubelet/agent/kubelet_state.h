@@ -83,8 +83,8 @@ typedef struct {
     arena_t arena; // holds the strings of args and facts
     kubelet_args_t args;
     node_facts_t facts;
-    Node__RuntimeState runtime; // strings owned below
-    char *runtime_name, *runtime_version, *runtime_message, *runtime_address;
+    Node__RuntimeState runtime; // owns its strings
+    char *runtime_address;
     const char *host_address; // on a simulated node that of the runtime
     informers_t informers;
     informer_t *pods, *node;
@@ -103,12 +103,18 @@ typedef struct {
     bool container_has_ended; // since the machine was last measured
     map_t on_runtime; // uids that the runtime has something of; value: not NULL
     VEC(record_t *) orphans; // pods made of sandboxes' labels, until the pods are synced
+    blob_t *check;           // HostCheckReply: the last check of the machine; NULL: none yet
     pressure_t pressure;
     blob_t *image_status; // NodeStatus with only its images; NULL: not listed yet
 } kubelet_t;
 
 // Returns the tag for the informer of a module. kubelet_actor.c passes its messages and timers on.
 static inline uint64_t kubelet_informer_tag(size_t row) { return module_tag(MODULE_CLIENTS, row); }
+
+static inline void kubelet_ask_runtime(actor_t *me, const ProtobufCMessage *request, uint64_t tag) {
+    const kubelet_t *self = actor_state(me);
+    actor_ask(me, self->runtime_address, request, KUBELET_LOOK_TIMEOUT_MS, tag);
+}
 
 static inline void kubelet_confirm(actor_t *me, const message_t *msg) {
     actor_reply(me, msg, msg_new(actor_arena(me), &node__heard__descriptor));
@@ -153,7 +159,6 @@ void kubelet_forget_range(actor_t *me); // as told: it will be told again
 void kubelet_on_node_changed(void *arg, const record_t *was, const record_t *is);
 
 // ---- checks of the machine (kubelet_check.c) ----------------------------------------------------
-bool kubelet_is_checked(actor_t *me);
 const Node__HostCheckReply *kubelet_last_check(actor_t *me); // NULL: none
 bool kubelet_may_use_range(actor_t *me, const char *range);
 bool kubelet_is_network_ready(actor_t *me); // pods off the host network may start

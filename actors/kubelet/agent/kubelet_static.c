@@ -139,8 +139,7 @@ static void on_fd(actor_t *me, int fd, uint32_t epoll_events) {
     if (!k->has_fd || fd != k->manifests_fd) return;
     char events[4096];
     while (read(k->manifests_fd, events, sizeof events) > 0) {}
-    actor_timer(me, module_tag(MODULE_STATIC, TAG_MANIFESTS),
-                SETTLE_MS); // an editor's save is several events
+    actor_timer(me, module_tag(MODULE_STATIC, TAG_MANIFESTS), SETTLE_MS); // one save, many events
 }
 
 static void stop(actor_t *me) {

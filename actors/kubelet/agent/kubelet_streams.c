@@ -114,7 +114,6 @@ static const record_t *find_pod(actor_t *me, const message_t *msg, const char *n
 }
 
 static void ask_containers(actor_t *me, const stream_t *s, const char *uid) {
-    kubelet_t *self = actor_state(me);
     Cri__ContainerFilter__LabelSelectorEntry of_uid = {
         .base.descriptor = &cri__container_filter__label_selector_entry__descriptor,
         .key = LABEL_POD_UID,
@@ -130,8 +129,7 @@ static void ask_containers(actor_t *me, const stream_t *s, const char *uid) {
     Cri__ListContainersRequest request = {.base.descriptor =
                                               &cri__list_containers_request__descriptor,
                                           .filter = &filter};
-    actor_ask(me, self->runtime_address, &request.base, KUBELET_LOOK_TIMEOUT_MS,
-              stream_tag(s, STEP_LIST));
+    kubelet_ask_runtime(me, &request.base, stream_tag(s, STEP_LIST));
 }
 
 stream_t *stream_add(actor_t *me, const message_t *msg, uint32_t push_window) {
