@@ -10,7 +10,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-enum { IMPORT_OPS_MAX = 8 * 1024, READ_BYTES_MAX = 1 << 20, APPLY_BYTES_MAX = 8 << 20 };
+enum { READ_BYTES_MAX = 1 << 20, APPLY_BYTES_MAX = 8 << 20 };
 
 static void tell(const progress_t *progress, const char *what, uint64_t done, uint64_t of) {
     if (progress && progress->tell) progress->tell(progress->arg, what, done, of);

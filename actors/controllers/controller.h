@@ -111,7 +111,6 @@ void controller_touch_record(controller_t *c, const record_t *r); // key: the re
 void controller_retry(controller_t *c);
 // Only inside sync: not again for so long, which may be longer than the controller's `rest_ms`.
 void controller_rest(controller_t *c, int64_t rest_ms);
-unsigned controller_failures(const controller_t *c, const char *key);
 
 // Writes on behalf of the key being synced. Each has one outcome.
 void controller_get(controller_t *c, const kind_t *k, const char *ns, const char *name);

@@ -1,5 +1,6 @@
 // controllers - the table of controllers, and what several of them need.
 #include "actors/controllers/rows.h"
+#include "runtime/api/message/repeated.h"
 
 const controller_def_t *const controller_rows[] = {
     &nodeipam_controller,   // node ranges
@@ -36,10 +37,7 @@ const controller_def_t *const controller_rows[] = {
 };
 
 bool object_owners_equal(const Meta__ObjectMeta *a, const Meta__ObjectMeta *b) {
-    if (a->n_ownerreferences != b->n_ownerreferences) return false;
-    for (size_t i = 0; i < a->n_ownerreferences; i++)
-        if (!msg_equal(&a->ownerreferences[i]->base, &b->ownerreferences[i]->base)) return false;
-    return true;
+    return REPEATED_EQUAL(a, b, ownerreferences);
 }
 
 bool object_labels_equal(const Meta__ObjectMeta *a, const Meta__ObjectMeta *b) {

@@ -196,10 +196,6 @@ void controller_retry(controller_t *c) {
     c->retry = true;
 }
 
-unsigned controller_failures(const controller_t *c, const char *key) {
-    return workqueue_failures(&c->queue, key);
-}
-
 // Remembers a write that was just asked for.
 static void remember(controller_t *c, uint64_t ask_id, const kind_t *k, const char *ns,
                      const char *name, write_verb_t verb) {

@@ -1,18 +1,12 @@
 #include "actors/dns/upstreams.h"
 #include "runtime/api/tree/node.h"
+#include "runtime/format/number.h"
 #include <arpa/inet.h>
 
 enum { NODES_MAX = 10 * 1000, ROUTES_MAX = 1000 };
 #define BLANKS " \t\r\n"
 
 // ---- servers -----------------------------------------------------------------------------------
-static bool parse_port(const char *text, in_port_t *ret) {
-    char *end;
-    unsigned long port = strtoul(text, &end, 10);
-    *ret = htons((uint16_t)port);
-    return end != text && !*end && port > 0 && port <= UINT16_MAX;
-}
-
 bool dns_server_parse(const char *text, dns_server_t *ret) {
     char ip[INET6_ADDRSTRLEN];
     bool is_bracketed = *text == '[';
@@ -30,16 +24,16 @@ bool dns_server_parse(const char *text, dns_server_t *ret) {
     snprintf(ip, sizeof ip, "%.*s", (int)(end - text), text);
     *ret = (dns_server_t){0};
     struct sockaddr_in *v4 = (void *)&ret->address;
-    in_port_t number = htons(DNS_PORT);
-    if (port && !parse_port(port, &number)) return false;
+    int64_t number = DNS_PORT;
+    if (port && !number_parse(port, 1, UINT16_MAX, &number)) return false;
     if (!is_bracketed && inet_pton(AF_INET, ip, &v4->sin_addr) == 1) {
         v4->sin_family = AF_INET;
-        v4->sin_port = number;
+        v4->sin_port = htons((uint16_t)number);
         ret->len = sizeof *v4;
         return true;
     }
     ret->address.sin6_family = AF_INET6;
-    ret->address.sin6_port = number;
+    ret->address.sin6_port = htons((uint16_t)number);
     ret->len = sizeof ret->address;
     return inet_pton(AF_INET6, ip, &ret->address.sin6_addr) == 1;
 }

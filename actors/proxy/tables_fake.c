@@ -1,6 +1,7 @@
 // A chain is a key "TABLE CHAIN" and its rules as they were given, a line each.
 #include "actors/proxy/tables_fake.h"
 #include "runtime/base/map.h"
+#include "runtime/base/str_list.h"
 #include "runtime/base/vec.h"
 
 enum { CHAIN_DEPTH_MAX = 8 };
@@ -225,10 +226,6 @@ static void walk(walk_t *w, const char *chain, int depth) {
     }
 }
 
-static int text_order(const void *a, const void *b) {
-    return strcmp(*(const char *const *)a, *(const char *const *)b);
-}
-
 void tables_fake_roads(const tables_fake_t *t, arena_t *arena, table_roads_t *ret_roads) {
     walk_t w = {.tables = t, .arena = arena};
     const text_t *services = map_get(&t->chains, "nat KUBE-SERVICES");
@@ -242,7 +239,7 @@ void tables_fake_roads(const tables_fake_t *t, arena_t *arena, table_roads_t *re
                                  word_behind(arena, line, " --dport "));
         walk(&w, target, 0);
     }
-    if (w.found.len) qsort(w.found.at, w.found.len, sizeof *w.found.at, text_order);
+    str_list_sort(w.found.at, w.found.len);
     *ret_roads = (table_roads_t){arena_dup(arena, w.found.at, w.found.len * sizeof *w.found.at),
                                  w.found.len};
     vec_done(&w.found);

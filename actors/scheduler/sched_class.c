@@ -5,6 +5,7 @@
 #include "runtime/api/helpers/pod_sizes.h"
 #include "runtime/api/values/quantity.h"
 #include "runtime/base/hash.h"
+#include "runtime/base/str_list.h"
 #include "runtime/base/utf8.h"
 
 // ---- requests ----------------------------------------------------------------------------------
@@ -502,10 +503,6 @@ static void count_reason(map_t *counts, const char *text) {
     map_put(counts, text, (void *)(count + 1));
 }
 
-static int by_text(const void *a, const void *b) {
-    return strcmp(*(const char *const *)a, *(const char *const *)b);
-}
-
 // "1 Insufficient cpu, 2 node(s) were unschedulable": sorted as text, count included, as
 // kube-scheduler does it.
 static const char *tally(map_t *counts, arena_t *arena) {
@@ -515,7 +512,7 @@ static const char *tally(map_t *counts, arena_t *arena) {
     void *count;
     while (map_next(counts, &at, &text, &count))
         lines[len++] = arena_printf(arena, "%zu %s", (size_t)(uintptr_t)count, text);
-    qsort(lines, len, sizeof *lines, by_text);
+    str_list_sort(lines, len);
     text_t out = {.arena = arena};
     for (size_t i = 0; i < len; i++) text_addf(&out, "%s%s", i ? ", " : "", lines[i]);
     return text_str(&out);

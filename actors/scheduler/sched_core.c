@@ -811,27 +811,6 @@ const char *sched_name(const sched_t *s) { return s->scheduler_name; }
 size_t sched_nodes_len(const sched_t *s) { return s->nodes_len; }
 size_t sched_pending_len(const sched_t *s) { return s->pending_len + s->nominated.len; }
 
-void sched_explain(sched_t *s, const Core__Pod *pod, text_t *out) {
-    sched_class_t *c = sched_class_take(s, pod);
-    if (sched_class_has_pairs(s, c)) sched_class_judge_pairs(s, c);
-    arena_t arena = {0};
-    const char **names = map_sorted_keys(&s->slot_of);
-    for (size_t i = 0; i < map_len(&s->slot_of); i++) {
-        uint32_t slot = (uint32_t)((uintptr_t)map_get(&s->slot_of, names[i]) - 1);
-        if (!s->nodes[slot].exists) continue;
-        text_addf(out, "%s:", names[i]);
-        sched_reasons_t why = {0};
-        for (const sched_filter_t *f = sched_filters; f->name; f++)
-            if (!f->passes(s, c, slot)) f->explain(s, c, slot, &arena, &why);
-        for (size_t j = 0; j < why.len; j++) text_addf(out, "%s %s", j ? "," : "", why.at[j].text);
-        if (!why.len) text_addf(out, " fits, %d", sched_key(s, c, slot));
-        text_addc(out, '\n');
-    }
-    free(names);
-    arena_done(&arena);
-    sched_class_drop(s, &c);
-}
-
 static void check_class(sched_t *s, sched_class_t *c) {
     assert(c->pods_len > 0 && c->is_listed == (c->pending_len > 0));
     // The tree's answer is that of a look at every node.

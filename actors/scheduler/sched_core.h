@@ -92,9 +92,6 @@ void sched_plan_print(const sched_plan_t *plan, text_t *out);
 const char *sched_name(const sched_t *s); // of the scheduler
 size_t sched_nodes_len(const sched_t *s);
 size_t sched_pending_len(const sched_t *s); // those in back-off too
-// Every reason against every node, a line each, for the person at night: "node-1: Insufficient
-// cpu".
-void sched_explain(sched_t *s, const Core__Pod *pod, text_t *out);
 // Sums hold, trees agree with a fresh look, nobody is placed twice. Asserts; for tests.
 void sched_check(sched_t *s);
 

@@ -7,6 +7,7 @@
 // is in is looked up when nodes change, not then. Kubernetes: InterPodAffinity, PodTopologySpread.
 #include "actors/scheduler/sched_state.h"
 #include "runtime/api/kinds.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/api/selector.h"
 
 enum { TOPOLOGIES_MAX = 64 }; // more come of pods long gone: all are numbered anew
@@ -45,9 +46,7 @@ static bool namespace_matches(const sched_class_t *owner, const sched_class_t *o
                               const Core__PodAffinityTerm *term) {
     if (term->namespaceselector) return true;
     if (!term->n_namespaces) return streq(namespace_of(owner), namespace_of(other));
-    for (size_t i = 0; i < term->n_namespaces; i++)
-        if (streq(or_empty(term->namespaces[i]), namespace_of(other))) return true;
-    return false;
+    return REPEATED_HAS(term, namespaces, namespace_of(other));
 }
 
 static bool term_means(arena_t *arena, const sched_class_t *owner, const sched_class_t *other,

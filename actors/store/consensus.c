@@ -5,7 +5,6 @@
 #include "runtime/base/log.h"
 
 enum {
-    RECOVER_RETRY_MS = 10,
     DISK_ASK_TIMEOUT_MS = 60 * 1000, // a long log on a slow disk
     LOAD_BYTES = 1 << 20,
     WRITE_PART_BYTES = 4 << 20, // of one DiskWrite; MESSAGE_MAX_BYTES is the limit

@@ -5,6 +5,7 @@
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_inner.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/api/message/repeated.h"
 #include "store/raft_wire.h"
 
 // ---- names --------------------------------------------------------------------------------------
@@ -270,10 +271,7 @@ static err_t add(arena_t *arena, Raftpb__Config *config, const void *wish, why_t
     m->name = request->member;
     m->learner = !request->witness; // a witness has nothing to catch up with
     m->witness = request->witness;
-    Raftpb__Member **members = ARENA_ARRAY(arena, Raftpb__Member *, config->n_members + 1);
-    memcpy(members, config->members, config->n_members * sizeof *members);
-    members[config->n_members++] = m;
-    config->members = members;
+    REPEATED_ADD(arena, config, members, m);
     return ERR_OK;
 }
 

@@ -13,6 +13,7 @@
 #include "actors/store/store_inner.h"
 #include "runtime/actor/link_cluster.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/base/log.h"
 
 enum {
@@ -185,10 +186,7 @@ void store_look_at_disk(actor_t *me) {
 
 // ---- alarms -------------------------------------------------------------------------------------
 static void add_alarm(Store__StatusReply *reply, arena_t *arena, const char *text) {
-    const char **alarms = ARENA_ARRAY(arena, const char *, reply->n_alarms + 1);
-    for (size_t i = 0; i < reply->n_alarms; i++) alarms[i] = reply->alarms[i];
-    alarms[reply->n_alarms++] = text;
-    reply->alarms = alarms;
+    REPEATED_ADD(arena, reply, alarms, text);
 }
 
 static void add_foreign_peers(actor_t *me, Store__StatusReply *reply) {

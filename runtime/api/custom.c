@@ -21,15 +21,10 @@ node_t *custom_content(arena_t *arena, const ProtobufCMessage *obj) {
     return tree && tree->type == NODE_MAP ? tree : node_new(arena, NODE_MAP);
 }
 
-static bool is_typed(const node_t *field) {
-    return streq(field->key, "kind") || streq(field->key, "apiVersion") ||
-           streq(field->key, "metadata");
-}
-
 void custom_set_content(arena_t *arena, ProtobufCMessage *obj, const node_t *tree) {
     node_t *rest = node_new(arena, NODE_MAP);
     for (const node_t *field = tree->first; field; field = field->next) {
-        if (is_typed(field)) continue;
+        if (openapi_is_typed_meta(field)) continue;
         node_t *own = arena_dup(arena, field, sizeof *field); // what is below it is shared
         own->next = NULL;
         node_add(rest, own);

@@ -1,6 +1,7 @@
 #include "runtime/api/definitions.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/message/conditions.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/base/text.h"
 #include <ctype.h>
 
@@ -97,9 +98,7 @@ static bool uses_name(const names_of_kind_t *names, const char *name, name_space
     if (space == NAMES_KIND)
         return streq(or_empty(names->kind), name) || streq(or_empty(names->listkind), name);
     if (streq(or_empty(names->plural), name) || streq(or_empty(names->singular), name)) return true;
-    for (size_t i = 0; i < names->n_shortnames; i++)
-        if (streq(names->shortnames[i], name)) return true;
-    return false;
+    return REPEATED_HAS(names, shortnames, name);
 }
 
 typedef struct {

@@ -6,6 +6,7 @@
 #include "runtime/api/selector.h"
 #include "runtime/api/values/names.h"
 #include "runtime/api/message/packed.h"
+#include "runtime/base/str_list.h"
 
 typedef enum { OP_EXISTS, OP_NOT_EXISTS, OP_IN, OP_NOT_IN, OP_GREATER, OP_LESS } op_t;
 typedef struct {
@@ -92,10 +93,6 @@ static bool is_integer(const char *s, int64_t *ret_v) {
     return !*end;
 }
 
-static int value_cmp(const void *a, const void *b) {
-    return strcmp(*(const char *const *)a, *(const char *const *)b);
-}
-
 static err_t check(const requirement_t *r, why_t *why) {
     const char *rule = name_check_qualified(r->key);
     if (rule) return bad_value(why, r->key, rule);
@@ -131,7 +128,7 @@ static err_t add(parser_t *p, const requirement_t *r) {
         if (sel->len) memcpy(grown, sel->at, sel->len * sizeof *grown);
         sel->at = grown;
     }
-    if (r->n_values) qsort((void *)r->values, r->n_values, sizeof *r->values, value_cmp);
+    if (r->n_values) qsort((void *)r->values, r->n_values, sizeof *r->values, str_list_order);
     sel->at[sel->len++] = *r;
     return ERR_OK;
 }
@@ -282,7 +279,7 @@ err_t selector_from_message(arena_t *arena, const Meta__LabelSelector *msg,
 
 // ---- matching -----------------------------------------------------------------------------------
 static bool has_value(const requirement_t *r, const char *value) {
-    return bsearch(&value, r->values, r->n_values, sizeof *r->values, value_cmp) != NULL;
+    return bsearch(&value, r->values, r->n_values, sizeof *r->values, str_list_order) != NULL;
 }
 
 static bool holds(const requirement_t *r, const char *value) {

@@ -3,6 +3,7 @@
 #include "runtime/api/custom.h"
 #include "runtime/api/message/msg_walk.h"
 #include "runtime/api/selector.h"
+#include "runtime/base/str_list.h"
 #include "runtime/base/text.h"
 
 typedef struct {
@@ -16,17 +17,13 @@ static int by_key(const void *a, const void *b) {
     return order ? order : x->index < y->index ? -1 : x->index > y->index;
 }
 
-static int by_value(const void *a, const void *b) {
-    return strcmp(*(const char *const *)a, *(const char *const *)b);
-}
-
 static const char *expression_text(arena_t *arena, const Meta__LabelSelectorRequirement *r) {
     const char *operator= or_empty(r->operator_), *key = or_empty(r->key);
     if (streq(operator, "Exists")) return key;
     if (streq(operator, "DoesNotExist")) return arena_printf(arena, "!%s", key);
     const char **values = ARENA_ARRAY(arena, const char *, r->n_values + 1);
     for (size_t i = 0; i < r->n_values; i++) values[i] = r->values[i];
-    if (r->n_values) qsort(values, r->n_values, sizeof *values, by_value);
+    str_list_sort(values, r->n_values);
     text_t out = {.arena = arena};
     text_addf(&out, "%s %s (", key, streq(operator, "In") ? "in" : "notin");
     for (size_t i = 0; i < r->n_values; i++) text_addf(&out, "%s%s", i ? "," : "", values[i]);

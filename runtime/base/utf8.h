@@ -8,6 +8,12 @@ bool utf8_is_valid(const char *s, size_t len);
 // takes (1 for a bad one).
 uint32_t utf8_at(const char *s, size_t len, size_t *ret_len);
 size_t utf8_put(uint32_t c, char out[4]); // how many bytes were written
+// Returns the number of characters: of the bytes that do not continue one.
+static inline size_t utf8_count(const char *s, size_t len) {
+    size_t count = 0;
+    for (size_t i = 0; i < len; i++) count += ((uint8_t)s[i] & 0xc0) != 0x80;
+    return count;
+}
 // How many of the first `max` bytes are whole characters: where a text may be cut.
 size_t utf8_cut(const char *s, size_t max);
 // A copy with U+FFFD for each bad byte; NULL: `s` is valid as it is. *returned*.

@@ -179,15 +179,6 @@ int64_t object_revision(const ProtobufCMessage *obj) {
     return is_empty(text) ? 0 : strtoll(text, NULL, 10);
 }
 
-int64_t api_reply_revision(const Api__Reply *reply, const kind_t *k) {
-    arena_t arena = {0};
-    void *obj = NULL;
-    int64_t revision = 0;
-    if (api_reply_object(&arena, reply, k, &obj) == ERR_OK) revision = object_revision(obj);
-    arena_done(&arena);
-    return revision ? revision : reply->revision;
-}
-
 api_failure_t api_failure(arena_t *arena, const Actor__Failure *failure) {
     api_failure_t out = {.err = (err_t)failure->err, .why = or_empty(failure->why)};
     if (failure->err <= ERR_OK || failure->err >= ERR_MAX) out.err = ERR_INTERNAL;

@@ -73,9 +73,6 @@ err_t api_reply_object(arena_t *arena, const Api__Reply *reply, const kind_t *k,
 // The same as a record, for whoever keeps it. *returned*, one reference.
 err_t api_reply_record(arena_t *scratch, const Api__Reply *reply, const kind_t *k,
                        record_t **ret_record) MUST_USE;
-// The revision at which the reply's write can be seen: the object's own where it bears one (a write
-// that changed nothing has the revision of the last that did), else the reply's.
-int64_t api_reply_revision(const Api__Reply *reply, const kind_t *k);
 int64_t
 object_revision(const ProtobufCMessage *obj); // metadata.resourceVersion as a number; 0: none
 

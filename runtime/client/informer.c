@@ -1,6 +1,7 @@
 #include "runtime/client/informer.h"
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/base/log.h"
+#include "runtime/base/str_list.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/informers_actor.h"
 
@@ -184,12 +185,6 @@ static size_t keys_in(const informer_t *inf, size_t index, const record_t *r,
     return kept;
 }
 
-static bool has_key(const char *const *keys, size_t len, const char *key) {
-    for (size_t i = 0; i < len; i++)
-        if (streq(keys[i], key)) return true;
-    return false;
-}
-
 // In its lists, `is` takes the place of `was`; either may be NULL. Most changes leave all keys.
 static void replace(informer_t *inf, const entry_t *e, const record_t *was, const record_t *is) {
     inf->changes++;
@@ -199,9 +194,10 @@ static void replace(informer_t *inf, const entry_t *e, const record_t *was, cons
         const char *old[INDEX_KEYS_MAX], *now[INDEX_KEYS_MAX];
         size_t old_len = keys_in(inf, i, was, old), now_len = keys_in(inf, i, is, now);
         for (size_t j = 0; j < old_len; j++)
-            if (!has_key(now, now_len, old[j])) index_drop(&inf->indexes[i], old[j], e);
+            if (!str_list_has(now, now_len, old[j])) index_drop(&inf->indexes[i], old[j], e);
         for (size_t j = 0; j < now_len; j++)
-            if (!has_key(old, old_len, now[j])) list_add(index_list(&inf->indexes[i], now[j]), e);
+            if (!str_list_has(old, old_len, now[j]))
+                list_add(index_list(&inf->indexes[i], now[j]), e);
     }
 }
 
@@ -517,14 +513,6 @@ records_t informer_by(informer_t *inf, size_t index, const char *key) {
 size_t index_by_namespace(const ProtobufCMessage *object, const char *ret_keys[INDEX_KEYS_MAX]) {
     ret_keys[0] = or_empty(object_meta_read(object)->namespace_);
     return 1;
-}
-
-size_t index_by_owner_uid(const ProtobufCMessage *object, const char *ret_keys[INDEX_KEYS_MAX]) {
-    const Meta__ObjectMeta *meta = object_meta_read(object);
-    size_t len = 0;
-    for (size_t i = 0; i < meta->n_ownerreferences && len < INDEX_KEYS_MAX; i++)
-        ret_keys[len++] = or_empty(meta->ownerreferences[i]->uid);
-    return len;
 }
 
 size_t index_by_controller_uid(const ProtobufCMessage *object,

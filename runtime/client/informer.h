@@ -32,8 +32,6 @@
 enum { INDEX_KEYS_MAX = 16, INFORMER_INDEXES_MAX = 6 };
 typedef size_t (*index_fn)(const ProtobufCMessage *object, const char *ret_keys[INDEX_KEYS_MAX]);
 size_t index_by_namespace(const ProtobufCMessage *object, const char *ret_keys[INDEX_KEYS_MAX]);
-size_t index_by_owner_uid(const ProtobufCMessage *object,
-                          const char *ret_keys[INDEX_KEYS_MAX]); // every owner
 size_t index_by_controller_uid(const ProtobufCMessage *object,
                                const char *ret_keys[INDEX_KEYS_MAX]); // "" if none
 size_t index_by_pod_node(const ProtobufCMessage *object,

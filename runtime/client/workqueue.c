@@ -238,11 +238,6 @@ void workqueue_finish(workqueue_t *q, const char *key) {
         wait_until(q, item, item->again_at_ms);
 }
 
-bool workqueue_is_processing(const workqueue_t *q, const char *key) {
-    const workitem_t *item = map_get(&q->items, key);
-    return item && item->state == ITEM_PROCESSING;
-}
-
 int64_t workqueue_deadline_ms(const workqueue_t *q) {
     if (q->first) return 0;
     return q->heap.len ? q->heap.at[0]->due_ms : INT64_MAX;

@@ -49,7 +49,6 @@ void workqueue_finish(workqueue_t *q, const char *key);
 // The key, which is being processed, rests until then if that is later than its rest was to end:
 // for keys whose work grows with what hangs on them.
 void workqueue_rest_until(workqueue_t *q, const char *key, int64_t until_ms);
-bool workqueue_is_processing(const workqueue_t *q, const char *key);
 
 // When workqueue_next will have something: 0 if it has now, INT64_MAX if nothing waits.
 int64_t workqueue_deadline_ms(const workqueue_t *q);

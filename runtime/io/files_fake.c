@@ -7,6 +7,7 @@
 // of the dice; of the unsynced changes of names a random first part is kept (journalled file
 // systems keep their order).
 #include "runtime/base/rng.h"
+#include "runtime/base/str_list.h"
 #include "runtime/base/vec.h"
 #include "runtime/io/files.h"
 #include "runtime/io/files_ops.h"
@@ -129,10 +130,6 @@ static err_t fake_make_dir(files_t *files, const char *path, why_t *why) {
     return fake_of(files)->cut ? why_set(why, ERR_IO, "the power is cut") : ERR_OK;
 }
 
-static int by_name(const void *a, const void *b) {
-    return strcmp(*(const char *const *)a, *(const char *const *)b);
-}
-
 static err_t fake_list(files_t *files, const char *dir, arena_t *arena, const char ***ret_names,
                        size_t *ret_len, why_t *why) {
     fake_t *fake = fake_of(files);
@@ -144,7 +141,7 @@ static err_t fake_list(files_t *files, const char *dir, arena_t *arena, const ch
         if (strchr(path + dir_len + 1, '/')) continue;
         names[len++] = arena_strdup(arena, path + dir_len + 1);
     }
-    qsort(names, len, sizeof *names, by_name);
+    str_list_sort(names, len);
     *ret_names = names;
     *ret_len = len;
     return ERR_OK;

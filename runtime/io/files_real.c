@@ -1,4 +1,5 @@
 // The POSIX side of the port.
+#include "runtime/base/str_list.h"
 #include "runtime/io/files.h"
 #include "runtime/io/files_ops.h"
 #include <dirent.h>
@@ -54,10 +55,6 @@ static err_t real_make_dir(files_t *files, const char *path, why_t *why) {
     }
 }
 
-static int by_name(const void *a, const void *b) {
-    return strcmp(*(const char *const *)a, *(const char *const *)b);
-}
-
 static err_t real_list(files_t *files, const char *path, arena_t *arena, const char ***ret_names,
                        size_t *ret_len, why_t *why) {
     DIR *dir = opendir(path);
@@ -75,7 +72,7 @@ static err_t real_list(files_t *files, const char *path, arena_t *arena, const c
         names[len++] = arena_strdup(arena, entry->d_name);
     }
     closedir(dir);
-    qsort(names, len, sizeof *names, by_name);
+    str_list_sort(names, len);
     *ret_names = names;
     *ret_len = len;
     return ERR_OK;

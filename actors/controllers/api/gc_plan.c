@@ -1,5 +1,6 @@
 #include "actors/controllers/api/gc_plan.h"
 #include "actors/controllers/controller.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/base/canary.h"
 #include "runtime/format/json_writer.h"
 
@@ -91,18 +92,14 @@ static void unlink_owners(gc_graph_t *g, gc_node_t *n) {
     }
 }
 
-static bool has_finalizer(const Meta__ObjectMeta *meta, const char *name) {
-    for (size_t i = 0; i < meta->n_finalizers; i++)
-        if (streq(or_empty(meta->finalizers[i]), name)) return true;
-    return false;
-}
-
 static bool waits_for_dependents(const gc_node_t *n) {
-    return n->record && meta_of(n)->deletiontimestamp && has_finalizer(meta_of(n), FOREGROUND);
+    return n->record && meta_of(n)->deletiontimestamp &&
+           REPEATED_HAS(meta_of(n), finalizers, FOREGROUND);
 }
 
 static bool is_orphaning(const gc_node_t *n) {
-    return n->record && meta_of(n)->deletiontimestamp && has_finalizer(meta_of(n), ORPHAN);
+    return n->record && meta_of(n)->deletiontimestamp &&
+           REPEATED_HAS(meta_of(n), finalizers, ORPHAN);
 }
 
 typedef struct {
@@ -317,9 +314,11 @@ static void plan_dependent(planning_t *p, const gc_node_t *n) {
     } else if (waiting && n->dependents.len) {
         add_action(p, GC_DELETE, n)->propagation = "Foreground";
     } else if (waiting || gone) {
-        add_action(p, GC_DELETE, n)->propagation = has_finalizer(meta, ORPHAN)       ? "Orphan"
-                                                   : has_finalizer(meta, FOREGROUND) ? "Foreground"
-                                                                                     : "Background";
+        bool orphans = REPEATED_HAS(meta, finalizers, ORPHAN);
+        bool waits = REPEATED_HAS(meta, finalizers, FOREGROUND);
+        add_action(p, GC_DELETE, n)->propagation = orphans ? "Orphan"
+                                                   : waits ? "Foreground"
+                                                           : "Background";
     }
 }
 

@@ -1,10 +1,8 @@
 #include "actors/controllers/api/namespace_conditions.h"
 #include "runtime/api/message/conditions.h"
+#include "runtime/api/message/repeated.h"
+#include "runtime/base/str_list.h"
 #include "runtime/base/text.h"
-
-static int by_text(const void *a, const void *b) {
-    return strcmp(*(const char *const *)a, *(const char *const *)b);
-}
 
 // Equal finalizers are counted; the list is sorted.
 static const char *count_finalizers(arena_t *arena, const namespace_rest_t *rests, size_t len) {
@@ -19,7 +17,7 @@ static const char *count_finalizers(arena_t *arena, const namespace_rest_t *rest
             for (size_t f = 0; f < meta->n_finalizers; f++)
                 all[count++] = or_empty(meta->finalizers[f]);
         }
-    if (count) qsort(all, count, sizeof *all, by_text);
+    str_list_sort(all, count);
     text_t out = {.arena = arena};
     for (size_t i = 0, same; i < count; i += same) {
         for (same = 1; i + same < count && streq(all[i + same], all[i]);) same++;
@@ -36,7 +34,7 @@ static const char *count_objects(arena_t *arena, const namespace_rest_t *rests, 
             lines[count++] =
                 arena_printf(arena, "%s.%s has %zu resource instances", rests[i].kind->plural,
                              or_empty(rests[i].kind->group), rests[i].objects.len);
-    if (count) qsort(lines, count, sizeof *lines, by_text);
+    str_list_sort(lines, count);
     text_t out = {.arena = arena};
     for (size_t i = 0; i < count; i++) text_addf(&out, "%s%s", i ? ", " : "", lines[i]);
     return text_str(&out);
@@ -47,12 +45,7 @@ static void set(arena_t *arena, Core__NamespaceStatus *status, const char *type,
     Core__NamespaceCondition *condition = CONDITION_OF(status, type);
     if (!condition) {
         condition = MSG_NEW(arena, Core__NamespaceCondition, core__namespace_condition__descriptor);
-        Core__NamespaceCondition **more =
-            ARENA_ARRAY(arena, Core__NamespaceCondition *, status->n_conditions + 1);
-        if (status->n_conditions)
-            memcpy(more, status->conditions, status->n_conditions * sizeof *more);
-        more[status->n_conditions++] = condition;
-        status->conditions = more;
+        REPEATED_ADD(arena, status, conditions, condition);
     }
     const char *state = is_true ? "True" : "False";
     if (!streq(or_empty(condition->status), state))

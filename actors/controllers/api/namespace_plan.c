@@ -1,10 +1,9 @@
 #include "actors/controllers/api/namespace_plan.h"
 #include "runtime/api/kinds.h"
+#include "runtime/api/message/repeated.h"
 
 static bool awaits_us(const Core__Namespace *ns) {
-    for (size_t i = 0; ns->spec && i < ns->spec->n_finalizers; i++)
-        if (streq(or_empty(ns->spec->finalizers[i]), "kubernetes")) return true;
-    return false;
+    return ns->spec && REPEATED_HAS(ns->spec, finalizers, "kubernetes");
 }
 
 namespace_action_t namespace_plan(const namespace_view_t *view) {

@@ -3,6 +3,7 @@
 #include "actors/controllers/auth/certificates_plan.h"
 #include "actors/controllers/rows.h"
 #include "k8s/authorization_v1.pb-c.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/base/log.h"
 
 enum {
@@ -78,10 +79,7 @@ static signer_status_t *with_condition(arena_t *arena, const signer_csr_t *csr, 
     c->status = "True";
     c->reason = reason;
     c->message = message;
-    signer_condition_t **all = ARENA_ARRAY(arena, signer_condition_t *, status->n_conditions + 1);
-    if (status->n_conditions) memcpy(all, status->conditions, status->n_conditions * sizeof *all);
-    all[status->n_conditions++] = c;
-    status->conditions = all;
+    REPEATED_ADD(arena, status, conditions, c);
     return status;
 }
 

@@ -2,6 +2,7 @@
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/conditions.h"
+#include "runtime/api/message/repeated.h"
 
 enum {
     HOUR_MS = 60 * 60 * 1000,
@@ -22,16 +23,10 @@ const char *const csr_right_names[CSR_RIGHTS] = {
     [CSR_OWN_NODE] = "selfnodeclient", [CSR_ANY_NODE] = "nodeclient"};
 
 // ---- usages -------------------------------------------------------------------------------------
-static bool has_usage(const csr_plan_spec_t *spec, const char *usage) {
-    for (size_t i = 0; i < spec->n_usages; i++)
-        if (streq(spec->usages[i], usage)) return true;
-    return false;
-}
-
 // Exactly these; "key encipherment" may be missing, as for keys that are not RSA.
 static bool has_usages(const csr_plan_spec_t *spec, const char *auth) {
-    size_t encipherment = has_usage(spec, "key encipherment");
-    return has_usage(spec, auth) && has_usage(spec, "digital signature") &&
+    size_t encipherment = REPEATED_HAS(spec, usages, "key encipherment");
+    return REPEATED_HAS(spec, usages, auth) && REPEATED_HAS(spec, usages, "digital signature") &&
            spec->n_usages == 2 + encipherment;
 }
 
@@ -48,7 +43,7 @@ static const char *check_client(arena_t *arena, const csr_plan_spec_t *spec, con
             !streq(u, "client auth"))
             return arena_printf(arena, "invalid usage for client certificate: %s", u);
     }
-    return has_usage(spec, "client auth")
+    return REPEATED_HAS(spec, usages, "client auth")
                ? NULL
                : "missing required usage for client certificate: client auth";
 }

@@ -3,6 +3,7 @@
 #include "actors/controllers/controller.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/format/number.h"
 
 #define ANNOTATION_INDEX    "batch.kubernetes.io/job-completion-index" // and a label
@@ -27,9 +28,7 @@ bool job_waits_for_end(const Batch__JobSpec *spec) {
 
 bool job_pod_is_tracked(const Core__Pod *pod) {
     const Meta__ObjectMeta *meta = object_meta_read(&pod->base);
-    for (size_t i = 0; i < meta->n_finalizers; i++)
-        if (streq(meta->finalizers[i], JOB_FINALIZER)) return true;
-    return false;
+    return REPEATED_HAS(meta, finalizers, JOB_FINALIZER);
 }
 
 static int32_t number_of(const Core__Pod *pod, const char *annotation, int32_t otherwise) {
@@ -187,15 +186,10 @@ static Core__Container **with_index(arena_t *arena, Core__Container *const *from
     env->valuefrom->fieldref->fieldpath = "metadata.labels['" ANNOTATION_INDEX "']";
     Core__Container **containers = ARENA_ARRAY(arena, Core__Container *, len + 1);
     for (size_t i = 0; i < len; i++) {
-        bool has = false;
-        for (size_t k = 0; k < from[i]->n_env; k++)
-            has |= streq(or_empty(from[i]->env[k]->name), name);
         containers[i] = from[i];
-        if (has) continue;
+        if (REPEATED_NAMED(from[i], env, name)) continue;
         containers[i] = arena_dup(arena, from[i], sizeof *from[i]);
-        containers[i]->env = ARENA_ARRAY(arena, Core__EnvVar *, from[i]->n_env + 1);
-        for (size_t k = 0; k < from[i]->n_env; k++) containers[i]->env[k] = from[i]->env[k];
-        containers[i]->env[containers[i]->n_env++] = env;
+        REPEATED_ADD(arena, containers[i], env, env);
     }
     return containers;
 }
@@ -236,12 +230,7 @@ Core__Pod *job_make_pod(arena_t *arena, const Batch__Job *job, int32_t index,
                           controller_reference(arena, "batch/v1", "Job", job->metadata), name);
     Meta__ObjectMeta *meta = pod->metadata;
     meta->generatename = job_pod_prefix(arena, job, index);
-    if (!job_pod_is_tracked(pod)) {
-        const char **finalizers = ARENA_ARRAY(arena, const char *, meta->n_finalizers + 1);
-        for (size_t i = 0; i < meta->n_finalizers; i++) finalizers[i] = meta->finalizers[i];
-        finalizers[meta->n_finalizers++] = JOB_FINALIZER;
-        meta->finalizers = finalizers;
-    }
+    if (!job_pod_is_tracked(pod)) REPEATED_ADD(arena, meta, finalizers, JOB_FINALIZER);
     if (index == JOB_INDEX_NONE) return pod;
     if (pod->spec) add_index(arena, job, pod, index);
     if (job->spec->has_backofflimitperindex) add_failure_counts(arena, job->spec, pod, replaces);

@@ -4,6 +4,7 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/hash.h"
+#include "runtime/base/str_list.h"
 
 #define MANAGED_BY    "endpointslice.kubernetes.io/managed-by"
 #define MANAGER       "endpointslice-controller.k8s.io"
@@ -169,9 +170,7 @@ typedef struct {
 } shared_ports_t;
 
 static bool has_key(const shared_port_t *port, const char *key) {
-    for (size_t i = 0; i < port->keys_len; i++)
-        if (streq(port->keys[i], key)) return true;
-    return false;
+    return str_list_has(port->keys, port->keys_len, key);
 }
 
 static void add_shared(planning_t *p, shared_ports_t *all, const backend_t *b,

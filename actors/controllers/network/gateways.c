@@ -2,6 +2,7 @@
 // There is one key, the name of the service.
 #include "actors/controllers/rows.h"
 #include "k8s/coordination_v1.pb-c.h"
+#include "runtime/base/str_list.h"
 
 #define GATEWAY_LABEL "troupe.io/gateway"
 #define SERVICE       "kubernetes"
@@ -38,10 +39,6 @@ typedef struct {
     int32_t port; // of the first; gateways of one cluster have the same
 } gateways_t;
 
-static int by_text(const void *a, const void *b) {
-    return strcmp(*(const char *const *)a, *(const char *const *)b);
-}
-
 static bool is_alive(const Coordination__LeaseSpec *spec, int64_t now_ms) {
     return spec && !is_empty(spec->holderidentity) &&
            microtime_wall_ms(spec->renewtime) + spec->leasedurationseconds * 1000ll > now_ms;
@@ -61,7 +58,7 @@ static gateways_t gateways_of(controller_t *c) {
                                                (size_t)(colon - spec->holderidentity));
         if (!found.port) found.port = (int32_t)strtol(colon + 1, NULL, 10);
     }
-    qsort(found.ips, found.len, sizeof *found.ips, by_text);
+    str_list_sort(found.ips, found.len);
     return found;
 }
 

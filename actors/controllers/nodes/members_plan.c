@@ -1,10 +1,9 @@
 #include "actors/controllers/nodes/members_plan.h"
+#include "runtime/base/str_list.h"
 #include "runtime/base/text.h"
 
 static bool has_name(const members_seen_t *seen, const char *name) {
-    for (size_t i = 0; i < seen->missing_len; i++)
-        if (streq(seen->missing[i], name)) return true;
-    return false;
+    return str_list_has(seen->missing, seen->missing_len, name);
 }
 
 // A new leader has not heard the others yet: then it counts what was known before.

@@ -1,6 +1,7 @@
 #include "actors/controllers/scaling/autoscaler_plan.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/fill.h"
+#include "runtime/api/message/repeated.h"
 
 typedef AutoscalingV2__HorizontalPodAutoscalerStatus autoscaler_status_t;
 typedef AutoscalingV2__HorizontalPodAutoscalerCondition autoscaler_condition_t;
@@ -43,11 +44,7 @@ static void set_condition(draft_t *d, const char *type, bool is_true, const char
     if (!condition) {
         condition = MSG_NEW(d->arena, autoscaler_condition_t,
                             autoscaling_v2__horizontal_pod_autoscaler_condition__descriptor);
-        autoscaler_condition_t **more =
-            ARENA_ARRAY(d->arena, autoscaler_condition_t *, s->n_conditions + 1);
-        if (s->n_conditions) memcpy(more, s->conditions, s->n_conditions * sizeof *more);
-        more[s->n_conditions++] = condition;
-        s->conditions = more;
+        REPEATED_ADD(d->arena, s, conditions, condition);
     }
     const char *state = is_true ? "True" : "False";
     if (!streq(or_empty(condition->status), state))

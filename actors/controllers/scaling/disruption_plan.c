@@ -1,5 +1,6 @@
 #include "actors/controllers/scaling/disruption_plan.h"
 #include "runtime/api/helpers/pod.h"
+#include "runtime/api/message/conditions.h"
 #include "runtime/api/message/fill.h"
 
 enum { EVICTION_TIMEOUT_MS = 2 * 60 * 1000 };
@@ -74,11 +75,6 @@ static int64_t allowed_at_ms(const Policy__PodDisruptionBudgetStatus *status, co
     return 0;
 }
 
-static bool is_ready(const Core__Pod *pod) {
-    const Core__PodCondition *ready = pod_condition(pod, "Ready");
-    return ready && streq(or_empty(ready->status), "True");
-}
-
 // Ready pods, without those whose eviction was allowed a moment ago: these are kept in `status`.
 static int64_t count_healthy(const disruption_view_t *v, arena_t *arena, disruption_plan_t *plan,
                              Policy__PodDisruptionBudgetStatus *status) {
@@ -92,7 +88,7 @@ static int64_t count_healthy(const disruption_view_t *v, arena_t *arena, disrupt
         if (allowed_ms && left_ms > 0) {
             budget_add_disrupted(arena, status, name, allowed_ms);
             if (left_ms < plan->again_in_ms) plan->again_in_ms = left_ms;
-        } else if (is_ready(pod)) {
+        } else if (CONDITION_IS_TRUE(pod->status, "Ready")) {
             healthy++;
         }
     }

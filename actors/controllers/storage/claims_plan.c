@@ -1,5 +1,6 @@
 #include "actors/controllers/storage/claims_plan.h"
 #include "runtime/api/kinds.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/base/text.h"
 
 #define PROTECTION "kubernetes.io/pvc-protection"
@@ -150,9 +151,7 @@ static claim_plan_t plan_unbound(arena_t *arena, const claim_view_t *v) {
 // ---- all ----------------------------------------------------------------------------------------
 static bool is_protected(const Core__PersistentVolumeClaim *claim) {
     const Meta__ObjectMeta *meta = object_meta_read(&claim->base);
-    for (size_t i = 0; i < meta->n_finalizers; i++)
-        if (streq(meta->finalizers[i], PROTECTION)) return true;
-    return false;
+    return REPEATED_HAS(meta, finalizers, PROTECTION);
 }
 
 claim_plan_t claims_plan(arena_t *arena, const claim_view_t *view) {

@@ -1,5 +1,6 @@
 #include "actors/controllers/storage/volumes_plan.h"
 #include "runtime/api/kinds.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/base/text.h"
 
 #define PROTECTION "kubernetes.io/pv-protection"
@@ -15,9 +16,7 @@ static volume_plan_t in_phase(const Core__PersistentVolume *volume, const char *
 
 static bool is_protected(const Core__PersistentVolume *volume) {
     const Meta__ObjectMeta *meta = object_meta_read(&volume->base);
-    for (size_t i = 0; i < meta->n_finalizers; i++)
-        if (streq(meta->finalizers[i], PROTECTION)) return true;
-    return false;
+    return REPEATED_HAS(meta, finalizers, PROTECTION);
 }
 
 // ---- the claim is gone --------------------------------------------------------------------------

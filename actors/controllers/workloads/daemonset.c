@@ -4,6 +4,7 @@
 #include "actors/controllers/workloads/daemonset_plan.h"
 #include "actors/controllers/workloads/history.h"
 #include "actors/controllers/workloads/set_pods.h"
+#include "runtime/api/message/repeated.h"
 
 enum { SETS, PODS, REVISIONS, NODES };
 static const follow_t follows[] = {
@@ -58,11 +59,8 @@ static void on_revision(void *arg, const record_t *was, const record_t *is) {
 }
 
 static bool same_taints(const Core__NodeSpec *a, const Core__NodeSpec *b) {
-    size_t len = a ? a->n_taints : 0;
-    if (len != (b ? b->n_taints : 0)) return false;
-    for (size_t i = 0; i < len; i++)
-        if (!msg_equal(&a->taints[i]->base, &b->taints[i]->base)) return false;
-    return true;
+    if (a && b) return REPEATED_EQUAL(a, b, taints);
+    return !(a && a->n_taints) && !(b && b->n_taints);
 }
 
 // Labels and taints decide which sets a node concerns; heartbeats change neither.

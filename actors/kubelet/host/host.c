@@ -11,7 +11,7 @@
 #include <sys/vfs.h>
 #include <unistd.h>
 
-enum { CGROUP2_MAGIC = 0x63677270, CPU_PERIOD_US = 100 * 1000, SHARES_DEFAULT = 1024 };
+enum { CGROUP2_MAGIC = 0x63677270, CPU_PERIOD_US = 100 * 1000 };
 #define CGROUPS HOST_CGROUPS
 
 // ---- memory-backed folders --------------------------------------------------------------------

@@ -1,5 +1,6 @@
 #include "actors/kubelet/plan/image_gc.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/str_list.h"
 
 enum { STATUS_IMAGES_MAX = 50, STATUS_NAMES_MAX = 5 };
 
@@ -81,14 +82,10 @@ static int by_size(const void *a, const void *b) {
     return x->size != y->size ? (x->size < y->size ? 1 : -1) : strcmp(x->id, y->id);
 }
 
-static int by_text(const void *a, const void *b) {
-    return strcmp(*(const char *const *)a, *(const char *const *)b);
-}
-
 // The runtime lists names in any order, and each new order would be a write.
 static void add_names(Core__ContainerImage *out, const char *const *names, size_t len) {
     for (size_t i = 0; i < len; i++) out->names[out->n_names + i] = names[i];
-    qsort(out->names + out->n_names, len, sizeof *out->names, by_text);
+    qsort(out->names + out->n_names, len, sizeof *out->names, str_list_order);
     out->n_names += len;
 }
 

@@ -9,6 +9,7 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/pod_level.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/api/values/quantity.h"
 
 enum { HOSTNAME_MAX = 63 };
@@ -396,12 +397,6 @@ static Cri__LinuxContainerSecurityContext *security_of(const pod_scene_t *s, con
     return x;
 }
 
-static const Core__Volume *volume_of(const Core__PodSpec *spec, const char *name) {
-    for (size_t i = 0; i < spec->n_volumes; i++)
-        if (streq(or_empty(spec->volumes[i]->name), name)) return spec->volumes[i];
-    return NULL;
-}
-
 static void add_mount(Cri__ContainerConfig *config, arena_t *arena, const char *host,
                       const char *inside, bool readonly) {
     Cri__Mount *m = MSG_NEW(arena, Cri__Mount, cri__mount__descriptor);
@@ -424,7 +419,7 @@ static err_t add_mounts(const pod_scene_t *s, const pod_member_t *m, uint32_t at
     config->mounts = ARENA_ARRAY(arena, Cri__Mount *, c->n_volumemounts + 2);
     for (size_t i = 0; i < c->n_volumemounts; i++) {
         const Core__VolumeMount *vm = c->volumemounts[i];
-        const Core__Volume *v = volume_of(s->pod->spec, or_empty(vm->name));
+        const Core__Volume *v = REPEATED_NAMED(s->pod->spec, volumes, or_empty(vm->name));
         if (!v)
             return why_set(why, ERR_INVALID,
                            "cannot find volume \"%s\" to mount into container \"%s\"",

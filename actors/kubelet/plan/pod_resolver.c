@@ -1,5 +1,6 @@
 #include "actors/kubelet/plan/pod_resolver.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/str_list.h"
 
 // glibc reads no more than three servers; the others are Kubernetes' limits.
 enum { SERVERS_MAX = 3, SEARCHES_MAX = 32, NDOTS = 5 };
@@ -23,8 +24,7 @@ static void append(pod_resolver_names_t *n, const char *name) {
 }
 
 static void add_name(pod_resolver_names_t *n, const char *name) {
-    for (size_t i = 0; i < n->len; i++)
-        if (streq(n->at[i], name)) return;
+    if (str_list_has(n->at, n->len, name)) return;
     append(n, name);
 }
 

@@ -4,6 +4,7 @@
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/pod_level.h"
 #include "runtime/api/helpers/pod_sizes.h"
+#include "runtime/api/message/repeated.h"
 
 static Meta__Time *time_of(arena_t *arena, int64_t wall_ms) {
     Meta__Time *t = MSG_NEW(arena, Meta__Time, meta__time__descriptor);
@@ -105,17 +106,10 @@ static bool is_ready(reporter_t *r, const pod_member_t *m, const pod_container_t
     return pod_is_up(c) && m->ready && pod_settled_at_ms(r->v, m, c) <= r->v->now_ms;
 }
 
-static Core__ContainerStatus *status_in(Core__ContainerStatus *const *at, size_t len,
-                                        const char *name) {
-    for (size_t i = 0; i < len; i++)
-        if (streq(or_empty(at[i]->name), name)) return at[i];
-    return NULL;
-}
-
 static Core__ContainerStatus *old_status(const Core__PodStatus *s, const char *name) {
     if (!s) return NULL;
-    Core__ContainerStatus *found = status_in(s->containerstatuses, s->n_containerstatuses, name);
-    return found ? found : status_in(s->initcontainerstatuses, s->n_initcontainerstatuses, name);
+    Core__ContainerStatus *found = REPEATED_NAMED(s, containerstatuses, name);
+    return found ? found : REPEATED_NAMED(s, initcontainerstatuses, name);
 }
 
 // While a container is replaced, its status stays that of the old one until the new one is up: a

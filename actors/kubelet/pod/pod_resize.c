@@ -9,6 +9,7 @@
 #include "actors/kubelet/runtime/registry.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/helpers/pod_sizes.h"
+#include "runtime/api/message/conditions.h"
 #include "runtime/api/message/msg.h"
 
 // ---- what a container was created with ----------------------------------------------------------
@@ -171,15 +172,11 @@ void pod_set_pending(pod_t *self, const char *reason, const char *message) {
 }
 
 // ---- telling ------------------------------------------------------------------------------------
-static bool is_in_progress(const Core__PodStatus *s) {
-    for (size_t i = 0; s && i < s->n_conditions; i++)
-        if (streq(or_empty(s->conditions[i]->type), POD_RESIZE_IN_PROGRESS)) return true;
-    return false;
-}
-
 void pod_resize_told(actor_t *me, const Core__PodStatus *was, const Core__PodStatus *is) {
     pod_t *self = actor_state(me);
-    if (!is_in_progress(was) || is_in_progress(is) || self->final_ || self->leaving) return;
+    if (!CONDITION_OF(was, POD_RESIZE_IN_PROGRESS) || CONDITION_OF(is, POD_RESIZE_IN_PROGRESS) ||
+        self->final_ || self->leaving)
+        return;
     pod_event(me, NULL, "Normal", "ResizeCompleted", "%s",
               pod_resize_text(actor_arena(me), "Pod resize completed", self->pod, NULL));
 }

@@ -4,6 +4,7 @@
 #include "runtime/api/kinds.h"
 #include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/base/utf8.h"
 #include "troupe/api.pb-c.h"
 
@@ -62,15 +63,10 @@ static void more_done(member_more_t *m) {
 
 static const Core__ContainerStatus *status_of(const Core__Pod *pod, const char *name) {
     const Core__PodStatus *s = pod->status;
-    for (size_t i = 0; s && i < s->n_containerstatuses; i++)
-        if (streq(or_empty(s->containerstatuses[i]->name), name)) return s->containerstatuses[i];
-    for (size_t i = 0; s && i < s->n_initcontainerstatuses; i++)
-        if (streq(or_empty(s->initcontainerstatuses[i]->name), name))
-            return s->initcontainerstatuses[i];
-    for (size_t i = 0; s && i < s->n_ephemeralcontainerstatuses; i++)
-        if (streq(or_empty(s->ephemeralcontainerstatuses[i]->name), name))
-            return s->ephemeralcontainerstatuses[i];
-    return NULL;
+    if (!s) return NULL;
+    const Core__ContainerStatus *found = REPEATED_NAMED(s, containerstatuses, name);
+    if (!found) found = REPEATED_NAMED(s, initcontainerstatuses, name);
+    return found ? found : REPEATED_NAMED(s, ephemeralcontainerstatuses, name);
 }
 
 // Has one of its containers run? One that was only made may be made again under the same number.

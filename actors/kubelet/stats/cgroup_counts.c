@@ -1,5 +1,6 @@
 #include "actors/kubelet/stats/cgroup_counts.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/text.h"
 #include <dirent.h>
@@ -70,13 +71,10 @@ static const char *device_name(arena_t *arena, const char *numbers) {
 static Node__DeviceCounts *device_of(const cgroup_reader_t *r, const char *numbers) {
     Node__CgroupCounts *out = r->out;
     const char *name = device_name(r->arena, numbers);
-    for (size_t i = 0; i < out->n_devices; i++)
-        if (streq(out->devices[i]->name, name)) return out->devices[i];
-    Node__DeviceCounts **grown = ARENA_ARRAY(r->arena, Node__DeviceCounts *, out->n_devices + 1);
-    if (out->n_devices) memcpy(grown, out->devices, out->n_devices * sizeof *grown);
-    out->devices = grown;
-    Node__DeviceCounts *one = out->devices[out->n_devices++] =
-        MSG_NEW(r->arena, Node__DeviceCounts, node__device_counts__descriptor);
+    Node__DeviceCounts *one = REPEATED_NAMED(out, devices, name);
+    if (one) return one;
+    one = MSG_NEW(r->arena, Node__DeviceCounts, node__device_counts__descriptor);
+    REPEATED_ADD(r->arena, out, devices, one);
     one->name = name;
     return one;
 }

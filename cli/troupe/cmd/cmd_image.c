@@ -5,6 +5,7 @@
 #include "cli/troupe/admin/store_ops.h"
 #include "cli/troupe/cmd.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/api/print/table.h"
 #include "runtime/io/config_tree.h"
 
@@ -66,10 +67,8 @@ static void list(const node_images_t *node, arena_t *arena) {
 // `word` is a name as a pod has it, or the id as `list` shows it.
 static bool is_called(const Cri__Image *image, const char *word) {
     CLEANUP(free_charp) char *name = image_whole_name(word);
-    for (size_t i = 0; i < image->n_repo_tags; i++)
-        if (streq(image->repo_tags[i], or_empty(name))) return true;
-    for (size_t i = 0; i < image->n_repo_digests; i++)
-        if (streq(image->repo_digests[i], or_empty(name))) return true;
+    if (REPEATED_HAS(image, repo_tags, or_empty(name))) return true;
+    if (REPEATED_HAS(image, repo_digests, or_empty(name))) return true;
     return streq(image->id, word) ||
            (strlen(word) >= ID_SHOWN && has_prefix(digits_of(image), word));
 }

@@ -1,5 +1,6 @@
 // What the cluster does now: a screen that is drawn anew every second, or, into a pipe, once.
 #include "cli/client/client.h"
+#include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/view/top_view.h"
 #include "runtime/api/kinds.h"
@@ -40,13 +41,6 @@ static const option_t options[] = {
     {NULL},
 };
 
-static err_t ask(client_t *client, arena_t *arena, const ProtobufCMessage *request,
-                 const ProtobufCMessageDescriptor *reply, void **ret_reply, why_t *why) {
-    failure_t failure;
-    err_t err = client_call(client, arena, "apiserver", request, reply, ret_reply, &failure);
-    return err ? why_set(why, err, "%s", failure.message) : ERR_OK;
-}
-
 static err_t ask_pods(client_t *client, top_sample_t *s, why_t *why) {
     Api__Resource resource = {PROTOBUF_C_MESSAGE_INIT(&api__resource__descriptor)};
     resource.version = pod_kind.version;
@@ -58,7 +52,8 @@ static err_t ask_pods(client_t *client, top_sample_t *s, why_t *why) {
     list.label_selector = list.field_selector = list.continue_ = "";
     list.resource_version = list.resource_version_match = "";
     void *answer;
-    err_t err = ask(client, &s->arena, &list.base, &api__list_reply__descriptor, &answer, why);
+    err_t err =
+        admin_ask(client, &s->arena, &list.base, &api__list_reply__descriptor, &answer, why);
     if (err) return err;
     const Api__ListReply *reply = answer;
     s->pods = ARENA_ARRAY(&s->arena, const ProtobufCMessage *, reply->n_items + 1);
@@ -76,10 +71,11 @@ static err_t take(client_t *client, top_sample_t *s, why_t *why) {
     *s = (top_sample_t){.taken_ms = clock_monotonic_ms()};
     Actor__ListActors actors = {PROTOBUF_C_MESSAGE_INIT(&actor__list_actors__descriptor)};
     Actor__ListFaults faults = {PROTOBUF_C_MESSAGE_INIT(&actor__list_faults__descriptor)};
-    err_t err =
-        ask(client, &s->arena, &actors.base, &actor__actor_infos__descriptor, &s->actors, why);
+    err_t err = admin_ask(client, &s->arena, &actors.base, &actor__actor_infos__descriptor,
+                          &s->actors, why);
     if (!err)
-        err = ask(client, &s->arena, &faults.base, &actor__faults__descriptor, &s->faults, why);
+        err =
+            admin_ask(client, &s->arena, &faults.base, &actor__faults__descriptor, &s->faults, why);
     return err ? err : ask_pods(client, s, why);
 }
 

@@ -11,6 +11,7 @@
 #include "cli/troupe/simulate/simulate_experimenter.h"
 #include "cli/troupe/simulate/simulate_sets.h"
 #include "cli/troupe/simulate/simulate_writer.h"
+#include "runtime/base/str_list.h"
 #include "runtime/process/process.h"
 #include "runtime/process/system_actor.h"
 #include "runtime/actor/targets.h"
@@ -88,12 +89,6 @@ const config_field_t scenario_config[] = {
     {0},
 };
 
-static bool is_one_of(const char *name, const char *const *list, size_t len) {
-    for (size_t i = 0; i < len; i++)
-        if (streq(list[i], name)) return true;
-    return false;
-}
-
 err_t scenario_check(const scenario_t *s, why_t *why) {
     if (s->masters != 1 && s->masters != SIMULATE_MASTERS_MAX)
         return why_set(why, ERR_INVALID, "masters: 1 or %d", SIMULATE_MASTERS_MAX);
@@ -102,7 +97,7 @@ err_t scenario_check(const scenario_t *s, why_t *why) {
     if (s->pods < 1 || s->pods > SIMULATE_PODS_MAX)
         return why_set(why, ERR_INVALID, "pods: 1 to %d", SIMULATE_PODS_MAX);
     for (size_t i = 0; i < s->faults.len; i++)
-        if (!is_one_of(s->faults.at[i], fault_names, LENGTH_OF(fault_names)))
+        if (!str_list_has(fault_names, LENGTH_OF(fault_names), s->faults.at[i]))
             return why_set(why, ERR_INVALID, "faults: %s is no fault of a scenario",
                            s->faults.at[i]);
     return ERR_OK;
@@ -111,7 +106,7 @@ err_t scenario_check(const scenario_t *s, why_t *why) {
 bool scenario_is_calm(const scenario_t *s) {
     static const char *const latencies[] = {"delay", "disk-slow"};
     for (size_t i = 0; i < s->faults.len; i++)
-        if (!is_one_of(s->faults.at[i], latencies, LENGTH_OF(latencies))) return false;
+        if (!str_list_has(latencies, LENGTH_OF(latencies), s->faults.at[i])) return false;
     return true;
 }
 

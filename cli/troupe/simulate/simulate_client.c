@@ -3,6 +3,7 @@
 #include "actors/chaos/witness.h"
 #include "k8s/apps_v1.pb-c.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/api/message/conditions.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/client/api_client.h"
 #include "runtime/format/json_writer.h"
@@ -303,13 +304,6 @@ static const char *missing(client_t *self) {
     return ledger_watch_is_there(&self->book->ledger) ? NULL : "the watch lags behind";
 }
 
-static bool is_ready(const Core__Node *node) {
-    for (size_t i = 0; node->status && i < node->status->n_conditions; i++)
-        if (streq(node->status->conditions[i]->type, "Ready"))
-            return streq(node->status->conditions[i]->status, "True");
-    return false;
-}
-
 static bool is_lagging(const client_t *self) {
     uint64_t most = 0;
     for (size_t i = 0; i < self->args->masters_len; i++)
@@ -331,7 +325,8 @@ static uint32_t states(client_t *self) {
     if (!self->term || actor_now_ms(self->me) - self->term_ms < LATELY_MS)
         found |= 1u << CLUSTER_ELECTING;
     for (size_t i = 0; i < nodes.len; i++)
-        if (!is_ready(RECORD_AS(Core__Node, nodes.at[i]))) found |= 1u << CLUSTER_NODE_LOST;
+        if (!CONDITION_IS_TRUE(RECORD_AS(Core__Node, nodes.at[i])->status, "Ready"))
+            found |= 1u << CLUSTER_NODE_LOST;
     if (is_lagging(self)) found |= 1u << CLUSTER_CATCHING_UP;
     return found ? found : 1u << CLUSTER_IDLE;
 }

@@ -1,4 +1,6 @@
 #include "cli/troupe/simulate/simulate_rules.h"
+#include "runtime/api/message/conditions.h"
+#include "runtime/base/str_list.h"
 
 enum { POD_PORT = 80 }; // what the client's services have, inside and out
 
@@ -23,29 +25,16 @@ typedef struct {
     table_roads_t must, may; // sorted; every road of `must` is in `may`
 } wanted_t;
 
-static bool is_true(const Core__Pod *pod, const char *condition) {
-    for (size_t i = 0; pod->status && i < pod->status->n_conditions; i++)
-        if (streq(pod->status->conditions[i]->type, condition))
-            return streq(pod->status->conditions[i]->status, "True");
-    return false;
-}
-
 static const char *label_app(const Core__Pod *pod) {
     for (size_t i = 0; i < pod->metadata->n_labels; i++)
         if (streq(pod->metadata->labels[i]->key, "app")) return pod->metadata->labels[i]->value;
     return "";
 }
 
-static int text_order(const void *a, const void *b) {
-    return strcmp(*(const char *const *)a, *(const char *const *)b);
-}
-
-static void sort(table_roads_t *roads) {
-    if (roads->len) qsort(roads->at, roads->len, sizeof *roads->at, text_order);
-}
+static void sort(table_roads_t *roads) { str_list_sort(roads->at, roads->len); }
 
 static bool has(const table_roads_t *roads, const char *road) {
-    return roads->len && bsearch(&road, roads->at, roads->len, sizeof *roads->at, text_order);
+    return roads->len && bsearch(&road, roads->at, roads->len, sizeof *roads->at, str_list_order);
 }
 
 // A service's name is the label of its pods. One that leaves may serve on where no other does.
@@ -61,7 +50,8 @@ static wanted_t wanted(arena_t *arena, records_t services, records_t pods) {
     for (size_t i = 0; i < pods.len; i++) {
         const Core__Pod *pod = RECORD_AS(Core__Pod, pods.at[i]);
         const char *address = map_get(&addresses, label_app(pod));
-        if (!address || !is_true(pod, "Ready") || is_empty(pod->status->podip)) continue;
+        if (!address || !CONDITION_IS_TRUE(pod->status, "Ready") || is_empty(pod->status->podip))
+            continue;
         const char *road =
             arena_printf(arena, "%s:%d %s:%d", address, POD_PORT, pod->status->podip, POD_PORT);
         w.may.at[w.may.len++] = road;

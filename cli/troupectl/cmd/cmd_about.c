@@ -3,6 +3,7 @@
 #include "runtime/api/print/explain.h"
 #include "runtime/api/tree/node.h"
 #include "runtime/api/print/table.h"
+#include "runtime/base/str_list.h"
 #include "runtime/base/version.h"
 #include <unistd.h>
 
@@ -109,17 +110,13 @@ int cmd_api_resources(ctl_t *ctl) {
     return 0;
 }
 
-static int text_order(const void *a, const void *b) {
-    return strcmp(*(const char *const *)a, *(const char *const *)b);
-}
-
 int cmd_api_versions(ctl_t *ctl) {
     VEC(const char *) versions = {0};
     const kind_t *k;
     const scheme_t *scheme = scheme_of_cluster(ctl);
     for (size_t i = 0; (k = scheme_at(scheme, i)); i++)
         vec_push(&versions, kind_api_version(&ctl->arena, k));
-    qsort(versions.at, versions.len, sizeof *versions.at, text_order);
+    str_list_sort(versions.at, versions.len);
     for (size_t i = 0; i < versions.len; i++)
         if (i == 0 || !streq(versions.at[i], versions.at[i - 1])) printf("%s\n", versions.at[i]);
     vec_done(&versions);

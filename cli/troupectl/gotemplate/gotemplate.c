@@ -1,6 +1,7 @@
 #include "cli/troupectl/gotemplate/gotemplate.h"
 #include "cli/troupectl/gotemplate/gotemplate_functions.h"
 #include "cli/troupectl/gotemplate/gotemplate_parse.h"
+#include "runtime/api/tree/node_map.h"
 
 enum { CALL_DEPTH_MAX = 100, OUTPUT_MAX_BYTES = 256 << 20 };
 
@@ -149,10 +150,6 @@ static err_t keep(gotemplate_run_t *r, scope_t *scope, const pipeline_t *p, cons
 // ---- actions ------------------------------------------------------------------------------------
 static err_t run_actions(gotemplate_run_t *r, scope_t scope, const action_t *first, flow_t *flow);
 
-static int by_key(const void *a, const void *b) {
-    return strcmp((*(const node_t *const *)a)->key, (*(const node_t *const *)b)->key);
-}
-
 static err_t run_range(gotemplate_run_t *r, scope_t scope, const action_t *a, const node_t *over) {
     if (over && over->type != NODE_LIST && over->type != NODE_MAP && over->type != NODE_NULL) {
         text_t text = {.arena = r->arena};
@@ -164,7 +161,7 @@ static err_t run_range(gotemplate_run_t *r, scope_t scope, const action_t *a, co
     if (!len) return run_actions(r, scope, a->otherwise, &flow);
     const node_t **items = ARENA_ARRAY(r->arena, const node_t *, len);
     for (const node_t *c = over->first; c; c = c->next) items[at++] = c;
-    if (over->type == NODE_MAP) qsort(items, len, sizeof *items, by_key);
+    if (over->type == NODE_MAP) qsort(items, len, sizeof *items, node_key_order);
     const pipeline_t *p = a->pipeline;
     for (size_t i = 0; i < len && flow != FLOW_BREAK; i++) {
         scope_t one = {items[i], scope.variables};

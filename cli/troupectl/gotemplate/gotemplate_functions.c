@@ -1,4 +1,5 @@
 #include "cli/troupectl/gotemplate/gotemplate_functions.h"
+#include "runtime/api/tree/node_map.h"
 #include "runtime/base/utf8.h"
 #include "runtime/format/base64.h"
 #include "runtime/format/percent.h"
@@ -76,15 +77,11 @@ static void print_float(double v, text_t *out) {
     text_add(out, text);
 }
 
-static int key_order(const void *a, const void *b) {
-    return strcmp((*(const node_t *const *)a)->key, (*(const node_t *const *)b)->key);
-}
-
 static const node_t **children(arena_t *arena, const node_t *n, size_t *ret_len) {
     size_t len = node_len(n), i = 0;
     const node_t **all = ARENA_ARRAY(arena, const node_t *, len + 1);
     for (const node_t *c = n->first; c; c = c->next) all[i++] = c;
-    if (n->type == NODE_MAP) qsort(all, len, sizeof(const node_t *), key_order);
+    if (n->type == NODE_MAP) qsort(all, len, sizeof(const node_t *), node_key_order);
     *ret_len = len;
     return all;
 }

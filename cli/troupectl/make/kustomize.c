@@ -1,5 +1,6 @@
 #include "cli/troupectl/make/kustomize.h"
 #include "runtime/api/patch/patch_tree.h"
+#include "runtime/api/tree/node_map.h"
 #include "runtime/api/values/pattern.h"
 #include <gnutls/crypto.h>
 #include <gnutls/gnutls.h>
@@ -16,13 +17,6 @@ static bool is_one_of(const char *word, const char *const *words) {
 
 static err_t wrong_form(why_t *why, const char *field, const char *wanted) {
     return why_set(why, ERR_BAD_REQUEST, "%s: want %s", field, wanted);
-}
-
-static node_t *map_below(arena_t *arena, node_t *map, const char *key) {
-    node_t *below = node_get(map, key);
-    if (below && below->type == NODE_MAP) return below;
-    node_put(arena, map, key, node_new(arena, NODE_MAP));
-    return node_get(map, key);
 }
 
 // ---- names and who refers to them ---------------------------------------------------------------
@@ -85,7 +79,7 @@ static void follow_all(arena_t *arena, const resources_t *resources, node_t *val
 static void rename_to(arena_t *arena, resource_t *r, const char *name) {
     r->old_name = name_of_tree(r->tree);
     if (!r->first_name) r->first_name = r->old_name;
-    node_put(arena, map_below(arena, r->tree, "metadata"), "name", node_str(arena, name));
+    node_put(arena, node_map_at(arena, r->tree, "metadata"), "name", node_str(arena, name));
 }
 
 static void follow_names(arena_t *arena, resources_t *resources) {
@@ -113,7 +107,7 @@ static void change_names(arena_t *arena, const node_t *kustomization, resources_
         if (!is_one_of(kind, unchanged)) name = arena_printf(arena, "%s%s%s", prefix, name, suffix);
         rename_to(arena, r, name);
         if (ns && has_namespace(r->tree))
-            node_put(arena, map_below(arena, r->tree, "metadata"), "namespace",
+            node_put(arena, node_map_at(arena, r->tree, "metadata"), "namespace",
                      node_str(arena, ns));
     }
     follow_names(arena, resources);
@@ -179,7 +173,7 @@ static void put_at(arena_t *arena, node_t *at, const char *path, bool creates,
     if (!below && !creates) return;
     bool is_list = below && below->type == NODE_LIST;
     if (streq(key, "volumeClaimTemplates") && !is_list) return;
-    if (!is_list) below = map_below(arena, at, key);
+    if (!is_list) below = node_map_at(arena, at, key);
     if (path[len])
         put_at(arena, below, path + len + 1, creates, pairs);
     else
@@ -192,11 +186,6 @@ static void put_everywhere(arena_t *arena, resources_t *resources, const kustomi
         for (const kustomize_place_t *p = places; p->path; p++)
             if (!p->kind || streq(p->kind, kind_of_tree(resources->at[i].tree)))
                 put_at(arena, resources->at[i].tree, p->path, p->creates, pairs);
-}
-
-static bool is_true(const node_t *map, const char *key) {
-    const node_t *value = node_get(map, key);
-    return value && value->type == NODE_BOOL && value->is_true;
 }
 
 static err_t check_pairs(const node_t *pairs, const char *field, why_t *why) {
@@ -213,9 +202,9 @@ static err_t change_labels(arena_t *arena, const node_t *labels, resources_t *re
         const node_t *pairs = node_get(l, "pairs");
         err_t err = check_pairs(pairs, "labels.pairs", why);
         if (err) return err;
-        bool selects = is_true(l, "includeSelectors");
+        bool selects = node_get_true(l, "includeSelectors");
         put_everywhere(arena, resources, own_labels, pairs);
-        if (selects || is_true(l, "includeTemplates"))
+        if (selects || node_get_true(l, "includeTemplates"))
             put_everywhere(arena, resources, template_labels, pairs);
         if (selects) put_everywhere(arena, resources, selectors, pairs);
     }
@@ -306,7 +295,8 @@ static err_t change_replicas(arena_t *arena, const node_t *replicas, resources_t
             if (!is_one_of(kind_of_tree(r->tree), scaled) ||
                 (!streq(name_of_tree(r->tree), name) && !streq(r->old_name, name)))
                 continue;
-            node_put(arena, map_below(arena, r->tree, "spec"), "replicas", node_dup(arena, count));
+            node_put(arena, node_map_at(arena, r->tree, "spec"), "replicas",
+                     node_dup(arena, count));
             found = true;
         }
         if (!found)

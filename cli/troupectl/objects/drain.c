@@ -1,15 +1,11 @@
 #include "cli/troupectl/objects/drain.h"
+#include "runtime/api/helpers/pod.h"
 #include "runtime/api/kinds.h"
 #include "runtime/base/text.h"
 
 #define MIRROR_ANNOTATION "kubernetes.io/config.mirror"
 
 typedef enum { POD_STAYS, POD_OF_DAEMON_SET, POD_UNMANAGED, POD_HAS_DATA, POD_LEAVES } sort_t;
-
-static bool is_finished(const Core__Pod *pod) {
-    const char *phase = pod->status ? or_empty(pod->status->phase) : "";
-    return streq(phase, "Succeeded") || streq(phase, "Failed");
-}
 
 static bool has_local_data(const Core__Pod *pod) {
     for (size_t i = 0; pod->spec && i < pod->spec->n_volumes; i++) {
@@ -22,7 +18,7 @@ static bool has_local_data(const Core__Pod *pod) {
 static sort_t sort_of(const Core__Pod *pod, const drain_flags_t *flags) {
     if (object_annotation(&pod->base, MIRROR_ANNOTATION)) return POD_STAYS; // static pods
     const Meta__OwnerReference *owner = object_controller(&pod->base);
-    if (is_finished(pod)) return POD_LEAVES;
+    if (pod_has_ended(pod)) return POD_LEAVES;
     if (owner && streq(or_empty(owner->kind), "DaemonSet")) return POD_OF_DAEMON_SET;
     if (!owner && !flags->unmanaged) return POD_UNMANAGED;
     return has_local_data(pod) && !flags->local_data ? POD_HAS_DATA : POD_LEAVES;

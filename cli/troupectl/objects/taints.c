@@ -1,5 +1,6 @@
 #include "cli/troupectl/objects/taints.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/api/message/repeated.h"
 
 bool taint_is_change(const char *word) { return strpbrk(word, "=:") || has_suffix(word, "-"); }
 
@@ -43,14 +44,11 @@ static size_t remove_taints(Core__NodeSpec *spec, const taint_change_t *change) 
 }
 
 static void add_taint(arena_t *arena, Core__NodeSpec *spec, const taint_change_t *change) {
-    Core__Taint **taints = ARENA_ARRAY(arena, Core__Taint *, spec->n_taints + 1);
-    for (size_t i = 0; i < spec->n_taints; i++) taints[i] = spec->taints[i];
     Core__Taint *taint = MSG_NEW(arena, Core__Taint, core__taint__descriptor);
     taint->key = change->key;
     taint->value = change->value;
     taint->effect = change->effect;
-    taints[spec->n_taints++] = taint;
-    spec->taints = taints;
+    REPEATED_ADD(arena, spec, taints, taint);
 }
 
 err_t taints_change(arena_t *arena, Core__Node *node, const taint_changes_t *changes,

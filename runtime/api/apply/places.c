@@ -1,4 +1,5 @@
 #include "runtime/api/apply/places.h"
+#include "runtime/base/str_list.h"
 #include "runtime/format/json_writer.h"
 
 // ---- one place ----------------------------------------------------------------------------------
@@ -24,10 +25,6 @@ static const char *no_place(const char **ret_why, const char *why) {
     return NULL;
 }
 
-static int name_order(const void *a, const void *b) {
-    return strcmp(*(const char *const *)a, *(const char *const *)b);
-}
-
 static const char *place_by_keys(arena_t *arena, const schema_t *list, const char *const *keys,
                                  const node_t *item, const char **ret_why) {
     enum { KEYS_MAX = 16 };
@@ -38,7 +35,7 @@ static const char *place_by_keys(arena_t *arena, const schema_t *list, const cha
     if (item->type != NODE_MAP)
         return no_place(ret_why, "associative list with keys may not have non-map elements");
     for (; keys[len] && len < KEYS_MAX; len++) sorted[len] = keys[len];
-    qsort(sorted, len, sizeof *sorted, name_order);
+    str_list_sort(sorted, len);
     text_t out = {.arena = arena};
     text_add(&out, "k:{");
     for (size_t i = 0; i < len; i++) {

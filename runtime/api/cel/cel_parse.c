@@ -1,6 +1,7 @@
 // From text to a tree of expressions, by recursive descent. Macros become expressions of their own.
 #include "runtime/api/cel/cel_lex.h"
 #include "runtime/api/cel/cel_parts.h"
+#include "runtime/base/str_list.h"
 
 enum { NAMES_MAX = 64 }; // variables of the caller, and of macros around an expression
 
@@ -276,8 +277,7 @@ static const expr_t *parse_space(cel_parser_t *p, const char *space, const cel_t
 static bool is_space(const cel_parser_t *p, const char *name) {
     static const char *const spaces[] = {"sets",    "optional", "cel",    "ip",
                                          "strings", "math",     "format", "lists"};
-    for (size_t i = 0; i < p->names_len; i++)
-        if (streq(p->names[i], name)) return false;
+    if (str_list_has(p->names, p->names_len, name)) return false;
     for (size_t i = 0; i < LENGTH_OF(spaces); i++)
         if (streq(spaces[i], name)) return *p->at.at == '.' && p->at.len == 1;
     return false;

@@ -97,6 +97,3 @@ cel_value_t cel_reversed(cel_run_t *run, const cel_value_t *list);
 cel_value_t cel_sorted_by(cel_run_t *run, const cel_value_t *values, const cel_value_t *keys,
                           size_t len);
 const char *cel_type_name(const cel_value_t *v);
-static inline bool cel_is_text(const cel_value_t *v, const char *text) {
-    return v->type == CEL_STRING && streq(v->text, text);
-}

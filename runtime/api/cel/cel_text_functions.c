@@ -17,12 +17,6 @@ static bool are_strings(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (!are_strings(run, a, count)) return cel_no_overload(run)
 
 // ---- characters ---------------------------------------------------------------------------------
-static size_t characters(const char *text, size_t len) {
-    size_t count = 0;
-    for (size_t i = 0; i < len; i++) count += ((uint8_t)text[i] & 0xc0) != 0x80;
-    return count;
-}
-
 // The byte where character `index` begins; false: there is none, not even the end.
 static bool byte_of(const cel_value_t *s, int64_t index, size_t *ret) {
     size_t at = 0;
@@ -37,7 +31,7 @@ static cel_value_t size(cel_run_t *run, const cel_value_t *a, size_t len) {
     switch (a->type) {
     case CEL_STRING:
         cel_pay(run, a->len / 10);
-        return cel_int((int64_t)characters(a->text, a->len));
+        return cel_int((int64_t)utf8_count(a->text, a->len));
     case CEL_BYTES: return cel_int((int64_t)a->len);
     case CEL_LIST:
     case CEL_MAP: return cel_int((int64_t)cel_items(run, a)->len);

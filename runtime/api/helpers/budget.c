@@ -1,4 +1,6 @@
 #include "runtime/api/helpers/budget.h"
+#include "runtime/api/message/conditions.h"
+#include "runtime/api/message/repeated.h"
 
 #define CONDITION "DisruptionAllowed"
 
@@ -15,15 +17,12 @@ bool budget_selects(arena_t *arena, const Policy__PodDisruptionBudget *budget,
 }
 
 static Meta__Condition *condition_of(arena_t *arena, Policy__PodDisruptionBudgetStatus *status) {
-    for (size_t i = 0; i < status->n_conditions; i++)
-        if (streq(or_empty(status->conditions[i]->type), CONDITION)) return status->conditions[i];
-    Meta__Condition **more = ARENA_ARRAY(arena, Meta__Condition *, status->n_conditions + 1);
-    if (status->n_conditions)
-        memcpy(more, status->conditions, status->n_conditions * sizeof(Meta__Condition *));
-    status->conditions = more;
-    Meta__Condition *condition = MSG_NEW(arena, Meta__Condition, meta__condition__descriptor);
+    Meta__Condition *condition = CONDITION_OF(status, CONDITION);
+    if (condition) return condition;
+    condition = MSG_NEW(arena, Meta__Condition, meta__condition__descriptor);
     condition->type = CONDITION;
-    return more[status->n_conditions++] = condition;
+    REPEATED_ADD(arena, status, conditions, condition);
+    return condition;
 }
 
 void budget_set_condition(arena_t *arena, Policy__PodDisruptionBudget *budget,

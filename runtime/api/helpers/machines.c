@@ -1,4 +1,5 @@
 #include "runtime/api/helpers/machines.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/base/text.h"
 
 bool machine_role_stores(const char *role) {
@@ -15,9 +16,7 @@ const char *machine_role(const Machines__Machine *m) {
 }
 
 bool machine_has_finalizer(const Machines__Machine *m, const char *finalizer) {
-    for (size_t i = 0; m->metadata && i < m->metadata->n_finalizers; i++)
-        if (streq(m->metadata->finalizers[i], finalizer)) return true;
-    return false;
+    return m->metadata && REPEATED_HAS(m->metadata, finalizers, finalizer);
 }
 
 bool machine_is_accepted(const Machines__Machine *m) {

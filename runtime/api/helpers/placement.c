@@ -1,19 +1,14 @@
 #include "runtime/api/helpers/placement.h"
 #include "runtime/api/kinds.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/base/text.h"
 #include "runtime/format/number.h"
-
-static bool is_one_of(const char *value, const Core__NodeSelectorRequirement *r) {
-    for (size_t i = 0; i < r->n_values; i++)
-        if (streq(value, or_empty(r->values[i]))) return true;
-    return false;
-}
 
 // `value` NULL: the node has no such label.
 static bool requirement_holds(const Core__NodeSelectorRequirement *r, const char *value) {
     const char *op = or_empty(r->operator_);
-    if (streq(op, "In")) return value && is_one_of(value, r);
-    if (streq(op, "NotIn")) return !value || !is_one_of(value, r);
+    if (streq(op, "In")) return value && REPEATED_HAS(r, values, value);
+    if (streq(op, "NotIn")) return !value || !REPEATED_HAS(r, values, value);
     if (streq(op, "Exists")) return value != NULL;
     if (streq(op, "DoesNotExist")) return value == NULL;
     int64_t has, wanted;

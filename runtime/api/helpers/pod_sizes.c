@@ -2,13 +2,7 @@
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/quantities.h"
 #include "runtime/api/message/fill.h"
-
-static const Core__ContainerStatus *status_of(Core__ContainerStatus *const *all, size_t len,
-                                              const char *name) {
-    for (size_t i = 0; i < len; i++)
-        if (streq(or_empty(all[i]->name), name)) return all[i];
-    return NULL;
-}
+#include "runtime/api/message/repeated.h"
 
 // The kubelet copies the amounts of the spec: without a resize all texts are the same.
 static bool same_texts(const void *a, size_t a_len, const void *b, size_t b_len) {
@@ -59,7 +53,7 @@ static Core__Container **containers_in_use(arena_t *arena, Core__Container **all
                                            size_t statuses_len, bool is_infeasible) {
     Core__Container **out = all;
     for (size_t i = 0; i < len; i++) {
-        const Core__ContainerStatus *s = status_of(statuses, statuses_len, or_empty(all[i]->name));
+        const Core__ContainerStatus *s = FIND_NAMED(statuses, statuses_len, or_empty(all[i]->name));
         if (!s || !s->resources || !is_resizing(all[i], s)) continue;
         if (out == all) out = arena_dup(arena, all, len * sizeof *all);
         out[i] = arena_dup(arena, all[i], sizeof *all[i]);
@@ -90,7 +84,7 @@ const Core__PodSpec *pod_spec_in_use(arena_t *arena, const Core__Pod *pod) {
 static bool any_is_resizing(Core__Container *const *all, size_t len,
                             Core__ContainerStatus *const *statuses, size_t statuses_len) {
     for (size_t i = 0; i < len; i++) {
-        const Core__ContainerStatus *s = status_of(statuses, statuses_len, or_empty(all[i]->name));
+        const Core__ContainerStatus *s = FIND_NAMED(statuses, statuses_len, or_empty(all[i]->name));
         if (s && s->resources && is_resizing(all[i], s)) return true;
     }
     return false;

@@ -1,5 +1,6 @@
 #include "runtime/api/helpers/policy_rules.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/base/map.h"
 
 static size_t rights_in(const Rbac__PolicyRule *rule) {
@@ -69,12 +70,6 @@ static Rbac__PolicyRule *rule_of(arena_t *arena, const policy_right_t *right, si
     return rule;
 }
 
-static bool has_verb(const Rbac__PolicyRule *rule, const char *verb) {
-    for (size_t i = 0; i < rule->n_verbs; i++)
-        if (streq(rule->verbs[i], verb)) return true;
-    return false;
-}
-
 // What a right is about, without its verb.
 static const char *subject_of(arena_t *arena, const policy_right_t *r) {
     return arena_printf(arena, "%s\n%s\n%s%s", r->group, r->resource, r->name ? "=" : "",
@@ -102,7 +97,7 @@ Rbac__PolicyRule **policy_rules_of(arena_t *arena, const policy_right_t *rights,
             if (subject) map_put(&by_subject, subject, rule);
             rules[(*ret_len)++] = rule;
         }
-        if (!has_verb(rule, right->verb)) rule->verbs[rule->n_verbs++] = right->verb;
+        if (!REPEATED_HAS(rule, verbs, right->verb)) rule->verbs[rule->n_verbs++] = right->verb;
     }
     map_done(&counts);
     map_done(&by_subject);

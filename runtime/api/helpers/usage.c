@@ -3,6 +3,7 @@
 #include "runtime/api/helpers/pod_level.h"
 #include "runtime/api/helpers/pod_sizes.h"
 #include "runtime/api/helpers/resources.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/api/selector.h"
 
 #define HUGEPAGES    "hugepages-"
@@ -172,19 +173,13 @@ static bool crosses_namespaces(const Core__PodSpec *spec) {
 #undef TERMS
 }
 
-static bool has_value(const Core__ScopedResourceSelectorRequirement *r, const char *value) {
-    for (size_t i = 0; i < r->n_values; i++)
-        if (streq(or_empty(r->values[i]), value)) return true;
-    return false;
-}
-
 static bool matches_class(const Core__ScopedResourceSelectorRequirement *r, const char *class) {
     const char *operator= or_empty(r->operator_);
     bool has_class = !is_empty(class);
     if (streq(operator, "Exists")) return has_class;
     if (streq(operator, "DoesNotExist")) return !has_class;
-    if (streq(operator, "In")) return has_class && has_value(r, class);
-    return !has_class || !has_value(r, class); // NotIn
+    if (streq(operator, "In")) return has_class && REPEATED_HAS(r, values, class);
+    return !has_class || !REPEATED_HAS(r, values, class); // NotIn
 }
 
 static bool in_scope(const Core__ScopedResourceSelectorRequirement *r,

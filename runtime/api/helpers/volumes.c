@@ -1,6 +1,7 @@
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/fill.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/api/selector.h"
 
 #define CLASS_ANNOTATION "volume.beta.kubernetes.io/storage-class" // older than the field
@@ -107,9 +108,7 @@ const Core__NodeSelector *volume_nodes(const Core__PersistentVolume *volume) {
 }
 
 static bool has_value(const Core__NodeSelectorRequirement *r, const char *value) {
-    for (size_t i = 0; value && i < r->n_values; i++)
-        if (streq(r->values[i], value)) return true;
-    return false;
+    return value && REPEATED_HAS(r, values, value);
 }
 
 static bool is_met(const Core__NodeSelectorRequirement *r, const char *value) {

@@ -57,6 +57,10 @@ const char *cell_list_text(cell_list_t *list, const char *when_empty) {
     return text_str(&list->text);
 }
 
-int cell_by_text(const void *a, const void *b) {
-    return strcmp(*(const char *const *)a, *(const char *const *)b);
+const char *cell_spec_containers(arena_t *a, const Core__PodSpec *spec, bool images) {
+    text_t out = {.arena = a};
+    for (size_t i = 0; spec && i < spec->n_containers; i++)
+        text_addf(&out, "%s%s", i ? "," : "",
+                  or_empty(images ? spec->containers[i]->image : spec->containers[i]->name));
+    return text_str(&out);
 }

@@ -25,7 +25,10 @@ typedef void kind_create_fn(arena_t *arena, ProtobufCMessage *obj);
 typedef void kind_update_fn(arena_t *arena, ProtobufCMessage *obj, const ProtobufCMessage *old);
 typedef void kind_validate_fn(const ProtobufCMessage *obj, const ProtobufCMessage *old,
                               field_errors_t *errors);
-kind_defaults_fn meta_defaults; // metadata is there
+kind_defaults_fn meta_defaults;        // metadata is there
+kind_defaults_fn spec_defaults;        // metadata and spec are there
+kind_defaults_fn spec_status_defaults; // metadata, spec and status are there
+kind_create_fn status_prepare_create;  // empties the status; sets no generation
 // Of metadata alone; and with a spec, a status and a generation.
 kind_create_fn plain_prepare_create, workload_prepare_create;
 kind_update_fn plain_prepare_update, workload_prepare_update;
@@ -36,6 +39,11 @@ kind_update_fn counted_prepare_update;
 kind_update_fn keep_spec, keep_status;
 bool same_field(const ProtobufCMessage *a, const ProtobufCMessage *b, const char *name);
 void raise_generation(ProtobufCMessage *obj, const ProtobufCMessage *old);
+void add_finalizer(arena_t *arena, ProtobufCMessage *obj, const char *name); // if it is missing
+
+// ---- validation (meta_validate.c) ---------------------------------------------------------------
+// Reports a text that differs from the old one as immutable.
+void check_unchanged(field_errors_t *e, const path_t *path, const char *value, const char *old);
 
 // ---- columns (cells.c) --------------------------------------------------------------------------
 // A cell function's head; `o` is the object as its own type.
@@ -66,7 +74,8 @@ const char *cell_name(arena_t *a, const ProtobufCMessage *o, int64_t now_ms);
 const char *cell_age(arena_t *a, const ProtobufCMessage *o, int64_t now_ms);
 const char *cell_joined(arena_t *a, const char *const *at, size_t len);
 const char *cell_entries(arena_t *a, const void *entries, size_t len);
-int cell_by_text(const void *a, const void *b); // for qsort, of strings
+// Returns the names of the containers, or their images, separated by commas. `spec` may be NULL.
+const char *cell_spec_containers(arena_t *a, const Core__PodSpec *spec, bool images);
 const char *or_unknown(const char *s);
 void cell_list_add(cell_list_t *list, const char *item);
 const char *cell_list_text(cell_list_t *list, const char *when_empty);

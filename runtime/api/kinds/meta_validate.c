@@ -2,6 +2,7 @@
 #include "runtime/api/custom.h"
 #include "runtime/api/kinds/kind.h"
 #include "runtime/api/kinds/meta_warnings.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/base/text.h"
 #include "runtime/format/rfc3339.h"
 
@@ -69,12 +70,6 @@ static void check_owners(field_errors_t *e, const path_t *path, const Meta__Obje
     }
 }
 
-static bool has_finalizer(const Meta__ObjectMeta *meta, const char *name) {
-    for (size_t i = 0; i < meta->n_finalizers; i++)
-        if (streq(meta->finalizers[i], name)) return true;
-    return false;
-}
-
 static bool is_unqualified(const char *finalizer) {
     static const char *const standard[] = {"kubernetes", "orphan", "foregroundDeletion", NULL};
     return !strchr(finalizer, '/') && !is_one_of(finalizer, standard);
@@ -97,7 +92,8 @@ void warn_of_finalizers(const ProtobufCMessage *obj, const ProtobufCMessage *old
     const Meta__ObjectMeta *meta = object_meta_read(obj);
     for (size_t i = 0; i < meta->n_finalizers && w->len < WARNINGS_MAX; i++) {
         const char *name = meta->finalizers[i];
-        if (!is_unqualified(name) || (old && has_finalizer(object_meta_read(old), name))) continue;
+        if (!is_unqualified(name) || (old && REPEATED_HAS(object_meta_read(old), finalizers, name)))
+            continue;
         warnings_add(w,
                      "metadata.finalizers: \"%s\": prefer a domain-qualified finalizer name %sto "
                      "avoid accidental conflicts with other finalizer writers",
@@ -113,7 +109,8 @@ static void check_finalizers(field_errors_t *e, const path_t *path, const Protob
             tell_invalid(e, PATH_AT(path, i), meta->finalizers[i],
                          "name is neither a standard finalizer name nor is it fully qualified");
     }
-    if (has_finalizer(meta, "orphan") && has_finalizer(meta, "foregroundDeletion"))
+    if (REPEATED_HAS(meta, finalizers, "orphan") &&
+        REPEATED_HAS(meta, finalizers, "foregroundDeletion"))
         tell_invalid_raw(e, path,
                          go_strings(e->arena, "string", (const char *const *)meta->finalizers,
                                     meta->n_finalizers),
@@ -188,8 +185,7 @@ static void check_no_new_finalizers(field_errors_t *e, const path_t *path,
                                     text_str(&added)));
 }
 
-static void check_same_text(field_errors_t *e, const path_t *path, const char *value,
-                            const char *old) {
+void check_unchanged(field_errors_t *e, const path_t *path, const char *value, const char *old) {
     if (!streq(or_empty(value), or_empty(old))) tell_invalid(e, path, value, TEXT_IMMUTABLE);
 }
 
@@ -206,9 +202,9 @@ static void check_update(field_errors_t *e, const path_t *path, const Meta__Obje
     if (old->deletiontimestamp) check_no_new_finalizers(e, PATH(path, "finalizers"), meta, old);
     if (meta->generation < old->generation)
         tell_invalid_int(e, PATH(path, "generation"), meta->generation, "must not be decremented");
-    check_same_text(e, PATH(path, "name"), meta->name, old->name);
-    check_same_text(e, PATH(path, "namespace"), meta->namespace_, old->namespace_);
-    check_same_text(e, PATH(path, "uid"), meta->uid, old->uid);
+    check_unchanged(e, PATH(path, "name"), meta->name, old->name);
+    check_unchanged(e, PATH(path, "namespace"), meta->namespace_, old->namespace_);
+    check_unchanged(e, PATH(path, "uid"), meta->uid, old->uid);
     check_same_time(e, PATH(path, "creationTimestamp"), meta->creationtimestamp,
                     old->creationtimestamp);
     check_same_time(e, PATH(path, "deletionTimestamp"), meta->deletiontimestamp,

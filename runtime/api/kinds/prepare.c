@@ -2,6 +2,7 @@
 //
 // After an update `obj` may share parts with `old`: it lives no longer than the older object.
 #include "runtime/api/kinds/kind.h"
+#include "runtime/api/message/repeated.h"
 
 const subresource_t with_status[] = {{.name = "status", .verbs = STATUS_VERBS}, {0}};
 
@@ -35,10 +36,14 @@ void raise_generation(ProtobufCMessage *obj, const ProtobufCMessage *old) {
     SET_NUM(meta, generation, object_meta_read(old)->generation + 1);
 }
 
-void workload_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
+void status_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
     plain_prepare_create(arena, obj);
     field_set_message(obj, "status", NULL);
     fill_message(arena, obj, "status");
+}
+
+void workload_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
+    status_prepare_create(arena, obj);
     SET_NUM(object_meta(arena, obj), generation, 1);
 }
 
@@ -70,3 +75,19 @@ void workload_prepare_update(arena_t *arena, ProtobufCMessage *obj, const Protob
 }
 
 void meta_defaults(arena_t *arena, ProtobufCMessage *obj) { object_meta(arena, obj); }
+
+void spec_defaults(arena_t *arena, ProtobufCMessage *obj) {
+    object_meta(arena, obj);
+    fill_message(arena, obj, "spec");
+}
+
+void spec_status_defaults(arena_t *arena, ProtobufCMessage *obj) {
+    spec_defaults(arena, obj);
+    fill_message(arena, obj, "status");
+}
+
+void add_finalizer(arena_t *arena, ProtobufCMessage *obj, const char *name) {
+    Meta__ObjectMeta *meta = object_meta(arena, obj);
+    if (REPEATED_HAS(meta, finalizers, name)) return;
+    REPEATED_ADD(arena, meta, finalizers, name);
+}

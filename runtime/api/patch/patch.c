@@ -3,6 +3,7 @@
 #include "runtime/api/patch/patch.h"
 #include "runtime/api/codec/json_read.h"
 #include "runtime/api/patch/patch_tree.h"
+#include "runtime/api/tree/node_map.h"
 
 #define DECODING "error decoding patch: "
 
@@ -127,16 +128,9 @@ err_t patch_json(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj, b
 }
 
 // ---- apply --------------------------------------------------------------------------------------
-static node_t *map_inside(arena_t *arena, node_t *parent, const char *key) {
-    node_t *inside = node_get(parent, key);
-    if (inside && inside->type == NODE_MAP) return inside;
-    node_put(arena, parent, key, node_new(arena, NODE_MAP));
-    return node_get(parent, key);
-}
-
 // kubectl writes the manifest with sorted keys, without the annotation itself, and a line's end.
 static const char *last_applied_text(arena_t *arena, node_t *wanted) {
-    node_remove(map_inside(arena, map_inside(arena, wanted, "metadata"), "annotations"),
+    node_remove(node_map_at(arena, node_map_at(arena, wanted, "metadata"), "annotations"),
                 LAST_APPLIED_ANNOTATION);
     text_t out = {.arena = arena};
     node_write_json_sorted(wanted, &out);
@@ -158,7 +152,7 @@ err_t patch_apply(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj, 
     if (last) drop_identity(last);
     schema_t schema = merge_schema(k);
     if ((err = patch_tree_apply(arena, &schema, tree, last, wanted, why))) return err;
-    node_t *annotations = map_inside(arena, map_inside(arena, tree, "metadata"), "annotations");
+    node_t *annotations = node_map_at(arena, node_map_at(arena, tree, "metadata"), "annotations");
     node_put(arena, annotations, LAST_APPLIED_ANNOTATION, node_str(arena, annotation));
     return object_of(arena, k, tree, READ_WORDS_WITH_FIELD, ret_obj, why);
 }

@@ -1,8 +1,5 @@
 #include "runtime/api/patch/patch_text.h"
-
-static int key_order(const void *a, const void *b) {
-    return strcmp((*(const node_t *const *)a)->key, (*(const node_t *const *)b)->key);
-}
+#include "runtime/api/tree/node_map.h"
 
 static void add_value(arena_t *arena, const node_t *v, text_t *out);
 
@@ -10,7 +7,7 @@ static void add_map(arena_t *arena, const node_t *map, text_t *out) {
     size_t len = node_len(map), i = 0;
     const node_t **sorted = ARENA_ARRAY(arena, const node_t *, len + 1);
     for (const node_t *c = map->first; c; c = c->next) sorted[i++] = c;
-    qsort(sorted, len, sizeof *sorted, key_order);
+    qsort(sorted, len, sizeof *sorted, node_key_order);
     text_add(out, "map[");
     for (i = 0; i < len; i++) {
         text_addf(out, "%s%s:", i ? " " : "", sorted[i]->key);

@@ -1,6 +1,7 @@
 // containers - containers and volumes as `describe` tells them, of pods and of templates.
 #include "runtime/api/print/page.h"
 #include "runtime/api/message/fill.h"
+#include "runtime/api/message/repeated.h"
 
 // ---- what a container is ------------------------------------------------------------------------
 static const char *ports_text(const page_t *page, const Core__Container *c, bool host) {
@@ -191,13 +192,6 @@ static void add_mounts(page_t *page, const Core__Container *c) {
 }
 
 // ---- containers ---------------------------------------------------------------------------------
-static const Core__ContainerStatus *status_named(Core__ContainerStatus *const *at, size_t len,
-                                                 const char *name) {
-    for (size_t i = 0; i < len; i++)
-        if (streq(or_empty(at[i]->name), name)) return at[i];
-    return NULL;
-}
-
 static void add_container(page_t *page, const Core__Container *c,
                           const Core__ContainerStatus *status, const Core__Pod *pod,
                           const char *indent) {
@@ -224,7 +218,7 @@ void page_containers(page_t *page, const char *label, Core__Container *const *at
                      const Core__Pod *pod, const char *indent) {
     page_add(page, 0, "%s%s:%s\n", indent, label, len ? "" : " <none>");
     for (size_t i = 0; i < len; i++)
-        add_container(page, at[i], status_named(statuses, statuses_len, or_empty(at[i]->name)), pod,
+        add_container(page, at[i], FIND_NAMED(statuses, statuses_len, or_empty(at[i]->name)), pod,
                       indent);
 }
 

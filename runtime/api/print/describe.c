@@ -2,6 +2,7 @@
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/print/page.h"
 #include "runtime/api/tree/node.h"
+#include "runtime/api/tree/node_map.h"
 #include <strings.h>
 
 // ---- kinds without a text of their own: their fields, as words ----------------------------------
@@ -47,10 +48,6 @@ static bool is_skipped(const char *path) {
     return false;
 }
 
-static int by_node_key(const void *a, const void *b) {
-    return strcmp((*(const node_t *const *)a)->key, (*(const node_t *const *)b)->key);
-}
-
 static void add_map(page_t *page, int level, const char *path, const node_t *map);
 
 static void add_items(page_t *page, int level, const char *path, const node_t *list) {
@@ -67,7 +64,7 @@ static void add_map(page_t *page, int level, const char *path, const node_t *map
     if (level > NODE_DEPTH_MAX || !len) return;
     const node_t **sorted = ARENA_ARRAY(page->arena, const node_t *, len);
     for (const node_t *n = map->first; n; n = n->next) sorted[at++] = n;
-    qsort(sorted, len, sizeof *sorted, by_node_key);
+    qsort(sorted, len, sizeof *sorted, node_key_order);
     for (size_t i = 0; i < len; i++) {
         const node_t *n = sorted[i];
         const char *below = *path ? arena_printf(page->arena, "%s.%s", path, n->key) : n->key;

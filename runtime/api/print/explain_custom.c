@@ -2,6 +2,7 @@
 #include "runtime/api/custom.h"
 #include "runtime/api/print/explain.h"
 #include "runtime/api/tree/node.h"
+#include "runtime/api/tree/node_map.h"
 
 static const node_t *items_of(const node_t *schema) {
     const node_t *items = node_get(schema, "items");
@@ -43,10 +44,6 @@ static bool is_required(const node_t *owner, const char *name) {
     return false;
 }
 
-static int name_order(const void *a, const void *b) {
-    return strcmp((*(const node_t *const *)a)->key, (*(const node_t *const *)b)->key);
-}
-
 static void add_fields(arena_t *arena, const node_t *owner, bool recursive, size_t depth,
                        text_t *out) {
     enum { TEXT_INDENT = 4 };
@@ -55,7 +52,7 @@ static void add_fields(arena_t *arena, const node_t *owner, bool recursive, size
     if (!fields) return;
     const node_t **sorted = ARENA_ARRAY(arena, const node_t *, node_len(fields) + 1);
     for (const node_t *c = fields->first; c; c = c->next) sorted[len++] = c;
-    if (len) qsort(sorted, len, sizeof *sorted, name_order);
+    if (len) qsort(sorted, len, sizeof *sorted, node_key_order);
     for (size_t i = 0; i < len; i++) {
         text_addf(out, "%*s%s\t<%s>%s\n", (int)(2 * depth), "", sorted[i]->key,
                   type_of(arena, sorted[i]),

@@ -2,6 +2,7 @@
 #include "runtime/api/message/fill.h"
 #include "runtime/api/patch/patch.h"
 #include "runtime/api/print/table.h"
+#include "runtime/base/utf8.h"
 #include "runtime/base/vec.h"
 #include <time.h>
 
@@ -33,12 +34,6 @@ typedef struct {
     text_t *out;
 } layout_t;
 
-static size_t runes(const char *at, size_t bytes) {
-    size_t count = 0;
-    for (size_t i = 0; i < bytes; i++) count += (at[i] & 0xc0) != 0x80;
-    return count;
-}
-
 static line_t split_line(arena_t *arena, const char *at, size_t bytes) {
     size_t count = 1;
     for (size_t i = 0; i < bytes; i++) count += at[i] == '\t';
@@ -46,7 +41,7 @@ static line_t split_line(arena_t *arena, const char *at, size_t bytes) {
     for (;;) {
         const char *tab = memchr(at, '\t', bytes);
         size_t len = tab ? (size_t)(tab - at) : bytes;
-        line.cells[line.len++] = (cell_t){at, len, runes(at, len)};
+        line.cells[line.len++] = (cell_t){at, len, utf8_count(at, len)};
         if (!tab) return line;
         at = tab + 1;
         bytes -= len + 1;

@@ -1,4 +1,5 @@
 #include "runtime/api/print/table.h"
+#include "runtime/base/utf8.h"
 #include "runtime/base/vec.h"
 #include <ctype.h>
 
@@ -56,11 +57,7 @@ static const char *tame(arena_t *arena, const char *cell) {
     return text_str(&out);
 }
 
-static size_t runes(const char *s) {
-    size_t count = 0;
-    for (; *s; s++) count += (*s & 0xc0) != 0x80;
-    return count;
-}
+static size_t runes(const char *s) { return utf8_count(s, strlen(s)); }
 
 static bool is_shown(const column_t *column, const table_options_t *options) {
     return options->wide || column->priority == 0;

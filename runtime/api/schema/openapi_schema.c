@@ -1,5 +1,6 @@
 #include "runtime/api/schema/openapi_schema.h"
 #include "runtime/api/schema/openapi_schema_parts.h"
+#include "runtime/api/tree/node_map.h"
 
 const openapi_t openapi_any = {.type = "object",
                                .format = "",
@@ -27,11 +28,6 @@ typedef struct {
 } parse_t;
 
 static err_t parse_schema(parse_t *p, const node_t *tree, int depth, const openapi_t **ret);
-
-static bool is_true(const node_t *tree, const char *key) {
-    const node_t *n = node_get(tree, key);
-    return n && n->type == NODE_BOOL && n->is_true;
-}
 
 static int64_t length_at(const node_t *tree, const char *key) {
     int64_t v;
@@ -117,15 +113,15 @@ static void parse_limits(parse_t *p, const node_t *tree, openapi_t *s) {
     s->maximum = limit_at(p, tree, "maximum");
     s->minimum = limit_at(p, tree, "minimum");
     s->multiple_of = limit_at(p, tree, "multipleOf");
-    s->excludes_maximum = is_true(tree, "exclusiveMaximum");
-    s->excludes_minimum = is_true(tree, "exclusiveMinimum");
+    s->excludes_maximum = node_get_true(tree, "exclusiveMaximum");
+    s->excludes_minimum = node_get_true(tree, "exclusiveMinimum");
     s->min_length = length_at(tree, "minLength");
     s->max_length = length_at(tree, "maxLength");
     s->min_items = length_at(tree, "minItems");
     s->max_items = length_at(tree, "maxItems");
     s->min_properties = length_at(tree, "minProperties");
     s->max_properties = length_at(tree, "maxProperties");
-    s->is_unique = is_true(tree, "uniqueItems");
+    s->is_unique = node_get_true(tree, "uniqueItems");
 }
 
 static err_t parse_schema(parse_t *p, const node_t *tree, int depth, const openapi_t **ret) {
@@ -137,10 +133,10 @@ static err_t parse_schema(parse_t *p, const node_t *tree, int depth, const opena
     s->type = or_empty(node_get_str(tree, "type"));
     s->format = or_empty(node_get_str(tree, "format"));
     s->pattern = node_get_str(tree, "pattern");
-    s->preserves_unknown = is_true(tree, "x-kubernetes-preserve-unknown-fields");
-    s->int_or_string = is_true(tree, "x-kubernetes-int-or-string");
-    s->is_embedded = is_true(tree, "x-kubernetes-embedded-resource");
-    s->is_nullable = is_true(tree, "nullable");
+    s->preserves_unknown = node_get_true(tree, "x-kubernetes-preserve-unknown-fields");
+    s->int_or_string = node_get_true(tree, "x-kubernetes-int-or-string");
+    s->is_embedded = node_get_true(tree, "x-kubernetes-embedded-resource");
+    s->is_nullable = node_get_true(tree, "nullable");
     openapi_read_rules(p->arena, list_at(tree, "x-kubernetes-validations"), s);
     s->default_value = node_get(tree, "default");
     if (s->default_value) {
@@ -161,7 +157,7 @@ static err_t parse_schema(parse_t *p, const node_t *tree, int depth, const opena
     if (!err) err = parse_several(p, tree, "anyOf", depth, &s->any_of);
     if (!err) err = parse_several(p, tree, "oneOf", depth, &s->one_of);
     // additionalProperties: true
-    if (is_true(tree, "additionalProperties")) s->additional = &inside_any;
+    if (node_get_true(tree, "additionalProperties")) s->additional = &inside_any;
     if (!err) s->differs_in_cel = openapi_differs_in_cel(p->arena, s);
     *ret = s;
     return err;

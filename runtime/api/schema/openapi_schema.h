@@ -45,3 +45,6 @@ schema_t openapi_field(const schema_t *s, const char *name, size_t len);
 schema_t openapi_item(const schema_t *list);
 const char *const *openapi_list_keys(const openapi_t *list);
 const char *openapi_key_default(const openapi_t *list, const char *key);
+
+// Is this field kind, apiVersion or metadata?
+bool openapi_is_typed_meta(const node_t *field);

@@ -54,7 +54,6 @@ const openapi_t *openapi_value(const openapi_t *s, const node_t *value);
 // unknown which they were: items have keys, or no past.
 const node_t *const *openapi_old_parts(arena_t *arena, const openapi_t *s, const node_t *now,
                                        const node_t *old);
-bool openapi_is_typed_meta(const node_t *field); // kind, apiVersion, metadata
 
 // ---- openapi_rules.c ----------------------------------------------------------------------------
 void openapi_read_rules(arena_t *arena, const node_t *list, openapi_t *s);

@@ -4,6 +4,7 @@
 #include "runtime/api/schema/openapi_schema.h"
 #include "runtime/api/schema/openapi_schema_parts.h"
 #include "runtime/api/values/pattern.h"
+#include "runtime/base/utf8.h"
 #include "runtime/format/duration.h"
 #include <math.h>
 
@@ -75,12 +76,6 @@ static bool has_format(const char *format, const node_t *v) {
     return true;
 }
 
-static size_t characters(const char *text) {
-    size_t len = 0;
-    for (; *text; text++) len += (*text & 0xc0) != 0x80;
-    return len;
-}
-
 // An earlier release may have stored a pattern that RE2 cannot express. Such a pattern is not
 // checked: otherwise no object with this field could be written.
 static bool fits_pattern(const char *go, const char *text) {
@@ -93,7 +88,7 @@ static bool fits_pattern(const char *go, const char *text) {
 
 static void check_string(field_errors_t *e, const openapi_t *s, const node_t *v,
                          const path_t *path) {
-    int64_t len = (int64_t)characters(v->text);
+    int64_t len = (int64_t)utf8_count(v->text, strlen(v->text));
     if (s->max_length >= 0 && len > s->max_length) tell_too_long(e, path, (int)s->max_length);
     if (s->min_length >= 0 && len < s->min_length)
         tell_value(e, path, v,

@@ -1,5 +1,6 @@
 #include "runtime/api/tree/jsonpath.h"
 #include "runtime/api/tree/jsonpath_parse.h"
+#include "runtime/api/tree/node_map.h"
 #include <math.h>
 
 // Each step maps the selected values to the next ones. Where kubectl's parser does something that
@@ -61,10 +62,6 @@ static void add_json(const node_t *n, text_t *out) {
         add_scalar(n, "null", out);
 }
 
-static int key_order(const void *a, const void *b) {
-    return strcmp((*(node_t *const *)a)->key, (*(node_t *const *)b)->key);
-}
-
 // Columns print lists and maps as Go does: [a b], map[k:v].
 static void add_go_value(arena_t *arena, const node_t *n, text_t *out) {
     if (!is_container(n)) {
@@ -75,7 +72,7 @@ static void add_go_value(arena_t *arena, const node_t *n, text_t *out) {
     for (node_t *c = n->first; c; c = c->next)
         if (!nodes_add(arena, &children, c)) return;
     bool is_map = n->type == NODE_MAP;
-    if (is_map && children.len) qsort(children.at, children.len, sizeof(node_t *), key_order);
+    if (is_map && children.len) qsort(children.at, children.len, sizeof(node_t *), node_key_order);
     text_add(out, is_map ? "map[" : "[");
     for (size_t i = 0; i < children.len; i++) {
         if (i) text_addc(out, ' ');

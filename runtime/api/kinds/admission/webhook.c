@@ -1,6 +1,7 @@
 // webhook - what the kinds of admissionregistration.k8s.io share.
 #include "runtime/api/kinds/admission/webhook.h"
 #include "runtime/api/cel/cel.h"
+#include "runtime/base/str_list.h"
 
 enum { TIMEOUT_MAX_S = 30, CONDITIONS_MAX = 64, HTTPS_PORT = 443 };
 
@@ -30,17 +31,11 @@ void match_resources_defaults(arena_t *arena, match_resources_t *match) {
 }
 
 // ---- rules --------------------------------------------------------------------------------------
-static bool has_item(const char *const *at, size_t len, const char *item) {
-    for (size_t i = 0; i < len; i++)
-        if (streq(at[i], item)) return true;
-    return false;
-}
-
 // "*" stands alone.
 static void check_alone(field_errors_t *e, const path_t *path, const char *const *at, size_t len,
                         const char *others) {
     if (!len) tell_required(e, path, NULL);
-    if (len > 1 && has_item(at, len, "*"))
+    if (len > 1 && str_list_has(at, len, "*"))
         tell_invalid_raw(e, path, "[]",
                          arena_printf(e->arena, "if '*' is present, must not specify other %s",
                                       others));
@@ -48,7 +43,7 @@ static void check_alone(field_errors_t *e, const path_t *path, const char *const
 
 static void check_resources(field_errors_t *e, const path_t *path, const char *const *at,
                             size_t len) {
-    bool all = false, plain = false, every = has_item(at, len, "*/*");
+    bool all = false, plain = false, every = str_list_has(at, len, "*/*");
     if (!len) tell_required(e, path, NULL);
     for (size_t i = 0; i < len; i++) {
         const char *slash = strchr(at[i], '/');
@@ -58,11 +53,11 @@ static void check_resources(field_errors_t *e, const path_t *path, const char *c
         if (!slash || streq(at[i], "*/*")) continue;
         const char *of = arena_printf(e->arena, "%.*s/*", (int)(slash - at[i]), at[i]);
         const char *in_all = arena_printf(e->arena, "*%s", slash);
-        if (!streq(at[i], of) && has_item(at, i, of))
+        if (!streq(at[i], of) && str_list_has(at, i, of))
             tell_invalid(e, PATH_AT(path, i), at[i],
                          arena_printf(e->arena, "if '%s' is present, must not specify %s", of,
                                       at[i]));
-        if (!streq(at[i], in_all) && has_item(at, i, in_all))
+        if (!streq(at[i], in_all) && str_list_has(at, i, in_all))
             tell_invalid(e, PATH_AT(path, i), at[i],
                          arena_printf(e->arena, "if '%s' is present, must not specify %s", in_all,
                                       at[i]));

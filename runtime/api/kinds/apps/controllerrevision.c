@@ -8,15 +8,9 @@
 #include "runtime/api/kinds/podspec/workload.h"
 #include "runtime/api/tree/node.h"
 
-static ProtobufCMessage *revision_to_stored(arena_t *arena, const ProtobufCMessage *obj) {
-    return workload_repack(arena, obj, &apps__controller_revision__descriptor);
-}
-static ProtobufCMessage *revision_to_v1beta1(arena_t *arena, const ProtobufCMessage *obj) {
-    return workload_repack(arena, obj, &apps_v1beta1__controller_revision__descriptor);
-}
-static ProtobufCMessage *revision_to_v1beta2(arena_t *arena, const ProtobufCMessage *obj) {
-    return workload_repack(arena, obj, &apps_v1beta2__controller_revision__descriptor);
-}
+REPACK_FN(revision_to_stored, apps__controller_revision__descriptor)
+REPACK_FN(revision_to_v1beta1, apps_v1beta1__controller_revision__descriptor)
+REPACK_FN(revision_to_v1beta2, apps_v1beta2__controller_revision__descriptor)
 
 // ---- validation ---------------------------------------------------------------------------------
 static ProtobufCBinaryData data_of(const ProtobufCMessage *obj) {

@@ -78,13 +78,8 @@ static void daemonset_prepare_status(arena_t *arena, ProtobufCMessage *obj,
 }
 
 // ---- conversion of old versions -----------------------------------------------------------------
-static ProtobufCMessage *daemonset_v1beta2_to_stored(arena_t *arena, const ProtobufCMessage *obj) {
-    return workload_repack(arena, obj, &apps__daemon_set__descriptor);
-}
-static ProtobufCMessage *daemonset_v1beta2_from_stored(arena_t *arena,
-                                                       const ProtobufCMessage *obj) {
-    return workload_repack(arena, obj, &apps_v1beta2__daemon_set__descriptor);
-}
+REPACK_FN(daemonset_v1beta2_to_stored, apps__daemon_set__descriptor)
+REPACK_FN(daemonset_v1beta2_from_stored, apps_v1beta2__daemon_set__descriptor)
 
 static ProtobufCMessage *daemonset_extensions_to_stored(arena_t *arena,
                                                         const ProtobufCMessage *obj) {

@@ -144,14 +144,8 @@ static ProtobufCMessage *deployment_v1beta1_from_stored(arena_t *arena,
     return older ? workload_repack(arena, older, &apps_v1beta1__deployment__descriptor) : NULL;
 }
 
-static ProtobufCMessage *deployment_v1beta2_to_stored(arena_t *arena, const ProtobufCMessage *obj) {
-    return workload_repack(arena, obj, &apps__deployment__descriptor);
-}
-
-static ProtobufCMessage *deployment_v1beta2_from_stored(arena_t *arena,
-                                                        const ProtobufCMessage *obj) {
-    return workload_repack(arena, obj, &apps_v1beta2__deployment__descriptor);
-}
+REPACK_FN(deployment_v1beta2_to_stored, apps__deployment__descriptor)
+REPACK_FN(deployment_v1beta2_from_stored, apps_v1beta2__deployment__descriptor)
 
 // ---- validation ---------------------------------------------------------------------------------
 static void check_rolling(field_errors_t *e, const path_t *path,

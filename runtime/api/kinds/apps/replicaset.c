@@ -27,24 +27,10 @@ static void replicaset_extensions_defaults(arena_t *arena, ProtobufCMessage *obj
 }
 
 // ---- conversion of old versions -----------------------------------------------------------------
-static ProtobufCMessage *replicaset_extensions_to_stored(arena_t *arena,
-                                                         const ProtobufCMessage *obj) {
-    return workload_repack(arena, obj, &apps__replica_set__descriptor);
-}
-
-static ProtobufCMessage *replicaset_extensions_from_stored(arena_t *arena,
-                                                           const ProtobufCMessage *obj) {
-    return workload_repack(arena, obj, &extensions_v1beta1__replica_set__descriptor);
-}
-
-static ProtobufCMessage *replicaset_v1beta2_to_stored(arena_t *arena, const ProtobufCMessage *obj) {
-    return workload_repack(arena, obj, &apps__replica_set__descriptor);
-}
-
-static ProtobufCMessage *replicaset_v1beta2_from_stored(arena_t *arena,
-                                                        const ProtobufCMessage *obj) {
-    return workload_repack(arena, obj, &apps_v1beta2__replica_set__descriptor);
-}
+REPACK_FN(replicaset_extensions_to_stored, apps__replica_set__descriptor)
+REPACK_FN(replicaset_extensions_from_stored, extensions_v1beta1__replica_set__descriptor)
+REPACK_FN(replicaset_v1beta2_to_stored, apps__replica_set__descriptor)
+REPACK_FN(replicaset_v1beta2_from_stored, apps_v1beta2__replica_set__descriptor)
 
 // ---- validation ---------------------------------------------------------------------------------
 static const Apps__ReplicaSetSpec *replicaset_spec(const ProtobufCMessage *obj) {

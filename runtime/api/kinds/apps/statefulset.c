@@ -52,15 +52,9 @@ static void statefulset_v1beta1_defaults(arena_t *arena, ProtobufCMessage *obj) 
 }
 
 // ---- conversion of old versions -----------------------------------------------------------------
-static ProtobufCMessage *statefulset_to_stored(arena_t *arena, const ProtobufCMessage *obj) {
-    return workload_repack(arena, obj, &apps__stateful_set__descriptor);
-}
-static ProtobufCMessage *statefulset_to_v1beta1(arena_t *arena, const ProtobufCMessage *obj) {
-    return workload_repack(arena, obj, &apps_v1beta1__stateful_set__descriptor);
-}
-static ProtobufCMessage *statefulset_to_v1beta2(arena_t *arena, const ProtobufCMessage *obj) {
-    return workload_repack(arena, obj, &apps_v1beta2__stateful_set__descriptor);
-}
+REPACK_FN(statefulset_to_stored, apps__stateful_set__descriptor)
+REPACK_FN(statefulset_to_v1beta1, apps_v1beta1__stateful_set__descriptor)
+REPACK_FN(statefulset_to_v1beta2, apps_v1beta2__stateful_set__descriptor)
 
 // ---- preparation --------------------------------------------------------------------------------
 static Apps__RollingUpdateStatefulSetStrategy *rolling_of(const ProtobufCMessage *obj) {

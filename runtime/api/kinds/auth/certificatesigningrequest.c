@@ -1,21 +1,10 @@
 // certificatesigningrequest - CertificateSigningRequest. Its status is written in two ways:
 // `approval` says whether it is granted, `status` brings the certificate.
 #include "runtime/api/kinds/auth/certificates.h"
+#include "runtime/api/message/conditions.h"
 #include "runtime/api/print/table.h"
 
 // ---- defaults and preparation -------------------------------------------------------------------
-static void csr_defaults(arena_t *arena, ProtobufCMessage *obj) {
-    object_meta(arena, obj);
-    fill_message(arena, obj, "spec");
-    fill_message(arena, obj, "status");
-}
-
-static void csr_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
-    plain_prepare_create(arena, obj);
-    field_set_message(obj, "status", NULL);
-    fill_message(arena, obj, "status");
-}
-
 // Only metadata can be changed by an ordinary update.
 static void csr_prepare_update(arena_t *arena, ProtobufCMessage *obj, const ProtobufCMessage *old) {
     keep_status(arena, obj, old);
@@ -39,9 +28,7 @@ static void csr_prepare_approval(arena_t *arena, ProtobufCMessage *obj,
 
 // ---- texts --------------------------------------------------------------------------------------
 static bool has_condition(const csr_t *csr, const char *type) {
-    for (size_t i = 0; csr->status && i < csr->status->n_conditions; i++)
-        if (streq(or_empty(csr->status->conditions[i]->type), type)) return true;
-    return false;
+    return CONDITION_OF(csr->status, type) != NULL;
 }
 
 static const char *csr_state(arena_t *a, const csr_t *csr) {
@@ -127,8 +114,8 @@ const kind_t certificatesigningrequest_kind = {
     .storage_prefix = "certificatesigningrequests",
     .subresources = csr_subresources,
     .selectable_fields = "spec.signerName",
-    .defaults = csr_defaults,
-    .prepare_create = csr_prepare_create,
+    .defaults = spec_status_defaults,
+    .prepare_create = status_prepare_create,
     .prepare_update = csr_prepare_update,
     .prepare_status = keep_spec,
     .validate = csr_validate,

@@ -55,12 +55,6 @@ static void hpa_v1_defaults(arena_t *arena, ProtobufCMessage *obj) {
     fill_message(arena, obj, "status");
 }
 
-static void hpa_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
-    plain_prepare_create(arena, obj);
-    field_set_message(obj, "status", NULL);
-    fill_message(arena, obj, "status");
-}
-
 // ---- metrics as texts ---------------------------------------------------------------------------
 #define UNKNOWN "<unknown>"
 
@@ -313,7 +307,7 @@ const kind_t horizontalpodautoscaler_kind = {
     .type = &autoscaling_v2__horizontal_pod_autoscaler__descriptor,
     .list_type = &autoscaling_v2__horizontal_pod_autoscaler_list__descriptor,
     .defaults = hpa_defaults,
-    .prepare_create = hpa_prepare_create,
+    .prepare_create = status_prepare_create,
     .prepare_update = keep_status,
     .prepare_status = keep_spec,
     .validate = autoscaler_validate,

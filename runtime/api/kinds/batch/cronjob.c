@@ -46,13 +46,8 @@ static void cronjob_v1beta1_defaults(arena_t *arena, ProtobufCMessage *obj) {
     FILL_PTR(((BatchV1beta1__CronJob *)obj)->spec, suspend, false);
 }
 
-static ProtobufCMessage *cronjob_v1beta1_to_stored(arena_t *arena, const ProtobufCMessage *obj) {
-    return workload_repack(arena, obj, &batch__cron_job__descriptor);
-}
-
-static ProtobufCMessage *cronjob_v1beta1_from_stored(arena_t *arena, const ProtobufCMessage *obj) {
-    return workload_repack(arena, obj, &batch_v1beta1__cron_job__descriptor);
-}
+REPACK_FN(cronjob_v1beta1_to_stored, batch__cron_job__descriptor)
+REPACK_FN(cronjob_v1beta1_from_stored, batch_v1beta1__cron_job__descriptor)
 
 // ---- validation ---------------------------------------------------------------------------------
 static void check_schedule(field_errors_t *e, const path_t *path, const Batch__CronJobSpec *spec,
@@ -165,15 +160,6 @@ static const Core__PodSpec *pod_spec_of(const ProtobufCMessage *obj) {
     return template ? template->spec : NULL;
 }
 
-static const char *containers_of(arena_t *a, const ProtobufCMessage *obj, bool images) {
-    const Core__PodSpec *spec = pod_spec_of(obj);
-    text_t out = {.arena = a};
-    for (size_t i = 0; spec && i < spec->n_containers; i++)
-        text_addf(&out, "%s%s", i ? "," : "",
-                  or_empty(images ? spec->containers[i]->image : spec->containers[i]->name));
-    return text_str(&out);
-}
-
 static const Batch__CronJob *as_stored(arena_t *a, const ProtobufCMessage *obj) {
     return obj->descriptor == &batch__cron_job__descriptor
                ? (const Batch__CronJob *)obj
@@ -201,8 +187,10 @@ CELL(cronjob_last, ProtobufCMessage) {
     int64_t last_ms = status ? time_wall_ms(status->lastscheduletime) : 0;
     return last_ms ? cell_since(a, last_ms, now_ms) : "<none>";
 }
-CELL(cronjob_containers, ProtobufCMessage) { return containers_of(a, o, false); }
-CELL(cronjob_images, ProtobufCMessage) { return containers_of(a, o, true); }
+CELL(cronjob_containers, ProtobufCMessage) {
+    return cell_spec_containers(a, pod_spec_of(o), false);
+}
+CELL(cronjob_images, ProtobufCMessage) { return cell_spec_containers(a, pod_spec_of(o), true); }
 CELL(cronjob_selector, ProtobufCMessage) {
     const Meta__LabelSelector *selector =
         job_spec_of(o) ? field_message(job_spec_of(o), "selector") : NULL;

@@ -2,6 +2,7 @@
 #include "runtime/api/kinds/batch/job.h"
 #include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/kinds/podspec/workload.h"
+#include "runtime/api/message/conditions.h"
 #include "runtime/api/print/table.h"
 #include "runtime/api/selector.h"
 
@@ -10,11 +11,7 @@ bool job_is_indexed(const Batch__JobSpec *spec) {
 }
 
 bool job_has_condition(const Batch__Job *job, const char *type) {
-    for (size_t i = 0; job->status && i < job->status->n_conditions; i++) {
-        const Batch__JobCondition *c = job->status->conditions[i];
-        if (streq(or_empty(c->type), type)) return streq(or_empty(c->status), "True");
-    }
-    return false;
+    return CONDITION_IS_TRUE(job->status, type);
 }
 
 // ---- defaults -----------------------------------------------------------------------------------

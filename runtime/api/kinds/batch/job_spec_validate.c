@@ -2,6 +2,7 @@
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/kinds/batch/job.h"
 #include "runtime/api/kinds/podspec/podspec.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/api/selector.h"
 #include "runtime/api/values/index_set.h"
 
@@ -61,11 +62,8 @@ static void check_choice(field_errors_t *e, const path_t *path, const char *valu
 }
 
 static bool has_container(const Core__PodSpec *spec, const char *name) {
-    for (size_t i = 0; spec && i < spec->n_containers; i++)
-        if (streq(or_empty(spec->containers[i]->name), name)) return true;
-    for (size_t i = 0; spec && i < spec->n_initcontainers; i++)
-        if (streq(or_empty(spec->initcontainers[i]->name), name)) return true;
-    return false;
+    return spec &&
+           (REPEATED_NAMED(spec, containers, name) || REPEATED_NAMED(spec, initcontainers, name));
 }
 
 static void check_exit_codes(field_errors_t *e, const path_t *path, const Core__PodSpec *spec,

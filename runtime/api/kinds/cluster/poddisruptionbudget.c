@@ -6,12 +6,6 @@
 #include "runtime/api/selector.h"
 
 // ---- defaults and conversion --------------------------------------------------------------------
-static void pdb_defaults(arena_t *arena, ProtobufCMessage *obj) {
-    object_meta(arena, obj);
-    fill_message(arena, obj, "spec");
-    fill_message(arena, obj, "status");
-}
-
 // The beta's empty selector matches no pod, that of v1 matches all. Each is stored, and shown, as a
 // rule about a label that no pod has (a name that Kubernetes keeps for this).
 #define UNUSED_LABEL "pdb.kubernetes.io/deprecated-v1beta1-empty-selector-match"
@@ -167,7 +161,7 @@ static const explain_text_t pdb_texts[] = {
     .singular = "poddisruptionbudget", .short_names = "pdb", .verbs = ALL_VERBS,                   \
     .namespaced = true, .strategy = STRATEGY_HAS_STATUS | STRATEGY_HAS_GENERATION,                 \
     .storage_prefix = "poddisruptionbudgets", .columns = pdb_columns, .subresources = with_status, \
-    .describe = describe_pdb, .explain = pdb_texts, .defaults = pdb_defaults
+    .describe = describe_pdb, .explain = pdb_texts, .defaults = spec_status_defaults
 
 const kind_t poddisruptionbudget_kind = {
     PDB_IN_ANY_VERSION,

@@ -11,11 +11,6 @@ static void priorityclass_defaults(arena_t *arena, ProtobufCMessage *obj) {
     FILL_STR_PTR(((Scheduling__PriorityClass *)obj)->preemptionpolicy, "PreemptLowerPriority");
 }
 
-static void priorityclass_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
-    plain_prepare_create(arena, obj);
-    SET_NUM(object_meta(arena, obj), generation, 1);
-}
-
 // ---- validation ---------------------------------------------------------------------------------
 // Why a class with this name is none of the cluster's own; NULL: it is one.
 static const char *system_refusal(arena_t *arena, const Scheduling__PriorityClass *class) {
@@ -125,7 +120,7 @@ const kind_t priorityclass_kind = {
     .list_type = &scheduling__priority_class_list__descriptor,
     .storage_prefix = "priorityclasses",
     .defaults = priorityclass_defaults,
-    .prepare_create = priorityclass_prepare_create,
+    .prepare_create = counted_prepare_create,
     .prepare_update = plain_prepare_update,
     .columns = priorityclass_columns,
     .validate = priorityclass_validate,

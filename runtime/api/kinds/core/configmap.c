@@ -1,27 +1,18 @@
 // configmap - ConfigMap.
 #include "runtime/api/kinds/kind.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/base/nul.h"
 
 // ---- validation ---------------------------------------------------------------------------------
-static bool same_data(const Core__ConfigMap *a, const Core__ConfigMap *b) {
-    if (a->n_data != b->n_data) return false;
-    for (size_t i = 0; i < a->n_data; i++)
-        if (!msg_equal(&a->data[i]->base, &b->data[i]->base)) return false;
-    return true;
-}
-
 static bool same_binary(const Core__ConfigMap *a, const Core__ConfigMap *b) {
-    if (a->n_binarydata != b->n_binarydata) return false;
-    for (size_t i = 0; i < a->n_binarydata; i++)
-        if (!msg_equal(&a->binarydata[i]->base, &b->binarydata[i]->base)) return false;
-    return true;
+    return REPEATED_EQUAL(a, b, binarydata);
 }
 
 static void check_frozen_map(field_errors_t *e, const Core__ConfigMap *map,
                              const Core__ConfigMap *old) {
     if (!old->immutable) return;
     if (!map->immutable) tell_forbidden(e, PATH(ROOT, "immutable"), TEXT_FROZEN);
-    if (!same_data(map, old)) tell_forbidden(e, PATH(ROOT, "data"), TEXT_FROZEN);
+    if (!REPEATED_EQUAL(map, old, data)) tell_forbidden(e, PATH(ROOT, "data"), TEXT_FROZEN);
     if (!same_binary(map, old)) tell_forbidden(e, PATH(ROOT, "binaryData"), TEXT_FROZEN);
 }
 

@@ -1,5 +1,6 @@
 // namespace - Namespace.
 #include "runtime/api/kinds/kind.h"
+#include "runtime/api/message/repeated.h"
 
 // ---- defaults -----------------------------------------------------------------------------------
 #define FINALIZER_KUBERNETES "kubernetes"
@@ -46,12 +47,8 @@ static void namespace_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
     namespace->status->phase = "Active";
     FILL_MSG(arena, namespace->spec, Core__NamespaceSpec, core__namespace_spec__descriptor);
     Core__NamespaceSpec *spec = namespace->spec;
-    for (size_t i = 0; i < spec->n_finalizers; i++)
-        if (streq(spec->finalizers[i], FINALIZER_KUBERNETES)) return;
-    const char **next = ARENA_ARRAY(arena, const char *, spec->n_finalizers + 1);
-    if (spec->n_finalizers) memcpy(next, spec->finalizers, spec->n_finalizers * sizeof *next);
-    next[spec->n_finalizers++] = FINALIZER_KUBERNETES;
-    spec->finalizers = next;
+    if (REPEATED_HAS(spec, finalizers, FINALIZER_KUBERNETES)) return;
+    REPEATED_ADD(arena, spec, finalizers, FINALIZER_KUBERNETES);
 }
 
 static void namespace_prepare_update(arena_t *arena, ProtobufCMessage *obj,

@@ -3,7 +3,9 @@
 #include "runtime/api/helpers/quantities.h"
 #include "runtime/api/kinds/kind.h"
 #include "runtime/api/kinds/podspec/podspec.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/api/values/quantity.h"
+#include "runtime/base/str_list.h"
 
 // ---- defaults -----------------------------------------------------------------------------------
 // The first range has a field of its own, which counts if they differ.
@@ -48,13 +50,10 @@ static void taint_not_ready(arena_t *arena, Core__Node *node) {
     Core__NodeSpec *spec = node->spec;
     for (size_t i = 0; i < spec->n_taints; i++)
         if (streq(or_empty(spec->taints[i]->key), key)) return;
-    Core__Taint **taints = ARENA_ARRAY(arena, Core__Taint *, spec->n_taints + 1);
-    if (spec->n_taints) memcpy(taints, spec->taints, spec->n_taints * sizeof *taints);
     Core__Taint *taint = MSG_NEW(arena, Core__Taint, core__taint__descriptor);
     taint->key = key;
     taint->effect = "NoSchedule";
-    taints[spec->n_taints++] = taint;
-    spec->taints = taints;
+    REPEATED_ADD(arena, spec, taints, taint);
 }
 
 static void node_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
@@ -175,7 +174,7 @@ static const char *node_roles_text(arena_t *a, const Core__Node *node) {
         if (streq(key, LABEL_ROLE)) role = or_empty(meta->labels[i]->value);
         if (*role) roles[len++] = role;
     }
-    if (len) qsort(roles, len, sizeof *roles, cell_by_text);
+    str_list_sort(roles, len);
     for (size_t i = 0; i < len; i++)
         if (!unique || !streq(roles[unique - 1], roles[i])) roles[unique++] = roles[i];
     return or_none(cell_joined(a, roles, unique));

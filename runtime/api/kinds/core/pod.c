@@ -3,6 +3,7 @@
 #include "runtime/api/helpers/pod_level.h"
 #include "runtime/api/kinds/kind.h"
 #include "runtime/api/kinds/podspec/podspec.h"
+#include "runtime/api/message/repeated.h"
 
 // ---- preparation and deletion -------------------------------------------------------------------
 enum { TAINT_GRACE_SECONDS = 300 };
@@ -23,10 +24,7 @@ static void add_toleration(arena_t *arena, Core__PodSpec *spec, const char *tain
     t->operator_ = "Exists";
     t->effect = "NoExecute";
     SET_NUM(t, tolerationseconds, TAINT_GRACE_SECONDS);
-    Core__Toleration **next = ARENA_ARRAY(arena, Core__Toleration *, spec->n_tolerations + 1);
-    if (spec->n_tolerations) memcpy(next, spec->tolerations, spec->n_tolerations * sizeof *next);
-    next[spec->n_tolerations++] = t;
-    spec->tolerations = next;
+    REPEATED_ADD(arena, spec, tolerations, t);
 }
 
 // What Kubernetes' admission plugins DefaultTolerationSeconds, ServiceAccount and Priority do

@@ -7,11 +7,6 @@ static void podtemplate_defaults(arena_t *arena, ProtobufCMessage *obj) {
     template_defaults(arena, fill_message(arena, obj, "template"));
 }
 
-static void podtemplate_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
-    plain_prepare_create(arena, obj);
-    SET_NUM(object_meta(arena, obj), generation, 1);
-}
-
 static void podtemplate_prepare_update(arena_t *arena, ProtobufCMessage *obj,
                                        const ProtobufCMessage *old) {
     plain_prepare_update(arena, obj, old);
@@ -27,16 +22,12 @@ static void podtemplate_validate(const ProtobufCMessage *obj, const ProtobufCMes
 }
 
 // ---- columns ------------------------------------------------------------------------------------
-static const char *join(arena_t *a, const Core__PodTemplate *o, bool images) {
-    const Core__PodSpec *spec = o->template_ ? o->template_->spec : NULL;
-    text_t out = {.arena = a};
-    for (size_t i = 0; spec && i < spec->n_containers; i++)
-        text_addf(&out, "%s%s", i ? "," : "",
-                  or_empty(images ? spec->containers[i]->image : spec->containers[i]->name));
-    return text_str(&out);
+CELL(podtemplate_containers, Core__PodTemplate) {
+    return cell_spec_containers(a, o->template_ ? o->template_->spec : NULL, false);
 }
-CELL(podtemplate_containers, Core__PodTemplate) { return join(a, o, false); }
-CELL(podtemplate_images, Core__PodTemplate) { return join(a, o, true); }
+CELL(podtemplate_images, Core__PodTemplate) {
+    return cell_spec_containers(a, o->template_ ? o->template_->spec : NULL, true);
+}
 CELL(podtemplate_labels, Core__PodTemplate) {
     const Meta__ObjectMeta *meta = o->template_ ? object_meta_read(&o->template_->base) : NULL;
     return meta ? cell_entries(a, meta->labels, meta->n_labels) : "<none>";
@@ -69,7 +60,7 @@ const kind_t podtemplate_kind = {
     .list_type = &core__pod_template_list__descriptor,
     .storage_prefix = "podtemplates",
     .defaults = podtemplate_defaults,
-    .prepare_create = podtemplate_prepare_create,
+    .prepare_create = counted_prepare_create,
     .prepare_update = podtemplate_prepare_update,
     .validate = podtemplate_validate,
     .warn = template_warn,

@@ -1,6 +1,7 @@
 // resourcequota - ResourceQuota: what all objects of a namespace together may use.
 #include "runtime/api/helpers/resources.h"
 #include "runtime/api/kinds/podspec/podspec.h"
+#include "runtime/base/str_list.h"
 
 // ---- defaults -----------------------------------------------------------------------------------
 static void resourcequota_defaults(arena_t *arena, ProtobufCMessage *obj) {
@@ -12,12 +13,6 @@ static void resourcequota_defaults(arena_t *arena, ProtobufCMessage *obj) {
     quantity_list_round(arena, quota->spec->hard, quota->spec->n_hard);
     quantity_list_round(arena, quota->status->hard, quota->status->n_hard);
     quantity_list_round(arena, quota->status->used, quota->status->n_used);
-}
-
-static void resourcequota_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
-    plain_prepare_create(arena, obj);
-    field_set_message(obj, "status", NULL);
-    fill_message(arena, obj, "status");
 }
 
 // ---- validation ---------------------------------------------------------------------------------
@@ -222,7 +217,7 @@ static void describe_scopes(page_t *page, const Core__ResourceQuotaSpec *spec) {
     };
     if (!spec->n_scopes) return;
     const char **scopes = arena_dup(page->arena, spec->scopes, spec->n_scopes * sizeof *scopes);
-    qsort(scopes, spec->n_scopes, sizeof *scopes, cell_by_text);
+    str_list_sort(scopes, spec->n_scopes);
     page_add(page, 0, "Scopes:\t%s\n", page_joined(page, scopes, spec->n_scopes, ", "));
     for (size_t i = 0; i < spec->n_scopes; i++)
         for (size_t j = 0; j < LENGTH_OF(texts); j++)
@@ -270,7 +265,7 @@ const kind_t resourcequota_kind = {
     .list_type = &core__resource_quota_list__descriptor,
     .storage_prefix = "resourcequotas",
     .defaults = resourcequota_defaults,
-    .prepare_create = resourcequota_prepare_create,
+    .prepare_create = status_prepare_create,
     .prepare_update = keep_status,
     .prepare_status = keep_spec,
     .columns = resourcequota_columns,

@@ -1,6 +1,7 @@
 // secret - Secret.
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/kinds/kind.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/api/tree/node.h"
 
 // ---- defaults -----------------------------------------------------------------------------------
@@ -88,20 +89,13 @@ static void check_by_type(field_errors_t *e, const path_t *data, const Core__Sec
         tell_required(e, PATH_KEY(PATH(PATH(ROOT, "metadata"), "annotations"), account), NULL);
 }
 
-static bool same_secret_data(const Core__Secret *a, const Core__Secret *b) {
-    if (a->n_data != b->n_data) return false;
-    for (size_t i = 0; i < a->n_data; i++)
-        if (!msg_equal(&a->data[i]->base, &b->data[i]->base)) return false;
-    return true;
-}
-
 static void check_secret_update(field_errors_t *e, const Core__Secret *secret,
                                 const Core__Secret *old) {
     if (!streq(or_empty(secret->type), or_empty(old->type)))
         tell_invalid(e, PATH(ROOT, "type"), secret->type, TEXT_IMMUTABLE);
     if (!old->immutable) return;
     if (!secret->immutable) tell_forbidden(e, PATH(ROOT, "immutable"), TEXT_FROZEN);
-    if (!same_secret_data(secret, old)) tell_forbidden(e, PATH(ROOT, "data"), TEXT_FROZEN);
+    if (!REPEATED_EQUAL(secret, old, data)) tell_forbidden(e, PATH(ROOT, "data"), TEXT_FROZEN);
 }
 
 static void secret_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old,

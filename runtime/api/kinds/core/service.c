@@ -1,6 +1,7 @@
 // service - Service; its preparation and its validation fill files of their own.
 #include "runtime/api/kinds/core/service.h"
 #include "runtime/api/kinds/kind.h"
+#include "runtime/base/str_list.h"
 
 // ---- defaults -----------------------------------------------------------------------------------
 enum { AFFINITY_SECONDS_DEFAULT = 10800 };
@@ -72,7 +73,7 @@ static const char *balancer_text(arena_t *a, const Core__Service *service) {
         const char *text = is_empty(in->ip) ? or_empty(in->hostname) : in->ip;
         if (*text) at[len++] = text;
     }
-    if (len) qsort(at, len, sizeof *at, cell_by_text);
+    str_list_sort(at, len);
     for (size_t i = 0; i < len; i++)
         if (!unique || !streq(at[unique - 1], at[i])) at[unique++] = at[i];
     return cell_joined(a, at, unique);

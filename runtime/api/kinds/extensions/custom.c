@@ -13,11 +13,6 @@ static void custom_defaults(arena_t *arena, ProtobufCMessage *obj) {
     custom_set_content(arena, obj, custom_content(arena, obj));
 }
 
-static void create_plain(arena_t *arena, ProtobufCMessage *obj) {
-    plain_prepare_create(arena, obj);
-    SET_NUM(object_meta(arena, obj), generation, 1);
-}
-
 static void set_status(arena_t *arena, ProtobufCMessage *obj, const node_t *content,
                        const node_t *status) {
     node_t *tree = node_dup(arena, content);
@@ -27,7 +22,7 @@ static void set_status(arena_t *arena, ProtobufCMessage *obj, const node_t *cont
 }
 
 static void create_with_status(arena_t *arena, ProtobufCMessage *obj) {
-    create_plain(arena, obj);
+    counted_prepare_create(arena, obj);
     set_status(arena, obj, custom_content(arena, obj), NULL);
 }
 
@@ -195,7 +190,7 @@ err_t custom_kind(arena_t *arena, const Api__Kind *definition, custom_kind_t *re
         .scale = scale,
         .selectable_fields = words_of(arena, d->selectable_fields, d->n_selectable_fields),
         .defaults = custom_defaults,
-        .prepare_create = has_status ? create_with_status : create_plain,
+        .prepare_create = has_status ? create_with_status : counted_prepare_create,
         .prepare_update = has_status ? update_with_status : update_plain,
         .prepare_status = has_status ? update_status : NULL,
         .validate = d->namespaced ? validate_namespaced : validate_cluster_scoped,

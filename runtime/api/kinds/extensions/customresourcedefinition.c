@@ -1,5 +1,6 @@
 // customresourcedefinition - CustomResourceDefinition: a kind that is added while the cluster runs.
 #include "runtime/api/kinds/extensions/definition.h"
+#include "runtime/api/message/repeated.h"
 
 typedef Apiextensions__CustomResourceDefinitionStatus definition_status_t;
 
@@ -15,14 +16,8 @@ static const char *storage_version(const definition_t *definition) {
 static void add_stored_version(arena_t *arena, definition_t *definition) {
     const char *version = storage_version(definition);
     definition_status_t *status = fill_message(arena, definition, "status");
-    if (!version) return;
-    const char **all = ARENA_ARRAY(arena, const char *, status->n_storedversions + 1);
-    for (size_t i = 0; i < status->n_storedversions; i++) {
-        all[i] = status->storedversions[i];
-        if (streq(all[i], version)) return;
-    }
-    all[status->n_storedversions++] = version;
-    status->storedversions = all;
+    if (version && !REPEATED_HAS(status, storedversions, version))
+        REPEATED_ADD(arena, status, storedversions, version);
 }
 
 static void definition_defaults(arena_t *arena, ProtobufCMessage *obj) {
@@ -66,14 +61,8 @@ static bool definition_must_stay(const ProtobufCMessage *obj) {
 }
 
 static void definition_begin_deletion(arena_t *arena, ProtobufCMessage *obj) {
+    add_finalizer(arena, obj, DEFINITION_FINALIZER);
     Meta__ObjectMeta *meta = object_meta(arena, obj);
-    const char **all = ARENA_ARRAY(arena, const char *, meta->n_finalizers + 1);
-    for (size_t i = 0; i < meta->n_finalizers; i++) {
-        all[i] = meta->finalizers[i];
-        if (streq(all[i], DEFINITION_FINALIZER)) return;
-    }
-    all[meta->n_finalizers++] = DEFINITION_FINALIZER;
-    meta->finalizers = all;
     meta->has_deletiongraceperiodseconds = false;
     if (meta->generation > 1) meta->generation--; // of other kinds a deletion raises it
     definition_set_condition(

@@ -3,6 +3,7 @@
 // of Kubernetes' validation.
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/kinds/extensions/definition.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/api/schema/openapi_schema.h"
 
 // ---- walking ------------------------------------------------------------------------------------
@@ -241,12 +242,6 @@ static void check_set(field_errors_t *e, const path_t *path, const schema_props_
         tell_invalid_raw(e, PATH(items, "x-kubernetes-map-type"), "null", text);
 }
 
-static bool is_required(const schema_props_t *s, const char *name) {
-    for (size_t i = 0; i < s->n_required; i++)
-        if (streq(s->required[i], name)) return true;
-    return false;
-}
-
 static void check_key(field_errors_t *e, const path_t *path, const schema_props_t *list,
                       size_t at) {
     const schema_props_t *item = item_of(list);
@@ -265,7 +260,7 @@ static void check_key(field_errors_t *e, const path_t *path, const schema_props_
         tell_invalid_raw(e, keys, all, "must not contain duplicate entries");
         break;
     }
-    if (p && !is_required(item, key) && !p->default_)
+    if (p && !REPEATED_HAS(item, required, key) && !p->default_)
         tell_required(e, PATH(property, "default"),
                       "this property is in x-kubernetes-list-map-keys, so it must have a default "
                       "or be a required property");

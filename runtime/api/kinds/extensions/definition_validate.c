@@ -1,6 +1,7 @@
 // Validation of CustomResourceDefinitions. Kubernetes keeps what all versions have in common at one
 // place, so errors in it are told there: "spec.validation", not "spec.versions[0].schema".
 #include "runtime/api/kinds/extensions/definition.h"
+#include "runtime/api/message/repeated.h"
 
 #define APPROVAL_ANNOTATION "api-approved.kubernetes.io"
 
@@ -311,9 +312,7 @@ static void check_spec(field_errors_t *e, const path_t *path, const definition_s
 }
 
 static bool has_version(const definition_spec_t *spec, const char *name) {
-    for (size_t i = 0; spec && i < spec->n_versions; i++)
-        if (streq(or_empty(spec->versions[i]->name), name)) return true;
-    return false;
+    return spec && REPEATED_NAMED(spec, versions, name);
 }
 
 static void check_stored(field_errors_t *e, const definition_t *definition) {

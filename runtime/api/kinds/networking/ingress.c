@@ -2,6 +2,7 @@
 #include "runtime/api/kinds/networking/ingress.h"
 #include "k8s/extensions_v1beta1.pb-c.h"
 #include "runtime/api/kinds/podspec/workload.h"
+#include "runtime/base/str_list.h"
 
 typedef Networking__Ingress ingress_object_t;
 
@@ -111,7 +112,7 @@ static const char *addresses(arena_t *a, const ingress_object_t *ingress) {
         const char *host = or_empty(balancer->ingress[i]->hostname);
         if (*ip || *host) at[len++] = *ip ? ip : host;
     }
-    if (len) qsort(at, len, sizeof *at, cell_by_text);
+    str_list_sort(at, len);
     for (size_t i = 0; i < len; i++)
         if (!unique || !streq(at[unique - 1], at[i])) at[unique++] = at[i];
     return cell_joined(a, at, unique);

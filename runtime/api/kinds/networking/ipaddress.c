@@ -4,11 +4,6 @@
 
 typedef Networking__IPAddress address_object_t;
 
-static void address_defaults(arena_t *arena, ProtobufCMessage *obj) {
-    object_meta(arena, obj);
-    fill_message(arena, obj, "spec");
-}
-
 // ---- validation ---------------------------------------------------------------------------------
 static faults_t rule_ip_name(arena_t *arena, const char *value) {
     faults_t faults = {0};
@@ -90,7 +85,7 @@ const kind_t ipaddress_kind = {
     .type = &networking__ipaddress__descriptor,
     .list_type = &networking__ipaddress_list__descriptor,
     .storage_prefix = "ipaddresses",
-    .defaults = address_defaults,
+    .defaults = spec_defaults,
     .prepare_create = plain_prepare_create,
     .prepare_update = plain_prepare_update,
     .validate = address_validate,

@@ -124,13 +124,8 @@ static void policy_validate(const ProtobufCMessage *obj, const ProtobufCMessage 
 }
 
 // ---- the old version: all fields have the numbers that they have in v1 --------------------------
-static ProtobufCMessage *policy_to_stored(arena_t *arena, const ProtobufCMessage *obj) {
-    return workload_repack(arena, obj, &networking__network_policy__descriptor);
-}
-
-static ProtobufCMessage *policy_from_stored(arena_t *arena, const ProtobufCMessage *obj) {
-    return workload_repack(arena, obj, &extensions_v1beta1__network_policy__descriptor);
-}
+REPACK_FN(policy_to_stored, networking__network_policy__descriptor)
+REPACK_FN(policy_from_stored, extensions_v1beta1__network_policy__descriptor)
 
 static void old_policy_defaults(arena_t *arena, ProtobufCMessage *obj) {
     object_meta(arena, obj);

@@ -6,18 +6,6 @@ typedef Networking__ServiceCIDR range_object_t;
 typedef Networking__ServiceCIDRSpec range_spec_t;
 
 // ---- defaults and preparation -------------------------------------------------------------------
-static void range_defaults(arena_t *arena, ProtobufCMessage *obj) {
-    object_meta(arena, obj);
-    fill_message(arena, obj, "spec");
-    fill_message(arena, obj, "status");
-}
-
-static void range_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
-    plain_prepare_create(arena, obj);
-    field_set_message(obj, "status", NULL);
-    fill_message(arena, obj, "status");
-}
-
 // Metadata stays as well.
 static void range_prepare_status(arena_t *arena, ProtobufCMessage *obj,
                                  const ProtobufCMessage *old) {
@@ -128,8 +116,8 @@ const kind_t servicecidr_kind = {
     .list_type = &networking__service_cidrlist__descriptor,
     .storage_prefix = "servicecidrs",
     .subresources = with_status,
-    .defaults = range_defaults,
-    .prepare_create = range_prepare_create,
+    .defaults = spec_status_defaults,
+    .prepare_create = status_prepare_create,
     .prepare_update = keep_status,
     .prepare_status = range_prepare_status,
     .validate = range_validate,

@@ -52,16 +52,6 @@ const char *cell_phase(const ProtobufCMessage *obj, const char *phase) {
     return object_meta_read(obj)->deletiontimestamp ? "Terminating" : or_empty(phase);
 }
 
-void add_finalizer(arena_t *arena, ProtobufCMessage *obj, const char *name) {
-    Meta__ObjectMeta *meta = object_meta(arena, obj);
-    for (size_t i = 0; i < meta->n_finalizers; i++)
-        if (streq(meta->finalizers[i], name)) return;
-    const char **next = ARENA_ARRAY(arena, const char *, meta->n_finalizers + 1);
-    if (meta->n_finalizers) memcpy(next, meta->finalizers, meta->n_finalizers * sizeof *next);
-    next[meta->n_finalizers++] = name;
-    meta->finalizers = next;
-}
-
 void page_finalizers(page_t *page, const ProtobufCMessage *obj) {
     const Meta__ObjectMeta *meta = object_meta_read(obj);
     page_add(page, 0, "Finalizers:\t[%s]\n",

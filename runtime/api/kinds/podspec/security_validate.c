@@ -1,5 +1,6 @@
 // security_validate - security contexts of pods and containers.
 #include "runtime/api/kinds/podspec/podspec.h"
+#include "runtime/api/message/repeated.h"
 
 enum { SYSCTL_NAME_MAX = 253, APPARMOR_PROFILE_MAX = 4095 };
 
@@ -114,9 +115,7 @@ void check_pod_security(const spec_check_t *c, const path_t *spec_path) {
 }
 
 static bool adds_sys_admin(const Core__SecurityContext *s) {
-    for (size_t i = 0; s->capabilities && i < s->capabilities->n_add; i++)
-        if (streq(s->capabilities->add[i], "CAP_SYS_ADMIN")) return true;
-    return false;
+    return s->capabilities && REPEATED_HAS(s->capabilities, add, "CAP_SYS_ADMIN");
 }
 
 void check_container_security(const spec_check_t *c, const path_t *path,

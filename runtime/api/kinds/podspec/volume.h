@@ -14,7 +14,6 @@ void check_more_than_none(field_errors_t *e, const path_t *path, const Resource_
 const char *cell_access_modes(arena_t *a, const char *const *modes, size_t len);
 // "Terminating", or the phase.
 const char *cell_phase(const ProtobufCMessage *obj, const char *phase);
-void add_finalizer(arena_t *arena, ProtobufCMessage *obj, const char *name); // if it is missing
 void page_finalizers(page_t *page, const ProtobufCMessage *obj);
 void page_phase(page_t *page, const ProtobufCMessage *obj, const char *phase);
 

@@ -160,21 +160,11 @@ static const Core__PodSpec *template_spec(const ProtobufCMessage *obj) {
     return template ? template->spec : NULL;
 }
 
-static const char *containers_text(arena_t *a, const ProtobufCMessage *obj, bool images) {
-    const Core__PodSpec *spec = template_spec(obj);
-    text_t out = {.arena = a};
-    for (size_t i = 0; spec && i < spec->n_containers; i++) {
-        const Core__Container *c = spec->containers[i];
-        text_addf(&out, "%s%s", i ? "," : "", or_empty(images ? c->image : c->name));
-    }
-    return text_str(&out);
-}
-
 const char *cell_containers(arena_t *a, const ProtobufCMessage *o, int64_t now_ms) {
-    return containers_text(a, o, false);
+    return cell_spec_containers(a, template_spec(o), false);
 }
 const char *cell_images(arena_t *a, const ProtobufCMessage *o, int64_t now_ms) {
-    return containers_text(a, o, true);
+    return cell_spec_containers(a, template_spec(o), true);
 }
 
 const char *workload_selector_of(arena_t *a, const ProtobufCMessage *obj) {

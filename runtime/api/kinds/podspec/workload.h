@@ -10,6 +10,11 @@ void workload_selector_from_template(arena_t *arena, ProtobufCMessage *obj, void
                                      const Core__PodTemplateSpec *template);
 void *workload_repack(arena_t *arena, const ProtobufCMessage *obj,
                       const ProtobufCMessageDescriptor *type);
+// Defines a `to_stored` or `from_stored` that only repacks the object as this type.
+#define REPACK_FN(name, descriptor)                                              \
+    static ProtobufCMessage *name(arena_t *arena, const ProtobufCMessage *obj) { \
+        return workload_repack(arena, obj, &(descriptor));                       \
+    }
 // `kind` is as the texts name it.
 void workload_check_selector(field_errors_t *e, const path_t *path,
                              const Meta__LabelSelector *selector, const char *kind);

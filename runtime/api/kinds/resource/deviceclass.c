@@ -1,11 +1,6 @@
 // deviceclass - DeviceClass: a sort of devices that claims ask for.
 #include "runtime/api/kinds/resource/device.h"
 
-static void device_class_defaults(arena_t *arena, ProtobufCMessage *obj) {
-    object_meta(arena, obj);
-    fill_message(arena, obj, "spec");
-}
-
 static void device_class_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old,
                                   field_errors_t *e) {
     const Resource__DeviceClassSpec *spec = ((const Resource__DeviceClass *)obj)->spec;
@@ -42,7 +37,7 @@ const kind_t deviceclass_kind = {
     .type = &resource__device_class__descriptor,
     .list_type = &resource__device_class_list__descriptor,
     .storage_prefix = "deviceclasses",
-    .defaults = device_class_defaults,
+    .defaults = spec_defaults,
     .prepare_create = counted_prepare_create,
     .prepare_update = counted_prepare_update,
     .validate = device_class_validate,

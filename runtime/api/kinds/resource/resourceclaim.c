@@ -14,12 +14,6 @@ static void claim_defaults(arena_t *arena, ProtobufCMessage *obj) {
     if (claim->status->allocation) fill_message(arena, claim->status->allocation, "devices");
 }
 
-static void claim_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
-    plain_prepare_create(arena, obj);
-    field_set_message(obj, "status", NULL);
-    fill_message(arena, obj, "status");
-}
-
 // Of the metadata, only the owners of fields change with the status.
 static void claim_prepare_status(arena_t *arena, ProtobufCMessage *obj,
                                  const ProtobufCMessage *old) {
@@ -108,7 +102,7 @@ const kind_t resourceclaim_kind = {
     .storage_prefix = "resourceclaims",
     .subresources = with_status,
     .defaults = claim_defaults,
-    .prepare_create = claim_prepare_create,
+    .prepare_create = status_prepare_create,
     .prepare_update = keep_status,
     .prepare_status = claim_prepare_status,
     .validate = claim_validate,

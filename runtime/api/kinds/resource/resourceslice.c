@@ -65,10 +65,6 @@ static void check_pool(field_errors_t *e, const path_t *path, const Resource__Re
                          "must be greater than or equal to zero");
 }
 
-static void check_fixed(field_errors_t *e, const path_t *path, const char *value, const char *old) {
-    if (!streq(or_empty(value), or_empty(old))) tell_invalid(e, path, value, TEXT_IMMUTABLE);
-}
-
 static void check_slice_nodes(field_errors_t *e, const path_t *path, const slice_spec_t *spec) {
     const path_t *selector = PATH(path, "nodeSelector");
     text_t set = {.arena = e->arena};
@@ -107,10 +103,10 @@ static void slice_validate(const ProtobufCMessage *obj, const ProtobufCMessage *
     check_driver_name(e, PATH(path, "driver"), spec->driver);
     if (spec->pool) check_pool(e, pool, spec->pool);
     if (before) {
-        check_fixed(e, PATH(pool, "name"), spec->pool ? spec->pool->name : NULL,
-                    before->pool ? before->pool->name : NULL);
-        check_fixed(e, PATH(path, "driver"), spec->driver, before->driver);
-        check_fixed(e, PATH(path, "nodeName"), spec->nodename, before->nodename);
+        check_unchanged(e, PATH(pool, "name"), spec->pool ? spec->pool->name : NULL,
+                        before->pool ? before->pool->name : NULL);
+        check_unchanged(e, PATH(path, "driver"), spec->driver, before->driver);
+        check_unchanged(e, PATH(path, "nodeName"), spec->nodename, before->nodename);
     }
     check_slice_nodes(e, path, spec);
     if (!check_list_len(e, devices, spec->n_devices, DEVICES_MAX)) return;

@@ -17,12 +17,6 @@ static void attachment_defaults(arena_t *arena, ProtobufCMessage *obj) {
     if (inside) FILL_STR_PTR(inside->volumemode, "Filesystem");
 }
 
-static void attachment_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
-    plain_prepare_create(arena, obj);
-    field_set_message(obj, "status", NULL);
-    fill_message(arena, obj, "status");
-}
-
 // ---- validation ---------------------------------------------------------------------------------
 #define ONE_SOURCE "must specify exactly one of inlineVolumeSpec and persistentVolumeName"
 
@@ -122,7 +116,7 @@ const kind_t volumeattachment_kind = {
     .storage_prefix = "volumeattachments",
     .subresources = with_status,
     .defaults = attachment_defaults,
-    .prepare_create = attachment_prepare_create,
+    .prepare_create = status_prepare_create,
     .prepare_update = keep_status,
     .prepare_status = keep_spec,
     .validate = attachment_validate,

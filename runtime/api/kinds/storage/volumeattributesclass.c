@@ -57,13 +57,8 @@ static const explain_text_t attributes_texts[] = {
 };
 
 // ---- the rows -----------------------------------------------------------------------------------
-static ProtobufCMessage *attributes_to_stored(arena_t *arena, const ProtobufCMessage *obj) {
-    return workload_repack(arena, obj, &storage__volume_attributes_class__descriptor);
-}
-
-static ProtobufCMessage *attributes_from_stored(arena_t *arena, const ProtobufCMessage *obj) {
-    return workload_repack(arena, obj, &storage_v1beta1__volume_attributes_class__descriptor);
-}
+REPACK_FN(attributes_to_stored, storage__volume_attributes_class__descriptor)
+REPACK_FN(attributes_from_stored, storage_v1beta1__volume_attributes_class__descriptor)
 
 #define ATTRIBUTES_IN_ANY_VERSION                                                           \
     .group = "storage.k8s.io", .name = "VolumeAttributesClass",                             \

@@ -10,22 +10,13 @@ static void machine_defaults(arena_t *arena, ProtobufCMessage *obj) {
         m->spec = MSG_NEW(arena, Machines__MachineSpec, machines__machine_spec__descriptor);
 }
 
-static void add_finalizer(arena_t *arena, Machines__Machine *m, const char *finalizer) {
-    Meta__ObjectMeta *meta = m->metadata;
-    if (machine_has_finalizer(m, finalizer)) return;
-    const char **more = ARENA_ARRAY(arena, const char *, meta->n_finalizers + 1);
-    if (meta->n_finalizers) memcpy(more, meta->finalizers, meta->n_finalizers * sizeof *more);
-    more[meta->n_finalizers++] = finalizer;
-    meta->finalizers = more;
-}
-
 // The finalizers are there from the first moment, so no deletion is missed.
 static void machine_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
     Machines__Machine *m = (Machines__Machine *)obj;
     plain_prepare_create(arena, obj);
     m->status = NULL;
-    if (machine_role_stores(machine_role(m))) add_finalizer(arena, m, MACHINE_FINALIZER_MEMBER);
-    if (machine_role_is_node(machine_role(m))) add_finalizer(arena, m, MACHINE_FINALIZER_NODE);
+    if (machine_role_stores(machine_role(m))) add_finalizer(arena, obj, MACHINE_FINALIZER_MEMBER);
+    if (machine_role_is_node(machine_role(m))) add_finalizer(arena, obj, MACHINE_FINALIZER_NODE);
 }
 
 // ---- validation ---------------------------------------------------------------------------------
