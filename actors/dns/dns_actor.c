@@ -11,7 +11,6 @@
 #include "runtime/linux/netlink_watch.h"
 #include <arpa/inet.h>
 #include <errno.h>
-#include <fcntl.h>
 #include <sys/epoll.h>
 #include <unistd.h>
 

@@ -3,8 +3,6 @@
 #include "runtime/io/machine_file.h"
 #include <dirent.h>
 #include <errno.h>
-#include <fcntl.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 enum { FILE_MAX_BYTES = 16 << 10 };

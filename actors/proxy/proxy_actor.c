@@ -17,9 +17,7 @@
 #include "runtime/linux/netlink_watch.h"
 #include "runtime/io/node_dns.h"
 #include "troupe/api.pb-c.h"
-#include <fcntl.h>
 #include <sys/epoll.h>
-#include <unistd.h>
 
 enum {
     TAG_SERVICES = 1,

@@ -1,7 +1,6 @@
 #include "cli/options/options.h"
 #include "runtime/format/number.h"
 #include "runtime/io/config_tree.h"
-#include <errno.h>
 
 enum { HELP_COLUMN = 34 };
 

@@ -1,8 +1,6 @@
 // Reading what a person typed: types and names, numbers, durations.
 #include "cli/troupectl/ctl.h"
 #include "runtime/format/duration.h"
-#include <ctype.h>
-#include <errno.h>
 
 bool parse_duration_ms(const char *text, int64_t *ret_ms) {
     int64_t nanos;

@@ -3,7 +3,6 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/client/kinds_reply.h"
-#include <errno.h>
 #include <stdarg.h>
 #include <time.h>
 

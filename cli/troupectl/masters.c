@@ -4,10 +4,8 @@
 #include "cli/troupectl/ctl.h"
 #include "runtime/base/fs.h"
 #include "runtime/io/config_tree.h"
-#include <fcntl.h>
 #include <sys/stat.h>
 #include <time.h>
-#include <unistd.h>
 
 enum { LEARN_EVERY_S = 600, SECRET_MODE = 0600 };
 

@@ -32,6 +32,12 @@ bool fs_read_start(const char *path, char *buf, size_t size) {
     return got >= 0;
 }
 
+int64_t fs_number_after(const char *path, const char *mark) {
+    char text[256];
+    const char *at = fs_read_start(path, text, sizeof text) ? strstr(text, mark) : NULL;
+    return at ? strtoll(at + strlen(mark), NULL, 10) : 0;
+}
+
 // ---- writing ------------------------------------------------------------------------------------
 static bool write_all(int fd, const char *data, size_t len) {
     for (size_t done = 0; done < len;) {

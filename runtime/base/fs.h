@@ -13,6 +13,8 @@ err_t fs_read_fd(int fd, const char *name, size_t max_bytes, text_t *out, why_t 
 // Fills `buf` with the start of the file and a NUL, without waiting for a pipe. Returns false, with
 // errno and an empty text, if the file cannot be read.
 bool fs_read_start(const char *path, char *buf, size_t size);
+// Returns the number behind the first `mark` in the file's first lines; 0: there is none.
+int64_t fs_number_after(const char *path, const char *mark);
 
 #define FS_KEEP_MODE ((mode_t)-1) // the file must exist; its owner stays, too
 // Writes beside the file and renames, so that a reader sees the old or the new content, also after

@@ -9,6 +9,12 @@ static inline bool str_list_has(const char *const *at, size_t len, const char *t
     return false;
 }
 
+// The same for an array that ends with NULL.
+static inline bool str_list_ended_has(const char *const *at, const char *text) {
+    while (*at && !streq(*at, text)) at++;
+    return *at != NULL;
+}
+
 // Compares two items, for qsort and bsearch.
 static inline int str_list_order(const void *a, const void *b) {
     return strcmp(*(const char *const *)a, *(const char *const *)b);

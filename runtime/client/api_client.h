@@ -85,8 +85,6 @@ typedef struct {
 // Texts live in the arena.
 api_failure_t api_failure(arena_t *arena, const Actor__Failure *failure);
 
-// A string as JSON text, quotes included, for patches written by hand.
-void api_json_string(text_t *out, const char *s);
 
 // The resource of a kind, for requests built by hand; all strings borrowed.
 Api__Resource api_resource(const kind_t *k, const char *ns, const char *name,

@@ -4,8 +4,6 @@
 #include "runtime/linux/host_check.h"
 #include "runtime/linux/own_address.h"
 #include "runtime/linux/program.h"
-#include <arpa/inet.h>
-#include <errno.h>
 #include <fcntl.h>
 #include <linux/magic.h>
 #include <sys/stat.h>

@@ -9,11 +9,14 @@ enum { WATCH_BUFFER_BYTES = 8192, WATCH_READS_MAX = 256 };
 
 int netlink_watch_open(netlink_watch_t what) {
     static const struct {
-        int protocol, group;
-    } watches[] = {[NETLINK_WATCH_ROUTES] = {NETLINK_ROUTE, RTNLGRP_IPV4_ROUTE},
-                   [NETLINK_WATCH_ADDRESSES] = {NETLINK_ROUTE, RTNLGRP_IPV4_IFADDR},
-                   [NETLINK_WATCH_NFTABLES] = {NETLINK_NETFILTER, NFNLGRP_NFTABLES}};
-    struct sockaddr_nl at = {.nl_family = AF_NETLINK, .nl_groups = 1U << (watches[what].group - 1)};
+        int protocol;
+        uint32_t groups;
+    } watches[] = {[NETLINK_WATCH_ROUTES] = {NETLINK_ROUTE, RTMGRP_IPV4_ROUTE},
+                   [NETLINK_WATCH_ADDRESSES] = {NETLINK_ROUTE, RTMGRP_IPV4_IFADDR},
+                   [NETLINK_WATCH_ROUTES_AND_ADDRESSES] = {NETLINK_ROUTE,
+                                                           RTMGRP_IPV4_ROUTE | RTMGRP_IPV4_IFADDR},
+                   [NETLINK_WATCH_NFTABLES] = {NETLINK_NETFILTER, 1U << (NFNLGRP_NFTABLES - 1)}};
+    struct sockaddr_nl at = {.nl_family = AF_NETLINK, .nl_groups = watches[what].groups};
     CLEANUP(close_fdp)
     int fd = socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, watches[what].protocol);
     return fd >= 0 && bind(fd, (struct sockaddr *)&at, sizeof at) == 0 ? x_steal_fd(&fd) : -1;

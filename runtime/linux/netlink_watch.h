@@ -5,6 +5,7 @@
 typedef enum {
     NETLINK_WATCH_ROUTES, // IPv4, as the addresses
     NETLINK_WATCH_ADDRESSES,
+    NETLINK_WATCH_ROUTES_AND_ADDRESSES,
     NETLINK_WATCH_NFTABLES,
 } netlink_watch_t;
 

@@ -3,7 +3,6 @@
 #include <errno.h>
 #include <ifaddrs.h>
 #include <linux/ethtool.h>
-#include <linux/rtnetlink.h>
 #include <linux/sockios.h>
 #include <net/if.h>
 #include <sys/ioctl.h>
@@ -72,21 +71,4 @@ bool own_address_is_local(const char *ip) {
     struct sockaddr_in at = {.sin_family = AF_INET};
     if (inet_pton(AF_INET, ip, &at.sin_addr) != 1) return false;
     return bind(fd, (struct sockaddr *)&at, sizeof at) == 0 || errno != EADDRNOTAVAIL;
-}
-
-err_t own_addresses_watch(int *ret_fd, why_t *why) {
-    const struct sockaddr_nl groups = {.nl_family = AF_NETLINK,
-                                       .nl_groups = RTMGRP_IPV4_IFADDR | RTMGRP_IPV4_ROUTE};
-    *ret_fd = socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, NETLINK_ROUTE);
-    if (*ret_fd >= 0 && bind(*ret_fd, (const struct sockaddr *)&groups, sizeof groups) == 0)
-        return ERR_OK;
-    err_t err = why_errno(why, errno, "watch the machine's addresses");
-    close_fdp(ret_fd);
-    return err;
-}
-
-// ENOBUFS reports lost notifications. That does no harm: the caller reads all addresses again.
-void own_addresses_drain(int fd) {
-    char byte;
-    while (recv(fd, &byte, sizeof byte, 0) >= 0 || errno == ENOBUFS) continue;
 }

@@ -24,7 +24,3 @@ own_addresses_t own_addresses(arena_t *arena); // all IPv4 addresses of this mac
 const own_address_t *own_addresses_find(const own_addresses_t *all, const char *ip); // or NULL
 // Can a socket listen on this address?
 bool own_address_is_local(const char *ip);
-
-// Opens a descriptor that becomes readable when an IPv4 address or route has changed.
-err_t own_addresses_watch(int *ret_fd, why_t *why) MUST_USE;
-void own_addresses_drain(int fd); // discards the notifications

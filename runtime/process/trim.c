@@ -1,5 +1,6 @@
 #include "runtime/process/trim.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
 #include <malloc.h>
 #include <stdio.h>
 #include <time.h>
@@ -31,10 +32,9 @@ static int64_t process_cpu_ms(void) {
 // Resident pages but those of files. 0: unknown.
 static uint64_t private_bytes(void) {
     long total, resident, shared;
-    FILE *file = fopen("/proc/self/statm", "re");
-    if (!file) return 0;
-    int fields = fscanf(file, "%ld %ld %ld", &total, &resident, &shared);
-    fclose(file);
+    char text[128];
+    fs_read_start("/proc/self/statm", text, sizeof text);
+    int fields = sscanf(text, "%ld %ld %ld", &total, &resident, &shared);
     return fields == 3 ? (uint64_t)(resident - shared) * (uint64_t)sysconf(_SC_PAGESIZE) : 0;
 }
 

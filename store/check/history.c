@@ -1,6 +1,5 @@
 #include "runtime/format/number.h"
 #include "store/check/history.h"
-#include <ctype.h>
 
 static const char *const outcomes[] = {"ok", "failed", "missing", "unknown"};
 static const char *const kinds[] = {"txn", "get", "grant", "keep", "revoke"};

@@ -6,7 +6,6 @@
 #include "runtime/format/rfc3339.h"
 #include "runtime/io/typed_file.h"
 #include <stdio.h>
-#include <time.h>
 
 enum { OBJECT_TEXT_MAX_BYTES = 1 << 20 };
 

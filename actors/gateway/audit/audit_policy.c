@@ -1,5 +1,6 @@
 #include "actors/gateway/audit/audit_policy.h"
 #include "runtime/api/tree/node.h"
+#include "runtime/base/str_list.h"
 #include "runtime/io/config_tree.h"
 #include "runtime/io/typed_file.h"
 
@@ -26,11 +27,6 @@ typedef struct {
     why_t *why;
 } policy_reader_t;
 
-static bool is_in(const char *const *words, const char *word) {
-    while (*words && !streq(*words, word)) words++;
-    return *words != NULL;
-}
-
 static void warn_of_word(const policy_reader_t *r, const node_t *n, const char *word,
                          const char *what, const char *const *known) {
     text_t all = TEXT_HEAP;
@@ -46,7 +42,7 @@ static void warn_of_word(const policy_reader_t *r, const node_t *n, const char *
 // A mistyped key makes a rule match more requests than its author intended.
 static void check_keys(const policy_reader_t *r, const node_t *map, const char *const *known) {
     for (const node_t *n = map->first; n; n = n->next) {
-        if (!is_in(known, n->key))
+        if (!str_list_ended_has(known, n->key))
             warn_of_word(r, n, n->key, "key", known);
         else if (node_get(map, n->key) != n)
             typed_warn(r->warnings, r->file, n->line, "%s: given twice", n->key);

@@ -10,7 +10,6 @@
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
 #include <dirent.h>
-#include <fcntl.h>
 #include <sys/epoll.h>
 #include <sys/inotify.h>
 #include <sys/stat.h>

@@ -10,7 +10,6 @@
 #include "actors/kubelet/plan/pod_status.h"
 #include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/message/msg.h"
-#include <errno.h>
 #include <fcntl.h>
 #include <sys/epoll.h>
 #include <sys/inotify.h>

@@ -5,23 +5,14 @@
 #include "actors/kubelet/stats/cgroup_counts.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/fs.h"
-#include <fcntl.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
-#include <unistd.h>
-
-// Returns the number behind the first `mark` in the file's first lines; 0: there is none.
-static int64_t number_after(const char *path, const char *mark) {
-    char text[256];
-    const char *at = fs_read_start(path, text, sizeof text) ? strstr(text, mark) : NULL;
-    return at ? strtoll(at + strlen(mark), NULL, 10) : 0;
-}
 
 static int64_t lower_limit(int64_t a, int64_t b) { return !a || (b && b < a) ? b : a; }
 
 static int64_t kernel_pid_capacity(void) {
-    return lower_limit(number_after("/proc/sys/kernel/pid_max", ""),
-                       number_after("/proc/sys/kernel/threads-max", ""));
+    return lower_limit(fs_number_after("/proc/sys/kernel/pid_max", ""),
+                       fs_number_after("/proc/sys/kernel/threads-max", ""));
 }
 
 int64_t host_pid_capacity(const char *cgroup_root) {
@@ -31,7 +22,7 @@ int64_t host_pid_capacity(const char *cgroup_root) {
         if (cgroup_root[len] && cgroup_root[len] != '/') continue;
         CLEANUP(free_charp)
         char *path = str_printf("%s%.*s/pids.max", hierarchy, (int)len, cgroup_root);
-        capacity = lower_limit(capacity, number_after(path, ""));
+        capacity = lower_limit(capacity, fs_number_after(path, ""));
     }
     return capacity;
 }
@@ -63,12 +54,12 @@ Node__HostSupplyReply *host_supply(const kubelet_args_t *args, arena_t *arena) {
             MSG_NEW(arena, Node__HostAmount, node__host_amount__descriptor);
     const Node__CgroupCounts *pods =
         cgroup_counts(arena, HOST_CGROUPS, all_pods_cgroup(args, arena), false);
-    set(reply, SIGNAL_MEMORY, number_after("/proc/meminfo", "MemAvailable:") * 1024,
-        number_after("/proc/meminfo", "MemTotal:") * 1024);
+    set(reply, SIGNAL_MEMORY, fs_number_after("/proc/meminfo", "MemAvailable:") * 1024,
+        fs_number_after("/proc/meminfo", "MemTotal:") * 1024);
     set(reply, SIGNAL_PODS_MEMORY, pods->memory_limit - cgroup_working_set(pods),
         pods->memory_limit);
     read_disk(args, reply);
-    int64_t pids = kernel_pid_capacity() - number_after("/proc/loadavg", "/");
+    int64_t pids = kernel_pid_capacity() - fs_number_after("/proc/loadavg", "/");
     if (pods->threads_max && pods->threads_max - pods->threads < pids)
         pids = pods->threads_max - pods->threads;
     set(reply, SIGNAL_PIDS, pids, host_pid_capacity(args->cgroup_root));

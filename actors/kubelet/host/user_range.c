@@ -2,8 +2,6 @@
 #include "runtime/base/fs.h"
 #include <dirent.h>
 #include <errno.h>
-#include <fcntl.h>
-#include <unistd.h>
 
 #define FILE_NAME "user-range"
 

@@ -5,10 +5,7 @@
 #include "runtime/io/config_tree.h"
 #include "runtime/linux/spawn.h"
 #include <arpa/inet.h>
-#include <errno.h>
-#include <fcntl.h>
 #include <net/if.h>
-#include <signal.h>
 #include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <sys/vfs.h>
@@ -248,21 +245,15 @@ err_t cni_write(const kubelet_args_t *a, const char *pod_range, why_t *why) {
 static unsigned long long start_time_of(pid_t pid) {
     char path[64], line[LINE_MAX_BYTES];
     snprintf(path, sizeof path, "/proc/%d/stat", (int)pid);
-    FILE *file = fopen(path, "re");
+    fs_read_start(path, line, sizeof line);
+    const char *after_name = strrchr(line, ')'); // the name may hold anything
     unsigned long long started = 0;
-    if (file && fgets(line, sizeof line, file)) {
-        const char *after_name = strrchr(line, ')'); // the name may hold anything
-        char state = 0;
-        if (!after_name ||
-            sscanf(
-                after_name + 1,
-                " %c %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %llu",
-                &state, &started) != 2 ||
-            state == 'Z')
-            started = 0;
-    }
-    if (file) fclose(file);
-    return started;
+    char state = 0;
+    if (after_name)
+        sscanf(after_name + 1,
+               " %c %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %llu",
+               &state, &started);
+    return state == 'Z' ? 0 : started;
 }
 
 static char *pidfile_of(const kubelet_args_t *a) {
@@ -274,11 +265,11 @@ char *containerd_socket(const kubelet_args_t *a) {
 
 pid_t containerd_find(const kubelet_args_t *a) {
     char *path CLEANUP(free_charp) = pidfile_of(a);
-    FILE *file = fopen(path, "re");
+    char text[64];
     int pid = 0;
     unsigned long long started = 0;
-    bool read = file && fscanf(file, "%d %llu", &pid, &started) == 2 && pid > 0;
-    if (file) fclose(file);
+    bool read = fs_read_start(path, text, sizeof text) &&
+                sscanf(text, "%d %llu", &pid, &started) == 2 && pid > 0;
     return read && started && start_time_of(pid) == started ? pid : 0;
 }
 

@@ -20,7 +20,6 @@
 #include "runtime/base/vec.h"
 #include "runtime/format/rfc3339.h"
 #include "runtime/net/grpc.h"
-#include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
 #include <sys/epoll.h>

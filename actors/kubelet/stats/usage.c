@@ -1,18 +1,18 @@
 #include "actors/kubelet/stats/usage.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/fs.h"
 #include <unistd.h>
 
 enum { NS_PER_S = 1000 * 1000 * 1000, NS_PER_MS = 1000 * 1000 };
 
 // ---- the machine --------------------------------------------------------------------------------
 static int64_t machine_cpu_ns(void) {
-    FILE *file = fopen("/proc/stat", "re");
+    char text[256];
+    fs_read_start("/proc/stat", text, sizeof text);
     unsigned long long user = 0, nice = 0, system = 0, idle, waits, irq = 0, soft = 0, stolen;
-    int found = file ? fscanf(file, "cpu %llu %llu %llu %llu %llu %llu %llu %llu", &user, &nice,
-                              &system, &idle, &waits, &irq, &soft, &stolen)
-                     : 0;
-    if (file) fclose(file);
+    int found = sscanf(text, "cpu %llu %llu %llu %llu %llu %llu %llu %llu", &user, &nice, &system,
+                       &idle, &waits, &irq, &soft, &stolen);
     return found < 7
                ? 0
                : (int64_t)(user + nice + system + irq + soft) * (NS_PER_S / sysconf(_SC_CLK_TCK));
@@ -20,15 +20,9 @@ static int64_t machine_cpu_ns(void) {
 
 // What programs could not get back from the caches, as `free` tells it.
 static int64_t machine_memory_bytes(void) {
-    FILE *file = fopen("/proc/meminfo", "re");
-    char line[128];
-    long long total = 0, available = 0;
-    while (file && fgets(line, sizeof line, file) && !available) {
-        sscanf(line, "MemTotal: %lld", &total);
-        sscanf(line, "MemAvailable: %lld", &available);
-    }
-    if (file) fclose(file);
-    return (total - available) * 1024;
+    return (fs_number_after("/proc/meminfo", "MemTotal:") -
+            fs_number_after("/proc/meminfo", "MemAvailable:")) *
+           1024;
 }
 
 machine_use_t machine_use(int64_t wall_ms) {

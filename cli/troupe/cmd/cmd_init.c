@@ -10,7 +10,6 @@
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
-#include <sys/stat.h>
 #include <unistd.h>
 
 enum { TOKEN_MS = 24 * 3600 * 1000, READY_MS = 30 * 1000 };

@@ -8,7 +8,6 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/io/config_tree.h"
-#include <errno.h>
 #include <unistd.h>
 
 enum { SHRINK_MS = 3 * 60 * 1000 };

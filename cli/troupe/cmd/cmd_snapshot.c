@@ -9,7 +9,6 @@
 #include "runtime/base/vec.h"
 #include "runtime/format/rfc3339.h"
 #include "troupe/store.pb-c.h"
-#include <time.h>
 
 enum {
     PAGE_KEYS = 4096,

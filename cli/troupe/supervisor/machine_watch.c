@@ -6,6 +6,8 @@
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
+#include "runtime/linux/netlink_watch.h"
+#include <errno.h>
 
 enum {
     SETTLE_MS = 100,            // an address and its routes come in several notifications
@@ -109,7 +111,7 @@ int machine_watch_fd(const machine_watch_t *w) { return w->fd; }
 
 void machine_watch_read(machine_watch_t *w) {
     int64_t due_ms = clock_monotonic_ms() + SETTLE_MS;
-    own_addresses_drain(w->fd);
+    netlink_watch_read(w->fd);
     if (due_ms < w->due_ms) w->due_ms = due_ms;
 }
 
@@ -118,15 +120,16 @@ static void watch_addresses(machine_watch_t *w) {
     const topology_vars_t *vars = &w->topology->vars;
     arena_t arena = {0};
     last_start_t last;
-    why_t why;
     // At boot the interface of the last start may come up later than another one.
     bool has_home = !last_start_load(&arena, vars->data, &last, NULL) &&
                     last.vars.node_ip_is_detected &&
                     !streq(own_addresses(&arena).of_route, vars->node_ip);
     node_address_init(&w->address, has_home ? last.vars.node_ip : vars->node_ip, vars->node_ip);
     arena_done(&arena);
-    if (own_addresses_watch(&w->fd, &why))
-        log_warn("troupe", "a new address is followed only at the next start: %s", why.text);
+    w->fd = netlink_watch_open(NETLINK_WATCH_ROUTES_AND_ADDRESSES);
+    if (w->fd < 0)
+        log_warn("troupe", "a new address is followed only at the next start: netlink: %s",
+                 strerror(errno));
     w->due_ms = 0; // the address may have changed since it was detected
 }
 

@@ -2,8 +2,6 @@
 // this machine, or that of --server.
 #include "cli/troupectl/ctl.h"
 #include "runtime/base/fs.h"
-#include <errno.h>
-#include <sys/stat.h>
 
 #define CONTEXT "troupe"
 

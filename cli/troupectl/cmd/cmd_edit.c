@@ -6,7 +6,6 @@
 #include "runtime/base/fs.h"
 #include "runtime/linux/spawn.h"
 #include <errno.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 extern char **environ;

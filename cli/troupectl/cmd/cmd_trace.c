@@ -5,7 +5,6 @@
 #include "runtime/base/fs.h"
 #include "runtime/client/api_client.h"
 #include "runtime/format/json_writer.h"
-#include <errno.h>
 #include <time.h>
 
 enum { SETTLE_MS = 300 }; // what a command set off goes on a little after its answer

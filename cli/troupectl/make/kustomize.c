@@ -2,17 +2,13 @@
 #include "runtime/api/patch/patch_tree.h"
 #include "runtime/api/tree/node_map.h"
 #include "runtime/api/values/pattern.h"
+#include "runtime/base/str_list.h"
 #include <gnutls/crypto.h>
 #include <gnutls/gnutls.h>
 
 static const char *kind_of_tree(const node_t *tree) { return or_empty(node_get_str(tree, "kind")); }
 static const char *name_of_tree(const node_t *tree) {
     return or_empty(node_get_str(node_get(tree, "metadata"), "name"));
-}
-
-static bool is_one_of(const char *word, const char *const *words) {
-    while (*words && !streq(*words, word)) words++;
-    return *words != NULL;
 }
 
 static err_t wrong_form(why_t *why, const char *field, const char *wanted) {
@@ -72,7 +68,7 @@ static void follow_all(arena_t *arena, const resources_t *resources, node_t *val
     for (size_t i = 0; i < LENGTH_OF(references); i++)
         if (!references[i].parent || streq(references[i].parent, parent))
             follow(arena, resources, value, references[i].key, references[i].kind);
-    if (is_one_of(parent, typed_references))
+    if (str_list_ended_has(typed_references, parent))
         follow(arena, resources, value, "name", or_empty(node_get_str(value, "kind")));
 }
 
@@ -104,7 +100,8 @@ static void change_names(arena_t *arena, const node_t *kustomization, resources_
         resource_t *r = &resources->at[i];
         const char *kind = kind_of_tree(r->tree), *name = name_of_tree(r->tree);
         if (ns && streq(kind, "Namespace")) name = ns;
-        if (!is_one_of(kind, unchanged)) name = arena_printf(arena, "%s%s%s", prefix, name, suffix);
+        if (!str_list_ended_has(unchanged, kind))
+            name = arena_printf(arena, "%s%s%s", prefix, name, suffix);
         rename_to(arena, r, name);
         if (ns && has_namespace(r->tree))
             node_put(arena, node_map_at(arena, r->tree, "metadata"), "namespace",
@@ -292,7 +289,7 @@ static err_t change_replicas(arena_t *arena, const node_t *replicas, resources_t
         bool found = false;
         for (size_t i = 0; i < resources->len; i++) {
             const resource_t *r = &resources->at[i];
-            if (!is_one_of(kind_of_tree(r->tree), scaled) ||
+            if (!str_list_ended_has(scaled, kind_of_tree(r->tree)) ||
                 (!streq(name_of_tree(r->tree), name) && !streq(r->old_name, name)))
                 continue;
             node_put(arena, node_map_at(arena, r->tree, "spec"), "replicas",
@@ -396,7 +393,7 @@ err_t kustomize_patch(arena_t *arena, node_t *wanted, const node_t *target, reso
     if (wanted->type != NODE_MAP && (wanted->type != NODE_LIST || !target))
         return wrong_form(why, "patches", "an object, or with a target a list of operations");
     for (const node_t *c = target ? target->first : NULL; c; c = c->next)
-        if (!is_one_of(c->key, known))
+        if (!str_list_ended_has(known, c->key))
             return why_set(why, ERR_UNSUPPORTED, "patches.target: \"%s\" is not supported", c->key);
     bool found = false;
     for (size_t i = 0; i < resources->len; i++) {

@@ -1,7 +1,6 @@
 #include "cli/troupectl/make/make.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/format/number.h"
-#include <errno.h>
 
 #define MAKE(type, descriptor) MSG_NEW(arena, type, descriptor)
 

@@ -10,7 +10,6 @@
 #include "runtime/base/nul.h"
 #include "runtime/base/utf8.h"
 #include "runtime/format/base64.h"
-#include <errno.h>
 #include <math.h>
 #include <yaml.h>
 
