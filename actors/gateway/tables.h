@@ -25,7 +25,7 @@
     ROW(extensions_module)   \
     ROW(presence_module)     \
     ROW(lists_module)        \
-    ROW(watches_module)
+    ROW(gateway_watches_module)
 
 #define GATEWAY_DECLARE_ROUTE(name)  extern const gateway_handler_t name;
 #define GATEWAY_DECLARE_MODULE(name) extern const gateway_module_t name;

@@ -13,7 +13,7 @@
 enum { SYN_STREAM = 1, RST_STREAM = 3, PING = 6, GOAWAY = 7 };
 enum { CONTROL = 0x80, VERSION = 3, FIN = 1, FRAME_HEAD = 8, SYN_HEAD = 10 };
 
-static void add_number(text_t *out, uint64_t number, int bytes) {
+void spdy_add_number(text_t *out, uint64_t number, int bytes) {
     for (int shift = 8 * (bytes - 1); shift >= 0; shift -= 8)
         text_addc(out, (char)(number >> shift & 0xff));
 }
@@ -53,42 +53,42 @@ err_t spdy_opened(const char *at, size_t len, size_t *ret_used, why_t *why) {
 static void add_stored_head(text_t *out, size_t len) {
     size_t swapped = (len & 0xff) << 8 | len >> 8;
     text_addc(out, 0);
-    add_number(out, swapped, 2);
-    add_number(out, ~swapped, 2);
+    spdy_add_number(out, swapped, 2);
+    spdy_add_number(out, ~swapped, 2);
 }
 
 void spdy_add_stream(text_t *out, uint32_t stream, const char *type) {
     static const char name[] = "streamtype", zlib_head[] = {0x78, 0x01};
     size_t zlib_len = stream == 1 ? sizeof zlib_head : 0, stored_head = 5,
            block = 4 + 4 + strlen(name) + 4 + strlen(type);
-    add_number(out, CONTROL << 8 | VERSION, 2);
-    add_number(out, SYN_STREAM, 2);
-    add_number(out, 0, 1);
-    add_number(out, SYN_HEAD + zlib_len + stored_head + block + stored_head, 3);
-    add_number(out, stream, 4);
-    add_number(out, 0, 4 + 2);
+    spdy_add_number(out, CONTROL << 8 | VERSION, 2);
+    spdy_add_number(out, SYN_STREAM, 2);
+    spdy_add_number(out, 0, 1);
+    spdy_add_number(out, SYN_HEAD + zlib_len + stored_head + block + stored_head, 3);
+    spdy_add_number(out, stream, 4);
+    spdy_add_number(out, 0, 4 + 2);
     text_addn(out, zlib_head, zlib_len);
     add_stored_head(out, block);
-    add_number(out, 1, 4);
-    add_number(out, strlen(name), 4);
+    spdy_add_number(out, 1, 4);
+    spdy_add_number(out, strlen(name), 4);
     text_add(out, name);
-    add_number(out, strlen(type), 4);
+    spdy_add_number(out, strlen(type), 4);
     text_add(out, type);
     add_stored_head(out, 0); // an empty block makes the reader hand over what it has: a flush
 }
 
 void spdy_add_data(text_t *out, uint32_t stream, const void *data, size_t len, bool fin) {
     assert(len < 1 << 24);
-    add_number(out, stream, 4);
-    add_number(out, fin ? FIN : 0, 1);
-    add_number(out, len, 3);
+    spdy_add_number(out, stream, 4);
+    spdy_add_number(out, fin ? FIN : 0, 1);
+    spdy_add_number(out, len, 3);
     text_addn(out, data, len);
 }
 
 void spdy_add_pong(text_t *out, const spdy_frame_t *ping) {
-    add_number(out, CONTROL << 8 | VERSION, 2);
-    add_number(out, PING, 2);
-    add_number(out, ping->len, 4); // no flags
+    spdy_add_number(out, CONTROL << 8 | VERSION, 2);
+    spdy_add_number(out, PING, 2);
+    spdy_add_number(out, ping->len, 4); // no flags
     text_addn(out, ping->data, ping->len);
 }
 

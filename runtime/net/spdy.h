@@ -30,3 +30,4 @@ void spdy_add_data(text_t *out, uint32_t stream, const void *data, size_t len, b
 void spdy_add_pong(text_t *out, const spdy_frame_t *ping);
 // The first frame of what was read: *ret_used 0 while it is not whole.
 void spdy_next(const void *at, size_t len, spdy_frame_t *ret_frame, size_t *ret_used);
+void spdy_add_number(text_t *out, uint64_t number, int bytes); // big-endian

@@ -6,6 +6,7 @@
 // Headers are packed with zlib, one state for the whole connection, and begin with a dictionary.
 #include "runtime/net/spdy_server.h"
 #include "runtime/base/map.h"
+#include "runtime/net/spdy.h"
 #include <zlib.h>
 
 enum { FRAME_HEAD = 8, VERSION_BITS = 0x8003, FLAG_FIN = 1 };
@@ -105,17 +106,13 @@ static const char dictionary_end[] =
     "application/xhtml+xml,text/plain,text/javascript,publicprivatemax-age=gzip,deflate,"
     "sdchcharset=utf-8charset=iso-8859-1,utf-,*,enq=0.";
 
-static void add_number(text_t *out, uint32_t number) {
-    for (int shift = 24; shift >= 0; shift -= 8) text_addc(out, (char)(number >> shift));
-}
-
 static uint32_t number_at(const uint8_t *at) {
     return (uint32_t)at[0] << 24 | (uint32_t)at[1] << 16 | (uint32_t)at[2] << 8 | at[3];
 }
 
 void spdy_dictionary(text_t *out) {
     for (size_t i = 0; i < LENGTH_OF(dictionary_words); i++) {
-        add_number(out, (uint32_t)strlen(dictionary_words[i]));
+        spdy_add_number(out, (uint32_t)strlen(dictionary_words[i]), 4);
         text_add(out, dictionary_words[i]);
     }
     text_add(out, dictionary_end);
@@ -157,8 +154,8 @@ void spdy_server_destroy(spdy_server_t **spdy) {
 
 // ---- writing ------------------------------------------------------------------------------------
 static void add_control(text_t *out, spdy_frame_type_t type, uint32_t flags_and_length) {
-    add_number(out, (uint32_t)VERSION_BITS << 16 | type);
-    add_number(out, flags_and_length);
+    spdy_add_number(out, (uint32_t)VERSION_BITS << 16 | type, 4);
+    spdy_add_number(out, flags_and_length, 4);
 }
 
 void spdy_server_send(uint32_t stream, bytes_t data, bool ends, text_t *out) {
@@ -166,8 +163,8 @@ void spdy_server_send(uint32_t stream, bytes_t data, bool ends, text_t *out) {
     do {
         size_t len = data.len < PIECE_MAX ? data.len : PIECE_MAX;
         bool is_last = len == data.len;
-        add_number(out, stream);
-        add_number(out, (uint32_t)(ends && is_last ? FLAG_FIN : 0) << 24 | (uint32_t)len);
+        spdy_add_number(out, stream, 4);
+        spdy_add_number(out, (uint32_t)(ends && is_last ? FLAG_FIN : 0) << 24 | (uint32_t)len, 4);
         text_addn(out, data.at, len);
         data = (bytes_t){data.at + len, data.len - len};
     } while (data.len);
@@ -176,8 +173,8 @@ void spdy_server_send(uint32_t stream, bytes_t data, bool ends, text_t *out) {
 void spdy_server_reset(uint32_t stream, text_t *out) {
     enum { STATUS_CANCEL = 5 };
     add_control(out, FRAME_RST_STREAM, 8);
-    add_number(out, stream);
-    add_number(out, STATUS_CANCEL);
+    spdy_add_number(out, stream, 4);
+    spdy_add_number(out, STATUS_CANCEL, 4);
 }
 
 // A reply has no headers: their number, 0, is packed.
@@ -192,7 +189,7 @@ static void add_reply(spdy_server_t *s, uint32_t stream) {
     assert(err == Z_OK && s->packer.avail_out);
     size_t len = sizeof packed - s->packer.avail_out;
     add_control(&s->answers, FRAME_SYN_REPLY, (uint32_t)(4 + len));
-    add_number(&s->answers, stream);
+    spdy_add_number(&s->answers, stream, 4);
     text_addn(&s->answers, packed, len);
 }
 
@@ -296,7 +293,7 @@ static err_t read_control(spdy_server_t *s, spdy_frame_type_t type, uint8_t flag
         end_stream(s, first & INT32_MAX, true);
     } else if (type == FRAME_PING && first % 2 == 1) { // the client's own have odd numbers
         add_control(&s->answers, FRAME_PING, 4);
-        add_number(&s->answers, first);
+        spdy_add_number(&s->answers, first, 4);
     } else if (type == FRAME_HEADERS && body.len >= 4) { // the state of zlib goes on
         arena_t arena = {0};
         spdy_header_t *ignored = NULL;

@@ -100,16 +100,11 @@ static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *o
     controller_touch(c, w->key);
 }
 
-// ---- the object ---------------------------------------------------------------------------------
-static const Meta__Condition *condition_of(const machine_object_t *m) {
-    return CONDITION_OF(m->status, MACHINE_CONDITION_MEMBER);
-}
-
 // True: the condition is written. It is the only one.
 static bool write_condition(controller_t *c, const machine_object_t *m,
                             const machines_plan_t *plan) {
     arena_t *arena = controller_arena(c);
-    const Meta__Condition *was = condition_of(m);
+    const Meta__Condition *was = CONDITION_OF(m->status, MACHINE_CONDITION_MEMBER);
     const char *status = plan->is_member ? "True" : "False";
     bool is_same_status = was && streq(or_empty(was->status), status);
     if (!plan->reason || (is_same_status && streq(or_empty(was->reason), plan->reason) &&

@@ -26,7 +26,9 @@ typedef struct {
 } watches_state_t;
 
 static gateway_stream_t *stream_of(const gateway_request_t *r) { return r->state; }
-static watches_state_t *state_of(actor_t *me) { return gateway_module_state(me, &watches_module); }
+static watches_state_t *state_of(actor_t *me) {
+    return gateway_module_state(me, &gateway_watches_module);
+}
 
 // ---- limits -------------------------------------------------------------------------------------
 // Returns false if the user has too many watches and logs; the request is refused then.
@@ -95,7 +97,8 @@ static void limit_queues(actor_t *me) {
 
 static void stop(actor_t *me) { map_done(&state_of(me)->counts); }
 
-const gateway_module_t watches_module = {.state_size = sizeof(watches_state_t), .stop = stop};
+const gateway_module_t gateway_watches_module = {.state_size = sizeof(watches_state_t),
+                                                 .stop = stop};
 
 // ---- both ---------------------------------------------------------------------------------------
 static void open_stream(actor_t *me, gateway_request_t *r) {

@@ -52,10 +52,6 @@ static void pause_ms(int ms) {
     nanosleep(&t, NULL);
 }
 
-static bool read_small(const char *path, text_t *out) {
-    return fs_read(path, OUTPUT_MAX_BYTES, out, NULL) == ERR_OK;
-}
-
 // ---- processes ---------------------------------------------------------------------------------
 
 // containerd and its shims carry the path of our socket or configuration in their arguments.
@@ -75,8 +71,8 @@ static size_t kill_runtime(const reset_t *r) {
         char path[300];
         text_t cmdline = TEXT_HEAP;
         snprintf(path, sizeof path, "/proc/%s/cmdline", e->d_name);
-        if (e->d_name[0] >= '1' && e->d_name[0] <= '9' && read_small(path, &cmdline) &&
-            cmdline.len && is_ours(&cmdline, r))
+        if (e->d_name[0] >= '1' && e->d_name[0] <= '9' &&
+            !fs_read(path, OUTPUT_MAX_BYTES, &cmdline, NULL) && cmdline.len && is_ours(&cmdline, r))
             killed += kill((pid_t)strtol(e->d_name, NULL, 10), SIGKILL) == 0;
         text_done(&cmdline);
     }
@@ -102,7 +98,7 @@ static int kill_members(const char *path, const struct stat *about, int kind, st
     if (kind != FTW_F || !has_suffix(path, "/cgroup.procs")) return 0;
     thaw(path);
     text_t procs = TEXT_HEAP;
-    if (read_small(path, &procs))
+    if (!fs_read(path, OUTPUT_MAX_BYTES, &procs, NULL))
         for (const char *at = text_str(&procs); *at;) {
             char *end;
             long pid = strtol(at, &end, 10);
@@ -174,7 +170,7 @@ static size_t unmount_all(const reset_t *r, size_t *ret_failed) {
     VEC(char *) points = {0};
     size_t unmounted = 0;
     *ret_failed = 0;
-    if (read_small("/proc/self/mountinfo", &info)) {
+    if (!fs_read("/proc/self/mountinfo", OUTPUT_MAX_BYTES, &info, NULL)) {
         char *rest = info.at, *line;
         while (rest && (line = strsep(&rest, "\n"))) {
             for (int field = 0; field < 4 && line; field++) strsep(&line, " ");
@@ -199,7 +195,8 @@ static size_t unmount_all(const reset_t *r, size_t *ret_failed) {
 
 static bool has_legacy_tables(void) {
     text_t names = TEXT_HEAP;
-    bool any = read_small("/proc/self/net/ip_tables_names", &names) && names.len > 0;
+    bool any =
+        !fs_read("/proc/self/net/ip_tables_names", OUTPUT_MAX_BYTES, &names, NULL) && names.len > 0;
     text_done(&names);
     return any;
 }

@@ -153,10 +153,6 @@ static void check_conditions(field_errors_t *e, const path_t *path, const csr_st
     }
 }
 
-static const csr_condition_t *condition(const csr_status_t *status, const char *type) {
-    return CONDITION_OF(status, type);
-}
-
 static bool same_condition(const csr_condition_t *a, const csr_condition_t *b) {
     return streq(or_empty(a->status), or_empty(b->status)) &&
            streq(or_empty(a->reason), or_empty(b->reason)) &&
@@ -170,8 +166,8 @@ static void check_decisions(field_errors_t *e, const path_t *path, const csr_sta
                             const csr_status_t *old, bool may_decide) {
     const char *text = NULL;
     for (size_t i = 0; lasting[i]; i++) {
-        const csr_condition_t *now = condition(status, lasting[i]);
-        const csr_condition_t *before = condition(old, lasting[i]);
+        const csr_condition_t *now = CONDITION_OF(status, lasting[i]);
+        const csr_condition_t *before = CONDITION_OF(old, lasting[i]);
         bool decides = !streq(lasting[i], "Failed");
         if (before && !now)
             text = "updates may not remove a condition of type";
