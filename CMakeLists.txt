@@ -8,7 +8,7 @@ project(troupe VERSION ${version} LANGUAGES C CXX)
 set(CMAKE_C_STANDARD 17)
 set(CMAKE_C_EXTENSIONS ON)
 set(CMAKE_C_STANDARD_REQUIRED ON)
-set(CMAKE_CXX_STANDARD 17) # for runtime/api/values/pattern_re2.cc, the only file in C++
+set(CMAKE_CXX_STANDARD 17) # for two small files: pattern_re2.cc and budget_unwind.cc
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
@@ -30,6 +30,8 @@ set(CMAKE_CXX_FLAGS_DEBUG "${CMAKE_C_FLAGS_DEBUG}")
 # gcc 12 at -O2 was seen to keep a list's head in a register across a store to that head through a
 # pointer to the same struct (a queue that never emptied): type-based guesses are not worth it.
 add_compile_options(-fno-strict-aliasing)
+# Work that exceeds its budget is unwound, and its CLEANUP attributes must run (runtime/base/budget.h).
+add_compile_options(-fexceptions)
 if(CMAKE_SYSTEM_PROCESSOR STREQUAL "aarch64")
     # As on amd64, so that the same seed gives the same simulation and the same input the same answer.
     add_compile_options(-fsigned-char -ffp-contract=off)

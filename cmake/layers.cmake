@@ -26,7 +26,7 @@ endfunction()
 troupe_layer(pattern_re2 ${CMAKE_SOURCE_DIR}/runtime/api/values/pattern_re2.cc)
 target_link_libraries(pattern_re2 PRIVATE PkgConfig::RE2)
 
-troupe_layer(troupe_runtime ${CMAKE_SOURCE_DIR}/runtime/*.c)
+troupe_layer(troupe_runtime ${CMAKE_SOURCE_DIR}/runtime/*.c ${CMAKE_SOURCE_DIR}/runtime/base/*.cc)
 target_link_libraries(troupe_runtime PUBLIC proto_troupe proto_k8s PkgConfig::CZMQ PkgConfig::ZMQ
     PkgConfig::YAML PkgConfig::NGHTTP2 PkgConfig::GNUTLS pattern_re2 PkgConfig::MNL PkgConfig::MICROHTTPD
     PkgConfig::ZLIB PkgConfig::ISAL ${WSLAY} Threads::Threads m)

@@ -49,6 +49,7 @@ typedef struct write {
     const kind_t *kind;
     char *namespace_, *name;
     write_verb_t verb;
+    size_t bytes;    // of the object of a WRITE_CREATE
     int64_t deleted; // of a WRITE_DELETE_ALL that worked
 } write_t;
 
@@ -118,6 +119,7 @@ void controller_get(controller_t *c, const kind_t *k, const char *ns, const char
 // failure does not bring the key back: `outcome` decides. Selectors may be NULL.
 void controller_list(controller_t *c, const kind_t *k, const char *ns, const char *label_selector,
                      const char *field_selector);
+// If the first creations of a sync are large, the others are dropped, and the key is synced again.
 void controller_create(controller_t *c, const kind_t *k, const ProtobufCMessage *obj);
 void controller_update(controller_t *c, const kind_t *k, const char *subresource,
                        const ProtobufCMessage *obj);

@@ -71,6 +71,8 @@ const config_field_t controllers_config[] = {
 
 // ---- state -------------------------------------------------------------------------------------
 
+enum { CREATING_MAX_BYTES = 4 << 20 }; // of creations in progress, and one more
+
 // A key with writes under way.
 typedef struct {
     size_t writes;
@@ -92,6 +94,7 @@ struct controller {
     map_t under_way; // key -> under_way_t: writes whose outcome is not known
     const char *key; // being synced, else NULL
     bool retry;      // asked for during the present sync
+    bool has_created; // during the present sync
     void *state;
     map_t memories;        // key -> what the controller remembers of it
     following_t **follows; // as def->follows
@@ -113,6 +116,7 @@ typedef struct controllers {
     controller_t *all; // as controller_rows
     size_t all_len;
     imap_t writes; // ask id -> write_t
+    size_t creating_bytes; // of the objects that they create
     recorder_t recorder;
     catch_up_t catch_up; // before the first sync
     uint64_t ages_stream;
@@ -197,8 +201,8 @@ void controller_retry(controller_t *c) {
 }
 
 // Remembers a write that was just asked for.
-static void remember(controller_t *c, uint64_t ask_id, const kind_t *k, const char *ns,
-                     const char *name, write_verb_t verb) {
+static write_t *remember(controller_t *c, uint64_t ask_id, const kind_t *k, const char *ns,
+                         const char *name, write_verb_t verb) {
     assert(c->key);
     write_t *w = NEW(write_t);
     *w = (write_t){
@@ -217,6 +221,7 @@ static void remember(controller_t *c, uint64_t ask_id, const kind_t *k, const ch
         map_put(&c->under_way, c->key, key);
     }
     key->writes++;
+    return w;
 }
 
 void controller_get(controller_t *c, const kind_t *k, const char *ns, const char *name) {
@@ -229,10 +234,18 @@ void controller_list(controller_t *c, const kind_t *k, const char *ns, const cha
     remember(c, id, k, ns, "", WRITE_LIST);
 }
 
+// One small object can ask for 500 pods of 1 MiB. What does not fit is left to the next sync.
 void controller_create(controller_t *c, const kind_t *k, const ProtobufCMessage *obj) {
     const Meta__ObjectMeta *meta = object_meta_read(obj);
+    if (c->has_created && c->shell->creating_bytes >= CREATING_MAX_BYTES) {
+        controller_touch(c, c->key);
+        return;
+    }
     uint64_t id = api_create(c->shell->me, k, obj, TAG_WRITE);
-    remember(c, id, k, meta->namespace_, meta->name, WRITE_CREATE);
+    write_t *w = remember(c, id, k, meta->namespace_, meta->name, WRITE_CREATE);
+    w->bytes = msg_packed_size(obj);
+    c->shell->creating_bytes += w->bytes;
+    c->has_created = true;
 }
 
 void controller_update(controller_t *c, const kind_t *k, const char *subresource,
@@ -324,6 +337,7 @@ static void settle_write(write_t *w, const ProtobufCMessage *obj, const api_fail
     controller_t *c = w->controller;
     under_way_t *key = map_get(&c->under_way, w->key);
     assert(key && key->writes > 0);
+    c->shell->creating_bytes -= w->bytes;
     if (failure && w->verb != WRITE_LIST) key->failed = true;
     if (c->def->outcome) c->def->outcome(c, w, obj, failure);
     if (--key->writes == 0) {
@@ -468,7 +482,7 @@ static void on_timer(actor_t *me, uint64_t tag) {
 
 static void sync_key(controller_t *c, const char *key) {
     c->key = key;
-    c->retry = false;
+    c->retry = c->has_created = false;
     c->def->sync(c, key);
     c->key = NULL;
     under_way_t *under_way = map_get(&c->under_way, key);
@@ -495,7 +509,8 @@ static void settle(actor_t *me) {
     for (bool any = true; any && budget;) {
         any = false;
         for (size_t i = 0; i < self->all_len && budget; i++) {
-            if (imap_len(&self->writes) >= writes_max) return; // the next outcome settles again
+            if (imap_len(&self->writes) >= writes_max || self->creating_bytes >= CREATING_MAX_BYTES)
+                return; // the next outcome settles again
             if (!has_its_caches(&self->all[i])) continue;
             const char *key = workqueue_next(&self->all[i].queue, now_ms);
             if (!key) continue;

@@ -3,6 +3,7 @@
 // A user without rights must learn nothing but that. So a stage that finds a fault in a request
 // stores it in r->refusal, which is sent after the authorization.
 #include "actors/gateway/discovery/discovery.h"
+#include "actors/gateway/rest/translate_body.h"
 #include "actors/gateway/tables.h"
 
 const char *gateway_query(const void *http, const char *name) { return http_query(http, name); }
@@ -106,7 +107,7 @@ static bool read_body(actor_t *me, gateway_request_t *r) {
                               .query = gateway_query,
                               .query_all = query_all,
                               .arg = r->http};
-    r->refusal = translate(&r->arena, &r->route, &call, &r->translated);
+    r->refusal = translate_within_budget(&r->arena, &r->route, &call, &r->translated);
     if (r->refusal) return true;
     const kind_t *k = r->translated.kind;
     bool is_review = k->strategy & STRATEGY_ANSWERED;

@@ -2,6 +2,7 @@
 #include "runtime/api/codec/codec.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
+#include "runtime/base/utf8.h"
 #include "runtime/client/kinds_reply.h"
 #include <stdarg.h>
 #include <time.h>
@@ -28,10 +29,12 @@ int refuse(const char *fmt, ...) {
 
 static void print_failure(const failure_t *f, const char *where) {
     if (f->reason[0])
-        fprintf(stderr, "Error from server (%s)%s%s: %s\n", f->reason,
-                *where ? ": error when handling " : "", where, f->message);
+        fprintf(stderr, "Error from server (%s)%s%s: ", f->reason,
+                *where ? ": error when handling " : "", where);
     else
-        fprintf(stderr, "error%s%s: %s\n", *where ? " when handling " : "", where, f->message);
+        fprintf(stderr, "error%s%s: ", *where ? " when handling " : "", where);
+    utf8_print_for_terminal(stderr, f->message);
+    fputc('\n', stderr);
 }
 
 int refuse_failure(const failure_t *f) {
@@ -146,7 +149,8 @@ static void print_warnings(ctl_t *ctl, const Api__Reply *reply) {
             is_known = streq(ctl->warnings.at[k], reply->warnings[i]);
         if (is_known) continue;
         vec_push(&ctl->warnings, reply->warnings[i]);
-        fprintf(stderr, "Warning: %s\n", reply->warnings[i]);
+        utf8_print_for_terminal(stderr,
+                                arena_printf(&ctl->arena, "Warning: %s\n", reply->warnings[i]));
     }
 }
 
@@ -159,7 +163,7 @@ err_t ctl_ask(ctl_t *ctl, const ProtobufCMessage *request,
         err_t err = client_call(ctl->client, &ctl->arena, "apiserver", request, reply_type,
                                 ret_reply, ret_failure);
         if (!err && reply_type == &api__reply__descriptor) print_warnings(ctl, *ret_reply);
-        if (err) fputs(ret_failure->warnings, stderr);
+        if (err) utf8_print_for_terminal(stderr, ret_failure->warnings);
         if (err != ERR_UNAVAILABLE || !is_read(request) || clock_monotonic_ms() > deadline_ms)
             return err;
         ctl_pause(ASK_AGAIN_MS);

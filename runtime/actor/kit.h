@@ -22,6 +22,7 @@
 enum {
     ADDRESS_MAX = 320,           // "role/name"; a node's name may have 253 bytes
     MESSAGE_MAX_BYTES = 8 << 20, // body; larger things are streamed or paged
+    ROUND_MAX_BYTES = 4 << 20,   // a round ends when its arena holds more
     MAILBOX_MAX_DEFAULT = 4096,
     STREAM_WINDOW_DEFAULT = 64,
     ASK_TIMEOUT_DEFAULT_MS = 10 * 1000,

@@ -572,8 +572,8 @@ static void run_message(stage_t *s, actor_t *a) {
     envelope_destroy(&env);
 }
 
-static bool budget_left(stage_t *s, size_t done, int64_t begun_us) {
-    if (done >= ROUND_MESSAGES_MAX) return false;
+static bool round_has_room(stage_t *s, size_t done, int64_t begun_us) {
+    if (done >= ROUND_MESSAGES_MAX || (done && s->arena.used > ROUND_MAX_BYTES)) return false;
     return done % TICK_EVERY || s->tick_us - begun_us < ROUND_US_MAX;
 }
 
@@ -591,7 +591,7 @@ static void run_messages(stage_t *s) {
     while (within && (a = queue_pop(&s->serving))) {
         stage_touch(s, a);
         while (a->due && a->life == LIFE_ALIVE && !a->paused &&
-               (within = budget_left(s, done, begun))) {
+               (within = round_has_room(s, done, begun))) {
             a->due--;
             done++;
             run_message(s, a);

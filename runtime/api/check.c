@@ -1,4 +1,5 @@
 #include "runtime/api/check.h"
+#include "runtime/base/sort.h"
 #include "runtime/base/text.h"
 #include <ctype.h>
 
@@ -255,10 +256,8 @@ faults_t rule_path_segment(arena_t *arena, const char *value) {
 }
 
 bool rule_holds(rule_fn *rule, const char *value) {
-    arena_t arena = {0};
-    bool holds = rule(&arena, or_empty(value)).len == 0;
-    arena_done(&arena);
-    return holds;
+    arena_t arena CLEANUP(arena_done) = {0};
+    return rule(&arena, or_empty(value)).len == 0;
 }
 
 void check_rule(field_errors_t *e, const path_t *path, const char *value, rule_fn *rule) {
@@ -350,6 +349,7 @@ names_t names_of(arena_t *arena, const void *items, size_t len, size_t offset) {
     if (len <= NAMES_SHORT_MAX) return names;
     names.order = ARENA_ARRAY(arena, uint32_t, len);
     for (size_t i = 0; i < len; i++) names.order[i] = (uint32_t)i;
+    sort_spend(2 * len); // each name is also searched for
     qsort_r(names.order, len, sizeof *names.order, by_name, &names);
     return names;
 }

@@ -82,12 +82,11 @@ static node_t *whole_tree(arena_t *arena, const ProtobufCMessage *obj) {
 }
 
 void custom_write_json(const kind_t *k, const ProtobufCMessage *obj, text_t *out) {
-    arena_t scratch = {0};
+    arena_t scratch CLEANUP(arena_done) = {0};
     node_t *tree = whole_tree(&scratch, obj);
     node_put(&scratch, tree, "apiVersion", node_str(&scratch, kind_api_version(&scratch, k)));
     node_put(&scratch, tree, "kind", node_str(&scratch, k->name));
     node_write_json_sorted(tree, out);
-    arena_done(&scratch);
 }
 
 // ---- columns ------------------------------------------------------------------------------------

@@ -368,3 +368,8 @@ err_t status_err(const Meta__Status *status) {
         if (err_http(e) == status->code) return e;
     return ERR_INTERNAL;
 }
+
+Meta__Status *status_over_budget(arena_t *arena, const char *why) {
+    return status_new(arena, 413, "RequestEntityTooLarge",
+                      arena_printf(arena, "Request entity too large: it %s", why));
+}

@@ -82,6 +82,8 @@ Meta__Status *status_unbound(arena_t *arena, const char *pod); // it has no node
 bool status_is_unbound(const Meta__Status *status);
 Meta__Status *status_forbidden(arena_t *arena, const char *group, const char *plural,
                                const char *name, const char *cause);
+// 413 for a request that was abandoned; `why` is that of budget_run.
+Meta__Status *status_over_budget(arena_t *arena, const char *why);
 Meta__Status *status_from_err(arena_t *arena, err_t err,
                               const char *why); // for errors without a text of their own
 // As kubectl shows it to people: an Invalid one as `The Pod "x" is invalid: …`, one cause a line;

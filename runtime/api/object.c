@@ -168,7 +168,7 @@ static uint8_t *put_api_version(uint8_t *at, const kind_t *k) {
 blob_t *object_encode_stored(const kind_t *k, const ProtobufCMessage *obj) {
     assert(!k->stored_as && obj->descriptor == k->type);
     // Only our packer restores NUL in strings (nul.h).
-    blob_t *own = k == &configmap_kind ? msg_blob(obj) : NULL;
+    blob_t *own CLEANUP(blob_unref) = k == &configmap_kind ? msg_blob(obj) : NULL;
     size_t packed_len = own ? own->len : protobuf_c_message_get_packed_size(obj);
     size_t meta_len = field_len(api_version_len(k)) + field_len(strlen(k->name));
     blob_t *blob =
@@ -187,7 +187,6 @@ blob_t *object_encode_stored(const kind_t *k, const ProtobufCMessage *obj) {
     else
         protobuf_c_message_pack(obj, at);
     at += packed_len;
-    blob_unref(&own);
     memcpy(at, ending, sizeof ending);
     assert(at + sizeof ending == blob->at + blob->len);
     return blob;

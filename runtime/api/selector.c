@@ -4,9 +4,12 @@
 //     requirement = [ "!" ] key | key ( "=" | "==" | "!=" | "<" | ">" ) [ value ]
 //                 | key ( "in" | "notin" ) "(" [ value ] { "," [ value ] } ")"
 #include "runtime/api/selector.h"
-#include "runtime/api/values/names.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/api/message/packed.h"
+#include "runtime/api/values/names.h"
+#include "runtime/base/sort.h"
 #include "runtime/base/str_list.h"
+#include "runtime/base/vec.h"
 
 typedef enum { OP_EXISTS, OP_NOT_EXISTS, OP_IN, OP_NOT_IN, OP_GREATER, OP_LESS } op_t;
 typedef struct {
@@ -21,6 +24,7 @@ struct selector {
     requirement_t *at;
     size_t len;
 };
+enum { SEARCHED_MAX = 8 }; // with more requirements, the labels are read only once
 enum { REQUIREMENTS_MAX = 1000, VALUES_MAX = 10000 }; // of one selector, of one requirement
 
 // ---- words --------------------------------------------------------------------------------------
@@ -128,7 +132,7 @@ static err_t add(parser_t *p, const requirement_t *r) {
         if (sel->len) memcpy(grown, sel->at, sel->len * sizeof *grown);
         sel->at = grown;
     }
-    if (r->n_values) qsort((void *)r->values, r->n_values, sizeof *r->values, str_list_order);
+    sort_array((void *)r->values, r->n_values, sizeof *r->values, str_list_order);
     sel->at[sel->len++] = *r;
     return ERR_OK;
 }
@@ -211,6 +215,15 @@ static err_t read_requirement(parser_t *p) {
     return err == ERR_BAD_REQUEST ? why_wrap(p->why, err, "unable to parse requirement") : err;
 }
 
+static int key_order(const void *a, const void *b) {
+    return strcmp(((const requirement_t *)a)->key, ((const requirement_t *)b)->key);
+}
+
+static const selector_t *finished(selector_t *sel) {
+    if (sel->len > SEARCHED_MAX) sort_array(sel->at, sel->len, sizeof *sel->at, key_order);
+    return sel;
+}
+
 err_t selector_parse(arena_t *arena, const char *text, const selector_t **ret_sel, why_t *why) {
     parser_t p = {.arena = arena, .at = text, .why = why, .sel = ARENA_NEW(arena, selector_t)};
     if (!p.sel) return why_set(why, ERR_TOO_LARGE, "needs too much memory");
@@ -226,7 +239,7 @@ err_t selector_parse(arena_t *arena, const char *text, const selector_t **ret_se
         if (p.token != TOKEN_WORD && p.token != TOKEN_NOT)
             return expected(&p, "identifier after ','");
     }
-    *ret_sel = p.sel;
+    *ret_sel = finished(p.sel);
     return ERR_OK;
 }
 
@@ -273,7 +286,7 @@ err_t selector_from_message(arena_t *arena, const Meta__LabelSelector *msg,
         err_t err = add_expression(&p, msg->matchexpressions[i]);
         if (err) return err;
     }
-    *ret_sel = p.sel;
+    *ret_sel = finished(p.sel);
     return ERR_OK;
 }
 
@@ -297,9 +310,32 @@ static bool holds(const requirement_t *r, const char *value) {
     return false;
 }
 
+// For a long selector, which is sorted. Checks the requirements about one label, and adds to `met`
+// how many of them need the label.
+static bool label_holds(const selector_t *sel, const char *key, const char *value, size_t *met) {
+    for (size_t i = vec_place(sel, r, strcmp(r->key, key) < 0);
+         i < sel->len && streq(sel->at[i].key, key); i++) {
+        if (!holds(&sel->at[i], value)) return false;
+        *met += !holds(&sel->at[i], NULL);
+    }
+    return true;
+}
+
+static bool are_all_met(const selector_t *sel, size_t met) {
+    for (size_t i = 0; i < sel->len; i++) met -= !holds(&sel->at[i], NULL);
+    return met == 0;
+}
+
 bool selector_matches_labels(const selector_t *sel, Meta__ObjectMeta__LabelsEntry *const *labels,
                              size_t len) {
     if (sel->nothing) return false;
+    if (sel->len > SEARCHED_MAX) {
+        size_t met = 0;
+        for (size_t k = 0; k < len; k++)
+            if (!label_holds(sel, or_empty(labels[k]->key), or_empty(labels[k]->value), &met))
+                return false;
+        return are_all_met(sel, met);
+    }
     for (size_t i = 0; i < sel->len; i++) {
         const char *value = NULL;
         for (size_t k = 0; k < len && !value; k++)
@@ -325,6 +361,12 @@ static const char *packed_label(arena_t *arena, bytes_t metadata, const char *ke
 bool selector_matches_packed(arena_t *arena, const selector_t *sel, bytes_t packed) {
     enum { METADATA = 1 };
     bytes_t metadata = packed_at(packed, METADATA);
+    if (sel->len > SEARCHED_MAX) {
+        arena_t scratch CLEANUP(arena_done) = {0};
+        const Meta__ObjectMeta *meta =
+            msg_unpack_view(&scratch, &meta__object_meta__descriptor, metadata);
+        return meta && selector_matches_labels(sel, meta->labels, meta->n_labels);
+    }
     for (size_t i = 0; i < sel->len; i++)
         if (!holds(&sel->at[i], packed_label(arena, metadata, sel->at[i].key))) return false;
     return !sel->nothing;

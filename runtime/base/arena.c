@@ -1,9 +1,12 @@
 #include "runtime/base/arena.h"
+#include "runtime/base/budget.h"
 #include <stdarg.h>
 
 enum {
     CHUNK_MIN_BYTES = 4096 - 64,  // one page with malloc's own header
     CHUNK_KEEP_BYTES = 64 * 1024, // what a cleared arena may hold on to between rounds
+    CHUNK_MAX_BYTES = 4 << 20,    // malloc gives a block of this size back to the kernel at once
+    ALLOCATION_STEPS = 4,         // stands for the work that fills the memory, too
 };
 
 struct arena_chunk {
@@ -13,11 +16,17 @@ struct arena_chunk {
 };
 
 static arena_chunk_t *chunk_new(size_t cap) {
+    budget_take_bytes(cap);
     arena_chunk_t *chunk = mem_resize(NULL, sizeof *chunk + cap);
     chunk->next = NULL;
     chunk->len = 0;
     chunk->cap = cap;
     return chunk;
+}
+
+static void chunk_free(arena_chunk_t *chunk) {
+    if (chunk) budget_give_bytes(chunk->cap);
+    free(chunk);
 }
 
 // Not zeroed: for who fills it at once.
@@ -28,10 +37,11 @@ static void *take(arena_t *a, size_t size) {
         return NULL;
     }
     if (need == 0) need = ARENA_ALIGN_BYTES;
+    budget_spend(ALLOCATION_STEPS);
     if (!a->head || a->head->cap - a->head->len < need) {
         // Doubling keeps the number of chunks logarithmic in what is used.
         size_t cap = a->head ? a->head->cap * 2 : CHUNK_MIN_BYTES;
-        if (cap > CHUNK_KEEP_BYTES * 16) cap = CHUNK_KEEP_BYTES * 16;
+        if (cap > CHUNK_MAX_BYTES) cap = CHUNK_MAX_BYTES;
         arena_chunk_t *chunk = chunk_new(need > cap ? need : cap);
         chunk->next = a->head;
         a->head = chunk;
@@ -63,10 +73,10 @@ void arena_clear(arena_t *a) {
         a->head = chunk->next;
         bool keep = chunk->cap <= CHUNK_KEEP_BYTES && (!kept || kept->cap < chunk->cap);
         if (keep) {
-            free(kept);
+            chunk_free(kept);
             kept = chunk;
         } else {
-            free(chunk);
+            chunk_free(chunk);
         }
     }
     if (kept) {
@@ -80,7 +90,7 @@ void arena_clear(arena_t *a) {
 
 void arena_done(arena_t *a) {
     arena_clear(a);
-    free(a->head);
+    chunk_free(a->head);
     a->head = NULL;
 }
 

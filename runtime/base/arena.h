@@ -2,7 +2,8 @@
 //
 // Memory is zeroed and 16-byte aligned. `limit` bounds what a peer can make us allocate: past it
 // arena_alloc returns NULL and `hit_limit` stays set (0 means no limit). Running out of real
-// memory aborts. Not thread-safe; belongs to one actor, one round.
+// memory aborts. All arenas count for a budget (budget.h). Not thread-safe;
+// belongs to one actor, one round.
 #pragma once
 #include "runtime/base/check.h"
 

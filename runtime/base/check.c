@@ -1,6 +1,12 @@
+#include "runtime/base/budget.h"
 #include "runtime/base/check.h"
 #include <stdarg.h>
 #include <unistd.h>
+
+bool streq(const char *a, const char *b) {
+    budget_spend(1);
+    return *a == *b && strcmp(a, b) == 0;
+}
 
 bool has_suffix(const char *s, const char *suffix) {
     size_t len = strlen(s), suffix_len = strlen(suffix);

@@ -69,7 +69,7 @@ static inline int x_steal_fd(int *fd) {
     return stolen;
 }
 
-static inline bool streq(const char *a, const char *b) { return strcmp(a, b) == 0; }
+bool streq(const char *a, const char *b); // counts as a step of a budget (budget.h)
 static inline bool is_empty(const char *s) { return !s || !*s; }
 static inline const char *or_empty(const char *s) { return s ? s : ""; }
 // Does `s` start with `prefix`?

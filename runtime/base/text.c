@@ -1,10 +1,12 @@
 #include "runtime/base/text.h"
+#include "runtime/base/budget.h"
 
 enum { TEXT_FIRST_BYTES = 128 };
 
 // Room for `more` bytes and the NUL. Over an arena with a limit the text stops growing: what was
 // added before stays whole, the arena's hit_limit says so.
 static bool text_room(text_t *t, size_t more) {
+    budget_spend(1 + more / 16);
     if (t->cap - t->len > more) return true;
     size_t cap = t->cap ? t->cap : TEXT_FIRST_BYTES;
     while (cap - t->len <= more) cap *= 2;

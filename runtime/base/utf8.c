@@ -86,3 +86,23 @@ char *utf8_mend(const char *s) {
     utf8_add_mended(&copy, s, len);
     return text_steal(&copy);
 }
+
+void utf8_add_for_terminal(text_t *out, const char *s, size_t len) {
+    for (size_t at = 0, step; at < len; at += step) {
+        uint32_t c = utf8_at(s + at, len - at, &step);
+        if (c == '\r')
+            text_add(out, "\\r");
+        else if ((c < ' ' && c != '\t' && c != '\n') || c == 0x7f)
+            text_addf(out, "^%c", (char)(c ^ 0x40));
+        else if (c >= 0x80 && c < 0xa0)
+            text_addf(out, "\\u%04x", c);
+        else
+            text_addn(out, s + at, step);
+    }
+}
+
+void utf8_print_for_terminal(FILE *to, const char *s) {
+    text_t out CLEANUP(text_done) = TEXT_HEAP;
+    utf8_add_for_terminal(&out, s, strlen(s));
+    fputs(text_str(&out), to);
+}

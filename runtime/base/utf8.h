@@ -20,3 +20,8 @@ size_t utf8_cut(const char *s, size_t max);
 char *utf8_mend(const char *s) MUST_USE;
 // The same for bytes that may hold NUL, which is replaced, too.
 void utf8_add_mended(text_t *out, const char *bytes, size_t len);
+// Adds text that a terminal shows and does not obey. ESC becomes ^[ and CR becomes \r, as in
+// kubectl. Other control characters, except tabs and line feeds, become ^X or \u0080.
+void utf8_add_for_terminal(text_t *out, const char *s, size_t len);
+// Writes a text in that way.
+void utf8_print_for_terminal(FILE *to, const char *s);

@@ -536,3 +536,82 @@ Test(cluster, each_step_of_a_rollout_is_told_once)
     rig_destroy(&rig);
     ASSERT_NO_LEAKS();
 }
+
+#define WORKLOAD(kind, version, more, restart)                                    \
+    "{kind: " kind ", apiVersion: " version ", metadata: {name: w}, spec: {" more \
+    " template: {metadata: {labels: {app: w}}, spec: {restartPolicy: " restart    \
+    ", containers: [{name: c, image: i}]}}}}"
+#define SELECTS "selector: {matchLabels: {app: w}},"
+
+Test(cluster, nothing_is_written_while_pods_are_refused)
+{
+    static const char *const objects[] = {
+        "{kind: ResourceQuota, apiVersion: v1, metadata: {name: q}, spec: {hard: {pods: '0'}}}",
+        WORKLOAD("Deployment", "apps/v1", SELECTS, "Always"),
+        WORKLOAD("StatefulSet", "apps/v1", SELECTS, "Always"),
+        WORKLOAD("DaemonSet", "apps/v1", SELECTS, "Always"),
+        WORKLOAD("ReplicationController", "v1", "", "Always"),
+        WORKLOAD("Job", "batch/v1", "", "Never")};
+    api_rig_t *idle = cluster_new(14, 1), *rig = cluster_new(14, 1);
+    for (size_t i = 0; i < LENGTH_OF(objects); i++) {
+        cr_assert_str_eq(rig_create(rig, objects[i]), "CREATED");
+        sim_run_for(rig->sim, 1000);
+    }
+    int64_t writes[2];
+    for (int i = 0; i < 2; i++) {
+        api_rig_t *one = i ? rig : idle;
+        sim_run_for(one->sim, 60 * 1000);
+        writes[i] = -fake_store_revision(one->store);
+        sim_run_for(one->sim, 60 * 1000);
+        writes[i] += fake_store_revision(one->store);
+    }
+    cr_expect_eq(fake_store_count(rig->store, "/registry/pods/"), 0);
+    // Each workload tries once a minute, which is an event.
+    cr_expect_leq(writes[1], writes[0] + 6, "%lld writes; idle: %lld", (long long)writes[1],
+                  (long long)writes[0]);
+    rig_destroy(&idle);
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
+Test(cluster, large_pods_are_made_a_few_at_a_time)
+{
+    api_rig_t *rig = cluster_new(15, 3);
+    const char *set = arena_printf(
+        &rig->arena,
+        "{kind: Deployment, apiVersion: apps/v1, metadata: {name: web}, spec: {replicas: "
+        "8, " SELECTS
+        " template: {metadata: {labels: {app: w}}, spec: {containers: [{name: c, image: i, args: "
+        "['%*s']}]}}}}",
+        1 << 20, "");
+    cr_assert_str_eq(rig_create(rig, set), "CREATED");
+    cluster_expect_ready(rig, "web", 8);
+    cr_expect_eq(fake_store_count(rig->store, "/registry/pods/"), 8);
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
+Test(cluster, a_large_history_is_forgotten_after_five_minutes)
+{
+    api_rig_t *rig = rig_new(16);
+    int64_t first = 0;
+    for (int i = 0; i < 12; i++) {
+        rig_apply(rig, arena_printf(&rig->arena,
+                                    "{kind: ConfigMap, apiVersion: v1, metadata: {name: c}, "
+                                    "data: {a: '%*d'}}",
+                                    100 * 1000, i));
+        if (!first) first = rig->revision;
+    }
+    const rig_watch_t watch = {"v1", "ConfigMap", "default", .from_revision = first};
+    sim_run_for(rig->sim, 4 * 60 * 1000);
+    rig_watcher_t *early = rig_watch(rig, "early", &watch);
+    sim_run_for(rig->sim, 3 * 60 * 1000);
+    rig_watcher_t *late = rig_watch(rig, "late", &watch);
+    sim_run_for(rig->sim, 1000);
+    cr_expect(strstr(rig_seen(early), "MODIFIED default/c"));
+    cr_expect(strstr(rig_seen(late), "END EXPIRED"));
+    rig_destroy(&rig);
+    rig_watcher_free(&early);
+    rig_watcher_free(&late);
+    ASSERT_NO_LEAKS();
+}

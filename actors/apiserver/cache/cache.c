@@ -11,6 +11,7 @@
 #include "actors/apiserver/cache/keys.h"
 #include "runtime/api/custom.h"
 #include "runtime/api/message/packed.h"
+#include "runtime/base/budget.h"
 
 // ---- records ------------------------------------------------------------------------------------
 static bytes_t indexed_of(const kind_cache_t *kc, bytes_t packed) {
@@ -75,6 +76,7 @@ static cached_form_t *add_form(cached_t *r, uint64_t of, blob_t *blob) {
 const ProtobufCMessage *cached_setting(cached_t *r) {
     for (const cached_form_t *form = r->forms; form; form = form->next)
         if (form->obj) return form->obj;
+    BUDGET_SUSPEND();
     arena_t scratch = {0};
     cached_object(&scratch, r); // how much memory it takes
     cached_form_t *form = add_form(r, 0, NULL);
@@ -205,13 +207,46 @@ size_t cache_first_after(const kind_cache_t *kc, int64_t revision) {
     return low;
 }
 
-static void window_drop_oldest(kind_cache_t *kc) {
+static void window_drop_oldest(cache_t *c, kind_cache_t *kc) {
     change_t *oldest = kc->window[kc->window_at];
     kc->window_after = oldest->revision;
-    if (oldest->was) kc->window_bytes -= oldest->was->blob->len;
+    kc->window_bytes -= oldest->bytes;
+    c->history_bytes -= oldest->bytes;
+    if (oldest->refs > 1)
+        c->held_bytes += oldest->bytes + (oldest->now ? oldest->now->blob->len : 0);
     kc->window_at = (kc->window_at + 1) % kc->window_cap;
     kc->window_len--;
     change_unref(&oldest);
+}
+
+// Changes of one revision leave the window together, or a watch resumed there would miss some.
+static void window_drop_up_to(cache_t *c, kind_cache_t *kc, int64_t revision) {
+    while (kc->window_len > 0 && cache_change(kc, 0)->revision <= revision)
+        window_drop_oldest(c, kc);
+}
+
+void cache_forget(cache_t *c, int64_t revision) {
+    for (size_t i = 0; i < c->kinds_len; i++) window_drop_up_to(c, &c->kinds[i], revision);
+}
+
+// Among the windows that have changes before this revision. NULL: there is none.
+static kind_cache_t *largest_window(const cache_t *c, int64_t revision) {
+    kind_cache_t *largest = NULL;
+    for (kind_cache_t *kc = c->kinds; kc < c->kinds + c->kinds_len; kc++)
+        if (kc->window_bytes > (largest ? largest->window_bytes : 0) &&
+            cache_change(kc, 0)->revision < revision)
+            largest = kc;
+    return largest;
+}
+
+// What only the window keeps alive. Watchers of a deletion get one more copy (change_gone).
+static uint32_t cost_of_change(const cached_t *now, const cached_t *was) {
+    enum { OVERHEAD_BYTES = 256 };
+    if (!was) return sizeof(change_t);
+    size_t bytes = OVERHEAD_BYTES + was->blob->len;
+    for (const cached_form_t *form = was->forms; form; form = form->next)
+        bytes += form->arena.used + (form->blob && form->blob != was->blob ? form->blob->len : 0);
+    return (uint32_t)(now ? bytes : bytes + was->blob->len);
 }
 
 static void window_grow(kind_cache_t *kc) {
@@ -224,18 +259,19 @@ static void window_grow(kind_cache_t *kc) {
     kc->window_cap = cap;
 }
 
-// Changes of one revision leave the window together, or a watch resumed there would miss some.
-static change_t *window_add(kind_cache_t *kc, cached_t *now, cached_t *was, int64_t revision) {
+static change_t *window_add(cache_t *c, kind_cache_t *kc, cached_t *now, cached_t *was,
+                            int64_t revision) {
     change_t *ch = NEW(change_t);
     *ch = (change_t){.refs = 1, .revision = revision, .now = cached_ref(now), .was = was};
     if (kc->window_len == kc->window_cap) window_grow(kc);
     kc->window[(kc->window_at + kc->window_len++) % kc->window_cap] = ch;
-    if (was) kc->window_bytes += was->blob->len;
-    while (kc->window_len > CACHE_WINDOW_MAX || kc->window_bytes > CACHE_WINDOW_MAX_BYTES) {
-        int64_t leaving = cache_change(kc, 0)->revision;
-        if (leaving == revision) break;
-        while (cache_change(kc, 0)->revision == leaving) window_drop_oldest(kc);
-    }
+    ch->bytes = cost_of_change(now, was);
+    kc->window_bytes += ch->bytes;
+    c->history_bytes += ch->bytes;
+    while (kc->window_len > CACHE_WINDOW_MAX && cache_change(kc, 0)->revision < revision)
+        window_drop_up_to(c, kc, cache_change(kc, 0)->revision);
+    while (c->history_bytes > CACHE_HISTORY_MAX_BYTES && (kc = largest_window(c, revision)))
+        window_drop_up_to(c, kc, cache_change(kc, 0)->revision);
     return ch;
 }
 
@@ -328,7 +364,7 @@ change_t *cache_put(cache_t *c, const kind_t *stored, bytes_t path, bytes_t valu
     kind_cache_t *kc = cache_of(c, stored);
     cached_t *r = cached_read(kc, path, value, revision);
     if (!r) return NULL;
-    return window_add(kc, r, set_cached(kc, r), revision);
+    return window_add(c, kc, r, set_cached(kc, r), revision);
 }
 
 change_t *cache_remove(cache_t *c, const kind_t *stored, bytes_t path, int64_t revision) {
@@ -336,7 +372,7 @@ change_t *cache_remove(cache_t *c, const kind_t *stored, bytes_t path, int64_t r
     cached_t *was = order_remove(&kc->by_path, path);
     if (!was) return NULL;
     index_remove(kc, was);
-    return window_add(kc, NULL, was, revision);
+    return window_add(c, kc, NULL, was, revision);
 }
 
 void cache_advance(cache_t *c, int64_t revision) {
@@ -430,7 +466,7 @@ static void kind_cache_init(kind_cache_t *kc, const kind_t *k) {
     assert(has_field);
 }
 
-static void kind_cache_clear(kind_cache_t *kc) {
+static void kind_cache_clear(cache_t *c, kind_cache_t *kc) {
     order_place_t place = {0};
     for (cached_t *r; (r = order_at(&kc->by_path, place));) {
         place = order_next(&kc->by_path, place);
@@ -438,12 +474,12 @@ static void kind_cache_clear(kind_cache_t *kc) {
         cached_unref(&r);
     }
     order_done(&kc->by_path);
-    while (kc->window_len > 0) window_drop_oldest(kc);
+    while (kc->window_len > 0) window_drop_oldest(c, kc);
     assert(kc->window_bytes == 0 && map_len(&kc->by_index) == 0);
 }
 
-static void kind_cache_done(kind_cache_t *kc) {
-    kind_cache_clear(kc);
+static void kind_cache_done(cache_t *c, kind_cache_t *kc) {
+    kind_cache_clear(c, kc);
     map_done(&kc->by_index);
     free(kc->window);
 }
@@ -465,7 +501,7 @@ void cache_set_kinds(cache_t *c, const scheme_t *scheme) {
             kc->window_after = c->revision;
         }
     }
-    for (size_t i = 0; i < c->kinds_len; i++) kind_cache_done(&c->kinds[i]);
+    for (size_t i = 0; i < c->kinds_len; i++) kind_cache_done(c, &c->kinds[i]);
     free(c->kinds);
     c->kinds = kinds;
     c->kinds_len = kept;
@@ -478,14 +514,14 @@ void cache_init(cache_t *c, const scheme_t *scheme) {
 
 void cache_reset(cache_t *c, int64_t revision) {
     for (size_t i = 0; i < c->kinds_len; i++) {
-        kind_cache_clear(&c->kinds[i]);
+        kind_cache_clear(c, &c->kinds[i]);
         c->kinds[i].window_after = revision;
     }
     c->revision = revision;
 }
 
 void cache_done(cache_t *c) {
-    for (size_t i = 0; i < c->kinds_len; i++) kind_cache_done(&c->kinds[i]);
+    for (size_t i = 0; i < c->kinds_len; i++) kind_cache_done(c, &c->kinds[i]);
     free(c->kinds);
     *c = (cache_t){0};
 }

@@ -16,8 +16,8 @@
 #include "runtime/base/order.h"
 
 enum {
-    CACHE_WINDOW_MAX = 16 * 1024,      // changes per kind that a watch can be resumed over
-    CACHE_WINDOW_MAX_BYTES = 32 << 20, // of objects that only the window still holds, per kind
+    CACHE_WINDOW_MAX = 16 * 1024,       // changes per kind that a watch can be resumed over
+    CACHE_HISTORY_MAX_BYTES = 32 << 20, // of all windows together; the largest one gives way
 };
 
 // The object in another form, made when first asked for: packed as another kind has it than the
@@ -48,6 +48,7 @@ typedef struct cached {
 // change, as those see it from whose view the object went; made when first asked for.
 typedef struct {
     uint32_t refs;
+    uint32_t bytes; // what it costs in a window
     int64_t revision;
     cached_t *now, *was, *gone;
 } change_t;
@@ -67,7 +68,9 @@ typedef struct {
 typedef struct {
     kind_cache_t *kinds; // in the order of the kinds table
     size_t kinds_len;
-    int64_t revision; // everything up to here is in
+    int64_t revision;     // everything up to here is in
+    size_t history_bytes; // of all windows
+    size_t held_bytes;    // grows when a change leaves its window and a watcher still holds it
 } cache_t;
 
 void cache_init(cache_t *c, const scheme_t *scheme);
@@ -93,6 +96,8 @@ bool cache_load(cache_t *c, const kind_t *stored, bytes_t path, bytes_t value, i
 change_t *cache_remove(cache_t *c, const kind_t *stored, bytes_t path,
                        int64_t revision); // NULL: was not there
 void cache_advance(cache_t *c, int64_t revision);
+// Drops the changes up to this revision from all windows.
+void cache_forget(cache_t *c, int64_t revision);
 
 // The i-th change of the window, oldest first; and the first one after `revision`.
 change_t *cache_change(const kind_cache_t *kc, size_t i);

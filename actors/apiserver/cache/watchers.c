@@ -187,6 +187,17 @@ void watchers_offer(watchers_t *w, const kind_t *stored, change_t *ch) {
     if (was && !(now && streq(now, was))) offer_index(w, &w->by_index, was, stored, ch);
 }
 
+void watchers_give_up_behind(watchers_t *w, const cache_t *c) {
+    for (size_t i = 0; i < w->all.len; i++) {
+        watcher_t *one = w->all.at[i];
+        if (one->queue_at == one->queue.len) continue;
+        const kind_cache_t *kc = cache_of(c, one->selection.stored);
+        if (!kc || one->queue.at[one->queue_at]->revision > kc->window_after) continue;
+        one->given_up = true;
+        watcher_make_dirty(w, one);
+    }
+}
+
 // ---- chunks -------------------------------------------------------------------------------------
 typedef struct {
     watcher_t *one;

@@ -93,3 +93,6 @@ void watcher_unconverted(watcher_t *one, size_t budget, size_t max_bytes, cached
 blob_t *watcher_fill(watchers_t *w, watcher_t *one, size_t budget, size_t *ret_looked_at);
 // A mark for an idle watcher: nothing more up to `revision`. *returned*.
 blob_t *watcher_mark(watcher_t *one, int64_t revision);
+// Gives up the watchers that still have to send a change which the cache has forgotten. This limits
+// the memory of all their queues together.
+void watchers_give_up_behind(watchers_t *w, const cache_t *c);

@@ -41,6 +41,7 @@ typedef struct {
     // Of an update or apply that may make what is missing: why this user may not; NULL: it may.
     Meta__Status *no_creation;
     bool dry_run;
+    bool is_large;    // so large that reading the store costs less than deciding twice
     uint64_t seed;    // dice: uid, generated name, drawn addresses
     unsigned attempt; // from 0
 } request_t;

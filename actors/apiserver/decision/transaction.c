@@ -69,11 +69,10 @@ static void txn_add_others(deciding_t *d, txn_builder_t *b) {
         err_t err = revision_parse(meta->resourceversion, &revision);
         assert(!err);
         meta->resourceversion = NULL;
-        blob_t *value = object_encode_stored(also->kind, also->obj);
+        blob_t *value CLEANUP(blob_unref) = object_encode_stored(also->kind, also->obj);
         const char *key = keys_object(d->arena, also->kind, or_empty(meta->namespace_), meta->name);
         txn_expect(b, key, STORE__COMPARE__TARGET__MOD, revision);
         txn_put(b, key, (bytes_t){arena_dup(d->arena, value->at, value->len), value->len}, 0);
-        blob_unref(&value);
     }
 }
 
@@ -83,10 +82,9 @@ static void txn_take(deciding_t *d, txn_builder_t *b, const char *alloc_key, con
     txn_else_read(b, alloc_key);
     const char *ip = address_of_key(d->arena, alloc_key);
     if (!ip) return;
-    blob_t *value = address_stored(d, ip);
+    blob_t *value CLEANUP(blob_unref) = address_stored(d, ip);
     txn_put(b, keys_object(d->arena, &ipaddress_kind, "", ip),
             (bytes_t){arena_dup(d->arena, value->at, value->len), value->len}, 0);
-    blob_unref(&value);
 }
 
 static void txn_give(deciding_t *d, txn_builder_t *b, const char *alloc_key) {
@@ -155,9 +153,8 @@ void decide_put(deciding_t *d, Api__Outcome outcome, const alloc_plan_t *allocs)
         if (!answer) return;
         lease = ((const Store__LeaseReply *)answer->reply)->id;
     }
-    blob_t *value = stored_form(d);
+    blob_t *value CLEANUP(blob_unref) = stored_form(d);
     if (value->len > OBJECT_MAX_BYTES) {
-        blob_unref(&value);
         decide_fail_err(d, ERR_TOO_LARGE, arena_printf(d->arena, "limit is %d", OBJECT_MAX_BYTES));
         return;
     }
@@ -169,7 +166,7 @@ void decide_put(deciding_t *d, Api__Outcome outcome, const alloc_plan_t *allocs)
                            .obj = d->obj,
                            .outcome = outcome,
                            .txn = b.txn,
-                           .value = value,
+                           .value = x_steal(&value),
                            .changes_others = d->also_len > 0};
 }
 

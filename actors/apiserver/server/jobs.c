@@ -1,5 +1,6 @@
 #include "actors/apiserver/server/jobs.h"
 #include "actors/apiserver/server/server.h"
+#include "runtime/base/budget.h"
 
 // The id of a transaction is that of its job, which is never 0.
 enum { ASK_REVISION };
@@ -404,24 +405,22 @@ static void jobs_on_txn_failed(actor_t *me, uint64_t id, err_t err, const char *
     job_retry(me, job);
 }
 
-// ---- running ------------------------------------------------------------------------------------
 static void jobs_run(actor_t *me) {
+    enum { SLICE_STEPS = 1000 * 1000 };
     server_t *s = actor_state(me);
     if (!s->feed.is_ready) return;
-    uint64_t slice[SLICE_REQUESTS];
-    size_t count = 0;
-    for (size_t spent = 0; count < s->runnable.len && spent < SLICE_REQUESTS; count++) {
-        slice[count] = s->runnable.at[count];
-        const job_t *job = job_of(s, slice[count]);
+    // What runs may become runnable again: it goes behind the others, and waits for the next round.
+    size_t due = s->runnable.len, count = 0, arena_bytes = actor_arena(me)->used;
+    int64_t steps = budget_left.steps;
+    for (size_t spent = 0; count < due && spent < SLICE_REQUESTS;) {
+        job_t *job = job_of(s, s->runnable.at[count++]);
         spent += job && job->weight ? job->weight : 1;
-    }
-    if (count == 0) return;
-    // What runs may become runnable again: it goes behind the others.
-    vec_remove_first(&s->runnable, count);
-    for (size_t i = 0; i < count; i++) {
-        job_t *job = job_of(s, slice[i]);
         if (job && job->state == JOB_RUNNABLE) job->type->run(me, job);
+        if (actor_arena(me)->used - arena_bytes > ROUND_MAX_BYTES ||
+            steps - budget_left.steps > SLICE_STEPS)
+            break;
     }
+    vec_remove_first(&s->runnable, count);
     if (s->runnable.len > 0) actor_settle_again(me);
 }
 

@@ -44,7 +44,7 @@ static found_t list_objects(void *arg, const kind_t *k, const char *ns) {
     present_lookup_t *lookup = arg;
     const server_t *s = actor_state(lookup->me);
     arena_t *arena = actor_arena(lookup->me);
-    cached_list_t cached = {0};
+    cached_list_t cached CLEANUP(cached_list_done) = {0};
     lookup->is_used = true;
     if (!cache_has_any(&s->cache, k)) return (found_t){0};
     err_t err = cache_snapshot(&s->cache, k, *ns ? arena_printf(arena, "%s/", ns) : "", NULL, 0, 0,
@@ -53,9 +53,7 @@ static found_t list_objects(void *arg, const kind_t *k, const char *ns) {
     const ProtobufCMessage **at = ARENA_ARRAY(arena, const ProtobufCMessage *, cached.len + 1);
     for (size_t i = 0; i < cached.len; i++)
         at[i] = k != &pod_kind || i < FOUND_PODS_MAX ? object_of(arena, cached.at[i]) : NULL;
-    found_t found = {at, cached.len};
-    cached_list_done(&cached);
-    return found;
+    return (found_t){at, cached.len};
 }
 
 static namespace_state_t namespace_of(const server_t *s, const request_t *r) {

@@ -15,6 +15,7 @@
 #include "actors/apiserver/verbs/verbs.h"
 #include "actors/apiserver/write/stages.h"
 #include "runtime/api/message/packed.h"
+#include "runtime/base/budget.h"
 #include "runtime/base/canary.h"
 
 #define WRITE_MAY_BE_DONE "the store's answer was lost: the write may have been done"
@@ -198,6 +199,7 @@ static void write_txn(actor_t *me, job_t *job, const request_t *r, decision_t *d
 // ---- reading the message ------------------------------------------------------------------------
 // False: refused, the job is gone.
 static bool read_request(actor_t *me, job_t *job, request_t *r) {
+    enum { LARGE_BYTES = 64 * 1024 };
     const server_t *s = actor_state(me);
     const ProtobufCMessage *body = job_body(me, job);
     identity_t who;
@@ -207,6 +209,7 @@ static bool read_request(actor_t *me, job_t *job, request_t *r) {
     if (!status) {
         r->seed = job->seed;
         r->attempt = job->attempt;
+        r->is_large = job->body->len > LARGE_BYTES;
         status = request_name(actor_arena(me), r);
     }
     if (status) {
@@ -357,6 +360,33 @@ static bool reply_cached(actor_t *me, job_t *job, const request_t *r) {
     return true;
 }
 
+typedef struct {
+    arena_t *arena;
+    const request_t *r;
+    const present_t *present;
+    const world_t *world;
+    decision_t decision;
+} request_deciding_t;
+
+static void run_stages(void *arg) {
+    request_deciding_t *d = arg;
+    request_decide(d->arena, d->r, d->present, d->world, &d->decision);
+}
+
+// Controllers and troupectl may spend more: they must be able to change what a client could create.
+static decision_t decide_within_budget(arena_t *arena, const request_t *r, const present_t *present,
+                                       const world_t *world) {
+    enum { OWN_FACTOR = 3 };
+    budget_t limits = BUDGET_OF_REQUEST;
+    if (!r->who.is_client)
+        limits = (budget_t){limits.bytes * OWN_FACTOR, limits.steps * OWN_FACTOR};
+    request_deciding_t d = {arena, r, present, world};
+    why_t why;
+    if (!budget_run(limits, run_stages, &d, &why)) return d.decision;
+    blob_unref(&d.decision.value);
+    return (decision_t){.kind = DECISION_FAIL, .status = status_over_budget(arena, why.text)};
+}
+
 static void run(actor_t *me, job_t *job) {
     if (!job->work) job->work = NEW(request_work_t);
     request_t r;
@@ -378,8 +408,7 @@ static void run(actor_t *me, job_t *job) {
         return;
     }
     world_t world = world_of(me, job, &r);
-    decision_t decision = {0};
-    request_decide(actor_arena(me), &r, &present, &world, &decision);
+    decision_t decision = decide_within_budget(actor_arena(me), &r, &present, &world);
     keep_warnings(job->work, &decision.warnings);
     ((request_work_t *)job->work)->rests_on_cache = world_was_searched(&world);
     switch (decision.kind) {

@@ -98,13 +98,16 @@ static bool commit(deciding_t *d) {
     return false;
 }
 
+static void ask_for_state(deciding_t *d) {
+    *d->out = (decision_t){0};
+    decide_call(d, &(call_t){CALL_STATE, "store", &request_state(d->arena, d->r)->base});
+}
+
 // A cached state is not good enough to refuse on, nor to find nothing to do: ask the store itself.
 static void make_sure(deciding_t *d) {
     bool is_sure =
         d->present->is_fresh || d->out->kind == DECISION_WRITE || d->out->kind == DECISION_CALL;
-    if (is_sure) return;
-    *d->out = (decision_t){0};
-    decide_call(d, &(call_t){CALL_STATE, "store", &request_state(d->arena, d->r)->base});
+    if (!is_sure) ask_for_state(d);
 }
 
 void request_decide(arena_t *arena, const request_t *r, const present_t *present,
@@ -118,6 +121,10 @@ void request_decide(arena_t *arena, const request_t *r, const present_t *present
                     .out = ret,
                     .warnings = {.arena = arena},
                     .conversions = conversions_new(arena)};
+    if (r->is_large && !present->is_fresh) {
+        ask_for_state(&d);
+        return;
+    }
     rng_init(&d.rng, r->seed + r->attempt);
     present_t now;
     convert_present(&d, present, &now);

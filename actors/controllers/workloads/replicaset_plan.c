@@ -240,7 +240,8 @@ static void set_conditions(planning_t *p, Apps__ReplicaSetStatus *status, size_t
     c->type = "ReplicaFailure";
     c->status = "True";
     c->reason = "FailedCreate";
-    c->message = p->view->create_failure ? p->view->create_failure : failed->message;
+    // Set once: each refusal names another pod, and each new status would start another try.
+    c->message = failed ? failed->message : p->view->create_failure;
     c->lasttransitiontime =
         failed ? failed->lasttransitiontime : time_new(p->arena, p->view->now_wall_ms);
     status->conditions[status->n_conditions++] = c;

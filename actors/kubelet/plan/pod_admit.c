@@ -160,6 +160,29 @@ static const char *forbidden_sysctl(const pod_admit_view_t *v, arena_t *arena) {
     return NULL;
 }
 
+// ---- size ---------------------------------------------------------------------------------------
+// The node's work for a pod grows with the square of these numbers. Returns NULL if all are small.
+static const char *too_many(const Core__PodSpec *spec, arena_t *arena) {
+    size_t containers = spec->n_containers + spec->n_initcontainers, host_ports = 0;
+    for (size_t i = 0; i < containers; i++) {
+        const Core__Container *c = i < spec->n_containers
+                                       ? spec->containers[i]
+                                       : spec->initcontainers[i - spec->n_containers];
+        for (size_t k = 0; k < c->n_ports; k++) host_ports += c->ports[k]->hostport > 0;
+    }
+    const struct {
+        const char *what;
+        size_t count, max;
+    } rows[] = {{"containers", containers, POD_CONTAINERS_MAX},
+                {"volumes", spec->n_volumes, POD_VOLUMES_MAX},
+                {"host ports", host_ports, POD_HOST_PORTS_MAX}};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++)
+        if (rows[i].count > rows[i].max)
+            return arena_printf(arena, "the pod has %zu %s; a node takes at most %zu",
+                                rows[i].count, rows[i].what, rows[i].max);
+    return NULL;
+}
+
 // ---- all rules ----------------------------------------------------------------------------------
 static bool tolerates_all(const Core__PodSpec *spec, const Core__Node *node) {
     for (size_t i = 0; node->spec && i < node->spec->n_taints; i++) {
@@ -187,6 +210,8 @@ static const char *pressure_against(const Core__PodSpec *spec, const Core__Node 
 
 pod_refusal_t pod_admit(const pod_admit_view_t *v, arena_t *arena) {
     const Core__PodSpec *spec = v->pod.spec;
+    const char *excess = too_many(spec, arena);
+    if (excess) return (pod_refusal_t){"UnexpectedAdmissionError", excess};
     if (v->lacks_apparmor)
         return (pod_refusal_t){"AppArmor",
                                "Cannot enforce AppArmor: AppArmor is not enabled on the host"};

@@ -8,6 +8,7 @@
 #include "runtime/base/arena.h"
 
 enum { POD_SYSTEM_PRIORITY_MIN = 2000000000 }; // system-cluster-critical
+enum { POD_CONTAINERS_MAX = 1000, POD_VOLUMES_MAX = 2000, POD_HOST_PORTS_MAX = 12000 };
 
 // What a pod requests, except for extended resources.
 typedef struct {

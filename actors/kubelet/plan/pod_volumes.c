@@ -11,10 +11,11 @@
 #include "runtime/api/values/quantity.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/base/hash.h"
+#include "runtime/base/map.h"
 #include "runtime/base/nul.h"
 
 enum { FILE_MODE_DEFAULT = 0644, OWNER_ONLY = 0600, GROUP_READS = 0440 };
-enum { FILES_MAX_BYTES = 64 << 20 };
+enum { FILES_MAX_BYTES = 32 << 20 };
 
 // ---- paths ------------------------------------------------------------------------------------
 const char *pod_dir(const pod_scene_t *s, arena_t *arena) {
@@ -55,6 +56,7 @@ typedef struct {
     int64_t group;          // of the volumes (fsGroup); 0: none
     Node__HostStep *volume; // the one whose files are being added
     size_t files_cap;
+    map_t *files;       // of that volume, by path
     size_t files_bytes; // sum over all volumes
 } steps_t;
 
@@ -80,16 +82,17 @@ static steps_t steps_new(const pod_scene_t *scene, arena_t *arena) {
 
 static Node__HostFile *file_of(steps_t *s, const char *name) {
     Node__HostStep *volume = s->volume;
-    for (size_t i = 0; i < volume->n_files; i++)
-        if (streq(volume->files[i]->path, name)) return volume->files[i];
+    Node__HostFile *file = map_get(s->files, name);
+    if (file) return file;
     if (volume->n_files == s->files_cap) {
         s->files_cap = s->files_cap ? s->files_cap * 2 : 8;
         Node__HostFile **grown = ARENA_ARRAY(s->arena, Node__HostFile *, s->files_cap);
         if (volume->n_files) memcpy(grown, volume->files, volume->n_files * sizeof *grown);
         volume->files = grown;
     }
-    Node__HostFile *file = MSG_NEW(s->arena, Node__HostFile, node__host_file__descriptor);
+    file = MSG_NEW(s->arena, Node__HostFile, node__host_file__descriptor);
     file->path = name;
+    map_put(s->files, name, file);
     return volume->files[volume->n_files++] = file;
 }
 
@@ -114,14 +117,7 @@ static err_t check_size(const steps_t *s, why_t *why) {
                    FILES_MAX_BYTES >> 20);
 }
 
-// ---- files from objects -----------------------------------------------------------------------
-// Where a key goes: all keys under their names, or the listed ones under their paths.
-static const Core__KeyToPath *item_of(Core__KeyToPath *const *items, size_t len, const char *key) {
-    for (size_t i = 0; i < len; i++)
-        if (streq(or_empty(items[i]->key), key)) return items[i];
-    return NULL;
-}
-
+// Where the keys of an object go: all under their names, or the listed ones under their paths.
 typedef struct {
     const char *name;
     Core__KeyToPath *const *items;
@@ -132,14 +128,15 @@ typedef struct {
 
 static void add_key(steps_t *s, const object_files_t *o, const char *key, const void *data,
                     size_t len) {
-    const Core__KeyToPath *item = item_of(o->items, o->items_len, key);
-    if (o->items_len && !item) return;
-    add_file(s, item ? or_empty(item->path) : key, data, len,
-             item && item->has_mode ? item->mode : o->mode);
+    if (!o->items_len) add_file(s, key, data, len, o->mode);
+    for (size_t i = 0; i < o->items_len; i++) { // a key may be listed several times
+        const Core__KeyToPath *item = o->items[i];
+        if (streq(or_empty(item->key), key))
+            add_file(s, or_empty(item->path), data, len, item->has_mode ? item->mode : o->mode);
+    }
 }
 
 static err_t add_config_map(steps_t *s, const object_files_t *o, why_t *why) {
-    if (check_size(s, why)) return ERR_INVALID;
     const Core__ConfigMap *map = s->scene->find(s->scene->find_arg, false, o->name);
     if (!map)
         return o->optional ? ERR_OK
@@ -162,11 +159,10 @@ static err_t add_config_map(steps_t *s, const object_files_t *o, why_t *why) {
             return why_set(why, ERR_NOT_FOUND, "configmap references non-existent config key: %s",
                            or_empty(o->items[i]->key));
     }
-    return ERR_OK;
+    return check_size(s, why);
 }
 
 static err_t add_secret(steps_t *s, const object_files_t *o, why_t *why) {
-    if (check_size(s, why)) return ERR_INVALID;
     const Core__Secret *secret = s->scene->find(s->scene->find_arg, true, o->name);
     if (!secret)
         return o->optional ? ERR_OK
@@ -182,7 +178,7 @@ static err_t add_secret(steps_t *s, const object_files_t *o, why_t *why) {
             return why_set(why, ERR_NOT_FOUND, "references non-existent secret key: %s",
                            or_empty(o->items[i]->key));
     }
-    return ERR_OK;
+    return check_size(s, why);
 }
 
 static err_t add_downward(steps_t *s, Core__DownwardAPIVolumeFile *const *items, size_t len,
@@ -378,6 +374,8 @@ static err_t add_volume(steps_t *s, const Core__Volume *v, why_t *why) {
     folder->mode = 0755;
     if (src->secret || src->projected) folder->kind = NODE__HOST_STEP__KIND__SECRETS;
     s->volume = add(s, NODE__HOST_STEP__KIND__FILES, dir);
+    map_t files CLEANUP(map_done) = {.borrows_keys = true};
+    s->files = &files;
     s->files_cap = 0;
     if (src->configmap) {
         const Core__ConfigMapVolumeSource *c = src->configmap;

@@ -1,5 +1,6 @@
 // The pod actor's hands: each action of the plan becomes a question to the runtime.
 #include "actors/kubelet/plan/pod_resolver.h"
+#include "actors/kubelet/plan/pod_build.h"
 #include "actors/kubelet/pod/pod_state.h"
 #include "actors/kubelet/pod/pull_secrets.h"
 #include "runtime/api/message/msg.h"
@@ -230,12 +231,11 @@ void pod_prepare(actor_t *me) {
     const pod_view_t view = pod_view_of(self, me);
     self->resizing.limits = pod_cgroup_wanted(&view, actor_arena(me));
     scene.limits = &self->resizing.limits;
-    Node__HostPrepare *steps;
-    const char *volume = "";
+    pod_build_t host = {POD_PART_HOST_STEPS, &scene}, files = {POD_PART_FILE_STEPS, &scene};
     why_t why;
-    if (pod_host_steps(&scene, actor_arena(me), &steps, &volume, &why)) {
+    if (pod_build(&host, actor_arena(me), &why) || pod_build(&files, actor_arena(me), &why)) {
         pod_event(me, NULL, "Warning", "FailedMount",
-                  "MountVolume.SetUp failed for volume \"%s\" : %s", volume, why.text);
+                  "MountVolume.SetUp failed for volume \"%s\" : %s", host.volume, why.text);
         // What is missing may appear: everything is fetched again.
         for (size_t i = 0; i < self->objects.len; i++) self->objects.at[i].known = false;
         self->objects_listed = true;
@@ -248,8 +248,9 @@ void pod_prepare(actor_t *me) {
         return;
     }
     self->preparing = true;
-    pod_files_written(self, pod_file_steps(&scene, actor_arena(me)));
-    pod_ask_runtime(me, pod_op(self, OP_PREPARE, NULL, NULL), &steps->base, POD_CALL_TIMEOUT_MS);
+    pod_files_written(self, files.steps);
+    pod_ask_runtime(me, pod_op(self, OP_PREPARE, NULL, NULL), &host.steps->base,
+                    POD_CALL_TIMEOUT_MS);
 }
 
 static bool ask_node_file(actor_t *me, const char *path) {
@@ -386,8 +387,12 @@ static void create(actor_t *me, const pod_action_t *a) {
     m->busy = true;
     op_t *op = pod_op(self, OP_STEPS, a->id, self->more.at[a->member].name);
     op->attempt = a->attempt;
-    pod_ask_runtime(me, op, &pod_container_steps(&scene, m, a->attempt, actor_arena(me))->base,
-                    POD_CALL_TIMEOUT_MS);
+    pod_build_t build = {POD_PART_CONTAINER_STEPS, &scene, m, a->attempt};
+    why_t why;
+    if (pod_build(&build, actor_arena(me), &why))
+        pod_fail_op(me, op, why.text);
+    else
+        pod_ask_runtime(me, op, &build.steps->base, POD_CALL_TIMEOUT_MS);
 }
 
 void pod_create_now(actor_t *me, size_t member, uint32_t attempt, const char *sandbox_id) {
@@ -397,11 +402,11 @@ void pod_create_now(actor_t *me, size_t member, uint32_t attempt, const char *sa
     pod_scene_t scene = pod_scene_of(self, me);
     op_t *op = pod_op(self, OP_CREATE, sandbox_id, self->more.at[member].name);
     op->attempt = attempt;
-    Cri__ContainerConfig *config;
     why_t why;
     const char *image = self->more.at[member].image_ref;
-    if (pod_container_config(&scene, m, attempt, image ? image : or_empty(m->spec->image), arena,
-                             &config, &why)) {
+    pod_build_t build = {POD_PART_CONTAINER, &scene, m, attempt,
+                         image ? image : or_empty(m->spec->image)};
+    if (pod_build(&build, arena, &why)) {
         pod_fail_op(me, op, why.text);
         return;
     }
@@ -410,7 +415,7 @@ void pod_create_now(actor_t *me, size_t member, uint32_t attempt, const char *sa
     Cri__CreateContainerRequest request = {.base.descriptor =
                                                &cri__create_container_request__descriptor,
                                            .pod_sandbox_id = op->id,
-                                           .config = config,
+                                           .config = build.config,
                                            .sandbox_config =
                                                pod_sandbox_config(&scene, sandbox_attempt, arena)};
     pod_ask_runtime(me, op, &request.base, POD_START_TIMEOUT_MS);

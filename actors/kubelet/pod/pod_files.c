@@ -1,6 +1,7 @@
 // pod_files - keeps the files of volumes up to date that are made from ConfigMaps, Secrets, tokens
 // and the pod itself: the objects are fetched again now and then, and files that differ are
 // written.
+#include "actors/kubelet/plan/pod_build.h"
 #include "actors/kubelet/pod/pod_state.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/hash.h"
@@ -62,7 +63,13 @@ void pod_files_sync(actor_t *me) {
     for (size_t i = 0; i < self->objects.len; i++)
         if (!self->objects.at[i].known) return;
     pod_scene_t scene = pod_scene_of(self, me);
-    const Node__HostPrepare *wanted = pod_file_steps(&scene, actor_arena(me));
+    pod_build_t build = {POD_PART_FILE_STEPS, &scene};
+    why_t why;
+    if (pod_build(&build, actor_arena(me), &why)) {
+        pod_event(me, NULL, "Warning", "FailedMount", "files are not updated: %s", why.text);
+        return;
+    }
+    const Node__HostPrepare *wanted = build.steps;
     Node__HostPrepare *steps = difference(self, wanted, actor_arena(me));
     if (!steps->n_steps) return;
     pod_files_written(self, wanted);

@@ -2,6 +2,7 @@
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/print/describe.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/utf8.h"
 
 // ---- what a text needs beside its object -------------------------------------------------------
 // A part that cannot be had is left out: the description is worth more than the failure.
@@ -71,7 +72,7 @@ static int describe_one(ctl_t *ctl, const kind_t *k, ProtobufCMessage *obj) {
     text_t out = TEXT_HEAP;
     describe_print(&ctl->arena, k, obj, (const Core__Event *const *)(void *)events.at, events.len,
                    &extra, clock_wall_ms(), &out);
-    fputs(text_str(&out), stdout);
+    utf8_print_for_terminal(stdout, text_str(&out));
     text_done(&out);
     return 0;
 }

@@ -7,6 +7,7 @@
 #include "runtime/api/patch/patch.h"
 #include "runtime/api/helpers/revision.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/utf8.h"
 #include "runtime/format/json_writer.h"
 #include "runtime/format/number.h"
 #include "runtime/format/rfc3339.h"
@@ -118,8 +119,8 @@ static int show_revision(ctl_t *ctl, const target_t *t, const revisions_t *revis
         if (ctl->o.output) return print_objects(ctl, r->kind, &r->keeper, 1, false);
         text_t out = {.arena = &ctl->arena};
         describe_template(&ctl->arena, r->template, &out);
-        printf("%s with revision #%lld\n%s", object_ref(ctl, t->kind, t->name), (long long)wanted,
-               text_str(&out));
+        printf("%s with revision #%lld\n", object_ref(ctl, t->kind, t->name), (long long)wanted);
+        utf8_print_for_terminal(stdout, text_str(&out));
         return 0;
     }
     return refuse("unable to find the specified revision");

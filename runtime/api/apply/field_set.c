@@ -1,11 +1,15 @@
 #include "runtime/api/apply/field_set.h"
 #include "runtime/api/tree/node.h"
+#include "runtime/base/budget.h"
+
+enum { COMPARISON_STEPS = 6 }; // the names lie far apart in memory
 
 // ---- building -----------------------------------------------------------------------------------
 // The names of one parent are unique, so their order is one of names alone. "." sorts first.
 static field_set_t *merge_sorted(field_set_t *a, field_set_t *b) {
     field_set_t head = {0}, *last = &head;
     while (a && b) {
+        budget_spend(COMPARISON_STEPS);
         field_set_t **least = strcmp(a->name, b->name) <= 0 ? &a : &b;
         last->next = *least;
         last = *least;

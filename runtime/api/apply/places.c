@@ -1,4 +1,6 @@
 #include "runtime/api/apply/places.h"
+#include "runtime/base/budget.h"
+#include "runtime/base/sort.h"
 #include "runtime/base/str_list.h"
 #include "runtime/format/json_writer.h"
 
@@ -92,7 +94,7 @@ place_items_t place_items(arena_t *arena, const schema_t *list, const node_t *va
     for (node_t *c = value->first; c; c = c->next, i++)
         items.in_order[i] = (place_item_t){place_of_item(arena, list, c, NULL), c, i};
     memcpy(items.by_name, items.in_order, len * sizeof *items.by_name);
-    qsort(items.by_name, len, sizeof *items.by_name, item_order);
+    sort_array(items.by_name, len, sizeof *items.by_name, item_order);
     return items;
 }
 
@@ -100,6 +102,7 @@ const place_item_t *place_items_find(const place_items_t *items, const char *nam
     size_t low = 0, high = items->len;
     while (name && low < high) {
         size_t middle = (low + high) / 2;
+        budget_spend(3);
         const char *there = items->by_name[middle].name;
         if (there && strcmp(there, name) < 0)
             low = middle + 1;

@@ -139,11 +139,9 @@ static bool read_url(arena_t *arena, const char *text, cel_url_t *ret) {
     return true;
 }
 bool cel_net_is_url(const char *text) {
-    arena_t arena = {0};
+    arena_t arena CLEANUP(arena_done) = {0};
     cel_url_t found;
-    bool is_url = read_url(&arena, text, &found);
-    arena_done(&arena);
-    return is_url;
+    return read_url(&arena, text, &found);
 }
 static cel_value_t url(cel_run_t *run, const cel_value_t *a, size_t len) {
     cel_url_t found;

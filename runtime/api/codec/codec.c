@@ -7,12 +7,11 @@
 // ---- printing -----------------------------------------------------------------------------------
 // kubectl prints what it got as a tree of Go maps: the same fields, keys sorted.
 node_t *object_tree(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj) {
-    text_t json = TEXT_HEAP;
+    text_t json CLEANUP(text_done) = TEXT_HEAP;
     node_t *tree = NULL;
     json_write_object(k, obj, &json);
     err_t err = node_parse_json(arena, text_str(&json), json.len, SIZE_MAX, &tree, NULL);
     assert(err == ERR_OK);
-    text_done(&json);
     return tree;
 }
 

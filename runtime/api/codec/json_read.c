@@ -586,13 +586,11 @@ err_t read_errors_why(const read_errors_t *errors, why_t *why) {
     for (size_t i = 0; i < errors->len; i++)
         if (!errors->at[i].is_strict)
             return why_set(why, ERR_BAD_REQUEST, "%s", errors->at[i].text);
-    text_t out = TEXT_HEAP;
+    text_t out CLEANUP(text_done) = TEXT_HEAP;
     for (size_t i = 0; i < errors->len; i++)
         text_addf(&out, "%s%s", i ? ", " : "", errors->at[i].text);
     if (errors->skipped) text_addf(&out, " and %zu more", errors->skipped);
-    err_t err = why_set(why, ERR_BAD_REQUEST, "strict decoding error: %s", text_str(&out));
-    text_done(&out);
-    return err;
+    return why_set(why, ERR_BAD_REQUEST, "strict decoding error: %s", text_str(&out));
 }
 
 // ---- text ---------------------------------------------------------------------------------------

@@ -76,12 +76,11 @@ void json_write_raw(text_t *out, bytes_t json) {
         text_addn(out, json.at, json.len);
         return;
     }
-    arena_t arena = {0};
+    arena_t arena CLEANUP(arena_done) = {0};
     node_t *tree;
     if (!json.len ||
         node_parse_json(&arena, (const char *)json.at, json.len, CODEC_NODES_MAX, &tree, NULL))
         text_add(out, "null");
     else
         node_write_json(tree, out);
-    arena_done(&arena);
 }

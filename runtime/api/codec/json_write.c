@@ -6,10 +6,11 @@
 // objects may have zeros that mean "unset", and maps in any order.
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/codec/codec.h"
-#include "runtime/api/custom.h"
 #include "runtime/api/codec/json_values.h"
+#include "runtime/api/custom.h"
 #include "runtime/api/message/packed.h"
 #include "runtime/api/message/special.h"
+#include "runtime/base/sort.h"
 #include "runtime/base/vec.h"
 #include "runtime/format/duration.h"
 
@@ -121,17 +122,20 @@ static void write_entry(json_writer_t *w, field_t *map, const api_type_t *type, 
     write_value(w, &d->fields[1], type, field_at(&entry, 1));
 }
 
+typedef VEC(bytes_t) map_entries_t;
+static void map_entries_done(map_entries_t *entries) { vec_done(entries); }
+
 // Sorted by key. Of equal keys the last one counts.
 static void write_map(json_writer_t *w, const found_fields_t *found, unsigned index,
                       const api_type_t *type) {
-    VEC(bytes_t) entries = {0};
+    map_entries_t entries CLEANUP(map_entries_done) = {0};
     packed_field_t element = found->first[index];
     bool is_sorted = true;
     do {
         if (entries.len) is_sorted &= key_order(entries.at[entries.len - 1], element.payload) < 0;
         vec_push(&entries, element.payload);
     } while (next_element(found, &element));
-    if (!is_sorted) qsort(entries.at, entries.len, sizeof *entries.at, entry_order);
+    if (!is_sorted) sort_array(entries.at, entries.len, sizeof *entries.at, entry_order);
     char before = '{';
     for (size_t i = 0; i < entries.len; i++) {
         if (!is_sorted && i + 1 < entries.len && !key_order(entries.at[i], entries.at[i + 1]))
@@ -141,7 +145,6 @@ static void write_map(json_writer_t *w, const found_fields_t *found, unsigned in
         before = ',';
     }
     text_addc(w->out, '}');
-    vec_done(&entries);
 }
 
 // The claims that a StatefulSet makes are the only objects inside others that name their kind.
@@ -336,10 +339,9 @@ bool json_write_packed_object(const kind_t *k, bytes_t packed, text_t *out) {
 }
 
 void json_write_msg(const ProtobufCMessage *msg, text_t *out) {
-    blob_t *packed = msg_blob(msg);
+    blob_t *packed CLEANUP(blob_unref) = msg_blob(msg);
     bool is_written = json_write_packed(msg->descriptor, blob_bytes(packed), out);
     assert(is_written);
-    blob_unref(&packed);
 }
 
 void json_write_object(const kind_t *k, const ProtobufCMessage *obj, text_t *out) {
@@ -348,8 +350,7 @@ void json_write_object(const kind_t *k, const ProtobufCMessage *obj, text_t *out
         return;
     }
     assert(obj->descriptor == k->type);
-    blob_t *packed = msg_blob(obj);
+    blob_t *packed CLEANUP(blob_unref) = msg_blob(obj);
     bool is_written = json_write_packed_object(k, blob_bytes(packed), out);
     assert(is_written);
-    blob_unref(&packed);
 }

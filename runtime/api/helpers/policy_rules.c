@@ -79,7 +79,8 @@ static const char *subject_of(arena_t *arena, const policy_right_t *r) {
 Rbac__PolicyRule **policy_rules_of(arena_t *arena, const policy_right_t *rights, size_t len,
                                    size_t *ret_len) {
     Rbac__PolicyRule **rules = ARENA_ARRAY(arena, Rbac__PolicyRule *, len + 1);
-    map_t counts = {0}, by_subject = {0}; // how many rights there are of each; its rule
+    map_t counts CLEANUP(map_done) = {0};     // how many rights there are of each subject
+    map_t by_subject CLEANUP(map_done) = {0}; // its rule
     *ret_len = 0;
     for (size_t i = 0; i < len; i++) {
         if (rights[i].url) continue;
@@ -99,8 +100,6 @@ Rbac__PolicyRule **policy_rules_of(arena_t *arena, const policy_right_t *rights,
         }
         if (!REPEATED_HAS(rule, verbs, right->verb)) rule->verbs[rule->n_verbs++] = right->verb;
     }
-    map_done(&counts);
-    map_done(&by_subject);
     return rules;
 }
 

@@ -1,6 +1,7 @@
 #include "runtime/api/message/msg.h"
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/message/msg_walk.h"
+#include "runtime/base/budget.h"
 #include "runtime/base/nul.h"
 #include "runtime/base/varint.h"
 
@@ -223,6 +224,7 @@ static void put_list(packer_t *p, desc_t *owner, field_t *f, const void *list, s
     size_t step = msg_element_size(f), before = p->len;
     if (len > 1 && f->type == PROTOBUF_C_TYPE_MESSAGE && msg_field_is_map(owner, f) &&
         !msg_map_is_sorted(list, len)) {
+        BUDGET_SUSPEND();
         ProtobufCMessage **copy = mem_new(len * sizeof *copy);
         memcpy(copy, list, len * sizeof *copy);
         len = msg_map_sort(copy, len);
@@ -293,6 +295,7 @@ bytes_t msg_pack(arena_t *arena, const ProtobufCMessage *msg) {
 }
 
 blob_t *msg_blob(const ProtobufCMessage *msg) {
+    BUDGET_SUSPEND();
     uint8_t scratch[SCRATCH_BYTES];
     packer_t p = {scratch + sizeof scratch, 0, sizeof scratch};
     put_message(&p, msg);

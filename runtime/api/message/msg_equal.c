@@ -2,6 +2,7 @@
 #include "k8s/resource.pb-c.h"
 #include "runtime/api/message/msg_walk.h"
 #include "runtime/api/values/quantity.h"
+#include "runtime/base/budget.h"
 
 typedef enum { AMOUNTS_BY_VALUE, AMOUNTS_BY_TEXT } amounts_t;
 
@@ -94,6 +95,7 @@ static bool equal(amounts_t amounts, const ProtobufCMessage *a, const ProtobufCM
     if (amounts == AMOUNTS_BY_VALUE && a->descriptor == &resource__quantity__descriptor)
         return quantity_equal((const Resource__Quantity *)a, (const Resource__Quantity *)b);
     const api_type_t *type = api_type_of(a->descriptor);
+    budget_spend(a->descriptor->n_fields);
     for (unsigned i = 0; i < a->descriptor->n_fields; i++)
         if (!field_equal(amounts, type, &a->descriptor->fields[i], a, b)) return false;
     return true;

@@ -160,11 +160,8 @@ const void *msg_message_at(const ProtobufCMessage *msg, const char *path) {
 }
 
 bool msg_int_at(const ProtobufCMessage *msg, const char *path, int64_t *ret_number) {
-    arena_t scratch = {0};
-    bool is_number =
-        number_parse(msg_text_at(&scratch, msg, path), INT64_MIN, INT64_MAX, ret_number);
-    arena_done(&scratch);
-    return is_number;
+    arena_t scratch CLEANUP(arena_done) = {0};
+    return number_parse(msg_text_at(&scratch, msg, path), INT64_MIN, INT64_MAX, ret_number);
 }
 
 // Protobuf-c keeps whether a scalar is set in a field of its own.

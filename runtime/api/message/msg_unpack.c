@@ -133,10 +133,9 @@ static void put_number(field_t *f, uint64_t v, void *to) {
 }
 
 static err_t put_with_nuls(unpack_t *u, const char *bytes, size_t len, char **to) {
-    text_t text = TEXT_HEAP;
+    text_t text CLEANUP(text_done) = TEXT_HEAP;
     nul_encode(&text, bytes, len);
     *to = may_take(u, text.len + 1) ? arena_strndup(u->arena, text.at, text.len) : NULL;
-    text_done(&text);
     return *to ? ERR_OK : no_room(u);
 }
 

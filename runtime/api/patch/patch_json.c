@@ -39,6 +39,7 @@ typedef struct {
     arena_t *arena;
     node_t *root;
     size_t copied; // nodes that "copy" and "add" made, in all
+    size_t copied_bytes; // of their texts, which the copies share until they are written
     size_t work;   // containers' children passed by on the way, in all
     why_t *why;
 } run_t;
@@ -107,10 +108,11 @@ static node_t *find(run_t *r, const char *path) {
     return place.parent ? child_at(place.parent, place.step) : r->root;
 }
 
-static size_t count(const node_t *n) {
+static size_t count(const node_t *n, size_t *bytes) {
     size_t sum = 1;
+    *bytes += n->key_len + (n->type == NODE_STRING || n->type == NODE_NUMBER ? n->text_len : 0);
     if (n->type == NODE_LIST || n->type == NODE_MAP)
-        for (const node_t *c = n->first; c; c = c->next) sum += count(c);
+        for (const node_t *c = n->first; c; c = c->next) sum += count(c, bytes);
     return sum;
 }
 
@@ -142,8 +144,9 @@ static void insert_at(node_t *list, size_t i, node_t *value) {
 static err_t add(run_t *r, const char *op, const char *path, const node_t *given) {
     place_t place;
     if (!find_place(r, path, &place)) return refuse(r, op, path, "missing path");
-    r->copied += count(given);
-    if (r->copied > CODEC_NODES_MAX || place.depth + depth(given) > NODE_DEPTH_MAX)
+    r->copied += count(given, &r->copied_bytes);
+    if (r->copied > CODEC_NODES_MAX || r->copied_bytes > CODEC_TEXT_MAX_BYTES ||
+        place.depth + depth(given) > NODE_DEPTH_MAX)
         return why_set(r->why, ERR_TOO_LARGE, "%s %s: the patched object grows too large", op,
                        path);
     node_t *value = node_dup(r->arena, given);

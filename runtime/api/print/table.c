@@ -42,22 +42,18 @@ static const char *upper(arena_t *arena, const char *name) {
     return copy;
 }
 
-// A cell is one line of harmless text: it is cut at the first line break, and escape bytes, which
-// could steer a terminal, are shown.
-static const char *tame(arena_t *arena, const char *cell) {
-    size_t len = strcspn(cell, "\f\n\r");
-    if (!cell[len] && !strchr(cell, '\x1b')) return cell;
-    text_t out = {.arena = arena};
-    for (size_t i = 0; i < len; i++)
-        if (cell[i] == '\x1b')
-            text_add(&out, "^[");
-        else
-            text_addc(&out, cell[i]);
-    if (cell[len]) text_add(&out, "...");
-    return text_str(&out);
+// A cell is one line: it is cut at the first line break.
+static const char *first_line(arena_t *arena, const char *cell) {
+    int len = (int)strcspn(cell, "\f\n\r");
+    return cell[len] ? arena_printf(arena, "%.*s...", len, cell) : cell;
 }
 
-static size_t runes(const char *s) { return utf8_count(s, strlen(s)); }
+// Adds a cell as a terminal may get it, and returns its width.
+static size_t add_cell(text_t *out, const char *cell) {
+    size_t begin = out->len;
+    utf8_add_for_terminal(out, cell, strlen(cell));
+    return utf8_count(text_str(out) + begin, out->len - begin);
+}
 
 static bool is_shown(const column_t *column, const table_options_t *options) {
     return options->wide || column->priority == 0;
@@ -88,7 +84,7 @@ static void object_line(arena_t *arena, const kind_t *k, const column_t *columns
     if (options->with_namespace) vec_push(line, *namespace ? namespace : "<none>");
     for (const column_t *c = columns; c->name; c++) {
         if (!is_shown(c, options)) continue;
-        const char *cell = tame(arena, or_empty(column_cell(arena, c, obj, now_wall_ms)));
+        const char *cell = first_line(arena, or_empty(column_cell(arena, c, obj, now_wall_ms)));
         if (options->show_kind && streq(c->name, "Name"))
             cell = arena_printf(arena, "%s/%s", kind_qualified_singular(arena, k), cell);
         vec_push(line, cell);
@@ -99,8 +95,7 @@ static void object_line(arena_t *arena, const kind_t *k, const column_t *columns
 static void print_line(const char *const *cells, size_t columns, const size_t *widths,
                        text_t *out) {
     for (size_t i = 0; i < columns; i++) {
-        text_add(out, cells[i]);
-        for (size_t width = runes(cells[i]); i + 1 < columns && width < widths[i]; width++)
+        for (size_t width = add_cell(out, cells[i]); i + 1 < columns && width < widths[i]; width++)
             text_addc(out, ' ');
     }
     text_addc(out, '\n');
@@ -110,11 +105,13 @@ void table_print_cells(const char *const *cells, size_t rows, size_t columns, ta
                        text_t *out) {
     table_state_t whole = {0};
     size_t *widths = state ? state->widths : whole.widths;
+    text_t shown CLEANUP(text_done) = TEXT_HEAP;
     assert(columns <= TABLE_COLUMNS_MAX);
     for (size_t c = 0; c < columns; c++) {
         if (widths[c] < COLUMN_WIDTH_MIN) widths[c] = COLUMN_WIDTH_MIN;
         for (size_t row = 0; row < rows; row++) {
-            size_t width = runes(cells[row * columns + c]) + GAP;
+            text_reset(&shown);
+            size_t width = add_cell(&shown, cells[row * columns + c]) + GAP;
             if (width > widths[c]) widths[c] = width;
         }
     }

@@ -1,6 +1,7 @@
 #include "runtime/api/tree/jsonpath.h"
 #include "runtime/api/tree/jsonpath_parse.h"
 #include "runtime/api/tree/node_map.h"
+#include "runtime/base/sort.h"
 #include <math.h>
 
 // Each step maps the selected values to the next ones. Where kubectl's parser does something that
@@ -72,7 +73,8 @@ static void add_go_value(arena_t *arena, const node_t *n, text_t *out) {
     for (node_t *c = n->first; c; c = c->next)
         if (!nodes_add(arena, &children, c)) return;
     bool is_map = n->type == NODE_MAP;
-    if (is_map && children.len) qsort(children.at, children.len, sizeof(node_t *), node_key_order);
+    if (is_map && children.len)
+        sort_array(children.at, children.len, sizeof(node_t *), node_key_order);
     text_add(out, is_map ? "map[" : "[");
     for (size_t i = 0; i < children.len; i++) {
         if (i) text_addc(out, ' ');
@@ -334,7 +336,7 @@ static err_t start(jsonpath_run_t *r, const char *template_) {
 
 err_t jsonpath_print(arena_t *arena, const char *template_, node_t *root, bool strict, text_t *out,
                      why_t *why) {
-    text_t text = TEXT_HEAP; // nothing is printed when a part of it fails
+    text_t text = {.arena = arena}; // nothing is printed when a part of it fails
     jsonpath_run_t r = {.arena = arena, .strict = strict, .out = &text, .why = why};
     err_t err = start(&r, template_);
     if (err) return err;

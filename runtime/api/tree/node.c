@@ -1,4 +1,6 @@
 #include "runtime/api/tree/node.h"
+#include "runtime/base/budget.h"
+#include "runtime/base/sort.h"
 
 node_t *node_new(arena_t *arena, node_type_t type) {
     node_t *n = ARENA_NEW(arena, node_t);
@@ -32,8 +34,10 @@ node_t *node_get(const node_t *map, const char *key) {
     if (!map || map->type != NODE_MAP) return NULL;
     size_t len = strlen(key);
     node_t *found = NULL; // the last one wins, as in Go
-    for (node_t *c = map->first; c; c = c->next)
+    size_t steps = 0;
+    for (node_t *c = map->first; c; c = c->next, steps++)
         if (c->key_len == len && memcmp(c->key, key, len) == 0) found = c;
+    budget_spend(steps);
     return found;
 }
 
@@ -98,6 +102,7 @@ void node_put(arena_t *arena, node_t *map, const char *key, node_t *value) {
 
 // ---- changing many keys of one map --------------------------------------------------------------
 enum { SEARCHED_MAX = 16 }; // children of a map that is searched faster than sorted
+enum { SEARCH_STEPS = 40 }; // of the budget, for one binary search
 
 struct node_place {
     node_t *node;
@@ -126,7 +131,7 @@ node_index_t node_index(arena_t *arena, node_t *map) {
     if (len <= SEARCHED_MAX) return (node_index_t){map, NULL, len};
     node_place_t *sorted = ARENA_ARRAY(arena, node_place_t, len);
     for (node_t *c = map->first; c; c = c->next, i++) sorted[i] = (node_place_t){c, i};
-    qsort(sorted, len, sizeof *sorted, place_order);
+    sort_array(sorted, len, sizeof *sorted, place_order);
     size_t kept = 0; // of equal keys the last one counts, as in Go
     for (i = 0; i < len; i++)
         if (i + 1 == len || key_order(sorted[i].node, sorted[i + 1].node) != 0)
@@ -137,6 +142,7 @@ node_index_t node_index(arena_t *arena, node_t *map) {
 node_t *node_index_get(const node_index_t *x, const node_t *key) {
     node_t *found = NULL;
     if (x->sorted) {
+        budget_spend(SEARCH_STEPS);
         node_place_t *place = bsearch(key, x->sorted, x->len, sizeof *x->sorted, find_order);
         if (place) found = place->node;
     } else {
@@ -179,6 +185,7 @@ size_t node_len(const node_t *n) {
     size_t len = 0;
     if (has_children(n))
         for (const node_t *c = n->first; c; c = c->next) len++;
+    budget_spend(len);
     return len;
 }
 
@@ -197,23 +204,23 @@ static const node_t **sorted_by_key(const node_t *map, size_t len) {
     const node_t **at = mem_new((len + 1) * sizeof *at);
     size_t i = 0;
     for (const node_t *c = map->first; c; c = c->next) at[i++] = c;
-    qsort(at, len, sizeof *at, key_cmp);
+    sort_array(at, len, sizeof *at, key_cmp);
     return at;
 }
 
 static bool maps_equal(const node_t *a, const node_t *b) {
     size_t len = node_len(a);
     if (len != node_len(b)) return false;
-    const node_t **x = sorted_by_key(a, len), **y = sorted_by_key(b, len);
+    const node_t **x CLEANUP(node_array_free) = sorted_by_key(a, len);
+    const node_t **y CLEANUP(node_array_free) = sorted_by_key(b, len);
     bool equal = true;
     for (size_t i = 0; equal && i < len; i++)
         equal = streq(x[i]->key, y[i]->key) && node_equal(x[i], y[i]);
-    free(x);
-    free(y);
     return equal;
 }
 
 bool node_equal(const node_t *a, const node_t *b) {
+    budget_spend(1);
     if (!a || !b) return a == b;
     if (a->type != b->type) return false;
     switch ((node_type_t)a->type) {
@@ -234,10 +241,9 @@ bool node_equal(const node_t *a, const node_t *b) {
 
 size_t node_repeated(const node_t *map, const node_t **ret_nodes, size_t max) {
     size_t len = node_len(map), found = 0;
-    const node_t **sorted = sorted_by_key(map, len);
+    const node_t **sorted CLEANUP(node_array_free) = sorted_by_key(map, len);
     for (size_t i = 1; i < len && found < max; i++)
         if (streq(sorted[i - 1]->key, sorted[i]->key)) ret_nodes[found++] = sorted[i];
-    free(sorted);
     return found;
 }
 

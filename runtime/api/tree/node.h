@@ -9,6 +9,7 @@
 #include "runtime/format/json_writer.h"
 
 enum { NODE_DEPTH_MAX = 128 }; // messages nest to 64; raw JSON inside them needs some room
+enum { YAML_EVENT_STEPS = 100 }; // what an event of libyaml takes from a budget
 
 typedef enum { NODE_NULL, NODE_BOOL, NODE_NUMBER, NODE_STRING, NODE_LIST, NODE_MAP } node_type_t;
 typedef struct node node_t;
@@ -99,6 +100,8 @@ size_t node_repeated(const node_t *map, const node_t **ret_nodes, size_t max);
 bool node_is_int(const node_t *n, int64_t *ret_v); // a number that is a whole one
 const char *node_scalar_text(arena_t *arena,
                              const node_t *n); // "true", "5", "text"; NULL otherwise
+
+static inline void node_array_free(const node_t ***at) { free(*at); } // for CLEANUP
 
 // ---- writing ------------------------------------------------------------------------------------
 void node_write_json(const node_t *n, text_t *out);        // compact, in the tree's order

@@ -2,6 +2,7 @@
 // emitter is a port of libyaml, used here).
 #include "runtime/api/tree/node.h"
 #include "runtime/base/nul.h"
+#include "runtime/base/sort.h"
 #include "runtime/base/utf8.h"
 #include <yaml.h>
 
@@ -25,7 +26,7 @@ static const node_t **sorted_children(const node_t *map, size_t len,
     const node_t **sorted = mem_new((len + 1) * sizeof *sorted);
     size_t i = 0;
     for (const node_t *c = map->first; c; c = c->next) sorted[i++] = c;
-    qsort(sorted, len, sizeof *sorted, cmp);
+    sort_array(sorted, len, sizeof *sorted, cmp);
     return sorted;
 }
 
@@ -38,7 +39,8 @@ static void write_children(const node_t *n, bool sort, int indent, text_t *out) 
         text_add(out, is_map ? "{}" : "[]");
         return;
     }
-    const node_t **sorted = is_map && sort ? sorted_children(n, len, key_cmp) : NULL;
+    const node_t **sorted CLEANUP(node_array_free) =
+        is_map && sort ? sorted_children(n, len, key_cmp) : NULL;
     int inner = indent == COMPACT ? COMPACT : indent + 1;
     text_addc(out, is_map ? '{' : '[');
     const node_t *c = n->first;
@@ -54,7 +56,6 @@ static void write_children(const node_t *n, bool sort, int indent, text_t *out) 
     }
     new_line(out, indent);
     text_addc(out, is_map ? '}' : ']');
-    free(sorted);
 }
 
 static void write_json(const node_t *n, bool sort, int indent, text_t *out) {

@@ -6,6 +6,7 @@
 // values, bytes and depth of the subtree count against the limits each time, which stops an alias
 // bomb. An anchor is known only once it is complete, so no tree can contain itself.
 #include "runtime/api/tree/node.h"
+#include "runtime/base/budget.h"
 #include "runtime/base/map.h"
 #include "runtime/base/nul.h"
 #include "runtime/base/utf8.h"
@@ -62,6 +63,7 @@ static const char *find_cause(const parser_t *p, size_t problem_line, size_t *re
 }
 
 static err_t next_event(parser_t *p) {
+    budget_spend(YAML_EVENT_STEPS + (size_t)p->depth); // libyaml looks at each open bracket
     yaml_event_delete(&p->event);
     if (yaml_parser_parse(&p->yaml, &p->event)) return ERR_OK;
     memset(&p->event, 0, sizeof p->event);
@@ -171,6 +173,7 @@ enum { NUMBER_TEXT_MAX = 128 }; // longer words are no numbers that anybody mean
 static word_t word_of(const char *s, size_t len, bool *ret_negative, uint64_t *ret_int) {
     if (len == 0) return WORD_NULL;
     if (!strchr("+-.0123456789yYnNtTfFoO~<", s[0])) return WORD_STRING; // most words end here
+    budget_spend(YAML_EVENT_STEPS);
     if (is_one_of(s, len, "~ null Null NULL")) return WORD_NULL;
     if (is_one_of(s, len, "y Y yes Yes YES true True TRUE on On ON")) return WORD_TRUE;
     if (is_one_of(s, len, "n N no No NO false False FALSE off Off OFF")) return WORD_FALSE;
@@ -529,7 +532,7 @@ static void finish(parser_t *p) {
 
 err_t node_parse_yaml(arena_t *arena, const char *text, size_t len, size_t nodes_max,
                       size_t documents_max, nodes_t *ret_documents, why_t *why) {
-    parser_t p = {.arena = arena, .nodes_max = nodes_max, .why = why};
+    parser_t p CLEANUP(finish) = {.arena = arena, .nodes_max = nodes_max, .why = why};
     nodes_t documents = {0};
     node_t *root;
     err_t err = start(&p, text, len);
@@ -539,7 +542,6 @@ err_t node_parse_yaml(arena_t *arena, const char *text, size_t len, size_t nodes
         else if (!(err = read_document(&p, &root)) && !nodes_add(arena, &documents, root))
             err = refuse(&p, ERR_TOO_LARGE, "needs too much memory");
     }
-    finish(&p);
     if (err == ERR_OK) *ret_documents = documents;
     return err;
 }

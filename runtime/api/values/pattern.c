@@ -1,6 +1,7 @@
 #include "runtime/api/values/pattern.h"
 #include "runtime/api/values/pattern_re2.h"
 #include "runtime/api/values/pattern_syntax.h"
+#include "runtime/base/budget.h"
 #include "runtime/base/map.h"
 #include "runtime/base/text.h"
 #include <pthread.h>
@@ -99,6 +100,7 @@ static const pattern_t *least_recently_used(void) {
 }
 
 static pattern_t *pattern_take(const char *go, size_t *steps) {
+    BUDGET_SUSPEND();
     pthread_mutex_lock(&cache_lock);
     pattern_t *p = cache_remove(go);
     pthread_mutex_unlock(&cache_lock);
@@ -112,6 +114,7 @@ void pattern_close(pattern_t **pattern) {
     pattern_t *p = *pattern;
     *pattern = NULL;
     if (!p) return;
+    BUDGET_SUSPEND();
     pthread_mutex_lock(&cache_lock);
     pattern_t *duplicate = cache_remove(p->text);
     if (duplicate) pattern_free(duplicate);

@@ -51,6 +51,11 @@ for role in narrow sweeper; do ctl create rolebinding $role --role=$role --group
 await 60 answers 200 '' DELETE "$DEFAULT/configmaps?fieldSelector=metadata.name=x" "${carl[@]}" -d '{}'
 TYPE=merge-patch+json check "a role in a namespace holds for the namespace itself" answers 200 '' PATCH $DEFAULT "${carl[@]}" -d '{}'
 
+# ---- control characters
+ctl create -f - > /dev/null <<< '{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"escapes"},"data":{"k":"x\u001b[31m\ry"}}'
+check_text "describe shows control characters" 'x\^\[\[31m\\ry' "$(ctl describe configmap escapes)"
+check_text "and so do custom columns" 'x\^\[\[31m\\ry' "$(ctl get configmap escapes -o custom-columns=K:.data.k)"
+
 # ---- warnings
 ctl create -f - > /dev/null <<'END'
 apiVersion: apiextensions.k8s.io/v1

@@ -215,6 +215,8 @@ void pod_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old, fiel
     const Core__Pod *pod = (const Core__Pod *)obj;
     check_meta(e, obj, old, true, rule_dns_subdomain);
     check_pod(e, pod);
+    check_placement_limits(e, PATH(ROOT, "spec"), spec_of(pod),
+                           old ? spec_of((const Core__Pod *)old) : NULL);
     if (old)
         check_updated(e, pod, (const Core__Pod *)old);
     else

@@ -33,6 +33,9 @@ void check_affinity(field_errors_t *e, const path_t *path, const Core__Affinity 
 void check_tolerations(field_errors_t *e, const path_t *path, Core__Toleration *const *at,
                        size_t len);
 void check_spread(field_errors_t *e, const path_t *path, const Core__PodSpec *spec);
+// `old` is NULL for a new pod. A pod that is above a limit already may stay as large as it is.
+void check_placement_limits(field_errors_t *e, const path_t *path, const Core__PodSpec *spec,
+                            const Core__PodSpec *old);
 void check_pod_security(const spec_check_t *c, const path_t *spec_path);
 void check_container_security(const spec_check_t *c, const path_t *path,
                               const Core__SecurityContext *s);

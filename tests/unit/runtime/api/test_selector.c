@@ -221,3 +221,20 @@ Test(names, follow_the_rules_of_dns_and_labels)
     cr_expect_not_null(name_check_label_value("-"));
     ASSERT_NO_LEAKS();
 }
+
+Test(selector, a_long_one_matches_like_a_short_one)
+{
+    static const char *const texts[] = {
+        "app=web", "app=db",        "none",          "!none",   "!app",
+        "app",     "size>6,size<8", "size>6,size<7", "none!=x", "tier notin (front)"};
+    arena_t a = {0};
+    for (size_t i = 0; i < LENGTH_OF(texts); i++) {
+        const selector_t *brief, *padded;
+        const char *text = arena_printf(&a, "!z,!y,!x,!w,%s,!d,!c,!b,!a,tier", texts[i]);
+        cr_assert_eq(selector_parse(&a, texts[i], &brief, NULL), ERR_OK);
+        cr_assert_eq(selector_parse(&a, text, &padded, NULL), ERR_OK);
+        cr_expect_eq(matches(&a, padded, web_pod(&a)), matches(&a, brief, web_pod(&a)), "%s", text);
+    }
+    arena_done(&a);
+    ASSERT_NO_LEAKS();
+}

@@ -100,3 +100,13 @@ Test(utf8, bytes_become_text)
     }
     ASSERT_NO_LEAKS();
 }
+
+Test(utf8, a_terminal_gets_no_control_characters)
+{
+    static const char text[] = "a\x1b[31m\r\b\x7f\xc2\x9b\tä\n";
+    text_t out = TEXT_HEAP;
+    utf8_add_for_terminal(&out, text, strlen(text));
+    cr_expect_str_eq(text_str(&out), "a^[[31m\\r^H^?\\u009b\tä\n");
+    text_done(&out);
+    ASSERT_NO_LEAKS();
+}

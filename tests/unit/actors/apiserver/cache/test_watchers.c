@@ -302,3 +302,52 @@ Test(watchers, an_idle_one_is_marked_as_far_as_the_cache_has_come)
     desk_done(&d);
     ASSERT_NO_LEAKS();
 }
+
+// ---- one budget for all histories ----------------------------------------------------------------
+static void write_large(desk_t *d, int times) {
+    const char *label = arena_printf(&d->arena, "%*s", 1 << 20, "");
+    for (int i = 0; i < times; i++) change(d, "large", label);
+}
+
+static void write_object(desk_t *d, const kind_t *k, int bytes) {
+    ProtobufCMessage *obj = msg_new(&d->arena, k->type);
+    object_meta(&d->arena, obj)->name = arena_printf(&d->arena, "%*s", bytes, "x");
+    blob_t *value CLEANUP(blob_unref) = object_encode_stored(k, obj);
+    int64_t revision = d->cache.revision + 1;
+    cr_assert(cache_put(&d->cache, k, bytes_of_str("default/x"), blob_bytes(value), revision));
+    cache_advance(&d->cache, revision);
+}
+
+Test(watchers, all_histories_share_one_budget_and_the_largest_gives_way)
+{
+    desk_t d;
+    desk_init(&d);
+    for (int i = 0; i < 3; i++) write_object(&d, &pod_kind, 10);
+    write_large(&d, 30);
+    for (int i = 0; i < 30; i++) write_object(&d, &secret_kind, 1 << 20);
+    cr_expect_leq(d.cache.history_bytes, CACHE_HISTORY_MAX_BYTES);
+    cr_expect_eq(cache_of(&d.cache, &pod_kind)->window_len, 3);
+    cr_expect_geq(cache_of(&d.cache, maps())->window_len, 15);
+    cr_expect_geq(cache_of(&d.cache, &secret_kind)->window_len, 15);
+    cache_forget(&d.cache, d.cache.revision);
+    cr_expect_eq(d.cache.history_bytes, 0);
+    cr_expect_eq(cache_of(&d.cache, &pod_kind)->window_after, 4);
+    desk_done(&d);
+    ASSERT_NO_LEAKS();
+}
+
+Test(watchers, one_that_is_behind_the_history_is_given_up)
+{
+    desk_t d;
+    desk_init(&d);
+    watcher_t *slow = watch(&d, "", 1);
+    write_large(&d, 40);
+    watcher_t *recent = watch(&d, "", d.cache.revision - 5);
+    cr_expect_gt(d.cache.held_bytes, 8 << 20);
+    cr_expect(!slow->given_up);
+    watchers_give_up_behind(&d.watchers, &d.cache);
+    cr_expect(slow->given_up);
+    cr_expect(!recent->given_up);
+    desk_done(&d);
+    ASSERT_NO_LEAKS();
+}

@@ -1,6 +1,7 @@
 // pod_admit: a node, a pod and one that runs there go in, the refusal comes out as text.
 #include "actors/kubelet/plan/pod_admit.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/text.h"
 #include "tests/support/build.h"
 #include "tests/support/leaks.h"
 #include <criterion/criterion.h>
@@ -114,3 +115,13 @@ Test(pod_admit, refuses_with_the_words_of_kubernetes)
 
 Test(pod_admit, another_size_waits_for_room)
 { check_rows(resizes, LENGTH_OF(resizes), true); }
+
+Test(pod_admit, refuses_more_containers_than_it_can_manage)
+{
+    text_t pod CLEANUP(text_done) = TEXT_HEAP;
+    for (int i = 1; i <= POD_CONTAINERS_MAX; i++) text_addf(&pod, "containers[%d].name=c%d;", i, i);
+    const admit_row_t row = {
+        "1,001 containers", "", text_str(&pod), "",
+        "UnexpectedAdmissionError: the pod has 1001 containers; a node takes at most 1000"};
+    check_rows(&row, 1, false);
+}

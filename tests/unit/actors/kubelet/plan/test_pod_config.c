@@ -1,5 +1,6 @@
 // What the container runtime is asked for: resolver, hosts, users, seccomp, AppArmor.
 #include "actors/kubelet/plan/apparmor.h"
+#include "actors/kubelet/plan/pod_build.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/plan/pod_env.h"
 #include "actors/kubelet/plan/pod_resolver.h"
@@ -319,7 +320,7 @@ Test(pod_config, an_object_that_is_mounted_many_times_is_limited)
     const char *volume;
     why_t why;
     cr_assert_eq(pod_host_steps(&s.scene, &s.arena, &steps, &volume, &why), ERR_INVALID);
-    cr_expect_str_eq(why.text, "the files of the pod's volumes exceed 64 MiB");
+    cr_expect_str_eq(why.text, "the files of the pod's volumes exceed 32 MiB");
     arena_done(&s.arena);
     ASSERT_NO_LEAKS();
 }
@@ -406,5 +407,42 @@ Test(pod_config, a_restriction_that_the_runtime_lacks_is_refused)
                          has, "row %zu", i);
         arena_done(&s.arena);
     }
+    ASSERT_NO_LEAKS();
+}
+
+Test(pod_config, a_key_that_is_listed_twice_makes_two_files)
+{
+    stage_t s;
+    stage_open(&s, NULL,
+               BOX ", volumes: [{name: v, configMap: {name: there, items: "
+                   "[{key: key, path: a}, {key: key, path: b}]}}]");
+    s.scene.find = find_one_map;
+    s.scene.find_arg = valid_object(
+        &s.arena, "{apiVersion: v1, kind: ConfigMap, metadata: {name: there}, data: {key: text}}");
+    cr_expect_eq(pod_file_steps(&s.scene, &s.arena)->steps[0]->n_files, 2);
+    arena_done(&s.arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(pod_config, a_pod_that_is_too_much_work_is_refused)
+{
+    text_t spec CLEANUP(text_done) = TEXT_HEAP, map CLEANUP(text_done) = TEXT_HEAP;
+    text_add(&spec, BOX ", volumes: [{name: v, configMap: {name: there, items: [");
+    text_add(&map, "{apiVersion: v1, kind: ConfigMap, metadata: {name: there}, data: {");
+    for (int i = 0; i < 6000; i++) {
+        text_addf(&spec, "{key: k%d, path: p%d},", i, i);
+        text_addf(&map, "k%d: v,", i);
+    }
+    text_add(&spec, "]}}]");
+    text_add(&map, "}}");
+    stage_t s;
+    stage_open(&s, NULL, text_str(&spec));
+    s.scene.find = find_one_map;
+    s.scene.find_arg = valid_object(&s.arena, text_str(&map));
+    why_t why;
+    cr_assert_eq(pod_build(&(pod_build_t){POD_PART_HOST_STEPS, &s.scene}, &s.arena, &why),
+                 ERR_TOO_LARGE);
+    cr_expect_str_eq(why.text, "the pod needs more than 25000000 steps of work");
+    arena_done(&s.arena);
     ASSERT_NO_LEAKS();
 }

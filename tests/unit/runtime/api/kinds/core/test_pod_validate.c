@@ -1,4 +1,5 @@
 // pod_validate - every row: a good pod, one change, the texts that Kubernetes would tell.
+#include "runtime/base/text.h"
 #include "support/leaks.h"
 #include "support/valid.h"
 
@@ -385,5 +386,47 @@ Test(pod_validate, a_status_tells_only_what_can_be)
          "status.nominatedNodeName: Invalid value: \"N\": " SUBDOMAIN_TEXT},
     };
     valid_check_update(pod, rows, LENGTH_OF(rows), true);
+    ASSERT_NO_LEAKS();
+}
+
+// `item` has one %d.
+static const char *with_items(arena_t *arena, const char *before, const char *item, int count,
+                              const char *after) {
+    text_t patch = {.arena = arena};
+    text_addf(&patch, "{\"spec\":{%s[", before);
+    for (int i = 0; i < count; i++) {
+        if (i) text_addc(&patch, ',');
+        text_addf(&patch, item, i);
+    }
+    text_addf(&patch, "]%s}}", after);
+    return text_str(&patch);
+}
+
+Test(pod_validate, rules_for_the_scheduler_have_limits)
+{
+    arena_t arena = {0};
+    const char *spread = "\"topologySpreadConstraints\":",
+               *constraint = "{\"maxSkew\":1,\"topologyKey\":\"k%d\",\"whenUnsatisfiable\":"
+                             "\"DoNotSchedule\"}",
+               *anti = "\"affinity\":{\"podAntiAffinity\":{"
+                       "\"requiredDuringSchedulingIgnoredDuringExecution\":",
+               *term = "{\"topologyKey\":\"key-%04d\"}",
+               *toleration = "{\"key\":\"key-%05d\",\"operator\":\"Exists\"}";
+    const valid_row_t rows[] = {
+        {with_items(&arena, "\"tolerations\":", toleration, 7000, ""),
+         "spec: Forbidden: nodeSelector, nodeAffinity and tolerations together may not have more "
+         "than 128 KiB"},
+        {with_items(&arena, "\"tolerations\":", toleration, 5000, ""), ""},
+        {with_items(&arena, spread, constraint, 64, ""), ""},
+        {with_items(&arena, spread, constraint, 65, ""),
+         "spec.topologySpreadConstraints: Too many: 65: must have at most 64 items"},
+        {with_items(&arena, anti, term, 1000, "}}"), ""},
+        {with_items(&arena, anti, term, 1500, "}}"),
+         "spec: Forbidden: podAffinity, podAntiAffinity and topologySpreadConstraints together may "
+         "not have more than 16 KiB"},
+    };
+    valid_check_create(pod, rows, LENGTH_OF(rows));
+    valid_check_update(pod, rows, 2, false);
+    arena_done(&arena);
     ASSERT_NO_LEAKS();
 }

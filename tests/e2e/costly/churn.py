@@ -1,0 +1,47 @@
+"""churn - creates, changes, lists and deletes objects of many kinds and sizes, 20 requests a second.
+
+    churn.py PID MINUTES    prints the private memory of the process in MiB, once a minute
+"""
+
+import random
+import re
+import sys
+import time
+from pathlib import Path
+
+import objects
+import shapes
+from send import send
+from shapes import Request, text
+
+NAMES = 20  # of each kind
+
+
+def change(dice: random.Random) -> Request:
+    path, obj = dice.choice([(path, obj) for path, obj in shapes.objects() if obj["kind"] != "Node"])
+    name, verb = f"n{dice.randrange(NAMES)}", dice.random()
+    if obj["kind"] == "CustomResourceDefinition":
+        obj = {**obj, **objects.definition(f"{name}s", name.upper())}
+        name = obj["metadata"]["name"]
+    if obj["kind"] in ("Pod", "Deployment", "Job"):
+        obj = shapes.replaced(obj, ("spec",) + (() if obj["kind"] == "Pod" else ("template", "spec")) + ("schedulerName",), "none")
+    if verb < 0.1:
+        return Request("list", "GET", path)
+    if verb < 0.3:
+        return Request("delete", "DELETE", f"{path}/{name}?propagationPolicy=Background")
+    filler = dice.randbytes(dice.choice((50, 500, 5000, 50_000))).hex()
+    obj["metadata"] = {"name": name, "annotations": {"filler": filler}}
+    return Request("apply", "PATCH", f"{path}/{name}?fieldManager=test&force=true", text(obj), shapes.APPLY)
+
+
+def main(pid: str, minutes: int) -> None:
+    dice, start = random.Random(1), time.monotonic()
+    for minute in range(1, minutes + 1):
+        while time.monotonic() < start + 60 * minute:
+            send(change(dice), "admin")
+            time.sleep(0.04)
+        print(int(re.findall(r"RssAnon:\s+(\d+)", Path(f"/proc/{pid}/status").read_text())[0]) >> 10, flush=True)
+
+
+if __name__ == "__main__":
+    main(sys.argv[1], int(sys.argv[2]))
