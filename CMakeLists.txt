@@ -18,13 +18,16 @@ option(TROUPE_FUZZ "build the libFuzzer targets (clang)" OFF)
 
 find_program(CCACHE ccache)
 if(CCACHE)
-    set(CMAKE_C_COMPILER_LAUNCHER ${CCACHE})
-    set(CMAKE_CXX_COMPILER_LAUNCHER ${CCACHE})
+    # Without the depend mode, each file that is not in the cache is preprocessed twice.
+    set(CMAKE_C_COMPILER_LAUNCHER env CCACHE_DEPEND=1 ${CCACHE})
+    set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_C_COMPILER_LAUNCHER})
 endif()
 
 # Asserts stay on in production: they guard against our own mistakes. Hence no NDEBUG.
 set(CMAKE_C_FLAGS_RELWITHDEBINFO "-O2 -g1 -fno-plt -ffunction-sections -fdata-sections")
-set(CMAKE_C_FLAGS_DEBUG "-O1 -g${TROUPE_DEBUG_LEVEL} -fno-omit-frame-pointer")
+# -Og compiles in two thirds of the time of -O1. It warns wrongly of uninitialized variables.
+set(CMAKE_C_FLAGS_DEBUG "-Og -g${TROUPE_DEBUG_LEVEL} -fno-omit-frame-pointer")
+add_compile_options($<$<AND:$<CONFIG:Debug>,$<C_COMPILER_ID:GNU>>:-Wno-maybe-uninitialized>)
 set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "${CMAKE_C_FLAGS_RELWITHDEBINFO}")
 set(CMAKE_CXX_FLAGS_DEBUG "${CMAKE_C_FLAGS_DEBUG}")
 # gcc 12 at -O2 was seen to keep a list's head in a register across a store to that head through a
@@ -57,7 +60,7 @@ if(TROUPE_SANITIZE)
     include(CheckLinkerFlag)
     check_linker_flag(C -fuse-ld=mold LINKER_IS_MOLD)
     if(LINKER_IS_MOLD)
-        add_link_options(-fuse-ld=mold)
+        add_link_options(-fuse-ld=mold -Wl,--no-threads,--build-id=none)
     endif()
 endif()
 if(TROUPE_FUZZ)

@@ -22,6 +22,10 @@ function(troupe_layer name)
     target_include_directories(${name} ${scope} ${CMAKE_SOURCE_DIR})
 endfunction()
 
+# Simulations spend most of their time in these folders.
+file(GLOB hot_sources runtime/base/*.c runtime/actor/*.c runtime/sim/*.c runtime/api/message/*.c store/raft/*.c)
+set_source_files_properties(${hot_sources} PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Debug>:-O1>)
+
 # A library of its own, so that the compiler options of RE2 and Abseil reach no C file.
 troupe_layer(pattern_re2 ${CMAKE_SOURCE_DIR}/runtime/api/values/pattern_re2.cc)
 target_link_libraries(pattern_re2 PRIVATE PkgConfig::RE2)
