@@ -1,6 +1,6 @@
 #include "runtime/link/wire.h"
 #include "runtime/actor/kit.h"
-#include "runtime/base/varint.h"
+#include "runtime/format/varint.h"
 
 // Field numbers of actor.Envelope.
 enum {

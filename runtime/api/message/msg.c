@@ -3,7 +3,7 @@
 #include "runtime/api/message/msg_walk.h"
 #include "runtime/base/budget.h"
 #include "runtime/base/nul.h"
-#include "runtime/base/varint.h"
+#include "runtime/format/varint.h"
 
 typedef const ProtobufCMessageDescriptor desc_t;
 typedef const ProtobufCFieldDescriptor field_t;

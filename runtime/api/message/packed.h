@@ -5,7 +5,7 @@
 #pragma once
 #include "runtime/base/bytes.h"
 #include "runtime/base/text.h"
-#include "runtime/base/varint.h"
+#include "runtime/format/varint.h"
 
 void packed_add_varint(text_t *out, uint64_t value);
 // The head of a length-delimited field, and a whole one.
