@@ -1,5 +1,4 @@
 #include "runtime/api/check.h"
-#include "runtime/base/sort.h"
 #include "runtime/base/text.h"
 #include <ctype.h>
 
@@ -349,7 +348,6 @@ names_t names_of(arena_t *arena, const void *items, size_t len, size_t offset) {
     if (len <= NAMES_SHORT_MAX) return names;
     names.order = ARENA_ARRAY(arena, uint32_t, len);
     for (size_t i = 0; i < len; i++) names.order[i] = (uint32_t)i;
-    sort_spend(2 * len); // each name is also searched for
     qsort_r(names.order, len, sizeof *names.order, by_name, &names);
     return names;
 }

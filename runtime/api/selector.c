@@ -7,7 +7,7 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/api/message/packed.h"
 #include "runtime/api/values/names.h"
-#include "runtime/base/sort.h"
+#include "runtime/base/budget.h"
 #include "runtime/base/str_list.h"
 #include "runtime/base/vec.h"
 
@@ -132,7 +132,7 @@ static err_t add(parser_t *p, const requirement_t *r) {
         if (sel->len) memcpy(grown, sel->at, sel->len * sizeof *grown);
         sel->at = grown;
     }
-    sort_array((void *)r->values, r->n_values, sizeof *r->values, str_list_order);
+    budget_sort((void *)r->values, r->n_values, sizeof *r->values, str_list_order);
     sel->at[sel->len++] = *r;
     return ERR_OK;
 }
@@ -220,7 +220,7 @@ static int key_order(const void *a, const void *b) {
 }
 
 static const selector_t *finished(selector_t *sel) {
-    if (sel->len > SEARCHED_MAX) sort_array(sel->at, sel->len, sizeof *sel->at, key_order);
+    if (sel->len > SEARCHED_MAX) budget_sort(sel->at, sel->len, sizeof *sel->at, key_order);
     return sel;
 }
 

@@ -3,7 +3,7 @@
 #include "runtime/api/custom.h"
 #include "runtime/api/message/msg_walk.h"
 #include "runtime/api/selector.h"
-#include "runtime/base/sort.h"
+#include "runtime/base/budget.h"
 #include "runtime/base/str_list.h"
 #include "runtime/base/text.h"
 
@@ -47,7 +47,7 @@ const char *selector_text(arena_t *arena, const Meta__LabelSelector *msg) {
         at[len] = (requirement_t){or_empty(r->key), expression_text(arena, r), len};
         len++;
     }
-    sort_array(at, len, sizeof *at, by_key);
+    budget_sort(at, len, sizeof *at, by_key);
     text_t out = {.arena = arena};
     for (size_t i = 0; i < len; i++) text_addf(&out, "%s%s", i ? "," : "", at[i].text);
     return text_str(&out);

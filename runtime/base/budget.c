@@ -1,5 +1,8 @@
 #include "runtime/base/budget.h"
-#include "runtime/base/budget_unwind.h"
+
+// In budget_unwind.cc. The first calls work(arg), and returns false if that called the second.
+bool budget_catch(void (*work)(void *arg), void *arg);
+_Noreturn void budget_unwind(void);
 
 #define PLENTY (INT64_MAX / 2) // freeing adds to it
 enum { BYTES_PER_STEP = 4 };   // new memory costs time, too
@@ -27,6 +30,14 @@ void budget_take_bytes(size_t bytes) {
 }
 
 void budget_give_bytes(size_t bytes) { budget_left.bytes += (int64_t)bytes; }
+
+void budget_sort(void *at, size_t len, size_t size, int (*order)(const void *, const void *)) {
+    enum { COMPARISON_STEPS = 3 };
+    if (len < 2) return;
+    for (size_t part = len; part > 1; part /= 2) budget_spend(len * COMPARISON_STEPS);
+    BUDGET_SUSPEND(); // qsort would not free its buffer
+    qsort(at, len, size, order);
+}
 
 err_t budget_run(budget_t limits, void (*work)(void *arg), void *arg, why_t *why) {
     budget_t outer = budget_left;

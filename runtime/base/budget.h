@@ -10,7 +10,7 @@
 // code that can run under a budget follows these rules:
 //   - What it has on the heap, scratch arenas included, is freed by a CLEANUP attribute.
 //   - While it changes something that outlives it, such as a cache, it uses BUDGET_SUSPEND().
-//   - It sorts with sort_array (sort.h).
+//   - It sorts with budget_sort.
 #pragma once
 #include "runtime/base/why.h"
 
@@ -35,6 +35,9 @@ static inline void budget_spend(size_t steps) {
 // For arenas: call the first before an allocation, and the second after freeing it.
 void budget_take_bytes(size_t bytes);
 void budget_give_bytes(size_t bytes);
+
+// qsort that counts its steps. `at` may be NULL if `len` is 0.
+void budget_sort(void *at, size_t len, size_t size, int (*order)(const void *, const void *));
 
 // Nothing is counted from here to the end of the block.
 #define BUDGET_SUSPEND() \

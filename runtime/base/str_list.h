@@ -1,7 +1,7 @@
 // str_list - searches and sorts arrays of strings.
 #pragma once
+#include "runtime/base/budget.h"
 #include "runtime/base/check.h"
-#include "runtime/base/sort.h"
 
 // Is `text` one of the items? An item that is NULL counts as "".
 static inline bool str_list_has(const char *const *at, size_t len, const char *text) {
@@ -23,5 +23,5 @@ static inline int str_list_order(const void *a, const void *b) {
 
 // `at` may be NULL if `len` is 0.
 static inline void str_list_sort(const char **at, size_t len) {
-    sort_array(at, len, sizeof *at, str_list_order);
+    budget_sort(at, len, sizeof *at, str_list_order);
 }

@@ -1,6 +1,6 @@
 #include "actors/apiserver/admission/escalation.h"
 #include "actors/apiserver/auth/rbac_index.h"
-#include "runtime/base/sort.h"
+#include "runtime/base/budget.h"
 #include "runtime/base/str_list.h"
 #include "runtime/base/text.h"
 
@@ -43,7 +43,7 @@ static const char *refusal(deciding_t *d, const policy_right_t *missing, size_t 
     Rbac__PolicyRule **rules = policy_rules_of(arena, missing, len, &rules_len);
     const char **texts = ARENA_ARRAY(arena, const char *, rules_len);
     for (size_t i = 0; i < rules_len; i++) texts[i] = rule_text(arena, rules[i]);
-    sort_array(texts, rules_len, sizeof *texts, str_list_order);
+    budget_sort(texts, rules_len, sizeof *texts, str_list_order);
     text_t out = {.arena = arena};
     text_addf(&out, "user \"%s\" (groups=", who->user);
     policy_words(&out, who->groups, who->groups_len, true);

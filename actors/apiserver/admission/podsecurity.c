@@ -2,7 +2,7 @@
 #include "actors/apiserver/admission/plugins.h"
 #include "actors/apiserver/admission/security_checks.h"
 #include "runtime/api/check.h"
-#include "runtime/base/sort.h"
+#include "runtime/base/budget.h"
 #include <limits.h>
 
 #define LABEL "pod-security.kubernetes.io/"
@@ -151,7 +151,7 @@ static void warn_of_existing_pods(deciding_t *d) {
                  "existing pods in namespace \"%s\" violate the new PodSecurity enforce level "
                  "\"%s:%s\"",
                  d->r->name, now.name, now.version);
-    sort_array(groups, len, sizeof *groups, by_first_name);
+    budget_sort(groups, len, sizeof *groups, by_first_name);
     for (const security_group_t *g = groups; g < groups + len; g++) {
         const char *others =
             arena_printf(d->arena, " (and %zu other pod%s)", g->others, g->others == 1 ? "" : "s");

@@ -1,7 +1,7 @@
 #include "runtime/api/apply/managed_parts.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/message/msg_walk.h"
-#include "runtime/base/sort.h"
+#include "runtime/base/budget.h"
 
 enum { MANAGERS_MAX = 256, UPDATERS_MAX = 10 };
 #define ANCIENT_CHANGES "ancient-changes"
@@ -59,7 +59,7 @@ static int manager_order(const void *a, const void *b) {
 
 void managers_write(managers_t *m, Meta__ObjectMeta *meta) {
     arena_t *arena = m->arena;
-    sort_array(m->at, m->len, sizeof *m->at, manager_order);
+    budget_sort(m->at, m->len, sizeof *m->at, manager_order);
     meta->managedfields = ARENA_ARRAY(arena, Meta__ManagedFieldsEntry *, m->len + 1);
     meta->n_managedfields = 0;
     for (size_t i = 0; i < m->len; i++) {
@@ -146,7 +146,7 @@ static void cap_updaters(managers_t *m) {
     for (size_t i = 0; i < m->len && len < MANAGERS_MAX; i++)
         if (!m->at[i].applies && m->at[i].set) old[len++] = &m->at[i];
     if (len <= UPDATERS_MAX) return;
-    sort_array(old, len, sizeof *old, age_order);
+    budget_sort(old, len, sizeof *old, age_order);
     size_t left = len;
     for (size_t i = 1; i < len && left > UPDATERS_MAX; i++) {
         manager_t *first = NULL;

@@ -1,6 +1,5 @@
 #include "runtime/api/apply/places.h"
 #include "runtime/base/budget.h"
-#include "runtime/base/sort.h"
 #include "runtime/base/str_list.h"
 #include "runtime/format/json_writer.h"
 
@@ -94,7 +93,7 @@ place_items_t place_items(arena_t *arena, const schema_t *list, const node_t *va
     for (node_t *c = value->first; c; c = c->next, i++)
         items.in_order[i] = (place_item_t){place_of_item(arena, list, c, NULL), c, i};
     memcpy(items.by_name, items.in_order, len * sizeof *items.by_name);
-    sort_array(items.by_name, len, sizeof *items.by_name, item_order);
+    budget_sort(items.by_name, len, sizeof *items.by_name, item_order);
     return items;
 }
 

@@ -1,6 +1,6 @@
 // Lists in another order, or in parts: [3, 1, 2].sort(), lists.range(3), l.slice(0, 2).
 #include "runtime/api/cel/cel_parts.h"
-#include "runtime/base/sort.h"
+#include "runtime/base/budget.h"
 
 enum { RANGE_STEPS = 10 }; // what an item of lists.range costs: it needs memory
 // ---- sorted -------------------------------------------------------------------------------------
@@ -29,7 +29,7 @@ cel_value_t cel_sorted_by(cel_run_t *run, const cel_value_t *values, const cel_v
         all[i] = (sorted_t){&keys[i], &values[i], i};
     }
     cel_pay(run, len * 10);
-    sort_array(all, len, sizeof *all, by_key);
+    budget_sort(all, len, sizeof *all, by_key);
     for (size_t i = 0; i < len; i++) out[i] = *all[i].value;
     return cel_list(run->arena, out, len);
 }

@@ -10,7 +10,7 @@
 #include "runtime/api/custom.h"
 #include "runtime/api/message/packed.h"
 #include "runtime/api/message/special.h"
-#include "runtime/base/sort.h"
+#include "runtime/base/budget.h"
 #include "runtime/base/vec.h"
 #include "runtime/format/duration.h"
 
@@ -135,7 +135,7 @@ static void write_map(json_writer_t *w, const found_fields_t *found, unsigned in
         if (entries.len) is_sorted &= key_order(entries.at[entries.len - 1], element.payload) < 0;
         vec_push(&entries, element.payload);
     } while (next_element(found, &element));
-    if (!is_sorted) sort_array(entries.at, entries.len, sizeof *entries.at, entry_order);
+    if (!is_sorted) budget_sort(entries.at, entries.len, sizeof *entries.at, entry_order);
     char before = '{';
     for (size_t i = 0; i < entries.len; i++) {
         if (!is_sorted && i + 1 < entries.len && !key_order(entries.at[i], entries.at[i + 1]))

@@ -1,6 +1,6 @@
 #include "runtime/api/patch/patch_merge.h"
 #include "runtime/api/patch/patch_text.h"
-#include "runtime/base/sort.h"
+#include "runtime/base/budget.h"
 
 merge_t merge_start(arena_t *arena, const node_t *live, const node_t *last, const node_t *patch,
                     why_t *why) {
@@ -89,7 +89,7 @@ size_t items_identify(arena_t *arena, const char *merge_key, items_t *const *lis
             all[at++] =
                 (patch_merge_identity_t){identity_text(arena, lists[l]->nodes[i], merge_key),
                                          &lists[l]->ids[i]};
-    sort_array(all, total, sizeof *all, identity_order);
+    budget_sort(all, total, sizeof *all, identity_order);
     for (size_t i = 0; i < total; i++) {
         if (i > 0 && !streq(all[i - 1].text, all[i].text)) ids++;
         *all[i].ret_id = ids;

@@ -1,6 +1,6 @@
 #include "runtime/api/patch/patch_text.h"
 #include "runtime/api/tree/node_map.h"
-#include "runtime/base/sort.h"
+#include "runtime/base/budget.h"
 
 static void add_value(arena_t *arena, const node_t *v, text_t *out);
 
@@ -8,7 +8,7 @@ static void add_map(arena_t *arena, const node_t *map, text_t *out) {
     size_t len = node_len(map), i = 0;
     const node_t **sorted = ARENA_ARRAY(arena, const node_t *, len + 1);
     for (const node_t *c = map->first; c; c = c->next) sorted[i++] = c;
-    sort_array(sorted, len, sizeof *sorted, node_key_order);
+    budget_sort(sorted, len, sizeof *sorted, node_key_order);
     text_add(out, "map[");
     for (i = 0; i < len; i++) {
         text_addf(out, "%s%s:", i ? " " : "", sorted[i]->key);

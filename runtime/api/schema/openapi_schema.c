@@ -1,7 +1,7 @@
 #include "runtime/api/schema/openapi_schema.h"
 #include "runtime/api/schema/openapi_schema_parts.h"
 #include "runtime/api/tree/node_map.h"
-#include "runtime/base/sort.h"
+#include "runtime/base/budget.h"
 
 const openapi_t openapi_any = {.type = "object",
                                .format = "",
@@ -63,7 +63,7 @@ static err_t parse_properties(parse_t *p, const node_t *tree, int depth, openapi
         s->has_rules |= one && one->has_rules;
     }
     if (err) return err;
-    sort_array(at, len, sizeof *at, property_order);
+    budget_sort(at, len, sizeof *at, property_order);
     s->properties = at;
     s->properties_len = len;
     return ERR_OK;

@@ -4,7 +4,7 @@
 #include "runtime/api/schema/openapi_schema.h"
 #include "runtime/api/schema/openapi_schema_parts.h"
 #include "runtime/api/values/pattern.h"
-#include "runtime/base/sort.h"
+#include "runtime/base/budget.h"
 #include "runtime/base/utf8.h"
 #include "runtime/format/duration.h"
 #include <math.h>
@@ -177,10 +177,10 @@ static size_t *repeated(field_errors_t *e, const openapi_t *s, const node_t *lis
     for (const node_t *c = list->first; c; c = c->next, i++)
         all[i] = (openapi_identity_t){identity_of(e, s, c), i};
     memcpy(sorted, all, len * sizeof *all);
-    sort_array(sorted, len, sizeof *sorted, identity_order);
+    budget_sort(sorted, len, sizeof *sorted, identity_order);
     for (i = 1; i < len; i++)
         if (streq(sorted[i - 1].text, sorted[i].text)) places[found++] = sorted[i].at;
-    sort_array(places, found, sizeof *places, place_order);
+    budget_sort(places, found, sizeof *places, place_order);
     *ret_all = all;
     *ret_len = found;
     return places;

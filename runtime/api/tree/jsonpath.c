@@ -1,7 +1,7 @@
 #include "runtime/api/tree/jsonpath.h"
 #include "runtime/api/tree/jsonpath_parse.h"
 #include "runtime/api/tree/node_map.h"
-#include "runtime/base/sort.h"
+#include "runtime/base/budget.h"
 #include <math.h>
 
 // Each step maps the selected values to the next ones. Where kubectl's parser does something that
@@ -74,7 +74,7 @@ static void add_go_value(arena_t *arena, const node_t *n, text_t *out) {
         if (!nodes_add(arena, &children, c)) return;
     bool is_map = n->type == NODE_MAP;
     if (is_map && children.len)
-        sort_array(children.at, children.len, sizeof(node_t *), node_key_order);
+        budget_sort(children.at, children.len, sizeof(node_t *), node_key_order);
     text_add(out, is_map ? "map[" : "[");
     for (size_t i = 0; i < children.len; i++) {
         if (i) text_addc(out, ' ');

@@ -1,7 +1,7 @@
 #include "runtime/api/tree/kyaml.h"
 #include "runtime/api/tree/node_map.h"
+#include "runtime/base/budget.h"
 #include "runtime/base/nul.h"
-#include "runtime/base/sort.h"
 #include "runtime/base/utf8.h"
 #include <ctype.h>
 
@@ -92,7 +92,7 @@ static void add_map(const node_t *n, size_t indent, text_t *out) {
     size_t len = node_len(n), at = 0;
     const node_t **fields = ARENA_ARRAY(&arena, const node_t *, len + 1);
     for (const node_t *c = n->first; c; c = c->next) fields[at++] = c;
-    sort_array(fields, len, sizeof *fields, node_key_order);
+    budget_sort(fields, len, sizeof *fields, node_key_order);
     text_add(out, len ? "{\n" : "{");
     for (size_t i = 0; i < len; i++) {
         add_spaces(indent + 2, out);

@@ -1,6 +1,5 @@
 #include "runtime/api/tree/node.h"
 #include "runtime/base/budget.h"
-#include "runtime/base/sort.h"
 
 node_t *node_new(arena_t *arena, node_type_t type) {
     node_t *n = ARENA_NEW(arena, node_t);
@@ -131,7 +130,7 @@ node_index_t node_index(arena_t *arena, node_t *map) {
     if (len <= SEARCHED_MAX) return (node_index_t){map, NULL, len};
     node_place_t *sorted = ARENA_ARRAY(arena, node_place_t, len);
     for (node_t *c = map->first; c; c = c->next, i++) sorted[i] = (node_place_t){c, i};
-    sort_array(sorted, len, sizeof *sorted, place_order);
+    budget_sort(sorted, len, sizeof *sorted, place_order);
     size_t kept = 0; // of equal keys the last one counts, as in Go
     for (i = 0; i < len; i++)
         if (i + 1 == len || key_order(sorted[i].node, sorted[i + 1].node) != 0)
@@ -204,7 +203,7 @@ static const node_t **sorted_by_key(const node_t *map, size_t len) {
     const node_t **at = mem_new((len + 1) * sizeof *at);
     size_t i = 0;
     for (const node_t *c = map->first; c; c = c->next) at[i++] = c;
-    sort_array(at, len, sizeof *at, key_cmp);
+    budget_sort(at, len, sizeof *at, key_cmp);
     return at;
 }
 

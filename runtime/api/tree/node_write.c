@@ -1,8 +1,8 @@
 // Tree -> text: JSON compact and pretty as Go's encoding/json, YAML as sigs.k8s.io/yaml (whose
 // emitter is a port of libyaml, used here).
 #include "runtime/api/tree/node.h"
+#include "runtime/base/budget.h"
 #include "runtime/base/nul.h"
-#include "runtime/base/sort.h"
 #include "runtime/base/utf8.h"
 #include <yaml.h>
 
@@ -26,7 +26,7 @@ static const node_t **sorted_children(const node_t *map, size_t len,
     const node_t **sorted = mem_new((len + 1) * sizeof *sorted);
     size_t i = 0;
     for (const node_t *c = map->first; c; c = c->next) sorted[i++] = c;
-    sort_array(sorted, len, sizeof *sorted, cmp);
+    budget_sort(sorted, len, sizeof *sorted, cmp);
     return sorted;
 }
 

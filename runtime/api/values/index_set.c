@@ -1,5 +1,5 @@
 #include "runtime/api/values/index_set.h"
-#include "runtime/base/sort.h"
+#include "runtime/base/budget.h"
 #include "runtime/base/text.h"
 
 // ---- building -----------------------------------------------------------------------------------
@@ -24,7 +24,7 @@ static int by_number(const void *a, const void *b) {
 
 index_set_t index_set_of(arena_t *arena, int32_t *numbers, size_t len) {
     spans_t spans = {.at = ARENA_ARRAY(arena, index_span_t, len + 1)};
-    sort_array(numbers, len, sizeof *numbers, by_number);
+    budget_sort(numbers, len, sizeof *numbers, by_number);
     for (size_t i = 0; i < len; i++) add_span(&spans, (index_span_t){numbers[i], numbers[i]});
     return (index_set_t){spans.at, spans.len};
 }

@@ -1,7 +1,7 @@
 // rbac - rules of roles, and bindings: what the four kinds of RBAC share.
 #include "runtime/api/kinds/auth/rbac.h"
 #include "runtime/api/helpers/policy_rules.h"
-#include "runtime/base/sort.h"
+#include "runtime/base/budget.h"
 
 // ---- rules --------------------------------------------------------------------------------------
 static void check_urls(field_errors_t *e, const path_t *path, const Rbac__PolicyRule *rule,
@@ -88,7 +88,7 @@ void describe_policy_rules(page_t *page, const ProtobufCMessage *role,
         rules = policy_rules_of(arena, policy_rights(arena, rules, len), count, &lines_len);
     rule_line_t *lines = ARENA_ARRAY(arena, rule_line_t, lines_len + 1);
     for (size_t i = 0; i < lines_len; i++) lines[i] = line_of(arena, rules[i]);
-    sort_array(lines, lines_len, sizeof *lines, by_order);
+    budget_sort(lines, lines_len, sizeof *lines, by_order);
     for (size_t i = 0; i < lines_len; i++) page_add(page, 1, "%s\n", lines[i].line);
 }
 

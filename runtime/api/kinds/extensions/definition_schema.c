@@ -5,7 +5,7 @@
 #include "runtime/api/kinds/extensions/definition.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/api/schema/openapi_schema.h"
-#include "runtime/base/sort.h"
+#include "runtime/base/budget.h"
 
 // ---- walking ------------------------------------------------------------------------------------
 static const schema_props_t *item_of(const schema_props_t *s) {
@@ -387,7 +387,7 @@ void check_definition_schema(field_errors_t *e, const path_t *path, const schema
     check_structure(e, path, schema, AT_ROOT);
     definition_patterns_check(patterns, path, schema);
     if (e->len > first)
-        sort_array(e->at + first, e->len - first, sizeof *e->at, error_order);
+        budget_sort(e->at + first, e->len - first, sizeof *e->at, error_order);
     else
         check_defaults(e, path, schema);
     check_schema(e, path, schema, true, &(inside_t){0});
