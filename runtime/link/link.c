@@ -348,6 +348,8 @@ static bool may_speak_as(const conn_t *c, const char *address) {
     const char *process = c->peer->process;
     if (has_prefix(address, "system/")) return streq(address + strlen("system/"), process);
     if (has_prefix(address, "link/") || has_prefix(address, "steward/")) return false;
+    // Handlers trust the role of tests, so it never comes from another process.
+    if (streq(address, "test") || has_prefix(address, "test/")) return false;
     return of->may_speak_as(of->may_speak_as_arg, c->principal->text, address);
 }
 
@@ -840,6 +842,7 @@ void conn_done(conn_t *c) {
     name_unref(&c->principal);
     free_charp(&c->machine);
     free_charp(&c->proof);
+    free_charp(&c->key);
     name_unref(&c->to);
     name_unref(&c->from);
     name_unref(&c->type);

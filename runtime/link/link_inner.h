@@ -37,6 +37,7 @@ typedef struct {
     name_t *principal; // owned; who the other side proved to be
     char *machine;     // ROUTER: address it comes from; owned; NULL over ipc
     char *proof; // ROUTER: role and key, if it is a machine of machine_folder.h; owned; else NULL
+    char *key;   // ROUTER: the public key, if it is from another folder of keys; owned; else NULL
     name_t *to, *from, *type; // owned; of the last message: the next one often has the same
     envelope_t *hello;        // owned; ours, until the socket takes it
     bool greeted;             // its Hello is here

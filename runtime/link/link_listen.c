@@ -1,7 +1,11 @@
 // The listening side: one ROUTER, any number of peers.
+#include "runtime/base/log.h"
 #include "runtime/link/link_inner.h"
 #include <endian.h>
 #include <errno.h>
+#include <sys/epoll.h>
+#include <sys/inotify.h>
+#include <unistd.h>
 
 // ---- state --------------------------------------------------------------------------------------
 enum { TIMER_STUCK = 1 };
@@ -14,12 +18,48 @@ typedef struct {
     imap_t conns; // routing id → conn_t *, owned
     uint64_t settles;
     bool is_tcp;
+    int keys_fd; // inotify on the folder of allowed keys; -1: not needed yet
 } listener_t;
 
 typedef struct {
     uint16_t event;
     uint32_t fd;
 } fd_event_t;
+
+// ---- the folder of allowed keys -----------------------------------------------------------------
+// Each new connection adds the watch again, because the folder may have been replaced.
+static void watch_keys(listener_t *self) {
+    enum {
+        CHANGES = IN_DELETE | IN_MOVE | IN_CLOSE_WRITE | IN_DELETE_SELF | IN_MOVE_SELF,
+    };
+    const char *folder = self->link.args->listen.allowed_keys_dir;
+    if (self->keys_fd < 0) {
+        self->keys_fd = inotify_init1(IN_NONBLOCK | IN_CLOEXEC);
+        if (self->keys_fd >= 0) actor_watch_fd(self->link.me, self->keys_fd, EPOLLIN);
+    }
+    if (self->keys_fd < 0 || inotify_add_watch(self->keys_fd, folder, CHANGES) < 0)
+        log_warn("link", "cannot watch %s: %s; restart after you remove a key", folder,
+                 zmq_strerror(errno));
+}
+
+static void check_key(listener_t *self, conn_t *c) {
+    if (!c->key || c->lost) return;
+    arena_t *arena = actor_arena(self->link.me);
+    const char *folder = self->link.args->listen.allowed_keys_dir, *name = c->principal->text;
+    char key[LINK_KEY_TEXT];
+    if (link_read_key(arena_printf(arena, "%s/%s.cert", folder, name), "public-key", key, NULL) ||
+        !streq(key, c->key))
+        conn_refuse(c, arena_printf(arena, "the key of %s was removed from %s", name, folder));
+}
+
+static void on_keys_changed(listener_t *self) {
+    char events[4096];
+    while (read(self->keys_fd, events, sizeof events) > 0) continue;
+    uint64_t id;
+    size_t at = 0;
+    void *conn;
+    while (imap_next(&self->conns, &at, &id, &conn)) check_key(self, conn);
+}
 
 // ---- connections --------------------------------------------------------------------------------
 // A ROUTER cannot close a single connection: what still comes on it is not heard.
@@ -60,11 +100,15 @@ static conn_t *conn_of(listener_t *self, link_frames_t *f) {
     // From the ZAP handler alone: where it gives none, a peer could send a property of this name.
     if (link_is_for_machines(&self->link))
         c->proof = str_dup(or_empty(zmq_msg_gets(&f->head, LINK_PROOF)));
+    else if (self->is_tcp)
+        c->key = str_dup(or_empty(zmq_msg_gets(&f->head, LINK_PROOF)));
     if (machine)
         c->machine = str_dup(machine + (has_prefix(machine, V4_IN_V6) ? strlen(V4_IN_V6) : 0));
     c->born = self->settles;
     self->socket.look_monitor = true; // its ACCEPTED is to be read in the same settle, see below
     imap_put(&self->conns, key, c);
+    if (c->key) watch_keys(self);
+    check_key(self, c); // the file may have been removed since the handshake
     return c;
 }
 
@@ -153,6 +197,7 @@ static err_t bind_socket(listener_t *self, const listen_options_t *o, why_t *why
 static err_t start(actor_t *me, const void *args_at, why_t *why) {
     listener_t *self = actor_state(me);
     const link_args_t *args = args_at;
+    self->keys_fd = -1;
     self->is_tcp = has_prefix(args->listen.endpoint, "tcp:");
     link_init(&self->link, me, args, lose);
     actor_set_gateway(me, &gateway);
@@ -165,6 +210,10 @@ static err_t start(actor_t *me, const void *args_at, why_t *why) {
 static void on_timer(actor_t *me, uint64_t tag) {} // settle sends what waits
 static void on_fd(actor_t *me, int fd, uint32_t events) {
     listener_t *self = actor_state(me);
+    if (fd == self->keys_fd) {
+        on_keys_changed(self);
+        return;
+    }
     // The last words of a connection that ended are read before its end.
     if (link_socket_rang(&self->socket, fd)) self->socket.look = true;
 }
@@ -181,6 +230,9 @@ static void stop(actor_t *me) {
     }
     imap_done(&self->conns);
     link_socket_close(me, &self->socket);
+    if (self->keys_fd < 0) return;
+    actor_unwatch_fd(me, self->keys_fd);
+    close(self->keys_fd);
 }
 
 const actor_def_t link_listen_actor = {

@@ -7,7 +7,8 @@
 // The domain is the folder of allowed certificates; the file's name without .cert is the user id,
 // which becomes the principal of the connection. It is read anew each time: to let somebody in or
 // out means to add or remove a file. The folder of machines is not read here, but asked
-// (machine_folder.h); the metadata then has the machine's role and key.
+// (machine_folder.h); the metadata then has the machine's role and key. Otherwise it has the key,
+// by which link_listen.c ends the connections of a file that is removed.
 #include "runtime/link/link_inner.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
@@ -90,12 +91,13 @@ static bool is_news(zap_t *self, const char *key, int64_t now_ms) {
     return true;
 }
 
-// *ret_proof stays empty where the folder is not that of the machines.
 static char *owner_of(const zap_t *self, const char *folder, const char *key,
                       char ret_proof[static MACHINE_PROOF_SIZE]) {
     machine_folder_t *machines = self->of->machines;
     if (machines && streq(folder, machine_folder_path(machines)))
         return machine_folder_owner(machines, key, ret_proof);
+    static_assert((int)LINK_KEY_TEXT <= (int)MACHINE_PROOF_SIZE, "a key fits into a proof");
+    memcpy(ret_proof, key, LINK_KEY_TEXT);
     return user_of(folder, key);
 }
 

@@ -343,6 +343,54 @@ Test(link, over_tcp_a_key_that_is_not_listed_is_refused)
     ASSERT_NO_LEAKS();
 }
 
+Test(link, over_tcp_a_key_that_is_removed_loses_its_connection)
+{
+    char *folder = make_folder(), *endpoint = free_tcp_endpoint();
+    char *allowed = str_printf("%s/allowed", folder), *file = str_printf("%s/node-1.cert", allowed);
+    char *key = str_printf("%s/master.cert_secret", folder);
+    make_keys(folder, "master", false);
+    make_keys(folder, "node-1", true);
+    process_options_t rules = {.may_speak_as = nodes_are_themselves};
+    process_t *a = make_process("a", &rules), *b = make_process("b", &rules);
+    hand_t node;
+    hand_init(&node);
+    why_t why;
+    spawn_echo(a, "of-a");
+    listen_options_t options = {.endpoint = endpoint, .key_file = key, .allowed_keys_dir = allowed};
+    cr_assert_eq(process_listen(a, &options, &why), ERR_OK, "%s", why.text);
+    hand_spawn(&node, b, "d", NULL, "node-1");
+    cr_assert_eq(connect_tcp(b, folder, endpoint, "node-1", "master"), ERR_OK);
+    cr_assert(hand_reaches(&node, "echo"));
+    hand_open(&node, "echo", -1, 1);
+    hand_ask(&node, "echo", "x", 0, 2);
+    ASSERT_HEARD(&node, 0, "LogChunk", "x by of-a for node-1");
+    cr_assert_eq(unlink(file), 0);
+    const heard_t *heard = hand_heard(&node, 1);
+    cr_assert_not_null(heard, "the stream is still open");
+    cr_assert_str_eq(heard->type, "StreamEnd");
+    hand_ask(&node, "echo", "x", 0, 3);
+    heard = hand_heard(&node, 2);
+    cr_assert(heard && heard->err != ERR_OK);
+    end(&b), end(&a);
+    hand_done(&node);
+    remove_folder(&folder);
+    free(endpoint), free(allowed), free(file), free(key);
+    ASSERT_NO_LEAKS();
+}
+
+Test(link, no_other_process_sends_with_the_role_of_tests)
+{
+    pair_t p;
+    pair_open(&p);
+    spawn_echo(p.a, "of-a");
+    pair_link(&p, "test", "echo");
+    hand_ask(&p.hand, "echo", "x", 0, 1);
+    const heard_t *heard = hand_heard(&p.hand, 0);
+    cr_assert(heard && heard->err == ERR_FORBIDDEN);
+    pair_close(&p);
+    ASSERT_NO_LEAKS();
+}
+
 // What the log says from now on can be read from the answer.
 static int overhear_log(void) {
     int fds[2];
