@@ -1,4 +1,5 @@
 #include "runtime/api/check.h"
+#include "runtime/base/budget.h"
 #include "runtime/base/text.h"
 #include <ctype.h>
 
@@ -343,11 +344,15 @@ static int by_name(const void *a, const void *b, void *names) {
     return order ? order : i < j ? -1 : i > j;
 }
 
+// Returns the steps of a binary search in a list that is not empty.
+static size_t search_steps(size_t len) { return 64 - (size_t)__builtin_clzll(len); }
+
 names_t names_of(arena_t *arena, const void *items, size_t len, size_t offset) {
     names_t names = {.items = items, .len = len, .offset = offset};
     if (len <= NAMES_SHORT_MAX) return names;
     names.order = ARENA_ARRAY(arena, uint32_t, len);
     for (size_t i = 0; i < len; i++) names.order[i] = (uint32_t)i;
+    budget_spend(len * search_steps(len));
     qsort_r(names.order, len, sizeof *names.order, by_name, &names);
     return names;
 }
@@ -358,6 +363,7 @@ size_t names_find(const names_t *names, const char *key) {
             if (streq(name_at(names, i), or_empty(key))) return i;
         return SIZE_MAX;
     }
+    budget_spend(search_steps(names->len));
     size_t low = 0, high = names->len;
     while (low < high) {
         size_t middle = (low + high) / 2;

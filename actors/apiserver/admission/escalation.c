@@ -53,16 +53,78 @@ static const char *refusal(deciding_t *d, const policy_right_t *missing, size_t 
     return text_str(&out);
 }
 
+// ---- comparing rules ----------------------------------------------------------------------------
+typedef struct {
+    const Rbac__PolicyRule **at; // NULL: only count them
+    size_t len;
+} held_rules_t;
+
+static bool add_held(void *arg, const rbac_binding_t *by, const Rbac__PolicyRule *rule) {
+    held_rules_t *held = arg;
+    budget_spend(1);
+    if (held->at) held->at[held->len] = rule;
+    held->len++;
+    return true;
+}
+
+static held_rules_t rules_of_user(const deciding_t *d) {
+    const rbac_index_t *rbac = d->world->rights->rbac;
+    held_rules_t counted = {0};
+    if (rbac) rbac_index_visit(rbac, &d->r->who, d->r->ns, add_held, &counted);
+    held_rules_t held = {ARENA_ARRAY(d->arena, const Rbac__PolicyRule *, counted.len + 1)};
+    if (rbac) rbac_index_visit(rbac, &d->r->who, d->r->ns, add_held, &held);
+    return held;
+}
+
+// Selects the rules for the resource or path of `what`, whatever their verbs and names are.
+static void select_fitting(const held_rules_t *all, const access_t *what, held_rules_t *fitting) {
+    static const char *any_verb[] = {"*"};
+    fitting->len = 0;
+    for (size_t i = 0; i < all->len; i++) {
+        Rbac__PolicyRule wide = *all->at[i];
+        wide.verbs = any_verb;
+        wide.n_verbs = 1;
+        wide.n_resourcenames = 0;
+        if (rights_rules_allow(&(const Rbac__PolicyRule *){&wide}, 1, what))
+            fitting->at[fitting->len++] = all->at[i];
+    }
+}
+
+// Moves the first rights that the user lacks to the front, and returns their number. The rights of
+// one resource are adjacent, so all rules of the user are searched only once for each resource.
+static size_t find_missing(const deciding_t *d, policy_right_t *rights, size_t len) {
+    enum { MISSING_MAX = 1000 };
+    const held_rules_t all = rules_of_user(d);
+    held_rules_t fitting = {ARENA_ARRAY(d->arena, const Rbac__PolicyRule *, all.len + 1)};
+    rights_t built_in = *d->world->rights;
+    built_in.rbac = NULL;
+    size_t missing = 0;
+    policy_right_t last = {0};
+    access_t what = {0};
+    for (size_t i = 0; i < len && missing < MISSING_MAX; i++) {
+        const policy_right_t right = rights[i];
+        if (!i || right.group != last.group || right.resource != last.resource ||
+            right.url != last.url) {
+            what = rights_access(d->arena, &right, d->r->ns);
+            select_fitting(&all, &what, &fitting);
+        }
+        what.verb = right.verb;
+        what.name = right.name;
+        if (!rights_rules_allow(fitting.at, fitting.len, &what) &&
+            !rights_allow(&built_in, &d->r->who, &what))
+            rights[missing++] = right;
+        last = right;
+    }
+    return missing;
+}
+
 // False: the request is refused.
 static bool has_all(deciding_t *d, Rbac__PolicyRule *const *rules, size_t len) {
-    size_t count = policy_rights_count(rules, len), missing = 0;
+    size_t count = policy_rights_count(rules, len);
     if (count > POLICY_RIGHTS_MAX)
         return refuse(d, "its rules are too many to compare them with those of the user");
     policy_right_t *rights = policy_rights(d->arena, rules, len);
-    for (size_t i = 0; i < count; i++) {
-        access_t access = rights_access(d->arena, &rights[i], d->r->ns);
-        if (!rights_allow(d->world->rights, &d->r->who, &access)) rights[missing++] = rights[i];
-    }
+    size_t missing = find_missing(d, rights, count);
     return !missing || refuse(d, refusal(d, rights, missing));
 }
 

@@ -4,7 +4,7 @@
 
 static bool has_profile(const char *type, const char *unconfined, terms_t *values) {
     if (is_empty(type) || !streq(type, unconfined)) return false;
-    terms_add_once(values, type);
+    terms_add(values, type);
     return true;
 }
 
@@ -19,7 +19,7 @@ static size_t add_apparmor_annotations(const secured_t *s, terms_t *values) {
     for (size_t i = 0; s->meta && i < s->meta->n_annotations; i++) {
         const char *key = or_empty(s->meta->annotations[i]->key);
         const char *value = or_empty(s->meta->annotations[i]->value);
-        if (has_prefix(key, "container.apparmor.security.beta.kubernetes.io/") && *value &&
+        if (has_prefix(key, SECURITY_APPARMOR_PREFIX) && *value &&
             !streq(value, "runtime/default") && !has_prefix(value, "localhost/"))
             terms_add(values, arena_printf(s->arena, "%s=\"%s\"", key, value));
     }
@@ -50,7 +50,7 @@ static bool bad_capability(const Core__Container *c, const Core__SecurityContext
     bool is_bad = false;
     for (size_t i = 0; sc->capabilities && i < sc->capabilities->n_add; i++) {
         if (is_one_of(sc->capabilities->add[i], allowed)) continue;
-        terms_add_once(values, sc->capabilities->add[i]);
+        terms_add(values, sc->capabilities->add[i]);
         is_bad = true;
     }
     return is_bad;
@@ -85,7 +85,7 @@ static bool bad_port(const Core__Container *c, const Core__SecurityContext *sc, 
     bool is_bad = false;
     for (size_t i = 0; i < c->n_ports; i++) {
         if (!c->ports[i]->hostport) continue;
-        terms_add_once(values, arena_printf(values->arena, "%d", c->ports[i]->hostport));
+        terms_add(values, arena_printf(values->arena, "%d", c->ports[i]->hostport));
         is_bad = true;
     }
     return is_bad;
@@ -102,8 +102,8 @@ const char *security_host_ports(const secured_t *s) {
 static bool add_hosts(const Core__HTTPGetAction *http, const Core__TCPSocketAction *tcp,
                       terms_t *values) {
     bool is_http = http && !is_empty(http->host), is_tcp = tcp && !is_empty(tcp->host);
-    if (is_http) terms_add_once(values, http->host);
-    if (is_tcp) terms_add_once(values, tcp->host);
+    if (is_http) terms_add(values, http->host);
+    if (is_tcp) terms_add(values, tcp->host);
     return is_http || is_tcp;
 }
 
@@ -144,7 +144,7 @@ const char *security_privileged(const secured_t *s) {
 
 static bool bad_proc(const Core__Container *c, const Core__SecurityContext *sc, terms_t *values) {
     if (is_empty(sc->procmount) || streq(sc->procmount, "Default")) return false;
-    terms_add_once(values, sc->procmount);
+    terms_add(values, sc->procmount);
     return true;
 }
 
@@ -160,9 +160,9 @@ static bool bad_selinux_options(const Core__SELinuxOptions *o, terms_t *values) 
         "", "container_t", "container_init_t", "container_kvm_t", "container_engine_t", NULL};
     if (!o) return false;
     bool is_type = is_one_of(or_empty(o->type), types);
-    if (!is_type) terms_add_once(values, arena_printf(values->arena, "type \"%s\"", o->type));
-    if (!is_empty(o->user)) terms_add_once(values, "user may not be set");
-    if (!is_empty(o->role)) terms_add_once(values, "role may not be set");
+    if (!is_type) terms_add(values, arena_printf(values->arena, "type \"%s\"", o->type));
+    if (!is_empty(o->user)) terms_add(values, "user may not be set");
+    if (!is_empty(o->role)) terms_add(values, "role may not be set");
     return !is_type || !is_empty(o->user) || !is_empty(o->role);
 }
 

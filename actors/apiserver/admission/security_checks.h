@@ -4,14 +4,16 @@
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/base/arena.h"
 
-// Names, in the order in which they were added; of values each once, sorted.
+#define SECURITY_APPARMOR_PREFIX "container.apparmor.security.beta.kubernetes.io/"
+
+// Names, in the order in which they were added.
 typedef struct {
     arena_t *arena;
     const char **at;
     size_t len;
 } terms_t;
 void terms_add(terms_t *terms, const char *term);
-void terms_add_once(terms_t *terms, const char *term); // sorted
+void terms_sort(terms_t *terms); // and removes repeated ones
 const char *terms_join(const terms_t *terms, const char *quote);
 const char *terms_list(const terms_t *terms, const char *what); // `containers "a", "b"`
 
@@ -26,6 +28,7 @@ secured_t secured_of(arena_t *arena, const Meta__ObjectMeta *meta, const Core__P
 
 typedef bool offends_fn(const Core__Container *c, const Core__SecurityContext *security,
                         terms_t *values); // adds what it may not have
+// Returns the names of the containers that offend, and sorts `values` if it is not NULL.
 terms_t secured_offenders(const secured_t *s, offends_fn *offends, terms_t *values);
 // "pod and container "a"": those that set something wrong. NULL: none.
 const char *secured_setters(const secured_t *s, bool pod, const terms_t *containers);

@@ -31,7 +31,7 @@ static bool adds_capabilities(const Core__Container *c, const Core__SecurityCont
     bool is_bad = false;
     for (size_t i = 0; sc->capabilities && i < sc->capabilities->n_add; i++) {
         if (streq(or_empty(sc->capabilities->add[i]), "NET_BIND_SERVICE")) continue;
-        terms_add_once(values, sc->capabilities->add[i]);
+        terms_add(values, sc->capabilities->add[i]);
         is_bad = true;
     }
     return is_bad;
@@ -65,8 +65,9 @@ const char *security_volumes(const secured_t *s) {
             if (field_message(source, fields->fields[f].name)) type = fields->fields[f].name;
         if (is_one_of(type, allowed)) continue;
         terms_add(&names, s->spec->volumes[i]->name);
-        terms_add_once(&types, type);
+        terms_add(&types, type);
     }
+    terms_sort(&types);
     return names.len ? arena_printf(s->arena, "%s use%s restricted volume type%s %s",
                                     terms_list(&names, "volume"), names.len == 1 ? "s" : "",
                                     types.len == 1 ? "" : "s", terms_join(&types, "\""))

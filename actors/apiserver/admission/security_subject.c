@@ -1,22 +1,26 @@
 #include "actors/apiserver/admission/security_checks.h"
 #include "runtime/api/check.h"
+#include "runtime/base/str_list.h"
 #include "runtime/base/text.h"
 
 // ---- texts --------------------------------------------------------------------------------------
 void terms_add(terms_t *words, const char *word) {
-    const char **more = ARENA_ARRAY(words->arena, const char *, words->len + 1);
-    if (words->len) memcpy(more, words->at, words->len * sizeof *more);
-    more[words->len++] = or_empty(word);
-    words->at = more;
+    bool is_full = (words->len & (words->len - 1)) == 0; // the capacity is a power of two
+    if (is_full) {
+        const char **more = ARENA_ARRAY(words->arena, const char *, 2 * words->len + 1);
+        if (words->len) memcpy(more, words->at, words->len * sizeof *more);
+        words->at = more;
+    }
+    words->at[words->len++] = or_empty(word);
 }
 
-void terms_add_once(terms_t *values, const char *value) {
-    size_t at = 0;
-    while (at < values->len && strcmp(values->at[at], value) < 0) at++;
-    if (at < values->len && streq(values->at[at], value)) return;
-    terms_add(values, value);
-    memmove(&values->at[at + 1], &values->at[at], (values->len - at - 1) * sizeof *values->at);
-    values->at[at] = value;
+void terms_sort(terms_t *values) {
+    if (values->len < 2) return;
+    qsort(values->at, values->len, sizeof *values->at, str_list_order);
+    size_t len = 1;
+    for (size_t i = 1; i < values->len; i++)
+        if (!streq(values->at[i], values->at[len - 1])) values->at[len++] = values->at[i];
+    values->len = len;
 }
 
 const char *terms_join(const terms_t *words, const char *quote) {
@@ -64,6 +68,7 @@ terms_t secured_offenders(const secured_t *s, offends_fn *offends, terms_t *valu
         if (offends(c, c->securitycontext ? c->securitycontext : &none, values))
             terms_add(&names, c->name);
     }
+    if (values) terms_sort(values);
     return names;
 }
 

@@ -1,5 +1,8 @@
 // rules_allow - matches an access against the rules of RBAC. Pure.
 #include "actors/apiserver/auth/rights.h"
+#include "runtime/base/budget.h"
+
+enum { SCANNED_BYTES_PER_STEP = 64 };
 
 static bool has(const char *const *words, size_t len, const char *word) {
     for (size_t i = 0; i < len; i++)
@@ -12,17 +15,18 @@ static bool is_resource(const char *rule, const access_t *what) {
     const char *sub = or_empty(what->subresource);
     if (streq(rule, "*")) return true;
     if (!*sub) return streq(rule, what->plural);
-    const char *slash = strchr(rule, '/');
-    if (!slash || !streq(slash + 1, sub)) return false;
-    size_t len = (size_t)(slash - rule);
+    size_t len = (size_t)(strchrnul(rule, '/') - rule);
+    budget_spend(len / SCANNED_BYTES_PER_STEP);
+    if (!rule[len] || !streq(rule + len + 1, sub)) return false;
     return (len == 1 && *rule == '*') ||
-           (strlen(what->plural) == len && memcmp(rule, what->plural, len) == 0);
+           (strncmp(rule, what->plural, len) == 0 && !what->plural[len]);
 }
 
 static bool rule_has_path(const Rbac__PolicyRule *rule, const char *path) {
     for (size_t i = 0; i < rule->n_nonresourceurls; i++) {
         const char *url = rule->nonresourceurls[i];
         size_t len = strlen(url);
+        budget_spend(1 + len / SCANNED_BYTES_PER_STEP);
         bool is_prefix = len > 0 && url[len - 1] == '*';
         if (is_prefix ? strncmp(path, url, len - 1) == 0 : streq(path, url)) return true;
     }

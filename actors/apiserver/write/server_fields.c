@@ -2,9 +2,11 @@
 // times of its conditions, the last phase change of a volume.
 #include "actors/apiserver/write/stages.h"
 #include "k8s/certificates_v1.pb-c.h"
+#include "runtime/api/check.h"
 #include "runtime/api/message/conditions.h"
 
 typedef Certificates__CertificateSigningRequest server_csr_t;
+typedef Certificates__CertificateSigningRequestCondition server_csr_condition_t;
 typedef Certificates__CertificateSigningRequestSpec csr_spec_t;
 typedef Certificates__CertificateSigningRequestSpec__ExtraEntry server_csr_extra_t;
 
@@ -32,17 +34,15 @@ static void set_requester(deciding_t *d, csr_spec_t *spec) {
     }
 }
 
-static const Certificates__CertificateSigningRequestCondition *condition_of(const server_csr_t *csr,
-                                                                            const char *type) {
-    return CONDITION_OF(csr ? csr->status : NULL, type);
-}
-
 static void set_condition_times(deciding_t *d, server_csr_t *csr, const server_csr_t *old) {
     Meta__Time *now = time_new(d->arena, d->world->now_wall_ms);
+    server_csr_condition_t **known = old->status ? old->status->conditions : NULL;
+    names_t types =
+        NAMES(d->arena, known, known ? old->status->n_conditions : 0, server_csr_condition_t, type);
     for (size_t i = 0; csr->status && i < csr->status->n_conditions; i++) {
-        Certificates__CertificateSigningRequestCondition *c = csr->status->conditions[i];
-        const Certificates__CertificateSigningRequestCondition *before =
-            condition_of(old, or_empty(c->type));
+        server_csr_condition_t *c = csr->status->conditions[i];
+        size_t at = names_find(&types, or_empty(c->type));
+        const server_csr_condition_t *before = known && at != SIZE_MAX ? known[at] : NULL;
         bool is_same = before && streq(or_empty(before->status), or_empty(c->status));
         if (!time_wall_ms(c->lastupdatetime)) c->lastupdatetime = now;
         if (time_wall_ms(c->lasttransitiontime)) continue;
@@ -59,6 +59,8 @@ static void set_phase_time(deciding_t *d, Core__PersistentVolume *volume,
     bool is_changed = !streq(or_empty(status->phase), or_empty(before->phase));
     bool is_set = time_wall_ms(status->lastphasetransitiontime) !=
                   time_wall_ms(before->lastphasetransitiontime);
+    if (!is_changed && !status->lastphasetransitiontime)
+        status->lastphasetransitiontime = before->lastphasetransitiontime;
     if (is_changed && !(is_set && status->lastphasetransitiontime))
         status->lastphasetransitiontime = time_new(d->arena, d->world->now_wall_ms);
 }

@@ -2,6 +2,7 @@
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/pod_level.h"
 #include "runtime/api/message/fill.h"
+#include "runtime/base/budget.h"
 
 // The place of `name`, or the one where it belongs.
 static size_t place_of(const quantities_t *a, const char *name) {
@@ -32,6 +33,7 @@ static quantities_item_t *insert(quantities_t *a, size_t at, const char *name, c
         if (a->len) memcpy(more, a->at, a->len * sizeof *more);
         a->at = more;
     }
+    budget_spend(a->len - at);
     memmove(&a->at[at + 1], &a->at[at], (a->len++ - at) * sizeof *a->at);
     a->at[at] = (quantities_item_t){.name = name, .like = like};
     return &a->at[at];
@@ -87,6 +89,14 @@ void *quantities_write(const quantities_t *a, const ProtobufCMessageDescriptor *
     return entries;
 }
 
+// Prints all 128 bits: a sum may be beyond the range of printf.
+static const char *number_text(arena_t *arena, __int128 number, const char *unit) {
+    static const long long LOW = 1000000000000000000;
+    long long high = (long long)(number / LOW), low = (long long)(number % LOW);
+    return high ? arena_printf(arena, "%lld%018lld%s", high, low < 0 ? -low : low, unit)
+                : arena_printf(arena, "%lld%s", low, unit);
+}
+
 const char *quantities_text(arena_t *arena, const quantities_item_t *amount) {
     static const struct {
         int64_t nano;
@@ -97,10 +107,9 @@ const char *quantities_text(arena_t *arena, const quantities_item_t *amount) {
     size_t len = strlen(amount->like), i = 0;
     bool is_binary = len && amount->like[len - 1] == 'i';
     if (is_binary && nano % kibi == 0)
-        return quantity_canonical(arena, arena_printf(arena, "%lldKi", (long long)(nano / kibi)));
+        return quantity_canonical(arena, number_text(arena, nano / kibi, "Ki"));
     while (nano % units[i].nano) i++;
-    const char *text =
-        arena_printf(arena, "%lld%s", (long long)(nano / units[i].nano), units[i].unit);
+    const char *text = number_text(arena, nano / units[i].nano, units[i].unit);
     return is_binary ? text : quantity_canonical(arena, text);
 }
 
@@ -111,20 +120,65 @@ static quantities_t of_resources(arena_t *arena, const Core__ResourceRequirement
                   : quantities_read(arena, r->requests, r->n_requests);
 }
 
+static int by_name(const void *a, const void *b) {
+    return strcmp(((const quantities_item_t *)a)->name, ((const quantities_item_t *)b)->name);
+}
+
+static const Core__ResourceRequirements *resources_at(const Core__PodSpec *spec, size_t i) {
+    return i < spec->n_containers ? spec->containers[i]->resources
+                                  : spec->initcontainers[i - spec->n_containers]->resources;
+}
+
+// Returns a zero for each resource if the containers name many, so that adding inserts nothing.
+// Insertions into a long list would take quadratic time.
+static quantities_t zeros_for(arena_t *arena, const Core__PodSpec *spec, bool limits) {
+    enum { FEW = 64 };
+    quantities_t zeros = {.arena = arena};
+    size_t containers = spec->n_containers + spec->n_initcontainers, most = 0, len = 0;
+    for (size_t i = 0; i < containers; i++) {
+        const Core__ResourceRequirements *r = resources_at(spec, i);
+        if (r) most += limits ? r->n_limits : r->n_requests;
+    }
+    if (most <= FEW) return zeros;
+    quantities_item_t *all = ARENA_ARRAY(arena, quantities_item_t, most);
+    for (size_t i = 0; i < containers; i++) {
+        quantities_t one = of_resources(arena, resources_at(spec, i), limits);
+        for (size_t k = 0; k < one.len; k++) all[len++] = one.at[k];
+    }
+    qsort(all, len, sizeof *all, by_name);
+    for (size_t i = 0; i < len; i++)
+        quantities_add(&zeros, all[i].name, (quantity_t){0}, all[i].like);
+    return zeros;
+}
+
+static quantities_t copy_of(const quantities_t *a) {
+    quantities_t copy = {.arena = a->arena};
+    quantities_add_all(&copy, a);
+    return copy;
+}
+
 // Sidecars go on beside the containers, and beside each init container that starts after them.
 quantities_t pod_containers_total(arena_t *arena, const Core__PodSpec *spec, bool limits) {
-    quantities_t sum = {.arena = arena}, sidecars = {.arena = arena}, most = {.arena = arena};
+    quantities_t sum = zeros_for(arena, spec, limits);
+    quantities_t sidecars = copy_of(&sum), most = copy_of(&sum);
     for (size_t i = 0; i < spec->n_containers; i++) {
         quantities_t one = of_resources(arena, spec->containers[i]->resources, limits);
         quantities_add_all(&sum, &one);
     }
     for (size_t i = 0; i < spec->n_initcontainers; i++) {
         quantities_t one = of_resources(arena, spec->initcontainers[i]->resources, limits);
-        bool goes_on = container_is_sidecar(spec->initcontainers[i]);
-        if (goes_on) quantities_add_all(&sum, &one);
-        if (goes_on) quantities_add_all(&sidecars, &one);
-        if (!goes_on) quantities_add_all(&one, &sidecars);
-        quantities_raise_all(&most, goes_on ? &sidecars : &one);
+        if (container_is_sidecar(spec->initcontainers[i])) {
+            quantities_add_all(&sum, &one);
+            quantities_add_all(&sidecars, &one);
+            continue;
+        }
+        // What only the sidecars use is in the sum already.
+        for (size_t k = 0; k < one.len; k++) {
+            const quantities_item_t *beside = quantities_find(&sidecars, one.at[k].name);
+            if (beside && beside->q.nano)
+                quantities_add(&one, beside->name, beside->q, beside->like);
+        }
+        quantities_raise_all(&most, &one);
     }
     quantities_raise_all(&sum, &most);
     return sum;

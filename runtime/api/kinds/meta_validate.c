@@ -81,6 +81,7 @@ static bool takes_any_finalizer(const ProtobufCMessage *obj) {
                                          "apiextensions.k8s.io",
                                          "apiregistration.k8s.io",
                                          "coordination.k8s.io",
+                                         "node.k8s.io",
                                          "policy",
                                          NULL};
     if (obj->descriptor == &custom__object__descriptor) return true;
@@ -90,10 +91,12 @@ static bool takes_any_finalizer(const ProtobufCMessage *obj) {
 
 void warn_of_finalizers(const ProtobufCMessage *obj, const ProtobufCMessage *old, warnings_t *w) {
     const Meta__ObjectMeta *meta = object_meta_read(obj);
+    const Meta__ObjectMeta *was = old ? object_meta_read(old) : NULL;
+    names_t before = names_of(w->arena, was ? was->finalizers : NULL, was ? was->n_finalizers : 0,
+                              NAMES_ARE_ITEMS);
     for (size_t i = 0; i < meta->n_finalizers && w->len < WARNINGS_MAX; i++) {
         const char *name = meta->finalizers[i];
-        if (!is_unqualified(name) || (old && REPEATED_HAS(object_meta_read(old), finalizers, name)))
-            continue;
+        if (!is_unqualified(name) || names_has(&before, name)) continue;
         warnings_add(w,
                      "metadata.finalizers: \"%s\": prefer a domain-qualified finalizer name %sto "
                      "avoid accidental conflicts with other finalizer writers",

@@ -60,10 +60,11 @@ static const char *host_port(arena_t *a, const char *ip, int port) {
 static void list_subset(arena_t *a, cell_list_t *list, const Core__EndpointSubset *subset) {
     for (size_t i = 0; i < subset->n_addresses && !subset->n_ports; i++)
         cell_list_add(list, or_empty(subset->addresses[i]->ip));
-    for (size_t p = 0; p < subset->n_ports; p++)
-        for (size_t i = 0; i < subset->n_addresses; i++)
-            cell_list_add(list,
-                          host_port(a, or_empty(subset->addresses[i]->ip), subset->ports[p]->port));
+    size_t pairs = subset->n_ports * subset->n_addresses, at = 0;
+    for (; at < pairs && list->shown < LISTED_MAX; at++)
+        cell_list_add(list, host_port(a, or_empty(subset->addresses[at % subset->n_addresses]->ip),
+                                      subset->ports[at / subset->n_addresses]->port));
+    list->count += pairs - at;
 }
 
 CELL(endpoints_list, Core__Endpoints) {

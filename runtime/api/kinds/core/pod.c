@@ -142,10 +142,11 @@ CELL(pod_nominated, Core__Pod) { return or_none(o->status ? o->status->nominated
 CELL(pod_gates, Core__Pod) {
     if (!o->spec || !o->spec->n_readinessgates) return "<none>";
     int open = 0;
-    for (size_t i = 0; i < o->spec->n_readinessgates; i++) {
-        const Core__PodCondition *c =
-            pod_condition(o, or_empty(o->spec->readinessgates[i]->conditiontype));
-        open += c && streq(or_empty(c->status), "True");
+    Core__PodCondition **all = o->status ? o->status->conditions : NULL;
+    names_t types = NAMES(a, all, all ? o->status->n_conditions : 0, Core__PodCondition, type);
+    for (size_t i = 0; all && i < o->spec->n_readinessgates; i++) {
+        size_t at = names_find(&types, o->spec->readinessgates[i]->conditiontype);
+        open += at != SIZE_MAX && streq(or_empty(all[at]->status), "True");
     }
     return arena_printf(a, "%d/%zu", open, o->spec->n_readinessgates);
 }

@@ -33,8 +33,7 @@ void ephemeral_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old
         tell_forbidden(e, ROOT, "static pods do not support ephemeral containers");
     for (size_t i = 0; i < before->n_ephemeralcontainers; i++) {
         const char *name = or_empty(ephemeral_as_container(before->ephemeralcontainers[i])->name);
-        size_t at = 0;
-        while (at < spec->n_ephemeralcontainers && !streq(all[at], name)) at++;
+        size_t at = names_find(&names, name);
         bool is_there = at < spec->n_ephemeralcontainers;
         if (is_there &&
             msg_equal(&spec->ephemeralcontainers[at]->base, &before->ephemeralcontainers[i]->base))

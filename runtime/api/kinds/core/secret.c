@@ -9,7 +9,7 @@
 static void merge_string_data(arena_t *arena, Core__Secret *secret) {
     size_t most = secret->n_data + secret->n_stringdata;
     Core__Secret__DataEntry **data = ARENA_ARRAY(arena, Core__Secret__DataEntry *, most + 1);
-    for (size_t i = 0; i < secret->n_data; i++) data[i] = secret->data[i];
+    size_t len = 0, next = 0; // both maps are sorted; so is the merged one
     for (size_t i = 0; i < secret->n_stringdata; i++) {
         const char *key = or_empty(secret->stringdata[i]->key);
         const char *value = or_empty(secret->stringdata[i]->value);
@@ -18,13 +18,16 @@ static void merge_string_data(arena_t *arena, Core__Secret *secret) {
         entry->key = key;
         entry->has_value = true;
         entry->value = (ProtobufCBinaryData){strlen(value), (uint8_t *)arena_strdup(arena, value)};
-        size_t at = 0; // maps are kept sorted and unique
-        while (at < secret->n_data && strcmp(or_empty(data[at]->key), key) < 0) at++;
-        bool replaces = at < secret->n_data && streq(or_empty(data[at]->key), key);
-        if (!replaces) memmove(&data[at + 1], &data[at], (secret->n_data++ - at) * sizeof *data);
-        data[at] = entry;
+        for (; next < secret->n_data; next++) {
+            int order = strcmp(or_empty(secret->data[next]->key), key);
+            if (order > 0) break;
+            if (order < 0) data[len++] = secret->data[next];
+        }
+        data[len++] = entry;
     }
+    while (next < secret->n_data) data[len++] = secret->data[next++];
     secret->data = data;
+    secret->n_data = len;
     secret->n_stringdata = 0;
 }
 

@@ -278,3 +278,22 @@ Test(admission_limits, hold_for_a_pod_that_is_resized)
     rig_destroy(&rig);
     ASSERT_NO_LEAKS();
 }
+
+Test(admission_limits, a_quota_prints_amounts_beyond_64_bits)
+{
+    api_rig_t *rig = rig_new(1);
+    rig_create(rig, "{apiVersion: v1, kind: ResourceQuota, metadata: {name: q}, spec: {hard: "
+                    "{requests.memory: '1'}}}");
+    set_status(
+        rig, "v1", "ResourceQuota", "q",
+        "{\"status\":{\"hard\":{\"requests.memory\":\"1\"},\"used\":{\"requests.memory\":\"0\"}}}");
+    cr_expect_str_eq(
+        rig_create(rig,
+                   "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: "
+                   "a, image: i, resources: {requests: {memory: 9E}}}, {name: b, image: i, "
+                   "resources: {requests: {memory: 9E}}}]}}"),
+        "pods \"a\" is forbidden: exceeded quota: q, requested: requests.memory=18E, used: "
+        "requests.memory=0, limited: requests.memory=1");
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}

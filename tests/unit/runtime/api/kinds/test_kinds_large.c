@@ -1,8 +1,10 @@
 // Lists as long as a stranger can send them: no kind's work grows with the square of their length.
 #include "k8s/core_v1.pb-c.h"
 #include "k8s/discovery_v1.pb-c.h"
+#include "runtime/api/helpers/quantities.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/fill.h"
+#include "runtime/base/budget.h"
 #include "runtime/base/clock.h"
 #include "support/leaks.h"
 
@@ -170,6 +172,60 @@ Test(kinds_large, labels_of_a_template_are_taken_at_once)
     k->defaults(&arena, obj);
     cr_assert_lt(clock_monotonic_ms() - start_ms, PATIENCE_MS);
     cr_assert_eq(object_meta(&arena, obj)->n_labels, MANY);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+// The resources of the second container sort before those of the first.
+Test(kinds_large, the_resources_of_a_pod_are_added_in_linear_time)
+{
+    arena_t arena = {0};
+    Core__PodSpec *spec = MSG_NEW(&arena, Core__PodSpec, core__pod_spec__descriptor);
+    Core__Container *containers[2];
+    for (size_t i = 0; i < LENGTH_OF(containers); i++) {
+        containers[i] = pod_with_container(&arena)->spec->containers[0];
+        fill_list(&arena, containers[i]->resources, "requests", "key", i ? "a" : "b");
+    }
+    spec->containers = containers;
+    spec->n_containers = LENGTH_OF(containers);
+    int64_t steps = budget_left.steps;
+    cr_expect_eq(pod_requests(&arena, spec).len, 2 * MANY);
+    cr_expect_lt(steps - budget_left.steps, 1000 * MANY);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(kinds_large, string_data_is_merged_into_the_data_of_a_secret)
+{
+    arena_t arena = {0};
+    Core__Secret *secret = MSG_NEW(&arena, Core__Secret, core__secret__descriptor);
+    fill_list(&arena, secret, "data", "key", "k");
+    fill_list(&arena, secret, "stringData", "key", "k");
+    secret->stringdata[0]->key = "a";
+    secret->stringdata[1]->value = "new";
+    secret_kind.defaults(&arena, &secret->base);
+    cr_assert_eq(secret->n_data, MANY + 1);
+    cr_expect_str_eq(secret->data[1]->key, "k000000");
+    cr_expect_eq(secret->data[2]->value.len, strlen("new"));
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(kinds_large, the_cell_of_endpoints_prints_only_the_first_pairs)
+{
+    arena_t arena = {0};
+    Core__Endpoints *endpoints = MSG_NEW(&arena, Core__Endpoints, core__endpoints__descriptor);
+    Core__EndpointSubset *subset =
+        MSG_NEW(&arena, Core__EndpointSubset, core__endpoint_subset__descriptor);
+    endpoints->subsets = &subset;
+    endpoints->n_subsets = 1;
+    fill_list(&arena, subset, "addresses", "ip", "a");
+    fill_list(&arena, subset, "ports", "name", "p");
+    subset->n_addresses = subset->n_ports = 1000;
+    int64_t steps = budget_left.steps;
+    cr_expect_str_eq(endpoints_kind.columns[1].cell(&arena, &endpoints->base, 0),
+                     "a000000:0,a000001:0,a000002:0 + 999997 more...");
+    cr_expect_lt(steps - budget_left.steps, 1000 * 1000);
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
