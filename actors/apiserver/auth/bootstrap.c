@@ -1,5 +1,6 @@
 #include "actors/apiserver/auth/bootstrap.h"
 #include "actors/apiserver/auth/rights.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/base/text.h"
 
 #define RBAC_GROUP      "rbac.authorization.k8s.io"
@@ -163,6 +164,28 @@ static bool add_rules(arena_t *arena, Rbac__PolicyRule *const *wanted, size_t wa
     return true;
 }
 
+// Earlier releases let `edit` and `admin` write Endpoints. With that right a team can lead its own
+// Service to the pods of other teams.
+static bool remove_endpoints(Rbac__ClusterRole *role) {
+    if (!streq(or_empty(role->metadata->name), "system:aggregate-to-edit")) return false;
+    bool has_changed = false;
+    size_t rules_len = 0;
+    for (size_t i = 0; i < role->n_rules; i++) {
+        Rbac__PolicyRule *rule = role->rules[i];
+        bool has_it =
+            REPEATED_HAS(rule, apigroups, "") && REPEATED_HAS(rule, resources, "endpoints");
+        size_t kept = 0;
+        for (size_t k = 0; has_it && k < rule->n_resources; k++)
+            if (!streq(rule->resources[k], "endpoints"))
+                rule->resources[kept++] = rule->resources[k];
+        if (has_it) rule->n_resources = kept;
+        if (!has_it || kept) role->rules[rules_len++] = rule;
+        has_changed |= has_it;
+    }
+    role->n_rules = rules_len;
+    return has_changed;
+}
+
 static bool add_subjects(arena_t *arena, const Rbac__RoleBinding *wanted, Rbac__RoleBinding *obj) {
     size_t before = obj->n_subjects;
     Rbac__Subject **all =
@@ -210,6 +233,7 @@ ProtobufCMessage *bootstrap_repair(arena_t *arena, const kind_t *k, const Protob
             role->aggregationrule = want->aggregationrule;
             has_changed = true;
         }
+        has_changed |= remove_endpoints(role);
         has_changed |= add_rules(arena, want->rules, want->n_rules, &role->rules, &role->n_rules);
     } else {
         const Rbac__RoleBinding *want = (const Rbac__RoleBinding *)wanted;

@@ -1,7 +1,8 @@
 // bootstrap - the roles and bindings that every Kubernetes cluster has from its start.
 //
 // Tables of rows (bootstrap_rows.c) become objects. An object that exists is repaired: rules and
-// subjects that it lacks are added, what others added stays. The annotation
+// subjects that it lacks are added, what others added stays. Only the right of `edit` to write
+// Endpoints, which earlier releases gave, is removed. The annotation
 // rbac.authorization.kubernetes.io/autoupdate: "false" keeps an object as it is.
 #pragma once
 #include "runtime/api/kinds.h"

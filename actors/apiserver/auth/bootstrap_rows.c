@@ -1,4 +1,4 @@
-// The roles and bindings of Kubernetes 1.33, as facts; those for resource.k8s.io are of 1.35.
+// The roles and bindings of Kubernetes 1.34, as facts; those for resource.k8s.io are of 1.35.
 #include "actors/apiserver/auth/bootstrap.h"
 
 #define READ   "get list watch"
@@ -28,7 +28,7 @@ const bootstrap_row_t bootstrap_cluster_roles[] = {
     MAY(CHANGE, "core", "pods pods/attach pods/exec pods/portforward pods/proxy"),
     MAY("create", "core", "pods/eviction"),
     MAY(CHANGE, "core",
-        "configmaps endpoints events persistentvolumeclaims replicationcontrollers "
+        "configmaps events persistentvolumeclaims replicationcontrollers "
         "replicationcontrollers/scale secrets serviceaccounts services services/proxy"),
     MAY("create", "core", "serviceaccounts/token"),
     MAY(CHANGE, "apps",
@@ -129,6 +129,9 @@ const bootstrap_row_t bootstrap_cluster_roles[] = {
     MAY(READ, "core", "namespaces"),
     MAY(READ, "storage.k8s.io", "csidrivers"),
     MAY(READ, "storage.k8s.io", "csistoragecapacities"),
+    MAY(READ, "resource.k8s.io", "deviceclasses resourceslices"),
+    MAY("get list patch update watch", "resource.k8s.io", "resourceclaims resourceclaims/status"),
+    MAY("update", "core", "pods/finalizers"),
     {.role = "system:kubelet-api-admin"},
     MAY(READ, "core", "nodes"),
     MAY("proxy", "core", "nodes"),
@@ -136,6 +139,7 @@ const bootstrap_row_t bootstrap_cluster_roles[] = {
     MAY("*", "core", "nodes/configz nodes/healthz nodes/pods"),
     {.role = "system:monitoring"},
     PATHS("get", "/healthz /healthz/* /livez /livez/* /metrics /metrics/slis /readyz /readyz/*"),
+    MAY("get", "core", "nodes/metrics"),
     {.role = "system:node"},
     MAY("create", "authentication.k8s.io", "tokenreviews"),
     MAY("create", "authorization.k8s.io", "localsubjectaccessreviews subjectaccessreviews"),
@@ -159,6 +163,9 @@ const bootstrap_row_t bootstrap_cluster_roles[] = {
     MAY(READ, "storage.k8s.io", "csidrivers"),
     MAY("create delete get patch update", "storage.k8s.io", "csinodes"),
     MAY(READ, "node.k8s.io", "runtimeclasses"),
+    MAY("get", "core", "serviceaccounts"),
+    MAY("get", "resource.k8s.io", "resourceclaims"),
+    MAY("deletecollection", "resource.k8s.io", "resourceslices"),
     {.role = "system:node-bootstrapper"},
     MAY("create get list watch", "certificates.k8s.io", "certificatesigningrequests"),
     {.role = "system:node-problem-detector"},
@@ -255,14 +262,12 @@ const bootstrap_row_t bootstrap_controller_roles[] = {
     MAY(READ, "core", "nodes pods services"),
     MAY("update", "core", "services/finalizers"),
     MAY("create delete get list update watch", "discovery.k8s.io", "endpointslices"),
-    MAY("create", "discovery.k8s.io", "endpointslices/restricted"),
     MAY(WRITE, "core events.k8s.io", "events"),
     {.role = "system:controller:endpointslicemirroring-controller"},
     MAY(READ, "core", "endpoints services"),
     MAY("update", "core", "services/finalizers"),
     MAY("update", "core", "endpoints/finalizers"),
     MAY("create delete get list update watch", "discovery.k8s.io", "endpointslices"),
-    MAY("create", "discovery.k8s.io", "endpointslices/restricted"),
     MAY(WRITE, "core events.k8s.io", "events"),
     {.role = "system:controller:ephemeral-volume-controller"},
     MAY(READ, "core", "pods"),
@@ -360,8 +365,12 @@ const bootstrap_row_t bootstrap_controller_roles[] = {
     {.role = "system:controller:service-account-controller"},
     MAY("create", "core", "serviceaccounts"),
     MAY(WRITE, "core events.k8s.io", "events"),
-    {.role = "system:controller:service-ca-cert-publisher"},
-    MAY("create update", "core", "configmaps"),
+    {.role = "system:controller:resource-claim-controller"},
+    MAY(READ, "core", "pods"),
+    MAY("update", "core", "pods/finalizers"),
+    MAY("patch update", "core", "pods/status"),
+    MAY("create delete get list patch update watch", "resource.k8s.io", "resourceclaims"),
+    MAY("patch update", "resource.k8s.io", "resourceclaims/status"),
     MAY(WRITE, "core events.k8s.io", "events"),
     {.role = "system:controller:service-cidrs-controller"},
     MAY("get list patch update watch", "networking.k8s.io", "servicecidrs"),

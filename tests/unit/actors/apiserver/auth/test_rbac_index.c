@@ -109,3 +109,27 @@ Test(rbac_index, a_default_role_gets_back_what_it_lacks)
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(rbac_index, edit_loses_the_right_to_write_endpoints)
+{
+    arena_t arena = {0};
+    const kind_t *k;
+    ProtobufCMessage *wanted;
+    bootstrap_cursor_t at = {0};
+    do wanted = bootstrap_next(&arena, &at, &k);
+    while (!streq(object_meta_read(wanted)->name, "system:aggregate-to-edit"));
+    ProtobufCMessage *old =
+        valid_object(&arena, API
+                     "kind: ClusterRole\n"
+                     "metadata: {name: 'system:aggregate-to-edit'}\n"
+                     "rules: [{apiGroups: [''], resources: [endpoints, own], verbs: [create]}]\n");
+    const Rbac__ClusterRole *now =
+        (const Rbac__ClusterRole *)bootstrap_repair(&arena, k, wanted, old);
+    policy_right_t right = {.verb = "create", .group = "", .resource = "endpoints"};
+    cr_expect_not(rights_cover(&arena, now->rules, now->n_rules, &right));
+    right.resource = "own";
+    cr_expect(rights_cover(&arena, now->rules, now->n_rules, &right));
+    cr_expect_null(bootstrap_repair(&arena, k, wanted, &now->base));
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
