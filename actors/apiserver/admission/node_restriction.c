@@ -1,12 +1,15 @@
 // node_restriction - limits what a node may write, so that a node that was taken over can neither
 // attract the pods of other nodes nor get more than the tokens that its own pods ask for.
 #include "actors/apiserver/admission/plugins.h"
+#include "actors/apiserver/auth/node_uses.h"
 #include "k8s/certificates_v1.pb-c.h"
+#include "k8s/resource_v1.pb-c.h"
 #include "k8s/storage_v1.pb-c.h"
 #include "runtime/api/check.h"
 #include "runtime/api/helpers/machines.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/volumes.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/crypto/pkcs10.h"
 
 #define MIRROR_ANNOTATION "kubernetes.io/config.mirror"
@@ -21,7 +24,11 @@ static const char *pod_refusal(const deciding_t *d) {
     arena_t *arena = d->arena;
     const ProtobufCMessage *obj = d->obj, *old = d->old;
     const char *node = d->r->who.node;
-    if (old && streq(pod_node(old), node)) return NULL;
+    if (old && streq(pod_node(old), node))
+        return REPEATED_EQUAL(object_meta_read(obj), object_meta_read(old), labels)
+                   ? NULL
+                   : arena_printf(arena, "node \"%s\" cannot update labels through pod status",
+                                  node);
     if (old)
         return arena_printf(arena, "node \"%s\" can only %s pods with spec.nodeName set to itself",
                             node, d->change == CHANGE_DELETE ? "delete" : "update");
@@ -35,32 +42,33 @@ static const char *pod_refusal(const deciding_t *d) {
                             "node \"%s\" can only create pods with spec.nodeName set to itself",
                             node);
     const Meta__ObjectMeta *meta = object_meta_read(obj);
+    bool is_owned = meta->n_ownerreferences || !d->r->who.is_client; // Troupe's kubelets set none
     for (size_t i = 0; i < meta->n_ownerreferences; i++)
-        if (!streq(or_empty(meta->ownerreferences[i]->kind), "Node") ||
-            !streq(or_empty(meta->ownerreferences[i]->name), node))
-            return arena_printf(
-                arena, "node \"%s\" can only create pods with an owner reference set to itself",
-                node);
+        is_owned &= streq(or_empty(meta->ownerreferences[i]->kind), "Node") &&
+                    streq(or_empty(meta->ownerreferences[i]->name), node);
+    if (!is_owned)
+        return arena_printf(
+            arena, "node \"%s\" can only create pods with an owner reference set to itself", node);
+    static const char *const plurals[] = {"serviceaccounts", "secrets", "configmaps",
+                                          "persistentvolumeclaims", "resourceclaims"};
+    for (size_t i = 0; d->r->who.is_client && i < LENGTH_OF(plurals); i++)
+        if (node_uses_pod_names((const Core__Pod *)obj, plurals[i]))
+            return arena_printf(arena, "node \"%s\" can not create pods that reference %s", node,
+                                plurals[i]);
     return NULL;
 }
 
 // ---- volumes ------------------------------------------------------------------------------------
-static bool has_item(const char *const *at, size_t len, const char *item) {
-    for (size_t i = 0; i < len; i++)
-        if (streq(at[i], item)) return true;
-    return false;
-}
-
 // A node may only remove the finalizer of a deleted volume whose folder it has removed.
 static const char *volume_refusal(const deciding_t *d) {
     ProtobufCMessage *was = object_shallow(d->arena, d->old),
                      *is = object_shallow(d->arena, d->obj);
     Meta__ObjectMeta *before = arena_dup(d->arena, object_meta_read(d->old), sizeof *before);
     Meta__ObjectMeta *now = arena_dup(d->arena, object_meta_read(d->obj), sizeof *now);
+    names_t kept = names_of(d->arena, now->finalizers, now->n_finalizers, NAMES_ARE_ITEMS);
     bool is_deleted = before->deletiontimestamp != NULL;
     for (size_t i = 0; i < before->n_finalizers; i++)
-        if (!streq(before->finalizers[i], LOCAL_PATH) &&
-            !has_item(now->finalizers, now->n_finalizers, before->finalizers[i]))
+        if (!streq(before->finalizers[i], LOCAL_PATH) && !names_has(&kept, before->finalizers[i]))
             is_deleted = false;
     before->n_finalizers = now->n_finalizers = 0;
     ((Core__PersistentVolume *)was)->metadata = before;
@@ -70,6 +78,39 @@ static const char *volume_refusal(const deciding_t *d) {
                         "node \"%s\" can only remove the finalizer \"" LOCAL_PATH
                         "\" of a deleted volume",
                         d->r->who.node);
+}
+
+// A node reports how far it has resized a volume, and nothing else.
+static const char *claim_refusal(const deciding_t *d) {
+    const Core__PersistentVolumeClaim *claims[] = {(const void *)d->old, (const void *)d->obj};
+    Core__PersistentVolumeClaim rest[2];
+    Meta__ObjectMeta meta[2];
+    Core__PersistentVolumeClaimStatus status[2];
+    for (size_t i = 0; i < LENGTH_OF(claims); i++) {
+        rest[i] = *claims[i];
+        meta[i] = *object_meta_read(&claims[i]->base);
+        meta[i].n_managedfields = 0;
+        status[i] =
+            claims[i]->status
+                ? *claims[i]->status
+                : (Core__PersistentVolumeClaimStatus)CORE__PERSISTENT_VOLUME_CLAIM_STATUS__INIT;
+        status[i].n_capacity = status[i].n_conditions = 0;
+        status[i].n_allocatedresources = status[i].n_allocatedresourcestatuses = 0;
+        rest[i].metadata = &meta[i];
+        rest[i].status = &status[i];
+    }
+    if (msg_equal(&rest[0].base, &rest[1].base)) return NULL;
+    return arena_printf(d->arena,
+                        "node \"%s\" is not allowed to update fields other than status.quantity "
+                        "and status.conditions",
+                        d->r->who.node);
+}
+
+// ---- devices ------------------------------------------------------------------------------------
+static const char *slice_refusal(const deciding_t *d) {
+    const Resource__ResourceSliceSpec *spec = ((const Resource__ResourceSlice *)d->obj)->spec;
+    if (spec && streq(or_empty(spec->nodename), d->r->who.node)) return NULL;
+    return "can only write a ResourceSlice with the same NodeName as the requesting node";
 }
 
 // ---- the Node object ----------------------------------------------------------------------------
@@ -199,6 +240,15 @@ static const char *signing_refusal(const deciding_t *d) {
     return arena_printf(d->arena, "can only create a node CSR with CN=%s", d->r->who.user);
 }
 
+static const char *other_name_refusal(const deciding_t *d) {
+    const request_t *r = d->r;
+    if (r->stored == &node_kind)
+        return arena_printf(d->arena, "node \"%s\" is not allowed to modify node \"%s\"",
+                            r->who.node, r->name);
+    return arena_printf(d->arena, "can only access %s with the same name as the requesting node",
+                        r->stored == &lease_kind ? "node lease" : r->stored->name);
+}
+
 bool node_restriction_validate(deciding_t *d) {
     const request_t *r = d->r;
     if (identity_is_role(&r->who, "dns") && r->verb == VERB_CREATE && streq(r->ns, "kube-system") &&
@@ -208,11 +258,13 @@ bool node_restriction_validate(deciding_t *d) {
     const char *why = NULL;
     if (r->stored == &pod_kind) why = pod_refusal(d);
     if (r->stored == &persistentvolume_kind) why = volume_refusal(d);
+    if (r->stored == &persistentvolumeclaim_kind && d->change == CHANGE_STATUS)
+        why = claim_refusal(d);
+    if (r->stored == &resourceslice_kind) why = slice_refusal(d);
     if (r->stored == &node_kind) why = own_node_refusal(d);
     if (r->stored == &certificatesigningrequest_kind) why = signing_refusal(d);
     if ((r->stored->strategy & STRATEGY_NAMED_BY_NODE) && !streq(r->name, r->who.node))
-        why = arena_printf(d->arena, "node \"%s\" is not allowed to modify %s \"%s\"", r->who.node,
-                           r->stored->singular, r->name);
+        why = other_name_refusal(d);
     return !why || plugin_forbid(d, why);
 }
 

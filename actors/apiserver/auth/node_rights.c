@@ -3,7 +3,7 @@
 #include "runtime/base/text.h"
 
 static const char unrelated[] = "no relationship found between node and this object";
-static const char other_node[] = "a node can only read its own Node object";
+static const char other_node[] = "it is another node";
 
 // ---- rules that need no object ------------------------------------------------------------------
 RULES(node_rules) = {
@@ -12,7 +12,7 @@ RULES(node_rules) = {
     RULE(MAY("create", "delete"), GROUP(""), ON("pods")), // mirror pods; the end of a deletion
     RULE(MAY("update", "patch"), GROUP(""), ON("pods/status")),
     RULE(MAY("create"), GROUP(""), ON("pods/eviction")),
-    RULE(MAY(WRITE), GROUP("", "events.k8s.io"), ON("events")),
+    RULE(MAY(WRITE), GROUP(""), ON("events")),
     RULE(MAY(READ), GROUP("node.k8s.io"), ON("runtimeclasses")),
     RULE(MAY(READ), GROUP("storage.k8s.io"), ON("csidrivers")),
     RULE(MAY("create"), GROUP("authentication.k8s.io"), ON("tokenreviews")),
@@ -25,14 +25,11 @@ RULES(node_rules) = {
 RULES(own_rules) = {
     RULE(MAY(WRITE), GROUP(""), ON("nodes")),
     RULE(MAY("update", "patch"), GROUP(""), ON("nodes/status")),
-    RULE(MAY("get", WRITE, "delete"), GROUP("storage.k8s.io"), ON("csinodes")),
-};
-RULES(lease_rules) = {
-    RULE(MAY("get", WRITE, "delete"), GROUP("coordination.k8s.io"), ON("leases")),
 };
 // A kubelet of this program removes the folders of deleted volumes, and then their finalizer.
 RULES(part_rules) = {
     RULE(MAY(READ, "patch"), GROUP(""), ON("persistentvolumes")),
+    RULE(MAY(WRITE), GROUP("events.k8s.io"), ON("events")),
 };
 
 #define ALLOWS(rules) rights_rules_allow(rules, LENGTH_OF(rules), what)
@@ -71,17 +68,64 @@ static const char *refuse_account(const access_t *what) {
                : "can only create token subresource of serviceaccount";
 }
 
-// Kinds of which a node may touch only what its pods use.
+static const char *refuse_claim(const access_t *what) {
+    if (!streq(or_empty(what->subresource), "status")) return refuse_get(what);
+    bool is_write = streq(what->verb, "update") || streq(what->verb, "patch");
+    return is_write ? NULL : "can only get/update/patch this type";
+}
+
+// Kinds of which a node may touch only what it or its pods use.
 static const struct {
-    const char *plural;
+    const char *group, *plural;
     const char *(*refuse)(const access_t *what); // before the object is looked at
 } used_kinds[] = {
-    {"secrets", refuse_read},
-    {"configmaps", refuse_read},
-    {"persistentvolumeclaims", refuse_get},
-    {"persistentvolumes", refuse_get},
-    {"serviceaccounts", refuse_account},
+    {"", "secrets", refuse_read},
+    {"", "configmaps", refuse_read},
+    {"", "persistentvolumeclaims", refuse_claim},
+    {"", "persistentvolumes", refuse_get},
+    {"", "serviceaccounts", refuse_account},
+    {"resource.k8s.io", "resourceclaims", refuse_get},
+    {"storage.k8s.io", "volumeattachments", refuse_get},
 };
+
+// ---- objects of the node itself -----------------------------------------------------------------
+static bool is_about(const access_t *what, const char *group, const char *plural) {
+    return streq(what->plural, plural) && streq(or_empty(what->group), group);
+}
+
+static bool is_for_one(const char *verb) {
+    return kind_has_word("get create update patch delete", verb);
+}
+
+// What is created has its name in the object: admission checks that.
+static bool is_own(const char *node, const access_t *what) {
+    return is_empty(what->name) || streq(what->name, node);
+}
+
+static const char *check_lease(const char *node, const access_t *what) {
+    if (!is_for_one(what->verb))
+        return "can only get, create, update, patch, or delete a node lease";
+    if (!streq(or_empty(what->ns), "kube-node-lease"))
+        return "can only access leases in the \"kube-node-lease\" system namespace";
+    return is_own(node, what)
+               ? NULL
+               : "can only access node lease with the same name as the requesting node";
+}
+
+static const char *check_csi_node(const char *node, const access_t *what) {
+    if (!is_for_one(what->verb)) return "can only get, create, update, patch, or delete a CSINode";
+    return is_own(node, what) ? NULL
+                              : "can only access CSINode with the same name as the requesting node";
+}
+
+// Admission checks the node of a new slice.
+static const char *check_slice(const node_uses_t *nodes, const char *node, const access_t *what) {
+    if (streq(what->verb, "create")) return NULL;
+    if (is_for_one(what->verb)) return check_use(nodes, node, what);
+    return streq(or_empty(what->on_node), node)
+               ? NULL
+               : "can only list/watch/deletecollection resourceslices with nodeName field selector";
+}
 
 // ---- pods and nodes -----------------------------------------------------------------------------
 static const char *check_pod_read(const node_uses_t *nodes, const char *node,
@@ -101,22 +145,29 @@ const char *node_refusal(const node_uses_t *nodes, const identity_t *who, const 
         if (streq(what->plural, "nodes"))
             return streq(or_empty(what->name), who->node) ? NULL : other_node;
     }
-    // What is created has its name in the object: admission looks at that.
-    bool is_own = is_empty(what->name) || streq(what->name, who->node);
-    if (is_own && ALLOWS(own_rules)) return NULL;
-    if (is_own && ALLOWS(lease_rules) && streq(or_empty(what->ns), "kube-node-lease")) return NULL;
+    if (is_own(who->node, what) && ALLOWS(own_rules)) return NULL;
+    if (is_empty(what->subresource)) {
+        if (is_about(what, "coordination.k8s.io", "leases")) return check_lease(who->node, what);
+        if (is_about(what, "storage.k8s.io", "csinodes")) return check_csi_node(who->node, what);
+        if (is_about(what, "resource.k8s.io", "resourceslices"))
+            return check_slice(nodes, who->node, what);
+    }
     if (!who->is_client && ALLOWS(part_rules)) return NULL;
-    for (size_t i = 0; is_empty(what->group) && i < LENGTH_OF(used_kinds); i++) {
-        if (!streq(used_kinds[i].plural, what->plural)) continue;
+    for (size_t i = 0; i < LENGTH_OF(used_kinds); i++) {
+        if (!is_about(what, used_kinds[i].group, used_kinds[i].plural)) continue;
         const char *why = used_kinds[i].refuse(what);
         return why ? why : check_use(nodes, who->node, what);
     }
     return "";
 }
 
-const char *node_why_text(arena_t *arena, const identity_t *who, const char *why) {
-    return why != unrelated
-               ? why
-               : arena_printf(arena, "no relationship found between node '%s' and this object",
-                              who->node);
+const char *node_why_text(arena_t *arena, const identity_t *who, const access_t *what,
+                          const char *why) {
+    if (why == unrelated)
+        return arena_printf(arena, "no relationship found between node '%s' and this object",
+                            who->node);
+    if (why != other_node) return why;
+    return arena_printf(arena, "node '%s' cannot read %s, only its own Node object", who->node,
+                        is_empty(what->name) ? "all nodes"
+                                             : arena_printf(arena, "'%s'", what->name));
 }

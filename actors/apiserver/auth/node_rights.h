@@ -13,4 +13,5 @@
 // NULL: allowed. Else the reason, which may be "".
 const char *node_refusal(const node_uses_t *nodes, const identity_t *who, const access_t *what);
 // A reason with the node's name filled in.
-const char *node_why_text(arena_t *arena, const identity_t *who, const char *why);
+const char *node_why_text(arena_t *arena, const identity_t *who, const access_t *what,
+                          const char *why);

@@ -1,6 +1,7 @@
 #include "actors/apiserver/auth/node_uses.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/volumes.h"
+#include "runtime/api/message/fill.h"
 #include "runtime/api/message/packed.h"
 #include "runtime/base/text.h"
 
@@ -76,6 +77,23 @@ static void use_all(uses_t *u, const Core__Pod *pod) {
     for (size_t i = 0; i < spec->n_volumes; i++) use_volume(u, pod, spec->volumes[i]);
     for (size_t i = 0; i < spec->n_imagepullsecrets; i++)
         use(u, SECRETS, name_of(spec->imagepullsecrets[i]));
+    for (size_t i = 0; i < spec->n_resourceclaims; i++)
+        use(u, "resourceclaims", spec->resourceclaims[i]->resourceclaimname);
+}
+
+static void uses_done(uses_t *u) {
+    map_done(&u->names);
+    arena_done(&u->arena);
+}
+
+bool node_uses_pod_names(const Core__Pod *pod, const char *plural) {
+    uses_t u CLEANUP(uses_done) = {.ns = ""};
+    if (pod->spec) use_all(&u, pod);
+    size_t at = 0;
+    const char *key;
+    while (map_next(&u.names, &at, &key, NULL))
+        if (has_prefix(key, plural) && key[strlen(plural)] == '/') return true;
+    return false;
 }
 
 // ---- pods ---------------------------------------------------------------------------------------
@@ -107,8 +125,7 @@ static void count_pod(node_uses_t *x, const cached_t *cached, int by) {
     use(&u, "pods", cached->name);
     if (pod->spec && !pod_is_mirror(&pod->base)) use_all(&u, pod);
     if (map_len(&u.names)) count_uses(x, cached->indexed, &u.names, by);
-    map_done(&u.names);
-    arena_done(&u.arena);
+    uses_done(&u);
 }
 
 static bool has_same_spec(const cached_t *was, const cached_t *now) {
@@ -131,10 +148,25 @@ static void set_volume(node_uses_t *x, const cached_t *was, const cached_t *now)
     arena_done(&arena);
 }
 
+// ---- objects that name their node ---------------------------------------------------------------
+static void count_owned(node_uses_t *x, const cached_t *cached, int by) {
+    if (!cached) return;
+    uses_t u = {.ns = ""};
+    const void *spec = field_message(cached_object(&u.arena, cached), "spec");
+    const char *node = spec ? field_str(spec, "nodeName") : "";
+    use(&u, cached->kind->plural, cached->name);
+    if (*node) count_uses(x, node, &u.names, by);
+    uses_done(&u);
+}
+
 // ---- the index ----------------------------------------------------------------------------------
 void node_uses_change(node_uses_t *x, const cached_t *was, const cached_t *now) {
     const kind_t *k = (now ? now : was)->kind;
     if (k == &persistentvolume_kind) set_volume(x, was, now);
+    if (k == &volumeattachment_kind || k == &resourceslice_kind) {
+        count_owned(x, now, 1);
+        count_owned(x, was, -1);
+    }
     if (k != &pod_kind || has_same_spec(was, now)) return;
     count_pod(x, now, 1);
     count_pod(x, was, -1);

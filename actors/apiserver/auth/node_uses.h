@@ -2,6 +2,7 @@
 //
 //     Pod on node n1 ──► n1: "secrets/default/db" 2, "serviceaccounts/default/default" 5, …
 //     PersistentVolume ──► the claim that it is for
+//     VolumeAttachment, ResourceSlice ──► the node that it names
 //
 // Node authorization asks it (node_rights.h), so a kubelet reads only what its pods need. The index
 // follows the cache. A pod costs it time when it is bound, when it is deleted, and when its spec
@@ -9,6 +10,7 @@
 // rights, since nodes make them.
 #pragma once
 #include "actors/apiserver/cache/cache.h"
+#include "k8s/core_v1.pb-c.h"
 
 typedef struct {
     map_t nodes;   // name -> map_t *: "PLURAL/NAMESPACE/NAME" -> int *: pods
@@ -22,3 +24,5 @@ void node_uses_done(node_uses_t *x); // empty again
 bool node_uses_object(const node_uses_t *x, const char *node, const char *plural, const char *ns,
                       const char *name);
 bool node_uses_volume(const node_uses_t *x, const char *node, const char *volume);
+// Returns whether the pod names an object of this resource, such as "secrets".
+bool node_uses_pod_names(const Core__Pod *pod, const char *plural);

@@ -1,6 +1,7 @@
 #include "actors/apiserver/auth/rights.h"
 #include "actors/apiserver/auth/node_rights.h"
 #include "actors/apiserver/auth/rule_words.h"
+#include "runtime/api/check.h"
 #include "runtime/base/text.h"
 
 // ---- the rules of the cluster's own parts -------------------------------------------------------
@@ -82,7 +83,7 @@ static const struct {
     const char *role, *user, *group;
     bool is_elected;
 } users[] = {
-    // The person at the keyboard; and, inside a process of tests only, the test's hand.
+    // The person at the keyboard; and a test in this process. No topology can start that role.
     {"cli", "kubernetes-admin", GROUP_MASTERS, false},
     {"test", "kubernetes-admin", GROUP_MASTERS, false},
     // The API server itself: first objects, the Lease objects of elections.
@@ -120,7 +121,7 @@ identity_t rights_identify(arena_t *arena, const char *from, const char *princip
         group = GROUP_NODES;
     }
     for (size_t i = 0; i < LENGTH_OF(users); i++) {
-        if (!streq(users[i].role, who.role)) continue;
+        if (!streq(users[i].role, who.role) || (principal && streq(who.role, "test"))) continue;
         who.user = users[i].user;
         who.is_elected = users[i].is_elected;
         group = users[i].group;
@@ -149,24 +150,23 @@ static void check_part(impersonation_t *i, access_t what) {
     if (!i->refused) i->refused = rights_check(i->arena, i->rights, i->peer, &what);
 }
 
-// A service account is a resource of its own: "system:serviceaccount:NAMESPACE:NAME".
+// A service account is a resource of its own: "system:serviceaccount:NAMESPACE:NAME". With
+// names that no account can have, it is an ordinary user.
 static access_t user_access(arena_t *arena, const char *user) {
     const char *ns = has_prefix(user, USER_ACCOUNT) ? user + strlen(USER_ACCOUNT) : "";
     const char *colon = strchr(ns, ':');
-    if (!colon) return (access_t){.group = "", .plural = "users", .name = user};
-    return (access_t){.group = "",
-                      .plural = "serviceaccounts",
-                      .ns = arena_strndup(arena, ns, (size_t)(colon - ns)),
-                      .name = colon + 1};
+    if (colon) ns = arena_strndup(arena, ns, (size_t)(colon - ns));
+    if (!colon || !rule_holds(rule_dns_label, ns) || !rule_holds(rule_dns_subdomain, colon + 1))
+        return (access_t){.group = "", .plural = "users", .name = user};
+    return (access_t){.group = "", .plural = "serviceaccounts", .ns = ns, .name = colon + 1};
 }
 
 // A service account is in the groups of all accounts, and of those in its namespace.
 static void add_account_groups(arena_t *arena, identity_t *who, const char **groups) {
-    const char *ns = has_prefix(who->user, USER_ACCOUNT) ? who->user + strlen(USER_ACCOUNT) : NULL;
-    if (!ns || who->groups_len) return;
+    const char *ns = who->groups_len ? NULL : user_access(arena, who->user).ns;
+    if (!ns) return;
     groups[who->groups_len++] = "system:serviceaccounts";
-    groups[who->groups_len++] =
-        arena_printf(arena, "system:serviceaccounts:%.*s", (int)strcspn(ns, ":"), ns);
+    groups[who->groups_len++] = arena_printf(arena, "system:serviceaccounts:%s", ns);
 }
 
 static identity_t identity_of(arena_t *arena, const Api__Identity *as, const char *role) {
@@ -258,7 +258,8 @@ Meta__Status *rights_check(arena_t *arena, const rights_t *rights, const identit
                           "the API server is reading the cluster's roles; try again");
     const char *why = rights_refusal(arena, who, what);
     const char *node_why = who->node ? node_refusal(rights->nodes, who, what) : "";
-    if (*node_why) why = arena_printf(arena, "%s: %s", why, node_why_text(arena, who, node_why));
+    if (*node_why)
+        why = arena_printf(arena, "%s: %s", why, node_why_text(arena, who, what, node_why));
     if (!what->path) return status_forbidden(arena, what->group, what->plural, what->name, why);
     Meta__Status *status =
         status_new(arena, 403, "Forbidden", arena_printf(arena, "forbidden: %s", why));

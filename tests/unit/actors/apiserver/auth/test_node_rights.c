@@ -58,7 +58,7 @@ static const char *may(arena_t *arena, const node_uses_t *x, const char *node, c
                            .ns = streq(resource, "persistentvolumes") ? "" : "a",
                            .name = name};
     const char *why = node_refusal(x, &who, &what);
-    return why ? node_why_text(arena, &who, why) : "ok";
+    return why ? node_why_text(arena, &who, &what, why) : "ok";
 }
 
 #define UNRELATED(node) "no relationship found between node '" node "' and this object"
@@ -94,8 +94,10 @@ Test(node_rights, a_node_reads_what_its_pods_use)
         {"get", "pods", "other", UNRELATED("n1")},
         {"list", "pods", "", "can only list/watch pods with spec.nodeName field selector"},
         {"watch", "nodes", "n1", "ok"},
-        {"get", "nodes", "n2", "a node can only read its own Node object"},
-        {"list", "nodes", "", "a node can only read its own Node object"},
+        {"get", "nodes", "n2", "node 'n1' cannot read 'n2', only its own Node object"},
+        {"list", "nodes", "", "node 'n1' cannot read all nodes, only its own Node object"},
+        {"patch", "persistentvolumeclaims/status", "disk", "ok"},
+        {"patch", "persistentvolumeclaims/status", "other", UNRELATED("n1")},
     };
     cache_t c;
     arena_t arena = {0};

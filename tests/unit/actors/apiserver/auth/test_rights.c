@@ -65,6 +65,7 @@ Test(rights, a_part_is_shown_as_kubernetes_names_its_user)
         {"cli/17-ab", "alice", "alice", "system:masters system:authenticated", false},
         {"machines/m1", "part", "system:machines:master", "system:authenticated", false},
         {"machines/n1", "n1", "system:machines", "system:authenticated", false},
+        {"test/t", "part", "system:anonymous", "system:unauthenticated", false},
         {"what/x", NULL, "system:anonymous", "system:unauthenticated", false},
     };
     arena_t arena = {0};
@@ -136,6 +137,8 @@ Test(rights, only_a_peer_that_may_impersonate_asks_for_others)
     node.user = "system:node:n1", node.n_groups = 2;
     node.groups = WORDS("system:nodes", "system:authenticated");
     account.user = "system:serviceaccount:ns:robot";
+    Api__Identity odd = account;
+    odd.user = "system:serviceaccount:ns:x:y";
     const struct {
         const char *from;
         const Api__Identity *as;
@@ -146,6 +149,10 @@ Test(rights, only_a_peer_that_may_impersonate_asks_for_others)
         {"gateway/m1", &account,
          "system:serviceaccount:ns:robot (system:serviceaccounts "
          "system:serviceaccounts:ns system:authenticated) -"},
+        {"gateway/m1", &odd, "system:serviceaccount:ns:x:y (system:authenticated) -"},
+        {"scheduler/m1", &odd,
+         "users \"system:serviceaccount:ns:x:y\" is forbidden: User \"system:kube-scheduler\" "
+         "cannot impersonate resource \"users\" in API group \"\" at the cluster scope"},
         {"gateway/m1", &nobody, "an identity without a user cannot be impersonated"},
         {"gateway/m1", NULL, "system:gateway (system:authenticated) -"},
         {"cli/x", &jane, "jane (dev system:authenticated) -"},
