@@ -1,6 +1,5 @@
 // authorize - has the stages that find the user of a request and ask the API server for its rights.
 #include "actors/gateway/tables.h"
-#include "runtime/api/selector_clause.h"
 
 typedef struct {
     users_t users;
@@ -99,11 +98,7 @@ bool gateway_authorize_body(actor_t *me, gateway_request_t *r) {
     if (r->handler != &objects_route || r->refusal || !r->http->body.len ||
         !translate_reads_body(&r->route, r->verb))
         return true;
-    rest_route_t route = *translate_unalias(&r->arena, &r->route);
-    if (streq(r->verb, "deletecollection"))
-        route.name = or_empty(
-            field_selector_value(&r->arena, http_query(r->http, "fieldSelector"), "metadata.name"));
-    return authorize_route(me, r, &route);
+    return authorize_route(me, r, &r->route);
 }
 
 bool gateway_authorize(actor_t *me, gateway_request_t *r) {

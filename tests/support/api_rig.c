@@ -2,6 +2,7 @@
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_actor.h"
 #include "runtime/api/scheme.h"
+#include "runtime/api/tree/node.h"
 #include <criterion/criterion.h>
 
 // ---- life ---------------------------------------------------------------------------------------
@@ -226,6 +227,27 @@ const char *rig_delete(api_rig_t *rig, const char *api_version, const char *kind
                        const char *name) {
     static const Api__Delete plain = API__DELETE__INIT;
     return rig_delete_with(rig, api_version, kind, ns, name, &plain);
+}
+
+const char *rig_create_below(api_rig_t *rig, const char *kind, const char *name,
+                             const char *subresource, const char *text) {
+    Api__Resource resource = rig_resource(rig, "v1", kind, "default", name);
+    resource.subresource = subresource;
+    const kind_t *body = kind_subresource(kind_find("", "v1", kind), subresource)->body;
+    nodes_t documents;
+    why_t why;
+    cr_assert_eq(node_parse_yaml(&rig->arena, text, strlen(text), CODEC_NODES_MAX, 1, &documents,
+                                 &why),
+                 ERR_OK, "%s", why.text);
+    text_t json = {.arena = &rig->arena};
+    node_write_json(documents.at[0], &json);
+    void *obj;
+    cr_assert_eq(json_read_msg(&rig->arena, body->type, json.at, json.len, true, &obj, &why),
+                 ERR_OK, "%s", why.text);
+    Api__Create create = API__CREATE__INIT;
+    create.resource = &resource;
+    create.object = packed(rig, obj);
+    return rig_ask(rig, &create.base);
 }
 
 const char *rig_bind(api_rig_t *rig, const char *ns, const char *pod, const char *node) {

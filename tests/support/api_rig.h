@@ -52,6 +52,9 @@ const char *rig_delete(api_rig_t *rig, const char *api_version, const char *kind
                        const char *name);
 const char *rig_delete_with(api_rig_t *rig, const char *api_version, const char *kind,
                             const char *ns, const char *name, const Api__Delete *options);
+// Creates a body below an object of the core group in the namespace "default", such as an Eviction.
+const char *rig_create_below(api_rig_t *rig, const char *kind, const char *name,
+                             const char *subresource, const char *text);
 const char *rig_bind(api_rig_t *rig, const char *ns, const char *pod, const char *node);
 // Names of the items, separated by spaces; rig->list is the reply.
 const char *rig_list(api_rig_t *rig, const char *api_version, const char *kind,

@@ -6,9 +6,7 @@
 
 // ---- the change ---------------------------------------------------------------------------------
 bool change_is_internal(const deciding_t *d) {
-    bool is_other_sub = *d->r->sub && !streq(d->r->sub, "status") && !plugin_is_resize(d) &&
-                        d->change != CHANGE_CONNECT;
-    return is_other_sub || d->change == CHANGE_BIND;
+    return *d->r->sub && !d->body_kind && kind_has_word("scale eviction binding", d->r->sub);
 }
 
 static const ProtobufCMessage *in_version(const deciding_t *d, const kind_t *k,
@@ -19,9 +17,15 @@ static const ProtobufCMessage *in_version(const deciding_t *d, const kind_t *k,
 }
 
 view_t view_in(const deciding_t *d, const kind_t *k) {
+    if (d->body_kind) return (view_t){d->body_kind, d->obj, d->old, k};
     bool is_deleted = d->change == CHANGE_DELETE;
     return (view_t){k, is_deleted ? NULL : in_version(d, k, d->obj),
-                    in_version(d, k, is_deleted ? d->obj : d->old)};
+                    in_version(d, k, is_deleted ? d->obj : d->old), k};
+}
+
+change_resource_t change_resource(const deciding_t *d, const kind_t *k) {
+    return d->r->via_bindings ? (change_resource_t){binding_kind.plural, ""}
+                              : (change_resource_t){k->plural, d->r->sub};
 }
 
 // ---- rules --------------------------------------------------------------------------------------
@@ -49,8 +53,9 @@ bool rule_matches(const deciding_t *d, const kind_t *k, const admission_rule_t *
         return false;
     const char *scope = or_empty(rule->scope);
     if (*scope && !streq(scope, "*") && streq(scope, "Namespaced") != k->namespaced) return false;
+    change_resource_t resource = change_resource(d, k);
     for (size_t i = 0; i < rule->n_resources; i++)
-        if (names_resource(rule->resources[i], k->plural, d->r->sub)) return true;
+        if (names_resource(rule->resources[i], resource.plural, resource.sub)) return true;
     return false;
 }
 
@@ -97,7 +102,7 @@ static cel_value_t of_object(arena_t *arena, const kind_t *k, const ProtobufCMes
 }
 
 void about_change(const deciding_t *d, const view_t *view, cel_value_t ret[ABOUT_LEN]) {
-    const text_t *json = webhook_review_about(d, view->kind);
+    const text_t *json = webhook_review_about(d, view);
     node_t *request = NULL;
     why_t why;
     err_t err = node_parse_json(d->arena, json->at, json->len, CODEC_NODES_MAX, &request, &why);

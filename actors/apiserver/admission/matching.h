@@ -9,10 +9,18 @@
 typedef struct {
     const kind_t *kind;
     const ProtobufCMessage *obj, *old;
+    const kind_t *resource; // differs from `kind` for the body of a subresource
 } view_t;
 view_t view_in(const deciding_t *d, const kind_t *k);
 
-bool change_is_internal(const deciding_t *d); // a subresource that webhooks are not asked about
+// Returns the resource and subresource by which rules name the change.
+typedef struct {
+    const char *plural, *sub;
+} change_resource_t;
+change_resource_t change_resource(const deciding_t *d, const kind_t *k);
+
+// Returns whether the change follows from a body that was checked in its place (bodies.h).
+bool change_is_internal(const deciding_t *d);
 bool rule_matches(const deciding_t *d, const kind_t *k, const admission_rule_t *rule);
 bool labels_match(const deciding_t *d, const Meta__LabelSelector *namespaces,
                   const Meta__LabelSelector *objects);

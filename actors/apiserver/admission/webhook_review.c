@@ -13,11 +13,17 @@ static void add_strings(text_t *out, const char *key, const char *const *values,
     json_addf(out, "]");
 }
 
-static void add_kind(text_t *out, const char *kind_key, const char *resource_key, const kind_t *k) {
-    json_addf(out, ",'%s':{'group':'%s','version':'%s','kind':'%s'}", kind_key, k->group,
-              k->version, k->name);
-    json_addf(out, ",'%s':{'group':'%s','version':'%s','resource':'%s'}", resource_key, k->group,
-              k->version, k->plural);
+static void add_kind(text_t *out, const char *key, const kind_t *k) {
+    json_addf(out, ",'%s':{'group':'%s','version':'%s','kind':'%s'}", key, k->group, k->version,
+              k->name);
+}
+
+static void add_resource(const deciding_t *d, text_t *out, const char *key, const char *sub_key,
+                         const kind_t *k) {
+    change_resource_t resource = change_resource(d, k);
+    json_addf(out, ",'%s':{'group':'%s','version':'%s','resource':'%s'}", key, k->group, k->version,
+              resource.plural);
+    if (*resource.sub) json_addf(out, ",'%s':'%s'", sub_key, resource.sub);
 }
 
 static void add_user(text_t *out, const identity_t *who) {
@@ -38,13 +44,20 @@ static void add_object(text_t *out, const char *key, const kind_t *k, const Prot
         json_addf(out, "null");
 }
 
-static void add_about(const deciding_t *d, const kind_t *k, text_t *out) {
+static void add_delete_options(text_t *out, const Api__Delete *options) {
+    if (options->has_grace)
+        text_addf(out, ",\"gracePeriodSeconds\":%lld", (long long)options->grace_seconds);
+    if (!is_empty(options->propagation))
+        json_addf(out, ",'propagationPolicy':'%s'", options->propagation);
+}
+
+static void add_about(const deciding_t *d, const view_t *view, text_t *out) {
     const request_t *r = d->r;
     const char *operation = change_operation(d);
-    add_kind(out, "kind", "resource", k);
-    if (*r->sub) json_addf(out, ",'subResource':'%s'", r->sub);
-    add_kind(out, "requestKind", "requestResource", r->asked);
-    if (*r->sub) json_addf(out, ",'requestSubResource':'%s'", r->sub);
+    add_kind(out, "kind", view->kind);
+    add_resource(d, out, "resource", "subResource", view->resource);
+    add_kind(out, "requestKind", d->body_kind ? d->body_kind : r->asked);
+    add_resource(d, out, "requestResource", "requestSubResource", r->asked);
     if (*r->name) json_addf(out, ",'name':'%s'", r->name);
     const char *ns = r->stored == &namespace_kind ? r->name : r->ns;
     if (*ns) json_addf(out, ",'namespace':'%s'", ns);
@@ -55,17 +68,20 @@ static void add_about(const deciding_t *d, const kind_t *k, text_t *out) {
     const char *kind = NULL;
     for (size_t i = 0; i < LENGTH_OF(options); i++)
         if (strncasecmp(options[i], operation, strlen(operation)) == 0) kind = options[i];
-    if (kind)
-        json_addf(out, ",'options':{'kind':'%s','apiVersion':'meta.k8s.io/v1'}", kind);
-    else
-        json_addf(out, ",'options':null"); // a connection has its options as the object
+    if (!kind) { // a connection has its options as the object
+        json_addf(out, ",'options':null");
+        return;
+    }
+    json_addf(out, ",'options':{'kind':'%s','apiVersion':'meta.k8s.io/v1'", kind);
+    if (d->change == CHANGE_DELETE) add_delete_options(out, d->options);
+    json_addf(out, r->dry_run ? ",'dryRun':['All']}" : "}");
 }
 
-const text_t *webhook_review_about(const deciding_t *d, const kind_t *k) {
+const text_t *webhook_review_about(const deciding_t *d, const view_t *view) {
     text_t *json = ARENA_NEW(d->arena, text_t);
     json->arena = d->arena;
     text_addc(json, '{');
-    add_about(d, k, json);
+    add_about(d, view, json);
     text_addc(json, '}');
     return json;
 }
@@ -74,7 +90,7 @@ review_question_t webhook_review_ask(const deciding_t *d, const view_t *view) {
     text_t request = {.arena = d->arena}, json = {.arena = d->arena};
     add_object(&request, "object", view->kind, view->obj);
     add_object(&request, "oldObject", view->kind, view->old);
-    add_about(d, view->kind, &request);
+    add_about(d, view, &request);
     const char *uid = question_uid(d->arena, d->r->seed, &request);
     json_addf(&json,
               "{'kind':'AdmissionReview','apiVersion':'admission.k8s.io/v1',"

@@ -10,7 +10,7 @@ typedef struct {
 
 review_question_t webhook_review_ask(const deciding_t *d, const view_t *view);
 // The JSON object `request` of such a question without the objects, as expressions in CEL see it.
-const text_t *webhook_review_about(const deciding_t *d, const kind_t *k);
+const text_t *webhook_review_about(const deciding_t *d, const view_t *view);
 
 typedef struct {
     bool is_allowed;

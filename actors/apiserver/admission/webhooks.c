@@ -27,13 +27,13 @@ typedef struct {
 } hooks_t;
 
 // ---- which --------------------------------------------------------------------------------------
-// A webhook that is asked about webhooks could not be taken away again. The events that the
-// cluster's parts tell are written many at once (records.c).
+// A webhook that is asked about webhooks and policies could prevent its own removal.
 static bool is_exempt(const deciding_t *d) {
     const request_t *r = d->r;
     return r->stored == &mutatingwebhookconfiguration_kind ||
            r->stored == &validatingwebhookconfiguration_kind ||
-           (r->stored == &event_kind && !r->who.is_client) || change_is_internal(d);
+           r->stored == &validatingadmissionpolicy_kind ||
+           r->stored == &validatingadmissionpolicybinding_kind || change_is_internal(d);
 }
 
 // All webhooks of a kind of configuration, in Kubernetes' order: by the configurations' names.
@@ -181,7 +181,7 @@ static hook_outcome_t patch(deciding_t *d, const hook_t *hook, const view_t *vie
     err_t err = patch_json(d->arena, view->kind, view->obj, operations, PATCH_WORDS_KUBERNETES,
                            &patched, &why);
     if (err && err != ERR_MALFORMED) return fail(d, hook, why.text); // unknown fields are dropped
-    if (view->kind != d->r->stored) {
+    if (!d->body_kind && view->kind != d->r->stored) {
         d->obj = decide_to_stored(d, patched);
         return d->obj ? HOOK_ALLOWS : HOOK_REFUSES;
     }

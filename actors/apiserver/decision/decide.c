@@ -1,4 +1,5 @@
 #include "actors/apiserver/decision/decide.h"
+#include "runtime/base/budget.h"
 
 // ---- messages by reflection ---------------------------------------------------------------------
 ProtobufCMessage **object_slot(ProtobufCMessage *obj, const char *name) {
@@ -87,4 +88,16 @@ const answer_t *decide_call(deciding_t *d, const call_t *call) {
     calls[out->calls_len++] = *call;
     out->calls = calls;
     return NULL;
+}
+
+// Controllers and troupectl may spend more: they must be able to change what a client could create.
+void decide_within_budget(arena_t *arena, const identity_t *who, void (*work)(void *arg), void *arg,
+                          decision_t *out) {
+    enum { OWN_FACTOR = 3 };
+    budget_t limits = BUDGET_OF_REQUEST;
+    if (!who->is_client) limits = (budget_t){limits.bytes * OWN_FACTOR, limits.steps * OWN_FACTOR};
+    why_t why;
+    if (!budget_run(limits, work, arg, &why)) return;
+    blob_unref(&out->value);
+    *out = (decision_t){.kind = DECISION_FAIL, .status = status_over_budget(arena, why.text)};
 }

@@ -43,12 +43,19 @@ struct deciding {
     ProtobufCMessage *obj; // as it is to be; the one to be deleted
     ProtobufCMessage *old; // as it is; NULL: it is made
     const Api__Delete *options;
+    // Set while webhooks and policies check a body that is not stored, such as a Scale or an
+    // Eviction: the kind of obj and old (admission/bodies.h). Else NULL.
+    const kind_t *body_kind;
     warnings_t warnings;            // of the kind and of plugins (warnings_add)
     const Meta__ObjectMeta *owners; // its managedFields are what the object gets; NULL: it has them
     also_t *also;
     size_t also_len;
     conversions_t *conversions; // that webhooks have to make
 };
+
+// Calls work(arg), which fills `out`. If it needs more than the user's budget, `out` is a refusal.
+void decide_within_budget(arena_t *arena, const identity_t *who, void (*work)(void *arg), void *arg,
+                          decision_t *out);
 
 // ---- owners of fields (managed_fields.c) -------------------------------------------------------
 field_writer_t own_writer(deciding_t *d, const kind_t *k); // the manager of this request

@@ -43,7 +43,10 @@ Meta__Status *request_resource(arena_t *arena, const scheme_t *scheme, const rig
                                const identity_t *who, const char *verb,
                                const Api__Resource *resource, const char *field_selector,
                                const kind_t **ret_kind) {
-    resource = selection_resource(arena, resource, field_selector);
+    const char *path_name = resource ? resource->name : NULL;
+    // A right for one name allows to list and watch by that name, but not to delete a collection.
+    if (!streq(verb, "deletecollection"))
+        resource = selection_resource(arena, resource, field_selector);
     const kind_t *k =
         resource ? scheme_by_plural(scheme, resource->group, resource->version, resource->plural)
                  : NULL;
@@ -51,10 +54,9 @@ Meta__Status *request_resource(arena_t *arena, const scheme_t *scheme, const rig
         return status_new(arena, 404, "NotFound",
                           "the server could not find the requested resource");
     const char *sub = or_empty(resource->subresource);
-    // A namespace is in itself: its users may read it.
-    const char *ns = k == &namespace_kind ? resource->name
-                     : k->namespaced      ? resource->namespace_
-                                          : "";
+    // A namespace is in itself: its users may read it. A list of namespaces is in none, whatever
+    // its field selector names.
+    const char *ns = k == &namespace_kind ? path_name : k->namespaced ? resource->namespace_ : "";
     access_t access = {.verb = verb,
                        .group = k->group,
                        .plural = k->plural,
@@ -62,7 +64,7 @@ Meta__Status *request_resource(arena_t *arena, const scheme_t *scheme, const rig
                        .ns = ns,
                        .name = resource->name,
                        .on_node = field_selector_value(arena, field_selector, "spec.nodeName")};
-    Meta__Status *status = rights_check(arena, rights, who, &access);
+    Meta__Status *status = rights ? rights_check(arena, rights, who, &access) : NULL;
     if (!status) status = check_verb(arena, k, sub, verb);
     if (!status) *ret_kind = k;
     return status;
@@ -146,6 +148,15 @@ const char *decide_name(arena_t *arena, const char *base, uint64_t dice) {
     return arena_printf(arena, "%.*s%s", NAME_MAX_BYTES - SUFFIX, base, suffix);
 }
 
+// Turns a create of the resource "bindings" into one of pods/NAME/binding.
+static void bind_named_pod(request_t *r, const char *name) {
+    r->asked = r->stored = &pod_kind;
+    r->name = name;
+    r->sub = "binding";
+    r->made = NULL;
+    r->via_bindings = true;
+}
+
 Meta__Status *request_name(arena_t *arena, request_t *r) {
     if (r->verb != VERB_CREATE || *r->sub) return NULL;
     decision_t decision = {0};
@@ -153,7 +164,11 @@ Meta__Status *request_name(arena_t *arena, request_t *r) {
     r->made = decide_unpack(&d, r->asked, r->create->object);
     if (!r->made) return decision.status;
     const Meta__ObjectMeta *meta = object_meta_read(r->made);
-    if (!is_empty(meta->name))
+    if (r->stored == &binding_kind && is_empty(meta->name))
+        return status_bad_request(arena, "Name parameter required.");
+    if (r->stored == &binding_kind)
+        bind_named_pod(r, meta->name);
+    else if (!is_empty(meta->name))
         r->name = meta->name;
     else if (!is_empty(meta->generatename))
         r->name = decide_name(arena, meta->generatename, r->seed + r->attempt);

@@ -42,6 +42,7 @@ typedef struct {
     Meta__Status *no_creation;
     bool dry_run;
     bool is_large;    // so large that reading the store costs less than deciding twice
+    bool via_bindings; // a create of pods/binding that came as one of the resource "bindings"
     uint64_t seed;    // dice: uid, generated name, drawn addresses
     unsigned attempt; // from 0
 } request_t;
@@ -134,7 +135,8 @@ Meta__Status *request_authenticate(arena_t *arena, const rights_t *rights, const
                                    const char *principal, const ProtobufCMessage *body,
                                    identity_t *ret);
 // Which object is the request about? Refusals that need no state: unknown resource, verb or
-// subresource; rights. NULL: `ret` is filled, else the Status to fail with.
+// subresource; rights. NULL: `ret` is filled, else the Status to fail with. `rights` is NULL for
+// a deletion that is part of an authorized DeleteCollection.
 Meta__Status *request_read(arena_t *arena, const scheme_t *scheme, const rights_t *rights,
                            const identity_t *who, const ProtobufCMessage *body, request_t *ret);
 // Finds the kind of a list or watch and checks the rights. `field_selector` may be NULL.

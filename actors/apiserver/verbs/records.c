@@ -3,6 +3,7 @@
 // Most writes of a cluster that starts pods are events. Each is decided like a creation of its own;
 // what is allowed goes to the store as one transaction, so that a node's news of a moment costs one
 // question, one log entry and one answer. What is refused is counted: events are hints.
+// If a webhook must be asked about one of them, each becomes a request of its own.
 #include "actors/apiserver/verbs/verbs.h"
 #include "actors/apiserver/write/stages.h"
 
@@ -36,7 +37,7 @@ static bool decide_one(actor_t *me, job_t *job, const identity_t *who, size_t at
     if (request_name(arena, &r)) return false;
     present_t present = request_present(me, &r);
     world_t world = request_world(me, &r);
-    request_decide(arena, &r, &present, &world, ret);
+    *ret = request_decide_within_budget(arena, &r, &present, &world);
     return ret->kind == DECISION_WRITE;
 }
 
@@ -44,8 +45,14 @@ static bool wants_lease(const decision_t *d) {
     return d->kind == DECISION_CALL && streq(d->calls->name, CALL_EVENT_LEASE);
 }
 
+static bool wants_webhook(const decision_t *d) {
+    return d->kind == DECISION_CALL && has_prefix(d->calls->name, CALL_WEBHOOK);
+}
+
 typedef struct {
     uint32_t refused; // events that are not made
+    bool is_split;    // into requests
+    size_t under_way; // of those
 } record_work_t;
 
 static void destroy(actor_t *me, job_t *job) { free(job->work); }
@@ -59,7 +66,37 @@ static void answer(actor_t *me, job_t *job) {
     job_end(me, job);
 }
 
+static void on_told(actor_t *me, uint64_t id, err_t err, const char *why, int64_t revision) {
+    server_t *s = actor_state(me);
+    job_t *job = job_of(s, id);
+    if (!job) return; // it was given up meanwhile
+    record_work_t *work = job->work;
+    work->refused += err != ERR_OK;
+    if (--work->under_way == 0) job_set_runnable(s, job);
+}
+
+static void split(actor_t *me, job_t *job, const Api__Record *record, const decision_t *decisions) {
+    record_work_t *work = job->work;
+    *work = (record_work_t){.is_split = true, .under_way = record->n_events};
+    job->state = JOB_WAITS_OTHERS;
+    for (size_t i = 0; i < record->n_events; i++) {
+        if (decisions[i].kind != DECISION_WRITE && !wants_webhook(&decisions[i])) {
+            on_told(me, job->id, ERR_FORBIDDEN, NULL, 0);
+            continue;
+        }
+        Api__Create create = *record->events[i];
+        create.as = record->as;
+        request_start_part(me, job, &create.base, &request_job, on_told);
+    }
+}
+
 static void run(actor_t *me, job_t *job) {
+    if (!job->work) job->work = NEW(record_work_t);
+    record_work_t *work = job->work;
+    if (work->is_split) {
+        if (!work->under_way) answer(me, job);
+        return;
+    }
     arena_t *arena = actor_arena(me);
     const Api__Record *record = job_body(me, job);
     identity_t who;
@@ -76,24 +113,27 @@ static void run(actor_t *me, job_t *job) {
     txn->compares = ARENA_ARRAY(arena, Store__Compare *, 2 * record->n_events);
     txn->then = ARENA_ARRAY(arena, Store__Op *, record->n_events);
     decision_t *decisions = ARENA_ARRAY(arena, decision_t, record->n_events);
-    if (!job->work) job->work = NEW(record_work_t);
-    record_work_t *work = job->work;
     work->refused = 0;
+    bool asks_webhook = false;
     const call_t *lease = NULL;
     for (size_t i = 0; i < record->n_events && !lease; i++) {
         if (decide_one(me, job, &who, i, record->events[i], &decisions[i]))
             merge(txn, decisions[i].txn);
         else if (wants_lease(&decisions[i]))
             lease = decisions[i].calls;
+        else if (wants_webhook(&decisions[i]))
+            asks_webhook = true;
         else
             work->refused++;
     }
     if (lease) // one answer serves all of them
         event_lease_ask(me, job, lease);
+    else if (asks_webhook)
+        split(me, job, record, decisions);
     else if (txn->n_then)
         job_send(me, job, &who, txn);
     for (size_t i = 0; i < record->n_events; i++) blob_unref(&decisions[i].value);
-    if (!lease && !txn->n_then) answer(me, job);
+    if (!lease && !asks_webhook && !txn->n_then) answer(me, job);
 }
 
 // Lost: a namespace has changed, or an answer was lost and the events stand.

@@ -15,7 +15,6 @@
 #include "actors/apiserver/verbs/verbs.h"
 #include "actors/apiserver/write/stages.h"
 #include "runtime/api/message/packed.h"
-#include "runtime/base/budget.h"
 #include "runtime/base/canary.h"
 
 #define WRITE_MAY_BE_DONE "the store's answer was lost: the write may have been done"
@@ -204,8 +203,8 @@ static bool read_request(actor_t *me, job_t *job, request_t *r) {
     const ProtobufCMessage *body = job_body(me, job);
     identity_t who;
     const Meta__Status *status = job_authenticate(me, job, body, &who);
-    if (!status)
-        status = request_read(actor_arena(me), job_scheme(me, job), &s->rights, &who, body, r);
+    const rights_t *rights = job->type == &swept_job ? NULL : &s->rights;
+    if (!status) status = request_read(actor_arena(me), job_scheme(me, job), rights, &who, body, r);
     if (!status) {
         r->seed = job->seed;
         r->attempt = job->attempt;
@@ -360,33 +359,6 @@ static bool reply_cached(actor_t *me, job_t *job, const request_t *r) {
     return true;
 }
 
-typedef struct {
-    arena_t *arena;
-    const request_t *r;
-    const present_t *present;
-    const world_t *world;
-    decision_t decision;
-} request_deciding_t;
-
-static void run_stages(void *arg) {
-    request_deciding_t *d = arg;
-    request_decide(d->arena, d->r, d->present, d->world, &d->decision);
-}
-
-// Controllers and troupectl may spend more: they must be able to change what a client could create.
-static decision_t decide_within_budget(arena_t *arena, const request_t *r, const present_t *present,
-                                       const world_t *world) {
-    enum { OWN_FACTOR = 3 };
-    budget_t limits = BUDGET_OF_REQUEST;
-    if (!r->who.is_client)
-        limits = (budget_t){limits.bytes * OWN_FACTOR, limits.steps * OWN_FACTOR};
-    request_deciding_t d = {arena, r, present, world};
-    why_t why;
-    if (!budget_run(limits, run_stages, &d, &why)) return d.decision;
-    blob_unref(&d.decision.value);
-    return (decision_t){.kind = DECISION_FAIL, .status = status_over_budget(arena, why.text)};
-}
-
 static void run(actor_t *me, job_t *job) {
     if (!job->work) job->work = NEW(request_work_t);
     request_t r;
@@ -408,7 +380,7 @@ static void run(actor_t *me, job_t *job) {
         return;
     }
     world_t world = world_of(me, job, &r);
-    decision_t decision = decide_within_budget(actor_arena(me), &r, &present, &world);
+    decision_t decision = request_decide_within_budget(actor_arena(me), &r, &present, &world);
     keep_warnings(job->work, &decision.warnings);
     ((request_work_t *)job->work)->rests_on_cache = world_was_searched(&world);
     switch (decision.kind) {
@@ -500,3 +472,15 @@ static void on_txn_lost(job_t *job) {
 
 const job_type_t request_job = {
     .run = run, .destroy = destroy, .on_txn = on_txn, .on_txn_lost = on_txn_lost};
+const job_type_t swept_job = {
+    .run = run, .destroy = destroy, .on_txn = on_txn, .on_txn_lost = on_txn_lost};
+
+void request_start_part(actor_t *me, const job_t *whole, const ProtobufCMessage *body,
+                        const job_type_t *type, job_told_fn told) {
+    job_t *part = job_own(me, whole->from, body, type, told, whole->id);
+    part->principal = str_dup(whole->principal);
+    part->epoch = whole->epoch;
+    part->trace_id = whole->trace_id;
+    part->deadline_ms = whole->deadline_ms;
+    job_start(me, part);
+}

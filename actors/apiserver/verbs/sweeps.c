@@ -53,13 +53,8 @@ static void delete_one(actor_t *me, job_t *job, const Api__DeleteCollection *ask
     resource.name = one->name;
     delete.resource = &resource;
     delete.as = ask->as;
-    job_t *child = job_own(me, job->from, &delete.base, &request_job, on_told, job->id);
-    child->principal = str_dup(job->principal);
-    child->epoch = job->epoch;
-    child->trace_id = job->trace_id;
-    child->deadline_ms = job->deadline_ms;
     ((sweep_work_t *)job->work)->under_way++;
-    job_start(me, child);
+    request_start_part(me, job, &delete.base, &swept_job, on_told);
 }
 
 static Api__ListReply *list_of(actor_t *me, const sweep_work_t *sweep, int64_t revision) {
@@ -107,8 +102,8 @@ static const Meta__Status *begin(actor_t *me, job_t *job, const Api__DeleteColle
     if (status) return status;
     sweep_work_t *sweep = job->work = NEW(sweep_work_t);
     why_t why;
-    if (selection_parse(&sweep->arena, k, ask->resource->namespace_, "", ask->label_selector,
-                        ask->field_selector, &sweep->selection, &why))
+    if (selection_parse(&sweep->arena, k, ask->resource->namespace_, or_empty(ask->resource->name),
+                        ask->label_selector, ask->field_selector, &sweep->selection, &why))
         return status_bad_request(actor_arena(me), why.text);
     err_t err = selection_snapshot(&sweep->selection, &s->cache, NULL, 0, 0, &sweep->records);
     assert(err == ERR_OK); // the present is always there

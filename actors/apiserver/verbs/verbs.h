@@ -3,6 +3,7 @@
 #include "actors/apiserver/server/server.h"
 
 extern const job_type_t request_job;  // reads and writes of one object
+extern const job_type_t swept_job;    // the same for a deletion that a sweep_job has authorized
 extern const job_type_t record_job;   // events, many in one transaction
 extern const job_type_t list_job;     // lists, in slices
 extern const job_type_t sweep_job;    // deletions of many
@@ -27,3 +28,7 @@ bool connect_is_admitted(actor_t *me, job_t *job, const ProtobufCMessage *body);
 // ---- relays.c -----------------------------------------------------------------------------------
 void relay_open(actor_t *me, const message_t *msg, const void *message);
 void relay_on_push(actor_t *me, const message_t *msg, const void *message);
+
+// Starts a request with the sender and the deadline of another job. `told` gets that job's id.
+void request_start_part(actor_t *me, const job_t *whole, const ProtobufCMessage *body,
+                        const job_type_t *type, job_told_fn told);

@@ -1,5 +1,6 @@
 // Server-side apply: merges a manifest into the present object, or creates the object.
 #include "actors/apiserver/write/stages.h"
+#include "k8s/autoscaling_v1.pb-c.h"
 #include "runtime/api/apply/managed.h"
 #include "runtime/api/codec/codec.h"
 
@@ -50,6 +51,11 @@ static bool apply_scale(deciding_t *d, node_t *scale) {
                                          unscaled(d->arena, k, scale), &obj);
     if (status) return decide_fail(d, status);
     d->old = d->present->obj;
+    ProtobufCMessage *wanted = scale_of(d->arena, decide_kind(d->r), obj);
+    int32_t applied = ((Autoscaling__Scale *)wanted)->spec->replicas, admitted;
+    if (!decode_replicas(d, wanted, &admitted)) return false;
+    if (admitted != applied && !scale_set(d->arena, decide_kind(d->r), obj, admitted))
+        return decide_fail_err(d, ERR_INVALID, "the field of the replicas is not in a map");
     d->change = CHANGE_UPDATE;
     d->obj = obj;
     d->owners = object_meta_read(obj);

@@ -67,6 +67,12 @@ static ProtobufCMessage *options_of(arena_t *arena, const kind_t *k, const Api__
 }
 
 // ---- the decision -------------------------------------------------------------------------------
+static void admit(void *arg) {
+    deciding_t *d = arg;
+    if (webhooks_mutate(d) && policies_validate(d) && webhooks_validate(d))
+        decide_reply(d, d->obj, API__OUTCOME__UNCHANGED);
+}
+
 void connect_decide(arena_t *arena, const request_t *r, const Api__PodExec *exec,
                     const world_t *world, decision_t *ret) {
     static const present_t nothing = {.is_fresh = true};
@@ -79,6 +85,5 @@ void connect_decide(arena_t *arena, const request_t *r, const Api__PodExec *exec
                     .obj = options_of(arena, r->asked, exec),
                     .warnings = {.arena = arena},
                     .conversions = conversions_new(arena)};
-    if (webhooks_mutate(&d) && policies_validate(&d) && webhooks_validate(&d))
-        decide_reply(&d, d.obj, API__OUTCOME__UNCHANGED);
+    decide_within_budget(arena, &r->who, admit, &d, ret);
 }

@@ -3,6 +3,7 @@
 //     pod:         delete ──► deletionTimestamp = now + grace ──► the kubelet stops it
 //                         ──► delete with grace 0 ──► gone
 //     finalizers:  delete ──► deletionTimestamp = now ──► taken one by one ──► gone
+#include "actors/apiserver/admission/bodies.h"
 #include "actors/apiserver/write/stages.h"
 
 #define FOREGROUND "foregroundDeletion"
@@ -139,9 +140,10 @@ static void remove_or_wait(deciding_t *d) {
 }
 
 void commit_delete(deciding_t *d) {
-    set_finalizers(d, object_meta(d->arena, d->obj), d->options->propagation);
     int64_t grace_s = 0;
     grace_step_t step = grace_step(d, &grace_s);
+    if (step != GRACE_UNCHANGED)
+        set_finalizers(d, object_meta(d->arena, d->obj), d->options->propagation);
     if (step == GRACE_BEGINS) decide_set_deletion(d, d->obj, grace_s);
     if (step == GRACE_SHRINKS) shrink_grace(d, d->obj, grace_s);
     if (step == GRACE_NONE)
@@ -163,7 +165,7 @@ static bool check_propagation(deciding_t *d, const char *propagation) {
     if (is_empty(propagation) || streq(propagation, "Background") ||
         streq(propagation, "Foreground") || streq(propagation, "Orphan"))
         return true;
-    static const char *const known[] = {"Foreground", "Background", "Orphan", NULL};
+    static const char *const known[] = {"Foreground", "Background", "Orphan", "nil", NULL};
     field_errors_t errors = {.arena = d->arena};
     field_not_supported(&errors, "propagationPolicy", propagation, known);
     return decide_fail(d, status_invalid(d->arena, "meta.k8s.io", "DeleteOptions", "", &errors));
@@ -233,9 +235,7 @@ static const char *binding_refusal(deciding_t *d, const Core__Binding *binding) 
 // False: refused.
 static bool check_binding(deciding_t *d, const Core__Binding *binding) {
     const Meta__ObjectMeta *meta = object_meta_read(&binding->base);
-    // Troupe's scheduler names the pod in the request only.
-    bool is_named = !is_empty(meta->name) || d->r->who.is_client;
-    if (is_named && !streq(or_empty(meta->name), d->r->name)) {
+    if (!streq(or_empty(meta->name), d->r->name)) {
         return decide_fail(d, status_bad_request(d->arena,
                                                  "name in URL does not match name in Binding "
                                                  "object"));
@@ -254,26 +254,48 @@ static bool check_binding(deciding_t *d, const Core__Binding *binding) {
     return decide_fail(d, status_new(d->arena, 500, "", text));
 }
 
+// Merges the two sorted maps into a new one. The value of `from` wins.
+static void add_annotations(arena_t *arena, Meta__ObjectMeta *to, const Meta__ObjectMeta *from) {
+    if (!from->n_annotations) return;
+    Meta__ObjectMeta__AnnotationsEntry **all =
+        ARENA_ARRAY(arena, Meta__ObjectMeta__AnnotationsEntry *,
+                    to->n_annotations + from->n_annotations);
+    size_t len = 0, next = 0;
+    for (size_t i = 0; i < from->n_annotations; i++) {
+        const char *key = or_empty(from->annotations[i]->key);
+        for (; next < to->n_annotations; next++) {
+            int order = strcmp(or_empty(to->annotations[next]->key), key);
+            if (order > 0) break;
+            if (order < 0) all[len++] = to->annotations[next];
+        }
+        all[len++] = from->annotations[i];
+    }
+    while (next < to->n_annotations) all[len++] = to->annotations[next++];
+    to->annotations = all;
+    to->n_annotations = len;
+}
+
 bool decode_binding(deciding_t *d) {
-    ProtobufCMessage *body = decide_unpack(d, &binding_kind, d->r->create->object);
-    if (!body) return false;
-    const Core__Binding *binding = (const Core__Binding *)body;
-    if (!check_binding(d, binding)) return false;
+    admitted_body_t body = {&binding_kind, decide_unpack(d, &binding_kind, d->r->create->object)};
+    if (!body.obj) return false;
+    // Troupe's scheduler names the pod in the request only.
+    if (is_empty(object_meta_read(body.obj)->name) && !d->r->who.is_client)
+        object_meta(d->arena, body.obj)->name = d->r->name;
+    if (!body_mutate(d, &body)) return false;
+    const Core__Binding *binding = (const Core__Binding *)body.obj;
+    if (!check_binding(d, binding) || !body_validate(d, &body)) return false;
     if (!d->present->exists) return decide_not_found(d);
     const char *cause = binding_refusal(d, binding);
     if (cause)
         return decide_fail(d, status_conflict(d->arena, "", "pods/binding", d->r->name, cause));
-    // What does not change is shared with the present state; annotations do.
+    // What does not change is shared with the present state.
     const Meta__ObjectMeta *meta = object_meta_read(&binding->base);
-    Core__Pod *pod = meta->n_annotations ? msg_dup(d->arena, d->present->obj)
-                                         : object_shallow(d->arena, d->present->obj);
+    Core__Pod *pod = object_shallow(d->arena, d->present->obj);
     pod->metadata = object_shallow(d->arena, &pod->metadata->base);
     pod->spec = pod->spec ? object_shallow(d->arena, &pod->spec->base)
                           : MSG_NEW(d->arena, Core__PodSpec, core__pod_spec__descriptor);
     pod->spec->nodename = binding->target->name;
-    for (size_t i = 0; i < meta->n_annotations; i++)
-        object_set_annotation(d->arena, &pod->base, meta->annotations[i]->key,
-                              or_empty(meta->annotations[i]->value));
+    add_annotations(d->arena, pod->metadata, meta);
     decide_set_condition(d, pod, "PodScheduled", NULL, NULL);
     d->change = CHANGE_BIND;
     d->obj = &pod->base;

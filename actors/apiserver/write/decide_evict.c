@@ -4,6 +4,7 @@
 //     one budget ──► disruptionsAllowed > 0 ──► deletion, and one less is allowed: one transaction
 //                ──► none is allowed        ──► 429, the client tries again later
 //     several    ──► 500, as in Kubernetes
+#include "actors/apiserver/admission/bodies.h"
 #include "actors/apiserver/write/stages.h"
 #include "k8s/policy_v1.pb-c.h"
 #include "runtime/api/helpers/budget.h"
@@ -117,16 +118,16 @@ static const Api__Delete *options_of(arena_t *arena, const Meta__DeleteOptions *
 }
 
 bool decode_eviction(deciding_t *d) {
-    void *body;
-    why_t why;
-    bytes_t packed = {d->r->create->object.data, d->r->create->object.len};
-    if (msg_unpack(d->arena, &policy__eviction__descriptor, packed, &body, &why))
-        return decide_fail_err(d, ERR_BAD_REQUEST, why.text);
-    const Policy__Eviction *eviction = body;
-    const char *name = object_meta_read(&eviction->base)->name;
-    if (!is_empty(name) && !streq(name, d->r->name))
+    admitted_body_t body = {&eviction_kind, decide_unpack(d, &eviction_kind, d->r->create->object)};
+    if (!body.obj || !body_mutate(d, &body)) return false;
+    const Policy__Eviction *eviction = (const Policy__Eviction *)body.obj;
+    Meta__ObjectMeta *meta = object_meta(d->arena, body.obj);
+    // troupectl may name the pod in the request only.
+    if (is_empty(meta->name) && !d->r->who.is_client) meta->name = d->r->name;
+    if (!streq(or_empty(meta->name), d->r->name))
         return decide_fail(
             d, status_bad_request(d->arena, "name in URL does not match name in Eviction object"));
+    if (!body_validate(d, &body)) return false;
     if (!d->present->exists) return decide_not_found(d);
     Core__Pod *pod = msg_dup(d->arena, d->present->obj);
     if (!decode_deletion(d, &pod->base, options_of(d->arena, eviction->deleteoptions)))

@@ -1,4 +1,5 @@
 // Update and patch: of an object, of its status, of its scale, of a namespace's finalizers.
+#include "actors/apiserver/admission/bodies.h"
 #include "actors/apiserver/write/stages.h"
 #include "k8s/autoscaling_v1.pb-c.h"
 #include "runtime/api/codec/codec.h"
@@ -118,11 +119,19 @@ static void keep_system_fields(deciding_t *d) {
     meta->selflink = NULL;
 }
 
-// A node tells the state of its pods and of itself, however old its view of the rest: labels and
-// finalizers that others have changed meanwhile stay.
+// The right to write the status of these kinds gives none to change their metadata.
+static bool has_fixed_metadata(const kind_t *k) {
+    return k == &validatingadmissionpolicy_kind || k == &apiservice_kind ||
+           k == &volumeattachment_kind;
+}
+
+// Troupe's kubelet reports the state of its pods and of itself, however old its view of the rest:
+// labels and finalizers that others have changed meanwhile stay.
 static void keep_metadata(deciding_t *d) {
-    const Meta__ObjectMeta *old = object_meta_read(d->old);
-    if (d->change == CHANGE_STATUS && d->r->who.node) *object_meta(d->arena, d->obj) = *old;
+    bool is_own_kubelet = d->r->who.node && !d->r->who.is_client;
+    if (d->change == CHANGE_STATUS && (is_own_kubelet || has_fixed_metadata(d->r->stored)))
+        *object_slot(d->obj, "metadata") =
+            object_shallow(d->arena, &object_meta_read(d->old)->base);
 }
 
 // ---- default ------------------------------------------------------------------------------------
@@ -133,7 +142,16 @@ void prepare_update(deciding_t *d) {
     own_prepared(d);
 }
 
+// Takes only the spec: a mutating webhook may have changed more.
+void prepare_finalize(deciding_t *d) {
+    ProtobufCMessage *spec = *object_slot(d->obj, "spec");
+    d->obj = msg_dup(d->arena, d->old);
+    *object_slot(d->obj, "spec") = spec;
+    own_update(d, d->r->stored, d->old, d->obj);
+}
+
 void prepare_status(deciding_t *d) {
+    keep_system_fields(d); // a mutating webhook may have changed them
     const kind_t *k = decide_kind(d->r);
     const subresource_t *sub = kind_subresource(k, d->r->sub);
     if (sub && sub->prepare) {
@@ -179,10 +197,18 @@ static bool refuse_replicas(deciding_t *d, int32_t replicas) {
     return decide_fail(d, status_invalid(d->arena, k->group, k->name, d->r->name, &errors));
 }
 
-static bool decode_scale(deciding_t *d, const Autoscaling__Scale *scale) {
-    if (!check_preconditions(d, object_meta_read(&scale->base))) return false;
-    int32_t replicas = scale->spec ? scale->spec->replicas : 0;
-    if (replicas < 0) return refuse_replicas(d, replicas);
+bool decode_replicas(deciding_t *d, ProtobufCMessage *wanted, int32_t *ret_replicas) {
+    admitted_body_t body = {&scale_kind, wanted, scale_of(d->arena, decide_kind(d->r), d->old)};
+    if (!body_mutate(d, &body)) return false;
+    const Autoscaling__Scale *scale = (const Autoscaling__Scale *)body.obj;
+    *ret_replicas = scale->spec ? scale->spec->replicas : 0;
+    return *ret_replicas < 0 ? refuse_replicas(d, *ret_replicas) : body_validate(d, &body);
+}
+
+static bool decode_scale(deciding_t *d, ProtobufCMessage *scale) {
+    int32_t replicas;
+    if (!check_preconditions(d, object_meta_read(scale)) || !decode_replicas(d, scale, &replicas))
+        return false;
     const kind_t *k = decide_kind(d->r);
     d->change = CHANGE_UPDATE;
     d->obj = msg_dup(d->arena, d->old);
@@ -197,14 +223,13 @@ static bool decode_finalize(deciding_t *d, ProtobufCMessage *wanted) {
     d->change = CHANGE_FINALIZE;
     d->obj = msg_dup(d->arena, d->old);
     *object_slot(d->obj, "spec") = *object_slot(wanted, "spec");
-    own_update(d, d->r->stored, d->old, d->obj);
     return true;
 }
 
 // `wanted`: the asked version, as the client sent it or as a patch made it.
 bool decode_over(deciding_t *d, ProtobufCMessage *wanted, bool is_owned) {
     d->old = d->present->obj;
-    if (streq(d->r->sub, "scale")) return decode_scale(d, (Autoscaling__Scale *)wanted);
+    if (streq(d->r->sub, "scale")) return decode_scale(d, wanted);
     if (!check_preconditions(d, object_meta_read(wanted))) return false;
     ProtobufCMessage *obj = decide_to_stored(d, wanted);
     if (streq(d->r->sub, "finalize")) return decode_finalize(d, obj);

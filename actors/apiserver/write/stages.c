@@ -36,7 +36,7 @@ static const struct {
     [CHANGE_CREATE] = {prepare_create, true, commit_create},
     [CHANGE_UPDATE] = {prepare_update, true, commit_update},
     [CHANGE_STATUS] = {prepare_status, true, commit_update},
-    [CHANGE_FINALIZE] = {NULL, false, commit_update},
+    [CHANGE_FINALIZE] = {prepare_finalize, false, commit_update},
     [CHANGE_DELETE] = {NULL, false, commit_delete},
     [CHANGE_BIND] = {NULL, false, commit_binding},
 };
@@ -135,4 +135,24 @@ void request_decide(arena_t *arena, const request_t *r, const present_t *present
     assert(ret->kind != DECISION_FAIL || ret->status);
     assert(ret->kind != DECISION_WRITE || (ret->txn && ret->value));
     assert(ret->kind != DECISION_CALL || ret->calls_len > 0);
+}
+
+typedef struct {
+    arena_t *arena;
+    const request_t *r;
+    const present_t *present;
+    const world_t *world;
+    decision_t decision;
+} request_deciding_t;
+
+static void run_stages(void *arg) {
+    request_deciding_t *d = arg;
+    request_decide(d->arena, d->r, d->present, d->world, &d->decision);
+}
+
+decision_t request_decide_within_budget(arena_t *arena, const request_t *r,
+                                        const present_t *present, const world_t *world) {
+    request_deciding_t d = {arena, r, present, world};
+    decide_within_budget(arena, &r->who, run_stages, &d, &d.decision);
+    return d.decision;
 }

@@ -10,6 +10,8 @@
 
 void request_decide(arena_t *arena, const request_t *r, const present_t *present,
                     const world_t *world, decision_t *ret);
+decision_t request_decide_within_budget(arena_t *arena, const request_t *r,
+                                        const present_t *present, const world_t *world);
 // Connections to pods and services (decide_connect.c): admission is asked whether they may be
 // opened. DECISION_REPLY: yes.
 request_t connect_request(const identity_t *who, const Api__PodExec *exec, uint64_t seed);
@@ -24,6 +26,8 @@ bool decode_new(deciding_t *d, ProtobufCMessage *asked);
 // are as they are to be.)
 bool decode_over(deciding_t *d, ProtobufCMessage *wanted, bool is_owned);
 bool decode_check_names(deciding_t *d, const Meta__ObjectMeta *meta);
+// Returns the replicas of a Scale that webhooks and policies have admitted. d->old must be set.
+bool decode_replicas(deciding_t *d, ProtobufCMessage *wanted, int32_t *ret_replicas);
 bool decode_update(deciding_t *d);
 bool decode_patch(deciding_t *d);
 bool decode_delete(deciding_t *d);
@@ -37,6 +41,7 @@ bool decode_apply(deciding_t *d); // server-side apply
 void prepare_create(deciding_t *d);
 void prepare_update(deciding_t *d);
 void prepare_status(deciding_t *d);
+void prepare_finalize(deciding_t *d);
 void fill_server_fields(deciding_t *d); // server_fields.c: the asking user, times of changes
 
 // ---- commit: each fills d->out ------------------------------------------------------------------

@@ -62,6 +62,17 @@ Meta__Status *options_check_write(arena_t *arena, const char *name, const rest_c
     return refuse(name, &errors);
 }
 
+Meta__Status *options_check_delete(arena_t *arena, const Meta__DeleteOptions *options,
+                                   const rest_call_t *call) {
+    field_errors_t errors = {.arena = arena};
+    if (options->has_orphandependents && options->propagationpolicy)
+        field_invalid_str(&errors, "propagationPolicy", options->propagationpolicy,
+                          "orphanDependents and deletionPropagation cannot be both set");
+    check_dry_run(&errors, query(call, "dryRun"));
+    for (size_t i = 0; i < options->n_dryrun; i++) check_dry_run(&errors, options->dryrun[i]);
+    return refuse("DeleteOptions", &errors);
+}
+
 // ---- reads --------------------------------------------------------------------------------------
 #define MATCH "resourceVersionMatch"
 

@@ -7,6 +7,8 @@ Meta__Status *options_int(arena_t *arena, const rest_call_t *call, const char *n
                           int64_t *ret_value, bool *ret_given);
 // Of a write; `name` as Kubernetes names these options: "CreateOptions". NULL: they are good.
 Meta__Status *options_check_write(arena_t *arena, const char *name, const rest_call_t *call);
+Meta__Status *options_check_delete(arena_t *arena, const Meta__DeleteOptions *options,
+                                   const rest_call_t *call);
 Meta__Status *options_check_list(arena_t *arena, const rest_call_t *call);
 Meta__Status *options_check_watch(arena_t *arena, const rest_call_t *call);
 // Which part of a pod's log is wanted: fills the fields of `logs` for it.

@@ -231,8 +231,6 @@ static Meta__Status *make_create(arena_t *arena, const rest_route_t *route, cons
     if (status) return status;
     assert(obj); // it was read
     create->resource = resource_of(arena, route);
-    if (body == &binding_kind && !*route->name)
-        create->resource->name = or_empty(object_meta_read(obj)->name);
     create->object = packed(arena, obj);
     create->dry_run = *query(call, "dryRun") != 0 || is_dry_eviction(body, obj);
     create->field_manager = apply_manager(arena, call);
@@ -332,6 +330,7 @@ static Meta__Status *read_delete_options(arena_t *arena, const rest_call_t *call
 static Meta__Status *delete_of(arena_t *arena, const rest_call_t *call, Api__Delete *out) {
     Meta__DeleteOptions *options;
     Meta__Status *status = read_delete_options(arena, call, &options);
+    if (!status) status = options_check_delete(arena, options, call);
     if (status) return status;
     status = options_int(arena, call, "gracePeriodSeconds", &out->grace_seconds,
                          (bool *)&out->has_grace);
@@ -399,6 +398,8 @@ static Meta__Status *check_options(arena_t *arena, const char *verb, const subre
     } rows[] = {{"create", "CreateOptions"},
                 {"update", "UpdateOptions"},
                 {"patch", "PatchOptions"}};
+    if (sub && sub->is_stream && !streq(sub->name, "log") && call->query(call->arg, "dryRun"))
+        return status_bad_request(arena, "dryRun is not supported");
     for (size_t i = 0; i < LENGTH_OF(rows); i++)
         if (streq(verb, rows[i].verb) && !(sub && sub->is_stream))
             return options_check_write(arena, rows[i].name, call);
@@ -411,19 +412,9 @@ bool translate_reads_body(const rest_route_t *route, const char *verb) {
            !kind_has_word("log exec attach portforward proxy", route->sub);
 }
 
-const rest_route_t *translate_unalias(arena_t *arena, const rest_route_t *route) {
-    bool is_alias = !*route->group && streq(route->plural, "bindings") && !*route->name;
-    if (!is_alias) return route;
-    rest_route_t *of_pod = arena_dup(arena, route, sizeof *route);
-    of_pod->plural = "pods";
-    of_pod->sub = "binding";
-    return of_pod;
-}
-
 Meta__Status *translate(arena_t *arena, const rest_route_t *route, const rest_call_t *call,
                         translated_t *out) {
     *out = (translated_t){.warnings = {.arena = arena}};
-    route = translate_unalias(arena, route);
     const scheme_t *scheme = call->scheme ? call->scheme : &scheme_compiled;
     const kind_t *k = scheme_by_plural(scheme, route->group, route->version, route->plural);
     if (!k || (!k->namespaced && *route->ns)) return translate_not_found(arena);
@@ -435,6 +426,8 @@ Meta__Status *translate(arena_t *arena, const rest_route_t *route, const rest_ca
     if (*route->sub && !sub) return translate_not_found(arena);
     const char *verb = translate_verb(route, call);
     bool spans_namespaces = k->namespaced && !*route->ns;
+    bool only_creates = streq(k->verbs, "create"); // such a kind has no other paths
+    if (only_creates && (spans_namespaces || *route->name)) return translate_not_found(arena);
     if (spans_namespaces && *route->name) return translate_not_found(arena);
     // Objects of all namespaces can be read, but neither made nor deleted, in one request.
     if (spans_namespaces && !streq(verb, "list") && !streq(verb, "watch"))

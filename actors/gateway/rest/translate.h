@@ -62,5 +62,3 @@ const char *translate_verb(const rest_route_t *route, const rest_call_t *call);
 void translate_set_user(arena_t *arena, const user_t *user, translated_t *translated);
 // False: the body is ignored, or passed on as it is.
 bool translate_reads_body(const rest_route_t *route, const char *verb);
-// POST namespaces/x/bindings is POST namespaces/x/pods/NAME/binding, with the name in the body.
-const rest_route_t *translate_unalias(arena_t *arena, const rest_route_t *route);

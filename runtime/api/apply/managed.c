@@ -225,6 +225,12 @@ static const struct {
     {"Deployment", "status", "{\"f:metadata\":{\"f:labels\":{}},\"f:spec\":{}}"},
     {"Pod", "status", "{\"f:metadata\":{\"f:ownerReferences\":{}},\"f:spec\":{}}"},
     {"ServiceCIDR", "status", "{}"},
+    {"APIService", "status", "{\"f:metadata\":{},\"f:spec\":{}}"},
+    {"CustomResourceDefinition", "status", "{\"f:metadata\":{},\"f:spec\":{}}"},
+    {"FlowSchema", "status", "{\"f:metadata\":{},\"f:spec\":{}}"},
+    {"PriorityLevelConfiguration", "status", "{\"f:metadata\":{},\"f:spec\":{}}"},
+    {"ValidatingAdmissionPolicy", "status", "{\"f:metadata\":{},\"f:spec\":{}}"},
+    {"VolumeAttachment", "status", "{\"f:metadata\":{},\"f:spec\":{}}"},
 };
 
 const field_set_t *managed_resets(arena_t *arena, const field_writer_t *w) {

@@ -46,7 +46,7 @@ await 60 answers 200 t-team GET $DEFAULT/configmaps
 check_text "with rights it is parsed" '^HTTP/2 201 .*unknown field' \
     "$(api t-team POST $DEFAULT/configmaps -d '{"metadata":{"name":"x"},"unknown":1}')"
 ctl create role narrow --verb=patch --resource=namespaces > /dev/null
-ctl create role sweeper --verb=deletecollection,delete --resource=configmaps --resource-name=x > /dev/null
+ctl create role sweeper --verb=deletecollection --resource=configmaps > /dev/null
 for role in narrow sweeper; do ctl create rolebinding $role --role=$role --group=system:authenticated > /dev/null; done
 await 60 answers 200 '' DELETE "$DEFAULT/configmaps?fieldSelector=metadata.name=x" "${carl[@]}" -d '{}'
 TYPE=merge-patch+json check "a role in a namespace holds for the namespace itself" answers 200 '' PATCH $DEFAULT "${carl[@]}" -d '{}'

@@ -19,12 +19,12 @@ static void check_word(field_errors_t *e, const path_t *path, const char *value)
         tell_invalid(e, path, "", "can have at most 128 characters");
 }
 
-// An event lies in the namespace of what it is about; one about a thing without a namespace in
-// "default", of the old form also in none, of the new form also in "kube-system".
+// An event of the old form lies in the namespace of its object. One about an object without a
+// namespace lies in "default", of the old form also in none, of the new form also in "kube-system".
 static void check_event_namespace(field_errors_t *e, const Core__Event *event, bool is_new) {
     const char *ns = or_empty(object_meta_read(&event->base)->namespace_);
     const char *about = event->involvedobject ? or_empty(event->involvedobject->namespace_) : "";
-    bool right = *about   ? streq(ns, about)
+    bool right = *about   ? is_new || streq(ns, about)
                  : is_new ? streq(ns, "default") || streq(ns, "kube-system")
                           : !*ns || streq(ns, "default");
     if (!right)
