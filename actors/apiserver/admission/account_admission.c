@@ -1,14 +1,15 @@
 #include "actors/apiserver/admission/account_admission.h"
+#include "actors/apiserver/admission/plugins.h"
+#include "actors/apiserver/auth/node_uses.h"
+#include "runtime/api/helpers/pod.h"
 
-#define MIRROR_ANNOTATION "kubernetes.io/config.mirror"
-#define TOKEN_FOLDER      "/var/run/secrets/kubernetes.io/serviceaccount"
-#define VOLUME_PREFIX     "kube-api-access-"
-#define SECRET_TYPE       "kubernetes.io/service-account-token"
-#define ACCOUNT_NAME      "kubernetes.io/service-account.name"
-#define ACCOUNT_UID       "kubernetes.io/service-account.uid"
+#define TOKEN_FOLDER  "/var/run/secrets/kubernetes.io/serviceaccount"
+#define VOLUME_PREFIX "kube-api-access-"
+#define SECRET_TYPE   "kubernetes.io/service-account-token"
+#define ACCOUNT_NAME  "kubernetes.io/service-account.name"
+#define ACCOUNT_UID   "kubernetes.io/service-account.uid"
 
-// A little more than an hour: clients that renew each hour are in time.
-enum { TOKEN_SECONDS = 3607, FILE_MODE = 0644 };
+enum { FILE_MODE = 0644 };
 
 // ---- the volume ---------------------------------------------------------------------------------
 static Core__VolumeProjection *source(arena_t *arena) {
@@ -21,7 +22,7 @@ static Core__VolumeProjection *token_source(arena_t *arena) {
         MSG_NEW(arena, Core__ServiceAccountTokenProjection,
                 core__service_account_token_projection__descriptor);
     token->has_expirationseconds = true;
-    token->expirationseconds = TOKEN_SECONDS;
+    token->expirationseconds = TOKEN_POD_SECONDS;
     token->path = "token";
     one->serviceaccounttoken = token;
     return one;
@@ -112,11 +113,19 @@ static bool wants_token(const Core__PodSpec *spec, const Core__ServiceAccount *a
            account->automountserviceaccounttoken;
 }
 
+// Troupe's kubelets send the mirror of a static pod with the account "default". A refusal would
+// hide the pod, so the account is removed. What a mirror pod names gives its node no rights.
+static bool is_own_kubelet(const deciding_t *d) { return d->r->who.node && !d->r->who.is_client; }
+
 bool account_admit_pod(deciding_t *d) {
     const world_t *world = d->world;
     if (d->change != CHANGE_CREATE || d->r->stored != &pod_kind || !world->find) return true;
     Core__PodSpec *spec = ((Core__Pod *)d->obj)->spec;
-    if (!spec || object_annotation(d->obj, MIRROR_ANNOTATION)) return true;
+    if (!spec) return true;
+    if (pod_is_mirror(d->obj)) {
+        if (is_own_kubelet(d)) spec->serviceaccountname = spec->serviceaccount = NULL;
+        return true;
+    }
     const char *name = !is_empty(spec->serviceaccountname) ? spec->serviceaccountname
                        : !is_empty(spec->serviceaccount)   ? spec->serviceaccount
                                                            : "default";
@@ -137,6 +146,26 @@ bool account_admit_pod(deciding_t *d) {
     }
     if (has_tokens && wants_token(spec, account)) add_token(d, spec);
     return true;
+}
+
+static bool has_token_volume(const Core__PodSpec *spec) {
+    for (size_t i = 0; i < spec->n_volumes; i++) {
+        const Core__VolumeSource *source = spec->volumes[i]->volumesource;
+        for (size_t k = 0; source && source->projected && k < source->projected->n_sources; k++)
+            if (source->projected->sources[k]->serviceaccounttoken) return true;
+    }
+    return false;
+}
+
+bool account_check_mirror(deciding_t *d) {
+    const Core__PodSpec *spec = plugin_new_pod(d);
+    if (!spec || !pod_is_mirror(d->obj) || is_own_kubelet(d)) return true;
+    if (!is_empty(spec->serviceaccountname))
+        return plugin_forbid(d, "a mirror pod may not reference service accounts");
+    if (node_uses_pod_names((const Core__Pod *)d->obj, "secrets"))
+        return plugin_forbid(d, "a mirror pod may not reference secrets");
+    return !has_token_volume(spec) ||
+           plugin_forbid(d, "a mirror pod may not use ServiceAccountToken volume projections");
 }
 
 // ---- Secrets ------------------------------------------------------------------------------------
@@ -174,11 +203,12 @@ bool account_admit_secret(deciding_t *d) {
     const char *uid = object_annotation(d->obj, ACCOUNT_UID);
     if (!streq(or_empty(secret->type), SECRET_TYPE) || !name || !uid || has_data(secret, "token"))
         return true;
-    const char *now = tokens->uid_of(tokens->arg, "serviceaccounts", d->r->ns, name);
-    if (!now || !streq(now, uid)) return true;
-    const token_claims_t claims = {.ns = d->r->ns,
-                                   .account = {name, uid},
-                                   .secret = {d->r->name, NULL}};
+    const ProtobufCMessage *account =
+        tokens->find(tokens->arg, &serviceaccount_kind, d->r->ns, name);
+    if (!account || !streq(or_empty(object_meta_read(account)->uid), uid)) return true;
+    // The id makes it differ from the token of an earlier Secret with this name.
+    const token_claims_t claims = {
+        .ns = d->r->ns, .account = {name, uid}, .secret = {d->r->name, NULL}, .id = decide_uuid(d)};
     const char *token = tokens_for_secret(d->arena, tokens, &claims);
     if (!token) return true;
     set_data(d->arena, secret, "token", token);

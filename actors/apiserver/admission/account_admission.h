@@ -6,3 +6,5 @@
 // Two admission plugins' `mutate`.
 bool account_admit_pod(deciding_t *d);
 bool account_admit_secret(deciding_t *d);
+// Refuses a mirror pod that names an account or a Secret.
+bool account_check_mirror(deciding_t *d);

@@ -68,7 +68,7 @@ const admission_plugin_t admission_plugins[] = {
     {"RBAC", .mutate = escalation_check},
     {"NamespaceLifecycle", .mutate = check_namespace},
     {"LimitRanger", .mutate = limits_mutate, .validate = limits_validate},
-    {"ServiceAccount", .mutate = account_admit_pod},
+    {"ServiceAccount", .mutate = account_admit_pod, .validate = account_check_mirror},
     {"ServiceAccountToken", .mutate = account_admit_secret},
     {"NodeRestriction", .mutate = node_restriction_mutate, .validate = node_restriction_validate},
     {"PodSecurity", .validate = podsecurity_validate},

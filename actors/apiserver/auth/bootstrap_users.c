@@ -1,4 +1,5 @@
 #include "actors/apiserver/auth/bootstrap_users.h"
+#include "runtime/api/kinds.h"
 
 #define GROUPS "auth-extra-groups"
 enum { GROUP_MAX = 256 }; // characters behind the prefix, as Kubernetes limits them
@@ -39,6 +40,7 @@ static bool add_groups(arena_t *arena, const char *list, identity_t *who) {
 bool bootstrap_user(arena_t *arena, const char *token, const Core__Secret *secret,
                     int64_t now_wall_ms, identity_t *ret) {
     if (!secret || !bootstrap_token_opens(secret, token, now_wall_ms)) return false;
+    if (object_meta_read(&secret->base)->deletiontimestamp) return false; // a finalizer holds it
     *ret =
         (identity_t){.user = arena_printf(arena, "system:bootstrap:%.*s", BOOTSTRAP_ID_LEN, token),
                      .uid = "",

@@ -1,4 +1,6 @@
 #include "actors/apiserver/auth/tokens.h"
+#include "k8s/core_v1.pb-c.h"
+#include "runtime/api/check.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/tree/node.h"
 
@@ -8,7 +10,13 @@
 #define NODE_NAME     "authentication.kubernetes.io/node-name"
 #define NODE_UID      "authentication.kubernetes.io/node-uid"
 
-enum { SECONDS_MIN = 600, NODES_MAX = 1000, SKEW_S = 10 };
+enum {
+    SECONDS_MIN = 600,
+    NODES_MAX = 1000,
+    SKEW_S = 10,
+    DELETED_GRACE_S = 60,
+    YEAR_S = 365 * 24 * 3600
+};
 static const int64_t SECONDS_MAX = 1ll << 32;
 static const char *const api_audience[] = {TOKEN_ISSUER};
 
@@ -45,6 +53,7 @@ const char *token_print(arena_t *arena, const token_claims_t *c) {
     add_ref(&out, "pod", &c->pod);
     add_ref(&out, "secret", &c->secret);
     add_ref(&out, "serviceaccount", &c->account);
+    if (c->warn_after_s) text_addf(&out, ",\"warnafter\":%lld", (long long)c->warn_after_s);
     text_addf(&out, "},\"nbf\":%lld,", (long long)c->issued_s);
     add_string(&out, "sub", arena_printf(arena, USER_ACCOUNT "%s:%s", c->ns, c->account.name));
     text_addc(&out, '}');
@@ -74,6 +83,7 @@ bool token_parse(arena_t *arena, const char *json, token_claims_t *ret) {
                             .node = read_ref(own, "node"),
                             .issued_s = read_number(tree, "nbf"),
                             .expires_s = read_number(tree, "exp"),
+                            .warn_after_s = read_number(own, "warnafter"),
                             .id = node_get_str(tree, "jti")};
     if (audiences && audiences->type == NODE_LIST) {
         const char **words = ARENA_ARRAY(arena, const char *, node_len(audiences) + 1);
@@ -108,7 +118,8 @@ identity_t token_identity(arena_t *arena, const token_claims_t *c) {
     groups[who.groups_len++] = GROUP_AUTHENTICATED;
     who.groups = groups;
     Api__Extra **extra = ARENA_ARRAY(arena, Api__Extra *, EXTRA);
-    if (c->id) add_extra(arena, &who, extra, CREDENTIAL_ID, arena_printf(arena, "JTI=%s", c->id));
+    if (c->id && c->expires_s) // in Kubernetes the token of a Secret has no id
+        add_extra(arena, &who, extra, CREDENTIAL_ID, arena_printf(arena, "JTI=%s", c->id));
     add_extra(arena, &who, extra, NODE_NAME, c->node.name);
     add_extra(arena, &who, extra, NODE_UID, c->node.uid);
     add_extra(arena, &who, extra, POD_NAME, c->pod.name);
@@ -118,11 +129,37 @@ identity_t token_identity(arena_t *arena, const token_claims_t *c) {
 }
 
 // ---- checks -------------------------------------------------------------------------------------
-static bool is_there(const tokens_t *tokens, const char *plural, const char *ns,
+static bool is_there(const tokens_t *tokens, const kind_t *k, const char *ns,
                      const token_ref_t *ref) {
     if (!ref->name) return true;
-    const char *uid = tokens->uid_of(tokens->arg, plural, ns, ref->name);
-    return uid && (!ref->uid || streq(uid, ref->uid));
+    const ProtobufCMessage *obj = tokens->find(tokens->arg, k, ns, ref->name);
+    if (!obj) return false;
+    const Meta__ObjectMeta *meta = object_meta_read(obj);
+    int64_t oldest_ms = tokens->now_wall_ms - (int64_t)DELETED_GRACE_S * 1000;
+    return streq(or_empty(meta->uid), or_empty(ref->uid)) &&
+           (!meta->deletiontimestamp || time_wall_ms(meta->deletiontimestamp) >= oldest_ms);
+}
+
+// The token of a Secret does not name the Secret's uid. It is valid while the Secret holds it.
+static bool is_in_secret(const tokens_t *tokens, const token_claims_t *c, const char *token) {
+    const Core__Secret *secret =
+        (const Core__Secret *)tokens->find(tokens->arg, &secret_kind, c->ns, c->secret.name);
+    if (!secret || object_meta_read(&secret->base)->deletiontimestamp) return false;
+    for (size_t i = 0; i < secret->n_data; i++) {
+        const ProtobufCBinaryData *value = &secret->data[i]->value;
+        if (streq(or_empty(secret->data[i]->key), "token"))
+            return bytes_eq((bytes_t){value->data, value->len}, bytes_of_str(token));
+    }
+    return false;
+}
+
+static bool has_its_objects(const tokens_t *tokens, const token_claims_t *c, const char *token) {
+    if (!is_there(tokens, &serviceaccount_kind, c->ns, &c->account)) return false;
+    // The node in the token of a pod is only information.
+    if (c->pod.name) return is_there(tokens, &pod_kind, c->ns, &c->pod);
+    if (c->secret.name && !c->secret.uid) return is_in_secret(tokens, c, token);
+    return is_there(tokens, &secret_kind, c->ns, &c->secret) &&
+           is_there(tokens, &node_kind, "", &c->node);
 }
 
 void tokens_forget(map_t *verified) { jwt_cache_done(verified); }
@@ -140,17 +177,14 @@ token_check_t tokens_check(arena_t *arena, const tokens_t *tokens, const char *t
     if (!json || !token_parse(arena, json, ret)) return TOKEN_INVALID;
     if (ret->issued_s > now_s + SKEW_S || (ret->expires_s && ret->expires_s < now_s))
         return TOKEN_INVALID;
-    if (!is_there(tokens, "serviceaccounts", ret->ns, &ret->account) ||
-        !is_there(tokens, "pods", ret->ns, &ret->pod) ||
-        !is_there(tokens, "secrets", ret->ns, &ret->secret))
-        return TOKEN_INVALID;
+    if (!has_its_objects(tokens, ret, token)) return TOKEN_INVALID;
     if (!len) {
         audiences = api_audience;
         len = LENGTH_OF(api_audience);
     }
+    names_t own = names_of(arena, ret->audiences, ret->audiences_len, NAMES_ARE_ITEMS);
     for (size_t i = 0; i < len; i++)
-        for (size_t k = 0; k < ret->audiences_len; k++)
-            if (streq(audiences[i], ret->audiences[k])) return TOKEN_OK;
+        if (names_has(&own, audiences[i])) return TOKEN_OK;
     return TOKEN_OTHER_AUDIENCE;
 }
 
@@ -185,9 +219,18 @@ static Meta__Status *bind_token(arena_t *arena, const tokens_t *tokens,
                                                "cannot bind token to object of type %s%s, "
                                                "Kind=%s",
                                                strchr(version, '/') ? "" : "/", version, kind));
-    const char *plural = is_pod ? "pods" : is_secret ? "secrets" : "nodes";
-    const char *now = tokens->uid_of(tokens->arg, plural, is_node ? "" : of->ns, name);
-    if (!now) return status_not_found(arena, "", plural, name);
+    const kind_t *k = is_pod ? &pod_kind : is_secret ? &secret_kind : &node_kind;
+    const char *plural = k->plural;
+    const ProtobufCMessage *obj = tokens->find(tokens->arg, k, is_node ? "" : of->ns, name);
+    if (!obj) return status_not_found(arena, "", plural, name);
+    const char *now = or_empty(object_meta_read(obj)->uid);
+    const Core__PodSpec *pod = is_pod ? ((const Core__Pod *)obj)->spec : NULL;
+    if (pod && !streq(or_empty(pod->serviceaccountname), of->account))
+        return status_bad_request(arena,
+                                  arena_printf(arena,
+                                               "cannot bind token for serviceaccount \"%s\" to pod "
+                                               "running with different serviceaccount name.",
+                                               of->account));
     if (*uid && !streq(uid, now))
         return status_conflict(arena, "", plural, name,
                                arena_printf(arena,
@@ -198,19 +241,39 @@ static Meta__Status *bind_token(arena_t *arena, const tokens_t *tokens,
     *(is_pod      ? &claims->pod
       : is_secret ? &claims->secret
                   : &claims->node) = (token_ref_t){name, now};
-    const char *node = is_pod ? tokens->node_of(tokens->arg, of->ns, name) : NULL;
-    if (node) claims->node = (token_ref_t){node, tokens->uid_of(tokens->arg, "nodes", "", node)};
+    if (!pod || is_empty(pod->nodename)) return NULL;
+    const ProtobufCMessage *node = tokens->find(tokens->arg, &node_kind, "", pod->nodename);
+    claims->node = (token_ref_t){pod->nodename, node ? object_meta_read(node)->uid : NULL};
     return NULL;
 }
 
-Meta__Status *tokens_request(arena_t *arena, const tokens_t *tokens, const token_request_t *of,
+Meta__Status *tokens_prepare(arena_t *arena, const token_request_t *of,
                              Authentication__TokenRequest *request) {
+    Meta__ObjectMeta *meta = object_meta(arena, &request->base);
+    if (!is_empty(meta->name) && !streq(meta->name, of->account)) {
+        field_errors_t errors = {.arena = arena};
+        field_invalid_str(&errors, "metadata.name", meta->name,
+                          "must match the service account name if specified");
+        return status_invalid(arena, "authentication.k8s.io", "TokenRequest", of->account, &errors);
+    }
+    meta->name = of->account;
+    meta->namespace_ = of->ns;
     Authentication__TokenRequestSpec *spec = request->spec;
-    Meta__Status *status = check_seconds(arena, spec);
     if (!spec->n_audiences) {
         spec->audiences = arena_dup(arena, api_audience, sizeof api_audience);
         spec->n_audiences = LENGTH_OF(api_audience);
     }
+    return check_seconds(arena, spec);
+}
+
+static bool is_of_token_volume(const token_claims_t *c) {
+    return c->pod.name && c->expires_s - c->issued_s == TOKEN_POD_SECONDS &&
+           c->audiences_len == 1 && streq(c->audiences[0], TOKEN_ISSUER);
+}
+
+Meta__Status *tokens_request(arena_t *arena, const tokens_t *tokens, const token_request_t *of,
+                             Authentication__TokenRequest *request) {
+    const Authentication__TokenRequestSpec *spec = request->spec;
     int64_t now_s = tokens->now_wall_ms / 1000;
     token_claims_t claims = {.ns = of->ns,
                              .account = {of->account, of->account_uid},
@@ -219,21 +282,22 @@ Meta__Status *tokens_request(arena_t *arena, const tokens_t *tokens, const token
                              .issued_s = now_s,
                              .expires_s = now_s + spec->expirationseconds,
                              .id = of->id};
-    if (!status && !tokens->key) return no_key(arena);
-    if (!status && spec->boundobjectref)
-        status = bind_token(arena, tokens, spec->boundobjectref, of, &claims);
+    if (!tokens->key) return no_key(arena);
+    Meta__Status *status =
+        spec->boundobjectref ? bind_token(arena, tokens, spec->boundobjectref, of, &claims) : NULL;
     if (status) return status;
-    const char *token =
-        tokens->key ? jwt_sign(arena, tokens->key, token_print(arena, &claims)) : NULL;
+    int64_t renewed_by_s = claims.expires_s;
+    if (is_of_token_volume(&claims)) {
+        claims.warn_after_s = renewed_by_s;
+        claims.expires_s = now_s + YEAR_S;
+    }
+    const char *token = jwt_sign(arena, tokens->key, token_print(arena, &claims));
     if (!token) return no_key(arena);
-    Meta__ObjectMeta *meta = object_meta(arena, &request->base);
-    meta->name = of->account;
-    meta->namespace_ = of->ns;
-    meta->creationtimestamp = time_new(arena, tokens->now_wall_ms);
+    object_meta(arena, &request->base)->creationtimestamp = time_new(arena, tokens->now_wall_ms);
     request->status = MSG_NEW(arena, Authentication__TokenRequestStatus,
                               authentication__token_request_status__descriptor);
     request->status->token = token;
-    request->status->expirationtimestamp = time_new(arena, claims.expires_s * 1000);
+    request->status->expirationtimestamp = time_new(arena, renewed_by_s * 1000);
     return NULL;
 }
 

@@ -1,15 +1,21 @@
 // tokens - tokens of service accounts: TokenRequest gives them out, requests prove a user by them.
 //
-// A token is a JWT with the claims that Kubernetes uses. It names the account, and the pod or
-// Secret that it is bound to; when one of them is gone, the token ends with it.
+// A token is a JWT with the claims that Kubernetes uses. It names the account, and the pod, Node
+// or Secret that it is bound to. It ends when one of them is gone, or a minute after its
+// deletionTimestamp.
 #pragma once
 #include "actors/apiserver/auth/identity.h"
 #include "k8s/authentication_v1.pb-c.h"
 #include "runtime/api/errors.h"
+#include "runtime/api/kinds.h"
 #include "runtime/base/map.h"
 #include "runtime/crypto/jwt.h"
 
 #define TOKEN_ISSUER JWT_ISSUER
+
+// The lifetime that the token volume of every pod asks for. Such a token is valid for a year,
+// because some programs read the file only once. The kubelet still renews it within the hour.
+enum { TOKEN_POD_SECONDS = 3607 };
 
 typedef struct {
     const char *name, *uid; // both NULL: not there
@@ -20,6 +26,7 @@ typedef struct {
     const char *const *audiences;
     size_t audiences_len;
     int64_t issued_s, expires_s; // expires_s 0: never
+    int64_t warn_after_s;        // the holder should have renewed it by then; 0: not set
     const char *id;
 } token_claims_t;
 
@@ -31,10 +38,8 @@ identity_t token_identity(arena_t *arena, const token_claims_t *claims);
 // ---- what a decision needs of the shell ---------------------------------------------------------
 typedef struct {
     const jwt_key_t *key; // NULL: this API server has none
-    // The uid of an object of the core group; NULL: it does not exist.
-    const char *(*uid_of)(void *arg, const char *plural, const char *ns, const char *name);
-    // The node of a pod; NULL: it has none, or does not exist.
-    const char *(*node_of)(void *arg, const char *ns, const char *pod);
+    // Returns an object of the core group, or NULL.
+    const ProtobufCMessage *(*find)(void *arg, const kind_t *k, const char *ns, const char *name);
     const char *ca;  // the cluster's certificate, PEM
     map_t *verified; // the cache of jwt_verify_cached; NULL: none
     void *arg;
@@ -52,8 +57,11 @@ typedef struct {
     const char *ns, *account, *account_uid;
     const char *id; // of the token
 } token_request_t;
-// Fills the status of a TokenRequest. NULL: done; else the Status to fail with.
-// The request has its defaults.
+// Validates a TokenRequest that has its defaults, and fills in its metadata and audiences. Returns
+// NULL, or the Status to fail with.
+Meta__Status *tokens_prepare(arena_t *arena, const token_request_t *of,
+                             Authentication__TokenRequest *request);
+// Fills the status of a prepared TokenRequest. Returns NULL, or the Status to fail with.
 Meta__Status *tokens_request(arena_t *arena, const tokens_t *tokens, const token_request_t *of,
                              Authentication__TokenRequest *request);
 // A token for a Secret of type kubernetes.io/service-account-token: it does not expire.

@@ -13,21 +13,11 @@ typedef struct {
     map_t verified;
 } accounts_t;
 
-static const char *uid_of(void *arg, const char *plural, const char *ns, const char *name) {
+static const ProtobufCMessage *find(void *arg, const kind_t *k, const char *ns, const char *name) {
     actor_t *me = arg;
     const server_t *s = actor_state(me);
-    const kind_t *k = kind_by_plural("", "v1", plural);
     const cached_t *cached = cache_get(&s->cache, k, keys_path(actor_arena(me), k, ns, name));
-    return cached ? object_meta_read(cached_object(actor_arena(me), cached))->uid : NULL;
-}
-
-static const char *node_of(void *arg, const char *ns, const char *pod) {
-    actor_t *me = arg;
-    const server_t *s = actor_state(me);
-    const cached_t *cached =
-        cache_get(&s->cache, &pod_kind, keys_path(actor_arena(me), &pod_kind, ns, pod));
-    const Core__Pod *obj = cached ? cached_object(actor_arena(me), cached) : NULL;
-    return obj && obj->spec && !is_empty(obj->spec->nodename) ? obj->spec->nodename : NULL;
+    return cached ? cached_object(actor_arena(me), cached) : NULL;
 }
 
 static void read_ca(actor_t *me) {
@@ -58,8 +48,7 @@ const tokens_t *accounts_tokens(actor_t *me) {
     if (!accounts->key) return NULL;
     tokens_t *tokens = ARENA_NEW(actor_arena(me), tokens_t);
     *tokens = (tokens_t){.key = accounts->key,
-                         .uid_of = uid_of,
-                         .node_of = node_of,
+                         .find = find,
                          .ca = accounts->ca,
                          .verified = &accounts->verified,
                          .arg = me,
@@ -87,6 +76,8 @@ Meta__Status *accounts_authenticate(void *arg, arena_t *arena, const char *token
     token_claims_t claims;
     if (!tokens || tokens_check(arena, tokens, token, NULL, 0, &claims) != TOKEN_OK)
         return status_new(arena, 401, "Unauthorized", "Unauthorized");
+    if (claims.warn_after_s && claims.warn_after_s < tokens->now_wall_ms / 1000)
+        actor_count(arg, "serviceaccount_stale_tokens_total", 1);
     *ret = token_identity(arena, &claims);
     return NULL;
 }

@@ -1,7 +1,10 @@
 #include "actors/apiserver/write/reviews.h"
+#include "actors/apiserver/admission/bodies.h"
 #include "actors/apiserver/admission/plugins.h"
 #include "actors/apiserver/auth/bootstrap_users.h"
+#include "actors/apiserver/auth/node_rights.h"
 #include "k8s/authorization_v1.pb-c.h"
+#include "runtime/api/check.h"
 #include "runtime/base/text.h"
 
 #define AUTHORIZATION "authorization.k8s.io"
@@ -65,6 +68,9 @@ decide_access(deciding_t *d, const identity_t *who,
     if (by)
         status->reason =
             arena_printf(d->arena, "RBAC: allowed by %s", rbac_binding_text(d->arena, by, who));
+    const char *why =
+        !status->allowed && who->node ? node_refusal(rights->nodes, who, &what) : NULL;
+    if (!is_empty(why)) status->reason = node_why_text(d->arena, who, &what, why);
     return status;
 }
 
@@ -100,6 +106,7 @@ static bool review_subject(deciding_t *d, ProtobufCMessage *obj) {
                           "at least one of user or group must be specified");
     check_meta_is_empty(&errors, obj, is_local);
     if (!refuse(d, &errors)) return false;
+    if (is_local) object_meta(d->arena, obj)->namespace_ = d->r->ns;
     identity_t who = {.user = or_empty(spec->user),
                       .uid = or_empty(spec->uid),
                       .groups = spec->groups,
@@ -216,10 +223,10 @@ static void set_audiences(arena_t *arena, Authentication__TokenReviewStatus *sta
                           const Authentication__TokenReviewSpec *spec,
                           const token_claims_t *claims) {
     status->audiences = ARENA_ARRAY(arena, const char *, claims->audiences_len + 1);
+    names_t asked = names_of(arena, spec->audiences, spec->n_audiences, NAMES_ARE_ITEMS);
     for (size_t i = 0; i < claims->audiences_len; i++) {
         bool is_asked = !spec->n_audiences && streq(claims->audiences[i], TOKEN_ISSUER);
-        for (size_t k = 0; k < spec->n_audiences; k++)
-            is_asked |= streq(spec->audiences[k], claims->audiences[i]);
+        is_asked |= names_has(&asked, claims->audiences[i]);
         if (is_asked) status->audiences[status->n_audiences++] = claims->audiences[i];
     }
 }
@@ -294,12 +301,6 @@ static bool review_token(deciding_t *d, ProtobufCMessage *obj) {
 }
 
 // ---- all of them --------------------------------------------------------------------------------
-// The gateway turns such requests into those of the pod.
-static bool refuse_binding(deciding_t *d, ProtobufCMessage *obj) {
-    return decide_fail(d, status_new(d->arena, 405, "MethodNotAllowed",
-                                     "create the binding as pods/NAME/binding"));
-}
-
 bool review_answer(deciding_t *d) {
     static const struct {
         const kind_t *kind;
@@ -309,8 +310,7 @@ bool review_answer(deciding_t *d) {
                 {&selfsubjectaccessreview_kind, review_self},
                 {&selfsubjectrulesreview_kind, review_rules},
                 {&subjectaccessreview_kind, review_subject},
-                {&localsubjectaccessreview_kind, review_subject},
-                {&binding_kind, refuse_binding}};
+                {&localsubjectaccessreview_kind, review_subject}};
     ProtobufCMessage *obj = d->r->made;
     if (!obj) obj = decide_unpack(d, d->r->asked, d->r->create->object);
     if (!obj) return false;
@@ -322,18 +322,23 @@ bool review_answer(deciding_t *d) {
 }
 
 bool review_token_request(deciding_t *d) {
-    if (!d->present->exists) return decide_not_found(d);
     ProtobufCMessage *obj = decide_unpack(d, &tokenrequest_kind, d->r->create->object);
     if (!obj) return false;
     decide_defaults(d, &tokenrequest_kind, obj);
     own_update(d, &tokenrequest_kind, NULL, obj);
+    admitted_body_t body = {&tokenrequest_kind, obj};
+    if (!body_mutate(d, &body)) return false;
+    obj = body.obj;
+    if (!node_restriction_check_token(d, (const Authentication__TokenRequest *)obj)) return false;
+    if (!d->present->exists) return decide_not_found(d);
     const Meta__ObjectMeta *account = object_meta_read(d->present->obj);
     const token_request_t of = {
         .ns = d->r->ns, .account = d->r->name, .account_uid = account->uid, .id = decide_uuid(d)};
-    if (!node_restriction_check_token(d, (const Authentication__TokenRequest *)obj)) return false;
+    Meta__Status *status = tokens_prepare(d->arena, &of, (Authentication__TokenRequest *)obj);
+    if (status) return decide_fail(d, status);
+    if (!body_validate(d, &body)) return false;
     static const tokens_t none = {0};
     const tokens_t *tokens = d->world->tokens ? d->world->tokens : &none;
-    Meta__Status *status =
-        tokens_request(d->arena, tokens, &of, (Authentication__TokenRequest *)obj);
+    status = tokens_request(d->arena, tokens, &of, (Authentication__TokenRequest *)obj);
     return status ? decide_fail(d, status) : answer(d, obj);
 }

@@ -527,7 +527,7 @@ Test(apiserver, propagation_leaves_its_finalizer)
         {"Background", NULL, "DELETED"},
         {"Sideways", NULL,
          "DeleteOptions.meta.k8s.io \"\" is invalid: propagationPolicy: Unsupported value: "
-         "\"Sideways\": supported values: \"Foreground\", \"Background\", \"Orphan\""},
+         "\"Sideways\": supported values: \"Foreground\", \"Background\", \"Orphan\", \"nil\""},
     };
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         api_rig_t *rig = rig_new(1);
@@ -659,6 +659,84 @@ Test(apiserver, a_request_for_a_client_has_the_rights_of_that_client)
     cr_expect_str_eq(rig_ask(rig, &get.base), "pods \"a\" not found");
     get.as = NULL;
     cr_expect_eq((rig_ask(rig, &get.base), rig->err), ERR_FORBIDDEN);
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
+static void grant_to_jane(api_rig_t *rig, const char *rules) {
+    const char *api = "apiVersion: rbac.authorization.k8s.io/v1, metadata: {name: jane}";
+    cr_assert_str_eq(rig_create(rig, arena_printf(&rig->arena, "{kind: Role, %s, rules: %s}", api,
+                                                  rules)),
+                     "CREATED");
+    cr_assert_str_eq(rig_create(rig,
+                                arena_printf(&rig->arena,
+                                             "{kind: RoleBinding, %s, subjects: [{kind: User, "
+                                             "name: jane}], roleRef: {kind: Role, name: jane}}",
+                                             api)),
+                     "CREATED");
+    rig_run(rig, 50);
+}
+
+Test(apiserver, deletecollection_and_delete_are_different_rights)
+{
+    static const char *const kinds[] = {"ConfigMap", "Secret"};
+    api_rig_t *rig = rig_new(1);
+    grant_to_jane(rig, "[{apiGroups: [''], resources: [configmaps], verbs: [deletecollection]}, "
+                       "{apiGroups: [''], resources: [secrets], verbs: [delete, list]}]");
+    Api__Identity jane = API__IDENTITY__INIT;
+    jane.user = "jane";
+    for (size_t i = 0; i < LENGTH_OF(kinds); i++) {
+        rig_create(rig, arena_printf(&rig->arena, "{kind: %s, apiVersion: v1, metadata: {name: a}}",
+                                     kinds[i]));
+        Api__Resource resource = rig_resource(rig, "v1", kinds[i], "default", "");
+        Api__DeleteCollection sweep = API__DELETE_COLLECTION__INIT;
+        sweep.resource = &resource;
+        sweep.as = &jane;
+        void *reply;
+        why_t why;
+        cr_expect_eq(sim_ask(rig->sim, "gateway/m1", "apiserver", &sweep.base, 5000, &rig->arena,
+                             &api__delete_collection_reply__descriptor, &reply, &why),
+                     i ? ERR_FORBIDDEN : ERR_OK);
+        rig_get(rig, "v1", kinds[i], "default", "a");
+        cr_expect_eq(rig->err, i ? ERR_OK : ERR_NOT_FOUND);
+    }
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
+Test(apiserver, a_binding_in_a_namespace_does_not_list_namespaces)
+{
+    api_rig_t *rig = rig_new(1);
+    grant_to_jane(rig, "[{apiGroups: [''], resources: [namespaces], verbs: [get, list]}]");
+    Api__Identity jane = API__IDENTITY__INIT;
+    jane.user = "jane";
+    Api__List list = API__LIST__INIT;
+    list.field_selector = "metadata.name=default";
+    list.as = &jane;
+    rig_list(rig, "v1", "Namespace", &list);
+    cr_expect_eq(rig->err, ERR_FORBIDDEN);
+    Api__Resource own = rig_resource(rig, "v1", "Namespace", "", "default");
+    Api__Get get = API__GET__INIT;
+    get.resource = &own;
+    get.as = &jane;
+    cr_expect_str_eq(rig_ask(rig, &get.base), "UNCHANGED");
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
+Test(apiserver, a_body_must_not_name_another_namespace)
+{
+    static const char *const rows[][3] = {{"Pod", "eviction", ""},
+                                          {"Pod", "binding", ", target: {name: n1}"},
+                                          {"ServiceAccount", "token", ""}};
+    api_rig_t *rig = rig_new(1);
+    for (size_t i = 0; i < LENGTH_OF(rows); i++)
+        cr_expect_str_eq(rig_create_below(rig, rows[i][0], "a", rows[i][1],
+                                          arena_printf(&rig->arena,
+                                                       "{metadata: {name: a, namespace: b}%s}",
+                                                       rows[i][2])),
+                         "the namespace of the provided object does not match the namespace sent "
+                         "on the request");
     rig_destroy(&rig);
     ASSERT_NO_LEAKS();
 }

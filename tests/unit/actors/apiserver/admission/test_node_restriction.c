@@ -89,3 +89,48 @@ Test(node_restriction, a_node_lists_its_own_pods_only)
     rig_destroy(&rig);
     ASSERT_NO_LEAKS();
 }
+
+Test(node_restriction, a_mirror_pod_has_no_service_account)
+{
+    static const char mirror[] = "{apiVersion: v1, kind: Pod, metadata: {name: m, annotations: "
+                                 "{kubernetes.io/config.mirror: "
+                                 "x}}, spec: {nodeName: n1, serviceAccountName: default, "
+                                 "containers: [{name: c, image: i}]}}";
+    api_rig_t *rig = rig_new(1);
+    expect_text(rig_create(rig, mirror), "a mirror pod may not reference service accounts");
+    rig->as = "kubelet/n1"; // kubelets of earlier releases send the account
+    cr_assert_str_eq(rig_create(rig, mirror), "CREATED");
+    cr_expect_str_eq(rig_field(rig, "spec.serviceAccountName"), "");
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
+Test(node_restriction, a_node_writes_its_own_slices_and_the_sizes_of_its_claims)
+{
+#define SLICE(name, node)                                                                      \
+    "{apiVersion: resource.k8s.io/v1, kind: ResourceSlice, metadata: {name: " name "}, spec: " \
+    "{driver: a.example, nodeName: " node ", pool: {name: p, resourceSliceCount: 1}}}"
+    api_rig_t *rig = rig_new(1);
+    expect_text(rig_create(rig, SLICE("other", "n2")), "CREATED");
+    rig_create(rig, "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}, spec: "
+                    "{accessModes: [ReadWriteOnce], resources: {requests: {storage: 1}}}}");
+    rig_create(rig, "{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {nodeName: n1, "
+                    "containers: [{name: c, image: i}], volumes: [{name: v, persistentVolumeClaim: "
+                    "{claimName: c}}]}}");
+    rig->as = "kubelet/n1";
+    expect_text(rig_create(rig, SLICE("own", "n1")), "CREATED");
+    expect_text(rig_create(rig, SLICE("second", "n2")), "with the same NodeName");
+    rig_run(rig, 50);
+    expect_text(rig_delete(rig, "resource.k8s.io/v1", "ResourceSlice", "", "own"), "DELETED");
+    expect_text(rig_delete(rig, "resource.k8s.io/v1", "ResourceSlice", "", "other"),
+                "no relationship");
+    static const char *const rows[][2] = {
+        {"{\"status\":{\"capacity\":{\"storage\":\"2\"}}}", "CONFIGURED"},
+        {"{\"status\":{\"phase\":\"Lost\"}}", "not allowed to update fields"}};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++)
+        expect_text(rig_patch(rig, "v1", "PersistentVolumeClaim", "default", "c", "status",
+                              API__PATCH__TYPE__MERGE, rows[i][0]),
+                    rows[i][1]);
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}

@@ -171,6 +171,117 @@ Test(webhooks, conditions_keep_some_objects_from_it)
     done(&rig, &story);
 }
 
+// ---- every write --------------------------------------------------------------------------------
+#define ADMISSION "apiVersion: admissionregistration.k8s.io/v1, metadata: {name: all}"
+#define ALL_RULES "[{apiGroups: ['*'], apiVersions: ['*'], operations: ['*'], resources: ['*/*']}]"
+#define HOOK_OF_ALL(kind, path)                                                                  \
+    "{kind: " kind ", " ADMISSION ", webhooks: [{name: a.example.com, admissionReviewVersions: " \
+    "[v1], sideEffects: None, clientConfig: {url: 'https://hooks.example.com" path "'}, "        \
+    "rules: " ALL_RULES "}]}"
+
+static void create_targets(api_rig_t *rig) {
+    static const char *const objects[] = {
+        "{kind: ServiceAccount, apiVersion: v1, metadata: {name: a}}",
+        "{kind: Pod, apiVersion: v1, metadata: {name: a}, spec: {containers: [{name: c, image: "
+        "i}]}}",
+        "{kind: ReplicationController, apiVersion: v1, metadata: {name: a}, spec: {template: "
+        "{metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: i}]}}}}",
+        "{kind: ValidatingAdmissionPolicy, " ADMISSION ", spec: {matchConstraints: "
+        "{resourceRules: " ALL_RULES
+        "}, validations: [{expression: 'false', message: not today}]}}"};
+    for (size_t i = 0; i < LENGTH_OF(objects); i++)
+        cr_assert_str_eq(rig_create(rig, objects[i]), "CREATED");
+}
+
+// Returns the answers, a line each.
+static const char *write_subresources(api_rig_t *rig) {
+    const char *answers[5];
+    answers[0] = rig_patch(rig, "v1", "ReplicationController", "default", "a", "scale",
+                           API__PATCH__TYPE__MERGE, "{\"spec\":{\"replicas\":5}}");
+    answers[1] =
+        rig_patch(rig, "v1", "Pod", "default", "a", "ephemeralcontainers", API__PATCH__TYPE__MERGE,
+                  "{\"spec\":{\"ephemeralContainers\":[{\"name\":\"e\",\"image\":\"i\"}]}}");
+    answers[2] = rig_bind(rig, "default", "a", "n1");
+    answers[3] = rig_create_below(rig, "Pod", "a", "eviction", "{metadata: {name: a}}");
+    answers[4] = rig_create_below(rig, "ServiceAccount", "a", "token", "{spec: {}}");
+    text_t all = {.arena = &rig->arena};
+    for (size_t i = 0; i < LENGTH_OF(answers); i++)
+        text_addf(&all, "%s\n", strstr(answers[i], "not today") ? "denied" : answers[i]);
+    return text_str(&all);
+}
+
+Test(webhooks, and_policies_can_refuse_each_subresource)
+{
+    static const char *const guards[] = {HOOK_OF_ALL(MUTATING, "/deny"),
+                                         HOOK_OF_ALL(VALIDATING, "/deny"),
+                                         "{kind: ValidatingAdmissionPolicyBinding, " ADMISSION
+                                         ", spec: {policyName: all, validationActions: [Deny]}}"};
+    for (size_t i = 0; i < LENGTH_OF(guards); i++) {
+        text_t story = TEXT_HEAP;
+        api_rig_t *rig = rig_with(&story);
+        create_targets(rig);
+        cr_assert_str_eq(rig_create(rig, guards[i]), "CREATED");
+        rig_run(rig, 50);
+        cr_expect_str_eq(write_subresources(rig), "denied\ndenied\ndenied\ndenied\ndenied\n");
+        done(&rig, &story);
+    }
+}
+
+Test(webhooks, are_asked_once_about_each_subresource)
+{
+    text_t story = TEXT_HEAP;
+    api_rig_t *rig = rig_with(&story);
+    create_targets(rig);
+    cr_assert_str_eq(rig_create(rig, HOOK_OF_ALL(VALIDATING, "/allow")), "CREATED");
+    rig_run(rig, 50);
+    cr_expect(
+        has_prefix(write_subresources(rig), "CONFIGURED\nCONFIGURED\nCONFIGURED\nDELETING\n"));
+    cr_expect_str_eq(text_str(&story), "UPDATE replicationcontrollers /allow?timeout=10s\n"
+                                       "UPDATE pods /allow?timeout=10s\n"
+                                       "CREATE pods /allow?timeout=10s\n"
+                                       "CREATE pods /allow?timeout=10s\n"
+                                       "CREATE serviceaccounts /allow?timeout=10s\n");
+    done(&rig, &story);
+}
+
+// Sends two events at once, as a kubelet does. Returns how many are refused.
+static uint32_t record_events(api_rig_t *rig) {
+    Api__Resource resource = rig_resource(rig, "v1", "Event", "default", "");
+    Meta__ObjectMeta meta = META__OBJECT_META__INIT;
+    meta.generatename = "e-";
+    Core__Event event = CORE__EVENT__INIT;
+    event.metadata = &meta;
+    bytes_t packed = msg_pack(&rig->arena, &event.base);
+    Api__Create create = API__CREATE__INIT;
+    create.resource = &resource;
+    create.object = (ProtobufCBinaryData){packed.len, (uint8_t *)packed.at};
+    Api__Record record = API__RECORD__INIT;
+    record.events = (Api__Create *[]){&create, &create};
+    record.n_events = 2;
+    void *reply;
+    why_t why;
+    cr_assert_eq(sim_ask(rig->sim, "kubelet/n1", "apiserver", &record.base, 5000, &rig->arena,
+                         &api__recorded__descriptor, &reply, &why),
+                 ERR_OK, "%s", why.text);
+    return ((const Api__Recorded *)reply)->refused;
+}
+
+Test(webhooks, are_asked_about_the_events_of_a_kubelet)
+{
+    for (uint32_t denies = 0; denies < 2; denies++) {
+        text_t story = TEXT_HEAP;
+        api_rig_t *rig = rig_with(&story);
+        rig_create(rig,
+                   denies ? HOOK_OF_ALL(VALIDATING, "/deny") : HOOK_OF_ALL(VALIDATING, "/allow"));
+        rig_run(rig, 50);
+        cr_expect_eq(record_events(rig), 2 * denies);
+        cr_expect(strstr(text_str(&story), "CREATE events"));
+        rig_list(rig, "v1", "Event", &(Api__List)API__LIST__INIT);
+        cr_expect_eq(rig->list->n_items, 2 - 2 * denies);
+        done(&rig, &story);
+    }
+}
+
 // ---- addresses ----------------------------------------------------------------------------------
 Test(webhooks, urls)
 {

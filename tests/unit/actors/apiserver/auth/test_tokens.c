@@ -6,25 +6,30 @@
 #define NOW 1700000000000
 
 typedef struct {
+    arena_t *arena;
     const char *gone; // an object that does not exist any more; NULL: all are there
+    const char *held; // an object that was deleted at NOW, and that a finalizer holds
 } cluster_t;
 
-static const char *uid_of(void *arg, const char *plural, const char *ns, const char *name) {
+static const ProtobufCMessage *find(void *arg, const kind_t *k, const char *ns, const char *name) {
     const cluster_t *cluster = arg;
-    return streq(or_empty(cluster->gone), name) ? NULL : "u-1";
+    if (streq(or_empty(cluster->gone), name)) return NULL;
+    ProtobufCMessage *obj = msg_new(cluster->arena, k->type);
+    Meta__ObjectMeta *meta = object_meta(cluster->arena, obj);
+    meta->uid = "u-1";
+    if (streq(or_empty(cluster->held), name))
+        meta->deletiontimestamp = time_new(cluster->arena, NOW);
+    return obj;
 }
-static const char *node_of(void *arg, const char *ns, const char *pod) { return "n1"; }
 
 // Claims whose signature was checked before: no key is needed here.
-static map_t verified_of(const char *token, const token_claims_t *claims) {
+static void add_verified(map_t *verified, const char *token, const token_claims_t *claims) {
     arena_t arena = {0};
-    map_t verified = {0};
     const char *json = token_print(&arena, claims);
     jwt_verified_t *entry = mem_new(sizeof *entry + strlen(json) + 1);
     memcpy(entry->claims, json, strlen(json));
-    map_put(&verified, token, entry);
+    map_put(verified, token, entry);
     arena_done(&arena);
-    return verified;
 }
 
 Test(tokens, end_with_their_time_and_with_what_they_name)
@@ -45,6 +50,7 @@ Test(tokens, end_with_their_time_and_with_what_they_name)
         const char *const *audiences;
         size_t len;
         token_check_t want;
+        const char *held;
     } rows[] = {
         {"t", NULL, 0, NULL, 0, TOKEN_OK},
         {"t", NULL, 599, NULL, 0, TOKEN_OK},
@@ -53,14 +59,24 @@ Test(tokens, end_with_their_time_and_with_what_they_name)
         {"t", "robot", 0, NULL, 0, TOKEN_INVALID},
         {"t", "web", 0, NULL, 0, TOKEN_INVALID},
         {"t", NULL, 0, vault, 1, TOKEN_OTHER_AUDIENCE},
+        {"t", "n1", 0, NULL, 0, TOKEN_OK}, // it is bound to the pod
+        {"t", NULL, 59, NULL, 0, TOKEN_OK, "web"},
+        {"t", NULL, 61, NULL, 0, TOKEN_INVALID, "web"},
+        {"t", NULL, 61, NULL, 0, TOKEN_INVALID, "robot"},
+        {"of-node", NULL, 0, NULL, 0, TOKEN_OK},
+        {"of-node", "n1", 0, NULL, 0, TOKEN_INVALID},
+        {"of-node", NULL, 61, NULL, 0, TOKEN_INVALID, "n1"},
         {"other", NULL, 0, NULL, 0, TOKEN_INVALID},
     };
     arena_t arena = {0};
-    map_t verified = verified_of("t", &claims);
+    token_claims_t of_node = claims;
+    of_node.pod = (token_ref_t){0};
+    map_t verified = {0};
+    add_verified(&verified, "t", &claims);
+    add_verified(&verified, "of-node", &of_node);
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
-        cluster_t cluster = {rows[i].gone};
-        const tokens_t tokens = {.uid_of = uid_of,
-                                 .node_of = node_of,
+        cluster_t cluster = {&arena, rows[i].gone, rows[i].held};
+        const tokens_t tokens = {.find = find,
                                  .verified = &verified,
                                  .arg = &cluster,
                                  .now_wall_ms = NOW + rows[i].after_s * 1000};
@@ -88,7 +104,7 @@ Test(tokens, a_request_without_a_key_is_refused)
     tokenrequest_kind.defaults(&arena, &request->base);
     cr_expect_eq(tokens_request(&arena, &none, &of, request)->code, 503);
     request->spec->expirationseconds = 5;
-    cr_expect_eq(tokens_request(&arena, &none, &of, request)->code, 422);
+    cr_expect_eq(tokens_prepare(&arena, &of, request)->code, 422);
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
