@@ -127,25 +127,49 @@ static int by_first_name(const void *a, const void *b) {
     return strcmp(((const security_group_t *)a)->first, ((const security_group_t *)b)->first);
 }
 
+typedef struct {
+    const deciding_t *d;
+    security_policy_t policy;
+    size_t pods_len;
+    security_group_t groups[WARNINGS_MAX];
+    size_t groups_len;
+} security_scan_t;
+
+static void scan_pods(void *arg) {
+    security_scan_t *scan = arg;
+    found_t pods = decide_list(scan->d, &pod_kind, scan->d->r->name);
+    scan->pods_len = pods.len;
+    for (size_t i = 0; i < pods.len && i < FOUND_PODS_MAX; i++) {
+        secured_t pod;
+        if (!find_pod(scan->d->arena, pods.at[i], &pod)) continue;
+        const char *reasons = find_violations(&pod, &scan->policy, false);
+        if (*reasons)
+            add_to_group(scan->groups, &scan->groups_len, reasons,
+                         object_meta_read(pods.at[i])->name);
+    }
+}
+
 static void warn_of_existing_pods(deciding_t *d) {
     security_policy_t now = enforced_policy(d->arena, d->obj);
     security_policy_t before = enforced_policy(d->arena, d->old);
     if (now.level == SECURITY_PRIVILEGED) return;
     if (now.level <= before.level && streq(now.version, before.version)) return;
-    found_t pods = decide_list(d, &pod_kind, d->r->name);
-    security_group_t groups[WARNINGS_MAX];
-    size_t len = 0;
-    for (size_t i = 0; i < pods.len && i < FOUND_PODS_MAX; i++) {
-        secured_t pod;
-        if (!find_pod(d->arena, pods.at[i], &pod)) continue;
-        const char *reasons = find_violations(&pod, &now, false);
-        if (*reasons) add_to_group(groups, &len, reasons, object_meta_read(pods.at[i])->name);
-    }
-    if (pods.len > FOUND_PODS_MAX)
+    // The scan has its own budget, so that large pods cannot prevent a stricter level.
+    const budget_t limits = {BUDGET_OF_REQUEST.bytes / 2, BUDGET_OF_REQUEST.steps / 2};
+    security_scan_t scan = {.d = d, .policy = now};
+    why_t why;
+    if (budget_run(limits, scan_pods, &scan, &why))
+        warnings_add(&d->warnings,
+                     "new PodSecurity enforce level not checked against all existing pods: the "
+                     "check %s",
+                     why.text);
+    security_group_t *groups = scan.groups;
+    size_t len = scan.groups_len;
+    if (scan.pods_len > FOUND_PODS_MAX)
         warnings_add(&d->warnings,
                      "new PodSecurity enforce level only checked against the first %d of %zu "
                      "existing pods",
-                     FOUND_PODS_MAX, pods.len);
+                     FOUND_PODS_MAX, scan.pods_len);
     if (!len) return;
     warnings_add(&d->warnings,
                  "existing pods in namespace \"%s\" violate the new PodSecurity enforce level "
@@ -215,10 +239,19 @@ static const char *judge(const deciding_t *d, const secured_t *pod,
                         violations);
 }
 
+// A Binding or a new status may add annotations, and one of them switches AppArmor off.
+static bool may_change_containers(const deciding_t *d) {
+    if (d->change == CHANGE_DELETE) return false;
+    if (!*d->r->sub || streq(d->r->sub, "ephemeralcontainers")) return true;
+    const Meta__ObjectMeta *meta = object_meta_read(d->obj);
+    for (size_t i = 0; d->r->stored == &pod_kind && i < meta->n_annotations; i++)
+        if (has_prefix(or_empty(meta->annotations[i]->key), SECURITY_APPARMOR_PREFIX)) return true;
+    return false;
+}
+
 bool podsecurity_validate(deciding_t *d) {
     const request_t *r = d->r;
-    bool is_whole = (d->change == CHANGE_CREATE || d->change == CHANGE_UPDATE) && !*r->sub;
-    if (!is_whole && !streq(r->sub, "ephemeralcontainers")) return true;
+    if (!may_change_containers(d)) return true;
     if (r->stored == &namespace_kind) return validate_namespace(d);
     secured_t pod;
     if (!r->stored->namespaced || !find_pod(d->arena, d->obj, &pod)) return true;

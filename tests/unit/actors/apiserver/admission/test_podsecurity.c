@@ -1,6 +1,8 @@
 // Pod Security checks every way in which a container gets into a pod.
+#include "actors/apiserver/admission/plugins.h"
 #include "tests/support/api_rig.h"
 #include "tests/support/leaks.h"
+#include "tests/support/valid.h"
 
 #define BASELINE "violates PodSecurity \"baseline:latest\": "
 #define APPARMOR "container.apparmor.security.beta.kubernetes.io/c"
@@ -50,6 +52,14 @@ Test(podsecurity, checks_ephemeral_containers_and_new_images)
     expect_text(patch(rig, "old", "", "{\"metadata\":{\"labels\":{\"a\":\"b\"}}}"), "CONFIGURED");
     patch(rig, "good", "", "{\"metadata\":{\"annotations\":{\"" APPARMOR "\":\"unconfined\"}}}");
     cr_expect_neq(rig->err, ERR_OK);
+    expect_text(patch(rig, "good", "status",
+                      "{\"metadata\":{\"annotations\":{\"" APPARMOR "\":\"unconfined\"}}}"),
+                BASELINE "forbidden AppArmor profile");
+    expect_text(rig_create_below(rig, "Pod", "good", "binding",
+                                 "{metadata: {name: good, annotations: {" APPARMOR
+                                 ": unconfined}}, target: {name: n1}}"),
+                BASELINE "forbidden AppArmor profile");
+    expect_text(rig_bind(rig, "default", "old", "n1"), "CONFIGURED");
     rig_destroy(&rig);
     ASSERT_NO_LEAKS();
 }
@@ -71,5 +81,48 @@ Test(podsecurity, baseline_refuses_apparmor_annotations_and_hosts_of_probes)
     enforce_baseline(rig, "v1.33");
     expect_text(create(rig, "name: b", "", probe), "CREATED");
     rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
+static found_t list_large_pods(void *arg, const kind_t *k, const char *ns) {
+    enum { PODS = 100, CAPABILITIES = 50 * 1000 };
+    arena_t *arena = arg;
+    Core__Pod *pod = (Core__Pod *)valid_object(
+        arena, "{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {containers: [{name: c, "
+               "image: i, securityContext: {capabilities: {}}}]}}");
+    Core__Capabilities *capabilities = pod->spec->containers[0]->securitycontext->capabilities;
+    capabilities->add = ARENA_ARRAY(arena, const char *, CAPABILITIES);
+    while (capabilities->n_add < CAPABILITIES)
+        capabilities->add[capabilities->n_add++] = "SYS_CHROOT";
+    const ProtobufCMessage **pods = ARENA_ARRAY(arena, const ProtobufCMessage *, PODS);
+    for (size_t i = 0; i < PODS; i++) pods[i] = &pod->base;
+    return (found_t){pods, PODS};
+}
+
+static void admit(void *arg) {
+    deciding_t *d = arg;
+    if (podsecurity_validate(d)) d->out->kind = DECISION_WRITE;
+}
+
+Test(podsecurity, large_pods_do_not_prevent_a_stricter_level)
+{
+    arena_t arena = {0};
+    const request_t r = {.stored = &namespace_kind, .name = "a", .sub = "", .who.is_client = true};
+    const world_t world = {.list = list_large_pods, .lookup_arg = &arena};
+    decision_t decision = {0};
+    deciding_t d = {.arena = &arena,
+                    .r = &r,
+                    .world = &world,
+                    .out = &decision,
+                    .change = CHANGE_UPDATE,
+                    .warnings.arena = &arena};
+    d.old = valid_object(&arena, "{apiVersion: v1, kind: Namespace, metadata: {name: a}}");
+    d.obj = msg_dup(&arena, d.old);
+    object_set_label(&arena, d.obj, "pod-security.kubernetes.io/enforce", "baseline");
+    decide_within_budget(&arena, &r.who, admit, &d, &decision);
+    cr_expect_eq(decision.kind, DECISION_WRITE);
+    cr_assert_eq(d.warnings.len, 1);
+    expect_text(d.warnings.at[0], "not checked against all existing pods");
+    arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
