@@ -3,6 +3,7 @@
 # Sourced by tests. The programs and the recordings are in tests/recorded.
 #
 #   recordings_serve [ACTOR…]   store, API server and gateway, and actors as a topology writes them
+#                               $more_tokens may have more lines for its token file
 #   compare PROGRAM [FLAGS…]    runs it against the server, all steps shown
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 recordings=$here/tests/recorded
@@ -22,7 +23,7 @@ recordings_serve() { # ACTOR…
     trap 'exit 130' INT TERM
     mkdir -p "$work/data/pki" "$work/run" "$work/config"
     openssl genrsa -out "$work/data/pki/sa.key" 2048 2> /dev/null # as the recorded server had
-    echo 'secret,root,0,"system:masters"' > "$work/tokens"
+    printf '%s\n' 'secret,root,0,"system:masters"' ${more_tokens:+"$more_tokens"} > "$work/tokens"
     port=$(python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])')
     for actor in "$@"; do more+="    - $actor"$'\n'; done
     cat > "$work/topology.yaml" << YAML
