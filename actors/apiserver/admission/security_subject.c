@@ -16,7 +16,7 @@ void terms_add(terms_t *words, const char *word) {
 
 void terms_sort(terms_t *values) {
     if (values->len < 2) return;
-    qsort(values->at, values->len, sizeof *values->at, str_list_order);
+    budget_sort(values->at, values->len, sizeof *values->at, str_list_order);
     size_t len = 1;
     for (size_t i = 1; i < values->len; i++)
         if (!streq(values->at[i], values->at[len - 1])) values->at[len++] = values->at[i];

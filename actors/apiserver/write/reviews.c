@@ -5,6 +5,7 @@
 #include "actors/apiserver/auth/node_rights.h"
 #include "k8s/authorization_v1.pb-c.h"
 #include "runtime/api/check.h"
+#include "runtime/base/budget.h"
 #include "runtime/base/text.h"
 
 #define AUTHORIZATION "authorization.k8s.io"
@@ -194,7 +195,7 @@ static Authentication__UserInfo *user_info(arena_t *arena, const identity_t *who
     user->extra = ARENA_ARRAY(arena, Authentication__UserInfo__ExtraEntry *, who->extra_len + 1);
     Api__Extra **sorted = ARENA_ARRAY(arena, Api__Extra *, who->extra_len + 1);
     for (size_t i = 0; i < who->extra_len; i++) sorted[i] = who->extra[i];
-    qsort(sorted, who->extra_len, sizeof *sorted, by_key);
+    budget_sort(sorted, who->extra_len, sizeof *sorted, by_key);
     for (size_t i = 0; i < who->extra_len; i++) {
         Authentication__UserInfo__ExtraEntry *entry =
             MSG_NEW(arena, Authentication__UserInfo__ExtraEntry,

@@ -145,7 +145,7 @@ static quantities_t zeros_for(arena_t *arena, const Core__PodSpec *spec, bool li
         quantities_t one = of_resources(arena, resources_at(spec, i), limits);
         for (size_t k = 0; k < one.len; k++) all[len++] = one.at[k];
     }
-    qsort(all, len, sizeof *all, by_name);
+    budget_sort(all, len, sizeof *all, by_name);
     for (size_t i = 0; i < len; i++)
         quantities_add(&zeros, all[i].name, (quantity_t){0}, all[i].like);
     return zeros;
