@@ -10,12 +10,16 @@
 // smallest of these memory limits that it fits into: 128 KiB, 512 KiB, …, 32 MiB.
 enum { RE2_MIN_BYTES = 128 << 10, RE2_MAX_BYTES = 32 << 20, RE2_GROWTH = 4 };
 enum { RE2_BYTES_PER_INSTRUCTION = 12 };
+// Up to 8 MiB, the limit also leaves room for the DFA, which is the fast way to match.
+enum { DFA_BYTES_PER_INSTRUCTION = 512, DFA_MAX_BYTES = 8 << 20 };
+enum { COMPILE_BUDGET_STEPS = 10, FALLBACK_BUDGET_STEPS = 2 }; // for each step, or byte and place
 
 struct pattern {
     char *text;        // owned
     char *error;       // owned; why Go refuses the text. NULL: Go accepts it
     pattern_re2_t *re; // NULL: the text is not valid as PCRE syntax either
     size_t steps;      // the work of compiling it
+    size_t width;      // see pattern_width
     size_t bytes;      // what the cache counts
     uint64_t last_use;
 };
@@ -40,11 +44,20 @@ static bool compile(pattern_t *p, arena_t *arena, const char *go) {
         set_error(p, "invalid escape sequence", "\\C");
         return false;
     }
-    for (size_t bytes = RE2_MIN_BYTES;; bytes *= RE2_GROWTH) {
+    for (size_t bytes = RE2_MIN_BYTES;;) {
         pattern_re2_error_t error;
         p->re = pattern_re2_new(text, bytes, &error);
+        size_t instructions = pattern_re2_instructions(p->re);
+        size_t dfa_bytes = instructions * DFA_BYTES_PER_INSTRUCTION;
+        if (dfa_bytes > bytes && dfa_bytes <= DFA_MAX_BYTES) {
+            bytes = dfa_bytes;
+            pattern_re2_destroy(&p->re);
+            continue;
+        }
         if (!error.text) {
-            p->steps += pattern_re2_instructions(p->re);
+            size_t width = pattern_width(text);
+            p->width = width < instructions ? width : instructions;
+            p->steps += instructions;
             p->bytes = bytes;
             return true;
         }
@@ -53,6 +66,7 @@ static bool compile(pattern_t *p, arena_t *arena, const char *go) {
         if (is_final && error.is_too_large) p->steps += bytes / RE2_BYTES_PER_INSTRUCTION;
         pattern_re2_destroy(&p->re);
         if (is_final) return error.is_too_large;
+        bytes *= RE2_GROWTH;
     }
 }
 
@@ -143,25 +157,34 @@ err_t pattern_check(const char *go, size_t *steps, why_t *why) {
 }
 
 err_t pattern_open(const char *go, pattern_t **ret, size_t *steps, why_t *why) {
-    *ret = pattern_take(go, steps);
-    if ((*ret)->re) return ERR_OK;
-    err_t err = why_set(why, ERR_INVALID, "%s", (*ret)->error);
-    pattern_close(ret);
-    return err;
+    size_t unpaid = 0;
+    *ret = NULL;
+    pattern_t *p CLEANUP(pattern_close) = pattern_take(go, steps ? steps : &unpaid);
+    budget_spend(strlen(go) + unpaid * COMPILE_BUDGET_STEPS);
+    if (!p->re) return why_set(why, ERR_INVALID, "%s", p->error);
+    *ret = p;
+    p = NULL;
+    return ERR_OK;
 }
 
 bool pattern_find(const pattern_t *p, const char *text, size_t len, size_t from, size_t *ret_at,
                   size_t *ret_len) {
-    return pattern_re2_find(p->re, text, len, from, ret_at, ret_len);
+    pattern_re2_cost_t cost = {budget_spend, (len - from) * p->width * FALLBACK_BUDGET_STEPS};
+    size_t at = len, found_len = 0;
+    bool is_found = pattern_re2_find(p->re, cost, text, len, from, ret_at ? &at : NULL, &found_len);
+    budget_spend(at + found_len - from);
+    if (ret_at) {
+        *ret_at = at;
+        *ret_len = found_len;
+    }
+    return is_found;
 }
 
 bool pattern_has_match(const pattern_t *p, const char *text, size_t len) {
-    return pattern_re2_find(p->re, text, len, 0, NULL, NULL);
+    return pattern_find(p, text, len, 0, NULL, NULL);
 }
 
 bool pattern_is_in(const char *go, const char *text) {
-    pattern_t *p;
-    bool is_in = !pattern_open(go, &p, NULL, NULL) && p && pattern_has_match(p, text, strlen(text));
-    pattern_close(&p);
-    return is_in;
+    pattern_t *p CLEANUP(pattern_close) = NULL;
+    return !pattern_open(go, &p, NULL, NULL) && p && pattern_has_match(p, text, strlen(text));
 }

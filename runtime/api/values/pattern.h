@@ -2,6 +2,10 @@
 //
 // RE2 matches them in time that is linear in the text. Compiled patterns are kept in one cache for
 // the process. All functions may be called from any thread.
+//
+// Compiling and matching spend from the budget (budget.h), so an open pattern needs a cleanup:
+//
+//     pattern_t *pattern CLEANUP(pattern_close) = NULL;
 #pragma once
 #include "runtime/base/arena.h"
 #include "runtime/base/why.h"
@@ -10,6 +14,9 @@
 // A usual pattern uses less than 10 KiB.
 enum { PATTERN_CACHE_MAX_BYTES = 64 << 20 };
 
+// Compiling all patterns of one object may take about a second; see pattern_check.
+enum { PATTERN_STEPS_MAX = 2 * 1000 * 1000 };
+
 typedef struct pattern pattern_t;
 
 // Checks that Go accepts the pattern. ERR_INVALID has Go's text: "missing closing ]: `[a`".
@@ -17,7 +24,7 @@ typedef struct pattern pattern_t;
 err_t pattern_check(const char *go, size_t *steps, why_t *why) MUST_USE;
 // Returns a pattern for the caller alone, from the cache if possible. Also accepts the PCRE syntax
 // of pattern_syntax.h, which stored objects may have. On a cache miss, adds the work of compiling
-// to *steps, unless that is NULL.
+// to *steps. If that is NULL, the budget pays for it.
 err_t pattern_open(const char *go, pattern_t **ret, size_t *steps, why_t *why) MUST_USE;
 // Returns the pattern to the cache.
 void pattern_close(pattern_t **pattern);

@@ -45,8 +45,22 @@ size_t pattern_re2_instructions(const pattern_re2_t *re) {
     return re->ok() ? static_cast<size_t>(re->ProgramSize()) : 0;
 }
 
-bool pattern_re2_find(const pattern_re2_t *re, const char *text, size_t len, size_t from,
-                      size_t *ret_at, size_t *ret_len) {
+static thread_local pattern_re2_cost_t search_cost;
+
+// Filling the DFA's cache takes about one step for each of its bytes.
+static void on_cache_full(const re2::hooks::DFAStateCacheReset &reset) {
+    search_cost.spend(static_cast<size_t>(reset.state_budget));
+}
+
+static void on_fallback(const re2::hooks::DFASearchFailure &) {
+    search_cost.spend(search_cost.fallback_steps);
+}
+
+bool pattern_re2_find(const pattern_re2_t *re, pattern_re2_cost_t cost, const char *text,
+                      size_t len, size_t from, size_t *ret_at, size_t *ret_len) {
+    re2::hooks::SetDFAStateCacheResetHook(on_cache_full);
+    re2::hooks::SetDFASearchFailureHook(on_fallback);
+    search_cost = cost;
     re2::StringPiece found;
     if (!re->Match({text, len}, from, len, RE2::UNANCHORED, &found, ret_at ? 1 : 0)) return false;
     if (!ret_at) return true;

@@ -17,9 +17,14 @@ typedef struct {
 pattern_re2_t *pattern_re2_new(const char *text, size_t bytes_max, pattern_re2_error_t *ret_error);
 void pattern_re2_destroy(pattern_re2_t **re);
 size_t pattern_re2_instructions(const pattern_re2_t *re);
+// RE2 searches with a DFA, and falls back on a slower engine if that needs too many states.
+typedef struct {
+    void (*spend)(size_t steps); // is called before slow work; may unwind the stack
+    size_t fallback_steps;
+} pattern_re2_cost_t;
 // `ret_at` and `ret_len` may both be NULL.
-bool pattern_re2_find(const pattern_re2_t *re, const char *text, size_t len, size_t from,
-                      size_t *ret_at, size_t *ret_len);
+bool pattern_re2_find(const pattern_re2_t *re, pattern_re2_cost_t cost, const char *text,
+                      size_t len, size_t from, size_t *ret_at, size_t *ret_len);
 
 #ifdef __cplusplus
 }

@@ -85,6 +85,17 @@ bool pattern_is_too_large(const char *text, size_t *steps) {
     return false;
 }
 
+size_t pattern_width(const char *text) {
+    size_t tokens = 0, repeats = 1; // RE2 limits the product of nested counts
+    for (const char *at = text; *at; tokens++) {
+        pattern_count_t count = count_at(at);
+        if (count.end && count.max)
+            repeats = at_most(repeats * at_most(count.max, COUNT_MAX), COUNT_MAX);
+        at = count.end ? count.end : after_token(at);
+    }
+    return tokens * repeats;
+}
+
 // ---- Go -----------------------------------------------------------------------------------------
 const char *pattern_from_go(arena_t *arena, const char *go) {
     text_t out = {.arena = arena};

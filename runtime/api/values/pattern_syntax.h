@@ -5,6 +5,8 @@
 // Returns whether RE2 could need too much time or memory before its own limit applies. Its time can
 // be quadratic in the length and in the repeat counts: adds that worst case to *steps.
 bool pattern_is_too_large(const char *text, size_t *steps);
+// Returns a bound on the places in the pattern that a search can be at for one byte of its text.
+size_t pattern_width(const char *text);
 // Returns the pattern with "(?<name>" written as "(?P<name>", which older versions of RE2 need.
 // Returns NULL if the pattern has "\C", which RE2 accepts and Go does not.
 const char *pattern_from_go(arena_t *arena, const char *go);

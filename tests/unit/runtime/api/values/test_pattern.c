@@ -1,5 +1,6 @@
 // Patterns mean what they mean in Go. The error texts are those of Go 1.24.
 #include "runtime/api/values/pattern.h"
+#include "runtime/base/budget.h"
 #include "runtime/base/text.h"
 #include "support/leaks.h"
 #include <pthread.h>
@@ -175,5 +176,30 @@ Test(pattern, threads_share_the_cache)
     count_matches(&here);
     pthread_join(thread, NULL);
     cr_expect(here == 1000 && there == 1000);
+    ASSERT_NO_LEAKS();
+}
+
+static void match_row(void *arg) {
+    const char *const *row = arg;
+    cr_expect(pattern_is_in(row[0], row[1]), "%s", row[0]);
+}
+
+Test(pattern, slow_matches_are_abandoned_and_usual_ones_are_not)
+{
+    arena_t a = {0};
+    text_t mixed = {.arena = &a};
+    for (uint32_t i = 0, x = 1; i < 200 * 1000; i++, x = x * 1103515245 + 12345)
+        text_addc(&mixed, x >> 16 & 1 ? 'a' : 'b');
+    const char *slow[] = {"a[ab]{1000}c", text_str(&mixed)}; // each byte leads to a new state
+    cr_expect_eq(budget_run(BUDGET_OF_REQUEST, match_row, slow, NULL), ERR_TOO_LARGE);
+    cr_expect_gt(pattern_cache_bytes(), 0, "the pattern is back in the cache");
+    const char *usual[][2] = {{slow[0], repeated(&a, "a", 1001, "c")},
+                              {"^[a-z0-9+/]*={0,2}$", text_str(&mixed)},
+                              {"^.{1,1000}$", repeated(&a, "a", 1000, "")}};
+    const budget_t tenth = {BUDGET_OF_REQUEST.bytes, BUDGET_OF_REQUEST.steps / 10};
+    for (size_t i = 0; i < LENGTH_OF(usual); i++)
+        cr_expect_eq(budget_run(i ? tenth : BUDGET_OF_REQUEST, match_row, usual[i], NULL), ERR_OK,
+                     "%s", usual[i][0]);
+    arena_done(&a);
     ASSERT_NO_LEAKS();
 }
