@@ -7,12 +7,13 @@
 #include "troupe/custom.pb-c.h"
 
 typedef struct openapi openapi_t; // openapi_schema.h
+typedef struct openapi_shared openapi_shared_t;
 
 // The row of a custom kind, and what only such kinds have. Each kind_t of a custom kind is the
 // beginning of one.
 typedef struct {
     kind_t row;
-    const openapi_t *schema;    // NULL: objects may hold anything
+    openapi_shared_t *schema;   // NULL: objects may hold anything
     const char *schema_json;    // the same as text; "": none
     const char *list_name;      // "WidgetList"
     const char *stored_version; // "": this one
@@ -22,9 +23,7 @@ typedef struct {
     uint64_t id; // rows of equal definitions have the same one
 } custom_kind_t;
 // NULL: a compiled kind, or one without a schema.
-static inline const openapi_t *custom_schema(const kind_t *k) {
-    return kind_is_custom(k) ? ((const custom_kind_t *)k)->schema : NULL;
-}
+const openapi_t *custom_schema(const kind_t *k);
 
 // NULL: a compiled kind, or objects of all its versions are the same.
 static inline const Api__KindConversion *custom_conversion(const kind_t *k) {
@@ -62,6 +61,7 @@ const char *custom_cell(arena_t *arena, const column_t *column, const ProtobufCM
 
 // From now on its objects are stored in this other version. They differ in their apiVersion only.
 void custom_store_as(custom_kind_t *kind, const kind_t *stored);
-// A row for the kind of this definition; all of it lies in the arena. ERR_INVALID.
+// A row for the kind of this definition; all of it but the schema lies in the arena. ERR_INVALID.
 err_t custom_kind(arena_t *arena, const Api__Kind *definition, custom_kind_t *ret_kind,
                   why_t *why) MUST_USE;
+void custom_kind_done(custom_kind_t *kind); // releases the schema

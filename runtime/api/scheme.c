@@ -134,6 +134,7 @@ void scheme_unref(const scheme_t **s_p) {
     for (size_t i = 0; i < s->made_len; i++) {
         scheme_made_t *made = s->made[i];
         if (atomic_fetch_sub_explicit(&made->refs, 1, memory_order_acq_rel) > 1) continue;
+        custom_kind_done(&made->kind);
         arena_done(&made->arena);
         free(made);
     }

@@ -7,7 +7,8 @@
 
 enum {
     WINDOW = STREAM_WINDOW_DEFAULT,
-    RETRY_FIRST_MS = 20, // a killed API server is back within tens of milliseconds
+    DEFINITIONS_WINDOW = 4, // definitions seldom change, and fill each message of the first list
+    RETRY_FIRST_MS = 20,    // a killed API server is back within tens of milliseconds
     RETRY_MAX_MS = 5 * 1000,
     RETRY_NOBODY_MS = 400, // behind a pulled cable: a look that leaves the process costs nobody
     KEY_MAX = 640,         // namespace (63) + name (253, files allow more) + '/'
@@ -323,7 +324,9 @@ static void open_watch(informer_t *inf, actor_t *me) {
     bool may_share = inf->spec.shared && !kind_is_custom(inf->spec.kind);
     if (may_share && !inf->feeder) actor_each_known(me, INFORMERS, find_feeder, inf);
     if (inf->revision == 0) begin_listing(inf);
-    inf->stream = actor_open(me, whom(inf), &watch.base, WINDOW, inf->spec.tag);
+    bool is_definitions = inf->spec.kind == &customresourcedefinition_kind;
+    inf->stream = actor_open(me, whom(inf), &watch.base,
+                             is_definitions ? DEFINITIONS_WINDOW : WINDOW, inf->spec.tag);
 }
 
 void informer_start(informer_t *inf, actor_t *me) {

@@ -10,6 +10,7 @@
 #include "runtime/api/definitions.h"
 #include "actors/apiserver/feed/definitions.h"
 #include "actors/apiserver/verbs/verbs.h"
+#include "runtime/api/message/packed.h"
 
 #define CRD (&customresourcedefinition_kind)
 enum {
@@ -40,9 +41,9 @@ void definitions_reset(actor_t *me) {
     definitions_set_scheme(me, scheme_ref(s->args.scheme ? s->args.scheme : &scheme_compiled));
 }
 
-static void set_kinds(actor_t *me, const char *name, const definition_t *definition) {
+static void set_kinds(actor_t *me, arena_t *arena, const char *name,
+                      const definition_t *definition) {
     server_t *s = actor_state(me);
-    arena_t *arena = actor_arena(me);
     const char *dot = strchr(name, '.'); // "PLURAL.GROUP"
     if (!dot) return;
     size_t len = 0;
@@ -84,10 +85,10 @@ static bool is_settled(const definition_t *definition) {
 }
 
 void definitions_learn(actor_t *me, bytes_t path, bytes_t value) {
-    arena_t *arena = actor_arena(me);
+    arena_t scratch CLEANUP(arena_done) = {0}, *arena = &scratch; // a round may bring hundreds
     const char *name = arena_strndup(arena, (const char *)path.at, path.len);
     const definition_t *definition = value.len ? object_decode_stored(arena, CRD, value) : NULL;
-    set_kinds(me, name, definition);
+    set_kinds(me, arena, name, definition);
     if (!definition || !is_settled(definition)) want_look(me, name); // names may have become free
 }
 
@@ -183,17 +184,33 @@ static void end_definition(actor_t *me, const definition_t *definition) {
 }
 
 // ---- settle -------------------------------------------------------------------------------------
-static const definition_t **of_group(actor_t *me, const char *group, size_t *ret_len) {
+// Returns the definition without its versions, annotations and managedFields. They are nearly all
+// of its size, and a group may have hundreds of definitions.
+static const definition_t *outline_of(arena_t *arena, const cached_t *cached) {
+    enum { METADATA = 1, SPEC = 2, ANNOTATIONS = 12, MANAGED_FIELDS = 17, VERSIONS = 7 };
+    text_t outline = {.arena = arena};
+    packed_field_t part, field;
+    for (bytes_t rest = blob_bytes(cached->blob); packed_next(&rest, &part);) {
+        text_t kept = {.arena = arena};
+        for (bytes_t fields = part.payload; packed_next(&fields, &field);) {
+            bool is_large = part.number == METADATA
+                                ? field.number == ANNOTATIONS || field.number == MANAGED_FIELDS
+                                : part.number == SPEC && field.number == VERSIONS;
+            if (!is_large) text_addn(&kept, field.at, (size_t)(field.end - field.at));
+        }
+        packed_add_field(&outline, part.number, (bytes_t){(const uint8_t *)kept.at, kept.len});
+    }
+    return msg_unpack_own(arena, CRD->type, (bytes_t){(const uint8_t *)outline.at, outline.len});
+}
+
+static cached_list_t of_group(actor_t *me, const char *group) {
     const server_t *s = actor_state(me);
-    arena_t *arena = actor_arena(me);
-    cached_list_t all = {0};
+    cached_list_t all = {0}, found = {0};
     err_t err = cache_snapshot(&s->cache, CRD, "", NULL, 0, 0, &all);
     assert(err == ERR_OK); // the present is always there
-    const definition_t **found = ARENA_ARRAY(arena, const definition_t *, all.len + 1);
-    *ret_len = 0;
     for (size_t i = 0; i < all.len; i++) {
         const char *dot = strchr(all.at[i]->name, '.');
-        if (dot && streq(dot + 1, group)) found[(*ret_len)++] = cached_object(arena, all.at[i]);
+        if (dot && streq(dot + 1, group)) vec_push(&found, cached_ref(all.at[i]));
     }
     cached_list_done(&all);
     return found;
@@ -202,17 +219,19 @@ static const definition_t **of_group(actor_t *me, const char *group, size_t *ret
 // One definition at a time: the next one sees the names that it was given.
 static void look_at_group(actor_t *me, const char *group) {
     const definitions_state_t *state = module_state(me, MODULE_DEFINITIONS);
-    size_t len;
-    const definition_t **all = of_group(me, group, &len);
-    for (size_t i = 0; i < len && !state->pending; i++) {
-        if (object_meta_read(&all[i]->base)->deletiontimestamp) {
-            end_definition(me, all[i]);
-            continue;
-        }
-        const definition_t *settled =
-            definition_settle(actor_arena(me), all[i], all, len, actor_wall_ms(me));
-        if (settled) write_status(me, settled);
+    arena_t scratch CLEANUP(arena_done) = {0}, *arena = actor_arena(me);
+    cached_list_t cached = of_group(me, group);
+    int64_t now_ms = actor_wall_ms(me);
+    const definition_t **all = ARENA_ARRAY(&scratch, const definition_t *, cached.len + 1);
+    for (size_t i = 0; i < cached.len; i++) all[i] = outline_of(&scratch, cached.at[i]);
+    for (size_t i = 0; i < cached.len && !state->pending; i++) {
+        if (object_meta_read(&all[i]->base)->deletiontimestamp)
+            end_definition(me, cached_object(arena, cached.at[i]));
+        else if (definition_settle(&scratch, all[i], all, cached.len, now_ms))
+            write_status(me, definition_settle(arena, cached_object(arena, cached.at[i]), all,
+                                               cached.len, now_ms));
     }
+    cached_list_done(&cached);
 }
 
 static void settle(actor_t *me) {

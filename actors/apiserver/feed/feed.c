@@ -13,6 +13,7 @@
 #include "actors/apiserver/verbs/verbs.h"
 
 enum { FEED_KEY_RETRY_MS = 5 * 1000 };
+enum { FEED_WINDOW = 16 }; // while the watch catches up, each message has 512 KiB
 #define FEED_FIRST      KEYS_REGISTRY
 #define FEED_END        "/troupe0" // addresses held and epochs lie behind the registry
 #define DEFINITIONS     KEYS_REGISTRY "apiextensions.k8s.io/customresourcedefinitions/"
@@ -125,8 +126,8 @@ static void open_watch(actor_t *me) {
     watch.from_revision = s->cache.revision + 1;
     feed->phase = FEED_WATCHES;
     s->feed.progress_asked = false;
-    s->feed.stream = actor_open(me, "store", &watch.base, STREAM_WINDOW_DEFAULT,
-                                module_tag(MODULE_FEED, ASK_WATCH));
+    s->feed.stream =
+        actor_open(me, "store", &watch.base, FEED_WINDOW, module_tag(MODULE_FEED, ASK_WATCH));
 }
 
 static void become_ready_if_caught_up(actor_t *me) {

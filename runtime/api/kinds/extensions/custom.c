@@ -1,10 +1,9 @@
 // custom - what all custom kinds have in common, and how a definition becomes a row.
 #include "runtime/api/custom.h"
-#include "runtime/api/codec/codec.h"
 #include "runtime/api/kinds/kind.h"
 #include "runtime/api/kinds/meta_warnings.h"
 #include "runtime/api/print/table.h"
-#include "runtime/api/schema/openapi_schema.h"
+#include "runtime/api/schema/openapi_shared.h"
 
 // ---- defaults and preparation -------------------------------------------------------------------
 // Whatever form the client sent the content in, one form is stored.
@@ -144,21 +143,28 @@ static const subresource_t *subresources_of(const Api__Kind *d, bool *ret_has_st
     return *ret_has_status ? with_status : NULL;
 }
 
-static err_t read_schema(arena_t *arena, const Api__Kind *d, const openapi_t **ret, why_t *why) {
-    node_t *tree;
-    *ret = NULL;
-    if (is_empty(d->schema)) return ERR_OK;
-    err_t err = node_parse_json(arena, d->schema, strlen(d->schema), CODEC_NODES_MAX, &tree, why);
-    if (!err) err = openapi_parse(arena, tree, ret, why);
-    return err ? why_wrap(why, ERR_INVALID, "the schema of %s", d->kind) : ERR_OK;
+const openapi_t *custom_schema(const kind_t *k) {
+    openapi_shared_t *shared = kind_is_custom(k) ? ((const custom_kind_t *)k)->schema : NULL;
+    return shared ? openapi_shared_schema(shared) : NULL;
 }
+
+static err_t open_schema(const Api__Kind *d, custom_kind_t *kind, why_t *why) {
+    kind->schema = NULL;
+    if (!is_empty(d->schema) && openapi_shared_open(d->schema, &kind->schema, why))
+        return why_wrap(why, ERR_INVALID, "the schema of %s", d->kind);
+    kind->schema_json = kind->schema ? openapi_shared_json(kind->schema) : "";
+    return ERR_OK;
+}
+
+void custom_kind_done(custom_kind_t *kind) { openapi_shared_close(&kind->schema); }
 
 err_t custom_kind(arena_t *arena, const Api__Kind *definition, custom_kind_t *ret_kind,
                   why_t *why) {
-    const Api__Kind *d = msg_dup(arena, &definition->base);
+    Api__Kind without_schema = *definition;
+    without_schema.schema = "";
+    const Api__Kind *d = msg_dup(arena, &without_schema.base);
     err_t err = check_names(arena, d, why);
-    if (err || (err = read_schema(arena, d, &ret_kind->schema, why))) return err;
-    ret_kind->schema_json = or_empty(d->schema);
+    if (err || (err = open_schema(definition, ret_kind, why))) return err;
     ret_kind->stored_version = or_empty(d->stored_version);
     ret_kind->conversion = d->conversion;
     ret_kind->list_name =

@@ -1,7 +1,7 @@
 // Schemas of custom kinds: what goes, what comes, and what is said of wrong objects (texts:
 // recorded answers of an API server to the same schema).
 #include "runtime/api/custom.h"
-#include "runtime/api/schema/openapi_schema.h"
+#include "runtime/api/schema/openapi_shared.h"
 #include "support/leaks.h"
 #include "troupe/custom.pb-c.h"
 
@@ -280,8 +280,10 @@ Test(schema, tells_how_lists_merge_and_who_may_own_them)
     schema_t volumes = schema_field(&spec, "volumes", 7), volume = schema_item(&volumes);
     cr_expect(schema_retains(&volumes) && schema_retains(&volume));
 
-    const custom_kind_t box = {.row.type = &custom__object__descriptor,
-                               .schema = schema_of(&a, SCHEMA)};
+    custom_kind_t box CLEANUP(custom_kind_done) = {.row.type = &custom__object__descriptor};
+    text_t json = {.arena = &a};
+    node_write_json(tree_of(&a, SCHEMA), &json);
+    cr_assert_eq(openapi_shared_open(json.at, &box.schema, NULL), ERR_OK);
     schema_t root = schema_of_kind(&box.row), box_spec = schema_field(&root, "spec", 4);
     schema_t parts = schema_field(&box_spec, "parts", 5), tags = schema_field(&box_spec, "tags", 4);
     schema_t few = schema_field(&box_spec, "few", 3), free = schema_field(&box_spec, "free", 4);
