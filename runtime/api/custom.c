@@ -40,7 +40,9 @@ void custom_conform(arena_t *arena, const kind_t *k, ProtobufCMessage *obj) {
     if (!schema) return;
     node_t *tree = custom_content(arena, obj);
     openapi_prune(arena, schema, tree, NULL, NULL);
-    openapi_default(arena, schema, tree);
+    // An earlier call has stopped at the limit if the object is this large.
+    if (strlen(or_empty(((const Custom__Object *)obj)->content)) < OPENAPI_DEFAULTS_MAX_BYTES)
+        openapi_default(arena, schema, tree);
     custom_set_content(arena, obj, tree);
 }
 

@@ -7,15 +7,16 @@
 // The language is cel-spec's without messages (there are maps), with the functions that Kubernetes
 // adds for strings, lists, patterns, quantities, versions, addresses and URLs, and with optional
 // values.
-// Types are found out when an expression runs, not before: what is wrong in its types is an error
-// then.
+// An expression runs without declared types: a wrong type is an error then. cel_check.h finds such
+// errors before.
 #pragma once
 #include "runtime/api/tree/node.h"
 
 enum {
     CEL_TEXT_MAX_BYTES = 32 << 10,
-    CEL_DEPTH_MAX = 100,         // of expressions within expressions
-    CEL_COST_MAX = 10 * 1000000, // steps of one evaluation
+    CEL_DEPTH_MAX = 100, // of expressions within expressions
+    // Steps of all rules about one object, or of one expression. Allocating 8 bytes is a step, too.
+    CEL_COST_MAX = 10 * 1000000,
 };
 
 typedef enum {
@@ -39,6 +40,7 @@ typedef enum {
     CEL_URL,
     CEL_SEMVER,
     CEL_FORMAT,
+    CEL_AUTHORIZER, // also its checks and decisions
 } cel_type_t;
 
 typedef struct cel_items cel_items_t;
@@ -84,6 +86,8 @@ cel_value_t cel_map(arena_t *arena, const char *const *names, const cel_value_t 
                     size_t len);
 cel_value_t cel_list(arena_t *arena, const cel_value_t *at, size_t len); // `at` is borrowed
 cel_value_t cel_optional(arena_t *arena, const cel_value_t *of);         // `of` NULL: none
+// Returns whether the expression reads this one of the variables of cel_compile.
+bool cel_uses(const cel_t *cel, size_t variable);
 // What the expression gives whatever its variables are: "bool", "int", …; NULL: that depends.
 const char *cel_gives(const cel_t *cel);
 static inline cel_value_t cel_of_bool(bool is_true) {

@@ -1,21 +1,26 @@
 // Evaluation: a walk over the tree. An error is a value; `&&`, `||`, all() and exists() do without
 // it where another part decides.
 #include "runtime/api/cel/cel_parts.h"
+#include "runtime/base/budget.h"
 
 static cel_value_t eval(cel_run_t *run, const expr_t *e);
 
 bool cel_pay(cel_run_t *run, size_t steps) {
+    enum { BYTES_PER_STEP = 8, BUDGET_STEPS = 2 };
+    // Work above the cost that is left is not done. Arenas spend for their memory themselves.
+    budget_spend(BUDGET_STEPS * (steps < (size_t)run->cost ? steps : (size_t)run->cost));
+    steps += (run->arena->used - run->paid_bytes) / BYTES_PER_STEP;
+    run->paid_bytes = run->arena->used;
     run->cost = run->cost > (int64_t)steps ? run->cost - (int64_t)steps : 0;
     return run->cost > 0;
 }
 
 const cel_function_t *cel_find_function(const char *name, bool is_method, size_t args_len,
                                         bool *ret_is_known) {
-    static const cel_function_t *const tables[] = {cel_operators,          cel_conversions,
-                                                   cel_text_functions,     cel_list_functions,
-                                                   cel_time_functions,     cel_net_functions,
-                                                   cel_quantity_functions, cel_semver_functions,
-                                                   cel_format_functions,   cel_order_functions};
+    static const cel_function_t *const tables[] = {
+        cel_operators,        cel_conversions,     cel_text_functions,      cel_list_functions,
+        cel_time_functions,   cel_net_functions,   cel_quantity_functions,  cel_semver_functions,
+        cel_format_functions, cel_order_functions, cel_authorizer_functions};
     *ret_is_known = false;
     for (size_t t = 0; t < LENGTH_OF(tables); t++) {
         for (const cel_function_t *f = tables[t]; f->name; f++) {
@@ -41,17 +46,21 @@ static bool find_item(cel_run_t *run, const cel_value_t *in, const cel_value_t *
                       cel_value_t *ret, cel_value_t *ret_error) {
     if (in->type == CEL_MAP) {
         if (cel_map_get(run, in, key, ret)) return true;
+        if (!ret_error) return false;
         *ret_error = key->type == CEL_STRING ? cel_error(run, "no such key: %s", key->text)
                                              : cel_error(run, "no such key");
         return false;
     }
     if (in->type != CEL_LIST || (key->type != CEL_INT && key->type != CEL_UINT)) {
-        *ret_error = cel_no_overload(run);
+        if (ret_error) *ret_error = cel_no_overload(run);
         return false;
     }
     const cel_items_t *items = cel_items(run, in);
-    *ret_error = cel_error(run, "index out of bounds: %lld", (long long)key->integer);
-    if (key->natural >= items->len) return false;
+    if (key->natural >= items->len) {
+        if (ret_error)
+            *ret_error = cel_error(run, "index out of bounds: %lld", (long long)key->integer);
+        return false;
+    }
     *ret = items->at[key->natural];
     return true;
 }
@@ -61,8 +70,9 @@ static cel_value_t get_item(cel_run_t *run, const expr_t *e, const cel_value_t *
     bool was_optional, is_none;
     cel_value_t in = opened(from, &was_optional, &is_none), found, error;
     if (is_none) return *from;
-    bool is_found = find_item(run, &in, key, &found, &error);
-    if (!e->is_optional && !was_optional) return is_found ? found : error;
+    bool must_exist = !e->is_optional && !was_optional;
+    bool is_found = find_item(run, &in, key, &found, must_exist ? &error : NULL);
+    if (must_exist) return is_found ? found : error;
     return cel_optional(run->arena, is_found ? &found : NULL);
 }
 
@@ -191,7 +201,7 @@ static cel_value_t eval_at(cel_run_t *run, const expr_t *e, size_t arg, const ma
 static cel_value_t eval_quantifier(cel_run_t *run, const expr_t *e, const macro_range_t *r) {
     bool decides = e->kind == EXPR_EXISTS;
     cel_value_t result = cel_of_bool(!decides);
-    for (size_t i = 0; i < r->len; i++) {
+    for (size_t i = 0; i < r->len && run->cost > 0; i++) {
         cel_value_t part = eval_at(run, e, 1, r, i);
         if (!take_part(run, &part, decides, &result)) break;
     }
@@ -299,12 +309,18 @@ static cel_value_t eval_bind(cel_run_t *run, const expr_t *e) {
 
 // ---- all ----------------------------------------------------------------------------------------
 static cel_value_t eval_call(cel_run_t *run, const expr_t *e) {
-    cel_value_t args[8] = {0};
+    enum { BYTES_PER_STEP = 8 };
+    cel_value_t args[4] = {0};
+    size_t bytes = 0;
     assert(e->args_len <= LENGTH_OF(args));
     for (size_t i = 0; i < e->args_len; i++) {
         args[i] = eval(run, e->args[i]);
         if (args[i].type == CEL_ERROR) return args[i];
+        if (args[i].type == CEL_STRING || args[i].type == CEL_BYTES) bytes += args[i].len;
     }
+    // Any function may read all of its strings.
+    if (bytes >= BYTES_PER_STEP && !cel_pay(run, bytes / BYTES_PER_STEP))
+        return cel_error(run, CEL_COSTLY);
     return e->function->call(run, args, e->args_len);
 }
 
@@ -337,7 +353,7 @@ err_t cel_eval(arena_t *arena, const cel_t *cel, const cel_value_t *values, cel_
 
 err_t cel_eval_within(arena_t *arena, const cel_t *cel, const cel_value_t *values, int64_t *steps,
                       cel_value_t *ret_value, why_t *why) {
-    cel_run_t run = {.arena = arena, .cost = *steps};
+    cel_run_t run = {.arena = arena, .cost = *steps, .paid_bytes = arena->used};
     run.slots = ARENA_ARRAY(arena, cel_value_t, cel->slots + 1);
     if (cel->inputs) memcpy(run.slots, values, cel->inputs * sizeof *values);
     *ret_value = eval(&run, cel->root);

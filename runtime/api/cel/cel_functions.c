@@ -74,7 +74,7 @@ static cel_value_t joined(cel_run_t *run, const cel_value_t *a, const cel_value_
 
 static cel_value_t joined_lists(cel_run_t *run, const cel_value_t *a, const cel_value_t *b) {
     const cel_items_t *x = cel_items(run, a), *y = cel_items(run, b);
-    cel_pay(run, x->len + y->len);
+    if (!cel_pay(run, (x->len + y->len) * 2)) return cel_error(run, CEL_COSTLY);
     cel_value_t *at = ARENA_ARRAY(run->arena, cel_value_t, x->len + y->len + 1);
     if (x->len) memcpy(at, x->at, x->len * sizeof *at);
     if (y->len) memcpy(at + x->len, y->at, y->len * sizeof *at);
@@ -248,16 +248,21 @@ static cel_value_t to_bool(cel_run_t *run, const cel_value_t *a, size_t len) {
     return cel_error(run, "strconv.ParseBool: parsing \"%s\": invalid syntax", a->text);
 }
 
-// The shortest form without an exponent that reads back as the same number.
-static const char *double_text(arena_t *arena, double v) {
-    char text[700];
+// Returns the shortest text that reads back as the same number, as Go's %g does.
+static const char *double_text(cel_run_t *run, double v) {
+    enum { DIGITS_MAX = 17, DIGIT_STEPS = 25, EXPONENT_MIN = -4, EXPONENT_END = 6 };
+    char text[32];
     if (isnan(v)) return "NaN";
     if (isinf(v)) return v < 0 ? "-Inf" : "+Inf";
-    for (int digits = 0; digits <= 340; digits++) {
-        snprintf(text, sizeof text, "%.*f", digits, v);
+    int decimals = 0;
+    for (; decimals < DIGITS_MAX; decimals++) {
+        cel_pay(run, DIGIT_STEPS);
+        snprintf(text, sizeof text, "%.*e", decimals, v);
         if (strtod(text, NULL) == v) break;
     }
-    return arena_strdup(arena, text);
+    int exponent = (int)strtol(strchr(text, 'e') + 1, NULL, 10);
+    if (exponent < EXPONENT_MIN || exponent >= EXPONENT_END) return arena_strdup(run->arena, text);
+    return arena_printf(run->arena, "%.*f", decimals > exponent ? decimals - exponent : 0, v);
 }
 
 static const char *time_text(arena_t *arena, const cel_value_t *v) {
@@ -278,7 +283,9 @@ static const char *without_zeros(arena_t *arena, const char *text) {
 }
 
 static cel_value_t to_string(cel_run_t *run, const cel_value_t *a, size_t len) {
+    enum { PRINT_STEPS = 8 };
     arena_t *arena = run->arena;
+    cel_pay(run, PRINT_STEPS);
     switch (a->type) {
     case CEL_STRING: return *a;
     case CEL_BYTES:
@@ -288,7 +295,7 @@ static cel_value_t to_string(cel_run_t *run, const cel_value_t *a, size_t len) {
     case CEL_BOOL: return cel_of_text(a->is_true ? "true" : "false");
     case CEL_INT: return cel_of_text(arena_printf(arena, "%lld", (long long)a->integer));
     case CEL_UINT: return cel_of_text(arena_printf(arena, "%llu", (unsigned long long)a->natural));
-    case CEL_DOUBLE: return cel_of_text(double_text(arena, a->real));
+    case CEL_DOUBLE: return cel_of_text(double_text(run, a->real));
     case CEL_DURATION: return cel_of_text(without_zeros(arena, time_text(arena, a)));
     case CEL_TIMESTAMP:
         return cel_of_text(a->nanos ? without_zeros(arena, time_text(arena, a))

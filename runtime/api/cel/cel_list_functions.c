@@ -19,7 +19,8 @@ static const char *last_place(const cel_value_t *in, const cel_value_t *what) {
 static cel_value_t index_in_text(cel_run_t *run, const cel_value_t *a, size_t len, bool is_last) {
     if (a[1].type != CEL_STRING || (len > 2 && (a[2].type != CEL_INT || is_last)))
         return cel_no_overload(run);
-    cel_pay(run, a->len / 10 + (is_last ? a->len * a[1].len / 10 : 0));
+    if (!cel_pay(run, is_last ? a->len / 4 + a->len * a[1].len / 100 : 0))
+        return cel_error(run, CEL_COSTLY);
     const char *from = a->text, *end = a->text + a->len;
     for (int64_t skip = len > 2 ? a[2].integer : 0; skip > 0 && from < end; skip--) {
         size_t used;
@@ -52,6 +53,7 @@ static cel_value_t last_index_of(cel_run_t *run, const cel_value_t *a, size_t le
 static cel_value_t is_sorted(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (a->type != CEL_LIST) return cel_no_overload(run);
     const cel_items_t *items = cel_items(run, a);
+    if (!cel_pay(run, cel_compare_steps(items->at, items->len))) return cel_error(run, CEL_COSTLY);
     for (size_t i = 1; i < items->len; i++) {
         int order;
         if (!cel_compare(&items->at[i - 1], &items->at[i], &order)) return cel_no_overload(run);
@@ -64,6 +66,7 @@ static cel_value_t extreme(cel_run_t *run, const cel_value_t *a, const char *nam
     if (a->type != CEL_LIST) return cel_no_overload(run);
     const cel_items_t *items = cel_items(run, a);
     if (!items->len) return cel_error(run, "%s called on empty list", name);
+    if (!cel_pay(run, cel_compare_steps(items->at, items->len))) return cel_error(run, CEL_COSTLY);
     const cel_value_t *best = &items->at[0];
     for (size_t i = 1; i < items->len; i++) {
         int order;
@@ -85,7 +88,7 @@ static cel_value_t sum(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (a->type != CEL_LIST) return cel_no_overload(run);
     const cel_items_t *items = cel_items(run, a);
     cel_value_t total = items->len ? items->at[0] : cel_int(0);
-    for (size_t i = 1; i < items->len && total.type != CEL_ERROR; i++)
+    for (size_t i = 1; i < items->len && total.type != CEL_ERROR && cel_pay(run, 1); i++)
         total = add->call(run, (cel_value_t[]){total, items->at[i]}, 2);
     return total;
 }
@@ -100,7 +103,7 @@ static bool has_item(cel_run_t *run, const cel_items_t *items, const cel_value_t
 static size_t common(cel_run_t *run, const cel_value_t *in, const cel_value_t *of) {
     const cel_items_t *x = cel_items(run, in), *y = cel_items(run, of);
     size_t count = 0;
-    for (size_t i = 0; i < y->len; i++) count += has_item(run, x, &y->at[i]);
+    for (size_t i = 0; i < y->len && cel_pay(run, 1); i++) count += has_item(run, x, &y->at[i]);
     return count;
 }
 

@@ -20,11 +20,31 @@ static cel_value_t make(cel_run_t *run, cel_type_t type, ip_t ip, int bits) {
     return (cel_value_t){.type = type, .parts = arena_dup(run->arena, &range, sizeof range)};
 }
 
+// Returns false for an IPv4 address with leading zeros, and for one that is mapped to IPv6.
+static bool is_strict(const char *text, ip_t found) {
+    static const uint8_t mapped[12] = {[10] = 0xff, [11] = 0xff};
+    if (strchr(text, ':'))
+        return found.family == IP_V6 && memcmp(found.at, mapped, sizeof mapped) != 0;
+    for (const char *c = text; *c; c++)
+        if (*c == '0' && (c == text || c[-1] == '.' || c[-1] == '/') && c[1] >= '0' && c[1] <= '9')
+            return false;
+    return true;
+}
+
+static ip_t parse_ip(const char *text) {
+    ip_t found = ip_parse_sloppy(text);
+    return is_strict(text, found) ? found : (ip_t){.family = IP_NONE};
+}
+
+static bool parse_cidr(const char *text, cidr_t *ret) {
+    return cidr_parse_sloppy(text, ret) && is_strict(text, ret->ip);
+}
+
 static cel_value_t ip(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (a->type == CEL_IP) return *a;
     if (a->type == CEL_CIDR) return make(run, CEL_IP, ((const cidr_t *)a->parts)->ip, 0);
     if (a->type != CEL_STRING) return cel_no_overload(run);
-    ip_t found = ip_parse_sloppy(a->text);
+    ip_t found = parse_ip(a->text);
     return found.family == IP_NONE ? cel_error(run,
                                                "IP Address \"%s\" parse error during conversion "
                                                "from string",
@@ -32,7 +52,7 @@ static cel_value_t ip(cel_run_t *run, const cel_value_t *a, size_t len) {
                                    : make(run, CEL_IP, found, 0);
 }
 static cel_value_t is_ip(cel_run_t *run, const cel_value_t *a, size_t len) {
-    return a->type == CEL_STRING ? cel_of_bool(ip_parse_sloppy(a->text).family != IP_NONE)
+    return a->type == CEL_STRING ? cel_of_bool(parse_ip(a->text).family != IP_NONE)
                                  : cel_no_overload(run);
 }
 static cel_value_t is_canonical(cel_run_t *run, const cel_value_t *a, size_t len) {
@@ -75,7 +95,7 @@ NATURE(is_global, !is.is_unspecified && !is.is_loopback && !is.is_link_local && 
 static cel_value_t cidr(cel_run_t *run, const cel_value_t *a, size_t len) {
     cidr_t range;
     if (a->type != CEL_STRING) return cel_no_overload(run);
-    return cidr_parse_sloppy(a->text, &range)
+    return parse_cidr(a->text, &range)
                ? make(run, CEL_CIDR, range.ip, range.bits)
                : cel_error(run,
                            "network address parse error during conversion from string: "
@@ -84,8 +104,7 @@ static cel_value_t cidr(cel_run_t *run, const cel_value_t *a, size_t len) {
 }
 static cel_value_t is_cidr(cel_run_t *run, const cel_value_t *a, size_t len) {
     cidr_t range;
-    return a->type == CEL_STRING ? cel_of_bool(cidr_parse_sloppy(a->text, &range))
-                                 : cel_no_overload(run);
+    return a->type == CEL_STRING ? cel_of_bool(parse_cidr(a->text, &range)) : cel_no_overload(run);
 }
 
 // Of an address or a range, which may be given as text.

@@ -18,6 +18,9 @@ static int by_key(const void *a, const void *b) {
 
 cel_value_t cel_sorted_by(cel_run_t *run, const cel_value_t *values, const cel_value_t *keys,
                           size_t len) {
+    enum { COMPARISONS = 16 }; // of each value, about
+    if (!cel_pay(run, cel_compare_steps(keys, len) * COMPARISONS))
+        return cel_error(run, CEL_COSTLY);
     sorted_t *all = ARENA_ARRAY(run->arena, sorted_t, len + 1);
     cel_value_t *out = ARENA_ARRAY(run->arena, cel_value_t, len + 1);
     for (size_t i = 0; i < len; i++) {
@@ -28,7 +31,6 @@ cel_value_t cel_sorted_by(cel_run_t *run, const cel_value_t *values, const cel_v
             return cel_error(run, "list elements must be comparable");
         all[i] = (sorted_t){&keys[i], &values[i], i};
     }
-    cel_pay(run, len * 10);
     budget_sort(all, len, sizeof *all, by_key);
     for (size_t i = 0; i < len; i++) out[i] = *all[i].value;
     return cel_list(run->arena, out, len);
@@ -94,6 +96,18 @@ static cel_value_t distinct(cel_run_t *run, const cel_value_t *a, size_t len) {
     return cel_list(run->arena, out, kept);
 }
 
+static cel_value_t unwrap(cel_run_t *run, const cel_value_t *a, size_t len) {
+    if (a->type != CEL_LIST) return cel_no_overload(run);
+    const cel_items_t *items = cel_items(run, a);
+    cel_value_t *out = ARENA_ARRAY(run->arena, cel_value_t, items->len + 1);
+    size_t kept = 0;
+    for (size_t i = 0; i < items->len; i++) {
+        if (items->at[i].type != CEL_OPTIONAL) return cel_no_overload(run);
+        if (items->at[i].of) out[kept++] = *items->at[i].of;
+    }
+    return cel_list(run->arena, out, kept);
+}
+
 // ---- flat ---------------------------------------------------------------------------------------
 // One list may stand in another many times: the steps that are left limit the length.
 static size_t flat_len(cel_run_t *run, const cel_items_t *items, int64_t depth) {
@@ -123,7 +137,7 @@ static cel_value_t flatten(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (depth < 0) return cel_error(run, "level must be non-negative");
     const cel_items_t *items = cel_items(run, a);
     size_t out_len = flat_len(run, items, depth);
-    if (run->cost == 0) return cel_error(run, CEL_COSTLY);
+    if (!cel_pay(run, out_len * 2)) return cel_error(run, CEL_COSTLY);
     cel_value_t *out = ARENA_ARRAY(run->arena, cel_value_t, out_len + 1);
     flatten_into(run, items, depth, out);
     return cel_list(run->arena, out, out_len);
@@ -140,8 +154,14 @@ static cel_value_t range(cel_run_t *run, const cel_value_t *a, size_t len) {
 }
 
 const cel_function_t cel_order_functions[] = {
-    {"sort", sort, 1, 1, .is_method = true},         {"slice", slice, 3, 3, .is_method = true},
-    {"first", first, 1, 1, .is_method = true},       {"last", last, 1, 1, .is_method = true},
-    {"distinct", distinct, 1, 1, .is_method = true}, {"flatten", flatten, 1, 2, .is_method = true},
-    {"lists.range", range, 1, 1, .is_global = true}, {0},
+    {"sort", sort, 1, 1, .is_method = true},
+    {"slice", slice, 3, 3, .is_method = true},
+    {"first", first, 1, 1, .is_method = true},
+    {"last", last, 1, 1, .is_method = true},
+    {"distinct", distinct, 1, 1, .is_method = true},
+    {"flatten", flatten, 1, 2, .is_method = true},
+    {"unwrapOpt", unwrap, 1, 1, .is_method = true},
+    {"optional.unwrap", unwrap, 1, 1, .is_global = true},
+    {"lists.range", range, 1, 1, .is_global = true},
+    {0},
 };

@@ -12,6 +12,7 @@ typedef struct {
     const char *names[NAMES_MAX];
     size_t names_len, inputs, slots;
     size_t depth;
+    uint32_t used;
     why_t *why;
     bool has_failed;
 } cel_parser_t;
@@ -20,16 +21,19 @@ static const expr_t *parse_expr(cel_parser_t *p);
 
 // ---- errors -------------------------------------------------------------------------------------
 // cel-go's form: the place, the line, and a mark below it.
-static const expr_t *fail_at(cel_parser_t *p, const cel_token_t *token, const char *what) {
-    if (p->has_failed) return NULL;
-    p->has_failed = true;
-    const char *start = token->at;
-    while (start > p->lexer.text && start[-1] != '\n') start--;
-    int line = 1, column = (int)(token->at - start);
-    for (const char *c = p->lexer.text; c < start; c++) line += *c == '\n';
-    why_set(p->why, ERR_INVALID, "ERROR: <input>:%d:%d: %s\n | %.*s\n | %.*s^", line, column + 1,
-            what, (int)strcspn(start, "\n"), start, column,
+void cel_error_at(why_t *why, const char *text, const char *at, const char *what) {
+    const char *start = at;
+    while (start > text && start[-1] != '\n') start--;
+    int line = 1, column = (int)(at - start);
+    for (const char *c = text; c < start; c++) line += *c == '\n';
+    why_set(why, ERR_INVALID, "ERROR: <input>:%d:%d: %s\n | %.*s\n | %.*s^", line, column + 1, what,
+            (int)strcspn(start, "\n"), start, column,
             "................................................................................");
+}
+
+static const expr_t *fail_at(cel_parser_t *p, const cel_token_t *token, const char *what) {
+    if (!p->has_failed) cel_error_at(p->why, p->lexer.text, token->at, what);
+    p->has_failed = true;
     return NULL;
 }
 
@@ -60,8 +64,15 @@ static bool expect(cel_parser_t *p, const char *sign) { return take(p, sign) || 
 static expr_t *expr_new(const cel_parser_t *p, expr_kind_t kind, size_t args_len) {
     expr_t *e = ARENA_NEW(p->arena, expr_t);
     e->kind = kind;
+    e->offset = (uint32_t)(p->at.at - p->lexer.text);
     e->args = ARENA_ARRAY(p->arena, const expr_t *, args_len + 1);
     e->args_len = args_len;
+    return e;
+}
+
+// Sets the place that errors name. `e` is new, or NULL.
+static const expr_t *placed(const cel_parser_t *p, const char *at, const expr_t *e) {
+    if (e) ((expr_t *)e)->offset = (uint32_t)(at - p->lexer.text);
     return e;
 }
 
@@ -105,15 +116,33 @@ static const expr_t *with_args(const cel_parser_t *p, expr_kind_t kind, const ex
 }
 
 // ---- names --------------------------------------------------------------------------------------
+// Reads the rest of a type name with dots, which begins at `token`. NULL: there is none.
+static const char *take_qualified_type(cel_parser_t *p, const cel_token_t *token) {
+    static const char *const names[] = {"google.protobuf.Duration", "google.protobuf.Timestamp",
+                                        "net.IP", "net.CIDR"};
+    for (size_t i = 0; i < LENGTH_OF(names); i++) {
+        if (!has_prefix(token->at, names[i])) continue;
+        while (p->at.kind != TOKEN_END && p->at.at < token->at + strlen(names[i])) next(p);
+        return names[i];
+    }
+    return NULL;
+}
+
 static const expr_t *variable(cel_parser_t *p, const cel_token_t *token, const char *name) {
-    static const char *const types[] = {"bool",   "bytes", "double", "int",       "list", "map",
-                                        "string", "uint",  "type",   "null_type", NULL};
+    static const char *const types[] = {"bool", "bytes",     "double",        "int",
+                                        "list", "map",       "string",        "uint",
+                                        "type", "null_type", "optional_type", NULL};
     for (size_t i = p->names_len; i-- > 0;) {
         if (!streq(p->names[i], name)) continue;
         expr_t *e = expr_new(p, EXPR_VARIABLE, 0);
         e->slot = (uint32_t)i;
-        return e;
+        if (i < p->inputs) p->used |= 1U << i;
+        return placed(p, token->at, e);
     }
+    const char *qualified = take_qualified_type(p, token);
+    if (qualified)
+        return literal(
+            p, (cel_value_t){.type = CEL_TYPE, .text = qualified, .len = strlen(qualified)});
     for (size_t i = 0; types[i]; i++)
         if (streq(types[i], name))
             return literal(
@@ -254,7 +283,8 @@ static const expr_t *call(cel_parser_t *p, const cel_token_t *token, const char 
                                           "undeclared reference to '%s' (in container '')", name));
     expr_t *e = (expr_t *)with_args(p, EXPR_CALL, &args);
     e->function = function;
-    return e;
+    e->is_method_call = target != NULL;
+    return placed(p, token->at + token->len, e);
 }
 
 static const expr_t *method(cel_parser_t *p, const cel_token_t *token, const char *name,
@@ -342,11 +372,14 @@ static const expr_t *parse_field(cel_parser_t *p, const expr_t *target) {
     next(p);
     if (!is_optional && token.kind == TOKEN_NAME && take(p, "("))
         return method(p, &token, name, target);
+    if (streq(name, "requestResource") && target->kind == EXPR_VARIABLE &&
+        streq(p->names[target->slot], "authorizer"))
+        return operation(p, CEL_REQUEST_RESOURCE, target, NULL);
     expr_t *e = expr_new(p, EXPR_SELECT, 1);
     e->args[0] = target;
     e->name = name;
     e->is_optional = is_optional;
-    return e;
+    return placed(p, token.at - 1, e);
 }
 
 static const expr_t *parse_index(cel_parser_t *p, const expr_t *target) {
@@ -364,10 +397,11 @@ static const expr_t *parse_member(cel_parser_t *p) {
     const expr_t *e = parse_primary(p);
     for (size_t steps = 0; e; steps++) {
         if (steps > CEL_DEPTH_MAX) return fail_at(p, &p->at, "expression recursion limit exceeded");
+        const char *sign = p->at.at;
         if (take(p, "."))
             e = parse_field(p, e);
         else if (take(p, "["))
-            e = parse_index(p, e);
+            e = placed(p, sign, parse_index(p, e));
         else
             break;
     }
@@ -405,12 +439,13 @@ static const char *take_binary(cel_parser_t *p, int level) {
 static const expr_t *parse_binary(cel_parser_t *p, int level) {
     if (level == LEVELS) return parse_unary(p);
     const expr_t *e = parse_binary(p, level + 1);
-    const char *name;
+    const char *name, *sign = p->at.at;
     for (size_t steps = 0; e && (name = take_binary(p, level)); steps++) {
         const expr_t *right = parse_binary(p, level + 1);
         if (!right) return NULL;
         if (steps > CEL_DEPTH_MAX) return fail_at(p, &p->at, "expression recursion limit exceeded");
-        e = operation(p, name, e, right);
+        e = placed(p, sign, operation(p, name, e, right));
+        sign = p->at.at;
     }
     return e;
 }
@@ -429,11 +464,12 @@ static const expr_t *parse_logic(cel_parser_t *p, const char *sign, expr_kind_t 
 static const expr_t *parse_condition(cel_parser_t *p) {
     exprs_t parts = {0};
     add(p, &parts, parse_logic(p, "||", EXPR_OR));
+    const char *sign = p->at.at;
     if (p->has_failed || !take(p, "?")) return parts.at[0];
     add(p, &parts, parse_logic(p, "||", EXPR_OR));
     if (p->has_failed || !expect(p, ":")) return NULL;
     add(p, &parts, parse_expr(p));
-    return p->has_failed ? NULL : with_args(p, EXPR_IF, &parts);
+    return p->has_failed ? NULL : placed(p, sign, with_args(p, EXPR_IF, &parts));
 }
 
 static const expr_t *parse_expr(cel_parser_t *p) {
@@ -443,6 +479,8 @@ static const expr_t *parse_expr(cel_parser_t *p) {
     p->depth--;
     return e;
 }
+
+bool cel_uses(const cel_t *cel, size_t variable) { return cel->used >> variable & 1; }
 
 const char *cel_gives(const cel_t *cel) {
     switch (cel->root->kind) {
@@ -478,7 +516,7 @@ err_t cel_compile(arena_t *arena, const char *text, const char *const *variables
     if (root && p.at.kind != TOKEN_END) root = fail(&p);
     if (!root) return ERR_INVALID;
     cel_t *cel = ARENA_NEW(arena, cel_t);
-    *cel = (cel_t){root, p.inputs, p.slots};
+    *cel = (cel_t){root, p.inputs, p.slots, text, p.used};
     *ret_cel = cel;
     return ERR_OK;
 }

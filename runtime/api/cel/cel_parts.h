@@ -36,7 +36,9 @@ typedef struct expr {
     bool is_optional;      // SELECT, INDEX: `?.`, `[?`
     bool is_optional_part; // `?x` in a list; of a map the key is marked
     bool is_paired;        // a macro with two variables: the second is in the next slot
+    bool is_method_call;
     uint32_t slot;
+    uint32_t offset; // in the text, for errors
     size_t args_len;
     const struct expr **args;
     const char *name; // SELECT, HAS
@@ -47,17 +49,24 @@ typedef struct expr {
 struct cel {
     const expr_t *root;
     size_t inputs, slots; // variables of the caller, and all
+    const char *text;     // borrowed; only cel_check reads it
+    uint32_t used;        // a bit for each input that is read
 };
+
+// Sets the why to an error at this place of the text.
+void cel_error_at(why_t *why, const char *text, const char *at, const char *what);
 
 // ---- evaluation ---------------------------------------------------------------------------------
 typedef struct {
     arena_t *arena;
     cel_value_t *slots;
-    int64_t cost; // steps left
+    int64_t cost;      // steps left
+    size_t paid_bytes; // of the arena
 } cel_run_t;
 
 #define CEL_COSTLY "operation cancelled: actual cost limit exceeded"
-// Takes `steps` off what the evaluation may cost; false: it has none left.
+// Takes `steps`, and the memory allocated since the last call, off what the evaluation may cost.
+// Returns false if nothing is left.
 bool cel_pay(cel_run_t *run, size_t steps);
 
 // ---- functions ----------------------------------------------------------------------------------
@@ -68,10 +77,12 @@ struct cel_function {
     uint8_t args_min, args_max; // the target counts
     bool is_method, is_global;  // x.f(y), f(x, y)
 };
+#define CEL_REQUEST_RESOURCE "authorizer.requestResource" // a variable that is parsed as a call
 // Each table ends with a row without a name.
 extern const cel_function_t cel_operators[], cel_conversions[], cel_text_functions[],
     cel_list_functions[], cel_time_functions[], cel_net_functions[], cel_quantity_functions[],
-    cel_semver_functions[], cel_format_functions[], cel_order_functions[];
+    cel_semver_functions[], cel_format_functions[], cel_order_functions[],
+    cel_authorizer_functions[];
 const cel_function_t *cel_find_function(const char *name, bool is_method, size_t args_len,
                                         bool *ret_is_known);
 
@@ -92,6 +103,8 @@ bool cel_map_get(cel_run_t *run, const cel_value_t *map, const cel_value_t *key,
 bool cel_is_equal(cel_run_t *run, const cel_value_t *a, const cel_value_t *b);
 // -1, 0, 1; false: they have no order.
 bool cel_compare(const cel_value_t *a, const cel_value_t *b, int *ret_order);
+// Returns the steps of comparing each of the values once.
+size_t cel_compare_steps(const cel_value_t *values, size_t len);
 cel_value_t cel_reversed(cel_run_t *run, const cel_value_t *list);
 // The values in the order of their keys.
 cel_value_t cel_sorted_by(cel_run_t *run, const cel_value_t *values, const cel_value_t *keys,

@@ -6,15 +6,13 @@
 #include <ctype.h>
 #include <math.h>
 
-static bool are_strings(cel_run_t *run, const cel_value_t *a, size_t len) {
-    for (size_t i = 0; i < len; i++) {
+static bool are_strings(const cel_value_t *a, size_t len) {
+    for (size_t i = 0; i < len; i++)
         if (a[i].type != CEL_STRING) return false;
-        cel_pay(run, a[i].len / 10);
-    }
     return true;
 }
 #define NEEDS_STRINGS(count) \
-    if (!are_strings(run, a, count)) return cel_no_overload(run)
+    if (!are_strings(a, count)) return cel_no_overload(run)
 
 // ---- characters ---------------------------------------------------------------------------------
 // The byte where character `index` begins; false: there is none, not even the end.
@@ -29,9 +27,7 @@ static bool byte_of(const cel_value_t *s, int64_t index, size_t *ret) {
 
 static cel_value_t size(cel_run_t *run, const cel_value_t *a, size_t len) {
     switch (a->type) {
-    case CEL_STRING:
-        cel_pay(run, a->len / 10);
-        return cel_int((int64_t)utf8_count(a->text, a->len));
+    case CEL_STRING: return cel_int((int64_t)utf8_count(a->text, a->len));
     case CEL_BYTES: return cel_int((int64_t)a->len);
     case CEL_LIST:
     case CEL_MAP: return cel_int((int64_t)cel_items(run, a)->len);
@@ -78,47 +74,51 @@ static cel_value_t ends_with(cel_run_t *run, const cel_value_t *a, size_t len) {
 }
 
 // A pattern can come from the object, so compiling it has a cost.
-static pattern_t *open_pattern(cel_run_t *run, const cel_value_t *text, why_t *why) {
-    enum { COST_PER_STEP = 2 };
-    pattern_t *pattern;
+static err_t open_pattern(cel_run_t *run, const cel_value_t *a, pattern_t **ret, why_t *why) {
+    enum { COST_PER_STEP = 20, OPEN_COST = 10 };
     size_t steps = 0;
-    err_t err = pattern_open(text->text, &pattern, &steps, why);
+    if (!cel_pay(run, OPEN_COST + a[0].len / 10 * (a[1].len / 4 + 1))) // as in Kubernetes
+        return why_set(why, ERR_INVALID, CEL_COSTLY);
+    err_t err = pattern_open(a[1].text, ret, &steps, why);
     cel_pay(run, steps * COST_PER_STEP);
-    return err ? NULL : pattern;
+    return err;
 }
 
 static cel_value_t matches(cel_run_t *run, const cel_value_t *a, size_t len) {
     why_t why;
     NEEDS_STRINGS(2);
-    pattern_t *pattern = open_pattern(run, &a[1], &why);
-    if (!pattern) return cel_error(run, "error parsing regexp: %s", why.text);
-    bool has_match = pattern_has_match(pattern, a[0].text, a[0].len);
-    pattern_close(&pattern);
-    return cel_of_bool(has_match);
+    pattern_t *pattern CLEANUP(pattern_close) = NULL;
+    if (open_pattern(run, a, &pattern, &why))
+        return cel_error(run, "error parsing regexp: %s", why.text);
+    return cel_of_bool(pattern_has_match(pattern, a[0].text, a[0].len));
 }
 
 // Up to `max` matches of the whole pattern.
 static cel_value_t find_matches(cel_run_t *run, const cel_value_t *a, int64_t max) {
     enum { BYTES_PER_COST = 256 };
     why_t why;
-    pattern_t *pattern = open_pattern(run, &a[1], &why);
-    if (!pattern) return cel_error(run, "error parsing regexp: %s", why.text);
+    pattern_t *pattern CLEANUP(pattern_close) = NULL;
+    if (open_pattern(run, a, &pattern, &why))
+        return cel_error(run, "error parsing regexp: %s", why.text);
     size_t found_max = max < 0 || (size_t)max > a[0].len ? a[0].len + 1 : (size_t)max;
-    cel_value_t *found = ARENA_ARRAY(run->arena, cel_value_t, found_max + 1);
+    text_t found = {.arena = run->arena}; // of cel_value_t
     size_t found_len = 0, from = 0, last_end = SIZE_MAX, at, size, used = 0;
     // Each search may read the rest of the text.
     while (from <= a[0].len && found_len < found_max &&
-           cel_pay(run, (a[0].len - from) / BYTES_PER_COST) &&
+           cel_pay(run, 4 + (a[0].len - from) / BYTES_PER_COST) &&
            pattern_find(pattern, a[0].text, a[0].len, from, &at, &size)) {
-        if (size || at != last_end) // Go skips an empty match directly after another match
-            found[found_len++] = cel_string(arena_strndup(run->arena, a[0].text + at, size), size);
+        if (size || at != last_end) { // Go skips an empty match directly after another match
+            cel_value_t one = cel_string(arena_strndup(run->arena, a[0].text + at, size), size);
+            text_addn(&found, &one, sizeof one);
+            found_len++;
+        }
         last_end = from = at + size;
         if (size) continue;
         if (from < a[0].len) (void)utf8_at(a[0].text + from, a[0].len - from, &used);
         from += from < a[0].len ? used : 1;
     }
-    pattern_close(&pattern);
-    return run->cost ? cel_list(run->arena, found, found_len) : cel_error(run, CEL_COSTLY);
+    return run->cost ? cel_list(run->arena, (const void *)found.at, found_len)
+                     : cel_error(run, CEL_COSTLY);
 }
 static cel_value_t find(cel_run_t *run, const cel_value_t *a, size_t len) {
     NEEDS_STRINGS(2);
@@ -147,11 +147,21 @@ static cel_value_t upper(cel_run_t *run, const cel_value_t *a, size_t len) {
     return in_case(run, a, toupper);
 }
 
+// Returns whether Unicode counts the character as white space.
+static bool is_space(uint32_t c) {
+    return (c >= 9 && c <= 13) || c == ' ' || c == 0x85 || c == 0xa0 || c == 0x1680 ||
+           (c >= 0x2000 && c <= 0x200a) || c == 0x2028 || c == 0x2029 || c == 0x202f ||
+           c == 0x205f || c == 0x3000;
+}
+
 static cel_value_t trim(cel_run_t *run, const cel_value_t *a, size_t len) {
     NEEDS_STRINGS(1);
-    static const char blanks[] = " \t\n\v\f\r";
-    size_t from = strspn(a->text, blanks), to = a->len;
-    while (to > from && strchr(blanks, a->text[to - 1])) to--;
+    size_t from = 0, to = 0, used;
+    for (size_t at = 0; at < a->len; at += used) {
+        if (is_space(utf8_at(a->text + at, a->len - at, &used))) continue;
+        if (!to) from = at;
+        to = at + used;
+    }
     return cel_string(arena_strndup(run->arena, a->text + from, to - from), to - from);
 }
 
@@ -168,8 +178,12 @@ static cel_value_t split(cel_run_t *run, const cel_value_t *a, size_t len) {
     if (len > 2 && a[2].type != CEL_INT) return cel_no_overload(run);
     int64_t max = len > 2 && a[2].integer >= 0 ? a[2].integer : INT64_MAX;
     const char *at = a[0].text, *end = at + a[0].len, *place;
-    cel_value_t *parts = ARENA_ARRAY(run->arena, cel_value_t, a[0].len + 2);
     size_t count = 0;
+    for (place = at; (int64_t)count < max && (place = next_place(place, end, &a[1])); count++)
+        place += a[1].len;
+    if (!cel_pay(run, count * 4)) return cel_error(run, CEL_COSTLY);
+    cel_value_t *parts = ARENA_ARRAY(run->arena, cel_value_t, count + 1);
+    count = 0;
     if (!max || (!a[0].len && !a[1].len)) return cel_list(run->arena, parts, 0);
     while ((int64_t)count + 1 < max && (place = next_place(at, end, &a[1]))) {
         parts[count++] =
@@ -247,7 +261,7 @@ static void add_value(cel_run_t *run, text_t *out, const cel_value_t *v) {
     if (v->type == CEL_LIST || v->type == CEL_MAP) {
         const cel_items_t *items = cel_items(run, v);
         text_addc(out, v->type == CEL_LIST ? '[' : '{');
-        for (size_t i = 0; i < items->len; i++) {
+        for (size_t i = 0; i < items->len && cel_pay(run, 1); i++) {
             if (i) text_add(out, ", ");
             if (v->type == CEL_MAP) add_value(run, out, &items->keys[i]);
             if (v->type == CEL_MAP) text_add(out, ": ");
@@ -256,6 +270,8 @@ static void add_value(cel_run_t *run, text_t *out, const cel_value_t *v) {
         text_addc(out, v->type == CEL_LIST ? ']' : '}');
         return;
     }
+    enum { LOOKUP_STEPS = 8 };
+    cel_pay(run, LOOKUP_STEPS);
     bool is_known;
     const cel_function_t *to_string = cel_find_function("string", false, 1, &is_known);
     cel_value_t text = v->type == CEL_NULL ? cel_of_text("null") : to_string->call(run, v, 1);
@@ -276,6 +292,7 @@ static cel_value_t format(cel_run_t *run, const cel_value_t *a, size_t len) {
         }
         int precision = -1;
         if (*++c == '.') precision = (int)strtol(c + 1, (char **)&c, 10);
+        if (!cel_pay(run, 20)) return cel_error(run, CEL_COSTLY);
         if (used == items->len) return cel_error(run, "index %zu out of range", used);
         const cel_value_t *v = &items->at[used++];
         if (*c == 's')

@@ -9,6 +9,9 @@
 
 // ---- making -------------------------------------------------------------------------------------
 cel_value_t cel_error(cel_run_t *run, const char *fmt, ...) {
+    enum { ERROR_STEPS = 8 };
+    if (!cel_pay(run, ERROR_STEPS))
+        return (cel_value_t){.type = CEL_ERROR, .text = CEL_COSTLY, .len = strlen(CEL_COSTLY)};
     text_t text = {.arena = run->arena};
     va_list args;
     va_start(args, fmt);
@@ -85,7 +88,7 @@ const cel_items_t *cel_items(cel_run_t *run, const cel_value_t *v) {
 bool cel_map_get(cel_run_t *run, const cel_value_t *map, const cel_value_t *key, cel_value_t *ret) {
     cel_items_t *items = map->items;
     if (items->node) {
-        if (key->type != CEL_STRING) return false;
+        if (key->type != CEL_STRING || !cel_pay(run, 2 + key->len / 16)) return false;
         if (!items->by_name.map)
             items->by_name = node_index(run->arena, (node_t *)items->node); // it is only read
         node_t wanted = {.key = key->text, .key_len = (uint32_t)key->len};
@@ -130,6 +133,14 @@ static int compare_bytes(const cel_value_t *a, const cel_value_t *b) {
     size_t len = a->len < b->len ? a->len : b->len;
     int order = len ? memcmp(a->text, b->text, len) : 0;
     return order ? sign(order<0, order> 0) : sign(a->len<b->len, a->len> b->len);
+}
+
+size_t cel_compare_steps(const cel_value_t *values, size_t len) {
+    size_t steps = len;
+    for (size_t i = 0; i < len; i++)
+        if (values[i].type == CEL_STRING || values[i].type == CEL_BYTES)
+            steps += values[i].len / 64;
+    return steps;
 }
 
 // JSON has times and durations as strings: beside one, a string is one.
@@ -177,6 +188,7 @@ static bool are_equal_lists(cel_run_t *run, const cel_value_t *a, const cel_valu
 static bool are_equal_maps(cel_run_t *run, const cel_value_t *a, const cel_value_t *b) {
     const cel_items_t *x = cel_items(run, a);
     size_t len = b->items->node ? node_len(b->items->node) : b->items->len;
+    if (b->items->node) cel_pay(run, len);
     if (x->len != len) return false;
     for (size_t i = 0; i < x->len; i++) {
         cel_value_t other;
@@ -188,7 +200,9 @@ static bool are_equal_maps(cel_run_t *run, const cel_value_t *a, const cel_value
 
 bool cel_is_equal(cel_run_t *run, const cel_value_t *a, const cel_value_t *b) {
     int order;
-    if (!cel_pay(run, 1)) return false;
+    bool are_texts = a->type == b->type && (a->type == CEL_STRING || a->type == CEL_BYTES);
+    if (!cel_pay(run, 1 + (are_texts && a->len == b->len ? a->len / 64 : 0))) return false;
+    if (are_texts && a->len != b->len) return false;
     if (cel_compare(a, b, &order)) return order == 0;
     if (a->type != b->type) return false;
     switch (a->type) {
@@ -230,6 +244,7 @@ const char *cel_type_name(const cel_value_t *v) {
         [CEL_URL] = "kubernetes.URL",
         [CEL_SEMVER] = "kubernetes.Semver",
         [CEL_FORMAT] = "kubernetes.NamedFormat",
+        [CEL_AUTHORIZER] = "kubernetes.authorization.Authorizer",
     };
     return names[v->type];
 }

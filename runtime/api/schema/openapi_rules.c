@@ -8,7 +8,10 @@
 #include "runtime/format/rfc3339.h"
 #include <ctype.h>
 
-enum { MESSAGE_MAX_BYTES = 5 << 10 }; // of one that an expression makes
+enum {
+    MESSAGE_MAX_BYTES = 5 << 10,     // of one that an expression makes
+    RULE_COST_MAX = 2 * 1000 * 1000, // of one evaluation; Kubernetes stops earlier
+};
 
 struct openapi_rule {
     const char *text, *message, *reason; // without blanks around them; "": none
@@ -37,7 +40,7 @@ static const char *shown_path(arena_t *arena, const char *path) {
 }
 
 static openapi_rule_t rule_of(arena_t *arena, const node_t *tree) {
-    static const char *const now[] = {"self", NULL}, *const both[] = {"self", "oldSelf", NULL};
+    static const char *const both[] = {"self", "oldSelf", NULL};
     const node_t *optional = node_get(tree, "optionalOldSelf");
     const char *says = or_empty(node_get_str(tree, "messageExpression"));
     openapi_rule_t rule = {
@@ -47,13 +50,12 @@ static openapi_rule_t rule_of(arena_t *arena, const node_t *tree) {
         .path = shown_path(arena, or_empty(node_get_str(tree, "fieldPath"))),
         .is_old_optional = optional && optional->type == NODE_BOOL && optional->is_true,
     };
-    const cel_t *alone;
     why_t why;
-    rule.uses_old = cel_compile(arena, rule.text, now, &alone, NULL) != ERR_OK;
     if (cel_compile(arena, rule.text, both, &rule.holds, &why)) {
         rule.holds = NULL;
         rule.problem = arena_printf(arena, "rule compile error: %s", why.text);
     }
+    rule.uses_old = rule.holds && cel_uses(rule.holds, 1);
     if (*says && cel_compile(arena, says, both, &rule.says, NULL)) rule.says = NULL;
     return rule;
 }
@@ -67,14 +69,17 @@ void openapi_read_rules(arena_t *arena, const node_t *list, openapi_t *s) {
 }
 
 // ---- values -------------------------------------------------------------------------------------
-// A property whose name is no name in CEL is written otherwise: `self.__namespace__`, `a__dash__b`.
-static const char *name_in_cel(arena_t *arena, const char *name) {
+bool openapi_is_reserved_in_cel(const char *name) {
     static const char *const reserved[] = {"true",     "false",     "null",     "in",   "as",
                                            "break",    "const",     "continue", "else", "for",
                                            "function", "if",        "import",   "let",  "loop",
                                            "package",  "namespace", "return",   "var",  "void",
                                            "while",    NULL};
-    if (is_one_of(name, reserved)) return arena_printf(arena, "__%s__", name);
+    return is_one_of(name, reserved);
+}
+
+const char *openapi_name_in_cel(arena_t *arena, const char *name) {
+    if (openapi_is_reserved_in_cel(name)) return arena_printf(arena, "__%s__", name);
     if (!strpbrk(name, ".-/") && !strstr(name, "__")) return name;
     text_t out = {.arena = arena};
     for (const char *c = name; *c; c++) {
@@ -97,7 +102,8 @@ bool openapi_differs_in_cel(arena_t *arena, const openapi_t *s) {
     if (s->additional && s->additional->differs_in_cel) return true;
     for (size_t i = 0; i < s->properties_len; i++) {
         const openapi_property_t *p = &s->properties[i];
-        if (p->schema->differs_in_cel || name_in_cel(arena, p->name) != p->name) return true;
+        if (p->schema->differs_in_cel || openapi_name_in_cel(arena, p->name) != p->name)
+            return true;
     }
     return false;
 }
@@ -127,15 +133,19 @@ static cel_value_t value_of(arena_t *arena, const openapi_t *s, const node_t *v)
     if (v->type == NODE_NUMBER && streq(s->type, "number"))
         return (cel_value_t){.type = CEL_DOUBLE, .real = strtod(node_scalar_text(arena, v), NULL)};
     if (v->type != NODE_LIST && v->type != NODE_MAP) return cel_of_node(arena, v);
-    size_t len = node_len(v), i = 0;
-    cel_value_t *values = ARENA_ARRAY(arena, cel_value_t, len + 1);
-    const char **names = ARENA_ARRAY(arena, const char *, len + 1);
-    for (const node_t *c = v->first; c; c = c->next, i++) {
+    size_t room = (node_len(v) + 1) * (s->properties_len ? 2 : 1), len = 0;
+    cel_value_t *values = ARENA_ARRAY(arena, cel_value_t, room);
+    const char **names = ARENA_ARRAY(arena, const char *, room);
+    for (const node_t *c = v->first; c; c = c->next, len++) {
         bool is_item = v->type == NODE_LIST;
-        values[i] = value_of(arena, is_item ? s->items : openapi_value(s, c), c);
-        if (is_item) continue;
-        bool is_property = openapi_property(s, c->key, c->key_len) != NULL;
-        names[i] = is_property ? name_in_cel(arena, c->key) : c->key;
+        values[len] = value_of(arena, is_item ? s->items : openapi_value(s, c), c);
+        names[len] = c->key;
+        if (is_item || !openapi_property(s, c->key, c->key_len)) continue;
+        if (openapi_is_reserved_in_cel(c->key)) { // it has both names
+            values[len + 1] = values[len];
+            len++;
+        }
+        names[len] = openapi_name_in_cel(arena, c->key);
     }
     return v->type == NODE_LIST ? cel_list(arena, values, len) : cel_map(arena, names, values, len);
 }
@@ -167,14 +177,22 @@ static void tell_steps(field_errors_t *e, const openapi_t *s, const path_t *path
                      : arena_printf(e->arena, "%s evaluating rule: %s", problem, text));
 }
 
+// No further rule runs after one that is too costly.
+static err_t evaluate(openapi_rules_rules_t *r, const cel_t *cel, const cel_value_t *values,
+                      cel_value_t *ret, why_t *why) {
+    int64_t given = r->steps < RULE_COST_MAX ? r->steps : RULE_COST_MAX, left = given;
+    err_t err = cel_eval_within(r->errors->arena, cel, values, &left, ret, why);
+    r->steps = left ? r->steps - (given - left) : 0;
+    return err;
+}
+
 // The message of a rule that does not hold.
 static const char *message_of(openapi_rules_rules_t *r, const openapi_rule_t *rule,
                               const cel_value_t *values) {
     arena_t *arena = r->errors->arena;
     cel_value_t said;
     why_t why;
-    if (rule->says && !cel_eval_within(arena, rule->says, values, &r->steps, &said, &why) &&
-        said.type == CEL_STRING) {
+    if (rule->says && !evaluate(r, rule->says, values, &said, &why) && said.type == CEL_STRING) {
         const char *text = trimmed(arena, said.text);
         if (*text && strlen(text) <= MESSAGE_MAX_BYTES && !strchr(text, '\n')) return text;
     }
@@ -211,7 +229,7 @@ static void run_rules(openapi_rules_rules_t *r, const openapi_t *s, const openap
         cel_value_t values[] = {self, old}, holds;
         if (rule->is_old_optional) values[1] = cel_optional(e->arena, v->old ? &old : NULL);
         why_t why;
-        if (cel_eval_within(e->arena, rule->holds, values, &r->steps, &holds, &why))
+        if (evaluate(r, rule->holds, values, &holds, &why))
             tell_steps(e, s, path, rule, why.text);
         else if (!(holds.type == CEL_BOOL && holds.is_true) && (rule->uses_old || !is_same))
             tell_broken(e, s, path, rule, message_of(r, rule, values));

@@ -292,24 +292,32 @@ static void drop_nulls(const openapi_t *s, node_t *map) {
     node_sweep(map);
 }
 
-void openapi_default(arena_t *arena, const openapi_t *s, node_t *value) {
+// *room is how many bytes of JSON may still be added.
+static void add_defaults(arena_t *arena, const openapi_t *s, node_t *value, int64_t *room) {
     if (value->type == NODE_LIST && s->items)
-        for (node_t *c = value->first; c; c = c->next) openapi_default(arena, s->items, c);
+        for (node_t *c = value->first; c; c = c->next) add_defaults(arena, s->items, c, room);
     if (value->type != NODE_MAP) return;
     drop_nulls(s, value);
     node_index_t have = node_index(arena, value);
-    for (size_t i = 0; i < s->properties_len; i++) {
+    budget_spend(s->properties_len);
+    for (size_t i = 0; i<s->properties_len && * room> 0; i++) {
         const openapi_property_t *p = &s->properties[i];
         if (!p->schema->default_value) continue;
         node_t key = {.key = p->name, .key_len = (uint32_t)p->len};
         const node_t *old = node_index_get(&have, &key);
-        if (!old || (old->type == NODE_NULL && !p->schema->is_nullable))
-            node_index_put(&have, &key, node_dup(arena, p->schema->default_value));
+        if (old && (old->type != NODE_NULL || p->schema->is_nullable)) continue;
+        node_index_put(&have, &key, node_dup(arena, p->schema->default_value));
+        *room -= (int64_t)(p->len + strlen("\"\":") + strlen(p->schema->default_json));
     }
     for (node_t *c = value->first; c; c = c->next) {
         const openapi_t *inside = openapi_value(s, c);
-        if (inside) openapi_default(arena, inside, c);
+        if (inside) add_defaults(arena, inside, c, room);
     }
+}
+
+void openapi_default(arena_t *arena, const openapi_t *schema, node_t *object) {
+    int64_t room = OPENAPI_DEFAULTS_MAX_BYTES;
+    add_defaults(arena, schema, object, &room);
 }
 
 // ---- for schema.c -------------------------------------------------------------------------------

@@ -27,7 +27,9 @@ err_t openapi_parse(arena_t *arena, const node_t *tree, const openapi_t **ret_sc
 typedef void openapi_unknown_fn(void *arg, const node_t *field, const char *path);
 void openapi_prune(arena_t *arena, const openapi_t *schema, node_t *object,
                    openapi_unknown_fn *unknown, void *arg);
-// Sets what is missing, and what is null and must not be, to its default.
+// Sets what is missing, and what is null and must not be, to its default. It stops after this many
+// bytes of JSON: the object is too large to be stored then.
+enum { OPENAPI_DEFAULTS_MAX_BYTES = 2 << 20 };
 void openapi_default(arena_t *arena, const openapi_t *schema, node_t *object);
 // `old` is the object as it was; NULL: it is new. False: rules cannot rely on the types of values.
 bool openapi_validate_values(const openapi_t *schema, const node_t *object, const node_t *old,
@@ -45,6 +47,12 @@ schema_t openapi_field(const schema_t *s, const char *name, size_t len);
 schema_t openapi_item(const schema_t *list);
 const char *const *openapi_list_keys(const openapi_t *list);
 const char *openapi_key_default(const openapi_t *list, const char *key);
+
+// Returns the name of a property in CEL: "a__dash__b" for "a-b", "__if__" for "if". Most names stay
+// as they are; then it returns `name` itself.
+const char *openapi_name_in_cel(arena_t *arena, const char *name);
+// Returns whether CEL reserves the word. A rule may also select such a property by its own name.
+bool openapi_is_reserved_in_cel(const char *name);
 
 // Is this field kind, apiVersion or metadata?
 bool openapi_is_typed_meta(const node_t *field);

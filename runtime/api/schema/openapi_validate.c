@@ -9,10 +9,19 @@
 #include "runtime/format/duration.h"
 #include <math.h>
 
+enum { VALUE_STEPS = 4, BYTES_PER_STEP = 4 }; // what the budget counts
+
 static void validate(field_errors_t *e, const openapi_t *s, const node_t *v, const node_t *old,
                      const path_t *path);
 
 // ---- telling ------------------------------------------------------------------------------------
+// Counts an error that would not be kept. Returns false if the caller must build its text.
+static bool is_only_counted(field_errors_t *e) {
+    if (e->len < FIELD_ERRORS_MAX) return false;
+    e->dropped++;
+    return true;
+}
+
 // Errors whose value is no string.
 static void tell_as(field_errors_t *e, const path_t *path, field_error_kind_t kind,
                     const char *message) {
@@ -43,12 +52,14 @@ static const char *in_body(field_errors_t *e, const path_t *path, const char *ru
 }
 
 static void tell_value(field_errors_t *e, const path_t *path, const node_t *v, const char *rule) {
+    if (is_only_counted(e)) return;
     tell_invalid_raw(e, path, shown(e, v), in_body(e, path, rule));
 }
 
 // `value` is the type that was found, or the text that has not the wanted form.
 static void tell_type(field_errors_t *e, const path_t *path, const char *wanted,
                       const char *value) {
+    if (is_only_counted(e)) return;
     const char *quoted = field_quoted(e, value);
     const char *rule = arena_printf(e->arena, "must be of type %s: %s", wanted, quoted);
     tell_as(e, path, FIELD_TYPE_INVALID,
@@ -80,15 +91,13 @@ static bool has_format(const char *format, const node_t *v) {
 // An earlier release may have stored a pattern that RE2 cannot express. Such a pattern is not
 // checked: otherwise no object with this field could be written.
 static bool fits_pattern(const char *go, const char *text) {
-    pattern_t *pattern;
-    if (pattern_open(go, &pattern, NULL, NULL)) return true;
-    bool fits = pattern_has_match(pattern, text, strlen(text));
-    pattern_close(&pattern);
-    return fits;
+    pattern_t *pattern CLEANUP(pattern_close) = NULL;
+    return pattern_open(go, &pattern, NULL, NULL) || pattern_has_match(pattern, text, strlen(text));
 }
 
 static void check_string(field_errors_t *e, const openapi_t *s, const node_t *v,
                          const path_t *path) {
+    budget_spend(v->text_len / BYTES_PER_STEP);
     int64_t len = (int64_t)utf8_count(v->text, strlen(v->text));
     if (s->max_length >= 0 && len > s->max_length) tell_too_long(e, path, (int)s->max_length);
     if (s->min_length >= 0 && len < s->min_length)
@@ -125,10 +134,12 @@ static void check_number(field_errors_t *e, const openapi_t *s, const node_t *v,
 
 static void check_values(field_errors_t *e, const openapi_t *s, const node_t *v,
                          const path_t *path) {
+    for (const node_t *c = s->values->first; c; c = c->next)
+        if (node_equal(c, v)) return;
+    if (is_only_counted(e)) return;
     text_t message = {.arena = e->arena};
     text_addf(&message, "Unsupported value: %s: supported values: ", shown(e, v));
     for (const node_t *c = s->values->first; c; c = c->next) {
-        if (node_equal(c, v)) return;
         const char *value = c->type == NODE_STRING ? c->text : shown(e, c);
         text_addf(&message, "%s%s", field_quoted(e, value), c->next ? ", " : "");
     }
@@ -215,7 +226,7 @@ static void check_map(field_errors_t *e, const openapi_t *s, const node_t *v,
     }
     for (const node_t *c = s->required ? s->required->first : NULL; c; c = c->next)
         if (c->type == NODE_STRING && !node_get(v, c->text) &&
-            !(is_object && streq(c->text, "metadata")))
+            !(is_object && streq(c->text, "metadata")) && !is_only_counted(e))
             tell_required(e, PATH(path, c->text), NULL);
     if (s->min_properties >= 0 && len < s->min_properties)
         tell_value(e, path, v,
@@ -227,9 +238,9 @@ static void check_map(field_errors_t *e, const openapi_t *s, const node_t *v,
 
 // ---- combined schemas ---------------------------------------------------------------------------
 static bool holds(field_errors_t *e, const openapi_t *s, const node_t *v, const path_t *path) {
-    field_errors_t found = {.arena = e->arena};
+    field_errors_t found = {.arena = e->arena, .len = FIELD_ERRORS_MAX}; // full: no text is built
     validate(&found, s, v, NULL, path);
-    return found.len == 0;
+    return found.dropped == 0;
 }
 
 static size_t count_holding(field_errors_t *e, const openapi_list_t *list, const node_t *v,
@@ -241,6 +252,7 @@ static size_t count_holding(field_errors_t *e, const openapi_list_t *list, const
 
 static void tell_combined(field_errors_t *e, const path_t *path, const node_t *v,
                           const char *rule) {
+    if (is_only_counted(e)) return;
     const char *name = field_quoted(e, path ? path_text(e, path) : "");
     tell_invalid_raw(e, path, shown(e, v), arena_printf(e->arena, "%s %s", name, rule));
 }
@@ -264,6 +276,7 @@ static void check_combined(field_errors_t *e, const openapi_t *s, const node_t *
 // ---- one value ----------------------------------------------------------------------------------
 static void validate_value(field_errors_t *e, const openapi_t *s, const node_t *v,
                            const node_t *old, const path_t *path, bool is_object) {
+    budget_spend(VALUE_STEPS + (v->type == NODE_LIST || v->type == NODE_MAP ? node_len(v) : 0));
     if (v->type == NODE_NULL && s->is_nullable) return;
     bool is_typed = has_type(s, v);
     if (!is_typed) tell_type(e, path, s->int_or_string ? "integer,string" : s->type, type_name(v));

@@ -1,12 +1,14 @@
-// definition - the parts of CustomResourceDefinition: its validation is in five files.
+// definition - the parts of CustomResourceDefinition: its validation is in these files.
 //
 //     customresourcedefinition.c   the row
 //     definition_validate.c        names, versions, conversion, columns, subresources
 //     definition_schema.c          the schemas of the versions
 //     definition_patterns.c        regular expressions that schemas have
 //     definition_rules.c           rules in CEL that schemas have
+//     definition_types.c           the types and sizes that these rules are checked with
 #pragma once
 #include "k8s/apiextensions_v1.pb-c.h"
+#include "runtime/api/cel/cel_check.h"
 #include "runtime/api/definitions.h"
 #include "runtime/api/kinds/kind.h"
 #include "runtime/base/map.h"
@@ -18,6 +20,7 @@ typedef Apiextensions__JSONSchemaProps schema_props_t;
 // The check of all patterns of one definition.
 typedef struct {
     field_errors_t *e;
+    const definition_t *stored; // NULL: none
     map_t accepted;
     size_t steps; // see pattern_check
 } definition_patterns_t;
@@ -35,5 +38,20 @@ kind_validate_fn definition_validate, definition_validate_status;
 void check_definition_schema(field_errors_t *e, const path_t *path, const schema_props_t *schema,
                              bool has_status, definition_patterns_t *patterns);
 void check_rule_texts(field_errors_t *e, const path_t *path, const schema_props_t *schema);
-void check_rules(field_errors_t *e, const path_t *path, const schema_props_t *schema); // and below
+// Checks the types and the costs of all rules in the schema. An expression that fails in the stored
+// definition, too, is accepted: earlier releases checked less.
+void check_rules(field_errors_t *e, const path_t *path, const schema_props_t *schema,
+                 definition_patterns_t *patterns);
 bool definition_has_defaults(const schema_props_t *schema); // here or below
+
+// A place in a schema that has rules.
+typedef struct {
+    const path_t *path;
+    const schema_props_t *schema;
+    const cel_decl_t *decl;     // of `self`; NULL: the schema names no type
+    uint64_t values_max;        // how many values one object can have there
+    const path_t *uncorrelated; // the list above it whose items have no keys; NULL: none
+} rule_place_t;
+// Calls `visit` for each such place, the inner ones first.
+void definition_visit_rules(arena_t *arena, const path_t *path, const schema_props_t *schema,
+                            void (*visit)(void *arg, const rule_place_t *place), void *arg);

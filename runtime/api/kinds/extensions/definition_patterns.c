@@ -3,9 +3,6 @@
 #include "runtime/api/kinds/extensions/definition.h"
 #include "runtime/api/values/pattern.h"
 
-// Compiling all patterns of one definition may take about a second.
-enum { DEFINITION_STEPS_MAX = 2 * 1000 * 1000 };
-
 // ---- walking ------------------------------------------------------------------------------------
 typedef void pattern_visit_fn(void *context, const path_t *path, const char *pattern);
 typedef struct {
@@ -49,7 +46,7 @@ static void add_accepted(void *context, const path_t *path, const char *pattern)
 
 void definition_patterns_init(definition_patterns_t *patterns, field_errors_t *e,
                               const definition_t *stored) {
-    *patterns = (definition_patterns_t){.e = e, .accepted.borrows_keys = true};
+    *patterns = (definition_patterns_t){.e = e, .stored = stored, .accepted.borrows_keys = true};
     walk_versions(&(pattern_walk_t){add_accepted, patterns}, stored);
 }
 
@@ -59,14 +56,14 @@ static void check_pattern(void *context, const path_t *path, const char *pattern
     definition_patterns_t *patterns = context;
     field_errors_t *e = patterns->e;
     why_t why;
-    if (patterns->steps > DEFINITION_STEPS_MAX || map_get(&patterns->accepted, pattern)) return;
+    if (patterns->steps > PATTERN_STEPS_MAX || map_get(&patterns->accepted, pattern)) return;
     if (pattern_check(pattern, &patterns->steps, &why))
         tell_invalid(e, path, pattern,
                      arena_printf(e->arena,
                                   "must be a valid regular expression, but isn't: error parsing "
                                   "regexp: %s",
                                   why.text));
-    else if (patterns->steps > DEFINITION_STEPS_MAX)
+    else if (patterns->steps > PATTERN_STEPS_MAX)
         tell_forbidden(e, path,
                        "the patterns of this definition are too large together; use maxLength "
                        "instead of large repeat counts");
@@ -82,25 +79,24 @@ void definition_patterns_check(definition_patterns_t *patterns, const path_t *pa
 // ---- warnings -----------------------------------------------------------------------------------
 typedef struct {
     warnings_t *out;
-    map_t seen;
+    map_t *seen;
     size_t steps;
 } pattern_warnings_t;
 
 static void warn_of_pattern(void *context, const path_t *path, const char *text) {
     pattern_warnings_t *w = context;
-    pattern_t *pattern;
+    pattern_t *pattern CLEANUP(pattern_close) = NULL;
     why_t why;
-    if (w->steps > DEFINITION_STEPS_MAX || map_put(&w->seen, text, w)) return;
+    if (w->steps > PATTERN_STEPS_MAX || map_put(w->seen, text, w)) return;
     if (!pattern_check(text, &w->steps, &why)) return;
     bool is_checked = !pattern_open(text, &pattern, NULL, NULL);
-    pattern_close(&pattern);
     warnings_add(w->out, "pattern `%s` is not valid in Kubernetes (%s); %s", text, why.text,
                  is_checked ? "a new definition cannot use it"
                             : "values are not checked against it");
 }
 
 void definition_warn(const ProtobufCMessage *obj, const ProtobufCMessage *old, warnings_t *out) {
-    pattern_warnings_t w = {.out = out, .seen.borrows_keys = true};
+    map_t seen CLEANUP(map_done) = {.borrows_keys = true};
+    pattern_warnings_t w = {.out = out, .seen = &seen};
     if (old) walk_versions(&(pattern_walk_t){warn_of_pattern, &w}, (const definition_t *)obj);
-    map_done(&w.seen);
 }

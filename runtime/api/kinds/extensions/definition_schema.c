@@ -391,5 +391,5 @@ void check_definition_schema(field_errors_t *e, const path_t *path, const schema
     else
         check_defaults(e, path, schema);
     check_schema(e, path, schema, true, &(inside_t){0});
-    if (e->len == first) check_rules(e, path, schema);
+    if (e->len == first) check_rules(e, path, schema, patterns);
 }

@@ -405,10 +405,9 @@ void definition_validate(const ProtobufCMessage *obj, const ProtobufCMessage *ol
     if (!old && !streq(name, arena_printf(e->arena, "%s.%s", plural, or_empty(spec->group))))
         tell_invalid(e, PATH(PATH(ROOT, "metadata"), "name"), name,
                      "must be spec.names.plural+\".\"+spec.group");
-    definition_patterns_t patterns;
+    definition_patterns_t patterns CLEANUP(definition_patterns_done) = {0};
     definition_patterns_init(&patterns, e, was);
     check_spec(e, PATH(ROOT, "spec"), spec, &patterns);
-    definition_patterns_done(&patterns);
     if (was) check_change(e, definition, was);
     if (definition->status)
         check_names(e, PATH(PATH(ROOT, "status"), "acceptedNames"),

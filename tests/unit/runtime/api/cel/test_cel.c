@@ -228,3 +228,14 @@ Test(cel, patterns_are_those_of_go)
           {"'a'.matches('*')",
            "error: error parsing regexp: missing argument to repetition operator: `*`"});
 }
+
+Test(cel, edge_cases_are_those_of_kubernetes)
+{
+    CASES({"!isIP('01.2.3.4') && !isIP('::ffff:1.2.3.4')", "true"},
+          {"'\\u00a0a '.trim() == 'a'", "true"}, {"string(100000000.0) == '1e+08'", "true"},
+          {"string(0.000001) == '1e-06'", "true"}, {"string(1e21) == '1e+21'", "true"},
+          {"[optional.of(1), optional.none()].unwrapOpt() == [1]", "true"},
+          {"type(duration('1s')) == google.protobuf.Duration", "true"},
+          {"string(123456.0) + ' ' + string(0.5)", "123456 0.5"},
+          {"isCIDR('10.0.0.0/08')", "false"});
+}

@@ -311,3 +311,59 @@ Test(openapi_schema, serves_stored_patterns_that_go_refuses)
     arena_done(&a);
     ASSERT_NO_LEAKS();
 }
+
+// Returns {"a": [item, item, …]}.
+static node_t *list_object(arena_t *a, const char *item, size_t len) {
+    text_t json = {.arena = a};
+    for (size_t i = 0; i < len; i++) text_addf(&json, "%s%s", i ? "," : "", item);
+    return tree_of(a, arena_printf(a, "{'a':[%s]}", json.at));
+}
+#define LIST_OF(item) "{'type':'object','properties':{'a':{'type':'array','items':" item "}}}"
+
+Test(openapi_schema, memory_and_work_do_not_grow_with_the_schema_times_the_object)
+{
+    arena_t a = {0};
+    const char *text = arena_printf(&a, "%02000d", 0);
+    const char *schemas[] = {
+        arena_printf(&a, LIST_OF("{'type':'string','enum':['%s','b']}"), text),
+        arena_printf(&a, LIST_OF("{'type':'string','anyOf':[{'enum':['%s']},{'minLength':1}]}"),
+                     text)};
+    const node_t *valid = list_object(&a, "'b'", 2000);
+    for (size_t i = 0; i < LENGTH_OF(schemas); i++) {
+        const openapi_t *schema = schema_of(&a, schemas[i]);
+        field_errors_t errors = {.arena = &a};
+        size_t before = a.used;
+        validate(schema, valid, NULL, &errors);
+        cr_expect_eq(errors.len, 0);
+        cr_expect_lt(a.used - before, 1000, "no text is built for a valid object");
+    }
+
+    node_t *object = list_object(&a, "{}", 2000);
+    text_t json = {.arena = &a};
+    openapi_default(
+        &a, schema_of(&a, arena_printf(&a, LIST_OF("{'properties':{'b':{'default':'%s'}}}"), text)),
+        object);
+    node_write_json(object, &json);
+    cr_expect(json.len > OBJECT_MAX_BYTES && json.len < OPENAPI_DEFAULTS_MAX_BYTES + 10 * 1000,
+              "%zu", json.len);
+
+    field_errors_t errors = {.arena = &a};
+    validate(
+        schema_of(&a,
+                  "{'x-kubernetes-validations':[{'rule':'self.a.all(x, self.a.all(y, x == y))'}]}"),
+        list_object(&a, "20", 725), NULL, &errors);
+    cr_expect(errors.len == 1 && strstr(errors.at[0].message, "call cost exceeds limit"));
+    arena_done(&a);
+}
+
+Test(openapi_schema, a_reserved_word_has_both_names_in_rules)
+{
+    arena_t a = {0};
+    field_errors_t errors = {.arena = &a};
+    validate(schema_of(&a,
+                       "{'properties':{'namespace':{'type':'integer'}},'x-kubernetes-validations':"
+                       "[{'rule':'self.namespace + self.__namespace__ == 2'}]}"),
+             tree_of(&a, "{'namespace':1}"), NULL, &errors);
+    cr_expect_eq(errors.len, 0, "%s", errors.len ? errors.at[0].message : "");
+    arena_done(&a);
+}

@@ -173,3 +173,118 @@ Test(definition_validate, only_new_patterns_must_be_valid_in_go)
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
+
+// Returns a definition whose field `a` is a list of up to `max_items` objects with this rule.
+static ProtobufCMessage *with_rule(arena_t *arena, const char *rule, int max_items,
+                                   const char *type_of_i) {
+    ProtobufCMessage *obj = valid_object(
+        arena,
+        arena_printf(
+            arena,
+            "{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: "
+            "{name: "
+            "boxes.example.com, resourceVersion: '1'}, spec: {group: example.com, scope: Cluster, "
+            "names: {plural: boxes, "
+            "kind: Box}, versions: [{name: v1, served: true, storage: true, schema: "
+            "{openAPIV3Schema: "
+            "{type: object, properties: {a: {type: array, maxItems: %d, items: {type: object, "
+            "x-kubernetes-validations: [{rule: \"%s\"}], properties: {i: {type: %s}, s: {type: "
+            "string, "
+            "maxLength: 100}, u: {type: string}, p: {x-kubernetes-int-or-string: true}, "
+            "t: {type: string, format: date-time}, namespace: {type: integer}, a-b: {type: "
+            "integer}, "
+            "r: {type: object, x-kubernetes-embedded-resource: true, "
+            "x-kubernetes-preserve-unknown-fields: true}, "
+            "l: {type: array, maxItems: 10, items: {type: string, maxLength: 30}}, "
+            "m: {type: object, maxProperties: 7, additionalProperties: {type: string, maxLength: "
+            "40}}}}}}}}}]}}",
+            max_items, rule, type_of_i));
+    return obj;
+}
+
+static const char *errors_of(arena_t *arena, const ProtobufCMessage *obj,
+                             const ProtobufCMessage *old) {
+    field_errors_t errors = {.arena = arena};
+    text_t out = {.arena = arena};
+    kind_of(obj)->validate(obj, old, &errors);
+    for (size_t i = 0; i < errors.len; i++) text_addf(&out, "%s\n", errors.at[i].message);
+    return text_str(&out);
+}
+
+// The messages and the costs are those of kube-apiserver 1.34.
+Test(definition_validate, rules_are_checked_for_types_and_costs)
+{
+    static const char *const wrong[][2] = {
+        {"self.z == 1", "1:5: undefined field 'z'"},
+        {"self.r.metadata.labels.size() > 0", "undefined field 'labels'"},
+        {"self.s == 1", "1:8: found no matching overload for '_==_' applied to '(string, int)'"},
+        {"self.t > '2020'", "'_>_' applied to '(timestamp, string)'"},
+        {"self.i.all(x, true)", "cannot be range of a comprehension"},
+        {"[1, 'a'].size() > 0", "expected type 'int' but found 'string'"},
+        {"self.s.matches('[')", "invalid matches argument"},
+        {"self.i", "cel expression must evaluate to a bool"},
+        {"self.u.contains(self.u)",
+         "estimated rule cost exceeds budget by factor of more than 100x"},
+        {"self.u.contains(self.u)", "estimated rule cost total for entire OpenAPIv3 schema"},
+    };
+    static const struct {
+        const char *rule;
+        int cost;
+    } right[] = {
+        {"self.i > 0", 3},
+        {"self.s == self.u", 44},
+        {"self.s.matches('^a+$')", 43},
+        {"self.s.replace('a', 'bb').contains('c')", 162},
+        {"self.l.all(x, self.l.exists_one(y, x == y))", 1673},
+        {"self.l.map(x, x + 'a').all(x, x.contains('b'))", 314},
+        {"self.m.all(k, k.matches('a') && self.m[k].matches('a'))", 185},
+        {"self.l.join(',').size() < 5", 125},
+        {"has(self.s) ? self.s in ['a', 'b'] : self.p == 1", 15},
+        {"sets.equivalent(self.l, self.l)", 205},
+        {"isIP(self.s) && ip(self.s).family() == 4", 86},
+    };
+    arena_t arena = {0};
+    for (size_t i = 0; i < LENGTH_OF(wrong); i++) {
+        const char *got = errors_of(&arena, with_rule(&arena, wrong[i][0], 1, "integer"), NULL);
+        cr_expect(strstr(got, wrong[i][1]), "%s: %s", wrong[i][0], got);
+    }
+    for (size_t i = 0; i < LENGTH_OF(right); i++) {
+        int most = 10 * 1000 * 1000 / right[i].cost;
+        cr_expect_str_eq(errors_of(&arena, with_rule(&arena, right[i].rule, most, "integer"), NULL),
+                         "", "%s", right[i].rule);
+        cr_expect(strstr(errors_of(&arena, with_rule(&arena, right[i].rule, most + 1, "integer"),
+                                   NULL),
+                         "exceeds budget by factor of 1.0"),
+                  "%s", right[i].rule);
+    }
+    cr_expect_str_eq(errors_of(&arena,
+                               with_rule(&arena,
+                                         "self.namespace + self.__namespace__ > self.a__dash__b && "
+                                         "self.r.metadata.name != ''",
+                                         1, "integer"),
+                               NULL),
+                     "");
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(definition_validate, an_update_may_keep_rules_that_were_stored_unchecked)
+{
+    static const struct {
+        const char *stored, *rule, *type_of_i;
+        bool is_accepted;
+    } rows[] = {
+        {"self.z == 1", "self.z == 1", "string", true},
+        {"self.u.contains(self.u)", "self.u.contains(self.u)", "integer", true},
+        {"self.z == 1", "self.z == 2", "integer", false},
+        {"self.i == 1", "self.i == 1", "string", false}, // the update breaks it
+    };
+    arena_t arena = {0};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        const char *got = errors_of(&arena, with_rule(&arena, rows[i].rule, 2, rows[i].type_of_i),
+                                    with_rule(&arena, rows[i].stored, 1, "integer"));
+        cr_expect_eq(!*got, rows[i].is_accepted, "row %zu: %s", i, got);
+    }
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
