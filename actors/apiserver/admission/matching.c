@@ -1,4 +1,5 @@
 #include "actors/apiserver/admission/matching.h"
+#include "actors/apiserver/admission/authorizer.h"
 #include "actors/apiserver/admission/plugins.h"
 #include "actors/apiserver/admission/webhook_review.h"
 #include "runtime/api/codec/codec.h"
@@ -113,6 +114,7 @@ void about_change(const deciding_t *d, const view_t *view, cel_value_t ret[ABOUT
     ret[ABOUT_OBJECT] = of_object(d->arena, view->kind, view->obj);
     ret[ABOUT_OLD_OBJECT] = of_object(d->arena, view->kind, view->old);
     ret[ABOUT_REQUEST] = cel_of_node(d->arena, request);
+    ret[ABOUT_AUTHORIZER] = authorizer_of(d);
     ret[ABOUT_NAMESPACE] = of_object(d->arena, &namespace_kind, ns);
 }
 

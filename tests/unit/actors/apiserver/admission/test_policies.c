@@ -114,3 +114,39 @@ Test(policies, hold_for_pods_that_are_resized)
                      "denied request: pods keep their size");
     done(&rig);
 }
+
+Test(policies, can_ask_the_authorizer)
+{
+    api_rig_t *rig = rig_new(1);
+    cr_assert_str_eq(
+        rig_create(rig,
+                   "{kind: Role, apiVersion: rbac.authorization.k8s.io/v1, metadata: {name: r}, "
+                   "rules: [{apiGroups: [''], resources: [pods/log], resourceNames: [web], verbs: "
+                   "[get]}]}"),
+        "CREATED");
+    cr_assert_str_eq(
+        rig_create(
+            rig,
+            "{kind: RoleBinding, apiVersion: rbac.authorization.k8s.io/v1, metadata: {name: r}, "
+            "roleRef: {kind: Role, name: r}, subjects: [{kind: ServiceAccount, namespace: default, "
+            "name: robot}]}"),
+        "CREATED");
+    make_policy(
+        rig,
+        "matchConditions: [{name: own, expression: "
+        "\"authorizer.requestResource.check('create').allowed()\"}], "
+        "variables: [{name: as, expression: \"authorizer.serviceAccount('default', "
+        "object.data.k)\"}, "
+        "{name: log, expression: "
+        "\"variables.as.group('').resource('pods').subresource('log').namespace('default')\"}], "
+        "validations: [{expression: "
+        "\"variables.log.name('web').check('get').reason().contains('RoleBinding')\", message: no "
+        "log}, "
+        "{expression: \"!variables.log.name('db').check('get').allowed() && "
+        "variables.as.path('/version').check('get').allowed() && "
+        "!variables.as.path('/metrics').check('get').allowed()\"}]");
+    bind(rig, "validationActions: [Deny]");
+    cr_expect_str_eq(rig_create(rig, MAP("other")), REFUSED "no log");
+    cr_expect_str_eq(rig_create(rig, MAP("robot")), "CREATED");
+    done(&rig);
+}
