@@ -7,6 +7,8 @@
     ROW(objects_route)      \
     ROW(public_keys_route)  \
     ROW(issuer_route)       \
+    ROW(schemas_2_route)    \
+    ROW(schemas_3_route)    \
     ROW(metrics_route)      \
     ROW(join_route)         \
     ROW(plain_pages_route)  \
@@ -21,6 +23,7 @@
     ROW(fairness_module)     \
     ROW(kinds_module)        \
     ROW(certificates_module) \
+    ROW(schemas_module)      \
     ROW(aggregator_module)   \
     ROW(extensions_module)   \
     ROW(presence_module)     \

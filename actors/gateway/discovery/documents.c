@@ -111,22 +111,6 @@ static void add_aggregated(arena_t *arena, const document_ask_t *ask, const grou
     ret->content_type = NULL;
 }
 
-// kubectl up to 1.28 reads the protobuf form alone.
-static void add_openapi_2(const document_ask_t *ask, const group_versions_t *all,
-                          http_document_t *ret) {
-    openapi_2(ask->scheme, all, &ret->body);
-    if (!strstr(or_empty(ask->accept), "openapi.spec.v2")) return;
-    arena_t arena = {0};
-    text_t packed = TEXT_HEAP;
-    bytes_t json = {(const uint8_t *)text_str(&ret->body), ret->body.len};
-    err_t err = openapi_2_pack(&arena, json, &packed);
-    assert(!err); // the document is our own
-    arena_done(&arena);
-    text_done(&ret->body);
-    ret->body = packed;
-    ret->content_type = "application/com.github.proto-openapi.spec.v2.v1.0+protobuf";
-}
-
 static bool add_document(arena_t *arena, const rest_route_t *route, const document_ask_t *ask,
                          http_document_t *ret) {
     text_t *out = &ret->body;
@@ -151,14 +135,9 @@ static bool add_document(arena_t *arena, const rest_route_t *route, const docume
     case ROUTE_RESOURCES: return discovery_resources(s, route->group, route->version, out);
     case ROUTE_OPENAPI:
         if (*route->name) return openapi_other_document(s, &all, route->name, out);
-        if (!*route->version) {
-            openapi_index(s, &all, out);
-            return true;
-        }
-        if (!openapi_document(s, route->group, route->version, out)) return false;
-        add_etag(arena, ret);
+        if (*route->version) return false; // openapi_cache.h has those that exist
+        openapi_index(s, &all, out);
         return true;
-    case ROUTE_OPENAPI_2: add_openapi_2(ask, &all, ret); return true;
     default: return false;
     }
 }

@@ -1,5 +1,5 @@
 // documents - answers that are about no object: health, version, the list of paths, discovery and
-// schemas. Pure.
+// the small documents of OpenAPI. Pure.
 #pragma once
 #include "actors/gateway/discovery/group_versions.h"
 #include "actors/gateway/rest/media.h"

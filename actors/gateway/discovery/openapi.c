@@ -1,4 +1,5 @@
 #include "actors/gateway/discovery/openapi.h"
+#include "actors/gateway/discovery/openapi_custom.h"
 #include "actors/gateway/discovery/openapi_parts.h"
 #include "runtime/api/custom.h"
 #include "runtime/api/tree/node.h"
@@ -12,44 +13,85 @@ bool openapi_has(const document_t *d, const kind_t *k) {
 }
 
 // ---- documents ----------------------------------------------------------------------------------
-static void begin(document_t *d, bool is_custom) {
+static void document_init(document_t *d) {
     size_t count = (size_t)api_types_len();
-    d->is_known = mem_new(count * sizeof(bool));
-    d->types = mem_new(count * sizeof(int));
+    d->is_known = ARENA_ARRAY(&d->arena, bool, count);
+    d->types = ARENA_ARRAY(&d->arena, int, count);
+}
+
+static void begin(document_t *d, bool is_custom) {
+    document_init(d);
     json_addf(d->out, "{'%s':'%s','info':{'title':'%s','version':'%s'},'paths':{",
               d->is_2 ? "swagger" : "openapi", d->is_2 ? "2.0" : "3.0.0",
               is_custom ? "Kubernetes CRD Swagger" : "Kubernetes",
               is_custom ? "v0.1.0" : KUBERNETES_VERSION);
 }
 
-static void end(document_t *d) {
+static openapi_cuts_t end(document_t *d) {
+    openapi_cuts_t cuts = {.paths_end = d->out->len};
     json_addf(d->out, d->is_2 ? "},'definitions':{" : "},'components':{'schemas':{");
     openapi_add_schemas(d);
+    cuts.schemas_end = d->out->len;
     if (d->is_2) json_addf(d->out, "},'parameters':{");
     if (d->is_2) openapi_add_parameters(d);
     text_add(d->out, d->is_2 ? "}}\n" : "}}}\n");
-    free(d->is_known);
-    free(d->types);
     arena_done(&d->arena);
+    return cuts;
 }
 
+static const char *reference_to(document_t *d, const ProtobufCMessageDescriptor *type) {
+    text_t reference = {.arena = &d->arena};
+    d->out = &reference;
+    openapi_refer(d, type);
+    d->out = NULL;
+    return text_str(&reference);
+}
+
+// Custom kinds describe their own fields; their metadata is that of all kinds.
+static void add_custom(document_t *d, const kind_t *k, text_t *paths, text_t *schemas) {
+    text_t *out = d->out;
+    d->out = paths;
+    openapi_add_paths(d, k);
+    const char *metadata = reference_to(d, &meta__object_meta__descriptor);
+    openapi_custom_schemas(k, d->is_2, metadata, reference_to(d, &meta__list_meta__descriptor),
+                           schemas);
+    d->out = out;
+}
+
+void openapi_custom_parts(const kind_t *k, bool is_2, text_t *paths, text_t *schemas) {
+    document_t d = {.is_2 = is_2};
+    document_init(&d);
+    add_custom(&d, k, paths, schemas);
+    arena_done(&d.arena);
+}
+
+// Custom kinds are left out, but the document needs the schemas that they refer to. These differ
+// only by the subresource `scale`.
 static void add_kinds(document_t *d) {
+    bool has_custom[2] = {false, false};
+    text_t unused = {.arena = &d->arena};
     const kind_t *k;
-    for (size_t i = 0; (k = scheme_at(d->scheme, i)); i++)
-        if (openapi_has(d, k)) openapi_add_paths(d, k);
+    for (size_t i = 0; (k = scheme_at(d->scheme, i)); i++) {
+        if (!openapi_has(d, k)) continue;
+        if (!kind_is_custom(k)) {
+            openapi_add_paths(d, k);
+        } else if (!has_custom[k->scale != NULL]) {
+            has_custom[k->scale != NULL] = true;
+            add_custom(d, k, &unused, &unused);
+        }
+    }
 }
 
-bool openapi_document(const scheme_t *s, const char *group, const char *version, text_t *out) {
+openapi_cuts_t openapi_3(const scheme_t *s, const char *group, const char *version, text_t *out) {
     document_t d = {.scheme = s, .group = group, .version = version, .out = out};
     const kind_t *k;
     size_t i = 0;
     while ((k = scheme_at(s, i)) && !openapi_has(&d, k)) i++;
-    if (!k) return false;
+    if (!k) return (openapi_cuts_t){0};
     begin(&d, kind_is_custom(k));
     openapi_add_version_path(&d, group, version);
     add_kinds(&d);
-    end(&d);
-    return true;
+    return end(&d);
 }
 
 bool openapi_other_document(const scheme_t *s, const group_versions_t *all, const char *name,
@@ -68,7 +110,7 @@ bool openapi_other_document(const scheme_t *s, const group_versions_t *all, cons
     return is_found;
 }
 
-void openapi_2(const scheme_t *s, const group_versions_t *all, text_t *out) {
+openapi_cuts_t openapi_2(const scheme_t *s, const group_versions_t *all, text_t *out) {
     document_t d = {.scheme = s, .is_2 = true, .all = all, .out = out};
     begin(&d, false);
     openapi_add_other_paths(&d, NULL);
@@ -79,20 +121,21 @@ void openapi_2(const scheme_t *s, const group_versions_t *all, text_t *out) {
         openapi_add_version_path(&d, one->group, one->version);
     }
     add_kinds(&d);
-    end(&d);
+    return end(&d);
 }
 
 // ---- the index ----------------------------------------------------------------------------------
 // Clients keep a document for as long as its hash stays the same.
-static uint64_t hash_of_version(const scheme_t *s, const group_version_t *one) {
-    uint64_t hash = hash_fnv64a(version_build(), strlen(version_build()));
+uint64_t openapi_3_hash(const scheme_t *s, const char *group, const char *version) {
+    uint64_t hash = 0;
     const kind_t *k;
     for (size_t i = 0; (k = scheme_at(s, i)); i++) {
-        if (!kind_is_custom(k) || !streq(k->group, one->group) || !streq(k->version, one->version))
-            continue;
-        const char *schema = ((const custom_kind_t *)k)->schema_json;
-        hash = hash_fnv64a_more(hash, k->plural, strlen(k->plural));
-        hash = hash_fnv64a_more(hash, schema, strlen(schema));
+        if (!streq(k->group, group) || !streq(k->version, version)) continue;
+        if (!hash) hash = hash_fnv64a(version_build(), strlen(version_build()));
+        if (kind_is_custom(k))
+            hash = hash_fnv64a_more(hash, &((const custom_kind_t *)k)->id, sizeof(uint64_t));
+        hash = hash_fnv64a_more(hash, k->group, strlen(k->group) + 1);
+        hash = hash_fnv64a_more(hash, k->version, strlen(k->version) + 1);
     }
     return hash;
 }
@@ -122,7 +165,8 @@ void openapi_index(const scheme_t *s, const group_versions_t *all, text_t *out) 
             json_addf(out, ",'%s%s/%s':{'serverRelativeURL':'%s'}", root, one->group, one->version,
                       one->external->openapi);
         else
-            add_entry(root, one->group, one->version, hash_of_version(s, one), out);
+            add_entry(root, one->group, one->version, openapi_3_hash(s, one->group, one->version),
+                      out);
     }
     text_add(out, "}}\n");
 }

@@ -211,10 +211,29 @@ static void pack(arena_t *arena, const pack_message_t *message, const node_t *ma
     }
 }
 
+// Packing copies a value once for each level. So each path and schema is packed by itself, as a
+// document of its own: protobuf merges them.
+static void pack_top_field(const node_t *field, text_t *out) {
+    arena_t scratch CLEANUP(arena_done) = {0};
+    node_t part = *field;
+    const node_t document = {.type = NODE_MAP, .first = &part};
+    part.next = NULL;
+    if (!streq(field->key, "paths") && !streq(field->key, "definitions")) {
+        pack(&scratch, &document_message, &document, out);
+        return;
+    }
+    for (const node_t *entry = field->first; entry; entry = entry->next) {
+        part.first = part.last = arena_dup(&scratch, entry, sizeof *entry);
+        part.first->next = NULL;
+        pack(&scratch, &document_message, &document, out);
+        arena_clear(&scratch);
+    }
+}
+
 err_t openapi_2_pack(arena_t *arena, bytes_t json, text_t *out) {
     node_t *tree;
     err_t err = node_parse_json(arena, (const char *)json.at, json.len, SIZE_MAX, &tree, NULL);
     if (err || tree->type != NODE_MAP) return err ? err : ERR_MALFORMED;
-    pack(arena, &document_message, tree, out);
+    for (node_t *field = tree->first; field; field = field->next) pack_top_field(field, out);
     return ERR_OK;
 }

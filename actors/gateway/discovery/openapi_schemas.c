@@ -314,24 +314,6 @@ static void add_schema(document_t *d, const api_type_t *type) {
     text_addc(d->out, '}');
 }
 
-static const char *reference_to(document_t *d, const ProtobufCMessageDescriptor *type) {
-    text_t ref = {.arena = &d->arena}, *out = d->out;
-    d->out = &ref;
-    openapi_refer(d, type);
-    d->out = out;
-    return text_str(&ref);
-}
-
-// Custom kinds describe their own fields; their metadata is that of all kinds.
-static void add_custom_schemas(document_t *d) {
-    const kind_t *k;
-    for (size_t i = 0; (k = scheme_at(d->scheme, i)); i++) {
-        if (!openapi_has(d, k) || !kind_is_custom(k)) continue;
-        openapi_custom_schemas(k, d->is_2, reference_to(d, &meta__object_meta__descriptor),
-                               reference_to(d, &meta__list_meta__descriptor), d->out);
-    }
-}
-
 static void add_external_schemas(const document_t *d) {
     for (size_t i = 0; d->all && i < d->all->len; i++) {
         const registered_version_t *r = d->all->at[i].external;
@@ -360,7 +342,6 @@ static void add_version_schema(const document_t *d) {
 
 void openapi_add_schemas(document_t *d) {
     if (d->has_version) add_version_schema(d);
-    add_custom_schemas(d);
     for (; d->described < d->len; d->described++)
         add_schema(d, api_type_at(d->types[d->described]));
     add_external_schemas(d);

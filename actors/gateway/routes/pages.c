@@ -1,5 +1,5 @@
-// pages - serves what needs no API server: health, version, discovery, OpenAPI, and 404 for all
-// other paths. discovery/documents.h writes them.
+// pages - serves what needs no API server: health, version, discovery, the index of OpenAPI,
+// and 404 for all other paths. discovery/documents.h writes them.
 #include "actors/gateway/discovery/documents.h"
 #include "actors/gateway/extensions.h"
 #include "actors/gateway/tables.h"

@@ -21,7 +21,7 @@ static const node_t *parse(text_t *json) {
 
 static const node_t *document(const char *group, const char *version) {
     text_t json = TEXT_HEAP;
-    cr_assert(openapi_document(&scheme_compiled, group, version, &json));
+    cr_assert(openapi_3(&scheme_compiled, group, version, &json).paths_end);
     return parse(&json);
 }
 

@@ -259,7 +259,7 @@ Test(openapi, every_document_is_json_without_open_references)
     }
     cr_expect(node_get(node_get(tree, "paths"), "/api/v1/pods"));
     text_done(&out);
-    cr_assert(openapi_document(&scheme_compiled, "apps", "v1", &out));
+    cr_assert(openapi_3(&scheme_compiled, "apps", "v1", &out).paths_end);
     cr_assert_eq(node_parse_json(&arena, out.at, out.len, SIZE_MAX, &tree, &why), ERR_OK, "%s",
                  why.text);
     text_done(&out);
