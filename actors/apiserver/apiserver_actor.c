@@ -44,6 +44,8 @@ const config_field_t apiserver_config[] = {
     FIELD("pkiDir", CONFIG_STRING, pki_dir, 0, 0,
           "folder of the cluster's CA and of the key for tokens of service accounts; empty: no "
           "tokens"),
+    FIELD("serviceAccountIssuer", CONFIG_STRING, token_issuer, 0, 0,
+          "issuer in new tokens of service accounts; empty: https://kubernetes.default.svc"),
     FIELD("encryptionKeys", CONFIG_STRING, encryption_keys, 0, 0,
           "file of the keys that encrypt stored Secrets; empty: they are not encrypted"),
     {NULL},

@@ -36,7 +36,7 @@ subject_t gateway_subject(actor_t *me, arena_t *arena, const user_t *user) {
 bool gateway_authenticate(actor_t *me, gateway_request_t *r) {
     const authorize_state_t *state = gateway_module_state(me, &authorize_module);
     const char *what = "";
-    const user_t *user = users_authenticate(&state->users, &r->arena, r->http);
+    const user_t *user = r->user ? r->user : users_authenticate(&state->users, &r->arena, r->http);
     if (!user) {
         gateway_send_status(r, status_new(&r->arena, 401, "Unauthorized", "Unauthorized"));
         return false;

@@ -95,6 +95,7 @@ typedef struct {
     // Both receive the `number` that the module gave to gateway_tag.
     void (*on_timer)(actor_t *me, uint64_t number);
     void (*on_message)(actor_t *me, uint64_t number, const ProtobufCMessage *body);
+    void (*on_fd)(actor_t *me, int fd); // a descriptor is ready, which may be another module's
     // Runs each `tick_ms`, a multiple of GATEWAY_TICK_MS. All modules share one wake-up.
     void (*on_tick)(actor_t *me);
     int64_t tick_ms;
@@ -146,6 +147,7 @@ const Meta__Status *gateway_failure(gateway_request_t *r, const Actor__Failure *
 typedef bool gateway_stage_fn(actor_t *me, gateway_request_t *r);
 gateway_stage_fn gateway_authenticate, gateway_take_seat, gateway_await_kinds,
     gateway_await_extensions, gateway_aggregate, gateway_authorize_body, gateway_authorize;
+gateway_stage_fn gateway_check_oidc; // may set r->user, before gateway_authenticate
 void gateway_continue(actor_t *me, gateway_request_t *r);      // runs the remaining stages
 const char *gateway_query(const void *http, const char *name); // http_query, for pure functions
 

@@ -35,6 +35,12 @@ const config_field_t gateway_config[] = {
           "kubernetes.default.svc.DOMAIN is in the certificate; default: that of the DNS server"),
     FIELD("tokenFile", CONFIG_STRING, token_file, 0, 0,
           "users with bearer tokens, a line each: TOKEN,USER,UID,\"GROUPS\""),
+    FIELD("authenticationConfig", CONFIG_STRING, authentication_config, 0, 0,
+          "file with an AuthenticationConfiguration: users of OpenID Connect issuers"),
+    FIELD("serviceAccountIssuer", CONFIG_STRING, token_issuer, 0, 0,
+          "issuer that /.well-known/openid-configuration names; default: that of the API server"),
+    FIELD("serviceAccountJwksURI", CONFIG_STRING, token_keys_url, 0, 0,
+          "URL of the public key that this document names; empty: that of this gateway"),
     FIELD("requestsMax", CONFIG_INT, requests_max, 10, 1000000,
           "requests in progress; above it users wait for their turn"),
     FIELD("watchesMax", CONFIG_INT, watches_max, 1, 1000000,
@@ -121,6 +127,8 @@ static void on_fd(actor_t *me, int fd, uint32_t events) {
     const gateway_state_t *g = actor_state(me);
     gateway_request_t *r = imap_get(&g->upgraded, (uint64_t)fd);
     if (r && r->handler->on_ready) r->handler->on_ready(r);
+    for (size_t i = 0; !r && i < LENGTH_OF(modules); i++)
+        if (modules[i]->on_fd) modules[i]->on_fd(me, fd);
     run(me);
 }
 

@@ -16,8 +16,10 @@ typedef struct {
     const char *audit_policy; // "" or NULL: no audit log
     const char *audit_log;
     int64_t audit_log_bytes, audit_log_files;
-    const char *cluster_domain; // for the certificate; "" or NULL: cluster.local
-    config_strings_t cert_sans; // more names and addresses in it
+    const char *cluster_domain;                // for the certificate; "" or NULL: cluster.local
+    config_strings_t cert_sans;                // more names and addresses in it
+    const char *authentication_config;         // a file; "" or NULL: none
+    const char *token_issuer, *token_keys_url; // of service accounts; "" or NULL: the default
 } gateway_args_t;
 
 extern const gateway_args_t gateway_args_default;

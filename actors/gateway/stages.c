@@ -128,6 +128,7 @@ static bool send_refusal(actor_t *me, gateway_request_t *r) {
 static gateway_stage_fn *const stages[] = {
     choose_route,
     check_headers, // before authentication: a 401 has the media type that the client accepts
+    gateway_check_oidc,
     gateway_authenticate,
     begin_audit,
     gateway_take_seat, // before any message to the API server, which the seats protect

@@ -20,10 +20,11 @@
     ROW(requests_module)     \
     ROW(listener_module)     \
     ROW(authorize_module)    \
+    ROW(oidc_module)         \
     ROW(fairness_module)     \
     ROW(kinds_module)        \
-    ROW(certificates_module) \
     ROW(schemas_module)      \
+    ROW(certificates_module) \
     ROW(aggregator_module)   \
     ROW(extensions_module)   \
     ROW(presence_module)     \

@@ -1,5 +1,6 @@
 #include "runtime/crypto/jwt.h"
 #include "runtime/api/tree/node.h"
+#include "runtime/crypto/jwks.h"
 #include "runtime/format/base64.h"
 #include <errno.h>
 #include <gnutls/abstract.h>
@@ -22,18 +23,32 @@ static const char *encode(arena_t *arena, const void *bytes, size_t len) {
     return out;
 }
 
-// False: not base64url. The bytes end with a NUL that is not counted.
-static bool decode(arena_t *arena, const char *text, size_t len, gnutls_datum_t *ret_bytes) {
+bytes_t jwt_decode(arena_t *arena, const char *text, size_t len) {
     char *padded = arena_alloc(arena, len + 4);
     for (size_t i = 0; i < len; i++) {
-        if (strchr("+/=", text[i])) return false;
+        if (strchr("+/=", text[i])) return (bytes_t){0};
         padded[i] = text[i] == '-' ? '+' : text[i] == '_' ? '/' : text[i];
     }
     size_t padded_len = len;
     while (padded_len % 4) padded[padded_len++] = '=';
     char *bytes = base64_decode(arena, padded, padded_len, &len);
-    *ret_bytes = (gnutls_datum_t){(uint8_t *)bytes, bytes ? (unsigned)len : 0};
-    return bytes != NULL;
+    return (bytes_t){(const uint8_t *)bytes, bytes ? len : 0};
+}
+
+bool jwt_split(arena_t *arena, const char *token, jwt_parts_t *ret) {
+    if (strnlen(token, JWT_MAX_BYTES + 1) > JWT_MAX_BYTES) return false;
+    bytes_t *parts[PARTS] = {&ret->header, &ret->claims, &ret->signature};
+    const char *at = token;
+    for (size_t i = 0; i < PARTS; i++) {
+        size_t len = strcspn(at, ".");
+        bool is_last = i + 1 == PARTS;
+        if ((at[len] == 0) != is_last) return false;
+        *parts[i] = jwt_decode(arena, at, len);
+        if (!parts[i]->at) return false;
+        if (is_last) ret->signed_text = (bytes_t){(const uint8_t *)token, (size_t)(at - token - 1)};
+        at += len + 1;
+    }
+    return true;
 }
 
 // ---- the key ------------------------------------------------------------------------------------
@@ -133,46 +148,22 @@ const char *jwt_sign(arena_t *arena, const jwt_key_t *key, const char *claims) {
     return last ? arena_printf(arena, "%s.%s", signed_part, last) : NULL;
 }
 
-static bool is_signed(const jwt_key_t *key, const gnutls_datum_t *data, gnutls_datum_t *signature) {
-    if (key->is_rsa)
-        return gnutls_pubkey_verify_data2(key->public_key, algorithm_of(key), 0, data, signature) >=
-               0;
-    if (signature->size != 2 * P256_BYTES) return false;
-    gnutls_datum_t r = {signature->data, P256_BYTES},
-                   s = {signature->data + P256_BYTES, P256_BYTES};
-    gnutls_datum_t der = {0};
-    if (gnutls_encode_rs_value(&der, &r, &s) < 0) return false;
-    int code = gnutls_pubkey_verify_data2(key->public_key, algorithm_of(key), 0, data, &der);
-    gnutls_free(der.data);
-    return code >= 0;
-}
-
 // The header must name our algorithm: "none" and others are refused.
-static bool has_our_algorithm(arena_t *arena, const jwt_key_t *key, const gnutls_datum_t *header) {
+static bool has_our_algorithm(arena_t *arena, const jwt_key_t *key, bytes_t header) {
     enum { NODES_MAX = 64 };
     node_t *tree;
     why_t why;
-    if (node_parse_json(arena, (const char *)header->data, header->size, NODES_MAX, &tree, &why))
+    if (node_parse_json(arena, (const char *)header.at, header.len, NODES_MAX, &tree, &why))
         return false;
     return streq(or_empty(node_get_str(tree, "alg")), key->is_rsa ? "RS256" : "ES256");
 }
 
 const char *jwt_verify(arena_t *arena, const jwt_key_t *key, const char *token) {
-    size_t len = strnlen(token, JWT_MAX_BYTES + 1);
-    if (len > JWT_MAX_BYTES) return NULL;
-    gnutls_datum_t parts[PARTS];
-    const char *at = token, *last = NULL;
-    for (size_t i = 0; i < PARTS; i++) {
-        size_t part_len = strcspn(at, ".");
-        bool is_last = i + 1 == PARTS;
-        if ((at[part_len] == 0) != is_last || !decode(arena, at, part_len, &parts[i])) return NULL;
-        if (is_last) last = at;
-        at += part_len + 1;
-    }
-    gnutls_datum_t data = {(uint8_t *)token, (unsigned)(last - token - 1)};
-    return has_our_algorithm(arena, key, &parts[0]) && is_signed(key, &data, &parts[2])
-               ? (const char *)parts[1].data
-               : NULL;
+    jwt_parts_t parts;
+    bool is_valid = jwt_split(arena, token, &parts) &&
+                    has_our_algorithm(arena, key, parts.header) &&
+                    jwks_is_signed(key->public_key, jwt_key_algorithm(key), &parts);
+    return is_valid ? (const char *)parts.claims.at : NULL;
 }
 
 void jwt_cache_done(map_t *cache) {

@@ -3,13 +3,25 @@
 // The key is DIR/sa.key. A cluster from before that file existed signs with the key of its CA,
 // which all of its masters share. ECDSA P-256 keys sign ES256, RSA keys RS256.
 #pragma once
+#include "runtime/base/bytes.h"
 #include "runtime/base/map.h"
 #include "runtime/base/text.h"
 #include "runtime/base/why.h"
 
-#define JWT_ISSUER "https://kubernetes.default.svc" // of all tokens of a cluster
+// The audience of the API, and the issuer of the cluster's tokens unless another one is configured.
+#define JWT_ISSUER "https://kubernetes.default.svc"
 
 enum { JWT_MAX_BYTES = 16 * 1024 };
+
+// Decodes base64url without padding. A NUL follows the bytes. `at` NULL: the text is not that.
+bytes_t jwt_decode(arena_t *arena, const char *text, size_t len);
+
+typedef struct {
+    bytes_t header, claims, signature; // decoded
+    bytes_t signed_text;               // the beginning of the token
+} jwt_parts_t;
+// Returns false if the token is too long, or does not have the three parts. Checks nothing else.
+bool jwt_split(arena_t *arena, const char *token, jwt_parts_t *ret);
 
 typedef struct jwt_key jwt_key_t;
 err_t jwt_key_open(const char *dir, jwt_key_t **ret_key, why_t *why) MUST_USE;

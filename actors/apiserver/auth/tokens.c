@@ -44,7 +44,9 @@ const char *token_print(arena_t *arena, const token_claims_t *c) {
     }
     text_add(&out, "],");
     if (c->expires_s) text_addf(&out, "\"exp\":%lld,", (long long)c->expires_s);
-    text_addf(&out, "\"iat\":%lld,\"iss\":\"" TOKEN_ISSUER "\",", (long long)c->issued_s);
+    text_addf(&out, "\"iat\":%lld,", (long long)c->issued_s);
+    add_string(&out, "iss", is_empty(c->issuer) ? TOKEN_ISSUER : c->issuer);
+    text_addc(&out, ',');
     if (c->id) add_string(&out, "jti", c->id);
     if (c->id) text_addc(&out, ',');
     text_add(&out, "\"kubernetes.io\":{");
@@ -91,8 +93,7 @@ bool token_parse(arena_t *arena, const char *json, token_claims_t *ret) {
             if (n->type == NODE_STRING) words[ret->audiences_len++] = n->text;
         ret->audiences = words;
     }
-    return streq(or_empty(node_get_str(tree, "iss")), TOKEN_ISSUER) && ret->ns &&
-           ret->account.name && ret->account.uid;
+    return ret->ns && ret->account.name && ret->account.uid;
 }
 
 // ---- the user -----------------------------------------------------------------------------------
@@ -276,6 +277,7 @@ Meta__Status *tokens_request(arena_t *arena, const tokens_t *tokens, const token
     const Authentication__TokenRequestSpec *spec = request->spec;
     int64_t now_s = tokens->now_wall_ms / 1000;
     token_claims_t claims = {.ns = of->ns,
+                             .issuer = tokens->issuer,
                              .account = {of->account, of->account_uid},
                              .audiences = spec->audiences,
                              .audiences_len = spec->n_audiences,
@@ -304,6 +306,7 @@ Meta__Status *tokens_request(arena_t *arena, const tokens_t *tokens, const token
 const char *tokens_for_secret(arena_t *arena, const tokens_t *tokens,
                               const token_claims_t *claims) {
     token_claims_t all = *claims;
+    all.issuer = tokens->issuer;
     all.audiences = api_audience;
     all.audiences_len = LENGTH_OF(api_audience);
     all.issued_s = tokens->now_wall_ms / 1000;

@@ -28,6 +28,7 @@ typedef struct {
     int64_t issued_s, expires_s; // expires_s 0: never
     int64_t warn_after_s;        // the holder should have renewed it by then; 0: not set
     const char *id;
+    const char *issuer; // NULL, "": TOKEN_ISSUER. Not read back: the signature proves the origin
 } token_claims_t;
 
 const char *token_print(arena_t *arena, const token_claims_t *claims); // JSON
@@ -44,6 +45,7 @@ typedef struct {
     map_t *verified; // the cache of jwt_verify_cached; NULL: none
     void *arg;
     int64_t now_wall_ms;
+    const char *issuer; // of new tokens, as in token_claims_t
 } tokens_t;
 
 void tokens_forget(map_t *verified);

@@ -14,6 +14,7 @@ typedef struct {
     int64_t jobs_max;      // requests in flight; past it: TooManyRequests
     int64_t watchers_max;
     const char *pki_dir;         // of the key for tokens; NULL, "": no tokens of service accounts
+    const char *token_issuer;    // NULL, "": JWT_ISSUER
     const char *encryption_keys; // file of keys for stored Secrets; NULL, "": not encrypted
     const scheme_t *scheme;      // kinds at start; NULL: the compiled ones
     bool without_first_objects;  // do not make the namespaces and the kubernetes service

@@ -54,17 +54,21 @@ static const user_t *user_of_certificate(arena_t *arena, const http_exchange_t *
 
 static const char *const no_groups[] = {NULL};
 
+const char *users_bearer_token(const http_exchange_t *x) {
+    static const char scheme[] = "Bearer ";
+    const char *header = http_request_header(x, "Authorization");
+    bool is_bearer = header && strncasecmp(header, scheme, strlen(scheme)) == 0;
+    const char *token = is_bearer ? header + strlen(scheme) : "";
+    return token + strspn(token, " ");
+}
+
 const user_t *users_authenticate(const users_t *users, arena_t *arena, const http_exchange_t *x) {
     static const char *const unauthenticated[] = {"system:unauthenticated", NULL};
     static const user_t anonymous = {.name = "system:anonymous",
                                      .uid = "",
                                      .groups = unauthenticated};
     if (*x->common_name) return user_of_certificate(arena, x);
-    static const char scheme[] = "Bearer ";
-    const char *header = http_request_header(x, "Authorization");
-    bool is_bearer = header && strncasecmp(header, scheme, strlen(scheme)) == 0;
-    const char *token = is_bearer ? header + strlen(scheme) : "";
-    token += strspn(token, " ");
+    const char *token = users_bearer_token(x);
     if (!*token) return x->is_certificate_refused ? NULL : &anonymous;
     const user_t *known = map_get(&users->by_token, token);
     if (known) return known;

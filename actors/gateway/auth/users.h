@@ -1,6 +1,6 @@
 // users - who sent a request: a client certificate or a bearer token gives a user and groups.
 //
-// Tokens of users come from a file (token_file.h).
+// Tokens of users come from a file (token_file.h), or from an issuer (oidc_stage.c).
 // Any other token is one of a service account: the API server, which knows the accounts, checks it.
 #pragma once
 #include "runtime/base/map.h"
@@ -29,6 +29,7 @@ typedef struct {
 // `path` NULL or "": no tokens.
 err_t users_load(users_t *users, const char *path, why_t *why) MUST_USE;
 void users_done(users_t *users);
+const char *users_bearer_token(const http_exchange_t *x); // "": none
 // A request without a certificate and a token comes from system:anonymous. NULL: it has no token,
 // and a certificate that is not accepted.
 const user_t *users_authenticate(const users_t *users, arena_t *arena, const http_exchange_t *x);

@@ -16,11 +16,16 @@ static bool is_issuer(const gateway_request_t *r) {
 static void send_issuer(actor_t *me, gateway_request_t *r) {
     const gateway_state_t *g = actor_state(me);
     text_t body = TEXT_HEAP;
+    const char *keys_url = g->args.token_keys_url;
+    if (is_empty(keys_url))
+        keys_url =
+            arena_printf(&r->arena, "https://%s" PUBLIC_KEYS_PATH, gateway_address(me, &r->arena));
     json_addf(&body,
-              "{'issuer':'" JWT_ISSUER "','jwks_uri':'https://%s" PUBLIC_KEYS_PATH "',"
+              "{'issuer':'%s','jwks_uri':'%s',"
               "'response_types_supported':['id_token'],'subject_types_supported':['public'],"
               "'id_token_signing_alg_values_supported':['%s']}",
-              gateway_address(me, &r->arena), jwt_key_algorithm(g->token_key));
+              is_empty(g->args.token_issuer) ? JWT_ISSUER : g->args.token_issuer, keys_url,
+              jwt_key_algorithm(g->token_key));
     http_answer(r->http, 200, "application/json", cacheable, &body);
 }
 

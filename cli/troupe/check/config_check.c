@@ -3,6 +3,7 @@
 #include "actors/controllers/controllers_actor.h"
 #include "actors/dns/dns_actor.h"
 #include "actors/gateway/audit/audit_policy.h"
+#include "actors/gateway/auth/oidc_config.h"
 #include "actors/gateway/auth/token_file.h"
 #include "actors/kubelet/kubelet.h"
 #include "actors/proxy/proxy_actor.h"
@@ -93,6 +94,13 @@ static err_t check_tokens(const char *path, text_t *warnings, why_t *why) {
     return err ? err : token_file_parse(arena, path, text.at, ignore_user, NULL, warnings, why);
 }
 
+static err_t check_authentication(const char *path, text_t *warnings, why_t *why) {
+    oidc_config_t config;
+    text_t text;
+    err_t err = typed_file_read(warnings->arena, path, &text, why);
+    return err ? err : oidc_config_parse(warnings->arena, path, text_str(&text), &config, why);
+}
+
 static err_t check_audit_policy(const char *path, text_t *warnings, why_t *why) {
     arena_t *arena = warnings->arena;
     const audit_policy_t *policy;
@@ -152,6 +160,7 @@ static void check_dns(config_checker_t *c, const checked_actor_t *a) {
 
 static void check_gateway(config_checker_t *c, const checked_actor_t *a) {
     check_named_file(c, place_of(c, a, "tokenFile"), check_tokens);
+    check_named_file(c, place_of(c, a, "authenticationConfig"), check_authentication);
     check_named_file(c, place_of(c, a, "auditPolicy"), check_audit_policy);
 }
 

@@ -5,6 +5,7 @@
 #include "runtime/api/helpers/machines.h"
 #include "runtime/api/values/names.h"
 #include "runtime/format/ip.h"
+#include "runtime/net/url.h"
 #include <net/if.h>
 
 // ---- addresses ----------------------------------------------------------------------------------
@@ -52,6 +53,16 @@ static const char *want_ports(const char *value) {
 static const char *want_domain(const char *value) {
     return name_check_subdomain(value) ? "a DNS name in lower case, without a dot at its end"
                                        : NULL;
+}
+
+static const char *want_https(const char *value) {
+    arena_t arena CLEANUP(arena_done) = {0};
+    url_t url;
+    return url_parse(&arena, value, &url, NULL) ? "a URL that begins with https://" : NULL;
+}
+
+static const char *want_issuer(const char *value) {
+    return strpbrk(value, "?#") ? "a URL without a query and a fragment" : want_https(value);
 }
 
 static const char *want_host(const char *value) {
@@ -147,6 +158,7 @@ const config_rule_t config_rules[] = {
     {"apiserver", "serviceRange", want_usable_range},
     {"apiserver", "nodePortRange", want_ports, .is_required = true, .is_error = true},
     {"apiserver", "pkiDir", want_path},
+    {"apiserver", "serviceAccountIssuer", want_issuer, .is_error = true},
     {"controllers", "podRange", want_range, .is_required = true, .is_error = true},
     {"controllers", "podRange", want_usable_range},
     {"controllers", "pkiDir", want_path},
@@ -157,6 +169,8 @@ const config_rule_t config_rules[] = {
     {"gateway", "certSANs", want_host, .is_required = true, .is_error = true},
     {"gateway", "clusterDomain", want_domain},
     {"gateway", "pkiDir", want_path},
+    {"gateway", "serviceAccountIssuer", want_issuer, .is_error = true},
+    {"gateway", "serviceAccountJwksURI", want_https, .is_error = true},
     {"gateway", "auditLog", want_path},
     {"kubelet", "nodeIP", want_ipv4},
     {"kubelet", "hostname", want_label_value},

@@ -37,6 +37,7 @@ static const struct {
     {"dns", "clusterDomain", "kubelet", "clusterDomain"},
     {"dns", "resolvConf", "kubelet", "resolvConf"},
     {"gateway", "clusterDomain", "dns", "clusterDomain"},
+    {"gateway", "serviceAccountIssuer", "apiserver", "serviceAccountIssuer"},
 };
 
 static size_t offset_of(const role_t *role, const char *key) {
