@@ -1,7 +1,7 @@
 #include "store/raft_wire.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/hash.h"
-#include "runtime/base/le.h"
+#include "runtime/format/le.h"
 #include "store/machine.h"
 
 // Far from where adding to a term or index would wrap round.

@@ -1,7 +1,7 @@
 #include "store/snapshot.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/hash.h"
-#include "runtime/base/le.h"
+#include "runtime/format/le.h"
 
 enum { CHUNK_DATA = 1, CHUNK_END = 2, END_BYTES = 16 };
 static const char magic[8] = {'T', 'R', 'O', 'U', 'P', 'S', 'N', 'P'};

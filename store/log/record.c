@@ -1,6 +1,6 @@
 #include "store/log/record.h"
 #include "runtime/base/hash.h"
-#include "runtime/base/le.h"
+#include "runtime/format/le.h"
 
 static const char magic[8] = {'T', 'R', 'O', 'U', 'P', 'L', 'O', 'G'};
 

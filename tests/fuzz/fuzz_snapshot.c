@@ -1,7 +1,7 @@
 // A snapshot file of foreign bytes: first as it comes, then as chunks with true checksums. It must
 // be refused, or read to its end.
 #include "runtime/base/hash.h"
-#include "runtime/base/le.h"
+#include "runtime/format/le.h"
 #include "store/snapshot.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len);

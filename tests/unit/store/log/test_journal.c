@@ -1,6 +1,6 @@
 // The log on disk, over the fake files port.
 #include "runtime/base/hash.h"
-#include "runtime/base/le.h"
+#include "runtime/format/le.h"
 #include "runtime/base/rng.h"
 #include "store/log/journal.h"
 #include "store/log/record.h"
