@@ -30,7 +30,7 @@ typedef union {
     struct {
         uint64_t refilled_ms : 48, tokens : 15, is_set : 1;
     };
-} budget_t;
+} event_budget_t;
 
 void recorder_init(recorder_t *r, const char *component, const char *host, uint64_t tag) {
     *r = (recorder_t){.component = component, .host = host, .tag = tag};
@@ -81,9 +81,11 @@ static void forget_old(recorder_t *r, int64_t now_ms) {
 }
 
 static bool has_budget(recorder_t *r, uint64_t source, int64_t now_ms) {
-    budget_t b = {.value = imap_get(&r->budgets, source)};
+    event_budget_t b = {.value = imap_get(&r->budgets, source)};
     if (!b.is_set)
-        b = (budget_t){.refilled_ms = (uint64_t)now_ms, .tokens = RECORDER_BURST, .is_set = 1};
+        b = (event_budget_t){.refilled_ms = (uint64_t)now_ms,
+                             .tokens = RECORDER_BURST,
+                             .is_set = 1};
     uint64_t refills = ((uint64_t)now_ms - b.refilled_ms) / RECORDER_REFILL_MS,
              tokens = b.tokens + refills;
     b.refilled_ms += refills * RECORDER_REFILL_MS;

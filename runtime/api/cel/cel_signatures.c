@@ -1,6 +1,7 @@
 // cel_signatures - has the declared types, and a row with the overloads and the cost of each
 // function.
 #include "runtime/api/cel/cel_signatures.h"
+#include "runtime/base/budget.h"
 
 // ---- types --------------------------------------------------------------------------------------
 static const struct {
@@ -71,7 +72,7 @@ static int field_order(const void *a, const void *b) {
 }
 
 void cel_fields_sort(cel_field_t *fields, size_t len) {
-    if (len) qsort(fields, len, sizeof *fields, field_order);
+    budget_sort(fields, len, sizeof *fields, field_order);
 }
 
 const cel_decl_t *cel_decl_field(const cel_decl_t *object, const char *name) {

@@ -17,9 +17,9 @@ from shapes import Request, text
 NAMES = 20  # of each kind
 
 
-def change(dice: random.Random) -> Request:
-    path, obj = dice.choice([(path, obj) for path, obj in shapes.objects() if obj["kind"] != "Node"])
-    name, verb = f"n{dice.randrange(NAMES)}", dice.random()
+def change(rng: random.Random) -> Request:
+    path, obj = rng.choice([(path, obj) for path, obj in shapes.objects() if obj["kind"] != "Node"])
+    name, verb = f"n{rng.randrange(NAMES)}", rng.random()
     if obj["kind"] == "CustomResourceDefinition":
         obj = {**obj, **objects.definition(f"{name}s", name.upper())}
         name = obj["metadata"]["name"]
@@ -29,16 +29,16 @@ def change(dice: random.Random) -> Request:
         return Request("list", "GET", path)
     if verb < 0.3:
         return Request("delete", "DELETE", f"{path}/{name}?propagationPolicy=Background")
-    filler = dice.randbytes(dice.choice((50, 500, 5000, 50_000))).hex()
+    filler = rng.randbytes(rng.choice((50, 500, 5000, 50_000))).hex()
     obj["metadata"] = {"name": name, "annotations": {"filler": filler}}
     return Request("apply", "PATCH", f"{path}/{name}?fieldManager=test&force=true", text(obj), shapes.APPLY)
 
 
 def main(pid: str, minutes: int) -> None:
-    dice, start = random.Random(1), time.monotonic()
+    rng, start = random.Random(1), time.monotonic()
     for minute in range(1, minutes + 1):
         while time.monotonic() < start + 60 * minute:
-            send(change(dice), "admin")
+            send(change(rng), "admin")
             time.sleep(0.04)
         print(int(re.findall(r"RssAnon:\s+(\d+)", Path(f"/proc/{pid}/status").read_text())[0]) >> 10, flush=True)
 
