@@ -27,6 +27,7 @@ bool gzip_is_accepted(const char *accept_encoding) {
 static void add_step(gzip_part_t *part, bytes_t plain) {
     struct isal_zstream stream;
     isal_deflate_stateless_init(&stream);
+    stream.hist_bits = 0; // the default window; ISA-L 2.30 leaves this unset
     stream.level = 1; // most of an answer is repeated names
     stream.flush = FULL_FLUSH;
     stream.next_in = (uint8_t *)plain.at;

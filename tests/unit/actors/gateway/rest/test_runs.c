@@ -40,6 +40,25 @@ static bytes_t any_bytes(arena_t *arena, rng_t *rng) {
     return (bytes_t){at, len};
 }
 
+static __attribute__((noinline)) void fill_stack(uint16_t word) {
+    volatile uint16_t words[128 * 1024];
+    for (size_t i = 0; i < LENGTH_OF(words); i++) words[i] = word;
+}
+
+Test(gzip, the_result_does_not_depend_on_leftovers_of_the_stack)
+{
+    text_t plain = TEXT_HEAP;
+    for (int i = 0; i < 2000; i++)
+        text_addf(&plain, "{\"name\":\"pod-%d\",\"phase\":\"Running\"},", i);
+    for (uint16_t word = 0; word < 3; word++) {
+        fill_stack(word);
+        blob_t *kept = gzip_keep(bytes_of(&plain));
+        cr_expect_lt(kept->len, plain.len / 8, "%d", word);
+        blob_unref(&kept);
+    }
+    text_done(&plain);
+}
+
 Test(gzip, parts_of_any_kind_make_one_file)
 {
     rng_t rng;
