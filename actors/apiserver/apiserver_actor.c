@@ -5,6 +5,8 @@
 #include "actors/apiserver/operator/lasting.h"
 #include "actors/apiserver/operator/rounds.h"
 #include "actors/apiserver/operator/traces.h"
+#include "actors/apiserver/server/commands.h"
+#include "actors/apiserver/server/explain.h"
 #include "actors/apiserver/verbs/verbs.h"
 #include "runtime/base/version.h"
 #include "troupe/chaos.pb-c.h"
@@ -93,6 +95,7 @@ static bool is_allowed(actor_t *me, const message_t *msg, const void *body,
     const Meta__Status *status =
         request_authenticate(arena, &s->rights, msg->from, msg->principal, body, &who);
     if (!status) status = rights_check(arena, &s->rights, &who, access);
+    commands_note(me, msg, body, status);
     if (status)
         actor_fail_status(me, msg, status_err(status), or_empty(status->message),
                           msg_pack(arena, &status->base));
@@ -205,6 +208,8 @@ static const handler_t handlers[] = {
     {&api__current_revision__descriptor, on_current_revision},
     {&api__version_request__descriptor, on_version},
     {&api__authorize__descriptor, on_authorize},
+    {&audit__explain__descriptor, explain_on_ask, .from = "gateway test"},
+    {&audit__logged__descriptor, modules_on_reply, .from = "gateway test"},
     {&api__list_kinds__descriptor, on_list_kinds},
     {&api__kinds__descriptor, on_new_kinds, .from = "apiserver test"},
     {&api__pod_logs__descriptor, relay_open},

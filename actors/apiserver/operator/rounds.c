@@ -1,7 +1,8 @@
 #include "actors/apiserver/operator/rounds.h"
 #include "actors/apiserver/operator/actors.h"
-#include "actors/apiserver/server/server.h"
 #include "actors/apiserver/operator/lasting.h"
+#include "actors/apiserver/server/commands.h"
+#include "actors/apiserver/server/server.h"
 #include "troupe/chaos.pb-c.h"
 
 typedef struct {
@@ -133,6 +134,7 @@ static void collect(void *arg, const char *address, const char *process) {
 }
 
 void rounds_on_question(actor_t *me, const message_t *msg, const void *body) {
+    commands_note(me, msg, body, NULL);
     size_t row = 0;
     while (!streq(questions[row].question->name, msg->type)) row++;
     uint64_t id;
@@ -153,6 +155,7 @@ void rounds_on_question(actor_t *me, const message_t *msg, const void *body) {
 
 void rounds_on_inject(actor_t *me, const message_t *msg, const void *body) {
     const Chaos__Inject *inject = body;
+    commands_note(me, msg, body, NULL);
     uint64_t id;
     round_t *r = round_new(me, msg, &chaos__injected__descriptor, &id);
     if (!r) return;
@@ -170,6 +173,7 @@ void rounds_on_inject(actor_t *me, const message_t *msg, const void *body) {
 
 void rounds_on_move(actor_t *me, const message_t *msg, const void *body) {
     const Actor__MoveActor *move = body;
+    commands_note(me, msg, body, NULL);
     uint64_t id;
     round_t *r = round_new(me, msg, &actor__done__descriptor, &id);
     if (!r) return;

@@ -1,4 +1,5 @@
 #include "actors/apiserver/operator/traces.h"
+#include "actors/apiserver/server/commands.h"
 #include "actors/apiserver/server/server.h"
 
 typedef struct {
@@ -87,6 +88,7 @@ static void finish(actor_t *me, uint64_t id, trace_work_t *work) {
 
 void traces_on_query(actor_t *me, const message_t *msg, const void *body) {
     const Actor__TraceQuery *query = body;
+    commands_note(me, msg, body, NULL);
     traces_t *traces = module_state(me, MODULE_TRACES);
     if (imap_len(&traces->works) >= TRACES_MAX) {
         actor_fail(me, msg, ERR_OVERLOADED, "too many traces are being put together");

@@ -1,4 +1,5 @@
 #include "actors/apiserver/server/jobs.h"
+#include "actors/apiserver/server/commands.h"
 #include "actors/apiserver/server/server.h"
 #include "runtime/base/budget.h"
 
@@ -58,6 +59,7 @@ job_t *job_from_message(actor_t *me, const message_t *msg, const ProtobufCMessag
     job->epoch = msg->epoch;
     job->trace_id = msg->trace_id;
     job->body = blob_ref(msg->body);
+    commands_begin(me, msg, body, job);
     return job;
 }
 
@@ -75,6 +77,7 @@ job_t *job_of(server_t *s, uint64_t id) { return imap_get(&s->jobs, id); }
 
 void job_end(actor_t *me, job_t *job) {
     server_t *s = actor_state(me);
+    commands_end(me, job, NULL);
     imap_remove(&s->jobs, job->id);
     job_destroy(me, &job);
 }
@@ -128,6 +131,7 @@ static void job_fail_with(actor_t *me, job_t *job, err_t err, const Meta__Status
                           const warnings_t *warnings) {
     const char *why = or_empty(refusal->message);
     bytes_t status = msg_pack(actor_arena(me), &refusal->base);
+    commands_end(me, job, refusal);
     if (job->caller)
         caller_fail_status(me, &job->caller, err, why, status, warnings->at, warnings->len);
     else if (job->told)

@@ -19,6 +19,7 @@
     ROW(DRAINS, drains_module)                     \
     ROW(MEMBERS, members_module)                   \
     ROW(RELAYS, relays_module)                     \
+    ROW(COMMANDS, commands_module)                 \
     ROW(JOB_WEBHOOKS, job_webhooks_module)         \
     ROW(CONVERSION_CALLS, conversion_calls_module) \
     ROW(EVENT_LEASE, event_lease_module)           \

@@ -12,6 +12,7 @@
 // (fate.h).
 #include "actors/apiserver/cache/fate.h"
 #include "actors/apiserver/operator/unstored.h"
+#include "actors/apiserver/server/commands.h"
 #include "actors/apiserver/verbs/verbs.h"
 #include "actors/apiserver/write/stages.h"
 #include "runtime/api/message/packed.h"
@@ -97,6 +98,7 @@ static void reply_packed(actor_t *me, job_t *job, const kind_t *k, bytes_t packe
     const request_work_t *work = job->work;
     reply.warnings = (const char **)work->warnings;
     reply.n_warnings = work->warnings_len;
+    commands_reply(me, job, k, &reply);
     caller_reply(me, &job->caller, &reply.base);
 }
 
