@@ -6,10 +6,21 @@
 //
 // Chunks pass as the bytes they came as. What one side has no room for waits here, and the other
 // side gets no credit until it has passed: a slow reader slows the container, nothing piles up.
+//
+// Each user has a share (shares.h) of all relays, and of those to one node.
+#include "actors/apiserver/server/commands.h"
 #include "actors/apiserver/verbs/proxy_target.h"
 #include "actors/apiserver/verbs/verbs.h"
+#include "runtime/net/shares.h"
 
-enum { RELAY_PUSH_WINDOW = 64 };
+enum {
+    RELAY_PUSH_WINDOW = 64,
+    RELAY_WINDOW_MAX = 8, // towards a kubelet, whose chunks have about 32 KiB
+    RELAYS_RESERVE = 256,
+    NODE_STREAMS_MAX = 256, // that a kubelet accepts, from all API servers together
+    NODE_STREAMS_RESERVE = 64,
+    HELD_MAX_BYTES = 16 << 20, // of the chunks that wait in all relays
+};
 
 typedef struct {
     const ProtobufCMessageDescriptor *type;
@@ -22,6 +33,10 @@ typedef struct {
     uint64_t client;  // our stream to the client
     uint64_t kubelet; // our opening ask; 0: not open yet
     uint32_t window;
+    char *user; // whose share it counts in
+    shares_rank_t rank;
+    char *node; // the kubelet's address; NULL: not open yet
+    size_t held_bytes;
     chunk_list_t down, up; // to the client; to the kubelet
     bool is_ended;         // the kubelet is done: end when `down` is empty
     err_t err;
@@ -32,9 +47,62 @@ typedef struct {
 typedef struct {
     imap_t all; // id -> relay_t *
     uint64_t last_id;
+    shares_t counts; // of relays
+    map_t by_node;   // address of a kubelet -> shares_t *, owned
+    size_t held_bytes;
 } relays_t;
 
 static relays_t *relays_of(actor_t *me) { return module_state(me, MODULE_RELAYS); }
+
+// ---- shares -------------------------------------------------------------------------------------
+// The aggregator names the user that it works for as its uid.
+static void set_user(relay_t *relay, const identity_t *who) {
+    bool is_for_user = streq(who->user, "system:aggregator") && *who->uid;
+    relay->user = str_dup(is_for_user ? who->uid : who->user);
+    for (size_t i = 0; i < who->groups_len && !is_for_user; i++)
+        if (shares_rank_of_group(who->groups[i]) > relay->rank)
+            relay->rank = shares_rank_of_group(who->groups[i]);
+}
+
+static const Meta__Status *too_many(arena_t *arena, const relay_t *relay, const char *where) {
+    return status_from_err(arena, ERR_OVERLOADED,
+                           arena_printf(arena,
+                                        "too many streams of logs, commands and ports%s: user "
+                                        "\"%s\" has no share left; close some, or try again later",
+                                        where, relay->user));
+}
+
+static void count_server(void *arg, const char *address, const char *process) { ++*(size_t *)arg; }
+
+// Each API server gives out an equal part of a kubelet's streams. Administrators and webhooks are
+// limited only by the kubelet itself.
+static bool take_node_share(actor_t *me, relay_t *relay, const char *kubelet) {
+    map_t *by_node = &relays_of(me)->by_node;
+    size_t servers = 0;
+    actor_each_known(me, "apiserver", count_server, &servers);
+    if (!servers) servers = 1;
+    shares_t *shares = map_get(by_node, kubelet);
+    if (!shares) map_put(by_node, kubelet, shares = NEW(shares_t));
+    shares->max = NODE_STREAMS_MAX / servers;
+    shares->reserve = NODE_STREAMS_RESERVE / servers;
+    if (shares->used && relay->rank != SHARES_ADMIN &&
+        !shares_has_room(shares, relay->user, relay->rank, 1))
+        return false;
+    shares_change(shares, relay->user, 0, 1);
+    relay->node = str_dup(kubelet);
+    return true;
+}
+
+static void give_shares_back(relays_t *relays, const relay_t *relay) {
+    relays->held_bytes -= relay->held_bytes;
+    shares_change(&relays->counts, relay->user, 1, 0);
+    if (!relay->node) return;
+    shares_t *shares = map_get(&relays->by_node, relay->node);
+    shares_change(shares, relay->user, 1, 0);
+    if (shares->used) return;
+    shares_done(shares);
+    free(map_remove(&relays->by_node, relay->node));
+}
 
 // ---- life ---------------------------------------------------------------------------------------
 static void chunks_done(chunk_list_t *chunks) {
@@ -42,8 +110,11 @@ static void chunks_done(chunk_list_t *chunks) {
     vec_done(chunks);
 }
 
-static void relay_destroy(relay_t **relay) {
+static void relay_destroy(actor_t *me, relay_t **relay) {
     relay_t *one = x_steal(relay);
+    give_shares_back(relays_of(me), one);
+    free(one->user);
+    free(one->node);
     chunks_done(&one->down);
     chunks_done(&one->up);
     free(one->why);
@@ -53,7 +124,11 @@ static void relay_destroy(relay_t **relay) {
 
 static void relay_remove(actor_t *me, relay_t *relay) {
     imap_remove(&relays_of(me)->all, relay->id);
-    relay_destroy(&relay);
+    relay_destroy(me, &relay);
+}
+
+static void start(actor_t *me) {
+    relays_of(me)->counts = (shares_t){.max = RELAYS_MAX, .reserve = RELAYS_RESERVE};
 }
 
 static void stop(actor_t *me) {
@@ -62,9 +137,11 @@ static void stop(actor_t *me) {
     void *value;
     while (imap_next(&relays_of(me)->all, &at, &id, &value)) {
         relay_t *one = value;
-        relay_destroy(&one);
+        relay_destroy(me, &one);
     }
     imap_done(&relays_of(me)->all);
+    shares_done(&relays_of(me)->counts);
+    map_done(&relays_of(me)->by_node);
 }
 
 static relay_t *relay_of_stream(actor_t *me, uint64_t stream) {
@@ -85,12 +162,45 @@ static void end_client(actor_t *me, relay_t *relay) {
     relay_remove(me, relay);
 }
 
+static void keep_chunk(actor_t *me, relay_t *relay, chunk_list_t *chunks, chunk_t chunk) {
+    relay->held_bytes += chunk.body->len;
+    relays_of(me)->held_bytes += chunk.body->len;
+    vec_push(chunks, chunk);
+}
+
+static void drop_chunk(actor_t *me, relay_t *relay, chunk_t *chunk) {
+    relay->held_bytes -= chunk->body->len;
+    relays_of(me)->held_bytes -= chunk->body->len;
+    blob_unref(&chunk->body);
+}
+
+// Ends the open relay that holds most, of the lowest rank that holds any.
+static void limit_held(actor_t *me) {
+    relays_t *relays = relays_of(me);
+    if (relays->held_bytes <= HELD_MAX_BYTES) return;
+    relay_t *worst = NULL;
+    size_t at = 0;
+    void *value;
+    while (imap_next(&relays->all, &at, NULL, &value)) {
+        relay_t *one = value;
+        if (!one->held_bytes || !one->kubelet) continue;
+        if (!worst || one->rank < worst->rank ||
+            (one->rank == worst->rank && one->held_bytes > worst->held_bytes))
+            worst = one;
+    }
+    if (!worst) return;
+    if (!worst->is_ended) actor_cancel(me, worst->kubelet);
+    actor_stream_end(me, worst->client, ERR_OVERLOADED, "too much data waits for slow readers");
+    actor_count(me, "apiserver_unread_streams_total", 1);
+    relay_remove(me, worst);
+}
+
 static void pass_down(actor_t *me, relay_t *relay) {
     size_t sent = 0;
     while (sent < relay->down.len &&
            actor_stream_send_blob(me, relay->client, relay->down.at[sent].type,
                                   relay->down.at[sent].body))
-        blob_unref(&relay->down.at[sent++].body);
+        drop_chunk(me, relay, &relay->down.at[sent++]);
     if (sent > 0)
         memmove(relay->down.at, relay->down.at + sent,
                 (relay->down.len - sent) * sizeof *relay->down.at);
@@ -107,7 +217,7 @@ static void pass_up(actor_t *me, relay_t *relay) {
             msg_unpack_own(actor_arena(me), chunk->type, blob_bytes(chunk->body));
         assert(body);
         if (!actor_push(me, relay->kubelet, body)) break;
-        blob_unref(&relay->up.at[sent++].body);
+        drop_chunk(me, relay, &relay->up.at[sent++]);
     }
     if (sent > 0)
         memmove(relay->up.at, relay->up.at + sent, (relay->up.len - sent) * sizeof *relay->up.at);
@@ -119,16 +229,18 @@ static void on_chunk(actor_t *me, const message_t *msg, const void *body) {
     relay_t *relay = imap_get(&relays_of(me)->all, tag_id(msg->tag));
     if (!relay) return;
     const ProtobufCMessageDescriptor *type = ((const ProtobufCMessage *)body)->descriptor;
-    vec_push(&relay->down, ((chunk_t){type, blob_ref(msg->body)}));
+    keep_chunk(me, relay, &relay->down, (chunk_t){type, blob_ref(msg->body)});
     pass_down(me, relay);
+    limit_held(me);
 }
 
 void relay_on_push(actor_t *me, const message_t *msg, const void *message) {
     const ProtobufCMessage *body = message;
     relay_t *relay = relay_of_stream(me, msg->stream);
     if (!relay || relay->is_ended) return;
-    vec_push(&relay->up, ((chunk_t){body->descriptor, blob_ref(msg->body)}));
+    keep_chunk(me, relay, &relay->up, (chunk_t){body->descriptor, blob_ref(msg->body)});
     pass_up(me, relay);
+    limit_held(me);
 }
 
 static void on_client_credit(actor_t *me, uint64_t stream) {
@@ -273,13 +385,22 @@ static const Meta__Status *find_kubelet(actor_t *me, ProtobufCMessage **body,
         if (refusal) return refusal;
         node = cached->indexed;
         if (is_empty(node)) return status_unbound(arena, to.pod);
-        if (!*to.container) *body = (ProtobufCMessage *)with_container(arena, pod, *body);
+        if (!*to.container && pod->spec)
+            *body = (ProtobufCMessage *)with_container(arena, pod, *body);
         why_not = arena_printf(arena, "node %s, which runs pod %s, is not reachable", node, to.pod);
     }
     *ret_kubelet = arena_printf(arena, "kubelet/%s", node);
     if (actor_is_known(me, *ret_kubelet)) return NULL;
     return cache_get(&s->cache, &node_kind, node) ? status_from_err(arena, ERR_UNAVAILABLE, why_not)
                                                   : status_not_found(arena, "", "nodes", node);
+}
+
+// The identity may hold the user's token, which a node must not get.
+static void drop_identity(ProtobufCMessage *body) {
+    if (body->descriptor == &api__pod_logs__descriptor)
+        ((Api__PodLogs *)body)->as = NULL;
+    else
+        ((Api__PodExec *)body)->as = NULL;
 }
 
 static void run(actor_t *me, job_t *job) {
@@ -292,10 +413,13 @@ static void run(actor_t *me, job_t *job) {
     if (!connect_is_admitted(me, job, body)) return;
     const char *kubelet = NULL;
     const Meta__Status *refusal = find_kubelet(me, &body, &kubelet);
+    if (!refusal && !take_node_share(me, relay, kubelet))
+        refusal = too_many(actor_arena(me), relay, " on this node");
     if (refusal) {
         job_fail_status(me, job, refusal);
         return;
     }
+    drop_identity(body);
     relay->kubelet =
         actor_open(me, kubelet, body, relay->window, module_tag(MODULE_RELAYS, relay->id));
     pass_up(me, relay);
@@ -329,7 +453,7 @@ static void check(actor_t *me, job_t *job) {
 const job_type_t question_job = {.run = check};
 
 static const Meta__Status *authorize(actor_t *me, const message_t *msg,
-                                     const ProtobufCMessage *body) {
+                                     const ProtobufCMessage *body, identity_t *ret_who) {
     const server_t *s = actor_state(me);
     arena_t *arena = actor_arena(me);
     target_t to = target_of(body);
@@ -343,19 +467,52 @@ static const Meta__Status *authorize(actor_t *me, const message_t *msg,
                        .name = *to.node      ? to.node
                                : *to.service ? to.service
                                              : to.pod};
-    identity_t who;
     const Meta__Status *status =
-        request_authenticate(arena, &s->rights, msg->from, msg->principal, body, &who);
-    return status ? status : rights_check(arena, &s->rights, &who, &access);
+        request_authenticate(arena, &s->rights, msg->from, msg->principal, body, ret_who);
+    return status ? status : rights_check(arena, &s->rights, ret_who, &access);
+}
+
+static void refuse(actor_t *me, const message_t *msg, const ProtobufCMessage *body,
+                   const Meta__Status *status) {
+    commands_note(me, msg, body, status);
+    actor_fail_status(me, msg, status_err(status), status->message,
+                      msg_pack(actor_arena(me), &status->base));
+}
+
+static void open_relay(actor_t *me, const message_t *msg, const ProtobufCMessage *body,
+                       const identity_t *who) {
+    relays_t *relays = relays_of(me);
+    relay_t wanted = {.window = msg->stream_window};
+    if (wanted.window > RELAY_WINDOW_MAX) wanted.window = RELAY_WINDOW_MAX;
+    set_user(&wanted, who);
+    job_t *job = NULL;
+    if (shares_has_room(&relays->counts, wanted.user, wanted.rank, 1))
+        job = job_from_message(me, msg, body, &relay_job);
+    else
+        refuse(me, msg, body, too_many(actor_arena(me), &wanted, ""));
+    if (!job) {
+        free(wanted.user);
+        return;
+    }
+    job->wants_revision = true;
+    job->stream =
+        actor_stream_accept(me, msg,
+                            body->descriptor == &api__pod_exec__descriptor ? RELAY_PUSH_WINDOW : 0);
+    relay_t *relay = NEW(relay_t);
+    *relay = wanted;
+    relay->id = ++relays->last_id;
+    relay->client = job->stream;
+    shares_change(&relays->counts, relay->user, 0, 1);
+    imap_put(&relays->all, relay->id, relay);
+    job_start(me, job);
 }
 
 void relay_open(actor_t *me, const message_t *msg, const void *message) {
     const ProtobufCMessage *body = message;
-    arena_t *arena = actor_arena(me);
-    const Meta__Status *status = authorize(me, msg, body);
+    identity_t who;
+    const Meta__Status *status = authorize(me, msg, body, &who);
     if (status) {
-        actor_fail_status(me, msg, status_err(status), status->message,
-                          msg_pack(arena, &status->base));
+        refuse(me, msg, body, status);
         return;
     }
     if (!msg->stream_window) {
@@ -365,25 +522,11 @@ void relay_open(actor_t *me, const message_t *msg, const void *message) {
         job_start(me, question);
         return;
     }
-    if (imap_len(&relays_of(me)->all) >= RELAYS_MAX) {
-        actor_fail(me, msg, ERR_OVERLOADED, "too many log and exec streams");
-        return;
-    }
-    job_t *job = job_from_message(me, msg, body, &relay_job);
-    if (!job) return;
-    job->wants_revision = true;
-    job->stream =
-        actor_stream_accept(me, msg,
-                            body->descriptor == &api__pod_exec__descriptor ? RELAY_PUSH_WINDOW : 0);
-    relay_t *relay = NEW(relay_t);
-    *relay = (relay_t){.id = ++relays_of(me)->last_id,
-                       .client = job->stream,
-                       .window = msg->stream_window};
-    imap_put(&relays_of(me)->all, relay->id, relay);
-    job_start(me, job);
+    open_relay(me, msg, body, &who);
 }
 
 const module_t relays_module = {.state_size = sizeof(relays_t),
+                                .start = start,
                                 .stop = stop,
                                 .on_failure = on_end,
                                 .on_stream_end = on_end,

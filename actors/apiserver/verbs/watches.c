@@ -1,6 +1,7 @@
 // watches - streams of changes to clients.
-#include "actors/apiserver/verbs/verbs.h"
+#include "actors/apiserver/server/commands.h"
 #include "actors/apiserver/server/conversion_calls.h"
+#include "actors/apiserver/verbs/verbs.h"
 #include "runtime/api/custom.h"
 
 enum { WATCH_SELECTION_BYTES = 256 }; // most are no longer: thousands of kubelets watch their own
@@ -33,7 +34,10 @@ static const Meta__Status *read_watch(actor_t *me, const message_t *msg, const A
         status = request_resource(round, s->scheme, &s->rights, &who, "watch", watch->resource,
                                   watch->field_selector, &k);
     if (status) return status;
-    if ((int64_t)s->watchers.all.len >= s->args.watchers_max)
+    // The last tenth is for administrators, nodes and the cluster's own parts.
+    bool has_reserve = !who.is_client || who.node || identity_is_in(&who, GROUP_MASTERS);
+    int64_t max = s->args.watchers_max - (has_reserve ? 0 : s->args.watchers_max / 10);
+    if ((int64_t)s->watchers.all.len >= max)
         return status_from_err(round, ERR_OVERLOADED, "too many watchers");
     if (watch->from_revision < 0)
         return status_bad_request(round, "invalid resource version: negative");
@@ -57,6 +61,7 @@ void watch_open(actor_t *me, const message_t *msg, const void *body) {
     const Meta__Status *status = read_watch(me, msg, watch, &arena, &selection);
     if (status) {
         err_t err = status_err(status);
+        commands_note(me, msg, body, status);
         actor_fail_status(me, msg, err, or_empty(status->message),
                           msg_pack(actor_arena(me), &status->base));
         arena_done(&arena);

@@ -391,13 +391,14 @@ Test(apiserver_roles, a_pod_stops_when_no_proxy_sends_to_it_any_more)
 }
 
 // ---- streams to a kubelet -----------------------------------------------------------------------
-// A kubelet that answers logs with ten chunks and echoes what is typed into an exec.
+// A kubelet that answers logs with eight chunks and echoes what is typed into an exec.
 static void chatty_on_logs(actor_t *me, const message_t *msg, const void *body) {
     const Api__PodLogs *logs = body;
+    cr_expect_null(logs->as, "it may hold a token");
     uint64_t stream = actor_stream_accept(me, msg, 0);
     Api__LogChunk chunk = API__LOG_CHUNK__INIT;
     chunk.data = (ProtobufCBinaryData){strlen(logs->container), (uint8_t *)logs->container};
-    for (int i = 0; i < 10 && actor_stream_credit(me, stream); i++) {
+    for (int i = 0; i < 8 && actor_stream_credit(me, stream); i++) {
         chunk.offset = i;
         actor_stream_send(me, stream, &chunk.base);
     }
@@ -483,7 +484,7 @@ Test(apiserver_roles, logs_come_from_the_pods_node)
     static const struct {
         const char *pod, *container, *says;
     } rows[] = {
-        {"a", "", "c 0\nc 1\nc 2\nc 3\nc 4\nc 5\nc 6\nc 7\nc 8\nc 9\nEND OK \n"},
+        {"a", "", "c 0\nc 1\nc 2\nc 3\nc 4\nc 5\nc 6\nc 7\nEND OK \n"},
         {"a", "x", "END BAD_REQUEST container x is not valid for pod a\n"},
         {"b", "", "END NOT_FOUND pods \"b\" not found\n"},
         {"unbound", "", "END BAD_REQUEST pod unbound does not have a host assigned\n"},
@@ -496,6 +497,11 @@ Test(apiserver_roles, logs_come_from_the_pods_node)
         logs.namespace_ = "default";
         logs.pod = (char *)rows[i].pod;
         logs.container = (char *)rows[i].container;
+        Api__Identity as = API__IDENTITY__INIT;
+        as.user = "root";
+        as.groups = (const char *[]){"system:masters"};
+        as.n_groups = 1;
+        logs.as = &as;
         reader_args_t args = {&story, &logs.base};
         spawn(rig, "reader", &reader_actor, arena_printf(&rig->arena, "r%zu", i), &args);
         rig_run(rig, 200);

@@ -1,0 +1,60 @@
+// shares - divides a limited amount, such as bytes or connections, among users. Pure.
+//
+// A user gets more only while it holds less than what is still free. So the first user can take
+// half of the amount, the second a quarter, and so on. The end of the amount is a reserve.
+#pragma once
+#include "runtime/base/map.h"
+
+typedef enum {
+    SHARES_USER,   // gets nothing of the reserve
+    SHARES_SYSTEM, // a node or a part of the cluster: gets the first half of the reserve
+    SHARES_ADMIN,  // gets all that is free
+} shares_rank_t;
+
+// Set the first two members, and zero the rest.
+typedef struct {
+    size_t max, reserve;
+    size_t used;
+    map_t by_user; // name -> size_t *, owned; never 0
+} shares_t;
+
+// Returns the rank that a group gives its members.
+static inline shares_rank_t shares_rank_of_group(const char *group) {
+    if (streq(group, "system:masters")) return SHARES_ADMIN;
+    bool is_system =
+        streq(group, "system:nodes") || streq(group, "system:serviceaccounts:kube-system");
+    return is_system ? SHARES_SYSTEM : SHARES_USER;
+}
+
+// Returns how much the user holds.
+static inline size_t shares_of(const shares_t *s, const char *user) {
+    const size_t *amount = map_get(&s->by_user, user);
+    return amount ? *amount : 0;
+}
+
+static inline bool shares_has_room(const shares_t *s, const char *user, shares_rank_t rank,
+                                   size_t amount) {
+    if (rank == SHARES_ADMIN) return s->used + amount <= s->max;
+    size_t max = s->max - (rank == SHARES_SYSTEM ? s->reserve / 2 : s->reserve);
+    return s->used + amount <= max && shares_of(s, user) < max - s->used;
+}
+
+// Changes a part of what the user holds from `old` to `amount`, even if there is no room.
+static inline void shares_change(shares_t *s, const char *user, size_t old, size_t amount) {
+    if (old == amount) return;
+    size_t *of_user = map_get(&s->by_user, user);
+    if (!of_user) map_put(&s->by_user, user, of_user = NEW(size_t));
+    assert(*of_user >= old);
+    *of_user = *of_user - old + amount;
+    s->used = s->used - old + amount;
+    if (!*of_user) free(map_remove(&s->by_user, user));
+}
+
+static inline void shares_done(shares_t *s) {
+    size_t at = 0;
+    const char *user;
+    void *amount;
+    while (map_next(&s->by_user, &at, &user, &amount)) free(amount);
+    map_done(&s->by_user);
+    s->used = 0;
+}
