@@ -86,8 +86,8 @@ static err_t start_tls(const aggregator_state_t *own, arena_t *arena,
     return err;
 }
 
-err_t aggregator_connect(actor_t *me, const record_t *service, uint64_t tag, uint64_t *ret_ask,
-                         tls_client_t **ret_tls, why_t *why) {
+err_t aggregator_connect(actor_t *me, const record_t *service, const char *client, uint64_t tag,
+                         uint64_t *ret_ask, tls_client_t **ret_tls, why_t *why) {
     const Apiregistration__APIServiceSpec *spec = spec_of(service);
     arena_t *arena = actor_arena(me);
     err_t err = start_tls(state_of(me), arena, spec, ret_tls, why);
@@ -97,6 +97,7 @@ err_t aggregator_connect(actor_t *me, const record_t *service, uint64_t tag, uin
     as.user = AGGREGATOR;
     as.groups = masters;
     as.n_groups = 1;
+    as.uid = or_empty(client); // see relays.c of the API server
     Api__PodExec request = API__POD_EXEC__INIT;
     request.namespace_ = spec->service->namespace_;
     request.service = spec->service->name;

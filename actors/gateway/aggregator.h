@@ -13,5 +13,6 @@ record_t *aggregator_find(actor_t *me, arena_t *arena, const char *group, const 
 // Returns the headers that name the client to the other server.
 const char *aggregator_identity(actor_t *me, gateway_request_t *r);
 // Opens a connection to a ready pod of the APIService's server: a stream of Api__ExecOutput.
-err_t aggregator_connect(actor_t *me, const record_t *service, uint64_t tag, uint64_t *ret_ask,
-                         tls_client_t **ret_tls, why_t *why) MUST_USE;
+// The stream counts in the share of the user `client`; NULL: in the reserve.
+err_t aggregator_connect(actor_t *me, const record_t *service, const char *client, uint64_t tag,
+                         uint64_t *ret_ask, tls_client_t **ret_tls, why_t *why) MUST_USE;

@@ -93,12 +93,22 @@ static bool authorize_route(actor_t *me, gateway_request_t *r, const rest_route_
     return false;
 }
 
+static bool has_body(const http_exchange_t *x) { return x->body.len || x->pending_bytes; }
+
 // The question must be the one that the API server asks itself about the translated request.
 bool gateway_authorize_body(actor_t *me, gateway_request_t *r) {
-    if (r->handler != &objects_route || r->refusal || !r->http->body.len ||
+    if (r->handler != &objects_route || r->refusal || !has_body(r->http) ||
         !translate_reads_body(&r->route, r->verb))
         return true;
     return authorize_route(me, r, &r->route);
+}
+
+// The same for a large body that is passed on as it is.
+bool gateway_authorize_upload(actor_t *me, gateway_request_t *r) {
+    if (r->is_allowed || !gateway_wants_upload(r)) return true;
+    rest_route_t route = r->route;
+    if (r->handler == &objects_route) route.name = route_proxied_name(&r->arena, route.name);
+    return authorize_route(me, r, &route);
 }
 
 bool gateway_authorize(actor_t *me, gateway_request_t *r) {

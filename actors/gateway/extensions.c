@@ -162,7 +162,7 @@ static void question(actor_t *me, extension_t *e, extension_question_t question)
     e->question = question;
     tls_client_t *tls = NULL;
     why_t why;
-    if (aggregator_connect(me, e->service, e->tag, &e->ask, &tls, &why)) {
+    if (aggregator_connect(me, e->service, NULL, e->tag, &e->ask, &tls, &why)) {
         fail(me, e, why.text);
         return;
     }

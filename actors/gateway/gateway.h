@@ -5,12 +5,15 @@
 //     tables.h          the tables of routes and of modules
 //     stages.c          the table of stages that each request passes before its handler
 //     requests.c        the life of a request; passes timers and replies to its handler
+//     uploads.c         receives large bodies
+//     memory.c          the shares of users in connections and memory
 //     replies.c         sends answers
 //     routes/           the handlers
 #pragma once
 #include "actors/gateway/audit/audit.h"
 #include "actors/gateway/auth/users.h"
 #include "actors/gateway/gateway_actor.h"
+#include "actors/gateway/memory_pool.h"
 #include "actors/gateway/rest/answer.h"
 #include "actors/gateway/rest/translate.h"
 #include "runtime/base/vec.h"
@@ -20,10 +23,12 @@
 #include "runtime/crypto/pki.h"
 
 enum {
-    STREAM_WINDOW = 64,
+    WATCH_WINDOW = 16, // a chunk takes one credit for each 32 KiB
+    STREAM_WINDOW = 8, // of logs, commands and ports; a chunk has about 32 KiB
     ANSWER_TIMEOUT_MS = 30 * 1000,
     GATEWAY_TICK_MS = 2000,
-    GATEWAY_TIMERS = 8, // of one request
+    GATEWAY_STALL_MS = 4000, // a client without progress for so long gives way to others
+    GATEWAY_TIMERS = 8,      // of one request
 };
 
 typedef struct gateway_handler gateway_handler_t;
@@ -42,15 +47,19 @@ typedef struct {
     answer_form_t form;          // how answers are written; holds one reference to its scheme
     const user_t *user;          // that the request is for
     subject_t sender;            // differs from `user` with impersonation
+    shares_rank_t rank;          // of the sender
     translated_t translated;     // the message of a request for objects, and the warnings of any
     const Meta__Status *refusal; // sent only to a user who is authorized
-    audit_t audit;
+    audit_t *audit;              // NULL: it is not written to the audit log
     struct {
-        int level; // of fairness_queues.h
-        bool is_taken, is_awaited;
+        struct fairness_level *level; // NULL: it has no seat, and waits for none
+        const char *flow;
+        bool is_awaited;
     } seat;
-    bool lacks_kinds; // no API server has sent the custom kinds
-    bool is_allowed;  // the user is authorized
+    size_t charged_bytes;          // see gateway_charge
+    struct gateway_upload *upload; // of a large body; NULL: there is none (uploads.c)
+    bool lacks_kinds;              // no API server has sent the custom kinds
+    bool is_allowed;               // the user is authorized
 
     // stages.c and requests.c keep these.
     uint8_t stage;   // the next one
@@ -66,7 +75,8 @@ typedef struct {
 struct gateway_handler {
     bool (*matches)(const gateway_request_t *r); // may read r->http and r->route
     bool ignores_accept;                         // it has its own media types: no 406 by the stages
-    size_t state_size;                           // of r->state, which is zeroed at first
+    bool reads_body;   // otherwise a large body is not received, and r->http->body is empty
+    size_t state_size; // of r->state, which is zeroed at first
     // Runs after all stages. The handler answers here, or in one of the other callbacks.
     void (*start)(actor_t *me, gateway_request_t *r);
     // Receive the replies to gateway_ask and the chunks of gateway_open.
@@ -82,6 +92,7 @@ struct gateway_handler {
     void (*on_upgraded)(actor_t *me, gateway_request_t *r, bytes_t extra);
     // The upgraded socket is ready, or the stream to the API server has room for input again.
     void (*on_ready)(gateway_request_t *r);
+    void (*on_drained)(actor_t *me, gateway_request_t *r); // all that was written is sent
     // Frees what r->state holds. Also runs if a stage has ended the request before `start`.
     void (*done)(actor_t *me, gateway_request_t *r);
 };
@@ -115,8 +126,10 @@ typedef struct {
     informers_t informers; // modules add theirs in `start`, with a tag from gateway_tag
     http_server_t *http;   // NULL: the port is not open yet
     encode_cache_t written;
-    imap_t requests; // id, or tag of a forwarded port -> gateway_request_t *
-    imap_t upgraded; // file descriptor -> gateway_request_t *
+    shares_t charges;            // see gateway_charge
+    memory_pool_t bodies, lists; // of uploads.c and routes/lists.c
+    imap_t requests;             // id, or tag of a forwarded port -> gateway_request_t *
+    imap_t upgraded;             // file descriptor -> gateway_request_t *
     uint64_t last_id;
     void **modules; // their states, in the order of GATEWAY_MODULES
 } gateway_state_t;
@@ -136,6 +149,8 @@ void gateway_set_handler(gateway_request_t *r, const gateway_handler_t *handler)
 void gateway_ask(actor_t *me, gateway_request_t *r, const ProtobufCMessage *message);
 void gateway_open(actor_t *me, gateway_request_t *r, const ProtobufCMessage *message); // a stream
 void gateway_hold_if_full(actor_t *me, gateway_request_t *r); // pauses it for a slow client
+// Breaks off the answer and ends the handler. Call it outside of the handler's callbacks.
+void gateway_abort(actor_t *me, gateway_request_t *r);
 // Sets a timer of the handler, which is cancelled with the request. `timer` < GATEWAY_TIMERS.
 void gateway_timer(actor_t *me, gateway_request_t *r, unsigned timer, int64_t delay_ms);
 // Returns the Status of a Failure, and keeps its warnings for the answer.
@@ -145,9 +160,10 @@ const Meta__Status *gateway_failure(gateway_request_t *r, const Actor__Failure *
 // Returns true if the next stage follows now. Otherwise the stage has answered the request, or
 // calls gateway_continue later.
 typedef bool gateway_stage_fn(actor_t *me, gateway_request_t *r);
-gateway_stage_fn gateway_authenticate, gateway_take_seat, gateway_await_kinds,
-    gateway_await_extensions, gateway_aggregate, gateway_authorize_body, gateway_authorize;
 gateway_stage_fn gateway_check_oidc; // may set r->user, before gateway_authenticate
+gateway_stage_fn gateway_authenticate, gateway_admit, gateway_take_seat, gateway_begin_audit,
+    gateway_await_kinds, gateway_await_extensions, gateway_aggregate, gateway_authorize_body,
+    gateway_authorize_upload, gateway_receive_body, gateway_authorize;
 void gateway_continue(actor_t *me, gateway_request_t *r);      // runs the remaining stages
 const char *gateway_query(const void *http, const char *name); // http_query, for pure functions
 
@@ -157,6 +173,22 @@ subject_t gateway_subject(actor_t *me, arena_t *arena, const user_t *user);
 const char *gateway_verb_of_path(arena_t *arena, const char *method); // "get"
 // Lets the next request run. A handler that may last for hours calls it (fairness_stage.c).
 void gateway_leave_seat(actor_t *me, gateway_request_t *r);
+// Counts a request that begins to wait in its user's share. Returns false if there is no room; the
+// request is refused then (memory.c).
+bool gateway_charge(actor_t *me, gateway_request_t *r);
+// Ends that. With `is_gone` the request's headers are not counted any more either.
+void gateway_discharge(actor_t *me, gateway_request_t *r, bool is_gone);
+// Aborts unread answers if they need too much memory. Returns true if it has aborted one.
+bool gateway_limit_output(actor_t *me);
+// These belong to large bodies (uploads.c).
+bool gateway_wants_upload(const gateway_request_t *r); // a pending body is needed
+arena_t *gateway_body_arena(gateway_request_t *r);     // lives until a whole answer is given
+void gateway_on_body(actor_t *me, gateway_request_t *r);
+void gateway_end_upload(actor_t *me, gateway_request_t *r, bool frees_arena);
+// Begin and end r->audit, and write the requests of command lines (audit_stage.c).
+void gateway_open_audit(actor_t *me, gateway_request_t *r);
+void gateway_close_audit(actor_t *me, gateway_request_t *r);
+void gateway_on_command(actor_t *me, const message_t *msg, const void *body);
 const scheme_t *gateway_scheme(actor_t *me); // the kinds that an API server sent last (kinds.c)
 // Gives g->http a new certificate, or creates it with one (certificates.c).
 err_t gateway_listen(actor_t *me, why_t *why) MUST_USE;
@@ -173,5 +205,7 @@ void gateway_refuse_stream(gateway_request_t *r, const Meta__Status *status);
 // Returns the headers of an answer about objects, with room for `more`, and a last row of NULL.
 http_header_t *gateway_headers(gateway_request_t *r, size_t more, size_t *ret_len);
 bool gateway_takes_gzip(const gateway_request_t *r);
+// Begins an answer with objects, whose parts follow by http_write_pieces.
+void gateway_begin_made(gateway_request_t *r, bool is_gzip);
 // Compresses a large body if the client accepts that, and then fills the two headers.
 void gateway_pack(const gateway_request_t *r, pieces_t *body, http_header_t ret_headers[static 2]);

@@ -5,6 +5,7 @@
 //     HTTP answer  ◄───────────── handler ◄── reply, events         ◄──┘
 #include "actors/gateway/tables.h"
 #include "runtime/base/log.h"
+#include "troupe/audit.pb-c.h"
 #include <sys/epoll.h>
 
 enum {
@@ -123,13 +124,13 @@ static void run(actor_t *me) {
         actor_timer_cancel(me, tag);
 }
 
+// For the server's own descriptors nothing is done here: `settle` runs the server.
 static void on_fd(actor_t *me, int fd, uint32_t events) {
     const gateway_state_t *g = actor_state(me);
     gateway_request_t *r = imap_get(&g->upgraded, (uint64_t)fd);
     if (r && r->handler->on_ready) r->handler->on_ready(r);
     for (size_t i = 0; !r && i < LENGTH_OF(modules); i++)
         if (modules[i]->on_fd) modules[i]->on_fd(me, fd);
-    run(me);
 }
 
 // A port that is in use must not end the process, which may hold the store too.
@@ -217,13 +218,15 @@ static void stop(actor_t *me) {
     jwt_key_close(&g->token_key);
 }
 
-// The types of replies that the gateway accepts, and the roles that may send them.
+// The types of messages that the gateway accepts, and the roles that may send them.
 static const handler_t handlers[] = {
     {&api__reply__descriptor, on_message, .from = "apiserver test"},
     {&api__list_reply__descriptor, on_message, .from = "apiserver test"},
     {&api__delete_collection_reply__descriptor, on_message, .from = "apiserver test"},
     {&api__kinds__descriptor, on_message, .from = "apiserver test"},
     {&api__authorized__descriptor, on_message, .from = "apiserver test"},
+    {&audit__decision__descriptor, on_message, .from = "apiserver test"},
+    {&audit__command__descriptor, gateway_on_command, .from = "apiserver test"},
     {&actor__metrics__descriptor, on_message, .from = "apiserver test"},
     {&api__watch_events__descriptor, on_message, .from = "apiserver informers test"},
     {&api__log_chunk__descriptor, on_message, .from = "apiserver test"},

@@ -25,7 +25,7 @@ http_header_t *gateway_headers(gateway_request_t *r, size_t more, size_t *ret_le
 }
 
 void gateway_send_status(gateway_request_t *r, const Meta__Status *status) {
-    if (r->audit.by) r->audit.status = msg_dup(&r->arena, &status->base);
+    if (r->audit) audit_set_status(r->audit, status);
     text_t body = TEXT_HEAP;
     answer_status(&r->arena, r->form.media.type, status, &body);
     int code = status->code ? status->code : 200;
@@ -56,6 +56,19 @@ void gateway_pack(const gateway_request_t *r, pieces_t *body, http_header_t ret_
     name_gzip(ret_headers);
 }
 
+// Tables exist in JSON only.
+static const char *type_of_objects(const gateway_request_t *r) {
+    media_type_t type = r->form.media.shape == SHAPE_TABLE ? MEDIA_JSON : r->form.media.type;
+    return media_content_type(type, false);
+}
+
+void gateway_begin_made(gateway_request_t *r, bool is_gzip) {
+    size_t len;
+    http_header_t *headers = gateway_headers(r, 2, &len);
+    if (is_gzip) name_gzip(headers + len);
+    http_stream(r->http, 200, type_of_objects(r), headers);
+}
+
 static void send_body(gateway_request_t *r, int code, pieces_t *body, bool is_gzip) {
     size_t len;
     http_header_t *headers = gateway_headers(r, 2, &len);
@@ -63,9 +76,7 @@ static void send_body(gateway_request_t *r, int code, pieces_t *body, bool is_gz
         name_gzip(headers + len);
     else
         gateway_pack(r, body, headers + len);
-    // Tables exist in JSON only.
-    media_type_t type = r->form.media.shape == SHAPE_TABLE ? MEDIA_JSON : r->form.media.type;
-    http_answer_pieces(r->http, code, media_content_type(type, false), headers, body);
+    http_answer_pieces(r->http, code, type_of_objects(r), headers, body);
 }
 
 void gateway_send_made(gateway_request_t *r, int code, err_t err, pieces_t *body, bool is_gzip) {

@@ -26,7 +26,8 @@ void gateway_ask(actor_t *me, gateway_request_t *r, const ProtobufCMessage *mess
 
 void gateway_open(actor_t *me, gateway_request_t *r, const ProtobufCMessage *message) {
     r->is_stream = true;
-    r->ask = actor_open(me, API_SERVER, message, STREAM_WINDOW, r->id);
+    bool is_watch = message->descriptor == &api__watch__descriptor;
+    r->ask = actor_open(me, API_SERVER, message, is_watch ? WATCH_WINDOW : STREAM_WINDOW, r->id);
 }
 
 void gateway_hold_if_full(actor_t *me, gateway_request_t *r) {
@@ -85,6 +86,7 @@ static void on_message(actor_t *me, uint64_t tag, const ProtobufCMessage *body) 
         on_reply(me, r, tag, body);
     else if (r->handler->on_ready)
         r->handler->on_ready(r);
+    gateway_limit_output(me);
 }
 
 // ---- time ---------------------------------------------------------------------------------------
@@ -126,11 +128,13 @@ static void on_request(void *arg, http_exchange_t *x) {
     x->owner = r;
     imap_put(&g->requests, r->id, r);
     actor_count(me, "gateway_requests_total", 1);
+    if (g->auditor.policy) gateway_open_audit(me, r);
     gateway_continue(me, r);
 }
 
 static void on_drained(void *arg, http_exchange_t *x) {
     gateway_request_t *r = x->owner;
+    if (r->handler->on_drained) r->handler->on_drained(arg, r);
     if (!r->is_held || !r->ask) return;
     r->is_held = false;
     actor_stream_hold(arg, r->ask, false);
@@ -145,24 +149,52 @@ static void on_upgraded(void *arg, http_exchange_t *x, int fd, bytes_t extra) {
     r->handler->on_upgraded(arg, r, extra);
 }
 
+static void on_body(void *arg, http_exchange_t *x) { gateway_on_body(arg, x->owner); }
+
+// A client that does not read must keep no seat.
+static void on_answer(void *arg, http_exchange_t *x, bool is_whole) {
+    gateway_request_t *r = x->owner;
+    gateway_leave_seat(arg, r);
+    gateway_discharge(arg, r, false);
+    if (r->audit && is_whole) gateway_close_audit(arg, r);
+    if (r->audit && !is_whole && r->verb && r->handler != &list_handler)
+        audit_write(arg, r->audit, AUDIT_STARTED, x->code);
+    if (r->upload) gateway_end_upload(arg, r, is_whole);
+}
+
+static void end_handler(actor_t *me, gateway_request_t *r) {
+    if (r->ask && r->is_stream) actor_cancel(me, r->ask);
+    if (r->ask && !r->is_stream) actor_forget(me, r->ask);
+    for (unsigned timer = 0; r->timers >> timer; timer++)
+        actor_timer_cancel(me, timer_tag(r, timer));
+    if (r->handler->done) r->handler->done(me, r);
+    r->ask = r->timers = 0;
+}
+
+void gateway_abort(actor_t *me, gateway_request_t *r) {
+    static const gateway_handler_t ended = {0};
+    end_handler(me, r);
+    gateway_set_handler(r, &ended);
+    http_abort(r->http);
+    actor_count(me, "gateway_unread_answers_total", 1);
+}
+
 static void on_gone(void *arg, http_exchange_t *x) {
     actor_t *me = arg;
     gateway_state_t *g = actor_state(me);
     gateway_request_t *r = x->owner;
     gateway_leave_seat(me, r);
+    gateway_discharge(me, r, true);
     imap_remove(&g->requests, r->id);
-    audit_event(me, &r->arena, &r->audit, AUDIT_COMPLETE, x->code);
-    audit_done(&r->audit);
-    if (r->ask && r->is_stream) actor_cancel(me, r->ask);
-    if (r->ask && !r->is_stream) actor_forget(me, r->ask);
-    for (unsigned timer = 0; r->timers >> timer; timer++)
-        actor_timer_cancel(me, timer_tag(r, timer));
     if (imap_get(&g->upgraded, (uint64_t)r->fd) == r) imap_remove(&g->upgraded, (uint64_t)r->fd);
-    if (r->handler->done) r->handler->done(me, r);
+    end_handler(me, r);
+    if (r->audit) gateway_close_audit(me, r);
+    if (r->upload) gateway_end_upload(me, r, true);
     free(r->state);
     scheme_unref(&r->form.scheme);
     arena_done(&r->arena);
     free(r);
 }
 
-const http_handler_t gateway_http_handler = {on_request, on_drained, on_upgraded, on_gone};
+const http_handler_t gateway_http_handler = {on_request, on_drained, on_upgraded,
+                                             on_gone,    on_body,    on_answer};

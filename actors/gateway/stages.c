@@ -48,23 +48,14 @@ static bool check_headers(actor_t *me, gateway_request_t *r) {
     if (!has_own_types &&
         !media_negotiate(http_request_header(r->http, "Accept"), shapes, &r->form.media))
         r->refusal = refuse_accept(r, is_discovery);
-    else if (r->http->is_body_too_large)
-        r->refusal = status_new(&r->arena, 413, "RequestEntityTooLarge",
-                                arena_printf(&r->arena, "Request entity too large: limit is %d",
-                                             HTTP_BODY_MAX_BYTES));
     return true;
 }
 
-static bool begin_audit(actor_t *me, gateway_request_t *r) {
-    const gateway_state_t *g = actor_state(me);
-    const audit_ask_t ask = {.http = r->http,
-                             .route = &r->route,
-                             .user = r->user,
-                             .who = &r->sender,
-                             .verb = r->verb ? r->verb
-                                             : gateway_verb_of_path(&r->arena, r->http->method)};
-    audit_begin(me, &g->auditor, &r->arena, &ask, &r->audit);
-    audit_event(me, &r->arena, &r->audit, AUDIT_RECEIVED, 0);
+static bool check_size(actor_t *me, gateway_request_t *r) {
+    if (r->http->is_body_too_large && !r->refusal)
+        r->refusal = status_new(&r->arena, 413, "RequestEntityTooLarge",
+                                arena_printf(&r->arena, "Request entity too large: limit is %d",
+                                             HTTP_BODY_MAX_BYTES));
     return true;
 }
 
@@ -107,7 +98,7 @@ static bool read_body(actor_t *me, gateway_request_t *r) {
                               .query = gateway_query,
                               .query_all = query_all,
                               .arg = r->http};
-    r->refusal = translate_within_budget(&r->arena, &r->route, &call, &r->translated);
+    r->refusal = translate_within_budget(gateway_body_arena(r), &r->route, &call, &r->translated);
     if (r->refusal) return true;
     const kind_t *k = r->translated.kind;
     bool is_review = k->strategy & STRATEGY_ANSWERED;
@@ -130,13 +121,18 @@ static gateway_stage_fn *const stages[] = {
     check_headers, // before authentication: a 401 has the media type that the client accepts
     gateway_check_oidc,
     gateway_authenticate,
-    begin_audit,
+    gateway_admit,
     gateway_take_seat, // before any message to the API server, which the seats protect
+    gateway_begin_audit,
     gateway_await_kinds,
     gateway_await_extensions,
     gateway_aggregate,
     find_resource,
     gateway_authorize_body, // a user without rights must not make the gateway parse a body
+    gateway_authorize_upload,
+    gateway_receive_body, // leaves the seat while the client sends
+    gateway_take_seat,
+    check_size,
     read_body,
     gateway_authorize,
     send_refusal,

@@ -22,6 +22,9 @@
     ROW(authorize_module)    \
     ROW(oidc_module)         \
     ROW(fairness_module)     \
+    ROW(memory_module)       \
+    ROW(uploads_module)      \
+    ROW(audit_module)        \
     ROW(kinds_module)        \
     ROW(schemas_module)      \
     ROW(certificates_module) \

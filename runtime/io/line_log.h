@@ -4,7 +4,7 @@
 #include "runtime/base/text.h"
 #include "runtime/base/why.h"
 
-enum { LINE_LOG_WAITING_MAX_BYTES = 64 << 20 }; // past it lines are dropped
+enum { LINE_LOG_WAITING_MAX_BYTES = 16 << 20 }; // past it lines are dropped
 
 typedef struct {
     const char *path;

@@ -28,7 +28,7 @@ static void add_step(gzip_part_t *part, bytes_t plain) {
     struct isal_zstream stream;
     isal_deflate_stateless_init(&stream);
     stream.hist_bits = 0; // the default window; ISA-L 2.30 leaves this unset
-    stream.level = 1; // most of an answer is repeated names
+    stream.level = 1;     // most of an answer is repeated names
     stream.flush = FULL_FLUSH;
     stream.next_in = (uint8_t *)plain.at;
     stream.avail_in = (uint32_t)plain.len;
@@ -94,17 +94,29 @@ static void add_number(text_t *out, uint32_t number) {
     for (int shift = 0; shift < 32; shift += 8) text_addc(out, (char)(number >> shift));
 }
 
-void gzip_pack(const pieces_t *begin, const gzip_part_t *middle, bytes_t end, text_t *out) {
+void gzip_begin(gzip_part_t *file) {
     static const uint8_t header[] = {0x1f, 0x8b, Z_DEFLATED, 0, 0, 0, 0, 0, 0, 0xff};
+    text_addn(&file->blocks, header, sizeof header);
+}
+
+void gzip_add(gzip_part_t *file, const pieces_t *plain, const gzip_part_t *packed) {
+    add_pieces(file, plain);
+    add_blocks(file, text_str(&packed->blocks), packed->blocks.len,
+               (kept_head_t){packed->plain_len, packed->crc});
+}
+
+void gzip_end(gzip_part_t *file, bytes_t end) {
     static const uint8_t last_block[] = {3, 0}; // an empty one
-    gzip_part_t all = {.blocks = *out};
-    text_addn(&all.blocks, header, sizeof header);
-    add_pieces(&all, begin);
-    add_blocks(&all, text_str(&middle->blocks), middle->blocks.len,
-               (kept_head_t){middle->plain_len, middle->crc});
-    add_plain(&all, end);
-    *out = all.blocks;
-    text_addn(out, last_block, sizeof last_block);
-    add_number(out, all.crc);
-    add_number(out, (uint32_t)all.plain_len);
+    add_plain(file, end);
+    text_addn(&file->blocks, last_block, sizeof last_block);
+    add_number(&file->blocks, file->crc);
+    add_number(&file->blocks, (uint32_t)file->plain_len);
+}
+
+void gzip_pack(const pieces_t *begin, const gzip_part_t *middle, bytes_t end, text_t *out) {
+    gzip_part_t file = {.blocks = *out};
+    gzip_begin(&file);
+    gzip_add(&file, begin, middle);
+    gzip_end(&file, end);
+    *out = file.blocks;
 }

@@ -18,3 +18,8 @@ void gzip_add_kept(gzip_part_t *part, const blob_t *kept);
 
 // These three in a row, as a whole file. `middle` and `end` may be empty.
 void gzip_pack(const pieces_t *begin, const gzip_part_t *middle, bytes_t end, text_t *out);
+
+// The same in steps. `file` is zeroed at first; the caller may empty file->blocks between steps.
+void gzip_begin(gzip_part_t *file);
+void gzip_add(gzip_part_t *file, const pieces_t *plain, const gzip_part_t *packed); // in this order
+void gzip_end(gzip_part_t *file, bytes_t end);

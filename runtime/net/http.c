@@ -2,6 +2,11 @@
 #include <arpa/inet.h>
 #include <strings.h>
 
+enum {
+    PROGRESS_BYTES = 256 * 1024,
+    SHARED_COUNTED_BYTES = 8 << 20, // larger shared pieces are documents that are kept anyway
+};
+
 struct http_server {
     http_owner_t owner;
     tls_t *tls;
@@ -10,14 +15,6 @@ struct http_server {
 };
 
 // ---- requests -----------------------------------------------------------------------------------
-void exchange_add_body(exchange_t *x, bytes_t bytes) {
-    if (x->body.len + bytes.len > HTTP_BODY_MAX_BYTES) x->face.is_body_too_large = true;
-    if (x->face.is_body_too_large)
-        text_done(&x->body);
-    else
-        text_addn(&x->body, bytes.at, bytes.len);
-}
-
 static void copy_subject(exchange_t *x, tls_subject_t subject) {
     size_t count = 0;
     while (subject.organizations[count]) count++;
@@ -28,23 +25,118 @@ static void copy_subject(exchange_t *x, tls_subject_t subject) {
     x->face.common_name = arena_strdup(&x->arena, subject.common_name);
 }
 
-void exchange_deliver(exchange_t *x, tls_link_t *link) {
+static void deliver(exchange_t *x, tls_link_t *link) {
     x->state = EXCHANGE_WAITING;
     x->is_delivered = true;
-    x->face.body = (bytes_t){(const uint8_t *)text_str(&x->body), x->body.len};
     x->peer = *tls_peer(link);
     copy_subject(x, tls_subject(link, x->owner->now_ms));
     x->owner->handler.on_request(x->owner->arg, &x->face);
+}
+
+static void close_body(exchange_t *x) {
+    x->body_state = BODY_OVER;
+    x->face.pending_bytes = 0;
+    x->face.body = (bytes_t){(const uint8_t *)text_str(&x->body), x->body.len};
+}
+
+static void drop_body(exchange_t *x) {
+    text_done(&x->body);
+    close_body(x);
+}
+
+void exchange_end_headers(exchange_t *x) {
+    // Both libraries have checked the number. With chunks libmicrohttpd ignores it.
+    const char *length = http_request_header(&x->face, "Content-Length");
+    if (length && !http_request_header(&x->face, "Transfer-Encoding"))
+        x->declared_bytes = strtoull(length, NULL, 10);
+}
+
+void exchange_add_body(exchange_t *x, bytes_t bytes) {
+    if (x->body_state == BODY_OVER) return;
+    if (x->body.len + bytes.len <= HTTP_BODY_MAX_BYTES) {
+        text_addn(&x->body, bytes.at, bytes.len);
+        return;
+    }
+    bool is_wanted = x->body_state == BODY_WANTED;
+    x->face.is_body_too_large = true;
+    drop_body(x);
+    if (is_wanted) x->owner->handler.on_body(x->owner->arg, &x->face);
+}
+
+bool exchange_is_large(const exchange_t *x) {
+    return x->state == EXCHANGE_READING &&
+           (x->declared_bytes > HTTP_SMALL_BODY_BYTES || x->body.len > HTTP_SMALL_BODY_BYTES);
+}
+
+void exchange_deliver_early(exchange_t *x, tls_link_t *link) {
+    x->body_state = BODY_PAUSED;
+    x->face.pending_bytes = x->declared_bytes ? x->declared_bytes : HTTP_BODY_MAX_BYTES;
+    x->face.is_body_too_large = x->declared_bytes > HTTP_BODY_MAX_BYTES;
+    if (x->face.is_body_too_large) drop_body(x);
+    deliver(x, link);
+}
+
+void exchange_end_body(exchange_t *x, tls_link_t *link) {
+    exchange_body_t before = x->body_state;
+    if (before == BODY_OVER) return;
+    if (before == BODY_PAUSED) { // the owner sees the body only after http_read_body
+        x->body_state = BODY_OVER;
+        return;
+    }
+    close_body(x);
+    if (before == BODY_WANTED)
+        x->owner->handler.on_body(x->owner->arg, &x->face);
+    else
+        deliver(x, link);
+}
+
+bool http_read_body(http_exchange_t *face) {
+    exchange_t *x = (exchange_t *)face;
+    if (x->body_state == BODY_OVER) {
+        close_body(x);
+        return true;
+    }
+    assert(x->body_state == BODY_PAUSED);
+    x->body_state = BODY_WANTED;
+    if (x->declared_bytes > x->body.len) text_reserve(&x->body, x->declared_bytes - x->body.len);
+    x->protocol->read_body(x);
+    return false;
+}
+
+bool http_set_user(http_exchange_t *face, const char *user, shares_rank_t rank) {
+    const exchange_t *x = (exchange_t *)face;
+    tls_link_t *link = x->protocol->link(x);
+    return !link || tls_set_user(link, user, rank);
+}
+
+// A buffer counts whole until its last byte is sent.
+static void count_queued(exchange_t *x) {
+    size_t shared = x->whole.shared_bytes;
+    if (shared > SHARED_COUNTED_BYTES) shared = SHARED_COUNTED_BYTES;
+    size_t whole = x->is_lent || !x->left ? 0 : x->whole.own.len + shared;
+    size_t bytes = whole + x->queue.bytes.len + x->blobs_left + x->blob_taken;
+    if (!x->queued_bytes) x->progress_ms = x->owner->now_ms;
+    x->owner->queued_bytes = x->owner->queued_bytes - x->queued_bytes + bytes;
+    x->queued_bytes = bytes;
+}
+
+static void drop_queued(exchange_t *x) {
+    byte_queue_done(&x->queue);
+    for (size_t i = x->blob; i < x->blobs.len; i++) blob_unref(&x->blobs.at[i]);
+    vec_done(&x->blobs);
+    x->blob = x->blob_taken = x->blobs_left = x->left = 0;
+    pieces_done(&x->whole);
+    count_queued(x);
 }
 
 void exchange_done(exchange_t *x) {
     if (x->is_delivered) x->owner->handler.on_gone(x->owner->arg, &x->face);
     vec_done(&x->headers);
     vec_done(&x->query);
+    vec_done(&x->added);
     text_done(&x->body);
-    pieces_done(&x->whole);
+    drop_queued(x);
     free(x->parts);
-    byte_queue_done(&x->queue);
     arena_done(&x->arena);
 }
 
@@ -100,20 +192,37 @@ void http_each_header(const http_exchange_t *x, http_pair_fn *fn, void *arg) {
 }
 
 // ---- answers ------------------------------------------------------------------------------------
+static bool has_header(const http_header_t *headers, const char *name) {
+    for (; headers && headers->name; headers++)
+        if (strcasecmp(headers->name, name) == 0) return true;
+    return false;
+}
+
+void http_add_header(http_exchange_t *face, const char *name, const char *value) {
+    exchange_t *x = (exchange_t *)face;
+    vec_push(&x->added,
+             ((http_header_t){arena_strdup(&x->arena, name), arena_strdup(&x->arena, value)}));
+}
+
 static void answer(exchange_t *x, exchange_state_t state, int code, const char *content_type,
                    const http_header_t *headers) {
     assert(x->state == EXCHANGE_WAITING);
     size_t len = 0;
-    bool has_cache_control = false;
-    for (; headers && headers[len].name; len++)
-        has_cache_control |= strcasecmp(headers[len].name, "Cache-Control") == 0;
-    http_header_t *all = ARENA_ARRAY(&x->arena, http_header_t, len + 3);
+    while (headers && headers[len].name) len++;
+    bool has_cache_control = has_header(headers, "Cache-Control");
+    http_header_t *all = ARENA_ARRAY(&x->arena, http_header_t, len + x->added.len + 3);
     if (len) memcpy(all, headers, len * sizeof *all);
+    for (size_t i = 0; i < x->added.len; i++)
+        if (!has_header(headers, x->added.at[i].name)) all[len++] = x->added.at[i];
     if (content_type) all[len++] = (http_header_t){"Content-Type", content_type};
     if (!has_cache_control) all[len] = (http_header_t){"Cache-Control", "no-cache, private"};
     x->state = state;
     x->face.code = code;
     x->protocol->answer(x, all);
+    count_queued(x);
+    if (x->is_delivered && x->owner->handler.on_answer)
+        x->owner->handler.on_answer(x->owner->arg, &x->face, state == EXCHANGE_ANSWERED);
+    drop_body(x);
 }
 
 void http_answer_pieces(http_exchange_t *face, int code, const char *content_type,
@@ -147,12 +256,36 @@ void http_write(http_exchange_t *face, bytes_t bytes) {
     exchange_t *x = (exchange_t *)face;
     if (x->state != EXCHANGE_STREAMING || !bytes.len) return;
     byte_queue_add(&x->queue, bytes);
+    count_queued(x);
     x->protocol->wake(x);
 }
 
-size_t http_queued(const http_exchange_t *x) {
-    return byte_queue_len(&((const exchange_t *)x)->queue);
+static void queue_blob(exchange_t *x, blob_t *blob) {
+    vec_push(&x->blobs, blob);
+    x->blobs_left += blob->len;
 }
+
+void http_write_pieces(http_exchange_t *face, pieces_t *pieces) {
+    exchange_t *x = (exchange_t *)face;
+    if (x->state == EXCHANGE_STREAMING) {
+        vec_remove_first(&x->blobs, x->blob);
+        x->blob = 0;
+        for (size_t i = 0, own = 0; i <= pieces->shared.len; i++) {
+            const piece_t *piece = i < pieces->shared.len ? &pieces->shared.at[i] : NULL;
+            size_t own_end = piece ? piece->own_end : pieces->own.len;
+            if (own_end > own) queue_blob(x, blob_from(pieces->own.at + own, own_end - own));
+            if (piece && piece->blob->len) queue_blob(x, blob_ref(piece->blob));
+            own = own_end;
+        }
+        count_queued(x);
+        x->protocol->wake(x);
+    }
+    pieces_done(pieces);
+}
+
+size_t http_queued(const http_exchange_t *x) { return ((const exchange_t *)x)->queued_bytes; }
+
+int64_t http_progress_ms(const http_exchange_t *x) { return ((const exchange_t *)x)->progress_ms; }
 
 void http_end(http_exchange_t *face) {
     exchange_t *x = (exchange_t *)face;
@@ -169,20 +302,15 @@ void http_break(http_exchange_t *face) {
 
 void http_abort(http_exchange_t *face) {
     exchange_t *x = (exchange_t *)face;
-    byte_queue_done(&x->queue);
+    assert(!x->is_lent);
+    drop_queued(x);
     x->is_broken = true;
-    if (x->state == EXCHANGE_ANSWERED) {
-        assert(pieces_len(&x->whole) > HTTP_BLOCK_BYTES); // libmicrohttpd borrows a smaller one
-        pieces_done(&x->whole);
-        x->left = 0;
-    }
-    http_end(face);
+    if (x->state == EXCHANGE_STREAMING) x->state = EXCHANGE_ENDED;
+    x->protocol->abort(x);
 }
 
-size_t http_unsent(const http_exchange_t *x) { return ((const exchange_t *)x)->left; }
-
 size_t exchange_pending(const exchange_t *x) {
-    return x->state == EXCHANGE_ANSWERED ? x->left : byte_queue_len(&x->queue);
+    return x->state == EXCHANGE_ANSWERED ? x->left : byte_queue_len(&x->queue) + x->blobs_left;
 }
 
 static void take_parts(exchange_t *x, char *to, size_t len) {
@@ -195,16 +323,38 @@ static void take_parts(exchange_t *x, char *to, size_t len) {
         x->part += !part->iov_len;
         len -= size;
     }
+    if (!x->left) pieces_done(&x->whole);
+}
+
+static void take_blobs(exchange_t *x, char *to, size_t len) {
+    x->blobs_left -= len;
+    while (len) {
+        blob_t **blob = &x->blobs.at[x->blob];
+        size_t left = (*blob)->len - x->blob_taken, size = left < len ? left : len;
+        to = mempcpy(to, (*blob)->at + x->blob_taken, size);
+        len -= size;
+        x->blob_taken += size;
+        if (size < left) continue;
+        blob_unref(blob);
+        x->blob++;
+        x->blob_taken = 0;
+    }
 }
 
 void exchange_take(exchange_t *x, char *to, size_t len) {
-    if (x->state == EXCHANGE_ANSWERED) {
+    if (x->state == EXCHANGE_ANSWERED)
         take_parts(x, to, len);
-        return;
+    else if (x->blobs_left)
+        take_blobs(x, to, len);
+    else
+        byte_queue_take(&x->queue, to, len);
+    count_queued(x);
+    x->taken_bytes += len;
+    if (x->taken_bytes >= PROGRESS_BYTES) {
+        x->taken_bytes = 0;
+        x->progress_ms = x->owner->now_ms;
     }
-    byte_queue_take(&x->queue, to, len);
-    if (x->state == EXCHANGE_STREAMING && !byte_queue_len(&x->queue))
-        x->owner->handler.on_drained(x->owner->arg, &x->face);
+    if (!x->queued_bytes && x->is_delivered) x->owner->handler.on_drained(x->owner->arg, &x->face);
 }
 
 // ---- the server ---------------------------------------------------------------------------------
@@ -244,6 +394,10 @@ void http_destroy(http_server_t **server) {
 err_t http_renew(http_server_t *s, const tls_options_t *options, why_t *why) {
     return tls_renew(s->tls, options, why);
 }
+
+size_t http_total_queued(const http_server_t *s) { return s->owner.queued_bytes; }
+
+size_t http_user_connections(const http_server_t *s) { return tls_user_connections(s->tls); }
 
 uint16_t http_port(const http_server_t *s) { return tls_port(s->tls); }
 

@@ -38,16 +38,17 @@ struct http1_exchange {
     struct MHD_Connection *mhd;
     struct MHD_Response *response;              // until it is given to libmicrohttpd
     struct MHD_UpgradeResponseHandle *upgraded; // NULL: not, or given back
-    bool is_suspended;
-    size_t index; // in server->exchanges
+    bool is_suspended, is_complete;             // is_complete: all of the request was read
+    size_t index;                               // in server->exchanges
 };
 
 struct http1 {
-    const http_owner_t *owner;
+    http_owner_t *owner;
     struct MHD_Daemon *daemon;
     int epoll; // our ends of the pairs, and libmicrohttpd's epoll descriptor
     VEC(http1_connection_t *) connections;
     VEC(http1_exchange_t *) exchanges;
+    bool is_idle;    // libmicrohttpd has no connection and nothing to do
     imap_t by_given; // libmicrohttpd's descriptor + 1 -> http1_connection_t *
 };
 
@@ -58,6 +59,7 @@ static void resume(http1_exchange_t *x) {
 }
 
 static void suspend(http1_exchange_t *x) {
+    if (x->is_suspended) return;
     x->is_suspended = true;
     MHD_suspend_connection(x->mhd);
 }
@@ -109,6 +111,7 @@ static struct MHD_Response *response_new(http1_exchange_t *x) {
     // libmicrohttpd takes vectors as well, but keeps them in the connection's small memory.
     if (whole->shared.len || x->base.left > HTTP_BLOCK_BYTES)
         return MHD_create_response_from_callback(x->base.left, HTTP_BLOCK_BYTES, on_read, x, NULL);
+    x->base.is_lent = true;
     return MHD_create_response_from_buffer(whole->own.len, whole->own.at, MHD_RESPMEM_PERSISTENT);
 }
 
@@ -122,10 +125,22 @@ static void http1_answer(exchange_t *base, const http_header_t *headers) {
 
 static void http1_wake(exchange_t *base) { resume((http1_exchange_t *)base); }
 
+static void http1_read_body(exchange_t *base) {
+    http1_exchange_t *x = (http1_exchange_t *)base;
+    if (x->connection) x->connection->reading_since_ms = base->owner->now_ms;
+    resume(x);
+}
+
+static tls_link_t *http1_link(const exchange_t *base) {
+    const http1_connection_t *c = ((const http1_exchange_t *)base)->connection;
+    return c ? c->link : NULL;
+}
+
 // ---- requests -----------------------------------------------------------------------------------
 // The request's first line is there. Returns the state for the calls below.
 static void *on_target(void *arg, const char *target, struct MHD_Connection *mhd) {
-    static const http_protocol_t protocol = {http1_answer, http1_wake};
+    static const http_protocol_t protocol = {http1_answer, http1_wake, http1_wake, http1_read_body,
+                                             http1_link};
     http1_t *server = arg;
     int fd = MHD_get_connection_info(mhd, MHD_CONNECTION_INFO_CONNECTION_FD)->connect_fd;
     http1_exchange_t *x = NEW(http1_exchange_t);
@@ -135,6 +150,7 @@ static void *on_target(void *arg, const char *target, struct MHD_Connection *mhd
                             .mhd = mhd,
                             .index = server->exchanges.len};
     x->base.face.path = http_target_parse(&x->base.arena, or_empty(target), &x->base.query);
+    x->base.face.header_bytes = strlen(or_empty(target));
     vec_push(&server->exchanges, x);
     if (!x->connection) return x;
     abandon_exchange(x->connection);
@@ -145,12 +161,14 @@ static void *on_target(void *arg, const char *target, struct MHD_Connection *mhd
 static enum MHD_Result add_header(void *arg, enum MHD_ValueKind kind, const char *name,
                                   const char *value) {
     exchange_t *x = arg;
+    x->face.header_bytes += strlen(name) + strlen(or_empty(value)) + HTTP_FIELD_OVERHEAD_BYTES;
     vec_push(&x->headers, ((http_header_t){arena_strdup(&x->arena, name),
                                            arena_strdup(&x->arena, or_empty(value))}));
     return MHD_YES;
 }
 
 // Called for the headers, for each part of the body, at the end, and after each suspension.
+// An answer waits for the end of a body that is dropped: most clients do not read while they send.
 static enum MHD_Result on_access(void *arg, struct MHD_Connection *mhd, const char *url,
                                  const char *method, const char *version, const char *upload,
                                  size_t *upload_len, void **state) {
@@ -160,16 +178,21 @@ static enum MHD_Result on_access(void *arg, struct MHD_Connection *mhd, const ch
     if (!base->face.method) {
         base->face.method = arena_strdup(&base->arena, method);
         MHD_get_connection_values(mhd, MHD_HEADER_KIND, add_header, base);
+        exchange_end_headers(base);
+        if (exchange_is_large(base)) exchange_deliver_early(base, x->connection->link);
         return MHD_YES;
     }
     if (*upload_len) {
         exchange_add_body(base, (bytes_t){(const uint8_t *)upload, *upload_len});
         *upload_len = 0;
+        if (exchange_is_large(base)) exchange_deliver_early(base, x->connection->link);
+        if (base->body_state == BODY_PAUSED) suspend(x);
         return MHD_YES;
     }
-    if (base->state == EXCHANGE_READING) {
+    if (!x->is_complete) {
+        x->is_complete = true;
         x->connection->is_reading = false;
-        exchange_deliver(base, x->connection->link);
+        exchange_end_body(base, x->connection->link);
     }
     if (!x->response) {
         suspend(x);
@@ -234,11 +257,12 @@ static void http1_take(void *state, bytes_t bytes) {
 static tls_output_t http1_give(void *state, text_t *out) {
     http1_connection_t *c = state;
     if (!c->has_output) return TLS_OUTPUT_ALL;
-    text_reserve(out, TLS_BATCH_BYTES);
-    ssize_t got = recv(c->fd, out->at + out->len, TLS_BATCH_BYTES, 0);
+    size_t batch = tls_batch_bytes(c->link);
+    text_reserve(out, batch);
+    ssize_t got = recv(c->fd, out->at + out->len, batch, 0);
     if (got > 0) out->len += (size_t)got;
     if (got > 0 || (got < 0 && errno == EAGAIN)) {
-        c->has_output = got == TLS_BATCH_BYTES || c->is_closed;
+        c->has_output = got == (ssize_t)batch || c->is_closed;
         return c->has_output ? TLS_OUTPUT_MORE : TLS_OUTPUT_ALL;
     }
     if (c->is_late && c->is_reading)
@@ -269,6 +293,7 @@ void http1_accept(http1_t *server, tls_link_t *link) {
                                           http1_on_closed};
     const struct sockaddr_in *peer = tls_peer(link);
     int ends[2];
+    server->is_idle = false;
     if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0, ends)) return;
     if (MHD_add_connection(server->daemon, ends[1], (const struct sockaddr *)peer, sizeof *peer) !=
         MHD_YES) {
@@ -289,6 +314,7 @@ void http1_accept(http1_t *server, tls_link_t *link) {
 
 // ---- the server ---------------------------------------------------------------------------------
 void http1_run(http1_t *server) {
+    if (server->is_idle) return; // saves two system calls for each request with HTTP/2
     MHD_run(server->daemon);
     struct epoll_event events[EVENTS_MAX];
     int count = epoll_wait(server->epoll, events, EVENTS_MAX, 0);
@@ -300,6 +326,8 @@ void http1_run(http1_t *server) {
         send_to_server(c, (bytes_t){0});
         tls_wake(c->link);
     }
+    server->is_idle = !count && !server->connections.len && !server->exchanges.len &&
+                      http1_timeout_ms(server) < 0;
 }
 
 void http1_reap(http1_t *server, int64_t now_ms) {
@@ -314,7 +342,7 @@ void http1_reap(http1_t *server, int64_t now_ms) {
     }
 }
 
-http1_t *http1_new(const http_owner_t *owner) {
+http1_t *http1_new(http_owner_t *owner) {
     http1_t *server = NEW(http1_t);
     server->owner = owner;
     server->epoll = epoll_create1(EPOLL_CLOEXEC);

@@ -10,10 +10,17 @@
 #include <time.h>
 
 enum {
-    WINDOW_BYTES = 1 << 20,    // of a stream and of the connection, for bodies of requests
-    FRAMES_QUEUED_MAX = 1000,  // above it a client must read before it may send more
-    FIELD_OVERHEAD_BYTES = 32, // as RFC 9113 counts the size of headers
+    WINDOW_BYTES = 1 << 20, // of the connection, for bodies of requests
+    // A stream keeps the protocol's first window until the owner wants its body.
+    STREAM_WINDOW_BYTES = NGHTTP2_INITIAL_WINDOW_SIZE,
+    // While all connections hold more than HELD_MAX_BYTES, each has one of the two small limits.
+    HELD_MAX_BYTES = 16 << 20,
+    HELD_BY_USER_BYTES = 128 * 1024,
+    HELD_BY_ANONYMOUS_BYTES = 8 * 1024,
+    FRAMES_QUEUED_MAX = 1000, // above it a client must read before it may send more
+    ANSWERED_BYTES = 4096,    // of a stream whose answer is not sent, without headers and body
     FRAME_HEADER_BYTES = 9,
+    LINGER_MS = 1000,
 };
 
 typedef struct http2_connection http2_connection_t;
@@ -22,10 +29,11 @@ typedef struct {
     exchange_t base;
     http2_connection_t *connection;
     int32_t id;
-    size_t index;                    // in connection->streams
-    size_t header_bytes, held_bytes; // held: its part of connection->held_bytes
+    size_t index;      // in connection->streams
+    size_t held_bytes; // its part of connection->held_bytes
     text_t cookies;
     bool is_deferred; // libnghttp2 waits for more of the answer
+    bool lingers;     // the answer is sent, and the request is not complete
     bool has_moved;   // the client has taken bytes since the last http2_reap
     int64_t since_ms; // the request began, or the client was last seen to take bytes
 } http2_stream_t;
@@ -36,20 +44,34 @@ struct http2_connection {
     nghttp2_session *session;
     size_t index; // in server->connections
     VEC(http2_stream_t *) streams;
-    size_t held_bytes; // of requests that are not complete
+    size_t held_bytes; // of requests that are not complete, or whose answer is not sent
     int64_t used_ms;   // when it last had a stream
     bool has_ended;    // the client sends no more, or has broken the protocol
     text_t *out;       // while libnghttp2 writes
 };
 
 struct http2 {
-    const http_owner_t *owner;
+    http_owner_t *owner;
+    size_t held_bytes; // of all connections
     nghttp2_session_callbacks *callbacks;
     nghttp2_option *options;
     VEC(http2_connection_t *) connections;
     time_t date_s;
     char date[32]; // that second as a header
 };
+
+// ---- memory -------------------------------------------------------------------------------------
+static void set_held(http2_stream_t *s, size_t bytes) {
+    http2_connection_t *c = s->connection;
+    c->held_bytes = c->held_bytes - s->held_bytes + bytes;
+    c->server->held_bytes = c->server->held_bytes - s->held_bytes + bytes;
+    s->held_bytes = bytes;
+}
+
+static bool holds_too_much(const http2_connection_t *c) {
+    if (c->server->held_bytes <= HELD_MAX_BYTES) return c->held_bytes > HTTP_UNFINISHED_MAX_BYTES;
+    return c->held_bytes > (tls_has_user(c->link) ? HELD_BY_USER_BYTES : HELD_BY_ANONYMOUS_BYTES);
+}
 
 // ---- answers ------------------------------------------------------------------------------------
 // Says how much the next frame has; on_send_data writes it.
@@ -71,12 +93,13 @@ static int on_send_data(nghttp2_session *session, nghttp2_frame *frame, const ui
                         size_t len, nghttp2_data_source *source, void *arg) {
     http2_stream_t *s = source->ptr;
     text_t *out = s->connection->out;
+    if (len > exchange_pending(&s->base)) return NGHTTP2_ERR_TEMPORAL_CALLBACK_FAILURE; // aborted
     text_addn(out, header, FRAME_HEADER_BYTES);
     text_reserve(out, len);
     exchange_take(&s->base, out->at + out->len, len);
     out->len += len;
     s->has_moved = true;
-    return out->len < TLS_BATCH_BYTES ? 0 : NGHTTP2_ERR_PAUSE;
+    return out->len < tls_batch_bytes(s->connection->link) ? 0 : NGHTTP2_ERR_PAUSE;
 }
 
 static const char *date_now(http2_t *server) {
@@ -128,6 +151,7 @@ static void http2_answer(exchange_t *x, const http_header_t *headers) {
         fields_of(s, headers, x->state == EXCHANGE_ANSWERED && !is_empty_by_code, &len);
     const nghttp2_data_provider body = {.source.ptr = s, .read_callback = on_read_data};
     s->has_moved = true;
+    set_held(s, x->state == EXCHANGE_ANSWERED ? ANSWERED_BYTES + x->face.header_bytes : 0);
     if (nghttp2_submit_response(s->connection->session, s->id, fields, len,
                                 has_body ? &body : NULL))
         reset(s, NGHTTP2_INTERNAL_ERROR);
@@ -141,13 +165,30 @@ static void http2_wake(exchange_t *x) {
     tls_wake(s->connection->link);
 }
 
-// An answer that is complete before its request tells the client to send no more.
+static void http2_abort(exchange_t *x) { reset((http2_stream_t *)x, NGHTTP2_INTERNAL_ERROR); }
+
+// The window lets the client exceed the limit of a body, so that it gets 413.
+static void open_window(const http2_stream_t *s) {
+    nghttp2_session_set_local_window_size(s->connection->session, NGHTTP2_FLAG_NONE, s->id,
+                                          HTTP_BODY_MAX_BYTES + WINDOW_BYTES);
+    tls_wake(s->connection->link);
+}
+
+// An answer that is complete before its request ends with a reset. curl 7.88 drops an answer that
+// the reset follows at once, so the owner's answers linger, and the rest of the body is dropped.
 static int on_frame_sent(nghttp2_session *session, const nghttp2_frame *frame, void *arg) {
     bool is_answer = frame->hd.type == NGHTTP2_DATA || frame->hd.type == NGHTTP2_HEADERS;
-    if (is_answer && (frame->hd.flags & NGHTTP2_FLAG_END_STREAM) &&
-        nghttp2_session_get_stream_remote_close(session, frame->hd.stream_id) == 0)
-        nghttp2_submit_rst_stream(session, NGHTTP2_FLAG_NONE, frame->hd.stream_id,
-                                  NGHTTP2_NO_ERROR);
+    if (!is_answer || !(frame->hd.flags & NGHTTP2_FLAG_END_STREAM) ||
+        nghttp2_session_get_stream_remote_close(session, frame->hd.stream_id) != 0)
+        return 0;
+    http2_stream_t *s = nghttp2_session_get_stream_user_data(session, frame->hd.stream_id);
+    if (!s) return 0;
+    s->lingers = s->base.is_delivered;
+    s->since_ms = s->base.owner->now_ms;
+    if (s->lingers)
+        open_window(s);
+    else
+        reset(s, NGHTTP2_NO_ERROR);
     return 0;
 }
 
@@ -161,18 +202,11 @@ static int on_frame_dropped(nghttp2_session *session, const nghttp2_frame *frame
 }
 
 // ---- requests -----------------------------------------------------------------------------------
-static void release(http2_stream_t *s) {
-    s->connection->held_bytes -= s->held_bytes;
-    s->held_bytes = 0;
-}
-
-// Answers a request that the owner does not get.
+// Answers a request that the owner does not get, or whose body it waits for.
 static void refuse(http2_stream_t *s, int code, const char *text) {
     static const http_header_t retry[] = {{"Retry-After", "1"}, {NULL, NULL}};
     text_t body = TEXT_HEAP;
     text_add(&body, text);
-    release(s);
-    text_done(&s->base.body);
     s->base.state = EXCHANGE_WAITING;
     http_answer(&s->base.face, code, "text/plain; charset=utf-8", code == 429 ? retry : NULL,
                 &body);
@@ -180,9 +214,8 @@ static void refuse(http2_stream_t *s, int code, const char *text) {
 
 // Counts bytes of a request that are kept until it is complete. False: it is refused.
 static bool hold(http2_stream_t *s, size_t bytes) {
-    s->held_bytes += bytes;
-    s->connection->held_bytes += bytes;
-    if (s->connection->held_bytes <= HTTP_UNFINISHED_MAX_BYTES) return true;
+    set_held(s, s->held_bytes + bytes);
+    if (!holds_too_much(s->connection)) return true;
     refuse(s, 429, "Too many large requests on one connection, please try again later.\n");
     return false;
 }
@@ -193,10 +226,27 @@ static http2_stream_t *stream_being_read(nghttp2_session *session, int32_t id) {
     return s && s->base.state == EXCHANGE_READING ? s : NULL;
 }
 
+static void http2_read_body(exchange_t *x) {
+    http2_stream_t *s = (http2_stream_t *)x;
+    set_held(s, 0);
+    s->since_ms = x->owner->now_ms;
+    open_window(s);
+}
+
+static tls_link_t *http2_link(const exchange_t *x) {
+    return ((const http2_stream_t *)x)->connection->link;
+}
+
 static int on_begin_headers(nghttp2_session *session, const nghttp2_frame *frame, void *arg) {
-    static const http_protocol_t protocol = {http2_answer, http2_wake};
+    static const http_protocol_t protocol = {http2_answer, http2_wake, http2_abort, http2_read_body,
+                                             http2_link};
     http2_connection_t *c = arg;
     if (frame->headers.cat != NGHTTP2_HCAT_REQUEST) return 0;
+    if (holds_too_much(c)) { // a refusal with a body would be one more answer to keep
+        nghttp2_submit_rst_stream(session, NGHTTP2_FLAG_NONE, frame->hd.stream_id,
+                                  NGHTTP2_REFUSED_STREAM);
+        return 0;
+    }
     http2_stream_t *s = NEW(http2_stream_t);
     *s = (http2_stream_t){.base = {.face = {.method = "", .path = ""},
                                    .protocol = &protocol,
@@ -233,37 +283,51 @@ static int on_header(nghttp2_session *session, const nghttp2_frame *frame, const
                      void *arg) {
     http2_stream_t *s = stream_being_read(session, frame->hd.stream_id);
     if (!s || frame->headers.cat != NGHTTP2_HCAT_REQUEST) return 0; // trailers are dropped
-    size_t size = name_len + value_len + FIELD_OVERHEAD_BYTES;
-    s->header_bytes += size;
-    if (s->header_bytes > HTTP_HEADERS_MAX_BYTES)
+    size_t size = name_len + value_len + HTTP_FIELD_OVERHEAD_BYTES;
+    s->base.face.header_bytes += size;
+    if (s->base.face.header_bytes > HTTP_HEADERS_MAX_BYTES)
         refuse(s, 431, "The headers of the request are larger than 64 KiB.\n");
     else if (hold(s, size))
         add_field(s, (const char *)name, (const char *)value);
     return 0;
 }
 
+// The client can fill the stream's window while the owner decides, so all of it counts.
+static void deliver_if_large(http2_stream_t *s) {
+    if (exchange_is_large(&s->base) && hold(s, STREAM_WINDOW_BYTES - s->base.body.len))
+        exchange_deliver_early(&s->base, s->connection->link);
+}
+
 static int on_data(nghttp2_session *session, uint8_t flags, int32_t id, const uint8_t *data,
                    size_t len, void *arg) {
-    http2_stream_t *s = stream_being_read(session, id);
-    if (s && !s->base.face.is_body_too_large && hold(s, len))
-        exchange_add_body(&s->base, (bytes_t){data, len});
+    http2_stream_t *s = nghttp2_session_get_stream_user_data(session, id);
+    nghttp2_session_consume_connection(session, len);
+    if (!s || (s->base.state == EXCHANGE_READING && !hold(s, len))) return 0;
+    exchange_add_body(&s->base, (bytes_t){data, len});
+    deliver_if_large(s);
     return 0;
 }
 
 static int on_frame(nghttp2_session *session, const nghttp2_frame *frame, void *arg) {
-    bool is_request = frame->hd.type == NGHTTP2_DATA || frame->hd.type == NGHTTP2_HEADERS;
-    if (!is_request || !(frame->hd.flags & NGHTTP2_FLAG_END_STREAM)) return 0;
-    http2_stream_t *s = stream_being_read(session, frame->hd.stream_id);
+    if (frame->hd.type != NGHTTP2_DATA && frame->hd.type != NGHTTP2_HEADERS) return 0;
+    http2_stream_t *s = nghttp2_session_get_stream_user_data(session, frame->hd.stream_id);
     if (!s) return 0;
-    release(s);
-    if (s->cookies.len) vec_push(&s->base.headers, ((http_header_t){"cookie", s->cookies.at}));
-    exchange_deliver(&s->base, s->connection->link);
+    bool is_head = frame->hd.type == NGHTTP2_HEADERS && frame->headers.cat == NGHTTP2_HCAT_REQUEST;
+    if (is_head && s->cookies.len)
+        vec_push(&s->base.headers, ((http_header_t){"cookie", s->cookies.at}));
+    if (frame->hd.flags & NGHTTP2_FLAG_END_STREAM) {
+        if (s->base.state == EXCHANGE_READING) set_held(s, 0);
+        exchange_end_body(&s->base, s->connection->link);
+    } else if (is_head) {
+        exchange_end_headers(&s->base);
+        deliver_if_large(s);
+    }
     return 0;
 }
 
 static void stream_destroy(http2_connection_t *c, size_t index) {
     http2_stream_t *s = c->streams.at[index];
-    release(s);
+    set_held(s, 0);
     vec_swap_remove(&c->streams, index);
     if (index < c->streams.len) c->streams.at[index]->index = index;
     c->used_ms = c->server->owner->now_ms;
@@ -291,15 +355,16 @@ static void http2_take(void *state, bytes_t bytes) {
 static tls_output_t http2_give(void *state, text_t *out) {
     http2_connection_t *c = state;
     ssize_t len = c->has_ended ? -1 : 1;
+    size_t batch = tls_batch_bytes(c->link);
     c->out = out;
-    while (len > 0 && out->len < TLS_BATCH_BYTES) {
+    while (len > 0 && out->len < batch) {
         const uint8_t *frames;
         len = nghttp2_session_mem_send(c->session, &frames);
         if (len > 0) text_addn(out, frames, (size_t)len);
     }
     c->out = NULL;
     if (len < 0) return TLS_OUTPUT_LAST;
-    if (out->len >= TLS_BATCH_BYTES) return TLS_OUTPUT_MORE;
+    if (out->len >= batch) return TLS_OUTPUT_MORE;
     bool goes_on = nghttp2_session_want_read(c->session) || nghttp2_session_want_write(c->session);
     return goes_on ? TLS_OUTPUT_ALL : TLS_OUTPUT_LAST;
 }
@@ -319,8 +384,7 @@ void http2_accept(http2_t *server, tls_link_t *link) {
     static const tls_handler_t handler = {http2_wants_input, http2_take, http2_give,
                                           http2_on_closed};
     static const nghttp2_settings_entry settings[] = {
-        {NGHTTP2_SETTINGS_MAX_CONCURRENT_STREAMS, HTTP_STREAMS_MAX},
-        {NGHTTP2_SETTINGS_INITIAL_WINDOW_SIZE, WINDOW_BYTES}};
+        {NGHTTP2_SETTINGS_MAX_CONCURRENT_STREAMS, HTTP_STREAMS_MAX}};
     http2_connection_t *c = NEW(http2_connection_t);
     *c = (http2_connection_t){.server = server,
                               .link = link,
@@ -338,8 +402,12 @@ void http2_accept(http2_t *server, tls_link_t *link) {
 
 // ---- the server ---------------------------------------------------------------------------------
 static void reap_stream(http2_stream_t *s, int64_t now_ms) {
-    if (s->base.state == EXCHANGE_READING) {
+    if (s->base.state == EXCHANGE_READING || s->base.body_state == BODY_WANTED) {
         if (now_ms - s->since_ms > HTTP_REQUEST_MAX_MS) refuse(s, 408, HTTP_LATE_TEXT);
+        return;
+    }
+    if (s->lingers) {
+        if (now_ms - s->since_ms > LINGER_MS) reset(s, NGHTTP2_NO_ERROR);
         return;
     }
     bool waits_for_owner = s->base.state == EXCHANGE_WAITING ||
@@ -360,7 +428,7 @@ void http2_reap(http2_t *server, int64_t now_ms) {
     }
 }
 
-http2_t *http2_new(const http_owner_t *owner) {
+http2_t *http2_new(http_owner_t *owner) {
     http2_t *server = NEW(http2_t);
     server->owner = owner;
     bool failed =
@@ -376,6 +444,10 @@ http2_t *http2_new(const http_owner_t *owner) {
     nghttp2_session_callbacks_set_on_frame_not_send_callback(on, on_frame_dropped);
     nghttp2_session_callbacks_set_on_stream_close_callback(on, on_stream_closed);
     nghttp2_option_set_no_closed_streams(server->options, 1);
+    nghttp2_option_set_no_auto_window_update(server->options, 1);
+    // An operator that restarts its informers cancels thousands of watches within seconds.
+    nghttp2_option_set_stream_reset_rate_limit(server->options, HTTP_RESETS_BURST,
+                                               HTTP_RESETS_PER_S);
     return server;
 }
 

@@ -17,6 +17,7 @@ enum {
     ACCEPTS_MAX = 16,
     SUBJECT_KEPT_MS = 1000, // a certificate that expires is accepted for so much longer
     ORGANIZATIONS_MAX = 64,
+    UNSENT_MAX_BYTES = 8 << 20, // of all connections; above it a batch is one record
 };
 
 // AES-128 comes first, as in Kubernetes: it is the fastest. So is X25519, for which nearly all
@@ -43,6 +44,11 @@ struct tls_link {
     bool is_over;                            // tls_send closes it
     bool has_moved;                          // the client has taken bytes since the last tls_reap
     int64_t since_ms;                        // it was accepted, or last seen to take bytes
+    int64_t accepted_ms;
+    bool has_received;
+    char *user;          // NULL: anonymous
+    size_t *of_address;  // its counter in tls->by_address; NULL: it has a user, or is being closed
+    size_t unsent_bytes; // its part of tls->unsent_bytes
     struct sockaddr_in peer;
     size_t index; // in tls->links
     byte_queue_t received, to_client;
@@ -61,6 +67,10 @@ struct tls {
     tls_open_fn *on_open;
     void *arg;
     VEC(tls_link_t *) links, due; // due: for the next tls_send
+    shares_t users;               // connections by user
+    imap_t by_address;            // IPv4 address + 1 -> size_t *, owned: anonymous connections
+    size_t anonymous;             // their sum
+    size_t unsent_bytes;          // in `to_client` of all connections
     text_t plain, sealed;         // of the connection whose turn it is
     uint8_t batch[RECEIVE_BYTES];
 };
@@ -77,6 +87,64 @@ static void watch(const tls_t *t, int fd, tls_link_t *link, uint32_t *events, ui
 
 static void set_accepting(tls_t *t, bool accepts) {
     watch(t, t->listener, NULL, &t->listener_events, accepts ? EPOLLIN : 0);
+}
+
+// ---- shares -------------------------------------------------------------------------------------
+static uint64_t address_key(const tls_link_t *l) { return (uint64_t)l->peer.sin_addr.s_addr + 1; }
+
+static void count_anonymous(tls_link_t *l) {
+    l->of_address = imap_get(&l->tls->by_address, address_key(l));
+    if (!l->of_address) imap_put(&l->tls->by_address, address_key(l), l->of_address = NEW(size_t));
+    ++*l->of_address;
+    l->tls->anonymous++;
+}
+
+static void uncount_anonymous(tls_link_t *l) {
+    if (!l->of_address) return;
+    if (!--*l->of_address) free(imap_remove(&l->tls->by_address, address_key(l)));
+    l->of_address = NULL;
+    l->tls->anonymous--;
+}
+
+static void close_soon(tls_link_t *l) {
+    uncount_anonymous(l);
+    l->is_over = true;
+    tls_wake(l);
+}
+
+// Closes the oldest anonymous connection of the address that has the most.
+static void make_room(tls_t *t) {
+    tls_link_t *worst = NULL;
+    for (size_t i = 0; i < t->links.len; i++) {
+        tls_link_t *l = t->links.at[i];
+        if (!l->of_address) continue;
+        if (!worst || *l->of_address > *worst->of_address ||
+            (*l->of_address == *worst->of_address && l->accepted_ms < worst->accepted_ms))
+            worst = l;
+    }
+    if (worst) close_soon(worst);
+}
+
+bool tls_set_user(tls_link_t *l, const char *user, shares_rank_t rank) {
+    if (l->user) return true;
+    if (!shares_has_room(&l->tls->users, user, rank, 1)) return false;
+    shares_change(&l->tls->users, user, 0, 1);
+    l->user = str_dup(user);
+    uncount_anonymous(l);
+    return true;
+}
+
+bool tls_has_user(const tls_link_t *l) { return l->user; }
+
+size_t tls_user_connections(const tls_t *t) { return t->users.used; }
+
+static void count_unsent(tls_link_t *l, size_t bytes) {
+    l->tls->unsent_bytes = l->tls->unsent_bytes - l->unsent_bytes + bytes;
+    l->unsent_bytes = bytes;
+}
+
+size_t tls_batch_bytes(const tls_link_t *l) {
+    return l->tls->unsent_bytes < UNSENT_MAX_BYTES ? TLS_BATCH_BYTES : RECORD_BYTES;
 }
 
 // ---- a connection's life ------------------------------------------------------------------------
@@ -104,6 +172,10 @@ static void link_close(tls_link_t *l) {
     l->is_due = true; // its handler may still call tls_wake
     if (l->handler) l->handler->on_closed(l->state);
     gnutls_deinit(l->session);
+    uncount_anonymous(l);
+    count_unsent(l, 0);
+    if (l->user) shares_change(&t->users, l->user, 1, 0);
+    free(l->user);
     byte_queue_done(&l->received);
     byte_queue_done(&l->to_client);
     arena_done(&l->arena);
@@ -130,6 +202,8 @@ static void accept_one(tls_t *t, int fd, const struct sockaddr_in *peer, int64_t
     setsockopt(fd, SOL_SOCKET, SO_KEEPALIVE, &yes, sizeof yes);
     tls_link_t *l = NEW(tls_link_t);
     *l = (tls_link_t){.tls = t, .fd = fd, .since_ms = now_ms, .peer = *peer, .index = t->links.len};
+    l->accepted_ms = now_ms;
+    count_anonymous(l);
     gnutls_init(&l->session, GNUTLS_SERVER | GNUTLS_NONBLOCK | GNUTLS_NO_SIGNAL);
     gnutls_priority_set(l->session, t->priorities);
     gnutls_credentials_set(l->session, GNUTLS_CRD_CERTIFICATE, t->credentials);
@@ -143,17 +217,22 @@ static void accept_one(tls_t *t, int fd, const struct sockaddr_in *peer, int64_t
     watch(t, fd, l, &l->events, EPOLLIN);
 }
 
-// Without room for a connection the listener stays ready, so it is not watched for a while.
+// Without a free file descriptor the listener stays ready, so it is not watched for a while.
 static void accept_some(tls_t *t, int64_t now_ms) {
-    for (int i = 0; i < ACCEPTS_MAX && t->links.len < TLS_CONNECTIONS_MAX; i++) {
+    for (int i = 0; i < ACCEPTS_MAX; i++) {
         struct sockaddr_in peer;
         socklen_t len = sizeof peer;
         int fd = accept4(t->listener, (struct sockaddr *)&peer, &len, SOCK_NONBLOCK | SOCK_CLOEXEC);
-        if (fd < 0 && (errno == EMFILE || errno == ENFILE)) set_accepting(t, false);
+        if (fd < 0 && (errno == EMFILE || errno == ENFILE)) {
+            set_accepting(t, false);
+            if (t->anonymous > TLS_ANONYMOUS_PER_ADDRESS) make_room(t);
+        }
         if (fd < 0) return;
+        if (t->anonymous >= TLS_ANONYMOUS_MAX ||
+            t->anonymous + t->users.used >= TLS_CONNECTIONS_MAX)
+            make_room(t);
         accept_one(t, fd, &peer, now_ms);
     }
-    set_accepting(t, t->links.len < TLS_CONNECTIONS_MAX);
 }
 
 // ---- bytes --------------------------------------------------------------------------------------
@@ -165,8 +244,19 @@ static void send_sealed(tls_link_t *l) {
     text_reset(sealed);
 }
 
+// No record of TLS begins with a capital letter, and each method of HTTP does.
+static bool refuse_plain_http(tls_link_t *l, uint8_t first) {
+    if (first < 'A' || first > 'Z') return false;
+    text_add(&l->tls->sealed, "HTTP/1.0 400 Bad Request\r\n\r\n"
+                              "Client sent an HTTP request to an HTTPS server.\n");
+    send_sealed(l);
+    l->is_over = true;
+    return true;
+}
+
 static void shake_hands(tls_link_t *l) {
     int code = gnutls_handshake(l->session);
+    if (code < 0 && gnutls_error_is_fatal(code)) gnutls_alert_send_appropriate(l->session, code);
     send_sealed(l); // also the alert that says why it failed
     if (code == 0) l->tls->on_open(l->tls->arg, l);
     bool goes_on = code < 0 && !gnutls_error_is_fatal(code) && !l->net_has_ended;
@@ -192,6 +282,8 @@ static void open_records(tls_link_t *l) {
 static void receive(tls_link_t *l) {
     if (byte_queue_len(&l->received) || l->net_has_ended || l->is_over) return;
     ssize_t got = recv(l->fd, l->tls->batch, RECEIVE_BYTES, 0);
+    if (got > 0 && !l->has_received && refuse_plain_http(l, l->tls->batch[0])) return;
+    l->has_received |= got > 0;
     if (got > 0)
         byte_queue_add(&l->received, (bytes_t){l->tls->batch, (size_t)got});
     else if (got == 0 || (errno != EAGAIN && errno != EINTR))
@@ -239,6 +331,7 @@ static bool go_on(tls_link_t *l) {
     bool is_open = l->handler && !l->server_has_ended;
     l->is_due = false; // what happens from here on needs another turn
     bool has_more = is_open && !byte_queue_len(&l->to_client) && send_output(l) == TLS_OUTPUT_MORE;
+    count_unsent(l, byte_queue_len(&l->to_client));
     bool waits = byte_queue_len(&l->to_client);
     if (l->server_has_ended && !waits) l->is_over = true;
     if (l->is_over || can_deliver(l)) tls_wake(l);
@@ -261,11 +354,12 @@ void tls_reap(tls_t *t, int64_t now_ms) {
         tls_link_t *l = t->links.at[i];
         if (l->handler && (l->has_moved || !(l->events & EPOLLOUT))) l->since_ms = now_ms;
         l->has_moved = false;
-        if (now_ms - l->since_ms <= (l->handler ? TLS_STALL_MS : TLS_HANDSHAKE_MS)) continue;
-        l->is_over = true;
-        tls_wake(l);
+        bool is_surplus = l->of_address && *l->of_address > TLS_ANONYMOUS_PER_ADDRESS &&
+                          now_ms - l->accepted_ms > TLS_HANDSHAKE_MS;
+        if (is_surplus || now_ms - l->since_ms > (l->handler ? TLS_STALL_MS : TLS_HANDSHAKE_MS))
+            close_soon(l);
     }
-    set_accepting(t, t->links.len < TLS_CONNECTIONS_MAX);
+    set_accepting(t, true);
 }
 
 // ---- what a handler wants to know ---------------------------------------------------------------
@@ -372,6 +466,8 @@ err_t tls_new(const tls_options_t *options, tls_open_fn *on_open, void *arg, tls
               why_t *why) {
     tls_t *t = NEW(tls_t);
     *t = (tls_t){.listener = -1, .on_open = on_open, .arg = arg};
+    t->users = (shares_t){.max = TLS_CONNECTIONS_MAX - TLS_ANONYMOUS_MIN,
+                          .reserve = TLS_RESERVED_CONNECTIONS};
     t->epoll = epoll_create1(EPOLL_CLOEXEC);
     err_t err = read_certificate(options, &t->credentials, why);
     if (!err && gnutls_priority_init(&t->priorities, PRIORITIES, NULL) < 0)
@@ -391,6 +487,8 @@ void tls_destroy(tls_t **tls) {
     for (size_t i = t->links.len; i-- > 0;) link_close(t->links.at[i]);
     vec_done(&t->links);
     vec_done(&t->due);
+    shares_done(&t->users);
+    imap_done(&t->by_address);
     if (t->credentials) gnutls_certificate_free_credentials(t->credentials);
     for (size_t i = 0; i < t->former.len; i++) gnutls_certificate_free_credentials(t->former.at[i]);
     vec_done(&t->former);

@@ -9,10 +9,17 @@
 #include "runtime/base/bytes.h"
 #include "runtime/base/text.h"
 #include "runtime/base/why.h"
+#include "runtime/net/shares.h"
 #include <netinet/in.h>
 
 enum {
-    TLS_CONNECTIONS_MAX = 4096, // further ones wait in the kernel's queue
+    TLS_CONNECTIONS_MAX = 4096,
+    TLS_RESERVED_CONNECTIONS = 512, // see shares.h
+    // A connection is anonymous until tls_set_user. For a new connection above a limit, the oldest
+    // anonymous one of the address with the most is closed.
+    TLS_ANONYMOUS_MIN = 256, // users cannot take these places
+    TLS_ANONYMOUS_MAX = 1024,
+    TLS_ANONYMOUS_PER_ADDRESS = 64, // further ones are closed after TLS_HANDSHAKE_MS
     TLS_HANDSHAKE_MS = 10 * 1000,
     TLS_STALL_MS = 120 * 1000,    // a client that takes nothing for so long is disconnected
     TLS_BATCH_BYTES = 512 * 1024, // sent at once; each send may have to wake the client's thread
@@ -31,7 +38,7 @@ typedef struct {
     bool (*wants_input)(const void *state); // call tls_wake when it does again
     // No bytes: the client sends no more, but may still read.
     void (*take)(void *state, bytes_t bytes);
-    tls_output_t (*give)(void *state, text_t *out); // adds about TLS_BATCH_BYTES at most
+    tls_output_t (*give)(void *state, text_t *out); // adds about tls_batch_bytes at most
     void (*on_closed)(void *state);                 // the link is invalid afterwards
 } tls_handler_t;
 
@@ -59,7 +66,13 @@ void tls_reap(tls_t *tls, int64_t now_ms);
 
 void tls_attach(tls_link_t *link, const tls_handler_t *handler, void *state);
 void tls_wake(tls_link_t *link);
-bool tls_is_http2(const tls_link_t *link); // the client has chosen it (ALPN)
+// Returns TLS_BATCH_BYTES, or less while much output waits for slow clients.
+size_t tls_batch_bytes(const tls_link_t *link);
+// Counts the connection for its first user. Returns false if that user has no share left.
+bool tls_set_user(tls_link_t *link, const char *user, shares_rank_t rank);
+bool tls_has_user(const tls_link_t *link);
+size_t tls_user_connections(const tls_t *tls); // returns how many have a user
+bool tls_is_http2(const tls_link_t *link);     // the client has chosen it (ALPN)
 const struct sockaddr_in *tls_peer(const tls_link_t *link);
 
 typedef struct {

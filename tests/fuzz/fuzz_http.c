@@ -34,6 +34,10 @@ void tls_receive(tls_t *tls, int64_t now_ms) {}
 bool tls_has_output(const tls_t *tls) { return false; }
 void tls_reap(tls_t *tls, int64_t now_ms) {}
 void tls_wake(tls_link_t *link) {}
+size_t tls_batch_bytes(const tls_link_t *link) { return TLS_BATCH_BYTES; }
+bool tls_set_user(tls_link_t *link, const char *user, shares_rank_t rank) { return true; }
+size_t tls_user_connections(const tls_t *tls) { return 0; }
+bool tls_has_user(const tls_link_t *link) { return false; }
 bool tls_is_http2(const tls_link_t *link) { return link->is_http2; }
 const struct sockaddr_in *tls_peer(const tls_link_t *link) { return &link->peer; }
 
@@ -60,10 +64,9 @@ static void add_pair(void *arg, const char *name, const char *value) {
 }
 
 // The path's length chooses the answer: whole, a stream that ends, breaks or stays, or none.
-static void on_request(void *arg, http_exchange_t *x) {
-    size_t *open = arg, choice = strlen(x->path) % 5;
+static void on_body(void *arg, http_exchange_t *x) {
+    size_t choice = strlen(x->path) % 5;
     text_t body = TEXT_HEAP;
-    ++*open;
     http_each_query(x, add_pair, &body);
     http_each_header(x, add_pair, &body);
     text_addn(&body, x->body.at, x->body.len);
@@ -75,12 +78,17 @@ static void on_request(void *arg, http_exchange_t *x) {
     if (choice == 3) http_break(x);
     text_done(&body);
 }
+
+static void on_request(void *arg, http_exchange_t *x) {
+    ++*(size_t *)arg;
+    if (!x->pending_bytes || strlen(x->path) % 2 || http_read_body(x)) on_body(arg, x);
+}
 static void on_drained(void *arg, http_exchange_t *x) {}
 static void on_gone(void *arg, http_exchange_t *x) { --*(size_t *)arg; }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len) {
     enum { TURN_MS = 20 * 1000 };
-    static const http_handler_t handler = {on_request, on_drained, NULL, on_gone};
+    static const http_handler_t handler = {on_request, on_drained, NULL, on_gone, on_body};
     http_server_t *server;
     size_t open = 0;
     int64_t now_ms = 0;

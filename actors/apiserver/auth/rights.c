@@ -16,6 +16,7 @@ RULES(gateway_rules) = {
     RULE(MAY("impersonate"), GROUP(AUTHENTICATION), ON("*")),
     RULE(MAY(WRITE), GROUP("coordination.k8s.io"), ON("leases")), // where it is
     RULE(MAY(READ), GROUP("apiregistration.k8s.io"), ON("apiservices")),
+    RULE(MAY(READ), GROUP("flowcontrol.apiserver.k8s.io"), ON("*")),
     RULE(MAY(READ), GROUP(""), ON("services")), // its own, for its certificate
     RULE(MAY(READ, WRITE), GROUP("cluster.troupe.io"), ON("machines")), // that join
 };

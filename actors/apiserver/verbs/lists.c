@@ -13,13 +13,15 @@
 #include "actors/apiserver/server/conversion_calls.h"
 #include "runtime/api/custom.h"
 
+enum { ITEM_BYTES = 8 }; // for the tag and the length of an item in the reply
+
 typedef struct {
     arena_t arena; // holds selection and token
     selection_t selection;
     int64_t at_revision; // 0: now
     const char *after;   // behind this path; NULL: from the first
     int64_t limit;       // 0: none
-    int64_t max_bytes;   // a larger page is not sent; 0: no such limit
+    int64_t max_bytes;   // the page ends before it is larger; 0: no such limit
     bool is_taken;       // the snapshot is there
     bool is_cut;         // … as far as this page needs it
     int64_t revision;    // of the snapshot
@@ -225,7 +227,9 @@ static void answer_too_large(actor_t *me, job_t *job) {
 }
 
 static size_t bytes_max(const list_work_t *list) {
-    return custom_conversion(list->selection.asked) ? CONVERSION_MAX_BYTES : LIST_REPLY_MAX_BYTES;
+    size_t max =
+        custom_conversion(list->selection.asked) ? CONVERSION_MAX_BYTES : LIST_REPLY_MAX_BYTES;
+    return list->max_bytes > 0 && (size_t)list->max_bytes < max ? (size_t)list->max_bytes : max;
 }
 
 static bool is_page_full(const list_work_t *list) {
@@ -256,10 +260,11 @@ static bool collect(list_work_t *list, size_t budget, size_t *ret_spent) {
         if (matches) {
             const blob_t *item = cached_blob(one, list->selection.asked);
             if (!item) item = one->blob; // it has yet to be converted
-            has_room = list->items.len == 0 || list->bytes + item->len <= bytes_max(list);
+            has_room =
+                list->items.len == 0 || list->bytes + item->len + ITEM_BYTES <= bytes_max(list);
             if (!has_room) break; // it opens the next page
             vec_push(&list->items, one);
-            list->bytes += item->len + 8;
+            list->bytes += item->len + ITEM_BYTES;
         }
         list->at++;
         has_room = !is_page_full(list);

@@ -1,18 +1,18 @@
 // audit - writes requests and their answers to the audit log, as the policy wants it: one event of
 // audit.k8s.io/v1 a line.
 //
-//     audit_begin ──► RequestReceived ──► ResponseStarted (streams) ──► ResponseComplete: audit_end
+//     audit_new ──► audit_classify ──► RequestReceived ──► ResponseStarted ──► ResponseComplete
 //
 // At level Metadata an event has nothing of an object but its name. Lines are written by a thread
 // of their own; when the disk is too slow, they are dropped and counted.
 #pragma once
 #include "actors/gateway/audit/audit_policy.h"
-#include "actors/gateway/auth/users.h"
 #include "actors/gateway/rest/answer.h"
-#include "actors/gateway/rest/route.h"
 #include "runtime/actor/kit.h"
 #include "runtime/io/line_log.h"
 #include "runtime/net/http.h"
+
+enum { AUDIT_OBJECT_MAX_BYTES = 1 << 20 }; // a larger text is left out
 
 typedef struct {
     arena_t arena;
@@ -20,32 +20,41 @@ typedef struct {
     line_log_t *log;
 } auditor_t;
 
-// What is kept of one request.
+// What is known of one request. Texts are *borrowed*, or in the arena; NULL: not known.
 typedef struct {
-    const auditor_t *by; // NULL: it is not written
+    const auditor_t *by;
+    arena_t *arena;
+    const char *id;
+    int64_t received_us;
+    const char *uri, *verb, *source_ip, *user_agent;
+    const char *path;              // of a request without a resource
+    Api__Resource *resource;       // NULL: it has none
+    const Api__Identity *user;     // that has sent it
+    const Api__Identity *acted_as; // the impersonated user
+    const char *decision, *reason; // "allow" or "forbid"
+    bool is_classified;
     audit_level_t level;
-    unsigned omitted;
-    const char *head;      // the part that all of its events share
+    unsigned omitted;      // see audit_policy_level; also the stages that are written already
     text_t request, reply; // JSON, of level Request and RequestResponse
+    bool is_request_cut, is_reply_cut;
     const Meta__Status *status;
 } audit_t;
-
-typedef struct {
-    const http_exchange_t *http;
-    const rest_route_t *route;
-    const user_t *user;   // that the request is for
-    const subject_t *who; // that has sent it
-    const char *verb;
-} audit_ask_t;
 
 err_t auditor_open(auditor_t *a, const char *policy, const line_log_options_t *log,
                    why_t *why) MUST_USE;
 void auditor_close(auditor_t *a);
 
-void audit_begin(actor_t *me, const auditor_t *a, arena_t *arena, const audit_ask_t *ask,
-                 audit_t *ret);
-bool audit_wants(const audit_t *audit, audit_level_t level);
-// The body of the request; `k`: the kind of its object.
-void audit_body(arena_t *arena, audit_t *audit, const http_exchange_t *http, const kind_t *k);
-void audit_event(actor_t *me, arena_t *arena, const audit_t *audit, audit_stage_t stage, int code);
+// Returns an audit in the arena, with a new id. Call audit_done at its end.
+audit_t *audit_new(actor_t *me, const auditor_t *a, arena_t *arena, int64_t received_us);
 void audit_done(audit_t *audit);
+const char *audit_uri(arena_t *arena, const http_exchange_t *http);
+void audit_classify(audit_t *audit); // sets the level, by user, verb and resource
+// Writes an event, unless the policy omits it, or it was written before. `code` 0: not known.
+void audit_write(actor_t *me, audit_t *audit, audit_stage_t stage, int code);
+
+// These keep what the level needs. The first two also note the name of a created object.
+void audit_set_body(audit_t *audit, const http_exchange_t *http, const translated_t *request);
+void audit_set_reply(arena_t *scratch, audit_t *audit, const scheme_t *scheme,
+                     const Api__Object *object);
+void audit_set_status(audit_t *audit, const Meta__Status *status);
+bool audit_wants_reply(const audit_t *audit); // `audit` may be NULL

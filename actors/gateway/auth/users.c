@@ -108,8 +108,15 @@ static void add_extra(void *arg, const char *name, const char *value) {
     user->extra[user->extra_len++] = extra;
 }
 
+static void find_impersonation(void *arg, const char *name, const char *value) {
+    *(bool *)arg |= strncasecmp(name, "Impersonate-", strlen("Impersonate-")) == 0;
+}
+
 const user_t *users_impersonate(arena_t *arena, const user_t *user, const http_exchange_t *x,
                                 const char **ret_what) {
+    bool is_asked = false;
+    http_each_header(x, find_impersonation, &is_asked);
+    if (!is_asked) return user;
     const char *name = http_request_header(x, "Impersonate-User");
     const char *uid = http_request_header(x, "Impersonate-Uid");
     const char **groups = ARENA_ARRAY(arena, const char *, GROUPS_MAX + 1);

@@ -3,7 +3,7 @@
 #include <sys/epoll.h>
 #include <sys/socket.h>
 
-enum { TUNNEL_READ_BYTES = 32 * 1024, TUNNEL_QUEUE_BYTES = 1 << 20 }; // queued: the pod waits
+enum { TUNNEL_READ_BYTES = 32 * 1024 };
 
 struct tunnel {
     actor_t *me;
@@ -50,7 +50,7 @@ void tunnel_run(tunnel_t *t) {
         http_close(t->http); // on_gone ends the rest
         return;
     }
-    bool is_full = t->out.len > TUNNEL_QUEUE_BYTES;
+    bool is_full = t->out.len > HTTP_QUEUE_MAX_BYTES;
     if (t->ask && is_full != t->is_held) actor_stream_hold(t->me, t->ask, is_full);
     t->is_held = is_full;
     uint32_t events = (has_room(t) ? EPOLLIN : 0) | (t->out.len ? EPOLLOUT : 0);

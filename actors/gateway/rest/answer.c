@@ -104,6 +104,10 @@ static bool is_protobuf(const answer_form_t *form) {
     return form->media.type == MEDIA_PROTOBUF && form->media.shape != SHAPE_TABLE;
 }
 
+static bool is_yaml(const answer_form_t *form) {
+    return form->media.type == MEDIA_YAML && form->media.shape != SHAPE_TABLE;
+}
+
 // *packed becomes what is sent. Metadata is field 1 of PartialObjectMetadata. False: corrupt.
 static bool make_protobuf(arena_t *arena, const answer_form_t *form, const kind_t *k,
                           encode_cache_use_t use, bytes_t *packed) {
@@ -268,6 +272,28 @@ static err_t add_item(arena_t *arena, const answer_form_t *form, const kind_t *k
     return ERR_OK;
 }
 
+#define YAML_ITEMS "items:\n"
+
+static err_t json_to_yaml(arena_t *arena, const text_t *json, text_t *out) {
+    node_t *tree;
+    err_t err = node_parse_json(arena, json->at, json->len, SIZE_MAX, &tree, NULL);
+    if (!err) node_write_yaml(tree, out);
+    return err;
+}
+
+// The item is written inside of a list, so that it has the right indentation. A key follows
+// it, because a document that ends with a block of text may get an end marker.
+static err_t add_yaml_item(arena_t *arena, const answer_form_t *form, const kind_t *k,
+                           ProtobufCBinaryData item, text_t *out) {
+    text_t json = {.arena = arena}, yaml = {.arena = arena};
+    text_add(&json, "{\"items\":[");
+    err_t err = add_item(arena, form, k, item, &json);
+    text_add(&json, "],\"z\":0}");
+    if (!err) err = json_to_yaml(arena, &json, &yaml);
+    if (!err) text_addn(out, yaml.at + strlen(YAML_ITEMS), yaml.len - strlen(YAML_ITEMS "z: 0\n"));
+    return err;
+}
+
 static err_t add_any_item(arena_t *arena, const answer_form_t *form, const kind_t *k,
                           ProtobufCBinaryData item, list_items_t *items) {
     pieces_t *out = &items->pieces;
@@ -277,13 +303,14 @@ static err_t add_any_item(arena_t *arena, const answer_form_t *form, const kind_
         packed_add_field(&out->own, 2, packed);
         return ERR_OK;
     }
+    if (is_yaml(form)) return add_yaml_item(arena, form, k, item, &out->own);
     if (items->len) text_addc(&out->own, ',');
     return add_item(arena, form, k, item, &out->own);
 }
 
 err_t answer_items_add(const answer_form_t *form, const kind_t *k, const Api__ListReply *page,
                        list_items_t *items) {
-    if (is_written_once(form, k))
+    if (is_written_once(form, k) && !is_yaml(form))
         return runs_add(form->written, k, !is_protobuf(form), page, items);
     arena_t scratch = {0};
     err_t err = ERR_OK;
@@ -309,35 +336,48 @@ static void end_list(list_items_t *items, const text_t *end, pieces_t *out) {
     list_items_done(items);
 }
 
-err_t answer_list(arena_t *arena, const answer_form_t *form, const kind_t *k,
-                  const Api__ListReply *last, list_items_t *items, pieces_t *out) {
-    text_t end = {.arena = arena};
+bool answer_needs_length(const answer_form_t *form) { return is_protobuf(form); }
+
+// Converts a list with one placeholder as its item, and cuts the text there.
+static void frame_yaml(arena_t *arena, text_t *json, bool has_items, text_t *begin, text_t *end) {
+    static const char place[] = "\n" YAML_ITEMS "- 0\n";
+    text_t yaml = {.arena = arena};
+    err_t err = json_to_yaml(arena, json, &yaml);
+    assert(!err); // it is made here
+    const char *at = has_items ? strstr(yaml.at, place) : yaml.at + yaml.len;
+    assert(at);
+    text_addn(begin, yaml.at, (size_t)(at - yaml.at));
+    if (!has_items) return;
+    text_add(begin, "\n" YAML_ITEMS);
+    text_add(end, at + strlen(place));
+}
+
+void answer_list_frame(arena_t *arena, const answer_form_t *form, const kind_t *k,
+                       const Api__ListReply *last, size_t items_bytes, text_t *begin, text_t *end) {
     if (is_protobuf(form)) {
-        size_t items_bytes = pieces_len(&items->pieces) + items->compressed.plain_len;
-        begin_protobuf_list(arena, form, k, last, items_bytes, &out->own);
-        end_unknown(&end);
-        end_list(items, &end, out);
-        return ERR_OK;
+        begin_protobuf_list(arena, form, k, last, items_bytes, begin);
+        end_unknown(end);
+        return;
     }
-    assert(form->media.type != MEDIA_YAML || !items->takes_gzip);
-    pieces_t json = {.own = {.arena = arena}};
-    pieces_t *to = form->media.type == MEDIA_YAML ? &json : out;
-    begin_list(arena, form, k, last, &to->own);
     // Kubernetes adds metadata item by item to a list that was not made yet.
-    bool is_null = form->media.shape == SHAPE_METADATA && !items->len;
-    text_add(&to->own, is_null ? "null" : "[");
-    text_add(&end, is_null ? "}\n" : "]}\n");
-    end_list(items, &end, to);
-    err_t err = ERR_OK;
-    if (to == &json) {
-        node_t *tree;
-        text_t whole = {.arena = arena};
-        pieces_join(&json, &whole);
-        err = node_parse_json(arena, whole.at, whole.len, SIZE_MAX, &tree, NULL);
-        if (!err) node_write_yaml(tree, &out->own);
+    bool is_null = form->media.shape == SHAPE_METADATA && !items_bytes;
+    if (is_yaml(form)) {
+        text_t json = {.arena = arena};
+        begin_list(arena, form, k, last, &json);
+        text_add(&json, is_null ? "null}" : items_bytes ? "[0]}" : "[]}");
+        frame_yaml(arena, &json, items_bytes > 0, begin, end);
+        return;
     }
-    pieces_done(&json);
-    return err;
+    begin_list(arena, form, k, last, begin);
+    text_add(begin, is_null ? "null" : "[");
+    text_add(end, is_null ? "}\n" : "]}\n");
+}
+
+void answer_list(arena_t *arena, const answer_form_t *form, const kind_t *k,
+                 const Api__ListReply *last, list_items_t *items, pieces_t *out) {
+    text_t end = {.arena = arena};
+    answer_list_frame(arena, form, k, last, list_items_plain_bytes(items), &out->own, &end);
+    end_list(items, &end, out);
 }
 
 // ---- events of a watch --------------------------------------------------------------------------

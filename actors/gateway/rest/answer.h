@@ -29,8 +29,13 @@ err_t answer_items_add(const answer_form_t *form, const kind_t *k, const Api__Li
                        list_items_t *items) MUST_USE;
 // The list around these items, which it takes. Its metadata is that of the last page.
 // If some items are compressed, `out` is gzip.
-err_t answer_list(arena_t *arena, const answer_form_t *form, const kind_t *k,
-                  const Api__ListReply *last, list_items_t *items, pieces_t *out) MUST_USE;
+void answer_list(arena_t *arena, const answer_form_t *form, const kind_t *k,
+                 const Api__ListReply *last, list_items_t *items, pieces_t *out);
+// Adds the texts before and behind items that are sent in parts. `items_bytes` is their size
+// without compression. Only whether it is 0 matters, unless answer_needs_length.
+void answer_list_frame(arena_t *arena, const answer_form_t *form, const kind_t *k,
+                       const Api__ListReply *last, size_t items_bytes, text_t *begin, text_t *end);
+bool answer_needs_length(const answer_form_t *form);
 
 // The Status that tells of a finished deletion.
 Meta__Status *answer_deleted(arena_t *arena, const answer_form_t *form, const kind_t *k,

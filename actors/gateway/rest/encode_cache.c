@@ -53,7 +53,15 @@ static size_t size_of(const encode_cache_one_t *one) {
 }
 
 static bool has_room(const encode_cache_t *w, const encode_cache_one_t *one, size_t max) {
-    return w->young_bytes + w->old_bytes + size_of(one) <= max;
+    size_t bytes = w->young_bytes + w->old_bytes + size_of(one);
+    return bytes <= max && bytes + w->yielded_bytes <= ENCODE_CACHE_MAX_BYTES;
+}
+
+void encode_cache_yield(encode_cache_t *w, size_t bytes) {
+    w->yielded_bytes = bytes;
+    while (w->young_bytes + w->old_bytes &&
+           w->young_bytes + w->old_bytes + bytes > ENCODE_CACHE_MAX_BYTES)
+        encode_cache_age(w);
 }
 
 static blob_t *keep(encode_cache_t *w, uint64_t hash, encode_cache_one_t *one) {

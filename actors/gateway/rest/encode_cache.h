@@ -16,7 +16,8 @@ typedef enum { ENCODE_CACHE_FOR_READ, ENCODE_CACHE_FOR_WATCH } encode_cache_use_
 typedef struct {
     imap_t young, old; // hash -> encode_cache_one_t *
     size_t young_bytes, old_bytes;
-    blob_t *unkept; // the last result, if there was no room for it
+    size_t yielded_bytes; // see encode_cache_yield
+    blob_t *unkept;       // the last result, if there was no room for it
     arena_t scratch;
 } encode_cache_t;
 
@@ -42,6 +43,8 @@ blob_t *encode_cache_find(encode_cache_t *w, const encode_cache_key_t *key);
 blob_t *encode_cache_keep(encode_cache_t *w, const encode_cache_key_t *key, blob_t *text,
                           encode_cache_use_t use); // takes `text`
 
+// Leaves so much of ENCODE_CACHE_MAX_BYTES to others, until the next call.
+void encode_cache_yield(encode_cache_t *w, size_t bytes);
 // Forgets what was not asked for since the call before.
 void encode_cache_age(encode_cache_t *w);
 void encode_cache_done(encode_cache_t *w);

@@ -89,3 +89,9 @@ rest_route_t route_parse(arena_t *arena, const char *path) {
     }
     return route;
 }
+
+const char *route_proxied_name(arena_t *arena, const char *target) {
+    const char *colon = strchr(target, ':');
+    const char *name = colon && strchr(colon + 1, ':') ? colon + 1 : target;
+    return arena_strndup(arena, name, strcspn(name, ":"));
+}

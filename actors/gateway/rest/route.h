@@ -30,3 +30,5 @@ typedef struct {
 } rest_route_t;
 
 rest_route_t route_parse(arena_t *arena, const char *path);
+// Returns the object's name in the target of a proxy: NAME, NAME:PORT or SCHEME:NAME:PORT.
+const char *route_proxied_name(arena_t *arena, const char *target);

@@ -60,7 +60,8 @@ static blob_t *find_or_write(encode_cache_t *w, list_run_t *run) {
 }
 
 static err_t add_run(encode_cache_t *w, list_run_t *run, bool is_json, list_items_t *items) {
-    bool is_compressed = items->takes_gzip && pieces_len(&items->pieces) >= GZIP_MIN_BYTES;
+    items->is_compressing |= items->takes_gzip && pieces_len(&items->pieces) >= GZIP_MIN_BYTES;
+    bool is_compressed = items->is_compressing;
     run->key.how = ENCODE_CACHE_RUN | (is_json ? ENCODE_CACHE_JSON : 0) |
                    (items->len ? 0 : ENCODE_CACHE_FIRST) | (is_compressed ? ENCODE_CACHE_GZIP : 0);
     blob_t *text = find_or_write(w, run);
@@ -88,8 +89,17 @@ err_t runs_add(encode_cache_t *w, const kind_t *k, bool is_json, const Api__List
     return err;
 }
 
-void list_items_done(list_items_t *items) {
+size_t list_items_plain_bytes(const list_items_t *items) {
+    return pieces_len(&items->pieces) + items->compressed.plain_len;
+}
+
+void list_items_clear(list_items_t *items) {
     pieces_done(&items->pieces);
     text_done(&items->compressed.blocks);
+    items->compressed = (gzip_part_t){0};
+}
+
+void list_items_done(list_items_t *items) {
+    list_items_clear(items);
     *items = (list_items_t){0};
 }

@@ -11,6 +11,7 @@
 // Zeroed at first.
 typedef struct {
     bool takes_gzip;
+    bool is_compressing; // all further runs are compressed
     size_t len;
     pieces_t pieces;
     gzip_part_t compressed; // follows the pieces
@@ -20,4 +21,6 @@ typedef struct {
 // ERR_CORRUPT: one cannot be read.
 err_t runs_add(encode_cache_t *w, const kind_t *k, bool is_json, const Api__ListReply *page,
                list_items_t *items) MUST_USE;
+size_t list_items_plain_bytes(const list_items_t *items); // before compression
+void list_items_clear(list_items_t *items);               // frees the text; more items may follow
 void list_items_done(list_items_t *items);

@@ -112,6 +112,7 @@ static bool matches(const gateway_request_t *r) { return r->route.kind == ROUTE_
 
 const gateway_handler_t join_route = {
     .matches = matches,
+    .reads_body = true,
     .state_size = sizeof(join_state_t),
     .start = start,
     .replies = {{&api__list_reply__descriptor, on_machines}, {&api__reply__descriptor, on_written}},

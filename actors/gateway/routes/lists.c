@@ -1,240 +1,316 @@
-// lists - lists of objects. A client that names no limit gets the whole list, but the API server
-// answers in pages: each is written as it comes.
+// lists - lists of objects. A client that names no limit gets the whole list. The API server
+// answers in pages, and the next page is requested only when the client has read enough.
 //
-// A list counts in the budget (list_budget.h) from its first page until its answer is sent. A list
-// that outgrows the budget drops its items, waits, and starts again: it holds no memory meanwhile,
-// and its revision cannot expire. Small lists never wait.
-#include "actors/gateway/rest/list_budget.h"
+//     GATHER ──► one answer                     a short list, or a page that the client has named
+//        ├─────────────────► SEND               page by page
+//        └──► MEASURE ──────► ┘                 protobuf begins with its length
+//
+// The pages that are requested or not sent yet count in a pool of memory. Small lists never wait.
 #include "actors/gateway/tables.h"
 
 enum {
+    LISTS_MAX_BYTES = 32 << 20,
+    LISTS_RESERVE_BYTES = 8 << 20,
     // Small enough to stay in the processor's cache between the API server and the gateway.
     PAGE_OBJECTS = 500,
-    PAGE_BYTES = 4 << 20,           // the API server's largest page; reserved before it is asked
-    SMALL_BYTES = HTTP_BLOCK_BYTES, // a list up to this size does not count
-    RETRY_FACTOR = 4, // a dropped list waits for this multiple of its size, so few starts fail
+    PAGE_BYTES = 1 << 20,
+    NAMED_PAGE_BYTES = 4 << 20,     // the API server's largest page
+    SMALL_BYTES = HTTP_BLOCK_BYTES, // a list up to this size needs no room in the pool
+    AHEAD_BYTES = 4 << 20,          // of one list, while the pool has room
     WAIT_MAX_MS = 60 * 1000,
-    // A client is slow if it has read less than this before each of so many checks.
-    READ_MIN_BYTES = 512 * 1024,
-    SLOW_CHECKS = 2,
 };
 
+typedef enum { LIST_GATHER, LIST_MEASURE, LIST_SEND, LIST_SENT } list_phase_t;
+
 typedef struct {
-    bool is_whole; // the client has named no limit
-    bool is_gzip;  // its body is, already
+    list_phase_t phase;
+    bool is_whole;        // the client has named no limit
+    char *token;          // of the next page to gather or send; NULL: the first. *owned*
+    char *measured_token; // of the next page to measure; NULL: `token`. *owned*
     list_items_t items, audited;
-    err_t err; // an item cannot be read
-    list_claim_t claim;
-    int64_t began_ms;
-    bool is_sending;     // it is answered, and the answer counts in the budget
-    size_t unsent_bytes; // at the last check
-    int slow_checks;     // consecutive checks at which its client had read too little
+    size_t left_bytes; // of the items that are measured and not sent yet
+    gzip_part_t gzip;  // the answer so far, if items.takes_gzip
+    text_t end;        // follows the items
+    memory_claim_t claim;
 } gateway_list_t;
 
 static gateway_list_t *list_of(const gateway_request_t *r) { return r->state; }
-static list_budget_t *budget_of(actor_t *me) { return gateway_module_state(me, &lists_module); }
+static memory_pool_t *pool_of(actor_t *me) { return &((gateway_state_t *)actor_state(me))->lists; }
 
 static const answer_form_t audit_form = {.media = {MEDIA_JSON, SHAPE_OBJECT, false}};
 
+// ---- memory -------------------------------------------------------------------------------------
+// A page of a whole list counts with its text, which is made while the next page comes.
+static size_t page_bytes(const gateway_list_t *list) {
+    return list->is_whole ? 2 * PAGE_BYTES : NAMED_PAGE_BYTES;
+}
+
+static size_t held_bytes(const gateway_request_t *r) {
+    const gateway_list_t *list = r->state;
+    return pieces_len(&list->items.pieces) + list->items.compressed.blocks.len +
+           pieces_len(&list->audited.pieces) + http_queued(r->http);
+}
+
+static void update_claim(actor_t *me, gateway_request_t *r) {
+    gateway_list_t *list = r->state;
+    memory_pool_set(pool_of(me), &list->claim, held_bytes(r) + (r->ask ? page_bytes(list) : 0));
+}
+
+static bool reserve_page(actor_t *me, gateway_request_t *r) {
+    return held_bytes(r) < AHEAD_BYTES &&
+           memory_pool_take(pool_of(me), &list_of(r)->claim, page_bytes(list_of(r)));
+}
+
+static void wait_for_page(actor_t *me, gateway_request_t *r) {
+    memory_pool_wait(pool_of(me), &list_of(r)->claim, page_bytes(list_of(r)), actor_now_ms(me));
+}
+
+static void set_token(char **token, const char *text) {
+    free(*token);
+    *token = str_dup(text);
+}
+
+// May be called more than once.
+static void release_list(actor_t *me, gateway_request_t *r) {
+    gateway_list_t *list = r->state;
+    if (r->ask) actor_forget(me, r->ask);
+    r->ask = 0;
+    list_items_done(&list->items);
+    list_items_done(&list->audited);
+    text_done(&list->gzip.blocks);
+    text_done(&list->end);
+    set_token(&list->token, NULL);
+    set_token(&list->measured_token, NULL);
+    memory_pool_leave(pool_of(me), &list->claim);
+    list->phase = LIST_SENT;
+}
+
+// An answer that has begun can only break off.
+static void fail_list(actor_t *me, gateway_request_t *r, const Meta__Status *failure) {
+    release_list(me, r);
+    if (!r->http->code) {
+        gateway_send_status(r, failure);
+        return;
+    }
+    if (r->audit) audit_set_status(r->audit, failure);
+    actor_count(me, "gateway_broken_lists_total", 1);
+    http_abort(r->http);
+}
+
+static void fail_unreadable(actor_t *me, gateway_request_t *r) {
+    fail_list(me, r,
+              status_from_err(&r->arena, ERR_CORRUPT, "the API server's answer cannot be read"));
+}
+
 // ---- pages --------------------------------------------------------------------------------------
-// With `max_bytes` above 0 the API server sends the page only if it is not larger.
-static void ask_first_page(actor_t *me, gateway_request_t *r, int64_t max_bytes) {
+// With `limit` 0 the page has the usual size. The API server ends it before `max_bytes`.
+static void ask_part(actor_t *me, gateway_request_t *r, const char *token, int64_t limit,
+                     int64_t max_bytes) {
     Api__List ask = *(const Api__List *)r->translated.message;
     ask.max_bytes = max_bytes;
-    list_of(r)->items.takes_gzip = r->form.media.type != MEDIA_YAML && gateway_takes_gzip(r);
+    if (limit) ask.limit = limit;
+    if (token) {
+        ask.continue_ = token;
+        ask.resource_version = ask.resource_version_match = "";
+    }
     gateway_ask(me, r, &ask.base);
 }
 
-static void begin_list(actor_t *me, gateway_request_t *r) {
-    Api__List *ask = (Api__List *)r->translated.message;
-    list_of(r)->is_whole = ask->limit <= 0;
-    list_of(r)->began_ms = actor_now_ms(me);
-    list_of(r)->claim = (list_claim_t){.user = r->sender.name, .id = r->id};
-    // With selectors each page takes a snapshot of all that is left: few pages are best then.
-    if (list_of(r)->is_whole && is_empty(ask->label_selector) && is_empty(ask->field_selector))
-        ask->limit = PAGE_OBJECTS;
-    bool has_room = list_budget_enter(budget_of(me), &list_of(r)->claim, PAGE_BYTES);
-    ask_first_page(me, r, has_room ? 0 : SMALL_BYTES);
-}
-
-static void ask_next_page(actor_t *me, gateway_request_t *r, const char *token) {
-    Api__List ask = *(const Api__List *)r->translated.message;
-    ask.continue_ = token;
-    ask.resource_version = ask.resource_version_match = "";
-    gateway_ask(me, r, &ask.base);
-}
-
-static void add_page(gateway_request_t *r, const Api__ListReply *page) {
+static void ask_page(actor_t *me, gateway_request_t *r) {
     gateway_list_t *list = r->state;
-    if (!list->err) list->err = answer_items_add(&r->form, r->translated.kind, page, &list->items);
-    if (!list->err && audit_wants(&r->audit, AUDIT_RESPONSE))
-        list->err = answer_items_add(&audit_form, r->translated.kind, page, &list->audited);
+    ask_part(me, r, list->token, 0, list->is_whole ? PAGE_BYTES : 0);
 }
 
-static err_t make_answer(gateway_request_t *r, const Api__ListReply *last, pieces_t *out) {
+static err_t add_page(gateway_request_t *r, const Api__ListReply *page) {
     gateway_list_t *list = r->state;
-    const kind_t *k = r->translated.kind;
-    arena_t scratch = {0}; // for YAML it holds several copies of the list
-    pieces_t told = {0};
-    add_page(r, last);
-    err_t err = list->err;
-    if (!err && audit_wants(&r->audit, AUDIT_RESPONSE) &&
-        !answer_list(&scratch, &audit_form, k, last, &list->audited, &told))
-        pieces_join(&told, &r->audit.reply);
-    pieces_done(&told);
-    list->is_gzip = list->items.compressed.plain_len > 0;
-    if (!err) err = answer_list(&scratch, &r->form, k, last, &list->items, out);
-    arena_done(&scratch);
+    err_t err = answer_items_add(&r->form, r->translated.kind, page, &list->items);
+    if (err || !audit_wants_reply(r->audit)) return err;
+    err = answer_items_add(&audit_form, r->translated.kind, page, &list->audited);
+    if (pieces_len(&list->audited.pieces) <= AUDIT_OBJECT_MAX_BYTES) return err;
+    r->audit->is_reply_cut = true;
+    list_items_done(&list->audited);
     return err;
 }
 
-// ---- memory -------------------------------------------------------------------------------------
-static size_t items_bytes(const list_items_t *items) {
-    return pieces_len(&items->pieces) + items->compressed.blocks.len;
+static void audit_list(actor_t *me, gateway_request_t *r, const Api__ListReply *last) {
+    if (!audit_wants_reply(r->audit)) return;
+    pieces_t json = {0};
+    answer_list(actor_arena(me), &audit_form, r->translated.kind, last, &list_of(r)->audited,
+                &json);
+    pieces_join(&json, &r->audit->reply);
+    pieces_done(&json);
 }
 
-// Frees the items and leaves the budget. May be called more than once.
-static void release_list(actor_t *me, gateway_request_t *r) {
+// ---- one answer ---------------------------------------------------------------------------------
+static void send_whole(actor_t *me, gateway_request_t *r, const Api__ListReply *last) {
     gateway_list_t *list = r->state;
-    list_items_done(&list->items);
-    list_items_done(&list->audited);
-    list_budget_leave(budget_of(me), &list->claim);
-    list->is_sending = false;
-}
-
-static void wait_for_memory(actor_t *me, gateway_request_t *r, size_t wanted_bytes) {
-    if (r->ask) actor_forget(me, r->ask);
-    r->ask = 0;
-    release_list(me, r);
-    text_done(&r->audit.reply);
-    list_budget_wait(budget_of(me), &list_of(r)->claim, wanted_bytes);
-    actor_count(me, "gateway_list_waits_total", 1);
-}
-
-static void continue_list(actor_t *me, gateway_request_t *r, const Api__ListReply *page) {
-    gateway_list_t *list = r->state;
-    ask_next_page(me, r, page->continue_);
-    add_page(r, page);
-    size_t bytes = items_bytes(&list->items) + items_bytes(&list->audited) + PAGE_BYTES;
-    if (bytes > list->claim.bytes && !list_budget_resize(budget_of(me), &list->claim, bytes))
-        wait_for_memory(me, r, RETRY_FACTOR * bytes);
-}
-
-static void finish_list(actor_t *me, gateway_request_t *r, const Api__ListReply *last) {
-    gateway_list_t *list = r->state;
-    pieces_t out = {0};
-    err_t err = make_answer(r, last, &out);
-    size_t bytes = pieces_len(&out) + r->audit.reply.len;
-    bool counts = !err && pieces_len(&out) > SMALL_BYTES;
-    if (counts && !list_budget_resize(budget_of(me), &list->claim, bytes)) {
-        pieces_done(&out);
-        wait_for_memory(me, r, bytes + PAGE_BYTES);
+    if (add_page(r, last)) {
+        fail_unreadable(me, r);
         return;
     }
-    gateway_send_made(r, 200, err, &out, list->is_gzip);
-    list->unsent_bytes = http_unsent(r->http); // gzip may have made it smaller
-    list->is_sending = counts && list->unsent_bytes > SMALL_BYTES;
-    if (list->is_sending)
-        list_budget_resize(budget_of(me), &list->claim, list->unsent_bytes + r->audit.reply.len);
-    else
-        release_list(me, r);
+    pieces_t out = {0};
+    bool is_gzip = list->items.compressed.plain_len > 0;
+    audit_list(me, r, last);
+    answer_list(actor_arena(me), &r->form, r->translated.kind, last, &list->items, &out);
+    gateway_send_made(r, 200, ERR_OK, &out, is_gzip);
+    list->phase = LIST_SENT;
+    bool counts = list->claim.bytes && http_queued(r->http) > SMALL_BYTES;
+    memory_pool_set(pool_of(me), &list->claim, counts ? http_queued(r->http) : 0);
 }
 
-// Starts the waiting lists that have memory now. Returns false: it answers no request.
-static bool resume_lists(actor_t *me) {
-    for (const list_claim_t *claim; (claim = list_budget_next(budget_of(me)));) {
-        gateway_request_t *r = gateway_find(me, claim->id);
-        r->form.now_wall_ms = actor_wall_ms(me);
-        ask_first_page(me, r, 0);
-    }
-    return false;
-}
-
-// Notes how much the client has read since the last check. Returns whether it is slow.
-static bool check_reader(gateway_request_t *r) {
+// ---- an answer in parts -------------------------------------------------------------------------
+// Sends `out`, which it takes, the items, and with `is_last` the end.
+static void write_items(gateway_request_t *r, pieces_t *out, bool is_last) {
     gateway_list_t *list = r->state;
-    size_t unsent = http_unsent(r->http);
-    list->slow_checks = list->unsent_bytes - unsent < READ_MIN_BYTES ? list->slow_checks + 1 : 0;
-    list->unsent_bytes = unsent;
-    return list->slow_checks >= SLOW_CHECKS;
-}
-
-static int by_most_bytes(const void *a, const void *b) {
-    const list_claim_t *x = &list_of(*(gateway_request_t *const *)a)->claim;
-    const list_claim_t *y = &list_of(*(gateway_request_t *const *)b)->claim;
-    if (x->bytes != y->bytes) return x->bytes > y->bytes ? -1 : 1;
-    return x->id < y->id ? -1 : x->id > y->id;
-}
-
-static void abort_if_others_wait(actor_t *me, gateway_request_t *r) {
-    if (!list_of(r)->is_sending || !budget_of(me)->waiting.len) return;
-    http_abort(r->http);
-    text_done(&r->audit.reply);
-    release_list(me, r);
-    actor_count(me, "gateway_unread_lists_total", 1);
-    resume_lists(me);
-}
-
-static void abort_slow_readers(actor_t *me) {
-    const gateway_state_t *g = actor_state(me);
-    VEC(gateway_request_t *) slow = {0};
-    size_t at = 0;
-    void *value;
-    while (imap_next(&g->requests, &at, NULL, &value)) {
-        gateway_request_t *r = value;
-        if (r->handler == &list_handler && list_of(r)->is_sending && check_reader(r))
-            vec_push(&slow, r);
+    bytes_t end = {(const uint8_t *)text_str(&list->end), is_last ? list->end.len : 0};
+    pieces_move(out, &list->items.pieces);
+    if (list->items.takes_gzip) {
+        gzip_add(&list->gzip, out, &list->items.compressed);
+        if (is_last) gzip_end(&list->gzip, end);
+        pieces_done(out);
+        out->own = list->gzip.blocks;
+        list->gzip.blocks = TEXT_HEAP;
+    } else {
+        text_addn(&out->own, end.at, end.len);
     }
-    if (slow.len > 1) qsort(slow.at, slow.len, sizeof(gateway_request_t *), by_most_bytes);
-    // The place outside of the pool is enough for any waiting list, so it is freed first.
-    for (size_t i = 0; i < slow.len; i++)
-        if (&list_of(slow.at[i])->claim == budget_of(me)->outside)
-            abort_if_others_wait(me, slow.at[i]);
-    for (size_t i = 0; i < slow.len; i++) abort_if_others_wait(me, slow.at[i]);
-    vec_done(&slow);
+    list_items_clear(&list->items);
+    http_write_pieces(r->http, out);
 }
 
-// Refuses lists that have waited too long, and aborts unread ones that keep others waiting.
-static void check_lists(actor_t *me) {
-    if (budget_of(me)->pooled_bytes || budget_of(me)->outside) abort_slow_readers(me);
-    for (size_t i = budget_of(me)->waiting.len; i-- > 0;) {
-        gateway_request_t *r = gateway_find(me, budget_of(me)->waiting.at[i]->id);
-        if (actor_now_ms(me) - list_of(r)->began_ms < WAIT_MAX_MS) continue;
-        release_list(me, r);
-        gateway_send_too_many(me, r, "lists",
-                              "Too many large lists are in progress, please try again later.\n");
+static void begin_sending(actor_t *me, gateway_request_t *r, int64_t revision) {
+    gateway_list_t *list = r->state;
+    Api__ListReply meta = API__LIST_REPLY__INIT;
+    meta.revision = revision;
+    pieces_t out = {0};
+    answer_list_frame(actor_arena(me), &r->form, r->translated.kind, &meta,
+                      list_items_plain_bytes(&list->items) + list->left_bytes, &out.own,
+                      &list->end);
+    list->phase = LIST_SEND;
+    gateway_begin_made(r, list->items.takes_gzip);
+    if (list->items.takes_gzip) gzip_begin(&list->gzip);
+    write_items(r, &out, false);
+}
+
+static void send_page(actor_t *me, gateway_request_t *r, const Api__ListReply *page) {
+    gateway_list_t *list = r->state;
+    bool is_last = is_empty(page->continue_);
+    set_token(&list->token, page->continue_);
+    update_claim(me, r);
+    if (!is_last && reserve_page(me, r)) ask_page(me, r);
+    err_t err = add_page(r, page);
+    list->left_bytes -= list_items_plain_bytes(&list->items);
+    if (err || (is_last && answer_needs_length(&r->form) && list->left_bytes)) {
+        fail_unreadable(me, r);
+        return;
+    }
+    write_items(r, &(pieces_t){0}, is_last);
+    if (is_last) {
+        audit_list(me, r, page);
+        http_end(r->http);
+        list->phase = LIST_SENT;
+    }
+    update_claim(me, r);
+    if (!is_last && !r->ask && !http_queued(r->http)) wait_for_page(me, r); // it had no items
+}
+
+// The pages behind list->token are read twice, at the same revision.
+static void measure_page(actor_t *me, gateway_request_t *r, const Api__ListReply *page) {
+    gateway_list_t *list = r->state;
+    list_items_t items = {.takes_gzip = list->items.takes_gzip,
+                          .is_compressing = list->items.is_compressing,
+                          .len = list->items.len};
+    bool is_last = is_empty(page->continue_);
+    set_token(&list->measured_token, is_last ? NULL : page->continue_);
+    if (!is_last) ask_part(me, r, page->continue_, 0, PAGE_BYTES);
+    err_t err = answer_items_add(&r->form, r->translated.kind, page, &items);
+    list->left_bytes += list_items_plain_bytes(&items);
+    list_items_done(&items);
+    if (err) {
+        fail_unreadable(me, r);
+    } else if (is_last) {
+        ask_page(me, r);
+        begin_sending(me, r, page->revision);
     }
 }
 
-static void stop(actor_t *me) { list_budget_done(budget_of(me)); }
+static void gather_page(actor_t *me, gateway_request_t *r, const Api__ListReply *page) {
+    gateway_list_t *list = r->state;
+    set_token(&list->token, page->continue_);
+    ask_page(me, r);
+    if (add_page(r, page)) {
+        fail_unreadable(me, r);
+        return;
+    }
+    if (list_items_plain_bytes(&list->items) < GZIP_MIN_BYTES) return;
+    memory_pool_set(pool_of(me), &list->claim, held_bytes(r));
+    if (!answer_needs_length(&r->form))
+        begin_sending(me, r, page->revision);
+    else if (!reserve_page(me, r))
+        list->phase = LIST_MEASURE;
+    update_claim(me, r);
+}
 
-const gateway_module_t lists_module = {.state_size = sizeof(list_budget_t),
-                                       .on_tick = check_lists,
-                                       .tick_ms = GATEWAY_TICK_MS,
-                                       .after_http = resume_lists,
-                                       .stop = stop};
+// ---- the handlers -------------------------------------------------------------------------------
+static void begin_list(actor_t *me, gateway_request_t *r) {
+    gateway_list_t *list = r->state;
+    Api__List *ask = (Api__List *)r->translated.message;
+    list->is_whole = ask->limit <= 0;
+    list->items.takes_gzip = gateway_takes_gzip(r);
+    list->claim = (memory_claim_t){.user = r->sender.name, .rank = r->rank, .id = r->id};
+    // With selectors each page takes a snapshot of all that is left: few pages are best then.
+    if (list->is_whole && is_empty(ask->label_selector) && is_empty(ask->field_selector))
+        ask->limit = PAGE_OBJECTS;
+    if (reserve_page(me, r))
+        ask_page(me, r);
+    else
+        ask_part(me, r, NULL, 0, SMALL_BYTES);
+}
 
-// ---- handlers -----------------------------------------------------------------------------------
+// Returns true if a page that was requested without room in the pool is not the whole answer.
+static bool needs_room(const gateway_request_t *r, const Api__ListReply *page) {
+    if (list_of(r)->claim.bytes) return false;
+    if (page->too_large) return true;
+    int64_t limit = ((const Api__List *)r->translated.message)->limit;
+    return !is_empty(page->continue_) && (list_of(r)->is_whole || (int64_t)page->n_items < limit);
+}
+
 static void on_page(actor_t *me, gateway_request_t *r, uint64_t tag, const void *body) {
     const Api__ListReply *page = body;
-    if (page->too_large)
-        wait_for_memory(me, r, PAGE_BYTES);
-    else if (list_of(r)->is_whole && !is_empty(page->continue_))
-        continue_list(me, r, page);
+    gateway_list_t *list = r->state;
+    if (needs_room(r, page)) {
+        gateway_leave_seat(me, r);
+        actor_count(me, "gateway_list_waits_total", 1);
+        if (gateway_charge(me, r)) wait_for_page(me, r);
+    } else if (page->too_large) { // one object is larger than a page
+        ask_part(me, r, list->measured_token ? list->measured_token : list->token, 1, 0);
+    } else if (list->phase == LIST_SEND) {
+        send_page(me, r, page);
+    } else if (list->phase == LIST_MEASURE) {
+        measure_page(me, r, page);
+    } else if (list->is_whole && !is_empty(page->continue_)) {
+        gather_page(me, r, page);
+    } else {
+        send_whole(me, r, page);
+    }
+}
+
+static void on_drained(actor_t *me, gateway_request_t *r) {
+    if (list_of(r)->phase == LIST_SEND && !r->ask)
+        wait_for_page(me, r);
     else
-        finish_list(me, r, page);
+        update_claim(me, r);
 }
 
 static void on_failure(actor_t *me, gateway_request_t *r, uint64_t tag,
                        const Meta__Status *failure) {
-    release_list(me, r);
-    gateway_send_status(r, failure);
+    fail_list(me, r, failure);
 }
 
 const gateway_handler_t list_handler = {.state_size = sizeof(gateway_list_t),
                                         .start = begin_list,
                                         .replies = {{&api__list_reply__descriptor, on_page}},
                                         .on_end = on_failure,
+                                        .on_drained = on_drained,
                                         .done = release_list};
 
 static void begin_deletion(actor_t *me, gateway_request_t *r) {
@@ -243,13 +319,10 @@ static void begin_deletion(actor_t *me, gateway_request_t *r) {
 
 static void on_deleted(actor_t *me, gateway_request_t *r, uint64_t tag, const void *body) {
     const Api__DeleteCollectionReply *reply = body;
-    if (!reply->list) {
+    if (reply->list)
+        send_whole(me, r, reply->list);
+    else
         gateway_send_status(r, answer_deleted(&r->arena, &r->form, r->translated.kind, NULL));
-        return;
-    }
-    pieces_t out = {0};
-    err_t err = make_answer(r, reply->list, &out);
-    gateway_send_made(r, 200, err, &out, list_of(r)->is_gzip);
 }
 
 const gateway_handler_t delete_collection_handler = {
@@ -258,3 +331,53 @@ const gateway_handler_t delete_collection_handler = {
     .replies = {{&api__delete_collection_reply__descriptor, on_deleted}},
     .done = release_list,
 };
+
+// ---- the module ---------------------------------------------------------------------------------
+// Continues the waiting lists that have memory now. Returns false: it answers no request.
+static bool resume_lists(actor_t *me) {
+    for (const memory_claim_t *claim; (claim = memory_pool_next(pool_of(me)));)
+        ask_page(me, gateway_find(me, claim->id));
+    return false;
+}
+
+static void abort_slow_readers(actor_t *me) {
+    const gateway_state_t *g = actor_state(me);
+    size_t at = 0;
+    void *value;
+    while (pool_of(me)->waiting.len && imap_next(&g->requests, &at, NULL, &value)) {
+        gateway_request_t *r = value;
+        if (r->handler != &list_handler || !list_of(r)->claim.bytes || !http_queued(r->http) ||
+            actor_now_ms(me) - http_progress_ms(r->http) < GATEWAY_STALL_MS)
+            continue;
+        gateway_abort(me, r);
+        resume_lists(me);
+    }
+}
+
+// Aborts unread lists that keep others waiting, and refuses lists that have waited too long.
+static void check_lists(actor_t *me) {
+    static const char text[] = "Too many large lists are in progress, please try again later.\n";
+    abort_slow_readers(me);
+    const memory_claim_t *late;
+    while ((late = memory_pool_late(pool_of(me), actor_now_ms(me) - WAIT_MAX_MS))) {
+        gateway_request_t *r = gateway_find(me, late->id);
+        release_list(me, r);
+        if (r->http->code)
+            gateway_abort(me, r);
+        else
+            gateway_send_too_many(me, r, "lists", text);
+    }
+}
+
+static err_t start(actor_t *me, why_t *why) {
+    pool_of(me)->shares = (shares_t){.max = LISTS_MAX_BYTES, .reserve = LISTS_RESERVE_BYTES};
+    return ERR_OK;
+}
+
+static void stop(actor_t *me) { memory_pool_done(pool_of(me)); }
+
+const gateway_module_t lists_module = {.start = start,
+                                       .on_tick = check_lists,
+                                       .tick_ms = GATEWAY_TICK_MS,
+                                       .after_http = resume_lists,
+                                       .stop = stop};

@@ -19,8 +19,8 @@ static void on_reply(actor_t *me, gateway_request_t *r, uint64_t tag, const void
     bool returns_object = kind_stored(r->translated.kind)->strategy & STRATEGY_RETURNS_DELETED;
     if (r->translated.answer == ANSWER_DELETED && reply->outcome == API__OUTCOME__DELETED &&
         !returns_object) {
-        gateway_send_status(r,
-                            answer_deleted(&r->arena, &r->form, r->translated.kind, reply->object));
+        gateway_send_status(r, answer_deleted(actor_arena(me), &r->form, r->translated.kind,
+                                              reply->object));
         return;
     }
     if (r->translated.answer == ANSWER_DONE) {
@@ -28,11 +28,8 @@ static void on_reply(actor_t *me, gateway_request_t *r, uint64_t tag, const void
         return;
     }
     pieces_t out = {0};
-    const answer_form_t plain = {.media = {MEDIA_JSON, SHAPE_OBJECT, false}};
-    if (audit_wants(&r->audit, AUDIT_RESPONSE) &&
-        answer_object(&r->arena, &plain, reply->object, &r->audit.reply))
-        text_reset(&r->audit.reply);
-    err_t err = answer_object(&r->arena, &r->form, reply->object, &out.own);
+    if (r->audit) audit_set_reply(actor_arena(me), r->audit, r->form.scheme, reply->object);
+    err_t err = answer_object(actor_arena(me), &r->form, reply->object, &out.own);
     bool is_made =
         r->translated.answer == ANSWER_CREATED || reply->outcome == API__OUTCOME__CREATED;
     gateway_send_made(r, is_made ? 201 : 200, err, &out, false);
@@ -70,7 +67,7 @@ static bool read_include(gateway_request_t *r) {
 }
 
 static void start(actor_t *me, gateway_request_t *r) {
-    if (r->is_allowed) audit_body(&r->arena, &r->audit, r->http, r->translated.kind);
+    if (r->audit && r->is_allowed) audit_set_body(r->audit, r->http, &r->translated);
     translate_set_user(&r->arena, r->user, &r->translated);
     if (!read_include(r)) return;
     answer_kind_t answer = r->translated.answer;

@@ -33,11 +33,11 @@ static void done(actor_t *me, gateway_request_t *r) {
     record_unref(&state_of(r)->service);
 }
 
-#define PROXY_HANDLER(start_fn)                                                    \
-    {                                                                              \
-        .state_size = sizeof(gateway_proxied_t), .start = (start_fn),              \
-        .replies = {{&api__exec_output__descriptor, on_output}}, .on_end = on_end, \
-        .on_upgraded = on_upgraded, .on_ready = on_ready, .done = done             \
+#define PROXY_HANDLER(start_fn)                                                           \
+    {                                                                                     \
+        .reads_body = true, .state_size = sizeof(gateway_proxied_t), .start = (start_fn), \
+        .replies = {{&api__exec_output__descriptor, on_output}}, .on_end = on_end,        \
+        .on_upgraded = on_upgraded, .on_ready = on_ready, .done = done                    \
     }
 
 // ---- programs in pods ---------------------------------------------------------------------------
@@ -68,7 +68,8 @@ const gateway_handler_t pod_proxy_handler = PROXY_HANDLER(start_pod_proxy);
 static void start_aggregated(actor_t *me, gateway_request_t *r) {
     tls_client_t *tls = NULL;
     why_t why;
-    if (aggregator_connect(me, state_of(r)->service, r->id, &r->ask, &tls, &why)) {
+    const char *client = r->rank == SHARES_ADMIN ? NULL : r->sender.name;
+    if (aggregator_connect(me, state_of(r)->service, client, r->id, &r->ask, &tls, &why)) {
         gateway_send_status(r, status_new(&r->arena, 503, "ServiceUnavailable", why.text));
         return;
     }

@@ -3,8 +3,7 @@
 #include "runtime/base/log.h"
 
 enum {
-    QUEUED_MAX_BYTES = 128 << 20, // that wait for all clients of watches and logs
-    WATCH_TIMEOUT_S = 1800,       // of a watch that does not name one
+    WATCH_TIMEOUT_S = 1800, // of a watch that does not name one
     // Clients wait for the headers of a watch, which may have no event for long. The API server
     // refuses a watch within this time, or not at all.
     WATCH_HEADERS_MS = 50,
@@ -16,17 +15,11 @@ enum { TIMER_END, TIMER_HEADERS, TIMER_LAST_MARK };
 typedef struct {
     bool is_counted; // among the streams of its user
     bool has_headers, has_events, is_past_initial;
-    int64_t queued_since_ms; // when its queue was last empty
-    int64_t revision;        // of a watch: everything up to here was sent
+    int64_t revision; // of a watch: everything up to here was sent
 } gateway_stream_t;
 
-typedef struct {
-    map_t counts;        // user -> size_t *, owned: how many streams it has open
-    size_t queued_bytes; // queued at the last count, plus all written since
-} watches_state_t;
-
 static gateway_stream_t *stream_of(const gateway_request_t *r) { return r->state; }
-static watches_state_t *state_of(actor_t *me) {
+static shares_t *counts_of(actor_t *me) {
     return gateway_module_state(me, &gateway_watches_module);
 }
 
@@ -34,71 +27,33 @@ static watches_state_t *state_of(actor_t *me) {
 // Returns false if the user has too many watches and logs; the request is refused then.
 static bool count_stream(actor_t *me, gateway_request_t *r) {
     const gateway_state_t *g = actor_state(me);
-    map_t *counts = &state_of(me)->counts;
-    size_t *count = map_get(counts, r->sender.name);
-    if (count && *count >= (size_t)g->args.watches_max) {
+    size_t count = shares_of(counts_of(me), r->sender.name);
+    if (count >= (size_t)g->args.watches_max) {
         gateway_send_too_many(
             me, r, "watches",
             arena_printf(&r->arena,
                          "User \"%s\" has %zu watches and logs open, which is the limit. "
                          "Close some, or raise watchesMax of the gateway.\n",
-                         r->sender.name, *count));
+                         r->sender.name, count));
         return false;
     }
-    if (!count) map_put(counts, r->sender.name, count = NEW(size_t));
-    ++*count;
+    shares_change(counts_of(me), r->sender.name, 0, 1);
     stream_of(r)->is_counted = true;
     return true;
 }
 
 static void uncount_stream(actor_t *me, gateway_request_t *r) {
-    map_t *counts = &state_of(me)->counts;
-    size_t *count = stream_of(r)->is_counted ? map_get(counts, r->sender.name) : NULL;
-    if (count && !--*count) free(map_remove(counts, r->sender.name));
+    shares_change(counts_of(me), r->sender.name, stream_of(r)->is_counted, 0);
 }
 
-static int by_longest_wait(const void *a, const void *b) {
-    const gateway_request_t *x = *(gateway_request_t *const *)a,
-                            *y = *(gateway_request_t *const *)b;
-    if (stream_of(x)->queued_since_ms != stream_of(y)->queued_since_ms)
-        return stream_of(x)->queued_since_ms < stream_of(y)->queued_since_ms ? -1 : 1;
-    return x->id < y->id ? -1 : x->id > y->id;
+static void report(actor_t *me) {
+    actor_gauge(me, "gateway_watches", (int64_t)counts_of(me)->used);
 }
 
-// Counts what waits for clients, and aborts the streams that have waited longest until a quarter of
-// the limit is free. The next count is therefore many writes away.
-static void limit_queues(actor_t *me) {
-    const gateway_state_t *g = actor_state(me);
-    watches_state_t *own = state_of(me);
-    VEC(gateway_request_t *) waiting = {0};
-    size_t at = 0;
-    uint64_t id;
-    void *value;
-    own->queued_bytes = 0;
-    while (imap_next(&g->requests, &at, &id, &value)) {
-        gateway_request_t *r = value;
-        if (r->handler != &watch_handler && r->handler != &log_handler) continue;
-        if (!stream_of(r)->has_headers || !http_queued(r->http)) continue;
-        own->queued_bytes += http_queued(r->http);
-        vec_push(&waiting, r);
-    }
-    if (waiting.len > 1)
-        qsort(waiting.at, waiting.len, sizeof(gateway_request_t *), by_longest_wait);
-    for (size_t i = 0; i < waiting.len && own->queued_bytes > QUEUED_MAX_BYTES / 4 * 3; i++) {
-        gateway_request_t *r = waiting.at[i];
-        own->queued_bytes -= http_queued(r->http);
-        if (r->ask) actor_cancel(me, r->ask);
-        r->ask = 0;
-        http_abort(r->http);
-        actor_count(me, "gateway_unread_streams_total", 1);
-    }
-    vec_done(&waiting);
-}
+static void stop(actor_t *me) { shares_done(counts_of(me)); }
 
-static void stop(actor_t *me) { map_done(&state_of(me)->counts); }
-
-const gateway_module_t gateway_watches_module = {.state_size = sizeof(watches_state_t),
-                                                 .stop = stop};
+const gateway_module_t gateway_watches_module = {
+    .state_size = sizeof(shares_t), .on_tick = report, .tick_ms = GATEWAY_TICK_MS, .stop = stop};
 
 // ---- both ---------------------------------------------------------------------------------------
 static void open_stream(actor_t *me, gateway_request_t *r) {
@@ -109,7 +64,6 @@ static void open_stream(actor_t *me, gateway_request_t *r) {
 static void send_headers(actor_t *me, gateway_request_t *r) {
     if (stream_of(r)->has_headers) return;
     stream_of(r)->has_headers = true;
-    audit_event(me, &r->arena, &r->audit, AUDIT_STARTED, 200);
     const char *type = r->translated.answer == ANSWER_LOG
                            ? "text/plain"
                            : media_content_type(r->form.media.type, true);
@@ -118,13 +72,9 @@ static void send_headers(actor_t *me, gateway_request_t *r) {
 }
 
 static void write_stream(actor_t *me, gateway_request_t *r, bytes_t bytes) {
-    watches_state_t *own = state_of(me);
     send_headers(me, r);
-    if (!http_queued(r->http)) stream_of(r)->queued_since_ms = actor_now_ms(me);
     http_write(r->http, bytes);
     gateway_hold_if_full(me, r);
-    own->queued_bytes += bytes.len;
-    if (own->queued_bytes > QUEUED_MAX_BYTES) limit_queues(me);
 }
 
 // A stream that has begun can report a failure only inside itself. A watch from a revision that is

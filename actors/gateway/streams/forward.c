@@ -3,7 +3,7 @@
 #include "runtime/base/vec.h"
 #include "runtime/format/number.h"
 
-enum { QUEUE_MAX_BYTES = 1 << 20, PORTS_FORWARDED_MAX = 256 };
+enum { PORTS_FORWARDED_MAX = 256 };
 
 // One connection. The client opens its error stream first, then that of the data.
 typedef struct {
@@ -122,7 +122,7 @@ void forward_run(forward_t *f) {
         return;
     }
     tell_ends(f);
-    bool is_full = port_link_queued(f->link) > QUEUE_MAX_BYTES;
+    bool is_full = port_link_queued(f->link) > HTTP_QUEUE_MAX_BYTES;
     for (size_t i = 0; i < f->connections.len && is_full != f->is_held; i++)
         if (f->connections.at[i]->tag) actor_stream_hold(f->me, f->connections.at[i]->ask, is_full);
     f->is_held = is_full;

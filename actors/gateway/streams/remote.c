@@ -62,12 +62,11 @@ static void watch(remote_t *r) {
 }
 
 void remote_run(remote_t *r) {
-    enum { QUEUE_MAX_BYTES = 1 << 20 };
     if (!channels_run(r->channels)) {
         http_close(r->http); // on_gone ends the rest
         return;
     }
-    bool is_full = channels_queued(r->channels) > QUEUE_MAX_BYTES;
+    bool is_full = channels_queued(r->channels) > HTTP_QUEUE_MAX_BYTES;
     if (r->ask && is_full != r->is_held) actor_stream_hold(r->me, r->ask, is_full);
     r->is_held = is_full;
     watch(r);

@@ -1,19 +1,12 @@
 #!/usr/bin/env bash
 # Rights and limits over HTTPS: groups of certificates, bodies of refused requests, warnings, tokens of
-# nodes, and watches and lists that are not read.
+# nodes, large bodies, lists and watches, and requests that end early.
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../lab.sh"
+# shellcheck source=tests/e2e/rude_lab.sh
+. "$(dirname "$0")/../rude_lab.sh"
 lab_m1
-printf '%s\n' 't-admin,admin,1,"system:masters"' 't-team,team,2,"devs"' 't-node,system:node:n1,3,"system:nodes"' > "$WORK/tokens"
-printf 'kind: Gateway\ntokenFile: %s\n' "$WORK/tokens" > "$WORK/m1/config/gateway.yaml"
-check "troupe up starts a cluster" m1_up
-api() { # TOKEN METHOD PATH [CURL OPTIONS…]: prints the headers and the body in one line
-    on m1 curl -ski -m 60 ${1:+-H "Authorization: Bearer $1"} -X "$2" "https://127.0.0.1:6443$3" \
-        -H "Content-Type: application/${TYPE:-json}" "${@:4}" | tr -d '\r\n' | tr -s ' '
-}
-answers() { local code=$1; shift; api "$@" | grep -q "^HTTP/2 $code "; } # CODE TOKEN METHOD PATH…
-await 60 answers 200 t-admin GET /api/v1/namespaces/default/serviceaccounts/default
-DEFAULT=/api/v1/namespaces/default
+rude_lab_up
 
 # ---- a comma in a name
 openssl req -new -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout "$WORK/key" -out "$WORK/request" \
@@ -99,68 +92,27 @@ check_text "a node asks for no certificate with another name" '^HTTP/2 403 .*CN=
 check_text "a node does not register with a protected label" '^HTTP/2 403 .*set the following labels' \
     "$(api t-node POST /api/v1/nodes -d '{"metadata":{"name":"n1","labels":{"node-role.kubernetes.io/a":""}}}')"
 
-# ---- watches that are not read
-# Small buffers in the lab's network namespace: the kernel takes little of a watch.
-on m1 sh -c 'echo 4096 262144 524288 > /proc/sys/net/ipv4/tcp_wmem'
-data=$(head -c 1000000 /dev/zero | base64 -w0)
-for i in $(seq 16); do
-    printf '{"metadata":{"name":"s%s"},"data":{"a":"%s"}}' "$i" "$data" > "$WORK/secret"
-    answers 201 t-admin POST $DEFAULT/secrets -d "@$WORK/secret" || not_ok "a Secret of 1 MB is created"
-done
-# Opens watches, waits until each has begun, and then reads them. Prints how many had all Secrets.
-complete_watches() { # COUNT
-    on m1 python3 - "$1" <<'END'
-import http.client, socket, ssl, sys
-context, watches = ssl._create_unverified_context(), []
-for _ in range(int(sys.argv[1])):
-    link = http.client.HTTPSConnection("127.0.0.1", 6443, context=context, timeout=60)
-    link.connect()
-    link.sock.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 128 << 10)
-    link.request("GET", "/api/v1/namespaces/default/secrets?watch=1", headers={"Authorization": "Bearer t-team"})
-    watches.append((link, link.getresponse()))
-complete = 0
-for link, response in watches[:4] + watches[4:][-4:]:
-    try:
-        complete += all(response.readline().endswith(b"}\n") for _ in range(16))
-    except (OSError, http.client.HTTPException):
-        pass
-    link.close()
-print(complete)
-END
-}
-check_text "8 watches that are read late are complete: each holds a few MiB" '^8$' "$(complete_watches 8)"
-check_text "of 80 the first 4 are cut off, and the last 4 are complete" '^4$' "$(complete_watches 80)"
+# ---- large bodies
+check_text "the body of a refused request is not kept" '^codes \[403\], held 0$' "$(rude refused_uploads)"
+printf '{"metadata":{"name":"padded"}}%3000000s' '' > "$WORK/body"
+check "one without a length is taken" answers 201 t-team POST $DEFAULT/configmaps -T - < "$WORK/body"
+check "up to the limit" answers 413 t-team POST $DEFAULT/configmaps -T - < <(cat "$WORK/body" "$WORK/body")
+# At this rate the answer comes in time only if it does not wait for the body.
+check "a refusal does not wait for the body" answers 403 '' POST $DEFAULT/pods/a:80/proxy/ --limit-rate 20k -m 30 -T "$WORK/body"
 
-# ---- lists that are not read
-# Each list has 20 MiB: four fill the pool, and one is outside of it.
-check_text "a sixth list waits until an unread one is cut off; a small one does not wait" \
-    '^small: 200, cut off: [1-5], sixth: 16, at once: 8$' "$(on m1 python3 - <<'END'
-import concurrent.futures, http.client, json, socket, ssl
-context = ssl._create_unverified_context()
-def ask(plural):
-    link = http.client.HTTPSConnection("127.0.0.1", 6443, context=context, timeout=60)
-    link.connect()
-    link.sock.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 128 << 10)
-    link.request("GET", "/api/v1/namespaces/default/" + plural, headers={"Authorization": "Bearer t-team"})
-    return link
-def count_items(response):
-    try:
-        return len(json.load(response)["items"])
-    except (OSError, http.client.HTTPException):
-        return 0
-links = []
-for _ in range(5):
-    link = ask("secrets")
-    links.append((link, link.getresponse()))
-sixth, small = ask("secrets"), ask("serviceaccounts")
-code = small.getresponse().status
-late = sixth.getresponse()
-cut_off = sum(count_items(response) != 16 for _, response in links)
-items = count_items(late)
-def is_complete(link):
-    return count_items(link.getresponse()) == 16
-with concurrent.futures.ThreadPoolExecutor(8) as threads:
-    complete = sum(threads.map(is_complete, [ask("secrets") for _ in range(8)]))
-print(f"small: {code}, cut off: {cut_off}, sixth: {items}, at once: {complete}")
-END
-)"
+# ---- large answers
+rude_secrets
+check_text "a list that is sent in parts is the same in each form" '^16 items, wrong: \[\]$' "$(rude list_forms)"
+check_text "watches that are read late are complete" '^complete \[True, True\], cut off 0$' "$(rude complete_watches 8)"
+check_text "of many, a user loses its oldest" '^complete \[True, True\], cut off [1-9]' "$(rude complete_watches 70)"
+
+# ---- requests that end early
+# With few seats, most of them wait for it.
+ctl patch prioritylevelconfiguration global-default --type=merge \
+    -p '{"spec":{"limited":{"nominalConcurrencyShares":1,"borrowingLimitPercent":0}}}' > /dev/null
+check_text "no seat or share is lost" '^nothing is held$' "$(rude endings)"
+
+# ---- handshakes
+check_text "plain HTTP gets 400" 'HTTP request to an HTTPS server.*400$' "$(on m1 curl -s -w '%{http_code}' http://127.0.0.1:6443/ | tr -d '\n')"
+check_text "a failed handshake gets an alert" 'alert handshake failure' \
+    "$(on m1 openssl s_client -connect 127.0.0.1:6443 -tls1_2 -cipher AES128-SHA < /dev/null 2>&1)"

@@ -12,6 +12,7 @@ rules:
 - {level: Metadata, resources: [{group: "", resources: [secrets]}]}
 - {level: RequestResponse, verbs: [create, delete, list], resources: [{group: "", resources: [configmaps]}]}
 - {level: Metadata, verbs: [watch]}
+- {level: Metadata, nonResourceURLs: [/apis, /troupe/*]}
 END
 printf 'kind: Gateway\nrequestsMax: 10\nauditPolicy: %s\nauditLog: %s\n' "$config/policy.yaml" "$WORK/audit.log" > "$config/gateway.yaml"
 printf 'kind: ApiServer\nencryptionKeys: %s\n' "$config/secrets.keys" > "$config/apiserver.yaml"
@@ -47,11 +48,51 @@ check_text "at level RequestResponse with both objects" '^1$' \
 check "a list with its items" logged '"verb":"list".*"responseObject":{"kind":"ConfigMapList".*"k":"open"'
 check_text "a request that no rule names is not there" '^0$' "$(logged '"verb":"get".*"resource":"configmaps"')"
 check_text "a watch has a line for its start and one for its end" '^2$' "$(logged '"verb":"watch".*"resource":"pods"')"
+has_line() { check "$1" until_true 10 logged "$2"; } # WHAT REGEX
+as_token() { on m1 curl -sS --cacert "$WORK/ca.crt" -H "Authorization: Bearer $1" "${@:3}" "https://$IP:6443$2"; } # TOKEN PATH [CURL FLAGS]
+id=$(api POST $core/secrets -i -d '{"metadata":{"generateName":"made-"}}' | tr -d '\r' | sed -n 's/^audit-id: //p')
+has_line "a created object is named, under the id that its client got" "\"auditID\":\"${id:-none}\".*\"name\":\"made-[a-z0-9]"
+as_token wrong $core/secrets/unknown-token > /dev/null
+has_line "a request with a wrong token has no user" '"user":{},.*"name":"unknown-token".*"code":401'
+ctl create rolebinding reader --clusterrole=edit --serviceaccount=default:default > /dev/null
+await 30 ctl get serviceaccount default
+token=$(api POST $core/serviceaccounts/default/token -d '{}' | sed 's/.*"token": *"\([^"]*\)".*/\1/')
+await 30 as_token "$token" $core/secrets/s --fail
+has_line "an account has its uid and extra, and the binding that allows it" \
+    '"username":"system:serviceaccount:default:default","uid":.*"extra":{"auth.*decision":"allow",.*reason":"RBAC: allowed by RoleBinding \\"reader/'
+has_line "a refusal has its decision" '"name":"none".*decision":"forbid"'
+await 30 as_token "$(cluster m1 token create | join_line | grep -o 'token [^ ]*' | cut -c7-)" /apis --fail
+has_line "a join token has its user" '"requestURI":"/apis","verb":"get","user":{"username":"system:bootstrap:'
+ctl create configmap by-command --from-literal=k=typed > /dev/null
+has_line "troupectl is there, with both objects" \
+    '"verb":"create","user":{"username":"kubernetes-admin".*"userAgent":"troupectl".*"name":"by-command".*"code":201.*"requestObject":{.*"typed".*"responseObject":{.*"allow"'
+ctl get secret by-command 2> /dev/null
+has_line "also when it fails" '"requestURI":"/api/v1/namespaces/default/secrets/by-command".*"reason":"NotFound","code":404'
+ctl chaos clear > /dev/null
+has_line "and when it has no counterpart over HTTPS" '"requestURI":"/troupe/ClearFaults","verb":"post"'
 check "each line is an Event" python3 -c '
 import json, sys
 assert all(json.loads(line)["kind"] == "Event" for line in open(sys.argv[1]))' "$WORK/audit.log"
 
-# With ten seats jane has one. Her other requests wait, and past 50 of them she is told to come again.
+# Jane has one seat. Her other requests wait, and past 50 of them she is told to come again.
+ctl create -f - > /dev/null << 'END'
+apiVersion: flowcontrol.apiserver.k8s.io/v1
+kind: PriorityLevelConfiguration
+metadata: {name: narrow}
+spec:
+  type: Limited
+  limited:
+    nominalConcurrencyShares: 1
+    borrowingLimitPercent: 0
+    limitResponse: {type: Queue, queuing: {queues: 4, handSize: 1, queueLengthLimit: 50}}
+---
+apiVersion: flowcontrol.apiserver.k8s.io/v1
+kind: FlowSchema
+metadata: {name: devs}
+spec:
+  priorityLevelConfiguration: {name: narrow}
+  rules: [{subjects: [{kind: Group, group: {name: dev}}], nonResourceRules: [{verbs: [get], nonResourceURLs: [/version]}]}]
+END
 many() { # CURL FLAGS: the codes of 400 requests, 200 at a time, and how often each came
     on m1 curl -sS --no-progress-meter --parallel --parallel-immediate --parallel-max 200 --cacert "$WORK/ca.crt" "$@" \
         -o /dev/null -w '%{http_code} %header{retry-after}\n' "https://$IP:6443/version?[1-400]" 2> /dev/null | sort | uniq -c
@@ -59,6 +100,11 @@ many() { # CURL FLAGS: the codes of 400 requests, 200 at a time, and how often e
 troupe m1 kubeconfig --data "$WORK/m1/data" --node-ip "$IP" --user jane --group dev > "$WORK/jane.conf"
 sed -n 's/.*client-certificate-data: //p' "$WORK/jane.conf" | base64 -d > "$WORK/jane.crt"
 sed -n 's/.*client-key-data: //p' "$WORK/jane.conf" | base64 -d > "$WORK/jane.key"
+has_schema() {
+    on m1 curl -si --cacert "$WORK/ca.crt" --cert "$WORK/jane.crt" --key "$WORK/jane.key" "https://$IP:6443/version" |
+        grep -i "^x-kubernetes-pf-flowschema-uid: $(ctl get flowschema devs -o jsonpath='{.metadata.uid}')"
+}
+check "a new FlowSchema takes the requests that it matches" until_true 10 has_schema
 ctl chaos delay gateway:apiserver --delay 30ms --for 60s > /dev/null # so that they meet
 codes=$(many --cert "$WORK/jane.crt" --key "$WORK/jane.key")
 ctl chaos clear > /dev/null

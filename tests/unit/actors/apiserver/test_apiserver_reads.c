@@ -521,7 +521,7 @@ Test(apiserver_reads, a_list_past_four_megabytes_comes_in_pages)
     ASSERT_NO_LEAKS();
 }
 
-Test(apiserver_reads, a_page_above_max_bytes_is_not_sent)
+Test(apiserver_reads, a_page_ends_before_max_bytes)
 {
     api_rig_t *rig = rig_new(1);
     Api__List list = API__LIST__INIT;
@@ -532,6 +532,9 @@ Test(apiserver_reads, a_page_above_max_bytes_is_not_sent)
     rig_list(rig, "v1", "Namespace", &list);
     cr_expect_not(rig->list->too_large);
     cr_expect_eq(rig->list->n_items, 4);
+    list.max_bytes = (int64_t)(rig->list->items[0].len + rig->list->items[1].len);
+    cr_expect_str_eq(rig_list(rig, "v1", "Namespace", &list), "default");
+    cr_expect_not(is_empty(rig->list->continue_));
     rig_destroy(&rig);
     ASSERT_NO_LEAKS();
 }

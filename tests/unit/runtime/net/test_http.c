@@ -49,6 +49,8 @@ static void answer_echo(http_exchange_t *x) {
     http_answer(x, x->is_body_too_large ? 413 : 200, "text/plain", headers, &body);
 }
 
+static void on_body(void *arg, http_exchange_t *x) { answer_echo(x); }
+
 static void on_request(void *arg, http_exchange_t *x) {
     http_test_t *t = arg;
     t->requests++;
@@ -58,7 +60,9 @@ static void on_request(void *arg, http_exchange_t *x) {
         answer_long(x);
     else if (streq(x->path, "/huge"))
         answer_huge(t->stream = x);
-    else
+    else if (streq(x->path, "/later"))
+        t->stream = x;
+    else if (!x->pending_bytes || http_read_body(x))
         answer_echo(x);
 }
 
@@ -83,7 +87,7 @@ static void connect_client(http_test_t *t, const char *protocol) {
 }
 
 static void start(http_test_t *t, const char *protocol) {
-    static const http_handler_t handler = {on_request, on_drained, NULL, on_gone};
+    static const http_handler_t handler = {on_request, on_drained, NULL, on_gone, on_body};
     pki_pair_t pair;
     why_t why;
     *t = (http_test_t){0};
@@ -168,9 +172,9 @@ Test(http, a_large_answer_can_be_aborted_while_it_is_sent)
         start(&t, *protocol);
         const http_visit_t *v = http_visitor_ask(&t.client, (http_visit_ask_t){.target = "/huge"});
         while (!v->body.len) http_visitor_step(&t.client);
-        cr_assert(t.stream && http_unsent(t.stream) > 0 && http_unsent(t.stream) < HUGE_BYTES);
+        cr_assert(t.stream && http_queued(t.stream) == HUGE_BYTES);
         http_abort(t.stream);
-        cr_expect_eq(http_unsent(t.stream), 0);
+        cr_expect_eq(http_total_queued(t.server), 0);
         cr_expect(!http_visitor_wait(&t.client, v)->is_whole, "%s", *protocol);
         finish(&t);
     }
@@ -226,6 +230,27 @@ Test(http, a_body_above_the_limit_is_dropped_and_the_connection_goes_on)
         cr_expect_eq(call(&t, ask)->code, 413, "%s", *protocol);
         ask.body.len--;
         cr_expect(has_suffix(text_str(&call(&t, ask)->body), " 3145728 bytes"), "%s", *protocol);
+        finish(&t);
+    }
+    free((void *)body.at);
+}
+
+Test(http, a_large_body_is_received_only_if_the_owner_wants_it)
+{
+    bytes_t body = {mem_new(HTTP_SMALL_BODY_BYTES + 1), HTTP_SMALL_BODY_BYTES + 1};
+    for (int i = 0; i < 4; i++) {
+        bool is_wanted = i >= 2;
+        http_test_t t;
+        start(&t, PROTOCOLS[i % 2]);
+        const http_visit_t *v = http_visitor_ask(
+            &t.client, (http_visit_ask_t){.method = "POST", .target = "/later", .body = body});
+        while (!t.stream) http_visitor_step(&t.client);
+        cr_expect(t.stream->pending_bytes >= body.len && !t.stream->body.len);
+        if (!is_wanted || http_read_body(t.stream)) answer_echo(t.stream);
+        cr_expect(has_suffix(text_str(&http_visitor_wait(&t.client, v)->body),
+                             is_wanted ? " 32769 bytes" : " 0 bytes"),
+                  "%d", i);
+        cr_expect_eq(call(&t, (http_visit_ask_t){.target = "/"})->code, 200);
         finish(&t);
     }
     free((void *)body.at);
@@ -308,6 +333,22 @@ Test(http2, a_cancelled_stream_ends_alone)
     finish(&t);
 }
 
+Test(http2, many_cancelled_requests_do_not_end_the_connection)
+{
+    enum { COUNT = 1500 }; // libnghttp2 allows 1,000 by default
+    http_test_t t;
+    start(&t, "h2");
+    const http_visit_t *kept = open_stream(&t, false);
+    http_exchange_t *stream = t.stream;
+    for (int i = 0; i < COUNT && !kept->is_over; i++)
+        http_visitor_cancel(&t.client, open_stream(&t, false));
+    while (t.gone < COUNT && !kept->is_over) http_visitor_step(&t.client);
+    cr_assert_not(kept->is_over);
+    http_end(stream);
+    cr_expect(http_visitor_wait(&t.client, kept)->is_whole);
+    finish(&t);
+}
+
 Test(http2, a_stream_that_is_not_read_delays_no_other_one_and_is_reset)
 {
     bytes_t much = {mem_new(HTTP_QUEUE_MAX_BYTES), HTTP_QUEUE_MAX_BYTES};
@@ -316,7 +357,8 @@ Test(http2, a_stream_that_is_not_read_delays_no_other_one_and_is_reset)
     const http_visit_t *quiet = open_stream(&t, false), *unread = open_stream(&t, true);
     http_write(t.stream, much);
     cr_expect(call(&t, (http_visit_ask_t){.target = "/long"})->is_whole);
-    cr_expect_eq(http_queued(t.stream), much.len - NGHTTP2_INITIAL_WINDOW_SIZE);
+    cr_expect_eq(unread->body.len, NGHTTP2_INITIAL_WINDOW_SIZE);
+    cr_expect_eq(http_total_queued(t.server), much.len);
     pass_time(&t, 0);
     pass_time(&t, TLS_STALL_MS);
     cr_expect_not_null(t.stream);
@@ -329,21 +371,22 @@ Test(http2, a_stream_that_is_not_read_delays_no_other_one_and_is_reset)
 
 Test(http2, unfinished_requests_of_a_connection_have_a_limit)
 {
-    enum { COUNT = HTTP_UNFINISHED_MAX_BYTES / HTTP_BODY_MAX_BYTES };
     bytes_t body = {mem_new(HTTP_BODY_MAX_BYTES), HTTP_BODY_MAX_BYTES};
-    http_visit_ask_t ask = {.method = "POST", .target = "/", .body = body, .is_unfinished = true};
+    const http_visit_ask_t ask = {.method = "POST", .target = "/later", .body = body};
     http_test_t t;
     start(&t, "h2");
-    const http_visit_t *v = NULL;
-    for (int i = 0; i < COUNT; i++)
-        for (v = http_visitor_ask(&t.client, ask); v->sent < body.len;)
-            http_visitor_step(&t.client);
-    ask.is_unfinished = false;
-    const http_visit_t *refused = call(&t, ask);
-    cr_expect_eq(refused->code, 429);
-    cr_expect_not_null(strstr(text_str(&refused->headers), "retry-after: 1\n"));
-    http_visitor_cancel(&t.client, v);
-    cr_expect_eq(call(&t, ask)->code, 200);
+    const http_visit_t *first = http_visitor_ask(&t.client, ask), *v = first;
+    for (size_t count = 1; !v->is_over; count++) {
+        while (t.requests < count && !v->is_over) http_visitor_step(&t.client);
+        if (!v->is_over) v = http_visitor_ask(&t.client, ask);
+    }
+    cr_expect_eq(v->code, 429);
+    cr_expect_not_null(strstr(text_str(&v->headers), "retry-after: 1\n"));
+    cr_expect_eq(t.requests, HTTP_UNFINISHED_MAX_BYTES / NGHTTP2_INITIAL_WINDOW_SIZE - 1);
+    cr_expect_eq(first->sent, NGHTTP2_INITIAL_WINDOW_SIZE);
+    http_visitor_cancel(&t.client, first);
+    cr_expect_eq(call(&t, (http_visit_ask_t){.method = "POST", .target = "/", .body = body})->code,
+                 200);
     free((void *)body.at);
     finish(&t);
 }

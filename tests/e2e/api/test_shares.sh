@@ -1,0 +1,42 @@
+#!/usr/bin/env bash
+# One user takes all that it can: connections, streams of a node, memory. Others are still served,
+# and the master stays small.
+# shellcheck source=tests/e2e/lab.sh
+. "$(dirname "$0")/../lab.sh"
+# shellcheck source=tests/e2e/rude_lab.sh
+. "$(dirname "$0")/../rude_lab.sh"
+lab_m1
+rude_lab_up
+ctl create rolebinding devs --clusterrole=edit --group=devs > /dev/null
+ctl run p --image=busybox -- sh -c 'echo hello; sleep 600' > /dev/null
+rude_secrets
+
+# ---- memory
+pid=$(pid_of main)
+mib() { on m1 awk -v key="$1:" '$1 == key { print int($2 / 1024) }' "/proc/$pid/status"; }
+stays_small() { # WHAT EXPECTED CASE…: the sanitizers multiply memory, so only a release build is measured
+    on m1 sh -c "echo 5 > /proc/$pid/clear_refs"
+    check_text "$1" "$2" "$(rude "${@:3}")"
+    note "peak: $(mib VmHWM) MiB"
+    on m1 grep -q libasan "/proc/$pid/maps" || check "and the master stays below 200 MiB" test "$(mib VmHWM)" -lt 200
+}
+note "before: $(mib VmRSS) MiB"
+stays_small "50 large bodies at a time are all taken" '^201: 50$' uploads
+stays_small "50 large lists at a time are all complete" '^16: 50$' lists
+for path in 'secrets?watch=1' secrets 'secrets?limit=500' secrets/s1; do
+    stays_small "50 times $path is not read" '^done$' flood "$path"
+done
+for type in yaml vnd.kubernetes.protobuf; do stays_small "nor is a list in $type" '^done$' flood secrets application/$type; done
+check_text "a body that does not end gives way to others" '^administrator 201, third 201, slow \[408, 408\]$' "$(rude slow_uploads)"
+check_text "so does a list that is not read" '^small 200, administrator 16, last 16, cut off [1-5]$' "$(rude unread_lists)"
+
+# ---- streams and connections
+check "a pod runs" ctl wait --for=condition=Ready pod/p --timeout=60s
+check_text "a user gets a share of the streams of a node" '^200: 96, 429: 204; others \[200, 200\], health 200$' \
+    "$(rude beside_streams 300 'pods/p/log?follow=true' pods/p/log)"
+has_share_again() { rude beside_streams 96 'pods/p/log?follow=true' pods/p/log | grep '^200: 96;'; }
+check "and gets all of it again" until_true 30 has_share_again
+check_text "a user gets a share of the connections" '^200: 166[0-4], 429: [0-9]+; others \[200, 200\], health 200$' \
+    "$(rude beside_streams 1800 'limitranges?watch=1' limitranges)"
+check "the node is still Ready" m1_ready
+check_text "no process was restarted" "^$pid\$" "$(pid_of main)"
