@@ -3,6 +3,7 @@
 //
 // Large bodies (uploads.c) and lists (routes/lists.c) wait for their memory. Other answers cannot
 // wait, so the user who holds most loses the answers that it reads least.
+#include "actors/gateway/rest/translate_body.h"
 #include "actors/gateway/tables.h"
 
 enum {
@@ -10,6 +11,7 @@ enum {
     MEMORY_MAX_BYTES = ENCODE_CACHE_MAX_BYTES,
     OUTPUT_MIN_BYTES = 24 << 20, // answers may always have so much
     BODY_COPIES = 2,             // the text and its message
+    TREE_FACTOR = 16,            // what a body takes for a moment, when it is parsed
     CHARGES_MAX_BYTES = 16 << 20,
     CHARGES_RESERVE_BYTES = 4 << 20,
     UNCHARGED_BYTES = 4096, // of headers and a small body: most requests are not counted
@@ -120,7 +122,9 @@ bool gateway_limit_output(actor_t *me) {
     gateway_state_t *g = actor_state(me);
     size_t input = g->charges.used + BODY_COPIES * g->bodies.shares.used;
     size_t output = http_total_queued(g->http);
-    encode_cache_yield(&g->written, input + output);
+    size_t trees = TREE_FACTOR * g->bodies.shares.used;
+    if (trees > TRANSLATE_MAX_BYTES) trees = TRANSLATE_MAX_BYTES;
+    encode_cache_yield(&g->written, input + output + trees);
     if (output <= OUTPUT_MIN_BYTES || input + output <= MEMORY_MAX_BYTES) return false;
     return abort_unread(me, output / 4 * 3) > 0; // so the next search is many writes away
 }

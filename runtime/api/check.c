@@ -345,7 +345,10 @@ static int by_name(const void *a, const void *b, void *names) {
 }
 
 // Returns the steps of a binary search in a list that is not empty.
-static size_t search_steps(size_t len) { return 64 - (size_t)__builtin_clzll(len); }
+static size_t search_steps(size_t len) {
+    enum { COMPARISON_STEPS = 4 };
+    return COMPARISON_STEPS * (64 - (size_t)__builtin_clzll(len));
+}
 
 names_t names_of(arena_t *arena, const void *items, size_t len, size_t offset) {
     names_t names = {.items = items, .len = len, .offset = offset};

@@ -32,7 +32,7 @@ void budget_take_bytes(size_t bytes) {
 void budget_give_bytes(size_t bytes) { budget_left.bytes += (int64_t)bytes; }
 
 void budget_sort(void *at, size_t len, size_t size, int (*order)(const void *, const void *)) {
-    enum { COMPARISON_STEPS = 3 };
+    enum { COMPARISON_STEPS = 4 };
     if (len < 2) return;
     for (size_t part = len; part > 1; part /= 2) budget_spend(len * COMPARISON_STEPS);
     BUDGET_SUSPEND(); // qsort would not free its buffer

@@ -16,9 +16,9 @@
 
 typedef struct {
     int64_t bytes; // in arenas at one time
-    int64_t steps; // a step takes about 5 ns
+    int64_t steps; // a step takes 5 to 10 ns
 } budget_t;
-#define BUDGET_OF_REQUEST ((budget_t){.bytes = 48 << 20, .steps = 25 * 1000 * 1000})
+#define BUDGET_OF_REQUEST ((budget_t){.bytes = 40 << 20, .steps = 20 * 1000 * 1000})
 
 // Calls work(arg). Returns ERR_TOO_LARGE if it was abandoned; `why` then says "needs more than …".
 // Afterwards its steps count for the caller, too.

@@ -17,7 +17,7 @@
 
 enum {
     CACHE_WINDOW_MAX = 16 * 1024,       // changes per kind that a watch can be resumed over
-    CACHE_HISTORY_MAX_BYTES = 32 << 20, // of all windows together; the largest one gives way
+    CACHE_HISTORY_MAX_BYTES = 16 << 20, // of all windows together; the largest one gives way
 };
 
 // The object in another form, made when first asked for: packed as another kind has it than the

@@ -201,6 +201,7 @@ static void write_txn(actor_t *me, job_t *job, const request_t *r, decision_t *d
 // False: refused, the job is gone.
 static bool read_request(actor_t *me, job_t *job, request_t *r) {
     enum { LARGE_BYTES = 64 * 1024 };
+    size_t used_before = actor_arena(me)->used;
     const server_t *s = actor_state(me);
     const ProtobufCMessage *body = job_body(me, job);
     identity_t who;
@@ -212,6 +213,7 @@ static bool read_request(actor_t *me, job_t *job, request_t *r) {
         r->attempt = job->attempt;
         r->is_large = job->body->len > LARGE_BYTES;
         status = request_name(actor_arena(me), r);
+        r->read_bytes = actor_arena(me)->used - used_before;
     }
     if (status) {
         job_fail_status(me, job, status);

@@ -1,6 +1,7 @@
 #include "actors/apiserver/write/stages.h"
 #include "actors/apiserver/admission/admission.h"
 #include "actors/apiserver/write/reviews.h"
+#include "runtime/base/budget.h"
 
 static bool decode_get(deciding_t *d) {
     return d->present->exists ? decide_reply(d, d->present->obj, API__OUTCOME__UNCHANGED)
@@ -147,6 +148,7 @@ typedef struct {
 
 static void run_stages(void *arg) {
     request_deciding_t *d = arg;
+    budget_take_bytes(d->r->read_bytes);
     request_decide(d->arena, d->r, d->present, d->world, &d->decision);
 }
 

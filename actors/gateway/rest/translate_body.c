@@ -20,7 +20,8 @@ Meta__Status *translate_within_budget(arena_t *arena, const rest_route_t *route,
     if (!call->body.len) return translate(arena, route, call, ret);
     translating_t t = {.route = route, .call = call};
     why_t why;
-    if (budget_run(BUDGET_OF_REQUEST, run_translation, &t, &why))
+    const budget_t limits = {TRANSLATE_MAX_BYTES, BUDGET_OF_REQUEST.steps};
+    if (budget_run(limits, run_translation, &t, &why))
         t.refusal = status_over_budget(&t.arena, why.text);
     *ret = t.translated;
     ret->warnings = (warnings_t){.arena = arena};

@@ -2,6 +2,8 @@
 #pragma once
 #include "actors/gateway/rest/translate.h"
 
+enum { TRANSLATE_MAX_BYTES = 24 << 20 };
+
 // As translate, but 413 if the body costs too much. Only the result stays in the arena: the trees
 // that a body is parsed into can be fifty times its size.
 Meta__Status *translate_within_budget(arena_t *arena, const rest_route_t *route,

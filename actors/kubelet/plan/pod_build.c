@@ -1,6 +1,9 @@
 #include "actors/kubelet/plan/pod_build.h"
 #include "runtime/base/budget.h"
 
+// Files of 32 MiB must fit.
+enum { POD_BUILD_MAX_BYTES = 48 << 20, POD_BUILD_STEPS_MAX = 25 * 1000 * 1000 };
+
 typedef struct {
     pod_build_t *build;
     arena_t *arena;
@@ -30,7 +33,8 @@ err_t pod_build(pod_build_t *build, arena_t *arena, why_t *why) {
     pod_building_t building = {build, arena, why, ERR_OK};
     why_t cause;
     build->volume = "";
-    if (budget_run(BUDGET_OF_REQUEST, build_part, &building, &cause))
+    const budget_t limits = {POD_BUILD_MAX_BYTES, POD_BUILD_STEPS_MAX};
+    if (budget_run(limits, build_part, &building, &cause))
         return why_set(why, ERR_TOO_LARGE, "the pod %s", cause.text);
     return building.err;
 }

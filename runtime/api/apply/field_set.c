@@ -2,7 +2,7 @@
 #include "runtime/api/tree/node.h"
 #include "runtime/base/budget.h"
 
-enum { COMPARISON_STEPS = 6 }; // the names lie far apart in memory
+enum { COMPARISON_STEPS = 10 }; // the names lie far apart in memory
 
 // ---- building -----------------------------------------------------------------------------------
 // The names of one parent are unique, so their order is one of names alone. "." sorts first.

@@ -98,10 +98,11 @@ place_items_t place_items(arena_t *arena, const schema_t *list, const node_t *va
 }
 
 const place_item_t *place_items_find(const place_items_t *items, const char *name) {
+    enum { COMPARISON_STEPS = 6 };
     size_t low = 0, high = items->len;
     while (name && low < high) {
         size_t middle = (low + high) / 2;
-        budget_spend(3);
+        budget_spend(COMPARISON_STEPS);
         const char *there = items->by_name[middle].name;
         if (there && strcmp(there, name) < 0)
             low = middle + 1;

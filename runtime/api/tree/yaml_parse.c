@@ -479,6 +479,7 @@ static err_t read_node(parser_t *p, node_t *n) {
     if (p->event.type == YAML_SEQUENCE_START_EVENT) name = p->event.data.sequence_start.anchor;
     if (p->event.type == YAML_MAPPING_START_EVENT) name = p->event.data.mapping_start.anchor;
     char *anchor = name ? arena_strdup(p->arena, (const char *)name) : NULL;
+    if (anchor) budget_spend(YAML_EVENT_STEPS);
     if (anchor) map_remove(&p->anchors, anchor);
     switch (p->event.type) {
     case YAML_SCALAR_EVENT: err = read_scalar(p, n); break;

@@ -16,9 +16,11 @@ if [ -d /sys/fs/cgroup/memory ]; then group=/sys/fs/cgroup/memory/$LAB-limit lim
 else group=/sys/fs/cgroup/$LAB-limit limit=memory.max; fi
 started=$(processes) master=$(on m1 pgrep -f 'troupe actor-process')
 limit_memory() {
-    mkdir "$group" && echo $((256 << 20)) > "$group/$limit" &&
+    mkdir "$group" && echo $(((256 << 20) - (had_kb << 10))) > "$group/$limit" &&
         for pid in $(pgrep --ns "${INIT_PID[m1]}" --nslist pid -f '/troupe up |^troupe actor-process'); do echo "$pid" > "$group/cgroup.procs" || return; done
 }
+# What the processes have already is not moved to the group.
+had_kb=$(on m1 awk '/^RssAnon/ {print $2}' "/proc/$master/status")
 check "the master gets a limit of 256 MiB" limit_memory
 ready_since() { ctl get node m1 -o jsonpath='{.status.conditions[?(@.type=="Ready")].lastTransitionTime}'; }
 since=$(ready_since)
@@ -32,7 +34,7 @@ check_empty "the objects are valid before they are enlarged" send prepare
 # Processor time, too, grows on a busy machine. Work that is more than linear takes many seconds at these sizes.
 most_ms=$([ "$PATIENCE_S" = 0 ] && echo 250 || echo 1000)
 check_empty "no request keeps a thread for more than $most_ms ms of processor time" send alone "$master" "$most_ms"
-cat "$WORK/errors"
+[ "$FAILURES" != 0 ] || cat "$WORK/errors"
 is_unharmed "one at a time"
 check_empty "50 requests at a time are answered, beside 50 that are not read" send together
 is_unharmed "50 at a time"

@@ -327,8 +327,8 @@ Test(watchers, all_histories_share_one_budget_and_the_largest_gives_way)
     for (int i = 0; i < 30; i++) write_object(&d, &secret_kind, 1 << 20);
     cr_expect_leq(d.cache.history_bytes, CACHE_HISTORY_MAX_BYTES);
     cr_expect_eq(cache_of(&d.cache, &pod_kind)->window_len, 3);
-    cr_expect_geq(cache_of(&d.cache, maps())->window_len, 15);
-    cr_expect_geq(cache_of(&d.cache, &secret_kind)->window_len, 15);
+    cr_expect_geq(cache_of(&d.cache, maps())->window_len, 7);
+    cr_expect_geq(cache_of(&d.cache, &secret_kind)->window_len, 7);
     cache_forget(&d.cache, d.cache.revision);
     cr_expect_eq(d.cache.history_bytes, 0);
     cr_expect_eq(cache_of(&d.cache, &pod_kind)->window_after, 4);
