@@ -218,8 +218,10 @@ def endings() -> str:
     subprocess.run(["curl", "-sk", "--http2", "--parallel", "-m", "0.2", "-H", "Authorization: Bearer t-team",
                     f"https://127.0.0.1:6443{DEFAULT}secrets?n=[1-20]"], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, check=False)
     names = "gateway_bytes", "gateway_seats", "gateway_waiting_requests", "gateway_watches"
-    # The connection that asks for the metrics may be counted.
-    wait_until(lambda: not any(metric(name) for name in names) and metric("gateway_user_connections") <= 1)
+    try:  # the connection that asks for the metrics may be counted
+        wait_until(lambda: not any(metric(name) for name in names) and metric("gateway_user_connections") <= 1)
+    except AssertionError:
+        return " ".join(re.findall(r"^\S*gateway_.*", read(begin("GET", "/metrics", "admin").getresponse()).decode(), re.M))
     return "nothing is held"
 
 

@@ -199,19 +199,20 @@ static int key_cmp(const void *a, const void *b) {
     return order ? order : (x->line > y->line) - (x->line < y->line);
 }
 
-static const node_t **sorted_by_key(const node_t *map, size_t len) {
-    const node_t **at = mem_new((len + 1) * sizeof *at);
-    size_t i = 0;
-    for (const node_t *c = map->first; c; c = c->next) at[i++] = c;
+// `at` has room for all children.
+static void sort_by_key(const node_t *map, const node_t **at) {
+    size_t len = 0;
+    for (const node_t *c = map->first; c; c = c->next) at[len++] = c;
     budget_sort(at, len, sizeof *at, key_cmp);
-    return at;
 }
 
 static bool maps_equal(const node_t *a, const node_t *b) {
     size_t len = node_len(a);
     if (len != node_len(b)) return false;
-    const node_t **x CLEANUP(node_array_free) = sorted_by_key(a, len);
-    const node_t **y CLEANUP(node_array_free) = sorted_by_key(b, len);
+    const node_t **x CLEANUP(node_array_free) = mem_new((len + 1) * sizeof *x);
+    const node_t **y CLEANUP(node_array_free) = mem_new((len + 1) * sizeof *y);
+    sort_by_key(a, x);
+    sort_by_key(b, y);
     bool equal = true;
     for (size_t i = 0; equal && i < len; i++)
         equal = streq(x[i]->key, y[i]->key) && node_equal(x[i], y[i]);
@@ -240,7 +241,8 @@ bool node_equal(const node_t *a, const node_t *b) {
 
 size_t node_repeated(const node_t *map, const node_t **ret_nodes, size_t max) {
     size_t len = node_len(map), found = 0;
-    const node_t **sorted CLEANUP(node_array_free) = sorted_by_key(map, len);
+    const node_t **sorted CLEANUP(node_array_free) = mem_new((len + 1) * sizeof *sorted);
+    sort_by_key(map, sorted);
     for (size_t i = 1; i < len && found < max; i++)
         if (streq(sorted[i - 1]->key, sorted[i]->key)) ret_nodes[found++] = sorted[i];
     return found;

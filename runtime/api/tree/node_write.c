@@ -23,11 +23,11 @@ static int key_cmp(const void *a, const void *b) {
 // The children of a map sorted; *returned*.
 static const node_t **sorted_children(const node_t *map, size_t len,
                                       int (*cmp)(const void *, const void *)) {
-    const node_t **sorted = mem_new((len + 1) * sizeof *sorted);
+    const node_t **sorted CLEANUP(node_array_free) = mem_new((len + 1) * sizeof *sorted);
     size_t i = 0;
     for (const node_t *c = map->first; c; c = c->next) sorted[i++] = c;
     budget_sort(sorted, len, sizeof *sorted, cmp);
-    return sorted;
+    return x_steal(&sorted);
 }
 
 static void write_json(const node_t *n, bool sort, int indent, text_t *out);

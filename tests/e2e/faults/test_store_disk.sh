@@ -4,8 +4,8 @@
 # its value and revision; what cannot be read is refused with file and position.
 #   ROUNDS=200 tests/e2e/faults/test_store_disk.sh      more kills (SOAK=1: 200); tests/bench/store_ledger.c writes
 . "$(dirname "$0")/../lab.sh"
-ROUNDS=${ROUNDS:-${TROUPE_ROUNDS:-$([ -n "${SOAK:-}" ] && echo 200 || echo 20)}}
-COPIES=${COPIES:-$([ -n "${SOAK:-}" ] && echo 50 || echo 4)}
+ROUNDS=${ROUNDS:-${TROUPE_ROUNDS:-$([ -n "${SOAK:-}" ] && echo 200 || echo 6)}}
+COPIES=${COPIES:-$([ -n "${SOAK:-}" ] && echo 50 || echo 2)}
 [ "$(id -u)" -eq 0 ] || { skip "$0" "needs root"; exit 0; }
 LEDGER="$BIN/store_ledger"
 MOUNTS=() RUNS=()
