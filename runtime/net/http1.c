@@ -334,6 +334,8 @@ void http1_reap(http1_t *server, int64_t now_ms) {
     for (size_t i = 0; i < server->connections.len; i++) {
         http1_connection_t *c = server->connections.at[i];
         if (c->is_shut && c->exchange && c->exchange->is_suspended) abandon_exchange(c);
+        // libmicrohttpd misses an end that comes together with the last bytes. This wakes it again.
+        if (c->is_shut) shutdown(c->fd, SHUT_WR);
         if (c->client_has_ended || !c->is_reading) continue;
         if (now_ms - c->reading_since_ms <= HTTP_REQUEST_MAX_MS) continue;
         // libmicrohttpd closes a connection that ends inside a request. The 408 follows that.

@@ -256,6 +256,23 @@ Test(http, a_large_body_is_received_only_if_the_owner_wants_it)
     free((void *)body.at);
 }
 
+Test(http, a_client_that_leaves_with_its_last_bytes_is_noticed)
+{
+    enum { RUNS = 10 };
+    http_test_t t;
+    start(&t, "http/1.1");
+    for (int i = 0; i < RUNS; i++) run(&t);
+    tls_visitor_send(&t.client.tls, bytes_of_str("POST / HTTP/1.1\r\nHost: server\r\n"
+                                                 "Content-Length: 100000\r\n\r\n"));
+    cr_assert_eq(gnutls_bye(t.client.tls.session, GNUTLS_SHUT_WR), 0);
+    for (int i = 0; i < RUNS; i++) {
+        run(&t);
+        http_reap(t.server, t.now_ms);
+    }
+    cr_expect(t.requests == 1 && t.gone == 1);
+    finish(&t);
+}
+
 Test(http, large_headers_get_431)
 {
     static char value[14 * 1000];
