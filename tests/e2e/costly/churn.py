@@ -3,6 +3,7 @@
     churn.py PID MINUTES    prints the private memory of the process in MiB, once a minute
 """
 
+import json
 import random
 import re
 import sys
@@ -23,8 +24,7 @@ def change(rng: random.Random) -> Request:
     if obj["kind"] == "CustomResourceDefinition":
         obj = {**obj, **objects.definition(f"{name}s", name.upper())}
         name = obj["metadata"]["name"]
-    if obj["kind"] in ("Pod", "Deployment", "Job"):
-        obj = shapes.replaced(obj, ("spec",) + (() if obj["kind"] == "Pod" else ("template", "spec")) + ("schedulerName",), "none")
+    obj = json.loads(text(obj).replace('"containers":', '"schedulerName":"none","containers":'))  # no pod starts
     if verb < 0.1:
         return Request("list", "GET", path)
     if verb < 0.3:
