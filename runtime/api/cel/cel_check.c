@@ -10,7 +10,7 @@
 enum {
     LIST_COST = 10,
     MAP_COST = 30,
-    PART_STEPS = 100, // what the budget counts for one part of an expression
+    PART_STEPS = 100, // budget steps for one part of an expression
 };
 
 typedef struct {
@@ -217,10 +217,9 @@ static void check_literal_argument(cel_checker_t *c, const expr_t *e) {
     why_t why;
     bool is_invalid = false;
     if (streq(name, "matches")) {
+        is_invalid = pattern_check(last->value.text, c->pattern_steps, &why);
         if (*c->pattern_steps > PATTERN_STEPS_MAX)
             fail(c, last, "the patterns of this definition are too large together");
-        else
-            is_invalid = pattern_check(last->value.text, c->pattern_steps, &why);
     }
     if (streq(name, "duration") || streq(name, "timestamp"))
         is_invalid = e->function->call(&run, &last->value, 1).type == CEL_ERROR;

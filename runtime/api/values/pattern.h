@@ -14,17 +14,19 @@
 // A usual pattern uses less than 10 KiB.
 enum { PATTERN_CACHE_MAX_BYTES = 64 << 20 };
 
-// Compiling all patterns of one object may take about a second; see pattern_check.
-enum { PATTERN_STEPS_MAX = 2 * 1000 * 1000 };
+// Compiling all patterns of one object may take about 0.1 s; see pattern_check.
+enum { PATTERN_STEPS_MAX = 100 * 1000 };
 
 typedef struct pattern pattern_t;
 
 // Checks that Go accepts the pattern. ERR_INVALID has Go's text: "missing closing ]: `[a`".
-// Adds the work of compiling it to *steps. A step is about one RE2 instruction, or 0.5 us.
+// Adds the work of compiling it to *steps, and spends it from the budget. A step is about one RE2
+// instruction, or 1 us. If *steps is above PATTERN_STEPS_MAX afterwards, the pattern may be
+// unchecked.
 err_t pattern_check(const char *go, size_t *steps, why_t *why) MUST_USE;
-// Returns a pattern for the caller alone, from the cache if possible. Also accepts the PCRE syntax
-// of pattern_syntax.h, which stored objects may have. On a cache miss, adds the work of compiling
-// to *steps. If that is NULL, the budget pays for it.
+// Returns a pattern for the caller alone, from the cache if possible. Also accepts larger patterns
+// and the PCRE syntax of pattern_syntax.h, which stored objects may have. On a cache miss, adds the
+// work of compiling to *steps. If that is NULL, the budget pays for it.
 err_t pattern_open(const char *go, pattern_t **ret, size_t *steps, why_t *why) MUST_USE;
 // Returns the pattern to the cache.
 void pattern_close(pattern_t **pattern);

@@ -4,10 +4,8 @@
 
 enum {
     PATTERN_MAX_BYTES = 32 * 1024,
-    UNICODE_CLASSES_MAX = 1000, // each is parsed into hundreds of ranges
-    COUNTS_SUM_MAX = 10000,     // each count is expanded into that many nodes
-    COUNT_MAX = 1000,           // RE2's limit, also for the product of nested counts
-    GROUP_DEPTH_MAX = 250,      // PCRE's limit
+    COUNT_MAX = 1000,      // RE2's limit, also for the product of nested counts
+    GROUP_DEPTH_MAX = 250, // PCRE's limit
     DECIMAL = 10,
 };
 
@@ -48,8 +46,7 @@ static const char *after_class(const char *at) {
     return after_character(at);
 }
 
-// Returns the end of the escape sequence, character class or character that begins at `at`.
-static const char *after_token(const char *at) {
+const char *pattern_after_token(const char *at) {
     return *at == '\\' ? after_escape(at) : *at == '[' ? after_class(at) : after_character(at);
 }
 
@@ -72,17 +69,40 @@ static pattern_count_t count_at(const char *at) {
     return count;
 }
 
-bool pattern_is_too_large(const char *text, size_t *steps) {
-    enum { BYTES_SQUARED_PER_STEP = 2048, COUNTS_SQUARED_PER_STEP = 512 }; // measured
-    size_t classes = 0, counts = 0, len = strlen(text);
-    if (len > PATTERN_MAX_BYTES) return true;
+typedef struct {
+    size_t classes; // "\pL"
+    size_t counts;  // the sum of the repeat counts
+    size_t optionals;
+} pattern_parts_t;
+
+static pattern_parts_t parts_of(const char *text) {
+    pattern_parts_t parts = {0};
     for (const char *at = text; *at; at++) {
-        classes += *at == '\\' && (at[1] == 'p' || at[1] == 'P');
-        counts += at_most(count_at(at).max, COUNT_MAX);
+        parts.classes += *at == '\\' && (at[1] == 'p' || at[1] == 'P');
+        parts.counts += at_most(count_at(at).max, COUNT_MAX);
+        parts.optionals += *at == '?';
     }
-    if (classes > UNICODE_CLASSES_MAX || counts > COUNTS_SUM_MAX) return true;
-    *steps += len * len / BYTES_SQUARED_PER_STEP + counts * counts / COUNTS_SQUARED_PER_STEP;
-    return false;
+    return parts;
+}
+
+size_t pattern_parse_steps(const char *text) {
+    enum {
+        BYTES_SQUARED_PER_STEP = 4096,
+        REPEATS_SQUARED_PER_STEP = 128,
+        CLASS_STEPS = 200
+    }; // measured
+    size_t len = strlen(text);
+    if (len > PATTERN_MAX_BYTES) return SIZE_MAX;
+    pattern_parts_t parts = parts_of(text);
+    size_t repeats = parts.counts + parts.optionals;
+    return len * len / BYTES_SQUARED_PER_STEP + repeats * repeats / REPEATS_SQUARED_PER_STEP +
+           parts.classes * CLASS_STEPS;
+}
+
+bool pattern_repeats_unicode(const char *text) {
+    enum { FEW_CLASSES = 4, FEW_REPEATS = 256 };
+    pattern_parts_t parts = parts_of(text);
+    return parts.classes > FEW_CLASSES || parts.counts > (parts.classes ? 0 : FEW_REPEATS);
 }
 
 size_t pattern_width(const char *text) {
@@ -91,7 +111,7 @@ size_t pattern_width(const char *text) {
         pattern_count_t count = count_at(at);
         if (count.end && count.max)
             repeats = at_most(repeats * at_most(count.max, COUNT_MAX), COUNT_MAX);
-        at = count.end ? count.end : after_token(at);
+        at = count.end ? count.end : pattern_after_token(at);
     }
     return tokens * repeats;
 }
@@ -102,7 +122,7 @@ const char *pattern_from_go(arena_t *arena, const char *go) {
     for (const char *at = go, *end; *at; at = end) {
         if (has_prefix(at, "\\C")) return NULL;
         bool is_named = has_prefix(at, "(?<");
-        end = is_named ? at + strlen("(?") : after_token(at);
+        end = is_named ? at + strlen("(?") : pattern_after_token(at);
         text_addn(&out, at, (size_t)(end - at));
         if (is_named) text_addc(&out, 'P');
     }
@@ -162,7 +182,7 @@ const char *pattern_from_pcre(arena_t *arena, const char *pcre) {
     size_t group_at[GROUP_DEPTH_MAX], depth = 0, atom_at = SIZE_MAX; // SIZE_MAX: nothing to repeat
     for (const char *at = pcre, *end; *at; at = end) {
         pattern_count_t count = count_at(at);
-        end = count.end ? count.end : after_token(at);
+        end = count.end ? count.end : pattern_after_token(at);
         if (count.end || strchr("*+?", *at)) {
             if (count.end && atom_at != SIZE_MAX)
                 add_count(&out, atom_at, count, *end == '?');

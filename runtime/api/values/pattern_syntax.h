@@ -2,9 +2,14 @@
 #pragma once
 #include "runtime/base/arena.h"
 
-// Returns whether RE2 could need too much time or memory before its own limit applies. Its time can
-// be quadratic in the length and in the repeat counts: adds that worst case to *steps.
-bool pattern_is_too_large(const char *text, size_t *steps);
+// Returns the worst case of RE2's work that its memory limit does not bound. It can be quadratic in
+// the length and in the repeat counts.
+size_t pattern_parse_steps(const char *text);
+// Returns whether classes with characters outside of ASCII may be repeated so often that it pays
+// to rewrite the pattern (pattern_alphabet.h).
+bool pattern_repeats_unicode(const char *text);
+// Returns the end of the escape sequence, character class or character that begins at `at`.
+const char *pattern_after_token(const char *at);
 // Returns a bound on the places in the pattern that a search can be at for one byte of its text.
 size_t pattern_width(const char *text);
 // Returns the pattern with "(?<name>" written as "(?P<name>", which older versions of RE2 need.

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Any
 from urllib.parse import quote
 
-from objects import OBJECTS
+from objects import OBJECTS, definition
 
 Json = Any
 Place = tuple[Any, ...]
@@ -108,7 +108,7 @@ def stored(shares: tuple[int, ...]) -> Iterator[Request]:
 
 
 def odd() -> Iterator[Request]:
-    """Deep documents, aliases, patches and selectors. The pod `big` and the thing `big` must exist."""
+    """Deep documents, aliases, patches, patterns and selectors. The pod `big` and the thing `big` must exist."""
     things, pod = "/apis/a.example/v1/namespaces/default/things", f"{DEFAULT}/pods/big"
     head = '{"apiVersion":"a.example/v1","kind":"Thing","metadata":{"name":"a"},"spec":{"free":'
     for kind in "json", "yaml":
@@ -140,6 +140,13 @@ def odd() -> Iterator[Request]:
         for key in "env", "$setElementOrder/env":
             body = text({"spec": {"containers": [{"name": "c", key: env}]}})
             yield Request(f"a strategic patch of {key} x {count}", "PATCH", pod + DRY, body, "strategic-merge-patch+json")
+    patterns = {"classes": "[\\pL\\pN]{1,1000}", "classes with a flag": "a(?i)\\pL{25}", "many classes": "\\pL" * 390,
+                "counts": "a{0,1000}" * 3, "optional parts": "a?" * 2900, "any characters": "(?s).{0,1000}b" * 3,
+                "PCRE": "a{0,9000}"}
+    for name, pattern in patterns.items():
+        schema = {"type": "object", "properties": {f"a{i}": {"type": "string", "pattern": f"{pattern}{i}"} for i in range(100)}}
+        body = text(replaced(definition("others", "Other"), ("spec", "versions", 0, "schema", "openAPIV3Schema"), schema))
+        yield Request(f"patterns of {name}", "POST", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions" + DRY, body)
     for name, selector in {"terms": ",".join(f"!k{i}" for i in range(1000)),
                            "values": "k notin (" + ",".join(f"v{i}" for i in range(5000)) + ")"}.items():
         yield Request(f"a selector with many {name}", "GET", f"{DEFAULT}/secrets?labelSelector={quote(selector)}")

@@ -1,6 +1,7 @@
 // Patterns mean what they mean in Go. The error texts are those of Go 1.24.
 #include "runtime/api/values/pattern.h"
 #include "runtime/base/budget.h"
+#include "runtime/base/rng.h"
 #include "runtime/base/text.h"
 #include "support/leaks.h"
 #include <pthread.h>
@@ -26,8 +27,8 @@ Test(pattern, finds_what_go_finds)
         {"[(?<]+", "P(?<", "(?<"},
         {"\\Q(?<\\C\\E", "(?<\\C", "(?<\\C"},
         {"\\p{Lu}", "a\xc3\x89", "\xc3\x89"},
-        {"^[\\pL\\pN]{1,64}$", "a1\xc3\x89", "a1\xc3\x89"}, // needs more than the least memory
-        {"^.{1}$", "\xc3\xa9", "\xc3\xa9"},                 // one character of two bytes
+        {"^[\\pL\\pN]{1,64}$", "a1\xc3\x89", "a1\xc3\x89"},
+        {"^.{1}$", "\xc3\xa9", "\xc3\xa9"}, // one character of two bytes
         {"[[:alpha:]]+\\z", "12ab", "ab"},
         {"[]a]+", "x]a", "]a"},
         {"^[\\w-.]+$", "a-b.c", "a-b.c"},
@@ -87,7 +88,7 @@ Test(pattern, refuses_what_go_refuses)
 Test(pattern, refuses_a_pattern_that_is_too_large_to_parse)
 {
     arena_t arena = {0};
-    const char *all[] = {repeated(&arena, "a", 40000, ""), repeated(&arena, "\\pL", 2000, ""),
+    const char *all[] = {repeated(&arena, "a", 40000, ""), repeated(&arena, "\\pL", 5000, ""),
                          repeated(&arena, "a{0,1000}b", 11, "")};
     for (size_t i = 0; i < LENGTH_OF(all); i++) {
         pattern_t *p;
@@ -96,6 +97,83 @@ Test(pattern, refuses_a_pattern_that_is_too_large_to_parse)
         cr_expect(has_prefix(why.text, "expression too large: "));
     }
     arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(pattern, repeated_unicode_classes_are_cheap)
+{
+    arena_t arena = {0};
+    const char *pattern = "^[\\p{L}\\p{M}\\p{S}\\p{N}\\p{P}]{1,1000}$";
+    size_t steps = 0;
+    cr_assert_eq(pattern_check(pattern, &steps, NULL), ERR_OK);
+    cr_expect_lt(steps, PATTERN_STEPS_MAX / 4);
+    cr_expect(pattern_is_in(pattern, repeated(&arena, "\xe6\x97\xa5", 1000, "")));
+    cr_expect_not(pattern_is_in(pattern, repeated(&arena, "\xe6\x97\xa5", 1001, "")));
+    cr_expect_not(pattern_is_in(pattern, "a\xc2\xa0"), "a space");
+    why_t why;
+    cr_assert_eq(pattern_check("\\pL{2}[a", &steps, &why), ERR_INVALID);
+    cr_expect_str_eq(why.text, "missing closing ]: `[a`");
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+static const char *found_in(arena_t *arena, const char *pattern, const char *text, size_t from) {
+    pattern_t *p CLEANUP(pattern_close) = NULL;
+    size_t at, len;
+    cr_assert_eq(pattern_open(pattern, &p, NULL, NULL), ERR_OK, "%s", pattern);
+    if (!pattern_find(p, text, strlen(text), from, &at, &len)) return "nothing";
+    return arena_printf(arena, "%zu bytes at %zu", len, at);
+}
+
+// A flag at the end keeps a pattern from being rewritten (pattern_alphabet.h).
+Test(pattern, a_rewritten_pattern_finds_the_same)
+{
+    static const char *const atoms[] = {"\\p{Lu}", "\\PN",       "[\\p{Greek}_-]", "[^a\\pZ]",
+                                        ".",       "\\W",        "\\xe9",          "\xc4\x81",
+                                        "a",       "\\d",        "[[:^alpha:]]",   "[b-z]",
+                                        "\\.",     "(?:a|\\pS)", "\\012",          "(\\b|1)"};
+    static const char *const counts[] = {"", "", "?", "+", "*?", "{2}", "{1,3}"};
+    static const char *const letters[] = {"a",
+                                          "B",
+                                          "1",
+                                          " ",
+                                          "\n",
+                                          ".",
+                                          "\xc3\xa9",
+                                          "\xc4\x80",
+                                          "\xc4\x81",
+                                          "\xce\xb1",
+                                          "\xe2\x82\xac",
+                                          "\xf0\x9f\x98\x80",
+                                          "\xe2\x84\xaa",
+                                          "\xd8\x81"};
+    rng_t rng;
+    rng_init(&rng, 1);
+    size_t matches = 0;
+    for (int i = 0; i < 200; i++) {
+        arena_t a = {0};
+        text_t pattern = {.arena = &a};
+        text_addf(&pattern, "%s%s\\p{Sc}{0,1}", i % 3 ? "" : "(?is)", i % 4 ? "" : "^");
+        for (int k = 0; k < 3; k++) {
+            text_add(&pattern, atoms[rng_below(&rng, LENGTH_OF(atoms))]);
+            text_add(&pattern, counts[rng_below(&rng, LENGTH_OF(counts))]);
+        }
+        for (int k = 0; k < 10; k++) {
+            text_t text = {.arena = &a};
+            size_t from = 0;
+            for (int n = 0; n < 12; n++) {
+                if (n == k % 3) from = text.len;
+                text_add(&text, letters[rng_below(&rng, LENGTH_OF(letters))]);
+            }
+            const char *found = found_in(&a, pattern.at, text.at, from);
+            cr_assert_str_eq(found,
+                             found_in(&a, arena_printf(&a, "%s(?-i)", pattern.at), text.at, from),
+                             "%s in %s: %s", pattern.at, text.at, found);
+            matches += !streq(found, "nothing");
+        }
+        arena_done(&a);
+    }
+    cr_expect(matches > 500 && matches < 1500, "%zu", matches);
     ASSERT_NO_LEAKS();
 }
 
@@ -126,6 +204,8 @@ Test(pattern, stored_pcre_syntax_keeps_its_meaning)
         {"^[[:alpha:]{]{2,1500}$", repeated(&a, "{", 1500, ""), repeated(&a, "a", 1501, "")},
         {"^\xc3\xa9{1200,}?$", repeated(&a, "\xc3\xa9", 1300, ""),
          repeated(&a, "\xc3\xa9", 1199, "")},
+        {"^a{1,1000}b{1,1000}c{1,1000}d{1,1000}$", "abcd", "abc"}, // too large for a new one
+        {"^(?i)\\pL{1,100}$", "ab", "a1"},
         {"^\\x41{1001}\\012{0,1001}$", repeated(&a, "A", 1001, "\n"), repeated(&a, "A", 1000, "")},
         {"^(?<label>[a-z]{1,63}\\.){1,20}$", repeated(&a, "ab.", 20, ""),
          repeated(&a, "ab.", 21, "")},

@@ -136,10 +136,10 @@ Test(definition_validate, limits_the_work_of_compiling_its_patterns)
     arena_t arena = {0};
     text_t patterns = {.arena = &arena};
     for (int i = 0; i < 30; i++) // each is counted with its worst case, but compiles fast
-        text_addf(&patterns, "%s{\"pattern\":\"%020000d\"}", i ? "," : "", i);
+        text_addf(&patterns, "%s{\"pattern\":\"%07000d\"}", i ? "," : "", i);
     const valid_row_t row = {
         arena_printf(&arena, FIELD_SCHEMA("{\"type\":\"string\",\"anyOf\":[%s]}"), patterns.at),
-        AT ".properties[a].anyOf[8].pattern: Forbidden: the patterns of this definition are too "
+        AT ".properties[a].anyOf[3].pattern: Forbidden: the patterns of this definition are too "
            "large together; use maxLength instead of large repeat counts"};
     valid_check_create(definition, &row, 1);
     arena_done(&arena);
