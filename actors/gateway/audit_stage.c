@@ -17,17 +17,6 @@ void gateway_open_audit(actor_t *me, gateway_request_t *r) {
     http_add_header(r->http, "Audit-Id", r->audit->id);
 }
 
-static Api__Resource *resource_of(arena_t *arena, const rest_route_t *route) {
-    Api__Resource *resource = MSG_NEW(arena, Api__Resource, api__resource__descriptor);
-    resource->group = route->group;
-    resource->version = route->version;
-    resource->plural = route->plural;
-    resource->namespace_ = route->ns;
-    resource->name = route->name;
-    resource->subresource = route->sub;
-    return resource;
-}
-
 // Fills in what the gateway knows itself. A request that got 401 has no user.
 static void describe(gateway_request_t *r) {
     audit_t *audit = r->audit;
@@ -36,7 +25,7 @@ static void describe(gateway_request_t *r) {
     audit->source_ip = http_peer(r->http, &r->arena);
     audit->user_agent = http_request_header(r->http, "User-Agent");
     audit->path = r->http->path;
-    if (r->verb) audit->resource = resource_of(&r->arena, &r->route);
+    if (r->verb) audit->resource = translate_resource(&r->arena, &r->route);
     if (r->user) {
         const user_t *sender = r->user->by ? r->user->by : r->user;
         const user_t named = {r->sender.name, r->sender.uid, r->sender.groups};
@@ -104,7 +93,7 @@ static void on_decision(actor_t *me, uint64_t id, const ProtobufCMessage *body) 
 
 void gateway_close_audit(actor_t *me, gateway_request_t *r) {
     if (!r->audit->is_classified) describe(r);
-    audit_write(me, r->audit, AUDIT_RECEIVED, 0); // of a request that an early stage has refused
+    audit_write(me, r->audit, AUDIT_RECEIVED, 0); // an early stage may have refused it
     audit_write(me, r->audit, AUDIT_COMPLETE, r->http->code);
     audit_done(r->audit);
     r->audit = NULL;

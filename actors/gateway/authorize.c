@@ -54,6 +54,14 @@ bool gateway_authenticate(actor_t *me, gateway_request_t *r) {
     return true;
 }
 
+bool gateway_review_token_file(actor_t *me, gateway_request_t *r) {
+    const authorize_state_t *state = gateway_module_state(me, &authorize_module);
+    const char *token = r->translated.reviewed_token;
+    const user_t *user = token ? map_get(&state->users.by_token, token) : NULL;
+    if (user) translate_set_reviewed(&r->arena, user, &r->translated);
+    return true;
+}
+
 // ---- rights -------------------------------------------------------------------------------------
 // GET /apis is the verb "get" on that path.
 const char *gateway_verb_of_path(arena_t *arena, const char *method) {

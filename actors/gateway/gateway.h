@@ -24,11 +24,11 @@
 
 enum {
     WATCH_WINDOW = 16, // a chunk takes one credit for each 32 KiB
-    STREAM_WINDOW = 8, // of logs, commands and ports; a chunk has about 32 KiB
+    STREAM_WINDOW = 8, // for logs, commands and ports; a chunk has about 32 KiB
     ANSWER_TIMEOUT_MS = 30 * 1000,
     GATEWAY_TICK_MS = 2000,
-    GATEWAY_STALL_MS = 4000, // a client without progress for so long gives way to others
-    GATEWAY_TIMERS = 8,      // of one request
+    GATEWAY_STALL_MS = 4000, // a client without progress for so long is cut off for others
+    GATEWAY_TIMERS = 8,      // for one request
 };
 
 typedef struct gateway_handler gateway_handler_t;
@@ -47,7 +47,7 @@ typedef struct {
     answer_form_t form;          // how answers are written; holds one reference to its scheme
     const user_t *user;          // that the request is for
     subject_t sender;            // differs from `user` with impersonation
-    shares_rank_t rank;          // of the sender
+    shares_rank_t rank;          // the sender's
     translated_t translated;     // the message of a request for objects, and the warnings of any
     const Meta__Status *refusal; // sent only to a user who is authorized
     audit_t *audit;              // NULL: it is not written to the audit log
@@ -57,7 +57,7 @@ typedef struct {
         bool is_awaited;
     } seat;
     size_t charged_bytes;          // see gateway_charge
-    struct gateway_upload *upload; // of a large body; NULL: there is none (uploads.c)
+    struct gateway_upload *upload; // receives a large body; NULL: there is none (uploads.c)
     bool lacks_kinds;              // no API server has sent the custom kinds
     bool is_allowed;               // the user is authorized
 
@@ -76,7 +76,7 @@ struct gateway_handler {
     bool (*matches)(const gateway_request_t *r); // may read r->http and r->route
     bool ignores_accept;                         // it has its own media types: no 406 by the stages
     bool reads_body;   // otherwise a large body is not received, and r->http->body is empty
-    size_t state_size; // of r->state, which is zeroed at first
+    size_t state_size; // bytes of r->state, which is zeroed at first
     // Runs after all stages. The handler answers here, or in one of the other callbacks.
     void (*start)(actor_t *me, gateway_request_t *r);
     // Receive the replies to gateway_ask and the chunks of gateway_open.
@@ -127,7 +127,7 @@ typedef struct {
     http_server_t *http;   // NULL: the port is not open yet
     encode_cache_t written;
     shares_t charges;            // see gateway_charge
-    memory_pool_t bodies, lists; // of uploads.c and routes/lists.c
+    memory_pool_t bodies, lists; // see uploads.c and routes/lists.c
     imap_t requests;             // id, or tag of a forwarded port -> gateway_request_t *
     imap_t upgraded;             // file descriptor -> gateway_request_t *
     uint64_t last_id;
@@ -164,6 +164,8 @@ gateway_stage_fn gateway_check_oidc; // may set r->user, before gateway_authenti
 gateway_stage_fn gateway_authenticate, gateway_admit, gateway_take_seat, gateway_begin_audit,
     gateway_await_kinds, gateway_await_extensions, gateway_aggregate, gateway_authorize_body,
     gateway_authorize_upload, gateway_receive_body, gateway_authorize;
+// These find the user of the token in a TokenReview, if only the gateway can know it.
+gateway_stage_fn gateway_review_token_file, gateway_review_oidc;
 void gateway_continue(actor_t *me, gateway_request_t *r);      // runs the remaining stages
 const char *gateway_query(const void *http, const char *name); // http_query, for pure functions
 

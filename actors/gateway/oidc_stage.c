@@ -52,13 +52,18 @@ static bool wait_for_keys(actor_t *me, size_t issuer, const gateway_request_t *r
     return true;
 }
 
-// Sets r->user if the token is accepted. Returns false if the request waits.
+// Checks the token in a TokenReview once that is read, else the sender's. Stores its user in the
+// request. Returns false if the request waits.
 static bool check_token(actor_t *me, gateway_request_t *r, bool may_wait) {
     const oidc_state_t *s = state_of(me);
     arena_t scratch CLEANUP(arena_done) = {0};
     oidc_token_t token;
     why_t why;
-    if (!oidc_token_read(&scratch, &s->config, users_bearer_token(r->http), &token)) return true;
+    const char *reviewed = r->translated.reviewed_token;
+    const user_t *user;
+    if (!oidc_token_read(&scratch, &s->config, reviewed ? reviewed : users_bearer_token(r->http),
+                         &token))
+        return true;
     const oidc_issuer_t *issuer = &s->config.issuers[token.issuer];
     const jwks_t *keys = s->keys[token.issuer].keys;
     jwks_check_t check = jwks_check(&scratch, keys, &token.parts);
@@ -66,8 +71,12 @@ static bool check_token(actor_t *me, gateway_request_t *r, bool may_wait) {
     if (check != JWKS_SIGNED)
         log_refusal(me, issuer,
                     keys ? "no key of the issuer has signed it" : "the keys could not be fetched");
-    else if (oidc_claims_user(&r->arena, issuer, token.claims, actor_wall_ms(me), &r->user, &why))
+    else if (oidc_claims_user(&r->arena, issuer, token.claims, actor_wall_ms(me), &user, &why))
         log_refusal(me, issuer, why.text);
+    else if (reviewed)
+        translate_set_reviewed(&r->arena, user, &r->translated);
+    else
+        r->user = user;
     return true;
 }
 
@@ -78,6 +87,10 @@ bool gateway_check_oidc(actor_t *me, gateway_request_t *r) {
     if (oidc_config_allows_anonymous(config, r->http->path)) return true;
     gateway_send_status(r, status_new(&r->arena, 401, "Unauthorized", "Unauthorized"));
     return false;
+}
+
+bool gateway_review_oidc(actor_t *me, gateway_request_t *r) {
+    return !r->translated.reviewed_token || !state_of(me)->keys || check_token(me, r, true);
 }
 
 // ---- keys ---------------------------------------------------------------------------------------

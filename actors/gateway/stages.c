@@ -136,6 +136,8 @@ static gateway_stage_fn *const stages[] = {
     read_body,
     gateway_authorize,
     send_refusal,
+    gateway_review_token_file,
+    gateway_review_oidc,
 };
 
 void gateway_continue(actor_t *me, gateway_request_t *r) {

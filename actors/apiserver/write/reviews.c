@@ -247,27 +247,37 @@ static const char *other_audience(arena_t *arena, const Authentication__TokenRev
     return text_str(&out);
 }
 
-// A bootstrap token is for the API alone.
-static token_check_t check_bootstrap_token(deciding_t *d,
-                                           const Authentication__TokenReviewSpec *spec,
-                                           token_claims_t *ret_claims, identity_t *ret_who) {
-    static const char *const api[] = {TOKEN_ISSUER};
+// Finds the user of a token that names no audience: a bootstrap token, or one that the gateway
+// knows.
+static bool find_api_user(deciding_t *d, const char *token, identity_t *ret_who) {
     const world_t *world = d->world;
+    const Api__Identity *known = d->r->create->reviewed;
+    if (known) {
+        *ret_who = (identity_t){.user = known->user,
+                                .uid = known->uid,
+                                .groups = known->groups,
+                                .groups_len = known->n_groups,
+                                .extra = known->extra,
+                                .extra_len = known->n_extra};
+        return true;
+    }
+    if (!bootstrap_token_is(token)) return false;
     const ProtobufCMessage *secret = world->find(world->lookup_arg, &secret_kind, "kube-system",
-                                                 bootstrap_token_object(d->arena, spec->token));
-    *ret_claims = (token_claims_t){.audiences = api, .audiences_len = LENGTH_OF(api)};
-    bool is_for_api = !spec->n_audiences;
-    for (size_t i = 0; i < spec->n_audiences; i++)
-        is_for_api |= streq(spec->audiences[i], TOKEN_ISSUER);
-    if (!bootstrap_user(d->arena, spec->token, (const Core__Secret *)secret, world->now_wall_ms,
-                        ret_who))
-        return TOKEN_INVALID;
-    return is_for_api ? TOKEN_OK : TOKEN_OTHER_AUDIENCE;
+                                                 bootstrap_token_object(d->arena, token));
+    return bootstrap_user(d->arena, token, (const Core__Secret *)secret, world->now_wall_ms,
+                          ret_who);
 }
 
 static token_check_t check_token(deciding_t *d, const Authentication__TokenReviewSpec *spec,
                                  token_claims_t *ret_claims, identity_t *ret_who) {
-    if (bootstrap_token_is(spec->token)) return check_bootstrap_token(d, spec, ret_claims, ret_who);
+    static const char *const api[] = {TOKEN_ISSUER};
+    if (find_api_user(d, spec->token, ret_who)) {
+        *ret_claims = (token_claims_t){.audiences = api, .audiences_len = LENGTH_OF(api)};
+        bool is_for_api = !spec->n_audiences;
+        for (size_t i = 0; i < spec->n_audiences; i++)
+            is_for_api |= streq(spec->audiences[i], TOKEN_ISSUER);
+        return is_for_api ? TOKEN_OK : TOKEN_OTHER_AUDIENCE;
+    }
     if (!d->world->tokens) return TOKEN_INVALID;
     token_check_t check = tokens_check(d->arena, d->world->tokens, spec->token, spec->audiences,
                                        spec->n_audiences, ret_claims);

@@ -2,6 +2,7 @@
 #include "actors/gateway/rest/apply.h"
 #include "actors/gateway/rest/body.h"
 #include "actors/gateway/rest/options.h"
+#include "k8s/authentication_v1.pb-c.h"
 #include "k8s/policy_v1.pb-c.h"
 #include "runtime/api/codec/json_read.h"
 #include "troupe/apply.pb-c.h"
@@ -52,7 +53,7 @@ Meta__Status *translate_not_allowed(arena_t *arena) {
 }
 
 // ---- the resource -------------------------------------------------------------------------------
-static Api__Resource *resource_of(arena_t *arena, const rest_route_t *route) {
+Api__Resource *translate_resource(arena_t *arena, const rest_route_t *route) {
     Api__Resource *r = MSG_NEW(arena, Api__Resource, api__resource__descriptor);
     r->group = route->group;
     r->version = route->version;
@@ -87,7 +88,7 @@ static ProtobufCBinaryData packed(arena_t *arena, const ProtobufCMessage *obj) {
 static Meta__Status *make_get(arena_t *arena, const rest_route_t *route, const rest_call_t *call,
                               translated_t *out) {
     Api__Get *get = MSG_NEW(arena, Api__Get, api__get__descriptor);
-    get->resource = resource_of(arena, route);
+    get->resource = translate_resource(arena, route);
     out->message = &get->base;
     out->answer = ANSWER_OBJECT;
     return query_revision(arena, call, &get->min_revision);
@@ -105,7 +106,7 @@ static void follow_old_rules(Api__List *list) {
 static Meta__Status *make_list(arena_t *arena, const rest_route_t *route, const rest_call_t *call,
                                translated_t *out) {
     Api__List *list = MSG_NEW(arena, Api__List, api__list__descriptor);
-    list->resource = resource_of(arena, route);
+    list->resource = translate_resource(arena, route);
     list->label_selector = query(call, "labelSelector");
     list->field_selector = query(call, "fieldSelector");
     list->continue_ = query(call, "continue");
@@ -124,7 +125,7 @@ static Meta__Status *make_list(arena_t *arena, const rest_route_t *route, const 
 static Meta__Status *make_watch(arena_t *arena, const rest_route_t *route, const rest_call_t *call,
                                 translated_t *out) {
     Api__Watch *watch = MSG_NEW(arena, Api__Watch, api__watch__descriptor);
-    watch->resource = resource_of(arena, route);
+    watch->resource = translate_resource(arena, route);
     watch->label_selector = query(call, "labelSelector");
     watch->field_selector = query(call, "fieldSelector");
     bool given;
@@ -230,11 +231,14 @@ static Meta__Status *make_create(arena_t *arena, const rest_route_t *route, cons
     Meta__Status *status = body_read(arena, body, call, &obj, out);
     if (status) return status;
     assert(obj); // it was read
-    create->resource = resource_of(arena, route);
+    create->resource = translate_resource(arena, route);
     create->object = packed(arena, obj);
     create->dry_run = *query(call, "dryRun") != 0 || is_dry_eviction(body, obj);
     create->field_manager = apply_manager(arena, call);
     out->message = &create->base;
+    const Authentication__TokenReview *review = body == &tokenreview_kind ? (void *)obj : NULL;
+    if (review && review->spec && !is_empty(review->spec->token))
+        out->reviewed_token = review->spec->token;
     bool is_told = body != &binding_kind && body != &eviction_kind;
     out->answer = is_told ? ANSWER_CREATED : ANSWER_DONE;
     return NULL;
@@ -254,7 +258,7 @@ static Meta__Status *make_update(arena_t *arena, const rest_route_t *route, cons
                                 "(%s)",
                                 name, route->name));
     object_meta(arena, obj)->name = (char *)route->name;
-    update->resource = resource_of(arena, route);
+    update->resource = translate_resource(arena, route);
     update->object = packed(arena, obj);
     update->dry_run = *query(call, "dryRun") != 0;
     update->field_manager = apply_manager(arena, call);
@@ -267,7 +271,7 @@ static Meta__Status *make_update(arena_t *arena, const rest_route_t *route, cons
 static Meta__Status *make_apply(arena_t *arena, const rest_route_t *route, const rest_call_t *call,
                                 translated_t *out) {
     Apply__Manifest *apply = MSG_NEW(arena, Apply__Manifest, apply__manifest__descriptor);
-    apply->resource = resource_of(arena, route);
+    apply->resource = translate_resource(arena, route);
     apply->field_manager = query(call, "fieldManager");
     apply->force = query_bool(call, "force");
     apply->dry_run = *query(call, "dryRun") != 0;
@@ -298,7 +302,7 @@ static Meta__Status *make_patch(arena_t *arena, const rest_route_t *route, const
     if (i == LENGTH_OF(types))
         return translate_refusal(arena, 415, "UnsupportedMediaType", "415: Unsupported Media Type");
     Api__Patch *patch = MSG_NEW(arena, Api__Patch, api__patch__descriptor);
-    patch->resource = resource_of(arena, route);
+    patch->resource = translate_resource(arena, route);
     patch->type = types[i].type;
     patch->patch = (ProtobufCBinaryData){call->body.len, (uint8_t *)call->body.at};
     patch->dry_run = *query(call, "dryRun") != 0;
@@ -365,7 +369,7 @@ static void warn_of_orphans(const Api__Delete *options, translated_t *out) {
 static Meta__Status *make_delete(arena_t *arena, const rest_route_t *route, const rest_call_t *call,
                                  translated_t *out) {
     Api__Delete *delete_ = MSG_NEW(arena, Api__Delete, api__delete__descriptor);
-    delete_->resource = resource_of(arena, route);
+    delete_->resource = translate_resource(arena, route);
     out->message = &delete_->base;
     out->answer = ANSWER_DELETED;
     Meta__Status *status = delete_of(arena, call, delete_);
@@ -377,7 +381,7 @@ static Meta__Status *make_sweep(arena_t *arena, const rest_route_t *route, const
                                 translated_t *out) {
     Api__DeleteCollection *sweep =
         MSG_NEW(arena, Api__DeleteCollection, api__delete_collection__descriptor);
-    sweep->resource = resource_of(arena, route);
+    sweep->resource = translate_resource(arena, route);
     sweep->label_selector = query(call, "labelSelector");
     sweep->field_selector = query(call, "fieldSelector");
     sweep->options = MSG_NEW(arena, Api__Delete, api__delete__descriptor);
@@ -467,4 +471,9 @@ void translate_set_user(arena_t *arena, const user_t *user, translated_t *transl
         protobuf_c_message_descriptor_get_field(message->descriptor, FIELD_AS);
     assert(f && f->descriptor == &api__identity__descriptor);
     *(Api__Identity **)((char *)message + f->offset) = user_identity(arena, user);
+}
+
+void translate_set_reviewed(arena_t *arena, const user_t *user, translated_t *translated) {
+    assert(translated->reviewed_token);
+    ((Api__Create *)translated->message)->reviewed = user_identity(arena, user);
 }

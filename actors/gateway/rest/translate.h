@@ -40,8 +40,9 @@ typedef struct {
     // Of a watch.
     bool wants_bookmarks, wants_initial_events;
     int64_t from_revision;
-    int64_t timeout_s; // 0: not given
-    bool has_tls;      // of a proxy: the program speaks HTTPS
+    int64_t timeout_s;          // 0: not given
+    bool has_tls;               // of a proxy: the program speaks HTTPS
+    const char *reviewed_token; // set for a TokenReview
     // What the answer tells besides: what was passed over in the body, that the kind is deprecated.
     warnings_t warnings;
 } translated_t;
@@ -60,5 +61,8 @@ Meta__Status *translate(arena_t *arena, const rest_route_t *route, const rest_ca
 // What authorization calls the request; "": a method that no resource has.
 const char *translate_verb(const rest_route_t *route, const rest_call_t *call);
 void translate_set_user(arena_t *arena, const user_t *user, translated_t *translated);
+// Names the user of translated->reviewed_token.
+void translate_set_reviewed(arena_t *arena, const user_t *user, translated_t *translated);
+Api__Resource *translate_resource(arena_t *arena, const rest_route_t *route);
 // False: the body is ignored, or passed on as it is.
 bool translate_reads_body(const rest_route_t *route, const char *verb);

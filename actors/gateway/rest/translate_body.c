@@ -27,6 +27,7 @@ Meta__Status *translate_within_budget(arena_t *arena, const rest_route_t *route,
     ret->warnings = (warnings_t){.arena = arena};
     for (size_t i = 0; i < t.translated.warnings.len; i++)
         warnings_add(&ret->warnings, "%s", t.translated.warnings.at[i]);
+    if (ret->reviewed_token) ret->reviewed_token = arena_strdup(arena, ret->reviewed_token);
     ret->message = t.refusal ? NULL : msg_dup(arena, t.translated.message);
     Meta__Status *refusal = t.refusal ? msg_dup(arena, &t.refusal->base) : NULL;
     arena_done(&t.arena);

@@ -72,10 +72,19 @@ check "nor other claims under a good signature" answers 401 "$(token keys/rsa RS
 is_locked() { answers 401 "$mallory" $PODS && logged 'a rule failed: this user is locked'; }
 check "a rule refuses a user, and the log has its message" await 60 is_locked
 
+review() { api t-admin /apis/authentication.k8s.io/v1/tokenreviews -d "{\"spec\":{\"token\":\"$1\"${2:+,\"audiences\":[\"$2\"]}}}"; } # TOKEN [AUDIENCE]
+check_text "a TokenReview names the user" '"authenticated":true,"user":\{"username":"sso:anna","uid":"anna","groups":\["sso:devs",.*"blue"' "$(review "$anna")"
+check_text "also one of the token file" '"authenticated":true,"user":\{"username":"admin","uid":"1"' "$(review t-admin)"
+check_text "but not for another audience" '"status":\{"user":\{\},"error"' "$(review "$anna" vault)"
+check_text "and not a user that a rule refuses" '"status":\{"user":\{\},"error"' "$(review "$mallory")"
+
 # ---- keys change
 mv "$DIR/other/next.pem" "$DIR/keys"; mv "$DIR/keys/rsa.pem" "$DIR/other"
 check "the first token of a new key is accepted" answers 200 "$(token keys/next ES384)" $PODS
 check "a withdrawn key is not" answers 401 "$anna" $PODS
+
+ec_key P-256 keys/last
+check_text "a TokenReview waits for a new key, too" '"username":"sso:anna"' "$(review "$(token keys/last ES256)")"
 
 # ---- issuers that do not work
 for pair in 'silent:timed out' 'foreign:the document is that of' 'untrusted:certificate'; do
