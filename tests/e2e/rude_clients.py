@@ -7,11 +7,13 @@ The lab has the tokens t-admin and t-team, and Secrets in the namespace default.
 """
 import collections
 import concurrent.futures
+import contextlib
 import gzip
 import http.client
 import json
 import re
 import resource
+import select
 import socket
 import ssl
 import subprocess
@@ -241,6 +243,26 @@ def beside_streams(count: str, path: str, other_path: str) -> str:
     codes = at_once(int(count), keep)
     others = [begin("GET", other_path, user).getresponse().status for user in ("admin", "other")]
     return f"{codes}; others {others}, health {begin('GET', '/readyz', '').getresponse().status}"
+
+
+def unread_input(streams: str, frames: str) -> str:
+    """Sends frames of 512 KiB to commands in the pod p that read nothing. Returns why the first one ends."""
+    upgrade = {"Connection": "Upgrade", "Upgrade": "websocket", "Sec-WebSocket-Version": "13",
+               "Sec-WebSocket-Key": "A" * 22 + "==", "Sec-WebSocket-Protocol": "v5.channel.k8s.io"}
+    frame = b"\x82\xff" + (512 << 10).to_bytes(8, "big") + bytes(4 + (512 << 10))
+    received = {}
+    for _ in range(int(streams)):
+        link = begin("GET", "pods/p/exec?command=sleep&command=600&stdin=true&stdout=true", headers=upgrade).sock
+        received[link] = link.recv(4096)
+        with contextlib.suppress(OSError):  # the stream may have ended
+            link.sendall(frame * int(frames))
+    while not (found := re.search(rb'"message":"([^"]*)"', b"".join(received.values()))):
+        ready = select.select(list(received), [], [], 60)[0]
+        assert ready, "no stream has ended"
+        more = ready[0].recv(4096)
+        assert more, f"a stream has ended without a status: {received[ready[0]]!r}"
+        received[ready[0]] += more
+    return found[1].decode()
 
 
 if __name__ == "__main__":

@@ -92,7 +92,7 @@ void kubelet_open_page(actor_t *me, const message_t *msg);
 void stream_end(actor_t *me, stream_t *s, err_t err, const char *why); // frees it
 
 // The client sends no more while much of its input waits. To be called when some has been written.
-void stream_limit_input(actor_t *me, const stream_t *s);
+void stream_limit_input(actor_t *me, stream_t *s);
 // A chunk of output to the other side; ends the wait for credit of nobody who is gone.
 void stream_say(actor_t *me, stream_t *s, Api__ExecOutput__Channel channel, const void *data,
                 size_t len, int exit_code, const char *message);

@@ -18,10 +18,9 @@
 enum {
     STREAMS_MAX = 256,
     FOLLOW_POLL_MS = 1000,
-    INPUT_WINDOW = 16, // messages, each of at most 1 MiB
-    INPUT_HELD_BYTES =
-        1 << 19, // that the container has not read yet: from here on the client waits
-    INPUT_MAX_BYTES = 32 << 20, // more than what was under way when it was told to wait
+    INPUT_WINDOW = 16,            // messages, each of at most 1 MiB
+    INPUT_HELD_BYTES = 128 << 10, // the client waits while the container has not read so much
+    INPUT_MAX_BYTES = 48 << 20,   // the buffers of all streams together
 };
 
 typedef struct {
@@ -291,6 +290,29 @@ void kubelet_on_exec(actor_t *me, const message_t *msg, const void *body) {
     s->argv_json = exec_argv(wanted);
 }
 
+static size_t input_bytes(const stream_t *s) { return s->kind ? s->rest.cap + s->link.out.cap : 0; }
+
+static void on_client_gone(actor_t *me, uint64_t handle);
+
+// Ends the stream with the largest buffers if all together are too large.
+static void limit_all_input(actor_t *me) {
+    kubelet_streams_t *k = module_state(me, MODULE_STREAMS);
+    stream_t *largest = NULL;
+    size_t sum = 0;
+    for (size_t i = 0; i < k->streams.len; i++) {
+        stream_t *s = k->streams.at[i];
+        sum += input_bytes(s);
+        if (!largest || input_bytes(s) > input_bytes(largest)) largest = s;
+    }
+    if (!largest || sum <= INPUT_MAX_BYTES) return;
+    text_done(&largest->rest);
+    text_done(&largest->link.out);
+    if (largest->is_gone) return;
+    actor_stream_end(me, largest->handle, ERR_OVERLOADED,
+                     "too much input waits on this node for containers that do not read it");
+    on_client_gone(me, largest->handle);
+}
+
 void kubelet_on_exec_input(actor_t *me, const message_t *msg, const void *body) {
     const Api__ExecInput *input = body;
     stream_t *s = by_handle(me, msg->stream);
@@ -300,18 +322,19 @@ void kubelet_on_exec_input(actor_t *me, const message_t *msg, const void *body) 
         s->columns = input->columns;
         s->rows = input->rows;
     }
-    if (s->rest.len + s->link.out.len + input->data.len <= INPUT_MAX_BYTES)
-        text_addn(&s->rest, input->data.data, input->data.len);
-    else
-        s->in_ended = true; // a client that does not wait
+    text_addn(&s->rest, input->data.data, input->data.len);
     s->in_ended |= input->end;
     stream_limit_input(me, s);
     s->kind->input(me, s);
+    limit_all_input(me);
 }
 
-void stream_limit_input(actor_t *me, const stream_t *s) {
+void stream_limit_input(actor_t *me, stream_t *s) {
     size_t waiting = s->rest.len + s->link.out.len;
     if (!s->is_gone) actor_push_hold(me, s->handle, waiting > INPUT_HELD_BYTES);
+    if (waiting || input_bytes(s) <= INPUT_HELD_BYTES) return;
+    text_done(&s->rest);
+    text_done(&s->link.out);
 }
 
 void stream_ask(actor_t *me, stream_t *s, stream_step_t step, const ProtobufCMessage *request,

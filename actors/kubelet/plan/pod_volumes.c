@@ -56,7 +56,7 @@ typedef struct {
     int64_t group;          // of the volumes (fsGroup); 0: none
     Node__HostStep *volume; // the one whose files are being added
     size_t files_cap;
-    map_t *files;       // of that volume, by path
+    map_t *files;       // that volume's files, by path
     size_t files_bytes; // sum over all volumes
 } steps_t;
 
@@ -627,12 +627,11 @@ typedef struct {
     arena_t *arena;
     object_ref_t *at;
     size_t len, cap;
+    map_t seen;
 } refs_t;
 
 static void want(refs_t *r, object_kind_t kind, const char *name) {
-    for (size_t i = 0; i < r->len; i++)
-        if (r->at[i].kind == kind && streq(r->at[i].name, name)) return;
-    if (is_empty(name)) return;
+    if (is_empty(name) || map_put(&r->seen, arena_printf(r->arena, "%d/%s", kind, name), r)) return;
     if (r->len == r->cap) {
         object_ref_t *grown = ARENA_ARRAY(r->arena, object_ref_t, r->cap ? r->cap * 2 : 8);
         if (r->len) memcpy(grown, r->at, r->len * sizeof *grown);
@@ -662,7 +661,7 @@ static void want_of_container(refs_t *r, const Core__Container *c) {
 
 size_t pod_object_refs(const Core__Pod *pod, arena_t *arena, object_ref_t **ret_refs) {
     const Core__PodSpec *spec = pod->spec;
-    refs_t r = {.arena = arena};
+    refs_t r = {.arena = arena, .seen.borrows_keys = true};
     const char *ns = or_empty(pod->metadata->namespace_);
     bool has_links = !spec->has_enableservicelinks || spec->enableservicelinks;
     if (has_links) want(&r, OBJECT_SERVICES, ns);
@@ -692,6 +691,7 @@ size_t pod_object_refs(const Core__Pod *pod, arena_t *arena, object_ref_t **ret_
     if (pod_has_own_users(spec) ||
         (spec->securitycontext && !is_empty(spec->securitycontext->supplementalgroupspolicy)))
         want(&r, OBJECT_RUNTIME, "status");
+    map_done(&r.seen);
     *ret_refs = r.at;
     return r.len;
 }

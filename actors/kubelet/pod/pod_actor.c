@@ -157,6 +157,8 @@ static void on_timer(actor_t *me, uint64_t tag) {
         pod_tokens_renew(me);
     else if (tag == POD_TAG_FILES && self->pod)
         pod_files_fetch(me);
+    else if (tag == POD_TAG_FETCH)
+        self->is_fetch_paused = false;
     else if (tag == POD_TAG_STORAGE && self->pod)
         pod_storage_measure(me);
     else if (tag >= POD_TAG_PROBE && tag < POD_TAG_OP)
@@ -294,9 +296,7 @@ static void settle(actor_t *me) {
             self->preparing = asked; // the hold after a failure is over
         }
         bool wants_life = self->looked && !self->leaving && !self->gone && !self->final_;
-        bool fetching = false;
-        for (size_t i = 0; i < self->ops.len; i++) fetching |= self->ops.at[i].kind == OP_OBJECT;
-        if (wants_life && !fetching) pod_fetch_objects(me);
+        if (wants_life) pod_fetch_objects(me);
         if (wants_life) pod_prepare(me);
     }
     pod_view_t view = pod_view_of(self, me);

@@ -143,79 +143,6 @@ void pod_look(actor_t *me) {
 }
 
 // ---- before anything starts -------------------------------------------------------------------
-static void ask_object(actor_t *me, const object_t *o) {
-    static const char *const kinds[] = {
-        [OBJECT_CONFIG_MAP] = "ConfigMap",
-        [OBJECT_SECRET] = "Secret",
-        [OBJECT_MASTER] = "Service",
-        [OBJECT_SERVICES] = "Service",
-        [OBJECT_CLAIM] = "PersistentVolumeClaim",
-        [OBJECT_VOLUME] = "PersistentVolume",
-        [OBJECT_DNS] = "Service",
-        [OBJECT_RUNTIME_CLASS] = "RuntimeClass",
-    };
-    pod_t *self = actor_state(me);
-    op_t *op = pod_op(self, OP_OBJECT, o->name, NULL);
-    op->object = o->kind;
-    if (o->kind == OBJECT_TOKEN) {
-        pod_ask_token(me, op);
-        return;
-    }
-    if (o->kind == OBJECT_RUNTIME) {
-        pod_ask_runtime(me, op, msg_new(actor_arena(me), &cri__status_request__descriptor),
-                        POD_CALL_TIMEOUT_MS);
-        return;
-    }
-    bool is_list = o->kind == OBJECT_SERVICES, is_class = o->kind == OBJECT_RUNTIME_CLASS;
-    const char *ns = o->kind == OBJECT_MASTER               ? "default"
-                     : o->kind == OBJECT_VOLUME || is_class ? NULL
-                     : o->kind == OBJECT_DNS                ? "kube-system"
-                                             : or_empty(self->pod->metadata->namespace_);
-    Api__Resource resource =
-        api_resource(kind_find(is_class ? "node.k8s.io" : "", "v1", kinds[o->kind]), ns,
-                     is_list ? NULL : op->id, NULL);
-    Api__Get get = {.base.descriptor = &api__get__descriptor, .resource = &resource};
-    Api__List list = {.base.descriptor = &api__list__descriptor, .resource = &resource};
-    // The kubelet passes it on: rights are the node's.
-    actor_ask(me, self->kubelet, is_list ? &list.base : &get.base, API_TIMEOUT_MS,
-              POD_TAG_OP + op->number);
-}
-
-void pod_fetch_objects(actor_t *me) {
-    pod_t *self = actor_state(me);
-    if (!self->objects_listed) {
-        object_ref_t *refs;
-        size_t len = pod_object_refs(self->pod, actor_arena(me), &refs);
-        for (size_t i = 0; i < len; i++)
-            vec_push(&self->objects, ((object_t){.kind = refs[i].kind,
-                                                 .name = str_dup(refs[i].name),
-                                                 // A made-up container reads no environment.
-                                                 .known = self->args->kubelet->simulated &&
-                                                          (object_is_of_services(refs[i].kind) ||
-                                                           refs[i].kind == OBJECT_RUNTIME)}));
-        if (pod_needs_dns_service(self->args->kubelet, self->pod))
-            vec_push(&self->objects,
-                     ((object_t){.kind = OBJECT_DNS, .name = str_dup(DNS_SERVICE)}));
-        self->objects_listed = true;
-    }
-    for (size_t i = 0; i < self->objects.len; i++)
-        if (!self->objects.at[i].known) ask_object(me, &self->objects.at[i]);
-}
-
-// A claim is here: which volume it has is known only now.
-void pod_fetch_volume(actor_t *me, const char *claim) {
-    pod_t *self = actor_state(me);
-    pod_scene_t scene = pod_scene_of(self, me);
-    const Core__PersistentVolumeClaim *found = scene.find(scene.find_arg, OBJECT_CLAIM, claim);
-    const char *name = found && found->spec ? or_empty(found->spec->volumename) : "";
-    for (size_t i = 0; i < self->objects.len; i++)
-        if (self->objects.at[i].kind == OBJECT_VOLUME && streq(self->objects.at[i].name, name))
-            return;
-    if (!*name) return;
-    vec_push(&self->objects, ((object_t){.kind = OBJECT_VOLUME, .name = str_dup(name)}));
-    ask_object(me, &self->objects.at[self->objects.len - 1]);
-}
-
 static bool objects_are_known(const pod_t *self) {
     for (size_t i = 0; i < self->objects.len; i++)
         if (!self->objects.at[i].known) return false;
@@ -226,6 +153,8 @@ void pod_prepare(actor_t *me) {
     pod_t *self = actor_state(me);
     if (self->prepared || self->preparing || !self->objects_listed || !objects_are_known(self))
         return;
+    size_t first = self->steps_done;
+    self->steps_done = 0; // after a failure it begins again
     pod_scene_t scene = pod_scene_of(self, me);
     // A pod that was being resized when its actor ended has larger containers than it wants.
     const pod_view_t view = pod_view_of(self, me);
@@ -248,9 +177,12 @@ void pod_prepare(actor_t *me) {
         return;
     }
     self->preparing = true;
-    pod_files_written(self, files.steps);
-    pod_ask_runtime(me, pod_op(self, OP_PREPARE, NULL, NULL), &host.steps->base,
-                    POD_CALL_TIMEOUT_MS);
+    if (first >= host.steps->n_steps) first = 0;
+    if (!first) pod_files_written(self, files.steps);
+    const Node__HostPrepare part = pod_steps_from(host.steps, first);
+    op_t *op = pod_op(self, OP_PREPARE, NULL, NULL);
+    if (first + part.n_steps < host.steps->n_steps) op->steps_done = first + part.n_steps;
+    pod_ask_runtime(me, op, &part.base, POD_CALL_TIMEOUT_MS);
 }
 
 static bool ask_node_file(actor_t *me, const char *path) {

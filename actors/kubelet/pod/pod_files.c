@@ -41,6 +41,17 @@ void pod_files_written(pod_t *self, const Node__HostPrepare *wanted) {
     }
 }
 
+Node__HostPrepare pod_steps_from(const Node__HostPrepare *all, size_t first) {
+    Node__HostPrepare part = *all;
+    part.steps += first;
+    part.n_steps = 0;
+    for (size_t bytes = 0; first + part.n_steps < all->n_steps; part.n_steps++) {
+        bytes += protobuf_c_message_get_packed_size(&part.steps[part.n_steps]->base);
+        if (part.n_steps && bytes > MESSAGE_MAX_BYTES / 2) break;
+    }
+    return part;
+}
+
 // The volumes whose files are not as wanted. Files of a deleted object stay.
 static Node__HostPrepare *difference(const pod_t *self, const Node__HostPrepare *wanted,
                                      arena_t *arena) {
@@ -69,11 +80,11 @@ void pod_files_sync(actor_t *me) {
         pod_event(me, NULL, "Warning", "FailedMount", "files are not updated: %s", why.text);
         return;
     }
-    const Node__HostPrepare *wanted = build.steps;
-    Node__HostPrepare *steps = difference(self, wanted, actor_arena(me));
-    if (!steps->n_steps) return;
-    pod_files_written(self, wanted);
-    pod_ask_runtime(me, pod_op(self, OP_FILES, NULL, NULL), &steps->base, POD_CALL_TIMEOUT_MS);
+    const Node__HostPrepare part =
+        pod_steps_from(difference(self, build.steps, actor_arena(me)), 0);
+    if (!part.n_steps) return;
+    pod_files_written(self, &part);
+    pod_ask_runtime(me, pod_op(self, OP_FILES, NULL, NULL), &part.base, POD_CALL_TIMEOUT_MS);
 }
 
 void pod_files_not_written(actor_t *me) {
@@ -83,15 +94,11 @@ void pod_files_not_written(actor_t *me) {
 }
 
 // ---- the objects ------------------------------------------------------------------------------
-static bool is_in_files(const object_t *o) {
-    return o->kind == OBJECT_CONFIG_MAP || o->kind == OBJECT_SECRET;
-}
-
 void pod_files_watch(actor_t *me) {
     pod_t *self = actor_state(me);
     if (self->args->kubelet->simulated) return;
     for (size_t i = 0; i < self->objects.len; i++) {
-        if (!is_in_files(&self->objects.at[i])) continue;
+        if (!object_is_in_files(&self->objects.at[i])) continue;
         actor_timer(me, POD_TAG_FILES, FETCH_MS);
         return;
     }
@@ -101,6 +108,6 @@ void pod_files_fetch(actor_t *me) {
     pod_t *self = actor_state(me);
     if (self->leaving || self->gone || self->final_) return;
     for (size_t i = 0; i < self->objects.len; i++)
-        if (is_in_files(&self->objects.at[i])) self->objects.at[i].known = false;
+        if (object_is_in_files(&self->objects.at[i])) self->objects.at[i].known = false;
     pod_files_watch(me);
 }

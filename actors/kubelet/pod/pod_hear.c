@@ -557,26 +557,6 @@ static void pre_stop_ended(actor_t *me, const op_t *op, bool failed) {
     pod_stop_now(me, op->id, left_s < 2 ? 2 : left_s);
 }
 
-static blob_t *packed_object(const op_t *op, const void *body) {
-    if (op->object == OBJECT_SERVICES || op->object == OBJECT_RUNTIME) return msg_blob(body);
-    const Api__Reply *reply = body;
-    return reply->object ? blob_from(reply->object->raw.data, reply->object->raw.len) : NULL;
-}
-
-static void heard_object(actor_t *me, const op_t *op, const void *body) { // NULL: it is not there
-    pod_t *self = actor_state(me);
-    for (size_t i = 0; i < self->objects.len; i++) {
-        object_t *o = &self->objects.at[i];
-        if (o->kind != op->object || !streq(o->name, op->id)) continue;
-        o->known = true;
-        blob_unref(&o->packed);
-        if (body) o->packed = packed_object(op, body);
-    }
-    if (op->object == OBJECT_TOKEN) pod_tokens_heard(me);
-    if (body && op->object == OBJECT_CLAIM) pod_fetch_volume(me, op->id);
-    pod_files_sync(me);
-}
-
 static void heard_node_file(actor_t *me, const op_t *op, const Node__HostReadReply *body) {
     pod_t *self = actor_state(me);
     text_t text = TEXT_HEAP; // empty if there is no such file
@@ -591,17 +571,6 @@ static void heard_node_file(actor_t *me, const op_t *op, const Node__HostReadRep
     }
     text_done(&text);
     pod_read_node_files(me);
-}
-
-// Pods of files start without an API server: what services it would tell of, they go without.
-static bool goes_without(const pod_t *self, object_kind_t kind) {
-    return object_is_of_services(kind) &&
-           streq(or_empty(object_annotation(&self->pod->base, KUBELET_CONFIG_SOURCE)), "file");
-}
-
-// In a new cluster the first pod may start before the DNS server has told its address.
-static bool is_awaited(pod_t *self, object_kind_t kind) {
-    return kind == OBJECT_DNS && self->dns_tries++ < POD_DNS_TRIES;
 }
 
 static void status_failed(actor_t *me, const op_t *op) {
@@ -632,8 +601,13 @@ void pod_heard(actor_t *me, const op_t *op, const void *body) {
         heard_container(me, op, body);
         if (op->of_look) look_step_done(self);
         break;
-    case OP_OBJECT: heard_object(me, op, body); break;
+    case OP_OBJECT: pod_object_received(me, op, body); break;
     case OP_PREPARE:
+        self->steps_done = op->steps_done;
+        if (op->steps_done) {
+            self->preparing = false;
+            break;
+        }
         self->first_user = ((const Node__HostPrepareReply *)body)->first_user;
         self->sandbox_delay_ms = 0;
         self->cgroup = self->resizing.limits;
@@ -708,13 +682,7 @@ void pod_heard_failure(actor_t *me, const op_t *op, err_t err, const char *why) 
         container_gone(me, op->id);
         if (op->of_look) look_step_done(self);
         break;
-    case OP_OBJECT:
-        if ((err == ERR_NOT_FOUND && !is_awaited(self, op->object)) ||
-            goes_without(self, op->object))
-            heard_object(me, op, NULL);
-        else
-            actor_timer(me, POD_TAG_WAKE, op->object == OBJECT_DNS ? POD_DNS_WAIT_MS : POD_HOLD_MS);
-        break;
+    case OP_OBJECT: pod_object_failed(me, op, err); break;
     case OP_PREPARE:
         pod_event(me, NULL, "Warning", "FailedMount", "error making pod data directories: %s", why);
         hold(me, POD_HOLD_MS * 2);

@@ -18,6 +18,7 @@ enum {
     POD_TAG_TELL,           // timer: tell the kubelet all again
     POD_TAG_TOKENS,         // timer: renew the tokens of its service account
     POD_TAG_FILES,          // timer: fetch the objects in its volumes again
+    POD_TAG_FETCH,          // timer: a pause in fetching objects ends
     POD_TAG_STORAGE,        // timer: measure its disk space
     POD_TAG_PROBE = 1 << 8, // timer: + member * 4 + probe
     POD_TAG_OP = 1 << 20,   // asks: + number
@@ -98,8 +99,9 @@ typedef struct {
     uint32_t attempt;
     int64_t grace_s;
     int64_t began_ms;     // monotonic
+    size_t steps_done;    // OP_PREPARE: when it is answered; 0: all
     int probe;            // OP_PROBE: probe_kind_t
-    object_kind_t object; // OP_OBJECT
+    size_t object;        // OP_OBJECT: index in pod_t.objects
     bool of_look;         // part of a look: counted there
     bool of_run;          // OP_SANDBOX_STATUS: the last step of running one
 } op_t;
@@ -152,6 +154,9 @@ typedef struct {
     blob_t *packed;
     bool known;
 } object_t;
+static inline bool object_is_in_files(const object_t *o) {
+    return o->kind == OBJECT_CONFIG_MAP || o->kind == OBJECT_SECRET;
+}
 
 // A volume whose files are made from objects, as last written.
 typedef struct {
@@ -181,7 +186,11 @@ typedef struct {
     VEC(op_t) ops;
     uint64_t op_next;
     VEC(object_t) objects;
-    bool objects_listed;
+    bool objects_listed, is_fetch_paused;
+    size_t objects_asked, object_next; // open requests; where the next ones begin
+    size_t objects_bytes;              // ConfigMaps and Secrets only
+    int64_t fetch_pause_ms;
+    size_t steps_done; // while a large pod is prepared by several messages
     VEC(pod_files_t) files;
     char *resolv_conf, *hosts; // the node's files; NULL: not read
     unsigned resolv_reads;     // files that were read for resolv_conf
@@ -254,12 +263,15 @@ void pod_ask_pull(actor_t *me, size_t member);
 // The same without an event, with the n-th of the credentials that fit the image. Without any, 0
 // asks the registry anonymously. False: there are not so many.
 bool pod_ask_pull_with(actor_t *me, size_t member, uint32_t credential);
-void pod_fetch_objects(actor_t *me);
-void pod_fetch_volume(actor_t *me, const char *claim); // of a claim that has come
 void pod_prepare(actor_t *me);
 void pod_read_node_files(actor_t *me); // those that the pod needs; then it is prepared
 void pod_event(actor_t *me, const char *member, const char *type, const char *reason,
                const char *fmt, ...) PRINTF_LIKE(5, 6);
+
+// ---- objects that the pod names (pod_objects.c) -------------------------------------------------
+void pod_fetch_objects(actor_t *me); // asks for the next few that are not known
+void pod_object_received(actor_t *me, const op_t *op, const void *body); // NULL: it does not exist
+void pod_object_failed(actor_t *me, const op_t *op, err_t err);
 
 // ---- tokens of its service account (pod_tokens.c) ----------------------------------------------
 void pod_ask_token(actor_t *me, const op_t *op);
@@ -267,6 +279,8 @@ void pod_tokens_heard(actor_t *me); // one has come
 void pod_tokens_renew(actor_t *me);
 
 // ---- files made from objects (pod_files.c) ------------------------------------------------------
+// Returns as many of the steps from `first` on as fit into one message.
+Node__HostPrepare pod_steps_from(const Node__HostPrepare *all, size_t first);
 void pod_files_written(pod_t *self, const Node__HostPrepare *wanted);
 void pod_files_watch(actor_t *me); // the pod is prepared
 void pod_files_fetch(actor_t *me); // the timer: are the objects still the same?

@@ -38,5 +38,25 @@ has_share_again() { rude beside_streams 96 'pods/p/log?follow=true' pods/p/log |
 check "and gets all of it again" until_true 30 has_share_again
 check_text "a user gets a share of the connections" '^200: 166[0-4], 429: [0-9]+; others \[200, 200\], health 200$' \
     "$(rude beside_streams 1800 'limitranges?watch=1' limitranges)"
+
+# ---- the node's memory
+stays_small "input that containers do not read is limited on the node" 'too much input waits on this node' unread_input 30 8
+stays_small "and on its way" 'too much data waits for slow readers' unread_input 1 100
+check_text "other commands get all their input" '^ *50000000$' "$(head -c 50000000 /dev/zero | ctl exec -i p -- wc -c)"
+head -c 1000000 /dev/zero > "$WORK/zeros"
+for i in $(seq 17 34); do ctl create secret generic "s$i" --from-file="a=$WORK/zeros" > /dev/null; done
+pod_with_secrets() { # NAME COUNT
+    ctl create -f - <<< "{apiVersion: v1, kind: Pod, metadata: {name: $1}, spec: {
+        containers: [{name: c, image: busybox, command: [sleep, '600'],
+            volumeMounts: [$(for i in $(seq "$2"); do echo "{name: s$i, mountPath: /s$i},"; done)]}],
+        volumes: [$(for i in $(seq "$2"); do echo "{name: s$i, secret: {secretName: s$i}},"; done)]}}" > /dev/null
+}
+pod_with_secrets some 20; pod_with_secrets all 34
+check "a pod with 20 MB of Secrets starts" ctl wait --for=condition=Ready pod/some --timeout=60s
+check_text "and has all of them" '^20048576$' "$(ctl exec some -- sh -c 'cat /s[0-9]*/a | wc -c')"
+is_refused() { ctl get events --field-selector involvedObject.name=all | grep 'FailedMount.*more than 32 MiB together'; }
+check "one with 34 MB gets an event" until_true 30 is_refused
+check "and can be deleted" ctl delete pod all --timeout=30s
+
 check "the node is still Ready" m1_ready
 check_text "no process was restarted" "^$pid\$" "$(pid_of main)"
