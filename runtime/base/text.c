@@ -3,11 +3,7 @@
 
 enum { TEXT_FIRST_BYTES = 128 };
 
-// Room for `more` bytes and the NUL. Over an arena with a limit the text stops growing: what was
-// added before stays whole, the arena's hit_limit says so.
-static bool text_room(text_t *t, size_t more) {
-    budget_spend(1 + more / 16);
-    if (t->cap - t->len > more) return true;
+__attribute__((noinline)) static bool text_grow(text_t *t, size_t more) {
     size_t cap = t->cap ? t->cap : TEXT_FIRST_BYTES;
     while (cap - t->len <= more) cap *= 2;
     if (t->arena) {
@@ -23,6 +19,13 @@ static bool text_room(text_t *t, size_t more) {
     return true;
 }
 
+// Room for `more` bytes and the NUL. Over an arena with a limit the text stops growing: what was
+// added before stays whole, the arena's hit_limit says so.
+static inline bool text_room(text_t *t, size_t more) {
+    budget_spend(1 + more / 16);
+    return t->cap - t->len > more || text_grow(t, more);
+}
+
 void text_reserve(text_t *t, size_t more) { (void)text_room(t, more); }
 
 void text_addn(text_t *t, const void *bytes, size_t len) {
@@ -34,7 +37,11 @@ void text_addn(text_t *t, const void *bytes, size_t len) {
 
 void text_add(text_t *t, const char *s) { text_addn(t, s, strlen(s)); }
 
-void text_addc(text_t *t, char c) { text_addn(t, &c, 1); }
+void text_addc(text_t *t, char c) {
+    if (!text_room(t, 1)) return;
+    t->at[t->len++] = c;
+    t->at[t->len] = 0;
+}
 
 void text_addv(text_t *t, const char *fmt, va_list args) {
     va_list again;
