@@ -54,7 +54,7 @@ static void binding_validate(const ProtobufCMessage *obj, const ProtobufCMessage
                                ref->parameternotfoundaction, missing);
     }
     if (spec->matchresources)
-        check_match_resources(e, PATH(path, "matchResouces"),
+        check_match_resources(e, PATH(path, "matchResources"),
                               spec->matchresources); // as it is told
     check_actions(e, PATH(path, "validationActions"), spec->validationactions,
                   spec->n_validationactions);
