@@ -63,12 +63,17 @@ foreach(source ${unit_tests})
         ENVIRONMENT "ASAN_OPTIONS=detect_leaks=1;UBSAN_OPTIONS=print_stacktrace=1")
 endforeach()
 
-# These need minutes. `scripts/test --all` runs them, and leaves out the short form.
-set_tests_properties(test_simulate test_simulate_canaries test_simulate_shrink test_store_cluster
+# `scripts/test --all` runs the long tests, and leaves out their short forms with fewer seeds.
+set_tests_properties(test_simulate test_simulate_canaries test_simulate_shrink test_simulate_jobs
     PROPERTIES LABELS all)
-add_test(NAME test_store_cluster_short COMMAND test_store_cluster -j1 --timeout 180)
-set_tests_properties(test_store_cluster_short PROPERTIES LABELS short TIMEOUT 360 COST 60
-    ENVIRONMENT "ASAN_OPTIONS=detect_leaks=1;UBSAN_OPTIONS=print_stacktrace=1;TROUPE_SIM_SEEDS=8")
+function(add_short_form name seeds)
+    set_tests_properties(${name} PROPERTIES LABELS all)
+    add_test(NAME ${name}_short COMMAND ${name} -j1 --timeout 180)
+    set_tests_properties(${name}_short PROPERTIES LABELS short TIMEOUT 360 COST 60 ENVIRONMENT
+        "ASAN_OPTIONS=detect_leaks=1;UBSAN_OPTIONS=print_stacktrace=1;TROUPE_SIM_SEEDS=${seeds}")
+endfunction()
+add_short_form(test_store_cluster 8)
+add_short_form(test_raft_sim 50)
 # A fresh clone knows no durations. Without this order a long test could start last.
 set_tests_properties(test_simulate_canaries test_simulate_shrink test_simulate test_store_cluster
     test_commands test_raft_sim PROPERTIES COST 60)

@@ -1199,7 +1199,7 @@ static bool has_two_leaders_in_a_term(uint64_t seed) {
 
 Test(store_cluster, who_loses_its_power_with_its_vote_votes_but_once)
 {
-    for (uint64_t seed = 1; seed <= VOTE_SEEDS; seed++)
+    for (uint64_t seed = 1; seed <= seeds_count(VOTE_SEEDS); seed++)
         cr_assert_not(has_two_leaders_in_a_term(seed));
     ASSERT_NO_LEAKS();
 }

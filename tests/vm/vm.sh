@@ -34,15 +34,16 @@ vm_new() { # RELEASE ARCH [PACKAGE…]
 }
 vm_needs() { check "$@"; [ "$FAILURES" = 0 ] || exit 1; } # WHAT COMMAND…
 
+# With a newer processor the kernel clears and copies memory byte by byte, which is slow in an emulator.
 vm_boot() {
-    local machine=(qemu-system-x86_64 -M q35 -cpu max) console=ttyS0 line
+    local machine=(qemu-system-x86_64 -M q35 -cpu Westmere) console=ttyS0 line
     [ "$VM_ARCH" = amd64 ] || machine=(qemu-system-aarch64 -M virt -cpu cortex-a72) console=ttyAMA0
     rm -f "$VM_DIR"/port.{in,out}; mkfifo "$VM_DIR"/port.{in,out}
     exec {VM_IN}<> "$VM_DIR/port.in" {VM_OUT}<> "$VM_DIR/port.out"
     ip netns exec "$LAB-lan" "${machine[@]}" -icount shift=0 -m 1024 -nodefaults -display none -no-reboot \
         -chardev "file,id=console,path=$VM_DIR/console.log,append=on" -serial chardev:console \
         -kernel "$VM_DIR/kernel" -initrd "$VM_DIR/initrd" \
-        -append "console=$console quiet mitigations=off net.ifnames=0 panic=1 rw vm_address=$VM_IP/24 vm_router=$NET.1" \
+        -append "console=$console quiet mitigations=off init_on_alloc=0 cryptomgr.notests net.ifnames=0 panic=1 rw vm_address=$VM_IP/24 vm_router=$NET.1" \
         -drive "file=$VM_DIR/disk,format=raw,if=virtio,cache=unsafe" -device virtio-rng-pci \
         -device virtio-serial-pci -chardev "pipe,id=port,path=$VM_DIR/port" -device virtserialport,chardev=port \
         -netdev tap,id=lan,ifname=tap0,script=no,downscript=no -device virtio-net-pci,netdev=lan,romfile= \

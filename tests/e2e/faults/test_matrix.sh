@@ -5,7 +5,7 @@
 # is over the steady state is reached again; nothing acknowledged is lost, no pod is bound twice, a
 # bystander's container is never touched.
 #
-#   MATRIX_SHARE=N    every Nth cell (20: what fits into scripts/test; 1: all)
+#   MATRIX_SHARE=N    every Nth cell (20; 1: all)
 #   MATRIX_SEED=N     which of the N shares, and the choice of victims (0)
 #   MATRIX_ONLY=REGEX only those cells, "scheduler pause rolling"; then all of them
 #   MATRIX_SECONDS=N  no new cell after that long (no limit)
