@@ -49,7 +49,7 @@ typedef struct write {
     const kind_t *kind;
     char *namespace_, *name;
     write_verb_t verb;
-    size_t bytes;    // of the object of a WRITE_CREATE
+    size_t bytes;    // WRITE_CREATE: the size of the object
     int64_t deleted; // of a WRITE_DELETE_ALL that worked
 } write_t;
 

@@ -71,7 +71,7 @@ const config_field_t controllers_config[] = {
 
 // ---- state -------------------------------------------------------------------------------------
 
-enum { CREATING_MAX_BYTES = 4 << 20 }; // of creations in progress, and one more
+enum { CREATING_MAX_BYTES = 4 << 20 }; // objects in creation, and one more
 
 // A key with writes under way.
 typedef struct {
@@ -116,7 +116,7 @@ typedef struct controllers {
     controller_t *all; // as controller_rows
     size_t all_len;
     imap_t writes; // ask id -> write_t
-    size_t creating_bytes; // of the objects that they create
+    size_t creating_bytes; // the size of the objects that they create
     recorder_t recorder;
     catch_up_t catch_up; // before the first sync
     uint64_t ages_stream;

@@ -29,7 +29,7 @@ typedef struct fairness_level {
 // Zeroed at first.
 typedef struct {
     VEC(fairness_level_t *) levels;
-    size_t taken, waiting; // of all levels
+    size_t taken, waiting; // all levels together
     size_t turn;           // the level that fairness_next tries first
 } fairness_t;
 

@@ -7,7 +7,7 @@
 typedef struct {
     const char *user, *const *groups; // `groups` ends with NULL
     const char *verb;
-    const char *path; // of a request without a resource; else ""
+    const char *path; // set for a request without a resource; else ""
     const char *group, *plural, *sub, *ns;
 } flow_request_t;
 

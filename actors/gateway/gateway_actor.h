@@ -19,7 +19,7 @@ typedef struct {
     const char *cluster_domain;                // for the certificate; "" or NULL: cluster.local
     config_strings_t cert_sans;                // more names and addresses in it
     const char *authentication_config;         // a file; "" or NULL: none
-    const char *token_issuer, *token_keys_url; // of service accounts; "" or NULL: the default
+    const char *token_issuer, *token_keys_url; // for service accounts; "" or NULL: the default
 } gateway_args_t;
 
 extern const gateway_args_t gateway_args_default;

@@ -7,14 +7,14 @@
 #include "actors/gateway/tables.h"
 
 enum {
-    // Of requests, bodies and answers together. The encode cache gets what they leave.
+    // Limits requests, bodies and answers together. The encode cache gets what they leave.
     MEMORY_MAX_BYTES = ENCODE_CACHE_MAX_BYTES,
     OUTPUT_MIN_BYTES = 24 << 20, // answers may always have so much
     BODY_COPIES = 2,             // the text and its message
-    TREE_FACTOR = 16,            // what a body takes for a moment, when it is parsed
+    TREE_FACTOR = 16,            // a parsed body is so much larger
     CHARGES_MAX_BYTES = 16 << 20,
     CHARGES_RESERVE_BYTES = 4 << 20,
-    UNCHARGED_BYTES = 4096, // of headers and a small body: most requests are not counted
+    UNCHARGED_BYTES = 4096, // headers and a small body: most requests are not counted
     WAITING_BYTES = 8192,
     PENDING_BODY_BYTES = 64 * 1024, // a client can send so much of a body that waits
 };

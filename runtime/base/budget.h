@@ -24,7 +24,7 @@ typedef struct {
 // Afterwards its steps count for the caller, too.
 err_t budget_run(budget_t limits, void (*work)(void *arg), void *arg, why_t *why) MUST_USE;
 
-// What is left on this thread. Outside of budget_run it never runs out, and the difference of two
+// The rest for this thread. Outside of budget_run it never runs out, and the difference of two
 // readings of `steps` tells how much work was done between them.
 extern _Thread_local budget_t budget_left;
 _Noreturn void budget_abandon(void);

@@ -12,7 +12,7 @@
 typedef struct {
     arena_t arena; // holds the kinds until there is a scheme of them
     VEC(Api__Kind *) kinds;
-    VEC(struct openapi_shared *) schemas; // of `kinds`, one reference each
+    VEC(struct openapi_shared *) schemas; // used by `kinds`; one reference each
     char state[64];
     bool is_changed; // since the last scheme
 } kinds_reply_t;

@@ -21,13 +21,13 @@
 enum {
     HTTP_BODY_MAX_BYTES = 3 << 20,      // of a request, as kube-apiserver limits it
     HTTP_SMALL_BODY_BYTES = 32 * 1024,  // a larger body waits for http_read_body
-    HTTP_QUEUE_MAX_BYTES = 256 * 1024,  // of a stream: past it the owner should pause its source
+    HTTP_QUEUE_MAX_BYTES = 256 * 1024,  // for a stream: past it the owner should pause its source
     HTTP_BLOCK_BYTES = 64 * 1024,       // a larger answer is sent in blocks
     HTTP_HEADERS_MAX_BYTES = 64 * 1024, // of a request: 431
     HTTP_REQUEST_MAX_MS = 60 * 1000,    // from a request's first byte to its last: 408
     HTTP_IDLE_MS = 120 * 1000,          // a connection without a request is closed
     HTTP_STREAMS_MAX = 250, // of a connection with HTTP/2; clients then open another one
-    HTTP_UNFINISHED_MAX_BYTES = 8 << 20, // of its requests before http_read_body: 429
+    HTTP_UNFINISHED_MAX_BYTES = 8 << 20, // its requests before http_read_body: 429
     HTTP_RESETS_BURST = 10 * 1000,       // streams that its client may cancel at once: GOAWAY
     HTTP_RESETS_PER_S = 1000,
     HTTP_FIRST_ARENA_BYTES = 960, // most requests need no more, and a watch keeps it for long
@@ -50,7 +50,7 @@ typedef struct {
 
 typedef struct {
     void (*on_request)(void *arg, http_exchange_t *x);
-    void (*on_drained)(void *arg, http_exchange_t *x); // what was queued is sent
+    void (*on_drained)(void *arg, http_exchange_t *x); // the queue is empty again
     // After http_upgrade: the connection is the owner's, in the clear, as a socket that does not
     // block. `extra` was read behind the request.
     void (*on_upgraded)(void *arg, http_exchange_t *x, int fd, bytes_t extra);

@@ -10,7 +10,7 @@
 #include <time.h>
 
 enum {
-    WINDOW_BYTES = 1 << 20, // of the connection, for bodies of requests
+    WINDOW_BYTES = 1 << 20, // the connection's, for bodies of requests
     // A stream keeps the protocol's first window until the owner wants its body.
     STREAM_WINDOW_BYTES = NGHTTP2_INITIAL_WINDOW_SIZE,
     // While all connections hold more than HELD_MAX_BYTES, each has one of the two small limits.
@@ -18,7 +18,7 @@ enum {
     HELD_BY_USER_BYTES = 128 * 1024,
     HELD_BY_ANONYMOUS_BYTES = 8 * 1024,
     FRAMES_QUEUED_MAX = 1000, // above it a client must read before it may send more
-    ANSWERED_BYTES = 4096,    // of a stream whose answer is not sent, without headers and body
+    ANSWERED_BYTES = 4096,    // a stream whose answer is not sent, without headers and body
     FRAME_HEADER_BYTES = 9,
     LINGER_MS = 1000,
 };
@@ -44,7 +44,7 @@ struct http2_connection {
     nghttp2_session *session;
     size_t index; // in server->connections
     VEC(http2_stream_t *) streams;
-    size_t held_bytes; // of requests that are not complete, or whose answer is not sent
+    size_t held_bytes; // requests that are not complete, or whose answer is not sent
     int64_t used_ms;   // when it last had a stream
     bool has_ended;    // the client sends no more, or has broken the protocol
     text_t *out;       // while libnghttp2 writes
@@ -52,7 +52,7 @@ struct http2_connection {
 
 struct http2 {
     http_owner_t *owner;
-    size_t held_bytes; // of all connections
+    size_t held_bytes; // all connections together
     nghttp2_session_callbacks *callbacks;
     nghttp2_option *options;
     VEC(http2_connection_t *) connections;

@@ -14,7 +14,7 @@ enum { HTTP_FIELD_OVERHEAD_BYTES = 32 }; // as RFC 9113 counts the size of heade
 typedef struct {
     http_handler_t handler;
     void *arg;
-    int64_t now_ms;      // of the last http_run
+    int64_t now_ms;      // the time of the last http_run
     size_t queued_bytes; // see http_total_queued
 } http_owner_t;
 
@@ -65,7 +65,7 @@ struct exchange {
     struct iovec *parts; // what is left of `whole`, from `part` on
     size_t part, left;   // left: bytes
     byte_queue_t queue;
-    VEC(blob_t *) blobs;                 // of http_write_pieces, from `blob` on
+    VEC(blob_t *) blobs;                 // from http_write_pieces, from `blob` on
     size_t blob, blob_taken, blobs_left; // the last two: bytes
     arena_t arena;
 };

@@ -17,7 +17,7 @@ enum {
     ACCEPTS_MAX = 16,
     SUBJECT_KEPT_MS = 1000, // a certificate that expires is accepted for so much longer
     ORGANIZATIONS_MAX = 64,
-    UNSENT_MAX_BYTES = 8 << 20, // of all connections; above it a batch is one record
+    UNSENT_MAX_BYTES = 8 << 20, // all connections together; above it a batch is one record
 };
 
 // AES-128 comes first, as in Kubernetes: it is the fastest. So is X25519, for which nearly all

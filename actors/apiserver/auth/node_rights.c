@@ -97,7 +97,7 @@ static bool is_for_one(const char *verb) {
     return kind_has_word("get create update patch delete", verb);
 }
 
-// What is created has its name in the object: admission checks that.
+// A create has the name in its object; admission checks that.
 static bool is_own(const char *node, const access_t *what) {
     return is_empty(what->name) || streq(what->name, node);
 }

@@ -45,7 +45,7 @@ typedef struct {
     map_t *verified; // the cache of jwt_verify_cached; NULL: none
     void *arg;
     int64_t now_wall_ms;
-    const char *issuer; // of new tokens, as in token_claims_t
+    const char *issuer; // new tokens name it, as in token_claims_t
 } tokens_t;
 
 void tokens_forget(map_t *verified);

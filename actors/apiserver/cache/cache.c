@@ -239,7 +239,8 @@ static kind_cache_t *largest_window(const cache_t *c, int64_t revision) {
     return largest;
 }
 
-// What only the window keeps alive. Watchers of a deletion get one more copy (change_gone).
+// Returns the bytes that only the window keeps. Watchers of a deletion get one more copy
+// (change_gone).
 static uint32_t cost_of_change(const cached_t *now, const cached_t *was) {
     enum { OVERHEAD_BYTES = 256 };
     if (!was) return sizeof(change_t);

@@ -17,7 +17,7 @@
 
 enum {
     CACHE_WINDOW_MAX = 16 * 1024,       // changes per kind that a watch can be resumed over
-    CACHE_HISTORY_MAX_BYTES = 16 << 20, // of all windows together; the largest one gives way
+    CACHE_HISTORY_MAX_BYTES = 16 << 20, // all windows together; the largest one shrinks
 };
 
 // The object in another form, made when first asked for: packed as another kind has it than the
@@ -48,7 +48,7 @@ typedef struct cached {
 // change, as those see it from whose view the object went; made when first asked for.
 typedef struct {
     uint32_t refs;
-    uint32_t bytes; // what it costs in a window
+    uint32_t bytes; // its size in a window
     int64_t revision;
     cached_t *now, *was, *gone;
 } change_t;
@@ -69,7 +69,7 @@ typedef struct {
     kind_cache_t *kinds; // in the order of the kinds table
     size_t kinds_len;
     int64_t revision;     // everything up to here is in
-    size_t history_bytes; // of all windows
+    size_t history_bytes; // all windows together
     size_t held_bytes;    // grows when a change leaves its window and a watcher still holds it
 } cache_t;
 

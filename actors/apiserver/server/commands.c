@@ -29,7 +29,7 @@ static const void *field_of(const ProtobufCMessage *body, const char *name) {
 }
 
 static bool is_dry_run(const ProtobufCMessage *body) {
-    const ProtobufCMessage *options = field_of(body, "options"); // of a deletion of many
+    const ProtobufCMessage *options = field_of(body, "options"); // set in a DeleteCollection
     if (options) body = options;
     const ProtobufCFieldDescriptor *field =
         protobuf_c_message_descriptor_get_field_by_name(body->descriptor, "dry_run");

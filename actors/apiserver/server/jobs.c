@@ -413,7 +413,7 @@ static void jobs_run(actor_t *me) {
     enum { SLICE_STEPS = 1000 * 1000 };
     server_t *s = actor_state(me);
     if (!s->feed.is_ready) return;
-    // What runs may become runnable again: it goes behind the others, and waits for the next round.
+    // A job that is queued again goes to the end of the queue, and waits for the next round.
     size_t due = s->runnable.len, count = 0, arena_bytes = actor_arena(me)->used;
     int64_t steps = budget_left.steps;
     for (size_t spent = 0; count < due && spent < SLICE_REQUESTS;) {

@@ -52,7 +52,7 @@ static bool wants_webhook(const decision_t *d) {
 typedef struct {
     uint32_t refused; // events that are not made
     bool is_split;    // into requests
-    size_t under_way; // of those
+    size_t writing;   // how many of those are being written
 } record_work_t;
 
 static void destroy(actor_t *me, job_t *job) { free(job->work); }
@@ -72,12 +72,12 @@ static void on_told(actor_t *me, uint64_t id, err_t err, const char *why, int64_
     if (!job) return; // it was given up meanwhile
     record_work_t *work = job->work;
     work->refused += err != ERR_OK;
-    if (--work->under_way == 0) job_set_runnable(s, job);
+    if (--work->writing == 0) job_set_runnable(s, job);
 }
 
 static void split(actor_t *me, job_t *job, const Api__Record *record, const decision_t *decisions) {
     record_work_t *work = job->work;
-    *work = (record_work_t){.is_split = true, .under_way = record->n_events};
+    *work = (record_work_t){.is_split = true, .writing = record->n_events};
     job->state = JOB_WAITS_OTHERS;
     for (size_t i = 0; i < record->n_events; i++) {
         if (decisions[i].kind != DECISION_WRITE && !wants_webhook(&decisions[i])) {
@@ -94,7 +94,7 @@ static void run(actor_t *me, job_t *job) {
     if (!job->work) job->work = NEW(record_work_t);
     record_work_t *work = job->work;
     if (work->is_split) {
-        if (!work->under_way) answer(me, job);
+        if (!work->writing) answer(me, job);
         return;
     }
     arena_t *arena = actor_arena(me);

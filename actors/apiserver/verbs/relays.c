@@ -19,7 +19,7 @@ enum {
     RELAYS_RESERVE = 256,
     NODE_STREAMS_MAX = 256, // that a kubelet accepts, from all API servers together
     NODE_STREAMS_RESERVE = 64,
-    HELD_MAX_BYTES = 16 << 20, // of the chunks that wait in all relays
+    HELD_MAX_BYTES = 16 << 20, // the chunks that wait in all relays
 };
 
 typedef struct {
@@ -47,7 +47,7 @@ typedef struct {
 typedef struct {
     imap_t all; // id -> relay_t *
     uint64_t last_id;
-    shares_t counts; // of relays
+    shares_t counts; // relays by user
     map_t by_node;   // address of a kubelet -> shares_t *, owned
     size_t held_bytes;
 } relays_t;

@@ -288,7 +288,7 @@ bool decode_binding(deciding_t *d) {
     const char *cause = binding_refusal(d, binding);
     if (cause)
         return decide_fail(d, status_conflict(d->arena, "", "pods/binding", d->r->name, cause));
-    // What does not change is shared with the present state.
+    // Unchanged parts are shared with the present state.
     const Meta__ObjectMeta *meta = object_meta_read(&binding->base);
     Core__Pod *pod = object_shallow(d->arena, d->present->obj);
     pod->metadata = object_shallow(d->arena, &pod->metadata->base);

@@ -20,14 +20,14 @@ typedef struct {
     line_log_t *log;
 } auditor_t;
 
-// What is known of one request. Texts are *borrowed*, or in the arena; NULL: not known.
+// Holds the facts about one request. Texts are *borrowed*, or in the arena; NULL: not known.
 typedef struct {
     const auditor_t *by;
     arena_t *arena;
     const char *id;
     int64_t received_us;
     const char *uri, *verb, *source_ip, *user_agent;
-    const char *path;              // of a request without a resource
+    const char *path;              // set for a request without a resource
     Api__Resource *resource;       // NULL: it has none
     const Api__Identity *user;     // that has sent it
     const Api__Identity *acted_as; // the impersonated user

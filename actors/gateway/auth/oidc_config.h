@@ -9,7 +9,7 @@ enum { OIDC_ISSUERS_MAX = 64 };
 typedef struct {
     const char *claim, *prefix;
     const cel_t *expression; // reads `claims`
-    const char *key;         // of an entry in `extra`
+    const char *key;         // set for an entry in `extra`
 } oidc_mapping_t;
 
 // A claim that must have this value, or an expression that must be true.

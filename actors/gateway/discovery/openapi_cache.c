@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <zlib.h>
 
-enum { STEP_BYTES = 1 << 20 }; // of JSON that one call writes, about
+enum { STEP_BYTES = 1 << 20 }; // one call writes about so much JSON
 enum { PART_BEGIN, PART_MIDDLE, PART_END, PARTS };
 typedef enum { ENTRY_BASE, ENTRY_KIND } openapi_entry_sort_t;
 

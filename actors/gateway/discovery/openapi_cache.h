@@ -25,8 +25,8 @@ typedef enum { OPENAPI_3_JSON, OPENAPI_2_JSON, OPENAPI_2_PROTOBUF } openapi_form
 typedef struct {
     const scheme_t *scheme;
     openapi_format_t format;
-    const char *group, *version; // of version 3
-    const group_versions_t *all; // of version 2
+    const char *group, *version; // for OpenAPI 3
+    const group_versions_t *all; // for OpenAPI 2
 } openapi_ask_t;
 // Returns a number that changes with the content of the document. 0: there is no such document.
 uint64_t openapi_cache_hash(const openapi_ask_t *ask);

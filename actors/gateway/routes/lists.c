@@ -16,7 +16,7 @@ enum {
     PAGE_BYTES = 1 << 20,
     NAMED_PAGE_BYTES = 4 << 20,     // the API server's largest page
     SMALL_BYTES = HTTP_BLOCK_BYTES, // a list up to this size needs no room in the pool
-    AHEAD_BYTES = 4 << 20,          // of one list, while the pool has room
+    AHEAD_BYTES = 4 << 20,          // for one list, while the pool has room
     WAIT_MAX_MS = 60 * 1000,
 };
 
@@ -25,10 +25,10 @@ typedef enum { LIST_GATHER, LIST_MEASURE, LIST_SEND, LIST_SENT } list_phase_t;
 typedef struct {
     list_phase_t phase;
     bool is_whole;        // the client has named no limit
-    char *token;          // of the next page to gather or send; NULL: the first. *owned*
-    char *measured_token; // of the next page to measure; NULL: `token`. *owned*
+    char *token;          // names the next page to gather or send; NULL: the first. *owned*
+    char *measured_token; // names the next page to measure; NULL: `token`. *owned*
     list_items_t items, audited;
-    size_t left_bytes; // of the items that are measured and not sent yet
+    size_t left_bytes; // items that are measured and not sent yet
     gzip_part_t gzip;  // the answer so far, if items.takes_gzip
     text_t end;        // follows the items
     memory_claim_t claim;

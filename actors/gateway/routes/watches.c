@@ -3,7 +3,7 @@
 #include "runtime/base/log.h"
 
 enum {
-    WATCH_TIMEOUT_S = 1800, // of a watch that does not name one
+    WATCH_TIMEOUT_S = 1800, // for a watch that does not name one
     // Clients wait for the headers of a watch, which may have no event for long. The API server
     // refuses a watch within this time, or not at all.
     WATCH_HEADERS_MS = 50,
@@ -15,7 +15,7 @@ enum { TIMER_END, TIMER_HEADERS, TIMER_LAST_MARK };
 typedef struct {
     bool is_counted; // among the streams of its user
     bool has_headers, has_events, is_past_initial;
-    int64_t revision; // of a watch: everything up to here was sent
+    int64_t revision; // everything up to here was sent
 } gateway_stream_t;
 
 static gateway_stream_t *stream_of(const gateway_request_t *r) { return r->state; }

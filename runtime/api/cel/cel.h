@@ -14,7 +14,7 @@
 
 enum {
     CEL_TEXT_MAX_BYTES = 32 << 10,
-    CEL_DEPTH_MAX = 100, // of expressions within expressions
+    CEL_DEPTH_MAX = 100, // expressions within expressions
     // Steps of all rules about one object, or of one expression. Allocating 8 bytes is a step, too.
     CEL_COST_MAX = 10 * 1000000,
 };

@@ -17,7 +17,7 @@ typedef struct {
     // Returns whether the access is allowed, and may set *ret_reason, which is "" before.
     bool (*allows)(const void *arg, const cel_access_t *access, const char **ret_reason);
     const void *arg;
-    cel_access_t request; // what `authorizer.requestResource` asks about
+    cel_access_t request; // for `authorizer.requestResource`
 } cel_authorizer_t;
 
 cel_value_t cel_of_authorizer(arena_t *arena, const cel_authorizer_t *authorizer); // copies it

@@ -45,7 +45,7 @@ typedef struct {
 struct cel_decl {
     cel_decl_kind_t kind;
     const cel_decl_t *key, *item;
-    const cel_field_t *fields; // of an object, sorted by name
+    const cel_field_t *fields; // an object's fields, sorted by name
     size_t fields_len;
     uint64_t size_max; // bytes of a string, or items, that the schema allows
 };
@@ -56,7 +56,7 @@ const cel_decl_t *cel_decl_field(const cel_decl_t *object, const char *name); //
 const char *cel_decl_text(arena_t *arena, const cel_decl_t *decl);            // "list(int)"
 
 typedef struct {
-    const cel_decl_t *decl; // of the result
+    const cel_decl_t *decl; // the result's type
     uint64_t cost;          // the most that one evaluation costs; UINT64_MAX: no bound
 } cel_checked_t;
 

@@ -18,7 +18,7 @@ static int by_key(const void *a, const void *b) {
 
 cel_value_t cel_sorted_by(cel_run_t *run, const cel_value_t *values, const cel_value_t *keys,
                           size_t len) {
-    enum { COMPARISONS = 16 }; // of each value, about
+    enum { COMPARISONS = 16 }; // about so many for each value
     if (!cel_pay(run, cel_compare_steps(keys, len) * COMPARISONS))
         return cel_error(run, CEL_COSTLY);
     sorted_t *all = ARENA_ARRAY(run->arena, sorted_t, len + 1);

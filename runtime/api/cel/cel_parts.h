@@ -61,7 +61,7 @@ typedef struct {
     arena_t *arena;
     cel_value_t *slots;
     int64_t cost;      // steps left
-    size_t paid_bytes; // of the arena
+    size_t paid_bytes; // arena bytes that are counted already
 } cel_run_t;
 
 #define CEL_COSTLY "operation cancelled: actual cost limit exceeded"

@@ -5,7 +5,7 @@
 
 #define CEL_UNBOUNDED UINT64_MAX
 
-// What the check knows about one expression.
+// Holds the result of checking one expression.
 typedef struct {
     const cel_decl_t *decl;
     const expr_t *expr;

@@ -101,7 +101,7 @@ static cel_value_t find_matches(cel_run_t *run, const cel_value_t *a, int64_t ma
     if (open_pattern(run, a, &pattern, &why))
         return cel_error(run, "error parsing regexp: %s", why.text);
     size_t found_max = max < 0 || (size_t)max > a[0].len ? a[0].len + 1 : (size_t)max;
-    text_t found = {.arena = run->arena}; // of cel_value_t
+    text_t found = {.arena = run->arena}; // holds cel_value_t
     size_t found_len = 0, from = 0, last_end = SIZE_MAX, at, size, used = 0;
     // Each search may read the rest of the text.
     while (from <= a[0].len && found_len < found_max &&

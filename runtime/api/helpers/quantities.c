@@ -172,7 +172,7 @@ quantities_t pod_containers_total(arena_t *arena, const Core__PodSpec *spec, boo
             quantities_add_all(&sidecars, &one);
             continue;
         }
-        // What only the sidecars use is in the sum already.
+        // Resources that only the sidecars use are in the sum already.
         for (size_t k = 0; k < one.len; k++) {
             const quantities_item_t *beside = quantities_find(&sidecars, one.at[k].name);
             if (beside && beside->q.nano)

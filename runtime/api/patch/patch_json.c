@@ -39,7 +39,7 @@ typedef struct {
     arena_t *arena;
     node_t *root;
     size_t copied; // nodes that "copy" and "add" made, in all
-    size_t copied_bytes; // of their texts, which the copies share until they are written
+    size_t copied_bytes; // their texts, which the copies share until they are written
     size_t work;   // containers' children passed by on the way, in all
     why_t *why;
 } run_t;

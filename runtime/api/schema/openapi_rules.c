@@ -9,8 +9,8 @@
 #include <ctype.h>
 
 enum {
-    MESSAGE_MAX_BYTES = 5 << 10,     // of one that an expression makes
-    RULE_COST_MAX = 2 * 1000 * 1000, // of one evaluation; Kubernetes stops earlier
+    MESSAGE_MAX_BYTES = 5 << 10,     // for one that an expression makes
+    RULE_COST_MAX = 2 * 1000 * 1000, // for one evaluation; Kubernetes stops earlier
 };
 
 struct openapi_rule {

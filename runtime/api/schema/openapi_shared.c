@@ -9,7 +9,7 @@ enum { NODES_MAX = 200 * 1000 }; // as for the body of a request
 struct openapi_shared {
     size_t refs;
     const openapi_t *_Atomic schema; // NULL: not used yet
-    arena_t arena;                   // of `schema`
+    arena_t arena;                   // holds `schema`
     size_t parsed_bytes;
     char json[];
 };

@@ -9,7 +9,7 @@
 #include "runtime/format/duration.h"
 #include <math.h>
 
-enum { VALUE_STEPS = 4, BYTES_PER_STEP = 4 }; // what the budget counts
+enum { VALUE_STEPS = 4, BYTES_PER_STEP = 4 }; // costs in the budget
 
 static void validate(field_errors_t *e, const openapi_t *s, const node_t *v, const node_t *old,
                      const path_t *path);

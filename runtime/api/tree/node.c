@@ -101,7 +101,7 @@ void node_put(arena_t *arena, node_t *map, const char *key, node_t *value) {
 
 // ---- changing many keys of one map --------------------------------------------------------------
 enum { SEARCHED_MAX = 16 }; // children of a map that is searched faster than sorted
-enum { SEARCH_STEPS = 40 }; // of the budget, for one binary search
+enum { SEARCH_STEPS = 40 }; // budget steps for one binary search
 
 struct node_place {
     node_t *node;

@@ -9,7 +9,7 @@
 #include "runtime/format/json_writer.h"
 
 enum { NODE_DEPTH_MAX = 128 }; // messages nest to 64; raw JSON inside them needs some room
-enum { YAML_EVENT_STEPS = 100 }; // what an event of libyaml takes from a budget
+enum { YAML_EVENT_STEPS = 100 }; // budget steps for one event of libyaml
 
 typedef enum { NODE_NULL, NODE_BOOL, NODE_NUMBER, NODE_STRING, NODE_LIST, NODE_MAP } node_type_t;
 typedef struct node node_t;

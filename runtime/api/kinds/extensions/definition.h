@@ -48,7 +48,7 @@ bool definition_has_defaults(const schema_props_t *schema); // here or below
 typedef struct {
     const path_t *path;
     const schema_props_t *schema;
-    const cel_decl_t *decl;     // of `self`; NULL: the schema names no type
+    const cel_decl_t *decl;     // the type of `self`; NULL: the schema names no type
     uint64_t values_max;        // how many values one object can have there
     const path_t *uncorrelated; // the list above it whose items have no keys; NULL: none
 } rule_place_t;

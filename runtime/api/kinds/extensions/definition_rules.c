@@ -63,7 +63,7 @@ typedef struct rule_finding {
     const definition_rules_rule_t *rule;
     bool is_message;
     const char *text;
-    const char *path;    // of the rule as a whole
+    const char *path;    // the path of the whole rule
     const char *problem; // NULL: it compiles
     bool uses_old;
     const char *uncorrelated; // the path of the list in rule_place_t; NULL: none
@@ -136,7 +136,7 @@ static bool has_refusals(const rule_findings_t *all) {
 // ---- expressions that are stored ----------------------------------------------------------------
 // Returns the expressions that would not be accepted if the definition were new.
 static names_t refused_in(field_errors_t *e, const definition_t *stored) {
-    text_t texts = {.arena = e->arena}; // of const char *
+    text_t texts = {.arena = e->arena}; // holds const char *
     size_t pattern_steps = 0;
     for (size_t i = 0; stored && stored->spec && i < stored->spec->n_versions; i++) {
         const Apiextensions__CustomResourceValidation *v = stored->spec->versions[i]->schema;
