@@ -68,7 +68,7 @@ static const char *after_part(const char *at) {
 
 const char *pattern_alphabet_make(arena_t *arena, const char *text, pattern_alphabet_t *ret,
                                   size_t *steps) {
-    const char *tokens[PATTERN_CLASSES_MAX], *classes[PATTERN_CLASSES_MAX];
+    const char *tokens[PATTERN_CLASSES_MAX], *classes[PATTERN_CLASSES_MAX] = {0};
     size_t len = 0;
     size_t letters = has_prefix(text, "(?") ? strspn(text + 2, "imsU-") : 0;
     const char *flags =
@@ -97,8 +97,8 @@ const char *pattern_alphabet_make(arena_t *arena, const char *text, pattern_alph
     for (const char *at = text, *end; *at; at = end) {
         end = after_part(at);
         const char *token = arena_strndup(arena, at, (size_t)(end - at));
-        text_add(&out,
-                 *at != '(' && is_wide(token) ? classes[position_of(token, tokens, &len)] : token);
+        size_t class = *at != '(' && is_wide(token) ? position_of(token, tokens, &len) : len;
+        text_add(&out, class < ret->len ? classes[class] : token);
     }
     return text_str(&out);
 }
