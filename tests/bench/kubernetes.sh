@@ -33,7 +33,7 @@ trap 'stop; rm -rf "$work"' EXIT
 token=$(openssl rand -hex 16)
 echo "$token,bench,1,\"system:masters\"" > "$work/tokens.csv"
 
-free_port() { python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])'; }
+free_port() { "$here/tests/free_port"; }
 now_ms() { local t=${EPOCHREALTIME/[.,]/}; echo "${t%???}"; }
 pause() { read -rt "$1" <> <(:) || true; }
 api() { curl -sSk --max-time 60 -H "Authorization: Bearer $token" -H 'Content-Type: application/json' "$@"; } # …URL

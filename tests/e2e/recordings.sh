@@ -24,7 +24,7 @@ recordings_serve() { # ACTOR…
     mkdir -p "$work/data/pki" "$work/run" "$work/config"
     openssl genrsa -out "$work/data/pki/sa.key" 2048 2> /dev/null # as the recorded server had
     printf '%s\n' 'secret,root,0,"system:masters"' ${more_tokens:+"$more_tokens"} > "$work/tokens"
-    port=$(python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])')
+    port=$("$here/tests/free_port")
     for actor in "$@"; do more+="    - $actor"$'\n'; done
     cat > "$work/topology.yaml" << YAML
 kind: Topology

@@ -26,9 +26,7 @@ finish() {
 }
 trap finish EXIT
 
-read -r client peer real_port < <(python3 -c 'import socket
-sockets = [socket.create_server(("127.0.0.1", 0)) for _ in range(3)]
-print(*(s.getsockname()[1] for s in sockets))')
+client=$("$here/tests/free_port") peer=$("$here/tests/free_port") real_port=$("$here/tests/free_port")
 etcd --data-dir "$work/etcd" --unsafe-no-fsync --listen-client-urls "http://127.0.0.1:$client" \
     --advertise-client-urls "http://127.0.0.1:$client" --listen-peer-urls "http://127.0.0.1:$peer" \
     --initial-advertise-peer-urls "http://127.0.0.1:$peer" --initial-cluster "default=http://127.0.0.1:$peer" >> "$work/out" 2>&1 &
