@@ -16,6 +16,7 @@ from send import send
 from shapes import Request, text
 
 NAMES = 20  # of each kind
+PER_MINUTE = 1200  # the level of memory depends on the rate, so it is the same on a busy machine
 
 
 def change(rng: random.Random) -> Request:
@@ -37,9 +38,9 @@ def change(rng: random.Random) -> Request:
 def main(pid: str, minutes: int) -> None:
     rng, start = random.Random(1), time.monotonic()
     for minute in range(1, minutes + 1):
-        while time.monotonic() < start + 60 * minute:
+        for number in range(PER_MINUTE):
             send(change(rng), "admin")
-            time.sleep(0.04)
+            time.sleep(max(0, start + 60 * (minute - 1 + number / PER_MINUTE) - time.monotonic()))
         print(int(re.findall(r"RssAnon:\s+(\d+)", Path(f"/proc/{pid}/status").read_text())[0]) >> 10, flush=True)
 
 
