@@ -18,9 +18,9 @@
 enum {
     STREAMS_MAX = 256,
     FOLLOW_POLL_MS = 1000,
-    INPUT_WINDOW = 16,            // messages, each of at most 1 MiB
+    INPUT_WINDOW = 8,             // messages, each of at most 1 MiB
     INPUT_HELD_BYTES = 128 << 10, // the client waits while the container has not read so much
-    INPUT_MAX_BYTES = 48 << 20,   // the buffers of all streams together
+    INPUT_MAX_BYTES = 24 << 20,   // the buffers of all streams together
 };
 
 typedef struct {

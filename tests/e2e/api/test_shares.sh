@@ -32,6 +32,9 @@ check_text "so does a list that is not read" '^small 200, administrator 16, last
 
 # ---- streams and connections
 check "a pod runs" ctl wait --for=condition=Ready pod/p --timeout=60s
+stays_small "input that containers do not read is limited on the node" 'too much input waits on this node' unread_input 30 8
+stays_small "and on its way" 'too much data waits for slow readers' unread_input 1 100
+check_text "other commands get all their input" '^ *50000000$' "$(head -c 50000000 /dev/zero | ctl exec -i p -- wc -c)"
 check_text "a user gets a share of the streams of a node" '^200: 96, 429: 204; others \[200, 200\], health 200$' \
     "$(rude beside_streams 300 'pods/p/log?follow=true' pods/p/log)"
 has_share_again() { rude beside_streams 96 'pods/p/log?follow=true' pods/p/log | grep '^200: 96;'; }
@@ -39,10 +42,7 @@ check "and gets all of it again" until_true 30 has_share_again
 check_text "a user gets a share of the connections" '^200: 166[0-4], 429: [0-9]+; others \[200, 200\], health 200$' \
     "$(rude beside_streams 1800 'limitranges?watch=1' limitranges)"
 
-# ---- the node's memory
-stays_small "input that containers do not read is limited on the node" 'too much input waits on this node' unread_input 30 8
-stays_small "and on its way" 'too much data waits for slow readers' unread_input 1 100
-check_text "other commands get all their input" '^ *50000000$' "$(head -c 50000000 /dev/zero | ctl exec -i p -- wc -c)"
+# ---- the objects of a pod
 head -c 1000000 /dev/zero > "$WORK/zeros"
 for i in $(seq 17 34); do ctl create secret generic "s$i" --from-file="a=$WORK/zeros" > /dev/null; done
 pod_with_secrets() { # NAME COUNT
