@@ -51,6 +51,8 @@ typedef struct {
     int64_t reserved_memory_bytes; // not for pods; default 100 Mi
     int64_t pids_max;              // threads of the whole node; the kubelet finds it out
     int64_t pod_pids_max;          // default: half of `pids_max`; <0: no limit
+    bool kills_single_process;     // out of memory, the kernel kills no whole container
+    const char *seccomp_dir;       // default /var/lib/kubelet/seccomp
     config_strings_t eviction_hard; // "memory.available<100Mi"; defaults: pressure.c
     int64_t pressure_transition_ms; // a condition outlasts its cause by this; default 30 s
     int64_t image_gc_high_percent, image_gc_low_percent; // default 85 and 80

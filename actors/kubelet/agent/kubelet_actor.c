@@ -7,8 +7,9 @@
 //
 // After its own death it lists the runtime once: what runs is adopted by its pod actor, what the
 // API no longer knows is stopped.
-#include "actors/kubelet/host/host_supply.h"
 #include "actors/kubelet/agent/kubelet_state.h"
+#include "actors/kubelet/host/host.h"
+#include "actors/kubelet/host/host_supply.h"
 #include "cri/containerd_containers.pb-c.h"
 #include "cri/containerd_tasks.pb-c.h"
 #include "cri/google.pb-c.h"
@@ -62,6 +63,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     if (!self->args.memory_bytes) self->args.memory_bytes = self->facts.memory_bytes;
     if (!self->args.cpu_milli) self->args.cpu_milli = self->facts.cpu_milli;
     if (!self->args.simulated) self->args.pids_max = host_pid_capacity(self->args.cgroup_root);
+    if (self->args.simulated || !host_has_cgroup_v2()) self->args.kills_single_process = true;
     self->by_uid.borrows_keys = true;
     recorder_init(&self->recorder, "kubelet", actor_name(me), module_tag(MODULE_CLIENTS, 0));
     self->pods = add_informer(me, &pod_kind, "spec.nodeName", MODULE_PODS);
@@ -112,6 +114,7 @@ static const handler_t handlers[] = {
     {&api__await_drain_reply__descriptor, modules_on_reply},
     {&api__list_reply__descriptor, modules_on_reply},
     {&node__heard__descriptor, modules_on_reply},
+    {&node__host_prepare_reply__descriptor, modules_on_reply},
     {&node__host_remove_reply__descriptor, modules_on_reply},
     {&node__network_check_reply__descriptor, modules_on_reply},
     {&node__host_check_reply__descriptor, modules_on_reply},

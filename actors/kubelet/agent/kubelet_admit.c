@@ -24,13 +24,17 @@ static bool is_new(const kubelet_t *self, const entry_t *e, const Core__Pod *pod
            !object_meta_read(&pod->base)->deletiontimestamp;
 }
 
+const Core__Pod *kubelet_running_pod(const entry_t *e) {
+    const Core__Pod *pod = pod_of(e);
+    bool runs = e->admission == POD_TAKEN && !e->gone && !e->done;
+    return runs && pod && pod->spec && !pod_has_ended(pod) ? pod : NULL;
+}
+
 size_t kubelet_others(const kubelet_t *self, const entry_t *e, pod_on_node_t *ret) {
     size_t len = 0, at = 0;
     for (entry_t *other; (other = kubelet_next_entry(self, &at));) {
-        const Core__Pod *pod = pod_of(other);
-        if (other == e || other->admission != POD_TAKEN || other->gone || other->done) continue;
-        if (pod && pod->spec && !pod_has_ended(pod))
-            ret[len++] = (pod_on_node_t){pod->spec, other->use};
+        const Core__Pod *pod = kubelet_running_pod(other);
+        if (pod && other != e) ret[len++] = (pod_on_node_t){pod->spec, other->use};
     }
     return len;
 }

@@ -60,6 +60,11 @@ const config_field_t kubelet_config[] = {
           "part of the memory that pods do not get; default 100Mi"),
     FIELD("podPidsLimit", CONFIG_INT, pod_pids_max, -1, INT32_MAX,
           "threads of one pod; -1: no limit; default: half of what the machine allows"),
+    FIELD(
+        "singleProcessOOMKill", CONFIG_BOOL, kills_single_process, 0, 0,
+        "out of memory, one process is killed, not its whole container; always so with cgroup v1"),
+    FIELD("seccompProfileRoot", CONFIG_STRING, seccomp_dir, 0, 0,
+          "folder of seccomp profiles of the type Localhost; default /var/lib/kubelet/seccomp"),
     FIELD("evictionHard", CONFIG_STRINGS, eviction_hard, 0, 0,
           "pods are evicted below these: memory.available<100Mi, nodefs.available<5% (default: at "
           "most 1Gi), nodefs.inodesFree<1%, pid.available<10%; 0 turns one off"),
@@ -110,6 +115,7 @@ kubelet_args_t kubelet_args_filled(arena_t *arena, const kubelet_args_t *args, c
     a.bridge = or_default(a.bridge, "cni0");
     a.cgroup_root = or_default(a.cgroup_root, "");
     a.pod_log_dir = or_default(a.pod_log_dir, "/var/log/pods");
+    a.seccomp_dir = or_default(a.seccomp_dir, "/var/lib/kubelet/seccomp");
     a.cluster_domain = or_default(a.cluster_domain, "cluster.local");
     if (is_empty(a.node_ip)) a.node_ip = a.simulated ? "192.0.2.1" : own_address(arena);
     if (!a.log_max_bytes) a.log_max_bytes = KUBELET_LOG_MAX_BYTES;

@@ -25,6 +25,7 @@ enum {
     EXEC_WAIT_MS = 30ll * 24 * 3600 * 1000,
     EXEC_LINGER_MS = 500, // output that comes after the exit
     EXEC_READER_MS = 5,   // until the shim is looked for again at the other end of stdin
+    EXEC_DISCARD_MS = 10, // between two reads of output that no client takes
 };
 #define PROCESS_TYPE "types.containerd.io/opencontainers/runtime-spec/1/Process"
 
@@ -196,6 +197,12 @@ static bool pump_out(actor_t *me, stream_t *s, int *fd, Api__ExecOutput__Channel
             break;
         }
         stream_say(me, s, channel, buf, (size_t)got, 0, "");
+        if (s->is_gone && !s->exited) {
+            actor_unwatch_fd(me, *fd);
+            actor_timer(me, stream_tag(s, STEP_POLL), EXEC_DISCARD_MS);
+            return true;
+        }
+        if (s->is_gone) break;
     }
     return !finish(me, s);
 }
@@ -254,9 +261,10 @@ static void pump_in(actor_t *me, stream_t *s) {
 }
 
 static void open_in(actor_t *me, stream_t *s) {
-    if (!s->wants_in || s->exited || s->is_gone) return;
+    if (!s->wants_in || s->exited || s->is_in_opened) return;
     char *path CLEANUP(free_charp) = fifo(s, "stdin");
     s->in = open(path, O_WRONLY | O_NONBLOCK | O_CLOEXEC);
+    s->is_in_opened = s->in >= 0;
     if (s->in >= 0)
         pump_in(me, s);
     else if (errno == ENXIO) // the shim has not opened it yet
@@ -266,9 +274,16 @@ static void open_in(actor_t *me, stream_t *s) {
                    arena_printf(actor_arena(me), "%s: %s", path, strerror(errno)));
 }
 
+static void watch_outputs(actor_t *me, const stream_t *s) {
+    if (s->out >= 0) actor_watch_fd(me, s->out, EPOLLIN);
+    if (s->err >= 0) actor_watch_fd(me, s->err, EPOLLIN);
+}
+
 static void exec_timer(actor_t *me, stream_t *s, stream_step_t step) {
     if (step == STEP_LINGER) linger_over(me, s);
-    if (step == STEP_POLL) open_in(me, s);
+    if (step != STEP_POLL) return;
+    if (s->is_gone) watch_outputs(me, s);
+    open_in(me, s);
 }
 
 static void exec_input(actor_t *me, stream_t *s) {
@@ -288,16 +303,24 @@ static void exec_fd(actor_t *me, stream_t *s, int fd, uint32_t events) {
 
 static void exec_credit(actor_t *me, stream_t *s) {
     if (!s->started) return;
-    if (s->out >= 0) actor_watch_fd(me, s->out, EPOLLIN);
-    if (s->err >= 0) actor_watch_fd(me, s->err, EPOLLIN);
+    watch_outputs(me, s);
     (void)finish(me, s);
 }
 
-// Nobody listens any more: the command goes too.
+// A command without a terminal goes on after its client has gone, and gets the rest of its input.
 static void exec_gone(actor_t *me, stream_t *s) {
     if (!s->started || s->exited) {
         if (s->exited) (void)finish(me, s);
         return; // not started: its start's answer leads here again
+    }
+    watch_outputs(me, s);
+    if (!s->tty && !s->must_end) {
+        s->in_ended = true;
+        if (s->is_in_opened)
+            pump_in(me, s);
+        else
+            open_in(me, s);
+        return;
     }
     Containerd__KillRequest request = {.base.descriptor = &containerd__kill_request__descriptor,
                                        .container_id = s->id,
@@ -308,8 +331,7 @@ static void exec_gone(actor_t *me, stream_t *s) {
 
 static void heard_start(actor_t *me, stream_t *s) {
     s->started = true;
-    if (s->out >= 0) actor_watch_fd(me, s->out, EPOLLIN);
-    if (s->err >= 0) actor_watch_fd(me, s->err, EPOLLIN);
+    watch_outputs(me, s);
     resize(me, s);
     if (s->is_gone)
         exec_gone(me, s);

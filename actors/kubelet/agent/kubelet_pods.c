@@ -34,7 +34,7 @@ void kubelet_entry_drop(actor_t *me, entry_t *e) {
     map_remove(&self->on_runtime, e->uid);
     imap_remove(&self->by_number, e->number);
     kubelet_resize_done(self, e);
-    self->room_changed = true;
+    self->room_changed = self->pods_changed = true;
     record_unref((record_t **)&e->record);
     record_unref((record_t **)&e->own);
     blob_unref(&e->status);
@@ -183,6 +183,7 @@ static void sync_pods(actor_t *me) {
         if (e->dirty && (is_synced || e->is_static)) vec_push(&dirty, e);
     if (dirty.len > 1) qsort(dirty.at, dirty.len, sizeof *dirty.at, by_age);
     for (size_t i = 0; i < dirty.len; i++) sync_pod(me, dirty.at[i]);
+    self->pods_changed |= dirty.len > 0;
     vec_done(&dirty);
 }
 

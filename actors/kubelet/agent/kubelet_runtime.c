@@ -1,11 +1,8 @@
 // kubelet_runtime - follows the state of runtime/NODE and passes its events to the pod actors.
-// Lists sandboxes and containers when it connects and every two minutes, and rotates logs then.
+// Lists sandboxes and containers when it connects and every two minutes.
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "actors/kubelet/plan/pod_config.h"
-#include "actors/kubelet/runtime/logs.h"
 #include "runtime/api/message/msg.h"
-#include "runtime/base/log.h"
-#include "runtime/io/logfile.h"
 
 typedef struct {
     size_t listing; // replies that are still missing
@@ -73,46 +70,15 @@ static void on_list_sandboxes(actor_t *me, const message_t *msg, const void *bod
     list_done(me);
 }
 
-static const char *label_of(const Cri__Container *c, const char *key) {
-    for (size_t i = 0; i < c->n_labels; i++)
-        if (streq(c->labels[i]->key, key)) return c->labels[i]->value;
-    return "";
-}
-
-static void rotate_runtime_log(actor_t *me) {
-    kubelet_t *self = actor_state(me);
-    why_t why;
-    if (logfile_turn(arena_printf(actor_arena(me), "%s/containerd.log", self->args.data_dir),
-                     self->args.log_max_bytes, &why))
-        log_warn(actor_address(me), "%s", why.text);
-}
-
-// Rotates the container's log if it is too large.
-static void rotate_log(actor_t *me, const Cri__Container *c) {
-    kubelet_t *self = actor_state(me);
-    arena_t *arena = actor_arena(me);
-    if (c->state != CRI__CONTAINER_STATE__CONTAINER_RUNNING || !c->metadata) return;
-    const char *dir = pod_log_dir(&self->args, label_of(c, LABEL_POD_NAMESPACE),
-                                  label_of(c, LABEL_POD_NAME), label_of(c, LABEL_POD_UID), arena);
-    const char *path =
-        arena_printf(arena, "%s/%s/%u.log", dir, c->metadata->name, c->metadata->attempt);
-    if (!logs_rotate(path, self->args.log_max_bytes, self->args.log_files_max)) return;
-    Cri__ReopenContainerLogRequest reopen = {.base.descriptor =
-                                                 &cri__reopen_container_log_request__descriptor,
-                                             .container_id = c->id};
-    kubelet_ask_runtime(me, &reopen.base, 0);
-}
-
 static void on_list_containers(actor_t *me, const message_t *msg, const void *body) {
     kubelet_t *self = actor_state(me);
     const Cri__ListContainersResponse *list = body;
     for (size_t i = 0; i < list->n_containers; i++) {
-        const char *uid = label_of(list->containers[i], LABEL_POD_UID);
+        const char *uid = container_label(list->containers[i], LABEL_POD_UID);
         if (!is_empty(uid) && !map_get(&self->on_runtime, uid))
             map_put(&self->on_runtime, uid, self);
-        if (!is_empty(uid) && !self->args.simulated) rotate_log(me, list->containers[i]);
     }
-    if (!self->args.simulated) rotate_runtime_log(me);
+    kubelet_rotate_logs(me, list);
     list_done(me);
 }
 

@@ -1,9 +1,10 @@
 // kubelet_state - the modules of kubelet/NODE, and the state that they share. Private.
 #pragma once
-#include "actors/kubelet/plan/image_gc.h"
 #include "actors/kubelet/kubelet.h"
+#include "actors/kubelet/plan/image_gc.h"
 #include "actors/kubelet/plan/node.h"
 #include "actors/kubelet/plan/pod_admit.h"
+#include "cri/cri.pb-c.h"
 #include "runtime/actor/module.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/informer.h"
@@ -24,6 +25,8 @@
     ROW(VOLUMES, kubelet_volumes_module)   \
     ROW(ADMIT, kubelet_admit_module)       \
     ROW(PODS, kubelet_pods_module)         \
+    ROW(WEIGHTS, kubelet_weights_module)   \
+    ROW(LOGS, kubelet_logs_module)         \
     ROW(PRESSURE, kubelet_pressure_module) \
     ROW(IMAGES, kubelet_images_module)     \
     ROW(USAGE, kubelet_usage_module)
@@ -96,6 +99,7 @@ typedef struct {
     int64_t runtime_lost_ms; // monotonic; since when it is not ready (our birth, too); 0: it is
     size_t resizes_waiting;  // pods with a resize_reason
     bool room_changed;       // another pod, or the node, is not as it was: ask for them again
+    bool pods_changed;       // a pod has come, changed or gone since kubelet_weights.c ran
     bool known;              // the runtime's sandboxes have been listed once
     bool stirred;     // some pod's entry wants a look in settle; most rounds are signs of life
     bool registered, node_dirty;
@@ -150,6 +154,9 @@ void kubelet_on_done(actor_t *me, const message_t *msg, const void *body);
 void kubelet_on_runtime_state(actor_t *me, const message_t *msg, const void *body);
 void kubelet_on_container_change(actor_t *me, const message_t *msg, const void *body);
 
+// ---- logs (kubelet_logs.c) ----------------------------------------------------------------------
+void kubelet_rotate_logs(actor_t *me, const Cri__ListContainersResponse *list);
+
 // ---- the node and its lease (kubelet_node.c) ----------------------------------------------------
 const kind_t *kubelet_node_kind(void);
 void kubelet_write_node_in(actor_t *me, int64_t delay_ms);
@@ -177,6 +184,7 @@ void kubelet_mirror_changed(actor_t *me, const record_t *was, const record_t *is
 // ---- new pods (kubelet_admit.c) -----------------------------------------------------------------
 // False: the pod waits for an answer, or it is refused: then `status` says why.
 bool kubelet_takes(actor_t *me, entry_t *e);
+const Core__Pod *kubelet_running_pod(const entry_t *e); // NULL: it is not taken, or has ended
 // The pods that run here beside this one.
 size_t kubelet_others(const kubelet_t *self, const entry_t *e, pod_on_node_t *ret);
 

@@ -72,6 +72,8 @@ struct stream {
     char *exec_id, *dir;
     char *argv_json; // the command, as a JSON array
     bool tty, wants_in, in_ended, started, exited, failed, resized;
+    bool is_in_opened;
+    bool must_end; // also if it could go on without its client
     uint32_t columns, rows;
     int in, out, err; // our ends of the fifos; -1: closed
     int exit_code;

@@ -17,6 +17,7 @@
 
 enum {
     STREAMS_MAX = 256,
+    ORPHANS_MAX = 64, // commands that go on without their clients, beside those
     FOLLOW_POLL_MS = 1000,
     INPUT_WINDOW = 8,             // messages, each of at most 1 MiB
     INPUT_HELD_BYTES = 128 << 10, // the client waits while the container has not read so much
@@ -130,9 +131,16 @@ static void ask_containers(actor_t *me, const stream_t *s, const char *uid) {
     kubelet_ask_runtime(me, &request.base, stream_tag(s, STEP_LIST));
 }
 
+static size_t count_orphans(const kubelet_streams_t *k) {
+    size_t count = 0;
+    for (size_t i = 0; i < k->streams.len; i++)
+        count += k->streams.at[i]->is_gone && !k->streams.at[i]->must_end;
+    return count;
+}
+
 stream_t *stream_add(actor_t *me, const message_t *msg, uint32_t push_window) {
     kubelet_streams_t *k = module_state(me, MODULE_STREAMS);
-    if (k->streams.len >= STREAMS_MAX) {
+    if (k->streams.len - count_orphans(k) >= STREAMS_MAX) {
         actor_fail(me, msg, ERR_OVERLOADED, "too many streams on this node");
         return NULL;
     }
@@ -307,9 +315,10 @@ static void limit_all_input(actor_t *me) {
     if (!largest || sum <= INPUT_MAX_BYTES) return;
     text_done(&largest->rest);
     text_done(&largest->link.out);
-    if (largest->is_gone) return;
-    actor_stream_end(me, largest->handle, ERR_OVERLOADED,
-                     "too much input waits on this node for containers that do not read it");
+    largest->must_end = true; // it must not take a part of its input for the whole
+    if (!largest->is_gone)
+        actor_stream_end(me, largest->handle, ERR_OVERLOADED,
+                         "too much input waits on this node for containers that do not read it");
     on_client_gone(me, largest->handle);
 }
 
@@ -456,6 +465,7 @@ static void on_client_credit(actor_t *me, uint64_t handle) {
 static void on_client_gone(actor_t *me, uint64_t handle) {
     stream_t *s = by_handle(me, handle);
     if (!s) return;
+    s->must_end |= count_orphans(module_state(me, MODULE_STREAMS)) >= ORPHANS_MAX;
     s->is_gone = true;
     if (s->kind && s->kind->gone)
         s->kind->gone(me, s);

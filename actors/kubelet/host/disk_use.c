@@ -72,6 +72,7 @@ static void read_entry(disk_use_t *u) {
     struct stat st;
     if (streq(e->d_name, ".") || streq(e->d_name, "..")) return;
     if (fstatat(dirfd(dir), e->d_name, &st, AT_SYMLINK_NOFOLLOW)) return; // deleted meanwhile
+    if (u->visit && st.st_dev == u->device) u->visit(u->visit_arg, dirfd(dir), e->d_name);
     if (!S_ISDIR(st.st_mode))
         count(u, &st);
     else

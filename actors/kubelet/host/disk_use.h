@@ -20,6 +20,9 @@ typedef struct {
     dev_t device;
     int64_t bytes; // counted so far: allocated blocks; a file with n links counts 1/n for each
     int64_t files; // and folders
+    // May be set after disk_use_begin. Is called for each entry below the top folder.
+    void (*visit)(void *arg, int dir, const char *name);
+    void *visit_arg;
 } disk_use_t;
 
 // A folder that does not exist uses nothing.

@@ -14,6 +14,8 @@
 enum { CGROUP2_MAGIC = 0x63677270, CPU_PERIOD_US = 100 * 1000 };
 #define CGROUPS HOST_CGROUPS
 
+static bool has_group(const Node__HostStep *s) { return s->owner > 0 || s->owner_is_root; }
+
 // ---- memory-backed folders --------------------------------------------------------------------
 static bool is_mounted(const char *path) {
     char *parent CLEANUP(free_charp) = str_printf("%s/..", path);
@@ -25,9 +27,9 @@ static err_t mount_tmpfs(void *arg, why_t *why) {
     const Node__HostStep *s = arg;
     if (is_mounted(s->path)) return ERR_OK;
     char owner[64] = "", size[64] = "", options[192];
-    if (s->owner > 0) snprintf(owner, sizeof owner, ",gid=%lld", (long long)s->owner);
+    if (has_group(s)) snprintf(owner, sizeof owner, ",gid=%lld", (long long)s->owner);
     if (s->size_limit > 0) snprintf(size, sizeof size, ",size=%lld", (long long)s->size_limit);
-    unsigned mode = (s->mode ? s->mode : 0777) | (s->owner > 0 ? S_ISGID : 0);
+    unsigned mode = (s->mode ? s->mode : 0777) | (has_group(s) ? S_ISGID : 0);
     snprintf(options, sizeof options, "mode=%o%s%s", mode, owner, size);
     return mount("tmpfs", s->path, "tmpfs", 0, options)
                ? why_errno(why, errno, "mount tmpfs on %s", s->path)
@@ -280,10 +282,10 @@ static err_t put_file(const Node__HostStep *s, why_t *why) {
 static err_t put_folder(const Node__HostStep *s, why_t *why) {
     mode_t mode = s->mode ? s->mode : 0755;
     err_t err = fs_make_dirs(s->path, mode, why);
-    if (!err && s->owner > 0 && chown(s->path, (uid_t)-1, (gid_t)s->owner))
+    if (!err && has_group(s) && chown(s->path, (uid_t)-1, (gid_t)s->owner))
         err = why_errno(why, errno, "%s", s->path);
     // With this bit, what is made in the folder belongs to its group, too.
-    if (s->owner > 0) mode |= S_ISGID;
+    if (has_group(s)) mode |= S_ISGID;
     if (!err && chmod(s->path, mode)) err = why_errno(why, errno, "%s", s->path);
     return err;
 }
@@ -292,11 +294,7 @@ static err_t put_folder(const Node__HostStep *s, why_t *why) {
 // would look like a new volume to them.
 static err_t put_volume(const Node__HostStep *s, why_t *why) {
     struct stat st;
-    if (stat(s->path, &st) == 0) {
-        Node__HostStep for_group = *s;
-        for_group.mode = (st.st_mode & 07777) | S_IRWXG;
-        return s->owner > 0 ? put_folder(&for_group, why) : ERR_OK;
-    }
+    if (stat(s->path, &st) == 0) return ERR_OK;
     if (!s->must_exist) return put_folder(s, why);
     return why_set(why, ERR_NOT_FOUND,
                    "the volume's folder %s is missing; restore it, or create it to start without "

@@ -16,6 +16,7 @@
 #include "actors/kubelet/host/host_supply.h"
 #include "actors/kubelet/host/mounts.h"
 #include "actors/kubelet/host/user_range.h"
+#include "actors/kubelet/host/volume_group.h"
 #include "actors/kubelet/runtime/containerd.h"
 #include "actors/kubelet/stats/cgroup_counts.h"
 #include "runtime/api/message/msg.h"
@@ -24,6 +25,7 @@
 #include "runtime/io/disk_reserve.h"
 #include "runtime/linux/host_check.h"
 #include "runtime/linux/host_repair.h"
+#include <fcntl.h>
 #include <sys/statvfs.h>
 
 enum {
@@ -41,6 +43,8 @@ typedef struct {
     VEC(int64_t) bytes; // of the folders that are done
     VEC(int64_t) files;
     int64_t busy_us;
+    gid_t group;
+    why_t group_error;
 } measurement_t;
 
 typedef struct {
@@ -209,10 +213,38 @@ static void answer_first(actor_t *me) {
                                     .bytes = m->bytes.at,
                                     .n_files = m->files.len,
                                     .files = m->files.at,
-                                    .busy_ms = m->busy_us / 1000};
+                                    .busy_ms = m->busy_us / 1000,
+                                    .group_error = m->group_error.text};
     caller_reply(me, &m->caller, &reply.base);
     measurement_done(m);
     vec_remove(&self->measurements, 0);
+}
+
+static void set_group(void *arg, int dir, const char *name) {
+    host_t *self = arg;
+    measurement_t *m = &self->measurements.at[0];
+    (void)volume_group_set(dir, name, m->group, *m->group_error.text ? NULL : &m->group_error);
+}
+
+// Works on the next folder of the first measurement for about this long.
+static void walk(host_t *self, const Node__HostMeasure *wanted, int64_t budget_us) {
+    measurement_t *m = &self->measurements.at[0];
+    const Node__VolumeGroup *group = wanted->gives_to;
+    // The dot follows a link that the administrator has made.
+    char *top CLEANUP(free_charp) = str_printf(group ? "%s/." : "%s", wanted->paths[m->bytes.len]);
+    if (!self->is_measuring) {
+        m->group = group ? (gid_t)group->id : 0;
+        bool is_done = group && group->only_if_top_differs && volume_group_is_set(top, m->group);
+        disk_use_begin(&self->use, is_done ? "" : top);
+        self->use.visit = group ? set_group : NULL;
+        self->use.visit_arg = self;
+    }
+    self->is_measuring = disk_use_step(&self->use, budget_us);
+    if (self->is_measuring) return;
+    if (group) set_group(self, AT_FDCWD, top);
+    vec_push(&m->bytes, self->use.bytes);
+    vec_push(&m->files, self->use.files);
+    disk_use_done(&self->use);
 }
 
 static void measure_slice(actor_t *me) {
@@ -222,13 +254,7 @@ static void measure_slice(actor_t *me) {
         msg_unpack_own(actor_arena(me), &node__host_measure__descriptor, blob_bytes(m->request));
     int64_t begin_us = clock_monotonic_us(), used_us = 0;
     while (m->bytes.len < wanted->n_paths && used_us < SLICE_US) {
-        if (!self->is_measuring) disk_use_begin(&self->use, wanted->paths[m->bytes.len]);
-        self->is_measuring = disk_use_step(&self->use, SLICE_US - used_us);
-        if (!self->is_measuring) {
-            vec_push(&m->bytes, self->use.bytes);
-            vec_push(&m->files, self->use.files);
-            disk_use_done(&self->use);
-        }
+        walk(self, wanted, SLICE_US - used_us);
         used_us = clock_monotonic_us() - begin_us;
     }
     m->busy_us += used_us;
@@ -264,7 +290,7 @@ static void stop(actor_t *me) {
 }
 
 static const handler_t handlers[] = {
-    {&node__host_prepare__descriptor, on_prepare, "pod test", false},
+    {&node__host_prepare__descriptor, on_prepare, "pod kubelet test", false},
     {&node__host_remove__descriptor, on_remove, "pod kubelet test", false},
     {&node__host_read__descriptor, on_read, "pod test", false},
     {&node__host_count__descriptor, on_count, "kubelet pod test", false},

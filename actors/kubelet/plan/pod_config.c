@@ -70,7 +70,8 @@ static Cri__NamespaceOption *namespaces(const pod_scene_t *s, arena_t *arena) {
     return n;
 }
 
-static Cri__SecurityProfile *profile_of(const Core__SeccompProfile *p, arena_t *arena) {
+static Cri__SecurityProfile *profile_of(const pod_scene_t *scene, const Core__SeccompProfile *p,
+                                        arena_t *arena) {
     Cri__SecurityProfile *s =
         MSG_NEW(arena, Cri__SecurityProfile, cri__security_profile__descriptor);
     const char *type = p ? or_empty(p->type) : "";
@@ -78,7 +79,9 @@ static Cri__SecurityProfile *profile_of(const Core__SeccompProfile *p, arena_t *
                           ? CRI__SECURITY_PROFILE__PROFILE_TYPE__RuntimeDefault
                       : streq(type, "Localhost") ? CRI__SECURITY_PROFILE__PROFILE_TYPE__Localhost
                                                  : CRI__SECURITY_PROFILE__PROFILE_TYPE__Unconfined;
-    if (streq(type, "Localhost")) s->localhost_ref = or_empty(p->localhostprofile);
+    if (streq(type, "Localhost"))
+        s->localhost_ref = arena_printf(arena, "%s/%s", or_empty(scene->args->seccomp_dir),
+                                        or_empty(p->localhostprofile));
     return s;
 }
 
@@ -176,17 +179,20 @@ static err_t set_groups_policy(const pod_scene_t *s, Cri__LinuxContainerSecurity
                    "needs containerd 2");
 }
 
-// ---- the sandbox ------------------------------------------------------------------------------
+static bool is_privileged(const Core__Container *c) {
+    return c->securitycontext && c->securitycontext->privileged;
+}
+
+// containerd checks a container against the sandbox's configuration that comes with it. So a
+// privileged ephemeral container also starts in a sandbox that was made without one.
 static bool any_privileged(const Core__PodSpec *spec) {
-    for (size_t i = 0; i < spec->n_containers; i++)
-        if (spec->containers[i]->securitycontext &&
-            spec->containers[i]->securitycontext->privileged)
-            return true;
+    bool any = false;
+    for (size_t i = 0; i < spec->n_containers; i++) any |= is_privileged(spec->containers[i]);
     for (size_t i = 0; i < spec->n_initcontainers; i++)
-        if (spec->initcontainers[i]->securitycontext &&
-            spec->initcontainers[i]->securitycontext->privileged)
-            return true;
-    return false;
+        any |= is_privileged(spec->initcontainers[i]);
+    for (size_t i = 0; i < spec->n_ephemeralcontainers; i++)
+        any |= is_privileged(ephemeral_as_container(spec->ephemeralcontainers[i]));
+    return any;
 }
 
 static const char *cgroup_parent(const pod_scene_t *s, arena_t *arena) {
@@ -208,7 +214,7 @@ static Cri__LinuxPodSandboxConfig *sandbox_linux(const pod_scene_t *s, arena_t *
     l->security_context = sec;
     sec->namespace_options = namespaces(s, arena);
     sec->privileged = any_privileged(spec);
-    sec->seccomp = profile_of(&confined, arena);
+    sec->seccomp = profile_of(s, &confined, arena);
     set_user(p, NULL, arena, &sec->run_as_user, &sec->run_as_group);
     // containerd refuses a group without a user.
     if (!sec->run_as_user) sec->run_as_group = NULL;
@@ -309,6 +315,10 @@ Cri__LinuxContainerResources *container_resources(const pod_scene_t *s, const Co
     r->cpu_quota = cpu_quota_us_of(limit);
     r->memory_limit_in_bytes = container_limit(s->pod, c, "memory", false, 0);
     r->oom_score_adj = oom_score(s, c);
+    if (s->args->kills_single_process) return r;
+    r->unified = ARENA_ARRAY(arena, Cri__LinuxContainerResources__UnifiedEntry *, 1);
+    ADD_ENTRY(arena, r, unified, Cri__LinuxContainerResources__UnifiedEntry,
+              cri__linux_container_resources__unified_entry__descriptor, "memory.oom.group", "1");
     return r;
 }
 
@@ -376,7 +386,8 @@ static Cri__LinuxContainerSecurityContext *security_of(const pod_scene_t *s, con
     else if (!x->run_as_user)
         x->run_as_user = number(arena, m->image_uid);
     x->n_supplemental_groups = groups_of(p, arena, &x->supplemental_groups);
-    x->seccomp = profile_of(own && own->seccompprofile ? own->seccompprofile
+    x->seccomp = profile_of(s,
+                            own && own->seccompprofile ? own->seccompprofile
                             : p                        ? p->seccompprofile
                                                        : NULL,
                             arena);

@@ -54,6 +54,12 @@ typedef struct {
 #define ANNOTATION_MESSAGE_POLICY "io.kubernetes.container.terminationMessagePolicy"
 #define ANNOTATION_SIZE           "troupe.io/container-size" // that it was created with
 
+static inline const char *container_label(const Cri__Container *c, const char *key) {
+    for (size_t i = 0; i < c->n_labels; i++)
+        if (streq(c->labels[i]->key, key)) return c->labels[i]->value;
+    return "";
+}
+
 static inline bool pod_has_own_users(const Core__PodSpec *spec) {
     return spec->has_hostusers && !spec->hostusers;
 }
@@ -97,16 +103,24 @@ size_t pod_object_refs(const Core__Pod *pod, arena_t *arena, object_ref_t **ret_
 
 // Where a volume of the pod is on the host; NULL: its claim has no volume that this node can mount.
 const char *pod_volume_path(const pod_scene_t *scene, const Core__Volume *volume, arena_t *arena);
+// Returns the request that gives the files of its claims to its fsGroup. NULL: there are none.
+Node__HostMeasure *pod_group_change(const pod_scene_t *scene, arena_t *arena);
 #define VOLUMES_FOLDER "volumes" // of the built-in provisioner, below the data folder
 
 // Paths; in the arena.
 const char *pod_dir(const pod_scene_t *scene, arena_t *arena);
 const char *pod_cgroup(const pod_scene_t *scene, arena_t *arena); // below the hierarchy's root
 const char *all_pods_cgroup(const kubelet_args_t *args, arena_t *arena);
+// Returns the steps that set the CPU weights of the cgroups between that one and those of pods.
+Node__HostPrepare *class_cgroup_steps(const kubelet_args_t *args, int64_t burstable_shares,
+                                      arena_t *arena);
 const char *pod_log_dir(const kubelet_args_t *args, const char *ns, const char *name,
                         const char *uid, arena_t *arena);
 const char *pod_message_path(const pod_scene_t *scene, const char *container, uint32_t attempt,
                              arena_t *arena);
+// Returns the logs and the termination message of one container.
+Node__HostRemove *pod_container_files(const pod_scene_t *scene, const char *container,
+                                      uint32_t attempt, arena_t *arena);
 // Relative, and without a way up.
 bool path_stays_below(const char *path);
 // Of the definition; a resize does not change it.

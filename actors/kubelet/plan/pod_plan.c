@@ -205,6 +205,16 @@ static const pod_member_t *next_sidecar(const pod_view_t *v) {
     return last;
 }
 
+// The hooks of all containers begin together. Only a sidecar's TERM waits for the others.
+static void run_sidecar_hook(planner_t *p, const pod_member_t *m, const pod_container_t *c) {
+    bool has_hook = m && m->spec->lifecycle && m->spec->lifecycle->prestop;
+    if (!has_hook || c->state != CONTAINER_RUNNING || c->busy || c->pre_stopped ||
+        grace_of(p->v) <= 0)
+        return;
+    stop_container(p, c, stopping_text(p, c->name));
+    p->plan->actions[p->plan->actions_len - 1].only_hook = true;
+}
+
 // Everything goes: containers first, then one sidecar after the other, the last one first, then the
 // sandbox. Returns true when nothing runs any more and every sandbox is stopped.
 static bool wind_down(planner_t *p) {
@@ -215,7 +225,10 @@ static bool wind_down(planner_t *p) {
         const pod_container_t *c = &v->containers[i];
         if (!may_run(c)) continue;
         something_runs = true;
-        if (sidecar_of(v, c) != next) continue;
+        if (sidecar_of(v, c) != next) {
+            run_sidecar_hook(p, sidecar_of(v, c), c);
+            continue;
+        }
         // One that never ran cannot be stopped, only removed.
         if (c->state != CONTAINER_CREATED)
             stop_container(p, c, stopping_text(p, c->name));
@@ -513,6 +526,7 @@ void pod_plan_print(const pod_plan_t *plan, text_t *out) {
             text_addf(out, " %s", a->id);
         if (a->kind == POD_STOP)
             text_addf(out, " grace=%llds \"%s\"", (long long)a->grace_s, a->text);
+        if (a->only_hook) text_add(out, " only the hook");
         text_addc(out, '\n');
     }
     if (plan->wake_ms != INT64_MAX) text_addf(out, "wake at %lld\n", (long long)plan->wake_ms);

@@ -46,6 +46,8 @@ typedef struct {
     bool cut_off;  // pod_is_cut_off: it does not count
     int failed_removals;
     bool stopping;
+    bool only_hook;   // a sidecar runs its preStop hook, and gets no TERM after it yet
+    bool pre_stopped; // that hook has ended
     bool hooking;  // its postStart hook has not ended: the container does not count as running
     bool replaced; // stopped for a new one: that starts at once, whatever the exit code
     bool has_size; // false: not known yet
@@ -143,6 +145,7 @@ typedef struct {
     int64_t grace_s;
     const char *text;
     bool replaces; // POD_STOP: a new container takes its place
+    bool only_hook; // POD_STOP: runs the preStop hook; another POD_STOP follows later
 } pod_action_t;
 
 typedef struct {

@@ -53,7 +53,7 @@ typedef struct {
     arena_t *arena;
     Node__HostPrepare *out;
     size_t cap;
-    int64_t group;          // of the volumes (fsGroup); 0: none
+    int64_t group;          // the pod's fsGroup; -1: none
     Node__HostStep *volume; // the one whose files are being added
     size_t files_cap;
     map_t *files;       // that volume's files, by path
@@ -77,7 +77,13 @@ static Node__HostStep *add(steps_t *s, Node__HostStep__Kind kind, const char *pa
 
 static steps_t steps_new(const pod_scene_t *scene, arena_t *arena) {
     return (steps_t){scene, arena,
-                     MSG_NEW(arena, Node__HostPrepare, node__host_prepare__descriptor), 0};
+                     MSG_NEW(arena, Node__HostPrepare, node__host_prepare__descriptor),
+                     .group = -1};
+}
+
+static void set_group(const steps_t *s, Node__HostStep *folder) {
+    folder->owner = s->group > 0 ? s->group : 0;
+    folder->owner_is_root = s->group == 0;
 }
 
 static Node__HostFile *file_of(steps_t *s, const char *name) {
@@ -105,7 +111,7 @@ static Node__HostFile *add_file(steps_t *s, const char *name, const void *data, 
     file->user = 0;
     file->data = (ProtobufCBinaryData){len, (uint8_t *)data};
     file->mode = mode > 0 ? (uint32_t)mode : FILE_MODE_DEFAULT;
-    if (s->group) file->mode |= GROUP_READS;
+    if (s->group >= 0) file->mode |= GROUP_READS;
     s->files_bytes += strlen(name) + len + sizeof *file;
     return file;
 }
@@ -329,7 +335,7 @@ static err_t add_claim(steps_t *s, const char *claim, why_t *why) {
         Node__HostStep *folder = add(s, NODE__HOST_STEP__KIND__VOLUME, path);
         folder->mode = 0777;
         folder->must_exist = object_annotation(&volume->base, ANNOTATION_FOLDER_USED) != NULL;
-        folder->owner = s->group;
+        set_group(s, folder);
     } else {
         add(s, NODE__HOST_STEP__KIND__REQUIRE, path)->host_path_type =
             source->hostpath ? or_empty(source->hostpath->type) : "Directory";
@@ -364,7 +370,7 @@ static err_t add_volume(steps_t *s, const Core__Volume *v, why_t *why) {
     }
     Node__HostStep *folder = add(s, NODE__HOST_STEP__KIND__DIRECTORY, dir);
     folder->mode = 0777;
-    folder->owner = s->group;
+    set_group(s, folder);
     if (!src || src->emptydir) {
         if (!src || !streq(or_empty(src->emptydir->medium), "Memory")) return ERR_OK;
         folder->kind = NODE__HOST_STEP__KIND__TMPFS;
@@ -443,9 +449,20 @@ Node__HostPrepare *pod_cgroup_steps(const pod_scene_t *scene, arena_t *arena) {
     return s.out;
 }
 
+Node__HostPrepare *class_cgroup_steps(const kubelet_args_t *args, int64_t burstable_shares,
+                                      arena_t *arena) {
+    steps_t s = steps_new(NULL, arena);
+    const char *all = all_pods_cgroup(args, arena);
+    add(&s, NODE__HOST_STEP__KIND__CGROUP, arena_printf(arena, "%s/besteffort", all))->cpu_shares =
+        cpu_shares_of(0);
+    add(&s, NODE__HOST_STEP__KIND__CGROUP, arena_printf(arena, "%s/burstable", all))->cpu_shares =
+        burstable_shares;
+    return s.out;
+}
+
 static int64_t group_of(const Core__PodSpec *spec) {
     const Core__PodSecurityContext *security = spec->securitycontext;
-    return security && security->has_fsgroup ? security->fsgroup : 0;
+    return security && security->has_fsgroup ? security->fsgroup : -1;
 }
 
 err_t pod_host_steps(const pod_scene_t *scene, arena_t *arena, Node__HostPrepare **ret_steps,
@@ -473,6 +490,27 @@ err_t pod_host_steps(const pod_scene_t *scene, arena_t *arena, Node__HostPrepare
     }
     *ret_steps = s.out;
     return ERR_OK;
+}
+
+Node__HostMeasure *pod_group_change(const pod_scene_t *scene, arena_t *arena) {
+    const Core__PodSpec *spec = scene->pod->spec;
+    if (group_of(spec) < 0) return NULL;
+    Node__HostMeasure *walk = MSG_NEW(arena, Node__HostMeasure, node__host_measure__descriptor);
+    walk->gives_to = MSG_NEW(arena, Node__VolumeGroup, node__volume_group__descriptor);
+    walk->gives_to->id = group_of(spec);
+    walk->gives_to->only_if_top_differs =
+        streq(or_empty(spec->securitycontext->fsgroupchangepolicy), "OnRootMismatch");
+    walk->paths = ARENA_ARRAY(arena, const char *, spec->n_volumes + 1);
+    for (size_t i = 0; i < spec->n_volumes; i++) {
+        const char *claim = pod_claim_name(arena, scene->pod, spec->volumes[i]);
+        const Core__PersistentVolume *volume = claim ? claimed(scene, claim, NULL) : NULL;
+        const char *path = volume ? path_of_volume(scene, volume, arena) : NULL;
+        if (!path || volume->spec->persistentvolumesource->hostpath) continue;
+        const Core__PersistentVolumeClaimVolumeSource *use =
+            spec->volumes[i]->volumesource->persistentvolumeclaim;
+        if (!use || !use->readonly) walk->paths[walk->n_paths++] = path;
+    }
+    return walk->n_paths ? walk : NULL;
 }
 
 static bool is_made_of_objects(const Core__VolumeSource *src) {
@@ -607,6 +645,21 @@ Node__HostRemove *pod_volume_folders(const pod_scene_t *scene, arena_t *arena) {
     r->paths = ARENA_ARRAY(arena, const char *, 2);
     r->paths[r->n_paths++] = arena_printf(arena, "%s/subpaths", dir);
     r->paths[r->n_paths++] = arena_printf(arena, "%s/volumes", dir);
+    return r;
+}
+
+Node__HostRemove *pod_container_files(const pod_scene_t *scene, const char *container,
+                                      uint32_t attempt, arena_t *arena) {
+    Node__HostRemove *r = MSG_NEW(arena, Node__HostRemove, node__host_remove__descriptor);
+    const Meta__ObjectMeta *meta = scene->pod->metadata;
+    const char *logs = pod_log_dir(scene->args, or_empty(meta->namespace_), or_empty(meta->name),
+                                   or_empty(meta->uid), arena);
+    const char *log = arena_printf(arena, "%s/%s/%u.log", logs, container, attempt);
+    r->paths = ARENA_ARRAY(arena, const char *, (size_t)scene->args->log_files_max + 2);
+    r->paths[r->n_paths++] = pod_message_path(scene, container, attempt, arena);
+    r->paths[r->n_paths++] = log;
+    for (int64_t i = 1; i < scene->args->log_files_max; i++)
+        r->paths[r->n_paths++] = arena_printf(arena, "%s.%lld", log, (long long)i);
     return r;
 }
 

@@ -292,7 +292,8 @@ static void settle(actor_t *me) {
         if (self->preparing && !self->prepared && !self->looking) {
             bool asked = false;
             for (size_t i = 0; i < self->ops.len; i++)
-                asked |= self->ops.at[i].kind == OP_PREPARE || self->ops.at[i].kind == OP_NODE_FILE;
+                asked |= self->ops.at[i].kind == OP_PREPARE || self->ops.at[i].kind == OP_GROUP ||
+                         self->ops.at[i].kind == OP_NODE_FILE;
             self->preparing = asked; // the hold after a failure is over
         }
         bool wants_life = self->looked && !self->leaving && !self->gone && !self->final_;

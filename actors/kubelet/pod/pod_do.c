@@ -185,6 +185,18 @@ void pod_prepare(actor_t *me) {
     pod_ask_runtime(me, op, &part.base, POD_CALL_TIMEOUT_MS);
 }
 
+// A pod with a sandbox has done it before. Its programs may have set stricter modes since.
+void pod_change_group(actor_t *me) {
+    pod_t *self = actor_state(me);
+    pod_scene_t scene = pod_scene_of(self, me);
+    bool is_new = !self->sandboxes.len && !self->args->kubelet->simulated;
+    const Node__HostMeasure *walk = is_new ? pod_group_change(&scene, actor_arena(me)) : NULL;
+    if (walk)
+        pod_ask_runtime(me, pod_op(self, OP_GROUP, NULL, NULL), &walk->base, POD_GROUP_TIMEOUT_MS);
+    else
+        pod_read_node_files(me);
+}
+
 static bool ask_node_file(actor_t *me, const char *path) {
     Node__HostRead request = {.base.descriptor = &node__host_read__descriptor,
                               .path = path,
@@ -380,7 +392,7 @@ void pod_stop_drained(actor_t *me, const char *id, int64_t grace_s) {
     size_t member = pod_member_at(self, c->name);
     const Core__Container *spec = member == SIZE_MAX ? NULL : self->members.at[member].spec;
     const Core__LifecycleHandler *hook = spec && spec->lifecycle ? spec->lifecycle->prestop : NULL;
-    if (!hook || grace_s <= 0) {
+    if (!hook || grace_s <= 0 || c->pre_stopped) {
         pod_stop_now(me, id, grace_s);
         return;
     }
@@ -408,7 +420,8 @@ static void stop_container(actor_t *me, const pod_action_t *a) {
     pod_container_t *c = &self->containers.at[pod_container_at(self, a->id)];
     c->busy = c->stopping = true;
     c->replaced |= a->replaces;
-    pod_event(me, c->name, "Normal", "Killing", "%s", a->text);
+    c->only_hook = a->only_hook;
+    if (!c->pre_stopped) pod_event(me, c->name, "Normal", "Killing", "%s", a->text);
     if (!self->leaving || self->gone || a->grace_s <= 0) {
         pod_stop_drained(me, a->id, a->grace_s);
         return;
@@ -443,6 +456,15 @@ static void remove_container(actor_t *me, const char *id) {
                                                &cri__remove_container_request__descriptor,
                                            .container_id = op->id};
     pod_ask_runtime(me, op, &request.base, POD_START_TIMEOUT_MS);
+}
+
+void pod_remove_logs(actor_t *me, const pod_container_t *removed) {
+    pod_t *self = actor_state(me);
+    if (self->leaving || self->gone || self->args->kubelet->simulated) return;
+    pod_scene_t scene = pod_scene_of(self, me);
+    const Node__HostRemove *files =
+        pod_container_files(&scene, removed->name, removed->attempt, actor_arena(me));
+    pod_ask_runtime(me, pod_op(self, OP_LOGS, NULL, NULL), &files->base, POD_CALL_TIMEOUT_MS);
 }
 
 static void remove_volumes(actor_t *me) {

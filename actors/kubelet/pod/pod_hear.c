@@ -529,11 +529,16 @@ static void heard_message(actor_t *me, const op_t *op, const Node__HostReadReply
 }
 
 // ---- stopping ---------------------------------------------------------------------------------
+static void container_removed(actor_t *me, size_t at) {
+    pod_t *self = actor_state(me);
+    pod_remove_logs(me, &self->containers.at[at]);
+    pod_drop_container(self, at, false, actor_wall_ms(me));
+}
+
 static void heard_removed_sandbox(actor_t *me, const char *id) {
     pod_t *self = actor_state(me);
     for (size_t i = self->containers.len; i-- > 0;)
-        if (streq(self->containers.at[i].sandbox_id, id))
-            pod_drop_container(self, i, false, actor_wall_ms(me));
+        if (streq(self->containers.at[i].sandbox_id, id)) container_removed(me, i);
     size_t at = pod_sandbox_at(self, id);
     if (at != SIZE_MAX) pod_drop_sandbox(self, at);
 }
@@ -552,6 +557,13 @@ static void heard_stopped_sandbox(actor_t *me, const char *id) {
 
 static void pre_stop_ended(actor_t *me, const op_t *op, bool failed) {
     if (failed) pod_event(me, op->member, "Warning", "FailedPreStopHook", "PreStopHook failed");
+    pod_t *self = actor_state(me);
+    size_t at = pod_container_at(self, op->id);
+    if (at != SIZE_MAX && self->containers.at[at].only_hook) {
+        self->containers.at[at].pre_stopped = true;
+        self->containers.at[at].busy = false;
+        return;
+    }
     int64_t left_s = op->grace_s - (actor_now_ms(me) - op->began_ms) / 1000;
     // A hook that used all of the grace leaves the container a moment all the same.
     pod_stop_now(me, op->id, left_s < 2 ? 2 : left_s);
@@ -611,10 +623,18 @@ void pod_heard(actor_t *me, const op_t *op, const void *body) {
         self->first_user = ((const Node__HostPrepareReply *)body)->first_user;
         self->sandbox_delay_ms = 0;
         self->cgroup = self->resizing.limits;
-        pod_read_node_files(me);
+        pod_change_group(me);
         pod_files_watch(me);
         pod_storage_watch(me, 0);
         break;
+    case OP_GROUP: {
+        const char *error = ((const Node__HostMeasureReply *)body)->group_error;
+        if (*error)
+            pod_event(me, NULL, "Warning", "VolumePermissionChangeFailed",
+                      "not all files of its claims could be given to the fsGroup: %s", error);
+        pod_read_node_files(me);
+        break;
+    }
     case OP_NODE_FILE: heard_node_file(me, op, body); break;
     case OP_FILES: pod_files_sync(me); break;
     case OP_LAYERS: pod_layers_measured(me, body); break;
@@ -639,9 +659,10 @@ void pod_heard(actor_t *me, const op_t *op, const void *body) {
     case OP_STOP: pod_ask_container(me, op->id); break;
     case OP_REMOVE: {
         size_t at = pod_container_at(self, op->id);
-        if (at != SIZE_MAX) pod_drop_container(self, at, false, actor_wall_ms(me));
+        if (at != SIZE_MAX) container_removed(me, at);
         break;
     }
+    case OP_LOGS:
     case OP_VOLUMES: break;
     case OP_RESIZE_CGROUP:
     case OP_MEMORY:
@@ -683,6 +704,7 @@ void pod_heard_failure(actor_t *me, const op_t *op, err_t err, const char *why) 
         if (op->of_look) look_step_done(self);
         break;
     case OP_OBJECT: pod_object_failed(me, op, err); break;
+    case OP_GROUP:
     case OP_PREPARE:
         pod_event(me, NULL, "Warning", "FailedMount", "error making pod data directories: %s", why);
         hold(me, POD_HOLD_MS * 2);
@@ -768,6 +790,7 @@ void pod_heard_failure(actor_t *me, const op_t *op, err_t err, const char *why) 
     case OP_PROBE_CHECK:
     case OP_PROBE: pod_probe_failed(me, op, err, why); break;
     case OP_TELL: actor_timer(me, POD_TAG_TELL, POD_EXIT_LOOK_MS); break;
+    case OP_LOGS: // they go with the pod then
     case OP_MESSAGE:
     case OP_LOG_TAIL: break;
     }

@@ -39,10 +39,11 @@ static uint64_t tag_of(size_t member, probe_kind_t kind) {
     return POD_TAG_PROBE + member * 4 + kind;
 }
 
-static const pod_container_t *running(pod_t *self, actor_t *me, size_t member) {
+// Returns the container to probe, or NULL. Readiness is still probed while a container stops.
+static const pod_container_t *running(pod_t *self, actor_t *me, size_t member, probe_kind_t kind) {
     const pod_view_t view = pod_view_of(self, me);
     const pod_container_t *c = pod_newest(&view, &self->members.at[member]);
-    return pod_is_up(c) && !c->stopping ? c : NULL;
+    return pod_is_up(c) && (!c->stopping || kind == PROBE_READINESS) ? c : NULL;
 }
 
 static void arm(actor_t *me, size_t member, probe_kind_t kind, const pod_container_t *c) {
@@ -74,8 +75,10 @@ void pod_probes_arm(actor_t *me) {
     for (size_t i = 0; i < self->members.len; i++) {
         const Core__Container *spec = self->members.at[i].spec;
         if (!spec->startupprobe && !spec->livenessprobe && !spec->readinessprobe) continue;
-        const pod_container_t *c = running(self, me, i);
-        for (int kind = 0; c && kind < PROBE_KINDS; kind++) arm(me, i, (probe_kind_t)kind, c);
+        for (probe_kind_t kind = 0; kind < PROBE_KINDS; kind++) {
+            const pod_container_t *c = running(self, me, i, kind);
+            if (c) arm(me, i, kind, c);
+        }
     }
 }
 
@@ -124,7 +127,18 @@ static void ask_network(actor_t *me, const op_t *op, const pod_member_t *m,
         what.port = (uint32_t)h->grpc->port;
         what.path = or_empty(h->grpc->service);
     }
-    pod_ask_runtime(me, op, &what.base, timeout_ms + SLACK_MS);
+    const Intstr__IntOrString *port = h->httpget     ? h->httpget->port
+                                      : h->tcpsocket ? h->tcpsocket->port
+                                                     : NULL;
+    op_t refused;
+    if (what.port || !port || !pod_take_op(self, POD_TAG_OP + op->number, &refused)) {
+        pod_ask_runtime(me, op, &what.base, timeout_ms + SLACK_MS);
+        return;
+    }
+    pod_probe_heard(me, &refused, false,
+                    arena_printf(actor_arena(me), "the container has no port \"%s\"",
+                                 or_empty(port->strval)));
+    pod_op_done(&refused);
 }
 
 void pod_probe_due(actor_t *me, uint64_t tag) {
@@ -135,7 +149,7 @@ void pod_probe_due(actor_t *me, uint64_t tag) {
     const pod_member_t *m = &self->members.at[member];
     probe_state_t *state = &self->more.at[member].probes[kind];
     const Core__Probe *probe = spec_of(m, kind);
-    const pod_container_t *c = running(self, me, member);
+    const pod_container_t *c = running(self, me, member, kind);
     state->armed = false;
     if (!c || !probe || !probe->handler || state->asked ||
         !streq(or_empty(state->container), c->id))

@@ -26,11 +26,12 @@ enum {
     POD_HEARD_TIMEOUT_MS = 5 * 1000,   // of what the kubelet is told
     POD_START_TIMEOUT_MS = 120 * 1000, // queues included
     POD_PULL_TIMEOUT_MS = 30 * 60 * 1000,
-    POD_HOOK_TIMEOUT_MS = 24 * 3600 * 1000, // of a postStart hook; Kubernetes sets no limit
-    POD_STOP_SLACK_MS = 120 * 1000,         // beside the grace period; queues included
-    POD_DRAIN_TIMEOUT_MS = 2500,            // the API server gives up after two seconds
-    POD_DRAIN_AGAIN_MS = 100,               // after a timeout: the API server may be restarting
-    POD_HOLD_MS = 1000,                     // after something failed that must be tried again
+    POD_HOOK_TIMEOUT_MS = 24 * 3600 * 1000,  // of a postStart hook; Kubernetes sets no limit
+    POD_GROUP_TIMEOUT_MS = 24 * 3600 * 1000, // a volume may have many millions of files
+    POD_STOP_SLACK_MS = 120 * 1000,          // beside the grace period; queues included
+    POD_DRAIN_TIMEOUT_MS = 2500,             // the API server gives up after two seconds
+    POD_DRAIN_AGAIN_MS = 100,                // after a timeout: the API server may be restarting
+    POD_HOLD_MS = 1000,                      // after something failed that must be tried again
     POD_SETTLE_MS = 100,
     POD_SANDBOX_LOOK_MS = 30,
     POD_EXIT_LOOK_MS = 250, // an exit that no further event confirmed
@@ -60,6 +61,7 @@ typedef enum {
     OP_CONTAINER_STATUS,
     OP_OBJECT,
     OP_PREPARE,
+    OP_GROUP, // gives the files of claims to the fsGroup
     OP_NODE_FILE,
     OP_RUN_SANDBOX,
     OP_STOP_SANDBOX,
@@ -76,6 +78,7 @@ typedef enum {
     OP_POST_START,
     OP_STOP,
     OP_REMOVE,
+    OP_LOGS, // deletes the files of a removed container
     OP_VOLUMES,
     OP_TRACES,
     OP_MESSAGE,
@@ -264,6 +267,8 @@ void pod_ask_pull(actor_t *me, size_t member);
 // asks the registry anonymously. False: there are not so many.
 bool pod_ask_pull_with(actor_t *me, size_t member, uint32_t credential);
 void pod_prepare(actor_t *me);
+void pod_change_group(actor_t *me); // the step after that; pod_read_node_files follows
+void pod_remove_logs(actor_t *me, const pod_container_t *removed);
 void pod_read_node_files(actor_t *me); // those that the pod needs; then it is prepared
 void pod_event(actor_t *me, const char *member, const char *type, const char *reason,
                const char *fmt, ...) PRINTF_LIKE(5, 6);

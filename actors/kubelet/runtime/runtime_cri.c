@@ -45,6 +45,7 @@ enum {
     START_DELAY_MAX_MS = 5000,
     EVENTS_AGAIN_MS = 100,
     CALL_TIMEOUT_MS = 10 * 1000,
+    HUNG_CALLS = 4, // so many calls for its state in a row have timed out
     PROBES_MAX = 512,
 };
 enum {
@@ -154,6 +155,7 @@ typedef struct {
     pid_t pid; // containerd's; 0: none, or not ours to look after
     int pidfd; // -1: none
     int64_t start_delay_ms, status_delay_ms;
+    int timeouts; // calls for its state, in a row
     grpc_t *grpc;
     registry_t *registry;
     size_t running[CALL_CLASSES];
@@ -337,10 +339,22 @@ static void subscribe(actor_t *me) {
 }
 
 // ---- its state --------------------------------------------------------------------------------
+// Containers do not depend on containerd, so one that hangs is replaced.
+static void count_timeout(actor_t *me, err_t err) {
+    runtime_t *self = actor_state(me);
+    self->timeouts = err == ERR_TIMEOUT ? self->timeouts + 1 : 0;
+    if (self->timeouts < HUNG_CALLS || self->pidfd < 0) return;
+    log_warn(actor_address(me), "containerd (pid %d) has not answered for %d s: it is killed",
+             (int)self->pid, HUNG_CALLS * CALL_TIMEOUT_MS / 1000);
+    (void)pidfd_send_signal(self->pidfd, SIGKILL, NULL, 0);
+    self->timeouts = 0;
+}
+
 static void on_status(void *arg, const grpc_result_t *result) {
     actor_t *me = arg;
     runtime_t *self = actor_state(me);
     bool ready = false, network = false;
+    count_timeout(me, result->err);
     const char *message = result->message;
     void *unpacked;
     if (!result->err && !msg_unpack(actor_arena(me), &cri__status_response__descriptor,
@@ -382,6 +396,7 @@ static void on_version(void *arg, const grpc_result_t *result) {
     actor_t *me = arg;
     runtime_t *self = actor_state(me);
     void *unpacked;
+    count_timeout(me, result->err);
     if (result->err || msg_unpack(actor_arena(me), &cri__version_response__descriptor, result->body,
                                   &unpacked, NULL)) {
         // CRI comes up a little after the socket does.

@@ -1,0 +1,94 @@
+// kubelet_logs - rotates the logs of containers, and that of containerd.
+//
+// While the node has pods, the sizes of their logs are read every ten seconds, and every second
+// after a rotation. The runtime is asked only if a log is too large.
+#include "actors/kubelet/agent/kubelet_state.h"
+#include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/runtime/logs.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/base/log.h"
+#include "runtime/io/logfile.h"
+#include <glob.h>
+#include <sys/stat.h>
+
+enum { EVERY_MS = 10 * 1000, SOON_MS = 1000, RECENT_S = 30 };
+
+typedef struct {
+    bool has_timer;
+    int64_t rotated_ms; // monotonic; 0: never
+} kubelet_logs_t;
+
+static void rotate(actor_t *me, const Cri__Container *c) {
+    kubelet_t *self = actor_state(me);
+    kubelet_logs_t *k = module_state(me, MODULE_LOGS);
+    arena_t *arena = actor_arena(me);
+    const char *uid = container_label(c, LABEL_POD_UID);
+    if (c->state != CRI__CONTAINER_STATE__CONTAINER_RUNNING || !c->metadata || !*uid) return;
+    const char *dir = pod_log_dir(&self->args, container_label(c, LABEL_POD_NAMESPACE),
+                                  container_label(c, LABEL_POD_NAME), uid, arena);
+    const char *path =
+        arena_printf(arena, "%s/%s/%u.log", dir, c->metadata->name, c->metadata->attempt);
+    if (!logs_rotate(path, self->args.log_max_bytes, self->args.log_files_max)) return;
+    Cri__ReopenContainerLogRequest reopen = {.base.descriptor =
+                                                 &cri__reopen_container_log_request__descriptor,
+                                             .container_id = c->id};
+    kubelet_ask_runtime(me, &reopen.base, 0);
+    k->rotated_ms = actor_now_ms(me);
+    k->has_timer = true;
+    actor_timer(me, module_tag(MODULE_LOGS, 0), SOON_MS);
+}
+
+void kubelet_rotate_logs(actor_t *me, const Cri__ListContainersResponse *list) {
+    kubelet_t *self = actor_state(me);
+    why_t why;
+    if (self->args.simulated) return;
+    for (size_t i = 0; i < list->n_containers; i++) rotate(me, list->containers[i]);
+    if (logfile_turn(arena_printf(actor_arena(me), "%s/containerd.log", self->args.data_dir),
+                     self->args.log_max_bytes, &why))
+        log_warn(actor_address(me), "%s", why.text);
+}
+
+static void on_list(actor_t *me, const message_t *msg, const void *body) {
+    kubelet_rotate_logs(me, body);
+}
+
+// The log of a container that has ended stays as it is, so only recent files count.
+static bool has_large_log(actor_t *me) {
+    const kubelet_t *self = actor_state(me);
+    glob_t found = {0};
+    bool is_large = false;
+    (void)glob(arena_printf(actor_arena(me), "%s/*/*/*.log", self->args.pod_log_dir), GLOB_NOSORT,
+               NULL, &found);
+    for (size_t i = 0; i < found.gl_pathc && !is_large; i++) {
+        struct stat st;
+        is_large = stat(found.gl_pathv[i], &st) == 0 && st.st_size > self->args.log_max_bytes &&
+                   st.st_mtime >= actor_wall_ms(me) / 1000 - RECENT_S;
+    }
+    globfree(&found);
+    return is_large;
+}
+
+static void on_timer(actor_t *me, uint64_t id) {
+    kubelet_logs_t *k = module_state(me, MODULE_LOGS);
+    k->has_timer = false;
+    if (has_large_log(me))
+        kubelet_ask_runtime(me, msg_new(actor_arena(me), &cri__list_containers_request__descriptor),
+                            module_tag(MODULE_LOGS, 0));
+}
+
+static void settle(actor_t *me) {
+    const kubelet_t *self = actor_state(me);
+    kubelet_logs_t *k = module_state(me, MODULE_LOGS);
+    if (k->has_timer || !imap_len(&self->by_number) || self->args.simulated ||
+        self->args.log_max_bytes <= 0)
+        return;
+    bool is_busy = k->rotated_ms && actor_now_ms(me) - k->rotated_ms < EVERY_MS;
+    k->has_timer = true;
+    actor_timer(me, module_tag(MODULE_LOGS, 0), is_busy ? SOON_MS : EVERY_MS);
+}
+
+const module_t kubelet_logs_module = {.state_size = sizeof(kubelet_logs_t),
+                                      .settle = settle,
+                                      .on_timer = on_timer,
+                                      .replies = {
+                                          {&cri__list_containers_response__descriptor, on_list}}};
