@@ -25,6 +25,7 @@ typedef struct {
     const char *data_dir;   // default /var/lib/troupe
     const char *run_dir;    // default /run/troupe
     const char *images_dir; // default DATA/images
+    const char *registries_file; // default CONFIG/registries.yaml, which need not exist
     const char *socket;     // of a running containerd; default: one of our own, started and adopted
     const char
         *oci_runtime; // "runc", "crun", "auto" (default: crun where the cgroup layout allows it)

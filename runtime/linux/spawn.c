@@ -42,7 +42,8 @@ int spawn_start(const spawn_t *s, pid_t *ret_pid) {
     set_files(s, &files);
     set_signals(s, &attributes);
     int code = posix_spawnp(ret_pid, s->path ? s->path : s->argv[0], &files, &attributes,
-                            (char *const *)(const void *)s->argv, environ);
+                            (char *const *)(const void *)s->argv,
+                            s->environment ? (char *const *)(const void *)s->environment : environ);
     posix_spawn_file_actions_destroy(&files);
     posix_spawnattr_destroy(&attributes);
     return code;

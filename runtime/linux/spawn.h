@@ -20,6 +20,7 @@ typedef struct {
     } fds[3];           // descriptors that it gets; unused rows are {0, 0}
     int closes_from;    // it inherits no descriptor from this number on; 0: no limit
     int blocked_signal; // 0: it starts with no blocked signal, whatever this thread blocks
+    const char *const *environment; // ends with NULL; NULL: ours
 } spawn_t;
 
 // Returns 0, or the errno of the failure.

@@ -28,6 +28,8 @@ check "another machine reaches the node port" until_true 120 fetch "$port"
 read -r pod pod_ip id < <(ctl get pods -o 'jsonpath={.items[0].metadata.name} {.items[0].status.podIP} {.items[0].status.containerStatuses[0].containerID}')
 # Of eight requests some go to the other pod, and some come back to the caller.
 check "a pod reaches the service by its name" ctl exec "$pod" -- sh -ec 'for i in 1 2 3 4 5 6 7 8; do busybox timeout 10 wget -q -O - http://myweb/; done'
+check_text "out of memory, the kernel would kill the whole container" '^1$' "$(ctl exec "$pod" -- cat /sys/fs/cgroup/memory.oom.group)"
+check_text "BestEffort has the least CPU weight" '^1$' "$(vm cat /sys/fs/cgroup/kubepods/besteffort/cpu.weight)"
 
 # ---- it heals --------------------------------------------------------------------------------------------------
 state='{.status.containerStatuses[0].restartCount} {.status.containerStatuses[0].ready} {.status.podIP}'

@@ -15,6 +15,8 @@ const config_field_t kubelet_config[] = {
     FIELD("runDir", CONFIG_STRING, run_dir, 0, 0, "folder of sockets; default /run/troupe"),
     FIELD("imagesDir", CONFIG_STRING, images_dir, 0, 0,
           "images served without a registry; default DATA/images"),
+    FIELD("registriesFile", CONFIG_STRING, registries_file, 0, 0,
+          "mirrors, CAs, credentials and a proxy for images; default CONFIG/registries.yaml"),
     FIELD("containerdSocket", CONFIG_STRING, socket, 0, 0,
           "socket of a running containerd; default: Troupe starts its own"),
     FIELD("ociRuntime", CONFIG_STRING, oci_runtime, 0, 0,

@@ -57,8 +57,11 @@ static bool has_large_log(actor_t *me) {
     const kubelet_t *self = actor_state(me);
     glob_t found = {0};
     bool is_large = false;
-    (void)glob(arena_printf(actor_arena(me), "%s/*/*/*.log", self->args.pod_log_dir), GLOB_NOSORT,
-               NULL, &found);
+    text_t pattern = {.arena = actor_arena(me)};
+    for (const char *c = self->args.pod_log_dir; *c; c++)
+        text_addf(&pattern, "%s%c", strchr("*?[\\", *c) ? "\\" : "", *c);
+    text_add(&pattern, "/*/*/*.log");
+    (void)glob(pattern.at, GLOB_NOSORT, NULL, &found);
     for (size_t i = 0; i < found.gl_pathc && !is_large; i++) {
         struct stat st;
         is_large = stat(found.gl_pathv[i], &st) == 0 && st.st_size > self->args.log_max_bytes &&

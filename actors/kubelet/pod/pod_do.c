@@ -254,9 +254,20 @@ static void stop_sandbox(actor_t *me, const char *id) {
     pod_ask_runtime(me, op, &request.base, POD_START_TIMEOUT_MS);
 }
 
+static void remove_logs(actor_t *me, const pod_container_t *removed) {
+    pod_t *self = actor_state(me);
+    if (self->leaving || self->gone || self->args->kubelet->simulated) return;
+    pod_scene_t scene = pod_scene_of(self, me);
+    const Node__HostRemove *files =
+        pod_container_files(&scene, removed->name, removed->attempt, actor_arena(me));
+    pod_ask_runtime(me, pod_op(self, OP_LOGS, NULL, NULL), &files->base, POD_CALL_TIMEOUT_MS);
+}
+
 static void remove_sandbox(actor_t *me, const char *id) {
     pod_t *self = actor_state(me);
     self->sandboxes.at[pod_sandbox_at(self, id)].busy = true;
+    for (size_t i = 0; i < self->containers.len; i++)
+        if (streq(self->containers.at[i].sandbox_id, id)) remove_logs(me, &self->containers.at[i]);
     op_t *op = pod_op(self, OP_REMOVE_SANDBOX, id, NULL);
     Cri__RemovePodSandboxRequest request = {.base.descriptor =
                                                 &cri__remove_pod_sandbox_request__descriptor,
@@ -306,8 +317,26 @@ bool pod_ask_pull_with(actor_t *me, size_t member, uint32_t credential) {
     return true;
 }
 
+static void report_missing_secrets(actor_t *me) {
+    pod_t *self = actor_state(me);
+    const Core__PodSpec *spec = self->pod->spec;
+    pod_scene_t scene = pod_scene_of(self, me);
+    text_t names = {.arena = actor_arena(me)};
+    for (size_t i = 0; i < spec->n_imagepullsecrets && names.len < POD_MESSAGE_MAX_BYTES; i++) {
+        const char *name = or_empty(spec->imagepullsecrets[i]->name);
+        if (*name && !scene.find(scene.find_arg, OBJECT_SECRET, name))
+            text_addf(&names, "%s%s", names.len ? ", " : "", name);
+    }
+    if (names.len)
+        pod_event(me, NULL, "Warning", "FailedToRetrieveImagePullSecret",
+                  "Unable to retrieve some image pull secrets (%s); attempting to pull the image "
+                  "may not succeed.",
+                  names.at);
+}
+
 void pod_ask_pull(actor_t *me, size_t member) {
     pod_t *self = actor_state(me);
+    report_missing_secrets(me);
     pod_event(me, self->more.at[member].name, "Normal", "Pulling", "Pulling image \"%s\"",
               or_empty(self->members.at[member].spec->image));
     (void)pod_ask_pull_with(me, member, 0);
@@ -451,20 +480,12 @@ void pod_drain_again(actor_t *me) {
 static void remove_container(actor_t *me, const char *id) {
     pod_t *self = actor_state(me);
     self->containers.at[pod_container_at(self, id)].busy = true;
+    remove_logs(me, &self->containers.at[pod_container_at(self, id)]);
     op_t *op = pod_op(self, OP_REMOVE, id, NULL);
     Cri__RemoveContainerRequest request = {.base.descriptor =
                                                &cri__remove_container_request__descriptor,
                                            .container_id = op->id};
     pod_ask_runtime(me, op, &request.base, POD_START_TIMEOUT_MS);
-}
-
-void pod_remove_logs(actor_t *me, const pod_container_t *removed) {
-    pod_t *self = actor_state(me);
-    if (self->leaving || self->gone || self->args->kubelet->simulated) return;
-    pod_scene_t scene = pod_scene_of(self, me);
-    const Node__HostRemove *files =
-        pod_container_files(&scene, removed->name, removed->attempt, actor_arena(me));
-    pod_ask_runtime(me, pod_op(self, OP_LOGS, NULL, NULL), &files->base, POD_CALL_TIMEOUT_MS);
 }
 
 static void remove_volumes(actor_t *me) {

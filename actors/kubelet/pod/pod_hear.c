@@ -102,6 +102,7 @@ static void heard_container(actor_t *me, const op_t *op, const Cri__ContainerSta
     pod_container_t *c = &self->containers.at[at];
     // Answers overtake each other: an older one takes no end back.
     if (c->state == CONTAINER_EXITED && s->state != CRI__CONTAINER_STATE__CONTAINER_EXITED) return;
+    bool had_ended = c->state == CONTAINER_EXITED;
     c->state = state_of(s->state);
     if (c->adopted && c->state == CONTAINER_CREATED) c->orphaned = true;
     if (CANARY(KUBELET_RESTARTS_ADOPTED) && c->adopted && c->state == CONTAINER_RUNNING)
@@ -118,7 +119,7 @@ static void heard_container(actor_t *me, const op_t *op, const Cri__ContainerSta
     c->cut_off = pod_is_cut_off(c);
     if (c->state == CONTAINER_EXITED) {
         c->stopping = false;
-        c->busy = false;
+        c->busy &= had_ended; // a removal goes on
         if (!c->cut_off) notice_end(me, at);
     } else {
         seek_end(me, at);
@@ -285,6 +286,36 @@ static bool image_is_asked_again(actor_t *me, size_t at, err_t err) {
     return true;
 }
 
+static void image_is_missing(actor_t *me, size_t at) {
+    pod_t *self = actor_state(me);
+    const char *text =
+        arena_printf(actor_arena(me),
+                     "Container image \"%s\" is not present with pull policy of Never",
+                     or_empty(self->members.at[at].spec->image));
+    pod_event(me, self->more.at[at].name, "Warning", "ErrImageNeverPull", "%s", text);
+    image_failed(me, at, "ErrImageNeverPull", text);
+}
+
+static void ask_folder(actor_t *me, size_t at) {
+    pod_t *self = actor_state(me);
+    Node__FindInFolder find = {.base.descriptor = &node__find_in_folder__descriptor,
+                               .image = or_empty(self->members.at[at].spec->image)};
+    if (self->args->kubelet->simulated)
+        image_is_missing(me, at);
+    else
+        pod_ask_runtime(me, pod_op(self, OP_FOLDER, NULL, self->more.at[at].name), &find.base,
+                        POD_CALL_TIMEOUT_MS);
+}
+
+static void folder_answered(actor_t *me, const op_t *op, err_t err) {
+    size_t at = pod_member_at(actor_state(me), op->member);
+    if (at == SIZE_MAX || image_is_asked_again(me, at, err)) return;
+    if (err)
+        image_is_missing(me, at);
+    else
+        pod_ask_pull(me, at);
+}
+
 static void heard_image(actor_t *me, const op_t *op, const Cri__ImageStatusResponse *body) {
     pod_t *self = actor_state(me);
     size_t at = pod_member_at(self, op->member);
@@ -316,11 +347,7 @@ static void heard_image(actor_t *me, const op_t *op, const Cri__ImageStatusRespo
                   "Container image \"%s\" already present on machine", name);
         image_is_here(me, at, body->image);
     } else if (streq(or_empty(m->spec->imagepullpolicy), "Never")) {
-        const char *text =
-            arena_printf(actor_arena(me),
-                         "Container image \"%s\" is not present with pull policy of Never", name);
-        pod_event(me, op->member, "Warning", "ErrImageNeverPull", "%s", text);
-        image_failed(me, at, "ErrImageNeverPull", text);
+        ask_folder(me, at);
     } else {
         pod_ask_pull(me, at);
     }
@@ -529,16 +556,11 @@ static void heard_message(actor_t *me, const op_t *op, const Node__HostReadReply
 }
 
 // ---- stopping ---------------------------------------------------------------------------------
-static void container_removed(actor_t *me, size_t at) {
-    pod_t *self = actor_state(me);
-    pod_remove_logs(me, &self->containers.at[at]);
-    pod_drop_container(self, at, false, actor_wall_ms(me));
-}
-
 static void heard_removed_sandbox(actor_t *me, const char *id) {
     pod_t *self = actor_state(me);
     for (size_t i = self->containers.len; i-- > 0;)
-        if (streq(self->containers.at[i].sandbox_id, id)) container_removed(me, i);
+        if (streq(self->containers.at[i].sandbox_id, id))
+            pod_drop_container(self, i, false, actor_wall_ms(me));
     size_t at = pod_sandbox_at(self, id);
     if (at != SIZE_MAX) pod_drop_sandbox(self, at);
 }
@@ -645,6 +667,7 @@ void pod_heard(actor_t *me, const op_t *op, const void *body) {
     case OP_IMAGE_STATUS:
     case OP_PULLED_IMAGE:
     case OP_FALLBACK: heard_image(me, op, body); break;
+    case OP_FOLDER: folder_answered(me, op, ERR_OK); break;
     case OP_PULL: heard_pull(me, op, body); break;
     case OP_STEPS: {
         size_t member = pod_member_at(self, op->member);
@@ -659,7 +682,7 @@ void pod_heard(actor_t *me, const op_t *op, const void *body) {
     case OP_STOP: pod_ask_container(me, op->id); break;
     case OP_REMOVE: {
         size_t at = pod_container_at(self, op->id);
-        if (at != SIZE_MAX) container_removed(me, at);
+        if (at != SIZE_MAX) pod_drop_container(self, at, false, actor_wall_ms(me));
         break;
     }
     case OP_LOGS:
@@ -747,6 +770,7 @@ void pod_heard_failure(actor_t *me, const op_t *op, err_t err, const char *why) 
             image_failed(me, at, "ErrImagePull", op->id);
         break;
     }
+    case OP_FOLDER: folder_answered(me, op, err); break;
     case OP_PULL: pull_failed(me, op, err, why); break;
     case OP_STEPS:
     case OP_CREATE: create_failed(me, op, err, why); break;

@@ -67,6 +67,7 @@ typedef enum {
     OP_STOP_SANDBOX,
     OP_REMOVE_SANDBOX,
     OP_IMAGE_STATUS,
+    OP_FOLDER, // the policy Never allows an image from the images folder
     OP_PULL,
     OP_PULLED_IMAGE,
     OP_FALLBACK,
@@ -268,7 +269,6 @@ void pod_ask_pull(actor_t *me, size_t member);
 bool pod_ask_pull_with(actor_t *me, size_t member, uint32_t credential);
 void pod_prepare(actor_t *me);
 void pod_change_group(actor_t *me); // the step after that; pod_read_node_files follows
-void pod_remove_logs(actor_t *me, const pod_container_t *removed);
 void pod_read_node_files(actor_t *me); // those that the pod needs; then it is prepared
 void pod_event(actor_t *me, const char *member, const char *type, const char *reason,
                const char *fmt, ...) PRINTF_LIKE(5, 6);

@@ -1,6 +1,7 @@
 #include "actors/kubelet/runtime/containerd.h"
 #include "actors/kubelet/plan/apparmor.h"
 #include "runtime/base/fs.h"
+#include "runtime/base/hash.h"
 #include "runtime/format/json_writer.h"
 #include "runtime/io/config_tree.h"
 #include "runtime/linux/spawn.h"
@@ -152,12 +153,6 @@ void containerd_config(const kubelet_args_t *a, const containerd_probe_t *p, tex
         a->data_dir);
 }
 
-void containerd_hosts(uint16_t registry_port, text_t *out) {
-    // No `server` line: what the folder has not is asked of the real registry.
-    text_addf(out, "[host.\"http://127.0.0.1:%u\"]\n  capabilities = [\"pull\", \"resolve\"]\n",
-              registry_port);
-}
-
 void cni_config(const kubelet_args_t *a, const char *pod_range, int mtu, text_t *out) {
     json_addf(out, "{'cniVersion': '0.4.0', 'name': 'troupe', 'plugins': [\n");
     json_addf(out,
@@ -174,7 +169,7 @@ void cni_config(const kubelet_args_t *a, const char *pod_range, int mtu, text_t 
 }
 
 // ---- making them true -------------------------------------------------------------------------
-err_t containerd_prepare(const kubelet_args_t *a, const containerd_probe_t *p, why_t *why) {
+err_t containerd_prepare(const kubelet_args_t *a, why_t *why) {
     static const char *const below_data[] = {"",     "/containerd",        "/opt",
                                              "/cni", "/registry/_default", "/pods"};
     static const char *const below_run[] = {"", "/containerd", "/ipam"};
@@ -186,21 +181,7 @@ err_t containerd_prepare(const kubelet_args_t *a, const containerd_probe_t *p, w
         char *dir CLEANUP(free_charp) = str_printf("%s%s", a->run_dir, below_run[i]);
         if (fs_make_dirs(dir, 0755, why)) return ERR_IO;
     }
-    text_t config = TEXT_HEAP;
-    containerd_config(a, p, &config);
-    char *path CLEANUP(free_charp) = str_printf("%s/containerd.toml", a->data_dir);
-    err_t err = fs_replace_unsynced(path, config.at, config.len, 0644, why);
-    text_done(&config);
-    return err;
-}
-
-err_t containerd_write_hosts(const kubelet_args_t *a, uint16_t registry_port, why_t *why) {
-    text_t hosts = TEXT_HEAP;
-    containerd_hosts(registry_port, &hosts);
-    char *path CLEANUP(free_charp) = str_printf("%s/registry/_default/hosts.toml", a->data_dir);
-    err_t err = fs_replace_unsynced(path, hosts.at, hosts.len, 0644, why);
-    text_done(&hosts);
-    return err;
+    return ERR_OK;
 }
 
 // The smallest MTU that leaves the machine unharmed: that of the default route's interface.
@@ -241,7 +222,7 @@ err_t cni_write(const kubelet_args_t *a, const char *pod_range, why_t *why) {
 }
 
 // ---- the process ------------------------------------------------------------------------------
-// The pidfile holds "pid starttime": a pid alone may belong to another process by now.
+// The pidfile holds "pid starttime fingerprint": a pid alone may belong to another process by now.
 static unsigned long long start_time_of(pid_t pid) {
     char path[64], line[LINE_MAX_BYTES];
     snprintf(path, sizeof path, "/proc/%d/stat", (int)pid);
@@ -273,9 +254,34 @@ pid_t containerd_find(const kubelet_args_t *a) {
     return read && started && start_time_of(pid) == started ? pid : 0;
 }
 
-err_t containerd_start(const kubelet_args_t *a, const containerd_probe_t *p, pid_t *ret_pid,
-                       why_t *why) {
+static uint64_t fingerprint_of(const kubelet_args_t *a, const containerd_probe_t *p,
+                               const pull_settings_t *pulls) {
+    text_t toml CLEANUP(text_done) = TEXT_HEAP;
+    containerd_config(a, p, &toml);
+    return hash_fnv64a_more(pulls->fingerprint, toml.at, toml.len);
+}
+
+bool containerd_is_outdated(const kubelet_args_t *a, const containerd_probe_t *p,
+                            const pull_settings_t *pulls) {
+    char *path CLEANUP(free_charp) = pidfile_of(a);
+    char text[64];
+    unsigned long long used;
+    if (!fs_read_start(path, text, sizeof text)) return false;
+    // Earlier releases have written no fingerprint.
+    if (sscanf(text, "%*d %*u %llx", &used) != 1) return !pulls->is_default;
+    return used != fingerprint_of(a, p, pulls);
+}
+
+err_t containerd_start(const kubelet_args_t *a, const containerd_probe_t *p,
+                       const pull_settings_t *pulls, pid_t *ret_pid, why_t *why) {
     char *config CLEANUP(free_charp) = str_printf("%s/containerd.toml", a->data_dir);
+    text_t toml CLEANUP(text_done) = TEXT_HEAP;
+    containerd_config(a, p, &toml);
+    text_add(&toml, pulls->logins);
+    // Usually nothing is written, so containerd also starts on a full disk.
+    text_t old CLEANUP(text_done) = TEXT_HEAP;
+    bool is_same = !fs_read(config, toml.len, &old, NULL) && streq(text_str(&old), toml.at);
+    if (!is_same && fs_replace_unsynced(config, toml.at, toml.len, 0600, why)) return ERR_IO;
     char *log CLEANUP(free_charp) = str_printf("%s/containerd.log", a->data_dir);
     // Where / is not shared, containers could not see later mounts: a mount namespace whose / is.
     // There the unified hierarchy of a hybrid layout is put out of crun's sight.
@@ -297,10 +303,13 @@ err_t containerd_start(const kubelet_args_t *a, const containerd_probe_t *p, pid
     argv[argc++] = "--config";
     argv[argc++] = config;
     pid_t pid = 0;
-    int code = spawn_start(&(spawn_t){argv, .place = SPAWN_OWN_SESSION, .log = log}, &pid);
+    int code = spawn_start(&(spawn_t){argv, .place = SPAWN_OWN_SESSION,
+                                      .environment = pulls->environment, .log = log},
+                           &pid);
     if (code) return why_errno(why, code, "start containerd");
     char text[64];
-    int len = snprintf(text, sizeof text, "%d %llu\n", (int)pid, start_time_of(pid));
+    int len = snprintf(text, sizeof text, "%d %llu %llx\n", (int)pid, start_time_of(pid),
+                       (unsigned long long)fingerprint_of(a, p, pulls));
     char *path CLEANUP(free_charp) = pidfile_of(a);
     *ret_pid = pid;
     return fs_replace_unsynced(path, text, (size_t)len, 0644, why);

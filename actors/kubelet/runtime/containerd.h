@@ -4,6 +4,7 @@
 // next finds it by its pidfile and goes on with it. Containers never depend on our life.
 #pragma once
 #include "actors/kubelet/kubelet.h"
+#include "actors/kubelet/runtime/pull_settings.h"
 #include "runtime/base/text.h"
 #include <sys/types.h>
 
@@ -21,21 +22,20 @@ void containerd_probe(containerd_probe_t *ret_probe);
 const char *containerd_oci_runtime(const kubelet_args_t *args, const containerd_probe_t *probe);
 // Texts of the files; pure.
 void containerd_config(const kubelet_args_t *args, const containerd_probe_t *probe, text_t *out);
-void containerd_hosts(uint16_t registry_port, text_t *out); // hosts.toml
 void cni_config(const kubelet_args_t *args, const char *pod_range, int mtu, text_t *out);
 
-// Folders and config.toml. Repeated without harm.
-err_t containerd_prepare(const kubelet_args_t *args, const containerd_probe_t *probe,
-                         why_t *why) MUST_USE;
-err_t containerd_write_hosts(const kubelet_args_t *args, uint16_t registry_port,
-                             why_t *why) MUST_USE;
+// Makes its folders. Repeated without harm.
+err_t containerd_prepare(const kubelet_args_t *args, why_t *why) MUST_USE;
 err_t cni_write(const kubelet_args_t *args, const char *pod_range, why_t *why) MUST_USE;
 char *cni_range(const kubelet_args_t *args); // as last written; *returned*; NULL: never
 
 // The running one, by pidfile: its pid, or 0.
 pid_t containerd_find(const kubelet_args_t *args);
-// Starts one and writes the pidfile.
-err_t containerd_start(const kubelet_args_t *args, const containerd_probe_t *probe, pid_t *ret_pid,
-                       why_t *why) MUST_USE;
+// Returns whether it was started with other settings.
+bool containerd_is_outdated(const kubelet_args_t *args, const containerd_probe_t *probe,
+                            const pull_settings_t *pulls);
+// Writes containerd.toml, starts one and writes the pidfile.
+err_t containerd_start(const kubelet_args_t *args, const containerd_probe_t *probe,
+                       const pull_settings_t *pulls, pid_t *ret_pid, why_t *why) MUST_USE;
 
 char *containerd_socket(const kubelet_args_t *args) MUST_USE; // *returned*

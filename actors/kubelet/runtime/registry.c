@@ -1,6 +1,9 @@
 #include "actors/kubelet/runtime/registry.h"
+#include "actors/kubelet/runtime/docker_archive.h"
+#include "actors/kubelet/runtime/unpacker.h"
 #include "runtime/api/tree/node.h"
 #include "runtime/base/hash.h"
+#include "runtime/base/log.h"
 #include "runtime/base/map.h"
 #include "runtime/base/text.h"
 #include "runtime/base/vec.h"
@@ -19,6 +22,7 @@ enum {
     TAR_SIZE_AT = 124,
     TAR_SIZE_LEN = 12,
     TAR_TYPE_AT = 156,
+    TAR_LINK_AT = 157,
     TAR_PREFIX_AT = 345
 };
 #define NAME_ANNOTATION "io.containerd.image.name"
@@ -28,6 +32,7 @@ enum {
 typedef struct {
     char *path; // the tar, or the blob's own file
     int64_t offset, size;
+    bool is_text; // `path` is the blob itself: a manifest that docker_archive.h has made
 } place_t;
 
 typedef struct {
@@ -38,8 +43,9 @@ struct registry {
     struct MHD_Daemon *daemon;
     uint16_t port;
     int fd;
-    char *dirs[2];  // the user's, the installed one; may be NULL
+    char *dirs[3];  // the user's, its unpacked archives, the installed one; may be NULL
     uint64_t state; // of the folders' files when they were read; 0: never
+    size_t names;   // how many the archives have had so far
     map_t images;   // whole name -> manifest_ref_t
     map_t blobs;    // "sha256:…" -> place_t
 };
@@ -103,7 +109,8 @@ static char *name_of(const node_t *annotations, const char *archive) {
     const char *ref = node_get_str(annotations, REF_ANNOTATION);
     if (name || !ref || strpbrk(ref, "/:@")) return image_whole_name(name ? name : ref);
     const char *slash = strrchr(archive, '/'), *base = slash ? slash + 1 : archive;
-    size_t len = strlen(base) - (has_suffix(base, ".tar") ? strlen(".tar") : 0);
+    const char *ending = unpacker_ending(base);
+    size_t len = strlen(base) - strlen(ending ? ending : has_suffix(base, ".tar") ? ".tar" : "");
     char *whole CLEANUP(free_charp) = str_printf("%.*s:%s", (int)len, base, ref);
     return image_whole_name(whole);
 }
@@ -112,6 +119,14 @@ static char *name_of(const node_t *annotations, const char *archive) {
 static const node_t *parse_json(arena_t *arena, const char *json, size_t len) {
     node_t *root;
     return !json || node_parse_json(arena, json, len, SIZE_MAX, &root, NULL) ? NULL : root;
+}
+
+static void add_image(registry_t *r, const char *whole, const char *digest, const char *type) {
+    r->names += whole != NULL;
+    if (!whole || map_get(&r->images, whole) || map_len(&r->images) >= REGISTRY_IMAGES_MAX) return;
+    manifest_ref_t *m = NEW(manifest_ref_t);
+    *m = (manifest_ref_t){str_dup(digest), str_dup(type)};
+    map_put(&r->images, whole, m);
 }
 
 // `archive`: path of the file or folder that it is from.
@@ -123,11 +138,7 @@ static void add_index(registry_t *r, const char *archive, const char *json, size
         const char *digest = node_get_str(one, "digest");
         const char *type = node_get_str(one, "mediaType");
         char *whole = digest ? name_of(node_get(one, "annotations"), archive) : NULL;
-        if (whole && !map_get(&r->images, whole) && map_len(&r->images) < REGISTRY_IMAGES_MAX) {
-            manifest_ref_t *m = NEW(manifest_ref_t);
-            *m = (manifest_ref_t){str_dup(digest), str_dup(type ? type : INDEX_TYPE)};
-            map_put(&r->images, whole, m);
-        }
+        add_image(r, whole, digest, type ? type : INDEX_TYPE);
         free(whole);
     }
 }
@@ -171,6 +182,28 @@ static int64_t octal(const char *digits, size_t len) {
     return n;
 }
 
+typedef struct {
+    registry_t *registry;
+    const char *path;
+} saved_file_t;
+
+static void add_saved_blob(void *arg, const char *hex, const tar_entry_t *entry) {
+    const saved_file_t *file = arg;
+    add_blob(file->registry, hex, file->path, entry->offset, entry->size);
+}
+
+static void add_saved_image(void *arg, const char *name, const char *hex, const char *manifest) {
+    registry_t *r = ((const saved_file_t *)arg)->registry;
+    char *whole CLEANUP(free_charp) = image_whole_name(name);
+    char *digest CLEANUP(free_charp) = str_printf("sha256:%s", hex);
+    if (!map_get(&r->blobs, digest)) {
+        place_t *p = NEW(place_t);
+        *p = (place_t){str_dup(manifest), 0, (int64_t)strlen(manifest), true};
+        map_put(&r->blobs, digest, p);
+    }
+    add_image(r, whole, digest, DOCKER_MANIFEST_TYPE);
+}
+
 // An archive that is still being copied ends too early: its images are not known yet.
 static void add_tar(registry_t *r, const char *path) {
     int fd CLEANUP(close_fdp) = open(path, O_RDONLY | O_CLOEXEC);
@@ -178,6 +211,8 @@ static void add_tar(registry_t *r, const char *path) {
     if (fd < 0 || fstat(fd, &st)) return;
     char head[TAR_BLOCK + 1] = "", *index CLEANUP(free_charp) = NULL;
     int64_t index_size = 0;
+    arena_t arena CLEANUP(arena_done) = {0};
+    map_t entries CLEANUP(map_done) = {0};
     for (int64_t at = 0; at + TAR_BLOCK <= st.st_size;) {
         if (pread(fd, head, TAR_BLOCK, at) != TAR_BLOCK) return;
         if (!head[0]) break;
@@ -193,9 +228,17 @@ static void add_tar(registry_t *r, const char *path) {
             index = read_part(fd, at + TAR_BLOCK, size);
             index_size = size;
         }
+        if ((is_file || head[TAR_TYPE_AT] == '2') && map_len(&entries) < REGISTRY_BLOBS_MAX) {
+            const char *link = is_file ? NULL : arena_printf(&arena, "%.100s", head + TAR_LINK_AT);
+            const tar_entry_t entry = {at + TAR_BLOCK, size, link};
+            map_put(&entries, plain, arena_dup(&arena, &entry, sizeof entry));
+        }
         at += TAR_BLOCK + (size + TAR_BLOCK - 1) / TAR_BLOCK * TAR_BLOCK;
     }
+    size_t names = r->names;
     if (index) add_index(r, path, index, (size_t)index_size);
+    const docker_archive_sink_t sink = {&(saved_file_t){r, path}, add_saved_blob, add_saved_image};
+    if (r->names == names) docker_archive_read(fd, &entries, &sink);
 }
 
 static uint64_t state_of_file(const char *dir, const char *name) {
@@ -226,12 +269,13 @@ static void add_folder(registry_t *r, const char *dir) {
     for (const struct dirent *e; d && (e = readdir(d));) {
         if (e->d_name[0] == '.') continue;
         char *path = str_printf("%s/%s", dir, e->d_name);
-        if (stat(path, &st) == 0) {
-            if (S_ISDIR(st.st_mode))
-                add_layout(r, path);
-            else if (has_suffix(e->d_name, ".tar"))
-                add_tar(r, path);
-        }
+        size_t names = r->names;
+        bool is_read = dir == r->dirs[1] || !unpacker_ending(e->d_name);
+        if (is_read && stat(path, &st) == 0) (S_ISDIR(st.st_mode) ? add_layout : add_tar)(r, path);
+        if (is_read && r->names == names)
+            log_warn("images",
+                     "%s is not used: it is no complete OCI or Docker archive with a named image",
+                     path);
         free(path);
     }
     if (d) closedir(d);
@@ -276,13 +320,16 @@ static enum MHD_Result answer_missing(struct MHD_Connection *c, const char *code
 
 static enum MHD_Result answer_blob(struct MHD_Connection *c, const place_t *place,
                                    const char *digest, const char *type) {
-    int fd = open(place->path, O_RDONLY | O_CLOEXEC);
-    if (fd < 0) return answer_missing(c, "BLOB_UNKNOWN");
+    int fd = place->is_text ? -1 : open(place->path, O_RDONLY | O_CLOEXEC);
+    if (fd < 0 && !place->is_text) return answer_missing(c, "BLOB_UNKNOWN");
     // The response owns the descriptor from here.
     struct MHD_Response *response =
-        MHD_create_response_from_fd_at_offset64((uint64_t)place->size, fd, (uint64_t)place->offset);
+        place->is_text ? MHD_create_response_from_buffer((size_t)place->size, place->path,
+                                                         MHD_RESPMEM_MUST_COPY)
+                       : MHD_create_response_from_fd_at_offset64((uint64_t)place->size, fd,
+                                                                 (uint64_t)place->offset);
     if (!response) {
-        close(fd);
+        close_fdp(&fd);
         return MHD_NO;
     }
     MHD_add_response_header(response, MHD_HTTP_HEADER_CONTENT_TYPE, type);
@@ -294,6 +341,7 @@ static enum MHD_Result answer_blob(struct MHD_Connection *c, const place_t *plac
 
 // A manifest that is asked for by digest does not say what it is, except inside.
 static char *media_type_of(const place_t *place) {
+    if (place->is_text) return str_dup(DOCKER_MANIFEST_TYPE);
     int fd CLEANUP(close_fdp) = open(place->path, O_RDONLY | O_CLOEXEC);
     char *json = fd < 0 ? NULL : read_part(fd, place->offset, place->size);
     CLEANUP(arena_done) arena_t arena = {0};
@@ -366,7 +414,7 @@ err_t registry_new(const char *images_dir, const char *installed_dir, uint16_t p
                    registry_t **ret_registry, why_t *why) {
     registry_t *r = NEW(registry_t);
     r->dirs[0] = str_dup(images_dir);
-    r->dirs[1] = installed_dir ? str_dup(installed_dir) : NULL;
+    r->dirs[2] = installed_dir ? str_dup(installed_dir) : NULL;
     struct sockaddr_in at = {.sin_family = AF_INET,
                              .sin_port = htons(port),
                              .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
@@ -394,6 +442,8 @@ void registry_destroy(registry_t **registry) {
     free(r);
     *registry = NULL;
 }
+
+void registry_set_unpacked_dir(registry_t *r, const char *dir) { r->dirs[1] = str_dup(dir); }
 
 uint16_t registry_port(const registry_t *r) { return r->port; }
 int registry_fd(const registry_t *r) { return r->fd; }

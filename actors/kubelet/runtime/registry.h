@@ -2,7 +2,8 @@
 //
 // containerd asks it first for every image (hosts.toml under `_default`), so every pull policy
 // works on a machine without a network. The folder holds OCI image layouts, as directories or as
-// tar files; an image's name is its annotation io.containerd.image.name
+// tar files, and files of `docker save` (docker_archive.h). In a layout, an
+// image's name is its annotation io.containerd.image.name
 // ("docker.io/library/nginx:latest"), else org.opencontainers.image.ref.name: a whole name, or a
 // tag of the name that the file bears. The folder is read again when one of its files changed. What
 // is asked and not there is 404: containerd then goes on to the real registry. A second folder can
@@ -27,6 +28,8 @@ err_t registry_new(const char *images_dir, const char *installed_dir, uint16_t p
 // PREFIX/share/troupe/images of the running program, PREFIX/bin/troupe. *returned*; NULL: not
 // known.
 char *registry_installed_dir(void) MUST_USE;
+// Names the folder that has plain copies of the compressed archives (unpacker.h).
+void registry_set_unpacked_dir(registry_t *registry, const char *dir);
 void registry_destroy(registry_t **registry);
 uint16_t registry_port(const registry_t *registry);
 int registry_fd(const registry_t *registry); // an epoll descriptor

@@ -8,6 +8,7 @@
 #include "actors/kubelet/runtime/outputs.h"
 #include "actors/kubelet/runtime/probe.h"
 #include "actors/kubelet/runtime/registry.h"
+#include "actors/kubelet/runtime/unpacker.h"
 #include "cri/containerd_containers.pb-c.h"
 #include "cri/containerd_events.pb-c.h"
 #include "cri/containerd_subscribe.pb-c.h"
@@ -55,6 +56,7 @@ enum {
     TAG_STATUS,
     TAG_EVENTS,
     TAG_TELL,
+    TAG_UNPACK,
     TAG_PROBE = 1 << 16,
     TAG_STOP = 1ll << 40 // + the call's number
 };
@@ -155,9 +157,11 @@ typedef struct {
     pid_t pid; // containerd's; 0: none, or not ours to look after
     int pidfd; // -1: none
     int64_t start_delay_ms, status_delay_ms;
+    bool is_restarting; // it has got SIGTERM, for new settings
     int timeouts; // calls for its state, in a row
     grpc_t *grpc;
     registry_t *registry;
+    unpacker_t unpacker;
     size_t running[CALL_CLASSES];
     VEC(call_t *) queue[CALL_CLASSES];
     imap_t calls; // call_t by number: under way
@@ -457,6 +461,17 @@ static void call_done(call_t **call_p) {
     *call_p = NULL;
 }
 
+// Pulls wait while an archive is being unpacked, since it may have their image.
+static void begin_next(actor_t *me, call_class_t class) {
+    runtime_t *self = actor_state(me);
+    if (class == CALL_PULL && child_is_running(&self->unpacker.child)) return;
+    while (self->queue[class].len && self->running[class] < class_max[class]) {
+        call_t *next = self->queue[class].at[0];
+        vec_remove(&self->queue[class], 0);
+        begin(me, next);
+    }
+}
+
 // The call no longer counts: the next one of its class may begin.
 static void make_room(actor_t *me, call_t *call) {
     runtime_t *self = actor_state(me);
@@ -465,10 +480,7 @@ static void make_room(actor_t *me, call_t *call) {
     call->counts = false;
     assert(self->running[class] > 0);
     self->running[class]--;
-    if (!self->queue[class].len) return;
-    call_t *next = self->queue[class].at[0];
-    vec_remove(&self->queue[class], 0);
-    begin(me, next);
+    begin_next(me, class);
 }
 
 // A start that is cancelled halfway can leave a task that CRI has no record of. containerd then
@@ -563,10 +575,34 @@ static void begin(actor_t *me, call_t *call) {
     blob_unref(&request);
 }
 
+// Applies registries.yaml. ERR_UNAVAILABLE: containerd must be restarted for it, which has begun.
+static err_t update_pull_settings(actor_t *me, why_t *why) {
+    runtime_t *self = actor_state(me);
+    pull_settings_t pulls;
+    if (!self->registry) return ERR_OK; // containerd is not ours
+    if (pull_settings_apply(actor_arena(me), self->args, registry_port(self->registry), &pulls,
+                            why))
+        return ERR_INVALID;
+    if (self->pidfd < 0 || !containerd_is_outdated(self->args, &self->machine, &pulls))
+        return ERR_OK;
+    if (!self->is_restarting) {
+        log_info(actor_address(me), "the settings of containerd have changed: it is restarted");
+        (void)pidfd_send_signal(self->pidfd, SIGTERM, NULL, 0);
+    }
+    self->is_restarting = true;
+    return why_set(why, ERR_UNAVAILABLE, "containerd is being restarted");
+}
+
 static void on_cri(actor_t *me, const message_t *msg, const void *body) {
     runtime_t *self = actor_state(me);
     const route_t *route = route_of(msg->type);
     assert(route);
+    why_t why;
+    err_t err = route->class == CALL_PULL ? update_pull_settings(me, &why) : ERR_OK;
+    if (err) {
+        actor_fail(me, msg, err, why.text);
+        return;
+    }
     if (self->queue[route->class].len >= QUEUE_MAX) {
         actor_fail(me, msg, ERR_OVERLOADED, "too many calls of the container runtime are waiting");
         return;
@@ -576,10 +612,31 @@ static void on_cri(actor_t *me, const message_t *msg, const void *body) {
                      .route = route,
                      .caller = actor_keep_caller(me, msg),
                      .request = blob_ref(msg->body)};
-    if (self->running[route->class] < class_max[route->class])
-        begin(me, call);
+    if (route->class == CALL_PULL && self->registry) (void)unpacker_run(&self->unpacker, me);
+    vec_push(&self->queue[route->class], call);
+    begin_next(me, route->class);
+}
+
+// ---- the images folder --------------------------------------------------------------------------
+static void on_find_in_folder(actor_t *me, const message_t *msg, const void *body) {
+    runtime_t *self = actor_state(me);
+    if (self->registry && unpacker_run(&self->unpacker, me))
+        actor_fail(me, msg, ERR_UNAVAILABLE, "an archive is being unpacked");
+    else if (self->registry &&
+             registry_has(self->registry, ((const Node__FindInFolder *)body)->image))
+        actor_reply(me, msg, msg_new(actor_arena(me), &node__heard__descriptor));
     else
-        vec_push(&self->queue[route->class], call);
+        actor_fail(me, msg, ERR_NOT_FOUND, "not in the images folder");
+}
+
+// Returns whether the event was the unpacker's.
+static bool unpack_on(actor_t *me, child_state_t state) {
+    runtime_t *self = actor_state(me);
+    if (state == CHILD_DONE) {
+        unpacker_on_child_done(&self->unpacker, me);
+        if (!unpacker_run(&self->unpacker, me)) begin_next(me, CALL_PULL);
+    }
+    return state != CHILD_NOT_MINE;
 }
 
 // ---- the pods' network ------------------------------------------------------------------------
@@ -680,16 +737,21 @@ static void adopt(actor_t *me, pid_t pid) {
 static void start_containerd(actor_t *me) {
     runtime_t *self = actor_state(me);
     why_t why;
+    pull_settings_t pulls;
+    if (pull_settings_apply(actor_arena(me), self->args, registry_port(self->registry), &pulls,
+                            &why))
+        log_error(actor_address(me), "%s; no image is pulled until this is corrected", why.text);
     pid_t pid = containerd_find(self->args);
     if (pid) {
         log_info(actor_address(me), "containerd (pid %d) is running: adopted", (int)pid);
         adopt(me, pid);
+        (void)update_pull_settings(me, &why);
         return;
     }
     size_t damaged = cni_cache_repair(CNI_CACHE_DIR);
     if (damaged)
         log_warn(actor_address(me), "deleted %zu damaged files in " CNI_CACHE_DIR, damaged);
-    if (containerd_start(self->args, &self->machine, &pid, &why)) {
+    if (containerd_start(self->args, &self->machine, &pulls, &pid, &why)) {
         log_error(actor_address(me), "%s", why.text);
         self->start_delay_ms = self->start_delay_ms * 2 < START_DELAY_MAX_MS
                                    ? self->start_delay_ms * 2
@@ -711,8 +773,10 @@ static void containerd_died(actor_t *me) {
     close(self->pidfd);
     self->pidfd = -1;
     self->pid = 0;
-    log_warn(actor_address(me), "containerd exited; containers continue; restart in %lld ms",
-             (long long)self->start_delay_ms);
+    if (!self->is_restarting)
+        log_warn(actor_address(me), "containerd exited; containers continue; restart in %lld ms",
+                 (long long)self->start_delay_ms);
+    self->is_restarting = false;
     actor_timer(me, TAG_START, self->start_delay_ms);
     self->start_delay_ms = self->start_delay_ms * 2 < START_DELAY_MAX_MS ? self->start_delay_ms * 2
                                                                          : START_DELAY_MAX_MS;
@@ -734,6 +798,8 @@ static void on_timer(actor_t *me, uint64_t tag) {
         grpc_on_timer(self->grpc);
     else if (tag == TAG_REGISTRY)
         serve_registry(me);
+    else if (tag == TAG_UNPACK)
+        (void)unpack_on(me, child_timer(&self->unpacker.child, me, tag));
     else if (tag == TAG_START)
         start_containerd(me);
     else if (tag == TAG_EVENTS)
@@ -759,7 +825,7 @@ static void on_fd(actor_t *me, int fd, uint32_t events) {
         serve_registry(me);
     else if (imap_get(&self->probes, (uint64_t)fd))
         probe_ready(me, imap_get(&self->probes, (uint64_t)fd), fd, events);
-    else
+    else if (!self->registry || !unpack_on(me, child_ready(&self->unpacker.child, me, fd)))
         grpc_on_fd(self->grpc, fd, events);
 }
 
@@ -771,13 +837,16 @@ static err_t start_own(actor_t *me, why_t *why) {
     log_info(actor_address(me), "container runtime: %s, with cgroup %s%s",
              containerd_oci_runtime(a, m), m->cgroup_v2 ? "v2" : "v1",
              m->cgroup_hybrid ? " (hybrid)" : "");
-    err_t err = containerd_prepare(a, m, why);
+    err_t err = containerd_prepare(a, why);
     if (err) return err;
     char *installed CLEANUP(free_charp) = registry_installed_dir();
     err = registry_new(a->images_dir, installed, 0, &self->registry, why);
-    if (!err) err = containerd_write_hosts(a, registry_port(self->registry), why);
     if (err) return err;
     actor_watch_fd(me, registry_fd(self->registry), EPOLLIN);
+    const char *copies = arena_printf(actor_arena(me), "%s/images-unpacked", a->data_dir);
+    registry_set_unpacked_dir(self->registry, copies);
+    unpacker_init(&self->unpacker, a->images_dir, copies, TAG_UNPACK);
+    (void)unpacker_run(&self->unpacker, me);
     start_containerd(me);
     return ERR_OK;
 }
@@ -834,6 +903,7 @@ static void stop(actor_t *me) {
     imap_done(&self->probes);
     if (self->registry) actor_unwatch_fd(me, registry_fd(self->registry));
     registry_destroy(&self->registry);
+    unpacker_done(&self->unpacker, me);
     if (self->pidfd >= 0) {
         actor_unwatch_fd(me, self->pidfd);
         close(self->pidfd);
@@ -884,6 +954,7 @@ static const handler_t handlers[] = {
     {&containerd__close_iorequest__descriptor, on_cri, FROM, false},
     TASK(delete_process),
     {&node__set_pod_range__descriptor, on_set_pod_range, FROM, false},
+    {&node__find_in_folder__descriptor, on_find_in_folder, FROM, false},
     {&node__probe__descriptor, on_probe, FROM, false},
     {&node__heard__descriptor, on_heard, NULL, false},
     {&actor__failure__descriptor, on_unheard, NULL, false},

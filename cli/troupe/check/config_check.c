@@ -6,6 +6,7 @@
 #include "actors/gateway/auth/oidc_config.h"
 #include "actors/gateway/auth/token_file.h"
 #include "actors/kubelet/kubelet.h"
+#include "actors/kubelet/runtime/pull_settings.h"
 #include "actors/proxy/proxy_actor.h"
 #include "actors/store/store_actor.h"
 #include "cli/troupe/check/check_host.h"
@@ -164,8 +165,27 @@ static void check_gateway(config_checker_t *c, const checked_actor_t *a) {
     check_named_file(c, place_of(c, a, "auditPolicy"), check_audit_policy);
 }
 
+// A mistake stops only the pulls of images, so it does not keep a machine from starting.
+static void check_registries(config_checker_t *c, const checked_actor_t *a) {
+    const kubelet_args_t *args = a->args;
+    registries_t r;
+    why_t why;
+    check_readable(c, place_of(c, a, "registriesFile"));
+    if (pull_settings_read(c->arena, args->registries_file, &r, &why))
+        add_once(&c->found.warnings, arena_printf(c->arena, "%s\n", why.text));
+    else if (!is_empty(args->socket) && (r.mirrors || r.configs || r.proxy))
+        add_once(&c->found.warnings,
+                 arena_printf(c->arena, "%s:1: this file has no effect with containerdSocket\n",
+                              args->registries_file));
+}
+
 static void check_kubelet(config_checker_t *c, const checked_actor_t *a) {
     const kubelet_args_t *args = a->args;
+    check_registries(c, a);
+    if (args->image_gc_low_percent >=
+        (args->image_gc_high_percent ? args->image_gc_high_percent : 85))
+        report(&c->found.warnings, place_of(c, a, "imageGCLowThresholdPercent"),
+               "must be less than imageGCHighThresholdPercent");
     check_readable(c, place_of(c, a, "resolvConf"));
     check_readable(c, place_of(c, a, "cniBinDir"));
     if (args->cpu_milli < 0)

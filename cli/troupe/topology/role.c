@@ -76,6 +76,9 @@ err_t role_args(const role_t *role, const topology_t *t, const topology_actor_t 
     if (role->defaults) memcpy(args, role->defaults, role->args_size);
     if (role->beside)
         *(bool *)((char *)args + role->beside_at) = find_actor(t, role->beside, actor->name);
+    if (role->file_option)
+        *(const char **)((char *)args + offset_of(role, role->file_option)) =
+            arena_printf(arena, "%s/%s", t->vars.config, role->file_name);
     *ret_args = args;
     if (!role->config) {
         if (!actor->config && !actor->set) return ERR_OK;

@@ -23,6 +23,8 @@ typedef struct {
     // A bool of its args that says whether the topology has another role with the same name.
     const char *beside;
     size_t beside_at;
+    // An option whose default is a file in the configuration folder. NULL: none.
+    const char *file_option, *file_name;
 } role_t;
 
 extern const role_t roles[]; // roles.c

@@ -1,0 +1,88 @@
+#include "actors/kubelet/runtime/pull_settings.h"
+#include "runtime/base/fs.h"
+#include "runtime/base/hash.h"
+#include "runtime/io/config_tree.h"
+#include "runtime/io/typed_file.h"
+#include <dirent.h>
+#include <errno.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define FIRST_LINE "# Made by Troupe from registries.yaml; changes are lost.\n"
+#define SYSTEM_CAS "/etc/ssl/certs/ca-certificates.crt"
+
+err_t pull_settings_read(arena_t *arena, const char *path, registries_t *ret, why_t *why) {
+    text_t text;
+    *ret = (registries_t){0};
+    if (is_empty(path) || (access(path, F_OK) && errno == ENOENT)) return ERR_OK;
+    err_t err = typed_file_read(arena, path, &text, why);
+    if (!err) err = registries_parse(arena, path, text_str(&text), ret, why);
+    for (const node_t *c = ret->configs ? ret->configs->first : NULL; c && !err; c = c->next) {
+        const node_t *tls = node_get(c, "tls");
+        for (const node_t *n = tls && tls->type == NODE_MAP ? tls->first : NULL; n; n = n->next)
+            if (!err && n->type == NODE_STRING && *n->text == '/' && access(n->text, R_OK))
+                err = config_error(why, ERR_NOT_FOUND, path, n->line, "%s: %s: %s", n->key, n->text,
+                                   strerror(errno));
+    }
+    if (err) *ret = (registries_t){0};
+    return err;
+}
+
+static err_t write_hosts(arena_t *arena, const char *folder, const text_t *hosts, why_t *why) {
+    const char *path = arena_printf(arena, "%s/hosts.toml", folder);
+    text_t old = {.arena = arena};
+    if (!fs_read(path, hosts->len, &old, NULL) && streq(text_str(&old), hosts->at)) return ERR_OK;
+    err_t err = fs_make_dirs(folder, 0755, why);
+    return err ? err : fs_replace_unsynced(path, hosts->at, hosts->len, 0644, why);
+}
+
+// Files that an administrator has written there stay.
+static void remove_other_hosts(arena_t *arena, const char *top, const char *const *names) {
+    DIR *dir = opendir(top);
+    for (const struct dirent *e; dir && (e = readdir(dir));) {
+        const char *const *name = names;
+        while (*name && !streq(*name, e->d_name)) name++;
+        const char *folder = arena_printf(arena, "%s/%s", top, e->d_name);
+        const char *path = arena_printf(arena, "%s/hosts.toml", folder);
+        char start[sizeof FIRST_LINE];
+        if (*name || !fs_read_start(path, start, sizeof start) || !streq(start, FIRST_LINE))
+            continue;
+        (void)unlink(path);
+        (void)rmdir(folder);
+    }
+    if (dir) closedir(dir);
+}
+
+static pull_settings_t settings_of(arena_t *arena, const registries_t *r) {
+    text_t logins = {.arena = arena}, all = {.arena = arena};
+    const char **environment = registries_environment(arena, r, (const char *const *)environ);
+    struct stat cas = {0};
+    registries_logins(r, &logins);
+    text_add(&all, text_str(&logins));
+    for (const char **entry = environment; *entry; entry++)
+        if (registries_is_proxy_variable(*entry)) text_addf(&all, "%s\n", *entry);
+    bool is_default = !all.len;
+    (void)stat(SYSTEM_CAS, &cas);
+    text_addf(&all, "%lld %lld", (long long)cas.st_size, (long long)cas.st_mtime);
+    return (pull_settings_t){text_str(&logins), environment, hash_fnv64a(all.at, all.len),
+                             is_default};
+}
+
+err_t pull_settings_apply(arena_t *arena, const kubelet_args_t *args, uint16_t local_port,
+                          pull_settings_t *ret, why_t *why) {
+    registries_t r;
+    err_t err = pull_settings_read(arena, args->registries_file, &r, why);
+    const char *top = arena_printf(arena, "%s/registry", args->data_dir);
+    const char **names = registries_names(arena, &r);
+    for (const char **name = names; *name; name++) {
+        text_t hosts = {.arena = arena};
+        text_add(&hosts, FIRST_LINE);
+        registries_hosts(&r, *name, local_port, &hosts);
+        err_t failed =
+            write_hosts(arena, arena_printf(arena, "%s/%s", top, *name), &hosts, err ? NULL : why);
+        if (!err) err = failed;
+    }
+    remove_other_hosts(arena, top, names);
+    *ret = settings_of(arena, &r);
+    return err;
+}

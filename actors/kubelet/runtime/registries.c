@@ -1,0 +1,234 @@
+#include "actors/kubelet/runtime/registries.h"
+#include "runtime/api/kinds.h"
+#include "runtime/io/config_tree.h"
+#include <strings.h>
+
+#define HOST_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-_:[]"
+#define DOCKER_HUB      "registry-1.docker.io"
+
+// Returns "" if the key is not set.
+static const char *text_at(const node_t *map, const char *key) {
+    const node_t *n = node_get(map, key);
+    return n && n->type != NODE_NULL && config_is_scalar(n) ? n->text : "";
+}
+
+static const node_t *first_in(const node_t *n) {
+    return n && !config_is_scalar(n) ? n->first : NULL;
+}
+
+// ---- endpoints ----------------------------------------------------------------------------------
+typedef struct {
+    const char *scheme, *host, *path; // the path has no "/" at its end
+} endpoint_t;
+
+static endpoint_t endpoint_of(arena_t *arena, const char *url) {
+    const char *mark = strstr(url, "://"), *host = mark ? mark + strlen("://") : url;
+    size_t host_len = strcspn(host, "/"), path_len = strlen(host + host_len);
+    while (path_len && host[host_len + path_len - 1] == '/') path_len--;
+    return (endpoint_t){mark ? arena_strndup(arena, url, (size_t)(mark - url)) : "https",
+                        arena_strndup(arena, host, host_len),
+                        arena_strndup(arena, host + host_len, path_len)};
+}
+
+static bool is_host(const char *text) {
+    return *text && *text != '.' && !text[strspn(text, HOST_CHARACTERS)];
+}
+
+// Returns what a rule of `rewrite` puts before all names, without its "/". NULL: it does more.
+static const char *prefix_of(arena_t *arena, const node_t *rule) {
+    const char *to = config_is_scalar(rule) ? rule->text : "";
+    bool takes_all = kind_has_word("(.*) ^(.*) (.*)$ ^(.*)$ (.+) ^(.+) ^(.+)$", rule->key);
+    if (!takes_all || rule->next || !has_suffix(to, "/$1")) return NULL;
+    const char *prefix = arena_strndup(arena, to, strlen(to) - strlen("/$1"));
+    return strchr(prefix, '$') ? NULL : prefix;
+}
+
+// ---- checking -----------------------------------------------------------------------------------
+// Goes on after an error, and reports the first one.
+typedef struct {
+    arena_t *arena;
+    const char *file;
+    why_t *why;
+    err_t err;
+} registries_checker_t;
+
+static void fail(registries_checker_t *c, const node_t *at, const char *text) {
+    if (!c->err)
+        c->err = config_error(c->why, ERR_INVALID, c->file, at->key ? at->key_line : at->line,
+                              "%s%s%s", or_empty(at->key), at->key ? ": " : "", text);
+}
+
+// `keys` are separated by spaces; NULL: the keys are hosts. Returns NULL for an empty value.
+static const node_t *check_map(registries_checker_t *c, const node_t *map, const char *keys) {
+    if (!map || map->type == NODE_NULL) return NULL;
+    if (map->type != NODE_MAP) {
+        fail(c, map, "must be a map");
+        return NULL;
+    }
+    for (const node_t *n = map->first; n; n = n->next) {
+        bool is_lower = !strpbrk(n->key, "ABCDEFGHIJKLMNOPQRSTUVWXYZ");
+        if (keys && (!is_lower || !kind_has_word(keys, n->key)))
+            fail(c, n, arena_printf(c->arena, "unknown key; allowed are %s", keys));
+        if (!keys && !streq(n->key, "*") && !is_host(n->key))
+            fail(c, n, "must be a host such as registry.example.com:5000, or \"*\"");
+    }
+    return map;
+}
+
+static void check_texts(registries_checker_t *c, const node_t *map, const char *keys) {
+    for (const node_t *n = first_in(check_map(c, map, keys)); n; n = n->next)
+        if (!config_is_scalar(n)) fail(c, n, "must be one value");
+}
+
+static void check_mirror(registries_checker_t *c, const node_t *mirror) {
+    check_map(c, mirror, "endpoint rewrite");
+    const node_t *list = node_get(mirror, "endpoint"), *rules = node_get(mirror, "rewrite");
+    if (list && list->type != NODE_LIST && list->type != NODE_NULL)
+        fail(c, list, "must be a list of URLs");
+    for (const node_t *n = first_in(list); n; n = n->next) {
+        endpoint_t e = endpoint_of(c->arena, config_is_scalar(n) ? n->text : "");
+        if (!is_host(e.host) || !(streq(e.scheme, "http") || streq(e.scheme, "https")))
+            fail(c, n, "an endpoint must be a URL such as https://mirror.example.com:5000");
+    }
+    if (!rules || rules->type == NODE_NULL) return;
+    if (rules->type != NODE_MAP || (rules->first && !prefix_of(c->arena, rules->first)))
+        fail(c, rules, "only a prefix can be added, by the one rule \"(.*)\": \"PREFIX/$1\"");
+}
+
+static void check_config(registries_checker_t *c, const node_t *config) {
+    const node_t *auth = node_get(config, "auth"), *tls = node_get(config, "tls");
+    const node_t *skip = node_get(tls, "insecure_skip_verify");
+    check_map(c, config, "auth tls");
+    check_texts(c, auth, "username password auth identity_token");
+    check_texts(c, tls, "ca_file cert_file key_file insecure_skip_verify");
+    if (first_in(auth) && streq(config->key, "*"))
+        fail(c, auth, "credentials need a host; \"*\" would send them to every registry");
+    if (skip && !c->err) c->err = config_as_bool(skip, c->file, &(bool){false}, c->why);
+    if (tls && !*text_at(tls, "cert_file") != !*text_at(tls, "key_file"))
+        fail(c, tls, "cert_file and key_file are needed together");
+    for (const node_t *n = first_in(tls); n && !c->err; n = n->next)
+        if (n != skip && *text_at(tls, n->key) && *n->text != '/')
+            fail(c, n, "must be an absolute path");
+}
+
+err_t registries_parse(arena_t *arena, const char *file, const char *text, registries_t *ret,
+                       why_t *why) {
+    registries_checker_t c = {arena, file, why, ERR_OK};
+    node_t *root;
+    *ret = (registries_t){0};
+    err_t err = config_tree_parse(arena, file, text, strlen(text), &root, why);
+    if (err) return err;
+    check_map(&c, root, "mirrors configs proxy");
+    const registries_t r = {check_map(&c, node_get(root, "mirrors"), NULL),
+                            check_map(&c, node_get(root, "configs"), NULL),
+                            check_map(&c, node_get(root, "proxy"), "http https no_proxy")};
+    for (const node_t *n = first_in(r.mirrors); n; n = n->next) check_mirror(&c, n);
+    for (const node_t *n = first_in(r.configs); n; n = n->next) check_config(&c, n);
+    check_texts(&c, r.proxy, "http https no_proxy");
+    if (!c.err) *ret = r;
+    return c.err;
+}
+
+// ---- containerd's files -------------------------------------------------------------------------
+// Strings of JSON are strings of TOML, too.
+static void add_value(text_t *out, const char *key, const char *value) {
+    if (!*value) return;
+    text_addf(out, "%s = ", key);
+    json_addf(out, "'%s'", value);
+    text_addc(out, '\n');
+}
+
+static void add_tls(const registries_t *r, const char *host, text_t *out) {
+    const node_t *config = node_get(r->configs, host);
+    if (!config && streq(host, DOCKER_HUB)) config = node_get(r->configs, "docker.io");
+    if (!node_get(config, "tls")) config = node_get(r->configs, "*");
+    const node_t *tls = node_get(config, "tls"), *skip = node_get(tls, "insecure_skip_verify");
+    bool is_skipped = false;
+    add_value(out, "ca", text_at(tls, "ca_file"));
+    if (*text_at(tls, "cert_file")) {
+        text_add(out, "client = ");
+        json_addf(out, "[['%s','%s']]", text_at(tls, "cert_file"), text_at(tls, "key_file"));
+        text_addc(out, '\n');
+    }
+    if (skip && !config_as_bool(skip, "", &is_skipped, NULL) && is_skipped)
+        text_add(out, "skip_verify = true\n");
+}
+
+static void add_endpoint(arena_t *arena, const registries_t *r, const node_t *mirror,
+                         const char *url, text_t *out) {
+    const node_t *rule = first_in(node_get(mirror, "rewrite"));
+    endpoint_t e = endpoint_of(arena, url);
+    text_t table = {.arena = arena};
+    text_add(&table, "[host.");
+    json_addf(&table, "'%s'",
+              arena_printf(arena, "%s://%s%s%s%s", e.scheme, e.host, *e.path ? e.path : "/v2",
+                           rule ? "/" : "", rule ? prefix_of(arena, rule) : ""));
+    text_add(&table, "]\n");
+    if (strstr(text_str(out), text_str(&table))) return; // TOML refuses a table twice
+    text_addf(out, "%scapabilities = [\"pull\", \"resolve\"]\noverride_path = true\n", table.at);
+    if (streq(e.scheme, "https")) add_tls(r, e.host, out);
+}
+
+const char **registries_names(arena_t *arena, const registries_t *r) {
+    size_t most = (r->mirrors ? node_len(r->mirrors) : 0) + (r->configs ? node_len(r->configs) : 0);
+    const char **names = ARENA_ARRAY(arena, const char *, most + 2), **end = names;
+    *end++ = REGISTRIES_OTHERS;
+    for (const node_t *n = first_in(r->mirrors); n; n = n->next)
+        if (!streq(n->key, "*")) *end++ = n->key;
+    for (const node_t *n = first_in(r->configs); n; n = n->next)
+        if (!streq(n->key, "*") && !node_get(r->mirrors, n->key)) *end++ = n->key;
+    return names;
+}
+
+// There is no `server` line: containerd asks the registry itself last.
+void registries_hosts(const registries_t *r, const char *name, uint16_t local_port, text_t *out) {
+    arena_t arena CLEANUP(arena_done) = {0};
+    const node_t *mirror = node_get(r->mirrors, name);
+    if (!mirror) mirror = node_get(r->mirrors, "*");
+    add_tls(r, streq(name, "docker.io") ? DOCKER_HUB : name, out);
+    text_addf(out, "[host.\"http://127.0.0.1:%u\"]\ncapabilities = [\"pull\", \"resolve\"]\n",
+              local_port);
+    for (const node_t *n = first_in(node_get(mirror, "endpoint")); n; n = n->next)
+        add_endpoint(&arena, r, mirror, n->text, out);
+}
+
+void registries_logins(const registries_t *r, text_t *out) {
+    for (const node_t *n = first_in(r->configs); n; n = n->next) {
+        const node_t *auth = node_get(n, "auth");
+        bool is_hub = streq(n->key, "docker.io");
+        if (!first_in(auth) || (is_hub && node_get(node_get(r->configs, DOCKER_HUB), "auth")))
+            continue;
+        text_addf(out, "[plugins.\"io.containerd.grpc.v1.cri\".registry.configs.\"%s\".auth]\n",
+                  is_hub ? DOCKER_HUB : n->key);
+        add_value(out, "username", text_at(auth, "username"));
+        add_value(out, "password", text_at(auth, "password"));
+        add_value(out, "auth", text_at(auth, "auth"));
+        add_value(out, "identitytoken", text_at(auth, "identity_token"));
+    }
+}
+
+// ---- the proxy ----------------------------------------------------------------------------------
+static const char *const proxy_variables[][2] = {{"http", "HTTP_PROXY="},
+                                                 {"https", "HTTPS_PROXY="},
+                                                 {"no_proxy", "NO_PROXY="}};
+
+bool registries_is_proxy_variable(const char *entry) {
+    for (size_t i = 0; i < LENGTH_OF(proxy_variables); i++)
+        if (!strncasecmp(entry, proxy_variables[i][1], strlen(proxy_variables[i][1]))) return true;
+    return false;
+}
+
+const char **registries_environment(arena_t *arena, const registries_t *r,
+                                    const char *const *ours) {
+    size_t len = 0;
+    while (ours[len]) len++;
+    const char **all = ARENA_ARRAY(arena, const char *, len + LENGTH_OF(proxy_variables) + 1);
+    const char **end = all;
+    for (size_t i = 0; i < len; i++)
+        if (!r->proxy || !registries_is_proxy_variable(ours[i])) *end++ = ours[i];
+    for (size_t i = 0; i < LENGTH_OF(proxy_variables); i++) {
+        const char *value = text_at(r->proxy, proxy_variables[i][0]);
+        if (*value) *end++ = arena_printf(arena, "%s%s", proxy_variables[i][1], value);
+    }
+    return all;
+}

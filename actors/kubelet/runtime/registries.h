@@ -1,0 +1,24 @@
+// registries - reads registries.yaml, and makes containerd's configuration from it. Pure.
+//
+// The format is that of k3s, and also has `proxy`. docs/images.md describes it.
+#pragma once
+#include "runtime/api/tree/node.h"
+
+typedef struct {
+    const node_t *mirrors, *configs, *proxy; // maps; NULL: the file has none
+} registries_t;
+
+// Checks everything but the files that it names. Errors name the file and the line.
+err_t registries_parse(arena_t *arena, const char *file, const char *text, registries_t *ret,
+                       why_t *why) MUST_USE;
+
+#define REGISTRIES_OTHERS "_default" // containerd's name for all registries that have no folder
+// Returns the registries that need a hosts.toml, REGISTRIES_OTHERS first. The list ends with NULL.
+const char **registries_names(arena_t *arena, const registries_t *r);
+// Writes the hosts.toml of one of them. The images folder on `local_port` is asked first.
+void registries_hosts(const registries_t *r, const char *name, uint16_t local_port, text_t *out);
+// Writes the credentials, as tables for containerd.toml.
+void registries_logins(const registries_t *r, text_t *out);
+// Returns containerd's environment. With `proxy` in the file, that replaces the proxy of `ours`.
+const char **registries_environment(arena_t *arena, const registries_t *r, const char *const *ours);
+bool registries_is_proxy_variable(const char *entry); // "NAME=value"

@@ -1,0 +1,111 @@
+#!/usr/bin/env bash
+# registries.yaml with Debian's docker-registry: a private CA, a password, mirrors, plain HTTP and a proxy. Each change
+# of the file acts at the next pull. Then archives in the images folder.
+# The registry is unpacked into build/docker-registry, once; nothing is installed.
+. "$(dirname "$0")/../lab.sh"
+program=$here/build/docker-registry/usr/bin/docker-registry
+if [ ! -x "$program" ]; then
+    mkdir -p "$here/build/docker-registry"
+    (cd "$here/build/docker-registry" && apt-get -qq -o APT::Sandbox::User=root download docker-registry && dpkg-deb -x ./*.deb .) ||
+        { echo "ok - docker-registry # SKIP its package cannot be downloaded"; exit 0; }
+fi
+lab_m1
+SAFE=$NET.1:5000 PLAIN=$NET.1:5001 FILE=$WORK/m1/config/registries.yaml
+
+# ---- two registries with the same images
+openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout "$WORK/tls.key" -out "$WORK/tls.crt" \
+    -subj /CN=registry -addext "subjectAltName=IP:$NET.1" 2> /dev/null
+echo 'team:$2b$04$PNIbntwVgeO1wC6Q2l3WiOcqhpaO3g0IE4vUcrCRLL4xieRBKrUpy' > "$WORK/passwords" # bcrypt of the password below
+serve() { # ADDRESS MORE-OF-HTTP MORE
+    echo "{version: 0.1, storage: {filesystem: {rootdirectory: $WORK/stored}}, http: {addr: '$1', ${2:-}}, ${3:-}}" > "$WORK/$1.yml"
+    ip netns exec "$LAB-lan" "$program" serve "$WORK/$1.yml" > "$WORK/$1.log" 2>&1 & JOBS+=($!)
+}
+serve "$SAFE" "tls: {certificate: $WORK/tls.crt, key: $WORK/tls.key}" "auth: {htpasswd: {realm: lab, path: $WORK/passwords}}"
+serve "$PLAIN"
+await 20 from_lan curl -fs "http://$PLAIN/v2/"
+mkdir "$WORK/image"; tar -C "$WORK/image" -xf "$WORK/m1/data/images/busybox.tar"
+push() { # NAME
+    local blob place manifest
+    for blob in "$WORK"/image/blobs/sha256/*; do
+        place=$(from_lan curl -fs -X POST -o /dev/null -w '%header{location}' "http://$PLAIN/v2/$1/blobs/uploads/")
+        from_lan curl -fsS -T "$blob" "$place&digest=sha256:${blob##*/}" || return
+    done
+    manifest=$(grep -oE 'sha256:[0-9a-f]+' "$WORK/image/index.json")
+    from_lan curl -fsS -T "$WORK/image/blobs/${manifest/://}" -H 'Content-Type: application/vnd.oci.image.manifest.v1+json' "http://$PLAIN/v2/$1/manifests/1"
+}
+check "the registry has an image" push team/app
+check "and one below a prefix" push cache/team/other
+
+check "troupe up starts a cluster" m1_up
+await 60 m1_ready || exit
+await 60 ctl get serviceaccount default
+pod() { # NAME IMAGE [SPEC]
+    ctl create -f - > /dev/null <<< "{apiVersion: v1, kind: Pod, metadata: {name: $1}, spec: {terminationGracePeriodSeconds: 0, ${3:-}
+        containers: [{name: c, image: '$2', imagePullPolicy: Always, command: [sleep, '3600']}]}}"
+}
+has_event() { ctl get events --field-selector "involvedObject.name=$1" | grep -E -- "$2"; } # POD REGEX
+is_pulled() { pod "$1" "$2" && until_true 60 has_event "$1" 'Successfully pulled' && ! has_event "$1" 'Failed to pull'; } # POD IMAGE
+is_refused() { pod "$1" "$2" "${4:-}" && until_true 60 has_event "$1" "$3" && ctl delete pod "$1"; } # POD IMAGE REGEX [SPEC]
+
+# ---- a CA and a password
+check "an unknown CA is refused" is_refused no-ca "$SAFE/team/app:1" 'certificate signed by unknown authority'
+echo "configs: {'$SAFE': {tls: {ca_file: $WORK/tls.crt}}}" > "$FILE"
+check "with the CA, the password is missing" is_refused no-password "$SAFE/team/app:1" 'authoriz'
+check "a missing pull secret is named" is_refused no-secret "$SAFE/team/app:1" 'pull secrets \(login\)' 'imagePullSecrets: [{name: login}],'
+login="configs: {'$SAFE': {tls: {ca_file: $WORK/tls.crt}, auth: {username: team, password: '12 \"3\\'}}}"
+echo "$login" > "$FILE"
+check "with both the image is pulled" is_pulled direct "$SAFE/team/app:1"
+await 60 ctl wait --for=condition=Ready pod/direct --timeout=60s
+check_text "only root reads the password" '^600$' "$(stat -c %a "$WORK/m1/data/containerd.toml")"
+
+# ---- mirrors
+cat > "$FILE" << Y
+$login
+mirrors:
+  docker.io: {endpoint: ["https://$NET.1:5999", "https://$SAFE"]}
+  prefixed.test:
+    endpoint: ["$SAFE"]
+    rewrite: {"(.*)": "cache/\$1"}
+  "*": {endpoint: ["http://$PLAIN"]}
+Y
+check "the second mirror serves when the first is down" is_pulled mirrored team/app:1
+check "a mirror with a prefix serves" is_pulled prefixed prefixed.test/team/other:1
+check "plain HTTP serves all other registries" is_pulled plain other.test/team/app:1
+check "the images folder still comes first" is_pulled local nginx
+
+# ---- a proxy: the registry also answers requests that are meant for one
+printf 'mirrors: {far.test: {endpoint: ["http://far.test"]}}\nproxy: {http: "http://%s"}\n' "$PLAIN" > "$FILE"
+check "an image comes through the proxy" is_pulled proxied far.test/team/app:1
+check_text "the files of removed mirrors are gone" '^_default far.test$' "$(cd "$WORK/m1/data/registry" && echo *)"
+check_text "no container was restarted for all that" '^0 true$' "$(ctl get pod direct -o 'jsonpath={.status.containerStatuses[0].restartCount} {.status.containerStatuses[0].ready}')"
+
+# ---- archives in the images folder
+folder=$WORK/m1/data/images
+archive() { # NAME TAR-OPTION…
+    sed -i -E "s|[a-z./]*/(busybox\|[a-z]*):(latest\|1)|lab.test/$1:1|" "$WORK/image/index.json"
+    tar -C "$WORK/image" "${@:2}" -c .
+}
+archive gzip -z > "$folder/gzip.tar.gz"; archive never --zstd > "$folder/never.tar.zst"
+echo broken > "$folder/broken.tgz"; echo words > "$folder/words.tar"
+mkdir -p "$WORK"/saved/{a,b}
+{ read -r config; read -r layer; } < <(grep -oE 'sha256:[0-9a-f]+' "$WORK/image/blobs/$(grep -oE 'sha256:[0-9a-f]+' "$WORK/image/index.json" | tr : /)" | tr : /)
+cp "$WORK/image/blobs/$config" "$WORK/saved/config.json"; cp "$WORK/image/blobs/$layer" "$WORK/saved/a/layer.tar"; ln -s ../a/layer.tar "$WORK/saved/b/layer.tar"
+sed 's/"os"/"author":"second","os"/' "$WORK/saved/config.json" > "$WORK/saved/second.json"
+echo '[{"Config": "config.json", "RepoTags": ["lab.test/saved:1"], "Layers": ["a/layer.tar"]},
+       {"Config": "second.json", "RepoTags": ["lab.test/second:1"], "Layers": ["b/layer.tar"]}]' > "$WORK/saved/manifest.json"
+tar -C "$WORK/saved" -czf "$folder/saved.tgz" .
+for name in gzip saved second; do check "the image $name comes from an archive" is_pulled $name lab.test/$name:1; done
+check "and runs" ctl wait --for=condition=Ready pod/second --timeout=60s
+ctl run never --image=lab.test/never:1 --image-pull-policy=Never -- sleep 3600 > /dev/null
+check "the policy Never finds an image in the folder" ctl wait --for=condition=Ready pod/never --timeout=60s
+ctl run nowhere --image=far.test/team/app:2 --image-pull-policy=Never > /dev/null
+check "and asks no registry" until_true 60 has_event nowhere ErrImageNeverPull
+check_text "the log names the files that are not used" 'broken.tgz is not used: .*gzip.* .*words.tar is not used' "$(grep 'is not used' "$WORK/m1/data/troupe.log" | tr '\n' ' ')"
+rm "$folder"/{gzip.tar.gz,saved.tgz}
+check "an image is pulled after two archives are deleted" is_pulled later lab.test/never:1
+check_text "and their copies are gone" '^never.tar.zst$' "$(ls -A "$WORK/m1/data/images-unpacked")"
+
+# ---- a mistake
+printf 'mirrors:\n  far.test:\n    endpoints: ["http://far.test"]\n' > "$FILE"
+check "a mistake stops pulls, and the event has its line" is_refused wrong far.test/team/app:1 'registries.yaml:3: endpoints: unknown key'
+check_text "troupe check shows it" 'registries.yaml:3: endpoints: unknown key' "$(cluster m1 check 2>&1)"

@@ -1,0 +1,68 @@
+// The mistakes in registries.yaml that are reported, and what containerd gets from a valid file.
+#include "actors/kubelet/runtime/registries.h"
+#include "support/leaks.h"
+
+Test(registries, a_mistake_is_reported_with_its_line)
+{
+    static const char *const rows[][2] = {
+        {"mirror: {}", "r.yaml:1: mirror: unknown key; allowed are mirrors configs proxy"},
+        {"mirrors: [a]", "r.yaml:1: mirrors: must be a map"},
+        {"mirrors:\n  https://a.test: {}", "r.yaml:2: https://a.test: must be a host"},
+        {"mirrors: {..: {}}", "r.yaml:1: ..: must be a host"},
+        {"mirrors: {a: {endpoint: b}}", "r.yaml:1: endpoint: must be a list"},
+        {"mirrors:\n  a:\n    endpoint:\n    - ftp://b", "r.yaml:4: an endpoint must be a URL"},
+        {"mirrors: {a: {rewrite: {'^x/(.*)': y/$1}}}", "r.yaml:1: rewrite: only a prefix"},
+        {"configs: {a: {auth: {user: b}}}", "r.yaml:1: user: unknown key"},
+        {"configs: {a: {auth: {password: [b]}}}", "r.yaml:1: password: must be one value"},
+        {"configs: {'*': {auth: {password: b}}}", "r.yaml:1: auth: credentials need a host"},
+        {"configs: {a: {tls: {ca_file: ca.crt}}}", "r.yaml:1: ca_file: must be an absolute path"},
+        {"configs: {a: {tls: {key_file: /k}}}", "r.yaml:1: tls: cert_file and key_file"},
+        {"configs: {a: {tls: {insecure_skip_verify: 3}}}", "r.yaml:1: insecure_skip_verify: "},
+    };
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        arena_t arena CLEANUP(arena_done) = {0};
+        registries_t r;
+        why_t why;
+        cr_assert_neq(registries_parse(&arena, "r.yaml", rows[i][0], &r, &why), ERR_OK, "%zu", i);
+        cr_expect(has_prefix(why.text, rows[i][1]), "%s", why.text);
+    }
+    ASSERT_NO_LEAKS();
+}
+
+#define LOCAL  "[host.\"http://127.0.0.1:7\"]\ncapabilities = [\"pull\", \"resolve\"]\n"
+#define MIRROR "capabilities = [\"pull\", \"resolve\"]\noverride_path = true\n"
+
+Test(registries, a_file_of_k3s_becomes_the_configuration_of_containerd)
+{
+    static const char file[] = "mirrors:\n"
+                               "  docker.io:\n"
+                               "    endpoint: [m.test, 'https://m.test/', 'http://n.test/v2/hub']\n"
+                               "  empty.test:\n"
+                               "configs:\n"
+                               "  docker.io: {auth: {username: me, password: 0123}}\n"
+                               "  m.test: {tls: {cert_file: /c, key_file: /k}}\n"
+                               "  '*': {tls: {insecure_skip_verify: true}}\n"
+                               "proxy: {https: 'http://p:3128'}\n";
+    arena_t arena = {0};
+    registries_t r;
+    why_t why;
+    text_t hub = {.arena = &arena}, others = hub, logins = hub;
+    cr_assert_eq(registries_parse(&arena, "r.yaml", file, &r, &why), ERR_OK, "%s", why.text);
+    const char **names = registries_names(&arena, &r);
+    cr_expect(streq(names[1], "docker.io") && streq(names[3], "m.test") && !names[4]);
+    registries_hosts(&r, "docker.io", 7, &hub);
+    cr_expect_str_eq(hub.at,
+                     "skip_verify = true\n" LOCAL "[host.\"https://m.test/v2\"]\n" MIRROR
+                     "client = [[\"/c\",\"/k\"]]\n[host.\"http://n.test/v2/hub\"]\n" MIRROR);
+    registries_hosts(&r, names[0], 7, &others);
+    cr_expect_str_eq(others.at, "skip_verify = true\n" LOCAL);
+    registries_logins(&r, &logins);
+    cr_expect(has_suffix(logins.at, ".\"registry-1.docker.io\".auth]\nusername = \"me\"\n"
+                                    "password = \"0123\"\n"),
+              "%s", logins.at);
+    const char **all =
+        registries_environment(&arena, &r, (const char *[]){"no_proxy=a", "A=b", NULL});
+    cr_expect(streq(all[0], "A=b") && streq(all[1], "HTTPS_PROXY=http://p:3128") && !all[2]);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
