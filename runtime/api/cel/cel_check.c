@@ -40,7 +40,7 @@ static cel_estimate_t fail(cel_checker_t *c, const expr_t *e, const char *what) 
 static cel_estimate_t fail_overload(cel_checker_t *c, const expr_t *e, const char *name,
                                     const cel_estimate_t *args, size_t len) {
     text_t types = {.arena = c->arena};
-    size_t first = e->is_method_call;
+    size_t first = e->is_method_call && len;
     if (first) text_addf(&types, "%s.", cel_decl_text(c->arena, args->decl));
     text_addc(&types, '(');
     for (size_t i = first; i < len; i++)

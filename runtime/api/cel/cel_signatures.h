@@ -12,8 +12,8 @@ typedef struct {
     uint64_t cost;
     uint64_t size_min, size_max; // bytes or items
     // Sizes in a list or map that the expression builds.
-    bool has_entry_sizes;
     uint64_t key_size_max, item_size_max;
+    bool has_entry_sizes;
     // Kubernetes finds sizes by the path of fields and items that leads to a value.
     bool has_path;
     const cel_decl_t *at_path; // NULL: the schema does not have that path
