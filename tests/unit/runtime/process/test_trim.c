@@ -27,11 +27,11 @@ Test(trim, what_the_last_trim_left_is_no_reason_for_another)
 {
     const uint64_t mib = 1 << 20;
     trim_t trim = {0};
-    cr_expect_not(trim_is_worthwhile(&trim, 16 * mib));
+    cr_expect_not(trim_is_worthwhile(&trim, 4 * mib));
     cr_expect(trim_is_worthwhile(&trim, 100 * mib));
     trim.stuck_bytes = 40 * mib;
-    cr_expect_not(trim_is_worthwhile(&trim, 50 * mib));
-    cr_expect(trim_is_worthwhile(&trim, 57 * mib));
+    cr_expect_not(trim_is_worthwhile(&trim, 44 * mib));
+    cr_expect(trim_is_worthwhile(&trim, 45 * mib));
     cr_expect_not(trim_is_worthwhile(&trim, 5 * mib), "it is in use again");
-    cr_expect(trim_is_worthwhile(&trim, 22 * mib));
+    cr_expect(trim_is_worthwhile(&trim, 10 * mib));
 }
