@@ -10,11 +10,11 @@ import guards
 import rights
 from servers import Pair, Server
 
-SEED = 1
+SEEDS = [1, 2]
 SHOWN_MAX = 40
-PARTS = (("the built-in roles", rights.compare_roles), ("every verb for every user", rights.compare_verbs),
-         ("what policies see", guards.compare_policies), ("guards", guards.compare_guards),
-         ("random objects and patches", drawn.compare_objects), ("random applies", drawn.compare_applies),
+FIXED = (("the built-in roles", rights.compare_roles), ("every verb for every user", rights.compare_verbs),
+         ("what policies see", guards.compare_policies), ("guards", guards.compare_guards))
+DRAWN = (("random objects and patches", drawn.compare_objects), ("random applies", drawn.compare_applies),
          ("random delete options", drawn.compare_deletes))
 
 
@@ -33,19 +33,21 @@ def main() -> int:
     parser.add_argument("real_port", type=int)
     parser.add_argument("troupe_port", type=int)
     parser.add_argument("known", type=Path, help="the list of known differences")
-    parser.add_argument("--seed", type=int, default=SEED)
+    parser.add_argument("--seed", type=int, nargs="+", default=SEEDS)
     args = parser.parse_args()
     known = [re.compile(line) for line in args.known.read_text().splitlines() if line and not line.startswith("#")]
     pair = Pair(Server("Kubernetes", args.real_port), Server("Troupe", args.troupe_port), known)
     resources = cluster.set_up(pair)
     passed = True
-    for number, (title, part) in enumerate(PARTS, 1):
-        part(pair, resources, args.seed)
+    parts = [(title, part, args.seed[0]) for title, part in FIXED]
+    parts += [(f"{title}, seed {seed}", part, seed) for seed in args.seed for title, part in DRAWN]
+    for number, (title, part, seed) in enumerate(parts, 1):
+        part(pair, resources, seed)
         new = [f"{line}\t{request[:1000]}" for line, request in pair.found]
         passed &= report(number, f"{title}: {pair.requests} requests, {pair.known_found} known differences", new)
         pair.requests, pair.known_found, pair.found = 0, 0, []
-    passed &= report(len(PARTS) + 1, "each known difference still exists", sorted(pair.unused) if args.seed == SEED else [])
-    print(f"1..{len(PARTS) + 1}")
+    passed &= report(len(parts) + 1, "each known difference still exists", sorted(pair.unused) if args.seed == SEEDS else [])
+    print(f"1..{len(parts) + 1}")
     return 0 if passed else 1
 
 

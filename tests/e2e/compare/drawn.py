@@ -110,7 +110,7 @@ def compare_applies(pair: Pair, resources: list[Resource], seed: int) -> None:
         if r.sub or r.plural not in ("configmaps", "deployments", "services", "roles", "cronjobs", "networkpolicies", "widgets"):
             continue
         for number in range(APPLIES_EACH):
-            rng, name = Random(f"{seed} apply {r} {number}"), f"apply-{number}"
+            rng, name = Random(f"{seed} apply {r} {number}"), f"apply-{seed}-{number}"
             base = wanted = r.body(name)
             for step in range(APPLY_STEPS):
                 wanted = schemas.changed(rng, r, rng.choice((base, wanted))) if step else base
@@ -136,7 +136,7 @@ def compare_deletes(pair: Pair, resources: list[Resource], seed: int) -> None:
         if r.sub or r.plural not in ("configmaps", "pods", "jobs", "deployments", "replicationcontrollers", "widgets"):
             continue
         for number in range(DELETES_EACH):
-            rng, name = Random(f"{seed} delete {r} {number}"), f"delete-{number}"
+            rng, name = Random(f"{seed} delete {r} {number}"), f"delete-{seed}-{number}"
             obj = r.body(name)
             obj["metadata"]["finalizers"] = rng.choice(([], [], ["example.com/a"], ["orphan"]))
             pair.must(Request("POST", r.path(), obj))

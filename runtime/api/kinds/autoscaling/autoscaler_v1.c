@@ -296,6 +296,17 @@ static void spec_from_v1(arena_t *arena, AutoscalingV2__HorizontalPodAutoscaler 
                    behavior);
 }
 
+static AutoscalingV2__MetricStatus *cpu_status(arena_t *arena, int32_t percent) {
+    AutoscalingV2__MetricStatus *metric =
+        MSG_NEW(arena, AutoscalingV2__MetricStatus, autoscaling_v2__metric_status__descriptor);
+    metric->type = "Resource";
+    fill_message(arena, metric, "resource");
+    metric->resource->name = "cpu";
+    fill_message(arena, metric->resource, "current");
+    SET_NUM(metric->resource->current, averageutilization, percent);
+    return metric;
+}
+
 static void status_from_v1(arena_t *arena, AutoscalingV2__HorizontalPodAutoscaler *to,
                            const Autoscaling__HorizontalPodAutoscaler *obj) {
     const Autoscaling__HorizontalPodAutoscalerStatus *from = obj->status;
@@ -316,6 +327,9 @@ static void status_from_v1(arena_t *arena, AutoscalingV2__HorizontalPodAutoscale
                            : NULL;
         if (metric) status->currentmetrics[status->n_currentmetrics++] = metric;
     }
+    if (!status->n_currentmetrics && from->has_currentcpuutilizationpercentage)
+        status->currentmetrics[status->n_currentmetrics++] =
+            cpu_status(arena, from->currentcpuutilizationpercentage);
     status->conditions = ARENA_ARRAY(arena, AutoscalingV2__HorizontalPodAutoscalerCondition *,
                                      node_len(conditions) + 1);
     for (const node_t *n = conditions ? conditions->first : NULL; n; n = n->next) {
