@@ -304,6 +304,8 @@ static AutoscalingV2__MetricStatus *cpu_status(arena_t *arena, int32_t percent) 
     metric->resource->name = "cpu";
     fill_message(arena, metric->resource, "current");
     SET_NUM(metric->resource->current, averageutilization, percent);
+    fill_message(arena, metric->resource->current, "averageValue");
+    metric->resource->current->averagevalue->string = "0"; // the annotation of v1 always has one
     return metric;
 }
 
