@@ -112,6 +112,27 @@ static void print_hit(ctl_t *ctl, const Actor__ActorInfos *actors, const fault_w
     printf("Hit: %s\n", text_str(&names));
 }
 
+static bool is_ordered(const Chaos__Inject *order, const char *process) {
+    for (size_t i = 0; i < order->n_orders; i++)
+        for (size_t k = 0; k < order->orders[i]->n_rules; k++) {
+            const char *target = order->orders[i]->rules[k]->target;
+            if (is_empty(target)
+                    ? streq(order->orders[i]->process, process)
+                    : has_prefix(target, "process/") && streq(target + strlen("process/"), process))
+                return true;
+        }
+    return false;
+}
+
+// Such a process may die before the answer has left it.
+static bool kills_api_server(const Actor__ActorInfos *actors, const Chaos__Inject *order) {
+    for (size_t i = 0; i < actors->n_actors; i++)
+        if (streq(actors->actors[i]->role, "apiserver") &&
+            is_ordered(order, actors->actors[i]->process))
+            return true;
+    return false;
+}
+
 static int inject(ctl_t *ctl, Actor__FaultRule__Kind kind) {
     Actor__FaultRule rule;
     if (!read_rule(ctl, kind, &rule)) return EXIT_FAILED;
@@ -128,8 +149,14 @@ static int inject(ctl_t *ctl, Actor__FaultRule__Kind kind) {
                              &wish.targets, &why) ||
         targets_resolve(&ctl->arena, actors, &wish, &order, &why))
         return refuse("%s", why.text);
-    if (ctl_ask(ctl, &order.base, &chaos__injected__descriptor, &answer, &failure))
-        return refuse_failure(&failure);
+    if (ctl_ask(ctl, &order.base, &chaos__injected__descriptor, &answer, &failure)) {
+        if (kind != ACTOR__FAULT_RULE__KIND__KILL || failure.err != ERR_UNAVAILABLE ||
+            !kills_api_server(actors, &order))
+            return refuse_failure(&failure);
+        printf("Killed %s (fault %s). The API server ended before it confirmed that.\n",
+               hit_names(ctl, &order, &(Chaos__Injected){0}), rule.name);
+        return 0;
+    }
     const Chaos__Injected *done = answer;
     for (size_t i = 0; i < done->n_failed; i++) print_failed(done->failed[i]);
     if (done->n_failed == order.n_orders) return refuse("no process did it");
