@@ -10,7 +10,7 @@ enum {
     TRIM_LOOK_MS = 10 * 1000,  // how long it must have been quiet
     TRIM_PAUSE_MS = 20 * 1000, // between two looks at the heap
     TRIM_SPARE_MIN = 4 << 20,  // bytes that make it worthwhile
-    TRIM_CPU_MAX_PERCENT = 25, // of one processor: what counts as quiet
+    TRIM_CPU_MAX_PERCENT = 75, // of one processor; a steady load must count as quiet
 };
 
 typedef struct {

@@ -1,10 +1,12 @@
 #!/usr/bin/env bash
 # churn - whether the memory of a master stays level while objects of many kinds come, change and go.
 #
-#   sudo tests/bench/churn.sh [MINUTES]      [30]
+#   sudo tests/bench/churn.sh [MINUTES]      [60]
+#
+# The store first compacts its history after 20 minutes, which takes memory once. So the first third does not count.
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../e2e/lab.sh"
-minutes=${1:-30}
+minutes=${1:-60}
 lab_m1
 printf '%s\n' 't-admin,admin,a,"system:masters"' 't-team0,team0,0,"system:masters"' > "$WORK/tokens"
 printf 'kind: Gateway\ntokenFile: %s\n' "$WORK/tokens" > "$WORK/m1/config/gateway.yaml"

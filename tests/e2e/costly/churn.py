@@ -17,10 +17,11 @@ from shapes import Request, text
 
 NAMES = 20  # of each kind
 PER_MINUTE = 1200  # the level of memory depends on the rate, so it is the same on a busy machine
+KINDS = [(path, obj) for path, obj in shapes.objects() if obj["kind"] != "Node"]
 
 
 def change(rng: random.Random) -> Request:
-    path, obj = rng.choice([(path, obj) for path, obj in shapes.objects() if obj["kind"] != "Node"])
+    path, obj = rng.choice(KINDS)
     name, verb = f"n{rng.randrange(NAMES)}", rng.random()
     if obj["kind"] == "CustomResourceDefinition":
         obj = {**obj, **objects.definition(f"{name}s", name.upper())}

@@ -10,12 +10,12 @@ Test(trim, only_after_a_quiet_while_and_not_too_often)
         bool is_quiet;
     } rows[] = {
         {"the first look knows no load", 100000, 500, false},
-        {"busy", 110000, 5000, false},
-        {"too short a while", 115000, 5000, false},
-        {"quiet", 120000, 5100, true},
-        {"just done", 130000, 5200, false},
+        {"busy", 110000, 9000, false},
+        {"too short a while", 115000, 9000, false},
+        {"quiet", 120000, 9100, true},
+        {"just done", 130000, 9200, false},
         {"a minute later, busy", 180000, 50000, false},
-        {"quiet again", 190000, 50100, true},
+        {"a steady load", 190000, 55000, true},
     };
     trim_t trim = {0};
     for (size_t i = 0; i < LENGTH_OF(rows); i++)
