@@ -2,7 +2,7 @@
 # Commands come and go: what does the process that answers them keep of each? Its caches are bounded (the
 # trace ring's 16 K hops fill within some five thousand commands), so the level stands still after that.
 #
-#   CALLS=10000: also checks that the level stands still, for scripts/test --all
+#   CALLS=10000: also checks that the level stands still, for scripts/soak
 . "$(dirname "$0")/../lab.sh"
 CALLS=${CALLS:-1000} LEVEL_MAX_KB=16384 STEP_MAX_KB=512
 lab_m1_up

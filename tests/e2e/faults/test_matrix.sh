@@ -99,16 +99,18 @@ why_touched() {
             grep -E '^(still|node-3)' | grep -vE ' (Pull|Creat|Start|Success|Scheduled)' | tail -n 3 | tr -s ' '
     } | paste -sd' '
 }
+pods_run() { [ "$(ctl_try get pods --no-headers | awk '{n[$2 " " $3]++} END {for (k in n) print n[k], k}')" = "4 1/1 Running" ]; }
 # Every node Ready; one ready leader of each kind, and all masters agree on the store's; no fault is on; web
 # is rolled out and not a pod more is there; a write is taken; the page is fetched.
 steady() {
+    pods_run || { echo "not all pods run"; return 1; } # this takes longest, so it saves the other commands
     ready_are 6 || { ctl_try get nodes; return 1; }
     whole || { echo "the masters do not agree on a leader"; return 1; }
     [ "$(sort <(ctl_try get leases -n kube-system -o jsonpath='{range .items[*]}{.metadata.name} {.spec.holderIdentity}{"\n"}{end}' | awk '$1 ~ /^(scheduler|controllers|chaos)$/ {print $2}') \
         <(ctl_try get actors -o jsonpath='{range .items[*]}{.metadata.name} {.status.state} {.status.epoch}{"\n"}{end}' | awk '$2 == "ready" && $3 {print $1}') | uniq -d | wc -l)" = 3 ] || { echo "not every elected kind has its leader"; return 1; }
     ctl_try chaos list | grep '^f-' && return 1
     [ "$(ctl_try get deployment web -o jsonpath='{.status.updatedReplicas} {.status.availableReplicas} {.status.replicas} {.status.observedGeneration}={.metadata.generation}' | awk -F'[ =]' '{print $1, $2, $3, $4 == $5}')" = "3 3 3 1" ] || { echo "web is not rolled out"; return 1; }
-    [ "$(ctl_try get pods --no-headers | awk '{n[$2 " " $3]++} END {for (k in n) print n[k], k}')" = "4 1/1 Running" ] || { ctl_try get pods -o wide; return 1; }
+    pods_run || { ctl_try get pods -o wide; return 1; }
     ctl_try patch deployment still -p "{\"metadata\":{\"annotations\":{\"seen\":\"$EPOCHREALTIME\"}}}" > /dev/null && answers
 }
 # MISSING: acknowledged and not there. What was acknowledged up to now is looked for, then removed.
