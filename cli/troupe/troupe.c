@@ -11,7 +11,7 @@ static const cmd_t commands[] = {
     {"down", "stop what `up` or `run` started; containers continue", cmd_down},
     {"reset", "remove containers, mounts and network rules of a stopped node", cmd_reset},
     {"node", "list or kill containers of this node, without the API", cmd_node},
-    {"image", "list or delete images of this node", cmd_image},
+    {"image", "import, list or delete images of this node", cmd_image},
     {"member", "members of the store: list, add, promote, remove, transfer the lead", cmd_member},
     {"snapshot", "backup: save, verify or restore all data of the store", cmd_snapshot},
     {"store", "store: status, check files, rebuild a member, recover from a lost quorum",

@@ -263,22 +263,58 @@ static uint64_t state_of_folder(const char *dir) {
     return state ? state : 1;
 }
 
-static void add_folder(registry_t *r, const char *dir) {
+typedef struct {
+    char *path;
     struct stat st;
+} archive_t;
+
+static int newest_first(const void *a, const void *b) {
+    const archive_t *x = a, *y = b;
+    const struct timespec *s = &x->st.st_mtim, *t = &y->st.st_mtim;
+    if (s->tv_sec != t->tv_sec) return s->tv_sec > t->tv_sec ? -1 : 1;
+    if (s->tv_nsec != t->tv_nsec) return s->tv_nsec > t->tv_nsec ? -1 : 1;
+    return strcmp(x->path, y->path);
+}
+
+// Of two images with one name, that of the newer file counts.
+static void add_folder(registry_t *r, const char *dir) {
+    VEC(archive_t) all = {0};
     DIR *d = opendir(dir);
     for (const struct dirent *e; d && (e = readdir(d));) {
-        if (e->d_name[0] == '.') continue;
-        char *path = str_printf("%s/%s", dir, e->d_name);
-        size_t names = r->names;
-        bool is_read = dir == r->dirs[1] || !unpacker_ending(e->d_name);
-        if (is_read && stat(path, &st) == 0) (S_ISDIR(st.st_mode) ? add_layout : add_tar)(r, path);
-        if (is_read && r->names == names)
-            log_warn("images",
-                     "%s is not used: it is no complete OCI or Docker archive with a named image",
-                     path);
-        free(path);
+        if (e->d_name[0] == '.' || (dir != r->dirs[1] && unpacker_ending(e->d_name))) continue;
+        archive_t one = {str_printf("%s/%s", dir, e->d_name)};
+        (void)stat(one.path, &one.st);
+        vec_push(&all, one);
     }
     if (d) closedir(d);
+    if (all.len) qsort(all.at, all.len, sizeof *all.at, newest_first);
+    for (size_t i = 0; i < all.len; i++) {
+        size_t names = r->names;
+        (S_ISDIR(all.at[i].st.st_mode) ? add_layout : add_tar)(r, all.at[i].path);
+        if (r->names == names)
+            log_warn("images",
+                     "%s is not used: it is no complete OCI or Docker archive with a named image",
+                     all.at[i].path);
+        free(all.at[i].path);
+    }
+    vec_done(&all);
+}
+
+static int by_text(const void *a, const void *b) {
+    return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+const char **registry_archive_names(arena_t *arena, const char *path) {
+    registry_t r = {0};
+    add_tar(&r, path);
+    const char **names = ARENA_ARRAY(arena, const char *, map_len(&r.images) + 1);
+    size_t at = 0, len = 0;
+    const char *name;
+    void *value;
+    while (map_next(&r.images, &at, &name, &value)) names[len++] = arena_strdup(arena, name);
+    qsort(names, len, sizeof *names, by_text);
+    forget(&r);
+    return names;
 }
 
 static void refresh(registry_t *r) {

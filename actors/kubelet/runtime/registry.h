@@ -12,6 +12,7 @@
 // Runs in the owner's loop: watch registry_fd for EPOLLIN, call registry_serve when it is ready and
 // when registry_timeout_ms has passed. Source: OCI distribution spec 1.0 (pull), image layout 1.0.
 #pragma once
+#include "runtime/base/arena.h"
 #include "runtime/base/why.h"
 
 enum {
@@ -38,6 +39,8 @@ int64_t registry_timeout_ms(
     const registry_t *registry); // until registry_serve must be called anyway; -1: not
 // Is this image in the folder? `ref` as a pod names it ("nginx", "docker.io/library/nginx:1").
 bool registry_has(registry_t *registry, const char *ref);
+// Returns the sorted names of the images in a plain tar file. The list ends with NULL.
+const char **registry_archive_names(arena_t *arena, const char *path);
 
 // "nginx" -> "docker.io/library/nginx:latest": the whole name of an image. *returned*; NULL: not a
 // name.

@@ -22,7 +22,8 @@ static void loop_timer(void *arg, int64_t delay_ms) {
 
 err_t runtime_client_open(runtime_client_t *c, arena_t *arena, const char *socket,
                           const char *run_dir, why_t *why) {
-    *c = (runtime_client_t){.arena = arena, .fd = -1, .due_ms = INT64_MAX};
+    *c = (runtime_client_t){
+        .arena = arena, .timeout_ms = CALL_TIMEOUT_MS, .fd = -1, .due_ms = INT64_MAX};
     if (!socket) socket = arena_printf(arena, "%s/containerd.sock", run_dir);
     if (access(socket, R_OK | W_OK) < 0)
         return why_set(why, ERR_UNAVAILABLE, "no container runtime at %s", socket);
@@ -45,7 +46,7 @@ err_t runtime_client_call(runtime_client_t *c, const char *method, const Protobu
     c->is_done = false;
     c->type = type;
     (void)grpc_call(c->grpc, arena_printf(c->arena, "/runtime.v1.%s", method), request,
-                    CALL_TIMEOUT_MS, on_result, c);
+                    c->timeout_ms, on_result, c);
     while (!c->is_done) {
         struct pollfd fd = {.fd = c->fd, .events = c->events};
         int64_t wait_ms =

@@ -8,7 +8,8 @@
 // Must not move while it is open.
 typedef struct {
     grpc_t *grpc;
-    arena_t *arena; // holds the replies
+    arena_t *arena;     // holds the replies
+    int64_t timeout_ms; // of a call; the caller may change it
     int fd;
     short events;
     int64_t due_ms; // when the gRPC client's timer is due; INT64_MAX: none

@@ -1,15 +1,17 @@
-// cmd_image - lists and deletes the images of this node, straight from the container runtime.
+// cmd_image - imports, lists and deletes the images of this node, without the API.
 #include "actors/kubelet/plan/image_gc.h"
 #include "actors/kubelet/runtime/registry.h"
+#include "cli/troupe/admin/image_import.h"
 #include "cli/troupe/admin/runtime_client.h"
 #include "cli/troupe/admin/store_ops.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/topology/lock.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/api/print/table.h"
 #include "runtime/io/config_tree.h"
 
-enum { ID_SHOWN = 13, WORDS_MAX = 256 };
+enum { ID_SHOWN = 13, WORDS_MAX = 256, UNPACK_TIMEOUT_MS = 60 * 60 * 1000 };
 
 typedef struct {
     topology_vars_t vars;
@@ -115,17 +117,71 @@ static err_t read_node(node_images_t *node, why_t *why) {
     return runtime_client_containers(&node->client, &node->users.containers, why);
 }
 
-// CRI does not list sandboxes as containers.
-static void add_sandbox_image(const image_flags_t *flags, arena_t *arena, map_t *names) {
-    kubelet_args_t args = {.simulated = true}; // so that no address is looked up
+static kubelet_args_t kubelet_args_of(const image_flags_t *flags, arena_t *arena) {
+    // Simulated, so that no address is looked up.
+    kubelet_args_t args = {.simulated = true, .data_dir = flags->vars.data};
     const char *file = arena_printf(arena, "%s/kubelet.yaml", flags->vars.config);
     CLEANUP(free_charp) char *text = NULL;
     size_t len;
     if (!config_load_file(file, &text, &len, NULL))
         (void)!config_read(arena, file, text, len, "Kubelet", kubelet_config, &args, NULL);
-    CLEANUP(free_charp)
-    char *name = image_whole_name(kubelet_args_filled(arena, &args, "").sandbox_image);
+    return kubelet_args_filled(arena, &args, "");
+}
+
+// CRI does not list sandboxes as containers.
+static void add_sandbox_image(const image_flags_t *flags, arena_t *arena, map_t *names) {
+    CLEANUP(free_charp) char *name = image_whole_name(kubelet_args_of(flags, arena).sandbox_image);
     if (name) map_put(names, name, names);
+}
+
+static err_t list_or_remove(const image_flags_t *flags, arena_t *arena, const char *const *words,
+                            size_t len, why_t *why) {
+    CLEANUP(map_done) map_t names = {0};
+    node_images_t node = {.users.names = &names};
+    add_sandbox_image(flags, arena, &names);
+    err_t err = runtime_client_open(&node.client, arena, flags->socket, flags->vars.run, why);
+    if (!err) err = read_node(&node, why);
+    if (!err && streq(words[0], "list"))
+        list(&node, arena);
+    else if (!err)
+        err = remove_images(&node, words + 1, len - 1, why);
+    runtime_client_close(&node.client);
+    return err;
+}
+
+// The pull replaces an older image of that name, which pods would go on using.
+static err_t unpack(runtime_client_t *client, const char *name, why_t *why) {
+    Cri__ImageSpec spec = {.base.descriptor = &cri__image_spec__descriptor, .image = name};
+    Cri__PullImageRequest request = {.base.descriptor = &cri__pull_image_request__descriptor,
+                                     .image = &spec};
+    client->timeout_ms = UNPACK_TIMEOUT_MS;
+    err_t err = runtime_client_call(client, "ImageService/PullImage", &request.base,
+                                    &cri__pull_image_response__descriptor, NULL, why);
+    if (!err) printf("unpacked %s\n", name);
+    return err;
+}
+
+// containerd reaches the images folder only while Troupe runs.
+static err_t import(const image_flags_t *flags, arena_t *arena, const char *source, why_t *why) {
+    kubelet_args_t args = kubelet_args_of(flags, arena);
+    if (!is_empty(args.socket))
+        return why_set(why, ERR_UNSUPPORTED,
+                       "this node has a containerd of its own; use `ctr -n k8s.io images import`");
+    image_import_t copy;
+    err_t err = image_import(arena, source, args.images_dir, &copy, why);
+    if (err) return err;
+    printf("saved %s\n", copy.path);
+    fflush(stdout);
+    pid_t pid;
+    if (lock_holder(vars_pid_file(arena, &flags->vars), &pid, NULL)) {
+        printf("Troupe does not run, so no image is unpacked or replaced now.\n");
+        return ERR_OK;
+    }
+    runtime_client_t client;
+    err = runtime_client_open(&client, arena, flags->socket, flags->vars.run, why);
+    for (const char **name = copy.names; !err && *name; name++) err = unpack(&client, *name, why);
+    runtime_client_close(&client);
+    return err;
 }
 
 err_t cmd_image(int argc, char **argv, why_t *why) {
@@ -135,26 +191,24 @@ err_t cmd_image(int argc, char **argv, why_t *why) {
     err_t err = options_parse(options, argc - 1, argv + 1, &flags, words, WORDS_MAX, &len, why);
     if (err) return err;
     if (flags.help)
-        return cmd_help("troupe image list | remove IMAGE… | remove --unused [OPTIONS]",
-                        "list     shows the images of this node, and whether they are used\n"
-                        "remove   deletes images with all their names. Those of the images folder\n"
-                        "         are unpacked again when a pod needs them",
-                        options);
+        return cmd_help(
+            "troupe image import FILE… | list | remove IMAGE… | remove --unused [OPTIONS]",
+            "import   copies OCI or Docker archives into the images folder of this node.\n"
+            "         They may be compressed. The file - is standard input\n"
+            "list     shows the images of this node, and whether they are used\n"
+            "remove   deletes images with all their names. Those of the images folder\n"
+            "         are unpacked again when a pod needs them",
+            options);
     bool lists = len == 1 && streq(words[0], "list") && !flags.unused;
     bool removes = len && streq(words[0], "remove") && (len > 1) != flags.unused;
-    if (!lists && !removes)
-        return why_set(why, ERR_USAGE, "say `list`, `remove` and images, or `remove --unused`");
+    bool imports = len > 1 && streq(words[0], "import") && !flags.unused;
+    if (!lists && !removes && !imports)
+        return why_set(why, ERR_USAGE,
+                       "say `import` and files, `list`, `remove` and images, or `remove --unused`");
     arena_t arena = {0};
-    map_t names = {0};
-    node_images_t node = {.users.names = &names};
     err = vars_complete(&arena, &flags.vars, why);
-    if (!err) err = runtime_client_open(&node.client, &arena, flags.socket, flags.vars.run, why);
-    if (!err) err = read_node(&node, why);
-    if (!err) add_sandbox_image(&flags, &arena, &names);
-    if (!err && lists) list(&node, &arena);
-    if (!err && removes) err = remove_images(&node, words + 1, len - 1, why);
-    runtime_client_close(&node.client);
-    map_done(&names);
+    for (size_t i = 1; !err && imports && i < len; i++) err = import(&flags, &arena, words[i], why);
+    if (!err && !imports) err = list_or_remove(&flags, &arena, words, len, why);
     arena_done(&arena);
     return err;
 }

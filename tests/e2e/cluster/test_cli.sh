@@ -75,7 +75,7 @@ up -f /nope.yaml|/nope.yaml: No such file
 run|give a topology with -f FILE
 down x|x: unexpected argument
 node|say `ps`, or `rm`
-image remove|say `list`, `remove` and images
+image remove|`list`, `remove` and images
 config frog|no role frog
 keys|give a NAME
 store member list --socket x|members are changed with `troupe member`

@@ -105,6 +105,24 @@ rm "$folder"/{gzip.tar.gz,saved.tgz}
 check "an image is pulled after two archives are deleted" is_pulled later lab.test/never:1
 check_text "and their copies are gone" '^never.tar.zst$' "$(ls -A "$WORK/m1/data/images-unpacked")"
 
+# ---- troupe image import
+image() { troupe m1 image --data "$WORK/m1/data" --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/config" --node m1 --node-ip "$IP" "$@" 2>&1; }
+id_of() { image list | awk -v name="$1" '$1 == name {print $2}'; }
+check_text "import reads a compressed archive from standard input" 'unpacked lab.test/piped:1$' "$(archive piped -J | image import -)"
+check_text "and the node has the image" '^lab.test/piped:1$' "$(on m1 ctr -a "$WORK/m1/run/containerd.sock" -n k8s.io images list -q)"
+tar -C "$WORK/saved" -cf "$WORK/one.tar" .
+check_text "import names all images of a Docker archive" '^saved .*\.tar unpacked lab.test/saved:1 unpacked lab.test/second:1$' "$(image import "$WORK/one.tar" | xargs)"
+before=$(id_of lab.test/second:1)
+sed -i 's/"second"/"third"/' "$WORK/saved/second.json"; sed -i 's|test/saved:|test/third:|' "$WORK/saved/manifest.json"
+tar -C "$WORK/saved" -cf "$WORK/one.tar" .
+check "another archive of that name is imported" image import "$WORK/one.tar"
+check "and replaces the image" test "$(id_of lab.test/second:1)" != "$before"
+files=$(ls -A "$folder")
+check_text "a cut archive is refused" 'no complete OCI or Docker archive' "$(head -c 100000 "$WORK/one.tar" | image import -)"
+check_text "so is a damaged compression" 'gzip could not unpack' "$(gzip -1 < "$WORK/one.tar" | head -c 9999 | image import -)"
+check_text "and a missing file" 'nothing.tar: No such file' "$(image import "$WORK/nothing.tar")"
+check "they leave no file" test "$(ls -A "$folder")" = "$files"
+
 # ---- a mistake
 printf 'mirrors:\n  far.test:\n    endpoints: ["http://far.test"]\n' > "$FILE"
 check "a mistake stops pulls, and the event has its line" is_refused wrong far.test/team/app:1 'registries.yaml:3: endpoints: unknown key'
