@@ -89,8 +89,9 @@ if(NOT TROUPE_SANITIZE STREQUAL "thread")
     set_tests_properties(drawings PROPERTIES ENVIRONMENT "TROUPE_BIN=$<TARGET_FILE_DIR:troupe>" TIMEOUT 120)
 endif()
 
-# Words and names in docs, messages and new files; folders.
+# Words and names in docs, messages and new files; folders; the table of a pod's fields.
 add_test(NAME tidy_words COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/words.py)
 add_test(NAME tidy_layout COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/layout.py)
+add_test(NAME tidy_fields COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/fields.py)
 # The generator of the side table.
 add_test(NAME tidy_schemas COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/schemas.py)

@@ -16,6 +16,12 @@
 // Annotation of every pod that a kubelet has taken from a file: "file".
 #define KUBELET_CONFIG_SOURCE "kubernetes.io/config.source"
 
+// Below the run folder. The kubelet makes the folder. When the first file appears, it stops all
+// pods, and then writes the second one.
+#define KUBELET_SHUTDOWN_DIR    "shutdown"
+#define KUBELET_SHUTDOWN_WANTED KUBELET_SHUTDOWN_DIR "/wanted"
+#define KUBELET_SHUTDOWN_DONE   KUBELET_SHUTDOWN_DIR "/done"
+
 enum { USER_RANGE_IDS = 1 << 16 }; // user and group ids of one pod with `hostUsers: false`
 
 // All configuration of a node. Strings NULL or "": the default.
@@ -55,6 +61,12 @@ typedef struct {
     bool kills_single_process;     // out of memory, the kernel kills no whole container
     const char *seccomp_dir;       // default /var/lib/kubelet/seccomp
     config_strings_t eviction_hard; // "memory.available<100Mi"; defaults: pressure.c
+    config_strings_t eviction_soft; // the same form; default: none
+    config_strings_t
+        eviction_reclaim;     // "memory.available=200Mi": eviction goes on for so much more
+    int64_t eviction_soft_ms; // a soft threshold must be crossed for so long; default 90 s
+    int64_t eviction_grace_s; // the most that a pod gets to end then; default 1
+    int64_t shutdown_ms, shutdown_critical_ms; // default 4 min; its last 30 s for critical pods
     int64_t pressure_transition_ms; // a condition outlasts its cause by this; default 30 s
     int64_t image_gc_high_percent, image_gc_low_percent; // default 85 and 80
     int64_t image_min_age_ms;                            // default 2 min

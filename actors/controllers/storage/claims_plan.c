@@ -32,6 +32,15 @@ static quantity_t status_size(const Core__PersistentVolumeClaim *claim) {
     return size;
 }
 
+// A request that the node could not meet may be lowered again, down to above the present size.
+static bool needs_other_size(const claim_view_t *v) {
+    quantity_t asked = claim_size(v->claim), present = status_size(v->claim);
+    int order = quantity_cmp(volume_size(v->named), asked);
+    if (order < 0) return volume_local_folder(v->named) != NULL;
+    return order > 0 && volume_is_sized(v->named) && present.nano > 0 &&
+           quantity_cmp(present, asked) < 0;
+}
+
 static claim_plan_t plan_bound(const claim_view_t *v) {
     if (!v->named)
         return with_phase(v, "Lost",
@@ -51,11 +60,11 @@ static claim_plan_t plan_bound(const claim_view_t *v) {
                                     "incorrectly"));
     if (is_empty(ref->uid)) return (claim_plan_t){.step = CLAIM_STEP_RESERVE, .volume = v->named};
     quantity_t size = volume_size(v->named);
-    if (volume_local_folder(v->named) && quantity_cmp(size, claim_size(v->claim)) < 0)
-        return (claim_plan_t){.step = CLAIM_STEP_GROW, .volume = v->named};
-    // The size of a volume that others made grow is written by those who did.
+    if (needs_other_size(v)) return (claim_plan_t){.step = CLAIM_STEP_GROW, .volume = v->named};
+    // The size of a volume that others made grow is written by those who did, such as its node.
+    bool is_folder = volume_local_folder(v->named) && !volume_is_sized(v->named);
     bool is_known = quantity_cmp(status_size(v->claim), size) == 0 ||
-                    (status_size(v->claim).nano > 0 && !volume_local_folder(v->named));
+                    (status_size(v->claim).nano > 0 && !is_folder);
     if (streq(phase_of(v->claim), "Bound") && is_known)
         return v->is_first_use ? (claim_plan_t){.step = CLAIM_STEP_MARK_USED, .volume = v->named}
                                : (claim_plan_t){0};
@@ -105,7 +114,7 @@ static claim_plan_t plan_made(arena_t *arena, const claim_view_t *v) {
         return say(true, "ProvisioningFailed",
                    arena_printf(arena, "storageclass.storage.k8s.io \"%s\" not found", class));
     const char *provisioner = or_empty(v->class->provisioner);
-    if (streq(provisioner, LOCAL_PATH))
+    if (class_is_local(v->class))
         return v->node ? (claim_plan_t){.step = CLAIM_STEP_MAKE}
                        : say(true, "ProvisioningFailed", "no node is ready for a new volume");
     if (has_prefix(provisioner, IN_TREE))

@@ -1,5 +1,5 @@
 // volumes - performs claims_plan and volumes_plan. Keys: "claim NS/NAME", "volume NAME", and
-// "class" for the built-in storage class, which is made when a leader starts.
+// "class" for the built-in storage classes, which are made when a leader starts.
 #include "actors/controllers/rows.h"
 #include "actors/controllers/storage/claims_plan.h"
 #include "actors/controllers/storage/volumes_plan.h"
@@ -170,7 +170,7 @@ static const Core__Node *node_of(controller_t *c, const claim_view_t *v) {
     const char *selected = object_annotation(&v->claim->base, ANNOTATION_SELECTED_NODE);
     const record_t *node = selected ? informer_get(controller_cache(c, NODES), "", selected) : NULL;
     if (node) return RECORD_AS(Core__Node, node);
-    bool is_ours = v->class && streq(or_empty(v->class->provisioner), LOCAL_PATH) &&
+    bool is_ours = v->class && class_is_local(v->class) &&
                    !streq(or_empty(v->class->volumebindingmode), "WaitForFirstConsumer");
     return is_ours ? any_node(c, or_empty(object_meta_read(&v->claim->base)->uid)) : NULL;
 }
@@ -373,8 +373,7 @@ static void sync_claim(controller_t *c, const char *key, const char *name) {
         break;
     }
     // A node may become ready; nothing tells.
-    if (plan.reason && v.class && streq(or_empty(v.class->provisioner), LOCAL_PATH) && !v.node &&
-        plan.is_warning)
+    if (plan.reason && v.class && class_is_local(v.class) && !v.node && plan.is_warning)
         controller_retry(c);
 }
 
@@ -443,23 +442,29 @@ static void sync_volume(controller_t *c, const char *key, const char *name) {
     }
 }
 
-static void make_class(controller_t *c) {
+static void make_class(controller_t *c, const char *name, const char *provisioner) {
     arena_t *arena = controller_arena(c);
-    if (informer_get(controller_cache(c, CLASSES), "", "local-path")) return;
+    if (informer_get(controller_cache(c, CLASSES), "", name)) return;
     Storage__StorageClass *class =
         MSG_NEW(arena, Storage__StorageClass, storage__storage_class__descriptor);
-    object_meta(arena, &class->base)->name = "local-path";
-    object_set_annotation(arena, &class->base, DEFAULT_CLASS, "true");
-    class->provisioner = LOCAL_PATH;
+    object_meta(arena, &class->base)->name = name;
+    if (streq(provisioner, LOCAL_PATH))
+        object_set_annotation(arena, &class->base, DEFAULT_CLASS, "true");
+    class->provisioner = provisioner;
     class->reclaimpolicy = "Delete";
     class->volumebindingmode = "WaitForFirstConsumer";
     class->has_allowvolumeexpansion = class->allowvolumeexpansion = true;
     controller_create(c, controller_kind(c, CLASSES), &class->base);
 }
 
+static void make_classes(controller_t *c) {
+    make_class(c, "local-path", LOCAL_PATH);
+    make_class(c, "local-sized", LOCAL_SIZED);
+}
+
 static void sync(controller_t *c, const char *key) {
     if (streq(key, CLASS))
-        make_class(c);
+        make_classes(c);
     else if (has_prefix(key, CLAIM))
         sync_claim(c, key, key + strlen(CLAIM));
     else

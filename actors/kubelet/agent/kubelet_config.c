@@ -70,6 +70,18 @@ const config_field_t kubelet_config[] = {
     FIELD("evictionHard", CONFIG_STRINGS, eviction_hard, 0, 0,
           "pods are evicted below these: memory.available<100Mi, nodefs.available<5% (default: at "
           "most 1Gi), nodefs.inodesFree<1%, pid.available<10%; 0 turns one off"),
+    FIELD("evictionSoft", CONFIG_STRINGS, eviction_soft, 0, 0,
+          "thresholds like those of evictionHard, which may be crossed for a while; default none"),
+    FIELD("evictionSoftGracePeriod", CONFIG_DURATION_MS, eviction_soft_ms, 1, INT32_MAX,
+          "pods are evicted when a soft threshold has been crossed for so long; default 90s"),
+    FIELD("evictionMaxPodGracePeriod", CONFIG_INT, eviction_grace_s, 0, 3600,
+          "seconds that a pod gets at most to end after a soft threshold; default 1"),
+    FIELD("evictionMinimumReclaim", CONFIG_STRINGS, eviction_reclaim, 0, 0,
+          "eviction goes on until so much above the threshold is free: memory.available=200Mi"),
+    FIELD("shutdownGracePeriod", CONFIG_DURATION_MS, shutdown_ms, 1000, INT32_MAX,
+          "time for all pods to end when the machine shuts down; default 4m"),
+    FIELD("shutdownGracePeriodCriticalPods", CONFIG_DURATION_MS, shutdown_critical_ms, 1000,
+          INT32_MAX, "its last part, for critical pods; default 30s, at most half of it"),
     FIELD("evictionPressureTransitionPeriod", CONFIG_DURATION_MS, pressure_transition_ms, 1000,
           INT32_MAX, "a pressure condition ends this long after its cause; default 30s"),
     FIELD("imageGCHighThresholdPercent", CONFIG_INT, image_gc_high_percent, 1, 100,
@@ -125,6 +137,10 @@ kubelet_args_t kubelet_args_filled(arena_t *arena, const kubelet_args_t *args, c
     if (!a.pods_max) a.pods_max = 110;
     if (!a.reserved_memory_bytes) a.reserved_memory_bytes = 100 << 20;
     if (!a.pressure_transition_ms) a.pressure_transition_ms = 30 * 1000;
+    if (!a.eviction_soft_ms) a.eviction_soft_ms = 90 * 1000;
+    if (!a.shutdown_ms) a.shutdown_ms = 4 * 60 * 1000;
+    if (!a.shutdown_critical_ms)
+        a.shutdown_critical_ms = a.shutdown_ms < 60 * 1000 ? a.shutdown_ms / 2 : 30 * 1000;
     if (!a.image_gc_high_percent) a.image_gc_high_percent = 85;
     if (!a.image_gc_low_percent) a.image_gc_low_percent = 80;
     if (!a.image_min_age_ms) a.image_min_age_ms = 2 * 60 * 1000;

@@ -41,6 +41,7 @@ static node_state_t node_state(actor_t *me, const Core__NodeStatus *known) {
                           .runtime_name = self->runtime.name,
                           .runtime_version = self->runtime.version,
                           .message = self->runtime.message,
+                          .is_shutting_down = self->is_shutting_down,
                           .now_ms = actor_wall_ms(me),
                           .pressure = self->pressure.is_known ? &self->pressure : NULL,
                           .images =

@@ -76,10 +76,13 @@ static void drop_record(void *record) { record_unref(&(record_t *){record}); }
 
 void kubelet_send_wish(actor_t *me, entry_t *e, bool with_pod) {
     kubelet_t *self = actor_state(me);
+    int64_t shutdown_s = kubelet_shutdown_seconds(me, e);
     Node__PodWish wish = {.base.descriptor = &node__pod_wish__descriptor,
                           .gone = e->gone,
                           .grace_seconds = KUBELET_ORPHAN_GRACE_S,
                           .eviction = or_empty(e->eviction),
+                          .halts = shutdown_s > 0,
+                          .stop_seconds = e->eviction ? e->eviction_grace_s : shutdown_s,
                           .network_ready = self->told_network_ready,
                           .fresh = !map_get(&self->on_runtime, e->uid)};
     if (with_pod) {

@@ -46,7 +46,8 @@ static bool is_of_disk(pressure_signal_t signal) {
 void kubelet_pressure_measure(actor_t *me) {
     kubelet_t *self = actor_state(me);
     kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
-    if (k->is_asking || (self->args.simulated && !self->args.eviction_hard.len)) return;
+    bool has_thresholds = self->args.eviction_hard.len || self->args.eviction_soft.len;
+    if (k->is_asking || (self->args.simulated && !has_thresholds)) return;
     Node__HostSupply request = {.base.descriptor = &node__host_supply__descriptor,
                                 .container_has_ended = self->container_has_ended};
     k->is_asking = true;
@@ -148,7 +149,9 @@ static void evict(actor_t *me, const pressure_pod_t *victim) {
     e->eviction = str_dup(pressure_message(&self->pressure, k->signal, victim, actor_arena(me)));
     e->dirty = self->stirred = true;
     k->victim = e->number;
-    k->next_eviction_ms = actor_now_ms(me) + CLEANUP_MS;
+    e->eviction_grace_s =
+        self->pressure.levels[k->signal].is_soft ? self->args.eviction_grace_s : 0;
+    k->next_eviction_ms = actor_now_ms(me) + CLEANUP_MS + e->eviction_grace_s * 1000;
     log_warn(actor_address(me), "pod %s/%s: %s: %s", e->record->namespace_, e->record->name,
              victim->has_ended ? "its containers and logs are deleted" : "evicted", e->eviction);
     if (node)

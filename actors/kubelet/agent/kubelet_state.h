@@ -23,6 +23,8 @@
     ROW(STATUSES, kubelet_statuses_module) \
     ROW(STATIC, kubelet_static_module)     \
     ROW(VOLUMES, kubelet_volumes_module)   \
+    ROW(GROWTH, kubelet_growth_module)     \
+    ROW(SHUTDOWN, kubelet_shutdown_module) \
     ROW(ADMIT, kubelet_admit_module)       \
     ROW(PODS, kubelet_pods_module)         \
     ROW(WEIGHTS, kubelet_weights_module)   \
@@ -77,6 +79,7 @@ typedef struct {
     char *resize_message;
     int64_t resize_generation; // the pod's generation at the last decision
     char *eviction;            // why it is evicted; NULL: it is not
+    int64_t eviction_grace_s;  // for a soft threshold; else 0
 } entry_t;
 
 typedef struct stream stream_t;
@@ -103,6 +106,8 @@ typedef struct {
     bool known;              // the runtime's sandboxes have been listed once
     bool stirred;     // some pod's entry wants a look in settle; most rounds are signs of life
     bool registered, node_dirty;
+    bool is_shutting_down;
+    bool volumes_changed;     // a volume or a pod with a claim, since kubelet_growth.c ran
     bool told_network_ready;  // as last sent to the pods
     bool container_has_ended; // since the machine was last measured
     map_t on_runtime; // uids that the runtime has something of; value: not NULL
@@ -193,8 +198,13 @@ void kubelet_resize(actor_t *me, entry_t *e); // decides what its actor gets: `g
 void kubelet_resizes_again(actor_t *me);      // those that were refused
 void kubelet_resize_done(kubelet_t *self, entry_t *e);
 
-// ---- folders of deleted volumes (kubelet_volumes.c) ---------------------------------------------
+// ---- persistent volumes (kubelet_volumes.c) -----------------------------------------------------
 void kubelet_volumes_of_pod(actor_t *me, const Core__Pod *pod);
+informer_t *kubelet_volumes(actor_t *me); // NULL: no pod has used a claim yet
+
+// ---- shutdown (kubelet_shutdown.c) --------------------------------------------------------------
+// Returns the seconds in which the pod's containers must end; 0: they go on.
+int64_t kubelet_shutdown_seconds(actor_t *me, const entry_t *e);
 
 // ---- requests (kubelet_relay.c, kubelet_usage.c, kubelet_streams.c) -----------------------------
 void kubelet_on_relay(actor_t *me, const message_t *msg, const void *body);

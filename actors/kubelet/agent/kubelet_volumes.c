@@ -32,16 +32,16 @@ static bool is_to_be_removed(actor_t *me, const record_t *r) {
     const kubelet_t *self = actor_state(me);
     const record_t *node = informer_get(self->node, NULL, actor_name(me));
     const Core__PersistentVolume *volume = RECORD_AS(Core__PersistentVolume, r);
-    const char *folder = volume_local_folder(volume);
+    const char *folder = local_volume_folder(&self->args, volume, actor_arena(me));
     bool is_bound = volume->status && streq(or_empty(volume->status->phase), "Bound");
-    return node && folder && !is_bound && !strchr(folder, '/') && path_stays_below(folder) &&
-           object_meta_read(r->object)->deletiontimestamp && has_finalizer(r) &&
-           volume_nodes(volume) &&
+    return node && folder && !is_bound && object_meta_read(r->object)->deletiontimestamp &&
+           has_finalizer(r) && volume_nodes(volume) &&
            node_is_selected(volume_nodes(volume), RECORD_AS(Core__Node, node));
 }
 
 static void on_volume(void *arg, const record_t *was, const record_t *is) {
     kubelet_volumes_t *k = module_state(arg, MODULE_VOLUMES);
+    ((kubelet_t *)actor_state(arg))->volumes_changed = true;
     k->volumes_dirty |= !is || object_meta_read(is->object)->deletiontimestamp;
 }
 
@@ -63,8 +63,16 @@ static void start(actor_t *me) {
 }
 
 void kubelet_volumes_of_pod(actor_t *me, const Core__Pod *pod) {
-    for (size_t i = 0; pod->spec && i < pod->spec->n_volumes; i++)
-        if (pod_claim_name(actor_arena(me), pod, pod->spec->volumes[i])) follow(me);
+    kubelet_t *self = actor_state(me);
+    for (size_t i = 0; pod->spec && i < pod->spec->n_volumes; i++) {
+        if (!pod_claim_name(actor_arena(me), pod, pod->spec->volumes[i])) continue;
+        follow(me);
+        self->volumes_changed = true;
+    }
+}
+
+informer_t *kubelet_volumes(actor_t *me) {
+    return ((kubelet_volumes_t *)module_state(me, MODULE_VOLUMES))->volumes;
 }
 
 // ---- one after the other ------------------------------------------------------------------------
@@ -93,8 +101,7 @@ static void settle(actor_t *me) {
             drop_finalizer(me, all.at[i]);
             return;
         }
-        const char *path = arena_printf(actor_arena(me), "%s/" VOLUMES_FOLDER "/%s",
-                                        self->args.data_dir, volume_local_folder(volume));
+        const char *path = local_volume_folder(&self->args, volume, actor_arena(me));
         Node__HostRemove remove = {.base.descriptor = &node__host_remove__descriptor,
                                    .n_paths = 1,
                                    .paths = &path};

@@ -1,6 +1,7 @@
 #include "actors/kubelet/host/host.h"
 #include "actors/kubelet/host/mounts.h"
 #include "actors/kubelet/host/payload.h"
+#include "actors/kubelet/host/sized_volume.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include <dirent.h>
@@ -17,15 +18,9 @@ enum { CGROUP2_MAGIC = 0x63677270, CPU_PERIOD_US = 100 * 1000 };
 static bool has_group(const Node__HostStep *s) { return s->owner > 0 || s->owner_is_root; }
 
 // ---- memory-backed folders --------------------------------------------------------------------
-static bool is_mounted(const char *path) {
-    char *parent CLEANUP(free_charp) = str_printf("%s/..", path);
-    struct stat here, above;
-    return !stat(path, &here) && !stat(parent, &above) && here.st_dev != above.st_dev;
-}
-
 static err_t mount_tmpfs(void *arg, why_t *why) {
     const Node__HostStep *s = arg;
-    if (is_mounted(s->path)) return ERR_OK;
+    if (mounts_has(s->path)) return ERR_OK;
     char owner[64] = "", size[64] = "", options[192];
     if (has_group(s)) snprintf(owner, sizeof owner, ",gid=%lld", (long long)s->owner);
     if (s->size_limit > 0) snprintf(size, sizeof size, ",size=%lld", (long long)s->size_limit);
@@ -41,26 +36,6 @@ static err_t put_tmpfs(const Node__HostStep *s, pid_t mounts_of, why_t *why) {
     return err ? err : mounts_call(mounts_of, mount_tmpfs, (void *)s, why);
 }
 
-typedef struct {
-    const char *path;
-    int fd; // a copy of the mount at `path` that is attached nowhere; -1: none
-} mount_copy_t;
-
-static err_t copy_mount(void *arg, why_t *why) {
-    mount_copy_t *copy = arg;
-    if (copy->fd >= 0 || !is_mounted(copy->path)) return ERR_OK;
-    copy->fd = open_tree(AT_FDCWD, copy->path, OPEN_TREE_CLONE | OPEN_TREE_CLOEXEC);
-    return copy->fd < 0 ? why_errno(why, errno, "copy the mount at %s", copy->path) : ERR_OK;
-}
-
-static err_t attach_mount(void *arg, why_t *why) {
-    const mount_copy_t *copy = arg;
-    if (is_mounted(copy->path) ||
-        move_mount(copy->fd, "", AT_FDCWD, copy->path, MOVE_MOUNT_F_EMPTY_PATH) == 0)
-        return ERR_OK;
-    return why_errno(why, errno, "mount %s", copy->path);
-}
-
 static bool is_empty_folder(const char *path) {
     DIR *dir = opendir(path);
     size_t entries = 0;
@@ -69,21 +44,12 @@ static bool is_empty_folder(const char *path) {
     return entries == 2;
 }
 
-// Mounts a tmpfs that this process writes to and the runtime reads. If the runtime has a mount
-// namespace of its own, both get the same one; a runtime that starts later inherits ours.
+// Mounts a tmpfs that this process writes to and the runtime reads.
 static err_t put_secrets_folder(const Node__HostStep *s, pid_t mounts_of, why_t *why) {
     err_t err = fs_make_dirs(s->path, s->mode, why);
     // An earlier release has written the files to the disk, and containers use that folder.
-    if (err || (!is_mounted(s->path) && !is_empty_folder(s->path))) return err;
-    if (!mounts_of) return mount_tmpfs((void *)s, why);
-    mount_copy_t copy = {s->path, -1};
-    err = mounts_call(mounts_of, copy_mount, &copy, why);
-    bool runtime_has_it = copy.fd >= 0;
-    if (!err && !runtime_has_it) err = mount_tmpfs((void *)s, why);
-    if (!err) err = copy_mount(&copy, why);
-    if (!err) err = mounts_call(runtime_has_it ? 0 : mounts_of, attach_mount, &copy, why);
-    close_fdp(&copy.fd);
-    return err;
+    if (err || (!mounts_has(s->path) && !is_empty_folder(s->path))) return err;
+    return mounts_share(mounts_of, s->path, mount_tmpfs, (void *)s, why);
 }
 
 // ---- hostPath ---------------------------------------------------------------------------------
@@ -91,21 +57,22 @@ static err_t require_path(const Node__HostStep *s, why_t *why) {
     struct stat st;
     const char *type = or_empty(s->host_path_type);
     bool exists = stat(s->path, &st) == 0;
-    if (streq(type, "DirectoryOrCreate")) return exists ? ERR_OK : fs_make_dirs(s->path, 0755, why);
-    if (streq(type, "FileOrCreate")) {
+    // With no type given the runtime makes a folder of what is missing, as Docker does.
+    if (!exists && (!*type || streq(type, "DirectoryOrCreate")))
+        return fs_make_dirs(s->path, 0755, why);
+    if (!exists && streq(type, "FileOrCreate")) {
         int fd CLEANUP(close_fdp) = open(s->path, O_WRONLY | O_CREAT | O_CLOEXEC, 0644);
         return fd >= 0 ? ERR_OK : why_errno(why, errno, "%s", s->path);
     }
-    // With no type given the runtime makes a folder of what is missing, as Docker does.
-    if (!*type) return exists ? ERR_OK : fs_make_dirs(s->path, 0755, why);
-    bool fits = exists && ((streq(type, "Directory") && S_ISDIR(st.st_mode)) ||
-                           (streq(type, "File") && S_ISREG(st.st_mode)) ||
+    bool fits = exists && (!*type || (has_prefix(type, "Directory") && S_ISDIR(st.st_mode)) ||
+                           (has_prefix(type, "File") && S_ISREG(st.st_mode)) ||
                            (streq(type, "Socket") && S_ISSOCK(st.st_mode)) ||
                            (streq(type, "CharDevice") && S_ISCHR(st.st_mode)) ||
                            (streq(type, "BlockDevice") && S_ISBLK(st.st_mode)));
+    int shown = (int)strlen(type) - (has_suffix(type, "OrCreate") ? (int)strlen("OrCreate") : 0);
     return fits ? ERR_OK
-                : why_set(why, ERR_NOT_FOUND, "hostPath type check failed: %s is not a %s", s->path,
-                          type);
+                : why_set(why, ERR_NOT_FOUND, "hostPath type check failed: %s is not a %.*s",
+                          s->path, shown, type);
 }
 
 // A container may put symbolic links into its own volume: the way to a sub-path must not follow
@@ -318,6 +285,8 @@ err_t host_prepare(const Node__HostPrepare *wanted, pid_t mounts_of, why_t *why)
         switch (s->kind) {
         case NODE__HOST_STEP__KIND__DIRECTORY: err = put_folder(s, why); break;
         case NODE__HOST_STEP__KIND__VOLUME: err = put_volume(s, why); break;
+        case NODE__HOST_STEP__KIND__SIZED_VOLUME: err = sized_volume_put(s, mounts_of, why); break;
+        case NODE__HOST_STEP__KIND__GROW: err = sized_volume_grow(s, why); break;
         case NODE__HOST_STEP__KIND__MOUNT_POINT: err = put_mount_point(s, why); break;
         case NODE__HOST_STEP__KIND__FILE: err = put_file(s, why); break;
         case NODE__HOST_STEP__KIND__FILES: err = payload_put(s, why); break;

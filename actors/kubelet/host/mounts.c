@@ -38,6 +38,45 @@ err_t mounts_call(pid_t pid, err_t (*call)(void *arg, why_t *why), void *arg, wh
     return err;
 }
 
+bool mounts_has(const char *path) {
+    char *parent CLEANUP(free_charp) = str_printf("%s/..", path);
+    struct stat here, above;
+    return !stat(path, &here) && !stat(parent, &above) && here.st_dev != above.st_dev;
+}
+
+typedef struct {
+    const char *path;
+    int fd; // a copy of the mount at `path` that is attached nowhere; -1: none
+} mount_copy_t;
+
+static err_t copy_mount(void *arg, why_t *why) {
+    mount_copy_t *copy = arg;
+    if (copy->fd >= 0 || !mounts_has(copy->path)) return ERR_OK;
+    copy->fd = open_tree(AT_FDCWD, copy->path, OPEN_TREE_CLONE | OPEN_TREE_CLOEXEC);
+    return copy->fd < 0 ? why_errno(why, errno, "copy the mount at %s", copy->path) : ERR_OK;
+}
+
+static err_t attach_mount(void *arg, why_t *why) {
+    const mount_copy_t *copy = arg;
+    if (mounts_has(copy->path) ||
+        move_mount(copy->fd, "", AT_FDCWD, copy->path, MOVE_MOUNT_F_EMPTY_PATH) == 0)
+        return ERR_OK;
+    return why_errno(why, errno, "mount %s", copy->path);
+}
+
+err_t mounts_share(pid_t pid, const char *path, err_t (*mount_it)(void *arg, why_t *why), void *arg,
+                   why_t *why) {
+    if (!pid) return mount_it(arg, why);
+    mount_copy_t copy = {path, -1};
+    err_t err = mounts_call(pid, copy_mount, &copy, why);
+    bool runtime_has_it = copy.fd >= 0;
+    if (!err && !runtime_has_it) err = mount_it(arg, why);
+    if (!err) err = copy_mount(&copy, why);
+    if (!err) err = mounts_call(runtime_has_it ? 0 : pid, attach_mount, &copy, why);
+    close_fdp(&copy.fd);
+    return err;
+}
+
 // In mountinfo, spaces and some others are written as a backslash and three octal digits.
 static void unescape(char *path) {
     char *to = path;

@@ -12,6 +12,12 @@
 
 // Runs `call` there. ERR_PERMISSION, ERR_UNAVAILABLE: the namespace cannot be entered.
 err_t mounts_call(pid_t pid, err_t (*call)(void *arg, why_t *why), void *arg, why_t *why) MUST_USE;
+// Gives that namespace and ours the same mount at `path`; a runtime that starts later inherits
+// ours. `mount_it` runs in ours, and must do nothing if the mount is there.
+err_t mounts_share(pid_t pid, const char *path, err_t (*mount_it)(void *arg, why_t *why), void *arg,
+                   why_t *why) MUST_USE;
+// Is a file system mounted at this folder, in the caller's namespace?
+bool mounts_has(const char *path);
 // Unmounts `path` and everything below it, the newest mount first.
 void mounts_remove(pid_t pid, const char *path);
 // Has this process another mount namespace than we?

@@ -11,7 +11,7 @@
 
 #define DATA "..data"
 
-enum { FOLDER_MODE = 0755, MODE_DEFAULT = 0644, MODE_BITS = 07777, US_PER_S = 1000 * 1000 };
+enum { FOLDER_MODE = 0755, MODE_BITS = 07777, US_PER_S = 1000 * 1000 };
 
 // A file never loses permissions: a running container may depend on those that an earlier release
 // gave it.
@@ -19,7 +19,7 @@ static mode_t mode_of(const Node__HostStep *s, const Node__HostFile *file) {
     char *path CLEANUP(free_charp) = str_printf("%s/%s", s->path, file->path);
     struct stat st;
     mode_t had = stat(path, &st) == 0 && S_ISREG(st.st_mode) ? st.st_mode & MODE_BITS : 0;
-    return had | (file->mode ? file->mode : MODE_DEFAULT);
+    return had | file->mode;
 }
 
 // ---- is it as wanted? -----------------------------------------------------------------------------

@@ -214,6 +214,7 @@ static void add_findings(const node_state_t *st, const Core__NodeStatus *old, Co
 // Returns NULL if the node is Ready.
 static const char *why_not_ready(const node_state_t *st, const Core__NodeStatus *old,
                                  arena_t *arena) {
+    if (st->is_shutting_down) return "node is shutting down";
     for (size_t i = 0; st->check && i < st->check->n_findings; i++)
         if (st->check->findings[i]->is_error) return st->check->findings[i]->text;
     if (!st->runtime_ready)

@@ -16,7 +16,7 @@ void node_facts(arena_t *arena, const kubelet_args_t *args, const char *node,
                 node_facts_t *ret_facts);
 
 typedef struct {
-    bool runtime_ready, network_ready;
+    bool runtime_ready, network_ready, is_shutting_down;
     const char *runtime_name, *runtime_version;
     const char *message; // why the runtime or the network is not ready
     int64_t now_ms;      // wall

@@ -12,20 +12,15 @@
 #include "runtime/api/message/repeated.h"
 #include "runtime/api/values/quantity.h"
 
-enum { HOSTNAME_MAX = 63 };
+enum { KERNEL_HOSTNAME_MAX = 64 };
 
 // What even root inside a container shall not see, respectively not change (unless privileged).
-static const char *const masked_paths[] = {"/proc/asound",
-                                           "/proc/acpi",
-                                           "/proc/kcore",
-                                           "/proc/keys",
-                                           "/proc/latency_stats",
-                                           "/proc/timer_list",
-                                           "/proc/timer_stats",
-                                           "/proc/sched_debug",
-                                           "/proc/scsi",
-                                           "/sys/firmware",
-                                           "/sys/devices/virtual/powercap"};
+static const char *const masked_paths[] = {"/proc/asound",      "/proc/acpi",
+                                           "/proc/interrupts",  "/proc/kcore",
+                                           "/proc/keys",        "/proc/latency_stats",
+                                           "/proc/timer_list",  "/proc/timer_stats",
+                                           "/proc/sched_debug", "/proc/scsi",
+                                           "/sys/firmware",     "/sys/devices/virtual/powercap"};
 static const char *const readonly_paths[] = {"/proc/bus", "/proc/fs", "/proc/irq", "/proc/sys",
                                              "/proc/sysrq-trigger"};
 
@@ -149,6 +144,12 @@ static err_t check_user_namespace(const pod_scene_t *s, why_t *why) {
 }
 
 err_t pod_sandbox_handler(const pod_scene_t *s, const char **ret_handler, why_t *why) {
+    arena_t arena CLEANUP(arena_done) = {0};
+    const char *name = pod_kernel_hostname(s, &arena);
+    if (strlen(name) > KERNEL_HOSTNAME_MAX)
+        return why_set(why, ERR_INVALID,
+                       "FQDN %s is too long (%d characters is the max, %zu characters requested)",
+                       name, KERNEL_HOSTNAME_MAX, strlen(name));
     err_t err = find_handler(s, ret_handler, why);
     return err ? err : check_user_namespace(s, why);
 }
@@ -253,16 +254,6 @@ static void add_ports(const pod_scene_t *s, Cri__PodSandboxConfig *c, arena_t *a
     }
 }
 
-static const char *hostname_of(const pod_scene_t *s, arena_t *arena) {
-    const Core__PodSpec *spec = s->pod->spec;
-    if (spec->hostnetwork) return "";
-    if (!is_empty(spec->hostname)) return spec->hostname;
-    const char *name = or_empty(s->pod->metadata->name);
-    size_t len = strlen(name) < HOSTNAME_MAX ? strlen(name) : HOSTNAME_MAX;
-    while (len > 0 && strchr("-.", name[len - 1])) len--; // a cut name must not end in a separator
-    return arena_strndup(arena, name, len);
-}
-
 Cri__PodSandboxConfig *pod_sandbox_config(const pod_scene_t *s, uint32_t attempt, arena_t *arena) {
     const Meta__ObjectMeta *meta = s->pod->metadata;
     Cri__PodSandboxConfig *c =
@@ -272,7 +263,7 @@ Cri__PodSandboxConfig *pod_sandbox_config(const pod_scene_t *s, uint32_t attempt
     c->metadata->namespace_ = or_empty(meta->namespace_);
     c->metadata->uid = or_empty(meta->uid);
     c->metadata->attempt = attempt;
-    c->hostname = hostname_of(s, arena);
+    c->hostname = pod_kernel_hostname(s, arena);
     c->log_directory = pod_log_dir(s->args, or_empty(meta->namespace_), or_empty(meta->name),
                                    or_empty(meta->uid), arena);
     c->dns_config = pod_dns_config(s, arena);
@@ -284,8 +275,10 @@ Cri__PodSandboxConfig *pod_sandbox_config(const pod_scene_t *s, uint32_t attempt
     LABEL(LABEL_POD_NAME, or_empty(meta->name));
     LABEL(LABEL_POD_NAMESPACE, or_empty(meta->namespace_));
     LABEL(LABEL_POD_UID, or_empty(meta->uid));
-    for (size_t i = 0; i < meta->n_labels; i++)
-        LABEL(or_empty(meta->labels[i]->key), or_empty(meta->labels[i]->value));
+    for (size_t i = 0; i < meta->n_labels;
+         i++) // else a pod could pass its sandbox off as another's
+        if (!has_prefix(or_empty(meta->labels[i]->key), "io.kubernetes.pod."))
+            LABEL(or_empty(meta->labels[i]->key), or_empty(meta->labels[i]->value));
 #undef LABEL
     c->linux = sandbox_linux(s, arena);
     return c;
@@ -502,9 +495,7 @@ static void add_marks(const pod_scene_t *s, const pod_member_t *m, uint32_t atte
                                  : m->spec->terminationmessagepath);
     NOTE(ANNOTATION_MESSAGE_POLICY,
          is_empty(m->spec->terminationmessagepolicy) ? "File" : m->spec->terminationmessagepolicy);
-    NOTE(ANNOTATION_GRACE, str_number(arena, spec->has_terminationgraceperiodseconds
-                                                 ? spec->terminationgraceperiodseconds
-                                                 : 30));
+    NOTE(ANNOTATION_GRACE, str_number(arena, pod_grace_s(spec)));
     NOTE(ANNOTATION_SIZE, container_size_print(arena, &m->size));
 #undef LABEL
 #undef NOTE
@@ -526,6 +517,8 @@ err_t pod_container_config(const pod_scene_t *s, const pod_member_t *m, uint32_t
     Cri__ContainerConfig *config =
         MSG_NEW(arena, Cri__ContainerConfig, cri__container_config__descriptor);
     env_t env = {.arena = arena};
+    if (c->n_volumedevices)
+        return why_set(why, ERR_UNSUPPORTED, "volumeDevices are not supported; use volumeMounts");
     err_t err = check_not_root(s, m, arena, why);
     if (!err) err = check_user_namespace(s, why);
     if (!err) err = pod_env(s, c, &env, why);

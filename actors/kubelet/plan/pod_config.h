@@ -105,7 +105,12 @@ size_t pod_object_refs(const Core__Pod *pod, arena_t *arena, object_ref_t **ret_
 const char *pod_volume_path(const pod_scene_t *scene, const Core__Volume *volume, arena_t *arena);
 // Returns the request that gives the files of its claims to its fsGroup. NULL: there are none.
 Node__HostMeasure *pod_group_change(const pod_scene_t *scene, arena_t *arena);
-#define VOLUMES_FOLDER "volumes" // of the built-in provisioner, below the data folder
+#define VOLUMES_FOLDER     "volumes" // of the built-in provisioners, below the data folder
+#define SIZED_VOLUME_MOUNT "mount"   // in the folder of a sized volume
+// Returns the folder of a volume of those provisioners. NULL: it is another one, or its name is
+// wrong.
+const char *local_volume_folder(const kubelet_args_t *args, const Core__PersistentVolume *volume,
+                                arena_t *arena);
 
 // Paths; in the arena.
 const char *pod_dir(const pod_scene_t *scene, arena_t *arena);

@@ -139,12 +139,9 @@ static bool is_due(planner_t *p, int64_t at_ms) {
 }
 
 static int64_t grace_of(const pod_view_t *v) {
-    if (!v->leaving && v->is_evicted) return EVICTION_GRACE_S;
-    if (!v->leaving) {
-        const Core__PodSpec *spec = v->pod->spec;
-        return spec->has_terminationgraceperiodseconds ? spec->terminationgraceperiodseconds : 30;
-    }
-    int64_t left_ms = v->kill_at_ms - v->now_ms;
+    if (!v->leaving && !v->stop_at_ms)
+        return v->is_evicted ? EVICTION_GRACE_S : pod_grace_s(v->pod->spec);
+    int64_t left_ms = (v->leaving ? v->kill_at_ms : v->stop_at_ms) - v->now_ms;
     return left_ms <= 0 ? 0 : (left_ms + 999) / 1000;
 }
 
@@ -495,7 +492,10 @@ void pod_plan(const pod_view_t *view, arena_t *arena, pod_plan_t *ret_plan) {
             act(&p, (pod_action_t){POD_REMOVE_VOLUMES});
         return;
     }
-    plan_running(&p);
+    if (view->is_halted)
+        (void)wind_down(&p);
+    else
+        plan_running(&p);
 }
 
 void pod_plan_print(const pod_plan_t *plan, text_t *out) {

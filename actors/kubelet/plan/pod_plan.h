@@ -105,6 +105,8 @@ typedef struct {
     bool volumes_removed;     // its volumes are removed, or being removed
     bool is_evicted;          // its containers get a second to end
     bool must_clear;          // the node needs what it uses: its containers and logs go, too
+    bool is_halted;           // the machine shuts down: containers end, and the pod stays
+    int64_t stop_at_ms;       // halted or evicted: when grace is over; 0: it has none
     bool resizing;            // a size is being changed
     int64_t resize_retry_ms;  // after a failed change: not before
     cgroup_limits_t limits;   // of the pod, as the spec wants them
@@ -120,6 +122,10 @@ typedef struct {
     pod_sandbox_t *sandboxes;
     size_t sandboxes_len;
 } pod_view_t;
+
+static inline int64_t pod_grace_s(const Core__PodSpec *spec) {
+    return spec->has_terminationgraceperiodseconds ? spec->terminationgraceperiodseconds : 30;
+}
 
 typedef enum {
     POD_RUN_SANDBOX,    // attempt

@@ -179,16 +179,32 @@ static void add_aliases(text_t *t, const Core__PodSpec *spec) {
     }
 }
 
+static const char *short_name(const pod_scene_t *s, arena_t *arena) {
+    enum { LABEL_MAX = 63 };
+    if (!is_empty(s->pod->spec->hostname)) return s->pod->spec->hostname;
+    const char *name = or_empty(s->pod->metadata->name);
+    size_t len = strlen(name) < LABEL_MAX ? strlen(name) : LABEL_MAX;
+    while (len > 0 && strchr("-.", name[len - 1])) len--; // a cut name must not end in a separator
+    return arena_strndup(arena, name, len);
+}
+
+static const char *full_name(const pod_scene_t *s, arena_t *arena) {
+    const char *subdomain = s->pod->spec->subdomain;
+    if (is_empty(subdomain)) return short_name(s, arena);
+    return arena_printf(arena, "%s.%s.%s.svc.%s", short_name(s, arena), subdomain,
+                        or_empty(s->pod->metadata->namespace_), s->args->cluster_domain);
+}
+
+const char *pod_kernel_hostname(const pod_scene_t *s, arena_t *arena) {
+    if (s->pod->spec->hostnetwork) return "";
+    return s->pod->spec->sethostnameasfqdn ? full_name(s, arena) : short_name(s, arena);
+}
+
 static void add_own_address(text_t *t, const pod_scene_t *s) {
-    const Core__PodSpec *spec = s->pod->spec;
-    const Meta__ObjectMeta *meta = s->pod->metadata;
-    const char *name = !is_empty(spec->hostname) ? spec->hostname : or_empty(meta->name);
     if (is_empty(s->pod_ip)) return;
     text_addf(t, "%s", s->pod_ip);
-    if (!is_empty(spec->subdomain))
-        text_addf(t, "\t%s.%s.%s.svc.%s", name, spec->subdomain, or_empty(meta->namespace_),
-                  s->args->cluster_domain);
-    text_addf(t, "\t%s\n", name);
+    if (!is_empty(s->pod->spec->subdomain)) text_addf(t, "\t%s", full_name(s, t->arena));
+    text_addf(t, "\t%s\n", short_name(s, t->arena));
 }
 
 bool pod_needs_hosts(const pod_scene_t *s) {

@@ -24,5 +24,7 @@ bool pod_needs_hosts(const pod_scene_t *scene);
 
 // NULL: a copy of the node's resolv.conf.
 Cri__DNSConfig *pod_dns_config(const pod_scene_t *scene, arena_t *arena);
+// "": the pod has the node's name.
+const char *pod_kernel_hostname(const pod_scene_t *scene, arena_t *arena);
 // NULL: the pod sees the node's own file.
 const char *pod_hosts_text(const pod_scene_t *scene, arena_t *arena);

@@ -110,7 +110,7 @@ static Node__HostFile *add_file(steps_t *s, const char *name, const void *data, 
     Node__HostFile *file = file_of(s, name);
     file->user = 0;
     file->data = (ProtobufCBinaryData){len, (uint8_t *)data};
-    file->mode = mode > 0 ? (uint32_t)mode : FILE_MODE_DEFAULT;
+    file->mode = mode >= 0 ? (uint32_t)mode : FILE_MODE_DEFAULT;
     if (s->group >= 0) file->mode |= GROUP_READS;
     s->files_bytes += strlen(name) + len + sizeof *file;
     return file;
@@ -300,16 +300,25 @@ static const Core__PersistentVolume *claimed(const pod_scene_t *s, const char *n
     return NULL;
 }
 
+const char *local_volume_folder(const kubelet_args_t *args, const Core__PersistentVolume *volume,
+                                arena_t *arena) {
+    const char *name = volume_local_folder(volume);
+    if (!name || strchr(name, '/') || streq(name, ".") || !path_stays_below(name)) return NULL;
+    return arena_printf(arena, "%s/" VOLUMES_FOLDER "/%s", args->data_dir, name);
+}
+
+// Pods do not see the top of a sized volume: databases refuse a folder that has lost+found.
 static const char *path_of_volume(const pod_scene_t *s, const Core__PersistentVolume *volume,
                                   arena_t *arena) {
     const Core__PersistentVolumeSource *source = volume->spec->persistentvolumesource;
-    const char *folder = volume_local_folder(volume);
     bool is_device = streq(or_empty(volume->spec->volumemode), "Block");
     if (!source || is_device) return NULL;
     if (source->hostpath) return or_empty(source->hostpath->path);
     if (source->local) return or_empty(source->local->path);
-    if (!folder || strchr(folder, '/') || !path_stays_below(folder)) return NULL;
-    return arena_printf(arena, "%s/" VOLUMES_FOLDER "/%s", s->args->data_dir, folder);
+    const char *folder = local_volume_folder(s->args, volume, arena);
+    return folder && volume_is_sized(volume)
+               ? arena_printf(arena, "%s/" SIZED_VOLUME_MOUNT "/data", folder)
+               : folder;
 }
 
 const char *pod_volume_path(const pod_scene_t *s, const Core__Volume *v, arena_t *arena) {
@@ -331,10 +340,17 @@ static err_t add_claim(steps_t *s, const char *claim, why_t *why) {
         return why_set(why, ERR_UNSUPPORTED, "this kind of volume is not supported: \"%s\"",
                        or_empty(object_meta_read(&volume->base)->name));
     const Core__PersistentVolumeSource *source = volume->spec->persistentvolumesource;
+    bool is_used = object_annotation(&volume->base, ANNOTATION_FOLDER_USED) != NULL;
+    if (volume_is_sized(volume)) {
+        Node__HostStep *image = add(s, NODE__HOST_STEP__KIND__SIZED_VOLUME,
+                                    local_volume_folder(s->scene->args, volume, s->arena));
+        image->size_limit = quantity_value(volume_size(volume));
+        image->must_exist = is_used;
+    }
     if (source->csi) {
         Node__HostStep *folder = add(s, NODE__HOST_STEP__KIND__VOLUME, path);
         folder->mode = 0777;
-        folder->must_exist = object_annotation(&volume->base, ANNOTATION_FOLDER_USED) != NULL;
+        folder->must_exist = is_used && !volume_is_sized(volume);
         set_group(s, folder);
     } else {
         add(s, NODE__HOST_STEP__KIND__REQUIRE, path)->host_path_type =
@@ -372,7 +388,10 @@ static err_t add_volume(steps_t *s, const Core__Volume *v, why_t *why) {
     folder->mode = 0777;
     set_group(s, folder);
     if (!src || src->emptydir) {
-        if (!src || !streq(or_empty(src->emptydir->medium), "Memory")) return ERR_OK;
+        const char *medium = src ? or_empty(src->emptydir->medium) : "";
+        if (!*medium) return ERR_OK;
+        if (!streq(medium, "Memory"))
+            return why_set(why, ERR_UNSUPPORTED, "the medium \"%s\" is not supported", medium);
         folder->kind = NODE__HOST_STEP__KIND__TMPFS;
         folder->size_limit = memory_volume_bytes(s->scene, src->emptydir);
         return ERR_OK;

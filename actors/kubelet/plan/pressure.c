@@ -30,16 +30,15 @@ static const pressure_signal_def_t signals[SIGNAL_COUNT] = {
 
 const char *pressure_resource(pressure_signal_t signal) { return signals[signal].resource; }
 
-// ---- thresholds ---------------------------------------------------------------------------------
-static const char *after_name(const char *text, const char *name) {
-    return name && has_prefix(text, name) && text[strlen(name)] == '<' ? text + strlen(name) + 1
-                                                                       : NULL;
+static const char *after_name(const char *text, const char *name, char sign) {
+    return name && has_prefix(text, name) && text[strlen(name)] == sign ? text + strlen(name) + 1
+                                                                        : NULL;
 }
 
 // Returns the amount that `text` sets for the signal; -1: it is about another one, or wrong.
-static int64_t threshold_in(const char *text, pressure_signal_t signal, int64_t capacity) {
-    const char *amount = after_name(text, signals[signal].name);
-    if (!amount) amount = after_name(text, signals[signal].other_name);
+static int64_t amount_in(const char *text, char sign, pressure_signal_t signal, int64_t capacity) {
+    const char *amount = after_name(text, signals[signal].name, sign);
+    if (!amount) amount = after_name(text, signals[signal].other_name, sign);
     if (!amount || *amount < '0' || *amount > '9') return -1;
     if (has_suffix(amount, "%")) {
         char *end;
@@ -50,20 +49,30 @@ static int64_t threshold_in(const char *text, pressure_signal_t signal, int64_t 
     return quantity_parse(amount, &quantity) ? -1 : quantity_value(quantity);
 }
 
-bool pressure_threshold_is_valid(const char *text) {
+static bool is_valid(const char *text, char sign) {
     for (pressure_signal_t signal = 0; signal < SIGNAL_COUNT; signal++)
-        if (threshold_in(text, signal, 0) >= 0) return true;
+        if (amount_in(text, sign, signal, 0) >= 0) return true;
     return false;
+}
+
+bool pressure_threshold_is_valid(const char *text) { return is_valid(text, '<'); }
+bool pressure_reclaim_is_valid(const char *text) { return is_valid(text, '='); }
+
+// Returns the largest amount that an option sets for the signal; -1: none.
+static int64_t largest_in(const config_strings_t *option, char sign, pressure_signal_t signal,
+                          int64_t capacity) {
+    int64_t largest = -1;
+    for (size_t i = 0; i < option->len; i++) {
+        int64_t given = amount_in(option->at[i], sign, signal, capacity);
+        if (given > largest) largest = given;
+    }
+    return largest;
 }
 
 static int64_t threshold_of(const kubelet_args_t *args, pressure_signal_t signal,
                             int64_t capacity) {
     const pressure_signal_def_t *def = &signals[signal];
-    int64_t threshold = -1;
-    for (size_t i = 0; i < args->eviction_hard.len; i++) {
-        int64_t given = threshold_in(args->eviction_hard.at[i], signal, capacity);
-        if (given > threshold) threshold = given;
-    }
+    int64_t threshold = largest_in(&args->eviction_hard, '<', signal, capacity);
     if (threshold < 0) {
         threshold = def->percent ? capacity * def->percent / 100 : def->amount;
         if (def->amount && threshold > def->amount) threshold = def->amount;
@@ -75,21 +84,37 @@ static int64_t threshold_of(const kubelet_args_t *args, pressure_signal_t signal
 }
 
 // ---- conditions ---------------------------------------------------------------------------------
+// The limit of all pods has only a hard threshold.
+static pressure_level_t next_level(const pressure_level_t *was, const kubelet_args_t *args,
+                                   pressure_signal_t signal, const Node__HostAmount *supply,
+                                   int64_t now_ms) {
+    pressure_level_t is = {.available = supply->available,
+                           .capacity = supply->capacity,
+                           .low_since_ms = was->is_low ? was->low_since_ms : now_ms,
+                           .soft_since_ms = was->is_below_soft ? was->soft_since_ms : now_ms};
+    bool is_of_machine = signal != SIGNAL_PODS_MEMORY;
+    int64_t hard = threshold_of(args, signal, is.capacity);
+    int64_t soft = is_of_machine ? largest_in(&args->eviction_soft, '<', signal, is.capacity) : -1;
+    int64_t reclaim = largest_in(&args->eviction_reclaim, '=', signal, is.capacity);
+    if (reclaim < 0 || !was->is_low || !is_of_machine) reclaim = 0;
+    bool is_hard = is.capacity > 0 && is.available - (was->is_soft ? 0 : reclaim) < hard;
+    is.is_below_soft = is.capacity > 0 && is.available - (was->is_soft ? reclaim : 0) < soft;
+    is.is_soft =
+        !is_hard && is.is_below_soft && now_ms - is.soft_since_ms >= args->eviction_soft_ms;
+    is.is_low = is_hard || is.is_soft;
+    is.threshold = is.is_soft ? soft : hard;
+    is.is_recovering =
+        was->is_low && is.available - was->available > is.threshold / NEGLIGIBLE_PART;
+    return is;
+}
+
 void pressure_observe(pressure_t *p, const kubelet_args_t *args, const Node__HostSupplyReply *reply,
                       int64_t now_ms) {
     for (pressure_signal_t signal = 0; signal < SIGNAL_COUNT && signal < reply->n_supplies;
          signal++) {
-        const Node__HostAmount *supply = reply->supplies[signal];
-        const pressure_level_t was = p->levels[signal];
-        pressure_level_t *is = &p->levels[signal];
-        is->available = supply->available;
-        is->capacity = supply->capacity;
-        is->threshold = threshold_of(args, signal, supply->capacity);
-        is->is_low = is->capacity > 0 && is->available < is->threshold;
-        is->is_recovering =
-            was.is_low && is->available - was.available > is->threshold / NEGLIGIBLE_PART;
-        if (!was.is_low) is->low_since_ms = now_ms;
-        if (is->is_low)
+        pressure_level_t *level = &p->levels[signal];
+        *level = next_level(level, args, signal, reply->supplies[signal], now_ms);
+        if (level->is_low || level->is_below_soft)
             p->until_ms[signals[signal].condition] = now_ms + args->pressure_transition_ms;
     }
     for (pressure_condition_t c = 0; c < PRESSURE_COUNT; c++) p->has[c] = now_ms < p->until_ms[c];

@@ -23,7 +23,10 @@ typedef enum { PRESSURE_MEMORY, PRESSURE_DISK, PRESSURE_PID, PRESSURE_COUNT } pr
 typedef struct {
     int64_t available, capacity, threshold; // capacity 0: not known
     int64_t low_since_ms;                   // valid while `is_low`
+    int64_t soft_since_ms;                  // valid while `is_below_soft`
     bool is_low, is_recovering;
+    bool is_below_soft;
+    bool is_soft; // it is low only by its soft threshold, which is in `threshold` then
 } pressure_level_t;
 
 typedef struct {
@@ -35,6 +38,8 @@ typedef struct {
 
 // Is this an entry of the option evictionHard, such as "memory.available<100Mi"?
 bool pressure_threshold_is_valid(const char *text);
+// The same for evictionMinimumReclaim: "memory.available=100Mi".
+bool pressure_reclaim_is_valid(const char *text);
 // Takes a new measurement. `args` are filled.
 void pressure_observe(pressure_t *p, const kubelet_args_t *args, const Node__HostSupplyReply *reply,
                       int64_t now_ms);

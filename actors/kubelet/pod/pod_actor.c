@@ -40,6 +40,16 @@ static void take_eviction(actor_t *me, const char *message) {
     pod_fail(self, POD_EVICTED, message);
 }
 
+static void take_halt(actor_t *me, const Node__PodWish *wish) {
+    pod_t *self = actor_state(me);
+    int64_t grace_s = pod_grace_s(self->pod->spec);
+    self->is_halted = wish->halts;
+    if (!wish->stop_seconds) self->stop_at_ms = 0;
+    if (!wish->stop_seconds || self->stop_at_ms) return;
+    if (grace_s > wish->stop_seconds) grace_s = wish->stop_seconds;
+    self->stop_at_ms = actor_wall_ms(me) + grace_s * 1000;
+}
+
 static void heard(actor_t *me, const message_t *msg) {
     ((pod_t *)actor_state(me))->stirred = true;
     actor_reply(me, msg, msg_new(actor_arena(me), &node__heard__descriptor));
@@ -61,6 +71,7 @@ static void on_wish(actor_t *me, const message_t *msg, const void *body) {
     const char *phase = self->pod->status ? or_empty(self->pod->status->phase) : "";
     if (first) self->final_ = streq(phase, "Succeeded") || streq(phase, "Failed");
     take_eviction(me, wish->eviction);
+    take_halt(me, wish);
     if (self->pod->metadata->deletiontimestamp) take_leave(me, self->pod);
     if (wish->gone && !self->gone) {
         self->gone = true;

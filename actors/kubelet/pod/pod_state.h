@@ -212,7 +212,8 @@ typedef struct {
     char *pending_reason, *pending_message; // why a size is not granted; NULL: all are
     const char *fail_reason;                // DeadlineExceeded, POD_EVICTED
     char *fail_message;
-    bool must_clear; // as in the view
+    bool must_clear, is_halted; // as in the view
+    int64_t stop_at_ms;
     char *sandbox_error; // why the last sandbox could not be made; NULL: it was made
     bool stirred;    // something has come since it last settled that was no mere "heard"
     blob_t *layers;  // ListContainerStatsResponse, while its folders are measured; else NULL

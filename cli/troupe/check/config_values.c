@@ -137,6 +137,12 @@ static const char *want_threshold(const char *value) {
                  "and an amount, such as memory.available<200Mi or nodefs.available<10%";
 }
 
+static const char *want_reclaim(const char *value) {
+    return pressure_reclaim_is_valid(value)
+               ? NULL
+               : "a signal of evictionHard, then = and an amount, such as memory.available=200Mi";
+}
+
 static const char *want_backend(const char *value) {
     return streq(value, "auto") || streq(value, "legacy") || streq(value, "nft")
                ? NULL
@@ -182,6 +188,8 @@ const config_rule_t config_rules[] = {
     {"kubelet", "runtimeHandlers", want_runtime_handler, .is_required = true, .is_error = true},
     {"kubelet", "allowedUnsafeSysctls", want_sysctls, .is_required = true, .is_error = true},
     {"kubelet", "evictionHard", want_threshold, .is_required = true, .is_error = true},
+    {"kubelet", "evictionSoft", want_threshold, .is_required = true, .is_error = true},
+    {"kubelet", "evictionMinimumReclaim", want_reclaim, .is_required = true, .is_error = true},
     {"kubelet", "sandboxImage", want_image},
     {"kubelet", "cniBinDir", want_absolute},
     {"kubelet", "bridge", want_device},

@@ -1,8 +1,10 @@
-// node: the node's own view of its containers, straight from the runtime: it works when nothing
-// else does, and knows nothing of the API.
+// node: lists and ends the containers of this node, without the API. `ps` and `rm` ask the runtime
+// itself, so they work when nothing else does.
 #include "actors/kubelet/plan/pod_config.h"
-#include "cli/troupe/cmd.h"
 #include "cli/troupe/admin/runtime_client.h"
+#include "cli/troupe/cmd.h"
+#include "cli/troupe/supervisor/shutdown.h"
+#include "cli/troupe/supervisor/unit.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/clock.h"
@@ -12,7 +14,7 @@ enum { ID_SHOWN = 13, ARGS_MAX = 64 };
 typedef struct {
     topology_vars_t vars;
     const char *socket;
-    bool all, help;
+    bool all, only_at_shutdown, help;
 } node_options_t;
 
 static const option_t options[] = {
@@ -21,6 +23,8 @@ static const option_t options[] = {
      "containerd's [RUN/containerd.sock]"},
     {"all", 'a', OPTION_FLAG, offsetof(node_options_t, all), NULL,
      "ps: also those that have ended"},
+    {"only-at-shutdown", 0, OPTION_FLAG, offsetof(node_options_t, only_at_shutdown), NULL,
+     "stop: do nothing unless systemd shuts the machine down"},
     {"help", 'h', OPTION_FLAG, offsetof(node_options_t, help), NULL, "this text"},
     {NULL},
 };
@@ -101,6 +105,19 @@ static err_t rm(runtime_client_t *client, const char *const *ids, size_t len, wh
     return e;
 }
 
+// ---- stop -------------------------------------------------------------------------------------
+// The unit runs it on every machine, also on one without a node or without a network.
+static err_t stop_all(node_options_t *node, why_t *why) {
+    if (node->only_at_shutdown && !unit_machine_is_stopping()) return ERR_OK;
+    CLEANUP(arena_done) arena_t arena = {0};
+    node->vars.node = "stop", node->vars.node_ip = "127.0.0.1"; // not asked here
+    err_t e = vars_complete(&arena, &node->vars, why);
+    if (!e) e = shutdown_pods(&arena, &node->vars, why);
+    if (!e)
+        printf("The pods of this node are stopped. They run again after a restart of Troupe.\n");
+    return e == ERR_NOT_FOUND && node->only_at_shutdown ? ERR_OK : e;
+}
+
 err_t cmd_node(int argc, char **argv, why_t *why) {
     node_options_t node = {0};
     const char *words[ARGS_MAX];
@@ -109,11 +126,14 @@ err_t cmd_node(int argc, char **argv, why_t *why) {
     if (e) return e;
     bool is_ps = len == 1 && streq(words[0], "ps"), is_rm = len > 1 && streq(words[0], "rm");
     if (node.help)
-        return cmd_help("troupe node ps [-a] | rm CONTAINER… [OPTIONS]",
-                        "ps   lists the containers of this node, without the API\n"
-                        "rm   kills containers. Pods that still need them start new ones",
+        return cmd_help("troupe node ps [-a] | rm CONTAINER… | stop [OPTIONS]",
+                        "ps     lists the containers of this node, without the API\n"
+                        "rm     kills containers. Pods that still need them start new ones\n"
+                        "stop   ends all containers in order, until Troupe is started again",
                         options);
-    if (!is_ps && !is_rm) return why_set(why, ERR_USAGE, "say `ps`, or `rm` and containers");
+    if (len == 1 && streq(words[0], "stop")) return stop_all(&node, why);
+    if (!is_ps && !is_rm)
+        return why_set(why, ERR_USAGE, "say `ps`, or `rm` and containers, or `stop`");
     arena_t arena = {0};
     e = vars_complete(&arena, &node.vars, why);
     runtime_client_t client = {0};

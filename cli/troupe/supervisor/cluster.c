@@ -1,25 +1,26 @@
 #include "cli/troupe/supervisor/cluster.h"
 #include "cli/client/client.h"
+#include "cli/troupe/admin/store_ops.h"
+#include "cli/troupe/check/config_check.h"
 #include "cli/troupe/supervisor/child_status.h"
 #include "cli/troupe/supervisor/cluster_check.h"
-#include "cli/troupe/check/config_check.h"
-#include "cli/troupe/topology/last_start.h"
-#include "cli/troupe/topology/lock.h"
 #include "cli/troupe/supervisor/notify.h"
 #include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/supervisor/parent.h"
+#include "cli/troupe/supervisor/service.h"
+#include "cli/troupe/supervisor/shutdown.h"
+#include "cli/troupe/supervisor/unit.h"
+#include "cli/troupe/topology/last_start.h"
+#include "cli/troupe/topology/lock.h"
 #include "cli/troupe/topology/placement.h"
 #include "cli/troupe/topology/role.h"
-#include "cli/troupe/supervisor/service.h"
-#include "cli/troupe/admin/store_ops.h"
-#include "cli/troupe/supervisor/unit.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/base/log_copy.h"
 #include "runtime/base/vec.h"
-#include "runtime/io/disk_reserve.h"
 #include "runtime/crypto/pki.h"
+#include "runtime/io/disk_reserve.h"
 #include "runtime/linux/spawn.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -143,6 +144,7 @@ static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
     e = take_locks(arena, &o->vars, &data_fd, &pid_fd, why);
     if (e) return e;
     protect_data(o->vars.data);
+    shutdown_forget(arena, &o->vars);
     mark_master(arena, &o->vars, role_is_in(&topology, "apiserver"));
     if (role_is_in(&topology, "kubelet")) protect_from_oom_killer();
     machine_watch_t *watch = machine_watch_new(&topology, o->topology, o->writes_kubeconfig);

@@ -11,7 +11,7 @@
 
 #define UNIT      "/etc/systemd/system/troupe.service"
 #define UNIT_MARK "# Written by troupe.\n"
-#define PROGRAM   "ExecStart=troupe "
+#define PROGRAM   "=troupe "
 enum { PATH_MAX_BYTES = 4096, POLL_MS = 100 };
 
 // ---- systemctl ----------------------------------------------------------------------------------
@@ -52,12 +52,18 @@ static err_t write_unit(why_t *why) {
     ssize_t len = readlink("/proc/self/exe", self, sizeof self - 1);
     if (len < 0) return why_errno(why, errno, "/proc/self/exe");
     self[len] = 0;
-    const char *unit = builtin_service(), *start = strstr(unit, "\n" PROGRAM);
-    assert(start);
-    CLEANUP(free_charp)
-    char *text = str_printf(UNIT_MARK "%.*s\nExecStart=%s %s", (int)(start - unit), unit, self,
-                            start + 1 + strlen(PROGRAM));
-    return fs_replace(UNIT, text, strlen(text), 0644, why);
+    CLEANUP(free_charp) char *unit = str_dup(builtin_service());
+    CLEANUP(text_done) text_t text = TEXT_HEAP;
+    text_add(&text, UNIT_MARK);
+    for (char *rest = unit, *line; (line = strsep(&rest, "\n")) && rest;) {
+        const char *program = has_prefix(line, "Exec") ? strstr(line, PROGRAM) : NULL;
+        if (program)
+            text_addf(&text, "%.*s=%s %s\n", (int)(program - line), line, self,
+                      program + strlen(PROGRAM));
+        else
+            text_addf(&text, "%s\n", line);
+    }
+    return fs_replace(UNIT, text.at, text.len, 0644, why);
 }
 
 static bool is_own_unit(void) {
@@ -77,6 +83,13 @@ static bool is_installed(void) {
 bool unit_applies(const topology_vars_t *vars) {
     return has_systemd() && streq(vars->data, "/var/lib/troupe") &&
            streq(vars->run, "/run/troupe") && streq(vars->config, "/etc/troupe");
+}
+
+bool unit_machine_is_stopping(void) {
+    const char *argv[] = {"systemctl", "is-system-running", NULL};
+    CLEANUP(text_done) text_t state = TEXT_HEAP;
+    if (has_systemd()) (void)program_run(argv, NULL, &state, NULL);
+    return has_prefix(text_str(&state), "stopping");
 }
 
 bool unit_is_enabled(void) { return property_is("UnitFileState", "enabled"); }

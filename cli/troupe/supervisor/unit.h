@@ -22,5 +22,8 @@ bool unit_runs(pid_t pid);
 // After it systemd does not restart the unit, even if its process is killed.
 err_t unit_stop(bool waits, why_t *why) MUST_USE;
 
+// Is systemd powering the machine off, or rebooting it?
+bool unit_machine_is_stopping(void);
+
 // Is this process's standard error connected to systemd's journal?
 bool unit_logs_to_journal(void);

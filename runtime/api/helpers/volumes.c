@@ -140,11 +140,24 @@ bool node_is_selected(const Core__NodeSelector *selector, const Core__Node *node
     return false;
 }
 
-const char *volume_local_folder(const Core__PersistentVolume *volume) {
+bool class_is_local(const Storage__StorageClass *class) {
+    const char *provisioner = or_empty(class->provisioner);
+    return streq(provisioner, LOCAL_PATH) || streq(provisioner, LOCAL_SIZED);
+}
+
+static const char *handle_of(const Core__PersistentVolume *volume, const char *driver) {
     const Core__PersistentVolumeSource *s =
         volume->spec ? volume->spec->persistentvolumesource : NULL;
-    bool is_ours = s && s->csi && streq(or_empty(s->csi->driver), LOCAL_PATH_DRIVER);
+    bool is_ours = s && s->csi && streq(or_empty(s->csi->driver), driver);
     return is_ours && !is_empty(s->csi->volumehandle) ? s->csi->volumehandle : NULL;
+}
+
+bool volume_is_sized(const Core__PersistentVolume *volume) {
+    return handle_of(volume, LOCAL_SIZED_DRIVER) != NULL;
+}
+
+const char *volume_local_folder(const Core__PersistentVolume *volume) {
+    return handle_of(volume, volume_is_sized(volume) ? LOCAL_SIZED_DRIVER : LOCAL_PATH_DRIVER);
 }
 
 // ---- volumes of the built-in provisioner --------------------------------------------------------
@@ -182,12 +195,13 @@ static Core__VolumeNodeAffinity *only_on(arena_t *arena, const char *hostname) {
     return affinity;
 }
 
-static Core__PersistentVolumeSource *local_source(arena_t *arena, const char *folder) {
+static Core__PersistentVolumeSource *local_source(arena_t *arena, const char *provisioner,
+                                                  const char *folder) {
     Core__PersistentVolumeSource *source =
         MSG_NEW(arena, Core__PersistentVolumeSource, core__persistent_volume_source__descriptor);
     source->csi = MSG_NEW(arena, Core__CSIPersistentVolumeSource,
                           core__csipersistent_volume_source__descriptor);
-    source->csi->driver = LOCAL_PATH_DRIVER;
+    source->csi->driver = streq(provisioner, LOCAL_SIZED) ? LOCAL_SIZED_DRIVER : LOCAL_PATH_DRIVER;
     source->csi->volumehandle = folder;
     return source;
 }
@@ -203,7 +217,7 @@ Core__PersistentVolume *volume_new_local(arena_t *arena, const Core__PersistentV
     own->name = arena_printf(arena, "pvc-%s", or_empty(meta->uid));
     own->finalizers = ARENA_ARRAY(arena, const char *, 1);
     own->finalizers[own->n_finalizers++] = LOCAL_PATH; // until the node has deleted the folder
-    object_set_annotation(arena, &volume->base, ANNOTATION_PROVISIONER, LOCAL_PATH);
+    object_set_annotation(arena, &volume->base, ANNOTATION_PROVISIONER, class->provisioner);
     Core__PersistentVolumeSpec *spec = volume->spec =
         MSG_NEW(arena, Core__PersistentVolumeSpec, core__persistent_volume_spec__descriptor);
     volume_set_capacity(arena, spec, claim);
@@ -218,7 +232,7 @@ Core__PersistentVolume *volume_new_local(arena_t *arena, const Core__PersistentV
     spec->claimref->namespace_ = meta->namespace_;
     spec->claimref->name = meta->name;
     spec->claimref->uid = meta->uid;
-    spec->persistentvolumesource = local_source(arena, own->name);
+    spec->persistentvolumesource = local_source(arena, class->provisioner, own->name);
     spec->nodeaffinity =
         only_on(arena, hostname ? hostname : or_empty(object_meta_read(&node->base)->name));
     return volume;

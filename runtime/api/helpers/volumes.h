@@ -10,6 +10,10 @@
 // volume has a CSI source of its driver, whose handle names the folder below DATA/volumes.
 #define LOCAL_PATH               "troupe.io/local-path" // the provisioner, and the finalizer of its volumes
 #define LOCAL_PATH_DRIVER        "local-path.troupe.io"
+// The same with a file system of the claimed size in the folder. Earlier releases do not know these
+// names, so their nodes refuse such a volume.
+#define LOCAL_SIZED              "troupe.io/local-sized"
+#define LOCAL_SIZED_DRIVER       "local-sized.troupe.io"
 #define NO_PROVISIONER           "kubernetes.io/no-provisioner"
 #define ANNOTATION_SELECTED_NODE "volume.kubernetes.io/selected-node"
 #define ANNOTATION_BIND_DONE     "pv.kubernetes.io/bind-completed"
@@ -39,8 +43,10 @@ const Core__PersistentVolume *volume_for(arena_t *arena, const Core__PersistentV
 // NULL: all nodes.
 const Core__NodeSelector *volume_nodes(const Core__PersistentVolume *volume);
 bool node_is_selected(const Core__NodeSelector *selector, const Core__Node *node);
-// A volume of the built-in provisioner: the folder's name; NULL: another volume.
+bool class_is_local(const Storage__StorageClass *class); // it has a built-in provisioner
+// A volume of a built-in provisioner: the folder's name; NULL: another volume.
 const char *volume_local_folder(const Core__PersistentVolume *volume);
+bool volume_is_sized(const Core__PersistentVolume *volume);
 // A new one on this node, for this claim. Shares parts with the arguments.
 Core__PersistentVolume *volume_new_local(arena_t *arena, const Core__PersistentVolumeClaim *claim,
                                          const Storage__StorageClass *class,

@@ -63,6 +63,15 @@ static const struct {
      VOLUME TAKEN "spec.persistentVolumeSource.csi.driver=local-path.troupe.io;spec."
                   "persistentVolumeSource.csi.volumeHandle=v",
      NULL, false, false, "grow v"},
+#define SIZED                                                       \
+    "spec.persistentVolumeSource.csi.driver=local-sized.troupe.io;" \
+    "spec.persistentVolumeSource.csi.volumeHandle=v;spec.capacity[storage]=3Gi"
+    {"the node reports the new size of a sized volume",
+     CLAIM BOUND FULL "spec.resources.requests[storage]=3Gi", VOLUME TAKEN SIZED, NULL, false,
+     false, "nothing to do"},
+    {"until then the request may be lowered",
+     CLAIM BOUND FULL "spec.resources.requests[storage]=2Gi", VOLUME TAKEN SIZED, NULL, false,
+     false, "grow v"},
 };
 
 Test(claims_plan, table)

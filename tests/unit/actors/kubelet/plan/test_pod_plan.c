@@ -659,6 +659,26 @@ Test(pod_plan, an_evicted_pod_gets_a_second_to_end)
     ASSERT_NO_LEAKS();
 }
 
+Test(pod_plan, at_a_shutdown_containers_get_the_time_that_is_left_and_none_starts)
+{
+    scene_t s;
+    open_scene(&s);
+    add_member(&s, "a");
+    add_member(&s, "b");
+    add_container(&s, "c0 s0 a 0 running");
+    s.view.members = s.members;
+    s.view.containers = s.containers;
+    s.view.is_halted = true;
+    s.view.stop_at_ms = s.view.now_ms + 7000;
+    pod_plan_t plan;
+    pod_plan(&s.view, &s.arena, &plan);
+    cr_assert_eq(plan.actions_len, 1);
+    cr_expect_eq(plan.actions[0].kind, POD_STOP);
+    cr_expect_eq(plan.actions[0].grace_s, 7);
+    arena_done(&s.arena);
+    ASSERT_NO_LEAKS();
+}
+
 Test(pod_plan, a_pod_that_is_over_gives_up_its_volumes)
 {
     static const struct {

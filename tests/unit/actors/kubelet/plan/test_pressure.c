@@ -121,3 +121,41 @@ Test(pressure, pods_are_evicted_by_excess_and_priority_and_only_if_that_helps)
     cr_expect_str_eq(order_of(SIGNAL_MEMORY, pods, 5), "lshw");
     cr_expect_str_eq(order_of(SIGNAL_PODS_MEMORY, pods, 5), "lsh");
 }
+
+static bool is_low_at(pressure_t *p, const kubelet_args_t *args, int64_t available_mib,
+                      int64_t now_ms) {
+    Node__HostAmount memory = {.available = available_mib * MIB, .capacity = 8 * GIB};
+    Node__HostAmount *supplies[] = {&memory};
+    pressure_observe(p, args, &(Node__HostSupplyReply){.n_supplies = 1, .supplies = supplies},
+                     now_ms);
+    return p->levels[SIGNAL_MEMORY].is_low;
+}
+
+Test(pressure, a_soft_threshold_sets_the_condition_at_once_and_evicts_after_its_period)
+{
+    const char *soft = "memory.available<500Mi";
+    const kubelet_args_t args = {.eviction_soft = {&soft, 1},
+                                 .eviction_soft_ms = 5000,
+                                 .pressure_transition_ms = 1000};
+    pressure_t p = {0};
+    cr_expect_not(is_low_at(&p, &args, 400, 1000));
+    cr_expect(p.has[PRESSURE_MEMORY]);
+    cr_expect_not(is_low_at(&p, &args, 500, 5000));
+    cr_expect_not(is_low_at(&p, &args, 400, 6000), "the period begins again");
+    cr_expect_not(is_low_at(&p, &args, 400, 10999));
+    cr_expect(is_low_at(&p, &args, 400, 11000) && p.levels[SIGNAL_MEMORY].is_soft);
+    cr_expect_eq(p.levels[SIGNAL_MEMORY].threshold, 500 * MIB);
+    cr_expect(is_low_at(&p, &args, 99, 12000) && !p.levels[SIGNAL_MEMORY].is_soft);
+}
+
+Test(pressure, eviction_goes_on_until_the_minimum_is_reclaimed)
+{
+    const char *reclaim = "memory.available=50Mi";
+    const kubelet_args_t args = {.eviction_reclaim = {&reclaim, 1}};
+    pressure_t p = {0};
+    cr_expect(pressure_reclaim_is_valid(reclaim) && !pressure_threshold_is_valid(reclaim));
+    cr_expect_not(is_low_at(&p, &args, 120, 1000));
+    cr_expect(is_low_at(&p, &args, 99, 2000));
+    cr_expect(is_low_at(&p, &args, 149, 3000));
+    cr_expect_not(is_low_at(&p, &args, 150, 4000));
+}

@@ -1,0 +1,142 @@
+#include "actors/kubelet/host/sized_volume.h"
+#include "actors/kubelet/host/mounts.h"
+#include "actors/kubelet/plan/pod_config.h"
+#include "runtime/base/fs.h"
+#include "runtime/linux/program.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <linux/loop.h>
+#include <sys/ioctl.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <sys/sysmacros.h>
+#include <unistd.h>
+
+enum { MIB = 1 << 20, IMAGE_MIN_MIB = 16, SPARE_MAX_MIB = 2048, SPARE_PART = 10, STAT_BLOCK = 512 };
+
+typedef struct {
+    const char *folder, *image, *mount;
+    int64_t mib;
+} sized_volume_t;
+
+static sized_volume_t volume_of(const Node__HostStep *step, arena_t *arena) {
+    int64_t mib = step->size_limit / MIB + (step->size_limit % MIB != 0);
+    return (sized_volume_t){step->path, arena_printf(arena, "%s/disk.img", step->path),
+                            arena_printf(arena, "%s/" SIZED_VOLUME_MOUNT, step->path),
+                            mib > IMAGE_MIN_MIB ? mib : IMAGE_MIN_MIB};
+}
+
+static err_t run(const char *const *argv, why_t *why) {
+    text_t errors CLEANUP(text_done) = TEXT_HEAP;
+    int code = program_run(argv, NULL, NULL, &errors);
+    if (code == PROGRAM_NOT_FOUND)
+        return why_set(why, ERR_UNSUPPORTED,
+                       "%s is missing; install the packages e2fsprogs and mount", argv[0]);
+    for (size_t i = 0; i < errors.len; i++)
+        if (errors.at[i] == '\n') errors.at[i] = ' ';
+    return code ? why_set(why, ERR_IO, "%s failed: %s", argv[0], text_str(&errors)) : ERR_OK;
+}
+
+// ---- the file -----------------------------------------------------------------------------------
+// Twice the default threshold of eviction stays free, since no eviction would relieve the disk.
+static err_t check_room(const sized_volume_t *v, int64_t has_mib, why_t *why) {
+    struct statvfs disk;
+    if (statvfs(v->folder, &disk)) return why_errno(why, errno, "%s", v->folder);
+    int64_t spare_mib = (int64_t)(disk.f_blocks * disk.f_frsize / MIB / SPARE_PART);
+    if (spare_mib > SPARE_MAX_MIB) spare_mib = SPARE_MAX_MIB;
+    int64_t room_mib = (int64_t)(disk.f_bavail * disk.f_frsize / MIB) - spare_mib;
+    if (v->mib - has_mib <= room_mib) return ERR_OK;
+    return why_set(why, ERR_DISK_FULL, "the volume needs %lld MiB more, and the node has %lld MiB",
+                   (long long)(v->mib - has_mib), (long long)(room_mib > 0 ? room_mib : 0));
+}
+
+// On a file system that cannot allocate in advance, such as ZFS, the file stays sparse.
+static err_t allocate(int fd, const sized_volume_t *v, why_t *why) {
+    int failed = fallocate(fd, 0, 0, v->mib * MIB);
+    if (failed && errno == EOPNOTSUPP) failed = ftruncate(fd, v->mib * MIB);
+    return failed || fsync(fd) ? why_errno(why, errno, "allocate %s", v->image) : ERR_OK;
+}
+
+static err_t format(const sized_volume_t *v, const char *path, why_t *why) {
+    // Without -T a small file would get small blocks, and keep them when it grows.
+    const char *argv[] = {
+        "mkfs.ext4", "-qF", "-Tdefault", "-m0", "-Enodiscard,assume_storage_prezeroed=1",
+        path,        NULL};
+    int fd CLEANUP(close_fdp) = open(path, O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+    if (fd < 0) return why_errno(why, errno, "%s", path);
+    err_t err = check_room(v, 0, why);
+    if (!err && ftruncate(fd, v->mib * MIB)) err = why_errno(why, errno, "%s", path);
+    if (!err) err = run(argv, why);
+    return err ? err : allocate(fd, v, why);
+}
+
+// The file gets its name when it is complete, so a power cut leaves no half-made volume.
+static err_t create(const sized_volume_t *v, why_t *why) {
+    char *part CLEANUP(free_charp) = str_printf("%s.new", v->image);
+    err_t err = format(v, part, why);
+    int folder CLEANUP(close_fdp) = open(v->folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (!err && (folder < 0 || rename(part, v->image) || fsync(folder)))
+        err = why_errno(why, errno, "%s", v->image);
+    if (err) (void)unlink(part);
+    return err;
+}
+
+// ---- the mount ----------------------------------------------------------------------------------
+// mount(8) takes the loop device that has the file already, if a container still holds one.
+// Trimming, and zeroing the tables of inodes, would make holes in the file.
+static err_t mount_image(void *arg, why_t *why) {
+    const sized_volume_t *v = arg;
+    const char *argv[] = {
+        "mount",  "-text4", "-oloop,errors=remount-ro,noinit_itable,X-fstrim.notrim",
+        v->image, v->mount, NULL};
+    return mounts_has(v->mount) ? ERR_OK : run(argv, why);
+}
+
+err_t sized_volume_put(const Node__HostStep *step, pid_t mounts_of, why_t *why) {
+    arena_t arena CLEANUP(arena_done) = {0};
+    sized_volume_t v = volume_of(step, &arena);
+    struct stat st;
+    bool exists = stat(v.image, &st) == 0;
+    if (!exists && errno != ENOENT) return why_errno(why, errno, "%s", v.image);
+    if (!exists && step->must_exist)
+        return why_set(why, ERR_NOT_FOUND,
+                       "the volume's file %s is missing; restore it, or create an empty one to "
+                       "start without its data",
+                       v.image);
+    err_t err = fs_make_dirs(v.mount, 0700, why);
+    if (!err && (!exists || !st.st_size)) err = create(&v, why);
+    return err ? err : mounts_share(mounts_of, v.mount, mount_image, &v, why);
+}
+
+// ---- growth -------------------------------------------------------------------------------------
+static err_t enlarge_file(const sized_volume_t *v, why_t *why) {
+    struct stat st;
+    int fd CLEANUP(close_fdp) = open(v->image, O_RDWR | O_CLOEXEC);
+    if (fd < 0 || fstat(fd, &st)) return why_errno(why, errno, "%s", v->image);
+    if (st.st_size / MIB >= v->mib) return ERR_OK;
+    err_t err = check_room(v, st.st_blocks / (MIB / STAT_BLOCK), why);
+    return err ? err : allocate(fd, v, why);
+}
+
+// Returns the path of the block device of a mount, or "".
+static const char *device_of(const char *mount, arena_t *arena) {
+    struct stat st;
+    if (stat(mount, &st)) return "";
+    char *real CLEANUP(free_charp) =
+        realpath(arena_printf(arena, "/sys/dev/block/%u:%u", major(st.st_dev), minor(st.st_dev)),
+                 NULL);
+    return real ? arena_printf(arena, "/dev%s", strrchr(real, '/')) : "";
+}
+
+err_t sized_volume_grow(const Node__HostStep *step, why_t *why) {
+    arena_t arena CLEANUP(arena_done) = {0};
+    sized_volume_t v = volume_of(step, &arena);
+    if (!mounts_has(v.mount)) return why_set(why, ERR_NOT_FOUND, "%s is not mounted", v.mount);
+    err_t err = enlarge_file(&v, why);
+    if (err) return err;
+    const char *argv[] = {"resize2fs", device_of(v.mount, &arena), NULL};
+    int loop CLEANUP(close_fdp) = open(argv[1], O_RDONLY | O_CLOEXEC);
+    if (loop < 0 || ioctl(loop, LOOP_SET_CAPACITY, 0))
+        return why_set(why, ERR_IO, "enlarge the loop device of %s: %s", v.mount, strerror(errno));
+    return run(argv, why);
+}

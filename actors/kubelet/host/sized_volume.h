@@ -1,0 +1,16 @@
+// sized_volume - a volume of the class local-sized: an ext4 file system in a file, on a loop
+// device.
+//
+//     DATA/volumes/NAME/disk.img   is mounted at   DATA/volumes/NAME/mount
+//
+// All blocks of the file are allocated at once: a write that finds the disk below it full would
+// damage the file system. It stays mounted until the volume is deleted. Both calls can be repeated.
+#pragma once
+#include "runtime/base/why.h"
+#include "troupe/node.pb-c.h"
+#include <sys/types.h>
+
+// Creates the file if there is none, and mounts it. `mounts_of` is as in host.h.
+err_t sized_volume_put(const Node__HostStep *step, pid_t mounts_of, why_t *why) MUST_USE;
+// Enlarges it while it is mounted. ERR_NOT_FOUND: it is not mounted.
+err_t sized_volume_grow(const Node__HostStep *step, why_t *why) MUST_USE;

@@ -1,0 +1,72 @@
+#!/usr/bin/env bash
+# The fields of a pod that no other lab looks at: each has its effect in a container, or is refused with a reason.
+# tests/data/pod_fields names the test of every field.
+. "$(dirname "$0")/../lab.sh"
+lab_m1_up
+await 60 ctl get serviceaccount default
+mkdir "$WORK/host"; mkfifo "$WORK/host/pipe"
+ctl create -f - > /dev/null << Y
+{apiVersion: v1, kind: ServiceAccount, metadata: {name: robot}}
+---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: words}, data: {WORD: hello}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: db}, spec: {ports: [{port: 1}]}}
+Y
+pod() { # NAME SPEC CONTAINER SCRIPT
+    ctl create -f - > /dev/null <<< "{apiVersion: v1, kind: Pod, metadata: {name: $1, labels: {io.kubernetes.pod.uid: other}}, spec: {restartPolicy: Never,
+        terminationGracePeriodSeconds: 0, $2 containers: [{name: c, image: busybox, $3 command: [sh, -c], args: [\"$4\"]}]}}"
+}
+has() { ctl get pod "$1" -o "jsonpath={.status.$2}" | grep -E -- "$3"; } # POD FIELD REGEX
+has_event() { ctl get events --field-selector "involvedObject.name=$1" | grep -E -- "$2"; }
+says() { # POD WHAT REGEX
+    until_true 60 has "$1" phase 'Succeeded|Failed' > /dev/null
+    check_text "$2" "$3" "$(ctl logs "$1" | tr -d '\r' | paste -sd ' ')"
+}
+TOKEN=/var/run/secrets/kubernetes.io/serviceaccount/token
+mounted() { echo "volumeMounts: [{name: v, mountPath: /v, ${1:-}}],"; }
+
+pod names 'hostname: one, subdomain: db, setHostnameAsFQDN: true, shareProcessNamespace: true, automountServiceAccountToken: false, enableServiceLinks: false,
+    securityContext: {supplementalGroups: [77], sysctls: [{name: net.ipv4.ip_unprivileged_port_start, value: "7"}]},' \
+    'workingDir: /tmp, tty: true, envFrom: [{configMapRef: {name: words}}], env: [{name: TWICE, value: $(WORD)$(WORD)}], terminationMessagePath: /last,
+    securityContext: {readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL], add: [KILL]}},' \
+    "echo host=\$(cat /proc/sys/kernel/hostname) first=\$(cat /proc/1/comm) in=\$PWD env=\$TWICE link=\$DB_PORT. port=\$(cat /proc/sys/net/ipv4/ip_unprivileged_port_start);
+    tty; grep -E 'Groups|CapEff|NoNewPrivs' /proc/self/status; cat $TOKEN; touch /a; echo bye > /last"
+pod host 'hostPID: true, hostIPC: true, serviceAccount: robot, volumes: [{name: v, hostPath: {path: '"$WORK"'/host}}],' "$(mounted 'mountPropagation: HostToContainer')" \
+    "readlink /proc/self/ns/pid; readlink /proc/self/ns/ipc; grep ' /v ' /proc/self/mountinfo; echo link=\$DB_PORT; cut -d. -f2 $TOKEN | base64 -d"
+pod files 'serviceAccountName: robot, volumes: [{name: d, downwardAPI: {defaultMode: 0, items: [{path: name, fieldRef: {fieldPath: metadata.name}}]}},
+    {name: p, projected: {sources: [{configMap: {name: words}}]}},
+    {name: v, ephemeral: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}}}],' \
+    'env: [{name: PART, value: left}], volumeMounts: [{name: d, mountPath: /d}, {name: p, mountPath: /p}, {name: v, mountPath: /v}, {name: v, mountPath: /part, subPathExpr: $(PART)}],' \
+    "cat /d/name /p/WORD; echo; stat -Lc %a /d/name; touch /part/f; ls /v/left; cut -d. -f2 $TOKEN | base64 -d"
+pod late 'activeDeadlineSeconds: 1,' '' 'sleep 3600'
+pod windows 'os: {name: windows},' '' true
+pod long "subdomain: $(printf 'a%.0s' {1..50}), setHostnameAsFQDN: true," '' true
+pod remote 'volumes: [{name: v, nfs: {server: a.test, path: /}}],' "$(mounted)" true
+pod pages 'volumes: [{name: v, emptyDir: {medium: HugePages}}],' "$(mounted)" true
+pod pipe "volumes: [{name: v, hostPath: {path: $WORK/host/pipe, type: FileOrCreate}}]," "$(mounted)" true
+pod device 'volumes: [{name: v, ephemeral: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}}}],' \
+    'volumeDevices: [{name: v, devicePath: /dev/v}],' true
+
+says names "hostname, subdomain and setHostnameAsFQDN" 'host=one.db.default.svc.cluster.local '
+says names "shareProcessNamespace" ' first=pause '
+says names "workingDir, env, envFrom, and no service links" ' in=/tmp env=hellohello link=\. '
+says names "sysctls and tty" ' port=7 /dev/pts/0 '
+says names "supplementalGroups, capabilities and allowPrivilegeEscalation" 'Groups:.* 77 .*CapEff:.0+20 NoNewPrivs:.1 '
+says names "no token, and a read-only root" 'token.*No such file.*/a: Read-only file system'
+check "terminationMessagePath" has names 'containerStatuses[0].state.terminated.message' '^bye$'
+says host "hostPID and hostIPC" "^$(on m1 readlink /proc/self/ns/{pid,ipc} | tr '[]' .. | xargs) "
+says host "mountPropagation" ' /v .* master:[0-9]+ '
+says host "service links, and the older field for the account" 'link=tcp://.*"name":"robot"'
+says files "downwardAPI with mode 0, projected, ephemeral, subPathExpr and the account" '^fileshello 0 f .*"name":"robot"'
+check "activeDeadlineSeconds" until_true 60 has late reason DeadlineExceeded
+
+check "another operating system is refused" until_true 60 has windows reason PodOSNotSupported
+check "a host name that is too long" until_true 60 has_event long 'FQDN .* is too long'
+check "a kind of volume that is not there" until_true 60 has_event remote 'FailedMount.*not supported'
+check "huge pages" until_true 60 has_event pages 'FailedMount.*"HugePages" is not supported'
+check "a hostPath of another type" until_true 60 has_event pipe 'FailedMount.*pipe is not a File$'
+check "block devices" until_true 60 has device 'containerStatuses[0].state.waiting.message' 'volumeDevices are not supported'
+
+ctl delete pods --all > /dev/null
+sandboxes_are_gone() { ! on m1 pgrep -x pause && [ -z "$(on m1 ctr -a "$WORK/m1/run/containerd.sock" -n k8s.io containers list -q)" ]; }
+check "a label with the name of the runtime's own leaves no sandbox behind" until_true 60 sandboxes_are_gone

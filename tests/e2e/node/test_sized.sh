@@ -1,0 +1,73 @@
+#!/usr/bin/env bash
+# Volumes of the class local-sized, and `troupe node stop`, on a worker that has joined. tests/vm/test_node.sh has
+# what needs another kernel or systemd: growth, and a real shutdown.
+. "$(dirname "$0")/../lab.sh"
+lab_cluster 1
+mkdir "$WORK/out"
+VOLUMES=$WORK/w1/data/volumes
+claim() { ctl create -f - > /dev/null <<< "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: $1}, spec: {storageClassName: local-sized, accessModes: [ReadWriteOnce], resources: {requests: {storage: $2}}}}"; }
+pod() { # NAME SPEC VOLUME CONTAINER SCRIPT
+    ctl create -f - > /dev/null <<< "{apiVersion: v1, kind: Pod, metadata: {name: $1}, spec: {$2 volumes: [{name: v, $3}],
+        containers: [{name: c, image: busybox, volumeMounts: [{name: v, mountPath: /v}], $4 command: [sh, -c, \"$5\"]}]}}"
+}
+FOREVER='trap exit TERM; sleep 3600 & wait'
+user_of() { pod "$1" 'securityContext: {runAsUser: 7, fsGroup: 7},' "persistentVolumeClaim: {claimName: $2}" '' "$FOREVER"; }
+is_ready() { ctl wait --for=condition=Ready --timeout=60s "${@/#/pod/}"; }
+has_event() { ctl get events --field-selector "involvedObject.name=$1" | grep -E -- "$2"; }
+ask_for() { ctl patch pvc data -p "{\"spec\": {\"resources\": {\"requests\": {\"storage\": \"$1\"}}}}"; }
+loops() { losetup -a | grep -cF "$WORK/"; }
+
+OUT="hostPath: {path: $WORK/out}"
+hook='lifecycle: {preStop: {exec: {command: [sh, -c, "echo hook >> /v/order"]}}},'
+pod slow '' "$OUT" "$hook" "trap 'sleep 2; echo slow >> /v/order; exit' TERM; sleep 3600 & wait"
+pod stubborn 'terminationGracePeriodSeconds: 3,' "$OUT" '' 'sleep 3600 & wait'
+pod critical 'priorityClassName: system-node-critical,' "$OUT" '' "trap 'echo critical >> /v/order; exit' TERM; sleep 3600 & wait"
+
+# ---- the size is enforced
+claim data 32Mi; user_of one data; user_of two data
+claim huge 900Ti; user_of greedy huge
+check "two pods mount one volume" is_ready one two
+image=$VOLUMES/$(ctl get pvc data -o 'jsonpath={.spec.volumeName}')/disk.img
+check_text "it is empty" '^\.:\.\.$' "$(ctl exec one -- ls -a /v | paste -sd :)"
+check_text "all its blocks are allocated" '^32$' "$(($(stat -c %b "$image") / 2048))"
+ctl exec one -- sh -c 'echo kept > /v/word'
+check_text "a write ends at its size" 'No space left' "$(ctl exec one -- dd if=/dev/zero of=/v/large bs=1M count=40 2>&1)"
+check_text "the other pod sees the files" '^kept 2[0-9]\.[0-9]M' "$(ctl exec two -- sh -c 'cat /v/word; du -h /v/large; rm /v/large' | xargs)"
+check "a volume that the disk cannot hold is refused" until_true 60 has_event greedy 'FailedMount.*needs 943718400 MiB more, and the node has'
+ask_for 900Ti > /dev/null
+check "so is such growth" until_true 60 has_event data 'VolumeResizeFailed.*MiB more, and the node has'
+check_text "and the claim keeps its size" '^32Mi$' "$(ctl get pvc data -o 'jsonpath={.status.capacity.storage}')"
+ctl delete pod greedy two > /dev/null; ctl delete pvc huge > /dev/null
+
+# ---- troupe node stop
+await 60 is_ready slow stubborn critical
+check_text "node stop says if no node runs" 'no node runs' "$(troupe m1 node stop --run-dir "$WORK/none" 2>&1)"
+check_empty "outside of a shutdown the unit's command does nothing" troupe w1 node stop --only-at-shutdown --run-dir "$WORK/w1/run"
+check "node stop returns" troupe w1 node stop --run-dir "$WORK/w1/run"
+check_text "hooks run first, and critical pods end last" '^hook slow critical$' "$(xargs < "$WORK/out/order")"
+check_text "no container is left" '^0$' "$(troupe w1 node ps --run-dir "$WORK/w1/run" --node w1 --node-ip "${IP_OF[w1]}" | grep -c Running)"
+says_why() { ctl get node w1 -o 'jsonpath={.status.conditions[?(@.type=="Ready")].message}' | grep -x 'node is shutting down'; }
+check "the node says why it is not Ready" until_true 60 says_why
+
+# ---- after a reboot
+reboot_w1() {
+    power_cut w1
+    host_power_on w1
+    rm -rf "${WORK:?}"/w1/run/*
+    troupe w1 up -d --data "$WORK/w1/data" --run-dir "$WORK/w1/run" --config-dir "$WORK/w1/config"
+}
+check "the worker starts again" reboot_w1
+has_word() { ctl exec "$1" -- cat /v/word | grep -x kept; }
+check "its pod runs, with the data" until_true 60 has_word one
+check "the pods that were stopped run again" is_ready slow stubborn critical
+check_text "there is one loop device" '^1$' "$(loops)"
+
+# ---- a lost file, and deletion
+ctl delete pod one > /dev/null
+mv "$image" "$image.away"; user_of three data
+check "a missing file is not replaced by an empty one" until_true 60 has_event three 'FailedMount.*disk.img is missing'
+mv "$image.away" "$image"
+check "the pod starts when the file is back" until_true 60 has_word three
+ctl delete pod three > /dev/null; ctl delete pvc data > /dev/null
+is_gone() { [ -z "$(ls -A "$VOLUMES")$(ctl get pv -o name)" ] && [ "$(loops)" = 0 ]; }
+check "deleting the claim removes the file and the loop device" until_true 60 is_gone
