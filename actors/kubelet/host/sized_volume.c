@@ -92,6 +92,25 @@ static err_t mount_image(void *arg, why_t *why) {
     return mounts_has(v->mount) ? ERR_OK : run(argv, why);
 }
 
+// Returns the path of the block device of a mount, or "".
+static const char *device_of(const char *mount, arena_t *arena) {
+    struct stat st;
+    if (stat(mount, &st)) return "";
+    char *real CLEANUP(free_charp) =
+        realpath(arena_printf(arena, "/sys/dev/block/%u:%u", major(st.st_dev), minor(st.st_dev)),
+                 NULL);
+    return real ? arena_printf(arena, "/dev%s", strrchr(real, '/')) : "";
+}
+
+// What pods write to a file that has been deleted or replaced would be lost at the next boot.
+static bool has_other_file(const sized_volume_t *v, arena_t *arena) {
+    struct loop_info64 info;
+    struct stat st;
+    if (!mounts_has(v->mount) || stat(v->image, &st)) return false;
+    int loop CLEANUP(close_fdp) = open(device_of(v->mount, arena), O_RDONLY | O_CLOEXEC);
+    return loop >= 0 && !ioctl(loop, LOOP_GET_STATUS64, &info) && info.lo_inode != st.st_ino;
+}
+
 err_t sized_volume_put(const Node__HostStep *step, pid_t mounts_of, why_t *why) {
     arena_t arena CLEANUP(arena_done) = {0};
     sized_volume_t v = volume_of(step, &arena);
@@ -105,6 +124,10 @@ err_t sized_volume_put(const Node__HostStep *step, pid_t mounts_of, why_t *why) 
                        v.image);
     err_t err = fs_make_dirs(v.mount, 0700, why);
     if (!err && (!exists || !st.st_size)) err = create(&v, why);
+    if (!err && has_other_file(&v, &arena)) {
+        mounts_remove(mounts_of, v.mount);
+        if (mounts_of) mounts_remove(0, v.mount);
+    }
     return err ? err : mounts_share(mounts_of, v.mount, mount_image, &v, why);
 }
 
@@ -116,16 +139,6 @@ static err_t enlarge_file(const sized_volume_t *v, why_t *why) {
     if (st.st_size / MIB >= v->mib) return ERR_OK;
     err_t err = check_room(v, st.st_blocks / (MIB / STAT_BLOCK), why);
     return err ? err : allocate(fd, v, why);
-}
-
-// Returns the path of the block device of a mount, or "".
-static const char *device_of(const char *mount, arena_t *arena) {
-    struct stat st;
-    if (stat(mount, &st)) return "";
-    char *real CLEANUP(free_charp) =
-        realpath(arena_printf(arena, "/sys/dev/block/%u:%u", major(st.st_dev), minor(st.st_dev)),
-                 NULL);
-    return real ? arena_printf(arena, "/dev%s", strrchr(real, '/')) : "";
 }
 
 err_t sized_volume_grow(const Node__HostStep *step, why_t *why) {

@@ -275,8 +275,8 @@ Cri__PodSandboxConfig *pod_sandbox_config(const pod_scene_t *s, uint32_t attempt
     LABEL(LABEL_POD_NAME, or_empty(meta->name));
     LABEL(LABEL_POD_NAMESPACE, or_empty(meta->namespace_));
     LABEL(LABEL_POD_UID, or_empty(meta->uid));
-    for (size_t i = 0; i < meta->n_labels;
-         i++) // else a pod could pass its sandbox off as another's
+    // With labels of these names, a sandbox would seem to belong to another pod.
+    for (size_t i = 0; i < meta->n_labels; i++)
         if (!has_prefix(or_empty(meta->labels[i]->key), "io.kubernetes.pod."))
             LABEL(or_empty(meta->labels[i]->key), or_empty(meta->labels[i]->value));
 #undef LABEL

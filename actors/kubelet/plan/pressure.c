@@ -30,6 +30,7 @@ static const pressure_signal_def_t signals[SIGNAL_COUNT] = {
 
 const char *pressure_resource(pressure_signal_t signal) { return signals[signal].resource; }
 
+// ---- thresholds ---------------------------------------------------------------------------------
 static const char *after_name(const char *text, const char *name, char sign) {
     return name && has_prefix(text, name) && text[strlen(name)] == sign ? text + strlen(name) + 1
                                                                         : NULL;

@@ -37,6 +37,7 @@ check "a volume that the disk cannot hold is refused" until_true 60 has_event gr
 ask_for 900Ti > /dev/null
 check "so is such growth" until_true 60 has_event data 'VolumeResizeFailed.*MiB more, and the node has'
 check_text "and the claim keeps its size" '^32Mi$' "$(ctl get pvc data -o 'jsonpath={.status.capacity.storage}')"
+check "the request can be lowered again" ask_for 40Mi
 ctl delete pod greedy two > /dev/null; ctl delete pvc huge > /dev/null
 
 # ---- troupe node stop
@@ -68,6 +69,10 @@ mv "$image" "$image.away"; user_of three data
 check "a missing file is not replaced by an empty one" until_true 60 has_event three 'FailedMount.*disk.img is missing'
 mv "$image.away" "$image"
 check "the pod starts when the file is back" until_true 60 has_word three
-ctl delete pod three > /dev/null; ctl delete pvc data > /dev/null
+ctl delete pod three > /dev/null
+rm "$image"; touch "$image"; user_of four data
+check "an empty file in its place becomes a new volume" is_ready four
+check_empty "which is mounted in place of the old one" ctl exec four -- ls /v
+ctl delete pod four > /dev/null; ctl delete pvc data > /dev/null
 is_gone() { [ -z "$(ls -A "$VOLUMES")$(ctl get pv -o name)" ] && [ "$(loops)" = 0 ]; }
 check "deleting the claim removes the file and the loop device" until_true 60 is_gone
