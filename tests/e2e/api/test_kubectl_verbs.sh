@@ -10,7 +10,7 @@ export KUBECONFIG=$WORK/m1/run/kubeconfig
 
 k() { echo "$1" >> typed; on m1 timeout 60 "$tools/kubectl" "$@" 2>&1; }
 says() { local wanted=$1; shift; check_text "kubectl $*" "$wanted" "$(k "$@")"; } # REGEX ARGUMENT…
-prints() { local wanted=$1; shift; k "$@" | tee /dev/stderr | grep -qE -- "$wanted"; }
+prints() { local wanted=$1; shift; k "$@" | tee /dev/stderr | grep -E -- "$wanted" > /dev/null; }
 soon() { check "kubectl ${*:2}, soon" until_true 30 prints "$@"; } # REGEX ARGUMENT…
 # The ages in a table may differ by the time between two commands.
 table() { sed -E 's/\b([0-9]+m)?[0-9]+[sm]\b/AGE/g; s/ +/ /g'; }

@@ -150,8 +150,12 @@ for words in "logs -f echo" "get pods -w" "wait --for=delete pod/echo" "exec ech
     # shellcheck disable=SC2086
     check_text "Ctrl-C ends $words" '^(124|130)$' "$(interrupted $words)"
 done
-gone() { ! ctl exec echo -- ps | grep -q 'sleep 100'; }
-until_true 5 gone > /dev/null && ok "an interrupted exec leaves no process" || not_ok "an interrupted exec leaves no process"
+sleepers_are() { local all; all=$(ctl exec echo -- ps) && [ "$(grep -c "sleep $1" <<< "$all")" = "$2" ]; } # SECONDS COUNT
+script -qec "echo \$\$ > $WORK/exec.pid; exec nsenter -t ${INIT_PID[m1]} -m -u -i -n $BIN/troupectl --socket $WORK/m1/run/troupe.sock exec -it echo -- sleep 900" \
+    /dev/null <&"$SILENCE" > /dev/null &
+await 5 sleepers_are 900 1
+kill "$(cat "$WORK/exec.pid")"
+check "an interrupted exec with a terminal leaves no process" until_true 5 sleepers_are 900 0
 check_text "a reader that goes away ends the output" '^0$' "$(timeout 10 bash -c "$(declare -p INIT_PID WORK BIN CTL_HOST); $(declare -f on ctl ctl_on); ctl exec echo -- sh -c 'while :; do echo yyyyyyyyyyyyyyyyyyyy; done' | head -1 > /dev/null; echo \$?")"
 
 # ---- port-forward ------------------------------------------------------------------------------------------

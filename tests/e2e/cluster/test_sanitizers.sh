@@ -11,7 +11,7 @@ rm -rf "$reports"; mkdir -p "$reports"
 export ASAN_OPTIONS=detect_leaks=0:log_path=$reports/report UBSAN_OPTIONS=print_stacktrace=1:log_path=$reports/report
 [ $# -gt 0 ] || set -- gateway webhooks guards pod_setup
 code=0
-if ldd "$TROUPE_BIN/troupe" | grep -q libasan; then echo "ok - the program has the sanitizers"; else echo "not ok - the program has the sanitizers"; exit 1; fi
+if [[ $(ldd "$TROUPE_BIN/troupe") = *libasan* ]]; then echo "ok - the program has the sanitizers"; else echo "not ok - the program has the sanitizers"; exit 1; fi
 for name in "$@"; do LOG_DIR=$reports/$name bash "$here"/tests/e2e/*/"test_$name.sh" || code=1; done
 if compgen -G "$reports/report.*" > /dev/null; then
     echo "not ok - no sanitizer has a finding"

@@ -11,7 +11,7 @@ check "troupe up starts a cluster" m1_up
 until_true 20 m1_ready > /dev/null || { not_ok "the node is Ready"; exit 1; }
 pods=$WORK/m1/data/pods
 runs() { ctl get pod "$1" --no-headers | grep -qw Running; }
-is_gone() { ! ctl get pod "$1" --no-headers 2> /dev/null | grep -q .; }
+is_gone() { [[ $(ctl get pod "$1" 2>&1) = *NotFound* ]]; }
 uid_of() { ctl get pod "$1" -o jsonpath='{.metadata.uid}'; }
 is_deleted() { [ ! -e "$pods/$1" ] && [ -z "$(ls -A "$pods/.removed" 2> /dev/null)" ]; } # UID
 is_being_deleted() { [ ! -e "$pods/$1" ] && [ -n "$(ls -A "$pods/.removed" 2> /dev/null)" ]; } # UID
