@@ -32,12 +32,12 @@ pod names 'hostname: one, subdomain: db, setHostnameAsFQDN: true, shareProcessNa
     "echo host=\$(cat /proc/sys/kernel/hostname) first=\$(cat /proc/1/comm) in=\$PWD env=\$TWICE link=\$DB_PORT. port=\$(cat /proc/sys/net/ipv4/ip_unprivileged_port_start);
     tty; grep -E 'Groups|CapEff|NoNewPrivs' /proc/self/status; cat $TOKEN; touch /a; echo bye > /last"
 pod host 'hostPID: true, hostIPC: true, serviceAccount: robot, volumes: [{name: v, hostPath: {path: '"$WORK"'/host}}],' "$(mounted 'mountPropagation: HostToContainer')" \
-    "readlink /proc/self/ns/pid; readlink /proc/self/ns/ipc; grep ' /v ' /proc/self/mountinfo; echo link=\$DB_PORT; cut -d. -f2 $TOKEN | base64 -d"
+    "readlink /proc/self/ns/pid; readlink /proc/self/ns/ipc; grep ' /v ' /proc/self/mountinfo; echo link=\$DB_PORT; cut -d. -f2 $TOKEN | base64 -d 2> /dev/null"
 pod files 'serviceAccountName: robot, volumes: [{name: d, downwardAPI: {defaultMode: 0, items: [{path: name, fieldRef: {fieldPath: metadata.name}}]}},
     {name: p, projected: {sources: [{configMap: {name: words}}]}},
     {name: v, ephemeral: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}}}],' \
     'env: [{name: PART, value: left}], volumeMounts: [{name: d, mountPath: /d}, {name: p, mountPath: /p}, {name: v, mountPath: /v}, {name: v, mountPath: /part, subPathExpr: $(PART)}],' \
-    "cat /d/name /p/WORD; echo; stat -Lc %a /d/name; touch /part/f; ls /v/left; cut -d. -f2 $TOKEN | base64 -d"
+    "cat /d/name /p/WORD; echo; stat -Lc %a /d/name; touch /part/f; ls /v/left; cut -d. -f2 $TOKEN | base64 -d 2> /dev/null"
 pod late 'activeDeadlineSeconds: 1,' '' 'sleep 3600'
 pod windows 'os: {name: windows},' '' true
 pod long "subdomain: $(printf 'a%.0s' {1..50}), setHostnameAsFQDN: true," '' true
