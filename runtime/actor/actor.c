@@ -111,7 +111,8 @@ static bool word_in(const char *words, const char *word, size_t len) {
     return false;
 }
 
-static bool may_send(const handler_t *row, const envelope_t *env) {
+static bool may_send(const actor_def_t *def, const handler_t *row, const envelope_t *env) {
+    if (def->is_private && env->principal && !streq(env->principal->text, "part")) return false;
     if (!row->from || env->is_kits) return true;
     const name_t *from = env->from;
     if (word_in(row->from, from->text, from->role_len)) return true;
@@ -174,7 +175,7 @@ bool actor_call_row(stage_t *s, actor_t *a, const envelope_t *env, uint64_t tag,
         return true;
     }
     const handler_t *row = row_of(a->def, env);
-    if (!row || !may_send(row, env)) {
+    if (!row || !may_send(a->def, row, env)) {
         *ret_err = row ? ERR_FORBIDDEN : ERR_UNHANDLED;
         return false;
     }

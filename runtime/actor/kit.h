@@ -99,6 +99,7 @@ typedef struct actor_def {
     mailbox_full_t when_full;
     bool starts_unready;       // a bare role does not reach it until actor_set_ready
     bool may_block;            // it waits for a disk: no watchdog takes that for a hang
+    bool is_private;           // it refuses all messages from other machines, whatever their role
     restart_policy_t children; // how it supervises what it spawns
 } actor_def_t;
 

@@ -302,6 +302,7 @@ static const handler_t handlers[] = {
 
 const actor_def_t host_actor = {
     .role = "host",
+    .is_private = true,
     .state_size = sizeof(host_t),
     .may_block = true,
     .start = start,

@@ -380,6 +380,7 @@ static const handler_t handlers[] = {
 
 const actor_def_t pod_actor = {
     .role = "pod",
+    .is_private = true,
     .state_size = sizeof(pod_t),
     .start = start,
     .handlers = handlers,

@@ -915,7 +915,7 @@ static void stop(actor_t *me) {
     free(self->range);
 }
 
-#define FROM "kubelet pod cli test"
+#define FROM "kubelet pod test"
 #define PASS(request) \
     { &cri__##request##_request__descriptor, on_cri, FROM, false }
 #define TASK(request) \
@@ -963,6 +963,7 @@ static const handler_t handlers[] = {
 
 const actor_def_t runtime_cri_actor = {
     .role = "runtime",
+    .is_private = true,
     .state_size = sizeof(runtime_t),
     .start = start,
     .handlers = handlers,

@@ -378,6 +378,27 @@ Test(link, over_tcp_a_key_that_is_removed_loses_its_connection)
     ASSERT_NO_LEAKS();
 }
 
+Test(link, a_private_actor_refuses_a_peer_that_is_no_part_of_its_machine)
+{
+    actor_def_t private_echo = echo_actor;
+    private_echo.is_private = true;
+    for (int is_part = 0; is_part < 2; is_part++) {
+        pair_t p;
+        why_t why;
+        pair_open(&p);
+        cr_assert_eq(process_spawn(p.a, "d", &private_echo, "of-a", NULL, NULL, &why), ERR_OK);
+        listen_ipc(p.a, p.endpoint, is_part ? "part" : "admin");
+        hand_spawn(&p.hand, p.b, "d", "cli", "b");
+        connect_ipc(p.b, "a", p.endpoint);
+        cr_assert(hand_reaches(&p.hand, "echo"));
+        hand_ask(&p.hand, "echo", "x", 0, 1);
+        const heard_t *heard = hand_heard(&p.hand, 0);
+        cr_assert(heard && heard->err == (is_part ? ERR_OK : ERR_FORBIDDEN));
+        pair_close(&p);
+    }
+    ASSERT_NO_LEAKS();
+}
+
 Test(link, no_other_process_sends_with_the_role_of_tests)
 {
     pair_t p;
