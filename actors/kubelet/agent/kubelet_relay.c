@@ -1,9 +1,9 @@
 // What pod actors ask of the API goes through kubelet/NODE: rights belong to the node, and only its
-// kubelet may speak for it over a link.
+// kubelet may speak for it over a link. So do reads of a master's images (master_images.h).
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "runtime/base/log.h"
 
-enum { RELAYS_MAX = 4096 };
+enum { RELAYS_MAX = 4096, IMAGE_RELAYS_MAX = 128 }; // each part of an image has 256 KiB
 
 typedef struct {
     imap_t relays; // number -> caller_t: pods that wait for the API server
@@ -14,18 +14,29 @@ static const ProtobufCMessageDescriptor *type_of(const void *body) {
     return ((const ProtobufCMessage *)body)->descriptor;
 }
 
-void kubelet_on_relay(actor_t *me, const message_t *msg, const void *body) {
+static void relay(actor_t *me, const message_t *msg, const void *body, const char *to, size_t most) {
     kubelet_relay_t *k = module_state(me, MODULE_RELAY);
     int64_t left_ms = msg->deadline_ms ? msg->deadline_ms - actor_now_ms(me) : API_TIMEOUT_MS;
-    if (imap_len(&k->relays) >= RELAYS_MAX || left_ms <= 0) {
+    if (imap_len(&k->relays) >= most || left_ms <= 0) {
         actor_fail(me, msg, left_ms <= 0 ? ERR_TIMEOUT : ERR_OVERLOADED,
                    "too many questions of pods");
         return;
     }
     uint64_t number = ++k->relay_next;
     imap_put(&k->relays, number, actor_keep_caller(me, msg));
-    actor_ask_blob(me, API_SERVER, type_of(body), msg->body, left_ms,
-                   module_tag(MODULE_RELAY, number));
+    actor_ask_blob(me, to, type_of(body), msg->body, left_ms, module_tag(MODULE_RELAY, number));
+}
+
+void kubelet_on_relay(actor_t *me, const message_t *msg, const void *body) {
+    relay(me, msg, body, API_SERVER, RELAYS_MAX);
+}
+
+void kubelet_on_read_image(actor_t *me, const message_t *msg, const void *body) {
+    const kubelet_t *self = actor_state(me);
+    if (streq(msg->from, self->runtime_address))
+        relay(me, msg, body, or_empty(((const Node__ReadImage *)body)->master), RELAYS_MAX);
+    else
+        relay(me, msg, body, self->runtime_address, IMAGE_RELAYS_MAX);
 }
 
 static void on_reply(actor_t *me, const message_t *msg, const void *body) {

@@ -2,7 +2,6 @@
 #include "actors/kubelet/plan/pod_resolver.h"
 #include "actors/kubelet/plan/pod_build.h"
 #include "actors/kubelet/pod/pod_state.h"
-#include "actors/kubelet/pod/pull_secrets.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/utf8.h"
 #include "runtime/client/api_client.h"
@@ -275,83 +274,6 @@ static void remove_sandbox(actor_t *me, const char *id) {
     pod_ask_runtime(me, op, &request.base, POD_START_TIMEOUT_MS);
 }
 
-static void ask_image(actor_t *me, op_kind_t kind, size_t member) {
-    pod_t *self = actor_state(me);
-    op_t *op = pod_op(self, kind, NULL, self->more.at[member].name);
-    Cri__ImageSpec image = {.base.descriptor = &cri__image_spec__descriptor,
-                            .image = or_empty(self->members.at[member].spec->image)};
-    Cri__ImageStatusRequest request = {.base.descriptor = &cri__image_status_request__descriptor,
-                                       .image = &image};
-    pod_ask_runtime(me, op, &request.base, POD_CALL_TIMEOUT_MS);
-}
-
-static size_t credentials_of(actor_t *me, const char *image, Cri__AuthConfig **ret_credentials) {
-    pod_t *self = actor_state(me);
-    const Core__PodSpec *spec = self->pod->spec;
-    pod_scene_t scene = pod_scene_of(self, me);
-    const Core__Secret **secrets =
-        ARENA_ARRAY(actor_arena(me), const Core__Secret *, spec->n_imagepullsecrets + 1);
-    size_t len = 0;
-    for (size_t i = 0; i < spec->n_imagepullsecrets; i++) {
-        const char *name = or_empty(spec->imagepullsecrets[i]->name);
-        const Core__Secret *found = scene.find(scene.find_arg, OBJECT_SECRET, name);
-        if (found) secrets[len++] = found;
-    }
-    return pull_credentials(actor_arena(me), secrets, len, image, ret_credentials);
-}
-
-bool pod_ask_pull_with(actor_t *me, size_t member, uint32_t credential) {
-    pod_t *self = actor_state(me);
-    const char *name = or_empty(self->members.at[member].spec->image);
-    Cri__AuthConfig *credentials;
-    size_t len = credentials_of(me, name, &credentials);
-    if (credential && credential >= len) return false;
-    op_t *op = pod_op(self, OP_PULL, NULL, self->more.at[member].name);
-    op->began_ms = actor_now_ms(me);
-    op->attempt = credential;
-    Cri__ImageSpec image = {.base.descriptor = &cri__image_spec__descriptor, .image = name};
-    Cri__PullImageRequest request = {.base.descriptor = &cri__pull_image_request__descriptor,
-                                     .image = &image,
-                                     .auth = len ? &credentials[credential] : NULL};
-    pod_ask_runtime(me, op, &request.base, POD_PULL_TIMEOUT_MS);
-    return true;
-}
-
-static void report_missing_secrets(actor_t *me) {
-    pod_t *self = actor_state(me);
-    const Core__PodSpec *spec = self->pod->spec;
-    pod_scene_t scene = pod_scene_of(self, me);
-    text_t names = {.arena = actor_arena(me)};
-    for (size_t i = 0; i < spec->n_imagepullsecrets && names.len < POD_MESSAGE_MAX_BYTES; i++) {
-        const char *name = or_empty(spec->imagepullsecrets[i]->name);
-        if (*name && !scene.find(scene.find_arg, OBJECT_SECRET, name))
-            text_addf(&names, "%s%s", names.len ? ", " : "", name);
-    }
-    if (names.len)
-        pod_event(me, NULL, "Warning", "FailedToRetrieveImagePullSecret",
-                  "Unable to retrieve some image pull secrets (%s); attempting to pull the image "
-                  "may not succeed.",
-                  names.at);
-}
-
-void pod_ask_pull(actor_t *me, size_t member) {
-    pod_t *self = actor_state(me);
-    report_missing_secrets(me);
-    pod_event(me, self->more.at[member].name, "Normal", "Pulling", "Pulling image \"%s\"",
-              or_empty(self->members.at[member].spec->image));
-    (void)pod_ask_pull_with(me, member, 0);
-}
-
-static void pull(actor_t *me, size_t member) {
-    pod_t *self = actor_state(me);
-    pod_member_t *m = &self->members.at[member];
-    m->image = IMAGE_BUSY;
-    if (streq(or_empty(m->spec->imagepullpolicy), "Always"))
-        pod_ask_pull(me, member);
-    else
-        ask_image(me, OP_IMAGE_STATUS, member);
-}
-
 // Two questions: the host's files for this container, then the container.
 static void create(actor_t *me, const pod_action_t *a) {
     pod_t *self = actor_state(me);
@@ -518,7 +440,7 @@ void pod_perform(actor_t *me, const pod_action_t *a) {
     case POD_RUN_SANDBOX: run_sandbox(me, a->attempt); break;
     case POD_STOP_SANDBOX: stop_sandbox(me, a->id); break;
     case POD_REMOVE_SANDBOX: remove_sandbox(me, a->id); break;
-    case POD_PULL: pull(me, a->member); break;
+    case POD_PULL: pod_get_image(me, a->member); break;
     case POD_CREATE: create(me, a); break;
     case POD_START: start_container(me, a); break;
     case POD_STOP: stop_container(me, a); break;

@@ -2,8 +2,6 @@
 #include "actors/kubelet/runtime/logs.h"
 #include "actors/kubelet/plan/pod_resolver.h"
 #include "actors/kubelet/pod/pod_state.h"
-#include "actors/kubelet/pod/pull_secrets.h"
-#include "actors/kubelet/runtime/registry.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/utf8.h"
@@ -241,152 +239,6 @@ static void sandbox_failed(actor_t *me, err_t err, const char *why) {
         if (self->objects.at[i].kind == OBJECT_RUNTIME_CLASS) self->objects.at[i].known = false;
     // It may stand all the same (a timeout says nothing).
     pod_look(me);
-}
-
-// ---- images -----------------------------------------------------------------------------------
-static void image_is_here(actor_t *me, size_t at, const Cri__Image *image) {
-    pod_t *self = actor_state(me);
-    member_more_t *more = &self->more.at[at];
-    pod_set_text((const char **)&more->image_ref, image->id);
-    pod_set_text((const char **)&more->image_username, image->username);
-    pod_set_text((const char **)&more->image_tag, image->n_repo_tags
-                                                      ? image->repo_tags[0]
-                                                      : or_empty(self->members.at[at].spec->image));
-    pod_set_text((const char **)&more->image_digest,
-                 image->n_repo_digests ? image->repo_digests[0] : image->id);
-    self->members.at[at].image_uid = image->uid ? image->uid->value : 0;
-    more->pull_delay_ms = more->pull_failed_ms = 0;
-    self->members.at[at].image = IMAGE_READY;
-    pod_set_waiting(self, at, NULL, NULL);
-}
-
-static void image_failed(actor_t *me, size_t at, const char *reason, const char *message) {
-    pod_t *self = actor_state(me);
-    member_more_t *more = &self->more.at[at];
-    pod_member_t *m = &self->members.at[at];
-    more->pull_delay_ms =
-        doubled(more->pull_delay_ms, POD_PULL_DELAY_FIRST_MS, POD_PULL_DELAY_MAX_MS);
-    m->image = IMAGE_FAILED;
-    m->image_retry_ms = actor_wall_ms(me) + more->pull_delay_ms;
-    more->pull_failed_ms = actor_wall_ms(me);
-    char *kept = str_dup(message);
-    free(more->pull_error);
-    more->pull_error = kept;
-    pod_set_waiting(self, at, reason, message);
-    pod_event(me, more->name, "Warning", "Failed", "Error: %s", reason);
-    actor_timer(me, POD_TAG_WAKE, POD_HOLD_MS);
-}
-
-// The runtime itself went away over it: that says nothing of the image.
-static bool image_is_asked_again(actor_t *me, size_t at, err_t err) {
-    pod_t *self = actor_state(me);
-    if (err != ERR_UNAVAILABLE) return false;
-    self->members.at[at].image = IMAGE_FAILED;
-    self->members.at[at].image_retry_ms = actor_wall_ms(me) + POD_EXIT_LOOK_MS;
-    return true;
-}
-
-static void image_is_missing(actor_t *me, size_t at) {
-    pod_t *self = actor_state(me);
-    const char *text =
-        arena_printf(actor_arena(me),
-                     "Container image \"%s\" is not present with pull policy of Never",
-                     or_empty(self->members.at[at].spec->image));
-    pod_event(me, self->more.at[at].name, "Warning", "ErrImageNeverPull", "%s", text);
-    image_failed(me, at, "ErrImageNeverPull", text);
-}
-
-static void ask_folder(actor_t *me, size_t at) {
-    pod_t *self = actor_state(me);
-    Node__FindInFolder find = {.base.descriptor = &node__find_in_folder__descriptor,
-                               .image = or_empty(self->members.at[at].spec->image)};
-    if (self->args->kubelet->simulated)
-        image_is_missing(me, at);
-    else
-        pod_ask_runtime(me, pod_op(self, OP_FOLDER, NULL, self->more.at[at].name), &find.base,
-                        POD_CALL_TIMEOUT_MS);
-}
-
-static void folder_answered(actor_t *me, const op_t *op, err_t err) {
-    size_t at = pod_member_at(actor_state(me), op->member);
-    if (at == SIZE_MAX || image_is_asked_again(me, at, err)) return;
-    if (err)
-        image_is_missing(me, at);
-    else
-        pod_ask_pull(me, at);
-}
-
-static void heard_image(actor_t *me, const op_t *op, const Cri__ImageStatusResponse *body) {
-    pod_t *self = actor_state(me);
-    size_t at = pod_member_at(self, op->member);
-    if (at == SIZE_MAX) return;
-    pod_member_t *m = &self->members.at[at];
-    const char *name = or_empty(m->spec->image);
-    bool is_here = body->image && !is_empty(body->image->id);
-    if (op->kind == OP_PULLED_IMAGE && is_here) {
-        char took[DURATION_TEXT_MAX];
-        duration_print(op->began_ms * 1000000, took);
-        pod_event(me, op->member, "Normal", "Pulled",
-                  "Successfully pulled image \"%s\" in %s (%s including waiting). Image size: %llu "
-                  "bytes.",
-                  name, took, took, (unsigned long long)body->image->size);
-        image_is_here(me, at, body->image);
-    } else if (op->kind == OP_PULLED_IMAGE) {
-        image_failed(me, at, "ErrImagePull", "the image was removed right after it was pulled");
-    } else if (op->kind == OP_FALLBACK) {
-        if (is_here) {
-            pod_event(me, op->member, "Warning", "Pulled",
-                      "Image \"%s\" could not be refreshed (%s): the copy on this machine is used",
-                      name, op->id);
-            image_is_here(me, at, body->image);
-        } else {
-            image_failed(me, at, "ErrImagePull", op->id);
-        }
-    } else if (is_here) {
-        pod_event(me, op->member, "Normal", "Pulled",
-                  "Container image \"%s\" already present on machine", name);
-        image_is_here(me, at, body->image);
-    } else if (streq(or_empty(m->spec->imagepullpolicy), "Never")) {
-        ask_folder(me, at);
-    } else {
-        pod_ask_pull(me, at);
-    }
-}
-
-static void heard_pull(actor_t *me, const op_t *op, const Cri__PullImageResponse *body) {
-    pod_t *self = actor_state(me);
-    size_t at = pod_member_at(self, op->member);
-    if (at == SIZE_MAX) return;
-    // The container needs the image's user.
-    op_t *pulled = pod_op(self, OP_PULLED_IMAGE, NULL, op->member);
-    pulled->began_ms = actor_now_ms(me) - op->began_ms; // how long it took
-    Cri__ImageSpec image = {.base.descriptor = &cri__image_spec__descriptor,
-                            .image = body->image_ref};
-    Cri__ImageStatusRequest request = {.base.descriptor = &cri__image_status_request__descriptor,
-                                       .image = &image};
-    pod_ask_runtime(me, pulled, &request.base, POD_CALL_TIMEOUT_MS);
-}
-
-static void pull_failed(actor_t *me, const op_t *op, err_t err, const char *why) {
-    pod_t *self = actor_state(me);
-    size_t at = pod_member_at(self, op->member);
-    if (at == SIZE_MAX) return;
-    if (image_is_asked_again(me, at, err)) return;
-    if (pod_ask_pull_with(me, at, op->attempt + 1)) return;
-    const char *name = or_empty(self->members.at[at].spec->image);
-    pod_event(me, op->member, "Warning", "Failed", "Failed to pull image \"%s\": %s", name, why);
-    char *whole CLEANUP(free_charp) = image_whole_name(name);
-    bool is_name = whole && !strstr(why, "invalid reference format");
-    if (!is_name || !pull_reached_no_registry(err, why)) {
-        image_failed(me, at, is_name ? "ErrImagePull" : "InvalidImageName", why);
-        return;
-    }
-    // Nobody could be asked. A copy on this machine is better than nothing.
-    op_t *fallback = pod_op(self, OP_FALLBACK, why, op->member);
-    Cri__ImageSpec image = {.base.descriptor = &cri__image_spec__descriptor, .image = name};
-    Cri__ImageStatusRequest request = {.base.descriptor = &cri__image_status_request__descriptor,
-                                       .image = &image};
-    pod_ask_runtime(me, fallback, &request.base, POD_CALL_TIMEOUT_MS);
 }
 
 // ---- creating, starting -----------------------------------------------------------------------
@@ -665,10 +517,11 @@ void pod_heard(actor_t *me, const op_t *op, const void *body) {
     case OP_STOP_SANDBOX: heard_stopped_sandbox(me, op->id); break;
     case OP_REMOVE_SANDBOX: heard_removed_sandbox(me, op->id); break;
     case OP_IMAGE_STATUS:
+    case OP_FOLDER:
+    case OP_STAND_IN:
+    case OP_PULL:
     case OP_PULLED_IMAGE:
-    case OP_FALLBACK: heard_image(me, op, body); break;
-    case OP_FOLDER: folder_answered(me, op, ERR_OK); break;
-    case OP_PULL: heard_pull(me, op, body); break;
+    case OP_FALLBACK: pod_image_on_reply(me, op, body); break;
     case OP_STEPS: {
         size_t member = pod_member_at(self, op->member);
         if (member != SIZE_MAX) pod_create_now(me, member, op->attempt, op->id);
@@ -754,24 +607,12 @@ void pod_heard_failure(actor_t *me, const op_t *op, err_t err, const char *why) 
         }
         break;
     }
+    case OP_IMAGE_STATUS:
+    case OP_FOLDER:
+    case OP_STAND_IN:
+    case OP_PULL:
     case OP_PULLED_IMAGE:
-    case OP_IMAGE_STATUS: {
-        size_t at = pod_member_at(self, op->member);
-        if (at != SIZE_MAX && !image_is_asked_again(me, at, err))
-            image_failed(me, at,
-                         strstr(why, "invalid reference format") ? "InvalidImageName"
-                                                                 : "ImageInspectError",
-                         why);
-        break;
-    }
-    case OP_FALLBACK: {
-        size_t at = pod_member_at(self, op->member);
-        if (at != SIZE_MAX && !image_is_asked_again(me, at, err))
-            image_failed(me, at, "ErrImagePull", op->id);
-        break;
-    }
-    case OP_FOLDER: folder_answered(me, op, err); break;
-    case OP_PULL: pull_failed(me, op, err, why); break;
+    case OP_FALLBACK: pod_image_on_failure(me, op, err, why); break;
     case OP_STEPS:
     case OP_CREATE: create_failed(me, op, err, why); break;
     case OP_START: start_failed(me, op, err, why); break;

@@ -68,6 +68,7 @@ typedef enum {
     OP_REMOVE_SANDBOX,
     OP_IMAGE_STATUS,
     OP_FOLDER, // the policy Never allows an image from the images folder
+    OP_STAND_IN,
     OP_PULL,
     OP_PULLED_IMAGE,
     OP_FALLBACK,
@@ -107,6 +108,8 @@ typedef struct {
     int probe;            // OP_PROBE: probe_kind_t
     size_t object;        // OP_OBJECT: index in pod_t.objects
     bool of_look;         // part of a look: counted there
+    bool may_use_copy;    // OP_STAND_IN: no registry has answered
+    bool has_stand_in;    // OP_FALLBACK
     bool of_run;          // OP_SANDBOX_STATUS: the last step of running one
 } op_t;
 
@@ -264,10 +267,9 @@ void pod_drain_again(actor_t *me);                                   // those wh
 void pod_seek_ends(actor_t *me);                                     // told, and not shown yet
 void pod_stop_now(actor_t *me, const char *id, int64_t grace_s);
 void pod_create_now(actor_t *me, size_t member, uint32_t attempt, const char *sandbox_id);
-void pod_ask_pull(actor_t *me, size_t member);
-// The same without an event, with the n-th of the credentials that fit the image. Without any, 0
-// asks the registry anonymously. False: there are not so many.
-bool pod_ask_pull_with(actor_t *me, size_t member, uint32_t credential);
+void pod_get_image(actor_t *me, size_t member); // pod_images.c, as are the next two
+void pod_image_on_reply(actor_t *me, const op_t *op, const void *body);
+void pod_image_on_failure(actor_t *me, const op_t *op, err_t err, const char *why);
 void pod_prepare(actor_t *me);
 void pod_change_group(actor_t *me); // the step after that; pod_read_node_files follows
 void pod_read_node_files(actor_t *me); // those that the pod needs; then it is prepared

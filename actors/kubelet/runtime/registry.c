@@ -28,6 +28,7 @@ enum {
 #define NAME_ANNOTATION "io.containerd.image.name"
 #define REF_ANNOTATION  "org.opencontainers.image.ref.name"
 #define INDEX_TYPE      "application/vnd.oci.image.index.v1+json"
+#define MANIFEST_TYPE   "application/vnd.oci.image.manifest.v1+json"
 
 typedef struct {
     char *path; // the tar, or the blob's own file
@@ -37,6 +38,7 @@ typedef struct {
 
 typedef struct {
     char *digest, *media_type;
+    bool is_installed;
 } manifest_ref_t;
 
 struct registry {
@@ -48,6 +50,8 @@ struct registry {
     size_t names;   // how many the archives have had so far
     map_t images;   // whole name -> manifest_ref_t
     map_t blobs;    // "sha256:…" -> place_t
+    bool is_installed; // the folder that is being read
+    registry_source_t source;
 };
 
 // ---- names ------------------------------------------------------------------------------------
@@ -62,6 +66,13 @@ char *image_whole_name(const char *ref) {
     bool has_tag = strchr(last, ':') || strchr(last, '@');
     return str_printf("%s%s%s%s", has_host ? "" : "docker.io/", has_host || slash ? "" : "library/",
                       ref, has_tag ? "" : ":latest");
+}
+
+char *image_stand_in_name(const char *ref) {
+    char *whole CLEANUP(free_charp) = image_whole_name(ref);
+    return whole && has_prefix(whole, "docker.io/")
+               ? str_printf("stand-in.troupe.invalid%s", strchr(whole, '/'))
+               : NULL;
 }
 
 // ---- reading the folder -----------------------------------------------------------------------
@@ -122,10 +133,12 @@ static const node_t *parse_json(arena_t *arena, const char *json, size_t len) {
 }
 
 static void add_image(registry_t *r, const char *whole, const char *digest, const char *type) {
+    char *stand_in CLEANUP(free_charp) = r->is_installed ? image_stand_in_name(whole) : NULL;
+    if (stand_in) whole = stand_in;
     r->names += whole != NULL;
     if (!whole || map_get(&r->images, whole) || map_len(&r->images) >= REGISTRY_IMAGES_MAX) return;
     manifest_ref_t *m = NEW(manifest_ref_t);
-    *m = (manifest_ref_t){str_dup(digest), str_dup(type)};
+    *m = (manifest_ref_t){str_dup(digest), str_dup(type), r->is_installed};
     map_put(&r->images, whole, m);
 }
 
@@ -279,6 +292,7 @@ static int newest_first(const void *a, const void *b) {
 // Of two images with one name, that of the newer file counts.
 static void add_folder(registry_t *r, const char *dir) {
     VEC(archive_t) all = {0};
+    r->is_installed = dir == r->dirs[2];
     DIR *d = opendir(dir);
     for (const struct dirent *e; d && (e = readdir(d));) {
         if (e->d_name[0] == '.' || (dir != r->dirs[1] && unpacker_ending(e->d_name))) continue;
@@ -336,6 +350,81 @@ bool registry_has(registry_t *r, const char *ref) {
     return has;
 }
 
+// ---- finding ----------------------------------------------------------------------------------
+typedef struct {
+    const place_t *place; // NULL: not found
+    const char *digest, *media_type;
+    bool is_installed;
+} found_t;
+
+// Returns NULL if the blob is missing, too large or no JSON.
+static const node_t *blob_json(const registry_t *r, arena_t *arena, const char *digest) {
+    const place_t *place = digest ? map_get(&r->blobs, digest) : NULL;
+    if (!place) return NULL;
+    if (place->is_text) return parse_json(arena, place->path, (size_t)place->size);
+    int fd CLEANUP(close_fdp) = open(place->path, O_RDONLY | O_CLOEXEC);
+    char *json CLEANUP(free_charp) = fd < 0 ? NULL : read_part(fd, place->offset, place->size);
+    size_t len = (size_t)place->size;
+    return json ? parse_json(arena, arena_dup(arena, json, len + 1), len) : NULL;
+}
+
+// `name` is a digest, or for a manifest also an image's whole name.
+static found_t find(const registry_t *r, arena_t *arena, const char *name, bool is_manifest) {
+    const manifest_ref_t *m = is_manifest ? map_get(&r->images, name) : NULL;
+    if (m)
+        return (found_t){map_get(&r->blobs, m->digest), m->digest, m->media_type, m->is_installed};
+    const char *type = "application/octet-stream";
+    if (is_manifest) type = node_get_str(blob_json(r, arena, name), "mediaType");
+    return (found_t){map_get(&r->blobs, name), name, type ? type : MANIFEST_TYPE};
+}
+
+static bool allows(const node_t *platform, const char *architecture) {
+    const char *named = node_get_str(platform, "architecture");
+    return is_empty(named) || streq(named, architecture);
+}
+
+// An index can list platforms whose manifests were not saved with it.
+static bool runs_on(const registry_t *r, arena_t *arena, const char *digest,
+                    const char *architecture) {
+    const node_t *root = blob_json(r, arena, digest), *list = node_get(root, "manifests");
+    if (!list || list->type != NODE_LIST)
+        return allows(blob_json(r, arena, node_get_str(node_get(root, "config"), "digest")),
+                      architecture);
+    for (const node_t *one = list->first; one; one = one->next)
+        if (allows(node_get(one, "platform"), architecture) &&
+            map_get(&r->blobs, or_empty(node_get_str(one, "digest"))))
+            return true;
+    return false;
+}
+
+const Node__ImagePart *registry_read(registry_t *r, arena_t *arena,
+                                     const Node__ReadImage *request) {
+    if (!request->length) refresh(r);
+    const char *name = or_empty(request->name);
+    found_t found = find(r, arena, name, request->is_manifest);
+    const place_t *place = found.place;
+    if (!place || found.is_installed || request->offset < 0 || request->offset > place->size ||
+        request->length > REGISTRY_PART_MAX_BYTES)
+        return NULL;
+    if (!streq(name, found.digest) &&
+        !runs_on(r, arena, found.digest, or_empty(request->architecture)))
+        return NULL;
+    int64_t rest = place->size - request->offset;
+    size_t len = rest < request->length ? (size_t)rest : request->length;
+    uint8_t *data = ARENA_ARRAY(arena, uint8_t, len + 1);
+    int fd CLEANUP(close_fdp) = place->is_text ? -1 : open(place->path, O_RDONLY | O_CLOEXEC);
+    if (place->is_text)
+        memcpy(data, place->path + request->offset, len);
+    else if (pread(fd, data, len, place->offset + request->offset) != (ssize_t)len)
+        return NULL;
+    const Node__ImagePart part = {.base.descriptor = &node__image_part__descriptor,
+                                  .digest = found.digest,
+                                  .media_type = found.media_type,
+                                  .size = place->size,
+                                  .data = {len, data}};
+    return arena_dup(arena, &part, sizeof part);
+}
+
 // ---- answering --------------------------------------------------------------------------------
 static enum MHD_Result answer_text(struct MHD_Connection *c, unsigned code, const char *type,
                                    const char *text) {
@@ -375,44 +464,6 @@ static enum MHD_Result answer_blob(struct MHD_Connection *c, const place_t *plac
     return result;
 }
 
-// A manifest that is asked for by digest does not say what it is, except inside.
-static char *media_type_of(const place_t *place) {
-    if (place->is_text) return str_dup(DOCKER_MANIFEST_TYPE);
-    int fd CLEANUP(close_fdp) = open(place->path, O_RDONLY | O_CLOEXEC);
-    char *json = fd < 0 ? NULL : read_part(fd, place->offset, place->size);
-    CLEANUP(arena_done) arena_t arena = {0};
-    const node_t *root = parse_json(&arena, json, (size_t)place->size);
-    const char *type = node_get_str(root, "mediaType");
-    char *result = str_dup(type ? type : "application/vnd.oci.image.manifest.v1+json");
-    free(json);
-    return result;
-}
-
-static enum MHD_Result answer_manifest(registry_t *r, struct MHD_Connection *c, const char *name,
-                                       const char *reference) {
-    refresh(r);
-    char *digest = NULL, *type = NULL;
-    if (has_prefix(reference, "sha256:")) {
-        const place_t *place = map_get(&r->blobs, reference);
-        digest = place ? str_dup(reference) : NULL;
-        type = place ? media_type_of(place) : NULL;
-    } else {
-        // Mirrors are told in ?ns= whose image is meant; without it: Docker's hub, as everywhere.
-        const char *host = MHD_lookup_connection_value(c, MHD_GET_ARGUMENT_KIND, "ns");
-        char *whole = str_printf("%s/%s:%s", host ? host : "docker.io", name, reference);
-        const manifest_ref_t *m = map_get(&r->images, whole);
-        digest = m ? str_dup(m->digest) : NULL;
-        type = m ? str_dup(m->media_type) : NULL;
-        free(whole);
-    }
-    const place_t *place = digest ? map_get(&r->blobs, digest) : NULL;
-    enum MHD_Result result =
-        place ? answer_blob(c, place, digest, type) : answer_missing(c, "MANIFEST_UNKNOWN");
-    free(digest);
-    free(type);
-    return result;
-}
-
 // GET and HEAD of /v2/, /v2/NAME/manifests/REFERENCE, /v2/NAME/blobs/DIGEST
 static enum MHD_Result on_request(void *arg, struct MHD_Connection *c, const char *url,
                                   const char *method, const char *version, const char *upload,
@@ -422,18 +473,30 @@ static enum MHD_Result on_request(void *arg, struct MHD_Connection *c, const cha
         return answer_text(c, MHD_HTTP_METHOD_NOT_ALLOWED, "application/json", "{}");
     if (streq(url, "/v2/") || streq(url, "/v2"))
         return answer_text(c, MHD_HTTP_OK, "application/json", "{}");
+    CLEANUP(arena_done) arena_t arena = {0};
     const char *rest = has_prefix(url, "/v2/") ? url + 4 : "";
     const char *manifests = strstr(rest, "/manifests/"), *blobs = strstr(rest, "/blobs/");
-    if (manifests) {
-        char *name = str_dup_n(rest, (size_t)(manifests - rest));
-        enum MHD_Result result = answer_manifest(r, c, name, manifests + strlen("/manifests/"));
-        free(name);
-        return result;
+    const char *name = manifests ? manifests + strlen("/manifests/")
+                       : blobs   ? blobs + strlen("/blobs/")
+                                 : "";
+    if (manifests && !has_prefix(name, "sha256:")) {
+        // Mirrors are told in ?ns= whose image is meant; without it: Docker's hub, as everywhere.
+        const char *host = MHD_lookup_connection_value(c, MHD_GET_ARGUMENT_KIND, "ns");
+        name = arena_printf(&arena, "%s/%.*s:%s", host ? host : "docker.io",
+                            (int)(manifests - rest), rest, name);
     }
-    const char *digest = blobs ? blobs + strlen("/blobs/") : "";
-    const place_t *place = map_get(&r->blobs, digest);
-    return place ? answer_blob(c, place, digest, "application/octet-stream")
-                 : answer_missing(c, "BLOB_UNKNOWN");
+    if (manifests && !*state) refresh(r);
+    found_t found = *state ? (found_t){0} : find(r, &arena, name, manifests);
+    if (found.place) return answer_blob(c, found.place, found.digest, found.media_type);
+    if (*name && r->source.answer && r->source.answer(r->source.arg, c, name, manifests, state))
+        return MHD_YES;
+    return answer_missing(c, manifests ? "MANIFEST_UNKNOWN" : "BLOB_UNKNOWN");
+}
+
+static void on_request_done(void *arg, struct MHD_Connection *c, void **state,
+                            enum MHD_RequestTerminationCode code) {
+    const registry_t *r = arg;
+    if (*state) r->source.done(r->source.arg, x_steal(state));
 }
 
 // ---- life -------------------------------------------------------------------------------------
@@ -455,7 +518,8 @@ err_t registry_new(const char *images_dir, const char *installed_dir, uint16_t p
                              .sin_port = htons(port),
                              .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
     r->daemon =
-        MHD_start_daemon(MHD_USE_EPOLL, port, NULL, NULL, on_request, r, MHD_OPTION_SOCK_ADDR, &at,
+        MHD_start_daemon(MHD_USE_EPOLL | MHD_ALLOW_SUSPEND_RESUME, port, NULL, NULL, on_request, r,
+                         MHD_OPTION_SOCK_ADDR, &at, MHD_OPTION_NOTIFY_COMPLETED, on_request_done, r,
                          MHD_OPTION_CONNECTION_LIMIT, (unsigned)REGISTRY_CONNECTIONS_MAX,
                          MHD_OPTION_CONNECTION_TIMEOUT, 60u, MHD_OPTION_END);
     if (!r->daemon) {
@@ -480,6 +544,8 @@ void registry_destroy(registry_t **registry) {
 }
 
 void registry_set_unpacked_dir(registry_t *r, const char *dir) { r->dirs[1] = str_dup(dir); }
+
+void registry_set_source(registry_t *r, registry_source_t source) { r->source = source; }
 
 uint16_t registry_port(const registry_t *r) { return r->port; }
 int registry_fd(const registry_t *r) { return r->fd; }

@@ -7,19 +7,22 @@
 // ("docker.io/library/nginx:latest"), else org.opencontainers.image.ref.name: a whole name, or a
 // tag of the name that the file bears. The folder is read again when one of its files changed. What
 // is asked and not there is 404: containerd then goes on to the real registry. A second folder can
-// hold images that were installed with the program; those of the first have precedence.
+// hold images that were installed with the program; those of the first have precedence. Installed
+// images with names of Docker Hub are stand-ins: they are served under image_stand_in_name only.
 //
 // Runs in the owner's loop: watch registry_fd for EPOLLIN, call registry_serve when it is ready and
 // when registry_timeout_ms has passed. Source: OCI distribution spec 1.0 (pull), image layout 1.0.
 #pragma once
 #include "runtime/base/arena.h"
 #include "runtime/base/why.h"
+#include "troupe/node.pb-c.h"
 
 enum {
     REGISTRY_IMAGES_MAX = 1000,
     REGISTRY_BLOBS_MAX = 20000,
     REGISTRY_INDEX_MAX_BYTES = 1 << 20, // an index.json or a manifest that is parsed
     REGISTRY_CONNECTIONS_MAX = 64,
+    REGISTRY_PART_MAX_BYTES = 256 << 10,
 };
 
 typedef struct registry registry_t;
@@ -31,6 +34,20 @@ err_t registry_new(const char *images_dir, const char *installed_dir, uint16_t p
 char *registry_installed_dir(void) MUST_USE;
 // Names the folder that has plain copies of the compressed archives (unpacker.h).
 void registry_set_unpacked_dir(registry_t *registry, const char *dir);
+// Answers the requests for what the folders lack (master_images.h).
+struct MHD_Connection;
+typedef struct {
+    void *arg;
+    // Queues a response or suspends the connection; false: not found. `name` is as in ReadImage.
+    // It is called again after each resume, with the `*state` that it has set.
+    bool (*answer)(void *arg, struct MHD_Connection *c, const char *name, bool is_manifest,
+                   void **state);
+    void (*done)(void *arg, void *state); // the request has ended
+} registry_source_t;
+void registry_set_source(registry_t *registry, registry_source_t source);
+// Reads for another node, which gets no installed image by its name. NULL: not found.
+const Node__ImagePart *registry_read(registry_t *registry, arena_t *arena,
+                                     const Node__ReadImage *request);
 void registry_destroy(registry_t **registry);
 uint16_t registry_port(const registry_t *registry);
 int registry_fd(const registry_t *registry); // an epoll descriptor
@@ -45,3 +62,5 @@ const char **registry_archive_names(arena_t *arena, const char *path);
 // "nginx" -> "docker.io/library/nginx:latest": the whole name of an image. *returned*; NULL: not a
 // name.
 char *image_whole_name(const char *ref) MUST_USE;
+// Returns the name that a stand-in for this image would have. *returned*; NULL: there can be none.
+char *image_stand_in_name(const char *ref) MUST_USE;

@@ -5,6 +5,7 @@
 // containerd itself: found running and adopted, or started; started again when it dies.
 #include "actors/kubelet/runtime/cni_cache.h"
 #include "actors/kubelet/runtime/containerd.h"
+#include "actors/kubelet/runtime/master_images.h"
 #include "actors/kubelet/runtime/outputs.h"
 #include "actors/kubelet/runtime/probe.h"
 #include "actors/kubelet/runtime/registry.h"
@@ -161,6 +162,7 @@ typedef struct {
     int timeouts; // calls for its state, in a row
     grpc_t *grpc;
     registry_t *registry;
+    master_images_t master_images;
     unpacker_t unpacker;
     size_t running[CALL_CLASSES];
     VEC(call_t *) queue[CALL_CLASSES];
@@ -202,9 +204,6 @@ static void tell_state(actor_t *me, bool ready, bool network_ready, const char *
 }
 
 static void on_heard(actor_t *me, const message_t *msg, const void *body) {}
-static void on_unheard(actor_t *me, const message_t *msg, const void *body) {
-    actor_timer(me, TAG_TELL, RUNTIME_TELL_AGAIN_MS);
-}
 
 static void tell_again(actor_t *me) {
     runtime_t *self = actor_state(me);
@@ -620,13 +619,43 @@ static void on_cri(actor_t *me, const message_t *msg, const void *body) {
 // ---- the images folder --------------------------------------------------------------------------
 static void on_find_in_folder(actor_t *me, const message_t *msg, const void *body) {
     runtime_t *self = actor_state(me);
-    if (self->registry && unpacker_run(&self->unpacker, me))
+    const char *image = ((const Node__FindInFolder *)body)->image;
+    if (!self->registry)
+        actor_fail(me, msg, ERR_NOT_FOUND, "this node has no images folder");
+    else if (unpacker_run(&self->unpacker, me))
         actor_fail(me, msg, ERR_UNAVAILABLE, "an archive is being unpacked");
-    else if (self->registry &&
-             registry_has(self->registry, ((const Node__FindInFolder *)body)->image))
+    else if (registry_has(self->registry, image))
         actor_reply(me, msg, msg_new(actor_arena(me), &node__heard__descriptor));
     else
+        master_images_find(&self->master_images, msg, image);
+}
+
+static void on_read_image(actor_t *me, const message_t *msg, const void *body) {
+    runtime_t *self = actor_state(me);
+    const Node__ImagePart *part =
+        self->registry ? registry_read(self->registry, actor_arena(me), body) : NULL;
+    if (self->registry && !part) (void)unpacker_run(&self->unpacker, me); // for the next attempt
+    if (part)
+        actor_reply(me, msg, &part->base);
+    else
         actor_fail(me, msg, ERR_NOT_FOUND, "not in the images folder");
+}
+
+static void on_image_part(actor_t *me, const message_t *msg, const void *body) {
+    runtime_t *self = actor_state(me);
+    master_images_on_outcome(&self->master_images, msg->tag, body, ERR_OK);
+    if (self->registry) actor_timer(me, TAG_REGISTRY, 0);
+}
+
+static void on_failure(actor_t *me, const message_t *msg, const void *body) {
+    runtime_t *self = actor_state(me);
+    if (msg->tag < MASTER_IMAGES_TAG) {
+        actor_timer(me, TAG_TELL, RUNTIME_TELL_AGAIN_MS);
+        return;
+    }
+    master_images_on_outcome(&self->master_images, msg->tag, NULL,
+                             (err_t)((const Actor__Failure *)body)->err);
+    actor_timer(me, TAG_REGISTRY, 0);
 }
 
 // Returns whether the event was the unpacker's.
@@ -843,6 +872,7 @@ static err_t start_own(actor_t *me, why_t *why) {
     err = registry_new(a->images_dir, installed, 0, &self->registry, why);
     if (err) return err;
     actor_watch_fd(me, registry_fd(self->registry), EPOLLIN);
+    master_images_init(&self->master_images, me, self->registry);
     const char *copies = arena_printf(actor_arena(me), "%s/images-unpacked", a->data_dir);
     registry_set_unpacked_dir(self->registry, copies);
     unpacker_init(&self->unpacker, a->images_dir, copies, TAG_UNPACK);
@@ -902,7 +932,7 @@ static void stop(actor_t *me) {
     }
     imap_done(&self->probes);
     if (self->registry) actor_unwatch_fd(me, registry_fd(self->registry));
-    registry_destroy(&self->registry);
+    master_images_done(&self->master_images, &self->registry);
     unpacker_done(&self->unpacker, me);
     if (self->pidfd >= 0) {
         actor_unwatch_fd(me, self->pidfd);
@@ -955,9 +985,11 @@ static const handler_t handlers[] = {
     TASK(delete_process),
     {&node__set_pod_range__descriptor, on_set_pod_range, FROM, false},
     {&node__find_in_folder__descriptor, on_find_in_folder, FROM, false},
+    {&node__read_image__descriptor, on_read_image, FROM, false},
+    {&node__image_part__descriptor, on_image_part, NULL, false},
     {&node__probe__descriptor, on_probe, FROM, false},
     {&node__heard__descriptor, on_heard, NULL, false},
-    {&actor__failure__descriptor, on_unheard, NULL, false},
+    {&actor__failure__descriptor, on_failure, NULL, false},
     {0},
 };
 

@@ -1,6 +1,7 @@
 // cmd_image - imports, lists and deletes the images of this node, without the API.
 #include "actors/kubelet/plan/image_gc.h"
 #include "actors/kubelet/runtime/registry.h"
+#include "cli/client/client.h"
 #include "cli/troupe/admin/image_import.h"
 #include "cli/troupe/admin/runtime_client.h"
 #include "cli/troupe/admin/store_ops.h"
@@ -10,6 +11,7 @@
 #include "runtime/api/message/repeated.h"
 #include "runtime/api/print/table.h"
 #include "runtime/io/config_tree.h"
+#include <unistd.h>
 
 enum { ID_SHOWN = 13, WORDS_MAX = 256, UNPACK_TIMEOUT_MS = 60 * 60 * 1000 };
 
@@ -181,6 +183,8 @@ static err_t import(const image_flags_t *flags, arena_t *arena, const char *sour
     err = runtime_client_open(&client, arena, flags->socket, flags->vars.run, why);
     for (const char **name = copy.names; !err && *name; name++) err = unpack(&client, *name, why);
     runtime_client_close(&client);
+    if (!err && access(arena_printf(arena, "%s/" CLIENT_MASTER_MARK, flags->vars.run), F_OK))
+        printf("This serves only this node. An import on a master serves all nodes.\n");
     return err;
 }
 
@@ -194,7 +198,8 @@ err_t cmd_image(int argc, char **argv, why_t *why) {
         return cmd_help(
             "troupe image import FILE… | list | remove IMAGE… | remove --unused [OPTIONS]",
             "import   copies OCI or Docker archives into the images folder of this node.\n"
-            "         They may be compressed. The file - is standard input\n"
+            "         They may be compressed. The file - is standard input.\n"
+            "         The images in the folder of a master serve all nodes\n"
             "list     shows the images of this node, and whether they are used\n"
             "remove   deletes images with all their names. Those of the images folder\n"
             "         are unpacked again when a pod needs them",

@@ -145,7 +145,7 @@ Test(registry, an_image_that_comes_later_is_found)
     close_bench(&b);
 }
 
-Test(registry, the_users_images_have_precedence_over_installed_ones)
+Test(registry, an_installed_image_of_docker_hub_is_only_a_stand_in)
 {
     bench_t b;
     open_bench(&b);
@@ -154,7 +154,8 @@ Test(registry, the_users_images_have_precedence_over_installed_ones)
     bench_t own = {.dir = "/tmp/kubelet-registry-XXXXXX"};
     cr_assert_not_null(mkdtemp(own.dir));
     cr_assert_eq(registry_new(own.dir, b.dir, 0, &both, &why), ERR_OK);
-    expect(both, "GET", "/v2/library/web/manifests/1", "200 OK", "test");
+    expect(both, "GET", "/v2/library/web/manifests/1", "404 Not Found", "MANIFEST_UNKNOWN");
+    expect(both, "GET", "/v2/library/web/manifests/1?ns=stand-in.troupe.invalid", "200 OK", "test");
 #define OWN "60303ae22b998861bce3b28f33eec1be758a213c86c93c076dbe9f558c11c752"
     folder(own.dir, "web");
     folder(own.dir, "web/blobs");
@@ -269,4 +270,28 @@ Test(registry, names_become_whole)
         free(whole);
     }
     ASSERT_NO_LEAKS();
+}
+
+Test(registry, another_node_reads_parts_within_a_blob)
+{
+    bench_t b;
+    open_bench(&b);
+    arena_t arena = {0};
+    Node__ReadImage ask = {.name = "docker.io/library/web:1", .is_manifest = true};
+    const Node__ImagePart *part = registry_read(b.r, &arena, &ask);
+    cr_assert(part && part->size == 4 && !part->data.len && streq(part->digest, "sha256:" DIGEST));
+    ask = (Node__ReadImage){.name = "sha256:" DIGEST, .offset = 1, .length = 100};
+    part = registry_read(b.r, &arena, &ask);
+    cr_assert(part && part->data.len == 3 && !memcmp(part->data.data, "est", 3));
+    const Node__ReadImage wrong[] = {
+        {.name = ask.name, .offset = -1, .length = 1},
+        {.name = ask.name, .offset = 5, .length = 1},
+        {.name = ask.name, .length = REGISTRY_PART_MAX_BYTES + 1},
+        {.name = "docker.io/library/web:2", .is_manifest = true},
+        {.name = "web/index.json"},
+    };
+    for (size_t i = 0; i < LENGTH_OF(wrong); i++)
+        cr_expect_null(registry_read(b.r, &arena, &wrong[i]), "request %zu", i);
+    arena_done(&arena);
+    close_bench(&b);
 }

@@ -1,0 +1,70 @@
+#!/usr/bin/env bash
+# An image that is imported on a master runs on a worker. Troupe's own busybox stands in only when no registry answers.
+. "$(dirname "$0")/../lab.sh"
+lab_new; host_add m1 11; host_add w1 12
+images || exit 1
+CTL_HOST=m1 IP=${IP_OF[m1]}
+lab_kubelet m1; lab_kubelet w1; lab_long_timeouts m1
+
+# The programs lie as a package installs them, with their images beside them.
+mkdir -p "$WORK"/usr/{bin,share/troupe/images} "$WORK/image"
+cp "$BIN"/{troupe,troupectl} "$WORK/usr/bin"; BIN=$WORK/usr/bin
+cp "$WORK"/w1/data/images/{pause,busybox}.tar "$WORK/usr/share/troupe/images"
+rm "$WORK"/{m1,w1}/data/images/*
+line=$(cluster m1 init | join_line)
+# shellcheck disable=SC2086
+check "a worker joins" cluster w1 join $line
+await 60 ctl get serviceaccount default
+
+pod() { # NAME IMAGE POLICY
+    ctl create -f - > /dev/null <<< "{apiVersion: v1, kind: Pod, metadata: {name: $1}, spec: {terminationGracePeriodSeconds: 0,
+        nodeName: w1, containers: [{name: c, image: '$2', imagePullPolicy: $3, command: [sleep, '3600']}]}}"
+}
+runs() { pod "$@" && ctl wait --for=condition=Ready "pod/$1" --timeout="$(limit_s 30)s"; } # NAME IMAGE POLICY
+events() { ctl get events --field-selector "involvedObject.name=$1"; }
+has_event() { events "$1" | grep -E -- "$2"; } # POD REGEX
+is_refused() { pod "$1" "$2" "$3" && until_true 30 has_event "$1" "$4" && ctl delete pod "$1"; } # NAME IMAGE POLICY REGEX
+import() { # HOST NAME [ARCHITECTURE]: a Docker archive of busybox, and a layer with the name in it
+    local dir=$WORK/image
+    tar -C "$dir" -xf "$WORK/usr/share/troupe/images/busybox.tar"
+    mv "$(find "$dir/blobs" -size +1M)" "$dir/base.tar"
+    yes "$2" | head -c 3000000 > "$dir/name"; tar -C "$dir" -cf "$dir/top.tar" name
+    echo "{\"architecture\": \"${3:-$(dpkg --print-architecture)}\", \"os\": \"linux\", \"config\": {}, \"rootfs\": {\"type\": \"layers\",
+        \"diff_ids\": [$(cd "$dir" && sha256sum base.tar top.tar | sed 's/ .*/"/; s/^/"sha256:/' | paste -sd,)]}}" > "$dir/config.json"
+    echo "[{\"Config\": \"config.json\", \"RepoTags\": [\"$2\"], \"Layers\": [\"base.tar\", \"top.tar\"]}]" > "$dir/manifest.json"
+    tar -C "$dir" -c manifest.json config.json base.tar top.tar |
+        troupe "$1" image --data "$WORK/$1/data" --run-dir "$WORK/$1/run" --config-dir "$WORK/$1/config" --node "$1" --node-ip "${IP_OF[$1]}" import - 2>&1
+}
+name_in() { ctl exec "$1" -- head -n 1 /name; }
+
+# ---- the images of a master
+check_text "an import on the master" '^unpacked lab.test/app:1$' "$(import m1 lab.test/app:1)"
+check "the image runs on the worker" runs shared lab.test/app:1 IfNotPresent
+check_text "with its files" '^lab.test/app:1$' "$(name_in shared)"
+check_empty "the worker keeps no archive" ls -A "$WORK/w1/data/images"
+import m1 lab.test/app:2 > /dev/null
+check "the policy Never finds it, too" runs never lab.test/app:2 Never
+check "and no image that the master lacks" is_refused missing lab.test/app:3 Never ErrImageNeverPull
+import m1 lab.test/foreign:1 s390x > /dev/null
+check "an image for another processor is left to the registry" is_refused foreign lab.test/foreign:1 Always 'Failed to pull.*https://lab.test/'
+check_text "an import on a worker says whom it serves" 'only this node' "$(import w1 lab.test/own:1)"
+ctl create -f - > /dev/null <<< "{apiVersion: v1, kind: Pod, metadata: {name: up}, spec: {nodeName: m1, containers: [{name: c, image: 'lab.test/own:1', imagePullPolicy: Never}]}}"
+check "the master takes no image from a worker" until_true 30 has_event up ErrImageNeverPull
+
+# ---- stand-ins
+check "without a registry busybox runs" runs offline busybox Always
+check "an event names the stand-in" until_true 30 has_event offline 'StandIn .*stand-in.troupe.invalid/library/busybox:latest'
+check "it also serves the policy Never" runs offline-never busybox Never
+ip netns exec "$LAB-lan" python3 -c '
+import http.server as h, sys
+class Refusal(h.BaseHTTPRequestHandler):
+    def do_HEAD(self): self.send_error(403)
+    do_GET = do_HEAD
+h.HTTPServer((sys.argv[1], 5000), Refusal).serve_forever()' "$NET.1" 2> /dev/null & JOBS+=($!)
+await 30 from_lan curl -s "http://$NET.1:5000/"
+echo "mirrors: {docker.io: {endpoint: ['http://$NET.1:5000']}}" > "$WORK/w1/config/registries.yaml"
+check "after a registry's refusal there is no stand-in" is_refused refused busybox Always 'Error: ErrImagePull'
+rm "$WORK/w1/config/registries.yaml"
+import m1 busybox:latest > /dev/null
+check "a real busybox is taken, although the stand-in is on the node" runs real busybox IfNotPresent
+check_text "the pod has its files" '^busybox:latest$' "$(name_in real)"
