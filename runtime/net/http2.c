@@ -262,6 +262,13 @@ static int on_begin_headers(nghttp2_session *session, const nghttp2_frame *frame
     return 0;
 }
 
+static const char *trimmed(arena_t *arena, const char *value) {
+    value += strspn(value, " \t");
+    size_t len = strlen(value);
+    while (len && (value[len - 1] == ' ' || value[len - 1] == '\t')) len--;
+    return arena_strndup(arena, value, len);
+}
+
 static void add_field(http2_stream_t *s, const char *name, const char *value) {
     exchange_t *x = &s->base;
     if (streq(name, ":method"))
@@ -269,12 +276,12 @@ static void add_field(http2_stream_t *s, const char *name, const char *value) {
     else if (streq(name, ":path"))
         x->face.path = http_target_parse(&x->arena, value, &x->query);
     else if (streq(name, ":authority"))
-        vec_push(&x->headers, ((http_header_t){"host", arena_strdup(&x->arena, value)}));
+        vec_push(&x->headers, ((http_header_t){"host", trimmed(&x->arena, value)}));
     else if (streq(name, "cookie")) // they come one by one, and HTTP/1.1 has them in one line
         text_addf(&s->cookies, "%s%s", s->cookies.len ? "; " : "", value);
     else if (*name != ':')
         vec_push(&x->headers,
-                 ((http_header_t){arena_strdup(&x->arena, name), arena_strdup(&x->arena, value)}));
+                 ((http_header_t){arena_strdup(&x->arena, name), trimmed(&x->arena, value)}));
 }
 
 // Names and values end with NUL, and have none inside.
@@ -445,6 +452,8 @@ http2_t *http2_new(http_owner_t *owner) {
     nghttp2_session_callbacks_set_on_stream_close_callback(on, on_stream_closed);
     nghttp2_option_set_no_closed_streams(server->options, 1);
     nghttp2_option_set_no_auto_window_update(server->options, 1);
+    // Go's clients send header values with spaces at their ends. add_field removes them.
+    nghttp2_option_set_no_rfc9113_leading_and_trailing_ws_validation(server->options, 1);
     // An operator that restarts its informers cancels thousands of watches within seconds.
     nghttp2_option_set_stream_reset_rate_limit(server->options, HTTP_RESETS_BURST,
                                                HTTP_RESETS_PER_S);

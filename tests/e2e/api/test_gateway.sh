@@ -39,6 +39,7 @@ openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 
     -keyout "$WORK/stranger.key" -out "$WORK/stranger.crt" 2> /dev/null
 check_text "a certificate of another CA is refused" '"reason":"Unauthorized","code":401' "$(as stranger GET /api/v1/pods)"
 check_text "a user without a group has no rights either" 'User \\"guest\\" cannot list resource' "$(as guest GET /api/v1/pods)"
+check_text "a space after a header's value is dropped" 'User \\"jane\\" cannot list' "$(as admin GET /api/v1/pods --http2 -H 'Impersonate-User: jane ')"
 check_text "an administrator acts as another user" 'User \\"jane\\" cannot list' "$(as admin GET /api/v1/pods -H 'Impersonate-User: jane')"
 check_text "others may not" 'User \\"jane\\" cannot impersonate' "$(as jane GET /api/v1/pods -H 'Impersonate-User: admin')"
 check_text "resources are discovered" '"name":"deployments/scale"' "$(as admin GET /apis/apps/v1)"
