@@ -282,6 +282,7 @@ void pod_defaults(arena_t *arena, ProtobufCMessage *obj) {
     fill_addresses(arena, pod->status);
     podspec_defaults(arena, spec);
     FILL_PTR(spec, enableservicelinks, true);
+    if (spec->terminationgraceperiodseconds < 0) spec->terminationgraceperiodseconds = 1;
     for (size_t i = 0; i < spec->n_initcontainers; i++) {
         requests_from_limits(arena, spec->initcontainers[i]->resources);
         if (spec->hostnetwork) host_ports(spec->initcontainers[i]);

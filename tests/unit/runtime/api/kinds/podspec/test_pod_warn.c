@@ -35,9 +35,7 @@ Test(pod_warn, what_a_pod_can_be_warned_of)
          "\"kubernetes.io/os\" instead"},
         {"containers: [{name: c, image: i}], volumes: [{name: v, gitRepo: {repository: r}}]",
          "spec.volumes[0].gitRepo: deprecated in v1.11"},
-        {"containers: [{name: c, image: i}], terminationGracePeriodSeconds: -1",
-         "spec.terminationGracePeriodSeconds: must be >= 0; negative values are invalid and will "
-         "be treated as 1"},
+        {"containers: [{name: c, image: i}], terminationGracePeriodSeconds: -1", ""}, // is 1
         {"containers: [{name: c, image: i, resources: {limits: {memory: 100m}}}]",
          "spec.containers[0].resources.limits[memory]: fractional byte value \"100m\" is invalid, "
          "must be an integer\n"
@@ -74,6 +72,19 @@ Test(pod_warn, what_a_pod_can_be_warned_of)
         arena_done(&arena);
     }
     ASSERT_NO_LEAKS();
+}
+
+Test(pod_warn, a_template_keeps_its_negative_grace_period)
+{
+    arena_t arena = {0};
+    const ProtobufCMessage *template =
+        valid_object(&arena, "{apiVersion: v1, kind: PodTemplate, metadata: {name: p}, template: "
+                             "{spec: {containers: [{name: c, image: i}], "
+                             "terminationGracePeriodSeconds: -1}}}");
+    cr_expect_str_eq(warned(&arena, template, NULL),
+                     "template.spec.terminationGracePeriodSeconds: must be >= 0; negative values "
+                     "are invalid and will be treated as 1");
+    arena_done(&arena);
 }
 
 Test(pod_warn, templates_name_their_place)
