@@ -268,6 +268,14 @@ static void write_lease(actor_t *me) {
     Meta__ObjectMeta *meta = object_meta(arena, &lease->base);
     meta->name = actor_name(me);
     meta->namespace_ = "kube-node-lease";
+    const record_t *node = informer_get(self->node, NULL, actor_name(me));
+    Meta__OwnerReference owner = {.base.descriptor = &meta__owner_reference__descriptor,
+                                  .apiversion = "v1",
+                                  .kind = "Node",
+                                  .name = meta->name,
+                                  .uid = node ? object_meta_read(node->object)->uid : NULL};
+    Meta__OwnerReference *owners[] = {&owner};
+    if (node) meta->ownerreferences = owners, meta->n_ownerreferences = 1;
     if (!lease->spec)
         lease->spec = MSG_NEW(arena, Coordination__LeaseSpec, coordination__lease_spec__descriptor);
     lease->spec->holderidentity = actor_name(me);

@@ -105,6 +105,7 @@ static const page_def_t pages[] = {
     {"/metrics", PROMETHEUS, write_metrics, NULL},
     {"/metrics/cadvisor", PROMETHEUS, NULL, page_cadvisor},
     {"/metrics/resource", PROMETHEUS, NULL, page_resource},
+    {"/runningpods", JSON, NULL, page_running_pods},
     {"/stats/summary", JSON, NULL, page_summary},
 };
 

@@ -1,4 +1,5 @@
 #include "actors/kubelet/runtime/probe.h"
+#include "runtime/base/utf8.h"
 #include "runtime/base/version.h"
 #include "runtime/format/ip.h"
 #include "runtime/io/typed_file.h"
@@ -10,6 +11,7 @@
 // ---- the end of a probe -----------------------------------------------------------------------
 static void hang_up(probe_t *p) {
     http_client_done(&p->http);
+    text_done(&p->body);
     grpc_health_destroy(&p->health);
     close_fdp(&p->fd);
     p->is_connected = false;
@@ -138,13 +140,20 @@ static bool follow(probe_t *p, const char *location) {
     return true;
 }
 
-static bool redirect(probe_t *p) {
+static bool redirect(probe_t *p, bool has_ended) {
     const char *location = http_reply_header(&p->http.reply, "Location");
-    if (p->redirects++ == PROBE_REDIRECTS_MAX) return failed(p, "stopped after 10 redirects");
-    if (!location || !follow(p, location))
-        return over(p, true, str_dup("Probe terminated redirects"));
-    hang_up(p);
-    return !begin(p);
+    if (p->redirects == PROBE_REDIRECTS_MAX) return failed(p, "stopped after 10 redirects");
+    if (location && follow(p, location)) {
+        p->redirects++;
+        hang_up(p);
+        return !begin(p);
+    }
+    if (!has_ended && p->body.len < PROBE_BODY_MAX_BYTES) return false;
+    text_t warning = TEXT_HEAP;
+    text_add(&warning, "Probe terminated redirects, Response body: ");
+    utf8_add_mended(&warning, text_str(&p->body),
+                    p->body.len < PROBE_BODY_MAX_BYTES ? p->body.len : PROBE_BODY_MAX_BYTES);
+    return over(p, true, text_steal(&warning));
 }
 
 // ---- the response -----------------------------------------------------------------------------
@@ -155,14 +164,14 @@ static bool is_redirect(int code) {
 // The status line decides, so a shell script that prints nothing else passes. Only a redirect
 // needs the whole head.
 static bool read_answer(probe_t *p) {
-    text_t body = TEXT_HEAP;
     why_t why;
-    err_t err = http_client_on_socket(&p->http, p->fd, &body, &why);
-    text_done(&body);
+    err_t err = http_client_on_socket(&p->http, p->fd, &p->body, &why);
     int code = p->status_code = p->http.reply.early_code;
     if (code < 200 && code != 101) // "100 Continue" precedes the answer
         return err && failed(p, err == ERR_MALFORMED ? "malformed HTTP response" : why.text);
-    if (is_redirect(code)) return (err || p->http.reply.state != HTTP_REPLY_HEAD) && redirect(p);
+    if (is_redirect(code))
+        return (err || p->http.reply.state != HTTP_REPLY_HEAD) &&
+               redirect(p, err || p->http.reply.state == HTTP_REPLY_DONE);
     if (code >= 200 && code < 400) return over(p, true, str_dup(""));
     return over(p, false, str_printf("HTTP probe failed with statuscode: %d", code));
 }

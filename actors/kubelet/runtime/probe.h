@@ -9,7 +9,7 @@
 #include "runtime/net/http_client.h"
 #include "troupe/node.pb-c.h"
 
-enum { PROBE_REDIRECTS_MAX = 10 };
+enum { PROBE_REDIRECTS_MAX = 10, PROBE_BODY_MAX_BYTES = 10 << 10 };
 
 typedef struct {
     int fd; // -1: over; a redirect continues on another descriptor
@@ -25,6 +25,7 @@ typedef struct {
     char *service;         // owned; NULL: not a gRPC health check
     grpc_health_t *health; // owned; NULL until it is connected
     int redirects;
+    text_t body;     // heap: of a redirect that is not followed
     int status_code; // of the last response; 0: none
     char *output;    // owned; with `ok`: a warning, or ""
 } probe_t;

@@ -116,3 +116,19 @@ void page_summary(const node_counts_t *c, text_t *out) {
     }
     text_add(out, "]}\n");
 }
+
+void page_running_pods(const node_counts_t *c, text_t *out) {
+    json_addf(out, "{'kind':'PodList','apiVersion':'v1','metadata':{},'items':[");
+    for (size_t i = 1; i < c->parts_len; i++) {
+        const node_part_t *p = &c->parts[i];
+        if (p->kind == PART_POD)
+            json_addf(out,
+                      ",{'metadata':{'name':'%s','namespace':'%s','uid':'%s'},"
+                      "'spec':{'containers':[",
+                      p->pod, p->ns, p->uid);
+        if (p->kind == PART_CONTAINER)
+            json_addf(out, ",{'name':'%s','image':'%s'}", p->container, p->image);
+        if (i + 1 == c->parts_len || p[1].kind == PART_POD) text_add(out, "]}}");
+    }
+    text_add(out, "]}\n");
+}

@@ -49,6 +49,8 @@ Test(kubelet_pages, are_served_through_the_api_server)
         {"n1", "GET /healthz HTTP/1.1\r\n\r\n", "200", "\r\n\r\nokEND "},
         {"n1", "GET /metrics?x=y HTTP/1.1\r\n\r\n", "200", "kubelet_running_pods 1\n"},
         {"n1", "GET /pods/ HTTP/1.1\r\n\r\n", "200", "\"items\":[{\"metadata\":{\"name\":\"a\","},
+        {"n1", "GET /runningpods/ HTTP/1.1\r\n\r\n", "200",
+         "\"containers\":[{\"name\":\"c\",\"image\":\"nginx\"}]}}]}"},
         {"n1", "GET /configz HTTP/1.1\r\n\r\n", "200", "\"maxPods\":110,"},
         {"n1", "GET /metrics/cadvisor HTTP/1.1\r\n\r\n", "200",
          "namespace=\"default\",pod=\"a\"} 16777216 "},
@@ -65,9 +67,13 @@ Test(kubelet_pages, are_served_through_the_api_server)
     cr_assert_eq(sim_spawn(rig->sim, "n1", "n1", &kubelet_actor, "n1", &args, &why), ERR_OK);
     rig_run(rig, 2000);
     cr_expect_str_eq(rig_create(rig, "{kind: Pod, apiVersion: v1, metadata: {name: a}, spec: "
-                                     "{nodeName: n1, containers: [{name: c, image: nginx}]}}"),
+                                     "{nodeName: n1, terminationGracePeriodSeconds: -5,"
+                                     " containers: [{name: c, image: nginx}]}}"),
                      "CREATED");
+    cr_expect_str_eq(rig_field(rig, "spec.terminationGracePeriodSeconds"), "1");
     rig_run(rig, 3000);
+    rig_get(rig, "coordination.k8s.io/v1", "Lease", "kube-node-lease", "n1");
+    cr_expect_str_eq(rig_field(rig, "metadata.ownerReferences[0].kind"), "Node");
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         page_visit_t visit = {rows[i].node, rows[i].request, TEXT_HEAP};
         const char *name = arena_printf(&rig->arena, "v%zu", i);

@@ -115,8 +115,10 @@ Test(probe, the_status_of_the_response_decides)
         {"HTTP/1.1 100 Continue\r\n\r\n" HTTP("200 OK", ""), "ok "},
         {HTTP("404 Not Found", ""), "failed HTTP probe failed with statuscode: 404"},
         {HTTP("302 Found", "Location: http://elsewhere.example/\r\n"),
-         "ok Probe terminated redirects"},
-        {HTTP("302 Found", ""), "ok Probe terminated redirects"},
+         "ok Probe terminated redirects, Response body: "},
+        {"HTTP/1.1 302 Found\r\nLocation: //0.0.0.0/\r\nContent-Length: 5\r\n\r\nFound",
+         "ok Probe terminated redirects, Response body: Found"},
+        {HTTP("302 Found", ""), "ok Probe terminated redirects, Response body: "},
     };
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         probe_server_t s = {.answers = {rows[i].answer}};
