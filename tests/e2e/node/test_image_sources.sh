@@ -47,7 +47,7 @@ check "the policy Never finds it, too" runs never lab.test/app:2 Never
 check "and no image that the master lacks" is_refused missing lab.test/app:3 Never ErrImageNeverPull
 import m1 lab.test/foreign:1 s390x > /dev/null
 check "an image for another processor is left to the registry" is_refused foreign lab.test/foreign:1 Always 'Failed to pull.*https://lab.test/'
-check_text "an import on a worker says whom it serves" 'only this node' "$(import w1 lab.test/own:1)"
+check_text "an import on a worker says that it serves only that node" 'only this node' "$(import w1 lab.test/own:1)"
 ctl create -f - > /dev/null <<< "{apiVersion: v1, kind: Pod, metadata: {name: up}, spec: {nodeName: m1, containers: [{name: c, image: 'lab.test/own:1', imagePullPolicy: Never}]}}"
 check "the master takes no image from a worker" until_true 30 has_event up ErrImageNeverPull
 
