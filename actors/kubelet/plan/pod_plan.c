@@ -263,6 +263,24 @@ static void plan_leaving(planner_t *p) {
     act(p, (pod_action_t){v->removed ? POD_DONE : POD_REMOVE_TRACES});
 }
 
+// Containers can outlive the process of their sandbox. They get their hooks and their grace period,
+// sidecars last. Returns whether one still runs.
+static bool stop_containers_of(planner_t *p, const pod_sandbox_t *s) {
+    const pod_view_t *v = p->v;
+    bool restarts = !streq(or_empty(v->pod->spec->restartpolicy), "Never"), runs = false;
+    for (int sidecars = 0; sidecars < 2 && !runs; sidecars++) {
+        for (size_t i = 0; i < v->containers_len; i++) {
+            const pod_container_t *c = &v->containers[i];
+            if (c->state != CONTAINER_RUNNING || !streq(c->sandbox_id, s->id) ||
+                (sidecar_of(v, c) != NULL) != sidecars)
+                continue;
+            runs = true;
+            (restarts ? replace_container : stop_container)(p, c, stopping_text(p, c->name));
+        }
+    }
+    return runs;
+}
+
 // A sandbox that does not count any more: what runs in it ends with it, then it is removed.
 static bool clear_old_sandboxes(planner_t *p, const pod_sandbox_t *sandbox) {
     const pod_view_t *v = p->v;
@@ -271,7 +289,7 @@ static bool clear_old_sandboxes(planner_t *p, const pod_sandbox_t *sandbox) {
         const pod_sandbox_t *s = &v->sandboxes[i];
         if (s == sandbox) continue;
         if (!s->stopped) clear = false;
-        if (s->busy) continue;
+        if (s->busy || (!s->stopped && stop_containers_of(p, s))) continue;
         if (!s->stopped) act(p, (pod_action_t){POD_STOP_SANDBOX, .id = s->id});
         // Its containers are kept until the new ones stand: their attempts are still counted.
         else if (sandbox)
