@@ -281,6 +281,18 @@ static bool stop_containers_of(planner_t *p, const pod_sandbox_t *s) {
     return runs;
 }
 
+// Its containers would go with it, and with them their logs and the fact that they have finished.
+// collect_dead removes them in time.
+static bool holds_ended_container(const pod_view_t *v, const pod_sandbox_t *s) {
+    for (size_t i = 0; i < v->containers_len; i++) {
+        const pod_container_t *c = &v->containers[i];
+        if (streq(c->sandbox_id, s->id) && c->state != CONTAINER_CREATED && !c->cut_off &&
+            c->failed_removals < REMOVE_TRIES)
+            return true;
+    }
+    return false;
+}
+
 // A sandbox that does not count any more: what runs in it ends with it, then it is removed.
 static bool clear_old_sandboxes(planner_t *p, const pod_sandbox_t *sandbox) {
     const pod_view_t *v = p->v;
@@ -292,7 +304,7 @@ static bool clear_old_sandboxes(planner_t *p, const pod_sandbox_t *sandbox) {
         if (s->busy || (!s->stopped && stop_containers_of(p, s))) continue;
         if (!s->stopped) act(p, (pod_action_t){POD_STOP_SANDBOX, .id = s->id});
         // Its containers are kept until the new ones stand: their attempts are still counted.
-        else if (sandbox)
+        else if (sandbox && !holds_ended_container(v, s))
             act(p, (pod_action_t){POD_REMOVE_SANDBOX, .id = s->id});
     }
     return clear;
@@ -334,6 +346,11 @@ static bool needs_restart(const pod_member_t *m, const pod_container_t *c) {
     return pod_size_differs(m, c) && container_size_needs_restart(m->spec, &c->size, &m->size);
 }
 
+static bool wants_start(const pod_view_t *v, const pod_member_t *m) {
+    const pod_container_t *c = pod_newest(v, m);
+    return !c || c->state != CONTAINER_EXITED || pod_restarts(v, m, c);
+}
+
 // One step for one member. True: it stands (runs, or has ended and stays so).
 static bool plan_member(planner_t *p, size_t at, const pod_sandbox_t *sandbox) {
     const pod_view_t *v = p->v;
@@ -367,6 +384,7 @@ static bool plan_member(planner_t *p, size_t at, const pod_sandbox_t *sandbox) {
         if (is_due(p, m->retry_ms)) act(p, (pod_action_t){POD_START, .id = c->id, .member = at});
         return false;
     }
+    if (!c && !m->is_init && !wants_start(v, m)) return true; // finished in an earlier sandbox
     if (c && !pod_restarts(v, m, c)) return true;
     if (c && !is_due(p, pod_restart_at_ms(p->v, m, c))) return true;
     if (!is_due(p, m->retry_ms)) return true;
@@ -399,14 +417,9 @@ static void collect_dead(planner_t *p, const pod_member_t *m) {
 static bool needs_image(const pod_view_t *v, const pod_member_t *m, const pod_sandbox_t *sandbox) {
     const pod_container_t *c = current(v, m, sandbox);
     if (m->busy || m->image == IMAGE_READY) return false;
-    if (!c) return true;
+    if (!c) return wants_start(v, m);
     return c->state == CONTAINER_EXITED && pod_restarts(v, m, c) &&
            pod_restart_at_ms(v, m, c) <= v->now_ms;
-}
-
-static bool wants_start(const pod_view_t *v, const pod_member_t *m) {
-    const pod_container_t *c = pod_newest(v, m);
-    return !c || c->state != CONTAINER_EXITED || pod_restarts(v, m, c);
 }
 
 // Images are fetched while the sandbox is being made: both take their time.
