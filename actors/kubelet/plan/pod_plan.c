@@ -80,9 +80,18 @@ static bool is_through(const pod_member_t *m, const pod_container_t *c) {
     return m->is_sidecar ? pod_is_up(c) && m->started : ended_well(c);
 }
 
+// Returns the position of the last container spec that has a container in this sandbox, or 0. The
+// init containers before it have been through, whatever became of them since.
+static size_t last_reached(const pod_view_t *v, const pod_sandbox_t *sandbox) {
+    if (!v->members_len || !v->members[0].is_init) return 0;
+    for (size_t i = v->members_len; i-- > 0;)
+        if (!v->members[i].is_ephemeral && current(v, &v->members[i], sandbox)) return i;
+    return 0;
+}
+
 bool pod_is_initialized(const pod_view_t *v) {
     const pod_sandbox_t *sandbox = pod_sandbox(v);
-    for (size_t i = 0; i < v->members_len; i++) {
+    for (size_t i = last_reached(v, sandbox); i < v->members_len; i++) {
         const pod_member_t *m = &v->members[i];
         if (!m->is_init) continue;
         const pod_container_t *c = sandbox ? current(v, m, sandbox) : pod_newest(v, m);
@@ -485,16 +494,17 @@ static void plan_running(planner_t *p) {
     plan_ephemerals(p, sandbox);
     plan_sizes(p, sandbox);
     bool initialized = true;
+    size_t reached = last_reached(v, sandbox);
     for (size_t i = 0; i < v->members_len; i++) {
         const pod_member_t *m = &v->members[i];
         if (m->is_ephemeral || (!m->is_init && !initialized)) continue;
         // Init containers that are through are not looked at again, whatever became of them.
-        bool stands = m->is_init && !m->is_sidecar && ended_well(current(v, m, sandbox))
-                          ? true
-                          : plan_member(p, i, sandbox);
+        bool is_done =
+            m->is_init && !m->is_sidecar && (i < reached || ended_well(current(v, m, sandbox)));
+        bool stands = is_done || plan_member(p, i, sandbox);
         collect_dead(p, m);
         if (m->is_init) {
-            initialized = is_through(m, current(v, m, sandbox));
+            initialized = i < reached || is_through(m, current(v, m, sandbox));
             if (!initialized) return;
         } else if (!stands) {
             // One after the other, as they are listed; the rest get their images meanwhile.

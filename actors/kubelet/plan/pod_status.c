@@ -122,6 +122,8 @@ static Core__ContainerStatus *kept_status(reporter_t *r, const pod_member_t *m,
     Core__ContainerStatus *old = old_status(r->facts->old, m->spec->name);
     if (!old || !old->state || old->state->running) return NULL;
     if (!c && r->v->final_ && old->state->terminated) return old; // removed to free disk space
+    if (!c && m->is_init && !m->is_sidecar && old->state->terminated && pod_is_initialized(r->v))
+        return old;
     if (!is_coming) return NULL;
     bool has_ended = old->state->terminated || (old->laststate && old->laststate->terminated);
     return has_ended ? old : NULL;
@@ -249,6 +251,16 @@ static const char *names_without(reporter_t *r, bool of_init, const char *prefix
     return names.len ? arena_printf(r->arena, "%s: [%s]", prefix, names.at) : NULL;
 }
 
+// From then on the pod stays initialized, also while a sidecar is down.
+static bool has_started_a_container(const pod_view_t *v) {
+    for (size_t i = 0; i < v->members_len; i++) {
+        const pod_member_t *m = &v->members[i];
+        const pod_container_t *c = m->is_init || m->is_ephemeral ? NULL : pod_newest(v, m);
+        if (c ? c->started_ms : !m->is_init && !m->is_ephemeral && m->last_end) return true;
+    }
+    return false;
+}
+
 static bool gates_are_open(reporter_t *r) {
     const Core__PodSpec *spec = r->v->pod->spec;
     for (size_t i = 0; i < spec->n_readinessgates; i++) {
@@ -283,6 +295,7 @@ static void add_conditions(reporter_t *r, Core__PodStatus *status) {
     const char *over = is_done ? "PodCompleted" : has_failed ? "PodFailed" : NULL;
     const char *unready = names_without(r, false, "containers with unready status");
     const char *incomplete = names_without(r, true, "containers with incomplete status");
+    if (incomplete && has_started_a_container(r->v)) incomplete = NULL;
     bool ready = !unready && !over;
     const char *why_not = over ? over : "ContainersNotReady";
     Core__PodCondition *made[] = {

@@ -241,6 +241,17 @@ static const row_t rows[] = {
      {"s0 0 ready"},
      {"c0 s0 a 0 1", "c1 s0 a 1 1", "c2 s0 a 2 running"},
      .plan = "remove c0\n"},
+    {"a sidecar that waits for its restart holds back no other restart",
+     {"s:x+", "s:y+", "a+"},
+     {"s0 0 ready"},
+     {"c0 s0 x 1 1", "c1 s0 y 0 1", "c2 s0 a 0 1"},
+     .crash_delay_ms = 10000,
+     .plan = "create member=1 #1 in s0\ncreate member=2 #1 in s0\nwake at 1009000\n"},
+    {"an init container that was removed does not run beside the containers",
+     {"i:x+", "a"},
+     {"s0 0 ready"},
+     {"c1 s0 a 0 running"},
+     .plan = ""},
     {"an unknown container is stopped",
      {"a"},
      {"s0 0 ready"},
@@ -540,6 +551,22 @@ Test(pod_status, a_pod_without_probes_is_running_and_ready_at_once)
     cr_expect_str_eq(second->phase, "Running");
     cr_expect_str_eq(second->conditions[2]->type, "Ready");
     cr_expect_str_eq(second->conditions[2]->status, "True");
+    arena_done(&s.arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(pod_status, a_pod_stays_initialized_while_its_sidecar_is_down)
+{
+    scene_t s;
+    open_scene(&s);
+    add_member(&s, "s:x");
+    add_member(&s, "a");
+    add_sandbox(&s, "s0 0 ready");
+    add_container(&s, "c0 s0 x 0 1");
+    cr_expect_str_eq(status_of(&s, NULL)->conditions[1]->status, "False");
+    add_container(&s, "c1 s0 a 0 running");
+    cr_expect_str_eq(status_of(&s, NULL)->conditions[1]->status, "True");
+    cr_expect_str_eq(status_of(&s, NULL)->phase, "Running");
     arena_done(&s.arena);
     ASSERT_NO_LEAKS();
 }
