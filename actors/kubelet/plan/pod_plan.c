@@ -211,6 +211,12 @@ static const pod_member_t *next_sidecar(const pod_view_t *v) {
     return last;
 }
 
+static int64_t sidecar_grace_of(const pod_view_t *v) {
+    int64_t left_s = grace_of(v), whole_s = pod_grace_s(v->pod->spec);
+    int64_t least_s = v->is_evicted ? 0 : whole_s < LAST_GRACE_S ? whole_s : LAST_GRACE_S;
+    return left_s > least_s ? left_s : least_s;
+}
+
 // The hooks of all containers begin together. Only a sidecar's TERM waits for the others.
 static void run_sidecar_hook(planner_t *p, const pod_member_t *m, const pod_container_t *c) {
     bool has_hook = m && m->spec->lifecycle && m->spec->lifecycle->prestop;
@@ -237,7 +243,7 @@ static bool wind_down(planner_t *p) {
         }
         // One that never ran cannot be stopped, only removed.
         if (c->state != CONTAINER_CREATED)
-            stop_container(p, c, stopping_text(p, c->name));
+            stop_within(p, c, next ? sidecar_grace_of(v) : grace_of(v), stopping_text(p, c->name));
         else if (!c->busy)
             act(p, (pod_action_t){POD_REMOVE, .id = c->id});
     }

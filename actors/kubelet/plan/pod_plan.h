@@ -21,6 +21,7 @@ enum {
         600 * 1000, // having run so long, a container starts anew with a clean slate
     DEAD_KEPT = 1,  // dead containers kept per name beside the current one: logs --previous
     EVICTION_GRACE_S = 1,
+    LAST_GRACE_S = 2, // after a hook or other containers have used up the grace period
     REMOVE_TRIES = 5, // then a container stays until its sandbox is removed
 };
 

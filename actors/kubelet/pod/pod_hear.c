@@ -440,7 +440,7 @@ static void pre_stop_ended(actor_t *me, const op_t *op, bool failed) {
     }
     int64_t left_s = op->grace_s - (actor_now_ms(me) - op->began_ms) / 1000;
     // A hook that used all of the grace leaves the container a moment all the same.
-    pod_stop_now(me, op->id, left_s < 2 ? 2 : left_s);
+    pod_stop_now(me, op->id, left_s < LAST_GRACE_S ? LAST_GRACE_S : left_s);
 }
 
 static void heard_node_file(actor_t *me, const op_t *op, const Node__HostReadReply *body) {

@@ -86,6 +86,7 @@ typedef struct {
     const char *story;
     const char *members[MAX], *sandboxes[MAX], *containers[MAX];
     const char *policy; // NULL: Always
+    bool is_late; // the grace period is over
     bool leaving, unprepared, no_network, unseen;
     int64_t crash_delay_ms;
     const char *plan;
@@ -287,6 +288,13 @@ static const row_t rows[] = {
      {"c0 s0 x 0 running", "c1 s0 y 0 stopping", "c2 s0 a 0 143"},
      .leaving = true,
      .plan = ""},
+    {"a sidecar gets TERM also when the others have used up the grace period",
+     {"s:x", "a"},
+     {"s0 0 ready"},
+     {"c0 s0 x 0 running", "c1 s0 a 0 137"},
+     .leaving = true,
+     .is_late = true,
+     .plan = "stop c0 grace=2s \"Stopping container x\"\n"},
     {"what never ran is removed",
      {"a"},
      {"s0 0 ready"},
@@ -325,7 +333,7 @@ static const char *plan_of(scene_t *s, const row_t *row) {
     s->view.containers = s->containers;
     s->view.sandboxes = s->sandboxes;
     s->view.leaving = row->leaving;
-    s->view.kill_at_ms = NOW + 10000;
+    s->view.kill_at_ms = row->is_late ? NOW : NOW + 10000;
     s->view.prepared = !row->unprepared;
     s->view.may_start = !row->no_network;
     s->view.looked = !row->unseen;
