@@ -373,6 +373,19 @@ static void add_reason(reporter_t *r, Core__PodStatus *status) {
     if (!is_empty(message)) status->message = message;
 }
 
+// Controllers replace a pod with a final phase, and the API deletes it without a grace period. So
+// that phase waits until no container runs. The conditions already say that the pod is not ready.
+static void hold_final_phase(reporter_t *r, Core__PodStatus *status) {
+    const char *old = r->facts->old ? or_empty(r->facts->old->phase) : "";
+    bool is_final = streq(status->phase, "Succeeded") || streq(status->phase, "Failed");
+    for (size_t i = 0; is_final && !streq(old, status->phase) && i < r->v->containers_len; i++) {
+        if (r->v->containers[i].state != CONTAINER_RUNNING) continue;
+        status->phase = streq(old, "Running") || pod_is_initialized(r->v) ? "Running" : "Pending";
+        status->reason = status->message = NULL;
+        return;
+    }
+}
+
 Core__PodStatus *pod_status(const pod_view_t *view, const pod_facts_t *facts, arena_t *arena) {
     reporter_t r = {view, facts, arena};
     Core__PodStatus *s = MSG_NEW(arena, Core__PodStatus, core__pod_status__descriptor);
@@ -401,5 +414,6 @@ Core__PodStatus *pod_status(const pod_view_t *view, const pod_facts_t *facts, ar
             s->containerstatuses[s->n_containerstatuses++] = one;
     }
     add_conditions(&r, s);
+    hold_final_phase(&r, s);
     return s;
 }

@@ -579,6 +579,28 @@ Test(pod_status, a_pod_stays_initialized_while_its_sidecar_is_down)
     ASSERT_NO_LEAKS();
 }
 
+Test(pod_status, the_final_phase_waits_for_the_last_container)
+{
+    scene_t s;
+    open_scene(&s);
+    s.pod->spec->restartpolicy = "Never";
+    add_member(&s, "s:x");
+    add_member(&s, "a");
+    add_sandbox(&s, "s0 0 ready");
+    add_container(&s, "c0 s0 x 0 stopping");
+    add_container(&s, "c1 s0 a 0 0");
+    const Core__PodStatus *status = status_of(&s, NULL);
+    cr_expect_str_eq(status->phase, "Running");
+    cr_expect_str_eq(status->conditions[2]->status, "False");
+    const pod_facts_t late = {.old = status, .failed = true, .reason = "DeadlineExceeded"};
+    cr_expect_str_eq(pod_status(&s.view, &late, &s.arena)->phase, "Running");
+    s.containers[0].state = CONTAINER_EXITED;
+    cr_expect_str_eq(status_of(&s, status)->phase, "Succeeded");
+    cr_expect_str_eq(pod_status(&s.view, &late, &s.arena)->reason, "DeadlineExceeded");
+    arena_done(&s.arena);
+    ASSERT_NO_LEAKS();
+}
+
 Test(pod_status, a_phase_never_goes_back)
 {
     scene_t s;
