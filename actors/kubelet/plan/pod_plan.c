@@ -48,6 +48,8 @@ bool pod_restarts(const pod_view_t *v, const pod_member_t *m, const pod_containe
     if (m->is_ephemeral) return false;
     const char *policy = or_empty(v->pod->spec->restartpolicy);
     if (streq(policy, "Never")) return false;
+    // It may have answered the TERM after a failed probe with exit code 0.
+    if (m->unhealthy_probe && streq(or_empty(m->unhealthy_id), ended->id)) return true;
     // Init containers run once: success is their end under every policy.
     if (streq(policy, "OnFailure") || m->is_init) return exit_code != 0;
     return true;

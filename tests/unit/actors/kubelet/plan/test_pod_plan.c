@@ -467,6 +467,22 @@ Test(pod_plan, an_unhealthy_container_is_stopped_within_its_grace)
     ASSERT_NO_LEAKS();
 }
 
+Test(pod_plan, a_container_that_failed_a_probe_has_not_succeeded)
+{
+    scene_t s;
+    open_scene(&s);
+    s.pod->spec->restartpolicy = "OnFailure";
+    add_member(&s, "a");
+    add_container(&s, "c0 s0 a 0 0");
+    s.members[0].unhealthy_probe = "liveness";
+    s.members[0].unhealthy_id = "c0";
+    cr_expect(pod_restarts(&s.view, s.members, s.containers));
+    s.members[0].unhealthy_id = "earlier";
+    cr_expect_not(pod_restarts(&s.view, s.members, s.containers));
+    arena_done(&s.arena);
+    ASSERT_NO_LEAKS();
+}
+
 // ---- status -----------------------------------------------------------------------------------
 static Core__PodStatus *status_of(scene_t *s, const Core__PodStatus *old) {
     s->view.members = s->members;
