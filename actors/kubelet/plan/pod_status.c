@@ -49,6 +49,7 @@ static const pod_container_t *previous_of(reporter_t *r, const pod_container_t *
     for (size_t i = 0; i < r->v->containers_len; i++) {
         const pod_container_t *c = &r->v->containers[i];
         if (c == newest || !streq(c->name, newest->name) || c->state != CONTAINER_EXITED) continue;
+        if (c->cut_off) continue;
         if (!best || c->attempt > best->attempt) best = c;
     }
     return best;

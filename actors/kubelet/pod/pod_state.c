@@ -188,10 +188,12 @@ static void keep_end(pod_t *self, const pod_container_t *c, bool vanished, int64
     }
     if (c->attempt > m->restarts) m->restarts = c->attempt;
     if (c->attempt + 1 > m->attempt_next) m->attempt_next = c->attempt + 1;
-    if (c->state != CONTAINER_EXITED && !vanished) return;
+    if (c->state == CONTAINER_CREATED || (c->state != CONTAINER_EXITED && !vanished)) return;
+    if (more->end && more->end->attempt > c->attempt) return;
     bool was_running = c->state != CONTAINER_EXITED;
     if (!more->end) more->end = NEW(member_end_t);
     member_end_t *end = more->end;
+    end->attempt = c->attempt;
     set_own(&end->reason, was_running            ? "ContainerStatusUnknown"
                           : !is_empty(c->reason) ? c->reason
                           : c->exit_code         ? "Error"

@@ -127,6 +127,7 @@ typedef struct {
     Core__ContainerStateTerminated state; // what follows is its parts
     char *reason, *message, *id;          // owned
     Meta__Time started, finished;
+    uint32_t attempt;
 } member_end_t;
 
 // What is remembered of a member beside the plan's part; same index.

@@ -67,3 +67,20 @@ Test(pod_marks, a_container_that_was_stopped_for_a_new_size_is_replaced)
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(pod_marks, the_end_that_is_kept_is_that_of_the_last_container_that_ran)
+{
+    arena_t arena = {0};
+    pod_t self = pod_of(&arena, POD("1", "1"));
+    pod_add_container(&self, "0", "s", "c", 0)->state = CONTAINER_EXITED;
+    pod_add_container(&self, "1", "s", "c", 1)->state = CONTAINER_EXITED;
+    pod_add_container(&self, "2", "s", "c", 2)->state = CONTAINER_CREATED;
+    pod_drop_container(&self, 2, true, 1000);
+    cr_expect_null(self.more.at[0].end);
+    pod_drop_container(&self, 1, false, 1000);
+    pod_drop_container(&self, 0, false, 1000);
+    cr_expect_str_eq(self.more.at[0].end->id, "containerd://1");
+    pod_clear(&self);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
