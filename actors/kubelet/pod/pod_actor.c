@@ -14,19 +14,22 @@
 #include "runtime/client/api_client.h"
 
 // ---- handlers ---------------------------------------------------------------------------------
+static void set_kill_time(pod_t *self, int64_t kill_at_ms) {
+    bool has_one = self->leaving || self->gone;
+    if (has_one && kill_at_ms + POD_HOLD_MS >= self->kill_at_ms) return;
+    // Grace has shrunk: those that are being stopped are told again.
+    for (size_t i = 0; has_one && i < self->containers.len; i++)
+        if (self->containers.at[i].stopping) self->containers.at[i].busy = false;
+    self->kill_at_ms = kill_at_ms;
+}
+
 static void take_leave(actor_t *me, const Core__Pod *pod) {
     pod_t *self = actor_state(me);
     const Meta__ObjectMeta *meta = pod->metadata;
     int64_t grace_s = meta->has_deletiongraceperiodseconds ? meta->deletiongraceperiodseconds : 30;
     if (self->must_clear && grace_s > EVICTION_GRACE_S) grace_s = EVICTION_GRACE_S;
     // Counted from when we hear of it: the clocks of two hosts are not compared.
-    int64_t kill_at_ms = actor_wall_ms(me) + grace_s * 1000;
-    if (!self->leaving || kill_at_ms + POD_HOLD_MS < self->kill_at_ms) {
-        // Grace has shrunk: those that are being stopped are told again.
-        for (size_t i = 0; self->leaving && i < self->containers.len; i++)
-            if (self->containers.at[i].stopping) self->containers.at[i].busy = false;
-        self->kill_at_ms = kill_at_ms;
-    }
+    set_kill_time(self, actor_wall_ms(me) + grace_s * 1000);
     self->leaving = true;
 }
 
@@ -74,8 +77,8 @@ static void on_wish(actor_t *me, const message_t *msg, const void *body) {
     take_halt(me, wish);
     if (self->pod->metadata->deletiontimestamp) take_leave(me, self->pod);
     if (wish->gone && !self->gone) {
+        set_kill_time(self, actor_wall_ms(me) + wish->grace_seconds * 1000);
         self->gone = true;
-        self->kill_at_ms = actor_wall_ms(me) + wish->grace_seconds * 1000;
     }
     if (!first) {
         pod_files_sync(me); // labels and annotations may stand in files

@@ -644,6 +644,28 @@ Test(kubelet, a_container_whose_post_start_hook_fails_is_restarted)
     bench_close(&b);
 }
 
+static void count_runs(void *arg, const char *node, const char *pod, const char *uid, bool runs) {
+    *(int *)arg += runs ? 1 : -1;
+}
+
+Test(kubelet, a_forced_deletion_ends_the_grace_period_of_an_earlier_one)
+{
+    bench_t b;
+    int running = 0;
+    bench_open(&b, &(kubelet_args_t){.sim_runs = count_runs, .sim_runs_arg = &running});
+    create_with(&b, "lifecycle: {preStop: {sleep: {seconds: 30}}}");
+    wait_for(&b, "Pod", "a", "status.phase", "Running");
+    rig_delete(b.rig, "v1", "Pod", "default", "a");
+    rig_run(b.rig, 5000);
+    cr_expect_eq(running, 1);
+    Api__Delete forced = API__DELETE__INIT;
+    forced.has_grace = true;
+    rig_delete_with(b.rig, "v1", "Pod", "default", "a", &forced);
+    rig_run(b.rig, 5000);
+    cr_expect_eq(running, 0);
+    bench_close(&b);
+}
+
 // ---- tokens -------------------------------------------------------------------------------------
 // How often a pod has asked for a token, from the simulation's trace.
 static size_t token_requests(FILE *trace, char *const *text) {
