@@ -311,8 +311,10 @@ static void settle(actor_t *me) {
             self->preparing = asked; // the hold after a failure is over
         }
         bool wants_life = self->looked && !self->leaving && !self->gone && !self->final_;
-        if (wants_life) pod_fetch_objects(me);
-        if (wants_life) pod_prepare(me);
+        if (wants_life && now_ms >= self->prepare_retry_ms) {
+            pod_fetch_objects(me);
+            pod_prepare(me);
+        }
     }
     pod_view_t view = pod_view_of(self, me);
     pod_plan_t plan = {.wake_ms = INT64_MAX};
@@ -325,6 +327,8 @@ static void settle(actor_t *me) {
         check_deadline(me, report(me, &view), &plan);
         wake_when_settled(&view, &plan);
     }
+    if (self->prepare_retry_ms > now_ms && self->prepare_retry_ms < plan.wake_ms)
+        plan.wake_ms = self->prepare_retry_ms;
     if (held) plan.wake_ms = self->hold_until_ms;
     if (plan.wake_ms != INT64_MAX)
         actor_timer(me, POD_TAG_WAKE, plan.wake_ms > now_ms ? plan.wake_ms - now_ms : 1);

@@ -170,9 +170,7 @@ void pod_prepare(actor_t *me) {
         self->sandbox_delay_ms =
             self->sandbox_delay_ms ? self->sandbox_delay_ms * 2 : POD_RETRY_FIRST_MS;
         if (self->sandbox_delay_ms > POD_RETRY_MAX_MS) self->sandbox_delay_ms = POD_RETRY_MAX_MS;
-        self->preparing = true;
-        actor_timer(me, POD_TAG_WAKE, self->sandbox_delay_ms);
-        self->hold_until_ms = actor_wall_ms(me) + self->sandbox_delay_ms;
+        self->prepare_retry_ms = actor_wall_ms(me) + self->sandbox_delay_ms;
         return;
     }
     self->preparing = true;

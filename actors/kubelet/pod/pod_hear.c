@@ -583,7 +583,7 @@ void pod_heard_failure(actor_t *me, const op_t *op, err_t err, const char *why) 
     case OP_GROUP:
     case OP_PREPARE:
         pod_event(me, NULL, "Warning", "FailedMount", "error making pod data directories: %s", why);
-        hold(me, POD_HOLD_MS * 2);
+        self->prepare_retry_ms = actor_wall_ms(me) + POD_HOLD_MS * 2;
         break;
     case OP_FILES: pod_files_not_written(me); break;
     case OP_LAYERS:

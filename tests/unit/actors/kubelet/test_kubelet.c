@@ -159,7 +159,8 @@ Test(kubelet, a_pod_that_is_deleted_before_it_starts_fails)
     cr_expect_str_eq(rig_create(b.rig, "{kind: Pod, apiVersion: v1, metadata: {name: a, "
                                        "finalizers: [example.com/keep]}, spec: {nodeName: n1, "
                                        "volumes: [{name: v, configMap: {name: missing}}], "
-                                       "containers: [{name: c, image: nginx}]}}"),
+                                       "containers: [{name: c, image: nginx, "
+                                       "volumeMounts: [{name: v, mountPath: /v}]}]}}"),
                      "CREATED");
     wait_for(&b, "Pod", "a", "status.containerStatuses[0].state.waiting.reason",
              "ContainerCreating");
@@ -663,6 +664,20 @@ Test(kubelet, a_forced_deletion_ends_the_grace_period_of_an_earlier_one)
     rig_delete_with(b.rig, "v1", "Pod", "default", "a", &forced);
     rig_run(b.rig, 5000);
     cr_expect_eq(running, 0);
+    bench_close(&b);
+}
+
+Test(kubelet, a_pod_that_waits_for_a_volume_is_deleted_at_once)
+{
+    bench_t b;
+    bench_open(&b, NULL);
+    rig_create(b.rig, "{kind: Pod, apiVersion: v1, metadata: {name: a}, spec: {nodeName: n1, "
+                      "volumes: [{name: v, configMap: {name: missing}}], containers: [{name: c, "
+                      "image: nginx, volumeMounts: [{name: v, mountPath: /v}]}]}}");
+    rig_run(b.rig, 70 * 1000); // the back-off is at its longest
+    cr_expect_str_eq(rig_delete(b.rig, "v1", "Pod", "default", "a"), "DELETING");
+    rig_run(b.rig, 3000);
+    cr_expect_str_eq(field(&b, "Pod", "a", "status.phase"), "pods \"a\" not found");
     bench_close(&b);
 }
 
