@@ -99,6 +99,8 @@ typedef struct {
     bool leaving;             // deleted, or gone from the API
     int64_t kill_at_ms;       // leaving: when grace is over
     bool prepared;            // directories, volumes and cgroup stand
+    bool is_preparing;        // its first attempt at that is under way, also after a restart
+    bool lacks_objects;       // not all objects that ephemeral containers name are fetched
     bool may_start;           // the network is ready, or the pod is on the host's
     bool sandbox_busy;        // a sandbox is being made
     int64_t sandbox_retry_ms; // after a failed one: not before

@@ -5,6 +5,7 @@
 #include "actors/kubelet/plan/pod_resources.h"
 #include "actors/kubelet/plan/pod_status.h"
 #include "k8s/authentication_v1.pb-c.h"
+#include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/pod_level.h"
@@ -741,6 +742,8 @@ size_t pod_object_refs(const Core__Pod *pod, arena_t *arena, object_ref_t **ret_
     for (size_t i = 0; i < spec->n_initcontainers; i++)
         want_of_container(&r, spec->initcontainers[i]);
     for (size_t i = 0; i < spec->n_containers; i++) want_of_container(&r, spec->containers[i]);
+    for (size_t i = 0; i < spec->n_ephemeralcontainers; i++)
+        want_of_container(&r, ephemeral_as_container(spec->ephemeralcontainers[i]));
     for (size_t i = 0; i < spec->n_volumes; i++) {
         const Core__VolumeSource *src = spec->volumes[i]->volumesource;
         if (src && src->configmap)

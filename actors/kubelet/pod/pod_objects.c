@@ -52,11 +52,21 @@ static void ask_object(actor_t *me, size_t at) {
               POD_TAG_OP + op->number);
 }
 
+static bool is_among_first(const pod_t *self, size_t len, const object_ref_t *ref) {
+    for (size_t i = 0; i < len; i++)
+        if (self->objects.at[i].kind == ref->kind && streq(self->objects.at[i].name, ref->name))
+            return true;
+    return false;
+}
+
+// Runs again when the pod gets an ephemeral container.
 static void list_objects(actor_t *me) {
     pod_t *self = actor_state(me);
+    size_t listed = self->objects.len;
     object_ref_t *refs;
     size_t len = pod_object_refs(self->pod, actor_arena(me), &refs);
     for (size_t i = 0; i < len; i++) {
+        if (is_among_first(self, listed, &refs[i])) continue;
         // A simulated container has no environment.
         bool is_unused = self->args->kubelet->simulated &&
                          (object_is_of_services(refs[i].kind) || refs[i].kind == OBJECT_RUNTIME);
@@ -64,7 +74,7 @@ static void list_objects(actor_t *me) {
             &self->objects,
             ((object_t){.kind = refs[i].kind, .name = str_dup(refs[i].name), .known = is_unused}));
     }
-    if (pod_needs_dns_service(self->args->kubelet, self->pod))
+    if (!listed && pod_needs_dns_service(self->args->kubelet, self->pod))
         vec_push(&self->objects, ((object_t){.kind = OBJECT_DNS, .name = str_dup(DNS_SERVICE)}));
     self->objects_listed = true;
 }
@@ -141,6 +151,7 @@ void pod_object_received(actor_t *me, const op_t *op, const void *body) {
     self->objects_asked--;
     self->fetch_pause_ms = 0;
     o->known = store(self, o, body ? packed_object(o->kind, body) : NULL);
+    o->was_fetched = true;
     if (!o->known) refuse(me, o);
     if (o->kind == OBJECT_TOKEN) pod_tokens_heard(me);
     if (body && o->kind == OBJECT_CLAIM) add_volume(me, op->id);

@@ -125,6 +125,7 @@ void pod_take_spec(pod_t *self, const record_t *record) {
         add_member(self, pod->spec->containers[i], false);
     for (size_t i = 0; i < pod->spec->n_ephemeralcontainers; i++) {
         const Core__Container *c = ephemeral_as_container(pod->spec->ephemeralcontainers[i]);
+        if (pod_member_at(self, or_empty(c->name)) == SIZE_MAX) self->objects_listed = false;
         add_member(self, c, false);
         self->members.at[pod_member_at(self, or_empty(c->name))].is_ephemeral = true;
     }
@@ -232,6 +233,12 @@ void pod_drop_sandbox(pod_t *self, size_t at) {
 }
 
 // ---- views ------------------------------------------------------------------------------------
+static bool lacks_objects(const pod_t *self) {
+    for (size_t i = 0; i < self->objects.len; i++)
+        if (!self->objects.at[i].known && !self->objects.at[i].was_fetched) return true;
+    return !self->objects_listed;
+}
+
 pod_view_t pod_view_of(pod_t *self, actor_t *me) {
     for (size_t i = 0; i < self->members.len; i++) {
         member_more_t *more = &self->more.at[i];
@@ -249,6 +256,8 @@ pod_view_t pod_view_of(pod_t *self, actor_t *me) {
         .leaving = self->leaving || self->gone,
         .kill_at_ms = self->kill_at_ms,
         .prepared = self->prepared,
+        .is_preparing = !self->prepared && !self->prepare_retry_ms,
+        .lacks_objects = self->pod->spec->n_ephemeralcontainers && lacks_objects(self),
         .may_start = self->network_ready || self->pod->spec->hostnetwork,
         .sandbox_busy = self->sandbox_busy,
         .sandbox_retry_ms = self->sandbox_retry_ms,

@@ -161,6 +161,7 @@ typedef struct {
     char *name;
     blob_t *packed;
     bool known;
+    bool was_fetched; // at least once; it may be missing
 } object_t;
 static inline bool object_is_in_files(const object_t *o) {
     return o->kind == OBJECT_CONFIG_MAP || o->kind == OBJECT_SECRET;

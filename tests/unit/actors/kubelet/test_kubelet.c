@@ -681,6 +681,20 @@ Test(kubelet, a_pod_that_waits_for_a_volume_is_deleted_at_once)
     bench_close(&b);
 }
 
+Test(kubelet, an_ephemeral_container_gets_variables_from_a_config_map)
+{
+    bench_t b;
+    bench_open(&b, NULL);
+    rig_create(b.rig, "{kind: ConfigMap, apiVersion: v1, metadata: {name: m}, data: {A: b}}");
+    rig_create(b.rig, POD("a", ""));
+    wait_for(&b, "Pod", "a", "status.phase", "Running");
+    rig_patch(b.rig, "v1", "Pod", "default", "a", "ephemeralcontainers", API__PATCH__TYPE__MERGE,
+              "{\"spec\":{\"ephemeralContainers\":[{\"name\":\"e\",\"image\":\"i\","
+              "\"envFrom\":[{\"configMapRef\":{\"name\":\"m\"}}]}]}}");
+    wait_for(&b, "Pod", "a", "status.ephemeralContainerStatuses[0].imageID", "i");
+    bench_close(&b);
+}
+
 // ---- tokens -------------------------------------------------------------------------------------
 // How often a pod has asked for a token, from the simulation's trace.
 static size_t token_requests(FILE *trace, char *const *text) {

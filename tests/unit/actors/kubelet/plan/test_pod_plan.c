@@ -86,6 +86,7 @@ typedef struct {
     const char *story;
     const char *members[MAX], *sandboxes[MAX], *containers[MAX];
     const char *policy; // NULL: Always
+    bool is_preparing;
     bool is_late; // the grace period is over
     bool leaving, unprepared, no_network, unseen;
     int64_t crash_delay_ms;
@@ -253,6 +254,12 @@ static const row_t rows[] = {
      {"s0 0 ready"},
      {"c1 s0 a 0 running"},
      .plan = ""},
+    {"a restarted kubelet creates no container before it has the pod's objects",
+     {"a+"},
+     {"s0 0 ready"},
+     {"c0 s0 a 0 1"},
+     .is_preparing = true,
+     .plan = ""},
     {"an unknown container is stopped",
      {"a"},
      {"s0 0 ready"},
@@ -335,6 +342,7 @@ static const char *plan_of(scene_t *s, const row_t *row) {
     s->view.leaving = row->leaving;
     s->view.kill_at_ms = row->is_late ? NOW : NOW + 10000;
     s->view.prepared = !row->unprepared;
+    s->view.is_preparing = row->is_preparing;
     s->view.may_start = !row->no_network;
     s->view.looked = !row->unseen;
     pod_plan_t plan;
