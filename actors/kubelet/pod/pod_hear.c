@@ -63,6 +63,8 @@ static void notice_end(actor_t *me, size_t at) {
     pod_member_t *m = &self->members.at[member];
     if (c->started_ms && c->finished_ms - c->started_ms >= CRASH_FORGIVEN_MS) m->crash_delay_ms = 0;
     self->more.at[member].backoff_told = false;
+    const pod_view_t view = pod_view_of(self, me);
+    if (pod_restarts(&view, m, c)) pod_refresh_services(self);
     if (!self->args->kubelet->simulated) ask_message(me, c, member);
 }
 

@@ -182,3 +182,9 @@ void pod_object_failed(actor_t *me, const op_t *op, err_t err) {
     if (self->fetch_pause_ms > POD_HOLD_MS) self->fetch_pause_ms = POD_HOLD_MS;
     pause_fetching(me, kind == OBJECT_DNS ? POD_DNS_WAIT_MS : self->fetch_pause_ms);
 }
+
+void pod_refresh_services(pod_t *self) {
+    if (self->args->kubelet->simulated || goes_without(self, OBJECT_SERVICES)) return;
+    for (size_t i = 0; i < self->objects.len; i++)
+        if (self->objects.at[i].kind == OBJECT_SERVICES) self->objects.at[i].known = false;
+}

@@ -283,6 +283,8 @@ void pod_event(actor_t *me, const char *member, const char *type, const char *re
 void pod_fetch_objects(actor_t *me); // asks for the next few that are not known
 void pod_object_received(actor_t *me, const op_t *op, const void *body); // NULL: it does not exist
 void pod_object_failed(actor_t *me, const op_t *op, err_t err);
+// Fetches the services again, for the variables of later containers. No start waits for that.
+void pod_refresh_services(pod_t *self);
 
 // ---- tokens of its service account (pod_tokens.c) ----------------------------------------------
 void pod_ask_token(actor_t *me, const op_t *op);
