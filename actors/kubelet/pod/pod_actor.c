@@ -202,6 +202,20 @@ static void age_pull_failures(actor_t *me) {
     }
 }
 
+// A container with another image starts without the back-offs of the old one.
+static void forget_old_images(pod_t *self) {
+    for (size_t i = 0; i < self->members.len; i++) {
+        pod_member_t *m = &self->members.at[i];
+        member_more_t *more = &self->more.at[i];
+        if (!more->has_new_image || m->busy || m->image == IMAGE_BUSY) continue;
+        more->has_new_image = false;
+        m->image = IMAGE_NEEDED;
+        m->crash_delay_ms = m->retry_ms = 0;
+        more->pull_delay_ms = more->pull_failed_ms = more->retry_delay_ms = 0;
+        pod_set_waiting(self, i, NULL, NULL);
+    }
+}
+
 static void tell_backoffs(actor_t *me, const pod_view_t *view) {
     pod_t *self = actor_state(me);
     const Meta__ObjectMeta *meta = self->pod->metadata;
@@ -300,6 +314,7 @@ static void settle(actor_t *me) {
     if (!self->pod || !self->stirred) return;
     self->stirred = false;
     int64_t now_ms = actor_wall_ms(me);
+    forget_old_images(self);
     age_pull_failures(me);
     bool held = now_ms < self->hold_until_ms;
     if (!held) {

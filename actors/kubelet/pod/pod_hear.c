@@ -526,7 +526,10 @@ void pod_heard(actor_t *me, const op_t *op, const void *body) {
     case OP_FALLBACK: pod_image_on_reply(me, op, body); break;
     case OP_STEPS: {
         size_t member = pod_member_at(self, op->member);
-        if (member != SIZE_MAX) pod_create_now(me, member, op->attempt, op->id);
+        if (member != SIZE_MAX && self->more.at[member].has_new_image)
+            self->members.at[member].busy = false;
+        else if (member != SIZE_MAX)
+            pod_create_now(me, member, op->attempt, op->id);
         break;
     }
     case OP_CREATE: heard_create(me, op, body); break;

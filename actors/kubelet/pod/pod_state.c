@@ -108,7 +108,9 @@ static void add_member(pod_t *self, const Core__Container *c, bool is_init) {
     }
     container_size_t size = container_size(c->resources);
     self->members.at[at].spec = c;
+    uint32_t old_hash = self->members.at[at].hash;
     self->members.at[at].hash = container_hash(c);
+    self->more.at[at].has_new_image |= old_hash && old_hash != self->members.at[at].hash;
     if (!container_size_equal(&self->members.at[at].size, &size)) pod_resize_begins_anew(self);
     self->members.at[at].size = size;
 }

@@ -145,6 +145,7 @@ typedef struct {
     member_end_t *end; // owned; NULL: none yet
     probe_state_t probes[PROBE_KINDS];
     bool post_start_done;
+    bool has_new_image; // the fields about its image and its back-offs are still of the old one
 } member_more_t;
 
 // What is known of a container beside the plan's part; same index.

@@ -695,6 +695,34 @@ Test(kubelet, an_ephemeral_container_gets_variables_from_a_config_map)
     bench_close(&b);
 }
 
+#define NEW_IMAGE "{\"spec\":{\"containers\":[{\"name\":\"c\",\"image\":\"new\"}]}}"
+
+Test(kubelet, another_image_ends_a_back_off)
+{
+    bench_t b;
+    bench_open(&b, NULL);
+    create_with(&b, "command: ['false']");
+    rig_run(b.rig, 200 * 1000);
+    rig_patch(b.rig, "v1", "Pod", "default", "a", NULL, API__PATCH__TYPE__STRATEGIC, NEW_IMAGE);
+    rig_run(b.rig, 5000);
+    cr_expect_str_eq(field(&b, "Pod", "a", "status.containerStatuses[0].image"), "new");
+    bench_close(&b);
+}
+
+Test(kubelet, a_waiting_container_starts_with_the_image_that_it_has_by_then)
+{
+    bench_t b;
+    bench_open(&b, NULL);
+    create_with(&b, "envFrom: [{configMapRef: {name: m}}]");
+    wait_for(&b, "Pod", "a", "status.containerStatuses[0].state.waiting.reason",
+             "CreateContainerConfigError");
+    rig_patch(b.rig, "v1", "Pod", "default", "a", NULL, API__PATCH__TYPE__STRATEGIC, NEW_IMAGE);
+    rig_create(b.rig, "{kind: ConfigMap, apiVersion: v1, metadata: {name: m}}");
+    wait_for(&b, "Pod", "a", "status.phase", "Running");
+    cr_expect_str_eq(rig_field(b.rig, "status.containerStatuses[0].image"), "new");
+    bench_close(&b);
+}
+
 // ---- tokens -------------------------------------------------------------------------------------
 // How often a pod has asked for a token, from the simulation's trace.
 static size_t token_requests(FILE *trace, char *const *text) {
