@@ -194,12 +194,11 @@ static probe_state_t *answered(pod_t *self, const op_t *op, size_t *ret_member) 
     size_t member = pod_member_at(self, op->member);
     if (member == SIZE_MAX) return NULL;
     probe_state_t *state = &self->more.at[member].probes[op->probe];
+    // The timer of the next container is running: it holds that one's initial delay.
+    if (!streq(or_empty(state->container), op->id)) return NULL;
     state->asked = state->armed = false;
     *ret_member = member;
-    return spec_of(&self->members.at[member], (probe_kind_t)op->probe) &&
-                   streq(or_empty(state->container), op->id)
-               ? state
-               : NULL;
+    return spec_of(&self->members.at[member], (probe_kind_t)op->probe) ? state : NULL;
 }
 
 void pod_probe_heard(actor_t *me, const op_t *op, bool ok, const char *output) {

@@ -723,6 +723,19 @@ Test(kubelet, a_waiting_container_starts_with_the_image_that_it_has_by_then)
     bench_close(&b);
 }
 
+// The first container exits while it is probed.
+Test(kubelet, a_late_probe_result_does_not_shorten_the_next_initial_delay)
+{
+    bench_t b;
+    bench_open(&b, NULL);
+    create_with(&b, "command: [sleep, '22'], readinessProbe: {initialDelaySeconds: 20, "
+                    "periodSeconds: 1, timeoutSeconds: 10, exec: {command: [leave-child, '4']}}");
+    wait_for(&b, "Pod", "a", "status.containerStatuses[0].restartCount", "1");
+    rig_run(b.rig, 15 * 1000);
+    cr_expect_str_eq(field(&b, "Pod", "a", "status.containerStatuses[0].ready"), "");
+    bench_close(&b);
+}
+
 // ---- tokens -------------------------------------------------------------------------------------
 // How often a pod has asked for a token, from the simulation's trace.
 static size_t token_requests(FILE *trace, char *const *text) {
