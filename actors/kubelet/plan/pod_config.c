@@ -134,6 +134,10 @@ static Cri__RuntimeHandlerFeatures features_of(const pod_scene_t *s) {
     return (Cri__RuntimeHandlerFeatures){.recursive_read_only_mounts = s->args->simulated};
 }
 
+bool pod_has_recursive_mounts(const pod_scene_t *s) {
+    return features_of(s).recursive_read_only_mounts;
+}
+
 static err_t check_user_namespace(const pod_scene_t *s, why_t *why) {
     if (!pod_has_own_users(s->pod->spec) || s->args->simulated ||
         (s->first_user && features_of(s).user_namespaces))

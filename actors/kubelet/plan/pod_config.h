@@ -66,6 +66,8 @@ static inline bool pod_has_own_users(const Core__PodSpec *spec) {
 // Returns the runtime handler of a new sandbox; "" is the default. An error means that the pod
 // would not be isolated as its spec says.
 err_t pod_sandbox_handler(const pod_scene_t *scene, const char **ret_handler, why_t *why) MUST_USE;
+// Returns whether the runtime can make the pod's mounts recursively read-only.
+bool pod_has_recursive_mounts(const pod_scene_t *scene);
 Cri__PodSandboxConfig *pod_sandbox_config(const pod_scene_t *scene, uint32_t attempt,
                                           arena_t *arena);
 // The member's image must be known. ERR_INVALID and Kubernetes' text: configmap "x" not found, …

@@ -32,6 +32,13 @@ typedef enum {
     CONTAINER_UNKNOWN
 } container_state_t;
 
+// The identity of a container's first process.
+typedef struct {
+    int64_t uid, gid;
+    size_t groups_len;
+    int64_t groups[];
+} container_user_t;
+
 // A container as the runtime has it.
 typedef struct {
     const char *id, *sandbox_id, *name;
@@ -41,6 +48,7 @@ typedef struct {
     int exit_code;
     const char *reason, *message; // of the end
     const char *image, *image_ref;
+    container_user_t *user; // owned; NULL: the runtime does not report it
     bool busy;     // being started, stopped or removed
     bool adopted;  // found, not made by us
     bool orphaned; // the one who made or started it had no answer: it may be half made

@@ -151,6 +151,41 @@ static void add_size(reporter_t *r, const pod_member_t *m, const pod_container_t
     }
 }
 
+// A restarted kubelet does not know the runtime's features at once, so a container keeps its list.
+static void add_volume_mounts(reporter_t *r, const pod_member_t *m, Core__ContainerStatus *s) {
+    const Core__ContainerStatus *old = old_status(r->facts->old, m->spec->name);
+    if (old && old->n_volumemounts && !is_empty(old->containerid)) {
+        s->volumemounts = old->volumemounts;
+        s->n_volumemounts = old->n_volumemounts;
+        return;
+    }
+    s->volumemounts = ARENA_ARRAY(r->arena, Core__VolumeMountStatus *, m->spec->n_volumemounts + 1);
+    for (size_t i = 0; i < m->spec->n_volumemounts; i++) {
+        const Core__VolumeMount *wanted = m->spec->volumemounts[i];
+        const char *mode = or_empty(wanted->recursivereadonly);
+        bool is_recursive = r->facts->has_recursive_mounts && *mode && !streq(mode, "Disabled");
+        Core__VolumeMountStatus *mount = s->volumemounts[s->n_volumemounts++] =
+            MSG_NEW(r->arena, Core__VolumeMountStatus, core__volume_mount_status__descriptor);
+        mount->name = wanted->name;
+        mount->mountpath = wanted->mountpath;
+        mount->has_readonly = mount->readonly = wanted->readonly;
+        if (wanted->readonly) mount->recursivereadonly = is_recursive ? "Enabled" : "Disabled";
+    }
+}
+
+static Core__ContainerUser *user_of(reporter_t *r, const pod_container_t *c) {
+    Core__ContainerUser *user =
+        MSG_NEW(r->arena, Core__ContainerUser, core__container_user__descriptor);
+    Core__LinuxContainerUser *ids = user->linux =
+        MSG_NEW(r->arena, Core__LinuxContainerUser, core__linux_container_user__descriptor);
+    ids->has_uid = ids->has_gid = true;
+    ids->uid = c->user->uid;
+    ids->gid = c->user->gid;
+    ids->supplementalgroups = c->user->groups;
+    ids->n_supplementalgroups = c->user->groups_len;
+    return user;
+}
+
 static Core__ContainerStatus *container_status(reporter_t *r, const pod_member_t *m) {
     const pod_container_t *c = pod_newest(r->v, m);
     Core__ContainerStatus *kept = kept_status(r, m, c);
@@ -167,6 +202,8 @@ static Core__ContainerStatus *container_status(reporter_t *r, const pod_member_t
     s->ready = is_ready(r, m, c);
     s->started = pod_is_up(c) && m->started;
     if (c && !m->is_ephemeral) add_size(r, m, c, s);
+    if (c && c->user) s->user = user_of(r, c);
+    add_volume_mounts(r, m, s);
     s->laststate = MSG_NEW(r->arena, Core__ContainerState, core__container_state__descriptor);
     if (!s->state->terminated) {
         const pod_container_t *ended = c && c->state == CONTAINER_EXITED ? c
@@ -374,6 +411,11 @@ static void add_reason(reporter_t *r, Core__PodStatus *status) {
     if (!is_empty(message)) status->message = message;
 }
 
+static int by_name(const void *a, const void *b) {
+    return strcmp((*(Core__ContainerStatus *const *)a)->name,
+                  (*(Core__ContainerStatus *const *)b)->name);
+}
+
 // Controllers replace a pod with a final phase, and the API deletes it without a grace period. So
 // that phase waits until no container runs. The conditions already say that the pod is not ready.
 static void hold_final_phase(reporter_t *r, Core__PodStatus *status) {
@@ -414,6 +456,9 @@ Core__PodStatus *pod_status(const pod_view_t *view, const pod_facts_t *facts, ar
         else
             s->containerstatuses[s->n_containerstatuses++] = one;
     }
+    qsort(s->containerstatuses, s->n_containerstatuses, sizeof *s->containerstatuses, by_name);
+    qsort(s->ephemeralcontainerstatuses, s->n_ephemeralcontainerstatuses,
+          sizeof *s->ephemeralcontainerstatuses, by_name);
     add_conditions(&r, s);
     hold_final_phase(&r, s);
     return s;

@@ -15,6 +15,7 @@ typedef struct {
     const char *pending_reason, *pending_message; // a size that is not granted; NULL: none
     const char *resize_error; // why containers do not have their size yet; NULL: under way
     const char *sandbox_error; // why the pod has no sandbox; NULL: no error
+    bool has_recursive_mounts; // the runtime can make mounts recursively read-only
 } pod_facts_t;
 
 // Why a container that is not there has no log, in Kubernetes' words.

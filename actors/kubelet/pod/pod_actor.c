@@ -277,6 +277,7 @@ static const Core__PodStatus *report(actor_t *me, const pod_view_t *view) {
                          .pending_reason = self->pending_reason,
                          .pending_message = self->pending_message,
                          .sandbox_error = self->sandbox_error,
+                         .has_recursive_mounts = pod_has_recursive_mounts(&scene),
                          .resize_error = self->resizing.error};
     Core__PodStatus *status = pod_status(view, &facts, arena);
     pod_resize_told(me, facts.old, status);

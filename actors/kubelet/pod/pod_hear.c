@@ -94,6 +94,14 @@ void pod_seek_ends(actor_t *me) {
             pod_ask_container(me, self->containers.at[i].id);
 }
 
+static container_user_t *user_new(const Cri__LinuxContainerUser *from) {
+    size_t len = from->n_supplemental_groups;
+    container_user_t *user = mem_new(sizeof *user + len * sizeof *user->groups);
+    *user = (container_user_t){from->uid, from->gid, len};
+    for (size_t i = 0; i < len; i++) user->groups[i] = from->supplemental_groups[i];
+    return user;
+}
+
 static void heard_container(actor_t *me, const op_t *op, const Cri__ContainerStatusResponse *body) {
     pod_t *self = actor_state(me);
     const Cri__ContainerStatus *s = body->status;
@@ -115,6 +123,7 @@ static void heard_container(actor_t *me, const op_t *op, const Cri__ContainerSta
     if (!is_empty(s->message)) pod_set_text(&c->message, s->message);
     if (s->image) pod_set_text(&c->image, s->image->image);
     pod_set_text(&c->image_ref, s->image_ref);
+    if (!c->user && s->user && s->user->linux) c->user = user_new(s->user->linux);
     pod_read_marks(self, c, s);
     c->cut_off = pod_is_cut_off(c);
     if (c->state == CONTAINER_EXITED) {

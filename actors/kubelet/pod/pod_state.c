@@ -170,6 +170,7 @@ static void container_done(pod_container_t *c) {
     const char **texts[] = {&c->id,      &c->sandbox_id, &c->name,     &c->reason,
                             &c->message, &c->image,      &c->image_ref};
     for (size_t i = 0; i < LENGTH_OF(texts); i++) pod_set_text(texts[i], NULL);
+    free(c->user);
 }
 
 static Meta__Time time_of(int64_t wall_ms) {

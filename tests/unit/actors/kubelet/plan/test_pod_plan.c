@@ -625,6 +625,30 @@ Test(pod_status, the_final_phase_waits_for_the_last_container)
     ASSERT_NO_LEAKS();
 }
 
+Test(pod_status, containers_are_sorted_and_show_their_mounts_and_user)
+{
+    scene_t s;
+    open_scene(&s);
+    add_member(&s, "b");
+    add_member(&s, "a");
+    add_container(&s, "c0 s0 a 0 running");
+    s.containers[0].user = &(container_user_t){.uid = 7, .gid = 8};
+    Core__VolumeMount mount = {.name = "v", .readonly = true, .recursivereadonly = "IfPossible"};
+    Core__Container *spec = (Core__Container *)s.members[1].spec;
+    spec->volumemounts = (Core__VolumeMount *[]){&mount};
+    spec->n_volumemounts = 1;
+    const Core__ContainerStatus *first = status_of(&s, NULL)->containerstatuses[0];
+    cr_assert_str_eq(first->name, "a");
+    cr_expect_eq(first->user->linux->gid, 8);
+    cr_expect_str_eq(first->volumemounts[0]->recursivereadonly, "Disabled");
+    const Core__PodStatus *able =
+        pod_status(&s.view, &(pod_facts_t){.has_recursive_mounts = true}, &s.arena);
+    cr_expect_str_eq(status_of(&s, able)->containerstatuses[0]->volumemounts[0]->recursivereadonly,
+                     "Enabled", "it stays while the features are not known");
+    arena_done(&s.arena);
+    ASSERT_NO_LEAKS();
+}
+
 Test(pod_status, a_phase_never_goes_back)
 {
     scene_t s;
