@@ -299,14 +299,23 @@ static bool has_started_a_container(const pod_view_t *v) {
     return false;
 }
 
-static bool gates_are_open(reporter_t *r) {
+// Returns Kubernetes' message about the readiness gates that are not open, or NULL.
+static const char *closed_gates(reporter_t *r) {
     const Core__PodSpec *spec = r->v->pod->spec;
+    text_t text = {.arena = r->arena};
     for (size_t i = 0; i < spec->n_readinessgates; i++) {
-        const Core__PodCondition *c =
-            foreign_condition(r, or_empty(spec->readinessgates[i]->conditiontype));
-        if (!c || !streq(or_empty(c->status), "True")) return false;
+        const char *type = or_empty(spec->readinessgates[i]->conditiontype);
+        const Core__PodCondition *c = foreign_condition(r, type);
+        if (c && streq(or_empty(c->status), "True")) continue;
+        if (text.len) text_add(&text, ", ");
+        if (c)
+            text_addf(&text, "the status of pod readiness gate \"%s\" is not \"True\", but %s", type,
+                      or_empty(c->status));
+        else
+            text_addf(&text, "corresponding condition of pod readiness gate \"%s\" does not exist.",
+                      type);
     }
-    return true;
+    return text.len ? text_str(&text) : NULL;
 }
 
 // They are there only while a resize is.
@@ -336,6 +345,7 @@ static void add_conditions(reporter_t *r, Core__PodStatus *status) {
     if (incomplete && has_started_a_container(r->v)) incomplete = NULL;
     bool ready = !unready && !over;
     const char *why_not = over ? over : "ContainersNotReady";
+    const char *gates = closed_gates(r);
     Core__PodCondition *made[] = {
         condition(r, ours[0], pod_sandbox(r->v) != NULL, NULL, NULL),
         condition(r, ours[1], !incomplete || is_done,
@@ -343,9 +353,9 @@ static void add_conditions(reporter_t *r, Core__PodStatus *status) {
                   : is_done              ? over
                                          : NULL,
                   is_done ? NULL : incomplete),
-        condition(r, ours[2], ready && gates_are_open(r),
-                  ready ? (gates_are_open(r) ? NULL : "ReadinessGatesNotReady") : why_not,
-                  ready || over ? NULL : unready),
+        condition(r, ours[2], ready && !gates,
+                  ready ? (gates ? "ReadinessGatesNotReady" : NULL) : why_not,
+                  ready ? gates : over ? NULL : unready),
         condition(r, ours[3], ready, ready ? NULL : why_not, ready || over ? NULL : unready),
         condition(r, ours[4], true, NULL, NULL),
     };

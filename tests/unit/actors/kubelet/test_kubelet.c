@@ -736,6 +736,16 @@ Test(kubelet, a_late_probe_result_does_not_shorten_the_next_initial_delay)
     bench_close(&b);
 }
 
+Test(kubelet, a_pod_names_the_readiness_gate_that_it_waits_for)
+{
+    bench_t b;
+    bench_open(&b, NULL);
+    rig_create(b.rig, POD("a", "readinessGates: [{conditionType: a.test/b}], "));
+    wait_for(&b, "Pod", "a", "status.conditions[2].message",
+             "corresponding condition of pod readiness gate \"a.test/b\" does not exist.");
+    bench_close(&b);
+}
+
 // ---- tokens -------------------------------------------------------------------------------------
 // How often a pod has asked for a token, from the simulation's trace.
 static size_t token_requests(FILE *trace, char *const *text) {
