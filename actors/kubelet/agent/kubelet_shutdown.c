@@ -50,6 +50,7 @@ static void begin_stage(actor_t *me, shutdown_stage_t stage) {
     kubelet_t *self = actor_state(me);
     kubelet_shutdown_t *k = module_state(me, MODULE_SHUTDOWN);
     int64_t critical_ms = self->args.shutdown_critical_ms;
+    if (critical_ms > self->args.shutdown_ms) critical_ms = self->args.shutdown_ms;
     k->stage = stage;
     k->stage_ends_ms =
         actor_now_ms(me) +
