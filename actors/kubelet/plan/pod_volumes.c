@@ -103,11 +103,22 @@ static Node__HostFile *file_of(steps_t *s, const char *name) {
     return volume->files[volume->n_files++] = file;
 }
 
+// Returns "a/b" for "./a//b/".
+static const char *clean_path(arena_t *arena, const char *path) {
+    if (!strchr(path, '/') && !streq(path, ".")) return path;
+    text_t out = {.arena = arena};
+    for (size_t len; (len = strcspn(path, "/")) || *path; path += len + (path[len] != 0))
+        if (len > 1 || (len && *path != '.'))
+            text_addf(&out, "%s%.*s", out.len ? "/" : "", (int)len, path);
+    return text_str(&out);
+}
+
 // The API server refuses names that lead out of the folder, and so does this function. Of two files
 // with one name the later one counts.
 static Node__HostFile *add_file(steps_t *s, const char *name, const void *data, size_t len,
                                 int32_t mode) {
-    if (is_empty(name) || !path_stays_below(name) || has_prefix(name, "..")) return NULL;
+    name = path_stays_below(name) ? clean_path(s->arena, name) : "";
+    if (is_empty(name) || has_prefix(name, "..")) return NULL;
     Node__HostFile *file = file_of(s, name);
     file->user = 0;
     file->data = (ProtobufCBinaryData){len, (uint8_t *)data};

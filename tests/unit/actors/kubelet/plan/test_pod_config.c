@@ -424,6 +424,26 @@ Test(pod_config, a_key_that_is_listed_twice_makes_two_files)
     ASSERT_NO_LEAKS();
 }
 
+static void add_map(stage_t *s) {
+    s->scene.find = find_one_map;
+    s->scene.find_arg = valid_object(
+        &s->arena, "{apiVersion: v1, kind: ConfigMap, metadata: {name: there}, data: {key: text}}");
+}
+
+Test(pod_config, the_path_of_an_item_is_cleaned)
+{
+    stage_t s;
+    stage_open(&s, NULL,
+               BOX ", volumes: [{name: v, configMap: {name: there, items: "
+                   "[{key: key, path: ./a}, {key: key, path: b//./.c/}]}}]");
+    add_map(&s);
+    Node__HostFile **files = pod_file_steps(&s.scene, &s.arena)->steps[0]->files;
+    cr_expect_str_eq(files[0]->path, "a");
+    cr_expect_str_eq(files[1]->path, "b/.c");
+    arena_done(&s.arena);
+    ASSERT_NO_LEAKS();
+}
+
 Test(pod_config, a_pod_that_is_too_much_work_is_refused)
 {
     text_t spec CLEANUP(text_done) = TEXT_HEAP, map CLEANUP(text_done) = TEXT_HEAP;
