@@ -67,15 +67,33 @@ static size_t drop_links(const Node__HostStep *s, bool keeps, bool is_first_writ
     return dropped;
 }
 
+// Counts the files that have content. Empty ones may be mount points.
+static size_t count_files(const char *folder) {
+    size_t count = 0;
+    DIR *dir = opendir(folder);
+    for (const struct dirent *e; dir && (e = readdir(dir));) {
+        struct stat st;
+        if (streq(e->d_name, ".") || streq(e->d_name, "..") ||
+            fstatat(dirfd(dir), e->d_name, &st, AT_SYMLINK_NOFOLLOW))
+            continue;
+        char *path CLEANUP(free_charp) = str_printf("%s/%s", folder, e->d_name);
+        count += S_ISDIR(st.st_mode) ? count_files(path) : st.st_size > 0;
+    }
+    if (dir) closedir(dir);
+    return count;
+}
+
 static bool is_as_wanted(const Node__HostStep *s) {
     char *data CLEANUP(free_charp) = str_printf("%s/" DATA, s->path);
     if (access(data, F_OK)) return false;
+    size_t wanted = 0;
     for (size_t i = 0; i < s->n_files; i++) {
         char *path CLEANUP(free_charp) = str_printf("%s/" DATA "/%s", s->path, s->files[i]->path);
         char *link CLEANUP(free_charp) = str_printf("%s/%s", s->path, s->files[i]->path);
         if (access(link, F_OK) || !is_same_file(path, s->files[i])) return false;
+        wanted += s->files[i]->data.len > 0;
     }
-    return drop_links(s, true, false) == 0;
+    return drop_links(s, true, false) == 0 && count_files(data) == wanted;
 }
 
 // ---- writing --------------------------------------------------------------------------------------

@@ -73,6 +73,13 @@ Test(payload, files_are_replaced_added_and_removed)
     cr_expect_eq(entries(), 4);
 }
 
+Test(payload, a_file_in_a_folder_is_removed_if_nothing_else_changes)
+{
+    PUT("sub/b", "2", "sub/c", "3");
+    PUT("sub/b", "2");
+    expect_file("sub/c", NULL);
+}
+
 Test(payload, what_is_as_wanted_is_not_touched)
 {
     PUT("a", "1", "b", "2");
