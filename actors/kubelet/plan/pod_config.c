@@ -9,6 +9,7 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/pod_level.h"
+#include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/api/values/quantity.h"
 
@@ -432,6 +433,9 @@ static err_t add_mounts(const pod_scene_t *s, const pod_member_t *m, uint32_t at
             return why_set(why, ERR_INVALID,
                            "cannot find volume \"%s\" to mount into container \"%s\"",
                            or_empty(vm->name), c->name);
+        if (m->is_ephemeral && !pod_mounts_volume(s->pod->spec, v) &&
+            pod_volume_check(s, v, arena, why))
+            return ERR_INVALID;
         const Core__VolumeSource *src = v->volumesource;
         const char *host = pod_volume_path(s, v, arena);
         if (!host)

@@ -78,6 +78,9 @@ err_t pod_container_config(const pod_scene_t *scene, const pod_member_t *member,
 // the culprit.
 err_t pod_host_steps(const pod_scene_t *scene, arena_t *arena, Node__HostPrepare **ret_steps,
                      const char **ret_volume, why_t *why) MUST_USE;
+// Returns the error that pod_host_steps ignores for a volume that only ephemeral containers mount.
+err_t pod_volume_check(const pod_scene_t *scene, const Core__Volume *volume, arena_t *arena,
+                       why_t *why) MUST_USE;
 // The files of its volumes that are made from objects: a step of kind FILES each. Volumes that lack
 // an object are left out.
 Node__HostPrepare *pod_file_steps(const pod_scene_t *scene, arena_t *arena);

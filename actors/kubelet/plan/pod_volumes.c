@@ -439,6 +439,26 @@ static err_t add_volume(steps_t *s, const Core__Volume *v, why_t *why) {
     return why_set(why, ERR_UNSUPPORTED, "this kind of volume is not supported");
 }
 
+// Kubernetes skips a volume that no container mounts, so its faults do not hold the pod back. Here
+// it is still made if that is possible, for ephemeral containers.
+static err_t add_unused_volume(steps_t *s, const Core__Volume *v, why_t *why) {
+    size_t first = s->out->n_steps;
+    err_t err = add_volume(s, v, why);
+    bool has_steps = s->out->n_steps > first;
+    if (err == ERR_INVALID || (err == ERR_NOT_FOUND && !has_steps)) return err; // limits, claims
+    if (has_steps && s->out->steps[first]->kind == NODE__HOST_STEP__KIND__REQUIRE)
+        s->out->n_steps = first;
+    else if (has_steps && err)
+        s->out->n_steps = first + 1; // the folder, for files that appear later
+    return ERR_OK;
+}
+
+err_t pod_volume_check(const pod_scene_t *scene, const Core__Volume *volume, arena_t *arena,
+                       why_t *why) {
+    steps_t s = steps_new(scene, arena);
+    return add_volume(&s, volume, why);
+}
+
 // ---- the pod's cgroup -------------------------------------------------------------------------
 const char *all_pods_cgroup(const kubelet_args_t *args, arena_t *arena) {
     return arena_printf(arena, "%s/kubepods", args->cgroup_root);
@@ -515,7 +535,9 @@ err_t pod_host_steps(const pod_scene_t *scene, arena_t *arena, Node__HostPrepare
     add_cgroup(&s);
     s.group = group_of(spec);
     for (size_t i = 0; i < spec->n_volumes; i++) {
-        err_t err = add_volume(&s, spec->volumes[i], why);
+        err_t err = pod_mounts_volume(spec, spec->volumes[i])
+                        ? add_volume(&s, spec->volumes[i], why)
+                        : add_unused_volume(&s, spec->volumes[i], why);
         *ret_volume = or_empty(spec->volumes[i]->name);
         if (err) return err;
     }
@@ -537,6 +559,7 @@ Node__HostMeasure *pod_group_change(const pod_scene_t *scene, arena_t *arena) {
         const Core__PersistentVolume *volume = claim ? claimed(scene, claim, NULL) : NULL;
         const char *path = volume ? path_of_volume(scene, volume, arena) : NULL;
         if (!path || volume->spec->persistentvolumesource->hostpath) continue;
+        if (!pod_mounts_volume(spec, spec->volumes[i])) continue;
         const Core__PersistentVolumeClaimVolumeSource *use =
             spec->volumes[i]->volumesource->persistentvolumeclaim;
         if (!use || !use->readonly) walk->paths[walk->n_paths++] = path;

@@ -248,6 +248,18 @@ const char *pod_claim_name(arena_t *arena, const Core__Pod *pod, const Core__Vol
                         or_empty(volume->name));
 }
 
+bool pod_mounts_volume(const Core__PodSpec *spec, const Core__Volume *volume) {
+    const char *name = or_empty(volume->name);
+    for (size_t i = 0; i < spec->n_containers + spec->n_initcontainers; i++) {
+        const Core__Container *c = i < spec->n_containers
+                                       ? spec->containers[i]
+                                       : spec->initcontainers[i - spec->n_containers];
+        if (REPEATED_NAMED(c, volumemounts, name) || REPEATED_NAMED(c, volumedevices, name))
+            return true;
+    }
+    return false;
+}
+
 bool pod_uses_claim(arena_t *arena, const Core__Pod *pod, const char *claim) {
     for (size_t i = 0; pod->spec && i < pod->spec->n_volumes; i++) {
         const char *name = pod_claim_name(arena, pod, pod->spec->volumes[i]);

@@ -58,4 +58,6 @@ void volume_set_capacity(arena_t *arena, Core__PersistentVolumeSpec *spec,
 // ---- pods ---------------------------------------------------------------------------------------
 // The claim behind a volume of a pod, made for the pod alone if it is ephemeral; NULL: none.
 const char *pod_claim_name(arena_t *arena, const Core__Pod *pod, const Core__Volume *volume);
+// Returns whether a container or an init container mounts the volume, or uses it as a device.
+bool pod_mounts_volume(const Core__PodSpec *spec, const Core__Volume *volume);
 bool pod_uses_claim(arena_t *arena, const Core__Pod *pod, const char *claim);

@@ -444,6 +444,35 @@ Test(pod_config, the_path_of_an_item_is_cleaned)
     ASSERT_NO_LEAKS();
 }
 
+#define MOUNTS_V "containers: [{name: c, image: i, volumeMounts: [{name: v, mountPath: v}]}]"
+
+// Returns the last step, or NULL after an error.
+static const Node__HostStep *last_step(stage_t *s) {
+    Node__HostPrepare *steps;
+    const char *volume;
+    why_t why;
+    if (pod_host_steps(&s->scene, &s->arena, &steps, &volume, &why)) return NULL;
+    return steps->steps[steps->n_steps - 1];
+}
+
+Test(pod_config, a_volume_that_no_container_mounts_does_not_hold_the_pod_back)
+{
+    static const char *const sources[] = {"secret: {secretName: missing}",
+                                          "nfs: {server: a.test, path: /}",
+                                          "hostPath: {path: /a, type: Socket}"};
+    for (size_t i = 0; i < 2 * LENGTH_OF(sources); i++) {
+        bool is_mounted = i % 2;
+        char *spec CLEANUP(free_charp) =
+            str_printf("volumes: [{name: v, %s}], %s", sources[i / 2], is_mounted ? MOUNTS_V : BOX);
+        stage_t s;
+        stage_open(&s, NULL, spec);
+        const Node__HostStep *last = last_step(&s);
+        cr_expect_eq(!last || last->kind == NODE__HOST_STEP__KIND__REQUIRE, is_mounted, "%s", spec);
+        arena_done(&s.arena);
+    }
+    ASSERT_NO_LEAKS();
+}
+
 Test(pod_config, a_pod_that_is_too_much_work_is_refused)
 {
     text_t spec CLEANUP(text_done) = TEXT_HEAP, map CLEANUP(text_done) = TEXT_HEAP;
