@@ -401,7 +401,10 @@ static err_t add_volume(steps_t *s, const Core__Volume *v, why_t *why) {
     set_group(s, folder);
     if (!src || src->emptydir) {
         const char *medium = src ? or_empty(src->emptydir->medium) : "";
-        if (!*medium) return ERR_OK;
+        if (!*medium) {
+            folder->kind = NODE__HOST_STEP__KIND__VOLUME; // keeps the mode that a program gave it
+            return ERR_OK;
+        }
         if (!streq(medium, "Memory"))
             return why_set(why, ERR_UNSUPPORTED, "the medium \"%s\" is not supported", medium);
         folder->kind = NODE__HOST_STEP__KIND__TMPFS;
