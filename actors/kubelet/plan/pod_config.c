@@ -410,7 +410,7 @@ static void add_mount(Cri__ContainerConfig *config, arena_t *arena, const char *
                       const char *inside, bool readonly) {
     Cri__Mount *m = MSG_NEW(arena, Cri__Mount, cri__mount__descriptor);
     m->host_path = host;
-    m->container_path = inside;
+    m->container_path = inside[0] == '/' ? inside : arena_printf(arena, "/%s", inside);
     m->readonly = readonly;
     config->mounts[config->n_mounts++] = m;
 }

@@ -473,6 +473,23 @@ Test(pod_config, a_volume_that_no_container_mounts_does_not_hold_the_pod_back)
     ASSERT_NO_LEAKS();
 }
 
+static const Cri__Mount *first_mount(stage_t *s) {
+    const pod_member_t member = {.spec = s->scene.pod->spec->containers[0]};
+    Cri__ContainerConfig *config;
+    cr_assert_eq(pod_container_config(&s->scene, &member, 0, "i", &s->arena, &config, NULL),
+                 ERR_OK);
+    return config->mounts[0];
+}
+
+Test(pod_config, a_relative_mount_path_begins_at_the_root)
+{
+    stage_t s;
+    stage_open(&s, NULL, "volumes: [{name: v, emptyDir: {}}], " MOUNTS_V);
+    cr_expect_str_eq(first_mount(&s)->container_path, "/v");
+    arena_done(&s.arena);
+    ASSERT_NO_LEAKS();
+}
+
 Test(pod_config, a_pod_that_is_too_much_work_is_refused)
 {
     text_t spec CLEANUP(text_done) = TEXT_HEAP, map CLEANUP(text_done) = TEXT_HEAP;
