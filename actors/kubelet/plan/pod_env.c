@@ -132,6 +132,9 @@ const char *pod_resource(const pod_scene_t *scene, const Core__ResourceFieldSele
     const Core__Container *c = own;
     for (size_t i = 0; i < spec->n_containers && !is_empty(s->containername); i++)
         if (streq(or_empty(spec->containers[i]->name), s->containername)) c = spec->containers[i];
+    for (size_t i = 0; i < spec->n_initcontainers && !is_empty(s->containername); i++)
+        if (streq(or_empty(spec->initcontainers[i]->name), s->containername))
+            c = spec->initcontainers[i];
     const char *path = or_empty(s->resource);
     const char *dot = strchr(path, '.');
     if (!c || !dot) return NULL;
@@ -163,8 +166,10 @@ static const char *entries_text(arena_t *arena, Meta__ObjectMeta__LabelsEntry *c
     for (size_t i = 0; i < len; i++) {
         text_addf(&out, "%s%s=\"", out.len ? "\n" : "", or_empty(at[i]->key));
         for (const char *v = or_empty(at[i]->value); *v; v++) {
-            if (*v == '\n')
-                text_add(&out, "\\n");
+            if (*v >= '\a' && *v <= '\r') // as Go's strconv.Quote
+                text_addf(&out, "\\%c", "abtnvfr"[*v - '\a']);
+            else if ((unsigned char)*v < ' ' || *v == '\x7f')
+                text_addf(&out, "\\x%02x", *v);
             else if (*v == '"' || *v == '\\')
                 text_addf(&out, "\\%c", *v);
             else

@@ -490,6 +490,20 @@ Test(pod_config, a_relative_mount_path_begins_at_the_root)
     ASSERT_NO_LEAKS();
 }
 
+Test(pod_config, the_downward_api_knows_init_containers_and_quotes_as_go_does)
+{
+    stage_t s;
+    stage_open(&s, NULL,
+               "initContainers: [{name: i, image: i, resources: {limits: {memory: 5}}}], " BOX);
+    const Core__ResourceFieldSelector field = {.containername = "i", .resource = "limits.memory"};
+    cr_expect_str_eq(or_empty(pod_resource(&s.scene, &field, NULL, &s.arena)), "5");
+    object_set_annotation(&s.arena, (void *)s.scene.pod, "a", "\t\r\n\x1b\"");
+    cr_expect_str_eq(pod_field(&s.scene, "metadata.annotations", &s.arena),
+                     "a=\"\\t\\r\\n\\x1b\\\"\"");
+    arena_done(&s.arena);
+    ASSERT_NO_LEAKS();
+}
+
 Test(pod_config, a_pod_that_is_too_much_work_is_refused)
 {
     text_t spec CLEANUP(text_done) = TEXT_HEAP, map CLEANUP(text_done) = TEXT_HEAP;
