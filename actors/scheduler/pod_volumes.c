@@ -129,7 +129,9 @@ static void add_unbound(pod_volumes_work_t *w, const Core__PersistentVolumeClaim
     w->unbound[w->out.claims_len++] = object_meta_read(&claim->base)->name;
 }
 
-static void add_claim(pod_volumes_work_t *w, const char *ns, const char *name) {
+static void add_claim(pod_volumes_work_t *w, const Core__Pod *pod, const Core__Volume *use,
+                      const char *name) {
+    const char *ns = or_empty(object_meta_read(&pod->base)->namespace_);
     const Core__PersistentVolumeClaim *claim = w->source->claim(w->source->arg, ns, name);
     if (!claim || !claim->spec) {
         wait_for(w, arena_printf(w->arena, "persistentvolumeclaim \"%s\" not found", name));
@@ -137,6 +139,11 @@ static void add_claim(pod_volumes_work_t *w, const char *ns, const char *name) {
     }
     if (object_meta_read(&claim->base)->deletiontimestamp) {
         wait_for(w, arena_printf(w->arena, "persistentvolumeclaim \"%s\" is being deleted", name));
+        return;
+    }
+    const char *conflict = pod_claim_conflict(w->arena, pod, use, claim);
+    if (conflict) {
+        wait_for(w, conflict);
         return;
     }
     if (!claim_is_bound(claim)) {
@@ -153,12 +160,11 @@ static void add_claim(pod_volumes_work_t *w, const char *ns, const char *name) {
 }
 
 pod_volumes_t pod_volumes(arena_t *arena, const Core__Pod *pod, const volume_source_t *source) {
-    const char *ns = or_empty(object_meta_read(&pod->base)->namespace_);
     pod_volumes_work_t w = {.arena = arena, .source = source};
     w.unbound = ARENA_ARRAY(arena, const char *, pod->spec->n_volumes + 1);
     for (size_t i = 0; i < pod->spec->n_volumes; i++) {
         const char *name = pod_claim_name(arena, pod, pod->spec->volumes[i]);
-        if (name) add_claim(&w, ns, name);
+        if (name) add_claim(&w, pod, pod->spec->volumes[i], name);
     }
     w.out.claims = w.unbound;
     if (w.out.state == VOLUMES_WAIT) return w.out;

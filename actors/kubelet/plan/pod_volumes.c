@@ -388,6 +388,10 @@ static int64_t memory_volume_bytes(const pod_scene_t *s, const Core__EmptyDirVol
 static err_t add_volume(steps_t *s, const Core__Volume *v, why_t *why) {
     const Core__VolumeSource *src = v->volumesource;
     const char *claim = pod_claim_name(s->arena, s->scene->pod, v);
+    const Core__PersistentVolumeClaim *found =
+        claim ? s->scene->find(s->scene->find_arg, OBJECT_CLAIM, claim) : NULL;
+    const char *conflict = found ? pod_claim_conflict(s->arena, s->scene->pod, v, found) : NULL;
+    if (conflict) return why_set(why, ERR_NOT_FOUND, "%s", conflict);
     if (claim) return add_claim(s, claim, why);
     const char *dir =
         arena_printf(s->arena, "%s/volumes/%s", pod_dir(s->scene, s->arena), or_empty(v->name));

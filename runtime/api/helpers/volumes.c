@@ -260,6 +260,17 @@ bool pod_mounts_volume(const Core__PodSpec *spec, const Core__Volume *volume) {
     return false;
 }
 
+const char *pod_claim_conflict(arena_t *arena, const Core__Pod *pod, const Core__Volume *volume,
+                               const Core__PersistentVolumeClaim *claim) {
+    if (!volume->volumesource->ephemeral) return NULL;
+    const Meta__ObjectMeta *meta = object_meta_read(&pod->base);
+    const Meta__OwnerReference *owner = object_controller(&claim->base);
+    if (owner && streq(or_empty(owner->uid), or_empty(meta->uid))) return NULL;
+    const char *ns = or_empty(meta->namespace_);
+    return arena_printf(arena, "PVC %s/%s was not created for pod %s/%s (pod is not owner)", ns,
+                        or_empty(object_meta_read(&claim->base)->name), ns, or_empty(meta->name));
+}
+
 bool pod_uses_claim(arena_t *arena, const Core__Pod *pod, const char *claim) {
     for (size_t i = 0; pod->spec && i < pod->spec->n_volumes; i++) {
         const char *name = pod_claim_name(arena, pod, pod->spec->volumes[i]);

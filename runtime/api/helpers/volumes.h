@@ -60,4 +60,8 @@ void volume_set_capacity(arena_t *arena, Core__PersistentVolumeSpec *spec,
 const char *pod_claim_name(arena_t *arena, const Core__Pod *pod, const Core__Volume *volume);
 // Returns whether a container or an init container mounts the volume, or uses it as a device.
 bool pod_mounts_volume(const Core__PodSpec *spec, const Core__Volume *volume);
+// Returns why the pod may not use the claim behind this volume, or NULL. The claim of an ephemeral
+// volume must have been made for the pod.
+const char *pod_claim_conflict(arena_t *arena, const Core__Pod *pod, const Core__Volume *volume,
+                               const Core__PersistentVolumeClaim *claim);
 bool pod_uses_claim(arena_t *arena, const Core__Pod *pod, const char *claim);

@@ -504,6 +504,55 @@ Test(pod_config, the_downward_api_knows_init_containers_and_quotes_as_go_does)
     ASSERT_NO_LEAKS();
 }
 
+typedef struct {
+    const void *claim, *volume;
+} stage_claim_t;
+
+static const void *find_claim(void *arg, object_kind_t kind, const char *name) {
+    const stage_claim_t *c = arg;
+    return kind == OBJECT_CLAIM ? c->claim : kind == OBJECT_VOLUME ? c->volume : NULL;
+}
+
+#define ONE_BYTE "accessModes: [ReadWriteOnce], resources: {requests: {storage: 1}}"
+
+// Binds the claim p-v to a volume of the kind `local`. Both texts are further fields.
+static void add_claim(stage_t *s, const char *claim_metadata, const char *volume_spec) {
+    stage_claim_t *c = ARENA_NEW(&s->arena, stage_claim_t);
+    c->claim = valid_object(
+        &s->arena,
+        arena_printf(&s->arena,
+                     "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {%s name: p-v, "
+                     "namespace: ns, annotations: {pv.kubernetes.io/bind-completed: 'yes'}}, "
+                     "spec: {volumeName: d, " ONE_BYTE "}}",
+                     claim_metadata));
+    c->volume = valid_object(
+        &s->arena,
+        arena_printf(&s->arena,
+                     "{apiVersion: v1, kind: PersistentVolume, metadata: {name: d}, spec: {%s "
+                     "accessModes: [ReadWriteOnce], capacity: {storage: 1}, local: {path: /d}, "
+                     "claimRef: {name: p-v, namespace: ns}, nodeAffinity: {required: "
+                     "{nodeSelectorTerms: [{matchExpressions: [{key: a, operator: Exists}]}]}}}}",
+                     volume_spec));
+    s->scene.find = find_claim;
+    s->scene.find_arg = c;
+}
+
+Test(pod_config, an_ephemeral_volume_takes_no_claim_of_another_owner)
+{
+    stage_t s;
+    stage_open(&s, NULL,
+               "volumes: [{name: v, ephemeral: {volumeClaimTemplate: {spec: {" ONE_BYTE
+               "}}}}], " MOUNTS_V);
+    add_claim(&s, "", "");
+    cr_expect_null(last_step(&s));
+    add_claim(&s,
+              "ownerReferences: [{apiVersion: v1, kind: Pod, name: p, uid: u, controller: true}],",
+              "");
+    cr_expect_not_null(last_step(&s));
+    arena_done(&s.arena);
+    ASSERT_NO_LEAKS();
+}
+
 Test(pod_config, a_pod_that_is_too_much_work_is_refused)
 {
     text_t spec CLEANUP(text_done) = TEXT_HEAP, map CLEANUP(text_done) = TEXT_HEAP;
