@@ -1,6 +1,7 @@
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/plan/apparmor.h"
 #include "actors/kubelet/plan/pod_env.h"
+#include "actors/kubelet/plan/pod_mount_options.h"
 #include "actors/kubelet/plan/pod_resolver.h"
 #include "actors/kubelet/plan/pod_resources.h"
 #include "actors/kubelet/plan/pod_status.h"
@@ -440,8 +441,7 @@ static err_t add_mounts(const pod_scene_t *s, const pod_member_t *m, uint32_t at
         const char *host = pod_volume_path(s, v, arena);
         if (!host)
             return why_set(why, ERR_INVALID, "volume \"%s\" is not there", or_empty(vm->name));
-        bool is_read_only =
-            src && src->persistentvolumeclaim && src->persistentvolumeclaim->readonly;
+        bool is_read_only = pod_volume_is_read_only(s, v, arena);
         const char *sub = or_empty(vm->subpath);
         if (!is_empty(vm->subpathexpr) && env_expand(env, vm->subpathexpr, &sub, why))
             return ERR_INVALID;

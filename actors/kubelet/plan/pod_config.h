@@ -106,6 +106,9 @@ static inline bool object_is_of_services(object_kind_t kind) {
 }
 size_t pod_object_refs(const Core__Pod *pod, arena_t *arena, object_ref_t **ret_refs);
 
+// Returns the PersistentVolume behind a volume of the pod, or NULL.
+const Core__PersistentVolume *pod_persistent_volume(const pod_scene_t *scene,
+                                                    const Core__Volume *volume, arena_t *arena);
 // Where a volume of the pod is on the host; NULL: its claim has no volume that this node can mount.
 const char *pod_volume_path(const pod_scene_t *scene, const Core__Volume *volume, arena_t *arena);
 // Returns the request that gives the files of its claims to its fsGroup. NULL: there are none.

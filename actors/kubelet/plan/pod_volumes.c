@@ -1,6 +1,7 @@
 // The host's side of a pod: folders, volumes, cgroup, and the files that are made for it.
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/plan/pod_env.h"
+#include "actors/kubelet/plan/pod_mount_options.h"
 #include "actors/kubelet/plan/pod_resolver.h"
 #include "actors/kubelet/plan/pod_resources.h"
 #include "actors/kubelet/plan/pod_status.h"
@@ -312,6 +313,12 @@ static const Core__PersistentVolume *claimed(const pod_scene_t *s, const char *n
     return NULL;
 }
 
+const Core__PersistentVolume *pod_persistent_volume(const pod_scene_t *s, const Core__Volume *v,
+                                                    arena_t *arena) {
+    const char *claim = pod_claim_name(arena, s->pod, v);
+    return claim ? claimed(s, claim, NULL) : NULL;
+}
+
 const char *local_volume_folder(const kubelet_args_t *args, const Core__PersistentVolume *volume,
                                 arena_t *arena) {
     const char *name = volume_local_folder(volume);
@@ -567,9 +574,7 @@ Node__HostMeasure *pod_group_change(const pod_scene_t *scene, arena_t *arena) {
         const char *path = volume ? path_of_volume(scene, volume, arena) : NULL;
         if (!path || volume->spec->persistentvolumesource->hostpath) continue;
         if (!pod_mounts_volume(spec, spec->volumes[i])) continue;
-        const Core__PersistentVolumeClaimVolumeSource *use =
-            spec->volumes[i]->volumesource->persistentvolumeclaim;
-        if (!use || !use->readonly) walk->paths[walk->n_paths++] = path;
+        if (!pod_volume_is_read_only(scene, spec->volumes[i], arena)) walk->paths[walk->n_paths++] = path;
     }
     return walk->n_paths ? walk : NULL;
 }

@@ -1,4 +1,5 @@
 // The pod actor's hands: each action of the plan becomes a question to the runtime.
+#include "actors/kubelet/plan/pod_mount_options.h"
 #include "actors/kubelet/plan/pod_resolver.h"
 #include "actors/kubelet/plan/pod_build.h"
 #include "actors/kubelet/pod/pod_state.h"
@@ -180,6 +181,20 @@ void pod_prepare(actor_t *me) {
     op_t *op = pod_op(self, OP_PREPARE, NULL, NULL);
     if (first + part.n_steps < host.steps->n_steps) op->steps_done = first + part.n_steps;
     pod_ask_runtime(me, op, &part.base, POD_CALL_TIMEOUT_MS);
+}
+
+void pod_report_mount_options(actor_t *me) {
+    pod_t *self = actor_state(me);
+    pod_scene_t scene = pod_scene_of(self, me);
+    for (size_t i = 0; !self->sandboxes.len && i < self->pod->spec->n_volumes; i++) {
+        const Core__Volume *volume = self->pod->spec->volumes[i];
+        const char *ignored = pod_volume_ignored_options(&scene, volume, actor_arena(me));
+        if (ignored)
+            pod_event(me, NULL, "Warning", "UnsupportedMountOptions",
+                      "volume \"%s\" is mounted without \"%.200s\": only \"ro\" is supported; set "
+                      "other options on the node's file system",
+                      or_empty(volume->name), ignored);
+    }
 }
 
 // A pod with a sandbox has done it before. Its programs may have set stricter modes since.

@@ -508,6 +508,7 @@ void pod_heard(actor_t *me, const op_t *op, const void *body) {
         self->first_user = ((const Node__HostPrepareReply *)body)->first_user;
         self->sandbox_delay_ms = 0;
         self->cgroup = self->resizing.limits;
+        pod_report_mount_options(me);
         pod_change_group(me);
         pod_files_watch(me);
         pod_storage_watch(me, 0);

@@ -275,6 +275,7 @@ void pod_get_image(actor_t *me, size_t member); // pod_images.c, as are the next
 void pod_image_on_reply(actor_t *me, const op_t *op, const void *body);
 void pod_image_on_failure(actor_t *me, const op_t *op, err_t err, const char *why);
 void pod_prepare(actor_t *me);
+void pod_report_mount_options(actor_t *me); // those that have no effect
 void pod_change_group(actor_t *me); // the step after that; pod_read_node_files follows
 void pod_read_node_files(actor_t *me); // those that the pod needs; then it is prepared
 void pod_event(actor_t *me, const char *member, const char *type, const char *reason,

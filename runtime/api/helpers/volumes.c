@@ -225,6 +225,8 @@ Core__PersistentVolume *volume_new_local(arena_t *arena, const Core__PersistentV
     spec->n_accessmodes = claim->spec->n_accessmodes;
     spec->volumemode = claim->spec->volumemode;
     spec->persistentvolumereclaimpolicy = class->reclaimpolicy;
+    spec->mountoptions = class->mountoptions;
+    spec->n_mountoptions = class->n_mountoptions;
     spec->storageclassname = object_meta_read(&class->base)->name;
     spec->claimref = MSG_NEW(arena, Core__ObjectReference, core__object_reference__descriptor);
     spec->claimref->apiversion = "v1";

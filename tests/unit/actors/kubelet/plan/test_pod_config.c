@@ -3,6 +3,7 @@
 #include "actors/kubelet/plan/pod_build.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/plan/pod_env.h"
+#include "actors/kubelet/plan/pod_mount_options.h"
 #include "actors/kubelet/plan/pod_resolver.h"
 #include "k8s/authentication_v1.pb-c.h"
 #include "support/leaks.h"
@@ -549,6 +550,26 @@ Test(pod_config, an_ephemeral_volume_takes_no_claim_of_another_owner)
               "ownerReferences: [{apiVersion: v1, kind: Pod, name: p, uid: u, controller: true}],",
               "");
     cr_expect_not_null(last_step(&s));
+    arena_done(&s.arena);
+    ASSERT_NO_LEAKS();
+}
+
+#define CLAIM_WITH_GROUP                                                                     \
+    "securityContext: {fsGroup: 5}, volumes: [{name: v, persistentVolumeClaim: {claimName: " \
+    "p-v}}], " MOUNTS_V
+
+Test(pod_config, the_mount_option_ro_acts_and_others_are_named)
+{
+    stage_t s;
+    stage_open(&s, NULL, CLAIM_WITH_GROUP);
+    const Core__Volume *volume = s.scene.pod->spec->volumes[0];
+    add_claim(&s, "", "mountOptions: [rw],");
+    cr_expect_not(first_mount(&s)->readonly);
+    cr_expect_null(pod_volume_ignored_options(&s.scene, volume, &s.arena));
+    add_claim(&s, "", "mountOptions: ['noexec,ro', hard],");
+    cr_expect(first_mount(&s)->readonly);
+    cr_expect_null(pod_group_change(&s.scene, &s.arena));
+    cr_expect_str_eq(pod_volume_ignored_options(&s.scene, volume, &s.arena), "noexec,hard");
     arena_done(&s.arena);
     ASSERT_NO_LEAKS();
 }
