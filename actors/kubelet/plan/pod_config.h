@@ -36,6 +36,7 @@ typedef struct {
     bool has_other_resolv_conf;      // it is not the text of /etc/resolv.conf
     uint32_t first_user;           // the first id in its user namespace; 0: none, or not known yet
     const cgroup_limits_t *limits; // the limits of the pod's cgroup; NULL: those of the spec
+    const char *claims_in_use;     // as in PodWish; NULL: none
     // What the pod refers to, unpacked as object_kind_t says; NULL: it is not there.
     const void *(*find)(void *arg, object_kind_t kind, const char *name);
     void *find_arg;

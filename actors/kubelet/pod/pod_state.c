@@ -337,6 +337,7 @@ pod_scene_t pod_scene_of(pod_t *self, actor_t *me) {
         .has_other_resolv_conf = self->has_other_resolv_conf,
         .hosts = self->hosts,
         .first_user = self->first_user,
+        .claims_in_use = self->claims_in_use,
         .find = find_object,
         .find_arg = finder,
     };
@@ -377,6 +378,7 @@ void pod_clear(pod_t *self) {
     free(self->pending_message);
     free(self->fail_message);
     free(self->sandbox_error);
+    free(self->claims_in_use);
     free(self->resolv_conf);
     free(self->hosts);
     free(self->kubelet);

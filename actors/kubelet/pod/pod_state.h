@@ -206,6 +206,7 @@ typedef struct {
     unsigned resolv_reads;     // files that were read for resolv_conf
     bool has_other_resolv_conf;
     uint32_t first_user; // as in the scene
+    char *claims_in_use; // as in the scene
     size_t looking;            // questions of a look that are open
     bool look_failed;
     bool looked, leaving, gone, prepared, preparing, sandbox_busy, removing, removed,

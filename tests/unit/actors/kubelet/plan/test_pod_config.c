@@ -574,6 +574,19 @@ Test(pod_config, the_mount_option_ro_acts_and_others_are_named)
     ASSERT_NO_LEAKS();
 }
 
+Test(pod_config, a_local_volume_that_another_pod_uses_keeps_its_group)
+{
+    stage_t s;
+    stage_open(&s, NULL, CLAIM_WITH_GROUP);
+    add_claim(&s, "", "");
+    s.scene.claims_in_use = "/p-v2/";
+    cr_expect_not_null(pod_group_change(&s.scene, &s.arena));
+    s.scene.claims_in_use = "/a/p-v/";
+    cr_expect_null(pod_group_change(&s.scene, &s.arena));
+    arena_done(&s.arena);
+    ASSERT_NO_LEAKS();
+}
+
 Test(pod_config, a_pod_that_is_too_much_work_is_refused)
 {
     text_t spec CLEANUP(text_done) = TEXT_HEAP, map CLEANUP(text_done) = TEXT_HEAP;
