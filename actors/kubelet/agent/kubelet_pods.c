@@ -91,6 +91,7 @@ void kubelet_send_wish(actor_t *me, entry_t *e, bool with_pod) {
                                                            : e->own;
         wish.resize_reason = or_empty(e->resize_reason);
         wish.resize_message = or_empty(e->resize_message);
+        wish.claims_in_use = kubelet_claims_in_use(me, e);
         blob_t *blob =
             blob_with(msg_pack(actor_arena(me), &wish.base), record_ref(pod), drop_record);
         actor_ask_blob(me, e->address, wish.base.descriptor, blob, KUBELET_HEARD_TIMEOUT_MS,

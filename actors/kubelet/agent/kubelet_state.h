@@ -200,6 +200,7 @@ void kubelet_resize_done(kubelet_t *self, entry_t *e);
 
 // ---- persistent volumes (kubelet_volumes.c) -----------------------------------------------------
 void kubelet_volumes_of_pod(actor_t *me, const Core__Pod *pod);
+const char *kubelet_claims_in_use(actor_t *me, const entry_t *e); // for its PodWish
 informer_t *kubelet_volumes(actor_t *me); // NULL: no pod has used a claim yet
 
 // ---- shutdown (kubelet_shutdown.c) --------------------------------------------------------------

@@ -71,6 +71,30 @@ void kubelet_volumes_of_pod(actor_t *me, const Core__Pod *pod) {
     }
 }
 
+static bool is_in_use(actor_t *me, const entry_t *e, const char *claim) {
+    size_t at = 0;
+    for (entry_t *other; (other = kubelet_next_entry(actor_state(me), &at));) {
+        const Core__Pod *pod = other == e || !other->record ? NULL : kubelet_running_pod(other);
+        if (pod && pod->status && streq(or_empty(pod->status->phase), "Running") &&
+            streq(other->record->namespace_, e->record->namespace_) &&
+            pod_uses_claim(actor_arena(me), pod, claim))
+            return true;
+    }
+    return false;
+}
+
+const char *kubelet_claims_in_use(actor_t *me, const entry_t *e) {
+    const Core__Pod *pod = e->record ? kubelet_running_pod(e) : NULL;
+    if (!pod || !pod->spec->securitycontext || !pod->spec->securitycontext->has_fsgroup) return "";
+    text_t names = {.arena = actor_arena(me)};
+    for (size_t i = 0; i < pod->spec->n_volumes; i++) {
+        const char *claim = pod_claim_name(actor_arena(me), pod, pod->spec->volumes[i]);
+        if (claim && is_in_use(me, e, claim))
+            text_addf(&names, "%s%s/", names.len ? "" : "/", claim);
+    }
+    return text_str(&names);
+}
+
 informer_t *kubelet_volumes(actor_t *me) {
     return ((kubelet_volumes_t *)module_state(me, MODULE_VOLUMES))->volumes;
 }

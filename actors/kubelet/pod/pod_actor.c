@@ -65,6 +65,9 @@ static void on_wish(actor_t *me, const message_t *msg, const void *body) {
     bool first = !self->pod;
     self->network_ready = wish->network_ready;
     if (blob_attached(msg->body)) pod_set_pending(self, wish->resize_reason, wish->resize_message);
+    if (blob_attached(msg->body))
+        pod_set_text((const char **)&self->claims_in_use,
+                     is_empty(wish->claims_in_use) ? NULL : wish->claims_in_use);
     const record_t *record = blob_attached(msg->body);
     if (record && RECORD_AS(Core__Pod, record)->spec && RECORD_AS(Core__Pod, record)->metadata)
         pod_take_spec(self, record);
