@@ -2,6 +2,7 @@
 #include "actors/kubelet/host/mounts.h"
 #include "actors/kubelet/host/payload.h"
 #include "actors/kubelet/host/sized_volume.h"
+#include "actors/kubelet/host/subpath_links.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include <dirent.h>
@@ -79,7 +80,7 @@ static err_t require_path(const Node__HostStep *s, why_t *why) {
 // them, or it would lead anywhere on the host. The descriptor stays what was checked, whatever the
 // containers do to the way meanwhile.
 static err_t open_subpath(const Node__HostStep *s, int *ret_fd, why_t *why) {
-    char *rest CLEANUP(free_charp) = str_dup(s->below);
+    char *rest CLEANUP(free_charp) = subpath_resolve_links(s->path, s->below);
     int dir CLEANUP(close_fdp) = open(s->path, O_PATH | O_DIRECTORY | O_CLOEXEC);
     struct stat volume;
     if (dir < 0 || fstat(dir, &volume)) return why_errno(why, errno, "%s", s->path);

@@ -59,6 +59,24 @@ Test(host, a_sub_path_is_made_and_never_leads_out)
 
 static char *in(const char *dir, const char *name) { return str_printf("%s/%s", dir, name); }
 
+Test(host, a_sub_path_follows_links_within_its_volume)
+{
+    char dir[] = "/tmp/kubelet-host-XXXXXX";
+    cr_assert_not_null(mkdtemp(dir));
+    char *volume = in(dir, "v"), *link = in(dir, "v/current"), *made = in(dir, "v/1/new/er");
+    char *out = in(dir, "v/out");
+    cr_assert_eq(subpath(dir, "v/1") | subpath(dir, "v2"), ERR_OK);
+    cr_assert_eq(symlink("1", link) | symlink("../v2", out), 0);
+    cr_expect_eq(subpath(volume, "current"), ERR_OK);
+    cr_expect_eq(subpath(volume, "current/new/er"), ERR_OK);
+    cr_expect_eq(access(made, F_OK), 0);
+    cr_expect_eq(subpath(volume, "out"), ERR_INVALID);
+    cr_expect_eq(subpath(volume, "out/x"), ERR_INVALID);
+    remove_all(dir);
+    free(volume), free(link), free(made), free(out);
+    ASSERT_NO_LEAKS();
+}
+
 static bool can_mount(void) {
     return !unshare(CLONE_NEWNS) && !mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL);
 }
