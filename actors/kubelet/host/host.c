@@ -236,7 +236,15 @@ static void remove_cgroup(const char *path) {
 }
 
 // ---- the steps --------------------------------------------------------------------------------
+// Containers have the file mounted, and would not see a new one.
+static bool rewrite_file(const Node__HostStep *s) {
+    int fd CLEANUP(close_fdp) = open(s->path, O_WRONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+    return fd >= 0 && write(fd, s->data.data, s->data.len) == (ssize_t)s->data.len &&
+           !ftruncate(fd, (off_t)s->data.len) && !fchmod(fd, s->mode ? s->mode : 0644);
+}
+
 static err_t put_file(const Node__HostStep *s, why_t *why) {
+    if (rewrite_file(s)) return ERR_OK;
     char *parent CLEANUP(free_charp) = str_dup(s->path);
     char *slash = strrchr(parent, '/');
     if (slash && slash != parent) {
