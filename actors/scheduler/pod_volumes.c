@@ -46,6 +46,20 @@ static const Core__NodeSelector *both(arena_t *arena, const Core__NodeSelector *
     return ret;
 }
 
+// Selects what one of them selects. NULL: everything.
+static const Core__NodeSelector *either(arena_t *arena, const Core__NodeSelector *a,
+                                        const Core__NodeSelector *b) {
+    if (!a || !b) return NULL;
+    Core__NodeSelector *ret = MSG_NEW(arena, Core__NodeSelector, core__node_selector__descriptor);
+    ret->nodeselectorterms = ARENA_ARRAY(arena, Core__NodeSelectorTerm *,
+                                         a->n_nodeselectorterms + b->n_nodeselectorterms + 1);
+    for (size_t i = 0; i < a->n_nodeselectorterms; i++)
+        ret->nodeselectorterms[ret->n_nodeselectorterms++] = a->nodeselectorterms[i];
+    for (size_t i = 0; i < b->n_nodeselectorterms; i++)
+        ret->nodeselectorterms[ret->n_nodeselectorterms++] = b->nodeselectorterms[i];
+    return ret;
+}
+
 static const Core__Pod *with_nodes(arena_t *arena, const Core__Pod *pod,
                                    const Core__NodeSelector *nodes) {
     if (!nodes) return pod;
@@ -125,6 +139,8 @@ static void add_unbound(pod_volumes_work_t *w, const Core__PersistentVolumeClaim
     if (streq(or_empty(class->provisioner), NO_PROVISIONER)) {
         if (!found) wait_for(w, "node(s) didn't find available persistent volumes to bind");
         w->nodes = both(w->arena, w->nodes, found ? nodes : NULL);
+    } else {
+        w->nodes = both(w->arena, w->nodes, either(w->arena, class_nodes(w->arena, class), nodes));
     }
     w->unbound[w->out.claims_len++] = object_meta_read(&claim->base)->name;
 }

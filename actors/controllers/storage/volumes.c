@@ -155,13 +155,15 @@ static bool is_ready(const Core__Node *node) {
     return CONDITION_IS_TRUE(node->status, "Ready");
 }
 
-// A volume that is made at once may be on any node that is ready.
-static const Core__Node *any_node(controller_t *c, const char *uid) {
+// A volume that is made at once may be on any ready node that its class allows.
+static const Core__Node *any_node(controller_t *c, const claim_view_t *v) {
+    const char *uid = or_empty(object_meta_read(&v->claim->base)->uid);
+    const Core__NodeSelector *allowed = class_nodes(controller_arena(c), v->class);
     records_t all = informer_all(controller_cache(c, NODES));
     size_t from = all.len ? hash_fnv32a(uid, strlen(uid)) % all.len : 0;
     for (size_t i = 0; i < all.len; i++) {
         const Core__Node *node = RECORD_AS(Core__Node, all.at[(from + i) % all.len]);
-        if (is_ready(node)) return node;
+        if (is_ready(node) && node_is_selected(allowed, node)) return node;
     }
     return NULL;
 }
@@ -172,7 +174,7 @@ static const Core__Node *node_of(controller_t *c, const claim_view_t *v) {
     if (node) return RECORD_AS(Core__Node, node);
     bool is_ours = v->class && class_is_local(v->class) &&
                    !streq(or_empty(v->class->volumebindingmode), "WaitForFirstConsumer");
-    return is_ours ? any_node(c, or_empty(object_meta_read(&v->claim->base)->uid)) : NULL;
+    return is_ours ? any_node(c, v) : NULL;
 }
 
 static bool has_unused_folder(const Core__PersistentVolume *volume) {

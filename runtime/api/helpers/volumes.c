@@ -140,6 +140,34 @@ bool node_is_selected(const Core__NodeSelector *selector, const Core__Node *node
     return false;
 }
 
+static Core__NodeSelectorTerm *term_of(arena_t *arena, const Core__TopologySelectorTerm *from) {
+    Core__NodeSelectorTerm *term =
+        MSG_NEW(arena, Core__NodeSelectorTerm, core__node_selector_term__descriptor);
+    term->matchexpressions =
+        ARENA_ARRAY(arena, Core__NodeSelectorRequirement *, from->n_matchlabelexpressions + 1);
+    for (size_t i = 0; i < from->n_matchlabelexpressions; i++) {
+        Core__NodeSelectorRequirement *r = term->matchexpressions[term->n_matchexpressions++] =
+            MSG_NEW(arena, Core__NodeSelectorRequirement,
+                    core__node_selector_requirement__descriptor);
+        r->key = from->matchlabelexpressions[i]->key;
+        r->operator_ = "In";
+        r->values = from->matchlabelexpressions[i]->values;
+        r->n_values = from->matchlabelexpressions[i]->n_values;
+    }
+    return term;
+}
+
+const Core__NodeSelector *class_nodes(arena_t *arena, const Storage__StorageClass *class) {
+    if (!class->n_allowedtopologies) return NULL;
+    Core__NodeSelector *nodes = MSG_NEW(arena, Core__NodeSelector, core__node_selector__descriptor);
+    nodes->nodeselectorterms =
+        ARENA_ARRAY(arena, Core__NodeSelectorTerm *, class->n_allowedtopologies);
+    for (size_t i = 0; i < class->n_allowedtopologies; i++)
+        nodes->nodeselectorterms[nodes->n_nodeselectorterms++] =
+            term_of(arena, class->allowedtopologies[i]);
+    return nodes;
+}
+
 bool class_is_local(const Storage__StorageClass *class) {
     const char *provisioner = or_empty(class->provisioner);
     return streq(provisioner, LOCAL_PATH) || streq(provisioner, LOCAL_SIZED);

@@ -43,6 +43,8 @@ const Core__PersistentVolume *volume_for(arena_t *arena, const Core__PersistentV
 // NULL: all nodes.
 const Core__NodeSelector *volume_nodes(const Core__PersistentVolume *volume);
 bool node_is_selected(const Core__NodeSelector *selector, const Core__Node *node);
+// Returns the nodes of the class's allowedTopologies. NULL: all nodes.
+const Core__NodeSelector *class_nodes(arena_t *arena, const Storage__StorageClass *class);
 bool class_is_local(const Storage__StorageClass *class); // it has a built-in provisioner
 // A volume of a built-in provisioner: the folder's name; NULL: another volume.
 const char *volume_local_folder(const Core__PersistentVolume *volume);

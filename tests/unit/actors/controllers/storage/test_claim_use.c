@@ -1,0 +1,72 @@
+// Claims and their pods in a simulated cluster: scheduler, controllers and nodes together.
+#include "actors/kubelet/kubelet.h"
+#include "support/cluster.h"
+#include "support/leaks.h"
+
+static api_rig_t *rig;
+
+static void set_up(void) {
+    static const kubelet_args_t args = {.simulated = true};
+    static const char *const nodes[] = {"node-1", "node-2", "node-3"};
+    rig = cluster_new(1, 0);
+    for (size_t i = 0; i < LENGTH_OF(nodes); i++) {
+        why_t why;
+        cr_assert_eq(sim_spawn(rig->sim, nodes[i], nodes[i], &kubelet_actor, nodes[i], &args, &why),
+                     ERR_OK);
+    }
+    rig_run(rig, 10 * 1000);
+}
+static void tear_down(void) {
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+TestSuite(claim_use, .init = set_up, .fini = tear_down);
+
+static void create(const char *text) {
+    const char *outcome = rig_create(rig, text);
+    cr_assert_str_eq(outcome, "CREATED", "%s", outcome);
+}
+
+// Returns the field after five seconds, or the error.
+static const char *field(const char *kind, const char *name, const char *path) {
+    rig_run(rig, 5000);
+    const char *outcome = rig_get(rig, "v1", kind, "default", name);
+    return rig->err ? outcome : rig_field(rig, path);
+}
+
+#define SPEC(class, mode)                                     \
+    "spec: {storageClassName: " class ", accessModes: [" mode \
+                                      "], resources: {requests: {storage: 1}}}"
+#define CLAIM(name, class, mode)                                           \
+    "{kind: PersistentVolumeClaim, apiVersion: v1, metadata: {name: " name \
+    "}, " SPEC(class, mode) "}"
+#define POD(name, source)                                                                        \
+    "{kind: Pod, apiVersion: v1, metadata: {name: " name "}, spec: {volumes: [{name: v, " source \
+    "}], containers: [{name: c, image: i, volumeMounts: [{name: v, mountPath: /v}]}]}}"
+#define USES(claim) "persistentVolumeClaim: {claimName: " claim "}"
+#define EPHEMERAL   "ephemeral: {volumeClaimTemplate: {" SPEC("local-path", "ReadWriteOnce") "}}"
+
+Test(claim_use, a_volume_is_made_where_its_class_allows)
+{
+    for (int i = 0; i < 6; i++) {
+        create(arena_printf(&rig->arena,
+                            "{kind: StorageClass, apiVersion: storage.k8s.io/v1, metadata: {name: "
+                            "n%d}, provisioner: troupe.io/local-path, volumeBindingMode: %s, "
+                            "allowedTopologies: [{matchLabelExpressions: [{key: "
+                            "kubernetes.io/hostname, values: [node-2]}]}]}",
+                            i, i % 2 ? "Immediate" : "WaitForFirstConsumer"));
+        create(arena_printf(&rig->arena, CLAIM("n%d", "n%d", "ReadWriteOnce"), i, i));
+        create(arena_printf(&rig->arena, POD("n%d", USES("n%d")), i, i));
+        char name[] = {'n', (char)('0' + i), 0};
+        cr_expect_str_eq(field("Pod", name, "spec.nodeName"), "node-2", "%s", name);
+    }
+}
+
+Test(claim_use, a_pod_waits_if_another_claim_has_the_name_of_its_ephemeral_volume)
+{
+    create(CLAIM("a-v", "local-path", "ReadWriteOnce"));
+    create(POD("a", EPHEMERAL));
+    cr_expect(strstr(field("Pod", "a", "status.conditions[0].message"), "pod is not owner"));
+    rig_delete(rig, "v1", "PersistentVolumeClaim", "default", "a-v");
+    cr_expect_str_eq(field("Pod", "a", "status.phase"), "Running");
+}
