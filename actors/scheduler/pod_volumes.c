@@ -1,5 +1,6 @@
 #include "actors/scheduler/pod_volumes.h"
 #include "runtime/api/kinds.h"
+#include "runtime/api/message/repeated.h"
 
 enum { TERMS_MAX = 256 }; // of combined node selectors
 
@@ -158,6 +159,10 @@ static void add_claim(pod_volumes_work_t *w, const Core__Pod *pod, const Core__V
         return;
     }
     const char *conflict = pod_claim_conflict(w->arena, pod, use, claim);
+    if (!conflict && REPEATED_HAS(claim->spec, accessmodes, "ReadWriteOncePod") &&
+        w->source->is_in_use(w->source->arg, pod, name))
+        conflict = "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access "
+                   "mode already in-use by another pod";
     if (conflict) {
         wait_for(w, conflict);
         return;

@@ -17,6 +17,8 @@ typedef struct {
     // Those of one class.
     const Core__PersistentVolume *const *(*volumes)(void *arg, const char *class, size_t *ret_len);
     void *arg;
+    // Whether a pod other than `pod` has a node and uses the claim. Asked for ReadWriteOncePod.
+    bool (*is_in_use)(void *arg, const Core__Pod *pod, const char *claim);
 } volume_source_t;
 
 typedef struct {

@@ -1,6 +1,7 @@
 #include "actors/scheduler/scheduler_actor.h"
 #include "actors/scheduler/sched_core.h"
 #include "actors/scheduler/volume_gate.h"
+#include "runtime/api/helpers/pod.h"
 #include "runtime/base/log.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/catch_up.h"
@@ -97,6 +98,10 @@ static void on_pod(void *arg, const record_t *was, const record_t *is) {
         volume_gate_forget(&self->gate, was);
         sched_pod_remove(self->core, was->namespace_, was->name);
     }
+    bool has_left =
+        was && (!is || !streq(was->uid, is->uid) || pod_has_ended(RECORD_AS(Core__Pod, is)));
+    if (has_left && pod_has_claims(RECORD_AS(Core__Pod, was)))
+        volume_gate_release(&self->gate, was->key);
 }
 
 static void on_budget(void *arg, const record_t *was, const record_t *is) {
@@ -142,6 +147,12 @@ static void on_bound(scheduler_t *self, const binding_t *b) {
                    b->node);
 }
 
+static void unbind(scheduler_t *self, const char *ns, const char *name) {
+    sched_unbound(self->core, ns, name, actor_now_ms(self->me));
+    const char *key = arena_printf(actor_arena(self->me), "%s/%s", ns, name);
+    if (map_get(&self->gate.binding, key)) volume_gate_release(&self->gate, key);
+}
+
 static void on_not_bound(scheduler_t *self, const binding_t *b, const api_failure_t *failure) {
     log_debug(actor_address(self->me), "bind %s/%s to %s: %s", b->namespace_, b->name, b->node,
               failure->why);
@@ -156,7 +167,7 @@ static void on_not_bound(scheduler_t *self, const binding_t *b, const api_failur
                               arena_printf(actor_arena(self->me), "%s/%s", b->namespace_, b->name),
                               actor_now_ms(self->me));
     else
-        sched_unbound(self->core, b->namespace_, b->name, actor_now_ms(self->me));
+        unbind(self, b->namespace_, b->name);
 }
 
 // The live answer about a pod whose binding's outcome was unknown. NULL: it is gone.
@@ -166,7 +177,7 @@ static void on_looked(scheduler_t *self, const char *key, const Core__Pod *pod) 
     if (pod && pod->spec && !is_empty(pod->spec->nodename))
         sched_pod_set(self->core, pod, actor_now_ms(self->me));
     else
-        sched_unbound(self->core, ns, slash + 1, actor_now_ms(self->me));
+        unbind(self, ns, slash + 1);
     workqueue_finish(&self->unknown, key);
     workqueue_forget(&self->unknown, key);
 }

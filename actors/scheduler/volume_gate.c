@@ -1,4 +1,5 @@
 #include "actors/scheduler/volume_gate.h"
+#include "runtime/api/helpers/pod.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/client/api_client.h"
 #include "runtime/format/json_writer.h"
@@ -67,8 +68,24 @@ static const Core__PersistentVolume *const *volumes_of_class(void *arg, const ch
     return all;
 }
 
+static bool is_in_use(void *arg, const Core__Pod *pod, const char *claim) {
+    volume_gate_t *g = arg;
+    const Meta__ObjectMeta *meta = object_meta_read(&pod->base);
+    records_t users = informer_by(g->pods, 0, claim);
+    for (size_t i = 0; i < users.len; i++) {
+        const record_t *r = users.at[i];
+        const Core__Pod *other = RECORD_AS(Core__Pod, r);
+        if (streq(r->namespace_, meta->namespace_) && !streq(r->name, meta->name) &&
+            !pod_has_ended(other) &&
+            (!is_empty(other->spec->nodename) || map_get(&g->binding, r->key)))
+            return true;
+    }
+    return false;
+}
+
 static pod_volumes_t look(volume_gate_t *g, const record_t *pod) {
-    volume_source_t source = {find_claim, find_volume, find_class, has_node, volumes_of_class, g};
+    volume_source_t source = {find_claim,       find_volume, find_class, has_node,
+                              volumes_of_class, g,           is_in_use};
     return pod_volumes(actor_arena(g->me), RECORD_AS(Core__Pod, pod), &source);
 }
 
@@ -119,11 +136,17 @@ void volume_gate_done(volume_gate_t *g) {
     void *value;
     while (map_next(&g->waiting, &at, &key, &value)) told_free(value);
     map_done(&g->waiting);
+    map_done(&g->binding);
 }
 
 // ---- the gate -----------------------------------------------------------------------------------
 void volume_gate_forget(volume_gate_t *g, const record_t *pod) {
     told_free(map_remove(&g->waiting, pod->key));
+}
+
+void volume_gate_release(volume_gate_t *g, const char *key) {
+    map_remove(&g->binding, key);
+    volume_gate_look(g);
 }
 
 static void hold(volume_gate_t *g, const char *key, const char *why) {
@@ -147,6 +170,7 @@ const Core__Pod *volume_gate_pass(volume_gate_t *g, const record_t *r) {
     if (!pod->spec || !is_empty(pod->spec->nodename) || !pod_has_claims(pod) ||
         pod->spec->n_schedulinggates || !is_ours(g, pod->spec)) {
         if (map_len(&g->waiting)) volume_gate_forget(g, r);
+        if (map_len(&g->binding)) map_remove(&g->binding, r->key);
         return pod;
     }
     pod_volumes_t volumes = look(g, r);
@@ -163,14 +187,18 @@ bool volume_gate_holds(volume_gate_t *g, const char *ns, const char *name, const
     const record_t *r = informer_get(g->pods, ns, name);
     if (!r || !pod_has_claims(RECORD_AS(Core__Pod, r))) return false;
     pod_volumes_t volumes = look(g, r);
-    if (volumes.state == VOLUMES_READY) return false;
+    if (volumes.state == VOLUMES_READY) {
+        map_put(&g->binding, r->key, g);
+        return false;
+    }
     text_t json = {.arena = actor_arena(g->me)};
     json_addf(&json, "{'metadata':{'annotations':{'" ANNOTATION_SELECTED_NODE "':'%s'", node);
     text_add(&json, "}}}");
     for (size_t i = 0; volumes.state == VOLUMES_NEED_NODE && i < volumes.claims_len; i++)
         api_patch(g->me, &persistentvolumeclaim_kind, ns, volumes.claims[i], NULL,
                   API__PATCH__TYPE__MERGE, text_str(&json), 0, tag);
-    hold(g, r->key, NULL);
+    hold(g, r->key, volumes.why);
+    if (volumes.why) actor_settle_again(g->me);
     return true;
 }
 

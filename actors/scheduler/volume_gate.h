@@ -10,6 +10,7 @@ typedef struct {
     const char *scheduler; // the name of ours
     informer_t *claims, *volumes, *classes, *pods, *nodes;
     map_t waiting; // "ns/name" of pods that are held back -> told_t, owned
+    map_t binding; // "ns/name" of pods with claims whose binding the watch has not shown yet
     void (*again)(void *arg, const record_t *pod); // look at this pod once more
     void *arg;
 } volume_gate_t;
@@ -28,6 +29,8 @@ void volume_gate_forget(volume_gate_t *g, const record_t *pod);
 // The core has chosen a node. True: the pod's claims are told first, and it waits for them.
 bool volume_gate_holds(volume_gate_t *g, const char *ns, const char *name, const char *node,
                        uint64_t tag);
+// Frees the claims of a pod that has ended, is gone, or could not be bound. key: "ns/name".
+void volume_gate_release(volume_gate_t *g, const char *key);
 
 void volume_gate_look(volume_gate_t *g); // at all pods that wait
 

@@ -70,3 +70,17 @@ Test(claim_use, a_pod_waits_if_another_claim_has_the_name_of_its_ephemeral_volum
     rig_delete(rig, "v1", "PersistentVolumeClaim", "default", "a-v");
     cr_expect_str_eq(field("Pod", "a", "status.phase"), "Running");
 }
+
+// Both wait for the claim, so the scheduler gets them in one round.
+Test(claim_use, read_write_once_pod_admits_one_pod_at_a_time)
+{
+    create(POD("a", USES("c")));
+    create(POD("b", USES("c")));
+    create(CLAIM("c", "local-path", "ReadWriteOncePod"));
+    bool a_runs = streq(field("Pod", "a", "status.phase"), "Running");
+    const char *first = a_runs ? "a" : "b", *second = a_runs ? "b" : "a";
+    cr_expect_str_eq(field("Pod", first, "status.phase"), "Running");
+    cr_expect(strstr(field("Pod", second, "status.conditions[0].message"), "ReadWriteOncePod"));
+    rig_delete(rig, "v1", "Pod", "default", first);
+    cr_expect_str_eq(field("Pod", second, "status.phase"), "Running");
+}
