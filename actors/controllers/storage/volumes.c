@@ -119,10 +119,32 @@ static bool has_container(const record_t *r) {
     return false;
 }
 
+// Its node is done with it, and only finalizers keep it.
+static bool is_shut_down(const ProtobufCMessage *pod) {
+    const Meta__ObjectMeta *meta = object_meta_read(pod);
+    return meta->deletiontimestamp && meta->has_deletiongraceperiodseconds &&
+           !meta->deletiongraceperiodseconds;
+}
+
+// In a foreground deletion a pod waits for the claims of its ephemeral volumes, so those must not
+// wait for the pod.
+static bool keeps_claim(arena_t *arena, const Core__Pod *pod, const record_t *claim) {
+    for (size_t i = 0; pod->spec && !is_empty(pod->spec->nodename) && i < pod->spec->n_volumes;
+         i++) {
+        const Core__Volume *v = pod->spec->volumes[i];
+        if (streq(or_empty(pod_claim_name(arena, pod, v)), claim->name) &&
+            !(v->volumesource->ephemeral && is_shut_down(&pod->base)))
+            return true;
+    }
+    return false;
+}
+
 // Only a pod that has a node keeps its claims.
 static void on_pod(void *arg, const record_t *was, const record_t *is) {
     bool is_same = was && is && streq(was->uid, is->uid);
-    if (is_same && has_node(was) == has_node(is) && has_container(was) == has_container(is)) return;
+    if (is_same && has_node(was) == has_node(is) && has_container(was) == has_container(is) &&
+        is_shut_down(was->object) == is_shut_down(is->object))
+        return;
     if (has_node(was)) touch_claims_of_pod(arg, was);
     if (has_node(is)) touch_claims_of_pod(arg, is);
 }
@@ -188,10 +210,8 @@ static void look_at_pods(controller_t *c, const record_t *r, claim_view_t *v) {
         const Core__Pod *pod = RECORD_AS(Core__Pod, pods.at[i]);
         if (!pod_uses_claim(controller_arena(c), pod, r->name)) continue;
         v->is_first_use |= has_unused_folder(v->named) && has_container(pods.at[i]);
-        if (!is_empty(pod->spec->nodename))
-            v->is_used = true;
-        else if (!v->waiting_pod)
-            v->waiting_pod = pods.at[i]->name;
+        v->is_used |= keeps_claim(controller_arena(c), pod, r);
+        if (is_empty(pod->spec->nodename) && !v->waiting_pod) v->waiting_pod = pods.at[i]->name;
     }
 }
 

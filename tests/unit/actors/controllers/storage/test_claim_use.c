@@ -90,3 +90,13 @@ Test(claim_use, the_reason_of_a_waiting_pod_names_its_generation)
     create(POD("a", USES("missing")));
     cr_expect_str_eq(field("Pod", "a", "status.conditions[0].observedGeneration"), "1");
 }
+
+Test(claim_use, a_pod_with_an_ephemeral_volume_is_deleted_in_the_foreground)
+{
+    create(POD("a", EPHEMERAL));
+    cr_assert_str_eq(field("Pod", "a", "status.phase"), "Running");
+    Api__Delete options = API__DELETE__INIT;
+    options.propagation = "Foreground";
+    rig_delete_with(rig, "v1", "Pod", "default", "a", &options);
+    cr_expect_str_eq(field("Pod", "a", "status.phase"), "pods \"a\" not found");
+}
