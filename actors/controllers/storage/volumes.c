@@ -27,6 +27,8 @@ static const follow_t follows[] = {
 typedef struct {
     uint32_t said;      // hash of the last event: it is not repeated
     bool claim_is_gone; // of a volume: a live look did not find its claim
+    // Revisions of a deleted claim: for which pods were listed, and for which none used it.
+    int64_t listed_for, unused_at;
 } volumes_memory_t;
 
 // ---- indexes ------------------------------------------------------------------------------------
@@ -365,6 +367,42 @@ static void mark_used(controller_t *c, const Core__PersistentVolume *volume) {
     controller_update(c, controller_kind(c, VOLUMES), NULL, &next->base);
 }
 
+// The cache may lack a pod that has just got a node, so the API server is asked before the data go.
+// In a large namespace a list for each claim would take too long.
+static void unprotect(controller_t *c, const char *key, const record_t *r) {
+    enum { LISTED_PODS_MAX = 1000 };
+    volumes_memory_t *memory = controller_memory(c, key);
+    if (memory->unused_at == r->revision ||
+        !claim_is_bound(RECORD_AS(Core__PersistentVolumeClaim, r)) ||
+        controller_by(c, PODS, index_by_namespace, r->namespace_).len > LISTED_PODS_MAX) {
+        drop_finalizer(c, CLAIMS, r->object, "kubernetes.io/pvc-protection");
+        return;
+    }
+    memory->listed_for = r->revision;
+    controller_list(c, controller_kind(c, PODS), r->namespace_, NULL, NULL);
+}
+
+static void on_pods_listed(controller_t *c, const char *key, const Api__ListReply *list,
+                           const api_failure_t *failure) {
+    enum { LIST_AGAIN_MS = 1000 };
+    const record_t *r = informer_get_key(controller_cache(c, CLAIMS), key + strlen(CLAIM));
+    if (!r) return;
+    bool waits = failure && failure->err != ERR_TOO_LARGE;
+    for (size_t i = 0; !failure && !waits && i < list->n_items; i++) {
+        arena_t arena CLEANUP(arena_done) = {0};
+        const Core__Pod *pod = msg_unpack_own(&arena, &core__pod__descriptor,
+                                              (bytes_t){list->items[i].data, list->items[i].len});
+        waits = pod && keeps_claim(&arena, pod, r);
+    }
+    volumes_memory_t *memory = controller_memory(c, key);
+    if (waits) {
+        controller_touch_after(c, key, LIST_AGAIN_MS);
+    } else {
+        memory->unused_at = memory->listed_for;
+        controller_touch(c, key);
+    }
+}
+
 // ---- sync ---------------------------------------------------------------------------------------
 static void sync_claim(controller_t *c, const char *key, const char *name) {
     const record_t *r = informer_get_key(controller_cache(c, CLAIMS), name);
@@ -386,9 +424,7 @@ static void sync_claim(controller_t *c, const char *key, const char *name) {
     case CLAIM_STEP_GROW: grow(c, &v, plan.volume); break;
     case CLAIM_STEP_MARK_USED: mark_used(c, plan.volume); break;
     case CLAIM_STEP_UNSELECT: unselect(c, &v); break;
-    case CLAIM_STEP_UNPROTECT:
-        drop_finalizer(c, CLAIMS, r->object, "kubernetes.io/pvc-protection");
-        break;
+    case CLAIM_STEP_UNPROTECT: unprotect(c, key, r); break;
     case CLAIM_STEP_MAKE:
         controller_create(c, controller_kind(c, VOLUMES),
                           &volume_new_local(arena, v.claim, v.class, v.node)->base);
@@ -495,6 +531,7 @@ static void sync(controller_t *c, const char *key) {
 
 static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *obj,
                     const api_failure_t *failure) {
+    if (w->verb == WRITE_LIST) on_pods_listed(c, w->key, (const Api__ListReply *)obj, failure);
     if (w->verb != WRITE_GET || !has_prefix(w->key, VOLUME)) return;
     const record_t *r = informer_get_key(controller_cache(c, VOLUMES), w->key + strlen(VOLUME));
     const Core__PersistentVolume *volume = r ? RECORD_AS(Core__PersistentVolume, r) : NULL;

@@ -91,6 +91,29 @@ Test(claim_use, the_reason_of_a_waiting_pod_names_its_generation)
     cr_expect_str_eq(field("Pod", "a", "status.conditions[0].observedGeneration"), "1");
 }
 
+Test(claim_use, a_claim_stays_for_a_pod_that_the_cache_does_not_have_yet)
+{
+    create(CLAIM("c", "local-path", "ReadWriteOnce"));
+    create(POD("a", USES("c")));
+    cr_assert_str_eq(field("Pod", "a", "status.phase"), "Running");
+    rig_delete(rig, "v1", "Pod", "default", "a");
+    rig_run(rig, 5000);
+    Actor__FaultRule lost = ACTOR__FAULT_RULE__INIT;
+    lost.name = lost.type = "troupe.api.WatchEvents";
+    lost.from = "*";
+    lost.to = "informers/*";
+    lost.probability = 1;
+    sim_set_fault(rig->sim, &lost);
+    create("{kind: Pod, apiVersion: v1, metadata: {name: b}, spec: {nodeName: node-1, volumes: "
+           "[{name: v, " USES("c") "}], containers: [{name: c, image: i}]}}");
+    rig_run(rig, 100);
+    sim_clear_faults(rig->sim);
+    rig_delete(rig, "v1", "PersistentVolumeClaim", "default", "c");
+    cr_expect_str_eq(field("PersistentVolumeClaim", "c", "metadata.name"), "c");
+    rig_delete(rig, "v1", "Pod", "default", "b");
+    cr_expect(strstr(field("PersistentVolumeClaim", "c", "metadata.name"), "not found"));
+}
+
 Test(claim_use, a_pod_with_an_ephemeral_volume_is_deleted_in_the_foreground)
 {
     create(POD("a", EPHEMERAL));
