@@ -114,6 +114,12 @@ static claim_plan_t plan_made(arena_t *arena, const claim_view_t *v) {
         return say(true, "ProvisioningFailed",
                    arena_printf(arena, "storageclass.storage.k8s.io \"%s\" not found", class));
     const char *provisioner = or_empty(v->class->provisioner);
+    if (class_is_local(v->class) && (v->claim->spec->datasource || v->claim->spec->datasourceref))
+        return say(true, "ProvisioningFailed",
+                   arena_printf(arena,
+                                "%s cannot fill a volume from a dataSource; create the claim "
+                                "without one, and copy the files",
+                                provisioner));
     if (class_is_local(v->class))
         return v->node ? (claim_plan_t){.step = CLAIM_STEP_MAKE}
                        : say(true, "ProvisioningFailed", "no node is ready for a new volume");

@@ -41,6 +41,10 @@ static const struct {
     {"until it has a node", CLAIM, VOLUME, LATER, true, false, "reserve v"},
     {"where a volume is made", CLAIM "status.phase=Pending", NULL,
      LATER "provisioner=troupe.io/local-path", true, false, "make a volume"},
+    {"but no empty one in place of a clone", CLAIM "status.phase=Pending;spec.dataSource.name=a",
+     NULL, LATER "provisioner=troupe.io/local-path", true, false,
+     "nothing to do; ProvisioningFailed: troupe.io/local-path cannot fill a volume from a "
+     "dataSource; create the claim without one, and copy the files"},
     {"without a free one there the pod goes elsewhere",
      CLAIM "metadata.annotations[volume.kubernetes.io/selected-node]=n", NULL,
      LATER "provisioner=kubernetes.io/no-provisioner", true, false, "forget the node"},
