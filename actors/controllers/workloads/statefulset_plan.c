@@ -183,6 +183,22 @@ static bool own_claims(statefulset_planning_t *p, const statefulset_member_t *m,
     return all;
 }
 
+// Also for pods that are not ready: an outdated owner would take their claims with it. False: a
+// claim still belongs to a pod that is wanted again, so no pod may be deleted yet.
+static bool own_wanted_claims(statefulset_planning_t *p) {
+    bool is_safe = true;
+    for (size_t i = p->first; i < p->end; i++) {
+        const statefulset_member_t *m = &p->all[i];
+        size_t first = p->plan->actions_len;
+        if (m->leaving || own_claims(p, m, false)) continue;
+        for (size_t k = first; k < p->plan->actions_len; k++) {
+            const Meta__OwnerReference *owner = object_controller(&p->plan->actions[k].claim->base);
+            is_safe &= !owner || !streq(or_empty(owner->uid), m->pod->metadata->uid);
+        }
+    }
+    return is_safe;
+}
+
 // ---- the three steps ----------------------------------------------------------------------------
 // What is to be done about one wanted pod that exists. False: an ordered set waits for it.
 static bool keep_up(statefulset_planning_t *p, const statefulset_member_t *m) {
@@ -194,7 +210,6 @@ static bool keep_up(statefulset_planning_t *p, const statefulset_member_t *m) {
     if (m->leaving && CANARY(STATEFULSET_FORCES_DELETIONS))
         add_action(p, STATEFULSET_DELETE, m->pod, NULL);
     if (m->leaving || !m->available) return false;
-    (void)own_claims(p, m, false);
     const char *label = object_label(&m->pod->base, NAME_LABEL);
     if (!label || !streq(label, object_meta_read(&m->pod->base)->name))
         add_action(p, STATEFULSET_LABEL, m->pod, NULL);
@@ -308,6 +323,7 @@ void statefulset_plan(const statefulset_view_t *view, arena_t *arena,
     claim_pods(&p, selector);
     plan_status(&p);
     if (view->set->metadata->deletiontimestamp) return;
+    if (!own_wanted_claims(&p)) return;
     if (!make_missing(&p) && p.ordered) return;
     if (!delete_surplus(&p) && p.ordered) return;
     if (is_rolling(spec)) replace_old(&p);

@@ -315,6 +315,13 @@ Test(statefulset_plan, a_pod_waits_for_its_claims)
         {"or stays", "spec.replicas=0",
          "metadata.name=data-web-0; metadata.ownerReferences[0].uid=u-web", READY,
          "{\"metadata\":{\"ownerReferences\":[]}} data-web-0\n"},
+        {"a new policy also reaches the claim of a pod that is not ready", "",
+         "metadata.name=data-web-0; metadata.ownerReferences[0].uid=u-web", STARTING,
+         "{\"metadata\":{\"ownerReferences\":[]}} data-web-0\n"},
+        {"a pod that is wanted again gives up its claim before it is replaced", WHEN("whenScaled"),
+         "metadata.name=data-web-0; metadata.ownerReferences[0].uid=u-web-0;"
+         "metadata.ownerReferences[0].controller=true",
+         FAILED, "{\"metadata\":{\"ownerReferences\":[]}} data-web-0\n"},
         {"and belongs to others if they say so", WHEN("whenDeleted"),
          "metadata.name=data-web-0; metadata.ownerReferences[0].uid=x;"
          "metadata.ownerReferences[0].controller=true",
