@@ -36,6 +36,8 @@ Core__PersistentVolumeClaim *claim_of_template(arena_t *arena, const Apps__State
     meta->n_labels = from->n_labels;
     meta->annotations = from->annotations;
     meta->n_annotations = from->n_annotations;
+    meta->finalizers = from->finalizers;
+    meta->n_finalizers = from->n_finalizers;
     for (size_t i = 0; selector && i < selector->n_matchlabels; i++)
         object_set_label(arena, &claim->base, selector->matchlabels[i]->key,
                          or_empty(selector->matchlabels[i]->value));
@@ -102,6 +104,10 @@ const char *claim_owner_patch(arena_t *arena, const Apps__StatefulSet *set, cons
     const Meta__ObjectMeta *meta = object_meta_read(&claim->base),
                            *pod_meta = object_meta_read(&pod->base);
     const ProtobufCMessage *wanted = wanted_owner(set, pod, surplus);
+    const Meta__OwnerReference *owner = object_controller(&claim->base);
+    if (owner && !streq(or_empty(owner->uid), set->metadata->uid) &&
+        !streq(or_empty(owner->uid), pod_meta->uid))
+        wanted = NULL;
     const char *uid = wanted ? or_empty(object_meta_read(wanted)->uid) : "";
     bool has_it = false, has_other = false;
     text_t json = {.arena = arena};
@@ -112,7 +118,6 @@ const char *claim_owner_patch(arena_t *arena, const Apps__StatefulSet *set, cons
         bool ours = streq(of, set->metadata->uid) || streq(of, pod_meta->uid);
         if (ours && streq(of, uid)) has_it = true;
         if (ours && !streq(of, uid)) has_other = true;
-        if (!ours && ref->controller) return NULL;
         if (ours) continue;
         json_addf(&json, ",");
         json_write_msg(&ref->base, &json);

@@ -23,7 +23,7 @@ void claims_mount(arena_t *arena, const Apps__StatefulSet *set, int64_t ordinal,
 // none.
 bool claim_is_stale(const Core__PersistentVolumeClaim *claim, const char *pod_name,
                     const Core__Pod *pod);
-// A merge patch that gives the claim the owner that the policy wants; NULL: it has it, or belongs
-// to another controller. `surplus`: the pod is too many.
+// A merge patch that gives the claim the owner that the policy wants; NULL: it has it. The claim of
+// another controller loses set and pod as owners. `surplus`: the pod is too many.
 const char *claim_owner_patch(arena_t *arena, const Apps__StatefulSet *set, const Core__Pod *pod,
                               const Core__PersistentVolumeClaim *claim, bool surplus);

@@ -322,6 +322,12 @@ Test(statefulset_plan, a_pod_waits_for_its_claims)
          "metadata.name=data-web-0; metadata.ownerReferences[0].uid=u-web-0;"
          "metadata.ownerReferences[0].controller=true",
          FAILED, "{\"metadata\":{\"ownerReferences\":[]}} data-web-0\n"},
+        {"the set leaves the claim of another controller", WHEN("whenDeleted"),
+         "metadata.name=data-web-0; metadata.ownerReferences[0].uid=x;"
+         "metadata.ownerReferences[0].controller=true; metadata.ownerReferences[1].uid=u-web",
+         READY,
+         "{\"metadata\":{\"ownerReferences\":[{\"apiVersion\":\"\",\"kind\":\"\",\"name\":\"\","
+         "\"uid\":\"x\",\"controller\":true}]}} data-web-0\n"},
         {"and belongs to others if they say so", WHEN("whenDeleted"),
          "metadata.name=data-web-0; metadata.ownerReferences[0].uid=x;"
          "metadata.ownerReferences[0].controller=true",
@@ -338,6 +344,18 @@ Test(statefulset_plan, a_pod_waits_for_its_claims)
         cr_expect_str_eq(got, rows[i].plan, "%s: %s", rows[i].about, got);
         end_world(w);
     }
+    ASSERT_NO_LEAKS();
+}
+
+Test(statefulset_plan, a_claim_gets_the_finalizers_of_its_template)
+{
+    statefulset_plan_world_t *w =
+        new_world("spec.replicas=1;" CLAIMS
+                  "spec.volumeClaimTemplates[0].metadata.finalizers[0]=a.test/keep");
+    statefulset_plan_t out;
+    statefulset_plan(&w->view, &w->arena, &out);
+    cr_expect_eq(out.actions[0].claim->metadata->n_finalizers, 1);
+    end_world(w);
     ASSERT_NO_LEAKS();
 }
 
