@@ -61,6 +61,13 @@ static const char *go_seconds(arena_t *arena, int64_t ms) {
     return arena_printf(arena, "%llds", (long long)s);
 }
 
+// The API server takes such an end as the last one, and would refuse every later status.
+static bool looks_final(const pod_view_t *v, const pod_member_t *m, const pod_container_t *ended) {
+    const char *policy = or_empty(v->pod->spec->restartpolicy);
+    return !m->is_init && !m->is_ephemeral &&
+           (streq(policy, "Never") || (streq(policy, "OnFailure") && !ended->exit_code));
+}
+
 static Core__ContainerState *state_of(reporter_t *r, const pod_member_t *m,
                                       const pod_container_t *c) {
     Core__ContainerState *s =
@@ -77,6 +84,9 @@ static Core__ContainerState *state_of(reporter_t *r, const pod_member_t *m,
     const pod_sandbox_t *sandbox = pod_sandbox(r->v);
     bool in_place = c && sandbox && streq(c->sandbox_id, sandbox->id);
     bool backs_off = in_place && !c->replaced && m->crash_delay_ms > 0;
+    if (c && c->state == CONTAINER_EXITED && comes_back && !m->waiting_reason && !backs_off &&
+        looks_final(r->v, m, c))
+        return state_waiting(r, "ContainerCreating", NULL);
     if (c && c->state == CONTAINER_EXITED && !(comes_back && (m->waiting_reason || backs_off))) {
         s->terminated = terminated_of(r, c);
         return s;

@@ -709,6 +709,17 @@ Test(kubelet, another_image_ends_a_back_off)
     bench_close(&b);
 }
 
+Test(kubelet, a_container_that_may_not_restart_gets_another_image)
+{
+    bench_t b;
+    bench_open(&b, NULL);
+    rig_create(b.rig, POD("a", "restartPolicy: Never, "));
+    wait_for(&b, "Pod", "a", "status.phase", "Running");
+    rig_patch(b.rig, "v1", "Pod", "default", "a", NULL, API__PATCH__TYPE__STRATEGIC, NEW_IMAGE);
+    wait_for(&b, "Pod", "a", "status.containerStatuses[0].image", "new");
+    bench_close(&b);
+}
+
 Test(kubelet, a_waiting_container_starts_with_the_image_that_it_has_by_then)
 {
     bench_t b;
