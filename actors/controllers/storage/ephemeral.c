@@ -69,12 +69,13 @@ static void sync(controller_t *c, const char *key) {
             continue;
         }
         const Meta__OwnerReference *owner = object_controller(claim->object);
-        if (!owner || !streq(or_empty(owner->uid), r->uid))
-            controller_event(c, controller_kind(c, PODS), r->object, EVENT_WARNING, "FailedBinding",
-                             "ephemeral volume %s: PVC %s/%s was not created for pod %s/%s (pod is "
-                             "not owner)",
-                             or_empty(pod->spec->volumes[i]->name), r->namespace_, name,
-                             r->namespace_, r->name);
+        if (owner && streq(or_empty(owner->uid), r->uid)) continue;
+        controller_retry(c); // the deletion of that claim does not touch this pod
+        controller_event(c, controller_kind(c, PODS), r->object, EVENT_WARNING, "FailedBinding",
+                         "ephemeral volume %s: PVC %s/%s was not created for pod %s/%s (pod is "
+                         "not owner)",
+                         or_empty(pod->spec->volumes[i]->name), r->namespace_, name, r->namespace_,
+                         r->name);
     }
 }
 
