@@ -355,14 +355,12 @@ static void join_target(const pod_scene_t *s, const pod_member_t *m, Cri__Namesp
     for (size_t i = 0; i < spec->n_ephemeralcontainers; i++)
         if (ephemeral_as_container(spec->ephemeralcontainers[i]) == m->spec)
             target = or_empty(spec->ephemeralcontainers[i]->targetcontainername);
-    for (size_t i = 0; status && i < status->n_containerstatuses; i++) {
-        const char *id = or_empty(status->containerstatuses[i]->containerid);
-        if (!*target || !streq(or_empty(status->containerstatuses[i]->name), target) ||
-            !has_prefix(id, scheme))
-            continue;
-        n->pid = CRI__NAMESPACE_MODE__TARGET;
-        n->target_id = id + strlen(scheme);
-    }
+    if (!status || !*target) return;
+    const Core__ContainerStatus *found = REPEATED_NAMED(status, containerstatuses, target);
+    if (!found) found = REPEATED_NAMED(status, initcontainerstatuses, target);
+    if (!found || !has_prefix(or_empty(found->containerid), scheme)) return;
+    n->pid = CRI__NAMESPACE_MODE__TARGET;
+    n->target_id = found->containerid + strlen(scheme);
 }
 
 static Cri__LinuxContainerSecurityContext *security_of(const pod_scene_t *s, const pod_member_t *m,

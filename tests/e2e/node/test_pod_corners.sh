@@ -29,7 +29,8 @@ DISK='{name: v, persistentVolumeClaim: {claimName: disk}}' IN_V='volumeMounts: [
 
 pod needy "volumes: [$OUT]," "$(box c "$IN_OUT" "echo \$LATE_SERVICE_PORT > /out/port; [ -z \$LATE_SERVICE_PORT ] || exec sleep 3600; until [ -e /out/go ]; do sleep 0.2; done; exit 1")"
 pod paths "volumes: [{name: items, configMap: {name: words, items: [{key: key, path: ./file}]}}, {name: links, hostPath: {path: $WORK/releases}},
-    {name: scratch, emptyDir: {}}, {name: memory, emptyDir: {medium: Memory}}, {name: unused, secret: {secretName: missing}}]," \
+    {name: scratch, emptyDir: {}}, {name: memory, emptyDir: {medium: Memory}}, {name: unused, secret: {secretName: missing}}],
+    initContainers: [$(box side 'restartPolicy: Always,' ": marker; $FOREVER")]," \
     "$(box c 'volumeMounts: [{name: items, mountPath: /items}, {name: links, mountPath: /app, subPath: current}, {name: scratch, mountPath: scratch}, {name: memory, mountPath: /memory}],') $(box d '')"
 pod job "restartPolicy: OnFailure, volumes: [$OUT]," \
     "$(box once "$IN_OUT" 'echo ran >> /out/once')
@@ -53,9 +54,11 @@ else
 fi
 ctl patch pod paths --subresource=ephemeralcontainers > /dev/null -p '{"spec":{"ephemeralContainers":[
     {"name":"debug","image":"busybox","command":["sh","-c","exit ${#key}"],"envFrom":[{"secretRef":{"name":"other","optional":true}},{"configMapRef":{"name":"words"}}]},
-    {"name":"wrong","image":"busybox","volumeMounts":[{"name":"unused","mountPath":"/v"}]}]}}'
+    {"name":"wrong","image":"busybox","volumeMounts":[{"name":"unused","mountPath":"/v"}]},
+    {"name":"zoom","image":"busybox","targetContainerName":"side","command":["grep","-q",": [m]arker","/proc/1/cmdline"]}]}}'
 check "an ephemeral container gets the variables of a ConfigMap" until_true 60 has paths 'ephemeralContainerStatuses[0].state.terminated.exitCode' '^5$'
 check "and waits for a volume that only it mounts" until_true 60 has paths 'ephemeralContainerStatuses[1].state.waiting.message' 'secret "missing" not found'
+check "it can see the processes of a sidecar" until_true 60 has paths 'ephemeralContainerStatuses[2].state.terminated.reason' Completed
 
 # ---- a local volume
 await 60 is_ready db
