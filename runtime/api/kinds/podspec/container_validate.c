@@ -553,7 +553,8 @@ void check_ephemeral_containers(const spec_check_t *c, const path_t *path) {
             names_has(&c->init_containers, container->name))
             tell_duplicate(c->e, PATH(at, "name"), container->name);
         const char *target = or_empty(spec->ephemeralcontainers[i]->targetcontainername);
-        if (*target && !names_has(&c->containers, target))
+        if (*target && !names_has(&c->containers, target) &&
+            !names_has(&c->init_containers, target))
             tell_not_found(c->e, PATH(at, "targetContainerName"), target);
         if (container->n_ports) tell_forbidden(c->e, PATH(at, "ports"), text);
         if (container->livenessprobe) tell_forbidden(c->e, PATH(at, "livenessProbe"), text);
