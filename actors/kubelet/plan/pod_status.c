@@ -319,8 +319,8 @@ static const char *closed_gates(reporter_t *r) {
         if (c && streq(or_empty(c->status), "True")) continue;
         if (text.len) text_add(&text, ", ");
         if (c)
-            text_addf(&text, "the status of pod readiness gate \"%s\" is not \"True\", but %s", type,
-                      or_empty(c->status));
+            text_addf(&text, "the status of pod readiness gate \"%s\" is not \"True\", but %s",
+                      type, or_empty(c->status));
         else
             text_addf(&text, "corresponding condition of pod readiness gate \"%s\" does not exist.",
                       type);

@@ -577,7 +577,8 @@ Node__HostMeasure *pod_group_change(const pod_scene_t *scene, arena_t *arena) {
         if (volume->spec->persistentvolumesource->local &&
             strstr(or_empty(scene->claims_in_use), arena_printf(arena, "/%s/", claim)))
             continue;
-        if (!pod_volume_is_read_only(scene, spec->volumes[i], arena)) walk->paths[walk->n_paths++] = path;
+        if (!pod_volume_is_read_only(scene, spec->volumes[i], arena))
+            walk->paths[walk->n_paths++] = path;
     }
     return walk->n_paths ? walk : NULL;
 }

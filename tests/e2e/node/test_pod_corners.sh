@@ -62,6 +62,9 @@ check "it can see the processes of a sidecar" until_true 60 has paths 'ephemeral
 
 # ---- a local volume
 await 60 is_ready db
+if ctl get node m1 -o 'jsonpath={.status.nodeInfo.containerRuntimeVersion}' | grep -q '//2'; then
+    check "containerd 2 reports a container's groups" until_true 60 has db 'containerStatuses[0].user.linux.supplementalGroups' 2000
+fi
 check "a mount option without effect is reported" until_true 60 has_event db 'UnsupportedMountOptions.*"noatime"'
 ctl exec db -- mkdir -m 700 /v/data
 pod backup "restartPolicy: Never, securityContext: {fsGroup: 3000}, volumes: [$DISK]," "$(box c "$IN_V" true)"
