@@ -194,15 +194,18 @@ static void remove_folder(const char *dir) {
     arena_done(&arena);
 }
 
+void offline_remove_leftover(const char *dir) {
+    static const char *const parts[] = {"/log", "/db", "/db.tmp", ""}; // db.tmp: of a checkpoint
+    for (size_t i = 0; i < LENGTH_OF(parts); i++) {
+        CLEANUP(free_charp) char *part = str_printf("%s.new%s", dir, parts[i]);
+        remove_folder(part);
+    }
+}
+
 static void made_close(made_t *m) {
     mvcc_destroy(&m->mvcc);
     kv_destroy(&m->kv);
-    if (m->begun) {
-        CLEANUP(free_charp) char *log_dir = str_printf("%s/log", m->dir);
-        remove_folder(log_dir);
-        remove_folder(m->db_dir);
-        remove_folder(m->dir);
-    }
+    if (m->begun) offline_remove_leftover(m->anew->dir);
     free(m->dir);
     free(m->db_dir);
 }
@@ -292,15 +295,30 @@ static err_t sync_parent(const char *dir, why_t *why) {
     return files_sync_dir(files_real(), parent, why);
 }
 
+// In one step: a member that is being started again and again must never find the place empty, as
+// it would begin there as if it had never voted.
+static err_t exchange(const char *a, const char *b, why_t *why) {
+    if (renameat2(AT_FDCWD, a, AT_FDCWD, b, RENAME_EXCHANGE) == 0) return ERR_OK;
+    return why_set(why, err_from_errno(errno), "exchange %s and %s: %s", a, b, strerror(errno));
+}
+
+// Some file systems cannot exchange two folders.
+static err_t replace_folder(const char *made, const char *dir, const char *kept, why_t *why) {
+    err_t err = files_rename(files_real(), made, kept, why);
+    if (err != ERR_OK || exchange(kept, dir, NULL) == ERR_OK) return err;
+    err = files_rename(files_real(), kept, made, why);
+    if (err == ERR_OK) err = files_rename(files_real(), dir, kept, why);
+    return err == ERR_OK ? files_rename(files_real(), made, dir, why) : err;
+}
+
 static err_t put_in_place(made_t *m, bool there_was_one, offline_made_t *ret_made, why_t *why) {
     const char *dir = m->anew->dir;
     CLEANUP(free_charp) char *kept = NULL;
     err_t err = files_sync_dir(files_real(), m->dir, why);
-    if (err == ERR_OK && there_was_one) {
-        kept = kept_name(dir);
-        err = files_rename(files_real(), dir, kept, why);
-    }
-    if (err == ERR_OK) err = files_rename(files_real(), m->dir, dir, why);
+    if (there_was_one) kept = kept_name(dir);
+    if (err == ERR_OK)
+        err = kept ? replace_folder(m->dir, dir, kept, why)
+                   : files_rename(files_real(), m->dir, dir, why);
     if (err == ERR_OK) m->begun = false;
     if (err == ERR_OK) err = sync_parent(dir, why);
     if (err != ERR_OK) return err;
@@ -339,11 +357,15 @@ static err_t make_recovered_lineage(const made_t *m, const folder_t *f, why_t *w
     return lineage_write(files_real(), m->dir, &lineage, why);
 }
 
-// A restore replaces the clusters of this member's folders DIR.*, not the cluster of the snapshot:
-// a backup that is tried out on another machine must not stop the cluster that it came from.
-static err_t make_restored_lineage(const made_t *m, why_t *why) {
+// A restore replaces the clusters of this member's folders DIR.*, and that of the snapshot only with
+// `succeeds`: a backup that is tried out on another machine must not stop its own cluster.
+static err_t make_restored_lineage(const made_t *m, uint64_t saved_cluster, why_t *why) {
     lineage_t lineage = {.cluster = m->anew->cluster_id};
     arena_t arena = {0};
+    segment_header_t own;
+    if (m->anew->succeeds && read_header(&arena, m->anew->dir, &own))
+        add_replaced(&lineage, m->anew->dir, own.cluster_id);
+    if (m->anew->succeeds) lineage_add(&lineage, saved_cluster);
     CLEANUP(free_charp) char *parent = parent_of(m->anew->dir);
     const char *slash = strrchr(m->anew->dir, '/'), **names = NULL;
     const char *prefix = arena_printf(&arena, "%s.", slash ? slash + 1 : m->anew->dir);
@@ -471,7 +493,8 @@ err_t offline_restore(const offline_anew_t *anew, const char *snapshot_path,
                       offline_made_t *ret_made, why_t *why) {
     snapshot_reader_t *reader = NULL;
     made_t m = {0};
-    err_t err = refuse_existing(anew->dir, why);
+    bool there_was_one = anew->succeeds && access(anew->dir, F_OK) == 0;
+    err_t err = there_was_one ? ERR_OK : refuse_existing(anew->dir, why);
     if (err == ERR_OK) err = snapshot_open(files_real(), snapshot_path, &reader, why);
     if (err != ERR_OK) return err;
     err = made_begin(&m, anew, why);
@@ -479,8 +502,8 @@ err_t offline_restore(const offline_anew_t *anew, const char *snapshot_path,
     if (err == ERR_OK) err = import_all(&m, reader, why);
     if (err == ERR_OK) err = finish_db(&m, snapshot_header(reader)->revision, 1, 1, true, why);
     if (err == ERR_OK) err = make_log(&m, 1, 1, (raft_hard_t){.term = 1}, why);
-    if (err == ERR_OK) err = make_restored_lineage(&m, why);
-    if (err == ERR_OK) err = put_in_place(&m, false, ret_made, why);
+    if (err == ERR_OK) err = make_restored_lineage(&m, snapshot_header(reader)->cluster_id, why);
+    if (err == ERR_OK) err = put_in_place(&m, there_was_one, ret_made, why);
     snapshot_reader_destroy(&reader);
     made_close(&m);
     return err;
@@ -495,13 +518,6 @@ static err_t make_marked(const char *dir, const char *mark, why_t *why) {
     if (err == ERR_OK) err = file_sync(file, why);
     file_close(&file);
     return err == ERR_OK ? files_sync_dir(files_real(), dir, why) : err;
-}
-
-// In one step: a member that is being started again and again must never find the place empty, as
-// it would begin there as if it had never voted.
-static err_t exchange(const char *a, const char *b, why_t *why) {
-    if (renameat2(AT_FDCWD, a, AT_FDCWD, b, RENAME_EXCHANGE) == 0) return ERR_OK;
-    return why_set(why, err_from_errno(errno), "exchange %s and %s: %s", a, b, strerror(errno));
 }
 
 err_t offline_rebuild(const char *dir, const char *mark, char **ret_kept, why_t *why) {

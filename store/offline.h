@@ -59,6 +59,7 @@ typedef struct {
     revision_t least;    // gone on from instead, if it is higher: no cluster has reached it yet
     uint64_t cluster_id; // the new one's, drawn by the caller
     const progress_t *progress;
+    bool succeeds; // a restore: DIR may exist, and the cluster of the snapshot is replaced, too
 } offline_anew_t;
 typedef struct {
     revision_t revision; // after the gap; all at or before it is compacted
@@ -72,6 +73,8 @@ err_t offline_recover(const offline_anew_t *anew, offline_made_t *ret_made, why_
 // be missing. A member that starts on it gets everything from the others. ERR_EXISTS: in use.
 // *ret_kept: where the old folder is now; the caller frees it; NULL: there was none.
 err_t offline_rebuild(const char *dir, const char *mark, char **ret_kept, why_t *why) MUST_USE;
-// A data folder that did not exist, with the keys of the snapshot. ERR_EXISTS: DIR is there.
+// Removes DIR.new, which an interrupted recovery or restore has left. Hold the data folder's lock.
+void offline_remove_leftover(const char *dir);
+// A new data folder with the keys of the snapshot. ERR_EXISTS: DIR is there, without `succeeds`.
 err_t offline_restore(const offline_anew_t *anew, const char *snapshot_path,
                       offline_made_t *ret_made, why_t *why) MUST_USE;

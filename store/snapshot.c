@@ -52,8 +52,12 @@ static err_t append_chunk(snapshot_writer_t *w, uint8_t *chunk, uint32_t kind, s
 err_t snapshot_may_create(files_t *files, const char *path, why_t *why) {
     file_t *there = NULL;
     if (files_open(files, path, FILE_OPEN_READ, &there, NULL) != ERR_OK) return ERR_OK;
+    char start[sizeof magic] = {0};
+    size_t len = 0;
+    err_t err = file_read_at(there, 0, start, sizeof start, &len, NULL);
     file_close(&there);
-    return why_set(why, ERR_EXISTS, "%s is there already", path);
+    if (err == ERR_OK && memcmp(start, magic, sizeof magic) == 0) return ERR_OK;
+    return why_set(why, ERR_EXISTS, "%s is there already, and is no snapshot", path);
 }
 
 err_t snapshot_create(files_t *files, const char *path, const snapshot_header_t *header,

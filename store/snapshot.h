@@ -43,7 +43,7 @@ typedef struct {
 // ---- writing ------------------------------------------------------------------------------------
 typedef struct snapshot_writer snapshot_writer_t;
 err_t snapshot_may_create(files_t *files, const char *path, why_t *why) MUST_USE; // else ERR_EXISTS
-// Writes to PATH.part; the name comes last. ERR_EXISTS: there is such a file.
+// Writes to PATH.part; the name comes last. ERR_EXISTS: PATH is a file, but no snapshot.
 err_t snapshot_create(files_t *files, const char *path, const snapshot_header_t *header,
                       snapshot_writer_t **ret_writer, why_t *why) MUST_USE;
 // ERR_TOO_LARGE: the chunk; nothing was written.

@@ -197,7 +197,7 @@ static void add_foreign_peers(actor_t *me, Store__StatusReply *reply) {
         add_alarm(reply, arena,
                   arena_printf(arena,
                                "%s is refused: it belongs to another cluster, %016llx. See "
-                               "`troupe store recover --help`",
+                               "`troupe recover --help`",
                                foreign[i].process, (unsigned long long)foreign[i].id));
 }
 

@@ -9,6 +9,8 @@
 #include "runtime/base/text.h"
 #include "runtime/base/why.h"
 
+#define JOIN_INFO_PATH     "/api/v1/namespaces/kube-public/configmaps/cluster-info"
+
 // Groups of tokens.
 #define JOIN_GROUP_ANY     BOOTSTRAP_GROUP ":troupe:machines"
 #define JOIN_GROUP_WORKERS BOOTSTRAP_GROUP ":troupe:workers"

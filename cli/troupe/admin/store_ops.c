@@ -1,8 +1,11 @@
 #include "cli/troupe/admin/store_ops.h"
+#include "actors/store/disk_actor.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/lock.h"
 #include "runtime/api/print/table.h"
+#include "runtime/base/clock.h"
 #include "runtime/base/log.h"
+#include "runtime/base/rng.h"
 #include "store/lineage.h"
 #include "troupe/store.pb-c.h"
 #include <glob.h>
@@ -41,6 +44,7 @@ err_t store_vars_complete(arena_t *arena, topology_vars_t *vars, why_t *why) {
     err_t err = last_start_load(arena, vars_data(arena, vars), &last, NULL);
     if (err == ERR_OK && !vars->node) vars->node = last.vars.node;
     if (err == ERR_OK && !vars->run) vars->run = last.vars.run;
+    if (err == ERR_OK && !vars->config) vars->config = last.vars.config;
     return vars_complete(arena, vars, why);
 }
 
@@ -136,6 +140,17 @@ const char *store_dir(arena_t *arena, const store_ops_t *o, const char *named) {
     dir = arena_strndup(arena, dir, len);
     below = arena_printf(arena, "%s/store", dir);
     return access(below, F_OK) == 0 ? below : dir;
+}
+
+offline_anew_t store_anew(const store_ops_t *o, const char *dir) {
+    uint64_t lot = rng_seed_from_kernel();
+    return (offline_anew_t){.dir = dir,
+                            .member = o->vars.node,
+                            .member_id = store_member_id(o->vars.node),
+                            .gap = o->gap,
+                            .least = clock_wall_us(),
+                            .cluster_id = lot ? lot : 1,
+                            .progress = &store_progress};
 }
 
 bool store_is_replaced(const topology_vars_t *vars, why_t *why) {

@@ -39,6 +39,9 @@ const char *store_no_leader(const store_ops_t *o, arena_t *arena, bool *ret_lack
 // arena's.
 const char *store_dir(arena_t *arena, const store_ops_t *o, const char *named);
 
+// Describes a new cluster of this machine's member alone in `dir`, with a random id.
+offline_anew_t store_anew(const store_ops_t *o, const char *dir);
+
 // Returns true, and the message in `why`, if a successor cluster has stopped this machine's member.
 bool store_is_replaced(const topology_vars_t *vars, why_t *why);
 

@@ -17,6 +17,16 @@ static err_t read_ca(arena_t *arena, const topology_vars_t *vars, const char **r
     return err;
 }
 
+err_t token_add_master(client_t *client, arena_t *arena, const char *name, const char *address,
+                       const char *public_key, why_t *why) {
+    const char *yaml = arena_printf(arena,
+                                    "apiVersion: cluster.troupe.io/v1\nkind: Machine\n"
+                                    "metadata: {name: \"%s\"}\n"
+                                    "spec: {role: master, address: \"%s\", publicKey: '%s'}\n",
+                                    name, address, public_key);
+    return admin_apply(client, arena, yaml, why);
+}
+
 err_t token_create(client_t *client, arena_t *arena, const topology_vars_t *vars,
                    const char *address, const join_token_t *token, const char **ret_line,
                    why_t *why) {

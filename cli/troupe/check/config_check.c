@@ -9,6 +9,7 @@
 #include "actors/kubelet/runtime/pull_settings.h"
 #include "actors/proxy/proxy_actor.h"
 #include "actors/store/store_actor.h"
+#include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/check/check_host.h"
 #include "cli/troupe/check/config_values.h"
 #include "cli/troupe/topology/last_start.h"
@@ -296,6 +297,15 @@ static void check_domain(config_checker_t *c) {
                "pods use %s; set only clusterDomain in kubelet.yaml", domain);
 }
 
+// A mistake stops only the backups, so it does not keep a master from starting.
+static void check_backups(config_checker_t *c) {
+    backup_config_t config;
+    why_t why;
+    if (first_of(c, "apiserver")->args &&
+        backup_config_read(c->arena, &c->topology->vars, &config, &why))
+        add_once(&c->found.warnings, arena_printf(c->arena, "%s\n", why.text));
+}
+
 config_findings_t config_check(arena_t *arena, const topology_t *t) {
     size_t roles_len = 0;
     while (roles[roles_len].role) roles_len++;
@@ -309,6 +319,7 @@ config_findings_t config_check(arena_t *arena, const topology_t *t) {
                 check_actor(&c, &t->processes[p].dispatchers[d].actors[a]);
     check_ranges(&c);
     check_domain(&c);
+    check_backups(&c);
     return c.found;
 }
 

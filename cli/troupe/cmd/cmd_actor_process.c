@@ -210,7 +210,7 @@ static void link_machines(cell_t *cell) {
     machine_links_options_t o = topology_machine_links(cell->arena, cell->topology, &cell->of);
     cell->links = machine_links_new(cell->p, cell->folder, &o);
     cell->lacks_links = !machine_links_follow(cell->links);
-    announcement_follow(&cell->announcement, cell->topology, &cell->of);
+    announcement_follow(&cell->announcement, cell->topology, &cell->of, cell->p);
 }
 
 // `is_due`: time has passed. Usually an event of the folder is the reason.
@@ -283,7 +283,7 @@ static err_t wait_for_end(cell_t *cell, int signal_fd, why_t *why) {
             report_ms = clock_monotonic_ms() + every_ms;
         }
         if (n <= 0 || fds[2].revents) look_at_machines(cell, n <= 0);
-        announcement_follow(&cell->announcement, cell->topology, &cell->of);
+        announcement_follow(&cell->announcement, cell->topology, &cell->of, cell->p);
         if (n <= 0) continue;
         if (fds[0].revents && heed(cell, signal_fd, &e, why)) return ERR_OK;
         if (fds[1].revents)

@@ -1,5 +1,6 @@
 // config - prints a role's component file with every field, its meaning and default: the answer to
 // "what can I set?".
+#include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/topology/role.h"
 
@@ -103,6 +104,7 @@ void role_print_config(text_t *out, const role_t *role) {
 static err_t list_roles(void) {
     for (const role_t *r = roles; r->role; r++)
         if (r->config) printf("%-12s kind: %s\n", r->role, r->config_kind);
+    printf("%-12s kind: %s\n", backup_role.role, backup_role.config_kind);
     return ERR_OK;
 }
 
@@ -120,7 +122,7 @@ err_t cmd_config(int argc, char **argv, why_t *why) {
                         "    troupe config kubelet > /etc/troupe/kubelet.yaml",
                         options);
     if (!name) return list_roles();
-    const role_t *role = role_find(name);
+    const role_t *role = streq(name, backup_role.role) ? &backup_role : role_find(name);
     if (!role || !role->config)
         return why_set(why, ERR_NOT_FOUND, "no role %s has a configuration file", name);
     text_t out = TEXT_HEAP;

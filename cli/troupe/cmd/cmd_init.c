@@ -81,12 +81,7 @@ static err_t write_kubeconfig(arena_t *arena, const init_args_t *a, const char *
 
 // ---- objects ------------------------------------------------------------------------------------
 static err_t add_self(client_t *client, arena_t *arena, const machine_entry_t *self, why_t *why) {
-    const char *yaml = arena_printf(arena,
-                                    "apiVersion: cluster.troupe.io/v1\nkind: Machine\n"
-                                    "metadata: {name: \"%s\"}\n"
-                                    "spec: {role: master, address: \"%s\", publicKey: '%s'}\n",
-                                    self->name, self->address, self->public_key);
-    err_t err = admin_apply(client, arena, yaml, why);
+    err_t err = token_add_master(client, arena, self->name, self->address, self->public_key, why);
     // A new node registers with this label. That of a cluster of one machine is there already.
     if (!err)
         err = admin_patch(client, arena, &node_kind, self->name,

@@ -18,7 +18,6 @@
 #include "runtime/format/json_writer.h"
 #include "runtime/net/https_client.h"
 
-#define INFO_PATH "/api/v1/namespaces/kube-public/configmaps/cluster-info"
 enum { TIMEOUT_MS = 15 * 1000 };
 
 typedef struct {
@@ -88,7 +87,7 @@ static err_t fetch_ca(arena_t *arena, const char *master, const char *hash, cons
     const https_client_t anyone = {.address = master, .timeout_ms = TIMEOUT_MS};
     https_answer_t answer;
     char found[PKI_HASH_MAX];
-    err_t err = https_call(&anyone, INFO_PATH, NULL, &answer, why);
+    err_t err = https_call(&anyone, JOIN_INFO_PATH, NULL, &answer, why);
     if (err) return err;
     if (answer.code != 200)
         err = why_set(why, ERR_UNAVAILABLE,

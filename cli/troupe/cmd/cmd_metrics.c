@@ -1,18 +1,21 @@
 // The counters of every actor of the cluster, as Prometheus reads them: for a textfile collector,
 // or a socket unit that runs this per scrape.
 #include "cli/client/client.h"
+#include "cli/troupe/backup/backup_folder.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/topology/last_start.h"
 #include "runtime/actor/metrics.h"
 #include "runtime/base/log.h"
 
 enum { TIMEOUT_MS = 5000 };
 
 typedef struct {
-    const char *run, *socket;
+    const char *run, *socket, *data;
     bool help;
 } metrics_t;
 
 static const option_t options[] = {
+    {"data", 0, OPTION_STRING, offsetof(metrics_t, data), "DIR", "data folder [/var/lib/troupe]"},
     {"run-dir", 0, OPTION_STRING, offsetof(metrics_t, run), "DIR", "sockets [/run/troupe]"},
     {"socket", 0, OPTION_STRING, offsetof(metrics_t, socket), "PATH",
      "the cluster's command socket [RUN-DIR/troupe.sock]"},
@@ -37,8 +40,18 @@ static err_t print(client_t *client, arena_t *arena, why_t *why) {
     return ERR_OK;
 }
 
+static void print_backup(arena_t *arena, const char *data) {
+    last_start_t last;
+    if (last_start_load(arena, data, &last, NULL) || !last.topology) return;
+    backup_entry_t backup = backup_last(arena, &last.vars);
+    if (backup.path)
+        printf("# TYPE troupe_backup_timestamp_seconds gauge\n"
+               "troupe_backup_timestamp_seconds{node=\"%s\"} %lld\n",
+               last.vars.node, (long long)(backup.made_wall_ms / 1000));
+}
+
 err_t cmd_metrics(int argc, char **argv, why_t *why) {
-    metrics_t m = {.run = "/run/troupe"};
+    metrics_t m = {.run = "/run/troupe", .data = "/var/lib/troupe"};
     size_t positional_len;
     err_t e = options_parse(options, argc - 1, argv + 1, &m, NULL, 0, &positional_len, why);
     if (e) return e;
@@ -54,6 +67,7 @@ err_t cmd_metrics(int argc, char **argv, why_t *why) {
     e = client_new(&to, &client, why);
     if (!e) {
         e = print(client, &arena, why);
+        if (!e) print_backup(&arena, m.data);
         client_destroy(&client);
     }
     arena_done(&arena);

@@ -5,6 +5,7 @@
 #include "actors/kubelet/kubelet.h"
 #include "actors/proxy/host_ports.h"
 #include "actors/proxy/saved.h"
+#include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/setup/data_remove.h"
 #include "cli/troupe/setup/leftovers.h"
@@ -274,6 +275,9 @@ static err_t leave_cluster(const reset_t *r, why_t *why) {
     if (!err)
         printf("%s belongs to no cluster now. If it is still listed: troupectl delete machine %s\n",
                r->vars.node, r->vars.node);
+    CLEANUP(free_charp) char *backups = str_printf("%s/" BACKUP_FOLDER, r->vars.data);
+    if (!err && access(backups, F_OK) == 0)
+        printf("Backups stay in %s. They hold the cluster's keys.\n", backups);
     return err;
 }
 

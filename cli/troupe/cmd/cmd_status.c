@@ -1,11 +1,17 @@
 // status: the state of the cluster at a glance, and the next step if something is wrong.
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/admin/store_ops.h"
+#include "cli/troupe/backup/backup_folder.h"
+#include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/view/cluster_status.h"
 #include "runtime/api/kinds.h"
+#include "runtime/api/print/table.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
+#include <unistd.h>
 
-enum { STATUS_TIMEOUT_MS = 5000 };
+enum { STATUS_TIMEOUT_MS = 5000, FAILURE_MAX_BYTES = 4096 };
 
 typedef struct {
     store_ops_t ops;
@@ -55,7 +61,9 @@ static err_t ask_store(const store_ops_t *o, arena_t *arena, cluster_status_t *s
 // Without a majority the API server cannot answer: the status says so, and goes on.
 static void ask_about_nodes(const store_ops_t *o, arena_t *arena, cluster_status_t *status) {
     if (!is_empty(status->store->no_leader)) {
+        const machine_entry_t *other = other_masters_find(arena, &o->vars, NULL, true);
         status->api_problem = "the store has no leader";
+        status->serving_master = other ? other->name : NULL;
         return;
     }
     client_options_t to = {.socket = arena_printf(arena, "%s/troupe.sock", o->vars.run),
@@ -82,6 +90,20 @@ static void ask_about_nodes(const store_ops_t *o, arena_t *arena, cluster_status
     status->faults = reply;
 }
 
+static void look_at_backups(const topology_vars_t *vars, arena_t *arena, cluster_status_t *status) {
+    backup_entry_t last = backup_last(arena, vars);
+    int64_t age_ms = clock_wall_ms() - last.made_wall_ms;
+    text_t failure = {.arena = arena};
+    if (last.path)
+        status->backup = arena_printf(arena, "%s old, %s",
+                                      human_duration(arena, age_ms > 0 ? age_ms : 0), last.path);
+    else if (!access(arena_printf(arena, "%s/pki", vars->data), F_OK))
+        status->backup = "none yet";
+    if (!fs_read(arena_printf(arena, "%s/" BACKUP_FAILURE_FILE, vars->run), FAILURE_MAX_BYTES,
+                 &failure, NULL))
+        status->backup_failure = text_str(&failure);
+}
+
 err_t cmd_status(int argc, char **argv, why_t *why) {
     status_flags_t status = {0};
     size_t positional_len;
@@ -100,6 +122,7 @@ err_t cmd_status(int argc, char **argv, why_t *why) {
     if (!err) {
         text_t out = TEXT_HEAP;
         ask_about_nodes(&status.ops, &arena, &now);
+        look_at_backups(&status.ops.vars, &arena, &now);
         cluster_status(&now, &out);
         fputs(text_str(&out), stdout);
         text_done(&out);

@@ -5,7 +5,6 @@
 #include "cli/troupe/admin/store_ops.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/clock.h"
-#include "runtime/base/rng.h"
 #include "troupe/store.pb-c.h"
 #include <poll.h>
 
@@ -131,23 +130,12 @@ static const char *recovery_text(arena_t *arena, const store_ops_t *o, const cha
         (unsigned long long)r->meta.applied_index, (long long)r->meta.revision);
 }
 
-static offline_anew_t anew_of(const store_ops_t *o, const char *dir) {
-    uint64_t lot = rng_seed_from_kernel();
-    return (offline_anew_t){.dir = dir,
-                            .member = o->vars.node,
-                            .member_id = store_member_id(o->vars.node),
-                            .gap = o->gap,
-                            .least = clock_wall_us(),
-                            .cluster_id = lot ? lot : 1,
-                            .progress = &store_progress};
-}
-
 static err_t recover(const store_ops_t *o, const char *dir, arena_t *arena, why_t *why) {
     offline_report_t report;
     offline_made_t made = {0};
     err_t err = offline_look(dir, &report, why);
     if (err != ERR_OK) return err;
-    offline_anew_t anew = anew_of(o, dir);
+    offline_anew_t anew = store_anew(o, dir);
     if (report.member_id != anew.member_id)
         return why_set(why, ERR_CONFLICT,
                        "%s is the folder of another member than %s: name it with --node", dir,

@@ -1,4 +1,5 @@
 #include "cli/troupe/setup/data_remove.h"
+#include "cli/troupe/backup/backup_config.h"
 #include "runtime/base/text.h"
 #include <dirent.h>
 #include <errno.h>
@@ -34,7 +35,7 @@ err_t data_remove(const char *data, why_t *why) {
     err_t err = ERR_OK;
     for (const struct dirent *f; !err && (f = readdir(dir));) {
         if (streq(f->d_name, ".") || streq(f->d_name, "..") || streq(f->d_name, "images")) continue;
-        if (streq(f->d_name, DATA_VOLUMES)) {
+        if (streq(f->d_name, DATA_VOLUMES) || streq(f->d_name, BACKUP_FOLDER)) {
             (void)unlinkat(dirfd(dir), f->d_name, AT_REMOVEDIR); // if it is empty
             continue;
         }

@@ -6,7 +6,7 @@
 
 // The logs of the pods in DATA/pods, which are in a folder of their own: LOGS/NAMESPACE_NAME_UID.
 void data_remove_logs(const char *data, const char *logs);
-// All but the images, which belong to no cluster, and the volumes. Mounts are not entered.
+// All but the images, the volumes and the backups. Mounts are not entered.
 err_t data_remove(const char *data, why_t *why) MUST_USE;
 size_t data_count_volumes(const char *data);
 err_t data_remove_volumes(const char *data, why_t *why) MUST_USE;

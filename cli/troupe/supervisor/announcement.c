@@ -3,6 +3,8 @@
 #include "cli/troupe/topology/topology_machines.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
+#include "runtime/base/text.h"
+#include <unistd.h>
 
 // The announcement lasts a little longer than `moved-from`: a member may not have received it yet.
 enum { LINGER_MS = 3000, TRACE_HOPS_MAX = 16 };
@@ -11,12 +13,27 @@ static bool may_speak_as(void *arg, const char *principal, const char *address) 
     return topology_may_speak_as(arg, principal, address);
 }
 
-// Returns this machine's address if the cluster has not confirmed it, else NULL.
-static const char *new_address(const topology_t *t) {
+// Removes the mark when every other member is linked.
+static bool is_marked(const topology_t *t, const process_t *p, const machine_entry_t *machines,
+                      size_t len) {
+    CLEANUP(free_charp) char *mark = str_printf("%s/" ANNOUNCEMENT_MARK, t->vars.data);
+    if (access(mark, F_OK)) return false;
+    for (size_t i = 0; i < len; i++) {
+        bool is_member = machines[i].role == MACHINE_MASTER || machines[i].role == MACHINE_WITNESS;
+        CLEANUP(free_charp) char *address = str_printf("machines/%s", machines[i].name);
+        if (is_member && !process_knows_ready(p, address)) return true;
+    }
+    (void)unlink(mark);
+    return false;
+}
+
+// Returns this machine's address if it must be announced, else NULL.
+static const char *new_address(const topology_t *t, const process_t *p) {
     const machine_entry_t *machines;
     size_t len = machine_folder_list(t->folder, &machines);
     for (size_t i = 0; len > 1 && i < len; i++)
-        if (streq(machines[i].name, t->vars.node) && !is_empty(machines[i].moved_from))
+        if (streq(machines[i].name, t->vars.node) &&
+            (!is_empty(machines[i].moved_from) || is_marked(t, p, machines, len)))
             return machines[i].address;
     return NULL;
 }
@@ -41,9 +58,10 @@ static err_t begin(announcement_t *a, const topology_t *t, const topology_proces
     return ERR_OK;
 }
 
-void announcement_follow(announcement_t *a, const topology_t *t, const topology_process_t *of) {
+void announcement_follow(announcement_t *a, const topology_t *t, const topology_process_t *of,
+                         const process_t *main_process) {
     if (!t->folder || of->machine_links != MACHINE_LINKS_MESH) return;
-    const char *address = new_address(t);
+    const char *address = new_address(t, main_process);
     int64_t now_ms = clock_monotonic_ms();
     if (address)
         a->end_ms = 0;

@@ -7,6 +7,10 @@
 #pragma once
 #include "cli/troupe/topology/topology.h"
 
+// In the data folder. After a restore on a new address, the cluster confirms that address before
+// the old masters know it. With this file the announcement goes on until all of them are linked.
+#define ANNOUNCEMENT_MARK "announce-address"
+
 typedef struct {
     process_t *process; // NULL: there is nothing to announce
     machine_links_t *links;
@@ -17,5 +21,6 @@ typedef struct {
 
 // Begins or ends the announcement, as the folder t->folder requires. Call it when the folder has
 // changed, and every few seconds. Only from the thread that opened the folder.
-void announcement_follow(announcement_t *a, const topology_t *t, const topology_process_t *of);
+void announcement_follow(announcement_t *a, const topology_t *t, const topology_process_t *of,
+                         const process_t *main_process);
 void announcement_done(announcement_t *a);

@@ -43,25 +43,25 @@ err_t service_up(arena_t *arena, const cluster_options_t *o, why_t *why) {
     return ERR_OK;
 }
 
-static err_t start_by_unit(arena_t *arena, const topology_vars_t *vars, why_t *why) {
+static err_t start_by_unit(arena_t *arena, const topology_vars_t *vars, const char *topology,
+                           why_t *why) {
     const cluster_options_t options = {.vars = *vars, .wait_s = SETUP_WAIT_S};
-    err_t err = config_check_start(arena_printf(arena, "%s/topology.yaml", vars->config), vars,
-                                   CONFIG_CHECK_LOGS, why);
+    err_t err = config_check_start(topology, vars, CONFIG_CHECK_LOGS, why);
     if (!err) err = unit_enable(why);
     return err ? err : start_unit(arena, &options, why);
 }
 
 // ---- in the background --------------------------------------------------------------------------
-static err_t stop(const topology_vars_t *vars, why_t *why) {
+err_t service_stop(const topology_vars_t *vars, why_t *why) {
     const char *argv[] = {"troupe", "down", "--run-dir", vars->run, NULL};
     return cmd_down(LENGTH_OF(argv) - 2, (char **)(void *)(argv + 1), why);
 }
 
-static err_t start_in_background(const topology_vars_t *vars, why_t *why) {
-    CLEANUP(free_charp) char *topology = str_printf("%s/topology.yaml", vars->config);
+static err_t start_in_background(const topology_vars_t *vars, const char *topology, why_t *why) {
     const char *argv[] = {"troupe",   "run",       "-f",        topology,       "--data",
                           vars->data, "--run-dir", vars->run,   "--config-dir", vars->config,
                           "--node",   vars->node,  "--node-ip", vars->node_ip,  NULL};
+    if (has_prefix(topology, "@all-in-one")) argv[1] = "up"; // which also writes RUN/kubeconfig
     if (vars->node_ip_is_detected) argv[LENGTH_OF(argv) - 3] = NULL; // without --node-ip
     cluster_options_t options = {.vars = *vars, .topology = topology, .background = true};
     options.wait_s = SETUP_WAIT_S;
@@ -90,15 +90,22 @@ bool service_has_started(const topology_vars_t *vars) {
 }
 
 err_t service_start(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(free_charp) char *topology = str_printf("%s/topology.yaml", vars->config);
+    return service_start_topology(vars, topology, true, why);
+}
+
+err_t service_start_topology(const topology_vars_t *vars, const char *topology, bool enables,
+                             why_t *why) {
     arena_t arena = {0};
     const char *unfinished = unfinished_file(&arena, vars);
-    err_t err = service_runs(vars) ? stop(vars, why) : ERR_OK;
+    err_t err = service_runs(vars) ? service_stop(vars, why) : ERR_OK;
     if (!err) err = fs_make_dirs(vars->run, 0755, why);
     int fd = err ? -1 : open(unfinished, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
     close_fdp(&fd);
     if (!err)
-        err =
-            unit_applies(vars) ? start_by_unit(&arena, vars, why) : start_in_background(vars, why);
+        err = unit_applies(vars) && (enables || unit_is_enabled())
+                  ? start_by_unit(&arena, vars, topology, why)
+                  : start_in_background(vars, topology, why);
     if (!err) unlink(unfinished);
     arena_done(&arena);
     return err;
@@ -106,6 +113,6 @@ err_t service_start(const topology_vars_t *vars, why_t *why) {
 
 err_t service_remove(const topology_vars_t *vars, why_t *why) {
     err_t err = unit_applies(vars) ? unit_remove(why) : ERR_OK;
-    if (!err && service_runs(vars)) err = stop(vars, why);
+    if (!err && service_runs(vars)) err = service_stop(vars, why);
     return err;
 }

@@ -6,6 +6,11 @@
 // CONFIG/topology.yaml, anew if something runs already. Returns when it serves and its node is
 // registered. ERR_TIMEOUT: it runs, but does not serve after three minutes.
 err_t service_start(const topology_vars_t *vars, why_t *why) MUST_USE;
+// The same for any topology that the data folder's last start names. With `enables` false, systemd
+// starts it only if the unit is enabled already.
+err_t service_start_topology(const topology_vars_t *vars, const char *topology, bool enables,
+                             why_t *why) MUST_USE;
+err_t service_stop(const topology_vars_t *vars, why_t *why) MUST_USE; // as `troupe down`
 // Stops it, and systemd starts it no more. Removes the unit if service_start has written it.
 err_t service_remove(const topology_vars_t *vars, why_t *why) MUST_USE;
 bool service_runs(const topology_vars_t *vars);

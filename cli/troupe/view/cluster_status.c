@@ -71,13 +71,21 @@ static void add_members(status_page_t *page) {
     const Store__StatusReply *store = page->status->store;
     if (!is_empty(store->no_leader)) {
         add_line(page, "store:", store->no_leader);
-        text_add(&page->next,
-                 store->lacks_majority
-                     ? "Nothing can be changed until a majority of the members runs. "
-                       "Start the missing ones with `sudo troupe up -d`. If they are "
-                       "lost for good: `troupe store recover --help`. If they have new "
-                       "addresses: `troupe address --help`.\n"
-                     : "The members elect a leader. Try again in some seconds.\n");
+        if (page->status->serving_master) {
+            text_addf(&page->next,
+                      "The cluster serves at %s, without this master. Do not recover here. If "
+                      "`troupectl get machines` there lacks this one, it was removed: type `troupe "
+                      "down` and `troupe reset`, and join again. Otherwise check the ports 6440 "
+                      "and 6441.\n",
+                      page->status->serving_master);
+            return;
+        }
+        text_add(&page->next, store->lacks_majority
+                                  ? "Nothing can be changed until a majority of the members runs. "
+                                    "Start the missing ones with `sudo troupe up -d`. If they are "
+                                    "lost for good: `troupe recover --help`. If they have new "
+                                    "addresses: `troupe address --help`.\n"
+                                  : "The members elect a leader. Try again in some seconds.\n");
         return;
     }
     size_t may_fail = status_may_fail(store), voters = count_voters(store, false);
@@ -160,6 +168,9 @@ void cluster_status(const cluster_status_t *status, text_t *out) {
         add_nodes(&page);
         add_faults(&page);
     }
+    if (status->backup) add_line(&page, "backup:", status->backup);
+    if (status->backup_failure)
+        text_addf(&page.next, "The last backup failed: %s\n", status->backup_failure);
     if (page.next.len) text_addf(out, "\n%s", text_str(&page.next));
     arena_done(&arena);
 }

@@ -47,7 +47,7 @@ static err_t read_it(files_t *files, snapshot_tally_t *ret_tally, why_t *why) {
     return err;
 }
 
-Test(snapshot, what_was_written_is_read_back_and_an_existing_file_is_left_alone)
+Test(snapshot, what_was_written_is_read_back_and_only_a_snapshot_is_replaced)
 {
     files_t *files = files_fake_new(1);
     snapshot_tally_t tally;
@@ -57,7 +57,11 @@ Test(snapshot, what_was_written_is_read_back_and_an_existing_file_is_left_alone)
     cr_assert_eq(read_it(files, &tally, &why), ERR_OK, "%s", why.text);
     cr_assert_eq(tally.keys, 2);
     cr_assert_eq(tally.leases, 1);
-    cr_assert_eq(write_it(files, &why), ERR_EXISTS);
+    cr_assert_eq(write_it(files, &why), ERR_OK);
+    file_t *other = NULL;
+    cr_assert_eq(files_open(files, "notes", FILE_OPEN_CREATE, &other, &why), ERR_OK);
+    file_close(&other);
+    cr_assert_eq(snapshot_may_create(files, "notes", &why), ERR_EXISTS);
     files_fake_destroy(&files);
     ASSERT_NO_LEAKS();
 }

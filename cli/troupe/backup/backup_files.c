@@ -1,0 +1,191 @@
+#include "cli/troupe/backup/backup_files.h"
+#include "actors/apiserver/apiserver_actor.h"
+#include "actors/gateway/gateway_actor.h"
+#include "cli/troupe/topology/role.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/base/fs.h"
+#include "runtime/base/vec.h"
+#include "runtime/io/typed_file.h"
+#include <errno.h>
+#include <fts.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+// ---- collecting ---------------------------------------------------------------------------------
+typedef struct {
+    arena_t *arena;
+    const topology_vars_t *vars;
+    const char *backups;
+    VEC(Store__SnapshotFile *) files;
+    size_t bytes;
+} backup_collector_t;
+
+static err_t add_file(backup_collector_t *c, const char *name, const char *path, why_t *why) {
+    struct stat st;
+    text_t data = {.arena = c->arena};
+    if (stat(path, &st)) return why_errno(why, errno, "%s", path);
+    if (st.st_size > BACKUP_FILE_MAX_BYTES) {
+        fprintf(stderr, "%s is not in the backup: it has more than 8 MiB\n", path);
+        return ERR_OK;
+    }
+    err_t err = fs_read(path, BACKUP_FILE_MAX_BYTES, &data, why);
+    if (err) return err;
+    c->bytes += data.len;
+    if (c->bytes > BACKUP_FILES_MAX_BYTES)
+        return why_set(why, ERR_TOO_LARGE, "%s has more than 64 MiB; move other files out of it",
+                       c->vars->config);
+    Store__SnapshotFile *file =
+        MSG_NEW(c->arena, Store__SnapshotFile, store__snapshot_file__descriptor);
+    file->name = name;
+    file->mode = st.st_mode & ACCESSPERMS;
+    file->data = (ProtobufCBinaryData){data.len, (uint8_t *)data.at};
+    vec_push(&c->files, file);
+    return ERR_OK;
+}
+
+// The data folder may lie in the configuration folder, or be the same.
+static bool is_left_out(const backup_collector_t *c, const FTSENT *folder) {
+    if (!folder->fts_level) return false;
+    if (folder->fts_level == 1 && has_prefix(folder->fts_path, c->vars->data) &&
+        streq(c->vars->config, c->vars->data))
+        return !streq(folder->fts_name, "keys") && !streq(folder->fts_name, "machines") &&
+               !streq(folder->fts_name, "front-proxy");
+    return streq(folder->fts_path, c->vars->data) || streq(folder->fts_path, c->vars->run) ||
+           streq(folder->fts_path, c->backups) || streq(folder->fts_name, ".git");
+}
+
+static err_t add_folder(backup_collector_t *c, const char *prefix, const char *dir, why_t *why) {
+    if (access(dir, F_OK) && errno == ENOENT) return ERR_OK;
+    char *const roots[] = {arena_strdup(c->arena, dir), NULL};
+    FTS *walk = fts_open(roots, FTS_LOGICAL | FTS_NOCHDIR, NULL);
+    if (!walk) return why_errno(why, errno, "%s", dir);
+    err_t err = ERR_OK;
+    for (FTSENT *e; !err && (e = fts_read(walk));) {
+        const char *below = e->fts_path + strlen(dir);
+        if (e->fts_info == FTS_D && is_left_out(c, e)) fts_set(walk, e, FTS_SKIP);
+        if (e->fts_info == FTS_DNR) err = why_errno(why, e->fts_errno, "%s", e->fts_path);
+        if (e->fts_info != FTS_F) continue;
+        err = add_file(c, arena_printf(c->arena, "%s/%s", prefix, below + (*below == '/')),
+                       e->fts_path, why);
+        if (err == ERR_NOT_FOUND) err = ERR_OK; // a temporary file
+    }
+    fts_close(walk);
+    return err;
+}
+
+// Returns the name under which a file of `add_folder` or `add_file` is stored.
+static const char *name_of(const backup_collector_t *c, const char *path) {
+    const char *folder = arena_printf(c->arena, "%s/", c->vars->config);
+    return has_prefix(path, folder) ? arena_printf(c->arena, "config/%s", path + strlen(folder))
+                                    : path;
+}
+
+// An option names its file by the whole path, which must also exist on the new machine.
+static err_t add_named(backup_collector_t *c, const topology_t *t, Store__SnapshotOrigin *origin,
+                       why_t *why) {
+    const apiserver_args_t *api = role_first_args("apiserver", t, c->arena);
+    const gateway_args_t *gateway = role_first_args("gateway", t, c->arena);
+    if (!api) return why_set(why, ERR_INVALID, "apiserver.yaml cannot be read; see `troupe check`");
+    if (!gateway) gateway = &gateway_args_default;
+    const char *const named[] = {api->encryption_keys, gateway->token_file, gateway->audit_policy,
+                                 gateway->authentication_config,
+                                 *origin->topology == '/' ? origin->topology : NULL};
+    err_t err = ERR_OK;
+    for (size_t i = 0; !err && i < LENGTH_OF(named); i++)
+        if (named[i] && *named[i] == '/') err = add_file(c, named[i], named[i], why);
+    origin->encryption_keys = or_empty(api->encryption_keys);
+    if (!err && *origin->encryption_keys && *origin->encryption_keys != '/')
+        return why_set(why, ERR_INVALID,
+                       "encryptionKeys: a backup needs a path that begins with /");
+    return err || is_empty(api->pki_dir) ? err : add_folder(c, "pki", api->pki_dir, why);
+}
+
+err_t backup_files_collect(arena_t *arena, const last_start_t *last, const char *backups,
+                           Store__SnapshotChunk *ret, why_t *why) {
+    backup_collector_t c = {arena, &last->vars, backups};
+    Store__SnapshotOrigin *origin =
+        MSG_NEW(arena, Store__SnapshotOrigin, store__snapshot_origin__descriptor);
+    origin->node = last->vars.node;
+    origin->node_ip = last->vars.node_ip;
+    origin->topology = name_of(&c, last->topology);
+    topology_t topology;
+    err_t err = topology_load(arena, last->topology, &last->vars, &topology, why);
+    if (!err) err = add_named(&c, &topology, origin, why);
+    if (!err) err = add_folder(&c, "config", last->vars.config, why);
+    *ret = (Store__SnapshotChunk){.origin = origin, .n_files = c.files.len};
+    if (c.files.len) ret->files = arena_dup(arena, c.files.at, c.files.len * sizeof(void *));
+    vec_done(&c.files);
+    return err;
+}
+
+// ---- restoring ----------------------------------------------------------------------------------
+const Store__SnapshotFile *backup_file(const Store__SnapshotChunk *backup, const char *name) {
+    for (size_t i = 0; i < backup->n_files; i++)
+        if (streq(backup->files[i]->name, name)) return backup->files[i];
+    return NULL;
+}
+
+const char *backup_file_path(arena_t *arena, const topology_vars_t *vars, const char *name) {
+    if (*name == '/') return name;
+    if (strstr(name, "/../")) return NULL;
+    if (has_prefix(name, "pki/")) return arena_printf(arena, "%s/%s", vars->data, name);
+    if (!has_prefix(name, "config/")) return NULL;
+    return arena_printf(arena, "%s%s", vars->config, strchr(name, '/'));
+}
+
+static err_t restore_file(arena_t *arena, const Store__SnapshotFile *file, const char *path,
+                          why_t *why) {
+    text_t old = {.arena = arena};
+    err_t err = fs_read(path, BACKUP_FILE_MAX_BYTES, &old, NULL);
+    if (err != ERR_NOT_FOUND) {
+        if (old.len != file->data.len || (old.len && memcmp(old.at, file->data.data, old.len) != 0))
+            printf("%s stays as it is; that of the backup differs\n", path);
+        return ERR_OK;
+    }
+    const char *dir = arena_strndup(arena, path, (size_t)(strrchr(path, '/') - path) + 1);
+    err = fs_make_dirs(dir, 0755, why);
+    return err ? err
+               : fs_replace(path, file->data.data, file->data.len, file->mode & ACCESSPERMS, why);
+}
+
+err_t backup_files_restore(arena_t *arena, const Store__SnapshotChunk *backup,
+                           const topology_vars_t *vars, const char *prefix, why_t *why) {
+    err_t err = ERR_OK;
+    for (size_t i = 0; !err && i < backup->n_files; i++) {
+        const Store__SnapshotFile *file = backup->files[i];
+        const char *path = backup_file_path(arena, vars, file->name);
+        if (path && has_prefix(file->name, prefix)) err = restore_file(arena, file, path, why);
+    }
+    return err;
+}
+
+// The first line stays first, so the key that encrypts remains the same.
+static err_t append_keys(arena_t *arena, const Store__SnapshotFile *saved, const char *path,
+                         why_t *why) {
+    text_t own, all = {.arena = arena};
+    err_t err = typed_file_read(arena, path, &own, why);
+    if (err) return err;
+    typed_lines_t lines = {typed_text(arena, (const char *)saved->data.data, saved->data.len).at};
+    text_addf(&all, "%s%s", text_str(&own), has_suffix(text_str(&own), "\n") ? "" : "\n");
+    size_t len = all.len;
+    for (const char *line; (line = typed_lines_next(&lines));)
+        if (strpbrk(line, " \t") && !strstr(text_str(&all), line)) text_addf(&all, "%s\n", line);
+    if (all.len == len) return ERR_OK;
+    printf("%s gets the keys of the backup's Secrets; copy it to the other masters\n", path);
+    return fs_replace(path, all.at, all.len, FS_KEEP_MODE, why);
+}
+
+err_t backup_files_merge_keys(arena_t *arena, const Store__SnapshotChunk *backup,
+                              const char *topology, const topology_vars_t *vars, why_t *why) {
+    const Store__SnapshotFile *saved =
+        backup->origin ? backup_file(backup, backup->origin->encryption_keys) : NULL;
+    topology_t t;
+    err_t err = saved ? topology_load(arena, topology, vars, &t, why) : ERR_OK;
+    if (err || !saved) return err;
+    const apiserver_args_t *api = role_first_args("apiserver", &t, arena);
+    if (!api || is_empty(api->encryption_keys))
+        return why_set(why, ERR_CONFLICT,
+                       "the backup's Secrets may be encrypted. Write the line `identity` into a "
+                       "file, name that as encryptionKeys in apiserver.yaml, and restore again");
+    return append_keys(arena, saved, api->encryption_keys, why);
+}

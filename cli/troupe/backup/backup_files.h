@@ -1,0 +1,26 @@
+// backup_files - the files that a backup holds beside the store's keys: collects and restores them.
+//
+//     config/PATH    the configuration folder
+//     pki/PATH       DATA/pki
+//     /PATH          a file that an option names, such as that of encryptionKeys
+#pragma once
+#include "cli/troupe/topology/last_start.h"
+#include "troupe/store.pb-c.h"
+
+enum { BACKUP_FILE_MAX_BYTES = 8 << 20, BACKUP_FILES_MAX_BYTES = 64 << 20 };
+
+// Fills `origin` and `files`, in the arena. A file above the limit is left out with a warning.
+// `backups` is the folder of backups, which is left out, too.
+err_t backup_files_collect(arena_t *arena, const last_start_t *last, const char *backups,
+                           Store__SnapshotChunk *ret, why_t *why) MUST_USE;
+
+const Store__SnapshotFile *backup_file(const Store__SnapshotChunk *backup, const char *name);
+// Returns the place of a file on this machine; NULL: the name has none of the forms above.
+const char *backup_file_path(arena_t *arena, const topology_vars_t *vars, const char *name);
+// Writes the files whose names begin with `prefix`, unless they exist. Prints those that differ.
+err_t backup_files_restore(arena_t *arena, const Store__SnapshotChunk *backup,
+                           const topology_vars_t *vars, const char *prefix, why_t *why) MUST_USE;
+// Appends the backup's keys of Secrets to the file that the API server of `topology` reads.
+err_t backup_files_merge_keys(arena_t *arena, const Store__SnapshotChunk *backup,
+                              const char *topology, const topology_vars_t *vars,
+                              why_t *why) MUST_USE;

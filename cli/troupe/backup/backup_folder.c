@@ -1,0 +1,66 @@
+#include "cli/troupe/backup/backup_folder.h"
+#include "runtime/base/vec.h"
+#include <dirent.h>
+#include <errno.h>
+#include <time.h>
+#include <unistd.h>
+
+#define STAMP "%Y%m%dT%H%M%SZ"
+
+const char *backup_name(arena_t *arena, const char *node, int64_t wall_ms, bool is_encrypted) {
+    char stamp[sizeof "YYYYMMDDThhmmssZ"] = "";
+    struct tm parts;
+    (void)strftime(stamp, sizeof stamp, STAMP, gmtime_r(&(time_t){wall_ms / 1000}, &parts));
+    return arena_printf(arena, "troupe-%s-%s.backup%s", node, stamp, is_encrypted ? ".age" : "");
+}
+
+// Returns -1 if the name is not that of a backup of this node.
+static int64_t time_of(arena_t *arena, const char *name, const char *node) {
+    const char *prefix = arena_printf(arena, "troupe-%s-", node);
+    struct tm parts = {0};
+    if (!has_prefix(name, prefix) || !strptime(name + strlen(prefix), STAMP, &parts)) return -1;
+    int64_t wall_ms = (int64_t)timegm(&parts) * 1000;
+    return streq(name, backup_name(arena, node, wall_ms, has_suffix(name, ".age"))) ? wall_ms : -1;
+}
+
+static int newest_first(const void *a, const void *b, void *now_wall_ms) {
+    int64_t x = ((const backup_entry_t *)a)->made_wall_ms;
+    int64_t y = ((const backup_entry_t *)b)->made_wall_ms, now = *(const int64_t *)now_wall_ms;
+    if ((x > now) != (y > now)) return x > now ? 1 : -1;
+    return (x < y) - (x > y);
+}
+
+backup_list_t backup_list(arena_t *arena, const char *dir, const char *node, int64_t now_wall_ms) {
+    VEC(backup_entry_t) found = {0};
+    DIR *files = opendir(dir);
+    for (const struct dirent *f; files && (f = readdir(files));) {
+        int64_t wall_ms = time_of(arena, f->d_name, node);
+        if (wall_ms < 0) continue;
+        vec_push(&found, ((backup_entry_t){arena_printf(arena, "%s/%s", dir, f->d_name), wall_ms}));
+    }
+    if (files) closedir(files);
+    if (!found.len) return (backup_list_t){0};
+    qsort_r(found.at, found.len, sizeof *found.at, newest_first, &now_wall_ms);
+    backup_list_t list = {arena_dup(arena, found.at, found.len * sizeof *found.at), found.len};
+    vec_done(&found);
+    return list;
+}
+
+backup_entry_t backup_last(arena_t *arena, const topology_vars_t *vars) {
+    char path[PATH_MAX] = "";
+    (void)!readlink(arena_printf(arena, "%s/last-backup", vars->data), path, sizeof path - 1);
+    const char *slash = strrchr(path, '/');
+    int64_t wall_ms = slash ? time_of(arena, slash + 1, vars->node) : -1;
+    return wall_ms < 0 ? (backup_entry_t){0} : (backup_entry_t){arena_strdup(arena, path), wall_ms};
+}
+
+err_t backup_set_last(const topology_vars_t *vars, const char *path, why_t *why) {
+    CLEANUP(free_charp) char *link = str_printf("%s/last-backup", vars->data);
+    (void)unlink(link);
+    return symlink(path, link) ? why_errno(why, errno, "%s", link) : ERR_OK;
+}
+
+int64_t backup_due_in_ms(int64_t last_wall_ms, int64_t interval_ms, int64_t now_wall_ms) {
+    int64_t age_ms = now_wall_ms - last_wall_ms;
+    return last_wall_ms && age_ms >= 0 && age_ms < interval_ms ? interval_ms - age_ms : 0;
+}

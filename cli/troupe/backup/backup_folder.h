@@ -1,0 +1,30 @@
+// backup_folder - the names of scheduled backups, which of them stay, and when the next one is due.
+//
+// A name is troupe-NODE-YYYYMMDDThhmmssZ.backup, with .age behind it if the file is encrypted.
+// Several masters may share a folder: each counts only its own files.
+#pragma once
+#include "cli/troupe/backup/backup_config.h"
+
+#define BACKUP_FAILURE_FILE "backup-failed" // in the run folder: why the last scheduled one failed
+
+typedef struct {
+    const char *path;
+    int64_t made_wall_ms;
+} backup_entry_t;
+
+typedef struct {
+    backup_entry_t *at;
+    size_t len;
+} backup_list_t;
+
+const char *backup_name(arena_t *arena, const char *node, int64_t wall_ms, bool is_encrypted);
+// Returns the node's backups, the newest first. Those with a time in the future come last, because
+// they were made before the clock was set back.
+backup_list_t backup_list(arena_t *arena, const char *dir, const char *node, int64_t now_wall_ms);
+
+// The folder may be on a file server that hangs, so the link DATA/last-backup names the newest
+// backup. The path is NULL if there is none.
+backup_entry_t backup_last(arena_t *arena, const topology_vars_t *vars);
+err_t backup_set_last(const topology_vars_t *vars, const char *path, why_t *why) MUST_USE;
+// Returns the time until the next backup; 0: it is due.
+int64_t backup_due_in_ms(int64_t last_wall_ms, int64_t interval_ms, int64_t now_wall_ms);

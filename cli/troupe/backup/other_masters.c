@@ -1,0 +1,72 @@
+#include "cli/troupe/backup/other_masters.h"
+#include "actors/machines/machine_files.h"
+#include "cli/troupe/admin/token_ops.h"
+#include "cli/troupe/backup/backup_files.h"
+#include "runtime/base/fs.h"
+#include "runtime/base/map.h"
+#include "runtime/net/https_client.h"
+
+enum { TIMEOUT_MS = 2000 };
+
+typedef struct {
+    arena_t *arena;
+    const char *ca;
+    bool must_serve;
+    map_t asked; // addresses
+    const machine_entry_t *found;
+} master_probe_t;
+
+static void ask(master_probe_t *p, const char *name, const char *address) {
+    if (p->found || is_empty(address) || map_get(&p->asked, address)) return;
+    map_put(&p->asked, address, p);
+    const https_client_t client = {token_address(p->arena, address), p->ca, NULL, TIMEOUT_MS};
+    https_answer_t answer;
+    if (https_call(&client, p->must_serve ? JOIN_INFO_PATH : "/livez", NULL, &answer, NULL)) return;
+    const machine_entry_t master = {.name = name, .address = address};
+    if (!p->must_serve || answer.code == 200)
+        p->found = arena_dup(p->arena, &master, sizeof master);
+    https_answer_done(&answer);
+}
+
+static const char *text_of(arena_t *arena, const Store__SnapshotFile *file) {
+    return file->data.len ? arena_strndup(arena, (const char *)file->data.data, file->data.len)
+                          : "";
+}
+
+static void ask_those_of_backup(master_probe_t *p, const Store__SnapshotChunk *backup) {
+    for (size_t i = 0; i < backup->n_files; i++) {
+        const Store__SnapshotFile *file = backup->files[i];
+        machine_entry_t m;
+        if (has_prefix(file->name, "config/machines/") &&
+            !machine_parse(p->arena, file->name, text_of(p->arena, file), &m, NULL) &&
+            m.role == MACHINE_MASTER)
+            ask(p, m.name, m.address);
+    }
+    if (backup->origin) ask(p, backup->origin->node, backup->origin->node_ip);
+}
+
+const machine_entry_t *other_masters_find(arena_t *arena, const topology_vars_t *vars,
+                                          const Store__SnapshotChunk *backup, bool must_serve) {
+    const Store__SnapshotFile *saved = backup ? backup_file(backup, "pki/ca.crt") : NULL;
+    text_t ca = {.arena = arena};
+    if (saved)
+        text_add(&ca, text_of(arena, saved));
+    else if (fs_read(arena_printf(arena, "%s/pki/ca.crt", vars->data), BACKUP_FILE_MAX_BYTES, &ca,
+                     NULL))
+        return NULL;
+    master_probe_t p = {arena, text_str(&ca), must_serve};
+    known_machine_t *files = NULL;
+    size_t len = 0;
+    if (machine_files_read(arena, arena_printf(arena, "%s/machines", vars->config), &files, &len,
+                           NULL))
+        len = 0;
+    map_put(&p.asked, vars->node_ip, &p);
+    map_put(&p.asked, "127.0.0.1", &p);
+    for (size_t i = 0; i < len; i++)
+        if (streq(files[i].name, vars->node)) map_put(&p.asked, files[i].address, &p);
+    for (size_t i = 0; i < len; i++)
+        if (streq(files[i].role, "master")) ask(&p, files[i].name, files[i].address);
+    if (backup) ask_those_of_backup(&p, backup);
+    map_done(&p.asked);
+    return p.found;
+}

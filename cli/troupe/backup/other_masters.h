@@ -1,0 +1,14 @@
+// other_masters - finds out whether another master of the cluster still runs.
+//
+// It asks the masters that files name, over HTTPS, and knows them by the cluster's CA. So it needs
+// neither a leader nor a key that they accept.
+#pragma once
+#include "cli/troupe/topology/topology.h"
+#include "runtime/io/machine_file.h"
+#include "troupe/store.pb-c.h"
+
+// Returns a master other than this machine that answers; NULL: none does. The candidates are those
+// of the folder of machines, and those of `backup`, which may be NULL. With `must_serve`, a master
+// without a leader does not count.
+const machine_entry_t *other_masters_find(arena_t *arena, const topology_vars_t *vars,
+                                          const Store__SnapshotChunk *backup, bool must_serve);

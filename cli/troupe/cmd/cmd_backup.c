@@ -1,0 +1,171 @@
+// cmd_backup - writes one file from which `troupe restore` brings the cluster back.
+#include "cli/troupe/admin/admin_api.h"
+#include "cli/troupe/admin/snapshot_ops.h"
+#include "cli/troupe/backup/backup_age.h"
+#include "cli/troupe/backup/backup_files.h"
+#include "cli/troupe/backup/backup_folder.h"
+#include "cli/troupe/cmd.h"
+#include "cli/troupe/topology/lock.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
+#include "runtime/base/log.h"
+#include "runtime/linux/spawn.h"
+#include <errno.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+#define FREE_BYTES_MAX (2ULL << 30) // a tenth of the disk stays free, but no more than this
+
+typedef struct {
+    store_ops_t ops;
+    bool is_scheduled;
+} backup_flags_t;
+
+static const option_t options[] = {
+    VARS_OPTIONS(backup_flags_t, ops.vars),
+    {"scheduled", 0, OPTION_FLAG, offsetof(backup_flags_t, is_scheduled), NULL, NULL},
+    {"help", 'h', OPTION_FLAG, offsetof(backup_flags_t, ops.help), NULL, "this text"},
+    {NULL},
+};
+
+typedef struct {
+    arena_t *arena;
+    const store_ops_t *ops;
+    backup_config_t config;
+    const char *path;
+    snapshot_content_t content;
+} backup_job_t;
+
+// ---- one file -----------------------------------------------------------------------------------
+static err_t rename_synced(arena_t *arena, const char *from, const char *to, why_t *why) {
+    const char *dir = arena_strndup(arena, to, (size_t)(strrchr(to, '/') - to) + 1);
+    err_t err = files_rename(files_real(), from, to, why);
+    return err ? err : files_sync_dir(files_real(), dir, why);
+}
+
+// The file gets its name only after it has been read again. What is to be encrypted lies in the
+// data folder meanwhile, since the folder of backups may be on another machine.
+static err_t write_file(backup_job_t *job, const char *part, why_t *why) {
+    const topology_vars_t *vars = &job->ops->vars;
+    const config_strings_t *recipients = &job->config.recipients;
+    const char *plain =
+        recipients->len ? arena_printf(job->arena, "%s/backup.new", vars->data) : part;
+    last_start_t last;
+    Store__SnapshotChunk machine;
+    err_t err = last_start_load(job->arena, vars->data, &last, why);
+    if (!err) err = backup_files_collect(job->arena, &last, job->config.dir, &machine, why);
+    (void)unlink(plain);
+    if (!err) err = snapshot_save(job->ops, plain, &machine, &job->content, why);
+    if (!err) err = snapshot_verify(job->arena, plain, &job->content, why);
+    if (!err && recipients->len) err = backup_encrypt(job->arena, plain, part, recipients, why);
+    if (!err) err = rename_synced(job->arena, part, job->path, why);
+    (void)unlink(plain);
+    (void)unlink(part);
+    return err;
+}
+
+static err_t write_named(backup_job_t *job, const char *named, why_t *why) {
+    job->path = vars_absolute(job->arena, named);
+    err_t err =
+        backup_is_encrypted(job->path) ? ERR_OK : snapshot_may_create(files_real(), job->path, why);
+    return err ? err : write_file(job, arena_printf(job->arena, "%s.part", job->path), why);
+}
+
+// ---- the folder ---------------------------------------------------------------------------------
+// Backups must not fill the disk of the store. The next one is about as large as the last.
+static err_t check_room(const backup_job_t *job, backup_list_t old, why_t *why) {
+    struct statvfs disk;
+    struct stat last = {0};
+    if (statvfs(job->config.dir, &disk)) return why_errno(why, errno, "%s", job->config.dir);
+    if (old.len) (void)stat(old.at[0].path, &last);
+    uint64_t tenth = (uint64_t)disk.f_blocks * disk.f_frsize / 10;
+    uint64_t needed = (tenth < FREE_BYTES_MAX ? tenth : FREE_BYTES_MAX) + (uint64_t)last.st_size;
+    if (!disk.f_blocks || (uint64_t)disk.f_bavail * disk.f_frsize >= needed) return ERR_OK;
+    return why_set(why, ERR_IO, "the disk of %s has less than %s free; make room, or set `dir`",
+                   job->config.dir, human_bytes(job->arena, needed));
+}
+
+static err_t run_hook(const backup_job_t *job, why_t *why) {
+    const char *const argv[] = {job->config.hook, job->path, NULL};
+    pid_t pid;
+    int code = spawn_start(&(spawn_t){argv}, &pid);
+    if (code) return why_errno(why, code, "%s is written, but the hook %s", job->path, argv[0]);
+    code = spawn_wait(pid);
+    if (!code) return ERR_OK;
+    return why_set(why, ERR_IO, "%s is written, but the hook %s ended with status %d", job->path,
+                   argv[0], code);
+}
+
+static err_t write_into_folder(backup_job_t *job, why_t *why) {
+    const backup_config_t *c = &job->config;
+    const char *node = job->ops->vars.node;
+    int64_t now_ms = clock_wall_ms();
+    job->path = arena_printf(job->arena, "%s/%s", c->dir,
+                             backup_name(job->arena, node, now_ms, c->recipients.len));
+    err_t err = fs_make_dirs(c->dir, 0700, why);
+    if (!err) err = check_room(job, backup_list(job->arena, c->dir, node, now_ms), why);
+    if (!err) err = write_file(job, arena_printf(job->arena, "%s/.%s.new", c->dir, node), why);
+    if (!err) err = backup_set_last(&job->ops->vars, job->path, why);
+    if (err) return err;
+    backup_list_t all = backup_list(job->arena, c->dir, node, now_ms);
+    for (size_t i = (size_t)c->keep; i < all.len; i++)
+        if (!streq(all.at[i].path, job->path)) (void)unlink(all.at[i].path);
+    return is_empty(c->hook) ? ERR_OK : run_hook(job, why);
+}
+
+// ---- the verb -----------------------------------------------------------------------------------
+static err_t back_up(backup_job_t *job, const char *named, why_t *why) {
+    const topology_vars_t *vars = &job->ops->vars;
+    CLEANUP(close_fdp) int lock = -1;
+    client_t *client = NULL;
+    err_t err = store_connect(job->ops, &client, why); // its errors name the machine to use
+    client_destroy(&client);
+    if (!err) err = backup_config_read(job->arena, vars, &job->config, why);
+    if (!err) err = lock_take(arena_printf(job->arena, "%s/backup.lock", vars->run), 0, &lock, why);
+    if (err == ERR_EXISTS) return why_set(why, err, "another backup is being written; try again");
+    if (err) return err;
+    return named ? write_named(job, named, why) : write_into_folder(job, why);
+}
+
+// `troupe status` shows the file.
+static void record_outcome(const backup_job_t *job, err_t err, const why_t *why) {
+    const char *path = arena_printf(job->arena, "%s/" BACKUP_FAILURE_FILE, job->ops->vars.run);
+    if (err)
+        (void)!fs_replace_unsynced(path, why->text, strlen(why->text), 0644, NULL);
+    else
+        (void)unlink(path);
+}
+
+err_t cmd_backup(int argc, char **argv, why_t *why) {
+    backup_flags_t flags = {0};
+    const char *named = NULL;
+    size_t len;
+    err_t err = options_parse(options, argc - 1, argv + 1, &flags, &named, 1, &len, why);
+    if (err) return err;
+    if (flags.ops.help)
+        return cmd_help("troupe backup [FILE] [OPTIONS]",
+                        "Writes the cluster's objects with this master's keys and configuration "
+                        "into one file, and\nverifies it. Without FILE it does what the schedule "
+                        "does: it writes into the folder of\nbackups, deletes old ones and runs "
+                        "the hook. `troupe config backup` shows the options.",
+                        options);
+    CLEANUP(arena_done) arena_t arena = {0};
+    backup_job_t job = {&arena, &flags.ops};
+    err = admin_vars_complete(&arena, &flags.ops.vars, why);
+    if (err) return err;
+    err = back_up(&job, named, why);
+    if (flags.is_scheduled || (!err && !named)) record_outcome(&job, err, why);
+    if (err) return err;
+    const char *result =
+        arena_printf(&arena, "%s: %llu keys and %zu files, %s, verified", job.path,
+                     (unsigned long long)job.content.tally.keys, job.content.machine.n_files,
+                     human_bytes(&arena, job.content.tally.bytes));
+    if (!flags.is_scheduled) {
+        puts(result);
+        return ERR_OK;
+    }
+    log_set_level(LOG_LEVEL_INFO);
+    log_info("backup", "%s", result);
+    return ERR_OK;
+}

@@ -1,0 +1,78 @@
+// cmd_recover - makes the last master a cluster of its own, and starts it.
+#include "cli/troupe/admin/admin_api.h"
+#include "cli/troupe/backup/other_masters.h"
+#include "cli/troupe/cmd.h"
+#include "cli/troupe/setup/successor_start.h"
+#include "cli/troupe/topology/last_start.h"
+#include "cli/troupe/topology/role.h"
+#include <unistd.h>
+
+static bool has_leader(const store_ops_t *o, arena_t *arena) {
+    client_t *client = NULL;
+    bool runs = !store_connect(o, &client, NULL);
+    client_destroy(&client);
+    return runs && !store_no_leader(o, arena, NULL);
+}
+
+static err_t check_machine(const store_ops_t *o, arena_t *arena, const last_start_t *last,
+                           const char *dir, why_t *why) {
+    topology_t topology;
+    err_t err = last->topology ? topology_load(arena, last->topology, &o->vars, &topology, why) : 0;
+    if (err) return err;
+    if (!last->topology || !role_is_in(&topology, "apiserver") || access(dir, F_OK))
+        return why_set(why, ERR_CONFLICT,
+                       "this machine is no master with data. Type the command on the last master; "
+                       "if none is left: troupe restore FILE");
+    if (store_is_replaced(&o->vars, why)) return ERR_CONFLICT;
+    if (has_leader(o, arena))
+        return why_set(why, ERR_CONFLICT,
+                       "the cluster has a leader, so it needs no recovery; see `troupe status`");
+    const machine_entry_t *other = other_masters_find(arena, &o->vars, NULL, false);
+    if (!other) return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "the master %s at %s still runs. If `troupe status` there shows a leader, "
+                   "nothing needs recovery. If not, type `troupe down` there, and recover again",
+                   other->name, other->address);
+}
+
+static err_t recover(const store_ops_t *o, arena_t *arena, why_t *why) {
+    const char *dir = store_dir(arena, o, NULL);
+    const char *text = arena_printf(
+        arena,
+        "%s becomes the only master of the cluster. Containers keep running.\n"
+        "  kept    all changes that this master has received\n"
+        "  lost    changes that only the other masters have: those made while this one was down,\n"
+        "          cut off or behind\n"
+        "The other masters stop serving when they reach this one. The old data stay beside %s.",
+        o->vars.node, dir);
+    const offline_anew_t anew = store_anew(o, dir);
+    offline_made_t made = {0};
+    last_start_t last;
+    int lock = -1;
+    err_t err = last_start_load(arena, o->vars.data, &last, why);
+    if (!err) err = check_machine(o, arena, &last, dir, why);
+    if (!err) err = store_confirm(o, text, why);
+    if (!err) err = successor_prepare(arena, &o->vars, &lock, why);
+    if (!err) err = offline_recover(&anew, &made, why);
+    store_progress_end();
+    close_fdp(&lock);
+    if (!err) printf("the old data are in %s\n", made.kept);
+    free(made.kept);
+    return err ? err : successor_start(arena, &o->vars, last.topology, false, why);
+}
+
+err_t cmd_recover(int argc, char **argv, why_t *why) {
+    store_ops_t o = {.gap = OFFLINE_REVISION_GAP};
+    size_t len;
+    err_t err = options_parse(store_offline_options, argc - 1, argv + 1, &o, NULL, 0, &len, why);
+    if (err) return err;
+    if (o.help)
+        return cmd_help("troupe recover [OPTIONS]",
+                        "Brings the cluster back when most masters are lost for good. Type it on a "
+                        "master that is left.\nIt says what may be lost and asks. After an "
+                        "interruption type it again.",
+                        store_offline_options);
+    CLEANUP(arena_done) arena_t arena = {0};
+    err = admin_vars_complete(&arena, &o.vars, why);
+    return err ? err : recover(&o, &arena, why);
+}

@@ -1,0 +1,223 @@
+// cmd_restore - brings a cluster back from a backup, on one of its masters or on an empty machine.
+//
+// An empty machine takes the place of the master that made the backup, with its node name and key.
+// The other machines accept that key already. The steps are in an order that can be repeated:
+//
+//     DATA/pki ─► the store ─► the other files ─► DATA/last-start.yaml ─► start
+#include "actors/machines/machine_files.h"
+#include "cli/troupe/admin/admin_api.h"
+#include "cli/troupe/admin/snapshot_ops.h"
+#include "cli/troupe/backup/backup_age.h"
+#include "cli/troupe/backup/backup_files.h"
+#include "cli/troupe/backup/other_masters.h"
+#include "cli/troupe/cmd.h"
+#include "cli/troupe/setup/machine_setup.h"
+#include "cli/troupe/setup/requirements.h"
+#include "cli/troupe/setup/successor_start.h"
+#include "cli/troupe/supervisor/announcement.h"
+#include "cli/troupe/supervisor/own_kubeconfig.h"
+#include "cli/troupe/supervisor/service.h"
+#include "runtime/api/print/table.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
+#include "runtime/crypto/pki.h"
+#include "runtime/format/rfc3339.h"
+#include <unistd.h>
+
+typedef struct {
+    store_ops_t ops;
+    const char *identity;
+} restore_flags_t;
+
+static const option_t options[] = {
+    {"identity", 'i', OPTION_STRING, offsetof(restore_flags_t, identity), "FILE",
+     "the private key for an encrypted backup"},
+    VARS_OPTIONS(restore_flags_t, ops.vars),
+    {"yes", 'y', OPTION_FLAG, offsetof(restore_flags_t, ops.yes), NULL, "do not ask"},
+    {"dry-run", 0, OPTION_FLAG, offsetof(restore_flags_t, ops.dry_run), NULL,
+     "verify the file and say what would be done"},
+    {"help", 'h', OPTION_FLAG, offsetof(restore_flags_t, ops.help), NULL, "this text"},
+    {NULL},
+};
+
+typedef struct {
+    arena_t *arena;
+    store_ops_t *ops;
+    const char *path; // of the plain file
+    snapshot_content_t content;
+    const char *topology;
+    bool is_new_machine;
+} restore_job_t;
+
+// ---- before anything is changed -----------------------------------------------------------------
+static err_t open_backup(restore_job_t *job, const char *identity, int *ret_fd, why_t *why) {
+    const char *named = job->path;
+    if (backup_is_encrypted(named)) {
+        if (!identity)
+            return why_set(why, ERR_USAGE, "%s is encrypted; name its key with --identity", named);
+        err_t err = backup_decrypt(named, identity, ret_fd, why);
+        if (err) return err;
+        job->path = arena_printf(job->arena, "/proc/self/fd/%d", *ret_fd);
+    }
+    err_t err = snapshot_verify(job->arena, job->path, &job->content, why);
+    return err == ERR_CORRUPT ? why_wrap(why, err, "nothing was changed; use another backup") : err;
+}
+
+static bool has_other_ca(const restore_job_t *job, const text_t *own) {
+    const Store__SnapshotFile *saved = backup_file(&job->content.machine, "pki/ca.crt");
+    char ours[PKI_HASH_MAX], theirs[PKI_HASH_MAX];
+    return saved &&
+           (pki_key_hash(own->at, own->len, ours, NULL) ||
+            pki_key_hash(saved->data.data, saved->data.len, theirs, NULL) || !streq(ours, theirs));
+}
+
+static err_t take_place_of_origin(restore_job_t *job, const char *typed_node, why_t *why) {
+    const Store__SnapshotOrigin *origin = job->content.machine.origin;
+    topology_vars_t *vars = &job->ops->vars;
+    if (!origin)
+        return why_set(
+            why, ERR_INVALID,
+            "this file is a snapshot without keys. Use a file of `troupe backup`, or "
+            "copy /etc/troupe and /var/lib/troupe/pki and use `troupe snapshot restore`");
+    if (typed_node && !streq(typed_node, origin->node))
+        return why_set(why, ERR_USAGE, "this machine takes the node name %s; leave --node out",
+                       origin->node);
+    vars->node = origin->node;
+    job->is_new_machine = true;
+    job->topology = *origin->topology == '@' ? origin->topology
+                                             : backup_file_path(job->arena, vars, origin->topology);
+    if (!job->topology) return why_set(why, ERR_CORRUPT, "the backup names no topology");
+    text_t missing = {.arena = job->arena};
+    requirements_missing_here(&missing, NEEDED_BY_MASTER);
+    return missing.len ? why_set(why, ERR_UNAVAILABLE, "%s", missing.at) : ERR_OK;
+}
+
+// Decides whether this machine is a master of the backup's cluster, or empty.
+static err_t check_machine(restore_job_t *job, const char *typed_node, why_t *why) {
+    const topology_vars_t *vars = &job->ops->vars;
+    const char *ca_file = arena_printf(job->arena, "%s/pki/ca.crt", vars->data);
+    const char *store = store_dir(job->arena, job->ops, NULL);
+    text_t ca = {.arena = job->arena};
+    last_start_t last;
+    err_t err = last_start_load(job->arena, vars->data, &last, why);
+    if (err) return err;
+    bool has_ca = !fs_read(ca_file, BACKUP_FILE_MAX_BYTES, &ca, NULL);
+    if (has_ca ? has_other_ca(job, &ca) : machine_setup_is_done(vars) || !access(store, F_OK))
+        return why_set(why, ERR_CONFLICT,
+                       "this machine is %s. Restore on a master of the backup's cluster, or on an "
+                       "empty machine. To empty this one: troupe down, troupe reset, then move %s "
+                       "and %s away",
+                       has_ca ? "a master of another cluster" : "a worker or a witness", vars->data,
+                       vars->config);
+    job->topology = last.topology;
+    bool is_set_up =
+        has_ca && last.topology && (*last.topology == '@' || !access(last.topology, F_OK));
+    return is_set_up ? ERR_OK : take_place_of_origin(job, typed_node, why);
+}
+
+static err_t check_others(const restore_job_t *job, why_t *why) {
+    const machine_entry_t *other =
+        other_masters_find(job->arena, &job->ops->vars, &job->content.machine, false);
+    if (!other) return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "the master %s at %s still runs, and has newer data; see `troupe status` there. "
+                   "To go back to the backup all the same, type `troupe down` on all masters first",
+                   other->name, other->address);
+}
+
+static err_t confirm(const restore_job_t *job, why_t *why) {
+    char when[TIME_TEXT_MAX];
+    int64_t made_ms = job->content.header.made_ms, age_ms = clock_wall_ms() - made_ms;
+    text_t text = {.arena = job->arena};
+    text_addf(&text,
+              "The cluster goes back to %s, %s ago, with %s as its only master.\n"
+              "  lost    all changes since then. Pods that were created since then are ended\n"
+              "  kept    all other pods, and the content of volumes\n",
+              rfc3339_of_ms(made_ms, when), human_duration(job->arena, age_ms > 0 ? age_ms : 0),
+              job->ops->vars.node);
+    if (!job->content.machine.origin)
+        text_add(&text, "The file is a snapshot without keys, so it may be of another cluster.\n");
+    if (job->is_new_machine)
+        text_addf(&text,
+                  "This machine gets the name and the key of %s. That machine must never start "
+                  "Troupe again.",
+                  job->ops->vars.node);
+    else
+        text_add(&text, "The present data stay beside the new ones.");
+    return store_confirm(job->ops, text.at, why);
+}
+
+// ---- writing ------------------------------------------------------------------------------------
+// An address that was given as a host name stays.
+static err_t follow_address(const restore_job_t *job, why_t *why) {
+    const topology_vars_t *vars = &job->ops->vars;
+    const char *old_ip = job->content.machine.origin->node_ip;
+    const char *folder = arena_printf(job->arena, "%s/machines", vars->config);
+    known_machine_t own;
+    err_t err = own_kubeconfig_follow(job->arena, vars, old_ip, why);
+    if (err || machine_files_read_one(job->arena, folder, vars->node, &own, NULL)) return err;
+    if (streq(old_ip, vars->node_ip)) return ERR_OK;
+    const char *mark = arena_printf(job->arena, "%s/" ANNOUNCEMENT_MARK, vars->data);
+    err = fs_replace(mark, "", 0, 0644, why);
+    if (err || !streq(own.address, old_ip)) return err;
+    return machine_files_move(folder, &own, vars->node_ip, why);
+}
+
+static err_t write_store(const restore_job_t *job, why_t *why) {
+    offline_anew_t anew = store_anew(job->ops, store_dir(job->arena, job->ops, NULL));
+    offline_made_t made = {0};
+    anew.succeeds = true;
+    err_t err = offline_restore(&anew, job->path, &made, why);
+    store_progress_end();
+    if (!err && made.kept) printf("the old data are in %s\n", made.kept);
+    free(made.kept);
+    return err;
+}
+
+static err_t write_machine(const restore_job_t *job, why_t *why) {
+    const Store__SnapshotChunk *files = &job->content.machine;
+    const topology_vars_t *vars = &job->ops->vars;
+    err_t err = backup_files_restore(job->arena, files, vars, "pki/", why);
+    if (!err) err = write_store(job, why);
+    if (!err) err = backup_files_restore(job->arena, files, vars, "config/", why);
+    if (!err) err = backup_files_restore(job->arena, files, vars, "/", why);
+    if (!err) err = backup_files_merge_keys(job->arena, files, job->topology, vars, why);
+    if (!err) err = follow_address(job, why);
+    return err ? err : last_start_save(&(last_start_t){job->topology, *vars}, why);
+}
+
+static err_t restore(restore_job_t *job, why_t *why) {
+    const topology_vars_t *vars = &job->ops->vars;
+    int lock = -1;
+    err_t err = check_others(job, why);
+    if (!err) err = confirm(job, why);
+    if (!err && !job->is_new_machine)
+        err = backup_files_merge_keys(job->arena, &job->content.machine, job->topology, vars, why);
+    if (!err) err = successor_prepare(job->arena, vars, &lock, why);
+    if (!err) err = job->is_new_machine ? write_machine(job, why) : write_store(job, why);
+    close_fdp(&lock);
+    return err ? err : successor_start(job->arena, vars, job->topology, job->is_new_machine, why);
+}
+
+err_t cmd_restore(int argc, char **argv, why_t *why) {
+    restore_flags_t flags = {.ops.gap = OFFLINE_REVISION_GAP};
+    CLEANUP(arena_done) arena_t arena = {0};
+    restore_job_t job = {&arena, &flags.ops};
+    size_t len;
+    err_t err = options_parse(options, argc - 1, argv + 1, &flags, &job.path, 1, &len, why);
+    if (err) return err;
+    if (flags.ops.help)
+        return cmd_help(
+            "troupe restore FILE [OPTIONS]",
+            "Brings the cluster back from a backup, and starts it. Type it on one of its "
+            "masters, or on an\nempty machine. It says what will be lost and asks. "
+            "After an interruption type it again.",
+            options);
+    if (!job.path) return why_set(why, ERR_USAGE, "name the file of a backup");
+    const char *typed_node = flags.ops.vars.node;
+    CLEANUP(close_fdp) int plain = -1;
+    err = admin_vars_complete(&arena, &flags.ops.vars, why);
+    if (!err) err = open_backup(&job, flags.identity, &plain, why);
+    if (!err) err = check_machine(&job, typed_node, why);
+    return err ? err : restore(&job, why);
+}

@@ -1,0 +1,82 @@
+#include "cli/troupe/supervisor/backup_timer.h"
+#include "cli/troupe/backup/backup_folder.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
+#include "runtime/base/log.h"
+#include "runtime/linux/spawn.h"
+#include <signal.h>
+#include <sys/wait.h>
+
+enum {
+    PAUSE_MS = 10 * 60 * 1000, // after the start, and after an attempt
+    PAUSE_MIN_MS = 1000,
+    DEADLINE_MS = 3600 * 1000,
+    REAP_MS = 1000,
+};
+
+// A mistake in the file is left to the command, which reports it.
+static backup_config_t config_of(arena_t *arena, const topology_vars_t *vars) {
+    backup_config_t config;
+    (void)!backup_config_read(arena, vars, &config, NULL);
+    return config;
+}
+
+static void pause_for(backup_timer_t *t, int64_t wait_ms) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    int64_t interval_ms = config_of(&arena, t->vars).interval_ms;
+    if (interval_ms && interval_ms < wait_ms) wait_ms = interval_ms;
+    t->due_ms = clock_monotonic_ms() + (wait_ms > PAUSE_MIN_MS ? wait_ms : PAUSE_MIN_MS);
+}
+
+backup_timer_t backup_timer_init(const topology_t *topology) {
+    backup_timer_t t = {&topology->vars, INT64_MAX};
+    if (role_is_in(topology, "store") && role_is_in(topology, "apiserver")) pause_for(&t, PAUSE_MS);
+    return t;
+}
+
+static void start(backup_timer_t *t) {
+    const char *const argv[] = {"troupe", "backup", "--scheduled", "--data", t->vars->data, NULL};
+    int code = spawn_start(&(spawn_t){argv, "/proc/self/exe", SPAWN_OWN_GROUP}, &t->pid);
+    t->due_ms = clock_monotonic_ms() + DEADLINE_MS;
+    if (!code) return;
+    log_error("backup", "troupe backup cannot be started: %s", strerror(code));
+    t->pid = 0;
+    pause_for(t, PAUSE_MS);
+}
+
+static void start_if_due(backup_timer_t *t) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    backup_config_t config = config_of(&arena, t->vars);
+    int64_t now_ms = clock_wall_ms();
+    if (!config.interval_ms) {
+        t->due_ms = INT64_MAX;
+        return;
+    }
+    int64_t left_ms =
+        backup_due_in_ms(backup_last(&arena, t->vars).made_wall_ms, config.interval_ms, now_ms);
+    if (left_ms)
+        pause_for(t, left_ms);
+    else
+        start(t);
+}
+
+int64_t backup_timer_look(backup_timer_t *t) {
+    int64_t now_ms = clock_monotonic_ms();
+    if (!t->pid && now_ms >= t->due_ms) start_if_due(t);
+    if (t->pid && waitpid(t->pid, NULL, WNOHANG)) {
+        t->pid = 0;
+        pause_for(t, PAUSE_MS);
+    } else if (t->pid && now_ms >= t->due_ms) {
+        static const char text[] = "the backup or its hook took more than an hour, and was killed";
+        CLEANUP(free_charp) char *path = str_printf("%s/" BACKUP_FAILURE_FILE, t->vars->run);
+        log_error("backup", "%s", text);
+        (void)!fs_replace_unsynced(path, text, strlen(text), 0644, NULL);
+        backup_timer_done(t);
+        t->due_ms = now_ms + DEADLINE_MS;
+    }
+    return t->pid ? now_ms + REAP_MS : t->due_ms;
+}
+
+void backup_timer_done(backup_timer_t *t) {
+    if (t->pid) (void)kill(-t->pid, SIGKILL);
+}

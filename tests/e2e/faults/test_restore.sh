@@ -1,0 +1,114 @@
+#!/usr/bin/env bash
+# Scheduled backups, `troupe recover` and `troupe restore`, on a cluster made by `init` and `join`. No file is edited.
+. "$(dirname "$0")/../lab.sh"
+lab_new
+host_add m1 11; host_add m2 12; host_add w1 13; host_add spare 14
+for h in "${HOSTS[@]}"; do lab_kubelet "$h"; lab_long_timeouts "$h"; done
+images || exit 1
+export CTL_HOST=m1
+
+t() { troupe "$1" "${@:2}" --data "$WORK/$1/data" --run-dir "$WORK/$1/run" --config-dir "$WORK/$1/config" 2>&1; } # HOST VERB…
+says() { { t "${@:2}" || true; } | grep -E -- "$1"; } # REGEX HOST VERB…
+down() { troupe "$1" down --run-dir "$WORK/$1/run" > /dev/null; }
+voters_are() { [ "$(t "$1" member list --timeout 3 | grep -cw voter)" = "$2" ]; } # HOST COUNT
+rebuild() { # HOST: the command waits for the member, so Troupe is started meanwhile
+    down "$1"; t "$1" store rebuild --yes & local job=$!
+    until_true 60 test -e "$WORK/$1/data/store/rejoin" && t "$1" up -d && wait $job
+}
+container() { ctl get pod steady -o 'jsonpath={.status.containerStatuses[0].containerID}'; }
+password() { ctl get secret login -o 'jsonpath={.data.password}' | base64 -d; }
+settings() { echo "{kind: Backup, $1}" > "$WORK/m1/config/backup.yaml"; }
+backups=$WORK/m1/data/backups
+
+echo "key1 $(printf '%032d' 7 | base64)" > "$WORK/secrets.keys"; chmod 600 "$WORK/secrets.keys"
+for h in m1 m2; do echo "{kind: ApiServer, encryptionKeys: $WORK/secrets.keys}" > "$WORK/$h/config/apiserver.yaml"; done
+printf '#!/bin/sh\nbasename "$1" >> %s/hooked; test ! -e %s/refuse\n' "$WORK" "$WORK" > "$WORK/hook"; chmod +x "$WORK/hook"
+settings "interval: 2s, keep: 2, hook: $WORK/hook"
+line=$(cluster m1 init | join_line)
+# shellcheck disable=SC2086
+check "a master joins" cluster m2 join $line --master
+# shellcheck disable=SC2086
+check "a worker joins" cluster w1 join $line
+await 60 voters_are m1 2 || exit 1
+ctl create secret generic login --from-literal=password=swordfish > /dev/null
+ctl run steady --image=busybox -- sleep 3600 > /dev/null
+await 60 ctl wait --for=condition=Ready pod/steady --timeout=30s || exit 1
+running=$(container)
+
+# ---- the schedule
+hook_has_run() { [ "$(wc -l < "$WORK/hooked")" -ge "$1" ]; }
+check "backups are made by themselves, and the hook gets each" until_true 60 hook_has_run 3
+check "status shows their age" until_true 30 says "^backup: +[0-9]+s old, $backups/troupe-m1-" m1 status
+check_text "so do the metrics" '^troupe_backup_timestamp_seconds\{node="m1"\} [0-9]{10}$' \
+    "$(troupe m1 metrics --data "$WORK/m1/data" --run-dir "$WORK/m1/run")"
+touch "$WORK/refuse"
+check "a hook that fails is reported" until_true 30 says 'last backup failed: .* is written, but the hook .* status 1' m1 status
+settings 'interval: 0s, keep: 2'
+await 30 t m1 backup
+check_text "two are kept, and only root reads them" '^600 600$' "$(stat -c %a "$backups"/* | xargs)"
+settings 'dir: backups'
+check_text "a mistake names its line" 'backup.yaml:1: dir: must be a path that begins with /' "$(t m1 backup)"
+check_text "a worker makes none" 'type the command on a master' "$(t w1 backup)"
+age-keygen -o "$WORK/age.key" 2> /dev/null; age-keygen -o "$WORK/other.key" 2> /dev/null
+settings 'interval: 0s'
+check "a backup is written to a named file" until_true 30 says verified m1 backup "$WORK/plain"
+settings "interval: 0s, recipients: [$(age-keygen -y "$WORK/age.key")]"
+for i in once again; do check "an encrypted one, $i" t m1 backup "$WORK/sealed"; done
+check_text "it shows no key" '^1 0$' "$(grep -c -m1 'PRIVATE KEY' "$WORK/plain") $(grep -c 'PRIVATE KEY' "$WORK/sealed")"
+check_text "another file is not replaced" 'is there already' "$(t m1 backup "$WORK/hook")"
+ctl create configmap later > /dev/null
+
+# ---- wrong files, wrong machines
+head -c -20 "$WORK/plain" > "$WORK/cut"
+restore() { t "$1" restore "$WORK/$2" --yes "${@:3}"; } # HOST FILE OPTION…
+check_text "a damaged file is refused" 'nothing was changed; use another backup' "$(restore spare cut)"
+check_text "so is a file that is no backup" 'is not a snapshot' "$(restore spare age.key)"
+check_text "an encrypted one needs its key" 'name its key with --identity' "$(restore spare sealed)"
+check_text "and no other" 'the key is another one' "$(restore spare sealed -i "$WORK/other.key")"
+check_text "a worker refuses a restore" 'this machine is a worker' "$(restore w1 plain)"
+check_text "and a recovery" 'no master with data' "$(t w1 recover --yes)"
+check_text "no second cluster starts beside one that runs" 'the master m[12] at .* still runs' "$(restore spare plain)"
+check_text "a cluster with a leader is not recovered" 'has a leader' "$(t m2 recover --yes)"
+check_text "the empty machine is still empty" '^images$' "$(ls "$WORK/spare/data")"
+
+# ---- recover
+down m1
+await 60 says 'troupe recover --help' m2 status
+mkdir -p "$WORK/m2/data/store.new/db"; touch "$WORK/m2/data/store.new/db/half" # as an interruption leaves it
+check_text "the last master recovers" 'serves again, with m2 as its only master' "$(t m2 recover --yes)"
+CTL_HOST=m2
+check "it has all data" ctl get configmap later
+check "the worker follows" until_true 60 ctl exec steady -- true
+check "the old master is rebuilt" rebuild m1
+await 60 voters_are m2 2 || exit 1
+
+# ---- restore on one of the masters
+down m1
+check_text "the other master's backup is restored" 'serves again, with m2' "$(restore m2 plain)"
+check_text "later changes are gone" 'not found' "$(ctl get configmap later 2>&1)"
+check "its old data stay" compgen -G "$WORK/m2/data/store.before-*"
+
+# ---- restore on an empty machine with another host name and address
+down m2; power_cut m1
+mv "$WORK/m2/data/store" "$WORK/m2/store.aside"; cp -a "$(printf '%s\n' "$WORK"/m2/data/store.before-* | head -n 1)" "$WORK/m2/data/store"
+rm "$WORK/secrets.keys"
+said=$(restore spare sealed -i "$WORK/age.key" --node-ip "${IP_OF[spare]}")
+check_text "an empty machine becomes the master" 'serves again, with m1' "$said"
+CTL_HOST=spare
+check_text "Secrets can be read" '^swordfish$' "$(password)"
+check_text "its Machine and admin.conf have the new address" "^${IP_OF[spare]} .*https://${IP_OF[spare]}:6443" \
+    "$(ctl get machine m1 -o 'jsonpath={.spec.address}') $(grep server: "$WORK/spare/config/admin.conf")"
+# shellcheck disable=SC2046
+check "the worker joins with the printed line" cluster w1 join $(join_line <<< "$said")
+check "its pod is reached" until_true 60 ctl exec steady -- true
+check_text "in the container of the beginning" "^$running\$" "$(container)"
+t m2 up -d > /dev/null
+check "an old master that returns stops, and says why" until_true 60 says 'its cluster was replaced' m2 status
+check "it is rebuilt" rebuild m2
+check "and votes" until_true 60 voters_are spare 2
+
+# ---- a master that was removed
+ctl delete machine m2 > /dev/null
+down m2; t m2 up -d > /dev/null
+check "its status advises no recovery" until_true 60 says 'cluster serves at m1, without this master' m2 status
+check_text "and it refuses one" 'the master m1 at .* still runs' "$(t m2 recover --yes)"
