@@ -17,6 +17,7 @@ err_t cmd_image(int argc, char **argv, why_t *why);
 err_t cmd_config(int argc, char **argv, why_t *why);
 err_t cmd_member(int argc, char **argv, why_t *why);
 err_t cmd_snapshot(int argc, char **argv, why_t *why);
+err_t cmd_manifests(int argc, char **argv, why_t *why);
 err_t cmd_backup(int argc, char **argv, why_t *why);
 err_t cmd_restore(int argc, char **argv, why_t *why);
 err_t cmd_recover(int argc, char **argv, why_t *why);

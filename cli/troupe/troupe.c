@@ -13,6 +13,7 @@ static const cmd_t commands[] = {
     {"node", "list or kill containers of this node, without the API", cmd_node},
     {"image", "import, list or delete images of this node", cmd_image},
     {"member", "members of the store: list, add, promote, remove, transfer the lead", cmd_member},
+    {"manifests", "apply this master's folder of manifests now", cmd_manifests},
     {"backup", "write the cluster's data, keys and configuration into one file", cmd_backup},
     {"restore", "bring the cluster back from a backup, also on an empty machine", cmd_restore},
     {"recover", "bring the cluster back from its last master", cmd_recover},

@@ -1,9 +1,9 @@
 #include "cli/troupectl/ctl.h"
+#include "cli/client/client_scheme.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/utf8.h"
-#include "runtime/client/kinds_reply.h"
 #include <stdarg.h>
 #include <time.h>
 
@@ -172,22 +172,8 @@ err_t ctl_ask(ctl_t *ctl, const ProtobufCMessage *request,
 
 const scheme_t *ctl_scheme(ctl_t *ctl) {
     if (ctl->scheme) return ctl->scheme;
-    Api__ListKinds list = API__LIST_KINDS__INIT;
-    list.custom_only = true;
-    void *reply;
-    failure_t failure;
-    why_t why;
-    kinds_reply_t told = {0};
-    bool has_more = ctl_client(ctl) != NULL;
-    while (has_more) {
-        list.known = kinds_reply_state(&told);
-        has_more = !client_call(ctl->client, &ctl->arena, "apiserver", &list.base,
-                                &api__kinds__descriptor, &reply, &failure) &&
-                   kinds_reply_add(&told, reply);
-    }
-    if (kinds_reply_scheme(&told, &scheme_compiled, &ctl->scheme, &why))
+    if (!ctl_client(ctl) || client_scheme(ctl->client, &ctl->arena, &ctl->scheme, NULL))
         ctl->scheme = &scheme_compiled;
-    kinds_reply_done(&told);
     return ctl->scheme;
 }
 

@@ -4,6 +4,7 @@
 #include "cli/troupe/backup/backup_folder.h"
 #include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/manifests/manifest_folder.h"
 #include "cli/troupe/view/cluster_status.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/print/table.h"
@@ -11,7 +12,7 @@
 #include "runtime/base/fs.h"
 #include <unistd.h>
 
-enum { STATUS_TIMEOUT_MS = 5000, FAILURE_MAX_BYTES = 4096 };
+enum { STATUS_TIMEOUT_MS = 5000, FAILURE_MAX_BYTES = 1 << 20 };
 
 typedef struct {
     store_ops_t ops;
@@ -90,18 +91,22 @@ static void ask_about_nodes(const store_ops_t *o, arena_t *arena, cluster_status
     status->faults = reply;
 }
 
+// Returns NULL if there is no such file.
+static const char *run_file(const topology_vars_t *vars, arena_t *arena, const char *name) {
+    text_t text = {.arena = arena};
+    const char *path = arena_printf(arena, "%s/%s", vars->run, name);
+    return fs_read(path, FAILURE_MAX_BYTES, &text, NULL) ? NULL : text_str(&text);
+}
+
 static void look_at_backups(const topology_vars_t *vars, arena_t *arena, cluster_status_t *status) {
     backup_entry_t last = backup_last(arena, vars);
     int64_t age_ms = clock_wall_ms() - last.made_wall_ms;
-    text_t failure = {.arena = arena};
     if (last.path)
         status->backup = arena_printf(arena, "%s old, %s",
                                       human_duration(arena, age_ms > 0 ? age_ms : 0), last.path);
     else if (!access(arena_printf(arena, "%s/pki", vars->data), F_OK))
         status->backup = "none yet";
-    if (!fs_read(arena_printf(arena, "%s/" BACKUP_FAILURE_FILE, vars->run), FAILURE_MAX_BYTES,
-                 &failure, NULL))
-        status->backup_failure = text_str(&failure);
+    status->backup_failure = run_file(vars, arena, BACKUP_FAILURE_FILE);
 }
 
 err_t cmd_status(int argc, char **argv, why_t *why) {
@@ -123,6 +128,7 @@ err_t cmd_status(int argc, char **argv, why_t *why) {
         text_t out = TEXT_HEAP;
         ask_about_nodes(&status.ops, &arena, &now);
         look_at_backups(&status.ops.vars, &arena, &now);
+        now.manifest_problems = run_file(&status.ops.vars, &arena, MANIFEST_PROBLEMS_FILE);
         cluster_status(&now, &out);
         fputs(text_str(&out), stdout);
         text_done(&out);

@@ -1,6 +1,7 @@
 #include "cli/troupe/supervisor/parent.h"
 #include "cli/troupe/supervisor/backup_timer.h"
 #include "cli/troupe/supervisor/child_status.h"
+#include "cli/troupe/supervisor/manifest_watch.h"
 #include "cli/troupe/supervisor/notify.h"
 #include "cli/troupe/topology/placement.h"
 #include "runtime/base/clock.h"
@@ -520,12 +521,15 @@ err_t parent_run(const parent_options_t *options, why_t *why) {
     want_own_processes(&p);
     p.ping_ms = notify_watchdog_ms() ? clock_monotonic_ms() : INT64_MAX;
     backup_timer_t backups = backup_timer_init(t);
+    manifest_watch_t manifests = manifest_watch_init(t);
     for (;;) {
         int64_t backup_ms = p.stopping ? INT64_MAX : backup_timer_look(&backups);
+        int64_t apply_ms = p.stopping || !p.has_served ? INT64_MAX : manifest_watch_look(&manifests);
         int64_t machine_ms = watch_machine(&p);
         int64_t until_ms = start_due(&p), watch_ms = watch_children(&p);
         if (machine_ms < until_ms) until_ms = machine_ms;
         if (backup_ms < until_ms) until_ms = backup_ms;
+        if (apply_ms < until_ms) until_ms = apply_ms;
         if (watch_ms < until_ms) until_ms = watch_ms;
         if (p.stopping) {
             if (stop_next(&p)) break;
@@ -535,6 +539,7 @@ err_t parent_run(const parent_options_t *options, why_t *why) {
         wait_for_news(&p, until_ms);
     }
     backup_timer_done(&backups);
+    manifest_watch_done(&manifests);
     for (size_t i = 0; i < p.len; i++) {
         text_done(&p.children[i].heard);
         free_charp(&p.children[i].last_words);

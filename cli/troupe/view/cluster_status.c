@@ -171,6 +171,9 @@ void cluster_status(const cluster_status_t *status, text_t *out) {
     if (status->backup) add_line(&page, "backup:", status->backup);
     if (status->backup_failure)
         text_addf(&page.next, "The last backup failed: %s\n", status->backup_failure);
+    if (status->manifest_problems)
+        text_addf(&page.next, "The folder of manifests is not applied in full:\n%s",
+                  status->manifest_problems);
     if (page.next.len) text_addf(out, "\n%s", text_str(&page.next));
     arena_done(&arena);
 }

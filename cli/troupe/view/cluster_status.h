@@ -17,11 +17,12 @@ typedef struct {
     const ProtobufCMessage *const *machines; // Machines__Machine; none where keys are made by hand
     size_t machines_len;
     const Actor__Faults *faults;
-    const char *api_problem;    // why nodes and faults are not known; NULL: they are
-    member_links_t links;       // between all members
-    const char *serving_master; // another one that has a leader while this one has none; or NULL
-    const char *backup;         // this master's last backup in words; NULL: it makes none
-    const char *backup_failure; // why the last attempt failed; NULL: it did not
+    const char *api_problem;       // why nodes and faults are not known; NULL: they are
+    member_links_t links;          // between all members
+    const char *serving_master;    // another one that has a leader while this one has none; or NULL
+    const char *backup;            // this master's last backup in words; NULL: it makes none
+    const char *backup_failure;    // why the last attempt failed; NULL: it did not
+    const char *manifest_problems; // lines; NULL: none
 } cluster_status_t;
 
 // How many voters may fail before the store accepts no more changes; those that are missing now

@@ -1,0 +1,87 @@
+// cmd_manifests - applies this master's folder of manifests once.
+#include "cli/troupe/cmd.h"
+#include "cli/troupe/manifests/manifest_folder.h"
+#include "cli/troupe/manifests/manifest_sync.h"
+#include "cli/troupe/topology/last_start.h"
+#include "cli/troupe/topology/vars.h"
+#include "runtime/base/fs.h"
+#include "runtime/base/log.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+typedef struct {
+    topology_vars_t vars;
+    bool is_scheduled, help;
+} manifests_flags_t;
+
+static const option_t options[] = {
+    VARS_OPTIONS(manifests_flags_t, vars),
+    {"scheduled", 0, OPTION_FLAG, offsetof(manifests_flags_t, is_scheduled), NULL, NULL},
+    {"help", 'h', OPTION_FLAG, offsetof(manifests_flags_t, help), NULL, "this text"},
+    {NULL},
+};
+
+static err_t sync_folder(arena_t *arena, const topology_vars_t *vars, text_t *report,
+                         text_t *problems, why_t *why) {
+    const char *path = arena_printf(arena, "%s/manifests.lock", vars->run);
+    CLEANUP(close_fdp) int lock = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+    client_t *client = NULL;
+    err_t err = admin_connect(vars, 0, &client, why);
+    if (!err && (lock < 0 || flock(lock, LOCK_EX))) err = why_errno(why, errno, "lock %s", path);
+    if (!err)
+        err = manifest_sync(client, arena, arena_printf(arena, "%s/" MANIFEST_FOLDER, vars->config),
+                            vars->node, report, problems, why);
+    client_destroy(&client);
+    return err;
+}
+
+static err_t check_folder(arena_t *arena, const topology_vars_t *vars, why_t *why) {
+    last_start_t last;
+    topology_t topology;
+    if (last_start_load(arena, vars->data, &last, NULL) || !last.topology ||
+        topology_load(arena, last.topology, vars, &topology, NULL) ||
+        !manifest_folder_is_static(&topology))
+        return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "%s/" MANIFEST_FOLDER " holds static pods; move them, and "
+                   "change staticPodPath in kubelet.yaml",
+                   vars->config);
+}
+
+static void log_lines(text_t *lines) {
+    log_set_level(LOG_LEVEL_INFO);
+    for (char *rest = lines->at; !is_empty(rest);) log_info("manifests", "%s", strsep(&rest, "\n"));
+}
+
+err_t cmd_manifests(int argc, char **argv, why_t *why) {
+    manifests_flags_t flags = {0};
+    size_t len;
+    err_t err = options_parse(options, argc - 1, argv + 1, &flags, NULL, 0, &len, why);
+    if (err) return err;
+    if (flags.help)
+        return cmd_help("troupe manifests [OPTIONS]",
+                        "Applies the files in CONFIG-DIR/manifests now, deletes the objects that "
+                        "have left them, and\nprints changes and problems. A master also does so "
+                        "by itself, at its start and after each change.",
+                        options);
+    CLEANUP(arena_done) arena_t arena = {0};
+    text_t report = {.arena = &arena}, problems = {.arena = &arena};
+    err = admin_vars_complete(&arena, &flags.vars, why);
+    if (!err) err = check_folder(&arena, &flags.vars, why);
+    if (err) return err;
+    err = sync_folder(&arena, &flags.vars, &report, &problems, why);
+    if (err) text_addf(&problems, "%s\n", why->text);
+    const char *path = arena_printf(&arena, "%s/" MANIFEST_PROBLEMS_FILE, flags.vars.run);
+    (void)unlink(path);
+    if (problems.len && err != ERR_NOT_FOUND)
+        (void)!fs_replace_unsynced(path, problems.at, problems.len, 0600, NULL);
+    if (!err && problems.len)
+        err = why_set(why, ERR_INVALID, "%.*s", (int)problems.len - 1, problems.at);
+    if (flags.is_scheduled)
+        log_lines(&report);
+    else
+        fputs(text_str(&report), stdout);
+    return err;
+}

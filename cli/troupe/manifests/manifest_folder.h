@@ -1,0 +1,20 @@
+// manifest_folder - finds the files of CONFIG/manifests and its subfolders.
+#pragma once
+#include "cli/troupe/topology/topology.h"
+
+#define MANIFEST_FOLDER        "manifests"        // below the configuration folder
+#define MANIFEST_PROBLEMS_FILE "manifests-failed" // in the run folder: a line for each problem
+
+typedef struct {
+    const char **names; // relative to the folder, sorted
+    size_t len;
+    uint64_t fingerprint; // changes when a file comes, goes or is written; never 0
+} manifest_folder_t;
+
+// Returns true if the kubelet reads static pods from that folder, so that it must not be applied.
+bool manifest_folder_is_static(const topology_t *topology);
+
+// Takes names that end in .yaml, .yml or .json, except hidden ones. It fails if any part cannot be
+// listed, so that no file seems deleted. ERR_NOT_FOUND: there is no such folder.
+err_t manifest_folder_read(arena_t *arena, const char *dir, manifest_folder_t *ret,
+                           why_t *why) MUST_USE;

@@ -1,0 +1,249 @@
+#include "cli/troupe/manifests/manifest_sync.h"
+#include "cli/client/client_scheme.h"
+#include "cli/troupe/manifests/manifest_folder.h"
+#include "cli/troupe/manifests/manifest_inventory.h"
+#include "k8s/core_v1.pb-c.h"
+#include "runtime/api/message/fill.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/api/tree/node.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
+#include "runtime/base/hash.h"
+#include "runtime/client/api_client.h"
+#include "runtime/format/json_writer.h"
+#include "runtime/format/rfc3339.h"
+#include "troupe/apply.pb-c.h"
+
+#define ANNOTATION "manifests.troupe.io/"
+#define NAMESPACE  "kube-system"
+enum { FILE_MAX_BYTES = 64 << 20, ANNOTATION_NAME_MAX = 63 };
+
+typedef struct {
+    inventory_item_t item;
+    manifest_t manifest;
+} sync_object_t;
+
+typedef struct {
+    client_t *client;
+    arena_t *arena;
+    const char *node, *annotation, *inventory_name;
+    const scheme_t *scheme;
+    text_t *report, *problems;
+    VEC(sync_object_t) objects; // of the files, in their order
+    inventory_t before, wanted;
+    const char *stored; // the inventory's text in the cluster; NULL: there is no ConfigMap
+    bool has_broken_file;
+} manifest_sync_t;
+
+// ---- requests -----------------------------------------------------------------------------------
+static err_t apply(const manifest_sync_t *s, Api__Resource resource, const char *json,
+                   Api__Reply **ret_reply, why_t *why) {
+    Apply__Manifest request = {.base.descriptor = &apply__manifest__descriptor,
+                               .resource = &resource,
+                               .json = {strlen(json), (uint8_t *)json},
+                               .field_manager = s->inventory_name,
+                               .force = true};
+    return admin_ask(s->client, s->arena, &request.base, &api__reply__descriptor,
+                     (void **)ret_reply, why);
+}
+
+static err_t get(const manifest_sync_t *s, const kind_t *kind, const char *ns, const char *name,
+                 void **ret_object, why_t *why) {
+    Api__Resource resource = api_resource(kind, ns, name, "");
+    Api__Get request = {.base.descriptor = &api__get__descriptor, .resource = &resource};
+    Api__Reply *reply = NULL;
+    err_t err = admin_ask(s->client, s->arena, &request.base, &api__reply__descriptor,
+                          (void **)&reply, why);
+    if (err) return err;
+    const bytes_t packed = {reply->object->raw.data, reply->object->raw.len};
+    return msg_unpack(s->arena, kind->type, packed, ret_object, why);
+}
+
+// The event's name depends on the text, so a problem that lasts keeps its one event.
+static void add_problem(const manifest_sync_t *s, const char *text) {
+    char now[TIME_TEXT_MAX];
+    const char *name = arena_printf(s->arena, "%s.%016llx", s->inventory_name,
+                                    (unsigned long long)hash_fnv64a(text, strlen(text)));
+    const char *event = json_printf(
+        s->arena,
+        "{'apiVersion':'v1','kind':'Event','metadata':{'name':'%s','namespace':'" NAMESPACE "'},"
+        "'involvedObject':{'apiVersion':'v1','kind':'ConfigMap','namespace':'" NAMESPACE "',"
+        "'name':'%s'},'type':'Warning','reason':'ManifestFailed','message':'%s','count':1,"
+        "'lastTimestamp':'%s','source':{'component':'manifests','host':'%s'}}",
+        name, s->inventory_name, text, rfc3339_of_ms(clock_wall_ms(), now), s->node);
+    Api__Reply *reply;
+    (void)apply(s, api_resource(&event_kind, NAMESPACE, name, ""), event, &reply, NULL);
+    text_addf(s->problems, "%s\n", text);
+}
+
+// ---- the inventory ------------------------------------------------------------------------------
+static err_t load_inventory(manifest_sync_t *s, why_t *why) {
+    Core__ConfigMap *map = NULL;
+    err_t err = get(s, &configmap_kind, NAMESPACE, s->inventory_name, (void **)&map, why);
+    if (err) return err == ERR_NOT_FOUND ? ERR_OK : err;
+    s->stored = or_empty(str_entry_find(map->data, map->n_data, "objects"));
+    inventory_parse(&s->before, s->stored);
+    return ERR_OK;
+}
+
+static err_t store_inventory(manifest_sync_t *s, const inventory_t *inventory, why_t *why) {
+    const char *text = inventory_print(inventory);
+    if (streq(text, or_empty(s->stored))) return ERR_OK;
+    const char *json = json_printf(
+        s->arena,
+        "{'apiVersion':'v1','kind':'ConfigMap','metadata':{'name':'%s'},'data':{'objects':'%s'}}",
+        s->inventory_name, text);
+    Api__Reply *reply;
+    s->stored = text;
+    return apply(s, api_resource(&configmap_kind, NAMESPACE, s->inventory_name, ""), json, &reply,
+                 why);
+}
+
+// ---- the files ----------------------------------------------------------------------------------
+static void add_object(manifest_sync_t *s, const char *file, const manifest_t *m) {
+    const Meta__ObjectMeta *meta = object_meta_read(m->obj);
+    const char *ns = is_empty(meta->namespace_) ? "default" : meta->namespace_;
+    const inventory_item_t item = {m->kind->group, or_empty(m->kind->plural),
+                                   m->kind->namespaced ? ns : "", or_empty(meta->name), file};
+    if (!*item.name || !*item.plural)
+        add_problem(s, arena_printf(s->arena, "%s:%d: this %s has no name, or cannot be stored",
+                                    file, m->line, m->kind->name));
+    else if (!inventory_add(&s->wanted, item))
+        add_problem(s, arena_printf(s->arena, "%s:%d: %s %s is defined twice; the first one counts",
+                                    file, m->line, m->kind->name, item.name));
+    else
+        vec_push(&s->objects, ((sync_object_t){item, *m}));
+}
+
+// The documents that can be read are applied all the same: they may define the missing kind.
+static void read_file(manifest_sync_t *s, const char *dir, const char *file) {
+    text_t text = {.arena = s->arena};
+    manifests_t found = {0};
+    why_t why;
+    if (fs_read(arena_printf(s->arena, "%s/%s", dir, file), FILE_MAX_BYTES, &text, &why) ||
+        manifests_read(s->arena, s->scheme, file, text_str(&text), text.len, true, &found, &why)) {
+        s->has_broken_file = true;
+        add_problem(s, arena_strdup(s->arena, why.text));
+    }
+    for (size_t i = 0; i < found.len; i++) add_object(s, file, &found.at[i]);
+}
+
+static node_t *map_in(arena_t *arena, node_t *parent, const char *key) {
+    node_t *map = node_get(parent, key);
+    if (!map || map->type != NODE_MAP)
+        node_put(arena, parent, key, map = node_new(arena, NODE_MAP));
+    return map;
+}
+
+static void apply_object(const manifest_sync_t *s, const sync_object_t *o) {
+    const manifest_t *m = &o->manifest;
+    text_t json = {.arena = s->arena};
+    Api__Reply *reply = NULL;
+    node_t *root = NULL;
+    why_t why;
+    err_t err =
+        node_parse_json(s->arena, (const char *)m->json.at, m->json.len, SIZE_MAX, &root, &why);
+    if (!err) {
+        node_t *annotations = map_in(s->arena, map_in(s->arena, root, "metadata"), "annotations");
+        node_put(s->arena, annotations, s->annotation, node_str(s->arena, o->item.file));
+        node_write_json(root, &json);
+        err = apply(s, api_resource(m->kind, o->item.ns, o->item.name, ""), json.at, &reply, &why);
+    }
+    if (err)
+        add_problem(s, arena_printf(s->arena, "%s:%d: %s", o->item.file, m->line, why.text));
+    else if (reply->outcome != API__OUTCOME__UNCHANGED)
+        text_addf(s->report, "%s: %s %s is applied\n", o->item.file, m->kind->name, o->item.name);
+}
+
+// Namespaces and definitions come first, since other objects need them.
+static void apply_all(const manifest_sync_t *s) {
+    for (int pass = 0; pass < 2; pass++)
+        for (size_t i = 0; i < s->objects.len; i++) {
+            const sync_object_t *o = &s->objects.at[i];
+            bool is_needed =
+                o->manifest.kind == &namespace_kind || streq(o->item.group, "apiextensions.k8s.io");
+            if (is_needed == !pass) apply_object(s, o);
+        }
+}
+
+// ---- pruning ------------------------------------------------------------------------------------
+// Returns false if the object must stay in the inventory.
+static bool prune(const manifest_sync_t *s, const inventory_item_t *item) {
+    if (s->has_broken_file) return false;
+    const kind_t *kind = scheme_by_plural(s->scheme, item->group, "", item->plural);
+    void *object = NULL, *reply = NULL;
+    why_t why;
+    err_t err = kind ? get(s, kind, item->ns, item->name, &object, &why) : ERR_NOT_FOUND;
+    const Meta__ObjectMeta *meta = err ? NULL : object_meta_read(object);
+    size_t masters = 0;
+    for (size_t i = 0; meta && i < meta->n_annotations; i++)
+        masters += has_prefix(meta->annotations[i]->key, ANNOTATION);
+    if (meta && str_entry_find(meta->annotations, meta->n_annotations, s->annotation)) {
+        Api__Resource resource = api_resource(kind, item->ns, item->name, "");
+        const char *json =
+            json_printf(s->arena, "{'metadata':{'resourceVersion':'%s','annotations':{'%s':null}}}",
+                        meta->resourceversion, s->annotation);
+        Api__Patch release = {.base.descriptor = &api__patch__descriptor,
+                              .resource = &resource,
+                              .type = API__PATCH__TYPE__MERGE,
+                              .patch = {strlen(json), (uint8_t *)json}};
+        Api__Delete delete = {.base.descriptor = &api__delete__descriptor,
+                              .resource = &resource,
+                              .resource_version = meta->resourceversion,
+                              .propagation = "Background"};
+        bool deletes = masters == 1 && !inventory_holds_data(item);
+        err = admin_ask(s->client, s->arena, deletes ? &delete.base : &release.base,
+                        &api__reply__descriptor, &reply, &why);
+        if (!err)
+            text_addf(s->report, "%s: %s %s %s\n", item->file, kind->name, item->name,
+                      deletes       ? "is deleted"
+                      : masters > 1 ? "stays, because another master has it"
+                                    : "stays, because it may hold data; delete it yourself");
+    }
+    if (!err || err == ERR_NOT_FOUND) return true;
+    add_problem(s, arena_printf(s->arena, "%s: %s is not pruned: %s", item->file, item->name,
+                                why.text));
+    return false;
+}
+
+static err_t run(manifest_sync_t *s, const char *dir, why_t *why) {
+    manifest_folder_t folder;
+    err_t err = manifest_folder_read(s->arena, dir, &folder, why);
+    if (!err) err = load_inventory(s, why);
+    if (!err) err = client_scheme(s->client, s->arena, &s->scheme, why);
+    if (err) return err;
+    for (size_t i = 0; i < folder.len; i++) read_file(s, dir, folder.names[i]);
+    CLEANUP(inventory_done) inventory_t all = {s->arena};
+    for (size_t i = 0; i < s->wanted.items.len; i++) inventory_add(&all, s->wanted.items.at[i]);
+    size_t wanted_len = all.items.len;
+    for (size_t i = 0; i < s->before.items.len; i++) inventory_add(&all, s->before.items.at[i]);
+    err = store_inventory(s, &all, why);
+    if (err) return err;
+    apply_all(s);
+    for (size_t i = wanted_len; i < all.items.len; i++)
+        if (!prune(s, &all.items.at[i])) inventory_add(&s->wanted, all.items.at[i]);
+    return store_inventory(s, &s->wanted, why);
+}
+
+err_t manifest_sync(client_t *client, arena_t *arena, const char *dir, const char *node,
+                    text_t *report, text_t *problems, why_t *why) {
+    const char *name =
+        strlen(node) <= ANNOTATION_NAME_MAX
+            ? node
+            : arena_printf(arena, "%016llx", (unsigned long long)hash_fnv64a(node, strlen(node)));
+    manifest_sync_t s = {.client = client,
+                         .arena = arena,
+                         .node = node,
+                         .annotation = arena_printf(arena, ANNOTATION "%s", name),
+                         .inventory_name = arena_printf(arena, "manifests-%s", name),
+                         .report = report,
+                         .problems = problems,
+                         .before = {arena},
+                         .wanted = {arena}};
+    err_t err = run(&s, dir, why);
+    vec_done(&s.objects);
+    inventory_done(&s.before);
+    inventory_done(&s.wanted);
+    scheme_unref(&s.scheme);
+    return err;
+}
