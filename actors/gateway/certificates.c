@@ -19,7 +19,7 @@ enum {
 typedef struct {
     int64_t issued_ms;
     char service_ip[sizeof "255.255.255.255"]; // address of Service default/kubernetes
-    bool has_new_service_ip;                   // the certificate lacks it
+    bool has_new_name;                         // the certificate lacks it
 } gateway_certificates_t;
 
 static gateway_certificates_t *state_of(actor_t *me) {
@@ -32,7 +32,7 @@ static void on_service(void *arg, const record_t *was, const record_t *is) {
     const char *ip = or_empty(spec ? spec->clusterip : NULL);
     if (ip_parse_sloppy(ip).family != IP_V4 || streq(ip, own->service_ip)) return;
     snprintf(own->service_ip, sizeof own->service_ip, "%s", ip);
-    own->has_new_service_ip = true;
+    own->has_new_name = true;
 }
 
 // Pods reach the API at the address of this Service. The configuration does not show it: a master
@@ -52,13 +52,14 @@ static err_t follow_service(actor_t *me, why_t *why) {
 static err_t issue(actor_t *me, pki_pair_t *ret_pair, why_t *why) {
     gateway_certificates_t *own = state_of(me);
     gateway_state_t *g = actor_state(me);
-    server_names_t names = server_names(actor_arena(me), &g->args, actor_name(me), own->service_ip);
+    server_names_t names = server_names(actor_arena(me), &g->args, actor_name(me), own->service_ip,
+                                        gateway_api_host(me));
     const pki_subject_t subject = {.common_name = "kube-apiserver",
                                    .is_server = true,
                                    .dns_names = names.dns_names,
                                    .addresses = names.addresses};
     own->issued_ms = actor_wall_ms(me);
-    own->has_new_service_ip = false;
+    own->has_new_name = false;
     return pki_issue(g->ca, &subject, ret_pair, why);
 }
 
@@ -89,7 +90,7 @@ static void renew_if_due(actor_t *me) {
     int64_t age_ms = actor_wall_ms(me) - own->issued_ms;
     bool is_fresh =
         age_ms > -SET_BACK_MS && age_ms < (int64_t)PKI_SERVER_DAYS * RENEW_AFTER_MS_PER_DAY;
-    if (!g->http || (is_fresh && !own->has_new_service_ip)) return;
+    if (!g->http || (is_fresh && !own->has_new_name)) return;
     if (gateway_listen(me, &why) || aggregator_renew(me, &why))
         log_error("gateway", "its certificates are not renewed, and end in some months: %s",
                   why.text);
@@ -97,8 +98,10 @@ static void renew_if_due(actor_t *me) {
         log_info("gateway", "has new certificates");
 }
 
+void gateway_renew_certificate(actor_t *me) { state_of(me)->has_new_name = true; }
+
 static void settle(actor_t *me) {
-    if (state_of(me)->has_new_service_ip) renew_if_due(me);
+    if (state_of(me)->has_new_name) renew_if_due(me);
 }
 
 const gateway_module_t certificates_module = {.state_size = sizeof(gateway_certificates_t),

@@ -194,6 +194,8 @@ void gateway_on_command(actor_t *me, const message_t *msg, const void *body);
 const scheme_t *gateway_scheme(actor_t *me); // the kinds that an API server sent last (kinds.c)
 // Gives g->http a new certificate, or creates it with one (certificates.c).
 err_t gateway_listen(actor_t *me, why_t *why) MUST_USE;
+void gateway_renew_certificate(actor_t *me); // soon, because a name has changed
+const char *gateway_api_host(actor_t *me);   // the address of the API (virtual_address.c), or ""
 
 // ---- answers (replies.c) ------------------------------------------------------------------------
 void gateway_send_text(gateway_request_t *r, int code, const char *content_type, const char *text);

@@ -6,6 +6,7 @@
 #include "actors/gateway/tables.h"
 #include "runtime/base/log.h"
 #include "troupe/audit.pb-c.h"
+#include "troupe/store.pb-c.h"
 #include <sys/epoll.h>
 
 enum {
@@ -231,6 +232,7 @@ static const handler_t handlers[] = {
     {&api__watch_events__descriptor, on_message, .from = "apiserver informers test"},
     {&api__log_chunk__descriptor, on_message, .from = "apiserver test"},
     {&api__exec_output__descriptor, on_message, .from = "apiserver test"},
+    {&store__status_reply__descriptor, on_message, .from = "store"},
     {&actor__stream_credit__descriptor, on_message},
     {&actor__failure__descriptor, on_message},
     {&actor__stream_end__descriptor, on_message},

@@ -1,7 +1,7 @@
 #include "actors/gateway/server_names.h"
 #include "runtime/api/check.h"
 
-enum { OWN_NAMES_MAX = 8 };
+enum { OWN_NAMES_MAX = 9 };
 
 static void add_once(const char **list, const char *name) {
     if (is_empty(name)) return;
@@ -10,7 +10,7 @@ static void add_once(const char **list, const char *name) {
 }
 
 server_names_t server_names(arena_t *arena, const gateway_args_t *args, const char *node,
-                            const char *service_ip) {
+                            const char *service_ip, const char *api_host) {
     // The last one stays with another domain, since it is the issuer of tokens.
     static const char *const usual[] = {"localhost", "kubernetes", "kubernetes.default",
                                         "kubernetes.default.svc",
@@ -26,6 +26,7 @@ server_names_t server_names(arena_t *arena, const gateway_args_t *args, const ch
     add_once(all.addresses, "127.0.0.1");
     add_once(all.addresses, service_ip);
     add_once(all.addresses, args->node_ip);
+    add_once(ip_is_v4(api_host) ? all.addresses : all.dns_names, api_host);
     if (ip_parse_sloppy(or_empty(args->address)).family == IP_V4 &&
         !streq(args->address, "0.0.0.0"))
         add_once(all.addresses, args->address);

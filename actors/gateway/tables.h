@@ -16,22 +16,23 @@
 
 // Modules start in this order, and stop in the opposite one. requests_module is the first, so the
 // id of a request is a tag.
-#define GATEWAY_MODULES(ROW) \
-    ROW(requests_module)     \
-    ROW(listener_module)     \
-    ROW(authorize_module)    \
-    ROW(oidc_module)         \
-    ROW(fairness_module)     \
-    ROW(memory_module)       \
-    ROW(uploads_module)      \
-    ROW(audit_module)        \
-    ROW(kinds_module)        \
-    ROW(schemas_module)      \
-    ROW(certificates_module) \
-    ROW(aggregator_module)   \
-    ROW(extensions_module)   \
-    ROW(presence_module)     \
-    ROW(lists_module)        \
+#define GATEWAY_MODULES(ROW)    \
+    ROW(requests_module)        \
+    ROW(listener_module)        \
+    ROW(authorize_module)       \
+    ROW(oidc_module)            \
+    ROW(fairness_module)        \
+    ROW(memory_module)          \
+    ROW(uploads_module)         \
+    ROW(audit_module)           \
+    ROW(kinds_module)           \
+    ROW(schemas_module)         \
+    ROW(certificates_module)    \
+    ROW(virtual_address_module) \
+    ROW(aggregator_module)      \
+    ROW(extensions_module)      \
+    ROW(presence_module)        \
+    ROW(lists_module)           \
     ROW(gateway_watches_module)
 
 #define GATEWAY_DECLARE_ROUTE(name)  extern const gateway_handler_t name;

@@ -349,7 +349,7 @@ static const handler_t handlers[] = {
     {&store__lease_keep_alive__descriptor, on_lease_keep_alive, CLIENTS},
     {&store__lease_revoke__descriptor, on_lease_revoke, CLIENTS},
     {&store__lease_query__descriptor, on_lease_query, CLIENTS " store"},
-    {&store__status_request__descriptor, on_status, CLIENTS " cli store"},
+    {&store__status_request__descriptor, on_status, CLIENTS " cli store gateway"},
     {&store__member_list__descriptor, store_on_member_list, MEMBERS},
     {&store__member_add__descriptor, store_on_member_add, MEMBERS},
     {&store__member_promote__descriptor, store_on_member_promote, MEMBERS},

@@ -265,9 +265,16 @@ err_t netlink_delete_link(netlink_t *nl, const char *name, why_t *why) {
 }
 
 // ---- addresses ---------------------------------------------------------------------------------
-static err_t change_local(netlink_t *nl, const char *label, const char *ip, uint16_t type,
-                          uint16_t flags, why_t *why) {
+typedef struct {
+    const char *device, *label, *ip; // label NULL: none
+    uint8_t scope;
+    uint32_t lifetime_s; // 0: for ever
+} netlink_address_t;
+
+static err_t change_address(netlink_t *nl, const netlink_address_t *a, uint16_t type,
+                            uint16_t flags, why_t *why) {
     char buf[BUFFER_BYTES];
+    const char *ip = a->ip;
     struct in_addr address;
     if (inet_pton(AF_INET, ip, &address) != 1)
         return why_set(why, ERR_BAD_REQUEST, "\"%s\" is no IPv4 address", ip);
@@ -278,14 +285,30 @@ static err_t change_local(netlink_t *nl, const char *label, const char *ip, uint
     struct ifaddrmsg *about = mnl_nlmsg_put_extra_header(request, sizeof *about);
     about->ifa_family = AF_INET;
     about->ifa_prefixlen = 32;
-    about->ifa_scope = RT_SCOPE_HOST; // never the source of packets that leave the host
-    about->ifa_index = if_nametoindex("lo");
+    about->ifa_scope = a->scope;
+    about->ifa_index = if_nametoindex(a->device);
     mnl_attr_put(request, IFA_LOCAL, sizeof address, &address);
-    mnl_attr_put_strz(request, IFA_LABEL, label);
+    if (a->label) mnl_attr_put_strz(request, IFA_LABEL, a->label);
+    const struct ifa_cacheinfo life = {.ifa_prefered = a->lifetime_s, .ifa_valid = a->lifetime_s};
+    if (a->lifetime_s) mnl_attr_put(request, IFA_CACHEINFO, sizeof life, &life);
     if (ask(nl, request, NULL, NULL) < 0 && errno != EEXIST && errno != EADDRNOTAVAIL)
-        return why_errno(why, errno, "%s address %s of the loopback device",
-                         type == RTM_NEWADDR ? "add" : "delete", ip);
+        return why_errno(why, errno, "%s address %s of the device %s",
+                         type == RTM_NEWADDR ? "add" : "delete", ip, a->device);
     return ERR_OK;
+}
+
+// With the scope of the host it is never the source of packets that leave the host.
+static err_t change_local(netlink_t *nl, const char *label, const char *ip, uint16_t type,
+                          uint16_t flags, why_t *why) {
+    return change_address(nl, &(netlink_address_t){"lo", label, ip, RT_SCOPE_HOST}, type, flags,
+                          why);
+}
+
+err_t netlink_hold_address(netlink_t *nl, const char *device, const char *ip, uint32_t lifetime_s,
+                           why_t *why) {
+    const netlink_address_t address = {device, NULL, ip, RT_SCOPE_UNIVERSE, lifetime_s};
+    return lifetime_s ? change_address(nl, &address, RTM_NEWADDR, NLM_F_CREATE | NLM_F_REPLACE, why)
+                      : change_address(nl, &address, RTM_DELADDR, 0, why);
 }
 
 err_t netlink_add_local(netlink_t *nl, const char *label, const char *ip, why_t *why) {

@@ -38,6 +38,9 @@ err_t netlink_delete_link(netlink_t *nl, const char *name, why_t *why) MUST_USE;
 // after a restart. What is there already, or is gone, is no error.
 err_t netlink_add_local(netlink_t *nl, const char *label, const char *ip, why_t *why) MUST_USE;
 err_t netlink_delete_local(netlink_t *nl, const char *label, const char *ip, why_t *why) MUST_USE;
+// Adds or renews IP/32 on a device. The kernel removes it after `lifetime_s`; 0 removes it now.
+err_t netlink_hold_address(netlink_t *nl, const char *device, const char *ip, uint32_t lifetime_s,
+                           why_t *why) MUST_USE;
 // The first address with this label, "" when there is none. In the arena.
 const char *netlink_local_of(arena_t *arena, const char *label);
 

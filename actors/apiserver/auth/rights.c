@@ -2,6 +2,7 @@
 #include "actors/apiserver/auth/node_rights.h"
 #include "actors/apiserver/auth/rule_words.h"
 #include "runtime/api/check.h"
+#include "runtime/api/helpers/api_address.h"
 #include "runtime/base/text.h"
 
 // ---- the rules of the cluster's own parts -------------------------------------------------------
@@ -20,6 +21,8 @@ RULES(gateway_rules) = {
     RULE(MAY(READ), GROUP(""), ON("services")), // its own, for its certificate
     RULE(MAY(READ, WRITE), GROUP("cluster.troupe.io"), ON("machines")), // that join
 };
+RULES(gateway_address_rules) = {RULE(MAY(READ), GROUP(""), ON("configmaps"),
+                                     WORDS(n_resourcenames, resourcenames, API_ADDRESS_NAME))};
 RULES(chaos_rules) = {
     RULE(MAY(READ), GROUP("*"), ON("*")),
     RULE(MAY(WRITE), GROUP("chaos.troupe.io"), ON("experiments/status")),
@@ -74,6 +77,8 @@ static const binding_t bindings[] = {
     {"system:dns", NULL, "kube-system", dns_service_rules, LENGTH_OF(dns_service_rules)},
     {"system:chaos", NULL, BIND(chaos_rules)},
     {"system:gateway", NULL, BIND(gateway_rules)},
+    {"system:gateway", NULL, API_ADDRESS_NAMESPACE, gateway_address_rules,
+     LENGTH_OF(gateway_address_rules)},
     {NULL, GROUP_AUTHENTICATED, BIND(health_rules)},
     {NULL, GROUP_UNAUTHENTICATED, BIND(health_rules)},
 };

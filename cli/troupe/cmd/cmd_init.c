@@ -1,22 +1,24 @@
 // init - makes this machine the first master of a cluster. Data of a single-machine cluster stay.
-#include "cli/troupe/admin/kubeconfig.h"
+#include "cli/troupe/admin/api_address_ops.h"
 #include "cli/troupe/admin/token_ops.h"
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/setup/key_files.h"
 #include "cli/troupe/setup/machine_setup.h"
 #include "cli/troupe/setup/requirements.h"
+#include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/supervisor/service.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
+#include "runtime/crypto/pki.h"
 #include <unistd.h>
 
 enum { TOKEN_MS = 24 * 3600 * 1000, READY_MS = 30 * 1000 };
 
 typedef struct {
     topology_vars_t vars;
-    const char *address;
+    const char *address, *api_address;
     bool workload, help;
 } init_args_t;
 
@@ -25,6 +27,8 @@ static const option_t options[] = {
      "this master runs ordinary pods, too"},
     {"address", 0, OPTION_STRING, offsetof(init_args_t, address), "HOST",
      "where other machines reach this one [the node's address]"},
+    {"api-address", 0, OPTION_STRING, offsetof(init_args_t, api_address), "HOST",
+     "one address for kubectl: a free one of this subnet, or a name; see `troupe api-address`"},
     VARS_OPTIONS(init_args_t, vars),
     {"help", 'h', OPTION_FLAG, offsetof(init_args_t, help), NULL, "this text"},
     {NULL},
@@ -68,17 +72,6 @@ static err_t set_up(arena_t *arena, const init_args_t *a, machine_entry_t *self,
     return err ? err : machine_setup(&setup, ret_is_new, why);
 }
 
-static err_t write_kubeconfig(arena_t *arena, const init_args_t *a, const char *address,
-                              const char **ret_path, why_t *why) {
-    const char *path = *ret_path = arena_printf(arena, "%s/admin.conf", a->vars.config);
-    const kubeconfig_t config = {
-        .server = arena_printf(arena, "https://%s", token_address(arena, address)),
-        .server_name = a->address ? "kubernetes" : NULL, // the certificate has no other host names
-        .user = "admin"};
-    return kubeconfig_save(path, arena_printf(arena, "%s/pki", a->vars.data), &config,
-                           "system:masters", why);
-}
-
 // ---- objects ------------------------------------------------------------------------------------
 static err_t add_self(client_t *client, arena_t *arena, const machine_entry_t *self, why_t *why) {
     err_t err = token_add_master(client, arena, self->name, self->address, self->public_key, why);
@@ -92,13 +85,14 @@ static err_t add_self(client_t *client, arena_t *arena, const machine_entry_t *s
 }
 
 static err_t make_token(arena_t *arena, const init_args_t *a, const machine_entry_t *self,
-                        const char **ret_line, why_t *why) {
+                        api_address_t api, const char **ret_line, why_t *why) {
     client_t *client = NULL;
     join_token_t token;
     err_t err = join_token_new(&token, why);
     token.ends_wall_ms = clock_wall_ms() + TOKEN_MS;
     if (!err) err = admin_connect(&a->vars, READY_MS, &client, why);
     if (!err) err = add_self(client, arena, self, why);
+    if (!err && *api.host) err = api_address_set(client, arena, api, why);
     if (!err) err = token_create(client, arena, &a->vars, self->address, &token, ret_line, why);
     client_destroy(&client);
     return err;
@@ -108,20 +102,27 @@ static err_t init(arena_t *arena, const init_args_t *a, why_t *why) {
     machine_entry_t self = {.name = a->vars.node,
                             .role = MACHINE_MASTER,
                             .address = a->address ? a->address : a->vars.node_ip};
-    const char *line = "", *kubeconfig = "";
+    const char *line = "";
     bool is_new = true;
     err_t err = check_machine(a, why);
     if (!err) err = config_check_start("@cluster-master", &a->vars, CONFIG_CHECK_ROUTES, why);
+    api_address_t api = {""};
+    if (!err && a->api_address) { // it is set already if the command is repeated
+        const api_address_t present = {api_address_or_own(arena, &a->vars), true};
+        bool is_set = present.host != a->vars.node_ip;
+        err = api_address_choose(arena, &a->vars, a->api_address, false, is_set ? &present : NULL,
+                                 &api, why);
+    }
     if (!err) err = set_up(arena, a, &self, &is_new, why);
-    if (!err) err = write_kubeconfig(arena, a, self.address, &kubeconfig, why);
+    if (!err) err = own_kubeconfig_admin(arena, &a->vars, *api.host ? api.host : self.address, why);
     if (!err && (is_new || !service_has_started(&a->vars))) err = service_start(&a->vars, why);
-    if (!err) err = make_token(arena, a, &self, &line, why);
+    if (!err) err = make_token(arena, a, &self, api, &line, why);
     if (err) return err;
     printf("%s is the first master of the cluster.\n\n"
            "On each further machine, with --master for a master:\n\n    sudo %s\n\n"
            "The token is valid for 24 hours; `troupe token create` makes another one.\n"
-           "For kubectl: export KUBECONFIG=%s\n",
-           self.name, line, kubeconfig);
+           "For kubectl: export KUBECONFIG=%s/admin.conf\n",
+           self.name, line, a->vars.config);
     return ERR_OK;
 }
 

@@ -4,12 +4,14 @@
 //
 //     requirements ──► the cluster's CA, checked by its hash ──► the request, by the token
 //                  ──► the files (machine_setup.h) ──► start
+#include "cli/troupe/admin/api_address_ops.h"
 #include "cli/troupe/admin/token_ops.h"
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/setup/join_answer.h"
 #include "cli/troupe/setup/key_files.h"
 #include "cli/troupe/setup/requirements.h"
+#include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/supervisor/service.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/api/tree/node.h"
@@ -174,6 +176,8 @@ static err_t join(arena_t *arena, const join_args_t *a, const char *typed, why_t
     err = ask(arena, &client, &self, &answer, why);
     if (!err) err = set_up(arena, a, &self, &answer, &is_new, why);
     if (!err && (is_new || !service_has_started(&a->vars))) err = service_start(&a->vars, why);
+    if (!err && a->master)
+        err = own_kubeconfig_admin(arena, &a->vars, api_address_or_own(arena, &a->vars), why);
     if (!err) printf("%s is a %s of the cluster now\n", self.name, machine_role_text(self.role));
     return err;
 }

@@ -1,4 +1,4 @@
-#include "cli/troupe/admin/admin_api.h"
+#include "cli/troupe/admin/api_address_ops.h"
 #include "cli/troupe/admin/kubeconfig.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/topology/vars.h"
@@ -11,7 +11,7 @@ typedef struct {
 
 static const option_t options[] = {
     {"server", 0, OPTION_STRING, offsetof(kubeconfig_args_t, server), "URL",
-     "address of the API [https://NODE-IP:6443]"},
+     "address of the API [that of `troupe api-address`, else https://NODE-IP:6443]"},
     {"user", 0, OPTION_STRING, offsetof(kubeconfig_args_t, user), "NAME",
      "name of the user [admin]"},
     {"group", 0, OPTION_STRING, offsetof(kubeconfig_args_t, group), "NAME",
@@ -62,7 +62,8 @@ err_t cmd_kubeconfig(int argc, char **argv, why_t *why) {
     if (!err) err = admin_vars_complete(&arena, &args.vars, why);
     if (!err && !args.pki) args.pki = arena_printf(&arena, "%s/pki", args.vars.data);
     if (!err && !args.server)
-        args.server = arena_printf(&arena, "https://%s:6443", args.vars.node_ip);
+        args.server =
+            arena_printf(&arena, "https://%s:6443", api_address_or_own(&arena, &args.vars));
     if (!err) err = issue(&args, why);
     arena_done(&arena);
     return err;

@@ -1,6 +1,7 @@
 #include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "actors/gateway/gateway_actor.h"
 #include "cli/troupe/admin/kubeconfig.h"
+#include "cli/troupe/admin/token_ops.h"
 #include "cli/troupe/topology/role.h"
 #include "runtime/format/base64.h"
 #include <errno.h>
@@ -54,6 +55,17 @@ err_t own_kubeconfig_write(arena_t *arena, const topology_t *topology, why_t *wh
 // ---- CONFIG/admin.conf --------------------------------------------------------------------------
 static const char *admin_path(arena_t *arena, const topology_vars_t *vars) {
     return arena_printf(arena, "%s/admin.conf", vars->config);
+}
+
+err_t own_kubeconfig_admin(arena_t *arena, const topology_vars_t *vars, const char *host,
+                           why_t *why) {
+    // The certificate has this name, whatever leads to the master.
+    const kubeconfig_t config = {.server =
+                                     arena_printf(arena, "https://%s", token_address(arena, host)),
+                                 .server_name = streq(host, vars->node_ip) ? NULL : "kubernetes",
+                                 .user = "admin"};
+    return kubeconfig_save(admin_path(arena, vars), arena_printf(arena, "%s/pki", vars->data),
+                           &config, "system:masters", why);
 }
 
 // Returns "" if the file cannot be read.

@@ -8,7 +8,10 @@ const char *own_kubeconfig_path(arena_t *arena, const topology_vars_t *vars);
 // For the topology's first gateway; without one an old file is removed.
 err_t own_kubeconfig_write(arena_t *arena, const topology_t *topology, why_t *why) MUST_USE;
 
-// These two change single values in CONFIG/admin.conf, which `troupe init` wrote, and keep what its
+// Writes CONFIG/admin.conf anew, for the API at `host`.
+err_t own_kubeconfig_admin(arena_t *arena, const topology_vars_t *vars, const char *host,
+                           why_t *why) MUST_USE;
+// These two change single values in that file, and keep what its
 // user has added. A missing file is no error.
 // Replaces `old_ip` as the server's address by vars->node_ip.
 err_t own_kubeconfig_follow(arena_t *arena, const topology_vars_t *vars, const char *old_ip,

@@ -9,7 +9,7 @@
 
 static void expect_names(const gateway_args_t *args, const char *want) {
     arena_t arena = {0};
-    server_names_t names = server_names(&arena, args, "m1", "10.43.0.1");
+    server_names_t names = server_names(&arena, args, "m1", "10.43.0.1", "");
     text_t out = {.arena = &arena};
     for (const char **name = names.dns_names; *name; name++) text_addf(&out, "%s ", *name);
     text_addc(&out, '|');

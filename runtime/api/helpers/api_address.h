@@ -1,0 +1,15 @@
+// api_address - the one address of the API, as the ConfigMap kube-system/troupe-api-address has it.
+#pragma once
+#include "k8s/core_v1.pb-c.h"
+#include <stdbool.h>
+
+#define API_ADDRESS_NAMESPACE "kube-system"
+#define API_ADDRESS_NAME      "troupe-api-address"
+
+typedef struct {
+    const char *host; // an IPv4 address or a DNS name; "": none is set
+    bool is_virtual;  // the masters hold it; else a name server or a balancer leads to them
+} api_address_t;
+
+// `map` may be NULL. A host that is not valid counts as none.
+api_address_t api_address_of(const Core__ConfigMap *map);
