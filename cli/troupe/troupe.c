@@ -25,6 +25,7 @@ static const cmd_t commands[] = {
     {"simulate", "simulate a cluster under random faults", cmd_simulate},
     {"status", "who leads, what is missing, how much may still fail, the next step", cmd_status},
     {"check", "check this machine before a start, or a cluster with real traffic", cmd_check},
+    {"upgrade", "with --check: may this machine be restarted with this version?", cmd_upgrade},
     {"top", "show faults, links, actors and pods live", cmd_top},
     {"draw", "draw the processes, actors and links of a cluster as SVG", cmd_draw},
     {"metrics", "print metrics in Prometheus' text format", cmd_metrics},

@@ -1,3 +1,4 @@
+#include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/text.h"
 #include "runtime/crypto/pki_inner.h"
@@ -332,3 +333,19 @@ void pki_close(pki_ca_t **ca) {
 }
 
 const char *pki_ca_cert(const pki_ca_t *ca) { return ca->pem; }
+
+const char *pki_warn_of_end(arena_t *arena, const char *dir) {
+    static const char *const files[] = {"ca.crt", "front-proxy/ca.crt"};
+    for (size_t i = 0; i < LENGTH_OF(files); i++) {
+        const char *path = arena_printf(arena, "%s/%s", dir, files[i]);
+        text_t pem = {.arena = arena};
+        if (fs_read(path, PEM_MAX_BYTES, &pem, NULL)) continue;
+        int64_t ends_ms = pki_ends_wall_ms(pem.at, pem.len);
+        char when[TIME_TEXT_MAX];
+        if (ends_ms && ends_ms - clock_wall_ms() < 1000LL * PKI_WARN_DAYS * DAY_S)
+            return arena_printf(
+                arena, "The CA %s ends at %s. Replace it; the manual's page Security says how.",
+                path, rfc3339_of_ms(ends_ms, when));
+    }
+    return NULL;
+}

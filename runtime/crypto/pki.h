@@ -4,6 +4,7 @@
 // which signs the tokens of service accounts. Masters of one cluster need the same files. Keys are
 // ECDSA P-256.
 #pragma once
+#include "runtime/base/arena.h"
 #include "runtime/base/why.h"
 
 enum { PKI_CLIENT_DAYS = 365, PKI_SERVER_DAYS = 365, PKI_CA_DAYS = 3650 };
@@ -31,6 +32,9 @@ err_t pki_issue(const pki_ca_t *ca, const pki_subject_t *subject, pki_pair_t *re
                 why_t *why) MUST_USE;
 int64_t pki_ends_wall_ms(const void *pem, size_t len); // of a certificate; 0: it is unreadable
 bool pki_is_valid_now(const void *pem, size_t len);    // by its dates alone
+enum { PKI_WARN_DAYS = 30 };
+// Returns a warning if a CA in the folder ends within PKI_WARN_DAYS; else NULL.
+const char *pki_warn_of_end(arena_t *arena, const char *dir);
 // The SHA-256 of the certificate's public key (SubjectPublicKeyInfo), as kubeadm shows it:
 // "sha256:" and 64 hex digits. By it a new machine knows the cluster's CA.
 enum { PKI_HASH_MAX = 72 };

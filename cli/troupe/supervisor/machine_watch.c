@@ -6,12 +6,14 @@
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
+#include "runtime/crypto/pki.h"
 #include "runtime/linux/netlink_watch.h"
 #include <errno.h>
 
 enum {
     SETTLE_MS = 100,            // an address and its routes come in several notifications
     CLOCK_JUMP_MS = 240 * 1000, // certificates allow for a difference of five minutes
+    DAY_MS = 24 * 3600 * 1000,
     CLOCK_CHECK_MS = 60 * 1000, // if nothing else wakes the parent
 };
 
@@ -23,6 +25,7 @@ struct machine_watch {
     node_address_t address;
     char node_ip[OWN_ADDRESS_SIZE]; // topology->vars.node_ip after a change
     int64_t due_ms;                 // when the addresses are read again
+    int64_t certificates_ms;        // when their dates are checked again
     int64_t clock_offset_ms;        // wall clock minus monotonic clock, at the last look
 };
 
@@ -98,11 +101,23 @@ static bool has_clock_jumped(machine_watch_t *w, int64_t now_ms) {
     return true;
 }
 
+static void check_certificates(machine_watch_t *w, int64_t now_ms) {
+    if (now_ms < w->certificates_ms) return;
+    CLEANUP(arena_done) arena_t arena = {0};
+    const topology_vars_t *vars = &w->topology->vars;
+    const char *warning = pki_warn_of_end(&arena, arena_printf(&arena, "%s/pki", vars->data));
+    why_t why;
+    w->certificates_ms = now_ms + DAY_MS;
+    if (warning) log_warn("troupe", "%s", warning);
+    if (own_kubeconfig_renew(&arena, vars, &why)) log_warn("troupe", "%s", why.text);
+}
+
 bool machine_watch_look(machine_watch_t *w, int64_t *ret_due_ms) {
     int64_t now_ms = clock_monotonic_ms();
     bool has_jumped = has_clock_jumped(w, now_ms);
     bool has_changed = has_new_address(w, now_ms) || has_jumped;
     if (has_changed) update_files(w);
+    check_certificates(w, now_ms);
     *ret_due_ms = w->due_ms < now_ms + CLOCK_CHECK_MS ? w->due_ms : now_ms + CLOCK_CHECK_MS;
     return has_changed;
 }
@@ -141,6 +156,7 @@ machine_watch_t *machine_watch_new(topology_t *topology, const char *topology_fi
                            .writes_kubeconfig = writes_kubeconfig,
                            .fd = -1,
                            .due_ms = INT64_MAX,
+                           .certificates_ms = clock_monotonic_ms() + CLOCK_CHECK_MS,
                            .clock_offset_ms = clock_wall_ms() - clock_monotonic_ms()};
     if (topology->vars.node_ip_is_detected) watch_addresses(w);
     update_files(w);

@@ -3,6 +3,7 @@
 #include "cli/troupe/admin/kubeconfig.h"
 #include "cli/troupe/admin/token_ops.h"
 #include "cli/troupe/topology/role.h"
+#include "runtime/base/clock.h"
 #include "runtime/format/base64.h"
 #include <errno.h>
 #include <unistd.h>
@@ -91,7 +92,8 @@ static bool needs_certificate(arena_t *arena, const char *text) {
     if (!streq(kubeconfig_value(arena, text, "user"), "admin")) return false; // not our file
     size_t len = strlen(encoded);
     const char *pem = len ? base64_decode(arena, encoded, len, &len) : NULL;
-    return pem && !pki_is_valid_now((const uint8_t *)pem, len);
+    int64_t soon_ms = clock_wall_ms() + PKI_WARN_DAYS * 24LL * 3600 * 1000;
+    return pem && (!pki_is_valid_now(pem, len) || pki_ends_wall_ms(pem, len) < soon_ms);
 }
 
 err_t own_kubeconfig_renew(arena_t *arena, const topology_vars_t *vars, why_t *why) {

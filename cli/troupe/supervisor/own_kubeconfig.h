@@ -16,5 +16,6 @@ err_t own_kubeconfig_admin(arena_t *arena, const topology_vars_t *vars, const ch
 // Replaces `old_ip` as the server's address by vars->node_ip.
 err_t own_kubeconfig_follow(arena_t *arena, const topology_vars_t *vars, const char *old_ip,
                             why_t *why) MUST_USE;
-// Replaces a client certificate that is not valid now. Corrects the dates of the CA first (pki.h).
+// Replaces a client certificate that is not valid now, or ends soon. Corrects the dates of the CA
+// first (pki.h).
 err_t own_kubeconfig_renew(arena_t *arena, const topology_vars_t *vars, why_t *why) MUST_USE;

@@ -156,6 +156,44 @@ static void add_faults(status_page_t *page) {
                           "chaos clear` ends them.\n");
 }
 
+// ---- upgrades -----------------------------------------------------------------------------------
+const char *status_why_not_stop(arena_t *arena, const cluster_status_t *status) {
+    const Store__StatusReply *store = status->store;
+    if (is_empty(store->leader)) return "the store has no leader";
+    for (size_t i = 0; i < store->n_peers; i++) {
+        const Store__PeerStatus *p = store->peers[i];
+        if (!is_up(store, p)) return arena_printf(arena, "%s does not answer", p->member);
+        if (!votes(p) || p->lag >= STATUS_BEHIND_ENTRIES)
+            return arena_printf(arena, "%s is still catching up", p->member);
+    }
+    return is_empty(status->links.missing) ? NULL : "links between the masters are missing";
+}
+
+bool status_versions(arena_t *arena, const cluster_status_t *status, text_t *out) {
+    const char **cells = ARENA_ARRAY(arena, const char *, 2 * (status->nodes_len + 1));
+    bool differ = false;
+    cells[0] = "NODE", cells[1] = "VERSION";
+    for (size_t i = 0; i < status->nodes_len; i++) {
+        const Core__Node *node = (const Core__Node *)status->nodes[i];
+        const Core__NodeSystemInfo *info = node->status ? node->status->nodeinfo : NULL;
+        const char *version = strstr(or_empty(info ? info->kubeletversion : NULL), "troupe-");
+        cells[2 * i + 2] = node->metadata->name;
+        cells[2 * i + 3] = version ? version + strlen("troupe-") : "unknown";
+        differ |= !streq(cells[2 * i + 3], cells[3]);
+    }
+    table_print_cells(cells, status->nodes_len + 1, 2, NULL, out);
+    return differ;
+}
+
+static void add_versions(status_page_t *page) {
+    text_t table = {.arena = page->arena};
+    if (!status_versions(page->arena, page->status, &table)) return;
+    const char *why_not = status_why_not_stop(page->arena, page->status);
+    text_addf(&page->next, "%sThe versions differ. %s%s.\n", text_str(&table),
+              why_not ? "Upgrade no master now: " : "The next master may be upgraded",
+              or_empty(why_not));
+}
+
 void cluster_status(const cluster_status_t *status, text_t *out) {
     arena_t arena = {0};
     status_page_t page = {status, &arena, out, {.arena = &arena}};
@@ -167,6 +205,7 @@ void cluster_status(const cluster_status_t *status, text_t *out) {
     } else {
         add_nodes(&page);
         add_faults(&page);
+        add_versions(&page);
     }
     if (status->backup) add_line(&page, "backup:", status->backup);
     if (status->backup_failure)
@@ -174,6 +213,7 @@ void cluster_status(const cluster_status_t *status, text_t *out) {
     if (status->manifest_problems)
         text_addf(&page.next, "The folder of manifests is not applied in full:\n%s",
                   status->manifest_problems);
+    if (status->ending_ca) text_addf(&page.next, "%s\n", status->ending_ca);
     if (page.next.len) text_addf(out, "\n%s", text_str(&page.next));
     arena_done(&arena);
 }

@@ -23,9 +23,14 @@ typedef struct {
     const char *backup;            // this master's last backup in words; NULL: it makes none
     const char *backup_failure;    // why the last attempt failed; NULL: it did not
     const char *manifest_problems; // lines; NULL: none
+    const char *ending_ca;         // a warning; NULL: none
 } cluster_status_t;
 
 // How many voters may fail before the store accepts no more changes; those that are missing now
 // have failed already.
 size_t status_may_fail(const Store__StatusReply *store);
+// Returns why no master should be stopped now; NULL: one may be.
+const char *status_why_not_stop(arena_t *arena, const cluster_status_t *status);
+// Adds a table of the nodes' versions. Returns false if all have the same.
+bool status_versions(arena_t *arena, const cluster_status_t *status, text_t *out);
 void cluster_status(const cluster_status_t *status, text_t *out);

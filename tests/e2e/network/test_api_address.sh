@@ -26,6 +26,8 @@ await 60 all_vote || exit 1
 check_text "each master has an admin.conf with the address" '^3$' "$(cat "$WORK"/m?/config/admin.conf | grep -c "https://$VIP:6443")"
 check_text "troupe kubeconfig names it" "server: https://$VIP:6443" "$(t m3 kubeconfig)"
 
+check_text "upgrade --check lets a master go" 'may be restarted now. The other masters serve' "$(t m2 upgrade --check)"
+
 fail_owner() { # WHAT BREAK MEND
     local owner
     await 60 all_vote && await 30 owners_are 'm[123]' || exit 1

@@ -81,3 +81,13 @@ check_text "a CA that ended in 1979" 'notAfter=.* 19(79|80) ' "$(openssl x509 -i
 check "the master starts" cluster m1 up -d
 soon "the CA has new dates, and admin.conf works" serves_by "$WORK/m1/config/admin.conf"
 check_text "the line for troupe join has the same hash" "${line##* }" "$(cluster m1 token create)"
+
+# ---- certificates that end soon --------------------------------------------------------------------------
+down m1
+before=$(cat "$WORK/m1/config/admin.conf")
+set_clock m1 +340d
+check "the master starts 340 days later" faked_up m1 -d
+check "admin.conf is renewed before its end" test "$(cat "$WORK/m1/config/admin.conf")" != "$before"
+openssl req -x509 -key "$PKI/ca.key" -subj /CN=troupe-ca -days 29 -out "$PKI/ca.crt"
+warns() { { troupe m1 status --data "$WORK/m1/data" || true; } | grep 'The CA .*ca.crt ends at'; }
+soon "status warns of the CA's end" warns

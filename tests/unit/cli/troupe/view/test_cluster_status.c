@@ -126,7 +126,7 @@ Test(cluster_status, without_a_leader_it_says_who_is_missing)
                    "nodes:   not known: the store has no leader\n"
                    "\n"
                    "Nothing can be changed until a majority of the members runs. Start the missing "
-                   "ones with `sudo troupe up -d`. If they are lost for good: `troupe store "
+                   "ones with `sudo troupe up -d`. If they are lost for good: `troupe "
                    "recover --help`. If they have new addresses: `troupe address --help`.\n");
 }
 
@@ -142,5 +142,23 @@ Test(cluster_status, learners_do_not_count_and_witnesses_do)
     s.store.n_peers = 1;
     cr_expect_eq(status_may_fail(&s.store), 0);
     text_done(&s.out);
+    ASSERT_NO_LEAKS();
+}
+
+Test(cluster_status, versions_that_differ_are_listed_with_the_next_step)
+{
+    Core__NodeSystemInfo infos[NODES] = {{.kubeletversion = "v1.33.0+troupe-0.2.0.g1a2b"},
+                                         {.kubeletversion = "v1.33.0+troupe-0.1.0"}};
+    for (int is_missing = 0; is_missing < 2; is_missing++) {
+        status_scene_t s;
+        scene_open(&s);
+        for (size_t i = 0; i < NODES; i++) s.node_status[i].nodeinfo = &infos[i];
+        s.peers[2].last_heard_ms = -is_missing;
+        cluster_status(&s.status, &s.out);
+        cr_expect(strstr(s.out.at, "n1     0.2.0.g1a2b\nn2     0.1.0\n"), "%s", s.out.at);
+        cr_expect(strstr(s.out.at, is_missing ? "Upgrade no master now: m3 does not answer."
+                                              : "The next master may be upgraded."));
+        text_done(&s.out);
+    }
     ASSERT_NO_LEAKS();
 }

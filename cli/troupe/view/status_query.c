@@ -1,0 +1,108 @@
+#include "cli/troupe/view/status_query.h"
+#include "cli/troupe/admin/admin_api.h"
+#include "cli/troupe/backup/backup_folder.h"
+#include "cli/troupe/backup/other_masters.h"
+#include "cli/troupe/manifests/manifest_folder.h"
+#include "runtime/api/print/table.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
+#include "runtime/crypto/pki.h"
+#include <unistd.h>
+
+enum { STATUS_TIMEOUT_MS = 5000, FAILURE_MAX_BYTES = 1 << 20 };
+
+static err_t ask_member(client_t *client, arena_t *arena, const char *to, const char *member,
+                        const Store__StatusReply **ret_reply, why_t *why) {
+    Store__StatusRequest request = STORE__STATUS_REQUEST__INIT;
+    void *reply;
+    request.member = member;
+    err_t err =
+        store_ask(client, arena, to, &request.base, &store__status_reply__descriptor, &reply, why);
+    if (!err) *ret_reply = reply;
+    return err;
+}
+
+// Only the leader knows how the others are. Where none leads, the member of this machine says who
+// is missing.
+static err_t ask_store(const store_ops_t *o, arena_t *arena, cluster_status_t *status, why_t *why) {
+    const char *const to[] = {"store", arena_printf(arena, "store/%s", o->vars.node)};
+    const Store__StatusReply *reply = NULL;
+    why_t first;
+    err_t err = ERR_UNAVAILABLE;
+    for (size_t i = 0; i < LENGTH_OF(to) && err; i++) {
+        client_t *client = NULL;
+        why_t *failed = i ? NULL : &first;
+        err = store_connect_to(o, to[i], &client, failed);
+        if (!err) err = ask_member(client, arena, to[i], "", &reply, failed);
+        if (!err && !is_empty(reply->leader) && !streq(reply->member, reply->leader))
+            err = ask_member(client, arena, to[i], reply->leader, &reply, failed);
+        if (!err) status->links = member_links_ask(arena, client, to[i], reply);
+        client_destroy(&client);
+    }
+    if (err)
+        (void)why_set(why, err, "%s", first.text);
+    else
+        status->store = reply;
+    return err;
+}
+
+// Without a majority the API server cannot answer: the status says so, and goes on.
+static void ask_about_nodes(const store_ops_t *o, arena_t *arena, cluster_status_t *status) {
+    if (!is_empty(status->store->no_leader)) {
+        const machine_entry_t *other = other_masters_find(arena, &o->vars, NULL, true);
+        status->api_problem = "the store has no leader";
+        status->serving_master = other ? other->name : NULL;
+        return;
+    }
+    client_options_t to = {.socket = arena_printf(arena, "%s/troupe.sock", o->vars.run),
+                           .timeout_ms = STATUS_TIMEOUT_MS};
+    Actor__ListFaults faults = ACTOR__LIST_FAULTS__INIT;
+    admin_list_t nodes = {0}, machines = {0};
+    client_t *client = NULL;
+    why_t why = {0};
+    void *reply;
+    err_t err = client_new(&to, &client, &why);
+    if (!err) err = admin_list(client, arena, &node_kind, NULL, "", &nodes, &why);
+    if (!err) err = admin_list(client, arena, &machine_kind, NULL, "", &machines, &why);
+    if (!err)
+        err = admin_ask(client, arena, &faults.base, &actor__faults__descriptor, &reply, &why);
+    client_destroy(&client);
+    if (err) {
+        status->api_problem = arena_strdup(arena, why.text);
+        return;
+    }
+    status->nodes = (const ProtobufCMessage *const *)nodes.at;
+    status->nodes_len = nodes.len;
+    status->machines = (const ProtobufCMessage *const *)machines.at;
+    status->machines_len = machines.len;
+    status->faults = reply;
+}
+
+// Returns NULL if there is no such file.
+static const char *run_file(const topology_vars_t *vars, arena_t *arena, const char *name) {
+    text_t text = {.arena = arena};
+    const char *path = arena_printf(arena, "%s/%s", vars->run, name);
+    return fs_read(path, FAILURE_MAX_BYTES, &text, NULL) ? NULL : text_str(&text);
+}
+
+static void look_at_backups(const topology_vars_t *vars, arena_t *arena, cluster_status_t *status) {
+    backup_entry_t last = backup_last(arena, vars);
+    int64_t age_ms = clock_wall_ms() - last.made_wall_ms;
+    if (last.path)
+        status->backup = arena_printf(arena, "%s old, %s",
+                                      human_duration(arena, age_ms > 0 ? age_ms : 0), last.path);
+    else if (!access(arena_printf(arena, "%s/pki", vars->data), F_OK))
+        status->backup = "none yet";
+    status->backup_failure = run_file(vars, arena, BACKUP_FAILURE_FILE);
+}
+
+err_t status_query(const store_ops_t *o, arena_t *arena, cluster_status_t *ret, why_t *why) {
+    *ret = (cluster_status_t){0};
+    err_t err = ask_store(o, arena, ret, why);
+    if (err) return err;
+    ask_about_nodes(o, arena, ret);
+    look_at_backups(&o->vars, arena, ret);
+    ret->manifest_problems = run_file(&o->vars, arena, MANIFEST_PROBLEMS_FILE);
+    ret->ending_ca = pki_warn_of_end(arena, arena_printf(arena, "%s/pki", o->vars.data));
+    return ERR_OK;
+}
