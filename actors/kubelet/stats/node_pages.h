@@ -32,5 +32,5 @@ typedef struct {
 
 void page_cadvisor(const node_counts_t *counts, text_t *out);
 void page_resource(const node_counts_t *counts, text_t *out);
-void page_summary(const node_counts_t *counts, text_t *out); // JSON
+void page_summary(const node_counts_t *counts, text_t *out);      // JSON
 void page_running_pods(const node_counts_t *counts, text_t *out); // a PodList with names and images

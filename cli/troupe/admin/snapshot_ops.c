@@ -56,7 +56,7 @@ static err_t save_page(snapshot_save_t *s, const char *path, const Store__RangeR
     }
     for (size_t i = 0; err == ERR_OK && i < page->n_kvs; i++)
         if (page->kvs[i]->lease) err = learn_lease(s, page->kvs[i]->lease, why);
-    Store__SnapshotChunk chunk = PROTOBUF_C_MESSAGE_INIT(&store__snapshot_chunk__descriptor);
+    Store__SnapshotChunk chunk = {.base.descriptor = &store__snapshot_chunk__descriptor};
     chunk.kvs = page->kvs;
     chunk.n_kvs = page->n_kvs;
     if (err == ERR_OK) err = snapshot_add(s->writer, &chunk, why);
@@ -93,7 +93,7 @@ static err_t save_keys(snapshot_save_t *s, const char *path, why_t *why) {
 }
 
 static err_t save_leases(snapshot_save_t *s, why_t *why) {
-    Store__SnapshotChunk chunk = PROTOBUF_C_MESSAGE_INIT(&store__snapshot_chunk__descriptor);
+    Store__SnapshotChunk chunk = {.base.descriptor = &store__snapshot_chunk__descriptor};
     err_t err = ERR_OK;
     for (size_t from = 0; from < s->leases.len && err == ERR_OK; from += chunk.n_leases) {
         Store__SnapshotLease *some[PAGE_KEYS];
@@ -121,7 +121,7 @@ static err_t save_files(snapshot_save_t *s, const Store__SnapshotChunk *machine,
 
 static err_t save_all(snapshot_save_t *s, const char *path, const Store__SnapshotChunk *machine,
                       why_t *why) {
-    Store__MemberList list = PROTOBUF_C_MESSAGE_INIT(&store__member_list__descriptor);
+    Store__MemberList list = {.base.descriptor = &store__member_list__descriptor};
     Store__MemberReply *members = NULL;
     err_t err = store_ask(s->client, &s->arena, "store", &list.base,
                           &store__member_reply__descriptor, (void **)&members, why);

@@ -9,16 +9,16 @@ t() { troupe "$1" "${@:2}" --data "$WORK/$1/data" --run-dir "$WORK/$1/run" --con
 all_vote() { [ "$(t m1 member list --timeout 3 | grep -cE 'voter +[0-9]+ +0 ')" = 3 ]; }
 owners() { local h; for h in m1 m2 m3; do ip -n "$LAB-$h" -o addr show to "$VIP" | sed "s/.*/$h/"; done | xargs; }
 owners_are() { [[ $(owners) =~ ^$1$ ]]; }
-ask() { # [HOST]: a read that needs a leader, as a client in the network that checks the certificate
+ask() { # HOST: a read that needs a leader, as a client in the network that checks the certificate
     from_lan curl -fsS --connect-timeout "$([ "$PATIENCE_S" = 0 ] && echo 0.1 || echo 3)" -m "$(limit_s 1)" --cacert "$WORK/m1/data/pki/ca.crt" --connect-to "::$VIP:" \
-        "https://${1:-$VIP}:6443/api/v1/namespaces/kube-public/configmaps/cluster-info"
+        "https://$1:6443/api/v1/namespaces/kube-public/configmaps/cluster-info"
 }
-has_moved() { [[ $(owners) =~ m[^${1#m}] ]] && ask; } # FROM
+has_moved() { [[ $(owners) =~ m[^${1#m}] ]] && ask "$VIP"; } # FROM
 
 check_text "an address that is in use is refused" 'another machine has the address' "$(cluster m1 init --api-address "${IP_OF[m2]}" 2>&1)"
 check_text "so is one of another network" 'no other address in the subnet' "$(cluster m1 init --api-address 10.9.9.9 2>&1)"
 line=$(cluster m1 init --api-address "$VIP" | join_line)
-check "the API answers at its address" until_true 30 ask
+check "the API answers at its address" until_true 30 ask "$VIP"
 check "init can be typed again" cluster m1 init --api-address "$VIP"
 # shellcheck disable=SC2086
 for h in m2 m3; do check "$h joins" cluster $h join $line --master; done

@@ -3,7 +3,7 @@
 . "$(dirname "$0")/../lab.sh"
 lab_new; host_add m1 11; host_add w1 12
 images || exit 1
-CTL_HOST=m1 IP=${IP_OF[m1]}
+export CTL_HOST=m1
 lab_kubelet m1; lab_kubelet w1; lab_long_timeouts m1
 
 # The programs lie as a package installs them, with their images beside them.
