@@ -257,6 +257,7 @@ static err_t create(const char *dir, why_t *why) {
 }
 
 static int import(pki_ca_t *ca, const char *key_pem) {
+    assert(ca->pem && key_pem);
     gnutls_datum_t cert = {(unsigned char *)ca->pem, (unsigned)strlen(ca->pem)};
     gnutls_datum_t key = {(unsigned char *)key_pem, (unsigned)strlen(key_pem)};
     int code = gnutls_x509_crt_init(&ca->cert);
