@@ -89,7 +89,7 @@ const config_field_t kubelet_config[] = {
     FIELD("imageGCLowThresholdPercent", CONFIG_INT, image_gc_low_percent, 1, 99,
           "and until it is only so full; default 80"),
     FIELD("imageMinimumGCAge", CONFIG_DURATION_MS, image_min_age_ms, 1, INT32_MAX,
-          "a younger image is not deleted; default 2m"),
+          "a younger image is deleted only from a nearly full disk; default 2m"),
     FIELD("aliveInterval", CONFIG_DURATION_MS, alive_interval_ms, 0, 0,
           "how often the node reports to the API server; default 200ms"),
     FIELD("leaseInterval", CONFIG_DURATION_MS, lease_interval_ms, 0, 0,

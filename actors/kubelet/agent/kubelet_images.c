@@ -22,8 +22,9 @@ enum { TAG_LIST, TAG_REMOVE };
 
 typedef struct {
     image_gc_t gc;
-    blob_t *list;      // ListImagesResponse, while containers are listed
-    int64_t paused_ms; // when no image could be deleted; 0: one could
+    blob_t *list;       // ListImagesResponse, while containers are listed
+    int64_t paused_ms;  // when no image could be deleted; 0: one could
+    int64_t min_age_ms; // at the last measurement of the disk
     bool is_busy, is_list_due, is_collecting;
 } kubelet_images_t;
 
@@ -35,6 +36,8 @@ bool kubelet_images_are_busy(actor_t *me) {
 void kubelet_images_changed(actor_t *me) {
     kubelet_t *self = actor_state(me);
     kubelet_images_t *k = module_state(me, MODULE_IMAGES);
+    // Pulls can fill the rest of a small disk between two regular measurements.
+    if (k->is_collecting) kubelet_pressure_measure(me);
     if (self->args.simulated || k->is_list_due) return;
     k->is_list_due = true;
     actor_timer(me, module_tag(MODULE_IMAGES, TAG_LIST), LIST_DELAY_MS);
@@ -58,6 +61,9 @@ void kubelet_images_collect(actor_t *me) {
     const pressure_level_t *disk = &self->pressure.levels[SIGNAL_DISK];
     k->is_collecting =
         image_gc_is_due(&self->args, disk->available, disk->capacity, k->is_collecting);
+    int64_t min_age_ms = image_gc_min_age_ms(&self->args, disk->available, disk->capacity);
+    if (min_age_ms < k->min_age_ms) k->paused_ms = 0; // more images may be deleted now
+    k->min_age_ms = min_age_ms;
     int64_t pause_ms = disk->is_low ? PAUSE_UNDER_PRESSURE_MS : PAUSE_MS;
     if (k->is_collecting && !k->is_busy && self->runtime.ready &&
         (!k->paused_ms || actor_now_ms(me) - k->paused_ms >= pause_ms))
@@ -120,7 +126,7 @@ static void on_containers(actor_t *me, const message_t *msg, const void *body) {
     add_name(&names, self->args.sandbox_image);
     add_names_of_pods(self, &names);
     const Cri__Image *unused = image_gc_observe(&k->gc, images, &(image_users_t){body, &names},
-                                                self->args.image_min_age_ms, actor_now_ms(me));
+                                                k->min_age_ms, actor_now_ms(me));
     k->is_busy = unused && k->is_collecting && informer_is_synced(self->pods);
     if (k->is_busy)
         remove_image(me, unused);

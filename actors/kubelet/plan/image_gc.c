@@ -40,6 +40,11 @@ bool image_gc_is_due(const kubelet_args_t *args, int64_t available, int64_t capa
            (is_collecting && used_percent > (double)args->image_gc_low_percent);
 }
 
+int64_t image_gc_min_age_ms(const kubelet_args_t *args, int64_t available, int64_t capacity) {
+    double free_at_high = (double)capacity * (double)(100 - args->image_gc_high_percent) / 100;
+    return capacity > 0 && 3 * (double)available <= 2 * free_at_high ? 0 : args->image_min_age_ms;
+}
+
 static bool is_older(const image_times_t *a, const image_times_t *b) {
     return a->used_ms != b->used_ms ? a->used_ms < b->used_ms : a->appeared_ms < b->appeared_ms;
 }

@@ -25,6 +25,10 @@ bool image_is_used(const Cri__Image *image, const image_users_t *users);
 // were at the last measurement.
 bool image_gc_is_due(const kubelet_args_t *args, int64_t available, int64_t capacity,
                      bool is_collecting);
+// Returns the age below which an image stays on such a disk: imageMinimumGCAge, or 0 from a third
+// of the way between the high threshold and a full disk. In Kubernetes young images always stay, so
+// fast deployments fill a small disk and pods are evicted.
+int64_t image_gc_min_age_ms(const kubelet_args_t *args, int64_t available, int64_t capacity);
 // Records which images exist and which are used. Returns the one to delete next; NULL: none.
 const Cri__Image *image_gc_observe(image_gc_t *gc, const Cri__ListImagesResponse *images,
                                    const image_users_t *users, int64_t min_age_ms, int64_t now_ms);

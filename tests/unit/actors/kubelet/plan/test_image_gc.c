@@ -75,6 +75,17 @@ Test(image_gc, collection_begins_at_the_high_threshold_and_ends_at_the_low_one)
     cr_expect_not(image_gc_is_due(&args, 0, 1000, true));
 }
 
+Test(image_gc, young_images_do_not_stay_on_a_nearly_full_disk)
+{
+    kubelet_args_t args = {.image_gc_high_percent = 85, .image_min_age_ms = MIN_AGE_MS};
+    cr_expect_eq(image_gc_min_age_ms(&args, 101, 1000), MIN_AGE_MS);
+    cr_expect_eq(image_gc_min_age_ms(&args, 100, 1000), 0);
+    cr_expect_eq(image_gc_min_age_ms(&args, 0, 0), MIN_AGE_MS, "the disk is not measured");
+    args.image_gc_high_percent = 70;
+    cr_expect_eq(image_gc_min_age_ms(&args, 201, 1000), MIN_AGE_MS);
+    cr_expect_eq(image_gc_min_age_ms(&args, 200, 1000), 0);
+}
+
 Test(image_gc, the_status_has_the_fifty_largest_images)
 {
     arena_t arena = {0};
