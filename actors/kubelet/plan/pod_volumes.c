@@ -740,8 +740,14 @@ Node__HostRemove *pod_traces(const pod_scene_t *scene, arena_t *arena) {
     r->paths[r->n_paths++] = pod_dir(scene, arena);
     r->paths[r->n_paths++] = pod_log_dir(scene->args, or_empty(meta->namespace_),
                                          or_empty(meta->name), or_empty(meta->uid), arena);
-    r->cgroups = ARENA_ARRAY(arena, const char *, 1);
+    r->cgroups = ARENA_ARRAY(arena, const char *, 3);
     r->cgroups[r->n_cgroups++] = pod_cgroup(scene, arena);
+    // A pod that the API no longer has comes without containers, so its class is unknown.
+    static const char *const other_levels[] = {"", "/burstable"};
+    for (size_t i = 0; !scene->pod->spec->n_containers && i < LENGTH_OF(other_levels); i++)
+        r->cgroups[r->n_cgroups++] =
+            arena_printf(arena, "%s%s/pod%s", all_pods_cgroup(scene->args, arena), other_levels[i],
+                         or_empty(meta->uid));
     return r;
 }
 
