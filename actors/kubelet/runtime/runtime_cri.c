@@ -522,7 +522,10 @@ static void on_answer(void *arg, const grpc_result_t *result) {
     imap_remove(&self->calls, call->number);
     if (result->err) {
         delete_leftover_task(me, call->route, result->message);
-        caller_fail(me, &call->caller, result->err, result->message);
+        // containerd answers so while it loads its containers. That is no fault of the request.
+        bool is_starting = streq(result->message, "server is not initialized yet");
+        caller_fail(me, &call->caller, is_starting ? ERR_UNAVAILABLE : result->err,
+                    result->message);
     } else {
         blob_t *body = blob_from(result->body.at, result->body.len);
         caller_reply_blob(me, &call->caller, call->route->response, body);
