@@ -9,6 +9,7 @@
 #include "actors/kubelet/runtime/outputs.h"
 #include "actors/kubelet/runtime/probe.h"
 #include "actors/kubelet/runtime/registry.h"
+#include "actors/kubelet/runtime/shims.h"
 #include "actors/kubelet/runtime/unpacker.h"
 #include "cri/containerd_containers.pb-c.h"
 #include "cri/containerd_events.pb-c.h"
@@ -58,6 +59,7 @@ enum {
     TAG_EVENTS,
     TAG_TELL,
     TAG_UNPACK,
+    TAG_SHIMS,
     TAG_PROBE = 1 << 16,
     TAG_STOP = 1ll << 40 // + the call's number
 };
@@ -164,6 +166,7 @@ typedef struct {
     registry_t *registry;
     master_images_t master_images;
     unpacker_t unpacker;
+    shim_sweep_t shims;
     size_t running[CALL_CLASSES];
     VEC(call_t *) queue[CALL_CLASSES];
     imap_t calls; // call_t by number: under way
@@ -315,8 +318,9 @@ static void on_event(void *arg, bytes_t packed) {
     } else if (streq(topic, "/containers/delete") &&
                !msg_unpack(arena, &containerd__container_delete__descriptor, value, &unpacked,
                            NULL)) {
-        tell_change(me, NODE__CONTAINER_CHANGE__WHAT__DELETED,
-                    ((const Containerd__ContainerDelete *)unpacked)->id, 0);
+        const char *id = ((const Containerd__ContainerDelete *)unpacked)->id;
+        tell_change(me, NODE__CONTAINER_CHANGE__WHAT__DELETED, id, 0);
+        shim_sweep_add(&((runtime_t *)actor_state(me))->shims, id);
     }
 }
 
@@ -339,6 +343,7 @@ static void subscribe(actor_t *me) {
                                             .filters = filters};
     (void)grpc_open(self->grpc, "/containerd.services.events.v1.Events/Subscribe", &request.base, 0,
                     on_event, on_events_end, me);
+    shim_sweep_add(&self->shims, NULL);
 }
 
 // ---- its state --------------------------------------------------------------------------------
@@ -832,6 +837,8 @@ static void on_timer(actor_t *me, uint64_t tag) {
         serve_registry(me);
     else if (tag == TAG_UNPACK)
         (void)unpack_on(me, child_timer(&self->unpacker.child, me, tag));
+    else if (tag == TAG_SHIMS)
+        shim_sweep_on_timer(&self->shims);
     else if (tag == TAG_START)
         start_containerd(me);
     else if (tag == TAG_EVENTS)
@@ -902,12 +909,15 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     grpc_loop_t loop = {me, loop_watch, loop_unwatch, loop_timer, loop_now, loop_connection};
     self->grpc = grpc_new(socket, &loop, 0);
     grpc_set_header(self->grpc, "containerd-namespace", "k8s.io");
+    if (is_empty(self->args->socket))
+        shim_sweep_init(&self->shims, me, self->grpc, socket, TAG_SHIMS);
     return ERR_OK;
 }
 
 static void stop(actor_t *me) {
     runtime_t *self = actor_state(me);
     grpc_destroy(&self->grpc);
+    shim_sweep_done(&self->shims);
     size_t at = 0;
     uint64_t key;
     void *value;
