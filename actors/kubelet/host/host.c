@@ -39,7 +39,7 @@ static err_t mount_tmpfs(void *arg, why_t *why) {
 
 static err_t put_tmpfs(const Node__HostStep *s, pid_t mounts_of, why_t *why) {
     err_t err = fs_make_dirs(s->path, 0777, why);
-    return err ? err : mounts_call(mounts_of, mount_tmpfs, (void *)s, why);
+    return err ? err : mounts_share(mounts_of, s->path, mount_tmpfs, (void *)s, why);
 }
 
 static bool is_empty_folder(const char *path) {

@@ -50,6 +50,7 @@ typedef struct {
 typedef struct {
     arena_t arena;
     kubelet_args_t args;
+    bool has_shared_root;
     removal_t removal;
     VEC(measurement_t) measurements; // the first one is under way
     disk_use_t use;
@@ -60,8 +61,11 @@ typedef struct {
 
 // The process in whose mount namespace containers find their volumes; 0: it is ours.
 static pid_t mounts_of(const host_t *self) {
-    pid_t pid = is_empty(self->args.socket) ? containerd_find(&self->args) : 0;
-    return pid && mounts_differ(pid) ? pid : 0;
+    if (!is_empty(self->args.socket)) return 0;
+    pid_t pid = containerd_find(&self->args);
+    if (pid && mounts_differ(pid)) return pid;
+    // While containerd restarts, its shims keep the namespace.
+    return self->has_shared_root ? 0 : containerd_shim_with_own_mounts(&self->args);
 }
 
 static void on_prepare(actor_t *me, const message_t *msg, const void *body) {
@@ -273,6 +277,7 @@ static void on_timer(actor_t *me, uint64_t tag) {
 static err_t start(actor_t *me, const void *args, why_t *why) {
     host_t *self = actor_state(me);
     self->args = kubelet_args_filled(&self->arena, args, actor_name(me));
+    self->has_shared_root = self->args.simulated || containerd_root_is_shared();
     removal_init(&self->removal,
                  arena_printf(&self->arena, "%s/pods/.removed", self->args.data_dir));
     // An earlier process may have left something.

@@ -1,5 +1,6 @@
 #include "actors/kubelet/runtime/containerd.h"
 #include "actors/kubelet/plan/apparmor.h"
+#include "actors/kubelet/runtime/shims.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/hash.h"
 #include "runtime/format/json_writer.h"
@@ -21,7 +22,7 @@ enum {
 #define CGROUPS "/sys/fs/cgroup"
 
 // ---- the machine ------------------------------------------------------------------------------
-static bool root_is_shared(void) {
+bool containerd_root_is_shared(void) {
     FILE *file = fopen("/proc/self/mountinfo", "re");
     char line[LINE_MAX_BYTES], point[LINE_MAX_BYTES];
     bool shared = false;
@@ -60,7 +61,7 @@ void containerd_probe(containerd_probe_t *p) {
     struct statfs fs;
     *p = (containerd_probe_t){
         .lacks_sys_resource = lacks_sys_resource(),
-        .root_is_shared = root_is_shared(),
+        .root_is_shared = containerd_root_is_shared(),
         .cgroup_v2 = statfs(CGROUPS, &fs) == 0 && fs.f_type == CGROUP2_MAGIC,
         .cgroup_hybrid = statfs(CGROUPS "/unified", &fs) == 0 && fs.f_type == CGROUP2_MAGIC,
         .has_runc = is_program("runc"),
@@ -254,6 +255,20 @@ pid_t containerd_find(const kubelet_args_t *a) {
     return read && started && start_time_of(pid) == started ? pid : 0;
 }
 
+pid_t containerd_shim_with_own_mounts(const kubelet_args_t *a) {
+    char *socket CLEANUP(free_charp) = containerd_socket(a);
+    shim_list_t shims = {0};
+    struct stat ours, theirs;
+    pid_t found = 0;
+    if (stat("/proc/thread-self/ns/mnt", &ours) == 0) shims_find(socket, &shims);
+    for (size_t i = 0; i < shims.len && !found; i++) {
+        char *path CLEANUP(free_charp) = str_printf("/proc/%d/ns/mnt", (int)shims.at[i].pid);
+        if (stat(path, &theirs) == 0 && theirs.st_ino != ours.st_ino) found = shims.at[i].pid;
+    }
+    vec_done(&shims);
+    return found;
+}
+
 static uint64_t fingerprint_of(const kubelet_args_t *a, const containerd_probe_t *p,
                                const pull_settings_t *pulls) {
     text_t toml CLEANUP(text_done) = TEXT_HEAP;
@@ -288,7 +303,13 @@ err_t containerd_start(const kubelet_args_t *a, const containerd_probe_t *p,
     bool hides_unified = p->cgroup_hybrid && streq(containerd_oci_runtime(a, p), "crun");
     const char *argv[16] = {0};
     size_t argc = 0;
-    if (!p->root_is_shared) {
+    // Running shims create their pods' next containers, so they must see what containerd mounts.
+    pid_t shim = p->root_is_shared ? 0 : containerd_shim_with_own_mounts(a);
+    char *enter CLEANUP(free_charp) = str_printf("--mount=/proc/%d/ns/mnt", (int)shim);
+    if (shim) {
+        argv[argc++] = "nsenter";
+        argv[argc++] = enter;
+    } else if (!p->root_is_shared) {
         argv[argc++] = "unshare";
         argv[argc++] = "--mount";
         argv[argc++] = "--propagation";

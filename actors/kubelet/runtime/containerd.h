@@ -17,6 +17,7 @@ typedef struct {
     bool has_runc, has_crun, has_apparmor;
 } containerd_probe_t;
 void containerd_probe(containerd_probe_t *ret_probe);
+bool containerd_root_is_shared(void);
 
 // Which OCI runtime: "runc" or "crun".
 const char *containerd_oci_runtime(const kubelet_args_t *args, const containerd_probe_t *probe);
@@ -31,6 +32,8 @@ char *cni_range(const kubelet_args_t *args); // as last written; *returned*; NUL
 
 // The running one, by pidfile: its pid, or 0.
 pid_t containerd_find(const kubelet_args_t *args);
+// Returns the pid of one of its shims that is in another mount namespace than the caller, or 0.
+pid_t containerd_shim_with_own_mounts(const kubelet_args_t *args);
 // Returns whether it was started with other settings.
 bool containerd_is_outdated(const kubelet_args_t *args, const containerd_probe_t *probe,
                             const pull_settings_t *pulls);

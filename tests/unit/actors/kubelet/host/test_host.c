@@ -165,8 +165,7 @@ Test(host, secrets_that_are_on_the_disk_stay_visible)
     remove_all(dir);
 }
 
-Test(host, a_runtime_with_its_own_mounts_sees_the_same_secrets)
-{
+static void expect_shared_mount(Node__HostStep__Kind kind) {
     if (!can_mount()) cr_skip_test("needs root");
     char dir[] = "/tmp/kubelet-host-XXXXXX", byte;
     int ready[2], end[2];
@@ -180,7 +179,7 @@ Test(host, a_runtime_with_its_own_mounts_sees_the_same_secrets)
     cr_assert_eq(read(ready[0], &byte, 1), 1);
     CLEANUP(free_charp) char *file = in(dir, "key");
     CLEANUP(free_charp) char *seen = str_printf("/proc/%d/root%s", (int)runtime, file);
-    Node__HostStep step = {.kind = NODE__HOST_STEP__KIND__SECRETS, .path = dir, .mode = 0755};
+    Node__HostStep step = {.kind = kind, .path = dir, .mode = 0755};
     Node__HostStep *steps[] = {&step};
     const Node__HostPrepare wanted = {.n_steps = 1, .steps = steps};
     why_t why;
@@ -196,6 +195,16 @@ Test(host, a_runtime_with_its_own_mounts_sees_the_same_secrets)
     cr_expect_neq(access(dir, F_OK), 0);
     close(end[1]);
     waitpid(runtime, NULL, 0);
+}
+
+Test(host, a_runtime_with_its_own_mounts_sees_the_same_secrets)
+{
+    expect_shared_mount(NODE__HOST_STEP__KIND__SECRETS);
+}
+
+Test(host, a_runtime_with_its_own_mounts_sees_the_same_memory_volume)
+{
+    expect_shared_mount(NODE__HOST_STEP__KIND__TMPFS);
 }
 
 // Makes the folder of a pod, and returns the number of its range.
