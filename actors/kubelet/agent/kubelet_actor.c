@@ -118,6 +118,7 @@ static const handler_t handlers[] = {
     {&node__image_part__descriptor, modules_on_reply},
     {&node__host_prepare_reply__descriptor, modules_on_reply},
     {&node__host_remove_reply__descriptor, modules_on_reply},
+    {&node__host_list_pods_reply__descriptor, modules_on_reply},
     {&node__network_check_reply__descriptor, modules_on_reply},
     {&node__host_check_reply__descriptor, modules_on_reply},
     {&cri__list_pod_sandbox_response__descriptor, modules_on_reply},

@@ -141,7 +141,7 @@ static void sync_pod(actor_t *me, entry_t *e) {
         kubelet_delete_pod(me, e); // an evicted pod is done before it is deleted
 }
 
-// Starts an actor for each pod that the runtime has and the API does not. It removes the pod.
+// Starts an actor for each pod that the machine has and the API does not. It removes the pod.
 static void take_orphans(actor_t *me) {
     kubelet_t *self = actor_state(me);
     for (size_t i = 0; i < self->orphans.len; i++) {

@@ -1,8 +1,10 @@
 // kubelet_runtime - follows the state of runtime/NODE and passes its events to the pod actors.
-// Lists sandboxes and containers when it connects and every two minutes.
+// Lists sandboxes, containers and the folders of pods when it connects and every two minutes.
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "runtime/api/message/msg.h"
+
+enum { TAG_LIST, TAG_FOLDERS };
 
 typedef struct {
     size_t listing; // replies that are still missing
@@ -11,8 +13,9 @@ typedef struct {
 
 // ---- lists --------------------------------------------------------------------------------------
 static void list_runtime(actor_t *me) {
+    const kubelet_t *self = actor_state(me);
     kubelet_runtime_t *k = module_state(me, MODULE_RUNTIME);
-    uint64_t tag = module_tag(MODULE_RUNTIME, 0);
+    uint64_t tag = module_tag(MODULE_RUNTIME, TAG_LIST);
     if (k->listing) { // its result may be older than the cause of this call
         actor_timer(me, tag, KUBELET_RETRY_MS);
         return;
@@ -23,6 +26,9 @@ static void list_runtime(actor_t *me) {
     arena_t *arena = actor_arena(me);
     kubelet_ask_runtime(me, msg_new(arena, &cri__list_pod_sandbox_request__descriptor), tag);
     kubelet_ask_runtime(me, msg_new(arena, &cri__list_containers_request__descriptor), tag);
+    if (!self->args.simulated)
+        actor_ask(me, self->host_address, msg_new(arena, &node__host_list_pods__descriptor),
+                  KUBELET_LOOK_TIMEOUT_MS, module_tag(MODULE_RUNTIME, TAG_FOLDERS));
     actor_timer(me, tag, KUBELET_RELIST_MS);
 }
 
@@ -32,7 +38,7 @@ static void list_done(actor_t *me) {
     assert(k->listing);
     if (--k->listing) return;
     if (k->listing_failed) { // ignore a partial list: a missing container may still exist
-        actor_timer(me, module_tag(MODULE_RUNTIME, 0), KUBELET_RETRY_MS);
+        actor_timer(me, module_tag(MODULE_RUNTIME, TAG_LIST), KUBELET_RETRY_MS);
         return;
     }
     if (!self->known) {
@@ -55,17 +61,30 @@ static record_t *pod_of_labels(arena_t *arena, const char *ns, const char *name,
     return record_new(&pod->base);
 }
 
+// A pod without an entry is removed, unless the first list of the API has it (kubelet_pods.c).
+static void add_orphan(actor_t *me, const char *ns, const char *name, const char *uid) {
+    kubelet_t *self = actor_state(me);
+    if (map_get(&self->by_uid, uid)) return;
+    for (size_t i = 0; i < self->orphans.len; i++)
+        if (streq(self->orphans.at[i]->uid, uid)) return;
+    vec_push(&self->orphans, pod_of_labels(actor_arena(me), ns, name, uid));
+    self->stirred = true;
+}
+
+static void on_list_folders(actor_t *me, const message_t *msg, const void *body) {
+    const Node__HostListPodsReply *list = body;
+    for (size_t i = 0; i < list->n_pods; i++)
+        add_orphan(me, list->pods[i]->namespace_, list->pods[i]->name, list->pods[i]->uid);
+}
+
 static void on_list_sandboxes(actor_t *me, const message_t *msg, const void *body) {
     kubelet_t *self = actor_state(me);
     const Cri__ListPodSandboxResponse *list = body;
     for (size_t i = 0; i < list->n_items; i++) {
         const Cri__PodSandboxMetadata *m = list->items[i]->metadata;
         if (!m || is_empty(m->uid)) continue;
-        if (map_get(&self->on_runtime, m->uid)) continue;
-        map_put(&self->on_runtime, m->uid, self);
-        if (!self->known)
-            vec_push(&self->orphans,
-                     pod_of_labels(actor_arena(me), m->namespace_, m->name, m->uid));
+        if (!map_get(&self->on_runtime, m->uid)) map_put(&self->on_runtime, m->uid, self);
+        add_orphan(me, m->namespace_, m->name, m->uid);
     }
     list_done(me);
 }
@@ -84,6 +103,7 @@ static void on_list_containers(actor_t *me, const message_t *msg, const void *bo
 
 static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
     kubelet_runtime_t *k = module_state(me, MODULE_RUNTIME);
+    if (tag_id(msg->tag) == TAG_FOLDERS) return; // the next list repeats it
     k->listing_failed = true;
     list_done(me);
 }
@@ -115,7 +135,7 @@ void kubelet_on_runtime_state(actor_t *me, const message_t *msg, const void *bod
     if (now->ready && (session_changed || !was_ready)) {
         list_runtime(me);
         // List again: an exit is lost if it comes before its pod has reported the container id.
-        actor_timer(me, module_tag(MODULE_RUNTIME, 0), KUBELET_SECOND_LOOK_MS);
+        actor_timer(me, module_tag(MODULE_RUNTIME, TAG_LIST), KUBELET_SECOND_LOOK_MS);
     }
 }
 
@@ -160,6 +180,7 @@ const module_t kubelet_runtime_module = {
     .settle = send_network,
     .on_timer = on_timer,
     .replies = {{&cri__list_pod_sandbox_response__descriptor, on_list_sandboxes},
-                {&cri__list_containers_response__descriptor, on_list_containers}},
+                {&cri__list_containers_response__descriptor, on_list_containers},
+                {&node__host_list_pods_reply__descriptor, on_list_folders}},
     .on_failure = on_failure,
     .on_up = on_up};

@@ -4,6 +4,7 @@
 //     pod/… ── HostPrepare, HostRemove, HostRead, HostMeasure ──► host/NODE ──► host.c, removal.c,
 //     disk_use.c
 //     kubelet/NODE ── HostCheck ──► host/NODE ──► runtime/linux/host_repair.h, host_check.h
+//     kubelet/NODE ── HostListPods ──► host/NODE ──► pod_folders.h
 //     kubelet/NODE ── HostSupply ──► host/NODE ──► host_supply.h, runtime/io/disk_reserve.h
 //
 // It runs on a thread of its own beside every kubelet (roles.c), so a slow disk or a volume with
@@ -15,6 +16,7 @@
 #include "actors/kubelet/host/host.h"
 #include "actors/kubelet/host/host_supply.h"
 #include "actors/kubelet/host/mounts.h"
+#include "actors/kubelet/host/pod_folders.h"
 #include "actors/kubelet/host/user_range.h"
 #include "actors/kubelet/host/volume_group.h"
 #include "actors/kubelet/runtime/containerd.h"
@@ -86,6 +88,11 @@ static void on_remove(actor_t *me, const message_t *msg, const void *body) {
     host_remove(body, &self->removal, mounts_of(self));
     actor_timer(me, TIMER_REMOVE, PAUSE_MS);
     actor_reply(me, msg, msg_new(actor_arena(me), &node__host_remove_reply__descriptor));
+}
+
+static void on_list_pods(actor_t *me, const message_t *msg, const void *body) {
+    const host_t *self = actor_state(me);
+    actor_reply(me, msg, &pod_folders_list(&self->args, actor_arena(me))->base);
 }
 
 static void on_read(actor_t *me, const message_t *msg, const void *body) {
@@ -297,6 +304,7 @@ static void stop(actor_t *me) {
 static const handler_t handlers[] = {
     {&node__host_prepare__descriptor, on_prepare, "pod kubelet test", false},
     {&node__host_remove__descriptor, on_remove, "pod kubelet test", false},
+    {&node__host_list_pods__descriptor, on_list_pods, "kubelet test", false},
     {&node__host_read__descriptor, on_read, "pod test", false},
     {&node__host_count__descriptor, on_count, "kubelet pod test", false},
     {&node__host_measure__descriptor, on_measure, "kubelet pod test", false},
