@@ -1,4 +1,5 @@
 #include "actors/kubelet/host/host.h"
+#include "actors/kubelet/host/cgroup_removal.h"
 #include "actors/kubelet/host/mounts.h"
 #include "actors/kubelet/host/payload.h"
 #include "actors/kubelet/host/sized_volume.h"
@@ -213,33 +214,6 @@ static err_t cgroup_v2(const Node__HostStep *s, why_t *why) {
     return done ? ERR_OK : why_errno(why, errno, "set limits of cgroup %s", s->path);
 }
 
-static void remove_cgroup_tree(const char *dir) {
-    DIR *d = opendir(dir);
-    for (const struct dirent *e; d && (e = readdir(d));) {
-        if (e->d_type != DT_DIR || e->d_name[0] == '.') continue;
-        char *child CLEANUP(free_charp) = str_printf("%s/%s", dir, e->d_name);
-        remove_cgroup_tree(child);
-    }
-    if (d) closedir(d);
-    (void)rmdir(dir);
-}
-
-static void remove_cgroup(const char *path) {
-    assert(strlen(path) > 1); // never the root
-    if (host_has_cgroup_v2()) {
-        char *dir CLEANUP(free_charp) = str_printf(CGROUPS "%s", path);
-        remove_cgroup_tree(dir);
-        return;
-    }
-    DIR *d = opendir(CGROUPS);
-    for (const struct dirent *e; d && (e = readdir(d));) {
-        if (e->d_name[0] == '.') continue;
-        char *dir CLEANUP(free_charp) = str_printf(CGROUPS "/%s%s", e->d_name, path);
-        remove_cgroup_tree(dir);
-    }
-    if (d) closedir(d);
-}
-
 // ---- the steps --------------------------------------------------------------------------------
 // Containers have the file mounted, and would not see a new one.
 static bool rewrite_file(const Node__HostStep *s) {
@@ -338,8 +312,11 @@ void host_remove_folder(const char *path) {
     if (remove(path) && errno != ENOENT) log_warn("host", "%s stays: %s", path, strerror(errno));
 }
 
-void host_remove(const Node__HostRemove *wanted, removal_t *later, pid_t mounts_of) {
-    for (size_t i = 0; i < wanted->n_paths; i++) {
+bool host_remove(const Node__HostRemove *wanted, removal_t *later, pid_t mounts_of) {
+    bool is_busy = false;
+    for (size_t i = 0; i < wanted->n_cgroups; i++) is_busy |= !cgroup_remove(wanted->cgroups[i]);
+    if (is_busy) return false;
+    for (size_t i = wanted->n_paths; i-- > 0;) {
         const char *path = wanted->paths[i];
         if (path[0] != '/' || strlen(path) < 5) continue;
         mounts_remove(mounts_of, path);
@@ -352,7 +329,7 @@ void host_remove(const Node__HostRemove *wanted, removal_t *later, pid_t mounts_
         }
         if (!moved) host_remove_folder(path);
     }
-    for (size_t i = 0; i < wanted->n_cgroups; i++) remove_cgroup(wanted->cgroups[i]);
+    return true;
 }
 
 err_t host_read(const char *path, size_t max_bytes, bool tail, text_t *out) {

@@ -12,10 +12,11 @@
 // `mounts_of`: a process in whose mount namespace file systems are mounted (containerd's, when it
 // has one of its own); 0: ours. Steps are done in order; the first failure ends it.
 err_t host_prepare(const Node__HostPrepare *wanted, pid_t mounts_of, why_t *why) MUST_USE;
-// Mounts below the paths first, then the folders; cgroups deepest first, in every hierarchy.
+// Removes the cgroups, and then the paths from the last to the first, with the mounts below them.
+// Returns false, and keeps the paths, while a cgroup has processes (cgroup_removal.h).
 // What is below the data folder is moved to the trash folder of `later`, for removal_step; all else
 // is deleted when this returns. `later` may be NULL.
-void host_remove(const Node__HostRemove *wanted, removal_t *later, pid_t mounts_of);
+bool host_remove(const Node__HostRemove *wanted, removal_t *later, pid_t mounts_of);
 // Everything below the folder, however much that is, then the folder.
 void host_remove_folder(const char *path);
 // At most `max_bytes` of the file, from its start or its end. ERR_NOT_FOUND.

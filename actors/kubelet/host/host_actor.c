@@ -24,6 +24,7 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
+#include "runtime/base/map.h"
 #include "runtime/io/disk_reserve.h"
 #include "runtime/linux/host_check.h"
 #include "runtime/linux/host_repair.h"
@@ -34,6 +35,7 @@ enum {
     SLICE_US = 10 * 1000,
     PAUSE_MS = 5,
     FIREWALL_MS = 5 * 60 * 1000, // between two readings of a firewall that blocks nothing
+    BUSY_CGROUP_MS = 10 * 60 * 1000,
     TIMER_REMOVE = 1,
     TIMER_MEASURE,
 };
@@ -54,6 +56,7 @@ typedef struct {
     kubelet_args_t args;
     bool has_shared_root;
     removal_t removal;
+    map_t busy_cgroups;              // path -> int64_t, owned: when its removal first failed
     VEC(measurement_t) measurements; // the first one is under way
     disk_use_t use;
     bool is_measuring;                        // `use` has begun
@@ -83,9 +86,34 @@ static void on_prepare(actor_t *me, const message_t *msg, const void *body) {
         actor_reply(me, msg, &reply.base);
 }
 
+// Returns true when the cgroup has been busy for too long, as with a process on a disk that hangs.
+static bool is_given_up(actor_t *me, const char *cgroup) {
+    host_t *self = actor_state(me);
+    int64_t *since_ms = map_get(&self->busy_cgroups, cgroup);
+    if (!since_ms) {
+        since_ms = NEW(int64_t);
+        *since_ms = actor_now_ms(me);
+        map_put(&self->busy_cgroups, cgroup, since_ms);
+        log_info(actor_address(me), "cgroup %s still has processes: they are killed", cgroup);
+    }
+    if (actor_now_ms(me) - *since_ms < BUSY_CGROUP_MS) return false;
+    log_warn(actor_address(me), "cgroup %s stays: its processes do not exit after SIGKILL", cgroup);
+    return true;
+}
+
+// The pod's actor repeats a removal that fails, and the pod stays in the API until then.
 static void on_remove(actor_t *me, const message_t *msg, const void *body) {
     host_t *self = actor_state(me);
-    host_remove(body, &self->removal, mounts_of(self));
+    Node__HostRemove wanted = *(const Node__HostRemove *)body;
+    const char *cgroup = wanted.n_cgroups ? wanted.cgroups[0] : "";
+    while (!host_remove(&wanted, &self->removal, mounts_of(self))) {
+        if (!is_given_up(me, cgroup)) {
+            actor_fail(me, msg, ERR_UNAVAILABLE, "the cgroup still has processes");
+            return;
+        }
+        wanted.n_cgroups = 0;
+    }
+    free(map_remove(&self->busy_cgroups, cgroup));
     actor_timer(me, TIMER_REMOVE, PAUSE_MS);
     actor_reply(me, msg, msg_new(actor_arena(me), &node__host_remove_reply__descriptor));
 }
@@ -295,6 +323,9 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
 static void stop(actor_t *me) {
     host_t *self = actor_state(me);
     removal_done(&self->removal);
+    size_t at = 0;
+    for (void *since; map_next(&self->busy_cgroups, &at, NULL, &since);) free(since);
+    map_done(&self->busy_cgroups);
     disk_use_done(&self->use);
     for (size_t i = 0; i < self->measurements.len; i++) measurement_done(&self->measurements.at[i]);
     vec_done(&self->measurements);
