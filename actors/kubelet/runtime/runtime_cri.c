@@ -129,6 +129,11 @@ static const route_t *route_of(const char *type) {
     return NULL;
 }
 
+static bool is_removal(const route_t *route) {
+    return route->request == &cri__remove_container_request__descriptor ||
+           route->request == &cri__remove_pod_sandbox_request__descriptor;
+}
+
 // ---- state ------------------------------------------------------------------------------------
 typedef struct {
     actor_t *me;
@@ -160,7 +165,8 @@ typedef struct {
     pid_t pid; // containerd's; 0: none, or not ours to look after
     int pidfd; // -1: none
     int64_t start_delay_ms, status_delay_ms;
-    bool is_restarting; // it has got SIGTERM, for new settings
+    bool is_restarting; // it has got SIGTERM
+    bool needs_restart; // when no call is in progress
     int timeouts; // calls for its state, in a row
     grpc_t *grpc;
     registry_t *registry;
@@ -498,9 +504,7 @@ static void on_task_call_ended(void *arg, const grpc_result_t *result) {
 static void delete_leftover_task(actor_t *me, const route_t *route, const char *error) {
     static const char before_id[] = "cannot delete running task ";
     const runtime_t *self = actor_state(me);
-    bool removes = route->request == &cri__remove_container_request__descriptor ||
-                   route->request == &cri__remove_pod_sandbox_request__descriptor;
-    const char *found = removes ? strstr(error, before_id) : NULL;
+    const char *found = is_removal(route) ? strstr(error, before_id) : NULL;
     if (!found) return;
     found += strlen(before_id);
     const char *id = arena_strndup(actor_arena(me), found, strspn(found, "0123456789abcdef"));
@@ -520,6 +524,14 @@ static void delete_leftover_task(actor_t *me, const route_t *route, const char *
                     CALL_TIMEOUT_MS, on_task_call_ended, me);
 }
 
+static void restart_containerd(actor_t *me, const char *reason) {
+    runtime_t *self = actor_state(me);
+    if (self->is_restarting || self->pidfd < 0) return;
+    log_info(actor_address(me), "%s: it is restarted", reason);
+    (void)pidfd_send_signal(self->pidfd, SIGTERM, NULL, 0);
+    self->is_restarting = true;
+}
+
 static void on_answer(void *arg, const grpc_result_t *result) {
     call_t *call = arg;
     actor_t *me = call->me;
@@ -527,6 +539,9 @@ static void on_answer(void *arg, const grpc_result_t *result) {
     imap_remove(&self->calls, call->number);
     if (result->err) {
         delete_leftover_task(me, call->route, result->message);
+        // After a removal that has failed halfway, containerd 1.6 fails all further ones this way.
+        self->needs_restart |= is_removal(call->route) && result->err == ERR_NOT_FOUND &&
+                               strstr(result->message, "get container info: ");
         // containerd answers so while it loads its containers. That is no fault of the request.
         bool is_starting = streq(result->message, "server is not initialized yet");
         caller_fail(me, &call->caller, is_starting ? ERR_UNAVAILABLE : result->err,
@@ -539,6 +554,8 @@ static void on_answer(void *arg, const grpc_result_t *result) {
     if (call->route->class == CALL_STOP) actor_timer_cancel(me, TAG_STOP + call->number);
     make_room(me, call);
     call_done(&call);
+    if (self->needs_restart && !imap_len(&self->calls))
+        restart_containerd(me, "containerd cannot finish the removal of a container");
 }
 
 // The second reading end of a container's output lives from before its start until it is removed.
@@ -592,11 +609,7 @@ static err_t update_pull_settings(actor_t *me, why_t *why) {
         return ERR_INVALID;
     if (self->pidfd < 0 || !containerd_is_outdated(self->args, &self->machine, &pulls))
         return ERR_OK;
-    if (!self->is_restarting) {
-        log_info(actor_address(me), "the settings of containerd have changed: it is restarted");
-        (void)pidfd_send_signal(self->pidfd, SIGTERM, NULL, 0);
-    }
-    self->is_restarting = true;
+    restart_containerd(me, "the settings of containerd have changed");
     return why_set(why, ERR_UNAVAILABLE, "containerd is being restarted");
 }
 
@@ -813,7 +826,7 @@ static void containerd_died(actor_t *me) {
     if (!self->is_restarting)
         log_warn(actor_address(me), "containerd exited; containers continue; restart in %lld ms",
                  (long long)self->start_delay_ms);
-    self->is_restarting = false;
+    self->is_restarting = self->needs_restart = false;
     actor_timer(me, TAG_START, self->start_delay_ms);
     self->start_delay_ms = self->start_delay_ms * 2 < START_DELAY_MAX_MS ? self->start_delay_ms * 2
                                                                          : START_DELAY_MAX_MS;
