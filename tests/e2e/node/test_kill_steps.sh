@@ -62,6 +62,7 @@ manifest() { # STEP
     volumes | forced-volumes) path=$GATE/late ;;
     pull) image=lab.test/app:round-$ROUND ;;
     init)
+        restarts=OnFailure # containerd 2 loses the exit code of a container that ends while it is down
         init="{name: init, image: busybox, command: [sh, -c, 'echo kept > /memory/file; /gate/.wait init'], volumeMounts: [$mounts]}"
         more='startupProbe: {exec: {command: [grep, kept, /memory/file]}, periodSeconds: 1, failureThreshold: 600},' ;;
     post-start) more='lifecycle: {postStart: {exec: {command: [/gate/.wait, post-start]}}},' restarts=Always ;; # a hook fails with containerd
@@ -192,6 +193,17 @@ pods_go_on kubelet "the kubelet is killed"
 pods_go_on containerd "containerd is killed"
 starting_pods_are_deleted kubelet "the kubelet is killed while starting pods are deleted"
 starting_pods_are_deleted containerd "containerd is killed while starting pods are deleted"
+
+# A removal that is cancelled after its first write leaves a container that only CRI still has.
+finish_half_removed_container() {
+    local id; id=$(value half '.status.containerStatuses[0].containerID')
+    runtime containers delete "${id#*//}" && rm -r "$CRI/containers/${id#*//}" && remove_all
+}
+if begin_round "a removal was interrupted inside containerd"; then
+    ctl run half --image=busybox --restart=Never -- true > /dev/null
+    await 60 ctl wait pod/half '--for=jsonpath={.status.phase}=Succeeded' --timeout=1s
+    step "nothing is left" finish_half_removed_container
+fi
 
 # Where / is not shared, containerd gets a mount namespace of its own.
 on m1 mount --make-rprivate /
