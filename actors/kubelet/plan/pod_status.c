@@ -114,7 +114,8 @@ static Core__ContainerState *state_of(reporter_t *r, const pod_member_t *m,
 static bool is_ready(reporter_t *r, const pod_member_t *m, const pod_container_t *c) {
     if (!c) return false;
     if (m->is_init && !m->is_sidecar) return c->state == CONTAINER_EXITED && c->exit_code == 0;
-    return pod_is_up(c) && m->ready && pod_settled_at_ms(r->v, m, c) <= r->v->now_ms;
+    return pod_is_up(c) && m->started && m->ready &&
+           pod_settled_at_ms(r->v, m, c) <= r->v->now_ms;
 }
 
 static Core__ContainerStatus *old_status(const Core__PodStatus *s, const char *name) {

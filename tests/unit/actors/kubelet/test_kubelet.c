@@ -622,6 +622,18 @@ Test(kubelet, a_runtime_that_cannot_probe_makes_no_container_unhealthy)
     }
 }
 
+Test(kubelet, a_container_is_not_ready_before_its_startup_probe_succeeds)
+{
+    bench_t b;
+    bench_open(&b, NULL);
+    create_with(&b, "startupProbe: {initialDelaySeconds: 20, httpGet: {port: 80}}");
+    rig_run(b.rig, 15 * 1000);
+    cr_expect_str_eq(field(&b, "Pod", "a", "status.phase"), "Running");
+    cr_expect_str_neq(rig_field(b.rig, "status.containerStatuses[0].ready"), "true");
+    wait_for(&b, "Pod", "a", "status.containerStatuses[0].ready", "true");
+    bench_close(&b);
+}
+
 Test(kubelet, a_container_is_ready_once_its_post_start_hook_has_ended)
 {
     bench_t b;
