@@ -24,11 +24,11 @@ runs() { pod "$@" && ctl wait --for=condition=Ready "pod/$1" --timeout="$(limit_
 events() { ctl get events --field-selector "involvedObject.name=$1"; }
 has_event() { events "$1" | grep -E -- "$2"; } # POD REGEX
 is_refused() { pod "$1" "$2" "$3" && until_true 30 has_event "$1" "$4" && ctl delete pod "$1"; } # NAME IMAGE POLICY REGEX
-import() { # HOST NAME [ARCHITECTURE]: a Docker archive of busybox, and a layer with the name in it
+import() { # HOST NAME [ARCHITECTURE [MEGABYTES]]: a Docker archive of busybox, and a layer with the name in it
     local dir=$WORK/image
     tar -C "$dir" -xf "$WORK/usr/share/troupe/images/busybox.tar"
     mv "$(find "$dir/blobs" -size +1M)" "$dir/base.tar"
-    yes "$2" | head -c 3000000 > "$dir/name"; tar -C "$dir" -cf "$dir/top.tar" name
+    yes "$2" | head -c "${4:-3}000000" > "$dir/name"; tar -C "$dir" -cf "$dir/top.tar" name
     echo "{\"architecture\": \"${3:-$(dpkg --print-architecture)}\", \"os\": \"linux\", \"config\": {}, \"rootfs\": {\"type\": \"layers\",
         \"diff_ids\": [$(cd "$dir" && sha256sum base.tar top.tar | sed 's/ .*/"/; s/^/"sha256:/' | paste -sd,)]}}" > "$dir/config.json"
     echo "[{\"Config\": \"config.json\", \"RepoTags\": [\"$2\"], \"Layers\": [\"base.tar\", \"top.tar\"]}]" > "$dir/manifest.json"
@@ -50,6 +50,18 @@ check "an image for another processor is left to the registry" is_refused foreig
 check_text "an import on a worker says that it serves only that node" 'only this node' "$(import w1 lab.test/own:1)"
 ctl create -f - > /dev/null <<< "{apiVersion: v1, kind: Pod, metadata: {name: up}, spec: {nodeName: m1, containers: [{name: c, image: 'lab.test/own:1', imagePullPolicy: Never}]}}"
 check "the master takes no image from a worker" until_true 30 has_event up ErrImageNeverPull
+
+# A slow link keeps the pull going while the actors on its way are killed.
+import m1 lab.test/large:1 '' 40 > /dev/null
+tc -n "$LAB-m1" qdisc add dev eth0 root tbf rate 40mbit burst 64k latency 50ms
+pod large lab.test/large:1 IfNotPresent
+has_fetched() { [ "$(du -sm "$WORK"/w1/data/containerd/*content/ingest | cut -f1)" -gt "$1" ] || has_event large Pulled; } # MIB
+for step in 2:runtime/w1 6:runtime/m1; do
+    await 60 has_fetched "${step%:*}"
+    check "${step#*:} is killed during a pull" ctl chaos kill "${step#*:}"
+done
+tc -n "$LAB-m1" qdisc del dev eth0 root
+check "the pod runs all the same" ctl wait --for=condition=Ready pod/large --timeout="$(limit_s 60)s"
 
 # ---- stand-ins
 check "without a registry busybox runs" runs offline busybox Always
