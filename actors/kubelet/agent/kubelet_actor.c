@@ -11,6 +11,7 @@
 #include "actors/kubelet/host/host.h"
 #include "actors/kubelet/host/host_supply.h"
 #include "cri/containerd_containers.pb-c.h"
+#include "cri/containerd_snapshots.pb-c.h"
 #include "cri/containerd_tasks.pb-c.h"
 #include "cri/google.pb-c.h"
 #include "troupe/usage.pb-c.h"
@@ -129,6 +130,7 @@ static const handler_t handlers[] = {
     {&cri__attach_response__descriptor, modules_on_reply},
     {&containerd__get_response__descriptor, modules_on_reply},
     {&containerd__get_container_response__descriptor, modules_on_reply},
+    {&containerd__usage_response__descriptor, modules_on_reply},
     {&containerd__start_response__descriptor, modules_on_reply},
     {&containerd__wait_response__descriptor, modules_on_reply},
     {&containerd__delete_response__descriptor, modules_on_reply},

@@ -13,6 +13,7 @@
 #include "actors/kubelet/runtime/unpacker.h"
 #include "cri/containerd_containers.pb-c.h"
 #include "cri/containerd_events.pb-c.h"
+#include "cri/containerd_snapshots.pb-c.h"
 #include "cri/containerd_subscribe.pb-c.h"
 #include "cri/containerd_tasks.pb-c.h"
 #include "cri/cri.pb-c.h"
@@ -108,6 +109,8 @@ static const route_t routes[] = {
     {&containerd__get_container_request__descriptor,
      &containerd__get_container_response__descriptor,
      "/containerd.services.containers.v1.Containers/Get", CALL_LIGHT},
+    {&containerd__usage_request__descriptor, &containerd__usage_response__descriptor,
+     "/containerd.services.snapshots.v1.Snapshots/Usage", CALL_LIGHT},
     TASKS("Get", get, containerd__get_response),
     TASKS("Exec", exec_process, google__empty),
     TASKS("Start", start, containerd__start_response),
@@ -1001,6 +1004,7 @@ static const handler_t handlers[] = {
     PASS(pull_image),
     PASS(remove_image),
     TASK(get_container),
+    TASK(usage),
     TASK(get),
     TASK(exec_process),
     TASK(start),
