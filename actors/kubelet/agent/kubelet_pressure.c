@@ -1,20 +1,22 @@
 // kubelet_pressure - measures what the machine has left, and evicts one pod at a time while that is
 // too little (pressure.h decides).
 //
-//     timer ─► HostSupply ─┬─► HostCount ──────────────────────────┬─► PodWish with `eviction`
-//                          └─► ListContainerStats ─► HostMeasure ──┘
+//     timer ─► HostSupply ─┬─► HostCount ───────────────────────────────────┬─► PodWish with
+//     `eviction`
+//                          └─► ListContainerStats ─► Usage ─► HostMeasure ──┘
 //
 // Pods are measured only under pressure. Nothing here needs the API: it works on a full disk.
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "actors/kubelet/plan/pod_storage.h"
 #include "actors/kubelet/stats/cgroup_counts.h"
+#include "cri/containerd_snapshots.pb-c.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/log.h"
 
 enum {
     IDLE_MS = 10 * 1000,    // between measurements of a node without pods
-    RETRY_MS = 100,         // host/NODE starts at the same time as the kubelet
+    RETRY_MS = 100,         // while host/NODE starts, or an eviction waits for images
     CLEANUP_MS = 10 * 1000, // the next eviction waits at most so long for the last one
     RELEASE_MS = 3000,      // until what a removed pod has used is free
     FRESH_MS = 20 * 1000,   // containerd measures writable layers every 10 s
@@ -30,9 +32,16 @@ typedef struct {
     int64_t usage;
 } kubelet_candidate_t;
 
+// A writable layer whose size is not known since the disk became full.
+typedef struct {
+    char *container_id; // owned
+    size_t candidate;
+} kubelet_layer_t;
+
 typedef struct {
     pressure_signal_t signal;            // for which pods are being measured
     VEC(kubelet_candidate_t) candidates; // those pods
+    VEC(kubelet_layer_t) layers;         // the last one is being measured
     uint64_t victim;                     // the entry that was evicted last; 0: it is removed
     int64_t next_eviction_ms, folders_due_ms;
     bool is_asking, is_relieving, disk_has_logs;
@@ -197,39 +206,68 @@ static void on_cgroups(actor_t *me, const message_t *msg, const void *body) {
     (void)decide(me);
 }
 
-static void add_layer(actor_t *me, const Cri__ContainerStats *stats) {
+// Returns the index of the candidate that has this container; SIZE_MAX: none.
+static size_t candidate_of(actor_t *me, const Cri__ContainerAttributes *container) {
     const kubelet_t *self = actor_state(me);
     kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
-    const Cri__UInt64Value *used = k->signal == SIGNAL_DISK ? stats->writable_layer->used_bytes
-                                                            : stats->writable_layer->inodes_used;
     const entry_t *e = NULL;
-    for (size_t i = 0; i < stats->attributes->n_labels; i++)
-        if (streq(stats->attributes->labels[i]->key, LABEL_POD_UID))
-            e = map_get(&self->by_uid, stats->attributes->labels[i]->value);
-    for (size_t i = 0; e && used && i < k->candidates.len; i++)
-        if (k->candidates.at[i].number == e->number)
-            k->candidates.at[i].usage += (int64_t)used->value;
+    for (size_t i = 0; i < container->n_labels; i++)
+        if (streq(container->labels[i]->key, LABEL_POD_UID))
+            e = map_get(&self->by_uid, container->labels[i]->value);
+    for (size_t i = 0; e && i < k->candidates.len; i++)
+        if (k->candidates.at[i].number == e->number) return i;
+    return SIZE_MAX;
 }
 
-// Sizes from before the disk became full would point to the wrong pod.
+static void forget_layers(kubelet_pressure_t *k) {
+    for (size_t i = 0; i < k->layers.len; i++) free(k->layers.at[i].container_id);
+    vec_done(&k->layers);
+}
+
+// With another snapshotter the call fails, and the eviction waits for containerd's own figures.
+static void ask_next_layer(actor_t *me) {
+    kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
+    if (!k->layers.len) {
+        ask_folders(me);
+        return;
+    }
+    Containerd__UsageRequest request = {.base.descriptor = &containerd__usage_request__descriptor,
+                                        .snapshotter = "overlayfs",
+                                        .key = k->layers.at[k->layers.len - 1].container_id};
+    kubelet_ask_runtime(me, &request.base, module_tag(MODULE_PRESSURE, TAG_POD_USE));
+}
+
+static void on_layer(actor_t *me, const message_t *msg, const void *body) {
+    kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
+    const Containerd__UsageResponse *reply = body;
+    kubelet_layer_t *layer = &k->layers.at[--k->layers.len];
+    k->candidates.at[layer->candidate].usage +=
+        k->signal == SIGNAL_DISK ? reply->size : reply->inodes;
+    free(layer->container_id);
+    ask_next_layer(me);
+}
+
+// Sizes from before the disk became full would point to the wrong pod, so they are measured again.
 static void on_layers(actor_t *me, const message_t *msg, const void *body) {
     enum { NS_PER_MS = 1000 * 1000 };
     kubelet_t *self = actor_state(me);
     kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
     const Cri__ListContainerStatsResponse *reply = body;
     int64_t low_for_ms = actor_now_ms(me) - self->pressure.levels[k->signal].low_since_ms;
-    bool are_fresh = true;
     list_candidates(me);
     for (size_t i = 0; i < reply->n_stats; i++) {
-        const Cri__ContainerStats *stats = reply->stats[i];
-        if (!stats->writable_layer || !stats->attributes) continue;
-        are_fresh &= stats->writable_layer->timestamp / NS_PER_MS >= actor_wall_ms(me) - low_for_ms;
-        add_layer(me, stats);
+        const Cri__ContainerAttributes *container = reply->stats[i]->attributes;
+        const Cri__FilesystemUsage *layer = reply->stats[i]->writable_layer;
+        size_t candidate = container && layer ? candidate_of(me, container) : SIZE_MAX;
+        if (candidate == SIZE_MAX) continue;
+        const Cri__UInt64Value *used =
+            k->signal == SIGNAL_DISK ? layer->used_bytes : layer->inodes_used;
+        if (layer->timestamp / NS_PER_MS < actor_wall_ms(me) - low_for_ms && low_for_ms < FRESH_MS)
+            vec_push(&k->layers, ((kubelet_layer_t){str_dup(container->id), candidate}));
+        else if (used)
+            k->candidates.at[candidate].usage += (int64_t)used->value;
     }
-    if (are_fresh || low_for_ms >= FRESH_MS)
-        ask_folders(me);
-    else
-        relieve(me, k->signal + 1);
+    ask_next_layer(me);
 }
 
 static void on_folders(actor_t *me, const message_t *msg, const void *body) {
@@ -266,13 +304,16 @@ static void on_supply(actor_t *me, const message_t *msg, const void *body) {
         node && !node_shows_pressure(RECORD_AS(Core__Node, node)->status, &self->pressure);
     kubelet_images_collect(me);
     if (!k->is_relieving && !waits_for_victim(me)) relieve(me, SIGNAL_MEMORY);
-    actor_beat(me, module_tag(MODULE_PRESSURE, TAG_SUPPLY),
-               imap_len(&self->by_number) ? pressure_period_ms(&self->pressure) : IDLE_MS);
+    int64_t period_ms = imap_len(&self->by_number) ? pressure_period_ms(&self->pressure) : IDLE_MS;
+    if (kubelet_images_are_busy(me) && is_of_disk(pressure_next(&self->pressure, SIGNAL_DISK)))
+        period_ms = RETRY_MS;
+    actor_beat(me, module_tag(MODULE_PRESSURE, TAG_SUPPLY), period_ms);
 }
 
 static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
     kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
     if (tag_id(msg->tag) == TAG_POD_USE) {
+        forget_layers(k);
         relieve(me, k->signal + 1);
     } else {
         k->is_asking = false;
@@ -285,6 +326,7 @@ static void on_timer(actor_t *me, uint64_t id) { kubelet_pressure_measure(me); }
 static void stop(actor_t *me) {
     kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
     vec_done(&k->candidates);
+    forget_layers(k);
 }
 
 const module_t kubelet_pressure_module = {
@@ -295,5 +337,6 @@ const module_t kubelet_pressure_module = {
     .replies = {{&node__host_supply_reply__descriptor, on_supply},
                 {&node__host_count_reply__descriptor, on_cgroups},
                 {&cri__list_container_stats_response__descriptor, on_layers},
+                {&containerd__usage_response__descriptor, on_layer},
                 {&node__host_measure_reply__descriptor, on_folders}},
     .on_failure = on_failure};
