@@ -1,7 +1,8 @@
 // kubelet_logs - rotates the logs of containers, and that of containerd.
 //
-// While the node has pods, the sizes of their logs are read every ten seconds, and every second
-// after a rotation. The runtime is asked only if a log is too large.
+// While the node has pods, the sizes of their logs are read every ten seconds, more often
+// after a rotation, and when the data disk has lost as much space as a log may have. The runtime is
+// asked only if a log is too large.
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/runtime/logs.h"
@@ -11,11 +12,12 @@
 #include <glob.h>
 #include <sys/stat.h>
 
-enum { EVERY_MS = 10 * 1000, SOON_MS = 1000, RECENT_S = 30 };
+enum { EVERY_MS = 10 * 1000, SOON_MS = 100, RECENT_S = 30 };
 
 typedef struct {
     bool has_timer;
-    int64_t rotated_ms; // monotonic; 0: never
+    int64_t rotated_ms;     // monotonic; 0: never
+    int64_t disk_available; // the most since the sizes were read
 } kubelet_logs_t;
 
 static void rotate(actor_t *me, const Cri__Container *c) {
@@ -74,6 +76,7 @@ static bool has_large_log(actor_t *me) {
 static void on_timer(actor_t *me, uint64_t id) {
     kubelet_logs_t *k = module_state(me, MODULE_LOGS);
     k->has_timer = false;
+    k->disk_available = 0;
     if (has_large_log(me))
         kubelet_ask_runtime(me, msg_new(actor_arena(me), &cri__list_containers_request__descriptor),
                             module_tag(MODULE_LOGS, 0));
@@ -82,12 +85,19 @@ static void on_timer(actor_t *me, uint64_t id) {
 static void settle(actor_t *me) {
     const kubelet_t *self = actor_state(me);
     kubelet_logs_t *k = module_state(me, MODULE_LOGS);
-    if (k->has_timer || !imap_len(&self->by_number) || self->args.simulated ||
-        self->args.log_max_bytes <= 0)
+    if (!imap_len(&self->by_number) || self->args.simulated || self->args.log_max_bytes <= 0)
         return;
-    bool is_busy = k->rotated_ms && actor_now_ms(me) - k->rotated_ms < EVERY_MS;
+    int64_t available = self->pressure.levels[SIGNAL_DISK].available;
+    if (k->disk_available - available > self->args.log_max_bytes) on_timer(me, 0);
+    if (available > k->disk_available) k->disk_available = available;
+    if (k->has_timer) return;
+    // The pause doubles from the last rotation on, so a steady log reaches at most twice its size.
+    int64_t pause_ms = k->rotated_ms ? actor_now_ms(me) - k->rotated_ms : EVERY_MS;
     k->has_timer = true;
-    actor_timer(me, module_tag(MODULE_LOGS, 0), is_busy ? SOON_MS : EVERY_MS);
+    actor_timer(me, module_tag(MODULE_LOGS, 0),
+                pause_ms < SOON_MS    ? SOON_MS
+                : pause_ms > EVERY_MS ? EVERY_MS
+                                      : pause_ms);
 }
 
 const module_t kubelet_logs_module = {.state_size = sizeof(kubelet_logs_t),
