@@ -5,8 +5,10 @@
 #include "actors/kubelet/stats/cgroup_counts.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/fs.h"
+#include "runtime/base/log.h"
 #include <sys/stat.h>
 #include <sys/statvfs.h>
+#include <unistd.h>
 
 static int64_t lower_limit(int64_t a, int64_t b) { return !a || (b && b < a) ? b : a; }
 
@@ -25,6 +27,10 @@ int64_t host_pid_capacity(const char *cgroup_root) {
         capacity = lower_limit(capacity, fs_number_after(path, ""));
     }
     return capacity;
+}
+
+static int64_t machine_memory(const char *key) {
+    return fs_number_after("/proc/meminfo", key) * 1024;
 }
 
 static void set(Node__HostSupplyReply *reply, pressure_signal_t signal, int64_t available,
@@ -54,8 +60,7 @@ Node__HostSupplyReply *host_supply(const kubelet_args_t *args, arena_t *arena) {
             MSG_NEW(arena, Node__HostAmount, node__host_amount__descriptor);
     const Node__CgroupCounts *pods =
         cgroup_counts(arena, HOST_CGROUPS, all_pods_cgroup(args, arena), false);
-    set(reply, SIGNAL_MEMORY, fs_number_after("/proc/meminfo", "MemAvailable:") * 1024,
-        fs_number_after("/proc/meminfo", "MemTotal:") * 1024);
+    set(reply, SIGNAL_MEMORY, machine_memory("MemAvailable:"), machine_memory("MemTotal:"));
     set(reply, SIGNAL_PODS_MEMORY, pods->memory_limit - cgroup_working_set(pods),
         pods->memory_limit);
     read_disk(args, reply);
@@ -64,4 +69,25 @@ Node__HostSupplyReply *host_supply(const kubelet_args_t *args, arena_t *arena) {
         pids = pods->threads_max - pods->threads;
     set(reply, SIGNAL_PIDS, pids, host_pid_capacity(args->cgroup_root));
     return reply;
+}
+
+// The class is read before the machine: a pod that grows meanwhile makes the value lower.
+static void throttle_class(const kubelet_args_t *args, const char *name, arena_t *arena) {
+    const char *cgroup = arena_printf(arena, "%s/%s", all_pods_cgroup(args, arena), name);
+    const char *path = arena_printf(arena, HOST_CGROUPS "%s/memory.high", cgroup);
+    if (access(path, W_OK)) return;
+    const Node__CgroupCounts *pods = cgroup_counts(arena, HOST_CGROUPS, cgroup, false);
+    const pressure_class_t memory = {.available = machine_memory("MemAvailable:"),
+                                     .capacity = machine_memory("MemTotal:"),
+                                     .held = cgroup_working_set(pods) - pods->memory_active_file,
+                                     .high = fs_number_after(path, "")};
+    int64_t high = pressure_memory_high(args, &memory);
+    const char *text = high > 0 ? arena_printf(arena, "%lld", (long long)high) : "max";
+    why_t why;
+    if (fs_write(path, text, strlen(text), &why)) log_debug("host", "%s", why.text);
+}
+
+void host_throttle_pods(const kubelet_args_t *args, arena_t *arena) {
+    throttle_class(args, "besteffort", arena);
+    throttle_class(args, "burstable", arena);
 }

@@ -5,8 +5,12 @@ enum {
     PERIOD_MIN_MS = 1000,
     PERIOD_MAX_MS = 10 * 1000,
     GROWTH_BYTES_PER_MS = 512 << 10, // how fast a pod is expected to take memory or disk space
-    NEGLIGIBLE_PART = 100,           // of the threshold
-    PODS_MEMORY_PART = 20,           // of the pods' limit: the largest threshold below that limit
+    GROWTH_INODES_PER_MS = 20,
+    GROWTH_PIDS_PER_MS = 4,
+    HIGH_MARGIN_PART = 4,  // of the threshold: pods are throttled so far below it
+    HIGH_STEP_PART = 25,   // of the threshold
+    NEGLIGIBLE_PART = 100, // of the threshold
+    PODS_MEMORY_PART = 20, // of the pods' limit: the largest threshold below that limit
 };
 
 typedef struct {
@@ -135,13 +139,27 @@ int64_t pressure_period_ms(const pressure_t *p) {
     for (pressure_signal_t signal = 0; signal < SIGNAL_COUNT; signal++) {
         const pressure_level_t *level = &p->levels[signal];
         if (level->is_low || p->has[signals[signal].condition]) return PERIOD_MIN_MS;
-        if (!level->capacity || !level->threshold || !signals[signal].is_bytes) continue;
-        int64_t left_ms = (level->available - level->threshold) / GROWTH_BYTES_PER_MS;
+        if (!level->capacity || !level->threshold) continue;
+        int64_t growth = signal == SIGNAL_PIDS     ? GROWTH_PIDS_PER_MS
+                         : signal == SIGNAL_INODES ? GROWTH_INODES_PER_MS
+                                                   : GROWTH_BYTES_PER_MS;
+        int64_t left_ms = (level->available - level->threshold) / growth;
         if (left_ms < safe_ms) safe_ms = left_ms;
     }
     for (size_t i = 0; i < LENGTH_OF(periods_ms); i++)
         if (periods_ms[i] <= safe_ms) return periods_ms[i];
     return PERIOD_MIN_MS;
+}
+
+int64_t pressure_memory_high(const kubelet_args_t *args, const pressure_class_t *memory) {
+    int64_t threshold = threshold_of(args, SIGNAL_MEMORY, memory->capacity);
+    if (!threshold || !memory->capacity) return 0;
+    int64_t room = threshold - threshold / HIGH_MARGIN_PART;
+    int64_t high = memory->held + memory->available - room;
+    // The kernel lets a cgroup exceed the value a little; that must not add up.
+    int64_t base = memory->high && memory->high < memory->held ? memory->high : memory->held;
+    int64_t least = base + threshold / HIGH_STEP_PART;
+    return high > least ? high : least;
 }
 
 // ---- pods ---------------------------------------------------------------------------------------

@@ -47,6 +47,18 @@ void pressure_observe(pressure_t *p, const kubelet_args_t *args, const Node__Hos
 pressure_signal_t pressure_next(const pressure_t *p, pressure_signal_t first);
 // Returns the time between measurements: 1 s near a threshold, 10 s far from all.
 int64_t pressure_period_ms(const pressure_t *p);
+
+// The memory of the machine, and of the cgroup of one QoS class. All are bytes.
+typedef struct {
+    int64_t available, capacity; // of the machine
+    int64_t held;                // by the class, without its page cache
+    int64_t high;                // its memory.high so far; 0: none
+} pressure_class_t;
+
+// Returns the memory.high for the class; 0: none. There the machine is below its threshold and
+// still has room to evict a pod. Below that room the value rises in small steps, so that a pod that
+// is never evicted does not stall its class for ever.
+int64_t pressure_memory_high(const kubelet_args_t *args, const pressure_class_t *memory);
 // Returns Kubernetes' name: "memory", "ephemeral-storage", "inodes" or "pids".
 const char *pressure_resource(pressure_signal_t signal);
 

@@ -85,12 +85,43 @@ Test(pressure, a_condition_outlasts_its_cause_and_eviction_does_not)
 
 Test(pressure, the_machine_is_measured_more_often_near_a_threshold)
 {
-    static const int64_t rows[][2] = {
-        {16 * GIB, 10000}, {3 * GIB, 5000}, {2 * GIB, 2000}, {GIB, 1000}, {0, 1000}};
+    static const struct {
+        pressure_signal_t signal;
+        int64_t available, capacity, period_ms;
+    } rows[] = {
+        {SIGNAL_MEMORY, 16 * GIB, 16 * GIB, 10000}, {SIGNAL_MEMORY, 3 * GIB, 16 * GIB, 5000},
+        {SIGNAL_MEMORY, 2 * GIB, 16 * GIB, 2000},   {SIGNAL_MEMORY, GIB, 16 * GIB, 1000},
+        {SIGNAL_MEMORY, 0, 16 * GIB, 1000},         {SIGNAL_INODES, 900000, 1000000, 10000},
+        {SIGNAL_INODES, 20000, 1000000, 1000},      {SIGNAL_PIDS, 90000, 120000, 10000},
+        {SIGNAL_PIDS, 15000, 120000, 1000},
+    };
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         pressure_t p = {0};
-        observe(&p, NULL, SIGNAL_MEMORY, rows[i][0], 16 * GIB, 1);
-        cr_expect_eq(pressure_period_ms(&p), rows[i][1], "row %zu", i);
+        observe(&p, NULL, rows[i].signal, rows[i].available, rows[i].capacity, 1);
+        cr_expect_eq(pressure_period_ms(&p), rows[i].period_ms, "row %zu", i);
+    }
+}
+
+Test(pressure, a_class_is_throttled_where_the_machine_can_still_evict)
+{
+    static const struct {
+        const char *threshold;
+        int64_t available, held, high, wanted; // MiB
+    } rows[] = {
+        {NULL, 700, 10, 0, 635},
+        {NULL, 700, 10, 20, 635},  // another class has freed memory
+        {NULL, 60, 650, 635, 639}, // the class is throttled
+        {NULL, 20, 100, 635, 104}, // another program has taken the memory
+        {NULL, 20, 0, 0, 4},
+        {"memory.available<400Mi", 700, 10, 0, 410},
+        {"memory.available<0", 700, 10, 635, 0},
+    };
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        const char *threshold = rows[i].threshold;
+        const kubelet_args_t args = {.eviction_hard = {&threshold, threshold != NULL}};
+        const pressure_class_t memory = {rows[i].available * MIB, GIB, rows[i].held * MIB,
+                                         rows[i].high * MIB};
+        cr_expect_eq(pressure_memory_high(&args, &memory), rows[i].wanted * MIB, "row %zu", i);
     }
 }
 
