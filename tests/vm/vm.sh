@@ -3,6 +3,7 @@
 # cgroup v2, AppArmor, a firewall, reboots. Everything comes from apt. Sourced after tests/e2e/lab.sh.
 #
 #   vm_new bookworm amd64 [PACKAGE…]    makes the disk: Debian, these packages, and Troupe's packages in /debs
+#   vm_add_disk 400M [MKFS-OPTION…]     a second disk with an empty ext4: /dev/vdb
 #   vm_boot                             returns when systemd has started the machine
 #   vm 'dpkg -i /debs/*.deb'            runs a shell command there; prints its output and has its exit code
 #   vm_reboot; vm_power_cut
@@ -33,10 +34,12 @@ vm_new() { # RELEASE ARCH [PACKAGE…]
     ip -n "$LAB-lan" link set tap0 master br0 up
 }
 vm_needs() { check "$@"; [ "$FAILURES" = 0 ] || exit 1; } # WHAT COMMAND…
+vm_add_disk() { vm_needs "a second disk" mkfs.ext4 -q "${@:2}" "$VM_DIR/second-disk" "$1"; } # SIZE [MKFS-OPTION…]
 
 # With a newer processor the kernel clears and copies memory byte by byte, which is slow in an emulator.
 vm_boot() {
-    local machine=(qemu-system-x86_64 -M q35 -cpu Westmere) console=ttyS0 line
+    local machine=(qemu-system-x86_64 -M q35 -cpu Westmere) console=ttyS0 line disks=(-drive "file=$VM_DIR/disk,format=raw,if=virtio,cache=unsafe")
+    [ ! -e "$VM_DIR/second-disk" ] || disks+=(-drive "file=$VM_DIR/second-disk,format=raw,if=virtio,cache=unsafe")
     [ "$VM_ARCH" = amd64 ] || machine=(qemu-system-aarch64 -M virt -cpu cortex-a72) console=ttyAMA0
     rm -f "$VM_DIR"/port.{in,out}; mkfifo "$VM_DIR"/port.{in,out}
     exec {VM_IN}<> "$VM_DIR/port.in" {VM_OUT}<> "$VM_DIR/port.out"
@@ -44,7 +47,7 @@ vm_boot() {
         -chardev "file,id=console,path=$VM_DIR/console.log,append=on" -serial chardev:console \
         -kernel "$VM_DIR/kernel" -initrd "$VM_DIR/initrd" \
         -append "console=$console quiet mitigations=off init_on_alloc=0 cryptomgr.notests net.ifnames=0 panic=1 rw vm_address=$VM_IP/24 vm_router=$NET.1" \
-        -drive "file=$VM_DIR/disk,format=raw,if=virtio,cache=unsafe" -device virtio-rng-pci \
+        "${disks[@]}" -device virtio-rng-pci \
         -device virtio-serial-pci -chardev "pipe,id=port,path=$VM_DIR/port" -device virtserialport,chardev=port \
         -netdev tap,id=lan,ifname=tap0,script=no,downscript=no -device virtio-net-pci,netdev=lan,romfile= \
         >> "$VM_DIR/qemu.log" 2>&1 < /dev/null &
