@@ -5,13 +5,16 @@
 . "$(dirname "$0")/../lab.sh"
 lab_m1
 DATA=$WORK/m1/data
-truncate -s 200M "$WORK/disk" && mkfs.ext4 -q -m0 -b 1024 "$WORK/disk" && mv "$DATA/images" "$WORK/images"
+truncate -s 200M "$WORK/disk" && mkfs.ext4 -q -m0 -b 1024 -N 20000 "$WORK/disk" && mv "$DATA/images" "$WORK/images"
 on m1 mount -o loop "$WORK/disk" "$DATA" || { skip "a small disk" "no loop mount here"; exit 0; }
 cat >> "$WORK/m1/config/kubelet.yaml" << Y
 imagesDir: $WORK/images
 memory: 500Mi
 evictionPressureTransitionPeriod: 5s
 imageMinimumGCAge: 1ms
+evictionSoft: ["nodefs.inodesFree<15000"]
+evictionSoftGracePeriod: 3s
+evictionMaxPodGracePeriod: 60
 Y
 pids=/sys/fs/cgroup/pids/$LAB-m1
 [ -d "$pids" ] || pids=/sys/fs/cgroup/$LAB-m1
@@ -25,7 +28,7 @@ eventually() { if until_true 60 "${@:2}" > /dev/null; then ok "$1"; else not_ok 
 image() { troupe m1 image "$@" --data "$DATA" --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/config" 2>&1; }
 run() { # NAME SCRIPT [MORE OF THE SPEC]
     ctl create -f - > /dev/null << Y
-{apiVersion: v1, kind: Pod, metadata: {name: $1}, spec: {terminationGracePeriodSeconds: 0, ${3:-}
+{apiVersion: v1, kind: Pod, metadata: {name: $1}, spec: {terminationGracePeriodSeconds: ${GRACE_S:-0}, ${3:-}
  volumes: [{name: memory, emptyDir: {medium: Memory}}],
  containers: [{name: c, image: busybox, command: [sh, -c, '$2'], volumeMounts: [{name: memory, mountPath: /memory}]}]}}
 Y
@@ -80,6 +83,10 @@ run writer 'while :; do cat /dev/zero >> /file 2> /dev/null; sleep 0.2; done'
 eventually "a pod that fills the disk is evicted" is_evicted writer ephemeral-storage
 eventually "the node had DiskPressure and its taint" had DiskPressure disk-pressure
 eventually "and is healthy again" is_healthy
+GRACE_S=60 run saver 'trap "sleep 3; exit 7" TERM; seq 6000 | xargs touch; sleep 10000 & wait'
+eventually "a pod is evicted below a soft threshold" is_evicted saver 'inodes\. Threshold quantity: 15000, available: [0-9]+'
+eventually "and gets its time to stop" has pod/saver '{.status.containerStatuses[0].state.terminated.exitCode}' '^7$'
+await 60 is_healthy
 check_text "the bystander has run all the time" '^Running 0$' "$(value pod/bystander '{.status.phase} {.status.containerStatuses[0].restartCount}')"
 
 ctl create deployment app --image=busybox -- sh -c 'trap exit TERM; sleep 10000 & wait' > /dev/null
