@@ -25,7 +25,8 @@ run() { # NAME SCRIPT [SOURCE OF THE VOLUME /v]
     create << Y
 {apiVersion: v1, kind: Pod, metadata: {name: $1}, spec: {nodeName: vm, terminationGracePeriodSeconds: 3600,
  tolerations: [{operator: Exists}], volumes: [{name: v, ${3:-$DISK}}],
- containers: [{name: c, image: busybox, command: [sh, -c, 'trap "" TERM; $2'], volumeMounts: [{name: v, mountPath: /v}]}]}}
+ containers: [{name: c, image: busybox, resources: {${RESOURCES:-}},
+   command: [sh, -c, 'trap "" TERM; $2'], volumeMounts: [{name: v, mountPath: /v}]}]}}
 Y
 }
 # Each new process takes the emulator long, so these wait without polling.
@@ -76,7 +77,8 @@ before=$(processes)
 
 # ---- memory and disk space: their conditions end in the same 30 s -------------------------------------------------------------
 # The second pod of a pair waits, because a node pauses for some seconds after an eviction.
-evicted "a pod that fills a memory volume" memory shm 'cat /dev/zero > /v/file; sleep 10000' 'emptyDir: {medium: Memory}'
+# With a request this one is in the web server's QoS class.
+RESOURCES='requests: {memory: 16Mi}' evicted "a pod that fills a memory volume" memory shm 'cat /dev/zero > /v/file; sleep 10000' 'emptyDir: {medium: Memory}'
 evicted "a pod that fills its writable layer" ephemeral-storage layer 'sleep 4; while :; do cat /dev/zero >> /file; sleep 1; done 2> /dev/null'
 check "the node is healthy again" is_healthy
 recovered shm MemoryPressure memory-pressure
