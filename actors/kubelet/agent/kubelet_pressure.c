@@ -1,8 +1,7 @@
 // kubelet_pressure - measures what the machine has left, and evicts one pod at a time while that is
 // too little (pressure.h decides).
 //
-//     timer ─► HostSupply ─┬─► HostCount ───────────────────────────────────┬─► PodWish with
-//     `eviction`
+//     timer ─► HostSupply ─┬─► HostCount ───────────────────────────────────┬─► PodWish
 //                          └─► ListContainerStats ─► Usage ─► HostMeasure ──┘
 //
 // Pods are measured only under pressure. Nothing here needs the API: it works on a full disk.

@@ -51,13 +51,13 @@ says_why() { ctl get node w1 -o 'jsonpath={.status.conditions[?(@.type=="Ready")
 check "the node says why it is not Ready" until_true 60 says_why
 
 # ---- after a reboot
-reboot_w1() {
-    power_cut w1
-    host_power_on w1
+power_cut w1
+host_power_on w1 # not inside `check`, whose subshell would lose the host's process id
+start_w1() {
     rm -rf "${WORK:?}"/w1/run/*
     troupe w1 up -d --data "$WORK/w1/data" --run-dir "$WORK/w1/run" --config-dir "$WORK/w1/config"
 }
-check "the worker starts again" reboot_w1
+check "the worker starts again" start_w1
 has_word() { ctl exec "$1" -- cat /v/word | grep -x kept; }
 check "its pod runs, with the data" until_true 60 has_word one
 check "the pods that were stopped run again" is_ready slow stubborn critical
