@@ -181,8 +181,6 @@ Core__Pod *sched_slim_pod(arena_t *arena, const Core__Pod *pod) {
     out->metadata->uid = meta->uid;
     out->metadata->resourceversion = meta->resourceversion;
     out->metadata->deletiontimestamp = meta->deletiontimestamp;
-    out->metadata->has_generation = meta->has_generation;
-    out->metadata->generation = meta->generation;
     out->metadata->n_labels = meta->n_labels;
     out->metadata->labels = meta->labels;
     slim_owner(arena, out->metadata, meta);

@@ -298,9 +298,6 @@ static void explain(scheduler_t *self, const sched_action_t *action) {
               "'conditions':[{'type':'PodScheduled','status':'False','reason':'%s',"
               "'message':'%s'",
               action->reason, action->message);
-    const record_t *seen = informer_get(self->gate.pods, action->namespace_, action->name);
-    int64_t generation = seen ? object_meta_read(seen->object)->generation : 0;
-    if (generation) text_addf(&json, ",\"observedGeneration\":%lld", (long long)generation);
     char when[TIME_TEXT_MAX];
     if (action->is_first)
         json_addf(&json, ",'lastTransitionTime':'%s'",

@@ -85,12 +85,6 @@ Test(claim_use, read_write_once_pod_admits_one_pod_at_a_time)
     cr_expect_str_eq(field("Pod", second, "status.phase"), "Running");
 }
 
-Test(claim_use, the_reason_of_a_waiting_pod_names_its_generation)
-{
-    create(POD("a", USES("missing")));
-    cr_expect_str_eq(field("Pod", "a", "status.conditions[0].observedGeneration"), "1");
-}
-
 Test(claim_use, a_claim_stays_for_a_pod_that_the_cache_does_not_have_yet)
 {
     create(CLAIM("c", "local-path", "ReadWriteOnce"));
