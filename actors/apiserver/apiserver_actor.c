@@ -7,6 +7,7 @@
 #include "actors/apiserver/operator/traces.h"
 #include "actors/apiserver/server/commands.h"
 #include "actors/apiserver/server/explain.h"
+#include "actors/apiserver/startup/startup.h"
 #include "actors/apiserver/verbs/verbs.h"
 #include "runtime/base/version.h"
 #include "troupe/chaos.pb-c.h"
@@ -127,6 +128,12 @@ static void on_authorize(actor_t *me, const message_t *msg, const void *body) {
     if (is_allowed(me, msg, body, &access)) actor_reply(me, msg, &reply.base);
 }
 
+static void on_keys_step(actor_t *me, const message_t *msg, const void *body) {
+    const Keys__Step *step = body;
+    if (step->action) commands_note(me, msg, body, NULL);
+    shared_keys_on_step(me, msg, step);
+}
+
 // ---- faults, kinds ------------------------------------------------------------------------------
 static void on_clear_faults(actor_t *me, const message_t *msg, const void *body) {
     lasting_on_clear(me, msg, body);
@@ -175,6 +182,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     cache_init(&s->cache, s->scheme);
     err_t err = alloc_ranges_parse(s->args.service_range, s->args.node_port_range, &s->ranges, why);
     if (!err) err = encryption_start(&s->encryption, s->args.encryption_keys, why);
+    if (!err) err = shared_keys_start(me, why);
     if (err) return why_wrap(why, err, "apiserver");
     modules_start(me);
     return ERR_OK;
@@ -238,6 +246,9 @@ static const handler_t handlers[] = {
     {&actor__faults__descriptor, on_faults, .from = "system"},
     {&actor__metrics__descriptor, modules_on_reply, .from = "system"},
     {&actor__dead_letters__descriptor, modules_on_reply, .from = "system"},
+    {&keys__step__descriptor, on_keys_step, .from = "cli test"},
+    {&keys__report__descriptor, shared_keys_on_report, .from = "apiserver"},
+    {&keys__reloaded__descriptor, modules_on_reply, .from = "gateway"},
     {&api__await_drain__descriptor, drains_on_await, .from = "kubelet pod test"},
     {&api__endpoints_synced__descriptor, drains_on_synced, .from = "proxy test"},
     {&store__member_list__descriptor, members_on_wish, .from = "controllers"},

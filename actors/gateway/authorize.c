@@ -17,6 +17,10 @@ static const char *account_of(actor_t *me, arena_t *arena, const char *token) {
     return verified ? verified->subject : "";
 }
 
+void gateway_forget_tokens(actor_t *me) {
+    jwt_cache_done(&((authorize_state_t *)gateway_module_state(me, &authorize_module))->verified);
+}
+
 subject_t gateway_subject(actor_t *me, arena_t *arena, const user_t *user) {
     static const char *const none[] = {"system:unauthenticated", NULL};
     static const char accounts[] = "system:serviceaccount:";

@@ -1,12 +1,14 @@
 // certificates - the gateway's own: what it shows to clients, and what it shows to other API
 // servers. Only the CAs are kept on disk. Certificates are made at each start, and again after half
-// their time, so that a gateway may run for years; also when the clock was set back.
+// their time, so that a gateway may run for years; also when the clock was set back, and after each
+// step of a rotation.
 #include "actors/gateway/aggregator.h"
 #include "actors/gateway/server_names.h"
 #include "actors/gateway/tables.h"
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/check.h"
 #include "runtime/base/log.h"
+#include "troupe/keys.pb-c.h"
 
 enum {
     RENEW_AFTER_MS_PER_DAY = 24 * 3600 * 1000 / 2,
@@ -63,10 +65,12 @@ static err_t issue(actor_t *me, pki_pair_t *ret_pair, why_t *why) {
     return pki_issue(g->ca, &subject, ret_pair, why);
 }
 
-static tls_options_t tls_options(const gateway_state_t *g, const pki_pair_t *pair) {
+static tls_options_t tls_options(actor_t *me, const pki_pair_t *pair) {
+    const gateway_state_t *g = actor_state(me);
+    const char *chain = arena_printf(actor_arena(me), "%s%s", pair->cert, pki_ca_chain(g->ca));
     return (tls_options_t){.address = is_empty(g->args.address) ? NULL : g->args.address,
                            .port = (uint16_t)g->args.port,
-                           .cert = pair->cert,
+                           .cert = chain,
                            .key = pair->key,
                            .client_ca = pki_ca_cert(g->ca)};
 }
@@ -76,7 +80,7 @@ err_t gateway_listen(actor_t *me, why_t *why) {
     pki_pair_t pair;
     err_t err = issue(me, &pair, why);
     if (err) return err;
-    tls_options_t options = tls_options(g, &pair);
+    tls_options_t options = tls_options(me, &pair);
     err = g->http ? http_renew(g->http, &options, why)
                   : http_new(&options, &gateway_http_handler, me, &g->http, why);
     pki_pair_done(&pair);
@@ -96,6 +100,37 @@ static void renew_if_due(actor_t *me) {
                   why.text);
     else
         log_info("gateway", "has new certificates");
+}
+
+static err_t reload(actor_t *me, why_t *why) {
+    gateway_state_t *g = actor_state(me);
+    pki_ca_t *ca = NULL;
+    jwt_key_t *token_key = NULL;
+    err_t err = pki_open(g->args.pki_dir, &ca, why);
+    if (!err) err = jwt_key_open(g->args.pki_dir, &token_key, why);
+    if (err) {
+        pki_close(&ca);
+        return err;
+    }
+    pki_close(&g->ca);
+    jwt_key_close(&g->token_key);
+    g->ca = ca;
+    g->token_key = token_key;
+    gateway_forget_tokens(me);
+    if (g->http) err = gateway_listen(me, why);
+    return err ? err : aggregator_renew(me, why);
+}
+
+void gateway_on_reload(actor_t *me, const message_t *msg, const void *body) {
+    const gateway_state_t *g = actor_state(me);
+    Keys__Reloaded reply = KEYS__RELOADED__INIT;
+    why_t why;
+    err_t err = reload(me, &why);
+    reply.generation = pki_ca_generation(g->ca);
+    if (err)
+        actor_fail(me, msg, err, why.text);
+    else
+        actor_reply(me, msg, &reply.base);
 }
 
 void gateway_renew_certificate(actor_t *me) { state_of(me)->has_new_name = true; }

@@ -172,6 +172,9 @@ const char *gateway_query(const void *http, const char *name); // http_query, fo
 // ---- what modules do for others -----------------------------------------------------------------
 // Returns the name and groups of the user that has sent a request (authorize.c).
 subject_t gateway_subject(actor_t *me, arena_t *arena, const user_t *user);
+void gateway_forget_tokens(actor_t *me); // their signatures are checked again
+// Reads the CA and the key for tokens again, and renews the certificates (certificates.c).
+void gateway_on_reload(actor_t *me, const message_t *msg, const void *body);
 const char *gateway_verb_of_path(arena_t *arena, const char *method); // "get"
 // Lets the next request run. A handler that may last for hours calls it (fairness_stage.c).
 void gateway_leave_seat(actor_t *me, gateway_request_t *r);

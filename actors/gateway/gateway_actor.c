@@ -6,6 +6,7 @@
 #include "actors/gateway/tables.h"
 #include "runtime/base/log.h"
 #include "troupe/audit.pb-c.h"
+#include "troupe/keys.pb-c.h"
 #include "troupe/store.pb-c.h"
 #include <sys/epoll.h>
 
@@ -228,6 +229,7 @@ static const handler_t handlers[] = {
     {&api__authorized__descriptor, on_message, .from = "apiserver test"},
     {&audit__decision__descriptor, on_message, .from = "apiserver test"},
     {&audit__command__descriptor, gateway_on_command, .from = "apiserver test"},
+    {&keys__reload__descriptor, gateway_on_reload, .from = "apiserver test"},
     {&actor__metrics__descriptor, on_message, .from = "apiserver test"},
     {&api__watch_events__descriptor, on_message, .from = "apiserver informers test"},
     {&api__log_chunk__descriptor, on_message, .from = "apiserver test"},

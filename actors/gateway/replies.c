@@ -1,5 +1,7 @@
 // replies - sends answers: a Status, objects or text, with warnings and compression.
 #include "actors/gateway/gateway.h"
+#include "runtime/base/clock.h"
+#include "runtime/format/rfc3339.h"
 #include "runtime/net/gzip.h"
 #include <ctype.h>
 
@@ -15,12 +17,27 @@ static const char *warning_value(arena_t *arena, const char *text) {
     return text_str(&value);
 }
 
+// A certificate that was made for a few weeks or less gets no warning: a program renews it.
+static const char *warn_of_certificate(gateway_request_t *r) {
+    const int64_t warn_s = PKI_WARN_DAYS * 24LL * 3600, until_s = r->http->certificate_until_s;
+    char when[TIME_TEXT_MAX];
+    if (until_s - r->http->certificate_from_s <= 2 * warn_s ||
+        until_s - clock_wall_ms() / 1000 > warn_s)
+        return NULL;
+    return arena_printf(
+        &r->arena, "your client certificate ends at %s; get a new one from `troupe kubeconfig`",
+        rfc3339_of_ms(until_s * 1000, when));
+}
+
 http_header_t *gateway_headers(gateway_request_t *r, size_t more, size_t *ret_len) {
     const warnings_t *warnings = &r->translated.warnings;
-    http_header_t *headers = ARENA_ARRAY(&r->arena, http_header_t, warnings->len + more + 1);
+    http_header_t *headers = ARENA_ARRAY(&r->arena, http_header_t, warnings->len + more + 2);
     for (size_t i = 0; i < warnings->len; i++)
         headers[i] = (http_header_t){"Warning", warning_value(&r->arena, warnings->at[i])};
     *ret_len = warnings->len;
+    const char *ending = warn_of_certificate(r);
+    if (ending)
+        headers[(*ret_len)++] = (http_header_t){"Warning", warning_value(&r->arena, ending)};
     return headers;
 }
 

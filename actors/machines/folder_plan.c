@@ -22,7 +22,8 @@ static bool is_master(const folder_view_t *v) {
 
 static bool is_same(const known_machine_t *a, const known_machine_t *b) {
     return streq(a->role, b->role) && streq(a->address, b->address) &&
-           streq(a->public_key, b->public_key);
+           streq(a->public_key, b->public_key) &&
+           streq(or_empty(a->second_key), or_empty(b->second_key));
 }
 
 static void add(folder_plan_t *plan, folder_step_t step, const known_machine_t *machine) {
@@ -48,9 +49,17 @@ static bool is_ahead(const folder_view_t *v, const known_machine_t *file,
     return streq(file->name, v->self) || streq(file->moved_from, object->address);
 }
 
+static bool must_switch(const folder_view_t *v, const known_machine_t *file,
+                        const known_machine_t *object) {
+    return file && streq(file->name, v->self) && object->is_accepted &&
+           !is_empty(object->second_key) && streq(file->public_key, object->second_key) &&
+           !streq(file->public_key, object->public_key);
+}
+
 static void write_files(const folder_view_t *v, folder_plan_t *plan) {
     for (size_t i = 0; i < v->objects_len; i++) {
         const known_machine_t *object = &v->objects[i], *file = file_of(v, object->name);
+        if (must_switch(v, file, object)) add(plan, FOLDER_SWITCH, object);
         if (!belongs_here(v, object)) continue;
         if (is_ahead(v, file, object)) {
             if (streq(file->name, v->self) && is_master(v)) add(plan, FOLDER_PUBLISH, file);
@@ -95,11 +104,9 @@ folder_plan_t folder_plan(arena_t *arena, const folder_view_t *v) {
 }
 
 void folder_plan_print(const folder_plan_t *plan, text_t *out) {
-    static const char *const steps[] = {[FOLDER_WRITE] = "write",
-                                        [FOLDER_REMOVE] = "remove",
-                                        [FOLDER_REGISTER] = "register",
-                                        [FOLDER_PUBLISH] = "publish",
-                                        [FOLDER_LEAVE] = "leave"};
+    static const char *const steps[] = {
+        [FOLDER_WRITE] = "write",       [FOLDER_SWITCH] = "switch",   [FOLDER_REMOVE] = "remove",
+        [FOLDER_REGISTER] = "register", [FOLDER_PUBLISH] = "publish", [FOLDER_LEAVE] = "leave"};
     for (size_t i = 0; i < plan->len; i++)
         text_addf(out, "%s%s %s", i ? ", " : "", steps[plan->at[i].step],
                   plan->at[i].machine->name);

@@ -23,6 +23,7 @@ typedef struct {
     bool is_kept;                                   // a file: see above
     bool is_accepted;       // an object: the cluster accepts its key (machine_is_accepted)
     const char *moved_from; // a file: see above; "" or NULL: it has not moved
+    const char *second_key; // during a rotation of its key; "" or NULL: none
 } known_machine_t;
 
 typedef struct {
@@ -33,6 +34,7 @@ typedef struct {
 
 typedef enum {
     FOLDER_WRITE,    // the file, from the object
+    FOLDER_SWITCH,   // use this machine's next secret key, then write its file
     FOLDER_REMOVE,   // the file
     FOLDER_REGISTER, // create the object, from the file
     FOLDER_PUBLISH,  // write the file's address into the object

@@ -24,6 +24,7 @@ static void read_one(arena_t *arena, const char *dir, const char *name, known_ma
     ret->address = or_empty(entry.address);
     ret->moved_from = entry.moved_from;
     ret->public_key = arena_strdup(arena, entry.public_key);
+    ret->second_key = arena_strdup(arena, entry.second_key);
 }
 
 err_t machine_files_read_one(arena_t *arena, const char *dir, const char *name,
@@ -57,6 +58,7 @@ static err_t print_file(text_t *out, const known_machine_t *m, why_t *why) {
     if (!machine_role_parse(m->role, &entry.role))
         return why_set(why, ERR_INVALID, "role \"%s\" is not known to this release", m->role);
     snprintf(entry.public_key, sizeof entry.public_key, "%s", m->public_key);
+    snprintf(entry.second_key, sizeof entry.second_key, "%s", or_empty(m->second_key));
     err_t err = machine_check(&entry, why);
     if (err) return err;
     if (m->is_kept) text_add(out, KEPT);

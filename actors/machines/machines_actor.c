@@ -1,4 +1,5 @@
 #include "actors/machines/machines_actor.h"
+#include "actors/machines/key_queries.h"
 #include "actors/machines/machine_files.h"
 #include "runtime/api/helpers/machines.h"
 #include "runtime/base/log.h"
@@ -12,6 +13,7 @@ enum {
     TAG_LOOK,
     TAG_REGISTER,
     TAG_PUBLISH,
+    TAG_KEY_QUERY,
     PUBLISH_TIMEOUT_MS = 2 * 1000,
     PUBLISH_RETRY_MS = 250,
     LOOK_MS = 60 * 1000, // a file that was changed by hand is written again
@@ -27,6 +29,7 @@ typedef struct {
     bool must_look;
     bool has_looked;
     char *fault; // the last one that was logged; NULL: all is well
+    key_queries_t key_queries;
 } machines_actor_t;
 
 // ---- what the cluster says ----------------------------------------------------------------------
@@ -36,6 +39,7 @@ static known_machine_t known_of(const Machines__Machine *m) {
                              .role = machine_role(m),
                              .address = or_empty(spec ? spec->address : NULL),
                              .public_key = or_empty(spec ? spec->publickey : NULL),
+                             .second_key = or_empty(spec ? spec->secondpublickey : NULL),
                              .is_accepted = machine_is_accepted(m)};
 }
 
@@ -93,6 +97,10 @@ static err_t perform(actor_t *me, machines_actor_t *self, const folder_action_t 
     err_t err = ERR_OK;
     switch (action->step) {
     case FOLDER_WRITE: err = machine_files_write(dir, m, why); break;
+    case FOLDER_SWITCH:
+        err = key_queries_switch(me, &self->key_queries, m->public_key, why);
+        if (!err) err = machine_files_write(dir, m, why);
+        break;
     case FOLDER_REMOVE: err = machine_files_remove(dir, m->name, why); break;
     case FOLDER_REGISTER: register_machine(me, self, m); break;
     case FOLDER_PUBLISH: publish_address(me, self, m->name, m->address); return ERR_OK;
@@ -106,7 +114,7 @@ static err_t perform(actor_t *me, machines_actor_t *self, const folder_action_t 
     }
     if (!err && action->step != FOLDER_REGISTER)
         log_info(actor_address(me), "%s/%s.cert %s", dir, m->name,
-                 action->step == FOLDER_WRITE ? "written" : "removed");
+                 action->step == FOLDER_REMOVE ? "removed" : "written");
     return err;
 }
 
@@ -253,9 +261,19 @@ static void on_written(actor_t *me, const message_t *msg, const void *body) {
              object_meta_read(machine)->name);
 }
 
+static void on_key_query(actor_t *me, const message_t *msg, const void *body) {
+    key_queries_on_query(me, &((machines_actor_t *)actor_state(me))->key_queries, msg, body);
+}
+
+static void on_keys(actor_t *me, const message_t *msg, const void *body) {
+    if (msg->tag == TAG_KEY_QUERY)
+        key_queries_on_outcome(me, &((machines_actor_t *)actor_state(me))->key_queries, body);
+}
+
 static void on_failure(actor_t *me, const message_t *msg, const void *body) {
     machines_actor_t *self = actor_state(me);
     if (informers_handle(&self->informers, me, msg, body)) return;
+    on_keys(me, msg, body);
     if (msg->tag == TAG_PUBLISH) {
         self->is_publishing = false;
         actor_timer(me, TAG_LOOK, PUBLISH_RETRY_MS);
@@ -280,6 +298,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     machines_actor_t *self = actor_state(me);
     self->args = args ? args : &machines_args_default;
     self->must_look = true;
+    self->key_queries = (key_queries_t){.folder = self->args->folder, .tag = TAG_KEY_QUERY};
     self->machines = informers_add(&self->informers, &(informer_spec_t){.kind = &machine_kind,
                                                                         .tag = TAG_MACHINES,
                                                                         .shared = true});
@@ -291,6 +310,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
 static void stop(actor_t *me) {
     machines_actor_t *self = actor_state(me);
     informers_done(&self->informers);
+    caller_drop(&self->key_queries.caller);
     free(self->fault);
 }
 
@@ -306,6 +326,8 @@ static const handler_t handlers[] = {
     {&api__reply__descriptor, on_written, "apiserver"},
     {&moved__new_address__descriptor, on_new_address, "moved"},
     {&moved__linked_member__descriptor, on_linked_member, "machines"},
+    {&keys__machine_query__descriptor, on_key_query, "cli machines"},
+    {&keys__machine_keys__descriptor, on_keys, "machines"},
     {&actor__stream_end__descriptor, on_message},
     {&actor__failure__descriptor, on_failure},
     {NULL},

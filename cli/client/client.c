@@ -7,6 +7,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/vec.h"
 #include "runtime/io/config_tree.h"
+#include "troupe/keys.pb-c.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <glob.h>
@@ -279,6 +280,8 @@ static const ProtobufCMessageDescriptor *const api_replies[] = {
     &actor__done__descriptor,
     &chaos__injected__descriptor,
     &api__kinds__descriptor,
+    &keys__master_states__descriptor,
+    &keys__machine_keys__descriptor,
     NULL,
 };
 

@@ -32,6 +32,8 @@
     ROW(STORE_FORGETS_LEASE_TIMES, "store-forgets-lease-times",                                    \
         "a new leader counts leases from its last time, not anew")                                 \
     ROW(STORE_TELLS_VOTES_EARLY, "store-tells-votes-early", "a vote is told before it is durable") \
+    ROW(ROTATION_SKIPS_MASTERS, "rotation-skips-masters",                                          \
+        "a new key is used before all masters accept it")                                          \
     ROW(WATCH_SKIPS_EVENT, "watch-skips-event", "a watch resumes one change too late")             \
     ROW(WATCH_REPEATS_EVENT, "watch-repeats-event", "a watch resumes one change too early")        \
     ROW(API_DENIES_OWN_WRITE, "api-denies-own-write",                                              \

@@ -1,6 +1,7 @@
 #include "runtime/crypto/jwt.h"
 #include "runtime/api/tree/node.h"
 #include "runtime/crypto/jwks.h"
+#include "runtime/crypto/keyring_files.h"
 #include "runtime/format/base64.h"
 #include <errno.h>
 #include <gnutls/abstract.h>
@@ -12,7 +13,8 @@ struct jwt_key {
     gnutls_privkey_t private_key;
     gnutls_pubkey_t public_key;
     bool is_rsa;
-    char *id; // base64url of the public key's hash
+    char *id;         // base64url of the public key's hash
+    jwt_key_t *other; // during a rotation: its signatures are accepted, too
 };
 
 // ---- base64url (RFC 4648, section 5), without padding -------------------------------------------
@@ -71,7 +73,28 @@ static int import(jwt_key_t *key, const gnutls_datum_t *pem) {
     return key->is_rsa || algorithm == GNUTLS_PK_ECDSA ? 0 : GNUTLS_E_UNIMPLEMENTED_FEATURE;
 }
 
-err_t jwt_key_open(const char *dir, jwt_key_t **ret_key, why_t *why) {
+static int import_text(const Keys__Key *from, jwt_key_t **ret_key) {
+    const gnutls_datum_t pem = {(unsigned char *)from->secret, (unsigned)strlen(from->secret)};
+    *ret_key = NEW(jwt_key_t);
+    return import(*ret_key, &pem);
+}
+
+static err_t open_keyring(const Keys__Keyring *ring, jwt_key_t **ret_key, why_t *why) {
+    const Keys__Key *other = keyring_find(ring, KEYS__PURPOSE__ACCOUNTS, KEYS__STAGE__NEXT);
+    if (!other) other = keyring_find(ring, KEYS__PURPOSE__ACCOUNTS, KEYS__STAGE__FORMER);
+    jwt_key_t *key;
+    int code = import_text(keyring_find(ring, KEYS__PURPOSE__ACCOUNTS, KEYS__STAGE__ACTIVE), &key);
+    if (code >= 0 && other) code = import_text(other, &key->other);
+    if (code >= 0) {
+        *ret_key = key;
+        return ERR_OK;
+    }
+    jwt_key_close(&key);
+    return why_set(why, ERR_CORRUPT, "the key for tokens in the keyring: %s",
+                   gnutls_strerror(code));
+}
+
+static err_t open_file(const char *dir, jwt_key_t **ret_key, why_t *why) {
     char *path = str_printf("%s/sa.key", dir), *ca_path = str_printf("%s/ca.key", dir);
     gnutls_datum_t pem = {0};
     int code = gnutls_load_file(path, &pem);
@@ -96,9 +119,18 @@ err_t jwt_key_open(const char *dir, jwt_key_t **ret_key, why_t *why) {
     return err;
 }
 
+err_t jwt_key_open(const char *dir, jwt_key_t **ret_key, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    Keys__Keyring *ring;
+    err_t err = keyring_read(&arena, dir, &ring, why);
+    if (err) return err;
+    return ring ? open_keyring(ring, ret_key, why) : open_file(dir, ret_key, why);
+}
+
 void jwt_key_close(jwt_key_t **key) {
     jwt_key_t *k = *key;
     if (!k) return;
+    jwt_key_close(&k->other);
     if (k->private_key) gnutls_privkey_deinit(k->private_key);
     if (k->public_key) gnutls_pubkey_deinit(k->public_key);
     free(k->id);
@@ -158,12 +190,21 @@ static bool has_our_algorithm(arena_t *arena, const jwt_key_t *key, bytes_t head
     return streq(or_empty(node_get_str(tree, "alg")), key->is_rsa ? "RS256" : "ES256");
 }
 
+static bool is_signed_by(arena_t *arena, const jwt_key_t *key, const jwt_parts_t *parts) {
+    return key && has_our_algorithm(arena, key, parts->header) &&
+           jwks_is_signed(key->public_key, jwt_key_algorithm(key), parts);
+}
+
 const char *jwt_verify(arena_t *arena, const jwt_key_t *key, const char *token) {
     jwt_parts_t parts;
     bool is_valid = jwt_split(arena, token, &parts) &&
-                    has_our_algorithm(arena, key, parts.header) &&
-                    jwks_is_signed(key->public_key, jwt_key_algorithm(key), &parts);
+                    (is_signed_by(arena, key, &parts) || is_signed_by(arena, key->other, &parts));
     return is_valid ? (const char *)parts.claims.at : NULL;
+}
+
+bool jwt_is_of_other_key(arena_t *arena, const jwt_key_t *key, const char *token) {
+    jwt_parts_t parts;
+    return jwt_split(arena, token, &parts) && is_signed_by(arena, key->other, &parts);
 }
 
 void jwt_cache_done(map_t *cache) {
@@ -205,13 +246,12 @@ static const char *number_text(arena_t *arena, const gnutls_datum_t *number, boo
     return encode(arena, at, len);
 }
 
-void jwt_key_set(const jwt_key_t *key, text_t *out) {
+static void print_public(const jwt_key_t *key, text_t *out) {
     arena_t arena = {0};
     gnutls_datum_t a = {0}, b = {0};
     gnutls_ecc_curve_t curve;
     int code = key->is_rsa ? gnutls_pubkey_export_rsa_raw(key->public_key, &a, &b)
                            : gnutls_pubkey_export_ecc_raw(key->public_key, &curve, &a, &b);
-    text_add(out, "{\"keys\":[");
     if (code >= 0) {
         text_addf(out, "{\"use\":\"sig\",\"kty\":\"%s\",\"kid\":\"%s\",",
                   key->is_rsa ? "RSA" : "EC", key->id);
@@ -222,6 +262,15 @@ void jwt_key_set(const jwt_key_t *key, text_t *out) {
         gnutls_free(a.data);
         gnutls_free(b.data);
     }
-    text_add(out, "]}");
     arena_done(&arena);
+}
+
+void jwt_key_set(const jwt_key_t *key, text_t *out) {
+    text_add(out, "{\"keys\":[");
+    print_public(key, out);
+    if (key->other) {
+        text_addc(out, ',');
+        print_public(key->other, out);
+    }
+    text_add(out, "]}");
 }

@@ -1,7 +1,8 @@
 // jwt - signed tokens (RFC 7519) by the cluster's key, and their check.
 //
 // The key is DIR/sa.key. A cluster from before that file existed signs with the key of its CA,
-// which all of its masters share. ECDSA P-256 keys sign ES256, RSA keys RS256.
+// which all of its masters share. ECDSA P-256 keys sign ES256, RSA keys RS256. After a rotation
+// the key is read from the keyring (keyring_files.h). During one, a second key is accepted.
 #pragma once
 #include "runtime/base/bytes.h"
 #include "runtime/base/map.h"
@@ -31,6 +32,8 @@ void jwt_key_close(jwt_key_t **key);
 const char *jwt_sign(arena_t *arena, const jwt_key_t *key, const char *claims);
 // The claims, if this key has signed them; else NULL. What they say is for the caller to check.
 const char *jwt_verify(arena_t *arena, const jwt_key_t *key, const char *token);
+// Returns true if the second key of a rotation has signed the token.
+bool jwt_is_of_other_key(arena_t *arena, const jwt_key_t *key, const char *token);
 
 typedef struct {
     const char *subject; // the claim "sub"; "": it has none
@@ -44,5 +47,5 @@ const jwt_verified_t *jwt_verify_cached(arena_t *arena, const jwt_key_t *key, ma
 void jwt_cache_done(map_t *cache); // leaves it empty and usable
 
 const char *jwt_key_algorithm(const jwt_key_t *key); // "ES256", "RS256"
-// The public key as a JSON Web Key Set (RFC 7517).
+// The public keys as a JSON Web Key Set (RFC 7517).
 void jwt_key_set(const jwt_key_t *key, text_t *out);

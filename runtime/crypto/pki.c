@@ -1,6 +1,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/text.h"
+#include "runtime/crypto/keyring_files.h"
 #include "runtime/crypto/pki_inner.h"
 #include "runtime/format/ip.h"
 #include "runtime/format/rfc3339.h"
@@ -31,7 +32,7 @@ char *pki_print_cert(gnutls_x509_crt_t cert) {
     return text;
 }
 
-static char *pem_of_key(gnutls_x509_privkey_t key) {
+char *pki_print_key(gnutls_x509_privkey_t key) {
     gnutls_datum_t out = {0};
     if (gnutls_x509_privkey_export2_pkcs8(key, GNUTLS_X509_FMT_PEM, NULL, GNUTLS_PKCS_PLAIN, &out) <
         0)
@@ -134,7 +135,7 @@ static int make(const pki_subject_t *subject, int days, gnutls_x509_crt_t ca_cer
     if (code >= 0)
         code = gnutls_x509_crt_sign2(cert, ca_cert ? ca_cert : cert, ca_key ? ca_key : key,
                                      GNUTLS_DIG_SHA256, 0);
-    if (code >= 0) *ret_pair = (pki_pair_t){pki_print_cert(cert), pem_of_key(key)};
+    if (code >= 0) *ret_pair = (pki_pair_t){pki_print_cert(cert), pki_print_key(key)};
     if (code >= 0 && (!ret_pair->cert || !ret_pair->key)) {
         pki_pair_done(ret_pair);
         code = GNUTLS_E_MEMORY_ERROR;
@@ -144,11 +145,21 @@ static int make(const pki_subject_t *subject, int days, gnutls_x509_crt_t ca_cer
     return code;
 }
 
+int pki_make_ca(const char *name, pki_pair_t *ret_pair) {
+    return make(&(pki_subject_t){.common_name = name}, PKI_CA_DAYS, NULL, NULL, ret_pair);
+}
+
 err_t pki_issue(const pki_ca_t *ca, const pki_subject_t *subject, pki_pair_t *ret_pair,
                 why_t *why) {
     int days = subject->is_server ? PKI_SERVER_DAYS : PKI_CLIENT_DAYS;
     int code = make(subject, days, ca->cert, ca->key, ret_pair);
     return code < 0 ? tls_failed(why, code, "sign a certificate") : ERR_OK;
+}
+
+const char *pki_first_cert(arena_t *arena, const char *pem) {
+    const char *first = strstr(pem, "-----BEGIN");
+    const char *second = first ? strstr(first + 1, "-----BEGIN") : NULL;
+    return second ? arena_strndup(arena, pem, (size_t)(second - pem)) : pem;
 }
 
 int64_t pki_ends_wall_ms(const void *pem, size_t len) {
@@ -224,9 +235,8 @@ static err_t write_pem(const char *dir, const char *name, mode_t mode, const cha
 
 // The key that signs the tokens of service accounts.
 static err_t create_token_key(const char *dir, why_t *why) {
-    pki_subject_t subject = {.common_name = "service-accounts"};
     pki_pair_t pair = {0};
-    int code = make(&subject, PKI_CA_DAYS, NULL, NULL, &pair);
+    int code = pki_make_ca("service-accounts", &pair);
     if (code < 0) return tls_failed(why, code, "create the key of service accounts");
     err_t err = write_pem(dir, "sa.key", 0600, pair.key, why);
     pki_pair_done(&pair);
@@ -243,12 +253,11 @@ static bool exists(const char *dir, const char *name) {
 // ca.key comes behind sa.key, which is looked for first (runtime/crypto/jwt.h). An sa.key that an
 // administrator has put there stays.
 static err_t create(const char *dir, why_t *why) {
-    pki_subject_t subject = {.common_name = CA_NAME};
     pki_pair_t pair = {0};
     err_t err = pki_check_clock(why);
     if (!err && !exists(dir, "sa.key")) err = create_token_key(dir, why);
     if (err) return err;
-    int code = make(&subject, PKI_CA_DAYS, NULL, NULL, &pair);
+    int code = pki_make_ca(CA_NAME, &pair);
     if (code < 0) return tls_failed(why, code, "create the cluster's CA");
     err = write_pem(dir, "ca.key", 0600, pair.key, why);
     if (!err) err = write_pem(dir, "ca.crt", 0644, pair.cert, why);
@@ -267,10 +276,43 @@ static int import(pki_ca_t *ca, const char *key_pem) {
     return code;
 }
 
+// Each cross certificate leads from a CA to the one before it, as long as that one is valid.
+static char *print_chain(const Keys__Keyring *ring) {
+    enum { CHAIN_MAX = 8 }; // GnuTLS refuses chains of more than 16
+    text_t chain = TEXT_HEAP;
+    for (size_t i = ring->n_keys, len = 0; i-- > 0 && len < CHAIN_MAX;) {
+        const Keys__Key *key = ring->keys[i];
+        if (key->purpose != KEYS__PURPOSE__CA || key->stage == KEYS__STAGE__NEXT) continue;
+        if (!pki_is_valid_now(key->cross_cert, strlen(key->cross_cert))) break;
+        text_add(&chain, key->cross_cert);
+        len++;
+    }
+    return chain.len ? text_steal(&chain) : NULL;
+}
+
+err_t pki_from_keyring(const Keys__Keyring *ring, pki_ca_t **ret_ca, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    pki_ca_t *ca = NEW(pki_ca_t);
+    ca->pem = str_dup(keyring_bundle(&arena, ring));
+    ca->chain = print_chain(ring);
+    ca->generation = ring->generation;
+    int code = import(ca, keyring_find(ring, KEYS__PURPOSE__CA, KEYS__STAGE__ACTIVE)->secret);
+    if (code >= 0) {
+        *ret_ca = ca;
+        return ERR_OK;
+    }
+    pki_close(&ca);
+    return why_set(why, ERR_CORRUPT, "the CA in the keyring: %s", gnutls_strerror(code));
+}
+
 err_t pki_open(const char *dir, pki_ca_t **ret_ca, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    Keys__Keyring *ring;
+    err_t err = keyring_read(&arena, dir, &ring, why);
+    if (err || ring) return err ? err : pki_from_keyring(ring, ret_ca, why);
     pki_ca_t *ca = NEW(pki_ca_t);
     char *key = NULL;
-    err_t err = read_pem(dir, "ca.crt", &ca->pem, why);
+    err = read_pem(dir, "ca.crt", &ca->pem, why);
     if (!err) err = read_pem(dir, "ca.key", &key, why);
     int code = err ? 0 : import(ca, key);
     free(key);
@@ -307,6 +349,7 @@ static err_t correct_dates(const char *dir, const pki_ca_t *ca, why_t *why) {
 }
 
 err_t pki_open_or_create(const char *dir, pki_ca_t **ret_ca, why_t *why) {
+    if (exists(dir, KEYRING_FILE)) return pki_open(dir, ret_ca, why);
     if (mkdir(dir, 0755) && errno != EEXIST) return why_errno(why, errno, "create %s", dir);
     int lock CLEANUP(close_fdp) = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (lock < 0 || flock(lock, LOCK_EX)) return why_errno(why, errno, "lock %s", dir);
@@ -329,11 +372,14 @@ void pki_close(pki_ca_t **ca) {
     if (c->cert) gnutls_x509_crt_deinit(c->cert);
     if (c->key) gnutls_x509_privkey_deinit(c->key);
     free(c->pem);
+    free(c->chain);
     free(c);
     *ca = NULL;
 }
 
 const char *pki_ca_cert(const pki_ca_t *ca) { return ca->pem; }
+const char *pki_ca_chain(const pki_ca_t *ca) { return or_empty(ca->chain); }
+uint64_t pki_ca_generation(const pki_ca_t *ca) { return ca->generation; }
 
 const char *pki_warn_of_end(arena_t *arena, const char *dir) {
     static const char *const files[] = {"ca.crt", "front-proxy/ca.crt"};
@@ -344,9 +390,8 @@ const char *pki_warn_of_end(arena_t *arena, const char *dir) {
         int64_t ends_ms = pki_ends_wall_ms(pem.at, pem.len);
         char when[TIME_TEXT_MAX];
         if (ends_ms && ends_ms - clock_wall_ms() < 1000LL * PKI_WARN_DAYS * DAY_S)
-            return arena_printf(
-                arena, "The CA %s ends at %s. Replace it; the manual's page Security says how.",
-                path, rfc3339_of_ms(ends_ms, when));
+            return arena_printf(arena, "The CA %s ends at %s. Replace it with `troupe rotate ca`.",
+                                path, rfc3339_of_ms(ends_ms, when));
     }
     return NULL;
 }

@@ -2,7 +2,7 @@
 //
 // The CA is two files, DIR/ca.crt and DIR/ca.key, made by the first start, and with them sa.key,
 // which signs the tokens of service accounts. Masters of one cluster need the same files. Keys are
-// ECDSA P-256.
+// ECDSA P-256. After a rotation the CA is read from the keyring (keyring_files.h).
 #pragma once
 #include "runtime/base/arena.h"
 #include "runtime/base/why.h"
@@ -27,9 +27,14 @@ err_t pki_check_clock(why_t *why) MUST_USE;
 err_t pki_open_or_create(const char *dir, pki_ca_t **ret_ca, why_t *why) MUST_USE;
 err_t pki_open(const char *dir, pki_ca_t **ret_ca, why_t *why) MUST_USE; // ERR_NOT_FOUND: no CA
 void pki_close(pki_ca_t **ca);
-const char *pki_ca_cert(const pki_ca_t *ca); // PEM
+// Returns the certificate as PEM. During a rotation that of the other accepted CA follows it.
+const char *pki_ca_cert(const pki_ca_t *ca);
+// Returns what a server sends behind its own certificate, for clients that trust an earlier CA.
+const char *pki_ca_chain(const pki_ca_t *ca);
+uint64_t pki_ca_generation(const pki_ca_t *ca); // of the keyring; 0: there is none
 err_t pki_issue(const pki_ca_t *ca, const pki_subject_t *subject, pki_pair_t *ret_pair,
                 why_t *why) MUST_USE;
+const char *pki_first_cert(arena_t *arena, const char *pem); // cuts the others off
 int64_t pki_ends_wall_ms(const void *pem, size_t len); // of a certificate; 0: it is unreadable
 bool pki_is_valid_now(const void *pem, size_t len);    // by its dates alone
 enum { PKI_WARN_DAYS = 30 };

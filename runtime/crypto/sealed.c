@@ -16,6 +16,7 @@ typedef struct {
     uint8_t key[KEY_BYTES];
     bool is_identity; // does not encrypt
     bool is_lost;     // has no key: values of this name need not open
+    bool is_next;     // another master may encrypt with it already
 } sealed_key_t;
 struct sealed_keys {
     VEC(sealed_key_t) all;
@@ -88,6 +89,44 @@ err_t sealed_keys_check(const char *path, text_t *warnings, why_t *why) {
     err_t err = read_keys(path, &keys, warnings, why);
     sealed_keys_destroy(&keys);
     return err;
+}
+
+static void add_from_keyring(sealed_keys_t *keys, const Keys__Key *from) {
+    sealed_key_t key;
+    char *line =
+        is_empty(from->secret) ? str_dup("identity") : str_printf("%s %s", from->id, from->secret);
+    bool is_read = parse_line(line, &key);
+    key.is_next = from->stage == KEYS__STAGE__NEXT;
+    if (is_read) vec_push(&keys->all, key);
+    free(line);
+}
+
+static bool has_key(const sealed_keys_t *keys, const sealed_key_t *key) {
+    for (size_t i = 0; i < keys->all.len; i++)
+        if (streq(keys->all.at[i].name, key->name) && keys->all.at[i].is_lost == key->is_lost &&
+            memcmp(keys->all.at[i].key, key->key, KEY_BYTES) == 0)
+            return true;
+    return false;
+}
+
+sealed_keys_t *sealed_keys_join(const sealed_keys_t *of_file, const Keys__Keyring *ring) {
+    const Keys__Key *active = keyring_find(ring, KEYS__PURPOSE__SECRETS, KEYS__STAGE__ACTIVE);
+    if (!of_file && !active && !keyring_find(ring, KEYS__PURPOSE__SECRETS, KEYS__STAGE__NEXT) &&
+        !keyring_find(ring, KEYS__PURPOSE__SECRETS, KEYS__STAGE__RETIRED))
+        return NULL;
+    sealed_keys_t *keys = NEW(sealed_keys_t);
+    if (active)
+        add_from_keyring(keys, active);
+    else if (of_file)
+        vec_push(&keys->all, of_file->all.at[0]);
+    if (!keys->all.len) add_from_keyring(keys, &(Keys__Key){.stage = KEYS__STAGE__ACTIVE});
+    for (size_t i = 0; ring && i < ring->n_keys; i++)
+        if (ring->keys[i] != active && ring->keys[i]->purpose == KEYS__PURPOSE__SECRETS)
+            add_from_keyring(keys, ring->keys[i]);
+    // The file may be the keyring's own copy.
+    for (size_t i = 0; of_file && i < of_file->all.len; i++)
+        if (!has_key(keys, &of_file->all.at[i])) vec_push(&keys->all, of_file->all.at[i]);
+    return keys;
 }
 
 void sealed_keys_destroy(sealed_keys_t **keys) {
@@ -201,6 +240,10 @@ bool sealed_is_current(const sealed_keys_t *keys, bytes_t value) {
     bytes_t name, rest;
     const sealed_key_t *first = keys ? &keys->all.at[0] : NULL;
     bool is_sealed = read_head(value, &name, &rest);
+    for (size_t i = 0; keys && i < keys->all.len; i++) {
+        const sealed_key_t *key = &keys->all.at[i];
+        if (key->is_next && (is_sealed ? has_name(key, name) : key->is_identity)) return true;
+    }
     if (!first || first->is_identity) return !is_sealed;
     // If two keys have the name, the value may belong to either.
     return is_sealed && has_name(first, name) && count_named(keys, name, false) == 1;

@@ -12,6 +12,7 @@
 #include "runtime/base/bytes.h"
 #include "runtime/base/text.h"
 #include "runtime/base/why.h"
+#include "runtime/crypto/keyring.h"
 
 typedef struct sealed_keys sealed_keys_t;
 
@@ -19,6 +20,9 @@ typedef struct sealed_keys sealed_keys_t;
 err_t sealed_keys_read(const char *path, sealed_keys_t **ret_keys, why_t *why) MUST_USE;
 // Reads the file only to report its errors and warnings (typed_file.h).
 err_t sealed_keys_check(const char *path, text_t *warnings, why_t *why) MUST_USE;
+// Returns the keys of both, or NULL if there are none. The active key of the keyring seals, if
+// there is one. Both arguments may be NULL.
+sealed_keys_t *sealed_keys_join(const sealed_keys_t *of_file, const Keys__Keyring *ring) MUST_USE;
 void sealed_keys_destroy(sealed_keys_t **keys);
 const char *sealed_keys_first(const sealed_keys_t *keys); // its name
 
@@ -29,4 +33,5 @@ bytes_t sealed_open(arena_t *arena, const sealed_keys_t *keys, bytes_t place,
 // Returns why the value does not open, as "is encrypted with …" and the next step. NULL: it opens,
 // or its key is declared lost.
 const char *sealed_problem(arena_t *arena, const sealed_keys_t *keys, bytes_t place, bytes_t value);
-bool sealed_is_current(const sealed_keys_t *keys, bytes_t value); // by the first key
+// Returns true if the first key has sealed the value, or the next key of a rotation.
+bool sealed_is_current(const sealed_keys_t *keys, bytes_t value);

@@ -53,6 +53,8 @@ err_t machine_check(const machine_entry_t *m, why_t *why) {
                        m->name);
     if (!is_key(m->public_key))
         return why_set(why, ERR_INVALID, "public-key: must be a CURVE key of 40 characters (Z85)");
+    if (*m->second_key && !is_key(m->second_key))
+        return why_set(why, ERR_INVALID, "second-key: must be a CURVE key of 40 characters (Z85)");
     if (is_empty(m->address) && is_peer)
         return why_set(why, ERR_INVALID, "address is missing: other machines connect to a %s",
                        machine_role_text(m->role));
@@ -65,7 +67,7 @@ err_t machine_check(const machine_entry_t *m, why_t *why) {
 
 // ---- text ---------------------------------------------------------------------------------------
 typedef struct {
-    const char *name, *role, *address, *moved_from, *public_key; // NULL: not there
+    const char *name, *role, *address, *moved_from, *public_key, *second_key; // NULL: not there
 } machine_fields_t;
 
 static const char **field_of(machine_fields_t *f, const char *section, const char *key) {
@@ -76,6 +78,7 @@ static const char **field_of(machine_fields_t *f, const char *section, const cha
                  {"metadata", "role", &f->role},
                  {"metadata", "address", &f->address},
                  {"metadata", "moved-from", &f->moved_from},
+                 {"metadata", "second-key", &f->second_key},
                  {"curve", "public-key", &f->public_key}};
     for (size_t i = 0; i < LENGTH_OF(known); i++)
         if (streq(known[i].section, section) && streq(known[i].key, key)) return known[i].field;
@@ -119,6 +122,7 @@ static err_t read_entry(const char *name, const machine_fields_t *f, machine_ent
                        f->name, f->name);
     snprintf(ret->public_key, sizeof ret->public_key, "%s", f->public_key);
     if (strlen(f->public_key) >= sizeof ret->public_key) *ret->public_key = 0; // is_key refuses it
+    snprintf(ret->second_key, sizeof ret->second_key, "%s", or_empty(f->second_key));
     return machine_check(ret, why);
 }
 
@@ -139,5 +143,6 @@ void machine_print(text_t *out, const machine_entry_t *m) {
         m->name, machine_role_text(m->role));
     if (!is_empty(m->address)) text_addf(out, "    address = \"%s\"\n", m->address);
     if (!is_empty(m->moved_from)) text_addf(out, "    moved-from = \"%s\"\n", m->moved_from);
+    if (*m->second_key) text_addf(out, "    second-key = \"%s\"\n", m->second_key);
     text_addf(out, "curve\n    public-key = \"%s\"\n", m->public_key);
 }

@@ -26,6 +26,7 @@ typedef struct {
     machine_role_t role;
     char public_key[MACHINE_KEY_SIZE];
     const char *moved_from; // the address before, until the cluster confirms `address`; or empty
+    char second_key[MACHINE_KEY_SIZE]; // accepted, too, while the key is rotated; "": none
 } machine_entry_t;
 
 const char *machine_role_text(machine_role_t role); // "master"

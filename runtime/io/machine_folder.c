@@ -55,7 +55,8 @@ static void log_mistake(char **last, const char *mistake, const char *consequenc
 
 static bool is_same_machine(const machine_entry_t *a, const machine_entry_t *b) {
     return a->role == b->role && streq(a->address, b->address) &&
-           streq(a->moved_from, b->moved_from) && streq(a->public_key, b->public_key);
+           streq(a->moved_from, b->moved_from) && streq(a->public_key, b->public_key) &&
+           streq(a->second_key, b->second_key);
 }
 
 static err_t read_file(const machine_folder_t *f, const char *name, arena_t *arena,
@@ -265,8 +266,21 @@ bool machine_folder_role(machine_folder_t *f, const char *name, machine_role_t *
     return m;
 }
 
-static void print_proof(char out[static MACHINE_PROOF_SIZE], const machine_entry_t *m) {
-    snprintf(out, MACHINE_PROOF_SIZE, "%s %s", machine_role_text(m->role), m->public_key);
+void machine_folder_second_key(machine_folder_t *f, const char *name,
+                               char ret_key[static MACHINE_KEY_SIZE]) {
+    pthread_rwlock_rdlock(&f->lock);
+    const machine_entry_t *m = find(f, name);
+    snprintf(ret_key, MACHINE_KEY_SIZE, "%s", m ? m->second_key : "");
+    pthread_rwlock_unlock(&f->lock);
+}
+
+static bool has_key(const machine_entry_t *m, const char *key) {
+    return *key && (streq(m->public_key, key) || streq(m->second_key, key));
+}
+
+static void print_proof(char out[static MACHINE_PROOF_SIZE], const machine_entry_t *m,
+                        const char *key) {
+    snprintf(out, MACHINE_PROOF_SIZE, "%s %s", machine_role_text(m->role), key);
 }
 
 char *machine_folder_owner(machine_folder_t *f, const char *public_key,
@@ -276,21 +290,22 @@ char *machine_folder_owner(machine_folder_t *f, const char *public_key,
     pthread_rwlock_rdlock(&f->lock);
     for (size_t i = 0; i < f->view.len; i++) {
         const machine_entry_t *m = &f->view.at[i];
-        if (streq(m->public_key, public_key) && (!owner || m->role < owner->role)) owner = m;
+        if (has_key(m, public_key) && (!owner || m->role < owner->role)) owner = m;
     }
     if (owner) {
         name = str_dup(owner->name);
-        print_proof(ret_proof, owner);
+        print_proof(ret_proof, owner, public_key);
     }
     pthread_rwlock_unlock(&f->lock);
     return name;
 }
 
 bool machine_folder_proves(machine_folder_t *f, const char *name, const char *proof) {
+    const char *space = strchr(proof, ' '), *key = space ? space + 1 : "";
     char now[MACHINE_PROOF_SIZE] = "";
     pthread_rwlock_rdlock(&f->lock);
     const machine_entry_t *m = find(f, name);
-    if (m) print_proof(now, m);
+    if (m && has_key(m, key)) print_proof(now, m, key);
     pthread_rwlock_unlock(&f->lock);
-    return m && streq(now, proof);
+    return *now && streq(now, proof);
 }

@@ -27,6 +27,8 @@ size_t machine_folder_list(const machine_folder_t *f, const machine_entry_t **re
 const char *machine_folder_path(const machine_folder_t *f);
 uint64_t machine_folder_version(const machine_folder_t *f); // grows with each change
 bool machine_folder_role(machine_folder_t *f, const char *name, machine_role_t *ret_role);
+void machine_folder_second_key(machine_folder_t *f, const char *name,
+                               char ret_key[static MACHINE_KEY_SIZE]); // "": it has none
 
 // What a connection keeps of the machine that it belongs to: role and key. Once they are others,
 // the connection has to end.

@@ -1,6 +1,7 @@
 // The connecting side: one peer, a DEALER for each lane; both new after every end of either.
 #include "runtime/link/link_inner.h"
 #include "runtime/base/log.h"
+#include "runtime/io/machine_folder.h"
 #include <errno.h>
 
 //   waiting ──timer──► open ──Hello on the control lane──► up
@@ -63,11 +64,22 @@ static char *principal_of_server(const connector_t *self) {
     return str_dup_n(base, dot ? (size_t)(dot - base) : strlen(base));
 }
 
+// While the key of a machine is rotated, its server has one of two keys. They are tried by turns.
+static err_t set_keys(const connector_t *self, void *socket, why_t *why) {
+    machine_folder_t *machines = self->link.args->of.machines;
+    connect_options_t o = self->link.args->connect;
+    char second[MACHINE_KEY_SIZE] = "";
+    if (machines && o.server_key && self->attempts > 0 && self->attempts % 2 == 0)
+        machine_folder_second_key(machines, o.peer, second);
+    if (*second) o.server_key = second;
+    return link_curve_client(socket, &o, why);
+}
+
 static err_t open_lane(connector_t *self, actor_t *me, lane_kind_t kind, why_t *why) {
     const link_args_t *args = self->link.args;
     link_socket_t *s = &self->sockets[kind];
     err_t e = link_socket_open(me, &args->of, ZMQ_DEALER, self->is_tcp, s, why);
-    if (!e && self->is_tcp) e = link_curve_client(s->socket, &args->connect, why);
+    if (!e && self->is_tcp) e = set_keys(self, s->socket, why);
     if (!e && zmq_connect(s->socket, args->connect.endpoint) < 0)
         e = why_set(why, ERR_INVALID, "%s: %s", args->connect.endpoint, zmq_strerror(errno));
     if (e) return e;

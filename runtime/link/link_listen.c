@@ -19,6 +19,7 @@ typedef struct {
     uint64_t settles;
     bool is_tcp;
     int keys_fd; // inotify on the folder of allowed keys; -1: not needed yet
+    char own_key[LINK_KEY_TEXT]; // the public half of the socket's key, if it serves machines
 } listener_t;
 
 typedef struct {
@@ -168,12 +169,22 @@ static void watch(listener_t *self) {
     vec_done(&events);
 }
 
+// A socket keeps the key with which it was bound, so a new key needs a new socket.
+static void follow_own_key(listener_t *self) {
+    char key[LINK_KEY_TEXT];
+    if (*self->own_key && !link_read_key(self->link.args->listen.key_file, "public-key", key, NULL) &&
+        !streq(key, self->own_key))
+        actor_exit(self->link.me, "this machine has a new key");
+}
+
 static void settle(actor_t *me) {
     listener_t *self = actor_state(me);
+    uint64_t machines_version = self->link.machines_version;
     self->settles++;
     receive(self);
     watch(self);
     if (link_settle(&self->link)) actor_timer(me, TIMER_STUCK, LINK_STUCK_MS);
+    if (machines_version != self->link.machines_version) follow_own_key(self);
     if (self->socket.look && (link_socket_events(&self->socket) & ZMQ_POLLIN))
         actor_settle_again(me);
 }
@@ -202,6 +213,8 @@ static err_t start(actor_t *me, const void *args_at, why_t *why) {
     link_init(&self->link, me, args, lose);
     actor_set_gateway(me, &gateway);
     err_t e = link_socket_open(me, &args->of, ZMQ_ROUTER, self->is_tcp, &self->socket, why);
+    if (!e && link_is_for_machines(&self->link))
+        e = link_read_key(args->listen.key_file, "public-key", self->own_key, why);
     if (!e) e = bind_socket(self, &args->listen, why);
     if (!e) actor_settle_again(me);
     return e;

@@ -22,6 +22,8 @@ static void copy_subject(exchange_t *x, tls_subject_t subject) {
     for (size_t i = 0; i < count; i++) names[i] = arena_strdup(&x->arena, subject.organizations[i]);
     x->face.organizations = names;
     x->face.is_certificate_refused = subject.is_refused;
+    x->face.certificate_from_s = subject.from_s;
+    x->face.certificate_until_s = subject.until_s;
     x->face.common_name = arena_strdup(&x->arena, subject.common_name);
 }
 

@@ -44,8 +44,9 @@ typedef struct {
     const char *common_name;
     const char *const *organizations; // ends with NULL
     bool is_certificate_refused;      // see tls_subject_t
-    int code;                         // of the answer; 0: none yet
-    void *owner;                      // for the owner's use; NULL at first
+    int64_t certificate_from_s, certificate_until_s;
+    int code;    // of the answer; 0: none yet
+    void *owner; // for the owner's use; NULL at first
 } http_exchange_t;
 
 typedef struct {

@@ -394,7 +394,11 @@ static tls_subject_t subject_of(arena_t *arena, gnutls_x509_crt_t cert) {
         if (!name) break;
         if (*name) names[len++] = name;
     }
-    return (tls_subject_t){or_empty(name_part(arena, cert, GNUTLS_OID_X520_COMMON_NAME, 0)), names};
+    return (tls_subject_t){.common_name =
+                               or_empty(name_part(arena, cert, GNUTLS_OID_X520_COMMON_NAME, 0)),
+                           .organizations = names,
+                           .from_s = gnutls_x509_crt_get_activation_time(cert),
+                           .until_s = gnutls_x509_crt_get_expiration_time(cert)};
 }
 
 static tls_subject_t check_subject(arena_t *arena, gnutls_session_t session) {
@@ -419,6 +423,8 @@ static tls_subject_t check_subject(arena_t *arena, gnutls_session_t session) {
 tls_subject_t tls_subject(tls_link_t *l, int64_t now_ms) {
     if (l->subject.common_name && now_ms - l->subject_ms < SUBJECT_KEPT_MS) return l->subject;
     arena_clear(&l->arena);
+    // The trusted CAs may have changed since the handshake.
+    gnutls_credentials_set(l->session, GNUTLS_CRD_CERTIFICATE, l->tls->credentials);
     l->subject = check_subject(&l->arena, l->session);
     l->subject_ms = now_ms;
     return l->subject;

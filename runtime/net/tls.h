@@ -54,7 +54,8 @@ typedef struct {
 err_t tls_new(const tls_options_t *options, tls_open_fn *on_open, void *arg, tls_t **ret,
               why_t *why) MUST_USE;
 void tls_destroy(tls_t **tls); // closes every link
-// New connections get the certificate of `options`; those that are open keep theirs.
+// New connections get the certificate of `options`; those that are open keep theirs. The
+// clients of both are checked against the new `client_ca`.
 err_t tls_renew(tls_t *tls, const tls_options_t *options, why_t *why) MUST_USE;
 uint16_t tls_port(const tls_t *tls);
 int tls_fd(const tls_t *tls); // an epoll descriptor
@@ -78,7 +79,8 @@ const struct sockaddr_in *tls_peer(const tls_link_t *link);
 typedef struct {
     const char *common_name;          // "": no certificate that the trusted CA has signed
     const char *const *organizations; // ends with NULL
-    bool is_refused; // there is a certificate, but it has expired or is of another CA
+    bool is_refused;         // there is a certificate, but it has expired or is of another CA
+    int64_t from_s, until_s; // the dates of an accepted certificate, on the wall clock
 } tls_subject_t;
 // The subject of the client's certificate, *borrowed* until the next call. A check of the signature
 // costs more than most requests, so its result is kept for a second.

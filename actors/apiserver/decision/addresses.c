@@ -28,16 +28,16 @@ blob_t *address_stored(deciding_t *d, const char *ip) {
 }
 
 bool decide_allocate(deciding_t *d, alloc_plan_t *ret_plan) {
-    bool is_new_machine = d->r->stored == &machine_kind && !d->old;
-    if (d->r->stored != &service_kind && !is_new_machine) return true;
+    bool is_machine = d->r->stored == &machine_kind;
+    if (d->r->stored != &service_kind && !is_machine) return true;
     field_errors_t errors = {.arena = d->arena};
     why_t why;
     rng_t same; // a dry run names the same address each time
     rng_init(&same, 0);
     err_t err = ERR_OK;
-    if (is_new_machine)
-        machine_allocate(d->arena, d->world->allocs, (const Machines__Machine *)d->obj, &errors,
-                         ret_plan);
+    if (is_machine)
+        machine_allocate(d->arena, d->world->allocs, (const Machines__Machine *)d->obj,
+                         (const Machines__Machine *)d->old, &errors, ret_plan);
     else
         err = service_allocate(d->arena, &d->world->ranges, d->world->allocs,
                                d->r->dry_run ? &same : &d->rng, (Core__Service *)d->obj,

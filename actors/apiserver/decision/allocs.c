@@ -294,25 +294,51 @@ err_t service_allocate(arena_t *arena, const alloc_ranges_t *ranges, const alloc
 }
 
 // ---- keys of machines ---------------------------------------------------------------------------
-static const char *key_of(arena_t *arena, const Machines__Machine *m) {
-    return keys_machine_key(arena, m->spec ? or_empty(m->spec->publickey) : "");
+enum { MACHINE_KEYS = 2 };
+static const char *const machine_key_fields[MACHINE_KEYS] = {"spec.publicKey",
+                                                             "spec.secondPublicKey"};
+
+static const char *machine_key_at(const Machines__Machine *m, size_t i) {
+    return m && m->spec ? or_empty(i ? m->spec->secondpublickey : m->spec->publickey) : "";
+}
+
+// Returns the key at `i`, unless it is empty, `other` has it, or it is the first key again.
+static const char *machine_key_only_in(const Machines__Machine *m, size_t i,
+                                       const Machines__Machine *other) {
+    const char *key = machine_key_at(m, i);
+    bool is_shared = streq(key, machine_key_at(other, 0)) || streq(key, machine_key_at(other, 1));
+    return !*key || is_shared || (i && streq(key, machine_key_at(m, 0))) ? NULL : key;
+}
+
+static void machine_give(arena_t *arena, const Machines__Machine *old, const Machines__Machine *m,
+                         alloc_plan_t *plan) {
+    for (size_t i = 0; i < MACHINE_KEYS; i++) {
+        const char *key = machine_key_only_in(old, i, m);
+        if (key) plan_add(plan->give, &plan->give_len, keys_machine_key(arena, key));
+    }
 }
 
 void machine_allocate(arena_t *arena, const allocs_t *held, const Machines__Machine *m,
-                      field_errors_t *errors, alloc_plan_t *ret_plan) {
-    const char *key = key_of(arena, m), *owner = allocs_owner(held, key);
-    if (owner && !streq(owner, or_empty(m->metadata->name)))
-        field_invalid_str(
-            errors, "spec.publicKey", m->spec->publickey,
-            arena_printf(arena,
-                         "machine \"%s\" has this key; make another one with `troupe keys "
-                         "%s --force`",
-                         owner, m->metadata->name));
-    else
-        plan_add(ret_plan->take, &ret_plan->take_len, key);
+                      const Machines__Machine *old, field_errors_t *errors,
+                      alloc_plan_t *ret_plan) {
+    machine_give(arena, old, m, ret_plan);
+    for (size_t i = 0; i < MACHINE_KEYS; i++) {
+        const char *added = machine_key_only_in(m, i, old);
+        if (!added) continue;
+        const char *key = keys_machine_key(arena, added), *owner = allocs_owner(held, key);
+        if (owner && !streq(owner, or_empty(m->metadata->name)))
+            field_invalid_str(
+                errors, machine_key_fields[i], added,
+                arena_printf(arena,
+                             "machine \"%s\" has this key; make another one with `troupe keys "
+                             "%s --force`",
+                             owner, m->metadata->name));
+        else
+            plan_add(ret_plan->take, &ret_plan->take_len, key);
+    }
 }
 
 void machine_release(arena_t *arena, const Machines__Machine *m, alloc_plan_t *ret_plan) {
     *ret_plan = (alloc_plan_t){0};
-    plan_add(ret_plan->give, &ret_plan->give_len, key_of(arena, m));
+    machine_give(arena, m, NULL, ret_plan);
 }

@@ -52,5 +52,5 @@ void service_release(arena_t *arena, const Core__Service *svc, alloc_plan_t *ret
 
 // A new machine takes its public key. If another machine has it, `errors` says which one.
 void machine_allocate(arena_t *arena, const allocs_t *held, const Machines__Machine *m,
-                      field_errors_t *errors, alloc_plan_t *ret_plan);
+                      const Machines__Machine *old, field_errors_t *errors, alloc_plan_t *ret_plan);
 void machine_release(arena_t *arena, const Machines__Machine *m, alloc_plan_t *ret_plan);

@@ -211,7 +211,7 @@ static void take_event(actor_t *me, const Store__Event *event) {
     if (!kv || kv->mod_revision <= s->cache.revision) return;
     bytes_t key = {kv->key.data, kv->key.len}, value = encryption_decrypt(me, kv), path;
     const kind_t *k = keys_kind(s->scheme, key, &path);
-    if (!s->feed.is_ready) encryption_note(me, kv);
+    encryption_note(me, kv);
     if (!k && key_is_alloc(key)) {
         if (event->deleted)
             allocs_remove(&s->allocs, key);

@@ -34,12 +34,13 @@ static void read_ca(actor_t *me) {
 static void open_key(actor_t *me) {
     server_t *s = actor_state(me);
     accounts_t *accounts = module_state(me, MODULE_ACCOUNTS);
-    if (accounts->key && !accounts->ca) read_ca(me);
-    if (accounts->key || is_empty(s->args.pki_dir)) return;
     why_t why;
-    if (jwt_key_open(s->args.pki_dir, &accounts->key, &why) && !accounts->is_missed)
-        log_info("apiserver", "no tokens for service accounts yet: %s", why.text);
-    accounts->is_missed = true;
+    if (!accounts->key && !is_empty(s->args.pki_dir)) {
+        if (jwt_key_open(s->args.pki_dir, &accounts->key, &why) && !accounts->is_missed)
+            log_info("apiserver", "no tokens for service accounts yet: %s", why.text);
+        accounts->is_missed = true;
+    }
+    if (accounts->key && !accounts->ca) read_ca(me);
 }
 
 const tokens_t *accounts_tokens(actor_t *me) {
@@ -89,11 +90,11 @@ const char *accounts_ca(actor_t *me) {
     return accounts->ca;
 }
 
-static void stop(actor_t *me) {
+void accounts_forget_keys(actor_t *me) {
     accounts_t *accounts = module_state(me, MODULE_ACCOUNTS);
-    free(accounts->ca);
+    free(x_steal(&accounts->ca));
     jwt_key_close(&accounts->key);
     tokens_forget(&accounts->verified);
 }
 
-const module_t accounts_module = {.state_size = sizeof(accounts_t), .stop = stop};
+const module_t accounts_module = {.state_size = sizeof(accounts_t), .stop = accounts_forget_keys};

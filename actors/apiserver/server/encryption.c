@@ -8,16 +8,43 @@ static bool is_secret(ProtobufCBinaryData key) {
 static bytes_t bytes_in(ProtobufCBinaryData data) { return (bytes_t){data.data, data.len}; }
 
 // ---- keys ---------------------------------------------------------------------------------------
+static void join_keys(encryption_t *x) {
+    sealed_keys_destroy(&x->keys);
+    x->keys = sealed_keys_join(x->of_file, x->ring);
+}
+
 err_t encryption_start(encryption_t *x, const char *path, why_t *why) {
-    return is_empty(path) ? ERR_OK : sealed_keys_read(path, &x->keys, why);
+    err_t err = is_empty(path) ? ERR_OK : sealed_keys_read(path, &x->of_file, why);
+    join_keys(x);
+    return err;
 }
 
 void encryption_read_again(encryption_t *x, const char *path) {
     sealed_keys_t *keys = NULL;
     why_t why;
     if (is_empty(path) || sealed_keys_read(path, &keys, &why)) return;
-    sealed_keys_destroy(&x->keys);
-    x->keys = keys;
+    sealed_keys_destroy(&x->of_file);
+    x->of_file = keys;
+    join_keys(x);
+}
+
+static const char *active_id(const Keys__Keyring *ring) {
+    const Keys__Key *key = keyring_find(ring, KEYS__PURPOSE__SECRETS, KEYS__STAGE__ACTIVE);
+    return key ? key->id : "";
+}
+
+static void mark_old(encryption_t *x, char *path) { free(map_put(&x->old, path, path)); }
+
+void encryption_set_keyring(actor_t *me, const Keys__Keyring *ring) {
+    server_t *s = actor_state(me);
+    encryption_t *x = &s->encryption;
+    bool has_new_key = !streq(active_id(x->ring), active_id(ring));
+    x->ring = ring;
+    join_keys(x);
+    cached_list_t all = {0};
+    if (!has_new_key || cache_snapshot(&s->cache, &secret_kind, "", NULL, 0, 0, &all)) return;
+    for (size_t i = 0; i < all.len; i++) mark_old(x, str_dup(all.at[i]->path));
+    cached_list_done(&all);
 }
 
 void encryption_forget(encryption_t *x) {
@@ -30,6 +57,7 @@ void encryption_forget(encryption_t *x) {
 
 void encryption_stop(encryption_t *x) {
     encryption_forget(x);
+    sealed_keys_destroy(&x->of_file);
     sealed_keys_destroy(&x->keys);
 }
 
@@ -68,9 +96,13 @@ void encryption_note(actor_t *me, const Store__KeyValue *kv) {
     if (!s->encryption.keys || !is_secret(kv->key)) return;
     const char *text = (const char *)kv->key.data + sizeof KEYS_SECRETS - 1;
     char *path = str_dup_n(text, kv->key.len - (sizeof KEYS_SECRETS - 1));
-    bool is_old = kv->value.len && !sealed_is_current(s->encryption.keys, bytes_in(kv->value));
-    char *before =
-        is_old ? map_put(&s->encryption.old, path, path) : map_remove(&s->encryption.old, path);
-    free(before);
-    if (!is_old) free(path);
+    // Masters whose files begin with different keys would write a Secret by turns, without end. So
+    // without a keyring only the values count that are read at the start.
+    bool counts = !s->feed.is_ready || *active_id(s->encryption.ring);
+    if (counts && kv->value.len && !sealed_is_current(s->encryption.keys, bytes_in(kv->value))) {
+        mark_old(&s->encryption, path);
+        return;
+    }
+    free(map_remove(&s->encryption.old, path));
+    free(path);
 }

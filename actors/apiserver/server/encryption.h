@@ -3,8 +3,9 @@
 //
 //     job_send ──► encryption_encrypt ──► store ──► encryption_decrypt ──► cache
 //
-// What the store holds under an older key, or not encrypted, is written again after each start, one
-// after the other. So a new key is in use everywhere as soon as each server has started with it.
+// The keys are those of the keyring and of the file `encryptionKeys`. What the store holds under an
+// older key, or not encrypted, is written again: after each start, and when the keyring gets a new
+// active key.
 #pragma once
 #include "actors/apiserver/cache/keys.h"
 #include "runtime/actor/kit.h"
@@ -15,8 +16,10 @@
 #define KEYS_SECRETS KEYS_REGISTRY "secrets/"
 
 typedef struct {
-    sealed_keys_t *keys; // NULL: nothing is encrypted
-    map_t old;           // paths of Secrets that are to be written again -> themselves
+    sealed_keys_t *keys;       // NULL: nothing is encrypted
+    sealed_keys_t *of_file;    // NULL: there is no file
+    const Keys__Keyring *ring; // borrowed; NULL: there is none
+    map_t old;                 // paths of Secrets that are to be written again -> themselves
 } encryption_t;
 
 err_t encryption_start(encryption_t *x, const char *path,
@@ -24,10 +27,12 @@ err_t encryption_start(encryption_t *x, const char *path,
 void encryption_forget(encryption_t *x);                       // before a new load
 void encryption_read_again(encryption_t *x, const char *path); // a key may have been added
 void encryption_stop(encryption_t *x);
+// `ring` is borrowed until the next call. The keyring before it must still be valid.
+void encryption_set_keyring(actor_t *me, const Keys__Keyring *ring);
 
 void encryption_encrypt(actor_t *me, Store__TxnRequest *txn);
 bytes_t encryption_decrypt(actor_t *me, const Store__KeyValue *kv); // at NULL: damaged
 // Returns a message if this server lacks the right key for the value, else NULL.
 const char *encryption_problem(actor_t *me, const Store__KeyValue *kv);
-// While the store is read: is this Secret to be written again? Its last value counts.
+// Notes for each value from the store whether the Secret must be written again.
 void encryption_note(actor_t *me, const Store__KeyValue *kv);

@@ -61,6 +61,7 @@ struct server {
 
     size_t first_objects_pending;
     bool first_objects_done, local_services_done; // false: the objects are checked again
+    bool ca_map_done;                             // false: the published CAs are checked again
 };
 
 // ---- refusal.c: why the store does not answer ---------------------------------------------------
@@ -89,5 +90,6 @@ void event_lease_ask(actor_t *me, job_t *job, const call_t *call); // runs again
 // ---- accounts.c: tokens of service accounts -----------------------------------------------------
 const tokens_t *accounts_tokens(actor_t *me);
 const char *accounts_ca(actor_t *me); // the cluster's certificate; NULL: none yet
+void accounts_forget_keys(actor_t *me); // they are read again when they are needed
 // A rights_authenticate_fn; `arg` is the actor.
 Meta__Status *accounts_authenticate(void *arg, arena_t *arena, const char *token, identity_t *ret);

@@ -5,14 +5,18 @@
 #define CA_MAP "extension-apiserver-authentication"
 
 typedef struct {
-    bool is_written;
+    bool is_writing;
 } ca_map_t;
 
 static void on_told(actor_t *me, uint64_t arg, err_t err, const char *why, int64_t revision) {
     ca_map_t *state = module_state(me, MODULE_CA_MAP);
-    if (!err || err == ERR_EXISTS || err == ERR_CONFLICT) return;
-    log_warn("apiserver", "the cluster's certificate in " CA_MAP ": %s", why);
-    if (err_is_retryable(err)) state->is_written = false;
+    server_t *s = actor_state(me);
+    bool has_lost_race = err == ERR_EXISTS || err == ERR_CONFLICT; // maybe to an older keyring
+    state->is_writing = false;
+    if (err && !has_lost_race)
+        log_warn("apiserver", "the cluster's certificate in " CA_MAP ": %s", why);
+    if (has_lost_race || err_is_retryable(err)) s->ca_map_done = false;
+    if (!s->ca_map_done) actor_settle_again(me);
 }
 
 // The CA by which a gateway is known to other API servers. Each master may have its own.
@@ -39,7 +43,9 @@ static const char *value_of(const Core__ConfigMap *map, const char *key) {
 typedef Core__ConfigMap__DataEntry data_entry_t;
 static void set_data(actor_t *me, Core__ConfigMap *map, const char *ca) {
     arena_t *arena = actor_arena(me);
-    const char *own = front_proxy_ca(me), *all = value_of(map, "requestheader-client-ca-file");
+    const Keys__Keyring *ring = ((const server_t *)actor_state(me))->encryption.ring;
+    const char *own = ring ? keyring_front_bundle(arena, ring) : front_proxy_ca(me);
+    const char *all = ring ? "" : value_of(map, "requestheader-client-ca-file");
     if (!strstr(all, own)) all = arena_printf(arena, "%s%s", all, own);
     const struct {
         const char *key, *value;
@@ -64,10 +70,11 @@ static void set_data(actor_t *me, Core__ConfigMap *map, const char *ca) {
 static void settle(actor_t *me) {
     server_t *s = actor_state(me);
     ca_map_t *state = module_state(me, MODULE_CA_MAP);
-    if (!s->first_objects_done || state->is_written || is_empty(s->args.pki_dir)) return;
+    if (!s->first_objects_done || s->ca_map_done || state->is_writing || is_empty(s->args.pki_dir))
+        return;
     const char *ca = accounts_ca(me);
     if (!ca) return;
-    state->is_written = true;
+    s->ca_map_done = true;
     arena_t *arena = actor_arena(me);
     const char *path = keys_path(arena, &configmap_kind, "kube-system", CA_MAP);
     const cached_t *cached = cache_get(&s->cache, &configmap_kind, path);
@@ -77,8 +84,13 @@ static void settle(actor_t *me) {
     meta->name = CA_MAP;
     meta->namespace_ = "kube-system";
     set_data(me, map, ca);
-    if (!cached || !msg_equal(&map->base, cached_object(arena, cached)))
-        first_write(me, &configmap_kind, &map->base, cached != NULL, on_told);
+    state->is_writing = !cached || !msg_equal(&map->base, cached_object(arena, cached));
+    if (state->is_writing) first_write(me, &configmap_kind, &map->base, cached != NULL, on_told);
+}
+
+bool ca_map_is_current(actor_t *me) {
+    const ca_map_t *state = module_state(me, MODULE_CA_MAP);
+    return ((const server_t *)actor_state(me))->ca_map_done && !state->is_writing;
 }
 
 const module_t ca_map_module = {.state_size = sizeof(ca_map_t), .settle = settle};

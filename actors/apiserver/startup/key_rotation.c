@@ -1,9 +1,12 @@
 // key_rotation - writes the Secrets again that are not stored under the first key (encryption.h).
 #include "actors/apiserver/server/server.h"
 
+enum { PAUSE_MS = 1000 }; // after a write that failed
+
 typedef struct {
     size_t written;
-    bool is_writing;
+    bool is_writing; // also during the pause
+    bool is_done;
 } key_rotation_t;
 
 // The Secret as it is, if nothing has changed it meanwhile.
@@ -39,9 +42,10 @@ static void run(actor_t *me, job_t *job) {
     void *path;
     while (map_next(&x->old, &at, NULL, &path)) {
         const cached_t *cached = cache_get(&s->cache, &secret_kind, path);
-        map_remove(&x->old, path);
-        free(path);
-        if (!cached) continue;
+        if (!cached) {
+            free(map_remove(&x->old, path));
+            continue;
+        }
         const identity_t who = rights_identify(actor_arena(me), job->from, NULL);
         job->deadline_ms = actor_now_ms(me) + JOB_TIMEOUT_MS;
         job_send(me, job, &who, write_again(me, cached));
@@ -49,20 +53,25 @@ static void run(actor_t *me, job_t *job) {
     }
     log_info("apiserver", "%zu Secrets are stored anew, with key \"%s\"", rotation->written,
              sealed_keys_first(x->keys));
+    rotation->is_done = true;
     job_end(me, job);
 }
 
-// A compare that fails: another client has changed the Secret, and so used the new key already.
+// The watch event of this write, or of another client's, takes the Secret off the list.
 static void on_txn(actor_t *me, job_t *job, const Store__TxnReply *reply) {
-    server_t *s = actor_state(me);
     key_rotation_t *rotation = module_state(me, MODULE_KEY_ROTATION);
     rotation->written += reply->succeeded;
-    job_set_runnable(s, job);
+    job_wait_cache(me, job, reply->revision);
 }
 
 static void destroy(actor_t *me, job_t *job) {
     key_rotation_t *rotation = module_state(me, MODULE_KEY_ROTATION);
-    rotation->is_writing = false;
+    rotation->is_writing = !rotation->is_done;
+    if (rotation->is_writing) actor_timer(me, module_tag(MODULE_KEY_ROTATION, 0), PAUSE_MS);
+}
+
+static void on_timer(actor_t *me, uint64_t id) {
+    ((key_rotation_t *)module_state(me, MODULE_KEY_ROTATION))->is_writing = false;
 }
 
 static const job_type_t encryption_job = {.run = run, .on_txn = on_txn, .destroy = destroy};
@@ -72,9 +81,10 @@ static void settle(actor_t *me) {
     key_rotation_t *rotation = module_state(me, MODULE_KEY_ROTATION);
     if (!s->feed.is_ready || !map_len(&s->encryption.old) || rotation->is_writing) return;
     Api__CurrentRevision none = API__CURRENT_REVISION__INIT;
-    rotation->is_writing = true;
-    rotation->written = 0;
+    *rotation = (key_rotation_t){.is_writing = true};
     job_start(me, job_own(me, actor_address(me), &none.base, &encryption_job, NULL, 0));
 }
 
-const module_t key_rotation_module = {.state_size = sizeof(key_rotation_t), .settle = settle};
+const module_t key_rotation_module = {.state_size = sizeof(key_rotation_t),
+                                      .settle = settle,
+                                      .on_timer = on_timer};

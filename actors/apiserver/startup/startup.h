@@ -12,5 +12,13 @@ void first_request(actor_t *me, const ProtobufCMessage *request);
 void first_object(actor_t *me, const kind_t *k, ProtobufCMessage *obj); // unless it exists
 void first_object_drop(actor_t *me, const kind_t *k, const char *name);
 
+// ---- ca_map.c -----------------------------------------------------------------------------------
+bool ca_map_is_current(actor_t *me); // the ConfigMap has this server's CAs
+
+// ---- shared_keys.c ------------------------------------------------------------------------------
+err_t shared_keys_start(actor_t *me, why_t *why) MUST_USE; // before the store is read
+void shared_keys_on_step(actor_t *me, const message_t *msg, const Keys__Step *step);
+void shared_keys_on_report(actor_t *me, const message_t *msg, const void *body);
+
 // ---- local_services.c ---------------------------------------------------------------------------
 void local_services(actor_t *me); // after a change of kinds or of APIServices

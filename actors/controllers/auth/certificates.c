@@ -22,16 +22,12 @@ typedef Certificates__CertificateSigningRequestStatus signer_status_t;
 typedef Certificates__CertificateSigningRequestCondition signer_condition_t;
 
 typedef struct {
-    pki_ca_t *ca; // NULL: not there yet
-} signer_state_t;
-typedef struct {
     bool is_asked[CSR_RIGHTS], may[CSR_RIGHTS];
     csr_right_t asks; // the question that is under way
     int64_t asked_ms;
 } signer_memory_t;
 
 static void start(controller_t *c) { controller_touch_each(c, REQUESTS); }
-static void stop(controller_t *c) { pki_close(&((signer_state_t *)controller_state(c))->ca); }
 
 // ---- rights -------------------------------------------------------------------------------------
 // May the user that made the request have such a certificate without an administrator?
@@ -91,25 +87,19 @@ static void approve(controller_t *c, const signer_csr_t *csr, const char *messag
 }
 
 // ---- signing ------------------------------------------------------------------------------------
-static const pki_ca_t *open_ca(controller_t *c) {
-    signer_state_t *state = controller_state(c);
-    why_t why;
-    if (!state->ca && pki_open(controller_args(c)->pki_dir, &state->ca, &why))
-        log_warn("controllers", "no certificate can be signed: %s", why.text);
-    return state->ca;
-}
-
+// The CA is read for each certificate: a rotation may have replaced it.
 static void sign(controller_t *c, const char *key, const signer_csr_t *csr, const pkcs10_t *request,
                  int64_t seconds) {
     if (is_empty(controller_args(c)->pki_dir)) return; // another program may sign it
-    const pki_ca_t *ca = open_ca(c);
-    if (!ca) {
+    CLEANUP(pki_close) pki_ca_t *ca = NULL;
+    why_t why;
+    if (pki_open(controller_args(c)->pki_dir, &ca, &why)) {
+        log_warn("controllers", "no certificate can be signed: %s", why.text);
         controller_touch_after(c, key, CA_RETRY_MS);
         return;
     }
     const pkcs10_terms_t terms = {csr->spec->usages, csr->spec->n_usages, seconds};
     char *pem;
-    why_t why;
     if (pkcs10_sign(ca, request, &terms, &pem, &why)) {
         log_warn("controllers", "CertificateSigningRequest %s: %s", key, why.text);
         controller_retry(c);
@@ -179,11 +169,9 @@ static void sync(controller_t *c, const char *key) {
 
 const controller_def_t certificates_controller = {
     .name = "certificate-controller",
-    .state_size = sizeof(signer_state_t),
     .memory_size = sizeof(signer_memory_t),
     .follows = follows,
     .start = start,
     .sync = sync,
     .outcome = outcome,
-    .stop = stop,
 };

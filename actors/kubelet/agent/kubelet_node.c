@@ -3,6 +3,8 @@
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "cri/cri.pb-c.h"
 #include "k8s/coordination_v1.pb-c.h"
+#include "runtime/api/helpers/machines.h"
+#include "runtime/base/hash.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/base/log.h"
@@ -236,9 +238,21 @@ static void contradict_if_doubted(actor_t *me, const Core__Node *node) {
     if (k->was_ready && !k->node_writing && !node_is_ready(node->status)) contradict(me);
 }
 
+static void follow_token_key(actor_t *me, const record_t *node) {
+    kubelet_t *self = actor_state(me);
+    const char *id = object_annotation(node->object, ROTATION_TOKEN_KEY);
+    uint64_t key = id ? hash_fnv64a(id, strlen(id)) : 0;
+    if (key == self->token_key) return;
+    self->token_key = key;
+    size_t at = 0;
+    for (entry_t *e; (e = kubelet_next_entry(self, &at));)
+        if (e->spawned) kubelet_send_wish(me, e, false);
+}
+
 void kubelet_on_node_changed(void *arg, const record_t *was, const record_t *is) {
     actor_t *me = arg;
     kubelet_t *self = actor_state(me);
+    if (is) follow_token_key(me, is);
     if (is && node_is_ready(RECORD_AS(Core__Node, is)->status) &&
         !(was && node_is_ready(RECORD_AS(Core__Node, was)->status)))
         doubt_all(self);

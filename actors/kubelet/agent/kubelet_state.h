@@ -109,6 +109,7 @@ typedef struct {
     bool is_shutting_down;
     bool volumes_changed;     // a volume or a pod with a claim, since kubelet_growth.c ran
     bool told_network_ready;  // as last sent to the pods
+    uint64_t token_key;       // hash of the Node's annotation ROTATION_TOKEN_KEY; 0: it has none
     bool container_has_ended; // since the machine was last measured
     map_t on_runtime; // uids that the runtime has something of; value: not NULL
     VEC(record_t *) orphans; // pods made of sandboxes' labels, until the pods are synced

@@ -64,6 +64,8 @@ static void on_wish(actor_t *me, const message_t *msg, const void *body) {
     const Node__PodWish *wish = body;
     bool first = !self->pod;
     self->network_ready = wish->network_ready;
+    if (!first && wish->token_key != self->token_key) pod_tokens_renew(me);
+    self->token_key = wish->token_key;
     if (blob_attached(msg->body)) pod_set_pending(self, wish->resize_reason, wish->resize_message);
     if (blob_attached(msg->body))
         pod_set_text((const char **)&self->claims_in_use,

@@ -211,6 +211,7 @@ typedef struct {
     bool look_failed;
     bool looked, leaving, gone, prepared, preparing, sandbox_busy, removing, removed,
         volumes_removed, final_, network_ready, done_told;
+    uint64_t token_key; // see PodWish
     int64_t kill_at_ms, sandbox_retry_ms, sandbox_delay_ms;
     int sandbox_reserved_tries, dns_tries;
     int64_t prepare_retry_ms;       // wall; 0: preparing the pod has never failed

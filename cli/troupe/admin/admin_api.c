@@ -58,7 +58,12 @@ static err_t apply_one(client_t *client, arena_t *arena, const manifest_t *m, wh
 
 err_t admin_patch(client_t *client, arena_t *arena, const kind_t *k, const char *name,
                   const char *json, why_t *why) {
-    return patch_object(client, arena, api_resource(k, "", name, ""), API__PATCH__TYPE__MERGE,
+    return admin_patch_in(client, arena, k, "", name, json, why);
+}
+
+err_t admin_patch_in(client_t *client, arena_t *arena, const kind_t *k, const char *ns,
+                     const char *name, const char *json, why_t *why) {
+    return patch_object(client, arena, api_resource(k, ns, name, ""), API__PATCH__TYPE__MERGE,
                         (bytes_t){(const uint8_t *)json, strlen(json)}, why);
 }
 

@@ -21,6 +21,8 @@ err_t admin_apply(client_t *client, arena_t *arena, const char *yaml, why_t *why
 // A merge patch of an object without namespace. ERR_NOT_FOUND.
 err_t admin_patch(client_t *client, arena_t *arena, const kind_t *k, const char *name,
                   const char *json, why_t *why) MUST_USE;
+err_t admin_patch_in(client_t *client, arena_t *arena, const kind_t *k, const char *ns,
+                     const char *name, const char *json, why_t *why) MUST_USE;
 
 typedef struct {
     ProtobufCMessage **at;

@@ -1,9 +1,9 @@
 // init - makes this machine the first master of a cluster. Data of a single-machine cluster stay.
+#include "actors/machines/key_files.h"
 #include "cli/troupe/admin/api_address_ops.h"
 #include "cli/troupe/admin/token_ops.h"
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/setup/key_files.h"
 #include "cli/troupe/setup/machine_setup.h"
 #include "cli/troupe/setup/requirements.h"
 #include "cli/troupe/supervisor/own_kubeconfig.h"

@@ -4,12 +4,12 @@
 //
 //     requirements ──► the cluster's CA, checked by its hash ──► the request, by the token
 //                  ──► the files (machine_setup.h) ──► start
+#include "actors/machines/key_files.h"
 #include "cli/troupe/admin/api_address_ops.h"
 #include "cli/troupe/admin/token_ops.h"
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/setup/join_answer.h"
-#include "cli/troupe/setup/key_files.h"
 #include "cli/troupe/setup/requirements.h"
 #include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/supervisor/service.h"

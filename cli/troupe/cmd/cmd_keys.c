@@ -1,5 +1,5 @@
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/setup/key_files.h"
+#include "actors/machines/key_files.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/fs.h"
 #include <ctype.h>

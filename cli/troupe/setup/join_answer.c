@@ -1,5 +1,6 @@
 #include "cli/troupe/setup/join_answer.h"
 #include "runtime/api/tree/node.h"
+#include "runtime/crypto/pki.h"
 #include "runtime/format/base64.h"
 
 enum { NODES_MAX = 100 * 1000, MINUTE_MS = 60 * 1000, SKEW_MAX_MS = 4 * MINUTE_MS };
@@ -33,7 +34,9 @@ static const char *ca_of(arena_t *arena, const char *kubeconfig) {
     const node_t *first = clusters && clusters->type == NODE_LIST ? clusters->first : NULL;
     const char *data = node_get_str(node_get(first, "cluster"), "certificate-authority-data");
     size_t len = strlen(or_empty(data));
-    return len ? base64_decode(arena, data, len, &len) : NULL;
+    const char *pem = len ? base64_decode(arena, data, len, &len) : NULL;
+    // The hash of `troupe join` proves only the first certificate, so no other one is trusted.
+    return pem ? pki_first_cert(arena, pem) : NULL;
 }
 
 err_t join_answer_ca(arena_t *arena, const char *json, const char **ret_pem, why_t *why) {

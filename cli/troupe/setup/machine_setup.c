@@ -161,7 +161,11 @@ err_t machine_setup_remove(const topology_vars_t *vars, why_t *why) {
     arena_t arena = {0};
     const char *const files[] = {arena_printf(&arena, "keys/%s.cert", vars->node),
                                  arena_printf(&arena, "keys/%s.cert_secret", vars->node),
-                                 "admin.conf", "keys", "topology.yaml"};
+                                 arena_printf(&arena, "keys/next/%s.cert", vars->node),
+                                 arena_printf(&arena, "keys/next/%s.cert_secret", vars->node),
+                                 "admin.conf",
+                                 "keys",
+                                 "topology.yaml"};
     clear_keys(&arena, vars, "store.yaml");
     clear_keys(&arena, vars, "disk.yaml");
     clear_keys(&arena, vars, "gateway.yaml");

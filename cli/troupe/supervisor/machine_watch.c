@@ -6,9 +6,11 @@
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
+#include "runtime/crypto/keyring_files.h"
 #include "runtime/crypto/pki.h"
 #include "runtime/linux/netlink_watch.h"
 #include <errno.h>
+#include <sys/stat.h>
 
 enum {
     SETTLE_MS = 100,            // an address and its routes come in several notifications
@@ -27,6 +29,7 @@ struct machine_watch {
     int64_t due_ms;                 // when the addresses are read again
     int64_t certificates_ms;        // when their dates are checked again
     int64_t clock_offset_ms;        // wall clock minus monotonic clock, at the last look
+    int64_t keyring_changed_ns;     // of its file; 0: there is none
 };
 
 // ---- files --------------------------------------------------------------------------------------
@@ -112,11 +115,20 @@ static void check_certificates(machine_watch_t *w, int64_t now_ms) {
     if (own_kubeconfig_renew(&arena, vars, &why)) log_warn("troupe", "%s", why.text);
 }
 
+static bool has_new_keyring(machine_watch_t *w) {
+    CLEANUP(free_charp) char *path = str_printf("%s/pki/" KEYRING_FILE, w->topology->vars.data);
+    struct stat st;
+    int64_t before_ns = w->keyring_changed_ns;
+    if (stat(path, &st)) return false;
+    w->keyring_changed_ns = st.st_mtim.tv_sec * 1000000000LL + st.st_mtim.tv_nsec;
+    return w->keyring_changed_ns != before_ns;
+}
+
 bool machine_watch_look(machine_watch_t *w, int64_t *ret_due_ms) {
     int64_t now_ms = clock_monotonic_ms();
     bool has_jumped = has_clock_jumped(w, now_ms);
     bool has_changed = has_new_address(w, now_ms) || has_jumped;
-    if (has_changed) update_files(w);
+    if (has_new_keyring(w) || has_changed) update_files(w);
     check_certificates(w, now_ms);
     *ret_due_ms = w->due_ms < now_ms + CLOCK_CHECK_MS ? w->due_ms : now_ms + CLOCK_CHECK_MS;
     return has_changed;
@@ -159,6 +171,7 @@ machine_watch_t *machine_watch_new(topology_t *topology, const char *topology_fi
                            .certificates_ms = clock_monotonic_ms() + CLOCK_CHECK_MS,
                            .clock_offset_ms = clock_wall_ms() - clock_monotonic_ms()};
     if (topology->vars.node_ip_is_detected) watch_addresses(w);
+    (void)has_new_keyring(w);
     update_files(w);
     return w;
 }

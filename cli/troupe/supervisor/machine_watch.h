@@ -7,7 +7,7 @@
 //
 //     DATA/last-start.yaml           the address, for the next start
 //     CONFIG/machines/NODE.cert      a master's or witness's own entry, if it had the old address
-//     RUN/kubeconfig, CONFIG/admin.conf
+//     RUN/kubeconfig, CONFIG/admin.conf   these also follow a rotation of the CA, without a restart
 #pragma once
 #include "cli/troupe/topology/topology.h"
 

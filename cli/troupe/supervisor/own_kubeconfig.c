@@ -87,10 +87,14 @@ err_t own_kubeconfig_follow(arena_t *arena, const topology_vars_t *vars, const c
                               kubeconfig_with(arena, text, "server", server), why);
 }
 
-static bool needs_certificate(arena_t *arena, const char *text) {
+static bool needs_certificate(arena_t *arena, const char *text, const pki_ca_t *ca) {
     const char *encoded = kubeconfig_value(arena, text, "client-certificate-data");
     if (!streq(kubeconfig_value(arena, text, "user"), "admin")) return false; // not our file
+    const char *bundle = base64_encode(arena, pki_ca_cert(ca), strlen(pki_ca_cert(ca)));
     size_t len = strlen(encoded);
+    if (len && pki_ca_generation(ca) &&
+        !streq(bundle, kubeconfig_value(arena, text, "certificate-authority-data")))
+        return true;
     const char *pem = len ? base64_decode(arena, encoded, len, &len) : NULL;
     int64_t soon_ms = clock_wall_ms() + PKI_WARN_DAYS * 24LL * 3600 * 1000;
     return pem && (!pki_is_valid_now(pem, len) || pki_ends_wall_ms(pem, len) < soon_ms);
@@ -104,8 +108,9 @@ err_t own_kubeconfig_renew(arena_t *arena, const topology_vars_t *vars, why_t *w
         return ERR_OK;
     pki_ca_t *ca = NULL;
     err_t err = pki_open_or_create(pki, &ca, why);
+    bool is_due = !err && needs_certificate(arena, text, ca);
     pki_close(&ca);
-    if (err || !needs_certificate(arena, text)) return err;
+    if (!is_due) return err;
     text_t fresh = {.arena = arena};
     err = kubeconfig_issue(&fresh, pki, &(kubeconfig_t){.server = "", .user = "admin"},
                            "system:masters", why);

@@ -47,7 +47,8 @@ static err_t check_own_key(const topology_t *t, const machine_entry_t *machines,
                 "make it",
                 file);
     for (size_t i = 0; !e && i < len; i++)
-        if (streq(machines[i].name, t->vars.node) && !streq(machines[i].public_key, key))
+        if (streq(machines[i].name, t->vars.node) && !streq(machines[i].public_key, key) &&
+            !streq(machines[i].second_key, key))
             e = why_set(why, ERR_CONFLICT,
                         "%s does not belong to %s/%s.cert: the other machines would refuse it",
                         file, t->machines, t->vars.node);

@@ -24,6 +24,7 @@ typedef struct {
     const char *backup_failure;    // why the last attempt failed; NULL: it did not
     const char *manifest_problems; // lines; NULL: none
     const char *ending_ca;         // a warning; NULL: none
+    const char *open_rotations;    // lines; NULL: none
 } cluster_status_t;
 
 // How many voters may fail before the store accepts no more changes; those that are missing now

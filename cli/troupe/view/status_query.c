@@ -6,6 +6,7 @@
 #include "runtime/api/print/table.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
+#include "runtime/crypto/keyring_files.h"
 #include "runtime/crypto/pki.h"
 #include <unistd.h>
 
@@ -96,6 +97,26 @@ static void look_at_backups(const topology_vars_t *vars, arena_t *arena, cluster
     status->backup_failure = run_file(vars, arena, BACKUP_FAILURE_FILE);
 }
 
+// Returns lines about the rotations that wait for a command, or NULL.
+static const char *open_rotations(arena_t *arena, const char *pki_dir) {
+    static const char *const words[] = {[KEYS__PURPOSE__CA] = "ca",
+                                        [KEYS__PURPOSE__ACCOUNTS] = "service-accounts",
+                                        [KEYS__PURPOSE__SECRETS] = "secrets"};
+    text_t lines = {.arena = arena};
+    Keys__Keyring *ring = NULL;
+    if (keyring_read(arena, pki_dir, &ring, NULL)) return NULL;
+    for (size_t i = 0; i < LENGTH_OF(words); i++) {
+        if (keyring_find(ring, (Keys__Purpose)i, KEYS__STAGE__NEXT))
+            text_addf(&lines, "A rotation is not complete. Continue it: sudo troupe rotate %s\n",
+                      words[i]);
+        if (keyring_find(ring, (Keys__Purpose)i, KEYS__STAGE__FORMER))
+            text_addf(&lines,
+                      "An old key is still accepted. End that: sudo troupe rotate %s --finish\n",
+                      words[i]);
+    }
+    return lines.len ? text_str(&lines) : NULL;
+}
+
 err_t status_query(const store_ops_t *o, arena_t *arena, cluster_status_t *ret, why_t *why) {
     *ret = (cluster_status_t){0};
     err_t err = ask_store(o, arena, ret, why);
@@ -103,6 +124,7 @@ err_t status_query(const store_ops_t *o, arena_t *arena, cluster_status_t *ret, 
     ask_about_nodes(o, arena, ret);
     look_at_backups(&o->vars, arena, ret);
     ret->manifest_problems = run_file(&o->vars, arena, MANIFEST_PROBLEMS_FILE);
+    ret->open_rotations = open_rotations(arena, arena_printf(arena, "%s/pki", o->vars.data));
     ret->ending_ca = pki_warn_of_end(arena, arena_printf(arena, "%s/pki", o->vars.data));
     return ERR_OK;
 }

@@ -17,6 +17,10 @@
 // Condition: "True" for a member of the store with a vote.
 #define MACHINE_CONDITION_MEMBER "StoreMember"
 
+// Annotation of a Node: the id of the key that signs tokens. When it changes, the kubelet renews
+// the tokens of its pods.
+#define ROTATION_TOKEN_KEY       "cluster.troupe.io/token-key"
+
 enum { MACHINE_KEY_LEN = 40 }; // Z85 of 32 bytes
 
 bool machine_role_stores(const char *role);           // master or witness: a member of the store

@@ -79,11 +79,14 @@ static void machine_validate(const ProtobufCMessage *obj, const ProtobufCMessage
     check_name(e, (const Machines__Machine *)obj);
     check_enum(e, PATH(path, "role"), spec->role, roles);
     check_key(e, PATH(path, "publicKey"), spec->publickey);
+    if (!is_empty(spec->secondpublickey))
+        check_key(e, PATH(path, "secondPublicKey"), spec->secondpublickey);
     check_address(e, PATH(path, "address"), spec);
     const Machines__MachineSpec *was = old ? ((const Machines__Machine *)old)->spec : NULL;
     if (!was) return;
     check_same(e, PATH(path, "role"), spec->role, was->role);
-    check_same(e, PATH(path, "publicKey"), spec->publickey, was->publickey);
+    if (!streq(or_empty(spec->publickey), or_empty(was->secondpublickey)))
+        check_same(e, PATH(path, "publicKey"), spec->publickey, was->publickey);
 }
 
 // ---- columns ------------------------------------------------------------------------------------
@@ -109,8 +112,10 @@ static const explain_text_t machine_texts[] = {
     {"MachineSpec.address", "IP address or DNS name, without a port. Masters and witnesses need "
                             "one: other machines connect to them."},
     {"MachineSpec.publicKey",
-     "The machine's public CURVE key, 40 characters of Z85. It cannot change, and no other machine "
-     "may have it."},
+     "The machine's public CURVE key, 40 characters of Z85. No other machine may have it. It can "
+     "change only to secondPublicKey."},
+    {"MachineSpec.secondPublicKey",
+     "A key that is accepted, too, while `troupe rotate machine` replaces the machine's key."},
     {"MachineSpec.role",
      "master (stores the cluster's data and decides), witness (only votes), worker (runs pods) or "
      "client (runs troupectl). It cannot change."},

@@ -1,6 +1,6 @@
 // The files that make a machine a part of a cluster, and their end.
+#include "actors/machines/key_files.h"
 #include "cli/troupe/setup/data_remove.h"
-#include "cli/troupe/setup/key_files.h"
 #include "cli/troupe/setup/machine_setup.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/fs.h"

@@ -1,5 +1,4 @@
-#include "cli/troupe/setup/key_files.h"
-#include "cli/troupe/topology/vars.h"
+#include "actors/machines/key_files.h"
 #include "runtime/base/fs.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -60,4 +59,45 @@ err_t key_files_open(const char *dir, const char *name, char ret[static MACHINE_
     CLEANUP(free_charp) char *path = str_printf("%s/%s.cert_secret", dir, name);
     err_t err = access(path, F_OK) == 0 ? ERR_OK : key_files_create(dir, name, false, why);
     return err ? err : read_public(path, ret, why);
+}
+
+// ---- rotation -----------------------------------------------------------------------------------
+void key_files_public(const char *dir, const char *name, char ret[static MACHINE_KEY_SIZE]) {
+    CLEANUP(free_charp) char *path = str_printf("%s/%s.cert_secret", dir, name);
+    if (read_public(path, ret, NULL)) *ret = 0;
+}
+
+static err_t copy_from_next(const char *dir, const char *file, why_t *why) {
+    CLEANUP(free_charp) char *from = str_printf("%s/" KEY_FILES_NEXT "/%s", dir, file);
+    CLEANUP(free_charp) char *to = str_printf("%s/%s", dir, file);
+    char text[FILE_MAX_BYTES + 1];
+    if (!fs_read_start(from, text, sizeof text)) return why_errno(why, errno, "%s", from);
+    err_t err = fs_replace(to, text, strlen(text), 0600, why);
+    explicit_bzero(text, sizeof text);
+    if (!err) unlink(from);
+    return err;
+}
+
+err_t key_files_switch(const char *dir, const char *name, const char *public_key, why_t *why) {
+    CLEANUP(free_charp) char *next_dir = str_printf("%s/" KEY_FILES_NEXT, dir);
+    CLEANUP(free_charp) char *public_path = str_printf("%s/%s.cert", dir, name);
+    CLEANUP(free_charp) char *next_public = str_printf("%s/%s.cert", next_dir, name);
+    CLEANUP(free_charp) char *secret_file = str_printf("%s.cert_secret", name);
+    char own[MACHINE_KEY_SIZE], next[MACHINE_KEY_SIZE];
+    key_files_public(next_dir, name, next);
+    err_t err = streq(next, public_key) ? copy_from_next(dir, secret_file, why) : ERR_OK;
+    if (err) return err;
+    key_files_public(dir, name, own);
+    if (!streq(own, public_key))
+        return why_set(why, ERR_NOT_FOUND,
+                       "%s lacks the secret key for the new publicKey of Machine %s; this machine "
+                       "goes on with the old one",
+                       next_dir, name);
+    text_t text = TEXT_HEAP;
+    print_cert(&text, name, own, NULL);
+    err = save(public_path, 0644, true, &text, why);
+    text_done(&text);
+    unlink(next_public);
+    rmdir(next_dir);
+    return err;
 }

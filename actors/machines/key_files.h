@@ -9,3 +9,12 @@ err_t key_files_create(const char *dir, const char *name, bool force, why_t *why
 // The public key of the pair; a missing pair is created.
 err_t key_files_open(const char *dir, const char *name, char ret_public[static MACHINE_KEY_SIZE],
                      why_t *why) MUST_USE;
+
+// ---- rotation -----------------------------------------------------------------------------------
+#define KEY_FILES_NEXT \
+    "next" // the folder below DIR with the pair that will replace the present one
+// Gives "" if there is no readable pair.
+void key_files_public(const char *dir, const char *name, char ret_public[static MACHINE_KEY_SIZE]);
+// Replaces the pair by the next one, which must have this public key. Call it again after a crash.
+err_t key_files_switch(const char *dir, const char *name, const char *public_key,
+                       why_t *why) MUST_USE;

@@ -1,0 +1,119 @@
+#include "runtime/crypto/keyring_files.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/base/fs.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <gnutls/crypto.h>
+#include <sys/file.h>
+
+enum { FILE_MAX_BYTES = 4 << 20, SHA256_BYTES = 32, ID_BYTES = 6 };
+
+const char *keyring_id_of(arena_t *arena, const char *secret) {
+    uint8_t hash[SHA256_BYTES] = {0};
+    text_t id = {.arena = arena};
+    (void)gnutls_hash_fast(GNUTLS_DIG_SHA256, secret, strlen(secret), hash);
+    for (size_t i = 0; i < ID_BYTES; i++) text_addf(&id, "%02x", hash[i]);
+    return text_str(&id);
+}
+
+// ---- reading ------------------------------------------------------------------------------------
+err_t keyring_parse(arena_t *arena, bytes_t packed, Keys__Keyring **ret_ring, why_t *why) {
+    void *ring = NULL;
+    if (msg_unpack(arena, &keys__keyring__descriptor, packed, &ring, NULL) ||
+        !keyring_find(ring, KEYS__PURPOSE__CA, KEYS__STAGE__ACTIVE) ||
+        !keyring_find(ring, KEYS__PURPOSE__ACCOUNTS, KEYS__STAGE__ACTIVE))
+        return why_set(why, ERR_CORRUPT, "is damaged; copy it from another master or a backup");
+    *ret_ring = ring;
+    return ERR_OK;
+}
+
+err_t keyring_read(arena_t *arena, const char *dir, Keys__Keyring **ret_ring, why_t *why) {
+    const char *path = arena_printf(arena, "%s/" KEYRING_FILE, dir);
+    text_t text = {.arena = arena};
+    *ret_ring = NULL;
+    err_t err = fs_read(path, FILE_MAX_BYTES, &text, why);
+    if (err) return err == ERR_NOT_FOUND ? ERR_OK : err;
+    err = keyring_parse(arena, (bytes_t){(const uint8_t *)text.at, text.len}, ret_ring, why);
+    return err ? why_wrap(why, err, "%s", path) : ERR_OK;
+}
+
+static err_t read_text(arena_t *arena, const char *dir, const char *name, const char **ret_text,
+                       why_t *why) {
+    text_t text = {.arena = arena};
+    err_t err = fs_read(arena_printf(arena, "%s/%s", dir, name), FILE_MAX_BYTES, &text, why);
+    if (!err) *ret_text = text_str(&text);
+    return err;
+}
+
+err_t keyring_from_files(arena_t *arena, const char *dir, Keys__Keyring **ret_ring, why_t *why) {
+    Keys__Key ca = KEYS__KEY__INIT, accounts = KEYS__KEY__INIT;
+    err_t err = read_text(arena, dir, "ca.key", &ca.secret, why);
+    if (!err) err = read_text(arena, dir, "ca.crt", &ca.cert, why);
+    if (!err) err = read_text(arena, dir, "front-proxy/ca.key", &ca.front_secret, why);
+    if (!err) err = read_text(arena, dir, "front-proxy/ca.crt", &ca.front_cert, why);
+    if (err) return err;
+    accounts.secret = ca.secret; // a cluster without sa.key signs tokens with it
+    err = read_text(arena, dir, "sa.key", &accounts.secret, why);
+    if (err && err != ERR_NOT_FOUND) return err;
+    ca.purpose = KEYS__PURPOSE__CA;
+    accounts.purpose = KEYS__PURPOSE__ACCOUNTS;
+    ca.stage = accounts.stage = KEYS__STAGE__ACTIVE;
+    ca.id = keyring_id_of(arena, ca.secret);
+    accounts.id = keyring_id_of(arena, accounts.secret);
+    *ret_ring = MSG_NEW(arena, Keys__Keyring, keys__keyring__descriptor);
+    keyring_add(arena, *ret_ring, &ca);
+    keyring_add(arena, *ret_ring, &accounts);
+    return ERR_OK;
+}
+
+// ---- writing ------------------------------------------------------------------------------------
+static const char *print_secrets_keys(arena_t *arena, const Keys__Keyring *ring) {
+    const Keys__Key *active = keyring_find(ring, KEYS__PURPOSE__SECRETS, KEYS__STAGE__ACTIVE);
+    text_t text = {.arena = arena};
+    if (!active) return "";
+    if (is_empty(active->secret))
+        text_add(&text, "identity\n");
+    else
+        text_addf(&text, "%s %s\n", active->id, active->secret);
+    for (size_t i = 0; i < ring->n_keys; i++) {
+        const Keys__Key *key = ring->keys[i];
+        if (key != active && key->purpose == KEYS__PURPOSE__SECRETS && !is_empty(key->secret))
+            text_addf(&text, "%s %s\n", key->id, key->secret);
+    }
+    return text_str(&text);
+}
+
+static err_t write_if_changed(arena_t *arena, const char *path, bytes_t content, why_t *why) {
+    text_t old = {.arena = arena};
+    if (!content.len || (!fs_read(path, FILE_MAX_BYTES, &old, NULL) &&
+                         bytes_eq(content, (bytes_t){(const uint8_t *)old.at, old.len})))
+        return ERR_OK;
+    return fs_replace(path, content.at, content.len, has_suffix(path, ".crt") ? 0644 : 0600, why);
+}
+
+err_t keyring_write(const char *dir, const Keys__Keyring *ring, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const Keys__Key *ca = keyring_find(ring, KEYS__PURPOSE__CA, KEYS__STAGE__ACTIVE);
+    const Keys__Key *accounts = keyring_find(ring, KEYS__PURPOSE__ACCOUNTS, KEYS__STAGE__ACTIVE);
+    const Keys__Key *front = keyring_front_signer(ring);
+    const struct {
+        const char *name;
+        bytes_t content;
+    } files[] = {{KEYRING_FILE, msg_pack(&arena, &ring->base)},
+                 {"ca.crt", bytes_of_str(keyring_bundle(&arena, ring))},
+                 {"ca.key", bytes_of_str(ca->secret)},
+                 {"sa.key", bytes_of_str(accounts->secret)},
+                 {"front-proxy/ca.crt", bytes_of_str(front->front_cert)},
+                 {"front-proxy/ca.key", bytes_of_str(front->front_secret)},
+                 {"secrets.keys", bytes_of_str(print_secrets_keys(&arena, ring))}};
+    // The front CA is read from its two files, under this lock (pki_open_or_create).
+    const char *front_dir = arena_printf(&arena, "%s/front-proxy", dir);
+    err_t err = fs_make_dirs(front_dir, 0755, why);
+    if (err) return err;
+    CLEANUP(close_fdp) int lock = open(front_dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (lock < 0 || flock(lock, LOCK_EX)) return why_errno(why, errno, "lock %s", front_dir);
+    for (size_t i = 0; !err && i < LENGTH_OF(files); i++)
+        err = write_if_changed(&arena, arena_printf(&arena, "%s/%s", dir, files[i].name),
+                               files[i].content, why);
+    return err;
+}
