@@ -7,10 +7,11 @@ enum {
     GROWTH_BYTES_PER_MS = 512 << 10, // how fast a pod is expected to take memory or disk space
     GROWTH_INODES_PER_MS = 20,
     GROWTH_PIDS_PER_MS = 4,
-    HIGH_MARGIN_PART = 4,  // of the threshold: pods are throttled so far below it
-    HIGH_STEP_PART = 25,   // of the threshold
-    NEGLIGIBLE_PART = 100, // of the threshold
-    PODS_MEMORY_PART = 20, // of the pods' limit: the largest threshold below that limit
+    // The next three divide the threshold.
+    HIGH_MARGIN_PART = 4, // pods are throttled so far below it
+    HIGH_STEP_PART = 25,
+    NEGLIGIBLE_PART = 100,
+    PODS_MEMORY_PART = 20, // divides the pods' limit, and gives the largest threshold below it
 };
 
 typedef struct {

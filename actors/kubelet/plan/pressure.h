@@ -50,8 +50,8 @@ int64_t pressure_period_ms(const pressure_t *p);
 
 // The memory of the machine, and of the cgroup of one QoS class. All are bytes.
 typedef struct {
-    int64_t available, capacity; // of the machine
-    int64_t held;                // by the class, without its page cache
+    int64_t available, capacity; // the machine's memory
+    int64_t held;                // what the class uses, without its page cache
     int64_t high;                // its memory.high so far; 0: none
 } pressure_class_t;
 

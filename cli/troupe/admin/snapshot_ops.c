@@ -5,7 +5,8 @@
 
 enum {
     PAGE_KEYS = 4096,
-    LEASE_GONE_TTL_MS = 1000, // of a lease that ended while the snapshot was taken: it ends again
+    LEASE_GONE_TTL_MS =
+        1000, // a lease that ended during the snapshot gets this time, and ends again
 };
 
 typedef struct {
@@ -13,7 +14,7 @@ typedef struct {
     snapshot_header_t header;
     snapshot_writer_t *writer;
     VEC(Store__SnapshotLease) leases; // sorted by id
-    arena_t arena;                    // of one page
+    arena_t arena;                    // holds one page
 } snapshot_save_t;
 
 static size_t lease_place(const snapshot_save_t *s, int64_t id) {

@@ -842,6 +842,16 @@ Test(apiserver, no_two_machines_have_one_public_key)
     cr_expect_str_eq(rig_delete(rig, MACHINES, "Machine", "", "laptop"), "DELETED");
     cr_expect_str_eq(rig_create(rig, CLIENT("desktop", KEY_A)), "CREATED",
                      "the deletion freed the key");
+#define SET_KEYS(name, spec) \
+    rig_patch(rig, MACHINES, "Machine", "", name, "", API__PATCH__TYPE__MERGE, "{\"spec\":" spec "}")
+#define KEY_C "Yne@$w-vo<fVvi]a<NY6T1ed:M$fCG*[IaLV{hID"
+    cr_expect(strstr(SET_KEYS("thief", "{\"secondPublicKey\":\"" KEY_A "\"}"), "has this key"));
+    cr_expect(strstr(SET_KEYS("desktop", "{\"publicKey\":\"" KEY_C "\"}"), "immutable"));
+    cr_expect_str_eq(SET_KEYS("desktop", "{\"secondPublicKey\":\"" KEY_C "\"}"), "CONFIGURED");
+    cr_expect(strstr(rig_create(rig, CLIENT("tablet", KEY_C)), "has this key"));
+    cr_expect_str_eq(SET_KEYS("desktop", "{\"publicKey\":\"" KEY_C "\",\"secondPublicKey\":null}"),
+                     "CONFIGURED");
+    cr_expect_str_eq(rig_create(rig, CLIENT("tablet", KEY_A)), "CREATED", "the rotation freed it");
     rig_destroy(&rig);
     ASSERT_NO_LEAKS();
 }

@@ -49,7 +49,7 @@ Test(join_answer, has_the_ca_that_cluster_info_was_made_with)
     manifests_t all;
     why_t why;
     const char *ca = "";
-    join_rights_print(&yaml, "https://10.0.0.1:6443", "-----BEGIN\nabc\n");
+    join_rights_print(&yaml, "https://10.0.0.1:6443", "-----BEGIN\nabc\n-----BEGIN\nunproven\n");
     cr_assert_eq(manifests_read(&arena, &scheme_compiled, "rights", yaml.at, yaml.len, true, &all,
                                 &why),
                  ERR_OK, "%s", why.text);
