@@ -3,6 +3,7 @@
 #include "runtime/link/link_inner.h"
 #include <endian.h>
 #include <errno.h>
+#include <poll.h>
 #include <sys/epoll.h>
 #include <sys/inotify.h>
 #include <unistd.h>
@@ -19,7 +20,6 @@ typedef struct {
     uint64_t settles;
     bool is_tcp;
     int keys_fd; // inotify on the folder of allowed keys; -1: not needed yet
-    char own_key[LINK_KEY_TEXT]; // the public half of the socket's key, if it serves machines
 } listener_t;
 
 typedef struct {
@@ -169,22 +169,12 @@ static void watch(listener_t *self) {
     vec_done(&events);
 }
 
-// A socket keeps the key with which it was bound, so a new key needs a new socket.
-static void follow_own_key(listener_t *self) {
-    char key[LINK_KEY_TEXT];
-    if (*self->own_key && !link_read_key(self->link.args->listen.key_file, "public-key", key, NULL) &&
-        !streq(key, self->own_key))
-        actor_exit(self->link.me, "this machine has a new key");
-}
-
 static void settle(actor_t *me) {
     listener_t *self = actor_state(me);
-    uint64_t machines_version = self->link.machines_version;
     self->settles++;
     receive(self);
     watch(self);
     if (link_settle(&self->link)) actor_timer(me, TIMER_STUCK, LINK_STUCK_MS);
-    if (machines_version != self->link.machines_version) follow_own_key(self);
     if (self->socket.look && (link_socket_events(&self->socket) & ZMQ_POLLIN))
         actor_settle_again(me);
 }
@@ -195,11 +185,23 @@ static void changed(actor_t *me, const notice_t *notice) { link_changed(actor_st
 static const gateway_t gateway = {.carry = carry, .changed = changed};
 static_assert(offsetof(listener_t, link) == 0, "the state is the link");
 
+// libzmq closes a socket in the background, so a restarted link may find its port in use for a
+// moment. A failed start would cost the back-off of the supervisor.
+static int bind_when_free(listener_t *self, const char *endpoint) {
+    enum { WAIT_MAX_MS = 200 };
+    int code = zmq_bind(self->socket.socket, endpoint);
+    for (int i = 0; code < 0 && errno == EADDRINUSE && self->is_tcp && i < WAIT_MAX_MS; i++) {
+        poll(NULL, 0, 1);
+        code = zmq_bind(self->socket.socket, endpoint);
+    }
+    return code;
+}
+
 static err_t bind_socket(listener_t *self, const listen_options_t *o, why_t *why) {
     err_t e =
         self->is_tcp ? link_curve_server(self->socket.socket, o, why) : link_prepare_ipc(o, why);
     if (e) return e;
-    if (zmq_bind(self->socket.socket, o->endpoint) < 0)
+    if (bind_when_free(self, o->endpoint) < 0)
         return why_set(why, errno == EADDRINUSE ? ERR_EXISTS : err_from_errno(errno), "%s: %s",
                        o->endpoint, zmq_strerror(errno));
     return self->is_tcp ? ERR_OK : link_open_ipc(o, why);
@@ -213,8 +215,6 @@ static err_t start(actor_t *me, const void *args_at, why_t *why) {
     link_init(&self->link, me, args, lose);
     actor_set_gateway(me, &gateway);
     err_t e = link_socket_open(me, &args->of, ZMQ_ROUTER, self->is_tcp, &self->socket, why);
-    if (!e && link_is_for_machines(&self->link))
-        e = link_read_key(args->listen.key_file, "public-key", self->own_key, why);
     if (!e) e = bind_socket(self, &args->listen, why);
     if (!e) actor_settle_again(me);
     return e;

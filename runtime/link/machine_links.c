@@ -48,7 +48,8 @@ struct machine_links {
     machine_folder_t *folder;
     machine_links_options_t options;
     VEC(open_link_t) open;
-    char *failure; // as last logged; owned
+    char own_key[MACHINE_KEY_SIZE]; // as the folder had it last; "": not known
+    char *failure;                  // as last logged; owned
 };
 
 static bool is_link_to(const open_link_t *open, const connect_options_t *o) {
@@ -93,12 +94,23 @@ static void log_failure(machine_links_t *l, const char *failure) {
     log_warn("machines", "%s; trying again", failure);
 }
 
+// A listening socket keeps the key with which it was bound. The machine's own file gets a new key
+// after the secret key was replaced.
+static void follow_own_key(machine_links_t *l, const machine_entry_t *machines, size_t len) {
+    for (const machine_entry_t *m = machines; m < machines + len; m++) {
+        if (!streq(m->name, l->options.self) || streq(m->public_key, l->own_key)) continue;
+        if (*l->own_key) process_renew_listeners(l->process);
+        memcpy(l->own_key, m->public_key, sizeof l->own_key);
+    }
+}
+
 bool machine_links_follow(machine_links_t *l) {
     arena_t arena = {0};
     const machine_entry_t *machines;
     connect_options_t *wanted;
     bool is_whole = true;
     size_t len = machine_folder_list(l->folder, &machines);
+    follow_own_key(l, machines, len);
     len = machine_links_plan(&arena, &l->options, machines, len, &wanted);
     close_others(l, wanted, len);
     for (size_t i = 0; i < len; i++) {

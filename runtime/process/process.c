@@ -250,6 +250,20 @@ void process_settle_links(process_t *p) {
             dispatcher_call(p->spawned.at[i].dispatcher, settle_there, p->spawned.at[i].address);
 }
 
+static void renew_there(stage_t *stage, void *arg) {
+    actor_t *actor = stage_find(stage, arg);
+    if (actor) stage_kill(stage, actor, "this machine has a new key");
+}
+
+void process_renew_listeners(process_t *p) {
+    static const char prefix[] = "link/listen:";
+    for (size_t i = 0; i < p->spawned.len; i++) {
+        char *address = p->spawned.at[i].address;
+        if (has_prefix(address, prefix) && address[strlen(prefix)] != '/') // not ipc
+            dispatcher_call(p->spawned.at[i].dispatcher, renew_there, address);
+    }
+}
+
 void process_stop(process_t *p) {
     if (p->stopped) return;
     p->stopped = true;

@@ -16,6 +16,8 @@ trace_t *process_trace(const process_t *p);
 bool process_has_dispatcher(const process_t *p, const char *dispatcher);
 // One more settle of each link that listens: it looks at its peers again.
 void process_settle_links(process_t *p);
+// Restarts the links that listen on tcp, so that they read their secret key again.
+void process_renew_listeners(process_t *p);
 // Memory that lives as long as the process: for the args of actors that the process itself spawns.
 // Only from the thread that builds the process.
 arena_t *process_arena(process_t *p);
