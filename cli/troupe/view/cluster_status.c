@@ -67,8 +67,24 @@ static void advise_member(status_page_t *page, const Store__PeerStatus *p) {
         text_addf(&page->next, "%s gets its data and has no vote yet.\n", p->member);
 }
 
+// A member outside the cluster has neither a leader nor a list of members that are missing.
+static void add_outsider(status_page_t *page) {
+    const char *role = or_empty(page->status->store->role);
+    if (streq(role, "removed")) {
+        add_line(page, "store:", "this master was removed from the cluster");
+        text_add(&page->next, "To use it again: `troupe down`, `troupe reset`, and join again.\n");
+        return;
+    }
+    add_line(page, "store:",
+             streq(role, "joining") ? "this master waits for the leader to add it" : "starting");
+    text_add(&page->next, "If that lasts, see `troupe status` on another master. If `troupectl get "
+                          "machines` there lacks this one, it was removed: type `troupe down` and "
+                          "`troupe reset`, and join again.\n");
+}
+
 static void add_members(status_page_t *page) {
     const Store__StatusReply *store = page->status->store;
+    if (is_empty(store->leader) && is_empty(store->no_leader)) return add_outsider(page);
     if (!is_empty(store->no_leader)) {
         add_line(page, "store:", store->no_leader);
         if (page->status->serving_master) {

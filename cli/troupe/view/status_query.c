@@ -48,7 +48,7 @@ static err_t ask_store(const store_ops_t *o, arena_t *arena, cluster_status_t *s
 
 // Without a majority the API server cannot answer: the status says so, and goes on.
 static void ask_about_nodes(const store_ops_t *o, arena_t *arena, cluster_status_t *status) {
-    if (!is_empty(status->store->no_leader)) {
+    if (is_empty(status->store->leader)) {
         const machine_entry_t *other = other_masters_find(arena, &o->vars, NULL, true);
         status->api_problem = "the store has no leader";
         status->serving_master = other ? other->name : NULL;

@@ -114,6 +114,23 @@ Test(cluster_status, a_member_with_a_machine_object_leaves_by_that)
     ASSERT_NO_LEAKS();
 }
 
+Test(cluster_status, a_member_outside_the_cluster_says_so)
+{
+    static const char *const rows[][2] = {{"removed", "store:   this master was removed"},
+                                          {"joining", "store:   this master waits"}};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        status_scene_t s;
+        scene_open(&s);
+        s.store.leader = "";
+        s.store.n_peers = 0;
+        s.store.role = rows[i][0];
+        cluster_status(&s.status, &s.out);
+        cr_expect(has_prefix(text_str(&s.out), rows[i][1]), "%s", text_str(&s.out));
+        text_done(&s.out);
+    }
+    ASSERT_NO_LEAKS();
+}
+
 Test(cluster_status, without_a_leader_it_says_who_is_missing)
 {
     status_scene_t s;
