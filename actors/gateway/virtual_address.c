@@ -1,23 +1,13 @@
 // virtual_address - gives this machine the API's address while its store member leads.
 //
-// Raft chooses the owner, so no further election can disagree with it. The address has a short
-// lifetime: the kernel removes it from a machine whose gateway hangs or is killed. Until then the
-// new owner repeats its announcement, because the old kernel still answers ARP.
+// Raft chooses the owner, so no further election can disagree with it. address_lease.h decides.
+#include "actors/gateway/address_lease.h"
 #include "actors/gateway/tables.h"
 #include "runtime/api/helpers/api_address.h"
 #include "runtime/base/log.h"
 #include "runtime/linux/arp.h"
 #include "runtime/linux/netlink.h"
-#include "troupe/store.pb-c.h"
 
-enum {
-    ASK_MS = 100,
-    ASK_TIMEOUT_MS = 500,
-    LIFETIME_S = 2,
-    RENEW_MS = 500,
-    ANNOUNCE_OFTEN_MS = 4000, // so long after a take-over, each renewal is announced
-    ANNOUNCE_MS = 10 * 1000,
-};
 enum { TAG_INFORMER, TAG_ASK };
 
 typedef struct {
@@ -27,7 +17,8 @@ typedef struct {
     netlink_t *netlink; // NULL until the address is first held, as is the socket
     int arp_fd;
     char *device; // owned; NULL: the address is not held
-    int64_t taken_ms, renewed_ms, announced_ms;
+    address_lease_t lease;
+    int64_t asked_ms;
 } gateway_address_t;
 
 static gateway_address_t *state_of(actor_t *me) {
@@ -50,32 +41,33 @@ static err_t take(gateway_address_t *a, why_t *why) {
     if (!is_empty(args->address) && !streq(args->address, "0.0.0.0"))
         return why_set(why, ERR_INVALID, "the gateway listens only on %s", args->address);
     err_t err = a->netlink ? ERR_OK : netlink_new(&a->netlink, why);
-    if (!err) err = netlink_hold_address(a->netlink, device, a->host, LIFETIME_S, why);
+    if (!err)
+        err = netlink_hold_address(a->netlink, device, a->host, ADDRESS_LEASE_LIFETIME_S, why);
     if (err) return err;
     if (a->arp_fd < 0) a->arp_fd = arp_open();
     a->device = str_dup(device);
-    a->taken_ms = actor_now_ms(a->me);
     log_info("gateway", "takes the API's address %s on %s", a->host, device);
     return ERR_OK;
 }
 
-static void hold(gateway_address_t *a) {
-    int64_t now_ms = actor_now_ms(a->me);
+static void hold(gateway_address_t *a, bool announces) {
     why_t why;
-    if (a->device && now_ms - a->renewed_ms < RENEW_MS) return;
-    // After a pause of this process, another master may have had the address.
-    if (now_ms - a->renewed_ms > 2 * (int64_t)RENEW_MS) a->taken_ms = now_ms;
-    a->renewed_ms = now_ms;
-    err_t err = a->device ? netlink_hold_address(a->netlink, a->device, a->host, LIFETIME_S, &why)
+    err_t err = a->device ? netlink_hold_address(a->netlink, a->device, a->host,
+                                                 ADDRESS_LEASE_LIFETIME_S, &why)
                           : take(a, &why);
-    if (!err &&
-        (now_ms - a->taken_ms < ANNOUNCE_OFTEN_MS || now_ms - a->announced_ms > ANNOUNCE_MS)) {
-        a->announced_ms = now_ms;
-        err = arp_announce(a->arp_fd, a->device, a->host, &why);
-    }
+    if (!err && announces) err = arp_announce(a->arp_fd, a->device, a->host, &why);
     if (err && !a->has_warned)
         log_warn("gateway", "the API's address %s is not served: %s", a->host, why.text);
     a->has_warned = err;
+}
+
+// The HTTP server runs after this, so it sends no reply from an address whose lease has ended.
+static void settle(actor_t *me) {
+    gateway_address_t *a = state_of(me);
+    if (!a->is_virtual) return;
+    address_step_t step = address_lease_step(&a->lease, actor_now_ms(me));
+    if (step == ADDRESS_STEP_RELEASE) release(a);
+    if (step >= ADDRESS_STEP_RENEW) hold(a, step == ADDRESS_STEP_ANNOUNCE);
 }
 
 static void on_timer(actor_t *me, uint64_t number) {
@@ -83,11 +75,13 @@ static void on_timer(actor_t *me, uint64_t number) {
     const gateway_state_t *g = actor_state(me);
     uint64_t tag = gateway_tag(&virtual_address_module, TAG_ASK);
     if (!a->is_virtual) return;
-    actor_beat(me, tag, ASK_MS);
+    actor_beat(me, tag, ADDRESS_LEASE_ASK_MS);
     if (a->is_asking || !g->http) return;
     a->is_asking = true;
+    a->asked_ms = actor_now_ms(me);
     actor_ask(me, arena_printf(actor_arena(me), "store/%s", actor_name(me)),
-              msg_new(actor_arena(me), &store__status_request__descriptor), ASK_TIMEOUT_MS, tag);
+              msg_new(actor_arena(me), &store__status_request__descriptor),
+              ADDRESS_LEASE_ASK_TIMEOUT_MS, tag);
 }
 
 static void on_message(actor_t *me, uint64_t number, const ProtobufCMessage *body) {
@@ -95,10 +89,7 @@ static void on_message(actor_t *me, uint64_t number, const ProtobufCMessage *bod
     const Store__StatusReply *status =
         body->descriptor == &store__status_reply__descriptor ? (const void *)body : NULL;
     a->is_asking = false;
-    if (a->is_virtual && status && streq(or_empty(status->leader), status->member))
-        hold(a);
-    else
-        release(a);
+    address_lease_update(&a->lease, status, a->asked_ms, actor_now_ms(me));
 }
 
 static void on_setting(void *arg, const record_t *was, const record_t *is) {
@@ -110,6 +101,7 @@ static void on_setting(void *arg, const record_t *was, const record_t *is) {
     a->host = str_dup(wanted.host);
     a->is_virtual = wanted.is_virtual;
     a->has_warned = false;
+    a->lease = (address_lease_t){0};
     gateway_renew_certificate(a->me);
     actor_timer(a->me, gateway_tag(&virtual_address_module, TAG_ASK), 0);
 }
@@ -138,4 +130,5 @@ const gateway_module_t virtual_address_module = {.state_size = sizeof(gateway_ad
                                                  .start = start,
                                                  .on_timer = on_timer,
                                                  .on_message = on_message,
+                                                 .settle = settle,
                                                  .stop = stop};

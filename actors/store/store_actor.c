@@ -201,6 +201,7 @@ static void on_status(actor_t *me, const message_t *msg, const void *body) {
         }
         store_fill_members(me, &reply->peers, &reply->n_peers);
         reply->read_lease = raft_has_lease(s->raft, store_raft_ms(me));
+        reply->has_quorum = raft_has_quorum(s->raft, store_raft_ms(me));
         reply->role = self && !s->is_removed ? store_role_text(self->role)
                       : s->joins             ? "joining"
                                              : "removed";

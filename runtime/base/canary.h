@@ -32,6 +32,15 @@
     ROW(STORE_FORGETS_LEASE_TIMES, "store-forgets-lease-times",                                    \
         "a new leader counts leases from its last time, not anew")                                 \
     ROW(STORE_TELLS_VOTES_EARLY, "store-tells-votes-early", "a vote is told before it is durable") \
+    ROW(RECOVERY_SKIPS_LOG, "recovery-skips-log", "a recovery keeps only what the database has")   \
+    ROW(STORE_IGNORES_SUCCESSOR, "store-ignores-successor",                                        \
+        "an old master serves on after it has met its successor")                                  \
+    ROW(DISK_FORGETS_SUCCESSOR, "disk-forgets-successor", "a replaced master starts again")        \
+    ROW(ADDRESS_IS_TAKEN_AT_ONCE, "address-is-taken-at-once",                                      \
+        "a new leader does not wait for the end of the former owner's lease")                      \
+    ROW(ADDRESS_OUTLASTS_PAUSE, "address-outlasts-pause",                                          \
+        "an owner answers after a pause, before it has asked its store member")                    \
+    ROW(ADDRESS_IS_NOT_ANNOUNCED, "address-is-not-announced", "a new owner sends no ARP")          \
     ROW(WATCH_SKIPS_EVENT, "watch-skips-event", "a watch resumes one change too late")             \
     ROW(WATCH_REPEATS_EVENT, "watch-repeats-event", "a watch resumes one change too early")        \
     ROW(API_DENIES_OWN_WRITE, "api-denies-own-write",                                              \

@@ -55,11 +55,15 @@ void raft_recv_heartbeat_reply(raft_t *r, const raft_message_t *m) {
     raft_advance_commit(r); // last: it may end our leadership
 }
 
-void raft_check_quorum(raft_t *r) {
+bool raft_has_quorum(const raft_t *r, int64_t now_ms) {
     size_t heard = raft_is_voter(r, r->id) ? 1 : 0;
     for (size_t i = 0; i < r->peers.len; i++)
         if (raft_is_voter(r, r->peers.at[i].id))
-            heard += r->now_ms - r->peers.at[i].heard_ms <= r->election_timeout_ms;
+            heard += now_ms - r->peers.at[i].heard_ms <= r->election_timeout_ms;
+    return r->role == RAFT_LEADER && heard >= raft_quorum(r);
+}
+
+void raft_check_quorum(raft_t *r) {
     r->election_deadline_ms = r->now_ms + r->election_timeout_ms;
-    if (heard < raft_quorum(r)) raft_become_follower(r, r->hard.term, 0);
+    if (!raft_has_quorum(r, r->now_ms)) raft_become_follower(r, r->hard.term, 0);
 }

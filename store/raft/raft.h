@@ -243,6 +243,8 @@ raft_index_t raft_cut_limit(const raft_t *raft);
 bool raft_wants_snapshot(const raft_t *raft, raft_index_t index, raft_term_t term);
 // May reads be answered without a round now (lease_reads)? For status and tests.
 bool raft_has_lease(const raft_t *raft, int64_t now_ms);
+// Returns true for a leader to which a majority has answered within the election timeout.
+bool raft_has_quorum(const raft_t *raft, int64_t now_ms);
 raft_id_t raft_transferee(const raft_t *raft); // to whom leadership is being handed over; 0: nobody
 // What a leader knows of a follower; false: it knows nothing of it.
 typedef enum { RAFT_PEER_PROBE, RAFT_PEER_STREAM, RAFT_PEER_SNAPSHOT } raft_peer_state_t;
