@@ -87,10 +87,17 @@ err_t lineage_write(files_t *files, const char *dir, const lineage_t *lineage, w
 }
 
 err_t lineage_mark_replaced(files_t *files, const char *dir, uint64_t successor, const char *member,
-                            why_t *why) {
+                            const char *host, why_t *why) {
     CLEANUP(free_charp)
-    char *text = str_printf("%016llx %s\n", (unsigned long long)successor, member);
+    char *text = str_printf("%016llx %s%s%s\n", (unsigned long long)successor, member,
+                            host ? " " : "", or_empty(host));
     return write_text(files, dir, REPLACED_FILE, text, why);
+}
+
+bool lineage_has_lost_name(files_t *files, const char *dir) {
+    char text[FILE_BYTES_MAX];
+    return !read_text(files, dir, REPLACED_FILE, text, NULL) &&
+           strchr(text, ' ') != strrchr(text, ' ');
 }
 
 err_t lineage_check_replaced(files_t *files, const char *dir, why_t *why) {
@@ -98,7 +105,13 @@ err_t lineage_check_replaced(files_t *files, const char *dir, why_t *why) {
     err_t err = read_text(files, dir, REPLACED_FILE, text, why);
     if (err) return err == ERR_NOT_FOUND ? ERR_OK : err;
     text[strcspn(text, "\n")] = 0;
-    const char *member = strchr(text, ' ');
+    const char *member = strchr(text, ' '), *host = strrchr(text, ' ');
+    if (host != member)
+        return why_set(why, ERR_CONFLICT,
+                       "this master serves no more: its cluster was replaced by a restore at %s, "
+                       "and that machine has this one's name now. To use this machine again: sudo "
+                       "troupe down; sudo troupe reset; then join with another --node",
+                       host + 1);
     return why_set(why, ERR_CONFLICT,
                    "this master serves no more: its cluster was replaced by a recovery or restore "
                    "(%s runs cluster %.16s). To join that cluster: sudo troupe store rebuild",

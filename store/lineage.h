@@ -5,6 +5,7 @@
 //                configured ID    what `cluster` in the configuration says; 0: not known yet
 //                replaces ID      one line each, newest first
 //     replaced   ID MEMBER        that member runs a cluster that replaces this folder's
+//                ID MEMBER HOST   the same, and that machine has this member's name and key
 //
 // With `lineage` a member starts although its configuration still names the former cluster. With
 // `replaced` it does not start. A folder of a cluster that was never recovered has neither file.
@@ -31,7 +32,10 @@ err_t lineage_read(files_t *files, const char *dir, lineage_t *ret_lineage, why_
 // Replaces the file in one step and syncs it.
 err_t lineage_write(files_t *files, const char *dir, const lineage_t *lineage, why_t *why) MUST_USE;
 
+// `host` is NULL, unless that machine has taken this member's place.
 err_t lineage_mark_replaced(files_t *files, const char *dir, uint64_t successor, const char *member,
-                            why_t *why) MUST_USE;
+                            const char *host, why_t *why) MUST_USE;
+// Returns true if the file `replaced` names a machine that has taken this member's place.
+bool lineage_has_lost_name(files_t *files, const char *dir);
 // Returns ERR_CONFLICT, with the cause and the next step, if the folder has the file `replaced`.
 err_t lineage_check_replaced(files_t *files, const char *dir, why_t *why) MUST_USE;

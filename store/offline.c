@@ -1,5 +1,6 @@
 #include "store/offline.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/canary.h"
 #include "runtime/base/clock.h"
 #include "store/lineage.h"
 #include "store/log/record.h"
@@ -8,9 +9,10 @@
 #include "troupe/raft.pb-c.h"
 #include <errno.h>
 #include <fcntl.h>
+#include <ftw.h>
 #include <unistd.h>
 
-enum { READ_BYTES_MAX = 1 << 20, APPLY_BYTES_MAX = 8 << 20 };
+enum { READ_BYTES_MAX = 1 << 20, APPLY_BYTES_MAX = 8 << 20, FOLDERS_OPEN_MAX = 8 };
 
 static void tell(const progress_t *progress, const char *what, uint64_t done, uint64_t of) {
     if (progress && progress->tell) progress->tell(progress->arg, what, done, of);
@@ -182,30 +184,21 @@ typedef struct {
     mvcc_t *mvcc;
 } made_t;
 
-// What did not become a whole folder is taken away.
-static void remove_folder(const char *dir) {
-    arena_t arena = {0};
-    const char **names;
-    size_t len = 0;
-    if (files_list(files_real(), dir, &arena, &names, &len, NULL) != ERR_OK) len = 0;
-    for (size_t i = 0; i < len; i++)
-        (void)!files_remove(files_real(), arena_printf(&arena, "%s/%s", dir, names[i]), NULL);
-    (void)rmdir(dir);
-    arena_done(&arena);
+static int remove_entry(const char *path, const struct stat *st, int type, struct FTW *at) {
+    (void)remove(path); // refuse_leftover reports what stays
+    return 0;
 }
 
-void offline_remove_leftover(const char *dir) {
-    static const char *const parts[] = {"/log", "/db", "/db.tmp", ""}; // db.tmp: of a checkpoint
-    for (size_t i = 0; i < LENGTH_OF(parts); i++) {
-        CLEANUP(free_charp) char *part = str_printf("%s.new%s", dir, parts[i]);
-        remove_folder(part);
-    }
+// What did not become a whole folder is taken away.
+static void remove_leftover(const char *dir) {
+    CLEANUP(free_charp) char *made = str_printf("%s.new", dir);
+    (void)nftw(made, remove_entry, FOLDERS_OPEN_MAX, FTW_DEPTH | FTW_PHYS | FTW_MOUNT);
 }
 
 static void made_close(made_t *m) {
     mvcc_destroy(&m->mvcc);
     kv_destroy(&m->kv);
-    if (m->begun) offline_remove_leftover(m->anew->dir);
+    if (m->begun) remove_leftover(m->anew->dir);
     free(m->dir);
     free(m->db_dir);
 }
@@ -315,7 +308,7 @@ static err_t put_in_place(made_t *m, bool there_was_one, offline_made_t *ret_mad
     const char *dir = m->anew->dir;
     CLEANUP(free_charp) char *kept = NULL;
     err_t err = files_sync_dir(files_real(), m->dir, why);
-    if (there_was_one) kept = kept_name(dir);
+    if (there_was_one) kept = m->anew->kept ? str_dup(m->anew->kept) : kept_name(dir);
     if (err == ERR_OK)
         err = kept ? replace_folder(m->dir, dir, kept, why)
                    : files_rename(files_real(), m->dir, dir, why);
@@ -349,6 +342,25 @@ static bool read_header(arena_t *arena, const char *dir, segment_header_t *ret_h
                        FILE_OPEN_READ, &file, NULL) &&
            !file_read_at(file, 0, bytes, sizeof bytes, &len, NULL) &&
            !record_get_segment(bytes, ret_header, NULL);
+}
+
+uint64_t offline_cluster_id(const char *dir) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    segment_header_t header;
+    return read_header(&arena, dir, &header) ? header.cluster_id : 0;
+}
+
+// For a moment, replace_folder gives the new folder the name that the old one is to have.
+err_t offline_undo(const offline_anew_t *tried, why_t *why) {
+    CLEANUP(free_charp) char *made = str_printf("%s.new", tried->dir);
+    remove_leftover(tried->dir);
+    if (access(tried->kept, F_OK)) return ERR_OK;
+    if (offline_cluster_id(tried->kept) != tried->cluster_id)
+        return access(tried->dir, F_OK) ? files_rename(files_real(), tried->kept, tried->dir, why)
+                                        : ERR_OK;
+    err_t err = files_rename(files_real(), tried->kept, made, why);
+    remove_leftover(tried->dir);
+    return err;
 }
 
 static err_t make_recovered_lineage(const made_t *m, const folder_t *f, why_t *why) {
@@ -429,7 +441,7 @@ err_t offline_recover(const offline_anew_t *anew, offline_made_t *ret_made, why_
     if (err == ERR_OK) err = made_begin(&m, anew, why);
     if (err == ERR_OK) err = copy_db(&f, &m, why);
     if (err == ERR_OK) err = made_open_db(&m, why);
-    if (err == ERR_OK) err = replay_all(&m, f.journal, why);
+    if (err == ERR_OK && !CANARY(RECOVERY_SKIPS_LOG)) err = replay_all(&m, f.journal, why);
     const trail_t *trail = journal_trail(f.journal);
     raft_hard_t hard = {.term = journal_hard(f.journal).term};
     if (err == ERR_OK)

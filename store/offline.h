@@ -44,6 +44,9 @@ err_t offline_check(const char *dir, const progress_t *progress, offline_report_
 // The same without reading what is long: who, and how far. Also the lock: nobody runs on it.
 err_t offline_look(const char *dir, offline_report_t *ret_report, why_t *why) MUST_USE;
 
+// Returns the id in the header of the log, also of a folder in use; 0: it cannot be read.
+uint64_t offline_cluster_id(const char *dir);
+
 // How many members vote, as far as the folder can still tell; damage is no error.
 typedef struct {
     size_t voters;    // of the newest configuration found; 0: the first one is still in force
@@ -59,7 +62,8 @@ typedef struct {
     revision_t least;    // gone on from instead, if it is higher: no cluster has reached it yet
     uint64_t cluster_id; // the new one's, drawn by the caller
     const progress_t *progress;
-    bool succeeds; // a restore: DIR may exist, and the cluster of the snapshot is replaced, too
+    bool succeeds;    // a restore: DIR may exist, and the cluster of the snapshot is replaced, too
+    const char *kept; // the new name of the old folder; NULL: DIR.before-TIME
 } offline_anew_t;
 typedef struct {
     revision_t revision; // after the gap; all at or before it is compacted
@@ -73,8 +77,9 @@ err_t offline_recover(const offline_anew_t *anew, offline_made_t *ret_made, why_
 // be missing. A member that starts on it gets everything from the others. ERR_EXISTS: in use.
 // *ret_kept: where the old folder is now; the caller frees it; NULL: there was none.
 err_t offline_rebuild(const char *dir, const char *mark, char **ret_kept, why_t *why) MUST_USE;
-// Removes DIR.new, which an interrupted recovery or restore has left. Hold the data folder's lock.
-void offline_remove_leftover(const char *dir);
+// Removes the new folder of an interrupted recovery or restore, unless it is in place, and puts the
+// old one back if DIR is missing. Needs `tried->kept`. Hold the data folder's lock.
+err_t offline_undo(const offline_anew_t *tried, why_t *why) MUST_USE;
 // A new data folder with the keys of the snapshot. ERR_EXISTS: DIR is there, without `succeeds`.
 err_t offline_restore(const offline_anew_t *anew, const char *snapshot_path,
                       offline_made_t *ret_made, why_t *why) MUST_USE;

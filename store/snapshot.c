@@ -50,6 +50,7 @@ static err_t append_chunk(snapshot_writer_t *w, uint8_t *chunk, uint32_t kind, s
 }
 
 err_t snapshot_may_create(files_t *files, const char *path, why_t *why) {
+    if (!*path) return why_set(why, ERR_USAGE, "the name of the file is empty");
     file_t *there = NULL;
     if (files_open(files, path, FILE_OPEN_READ, &there, NULL) != ERR_OK) return ERR_OK;
     char start[sizeof magic] = {0};
@@ -161,6 +162,7 @@ static err_t read_header(snapshot_reader_t *r, why_t *why) {
 }
 
 err_t snapshot_open(files_t *files, const char *path, snapshot_reader_t **ret_reader, why_t *why) {
+    if (!*path) return why_set(why, ERR_USAGE, "the name of the file is empty");
     snapshot_reader_t *r = NEW(snapshot_reader_t);
     err_t err = files_open(files, path, FILE_OPEN_READ, &r->file, why);
     if (err == ERR_OK) err = file_size(r->file, &r->size, why);

@@ -8,6 +8,7 @@
 #include "runtime/base/vec.h"
 #include "store/lineage.h"
 #include "store/log/journal.h"
+#include "troupe/moved.pb-c.h"
 #include "troupe/raft.pb-c.h"
 #include <sys/stat.h>
 
@@ -468,13 +469,36 @@ static void on_joined(actor_t *me, const message_t *msg, const void *body) {
     publish_member(me);
 }
 
+static void stop_for_good(actor_t *me, uint64_t successor, const char *member, const char *host) {
+    const disk_t *self = actor_state(me);
+    const char *dir = self->args->data_dir;
+    why_t why;
+    err_t err = lineage_mark_replaced(self->files, dir, successor, member, host, &why);
+    if (err == ERR_OK) err = lineage_check_replaced(self->files, dir, &why);
+    fail(me, err, &why);
+    // Otherwise the API server would serve its cache, and the links would keep the workers.
+    actor_exit_process(me, why.text);
+}
+
+// Only a machine with this one's key can send as moved/MEMBER. A member that is being rebuilt has
+// no cluster to compare, and would come back as a second member of that name.
+static void on_replaced(actor_t *me, const message_t *msg, const void *body) {
+    const disk_t *self = actor_state(me);
+    const Moved__Replaced *news = body;
+    const char *member = self->args->member;
+    lineage_t next = {.cluster = news->cluster_id};
+    for (size_t i = 0; i < news->n_replaces; i++) lineage_add(&next, news->replaces[i]);
+    if (self->failed || !streq(msg->from, arena_printf(actor_arena(me), "moved/%s", member))) return;
+    if (self->has_mark || lineage_replaces(&next, journal_cluster_id(self->journal)))
+        stop_for_good(me, next.cluster, member, or_empty(news->address));
+}
+
 static void on_leave(actor_t *me, const message_t *msg, const void *body) {
     disk_t *self = actor_state(me);
     const Raftpb__DiskLeave *request = body;
     if (request->session != self->session || self->failed) return;
     lineage_t next = {.cluster = request->cluster_id};
     for (size_t i = 0; i < request->n_replaces; i++) lineage_add(&next, request->replaces[i]);
-    const char *dir = self->args->data_dir;
     why_t why;
     if (self->has_mark && journal_trail(self->journal)->last == 0) {
         err_t err = change_cluster(me, &next, &why);
@@ -482,11 +506,7 @@ static void on_leave(actor_t *me, const message_t *msg, const void *body) {
             err = why_set(&why, ERR_UNAVAILABLE, "joins the cluster of %s", request->member);
         fail(me, err, &why);
     } else if (lineage_replaces(&next, journal_cluster_id(self->journal))) {
-        err_t err = lineage_mark_replaced(self->files, dir, next.cluster, request->member, &why);
-        if (err == ERR_OK) err = lineage_check_replaced(self->files, dir, &why);
-        fail(me, err, &why);
-        // Otherwise the API server would serve its cache, and the links would keep the workers.
-        actor_exit_process(me, why.text);
+        stop_for_good(me, next.cluster, request->member, NULL);
     }
 }
 
@@ -594,7 +614,8 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     };
     uint64_t lot = rng_next(actor_rng(me));
     err_t err = check_private(self, why);
-    if (err == ERR_OK) err = lineage_check_replaced(self->files, self->args->data_dir, why);
+    if (err == ERR_OK && !CANARY(DISK_FORGETS_SUCCESSOR))
+        err = lineage_check_replaced(self->files, self->args->data_dir, why);
     if (err == ERR_OK) err = lineage_read(self->files, self->args->data_dir, &self->lineage, why);
     options.cluster_id = lineage_log_id(&self->lineage, configured_id(self));
     if (err == ERR_OK)
@@ -632,6 +653,7 @@ static const handler_t handlers[] = {
     {&raftpb__disk_joined__descriptor, on_joined, "store"},
     {&raftpb__disk_leave__descriptor, on_leave, "store"},
     {&raftpb__disk_check__descriptor, on_check, "store"},
+    {&moved__replaced__descriptor, on_replaced, "moved"},
     {0},
 };
 

@@ -9,11 +9,12 @@
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_inner.h"
 #include "runtime/actor/link_cluster.h"
+#include "runtime/base/canary.h"
 
 static bool must_leave(actor_t *me, const link_member_t *other) {
     store_t *s = actor_state(me);
     const meta_t *meta = mvcc_meta(s->mvcc);
-    if (other->cluster == meta->cluster_id) return false;
+    if (other->cluster == meta->cluster_id || CANARY(STORE_IGNORES_SUCCESSOR)) return false;
     // The real member of this name is in our cluster: the other one runs on a copy of its disk.
     if (actor_is_known(me, arena_printf(actor_arena(me), "store/%s", other->name))) return false;
     if (s->rejoin != REJOIN_NO && !raft_trail(s->raft)->last && !meta->applied_index) return true;

@@ -56,8 +56,9 @@ backup_entry_t backup_last(arena_t *arena, const topology_vars_t *vars) {
 
 err_t backup_set_last(const topology_vars_t *vars, const char *path, why_t *why) {
     CLEANUP(free_charp) char *link = str_printf("%s/last-backup", vars->data);
-    (void)unlink(link);
-    return symlink(path, link) ? why_errno(why, errno, "%s", link) : ERR_OK;
+    CLEANUP(free_charp) char *next = str_printf("%s.new", link);
+    (void)unlink(next);
+    return symlink(path, next) || rename(next, link) ? why_errno(why, errno, "%s", link) : ERR_OK;
 }
 
 int64_t backup_due_in_ms(int64_t last_wall_ms, int64_t interval_ms, int64_t now_wall_ms) {

@@ -1,6 +1,7 @@
 // One process of a topology, as the parent starts it: builds it, says "ready", waits for SIGTERM or
 // for the process to give up.
 #include "cli/troupe/supervisor/announcement.h"
+#include "cli/troupe/supervisor/former_master.h"
 #include "cli/troupe/supervisor/child_status.h"
 #include "cli/troupe/supervisor/cluster_check.h"
 #include "cli/troupe/cmd.h"
@@ -73,6 +74,7 @@ typedef struct {
     machine_links_t *links;   // to them
     bool lacks_links;         // one could not be opened
     announcement_t announcement;
+    former_master_t former;
 } cell_t;
 
 static err_t may_move(void *arg, arena_t *arena, const char *address, const char *to,
@@ -211,6 +213,7 @@ static void link_machines(cell_t *cell) {
     cell->links = machine_links_new(cell->p, cell->folder, &o);
     cell->lacks_links = !machine_links_follow(cell->links);
     announcement_follow(&cell->announcement, cell->topology, &cell->of, cell->p);
+    former_master_follow(&cell->former, cell->topology, &cell->of);
 }
 
 // `is_due`: time has passed. Usually an event of the folder is the reason.
@@ -284,6 +287,7 @@ static err_t wait_for_end(cell_t *cell, int signal_fd, why_t *why) {
         }
         if (n <= 0 || fds[2].revents) look_at_machines(cell, n <= 0);
         announcement_follow(&cell->announcement, cell->topology, &cell->of, cell->p);
+        former_master_follow(&cell->former, cell->topology, &cell->of);
         if (n <= 0) continue;
         if (fds[0].revents && heed(cell, signal_fd, &e, why)) return ERR_OK;
         if (fds[1].revents)
@@ -353,6 +357,7 @@ static err_t run(const child_options_t *o, arena_t *arena, why_t *why) {
         child_status_send(CHILD_STATUS_FD, "failed", why->text);
     }
     announcement_done(&cell.announcement);
+    former_master_done(&cell.former);
     process_stop(cell.p);
     machine_links_destroy(&cell.links);
     process_destroy(&cell.p);

@@ -29,8 +29,7 @@ static err_t change(client_t *client, arena_t *arena, const api_address_flags_t 
                     : ERR_OK;
     if (!err) err = api_address_set(client, arena, *address, why);
     vars.node_ip = host ? host : vars.node_ip; // the server that admin.conf shall name
-    if (!err) err = own_kubeconfig_follow(arena, &vars, flags->vars.node_ip, why);
-    return err || !*old.host ? err : own_kubeconfig_follow(arena, &vars, old.host, why);
+    return err ? err : own_kubeconfig_follow(arena, &vars, NULL, why);
 }
 
 err_t cmd_api_address(int argc, char **argv, why_t *why) {
@@ -62,5 +61,7 @@ err_t cmd_api_address(int argc, char **argv, why_t *why) {
                                   : "which must lead to the masters");
     else
         puts("The API has no address of its own; clients use that of one master.");
+    if (host || flags.removes)
+        puts("Type the same line on the other masters, for their admin.conf.");
     return ERR_OK;
 }

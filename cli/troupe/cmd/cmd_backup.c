@@ -4,6 +4,7 @@
 #include "cli/troupe/backup/backup_age.h"
 #include "cli/troupe/backup/backup_files.h"
 #include "cli/troupe/backup/backup_folder.h"
+#include "cli/troupe/backup/backup_origin.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/topology/lock.h"
 #include "runtime/base/clock.h"
@@ -65,10 +66,26 @@ static err_t write_file(backup_job_t *job, const char *part, why_t *why) {
     return err;
 }
 
+// Only a backup of this cluster is replaced. An encrypted file shows nothing but its name.
+static err_t check_old_file(const backup_job_t *job, why_t *why) {
+    const char *path = job->path, *what = NULL;
+    snapshot_content_t old;
+    if (backup_is_encrypted(path)) {
+        if (!has_suffix(path, ".backup") && !has_suffix(path, ".backup.age"))
+            what = "is encrypted, and its name does not end in .backup or .backup.age";
+    } else if (snapshot_may_create(files_real(), path, NULL)) {
+        what = "is no backup";
+    } else if (!snapshot_verify(job->arena, path, &old, NULL) &&
+               backup_origin(job->arena, &job->ops->vars, &old) != BACKUP_ORIGIN_OWN) {
+        what = "is of another cluster";
+    }
+    if (!what) return ERR_OK;
+    return why_set(why, ERR_EXISTS, "%s is there already, and %s; choose another name", path, what);
+}
+
 static err_t write_named(backup_job_t *job, const char *named, why_t *why) {
     job->path = vars_absolute(job->arena, named);
-    err_t err =
-        backup_is_encrypted(job->path) ? ERR_OK : snapshot_may_create(files_real(), job->path, why);
+    err_t err = check_old_file(job, why);
     return err ? err : write_file(job, arena_printf(job->arena, "%s.part", job->path), why);
 }
 

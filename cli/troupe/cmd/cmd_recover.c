@@ -1,4 +1,5 @@
 // cmd_recover - makes the last master a cluster of its own, and starts it.
+#include "actors/store/disk_actor.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/cmd.h"
@@ -14,16 +15,22 @@ static bool has_leader(const store_ops_t *o, arena_t *arena) {
     return runs && !store_no_leader(o, arena, NULL);
 }
 
-static err_t check_machine(const store_ops_t *o, arena_t *arena, const last_start_t *last,
-                           const char *dir, why_t *why) {
+static err_t check_machine(const successor_t *s, const last_start_t *last, why_t *why) {
+    const store_ops_t *o = s->ops;
+    arena_t *arena = s->arena;
     topology_t topology;
     err_t err = last->topology ? topology_load(arena, last->topology, &o->vars, &topology, why) : 0;
     if (err) return err;
-    if (!last->topology || !role_is_in(&topology, "apiserver") || access(dir, F_OK))
+    if (!last->topology || !role_is_in(&topology, "apiserver") || !successor_has_store(s))
         return why_set(why, ERR_CONFLICT,
                        "this machine is no master with data. Type the command on the last master; "
                        "if none is left: troupe restore FILE");
     if (store_is_replaced(&o->vars, why)) return ERR_CONFLICT;
+    if (s->is_in_place) return ERR_OK;
+    if (!access(arena_printf(arena, "%s/" DISK_REJOIN_MARK, s->anew.dir), F_OK))
+        return why_set(why, ERR_CONFLICT,
+                       "this master is being rebuilt, and lacks data. Type the command on another "
+                       "master; if none is left: troupe restore FILE");
     if (has_leader(o, arena))
         return why_set(why, ERR_CONFLICT,
                        "the cluster has a leader, so it needs no recovery; see `troupe status`");
@@ -35,30 +42,42 @@ static err_t check_machine(const store_ops_t *o, arena_t *arena, const last_star
                    other->name, other->address);
 }
 
-static err_t recover(const store_ops_t *o, arena_t *arena, why_t *why) {
-    const char *dir = store_dir(arena, o, NULL);
+static err_t confirm(const successor_t *s, why_t *why) {
+    if (s->is_in_place)
+        return store_confirm(s->ops, "An interrupted recovery is finished. Nothing is lost.", why);
     const char *text = arena_printf(
-        arena,
+        s->arena,
         "%s becomes the only master of the cluster. Containers keep running.\n"
         "  kept    all changes that this master has received\n"
         "  lost    changes that only the other masters have: those made while this one was down,\n"
         "          cut off or behind\n"
         "The other masters stop serving when they reach this one. The old data stay beside %s.",
-        o->vars.node, dir);
-    const offline_anew_t anew = store_anew(o, dir);
+        s->ops->vars.node, s->anew.dir);
+    return store_confirm(s->ops, text, why);
+}
+
+static err_t write_store(const successor_t *s, why_t *why) {
     offline_made_t made = {0};
+    err_t err = offline_recover(&s->anew, &made, why);
+    store_progress_end();
+    free(made.kept);
+    if (err != ERR_CORRUPT && err != ERR_CONFLICT && err != ERR_NOT_FOUND) return err;
+    return why_wrap(why, err,
+                    "this master's data cannot be used, and stay as they are. Recover on another "
+                    "master, or type `troupe restore FILE`");
+}
+
+static err_t recover(const store_ops_t *o, arena_t *arena, why_t *why) {
+    const successor_t s = successor_load(arena, o, 0);
     last_start_t last;
     int lock = -1;
     err_t err = last_start_load(arena, o->vars.data, &last, why);
-    if (!err) err = check_machine(o, arena, &last, dir, why);
-    if (!err) err = store_confirm(o, text, why);
-    if (!err) err = successor_prepare(arena, &o->vars, &lock, why);
-    if (!err) err = offline_recover(&anew, &made, why);
-    store_progress_end();
+    if (!err) err = check_machine(&s, &last, why);
+    if (!err) err = confirm(&s, why);
+    if (!err) err = successor_prepare(&s, &lock, why);
+    if (!err && !s.is_in_place) err = write_store(&s, why);
     close_fdp(&lock);
-    if (!err) printf("the old data are in %s\n", made.kept);
-    free(made.kept);
-    return err ? err : successor_start(arena, &o->vars, last.topology, false, why);
+    return err ? err : successor_start(&s, last.topology, why);
 }
 
 err_t cmd_recover(int argc, char **argv, why_t *why) {

@@ -17,6 +17,7 @@
 #include "runtime/base/vec.h"
 #include "runtime/linux/netlink.h"
 #include "runtime/linux/program.h"
+#include "store/lineage.h"
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -268,11 +269,16 @@ static bool is_confirmed(const reset_t *r) {
 // What `troupe init` or `troupe join` has made. The configuration goes last: an interrupted reset
 // can be repeated.
 static err_t leave_cluster(const reset_t *r, why_t *why) {
+    CLEANUP(free_charp) char *store = str_printf("%s/store", r->vars.data);
+    bool has_lost_name = lineage_has_lost_name(files_real(), store);
     err_t err = service_remove(&r->vars, why);
     if (!err) data_remove_logs(r->vars.data, r->pod_logs);
     if (!err) err = data_remove(r->vars.data, why);
     if (!err) err = machine_setup_remove(&r->vars, why);
-    if (!err)
+    if (!err && has_lost_name)
+        printf("This machine belongs to no cluster now. Another one has the name %s.\n",
+               r->vars.node);
+    else if (!err)
         printf("%s belongs to no cluster now. If it is still listed: troupectl delete machine %s\n",
                r->vars.node, r->vars.node);
     CLEANUP(free_charp) char *backups = str_printf("%s/" BACKUP_FOLDER, r->vars.data);

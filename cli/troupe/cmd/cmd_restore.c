@@ -1,26 +1,29 @@
 // cmd_restore - brings a cluster back from a backup, on one of its masters or on an empty machine.
 //
 // An empty machine takes the place of the master that made the backup, with its node name and key.
-// The other machines accept that key already. The steps are in an order that can be repeated:
+// The other machines accept that key already. If that master returns, it is stopped
+// (former_master.h). The steps are in an order that can be repeated:
 //
 //     DATA/pki ─► the store ─► the other files ─► DATA/last-start.yaml ─► start
 #include "actors/machines/machine_files.h"
+#include "actors/store/disk_actor.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/admin/snapshot_ops.h"
 #include "cli/troupe/backup/backup_age.h"
 #include "cli/troupe/backup/backup_files.h"
+#include "cli/troupe/backup/backup_origin.h"
 #include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/setup/machine_setup.h"
 #include "cli/troupe/setup/requirements.h"
 #include "cli/troupe/setup/successor_start.h"
 #include "cli/troupe/supervisor/announcement.h"
+#include "cli/troupe/supervisor/former_master.h"
 #include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/supervisor/service.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
-#include "runtime/crypto/pki.h"
 #include "runtime/format/rfc3339.h"
 #include <unistd.h>
 
@@ -46,7 +49,7 @@ typedef struct {
     const char *path; // of the plain file
     snapshot_content_t content;
     const char *topology;
-    bool is_new_machine;
+    successor_t successor;
 } restore_job_t;
 
 // ---- before anything is changed -----------------------------------------------------------------
@@ -60,15 +63,8 @@ static err_t open_backup(restore_job_t *job, const char *identity, int *ret_fd, 
         job->path = arena_printf(job->arena, "/proc/self/fd/%d", *ret_fd);
     }
     err_t err = snapshot_verify(job->arena, job->path, &job->content, why);
-    return err == ERR_CORRUPT ? why_wrap(why, err, "nothing was changed; use another backup") : err;
-}
-
-static bool has_other_ca(const restore_job_t *job, const text_t *own) {
-    const Store__SnapshotFile *saved = backup_file(&job->content.machine, "pki/ca.crt");
-    char ours[PKI_HASH_MAX], theirs[PKI_HASH_MAX];
-    return saved &&
-           (pki_key_hash(own->at, own->len, ours, NULL) ||
-            pki_key_hash(saved->data.data, saved->data.len, theirs, NULL) || !streq(ours, theirs));
+    if (err == ERR_UNSUPPORTED) return why_wrap(why, err, "install a newer release of Troupe");
+    return err ? why_wrap(why, err, "nothing was changed; use another backup") : err;
 }
 
 static err_t take_place_of_origin(restore_job_t *job, const char *typed_node, why_t *why) {
@@ -83,35 +79,46 @@ static err_t take_place_of_origin(restore_job_t *job, const char *typed_node, wh
         return why_set(why, ERR_USAGE, "this machine takes the node name %s; leave --node out",
                        origin->node);
     vars->node = origin->node;
-    job->is_new_machine = true;
+    job->successor.is_new_machine = true;
+    job->successor.anew.member = origin->node;
+    job->successor.anew.member_id = store_member_id(origin->node);
     job->topology = *origin->topology == '@' ? origin->topology
                                              : backup_file_path(job->arena, vars, origin->topology);
     if (!job->topology) return why_set(why, ERR_CORRUPT, "the backup names no topology");
     text_t missing = {.arena = job->arena};
-    requirements_missing_here(&missing, NEEDED_BY_MASTER);
+    if (!service_runs(vars)) requirements_missing_here(&missing, NEEDED_BY_MASTER);
     return missing.len ? why_set(why, ERR_UNAVAILABLE, "%s", missing.at) : ERR_OK;
+}
+
+static err_t refuse_machine(const restore_job_t *job, const char *what, why_t *why) {
+    return why_set(why, ERR_CONFLICT,
+                   "this machine is %s. Restore on a master of the backup's cluster, or on an "
+                   "empty machine. To empty this one: troupe down, troupe reset, then move %s and "
+                   "%s away",
+                   what, job->ops->vars.data, job->ops->vars.config);
 }
 
 // Decides whether this machine is a master of the backup's cluster, or empty.
 static err_t check_machine(restore_job_t *job, const char *typed_node, why_t *why) {
     const topology_vars_t *vars = &job->ops->vars;
-    const char *ca_file = arena_printf(job->arena, "%s/pki/ca.crt", vars->data);
-    const char *store = store_dir(job->arena, job->ops, NULL);
-    text_t ca = {.arena = job->arena};
     last_start_t last;
     err_t err = last_start_load(job->arena, vars->data, &last, why);
     if (err) return err;
-    bool has_ca = !fs_read(ca_file, BACKUP_FILE_MAX_BYTES, &ca, NULL);
-    if (has_ca ? has_other_ca(job, &ca) : machine_setup_is_done(vars) || !access(store, F_OK))
-        return why_set(why, ERR_CONFLICT,
-                       "this machine is %s. Restore on a master of the backup's cluster, or on an "
-                       "empty machine. To empty this one: troupe down, troupe reset, then move %s "
-                       "and %s away",
-                       has_ca ? "a master of another cluster" : "a worker or a witness", vars->data,
-                       vars->config);
+    bool has_ca = !access(arena_printf(job->arena, "%s/pki/ca.crt", vars->data), F_OK);
+    if (!has_ca && (machine_setup_is_done(vars) || successor_has_store(&job->successor)))
+        return refuse_machine(job, "a worker or a witness", why);
+    bool is_foreign = backup_origin(job->arena, vars, &job->content) == BACKUP_ORIGIN_FOREIGN;
+    if (is_foreign && job->content.machine.origin)
+        return refuse_machine(job, "a master of another cluster", why);
+    if (is_foreign)
+        return why_set(
+            why, ERR_CONFLICT,
+            "this snapshot is of another cluster; nothing was changed. To use it all "
+            "the same: troupe down, rename %s to store.old, troupe snapshot restore FILE",
+            job->successor.anew.dir);
     job->topology = last.topology;
-    bool is_set_up =
-        has_ca && last.topology && (*last.topology == '@' || !access(last.topology, F_OK));
+    bool is_set_up = has_ca && !job->successor.is_new_machine && last.topology &&
+                     (*last.topology == '@' || !access(last.topology, F_OK));
     return is_set_up ? ERR_OK : take_place_of_origin(job, typed_node, why);
 }
 
@@ -126,6 +133,11 @@ static err_t check_others(const restore_job_t *job, why_t *why) {
 }
 
 static err_t confirm(const restore_job_t *job, why_t *why) {
+    if (job->successor.is_in_place)
+        return store_confirm(job->ops,
+                             "An interrupted restore of this file is finished. Changes since that "
+                             "restore stay; to drop them, type the command once more.",
+                             why);
     char when[TIME_TEXT_MAX];
     int64_t made_ms = job->content.header.made_ms, age_ms = clock_wall_ms() - made_ms;
     text_t text = {.arena = job->arena};
@@ -135,12 +147,11 @@ static err_t confirm(const restore_job_t *job, why_t *why) {
               "  kept    all other pods, and the content of volumes\n",
               rfc3339_of_ms(made_ms, when), human_duration(job->arena, age_ms > 0 ? age_ms : 0),
               job->ops->vars.node);
-    if (!job->content.machine.origin)
+    if (!job->content.machine.origin &&
+        backup_origin(job->arena, &job->ops->vars, &job->content) != BACKUP_ORIGIN_OWN)
         text_add(&text, "The file is a snapshot without keys, so it may be of another cluster.\n");
-    if (job->is_new_machine)
-        text_addf(&text,
-                  "This machine gets the name and the key of %s. That machine must never start "
-                  "Troupe again.",
+    if (job->successor.is_new_machine)
+        text_addf(&text, "This machine takes the place of %s, with its name and its key.",
                   job->ops->vars.node);
     else
         text_add(&text, "The present data stay beside the new ones.");
@@ -158,18 +169,18 @@ static err_t follow_address(const restore_job_t *job, why_t *why) {
     if (err || machine_files_read_one(job->arena, folder, vars->node, &own, NULL)) return err;
     if (streq(old_ip, vars->node_ip)) return ERR_OK;
     const char *mark = arena_printf(job->arena, "%s/" ANNOUNCEMENT_MARK, vars->data);
+    const char *former = arena_printf(job->arena, "%s/" FORMER_MASTER_FILE, vars->data);
     err = fs_replace(mark, "", 0, 0644, why);
+    if (!err) err = fs_replace(former, old_ip, strlen(old_ip), 0644, why);
     if (err || !streq(own.address, old_ip)) return err;
     return machine_files_move(folder, &own, vars->node_ip, why);
 }
 
 static err_t write_store(const restore_job_t *job, why_t *why) {
-    offline_anew_t anew = store_anew(job->ops, store_dir(job->arena, job->ops, NULL));
+    if (job->successor.is_in_place) return ERR_OK;
     offline_made_t made = {0};
-    anew.succeeds = true;
-    err_t err = offline_restore(&anew, job->path, &made, why);
+    err_t err = offline_restore(&job->successor.anew, job->path, &made, why);
     store_progress_end();
-    if (!err && made.kept) printf("the old data are in %s\n", made.kept);
     free(made.kept);
     return err;
 }
@@ -186,17 +197,18 @@ static err_t write_machine(const restore_job_t *job, why_t *why) {
     return err ? err : last_start_save(&(last_start_t){job->topology, *vars}, why);
 }
 
-static err_t restore(restore_job_t *job, why_t *why) {
-    const topology_vars_t *vars = &job->ops->vars;
+static err_t restore(const restore_job_t *job, why_t *why) {
+    const successor_t *s = &job->successor;
     int lock = -1;
-    err_t err = check_others(job, why);
+    err_t err = s->is_in_place ? ERR_OK : check_others(job, why);
     if (!err) err = confirm(job, why);
-    if (!err && !job->is_new_machine)
-        err = backup_files_merge_keys(job->arena, &job->content.machine, job->topology, vars, why);
-    if (!err) err = successor_prepare(job->arena, vars, &lock, why);
-    if (!err) err = job->is_new_machine ? write_machine(job, why) : write_store(job, why);
+    if (!err && !s->is_new_machine)
+        err = backup_files_merge_keys(job->arena, &job->content.machine, job->topology,
+                                      &job->ops->vars, why);
+    if (!err) err = successor_prepare(s, &lock, why);
+    if (!err) err = s->is_new_machine ? write_machine(job, why) : write_store(job, why);
     close_fdp(&lock);
-    return err ? err : successor_start(job->arena, vars, job->topology, job->is_new_machine, why);
+    return err ? err : successor_start(s, job->topology, why);
 }
 
 err_t cmd_restore(int argc, char **argv, why_t *why) {
@@ -218,6 +230,8 @@ err_t cmd_restore(int argc, char **argv, why_t *why) {
     CLEANUP(close_fdp) int plain = -1;
     err = admin_vars_complete(&arena, &flags.ops.vars, why);
     if (!err) err = open_backup(&job, flags.identity, &plain, why);
-    if (!err) err = check_machine(&job, typed_node, why);
+    if (err) return err;
+    job.successor = successor_load(&arena, job.ops, job.content.header.made_ms);
+    err = check_machine(&job, typed_node, why);
     return err ? err : restore(&job, why);
 }

@@ -5,6 +5,7 @@
 #include "cli/troupe/admin/store_ops.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/clock.h"
+#include "store/lineage.h"
 #include "troupe/store.pb-c.h"
 #include <poll.h>
 
@@ -236,7 +237,9 @@ static err_t rebuild(const store_ops_t *o, const char *dir, arena_t *arena, why_
         "joins it again and gets everything from the other members. Until it is done, no other\n"
         "member may fail.",
         o->vars.node, o->vars.node);
-    err_t err = refuse_only_voter(o, dir, arena, why);
+    err_t err = lineage_has_lost_name(files_real(), dir)
+                    ? lineage_check_replaced(files_real(), dir, why)
+                    : refuse_only_voter(o, dir, arena, why);
     if (err == ERR_OK) err = store_confirm(o, what, why);
     if (err == ERR_OK) err = rebuild_folder(dir, &kept, why);
     if (err != ERR_OK) return err;

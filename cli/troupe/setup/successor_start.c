@@ -1,52 +1,129 @@
 #include "cli/troupe/setup/successor_start.h"
 #include "actors/machines/machine_files.h"
+#include "cli/troupe/admin/api_address_ops.h"
 #include "cli/troupe/admin/token_ops.h"
+#include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/supervisor/service.h"
 #include "cli/troupe/topology/lock.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
+#include "runtime/linux/arp.h"
+#include <unistd.h>
 
 enum { LOCK_MS = 10 * 1000, READY_MS = 30 * 1000, TOKEN_MS = 24 * 3600 * 1000 };
 
-err_t successor_prepare(arena_t *arena, const topology_vars_t *vars, int *ret_lock, why_t *why) {
+// ---- the file DATA/unfinished -------------------------------------------------------------------
+static const char *unfinished_path(const successor_t *s) {
+    return arena_printf(s->arena, "%s/unfinished", s->ops->vars.data);
+}
+
+static const char *kept_path(const successor_t *s, int64_t wall_ms) {
+    return arena_printf(s->arena, "%s.before-%lld", s->anew.dir, (long long)wall_ms);
+}
+
+static err_t write_unfinished(const successor_t *s, why_t *why) {
+    const char *text =
+        arena_printf(s->arena, "cluster %lld\nkept %s\nbackup %lld\nnew-machine %d\n",
+                     (long long)s->anew.cluster_id, strrchr(s->anew.kept, '-') + 1,
+                     (long long)s->backup_ms, s->is_new_machine);
+    return fs_replace(unfinished_path(s), text, strlen(text), 0600, why);
+}
+
+successor_t successor_load(arena_t *arena, const store_ops_t *ops, int64_t backup_ms) {
+    successor_t s = {arena, ops, backup_ms, .anew = store_anew(ops, store_dir(arena, ops, NULL))};
+    s.anew.cluster_id = s.anew.cluster_id >> 1 | 1; // the file has it as a signed number
+    s.anew.kept = kept_path(&s, clock_wall_ms());
+    s.anew.succeeds = true;
+    const char *path = unfinished_path(&s), *dir = s.anew.dir;
+    if (access(path, F_OK)) return s;
+    s.tried = s.anew;
+    s.tried.cluster_id = (uint64_t)fs_number_after(path, "cluster ");
+    s.tried.kept = kept_path(&s, fs_number_after(path, "kept "));
+    if (fs_number_after(path, "backup ") != backup_ms) return s;
+    // With more voters, the cluster was started by hand and has grown since.
+    s.is_in_place =
+        offline_cluster_id(dir) == s.tried.cluster_id && offline_voters(dir).voters <= 1;
+    if (s.is_in_place) s.anew = s.tried;
+    s.is_new_machine =
+        fs_number_after(path, "new-machine ") && (s.is_in_place || access(dir, F_OK));
+    return s;
+}
+
+bool successor_has_store(const successor_t *s) {
+    return !access(s->anew.dir, F_OK) || (s->tried.kept && !access(s->tried.kept, F_OK));
+}
+
+// ---- steps --------------------------------------------------------------------------------------
+err_t successor_prepare(const successor_t *s, int *ret_lock, why_t *why) {
+    const topology_vars_t *vars = &s->ops->vars;
     err_t err = service_runs(vars) ? service_stop(vars, why) : ERR_OK;
     if (!err) err = fs_make_dirs(vars->data, 0700, why);
-    if (!err) err = lock_take(vars_lock_file(arena, vars), LOCK_MS, ret_lock, why);
-    if (!err) offline_remove_leftover(arena_printf(arena, "%s/store", vars->data));
-    return err;
+    if (!err) err = lock_take(vars_lock_file(s->arena, vars), LOCK_MS, ret_lock, why);
+    if (!err) err = offline_undo(s->tried.kept ? &s->tried : &s->anew, why);
+    return err ? err : write_unfinished(s, why);
+}
+
+// A machine in another subnet cannot hold the API's address, which admin.conf names.
+static err_t leave_api_address(client_t *client, const successor_t *s, why_t *why) {
+    const topology_vars_t *vars = &s->ops->vars;
+    api_address_t address;
+    err_t err = api_address_get(client, s->arena, &address, why);
+    if (err || !address.is_virtual || arp_device_for(s->arena, vars->node_ip, address.host))
+        return err;
+    printf("The API's address %s is not in this machine's subnet. Give it another one with `troupe "
+           "api-address ADDRESS`, or type `troupe api-address --remove`.\n",
+           address.host);
+    return own_kubeconfig_follow(s->arena, vars, address.host, why);
 }
 
 // The Machine is missing if this master joined after the backup, and its address may be outdated.
-static err_t make_join_line(arena_t *arena, const topology_vars_t *vars,
-                            const known_machine_t *self, const char **ret_line, why_t *why) {
+static err_t make_join_line(const successor_t *s, const known_machine_t *self,
+                            const char **ret_line, why_t *why) {
+    const topology_vars_t *vars = &s->ops->vars;
     client_t *client = NULL;
     join_token_t token;
     err_t err = join_token_new(&token, why);
     token.ends_wall_ms = clock_wall_ms() + TOKEN_MS;
     if (!err) err = admin_connect(vars, READY_MS, &client, why);
     if (!err)
-        err = token_add_master(client, arena, self->name, self->address, self->public_key, why);
-    if (!err) err = token_create(client, arena, vars, self->address, &token, ret_line, why);
+        err = token_add_master(client, s->arena, self->name, self->address, self->public_key, why);
+    if (!err) err = token_create(client, s->arena, vars, self->address, &token, ret_line, why);
+    if (!err) err = leave_api_address(client, s, why);
     client_destroy(&client);
     return err;
 }
 
-err_t successor_start(arena_t *arena, const topology_vars_t *vars, const char *topology,
-                      bool is_new_machine, why_t *why) {
-    const char *folder = arena_printf(arena, "%s/machines", vars->config), *line = "";
+static void print_next_steps(const successor_t *s, const char *join_line) {
+    const char *node = s->ops->vars.node;
+    if (!access(s->anew.kept, F_OK)) printf("the old data are in %s\n", s->anew.kept);
+    printf("\nThe cluster serves again, with %s as its only master.\n", node);
+    if (!join_line) return;
+    printf("\nOn each other master or witness that still exists:\n\n"
+           "    sudo troupe down; sudo troupe store rebuild --yes; sudo troupe up -d\n\n");
+    if (s->is_new_machine)
+        printf("On the former %s instead: sudo troupe down; sudo troupe reset. It can then join "
+               "with another --node.\n",
+               node);
+    printf("For each other master that is lost: troupectl delete machine NAME\n"
+           "On each worker that stays NotReady, and with --master on new masters:\n\n"
+           "    sudo %s\n",
+           join_line);
+}
+
+err_t successor_start(const successor_t *s, const char *topology, why_t *why) {
+    const topology_vars_t *vars = &s->ops->vars;
+    const char *folder = arena_printf(s->arena, "%s/machines", vars->config), *line = NULL;
     known_machine_t self;
-    bool has_machines = !machine_files_read_one(arena, folder, vars->node, &self, NULL);
+    bool has_machines = !machine_files_read_one(s->arena, folder, vars->node, &self, NULL);
     fflush(stdout);
-    err_t err = service_start_topology(vars, topology, is_new_machine, why);
-    if (!err && has_machines) err = make_join_line(arena, vars, &self, &line, why);
-    if (err) return why_wrap(why, err, "the data are in place, but the start did not finish");
-    printf("\nThe cluster serves again, with %s as its only master.\n", vars->node);
-    if (has_machines)
-        printf("\nOn each other master or witness that still exists:\n\n"
-               "    sudo troupe down; sudo troupe store rebuild --yes; sudo troupe up -d\n\n"
-               "For each that is lost: troupectl delete machine NAME\n"
-               "On each worker that stays NotReady, and with --master on new masters:\n\n"
-               "    sudo %s\n",
-               line);
+    err_t err = service_start_topology(vars, topology, s->is_new_machine, why);
+    if (!err && has_machines) err = make_join_line(s, &self, &line, why);
+    if (err)
+        return why_wrap(why, err,
+                        "the data are in place, but the start did not finish; remove the cause and "
+                        "type the command again");
+    print_next_steps(s, line);
+    fflush(stdout);
+    (void)unlink(unfinished_path(s));
     return ERR_OK;
 }

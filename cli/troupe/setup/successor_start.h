@@ -1,11 +1,28 @@
 // successor_start - the steps that `troupe restore` and `troupe recover` share.
+//
+//     load ─► prepare ─► the caller makes the store, unless `is_in_place` ─► start
+//
+// From `prepare` to the end of `start`, the file DATA/unfinished describes the attempt. A command
+// that is typed again goes on with it: the new cluster may have acknowledged writes already.
 #pragma once
 #include "cli/troupe/admin/store_ops.h"
 
+typedef struct {
+    arena_t *arena;
+    const store_ops_t *ops;
+    int64_t backup_ms;    // the time of the backup that is restored; 0: a recovery
+    bool is_new_machine;  // a restore on an empty machine
+    bool is_in_place;     // an interrupted attempt of the same command has made the store
+    offline_anew_t anew;  // the store that is to be made, or was made
+    offline_anew_t tried; // that of an interrupted attempt of any command; `kept` NULL: none
+} successor_t;
+
+// Changes nothing. Both pointers are borrowed for the life of the result.
+successor_t successor_load(arena_t *arena, const store_ops_t *ops, int64_t backup_ms);
+// Returns true if the machine has a store, also one that an interrupted attempt has moved aside.
+bool successor_has_store(const successor_t *s);
 // Stops Troupe, takes the data folder's lock, and removes what an interrupted attempt has left.
 // Close *ret_lock before the start.
-err_t successor_prepare(arena_t *arena, const topology_vars_t *vars, int *ret_lock,
-                        why_t *why) MUST_USE;
+err_t successor_prepare(const successor_t *s, int *ret_lock, why_t *why) MUST_USE;
 // Starts the new cluster and prints what to type on the other machines.
-err_t successor_start(arena_t *arena, const topology_vars_t *vars, const char *topology,
-                      bool is_new_machine, why_t *why) MUST_USE;
+err_t successor_start(const successor_t *s, const char *topology, why_t *why) MUST_USE;

@@ -80,6 +80,10 @@ static const char *read_admin(arena_t *arena, const topology_vars_t *vars) {
 err_t own_kubeconfig_follow(arena_t *arena, const topology_vars_t *vars, const char *old_ip,
                             why_t *why) {
     const char *text = read_admin(arena, vars), *server = kubeconfig_value(arena, text, "server");
+    if (!old_ip && has_prefix(server, "https://"))
+        old_ip = arena_strndup(arena, server + strlen("https://"),
+                               strcspn(server + strlen("https://"), ":"));
+    if (!old_ip) return ERR_OK;
     const char *old = arena_printf(arena, "https://%s:", old_ip);
     if (!has_prefix(server, old) || streq(old_ip, vars->node_ip)) return ERR_OK;
     server = arena_printf(arena, "https://%s:%s", vars->node_ip, server + strlen(old));

@@ -13,7 +13,7 @@ err_t own_kubeconfig_admin(arena_t *arena, const topology_vars_t *vars, const ch
                            why_t *why) MUST_USE;
 // These two change single values in that file, and keep what its
 // user has added. A missing file is no error.
-// Replaces `old_ip` as the server's address by vars->node_ip.
+// Replaces `old_ip` as the server's address by vars->node_ip. NULL stands for any address.
 err_t own_kubeconfig_follow(arena_t *arena, const topology_vars_t *vars, const char *old_ip,
                             why_t *why) MUST_USE;
 // Replaces a client certificate that is not valid now, or ends soon. Corrects the dates of the CA

@@ -53,9 +53,12 @@ age-keygen -o "$WORK/age.key" 2> /dev/null; age-keygen -o "$WORK/other.key" 2> /
 settings 'interval: 0s'
 check "a backup is written to a named file" until_true 30 says verified m1 backup "$WORK/plain"
 settings "interval: 0s, recipients: [$(age-keygen -y "$WORK/age.key")]"
-for i in once again; do check "an encrypted one, $i" t m1 backup "$WORK/sealed"; done
+for i in once again; do check "an encrypted one, $i" t m1 backup "$WORK/sealed.backup"; done
+mv "$WORK/sealed.backup" "$WORK/sealed"
 check_text "it shows no key" '^1 0$' "$(grep -c -m1 'PRIVATE KEY' "$WORK/plain") $(grep -c 'PRIVATE KEY' "$WORK/sealed")"
 check_text "another file is not replaced" 'is there already' "$(t m1 backup "$WORK/hook")"
+check_text "nor an encrypted one with another name" 'does not end in .backup' "$(t m1 backup "$WORK/sealed")"
+check_text "a missing folder is named" "$WORK/none/" "$(t m1 backup "$WORK/none/file")"
 ctl create configmap later > /dev/null
 
 # ---- wrong files, wrong machines
@@ -69,12 +72,29 @@ check_text "a worker refuses a restore" 'this machine is a worker' "$(restore w1
 check_text "and a recovery" 'no master with data' "$(t w1 recover --yes)"
 check_text "no second cluster starts beside one that runs" 'the master m[12] at .* still runs' "$(restore spare plain)"
 check_text "a cluster with a leader is not recovered" 'has a leader' "$(t m2 recover --yes)"
+check_text "an empty name is refused" 'the name of the file is empty' "$(t spare restore '')"
+check_text "an empty machine has nothing to recover" 'if none is left: troupe restore FILE' "$(t spare recover --yes)"
+check_text "and nothing to back up" 'Troupe is not running here' "$(t spare backup)"
+check_text "a worker sets no address for the API" 'on a master' "$(t w1 api-address "$NET.100")"
 check_text "the empty machine is still empty" '^images$' "$(ls "$WORK/spare/data")"
+
+# ---- files of another cluster
+cluster spare init > /dev/null
+t spare backup "$WORK/foreign" > /dev/null; t spare snapshot save "$WORK/foreign.snap" > /dev/null
+check_text "a backup of another cluster is refused" 'a master of another cluster. Restore on' "$(restore m1 foreign)"
+check_text "so is its snapshot" 'this snapshot is of another cluster' "$(restore m1 foreign.snap)"
+check_text "and it is not replaced" 'is of another cluster; choose another name' "$(t m1 backup "$WORK/foreign")"
+check "the cluster has served on" ctl get configmap later
+down spare; cluster spare reset --yes > /dev/null
 
 # ---- recover
 down m1
 await 60 says 'troupe recover --help' m2 status
-mkdir -p "$WORK/m2/data/store.new/db"; touch "$WORK/m2/data/store.new/db/half" # as an interruption leaves it
+down m2; cp -a "$WORK/m2/data/store/log" "$WORK/m2/log.sound"
+printf 'damage' | dd of="$(printf '%s\n' "$WORK"/m2/data/store/log/*.seg | head -n 1)" bs=1 seek=200 conv=notrunc status=none
+check_text "damaged data are not recovered" 'Recover on another master, or type .troupe restore' "$(t m2 recover --yes)"
+rm -r "$WORK/m2/data/store/log"; mv "$WORK/m2/log.sound" "$WORK/m2/data/store/log"
+t m2 up -d > /dev/null
 check_text "the last master recovers" 'serves again, with m2 as its only master' "$(t m2 recover --yes)"
 CTL_HOST=m2
 check "it has all data" ctl get configmap later
@@ -87,10 +107,14 @@ down m1
 check_text "the other master's backup is restored" 'serves again, with m2' "$(restore m2 plain)"
 check_text "later changes are gone" 'not found' "$(ctl get configmap later 2>&1)"
 check "its old data stay" compgen -G "$WORK/m2/data/store.before-*"
+touch "$WORK/m1/data/store/rejoin"
+check_text "a master that is being rebuilt is not recovered" 'being rebuilt, and lacks data' "$(t m1 recover --yes)"
 
 # ---- restore on an empty machine with another host name and address
 down m2; power_cut m1
-mv "$WORK/m2/data/store" "$WORK/m2/store.aside"; cp -a "$(printf '%s\n' "$WORK"/m2/data/store.before-* | head -n 1)" "$WORK/m2/data/store"
+for h in m1 m2; do # back to the cluster of the backup
+    mv "$WORK/$h/data/store" "$WORK/$h/store.aside"; cp -a "$(printf '%s\n' "$WORK/$h"/data/store.before-* | head -n 1)" "$WORK/$h/data/store"
+done
 rm "$WORK/secrets.keys"
 said=$(restore spare sealed -i "$WORK/age.key" --node-ip "${IP_OF[spare]}")
 check_text "an empty machine becomes the master" 'serves again, with m1' "$said"
@@ -106,6 +130,16 @@ t m2 up -d > /dev/null
 check "an old master that returns stops, and says why" until_true 60 says 'its cluster was replaced' m2 status
 check "it is rebuilt" rebuild m2
 check "and votes" until_true 60 voters_are spare 2
+
+# ---- the master that made the backup returns; no link leads to it, and it connects to none
+host_power_on m1; t m1 up -d > /dev/null
+check "it stops, and says why" until_true 60 says "replaced by a restore at ${IP_OF[spare]}.*troupe reset" m1 status
+check_text "it cannot be rebuilt under its name" 'another --node' "$(t m1 store rebuild --yes)"
+down m1
+check_text "a reset does not advise deleting the Machine" 'Another one has the name m1' "$(cluster m1 reset --yes)"
+# shellcheck disable=SC2046
+check "it joins under another name" t m1 join $(join_line <<< "$said") --node again
+check "the new cluster is unharmed" voters_are spare 2
 
 # ---- a master that was removed
 ctl delete machine m2 > /dev/null

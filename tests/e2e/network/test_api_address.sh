@@ -50,4 +50,16 @@ check "no master holds the old address" until_true 10 owners_are ''
 VIP=${IP_OF[m3]}
 check "the certificates have the name" until_true 10 ask api.lab.test
 check_text "admin.conf follows" 'server: https://api.lab.test:6443' "$(cat "$WORK/m2/config/admin.conf")"
-check_text "it can be removed" "no address of its own.* https://${IP_OF[m2]}:6443" "$(t m2 api-address --remove) $(grep server: "$WORK/m2/config/admin.conf")"
+t m3 api-address api.lab.test > /dev/null
+check_text "on another master after the same line" 'server: https://api.lab.test:6443' "$(cat "$WORK/m3/config/admin.conf")"
+check_text "a port is refused" 'without a port' "$(t m2 api-address api.lab.test:6443)"
+check_text "it can be removed" "no address of its own.* https://${IP_OF[m2]}:6443" "$(t m2 api-address --remove | head -n 1) $(grep server: "$WORK/m2/config/admin.conf")"
+check_text "a load balancer's address can be set" "https://$NET.1:6443, which must lead" "$(t m1 api-address --external "$NET.1")"
+check "the certificates have it" until_true 10 ask "$NET.1"
+
+# ---- a restore in another subnet
+t m1 api-address "$NET.100" > /dev/null; await 30 t m1 backup "$WORK/saved"
+host_add far 14; lab_kubelet far; ip -n "$LAB-far" addr add 10.9.9.9/24 dev eth0; unplug far
+said=$(t far restore "$WORK/saved" --yes --node-ip 10.9.9.9)
+check_text "a restored master that cannot hold the address says so" "$NET.100 is not in this machine's subnet" "$said"
+check_text "and its admin.conf leads to itself" 'server: https://10.9.9.9:6443' "$(cat "$WORK/far/config/admin.conf")"

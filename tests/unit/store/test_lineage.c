@@ -29,7 +29,7 @@ Test(lineage, both_files_outlive_a_crash)
     cr_expect_eq(lineage_check_replaced(files, "/store", &why), ERR_OK);
 
     cr_assert_eq(lineage_write(files, "/store", &written, &why), ERR_OK);
-    cr_assert_eq(lineage_mark_replaced(files, "/store", OTHER, "m3", &why), ERR_OK);
+    cr_assert_eq(lineage_mark_replaced(files, "/store", OTHER, "m3", NULL, &why), ERR_OK);
     files_fake_crash(files);
     cr_expect_eq(lineage_read(files, "/store", &read, &why), ERR_OK);
     cr_expect_eq(read.replaces_len, LINEAGE_REPLACES_MAX);

@@ -1,0 +1,27 @@
+#include "cli/troupe/backup/backup_origin.h"
+#include "cli/troupe/backup/backup_files.h"
+#include "runtime/base/fs.h"
+#include "runtime/crypto/pki.h"
+#include "store/lineage.h"
+
+static bool is_same_ca(const text_t *own, const Store__SnapshotFile *saved) {
+    char ours[PKI_HASH_MAX], theirs[PKI_HASH_MAX];
+    return !pki_key_hash(own->at, own->len, ours, NULL) &&
+           !pki_key_hash(saved->data.data, saved->data.len, theirs, NULL) && streq(ours, theirs);
+}
+
+backup_origin_t backup_origin(arena_t *arena, const topology_vars_t *vars,
+                              const snapshot_content_t *content) {
+    const char *store = arena_printf(arena, "%s/store", vars->data);
+    uint64_t own_id = offline_cluster_id(store), saved_id = content->header.cluster_id;
+    lineage_t lineage;
+    if (own_id == saved_id || (!lineage_read(files_real(), store, &lineage, NULL) &&
+                               lineage_replaces(&lineage, saved_id)))
+        return BACKUP_ORIGIN_OWN;
+    const Store__SnapshotFile *saved_ca = backup_file(&content->machine, "pki/ca.crt");
+    const char *ca_file = arena_printf(arena, "%s/pki/ca.crt", vars->data);
+    text_t ca = {.arena = arena};
+    if (saved_ca && !fs_read(ca_file, BACKUP_FILE_MAX_BYTES, &ca, NULL))
+        return is_same_ca(&ca, saved_ca) ? BACKUP_ORIGIN_OWN : BACKUP_ORIGIN_FOREIGN;
+    return own_id ? BACKUP_ORIGIN_FOREIGN : BACKUP_ORIGIN_UNKNOWN;
+}

@@ -1,0 +1,111 @@
+#!/usr/bin/env bash
+# `troupe backup`, `api-address`, `recover` and `restore` are killed at each of their steps, and typed again.
+# shellcheck source=tests/e2e/lab.sh
+. "$(dirname "$0")/../lab.sh"
+# shellcheck source=tests/e2e/kill_steps.sh
+. "$here/tests/e2e/kill_steps.sh"
+lab_new
+host_add m1 11; host_add m2 12; host_add spare 13
+for h in "${HOSTS[@]}"; do lab_kubelet "$h"; lab_long_timeouts "$h"; done
+export CTL_HOST=m1
+DATA=$WORK/m1/data
+# All files in a database that is being built are removed together, so one of these steps stands for all.
+KILL_IGNORED='/store\.new/db[^/]*/'
+
+t() { troupe "$1" "${@:2}" --data "$WORK/$1/data" --run-dir "$WORK/$1/run" --config-dir "$WORK/$1/config"; } # HOST VERB…
+steps() { # WHAT BEFORE AFTER HOST VERB…
+    kill_at_each_step "${@:1:4}" "$BIN/troupe" "${@:5}" --data "$WORK/$4/data" --run-dir "$WORK/$4/run" --config-dir "$WORK/$4/config"
+}
+says() { local said; said=$("${@:2}" 2>&1); echo "$said"; grep -qE -- "$1" <<< "$said"; } # REGEX COMMAND…
+down() { troupe "$1" down --run-dir "$WORK/$1/run"; }
+has() { ctl get configmap "$1" --request-timeout="$(limit_s 5)s"; }
+voters_are() { [ "$(t m1 member list --timeout 3 | grep -cw voter)" = "$1" ]; }
+
+echo "key1 $(printf '%032d' 7 | base64)" > "$WORK/m1/config/secrets.keys"; chmod 600 "$WORK/m1/config/secrets.keys"
+for h in m1 m2; do echo "{kind: ApiServer, encryptionKeys: $WORK/m1/config/secrets.keys}" > "$WORK/$h/config/apiserver.yaml"; done
+echo '{kind: Backup, interval: 0s, keep: 1}' > "$WORK/m1/config/backup.yaml"
+line=$(cluster m1 init | join_line)
+# shellcheck disable=SC2086
+check "a master joins" cluster m2 join $line --master
+await 60 voters_are 2 || exit 1
+ctl create secret generic login --from-literal=password=swordfish > /dev/null
+await 30 t m1 backup && await 30 t m1 backup "$WORK/saved" || exit 1
+
+# ---- backup: the former file stays until the new one is whole
+is_sound() { troupe m1 snapshot status "$1"; }
+next_second() { local now=$EPOCHSECONDS; while [ "$EPOCHSECONDS" = "$now" ]; do wait_s 0.05; done; } # for a new name
+folder_is_written() {
+    is_sound "$(readlink "$DATA/last-backup")" && on m1 "$@" && is_sound "$(readlink "$DATA/last-backup")" &&
+        says '^1$' eval "ls -A $DATA/backups | wc -l"
+}
+file_is_written() { is_sound "$WORK/saved" && on m1 "$@" && is_sound "$WORK/saved" && ! compgen -G "$WORK/saved?*"; }
+opens() { t m1 restore "$WORK/sealed.backup" -i "$WORK/age.key" --dry-run; }
+sealed_file_is_written() {
+    says 'still runs' opens && on m1 "$@" && says 'still runs' opens && ! compgen -G "$WORK/sealed.backup?*" && ! compgen -G "$DATA/backup.*"
+}
+steps "backup" next_second folder_is_written m1 backup
+steps "backup FILE" true file_is_written m1 backup "$WORK/saved"
+age-keygen -o "$WORK/age.key" 2> /dev/null
+echo "{kind: Backup, interval: 0s, recipients: [$(age-keygen -y "$WORK/age.key")]}" > "$WORK/m1/config/backup.yaml"
+t m1 backup "$WORK/sealed.backup" > /dev/null
+steps "an encrypted backup" true sealed_file_is_written m1 backup "$WORK/sealed.backup"
+
+# ---- api-address
+set_first_address() { t m1 api-address first.lab.test; }
+leads_to() { grep "server: https://$1:6443" "$WORK/m1/config/admin.conf"; }
+address_is_set() { on m1 "$@" && says "https://$NET.100:" t m2 api-address && leads_to "$NET.100"; }
+address_is_removed() { on m1 "$@" && says 'no address of its own' t m2 api-address && leads_to "${IP_OF[m1]}"; }
+steps "api-address ADDRESS" set_first_address address_is_set m1 api-address "$NET.100"
+steps "api-address --remove" set_first_address address_is_removed m1 api-address --remove
+
+# ---- recover and restore
+# The command has done its work when it has printed the line for the other machines. If it is killed earlier, the
+# new cluster may serve already; what it acknowledges then must stay.
+finishes() { # COMMAND…
+    local serves=
+    ! grep -q 'sudo troupe join' "$WORK/step.log" || return 0
+    if on "$CTL_HOST" pgrep -f '^troupe run' > /dev/null && ! grep -qE 'killed after (kill|pidfd)' "$WORK/step.log"; then
+        serves=yes
+        until_true 60 ctl create configmap "meanwhile-$STEP" || return
+        ! has later || [ "$2" = recover ] || serves= # this is still the former cluster
+    fi
+    says 'sudo troupe join' on "$CTL_HOST" "$@" || return
+    [ -z "$serves" ] || has "meanwhile-$STEP"
+}
+cluster_of() { od -An -tx8 -N64 "$(printf '%s\n' "$1"/log/*.seg | head -n 1)"; } # FOLDER: the header of its log
+keeps_old_data() { # one folder has them, and no other is left
+    ls -d "$DATA"/store*
+    [ "$(compgen -G "$DATA/store.*" | wc -l)" = 1 ] && [ "$(cluster_of "$DATA"/store.before-*)" = "$former" ]
+}
+has_backup() { says '^c3dvcmRmaXNo$' ctl get secret login -o 'jsonpath={.data.password}' && says 'not found' has later; }
+
+ctl create configmap later > /dev/null
+down m1 > /dev/null; down m2 > /dev/null
+cp -a "$DATA/store" "$WORK/two-masters"
+lose_quorum() { down m1; rm -rf "$DATA"/store*; cp -a "$WORK/two-masters" "$DATA/store"; former=$(cluster_of "$DATA/store"); }
+is_recovered() { finishes "$@" && has later && keeps_old_data; }
+steps "recover" lose_quorum is_recovered m1 recover --yes
+
+# Where two folders cannot be exchanged in one step, a kill can leave none in place.
+lose_quorum > /dev/null 2>&1
+mv "$DATA/store" "$DATA/store.before-77"
+printf 'cluster 5\nkept 77\nbackup 0\nnew-machine 0\n' > "$DATA/unfinished"
+check "a recovery finds the store that an interrupted one has moved aside" t m1 recover --yes
+check "and keeps it" keeps_old_data
+
+change_cluster() { rm -rf "$DATA"/store.*; former=$(cluster_of "$DATA/store"); has later || ctl create configmap later; }
+is_restored() { finishes "$@" && has_backup && keeps_old_data; }
+steps "restore on a master" change_cluster is_restored m1 restore "$WORK/saved" --yes
+
+power_cut m1
+CTL_HOST=spare
+empty_machine() {
+    power_cut spare; rm -rf "$WORK"/spare/{data,run,config} "$WORK/m1/config/secrets.keys"; mkdir "$WORK/spare/config"
+    lab_kubelet spare; host_power_on spare
+}
+is_new_master() {
+    finishes "$@" && has_backup && ! compgen -G "$WORK/spare/data/store.*" &&
+        says "^${IP_OF[spare]}\$" ctl get machine m1 -o 'jsonpath={.spec.address}' &&
+        grep "server: https://${IP_OF[spare]}:" "$WORK/spare/config/admin.conf"
+}
+steps "restore on an empty machine" empty_machine is_new_master spare restore "$WORK/saved" --yes
