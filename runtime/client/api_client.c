@@ -1,5 +1,6 @@
 #include "runtime/client/api_client.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/api/message/unknown_fields.h"
 #include "runtime/base/vec.h"
 
 Api__Resource api_resource(const kind_t *k, const char *ns, const char *name,
@@ -164,7 +165,7 @@ static err_t reply_packed(const Api__Reply *reply, const kind_t *k, bytes_t *ret
 err_t api_reply_object(arena_t *arena, const Api__Reply *reply, const kind_t *k, void **ret_obj) {
     bytes_t packed;
     err_t err = reply_packed(reply, k, &packed);
-    return err ? err : msg_unpack(arena, k->type, packed, ret_obj, NULL);
+    return err ? err : msg_unpack_whole(arena, k->type, packed, ret_obj, NULL);
 }
 
 err_t api_reply_record(arena_t *scratch, const Api__Reply *reply, const kind_t *k,

@@ -1,5 +1,6 @@
 #include "runtime/client/record.h"
 #include "runtime/api/message/packed.h"
+#include "runtime/api/message/unknown_fields.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/map.h"
 #include "runtime/client/api_client.h"
@@ -157,7 +158,7 @@ err_t record_read(const ProtobufCMessageDescriptor *type, record_form_fn form, b
     record_t *r = find_in_table(place, packed);
     if (!r) {
         void *obj;
-        err_t err = msg_unpack(scratch, type, packed, &obj, why);
+        err_t err = msg_unpack_whole(scratch, type, packed, &obj, why);
         if (err) return err;
         const ProtobufCMessage *kept = form ? form(scratch, obj) : obj;
         uint64_t kin = kin_of(form, kept);

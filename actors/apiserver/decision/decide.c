@@ -1,4 +1,5 @@
 #include "actors/apiserver/decision/decide.h"
+#include "runtime/api/message/unknown_fields.h"
 #include "runtime/base/budget.h"
 
 // ---- messages by reflection ---------------------------------------------------------------------
@@ -25,7 +26,11 @@ ProtobufCMessage *decide_unpack(deciding_t *d, const kind_t *k, ProtobufCBinaryD
                                                OBJECT_MAX_BYTES)));
         return NULL;
     }
-    err_t err = msg_unpack(d->arena, k->type, (bytes_t){body.data, body.len}, &obj, &why);
+    // Controllers copy templates, which may have fields of a later release.
+    bytes_t packed = {body.data, body.len};
+    err_t err = identity_is_role(&d->r->who, "controllers")
+                    ? msg_unpack_whole(d->arena, k->type, packed, &obj, &why)
+                    : msg_unpack(d->arena, k->type, packed, &obj, &why);
     if (!err) return obj;
     decide_fail(d, status_bad_request(
                        d->arena,

@@ -1,6 +1,7 @@
 #include "actors/apiserver/write/stages.h"
 #include "actors/apiserver/admission/admission.h"
 #include "actors/apiserver/write/reviews.h"
+#include "runtime/api/message/unknown_fields.h"
 #include "runtime/base/budget.h"
 
 static bool decode_get(deciding_t *d) {
@@ -42,15 +43,26 @@ static const struct {
     [CHANGE_BIND] = {NULL, false, commit_binding},
 };
 
+static void restore_unknown(deciding_t *d, const ProtobufCMessage *before) {
+    bool has_dropped = false;
+    if (before && d->obj) d->obj = unknown_fields_restore(d->arena, d->obj, before, &has_dropped);
+    if (has_dropped)
+        warnings_add(&d->warnings, "a removed or replaced part of the object had fields of a newer "
+                                   "version of Troupe; they are removed with it");
+}
+
 static bool mutate(deciding_t *d) {
+    const ProtobufCMessage *sent = d->change == CHANGE_CREATE ? d->obj : NULL;
     for (const admission_plugin_t *p = d->world->plugins; p && p->name; p++)
         if (p->mutate && !p->mutate(d)) return false;
+    restore_unknown(d, sent); // a webhook's patch works on JSON
     return true;
 }
 
 static bool fill_defaults(deciding_t *d) {
     if (changes[d->change].prepare) changes[d->change].prepare(d);
     fill_server_fields(d);
+    if (changes[d->change].prepare) restore_unknown(d, d->old);
     return true;
 }
 

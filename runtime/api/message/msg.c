@@ -246,6 +246,11 @@ static void put_list(packer_t *p, desc_t *owner, field_t *f, const void *list, s
 static void put_message(packer_t *p, const ProtobufCMessage *msg) {
     desc_t *d = msg->descriptor;
     const api_type_t *type = api_type_of(d);
+    for (unsigned i = msg->n_unknown_fields; i > 0; i--) {
+        const ProtobufCMessageUnknownField *unknown = &msg->unknown_fields[i - 1];
+        put_bytes(p, unknown->data, unknown->len);
+        put_varint(p, (uint64_t)unknown->tag << 3 | unknown->wire_type);
+    }
     for (unsigned i = d->n_fields; i > 0; i--) {
         field_t *f = &d->fields[i - 1];
         if (!msg_field_is_set(type, msg, f)) continue;

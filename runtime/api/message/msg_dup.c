@@ -55,9 +55,19 @@ static bool is_same_field(field_t *f, const ProtobufCMessage *a, const ProtobufC
     return is_same_value(f, (const char *)a + f->offset, (const char *)b + f->offset);
 }
 
+static bool has_same_unknown(const ProtobufCMessage *a, const ProtobufCMessage *b) {
+    if (a->n_unknown_fields != b->n_unknown_fields) return false;
+    for (unsigned i = 0; i < a->n_unknown_fields; i++) {
+        const ProtobufCMessageUnknownField *x = &a->unknown_fields[i], *y = &b->unknown_fields[i];
+        if (x->tag != y->tag || !bytes_eq((bytes_t){x->data, x->len}, (bytes_t){y->data, y->len}))
+            return false;
+    }
+    return true;
+}
+
 static bool is_same(const ProtobufCMessage *a, const ProtobufCMessage *b) {
     if (a == b) return true;
-    if (!a || !b) return false;
+    if (!a || !b || !has_same_unknown(a, b)) return false;
     for (unsigned i = 0; i < a->descriptor->n_fields; i++)
         if (!is_same_field(&a->descriptor->fields[i], a, b)) return false;
     return true;
@@ -132,14 +142,21 @@ static bool dup_list(copier_t *c, field_t *f, ProtobufCMessage *to, const Protob
     return true;
 }
 
+static bool dup_unknown(arena_t *arena, ProtobufCMessage *copy) {
+    ProtobufCMessageUnknownField *list =
+        arena_dup(arena, copy->unknown_fields, copy->n_unknown_fields * sizeof *list);
+    copy->unknown_fields = list;
+    for (unsigned i = 0; list && i < copy->n_unknown_fields; i++)
+        if (!(list[i].data = arena_dup(arena, list[i].data, list[i].len))) return false;
+    return list != NULL;
+}
+
 static ProtobufCMessage *dup_message(copier_t *c, const ProtobufCMessage *msg,
                                      const ProtobufCMessage *like) {
     desc_t *d = msg->descriptor;
     assert(!like || like->descriptor == d);
     ProtobufCMessage *copy = arena_dup(c->arena, msg, d->sizeof_message);
-    if (!copy) return NULL;
-    copy->n_unknown_fields = 0;
-    copy->unknown_fields = NULL;
+    if (!copy || (copy->n_unknown_fields && !dup_unknown(c->arena, copy))) return NULL;
     for (unsigned i = 0; i < d->n_fields; i++) {
         field_t *f = &d->fields[i];
         bool has_like = like && !is_passed_over(f, like);

@@ -10,6 +10,7 @@
 #include "k8s/meta_v1.pb-c.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/api/message/msg_walk.h"
+#include "runtime/api/message/unknown_fields.h"
 #include "runtime/base/nul.h"
 #include "runtime/base/utf8.h"
 #include "runtime/format/varint.h"
@@ -22,6 +23,7 @@ typedef struct {
     size_t bytes_left, elements_left;
     bool is_foreign;                 // its texts are looked at
     bool borrows;                    // fields of type bytes are not copied
+    bool drops_unknown;              // see unknown_fields.h
     const char *path[MSG_DEPTH_MAX]; // names of the fields that lead to where we are
     int depth;
     why_t *why;
@@ -253,6 +255,24 @@ static err_t read_field(unpack_t *u, field_t *f, ProtobufCWireType wire, reader_
     return read_value(u, f, r, to);
 }
 
+static err_t read_unknown(unpack_t *u, uint64_t tag, reader_t *r, ProtobufCMessage *msg) {
+    const uint8_t *start = r->at;
+    if (!skip_wire(r, tag & 7)) return refuse(u, ERR_MALFORMED, "cut off");
+    if (u->drops_unknown || !api_type_of(msg->descriptor)) return ERR_OK;
+    size_t len = msg->n_unknown_fields, size = (size_t)(r->at - start);
+    if (list_cap(len + 1) > list_cap(len)) {
+        ProtobufCMessageUnknownField *bigger = take(u, list_cap(len + 1) * sizeof *bigger);
+        if (!bigger) return no_room(u);
+        if (len) memcpy(bigger, msg->unknown_fields, len * sizeof *bigger);
+        msg->unknown_fields = bigger;
+    }
+    uint8_t *data = take(u, size);
+    if (!data) return no_room(u);
+    msg->unknown_fields[msg->n_unknown_fields++] = (ProtobufCMessageUnknownField){
+        (uint32_t)(tag >> 3), tag & 7, size, memcpy(data, start, size)};
+    return ERR_OK;
+}
+
 // Fields mostly come in the order of their numbers: the search goes on where the last one was.
 static field_t *field_of(desc_t *d, uint64_t id, unsigned *near) {
     for (unsigned i = *near; i < d->n_fields && d->fields[i].id <= id; i++) {
@@ -288,8 +308,8 @@ static err_t read_message(unpack_t *u, ProtobufCMessage *msg, reader_t r) {
         if (err) return err;
         field_t *f = field_of(msg->descriptor, tag >> 3, &near);
         u->path[u->depth++] = f ? f->name : "(unknown field)";
-        if (!f && !skip_wire(&r, tag & 7)) return refuse(u, ERR_MALFORMED, "cut off");
-        if (f && (err = read_field(u, f, tag & 7, &r, msg))) return err;
+        err = f ? read_field(u, f, tag & 7, &r, msg) : read_unknown(u, tag, &r, msg);
+        if (err) return err;
         has_lists |= f && f->label == PROTOBUF_C_LABEL_REPEATED;
         u->depth = depth;
     }
@@ -306,15 +326,25 @@ static err_t unpack(unpack_t *u, desc_t *type, bytes_t packed, void **ret_msg) {
     return err;
 }
 
-err_t msg_unpack(arena_t *arena, desc_t *type, bytes_t packed, void **ret_msg, why_t *why) {
+static err_t unpack_foreign(arena_t *arena, desc_t *type, bytes_t packed, bool drops_unknown,
+                            void **ret_msg, why_t *why) {
     bool is_schema = type == &apiextensions__custom_resource_definition__descriptor;
     size_t factor = is_schema ? SCHEMA_FACTOR_MAX : MSG_ARENA_FACTOR_MAX;
     unpack_t u = {.arena = arena,
                   .bytes_left = packed.len * factor + UNPACK_FLOOR_BYTES,
                   .elements_left = MSG_ELEMENTS_MAX,
                   .is_foreign = true,
+                  .drops_unknown = drops_unknown,
                   .why = why};
     return unpack(&u, type, packed, ret_msg);
+}
+
+err_t msg_unpack(arena_t *arena, desc_t *type, bytes_t packed, void **ret_msg, why_t *why) {
+    return unpack_foreign(arena, type, packed, true, ret_msg, why);
+}
+
+err_t msg_unpack_whole(arena_t *arena, desc_t *type, bytes_t packed, void **ret_msg, why_t *why) {
+    return unpack_foreign(arena, type, packed, false, ret_msg, why);
 }
 
 static void *unpack_own(arena_t *arena, desc_t *type, bytes_t packed, bool borrows) {

@@ -135,6 +135,37 @@ Test(request, a_create_compares_that_nothing_stands_there_and_the_namespace_live
     ASSERT_NO_LEAKS();
 }
 
+static bool replace_object(deciding_t *d) { // as the patch of a webhook does
+    d->obj = object_shallow(d->arena, d->obj);
+    d->obj->n_unknown_fields = 0;
+    return true;
+}
+
+Test(request, unknown_fields_from_a_controller_outlast_a_mutating_plugin)
+{
+    table_t t;
+    table_init(&t);
+    t.world.plugins = (admission_plugin_t[]){{.name = "webhook", .mutate = replace_object}, {0}};
+    const kind_t *k;
+    ProtobufCMessage *pod = object(
+        &t, "{kind: Pod, apiVersion: v1, metadata: {name: p}, spec: {containers: [{name: c, image: i}]}}", &k);
+    pod->n_unknown_fields = 1;
+    pod->unknown_fields = &(ProtobufCMessageUnknownField){.tag = 1000, .len = 1, .data = (uint8_t[]){1}};
+    Api__Resource resource = resource_of(k, pod, "");
+    bytes_t packed = msg_pack(&t.arena, pod);
+    Api__Create create_it = API__CREATE__INIT;
+    create_it.resource = &resource;
+    create_it.object = (ProtobufCBinaryData){packed.len, (uint8_t *)packed.at};
+    decision_t d = {0};
+    const Meta__Status *status = decide_as(&t, "controllers/m1", &create_it.base, &d);
+    cr_assert_null(status, "%s", status->message);
+    cr_assert_eq(d.kind, DECISION_WRITE);
+    cr_expect_eq(d.obj->n_unknown_fields, 1);
+    blob_unref(&d.value);
+    table_done(&t);
+    ASSERT_NO_LEAKS();
+}
+
 Test(request, an_event_is_put_under_the_lease_that_ends_it)
 {
     table_t t;
