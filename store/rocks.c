@@ -1,6 +1,7 @@
 #include "store/rocks.h"
 #include "runtime/base/vec.h"
 #include "runtime/io/disk_reserve.h"
+#include "store/rocks_reclaim.h"
 #include "store/team.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -42,6 +43,7 @@ typedef struct {
     rocksdb_iterator_t *cursor;            // the one that was sought last; NULL: none
     rocksdb_writebatch_t *batch;
     team_t *team;           // reads many at once
+    rocks_reclaim_t reclaim; // of the growing family
     char *path, *side_path; // owned; "…/db", "…/db.new"
     char *mark_path;        // owned; "…/db.damaged"; NULL: read only
 } rocks_t;
@@ -368,11 +370,18 @@ static err_t write_to(rocks_t *rocks, const base_t *base, const rocksdb_writeopt
                                 : rocks_error(error, "write", why);
 }
 
+static rocks_family_t growing_of(const rocks_t *rocks) {
+    return (rocks_family_t){rocks->base.db, rocks->base.families[FAMILY_GROWING]};
+}
+
 static err_t rocks_write(kv_t *kv, const kv_op_t *ops, size_t len, why_t *why) {
     rocks_t *rocks = rocks_of(kv);
     drop_cursors(rocks);
-    return write_to(rocks, &rocks->base, rocks->never_waits ? rocks->write_now : rocks->write, ops,
-                    len, why);
+    const base_t *base = &rocks->base;
+    err_t err =
+        write_to(rocks, base, rocks->never_waits ? rocks->write_now : rocks->write, ops, len, why);
+    if (!err) rocks_reclaim_count(&rocks->reclaim, growing_of(rocks), ops, len);
+    return err;
 }
 
 static err_t rocks_flush(kv_t *kv, why_t *why) {
@@ -392,8 +401,23 @@ static uint64_t rocks_disk_bytes(kv_t *kv) {
     return sum;
 }
 
+static uint64_t rocks_range_bytes(kv_t *kv, bytes_t from, bytes_t end) {
+    const base_t *base = &rocks_of(kv)->base;
+    return rocks_family_bytes((rocks_family_t){base->db, base->families[family_of(from)]}, from,
+                              end);
+}
+
+static bool rocks_reclaim(kv_t *kv) {
+    rocks_t *rocks = rocks_of(kv);
+    bool goes_on =
+        rocks_reclaim_step(&rocks->reclaim, growing_of(rocks), rocks_disk_bytes(kv), rocks->path);
+    drop_cursors(rocks); // a cursor keeps the replaced tables on the disk
+    return goes_on;
+}
+
 static void rocks_destroy(kv_t *kv) {
     rocks_t *rocks = rocks_of(kv);
+    rocks_reclaim_cancel(&rocks->reclaim);
     team_destroy(&rocks->team);
     drop_cursors(rocks);
     close_base(&rocks->base);
@@ -505,6 +529,7 @@ static err_t rocks_replace_end(kv_t *kv, why_t *why) {
     rocks_t *rocks = rocks_of(kv);
     err_t err = flush(rocks, &rocks->side, rocks->side_path, why);
     if (err != ERR_OK) return err;
+    rocks_reclaim_cancel(&rocks->reclaim);
     drop_cursors(rocks);
     close_base(&rocks->side);
     close_base(&rocks->base);
@@ -531,6 +556,8 @@ static const kv_ops_t rocks_ops = {
     .replace_add = rocks_replace_add,
     .replace_end = rocks_replace_end,
     .get_many = rocks_get_many,
+    .range_bytes = rocks_range_bytes,
+    .reclaim = rocks_reclaim,
 };
 
 // ---- options ------------------------------------------------------------------------------------

@@ -7,8 +7,6 @@
 enum {
     APPLY_ENTRIES_MAX = 512, // of one round: about 5 ms
     APPLY_BYTES_MAX = 4 << 20,
-    PRUNE_CHANGES = 128, // at once, beside as many as were written
-    PRUNE_EVERY_MS = 5,  // finding the place costs as much as some ten changes
 };
 
 // ---- entries ------------------------------------------------------------------------------------
@@ -119,6 +117,7 @@ void store_apply(actor_t *me) {
         answer(me, &applied[i]);
     }
     entries_apply(&s->entries, len, s->members.len > 0);
+    s->history.unmeasured_bytes += bytes;
     announce(me);
     next = entries_next(&s->entries);
     if (next && next->index <= s->apply_to) actor_settle_again(me);
@@ -186,6 +185,7 @@ static void serve(actor_t *me, pending_read_t *read) {
     assert(body); // it was unpacked when it came
     if (read->type == &store__range_request__descriptor) {
         Store__RangeReply *range = NULL;
+        store_note_past_read(me, ((const Store__RangeRequest *)body)->revision);
         err = mvcc_range(s->mvcc, arena, body, &range, &why);
         reply = (ProtobufCMessage *)range;
     } else if (read->type == &store__txn_request__descriptor) {
@@ -244,56 +244,4 @@ void store_expire_leases(actor_t *me) {
         actor_timer_cancel(me, TIMER_LEASES);
     else
         actor_timer(me, TIMER_LEASES, due - actor_now_ms(me));
-}
-
-// ---- history ------------------------------------------------------------------------------------
-static int64_t or_usual(int64_t given, int64_t usual) { return given ? given : usual; }
-
-// By age: all up to a mark, once that is old enough, but for the newest revisions. By count: when
-// there are too many, whatever their age, a quarter goes.
-static revision_t superfluous(const store_t *s, int64_t now_ms) {
-    const store_args_t *args = s->args;
-    int64_t keep = or_usual(args->history_keep_revisions, STORE_HISTORY_KEEP_REVISIONS);
-    int64_t max = or_usual(args->history_max_revisions, STORE_HISTORY_MAX_REVISIONS);
-    revision_t now = mvcc_meta(s->mvcc)->revision, upto = s->history.asked;
-    if (s->history.due_ms && now_ms >= s->history.due_ms)
-        upto = s->history.mark < now - keep ? s->history.mark : now - keep;
-    if (now - s->history.asked > max && upto < now - max + max / 4) upto = now - max + max / 4;
-    return upto;
-}
-
-void store_compact_history(actor_t *me) {
-    store_t *s = actor_state(me);
-    const meta_t *meta = mvcc_meta(s->mvcc);
-    int64_t now_ms = actor_now_ms(me);
-    if (!s->led) s->history = (history_t){0}; // who leads next begins anew
-    if (!store_may_propose(s) || s->args->history_keep_ms < 0) return;
-    if (s->history.asked < meta->compacted) s->history.asked = meta->compacted;
-    revision_t upto = superfluous(s, now_ms);
-    if (upto > s->history.asked) {
-        Store__CompactRequest body = PROTOBUF_C_MESSAGE_INIT(&store__compact_request__descriptor);
-        body.revision = s->history.asked = upto;
-        store_propose(me, MACHINE_COMPACT, msg_blob(&body.base), NULL);
-    }
-    if (now_ms >= s->history.due_ms) s->history.due_ms = 0;
-    // The timer runs only while there are revisions younger than the mark: an idle store sleeps.
-    if (s->history.due_ms || meta->revision <= s->history.mark) return;
-    int64_t keep_ms = or_usual(s->args->history_keep_ms, STORE_HISTORY_KEEP_MS);
-    s->history.mark = meta->revision;
-    s->history.due_ms = now_ms + keep_ms;
-    actor_timer(me, TIMER_HISTORY, keep_ms);
-}
-
-// Each member's own work, in slices.
-void store_prune_history(actor_t *me) {
-    store_t *s = actor_state(me);
-    if (backlog_bytes(s->backlog)) return; // it has no room for more
-    if (actor_now_ms(me) < s->prune_due_ms) return;
-    why_t why;
-    bool more = false;
-    err_t err = mvcc_prune(s->mvcc, PRUNE_CHANGES, &more, &why);
-    if (err != ERR_OK) store_die(me, err, why.text);
-    if (err != ERR_OK || !more) return;
-    s->prune_due_ms = actor_now_ms(me) + PRUNE_EVERY_MS;
-    actor_timer(me, TIMER_PRUNE, PRUNE_EVERY_MS);
 }

@@ -449,7 +449,10 @@ void store_keep_log_short(actor_t *me) {
     if (s->log_bytes < s->flush_asked) s->flush_asked = s->log_bytes; // it was cut
     // A witness at its limit takes nothing: its log does not grow, and must be cut all the same.
     bool must = raft_is_full(s->raft) && raft_cut_limit(s->raft) > s->cut_to;
+    // The log was kept for a member that has caught up or is gone. It may not grow for a long time.
+    must |= s->cut_wanted > s->cut_to && cut_for_peers(me, s->cut_wanted) == s->cut_wanted;
     if (s->log_bytes < s->flush_asked + step_bytes && !must) return;
+    s->cut_wanted = 0;
     s->flush_asked = s->log_bytes;
     meta_t flushed;
     why_t why;
@@ -462,6 +465,7 @@ void store_keep_log_short(actor_t *me) {
         store_die(me, err, why.text);
         return;
     }
+    s->cut_wanted = flushed.applied_index;
     raft_index_t cut_to = cut_for_peers(me, flushed.applied_index);
     if (cut_to <= s->cut_to) return;
     s->cut_to = cut_to;

@@ -40,10 +40,12 @@ typedef struct {
     bool lease_reads;
     // History older than this may be compacted away by the leader; 0: 10 minutes; < 0: never.
     int64_t history_keep_ms;
-    // … but never the newest so many revisions; 0: STORE_HISTORY_KEEP_REVISIONS.
+    // … but not the newest so many revisions; 0: STORE_HISTORY_KEEP_REVISIONS in a small database.
     int64_t history_keep_revisions;
     // What is more than so many revisions, whatever its age; 0: STORE_HISTORY_MAX_REVISIONS.
     int64_t history_max_revisions;
+    // What takes more disk space than this, whatever its age; 0: STORE_HISTORY_MAX_BYTES.
+    int64_t history_max_bytes;
     // The log is cut each time it has grown by so much; 0: STORE_LOG_CUT_BYTES.
     int64_t log_cut_bytes;
     // Up to so much the log is kept for members that lag; 0: STORE_LOG_FOR_PEERS_BYTES.
@@ -53,7 +55,8 @@ typedef struct {
 enum {
     STORE_HISTORY_KEEP_MS = 10 * 60 * 1000,
     STORE_HISTORY_KEEP_REVISIONS = 10 * 1000,
-    STORE_HISTORY_MAX_REVISIONS = 1000 * 1000, // about a GiB of objects
+    STORE_HISTORY_MAX_REVISIONS = 1000 * 1000,
+    STORE_HISTORY_MAX_BYTES = 64 << 20,
     STORE_LOG_CUT_BYTES = 8 << 20,
     STORE_LOG_STEPS_MAX = 6, // of log_cut_bytes: past that the state machine is flushed
     // The log is kept this long, and while a member was heard within so much, for who needs it …

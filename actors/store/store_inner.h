@@ -84,6 +84,9 @@ typedef struct {
     revision_t mark;  // may go …
     int64_t due_ms;   // … then; 0: nothing waits for it
     revision_t asked; // compaction up to here is done or proposed
+    uint64_t unmeasured_bytes; // applied since the history's size was measured
+    revision_t read;           // oldest revision that a client has lately read page by page …
+    int64_t read_until_ms;     // … and until when it counts as needed
 } history_t;
 
 enum { SYNC_SAMPLES = 512 };
@@ -99,6 +102,7 @@ enum {
     TIMER_STALLED,
     TIMER_SLOW_DISK,
     TIMER_REJOIN,
+    TIMER_RECLAIM,
 };
 enum { TAG_RECOVER = 1, TAG_READ, TAG_PEER, TAG_FORWARD, TAG_REJOIN };
 
@@ -145,9 +149,11 @@ typedef struct {
 
     history_t history;
     int64_t prune_due_ms;
+    int64_t reclaim_due_ms; // 0: no disk space is being freed
     uint64_t flush_asked; // log bytes when the flushed index was last looked at
     uint64_t log_bytes;
     raft_index_t cut_to;
+    raft_index_t cut_wanted; // further than cut_to while a member still needs the log
 
     struct {
         bool full;         // what makes the store larger is refused
@@ -273,6 +279,9 @@ void store_follow_successor(actor_t *me); // may end the actor
 void store_apply(actor_t *me);
 void store_serve_reads(actor_t *me);
 void store_expire_leases(actor_t *me);
+
+// ---- history.c ----------------------------------------------------------------------------------
+void store_note_past_read(actor_t *me, revision_t revision); // 0: the read is of the present
 void store_compact_history(actor_t *me);
 void store_prune_history(actor_t *me);
 

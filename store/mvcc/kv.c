@@ -25,6 +25,10 @@ err_t kv_write(kv_t *kv, const kv_op_t *ops, size_t len, why_t *why) {
 }
 err_t kv_flush(kv_t *kv, why_t *why) { return kv->ops->flush(kv, why); }
 uint64_t kv_disk_bytes(kv_t *kv) { return kv->ops->disk_bytes(kv); }
+uint64_t kv_range_bytes(kv_t *kv, bytes_t from, bytes_t end) {
+    return kv->ops->range_bytes(kv, from, end);
+}
+bool kv_reclaim(kv_t *kv) { return kv->ops->reclaim && kv->ops->reclaim(kv); }
 err_t kv_seek(kv_t *kv, bytes_t key, why_t *why) { return kv->ops->seek(kv, key, why); }
 err_t kv_next(kv_t *kv, why_t *why) { return kv->ops->next(kv, why); }
 bool kv_here(kv_t *kv, bytes_t *ret_key, bytes_t *ret_value) {

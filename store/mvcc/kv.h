@@ -40,6 +40,8 @@ typedef struct {
     err_t (*replace_end)(kv_t *, why_t *);
     // NULL: one get after the other.
     err_t (*get_many)(kv_t *, const bytes_t *keys, size_t len, arena_t *, bytes_t *values, why_t *);
+    uint64_t (*range_bytes)(kv_t *, bytes_t from, bytes_t end);
+    bool (*reclaim)(kv_t *); // NULL: a deletion frees its space at once
 } kv_ops_t;
 struct kv {
     const kv_ops_t *ops;
@@ -61,6 +63,11 @@ err_t kv_get_flushed(kv_t *kv, bytes_t key, arena_t *arena, bytes_t *ret_value,
 err_t kv_write(kv_t *kv, const kv_op_t *ops, size_t len, why_t *why) MUST_USE;
 err_t kv_flush(kv_t *kv, why_t *why) MUST_USE; // all written so far becomes durable
 uint64_t kv_disk_bytes(kv_t *kv);
+// Returns an estimate of the disk space of the keys [from, end), which are of one space.
+uint64_t kv_range_bytes(kv_t *kv, bytes_t from, bytes_t end);
+// Frees the disk space of deleted keys in the background, if there is enough of it. Returns true
+// while that work goes on; then it must be called again later. Ends the cursor's walk.
+bool kv_reclaim(kv_t *kv);
 
 // The one cursor: go to the first key >= `key`, then on. It shows the state as of the seek or
 // later; a write ends its walk. What kv_here gives is borrowed until the next call of the port.

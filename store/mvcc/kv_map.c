@@ -159,6 +159,16 @@ static err_t map_write(kv_t *kv, const kv_op_t *ops, size_t len, why_t *why) {
 
 static uint64_t map_disk_bytes(kv_t *kv) { return map_of(kv)->bytes; }
 
+static uint64_t map_range_bytes(kv_t *kv, bytes_t from, bytes_t end) {
+    node_t *before[LEVELS_MAX] = {map_of(kv)->head};
+    find_before(map_of(kv), from, before);
+    uint64_t bytes = 0;
+    for (const node_t *node = before[0]->next[0];
+         node && bytes_cmp(blob_bytes(node->key), end) < 0; node = node->next[0])
+        bytes += node->key->len + node->value->len;
+    return bytes;
+}
+
 static void map_destroy(kv_t *kv) {
     map_kv_t *map = map_of(kv);
     if (map->side) map_destroy(map->side);
@@ -249,7 +259,7 @@ static err_t map_replace_end(kv_t *kv, why_t *why) {
 static const kv_ops_t map_ops = {
     map_get,        map_seek,          map_next,        map_here,        map_write,
     map_flush,      map_disk_bytes,    map_destroy,     map_view_open,   map_view_read,
-    map_view_close, map_replace_begin, map_replace_add, map_replace_end,
+    map_view_close, map_replace_begin, map_replace_add, map_replace_end, .range_bytes = map_range_bytes,
 };
 
 kv_t *kv_map_new(void) {

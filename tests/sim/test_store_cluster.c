@@ -890,6 +890,36 @@ Test(store_cluster, history_is_compacted_whoever_leads)
     ASSERT_NO_LEAKS();
 }
 
+static uint64_t log_bytes_of(world_t *w, size_t i) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    return status_of(w, i, &arena)->log_bytes;
+}
+
+Test(store_cluster, the_log_that_was_kept_for_a_member_is_cut_when_it_has_caught_up)
+{
+    log_set_level(LOG_LEVEL_ERROR);
+    world_t w;
+    world_open(&w, 32, 3, false);
+    for (size_t i = 0; i < w.members; i++) {
+        w.hosts[i].store.log_for_peers_bytes = 64 << 20;
+        world_host_start(&w.hosts[i]);
+    }
+    sim_run_for(w.sim, 1000);
+    size_t leader = world_leader(&w), absent = (leader + 1) % 3;
+    sim_crash_process(w.sim, world_processes[absent]);
+    char key[1000] = "";
+    memset(key, 'k', sizeof key - 1);
+    for (int i = 0; i < 300; i++) write_key(&w, key, 0);
+    uint64_t kept = log_bytes_of(&w, leader);
+    cr_assert_gt(kept, 300 * sizeof key);
+    sim_restart_process(w.sim, world_processes[absent]);
+    sim_run_for(w.sim, 5000);
+    write_key(&w, "small", 0); // the disk reports the log's size with a sync
+    cr_assert_lt(log_bytes_of(&w, leader), kept / 3);
+    close_sound(&w);
+    ASSERT_NO_LEAKS();
+}
+
 // A leader that is cut off is asked to keep a lease alive for as long as it answers; by how much
 // the lease ended before what it promised.
 static int64_t promised_too_long_ms(uint64_t seed) {

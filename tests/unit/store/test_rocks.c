@@ -86,6 +86,39 @@ Test(rocks, forgotten_history_gives_its_space_back, .timeout = 60)
     ASSERT_NO_LEAKS();
 }
 
+// Too few deletions for RocksDB to notice, and no later write.
+Test(rocks, an_idle_database_gives_back_the_space_of_large_values, .timeout = 120)
+{
+    enum { CHANGES = 200, KEPT = 20, LARGE_BYTES = 200 * 1000 };
+    scratch_db_t db;
+    scratch_db_open(&db);
+    why_t why;
+    arena_t arena = {0};
+    rng_t rng;
+    rng_init(&rng, 1);
+    uint64_t *value = ARENA_ARRAY(&arena, uint64_t, LARGE_BYTES / sizeof *value);
+    for (size_t i = 0; i < LARGE_BYTES / sizeof *value; i++) value[i] = rng_next(&rng);
+    kv_op_t ops[CHANGES];
+    for (int i = 0; i < CHANGES; i++) {
+        ops[i] = (kv_op_t){keys_change(&arena, i + 1, 0), {(uint8_t *)value, LARGE_BYTES}};
+        cr_assert_eq(kv_write(db.kv, &ops[i], 1, &why), ERR_OK, "%s", why.text);
+        ops[i].is_delete = true;
+    }
+    cr_assert_eq(kv_flush(db.kv, &why), ERR_OK, "%s", why.text);
+    cr_assert_eq(kv_range_bytes(db.kv, ops[10].key, ops[60].key) / LARGE_BYTES, 50);
+    cr_assert_eq(kv_write(db.kv, ops, KEPT, &why), ERR_OK, "%s", why.text);
+    cr_assert_not(kv_reclaim(db.kv), "a tenth is not worth a rewrite");
+    cr_assert_eq(kv_write(db.kv, ops + KEPT, CHANGES - 2 * KEPT, &why), ERR_OK, "%s", why.text);
+    while (kv_reclaim(db.kv)) {
+        cr_assert_eq(kv_seek(db.kv, ops[0].key, &why), ERR_OK); // a cursor holds the old tables
+        poll(NULL, 0, 10);
+    }
+    cr_assert_eq(kv_disk_bytes(db.kv) / LARGE_BYTES, KEPT);
+    arena_done(&arena);
+    scratch_db_close(&db);
+    ASSERT_NO_LEAKS();
+}
+
 // Whatever their order, wherever they lie (tables, memtable, nowhere), and with the helper's help.
 Test(rocks, many_values_at_once_are_those_read_one_by_one, .timeout = 60)
 {

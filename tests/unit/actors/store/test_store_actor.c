@@ -418,6 +418,64 @@ Test(store_actor, young_history_has_a_limit_too)
     ASSERT_NO_LEAKS();
 }
 
+enum { LARGE_BYTES = 10 * 1000, HISTORY_BYTES = 100 * LARGE_BYTES };
+
+static int64_t put_large(world_t *w, const char *key) {
+    static char value[LARGE_BYTES + 1];
+    return put(w, key, memset(value, 'x', LARGE_BYTES));
+}
+
+Test(store_actor, few_large_revisions_are_limited_by_their_size)
+{
+    world_t w;
+    world_open(&w, 12);
+    w.store.history_max_bytes = HISTORY_BYTES;
+    for (int i = 1; i <= 500; i++) {
+        put_large(&w, "busy");
+        int64_t kept = i - status_of(&w)->compact_revision;
+        cr_assert(kept <= 110 && (i < 100 || kept >= 70), "%d: %lld", i, (long long)kept);
+    }
+    cr_assert_lt(kv_disk_bytes(w.kv), HISTORY_BYTES * 12 / 10);
+    world_close(&w);
+    ASSERT_NO_LEAKS();
+}
+
+Test(store_actor, a_reader_of_pages_keeps_its_revision_but_not_without_limit)
+{
+    world_t w;
+    world_open(&w, 13);
+    w.store.history_max_bytes = HISTORY_BYTES;
+    Store__RangeRequest page = {.base = PROTOBUF_C_MESSAGE_INIT(&store__range_request__descriptor),
+                                .key = data("a"),
+                                .revision = put(&w, "a", "1")};
+    void *reply;
+    why_t why;
+    int writes = 0;
+    while (writes < 1000 && !ask(&w, &page.base, &store__range_reply__descriptor, &reply, &why))
+        put_large(&w, "busy"), writes++;
+    cr_assert(writes > 350 && writes < 450, "%d", writes);
+    world_close(&w);
+    ASSERT_NO_LEAKS();
+}
+
+Test(store_actor, deleted_large_values_expire_although_their_revisions_are_the_newest)
+{
+    enum { KEEP_MS = 60 * 1000, KEYS = 50 };
+    world_t w;
+    world_open(&w, 14);
+    w.store.history_max_bytes = HISTORY_BYTES;
+    w.store.history_keep_ms = KEEP_MS;
+    for (int i = 0; i < KEYS; i++) put_large(&w, arena_printf(&w.arena, "k%d", i));
+    for (int i = 0; i < KEYS; i++) put(&w, arena_printf(&w.arena, "k%d", i), "small");
+    sim_run_for(w.sim, 3 * KEEP_MS);
+    cr_assert_lt(kv_disk_bytes(w.kv), LARGE_BYTES);
+    uint64_t last = status_of(&w)->last_index;
+    sim_run_for(w.sim, 10 * KEEP_MS);
+    cr_assert_eq(status_of(&w)->last_index, last, "an idle store writes nothing");
+    world_close(&w);
+    ASSERT_NO_LEAKS();
+}
+
 // A watcher that writes down what it gets.
 typedef struct {
     text_t said;
