@@ -54,6 +54,20 @@ masters_start() {
         not_ok "all $all nodes are Ready"; ctl get nodes | sed 's/^/#   /'; tail -n 20 "$WORK/m1/data/troupe.log" | sed 's/^/#   /'; exit 1
     fi
 }
+# The same cluster, made by `troupe init` and `troupe join`; in place of masters_start.
+masters_join() {
+    local h line
+    for h in "${HOSTS[@]}"; do rm -r "$WORK/$h/config"/{keys,topology.yaml}; done
+    line=$(cluster m1 init --node master-1 | join_line)
+    for h in "${HOSTS[@]:1}"; do
+        # shellcheck disable=SC2046,SC2086
+        check "${NODE[$h]} joins" cluster "$h" join $line --node "${NODE[$h]}" $([[ $h = n* ]] || echo --master)
+    done
+    CTL_HOST=m1
+    await 30 ready_are ${#HOSTS[@]} || exit 1
+    cluster m1 user admin --node master-1 > "$WORK/admin.cluster"
+    client() { from_lan "$BIN/troupectl" --config "$WORK/admin.cluster" "$@"; }
+}
 
 # ---- who leads ------------------------------------------------------------------------------------------
 host_of() { local h; for h in "${HOSTS[@]}"; do [ "${NODE[$h]}" = "$1" ] && echo "$h"; done; }

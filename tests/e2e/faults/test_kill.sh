@@ -9,11 +9,15 @@
 #   KILL_API_MAX_MS=N  reads and writes may stand still so long (5000: what is slow only because the
 #                      machine is busy is no failure; the table says how long it was)
 . "$(dirname "$0")/../lab.sh"
+. "$here/tests/e2e/roles.sh"
+ROLES=(disk store apiserver informers scheduler controllers chaos gateway webhooks kubelet host runtime pod proxy dns link)
+ROLES_AFTER_INIT=(machines) # only a cluster made by `troupe init` has them
 ROUNDS=${KILL_ROUNDS:-1} SEED=${KILL_SEED:-}
 API_MAX_MS=$(limit_ms "${KILL_API_MAX_MS:-5000}") WANTED_MAX_MS=30000 CLIENTS=6
 READ_PAUSE_S=$([ "$PATIENCE_S" = 0 ] && echo 0.02 || echo 0.2) # short only where the gaps are measured
 REAL_TIMEOUTS=1 lab_m1_up
 lab_tool load
+check_all_roles "${ROLES[@]}" "${ROLES_AFTER_INIT[@]}"
 
 # ---- what runs: one deployment that rolls, one that must not be touched ---------------------------------
 manifest() { # NAME
@@ -175,12 +179,20 @@ actors_of() { ctl get actors -o name | sed 's|^[^/]*/||' | grep "^$1/"; }
 # The answer may die with the actor, a pod may have left by itself: what counts is what is seen of the
 # service and the API afterwards.
 kill_actors() { # ROLE: every actor of it
-    local a list; list=$(actors_of "$1"); [ -n "$list" ] || return 1
+    local a list
+    ! has_probe "$1" || until_true 10 "$1_works" m1 m1 || return 1
+    list=$(actors_of "$1"); [ -n "$list" ] || return 1
     for a in $list; do ctl delete actor "$a" --request-timeout=2s || [[ $1 =~ link|apiserver|pod ]] || return 1; done
+    ! has_probe "$1" || until_true 10 "$1_works" m1 m1
 }
-for round in $(seq "$ROUNDS"); do
-    for role in $(order disk store apiserver scheduler controllers kubelet runtime pod proxy link); do act "actor $role" 1 kill_actors $role; done
-done
+kill_roles() { # ROLE…
+    local role
+    for _ in $(seq "$ROUNDS"); do
+        for role in $(order "$@"); do act "actor $role" 1 kill_actors "$role"; done
+    done
+}
+[[ ! "actor webhooks" =~ ${KILL_ONLY:-.} ]] || start_webhook
+kill_roles "${ROLES[@]}"
 
 # ---- the process, its parent, the container runtime -----------------------------------------------------------
 kill_process() { local p; p=$(pid_of "$1"); [ -n "$p" ] && on m1 kill -9 "$p"; }
@@ -200,6 +212,13 @@ for round in $(seq "$ROUNDS"); do
     for process in $(order disk store apiserver scheduler controllers kubelet proxy); do act "process $process" 1 kill_process $process; done
     act "all processes" 8 kill_whole --processes
 done
+
+# ---- the first master of a cluster -------------------------------------------------------------------------------
+if printf 'actor %s\n' "${ROLES_AFTER_INIT[@]}" | grep -qE "${KILL_ONLY:-.}"; then
+    as_master() { troupe m1 down --run-dir "$WORK/m1/run" && cluster m1 init; }
+    act "restart as a master" 0 as_master
+    kill_roles "${ROLES_AFTER_INIT[@]}"
+fi
 
 # ---- the end: everything comes to rest as wanted -----------------------------------------------------------------
 touch "$WORK/stop"; wait "${WORKERS[@]}"

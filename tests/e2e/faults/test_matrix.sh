@@ -8,18 +8,21 @@
 #   MATRIX_SHARE=N    every Nth cell (20; 1: all)
 #   MATRIX_SEED=N     which of the N shares, and the choice of victims (0)
 #   MATRIX_ONLY=REGEX only those cells, "scheduler pause rolling"; then all of them
+#   MATRIX_JOINED=1   the cluster is made by `troupe init` and `join`; the cells of the actors that only it has
 #   MATRIX_SECONDS=N  no new cell after that long (no limit)
 #   MATRIX_RESUME=1   only cells that have no good result in MATRIX_DIR
 #   MATRIX_STILL_S=N  so long the bystander's node may seem lost, when the whole machine halts (5; soak: 1)
 #   MATRIX_DIR=DIR    log and result of each cell (build/matrix); results of earlier runs stay
 #   MATRIX_TABLE=FILE all results in MATRIX_DIR as a page, docs/dev/matrix.md
 . "$(dirname "$0")/../masters.sh"
+. "$here/tests/e2e/roles.sh"
 ONLY=${MATRIX_ONLY:-} SHARE=${MATRIX_SHARE:-20} SEED=${MATRIX_SEED:-0}
 [ -n "$ONLY" ] && SHARE=1
 LIMIT_S=${MATRIX_SECONDS:-100000}
 DIR=${MATRIX_DIR:-$here/build/matrix} FOR_S=1 STILL_S=${MATRIX_STILL_S:-5}
-MASTER_ACTORS=(disk store apiserver informers controllers scheduler chaos link) NODE_ACTORS=(kubelet runtime pod proxy dns) HOST_KINDS=(master worker)
-ACTORS=("${MASTER_ACTORS[@]}" "${NODE_ACTORS[@]}" "${HOST_KINDS[@]}")
+MASTER_ACTORS=(disk store apiserver informers controllers scheduler chaos gateway webhooks link) NODE_ACTORS=(kubelet host runtime pod proxy dns)
+JOINED_ACTORS=(machines) HOST_KINDS=(master worker)
+ACTORS=("${MASTER_ACTORS[@]}" "${NODE_ACTORS[@]}" "${JOINED_ACTORS[@]}" "${HOST_KINDS[@]}")
 FAULTS=(kill pause partition delay duplicate reorder disk-slow cpu) SITUATIONS=(idle rolling failover)
 # To be steady again: a node's notice, eviction and a rolling update on a slow machine.
 RECOVER_MAX_S=60
@@ -28,18 +31,26 @@ mkdir -p "$DIR"
 # ---- which cells ------------------------------------------------------------------------------------------
 # Shuffled once and for all: share S of N is every Nth from the Sth on. In each share the seed shuffles again.
 shuffled() { shuf --random-source=<(yes "$1"); }
-cells() { local a f s; for a in "${ACTORS[@]}"; do for f in "${FAULTS[@]}"; do for s in "${SITUATIONS[@]}"; do echo "$a $f $s"; done; done; done; }
+# disk-slow and cpu hit a whole process, and each host has one. So they run for a master, a worker, and the
+# hosts that lead the store and the controllers.
+is_cell() { # ACTOR FAULT
+    local joined=; [[ " ${JOINED_ACTORS[*]} " != *" $1 "* ]] || joined=1
+    [ "$joined" = "${MATRIX_JOINED:-}" ] && [[ $2 != @(disk-slow|cpu) || $1 = @(store|controllers|master|worker) ]]
+}
+cells() { local a f s; for a in "${ACTORS[@]}"; do for f in "${FAULTS[@]}"; do for s in "${SITUATIONS[@]}"; do ! is_cell "$a" "$f" || echo "$a $f $s"; done; done; done; }
 has_result() { [ -n "${MATRIX_RESUME:-}" ] && grep -qs '^[0-9]' "$DIR/${1// /-}.result"; }
 mapfile -t CELLS < <(cells | while read -r c; do has_result "$c" || echo "$c"; done | shuffled matrix | awk -v n="$SHARE" -v k=$((SEED % SHARE)) 'NR % n == k' | grep -E -- "${ONLY:-.}" | shuffled "$SEED")
 [ ${#CELLS[@]} -gt 0 ] || { echo "no cell matches \"$ONLY\""; exit 2; }
-note "${#CELLS[@]} cells of $(cells | wc -l), seed $SEED; again: MATRIX_SHARE=$SHARE MATRIX_SEED=$SEED bash $0"
+note "${#CELLS[@]} cells of $(cells | wc -l), seed $SEED; again: ${MATRIX_JOINED:+MATRIX_JOINED=1 }MATRIX_SHARE=$SHARE MATRIX_SEED=$SEED bash $0"
 DRAW_STATE=$SEED
 pick() { local n=$((DRAW % $#)); shift $n; PICKED=$1; } # no subshell, so that the sequence goes on
 
 # ---- the cluster and what runs in it ------------------------------------------------------------------------
 masters_new 3
 lab_tool load
-masters_start
+check_all_roles "${MASTER_ACTORS[@]}" "${NODE_ACTORS[@]}" "${JOINED_ACTORS[@]}"
+if [ -n "${MATRIX_JOINED:-}" ]; then masters_join; else masters_start; fi
+[[ ${CELLS[*]} != *webhooks* ]] || start_webhook
 manifest() { # NAME REPLICAS SCHEDULING SECONDS-OF-TOLERATION
     cat << Y
 apiVersion: apps/v1
@@ -189,15 +200,20 @@ cell() { # ACTOR FAULT SITUATION
     # In a failover another master dies than the one that the fault hits; commands go to the third.
     case $HOST in m1) other=m2 CTL_HOST=m3 ;; m2) other=m3 CTL_HOST=m1 ;; m3) other=m1 CTL_HOST=m2 ;; *) other=$(leader) CTL_HOST=$(another "$other") ;; esac
     if [ "$actor" = master ] || [ "$actor" = worker ]; then VICTIM=node/${NODE[$HOST]}; else VICTIM=$(instance_of "$actor" "$HOST"); fi
+    works() { ! has_probe "$actor" || "${actor}_works" "$HOST" "${NODE[$HOST]}"; }
+    [ "$actor" != webhooks ] || until_true 10 works >> "$out" 2>&1 # that starts the actor
     counts; failed=$FAILED requests=$REQUESTS began_ms=$(now_ms)
     { echo "victim $VICTIM, failover of $other, commands to $CTL_HOST"; ctl get pods -o wide; } >> "$out" 2>&1
     [ "$situation" = rolling ] && { client rollout restart deployment/web >> "$out" 2>&1 || why="; the rolling update begins"; wait_s 0.2; }
     apply "$actor" "$fault" >> "$out" 2>&1 || why="$why; the fault is not seen"
+    works >> "$out" 2>&1 & local probe=$! # the fault has a request to act on; that one may fail
     [ "$situation" = failover ] && on "$other" kill -9 "$(process_of "$other")"
     undo "$actor" "$fault" >> "$out" 2>&1 || why="$why; the host is there again"
     start=$(now_ms)
     until_true $RECOVER_MAX_S steady >> "$out" 2>&1 || why="$why; no steady state after $RECOVER_MAX_S s"
     took=$(($(now_ms) - start))
+    wait $probe
+    until_true $RECOVER_MAX_S works >> "$out" 2>&1 || why="$why; the actor does not answer its request"
     # What is under way to a worker that is gone fails after the client's patience: in this cell, not in the next.
     [[ "$actor $fault" = worker\ @(kill|partition) ]] && wait_s 3
     counts; failed=$((FAILED - failed)) requests=$((REQUESTS - requests)); look_for_lost
@@ -247,7 +263,7 @@ page() { # docs/dev/matrix.md
 <!-- Written by `MATRIX_SHARE=1 MATRIX_TABLE=docs/dev/matrix.md tests/e2e/faults/test_matrix.sh`. Do not edit. -->
 
 A number is the time in milliseconds from the end of the fault (kill: from the kill) until the cluster was in its steady state again. Checking that takes 0.3 to 1.5 s and is included, as are rolling updates.
-*N lost*: requests of clients that failed. `·`: not run. [Tests](testing.md#end-to-end) says what a cell checks.
+*N lost*: requests of clients that failed. `·`: not run; disk-slow and cpu hit a whole process, so few actors stand for all. [Tests](testing.md#end-to-end) says what a cell checks.
 
 PAGE
     table
