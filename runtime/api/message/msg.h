@@ -29,6 +29,7 @@ void *msg_new(arena_t *arena, const ProtobufCMessageDescriptor *type) MUST_USE;
 err_t msg_unpack(arena_t *arena, const ProtobufCMessageDescriptor *type, bytes_t packed,
                  void **ret_msg, why_t *why) MUST_USE;
 // For bytes that we packed ourselves: the same without the close look. NULL: corrupt.
+// It keeps the unknown fields of API objects (unknown_fields.h).
 void *msg_unpack_own(arena_t *arena, const ProtobufCMessageDescriptor *type,
                      bytes_t packed) MUST_USE;
 // The same, but its fields of type bytes are parts of `packed`: they live no longer, and are not to

@@ -2,15 +2,13 @@
 #include "runtime/api/message/msg_walk.h"
 #include "runtime/base/budget.h"
 
-typedef const ProtobufCFieldDescriptor field_t;
-
 // The messages in one field: those of a list, or at most one.
 typedef struct {
     ProtobufCMessage *const *at;
     size_t len;
 } unknown_parts_t;
 
-static unknown_parts_t parts_of(const ProtobufCMessage *msg, field_t *f) {
+static unknown_parts_t parts_of(const ProtobufCMessage *msg, const ProtobufCFieldDescriptor *f) {
     if (f->type != PROTOBUF_C_TYPE_MESSAGE) return (unknown_parts_t){0};
     if (f->label == PROTOBUF_C_LABEL_REPEATED)
         return (unknown_parts_t){FIELD_IN(msg, f->offset, ProtobufCMessage **),
@@ -30,7 +28,7 @@ static bool has_unknown(const ProtobufCMessage *msg) {
 }
 
 // Returns the names of the fields that identify an item of this list; NULL: there are none.
-static const char *const *item_keys(const api_type_t *owner, field_t *f) {
+static const char *const *item_keys(const api_type_t *owner, const ProtobufCFieldDescriptor *f) {
     static const char *const by_key[] = {"key", NULL}, *const by_name[] = {"name", NULL};
     if (msg_field_is_map(owner->descriptor, f)) return by_key;
     for (const api_field_t *row = api_fields(owner); row < api_fields(owner) + owner->len; row++)
@@ -67,7 +65,7 @@ static bool restore_list(arena_t *arena, const char *const *keys, unknown_parts_
     return is_whole;
 }
 
-static bool restore_field(arena_t *arena, field_t *f, ProtobufCMessage *to,
+static bool restore_field(arena_t *arena, const ProtobufCFieldDescriptor *f, ProtobufCMessage *to,
                           const ProtobufCMessage *from) {
     unknown_parts_t parts = parts_of(from, f);
     size_t i = 0;

@@ -27,7 +27,7 @@ t() { troupe "$1" "${@:2}" $(folders "$1"); } # HOST VERB…
 new_t() { on "$1" "$NEW/troupe" "${@:2}" $(folders "$1"); } # the same with the new program, installed or not
 
 # ---- the old cluster -------------------------------------------------------------------------------------------
-CTL_HOST=m1
+export CTL_HOST=m1
 read -ra line < <(cluster m1 init | join_line)
 for h in m2 m3; do check "$h joins as a master" cluster $h join "${line[@]}" --master; done
 for h in "${WORKERS[@]}"; do check "$h joins" cluster "$h" join "${line[@]}"; done
