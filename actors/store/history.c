@@ -100,7 +100,7 @@ void store_compact_history(actor_t *me) {
     revision_t upto = superfluous(s, now_ms), by_size = oversized(me);
     if (upto < by_size) upto = by_size;
     if (upto > s->history.asked) {
-        Store__CompactRequest body = PROTOBUF_C_MESSAGE_INIT(&store__compact_request__descriptor);
+        Store__CompactRequest body = {.base.descriptor = &store__compact_request__descriptor};
         body.revision = s->history.asked = upto;
         store_propose(me, MACHINE_COMPACT, msg_blob(&body.base), NULL);
     }
