@@ -94,6 +94,9 @@ typedef struct actor_def {
     void (*settle)(actor_t *me); // once per round in which the actor was touched; may be NULL
     void (*on_timer)(actor_t *me, uint64_t tag);
     void (*on_fd)(actor_t *me, int fd, uint32_t epoll_events);
+    // Called repeatedly before a clean stop of the process, until it returns true or the time is up
+    // (process_prepare_stop). It runs between rounds: to send, it calls actor_settle_again.
+    bool (*prepare_stop)(actor_t *me);
     void (*stop)(actor_t *me); // frees the state; not called with a flush in mind: a kill is a kill
     size_t mailbox_max;        // 0: MAILBOX_MAX_DEFAULT
     mailbox_full_t when_full;

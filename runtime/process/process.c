@@ -3,10 +3,12 @@
 // a steward.
 #include "runtime/process/process_inner.h"
 #include "runtime/process/system_actor.h"
+#include "runtime/base/clock.h"
 #include "runtime/base/log.h"
 #include "runtime/base/vec.h"
 #include <errno.h>
 #include <malloc.h>
+#include <poll.h>
 #include <pthread.h>
 #include <sys/eventfd.h>
 #include <unistd.h>
@@ -14,6 +16,7 @@
 typedef struct {
     dispatcher_t *dispatcher;
     char *address; // owned
+    const actor_def_t *def;
 } spawned_t;
 
 struct process {
@@ -131,7 +134,7 @@ err_t process_spawn(process_t *p, const char *dispatcher, const actor_def_t *def
     birth_t birth = {def, name, args, policy, ERR_UNAVAILABLE, why};
     dispatcher_call(d, spawn_there, &birth);
     if (birth.err) return birth.err;
-    vec_push(&p->spawned, ((spawned_t){d, str_printf("%s/%s", def->role, name)}));
+    vec_push(&p->spawned, ((spawned_t){d, str_printf("%s/%s", def->role, name), def}));
     return ERR_OK;
 }
 
@@ -248,6 +251,30 @@ void process_settle_links(process_t *p) {
     for (size_t i = 0; i < p->spawned.len; i++)
         if (has_prefix(p->spawned.at[i].address, "link/listen:"))
             dispatcher_call(p->spawned.at[i].dispatcher, settle_there, p->spawned.at[i].address);
+}
+
+typedef struct {
+    const spawned_t *spawned;
+    bool is_pending;
+} stop_preparation_t;
+
+static void prepare_there(stage_t *stage, void *arg) {
+    stop_preparation_t *preparation = arg;
+    actor_t *actor = stage_find(stage, preparation->spawned->address);
+    if (actor && !preparation->spawned->def->prepare_stop(actor)) preparation->is_pending = true;
+}
+
+void process_prepare_stop(process_t *p, int64_t wait_ms) {
+    enum { POLL_MS = 5 };
+    for (int64_t deadline_ms = clock_monotonic_ms() + wait_ms;; (void)poll(NULL, 0, POLL_MS)) {
+        stop_preparation_t preparation = {0};
+        for (size_t i = 0; i < p->spawned.len; i++) {
+            preparation.spawned = &p->spawned.at[i];
+            if (preparation.spawned->def->prepare_stop)
+                dispatcher_call(preparation.spawned->dispatcher, prepare_there, &preparation);
+        }
+        if (!preparation.is_pending || clock_monotonic_ms() >= deadline_ms) return;
+    }
 }
 
 void process_stop(process_t *p) {

@@ -92,5 +92,7 @@ const char *process_exit_reason(const process_t *p);
 // The watchdog's look, from any thread: the role of an actor (one that may block is none) whose
 // handler or settle has not returned for `hang_ms`; NULL: all is well.
 const char *process_hung(const process_t *p, int64_t hang_ms);
+// Lets actors announce a clean stop (prepare_stop of actor_def_t), for wait_ms at most.
+void process_prepare_stop(process_t *p, int64_t wait_ms);
 void process_stop(process_t *p); // stops all actors, reverse order of start
 void process_destroy(process_t **p);

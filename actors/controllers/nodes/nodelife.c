@@ -7,6 +7,9 @@
 // first time (a machine under load, a thousand nodes that come back), UNHEARD_MAX_MS at most. While
 // the stream is away nothing is decided.
 //
+// A kubelet that stops cleanly announces it in its status. Its node is then given
+// node_restart_wait_ms, since the containers keep running.
+//
 // Other kubelets, such as virtual ones, do not report to the API servers. As in Kubernetes they
 // renew a Lease, or the heartbeat of condition Ready.
 #include "actors/controllers/nodes/nodelife_plan.h"
@@ -37,6 +40,7 @@ typedef struct {
     int64_t away_since_ms;
     int64_t renewed_ms;   // when its Lease or its heartbeat changed last, or it was first seen
     int64_t back_ms;      // when it posted its status although it counted as silent; 0: never
+    int64_t stopped_ms;   // since when its status announces a restart; 0: it does not
     bool has_turn;        // it may be given up; a write that fails is repeated without another turn
     int64_t turn_wall_ms; // since when
 } life_t;
@@ -70,7 +74,7 @@ static life_t *life_of(controller_t *c, const char *node) {
 }
 
 static void count(controller_t *c, life_t *life) {
-    bool is_away = life->voice == VOICE_SILENT || !life->is_ready;
+    bool is_away = (life->voice == VOICE_SILENT && !life->stopped_ms) || !life->is_ready;
     if (!life->zone || is_away == life->is_away) return;
     int64_t now_ms = actor_now_ms(controller_actor(c));
     life->is_away = is_away;
@@ -93,6 +97,10 @@ static void count_node(controller_t *c, const record_t *r) {
     state_t *state = controller_state(c);
     life_t *life = life_of(c, r->name);
     life->is_ready = nodelife_is_ready(RECORD_AS(Core__Node, r));
+    if (!node_is_restarting(RECORD_AS(Core__Node, r)->status))
+        life->stopped_ms = 0;
+    else if (!life->stopped_ms)
+        life->stopped_ms = actor_now_ms(controller_actor(c));
     arena_t arena = {0};
     const char *zone = zone_key(RECORD_AS(Core__Node, r), &arena);
     if (!life->zone || !streq(life->zone, zone)) {
@@ -136,7 +144,8 @@ static bool is_renewed(const record_t *was, const record_t *is) {
     const Core__NodeCondition *old = node_condition(RECORD_AS(Core__Node, was)->status, "Ready");
     const Core__NodeCondition *new = node_condition(RECORD_AS(Core__Node, is)->status, "Ready");
     return new && !streq(or_empty(new->status), "Unknown") &&
-           (!old || time_wall_ms(new->lastheartbeattime) != time_wall_ms(old->lastheartbeattime));
+           (!old || time_wall_ms(new->lastheartbeattime) != time_wall_ms(old->lastheartbeattime) ||
+            !streq(or_empty(new->reason), or_empty(old->reason)));
 }
 
 static void on_node(void *arg, const record_t *was, const record_t *is) {
@@ -148,7 +157,7 @@ static void on_node(void *arg, const record_t *was, const record_t *is) {
     if (is && (!was || is_renewed(was, is))) {
         life_t *life = life_of(c, is->name);
         life->renewed_ms = actor_now_ms(controller_actor(c));
-        if (was && life->voice == VOICE_SILENT) life->back_ms = life->renewed_ms;
+        if (was && life->voice != VOICE_HEARD) life->back_ms = life->renewed_ms;
     }
     look_at_zones(c);
     const kind_t *kind = controller_kind(c, NODES);
@@ -256,14 +265,25 @@ static bool awaits_first_report(controller_t *c, const record_t *node) {
     return true;
 }
 
+// Decides about a node that has timed out. Returns false if that is too early.
+static bool voice_after_timeout(controller_t *c, const record_t *node, node_voice_t *ret_voice) {
+    int64_t stopped_ms = life_of(c, node->name)->stopped_ms;
+    int64_t left_ms =
+        stopped_ms + controller_args(c)->node_restart_wait_ms - actor_now_ms(controller_actor(c));
+    *ret_voice = stopped_ms && left_ms > 0 ? NODE_RESTARTING : NODE_SILENT;
+    if (*ret_voice == NODE_SILENT) return !awaits_first_report(c, node);
+    controller_touch_after(c, node->key, left_ms);
+    return true;
+}
+
 // False: nothing is known that would allow a decision. The conditions of a node that has not been
 // heard yet count, unless they say that it was missing before.
 static bool voice_of(controller_t *c, const record_t *node, node_voice_t *ret_voice) {
     const state_t *state = controller_state(c);
     if (!state->listening_since_ms) return false;
     voice_t voice = life_of(c, node->name)->voice;
-    *ret_voice = voice == VOICE_SILENT ? NODE_SILENT : NODE_HEARD;
-    if (voice == VOICE_SILENT) return !awaits_first_report(c, node);
+    *ret_voice = NODE_HEARD;
+    if (voice == VOICE_SILENT) return voice_after_timeout(c, node, ret_voice);
     if (voice == VOICE_HEARD) return true;
     int64_t left_ms = waited_for_until_ms(c, node) - actor_now_ms(controller_actor(c));
     if (left_ms >= 0) {
@@ -272,8 +292,7 @@ static bool voice_of(controller_t *c, const record_t *node, node_voice_t *ret_vo
             node_condition(RECORD_AS(Core__Node, node)->status, "Ready");
         return !ready || !streq(or_empty(ready->status), "Unknown");
     }
-    *ret_voice = NODE_SILENT;
-    return true;
+    return voice_after_timeout(c, node, ret_voice);
 }
 
 // Asked for a turn or not: what may be done about a node that is away. *ret_wait_ms: when to ask

@@ -134,6 +134,7 @@ static void plan_taints(const nodelife_view_t *v, arena_t *arena, nodelife_plan_
         else
             plan->wants_to_repel = true;
     }
+    if (v->voice == NODE_RESTARTING) want_taint(v, arena, plan, UNREACHABLE, "NoSchedule");
     plan->has_taints |= plan->taints_len != had;
 }
 

@@ -13,7 +13,11 @@
 #include "actors/controllers/nodes/nodelife_zones.h"
 #include "runtime/base/text.h"
 
-typedef enum { NODE_HEARD, NODE_SILENT } node_voice_t;
+typedef enum {
+    NODE_HEARD,
+    NODE_SILENT,
+    NODE_RESTARTING, // it has timed out after a clean stop: it stays Ready, but gets no new pods
+} node_voice_t;
 
 typedef struct {
     const Core__Node *node;

@@ -159,5 +159,6 @@ const actor_def_t kubelet_actor = {
     .settle = modules_settle,
     .on_timer = modules_on_timer,
     .on_fd = modules_on_fd,
+    .prepare_stop = kubelet_prepare_stop,
     .stop = stop,
 };

@@ -17,6 +17,7 @@ typedef struct {
     // Longest time between two reports: in the period at hand, and in the one before.
     int64_t gap_ms, last_gap_ms, gap_since_ms;
     bool node_writing, was_ready, lease_writing;
+    bool is_restarting; // the process is about to stop
     char *range;      // as told to the runtime
     char *pods_range; // the range that the bridge and its pods use; NULL: unknown, or none
     blob_t *lease;    // as last read; NULL: to be created
@@ -34,6 +35,7 @@ const kind_t *kubelet_node_kind(void) { return kind_find("", "v1", "Node"); }
 // of it yet. `known`: as the API has the node; NULL: it is new.
 static node_state_t node_state(actor_t *me, const Core__NodeStatus *known) {
     const kubelet_t *self = actor_state(me);
+    const kubelet_node_t *k = module_state(me, MODULE_NODE);
     bool blinks = known && node_is_ready(known) && self->runtime_lost_ms &&
                   actor_now_ms(me) - self->runtime_lost_ms < KUBELET_RUNTIME_GRACE_MS;
     return (node_state_t){.runtime_ready = self->runtime.ready || blinks,
@@ -42,6 +44,7 @@ static node_state_t node_state(actor_t *me, const Core__NodeStatus *known) {
                           .runtime_version = self->runtime.version,
                           .message = self->runtime.message,
                           .is_shutting_down = self->is_shutting_down,
+                          .is_restarting = k->is_restarting,
                           .now_ms = actor_wall_ms(me),
                           .pressure = self->pressure.is_known ? &self->pressure : NULL,
                           .images =
@@ -133,6 +136,19 @@ static void write_node(actor_t *me) {
     tell_ready(me, node, node_is_ready(node->status));
     api_update(me, kubelet_node_kind(), "status", &node->base, tag_of(TAG_STATUS));
     kubelet_write_node_in(me, self->args.status_interval_ms);
+}
+
+bool kubelet_prepare_stop(actor_t *me) {
+    kubelet_t *self = actor_state(me);
+    kubelet_node_t *k = module_state(me, MODULE_NODE);
+    const record_t *node = informer_get(self->node, NULL, actor_name(me));
+    if (!self->registered || !node || !actor_is_known(me, API_SERVER)) return true;
+    if (!k->is_restarting) {
+        k->is_restarting = self->node_dirty = true;
+        actor_settle_again(me);
+    }
+    const Core__NodeStatus *status = RECORD_AS(Core__Node, node)->status;
+    return node_is_restarting(status) || !node_is_ready(status);
 }
 
 static const char *given_range(actor_t *me) {
@@ -233,7 +249,10 @@ static void contradict(actor_t *me) {
 // While a report is under way nobody knows which of the two came last: its answer tells.
 static void contradict_if_doubted(actor_t *me, const Core__Node *node) {
     kubelet_node_t *k = module_state(me, MODULE_NODE);
-    if (k->was_ready && !k->node_writing && !node_is_ready(node->status)) contradict(me);
+    if (k->node_writing) return;
+    // The announcement of the previous kubelet may be stored after the first status of this one.
+    bool is_stale = node_is_restarting(node->status) && !k->is_restarting;
+    if (is_stale || (k->was_ready && !node_is_ready(node->status))) contradict(me);
 }
 
 void kubelet_on_node_changed(void *arg, const record_t *was, const record_t *is) {

@@ -168,6 +168,8 @@ void kubelet_write_node_in(actor_t *me, int64_t delay_ms);
 // Returns the node's pod range; until the API has named one, that of the last start; else "".
 const char *kubelet_wanted_range(actor_t *me);
 void kubelet_forget_range(actor_t *me); // as told: it will be told again
+// Announces a restart in the node's status. Returns true when that is stored, or is of no use.
+bool kubelet_prepare_stop(actor_t *me);
 void kubelet_on_node_changed(void *arg, const record_t *was, const record_t *is);
 
 // ---- checks of the machine (kubelet_check.c) ----------------------------------------------------

@@ -230,7 +230,12 @@ static void add_conditions(const node_state_t *st, const Core__NodeStatus *old, 
                            arena_t *arena) {
     const char *why = why_not_ready(st, old, arena);
     bool ready = !why;
+    const char *reason = ready ? "KubeletReady" : "KubeletNotReady";
     const char *message = ready ? "kubelet is posting ready status" : why;
+    if (ready && st->is_restarting) {
+        reason = NODE_REASON_RESTARTING;
+        message = "Troupe was stopped on this node; its containers keep running";
+    }
     s->conditions =
         ARENA_ARRAY(arena, Core__NodeCondition *,
                     4 + (old ? old->n_conditions : 0) + (st->check ? st->check->n_findings : 0));
@@ -240,8 +245,7 @@ static void add_conditions(const node_state_t *st, const Core__NodeStatus *old, 
                                                      pressures[i].reasons[has],
                                                      pressures[i].messages[has]);
     }
-    s->conditions[s->n_conditions++] = condition(
-        old, st, arena, "Ready", ready, ready ? "KubeletReady" : "KubeletNotReady", message);
+    s->conditions[s->n_conditions++] = condition(old, st, arena, "Ready", ready, reason, message);
     add_findings(st, old, s, arena);
     // Conditions of others (NetworkUnavailable) stay.
     for (size_t i = 0; old && i < old->n_conditions; i++) {

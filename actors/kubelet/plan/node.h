@@ -17,6 +17,7 @@ void node_facts(arena_t *arena, const kubelet_args_t *args, const char *node,
 
 typedef struct {
     bool runtime_ready, network_ready, is_shutting_down;
+    bool is_restarting; // Troupe stops, and the containers keep running
     const char *runtime_name, *runtime_version;
     const char *message; // why the runtime or the network is not ready
     int64_t now_ms;      // wall

@@ -3,6 +3,7 @@
 #include "cli/troupe/supervisor/announcement.h"
 #include "cli/troupe/supervisor/child_status.h"
 #include "cli/troupe/supervisor/cluster_check.h"
+#include "cli/troupe/supervisor/unit.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/topology/placement.h"
 #include "cli/troupe/topology/role.h"
@@ -21,6 +22,7 @@
 #include <unistd.h>
 
 enum { REPORTS_PER_HANG = 4, SERVES_LOOK_MS = 100 };
+enum { PREPARE_STOP_MS = 500 }; // the parent may kill this process 1 s after SIGTERM
 
 typedef struct {
     topology_vars_t vars;
@@ -349,6 +351,8 @@ static err_t run(const child_options_t *o, arena_t *arena, why_t *why) {
         child_status_send(CHILD_STATUS_FD, "ready", NULL);
         e = wait_for_end(&cell, signal_fd, why);
         if (e) child_status_send(CHILD_STATUS_FD, "ending", why->text);
+        // At a power-off the containers end, too: no restart may be announced.
+        if (!e && !unit_machine_is_stopping()) process_prepare_stop(cell.p, PREPARE_STOP_MS);
     } else {
         child_status_send(CHILD_STATUS_FD, "failed", why->text);
     }

@@ -69,6 +69,11 @@ const Core__NodeCondition *node_condition(const Core__NodeStatus *status, const 
     return CONDITION_OF(status, type);
 }
 
+bool node_is_restarting(const Core__NodeStatus *status) {
+    return node_is_ready(status) &&
+           streq(or_empty(node_condition(status, "Ready")->reason), NODE_REASON_RESTARTING);
+}
+
 bool node_is_ready(const Core__NodeStatus *status) {
     const Core__NodeCondition *ready = node_condition(status, "Ready");
     return ready && streq(or_empty(ready->status), "True");
