@@ -8,6 +8,7 @@
 #include "actors/apiserver/server/commands.h"
 #include "actors/apiserver/server/explain.h"
 #include "actors/apiserver/verbs/verbs.h"
+#include "runtime/actor/timeouts.h"
 #include "runtime/base/version.h"
 #include "troupe/chaos.pb-c.h"
 #include "troupe/usage.pb-c.h"
@@ -17,7 +18,7 @@
 const apiserver_args_t apiserver_args_default = {
     .service_range = "10.96.0.0/16",
     .node_port_range = "30000-32767",
-    .default_toleration_seconds = 300,
+    .default_toleration_seconds = TIMEOUT_UNSET,
     .event_ttl_ms = 60 * 60 * 1000,
     .bookmark_interval_ms = 15 * 1000,
     .history_revisions = 1000,
@@ -33,7 +34,8 @@ const config_field_t apiserver_config[] = {
     FIELD("nodePortRange", CONFIG_STRING, node_port_range, 0, 0,
           "node ports of services, FIRST-LAST"),
     FIELD("defaultTolerationSeconds", CONFIG_INT, default_toleration_seconds, 0, INT32_MAX,
-          "seconds until pods of a lost node are replaced, unless a pod has its own tolerations"),
+          "seconds until pods of a lost node are replaced, unless a pod has its own tolerations; "
+          "default 300, or as `troupe timeouts` says"),
     FIELD("eventTTL", CONFIG_DURATION_MS, event_ttl_ms, 1000, INT64_MAX,
           "how long events are kept"),
     FIELD("bookmarkInterval", CONFIG_DURATION_MS, bookmark_interval_ms, 0, INT64_MAX,

@@ -1,5 +1,6 @@
 #include "actors/controllers/controllers_actor.h"
 #include "actors/controllers/controller.h"
+#include "runtime/actor/timeouts.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/log.h"
 #include "runtime/client/catch_up.h"
@@ -24,9 +25,9 @@ enum {
 const controllers_args_t controllers_args_default = {
     .pod_range = "10.244.0.0/16",
     .node_range_bits = 24,
-    .node_silent_after_ms = 800,
-    .node_unheard_after_ms = 1500,
-    .node_restart_wait_ms = 30 * 1000,
+    .node_silent_after_ms = TIMEOUT_UNSET,
+    .node_unheard_after_ms = TIMEOUT_UNSET,
+    .node_restart_wait_ms = TIMEOUT_UNSET,
     .eviction_rate_milli = 100,
     .eviction_rate_disrupted_milli = 10,
     .eviction_burst = 2,
@@ -50,11 +51,14 @@ const config_field_t controllers_config[] = {
     {"localPathClass", CONFIG_BOOL, FIELD(local_path_class), 0, 0,
      "create the storage classes \"local-path\" and \"local-sized\" if they do not exist"},
     {"nodeSilentAfter", CONFIG_DURATION_MS, FIELD(node_silent_after_ms), 100, 600000,
-     "a node that has sent nothing for this long is NotReady"},
+     "a node that has sent nothing for this long is NotReady; default 800ms, "
+     "or as `troupe timeouts` says"},
     {"nodeUnheardAfter", CONFIG_DURATION_MS, FIELD(node_unheard_after_ms), 1000, INT32_MAX,
-     "a node that has never reported to an API server is NotReady after this time"},
+     "a node that has never reported to an API server is NotReady after this time; "
+     "default 1500ms, or as `troupe timeouts` says"},
     {"nodeRestartWait", CONFIG_DURATION_MS, FIELD(node_restart_wait_ms), 1, 3600 * 1000,
-     "a node on which Troupe was stopped cleanly stays Ready for this long"},
+     "a node on which Troupe was stopped cleanly stays Ready for this long; default 30s, "
+     "or as `troupe timeouts` says"},
     {"evictionsPerThousandSeconds", CONFIG_INT, FIELD(eviction_rate_milli), 1, 1000000,
      "lost nodes of a zone whose pods are replaced, per 1000 s"},
     {"evictionsPerThousandSecondsDisrupted", CONFIG_INT, FIELD(eviction_rate_disrupted_milli), 1,
@@ -407,8 +411,9 @@ static void tell_ages(controllers_t *self, const Api__NodeAges *ages) {
 static void open_ages(controllers_t *self) {
     Api__WatchNodeAges watch = {
         .base.descriptor = &api__watch_node_ages__descriptor,
-        .silent_after_ms =
-            self->args->node_silent_after_ms / (CANARY(NODELIFE_IS_IMPATIENT) ? 2 : 1),
+        .silent_after_ms = CANARY(NODELIFE_IS_IMPATIENT)
+                               ? timeouts_standard.node_silent_ms / 2
+                               : timeout_or(self->args->node_silent_after_ms, 0),
     };
     self->ages_stream =
         actor_open(self->me, API_SERVER, &watch.base, STREAM_WINDOW_DEFAULT, TAG_AGES);

@@ -11,9 +11,8 @@
 typedef struct {
     const char *pod_range;         // "10.244.0.0/16": cut into one range per node
     int64_t node_range_bits;       // 24: mask of a node's range
-    int64_t node_silent_after_ms;  // 800: a node not heard for so long is NotReady
-    int64_t node_unheard_after_ms; // 1500: a node that no API server has mentioned is given so long
-    int64_t node_restart_wait_ms;  // 30 s: for a node that has announced a restart
+    // TIMEOUT_UNSET: node_silent_ms, node_unheard_ms and node_restart_ms of timeouts_t.
+    int64_t node_silent_after_ms, node_unheard_after_ms, node_restart_wait_ms;
     // How fast the nodes of a zone are given up (nodelife_zones.h); Kubernetes' numbers, but burst.
     int64_t eviction_rate_milli;           // 100: 0.1 nodes a second
     int64_t eviction_rate_disrupted_milli; // 10: 0.01 while most of a zone is away

@@ -1,5 +1,6 @@
 #include "actors/machines/machines_actor.h"
 #include "actors/machines/machine_files.h"
+#include "actors/machines/timeouts_file.h"
 #include "runtime/api/helpers/machines.h"
 #include "runtime/base/log.h"
 #include "runtime/client/api_client.h"
@@ -9,6 +10,7 @@
 
 enum {
     TAG_MACHINES = 1,
+    TAG_TIMEOUTS,
     TAG_LOOK,
     TAG_REGISTER,
     TAG_PUBLISH,
@@ -21,12 +23,13 @@ enum {
 typedef struct {
     const machines_args_t *args;
     informers_t informers;
-    informer_t *machines;
+    informer_t *machines, *timeouts;
     size_t registering; // creates without an answer
     bool is_publishing; // a patch without an answer
     bool must_look;
     bool has_looked;
-    char *fault; // the last one that was logged; NULL: all is well
+    bool has_timeouts; // its informer was synced at the last message
+    char *fault;       // the last one that was logged; NULL: all is well
 } machines_actor_t;
 
 // ---- what the cluster says ----------------------------------------------------------------------
@@ -137,6 +140,7 @@ static void look(actor_t *me, machines_actor_t *self) {
         }
         self->has_looked = true;
     }
+    if (!err) err = timeouts_file_follow(self->timeouts, self->args->folder, &why);
     note_fault(me, self, err ? why.text : NULL);
 }
 
@@ -158,6 +162,8 @@ static void on_machine(void *arg, const record_t *was, const record_t *is) {
 static void on_message(actor_t *me, const message_t *msg, const void *body) {
     machines_actor_t *self = actor_state(me);
     (void)informers_handle(&self->informers, me, msg, body);
+    self->must_look |= msg->tag == TAG_TIMEOUTS && !self->has_timeouts;
+    self->has_timeouts = informer_is_synced(self->timeouts);
 }
 
 static bool must_publish(actor_t *me, const char *name, const char *address) {
@@ -284,6 +290,8 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
                                                                         .tag = TAG_MACHINES,
                                                                         .shared = true});
     informer_subscribe(self->machines, on_machine, self);
+    self->timeouts = timeouts_file_watch(&self->informers, TAG_TIMEOUTS);
+    informer_subscribe(self->timeouts, on_machine, self);
     informers_start(&self->informers, me);
     return ERR_OK;
 }

@@ -9,6 +9,8 @@
 // On a master or witness it accepts moved.NewAddress from the other ones (moved_actor.h), also
 // while the store has no leader, and answers with moved.LinkedMember.
 //
+// It also copies the setting of timeouts into the folder (timeouts_file.h).
+//
 // Asks apiserver: Watch; of a master its own API server: Create, Patch.
 #pragma once
 #include "runtime/actor/kit.h"

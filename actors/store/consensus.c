@@ -1,6 +1,7 @@
 // The shell round the Raft core, and what it says to the disk actor.
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_inner.h"
+#include "runtime/actor/timeouts.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/log.h"
 
@@ -302,6 +303,8 @@ raft_event_t store_event(actor_t *me, raft_event_type_t type) {
 
 void store_step(actor_t *me, const raft_event_t *event, const Raftpb__Message *source) {
     store_t *s = actor_state(me);
+    raft_allow_pause(s->raft,
+                     s->args->election_timeout_ms ? 0 : actor_timeouts(me)->leader_pause_ms);
     raft_step(s->raft, event, &s->out);
     perform(me, source);
 }

@@ -34,6 +34,7 @@ err_t cmd_join(int argc, char **argv, why_t *why);
 err_t cmd_token(int argc, char **argv, why_t *why);
 err_t cmd_address(int argc, char **argv, why_t *why);
 err_t cmd_api_address(int argc, char **argv, why_t *why);
+err_t cmd_timeouts(int argc, char **argv, why_t *why);
 err_t cmd_upgrade(int argc, char **argv, why_t *why);
 err_t cmd_user(int argc, char **argv, why_t *why);
 err_t cmd_kubeconfig(int argc, char **argv, why_t *why);

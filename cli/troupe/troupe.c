@@ -7,6 +7,7 @@ static const cmd_t commands[] = {
     {"token", "tokens by which new machines join: create, list, delete", cmd_token},
     {"address", "show or change where this machine connects to the masters", cmd_address},
     {"api-address", "show or set one address for kubectl that outlives each master", cmd_api_address},
+    {"timeouts", "show or set how soon a machine counts as failed", cmd_timeouts},
     {"up", "start a cluster on this machine", cmd_up},
     {"run", "start the processes of a topology file", cmd_run},
     {"down", "stop what `up` or `run` started; containers continue", cmd_down},

@@ -24,6 +24,7 @@ struct directory {
     notice_fn told;
     void *told_arg;
     link_cluster_t *cluster;
+    _Atomic(const timeouts_t *) timeouts;
 };
 
 directory_t *directory_new(void) {
@@ -31,10 +32,13 @@ directory_t *directory_new(void) {
     d->entries.borrows_keys = true;
     pthread_mutex_init(&d->lock, NULL);
     d->cluster = link_cluster_new();
+    d->timeouts = &timeouts_standard;
     return d;
 }
 
 link_cluster_t *directory_cluster(const directory_t *d) { return d->cluster; }
+const timeouts_t *directory_timeouts(const directory_t *d) { return d->timeouts; }
+void directory_set_timeouts(directory_t *d, const timeouts_t *timeouts) { d->timeouts = timeouts; }
 
 void place_done(place_t *place) {
     name_unref(&place->address);

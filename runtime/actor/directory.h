@@ -9,6 +9,7 @@
 #pragma once
 #include "runtime/actor/envelope.h"
 #include "runtime/actor/link_cluster.h"
+#include "runtime/actor/timeouts.h"
 
 typedef struct directory directory_t;
 
@@ -36,6 +37,8 @@ typedef void (*notice_fn)(void *arg, const notice_t *notice);
 directory_t *directory_new(void) MUST_USE;
 void directory_destroy(directory_t **directory);
 link_cluster_t *directory_cluster(const directory_t *d); // borrowed
+const timeouts_t *directory_timeouts(const directory_t *d);
+void directory_set_timeouts(directory_t *d, const timeouts_t *timeouts);
 // Called after each change, on the changing thread, with the directory unlocked. Set once, at
 // start.
 void directory_subscribe(directory_t *d, notice_fn told, void *arg);

@@ -23,11 +23,7 @@
 enum {
     LINK_PEERS_MAX = 8192,   // of one listening link
     LINK_HEARTBEAT_MS = 250, // tcp: a host that lost its power says nothing
-    LINK_HEARTBEAT_TIMEOUT_MS = 750,
-    // Of a tcp connection. Where the cable is out nobody says no, and the kernel repeats a lost SYN
-    // after 1, 3, 7 s: an attempt of our own, anew, is there sooner once the cable is back.
-    LINK_CONNECT_TIMEOUT_MS = 500,
-    LINK_HELLO_TIMEOUT_MS = 3000,
+    LINK_HELLO_CONNECTS = 6, // the Hellos may take so many times connect_ms of timeouts_t
     LINK_RETRY_FIRST_MS = 10,
     LINK_RETRY_MAX_MS = 400,
 };

@@ -85,7 +85,7 @@ static err_t open_all(connector_t *self, actor_t *me, why_t *why) {
     link_greets(&self->link);
     err_t e = open_lane(self, me, LANE_CONTROL, why);
     if (!e) e = open_lane(self, me, LANE_BULK, why);
-    if (!e) actor_timer(me, TIMER_HELLO, LINK_HELLO_TIMEOUT_MS);
+    if (!e) actor_timer(me, TIMER_HELLO, LINK_HELLO_CONNECTS * actor_timeouts(me)->connect_ms);
     return e;
 }
 
@@ -154,6 +154,8 @@ static void settle(actor_t *me) {
     if (self->was_up && !was_up) actor_timer_cancel(me, TIMER_HELLO);
     const char *ended = watch(self, LANE_CONTROL), *bulk_ended = watch(self, LANE_BULK);
     if (!ended) ended = bulk_ended;
+    if (!ended && link_socket_is_outdated(me, self->conns[LANE_CONTROL].socket))
+        ended = LINK_OUTDATED;
     if (!ended && self->must_close) ended = "it was given up";
     if (!ended && link_settle(&self->link) && self->was_up)
         actor_timer(me, TIMER_STUCK, LINK_STUCK_MS);

@@ -21,7 +21,11 @@ typedef struct {
         *monitor; // monitor: the PAIR that reports the socket's events; only received from
     int fd, monitor_fd;
     bool look, look_monitor;
+    int64_t timeout_ms; // of its heartbeats; 0: ipc
 } link_socket_t;
+// ZeroMQ reads a socket's timeouts only when it binds or connects: other ones need a new socket.
+bool link_socket_is_outdated(const actor_t *me, const link_socket_t *s);
+#define LINK_OUTDATED "the cluster's timeouts were changed"
 
 // One ZeroMQ connection, seen from our end.
 typedef struct {

@@ -170,6 +170,10 @@ static void watch(listener_t *self) {
 
 static void settle(actor_t *me) {
     listener_t *self = actor_state(me);
+    if (link_socket_is_outdated(me, &self->socket)) {
+        actor_exit(me, LINK_OUTDATED);
+        return;
+    }
     self->settles++;
     receive(self);
     watch(self);

@@ -41,9 +41,12 @@ err_t link_socket_open(actor_t *me, const link_process_t *of, int type, bool is_
                 -1); // a new connection is a new socket, with new numbers
     }
     if (is_tcp) {
+        const timeouts_t *timeouts = actor_timeouts(me);
+        s.timeout_ms = timeouts->link_ms;
         set_int(s.socket, ZMQ_HEARTBEAT_IVL, LINK_HEARTBEAT_MS);
-        set_int(s.socket, ZMQ_HEARTBEAT_TIMEOUT, LINK_HEARTBEAT_TIMEOUT_MS);
-        set_int(s.socket, ZMQ_CONNECT_TIMEOUT, LINK_CONNECT_TIMEOUT_MS);
+        set_int(s.socket, ZMQ_HEARTBEAT_TIMEOUT, (int)s.timeout_ms);
+        // The kernel repeats a lost SYN after 1, 3 and 7 s. A new attempt succeeds sooner.
+        set_int(s.socket, ZMQ_CONNECT_TIMEOUT, (int)timeouts->connect_ms);
         set_int(s.socket, ZMQ_IPV6, 1);
     }
     char name[64];
@@ -64,6 +67,10 @@ err_t link_socket_open(actor_t *me, const link_process_t *of, int type, bool is_
     actor_watch_fd(me, s.monitor_fd, EPOLLIN);
     *ret = s;
     return ERR_OK;
+}
+
+bool link_socket_is_outdated(const actor_t *me, const link_socket_t *s) {
+    return s->timeout_ms && s->timeout_ms != actor_timeouts(me)->link_ms;
 }
 
 void link_socket_close(actor_t *me, link_socket_t *s) {

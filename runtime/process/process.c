@@ -253,6 +253,14 @@ void process_settle_links(process_t *p) {
             dispatcher_call(p->spawned.at[i].dispatcher, settle_there, p->spawned.at[i].address);
 }
 
+void process_set_timeouts(process_t *p, const timeouts_t *timeouts) {
+    if (timeouts == directory_timeouts(p->directory)) return;
+    log_info("troupe", "process %s: uses %s timeouts", p->options.name, timeouts->name);
+    directory_set_timeouts(p->directory, timeouts);
+    for (size_t i = 0; i < p->spawned.len; i++)
+        dispatcher_call(p->spawned.at[i].dispatcher, settle_there, p->spawned.at[i].address);
+}
+
 typedef struct {
     const spawned_t *spawned;
     bool is_pending;

@@ -13,6 +13,7 @@
 // main blocks SIGINT and SIGTERM before process_new, and alone waits for them.
 #pragma once
 #include "runtime/actor/kit.h"
+#include "runtime/actor/timeouts.h"
 
 typedef struct process process_t;
 
@@ -81,6 +82,9 @@ typedef struct {
 } connect_options_t;
 err_t process_connect(process_t *p, const connect_options_t *options, why_t *why) MUST_USE;
 void process_disconnect(process_t *p, const char *endpoint); // for good
+
+// Changes the setting, and lets each actor settle. TCP links whose timeout changes connect anew.
+void process_set_timeouts(process_t *p, const timeouts_t *timeouts);
 
 // Is a ready instance of this role known, here or at a peer? From any thread.
 bool process_reaches(const process_t *p, const char *role);

@@ -6,10 +6,19 @@
 //        └──── a leader speaks, or a newer term ─────┴── or no quorum ─┘
 #include "store/raft/raft_state.h"
 
+void raft_allow_pause(raft_t *raft, int64_t pause_ms) { raft->leader_pause_ms = pause_ms; }
+
+// Without a leader nothing is served, so the wait is shorter. A slow disk can still sync a vote.
+static int64_t election_wait_ms(const raft_t *r) {
+    enum { LEADERLESS_DIVISOR = 5 };
+    int64_t wait_ms = r->leader_pause_ms / (r->leader ? 1 : LEADERLESS_DIVISOR);
+    return wait_ms > r->election_timeout_ms ? wait_ms : r->election_timeout_ms;
+}
+
 void raft_reset_election(raft_t *r) {
     // Spread over [T, 2T): two members rarely stand at once (§3.4).
     int64_t spread = (int64_t)(r->dice % (uint64_t)r->election_timeout_ms);
-    r->election_deadline_ms = r->now_ms + r->election_timeout_ms + spread;
+    r->election_deadline_ms = r->now_ms + election_wait_ms(r) + spread;
     // A witness lets those go first that have something to serve.
     if (r->witness) r->election_deadline_ms += r->election_timeout_ms;
 }
@@ -18,7 +27,7 @@ bool raft_hears_leader(const raft_t *r) {
     if (r->role == RAFT_LEADER) return true; // check-quorum takes the role away in time
     if (CANARY(RAFT_VOTE_DURING_LEASE)) return false;
     return r->leader && r->has_heard_leader &&
-           r->now_ms - r->leader_heard_ms < r->election_timeout_ms;
+           r->now_ms - r->leader_heard_ms < raft_with_pause_ms(r, r->election_timeout_ms);
 }
 
 // Those who remain hear of a leader's death in the same moment. Standing together they would grant

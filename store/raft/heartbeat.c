@@ -59,7 +59,8 @@ void raft_check_quorum(raft_t *r) {
     size_t heard = raft_is_voter(r, r->id) ? 1 : 0;
     for (size_t i = 0; i < r->peers.len; i++)
         if (raft_is_voter(r, r->peers.at[i].id))
-            heard += r->now_ms - r->peers.at[i].heard_ms <= r->election_timeout_ms;
+            heard += r->now_ms - r->peers.at[i].heard_ms <=
+                     raft_with_pause_ms(r, r->election_timeout_ms);
     r->election_deadline_ms = r->now_ms + r->election_timeout_ms;
     if (heard < raft_quorum(r)) raft_become_follower(r, r->hard.term, 0);
 }

@@ -223,6 +223,9 @@ typedef struct {
 } raft_options_t;
 
 raft_t *raft_new(const raft_options_t *options, int64_t now_ms, uint64_t dice) MUST_USE;
+// Keeps a leader for `pause_ms` while it sends nothing, receives nothing or waits for its disk; 0:
+// only for the usual times. It may change at any time, since no promise of a lease depends on it.
+void raft_allow_pause(raft_t *raft, int64_t pause_ms);
 void raft_destroy(raft_t **raft);
 void raft_step(raft_t *raft, const raft_event_t *event, raft_out_t *out);
 

@@ -46,6 +46,7 @@ enum { ROUNDS_KEPT = 64 }; // of heartbeats whose sending time is known
 struct raft {
     raft_id_t id;
     int64_t election_timeout_ms, heartbeat_ms, disk_stuck_ms;
+    int64_t leader_pause_ms; // see raft_allow_pause
     bool lease_reads;
     int64_t drift_percent;
     bool witness;
@@ -132,6 +133,11 @@ void raft_advance_commit(raft_t *r);
 void raft_recv_append_reply(raft_t *r, const raft_message_t *m);
 void raft_step_back(raft_t *r, peer_t *peer, raft_index_t next);
 void raft_take_match(raft_t *r, peer_t *peer, raft_index_t match);
+
+// Returns `usual_ms`, or the allowed pause of a leader if that is longer.
+static inline int64_t raft_with_pause_ms(const raft_t *r, int64_t usual_ms) {
+    return r->leader_pause_ms > usual_ms ? r->leader_pause_ms : usual_ms;
+}
 
 // ---- heartbeat.c: the leader's side -------------------------------------------------------------
 void raft_heartbeat(raft_t *r);

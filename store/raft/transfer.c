@@ -59,7 +59,7 @@ int64_t raft_hand_over_due_ms(const raft_t *r) {
     if (r->witness)
         due = r->hand_over_after_ms;
     else if (r->writes.len)
-        due = r->writes.at[0].since_ms + r->disk_stuck_ms;
+        due = r->writes.at[0].since_ms + raft_with_pause_ms(r, r->disk_stuck_ms);
     return due != INT64_MAX && due < r->hand_over_after_ms ? r->hand_over_after_ms : due;
 }
 
@@ -67,7 +67,8 @@ void raft_consider_heir(raft_t *r) {
     assert(r->role == RAFT_LEADER);
     if (r->now_ms < raft_hand_over_due_ms(r)) return;
     r->transfer_to = 0; // too late: go on, and try again
-    bool stuck = r->writes.len && r->now_ms - r->writes.at[0].since_ms >= r->disk_stuck_ms;
+    bool stuck = r->writes.len &&
+                 r->now_ms - r->writes.at[0].since_ms >= raft_with_pause_ms(r, r->disk_stuck_ms);
     const peer_t *to = r->witness || stuck ? heir(r) : NULL;
     if (to && !r->witness && to->match <= r->durable) to = NULL; // no better than ourselves
     r->hand_over_after_ms = r->now_ms + (to ? r->election_timeout_ms : r->heartbeat_ms);

@@ -294,7 +294,8 @@ Test(cluster, while_every_node_is_silent_no_pod_is_sent_away)
         sim_pause(rig->sim, node_name(rig, i), true);
         sim_run_for(rig->sim, 50);
     }
-    cr_assert(sim_run_until(rig->sim, is_not_ready, &wish, CLUSTER_DEADLINE_MS));
+    cr_assert_not(sim_run_until(rig->sim, is_not_ready, &wish, 45 * 1000), "pods stay ready");
+    cr_assert(sim_run_until(rig->sim, is_not_ready, &wish, 10 * 1000), "but not for ever");
     sim_run_for(rig->sim, 20 * 1000);
     for (int i = 1; i <= 4; i++) {
         sim_pause(rig->sim, node_name(rig, i), false);

@@ -5,6 +5,7 @@
 //     terms of N's entries before the start hard N term [vote]      N's hard state before the start
 //     start                   all begin
 //     timeout N               the clock moves to N's deadline, N gets its tick
+//     allow-pause MS          all that run allow their leader this pause
 //     tick N                  N gets a tick now
 //     pass MS                 the clock moves; whoever is due gets its tick
 //     wait MS                 the clock moves, and nobody gets a tick
@@ -86,6 +87,11 @@ static void cmd_option(rig_t *rig, words_t *w) {
     if (streq(name, "lease")) rig->options.lease_reads = value;
     if (streq(name, "disk-stuck")) rig->options.disk_stuck_ms = (int64_t)value;
     if (streq(name, "witness-entries")) rig->options.witness_entries_max = value;
+}
+static void cmd_allow_pause(rig_t *rig, words_t *w) {
+    int64_t pause_ms = (int64_t)next_number(w, 0);
+    for (size_t id = 0; id < LENGTH_OF(rig->members); id++)
+        if (rig->members[id].raft) raft_allow_pause(rig->members[id].raft, pause_ms);
 }
 static void cmd_log(rig_t *rig, words_t *w) {
     rig_member_t *m = &rig->members[next_number(w, 1)];
@@ -216,6 +222,7 @@ static const struct {
     const char *name;
     void (*run)(rig_t *, words_t *);
 } commands[] = {
+    {"allow-pause", cmd_allow_pause},
     {"members", cmd_members},   {"option", cmd_option},   {"log", cmd_log},
     {"hard", cmd_hard},         {"start", cmd_start},     {"timeout", cmd_timeout},
     {"tick", cmd_tick},         {"pass", cmd_pass},       {"wait", cmd_wait},

@@ -1,6 +1,7 @@
 #include "actors/apiserver/auth/rights.h"
 #include "actors/apiserver/auth/node_rights.h"
 #include "actors/apiserver/auth/rule_words.h"
+#include "runtime/actor/timeouts.h"
 #include "runtime/api/check.h"
 #include "runtime/api/helpers/api_address.h"
 #include "runtime/base/text.h"
@@ -45,6 +46,8 @@ RULES(proxy_rules) = {
 };
 // Whose keys a machine accepts.
 RULES(machines_rules) = {RULE(MAY(READ), GROUP("cluster.troupe.io"), ON("machines"))};
+RULES(machines_timeouts_rules) = {RULE(MAY(READ), GROUP(""), ON("configmaps"),
+                                       WORDS(n_resourcenames, resourcenames, TIMEOUTS_CONFIGMAP))};
 // A new master registers itself, and what its administrator prepared. A master stores the new
 // addresses of members.
 RULES(machines_master_rules) = {
@@ -73,6 +76,10 @@ static const binding_t bindings[] = {
     {"system:kube-proxy", NULL, BIND(proxy_rules)},
     {"system:machines", NULL, BIND(machines_rules)},
     {USER_MACHINES_MASTER, NULL, BIND(machines_master_rules)},
+    {"system:machines", NULL, TIMEOUTS_NAMESPACE, machines_timeouts_rules,
+     LENGTH_OF(machines_timeouts_rules)},
+    {USER_MACHINES_MASTER, NULL, TIMEOUTS_NAMESPACE, machines_timeouts_rules,
+     LENGTH_OF(machines_timeouts_rules)},
     {"system:dns", NULL, BIND(dns_rules)},
     {"system:dns", NULL, "kube-system", dns_service_rules, LENGTH_OF(dns_service_rules)},
     {"system:chaos", NULL, BIND(chaos_rules)},

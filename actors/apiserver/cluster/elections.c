@@ -27,20 +27,26 @@ void election_learn(election_t *one, uint64_t epoch, const char *leader, uint64_
     one->incarnation = incarnation;
     one->revision = 0;
     one->heard_ms = now_ms;
-    one->retry_ms = 0;
-    one->is_gone = false;
+    one->retry_ms = one->suspected_ms = 0;
+    one->is_gone = one->was_excused = false;
 }
 
 void election_failed(election_t *one, int64_t now_ms) {
-    one->is_taking = false;
+    one->is_taking = one->was_excused = false;
     one->retry_ms = now_ms + ELECTION_RETRY_MS;
 }
 
 void election_heard(election_t *one, uint64_t epoch, const char *from, uint64_t incarnation,
                     int64_t now_ms) {
-    if (epoch != one->epoch || !one->leader || !streq(one->leader, from)) return;
+    if (epoch != one->epoch || !one->leader) return;
+    if (!*one->leader) { // the watch, which brings the name, may still be interrupted
+        free(one->leader);
+        one->leader = str_dup(from);
+    }
+    if (!streq(one->leader, from)) return;
     one->heard_ms = now_ms;
-    one->is_gone = false;
+    one->retry_ms = one->suspected_ms = 0;
+    one->is_gone = one->was_excused = false;
     if (!one->incarnation) one->incarnation = incarnation;
 }
 
@@ -48,8 +54,27 @@ void elections_woke(elections_t *e, int64_t now_ms) {
     for (size_t i = 0; i < e->all.len; i++) e->all.at[i].heard_ms = now_ms;
 }
 
+static int64_t silence_max_ms(const election_t *one) {
+    return one->pause_ms > ELECTION_SILENCE_MAX_MS ? one->pause_ms : ELECTION_SILENCE_MAX_MS;
+}
+
 static bool is_heard(const election_t *one, int64_t now_ms) {
-    return one->leader && !one->is_gone && now_ms - one->heard_ms < ELECTION_SILENCE_MAX_MS;
+    return one->leader && !one->is_gone && now_ms - one->heard_ms < silence_max_ms(one);
+}
+
+void election_begin_check(election_t *one, int64_t now_ms) {
+    if (!one->suspected_ms) one->suspected_ms = now_ms;
+}
+
+bool election_end_check(election_t *one, int64_t now_ms) {
+    bool is_late = one->suspected_ms && now_ms - one->suspected_ms >= ELECTION_LATE_MS;
+    if (is_late && !one->was_excused) {
+        one->was_excused = true;
+        one->retry_ms = now_ms + ELECTION_SILENCE_MAX_MS;
+    }
+    one->suspected_ms = 0;
+    one->is_taking = !is_heard(one, now_ms) && now_ms >= one->retry_ms;
+    return one->is_taking;
 }
 
 election_move_t election_ask(election_t *one, const char *candidate, uint64_t incarnation,
@@ -71,6 +96,6 @@ election_move_t election_ask(election_t *one, const char *candidate, uint64_t in
 
 int64_t election_deadline_ms(const election_t *one) {
     if (!one->leader) return INT64_MAX;
-    int64_t silent_ms = one->is_gone ? one->heard_ms : one->heard_ms + ELECTION_SILENCE_MAX_MS;
+    int64_t silent_ms = one->is_gone ? one->heard_ms : one->heard_ms + silence_max_ms(one);
     return silent_ms > one->retry_ms ? silent_ms : one->retry_ms;
 }

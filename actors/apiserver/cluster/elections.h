@@ -10,6 +10,9 @@
 // hints, never proofs. After a start this server has heard nobody: it gives the leader that the
 // store names the usual time to speak.
 //
+// A server that is cut off receives no renewals either. So it reads the epoch from the store before
+// it replaces another leader. If that answer comes late, the leader gets the usual time once more.
+//
 // Pure: told the time; the shell does the swap.
 #pragma once
 #include "runtime/base/check.h"
@@ -18,6 +21,7 @@
 enum {
     ELECTION_SILENCE_MAX_MS = 400, // a leader not heard for so long may be replaced
     ELECTION_RETRY_MS = 20,        // after a swap whose outcome is not known: no store answered
+    ELECTION_LATE_MS = 200,        // of that answer, counted from the first attempt
     ELECTION_ROLES_MAX = 16,
 };
 
@@ -30,7 +34,10 @@ typedef struct {
     int64_t heard_ms, relayed_ms;
     int64_t retry_ms; // no swap before; 0: at any time
     bool is_gone;     // its Down was heard
-    bool is_taking;   // a swap is under way
+    bool is_taking;   // a swap is under way, or the read before it
+    bool was_excused;     // by a late answer; once, since a store may always be slow
+    int64_t suspected_ms; // when the first read began; 0: none did
+    int64_t pause_ms;     // leader_pause_ms of timeouts_t
 } election_t;
 
 typedef struct {
@@ -52,6 +59,10 @@ void elections_woke(elections_t *e, int64_t now_ms);
 
 // The swap's outcome is not known: if it was carried out, the store says so.
 void election_failed(election_t *one, int64_t now_ms);
+
+// The shell calls these around its read. Ending returns true if the swap may follow.
+void election_begin_check(election_t *one, int64_t now_ms);
+bool election_end_check(election_t *one, int64_t now_ms);
 
 typedef enum { ELECTION_ANSWER, ELECTION_HOLD, ELECTION_TAKE } election_move_t;
 // A candidate asks. TAKE: the shell swaps the epoch key from one->epoch to one->epoch + 1 and then

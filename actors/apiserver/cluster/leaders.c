@@ -4,6 +4,7 @@
 // as this server last knew it, the next epoch, and the Lease object that shows who leads.
 #include "actors/apiserver/cluster/cluster.h"
 #include "k8s/coordination_v1.pb-c.h"
+#include "runtime/actor/timeouts.h"
 
 enum { ANSWER_MARGIN_MS = 300 }; // a held answer leaves so long before the asker's deadline
 
@@ -171,11 +172,44 @@ static void swap_epoch(actor_t *me, election_t *one, const char *candidate) {
     blob_unref(&lease);
 }
 
+// Another leader is replaced only after a read (elections.h).
+static void take_over(actor_t *me, election_t *one, const char *candidate) {
+    leaders_t *leaders = module_state(me, MODULE_LEADERS);
+    if (!one->leader || streq(one->leader, candidate)) {
+        swap_epoch(me, one, candidate);
+        return;
+    }
+    Store__RangeRequest range = STORE__RANGE_REQUEST__INIT;
+    range.key = binary(keys_epoch(actor_arena(me), one->role));
+    election_begin_check(one, actor_now_ms(me));
+    actor_ask(me, "store", &range.base, STORE_TIMEOUT_MS,
+              module_tag(MODULE_LEADERS, (uint64_t)(one - leaders->cluster.elections.all.at)));
+}
+
 // The candidate whose swap is under way stands first among those of its role.
 static candidate_t *swapping(leaders_t *leaders, const char *role) {
     for (size_t i = 0; i < leaders->candidates.len; i++)
         if (streq(leaders->candidates.at[i].role, role)) return &leaders->candidates.at[i];
     return NULL;
+}
+
+static void on_checked(actor_t *me, const message_t *msg, const void *body) {
+    const Store__RangeReply *reply = body;
+    leaders_t *leaders = module_state(me, MODULE_LEADERS);
+    if (tag_id(msg->tag) >= leaders->cluster.elections.all.len) return;
+    election_t *one = &leaders->cluster.elections.all.at[tag_id(msg->tag)];
+    const candidate_t *candidate = swapping(leaders, one->role);
+    const ProtobufCBinaryData *value = reply->n_kvs ? &reply->kvs[0]->value : NULL;
+    uint64_t epoch;
+    if (!one->is_taking) return;
+    mind_absence(me);
+    if (value && parse_epoch((bytes_t){value->data, value->len}, &epoch) && epoch > one->epoch)
+        learn_from_store(me, one, epoch);
+    else if (!candidate)
+        election_failed(one, actor_now_ms(me));
+    else if (election_end_check(one, actor_now_ms(me)))
+        swap_epoch(me, one, caller_address(candidate->caller));
+    leaders_look(me);
 }
 
 // `reply` NULL: the outcome is unknown.
@@ -266,6 +300,8 @@ void mind_absence(actor_t *me) {
     enum { ABSENT_MS = 200 };
     leaders_t *leaders = module_state(me, MODULE_LEADERS);
     int64_t now_ms = actor_now_ms(me);
+    for (size_t i = 0; i < leaders->cluster.elections.all.len; i++)
+        leaders->cluster.elections.all.at[i].pause_ms = actor_timeouts(me)->leader_pause_ms;
     if (actor_late_ms(me) < ABSENT_MS || leaders->woke_ms == now_ms) return;
     leaders->woke_ms = leaders->cluster.liveness.since_ms = now_ms;
     elections_woke(&leaders->cluster.elections, now_ms);
@@ -294,6 +330,7 @@ void leaders_on_elect(actor_t *me, const message_t *msg, const void *body) {
     server_t *s = actor_state(me);
     leaders_t *leaders = module_state(me, MODULE_LEADERS);
     if (!s->feed.is_ready) {
+        elections_woke(&leaders->cluster.elections, actor_now_ms(me)); // renewals are dropped
         actor_fail(me, msg, ERR_UNAVAILABLE, "the API server is starting");
         return;
     }
@@ -314,7 +351,7 @@ void leaders_on_elect(actor_t *me, const message_t *msg, const void *body) {
     }
     case ELECTION_TAKE:
         hold(me, msg, elect, true);
-        swap_epoch(me, one, msg->from);
+        take_over(me, one, msg->from);
         break;
     case ELECTION_HOLD: hold(me, msg, elect, false); break;
     }
@@ -374,7 +411,7 @@ static bool look_at(actor_t *me, candidate_t *candidate, int64_t *ret_next_ms) {
         if (election_ask(one, who, candidate->incarnation, candidate->seen_epoch, now_ms) !=
             ELECTION_TAKE)
             return true;
-        swap_epoch(me, one, who);
+        take_over(me, one, who);
         return false;
     }
     if (candidate->answer_by_ms < *ret_next_ms) *ret_next_ms = candidate->answer_by_ms;
@@ -430,4 +467,5 @@ const module_t leaders_module = {.state_size = sizeof(leaders_t),
                                  .on_timer = on_timer,
                                  .on_failure = on_failure,
                                  .on_down = on_down,
-                                 .replies = {{&store__txn_reply__descriptor, on_swap}}};
+                                 .replies = {{&store__txn_reply__descriptor, on_swap},
+                                             {&store__range_reply__descriptor, on_checked}}};

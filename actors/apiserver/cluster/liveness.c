@@ -55,8 +55,8 @@ void liveness_end_check(liveness_t *l, int64_t now_ms) {
 
 static int64_t later(int64_t a_ms, int64_t b_ms) { return a_ms > b_ms ? a_ms : b_ms; }
 
-// A map holds pointers: two addresses stand for the two facts.
-static const char told_alive, told_silent;
+// A map holds pointers: three addresses stand for the three facts.
+static const char told_alive, told_late, told_silent;
 
 void listener_done(listener_t *listener) { map_done(&listener->told); }
 
@@ -70,9 +70,28 @@ static int by_name(const void *a, const void *b) {
     return strcmp(((const node_news_t *)a)->node, ((const node_news_t *)b)->node);
 }
 
+static bool is_late(const listener_t *listener, const node_life_t *one, int64_t now_ms) {
+    return now_ms - one->heard_ms >= listener->silent_after_ms / 2;
+}
+
+static void add_late_nodes(listener_t *listener, const liveness_t *l, int64_t now_ms,
+                           node_news_list_t *news) {
+    size_t at = 0;
+    const char *name;
+    void *value;
+    while (map_next(&l->nodes, &at, &name, &value)) {
+        const node_life_t *one = value;
+        if (map_get(&listener->told, name) != &told_alive || !is_late(listener, one, now_ms))
+            continue;
+        map_put(&listener->told, name, (void *)&told_late);
+        vec_push(news,
+                 ((node_news_t){one->name, now_ms - one->heard_ms, false, one->incarnation, true}));
+    }
+}
+
 bool listener_news(listener_t *listener, const liveness_t *l, int64_t now_ms,
                    node_news_list_t *ret_news, int64_t *ret_next_ms) {
-    bool wants_check = false;
+    bool wants_check = false, has_silent = false;
     *ret_next_ms = INT64_MAX;
     size_t at = 0;
     const char *name;
@@ -92,10 +111,13 @@ bool listener_news(listener_t *listener, const liveness_t *l, int64_t now_ms,
         if (now_ms < due_ms && due_ms < *ret_next_ms) *ret_next_ms = due_ms;
         void *fact = (void *)(silent ? &told_silent : &told_alive);
         if (told == fact || (!silent && !is_recent)) continue;
+        if (told == &told_late && !silent && is_late(listener, one, now_ms)) continue;
+        has_silent |= silent;
         map_put(&listener->told, name, fact);
         vec_push(ret_news,
                  ((node_news_t){one->name, now_ms - one->heard_ms, silent, one->incarnation}));
     }
     if (ret_news->len > 1) qsort(ret_news->at, ret_news->len, sizeof *ret_news->at, by_name);
+    if (has_silent) add_late_nodes(listener, l, now_ms, ret_news);
     return wants_check;
 }

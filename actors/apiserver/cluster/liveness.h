@@ -8,6 +8,9 @@
 // server's controllers may lead when it is back. So when half of a node's time is over, the server
 // checks that the store answers. Without an answer no node times out. After a late answer the time
 // starts anew. It also does for a new listener, as nothing was checked while there was none.
+//
+// When a node times out, the listener also gets the nodes that are late. So it sees at once whether
+// one node has failed or the connection to all of them.
 #pragma once
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"
@@ -50,10 +53,12 @@ typedef struct {
     int64_t age_ms;
     bool silent;
     uint64_t incarnation;
+    bool is_late; // not silent, but half of its time is over
 } node_news_t;
 typedef VEC(node_news_t) node_news_list_t;
-// What the listener has to be told now, in order of names; it counts as told. *ret_next_ms: when
-// to look again if nothing is heard until then (INT64_MAX: never). The list's names are borrowed.
+// What the listener has to be told now, in order of names, then the late nodes; it counts as told.
+// *ret_next_ms: when to look again if nothing is heard until then (INT64_MAX: never). The list's
+// names are borrowed.
 // True: a node's timeout waits for a check; look again after it.
 bool listener_news(listener_t *listener, const liveness_t *l, int64_t now_ms,
                    node_news_list_t *ret_news, int64_t *ret_next_ms);

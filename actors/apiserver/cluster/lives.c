@@ -1,6 +1,7 @@
 // lives - receives the nodes' reports, and tells other API servers and the node controller: the
 // shell of liveness.c.
 #include "actors/apiserver/cluster/cluster.h"
+#include "runtime/actor/timeouts.h"
 
 enum { CHECK_RETRY_MS = 100 };
 
@@ -9,12 +10,14 @@ enum { TIMER_LISTENERS, TIMER_GOSSIP, TIMER_CHECK };
 typedef struct {
     uint64_t stream;
     listener_t listener;
+    int64_t asked_ms; // its own timeout; 0: that of the cluster's setting
 } listening_t;
 
 typedef struct {
     VEC(listening_t) listening;
     bool listeners_dirty, gossip_is_set;
     int64_t listeners_told_ms, gossiped_ms;
+    const timeouts_t *timeouts; // at the last settle
 } lives_t;
 
 static void hear_node(actor_t *me, const char *node, uint64_t incarnation, int64_t heard_ms) {
@@ -85,16 +88,14 @@ void lives_on_gossip(actor_t *me, const message_t *msg, const void *body) {
 
 void lives_open(actor_t *me, const message_t *msg, const void *body) {
     const Api__WatchNodeAges *open = body;
-    enum { SILENT_AFTER_DEFAULT_MS = 800 };
     lives_t *lives = module_state(me, MODULE_LIVES);
     if (!msg->stream_window) {
         actor_fail(me, msg, ERR_BAD_REQUEST, "node ages are opened as a stream");
         return;
     }
-    int64_t silent_after_ms =
-        open->silent_after_ms > 0 ? open->silent_after_ms : SILENT_AFTER_DEFAULT_MS;
     listening_t one = {actor_stream_accept(me, msg, 0),
-                       {.silent_after_ms = silent_after_ms, .since_ms = actor_now_ms(me)}};
+                       {.since_ms = actor_now_ms(me)},
+                       open->silent_after_ms};
     vec_push(&lives->listening, one);
     lives->listeners_dirty = true;
 }
@@ -122,6 +123,8 @@ static void tell_listener(actor_t *me, listening_t *one, int64_t *next_ms) {
     cluster_shared_t *cluster = cluster_shared(me);
     arena_t *arena = actor_arena(me);
     if (actor_stream_credit(me, one->stream) == 0) return; // told when credit returns
+    one->listener.silent_after_ms =
+        one->asked_ms > 0 ? one->asked_ms : actor_timeouts(me)->node_silent_ms;
     node_news_list_t news = {0};
     int64_t own_next_ms;
     bool wants_check =
@@ -138,6 +141,7 @@ static void tell_listener(actor_t *me, listening_t *one, int64_t *next_ms) {
             age->node = news.at[i].node;
             age->age_ms = news.at[i].age_ms;
             age->silent = news.at[i].silent;
+            age->late = news.at[i].is_late;
             age->incarnation = news.at[i].incarnation;
         }
         actor_stream_send(me, one->stream, &ages.base);
@@ -145,9 +149,21 @@ static void tell_listener(actor_t *me, listening_t *one, int64_t *next_ms) {
     vec_done(&news);
 }
 
+// The nodes may have to connect anew after a change, so their time starts again.
+static void follow_timeouts(actor_t *me) {
+    lives_t *lives = module_state(me, MODULE_LIVES);
+    if (lives->timeouts && lives->timeouts != actor_timeouts(me)) {
+        cluster_shared(me)->liveness.since_ms =
+            actor_now_ms(me) + timeouts_standard.node_unheard_ms;
+        lives->listeners_dirty = true;
+    }
+    lives->timeouts = actor_timeouts(me);
+}
+
 static void settle(actor_t *me) {
     lives_t *lives = module_state(me, MODULE_LIVES);
     enum { PAUSE_MS = 20 };
+    follow_timeouts(me);
     if (!lives->listeners_dirty) return;
     mind_absence(me);
     lives->listeners_dirty = false;

@@ -3,12 +3,11 @@
 #include "runtime/api/kinds.h"
 
 typedef struct {
-    const char *service_range;   // cluster IPs; IPv4
-    const char *node_port_range; // "FIRST-LAST"
-    int64_t
-        default_toleration_seconds; // how long pods stay on a node that is gone, if they do not say
-    int64_t event_ttl_ms;           // how long events are kept
-    int64_t bookmark_interval_ms;   // idle watches are told how far they have come
+    const char *service_range;          // cluster IPs; IPv4
+    const char *node_port_range;        // "FIRST-LAST"
+    int64_t default_toleration_seconds; // TIMEOUT_UNSET: toleration_s of timeouts_t
+    int64_t event_ttl_ms;               // how long events are kept
+    int64_t bookmark_interval_ms;       // idle watches are told how far they have come
     int64_t
         history_revisions; // at start, read so many revisions back: watches resume over a restart
     int64_t jobs_max;      // requests in flight; past it: TooManyRequests

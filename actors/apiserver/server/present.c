@@ -1,6 +1,7 @@
 // present - what the cache tells of a request's object and of the cluster around it.
 #include "actors/apiserver/admission/admission.h"
 #include "actors/apiserver/server/server.h"
+#include "runtime/actor/timeouts.h"
 
 present_t request_present(actor_t *me, const request_t *r) {
     server_t *s = actor_state(me);
@@ -72,13 +73,15 @@ world_t request_world(actor_t *me, const request_t *r) {
     server_t *s = actor_state(me);
     present_lookup_t *lookup = ARENA_NEW(actor_arena(me), present_lookup_t);
     *lookup = (present_lookup_t){.me = me};
+    int64_t toleration_s =
+        timeout_or(s->args.default_toleration_seconds, actor_timeouts(me)->toleration_s);
     world_t world = {
         .now_wall_ms = actor_wall_ms(me),
         .ns = namespace_of(s, r),
         .allocs = &s->allocs,
         .ranges = s->ranges,
-        .not_ready_toleration_s = s->args.default_toleration_seconds,
-        .unreachable_toleration_s = s->args.default_toleration_seconds,
+        .not_ready_toleration_s = toleration_s,
+        .unreachable_toleration_s = toleration_s,
         .event_ttl_ms = s->args.event_ttl_ms,
         .find = find_object,
         .list = list_objects,

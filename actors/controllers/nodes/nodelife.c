@@ -10,11 +10,15 @@
 // A kubelet that stops cleanly announces it in its status. Its node is then given
 // node_restart_wait_ms, since the containers keep running.
 //
+// If no other node reports either, this master is probably cut off and the pods run on. Then the
+// nodes become NotReady, but their pods are left as they are for CUT_OFF_MS.
+//
 // Other kubelets, such as virtual ones, do not report to the API servers. As in Kubernetes they
 // renew a Lease, or the heartbeat of condition Ready.
 #include "actors/controllers/nodes/nodelife_plan.h"
 #include "actors/controllers/rows.h"
 #include "k8s/coordination_v1.pb-c.h"
+#include "runtime/actor/timeouts.h"
 #include "runtime/base/log.h"
 #include "runtime/format/json_writer.h"
 
@@ -28,6 +32,7 @@ static const follow_t follows[] = {
 
 enum { JOIN_PAUSE_MS = 500, UNHEARD_MAX_MS = 10 * 1000, RANGE_WAIT_MS = 3 * 1000 };
 enum { RENEWAL_MAX_MS = 50 * 1000 }; // kube-controller-manager's node-monitor-grace-period
+enum { CUT_OFF_MS = RENEWAL_MAX_MS };
 enum { SKEW_MAX_MS = 240 * 1000 };   // between masters; further ahead: the clock was set back
 
 typedef enum { VOICE_UNKNOWN, VOICE_HEARD, VOICE_SILENT } voice_t;
@@ -41,6 +46,9 @@ typedef struct {
     int64_t renewed_ms;   // when its Lease or its heartbeat changed last, or it was first seen
     int64_t back_ms;      // when it posted its status although it counted as silent; 0: never
     int64_t stopped_ms;   // since when its status announces a restart; 0: it does not
+    bool is_late;         // half of its timeout was over when another node timed out
+    bool has_timed_out;   // and held_until_ms is decided
+    int64_t held_until_ms; // its pods are left as they are until then
     bool has_turn;        // it may be given up; a write that fails is repeated without another turn
     int64_t turn_wall_ms; // since when
 } life_t;
@@ -50,6 +58,7 @@ typedef struct {
     int64_t listening_since_ms; // 0: nobody tells
     int64_t joined_ms;          // when a node was last heard for the first time
     zones_t zones;
+    bool is_cut_off;     // pods are held, and no node has reported since
     bool all_are_away;   // as it was told
     uint64_t turns_seen; // of the zones
 } state_t;
@@ -61,6 +70,21 @@ static zone_limits_t limits_of(controller_t *c) {
                            .burst = args->eviction_burst,
                            .large_zone = args->large_zone,
                            .unhealthy_percent = args->unhealthy_zone_percent};
+}
+
+static int64_t silent_ms(controller_t *c) {
+    return timeout_or(controller_args(c)->node_silent_after_ms,
+                      actor_timeouts(controller_actor(c))->node_silent_ms);
+}
+
+static int64_t unheard_ms(controller_t *c) {
+    return timeout_or(controller_args(c)->node_unheard_after_ms,
+                      actor_timeouts(controller_actor(c))->node_unheard_ms);
+}
+
+static int64_t restart_ms(controller_t *c) {
+    return timeout_or(controller_args(c)->node_restart_wait_ms,
+                      actor_timeouts(controller_actor(c))->node_restart_ms);
 }
 
 static life_t *life_of(controller_t *c, const char *node) {
@@ -204,6 +228,25 @@ static void forget_voices(controller_t *c) {
     }
 }
 
+static bool is_own_node(controller_t *c, const char *name) {
+    return streq(name, actor_name(controller_actor(c)));
+}
+
+// The first node is back. The others get the time to connect; less if that node was only late.
+static void end_cut_off(controller_t *c, const life_t *first) {
+    state_t *state = controller_state(c);
+    int64_t wait_ms = first->is_late || silent_ms(c) > RETURN_MS ? silent_ms(c) : RETURN_MS;
+    int64_t until_ms = actor_now_ms(controller_actor(c)) + wait_ms;
+    size_t at = 0;
+    void *value;
+    while (map_next(&state->lives, &at, NULL, &value)) {
+        life_t *life = value;
+        if (life->held_until_ms > until_ms) life->held_until_ms = until_ms;
+    }
+    state->is_cut_off = false;
+    touch_all(c, 0);
+}
+
 static void on_ages(controller_t *c, const Api__NodeAges *ages) {
     state_t *state = controller_state(c);
     int64_t now_ms = actor_now_ms(controller_actor(c));
@@ -211,15 +254,21 @@ static void on_ages(controller_t *c, const Api__NodeAges *ages) {
         forget_voices(c);
         look_at_zones(c);
         state->listening_since_ms = controller_hears_nodes(c) ? now_ms : 0;
-        if (state->listening_since_ms) touch_all(c, controller_args(c)->node_unheard_after_ms + 1);
+        if (state->listening_since_ms) touch_all(c, unheard_ms(c) + 1);
         return;
     }
     for (size_t i = 0; i < ages->n_ages; i++) {
-        life_t *life = life_of(c, ages->ages[i]->node);
+        const Api__NodeAge *age = ages->ages[i];
+        life_t *life = life_of(c, age->node);
         if (life->voice == VOICE_UNKNOWN) state->joined_ms = now_ms;
-        life->voice = ages->ages[i]->silent ? VOICE_SILENT : VOICE_HEARD;
+        if (!age->silent && !age->late) {
+            if (state->is_cut_off && !is_own_node(c, age->node)) end_cut_off(c, life);
+            life->has_timed_out = false;
+        }
+        life->voice = age->silent ? VOICE_SILENT : VOICE_HEARD;
+        life->is_late = age->late;
         count(c, life);
-        controller_touch(c, ages->ages[i]->node);
+        controller_touch(c, age->node);
     }
     look_at_zones(c);
 }
@@ -236,7 +285,7 @@ static int64_t waited_for_until_ms(controller_t *c, const record_t *node) {
     const state_t *state = controller_state(c);
     int64_t now_ms = actor_now_ms(controller_actor(c));
     int64_t since_ms = state->listening_since_ms;
-    int64_t after_ms = controller_args(c)->node_unheard_after_ms;
+    int64_t after_ms = unheard_ms(c);
     if (renews_itself(RECORD_AS(Core__Node, node))) {
         int64_t renewed_ms = life_of(c, node->name)->renewed_ms;
         return (renewed_ms > since_ms ? renewed_ms : since_ms) +
@@ -258,8 +307,7 @@ static int64_t waited_for_until_ms(controller_t *c, const record_t *node) {
 // Unknown once more would make it flap, so the report gets the usual time.
 static bool awaits_first_report(controller_t *c, const record_t *node) {
     int64_t back_ms = life_of(c, node->name)->back_ms;
-    int64_t left_ms =
-        back_ms + controller_args(c)->node_silent_after_ms - actor_now_ms(controller_actor(c));
+    int64_t left_ms = back_ms + silent_ms(c) - actor_now_ms(controller_actor(c));
     if (!back_ms || left_ms <= 0) return false;
     controller_touch_after(c, node->key, left_ms);
     return true;
@@ -268,8 +316,7 @@ static bool awaits_first_report(controller_t *c, const record_t *node) {
 // Decides about a node that has timed out. Returns false if that is too early.
 static bool voice_after_timeout(controller_t *c, const record_t *node, node_voice_t *ret_voice) {
     int64_t stopped_ms = life_of(c, node->name)->stopped_ms;
-    int64_t left_ms =
-        stopped_ms + controller_args(c)->node_restart_wait_ms - actor_now_ms(controller_actor(c));
+    int64_t left_ms = stopped_ms + restart_ms(c) - actor_now_ms(controller_actor(c));
     *ret_voice = stopped_ms && left_ms > 0 ? NODE_RESTARTING : NODE_SILENT;
     if (*ret_voice == NODE_SILENT) return !awaits_first_report(c, node);
     controller_touch_after(c, node->key, left_ms);
@@ -293,6 +340,51 @@ static bool voice_of(controller_t *c, const record_t *node, node_voice_t *ret_vo
         return !ready || !streq(or_empty(ready->status), "Unknown");
     }
     return voice_after_timeout(c, node, ret_voice);
+}
+
+// Returns true if no node but this master's own reports. One lost node may as well have failed: it
+// counts only if the master takes no pods, so that none could serve in place of the node's pods.
+static bool seems_cut_off(controller_t *c) {
+    state_t *state = controller_state(c);
+    int64_t now_ms = actor_now_ms(controller_actor(c));
+    size_t at = 0, lost = 0;
+    bool takes_pods = false;
+    const char *name;
+    void *value;
+    while (map_next(&state->lives, &at, &name, &value)) {
+        const life_t *life = value;
+        const record_t *r = informer_get(controller_cache(c, NODES), "", name);
+        if (!r || renews_itself(RECORD_AS(Core__Node, r))) continue;
+        if (is_own_node(c, name))
+            takes_pods = nodelife_takes_pods(RECORD_AS(Core__Node, r));
+        else if (life->stopped_ms || (life->voice == VOICE_HEARD && !life->is_late))
+            return false;
+        else
+            lost += life->is_ready || life->held_until_ms > now_ms;
+    }
+    return lost > 1 || !takes_pods;
+}
+
+// Returns true while the pods of this node are left as they are. Decides once for each timeout.
+static bool holds_pods(controller_t *c, const record_t *node, node_voice_t voice) {
+    state_t *state = controller_state(c);
+    life_t *life = life_of(c, node->name);
+    int64_t now_ms = actor_now_ms(controller_actor(c));
+    if (voice == NODE_SILENT && !life->has_timed_out) {
+        bool holds = !is_own_node(c, node->name) && !renews_itself(RECORD_AS(Core__Node, node)) &&
+                     seems_cut_off(c);
+        if (holds && !state->is_cut_off)
+            log_warn(actor_address(controller_actor(c)),
+                     "no other node reports, so this master may be cut off: their pods stay ready "
+                     "for %d s",
+                     CUT_OFF_MS / 1000);
+        state->is_cut_off |= holds;
+        life->has_timed_out = true;
+        life->held_until_ms = holds ? now_ms + CUT_OFF_MS : 0;
+    }
+    if (life->held_until_ms <= now_ms) return false;
+    controller_touch_after(c, node->key, life->held_until_ms - now_ms);
+    return true;
 }
 
 // Asked for a turn or not: what may be done about a node that is away. *ret_wait_ms: when to ask
@@ -387,13 +479,14 @@ static void sync(controller_t *c, const char *key) {
     view.node = RECORD_AS(Core__Node, r);
     view.pods = list;
     view.pods_len = pods.len;
+    view.holds_pods = holds_pods(c, r, view.voice);
     nodelife_plan_t plan;
     int64_t wait_ms;
     life_t *life = life_of(c, r->name);
     view.repel = repel_of(c, life, false, &wait_ms);
     view.repelled_ms = life->has_turn ? life->turn_wall_ms : 0;
     nodelife_plan(&view, arena, &plan);
-    if (plan.wants_to_repel && !plan.status) {
+    if (plan.wants_to_repel && !plan.status && !view.holds_pods) {
         view.repel = repel_of(c, life, true, &wait_ms);
         view.repelled_ms = life->has_turn ? life->turn_wall_ms : 0;
         nodelife_plan(&view, arena, &plan);

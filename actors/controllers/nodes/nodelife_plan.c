@@ -87,6 +87,10 @@ static const Core__Taint *taint_of(const Core__Node *node, const char *key, cons
     return NULL;
 }
 
+bool nodelife_takes_pods(const Core__Node *node) {
+    return !taint_of(node, "node-role.kubernetes.io/control-plane", "NoSchedule");
+}
+
 // The taint as it stands, or a new one: since when it stands decides about evictions.
 static void want_taint(const nodelife_view_t *v, arena_t *arena, nodelife_plan_t *plan,
                        const char *key, const char *effect) {
@@ -180,7 +184,7 @@ static void plan_pods(const nodelife_view_t *v, arena_t *arena, nodelife_plan_t 
     const Core__NodeCondition *ready = node_condition(status, "Ready");
     const Core__NodeSpec *spec = v->node->spec;
     // Of a node that says itself that it is not ready, the kubelet goes on to report the pods.
-    bool unready = ready && streq(or_empty(ready->status), "Unknown");
+    bool unready = !v->holds_pods && ready && streq(or_empty(ready->status), "Unknown");
     plan->unready = ARENA_ARRAY(arena, const Core__Pod *, v->pods_len + 1);
     plan->evicted = ARENA_ARRAY(arena, const Core__Pod *, v->pods_len + 1);
     plan->spared = ARENA_ARRAY(arena, const Core__Pod *, v->pods_len + 1);

@@ -28,6 +28,7 @@ typedef struct {
     const Core__Pod *const *pods; // on this node, sorted by name
     size_t pods_len;
     int64_t now_wall_ms;
+    bool holds_pods; // none is marked as not ready
 } nodelife_view_t;
 
 typedef struct {
@@ -51,3 +52,4 @@ void nodelife_plan_print(const nodelife_plan_t *plan, text_t *out);
 
 // Ready is neither False nor Unknown.
 bool nodelife_is_ready(const Core__Node *node);
+bool nodelife_takes_pods(const Core__Node *node); // it lacks the taint of masters

@@ -1,5 +1,6 @@
 // One process of a topology, as the parent starts it: builds it, says "ready", waits for SIGTERM or
 // for the process to give up.
+#include "actors/machines/timeouts_file.h"
 #include "cli/troupe/supervisor/announcement.h"
 #include "cli/troupe/supervisor/child_status.h"
 #include "cli/troupe/supervisor/cluster_check.h"
@@ -193,8 +194,13 @@ static err_t look(cell_t *cell, bool is_first, why_t *why) {
     return e;
 }
 
+static void follow_timeouts(const cell_t *cell) {
+    if (cell->folder) process_set_timeouts(cell->p, timeouts_file_read(cell->topology->machines));
+}
+
 static err_t build(cell_t *cell, why_t *why) {
     const topology_process_t *of = &cell->of;
+    follow_timeouts(cell);
     err_t e = look(cell, true, why);
     for (size_t i = 0; i < of->listens_len && !e; i++) {
         e = process_listen(cell->p, &of->listens[i], why);
@@ -221,6 +227,7 @@ static void look_at_machines(cell_t *cell, bool is_due) {
         return;
     if (machine_folder_look(cell->folder) || cell->lacks_links)
         cell->lacks_links = !machine_links_follow(cell->links);
+    follow_timeouts(cell);
 }
 
 // The watchdog: the parent hears that all is well, once what hangs, and from then on nothing.

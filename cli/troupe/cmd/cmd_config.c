@@ -3,6 +3,7 @@
 #include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/topology/role.h"
+#include "runtime/actor/timeouts.h"
 
 typedef struct {
     bool help;
@@ -83,8 +84,10 @@ static void print_field(text_t *out, const role_t *role, const config_field_t *f
         text_add(out, ")");
     }
     text_addf(out, "\n#%s: ", f->key);
-    if (role->defaults)
-        print_value(out, f, (const char *)role->defaults + f->offset);
+    const void *at = role->defaults ? (const char *)role->defaults + f->offset : NULL;
+    bool is_number = f->type == CONFIG_INT || f->type == CONFIG_DURATION_MS;
+    if (at && !(is_number && *(const int64_t *)at == TIMEOUT_UNSET))
+        print_value(out, f, at);
     else
         text_add(out, type_text(f->type)); // the actor itself knows its default
     text_addc(out, '\n');

@@ -1,5 +1,6 @@
 // init - makes this machine the first master of a cluster. Data of a single-machine cluster stay.
 #include "cli/troupe/admin/api_address_ops.h"
+#include "cli/troupe/admin/timeouts_ops.h"
 #include "cli/troupe/admin/token_ops.h"
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/cmd.h"
@@ -18,7 +19,8 @@ enum { TOKEN_MS = 24 * 3600 * 1000, READY_MS = 30 * 1000 };
 
 typedef struct {
     topology_vars_t vars;
-    const char *address, *api_address;
+    const char *address, *api_address, *timeouts_name;
+    const timeouts_t *timeouts; // NULL: they stay as they are
     bool workload, help;
 } init_args_t;
 
@@ -29,6 +31,8 @@ static const option_t options[] = {
      "where other machines reach this one [the node's address]"},
     {"api-address", 0, OPTION_STRING, offsetof(init_args_t, api_address), "HOST",
      "one address for kubectl: a free one of this subnet, or a name; see `troupe api-address`"},
+    {"timeouts", 0, OPTION_STRING, offsetof(init_args_t, timeouts_name), "NAME",
+     "fast, standard or patient; see `troupe timeouts` [standard]"},
     VARS_OPTIONS(init_args_t, vars),
     {"help", 'h', OPTION_FLAG, offsetof(init_args_t, help), NULL, "this text"},
     {NULL},
@@ -93,6 +97,7 @@ static err_t make_token(arena_t *arena, const init_args_t *a, const machine_entr
     if (!err) err = admin_connect(&a->vars, READY_MS, &client, why);
     if (!err) err = add_self(client, arena, self, why);
     if (!err && *api.host) err = api_address_set(client, arena, api, why);
+    if (!err && a->timeouts) err = timeouts_set(client, arena, a->timeouts, why);
     if (!err) err = token_create(client, arena, &a->vars, self->address, &token, ret_line, why);
     client_destroy(&client);
     return err;
@@ -140,7 +145,8 @@ err_t cmd_init(int argc, char **argv, why_t *why) {
                         "After an interruption type it again.",
                         options);
     arena_t arena = {0};
-    err = admin_vars_complete(&arena, &args.vars, why);
+    if (args.timeouts_name) err = timeouts_find(args.timeouts_name, &args.timeouts, why);
+    if (!err) err = admin_vars_complete(&arena, &args.vars, why);
     if (!err) err = init(&arena, &args, why);
     arena_done(&arena);
     return err;

@@ -1,4 +1,5 @@
 #include "cli/troupe/setup/machine_setup.h"
+#include "actors/machines/timeouts_file.h"
 #include "cli/troupe/setup/config_lines.h"
 #include "cli/troupe/topology/builtin.h"
 #include "cli/troupe/topology/last_start.h"
@@ -165,6 +166,7 @@ err_t machine_setup_remove(const topology_vars_t *vars, why_t *why) {
     clear_keys(&arena, vars, "store.yaml");
     clear_keys(&arena, vars, "disk.yaml");
     clear_keys(&arena, vars, "gateway.yaml");
+    unlink(config_file(&arena, vars, "machines/" TIMEOUTS_FILE));
     remove_files(config_file(&arena, vars, "machines"), ".cert");
     err_t err = ERR_OK;
     for (size_t i = 0; i < LENGTH_OF(files); i++) {

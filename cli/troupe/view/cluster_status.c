@@ -207,6 +207,7 @@ void cluster_status(const cluster_status_t *status, text_t *out) {
         add_faults(&page);
         add_versions(&page);
     }
+    if (status->timeouts) add_line(&page, "timing:", status->timeouts);
     if (status->backup) add_line(&page, "backup:", status->backup);
     if (status->backup_failure)
         text_addf(&page.next, "The last backup failed: %s\n", status->backup_failure);

@@ -20,6 +20,7 @@ typedef struct {
     const char *api_problem;       // why nodes and faults are not known; NULL: they are
     member_links_t links;          // between all members
     const char *serving_master;    // another one that has a leader while this one has none; or NULL
+    const char *timeouts;          // the cluster's setting in words; NULL: it has none
     const char *backup;            // this master's last backup in words; NULL: it makes none
     const char *backup_failure;    // why the last attempt failed; NULL: it did not
     const char *manifest_problems; // lines; NULL: none

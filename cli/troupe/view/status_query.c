@@ -1,5 +1,6 @@
 #include "cli/troupe/view/status_query.h"
 #include "cli/troupe/admin/admin_api.h"
+#include "cli/troupe/admin/timeouts_ops.h"
 #include "cli/troupe/backup/backup_folder.h"
 #include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/manifests/manifest_folder.h"
@@ -66,6 +67,9 @@ static void ask_about_nodes(const store_ops_t *o, arena_t *arena, cluster_status
     if (!err) err = admin_list(client, arena, &machine_kind, NULL, "", &machines, &why);
     if (!err)
         err = admin_ask(client, arena, &faults.base, &actor__faults__descriptor, &reply, &why);
+    const char *timeouts;
+    if (!err && machines.len && !timeouts_get(client, arena, &timeouts, NULL))
+        status->timeouts = timeouts_describe(arena, timeouts);
     client_destroy(&client);
     if (err) {
         status->api_problem = arena_strdup(arena, why.text);

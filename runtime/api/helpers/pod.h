@@ -21,7 +21,7 @@ pod_summary_t pod_summary(arena_t *arena, const Core__Pod *pod);
 // Of a node's status; NULL: none.
 const Core__NodeCondition *node_condition(const Core__NodeStatus *status, const char *type);
 bool node_is_ready(const Core__NodeStatus *status); // may be NULL
-// The node is Ready, and its kubelet has announced a clean stop. The next kubelet removes the reason.
+// The node is Ready, and its kubelet has announced a clean stop. The next one removes the reason.
 #define NODE_REASON_RESTARTING "KubeletRestarting"
 bool node_is_restarting(const Core__NodeStatus *status);
 bool pod_is_mirror(const ProtobufCMessage *obj);    // stands for a file in a node's manifest folder

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# A restart of Troupe on a worker leaves its pods in their service. Other ends of a node are noticed at once.
+# A restart of Troupe on a worker leaves its pods in their service, and so does a cut cable of the only master.
+# Other ends of a node are noticed at once.
 . "$(dirname "$0")/../lab.sh"
 lab_new
 host_add m1 11; host_add w1 12; host_add w2 13
@@ -48,8 +49,14 @@ check "the node gets pods again" until_true 5 taints_are ''
 check "the announcement is gone" until_true 5 ready_is w1 KubeletReady
 check_text "the service's endpoints have never changed" "^$before\$" "$(endpoint)"
 
+unplug m1
+for h in w1 w2; do check "the master is cut off and misses $h" until_true 5 ready_is $h NodeStatusUnknown; done
+plug m1
+for h in w1 w2; do await 20 ready_is $h KubeletReady; done
+check_text "the service's endpoints have not changed by that" "^$before\$" "$(endpoint)"
+
 power_cut w1
-check_time "a power cut after a restart takes the pod out of its service" "$(until_true 5 endpoint_is false)" 2000
+check_time "a power cut takes the pod out of its service" "$(until_true 5 endpoint_is false)" 2000
 t w2 node stop > /dev/null
 t w2 down > /dev/null
 check_time "a node whose pods were stopped is not waited for" "$(until_true 5 ready_is w2 NodeStatusUnknown)" 2000

@@ -229,7 +229,7 @@ static err_t ear_start(actor_t *me, const void *args, why_t *why) {
 static void ear_on_ages(actor_t *me, const message_t *msg, const void *body) {
     const ear_args_t *args = *(const ear_args_t **)actor_state(me);
     const Api__NodeAges *ages = body;
-    for (size_t i = 0; i < ages->n_ages; i++)
+    for (size_t i = 0; i < ages->n_ages && !ages->ages[i]->late; i++)
         text_addf(args->story, "%s %s\n", ages->ages[i]->node,
                   ages->ages[i]->silent ? "silent" : "alive");
 }
@@ -844,6 +844,44 @@ Test(apiserver_roles, a_leader_heard_by_one_api_server_is_heard_by_all)
     cr_expect_str_eq(text_str(&story), "a leads 1\n");
     sim_crash_process(rig->sim, "api");
     rig_run(rig, 1500);
+    cr_expect_str_eq(text_str(&story), "a leads 1\nb leads 2\n");
+    rig_destroy(&rig);
+    text_done(&story);
+    ASSERT_NO_LEAKS();
+}
+
+static void cut_second_server(api_rig_t *rig, const char *from) {
+    Actor__FaultRule cut = ACTOR__FAULT_RULE__INIT;
+    cut.name = cut.from = from;
+    cut.to = "apiserver/m2";
+    cut.kind = ACTOR__FAULT_RULE__KIND__PARTITION;
+    cut.both_ways = true;
+    sim_set_fault(rig->sim, &cut);
+}
+
+Test(apiserver_roles, a_master_that_was_cut_off_does_not_replace_a_healthy_leader)
+{
+    api_rig_t *rig = rig_new_on_real_store(1);
+    text_t story = TEXT_HEAP;
+    scribe_args_t args = {&story};
+    spawn(rig, "api", &scribe_actor, "a", &args);
+    rig_run(rig, 100);
+    second_server(rig);
+    spawn(rig, "api2", &scribe_actor, "b", &args);
+    for (int64_t cut_ms = 700; cut_ms < 12000; cut_ms += 450) {
+        rig_run(rig, 3000);
+        cut_second_server(rig, "store/*");
+        cut_second_server(rig, "apiserver/m1");
+        rig_run(rig, cut_ms);
+        sim_clear_faults(rig->sim);
+        cut_second_server(rig, "apiserver/m1"); // the store is reached before a renewal arrives
+        rig_run(rig, 250);
+        sim_clear_faults(rig->sim);
+    }
+    rig_run(rig, 3000);
+    cr_expect_str_eq(text_str(&story), "a leads 1\n");
+    sim_crash_process(rig->sim, "api");
+    rig_run(rig, 500);
     cr_expect_str_eq(text_str(&story), "a leads 1\nb leads 2\n");
     rig_destroy(&rig);
     text_done(&story);

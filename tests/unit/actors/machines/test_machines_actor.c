@@ -1,6 +1,7 @@
 // A machine's folder follows the objects of the cluster, and a new master registers itself.
 #include "actors/machines/machine_files.h"
 #include "actors/machines/machines_actor.h"
+#include "actors/machines/timeouts_file.h"
 #include "tests/support/api_rig.h"
 #include "tests/support/leaks.h"
 #include "tests/support/scratch.h"
@@ -46,6 +47,37 @@ Test(machines_actor, files_follow_objects)
     sim_kill(rig->sim, "machines/m1", "test");
     rig_delete(rig, MACHINES, "Machine", "", "w1"); // waits for its finalizer
     cr_expect_str_eq(names(rig, dir), "m1", "the key of a deleted worker is refused at once");
+    rig_destroy(&rig);
+    scratch_remove(dir);
+    ASSERT_NO_LEAKS();
+}
+
+#define TIMEOUTS(name)                                                                \
+    "{kind: ConfigMap, apiVersion: v1, metadata: {name: troupe-timeouts, namespace: " \
+    "kube-system}, data: {setting: " name "}}"
+
+static const char *timeouts_in(api_rig_t *rig, const char *dir) {
+    rig_run(rig, 1000);
+    return timeouts_file_read(dir)->name;
+}
+
+Test(machines_actor, the_file_of_timeouts_follows_the_configmap)
+{
+    char dir[SCRATCH_PATH_BYTES];
+    why_t why;
+    scratch_make(dir);
+    const machines_args_t args = {.folder = dir};
+    api_rig_t *rig = rig_new(1);
+    cr_assert_eq(sim_spawn(rig->sim, "w1", "w1", &machines_actor, "w1", &args, &why), ERR_OK);
+    cr_expect_str_eq(timeouts_in(rig, dir), "standard");
+    rig_apply(rig, TIMEOUTS("patient"));
+    cr_expect_str_eq(timeouts_in(rig, dir), "patient");
+    rig_apply(rig, TIMEOUTS("slow"));
+    cr_expect_str_eq(timeouts_in(rig, dir), "patient", "a wrong name changes nothing");
+    sim_crash_process(rig->sim, "w1");
+    rig_delete(rig, "v1", "ConfigMap", "kube-system", "troupe-timeouts");
+    sim_restart_process(rig->sim, "w1");
+    cr_expect_str_eq(timeouts_in(rig, dir), "standard");
     rig_destroy(&rig);
     scratch_remove(dir);
     ASSERT_NO_LEAKS();

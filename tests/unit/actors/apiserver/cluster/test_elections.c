@@ -137,3 +137,31 @@ Test(elections, a_swap_whose_outcome_is_unknown_is_tried_again_after_a_while)
     elections_done(&all);
     ASSERT_NO_LEAKS();
 }
+
+Test(elections, a_late_answer_of_the_store_gives_the_leader_more_time_once)
+{
+    elections_t all = {0};
+    election_t *one = elections_of(&all, "scheduler");
+    election_learn(one, 1, "a", 1, 1000);
+    cr_assert_eq(election_ask(one, "b", 1, 1, 1400), ELECTION_TAKE);
+    election_begin_check(one, 1400);
+    cr_expect_not(election_end_check(one, 1600));
+    cr_expect_eq(election_ask(one, "b", 1, 1, 1999), ELECTION_HOLD);
+    cr_assert_eq(election_ask(one, "b", 1, 1, 2000), ELECTION_TAKE);
+    election_begin_check(one, 2000);
+    cr_expect(election_end_check(one, 2300));
+    elections_done(&all);
+    ASSERT_NO_LEAKS();
+}
+
+Test(elections, a_renewal_counts_before_the_watch_has_named_the_leader)
+{
+    static const step_t story[] = {
+        {0, 'l', "", 0, 2},
+        {300, 'r', "a", 1, 2},
+        {500, 'a', "b", 1, 2, "hold"},
+        {700, 'a', "b", 1, 2, "take"},
+    };
+    play(story, LENGTH_OF(story));
+    ASSERT_NO_LEAKS();
+}

@@ -73,3 +73,120 @@ Test(nodelife, a_node_of_another_kubelet_is_ready_while_its_lease_is_renewed)
     rig_destroy(&rig);
     ASSERT_NO_LEAKS();
 }
+
+// ---- restarts, and a master that is cut off -----------------------------------------------------
+#define OURS(name) NODE(name, "v1.33.0+troupe-1")
+
+static void set_reason(api_rig_t *rig, const char *node, const char *reason) {
+    rig_patch(rig, "v1", "Node", "", node, "status", API__PATCH__TYPE__MERGE,
+              arena_printf(&rig->arena,
+                           "{\"status\": {\"conditions\": [{\"type\": \"Ready\", \"status\": "
+                           "\"True\", \"reason\": \"%s\"}]}}",
+                           reason));
+}
+
+// `nodes` has names of two letters, such as "m1 w2".
+static void run_with(api_rig_t *rig, const char *nodes, int64_t ms) {
+    for (; ms > 0; ms -= 200) {
+        for (size_t i = 0; i < strlen(nodes); i += 3)
+            report_alive(rig, arena_strndup(&rig->arena, nodes + i, 2));
+        rig_run(rig, 200);
+    }
+}
+
+// The master m1, which takes pods, and two workers. A ready pod runs on w1.
+static api_rig_t *rig_with_pod(void) {
+    api_rig_t *rig = rig_with_controllers();
+    rig_create(rig, OURS("m1"));
+    rig_create(rig, OURS("w1"));
+    rig_create(rig, OURS("w2"));
+    rig_create(rig, "{kind: Pod, apiVersion: v1, metadata: {name: p}, spec: {nodeName: w1, "
+                    "containers: [{name: c, image: nginx}]}}");
+    rig_patch(rig, "v1", "Pod", "default", "p", "status", API__PATCH__TYPE__MERGE,
+              "{\"status\": {\"phase\": \"Running\", \"conditions\": [{\"type\": \"Ready\", "
+              "\"status\": \"True\"}]}}");
+    run_with(rig, "m1 w1 w2", 4000);
+    return rig;
+}
+
+static void expect_pod_ready_after(api_rig_t *rig, const char *nodes, int64_t ms, bool is_ready) {
+    run_with(rig, nodes, ms);
+    rig_get(rig, "v1", "Pod", "default", "p");
+    cr_expect_str_eq(rig_field(rig, "status.conditions[0].status"), is_ready ? "True" : "False",
+                     "after %d ms with %s", (int)ms, nodes);
+}
+
+static void finish(api_rig_t *rig) {
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
+Test(nodelife, a_node_that_announced_a_restart_is_waited_for_but_not_for_ever)
+{
+    api_rig_t *rig = rig_with_pod();
+    set_reason(rig, "w1", "KubeletRestarting");
+    expect_pod_ready_after(rig, "m1 w2", 29000, true);
+    expect_pod_ready_after(rig, "m1 w2", 2000, false);
+    finish(rig);
+}
+
+Test(nodelife, an_announced_restart_outlasts_the_api_server)
+{
+    api_rig_t *rig = rig_with_pod();
+    set_reason(rig, "w1", "KubeletRestarting");
+    sim_kill(rig->sim, "apiserver/m1", "test");
+    expect_pod_ready_after(rig, "m1 w2", 20000, true);
+    set_reason(rig, "w1", "KubeletReady"); // before its first report
+    expect_pod_ready_after(rig, "m1 w2", 400, true);
+    expect_pod_ready_after(rig, "m1 w1 w2", 2000, true);
+    expect_pod_ready_after(rig, "m1 w2", 1000, false);
+    finish(rig);
+}
+
+Test(nodelife, a_master_that_is_cut_off_leaves_the_pods_ready_for_a_while)
+{
+    api_rig_t *rig = rig_with_pod();
+    run_with(rig, "m1 w2", 200); // w1 times out first
+    expect_pod_ready_after(rig, "m1", 49000, true);
+    cr_expect_str_eq(ready_of(rig, "w1"), "Unknown");
+    expect_pod_ready_after(rig, "m1", 3000, false);
+    finish(rig);
+}
+
+Test(nodelife, after_a_cut_the_other_nodes_have_ten_seconds_to_return)
+{
+    api_rig_t *rig = rig_with_pod();
+    expect_pod_ready_after(rig, "m1", 5000, true);
+    expect_pod_ready_after(rig, "m1 w2", 9600, true);
+    expect_pod_ready_after(rig, "m1 w2", 800, false);
+    finish(rig);
+}
+
+Test(nodelife, a_node_that_was_only_late_hardly_delays_the_timeout_of_another)
+{
+    api_rig_t *rig = rig_with_pod();
+    run_with(rig, "m1 w2", 200);
+    expect_pod_ready_after(rig, "m1", 400, true);
+    rig_run(rig, 100);
+    cr_assert_str_eq(ready_of(rig, "w1"), "Unknown");
+    expect_pod_ready_after(rig, "m1 w2", 200, true);
+    expect_pod_ready_after(rig, "m1 w2", 800, false);
+    finish(rig);
+}
+
+Test(nodelife, a_master_that_starts_without_network_leaves_the_pods_ready)
+{
+    api_rig_t *rig = rig_with_pod();
+    sim_kill(rig->sim, "apiserver/m1", "test");
+    expect_pod_ready_after(rig, "m1", 20000, true);
+    cr_expect_str_eq(ready_of(rig, "w1"), "Unknown");
+    finish(rig);
+}
+
+Test(nodelife, the_only_worker_times_out_as_usual_if_the_master_takes_pods)
+{
+    api_rig_t *rig = rig_with_pod();
+    rig_delete(rig, "v1", "Node", "", "w2");
+    expect_pod_ready_after(rig, "m1", 1000, false);
+    finish(rig);
+}

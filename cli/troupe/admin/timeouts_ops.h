@@ -1,0 +1,11 @@
+// timeouts_ops - reads and writes the cluster's setting of timeouts (runtime/actor/timeouts.h).
+#pragma once
+#include "cli/troupe/admin/admin_api.h"
+#include "runtime/actor/timeouts.h"
+
+// Returns the name as it is stored, in the arena; "standard" if none is.
+err_t timeouts_get(client_t *client, arena_t *arena, const char **ret_name, why_t *why) MUST_USE;
+err_t timeouts_set(client_t *client, arena_t *arena, const timeouts_t *timeouts,
+                   why_t *why) MUST_USE;
+// Returns the name and what it means, in one line.
+const char *timeouts_describe(arena_t *arena, const char *name);
