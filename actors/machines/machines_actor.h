@@ -10,6 +10,7 @@
 // while the store has no leader, and answers with moved.LinkedMember.
 //
 // It also takes part in the rotation of machines' keys (key_queries.h).
+// It also copies the setting of timeouts into the folder (timeouts_file.h).
 //
 // Asks apiserver: Watch; of a master its own API server: Create, Patch.
 #pragma once

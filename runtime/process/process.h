@@ -13,6 +13,7 @@
 // main blocks SIGINT and SIGTERM before process_new, and alone waits for them.
 #pragma once
 #include "runtime/actor/kit.h"
+#include "runtime/actor/timeouts.h"
 
 typedef struct process process_t;
 
@@ -82,6 +83,9 @@ typedef struct {
 err_t process_connect(process_t *p, const connect_options_t *options, why_t *why) MUST_USE;
 void process_disconnect(process_t *p, const char *endpoint); // for good
 
+// Changes the setting, and lets each actor settle. TCP links whose timeout changes connect anew.
+void process_set_timeouts(process_t *p, const timeouts_t *timeouts);
+
 // Is a ready instance of this role known, here or at a peer? From any thread.
 bool process_reaches(const process_t *p, const char *role);
 bool process_knows_ready(const process_t *p, const char *address); // the same of one actor
@@ -92,5 +96,7 @@ const char *process_exit_reason(const process_t *p);
 // The watchdog's look, from any thread: the role of an actor (one that may block is none) whose
 // handler or settle has not returned for `hang_ms`; NULL: all is well.
 const char *process_hung(const process_t *p, int64_t hang_ms);
+// Lets actors announce a clean stop (prepare_stop of actor_def_t), for wait_ms at most.
+void process_prepare_stop(process_t *p, int64_t wait_ms);
 void process_stop(process_t *p); // stops all actors, reverse order of start
 void process_destroy(process_t **p);

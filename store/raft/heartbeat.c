@@ -55,15 +55,20 @@ void raft_recv_heartbeat_reply(raft_t *r, const raft_message_t *m) {
     raft_advance_commit(r); // last: it may end our leadership
 }
 
-bool raft_has_quorum(const raft_t *r, int64_t now_ms) {
+static bool has_heard_quorum(const raft_t *r, int64_t since_ms) {
     size_t heard = raft_is_voter(r, r->id) ? 1 : 0;
     for (size_t i = 0; i < r->peers.len; i++)
-        if (raft_is_voter(r, r->peers.at[i].id))
-            heard += now_ms - r->peers.at[i].heard_ms <= r->election_timeout_ms;
-    return r->role == RAFT_LEADER && heard >= raft_quorum(r);
+        if (raft_is_voter(r, r->peers.at[i].id)) heard += r->peers.at[i].heard_ms >= since_ms;
+    return heard >= raft_quorum(r);
+}
+
+// The allowed pause does not count here: members that have restarted elect a leader before its end.
+bool raft_has_quorum(const raft_t *r, int64_t now_ms) {
+    return r->role == RAFT_LEADER && has_heard_quorum(r, now_ms - r->election_timeout_ms);
 }
 
 void raft_check_quorum(raft_t *r) {
     r->election_deadline_ms = r->now_ms + r->election_timeout_ms;
-    if (!raft_has_quorum(r, r->now_ms)) raft_become_follower(r, r->hard.term, 0);
+    if (!has_heard_quorum(r, r->now_ms - raft_with_pause_ms(r, r->election_timeout_ms)))
+        raft_become_follower(r, r->hard.term, 0);
 }

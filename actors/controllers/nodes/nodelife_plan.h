@@ -13,7 +13,11 @@
 #include "actors/controllers/nodes/nodelife_zones.h"
 #include "runtime/base/text.h"
 
-typedef enum { NODE_HEARD, NODE_SILENT } node_voice_t;
+typedef enum {
+    NODE_HEARD,
+    NODE_SILENT,
+    NODE_RESTARTING, // it has timed out after a clean stop: it stays Ready, but gets no new pods
+} node_voice_t;
 
 typedef struct {
     const Core__Node *node;
@@ -24,6 +28,7 @@ typedef struct {
     const Core__Pod *const *pods; // on this node, sorted by name
     size_t pods_len;
     int64_t now_wall_ms;
+    bool holds_pods; // none is marked as not ready
 } nodelife_view_t;
 
 typedef struct {
@@ -47,3 +52,4 @@ void nodelife_plan_print(const nodelife_plan_t *plan, text_t *out);
 
 // Ready is neither False nor Unknown.
 bool nodelife_is_ready(const Core__Node *node);
+bool nodelife_takes_pods(const Core__Node *node); // it lacks the taint of masters

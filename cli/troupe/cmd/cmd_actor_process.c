@@ -1,9 +1,11 @@
 // One process of a topology, as the parent starts it: builds it, says "ready", waits for SIGTERM or
 // for the process to give up.
+#include "actors/machines/timeouts_file.h"
 #include "cli/troupe/supervisor/announcement.h"
 #include "cli/troupe/supervisor/former_master.h"
 #include "cli/troupe/supervisor/child_status.h"
 #include "cli/troupe/supervisor/cluster_check.h"
+#include "cli/troupe/supervisor/unit.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/topology/placement.h"
 #include "cli/troupe/topology/role.h"
@@ -22,6 +24,7 @@
 #include <unistd.h>
 
 enum { REPORTS_PER_HANG = 4, SERVES_LOOK_MS = 100 };
+enum { PREPARE_STOP_MS = 500 }; // the parent may kill this process 1 s after SIGTERM
 
 typedef struct {
     topology_vars_t vars;
@@ -193,8 +196,13 @@ static err_t look(cell_t *cell, bool is_first, why_t *why) {
     return e;
 }
 
+static void follow_timeouts(const cell_t *cell) {
+    if (cell->folder) process_set_timeouts(cell->p, timeouts_file_read(cell->topology->machines));
+}
+
 static err_t build(cell_t *cell, why_t *why) {
     const topology_process_t *of = &cell->of;
+    follow_timeouts(cell);
     err_t e = look(cell, true, why);
     for (size_t i = 0; i < of->listens_len && !e; i++) {
         e = process_listen(cell->p, &of->listens[i], why);
@@ -222,6 +230,7 @@ static void look_at_machines(cell_t *cell, bool is_due) {
         return;
     if (machine_folder_look(cell->folder) || cell->lacks_links)
         cell->lacks_links = !machine_links_follow(cell->links);
+    follow_timeouts(cell);
 }
 
 // The watchdog: the parent hears that all is well, once what hangs, and from then on nothing.
@@ -353,6 +362,8 @@ static err_t run(const child_options_t *o, arena_t *arena, why_t *why) {
         child_status_send(CHILD_STATUS_FD, "ready", NULL);
         e = wait_for_end(&cell, signal_fd, why);
         if (e) child_status_send(CHILD_STATUS_FD, "ending", why->text);
+        // At a power-off the containers end, too: no restart may be announced.
+        if (!e && !unit_machine_is_stopping()) process_prepare_stop(cell.p, PREPARE_STOP_MS);
     } else {
         child_status_send(CHILD_STATUS_FD, "failed", why->text);
     }
