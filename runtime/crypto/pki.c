@@ -276,27 +276,16 @@ static int import(pki_ca_t *ca, const char *key_pem) {
     return code;
 }
 
-// Each cross certificate leads from a CA to the one before it, as long as that one is valid.
-static char *print_chain(const Keys__Keyring *ring) {
-    enum { CHAIN_MAX = 8 }; // GnuTLS refuses chains of more than 16
-    text_t chain = TEXT_HEAP;
-    for (size_t i = ring->n_keys, len = 0; i-- > 0 && len < CHAIN_MAX;) {
-        const Keys__Key *key = ring->keys[i];
-        if (key->purpose != KEYS__PURPOSE__CA || key->stage == KEYS__STAGE__NEXT) continue;
-        if (!pki_is_valid_now(key->cross_cert, strlen(key->cross_cert))) break;
-        text_add(&chain, key->cross_cert);
-        len++;
-    }
-    return chain.len ? text_steal(&chain) : NULL;
-}
-
 err_t pki_from_keyring(const Keys__Keyring *ring, pki_ca_t **ret_ca, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
+    const Keys__Key *active = keyring_find(ring, KEYS__PURPOSE__CA, KEYS__STAGE__ACTIVE);
     pki_ca_t *ca = NEW(pki_ca_t);
     ca->pem = str_dup(keyring_bundle(&arena, ring));
-    ca->chain = print_chain(ring);
+    // Older cross certificates are left out: with them GnuTLS would refuse the active CA itself.
+    if (pki_is_valid_now(active->cross_cert, strlen(active->cross_cert)))
+        ca->chain = str_dup(active->cross_cert);
     ca->generation = ring->generation;
-    int code = import(ca, keyring_find(ring, KEYS__PURPOSE__CA, KEYS__STAGE__ACTIVE)->secret);
+    int code = import(ca, active->secret);
     if (code >= 0) {
         *ret_ca = ca;
         return ERR_OK;

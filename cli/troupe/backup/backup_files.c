@@ -5,6 +5,7 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/vec.h"
+#include "runtime/crypto/keyring_files.h"
 #include "runtime/io/typed_file.h"
 #include <errno.h>
 #include <fts.h>
@@ -175,12 +176,26 @@ static err_t append_keys(arena_t *arena, const Store__SnapshotFile *saved, const
     return fs_replace(path, all.at, all.len, FS_KEEP_MODE, why);
 }
 
+// The newer keys stay, so a key that was rotated after the backup remains refused.
+static err_t merge_keyring(arena_t *arena, const Store__SnapshotChunk *backup,
+                           const topology_vars_t *vars, why_t *why) {
+    const Store__SnapshotFile *file = backup_file(backup, "pki/" KEYRING_FILE);
+    const char *dir = arena_printf(arena, "%s/pki", vars->data);
+    Keys__Keyring *saved = NULL, *own = NULL;
+    if (!file) return ERR_OK;
+    err_t err = keyring_parse(arena, (bytes_t){file->data.data, file->data.len}, &saved, why);
+    if (err) return why_wrap(why, err, "the backup's keyring");
+    err = keyring_read(arena, dir, &own, why);
+    return err ? err : keyring_write(dir, own ? keyring_merge(arena, own, saved) : saved, why);
+}
+
 err_t backup_files_merge_keys(arena_t *arena, const Store__SnapshotChunk *backup,
                               const char *topology, const topology_vars_t *vars, why_t *why) {
     const Store__SnapshotFile *saved =
         backup->origin ? backup_file(backup, backup->origin->encryption_keys) : NULL;
     topology_t t;
-    err_t err = saved ? topology_load(arena, topology, vars, &t, why) : ERR_OK;
+    err_t err = merge_keyring(arena, backup, vars, why);
+    if (!err && saved) err = topology_load(arena, topology, vars, &t, why);
     if (err || !saved) return err;
     const apiserver_args_t *api = role_first_args("apiserver", &t, arena);
     if (!api || is_empty(api->encryption_keys))

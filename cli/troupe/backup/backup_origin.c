@@ -1,13 +1,23 @@
 #include "cli/troupe/backup/backup_origin.h"
 #include "cli/troupe/backup/backup_files.h"
 #include "runtime/base/fs.h"
+#include "runtime/crypto/keyring_files.h"
 #include "runtime/crypto/pki.h"
 #include "store/lineage.h"
 
-static bool is_same_ca(const text_t *own, const Store__SnapshotFile *saved) {
+static bool is_same_ca(const char *own, const Store__SnapshotFile *saved) {
     char ours[PKI_HASH_MAX], theirs[PKI_HASH_MAX];
-    return !pki_key_hash(own->at, own->len, ours, NULL) &&
+    return *own && !pki_key_hash(own, strlen(own), ours, NULL) &&
            !pki_key_hash(saved->data.data, saved->data.len, theirs, NULL) && streq(ours, theirs);
+}
+
+static bool was_own_ca(arena_t *arena, const topology_vars_t *vars,
+                       const Store__SnapshotFile *saved) {
+    Keys__Keyring *ring = NULL;
+    if (keyring_read(arena, arena_printf(arena, "%s/pki", vars->data), &ring, NULL)) return false;
+    for (size_t i = 0; ring && i < ring->n_keys; i++)
+        if (is_same_ca(ring->keys[i]->cert, saved)) return true;
+    return false;
 }
 
 backup_origin_t backup_origin(arena_t *arena, const topology_vars_t *vars,
@@ -22,6 +32,8 @@ backup_origin_t backup_origin(arena_t *arena, const topology_vars_t *vars,
     const char *ca_file = arena_printf(arena, "%s/pki/ca.crt", vars->data);
     text_t ca = {.arena = arena};
     if (saved_ca && !fs_read(ca_file, BACKUP_FILE_MAX_BYTES, &ca, NULL))
-        return is_same_ca(&ca, saved_ca) ? BACKUP_ORIGIN_OWN : BACKUP_ORIGIN_FOREIGN;
+        return is_same_ca(text_str(&ca), saved_ca) || was_own_ca(arena, vars, saved_ca)
+                   ? BACKUP_ORIGIN_OWN
+                   : BACKUP_ORIGIN_FOREIGN;
     return own_id ? BACKUP_ORIGIN_FOREIGN : BACKUP_ORIGIN_UNKNOWN;
 }

@@ -49,11 +49,10 @@ const machine_entry_t *other_masters_find(arena_t *arena, const topology_vars_t 
                                           const Store__SnapshotChunk *backup, bool must_serve) {
     const Store__SnapshotFile *saved = backup ? backup_file(backup, "pki/ca.crt") : NULL;
     text_t ca = {.arena = arena};
-    if (saved)
-        text_add(&ca, text_of(arena, saved));
-    else if (fs_read(arena_printf(arena, "%s/pki/ca.crt", vars->data), BACKUP_FILE_MAX_BYTES, &ca,
-                     NULL))
-        return NULL;
+    // The CA may have been rotated since the backup, so both are trusted.
+    if (saved) text_addf(&ca, "%s\n", text_of(arena, saved));
+    fs_read(arena_printf(arena, "%s/pki/ca.crt", vars->data), BACKUP_FILE_MAX_BYTES, &ca, NULL);
+    if (!ca.len) return NULL;
     master_probe_t p = {arena, text_str(&ca), must_serve};
     known_machine_t *files = NULL;
     size_t len = 0;

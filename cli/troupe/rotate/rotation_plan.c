@@ -75,9 +75,12 @@ rotation_plan_t rotation_plan(arena_t *arena, const rotation_view_t *view) {
 }
 
 // ---- the key of one machine ---------------------------------------------------------------------
-static const char *wait_for_answer(arena_t *arena, const rotation_report_t *report) {
-    return arena_printf(arena, "machine %s is not reachable, or has an earlier release (%s)",
-                        report->name, report->why_not);
+static const char *wait_for_answer(arena_t *arena, const rotation_report_t *report,
+                                   const char *other_way) {
+    if (report->is_old)
+        return arena_printf(arena, "machine %s has an earlier release; upgrade it", report->name);
+    return arena_printf(arena, "machine %s is not reachable (%s); start it%s", report->name,
+                        report->why_not, other_way);
 }
 
 // With `as_object` the peers' files must also have the keys of the Machine.
@@ -85,9 +88,7 @@ static const char *wait_for_peers(arena_t *arena, const rotation_machine_view_t 
                                   bool as_object) {
     for (const rotation_report_t *peer = view->peers; peer < view->peers + view->peers_len;
          peer++) {
-        if (!peer->keys)
-            return arena_printf(arena, "%s; start it, upgrade it, or go on without it by --force",
-                                wait_for_answer(arena, peer));
+        if (!peer->keys) return wait_for_answer(arena, peer, ", or go on without it by --force");
         if (as_object && (!streq(peer->keys->public_key, view->public_key) ||
                           !streq(peer->keys->second_key, view->second_key)))
             return arena_printf(arena, "machine %s has not stored the keys of %s; see its log",
@@ -98,9 +99,7 @@ static const char *wait_for_peers(arena_t *arena, const rotation_machine_view_t 
 
 rotation_machine_plan_t rotation_machine_plan(arena_t *arena, const rotation_machine_view_t *view) {
     const Keys__MachineKeys *own = view->own.keys;
-    if (!own)
-        return (rotation_machine_plan_t){.wait = arena_printf(arena, "%s; start it or upgrade it",
-                                                              wait_for_answer(arena, &view->own))};
+    if (!own) return (rotation_machine_plan_t){.wait = wait_for_answer(arena, &view->own, "")};
     // Its own file must be current: it starts only with a key that this file names.
     if (!streq(own->own_key, view->public_key) || !streq(own->public_key, view->public_key) ||
         !streq(own->second_key, view->second_key))

@@ -32,6 +32,7 @@ typedef struct {
     const char *name;
     const Keys__MachineKeys *keys; // NULL: it has not answered
     const char *why_not;           // the reason for that
+    bool is_old;                   // it runs a release without rotation
 } rotation_report_t;
 
 typedef struct {

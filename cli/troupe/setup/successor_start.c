@@ -5,8 +5,10 @@
 #include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/supervisor/service.h"
 #include "cli/troupe/topology/lock.h"
+#include "runtime/api/helpers/machines.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
+#include "runtime/format/json_writer.h"
 #include "runtime/linux/arp.h"
 #include <unistd.h>
 
@@ -76,15 +78,46 @@ static err_t leave_api_address(client_t *client, const successor_t *s, why_t *wh
     return own_kubeconfig_follow(s->arena, vars, address.host, why);
 }
 
+typedef struct {
+    known_machine_t self, *all; // the folder of machines before the start
+    size_t len;
+} successor_machines_t;
+
+// A publicKey can change only to secondPublicKey, so this takes two writes.
+static err_t set_key(client_t *client, arena_t *arena, const known_machine_t *m, why_t *why) {
+    const char *first = json_printf(arena, "{'spec':{'secondPublicKey':'%s'}}", m->public_key);
+    const char *then =
+        json_printf(arena, "{'spec':{'publicKey':'%s','secondPublicKey':null}}", m->public_key);
+    err_t err = admin_patch(client, arena, &machine_kind, m->name, first, why);
+    return err ? err : admin_patch(client, arena, &machine_kind, m->name, then, why);
+}
+
+// A machine keeps a key that it got after the backup.
+static err_t keep_newer_keys(client_t *client, arena_t *arena, const successor_machines_t *known,
+                             why_t *why) {
+    admin_list_t objects;
+    err_t err = admin_list(client, arena, &machine_kind, NULL, "", &objects, why);
+    for (size_t i = 0; !err && i < objects.len; i++) {
+        const Machines__Machine *m = (const Machines__Machine *)objects.at[i];
+        for (const known_machine_t *f = known->all; !err && f < known->all + known->len; f++)
+            if (streq(f->name, m->metadata->name) && streq(f->role, machine_role(m)) &&
+                !streq(f->public_key, m->spec->publickey))
+                err = set_key(client, arena, f, why);
+    }
+    return err;
+}
+
 // The Machine is missing if this master joined after the backup, and its address may be outdated.
-static err_t make_join_line(const successor_t *s, const known_machine_t *self,
+static err_t make_join_line(const successor_t *s, const successor_machines_t *known,
                             const char **ret_line, why_t *why) {
+    const known_machine_t *self = &known->self;
     const topology_vars_t *vars = &s->ops->vars;
     client_t *client = NULL;
     join_token_t token;
     err_t err = join_token_new(&token, why);
     token.ends_wall_ms = clock_wall_ms() + TOKEN_MS;
     if (!err) err = admin_connect(vars, READY_MS, &client, why);
+    if (!err) err = keep_newer_keys(client, s->arena, known, why);
     if (!err)
         err = token_add_master(client, s->arena, self->name, self->address, self->public_key, why);
     if (!err) err = token_create(client, s->arena, vars, self->address, &token, ret_line, why);
@@ -113,11 +146,12 @@ static void print_next_steps(const successor_t *s, const char *join_line) {
 err_t successor_start(const successor_t *s, const char *topology, why_t *why) {
     const topology_vars_t *vars = &s->ops->vars;
     const char *folder = arena_printf(s->arena, "%s/machines", vars->config), *line = NULL;
-    known_machine_t self;
-    bool has_machines = !machine_files_read_one(s->arena, folder, vars->node, &self, NULL);
+    successor_machines_t known = {0};
+    bool has_machines = !machine_files_read_one(s->arena, folder, vars->node, &known.self, NULL) &&
+                        !machine_files_read(s->arena, folder, &known.all, &known.len, NULL);
     fflush(stdout);
     err_t err = service_start_topology(vars, topology, s->is_new_machine, why);
-    if (!err && has_machines) err = make_join_line(s, &self, &line, why);
+    if (!err && has_machines) err = make_join_line(s, &known, &line, why);
     if (err)
         return why_wrap(why, err,
                         "the data are in place, but the start did not finish; remove the cause and "

@@ -93,9 +93,9 @@ check_text "new ones are accepted, also by a client that trusts only the old CA"
     "$(on_all by_cert new) $(on_all by_token new.token) $(on_all by_token new.robot)"
 check_text "the old CAs are no longer published" '^2$' \
     "$(ctl get configmap -n kube-system extension-apiserver-authentication -o 'jsonpath={.data}' | grep -o BEGIN | wc -l)"
-rotate m1 ca > /dev/null
-check "a strict client of the first CA accepts the third" from_lan sh -c \
+check "a strict client of the old CA accepts the new one" from_lan sh -c \
     "openssl s_client -connect ${IP_OF[m2]}:6443 -CAfile $WORK/old.ca.crt -verify_return_error -x509_strict < /dev/null"
+check "the CA is rotated a second time" rotate m1 ca
 
 # ---- keys of machines
 before=$(for h in "${HOSTS[@]}"; do key_of "$h"; echo; done)
@@ -117,6 +117,18 @@ knows_m3() { grep -qF -- "$(key_of m3)" "$WORK/w1/config/machines/m3.cert"; }
 check "the worker learns the master's key when it returns" until_true 30 knows_m3
 check "no container was restarted" test "$running" = "$(container)"
 
-# ---- backups from before
+# ---- restores
+t m1 backup "$WORK/last.backup" > /dev/null
+keys=$(cat "$WORK/m1/data/pki/ca.crt"; key_of m1; key_of w1)
+check_text "a restore finds the other masters, although their CA is new" 'still runs' "$(t m1 restore "$WORK/first.backup" --yes)"
 for h in m2 m3; do down $h; done
-check_text "a backup with an old key of this machine names the way" 'troupe reset' "$(t m1 restore "$WORK/first.backup" --yes)"
+read -ra line <<< "$(t m1 restore "$WORK/first.backup" --yes | join_line)"
+check "a backup from before all rotations is restored, and the new keys stay" test "$keys" = "$(cat "$WORK/m1/data/pki/ca.crt"; key_of m1; key_of w1)"
+check "the worker takes the printed line" cluster w1 join "${line[@]}"
+check "and answers" until_true 30 in_pod token
+is_encrypted() { [ "$(plain_copies)" = 0 ]; }
+check "the restored Secrets are encrypted" until_true 30 is_encrypted
+down m1
+host_add spare 14; lab_kubelet spare
+check "the last backup is restored on an empty machine" t spare restore "$WORK/last.backup" --yes
+check_text "which reads the Secrets" swordfish "$(password spare)"

@@ -134,7 +134,10 @@ check_text "status lists the versions" 'The versions differ' "$(t m1 status 2>&1
 # An old master drops what it does not know. So a new field must be refused while such a master is a member.
 fields m1 > "$WORK/fields"
 check "the fields of all kinds are listed ($(wc -l < "$WORK/fields"))" grep -q '^pods [0-9]* imagePullPolicy$' "$WORK/fields"
-check_empty "the old masters know each of them" comm -23 "$WORK/fields" <(fields m2)
+check_text "the old masters know each of them, but for that of a rotation" '^machines[a-z.]* [0-9]+ secondPublicKey$' "$(comm -23 "$WORK/fields" <(fields m2) | xargs)"
+check_text "which is refused" 'machine m2 has an earlier release' "$(t m1 rotate machine m1 --force --timeout 2 2>&1)"
+check_text "so is a rotation of shared keys" 'master m2 .* earlier release' "$(t m1 rotate secrets --timeout 2 2>&1)"
+check "which has changed nothing" test ! -e "$WORK/m1/data/pki/keyring"
 for h in m2 m3 "${WORKERS[@]}"; do install "$h" "$NEW"; done
 check_empty "status lists no versions when they are the same" sed -n '/versions differ/p' <(t m1 status 2>&1)
 for h in "${WORKERS[@]}" m3 m2 m1; do install "$h" "$OLD"; done

@@ -15,7 +15,7 @@ cluster m2 join "${line[@]}" --master > /dev/null && cluster w1 join "${line[@]}
 ctl create secret generic login --from-literal=password=swordfish > /dev/null
 cp "$WORK/m1/data/pki/ca.crt" "$WORK/first.crt"
 
-# A token of one master, at the other master, from a client that trusts only the first CA.
+# A token of one master, at the other master, from a client that trusts only the CA from before the rotation.
 serves() {
     from_lan curl -fsS -m "$(limit_s 5)" --cacert "$WORK/first.crt" -H "Authorization: Bearer $(ctl create token default)" "https://${IP_OF[m2]}:6443/apis" > /dev/null &&
         [ "$(ctl_on m2 get secret login -o 'jsonpath={.data.password}' | base64 -d)" = swordfish ] && cmp "$WORK"/m[12]/data/pki/keyring
@@ -31,7 +31,6 @@ begin_first() { on m1 "${rotate[@]}" "$WHAT"; }
 finished() { on m1 "$@" && serves && ! troupe m1 status "${folders[@]}" | grep "rotate $WHAT"; }
 for WHAT in service-accounts ca; do
     FILE=$([ $WHAT = ca ] && echo ca.key || echo sa.key)
-    # The chain of cross certificates has a limit, so the client takes the CA before each rotation.
     begin() { finish_first && cp "$WORK/m1/data/pki/ca.crt" "$WORK/first.crt"; }
     overlap() { cp "$WORK/m1/data/pki/ca.crt" "$WORK/first.crt" && begin_first; }
     kill_at_each_step "rotate $WHAT" begin again m1 "${rotate[@]}" $WHAT
