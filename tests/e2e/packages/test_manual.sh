@@ -67,8 +67,20 @@ check "the demonstration of scripts/up" demo
 type_pages server
 on server troupe down
 
+# In the order of the pages, troubleshooting.md meets the cluster of by-hand.md.
+troubleshoot_joined_masters() {
+    local pages=("$here/docs/troubleshooting.md") h line
+    line=$(on master-1 troupe init | join_line)
+    # shellcheck disable=SC2086
+    for h in master-2 master-3; do check "$h joins" on $h troupe join $line --master; done
+    await 60 on master-1 sh -c '[ "$(troupe member list | grep -cw voter)" = 3 ]'
+    type_pages master-1 master-2 master-3
+    for h in master-1 master-2 master-3; do check "$h is reset" on $h sh -c 'troupe down && troupe reset --yes'; done
+}
+
 if grep -q '^```sh host=' "${pages[@]}"; then
     i=0; for h in master-1 master-2 master-3 node-1; do i=$((i + 1)); manual_host $h $((10 + i)); done
     images || exit 1
+    [[ ${pages[*]} != *troubleshooting.md* ]] || troubleshoot_joined_masters
     type_pages master-1 master-2 master-3 node-1
 fi
