@@ -13,6 +13,7 @@ struct workitem {
     bool rests;          // waiting for that alone: there is nothing to do yet
     size_t heap_at;      // waiting: its place in the heap
     unsigned failures;
+    int64_t failing_since_ms;
     workitem_t *next; // queued
 };
 
@@ -165,6 +166,11 @@ void workqueue_add_limited(workqueue_t *q, const char *key, int64_t now_ms) {
     int64_t delay_ms = q->backoff_first_ms;
     for (unsigned i = 0; i < item->failures && delay_ms < q->backoff_max_ms; i++) delay_ms *= 2;
     if (delay_ms > q->backoff_max_ms) delay_ms = q->backoff_max_ms;
+    // A key that changes often fails many times in a short outage. It waits no longer than that
+    // outage has lasted.
+    if (!item->failures) item->failing_since_ms = now_ms;
+    int64_t failing_ms = now_ms - item->failing_since_ms + q->backoff_first_ms;
+    if (delay_ms > failing_ms) delay_ms = failing_ms;
     item->failures++;
     workqueue_add_after(q, key, now_ms, delay_ms);
 }

@@ -129,6 +129,20 @@ Test(workqueue, failing_keys_wait_twice_as_long_each_time_up_to_the_limit)
     ASSERT_NO_LEAKS();
 }
 
+Test(workqueue, many_failures_in_a_short_time_cause_no_long_wait)
+{
+    workqueue_t q = new_queue();
+    for (int64_t now = 0; now <= 400; now += 20) {
+        workqueue_add(&q, "a");
+        cr_assert_str_eq(workqueue_next(&q, now), "a");
+        workqueue_add_limited(&q, "a", now);
+        workqueue_finish(&q, "a");
+    }
+    cr_assert_eq(workqueue_deadline_ms(&q), 800 + WORKQUEUE_BACKOFF_FIRST_MS);
+    workqueue_done_all(&q);
+    ASSERT_NO_LEAKS();
+}
+
 Test(workqueue, a_delay_asked_for_while_processing_starts_when_done)
 {
     workqueue_t q = new_queue();
