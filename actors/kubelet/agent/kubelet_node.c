@@ -142,7 +142,8 @@ bool kubelet_prepare_stop(actor_t *me) {
     kubelet_t *self = actor_state(me);
     kubelet_node_t *k = module_state(me, MODULE_NODE);
     const record_t *node = informer_get(self->node, NULL, actor_name(me));
-    if (!self->registered || !node || !actor_is_known(me, API_SERVER)) return true;
+    if (!self->registered || !node) return true;
+    if (!actor_is_known(me, API_SERVER)) return false; // a master may just have been restarted
     if (!k->is_restarting) {
         k->is_restarting = self->node_dirty = true;
         actor_settle_again(me);
