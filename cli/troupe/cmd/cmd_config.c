@@ -74,6 +74,20 @@ static const char *type_text(config_type_t type) {
     return texts[type];
 }
 
+// Options that follow the cluster's timeouts are shown with the standard ones.
+static const void *default_of(const role_t *role, const config_field_t *f) {
+    static const struct {
+        const char *key;
+        const int64_t *value;
+    } timeouts[] = {{"defaultTolerationSeconds", &timeouts_standard.toleration_s},
+                    {"nodeSilentAfter", &timeouts_standard.node_silent_ms},
+                    {"nodeUnheardAfter", &timeouts_standard.node_unheard_ms},
+                    {"nodeRestartWait", &timeouts_standard.node_restart_ms}};
+    for (size_t i = 0; i < LENGTH_OF(timeouts); i++)
+        if (streq(timeouts[i].key, f->key)) return timeouts[i].value;
+    return (const char *)role->defaults + f->offset;
+}
+
 static void print_field(text_t *out, const role_t *role, const config_field_t *f) {
     text_addf(out, "\n# %s", or_empty(f->help));
     if (f->max && f->max < INT32_MAX) {
@@ -84,10 +98,8 @@ static void print_field(text_t *out, const role_t *role, const config_field_t *f
         text_add(out, ")");
     }
     text_addf(out, "\n#%s: ", f->key);
-    const void *at = role->defaults ? (const char *)role->defaults + f->offset : NULL;
-    bool is_number = f->type == CONFIG_INT || f->type == CONFIG_DURATION_MS;
-    if (at && !(is_number && *(const int64_t *)at == TIMEOUT_UNSET))
-        print_value(out, f, at);
+    if (role->defaults)
+        print_value(out, f, default_of(role, f));
     else
         text_add(out, type_text(f->type)); // the actor itself knows its default
     text_addc(out, '\n');
