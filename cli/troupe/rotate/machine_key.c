@@ -105,6 +105,7 @@ static err_t advance(rotation_t *r, arena_t *arena, machine_progress_t *progress
         view.own = query(r, arena, name, name, true);
         return view.own.keys ? ERR_OK : why_set(why, ERR_UNAVAILABLE, "%s", view.own.why_not);
     case ROTATION_PUBLISH:
+        assert(view.own.keys); // else the plan waits
         return set_keys(r, arena, machine, view.public_key, view.own.keys->next_key, why);
     case ROTATION_SWAP: return set_keys(r, arena, machine, view.second_key, view.public_key, why);
     case ROTATION_CLEAR:

@@ -45,6 +45,16 @@ fail_owner "a cut cable" unplug plug
 fail_owner "a power cut" power_cut boot
 
 await 60 all_vote || exit 1
+check "the timeouts become patient" t m1 timeouts patient
+await 30 grep -q patient "$WORK"/m{1,2,3}/config/machines/timeouts
+owner=$(until_true 30 owners_are 'm[123]' > /dev/null; owners)
+unplug "$owner"
+check "then a leader that is cut off gives the address up" until_true 10 owners_are "(m[^${owner#m}])?"
+plug "$owner"
+check "and the API answers there again" until_true 60 ask "$VIP"
+await 60 t m1 timeouts standard
+
+await 60 all_vote || exit 1
 check_text "a name can be set instead" 'https://api.lab.test:6443, which must lead' "$(t m2 api-address api.lab.test)"
 check "no master holds the old address" until_true 10 owners_are ''
 VIP=${IP_OF[m3]}

@@ -67,9 +67,9 @@ check "the demonstration of scripts/up" demo
 type_pages server
 on server troupe down
 
-# In the order of the pages, troubleshooting.md meets the cluster of by-hand.md.
-troubleshoot_joined_masters() {
-    local pages=("$here/docs/troubleshooting.md") h line
+# In the order of all pages, these meet the cluster of by-hand.md. So they are first typed on joined masters.
+type_on_joined_masters() { # PAGE…
+    local pages=("$@") h line
     line=$(on master-1 troupe init | join_line)
     # shellcheck disable=SC2086
     for h in master-2 master-3; do check "$h joins" on $h troupe join $line --master; done
@@ -81,6 +81,8 @@ troubleshoot_joined_masters() {
 if grep -q '^```sh host=' "${pages[@]}"; then
     i=0; for h in master-1 master-2 master-3 node-1; do i=$((i + 1)); manual_host $h $((10 + i)); done
     images || exit 1
-    [[ ${pages[*]} != *troubleshooting.md* ]] || troubleshoot_joined_masters
-    type_pages master-1 master-2 master-3 node-1
+    mapfile -t joined < <(printf '%s\n' "${pages[@]}" | grep -E '/(rotation|troubleshooting|upgrade).md$')
+    [ ${#joined[@]} = 0 ] || type_on_joined_masters "${joined[@]}"
+    mapfile -t pages < <(printf '%s\n' "${pages[@]}" | grep -v /rotation.md) # it needs Machine objects
+    [ ${#pages[@]} = 0 ] || type_pages master-1 master-2 master-3 node-1
 fi
