@@ -5,8 +5,7 @@
 
 enum {
     PAGE_KEYS = 4096,
-    LEASE_GONE_TTL_MS =
-        1000, // a lease that ended during the snapshot gets this time, and ends again
+    LEASE_GONE_TTL_MS = 1000, // a lease that ended during the snapshot ends again after this
 };
 
 typedef struct {

@@ -165,6 +165,7 @@ err_t machine_setup_remove(const topology_vars_t *vars, why_t *why) {
                                  arena_printf(&arena, "keys/next/%s.cert", vars->node),
                                  arena_printf(&arena, "keys/next/%s.cert_secret", vars->node),
                                  "admin.conf",
+                                 "keys/next",
                                  "keys",
                                  "topology.yaml"};
     clear_keys(&arena, vars, "store.yaml");

@@ -10,6 +10,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/format/json_writer.h"
 #include "runtime/linux/arp.h"
+#include <sys/stat.h>
 #include <unistd.h>
 
 enum { LOCK_MS = 10 * 1000, READY_MS = 30 * 1000, TOKEN_MS = 24 * 3600 * 1000 };
@@ -83,6 +84,20 @@ typedef struct {
     size_t len;
 } successor_machines_t;
 
+// A master that was switched off may have older files than the backup. Its own file always counts.
+static void drop_older_files(const successor_t *s, const char *folder,
+                             successor_machines_t *known) {
+    size_t len = 0;
+    for (const known_machine_t *m = known->all; m < known->all + known->len; m++) {
+        struct stat st;
+        if (streq(m->name, known->self.name) ||
+            (!stat(arena_printf(s->arena, "%s/%s.cert", folder, m->name), &st) &&
+             st.st_mtim.tv_sec * 1000LL + st.st_mtim.tv_nsec / 1000000 > s->backup_ms))
+            known->all[len++] = *m;
+    }
+    known->len = len;
+}
+
 // A publicKey can change only to secondPublicKey, so this takes two writes.
 static err_t set_key(client_t *client, arena_t *arena, const known_machine_t *m, why_t *why) {
     const char *first = json_printf(arena, "{'spec':{'secondPublicKey':'%s'}}", m->public_key);
@@ -149,6 +164,7 @@ err_t successor_start(const successor_t *s, const char *topology, why_t *why) {
     successor_machines_t known = {0};
     bool has_machines = !machine_files_read_one(s->arena, folder, vars->node, &known.self, NULL) &&
                         !machine_files_read(s->arena, folder, &known.all, &known.len, NULL);
+    if (has_machines) drop_older_files(s, folder, &known);
     fflush(stdout);
     err_t err = service_start_topology(vars, topology, s->is_new_machine, why);
     if (!err && has_machines) err = make_join_line(s, &known, &line, why);

@@ -57,6 +57,9 @@ await 60 voters_are 3 && await 60 password m3 || exit 1
 check_text "and reads them" swordfish "$(password m3)"
 down m3
 check_text "no step is taken without a master" 'master m3 is not reachable.*type this command again' "$(t m1 rotate secrets --timeout 1)"
+mv "$WORK/m3/data/pki/keyring" "$WORK/keyring"; head -c 100 "$WORK/keyring" > "$WORK/m3/data/pki/keyring"
+check_text "a damaged keyring is named" 'keyring: is damaged; copy it from another master' "$(t m3 up -d)"
+down m3; mv "$WORK/keyring" "$WORK/m3/data/pki/keyring"
 t m3 up -d > /dev/null
 check_text "they are decrypted again" 'plain text' "$(rotate m3 secrets --off)"
 check_text "so the store has a plain copy" '^1$' "$(plain_copies)"
@@ -128,7 +131,11 @@ check "the worker takes the printed line" cluster w1 join "${line[@]}"
 check "and answers" until_true 30 in_pod token
 is_encrypted() { [ "$(plain_copies)" = 0 ]; }
 check "the restored Secrets are encrypted" until_true 30 is_encrypted
+rotate m1 machine w1 --force > /dev/null; t m1 backup "$WORK/newest.backup" > /dev/null; keys=$(key_of w1)
 down m1
+t m2 restore "$WORK/newest.backup" --yes > /dev/null
+check "a master that has missed a rotation brings no old key back" test "$keys" = "$(CTL_HOST=m2 key_of w1)"
+down m2
 host_add spare 14; lab_kubelet spare
 check "the last backup is restored on an empty machine" t spare restore "$WORK/last.backup" --yes
 check_text "which reads the Secrets" swordfish "$(password spare)"
