@@ -134,10 +134,15 @@ static void unblock(conn_t *c) {
     c->is_blocked = false;
 }
 
+// The greeting goes first: it waits in c->hello until the end of the round.
+static bool may_put(const conn_t *c) {
+    return !c->hello && c->peer->talks && lane_may_send(&c->lane);
+}
+
 // *Taken* on ERR_OK.
 static err_t send_or_queue(conn_t *c, envelope_t **env) {
     if (c->lost || !c->peer) return ERR_UNAVAILABLE;
-    if (!c->lane.first && c->peer->talks && lane_may_send(&c->lane)) {
+    if (!c->lane.first && may_put(c)) {
         err_t e = put(c, *env);
         if (e == ERR_OK) envelope_destroy(env);
         if (e != ERR_OVERLOADED) return e;
@@ -148,7 +153,7 @@ static err_t send_or_queue(conn_t *c, envelope_t **env) {
 }
 
 static bool may_flush(const conn_t *c) {
-    return !c->lost && c->peer && c->peer->talks && c->lane.first && lane_may_send(&c->lane);
+    return !c->lost && c->peer && c->lane.first && may_put(c);
 }
 
 // True: the socket took not all that may be sent.

@@ -378,6 +378,56 @@ Test(link, over_tcp_a_key_that_is_removed_loses_its_connection)
     ASSERT_NO_LEAKS();
 }
 
+static err_t flicker_start(actor_t *me, const void *args, why_t *why) {
+    actor_settle_again(me);
+    return ERR_OK;
+}
+
+static void flicker_settle(actor_t *me) {
+    bool *is_ready = actor_state(me);
+    actor_set_ready(me, *is_ready = !*is_ready);
+    actor_settle_again(me);
+}
+
+// The directory changes in every round of the listening link, also in the round of its answer.
+Test(link, a_change_of_actors_does_not_overtake_the_first_hello)
+{
+    enum { CONNECTIONS = 100 };
+    static const handler_t none[] = {{NULL}};
+    static const actor_def_t flicker = {.role = "flicker",
+                                        .state_size = sizeof(bool),
+                                        .start = flicker_start,
+                                        .handlers = none,
+                                        .settle = flicker_settle};
+    pair_t p;
+    why_t why;
+    pair_open(&p);
+    spawn_echo(p.a, "of-a");
+    cr_assert_eq(process_spawn(p.a, "d", &flicker, "a", NULL, NULL, &why), ERR_OK);
+    const listen_options_t options = {
+        .endpoint = p.endpoint, .socket_mode = 0600, .principal = "part", .dispatcher = "d"};
+    cr_assert_eq(process_listen(p.a, &options, &why), ERR_OK, "%s", why.text);
+    hand_spawn(&p.hand, p.b, "d", "cli", "b");
+    FILE *log = tmpfile(); // a refused link connects again, so only its warning shows the fault
+    int own_stderr = dup(STDERR_FILENO);
+    dup2(fileno(log), STDERR_FILENO);
+    for (int i = 0; i < CONNECTIONS; i++) {
+        connect_ipc(p.b, "a", p.endpoint);
+        cr_assert(hand_reaches(&p.hand, "echo"));
+        hand_ask(&p.hand, "echo", "x", 0, 1);
+        (void)hand_heard(&p.hand, (size_t)i);
+        process_disconnect(p.b, p.endpoint);
+    }
+    dup2(own_stderr, STDERR_FILENO);
+    close(own_stderr);
+    rewind(log);
+    for (char line[512]; fgets(line, sizeof line, log);)
+        cr_expect_null(strstr(line, "is refused"), "%s", line);
+    fclose(log);
+    pair_close(&p);
+    ASSERT_NO_LEAKS();
+}
+
 Test(link, a_private_actor_refuses_a_peer_that_is_no_part_of_its_machine)
 {
     actor_def_t private_echo = echo_actor;
