@@ -152,6 +152,7 @@ static pod_scene_t scene_of(actor_t *me, const direct_t *d, kubelet_args_t *args
     arena_t *arena = actor_arena(me);
     *args = kubelet_args_filled(
         arena, &(kubelet_args_t){.cgroup_root = CGROUP_ROOT, .pod_log_dir = "/tmp"}, b->args->node);
+    args->kills_single_process = !host_has_cgroup_v2(); // as the kubelet does
     Core__Pod *pod = pod_new(me, arena_printf(arena, "direct-%d", d->number));
     pod->metadata->uid = arena_printf(arena, "direct-%d-%lld", d->number, (long long)d->began_us);
     return (pod_scene_t){.args = args,
