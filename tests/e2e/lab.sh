@@ -125,7 +125,15 @@ on() { # HOST COMMAND…
     local pid=${INIT_PID[$1]}; shift
     nsenter -t "$pid" -m -u -i -n -p --wd="$PWD" "$@"
 }
-power_cut() { kill -9 "${INIT_PID[$1]}"; while kill -0 "${INIT_PID[$1]}" 2> /dev/null; do wait_s 0.01; done; }
+# runc freezes a container for a moment. If runc is killed then, the container stays frozen, and with cgroup v1 a
+# frozen process does not exit.
+thaw_cgroups() { find "/sys/fs/cgroup/freezer/$LAB-$1" -name freezer.state -exec sh -c 'for f; do echo THAWED > "$f"; done' - {} + 2> /dev/null; } # HOST
+await_power_off() { # HOST
+    local turns=0
+    while kill -0 "${INIT_PID[$1]}" 2> /dev/null; do wait_s 0.01; ((++turns % 50)) || thaw_cgroups "$1"; done
+    return 0
+}
+power_cut() { kill -9 "${INIT_PID[$1]}"; await_power_off "$1"; }
 unplug() { ip -n "$LAB-lan" link set "p-$1" down; }
 plug() { ip -n "$LAB-lan" link set "p-$1" up; }
 from_lan() { ip netns exec "$LAB-lan" "$@"; }
@@ -220,7 +228,7 @@ lab_done() {
     [ "$FAILURES$code" = 00 ] || keep_logs
     if [ -n "$KEEP" ]; then note "kept: $WORK, namespaces $LAB-*"; exit "$code"; fi
     for h in "${HOSTS[@]}"; do [ -n "${INIT_PID[$h]:-}" ] && kill -9 "${INIT_PID[$h]}" 2> /dev/null; done
-    for h in "${HOSTS[@]}"; do while [ -n "${INIT_PID[$h]:-}" ] && kill -0 "${INIT_PID[$h]}" 2> /dev/null; do wait_s 0.01; done; done
+    for h in "${HOSTS[@]}"; do [ -z "${INIT_PID[$h]:-}" ] || await_power_off "$h"; done
     grep -o "$WORK[^ ]*" /proc/self/mounts | sort -r | while read -r m; do umount -l "$m" 2> /dev/null; done
     for h in 1 2 3; do cgroups_of_lab | xargs -r -d '\n' rmdir 2> /dev/null; done
     for h in "${HOSTS[@]}" lan; do ip netns del "$LAB-$h" 2> /dev/null; done
