@@ -2,7 +2,8 @@
 #include "actors/proxy/flows.h"
 #include "actors/proxy/health.h"
 #include "actors/proxy/host_ports.h"
-#include "actors/proxy/routes.h"
+#include "actors/proxy/parts.h"
+#include "actors/proxy/route_sync.h"
 #include "actors/proxy/saved.h"
 #include "actors/proxy/view.h"
 #include "runtime/actor/child.h"
@@ -28,11 +29,10 @@ enum {
     TAG_RETRY,
     TAG_FAKE,
     TAG_FLOWS,
-    TAG_ROUTES,
     TAG_HEALTH,
-    TAG_HOST,
-    HOST_MS = 20,          // changes of routes come in bursts
-    HOST_PAUSE_MS = 500,   // at least between two readings of the routes
+    TAG_SETTINGS,
+    TAG_PARTS,
+    TAG_ROUTES = TAG_PARTS + PROXY_PARTS_MAX,
     CHECK_SOON_MS = 200,   // another program has changed rules, and may not be done yet
     CHECK_PAUSE_MS = 1000, // at least between two such checks; more if a check takes long
     CHECK_PAUSE_FACTOR = 10,
@@ -62,8 +62,10 @@ typedef struct {
     const proxy_args_t *args;
     const char *node;
     informers_t informers;
-    informer_t *services, *slices, *nodes;
-    bool rules_dirty, routes_dirty;
+    informer_t *services, *slices, *nodes, *settings;
+    route_sync_t routes;
+    proxy_parts_t parts;
+    bool rules_dirty;
     bool untold; // the API server went away: the next one has not heard what is applied
     phase_t phase;
     child_t child;
@@ -80,25 +82,20 @@ typedef struct {
     health_check_t *checks;                  // of the rules that are being written; in next_arena
     size_t checks_len;
     health_t *health;   // NULL: nothing can be opened here
-    netlink_t *netlink; // NULL: no routes are made
-    int64_t routes_retry_ms;
     char *made_with; // the node's addresses and the ranges that the rules were made with; owned
     VEC(uint32_t) own_ips;
     char *dns_ip;                          // owned; NULL: not read yet
-    bool hides_network;                    // the service range overlaps the node's own network
-    int routes_fd, addresses_fd, rules_fd; // notifications of the kernel; -1: none
-    bool is_host_due;                      // TAG_HOST is set
-    int64_t host_read_ms;
+    int addresses_fd, rules_fd; // notifications of the kernel; -1: none
     size_t commits_seen, commits_own; // nftables transactions during the running restore
     uint32_t rule_changes;            // by other programs
     bool is_check_due, is_check_soon;
     int64_t check_begun_ms, check_allowed_ms;
     text_t host_ports;                  // rules of the CNI plugin, as they were before a flush
     text_t other_cleanup;               // input that removes our rules from the other backend
-    unsigned failures, routes_failures; // in a row
+    unsigned failures; // in a row
     bool has_rules;                     // the kernel has some, even if they are out of date
-    arena_t rules_problem_arena, routes_problem_arena;
-    const host_finding_t *rules_problem, *routes_problem; // NULL: none
+    arena_t rules_problem_arena;
+    const host_finding_t *rules_problem; // NULL: none
     uint16_t api_port;                                    // 0: this node does not serve the API
     uint64_t restores;
 } proxy_t;
@@ -111,11 +108,11 @@ static void rules_changed(void *arg, const record_t *was, const record_t *is) {
 }
 static void service_changed(void *arg, const record_t *was, const record_t *is) {
     rules_changed(arg, was, is);
-    ((proxy_t *)arg)->routes_dirty |=
+    ((proxy_t *)arg)->routes.is_dirty |=
         is && streq(is->key, "default/kubernetes"); // it has the ranges
 }
 static void routes_changed(void *arg, const record_t *was, const record_t *is) {
-    ((proxy_t *)arg)->routes_dirty = true;
+    ((proxy_t *)arg)->routes.is_dirty = true;
 }
 
 // ---- children: iptables-save and iptables-restore ----------------------------------------------
@@ -380,7 +377,7 @@ static const char *service_range(const proxy_t *self) {
 // Returns all that the rules depend on, besides services and their endpoints.
 static const char *surroundings(const proxy_t *self, arena_t *arena) {
     return arena_printf(arena, "%s %s %s %s %d", own_ip(self), or_empty(self->dns_ip),
-                        pod_range(self), service_range(self), self->hides_network);
+                        pod_range(self), service_range(self), self->routes.hides_network);
 }
 
 static uint16_t api_port_here(const proxy_t *self, const proxy_view_t *view) {
@@ -405,7 +402,7 @@ static void build(actor_t *me, proxy_t *self) {
     proxy_objects_t objects = {.node = self->node,
                                .node_ip = own_ip(self),
                                .cluster_cidr = pod_range(self),
-                               .service_cidr = self->hides_network ? "" : service_range(self),
+                               .service_cidr = self->routes.hides_network ? "" : service_range(self),
                                .dns_ip = self->dns_ip,
                                .services = all_services,
                                .services_len = services.len,
@@ -452,6 +449,7 @@ static void tell_synced(actor_t *me, const proxy_t *self) {
 
 static void on_informer(actor_t *me, const message_t *msg, const void *body) {
     proxy_t *self = actor_state(me);
+    if (informers_handle(&self->parts.triggers, me, msg, body)) return;
     informers_handle(&self->informers, me, msg, body);
     if (!streq(msg->type, api__watch_events__descriptor.name)) {
         self->untold = true;
@@ -547,13 +545,6 @@ static void child_ended(actor_t *me, proxy_t *self) {
 
 // ---- addresses and routes of the machine -------------------------------------------------------
 
-static void host_changed(actor_t *me, proxy_t *self) {
-    int64_t wait_ms = self->host_read_ms + HOST_PAUSE_MS - actor_now_ms(me);
-    (void)netlink_watch_read(self->routes_fd);
-    if (!self->is_host_due) actor_timer(me, TAG_HOST, wait_ms > HOST_MS ? wait_ms : HOST_MS);
-    self->is_host_due = true;
-}
-
 static void read_addresses(actor_t *me, proxy_t *self) {
     size_t len;
     if (self->addresses_fd >= 0) (void)netlink_watch_read(self->addresses_fd);
@@ -567,12 +558,11 @@ static void read_addresses(actor_t *me, proxy_t *self) {
 
 static void on_fd(actor_t *me, int fd, uint32_t events) {
     proxy_t *self = actor_state(me);
+    if (route_sync_on_fd(&self->routes, me, fd)) return;
     if (self->conntrack && fd == conntrack_fd(self->conntrack))
         on_flows(me, self);
     else if (self->health && fd == health_fd(self->health))
         serve_checks(me, self);
-    else if (fd == self->routes_fd)
-        host_changed(me, self);
     else if (fd == self->addresses_fd)
         read_addresses(me, self);
     else if (fd == self->rules_fd)
@@ -584,109 +574,28 @@ static void on_fd(actor_t *me, int fd, uint32_t events) {
 static void on_timer(actor_t *me, uint64_t tag) {
     proxy_t *self = actor_state(me);
     if (informers_timer(&self->informers, me, tag)) return;
+    if (informers_timer(&self->parts.triggers, me, tag)) return;
+    if (route_sync_on_timer(&self->routes, me, tag)) return;
     if (child_timer(&self->child, me, tag) != CHILD_NOT_MINE) return;
     if (tag == TAG_FAKE) return child_ended(me, self);
     if (tag == TAG_RETRY && self->phase == PHASE_FAILED)
         self->backend ? run_save(me, self, PHASE_SAVE) : probe(me, self);
     if (tag == TAG_CHECK) self->is_check_due = true, self->is_check_soon = false;
-    if (tag == TAG_ROUTES) self->routes_dirty = true;
-    if (tag == TAG_HOST) {
-        self->is_host_due = false;
-        self->routes_dirty = true;
-        self->host_read_ms = actor_now_ms(me);
-    }
     if (tag == TAG_HEALTH) serve_checks(me, self);
     if (tag == TAG_FLOWS) sweep_flows(me, self);
 }
 
 // ---- settle ------------------------------------------------------------------------------------
 
-static err_t read_routes(const proxy_t *self, arena_t *arena, routes_view_t *ret_view, why_t *why) {
-    route_t *present, *others;
-    size_t present_len, others_len;
-    err_t err = netlink_routes(self->netlink, arena, &present, &present_len, why);
-    if (!err) err = netlink_other_routes(self->netlink, arena, &others, &others_len, why);
-    if (err) return err;
-    records_t records = informer_all(self->nodes);
-    const Core__Node **nodes = ARENA_ARRAY(arena, const Core__Node *, records.len);
-    for (size_t i = 0; i < records.len; i++) nodes[i] = RECORD_AS(Core__Node, records.at[i]);
-    *ret_view = (routes_view_t){.node = self->node,
-                                .node_ip = own_ip(self),
-                                .node_device = netlink_device_of(arena, own_ip(self)),
-                                .service_cidr = service_range(self),
-                                .nodes = nodes,
-                                .nodes_len = records.len,
-                                .present = present,
-                                .present_len = present_len,
-                                .others = others,
-                                .others_len = others_len};
-    return ERR_OK;
-}
-
-// Makes the kernel's routes what the nodes ask for. On an error: `why` is the last one. A node in
-// another segment is a finding and no error: only a change of the routes can help.
-static err_t sync_routes(proxy_t *self, arena_t *arena, host_findings_t *findings, why_t *why) {
-    routes_view_t view;
-    routes_plan_t plan;
-    err_t err = read_routes(self, arena, &view, why);
-    if (err) return err;
-    self->hides_network = routes_would_hide_network(&view, view.service_cidr);
-    if (self->args->no_routes) return ERR_OK;
-    routes_plan(&view, arena, &plan);
-    for (size_t i = 0; i < plan.remove_len; i++) {
-        err_t one = netlink_delete_route(self->netlink, &plan.remove[i], why);
-        if (one) err = one;
-    }
-    route_t *refused = ARENA_ARRAY(arena, route_t, plan.add_len + 1);
-    size_t refused_len = 0;
-    for (size_t i = 0; i < plan.add_len; i++) {
-        why_t why_not;
-        err_t one = netlink_add_route(self->netlink, &plan.add[i], &why_not);
-        if (one && routes_is_in_other_segment(&view, &plan.add[i]))
-            refused[refused_len++] = plan.add[i];
-        else if (one)
-            err = why_set(why, one, "%s", why_not.text);
-    }
-    routes_report_segments(&view, refused, refused_len, pod_range(self),
-                           &self->routes_problem_arena, findings);
-    return err;
-}
-
-// A failure is repeated with back-off. Routes that another program removes are noticed at once, and
-// at the latest after the check interval.
-static void settle_routes(actor_t *me, proxy_t *self) {
-    arena_t *kept = &self->routes_problem_arena;
-    host_findings_t findings = {0};
-    why_t why;
-    const char *known =
-        arena_strdup(actor_arena(me), self->routes_problem ? self->routes_problem->message : "");
-    self->routes_dirty = false;
-    arena_clear(kept);
-    err_t err = sync_routes(self, actor_arena(me), &findings, &why);
-    if (findings.len && !streq(findings.at[0].message, known))
-        log_warn(actor_address(me), "%s", findings.at[0].message);
-    self->routes_failures = err ? self->routes_failures + 1 : 0;
-    if (self->routes_failures >= FAILURES_REPORTED)
-        host_findings_add(
-            &findings,
-            (host_finding_t){"PodsUnreachable", HOST_WARNING, arena_strdup(kept, why.text),
-                             "compare `ip route` with `troupectl get nodes -o wide`"});
-    self->routes_problem = findings.len ? arena_dup(kept, findings.at, sizeof *findings.at) : NULL;
-    if (!err) {
-        self->routes_retry_ms = RETRY_FIRST_MS;
-        return actor_timer(me, TAG_ROUTES, self->args->check_interval_ms);
-    }
-    log_warn(actor_address(me), "%s; trying again in %lld ms", why.text,
-             (long long)self->routes_retry_ms);
-    actor_timer(me, TAG_ROUTES, self->routes_retry_ms);
-    self->routes_retry_ms = longer(self->routes_retry_ms);
-}
-
 static void settle(actor_t *me) {
     proxy_t *self = actor_state(me);
-    if (self->routes_dirty && self->netlink && informer_is_synced(self->nodes) &&
-        informer_is_synced(self->services))
-        settle_routes(me, self);
+    if (!network_follow_is_known(self->settings)) return;
+    network_settings_t settings = network_follow_settings(self->settings);
+    if (!self->args->fake) proxy_parts_settle(&self->parts, me, self->args, &settings, TAG_PARTS);
+    if (informer_is_synced(self->nodes) && informer_is_synced(self->services))
+        route_sync_settle(&self->routes, me,
+                          &(route_sync_input_t){self->node, own_ip(self), pod_range(self),
+                                                service_range(self), self->nodes, &settings});
     if (self->made_with && !streq(self->made_with, surroundings(self, actor_arena(me))))
         self->rules_dirty = true;
     bool synced = informer_is_synced(self->services) && informer_is_synced(self->slices);
@@ -715,7 +624,7 @@ static void on_check(actor_t *me, const message_t *msg, const void *body) {
     const proxy_t *self = actor_state(me);
     const Node__NetworkCheck *request = body;
     bool knows_ranges = informer_is_synced(self->services);
-    const host_finding_t *const problems[] = {self->rules_problem, self->routes_problem};
+    const host_finding_t *const problems[] = {self->rules_problem, self->routes.problem};
     arena_t *arena = actor_arena(me);
     Node__NetworkCheckReply reply = {
         .base.descriptor = &node__network_check_reply__descriptor,
@@ -751,8 +660,7 @@ static informer_t *follow(proxy_t *self, const char *group, const char *name, ui
 }
 
 static err_t open_kernel(actor_t *me, proxy_t *self, why_t *why) {
-    err_t err = netlink_new(&self->netlink, why);
-    if (!err) err = health_new(&self->health, why);
+    err_t err = health_new(&self->health, why);
     if (err) return err;
     actor_watch_fd(me, health_fd(self->health), EPOLLIN);
     if (conntrack_new(&self->conntrack, why))
@@ -761,7 +669,6 @@ static err_t open_kernel(actor_t *me, proxy_t *self, why_t *why) {
     else
         actor_watch_fd(me, conntrack_fd(self->conntrack), EPOLLIN);
     set_kernel_switches(me);
-    self->routes_fd = open_watch(me, NETLINK_WATCH_ROUTES);
     self->addresses_fd = open_watch(me, NETLINK_WATCH_ADDRESSES);
     read_addresses(me, self);
     return ERR_OK;
@@ -770,16 +677,18 @@ static err_t open_kernel(actor_t *me, proxy_t *self, why_t *why) {
 static err_t start(actor_t *me, const void *args, why_t *why) {
     proxy_t *self = actor_state(me);
     self->args = args;
-    self->routes_fd = self->addresses_fd = self->rules_fd = -1;
-    self->routes_dirty = true;
+    self->addresses_fd = self->rules_fd = -1;
     self->node = is_empty(self->args->node) ? actor_name(me) : self->args->node;
-    self->retry_ms = self->routes_retry_ms = RETRY_FIRST_MS;
+    self->retry_ms = RETRY_FIRST_MS;
     child_init(&self->child, TAG_CHILD);
     self->services = follow(self, "", "Service", TAG_SERVICES, service_changed);
     self->slices = follow(self, "discovery.k8s.io", "EndpointSlice", TAG_SLICES, rules_changed);
     self->nodes = follow(self, "", "Node", TAG_NODES, routes_changed);
-    self->netlink = self->args->fake_routes;
-    err_t err = self->args->fake ? ERR_OK : open_kernel(me, self, why);
+    informer_spec_t settings = network_follow_spec(TAG_SETTINGS);
+    self->settings = informers_add(&self->informers, &settings);
+    informer_subscribe(self->settings, routes_changed, self);
+    err_t err = route_sync_start(&self->routes, me, args, TAG_ROUTES, why);
+    if (!err && !self->args->fake) err = open_kernel(me, self, why);
     if (err) return err;
     informers_start(&self->informers, me);
     const char *wish = self->args->backend;
@@ -801,19 +710,18 @@ static void stop(actor_t *me) {
     proxy_t *self = actor_state(me);
     child_done(&self->child, me);
     informers_done(&self->informers);
-    if (!self->args->fake) netlink_destroy(&self->netlink);
+    informers_done(&self->parts.triggers);
+    route_sync_stop(&self->routes, me);
     if (self->health) actor_unwatch_fd(me, health_fd(self->health));
     health_destroy(&self->health);
     free(self->made_with);
     free(self->dns_ip);
     vec_done(&self->own_ips);
-    close_watch(me, &self->routes_fd);
     close_watch(me, &self->addresses_fd);
     close_watch(me, &self->rules_fd);
     text_done(&self->other_cleanup);
     text_done(&self->host_ports);
     arena_done(&self->rules_problem_arena);
-    arena_done(&self->routes_problem_arena);
     if (self->conntrack) actor_unwatch_fd(me, conntrack_fd(self->conntrack));
     conntrack_destroy(&self->conntrack);
     text_done(&self->saved);

@@ -38,6 +38,10 @@ const char *ip_print(arena_t *arena, ip_t ip) {
     return arena_strdup(arena, text);
 }
 
+int ip_compare(ip_t a, ip_t b) {
+    return a.family != b.family ? (int)a.family - (int)b.family : memcmp(a.at, b.at, sizeof a.at);
+}
+
 ip_t ip_add(ip_t ip, uint64_t count) {
     for (size_t i = ip_len(ip); i-- > 0;) {
         unsigned sum = ip.at[i] + (unsigned)(count & UINT8_MAX);

@@ -19,6 +19,7 @@ ip_t ip_parse_sloppy(const char *text);
 static inline bool ip_is_v4(const char *text) { return ip_parse(text).family == IP_V4; }
 const char *ip_print(arena_t *arena, ip_t ip); // "" for IP_NONE
 static inline size_t ip_len(ip_t ip) { return ip.family == IP_V4 ? 4 : 16; }
+int ip_compare(ip_t a, ip_t b); // IPv4 is before IPv6
 ip_t ip_add(ip_t ip, uint64_t count);
 uint32_t ip_to_v4(ip_t ip); // host byte order; 0 for another family
 // Returns the length of the socket address; 0 for IP_NONE.

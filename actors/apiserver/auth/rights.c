@@ -4,7 +4,9 @@
 #include "runtime/actor/timeouts.h"
 #include "runtime/api/check.h"
 #include "runtime/api/helpers/api_address.h"
+#include "runtime/api/helpers/network_settings.h"
 #include "runtime/base/text.h"
+#include "runtime/io/proxy_roles.h"
 
 // ---- the rules of the cluster's own parts -------------------------------------------------------
 #define AUTHENTICATION "authentication.k8s.io"
@@ -44,6 +46,8 @@ RULES(proxy_rules) = {
     RULE(MAY(READ), GROUP("discovery.k8s.io"), ON("endpointslices")),
     RULE(MAY("watch"), GROUP(""), ON("nodes")), // only the fields of node_routing.h
 };
+RULES(network_settings_rules) = {RULE(MAY(READ), GROUP(""), ON("configmaps"),
+                                      WORDS(n_resourcenames, resourcenames, NETWORK_SETTINGS_NAME))};
 // Whose keys a machine accepts.
 RULES(machines_rules) = {RULE(MAY(READ), GROUP("cluster.troupe.io"), ON("machines"))};
 RULES(machines_timeouts_rules) = {RULE(MAY(READ), GROUP(""), ON("configmaps"),
@@ -74,6 +78,8 @@ static const binding_t bindings[] = {
     {"system:kube-scheduler", NULL, BIND(scheduler_rules)},
     {"system:informers", NULL, BIND(read_rules)},
     {"system:kube-proxy", NULL, BIND(proxy_rules)},
+    {"system:kube-proxy", NULL, NETWORK_SETTINGS_NAMESPACE, network_settings_rules,
+     LENGTH_OF(network_settings_rules)},
     {"system:machines", NULL, BIND(machines_rules)},
     {USER_MACHINES_MASTER, NULL, BIND(machines_master_rules)},
     {"system:machines", NULL, TIMEOUTS_NAMESPACE, machines_timeouts_rules,
@@ -127,6 +133,7 @@ identity_t rights_identify(arena_t *arena, const char *from, const char *princip
                       .user = USER_ANONYMOUS,
                       .uid = ""};
     const char *group = NULL;
+    if (proxy_roles_is_part(from)) who.role = "proxy";
     if (streq(who.role, "kubelet") && slash) {
         // Children of an actor ("kubelet/n1/pods") act for it.
         who.node = arena_strndup(arena, slash + 1, strcspn(slash + 1, "/"));

@@ -7,6 +7,7 @@
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/helpers/cluster_ranges.h"
 #include "runtime/api/helpers/flowcontrol.h"
+#include "runtime/api/helpers/network_settings.h"
 #include "runtime/api/message/packed.h"
 #include "runtime/format/json_writer.h"
 
@@ -69,6 +70,19 @@ static void want_kubernetes_service(actor_t *me) {
     svc->spec->ports = ARENA_ARRAY(arena, Core__ServicePort *, 1);
     svc->spec->ports[svc->spec->n_ports++] = port;
     first_object(me, &service_kind, &svc->base);
+}
+
+// Only a new cluster gets them: it has no node and no Service `kubernetes`. Returns false while
+// that Service must wait for them.
+static bool want_network_settings(actor_t *me) {
+    server_t *s = actor_state(me);
+    if (cache_has_any(&s->cache, &node_kind) ||
+        cache_get(&s->cache, &service_kind, "default/kubernetes") ||
+        cache_get(&s->cache, &configmap_kind, NETWORK_SETTINGS_NAMESPACE "/" NETWORK_SETTINGS_NAME))
+        return true;
+    if (cache_get(&s->cache, &namespace_kind, NETWORK_SETTINGS_NAMESPACE))
+        first_object(me, &configmap_kind, &network_settings_initial(actor_arena(me))->base);
+    return false;
 }
 
 static void want_priority(actor_t *me, const char *name, int32_t value, const char *description) {
@@ -163,7 +177,8 @@ static void settle(actor_t *me) {
         want_flow_control(me, &flowschema_kind);
         want_flow_status(me);
         local_services(me);
-        if (cache_get(&s->cache, &namespace_kind, "default")) want_kubernetes_service(me);
+        if (want_network_settings(me) && cache_get(&s->cache, &namespace_kind, "default"))
+            want_kubernetes_service(me);
     }
     if (s->first_objects_pending > 0) return;
     s->first_objects_done = true;

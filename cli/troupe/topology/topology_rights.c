@@ -1,5 +1,13 @@
 // Which peer may send as which actor: by the principals of the topology and the roles of machines.
 #include "cli/troupe/topology/topology.h"
+#include "runtime/io/proxy_roles.h"
+
+// Returns the proxy's address for one of its children, else `address`.
+static const char *as_proxy(const char *address, char buffer[static ADDRESS_MAX]) {
+    if (!proxy_roles_is_part(address)) return address;
+    snprintf(buffer, ADDRESS_MAX, "proxy%s", strchr(address, '/'));
+    return buffer;
+}
 
 // ---- machines -----------------------------------------------------------------------------------
 enum { RIGHTS_MAX = 13 };
@@ -15,6 +23,8 @@ static const char *const rights[][RIGHTS_MAX + 1] = {
 };
 
 bool machine_may_speak_as(machine_role_t role, const char *name, const char *address) {
+    char proxy[ADDRESS_MAX];
+    address = as_proxy(address, proxy);
     for (const char *const *right = rights[role]; *right; right++) {
         size_t len = strlen(*right);
         if (strncmp(address, *right, len) != 0) continue;
@@ -33,7 +43,8 @@ static bool is_of_role(const char *address, const char *role) {
 
 // A node's DNS server belongs to its kubelet: principals of earlier releases do not name it.
 static bool covers(const char *role, const char *address) {
-    return is_of_role(address, role) ||
+    char proxy[ADDRESS_MAX];
+    return is_of_role(as_proxy(address, proxy), role) ||
            (has_prefix(role, "kubelet") && has_prefix(address, "dns/") &&
             is_of_role(address + strlen("dns"), role + strlen("kubelet")));
 }

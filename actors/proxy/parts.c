@@ -1,0 +1,33 @@
+#include "actors/proxy/parts.h"
+#include "runtime/base/log.h"
+
+static const proxy_part_t *const rows[PROXY_PARTS_MAX + 1] = {
+    NULL,
+};
+
+static bool is_needed(proxy_parts_t *parts, actor_t *me, size_t row, uint64_t tag) {
+    if (!rows[row]->kind) return true;
+    if (!parts->trigger_of[row]) {
+        informer_spec_t spec = {.kind = rows[row]->kind, .tag = tag, .shared = true};
+        parts->trigger_of[row] = informers_add(&parts->triggers, &spec);
+        informer_start(parts->trigger_of[row], me);
+    }
+    return informer_len(parts->trigger_of[row]) > 0;
+}
+
+void proxy_parts_settle(proxy_parts_t *parts, actor_t *me, const proxy_args_t *args,
+                        const network_settings_t *settings, uint64_t first_tag) {
+    for (size_t i = 0; rows[i]; i++) {
+        if (parts->is_started[i]) continue;
+        bool has_leftovers =
+            !parts->has_checked_leftovers && rows[i]->has_leftovers && rows[i]->has_leftovers(args);
+        if (!has_leftovers && !(rows[i]->is_on(settings) && is_needed(parts, me, i, first_tag + i)))
+            continue;
+        why_t why;
+        parts->is_started[i] = true;
+        if (parts->trigger_of[i]) informer_stop(parts->trigger_of[i], me);
+        if (actor_spawn(me, rows[i]->actor, actor_name(me), args, &why))
+            log_warn(actor_address(me), "%s does not start: %s", rows[i]->actor->role, why.text);
+    }
+    parts->has_checked_leftovers = true;
+}

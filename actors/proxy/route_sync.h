@@ -1,0 +1,38 @@
+// route_sync - keeps the kernel's routes equal to the plan of routes.h. A part of the proxy actor.
+//
+// A failure is repeated with back-off. Routes that another program removes are noticed at once, and
+// at the latest after the check interval.
+#pragma once
+#include "actors/proxy/proxy_actor.h"
+#include "runtime/client/network_follow.h"
+#include "runtime/linux/host_check.h"
+
+enum { ROUTE_SYNC_TAGS = 16 };
+
+typedef struct {
+    const proxy_args_t *args;
+    uint64_t first_tag; // of ROUTE_SYNC_TAGS
+    netlink_t *netlink; // NULL: no routes are made
+    int watch_fd;       // notifications of the kernel; -1: none
+    bool is_dirty;      // the proxy sets it when a node, a range or a setting changes
+    bool is_host_due;
+    int64_t host_read_ms, retry_ms;
+    unsigned failures;  // in a row
+    bool hides_network; // the service range overlaps the node's own network
+    arena_t problem_arena;
+    const host_finding_t *problem; // NULL: none
+} route_sync_t;
+
+typedef struct {
+    const char *node, *node_ip, *pod_range, *service_range;
+    informer_t *nodes;
+    const network_settings_t *settings;
+} route_sync_input_t;
+
+err_t route_sync_start(route_sync_t *self, actor_t *me, const proxy_args_t *args,
+                       uint64_t first_tag, why_t *why) MUST_USE;
+void route_sync_stop(route_sync_t *self, actor_t *me); // also without a start
+// Both return true if the descriptor or the timer is this module's.
+bool route_sync_on_fd(route_sync_t *self, actor_t *me, int fd);
+bool route_sync_on_timer(route_sync_t *self, actor_t *me, uint64_t tag);
+void route_sync_settle(route_sync_t *self, actor_t *me, const route_sync_input_t *input);

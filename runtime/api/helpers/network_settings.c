@@ -1,0 +1,147 @@
+#include "runtime/api/helpers/network_settings.h"
+#include "runtime/api/kinds.h"
+#include "runtime/api/message/fill.h"
+
+enum { LOAD_BALANCER, INGRESS, POLICIES, POD_NETWORK, SERVICES };
+const network_option_t network_options[] = {
+    [LOAD_BALANCER] = {"loadBalancer", "off nodes RANGE", "nodes",
+                       "addresses for services of type LoadBalancer"},
+    [INGRESS] = {"ingress", "off on", "on", "HAProxy serves the Ingresses of class troupe"},
+    [POLICIES] = {"policies", "off on", "on", "nodes enforce NetworkPolicies"},
+    [POD_NETWORK] = {"podNetwork", "auto wireguard none", "auto",
+                     "how pods on different nodes reach each other"},
+    [SERVICES] = {"services", "iptables nftables", "iptables", "what routes services on each node"},
+    {NULL},
+};
+
+// ---- the pool -----------------------------------------------------------------------------------
+
+static ip_t last_of(cidr_t cidr) {
+    ip_t ip = cidr.ip;
+    for (size_t bit = (size_t)cidr.bits; bit < 8 * ip_len(ip); bit++)
+        ip.at[bit / 8] |= 0x80 >> bit % 8;
+    return ip;
+}
+
+// Excludes unspecified, loopback, link-local, multicast and broadcast addresses.
+static bool is_usable(address_range_t range) {
+    static const char *const special[] = {"0.0.0.0/8",   "127.0.0.0/8", "169.254.0.0/16",
+                                          "224.0.0.0/3", "::/8",        "fe80::/10",
+                                          "ff00::/8"};
+    for (size_t i = 0; i < LENGTH_OF(special); i++) {
+        cidr_t cidr;
+        if (cidr_parse(special[i], &cidr) && cidr.ip.family == range.first.family &&
+            ip_compare(cidr.ip, range.last) <= 0 && ip_compare(range.first, last_of(cidr)) <= 0)
+            return false;
+    }
+    return true;
+}
+
+// Reads FIRST-LAST, a CIDR or one address.
+static bool read_range(char *text, address_range_t *ret_range) {
+    cidr_t cidr;
+    const char *first = strsep(&text, "-");
+    if (!text && cidr_parse(first, &cidr))
+        *ret_range = (address_range_t){cidr_masked(cidr).ip, last_of(cidr)};
+    else
+        *ret_range = (address_range_t){ip_parse(first), ip_parse(text ? text : first)};
+    return ret_range->first.family != IP_NONE &&
+           ret_range->first.family == ret_range->last.family &&
+           ip_compare(ret_range->first, ret_range->last) <= 0;
+}
+
+static err_t read_pool(const char *text, address_pool_t *ret_pool, why_t *why) {
+    char *copy CLEANUP(free_charp) = str_dup(text);
+    address_pool_t pool = {0};
+    for (char *rest = copy, *item; (item = strsep(&rest, ","));) {
+        if (pool.len == ADDRESS_POOL_RANGES_MAX)
+            return why_set(why, ERR_INVALID, "loadBalancer: more than %d ranges",
+                           ADDRESS_POOL_RANGES_MAX);
+        if (!read_range(item, &pool.at[pool.len]))
+            return why_set(why, ERR_INVALID,
+                           "loadBalancer \"%.80s\": choose off, nodes, or ranges such as "
+                           "192.168.1.240-192.168.1.250,192.168.1.64/28",
+                           text);
+        if (!is_usable(pool.at[pool.len++]))
+            return why_set(why, ERR_INVALID,
+                           "loadBalancer \"%.80s\" has loopback, link-local or multicast "
+                           "addresses: choose free addresses of the nodes' network",
+                           text);
+    }
+    *ret_pool = pool;
+    return ERR_OK;
+}
+
+bool address_pool_contains(const address_pool_t *pool, ip_t ip) {
+    for (size_t i = 0; i < pool->len; i++)
+        if (ip_compare(pool->at[i].first, ip) <= 0 && ip_compare(ip, pool->at[i].last) <= 0)
+            return true;
+    return false;
+}
+
+// ---- the settings -------------------------------------------------------------------------------
+
+// Returns the position of `word` among `words`, or -1.
+static int position_of(const char *word, const char *words) {
+    for (int position = 0; *words; position++) {
+        size_t len = strcspn(words, " ");
+        if (strlen(word) == len && strncmp(word, words, len) == 0) return position;
+        words += len + (words[len] == ' ');
+    }
+    return -1;
+}
+
+static err_t set_load_balancer(network_settings_t *settings, const char *value, why_t *why) {
+    address_pool_t pool = {0};
+    err_t err = position_of(value, "off nodes") < 0 ? read_pool(value, &pool, why) : ERR_OK;
+    if (err) return err;
+    settings->has_load_balancer = !streq(value, "off");
+    settings->pool = pool;
+    return ERR_OK;
+}
+
+err_t network_settings_set(network_settings_t *settings, const char *key, const char *value,
+                           why_t *why) {
+    size_t row = 0;
+    while (network_options[row].key && !streq(network_options[row].key, key)) row++;
+    if (!network_options[row].key)
+        return why_set(why, ERR_INVALID,
+                       "unknown setting \"%.40s\": choose loadBalancer, ingress, policies, "
+                       "podNetwork or services",
+                       key);
+    if (row == LOAD_BALANCER) return set_load_balancer(settings, value, why);
+    int position = position_of(value, network_options[row].values);
+    if (position < 0)
+        return why_set(why, ERR_INVALID, "%s \"%.40s\": choose one of: %s", key, value,
+                       network_options[row].values);
+    if (row == INGRESS) settings->has_ingress = position;
+    if (row == POLICIES) settings->has_policies = position;
+    if (row == POD_NETWORK) settings->pod_network = (pod_network_t)position;
+    if (row == SERVICES) settings->uses_nftables = position;
+    return ERR_OK;
+}
+
+network_settings_t network_settings_of(const Core__ConfigMap *map) {
+    network_settings_t settings = {0};
+    for (size_t i = 0; map && i < map->n_data; i++)
+        if (network_settings_set(&settings, or_empty(map->data[i]->key),
+                                 or_empty(map->data[i]->value), NULL))
+            continue; // written by a later release
+    return settings;
+}
+
+Core__ConfigMap *network_settings_initial(arena_t *arena) {
+    Core__ConfigMap *map = MSG_NEW(arena, Core__ConfigMap, core__config_map__descriptor);
+    Meta__ObjectMeta *meta = object_meta(arena, &map->base);
+    meta->namespace_ = NETWORK_SETTINGS_NAMESPACE;
+    meta->name = NETWORK_SETTINGS_NAME;
+    map->data = ARENA_ARRAY(arena, Core__ConfigMap__DataEntry *, LENGTH_OF(network_options));
+    for (const network_option_t *option = network_options; option->key; option++) {
+        Core__ConfigMap__DataEntry *entry =
+            MSG_NEW(arena, Core__ConfigMap__DataEntry, core__config_map__data_entry__descriptor);
+        entry->key = option->key;
+        entry->value = option->initial;
+        map->data[map->n_data++] = entry;
+    }
+    return map;
+}

@@ -1,0 +1,53 @@
+// network_settings - the network features of a cluster, as the ConfigMap kube-system/troupe-network
+// has them. Pure.
+//
+// The API server creates the ConfigMap in a new cluster. An upgraded cluster has none, so its own
+// load balancer, ingress controller or policy agent goes on unchanged.
+#pragma once
+#include "k8s/core_v1.pb-c.h"
+#include "runtime/base/why.h"
+#include "runtime/format/ip.h"
+
+#define NETWORK_SETTINGS_NAMESPACE "kube-system"
+#define NETWORK_SETTINGS_NAME      "troupe-network"
+
+typedef enum {
+    POD_NETWORK_AUTO, // routes within a segment, VXLAN between segments
+    POD_NETWORK_WIREGUARD,
+    POD_NETWORK_NONE, // a CNI plugin of the user connects the pods
+} pod_network_t;
+
+enum { ADDRESS_POOL_RANGES_MAX = 16 };
+typedef struct {
+    ip_t first, last;
+} address_range_t;
+typedef struct {
+    address_range_t at[ADDRESS_POOL_RANGES_MAX];
+    size_t len;
+} address_pool_t;
+
+// All zero: the settings of a cluster without the ConfigMap.
+typedef struct {
+    bool has_load_balancer, has_ingress, has_policies;
+    address_pool_t pool; // of load balancers; empty: they get the addresses of the nodes
+    pod_network_t pod_network;
+    bool uses_nftables; // for services
+} network_settings_t;
+
+typedef struct {
+    const char *key;
+    const char *values;  // separated by spaces; the first applies where the key is missing
+    const char *initial; // in a new cluster
+    const char *summary;
+} network_option_t;
+extern const network_option_t network_options[]; // ends with a NULL key
+
+// Changes one setting. ERR_INVALID names the keys or the values that there are.
+err_t network_settings_set(network_settings_t *settings, const char *key, const char *value,
+                           why_t *why) MUST_USE;
+// `map` may be NULL. Keys and values that this release does not know are ignored.
+network_settings_t network_settings_of(const Core__ConfigMap *map);
+// Returns the ConfigMap of a new cluster.
+Core__ConfigMap *network_settings_initial(arena_t *arena);
+
+bool address_pool_contains(const address_pool_t *pool, ip_t ip);
