@@ -37,6 +37,31 @@ static void create_surely(api_rig_t *rig, int i) {
     cr_assert_fail("write %d is never answered: %s", i, says);
 }
 
+static const char *list_own(api_rig_t *rig) {
+    Api__Resource in_default = rig_resource(rig, "v1", "ConfigMap", "default", "");
+    Api__List list = API__LIST__INIT;
+    list.resource = &in_default;
+    return rig_list(rig, "v1", "ConfigMap", &list);
+}
+
+Test(apiserver_store, a_list_does_not_wait_long_for_a_change_that_was_lost_on_its_way)
+{
+    api_rig_t *rig = rig_new_on_real_store(1);
+    Actor__FaultRule rule = {PROTOBUF_C_MESSAGE_INIT(&actor__fault_rule__descriptor)};
+    rule.name = "lose";
+    rule.from = "store/*";
+    rule.to = "apiserver/*";
+    rule.type = "*WatchEvents";
+    rule.for_ms = 100;
+    sim_set_fault(rig->sim, &rule);
+    int64_t began_ms = sim_now_ms(rig->sim);
+    create_surely(rig, 0);
+    cr_expect_str_eq(list_own(rig), "c00");
+    cr_expect_lt(sim_now_ms(rig->sim) - began_ms, 1000);
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
 Test(apiserver_store, nothing_answered_is_lost_and_watches_see_everything_once)
 {
     for (uint64_t seed = seed_first(1), left = seeds_count(SEEDS); left--; seed++) {
@@ -55,7 +80,7 @@ Test(apiserver_store, nothing_answered_is_lost_and_watches_see_everything_once)
         }
         rig_wait_ready(rig);
         rig_run(rig, 3000);
-        const char *listed = rig_list(rig, "v1", "ConfigMap", &(Api__List)API__LIST__INIT);
+        const char *listed = list_own(rig);
         cr_expect_str_eq(listed, text_str(&names), "seed %d: %s", (int)seed, listed);
         const char *seen = rig_seen(w);
         cr_expect_str_eq(seen, text_str(&want), "seed %d: %s", (int)seed, seen);

@@ -322,6 +322,7 @@ static void jobs_sweep(actor_t *me) {
     server_t *s = actor_state(me);
     int64_t now_ms = actor_now_ms(me);
     id_list_t late = {0}, again = {0};
+    bool is_cache_behind = false;
     s->retry_is_set = false;
     size_t at = 0;
     uint64_t id;
@@ -335,6 +336,12 @@ static void jobs_sweep(actor_t *me) {
         else if (job->state == JOB_WAITS_RETRY && now_ms >= job->retry_at_ms)
             vec_push(&again, id);
         s->retry_is_set |= job->state == JOB_WAITS_RETRY && now_ms < job->retry_at_ms;
+        int64_t waited_ms = now_ms - (job->cache_wait_until_ms - CACHE_WAIT_MAX_MS);
+        is_cache_behind |= job->state == JOB_WAITS_CACHE && waited_ms >= PROGRESS_AGAIN_MS;
+    }
+    if (is_cache_behind) { // the request or its answer may be lost; the next message shows the gap
+        s->feed.progress_asked = false;
+        jobs_ask_progress(me);
     }
     if (s->store_is_away && again.len > 1) {
         keep_first(s, &again);

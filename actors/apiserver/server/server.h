@@ -18,6 +18,7 @@ enum {
     JOB_TIMEOUT_MS = 30 * 1000,   // of a request that brings no deadline
     ANSWER_AHEAD_MS = 250,        // the refusal of a late request comes before its client gives up
     CACHE_WAIT_MAX_MS = 3 * 1000, // for the cache to reach a revision, then 504
+    PROGRESS_AGAIN_MS = 300,      // of that wait, then the store is asked again how far it is
     RETRY_MS = 25,                // before the store is asked again: a leader is found soon
     FEED_RETRY_MAX_MS = 200,
     FEED_PAGE = 300,     // objects per page while loading: one page per round
