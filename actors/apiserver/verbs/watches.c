@@ -78,6 +78,9 @@ void watch_open(actor_t *me, const message_t *msg, const void *body) {
     watcher_t *one = watchers_add(&s->watchers, job->stream, &arena, &selection, watch->bookmarks);
     one->is_client = watch->as && has_prefix(msg->from, "gateway");
     one->seen = INT64_MAX; // nothing is queued before it has started
+    // The gateway must know that the watch is allowed before it answers 200.
+    const Api__WatchEvents accepted = API__WATCH_EVENTS__INIT;
+    if (one->is_client) actor_stream_send(me, one->stream, &accepted.base);
     actor_gauge(me, "apiserver_watchers", (int64_t)s->watchers.all.len);
     job_start(me, job);
 }

@@ -4,9 +4,9 @@
 
 enum {
     WATCH_TIMEOUT_S = 1800, // for a watch that does not name one
-    // Clients wait for the headers of a watch, which may have no event for long. The API server
-    // refuses a watch within this time, or not at all.
-    WATCH_HEADERS_MS = 50,
+    // The headers go out with the API server's first message. An API server of an earlier release
+    // sends none until there is an event, and the client must not wait that long.
+    WATCH_HEADERS_MS = 5000,
     WATCH_LAST_MARK_S = 2, // before the end of a watch: where the next one can begin
 };
 

@@ -106,6 +106,11 @@ wait $watch
 check_text "a watch reports a change" '^{"type":"MODIFIED","object":{"kind":"ConfigMap".*"k":"w"' "$(cat "$WORK/watch")"
 check_text "and ends in time" '^200$' "$(cat "$WORK/watch")"
 
+check "the API server is slow" ctl chaos delay gateway:apiserver --delay 200ms --for 60s
+check_text "a watch is still refused with its own code" '^403$' "$(as jane GET '/api/v1/secrets?watch=true')"
+check "the API server is fast again" ctl chaos clear
+check_text "a watch without events has its headers at once" '^200$' "$(as admin GET '/api/v1/limitranges?watch=true' --max-time 3 2>&1)"
+
 # A user may have three watches here.
 watches=()
 for i in 1 2 3; do
