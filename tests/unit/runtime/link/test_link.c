@@ -403,7 +403,6 @@ Test(link, a_change_of_actors_does_not_overtake_the_first_hello)
     why_t why;
     pair_open(&p);
     spawn_echo(p.a, "of-a");
-    cr_assert_eq(process_spawn(p.a, "d", &flicker, "a", NULL, NULL, &why), ERR_OK);
     const listen_options_t options = {
         .endpoint = p.endpoint, .socket_mode = 0600, .principal = "part", .dispatcher = "d"};
     cr_assert_eq(process_listen(p.a, &options, &why), ERR_OK, "%s", why.text);
@@ -412,8 +411,12 @@ Test(link, a_change_of_actors_does_not_overtake_the_first_hello)
     int own_stderr = dup(STDERR_FILENO);
     dup2(fileno(log), STDERR_FILENO);
     for (int i = 0; i < CONNECTIONS; i++) {
+        cr_assert_eq(process_spawn(p.a, "d", &flicker, "a", NULL, NULL, &why), ERR_OK);
         connect_ipc(p.b, "a", p.endpoint);
         cr_assert(hand_reaches(&p.hand, "echo"));
+        // libzmq 4.3 can leak 460 bytes when a socket is closed between two frames of a message.
+        // So the flood ends first, and the echo comes after its last message.
+        process_retire(p.a, "flicker/a", "the connection is made");
         hand_ask(&p.hand, "echo", "x", 0, 1);
         (void)hand_heard(&p.hand, (size_t)i);
         process_disconnect(p.b, p.endpoint);
