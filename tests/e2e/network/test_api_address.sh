@@ -9,6 +9,7 @@ t() { troupe "$1" "${@:2}" --data "$WORK/$1/data" --run-dir "$WORK/$1/run" --con
 all_vote() { [ "$(t m1 member list --timeout 3 | grep -cE 'voter +[0-9]+ +0 ')" = 3 ]; }
 owners() { local h; for h in m1 m2 m3; do ip -n "$LAB-$h" -o addr show to "$VIP" | sed "s/.*/$h/"; done | xargs; }
 owners_are() { [[ $(owners) =~ ^$1$ ]]; }
+find_owner() { owner=$(owners); [[ $owner =~ ^m[123]$ ]]; } # one look: the address can move between two
 ask() { # HOST: a read that needs a leader, as a client in the network that checks the certificate
     from_lan curl -fsS --connect-timeout "$([ "$PATIENCE_S" = 0 ] && echo 0.1 || echo 3)" -m "$(limit_s 1)" --cacert "$WORK/m1/data/pki/ca.crt" --connect-to "::$VIP:" \
         "https://$1:6443/api/v1/namespaces/kube-public/configmaps/cluster-info"
@@ -30,8 +31,7 @@ check_text "upgrade --check lets a master go" 'may be restarted now. The other m
 
 fail_owner() { # WHAT BREAK MEND
     local owner
-    await 60 all_vote && await 30 owners_are 'm[123]' || exit 1
-    owner=$(owners)
+    await 60 all_vote && await 30 find_owner || exit 1
     "$2" "$owner"
     check_time "after $1 another master answers" "$(until_true 10 has_moved "$owner")" 1000
     check "the old owner loses the address" until_true 10 owners_are "m[^${owner#m}]"
@@ -46,8 +46,8 @@ fail_owner "a power cut" power_cut boot
 
 await 60 all_vote || exit 1
 check "the timeouts become patient" t m1 timeouts patient
-await 30 grep -q patient "$WORK"/m{1,2,3}/config/machines/timeouts
-owner=$(until_true 30 owners_are 'm[123]' > /dev/null; owners)
+for h in m1 m2 m3; do await 30 grep -q 'uses patient timeouts' "$WORK/$h/data/troupe.log"; done
+await 30 all_vote && await 30 find_owner || exit 1
 unplug "$owner"
 check "then a leader that is cut off gives the address up" until_true 10 owners_are "(m[^${owner#m}])?"
 plug "$owner"
