@@ -13,6 +13,7 @@ const controller_def_t *const controller_rows[] = {
     &daemonset_controller,     // a pod on each node
     &endpoints_controller,     // who serves a service
     &mirror_controller,        // slices for endpoints that were written by hand
+    &balancer_controller,      // addresses of load balancers
     &job_controller,           // pods that run to their end
     &job_strays_controller,    // pods that no job counts any more
     &cronjob_controller,       // jobs by a schedule

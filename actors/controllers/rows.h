@@ -13,6 +13,7 @@ extern const controller_def_t daemonset_controller;
 extern const controller_def_t deployment_controller;
 extern const controller_def_t endpoints_controller;
 extern const controller_def_t mirror_controller;
+extern const controller_def_t balancer_controller;
 extern const controller_def_t gc_controller;
 extern const controller_def_t rootca_controller;
 extern const controller_def_t accounttokens_controller;

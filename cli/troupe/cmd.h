@@ -36,6 +36,7 @@ err_t cmd_address(int argc, char **argv, why_t *why);
 err_t cmd_api_address(int argc, char **argv, why_t *why);
 err_t cmd_rotate(int argc, char **argv, why_t *why);
 err_t cmd_timeouts(int argc, char **argv, why_t *why);
+err_t cmd_network(int argc, char **argv, why_t *why);
 err_t cmd_upgrade(int argc, char **argv, why_t *why);
 err_t cmd_user(int argc, char **argv, why_t *why);
 err_t cmd_kubeconfig(int argc, char **argv, why_t *why);

@@ -9,6 +9,7 @@ static const cmd_t commands[] = {
     {"api-address", "show or set one address for kubectl that outlives each master", cmd_api_address},
     {"rotate", "replace a key while the cluster runs: ca, service-accounts, secrets, machine", cmd_rotate},
     {"timeouts", "show or set how soon a machine counts as failed", cmd_timeouts},
+    {"network", "show or set load balancers, ingress, policies and the pod network", cmd_network},
     {"up", "start a cluster on this machine", cmd_up},
     {"run", "start the processes of a topology file", cmd_run},
     {"down", "stop what `up` or `run` started; containers continue", cmd_down},

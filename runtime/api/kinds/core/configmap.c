@@ -1,4 +1,5 @@
 // configmap - ConfigMap.
+#include "runtime/api/helpers/network_settings.h"
 #include "runtime/api/kinds/kind.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/base/nul.h"
@@ -14,6 +15,25 @@ static void check_frozen_map(field_errors_t *e, const Core__ConfigMap *map,
     if (!map->immutable) tell_forbidden(e, PATH(ROOT, "immutable"), TEXT_FROZEN);
     if (!REPEATED_EQUAL(map, old, data)) tell_forbidden(e, PATH(ROOT, "data"), TEXT_FROZEN);
     if (!same_binary(map, old)) tell_forbidden(e, PATH(ROOT, "binaryData"), TEXT_FROZEN);
+}
+
+// A mistyped value must not turn a feature off. An entry that is already stored may stay: a later
+// release may have written it.
+static void check_network_settings(field_errors_t *e, const Core__ConfigMap *map,
+                                   const Core__ConfigMap *old) {
+    const Meta__ObjectMeta *meta = object_meta_read(&map->base);
+    if (!streq(or_empty(meta->name), NETWORK_SETTINGS_NAME) ||
+        !streq(or_empty(meta->namespace_), NETWORK_SETTINGS_NAMESPACE))
+        return;
+    for (size_t i = 0; i < map->n_data; i++) {
+        const char *key = or_empty(map->data[i]->key), *value = or_empty(map->data[i]->value);
+        const char *stored = old ? str_entry_find(old->data, old->n_data, key) : NULL;
+        why_t why;
+        if (!(stored && streq(stored, value)) &&
+            network_settings_set(&(network_settings_t){0}, key, value, &why))
+            tell_invalid(e, PATH_KEY(PATH(ROOT, "data"), key), value,
+                         arena_strdup(e->arena, why.text));
+    }
 }
 
 static void configmap_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old,
@@ -38,6 +58,7 @@ static void configmap_validate(const ProtobufCMessage *obj, const ProtobufCMessa
         check_rule(e, PATH_KEY(binary, key), key, rule_config_key);
         bytes += map->binarydata[i]->value.len;
     }
+    check_network_settings(e, map, (const Core__ConfigMap *)old);
     if (bytes > DATA_MAX_BYTES) tell_too_long(e, PATH_KEY(ROOT, ""), DATA_MAX_BYTES);
 }
 

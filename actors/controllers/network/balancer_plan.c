@@ -1,0 +1,355 @@
+#include "actors/controllers/network/balancer_plan.h"
+#include "actors/controllers/network/endpoints_plan.h"
+#include "runtime/base/hash.h"
+
+typedef struct {
+    const balancer_view_t *view;
+    arena_t *arena;
+    map_t port_owners;    // "80/TCP" or "ADDRESS 80/TCP" -> "service ns/name"
+    map_t address_owners; // address -> the first Core__Service that has it
+    size_t free_range;    // the search for a free address goes on from here
+    ip_t free_ip;
+} balancer_planner_t;
+
+// The wanted status of one service.
+typedef struct {
+    const char *reason, *message; // NULL: the service gets no condition
+    const char **ips;
+    size_t ips_len;
+} balancer_result_t;
+
+static const char *service_label(arena_t *arena, const Core__Service *s) {
+    return arena_printf(arena, "service %s/%s", s->metadata->namespace_, s->metadata->name);
+}
+
+static const char *port_name(arena_t *arena, const Core__ServicePort *port) {
+    return load_balancer_port_name(arena, port->port, port->protocol);
+}
+
+static bool is_local(const Core__Service *s) {
+    return streq(or_empty(s->spec->externaltrafficpolicy), "Local");
+}
+
+static size_t ingress_len(const Core__Service *s) {
+    return s->status && s->status->loadbalancer ? s->status->loadbalancer->n_ingress : 0;
+}
+
+static bool can_serve(const balancer_view_t *view, const Core__Service *s,
+                      const balancer_candidate_t *node) {
+    return node->is_eligible && node->ip.family != IP_NONE &&
+           (!is_local(s) || view->has_endpoint(view->has_endpoint_arg, s, node->name));
+}
+
+static const balancer_candidate_t *node_with(const balancer_view_t *view, ip_t ip) {
+    for (size_t i = 0; ip.family != IP_NONE && i < view->nodes_len; i++)
+        if (!ip_compare(view->nodes[i].ip, ip)) return &view->nodes[i];
+    return NULL;
+}
+
+// ---- the nodes' addresses -----------------------------------------------------------------------
+
+static const char *ports_message(arena_t *arena, const Core__Service *s) {
+    enum { LISTED_MAX = 100 }; // a condition's message is limited
+    text_t out = {.arena = arena};
+    text_add(&out, "each node serves");
+    for (size_t i = 0; i < s->spec->n_ports && i < LISTED_MAX; i++)
+        text_addf(&out, " %s", port_name(arena, s->spec->ports[i]));
+    return text_str(&out);
+}
+
+static bool has_host_port(arena_t *arena, const Core__Pod *pod, const char *port) {
+    for (size_t c = 0; c < pod->spec->n_containers; c++)
+        for (size_t i = 0; i < pod->spec->containers[c]->n_ports; i++) {
+            const Core__ContainerPort *own = pod->spec->containers[c]->ports[i];
+            if (streq(load_balancer_port_name(arena, own->hostport, own->protocol), port))
+                return true;
+        }
+    return false;
+}
+
+// The service's own pods may have the port: they get the traffic either way.
+static const char *pod_with_port(const balancer_planner_t *p, const Core__Service *s,
+                                 const char *port) {
+    for (size_t i = 0; i < p->view->pods_len; i++) {
+        const Core__Pod *pod = p->view->pods[i];
+        bool is_own = streq(pod->metadata->namespace_, s->metadata->namespace_) &&
+                      service_selects(s, &pod->base);
+        if (!is_own && has_host_port(p->arena, pod, port))
+            return arena_printf(p->arena, "pod %s/%s", pod->metadata->namespace_,
+                                pod->metadata->name);
+    }
+    return NULL;
+}
+
+static void reserve_ports(balancer_planner_t *p) {
+    static const char *const own_ports[] = {"6440/TCP", "6441/TCP", "6443/TCP"};
+    for (size_t i = 0; i < LENGTH_OF(own_ports); i++)
+        map_put(&p->port_owners, own_ports[i], (void *)"the masters");
+    for (size_t i = 0; i < p->view->services_len; i++) {
+        const Core__Service *s = p->view->services[i];
+        for (size_t k = 0; s->spec && k < s->spec->n_ports; k++) {
+            const Core__ServicePort *port = s->spec->ports[k];
+            if (port->nodeport)
+                map_put(&p->port_owners,
+                        load_balancer_port_name(p->arena, port->nodeport, port->protocol),
+                        (void *)service_label(p->arena, s));
+        }
+    }
+}
+
+// Takes all ports of the service, or none. Returns NULL, or what prevents it. `address` is "" for
+// those of the nodes.
+static const char *take_ports(balancer_planner_t *p, const Core__Service *s, const char *address,
+                              bool checks_pods) {
+    const char *label = service_label(p->arena, s);
+    const char **keys = ARENA_ARRAY(p->arena, const char *, s->spec->n_ports + 1);
+    for (size_t i = 0; i < s->spec->n_ports; i++) {
+        const char *port = port_name(p->arena, s->spec->ports[i]);
+        keys[i] = arena_printf(p->arena, "%s%s%s", address, *address ? " " : "", port);
+        const char *owner = checks_pods ? pod_with_port(p, s, port) : NULL;
+        if (!owner) owner = map_get(&p->port_owners, keys[i]);
+        if (owner && !streq(owner, label))
+            return arena_printf(p->arena, "port %s is used by %s", keys[i], owner);
+    }
+    for (size_t i = 0; i < s->spec->n_ports; i++) map_put(&p->port_owners, keys[i], (void *)label);
+    return NULL;
+}
+
+static bool keeps_ports(arena_t *arena, const Core__Service *s) {
+    return load_balancer_is_on_nodes(s) &&
+           streq(or_empty(load_balancer_condition(s)->message), ports_message(arena, s));
+}
+
+static balancer_result_t plan_on_nodes(balancer_planner_t *p, const Core__Service *s) {
+    const balancer_view_t *view = p->view;
+    const char *wish = or_empty(s->spec->loadbalancerip);
+    const balancer_candidate_t *only = node_with(view, ip_parse(wish));
+    if (*wish && !only)
+        return (balancer_result_t){
+            "AddressNotAvailable",
+            arena_printf(p->arena,
+                         "loadBalancerIP %.50s is not the address of a node; set a range that has "
+                         "it with `troupe network loadBalancer=RANGE`",
+                         wish)};
+    const char *conflict = take_ports(p, s, "", !keeps_ports(p->arena, s));
+    if (conflict)
+        return (balancer_result_t){
+            "PortInUse", arena_printf(p->arena,
+                                      "%s; choose another port, or give each service an address "
+                                      "with `troupe network loadBalancer=RANGE`",
+                                      conflict)};
+    balancer_result_t result = {LOAD_BALANCER_ON_NODES, ports_message(p->arena, s),
+                                ARENA_ARRAY(p->arena, const char *, BALANCER_NODE_ADDRESSES_MAX)};
+    for (size_t i = 0; i < view->nodes_len && result.ips_len < BALANCER_NODE_ADDRESSES_MAX; i++)
+        if (only ? only == &view->nodes[i] : can_serve(view, s, &view->nodes[i]))
+            result.ips[result.ips_len++] = ip_print(p->arena, view->nodes[i].ip);
+    return result;
+}
+
+// ---- addresses of the pool ----------------------------------------------------------------------
+
+static bool is_assignable(const balancer_view_t *view, ip_t ip) {
+    return address_pool_contains(&view->settings.pool, ip) && !node_with(view, ip) &&
+           ip_compare(ip, ip_parse(view->api_address));
+}
+
+// Returns the address that the service has and may keep, or IP_NONE.
+static ip_t kept_address(const balancer_view_t *view, const Core__Service *s) {
+    if (!load_balancer_condition(s) || ingress_len(s) != 1) return (ip_t){0};
+    ip_t ip = ip_parse(s->status->loadbalancer->ingress[0]->ip);
+    const char *wish = or_empty(s->spec->loadbalancerip);
+    return is_assignable(view, ip) && !(*wish && ip_compare(ip, ip_parse(wish))) ? ip : (ip_t){0};
+}
+
+// Addresses that end in 0 or 255 are left out: in most networks they are not those of hosts.
+static ip_t next_free_address(balancer_planner_t *p) {
+    const address_pool_t *pool = &p->view->settings.pool;
+    for (; p->free_range < pool->len; p->free_range++, p->free_ip = (ip_t){0}) {
+        const address_range_t *range = &pool->at[p->free_range];
+        if (p->free_ip.family == IP_NONE) p->free_ip = range->first;
+        for (; ip_compare(p->free_ip, range->last) <= 0; p->free_ip = ip_add(p->free_ip, 1)) {
+            uint8_t last = p->free_ip.at[ip_len(p->free_ip) - 1];
+            if (last && last != UINT8_MAX && is_assignable(p->view, p->free_ip) &&
+                !map_get(&p->address_owners, ip_print(p->arena, p->free_ip)))
+                return p->free_ip;
+        }
+    }
+    return (ip_t){0};
+}
+
+// Services of one namespace share an address if each names it, as for TCP and UDP. With the policy
+// Local they could need different nodes.
+static bool may_share(const Core__Service *a, const Core__Service *b) {
+    return !is_empty(a->spec->loadbalancerip) && !is_empty(b->spec->loadbalancerip) &&
+           streq(a->metadata->namespace_, b->metadata->namespace_) && !is_local(a) && !is_local(b);
+}
+
+static int common_bits(ip_t a, ip_t b) {
+    int bits = 0;
+    while (bits < 8 * (int)ip_len(a) && !((a.at[bits / 8] ^ b.at[bits / 8]) & 0x80 >> bits % 8))
+        bits++;
+    return bits;
+}
+
+// A node in the address's subnet has a longer prefix in common with it than any other node. Among
+// equals the present node stays; else a hash spreads the addresses.
+static const char *choose_announcer(const balancer_view_t *view, const Core__Service *s, ip_t ip) {
+    const char *present = load_balancer_announcer(s), *best = NULL;
+    uint64_t best_score = 0;
+    for (size_t i = 0; i < view->nodes_len; i++) {
+        const balancer_candidate_t *node = &view->nodes[i];
+        if (!can_serve(view, s, node)) continue;
+        uint32_t hash = (uint32_t)hash_fnv64a_more(hash_fnv64a(node->name, strlen(node->name)),
+                                                   ip.at, ip_len(ip));
+        uint64_t score = (uint64_t)common_bits(node->ip, ip) << 33 |
+                         (uint64_t)streq(node->name, present) << 32 | hash;
+        if (!best || score > best_score) best = node->name, best_score = score;
+    }
+    // If no node is ready, they may only have lost the masters.
+    return best ? best : present;
+}
+
+static balancer_result_t plan_in_pool(balancer_planner_t *p, const Core__Service *s) {
+    const char *wish = or_empty(s->spec->loadbalancerip);
+    ip_t ip = *wish ? ip_parse(wish) : kept_address(p->view, s);
+    if (*wish && !is_assignable(p->view, ip))
+        return (balancer_result_t){
+            "AddressNotAvailable",
+            arena_printf(p->arena,
+                         "loadBalancerIP %.50s is not a free address of the range that `troupe "
+                         "network` shows",
+                         wish)};
+    if (!*wish && (ip.family == IP_NONE || map_get(&p->address_owners, ip_print(p->arena, ip))))
+        ip = next_free_address(p);
+    if (ip.family == IP_NONE)
+        return (balancer_result_t){"RangeFull", "all addresses are in use; add a range with "
+                                                "`troupe network loadBalancer=RANGE,RANGE`"};
+    const char *address = ip_print(p->arena, ip);
+    const Core__Service *first = map_get(&p->address_owners, address);
+    if (first && !may_share(first, s))
+        return (balancer_result_t){"AddressNotAvailable",
+                                   arena_printf(p->arena, "loadBalancerIP %s is used by %s",
+                                                address, service_label(p->arena, first))};
+    const char *conflict = take_ports(p, s, address, false);
+    if (conflict) return (balancer_result_t){"PortInUse", conflict};
+    if (!first) map_put(&p->address_owners, address, (void *)s);
+    const char *node = choose_announcer(p->view, first ? first : s, ip);
+    return (balancer_result_t){LOAD_BALANCER_ANNOUNCED,
+                               *node ? arena_printf(p->arena, LOAD_BALANCER_ANNOUNCED_BY "%s", node)
+                                     : "no node has a ready endpoint yet",
+                               arena_dup(p->arena, &address, sizeof address), 1};
+}
+
+// ---- the status ---------------------------------------------------------------------------------
+
+static bool is_served(const balancer_result_t *result) { return result->ips; }
+
+// With the mode Proxy a node does not intercept packets for the addresses of other nodes.
+static Core__LoadBalancerStatus *addresses_of(arena_t *arena, const balancer_result_t *result) {
+    Core__LoadBalancerStatus *all =
+        MSG_NEW(arena, Core__LoadBalancerStatus, core__load_balancer_status__descriptor);
+    all->ingress = ARENA_ARRAY(arena, Core__LoadBalancerIngress *, result->ips_len + 1);
+    for (size_t i = 0; i < result->ips_len; i++) {
+        Core__LoadBalancerIngress *one =
+            MSG_NEW(arena, Core__LoadBalancerIngress, core__load_balancer_ingress__descriptor);
+        one->ip = result->ips[i];
+        one->ipmode = streq(result->reason, LOAD_BALANCER_ON_NODES) ? "Proxy" : "VIP";
+        all->ingress[all->n_ingress++] = one;
+    }
+    return all;
+}
+
+static Meta__Condition *condition_of(const balancer_planner_t *p, const Meta__Condition *old,
+                                     const balancer_result_t *result) {
+    Meta__Condition *condition = MSG_NEW(p->arena, Meta__Condition, meta__condition__descriptor);
+    condition->type = LOAD_BALANCER_CONDITION;
+    condition->status = is_served(result) ? "True" : "False";
+    condition->reason = result->reason;
+    condition->message = result->message;
+    condition->lasttransitiontime = old && streq(or_empty(old->status), condition->status)
+                                        ? old->lasttransitiontime
+                                        : time_new(p->arena, p->view->now_wall_ms / 1000 * 1000);
+    return condition;
+}
+
+static bool has_addresses(const Core__Service *s, const Core__LoadBalancerStatus *wanted) {
+    return wanted->n_ingress
+               ? ingress_len(s) && msg_equal(&s->status->loadbalancer->base, &wanted->base)
+               : !ingress_len(s);
+}
+
+static void add_action(const balancer_planner_t *p, const Core__Service *s,
+                       const balancer_result_t *result, balancer_plan_t *plan) {
+    const Meta__Condition *old = load_balancer_condition(s);
+    bool is_same = old && result->reason && streq(or_empty(old->reason), result->reason) &&
+                   streq(or_empty(old->message), result->message);
+    Core__ServiceStatus *status =
+        MSG_NEW(p->arena, Core__ServiceStatus, core__service_status__descriptor);
+    status->loadbalancer = addresses_of(p->arena, result);
+    if (is_same && has_addresses(s, status->loadbalancer)) return;
+    size_t old_len = s->status ? s->status->n_conditions : 0;
+    status->conditions = ARENA_ARRAY(p->arena, Meta__Condition *, old_len + 1);
+    for (size_t i = 0; i < old_len; i++)
+        if (s->status->conditions[i] != old)
+            status->conditions[status->n_conditions++] = s->status->conditions[i];
+    Meta__Condition *condition = result->reason ? condition_of(p, old, result) : NULL;
+    if (condition) status->conditions[status->n_conditions++] = condition;
+    plan->at[plan->len++] = (balancer_action_t){s, status, is_same ? NULL : condition};
+}
+
+// ---- all services -------------------------------------------------------------------------------
+
+// A service without a class is left to a controller that has already given it an address.
+static bool is_ours(const balancer_view_t *view, const Core__Service *s) {
+    if (!view->settings.has_load_balancer || !streq(or_empty(s->spec->type), "LoadBalancer"))
+        return false;
+    if (s->spec->loadbalancerclass) return streq(s->spec->loadbalancerclass, LOAD_BALANCER_CLASS);
+    return load_balancer_condition(s) || !ingress_len(s);
+}
+
+typedef struct {
+    const Core__Service *service;
+    int rank; // 0: keeps what it has; 1: names an address; 2: takes any
+    int64_t created_ms;
+    size_t position;
+} balancer_claim_t;
+
+static int claim_order(const void *va, const void *vb) {
+    const balancer_claim_t *a = va, *b = vb;
+    if (a->rank != b->rank) return a->rank - b->rank;
+    if (a->created_ms != b->created_ms) return a->created_ms < b->created_ms ? -1 : 1;
+    return a->position < b->position ? -1 : 1;
+}
+
+static int rank_of(const balancer_planner_t *p, const Core__Service *s) {
+    bool has_pool = p->view->settings.pool.len;
+    if (has_pool ? kept_address(p->view, s).family != IP_NONE : keeps_ports(p->arena, s)) return 0;
+    return has_pool && !is_empty(s->spec->loadbalancerip) ? 1 : 2;
+}
+
+void balancer_plan(const balancer_view_t *view, arena_t *arena, balancer_plan_t *ret_plan) {
+    balancer_planner_t p = {.view = view, .arena = arena};
+    balancer_claim_t *claims = ARENA_ARRAY(arena, balancer_claim_t, view->services_len + 1);
+    size_t len = 0;
+    *ret_plan = (balancer_plan_t){ARENA_ARRAY(arena, balancer_action_t, view->services_len + 1)};
+    for (size_t i = 0; i < view->services_len; i++) {
+        const Core__Service *s = view->services[i];
+        if (!s->spec) continue;
+        if (is_ours(view, s)) {
+            claims[len++] = (balancer_claim_t){s, rank_of(&p, s),
+                                               time_wall_ms(s->metadata->creationtimestamp), i};
+            continue;
+        }
+        if (load_balancer_condition(s)) add_action(&p, s, &(balancer_result_t){0}, ret_plan);
+    }
+    qsort(claims, len, sizeof *claims, claim_order);
+    if (len && !view->settings.pool.len) reserve_ports(&p);
+    for (size_t i = 0; i < len; i++) {
+        const Core__Service *s = claims[i].service;
+        balancer_result_t result =
+            view->settings.pool.len ? plan_in_pool(&p, s) : plan_on_nodes(&p, s);
+        add_action(&p, s, &result, ret_plan);
+    }
+    map_done(&p.port_owners);
+    map_done(&p.address_owners);
+}

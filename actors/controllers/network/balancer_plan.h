@@ -1,0 +1,43 @@
+// balancer_plan - gives Services of type LoadBalancer their addresses. Pure.
+//
+// Without a pool a service gets its ports on the addresses of all nodes. With a pool it gets an
+// address of its own, which one node announces. A service keeps what it has; free ports and
+// addresses go to the oldest service that asks for them.
+#pragma once
+#include "runtime/api/helpers/network_settings.h"
+#include "runtime/client/load_balancer.h"
+
+enum { BALANCER_NODE_ADDRESSES_MAX = 64 }; // in the status of a service
+
+typedef struct {
+    const char *name;
+    ip_t ip;
+    bool is_eligible; // ready, and not excluded from load balancers by its label
+} balancer_candidate_t;
+
+typedef struct {
+    network_settings_t settings;
+    const Core__Service *const *services; // of all types
+    size_t services_len;
+    const balancer_candidate_t *nodes; // sorted by name
+    size_t nodes_len;
+    const Core__Pod *const *pods; // those that have a host port
+    size_t pods_len;
+    // Returns true if the node has a ready endpoint of the service.
+    bool (*has_endpoint)(void *arg, const Core__Service *service, const char *node);
+    void *has_endpoint_arg;
+    const char *api_address; // the masters' virtual address; may be ""
+    int64_t now_wall_ms;
+} balancer_view_t;
+
+typedef struct {
+    const Core__Service *service;
+    Core__ServiceStatus *status;
+    const Meta__Condition *new_condition; // NULL: it stays as it is, or is removed
+} balancer_action_t;
+typedef struct {
+    balancer_action_t *at; // only for services whose status changes
+    size_t len;
+} balancer_plan_t;
+
+void balancer_plan(const balancer_view_t *view, arena_t *arena, balancer_plan_t *ret_plan);

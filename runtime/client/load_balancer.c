@@ -1,0 +1,40 @@
+#include "runtime/client/load_balancer.h"
+
+static bool is_balanced(const Core__Service *service) {
+    return service->spec && streq(or_empty(service->spec->type), "LoadBalancer");
+}
+
+const Meta__Condition *load_balancer_condition(const Core__Service *service) {
+    for (size_t i = 0; service->status && i < service->status->n_conditions; i++)
+        if (streq(or_empty(service->status->conditions[i]->type), LOAD_BALANCER_CONDITION))
+            return service->status->conditions[i];
+    return NULL;
+}
+
+static const char *message_if(const Core__Service *service, const char *reason) {
+    const Meta__Condition *condition = load_balancer_condition(service);
+    return condition && is_balanced(service) && streq(or_empty(condition->reason), reason)
+               ? or_empty(condition->message)
+               : NULL;
+}
+
+bool load_balancer_is_on_nodes(const Core__Service *service) {
+    return message_if(service, LOAD_BALANCER_ON_NODES);
+}
+
+const char *load_balancer_announcer(const Core__Service *service) {
+    const char *message = or_empty(message_if(service, LOAD_BALANCER_ANNOUNCED));
+    return has_prefix(message, LOAD_BALANCER_ANNOUNCED_BY)
+               ? message + strlen(LOAD_BALANCER_ANNOUNCED_BY)
+               : "";
+}
+
+const char *load_balancer_port_name(arena_t *arena, int32_t port, const char *protocol) {
+    return arena_printf(arena, "%d/%s", port, is_empty(protocol) ? "TCP" : protocol);
+}
+
+size_t load_balancer_index(const ProtobufCMessage *service, const char *ret_keys[INDEX_KEYS_MAX]) {
+    ret_keys[0] = LOAD_BALANCER_INDEX_KEY;
+    return is_balanced((const Core__Service *)service) ||
+           load_balancer_condition((const Core__Service *)service);
+}

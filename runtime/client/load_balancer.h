@@ -1,0 +1,26 @@
+// load_balancer - the condition by which the controller of load balancers informs the nodes. Pure.
+//
+// It is in the status of each Service that Troupe's own load balancer handles, and so it is written
+// together with the addresses.
+#pragma once
+#include "k8s/core_v1.pb-c.h"
+#include "runtime/client/informer.h"
+
+#define LOAD_BALANCER_CLASS        "troupe.io/load-balancer"
+#define LOAD_BALANCER_CONDITION    "troupe.io/LoadBalancer"
+// Reasons with status True. The message of the second is the prefix and a node's name.
+#define LOAD_BALANCER_ON_NODES     "NodeAddresses"
+#define LOAD_BALANCER_ANNOUNCED    "Announced"
+#define LOAD_BALANCER_ANNOUNCED_BY "announced by node "
+
+const Meta__Condition *load_balancer_condition(const Core__Service *service); // or NULL
+// Returns true if each node serves the service's ports on its own address.
+bool load_balancer_is_on_nodes(const Core__Service *service);
+// Returns the node that answers ARP requests for the service's address, or "".
+const char *load_balancer_announcer(const Core__Service *service);
+// Returns "80/TCP".
+const char *load_balancer_port_name(arena_t *arena, int32_t port, const char *protocol);
+
+// An index with one key. It has the Services of type LoadBalancer and those with the condition.
+#define LOAD_BALANCER_INDEX_KEY ""
+size_t load_balancer_index(const ProtobufCMessage *service, const char *ret_keys[INDEX_KEYS_MAX]);

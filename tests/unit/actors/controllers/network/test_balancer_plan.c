@@ -1,0 +1,190 @@
+// balancer_plan: services and nodes go in, addresses and conditions come out as text.
+#include "actors/controllers/network/balancer_plan.h"
+#include "runtime/base/text.h"
+#include "tests/support/build.h"
+#include "tests/support/leaks.h"
+
+enum { SERVICES_MAX = 8 };
+
+static struct {
+    arena_t arena;
+    Core__Service *services[SERVICES_MAX];
+    balancer_candidate_t nodes[3];
+    const char *nodes_with_endpoint;
+    balancer_view_t view;
+} world;
+
+static bool has_endpoint(void *arg, const Core__Service *service, const char *node) {
+    return strstr(world.nodes_with_endpoint, node);
+}
+
+static void set(const char *value) {
+    cr_assert_eq(network_settings_set(&world.view.settings, "loadBalancer", value, NULL), ERR_OK);
+}
+
+static void set_up(void) {
+    world.nodes[0] = (balancer_candidate_t){"n1", ip_parse("10.0.0.1"), true};
+    world.nodes[1] = (balancer_candidate_t){"n2", ip_parse("10.0.0.2"), true};
+    world.nodes[2] = (balancer_candidate_t){"n3", ip_parse("10.9.0.3"), true};
+    world.nodes_with_endpoint = "";
+    world.view = (balancer_view_t){.services = (const Core__Service *const *)world.services,
+                                   .nodes = world.nodes,
+                                   .nodes_len = LENGTH_OF(world.nodes),
+                                   .has_endpoint = has_endpoint,
+                                   .api_address = ""};
+    set("nodes");
+}
+
+static void tear_down(void) { arena_done(&world.arena); }
+
+TestSuite(balancer_plan, .init = set_up, .fini = tear_down);
+
+// Each is a second younger than the one before.
+static Core__Service *add(const char *name, const char *more) {
+    size_t at = world.view.services_len++;
+    return world.services[at] =
+               build(&world.arena, &core__service__descriptor,
+                     arena_printf(
+                         &world.arena,
+                         "metadata.name=%s; metadata.namespace=d; metadata.creationTimestamp=%zu;"
+                         "spec.type=LoadBalancer; spec.ports[0].port=80; %s",
+                         name, 100 + at, more));
+}
+
+// Applies the plan and prints it. A second plan must be empty.
+static const char *apply(void) {
+    balancer_plan_t plan;
+    text_t out = {.arena = &world.arena};
+    balancer_plan(&world.view, &world.arena, &plan);
+    for (size_t i = 0; i < plan.len; i++) {
+        Core__Service *service = (Core__Service *)plan.at[i].service;
+        service->status = plan.at[i].status;
+        text_addf(&out, "%s:", service->metadata->name);
+        for (size_t k = 0; k < service->status->loadbalancer->n_ingress; k++)
+            text_addf(&out, " %s", service->status->loadbalancer->ingress[k]->ip);
+        const Meta__Condition *condition = plan.at[i].new_condition;
+        if (condition)
+            text_addf(&out, " (%.*s)", (int)strcspn(condition->message, ";"), condition->message);
+        text_add(&out, "\n");
+    }
+    balancer_plan(&world.view, &world.arena, &plan);
+    cr_expect_eq(plan.len, 0, "the plan does not settle after %s", text_str(&out));
+    return text_str(&out);
+}
+
+#define EXPECT_PLAN(expected)                           \
+    do {                                                \
+        const char *got_ = apply();                     \
+        cr_expect_str_eq(got_, (expected), "%s", got_); \
+    } while (0)
+
+Test(balancer_plan, a_service_has_the_addresses_of_the_nodes_that_can_serve_it)
+{
+    Core__Service *web = add("web", "");
+    EXPECT_PLAN("web: 10.0.0.1 10.0.0.2 10.9.0.3 (each node serves 80/TCP)\n");
+    cr_expect_str_eq(web->status->loadbalancer->ingress[0]->ipmode, "Proxy");
+    world.nodes[0].is_eligible = false;
+    EXPECT_PLAN("web: 10.0.0.2 10.9.0.3\n");
+    web->spec->externaltrafficpolicy = "Local";
+    world.nodes_with_endpoint = "n1 n3";
+    EXPECT_PLAN("web: 10.9.0.3\n");
+}
+
+Test(balancer_plan, a_port_stays_with_the_service_that_has_it)
+{
+    world.view.nodes_len = 1;
+    Core__Service *old = add("old", "spec.ports[0].port=81");
+    add("young", "");
+    add("udp", "spec.ports[0].protocol=UDP");
+    apply();
+    old->spec->ports[0]->port = 80;
+    EXPECT_PLAN("old: (port 80/TCP is used by service d/young)\n");
+    world.services[1]->spec->type = "ClusterIP";
+    EXPECT_PLAN("young:\nold: 10.0.0.1 (each node serves 80/TCP)\n");
+}
+
+Test(balancer_plan, ports_of_masters_node_ports_and_other_pods_are_not_given_away)
+{
+    const Core__Pod *pod = build(&world.arena, &core__pod__descriptor,
+                                 "metadata.name=p; metadata.namespace=d; metadata.labels[app]=p;"
+                                 "spec.containers[0].ports[0].hostPort=80");
+    world.view.pods = &pod;
+    world.view.pods_len = world.view.nodes_len = 1;
+    add("inner", "spec.type=NodePort; spec.ports[0].nodePort=30000");
+    add("a", "spec.ports[0].port=6443");
+    add("b", "spec.ports[0].port=30000");
+    add("c", "");
+    add("own", "spec.selector[app]=p");
+    EXPECT_PLAN("a: (port 6443/TCP is used by the masters)\n"
+                "b: (port 30000/TCP is used by service d/inner)\n"
+                "c: (port 80/TCP is used by pod d/p)\n"
+                "own: 10.0.0.1 (each node serves 80/TCP)\n");
+}
+
+Test(balancer_plan, services_of_other_controllers_are_left_alone)
+{
+    add("class", "spec.loadBalancerClass=example.com/lb");
+    add("served", "status.loadBalancer.ingress[0].ip=192.0.2.1");
+    EXPECT_PLAN("");
+    set("off");
+    add("web", "");
+    EXPECT_PLAN("");
+}
+
+Test(balancer_plan, turning_it_off_takes_back_the_addresses_and_keeps_other_conditions)
+{
+    Core__Service *web = add("web", "status.conditions[0].type=Other");
+    apply();
+    set("off");
+    EXPECT_PLAN("web:\n");
+    cr_assert_eq(web->status->n_conditions, 1);
+    cr_expect_str_eq(web->status->conditions[0]->type, "Other");
+}
+
+Test(balancer_plan, a_range_leaves_out_nodes_the_api_and_named_addresses)
+{
+    set("10.0.0.0-10.0.0.5");
+    world.nodes[1].is_eligible = false;
+    world.view.api_address = "10.0.0.3";
+    add("any", "");
+    add("wish", "spec.loadBalancerIP=10.0.0.4");
+    add("outside", "spec.loadBalancerIP=10.0.0.9");
+    add("late", "");
+    EXPECT_PLAN("wish: 10.0.0.4 (announced by node n1)\n"
+                "outside: (loadBalancerIP 10.0.0.9 is not a free address of the range that "
+                "`troupe network` shows)\n"
+                "any: 10.0.0.5 (announced by node n1)\n"
+                "late: (all addresses are in use)\n");
+    world.services[3]->spec->loadbalancerip = "10.0.0.5";
+    EXPECT_PLAN("late: (loadBalancerIP 10.0.0.5 is used by service d/any)\n");
+}
+
+Test(balancer_plan, services_of_one_namespace_share_an_address_that_both_name)
+{
+    set("10.0.0.8/29");
+    world.view.nodes_len = 1;
+    add("tcp", "spec.loadBalancerIP=10.0.0.9");
+    add("udp", "spec.loadBalancerIP=10.0.0.9; spec.ports[0].protocol=UDP");
+    add("same", "spec.loadBalancerIP=10.0.0.9");
+    add("far", "spec.loadBalancerIP=10.0.0.9; spec.ports[0].port=81; metadata.namespace=e");
+    EXPECT_PLAN("tcp: 10.0.0.9 (announced by node n1)\n"
+                "udp: 10.0.0.9 (announced by node n1)\n"
+                "same: (port 10.0.0.9 80/TCP is used by service d/tcp)\n"
+                "far: (loadBalancerIP 10.0.0.9 is used by service d/tcp)\n");
+}
+
+Test(balancer_plan, an_address_moves_within_its_subnet_and_does_not_move_back)
+{
+    set("10.0.0.200");
+    world.nodes[1].is_eligible = false;
+    add("web", "");
+    EXPECT_PLAN("web: 10.0.0.200 (announced by node n1)\n");
+    world.nodes[1].is_eligible = true;
+    EXPECT_PLAN("");
+    world.nodes[0].is_eligible = false;
+    EXPECT_PLAN("web: 10.0.0.200 (announced by node n2)\n");
+    world.nodes[0].is_eligible = true;
+    EXPECT_PLAN("");
+    for (size_t i = 0; i < LENGTH_OF(world.nodes); i++) world.nodes[i].is_eligible = false;
+    EXPECT_PLAN("");
+}
