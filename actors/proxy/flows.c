@@ -2,8 +2,6 @@
 #include "runtime/format/ip.h"
 #include "runtime/io/node_dns.h"
 
-static uint32_t ip_of(const char *text) { return ip_to_v4(ip_parse(text)); }
-
 // Of others there are no roads.
 static uint8_t protocol_of(const proxy_port_t *port) {
     return streq(port->protocol, "tcp")   ? IPPROTO_TCP
@@ -15,25 +13,25 @@ static int compare(uint64_t a, uint64_t b) { return a < b ? -1 : a > b; }
 static int by_way_in(const void *a, const void *b) {
     const flow_road_t *x = a, *y = b;
     int order = compare(x->protocol, y->protocol);
-    if (!order) order = compare(x->ip, y->ip);
+    if (!order) order = ip_compare(x->ip, y->ip);
     if (!order) order = compare(x->port, y->port);
-    if (!order) order = compare(x->server, y->server);
+    if (!order) order = ip_compare(x->server, y->server);
     return order ? order : compare(x->server_port, y->server_port);
 }
 
-static void add_way_in(flow_roads_t *roads, const proxy_port_t *port, uint32_t ip,
+static void add_way_in(flow_roads_t *roads, const proxy_port_t *port, ip_t ip,
                        uint16_t number) {
     flow_road_t road = {.protocol = protocol_of(port), .ip = ip, .port = number};
     if (!port->endpoints_len) roads->at[roads->len++] = road;
     for (size_t i = 0; i < port->endpoints_len; i++) {
-        road.server = ip_of(port->endpoints[i].ip);
+        road.server = ip_parse(port->endpoints[i].ip);
         road.server_port = port->endpoints[i].port;
         roads->at[roads->len++] = road;
     }
 }
 
 void flow_roads(const proxy_view_t *view, arena_t *arena, flow_roads_t *ret_roads) {
-    uint32_t dns = ip_of(or_empty(view->dns_ip));
+    ip_t dns = ip_parse(view->dns_ip);
     size_t cap = 2; // for the node's DNS server
     for (size_t i = 0; i < view->ports_len; i++) {
         const proxy_port_t *p = &view->ports[i];
@@ -44,15 +42,14 @@ void flow_roads(const proxy_view_t *view, arena_t *arena, flow_roads_t *ret_road
     for (size_t i = 0; i < view->ports_len; i++) {
         const proxy_port_t *p = &view->ports[i];
         if (!protocol_of(p)) continue;
-        uint32_t ip = ip_of(p->cluster_ip);
-        if (ip && !(ip == dns && p->port == NODE_DNS_ASKED_PORT))
+        ip_t ip = ip_parse(p->cluster_ip);
+        if (ip.family && (ip_compare(ip, dns) || p->port != NODE_DNS_ASKED_PORT))
             add_way_in(ret_roads, p, ip, p->port);
         for (size_t k = 0; k < p->external_ips_len; k++)
-            if (ip_of(p->external_ips[k]))
-                add_way_in(ret_roads, p, ip_of(p->external_ips[k]), p->port);
-        if (p->node_port) add_way_in(ret_roads, p, 0, p->node_port);
+            add_way_in(ret_roads, p, ip_parse(p->external_ips[k]), p->port);
+        if (p->node_port) add_way_in(ret_roads, p, (ip_t){ip.family}, p->node_port);
     }
-    for (int i = 0; dns && i < 2; i++)
+    for (int i = 0; dns.family && i < 2; i++)
         ret_roads->at[ret_roads->len++] =
             (flow_road_t){i ? IPPROTO_UDP : IPPROTO_TCP, NODE_DNS_ASKED_PORT, NODE_DNS_PORT, dns,
                           dns};
@@ -73,12 +70,13 @@ static size_t seek(const flow_roads_t *roads, const flow_road_t *first) {
     return low;
 }
 
-static bool leads(const flow_road_t *road, const flow_t *flow, uint32_t ip) {
-    return road->protocol == flow->protocol && road->ip == ip && road->port == flow->dst_port;
+static bool leads(const flow_road_t *road, const flow_t *flow, ip_t ip) {
+    return road->protocol == flow->protocol && !ip_compare(road->ip, ip) &&
+           road->port == flow->dst_port;
 }
 
 // Whether there is this way in, and whether who answers is one of those it leads to.
-static bool is_way_in(const flow_roads_t *roads, const flow_t *flow, uint32_t ip, bool *ret_leads) {
+static bool is_way_in(const flow_roads_t *roads, const flow_t *flow, ip_t ip, bool *ret_leads) {
     flow_road_t first = {.protocol = flow->protocol, .ip = ip, .port = flow->dst_port};
     size_t at = seek(roads, &first);
     if (at == roads->len || !leads(&roads->at[at], flow, ip)) return false;
@@ -89,19 +87,20 @@ static bool is_way_in(const flow_roads_t *roads, const flow_t *flow, uint32_t ip
     return true;
 }
 
-static bool is_own_ip(const flow_roads_t *roads, uint32_t ip) {
+static bool is_own_ip(const flow_roads_t *roads, ip_t ip) {
     for (size_t i = 0; i < roads->own_ips_len; i++)
-        if (roads->own_ips[i] == ip) return true;
+        if (!ip_compare(roads->own_ips[i], ip)) return true;
     return false;
 }
 
 bool flow_is_stale(const flow_roads_t *roads, const flow_t *flow) {
     if (flow->protocol == IPPROTO_TCP && flow->is_answered) return false;
-    bool translated = flow->server != flow->dst || flow->server_port != flow->dst_port, there;
+    bool translated = ip_compare(flow->server, flow->dst) || flow->server_port != flow->dst_port;
+    bool there;
     if (is_way_in(roads, flow, flow->dst, &there)) return !there;
     // What only passes by to the same port number elsewhere is not ours. A flow to this node that
     // is not translated began before its node port had rules.
-    return is_way_in(roads, flow, 0, &there) && !there &&
+    return is_way_in(roads, flow, (ip_t){flow->dst.family}, &there) && !there &&
            (translated || is_own_ip(roads, flow->dst));
 }
 

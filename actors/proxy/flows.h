@@ -13,13 +13,13 @@
 typedef struct {
     uint8_t protocol; // IPPROTO_TCP, IPPROTO_UDP
     uint16_t port, server_port;
-    uint32_t ip;     // host order; 0: any, a node port
-    uint32_t server; // 0: there is none
+    ip_t ip;     // all zero but the family: any, a node port
+    ip_t server; // IP_NONE: there is none
 } flow_road_t;
 typedef struct {
     flow_road_t *at; // sorted; one row per way in and endpoint, at least one per way in
     size_t len;
-    const uint32_t *own_ips; // addresses of this node, in host order; the caller sets them
+    const ip_t *own_ips; // addresses of this node; the caller sets them
     size_t own_ips_len;
 } flow_roads_t;
 

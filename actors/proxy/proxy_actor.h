@@ -1,9 +1,9 @@
-// proxy - keeps this node's iptables and routes as the services and nodes want them. The shell: it
-// follows Service, EndpointSlice and Node objects, asks the cores (view, rules, routes), and lets
-// iptables-restore do it. Runs in the network namespace of its process.
+// proxy - keeps this node's rules and routes as the services and nodes want them. The shell: it
+// follows Service, EndpointSlice and Node objects, and hands them to its modules. Runs in the
+// network namespace of its process.
 //
-//     start ─► probe the backend ─► save (what is there) ─► restore all ─► idle ⇄ restore a change
-//                                     ▲──────────── failed, or not intact at a check ─────┘
+//     a change ─► nft_sync ─► iptables_sync, for each family ─► flow_sweep, health, EndpointsSynced
+//              ─► route_sync, balancer_node, parts
 //
 // Asks apiserver: Watch. Tells apiserver: EndpointsSynced after each restore. Answers the kubelet's
 // NetworkCheck with what it cannot repair.

@@ -54,7 +54,7 @@ const char *chain_name(arena_t *arena, const char *prefix, const char *text) {
 
 typedef struct {
     const proxy_view_t *view;
-    arena_t *arena;
+    arena_t *arena, *scratch;                // the second for parts of one port's rules
     VEC(chain_t) chains;
     text_t rules;                            // of the chain that is being made
     text_t services, nodeports;              // nat
@@ -75,17 +75,30 @@ static text_t *start_chain(build_t *b) {
     return &b->rules;
 }
 
+static const char *host(const build_t *b, const char *ip) {
+    return arena_printf(b->scratch, "%s/%d", ip, b->view->is_ipv6 ? 128 : 32);
+}
+
+static const char *host_mask(const build_t *b) {
+    return b->view->is_ipv6 ? "ffff:ffff:ffff:ffff:ffff:ffff:ffff:ffff" : "255.255.255.255";
+}
+
+const char *proxy_endpoint_text(arena_t *arena, const proxy_endpoint_t *e) {
+    return arena_printf(arena, strchr(e->ip, ':') ? "[%s]:%u" : "%s:%u", e->ip, e->port);
+}
+
 // Where endpoints wait for traffic: one chain each.
 static void add_endpoint_chain(build_t *b, const proxy_port_t *p, const char *label,
                                const char *sep, const proxy_endpoint_t *e) {
     text_t *rules = start_chain(b);
     // A pod that reaches itself through its service must not see its own address as the source.
-    text_addf(rules, "-A %s -s %s/32 -m comment --comment \"%s\" -j KUBE-MARK-MASQ\n", sep, e->ip,
-              label);
+    text_addf(rules, "-A %s -s %s -m comment --comment \"%s\" -j KUBE-MARK-MASQ\n", sep,
+              host(b, e->ip), label);
     text_addf(rules, "-A %s -p %s -m comment --comment \"%s\"", sep, p->protocol, label);
     if (p->affinity == AFFINITY_CLIENT_IP)
-        text_addf(rules, " -m recent --name %s --set --mask 255.255.255.255 --rsource", sep);
-    text_addf(rules, " -m %s -j DNAT --to-destination %s:%u\n", p->protocol, e->ip, e->port);
+        text_addf(rules, " -m recent --name %s --set --mask %s --rsource", sep, host_mask(b));
+    text_addf(rules, " -m %s -j DNAT --to-destination %s\n", p->protocol,
+              proxy_endpoint_text(b->scratch, e));
     add_chain(b, TABLE_NAT, sep, rules);
 }
 
@@ -96,9 +109,9 @@ static void add_choice(const build_t *b, const proxy_port_t *p, const char *labe
     for (size_t i = 0; p->affinity == AFFINITY_CLIENT_IP && i < len; i++)
         text_addf(rules,
                   "-A %s -m comment --comment \"%s -> %s:%u\" -m recent --name %s --rcheck "
-                  "--seconds %d --reap --mask 255.255.255.255 --rsource -j %s\n",
+                  "--seconds %d --reap --mask %s --rsource -j %s\n",
                   chain, label, chosen[i]->ip, chosen[i]->port, seps[i], p->affinity_seconds,
-                  seps[i]);
+                  host_mask(b), seps[i]);
     for (size_t i = 0; i < len; i++) {
         text_addf(rules, "-A %s -m comment --comment \"%s -> %s:%u\"", chain, label, chosen[i]->ip,
                   chosen[i]->port);
@@ -153,10 +166,10 @@ static void add_policy_chain(build_t *b, const proxy_port_t *p, const names_t *n
     // Who comes from outside the pod network must get the answer back through this node.
     if (b->view->cluster_cidr[0])
         text_addf(rules,
-                  "-A %s ! -s %s -d %s/32 -p %s -m comment --comment \"%s cluster IP\" -m %s "
+                  "-A %s ! -s %s -d %s -p %s -m comment --comment \"%s cluster IP\" -m %s "
                   "--dport %u -j KUBE-MARK-MASQ\n",
-                  chain, b->view->cluster_cidr, p->cluster_ip, p->protocol, n->label, p->protocol,
-                  p->port);
+                  chain, b->view->cluster_cidr, host(b, p->cluster_ip), p->protocol, n->label,
+                  p->protocol, p->port);
     add_choice(b, p, n->label, chain, seps, chosen, len, rules);
     add_chain(b, TABLE_NAT, chain, rules);
 }
@@ -200,12 +213,12 @@ static void add_firewall(build_t *b, const proxy_port_t *p, const names_t *n) {
     for (size_t i = p->external_ips_len - p->balancer_ips_len; i < p->external_ips_len; i++) {
         // Where the address is set up on this node, its own packets have it as their source, too.
         if (p->ranges_have_node)
-            text_addf(rules, "-A %s -s %s/32 -m comment --comment \"%s loadbalancer IP\" -j %s\n",
-                      n->fw, p->external_ips[i], n->label, n->ext);
+            text_addf(rules, "-A %s -s %s -m comment --comment \"%s loadbalancer IP\" -j %s\n",
+                      n->fw, host(b, p->external_ips[i]), n->label, n->ext);
         text_addf(&b->firewall,
-                  "-A KUBE-PROXY-FIREWALL -d %s/32 -p %s -m comment --comment \"%s traffic not "
+                  "-A KUBE-PROXY-FIREWALL -d %s -p %s -m comment --comment \"%s traffic not "
                   "accepted by %s\" -m %s --dport %u -j DROP\n",
-                  p->external_ips[i], p->protocol, n->label, n->fw, p->protocol, p->port);
+                  host(b, p->external_ips[i]), p->protocol, n->label, n->fw, p->protocol, p->port);
     }
     add_chain(b, TABLE_NAT, n->fw, rules);
 }
@@ -216,15 +229,15 @@ static void add_rejects(build_t *b, const proxy_port_t *p, const names_t *n, boo
     const char *target = p->endpoints_len ? "DROP" : "REJECT";
     if (internal)
         text_addf(&b->reject_services,
-                  "-A KUBE-SERVICES -d %s/32 -p %s -m comment --comment \"%s %s\" -m %s --dport %u "
+                  "-A KUBE-SERVICES -d %s -p %s -m comment --comment \"%s %s\" -m %s --dport %u "
                   "-j %s\n",
-                  p->cluster_ip, p->protocol, n->label, why, p->protocol, p->port, target);
+                  host(b, p->cluster_ip), p->protocol, n->label, why, p->protocol, p->port, target);
     if (!external) return;
     for (size_t i = 0; i < p->external_ips_len; i++)
         text_addf(&b->reject_external,
-                  "-A KUBE-EXTERNAL-SERVICES -d %s/32 -p %s -m comment --comment \"%s %s\" -m %s "
+                  "-A KUBE-EXTERNAL-SERVICES -d %s -p %s -m comment --comment \"%s %s\" -m %s "
                   "--dport %u -j %s\n",
-                  p->external_ips[i], p->protocol, n->label, why, p->protocol, p->port, target);
+                  host(b, p->external_ips[i]), p->protocol, n->label, why, p->protocol, p->port, target);
     if (p->node_port)
         text_addf(&b->reject_external,
                   "-A KUBE-EXTERNAL-SERVICES -p %s -m comment --comment \"%s %s\" -m addrtype "
@@ -236,15 +249,15 @@ static void add_entrances(build_t *b, const proxy_port_t *p, const names_t *n,
                           const char *internal_chain, bool external) {
     if (internal_chain)
         text_addf(&b->services,
-                  "-A KUBE-SERVICES -d %s/32 -p %s -m comment --comment \"%s cluster IP\" -m %s "
+                  "-A KUBE-SERVICES -d %s -p %s -m comment --comment \"%s cluster IP\" -m %s "
                   "--dport %u -j %s\n",
-                  p->cluster_ip, p->protocol, n->label, p->protocol, p->port, internal_chain);
+                  host(b, p->cluster_ip), p->protocol, n->label, p->protocol, p->port, internal_chain);
     for (size_t i = 0; external && i < p->external_ips_len; i++) {
         bool is_balancer = i >= p->external_ips_len - p->balancer_ips_len;
         text_addf(&b->services,
-                  "-A KUBE-SERVICES -d %s/32 -p %s -m comment --comment \"%s %s IP\" -m %s "
+                  "-A KUBE-SERVICES -d %s -p %s -m comment --comment \"%s %s IP\" -m %s "
                   "--dport %u -j %s\n",
-                  p->external_ips[i], p->protocol, n->label,
+                  host(b, p->external_ips[i]), p->protocol, n->label,
                   is_balancer ? "loadbalancer" : "external", p->protocol, p->port,
                   is_balancer && p->source_ranges_len ? n->fw : n->ext);
     }
@@ -254,21 +267,21 @@ static void add_entrances(build_t *b, const proxy_port_t *p, const names_t *n,
                   p->protocol, n->label, p->protocol, p->node_port, n->ext);
 }
 
-// Its only endpoint is its own address, which each node has and answers by itself: the cluster's
-// DNS server. It gets no chains, and nothing may reject it.
-static bool is_answered_by_nodes(const proxy_port_t *p) {
+bool proxy_port_is_answered_by_nodes(const proxy_port_t *p) {
     return p->endpoints_len == 1 && streq(p->endpoints[0].ip, p->cluster_ip);
 }
 
 static void add_port(build_t *b, const proxy_port_t *given) {
     proxy_port_t p = *given;
-    if (is_answered_by_nodes(given)) {
+    if (proxy_port_is_answered_by_nodes(given)) {
         text_addf(&b->reject_services,
-                  "-A KUBE-SERVICES -d %s/32 -p %s -m comment --comment \"%s/%s:%s\" -m %s --dport "
+                  "-A KUBE-SERVICES -d %s -p %s -m comment --comment \"%s/%s:%s\" -m %s --dport "
                   "%u -j RETURN\n",
-                  p.cluster_ip, p.protocol, p.ns, p.service, p.port_name, p.protocol, p.port);
+                  host(b, p.cluster_ip), p.protocol, p.ns, p.service, p.port_name, p.protocol,
+                  p.port);
         return;
     }
+    if (b->view->is_in_nftables) return;
     if (b->endpoints_used + p.endpoints_len > PROXY_ENDPOINTS_MAX) {
         b->left_out += p.endpoints_len;
         p.endpoints_len = 0;
@@ -324,10 +337,10 @@ static void add_fixed_chains(build_t *b) {
                   "KUBE-FORWARD -d %s -m comment --comment \"pods may be reached\" -j ACCEPT\n",
                   v->cluster_cidr, v->cluster_cidr);
     // route_localnet lets 127.0.0.1:NODEPORT work; nothing else may reach 127/8 from outside.
-    text_add(
-        &firewall,
-        "-A KUBE-FIREWALL ! -s 127.0.0.0/8 -d 127.0.0.0/8 -m comment --comment \"block incoming "
-        "localnet connections\" -m conntrack ! --ctstate RELATED,ESTABLISHED,DNAT -j DROP\n");
+    if (!v->is_ipv6)
+        text_add(&firewall, "-A KUBE-FIREWALL ! -s 127.0.0.0/8 -d 127.0.0.0/8 -m comment --comment "
+                            "\"block incoming localnet connections\" -m conntrack ! --ctstate "
+                            "RELATED,ESTABLISHED,DNAT -j DROP\n");
     add_chain(b, TABLE_NAT, "KUBE-MARK-MASQ", &mark);
     add_chain(b, TABLE_NAT, "KUBE-POSTROUTING", &post);
     add_chain(b, TABLE_FILTER, "KUBE-FORWARD", &forward);
@@ -346,8 +359,8 @@ static void add_node_dns(build_t *b, text_t *open_ports) {
     const char *ip = b->view->dns_ip;
     for (size_t i = 0; !is_empty(ip) && i < LENGTH_OF(protocols); i++) {
         const char *match = arena_printf(
-            b->arena, "-d %s/32 -p %s -m comment --comment \"the node's DNS server\" -m %s --dport",
-            ip, protocols[i], protocols[i]);
+            b->arena, "-d %s -p %s -m comment --comment \"the node's DNS server\" -m %s --dport",
+            host(b, ip), protocols[i], protocols[i]);
         text_addf(&b->services, "-A KUBE-SERVICES %s %d -j DNAT --to-destination %s:%d\n", match,
                   NODE_DNS_ASKED_PORT, ip, NODE_DNS_PORT);
         text_addf(&b->reject_services, "-A KUBE-SERVICES %s %d -j RETURN\n", match, NODE_DNS_PORT);
@@ -376,12 +389,13 @@ static void add_open_ports(build_t *b) {
     }
     for (size_t i = 0; i < b->view->ports_len; i++) {
         const proxy_port_t *p = &b->view->ports[i];
-        if (is_answered_by_nodes(p) && !streq(p->cluster_ip, or_empty(b->view->dns_ip)))
+        if (proxy_port_is_answered_by_nodes(p) &&
+            !streq(p->cluster_ip, or_empty(b->view->dns_ip)))
             text_addf(rules,
-                      "-A KUBE-NODEPORTS -d %s/32 -p %s -m comment --comment \"%s/%s:%s\" -m %s "
+                      "-A KUBE-NODEPORTS -d %s -p %s -m comment --comment \"%s/%s:%s\" -m %s "
                       "--dport %u -j ACCEPT\n",
-                      p->cluster_ip, p->protocol, p->ns, p->service, p->port_name, p->protocol,
-                      p->port);
+                      host(b, p->cluster_ip), p->protocol, p->ns, p->service, p->port_name,
+                      p->protocol, p->port);
     }
     add_chain(b, TABLE_FILTER, "KUBE-NODEPORTS", rules);
 }
@@ -403,11 +417,18 @@ void proxy_rules(const proxy_view_t *view, arena_t *arena, chains_t *ret_chains,
                  .reject_services = TEXT_HEAP,
                  .reject_external = TEXT_HEAP,
                  .firewall = TEXT_HEAP};
+    arena_t scratch = {0};
+    b.scratch = &scratch;
     size_t used = view->ports_len < PROXY_PORTS_MAX ? view->ports_len : PROXY_PORTS_MAX;
-    b.left_out = view->ports_len - used;
+    b.left_out = view->is_in_nftables ? 0 : view->ports_len - used;
     add_fixed_chains(&b);
     add_open_ports(&b);
-    for (size_t i = 0; i < used; i++) add_port(&b, &view->ports[i]);
+    for (size_t i = 0; i < used; i++) {
+        add_port(&b, &view->ports[i]);
+        arena_clear(&scratch);
+    }
+    arena_done(&scratch);
+    if (view->is_ipv6) text_add(&b.services, "-A KUBE-SERVICES -d ::1/128 -j RETURN\n");
     text_add(
         &b.services,
         "-A KUBE-SERVICES -m comment --comment \"kubernetes service nodeports; NOTE: this must be "

@@ -20,13 +20,14 @@ typedef struct {
     const char *ip;
     uint16_t port;
     bool is_local;   // on this node: takes what a Local policy keeps here
-    bool only_local; // takes nothing else: it terminates while other nodes have ready ones
+    bool only_local; // takes nothing else: it terminates, or its hints name other clients
+    bool may_be_local; // on this node, or its node is not known
 } proxy_endpoint_t;
 typedef enum { AFFINITY_NONE, AFFINITY_CLIENT_IP } affinity_t;
 typedef struct {
     const char *ns, *service, *port_name; // port_name "" when the service has one port
     const char *protocol;                 // "tcp", "udp", "sctp"
-    const char *cluster_ip;               // dotted
+    const char *cluster_ip;               // of the view's family, as all addresses
     const char *const *external_ips;      // external IPs and load balancer IPs
     size_t external_ips_len;
     size_t balancer_ips_len; // the last so many of them are the load balancer's
@@ -58,8 +59,16 @@ typedef struct {
     const health_check_t *checks; // sorted by port
     size_t checks_len;
     const char *dns_ip; // where the node's DNS server listens (node_dns.h); NULL or "": nowhere
+    bool is_ipv6;
+    bool is_in_nftables; // that has the services; iptables gets only the other rules
 } proxy_view_t;
+enum { PROXY_FAMILIES = 2 }; // IPv4, then IPv6
 
+// Returns "10.0.0.1:80" or "[fd00::1]:80".
+const char *proxy_endpoint_text(arena_t *arena, const proxy_endpoint_t *endpoint);
+// Returns true if the port's only endpoint is its own address, which each node has and answers by
+// itself: the cluster's DNS server. It gets no rules, and nothing may reject it.
+bool proxy_port_is_answered_by_nodes(const proxy_port_t *port);
 // Returns the port of Service default/kubernetes, or NULL.
 const proxy_port_t *proxy_api_port(const proxy_view_t *view);
 

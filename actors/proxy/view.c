@@ -2,16 +2,19 @@
 #include "runtime/format/ip.h"
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"
+#include "runtime/client/load_balancer.h"
 
-#define SERVICE_LABEL "kubernetes.io/service-name"
+#define SERVICE_LABEL  "kubernetes.io/service-name"
+#define PROXY_LABEL    "service.kubernetes.io/service-proxy-name"
+#define HEADLESS_LABEL "service.kubernetes.io/headless"
 
 typedef VEC(const Discovery__EndpointSlice *) slices_t;
 
-static const char *service_of(const Discovery__EndpointSlice *slice) {
-    for (size_t i = 0; slice->metadata && i < slice->metadata->n_labels; i++)
-        if (streq(slice->metadata->labels[i]->key, SERVICE_LABEL))
-            return slice->metadata->labels[i]->value;
-    return NULL;
+// Returns the address in its canonical form, or NULL if it is none of the view's family.
+static const char *address_of(const proxy_objects_t *o, const char *text, arena_t *arena) {
+    ip_t ip = ip_parse(text);
+    if (ip.family != (o->is_ipv6 ? IP_V6 : IP_V4)) return NULL;
+    return o->is_ipv6 ? ip_print(arena, ip) : text;
 }
 
 static const char *lower(arena_t *arena, const char *text) {
@@ -45,34 +48,69 @@ static const Discovery__EndpointPort *find_port(const Discovery__EndpointSlice *
 
 static int endpoint_order(const void *va, const void *vb) {
     const proxy_endpoint_t *a = va, *b = vb;
-    uint32_t x = ip_to_v4(ip_parse(a->ip)), y = ip_to_v4(ip_parse(b->ip));
-    if (x != y) return x < y ? -1 : 1;
-    return (a->port > b->port) - (a->port < b->port);
+    int order = ip_compare(ip_parse(a->ip), ip_parse(b->ip));
+    return order ? order : (a->port > b->port) - (a->port < b->port);
+}
+
+typedef enum { HINT_NODE, HINT_ZONE, HINT_KINDS } hint_kind_t;
+typedef enum { HINT_MISSING, HINT_OTHERS, HINT_OURS } hint_t;
+
+static hint_t hint_of(const proxy_objects_t *o, const Discovery__Endpoint *e, hint_kind_t kind) {
+    size_t len = !e->hints ? 0 : kind == HINT_NODE ? e->hints->n_fornodes : e->hints->n_forzones;
+    for (size_t i = 0; i < len; i++)
+        if (kind == HINT_NODE ? streq(or_empty(e->hints->fornodes[i]->name), o->node)
+                              : streq(or_empty(e->hints->forzones[i]->name), or_empty(o->zone)))
+            return HINT_OURS;
+    return len ? HINT_OTHERS : HINT_MISSING;
+}
+
+// `sources` has the object of each endpoint. Returns how many are left.
+static size_t apply_hints(const proxy_objects_t *o, const Discovery__Endpoint *const *sources,
+                          proxy_endpoint_t *at, size_t len) {
+    for (hint_kind_t kind = 0; kind < HINT_KINDS; kind++) {
+        size_t seen[HINT_OURS + 1] = {0}, kept = 0;
+        for (size_t i = 0; i < len; i++) seen[hint_of(o, sources[i], kind)]++;
+        if (seen[HINT_MISSING] || !seen[HINT_OURS]) continue;
+        for (size_t i = 0; i < len; i++) {
+            at[i].only_local = hint_of(o, sources[i], kind) != HINT_OURS;
+            if (!at[i].only_local || at[i].is_local) at[kept++] = at[i];
+        }
+        return kept;
+    }
+    return len;
 }
 
 static size_t collect(const proxy_objects_t *o, const slices_t *slices,
                       const Core__ServicePort *port, use_t use, arena_t *arena,
                       const proxy_endpoint_t **ret) {
     VEC(proxy_endpoint_t) found = {0};
+    VEC(const Discovery__Endpoint *) sources = {0};
     for (size_t s = 0; slices && s < slices->len; s++) {
         const Discovery__EndpointSlice *slice = slices->at[s];
         const Discovery__EndpointPort *target = find_port(slice, port);
         if (!target || !target->has_port || target->port < 1 || target->port > UINT16_MAX) continue;
         for (size_t e = 0; e < slice->n_endpoints; e++) {
             const Discovery__Endpoint *endpoint = slice->endpoints[e];
-            if (!gets_traffic(endpoint->conditions, use) || endpoint->n_addresses == 0 ||
-                !ip_is_v4(endpoint->addresses[0]))
-                continue;
-            vec_push(&found, ((proxy_endpoint_t){endpoint->addresses[0], (uint16_t)target->port,
-                                                 streq(or_empty(endpoint->nodename), o->node)}));
+            if (!gets_traffic(endpoint->conditions, use) || endpoint->n_addresses == 0) continue;
+            const char *ip = address_of(o, endpoint->addresses[0], arena);
+            bool is_local = streq(or_empty(endpoint->nodename), o->node);
+            if (!ip) continue;
+            vec_push(&sources, endpoint);
+            vec_push(&found,
+                     ((proxy_endpoint_t){ip, (uint16_t)target->port, is_local,
+                                         .may_be_local = is_local || is_empty(endpoint->nodename)}));
         }
     }
+    if (use == USE_READY) found.len = apply_hints(o, sources.at, found.at, found.len);
+    vec_done(&sources);
     // Slices may overlap while endpoints move from one to another: each address counts once.
     if (found.len) qsort(found.at, found.len, sizeof *found.at, endpoint_order);
     size_t len = 0;
     for (size_t i = 0; i < found.len; i++)
         if (i == 0 || endpoint_order(&found.at[i], &found.at[len - 1]) != 0)
             found.at[len++] = found.at[i];
+        else
+            found.at[len - 1].only_local &= found.at[i].only_local;
     *ret = arena_dup(arena, found.at, len * sizeof *found.at);
     vec_done(&found);
     return len;
@@ -101,24 +139,39 @@ static void add_local_terminating(const proxy_objects_t *o, const slices_t *slic
 
 // ---- services ----------------------------------------------------------------------------------
 
-static bool has_rules(const Core__Service *s) {
-    return s->spec && s->metadata && ip_is_v4(s->spec->clusterip) &&
-           !streq(or_empty(s->spec->type), "ExternalName");
+// Returns NULL if the service gets no rules.
+static const char *cluster_ip_of(const proxy_objects_t *o, const Core__Service *s, arena_t *arena) {
+    if (!s->spec || !s->metadata || streq(or_empty(s->spec->type), "ExternalName") ||
+        object_label(&s->base, PROXY_LABEL) || object_label(&s->base, HEADLESS_LABEL))
+        return NULL;
+    const char *ip = address_of(o, s->spec->clusterip, arena);
+    return ip || s->spec->n_clusterips < 2 ? ip : address_of(o, s->spec->clusterips[1], arena);
 }
 
-static void fill_external_ips(const Core__Service *s, arena_t *arena, proxy_port_t *port) {
+static bool is_on_this_node(const proxy_objects_t *o, const Core__Service *s,
+                            const Core__ServicePort *p, arena_t *arena) {
+    return load_balancer_is_on_nodes(s) &&
+           !(o->taken_ports &&
+             map_get(o->taken_ports, load_balancer_port_name(arena, p->port, p->protocol)));
+}
+
+// A load balancer with the mode Proxy must see the traffic itself.
+static void fill_external_ips(const proxy_objects_t *o, const Core__Service *s,
+                              const Core__ServicePort *p, arena_t *arena, proxy_port_t *port) {
     const Core__LoadBalancerStatus *balancer = s->status ? s->status->loadbalancer : NULL;
-    size_t ingress_len = balancer ? balancer->n_ingress : 0;
-    const char **ips = ARENA_ARRAY(arena, const char *, s->spec->n_externalips + ingress_len);
+    size_t ingress_len = balancer ? balancer->n_ingress : 0, len = 0;
+    const char **ips = ARENA_ARRAY(arena, const char *, s->spec->n_externalips + ingress_len + 1);
     for (size_t i = 0; i < s->spec->n_externalips; i++)
-        if (ip_is_v4(s->spec->externalips[i]))
-            ips[port->external_ips_len++] = s->spec->externalips[i];
+        if ((ips[len] = address_of(o, s->spec->externalips[i], arena))) len++;
+    size_t own_len = len;
     for (size_t i = 0; i < ingress_len; i++)
-        if (ip_is_v4(balancer->ingress[i]->ip)) {
-            ips[port->external_ips_len++] = balancer->ingress[i]->ip;
-            port->balancer_ips_len++;
-        }
+        if (!streq(or_empty(balancer->ingress[i]->ipmode), "Proxy") &&
+            (ips[len] = address_of(o, balancer->ingress[i]->ip, arena)))
+            len++;
+    if (is_on_this_node(o, s, p, arena) && (ips[len] = address_of(o, o->node_ip, arena))) len++;
     port->external_ips = ips;
+    port->external_ips_len = len;
+    port->balancer_ips_len = len - own_len;
 }
 
 static void fill_source_ranges(const proxy_objects_t *o, const Core__ServiceSpec *spec,
@@ -129,8 +182,8 @@ static void fill_source_ranges(const proxy_objects_t *o, const Core__ServiceSpec
         text += strspn(text, " ");
         text = arena_strndup(arena, text, strcspn(text, " "));
         cidr_t range;
-        if (!cidr_parse_v4(text, &range)) continue; // IPv6
-        ranges[port->source_ranges_len++] = text;
+        if (!cidr_parse(text, &range) || (range.ip.family == IP_V6) != o->is_ipv6) continue;
+        ranges[port->source_ranges_len++] = cidr_print(arena, cidr_masked(range));
         port->ranges_have_node |= cidr_contains(range, ip_parse(o->node_ip));
     }
     port->source_ranges = ranges;
@@ -144,7 +197,7 @@ static proxy_port_t view_port(const proxy_objects_t *o, const Core__Service *s,
                          .service = s->metadata->name,
                          .port_name = or_empty(p->name),
                          .protocol = lower(arena, is_empty(p->protocol) ? "TCP" : p->protocol),
-                         .cluster_ip = spec->clusterip,
+                         .cluster_ip = cluster_ip_of(o, s, arena),
                          .port = (uint16_t)p->port,
                          .node_port = p->nodeport > 0 && p->nodeport <= UINT16_MAX
                                           ? (uint16_t)p->nodeport
@@ -158,7 +211,7 @@ static proxy_port_t view_port(const proxy_objects_t *o, const Core__Service *s,
         port.affinity_seconds = config && config->has_timeoutseconds ? config->timeoutseconds
                                                                      : AFFINITY_DEFAULT_SECONDS;
     }
-    fill_external_ips(s, arena, &port);
+    fill_external_ips(o, s, p, arena, &port);
     fill_source_ranges(o, spec, arena, &port);
     port.endpoints_len = collect(o, slices, p, USE_READY, arena, &port.endpoints);
     if (!port.endpoints_len)
@@ -179,8 +232,9 @@ static int port_order(const void *va, const void *vb) {
 static void group_slices(const proxy_objects_t *o, arena_t *arena, map_t *groups) {
     for (size_t i = 0; i < o->slices_len; i++) {
         const Discovery__EndpointSlice *slice = o->slices[i];
-        const char *service = service_of(slice);
-        if (!service || !streq(or_empty(slice->addresstype), "IPv4")) continue;
+        const char *service = object_label(&slice->base, SERVICE_LABEL);
+        if (!service || !streq(or_empty(slice->addresstype), o->is_ipv6 ? "IPv6" : "IPv4"))
+            continue;
         const char *key = arena_printf(arena, "%s/%s", slice->metadata->namespace_, service);
         slices_t *group = map_get(groups, key);
         if (!group) map_put(groups, key, group = ARENA_NEW(arena, slices_t));
@@ -224,7 +278,7 @@ void proxy_view(const proxy_objects_t *o, arena_t *arena, proxy_view_t *ret_view
     group_slices(o, arena, &groups);
     for (size_t i = 0; i < o->services_len; i++) {
         const Core__Service *s = o->services[i];
-        if (!has_rules(s)) continue;
+        if (!cluster_ip_of(o, s, arena)) continue;
         const slices_t *slices =
             map_get(&groups,
                     arena_printf(arena, "%s/%s", s->metadata->namespace_, s->metadata->name));
@@ -244,7 +298,8 @@ void proxy_view(const proxy_objects_t *o, arena_t *arena, proxy_view_t *ret_view
                                .ports_len = ports.len,
                                .checks = checks,
                                .checks_len = checks_len,
-                               .dns_ip = o->dns_ip};
+                               .dns_ip = o->dns_ip,
+                               .is_ipv6 = o->is_ipv6};
     vec_done(&ports);
     size_t at = 0;
     void *group;

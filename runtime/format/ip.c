@@ -57,6 +57,18 @@ uint32_t ip_to_v4(ip_t ip) {
     return ip.family == IP_V4 ? ntohl(address) : 0;
 }
 
+ip_t ip_from_sockaddr(const struct sockaddr *address) {
+    ip_t ip = {0};
+    if (address && address->sa_family == AF_INET) {
+        ip.family = IP_V4;
+        memcpy(ip.at, &((const struct sockaddr_in *)(const void *)address)->sin_addr, ip_len(ip));
+    } else if (address && address->sa_family == AF_INET6) {
+        ip.family = IP_V6;
+        memcpy(ip.at, &((const struct sockaddr_in6 *)(const void *)address)->sin6_addr, ip_len(ip));
+    }
+    return ip;
+}
+
 socklen_t ip_to_sockaddr(ip_t ip, uint16_t port, struct sockaddr_storage *ret_address) {
     struct sockaddr_in *v4 = (void *)ret_address;
     struct sockaddr_in6 *v6 = (void *)ret_address;

@@ -24,6 +24,7 @@ ip_t ip_add(ip_t ip, uint64_t count);
 uint32_t ip_to_v4(ip_t ip); // host byte order; 0 for another family
 // Returns the length of the socket address; 0 for IP_NONE.
 socklen_t ip_to_sockaddr(ip_t ip, uint16_t port, struct sockaddr_storage *ret_address);
+ip_t ip_from_sockaddr(const struct sockaddr *address); // IP_NONE for NULL and other families
 
 typedef struct {
     ip_t ip;  // as written: bits after the prefix may be set

@@ -4,6 +4,5 @@
 
 // Returns true for the address of such a child, such as "policy/node-1".
 static inline bool proxy_roles_is_part(const char *address) {
-    return has_prefix(address, "balancer/") || has_prefix(address, "ingress/") ||
-           has_prefix(address, "policy/");
+    return has_prefix(address, "ingress/") || has_prefix(address, "policy/");
 }

@@ -52,19 +52,20 @@ void conntrack_destroy(conntrack_t **p) {
 int conntrack_fd(const conntrack_t *self) { return mnl_socket_get_fd(self->lists); }
 size_t conntrack_deleted(const conntrack_t *self) { return self->deleted; }
 
-static struct nlmsghdr *begin(conntrack_t *self, void *buf, uint16_t what, uint16_t flags) {
+static struct nlmsghdr *begin(conntrack_t *self, void *buf, uint16_t what, uint16_t flags,
+                              uint8_t address_family) {
     struct nlmsghdr *header = mnl_nlmsg_put_header(buf);
     header->nlmsg_type = (NFNL_SUBSYS_CTNETLINK << 8) | what;
     header->nlmsg_flags = NLM_F_REQUEST | flags;
     header->nlmsg_seq = ++self->sequence;
     struct nfgenmsg *family = mnl_nlmsg_put_extra_header(header, sizeof *family);
-    *family = (struct nfgenmsg){.nfgen_family = AF_INET, .version = NFNETLINK_V0};
+    *family = (struct nfgenmsg){.nfgen_family = address_family, .version = NFNETLINK_V0};
     return header;
 }
 
 err_t conntrack_list(conntrack_t *self, bool unanswered, why_t *why) {
     char buf[REQUEST_BYTES];
-    struct nlmsghdr *request = begin(self, buf, IPCTNL_MSG_CT_GET, NLM_F_DUMP);
+    struct nlmsghdr *request = begin(self, buf, IPCTNL_MSG_CT_GET, NLM_F_DUMP, AF_UNSPEC);
     if (unanswered) {
         mnl_attr_put_u32(request, CTA_STATUS, 0);
         mnl_attr_put_u32(request, CTA_STATUS_MASK, htonl(IPS_SEEN_REPLY));
@@ -90,25 +91,29 @@ static bool read_nested(const struct nlattr *outer, attrs_t ret_attrs) {
     return outer && mnl_attr_parse_nested(outer, keep_attr, (void *)ret_attrs) == MNL_CB_OK;
 }
 
-// One direction: protocol, and an address with its port (CTA_IP_V4_DST or _SRC).
-static bool read_tuple(const struct nlattr *tuple, int ip_type, int port_type, uint8_t *ret_proto,
-                       uint32_t *ret_ip, uint16_t *ret_port) {
+// Reads the protocol of one direction, and its destination or its source.
+static bool read_tuple(const struct nlattr *tuple, bool is_source, uint8_t *ret_proto, ip_t *ret_ip,
+                       uint16_t *ret_port) {
+    int port_type = is_source ? CTA_PROTO_SRC_PORT : CTA_PROTO_DST_PORT;
     attrs_t parts, ip, proto;
     if (!read_nested(tuple, parts) || !read_nested(parts[CTA_TUPLE_IP], ip) ||
         !read_nested(parts[CTA_TUPLE_PROTO], proto))
         return false;
-    if (!ip[ip_type] || !proto[CTA_PROTO_NUM] || !proto[port_type]) return false;
+    const struct nlattr *v4 = ip[is_source ? CTA_IP_V4_SRC : CTA_IP_V4_DST],
+                        *address = v4 ? v4 : ip[is_source ? CTA_IP_V6_SRC : CTA_IP_V6_DST];
+    if (!address || !proto[CTA_PROTO_NUM] || !proto[port_type]) return false;
     *ret_proto = mnl_attr_get_u8(proto[CTA_PROTO_NUM]);
-    *ret_ip = ntohl(mnl_attr_get_u32(ip[ip_type]));
+    *ret_ip = (ip_t){.family = v4 ? IP_V4 : IP_V6};
+    memcpy(ret_ip->at, mnl_attr_get_payload(address), ip_len(*ret_ip));
     *ret_port = ntohs(mnl_attr_get_u16(proto[port_type]));
     return true;
 }
 
 // By its own tuple and number: a new flow between the same two is another one.
-static void delete_flow(conntrack_t *self, const attrs_t attrs) {
+static void delete_flow(conntrack_t *self, const attrs_t attrs, uint8_t address_family) {
     char buf[REQUEST_BYTES];
     static const int wanted[] = {CTA_TUPLE_ORIG, CTA_ID, CTA_ZONE};
-    struct nlmsghdr *request = begin(self, buf, IPCTNL_MSG_CT_DELETE, 0);
+    struct nlmsghdr *request = begin(self, buf, IPCTNL_MSG_CT_DELETE, 0, address_family);
     for (size_t i = 0; i < LENGTH_OF(wanted); i++) {
         const struct nlattr *attr = attrs[wanted[i]];
         if (attr && request->nlmsg_len + mnl_attr_get_len(attr) + MNL_ALIGNTO < sizeof buf)
@@ -127,14 +132,13 @@ static int on_flow(const struct nlmsghdr *header, void *arg) {
     uint8_t back;
     if (mnl_attr_parse(header, sizeof(struct nfgenmsg), keep_attr, (void *)attrs) < 0)
         return MNL_CB_OK;
-    if (!read_tuple(attrs[CTA_TUPLE_ORIG], CTA_IP_V4_DST, CTA_PROTO_DST_PORT, &flow.protocol,
-                    &flow.dst, &flow.dst_port) ||
-        !read_tuple(attrs[CTA_TUPLE_REPLY], CTA_IP_V4_SRC, CTA_PROTO_SRC_PORT, &back, &flow.server,
-                    &flow.server_port) ||
+    if (!read_tuple(attrs[CTA_TUPLE_ORIG], false, &flow.protocol, &flow.dst, &flow.dst_port) ||
+        !read_tuple(attrs[CTA_TUPLE_REPLY], true, &back, &flow.server, &flow.server_port) ||
         !attrs[CTA_STATUS])
         return MNL_CB_OK;
     flow.is_answered = ntohl(mnl_attr_get_u32(attrs[CTA_STATUS])) & IPS_SEEN_REPLY;
-    if (reading->is_stale(reading->arg, &flow)) delete_flow(reading->self, attrs);
+    if (reading->is_stale(reading->arg, &flow))
+        delete_flow(reading->self, attrs, flow.dst.family == IP_V4 ? AF_INET : AF_INET6);
     return MNL_CB_OK;
 }
 

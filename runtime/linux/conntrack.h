@@ -6,11 +6,12 @@
 //     conntrack_list ─► fd readable ─► conntrack_read (one piece each) ─► … ─► false: all was seen
 #pragma once
 #include "runtime/base/why.h"
+#include "runtime/format/ip.h"
 #include <netinet/in.h>
 
-// Addresses and ports in host order.
+// Ports are in host order.
 typedef struct {
-    uint32_t dst, server; // where the client sends it; who answers: another one after a translation
+    ip_t dst, server;     // where the client sends it; who answers: another one after a translation
     uint16_t dst_port, server_port;
     uint8_t protocol; // IPPROTO_TCP, IPPROTO_UDP
     bool is_answered; // a packet came back, once

@@ -319,33 +319,38 @@ err_t netlink_delete_local(netlink_t *nl, const char *label, const char *ip, why
     return change_local(nl, label, ip, RTM_DELADDR, 0, why);
 }
 
-const char *netlink_local_of(arena_t *arena, const char *label) {
-    struct ifaddrs *all;
-    const char *found = "";
-    char text[INET_ADDRSTRLEN];
-    if (getifaddrs(&all) != 0) return found;
-    for (struct ifaddrs *one = all; one && !found[0]; one = one->ifa_next)
-        if (one->ifa_addr && one->ifa_addr->sa_family == AF_INET && streq(one->ifa_name, label))
-            found = arena_strdup(
-                arena, inet_ntop(AF_INET, &((struct sockaddr_in *)(void *)one->ifa_addr)->sin_addr,
-                                 text, sizeof text));
-    freeifaddrs(all);
-    return found;
-}
-
-const uint32_t *netlink_own_addresses(arena_t *arena, size_t *ret_len) {
+// `label` NULL: the addresses of all devices.
+static const ip_t *addresses_of(arena_t *arena, const char *label, size_t *ret_len) {
     struct ifaddrs *all;
     size_t cap = 1;
     *ret_len = 0;
     if (getifaddrs(&all) != 0) return NULL;
     for (struct ifaddrs *one = all; one; one = one->ifa_next) cap++;
-    uint32_t *found = ARENA_ARRAY(arena, uint32_t, cap);
-    for (struct ifaddrs *one = all; one; one = one->ifa_next)
-        if (one->ifa_addr && one->ifa_addr->sa_family == AF_INET)
-            found[(*ret_len)++] =
-                ntohl(((struct sockaddr_in *)(void *)one->ifa_addr)->sin_addr.s_addr);
+    ip_t *found = ARENA_ARRAY(arena, ip_t, cap);
+    for (struct ifaddrs *one = all; one; one = one->ifa_next) {
+        ip_t ip = ip_from_sockaddr(one->ifa_addr);
+        if (ip.family != IP_NONE && (!label || streq(one->ifa_name, label)))
+            found[(*ret_len)++] = ip;
+    }
     freeifaddrs(all);
     return found;
+}
+
+const char **netlink_locals_of(arena_t *arena, const char *label, size_t *ret_len) {
+    const ip_t *ips = addresses_of(arena, label, ret_len);
+    const char **found = ARENA_ARRAY(arena, const char *, *ret_len + 1);
+    for (size_t i = 0; i < *ret_len; i++) found[i] = ip_print(arena, ips[i]);
+    return found;
+}
+
+const char *netlink_local_of(arena_t *arena, const char *label) {
+    size_t len;
+    const ip_t *ips = addresses_of(arena, label, &len);
+    return len ? ip_print(arena, ips[0]) : "";
+}
+
+const ip_t *netlink_own_addresses(arena_t *arena, size_t *ret_len) {
+    return addresses_of(arena, NULL, ret_len);
 }
 
 const char *netlink_device_of(arena_t *arena, const char *ip) {

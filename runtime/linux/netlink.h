@@ -4,6 +4,7 @@
 #pragma once
 #include "runtime/base/arena.h"
 #include "runtime/base/why.h"
+#include "runtime/format/ip.h"
 
 enum { ROUTE_PROTOCOL = 84, ROUTES_MAX = 20000 }; // not in iproute2's rt_protos
 
@@ -43,8 +44,9 @@ err_t netlink_hold_address(netlink_t *nl, const char *device, const char *ip, ui
                            why_t *why) MUST_USE;
 // The first address with this label, "" when there is none. In the arena.
 const char *netlink_local_of(arena_t *arena, const char *label);
+const char **netlink_locals_of(arena_t *arena, const char *label, size_t *ret_len); // all of them
 
-// Returns all IPv4 addresses of this host, in host byte order. In the arena.
-const uint32_t *netlink_own_addresses(arena_t *arena, size_t *ret_len);
+// Returns all addresses of this host. In the arena.
+const ip_t *netlink_own_addresses(arena_t *arena, size_t *ret_len);
 // The device that has this address, "" when none has. In the arena.
 const char *netlink_device_of(arena_t *arena, const char *ip);

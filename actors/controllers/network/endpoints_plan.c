@@ -313,13 +313,25 @@ static void add_zone(planning_t *p, Discovery__Endpoint *e) {
     const endpoints_view_t *v = p->view;
     const char *prefers = or_empty(v->service->spec->trafficdistribution);
     e->zone = v->zone && e->nodename ? v->zone(v->zone_arg, e->nodename) : NULL;
-    if (!e->zone || (!streq(prefers, "PreferClose") && !streq(prefers, "PreferSameZone"))) return;
-    Discovery__ForZone *zone =
-        MSG_NEW(p->arena, Discovery__ForZone, discovery__for_zone__descriptor);
-    zone->name = e->zone;
+    bool by_node = e->nodename && streq(prefers, "PreferSameNode");
+    bool by_zone =
+        e->zone && (by_node || streq(prefers, "PreferClose") || streq(prefers, "PreferSameZone"));
+    if (!by_node && !by_zone) return;
     e->hints = MSG_NEW(p->arena, Discovery__EndpointHints, discovery__endpoint_hints__descriptor);
-    e->hints->forzones = arena_dup(p->arena, &zone, sizeof zone);
-    e->hints->n_forzones = 1;
+    if (by_zone) {
+        Discovery__ForZone *zone =
+            MSG_NEW(p->arena, Discovery__ForZone, discovery__for_zone__descriptor);
+        zone->name = e->zone;
+        e->hints->forzones = arena_dup(p->arena, &zone, sizeof zone);
+        e->hints->n_forzones = 1;
+    }
+    if (by_node) {
+        Discovery__ForNode *node =
+            MSG_NEW(p->arena, Discovery__ForNode, discovery__for_node__descriptor);
+        node->name = e->nodename;
+        e->hints->fornodes = arena_dup(p->arena, &node, sizeof node);
+        e->hints->n_fornodes = 1;
+    }
 }
 
 static Discovery__Endpoint *endpoint_of(planning_t *p, const backend_t *b) {

@@ -3,7 +3,9 @@
 // crash. In the order in which things hold each other: processes, mounts, cgroups, network.
 #include "actors/dns/dns_actor.h"
 #include "actors/kubelet/kubelet.h"
+#include "actors/proxy/balancer_node.h"
 #include "actors/proxy/host_ports.h"
+#include "actors/proxy/nftables/nft_table.h"
 #include "actors/proxy/saved.h"
 #include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/cmd.h"
@@ -16,6 +18,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/vec.h"
 #include "runtime/linux/netlink.h"
+#include "runtime/linux/nftables.h"
 #include "runtime/linux/program.h"
 #include "store/lineage.h"
 #include <dirent.h>
@@ -195,19 +198,20 @@ static size_t unmount_all(const reset_t *r, size_t *ret_failed) {
 
 // ---- network -----------------------------------------------------------------------------------
 
-static bool has_legacy_tables(void) {
-    text_t names = TEXT_HEAP;
-    bool any =
-        !fs_read("/proc/self/net/ip_tables_names", OUTPUT_MAX_BYTES, &names, NULL) && names.len > 0;
-    text_done(&names);
-    return any;
+// `command` is "iptables" or "ip6tables".
+static bool has_legacy_tables(arena_t *arena, const char *command) {
+    char names[2];
+    const char *path = arena_printf(arena, "/proc/self/net/%s_tables_names",
+                                    streq(command, "iptables") ? "ip" : "ip6");
+    return fs_read_start(path, names, sizeof names) && *names;
 }
 
-static bool clean_iptables(arena_t *arena, const char *backend) {
+static bool clean_iptables(arena_t *arena, const char *command, const char *backend) {
+    if (streq(backend, "legacy") && !has_legacy_tables(arena, command)) return true;
     text_t saved = TEXT_HEAP, input = TEXT_HEAP, errors = {.arena = arena};
-    const char *const save[] = {arena_printf(arena, "iptables-%s-save", backend), NULL};
-    const char *const restore[] = {arena_printf(arena, "iptables-%s-restore", backend), "--noflush",
-                                   "--wait", "5", NULL};
+    const char *const save[] = {arena_printf(arena, "%s-%s-save", command, backend), NULL};
+    const char *const restore[] = {arena_printf(arena, "%s-%s-restore", command, backend),
+                                   "--noflush", "--wait", "5", NULL};
     bool ok = true;
     if (program_run(save, NULL, &saved, NULL) == 0) {
         saved_cleanup(arena, text_str(&saved), &input);
@@ -220,9 +224,17 @@ static bool clean_iptables(arena_t *arena, const char *backend) {
     return ok;
 }
 
+static bool clean_nftables(arena_t *arena) {
+    text_t input = {.arena = arena};
+    for (int is_ipv6 = 0; is_ipv6 < PROXY_FAMILIES; is_ipv6++)
+        if (nftables_has_table(nft_family(is_ipv6), NFT_SERVICES_TABLE))
+            nft_table_print_removal(is_ipv6, &input);
+    return !input.len || !program_run((const char *const[]){"nft", "-f", "-", NULL}, &input, NULL, NULL);
+}
+
 static err_t clean_network(arena_t *arena, const reset_t *r, why_t *why) {
-    bool ok =
-        clean_iptables(arena, "nft") && (!has_legacy_tables() || clean_iptables(arena, "legacy"));
+    bool ok = clean_iptables(arena, "iptables", "nft") && clean_iptables(arena, "iptables", "legacy") &&
+              clean_iptables(arena, "ip6tables", "nft") && clean_iptables(arena, "ip6tables", "legacy");
     netlink_t *nl;
     err_t err = netlink_new(&nl, why);
     if (err) return err;
@@ -233,7 +245,12 @@ static err_t clean_network(arena_t *arena, const reset_t *r, why_t *why) {
     if (!err) err = netlink_delete_link(nl, or_empty(r->bridge)[0] ? r->bridge : "cni0", why);
     const char *dns = netlink_local_of(arena, DNS_ADDRESS_LABEL);
     if (!err && *dns) err = netlink_delete_local(nl, DNS_ADDRESS_LABEL, dns, why);
+    const char **held = netlink_locals_of(arena, BALANCER_ADDRESS_LABEL, &len);
+    for (size_t i = 0; !err && i < len; i++)
+        err = netlink_delete_local(nl, BALANCER_ADDRESS_LABEL, held[i], why);
     netlink_destroy(&nl);
+    if (!err && !clean_nftables(arena))
+        err = why_set(why, ERR_IO, "nft refused to delete a table; see `nft list tables`");
     if (!err && !ok)
         err = why_set(
             why, ERR_IO,

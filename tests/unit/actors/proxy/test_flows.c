@@ -3,8 +3,6 @@
 #include "support/leaks.h"
 #include <arpa/inet.h>
 
-static uint32_t ip(const char *text) { return ntohl(inet_addr(text)); }
-
 Test(flows, a_flow_is_stale_when_nobody_of_its_service_answers_it)
 {
     static const proxy_endpoint_t ends[] = {{"10.244.0.5", 5353, true}, {"10.244.0.6", 5353, true}};
@@ -58,8 +56,8 @@ Test(flows, a_flow_is_stale_when_nobody_of_its_service_answers_it)
     flow_roads(&(proxy_view_t){.ports = ports, .ports_len = LENGTH_OF(ports)}, &arena, &roads);
     flow_roads(&(proxy_view_t){0}, &arena, &none);
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
-        flow_t flow = {.dst = ip(rows[i].dst),
-                       .server = ip(rows[i].server),
+        flow_t flow = {.dst = ip_parse(rows[i].dst),
+                       .server = ip_parse(rows[i].server),
                        .dst_port = rows[i].port,
                        .server_port = rows[i].server_port,
                        .protocol = rows[i].protocol ? rows[i].protocol : IPPROTO_UDP,
@@ -90,7 +88,8 @@ Test(flows, a_flow_that_began_before_its_rules_is_stale)
         {.protocol = "udp", .cluster_ip = "10.96.0.10", .port = 53, .endpoints = &dns, 1}};
     arena_t arena = {0};
     flow_roads_t roads;
-    uint32_t own = ip("172.31.0.1"), other = ip("172.31.0.2"), server = ip(dns.ip);
+    ip_t own = ip_parse("172.31.0.1"), other = ip_parse("172.31.0.2"),
+         server = ip_parse(dns.ip);
     flow_roads(&(proxy_view_t){.ports = ports, .ports_len = 2, .dns_ip = dns.ip}, &arena, &roads);
     roads.own_ips = &own;
     roads.own_ips_len = 1;

@@ -109,3 +109,34 @@ Test(proxy_view, a_load_balancers_clients_and_health_check)
     arena_done(&w.arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(proxy_view, hints_count_only_if_all_endpoints_have_them_and_one_is_for_this_node)
+{
+#define HINT(i, node) "endpoints[" #i "].hints.forNodes[0].name=" node ";"
+#define TWO           ENDPOINT(0, "10.0.0.1", "n2") ENDPOINT(1, "10.0.0.2", "n3")
+    static const char *const rows[][2] = {
+        {TWO HINT(0, "n1") HINT(1, "n3"), "10.0.0.1 cluster\n"},
+        {TWO HINT(0, "n1"), "10.0.0.1 cluster\n10.0.0.2 cluster\n"},
+        {TWO HINT(0, "n2") HINT(1, "n3"), "10.0.0.1 cluster\n10.0.0.2 cluster\n"},
+        {TWO HINT(0, "n1") LEAVING(0) HINT(1, "n3"), "10.0.0.2 cluster\n"},
+    };
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        view_world_t w = {0};
+        view_of(&w, "", rows[i][0]);
+        cr_expect_str_eq(print(&w), rows[i][1], "row %zu: %s", i, print(&w));
+        arena_done(&w.arena);
+    }
+    ASSERT_NO_LEAKS();
+}
+
+Test(proxy_view, a_load_balancer_with_the_mode_proxy_sees_the_traffic_itself)
+{
+    view_world_t w = {0};
+    view_of(&w,
+            "spec.type=LoadBalancer; status.loadBalancer.ingress[0].ip=9.9.9.9;"
+            "status.loadBalancer.ingress[0].ipMode=Proxy",
+            ENDPOINT(0, "10.0.0.1", "n1"));
+    cr_expect_eq(w.view.ports[0].external_ips_len, 0);
+    arena_done(&w.arena);
+    ASSERT_NO_LEAKS();
+}

@@ -1,0 +1,165 @@
+#include "actors/proxy/balancer_node.h"
+#include "runtime/base/fs.h"
+#include "runtime/base/log.h"
+#include "runtime/base/str_list.h"
+#include "runtime/client/load_balancer.h"
+#include "runtime/format/ip.h"
+#include "runtime/linux/arp.h"
+#include <errno.h>
+#include <netinet/in.h>
+
+// A new address is announced often, because its former node may still answer for it.
+enum { PAUSE_FIRST_MS = 100, PAUSE_MAX_MS = 10 * 1000 };
+
+#define WARN(self, me, service, reason, ...)                                                    \
+    recorder_event(&(self)->recorder, me, &service_kind, &(service)->base, NULL, EVENT_WARNING, \
+                   reason, __VA_ARGS__)
+
+// ---- ports --------------------------------------------------------------------------------------
+
+static bool is_port_taken(const char *node_ip, const Core__ServicePort *port) {
+    const char *protocol = or_empty(port->protocol);
+    if (streq(protocol, "SCTP")) return false; // such a socket would load a kernel module
+    bool is_udp = streq(protocol, "UDP");
+    struct sockaddr_storage address;
+    socklen_t len = ip_to_sockaddr(ip_parse(node_ip), (uint16_t)port->port, &address);
+    CLEANUP(close_fdp)
+    int fd = socket(AF_INET, (is_udp ? SOCK_DGRAM : SOCK_STREAM) | SOCK_CLOEXEC, 0);
+    int reuses = !is_udp; // connections in TIME_WAIT do not count
+    setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &reuses, sizeof reuses);
+    return bind(fd, (const struct sockaddr *)&address, len) && errno == EADDRINUSE;
+}
+
+static void find_taken_ports(balancer_node_t *self, actor_t *me, const Core__Service *service,
+                             const char *node_ip, map_t *taken) {
+    for (size_t i = 0; i < service->spec->n_ports; i++) {
+        const Core__ServicePort *port = service->spec->ports[i];
+        if (!is_port_taken(node_ip, port)) continue;
+        const char *name = load_balancer_port_name(actor_arena(me), port->port, port->protocol);
+        map_put(taken, name, self);
+        if (!map_get(&self->taken_ports, name))
+            WARN(self, me, service, "PortInUse",
+                 "node %s does not serve port %s: a program of that machine listens on it",
+                 self->recorder.host, name);
+    }
+}
+
+// Takes `taken`. Returns true if it differs from the ports before.
+static bool replace_taken_ports(balancer_node_t *self, map_t *taken) {
+    bool has_changed = map_len(taken) != map_len(&self->taken_ports);
+    const char *name;
+    for (size_t at = 0; map_next(taken, &at, &name, NULL);)
+        has_changed |= !map_get(&self->taken_ports, name);
+    map_done(&self->taken_ports);
+    self->taken_ports = *taken;
+    return has_changed;
+}
+
+// ---- addresses ----------------------------------------------------------------------------------
+
+static const char *announced_address(const balancer_node_t *self, const Core__Service *service) {
+    if (!streq(load_balancer_announcer(service), self->recorder.host)) return NULL;
+    const Core__LoadBalancerStatus *status = service->status->loadbalancer;
+    return status && status->n_ingress && ip_is_v4(status->ingress[0]->ip) ? status->ingress[0]->ip
+                                                                           : NULL;
+}
+
+static bool ignores_arp(arena_t *arena, const char *device) {
+    char value[2];
+    return fs_read_start(arena_printf(arena, "/proc/sys/net/ipv4/conf/%s/arp_ignore", device),
+                         value, sizeof value) &&
+           *value != '0';
+}
+
+static err_t announce(balancer_node_t *self, arena_t *arena, const char *node_ip, const char *ip,
+                      why_t *why) {
+    const char *device = arp_device_for(arena, node_ip, ip);
+    if (!device)
+        return why_set(why, ERR_INVALID,
+                       "it is not in the subnet of %s; choose another range with `troupe network`, "
+                       "or route it to the nodes",
+                       node_ip);
+    if (ignores_arp(arena, "all") || ignores_arp(arena, device))
+        return why_set(why, ERR_INVALID, "set net.ipv4.conf.{all,%s}.arp_ignore to 0", device);
+    if (self->arp_fd < 0) self->arp_fd = arp_open();
+    return arp_announce(self->arp_fd, device, ip, why);
+}
+
+static err_t change_address(balancer_node_t *self, const char *ip, bool adds, why_t *why) {
+    err_t err = self->netlink ? ERR_OK : netlink_new(&self->netlink, why);
+    if (err) return err;
+    return adds ? netlink_add_local(self->netlink, BALANCER_ADDRESS_LABEL, ip, why)
+                : netlink_delete_local(self->netlink, BALANCER_ADDRESS_LABEL, ip, why);
+}
+
+// Returns true if this node announces an address.
+static bool settle_addresses(balancer_node_t *self, actor_t *me, records_t services,
+                             const char *node_ip) {
+    arena_t *arena = actor_arena(me);
+    size_t held_len, wanted_len = 0;
+    const char **held = netlink_locals_of(arena, BALANCER_ADDRESS_LABEL, &held_len);
+    const char **wanted = ARENA_ARRAY(arena, const char *, services.len + 1);
+    why_t why;
+    for (size_t i = 0; i < services.len; i++) {
+        const Core__Service *service = RECORD_AS(Core__Service, services.at[i]);
+        const char *ip = announced_address(self, service);
+        if (!ip) continue;
+        wanted[wanted_len++] = ip;
+        bool is_new = !str_list_has(held, held_len, ip);
+        err_t err = is_new ? change_address(self, ip, true, &why) : ERR_OK;
+        if (is_new && !err) self->pause_ms = PAUSE_FIRST_MS;
+        if (!err && (is_new || self->is_due)) err = announce(self, arena, node_ip, ip, &why);
+        if (err && is_new)
+            WARN(self, me, service, "NotAnnounced", "node %s cannot announce %s: %s",
+                 self->recorder.host, ip, why.text);
+    }
+    for (size_t i = 0; i < held_len; i++)
+        if (!str_list_has(wanted, wanted_len, held[i]) &&
+            change_address(self, held[i], false, &why))
+            log_warn(actor_address(me), "the load balancer address %s stays: %s", held[i],
+                     why.text);
+    return wanted_len > 0;
+}
+
+// ---- for the proxy ------------------------------------------------------------------------------
+
+bool balancer_node_settle(balancer_node_t *self, actor_t *me, records_t services,
+                          const char *node_ip) {
+    if (!self->timer_tag || !*node_ip || !(self->is_dirty || self->is_due)) return false;
+    map_t taken = {0};
+    int64_t pause_ms = self->pause_ms;
+    bool is_in_use = settle_addresses(self, me, services, node_ip);
+    for (size_t i = 0; i < services.len; i++) {
+        const Core__Service *service = RECORD_AS(Core__Service, services.at[i]);
+        if (!load_balancer_is_on_nodes(service)) continue;
+        is_in_use = true;
+        find_taken_ports(self, me, service, node_ip, &taken);
+    }
+    if (!is_in_use) self->pause_ms = 0;
+    if (is_in_use && !self->pause_ms) self->pause_ms = PAUSE_FIRST_MS;
+    if (is_in_use && (self->is_due || self->pause_ms != pause_ms))
+        actor_timer(me, self->timer_tag, self->pause_ms);
+    self->is_dirty = self->is_due = false;
+    return replace_taken_ports(self, &taken);
+}
+
+bool balancer_node_on_timer(balancer_node_t *self, actor_t *me, uint64_t tag) {
+    if (!self->timer_tag) return false;
+    if (tag != self->timer_tag) return recorder_timer(&self->recorder, me, tag);
+    self->is_due = true;
+    self->pause_ms = self->pause_ms * 2 < PAUSE_MAX_MS ? self->pause_ms * 2 : PAUSE_MAX_MS;
+    return true;
+}
+
+void balancer_node_start(balancer_node_t *self, const char *node, uint64_t first_tag) {
+    *self = (balancer_node_t){.timer_tag = first_tag, .arp_fd = -1, .is_due = true};
+    recorder_init(&self->recorder, "kube-proxy", node, first_tag + 1);
+}
+
+void balancer_node_stop(balancer_node_t *self) {
+    if (!self->timer_tag) return;
+    recorder_done(&self->recorder);
+    netlink_destroy(&self->netlink);
+    close_fdp(&self->arp_fd);
+    map_done(&self->taken_ports);
+}

@@ -1,0 +1,32 @@
+// balancer_node - does this node's share for Services of type LoadBalancer. A part of the proxy
+// actor.
+//
+// It finds the ports that a program of the machine listens on, which no service may take over. And
+// it holds the addresses that this node announces. They are on the loopback device, where the
+// kernel answers ARP requests for them, also while Troupe is down.
+#pragma once
+#include "runtime/client/informer.h"
+#include "runtime/client/recorder.h"
+#include "runtime/linux/netlink.h"
+
+#define BALANCER_ADDRESS_LABEL "lo:lb"
+enum { BALANCER_NODE_TAGS = 2 };
+
+typedef struct {
+    uint64_t timer_tag; // 0: not started
+    recorder_t recorder;
+    netlink_t *netlink; // NULL until an address is first changed, as is the socket
+    int arp_fd;
+    map_t taken_ports; // "80/TCP"
+    bool is_dirty;     // the proxy sets it when such a service or the node's address changes
+    bool is_due;       // the timer has rung
+    int64_t pause_ms;
+} balancer_node_t;
+
+// Uses BALANCER_NODE_TAGS tags from `first_tag`. The caller passes replies to `recorder`.
+void balancer_node_start(balancer_node_t *self, const char *node, uint64_t first_tag);
+void balancer_node_stop(balancer_node_t *self); // also without a start
+bool balancer_node_on_timer(balancer_node_t *self, actor_t *me, uint64_t tag);
+// `services` are those of load_balancer_index. Returns true if `taken_ports` has changed.
+bool balancer_node_settle(balancer_node_t *self, actor_t *me, records_t services,
+                          const char *node_ip);

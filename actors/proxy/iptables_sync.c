@@ -1,0 +1,231 @@
+#include "actors/proxy/iptables_sync.h"
+#include "actors/proxy/host_ports.h"
+#include "actors/proxy/saved.h"
+#include "runtime/base/fs.h"
+#include "runtime/base/log.h"
+
+enum { FAKE_MS = 100 }; // what iptables takes where there is none
+
+// ---- programs -----------------------------------------------------------------------------------
+
+static const char *command(const iptables_sync_t *self) {
+    return self->is_ipv6 ? "ip6tables" : "iptables";
+}
+
+// The next try reads everything again.
+static void fail(iptables_sync_t *self, actor_t *me, const char *what) {
+    rule_program_fail(&self->program, me, what, self->has_rules);
+    self->phase = IPTABLES_FAILED;
+}
+
+// Acts on tables in memory, and ends after a while as a child does.
+static void run_fake(iptables_sync_t *self, actor_t *me, const text_t *input) {
+    child_t *c = &self->program.child;
+    why_t why = {0};
+    text_reset(&c->output);
+    text_reset(&c->errors);
+    c->exit_code = 0;
+    if (input)
+        c->exit_code = tables_fake_restore(self->fake, text_str(input), &why) != ERR_OK;
+    else
+        tables_fake_save(self->fake, &c->output);
+    text_add(&c->errors, why.text);
+    actor_timer(me, self->fake_tag, FAKE_MS);
+}
+
+// Runs -restore with `input`, or -save if that is NULL.
+static void run(iptables_sync_t *self, actor_t *me, iptables_phase_t phase, const char *backend,
+                const text_t *input) {
+    const char *program = arena_printf(actor_arena(me), "%s-%s-%s", command(self), backend,
+                                       input ? "restore" : "save");
+    const char *const argv[] = {program, input ? "--noflush" : NULL, "--wait", "5", NULL};
+    self->phase = phase;
+    if (self->fake) return run_fake(self, me, input);
+    if (!rule_program_run(&self->program, me, argv, input)) fail(self, me, program);
+}
+
+static const char *output(const iptables_sync_t *self) {
+    return text_str(&self->program.child.output);
+}
+
+static void keep_saved(iptables_sync_t *self) {
+    text_reset(&self->saved);
+    text_add(&self->saved, output(self));
+}
+
+// ---- the backend --------------------------------------------------------------------------------
+
+static bool has_legacy_tables(const iptables_sync_t *self) {
+    char names[2];
+    const char *path =
+        self->is_ipv6 ? "/proc/self/net/ip6_tables_names" : "/proc/self/net/ip_tables_names";
+    return fs_read_start(path, names, sizeof names) && *names;
+}
+
+// The CNI plugins and most firewalls call this one.
+static bool is_default_legacy(void) {
+    char *program CLEANUP(free_charp) = realpath("/usr/sbin/iptables", NULL);
+    return program && strstr(program, "legacy");
+}
+
+static void use_backend(iptables_sync_t *self, actor_t *me, const char *backend) {
+    self->backend = backend;
+    run(self, me, IPTABLES_SAVE, backend, NULL);
+}
+
+// `saved` has the rules of nft.
+static void choose_backend(iptables_sync_t *self, actor_t *me, const char *legacy) {
+    const char *nft = text_str(&self->saved);
+    bool is_legacy = saved_prefers_legacy(nft, legacy, is_default_legacy());
+    saved_cleanup(actor_arena(me), is_legacy ? nft : legacy, &self->other_cleanup);
+    log_info(actor_address(me), "%s backend: %s", command(self), is_legacy ? "legacy" : "nft");
+    use_backend(self, me, is_legacy ? "legacy" : "nft");
+}
+
+static void probed_nft(iptables_sync_t *self, actor_t *me, bool ok) {
+    if (!ok) {
+        log_info(actor_address(me), "%s backend: legacy; %s-nft-save: %s", command(self),
+                 command(self), text_str(&self->program.child.errors));
+        return use_backend(self, me, "legacy");
+    }
+    keep_saved(self);
+    // Without tables there are no rules, and iptables-legacy-save would load its modules.
+    if (self->fake || !has_legacy_tables(self)) return choose_backend(self, me, "");
+    run(self, me, IPTABLES_PROBE_LEGACY, "legacy", NULL);
+}
+
+// ---- outcomes -----------------------------------------------------------------------------------
+
+// Without notifications the copy could be old, and bring back the ports of a deleted pod.
+static void keep_host_ports(iptables_sync_t *self, const saved_t *saved) {
+    if (!self->is_watched || !streq(self->backend, "nft") || saved_is_nat_flushed(saved)) return;
+    text_reset(&self->host_ports);
+    host_ports_read(output(self), &self->host_ports);
+}
+
+static void saved_arrived(iptables_sync_t *self, actor_t *me) {
+    bool is_check = self->phase == IPTABLES_CHECK;
+    saved_t saved;
+    saved_read(actor_arena(me), output(self), &saved);
+    self->phase = IPTABLES_IDLE;
+    keep_host_ports(self, &saved);
+    if (is_check && saved_is_intact(&saved, &self->applied)) return;
+    if (is_check)
+        log_warn(actor_address(me), "another program has changed the rules: writing them again");
+    keep_saved(self);
+    self->has_rules = !saved.missing_jumps;
+    self->applied = (chains_t){0};
+}
+
+static void restored(iptables_sync_t *self, actor_t *me) {
+    arena_t old = self->applied_arena;
+    self->applied_arena = self->next_arena;
+    self->next_arena = old;
+    arena_clear(&self->next_arena);
+    self->applied = self->next;
+    self->phase = IPTABLES_IDLE;
+    self->has_rules = true;
+    rule_program_succeed(&self->program);
+    if (!self->other_cleanup.len) return;
+    // Rules that stayed there would go on sending clients to the endpoints of that time.
+    run(self, me, IPTABLES_CLEAN, streq(self->backend, "nft") ? "legacy" : "nft",
+        &self->other_cleanup);
+    text_done(&self->other_cleanup);
+}
+
+static void child_ended(iptables_sync_t *self, actor_t *me) {
+    bool ok = rule_program_has_worked(&self->program);
+    switch (self->phase) {
+    case IPTABLES_PROBE: return probed_nft(self, me, ok);
+    case IPTABLES_PROBE_LEGACY: return choose_backend(self, me, ok ? output(self) : "");
+    case IPTABLES_SAVE:
+    case IPTABLES_CHECK:
+        if (ok) return saved_arrived(self, me);
+        return fail(self, me, self->is_ipv6 ? "ip6tables-save" : "iptables-save");
+    case IPTABLES_RESTORE:
+        if (ok) return restored(self, me);
+        return fail(self, me, self->is_ipv6 ? "ip6tables-restore" : "iptables-restore");
+    case IPTABLES_CLEAN:
+        if (!ok)
+            log_warn(actor_address(me), "old rules stay in the other %s backend: %s", command(self),
+                     text_str(&self->program.child.errors));
+        self->phase = IPTABLES_IDLE;
+        return;
+    default: assert(false); // no child runs then
+    }
+}
+
+// ---- for the proxy ------------------------------------------------------------------------------
+
+static void print_all(iptables_sync_t *self, arena_t *arena, text_t *out) {
+    saved_t saved;
+    chains_t stale;
+    saved_read(arena, text_str(&self->saved), &saved);
+    saved_stale(&saved, &self->next, arena, &stale);
+    chains_print(&self->next, &stale, saved.missing_jumps,
+                 streq(self->backend, "nft") ? NFT_TRANSACTION_MAX : 0, out);
+    host_ports_restore(text_str(&self->host_ports), text_str(&self->saved), out);
+}
+
+void iptables_sync_write(iptables_sync_t *self, actor_t *me, const proxy_view_t *view) {
+    if (self->phase != IPTABLES_IDLE) return;
+    size_t left_out;
+    text_t input = TEXT_HEAP;
+    arena_clear(&self->next_arena);
+    proxy_rules(view, &self->next_arena, &self->next, &left_out);
+    if (left_out)
+        log_warn(actor_address(me),
+                 "%zu service ports or endpoints are over the limit and have no rules", left_out);
+    if (!self->is_ipv6) actor_gauge(me, "proxy_chains", (int64_t)self->next.len);
+    if (!self->applied.len) print_all(self, actor_arena(me), &input);
+    if (!self->applied.len || chains_print_change(&self->applied, &self->next, &input)) {
+        for (const char *at = text_str(&input); (at = strstr(at, "COMMIT\n")); at++)
+            self->program.commits += streq(self->backend, "nft");
+        actor_count(me, "proxy_restores_total", 1);
+        run(self, me, IPTABLES_RESTORE, self->backend, &input);
+    }
+    text_done(&input);
+}
+
+void iptables_sync_check(iptables_sync_t *self, actor_t *me) {
+    if (self->phase == IPTABLES_IDLE && self->applied.len)
+        run(self, me, IPTABLES_CHECK, self->backend, NULL);
+}
+
+static void begin(iptables_sync_t *self, actor_t *me) {
+    run(self, me, self->backend ? IPTABLES_SAVE : IPTABLES_PROBE,
+        self->backend ? self->backend : "nft", NULL);
+}
+
+bool iptables_sync_on_fd(iptables_sync_t *self, actor_t *me, int fd) {
+    child_state_t state = self->phase ? child_ready(&self->program.child, me, fd) : CHILD_NOT_MINE;
+    if (state == CHILD_DONE) child_ended(self, me);
+    return state != CHILD_NOT_MINE;
+}
+
+bool iptables_sync_on_timer(iptables_sync_t *self, actor_t *me, uint64_t tag) {
+    if (self->phase == IPTABLES_UNUSED) return false;
+    child_state_t state = child_timer(&self->program.child, me, tag);
+    if (tag == self->fake_tag) child_ended(self, me);
+    if (tag == self->program.retry_tag && self->phase == IPTABLES_FAILED) begin(self, me);
+    return state != CHILD_NOT_MINE || tag == self->fake_tag || tag == self->program.retry_tag;
+}
+
+void iptables_sync_start(iptables_sync_t *self, actor_t *me, const proxy_args_t *args, bool is_ipv6,
+                         uint64_t first_tag) {
+    *self = (iptables_sync_t){.fake = args->fake,
+                              .is_ipv6 = is_ipv6,
+                              .fake_tag = first_tag + RULE_PROGRAM_TAGS,
+                              .backend = streq(args->backend, "auto") ? NULL : args->backend};
+    rule_program_init(&self->program, first_tag, "iptables");
+    begin(self, me);
+}
+
+void iptables_sync_stop(iptables_sync_t *self, actor_t *me) {
+    rule_program_done(&self->program, me);
+    text_done(&self->saved);
+    text_done(&self->host_ports);
+    text_done(&self->other_cleanup);
+    arena_done(&self->applied_arena);
+    arena_done(&self->next_arena);
+}

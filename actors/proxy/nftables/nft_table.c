@@ -1,0 +1,233 @@
+#include "actors/proxy/nftables/nft_table.h"
+
+#define MARK   "meta mark set meta mark | 0x4000"
+#define UNMARK "meta mark set meta mark & 0xffffbfff"
+enum { AFFINITY_CLIENTS_MAX = 262144, SET_NAME_MAX = 48 };
+
+typedef struct {
+    size_t len;
+    bool is_declared;
+} nft_map_t;
+
+static const bool in_kernel[] = {false, true}; // values of `touched`
+
+// ---- elements -----------------------------------------------------------------------------------
+
+static void count_in_map(nft_table_t *t, const char *element, int by) {
+    char name[SET_NAME_MAX];
+    if (!strstr(element, " : ")) return;
+    snprintf(name, sizeof name, "%.*s", (int)strcspn(element, " "), element);
+    nft_map_t *map = map_get(&t->maps, name);
+    if (!map) map_put(&t->maps, name, map = NEW(nft_map_t));
+    map->len += (size_t)by;
+}
+
+static void count_lines(nft_table_t *t, const char *lines, int by) {
+    char *copy CLEANUP(free_charp) = str_dup(lines);
+    for (char *rest = copy, *element; (element = strsep(&rest, "\n")) && *element;) {
+        intptr_t was = (intptr_t)map_get(&t->counts, element);
+        if (was + by)
+            map_put(&t->counts, element, (void *)(was + by)); // NOLINT(*-int-to-ptr): a count
+        else
+            map_remove(&t->counts, element);
+        if (was && was + by) continue;
+        count_in_map(t, element, by);
+        if (!map_get(&t->touched, element))
+            map_put(&t->touched, element, (void *)&in_kernel[was > 0]);
+    }
+}
+
+void nft_table_put(nft_table_t *t, const char *group, const char *elements) {
+    char *old CLEANUP(free_charp) =
+        *elements ? map_put(&t->groups, group, str_dup(elements)) : map_remove(&t->groups, group);
+    count_lines(t, elements, 1);
+    count_lines(t, or_empty(old), -1);
+}
+
+void nft_table_put_rules(nft_table_t *t, const nft_elements_t *rules) {
+    text_t *const own[] = {&t->source_ranges, &t->inside, &t->outside};
+    const text_t *const given[] = {&rules->source_ranges, &rules->inside, &rules->outside};
+    for (size_t i = 0; i < LENGTH_OF(own); i++) {
+        text_reset(own[i]);
+        text_add(own[i], text_str(given[i]));
+    }
+}
+
+// One command for each set: nft takes much longer for many small ones. `elements` is sorted.
+static void print_elements(const nft_table_t *t, const char **elements, bool adds, text_t *out) {
+    const char *set = NULL; // the element that has begun the present command
+    for (size_t i = 0; i < map_len(&t->touched); i++) {
+        const char *element = elements[i], *value = strstr(element, " : ");
+        bool was = *(const bool *)map_get(&t->touched, element), is = map_get(&t->counts, element);
+        if (was == is || is != adds) continue;
+        size_t name_len = strcspn(element, " ");
+        if (!set || strncmp(set, element, name_len + 1) != 0) {
+            text_addf(out, "%s%s element %s " NFT_SERVICES_TABLE " %.*s {\n", set ? "}\n" : "",
+                      adds ? "add" : "delete", nft_family(t->is_ipv6), (int)name_len, element);
+            set = element;
+        }
+        text_addn(out, element + name_len,
+                  (value && !adds ? (size_t)(value - element) : strlen(element)) - name_len);
+        text_add(out, ",\n");
+    }
+    if (set) text_add(out, "}\n");
+}
+
+// ---- sets and chains ----------------------------------------------------------------------------
+
+// Appends `text` with $F as the family, $T as the table, $A as the type of addresses, $K as the key
+// of an address and a port, $P as the key of a port, and $N as the match for this node.
+static void expand(const nft_table_t *t, const char *text, text_t *out) {
+    for (const char *at; (at = strchr(text, '$')); text = at + 2) {
+        text_addn(out, text, (size_t)(at - text));
+        if (strchr("FTK", at[1])) text_add(out, nft_family(t->is_ipv6));
+        if (at[1] == 'T') text_add(out, " " NFT_SERVICES_TABLE);
+        if (at[1] == 'A') text_add(out, t->is_ipv6 ? "ipv6_addr" : "ipv4_addr");
+        if (at[1] == 'K') text_add(out, " daddr . ");
+        if (strchr("KP", at[1])) text_add(out, "meta l4proto . th dport");
+        if (at[1] == 'N') text_add(out, nft_match_node(t->is_ipv6));
+    }
+    text_add(out, text);
+}
+
+// The priorities are ahead of iptables. A translated packet no longer has a key of `refused_*`.
+static void print_fixed(const nft_table_t *t, text_t *out) {
+    nft_table_print_removal(t->is_ipv6, out);
+    text_addf(
+        out,
+        "table $T {\n"
+        "set dropped_cluster { type $A . inet_proto . inet_service; }\n"
+        "set dropped_external { type $A . inet_proto . inet_service; }\n"
+        "set masquerade_external { type $A . inet_proto . inet_service; }\n"
+        "set refused_address { type $A . inet_proto . inet_service; }\n"
+        "set dropped_node { type inet_proto . inet_service; }\n"
+        "set masquerade_node { type inet_proto . inet_service; }\n"
+        "set refused_node { type inet_proto . inet_service; }\n"
+        "set hairpin { type $A . $A; }\n"
+        "set affinity { typeof $F saddr . numgen inc mod 1; flags dynamic, timeout; size %d; }\n"
+        "chain services { }\n"
+        "chain outside { }\n"
+        "chain inside { }\n"
+        "chain prerouting { type nat hook prerouting priority -101; jump services; }\n"
+        "chain output { type nat hook output priority -101; jump services; }\n"
+        "chain postrouting { type nat hook postrouting priority 99;\n"
+        "  ct status dnat $F saddr . $F daddr @hairpin masquerade fully-random; }\n"
+        "chain refuse_input { type filter hook input priority -1;\n"
+        "  ct state new $K @refused_address reject; ct state new $P @refused_node reject; }\n"
+        "chain refuse_forward { type filter hook forward priority -1;\n"
+        "  ct state new $K @refused_address reject; }\n"
+        "chain refuse_output { type filter hook output priority -1;\n"
+        "  ct state new $K @refused_address reject; }\n"
+        "}\n",
+        AFFINITY_CLIENTS_MAX);
+}
+
+// Each map has a chain, so that its rule is written only once, together with it: nft 1.0 cannot add
+// a rule for a map of this type that it has read from the kernel.
+static void print_map(const char *name, text_t *out) {
+    const char *key = strstr(name, "node_") ? "$P" : "$K", *len = strrchr(name, '_') + 1;
+    text_addf(out,
+              "add map $T %s { typeof %s . numgen random mod %s : $F daddr . th dport; }\n"
+              "add chain $T %s\n"
+              "add rule $T %s meta l4proto { tcp, udp, sctp } dnat to %s . numgen random mod %s "
+              "map @%s\n",
+              name, key, len, name, name, key, len, name);
+}
+
+static void print_rules(const char *chain, const text_t *rules, text_t *out) {
+    for (const char *at = text_str(rules); *at; at += strcspn(at, "\n") + 1)
+        text_addf(out, "add rule $T %s %.*s\n", chain, (int)strcspn(at, "\n"), at);
+}
+
+// The mark is set before the maps and taken back after them, since a translation ends the chain.
+static void print_chains(const nft_table_t *t, const char **maps, const char *pod_range,
+                         text_t *out) {
+    char *no_pod CLEANUP(free_charp) = str_printf(*pod_range ? "$F saddr != %s " : "%s", pod_range);
+    text_add(out, "flush chain $T services\nflush chain $T outside\nflush chain $T inside\n");
+    print_rules("services", &t->source_ranges, out);
+    text_addf(out,
+              "add rule $T services %sfib saddr type != local jump outside\n"
+              "add rule $T services %s" MARK "\n"
+              "add rule $T services $K @masquerade_external " MARK "\n"
+              "add rule $T services $P @masquerade_node $N " MARK "\n"
+              "add rule $T services jump inside\n"
+              "add rule $T services " UNMARK "\n"
+              "add rule $T outside $K @dropped_external drop\n"
+              "add rule $T outside $P @dropped_node $N drop\n"
+              "add rule $T inside $K @dropped_cluster drop\n",
+              no_pod, no_pod);
+    print_rules("outside", &t->outside, out);
+    print_rules("inside", &t->inside, out);
+    for (size_t i = 0; i < map_len(&t->maps); i++)
+        if (((const nft_map_t *)map_get(&t->maps, maps[i]))->len)
+            text_addf(out, "add rule $T %s %s jump %s\n",
+                      has_prefix(maps[i], "outside_") ? "outside" : "inside",
+                      strstr(maps[i], "node_") ? "$N" : "", maps[i]);
+}
+
+static void print_structure(nft_table_t *t, const char **maps, const char *pod_range, text_t *out) {
+    text_t text = TEXT_HEAP, chains = TEXT_HEAP;
+    if (!t->chains) print_fixed(t, &text);
+    for (size_t i = 0; i < map_len(&t->maps); i++) {
+        nft_map_t *map = map_get(&t->maps, maps[i]);
+        if (map->len && !map->is_declared) print_map(maps[i], &text);
+        map->is_declared |= map->len > 0;
+    }
+    print_chains(t, maps, pod_range, &chains);
+    if (!streq(or_empty(t->chains), text_str(&chains))) text_add(&text, text_str(&chains));
+    free(t->chains);
+    t->chains = text_steal(&chains);
+    expand(t, text_str(&text), out);
+    text_done(&text);
+}
+
+static void remove_empty_maps(nft_table_t *t, text_t *out) {
+    const char *name, *family = nft_family(t->is_ipv6);
+    void *value;
+    for (size_t at = 0; map_next(&t->maps, &at, &name, &value);) {
+        const nft_map_t *map = value;
+        if (map->len) continue;
+        if (map->is_declared)
+            text_addf(out,
+                      "delete chain %s " NFT_SERVICES_TABLE " %s\n"
+                      "delete map %s " NFT_SERVICES_TABLE " %s\n",
+                      family, name, family, name);
+        free(map_remove(&t->maps, name));
+    }
+}
+
+void nft_table_print(nft_table_t *t, const char *pod_range, text_t *out) {
+    const char **maps = map_sorted_keys(&t->maps), **elements = map_sorted_keys(&t->touched);
+    print_structure(t, maps, pod_range, out);
+    print_elements(t, elements, false, out);
+    print_elements(t, elements, true, out);
+    free(maps);
+    free(elements);
+    remove_empty_maps(t, out);
+    map_done(&t->touched);
+    t->touched = (map_t){0};
+}
+
+// `delete` alone fails if there is no table.
+void nft_table_print_removal(bool is_ipv6, text_t *out) {
+    text_addf(out, "add table %s " NFT_SERVICES_TABLE "\ndelete table %s " NFT_SERVICES_TABLE "\n",
+              nft_family(is_ipv6), nft_family(is_ipv6));
+}
+
+static void free_values(map_t *map) {
+    void *value;
+    for (size_t at = 0; map_next(map, &at, NULL, &value);) free(value);
+    map_done(map);
+}
+
+void nft_table_done(nft_table_t *t) {
+    free_values(&t->groups);
+    free_values(&t->maps);
+    map_done(&t->counts);
+    map_done(&t->touched);
+    text_done(&t->source_ranges);
+    text_done(&t->inside);
+    text_done(&t->outside);
+    free(t->chains);
+    *t = (nft_table_t){.is_ipv6 = t->is_ipv6};
+}

@@ -1,0 +1,94 @@
+#!/usr/bin/env bash
+# Services behave the same with iptables and with nftables, and the mode changes without a lost request.
+# shellcheck source=tests/e2e/lab.sh
+. "$(dirname "$0")/../lab.sh"
+# shellcheck source=tests/e2e/network/who.sh
+. "$here/tests/e2e/network/who.sh"
+lab_cluster 2
+M1=${IP_OF[m1]} W1=${IP_OF[w1]} W2=${IP_OF[w2]} CLIENT=$NET.1 OUTER=192.0.2.9
+network() { cluster m1 network "$@"; }
+from_lan ip route add 192.0.2.0/24 via "$W1"
+{ who_pod a who w1; who_pod b who w2; who_pod alone alone w1; } | ctl create -f - > /dev/null
+check "the pods are ready" ctl wait --for=condition=Ready pod --all --timeout=60s
+POD_A=$(field_of pod/a .status.podIP)
+
+who_service plain 80 "type: NodePort, externalIPs: [$OUTER]"
+who_service local 81 "type: NodePort, externalTrafficPolicy: Local, internalTrafficPolicy: Local"
+who_service sticky 82 "type: NodePort, sessionAffinity: ClientIP"
+who_service closed 83 "type: LoadBalancer, loadBalancerSourceRanges: [198.51.100.0/24]"
+who_service open 84 "type: LoadBalancer, loadBalancerSourceRanges: [$CLIENT/32]"
+who_service near 85 "trafficDistribution: PreferSameNode"
+who_service empty 86 "type: NodePort"
+who_service alone 87
+ctl patch service empty -p '{"spec":{"selector":{"app":"empty"}}}' > /dev/null
+ctl patch service alone -p '{"spec":{"selector":{"app":"alone"}}}' > /dev/null
+inner() { echo "$(field_of "service/$1" .spec.clusterIP):$(field_of "service/$1" '.spec.ports[0].port')"; }
+node_port() { field_of "service/$1" '.spec.ports[0].nodePort'; }
+for h in m1 w1 w2; do await 20 who_says "$h" "$(inner alone)" 'alone .*'; done
+
+is_told() { [[ $(who_ask "$1" "$2") =~ ^$3$ ]]; } # FROM ADDRESS:PORT REGEX: at the first try
+check_services() { # MODE
+    check_text "$1: a cluster IP leads to all pods" '^a b$' "$(who_answers m1 "$(inner plain)")"
+    check "$1: a pod keeps its address" is_told pod/a "$(inner alone)" "alone $POD_A"
+    check "$1: a pod reaches itself" is_told pod/alone "$(inner alone)" 'alone .*'
+    check_text "$1: a node port leads to all pods" '^a b$' "$(who_answers lan "$M1:$(node_port plain)")"
+    check_text "$1: so does an external address" '^a b$' "$(who_answers lan "$OUTER:80")"
+    check_text "$1: Local keeps clients on the node" '^b$' "$(who_answers lan "$W2:$(node_port local)")"
+    check "$1: and keeps their address" is_told lan "$W1:$(node_port local)" "a $CLIENT"
+    check "$1: a node without such a pod drops them" who_drops lan "$M1:$(node_port local)"
+    check_text "$1: but serves itself" '^a b$' "$(who_answers m1 "$M1:$(node_port local)")"
+    check_text "$1: Local inside the cluster" '^a$' "$(who_answers w1 "$(inner local)")"
+    check_text "$1: affinity keeps a client at one pod" '^[ab]$' "$(who_answers lan "$M1:$(node_port sticky)")"
+    check "$1: a client in the source ranges is served" is_told lan "$W1:84" '[ab] .*'
+    check "$1: another is dropped" who_drops lan "$W1:83"
+    check_text "$1: a hint keeps traffic on the node" '^b$' "$(who_answers w2 "$(inner near)")"
+    check_text "$1: a node without a hint uses all pods" '^a b$' "$(who_answers m1 "$(inner near)")"
+    check "$1: a service without pods refuses" who_refuses w1 "$(inner empty)"
+    check "$1: also on its node port" who_refuses lan "$W1:$(node_port empty)"
+    check "$1: names are found" is_told pod/a plain '[ab] .*'
+}
+has_table() { on "$1" nft list tables | grep troupe_services; }
+has_chains() { on "$1" iptables-save -t nat | grep -c KUBE-SVC; }
+uses_nftables() { has_table "$1" && ! has_chains "$1"; }
+uses_iptables() { ! has_table "$1" && has_chains "$1"; }
+switch_to() { # MODE
+    local address client
+    address=$M1:$(node_port plain)
+    rm -f "$WORK/stop"
+    while [ ! -e "$WORK/stop" ]; do who_ask lan "$address" || echo lost; done > "$WORK/answers" &
+    client=$!
+    JOBS+=("$client")
+    await 10 test -s "$WORK/answers"
+    check_text "the mode becomes $1" "^services=$1$" "$(network "services=$1")"
+    for h in m1 w1 w2; do await 20 "uses_$1" "$h"; done
+    touch "$WORK/stop"
+    wait "$client"
+    check_text "no request is lost by that" '^0$' "$(grep -c lost "$WORK/answers")"
+}
+
+check "a new cluster uses iptables" uses_iptables w1
+check_services iptables
+check_text "an unknown mode is refused" 'choose one of: iptables nftables' "$(network services=ipvs 2>&1)"
+check_text "also in the ConfigMap" 'choose one of: iptables nftables' \
+    "$(ctl patch configmap troupe-network -n kube-system -p '{"data":{"services":"ipvs"}}' 2>&1)"
+switch_to nftables
+check_services nftables
+
+ctl label pod b app=away --overwrite > /dev/null
+check "an endpoint is removed" until_true 10 who_are m1 "$(inner plain)" a
+ctl label pod b app=who --overwrite > /dev/null
+check "and comes back" until_true 10 who_are m1 "$(inner plain)" 'a b'
+on w1 nft delete table ip troupe_services
+check "a deleted table is written again" until_true 10 who_says w1 "$(inner plain)" '[ab] .*'
+check "the proxies are killed" ctl chaos kill 'proxy/*'
+check_text "traffic goes on" '^a b$' "$(who_answers lan "$W1:$(node_port plain)")"
+gone=$(node_port sticky)
+ctl delete service sticky > /dev/null
+check "a deleted service has no rules" until_true 10 who_refuses lan "$M1:$gone"
+switch_to iptables
+
+network services=nftables > /dev/null
+await 20 uses_nftables w2
+troupe w2 down --run-dir "$WORK/w2/run" > /dev/null
+check "a node is reset" troupe w2 reset --yes --data "$WORK/w2/data" --run-dir "$WORK/w2/run" --cgroup-root "/$LAB-w2" --node w2
+check_text "it has no table left" '^0$' "$(on w2 nft list tables | grep -c troupe)"
