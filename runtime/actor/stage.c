@@ -111,12 +111,8 @@ void stage_dead_letter(stage_t *s, envelope_t **env, const char *why) {
     envelope_destroy(&e);
 }
 
-void stage_refuse(stage_t *s, envelope_t **env, err_t err, const char *why) {
-    bool is_repeated = (*env)->is_kits && err == ERR_OVERLOADED; // a ping says nothing of its ask
-    if (!(*env)->is_ask || is_repeated) {
-        stage_dead_letter(s, env, why);
-        return;
-    }
+// Takes the ask, and returns the failure for its sender.
+static envelope_t *refusal_of(stage_t *s, envelope_t **env, err_t err, const char *why) {
     envelope_t *e = x_steal(env);
     Actor__Failure failure = {PROTOBUF_C_MESSAGE_INIT(&actor__failure__descriptor)};
     failure.err = err;
@@ -134,6 +130,16 @@ void stage_refuse(stage_t *s, envelope_t **env, err_t err, const char *why) {
     back->sent_us = s->clocks.monotonic_us;
     s->counts.refused++;
     envelope_destroy(&e);
+    return back;
+}
+
+void stage_refuse(stage_t *s, envelope_t **env, err_t err, const char *why) {
+    bool is_repeated = (*env)->is_kits && err == ERR_OVERLOADED; // a ping says nothing of its ask
+    if (!(*env)->is_ask || is_repeated) {
+        stage_dead_letter(s, env, why);
+        return;
+    }
+    envelope_t *back = refusal_of(s, env, err, why);
     stage_route(s, NULL, back->to->text, &back);
 }
 
@@ -423,6 +429,12 @@ void stage_route(stage_t *s, actor_t *from, const char *to, envelope_t **env) {
     }
     const route_t *r = stage_resolve(s, to);
     if (!e->to) e->to = route_known(r) ? name_ref(r->place.address) : name_cut(to);
+    if (!route_known(r) && from && e->is_ask) {
+        // The ask has not left, so no fault may lose its refusal. No ping would reveal that loss.
+        envelope_t *back = refusal_of(s, env, ERR_UNAVAILABLE, "not reachable");
+        stage_place(s, from, &back);
+        return;
+    }
     if (!route_known(r)) {
         stage_refuse(s, env, ERR_UNAVAILABLE, "not reachable");
         return;

@@ -176,6 +176,19 @@ Test(actor, an_ask_fails_with_the_reason_of_who_noticed)
     ASSERT_NO_LEAKS();
 }
 
+Test(actor, no_fault_loses_the_refusal_of_an_ask_to_an_unknown_role)
+{
+    world_t w = world_new(2);
+    Actor__FaultRule rule = {PROTOBUF_C_MESSAGE_INIT(&actor__fault_rule__descriptor)};
+    rule.name = "lose all";
+    rule.forced = true;
+    sim_set_fault(w.sim, &rule);
+    cr_assert_eq(ask_word(&w, "echo", "x", NULL), ERR_TIMEOUT);
+    cr_assert_eq(ask_word(&w, "unknown", "x", NULL), ERR_UNAVAILABLE);
+    world_done(&w);
+    ASSERT_NO_LEAKS();
+}
+
 Test(actor, a_row_takes_messages_only_from_the_roles_it_names)
 {
     world_t w = world_new(3);
