@@ -57,6 +57,7 @@ for folder in "$released"/*/; do
     new_data; tar -xzf "$folder/store.tar.gz" -C "$WORK/m1/data"
     check "$release: the whole cluster starts on its data" m1_up -f @all-in-one
     took=$(until_true 60 serves) && ok "$release: its service answers ($took ms)" || { not_ok "$release: its service answers"; ctl get pods -A | sed 's/^/#   /'; }
+    check_text "$release: it gets no new network feature" NotFound "$(ctl get configmap troupe-network -n kube-system 2>&1)"
     check "$release: its manifest is applied" ctl apply -f "$folder/manifest.yaml"
     down > /dev/null
 
