@@ -4,6 +4,7 @@
 #include <fcntl.h>
 #include <signal.h>
 #include <sys/epoll.h>
+#include <sys/mman.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -23,6 +24,12 @@ static bool make_pipe(int ends[2], int ours) {
     return true;
 }
 
+static bool make_file(int *ret_fd, bytes_t content) {
+    *ret_fd = memfd_create("input", MFD_CLOEXEC);
+    return *ret_fd >= 0 &&
+           (!content.len || pwrite(*ret_fd, content.at, content.len, 0) == (ssize_t)content.len);
+}
+
 static void close_pair(int ends[2]) {
     close_fdp(&ends[0]);
     close_fdp(&ends[1]);
@@ -37,8 +44,9 @@ err_t child_start(child_t *c, actor_t *me, const char *const *argv, bytes_t inpu
     c->written = 0;
     c->timed_out = c->output_cut = false;
     int in[2] = {-1, -1}, out[2] = {-1, -1}, err[2] = {-1, -1};
+    bool has_input = c->needs_whole_input ? make_file(&in[0], input) : make_pipe(in, 1);
     int code =
-        make_pipe(in, 1) && make_pipe(out, 0) && make_pipe(err, 0)
+        has_input && make_pipe(out, 0) && make_pipe(err, 0)
             ? spawn_start(&(spawn_t){argv, .fds = {{in[0], 0}, {out[1], 1}, {err[1], 2}}}, &c->pid)
             : errno;
     if (!code) {
@@ -58,8 +66,10 @@ err_t child_start(child_t *c, actor_t *me, const char *const *argv, bytes_t inpu
     c->out_fd = x_steal_fd(&out[0]);
     c->err_fd = x_steal_fd(&err[0]);
     close_pair(in), close_pair(out), close_pair(err);
-    text_addn(&c->input, input.at, input.len);
-    actor_watch_fd(me, c->in_fd, EPOLLOUT);
+    if (c->in_fd >= 0) {
+        text_addn(&c->input, input.at, input.len);
+        actor_watch_fd(me, c->in_fd, EPOLLOUT);
+    }
     actor_watch_fd(me, c->out_fd, EPOLLIN);
     actor_watch_fd(me, c->err_fd, EPOLLIN);
     actor_watch_fd(me, c->pid_fd, EPOLLIN);

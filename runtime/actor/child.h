@@ -19,6 +19,9 @@ typedef struct {
     text_t output, errors; // what it said; valid from CHILD_DONE to the next start
     int exit_code;         // 0 well; 128 + signal when a signal ended it
     bool timed_out, output_cut;
+    // The owner sets it for a program that would act on half of its input if this process were
+    // killed. The input is then a file in memory instead of a pipe.
+    bool needs_whole_input;
 } child_t;
 
 void child_init(child_t *c, uint64_t timer_tag);
