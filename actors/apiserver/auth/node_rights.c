@@ -1,5 +1,6 @@
 #include "actors/apiserver/auth/node_rights.h"
 #include "actors/apiserver/auth/rule_words.h"
+#include "runtime/api/helpers/network_settings.h"
 #include "runtime/base/text.h"
 
 static const char unrelated[] = "no relationship found between node and this object";
@@ -30,6 +31,8 @@ RULES(own_rules) = {
 RULES(part_rules) = {
     RULE(MAY(READ, "patch"), GROUP(""), ON("persistentvolumes")),
     RULE(MAY(WRITE), GROUP("events.k8s.io"), ON("events")),
+    // A new pod asks whether it must wait for network policies.
+    RULE(MAY("list"), GROUP("networking.k8s.io"), ON("networkpolicies")),
 };
 
 #define ALLOWS(rules) rights_rules_allow(rules, LENGTH_OF(rules), what)
@@ -153,6 +156,10 @@ const char *node_refusal(const node_uses_t *nodes, const identity_t *who, const 
             return check_slice(nodes, who->node, what);
     }
     if (!who->is_client && ALLOWS(part_rules)) return NULL;
+    if (!who->is_client && is_about(what, "", "configmaps") && !refuse_read(what) &&
+        streq(what->ns, NETWORK_SETTINGS_NAMESPACE) &&
+        streq(or_empty(what->name), NETWORK_SETTINGS_NAME))
+        return NULL;
     for (size_t i = 0; i < LENGTH_OF(used_kinds); i++) {
         if (!is_about(what, used_kinds[i].group, used_kinds[i].plural)) continue;
         const char *why = used_kinds[i].refuse(what);

@@ -45,6 +45,8 @@ RULES(proxy_rules) = {
     RULE(MAY(READ), GROUP(""), ON("services")),
     RULE(MAY(READ), GROUP("discovery.k8s.io"), ON("endpointslices")),
     RULE(MAY("watch"), GROUP(""), ON("nodes")), // only the fields of node_routing.h
+    RULE(MAY("watch"), GROUP(""), ON("pods", "namespaces")), // only the fields of pod_routing.h
+    RULE(MAY("watch"), GROUP("networking.k8s.io"), ON("networkpolicies")),
     RULE(MAY("create", "patch"), GROUP(""), ON("events")),
 };
 RULES(network_settings_rules) = {RULE(MAY(READ), GROUP(""), ON("configmaps"),

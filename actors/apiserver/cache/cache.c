@@ -8,6 +8,7 @@
 #include "actors/apiserver/cache/cache.h"
 #include "actors/apiserver/cache/conversion.h"
 #include "actors/apiserver/cache/node_routing.h"
+#include "actors/apiserver/cache/pod_routing.h"
 #include "actors/apiserver/cache/keys.h"
 #include "runtime/api/custom.h"
 #include "runtime/api/message/packed.h"
@@ -128,12 +129,15 @@ blob_t *cached_blob(cached_t *r, const kind_t *asked) {
 }
 
 blob_t *cached_routing(cached_t *r) {
-    assert(r->kind == &node_kind);
+    assert(r->kind == &node_kind || r->kind == &pod_kind || r->kind == &namespace_kind);
     uint64_t id = (uintptr_t)r->kind; // not used otherwise: the stored form is r->blob
     blob_t *blob = form_of(r, id);
     if (blob) return blob;
     arena_t scratch = {0};
-    blob = node_routing_pack(cached_object(&scratch, r));
+    const void *whole = cached_object(&scratch, r);
+    blob = r->kind == &node_kind  ? node_routing_pack(whole)
+           : r->kind == &pod_kind ? pod_routing_pack(whole)
+                                  : pod_routing_pack_namespace(whole);
     arena_done(&scratch);
     return add_form(r, id, blob)->blob;
 }

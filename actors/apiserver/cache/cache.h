@@ -123,7 +123,8 @@ const ProtobufCMessage *cached_setting(cached_t *r);
 // Packed in the version `asked`; *borrowed* from the record, made on first use. NULL: a webhook has
 // to convert it, and its answer comes here (conversion_calls.h).
 blob_t *cached_blob(cached_t *r, const kind_t *asked);
-// Returns a Node as proxies get it (node_routing.h); *borrowed*, made on first use.
+// Returns a Node, Pod or Namespace as proxies get it (node_routing.h, pod_routing.h); *borrowed*,
+// made on first use.
 blob_t *cached_routing(cached_t *r);
 // What a webhook has made of it; *borrowed*. NULL: nothing yet.
 const blob_t *cached_converted(const cached_t *r, const kind_t *asked);

@@ -16,7 +16,7 @@ typedef struct {
     const selector_t *labels;       // NULL: all
     const field_selector_t *fields; // NULL: all (or told by name and index)
     const char *key;                // equal for those that ask the same of a kind; NULL: `indexed`
-    bool is_routing_only;           // a watch gets Nodes in the form of node_routing.h
+    bool is_routing_only;           // a watch gets objects in the form of cached_routing
 } selection_t;
 
 // Everything is copied into the arena, which must outlive the selection. ERR_BAD_REQUEST.

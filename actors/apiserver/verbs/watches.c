@@ -13,10 +13,13 @@ typedef struct {
 } watch_timers_t;
 
 // ---- opening ------------------------------------------------------------------------------------
-// Limits a proxy's watch of Nodes. A selector would reveal the fields that are left out.
+// Limits a proxy's watch of Nodes, Pods and Namespaces. A selector would reveal the fields that are
+// left out.
 static const Meta__Status *limit_to_routing(arena_t *arena, selection_t *selection) {
-    if (selection_has_selectors(selection) || selection->name)
-        return status_forbidden(arena, "", "nodes", "", "a proxy cannot watch with a selector");
+    if (selection_has_selectors(selection) || selection->name || selection->indexed ||
+        *selection->prefix)
+        return status_forbidden(arena, "", selection->asked->plural, "",
+                                "a proxy cannot watch with a selector or in one namespace");
     selection->is_routing_only = true;
     selection->key = "routing"; // proxies share chunks only with each other
     return NULL;
@@ -45,7 +48,8 @@ static const Meta__Status *read_watch(actor_t *me, const message_t *msg, const A
     err_t err = selection_parse(arena, k, watch->resource->namespace_, watch->resource->name,
                                 watch->label_selector, watch->field_selector, ret, &why);
     if (err) return status_bad_request(round, why.text);
-    return k == &node_kind && identity_is_role(&who, "proxy") ? limit_to_routing(round, ret) : NULL;
+    bool is_reduced = k == &node_kind || k == &pod_kind || k == &namespace_kind;
+    return is_reduced && identity_is_role(&who, "proxy") ? limit_to_routing(round, ret) : NULL;
 }
 
 void watch_open(actor_t *me, const message_t *msg, const void *body) {
