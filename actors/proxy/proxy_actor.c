@@ -67,6 +67,7 @@ typedef struct {
     bool is_check_due, is_check_soon;
     int64_t check_begun_ms, check_allowed_ms;
     uint16_t api_port; // 0: this node does not serve the API
+    blob_t *policy_finding; // the last HostFinding of policy/NODE; NULL: no problem
 } proxy_t;
 
 // ---- changes of objects ------------------------------------------------------------------------
@@ -445,6 +446,12 @@ static void on_timer(actor_t *me, uint64_t tag) {
 
 // ---- what the kubelet reports ------------------------------------------------------------------
 
+static void on_policy_finding(actor_t *me, const message_t *msg, const void *body) {
+    proxy_t *self = actor_state(me);
+    blob_unref(&self->policy_finding);
+    if (*((const Node__HostFinding *)body)->name) self->policy_finding = blob_ref(msg->body);
+}
+
 static void on_check(actor_t *me, const message_t *msg, const void *body) {
     const proxy_t *self = actor_state(me);
     const Node__NetworkCheck *request = body;
@@ -456,7 +463,7 @@ static void on_check(actor_t *me, const message_t *msg, const void *body) {
     Node__NetworkCheckReply reply = {
         .base.descriptor = &node__network_check_reply__descriptor,
         .findings =
-            ARENA_ARRAY(arena, Node__HostFinding *, request->n_findings + LENGTH_OF(problems)),
+            ARENA_ARRAY(arena, Node__HostFinding *, request->n_findings + LENGTH_OF(problems) + 1),
         .pod_range = knows_ranges ? pod_range(self, IP_V4) : "",
         .service_range = knows_ranges ? service_range(self, IP_V4) : "",
         .rule_changes = self->rule_changes,
@@ -465,6 +472,9 @@ static void on_check(actor_t *me, const message_t *msg, const void *body) {
         reply.findings[reply.n_findings++] = request->findings[i];
     for (size_t i = 0; i < LENGTH_OF(problems); i++)
         if (problems[i]) reply.findings[reply.n_findings++] = host_finding_pack(arena, problems[i]);
+    if (self->policy_finding)
+        reply.findings[reply.n_findings++] =
+            msg_unpack_own(arena, &node__host_finding__descriptor, blob_bytes(self->policy_finding));
     actor_reply(me, msg, &reply.base);
 }
 
@@ -536,6 +546,7 @@ static void stop(actor_t *me) {
     informers_done(&self->parts.triggers);
     if (self->health) actor_unwatch_fd(me, health_fd(self->health));
     health_destroy(&self->health);
+    blob_unref(&self->policy_finding);
     free(self->made_with);
     free(self->dns_ip);
     close_watch(me, &self->addresses_fd);
@@ -568,6 +579,7 @@ static const handler_t handlers[] = {
     {&api__reply__descriptor, on_reply, NULL, false},
     {&api__recorded__descriptor, on_reply, NULL, false},
     {&node__network_check__descriptor, on_check, "kubelet test", false},
+    {&node__host_finding__descriptor, on_policy_finding, "policy", false},
     {NULL},
 };
 

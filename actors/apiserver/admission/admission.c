@@ -2,6 +2,8 @@
 #include "actors/apiserver/admission/account_admission.h"
 #include "actors/apiserver/admission/plugins.h"
 #include "actors/apiserver/admission/escalation.h"
+#include "runtime/api/helpers/network_policy.h"
+#include "runtime/api/helpers/network_settings.h"
 
 #define TAINT_NOT_READY   "node.kubernetes.io/not-ready"
 #define TAINT_UNREACHABLE "node.kubernetes.io/unreachable"
@@ -42,6 +44,19 @@ static bool add_tolerations(deciding_t *d) {
     return true;
 }
 
+// ---- NetworkPolicyWarning -----------------------------------------------------------------------
+// A CNI plugin of the user is expected to enforce policies by itself.
+static bool warn_of_unenforced_policy(deciding_t *d) {
+    bool is_written = d->change == CHANGE_CREATE || d->change == CHANGE_UPDATE;
+    if (!is_written || d->r->stored != &networkpolicy_kind) return true;
+    const Core__ConfigMap *map =
+        decide_find(d, &configmap_kind, NETWORK_SETTINGS_NAMESPACE, NETWORK_SETTINGS_NAME);
+    network_settings_t settings = network_settings_of(map);
+    if (!settings.has_policies && settings.pod_network != POD_NETWORK_NONE)
+        warnings_add(&d->warnings, NETWORK_POLICIES_OFF);
+    return true;
+}
+
 // ---- NamespaceLifecycle -------------------------------------------------------------------------
 static bool check_namespace(deciding_t *d) {
     const request_t *r = d->r;
@@ -74,6 +89,7 @@ const admission_plugin_t admission_plugins[] = {
     {"PodSecurity", .validate = podsecurity_validate},
     {"DeviceAdminAccess", .validate = devices_validate},
     {"Certificates", .validate = certificates_validate},
+    {"NetworkPolicyWarning", .validate = warn_of_unenforced_policy},
     {"Priority", .mutate = priority_mutate, .validate = priority_validate},
     {"DefaultTolerationSeconds", .mutate = add_tolerations},
     {"PersistentVolumeClaimResize", .validate = check_claim_resize},

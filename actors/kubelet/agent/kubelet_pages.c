@@ -9,9 +9,11 @@
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/stats/node_pages.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/api/helpers/network_policy.h"
 #include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/format/json_writer.h"
+#include "troupe/netpol.pb-c.h"
 
 enum { REQUEST_MAX_BYTES = 64 << 10, PIECE_BYTES = 32 << 10, INPUT_WINDOW = 16 };
 
@@ -107,6 +109,7 @@ static const page_def_t pages[] = {
     {"/metrics/resource", PROMETHEUS, NULL, page_resource},
     {"/runningpods", JSON, NULL, page_running_pods},
     {"/stats/summary", JSON, NULL, page_summary},
+    {POLICY_REFUSED_PAGE, TEXT, NULL, NULL}, // from policy/NODE
 };
 
 // ---- the answer -----------------------------------------------------------------------------------
@@ -254,6 +257,14 @@ static void ask_sandboxes(actor_t *me, stream_t *s) {
     stream_ask(me, s, STEP_SANDBOXES, &request.base, KUBELET_LOOK_TIMEOUT_MS);
 }
 
+static void ask_refused(actor_t *me, stream_t *s) {
+    arena_t *arena = actor_arena(me);
+    const char *policy = arena_printf(arena, "policy/%s", actor_name(me));
+    if (!actor_is_known(me, policy)) return answer(me, s, "200 OK", TEXT, &TEXT_HEAP);
+    actor_ask(me, policy, msg_new(arena, &netpol__list_refused__descriptor),
+              KUBELET_LOOK_TIMEOUT_MS, stream_tag(s, STEP_POLL));
+}
+
 static void begin(actor_t *me, stream_t *s, const char *method, char *path) {
     struct node_page *p = s->page;
     path[strcspn(path, "?")] = 0;
@@ -271,6 +282,8 @@ static void begin(actor_t *me, stream_t *s, const char *method, char *path) {
         p->def->write(me, &body);
         answer(me, s, "200 OK", p->def->content_type, &body);
         text_done(&body);
+    } else if (!p->def->count) {
+        ask_refused(me, s);
     } else {
         ask_sandboxes(me, s);
     }
@@ -304,12 +317,18 @@ static void page_heard(actor_t *me, stream_t *s, stream_step_t step, const void 
         count(me, s, body);
     } else if (step == STEP_COUNT) {
         counted(me, s, body);
+    } else if (step == STEP_POLL) {
+        text_t page = {.arena = actor_arena(me)};
+        text_add(&page, ((const Netpol__Refused *)body)->page);
+        answer(me, s, "200 OK", TEXT, &page);
     }
 }
 
 static void page_failed(actor_t *me, stream_t *s, stream_step_t step, err_t err, const char *why) {
     answer_error(me, s, "503 Service Unavailable",
-                 arena_printf(actor_arena(me), "the node's containers cannot be measured: %s",
+                 arena_printf(actor_arena(me), "%s: %s",
+                              step == STEP_POLL ? "refused flows cannot be listed"
+                                                : "the node's containers cannot be measured",
                               why));
 }
 

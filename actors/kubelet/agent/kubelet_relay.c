@@ -31,6 +31,10 @@ void kubelet_on_relay(actor_t *me, const message_t *msg, const void *body) {
     relay(me, msg, body, API_SERVER, RELAYS_MAX);
 }
 
+void kubelet_on_await_rules(actor_t *me, const message_t *msg, const void *body) {
+    relay(me, msg, body, arena_printf(actor_arena(me), "policy/%s", actor_name(me)), RELAYS_MAX);
+}
+
 void kubelet_on_read_image(actor_t *me, const message_t *msg, const void *body) {
     const kubelet_t *self = actor_state(me);
     if (streq(msg->from, self->runtime_address))

@@ -212,6 +212,7 @@ int64_t kubelet_shutdown_seconds(actor_t *me, const entry_t *e);
 
 // ---- requests (kubelet_relay.c, kubelet_usage.c, kubelet_streams.c) -----------------------------
 void kubelet_on_relay(actor_t *me, const message_t *msg, const void *body);
+void kubelet_on_await_rules(actor_t *me, const message_t *msg, const void *body);
 void kubelet_on_read_image(actor_t *me, const message_t *msg, const void *body);
 void kubelet_on_measure(actor_t *me, const message_t *msg, const void *body);
 void kubelet_on_logs(actor_t *me, const message_t *msg, const void *body);

@@ -32,6 +32,8 @@ static bool are_coming(Core__ContainerStatus *const *at, size_t len) {
     for (size_t i = 0; i < len; i++) {
         const Core__ContainerState *s = at[i]->state;
         const char *reason = s && s->waiting ? or_empty(s->waiting->reason) : NULL;
+        // The pod may wait for network policies, which wait for the address in this status.
+        if (reason && !is_empty(s->waiting->message)) return false;
         if (reason && !streq(reason, "ContainerCreating") && !streq(reason, "PodInitializing"))
             return false;
     }

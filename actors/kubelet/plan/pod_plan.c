@@ -407,7 +407,7 @@ static bool plan_member(planner_t *p, size_t at, const pod_sandbox_t *sandbox) {
     if (!is_due(p, m->retry_ms)) return true;
     if (!image_is_ready(p, at))
         return m->image == IMAGE_FAILED; // the others do not wait for a missing image
-    if (v->is_preparing || (m->is_ephemeral && v->lacks_objects)) return true;
+    if (v->is_preparing || v->awaits_policies || (m->is_ephemeral && v->lacks_objects)) return true;
     act(p,
         (pod_action_t){POD_CREATE, .member = at, .attempt = next_attempt(v, m), .id = sandbox->id});
     return false;

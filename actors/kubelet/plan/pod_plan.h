@@ -109,6 +109,7 @@ typedef struct {
     bool prepared;            // directories, volumes and cgroup stand
     bool is_preparing;        // its first attempt at that is under way, also after a restart
     bool lacks_objects;       // not all objects that ephemeral containers name are fetched
+    bool awaits_policies;     // the new sandbox may lack the rules of network policies
     bool may_start;           // the network is ready, or the pod is on the host's
     bool sandbox_busy;        // a sandbox is being made
     int64_t sandbox_retry_ms; // after a failed one: not before

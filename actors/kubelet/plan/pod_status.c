@@ -108,7 +108,7 @@ static Core__ContainerState *state_of(reporter_t *r, const pod_member_t *m,
     // In a pod with init containers all wait for its initialization, the first one too.
     bool has_init = r->v->members_len && r->v->members[0].is_init;
     return state_waiting(r, has_init ? "PodInitializing" : "ContainerCreating",
-                         sandbox ? NULL : r->facts->sandbox_error);
+                         sandbox ? r->facts->policy_message : r->facts->sandbox_error);
 }
 
 static bool is_ready(reporter_t *r, const pod_member_t *m, const pod_container_t *c) {

@@ -15,6 +15,7 @@ typedef struct {
     const char *pending_reason, *pending_message; // a size that is not granted; NULL: none
     const char *resize_error; // why containers do not have their size yet; NULL: under way
     const char *sandbox_error; // why the pod has no sandbox; NULL: no error
+    const char *policy_message; // why its containers wait for network policies; NULL: they do not
     bool has_recursive_mounts; // the runtime can make mounts recursively read-only
 } pod_facts_t;
 

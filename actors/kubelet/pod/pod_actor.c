@@ -178,6 +178,8 @@ static void on_timer(actor_t *me, uint64_t tag) {
         pod_files_fetch(me);
     else if (tag == POD_TAG_FETCH)
         self->is_fetch_paused = false;
+    else if (tag == POD_TAG_POLICIES)
+        self->policies.is_busy = false;
     else if (tag == POD_TAG_STORAGE && self->pod)
         pod_storage_measure(me);
     else if (tag >= POD_TAG_PROBE && tag < POD_TAG_OP)
@@ -282,6 +284,7 @@ static const Core__PodStatus *report(actor_t *me, const pod_view_t *view) {
                          .pending_reason = self->pending_reason,
                          .pending_message = self->pending_message,
                          .sandbox_error = self->sandbox_error,
+                         .policy_message = pod_policies_message(self, view),
                          .has_recursive_mounts = pod_has_recursive_mounts(&scene),
                          .resize_error = self->resizing.error};
     Core__PodStatus *status = pod_status(view, &facts, arena);
@@ -343,6 +346,7 @@ static void settle(actor_t *me) {
     for (size_t i = 0; i < plan.actions_len; i++) pod_perform(me, &plan.actions[i]);
     view = pod_view_of(self, me);
     if (self->looked) {
+        pod_policies_settle(me, &view);
         tell_backoffs(me, &view);
         pod_probes_arm(me);
         check_deadline(me, report(me, &view), &plan);

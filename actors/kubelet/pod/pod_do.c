@@ -240,6 +240,7 @@ static void run_sandbox(actor_t *me, uint32_t attempt) {
         pod_event(me, NULL, "Normal", "SandboxChanged",
                   "Pod sandbox changed, it will be killed and re-created.");
     self->sandbox_busy = true;
+    pod_policies_begin_anew(me);
     op_t *op = pod_op(self, OP_RUN_SANDBOX, NULL, NULL);
     op->attempt = attempt;
     const char *handler;

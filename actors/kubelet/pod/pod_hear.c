@@ -565,6 +565,9 @@ void pod_heard(actor_t *me, const op_t *op, const void *body) {
     case OP_MESSAGE:
     case OP_LOG_TAIL: heard_message(me, op, body); break;
     case OP_PROBE_CHECK: pod_probe_checked(me, op); break;
+    case OP_POLICIES:
+    case OP_POLICY_SETTING:
+    case OP_POLICY_RULES: pod_policies_answered(me, op, body); break;
     case OP_TELL:
     case OP_PROBE: break; // its two kinds of answers are told apart by the actor
     }
@@ -669,6 +672,9 @@ void pod_heard_failure(actor_t *me, const op_t *op, err_t err, const char *why) 
         break;
     case OP_PROBE_CHECK:
     case OP_PROBE: pod_probe_failed(me, op, err, why); break;
+    case OP_POLICIES:
+    case OP_POLICY_SETTING:
+    case OP_POLICY_RULES: pod_policies_failed(me, op, err, why); break;
     case OP_TELL: actor_timer(me, POD_TAG_TELL, POD_EXIT_LOOK_MS); break;
     case OP_LOGS: // they go with the pod then
     case OP_MESSAGE:

@@ -252,7 +252,7 @@ pod_view_t pod_view_of(pod_t *self, actor_t *me) {
         m->unhealthy_id = more->unhealthy_id;
         m->unhealthy_probe = more->unhealthy_probe;
     }
-    return (pod_view_t){
+    pod_view_t view = {
         .pod = self->pod,
         .now_ms = actor_wall_ms(me),
         .looked = self->looked,
@@ -283,6 +283,8 @@ pod_view_t pod_view_of(pod_t *self, actor_t *me) {
         .sandboxes = self->sandboxes.at,
         .sandboxes_len = self->sandboxes.len,
     };
+    view.awaits_policies = pod_policies_hold(self, &view);
+    return view;
 }
 
 typedef struct {
@@ -370,6 +372,7 @@ void pod_clear(pod_t *self) {
     }
     vec_done(&self->objects);
     pod_files_done(self);
+    free(self->policies.error);
     record_unref((record_t **)&self->record);
     blob_unref(&self->layers);
     blob_unref(&self->status);

@@ -20,6 +20,7 @@ enum {
     POD_TAG_FILES,          // timer: fetch the objects in its volumes again
     POD_TAG_FETCH,          // timer: a pause in fetching objects ends
     POD_TAG_STORAGE,        // timer: measure its disk space
+    POD_TAG_POLICIES,       // timer: ask about network policies again
     POD_TAG_PROBE = 1 << 8, // timer: + member * 4 + probe
     POD_TAG_OP = 1 << 20,   // asks: + number
     POD_CALL_TIMEOUT_MS = 30 * 1000,
@@ -94,6 +95,9 @@ typedef enum {
     OP_RESIZE_CGROUP,
     OP_MEMORY,
     OP_RESIZE,
+    OP_POLICIES,
+    OP_POLICY_SETTING,
+    OP_POLICY_RULES,
 } op_kind_t;
 
 typedef struct {
@@ -183,6 +187,18 @@ typedef struct {
     char *error;                // of the last change; NULL: it worked
 } pod_resizing_t;
 
+// Whether the containers of a new sandbox must wait for network policies.
+typedef struct {
+    bool is_busy;             // an ask is open, or the pause after a failure
+    bool is_known, was_known; // are_in_force: for this sandbox; ever
+    bool are_in_force;
+    bool has_rules; // policy/NODE has confirmed them for this sandbox
+    uint32_t sandboxes_begun;
+    int64_t revision; // at which a policy existed
+    int64_t known_at_ms, failing_since_ms, pause_ms;
+    char *error; // owned; NULL: nothing to report
+} pod_policies_t;
+
 typedef struct {
     const pod_args_t *args;
     char *kubelet, *runtime, *host; // addresses
@@ -218,6 +234,7 @@ typedef struct {
     int64_t hold_until_ms;          // wall
     cgroup_limits_t limits, cgroup; // as in the view
     pod_resizing_t resizing;
+    pod_policies_t policies;
     char *pending_reason, *pending_message; // why a size is not granted; NULL: all are
     const char *fail_reason;                // DeadlineExceeded, POD_EVICTED
     char *fail_message;
@@ -316,6 +333,14 @@ void pod_resize_container(actor_t *me, const pod_action_t *action);
 void pod_resize_answered(actor_t *me, const op_t *op, const void *body);
 void pod_resize_failed(actor_t *me, const op_t *op, const char *why);
 void pod_resize_told(actor_t *me, const Core__PodStatus *was, const Core__PodStatus *is);
+
+// ---- network policies (pod_policies.c) ----------------------------------------------------------
+bool pod_policies_hold(const pod_t *self, const pod_view_t *view); // no container may be created
+const char *pod_policies_message(const pod_t *self, const pod_view_t *view); // why; or NULL
+void pod_policies_begin_anew(actor_t *me);                                   // a sandbox is made
+void pod_policies_settle(actor_t *me, const pod_view_t *view);
+void pod_policies_answered(actor_t *me, const op_t *op, const void *body);
+void pod_policies_failed(actor_t *me, const op_t *op, err_t err, const char *why);
 
 // ---- limits of disk space (pod_evict.c) ---------------------------------------------------------
 void pod_storage_watch(actor_t *me, int64_t busy_ms); // `busy_ms`: what the last measurement took

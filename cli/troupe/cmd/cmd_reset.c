@@ -6,6 +6,7 @@
 #include "actors/proxy/balancer_node.h"
 #include "actors/proxy/host_ports.h"
 #include "actors/proxy/nftables/nft_table.h"
+#include "actors/proxy/policy/policy_table.h"
 #include "actors/proxy/saved.h"
 #include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/cmd.h"
@@ -229,6 +230,7 @@ static bool clean_nftables(arena_t *arena) {
     for (int is_ipv6 = 0; is_ipv6 < PROXY_FAMILIES; is_ipv6++)
         if (nftables_has_table(nft_family(is_ipv6), NFT_SERVICES_TABLE))
             nft_table_print_removal(is_ipv6, &input);
+    if (nftables_has_table("inet", POLICY_TABLE_NAME)) text_add(&input, POLICY_TABLE_REMOVE);
     return !input.len || !program_run((const char *const[]){"nft", "-f", "-", NULL}, &input, NULL, NULL);
 }
 

@@ -86,7 +86,7 @@ typedef struct {
     const char *story;
     const char *members[MAX], *sandboxes[MAX], *containers[MAX];
     const char *policy; // NULL: Always
-    bool is_preparing;
+    bool is_preparing, awaits_policies;
     bool is_late; // the grace period is over
     bool leaving, unprepared, no_network, unseen;
     int64_t crash_delay_ms;
@@ -104,6 +104,11 @@ static const row_t rows[] = {
      {"a+"},
      {"s0 0 ready"},
      .plan = "create member=0 #0 in s0\n"},
+    {"no container is created before the rules of network policies, but images are pulled",
+     {"a+", "b"},
+     {"s0 0 ready"},
+     .awaits_policies = true,
+     .plan = "pull member=1\n"},
     {"without its image it is pulled first", {"a"}, {"s0 0 ready"}, .plan = "pull member=0\n"},
     {"what is created is started",
      {"a"},
@@ -343,6 +348,7 @@ static const char *plan_of(scene_t *s, const row_t *row) {
     s->view.kill_at_ms = row->is_late ? NOW : NOW + 10000;
     s->view.prepared = !row->unprepared;
     s->view.is_preparing = row->is_preparing;
+    s->view.awaits_policies = row->awaits_policies;
     s->view.may_start = !row->no_network;
     s->view.looked = !row->unseen;
     pod_plan_t plan;

@@ -1,0 +1,388 @@
+#include "actors/proxy/policy/policy_render.h"
+#include "actors/proxy/policy/policy_blocks.h"
+#include "runtime/io/node_dns.h"
+
+// Before the filter rules of iptables, and after the translation of services.
+#define HOOK(name)  "type filter hook " name " priority -5;"
+// The server sends the replies, so its address and port are their source.
+#define SERVER_PORT "ct reply proto-src"
+
+typedef struct {
+    ip_family_t family;
+    char digit;
+    const char *word, *type, *client, *server;
+} family_words_t;
+static const family_words_t families[] = {
+    {IP_V4, '4', "ip", "ipv4_addr", "ct original ip saddr", "ct reply ip saddr"},
+    {IP_V6, '6', "ip6", "ipv6_addr", "ct original ip6 saddr", "ct reply ip6 saddr"}};
+#define EACH_FAMILY(f) for (const family_words_t *f = families; f < families + 2; f++) // NOLINT
+
+static const char *const direction_words[] = {
+    [POLICY_INGRESS] = POLICY_INGRESS_CHAIN, [POLICY_EGRESS] = "egress"};
+
+typedef struct {
+    const policy_world_t *world;
+    const policy_table_t *previous;
+    policy_table_t *table;
+    arena_t *scratch;
+    policy_pods_t pods;
+    policy_end_t dns;
+    size_t elements; // and rules, so far
+} renderer_t;
+
+static const char *protocol_word(const char *protocol) {
+    return streq(protocol, "UDP") ? "udp" : streq(protocol, "SCTP") ? "sctp" : "tcp";
+}
+
+// ---- sets and chains ----------------------------------------------------------------------------
+static int compare_texts(const void *a, const void *b) {
+    return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+static size_t count_lines(const text_t *text) {
+    size_t lines = 0;
+    for (size_t i = 0; i < text->len; i++) lines += text->at[i] == '\n';
+    return lines;
+}
+
+// Each line is an element.
+static void set_elements(renderer_t *r, policy_object_t *set, const text_t *lines) {
+    char *rest = arena_strdup(&r->table->arena, text_str(lines));
+    set->elements_len = count_lines(lines);
+    set->elements = ARENA_ARRAY(&r->table->arena, const char *, set->elements_len + 1);
+    for (size_t i = 0; i < set->elements_len; i++) set->elements[i] = strsep(&rest, "\n");
+    qsort(set->elements, set->elements_len, sizeof *set->elements, compare_texts);
+    r->elements += set->elements_len;
+}
+
+static void set_rules(renderer_t *r, policy_object_t *chain, const text_t *rules) {
+    chain->rules = arena_strdup(&r->table->arena, text_str(rules));
+    r->elements += count_lines(rules);
+}
+
+// Returns the object for `key` within its prefix. The caller fills it if it is new.
+static policy_object_t *object_for(renderer_t *r, policy_object_kind_t kind, const char *prefix,
+                                   const char *key, bool *ret_is_new) {
+    char *whole CLEANUP(free_charp) = str_printf("%s %s", prefix, key);
+    policy_object_t *object = map_get(&r->table->by_key, whole);
+    *ret_is_new = !object;
+    return object ? object : policy_table_add_keyed(r->table, r->previous, kind, prefix, whole);
+}
+
+// Returns the name of the chain with these rules.
+static const char *shared_chain(renderer_t *r, const char *prefix, const text_t *rules) {
+    bool is_new;
+    policy_object_t *chain = object_for(r, POLICY_OBJECT_CHAIN, prefix, text_str(rules), &is_new);
+    if (is_new) set_rules(r, chain, rules);
+    return chain->name;
+}
+
+// ---- ports --------------------------------------------------------------------------------------
+// The server of ingress traffic is a pod of this node; that of egress traffic may be any pod.
+static const policy_object_t *named_port_set(renderer_t *r, policy_direction_t direction,
+                                             policy_port_range_t port, const family_words_t *f) {
+    const char *key =
+        arena_printf(r->scratch, "%c %d %s %s", f->digit, direction, port.protocol, port.name);
+    bool is_new;
+    policy_object_t *set = object_for(r, POLICY_OBJECT_SET, "named", key, &is_new);
+    if (!is_new) return set;
+    text_t lines = TEXT_HEAP;
+    for (size_t i = 0; i < (direction == POLICY_INGRESS ? r->pods.local.len : r->pods.all_len);
+         i++) {
+        const policy_address_t *address =
+            direction == POLICY_INGRESS ? r->pods.local.at[i] : &r->pods.all[i];
+        if (address->family != f->family) continue;
+        int number = policy_pod_port(address->pod, port.name, port.protocol);
+        if (number) text_addf(&lines, "%s . %d\n", address->text, number);
+    }
+    set->declaration = arena_printf(&r->table->arena, "type %s . inet_service;", f->type);
+    set_elements(r, set, &lines);
+    text_done(&lines);
+    return set;
+}
+
+// Returns the statement for packets whose peer matches the rule.
+static const char *ports_verdict(renderer_t *r, policy_direction_t direction,
+                                 const policy_rule_t *rule) {
+    text_t rules = {.arena = r->scratch};
+    if (!rule->ports_len) return "accept";
+    for (size_t i = 0; i < rule->ports_len && r->elements <= POLICY_ELEMENTS_MAX; i++) {
+        policy_port_range_t port = policy_port_range(rule->ports[i]);
+        const char *protocol = protocol_word(port.protocol);
+        if (port.name) {
+            EACH_FAMILY(f) {
+                if (!r->pods.has_family[f->family]) continue;
+                text_addf(&rules, "meta l4proto %s %s . " SERVER_PORT " @%s accept\n", protocol,
+                          f->server, named_port_set(r, direction, port, f)->name);
+            }
+            continue;
+        }
+        text_addf(&rules, "meta l4proto %s " SERVER_PORT " %d", protocol, port.first);
+        if (port.last > port.first) text_addf(&rules, "-%d", port.last);
+        text_add(&rules, " accept\n");
+    }
+    return arena_printf(r->scratch, "jump %s", shared_chain(r, "ports", &rules));
+}
+
+// ---- peers --------------------------------------------------------------------------------------
+// Returns a text that is equal for rules that select the same pods; "": the rule has no selectors.
+static const char *selectors_key(renderer_t *r, const char *namespace_name,
+                                 const policy_rule_t *rule) {
+    text_t key = {.arena = r->scratch};
+    for (size_t i = 0; i < rule->peers_len; i++) {
+        const Networking__NetworkPolicyPeer *peer = rule->peers[i];
+        if (peer->ipblock) continue;
+        if (peer->namespaceselector)
+            text_addf(&key, "[%s]", selector_text(r->scratch, peer->namespaceselector));
+        else
+            text_add(&key, namespace_name);
+        text_addf(&key, "/%s;",
+                  peer->podselector ? selector_text(r->scratch, peer->podselector) : "");
+    }
+    return text_str(&key);
+}
+
+// The addresses lie in one array that is sorted by their texts.
+static int compare_places(const void *left, const void *right) {
+    const policy_address_t *a = *(const policy_address_t *const *)left;
+    const policy_address_t *b = *(const policy_address_t *const *)right;
+    return (a > b) - (a < b);
+}
+
+static void remove_duplicates(policy_addresses_t *addresses) {
+    size_t kept = 0;
+    if (addresses->len) qsort(addresses->at, addresses->len, sizeof *addresses->at, compare_places);
+    for (size_t i = 0; i < addresses->len; i++)
+        if (!kept || addresses->at[kept - 1] != addresses->at[i])
+            addresses->at[kept++] = addresses->at[i];
+    addresses->len = kept;
+}
+
+static void fill_peers(renderer_t *r, policy_object_t *set, const char *namespace_name,
+                       const policy_rule_t *rule, const family_words_t *f) {
+    policy_addresses_t found = {0};
+    for (size_t i = 0; i < rule->peers_len; i++) {
+        if (rule->peers[i]->ipblock) continue;
+        policy_pods_select(&r->pods, namespace_name, rule->peers[i], &found);
+        if (found.len > 2 * r->pods.all_len) remove_duplicates(&found);
+    }
+    remove_duplicates(&found);
+    set->declaration = arena_printf(&r->table->arena, "type %s;", f->type);
+    set->elements = ARENA_ARRAY(&r->table->arena, const char *, found.len + 1);
+    for (size_t i = 0; i < found.len; i++)
+        if (found.at[i]->family == f->family)
+            set->elements[set->elements_len++] = found.at[i]->text;
+    r->elements += set->elements_len;
+    vec_done(&found);
+}
+
+// Returns the set of the pods that the rule selects; NULL: it cannot select any.
+static const policy_object_t *peers_set(renderer_t *r, const char *namespace_name,
+                                        const policy_rule_t *rule, const family_words_t *f) {
+    if (!r->pods.has_family[f->family]) return NULL;
+    const char *key = selectors_key(r, namespace_name, rule);
+    if (!*key) return NULL;
+    bool is_new;
+    policy_object_t *set = object_for(r, POLICY_OBJECT_SET, "peers",
+                                      arena_printf(r->scratch, "%c %s", f->digit, key), &is_new);
+    if (is_new) fill_peers(r, set, namespace_name, rule, f);
+    return set;
+}
+
+// Other ranges get another set, so the elements of an interval set never change.
+static const policy_object_t *blocks_set(renderer_t *r, const policy_rule_t *rule,
+                                         const family_words_t *f) {
+    text_t lines = {.arena = r->scratch};
+    policy_blocks_print(r->scratch, rule, f->family, &lines);
+    if (!lines.len) return NULL;
+    bool is_new;
+    policy_object_t *set = object_for(r, POLICY_OBJECT_SET, "blocks", lines.at, &is_new);
+    if (!is_new) return set;
+    set->declaration = arena_printf(&r->table->arena, "type %s; flags interval;", f->type);
+    set_elements(r, set, &lines);
+    return set;
+}
+
+// ---- policies -----------------------------------------------------------------------------------
+static void add_rule(renderer_t *r, const char *namespace_name, policy_direction_t direction,
+                     const policy_rule_t *rule, text_t *rules) {
+    const char *verdict = ports_verdict(r, direction, rule);
+    if (!rule->peers_len) return text_addf(rules, "%s\n", verdict);
+    EACH_FAMILY(f) {
+        const policy_object_t *sets[] = {peers_set(r, namespace_name, rule, f),
+                                         blocks_set(r, rule, f)};
+        for (size_t i = 0; i < LENGTH_OF(sets); i++)
+            if (sets[i])
+                text_addf(rules, "%s @%s %s\n", direction == POLICY_INGRESS ? f->client : f->server,
+                          sets[i]->name, verdict);
+    }
+}
+
+// The node's DNS server is no pod and has another port, so no ordinary rule matches it.
+static void add_dns_rules(renderer_t *r, const network_policy_t *policy, text_t *rules) {
+    static const char *const protocols[] = {"UDP", "TCP"};
+    for (size_t i = 0; i < LENGTH_OF(r->world->dns_ips); i++) {
+        policy_flow_t flow = {.to = r->dns, .port = NODE_DNS_ASKED_PORT};
+        flow.to.ip = r->world->dns_ips[i];
+        for (size_t k = 0; k < LENGTH_OF(protocols) && flow.to.ip.family != IP_NONE; k++) {
+            flow.protocol = protocols[k];
+            if (policy_matching_rule(r->scratch, policy, POLICY_EGRESS, &flow) < 0) continue;
+            text_addf(rules, "%s %s meta l4proto %s " SERVER_PORT " %d accept\n",
+                      families[flow.to.ip.family == IP_V6].server, ip_print(r->scratch, flow.to.ip),
+                      protocol_word(flow.protocol), NODE_DNS_PORT);
+        }
+    }
+}
+
+static const char *policy_chain(renderer_t *r, const network_policy_t *policy,
+                                policy_direction_t direction) {
+    const Meta__ObjectMeta *meta = object_meta_read(&policy->base);
+    const char *namespace_name = or_empty(meta->namespace_);
+    text_t rules = {.arena = r->scratch};
+    size_t len = policy_rules_len(policy, direction);
+    for (size_t i = 0; i < len && r->elements <= POLICY_ELEMENTS_MAX; i++) {
+        policy_rule_t rule = policy_rule(policy, direction, i);
+        add_rule(r, namespace_name, direction, &rule, &rules);
+    }
+    if (direction == POLICY_EGRESS) add_dns_rules(r, policy, &rules);
+    const char *key =
+        arena_printf(r->scratch, "%d %s/%s", direction, namespace_name, or_empty(meta->name));
+    bool is_new;
+    policy_object_t *chain = object_for(r, POLICY_OBJECT_CHAIN, "policy", key, &is_new);
+    set_rules(r, chain, &rules);
+    return chain->name;
+}
+
+// Appends a jump to the text of each local address that the policy selects.
+static void add_jumps(renderer_t *r, const network_policy_t *policy, policy_direction_t direction,
+                      text_t *jumps) {
+    const char *namespace_name = or_empty(object_meta_read(&policy->base)->namespace_);
+    const selector_t *selector = NULL;
+    const char *chain = NULL;
+    for (size_t i = 0; i < r->pods.local.len; i++) {
+        const policy_address_t *address = r->pods.local.at[i];
+        if (!streq(address->namespace_name, namespace_name)) continue;
+        if (!selector) selector = policy_selector(r->scratch, policy->spec->podselector);
+        if (!selector_matches(selector, &address->pod->base)) continue;
+        if (!chain) chain = policy_chain(r, policy, direction);
+        text_addf(&jumps[i], "jump %s\n", chain);
+    }
+}
+
+// ---- the fixed part -----------------------------------------------------------------------------
+static void add_fixed_set(renderer_t *r, policy_object_kind_t kind, const char *prefix,
+                          const family_words_t *f, const char *declaration, const text_t *lines) {
+    arena_t *arena = &r->table->arena;
+    policy_object_t *set =
+        policy_table_add(r->table, kind, arena_printf(arena, "%s%c", prefix, f->digit));
+    set->declaration = arena_printf(arena, "type %s%s;", f->type, declaration);
+    set_elements(r, set, lines);
+}
+
+// Adds the maps from the addresses of isolated pods to their chains.
+static void add_isolated(renderer_t *r, policy_direction_t direction, policy_local_t *locals) {
+    text_t *jumps = ARENA_ARRAY(r->scratch, text_t, r->pods.local.len + 1);
+    for (size_t i = 0; i < r->world->policies_len; i++)
+        if (policy_has_type(r->world->policies[i], direction))
+            add_jumps(r, r->world->policies[i], direction, jumps);
+    EACH_FAMILY(f) {
+        text_t lines = {.arena = r->scratch};
+        for (size_t i = 0; i < r->pods.local.len; i++) {
+            if (!jumps[i].len || r->pods.local.at[i]->family != f->family) continue;
+            locals[i].is_selected = true;
+            text_add(&jumps[i], "goto refuse\n");
+            text_addf(&lines, "%s : jump %s\n", locals[i].ip, shared_chain(r, "pod", &jumps[i]));
+            text_done(&jumps[i]);
+        }
+        add_fixed_set(r, POLICY_OBJECT_MAP, direction_words[direction], f, " : verdict", &lines);
+    }
+}
+
+static void add_address_sets(renderer_t *r, const family_words_t *f) {
+    text_t known = {.arena = r->scratch}, pairs = known, none = known;
+    for (size_t i = 0; i < r->pods.local.len; i++) {
+        const policy_address_t *address = r->pods.local.at[i];
+        if (address->family != f->family) continue;
+        text_addf(&known, "%s\n", address->text);
+        text_addf(&pairs, "%s . %s\n", address->text, address->text);
+    }
+    add_fixed_set(r, POLICY_OBJECT_SET, "known", f, "", &known);
+    add_fixed_set(r, POLICY_OBJECT_SET, "itself", f, arena_printf(r->scratch, " . %s", f->type),
+                  &pairs);
+    add_fixed_set(r, POLICY_OBJECT_SET, "refused", f,
+                  arena_printf(r->scratch,
+                               " . %s . inet_proto . inet_service; flags dynamic,timeout; "
+                               "timeout %ds; size %d; counter",
+                               f->type, POLICY_REFUSED_KEPT_S, POLICY_REFUSED_MAX),
+                  &none);
+}
+
+// `accept` ends only its own base chain, so each direction has one.
+static void add_base_chain(renderer_t *r, const char *name, const char *hook,
+                           policy_direction_t direction) {
+    bool is_egress = direction == POLICY_EGRESS;
+    const char *field = is_egress ? "saddr" : "daddr", *map = direction_words[direction];
+    text_t rules = {.arena = r->scratch};
+    text_add(&rules, "ct state related accept\n"
+                     "icmpv6 type 135-136 ip6 hoplimit 255 accept\n"); // neighbour discovery
+    EACH_FAMILY(f) {
+        if (r->world->bridge)
+            text_addf(&rules, "%s \"%s\" %s %s != @known%c drop\n",
+                      is_egress ? "iifname" : "oifname", r->world->bridge, f->word, field,
+                      f->digit);
+        text_addf(&rules, "%s . %s @itself%c accept\n", f->client, f->server, f->digit);
+        text_addf(&rules, "%s vmap @%s%c\n", is_egress ? f->client : f->server, map, f->digit);
+        // Such a packet has no connection, and matches only rules that allow all traffic.
+        text_addf(&rules, "ct state invalid,untracked %s %s vmap @%s%c\n", f->word, field, map,
+                  f->digit);
+    }
+    policy_object_t *chain = policy_table_add(r->table, POLICY_OBJECT_CHAIN, name);
+    chain->declaration = hook;
+    set_rules(r, chain, &rules);
+}
+
+// `update` ends its rule when the set is full, so `drop` is a rule of its own.
+static void add_refuse_chain(renderer_t *r) {
+    text_t rules = {.arena = r->scratch};
+    EACH_FAMILY(f) {
+        text_addf(&rules,
+                  "meta l4proto { tcp, udp, sctp } update @refused%c "
+                  "{ %s . %s . meta l4proto . " SERVER_PORT " }\n",
+                  f->digit, f->client, f->server);
+    }
+    text_add(&rules, "drop\n");
+    set_rules(r, policy_table_add(r->table, POLICY_OBJECT_CHAIN, "refuse"), &rules);
+}
+
+static policy_local_t *list_locals(renderer_t *r) {
+    policy_local_t *locals = ARENA_ARRAY(&r->table->arena, policy_local_t, r->pods.local.len + 1);
+    for (size_t i = 0; i < r->pods.local.len; i++) {
+        const policy_address_t *address = r->pods.local.at[i];
+        locals[i].ip = address->text;
+        locals[i].pod = arena_printf(&r->table->arena, "%s/%s", address->namespace_name,
+                                     or_empty(object_meta_read(&address->pod->base)->name));
+    }
+    return locals;
+}
+
+void policy_render(const policy_world_t *world, const policy_table_t *previous,
+                   policy_rendered_t *ret_rendered) {
+    arena_t scratch = {0};
+    *ret_rendered = (policy_rendered_t){0};
+    renderer_t r = {world, previous, &ret_rendered->table, &scratch};
+    policy_pods_init(&r.pods, world, &r.table->arena, &scratch);
+    const Core__Namespace *const *system = map_get(&r.pods.namespaces, "kube-system");
+    r.dns = (policy_end_t){.pod = policy_dns_pod(&scratch), .namespace_ = system ? *system : NULL};
+    ret_rendered->locals = list_locals(&r);
+    ret_rendered->locals_len = r.pods.local.len;
+    EACH_FAMILY(f) add_address_sets(&r, f);
+    add_refuse_chain(&r);
+    add_isolated(&r, POLICY_INGRESS, ret_rendered->locals);
+    add_isolated(&r, POLICY_EGRESS, ret_rendered->locals);
+    add_base_chain(&r, "egress", HOOK("forward"), POLICY_EGRESS);
+    add_base_chain(&r, POLICY_INGRESS_CHAIN, HOOK("forward"), POLICY_INGRESS);
+    add_base_chain(&r, "to_node", HOOK("input"), POLICY_EGRESS);
+    ret_rendered->is_too_large = r.elements > POLICY_ELEMENTS_MAX;
+    policy_pods_done(&r.pods);
+    arena_done(&scratch);
+}
