@@ -162,6 +162,11 @@ static const verb_t verbs[] = {
      "last perfetto", cmd_trace,
      "troupectl trace --last\ntroupectl trace --last --svg request.svg\n"
      "troupectl trace --last --perfetto trace.json"},
+    {"explain-traffic", "FROM TO:PORT[/PROTOCOL]\n  FROM, TO: a pod as [NAMESPACE/]NAME, or an address",
+     "name the network policies that allow or deny a connection", "", cmd_explain_traffic,
+     "troupectl explain-traffic web shop/db:5432\ntroupectl explain-traffic web 192.0.2.53:53/udp"},
+    {"refused-traffic", "[NODE…]", "list the connections that network policies have refused",
+     "no-headers", cmd_refused_traffic, "troupectl refused-traffic"},
     {"actors", "move ROLE/NAME --to PROCESS|HOST",
      "move an actor to another process while the rest runs", "to", cmd_actors,
      "troupectl actors move scheduler/m1 --to own\ntroupectl actors move scheduler/m1 --to "

@@ -16,7 +16,7 @@ static const char *page_of(arena_t *arena, const char *path, const char **ret_no
 }
 
 // Reads the answer to its end. Returns the exit code.
-static int print_reply(ctl_t *ctl, client_stream_t *stream) {
+static int read_reply(ctl_t *ctl, client_stream_t *stream, text_t *ret_body) {
     http_reply_t reply = {.arena = &ctl->arena};
     text_t body = TEXT_HEAP;
     failure_t failure = {0};
@@ -38,18 +38,15 @@ static int print_reply(ctl_t *ctl, client_stream_t *stream) {
     else if (reply.code != 200)
         code = refuse("%.*s", (int)strcspn(text_str(&body), "\n"), text_str(&body));
     else
-        fwrite(text_str(&body), 1, body.len, stdout);
+        text_addn(ret_body, text_str(&body), body.len);
     http_reply_done(&reply);
     text_done(&body);
     return code;
 }
 
-bool print_node_page(ctl_t *ctl, const char *path, int *ret_code) {
-    const char *node, *page = page_of(&ctl->arena, path, &node);
-    if (!page) return false;
+int read_node_page(ctl_t *ctl, const char *node, const char *page, text_t *ret_body) {
     client_t *client = ctl_client(ctl);
-    *ret_code = EXIT_FAILED;
-    if (!client) return true;
+    if (!client) return EXIT_FAILED;
     Api__PodExec open = {PROTOBUF_C_MESSAGE_INIT(&api__pod_exec__descriptor)};
     open.node = node;
     open.proxy_verb = "get";
@@ -60,9 +57,18 @@ bool print_node_page(ctl_t *ctl, const char *path, int *ret_code) {
     input.data = (ProtobufCBinaryData){request.len, (uint8_t *)request.at};
     client_stream_t *stream = client_open(client, "apiserver", &open.base);
     // If the stream has been refused, it says why.
-    *ret_code = client_push(stream, &input.base, WAIT_MS) == ERR_TIMEOUT
-                    ? refuse("node %s: the request was not read in time", node)
-                    : print_reply(ctl, stream);
+    int code = client_push(stream, &input.base, WAIT_MS) == ERR_TIMEOUT
+                   ? refuse("node %s: the request was not read in time", node)
+                   : read_reply(ctl, stream, ret_body);
     client_close(&stream);
+    return code;
+}
+
+bool print_node_page(ctl_t *ctl, const char *path, int *ret_code) {
+    const char *node, *page = page_of(&ctl->arena, path, &node);
+    if (!page) return false;
+    text_t body = {.arena = &ctl->arena};
+    *ret_code = read_node_page(ctl, node, page, &body);
+    fwrite(text_str(&body), 1, body.len, stdout);
     return true;
 }
