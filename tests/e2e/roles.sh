@@ -70,6 +70,12 @@ host_works() { # HOST NODE
 Y
     ctl wait --for=condition=Ready "pod/$name" -n kube-public --timeout=30s && ctl delete pod "$name" -n kube-public
 }
+# While a policy exists, a new pod starts only with an answer of policy/NODE.
+start_policy() {
+    ctl apply --request-timeout=3s -f - <<< '{kind: NetworkPolicy, apiVersion: networking.k8s.io/v1, metadata: {name: probe},
+        spec: {podSelector: {}, ingress: [{ports: [{port: 80}]}]}}'
+}
+policy_works() { start_policy && host_works "$@" && on "$1" nft list chain inet troupe_policy ingress; } # HOST NODE
 dns_works() { # HOST
     on "$1" busybox nslookup -type=a kubernetes.default.svc.cluster.local "$(ctl get service kube-dns -n kube-system -o jsonpath='{.spec.clusterIP}')"
 }

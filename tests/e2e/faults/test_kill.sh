@@ -10,7 +10,7 @@
 #                      machine is busy is no failure; the table says how long it was)
 . "$(dirname "$0")/../lab.sh"
 . "$here/tests/e2e/roles.sh"
-ROLES=(disk store apiserver informers scheduler controllers chaos gateway webhooks kubelet host runtime pod proxy dns link)
+ROLES=(disk store apiserver informers scheduler controllers chaos gateway webhooks kubelet host runtime pod proxy policy dns link)
 ROLES_AFTER_INIT=(machines) # only a cluster made by `troupe init` has them
 ROUNDS=${KILL_ROUNDS:-1} SEED=${KILL_SEED:-}
 API_MAX_MS=$(limit_ms "${KILL_API_MAX_MS:-5000}") WANTED_MAX_MS=30000 CLIENTS=6
@@ -37,6 +37,7 @@ spec:
         readinessProbe: {httpGet: {path: /, port: 80}, periodSeconds: 1}
 Y
 }
+start_policy > /dev/null
 for name in web still; do manifest $name | ctl create -f - > /dev/null; done
 for name in web still; do check "$name runs" ctl rollout status deployment/$name --timeout=40s; done
 ctl expose deployment web --port=80 --type=NodePort > /dev/null
