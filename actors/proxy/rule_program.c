@@ -13,6 +13,7 @@ void rule_program_init(rule_program_t *self, uint64_t first_tag, const char *pac
     *self =
         (rule_program_t){.retry_tag = first_tag, .package = package, .retry_ms = RETRY_FIRST_MS};
     child_init(&self->child, first_tag + 1);
+    self->child.needs_whole_input = true;
 }
 
 void rule_program_done(rule_program_t *self, actor_t *me) {
