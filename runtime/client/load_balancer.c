@@ -22,6 +22,12 @@ bool load_balancer_is_on_nodes(const Core__Service *service) {
     return message_if(service, LOAD_BALANCER_ON_NODES);
 }
 
+// The message lists the ports that it has got; the spec may already ask for others.
+bool load_balancer_has_web_port(const Core__Service *service) {
+    const char *ports = or_empty(message_if(service, LOAD_BALANCER_ON_NODES));
+    return strstr(ports, " 80/TCP") || strstr(ports, " 443/TCP");
+}
+
 const char *load_balancer_announcer(const Core__Service *service) {
     const char *message = or_empty(message_if(service, LOAD_BALANCER_ANNOUNCED));
     return has_prefix(message, LOAD_BALANCER_ANNOUNCED_BY)

@@ -16,6 +16,8 @@
 const Meta__Condition *load_balancer_condition(const Core__Service *service); // or NULL
 // Returns true if each node serves the service's ports on its own address.
 bool load_balancer_is_on_nodes(const Core__Service *service);
+// Returns true if the service has got TCP port 80 or 443 of the nodes. No Ingress is served then.
+bool load_balancer_has_web_port(const Core__Service *service);
 // Returns the node that answers ARP requests for the service's address, or "".
 const char *load_balancer_announcer(const Core__Service *service);
 // Returns "80/TCP".

@@ -130,7 +130,7 @@ static int make(const pki_subject_t *subject, int days, gnutls_x509_crt_t ca_cer
     }
     code = gnutls_x509_privkey_generate(key, GNUTLS_PK_ECDSA,
                                         GNUTLS_CURVE_TO_BITS(GNUTLS_ECC_CURVE_SECP256R1), 0);
-    if (code >= 0) code = fill(cert, key, subject, days, !ca_cert);
+    if (code >= 0) code = fill(cert, key, subject, days, !ca_cert && !subject->is_server);
     if (code >= 0 && ca_cert) code = pki_set_authority(cert, ca_cert);
     if (code >= 0)
         code = gnutls_x509_crt_sign2(cert, ca_cert ? ca_cert : cert, ca_key ? ca_key : key,
@@ -143,6 +143,11 @@ static int make(const pki_subject_t *subject, int days, gnutls_x509_crt_t ca_cer
     gnutls_x509_crt_deinit(cert);
     gnutls_x509_privkey_deinit(key);
     return code;
+}
+
+int pki_make_self_signed(const char *name, pki_pair_t *ret_pair) {
+    pki_subject_t subject = {.common_name = name, .is_server = true};
+    return make(&subject, PKI_CA_DAYS, NULL, NULL, ret_pair);
 }
 
 int pki_make_ca(const char *name, pki_pair_t *ret_pair) {

@@ -19,4 +19,5 @@ int pki_set_authority(gnutls_x509_crt_t cert, gnutls_x509_crt_t ca_cert);
 char *pki_print_cert(gnutls_x509_crt_t cert);            // PEM, *returned*; NULL: it failed
 char *pki_print_key(gnutls_x509_privkey_t key);          // the same
 int pki_make_ca(const char *name, pki_pair_t *ret_pair); // returns a code of GnuTLS
+int pki_make_self_signed(const char *name, pki_pair_t *ret_pair); // the same, for a server
 err_t pki_from_keyring(const Keys__Keyring *ring, pki_ca_t **ret_ca, why_t *why) MUST_USE;

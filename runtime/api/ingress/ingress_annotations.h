@@ -1,0 +1,14 @@
+// ingress_annotations - reads the annotations of an Ingress, also those that were written for
+// other controllers. Pure.
+#pragma once
+#include "k8s/networking_v1.pb-c.h"
+#include "runtime/base/arena.h"
+
+typedef struct {
+    bool redirects; // from HTTP to HTTPS
+    // Keys without an effect here, separated by commas; "" if there is none.
+    const char *protecting; // they may restrict access, so the Ingress must not be served
+    const char *ignored;    // the others
+} ingress_annotations_t;
+
+ingress_annotations_t ingress_annotations_read(arena_t *arena, const Networking__Ingress *ingress);

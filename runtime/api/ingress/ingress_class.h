@@ -1,0 +1,21 @@
+// ingress_class - decides which Ingresses Troupe serves. Pure.
+//
+// Troupe serves the classes whose controller is INGRESS_CONTROLLER. While the cluster has no class
+// of another controller, it also serves Ingresses without a class, and those of k3s' class
+// "traefik". So its own class needs no mark as the default, and admission changes no Ingress.
+#pragma once
+#include "k8s/networking_v1.pb-c.h"
+#include "runtime/base/check.h"
+
+#define INGRESS_CLASS      "troupe"
+#define INGRESS_CONTROLLER "troupe.io/ingress"
+
+typedef struct {
+    const Networking__IngressClass *const *at; // all of the cluster
+    size_t len;
+} ingress_classes_t;
+
+bool ingress_class_is_own(const Networking__IngressClass *class);
+// Returns the class that the field or the older annotation names; "" if there is none.
+const char *ingress_class_name(const Networking__Ingress *ingress);
+bool ingress_class_serves(ingress_classes_t classes, const Networking__Ingress *ingress);

@@ -1,0 +1,280 @@
+#include "runtime/api/ingress/ingress_plan.h"
+#include "runtime/api/check.h"
+#include "runtime/api/ingress/ingress_annotations.h"
+#include "runtime/api/kinds.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/base/map.h"
+#include "runtime/format/percent.h"
+
+enum { INGRESS_WARNINGS_MAX = 10 }; // of one Ingress
+
+// The first Ingress that asks for a route or a certificate gets it.
+typedef struct {
+    const Networking__Ingress *owner;
+    const char *target; // the backend or the Secret
+} ingress_claim_t;
+
+typedef struct {
+    arena_t *arena;
+    const ingress_view_t *view;
+    ingress_plan_t plan;
+    map_t claims, backends;
+    // The Ingress that is being read:
+    const Networking__Ingress *ingress;
+    ingress_annotations_t annotations;
+    size_t first_warning, claims_len;
+} ingress_planner_t;
+
+static const Meta__ObjectMeta *meta_of(const Networking__Ingress *ingress) {
+    return object_meta_read(&ingress->base);
+}
+
+static const char *key_beside(ingress_planner_t *p, const char *name) {
+    return arena_printf(p->arena, "%s/%s", or_empty(meta_of(p->ingress)->namespace_), name);
+}
+
+static void warn(ingress_planner_t *p, const char *reason, const char *format, ...)
+    PRINTF_LIKE(3, 4);
+static void warn(ingress_planner_t *p, const char *reason, const char *format, ...) {
+    if (p->plan.warnings.len - p->first_warning >= INGRESS_WARNINGS_MAX) return;
+    text_t message = {.arena = p->arena};
+    va_list args;
+    va_start(args, format);
+    text_addv(&message, format, args);
+    va_end(args);
+    for (size_t i = p->first_warning; i < p->plan.warnings.len; i++)
+        if (streq(p->plan.warnings.at[i].message, text_str(&message))) return;
+    vec_push(&p->plan.warnings, ((ingress_warning_t){p->ingress, reason, text_str(&message)}));
+}
+
+// Returns true if `what` was free. `what` also names it in the warning.
+static bool claim(ingress_planner_t *p, const char *what, const char *target) {
+    const ingress_claim_t *first = map_get(&p->claims, what);
+    if (first) {
+        if (!streq(first->target, target))
+            warn(p, "Conflict", "%.300s is taken by Ingress %s/%s", what,
+                 or_empty(meta_of(first->owner)->namespace_),
+                 or_empty(meta_of(first->owner)->name));
+        return false;
+    }
+    if (++p->claims_len > INGRESS_CLAIMS_MAX) {
+        warn(p, "TooLarge", "only the first %d paths and hosts are served; split the Ingress",
+             INGRESS_CLAIMS_MAX);
+        return false;
+    }
+    map_put(&p->claims, what,
+            arena_dup(p->arena, &(ingress_claim_t){p->ingress, target}, sizeof *first));
+    return true;
+}
+
+// The API server validates hosts, too. They become part of a configuration, so nothing relies on
+// it.
+static bool is_valid_host(ingress_planner_t *p, const char *host) {
+    if (!*host || rule_holds(rule_dns_subdomain, host + (has_prefix(host, "*.") ? 2 : 0)))
+        return true;
+    warn(p, "InvalidRule", "a host is no DNS name");
+    return false;
+}
+
+// ---- backends -----------------------------------------------------------------------------------
+
+static const Core__ServicePort *find_port(const Core__Service *service,
+                                          const Networking__ServiceBackendPort *wanted) {
+    for (size_t i = 0; service && service->spec && i < service->spec->n_ports; i++) {
+        const Core__ServicePort *port = service->spec->ports[i];
+        if (!is_empty(port->protocol) && !streq(port->protocol, "TCP")) continue;
+        if (is_empty(wanted->name) ? port->port == wanted->number
+                                   : streq(or_empty(port->name), wanted->name))
+            return port;
+    }
+    return NULL;
+}
+
+static bool is_service(const ingress_planner_t *p, const Networking__IngressServiceBackend *to) {
+    return to && to->port && rule_holds(rule_dns_label, or_empty(to->name)) &&
+           rule_holds(rule_dns_label, or_empty(meta_of(p->ingress)->namespace_)) &&
+           (is_empty(to->port->name) || rule_holds(rule_dns_label, to->port->name));
+}
+
+// The name is NULL if requests for this backend are refused.
+static ingress_upstream_t find_backend(ingress_planner_t *p,
+                                       const Networking__IngressBackend *wanted) {
+    const Networking__IngressServiceBackend *to = wanted ? wanted->service : NULL;
+    if (*p->annotations.protecting) return (ingress_upstream_t){0};
+    if (!is_service(p, to)) {
+        warn(p, "InvalidBackend", "only a Service can be a backend");
+        return (ingress_upstream_t){0};
+    }
+    const char *port =
+        is_empty(to->port->name) ? arena_printf(p->arena, "%d", to->port->number) : to->port->name;
+    ingress_upstream_t backend = {arena_printf(p->arena, "%s_%s_%s",
+                                               meta_of(p->ingress)->namespace_, to->name, port),
+                                  key_beside(p, to->name)};
+    backend.service = p->view->find_service(p->view->arg, backend.service_key);
+    if (!backend.service)
+        warn(p, "InvalidBackend", "Service %s does not exist", backend.service_key);
+    else if (backend.service->spec && streq(or_empty(backend.service->spec->type), "ExternalName"))
+        warn(p, "InvalidBackend",
+             "Service %s is of type ExternalName; use a Service with an EndpointSlice",
+             backend.service_key);
+    else if (!(backend.port = find_port(backend.service, to->port)))
+        warn(p, "InvalidBackend", "Service %s has no TCP port %s", backend.service_key, port);
+    return backend;
+}
+
+// ---- routes -------------------------------------------------------------------------------------
+
+static const char *route_name(arena_t *arena, const ingress_route_t *route) {
+    text_t name = {.arena = arena};
+    if (route->match == INGRESS_DEFAULT) text_add(&name, "the default backend");
+    if (route->match == INGRESS_EXACT) text_add(&name, "the path ");
+    if (route->match == INGRESS_PREFIX)
+        text_add(&name, *route->path ? "the prefix " : "the prefix /");
+    percent_encode(&name, route->path, strlen(route->path), "/-._~");
+    text_addf(&name, " of %s", *route->host ? route->host : "all hosts");
+    return text_str(&name);
+}
+
+static void add_route(ingress_planner_t *p, ingress_route_t route,
+                      const Networking__IngressBackend *wanted) {
+    ingress_upstream_t backend = find_backend(p, wanted);
+    route.backend = backend.name;
+    route.redirects = p->annotations.redirects;
+    const char *target = arena_printf(p->arena, "%s %d", or_empty(backend.name), route.redirects);
+    if (!claim(p, route_name(p->arena, &route), target)) return;
+    vec_push(&p->plan.routes, route);
+    if (backend.name && !map_put(&p->backends, backend.name, p))
+        vec_push(&p->plan.backends, backend);
+}
+
+// Requests are compared after the same steps: escapes are decoded and repeated slashes merged.
+static const char *normal_path(arena_t *arena, const char *path, ingress_match_t match) {
+    char *normal = percent_decode(arena_strdup(arena, path), PERCENT_PATH);
+    size_t len = 0;
+    for (const char *c = normal; *c; c++)
+        if (*c != '/' || !len || normal[len - 1] != '/') normal[len++] = *c;
+    if (match == INGRESS_PREFIX && len && normal[len - 1] == '/') len--;
+    normal[len] = 0;
+    return normal;
+}
+
+static void add_path(ingress_planner_t *p, const char *host,
+                     const Networking__HTTPIngressPath *path) {
+    const char *text = or_empty(path->path), *type = or_empty(path->pathtype);
+    if (strlen(text) > INGRESS_PATH_MAX_BYTES) {
+        warn(p, "InvalidRule", "a path is longer than %d bytes", INGRESS_PATH_MAX_BYTES);
+        return;
+    }
+    if (strpbrk(text, "*(") && streq(type, "ImplementationSpecific"))
+        warn(p, "InvalidRule", "a path looks like a pattern, but is compared as a plain prefix");
+    ingress_match_t match = streq(type, "Exact") ? INGRESS_EXACT : INGRESS_PREFIX;
+    add_route(p, (ingress_route_t){host, normal_path(p->arena, text, match), match}, path->backend);
+}
+
+static void add_default(ingress_planner_t *p, const char *host) {
+    const Networking__IngressBackend *backend = p->ingress->spec->defaultbackend;
+    if (backend) add_route(p, (ingress_route_t){host, "", INGRESS_DEFAULT}, backend);
+}
+
+static void add_rules(ingress_planner_t *p) {
+    const Networking__IngressSpec *spec = p->ingress->spec;
+    if (!spec->n_rules) add_default(p, "");
+    for (size_t i = 0; i < spec->n_rules; i++) {
+        const char *host = or_empty(spec->rules[i]->host);
+        const Networking__IngressRuleValue *value = spec->rules[i]->ingressrulevalue;
+        if (!is_valid_host(p, host)) continue;
+        add_default(p, host);
+        for (size_t k = 0; value && value->http && k < value->http->n_paths; k++)
+            add_path(p, host, value->http->paths[k]);
+    }
+}
+
+// ---- certificates -------------------------------------------------------------------------------
+
+static void add_certificate(ingress_planner_t *p, const char *host, const char *secret_key) {
+    const char *what =
+        *host ? arena_printf(p->arena, "the certificate of %s", host) : "the default certificate";
+    if (is_valid_host(p, host) && claim(p, what, secret_key))
+        vec_push(&p->plan.certificates, ((ingress_certificate_t){host, secret_key}));
+}
+
+static void add_tls(ingress_planner_t *p, const Networking__IngressTLS *tls) {
+    const Networking__IngressSpec *spec = p->ingress->spec;
+    if (is_empty(tls->secretname)) return;
+    const char *key = key_beside(p, tls->secretname);
+    const char *problem = p->view->secret_problem(p->view->arg, key);
+    if (problem) {
+        warn(p, "InvalidCertificate", "Secret %s: %s", key, problem);
+        return;
+    }
+    for (size_t i = 0; i < tls->n_hosts; i++) add_certificate(p, or_empty(tls->hosts[i]), key);
+    if (tls->n_hosts) return;
+    if (!spec->n_rules) add_certificate(p, "", key);
+    for (size_t i = 0; i < spec->n_rules; i++)
+        add_certificate(p, or_empty(spec->rules[i]->host), key);
+}
+
+// ---- the plan -----------------------------------------------------------------------------------
+
+static void begin(ingress_planner_t *p, const Networking__Ingress *ingress) {
+    p->ingress = ingress;
+    p->annotations = ingress_annotations_read(p->arena, ingress);
+    p->first_warning = p->plan.warnings.len;
+    p->claims_len = 0;
+}
+
+static void add_ingress(ingress_planner_t *p, const Networking__Ingress *ingress) {
+    begin(p, ingress);
+    if (*p->annotations.protecting)
+        warn(p, "UnsupportedProtection",
+             "all requests are refused, because these annotations may restrict access and Troupe "
+             "does not implement them: %s; remove them or install their controller",
+             p->annotations.protecting);
+    if (*p->annotations.ignored)
+        warn(p, "IgnoredAnnotation", "these annotations have no effect: %s",
+             p->annotations.ignored);
+    add_rules(p);
+    for (size_t i = 0; i < ingress->spec->n_tls; i++) add_tls(p, ingress->spec->tls[i]);
+}
+
+// An Ingress with hosts also gives its default backend to all other hosts, unless they have one.
+static void add_last_default(ingress_planner_t *p) {
+    const char *what = route_name(p->arena, &(ingress_route_t){"", "", INGRESS_DEFAULT});
+    size_t warnings_len = p->plan.warnings.len;
+    for (size_t i = 0; i < p->plan.served.len && !map_get(&p->claims, what); i++) {
+        if (!p->plan.served.at[i]->spec->defaultbackend) continue;
+        begin(p, p->plan.served.at[i]);
+        if (!*p->annotations.protecting) add_default(p, "");
+    }
+    p->plan.warnings.len = warnings_len; // the backend's warnings were given before
+}
+
+static int age_order(const void *left, const void *right) {
+    const Meta__ObjectMeta *a = meta_of(*(const Networking__Ingress *const *)left);
+    const Meta__ObjectMeta *b = meta_of(*(const Networking__Ingress *const *)right);
+    int64_t a_ms = time_wall_ms(a->creationtimestamp), b_ms = time_wall_ms(b->creationtimestamp);
+    if (a_ms != b_ms) return a_ms < b_ms ? -1 : 1;
+    int order = strcmp(or_empty(a->namespace_), or_empty(b->namespace_));
+    return order ? order : strcmp(or_empty(a->name), or_empty(b->name));
+}
+
+ingress_plan_t ingress_plan(arena_t *arena, const ingress_view_t *view) {
+    ingress_planner_t p = {.arena = arena, .view = view};
+    for (size_t i = 0; i < view->ingresses_len; i++)
+        if (view->ingresses[i]->spec && ingress_class_serves(view->classes, view->ingresses[i]))
+            vec_push(&p.plan.served, view->ingresses[i]);
+    if (p.plan.served.len) qsort(p.plan.served.at, p.plan.served.len, sizeof(void *), age_order);
+    for (size_t i = 0; i < p.plan.served.len; i++) add_ingress(&p, p.plan.served.at[i]);
+    add_last_default(&p);
+    map_done(&p.claims);
+    map_done(&p.backends);
+    return p.plan;
+}
+
+void ingress_plan_done(ingress_plan_t *plan) {
+    vec_done(&plan->served);
+    vec_done(&plan->routes);
+    vec_done(&plan->backends);
+    vec_done(&plan->certificates);
+    vec_done(&plan->warnings);
+}

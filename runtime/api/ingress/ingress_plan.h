@@ -1,0 +1,63 @@
+// ingress_plan - turns Ingresses into routes, certificates and warnings. Pure.
+//
+// The controller on the masters reports the warnings, and each node serves the rest. Both call this
+// plan, so they agree on which Ingress wins a conflict: the older one.
+#pragma once
+#include "k8s/core_v1.pb-c.h"
+#include "runtime/api/ingress/ingress_class.h"
+#include "runtime/base/arena.h"
+#include "runtime/base/vec.h"
+
+// The controller lists the usable Secrets in this ConfigMap: the id of the certificate
+// (server_pair.h) -> "NAMESPACE/NAME". Nodes may not watch Secrets, so they watch this list.
+#define INGRESS_CERTIFICATES_NAMESPACE "kube-system"
+#define INGRESS_CERTIFICATES_NAME      "troupe-ingress-certificates"
+
+enum { INGRESS_PATH_MAX_BYTES = 1000, INGRESS_CLAIMS_MAX = 2000 }; // claims: of one Ingress
+
+typedef enum { INGRESS_EXACT, INGRESS_PREFIX, INGRESS_DEFAULT } ingress_match_t;
+typedef struct {
+    const char *host; // a valid name, perhaps with "*."; "": any
+    const char *path; // any bytes; decoded; a prefix has no slash at its end
+    ingress_match_t match;
+    const char *backend; // "NAMESPACE_SERVICE_PORT"; NULL: its requests are refused
+    bool redirects;      // from HTTP to HTTPS
+} ingress_route_t;
+
+typedef struct {
+    const char *name, *service_key;
+    const Core__Service *service;  // NULL: there is none
+    const Core__ServicePort *port; // NULL: the backend gets no traffic
+} ingress_upstream_t;
+
+typedef struct {
+    const char *host; // "": for clients that ask for no known name
+    const char *secret_key;
+} ingress_certificate_t;
+
+typedef struct {
+    const Networking__Ingress *ingress;
+    const char *reason, *message;
+} ingress_warning_t;
+
+typedef struct {
+    const Networking__Ingress *const *ingresses; // of all classes
+    size_t ingresses_len;
+    ingress_classes_t classes;
+    // Keys are "NAMESPACE/NAME".
+    const Core__Service *(*find_service)(void *arg, const char *key);
+    const char *(*secret_problem)(void *arg, const char *key); // NULL: the Secret is usable
+    void *arg;
+} ingress_view_t;
+
+typedef struct {
+    VEC(const Networking__Ingress *) served; // oldest first
+    VEC(ingress_route_t) routes;
+    VEC(ingress_upstream_t) backends;
+    VEC(ingress_certificate_t) certificates;
+    VEC(ingress_warning_t) warnings;
+} ingress_plan_t;
+
+// Texts are in the arena or borrowed from the view.
+ingress_plan_t ingress_plan(arena_t *arena, const ingress_view_t *view);
+void ingress_plan_done(ingress_plan_t *plan);

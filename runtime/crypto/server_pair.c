@@ -1,0 +1,94 @@
+#include "runtime/crypto/server_pair.h"
+#include "runtime/crypto/pki_inner.h"
+#include <gnutls/crypto.h>
+
+enum { RSA_BITS_MIN = 2048, SHA256_BYTES = 32, KEY_ID_BYTES = 20 };
+
+static gnutls_datum_t value_of(const Core__Secret *secret, const char *key) {
+    for (size_t i = 0; i < secret->n_data; i++)
+        if (streq(or_empty(secret->data[i]->key), key))
+            return (gnutls_datum_t){secret->data[i]->value.data,
+                                    (unsigned)secret->data[i]->value.len};
+    return (gnutls_datum_t){0};
+}
+
+void server_pair_id(const Core__Secret *secret, char ret_id[static SERVER_PAIR_ID_BYTES]) {
+    gnutls_datum_t chain = value_of(secret, "tls.crt");
+    text_t input CLEANUP(text_done) = TEXT_HEAP;
+    uint8_t hash[SHA256_BYTES] = {0};
+    text_addf(&input, "%s/%s\n", or_empty(secret->metadata->namespace_),
+              or_empty(secret->metadata->name));
+    if (chain.size) text_addn(&input, chain.data, chain.size);
+    gnutls_hash_fast(GNUTLS_DIG_SHA256, input.at, input.len, hash);
+    for (size_t i = 0; i < SERVER_PAIR_ID_BYTES / 2; i++)
+        snprintf(ret_id + 2 * i, 3, "%02x", hash[i]);
+}
+
+static err_t check_pair(gnutls_x509_crt_t cert, gnutls_x509_privkey_t key, why_t *why) {
+    uint8_t of_cert[KEY_ID_BYTES], of_key[KEY_ID_BYTES];
+    size_t cert_len = sizeof of_cert, key_len = sizeof of_key;
+    unsigned bits = 0;
+    if (gnutls_x509_crt_get_key_id(cert, GNUTLS_KEYID_USE_SHA1, of_cert, &cert_len) < 0 ||
+        gnutls_x509_privkey_get_key_id(key, GNUTLS_KEYID_USE_SHA1, of_key, &key_len) < 0 ||
+        memcmp(of_cert, of_key, sizeof of_key) != 0)
+        return why_set(why, ERR_INVALID,
+                       "tls.key is not the key of the first certificate in tls.crt");
+    if (gnutls_x509_crt_get_pk_algorithm(cert, &bits) == GNUTLS_PK_RSA && bits < RSA_BITS_MIN)
+        return why_set(why, ERR_INVALID, "the RSA key has %u bits; use at least %d", bits,
+                       RSA_BITS_MIN);
+    return ERR_OK;
+}
+
+static err_t add_pair(gnutls_x509_crt_t *chain, unsigned len, gnutls_x509_privkey_t key,
+                      text_t *pem, why_t *why) {
+    for (unsigned i = 0; i < len; i++) {
+        char *cert CLEANUP(free_charp) = pki_print_cert(chain[i]);
+        if (!cert) return why_set(why, ERR_INVALID, "tls.crt cannot be encoded");
+        text_add(pem, cert);
+    }
+    gnutls_datum_t text;
+    if (gnutls_x509_privkey_export2_pkcs8(key, GNUTLS_X509_FMT_PEM, NULL, GNUTLS_PKCS_PLAIN,
+                                          &text) < 0)
+        return why_set(why, ERR_INVALID, "tls.key cannot be encoded");
+    text_addn(pem, text.data, text.size);
+    gnutls_free(text.data);
+    return ERR_OK;
+}
+
+static err_t add_with_key(gnutls_x509_crt_t *chain, unsigned len, gnutls_datum_t text, text_t *pem,
+                          why_t *why) {
+    gnutls_x509_privkey_t key;
+    if (gnutls_x509_privkey_init(&key) < 0) return why_set(why, ERR_IO, "out of memory");
+    err_t err = !text.size || gnutls_x509_privkey_import(key, &text, GNUTLS_X509_FMT_PEM) < 0
+                    ? why_set(why, ERR_INVALID, "tls.key has no unencrypted key in PEM format")
+                    : check_pair(chain[0], key, why);
+    if (!err) err = add_pair(chain, len, key, pem, why);
+    gnutls_x509_privkey_deinit(key);
+    return err;
+}
+
+err_t server_pair_from_secret(const Core__Secret *secret, text_t *pem, why_t *why) {
+    gnutls_datum_t certs = value_of(secret, "tls.crt"), key = value_of(secret, "tls.key");
+    gnutls_x509_crt_t *chain = NULL;
+    unsigned len = 0;
+    if (!streq(or_empty(secret->type), "kubernetes.io/tls"))
+        return why_set(why, ERR_INVALID, "its type is not kubernetes.io/tls");
+    if (certs.size + key.size > SERVER_PAIR_MAX_BYTES)
+        return why_set(why, ERR_INVALID, "tls.crt and tls.key have more than %d bytes",
+                       SERVER_PAIR_MAX_BYTES);
+    if (!certs.size ||
+        gnutls_x509_crt_list_import2(&chain, &len, &certs, GNUTLS_X509_FMT_PEM, 0) < 0 || !len)
+        return why_set(why, ERR_INVALID, "tls.crt has no certificate in PEM format");
+    err_t err = add_with_key(chain, len, key, pem, why);
+    for (unsigned i = 0; i < len; i++) gnutls_x509_crt_deinit(chain[i]);
+    gnutls_free(chain);
+    return err;
+}
+
+err_t server_pair_self_signed(const char *common_name, text_t *pem, why_t *why) {
+    pki_pair_t pair CLEANUP(pki_pair_done) = {0};
+    int code = pki_make_self_signed(common_name, &pair);
+    if (code < 0) return why_set(why, ERR_IO, "sign a certificate: %s", gnutls_strerror(code));
+    text_addf(pem, "%s%s", pair.cert, pair.key);
+    return ERR_OK;
+}

@@ -1,0 +1,204 @@
+// From Ingresses to routes, certificates and warnings.
+#include "runtime/api/codec/codec.h"
+#include "runtime/api/ingress/ingress_plan.h"
+#include "tests/support/build.h"
+#include "tests/support/leaks.h"
+
+#define INGRESS(name, second, annotations, spec)                                                  \
+    "---\n{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {namespace: d, name: " name \
+    ", creationTimestamp: '2026-01-01T00:00:0" #second "Z', annotations: {" annotations           \
+    "}}, spec: {" spec "}}\n"
+#define CLASS(name, annotations, controller)                                             \
+    "---\n{apiVersion: networking.k8s.io/v1, kind: IngressClass, metadata: {name: " name \
+    ", annotations: {" annotations "}}, spec: {controller: " controller "}}\n"
+#define TO(port)             "{service: {name: web, port: {" port "}}}"
+#define WEB                  TO("number: 80")
+#define PATH(type, path, to) "{pathType: " type ", path: " path ", backend: " to "},"
+#define RULE(host, paths)    "{host: '" host "', http: {paths: [" paths "]}},"
+#define ROOT_OF(host)        "rules: [" RULE(host, PATH("Prefix", "/", WEB)) "]"
+
+static const Core__Service *find_service(void *arena, const char *key) {
+    if (streq(key, "d/alias"))
+        return build(arena, &core__service__descriptor, "spec.type=ExternalName");
+    if (!streq(key, "d/web")) return NULL;
+    return build(arena, &core__service__descriptor,
+                 "spec.ports[0].port=80; spec.ports[1].port=81; spec.ports[1].name=admin;"
+                 "spec.ports[2].port=53; spec.ports[2].protocol=UDP");
+}
+
+static const char *secret_problem(void *arg, const char *key) {
+    return streq(key, "d/broken") ? "broken" : NULL;
+}
+
+static const char *print(arena_t *arena, const ingress_plan_t *plan) {
+    static const char *const matches[] = {"exact", "prefix", "default"};
+    text_t out = {.arena = arena};
+    for (const ingress_route_t *r = plan->routes.at; r && r < plan->routes.at + plan->routes.len;
+         r++)
+        text_addf(&out, "%s %s%s %s%s\n", matches[r->match], r->host, r->path,
+                  r->backend ? r->backend : "refused", r->redirects ? " https" : "");
+    for (size_t i = 0; i < plan->certificates.len; i++)
+        text_addf(&out, "tls %s %s\n", plan->certificates.at[i].host,
+                  plan->certificates.at[i].secret_key);
+    for (size_t i = 0; i < plan->warnings.len; i++)
+        text_addf(&out, "%s %s\n", plan->warnings.at[i].ingress->metadata->name,
+                  plan->warnings.at[i].reason);
+    return text_str(&out);
+}
+
+static const char *plan_of(arena_t *arena, const char *yaml) {
+    manifests_t all;
+    why_t why;
+    cr_assert_eq(manifests_read(arena, &scheme_compiled, "test", yaml, strlen(yaml), true, &all,
+                                &why),
+                 ERR_OK, "%s", why.text);
+    const Networking__Ingress **ingresses =
+        ARENA_ARRAY(arena, const Networking__Ingress *, all.len);
+    const Networking__IngressClass **classes =
+        ARENA_ARRAY(arena, const Networking__IngressClass *, all.len);
+    ingress_view_t view = {ingresses, 0, {classes}, find_service, secret_problem, arena};
+    for (size_t i = 0; i < all.len; i++)
+        if (all.at[i].kind == &ingress_kind)
+            ingresses[view.ingresses_len++] = (const void *)all.at[i].obj;
+        else
+            classes[view.classes.len++] = (const void *)all.at[i].obj;
+    ingress_plan_t plan CLEANUP(ingress_plan_done) = ingress_plan(arena, &view);
+    return print(arena, &plan);
+}
+
+static void expect(const char *yaml, const char *wanted) {
+    arena_t arena = {0};
+    cr_expect_str_eq(plan_of(&arena, yaml), wanted);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+#define OF_EACH_CLASS                                                     \
+    INGRESS("a", 1, "", ROOT_OF("none"))                                  \
+    INGRESS("b", 2, "", "ingressClassName: troupe, " ROOT_OF("troupe"))   \
+    INGRESS("c", 3, "", "ingressClassName: traefik, " ROOT_OF("traefik")) \
+    INGRESS("d", 4, "kubernetes.io/ingress.class: nginx", ROOT_OF("nginx"))
+
+Test(ingress_plan, without_another_controller_no_class_is_needed)
+{
+    expect(OF_EACH_CLASS,
+           "prefix none d_web_80\nprefix troupe d_web_80\nprefix traefik d_web_80\n");
+}
+
+Test(ingress_plan, another_controller_is_not_disturbed)
+{
+    expect(OF_EACH_CLASS CLASS("nginx", "", "k8s.io/nginx"), "prefix troupe d_web_80\n");
+    expect(OF_EACH_CLASS CLASS("troupe", "", "k8s.io/nginx"), "");
+    expect(OF_EACH_CLASS CLASS("traefik", "", "traefik.io/x")
+               CLASS("nginx", "ingressclass.kubernetes.io/is-default-class: 'true'",
+                     INGRESS_CONTROLLER),
+           "prefix none d_web_80\nprefix troupe d_web_80\nprefix nginx d_web_80\n");
+}
+
+Test(ingress_plan, paths_are_normalized)
+{
+    expect(INGRESS("a", 1, "",
+                   "rules: [" RULE(
+                       "h", PATH("Prefix", "/a/", WEB) PATH("Exact", "/a/", TO("name: admin"))
+                                PATH("ImplementationSpecific", "'/b//%63'", WEB)
+                                    PATH("ImplementationSpecific", "'/d(.*)'", WEB)) "]"),
+           "prefix h/a d_web_80\nexact h/a/ d_web_admin\nprefix h/b/c d_web_80\nprefix h/d(.*) "
+           "d_web_80\n"
+           "a InvalidRule\n");
+}
+
+Test(ingress_plan, the_older_ingress_wins_a_conflict)
+{
+    expect(INGRESS("a", 2, "",
+                   "tls: [{secretName: two}], rules: [" RULE("h", PATH("Prefix", "/x/", WEB)
+                                                                      PATH("Exact", "/x", WEB)) "]")
+               INGRESS("b", 1, "",
+                       "tls: [{secretName: one}], rules: [" RULE("h", PATH("Prefix", "/x",
+                                                                           TO("number: 81"))) "]")
+                   INGRESS("same", 3, "",
+                           "tls: [{secretName: one}], rules: [" RULE("h",
+                                                                     PATH("Exact", "/x", WEB)) "]"),
+           "prefix h/x d_web_81\nexact h/x d_web_80\ntls h d/one\na Conflict\na Conflict\n");
+}
+
+Test(ingress_plan, a_broken_secret_does_not_take_the_host)
+{
+    expect(
+        INGRESS("a", 1, "", "tls: [{hosts: [h], secretName: broken}], " ROOT_OF("a"))
+            INGRESS("b", 2, "",
+                    "tls: [{hosts: [h], secretName: good}, {secretName: last}], " ROOT_OF("")),
+        "prefix a d_web_80\nprefix  d_web_80\ntls h d/good\ntls  d/last\na InvalidCertificate\n");
+}
+
+Test(ingress_plan, a_default_backend_serves_its_hosts_and_unclaimed_ones)
+{
+#define WITH_HOST INGRESS("a", 1, "", "defaultBackend: " WEB ", rules: [{host: h}]")
+    expect(WITH_HOST, "default h d_web_80\ndefault  d_web_80\n");
+    expect(WITH_HOST INGRESS("b", 2, "", "defaultBackend: " TO("number: 81")),
+           "default h d_web_80\ndefault  d_web_81\n");
+}
+
+Test(ingress_plan, wrong_backends_give_warnings)
+{
+    expect(INGRESS("a", 1, "",
+                   "rules: [" RULE(
+                       "h", PATH("Exact", "/udp", TO("number: 53"))
+                                PATH("Exact", "/gone", "{service: {name: gone, port: {number: 1}}}")
+                                    PATH("Exact", "/alias",
+                                         "{service: {name: alias, port: {number: 1}}}")
+                                        PATH("Exact", "/bucket",
+                                             "{resource: {kind: Bucket, name: b}}")) "]"),
+           "exact h/udp d_web_53\nexact h/gone d_gone_1\nexact h/alias d_alias_1\nexact h/bucket "
+           "refused\n"
+           "a InvalidBackend\na InvalidBackend\na InvalidBackend\na InvalidBackend\n");
+}
+
+Test(ingress_plan, names_that_could_be_syntax_are_left_out)
+{
+    expect(INGRESS("a", 1, "",
+                   "tls: [{hosts: ['a [verify none]'], secretName: good}], rules: [" RULE(
+                       "a b", PATH("Prefix", "/", WEB))
+                       RULE("h", PATH("Exact", "/1",
+                                      "{service: {name: \"web\\n  bind :1\", port: {number: 80}}}")
+                                     PATH("Exact", "/2", TO("name: 'a;b'"))) "]"),
+           "exact h/1 refused\nexact h/2 refused\na InvalidRule\na InvalidBackend\n");
+}
+
+Test(ingress_plan, annotations_never_lose_protection)
+{
+    static const char *const rows[][2] = {
+        {"troupe.io/ssl-redirect: 'true'", "d_web_80 https\n"},
+        {"nginx.ingress.kubernetes.io/ssl-redirect: 'false'", "d_web_80\n"},
+        {"traefik.ingress.kubernetes.io/router.entrypoints: websecure", "d_web_80 https\n"},
+        {"traefik.ingress.kubernetes.io/router.entrypoints: 'web,websecure'", "d_web_80\n"},
+        {"cert-manager.io/cluster-issuer: auth", "d_web_80\n"},
+        {"nginx.ingress.kubernetes.io/rewrite-target: /", "d_web_80\na IgnoredAnnotation\n"},
+        {"traefik.ingress.kubernetes.io/router.entrypoints: internal",
+         "refused\na UnsupportedProtection\n"},
+        {"traefik.ingress.kubernetes.io/router.middlewares: x",
+         "refused\na UnsupportedProtection\n"},
+        {"nginx.ingress.kubernetes.io/auth-url: x", "refused\na UnsupportedProtection\n"},
+        {"haproxy.org/allow-list: x", "refused\na UnsupportedProtection\n"},
+    };
+    arena_t arena = {0};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++)
+        expect(arena_printf(&arena, INGRESS("a", 1, "%s", ROOT_OF("h")), rows[i][0]),
+               arena_printf(&arena, "prefix h %s", rows[i][1]));
+    arena_done(&arena);
+}
+
+Test(ingress_plan, a_huge_ingress_is_cut_and_harms_no_other)
+{
+    arena_t arena = {0};
+    text_t paths = {.arena = &arena};
+    for (int i = 0; i <= INGRESS_CLAIMS_MAX; i++) text_addf(&paths, PATH("Exact", "/%d", WEB), i);
+    text_addf(&paths, PATH("Exact", "/%0*d", WEB), INGRESS_PATH_MAX_BYTES, 0);
+    const char *plan =
+        plan_of(&arena, arena_printf(&arena,
+                                     INGRESS("a", 1, "", "rules: [" RULE("h", "%s") "]")
+                                         INGRESS("b", 2, "", ROOT_OF("b")),
+                                     paths.at));
+    cr_expect(
+        has_suffix(plan, "exact h/1999 d_web_80\nprefix b d_web_80\na TooLarge\na InvalidRule\n"));
+    arena_done(&arena);
+}
