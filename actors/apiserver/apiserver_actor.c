@@ -177,6 +177,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     s->rights = rights_builtin;
     s->rights.rbac = &s->rbac;
     s->rights.nodes = &s->nodes;
+    s->rights.cache = &s->cache;
     s->rights.is_loading = true;
     s->rights.authenticate = accounts_authenticate;
     s->rights.authenticate_arg = me;
@@ -252,7 +253,7 @@ static const handler_t handlers[] = {
     {&keys__report__descriptor, shared_keys_on_report, .from = "apiserver"},
     {&keys__reloaded__descriptor, modules_on_reply, .from = "gateway"},
     {&api__await_drain__descriptor, drains_on_await, .from = "kubelet pod test"},
-    {&api__endpoints_synced__descriptor, drains_on_synced, .from = "proxy test"},
+    {&api__endpoints_synced__descriptor, drains_on_synced, .from = "proxy ingress test"},
     {&store__member_list__descriptor, members_on_wish, .from = "controllers"},
     {&store__member_add__descriptor, members_on_wish, .from = "controllers"},
     {&store__member_promote__descriptor, members_on_wish, .from = "controllers"},

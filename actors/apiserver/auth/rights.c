@@ -1,10 +1,12 @@
 #include "actors/apiserver/auth/rights.h"
+#include "actors/apiserver/auth/ingress_rights.h"
 #include "actors/apiserver/auth/node_rights.h"
 #include "actors/apiserver/auth/rule_words.h"
 #include "runtime/actor/timeouts.h"
 #include "runtime/api/check.h"
 #include "runtime/api/helpers/api_address.h"
 #include "runtime/api/helpers/network_settings.h"
+#include "runtime/api/ingress/ingress_plan.h"
 #include "runtime/base/text.h"
 #include "runtime/io/proxy_roles.h"
 
@@ -51,6 +53,15 @@ RULES(proxy_rules) = {
 };
 RULES(network_settings_rules) = {RULE(MAY(READ), GROUP(""), ON("configmaps"),
                                       WORDS(n_resourcenames, resourcenames, NETWORK_SETTINGS_NAME))};
+// For the proxy's child ingress/NODE; ingress_rights.h adds Secrets. The same key may already write
+// events as its kubelet.
+RULES(ingress_rules) = {
+    RULE(MAY(READ), GROUP("networking.k8s.io"), ON("ingresses", "ingressclasses")),
+    RULE(MAY("create", "patch"), GROUP(""), ON("events")),
+};
+RULES(ingress_certificates_rules) = {
+    RULE(MAY(READ), GROUP(""), ON("configmaps"),
+         WORDS(n_resourcenames, resourcenames, INGRESS_CERTIFICATES_NAME))};
 // Whose keys a machine accepts.
 RULES(machines_rules) = {RULE(MAY(READ), GROUP("cluster.troupe.io"), ON("machines"))};
 RULES(machines_timeouts_rules) = {RULE(MAY(READ), GROUP(""), ON("configmaps"),
@@ -83,6 +94,9 @@ static const binding_t bindings[] = {
     {"system:kube-proxy", NULL, BIND(proxy_rules)},
     {"system:kube-proxy", NULL, NETWORK_SETTINGS_NAMESPACE, network_settings_rules,
      LENGTH_OF(network_settings_rules)},
+    {"system:kube-proxy", NULL, BIND(ingress_rules)},
+    {"system:kube-proxy", NULL, INGRESS_CERTIFICATES_NAMESPACE, ingress_certificates_rules,
+     LENGTH_OF(ingress_certificates_rules)},
     {"system:machines", NULL, BIND(machines_rules)},
     {USER_MACHINES_MASTER, NULL, BIND(machines_master_rules)},
     {"system:machines", NULL, TIMEOUTS_NAMESPACE, machines_timeouts_rules,
@@ -270,7 +284,8 @@ bool rights_allow(const rights_t *rights, const identity_t *who, const access_t 
         if (rights_rules_allow(b->rules, b->len, what)) return true;
     }
     // RBAC's system:node-proxier reads whole Nodes. It is meant for a kube-proxy that uses HTTPS.
-    return !identity_is_role(who, "proxy") && rights_binding(rights, who, what) != NULL;
+    if (identity_is_role(who, "proxy")) return ingress_rights_allow(rights->cache, what);
+    return rights_binding(rights, who, what) != NULL;
 }
 
 Meta__Status *rights_check(arena_t *arena, const rights_t *rights, const identity_t *who,

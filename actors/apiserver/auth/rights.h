@@ -37,6 +37,7 @@ typedef struct {
     size_t len;
     const rbac_index_t *rbac;            // NULL: no objects
     const node_uses_t *nodes;            // NULL: no pod uses anything
+    const cache_t *cache;                // NULL: no Ingress names a Secret
     bool is_loading;                     // not all objects are in the index yet
     rights_authenticate_fn authenticate; // NULL: no token is known
     void *authenticate_arg;
