@@ -4,6 +4,7 @@
 #include "actors/controllers/nodes/nodelife_plan.h"
 #include "actors/controllers/rows.h"
 #include "runtime/api/helpers/api_address.h"
+#include "runtime/client/ingress_follow.h"
 #include "runtime/client/records.h"
 
 #define KEY           "services"
@@ -19,13 +20,15 @@ static size_t index_by_host_port(const ProtobufCMessage *object,
     return 0;
 }
 
-enum { SERVICES, NODES, SLICES, PODS, CONFIGMAPS };
+enum { SERVICES, NODES, SLICES, PODS, CONFIGMAPS, INGRESSES, CLASSES };
 static const follow_t follows[] = {
     [SERVICES] = {"", "v1", "Service", {load_balancer_index}},
     [NODES] = {"", "v1", "Node"},
     [SLICES] = {"discovery.k8s.io", "v1", "EndpointSlice", {index_by_service_name}},
     [PODS] = {"", "v1", "Pod", {index_by_host_port}},
     [CONFIGMAPS] = {"", "v1", "ConfigMap"},
+    [INGRESSES] = {"networking.k8s.io", "v1", "Ingress"},
+    [CLASSES] = {"networking.k8s.io", "v1", "IngressClass"},
     {0},
 };
 
@@ -80,12 +83,18 @@ static void on_configmap(void *arg, const record_t *was, const record_t *is) {
         controller_touch(arg, KEY);
 }
 
+static void on_ingress(void *arg, const record_t *was, const record_t *is) {
+    controller_touch(arg, KEY);
+}
+
 static void start(controller_t *c) {
     informer_subscribe(controller_cache(c, SERVICES), on_service, c);
     informer_subscribe(controller_cache(c, NODES), on_node, c);
     informer_subscribe(controller_cache(c, SLICES), on_slice, c);
     informer_subscribe(controller_cache(c, PODS), on_pod, c);
     informer_subscribe(controller_cache(c, CONFIGMAPS), on_configmap, c);
+    informer_subscribe(controller_cache(c, INGRESSES), on_ingress, c);
+    informer_subscribe(controller_cache(c, CLASSES), on_ingress, c);
 }
 
 // ---- the sync -----------------------------------------------------------------------------------
@@ -119,15 +128,19 @@ static balancer_view_t view_of(controller_t *c) {
     records_t pods = controller_by(c, PODS, index_by_host_port, KEY);
     balancer_candidate_t *all_nodes = ARENA_ARRAY(arena, balancer_candidate_t, nodes.len + 1);
     for (size_t i = 0; i < nodes.len; i++) all_nodes[i] = node_of(nodes.at[i]);
+    network_settings_t settings =
+        network_settings_of(configmap(c, NETWORK_SETTINGS_NAMESPACE, NETWORK_SETTINGS_NAME));
     return (balancer_view_t){
-        .settings =
-            network_settings_of(configmap(c, NETWORK_SETTINGS_NAMESPACE, NETWORK_SETTINGS_NAME)),
+        .settings = settings,
         .services = records_objects(arena, services),
         .services_len = services.len,
         .nodes = all_nodes,
         .nodes_len = nodes.len,
         .pods = records_objects(arena, pods),
         .pods_len = pods.len,
+        .has_ingresses =
+            settings.has_ingress && ingress_follow_has_served(arena, controller_cache(c, INGRESSES),
+                                                              controller_cache(c, CLASSES)),
         .has_endpoint = has_endpoint,
         .has_endpoint_arg = c,
         .api_address = api_address_of(configmap(c, API_ADDRESS_NAMESPACE, API_ADDRESS_NAME)).host,

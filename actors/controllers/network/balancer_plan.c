@@ -81,10 +81,18 @@ static const char *pod_with_port(const balancer_planner_t *p, const Core__Servic
     return NULL;
 }
 
+static void reserve_web_ports(balancer_planner_t *p) {
+    for (size_t i = 0; i < p->view->services_len; i++)
+        if (load_balancer_has_web_port(p->view->services[i])) return;
+    map_put(&p->port_owners, "80/TCP", (void *)"the Ingresses");
+    map_put(&p->port_owners, "443/TCP", (void *)"the Ingresses");
+}
+
 static void reserve_ports(balancer_planner_t *p) {
     static const char *const own_ports[] = {"6440/TCP", "6441/TCP", "6443/TCP"};
     for (size_t i = 0; i < LENGTH_OF(own_ports); i++)
         map_put(&p->port_owners, own_ports[i], (void *)"the masters");
+    if (p->view->has_ingresses) reserve_web_ports(p);
     for (size_t i = 0; i < p->view->services_len; i++) {
         const Core__Service *s = p->view->services[i];
         for (size_t k = 0; s->spec && k < s->spec->n_ports; k++) {

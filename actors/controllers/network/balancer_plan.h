@@ -23,6 +23,7 @@ typedef struct {
     size_t nodes_len;
     const Core__Pod *const *pods; // those that have a host port
     size_t pods_len;
+    bool has_ingresses; // that Troupe serves; they want TCP ports 80 and 443 of the nodes
     // Returns true if the node has a ready endpoint of the service.
     bool (*has_endpoint)(void *arg, const Core__Service *service, const char *node);
     void *has_endpoint_arg;

@@ -121,6 +121,23 @@ Test(balancer_plan, ports_of_masters_node_ports_and_other_pods_are_not_given_awa
                 "own: 10.0.0.1 (each node serves 80/TCP)\n");
 }
 
+Test(balancer_plan, ingresses_have_the_web_ports_unless_a_service_was_first)
+{
+    world.view.nodes_len = 1;
+    Core__Service *first = add("first", "");
+    apply();
+    world.view.has_ingresses = true;
+    EXPECT_PLAN("");
+    build_into(&world.arena, first, "spec.ports[1].port=8080");
+    EXPECT_PLAN("first: 10.0.0.1 (each node serves 80/TCP 8080/TCP)\n");
+    first->spec->ports[0]->port = 81;
+    apply();
+    first->spec->ports[0]->port = 443;
+    add("second", "");
+    EXPECT_PLAN("first: (port 443/TCP is used by the Ingresses)\n"
+                "second: (port 80/TCP is used by the Ingresses)\n");
+}
+
 Test(balancer_plan, services_of_other_controllers_are_left_alone)
 {
     add("class", "spec.loadBalancerClass=example.com/lb");
