@@ -27,6 +27,7 @@ const controller_def_t *const controller_rows[] = {
     &apiservices_controller,   // which other API servers can be reached
     &flowschemas_controller,   // which priority levels exist
     &gateways_controller,      // endpoints of Service kubernetes
+    &ingress_controller,       // the class, status and warnings of Ingresses
     &volumes_controller,       // claims and their volumes
     &ephemeral_controller,     // claims of single pods
     &resourcequota_controller, // what namespaces use
