@@ -1,9 +1,11 @@
 #include "actors/proxy/parts.h"
+#include "actors/proxy/ingress/ingress_actor.h"
 #include "actors/proxy/policy/policy_actor.h"
 #include "runtime/base/log.h"
 
 static const proxy_part_t *const rows[PROXY_PARTS_MAX + 1] = {
     &policy_part,
+    &ingress_part,
     NULL,
 };
 

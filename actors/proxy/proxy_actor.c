@@ -565,6 +565,8 @@ const config_field_t proxy_config[] = {
      "the range of service addresses"},
     {"backend", CONFIG_STRING, offsetof(proxy_args_t, backend), 0, 0,
      "auto, legacy or nft: which iptables"},
+    {"runDir", CONFIG_STRING, offsetof(proxy_args_t, run_dir), 0, 0,
+     "folder of sockets (default: the kubelet's)"},
     {"checkInterval", CONFIG_DURATION_MS, offsetof(proxy_args_t, check_interval_ms), 1000,
      24 * 3600 * 1000, "how often rules and routes are checked"},
     {"noRoutes", CONFIG_BOOL, offsetof(proxy_args_t, no_routes), 0, 0,

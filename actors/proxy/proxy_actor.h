@@ -19,6 +19,7 @@ typedef struct {
     const char *cluster_cidr; // pods of all nodes
     const char *service_cidr;
     const char *backend;       // "auto", "legacy", "nft"
+    const char *run_dir;       // the kubelet's; the ingress keeps its files below it
     int64_t check_interval_ms; // how often to look whether somebody else removed rules or routes
     tables_fake_t *fake;       // rules are kept there, and the kernel is left alone; NULL: iptables
     netlink_t *fake_routes;    // the same for routes; with `fake` alone none are made
@@ -27,7 +28,7 @@ typedef struct {
 #define PROXY_ARGS_DEFAULT                                                                  \
     {                                                                                       \
         .cluster_cidr = "10.244.0.0/16", .service_cidr = "10.96.0.0/16", .backend = "auto", \
-        .node_ip = "", .check_interval_ms = 60 * 1000                                       \
+        .node_ip = "", .run_dir = "/run/troupe", .check_interval_ms = 60 * 1000                                       \
     }
 extern const actor_def_t proxy_actor;
 extern const config_field_t proxy_config[];

@@ -76,6 +76,16 @@ start_policy() {
         spec: {podSelector: {}, ingress: [{ports: [{port: 80}]}]}}'
 }
 policy_works() { start_policy && host_works "$@" && on "$1" nft list chain inet troupe_policy ingress; } # HOST NODE
+redirects() { from_lan curl -si --max-time 3 -H "Host: $2" "http://${IP_OF[$1]}/" | grep '^HTTP/1.1 308'; } # HOST NAME
+# A changed Ingress is served. The first one starts the actor.
+ingress_works() { # HOST
+    local name=probe-${EPOCHREALTIME/[.,]/}
+    ctl apply --request-timeout=3s -f - << Y || return
+{kind: Ingress, apiVersion: networking.k8s.io/v1, metadata: {name: probe, annotations: {troupe.io/ssl-redirect: "true"}},
+ spec: {rules: [{host: $name, http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: web, port: {number: 80}}}}]}}]}}
+Y
+    until_true 10 redirects "$1" "$name"
+}
 dns_works() { # HOST
     on "$1" busybox nslookup -type=a kubernetes.default.svc.cluster.local "$(ctl get service kube-dns -n kube-system -o jsonpath='{.spec.clusterIP}')"
 }

@@ -5,6 +5,7 @@
 #include "actors/kubelet/kubelet.h"
 #include "actors/proxy/balancer_node.h"
 #include "actors/proxy/host_ports.h"
+#include "actors/proxy/ingress/ingress_actor.h"
 #include "actors/proxy/nftables/nft_table.h"
 #include "actors/proxy/policy/policy_table.h"
 #include "actors/proxy/saved.h"
@@ -314,6 +315,7 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
                        (int)pid);
     if (!is_confirmed(r)) return why_set(why, ERR_CANCELLED, "nothing was changed");
     size_t runtimes = kill_runtime(r), failed;
+    ingress_remove(r->vars.run);
     bool emptied = empty_cgroups(r);
     size_t mounts = unmount_all(r, &failed);
     bool removed = remove_cgroups(r);

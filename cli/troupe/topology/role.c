@@ -38,6 +38,7 @@ static const struct {
     {"dns", "resolvConf", "kubelet", "resolvConf"},
     {"gateway", "clusterDomain", "dns", "clusterDomain"},
     {"gateway", "serviceAccountIssuer", "apiserver", "serviceAccountIssuer"},
+    {"proxy", "runDir", "kubelet", "runDir"},
 };
 
 static size_t offset_of(const role_t *role, const char *key) {

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Kill anything while it works. A deployment rolls over and over, clients fetch its page without a
-# pause, a writer creates, changes and deletes objects and remembers what was acknowledged; meanwhile
+# pause, by a node port and an Ingress; a writer creates, changes and deletes objects and remembers what was acknowledged; meanwhile
 # each actor, each process and the whole are killed in turn. Nothing acknowledged may be lost, no
 # request may fail, no container may be restarted. Ends with a table.
 #
@@ -10,7 +10,7 @@
 #                      machine is busy is no failure; the table says how long it was)
 . "$(dirname "$0")/../lab.sh"
 . "$here/tests/e2e/roles.sh"
-ROLES=(disk store apiserver informers scheduler controllers chaos gateway webhooks kubelet host runtime pod proxy policy dns link)
+ROLES=(disk store apiserver informers scheduler controllers chaos gateway webhooks kubelet host runtime pod proxy policy ingress dns link)
 ROLES_AFTER_INIT=(machines) # only a cluster made by `troupe init` has them
 ROUNDS=${KILL_ROUNDS:-1} SEED=${KILL_SEED:-}
 API_MAX_MS=$(limit_ms "${KILL_API_MAX_MS:-5000}") WANTED_MAX_MS=30000 CLIENTS=6
@@ -42,8 +42,9 @@ for name in web still; do manifest $name | ctl create -f - > /dev/null; done
 for name in web still; do check "$name runs" ctl rollout status deployment/$name --timeout=40s; done
 ctl expose deployment web --port=80 --type=NodePort > /dev/null
 port=$(ctl get service web -o jsonpath='{.spec.ports[0].nodePort}')
-answers() { from_lan curl -fsS --max-time 2 -o /dev/null "http://$IP:$port/"; }
-until_true 10 answers > /dev/null || { not_ok "the service answers"; exit 1; }
+ctl create -f - > /dev/null <<< '{kind: Ingress, apiVersion: networking.k8s.io/v1, metadata: {name: web}, spec: {defaultBackend: {service: {name: web, port: {number: 80}}}}}'
+answers() { from_lan curl -fsS --max-time 2 -o /dev/null "http://$IP:$1/"; } # PORT
+await 10 answers "$port" && await 10 answers 80 || exit 1
 still() { ctl get pods -l app=still -o jsonpath='{range .items[*]}{.metadata.uid} {.status.containerStatuses[0].containerID} {.status.containerStatuses[0].restartCount}{"\n"}{end}' | sort; }
 untouched=$(still)
 
@@ -99,14 +100,15 @@ roller() {
     done
 }
 for f in writes reads restarted rolled acks; do : > "$WORK/$f"; done
-ip netns exec "$LAB-lan" "$WORK/load" "$IP" "$port" "$CLIENTS" "$WORK/counts" "$WORK/load.log" & LOAD=$!; JOBS+=($LOAD)
+ip netns exec "$LAB-lan" "$WORK/load" "$IP" "$port" "$CLIENTS" "$WORK/counts" "$WORK/load.log" & LOADS=($!)
+ip netns exec "$LAB-lan" "$WORK/load" "$IP" 80 1 "$WORK/counts-ingress" "$WORK/load.log" & LOADS+=($!); JOBS+=("${LOADS[@]}")
 writer > "$WORK/acks" 2> /dev/null & WORKERS=($!)
 reader 2> /dev/null & WORKERS+=($!)
 roller 2> /dev/null & WORKERS+=($!)
 JOBS+=("${WORKERS[@]}")
 
 # ---- what is counted ---------------------------------------------------------------------------------------
-counts() { local r f; read -r r f < "$WORK/counts"; REQUESTS=$((10#$r)) FAILED=$((10#$f)); }
+counts() { read -r REQUESTS FAILED < <(awk '{r += $1; f += $2} END {print r + 0, f + 0}' "$WORK"/counts*); }
 rolled() { wc -l < "$WORK/rolled"; }
 # The longest time from one answer to the next, of those since FROM.
 gap() { awk -v from="$2" '$1 >= from && last {if ($1 - last > worst) worst = $1 - last} {last = $1} END {print worst + 0}' "$WORK/$1"; }
@@ -229,7 +231,7 @@ until_true 40 rest > /dev/null && ok "two pods of each are left" || { not_ok "tw
 running() { troupe m1 node ps --run-dir "$WORK/m1/run" --data "$WORK/m1/data" | grep -c nginx; }
 no_more() { [ "$(running)" = 4 ]; }
 until_true 10 no_more > /dev/null && ok "and their containers, no other" || not_ok "$(running) containers for 4 pods"
-kill -TERM $LOAD; wait $LOAD
+kill -TERM "${LOADS[@]}"; wait "${LOADS[@]}"
 counts; [ "$FAILED" = 0 ] && ok "no request of $REQUESTS failed, over $(rolled) rolling updates" || not_ok "$FAILED of $REQUESTS requests failed"
 acked=$(grep -c '^[AD]' "$WORK/acks") missing=$(lost)
 [ -z "$missing" ] && ok "none of $acked acknowledged writes is lost ($(grep -c '^F' "$WORK/acks") had no answer)" || { not_ok "acknowledged writes are lost"; head <<< "$missing" | sed 's/^/#   /'; }

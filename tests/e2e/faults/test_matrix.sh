@@ -20,7 +20,7 @@ ONLY=${MATRIX_ONLY:-} SHARE=${MATRIX_SHARE:-20} SEED=${MATRIX_SEED:-0}
 [ -n "$ONLY" ] && SHARE=1
 LIMIT_S=${MATRIX_SECONDS:-100000}
 DIR=${MATRIX_DIR:-$here/build/matrix} FOR_S=1 STILL_S=${MATRIX_STILL_S:-5}
-MASTER_ACTORS=(disk store apiserver informers controllers scheduler chaos gateway webhooks link) NODE_ACTORS=(kubelet host runtime pod proxy policy dns)
+MASTER_ACTORS=(disk store apiserver informers controllers scheduler chaos gateway webhooks link) NODE_ACTORS=(kubelet host runtime pod proxy policy ingress dns)
 JOINED_ACTORS=(machines) HOST_KINDS=(master worker)
 ACTORS=("${MASTER_ACTORS[@]}" "${NODE_ACTORS[@]}" "${JOINED_ACTORS[@]}" "${HOST_KINDS[@]}")
 FAULTS=(kill pause partition delay duplicate reorder disk-slow cpu) SITUATIONS=(idle rolling failover)
@@ -201,7 +201,7 @@ cell() { # ACTOR FAULT SITUATION
     case $HOST in m1) other=m2 CTL_HOST=m3 ;; m2) other=m3 CTL_HOST=m1 ;; m3) other=m1 CTL_HOST=m2 ;; *) other=$(leader) CTL_HOST=$(another "$other") ;; esac
     if [ "$actor" = master ] || [ "$actor" = worker ]; then VICTIM=node/${NODE[$HOST]}; else VICTIM=$(instance_of "$actor" "$HOST"); fi
     works() { ! has_probe "$actor" || "${actor}_works" "$HOST" "${NODE[$HOST]}"; }
-    [[ $actor != @(webhooks|policy) ]] || until_true 10 works >> "$out" 2>&1 # that starts the actor
+    [[ $actor != @(webhooks|policy|ingress) ]] || until_true 10 works >> "$out" 2>&1 # that starts the actor
     counts; failed=$FAILED requests=$REQUESTS began_ms=$(now_ms)
     { echo "victim $VICTIM, failover of $other, commands to $CTL_HOST"; ctl get pods -o wide; } >> "$out" 2>&1
     [ "$situation" = rolling ] && { client rollout restart deployment/web >> "$out" 2>&1 || why="; the rolling update begins"; wait_s 0.2; }

@@ -25,14 +25,21 @@ check_text "it has said that the cluster is ready" "^Status: (running|serving)$"
 ctl create deployment web --image=nginx --replicas=2 > /dev/null
 check "pods run" ctl rollout status deployment/web --timeout=30s
 pods=$(containers)
+ctl expose deployment web --port=80 > /dev/null
+ctl create -f - > /dev/null <<< '{kind: Ingress, apiVersion: networking.k8s.io/v1, metadata: {name: web}, spec: {defaultBackend: {service: {name: web, port: {number: 80}}}}}'
+serves() { from_lan curl -fsS --max-time "$(limit_s 3)" -o /dev/null "http://${IP_OF[m1]}/"; }
+await 15 serves
+haproxy=$(inside pgrep -nx haproxy)
 victim=$(main_pid); inside kill -9 "$victim"
 until_true 10 is_another "$victim" > /dev/null && until_true 10 back > /dev/null && ok "its process dies: started again, the same containers run" || not_ok "its process dies: started again, the same containers run"
 victim=$(main_pid); inside kill -STOP "$victim"
 until_true 20 is_another "$victim" > /dev/null && until_true 10 back > /dev/null && ok "its process hangs: the watchdog does the same" || not_ok "its process hangs: the watchdog does the same"
 check "systemctl stop troupe" inside systemctl stop troupe
 check_text "nothing of it is left but containerd and the pods" "^containerd nginx$" "$(inside ps -e -o comm= | grep -E '^(troupe|exe|containerd|nginx)$' | sort -u | paste -sd' ')"
+check "an Ingress is still served" serves
 check "systemctl start troupe" inside systemctl start troupe
 until_true 10 back > /dev/null && ok "it takes them over" || not_ok "it takes them over"
+await 15 ctl get actor ingress/m1 && check_text "and the same HAProxy" "^$haproxy$" "$(inside pgrep -nx haproxy)"
 
 # ---- the manual's commands ---------------------------------------------------------------------------------------
 state() { inside systemctl is-active troupe; }

@@ -1,0 +1,149 @@
+#include "actors/proxy/ingress/certificate_files.h"
+#include "actors/proxy/ingress/haproxy_process.h"
+#include "runtime/base/fs.h"
+#include "runtime/base/log.h"
+#include "runtime/crypto/server_pair.h"
+#include <dirent.h>
+#include <unistd.h>
+
+enum { FETCHES_MAX = 32, FIRST_LINE_MAX_BYTES = 512 };
+
+typedef struct {
+    char id[SERVER_PAIR_ID_BYTES];        // of the file; "": there is none
+    char wanted_id[SERVER_PAIR_ID_BYTES]; // "": it is not listed
+    uint64_t ask_id;                      // 0: no fetch is open
+    bool is_rejected;
+} secret_file_t;
+
+static char *path_of(const certificate_files_t *files, const char *id) {
+    return str_printf("%s/" HAPROXY_CERTIFICATES "/%s.pem", files->folder, id);
+}
+
+static secret_file_t *entry_of(certificate_files_t *files, const char *key) {
+    secret_file_t *file = map_get(&files->secrets, key);
+    if (!file) map_put(&files->secrets, key, file = NEW(secret_file_t));
+    return file;
+}
+
+// Deletes the present file. `id` is that of the next one, or "".
+static void replace(certificate_files_t *files, secret_file_t *file, const char *id) {
+    char *old CLEANUP(free_charp) = path_of(files, file->id);
+    if (*file->id && !streq(file->id, id)) unlink(old);
+    snprintf(file->id, sizeof file->id, "%.*s", SERVER_PAIR_ID_BYTES - 1, id);
+    file->is_rejected = false;
+    files->has_changed = true;
+}
+
+void certificate_files_init(certificate_files_t *files, const char *folder, uint64_t tag) {
+    *files = (certificate_files_t){folder, tag};
+    char *certificates CLEANUP(free_charp) = str_printf("%s/" HAPROXY_CERTIFICATES, folder);
+    DIR *dir = opendir(certificates);
+    for (struct dirent *entry; dir && (entry = readdir(dir));) {
+        char *path CLEANUP(free_charp) = str_printf("%s/%s", certificates, entry->d_name);
+        char line[FIRST_LINE_MAX_BYTES];
+        if (!has_suffix(path, ".pem") || !fs_read_start(path, line, sizeof line) ||
+            !has_prefix(line, "# ")) {
+            unlink(path); // left by an interrupted write
+            continue;
+        }
+        line[strcspn(line, "\n")] = 0;
+        replace(files, entry_of(files, line + strlen("# ")), entry->d_name);
+    }
+    if (dir) closedir(dir);
+}
+
+void certificate_files_done(certificate_files_t *files) {
+    void *file;
+    for (size_t at = 0; map_next(&files->secrets, &at, NULL, &file);) free(file);
+    map_done(&files->secrets);
+    *files = (certificate_files_t){files->folder, files->tag};
+}
+
+// ---- fetching -----------------------------------------------------------------------------------
+
+static void read_list(certificate_files_t *files, const Core__ConfigMap *list) {
+    void *value;
+    for (size_t at = 0; map_next(&files->secrets, &at, NULL, &value);)
+        *((secret_file_t *)value)->wanted_id = 0;
+    for (size_t i = 0; list && i < list->n_data; i++) {
+        const char *key = or_empty(list->data[i]->value);
+        if (strchr(key, '/'))
+            snprintf(entry_of(files, key)->wanted_id, SERVER_PAIR_ID_BYTES, "%s",
+                     or_empty(list->data[i]->key));
+    }
+}
+
+void certificate_files_sync(certificate_files_t *files, actor_t *me, const Core__ConfigMap *list) {
+    const char *key;
+    void *value;
+    read_list(files, list);
+    for (size_t at = 0; map_next(&files->secrets, &at, &key, &value);) {
+        secret_file_t *file = value;
+        if (file->ask_id) continue;
+        if (!*file->wanted_id) {
+            replace(files, file, "");
+            free(map_remove(&files->secrets, key));
+        } else if (!streq(file->id, file->wanted_id) && files->fetching < FETCHES_MAX) {
+            const char *name = strchr(key, '/') + 1;
+            const char *ns = arena_strndup(actor_arena(me), key, (size_t)(name - 1 - key));
+            file->ask_id = api_get(me, &secret_kind, ns, name, files->tag);
+            files->fetching++;
+        }
+    }
+}
+
+static err_t store(certificate_files_t *files, secret_file_t *file, const char *key,
+                   const Core__Secret *secret, why_t *why) {
+    char id[SERVER_PAIR_ID_BYTES];
+    text_t pem CLEANUP(text_done) = TEXT_HEAP;
+    server_pair_id(secret, id);
+    if (!streq(id, file->wanted_id)) return why_set(why, ERR_CONFLICT, "it has changed again");
+    char *path CLEANUP(free_charp) = path_of(files, id);
+    text_addf(&pem, "# %s\n", key);
+    err_t err = server_pair_from_secret(secret, &pem, why);
+    if (!err) err = haproxy_process_make_folder(files->folder, why);
+    if (!err) err = fs_replace_unsynced(path, pem.at, pem.len, 0600, why);
+    if (!err) replace(files, file, id);
+    return err;
+}
+
+bool certificate_files_fetched(certificate_files_t *files, actor_t *me, const message_t *msg,
+                               const Api__Reply *reply) {
+    const char *key;
+    void *value, *secret;
+    for (size_t at = 0; map_next(&files->secrets, &at, &key, &value);) {
+        secret_file_t *file = value;
+        if (file->ask_id != msg->in_reply_to) continue;
+        file->ask_id = 0;
+        files->fetching--;
+        if (!reply || api_reply_object(actor_arena(me), reply, &secret_kind, &secret)) return false;
+        why_t why;
+        err_t err = store(files, file, key, secret, &why);
+        if (err && err != ERR_CONFLICT) log_warn(actor_address(me), "Secret %s: %s", key, why.text);
+        return !err;
+    }
+    return true;
+}
+
+// ---- using --------------------------------------------------------------------------------------
+
+const char *certificate_files_id(const certificate_files_t *files, const char *key) {
+    const secret_file_t *file = map_get(&files->secrets, key);
+    return file && *file->id && !file->is_rejected ? file->id : NULL;
+}
+
+bool certificate_files_reject(certificate_files_t *files, const char *errors) {
+    bool has_found = false;
+    void *value;
+    for (size_t at = 0; map_next(&files->secrets, &at, NULL, &value);) {
+        secret_file_t *file = value;
+        if (!*file->id || file->is_rejected || !strstr(errors, file->id)) continue;
+        has_found = file->is_rejected = files->has_changed = true;
+    }
+    return has_found;
+}
+
+bool certificate_files_is_rejected(const certificate_files_t *files, const char *key) {
+    const secret_file_t *file = map_get(&files->secrets, key);
+    return file && file->is_rejected;
+}

@@ -1,0 +1,30 @@
+// certificate_files - keeps the certificates that the controller lists as files for HAProxy.
+//
+// A file is named by its certificate's id, and begins with the name of its Secret. So a restarted
+// actor fetches nothing again, and keys are not kept in its memory. A renewed certificate replaces
+// the old one only when it has arrived.
+#pragma once
+#include "k8s/core_v1.pb-c.h"
+#include "runtime/base/map.h"
+#include "runtime/client/api_client.h"
+
+typedef struct {
+    const char *folder; // of the ingress; borrowed
+    uint64_t tag;       // of its asks
+    map_t secrets;      // key -> secret_file_t *, owned
+    size_t fetching;
+    bool has_changed; // the owner clears it
+} certificate_files_t;
+
+void certificate_files_init(certificate_files_t *files, const char *folder, uint64_t tag);
+void certificate_files_done(certificate_files_t *files); // the files stay
+// Deletes what `list` does not name any more, and fetches what is missing. `list` may be NULL.
+void certificate_files_sync(certificate_files_t *files, actor_t *me, const Core__ConfigMap *list);
+// Takes the outcome of an ask: a reply, or NULL. Returns false if the fetch has to be repeated.
+bool certificate_files_fetched(certificate_files_t *files, actor_t *me, const message_t *msg,
+                               const Api__Reply *reply);
+
+const char *certificate_files_id(const certificate_files_t *files, const char *key); // NULL: none
+// Sets aside the certificates that HAProxy's error text names. Returns false if it names none.
+bool certificate_files_reject(certificate_files_t *files, const char *errors);
+bool certificate_files_is_rejected(const certificate_files_t *files, const char *key);

@@ -1,0 +1,191 @@
+#include "actors/proxy/ingress/haproxy_config.h"
+#include "runtime/base/hash.h"
+#include "runtime/base/str_list.h"
+
+enum { NAMES_PER_LINE = 100 };
+
+// ---- routes -------------------------------------------------------------------------------------
+// A request is looked up by the longest prefix of HOST|PATH/. where PATH/ is in hexadecimal:
+//
+//     the path /a         example.com|2F612F.
+//     the prefix /a       example.com|2F612F
+//     the default         example.com|
+//
+// Without a match the same is tried for the wildcard, PARENT!PATH/. and then for |PATH/.
+
+static const char *route_line(arena_t *arena, const ingress_route_t *route) {
+    text_t line = {.arena = arena};
+    bool is_wildcard = has_prefix(route->host, "*.");
+    text_addf(&line, "%s%c", route->host + (is_wildcard ? 2 : 0), is_wildcard ? '!' : '|');
+    for (const char *c = route->path; *c; c++) text_addf(&line, "%02X", (unsigned char)*c);
+    if (route->match != INGRESS_DEFAULT)
+        text_add(&line, route->match == INGRESS_EXACT ? "2F." : "2F");
+    text_addf(&line, " %s%s\n", route->backend ? route->backend : "refused",
+              route->redirects ? "+https" : "");
+    return text_str(&line);
+}
+
+// In descending order a key stands before its prefixes, so the first match is also the longest.
+static const char *render_routes(arena_t *arena, const ingress_plan_t *plan) {
+    const char **lines = ARENA_ARRAY(arena, const char *, plan->routes.len);
+    for (size_t i = 0; i < plan->routes.len; i++) lines[i] = route_line(arena, &plan->routes.at[i]);
+    str_list_sort(lines, plan->routes.len);
+    text_t out = {.arena = arena};
+    for (size_t i = plan->routes.len; i-- > 0;) text_add(&out, lines[i]);
+    return text_str(&out);
+}
+
+// ---- certificates -------------------------------------------------------------------------------
+
+static const char *certificate_file(arena_t *arena, const haproxy_host_t *host, const char *key) {
+    return arena_printf(arena, "%s/" HAPROXY_CERTIFICATES "/%s.pem", host->folder,
+                        host->certificate_id(host->arg, key));
+}
+
+// The first line is the default. Every line has a filter: otherwise a certificate would be used for
+// all names that it contains, also for those of other Ingresses.
+static const char *render_certificates(arena_t *arena, const haproxy_host_t *host,
+                                       const ingress_plan_t *plan) {
+    const char *first = arena_printf(arena, "%s/" HAPROXY_SELF_SIGNED, host->folder), *key = "";
+    text_t lines = {.arena = arena};
+    size_t names = 0;
+    for (size_t i = 0; i < plan->certificates.len; i++) {
+        const ingress_certificate_t *one = &plan->certificates.at[i];
+        if (!*one->host) {
+            first = certificate_file(arena, host, one->secret_key);
+            continue;
+        }
+        if (!streq(key, one->secret_key) || ++names == NAMES_PER_LINE) {
+            key = one->secret_key;
+            names = 0;
+            text_addf(&lines, "\n%s", certificate_file(arena, host, key));
+        }
+        text_addf(&lines, " %s", one->host);
+    }
+    return arena_printf(arena, "%s !*%s\n", first, text_str(&lines));
+}
+
+// ---- the configuration --------------------------------------------------------------------------
+
+static void add_global(text_t *out, const haproxy_host_t *host) {
+    text_addf(out,
+              "  user haproxy\n"
+              "  group haproxy\n"
+              "  chroot %s/" HAPROXY_ROOT "\n"
+              "  stats socket %s/" HAPROXY_SOCKET " mode 600 level admin expose-fd listeners\n"
+              "  nbthread %d\n",
+              host->folder, host->folder, host->threads);
+    text_add(out, "  noreuseport\n" // a second server on these ports must fail
+                  "  fd-hard-limit 20000\n"
+                  "  hard-stop-after 1h\n"
+                  "  tune.pattern.cache-size 0\n"
+                  "  tune.ssl.cachesize 1000\n"
+                  "  ssl-load-extra-files none\n"
+                  "  ssl-default-bind-options ssl-min-ver TLSv1.2\n"
+                  "  ssl-default-bind-ciphers ECDHE+AESGCM:ECDHE+CHACHA20\n"
+                  "defaults\n"
+                  "  mode http\n"
+                  "  balance roundrobin\n"
+                  "  option idle-close-on-response\n"
+                  "  option redispatch 1\n"
+                  "  timeout connect 3s\n"
+                  "  timeout http-request 30s\n"
+                  "  timeout http-keep-alive 65s\n"
+                  "  timeout client 10m\n"
+                  "  timeout server 10m\n"
+                  "  timeout tunnel 1h\n");
+}
+
+// After a reload the old process still holds idle connections, but its servers are no longer
+// updated. So it passes their last requests on to the new process, by the socket "successor".
+// Clients of HTTP/2 get a GOAWAY frame instead.
+static void add_listeners(text_t *out, const haproxy_host_t *host) {
+    static const char *const addresses[][2] = {{"0.0.0.0", ""}, {"::", " v6only"}};
+    text_add(out, "frontend ingress\n");
+    for (size_t i = 0; i < (host->has_ipv6 ? 2 : 1); i++)
+        text_addf(out,
+                  "  bind %s:80%s\n"
+                  "  bind %s:443%s ssl crt-list %s/" HAPROXY_CERTIFICATE_LIST " alpn h2,http/1.1\n",
+                  addresses[i][0], addresses[i][1], addresses[i][0], addresses[i][1], host->folder);
+    text_addf(out, "  bind unix@%s/" HAPROXY_ROOT "/next.sock id 100 mode 600 user haproxy\n",
+              host->folder);
+    text_add(
+        out,
+        "  acl passed_on so_id 100\n"
+        "  http-request del-header Forwarded\n"
+        "  http-request set-header X-Forwarded-For %[src] if !passed_on\n"
+        "  http-request set-header X-Real-IP %[src] if !passed_on\n"
+        "  http-request set-header X-Forwarded-Host %[req.fhdr(host)]\n"
+        "  http-request set-header X-Forwarded-Port %[ssl_fc,iif(443,80)] if !passed_on\n"
+        "  http-request set-header X-Forwarded-Proto %[ssl_fc,iif(https,http)] if !passed_on\n"
+        "  http-response set-header Server troupe unless { res.hdr(server) -m found }\n"
+        "  http-request set-var(req.route) str(successor) if { stopping } { fc_http_major 1 }\n");
+}
+
+// A request is refused if the backend could read its host or path in another way than the map.
+static void add_routing(text_t *out, const haproxy_host_t *host) {
+    static const char *const keys[] = {"var(req.host),concat(|,req.key)",
+                                       "var(req.host),field(2,.,0),concat(!,req.key)",
+                                       "str(|),concat(,req.key)"};
+    text_addf(out,
+              "  http-request set-var(req.host) req.fhdr(host),field(1,:),lower,rtrim(.)\n"
+              "  http-request set-var(req.path) path,url_dec,regsub(//+,/,g),concat(/)\n"
+              "  http-request deny deny_status 400 if { var(req.host) -m reg [^[a-z0-9._-] }"
+              " || !{ var(req.path) -m found } || { path -m sub %%00 }"
+              " || { var(req.path) -m sub /./ /../ }\n"
+              "  http-request set-var(req.key) var(req.path),bytes(0,%d),hex,concat(.)\n"
+              "  acl routed var(req.route) -m found\n",
+              INGRESS_PATH_MAX_BYTES + 2);
+    for (size_t i = 0; i < LENGTH_OF(keys); i++)
+        text_addf(out,
+                  "  http-request set-var(req.route) %s,map_beg(%s/" HAPROXY_ROUTES
+                  ") if !routed\n",
+                  keys[i], host->folder);
+    text_add(out,
+             "  http-request deny deny_status 404 if !routed\n"
+             "  http-request redirect scheme https code 308 if { var(req.route) -m end +https }"
+             " { req.hdr(x-forwarded-proto) -m str http }\n"
+             "  use_backend %[var(req.route),field(1,+)]\n"
+             "backend refused\n"
+             "  http-request deny\n"
+             "backend successor\n"
+             "  option http-server-close\n"
+             "  server next unix@/next.sock\n");
+}
+
+// `servers` NULL: they are left out.
+static void add_backends(text_t *out, const ingress_plan_t *plan,
+                         const haproxy_servers_t *servers) {
+    size_t next = 0;
+    for (size_t i = 0; i < plan->backends.len; i++) {
+        const ingress_upstream_t *backend = &plan->backends.at[i];
+        text_addf(out, "backend %s\n", backend->name);
+        if (haproxy_servers_have_affinity(backend))
+            text_add(out, "  balance hdr(x-real-ip)\n  hash-type consistent\n");
+        for (; servers && next < servers->len && servers->at[next].backend == backend->name; next++)
+            text_addf(out, "  server %s %s\n", servers->at[next].name, servers->at[next].arguments);
+    }
+}
+
+static uint64_t hash_more(uint64_t hash, const char *text) {
+    return hash_fnv64a_more(hash, text, strlen(text) + 1);
+}
+
+haproxy_files_t haproxy_config_render(arena_t *arena, const haproxy_host_t *host,
+                                      const ingress_plan_t *plan,
+                                      const haproxy_servers_t *servers) {
+    haproxy_files_t files = {.routes = render_routes(arena, plan),
+                             .certificate_list = render_certificates(arena, host, plan)};
+    text_t start = {.arena = arena}, empty = {.arena = arena}, filled = {.arena = arena};
+    add_global(&start, host);
+    add_listeners(&start, host);
+    add_routing(&start, host);
+    add_backends(&empty, plan, NULL);
+    add_backends(&filled, plan, servers);
+    uint64_t hash = hash_more(hash_more(HASH_FNV64_START, files.routes), files.certificate_list);
+    hash = hash_more(hash_more(hash, text_str(&start)), text_str(&empty));
+    files.version = arena_printf(arena, "%016llx", (unsigned long long)hash);
+    files.config = arena_printf(arena, "global\n  description %s\n%s%s", files.version,
+                                text_str(&start), text_str(&filled));
+    return files;
+}

@@ -1,0 +1,32 @@
+// haproxy_config - renders the plan as the files that HAProxy reads at its start. Pure.
+//
+// Paths are written in hexadecimal, and only into the map. Hosts and the names of backends are DNS
+// names. No other text of a user is in these files.
+#pragma once
+#include "actors/proxy/ingress/haproxy_servers.h"
+
+// Files in the ingress' folder.
+#define HAPROXY_CONFIG           "haproxy.cfg"
+#define HAPROXY_ROUTES           "routes.map"
+#define HAPROXY_CERTIFICATE_LIST "certificates.list"
+#define HAPROXY_CERTIFICATES     "certificates" // a folder of ID.pem
+#define HAPROXY_SELF_SIGNED      "self-signed.pem"
+#define HAPROXY_SOCKET           "admin.sock"
+#define HAPROXY_ROOT             "root" // the folder that HAProxy sees as /
+
+typedef struct {
+    const char *folder;
+    int threads;
+    bool has_ipv6;
+    const char *(*certificate_id)(void *arg, const char *secret_key);
+    void *arg;
+} haproxy_host_t;
+
+typedef struct {
+    const char *config, *routes, *certificate_list;
+    // A hash of all but the servers, which HAProxy reports. Only a reload changes it.
+    const char *version;
+} haproxy_files_t;
+
+haproxy_files_t haproxy_config_render(arena_t *arena, const haproxy_host_t *host,
+                                      const ingress_plan_t *plan, const haproxy_servers_t *servers);

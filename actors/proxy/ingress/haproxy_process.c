@@ -1,0 +1,144 @@
+#include "actors/proxy/ingress/haproxy_process.h"
+#include "runtime/base/fs.h"
+#include "runtime/crypto/server_pair.h"
+#include "runtime/format/ip.h"
+#include "runtime/format/number.h"
+#include <dirent.h>
+#include <errno.h>
+#include <ftw.h>
+#include <netinet/in.h>
+#include <signal.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+enum { STAT_MAX_BYTES = 1024, COMMAND_MAX_BYTES = 4096, FOLDER_MAX_BYTES = 72, OPEN_FOLDERS = 4 };
+
+// ---- processes ----------------------------------------------------------------------------------
+
+// Returns the start time of a HAProxy process; 0 for any other.
+static unsigned long long start_of(pid_t pid) {
+    char path[64], stat[STAT_MAX_BYTES];
+    unsigned long long started = 0;
+    snprintf(path, sizeof path, "/proc/%d/stat", (int)pid);
+    fs_read_start(path, stat, sizeof stat);
+    sscanf(stat,
+           "%*d (haproxy) %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s "
+           "%*s %llu",
+           &started);
+    return started;
+}
+
+static bool reads_config(pid_t pid, const char *config) {
+    char path[64];
+    text_t words CLEANUP(text_done) = TEXT_HEAP;
+    snprintf(path, sizeof path, "/proc/%d/cmdline", (int)pid);
+    if (fs_read(path, COMMAND_MAX_BYTES, &words, NULL)) return false;
+    for (size_t at = 0; at < words.len; at += strlen(words.at + at) + 1)
+        if (streq(words.at + at, config)) return true;
+    return false;
+}
+
+haproxy_processes_t haproxy_process_find(const char *folder) {
+    char *config CLEANUP(free_charp) = str_printf("%s/" HAPROXY_CONFIG, folder);
+    haproxy_processes_t found = {0};
+    DIR *proc = opendir("/proc");
+    for (struct dirent *entry; proc && (entry = readdir(proc));) {
+        int64_t pid;
+        if (!number_parse(entry->d_name, 1, INT32_MAX, &pid)) continue;
+        haproxy_process_t one = {(pid_t)pid, start_of((pid_t)pid)};
+        if (!one.started || !reads_config(one.pid, config)) continue;
+        size_t place = vec_place(&found, other, other->started <= one.started);
+        vec_insert(&found, place, one);
+    }
+    if (proc) closedir(proc);
+    return found;
+}
+
+static int remove_entry(const char *path, const struct stat *about, int kind, struct FTW *where) {
+    return remove(path);
+}
+
+void haproxy_process_remove(const char *folder) {
+    haproxy_processes_t found = haproxy_process_find(folder);
+    for (size_t i = 0; i < found.len; i++) kill(found.at[i].pid, SIGKILL);
+    vec_done(&found);
+    nftw(folder, remove_entry, OPEN_FOLDERS, FTW_DEPTH | FTW_PHYS | FTW_MOUNT);
+}
+
+const char *const *haproxy_process_command(arena_t *arena, const char *folder, pid_t running) {
+    const char *argv[] = {"haproxy", "-D",
+                          "-f",      arena_printf(arena, "%s/" HAPROXY_CONFIG, folder),
+                          "-x",      arena_printf(arena, "%s/" HAPROXY_SOCKET, folder),
+                          "-sf",     arena_printf(arena, "%d", (int)running),
+                          NULL};
+    if (!running) argv[4] = NULL;
+    return arena_dup(arena, argv, sizeof argv);
+}
+
+// ---- ports --------------------------------------------------------------------------------------
+
+// Returns 0 or an errno.
+static int try_port(const char *address, uint16_t port) {
+    const int yes = 1;
+    struct sockaddr_storage at;
+    socklen_t len = ip_to_sockaddr(ip_parse(address), port, &at);
+    int fd CLEANUP(close_fdp) = socket(at.ss_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    if (fd < 0) return errno;
+    setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes);
+    if (at.ss_family == AF_INET6) setsockopt(fd, IPPROTO_IPV6, IPV6_V6ONLY, &yes, sizeof yes);
+    return bind(fd, (struct sockaddr *)&at, len) == 0 ? 0 : errno;
+}
+
+bool haproxy_process_has_ipv6(void) { return try_port("::", 0) == 0; }
+
+err_t haproxy_process_check_ports(why_t *why) {
+    static const uint16_t ports[] = {80, 443};
+    for (size_t i = 0; i < LENGTH_OF(ports); i++)
+        if (try_port("0.0.0.0", ports[i]) == EADDRINUSE || try_port("::", ports[i]) == EADDRINUSE)
+            return why_set(why, ERR_CONFLICT,
+                           "another program listens on port %d; stop it, or run `troupe network "
+                           "ingress=off`",
+                           ports[i]);
+    return ERR_OK;
+}
+
+// ---- files --------------------------------------------------------------------------------------
+
+static err_t write_file(const char *folder, const char *name, const char *text, why_t *why) {
+    char *path CLEANUP(free_charp) = str_printf("%s/%s", folder, name);
+    return fs_replace_unsynced(path, text, strlen(text), 0600, why);
+}
+
+// The path is written into the configuration without quotes, and sockets in it have a length limit.
+static bool is_usable(const char *folder) {
+    static const char plain[] =
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789/._-";
+    return !folder[strspn(folder, plain)] && strlen(folder) <= FOLDER_MAX_BYTES;
+}
+
+err_t haproxy_process_make_folder(const char *folder, why_t *why) {
+    if (!is_usable(folder))
+        return why_set(why, ERR_INVALID,
+                       "the path %s must have at most %d letters, digits and \"/._-\"; choose "
+                       "another run folder",
+                       folder, FOLDER_MAX_BYTES);
+    char *root CLEANUP(free_charp) = str_printf("%s/" HAPROXY_ROOT, folder);
+    char *certificates CLEANUP(free_charp) = str_printf("%s/" HAPROXY_CERTIFICATES, folder);
+    err_t err = fs_make_dirs(folder, 0700, why);
+    if (!err) err = fs_make_dirs(certificates, 0700, why);
+    if (!err) err = fs_make_dirs(root, 0711, why);
+    if (!err && chmod(root, 0711) != 0) err = why_errno(why, errno, "chmod %s", root); // the umask
+    return err;
+}
+
+err_t haproxy_process_write_files(const char *folder, const haproxy_files_t *files, why_t *why) {
+    char *self_signed CLEANUP(free_charp) = str_printf("%s/" HAPROXY_SELF_SIGNED, folder);
+    text_t pem CLEANUP(text_done) = TEXT_HEAP;
+    err_t err = haproxy_process_make_folder(folder, why);
+    if (!err && access(self_signed, F_OK) != 0)
+        err = server_pair_self_signed("Troupe ingress default certificate", &pem, why);
+    if (!err && pem.len) err = write_file(folder, HAPROXY_SELF_SIGNED, pem.at, why);
+    if (!err) err = write_file(folder, HAPROXY_ROUTES, files->routes, why);
+    if (!err) err = write_file(folder, HAPROXY_CERTIFICATE_LIST, files->certificate_list, why);
+    return err ? err : write_file(folder, HAPROXY_CONFIG, files->config, why);
+}

@@ -1,0 +1,30 @@
+// haproxy_process - finds, prepares and ends the HAProxy processes of one folder.
+//
+// HAProxy runs as a daemon, so it outlives Troupe. Its processes are found by the configuration
+// file on their command line. After a reload the older ones finish their connections.
+#pragma once
+#include "actors/proxy/ingress/haproxy_config.h"
+#include "runtime/base/why.h"
+#include <sys/types.h>
+
+#define INGRESS_FOLDER "ingress" // in the run folder
+
+typedef struct {
+    pid_t pid;
+    unsigned long long started; // in ticks since the boot
+} haproxy_process_t;
+typedef VEC(haproxy_process_t) haproxy_processes_t;
+
+haproxy_processes_t haproxy_process_find(const char *folder); // *returned*; oldest first
+// Ends all processes and deletes the folder.
+void haproxy_process_remove(const char *folder);
+
+bool haproxy_process_has_ipv6(void);
+// Fails with the next step if another program listens on port 80 or 443.
+err_t haproxy_process_check_ports(why_t *why) MUST_USE;
+err_t haproxy_process_make_folder(const char *folder, why_t *why) MUST_USE;
+err_t haproxy_process_write_files(const char *folder, const haproxy_files_t *files,
+                                  why_t *why) MUST_USE;
+// Returns the command that starts HAProxy; it exits when HAProxy listens. A reload takes the
+// sockets over from the running process, which then stops accepting.
+const char *const *haproxy_process_command(arena_t *arena, const char *folder, pid_t running);

@@ -1,0 +1,39 @@
+// haproxy_servers - turns endpoints into HAProxy's servers, and finds the commands that bring a
+// running HAProxy to them without a reload. Pure.
+#pragma once
+#include "k8s/discovery_v1.pb-c.h"
+#include "runtime/api/ingress/ingress_plan.h"
+#include "runtime/base/text.h"
+
+typedef struct {
+    const char *backend; // the pointer that the plan has
+    const char *name;    // differs whenever the address or the protocol differs
+    const char *arguments;
+} haproxy_server_t;
+typedef VEC(haproxy_server_t) haproxy_servers_t;
+
+bool haproxy_servers_have_affinity(const ingress_upstream_t *backend);
+// Adds the ready endpoints, or else those that still serve while they terminate.
+void haproxy_servers_add(arena_t *arena, haproxy_servers_t *servers,
+                         const ingress_upstream_t *backend,
+                         const Discovery__EndpointSlice *const *slices, size_t slices_len);
+
+#define HAPROXY_QUERY "show info;show backend;show servers state"
+enum {
+    HAPROXY_COMMANDS_MAX_BYTES = 12 * 1024, // a line must fit into HAProxy's buffer
+    HAPROXY_DELETE_AFTER_S = 60,
+};
+
+typedef struct {
+    int pid;             // 0: the answer is incomplete
+    const char *version; // of its files
+    // Each command ends with ";". Those that do not fit are found after the next query.
+    const char *commands;
+    const char *deletions; // of servers that have been disabled for some time; they may fail
+} haproxy_difference_t;
+
+// Compares the answer to HAPROXY_QUERY with the wanted servers. Servers of backends that this
+// HAProxy lacks are left to the reload, and so are backends that the plan lacks.
+haproxy_difference_t haproxy_servers_compare(arena_t *arena, const char *answer,
+                                             const ingress_plan_t *plan,
+                                             const haproxy_servers_t *servers);

@@ -1,0 +1,361 @@
+#include "actors/proxy/ingress/ingress_actor.h"
+#include "actors/proxy/ingress/certificate_files.h"
+#include "actors/proxy/ingress/haproxy_sync.h"
+#include "runtime/base/hash.h"
+#include "runtime/base/log.h"
+#include "runtime/client/ingress_follow.h"
+#include "runtime/client/recorder.h"
+#include <sched.h>
+#include <unistd.h>
+
+enum {
+    TAG_SETTINGS = 1,
+    TAG_INGRESSES,
+    TAG_CLASSES,
+    TAG_SERVICES,
+    TAG_SLICES,
+    TAG_LIST,
+    TAG_SECRET,
+    TAG_EVENTS,
+    TAG_HAPROXY, // and the tags after it
+};
+enum {
+    THREADS_MAX = 4,
+    FETCH_AGAIN_MS = 1000,
+    REPORT_AGAIN_MS = 30 * 60 * 1000, // events expire after an hour
+    REPORTED_INGRESSES_MAX = 20,      // for one failure of this node
+};
+
+typedef struct {
+    const char *node;
+    char *folder;
+    informers_t informers;
+    informer_t *settings, *ingresses, *classes;
+    informer_t *services, *slices, *list; // they are started with the first Ingress of our class
+    recorder_t recorder;
+    certificate_files_t certificates;
+    haproxy_sync_t haproxy;
+    haproxy_host_t host;
+    map_t used_services; // by key
+    bool is_dirty;       // it stays set while HAProxy is not wanted
+    bool follows_backends, is_removed, is_list_dirty;
+    uint64_t config_hash;
+    int64_t told_revision; // of the EndpointSlices; 0: the API servers wait for no report
+    bool is_untold;        // an API server went away, and the next one has no report
+    uint64_t reported_hash;
+    int64_t reported_ms;
+} ingress_t;
+
+// ---- changes ------------------------------------------------------------------------------------
+
+static void on_change(void *arg, const record_t *was, const record_t *is) {
+    ((ingress_t *)arg)->is_dirty = true;
+}
+
+static void on_service(void *arg, const record_t *was, const record_t *is) {
+    ingress_t *self = arg;
+    self->is_dirty |= map_get(&self->used_services, (is ? is : was)->key) != NULL ||
+                      ingress_follow_is_port_owner(was) != ingress_follow_is_port_owner(is);
+}
+
+static bool is_used_slice(const ingress_t *self, const record_t *slice) {
+    const char *keys[INDEX_KEYS_MAX];
+    return slice && index_by_service_name(slice->object, keys) &&
+           map_get(&self->used_services, keys[0]);
+}
+
+static void on_slice(void *arg, const record_t *was, const record_t *is) {
+    ingress_t *self = arg;
+    self->is_dirty |= is_used_slice(self, was) || is_used_slice(self, is);
+}
+
+static void on_list(void *arg, const record_t *was, const record_t *is) {
+    ((ingress_t *)arg)->is_list_dirty = true;
+}
+
+static void on_message(actor_t *me, const message_t *msg, const void *body) {
+    ingress_t *self = actor_state(me);
+    bool is_reply = streq(msg->type, api__reply__descriptor.name);
+    if (recorder_handle(&self->recorder, me, msg, body)) return;
+    if (msg->tag != TAG_SECRET) {
+        informers_handle(&self->informers, me, msg, body);
+        if (msg->tag != TAG_SLICES) return;
+        if (!streq(msg->type, api__watch_events__descriptor.name))
+            self->is_untold = true;
+        else if (self->is_untold && !self->is_removed)
+            self->is_untold = false, self->told_revision = -1;
+    } else if (certificate_files_fetched(&self->certificates, me, msg, is_reply ? body : NULL)) {
+        self->is_list_dirty = true;
+    } else {
+        actor_timer(me, TAG_SECRET, FETCH_AGAIN_MS);
+    }
+}
+
+static void on_timer(actor_t *me, uint64_t tag) {
+    ingress_t *self = actor_state(me);
+    if (informers_timer(&self->informers, me, tag) || recorder_timer(&self->recorder, me, tag))
+        return;
+    if (tag == TAG_SECRET)
+        self->is_list_dirty = true;
+    else
+        haproxy_sync_on_timer(&self->haproxy, me, tag);
+}
+
+static void on_fd(actor_t *me, int fd, uint32_t events) {
+    haproxy_sync_on_fd(&((ingress_t *)actor_state(me))->haproxy, me, fd);
+}
+
+// ---- the wanted state ---------------------------------------------------------------------------
+
+static const Core__Service *find_service(void *arg, const char *key) {
+    const record_t *r = informer_get_key(((ingress_t *)arg)->services, key);
+    return r ? RECORD_AS(Core__Service, r) : NULL;
+}
+
+static const char *certificate_id(void *arg, const char *key) {
+    return certificate_files_id(&((ingress_t *)arg)->certificates, key);
+}
+
+static const char *secret_problem(void *arg, const char *key) {
+    return certificate_id(arg, key) ? NULL : "this node has no copy";
+}
+
+static ingress_plan_t make_plan(actor_t *me, ingress_t *self) {
+    ingress_view_t view = ingress_follow_view(actor_arena(me), self->ingresses, self->classes);
+    view.find_service = find_service;
+    view.secret_problem = secret_problem;
+    view.arg = self;
+    return ingress_plan(actor_arena(me), &view);
+}
+
+static haproxy_servers_t find_servers(arena_t *arena, ingress_t *self, const ingress_plan_t *plan) {
+    haproxy_servers_t servers = {0};
+    map_done(&self->used_services);
+    for (size_t i = 0; i < plan->backends.len; i++) {
+        const ingress_upstream_t *backend = &plan->backends.at[i];
+        records_t found = informer_by(self->slices, 0, backend->service_key);
+        const Discovery__EndpointSlice **slices =
+            ARENA_ARRAY(arena, const Discovery__EndpointSlice *, found.len);
+        for (size_t k = 0; k < found.len; k++)
+            slices[k] = RECORD_AS(Discovery__EndpointSlice, found.at[k]);
+        haproxy_servers_add(arena, &servers, backend, slices, found.len);
+        map_put(&self->used_services, backend->service_key, self);
+    }
+    return servers;
+}
+
+// ---- reports ------------------------------------------------------------------------------------
+
+static void tell_synced(actor_t *me, ingress_t *self, int64_t revision) {
+    if (revision == self->told_revision) return;
+    Api__EndpointsSynced synced = {.base.descriptor = &api__endpoints_synced__descriptor,
+                                   .node = self->node,
+                                   .revision = self->told_revision = revision};
+    api_tell_all(me, &synced.base);
+}
+
+static void warn(actor_t *me, ingress_t *self, const Networking__Ingress *ingress,
+                 const char *reason) {
+    recorder_event(&self->recorder, me, &ingress_kind, &ingress->base, NULL, EVENT_WARNING, reason,
+                   "node %s: %s", self->node, self->haproxy.problem.text);
+}
+
+static bool names_rejected_secret(arena_t *arena, const ingress_t *self,
+                                  const Networking__Ingress *ingress) {
+    for (size_t i = 0; i < ingress->spec->n_tls; i++)
+        if (certificate_files_is_rejected(
+                &self->certificates, arena_printf(arena, "%s/%s", ingress->metadata->namespace_,
+                                                  or_empty(ingress->spec->tls[i]->secretname))))
+            return true;
+    return false;
+}
+
+// HAProxy's TLS library refuses some certificates that ours accepts. HAProxy then starts without
+// them.
+static void report_problem(actor_t *me, ingress_t *self) {
+    const char *reason = x_steal(&self->haproxy.problem_reason), *text = self->haproxy.problem.text;
+    ingress_plan_t plan CLEANUP(ingress_plan_done) = make_plan(me, self);
+    if (certificate_files_reject(&self->certificates, text)) {
+        for (size_t i = 0; i < plan.served.len; i++)
+            if (names_rejected_secret(actor_arena(me), self, plan.served.at[i]))
+                warn(me, self, plan.served.at[i], "InvalidCertificate");
+        haproxy_sync_retry_now(&self->haproxy);
+        actor_settle_again(me);
+        return;
+    }
+    uint64_t hash = hash_fnv64a(text, strlen(text)) + plan.served.len;
+    if (hash == self->reported_hash && actor_now_ms(me) - self->reported_ms < REPORT_AGAIN_MS)
+        return;
+    self->reported_hash = hash;
+    self->reported_ms = actor_now_ms(me);
+    log_warn(actor_address(me), "%s", text);
+    for (size_t i = 0; i < plan.served.len && i < REPORTED_INGRESSES_MAX; i++)
+        warn(me, self, plan.served.at[plan.served.len - 1 - i], reason);
+}
+
+// ---- settle -------------------------------------------------------------------------------------
+
+// They are never stopped: after a new start, they would count as synced with their old objects.
+static void follow_backends(actor_t *me, ingress_t *self) {
+    if (self->follows_backends) return;
+    self->follows_backends = true;
+    informer_start(self->services, me);
+    informer_start(self->slices, me);
+    informer_start(self->list, me);
+}
+
+static void remove_haproxy(actor_t *me, ingress_t *self) {
+    if (self->is_removed) return;
+    self->is_removed = self->is_list_dirty = true;
+    haproxy_sync_done(&self->haproxy, me);
+    certificate_files_done(&self->certificates);
+    haproxy_process_remove(self->folder);
+    self->config_hash = self->reported_hash = 0;
+    map_done(&self->used_services);
+    if (self->told_revision) tell_synced(me, self, INT64_MAX); // no pod has to wait for this actor
+}
+
+static void sync_certificates(actor_t *me, ingress_t *self) {
+    const record_t *list =
+        informer_get(self->list, INGRESS_CERTIFICATES_NAMESPACE, INGRESS_CERTIFICATES_NAME);
+    if (self->is_list_dirty)
+        certificate_files_sync(&self->certificates, me,
+                               list ? RECORD_AS(Core__ConfigMap, list) : NULL);
+    self->is_dirty |= self->certificates.has_changed;
+    self->is_list_dirty = self->certificates.has_changed = false;
+}
+
+static void sync_haproxy(actor_t *me, ingress_t *self) {
+    arena_t *arena = actor_arena(me);
+    ingress_plan_t plan CLEANUP(ingress_plan_done) = make_plan(me, self);
+    haproxy_servers_t servers = find_servers(arena, self, &plan);
+    haproxy_files_t files = haproxy_config_render(arena, &self->host, &plan, &servers);
+    uint64_t hash = hash_fnv64a(files.config, strlen(files.config));
+    self->haproxy.is_due |= hash != self->config_hash;
+    self->config_hash = hash;
+    self->is_dirty = false;
+    if (haproxy_sync_has_work(&self->haproxy))
+        haproxy_sync_step(&self->haproxy, me, &(haproxy_wanted_t){&plan, &servers, &files});
+    vec_done(&servers);
+}
+
+static void settle(actor_t *me) {
+    ingress_t *self = actor_state(me);
+    if (!network_follow_is_known(self->settings)) return;
+    if (!network_follow_settings(self->settings).has_ingress) return remove_haproxy(me, self);
+    if (!informer_is_synced(self->ingresses) || !informer_is_synced(self->classes)) return;
+    if (self->is_dirty &&
+        !ingress_follow_has_served(actor_arena(me), self->ingresses, self->classes))
+        return remove_haproxy(me, self);
+    follow_backends(me, self);
+    if (!informer_is_synced(self->services) || !informer_is_synced(self->slices) ||
+        !informer_is_synced(self->list))
+        return;
+    if (self->is_dirty &&
+        ingress_follow_port_owner(informer_by(self->services, 0, LOAD_BALANCER_INDEX_KEY)))
+        return remove_haproxy(me, self);
+    self->is_removed = false;
+    sync_certificates(me, self);
+    // The first start waits for the certificates, so that clients do not get the default one.
+    if (!self->config_hash && self->certificates.fetching) return;
+    if (self->is_dirty || haproxy_sync_has_work(&self->haproxy)) sync_haproxy(me, self);
+    if (self->haproxy.problem_reason) report_problem(me, self);
+    if (haproxy_sync_has_servers(&self->haproxy))
+        tell_synced(me, self, informer_revision(self->slices));
+}
+
+// ---- life ---------------------------------------------------------------------------------------
+
+static informer_t *follow(ingress_t *self, informer_spec_t spec, informer_changed_fn changed) {
+    spec.shared = true;
+    informer_t *informer = informers_add(&self->informers, &spec);
+    informer_subscribe(informer, changed, self);
+    return informer;
+}
+
+static int count_threads(void) {
+    cpu_set_t cpus;
+    int count = sched_getaffinity(0, sizeof cpus, &cpus) == 0 ? CPU_COUNT(&cpus) : 1;
+    return count < THREADS_MAX ? count : THREADS_MAX;
+}
+
+static char *folder_of(const char *run_dir) { return str_printf("%s/" INGRESS_FOLDER, run_dir); }
+
+static err_t start(actor_t *me, const void *args, why_t *why) {
+    const proxy_args_t *proxy = args;
+    ingress_t *self = actor_state(me);
+    self->node = is_empty(proxy->node) ? actor_name(me) : proxy->node;
+    self->folder = folder_of(proxy->run_dir);
+    self->host = (haproxy_host_t){self->folder, count_threads(), haproxy_process_has_ipv6(),
+                                  certificate_id, self};
+    self->is_dirty = self->is_list_dirty = true;
+    recorder_init(&self->recorder, "ingress", self->node, TAG_EVENTS);
+    certificate_files_init(&self->certificates, self->folder, TAG_SECRET);
+    haproxy_sync_init(&self->haproxy, self->folder, TAG_HAPROXY);
+    self->settings = follow(self, network_follow_spec(TAG_SETTINGS), on_change);
+    self->ingresses =
+        follow(self, (informer_spec_t){&ingress_kind, .tag = TAG_INGRESSES}, on_change);
+    self->classes =
+        follow(self, (informer_spec_t){&ingressclass_kind, .tag = TAG_CLASSES}, on_change);
+    informers_start(&self->informers, me);
+    self->services = follow(self,
+                            (informer_spec_t){&service_kind, .tag = TAG_SERVICES,
+                                              .indexes = {load_balancer_index}},
+                            on_service);
+    self->slices = follow(self,
+                          (informer_spec_t){&endpointslice_kind, .tag = TAG_SLICES,
+                                            .indexes = {index_by_service_name}},
+                          on_slice);
+    self->list =
+        follow(self,
+               (informer_spec_t){&configmap_kind, INGRESS_CERTIFICATES_NAMESPACE,
+                                 .field_selector = "metadata.name=" INGRESS_CERTIFICATES_NAME,
+                                 .tag = TAG_LIST},
+               on_list);
+    return ERR_OK;
+}
+
+static void stop(actor_t *me) {
+    ingress_t *self = actor_state(me);
+    haproxy_sync_done(&self->haproxy, me);
+    certificate_files_done(&self->certificates);
+    recorder_done(&self->recorder);
+    informers_done(&self->informers);
+    map_done(&self->used_services);
+    free(self->folder);
+}
+
+static const handler_t handlers[] = {
+    {&api__watch_events__descriptor, on_message},
+    {&actor__stream_end__descriptor, on_message},
+    {&actor__failure__descriptor, on_message},
+    {&api__reply__descriptor, on_message, "apiserver"},
+    {&api__recorded__descriptor, on_message, "apiserver"},
+    {NULL},
+};
+
+static const actor_def_t ingress_actor = {
+    .role = "ingress",
+    .state_size = sizeof(ingress_t),
+    .start = start,
+    .handlers = handlers,
+    .settle = settle,
+    .on_timer = on_timer,
+    .on_fd = on_fd,
+    .stop = stop,
+    .starts_unready = true,
+};
+
+static bool is_on(const network_settings_t *settings) { return settings->has_ingress; }
+
+static bool has_leftovers(const proxy_args_t *args) {
+    char *folder CLEANUP(free_charp) = folder_of(args->run_dir);
+    return access(folder, F_OK) == 0;
+}
+
+const proxy_part_t ingress_part = {&ingress_actor, is_on, &ingress_kind, has_leftovers};
+
+void ingress_remove(const char *run_dir) {
+    char *folder CLEANUP(free_charp) = folder_of(run_dir);
+    haproxy_process_remove(folder);
+}
