@@ -415,3 +415,8 @@ void rig_watcher_free(rig_watcher_t **w) {
     arena_done(&one->arena);
     free(one);
 }
+
+void rig_delete_first_configmap(api_rig_t *rig) {
+    rig_delete(rig, "v1", "ConfigMap", "kube-system", "troupe-network");
+    cr_assert_eq(rig->err, ERR_OK);
+}

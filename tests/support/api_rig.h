@@ -50,6 +50,8 @@ const char *rig_get(api_rig_t *rig, const char *api_version, const char *kind, c
                     const char *name);
 const char *rig_delete(api_rig_t *rig, const char *api_version, const char *kind, const char *ns,
                        const char *name);
+// Deletes the network settings of a new cluster, for tests that list or count all ConfigMaps.
+void rig_delete_first_configmap(api_rig_t *rig);
 const char *rig_delete_with(api_rig_t *rig, const char *api_version, const char *kind,
                             const char *ns, const char *name, const Api__Delete *options);
 // Creates a body below an object of the core group in the namespace "default", such as an Eviction.

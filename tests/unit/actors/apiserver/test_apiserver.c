@@ -500,6 +500,7 @@ Test(apiserver, a_pod_without_a_node_or_a_finished_one_goes_at_once)
 Test(apiserver, finalizers_hold_an_object_until_the_last_is_taken)
 {
     api_rig_t *rig = rig_new(1);
+    rig_delete_first_configmap(rig);
     rig_create(rig, "{kind: ConfigMap, apiVersion: v1, metadata: {name: a, finalizers: "
                     "[example.com/x]}}");
     cr_expect_str_eq(rig_delete(rig, "v1", "ConfigMap", "default", "a"), "DELETING");
@@ -546,6 +547,7 @@ Test(apiserver, propagation_leaves_its_finalizer)
 Test(apiserver, the_deletion_of_a_collection_ends_at_its_limit)
 {
     api_rig_t *rig = rig_new(1);
+    rig_delete_first_configmap(rig);
     for (int i = 0; i < 5; i++)
         rig_create(rig,
                    arena_printf(&rig->arena,
@@ -582,6 +584,7 @@ Test(apiserver, nothing_depends_on_events_so_they_go_at_once)
 Test(apiserver, a_collection_is_deleted_as_selected)
 {
     api_rig_t *rig = rig_new(1);
+    rig_delete_first_configmap(rig);
     for (int i = 0; i < 40; i++)
         rig_create(rig, arena_printf(&rig->arena,
                                      "{kind: ConfigMap, apiVersion: v1, metadata: {name: c%02d, "

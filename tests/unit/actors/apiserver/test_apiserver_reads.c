@@ -26,6 +26,7 @@ static void make_configs(api_rig_t *rig, int count) {
 Test(apiserver_reads, a_list_sees_every_write_that_was_answered)
 {
     api_rig_t *rig = rig_new(1);
+    rig_delete_first_configmap(rig);
     make_configs(rig, 3);
     int64_t written = rig->revision;
     cr_expect_str_eq(rig_list(rig, "v1", "ConfigMap", ANY_LIST), "c00 c01 c02");
@@ -37,6 +38,7 @@ Test(apiserver_reads, a_list_sees_every_write_that_was_answered)
 Test(apiserver_reads, selectors_choose)
 {
     api_rig_t *rig = rig_new(1);
+    rig_delete_first_configmap(rig);
     make_configs(rig, 4);
     static const struct {
         const char *labels, *fields, *names;
@@ -67,6 +69,7 @@ Test(apiserver_reads, selectors_choose)
 Test(apiserver_reads, pages_are_of_one_revision)
 {
     api_rig_t *rig = rig_new(1);
+    rig_delete_first_configmap(rig);
     make_configs(rig, 5);
     Api__List list = API__LIST__INIT;
     list.limit = 2;
@@ -90,6 +93,7 @@ Test(apiserver_reads, pages_are_of_one_revision)
 Test(apiserver_reads, a_page_of_an_earlier_revision_counts_what_was_there)
 {
     api_rig_t *rig = rig_new(1);
+    rig_delete_first_configmap(rig);
     make_configs(rig, 3);
     Api__List list = API__LIST__INIT;
     rig_list(rig, "v1", "ConfigMap", &list);
@@ -126,6 +130,7 @@ Test(apiserver_reads, the_pages_of_an_old_list_expire)
 Test(apiserver_reads, each_meaning_of_resource_version_holds)
 {
     api_rig_t *rig = rig_new(1);
+    rig_delete_first_configmap(rig);
     make_configs(rig, 1);
     int64_t first = rig->revision;
     make_configs(rig, 0);
@@ -177,6 +182,7 @@ Test(apiserver_reads, an_expired_token_gives_one_that_goes_on_inconsistently)
     apiserver_args_t args = apiserver_args_default;
     args.history_revisions = 0;
     api_rig_t *rig = rig_new_with(1, &args);
+    rig_delete_first_configmap(rig);
     make_configs(rig, 3);
     Api__List list = API__LIST__INIT;
     list.limit = 1;
@@ -203,6 +209,7 @@ Test(apiserver_reads, an_expired_token_gives_one_that_goes_on_inconsistently)
 Test(apiserver_reads, a_watch_starts_with_what_is_there_then_tells_changes)
 {
     api_rig_t *rig = rig_new(1);
+    rig_delete_first_configmap(rig);
     make_configs(rig, 2);
     rig_watcher_t *w = rig_watch(rig, "w", &(rig_watch_t){"v1", "ConfigMap"});
     cr_expect_str_eq(rig_seen(w), "ADDED default/c00\nADDED default/c01\nMARK\n");
@@ -276,6 +283,7 @@ Test(apiserver_reads, a_watch_from_before_the_window_is_expired)
 Test(apiserver_reads, an_idle_watch_is_told_how_far_it_has_come)
 {
     api_rig_t *rig = rig_new(1);
+    rig_delete_first_configmap(rig);
     rig_watcher_t *w = rig_watch(rig, "w", &(rig_watch_t){"v1", "ConfigMap"});
     cr_expect_str_eq(rig_seen(w), "MARK\n");
     rig_create(rig, POD("a"));
@@ -332,6 +340,7 @@ Test(apiserver_reads, killed_under_load_it_loses_nothing_and_watches_see_everyth
 {
     for (uint64_t seed = 1; seed <= 5; seed++) {
         api_rig_t *rig = rig_new(seed);
+        rig_delete_first_configmap(rig);
         sim_set_latency(rig->sim, 50, 2000);
         rig_watcher_t *w = rig_watch(rig, "w", &(rig_watch_t){"v1", "ConfigMap", .resumes = true});
         rig_run(rig, 100);
@@ -379,6 +388,7 @@ Test(apiserver_reads, a_write_whose_answer_was_lost_is_not_done_twice)
 Test(apiserver_reads, a_write_whose_answer_was_lost_does_not_come_back_from_the_dead)
 {
     api_rig_t *rig = rig_new(1);
+    rig_delete_first_configmap(rig);
     fake_store_lose_and_change(rig->store, KEY_OF("a"), NULL);
     cr_expect_str_eq(rig_create(rig, CONFIG("a", "1")), "CREATED");
     cr_expect_eq(fake_store_count(rig->store, "/registry/configmaps/"), 0);
@@ -459,6 +469,7 @@ Test(apiserver_reads, a_deletion_whose_answer_was_lost_says_so_when_the_name_is_
 Test(apiserver_reads, a_creation_that_comes_late_does_not_come_back_from_the_dead)
 {
     api_rig_t *rig = rig_new(1);
+    rig_delete_first_configmap(rig);
     fake_store_keep_back(rig->store);
     cr_expect_str_eq(rig_create(rig, CONFIG("a", "1")), "CREATED");
     cr_expect_str_eq(rig_delete(rig, "v1", "ConfigMap", "default", "a"), "DELETED");
@@ -504,6 +515,7 @@ Test(apiserver_reads, a_watch_that_times_out_before_it_starts_makes_room_for_oth
 Test(apiserver_reads, a_list_past_four_megabytes_comes_in_pages)
 {
     api_rig_t *rig = rig_new(1);
+    rig_delete_first_configmap(rig);
     char *big = mem_new(1000 * 1000 + 1);
     memset(big, 'x', 1000 * 1000);
     for (int i = 0; i < 6; i++) {
