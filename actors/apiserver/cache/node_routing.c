@@ -1,6 +1,8 @@
 #include "actors/apiserver/cache/node_routing.h"
 #include "runtime/api/kinds.h"
 
+#define ZONE_LABEL "topology.kubernetes.io/zone"
+
 blob_t *node_routing_pack(const Core__Node *node) {
     arena_t arena = {0};
     Core__Node *kept = MSG_NEW(&arena, Core__Node, core__node__descriptor);
@@ -9,9 +11,15 @@ blob_t *node_routing_pack(const Core__Node *node) {
     meta->name = all->name;
     meta->uid = all->uid;
     meta->resourceversion = all->resourceversion;
+    const char *zone = object_label(&node->base, ZONE_LABEL);
+    if (zone) object_set_label(&arena, &kept->base, ZONE_LABEL, zone);
 
     kept->spec = MSG_NEW(&arena, Core__NodeSpec, core__node_spec__descriptor);
-    if (node->spec) kept->spec->podcidr = node->spec->podcidr;
+    if (node->spec) {
+        kept->spec->podcidr = node->spec->podcidr;
+        kept->spec->podcidrs = node->spec->podcidrs;
+        kept->spec->n_podcidrs = node->spec->n_podcidrs;
+    }
 
     size_t len = node->status ? node->status->n_addresses : 0;
     Core__NodeStatus *status = MSG_NEW(&arena, Core__NodeStatus, core__node_status__descriptor);
