@@ -27,6 +27,7 @@ enum { USER_RANGE_IDS = 1 << 16 }; // user and group ids of one pod with `hostUs
 // All configuration of a node. Strings NULL or "": the default.
 typedef struct {
     const char *node_ip;    // default: the address of the default route's interface
+    const char *node_ipv6;  // with dual stack; default: an address of the device that has node_ip
     const char *hostname;   // default: the node's name
     const char *data_dir;   // default /var/lib/troupe
     const char *run_dir;    // default /run/troupe
@@ -37,6 +38,7 @@ typedef struct {
         *oci_runtime; // "runc", "crun", "auto" (default: crun where the cgroup layout allows it)
     const char *sandbox_image;    // default registry.k8s.io/pause:3.9
     const char *cni_bin_dir;      // default /usr/lib/cni, else /opt/cni/bin
+    const char *plugin_bin_dir;   // with podNetwork none: cni_bin_dir if given, else /opt/cni/bin
     const char *bridge;           // default cni0
     const char *cgroup_root;      // prefix of every pod's cgroup: "/h1"; default ""
     const char *pod_log_dir;      // default /var/log/pods

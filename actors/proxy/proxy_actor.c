@@ -475,6 +475,7 @@ static void on_check(actor_t *me, const message_t *msg, const void *body) {
     if (self->policy_finding)
         reply.findings[reply.n_findings++] =
             msg_unpack_own(arena, &node__host_finding__descriptor, blob_bytes(self->policy_finding));
+    route_sync_describe(&self->routes, &reply);
     actor_reply(me, msg, &reply.base);
 }
 

@@ -1,11 +1,24 @@
 #include "actors/proxy/routes.h"
-#include "runtime/format/ip.h"
 
-static const char *internal_ip(const Core__Node *node) {
-    for (size_t i = 0; node->status && i < node->status->n_addresses; i++)
-        if (streq(or_empty(node->status->addresses[i]->type), "InternalIP"))
-            return or_empty(node->status->addresses[i]->address);
-    return "";
+static void keep_range(routes_node_t *node, const char *text) {
+    cidr_t range;
+    if (cidr_parse(text, &range) && node->ranges[range.ip.family].ip.family == IP_NONE)
+        node->ranges[range.ip.family] = cidr_masked(range);
+}
+
+routes_node_t routes_node_of(const Core__Node *node) {
+    routes_node_t found = {.name = node->metadata ? or_empty(node->metadata->name) : ""};
+    for (size_t i = 0; node->status && i < node->status->n_addresses; i++) {
+        const Core__NodeAddress *address = node->status->addresses[i];
+        if (!streq(or_empty(address->type), "InternalIP")) continue;
+        ip_t ip = ip_parse(address->address);
+        if (found.address.family == IP_NONE) found.address = ip;
+        if (found.ips[ip.family].family == IP_NONE) found.ips[ip.family] = ip;
+    }
+    if (!node->spec) return found;
+    keep_range(&found, node->spec->podcidr);
+    for (size_t i = 0; i < node->spec->n_podcidrs; i++) keep_range(&found, node->spec->podcidrs[i]);
+    return found;
 }
 
 static bool same(const route_t *a, const route_t *b) {
@@ -28,27 +41,59 @@ bool routes_would_hide_network(const routes_view_t *v, const char *range) {
     return hidden && streq(hidden->device, v->node_device);
 }
 
-static size_t wanted_routes(const routes_view_t *v, route_t *wanted) {
+static bool is_tunnelled(const routes_view_t *v, const char *range) {
+    for (size_t i = 0; i < v->tunnelled_len; i++)
+        if (streq(v->tunnelled[i].dst, range)) return true;
+    return false;
+}
+
+static size_t direct_routes(const routes_view_t *v, const routes_node_t *node, arena_t *arena,
+                            route_t *wanted) {
+    size_t len = 0;
+    if (v->has_no_direct_routes || ip_compare(node->address, ip_parse(v->node_ip)) == 0) return 0;
+    ROUTES_EACH_FAMILY(f) {
+        if (node->ranges[f].ip.family != f || node->ips[f].family != f) continue;
+        const char *range = cidr_print(arena, node->ranges[f]);
+        if (!is_tunnelled(v, range) && !routes_would_hide_network(v, range))
+            wanted[len++] = (route_t){range, ip_print(arena, node->ips[f]), "", ""};
+    }
+    return len;
+}
+
+static size_t service_routes(const routes_view_t *v, const routes_node_t *self, arena_t *arena,
+                             route_t *wanted) {
+    size_t len = 0;
+    ip_t own = ip_parse(v->node_ip);
+    ROUTES_EACH_FAMILY(f) {
+        cidr_t range = host_range_in(v->service_cidr, f);
+        if (range.ip.family != f || !v->node_device[0]) continue;
+        const char *text = cidr_print(arena, range);
+        if (!routes_would_hide_network(v, text))
+            wanted[len++] = (route_t){text, "", v->node_device,
+                                      ip_print(arena, own.family == f ? own : self->ips[f])};
+    }
+    return len;
+}
+
+static size_t wanted_routes(const routes_view_t *v, arena_t *arena, route_t *wanted) {
+    routes_node_t self = {0};
     size_t len = 0;
     for (size_t i = 0; i < v->nodes_len; i++) {
-        const Core__Node *node = v->nodes[i];
-        const char *range = node->spec ? or_empty(node->spec->podcidr) : "",
-                   *ip = internal_ip(node);
-        bool here = node->metadata && streq(or_empty(node->metadata->name), v->node);
-        if (!here && range[0] && ip[0] && !streq(ip, v->node_ip) &&
-            !routes_would_hide_network(v, range))
-            wanted[len++] = (route_t){range, ip, "", ""};
+        routes_node_t node = routes_node_of(v->nodes[i]);
+        if (streq(node.name, v->node))
+            self = node;
+        else
+            len += direct_routes(v, &node, arena, wanted + len);
     }
-    if (v->service_cidr[0] && v->node_ip[0] && v->node_device[0] &&
-        !routes_would_hide_network(v, v->service_cidr))
-        wanted[len++] = (route_t){v->service_cidr, "", v->node_device, v->node_ip};
+    len += service_routes(v, &self, arena, wanted + len);
+    for (size_t i = 0; i < v->tunnelled_len; i++) wanted[len++] = v->tunnelled[i];
     qsort(wanted, len, sizeof *wanted, route_order);
     return len;
 }
 
 void routes_plan(const routes_view_t *v, arena_t *arena, routes_plan_t *ret_plan) {
-    route_t *wanted = ARENA_ARRAY(arena, route_t, v->nodes_len + 1);
-    size_t wanted_len = wanted_routes(v, wanted);
+    route_t *wanted = ARENA_ARRAY(arena, route_t, 2 * (v->nodes_len + 1) + v->tunnelled_len);
+    size_t wanted_len = wanted_routes(v, arena, wanted);
     routes_plan_t plan = {.add = ARENA_ARRAY(arena, route_t, wanted_len),
                           .remove = ARENA_ARRAY(arena, route_t, v->present_len)};
     for (size_t i = 0; i < wanted_len; i++)
@@ -66,7 +111,7 @@ static const route_t *other_route_to(const routes_view_t *v, const char *ip, uin
     cidr_t dst;
     *ret_bits = 0;
     for (size_t i = 0; i < v->others_len; i++) {
-        if (!cidr_parse_v4(v->others[i].dst, &dst) || !cidr_contains(dst, ip_parse(ip))) continue;
+        if (!cidr_parse(v->others[i].dst, &dst) || !cidr_contains(dst, ip_parse(ip))) continue;
         if (best && dst.bits <= *ret_bits) continue;
         best = &v->others[i];
         *ret_bits = dst.bits;
@@ -77,41 +122,50 @@ static const route_t *other_route_to(const routes_view_t *v, const char *ip, uin
 bool routes_is_in_other_segment(const routes_view_t *v, const route_t *route) {
     uint8_t bits;
     const route_t *way = other_route_to(v, route->via, &bits);
-    return route->via[0] && (!way || way->via[0]);
+    return route->via[0] && !route->device[0] && (!way || way->via[0]);
 }
 
-static bool is_routed_by_hand(const routes_view_t *v, const char *range, const char *pod_range,
-                              arena_t *arena) {
-    cidr_t all;
+static cidr_t pod_range_for(const routes_view_t *v, const route_t *route) {
+    return host_range_in(v->pod_ranges, ip_parse(route->via).family);
+}
+
+static bool is_routed_by_hand(const routes_view_t *v, const route_t *route, arena_t *arena) {
+    cidr_t all = pod_range_for(v, route);
     uint8_t bits;
-    return other_route_to(v, arena_strndup(arena, range, strcspn(range, "/")), &bits) &&
-           cidr_parse_v4(pod_range, &all) && bits >= all.bits;
+    return other_route_to(v, arena_strndup(arena, route->dst, strcspn(route->dst, "/")), &bits) &&
+           all.ip.family != IP_NONE && bits >= all.bits;
 }
 
-static const char *node_at(const routes_view_t *v, const char *ip) {
-    for (size_t i = 0; i < v->nodes_len; i++)
-        if (streq(internal_ip(v->nodes[i]), ip)) return or_empty(v->nodes[i]->metadata->name);
-    return ip;
+static const char *node_at(const routes_view_t *v, const char *address) {
+    ip_t ip = ip_parse(address);
+    for (size_t i = 0; i < v->nodes_len; i++) {
+        routes_node_t node = routes_node_of(v->nodes[i]);
+        if (ip_compare(node.ips[ip.family], ip) == 0) return node.name;
+    }
+    return address;
 }
 
 void routes_report_segments(const routes_view_t *v, const route_t *refused, size_t refused_len,
-                            const char *pod_range, arena_t *arena, host_findings_t *findings) {
+                            arena_t *arena, host_findings_t *findings) {
     const route_t *first = NULL;
     size_t count = 0;
     uint8_t bits;
     for (size_t i = 0; i < refused_len; i++)
-        if (!is_routed_by_hand(v, refused[i].dst, pod_range, arena) && !count++)
+        if (!is_routed_by_hand(v, &refused[i], arena) && !count++)
             first = &refused[i];
     if (!first) return;
     const route_t *way = other_route_to(v, first->via, &bits);
     const char *more = count > 1 ? arena_printf(arena, " and of %zu more", count - 1) : "";
-    const char *message =
-        arena_printf(arena, "no route to the pods of node %s%s: %s is in another network segment",
-                     node_at(v, first->via), more, first->via);
+    const char *message = arena_printf(arena,
+                                       "no route to the pods of node %s%s: %s is in another "
+                                       "network segment, and there is no tunnel to it",
+                                       node_at(v, first->via), more, first->via);
     const char *cure = arena_printf(arena,
-                                    "put all nodes into one segment; or let your routers forward "
-                                    "each node's pod range, and type `sudo ip route add %s via %s`",
-                                    pod_range, way ? way->via : "ROUTER");
+                                    "start or upgrade Troupe on that node; or let your routers "
+                                    "forward each node's pod range, and type `sudo ip route add %s "
+                                    "via %s`",
+                                    cidr_print(arena, pod_range_for(v, first)),
+                                    way ? way->via : "ROUTER");
     host_findings_add(findings, (host_finding_t){"PodsUnreachable", HOST_WARNING, message, cure});
 }
 

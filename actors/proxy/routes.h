@@ -2,19 +2,36 @@
 // nowhere any more. Pure.
 #pragma once
 #include "k8s/core_v1.pb-c.h"
+#include "runtime/format/ip.h"
 #include "runtime/linux/host_check.h"
+
+enum { ROUTES_FAMILIES = IP_V6 + 1 }; // the length of an array with an ip_family_t as its index
+#define ROUTES_EACH_FAMILY(f) for (ip_family_t f = IP_V4; (f) <= IP_V6; (f)++)
+
+// What a node lacks has the family IP_NONE.
+typedef struct {
+    const char *name; // borrowed from the object
+    ip_t address;     // its first InternalIP
+    ip_t ips[ROUTES_FAMILIES];
+    cidr_t ranges[ROUTES_FAMILIES]; // of its pods
+} routes_node_t;
+routes_node_t routes_node_of(const Core__Node *node);
 
 typedef struct {
     const char *node;               // this one
     const char *node_ip;            // "" while unknown
     const char *node_device;        // which has that address; "": no service route
-    const char *service_cidr;       // "" : none
+    const char *service_cidr;       // one of each family, with a comma; "": none
     const Core__Node *const *nodes; // all, any order
     size_t nodes_len;
     const route_t *present; // ours, as the kernel has them
     size_t present_len;
     const route_t *others; // the machine's other routes
     size_t others_len;
+    const char *pod_ranges;   // of the cluster, in the form of service_cidr
+    const route_t *tunnelled; // these take the place of direct routes
+    size_t tunnelled_len;
+    bool has_no_direct_routes;
 } routes_view_t;
 typedef struct {
     route_t *add;
@@ -33,7 +50,7 @@ bool routes_would_hide_network(const routes_view_t *view, const char *range);
 // why the kernel has refused it.
 bool routes_is_in_other_segment(const routes_view_t *view, const route_t *route);
 // Adds one finding for the refused routes of that kind, unless the administrator has added routes
-// for these ranges. `pod_range` is the cluster's.
+// for these ranges.
 void routes_report_segments(const routes_view_t *view, const route_t *refused, size_t refused_len,
-                            const char *pod_range, arena_t *arena, host_findings_t *findings);
+                            arena_t *arena, host_findings_t *findings);
 void routes_plan_print(const routes_plan_t *plan, FILE *out);

@@ -31,6 +31,10 @@ const host_switch_t host_switches[HOST_SWITCH_COUNT] = {
                               "node ports do not answer on 127.0.0.1"},
     [HOST_SWITCH_CONNTRACK_MAX] = {"net.netfilter.nf_conntrack_max", 131072, HOST_WARNING,
                                    "the kernel drops connections beyond that number"},
+    [HOST_SWITCH_IPV6_FORWARD] = {"net.ipv6.conf.all.forwarding", 1, HOST_ERROR,
+                                  "IPv6 packets of pods do not leave the node"},
+    [HOST_SWITCH_IPV6_BRIDGE] = {"net.bridge.bridge-nf-call-ip6tables", 1, HOST_ERROR,
+                                 "pods cannot reach IPv6 services on their own node"},
 };
 
 // ---- findings -----------------------------------------------------------------------------------
@@ -136,14 +140,23 @@ static void check_cgroups(const host_checking_t *c) {
 }
 
 // ---- ranges -------------------------------------------------------------------------------------
+cidr_t host_range_in(const char *list, ip_family_t family) {
+    char *copy CLEANUP(free_charp) = str_dup(or_empty(list));
+    cidr_t range;
+    for (char *rest = copy; rest;)
+        if (cidr_parse(strsep(&rest, ","), &range) && range.ip.family == family)
+            return cidr_masked(range);
+    return (cidr_t){0};
+}
+
 static bool route_overlaps(const route_t *route, const cidr_t *range, cidr_t *ret_dst) {
-    return cidr_parse_v4(route->dst, ret_dst) && ret_dst->bits >= ROUTE_BITS_MIN &&
+    return cidr_parse(route->dst, ret_dst) && ret_dst->bits >= ROUTE_BITS_MIN &&
            cidr_overlaps(*ret_dst, *range);
 }
 
 // A route to a single address is no network: tunnels of pod networks have such routes.
 static bool is_attached(const route_t *route, const cidr_t *dst) {
-    return !*route->via && *route->device && dst->bits < 32;
+    return !*route->via && *route->device && dst->bits < 8 * (int)ip_len(dst->ip);
 }
 
 // A wider network counts if its router or the machine's own address lies in the range.
@@ -153,14 +166,14 @@ static bool is_hidden_by(const route_t *route, const cidr_t *range, const route_
     if (!route_overlaps(route, range, &dst) || !is_attached(route, &dst)) return false;
     if (dst.bits >= range->bits || cidr_contains(*range, ip_parse(route->src))) return true;
     for (size_t i = 0; i < routes_len; i++)
-        if (streq(routes[i].dst, "0.0.0.0/0") && cidr_contains(*range, ip_parse(routes[i].via)))
+        if (has_suffix(routes[i].dst, "/0") && cidr_contains(*range, ip_parse(routes[i].via)))
             return true;
     return false;
 }
 
 const route_t *host_network_within(const char *range, const route_t *routes, size_t routes_len) {
     cidr_t parsed;
-    if (!cidr_parse_v4(range, &parsed)) return NULL;
+    if (!cidr_parse(range, &parsed)) return NULL;
     for (size_t i = 0; i < routes_len; i++)
         if (is_hidden_by(&routes[i], &parsed, routes, routes_len)) return &routes[i];
     return NULL;
@@ -225,6 +238,22 @@ static void check_range(const host_checking_t *c, bool is_of_services) {
                        is_serious && !c->needs->is_running ? HOST_ERROR : HOST_WARNING);
 }
 
+static void check_ipv6(const host_checking_t *c) {
+    const char *range = c->needs->node_range_ipv6;
+    if (is_empty(range)) return;
+    if (c->facts->lacks_ipv6)
+        report(c, "IPv6Missing", HOST_ERROR,
+               arena_printf(c->arena, "IPv6 is turned off: pods cannot get addresses of %s", range),
+               "`sudo sysctl -w net.ipv6.conf.all.disable_ipv6=0`, and remove `ipv6.disable=1` "
+               "from the kernel's command line");
+    const route_t *hidden = host_network_within(range, c->facts->routes, c->facts->routes_len);
+    if (hidden)
+        report(c, HOST_RANGE_FINDING, HOST_ERROR,
+               arena_printf(c->arena, "pod range %s overlaps the network %s on %s", range,
+                            hidden->dst, hidden->device),
+               "move that network, or give a new cluster another IPv6 range");
+}
+
 static void check_ranges(const host_checking_t *all) {
     host_facts_t facts = *all->facts;
     route_t *routes = ARENA_ARRAY(all->arena, route_t, facts.routes_len + 1);
@@ -241,6 +270,7 @@ static void check_ranges(const host_checking_t *all) {
     else
         check_range(&c, false);
     check_range(&c, true);
+    check_ipv6(&c);
 }
 
 // ---- address, resolver, disk, clock -------------------------------------------------------------
@@ -306,7 +336,8 @@ void host_check(const host_needs_t *needs, const host_facts_t *facts, arena_t *a
                 host_findings_t *findings) {
     const host_checking_t c = {needs, facts, arena, findings};
     for (host_module_id_t id = 0; id < HOST_MODULE_COUNT; id++) check_module(&c, id);
-    for (host_switch_id_t id = 0; id < HOST_SWITCH_COUNT; id++) check_switch(&c, id);
+    for (host_switch_id_t id = 0; id < host_switches_end(!is_empty(needs->node_range_ipv6)); id++)
+        check_switch(&c, id);
     check_cgroups(&c);
     check_ranges(&c);
     host_firewall_check(needs, facts, arena, findings);

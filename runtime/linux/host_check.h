@@ -7,6 +7,7 @@
 // `troupe check` calls both before an installation. A running node calls them after host_repair.h.
 #pragma once
 #include "runtime/base/arena.h"
+#include "runtime/format/ip.h"
 #include "runtime/linux/netlink.h"
 #include "troupe/node.pb-c.h"
 
@@ -52,6 +53,7 @@ typedef struct {
     bool has_other_runtime; // containerd is not Troupe's: it may do without overlayfs
     const char *pod_range, *service_range; // the cluster's ranges
     const char *node_range;                // this node's part of the pod range
+    const char *node_range_ipv6;           // only with dual stack
     const char *node_ip;
     const char *bridge;      // the pods' bridge, whose route is no overlap
     const char *data_dir;    // need not exist yet
@@ -59,6 +61,7 @@ typedef struct {
     bool with_firewall;      // reading it starts programs
     const uint16_t *ports;   // TCP ports that other machines must reach
     size_t ports_len;
+    uint16_t tunnel_port; // the same for UDP; 0: none
 } host_needs_t;
 
 typedef struct {
@@ -85,8 +88,13 @@ typedef enum {
     HOST_SWITCH_BRIDGE,
     HOST_SWITCH_LOCALNET,
     HOST_SWITCH_CONNTRACK_MAX,
+    HOST_SWITCH_IPV6_FORWARD, // from here on only with dual stack
+    HOST_SWITCH_IPV6_BRIDGE,
     HOST_SWITCH_COUNT
 } host_switch_id_t;
+static inline host_switch_id_t host_switches_end(bool has_ipv6) {
+    return has_ipv6 ? HOST_SWITCH_COUNT : HOST_SWITCH_IPV6_FORWARD;
+}
 extern const host_switch_t host_switches[HOST_SWITCH_COUNT];
 
 // ---- facts --------------------------------------------------------------------------------------
@@ -109,6 +117,7 @@ typedef struct {
     const char *controllers; // cgroup controllers, separated by spaces
     const route_t *routes;   // the main table, without Troupe's own routes
     size_t routes_len;
+    bool lacks_ipv6;          // the kernel has none, or new devices get none
     bool lacks_node_ip;       // no network device has that address
     const char *filter_rules; // output of `iptables-save -t filter`; NULL: not known
     const char *nft_tables;   // output of `nft list table` for each table that is not iptables'
@@ -127,6 +136,8 @@ int64_t host_switch_read(const char *name); // -1: it does not exist
 // Appends the findings. Pure. Texts live in the arena.
 void host_check(const host_needs_t *needs, const host_facts_t *facts, arena_t *arena,
                 host_findings_t *findings);
+// Returns the range of that family in a list with commas, which may be NULL. Pure.
+cidr_t host_range_in(const char *list, ip_family_t family);
 // Returns the directly attached network that a route to `range` would hide in whole or in part, or
 // NULL. Pure.
 const route_t *host_network_within(const char *range, const route_t *routes, size_t routes_len);

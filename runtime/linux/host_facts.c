@@ -133,7 +133,9 @@ void host_facts_read(const host_needs_t *needs, arena_t *arena, host_facts_t *re
     host_facts_t facts = {.wall_ms = clock_wall_ms()};
     char text[SMALL_FILE_BYTES];
     for (host_module_id_t id = 0; id < HOST_MODULE_COUNT; id++) facts.modules[id] = read_module(id);
-    for (host_switch_id_t id = 0; id < HOST_SWITCH_COUNT; id++) {
+    bool has_ipv6 = !is_empty(needs->node_range_ipv6);
+    facts.lacks_ipv6 = has_ipv6 && host_switch_read("net.ipv6.conf.default.disable_ipv6") != 0;
+    for (host_switch_id_t id = 0; id < host_switches_end(has_ipv6); id++) {
         host_switch_state_t *state = &facts.switches[id];
         state->value = host_switch_read(host_switches[id].name);
         if (state->value < host_switches[id].least)
@@ -142,7 +144,8 @@ void host_facts_read(const host_needs_t *needs, arena_t *arena, host_facts_t *re
     read_cgroups(arena, &facts);
     read_routes(arena, &facts);
     facts.lacks_node_ip = !is_empty(needs->node_ip) && !own_address_is_local(needs->node_ip);
-    if (needs->with_firewall && needs->ports_len) facts.filter_rules = read_filter_rules(arena);
+    if (needs->with_firewall && (needs->ports_len || needs->tunnel_port))
+        facts.filter_rules = read_filter_rules(arena);
     if (needs->with_firewall) facts.nft_tables = read_nft_tables(arena);
     if (!is_empty(needs->resolv_conf) && fs_read_start(needs->resolv_conf, text, sizeof text))
         facts.resolv_conf = arena_strdup(arena, text);

@@ -7,11 +7,12 @@ enum { CHAIN_DEPTH_MAX = 8, RULE_VISITS_MAX = 1000 * 1000 };
 typedef enum { VERDICT_NONE, VERDICT_ACCEPT, VERDICT_DROP } firewall_verdict_t;
 typedef enum { MATCH_NEVER, MATCH_SOME, MATCH_ALL } firewall_match_t;
 
-// A new TCP connection from another machine to one port, on its way through the chains.
+// A new connection from another machine to one port, on its way through the chains.
 typedef struct {
     arena_t *arena;
     const char **rules; // without "-A "; Troupe's own are left out
     size_t rules_len, visits;
+    const char *protocol;
     uint16_t port;
 } firewall_walk_t;
 
@@ -43,7 +44,7 @@ static firewall_match_t rule_matches(const firewall_walk_t *w, const char *rule)
     const char *states = value_of(w->arena, rule, "state "); // --state or --ctstate
     if (!ports) ports = value_of(w->arena, rule, " --dports ");
     if (states && *states == '-') states = value_of(w->arena, rule, " --state ");
-    if ((protocol && !streq(protocol, "tcp")) || (device && streq(device, "lo")) ||
+    if ((protocol && !streq(protocol, w->protocol)) || (device && streq(device, "lo")) ||
         (ports && !list_has_port(ports, w->port)) || (states && !strstr(states, "NEW")))
         return MATCH_NEVER;
     const char *options = rule + strcspn(rule, " ");
@@ -84,13 +85,22 @@ static void read_rules(firewall_walk_t *w, const char *saved) {
     }
 }
 
-static void check_ports(const host_needs_t *needs, const char *saved, arena_t *arena,
+typedef struct {
+    const char *protocol, *protocol_name;
+    const uint16_t *at;
+    size_t len;
+    const char *effect; // if they are closed
+} firewall_ports_t;
+
+#define TUNNEL_EFFECT "the tunnel from other nodes to its pods is closed"
+
+static void check_ports(const firewall_ports_t *ports, const char *saved, arena_t *arena,
                         host_findings_t *findings) {
-    firewall_walk_t w = {.arena = arena};
+    firewall_walk_t w = {.arena = arena, .protocol = ports->protocol};
     text_t closed = {.arena = arena};
     read_rules(&w, saved);
-    for (size_t i = 0; i < needs->ports_len; i++) {
-        w.port = needs->ports[i];
+    for (size_t i = 0; i < ports->len; i++) {
+        w.port = ports->at[i];
         firewall_verdict_t verdict = walk_chain(&w, "INPUT", 0);
         if (verdict == VERDICT_DROP || (!verdict && strstr(saved, "\n:INPUT DROP ")))
             text_addf(&closed, "%s%u", closed.len ? "," : "", w.port);
@@ -98,34 +108,30 @@ static void check_ports(const host_needs_t *needs, const char *saved, arena_t *a
     if (!closed.len) return;
     const char *cure =
         strstr(saved, "\n:ufw-")
-            ? arena_printf(arena, "sudo ufw allow %s/tcp", closed.at)
-            : arena_printf(arena,
-                           "sudo iptables -I INPUT -p tcp -m multiport --dports %s -j ACCEPT",
-                           closed.at);
-    const char *message =
-        arena_printf(arena,
-                     "the firewall blocks TCP port %s: other nodes and their pods cannot connect",
-                     closed.at);
+            ? arena_printf(arena, "sudo ufw allow %s/%s", closed.at, w.protocol)
+            : arena_printf(arena, "sudo iptables -I INPUT -p %s -m multiport --dports %s -j ACCEPT",
+                           w.protocol, closed.at);
+    const char *message = arena_printf(arena, "the firewall blocks %s port %s: %s",
+                                       ports->protocol_name, closed.at, ports->effect);
     host_findings_add(findings,
                       (host_finding_t){HOST_FIREWALL_FINDING, HOST_WARNING, message, cure});
 }
 
 // ---- nftables -----------------------------------------------------------------------------------
-// Returns a command for each chain of the table that drops forwarded or incoming packets by
-// default.
+// Returns a command for each chain of the table that drops by default. It inserts `incoming` into
+// those of the hooks input and forward, and `forwarded` into the latter; NULL leaves these out.
 static const char *nft_cure(arena_t *arena, const char *name, const char *table,
-                            const char *range) {
+                            const char *incoming, const char *forwarded) {
     text_t cure = {.arena = arena};
     for (const char *at = table; (at = strstr(at, "\tchain ")); at++) {
         const char *chain = value_of(arena, at, "\tchain "), *type = strchr(at, '\n');
         if (!type) break;
         type = arena_strndup(arena, type + 1, strcspn(type + 1, "\n"));
-        bool forwards = strstr(type, " hook forward ");
+        bool forwards = forwarded && strstr(type, " hook forward ");
         if (!strstr(type, "policy drop;") || !(forwards || strstr(type, " hook input "))) continue;
-        text_addf(&cure, "%sinsert rule %s %s ip saddr %s accept", cure.len ? "; " : "", name,
-                  chain, range);
-        if (forwards)
-            text_addf(&cure, "; insert rule %s %s ip daddr %s accept", name, chain, range);
+        text_addf(&cure, "%sinsert rule %s %s %s accept", cure.len ? "; " : "", name, chain,
+                  incoming);
+        if (forwards) text_addf(&cure, "; insert rule %s %s %s accept", name, chain, forwarded);
     }
     return cure.len
                ? arena_printf(arena, "`sudo nft '%s'`, and the same rules in /etc/nftables.conf",
@@ -133,19 +139,22 @@ static const char *nft_cure(arena_t *arena, const char *name, const char *table,
                : NULL;
 }
 
+static const char *firewalld_cure(arena_t *arena, const char *options) {
+    return arena_printf(arena, "sudo firewall-cmd --permanent %s && sudo firewall-cmd --reload",
+                        options);
+}
+
 // A table that names the pods' range or bridge was written with the pods in mind.
-static void check_table(const host_needs_t *needs, const char *table, arena_t *arena,
-                        host_findings_t *findings) {
-    const char *range = needs->pod_range, *head = table + strlen("table ");
-    if (strstr(table, range) || (!is_empty(needs->bridge) && strstr(table, needs->bridge))) return;
-    size_t head_len = strcspn(head, "{\n");
-    const char *name = arena_strndup(arena, head, head_len ? head_len - 1 : 0);
-    const char *cure = streq(name, "inet firewalld")
-                           ? arena_printf(arena,
-                                          "sudo firewall-cmd --permanent --zone=trusted "
-                                          "--add-source=%s && sudo firewall-cmd --reload",
-                                          range)
-                           : nft_cure(arena, name, table, range);
+static void check_table(const host_needs_t *needs, const char *name, const char *table,
+                        arena_t *arena, host_findings_t *findings) {
+    const char *range = needs->pod_range;
+    if (is_empty(range) || strstr(table, range)) return;
+    if (!is_empty(needs->bridge) && strstr(table, needs->bridge)) return;
+    const char *cure =
+        streq(name, "inet firewalld")
+            ? firewalld_cure(arena, arena_printf(arena, "--zone=trusted --add-source=%s", range))
+            : nft_cure(arena, name, table, arena_printf(arena, "ip saddr %s", range),
+                       arena_printf(arena, "ip daddr %s", range));
     if (!cure) return;
     const char *message =
         arena_printf(arena, "the nftables table \"%s\" drops packets of pods", name);
@@ -153,14 +162,35 @@ static void check_table(const host_needs_t *needs, const char *table, arena_t *a
                       (host_finding_t){HOST_FIREWALL_FINDING, HOST_WARNING, message, cure});
 }
 
+static void check_table_for_tunnel(uint16_t port, const char *name, const char *table,
+                                   arena_t *arena, host_findings_t *findings) {
+    if (!port || strstr(table, arena_printf(arena, " %u", port))) return;
+    const char *cure =
+        streq(name, "inet firewalld")
+            ? firewalld_cure(arena, arena_printf(arena, "--add-port=%u/udp", port))
+            : nft_cure(arena, name, table, arena_printf(arena, "udp dport %u", port), NULL);
+    if (!cure) return;
+    const char *message =
+        arena_printf(arena, "the nftables table \"%s\" blocks UDP port %u: " TUNNEL_EFFECT, name,
+                     port);
+    host_findings_add(findings,
+                      (host_finding_t){HOST_FIREWALL_FINDING, HOST_WARNING, message, cure});
+}
+
 void host_firewall_check(const host_needs_t *needs, const host_facts_t *facts, arena_t *arena,
                          host_findings_t *findings) {
-    if (facts->filter_rules) check_ports(needs, facts->filter_rules, arena, findings);
-    if (is_empty(needs->pod_range)) return;
+    const firewall_ports_t ports[] = {
+        {"tcp", "TCP", needs->ports, needs->ports_len, "other nodes and their pods cannot connect"},
+        {"udp", "UDP", &needs->tunnel_port, needs->tunnel_port != 0, TUNNEL_EFFECT}};
+    for (size_t i = 0; facts->filter_rules && i < LENGTH_OF(ports); i++)
+        check_ports(&ports[i], facts->filter_rules, arena, findings);
     for (const char *at = or_empty(facts->nft_tables); has_prefix(at, "table ");) {
-        const char *next = strstr(at, "\ntable ");
-        size_t len = next ? (size_t)(next + 1 - at) : strlen(at);
-        check_table(needs, arena_strndup(arena, at, len), arena, findings);
+        const char *next = strstr(at, "\ntable "), *head = at + strlen("table ");
+        size_t len = next ? (size_t)(next + 1 - at) : strlen(at), head_len = strcspn(head, "{\n");
+        const char *table = arena_strndup(arena, at, len);
+        const char *name = arena_strndup(arena, head, head_len ? head_len - 1 : 0);
+        check_table(needs, name, table, arena, findings);
+        check_table_for_tunnel(needs->tunnel_port, name, table, arena, findings);
         at += len;
     }
 }

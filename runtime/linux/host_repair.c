@@ -1,7 +1,9 @@
 #include "runtime/linux/host_repair.h"
+#include "runtime/base/fs.h"
 #include "runtime/linux/host_check.h"
 #include "runtime/linux/program.h"
 #include <fcntl.h>
+#include <glob.h>
 #include <unistd.h>
 
 enum { CONNTRACK_ENTRIES_PER_BUCKET = 4 };
@@ -16,10 +18,14 @@ void host_repair_modules(text_t *done) {
     }
 }
 
+static bool write_number(const char *path, int64_t value) {
+    CLEANUP(close_fdp) int fd = open(path, O_WRONLY | O_CLOEXEC);
+    return fd >= 0 && dprintf(fd, "%lld\n", (long long)value) >= 0;
+}
+
 static bool set_switch(const char *name, int64_t old, int64_t value, text_t *done) {
     CLEANUP(free_charp) char *path = host_switch_path(name);
-    CLEANUP(close_fdp) int fd = open(path, O_WRONLY | O_CLOEXEC);
-    if (fd < 0 || dprintf(fd, "%lld\n", (long long)value) < 0) return false;
+    if (!write_number(path, value)) return false;
     text_addf(done, "changed %s from %lld to %lld\n", name, (long long)old, (long long)value);
     return true;
 }
@@ -35,7 +41,7 @@ void host_repair_switches(text_t *done) {
         int64_t kernel_default_s, wanted_s;
     } timeouts[] = {{CONNTRACK "tcp_timeout_established", 432000, 86400},
                     {CONNTRACK "tcp_timeout_close_wait", 60, 3600}};
-    for (host_switch_id_t id = 0; id < HOST_SWITCH_COUNT; id++) {
+    for (host_switch_id_t id = 0; id < host_switches_end(false); id++) {
         const host_switch_t *wanted = &host_switches[id];
         if (raise_switch(wanted->name, wanted->least, done) && id == HOST_SWITCH_CONNTRACK_MAX)
             (void)raise_switch(CONNTRACK "buckets", wanted->least / CONNTRACK_ENTRIES_PER_BUCKET,
@@ -45,4 +51,26 @@ void host_repair_switches(text_t *done) {
         if (host_switch_read(timeouts[i].name) == timeouts[i].kernel_default_s)
             (void)set_switch(timeouts[i].name, timeouts[i].kernel_default_s, timeouts[i].wanted_s,
                              done);
+}
+
+// With forwarding on, the kernel ignores router advertisements unless accept_ra is 2. The machine
+// would lose its default route, and later its address.
+static void keep_router_advertisements(text_t *done) {
+    glob_t found;
+    char value[8];
+    if (glob("/proc/sys/net/ipv6/conf/*/accept_ra", 0, NULL, &found) != 0) return;
+    for (size_t i = 0; i < found.gl_pathc; i++) {
+        const char *path = found.gl_pathv[i];
+        if (strstr(path, "/all/") || strstr(path, "/default/") || strstr(path, "/lo/")) continue;
+        if (fs_read_start(path, value, sizeof value) && *value == '1' && write_number(path, 2))
+            text_addf(done, "changed %s from 1 to 2\n", path);
+    }
+    globfree(&found);
+}
+
+void host_repair_ipv6(text_t *done) {
+    if (host_switch_read(host_switches[HOST_SWITCH_IPV6_FORWARD].name) == 0)
+        keep_router_advertisements(done);
+    for (host_switch_id_t id = host_switches_end(false); id < host_switches_end(true); id++)
+        (void)raise_switch(host_switches[id].name, host_switches[id].least, done);
 }

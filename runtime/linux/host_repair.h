@@ -3,8 +3,10 @@
 #pragma once
 #include "runtime/base/text.h"
 
-// Both append a line to `done` for each change.
+// All append a line to `done` for each change.
 void host_repair_modules(text_t *done); // may block
 // Limits are only raised. Timeouts of connection tracking get the values of kube-proxy, unless an
 // administrator has changed them.
 void host_repair_switches(text_t *done);
+// Turns IPv6 forwarding on. Devices that accept router advertisements go on doing so.
+void host_repair_ipv6(text_t *done);

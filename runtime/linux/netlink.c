@@ -1,14 +1,13 @@
 #include "runtime/linux/netlink.h"
-#include "runtime/format/ip.h"
 #include "runtime/base/vec.h"
+#include "runtime/linux/netlink_request.h"
 #include <arpa/inet.h>
 #include <errno.h>
 #include <ifaddrs.h>
-#include <libmnl/libmnl.h>
-#include <linux/rtnetlink.h>
 #include <net/if.h>
 
 enum { BUFFER_BYTES = 32 * 1024 }; // the kernel fills a dump up to 32 KiB at a time
+enum { IPV6_METRIC = 1 };          // IPv6 would share the traffic among routes with the same metric
 
 struct netlink {
     struct mnl_socket *socket; // NULL: a fake
@@ -99,19 +98,33 @@ int netlink_fd(const netlink_t *nl) { return mnl_socket_get_fd(nl->socket); }
 
 // ---- asking ------------------------------------------------------------------------------------
 
-static struct nlmsghdr *begin(netlink_t *nl, char *buf, uint16_t type, uint16_t flags,
-                              struct rtmsg **ret_rtm) {
+struct nlmsghdr *netlink_begin(netlink_t *nl, char *buf, uint16_t type, uint16_t flags) {
     struct nlmsghdr *header = mnl_nlmsg_put_header(buf);
     header->nlmsg_type = type;
     header->nlmsg_flags = NLM_F_REQUEST | flags;
     header->nlmsg_seq = ++nl->sequence;
-    *ret_rtm = mnl_nlmsg_put_extra_header(header, sizeof **ret_rtm);
-    (*ret_rtm)->rtm_family = AF_INET;
     return header;
 }
 
-// Send and read answers until the last; -1 with errno when the kernel refuses.
-static int ask(netlink_t *nl, const struct nlmsghdr *request, mnl_cb_t on_route, void *arg) {
+void netlink_put_ip(struct nlmsghdr *request, uint16_t type, ip_t ip) {
+    if (ip.family != IP_NONE) mnl_attr_put(request, type, ip_len(ip), ip.at);
+}
+
+ip_t netlink_get_ip(const struct nlattr *attr) {
+    size_t len = attr ? mnl_attr_get_payload_len(attr) : 0;
+    ip_t ip = {.family = len == 4 ? IP_V4 : len == 16 ? IP_V6 : IP_NONE};
+    if (ip.family != IP_NONE) memcpy(ip.at, mnl_attr_get_payload(attr), len);
+    return ip;
+}
+
+void netlink_get_attrs(const struct nlmsghdr *header, size_t offset, const struct nlattr **attrs,
+                       size_t len) {
+    const struct nlattr *attr;
+    mnl_attr_for_each(attr, header, offset) if (mnl_attr_get_type(attr) < len)
+        attrs[mnl_attr_get_type(attr)] = attr;
+}
+
+int netlink_ask(netlink_t *nl, const struct nlmsghdr *request, mnl_cb_t each, void *arg) {
     char buf[BUFFER_BYTES];
     if (mnl_socket_sendto(nl->socket, request, request->nlmsg_len) < 0) return -1;
     int code;
@@ -119,9 +132,17 @@ static int ask(netlink_t *nl, const struct nlmsghdr *request, mnl_cb_t on_route,
         ssize_t got = mnl_socket_recvfrom(nl->socket, buf, sizeof buf);
         if (got < 0) return -1;
         code = mnl_cb_run(buf, (size_t)got, request->nlmsg_seq, mnl_socket_get_portid(nl->socket),
-                          on_route, arg);
+                          each, arg);
     } while (code > MNL_CB_STOP);
     return code;
+}
+
+err_t netlink_list(netlink_t *nl, const struct nlmsghdr *request, mnl_cb_t each, void *arg,
+                   const char *what, why_t *why) {
+    if (netlink_ask(nl, request, each, arg) >= 0) return ERR_OK;
+    err_t err = why_errno(why, errno, "list %s", what);
+    renew_socket(nl);
+    return err;
 }
 
 // ---- listing -----------------------------------------------------------------------------------
@@ -132,46 +153,46 @@ typedef struct {
     VEC(route_t) found;
 } listing_t;
 
-static const char *address_text(arena_t *arena, const struct nlattr *attr) {
-    char text[INET_ADDRSTRLEN];
-    if (!attr || mnl_attr_get_payload_len(attr) < sizeof(struct in_addr)) return "";
-    return arena_strdup(arena, inet_ntop(AF_INET, mnl_attr_get_payload(attr), text, sizeof text));
+static bool is_link_local(ip_t ip) {
+    return ip.family == IP_V6 && ip.at[0] == 0xfe && (ip.at[1] & 0xc0) == 0x80;
 }
 
 static int on_route(const struct nlmsghdr *header, void *arg) {
     listing_t *listing = arg;
+    arena_t *arena = listing->arena;
     const struct rtmsg *rtm = mnl_nlmsg_get_payload(header);
-    const struct nlattr *attrs[RTA_MAX + 1] = {0}, *attr;
+    const struct nlattr *attrs[RTA_MAX + 1] = {0};
     if ((rtm->rtm_protocol != ROUTE_PROTOCOL) != listing->wants_others ||
-        rtm->rtm_table != RT_TABLE_MAIN || listing->found.len >= ROUTES_MAX)
+        (rtm->rtm_family != AF_INET && rtm->rtm_family != AF_INET6) ||
+        (rtm->rtm_flags & RTM_F_CLONED) || rtm->rtm_table != RT_TABLE_MAIN ||
+        listing->found.len >= ROUTES_MAX)
         return MNL_CB_OK;
-    mnl_attr_for_each(attr, header, sizeof *rtm) if (mnl_attr_get_type(attr) <= RTA_MAX)
-        attrs[mnl_attr_get_type(attr)] = attr;
+    netlink_get_attrs(header, sizeof *rtm, attrs, LENGTH_OF(attrs));
+    cidr_t dst = {netlink_get_ip(attrs[RTA_DST]), rtm->rtm_dst_len};
+    dst.ip.family = rtm->rtm_family == AF_INET ? IP_V4 : IP_V6;
+    if (is_link_local(dst.ip)) return MNL_CB_OK; // each device has one
     char name[IF_NAMESIZE] = "";
-    const char *via = address_text(listing->arena, attrs[RTA_GATEWAY]);
-    if ((!via[0] || listing->wants_others) && attrs[RTA_OIF])
+    ip_t via = netlink_get_ip(attrs[RTA_GATEWAY]);
+    bool needs_device =
+        via.family == IP_NONE || (rtm->rtm_flags & RTNH_F_ONLINK) || is_link_local(via);
+    if ((needs_device || listing->wants_others) && attrs[RTA_OIF] && rtm->rtm_type == RTN_UNICAST)
         if_indextoname(mnl_attr_get_u32(attrs[RTA_OIF]), name);
-    const char *dst = address_text(listing->arena, attrs[RTA_DST]);
-    route_t route = {.dst = arena_printf(listing->arena, "%s/%u", dst[0] ? dst : "0.0.0.0",
-                                         rtm->rtm_dst_len),
-                     .via = via,
-                     .device = arena_strdup(listing->arena, name),
-                     .src = address_text(listing->arena, attrs[RTA_PREFSRC])};
+    route_t route = {.dst = cidr_print(arena, dst),
+                     .via = ip_print(arena, via),
+                     .device = arena_strdup(arena, name),
+                     .src = ip_print(arena, netlink_get_ip(attrs[RTA_PREFSRC]))};
     vec_push(&listing->found, route);
     return MNL_CB_OK;
 }
 
 static err_t list_routes(netlink_t *nl, bool wants_others, arena_t *arena, route_t **ret_routes,
                          size_t *ret_len, why_t *why) {
-    char buf[BUFFER_BYTES];
-    struct rtmsg *rtm;
-    struct nlmsghdr *request = begin(nl, buf, RTM_GETROUTE, NLM_F_DUMP, &rtm);
+    char buf[NETLINK_REQUEST_BYTES] = {0};
+    struct nlmsghdr *request = netlink_begin(nl, buf, RTM_GETROUTE, NLM_F_DUMP);
+    mnl_nlmsg_put_extra_header(request, sizeof(struct rtmsg)); // all families
     listing_t listing = {.arena = arena, .wants_others = wants_others};
-    int code = ask(nl, request, on_route, &listing);
-    err_t err = code < 0 ? why_errno(why, errno, "list routes") : ERR_OK;
-    if (err) {
-        renew_socket(nl);
-    } else {
+    err_t err = netlink_list(nl, request, on_route, &listing, "routes", why);
+    if (!err) {
         *ret_routes =
             arena_dup(arena, listing.found.at, listing.found.len * sizeof *listing.found.at);
         *ret_len = listing.found.len;
@@ -197,35 +218,35 @@ err_t netlink_other_routes(netlink_t *nl, arena_t *arena, route_t **ret_routes, 
 
 static err_t change(netlink_t *nl, const route_t *route, uint16_t type, uint16_t flags,
                     why_t *why) {
-    char buf[BUFFER_BYTES];
-    struct rtmsg *rtm;
-    struct in_addr via, src;
-    cidr_t cidr;
-    struct nlmsghdr *request = begin(nl, buf, type, NLM_F_ACK | flags, &rtm);
-    if (!cidr_parse_v4(route->dst, &cidr))
-        return why_set(why, ERR_BAD_REQUEST, "route to \"%s\": not an IPv4 CIDR", route->dst);
-    struct in_addr dst = {htonl(ip_to_v4(cidr.ip))};
-    rtm->rtm_dst_len = cidr.bits;
+    char buf[NETLINK_REQUEST_BYTES] = {0};
+    cidr_t dst;
+    ip_t via = ip_parse(route->via);
+    if (!cidr_parse(route->dst, &dst))
+        return why_set(why, ERR_BAD_REQUEST, "route to \"%s\": not a CIDR", route->dst);
+    if (route->via[0] && via.family != dst.ip.family)
+        return why_set(why, ERR_BAD_REQUEST, "route to %s: gateway \"%s\" is no address of its family",
+                       route->dst, route->via);
+    struct nlmsghdr *request = netlink_begin(nl, buf, type, NLM_F_ACK | flags);
+    struct rtmsg *rtm = mnl_nlmsg_put_extra_header(request, sizeof *rtm);
+    rtm->rtm_family = netlink_family(dst.ip);
+    rtm->rtm_dst_len = dst.bits;
     rtm->rtm_table = RT_TABLE_MAIN;
     rtm->rtm_protocol = ROUTE_PROTOCOL;
-    rtm->rtm_type = RTN_UNICAST;
-    rtm->rtm_scope = route->via[0] ? RT_SCOPE_UNIVERSE : RT_SCOPE_LINK;
-    mnl_attr_put(request, RTA_DST, sizeof dst, &dst);
-    if (route->via[0]) {
-        if (inet_pton(AF_INET, route->via, &via) != 1)
-            return why_set(why, ERR_BAD_REQUEST, "route to %s: gateway \"%s\" is no IPv4 address",
-                           route->dst, route->via);
-        mnl_attr_put(request, RTA_GATEWAY, sizeof via, &via);
-    }
+    rtm->rtm_type = route->via[0] || route->device[0] ? RTN_UNICAST : RTN_UNREACHABLE;
+    rtm->rtm_scope = route->device[0] && !route->via[0] ? RT_SCOPE_LINK : RT_SCOPE_UNIVERSE;
+    if (via.family == IP_V4 && route->device[0]) rtm->rtm_flags = RTNH_F_ONLINK;
+    netlink_put_ip(request, RTA_DST, dst.ip);
+    netlink_put_ip(request, RTA_GATEWAY, via);
+    netlink_put_ip(request, RTA_PREFSRC, ip_parse(route->src));
+    if (dst.ip.family == IP_V6) mnl_attr_put_u32(request, RTA_PRIORITY, IPV6_METRIC);
     if (route->device[0]) {
         unsigned index = if_nametoindex(route->device);
+        if (!index && type == RTM_DELROUTE) return ERR_OK; // it was deleted with its device
         if (!index)
             return why_errno(why, errno, "route to %s: device %s", route->dst, route->device);
         mnl_attr_put_u32(request, RTA_OIF, index);
     }
-    if (route->src[0] && inet_pton(AF_INET, route->src, &src) == 1)
-        mnl_attr_put(request, RTA_PREFSRC, sizeof src, &src);
-    if (ask(nl, request, NULL, NULL) < 0)
+    if (netlink_ask(nl, request, NULL, NULL) < 0 && !(type == RTM_DELROUTE && errno == ESRCH))
         return why_errno(why, errno, "%s route to %s via %s",
                          type == RTM_NEWROUTE ? "add" : "delete", route->dst,
                          route->via[0] ? route->via : route->device);
@@ -237,7 +258,8 @@ err_t netlink_add_route(netlink_t *nl, const route_t *route, why_t *why) {
         fake_add(nl, route);
         return ERR_OK;
     }
-    return change(nl, route, RTM_NEWROUTE, NLM_F_CREATE | NLM_F_REPLACE, why);
+    uint16_t replaces = route->via[0] && !route->device[0] ? NLM_F_REPLACE : 0;
+    return change(nl, route, RTM_NEWROUTE, NLM_F_CREATE | replaces, why);
 }
 
 err_t netlink_delete_route(netlink_t *nl, const route_t *route, why_t *why) {
@@ -245,21 +267,17 @@ err_t netlink_delete_route(netlink_t *nl, const route_t *route, why_t *why) {
         fake_delete(nl, route->dst);
         return ERR_OK;
     }
-    err_t err = change(nl, route, RTM_DELROUTE, 0, why);
-    return err == ERR_NOT_FOUND ? ERR_OK : err; // gone is what was wanted
+    return change(nl, route, RTM_DELROUTE, 0, why);
 }
 
 err_t netlink_delete_link(netlink_t *nl, const char *name, why_t *why) {
     char buf[BUFFER_BYTES];
     unsigned index = if_nametoindex(name);
     if (!index) return ERR_OK;
-    struct nlmsghdr *request = mnl_nlmsg_put_header(buf);
-    request->nlmsg_type = RTM_DELLINK;
-    request->nlmsg_flags = NLM_F_REQUEST | NLM_F_ACK;
-    request->nlmsg_seq = ++nl->sequence;
+    struct nlmsghdr *request = netlink_begin(nl, buf, RTM_DELLINK, NLM_F_ACK);
     struct ifinfomsg *link = mnl_nlmsg_put_extra_header(request, sizeof *link);
     link->ifi_index = (int)index;
-    if (ask(nl, request, NULL, NULL) < 0)
+    if (netlink_ask(nl, request, NULL, NULL) < 0)
         return why_errno(why, errno, "delete network device %s", name);
     return ERR_OK;
 }
@@ -278,10 +296,7 @@ static err_t change_address(netlink_t *nl, const netlink_address_t *a, uint16_t 
     struct in_addr address;
     if (inet_pton(AF_INET, ip, &address) != 1)
         return why_set(why, ERR_BAD_REQUEST, "\"%s\" is no IPv4 address", ip);
-    struct nlmsghdr *request = mnl_nlmsg_put_header(buf);
-    request->nlmsg_type = type;
-    request->nlmsg_flags = NLM_F_REQUEST | NLM_F_ACK | flags;
-    request->nlmsg_seq = ++nl->sequence;
+    struct nlmsghdr *request = netlink_begin(nl, buf, type, NLM_F_ACK | flags);
     struct ifaddrmsg *about = mnl_nlmsg_put_extra_header(request, sizeof *about);
     about->ifa_family = AF_INET;
     about->ifa_prefixlen = 32;
@@ -291,7 +306,7 @@ static err_t change_address(netlink_t *nl, const netlink_address_t *a, uint16_t 
     if (a->label) mnl_attr_put_strz(request, IFA_LABEL, a->label);
     const struct ifa_cacheinfo life = {.ifa_prefered = a->lifetime_s, .ifa_valid = a->lifetime_s};
     if (a->lifetime_s) mnl_attr_put(request, IFA_CACHEINFO, sizeof life, &life);
-    if (ask(nl, request, NULL, NULL) < 0 && errno != EEXIST && errno != EADDRNOTAVAIL)
+    if (netlink_ask(nl, request, NULL, NULL) < 0 && errno != EEXIST && errno != EADDRNOTAVAIL)
         return why_errno(why, errno, "%s address %s of the device %s",
                          type == RTM_NEWADDR ? "add" : "delete", ip, a->device);
     return ERR_OK;
@@ -354,13 +369,12 @@ const ip_t *netlink_own_addresses(arena_t *arena, size_t *ret_len) {
 }
 
 const char *netlink_device_of(arena_t *arena, const char *ip) {
-    struct in_addr wanted;
+    ip_t wanted = ip_parse(ip);
     struct ifaddrs *all, *one;
     const char *found = "";
-    if (inet_pton(AF_INET, ip, &wanted) != 1 || getifaddrs(&all) != 0) return found;
+    if (wanted.family == IP_NONE || getifaddrs(&all) != 0) return found;
     for (one = all; one && !found[0]; one = one->ifa_next)
-        if (one->ifa_addr && one->ifa_addr->sa_family == AF_INET &&
-            ((struct sockaddr_in *)(void *)one->ifa_addr)->sin_addr.s_addr == wanted.s_addr)
+        if (ip_compare(ip_from_sockaddr(one->ifa_addr), wanted) == 0)
             found = arena_strdup(arena, one->ifa_name);
     freeifaddrs(all);
     return found;

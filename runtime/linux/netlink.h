@@ -1,6 +1,5 @@
-// netlink - the kernel's IPv4 routes, as far as we own them: marked with a protocol number of ours,
-// so that we never touch anybody else's (rtnetlink(7)). Requests are answered by the kernel at
-// once.
+// netlink - the kernel's routes, as far as we own them: marked with a protocol number of ours, so
+// that we never touch anybody else's (rtnetlink(7)). Requests are answered by the kernel at once.
 #pragma once
 #include "runtime/base/arena.h"
 #include "runtime/base/why.h"
@@ -9,6 +8,8 @@
 enum { ROUTE_PROTOCOL = 84, ROUTES_MAX = 20000 }; // not in iproute2's rt_protos
 
 // "10.244.1.0/24 via 172.31.0.2" or "10.96.0.0/16 dev eth0 src 172.31.0.1".
+// With both `via` and `device`, the gateway need not be in a network of the device. With neither,
+// the destination is unreachable.
 typedef struct {
     const char *dst;    // CIDR
     const char *via;    // gateway; "" when the route is on a device
@@ -29,8 +30,9 @@ err_t netlink_routes(netlink_t *nl, arena_t *arena, route_t **ret_routes, size_t
 // The same of all other routes. These name their device also if they have a gateway.
 err_t netlink_other_routes(netlink_t *nl, arena_t *arena, route_t **ret_routes, size_t *ret_len,
                            why_t *why) MUST_USE;
-err_t netlink_add_route(netlink_t *nl, const route_t *route,
-                        why_t *why) MUST_USE; // replaces one to the same dst
+// A route with only a gateway replaces one to the same destination. Other routes take precedence
+// over it, and leave it in the table.
+err_t netlink_add_route(netlink_t *nl, const route_t *route, why_t *why) MUST_USE;
 err_t netlink_delete_route(netlink_t *nl, const route_t *route, why_t *why) MUST_USE;
 // A network device, with all that is attached to it. One that is not there is no error.
 err_t netlink_delete_link(netlink_t *nl, const char *name, why_t *why) MUST_USE;

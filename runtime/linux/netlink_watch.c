@@ -15,7 +15,9 @@ int netlink_watch_open(netlink_watch_t what) {
                    [NETLINK_WATCH_ADDRESSES] = {NETLINK_ROUTE, RTMGRP_IPV4_IFADDR},
                    [NETLINK_WATCH_ROUTES_AND_ADDRESSES] = {NETLINK_ROUTE,
                                                            RTMGRP_IPV4_ROUTE | RTMGRP_IPV4_IFADDR},
-                   [NETLINK_WATCH_NFTABLES] = {NETLINK_NETFILTER, 1U << (NFNLGRP_NFTABLES - 1)}};
+                   [NETLINK_WATCH_NFTABLES] = {NETLINK_NETFILTER, 1U << (NFNLGRP_NFTABLES - 1)},
+                   [NETLINK_WATCH_DEVICES_AND_IPV6_ROUTES] = {NETLINK_ROUTE,
+                                                              RTMGRP_LINK | RTMGRP_IPV6_ROUTE}};
     struct sockaddr_nl at = {.nl_family = AF_NETLINK, .nl_groups = watches[what].groups};
     CLEANUP(close_fdp)
     int fd = socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, watches[what].protocol);

@@ -7,6 +7,7 @@ typedef enum {
     NETLINK_WATCH_ADDRESSES,
     NETLINK_WATCH_ROUTES_AND_ADDRESSES,
     NETLINK_WATCH_NFTABLES,
+    NETLINK_WATCH_DEVICES_AND_IPV6_ROUTES, // each start of a pod changes them
 } netlink_watch_t;
 
 // Returns a descriptor that the caller closes, or -1 if the kernel has no such notifications.

@@ -1,8 +1,12 @@
 #include "runtime/linux/own_address.h"
+#include "runtime/base/fs.h"
+#include "runtime/format/ip.h"
+#include "runtime/linux/netlink.h"
 #include <arpa/inet.h>
 #include <errno.h>
 #include <ifaddrs.h>
 #include <linux/ethtool.h>
+#include <linux/if_addr.h>
 #include <linux/sockios.h>
 #include <net/if.h>
 #include <sys/ioctl.h>
@@ -46,7 +50,8 @@ own_addresses_t own_addresses(arena_t *arena) {
         bool is_up = (at->ifa_flags & (IFF_UP | IFF_LOOPBACK)) == IFF_UP;
         list[found.len++] = (own_address_t){arena_strdup(arena, text),
                                             arena_strdup(arena, at->ifa_name),
-                                            is_up && !is_bridge(fd, at->ifa_name)};
+                                            is_up && !is_bridge(fd, at->ifa_name) &&
+                                                !has_prefix(at->ifa_name, "troupe-")};
     }
     freeifaddrs(all);
     found.at = list;
@@ -71,4 +76,35 @@ bool own_address_is_local(const char *ip) {
     struct sockaddr_in at = {.sin_family = AF_INET};
     if (inet_pton(AF_INET, ip, &at.sin_addr) != 1) return false;
     return bind(fd, (struct sockaddr *)&at, sizeof at) == 0 || errno != EADDRNOTAVAIL;
+}
+
+// ---- IPv6 ---------------------------------------------------------------------------------------
+// A line has the address in 32 hexadecimal digits, then index, prefix length, scope, flags, device.
+const char *own_address_choose_ipv6(arena_t *arena, const char *table, const char *device,
+                                    const char *present) {
+    enum { UNFIT = IFA_F_TEMPORARY | IFA_F_DADFAILED | IFA_F_DEPRECATED };
+    const char *best = "";
+    int best_rank = -1;
+    for (char *rest = arena_strdup(arena, table), *line; (line = strsep(&rest, "\n"));) {
+        char digits[33], name[OWN_DEVICE_SIZE];
+        unsigned bits, scope, flags;
+        ip_t ip = {IP_V6};
+        if (sscanf(line, "%32s %*x %x %x %x %15s", digits, &bits, &scope, &flags, name) != 5 ||
+            strlen(digits) != 2 * sizeof ip.at || !streq(name, device) || scope || (flags & UNFIT))
+            continue;
+        for (size_t i = 0; i < sizeof ip.at; i++) sscanf(digits + 2 * i, "%2hhx", &ip.at[i]);
+        const char *text = ip_print(arena, ip);
+        // An address without a network may be one that moves between machines.
+        int rank = 4 * (bits < 128) + 2 * streq(text, present) + !!(flags & IFA_F_PERMANENT);
+        if (rank > best_rank || (rank == best_rank && strcmp(text, best) < 0))
+            best = text, best_rank = rank;
+    }
+    return best;
+}
+
+const char *own_address_ipv6(arena_t *arena, const char *ipv4, const char *present) {
+    enum { TABLE_BYTES_MAX = 1 << 20 };
+    text_t table = {.arena = arena};
+    if (fs_read("/proc/thread-self/net/if_inet6", TABLE_BYTES_MAX, &table, NULL)) return present;
+    return own_address_choose_ipv6(arena, text_str(&table), netlink_device_of(arena, ipv4), present);
 }

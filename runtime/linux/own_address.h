@@ -1,4 +1,4 @@
-// own_address - the IPv4 address under which other machines find this one.
+// own_address - the addresses under which other machines find this one.
 #pragma once
 #include "runtime/base/arena.h"
 #include "runtime/base/why.h"
@@ -11,7 +11,7 @@ enum { OWN_ADDRESS_SIZE = 16, OWN_DEVICE_SIZE = 16 }; // with the NUL
 
 typedef struct {
     const char *ip, *device;
-    bool is_usable; // its interface is up, and neither loopback nor a bridge
+    bool is_usable; // its interface is up, and not loopback, a bridge or Troupe's tunnel
 } own_address_t;
 
 typedef struct {
@@ -24,3 +24,10 @@ own_addresses_t own_addresses(arena_t *arena); // all IPv4 addresses of this mac
 const own_address_t *own_addresses_find(const own_addresses_t *all, const char *ip); // or NULL
 // Can a socket listen on this address?
 bool own_address_is_local(const char *ip);
+
+// Returns a lasting global IPv6 address of the device that has `ipv4`, or "". In the arena.
+// `present` is preferred, so that the choice does not change when the device gets more addresses.
+const char *own_address_ipv6(arena_t *arena, const char *ipv4, const char *present);
+// The same, from the text of /proc/net/if_inet6. Pure.
+const char *own_address_choose_ipv6(arena_t *arena, const char *table, const char *device,
+                                    const char *present);

@@ -97,6 +97,8 @@ static const binding_t bindings[] = {
     {"system:kube-proxy", NULL, BIND(ingress_rules)},
     {"system:kube-proxy", NULL, INGRESS_CERTIFICATES_NAMESPACE, ingress_certificates_rules,
      LENGTH_OF(ingress_certificates_rules)},
+    {NULL, GROUP_NODES, NETWORK_SETTINGS_NAMESPACE, network_settings_rules,
+     LENGTH_OF(network_settings_rules)},
     {"system:machines", NULL, BIND(machines_rules)},
     {USER_MACHINES_MASTER, NULL, BIND(machines_master_rules)},
     {"system:machines", NULL, TIMEOUTS_NAMESPACE, machines_timeouts_rules,

@@ -1,4 +1,5 @@
 #include "actors/apiserver/cache/node_routing.h"
+#include "runtime/api/helpers/tunnel_offer.h"
 #include "runtime/api/kinds.h"
 
 #define ZONE_LABEL "topology.kubernetes.io/zone"
@@ -13,6 +14,11 @@ blob_t *node_routing_pack(const Core__Node *node) {
     meta->resourceversion = all->resourceversion;
     const char *zone = object_label(&node->base, ZONE_LABEL);
     if (zone) object_set_label(&arena, &kept->base, ZONE_LABEL, zone);
+    static const char *const annotations[] = {TUNNEL_OFFER_KEY, TUNNEL_ENDPOINT_KEY};
+    for (size_t i = 0; i < LENGTH_OF(annotations); i++) {
+        const char *value = object_annotation(&node->base, annotations[i]);
+        if (value) object_set_annotation(&arena, &kept->base, annotations[i], value);
+    }
 
     kept->spec = MSG_NEW(&arena, Core__NodeSpec, core__node_spec__descriptor);
     if (node->spec) {

@@ -6,6 +6,6 @@
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/base/bytes.h"
 
-// Returns a packed Node with only name, uid, resourceVersion, zone, pod ranges and internal
-// addresses. The result is *returned*.
+// Returns a packed Node with only name, uid, resourceVersion, zone, pod ranges, internal addresses
+// and the annotations of tunnel_offer.h. The result is *returned*.
 blob_t *node_routing_pack(const Core__Node *node) MUST_USE;

@@ -108,6 +108,7 @@ static const handler_t handlers[] = {
     {&node__pod_done__descriptor, kubelet_on_done, "pod test"},
     {&node__runtime_state__descriptor, kubelet_on_runtime_state, "runtime test"},
     {&node__container_change__descriptor, kubelet_on_container_change, "runtime test"},
+    {&node__network_changed__descriptor, kubelet_on_network_changed, "proxy"},
     {&node__read_image__descriptor, kubelet_on_read_image, "runtime kubelet"},
     {&usage__measure__descriptor, kubelet_on_measure, "apiserver test"},
     {&api__pod_logs__descriptor, kubelet_on_logs, "apiserver test"},

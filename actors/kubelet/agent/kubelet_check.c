@@ -47,18 +47,28 @@ bool kubelet_may_use_range(actor_t *me, const char *range) {
 bool kubelet_is_network_ready(actor_t *me) {
     const kubelet_t *self = actor_state(me);
     kubelet_check_t *k = module_state(me, MODULE_CHECK);
-    return self->runtime.network_ready &&
+    return self->runtime.network_ready && !kubelet_network_holds_pods(me) &&
            (self->args.simulated || (self->check && !k->is_range_refused));
+}
+
+void kubelet_check_again(actor_t *me) {
+    kubelet_check_t *k = module_state(me, MODULE_CHECK);
+    k->is_fresh = false;
 }
 
 static const char *address_beside(actor_t *me, const char *role) {
     return arena_printf(actor_arena(me), "%s/%s", role, actor_name(me));
 }
 
+void kubelet_on_network_changed(actor_t *me, const message_t *msg, const void *body) {
+    if (streq(msg->from, address_beside(me, "proxy"))) kubelet_check_again(me);
+}
+
 static void ask_host(actor_t *me, const Node__NetworkCheckReply *network) {
     Node__HostCheck request = {.base.descriptor = &node__host_check__descriptor,
                                .node_range = kubelet_wanted_range(me),
-                               .network = (Node__NetworkCheckReply *)network};
+                               .network = (Node__NetworkCheckReply *)network,
+                               .has_plugin = kubelet_has_plugin(me)};
     actor_ask(me, address_beside(me, "host"), &request.base, CHECK_TIMEOUT_MS,
               module_tag(MODULE_CHECK, TAG_HOST));
 }
@@ -80,6 +90,7 @@ static void begin_check(actor_t *me) {
     Node__NetworkCheck request = {.base.descriptor = &node__network_check__descriptor};
     const char *dns = address_beside(me, "dns");
     k->is_checking = k->is_fresh = true;
+    kubelet_find_ipv6(me);
     if (actor_is_known(me, dns))
         actor_ask(me, dns, &request.base, KUBELET_HEARD_TIMEOUT_MS,
                   module_tag(MODULE_CHECK, TAG_DNS));
@@ -88,10 +99,10 @@ static void begin_check(actor_t *me) {
 }
 
 static void on_network_checked(actor_t *me, const message_t *msg, const void *body) {
-    if (tag_id(msg->tag) == TAG_DNS)
-        ask_proxy(me, body);
-    else
-        ask_host(me, body);
+    const Node__NetworkCheckReply *network = body;
+    if (tag_id(msg->tag) == TAG_DNS) return ask_proxy(me, network);
+    if (network->has_routes) kubelet_set_tunnel_offer(me, network->tunnel_offer);
+    ask_host(me, network);
 }
 
 static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {

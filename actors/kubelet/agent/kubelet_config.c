@@ -1,6 +1,7 @@
 // What kubelet.yaml may say, and what holds where it says nothing.
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "actors/kubelet/runtime/logs.h"
+#include "actors/kubelet/runtime/cni_plugin.h"
 #include "runtime/linux/own_address.h"
 #include <unistd.h>
 
@@ -9,6 +10,8 @@
 const config_field_t kubelet_config[] = {
     FIELD("nodeIP", CONFIG_STRING, node_ip, 0, 0,
           "address of this node; default: the default route's interface"),
+    FIELD("nodeIPv6", CONFIG_STRING, node_ipv6, 0, 0,
+          "second address of this node with dual stack; default: one of the interface of nodeIP"),
     FIELD("hostname", CONFIG_STRING, hostname, 0, 0,
           "host name in the Node object; default: the node's name"),
     FIELD("dataDir", CONFIG_STRING, data_dir, 0, 0, "data folder; default /var/lib/troupe"),
@@ -123,9 +126,10 @@ kubelet_args_t kubelet_args_filled(arena_t *arena, const kubelet_args_t *args, c
         is_empty(a.images_dir) ? arena_printf(arena, "%s/images", a.data_dir) : a.images_dir;
     a.oci_runtime = or_default(a.oci_runtime, "auto");
     a.sandbox_image = or_default(a.sandbox_image, "registry.k8s.io/pause:3.9");
+    a.plugin_bin_dir = or_default(a.plugin_bin_dir, or_default(a.cni_bin_dir, CNI_PLUGIN_BIN_DIR));
+    bool has_debian_programs = access(CNI_DEBIAN_BIN_DIR "/bridge", X_OK) == 0;
     a.cni_bin_dir =
-        or_default(a.cni_bin_dir,
-                   access("/usr/lib/cni/bridge", X_OK) == 0 ? "/usr/lib/cni" : "/opt/cni/bin");
+        or_default(a.cni_bin_dir, has_debian_programs ? CNI_DEBIAN_BIN_DIR : CNI_PLUGIN_BIN_DIR);
     a.bridge = or_default(a.bridge, "cni0");
     a.cgroup_root = or_default(a.cgroup_root, "");
     a.pod_log_dir = or_default(a.pod_log_dir, "/var/log/pods");

@@ -45,7 +45,8 @@ static node_state_t node_state(actor_t *me, const Core__NodeStatus *known) {
                           .runtime_name = self->runtime.name,
                           .runtime_version = self->runtime.version,
                           .message = self->runtime.message,
-                          .is_shutting_down = self->is_shutting_down,
+                          .ipv6 = kubelet_ipv6(me),
+.is_shutting_down = self->is_shutting_down,
                           .is_restarting = k->is_restarting,
                           .now_ms = actor_wall_ms(me),
                           .pressure = self->pressure.is_known ? &self->pressure : NULL,
@@ -89,7 +90,9 @@ static void create_node(actor_t *me) {
         node_object(&self->args, actor_name(me), &self->facts, &state, actor_arena(me));
     // Its object was deleted while pods run here: another range would cut them off.
     const char *range = is_empty(self->args.pod_range) ? pods_range(me) : NULL;
-    if (range) object_set_annotation(actor_arena(me), &node->base, NODE_RANGE_WANTED, range);
+    if (range)
+        object_set_annotation(actor_arena(me), &node->base, NODE_RANGE_WANTED,
+                              arena_strndup(actor_arena(me), range, strcspn(range, ",")));
     self->node_dirty = false; // what changes from here on is told later
     api_create(me, kubelet_node_kind(), &node->base, tag_of(TAG_CREATE));
 }
@@ -158,9 +161,10 @@ static const char *given_range(actor_t *me) {
     const kubelet_t *self = actor_state(me);
     const record_t *record = informer_get(self->node, NULL, actor_name(me));
     const Core__NodeSpec *spec = record ? RECORD_AS(Core__Node, record)->spec : NULL;
-    return !is_empty(self->args.pod_range) ? self->args.pod_range
-           : spec                          ? or_empty(spec->podcidr)
-                                           : "";
+    if (!is_empty(self->args.pod_range)) return self->args.pod_range;
+    if (spec && spec->n_podcidrs > 1 && !self->args.simulated)
+        return arena_printf(actor_arena(me), "%s,%s", spec->podcidrs[0], spec->podcidrs[1]);
+    return spec ? or_empty(spec->podcidr) : "";
 }
 
 const char *kubelet_wanted_range(actor_t *me) {
@@ -176,6 +180,7 @@ static void tell_range(actor_t *me) {
     kubelet_node_t *k = module_state(me, MODULE_NODE);
     const char *range = given_range(me);
     if (is_empty(range) || streq(or_empty(k->range), range)) return;
+    if (!kubelet_uses_own_network(me)) return;
     if (!kubelet_may_use_range(me, range)) return;
     (void)pods_range(me); // before the runtime writes another one
     free(k->range);
@@ -215,7 +220,8 @@ static void on_range_set(actor_t *me, const message_t *msg, const void *body) {
     kubelet_node_t *k = module_state(me, MODULE_NODE);
     const record_t *node = informer_get(self->node, NULL, actor_name(me));
     if (!k->range || streq(or_empty(k->pods_range), k->range)) return;
-    if (k->pods_range) {
+    // With a second range the addresses of running pods stay valid.
+    if (k->pods_range && !has_prefix(k->range, arena_printf(actor_arena(me), "%s,", k->pods_range))) {
         log_warn(actor_address(me), "pod range changed from %s to %s: pods get new addresses",
                  k->pods_range, k->range);
         if (node)

@@ -85,6 +85,7 @@ void kubelet_send_wish(actor_t *me, entry_t *e, bool with_pod) {
                           .stop_seconds = e->eviction ? e->eviction_grace_s : shutdown_s,
                           .network_ready = self->told_network_ready,
                           .token_key = self->token_key,
+                          .host_ipv6 = kubelet_ipv6(me),
                           .fresh = !map_get(&self->on_runtime, e->uid)};
     if (with_pod) {
         const record_t *pod = e->granted && !e->gone       ? e->granted

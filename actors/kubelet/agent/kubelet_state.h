@@ -17,6 +17,7 @@
     ROW(STREAMS, kubelet_streams_module)   \
     ROW(RELAY, kubelet_relay_module)       \
     ROW(CLIENTS, kubelet_clients_module)   \
+    ROW(NETWORK, kubelet_network_module)   \
     ROW(CHECK, kubelet_check_module)       \
     ROW(RUNTIME, kubelet_runtime_module)   \
     ROW(NODE, kubelet_node_module)         \
@@ -167,6 +168,7 @@ void kubelet_rotate_logs(actor_t *me, const Cri__ListContainersResponse *list);
 const kind_t *kubelet_node_kind(void);
 void kubelet_write_node_in(actor_t *me, int64_t delay_ms);
 // Returns the node's pod range; until the API has named one, that of the last start; else "".
+// With dual stack there are two ranges, separated by a comma.
 const char *kubelet_wanted_range(actor_t *me);
 void kubelet_forget_range(actor_t *me); // as told: it will be told again
 // Announces a restart in the node's status. Returns true when that is stored, or is of no use.
@@ -177,6 +179,16 @@ void kubelet_on_node_changed(void *arg, const record_t *was, const record_t *is)
 const Node__HostCheckReply *kubelet_last_check(actor_t *me); // NULL: none
 bool kubelet_may_use_range(actor_t *me, const char *range);
 bool kubelet_is_network_ready(actor_t *me); // pods off the host network may start
+void kubelet_check_again(actor_t *me);      // without waiting for the period
+void kubelet_on_network_changed(actor_t *me, const message_t *msg, const void *body);
+
+// ---- the kind of pod network (kubelet_network.c) ------------------------------------------------
+bool kubelet_has_plugin(actor_t *me);         // a CNI plugin of the user connects the pods
+bool kubelet_uses_own_network(actor_t *me);  // Troupe's configuration may be written
+bool kubelet_network_holds_pods(actor_t *me); // no sandbox may be created now
+void kubelet_set_tunnel_offer(actor_t *me, const char *offer); // "": none
+const char *kubelet_ipv6(actor_t *me); // the node's second address; "": none
+void kubelet_find_ipv6(actor_t *me);   // reads the machine, if the node has an IPv6 pod range
 
 // ---- pressure and images (kubelet_pressure.c, kubelet_images.c) ---------------------------------
 void kubelet_pressure_measure(actor_t *me); // now, and again after a period

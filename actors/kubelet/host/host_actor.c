@@ -59,9 +59,10 @@ typedef struct {
     map_t busy_cgroups;              // path -> int64_t, owned: when its removal first failed
     VEC(measurement_t) measurements; // the first one is under way
     disk_use_t use;
-    bool is_measuring;                        // `use` has begun
-    int64_t firewall_due_ms;                  // when the firewall is read again
-    uint32_t firewall_port, firewall_changes; // from NetworkCheckReply, at the last reading
+    bool is_measuring;       // `use` has begun
+    int64_t firewall_due_ms; // when the firewall is read again
+    // From NetworkCheckReply, at the last reading.
+    uint32_t firewall_port, firewall_tunnel_port, firewall_changes;
 } host_t;
 
 // The process in whose mount namespace containers find their volumes; 0: it is ours.
@@ -159,10 +160,17 @@ static void on_count(actor_t *me, const message_t *msg, const void *body) {
 }
 
 // ---- the machine --------------------------------------------------------------------------------
-static void repair(actor_t *me) {
+// Returns "" if the node has no pod range of that family.
+static const char *node_range(actor_t *me, const Node__HostCheck *request, ip_family_t family) {
+    cidr_t range = host_range_in(request->node_range, family);
+    return range.ip.family == family ? cidr_print(actor_arena(me), range) : "";
+}
+
+static void repair(actor_t *me, const Node__HostCheck *request) {
     text_t done = {.arena = actor_arena(me)};
     host_repair_modules(&done);
     host_repair_switches(&done);
+    if (*node_range(me, request, IP_V6)) host_repair_ipv6(&done);
     for (char *rest = done.at, *line; (line = strsep(&rest, "\n")) && *line;)
         log_info(actor_address(me), "%s", line);
 }
@@ -171,6 +179,7 @@ static bool is_firewall_due(actor_t *me, const Node__NetworkCheckReply *network)
     const host_t *self = actor_state(me);
     if (!network || is_empty(network->pod_range)) return false;
     return actor_now_ms(me) >= self->firewall_due_ms || network->api_port != self->firewall_port ||
+           network->tunnel_port != self->firewall_tunnel_port ||
            network->rule_changes != self->firewall_changes;
 }
 
@@ -178,12 +187,15 @@ static void check(actor_t *me, const Node__HostCheck *request, host_findings_t *
     host_t *self = actor_state(me);
     const Node__NetworkCheckReply *network = request->network;
     uint16_t port = network ? (uint16_t)network->api_port : 0;
-    bool has_other_runtime = !is_empty(self->args.socket); // and with it another pod network
+    bool has_other_runtime = !is_empty(self->args.socket);
+    bool has_other_network = has_other_runtime || request->has_plugin;
     host_needs_t needs = {.is_running = true,
                           .has_other_runtime = has_other_runtime,
-                          .pod_range = network && !has_other_runtime ? network->pod_range : NULL,
+                          .pod_range = network && !has_other_network ? network->pod_range : NULL,
                           .service_range = network ? network->service_range : NULL,
-                          .node_range = has_other_runtime ? NULL : request->node_range,
+                          .node_range = has_other_network ? NULL : node_range(me, request, IP_V4),
+                          .node_range_ipv6 =
+                              has_other_network ? NULL : node_range(me, request, IP_V6),
                           .node_ip = self->args.node_ip,
                           .bridge = self->args.bridge,
                           .data_dir = self->args.data_dir,
@@ -191,12 +203,14 @@ static void check(actor_t *me, const Node__HostCheck *request, host_findings_t *
                                                                           : self->args.resolv_conf,
                           .with_firewall = is_firewall_due(me, network),
                           .ports = &port,
-                          .ports_len = port != 0};
+                          .ports_len = port != 0,
+                          .tunnel_port = network ? (uint16_t)network->tunnel_port : 0};
     host_facts_t facts;
     host_facts_read(&needs, actor_arena(me), &facts);
     host_check(&needs, &facts, actor_arena(me), findings);
     if (!network || !needs.with_firewall) return;
     self->firewall_port = network->api_port;
+    self->firewall_tunnel_port = network->tunnel_port;
     self->firewall_changes = network->rule_changes;
     self->firewall_due_ms = actor_now_ms(me) + FIREWALL_MS;
     for (size_t i = 0; i < findings->len; i++)
@@ -208,7 +222,7 @@ static void on_check(actor_t *me, const message_t *msg, const void *body) {
     const Node__HostCheck *request = body;
     size_t others_len = request->network ? request->network->n_findings : 0;
     host_findings_t findings = {0};
-    repair(me);
+    repair(me, request);
     check(me, request, &findings);
     Node__HostCheckReply reply = {.base.descriptor = &node__host_check_reply__descriptor,
                                   .node_range = request->node_range,

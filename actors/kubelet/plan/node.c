@@ -289,9 +289,11 @@ Core__NodeStatus *node_status(const kubelet_args_t *a, const char *node, const n
     Core__NodeStatus *s = MSG_NEW(arena, Core__NodeStatus, core__node_status__descriptor);
     add_amounts(a, f, old, s, arena);
     add_conditions(st, old, s, arena);
-    s->addresses = ARENA_ARRAY(arena, Core__NodeAddress *, 2);
+    s->addresses = ARENA_ARRAY(arena, Core__NodeAddress *, 3);
     if (!is_empty(a->node_ip))
         s->addresses[s->n_addresses++] = address(arena, "InternalIP", a->node_ip);
+    if (!is_empty(st->ipv6))
+        s->addresses[s->n_addresses++] = address(arena, "InternalIP", st->ipv6);
     s->addresses[s->n_addresses++] = address(arena, "Hostname", a->hostname);
     s->nodeinfo = system_info(f, st, arena);
     const Core__NodeStatus *listed = st->images ? st->images : old;

@@ -20,6 +20,7 @@ typedef struct {
     bool is_restarting; // Troupe stops, and the containers keep running
     const char *runtime_name, *runtime_version;
     const char *message; // why the runtime or the network is not ready
+    const char *ipv6;    // the second InternalIP; NULL or "": none
     int64_t now_ms;      // wall
     // The last check of the machine. NULL: there was none yet; the old findings stay.
     const Node__HostCheckReply *check;

@@ -32,6 +32,7 @@ typedef struct {
     const char *node;
     const Core__Pod *pod;
     const char *pod_ip, *host_ip;    // "" while unknown
+    const char *second_pod_ip, *second_host_ip; // with dual stack; else NULL
     const char *resolv_conf, *hosts; // the node's files, where pod_resolver.h needs them
     bool has_other_resolv_conf;      // it is not the text of /etc/resolv.conf
     uint32_t first_user;           // the first id in its user namespace; 0: none, or not known yet

@@ -189,6 +189,10 @@ static const char *subscript(arena_t *arena, const char *path, const char *prefi
     return arena_strndup(arena, path + len + 2, all - len - 4);
 }
 
+static const char *join_ips(arena_t *arena, const char *first, const char *second) {
+    return second ? arena_printf(arena, "%s,%s", or_empty(first), second) : or_empty(first);
+}
+
 const char *pod_field(const pod_scene_t *scene, const char *path, arena_t *arena) {
     const Core__Pod *pod = scene->pod;
     const Meta__ObjectMeta *meta = pod->metadata;
@@ -201,9 +205,10 @@ const char *pod_field(const pod_scene_t *scene, const char *path, arena_t *arena
                             meta->n_annotations);
     if (streq(path, "spec.nodeName")) return scene->node;
     if (streq(path, "spec.serviceAccountName")) return or_empty(pod->spec->serviceaccountname);
-    if (streq(path, "status.hostIP") || streq(path, "status.hostIPs"))
-        return or_empty(scene->host_ip);
-    if (streq(path, "status.podIP") || streq(path, "status.podIPs")) return or_empty(scene->pod_ip);
+    if (streq(path, "status.hostIP")) return or_empty(scene->host_ip);
+    if (streq(path, "status.podIP")) return or_empty(scene->pod_ip);
+    if (streq(path, "status.hostIPs")) return join_ips(arena, scene->host_ip, scene->second_host_ip);
+    if (streq(path, "status.podIPs")) return join_ips(arena, scene->pod_ip, scene->second_pod_ip);
     const char *label = subscript(arena, path, "metadata.labels"),
                *annotation = subscript(arena, path, "metadata.annotations");
     if (label) return or_empty(object_label(&pod->base, label));

@@ -65,6 +65,7 @@ typedef struct {
 
 typedef struct {
     const char *id, *ip;
+    const char *second_ip; // with dual stack; else NULL
     uint32_t attempt;
     bool ready;
     bool stopped; // we stopped it: its network is gone

@@ -200,9 +200,9 @@ const char *pod_kernel_hostname(const pod_scene_t *s, arena_t *arena) {
     return s->pod->spec->sethostnameasfqdn ? full_name(s, arena) : short_name(s, arena);
 }
 
-static void add_own_address(text_t *t, const pod_scene_t *s) {
-    if (is_empty(s->pod_ip)) return;
-    text_addf(t, "%s", s->pod_ip);
+static void add_own_address(text_t *t, const pod_scene_t *s, const char *ip) {
+    if (is_empty(ip)) return;
+    text_add(t, ip);
     if (!is_empty(s->pod->spec->subdomain)) text_addf(t, "\t%s", full_name(s, t->arena));
     text_addf(t, "\t%s\n", short_name(s, t->arena));
 }
@@ -226,7 +226,8 @@ const char *pod_hosts_text(const pod_scene_t *s, arena_t *arena) {
                      "fe00::0\tip6-mcastprefix\n"
                      "fe00::1\tip6-allnodes\n"
                      "fe00::2\tip6-allrouters\n");
-        add_own_address(&t, s);
+        add_own_address(&t, s, s->pod_ip);
+        add_own_address(&t, s, s->second_pod_ip);
     }
     add_aliases(&t, s->pod->spec);
     return text_str(&t);

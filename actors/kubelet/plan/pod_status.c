@@ -401,24 +401,26 @@ const char *pod_waiting_text(const Core__Pod *pod, const char *container, arena_
 // ---- all of it --------------------------------------------------------------------------------
 static void add_addresses(reporter_t *r, Core__PodStatus *status) {
     const pod_facts_t *f = r->facts;
-    if (!is_empty(f->host_ip)) {
-        status->hostip = f->host_ip;
-        status->hostips = ARENA_ARRAY(r->arena, Core__HostIP *, 1);
-        status->hostips[0] = MSG_NEW(r->arena, Core__HostIP, core__host_ip__descriptor);
-        status->hostips[0]->ip = f->host_ip;
-        status->n_hostips = 1;
-    }
-    // A pod that is over keeps showing the address it had.
+    const char *const host_ips[] = {f->host_ip, f->second_host_ip};
+    const char *pod_ips[] = {f->pod_ip, f->second_pod_ip};
+    // A pod that is over keeps showing the addresses it had.
     bool is_over = streq(status->phase, "Succeeded") || streq(status->phase, "Failed");
-    const char *old_ip = is_over && f->old ? f->old->podip : NULL;
-    const char *pod_ip = !is_empty(f->pod_ip) ? f->pod_ip : old_ip;
-    if (!is_empty(pod_ip)) {
-        status->podip = pod_ip;
-        status->podips = ARENA_ARRAY(r->arena, Core__PodIP *, 1);
-        status->podips[0] = MSG_NEW(r->arena, Core__PodIP, core__pod_ip__descriptor);
-        status->podips[0]->ip = pod_ip;
-        status->n_podips = 1;
+    if (is_empty(f->pod_ip) && is_over && f->old) {
+        pod_ips[0] = f->old->podip;
+        pod_ips[1] = f->old->n_podips > 1 ? f->old->podips[1]->ip : NULL;
     }
+    status->hostips = ARENA_ARRAY(r->arena, Core__HostIP *, LENGTH_OF(host_ips));
+    status->podips = ARENA_ARRAY(r->arena, Core__PodIP *, LENGTH_OF(pod_ips));
+    for (size_t i = 0; i < LENGTH_OF(host_ips) && !is_empty(host_ips[i]); i++) {
+        status->hostips[i] = MSG_NEW(r->arena, Core__HostIP, core__host_ip__descriptor);
+        status->hostips[status->n_hostips++]->ip = host_ips[i];
+    }
+    for (size_t i = 0; i < LENGTH_OF(pod_ips) && !is_empty(pod_ips[i]); i++) {
+        status->podips[i] = MSG_NEW(r->arena, Core__PodIP, core__pod_ip__descriptor);
+        status->podips[status->n_podips++]->ip = pod_ips[i];
+    }
+    if (status->n_hostips) status->hostip = host_ips[0];
+    if (status->n_podips) status->podip = pod_ips[0];
 }
 
 // Why it has failed stays known when the node's agent has restarted.

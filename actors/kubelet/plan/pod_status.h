@@ -8,6 +8,7 @@
 typedef struct {
     const char *host_ip;
     const char *pod_ip;            // "" or NULL: none yet
+    const char *second_host_ip, *second_pod_ip; // with dual stack; else NULL
     const Core__PodStatus *old;    // as last written or read; NULL: none
     const Core__PodStatus *stored; // as the API has it: other parts add conditions of their own
     const char *reason, *message;  // of the pod as a whole (DeadlineExceeded …); NULL: none

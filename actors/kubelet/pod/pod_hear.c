@@ -8,6 +8,7 @@
 #include "runtime/client/api_client.h"
 #include "runtime/format/duration.h"
 #include "troupe/api.pb-c.h"
+#include "runtime/format/ip.h"
 
 static int64_t ms_of(int64_t ns) { return ns / 1000000; }
 
@@ -181,7 +182,15 @@ static void heard_sandbox(actor_t *me, const op_t *op, const Cri__PodSandboxStat
     pod_sandbox_t *sandbox = &self->sandboxes.at[at];
     sandbox->ready = s->state == CRI__POD_SANDBOX_STATE__SANDBOX_READY;
     sandbox->created_ms = ms_of(s->created_at);
-    if (s->network && !is_empty(s->network->ip)) pod_set_text(&sandbox->ip, s->network->ip);
+    if (!s->network || is_empty(s->network->ip)) return;
+    pod_set_text(&sandbox->ip, s->network->ip);
+    // The API accepts one address of each family, and a plugin may give more.
+    for (size_t i = 0; i < s->network->n_additional_ips && !sandbox->second_ip; i++) {
+        const char *ip = s->network->additional_ips[i]->ip;
+        ip_family_t family = ip_parse(ip).family;
+        if (family != IP_NONE && family != ip_parse(sandbox->ip).family)
+            pod_set_text(&sandbox->second_ip, ip);
+    }
 }
 
 static void heard_sandboxes(actor_t *me, const op_t *op, const Cri__ListPodSandboxResponse *body) {

@@ -232,6 +232,7 @@ void pod_drop_sandbox(pod_t *self, size_t at) {
     assert(at < self->sandboxes.len);
     pod_set_text(&self->sandboxes.at[at].id, NULL);
     pod_set_text(&self->sandboxes.at[at].ip, NULL);
+    pod_set_text(&self->sandboxes.at[at].second_ip, NULL);
     vec_remove(&self->sandboxes, at);
 }
 
@@ -335,6 +336,10 @@ pod_scene_t pod_scene_of(pod_t *self, actor_t *me) {
                   : sandbox                    ? or_empty(sandbox->ip)
                                                : "",
         .host_ip = or_empty(a->node_ip),
+        .second_pod_ip = self->pod->spec->hostnetwork ? self->host_ipv6
+                         : sandbox                    ? sandbox->second_ip
+                                                      : NULL,
+        .second_host_ip = self->host_ipv6,
         .resolv_conf = self->resolv_conf,
         .has_other_resolv_conf = self->has_other_resolv_conf,
         .hosts = self->hosts,
@@ -382,6 +387,7 @@ void pod_clear(pod_t *self) {
     free(self->fail_message);
     free(self->sandbox_error);
     free(self->claims_in_use);
+    free(self->host_ipv6);
     free(self->resolv_conf);
     free(self->hosts);
     free(self->kubelet);

@@ -1,5 +1,6 @@
 #include "actors/kubelet/runtime/containerd.h"
 #include "actors/kubelet/plan/apparmor.h"
+#include "actors/kubelet/runtime/cni_plugin.h"
 #include "actors/kubelet/runtime/shims.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/hash.h"
@@ -146,8 +147,10 @@ void containerd_config(const kubelet_args_t *a, const containerd_probe_t *p, tex
     add_runtimes(a, out);
     text_addf(out,
               "  [plugins.\"io.containerd.grpc.v1.cri\".cni]\n    bin_dir = \"%s\"\n    conf_dir = "
-              "\"%s/cni\"\n    max_conf_num = 1\n",
-              a->cni_bin_dir, a->data_dir);
+              "\"%s%s\"\n    max_conf_num = 1\n",
+              p->has_cni_plugin ? a->plugin_bin_dir : a->cni_bin_dir,
+              p->has_cni_plugin ? "" : a->data_dir,
+              p->has_cni_plugin ? CNI_PLUGIN_CONF_DIR : "/cni");
     text_addf(
         out,
         "  [plugins.\"io.containerd.grpc.v1.cri\".registry]\n    config_path = \"%s/registry\"\n",
@@ -161,11 +164,14 @@ void cni_config(const kubelet_args_t *a, const char *pod_range, int mtu, text_t 
               "false, 'forceAddress': true, 'hairpinMode': true, 'promiscMode': false",
               a->bridge);
     if (mtu) json_addf(out, ", 'mtu': %d", mtu);
-    json_addf(out,
-              ",\n   'ipam': {'type': 'host-local', 'dataDir': '%s/ipam', 'ranges': "
-              "[[{'subnet': '%s'}]], "
-              "'routes': [{'dst': '0.0.0.0/0'}]}},\n",
-              a->run_dir, pod_range);
+    json_addf(out, ",\n   'ipam': {'type': 'host-local', 'dataDir': '%s/ipam', 'ranges': [",
+              a->run_dir);
+    char *copy CLEANUP(free_charp) = str_dup(pod_range), *second = copy;
+    json_addf(out, "[{'subnet': '%s'}]", strsep(&second, ","));
+    if (second) json_addf(out, ", [{'subnet': '%s'}]", second);
+    json_addf(out, "], 'routes': [{'dst': '0.0.0.0/0'}");
+    if (second) json_addf(out, ", {'dst': '::/0'}");
+    json_addf(out, "]}},\n");
     json_addf(out, "  {'type': 'portmap', 'capabilities': {'portMappings': true}}\n]}\n");
 }
 
@@ -200,7 +206,7 @@ static int default_mtu(void) {
     return ioctl(fd, SIOCGIFMTU, &request) == 0 ? request.ifr_mtu : 0;
 }
 
-static char *cni_path(const kubelet_args_t *a) {
+char *cni_path(const kubelet_args_t *a) {
     return str_printf("%s/cni/10-troupe.conflist", a->data_dir);
 }
 
@@ -209,8 +215,13 @@ char *cni_range(const kubelet_args_t *a) {
     char *path CLEANUP(free_charp) = cni_path(a), *config CLEANUP(free_charp) = NULL;
     size_t len;
     if (config_load_file(path, &config, &len, NULL)) return NULL;
-    const char *at = strstr(config, before), *end = at ? strchr(at + strlen(before), '"') : NULL;
-    return end ? str_dup_n(at + strlen(before), (size_t)(end - at) - strlen(before)) : NULL;
+    text_t ranges = TEXT_HEAP;
+    for (const char *at = config, *end; (at = strstr(at, before)); at = end) {
+        at += strlen(before);
+        if (!(end = strchr(at, '"'))) break;
+        text_addf(&ranges, "%s%.*s", ranges.len ? "," : "", (int)(end - at), at);
+    }
+    return ranges.at;
 }
 
 err_t cni_write(const kubelet_args_t *a, const char *pod_range, why_t *why) {

@@ -15,6 +15,7 @@ typedef struct {
     bool cgroup_v2;          // the unified layout
     bool cgroup_hybrid;      // v1 with a unified hierarchy beside it: crun 1.8 refuses that
     bool has_runc, has_crun, has_apparmor;
+    bool has_cni_plugin; // see cni_plugin.h; the caller of containerd_probe sets it
 } containerd_probe_t;
 void containerd_probe(containerd_probe_t *ret_probe);
 bool containerd_root_is_shared(void);
@@ -27,6 +28,7 @@ void cni_config(const kubelet_args_t *args, const char *pod_range, int mtu, text
 
 // Makes its folders. Repeated without harm.
 err_t containerd_prepare(const kubelet_args_t *args, why_t *why) MUST_USE;
+char *cni_path(const kubelet_args_t *args) MUST_USE; // of the network configuration; *returned*
 err_t cni_write(const kubelet_args_t *args, const char *pod_range, why_t *why) MUST_USE;
 char *cni_range(const kubelet_args_t *args); // as last written; *returned*; NULL: never
 

@@ -4,6 +4,7 @@
 //
 // containerd itself: found running and adopted, or started; started again when it dies.
 #include "actors/kubelet/runtime/cni_cache.h"
+#include "actors/kubelet/runtime/cni_plugin.h"
 #include "actors/kubelet/runtime/containerd.h"
 #include "actors/kubelet/runtime/master_images.h"
 #include "actors/kubelet/runtime/outputs.h"
@@ -384,7 +385,12 @@ static void on_status(void *arg, const grpc_result_t *result) {
             if (!c->status) message = c->message;
         }
     }
-    tell_state(me, ready, network, or_empty(message));
+    if (ready && !network && self->machine.has_cni_plugin)
+        message = arena_printf(actor_arena(me),
+                               "podNetwork is none: install a CNI plugin, which writes its "
+                               "configuration to " CNI_PLUGIN_CONF_DIR " (%s)",
+                               or_empty(message));
+    tell_state(me, ready, network && !self->is_restarting, or_empty(message));
     self->status_delay_ms = self->status_delay_ms * 2 < STATUS_SOON_MAX_MS
                                 ? self->status_delay_ms * 2
                                 : STATUS_SOON_MAX_MS;
@@ -698,7 +704,7 @@ static void on_set_pod_range(actor_t *me, const message_t *msg, const void *body
     const Node__SetPodRange *wanted = body;
     why_t why;
     // An existing containerd has a network of its own making.
-    bool is_ours = is_empty(self->args->socket);
+    bool is_ours = is_empty(self->args->socket) && !self->machine.has_cni_plugin;
     bool is_new = is_ours && !streq(or_empty(self->range), wanted->pod_range);
     err_t err = is_new ? cni_write(self->args, wanted->pod_range, &why) : ERR_OK;
     if (err) {
@@ -712,6 +718,23 @@ static void on_set_pod_range(actor_t *me, const message_t *msg, const void *body
     self->range = str_dup(wanted->pod_range);
     self->status_delay_ms = STATUS_SOON_MS / 4; // containerd reads the file within milliseconds
     actor_timer(me, TAG_STATUS, 10);
+}
+
+static void on_set_pod_network(actor_t *me, const message_t *msg, const void *body) {
+    runtime_t *self = actor_state(me);
+    const Node__SetPodNetwork *wanted = body;
+    why_t why;
+    err_t err = cni_plugin_choose(self->args, wanted->has_plugin, &why);
+    if (err) {
+        log_error(actor_address(me), "%s", why.text);
+        actor_fail(me, msg, err, why.text);
+        return;
+    }
+    self->machine.has_cni_plugin = wanted->has_plugin;
+    free(x_steal(&self->range));
+    tell_state(me, false, false, "the pod network changes");
+    restart_containerd(me, "containerd needs the folders of another pod network");
+    actor_reply(me, msg, msg_new(actor_arena(me), &node__heard__descriptor));
 }
 
 // ---- probes -----------------------------------------------------------------------------------
@@ -888,6 +911,8 @@ static err_t start_own(actor_t *me, why_t *why) {
     runtime_t *self = actor_state(me);
     const kubelet_args_t *a = self->args;
     containerd_probe(&self->machine);
+    self->machine.has_cni_plugin = cni_plugin_is_chosen(a->data_dir);
+    if (self->machine.has_cni_plugin) cni_plugin_link_programs(a);
     const containerd_probe_t *m = &self->machine;
     log_info(actor_address(me), "container runtime: %s, with cgroup %s%s",
              containerd_oci_runtime(a, m), m->cgroup_v2 ? "v2" : "v1",
@@ -1014,6 +1039,7 @@ static const handler_t handlers[] = {
     {&containerd__close_iorequest__descriptor, on_cri, FROM, false},
     TASK(delete_process),
     {&node__set_pod_range__descriptor, on_set_pod_range, FROM, false},
+    {&node__set_pod_network__descriptor, on_set_pod_network, FROM, false},
     {&node__find_in_folder__descriptor, on_find_in_folder, FROM, false},
     {&node__read_image__descriptor, on_read_image, FROM, false},
     {&node__image_part__descriptor, on_image_part, NULL, false},

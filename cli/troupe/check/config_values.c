@@ -13,6 +13,10 @@ static const char *want_ipv4(const char *value) {
     return ip_is_v4(value) ? NULL : "an IPv4 address, such as 192.168.1.10";
 }
 
+static const char *want_ipv6(const char *value) {
+    return ip_parse(value).family == IP_V6 ? NULL : "an IPv6 address, such as 2001:db8::7";
+}
+
 static const char *want_ip(const char *value) {
     return ip_parse(value).family ? NULL : "one IP address, such as 10.96.0.10";
 }
@@ -179,6 +183,7 @@ const config_rule_t config_rules[] = {
     {"gateway", "serviceAccountJwksURI", want_https, .is_error = true},
     {"gateway", "auditLog", want_path},
     {"kubelet", "nodeIP", want_ipv4},
+    {"kubelet", "nodeIPv6", want_ipv6},
     {"kubelet", "hostname", want_label_value},
     {"kubelet", "dataDir", want_absolute},
     {"kubelet", "runDir", want_absolute},

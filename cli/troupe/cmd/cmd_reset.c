@@ -3,10 +3,12 @@
 // crash. In the order in which things hold each other: processes, mounts, cgroups, network.
 #include "actors/dns/dns_actor.h"
 #include "actors/kubelet/kubelet.h"
+#include "actors/kubelet/runtime/cni_plugin.h"
 #include "actors/proxy/balancer_node.h"
 #include "actors/proxy/host_ports.h"
 #include "actors/proxy/ingress/ingress_actor.h"
 #include "actors/proxy/nftables/nft_table.h"
+#include "actors/proxy/overlay/tunnel_device.h"
 #include "actors/proxy/policy/policy_table.h"
 #include "actors/proxy/saved.h"
 #include "cli/troupe/backup/backup_config.h"
@@ -246,6 +248,7 @@ static err_t clean_network(arena_t *arena, const reset_t *r, why_t *why) {
     err = netlink_routes(nl, arena, &routes, &len, why);
     for (size_t i = 0; !err && i < len; i++) err = netlink_delete_route(nl, &routes[i], why);
     if (!err) err = netlink_delete_link(nl, or_empty(r->bridge)[0] ? r->bridge : "cni0", why);
+    if (!err) err = tunnel_device_remove_all(nl, why);
     const char *dns = netlink_local_of(arena, DNS_ADDRESS_LABEL);
     if (!err && *dns) err = netlink_delete_local(nl, DNS_ADDRESS_LABEL, dns, why);
     const char **held = netlink_locals_of(arena, BALANCER_ADDRESS_LABEL, &len);
@@ -320,6 +323,7 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
     size_t mounts = unmount_all(r, &failed);
     bool removed = remove_cgroups(r);
     size_t leftovers = leftovers_remove("", r->vars.data);
+    if (cni_plugin_is_chosen(r->vars.data)) cni_plugin_unlink_programs();
     err_t err = clean_network(arena, r, why);
     printf("ended %zu runtime processes, unmounted %zu, cgroups %s, %zu leftovers of containers\n",
            runtimes, mounts, removed ? "removed" : "left", leftovers);

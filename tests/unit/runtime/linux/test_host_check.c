@@ -259,3 +259,35 @@ Test(host_check, a_table_of_nftables_that_drops_packets_of_pods_is_named)
         scene_finds(&s, rows[i].cure ? "FirewallBlocks:W " : "", or_empty(rows[i].cure));
     }
 }
+
+Test(host_check, a_closed_port_of_the_tunnel_is_named_with_the_command)
+{
+    host_scene_t s;
+    scene_open(&s);
+    s.needs.tunnel_port = 8472;
+    s.facts.filter_rules = UFW("-A ufw-user-input -p tcp -m tcp --dport 8472 -j ACCEPT\n");
+    scene_finds(&s, "FirewallBlocks:W ", "sudo ufw allow 8472/udp");
+    s.facts.filter_rules = UFW("-A ufw-user-input -p udp -m udp --dport 8472 -j ACCEPT\n");
+    scene_finds(&s, "", "");
+    s.facts.nft_tables = "table inet own {\n\tchain in {\n"
+                         "\t\ttype filter hook input priority filter; policy drop;\n"
+                         "\t\tip saddr 10.244.0.0/16 accept\n\t}\n}\n";
+    scene_finds(&s, "FirewallBlocks:W ", "insert rule inet own in udp dport 8472 accept");
+}
+
+Test(host_check, ipv6_is_checked_only_on_a_node_with_such_a_range)
+{
+    host_scene_t s;
+    scene_open(&s);
+    s.facts.lacks_ipv6 = true;
+    s.facts.switches[HOST_SWITCH_IPV6_BRIDGE].value = 1;
+    scene_finds(&s, "", "");
+    s.needs.node_range_ipv6 = "fd00:0:0:1::/64";
+    scene_finds(&s, "SysctlWrong:E IPv6Missing:E ", "net.ipv6.conf.all.forwarding=1");
+    s.facts.lacks_ipv6 = false;
+    s.facts.switches[HOST_SWITCH_IPV6_FORWARD].value = 1;
+    s.routes[s.facts.routes_len++] = (route_t){"fd00:0:0:1::/64", "", "cni0", ""};
+    scene_finds(&s, "", "");
+    s.routes[3].device = "eth0";
+    scene_finds(&s, "RangeOverlap:E ", "overlaps the network fd00:0:0:1::/64 on eth0");
+}

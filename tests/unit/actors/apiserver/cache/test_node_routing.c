@@ -15,13 +15,15 @@ Test(node_routing, only_the_fields_for_routes_are_kept)
 {
     static const char whole[] =
         "{\"metadata\":{\"name\":\"n\",\"uid\":\"u\",\"resourceVersion\":\"7\",\"annotations\":"
-        "{\"a\":\"b\"},\"labels\":{\"team\":\"a\",\"topology.kubernetes.io/zone\":\"z\"}},\"sp"
+        "{\"a\":\"b\",\"troupe.io/tunnel\":\"vxlan 1500\"},"
+        "\"labels\":{\"team\":\"a\",\"topology.kubernetes.io/zone\":\"z\"}},\"sp"
         "ec\":{\"podCIDR\":\"10.244.2.0/24\",\"podCIDRs\":[\"10.244.2.0/24\",\"fd00:2::/6"
         "4\"],\"unschedulable\":true},\"status\":{\"addresses\":[{\"type\":\"ExternalIP\","
         "\"address\":\"192.0.2.1\"},{\"type\":\"InternalIP\",\"address\":\"10.0.0.2\"}],\"im"
         "ages\":[{\"names\":[\"private\"]}]}}";
     static const char wanted[] =
-        "{\"metadata\":{\"name\":\"n\",\"uid\":\"u\",\"resourceVersion\":\"7\",\"labels\":{\"top"
+        "{\"metadata\":{\"name\":\"n\",\"uid\":\"u\",\"resourceVersion\":\"7\",\"annotations\":"
+        "{\"troupe.io/tunnel\":\"vxlan 1500\"},\"labels\":{\"top"
         "ology.kubernetes.io/zone\":\"z\"}},\"spec\":{\"podCIDR\":\"10.244.2.0/24\",\"pod"
         "CIDRs\":[\"10.244.2.0/24\",\"fd00:2::/64\"]},\"status\":{\"addresses\":[{\"type\""
         ":\"InternalIP\",\"address\":\"10.0.0.2\"}]}}";

@@ -1,0 +1,70 @@
+#include "actors/kubelet/runtime/cni_plugin.h"
+#include "actors/kubelet/runtime/containerd.h"
+#include "runtime/base/fs.h"
+#include "runtime/linux/netlink.h"
+#include <errno.h>
+#include <limits.h>
+#include <unistd.h>
+
+// The "." distinguishes Troupe's links from those of an administrator.
+#define LINK_TARGET_DIR CNI_DEBIAN_BIN_DIR "/./"
+
+static const char *const programs[] = {"bandwidth", "bridge",  "firewall", "host-local",
+                                       "loopback",  "portmap", "ptp",      "tuning"};
+
+static char *choice_path(const char *data_dir) { return str_printf("%s/cni/has-plugin", data_dir); }
+
+bool cni_plugin_is_chosen(const char *data_dir) {
+    CLEANUP(free_charp) char *path = choice_path(data_dir);
+    return access(path, F_OK) == 0;
+}
+
+// A link that cannot be made shows in the error of the first pod that needs the program.
+void cni_plugin_link_programs(const kubelet_args_t *args) {
+    why_t why;
+    if (!streq(args->plugin_bin_dir, CNI_PLUGIN_BIN_DIR) ||
+        fs_make_dirs(CNI_PLUGIN_BIN_DIR, 0755, &why))
+        return;
+    for (size_t i = 0; i < LENGTH_OF(programs); i++) {
+        CLEANUP(free_charp) char *target = str_printf(LINK_TARGET_DIR "%s", programs[i]);
+        CLEANUP(free_charp) char *link = str_printf(CNI_PLUGIN_BIN_DIR "/%s", programs[i]);
+        if (access(target, X_OK) == 0) (void)!symlink(target, link);
+    }
+}
+
+void cni_plugin_unlink_programs(void) {
+    for (size_t i = 0; i < LENGTH_OF(programs); i++) {
+        CLEANUP(free_charp) char *link = str_printf(CNI_PLUGIN_BIN_DIR "/%s", programs[i]);
+        char target[PATH_MAX] = {0};
+        if (readlink(link, target, sizeof target - 1) > 0 && has_prefix(target, LINK_TARGET_DIR))
+            unlink(link);
+    }
+}
+
+static err_t remove_file(const char *path, why_t *why) {
+    return unlink(path) == 0 || errno == ENOENT ? ERR_OK : why_errno(why, errno, "delete %s", path);
+}
+
+static err_t remove_own_network(const kubelet_args_t *args, why_t *why) {
+    CLEANUP(free_charp) char *list = cni_path(args);
+    netlink_t *nl;
+    if (access(list, F_OK) != 0) return ERR_OK; // a bridge of that name is the plugin's
+    err_t err = netlink_new(&nl, why);
+    if (err) return err;
+    err = netlink_delete_link(nl, args->bridge, why);
+    netlink_destroy(&nl);
+    return err ? err : remove_file(list, why);
+}
+
+// The file of the choice changes last: an interrupted change is repeated.
+err_t cni_plugin_choose(const kubelet_args_t *args, bool has_plugin, why_t *why) {
+    CLEANUP(free_charp) char *path = choice_path(args->data_dir);
+    if (!has_plugin) {
+        cni_plugin_unlink_programs();
+        return remove_file(path, why);
+    }
+    err_t err = remove_own_network(args, why);
+    if (err) return err;
+    cni_plugin_link_programs(args);
+    return fs_replace_unsynced(path, "", 0, 0644, why);
+}

@@ -1,0 +1,45 @@
+// netlink_device - creates tunnel devices, and sets their addresses and neighbours.
+#pragma once
+#include "runtime/format/ip.h"
+#include "runtime/linux/netlink.h"
+
+enum { NETLINK_MAC_BYTES = 6, NETLINK_ALIAS_MAX = 256 };
+typedef struct {
+    uint8_t at[NETLINK_MAC_BYTES];
+} netlink_mac_t;
+
+typedef struct {
+    unsigned index; // 0: there is no such device
+    uint32_t mtu;
+    bool is_up;
+    char alias[NETLINK_ALIAS_MAX]; // a free text; `ip link` shows it
+} netlink_device_t;
+err_t netlink_read_device(netlink_t *nl, const char *name, netlink_device_t *ret_device,
+                          why_t *why) MUST_USE;
+// Sets the MTU and the alias, and brings the device up.
+err_t netlink_raise_device(netlink_t *nl, const char *name, uint32_t mtu, const char *alias,
+                           why_t *why) MUST_USE;
+// Adds a single address without a route. One that is there already is no error.
+err_t netlink_add_address(netlink_t *nl, const char *name, ip_t ip, why_t *why) MUST_USE;
+
+typedef struct {
+    uint32_t id;
+    uint16_t port;
+    ip_t local; // source of the outer packets
+    netlink_mac_t mac;
+} netlink_vxlan_t;
+// The device learns no addresses from packets.
+err_t netlink_create_vxlan(netlink_t *nl, const char *name, const netlink_vxlan_t *vxlan,
+                           why_t *why) MUST_USE;
+err_t netlink_create_wireguard(netlink_t *nl, const char *name, why_t *why) MUST_USE;
+
+// A permanent entry: `ip` has that MAC address. In the forwarding table of a VXLAN device: frames
+// for that MAC address are sent to the machine `ip`.
+typedef struct {
+    bool is_forwarding;
+    netlink_mac_t mac;
+    ip_t ip;
+} netlink_neighbour_t;
+// Makes the device's permanent entries equal to `wanted`.
+err_t netlink_set_neighbours(netlink_t *nl, const char *name, const netlink_neighbour_t *wanted,
+                             size_t len, why_t *why) MUST_USE;
