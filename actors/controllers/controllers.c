@@ -28,6 +28,7 @@ const controller_def_t *const controller_rows[] = {
     &flowschemas_controller,   // which priority levels exist
     &gateways_controller,      // endpoints of Service kubernetes
     &ingress_controller,       // the class, status and warnings of Ingresses
+    &servicecidrs_controller,  // further ranges of services
     &volumes_controller,       // claims and their volumes
     &ephemeral_controller,     // claims of single pods
     &resourcequota_controller, // what namespaces use

@@ -54,6 +54,13 @@ static void close_check(health_t *h, proxy_check_t *check) {
     free(check);
 }
 
+static struct MHD_Daemon *start_daemon(proxy_check_t *check, unsigned flags) {
+    return MHD_start_daemon(MHD_USE_EPOLL | flags, check->port, NULL, NULL, on_request, check,
+                            MHD_OPTION_CONNECTION_LIMIT, (unsigned)CONNECTIONS_MAX,
+                            MHD_OPTION_CONNECTION_TIMEOUT, (unsigned)CONNECTION_TIMEOUT_S,
+                            MHD_OPTION_END);
+}
+
 static err_t open_check(health_t *h, const health_check_t *wanted, why_t *why) {
     proxy_check_t *check = NEW(proxy_check_t);
     *check = (proxy_check_t){.health = h,
@@ -62,10 +69,8 @@ static err_t open_check(health_t *h, const health_check_t *wanted, why_t *why) {
                              .port = wanted->port,
                              .local_len = wanted->local_len};
     imap_put(&h->checks, check->port, check);
-    check->daemon = MHD_start_daemon(MHD_USE_EPOLL, wanted->port, NULL, NULL, on_request, check,
-                                     MHD_OPTION_CONNECTION_LIMIT, (unsigned)CONNECTIONS_MAX,
-                                     MHD_OPTION_CONNECTION_TIMEOUT, (unsigned)CONNECTION_TIMEOUT_S,
-                                     MHD_OPTION_END);
+    check->daemon = start_daemon(check, MHD_USE_DUAL_STACK);
+    if (!check->daemon) check->daemon = start_daemon(check, 0); // a kernel without IPv6
     int code = errno;
     struct epoll_event event = {.events = EPOLLIN, .data.ptr = check};
     if (check->daemon &&

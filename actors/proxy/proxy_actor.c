@@ -33,6 +33,7 @@ enum {
     CHECK_SOON_MS = 200,   // another program has changed rules, and may not be done yet
     CHECK_PAUSE_MS = 1000, // at least between two such checks; more if a check takes long
     CHECK_PAUSE_FACTOR = 10,
+    RANGE_TEXT_MAX = 48,
 };
 
 // A stage ends when none of its programs runs any more.
@@ -61,6 +62,8 @@ typedef struct {
     health_t *health; // NULL: nothing can be opened here
     char *made_with;  // the node's addresses and the ranges that the rules were made with; owned
     char *dns_ip;     // owned; NULL: not read yet
+    // "": no dual stack. They stay if the settings are deleted, as the pods' addresses do.
+    char pod_range_ipv6[RANGE_TEXT_MAX], service_range_ipv6[RANGE_TEXT_MAX];
     int addresses_fd, rules_fd; // notifications of the kernel; -1: none
     size_t commits_seen;        // nftables transactions since no program of ours has run
     uint32_t rule_changes;      // by other programs
@@ -131,12 +134,12 @@ static const Core__Service *api_service(const proxy_t *self) {
 
 static const char *pod_range(const proxy_t *self, ip_family_t family) {
     return family == IP_V4 ? cluster_pod_range(self->args->cluster_cidr, api_service(self))
-                           : cluster_ipv6_range(api_service(self), CLUSTER_POD_RANGE_IPV6_KEY);
+                           : self->pod_range_ipv6;
 }
 
 static const char *service_range(const proxy_t *self, ip_family_t family) {
     return family == IP_V4 ? cluster_service_range(self->args->service_cidr, api_service(self))
-                           : cluster_ipv6_range(api_service(self), CLUSTER_SERVICE_RANGE_IPV6_KEY);
+                           : self->service_range_ipv6;
 }
 
 // Returns the ranges of both families, separated by a comma.
@@ -146,8 +149,7 @@ static const char *both_ranges(const proxy_t *self, arena_t *arena,
     return arena_printf(arena, "%s%s%s", range(self, IP_V4), *second ? "," : "", second);
 }
 
-// Fills in all but the services and their slices. Returns the number of families. Once IPv6 has
-// rules it keeps them: the ranges are missing while Service `kubernetes` is made again.
+// Fills in all but the services and their slices. Returns the number of families.
 static size_t families_of(const proxy_t *self, proxy_objects_t ret_families[PROXY_FAMILIES]) {
     for (size_t i = 0; i < PROXY_FAMILIES; i++) {
         ip_family_t family = i ? IP_V6 : IP_V4;
@@ -367,6 +369,17 @@ static bool advance(actor_t *me, proxy_t *self, bool uses_nftables) {
     return self->stage != STAGE_IDLE;
 }
 
+static void start_ipv6(actor_t *me, proxy_t *self, const network_settings_t *settings) {
+    if (!settings->pod_range_ipv6.bits) return;
+    snprintf(self->pod_range_ipv6, RANGE_TEXT_MAX, "%s",
+             cidr_print(actor_arena(me), settings->pod_range_ipv6));
+    snprintf(self->service_range_ipv6, RANGE_TEXT_MAX, "%s",
+             cidr_print(actor_arena(me), settings->service_range_ipv6));
+    if (self->iptables[1].phase == IPTABLES_UNUSED)
+        iptables_sync_start(&self->iptables[1], me, self->args, true,
+                            TAG_IPTABLES + IPTABLES_SYNC_TAGS);
+}
+
 static void settle(actor_t *me) {
     proxy_t *self = actor_state(me);
     arena_t *arena = actor_arena(me);
@@ -375,6 +388,7 @@ static void settle(actor_t *me) {
     if (!network_follow_is_known(self->settings) || !informer_is_synced(self->services)) return;
     network_settings_t settings = network_follow_settings(self->settings);
     bool is_real = !self->args->fake, uses_nftables = settings.uses_nftables && is_real;
+    if (is_real) start_ipv6(me, self, &settings);
     if (is_real) proxy_parts_settle(&self->parts, me, self->args, &settings, TAG_PARTS);
     if (informer_is_synced(self->nodes))
         route_sync_settle(&self->routes, me,
@@ -382,9 +396,6 @@ static void settle(actor_t *me) {
                                                 both_ranges(self, arena, pod_range),
                                                 both_ranges(self, arena, service_range), self->nodes,
                                                 &settings});
-    if (is_real && *pod_range(self, IP_V6) && self->iptables[1].phase == IPTABLES_UNUSED)
-        iptables_sync_start(&self->iptables[1], me, self->args, true,
-                            TAG_IPTABLES + IPTABLES_SYNC_TAGS);
     compare_surroundings(self, arena, uses_nftables);
     if (balancer_node_settle(&self->balancer, me,
                              informer_by(self->services, 0, LOAD_BALANCER_INDEX_KEY),

@@ -169,6 +169,10 @@ static bool has_same_taints(const Core__NodeSpec *a, const Core__NodeSpec *b) {
     return true;
 }
 
+static bool adds_second_range(const Core__NodeSpec *spec, const Core__NodeSpec *old) {
+    return spec && old && old->n_podcidrs && spec->n_podcidrs > old->n_podcidrs;
+}
+
 static bool has_same_owners(const Meta__ObjectMeta *a, const Meta__ObjectMeta *b) {
     if (a->n_ownerreferences != b->n_ownerreferences) return false;
     for (size_t i = 0; i < a->n_ownerreferences; i++)
@@ -188,6 +192,8 @@ static const char *forbidden_node_change(const deciding_t *d) {
     }
     if (!has_same_taints(((const Core__Node *)d->obj)->spec, ((const Core__Node *)d->old)->spec))
         return "modify taints";
+    if (adds_second_range(((const Core__Node *)d->obj)->spec, ((const Core__Node *)d->old)->spec))
+        return "modify podCIDRs";
     if (!has_same_owners(object_meta_read(d->obj), object_meta_read(d->old)))
         return "modify ownerReferences";
     add_changed_labels(d->obj, d->old, true, &labels);

@@ -1,6 +1,7 @@
 #include "actors/apiserver/decision/addresses.h"
 #include "k8s/networking_v1.pb-c.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/api/helpers/network_settings.h"
 
 const char *address_of_key(arena_t *arena, const char *alloc_key) {
     size_t len = strlen(keys_ip(arena, ""));
@@ -14,7 +15,8 @@ blob_t *address_stored(deciding_t *d, const char *ip) {
     meta->name = ip;
     meta->uid = decide_uuid(d);
     meta->creationtimestamp = time_new(d->arena, d->world->now_wall_ms / 1000 * 1000);
-    object_set_label(d->arena, &address->base, "ipaddress.kubernetes.io/ip-family", "IPv4");
+    object_set_label(d->arena, &address->base, "ipaddress.kubernetes.io/ip-family",
+                     strchr(ip, ':') ? "IPv6" : "IPv4");
     object_set_label(d->arena, &address->base, "ipaddress.kubernetes.io/managed-by",
                      "ipallocator.k8s.io");
     address->spec =
@@ -27,6 +29,28 @@ blob_t *address_stored(deciding_t *d, const char *ip) {
     return object_encode_stored(&ipaddress_kind, &address->base);
 }
 
+// The object `kubernetes` only shows the cluster's own ranges.
+static alloc_ranges_t all_ranges(const deciding_t *d) {
+    alloc_ranges_t ranges = d->world->ranges;
+    found_t objects = decide_list(d, &servicecidr_kind, "");
+    cidr_t *further = ARENA_ARRAY(d->arena, cidr_t, 2 * objects.len + 1);
+    further[0] = network_settings_of(decide_find(d, &configmap_kind, NETWORK_SETTINGS_NAMESPACE,
+                                                 NETWORK_SETTINGS_NAME))
+                     .service_range_ipv6;
+    ranges.has_ipv6 = further[0].bits;
+    ranges.further = further;
+    ranges.further_len = ranges.has_ipv6;
+    for (size_t i = 0; i < objects.len; i++) {
+        const Networking__ServiceCIDR *one = (const Networking__ServiceCIDR *)objects.at[i];
+        if (one->metadata->deletiontimestamp || streq(one->metadata->name, "kubernetes")) continue;
+        cidr_t range;
+        for (size_t k = 0; one->spec && k < one->spec->n_cidrs && k < 2; k++)
+            if (cidr_parse_sloppy(one->spec->cidrs[k], &range))
+                further[ranges.further_len++] = cidr_masked(range);
+    }
+    return ranges;
+}
+
 bool decide_allocate(deciding_t *d, alloc_plan_t *ret_plan) {
     bool is_machine = d->r->stored == &machine_kind;
     if (d->r->stored != &service_kind && !is_machine) return true;
@@ -35,13 +59,14 @@ bool decide_allocate(deciding_t *d, alloc_plan_t *ret_plan) {
     rng_t same; // a dry run names the same address each time
     rng_init(&same, 0);
     err_t err = ERR_OK;
+    alloc_ranges_t ranges = is_machine ? d->world->ranges : all_ranges(d);
     if (is_machine)
         machine_allocate(d->arena, d->world->allocs, (const Machines__Machine *)d->obj,
                          (const Machines__Machine *)d->old, &errors, ret_plan);
     else
-        err = service_allocate(d->arena, &d->world->ranges, d->world->allocs,
-                               d->r->dry_run ? &same : &d->rng, (Core__Service *)d->obj,
-                               (const Core__Service *)d->old, &errors, ret_plan, &why);
+        err = service_allocate(d->arena, &ranges, d->world->allocs, d->r->dry_run ? &same : &d->rng,
+                               (Core__Service *)d->obj, (const Core__Service *)d->old, &errors,
+                               ret_plan, &why);
     if (err) return decide_fail_err(d, err, why.text);
     if (errors.len == 0) return true;
     return decide_fail(d, status_invalid(d->arena, d->r->stored->group, d->r->stored->name,

@@ -1,5 +1,6 @@
 #include "actors/apiserver/decision/allocs.h"
 #include "actors/apiserver/cache/keys.h"
+#include "actors/apiserver/decision/service_families.h"
 
 // ---- what is held -------------------------------------------------------------------------------
 void allocs_set(allocs_t *a, bytes_t key, bytes_t owner) {
@@ -45,8 +46,15 @@ err_t alloc_ranges_parse(const char *cidr, const char *ports, alloc_ranges_t *re
     return ERR_OK;
 }
 
-static uint32_t ip_count(const alloc_ranges_t *ranges) {
-    return 1u << (32 - ranges->services.bits);
+// Neither a network's own address nor the broadcast address of IPv4 is given out.
+static bool can_give(cidr_t range, ip_t ip) {
+    return cidr_contains(range, ip) && ip_compare(ip, range.ip) &&
+           (ip.family == IP_V6 || cidr_contains(range, ip_add(ip, 1)));
+}
+
+// Position 0 is the cluster's first range.
+static cidr_t range_at(const alloc_ranges_t *ranges, size_t at) {
+    return at ? ranges->further[at - 1] : ranges->services;
 }
 
 const char *alloc_first_ip(arena_t *arena, const alloc_ranges_t *ranges) {
@@ -94,11 +102,19 @@ static bool may_have_node_ports(const Core__Service *svc) {
     return is_type(svc, "NodePort") || is_type(svc, "LoadBalancer");
 }
 
+// An IPv6 address has many spellings, and one key.
+static const char *ip_key(arena_t *arena, const char *text) {
+    ip_t ip = ip_parse(text);
+    return keys_ip(arena, ip.family == IP_V6 ? ip_print(arena, ip) : text);
+}
+
 // Keys that the service holds as it stands.
 static void held_by(arena_t *arena, const Core__Service *svc, const char **keys, size_t *len) {
     if (!svc || !svc->spec) return;
     const Core__ServiceSpec *spec = svc->spec;
-    if (has_cluster_ip(svc)) plan_add(keys, len, keys_ip(arena, spec->clusterip));
+    if (has_cluster_ip(svc)) plan_add(keys, len, ip_key(arena, spec->clusterip));
+    if (spec->n_clusterips > 1 && spec->n_ipfamilies > 1)
+        plan_add(keys, len, ip_key(arena, spec->clusterips[1]));
     for (size_t i = 0; i < spec->n_ports && *len < ALLOC_KEYS_MAX - 1; i++)
         if (spec->ports[i]->nodeport)
             plan_add(keys, len, keys_port(arena, spec->ports[i]->nodeport));
@@ -131,46 +147,46 @@ static bool is_free(const allocator_t *a, const char *key) {
 }
 
 static void check_named_ip(allocator_t *a, const char *ip) {
-    uint32_t size = ip_count(a->ranges);
-    const char *key = keys_ip(a->arena, ip);
-    const char *printed = arena_printf(a->arena, "[]string{\"%s\"}", ip);
-    // Neither the network's own address nor its broadcast is given out.
-    uint32_t offset = ip_to_v4(ip_parse(ip)) - ip_to_v4(a->ranges->services.ip);
-    bool inside = ip_is_v4(ip) && offset > 0 && offset < size - 1;
-    if (!inside)
-        field_invalid_raw(a->errors, "spec.clusterIPs", printed,
-                          arena_printf(a->arena,
-                                       "failed to allocate IP %s: the provided network does "
-                                       "not match the current range",
-                                       ip));
-    else if (!is_free(a, key))
-        field_invalid_raw(a->errors, "spec.clusterIPs", printed,
-                          arena_printf(a->arena,
-                                       "failed to allocate IP %s: provided IP is already "
-                                       "allocated",
-                                       ip));
-    else
-        plan_add(a->want, &a->want_len, key);
+    const char *key = ip_key(a->arena, ip);
+    bool is_inside = plan_has(a->own, a->own_len, key); // its range may have been changed since
+    for (size_t i = 0; i <= a->ranges->further_len; i++)
+        is_inside |= can_give(range_at(a->ranges, i), ip_parse(ip));
+    if (is_inside && is_free(a, key)) return plan_add(a->want, &a->want_len, key);
+    field_invalid_raw(a->errors, "spec.clusterIPs",
+                      arena_printf(a->arena, "[]string{\"%s\"}", ip),
+                      arena_printf(a->arena, "failed to allocate IP %s: %s", ip,
+                                   is_inside
+                                       ? "provided IP is already allocated"
+                                       : "the provided network does not match the current range"));
 }
 
-// The first free one of [low, low + size) from a random start, going round.
-static err_t draw_ip(allocator_t *a, const char **ret_ip) {
-    uint32_t size = ip_count(a->ranges), low = band(size, 16, 256);
+// Returns the first free address from a random start, going round, or NULL. Of a larger range only
+// the first 2^24 addresses are drawn.
+static const char *draw_ip_of(allocator_t *a, cidr_t range) {
+    enum { DRAWN_BITS_MAX = 24 };
+    int free_bits = 8 * (int)ip_len(range.ip) - range.bits;
+    uint32_t size = 1u << (free_bits < DRAWN_BITS_MAX ? free_bits : DRAWN_BITS_MAX);
+    uint32_t low = band(size, 16, 256), end = size - (range.ip.family == IP_V4);
     if (low == 0) low = 1;
-    for (int pass = 0; pass < 2; pass++) {
-        uint32_t from = pass ? 1 : low, count = pass ? low - 1 : size - 1 - low;
+    for (int pass = 0; pass < 2 && low < end; pass++) {
+        uint32_t from = pass ? 1 : low, count = pass ? low - 1 : end - low;
         uint32_t start = count ? (uint32_t)rng_below(a->rng, count) : 0;
         for (uint32_t i = 0; i < count; i++) {
-            const char *ip =
-                ip_print(a->arena, ip_add(a->ranges->services.ip, from + (start + i) % count));
+            const char *ip = ip_print(a->arena, ip_add(range.ip, from + (start + i) % count));
             const char *key = keys_ip(a->arena, ip);
             if (!is_free(a, key)) continue;
             plan_add(a->want, &a->want_len, key);
-            *ret_ip = ip;
-            return ERR_OK;
+            return ip;
         }
     }
-    return ERR_EXHAUSTED;
+    return NULL;
+}
+
+static const char *draw_ip(allocator_t *a, ip_family_t family) {
+    const char *ip = NULL;
+    for (size_t i = 0; i <= a->ranges->further_len && !ip; i++)
+        if (range_at(a->ranges, i).ip.family == family) ip = draw_ip_of(a, range_at(a->ranges, i));
+    return ip;
 }
 
 static err_t draw_port(allocator_t *a, int32_t *ret_port) {
@@ -208,24 +224,25 @@ static void check_named_port(allocator_t *a, const char *path, int32_t port) {
     }
 }
 
-static err_t allocate_ip(allocator_t *a, Core__Service *svc, why_t *why) {
+// One address for each family.
+static err_t allocate_ips(allocator_t *a, Core__Service *svc, why_t *why) {
     Core__ServiceSpec *spec = svc->spec;
     if (is_type(svc, "ExternalName")) return ERR_OK;
-    if (is_empty(spec->clusterip) && spec->n_clusterips > 0) spec->clusterip = spec->clusterips[0];
-    if (is_empty(spec->clusterip)) {
-        if (draw_ip(a, &spec->clusterip))
+    size_t len = spec->n_ipfamilies > 1 ? 2 : 1;
+    const char *ips[] = {is_empty(spec->clusterip) && spec->n_clusterips ? spec->clusterips[0]
+                                                                         : spec->clusterip,
+                         spec->n_clusterips > 1 ? spec->clusterips[1] : NULL};
+    bool is_headless = streq(or_empty(ips[0]), "None");
+    for (size_t i = 0; i < len && !is_headless; i++) {
+        bool is_ipv6 = i < spec->n_ipfamilies && streq(spec->ipfamilies[i], "IPv6");
+        if (!is_empty(ips[i]))
+            check_named_ip(a, ips[i]);
+        else if (!(ips[i] = draw_ip(a, is_ipv6 ? IP_V6 : IP_V4)))
             return why_set(why, ERR_EXHAUSTED, "failed to allocate a serviceIP: range is full");
-    } else if (has_cluster_ip(svc)) {
-        if (plan_has(a->own, a->own_len, keys_ip(a->arena, spec->clusterip)))
-            plan_add(a->want, &a->want_len, keys_ip(a->arena, spec->clusterip));
-        else
-            check_named_ip(a, spec->clusterip);
     }
-    if (spec->n_clusterips == 0) {
-        spec->clusterips = ARENA_ARRAY(a->arena, const char *, 1);
-        spec->clusterips[0] = spec->clusterip;
-        spec->n_clusterips = 1;
-    }
+    spec->clusterip = ips[0];
+    spec->clusterips = arena_dup(a->arena, ips, sizeof ips);
+    spec->n_clusterips = ips[1] ? 2 : 1;
     return ERR_OK;
 }
 
@@ -275,13 +292,15 @@ err_t service_allocate(arena_t *arena, const alloc_ranges_t *ranges, const alloc
         field_too_many(errors, "spec.ports", (int)svc->spec->n_ports, SERVICE_PORTS_MAX);
         return ERR_OK;
     }
+    service_fit_families(arena, svc->spec, old ? old->spec : NULL, ranges->has_ipv6, errors);
+    if (errors->len) return ERR_OK;
     allocator_t *a = ARENA_NEW(arena, allocator_t);
     *a =
         (allocator_t){.arena = arena, .ranges = ranges, .held = held, .rng = rng, .errors = errors};
     a->owner = arena_printf(arena, "%s/%s", or_empty(svc->metadata->namespace_),
                             or_empty(svc->metadata->name));
     held_by(arena, old, a->own, &a->own_len);
-    err_t err = allocate_ip(a, svc, why);
+    err_t err = allocate_ips(a, svc, why);
     if (!err) err = allocate_ports(a, svc, !old, why);
     if (err) return err;
     for (size_t i = 0; i < a->want_len; i++)

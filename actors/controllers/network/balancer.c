@@ -37,9 +37,11 @@ static balancer_candidate_t node_of(const record_t *record) {
     balancer_candidate_t found = {.name = record->name,
                                   .is_eligible = nodelife_is_ready(node) &&
                                                  !object_label(record->object, EXCLUDE_LABEL)};
-    for (size_t i = 0; node->status && i < node->status->n_addresses && !found.ip.family; i++)
-        if (streq(or_empty(node->status->addresses[i]->type), "InternalIP"))
-            found.ip = ip_parse(node->status->addresses[i]->address);
+    for (size_t i = node->status ? node->status->n_addresses : 0; i-- > 0;) { // the first counts
+        ip_t ip = ip_parse(node->status->addresses[i]->address);
+        if (ip.family && streq(or_empty(node->status->addresses[i]->type), "InternalIP"))
+            *(ip.family == IP_V4 ? &found.ip : &found.ipv6) = ip;
+    }
     return found;
 }
 
@@ -59,7 +61,8 @@ static void on_service(void *arg, const record_t *was, const record_t *is) {
 
 static void on_node(void *arg, const record_t *was, const record_t *is) {
     if (!was || !is || node_of(was).is_eligible != node_of(is).is_eligible ||
-        ip_compare(node_of(was).ip, node_of(is).ip))
+        ip_compare(node_of(was).ip, node_of(is).ip) ||
+        ip_compare(node_of(was).ipv6, node_of(is).ipv6))
         controller_touch(arg, KEY);
 }
 

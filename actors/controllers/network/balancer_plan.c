@@ -1,6 +1,7 @@
 #include "actors/controllers/network/balancer_plan.h"
 #include "actors/controllers/network/endpoints_plan.h"
 #include "runtime/base/hash.h"
+#include "runtime/base/str_list.h"
 
 typedef struct {
     const balancer_view_t *view;
@@ -28,6 +29,11 @@ static const char *port_name(arena_t *arena, const Core__ServicePort *port) {
 
 static bool is_local(const Core__Service *s) {
     return streq(or_empty(s->spec->externaltrafficpolicy), "Local");
+}
+
+static bool has_family(const Core__Service *s, const char *family) {
+    return s->spec->n_ipfamilies ? str_list_has(s->spec->ipfamilies, s->spec->n_ipfamilies, family)
+                                 : streq(family, "IPv4");
 }
 
 static size_t ingress_len(const Core__Service *s) {
@@ -147,10 +153,15 @@ static balancer_result_t plan_on_nodes(balancer_planner_t *p, const Core__Servic
                                       "with `troupe network loadBalancer=RANGE`",
                                       conflict)};
     balancer_result_t result = {LOAD_BALANCER_ON_NODES, ports_message(p->arena, s),
-                                ARENA_ARRAY(p->arena, const char *, BALANCER_NODE_ADDRESSES_MAX)};
-    for (size_t i = 0; i < view->nodes_len && result.ips_len < BALANCER_NODE_ADDRESSES_MAX; i++)
-        if (only ? only == &view->nodes[i] : can_serve(view, s, &view->nodes[i]))
-            result.ips[result.ips_len++] = ip_print(p->arena, view->nodes[i].ip);
+                                ARENA_ARRAY(p->arena, const char *,
+                                            BALANCER_NODE_ADDRESSES_MAX + 1)};
+    for (size_t i = 0; i < view->nodes_len && result.ips_len < BALANCER_NODE_ADDRESSES_MAX; i++) {
+        const balancer_candidate_t *node = &view->nodes[i];
+        if (only ? only != node : !can_serve(view, s, node)) continue;
+        if (has_family(s, "IPv4")) result.ips[result.ips_len++] = ip_print(p->arena, node->ip);
+        if (has_family(s, "IPv6") && node->ipv6.family)
+            result.ips[result.ips_len++] = ip_print(p->arena, node->ipv6);
+    }
     return result;
 }
 
@@ -220,6 +231,10 @@ static const char *choose_announcer(const balancer_view_t *view, const Core__Ser
 static balancer_result_t plan_in_pool(balancer_planner_t *p, const Core__Service *s) {
     const char *wish = or_empty(s->spec->loadbalancerip);
     ip_t ip = *wish ? ip_parse(wish) : kept_address(p->view, s);
+    if (!has_family(s, "IPv4"))
+        return (balancer_result_t){"AddressNotAvailable",
+                                   "the range of load balancers is IPv4; add that family to the "
+                                   "service, or set `troupe network loadBalancer=nodes`"};
     if (*wish && !is_assignable(p->view, ip))
         return (balancer_result_t){
             "AddressNotAvailable",

@@ -13,6 +13,7 @@ typedef struct {
     const char *name;
     ip_t ip;
     bool is_eligible; // ready, and not excluded from load balancers by its label
+    ip_t ipv6;        // IP_NONE: it has none
 } balancer_candidate_t;
 
 typedef struct {

@@ -28,6 +28,7 @@ typedef struct {
     const endpoints_view_t *view;
     arena_t *arena;
     endpoints_plan_t *plan;
+    const char *family; // of the backends: "IPv4" or "IPv6"
     backend_t *backends;
     size_t backends_len;
     uint64_t names; // seed of slice names: the same for the same service
@@ -89,12 +90,24 @@ static void find_ports(planning_t *p, backend_t *b) {
     b->ports_key = text_str(&key);
 }
 
+// Returns "" if the pod has no address of the family.
+static const char *ip_of(const Core__Pod *pod, const char *family) {
+    const Core__PodStatus *status = pod->status;
+    bool wants_ipv6 = streq(family, "IPv6");
+    for (size_t i = 0; status && i <= status->n_podips; i++) {
+        const char *ip = or_empty(i ? status->podips[i - 1]->ip : status->podip);
+        if (*ip && (strchr(ip, ':') != NULL) == wants_ipv6) return ip;
+    }
+    return "";
+}
+
 static void find_backends(planning_t *p) {
     const Core__Service *service = p->view->service;
+    p->backends_len = 0;
     p->backends = ARENA_ARRAY(p->arena, backend_t, p->view->pods_len + 1);
     for (size_t i = 0; i < p->view->pods_len; i++) {
         const Core__Pod *pod = p->view->pods[i];
-        const char *ip = pod->status ? or_empty(pod->status->podip) : "";
+        const char *ip = ip_of(pod, p->family);
         if (!*ip || !pod->spec || pod_has_ended(pod) || !service_selects(service, &pod->base))
             continue;
         backend_t *b = &p->backends[p->backends_len++];
@@ -110,10 +123,8 @@ static void find_backends(planning_t *p) {
 
 bool endpoints_pods_alike(const Core__Pod *a, const Core__Pod *b) {
     const Meta__ObjectMeta *ma = object_meta_read(&a->base), *mb = object_meta_read(&b->base);
-    const char *ip_a = a->status ? or_empty(a->status->podip) : "",
-               *ip_b = b->status ? or_empty(b->status->podip) : "";
-    if (!streq(ip_a, ip_b) || pod_is_ready(a) != pod_is_ready(b) ||
-        pod_has_ended(a) != pod_has_ended(b))
+    if (!streq(ip_of(a, "IPv4"), ip_of(b, "IPv4")) || !streq(ip_of(a, "IPv6"), ip_of(b, "IPv6")) ||
+        pod_is_ready(a) != pod_is_ready(b) || pod_has_ended(a) != pod_has_ended(b))
         return false;
     if (!ma->deletiontimestamp != !mb->deletiontimestamp ||
         !streq(or_empty(ma->uid), or_empty(mb->uid)))
@@ -423,7 +434,7 @@ static Discovery__EndpointSlice *slice_like(planning_t *p, const Discovery__Endp
     object_set_label(p->arena, &s->base, MANAGED_BY, MANAGER);
     s->metadata->ownerreferences = service_owner(p);
     s->metadata->n_ownerreferences = 1;
-    s->addresstype = "IPv4";
+    s->addresstype = p->family;
     s->ports = ports;
     s->n_ports = ports_len;
     s->endpoints = ARENA_ARRAY(p->arena, Discovery__Endpoint *, SLICE_ENDPOINTS_MAX);
@@ -458,11 +469,9 @@ typedef struct {
 static void plan_group(planning_t *p, slice_plan_t *slices, size_t *len, const backend_t *like) {
     size_t ports_len;
     Discovery__EndpointPort **ports = slice_ports(p, like, &ports_len);
-    for (size_t i = 0; i < p->view->slices_len; i++) {
+    for (size_t i = 0; i < *len; i++) {
         slice_plan_t *sp = &slices[i];
-        if (sp->is_used || !streq(or_empty(sp->was->addresstype), "IPv4") ||
-            !has_ports(sp->was, ports, ports_len))
-            continue;
+        if (sp->is_used || !has_ports(sp->was, ports, ports_len)) continue;
         sp->is_used = true;
         sp->wanted = slice_like(p, sp->was, ports, ports_len);
         for (size_t j = 0;
@@ -488,8 +497,9 @@ static void plan_group(planning_t *p, slice_plan_t *slices, size_t *len, const b
 static void plan_slices(planning_t *p) {
     const endpoints_view_t *v = p->view;
     slice_plan_t *slices = ARENA_ARRAY(p->arena, slice_plan_t, v->slices_len + p->backends_len + 1);
-    size_t len = v->slices_len;
-    for (size_t i = 0; i < len; i++) slices[i].was = v->slices[i];
+    size_t len = 0;
+    for (size_t i = 0; i < v->slices_len; i++)
+        if (streq(or_empty(v->slices[i]->addresstype), p->family)) slices[len++].was = v->slices[i];
     for (size_t i = 0; i < p->backends_len; i++)
         if (!p->backends[i].is_placed) plan_group(p, slices, &len, &p->backends[i]);
     if (!p->backends_len) { // one empty slice stays, so that a service always has one
@@ -522,7 +532,7 @@ void endpoints_plan(const endpoints_view_t *view, arena_t *arena, endpoints_plan
     assert(view->name && view->namespace_);
     *ret_plan = (endpoints_plan_t){0};
     ret_plan->actions =
-        ARENA_ARRAY(arena, endpoints_action_t, view->slices_len + view->pods_len + 3);
+        ARENA_ARRAY(arena, endpoints_action_t, view->slices_len + 2 * view->pods_len + 3);
     planning_t p = {.view = view, .arena = arena, .plan = ret_plan};
     if (!view->service) {
         remove_all(&p);
@@ -534,10 +544,19 @@ void endpoints_plan(const endpoints_view_t *view, arena_t *arena, endpoints_plan
     if (!spec || !spec->n_selector || streq(or_empty(spec->type), "ExternalName") ||
         meta->deletiontimestamp)
         return;
-    p.names = hash_fnv64a(or_empty(meta->uid), strlen(or_empty(meta->uid)));
-    find_backends(&p);
-    plan_endpoints(&p);
-    plan_slices(&p);
+    const char *ipv4 = "IPv4", **families = spec->n_ipfamilies ? spec->ipfamilies : &ipv4;
+    size_t families_len = spec->n_ipfamilies > 1 ? 2 : 1;
+    for (size_t i = 0; i < families_len; i++) {
+        p.family = families[i];
+        p.names = hash_fnv64a(or_empty(meta->uid), strlen(or_empty(meta->uid))) +
+                  streq(p.family, "IPv6");
+        find_backends(&p);
+        if (i == 0) plan_endpoints(&p); // Endpoints have only the first family
+        plan_slices(&p);
+    }
+    for (size_t i = 0; i < view->slices_len; i++)
+        if (!str_list_has(families, families_len, or_empty(view->slices[i]->addresstype)))
+            add_action(&p, ENDPOINTS_DELETE, view->slices[i]);
 }
 
 static void print_subsets(const Core__Endpoints *e, text_t *out) {

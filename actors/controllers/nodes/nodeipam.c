@@ -3,15 +3,17 @@
 #include "actors/controllers/nodes/nodeipam_plan.h"
 #include "actors/controllers/rows.h"
 #include "runtime/api/helpers/cluster_ranges.h"
+#include "runtime/api/helpers/network_settings.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/format/ip.h"
 #include "runtime/format/json_writer.h"
 
-enum { NODES, SERVICES };
+enum { NODES, SERVICES, CONFIGMAPS };
 enum { NODE_BITS_MAX = 30, PARTS_BITS_MAX = 16 };
 static const follow_t follows[] = {
     [NODES] = {"", "v1", "Node"},
     [SERVICES] = {"", "v1", "Service"},
+    [CONFIGMAPS] = {"", "v1", "ConfigMap"},
     {0},
 };
 
@@ -37,7 +39,11 @@ static void on_node(void *arg, const record_t *was, const record_t *is) {
     bool is_same = was && is && streq(was->uid, is->uid);
     if (!is_same || *range_of(is)) free(map_remove(&state->offered, name));
     // A node that goes frees its part, perhaps for one that waits.
-    if (!is || !*range_of(is)) controller_touch(arg, KEY);
+    if (!is || !was || !*range_of(is) || !*range_of(was)) controller_touch(arg, KEY);
+}
+
+static void on_configmap(void *arg, const record_t *was, const record_t *is) {
+    if (is && streq(is->name, NETWORK_SETTINGS_NAME)) controller_touch(arg, KEY);
 }
 
 static void on_service(void *arg, const record_t *was, const record_t *is) {
@@ -48,6 +54,7 @@ static void start(controller_t *c) {
     if (controller_args(c)->allocate_node_ranges)
         informer_subscribe(controller_cache(c, NODES), on_node, c);
     informer_subscribe(controller_cache(c, SERVICES), on_service, c);
+    informer_subscribe(controller_cache(c, CONFIGMAPS), on_configmap, c);
 }
 
 // ---- the range of the cluster (cluster_ranges.h) ------------------------------------------------
@@ -90,7 +97,37 @@ static void publish_range(controller_t *c, const record_t *service, const nodeip
 }
 
 // ---- the parts of the nodes ---------------------------------------------------------------------
-static void perform(controller_t *c, const nodeipam_action_t *action) {
+// Returns NULL without dual stack.
+static const char *ipv6_part(controller_t *c, const nodeipam_view_t *view, const char *part) {
+    const record_t *map = informer_get(controller_cache(c, CONFIGMAPS), NETWORK_SETTINGS_NAMESPACE,
+                                       NETWORK_SETTINGS_NAME);
+    cidr_t range = network_settings_of(map ? RECORD_AS(Core__ConfigMap, map) : NULL).pod_range_ipv6;
+    return range.bits ? nodeipam_ipv6_part(view, range, part, controller_arena(c)) : NULL;
+}
+
+// With the node's revision as precondition: a node made anew under the same name is another.
+static void write_parts(controller_t *c, const record_t *node, const char *part,
+                        const char *second) {
+    text_t json = {.arena = controller_arena(c)};
+    json_addf(&json, "{'spec':{'podCIDR':'%s','podCIDRs':['%s'", part, part);
+    if (second) json_addf(&json, ",'%s'", second);
+    text_add(&json, "]}}");
+    controller_patch(c, controller_kind(c, NODES), "", node->name, NULL, text_str(&json),
+                     node->revision);
+}
+
+// For nodes that got their first part before the cluster had dual stack.
+static void add_ipv6_parts(controller_t *c, const nodeipam_view_t *view, records_t nodes) {
+    for (size_t i = 0, writes = 0; i < nodes.len; i++) {
+        const Core__NodeSpec *spec = RECORD_AS(Core__Node, nodes.at[i])->spec;
+        const char *second =
+            spec && spec->n_podcidrs == 1 ? ipv6_part(c, view, spec->podcidrs[0]) : NULL;
+        if (second && writes++ == NODEIPAM_BURST_MAX) return controller_touch(c, KEY);
+        if (second) write_parts(c, nodes.at[i], spec->podcidrs[0], second);
+    }
+}
+
+static void perform(controller_t *c, const nodeipam_view_t *view, const nodeipam_action_t *action) {
     state_t *state = controller_state(c);
     const kind_t *kind = controller_kind(c, NODES);
     const record_t *r = informer_get(controller_cache(c, NODES), "", action->node);
@@ -102,11 +139,7 @@ static void perform(controller_t *c, const nodeipam_action_t *action) {
                          "Node %s status is now: CIDRNotAvailable", action->node);
         return;
     }
-    const char *json =
-        json_printf(controller_arena(c), "{'spec':{'podCIDR':'%s','podCIDRs':['%s']}}",
-                    action->range, action->range);
-    // With the node's revision as precondition: a node made anew under the same name is another.
-    controller_patch(c, kind, "", action->node, NULL, json, r->revision);
+    write_parts(c, r, action->range, ipv6_part(c, view, action->range));
     free(map_put(&state->offered, action->node, str_dup(action->range)));
 }
 
@@ -132,7 +165,8 @@ static void sync(controller_t *c, const char *key) {
     if (!controller_args(c)->allocate_node_ranges) return;
     nodeipam_plan_t plan;
     nodeipam_plan(&view, arena, &plan);
-    for (size_t i = 0; i < plan.actions_len; i++) perform(c, &plan.actions[i]);
+    for (size_t i = 0; i < plan.actions_len; i++) perform(c, &view, &plan.actions[i]);
+    add_ipv6_parts(c, &view, all);
     if (plan.cut) controller_touch(c, key);
 }
 

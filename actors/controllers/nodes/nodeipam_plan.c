@@ -89,6 +89,21 @@ void nodeipam_plan(const nodeipam_view_t *view, arena_t *arena, nodeipam_plan_t 
     }
 }
 
+const char *nodeipam_ipv6_part(const nodeipam_view_t *view, cidr_t range_ipv6, const char *part,
+                               arena_t *arena) {
+    enum { USUAL_BITS = 64 };
+    cidr_t own;
+    if (!cidr_parse_v4(part, &own) || own.bits != view->node_bits ||
+        !cidr_contains(view->range, own.ip))
+        return NULL;
+    uint32_t number = (ip_to_v4(own.ip) - ip_to_v4(view->range.ip)) >> (32 - view->node_bits);
+    cidr_t result = {range_ipv6.ip, range_ipv6.bits + view->node_bits - view->range.bits};
+    if (result.bits < USUAL_BITS) result.bits = USUAL_BITS;
+    for (int bit = result.bits - 1; number; bit--, number >>= 1)
+        result.ip.at[bit / 8] |= (uint8_t)((number & 1) << (7 - bit % 8));
+    return cidr_print(arena, result);
+}
+
 void nodeipam_plan_print(const nodeipam_plan_t *plan, text_t *out) {
     if (!plan->actions_len) text_add(out, "nothing to do\n");
     for (size_t i = 0; i < plan->actions_len; i++) {

@@ -41,3 +41,9 @@ typedef struct {
 } nodeipam_plan_t;
 void nodeipam_plan(const nodeipam_view_t *view, arena_t *arena, nodeipam_plan_t *ret_plan);
 void nodeipam_plan_print(const nodeipam_plan_t *plan, text_t *out);
+
+// Returns the part of `range_ipv6` for the node that has `part`, or NULL if that is no part of the
+// view's range. Both parts have the same number, so no two nodes get one. It is a /64 if the range
+// has room for that.
+const char *nodeipam_ipv6_part(const nodeipam_view_t *view, cidr_t range_ipv6, const char *part,
+                               arena_t *arena);

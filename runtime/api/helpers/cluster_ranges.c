@@ -20,9 +20,3 @@ const char *cluster_pod_range(const char *configured, const Core__Service *kuber
 const char *cluster_service_range(const char *configured, const Core__Service *kubernetes) {
     return choose(configured, CLUSTER_SERVICE_RANGE, kubernetes, CLUSTER_SERVICE_RANGE_KEY);
 }
-
-const char *cluster_ipv6_range(const Core__Service *kubernetes, const char *key) {
-    const char *text = kubernetes ? object_annotation(&kubernetes->base, key) : NULL;
-    cidr_t range;
-    return cidr_parse(text, &range) && range.ip.family == IP_V6 ? text : "";
-}

@@ -6,19 +6,14 @@
 #pragma once
 #include "k8s/core_v1.pb-c.h"
 
-#define CLUSTER_POD_RANGE              "10.244.0.0/16"
-#define CLUSTER_SERVICE_RANGE          "10.96.0.0/16"
+#define CLUSTER_POD_RANGE         "10.244.0.0/16"
+#define CLUSTER_SERVICE_RANGE     "10.96.0.0/16"
 
-#define CLUSTER_POD_RANGE_KEY          "cluster.troupe.io/pod-range"
-#define CLUSTER_NODE_BITS_KEY          "cluster.troupe.io/node-range-bits"
-#define CLUSTER_SERVICE_RANGE_KEY      "cluster.troupe.io/service-range"
-// Only with dual stack.
-#define CLUSTER_POD_RANGE_IPV6_KEY     "cluster.troupe.io/pod-range-ipv6"
-#define CLUSTER_SERVICE_RANGE_IPV6_KEY "cluster.troupe.io/service-range-ipv6"
+#define CLUSTER_POD_RANGE_KEY     "cluster.troupe.io/pod-range"
+#define CLUSTER_NODE_BITS_KEY     "cluster.troupe.io/node-range-bits"
+#define CLUSTER_SERVICE_RANGE_KEY "cluster.troupe.io/service-range"
 
 // Each returns `configured`, unless that is the default and the Service names another valid range.
 // The Service may be NULL. The result is borrowed from one of the arguments.
 const char *cluster_pod_range(const char *configured, const Core__Service *kubernetes);
 const char *cluster_service_range(const char *configured, const Core__Service *kubernetes);
-// Returns the IPv6 range under this key, or "". The Service may be NULL.
-const char *cluster_ipv6_range(const Core__Service *kubernetes, const char *key);

@@ -2,7 +2,7 @@
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/fill.h"
 
-enum { LOAD_BALANCER, INGRESS, POLICIES, POD_NETWORK, SERVICES };
+enum { LOAD_BALANCER, INGRESS, POLICIES, POD_NETWORK, SERVICES, POD_RANGE, SERVICE_RANGE };
 const network_option_t network_options[] = {
     [LOAD_BALANCER] = {"loadBalancer", "off nodes RANGE", "nodes",
                        "addresses for services of type LoadBalancer"},
@@ -11,6 +11,9 @@ const network_option_t network_options[] = {
     [POD_NETWORK] = {"podNetwork", "auto wireguard none", "auto",
                      "how pods on different nodes reach each other"},
     [SERVICES] = {"services", "iptables nftables", "iptables", "what routes services on each node"},
+    [POD_RANGE] = {"podRangeIPv6", "none CIDR", "none", "dual stack: the IPv6 addresses of pods"},
+    [SERVICE_RANGE] = {"serviceRangeIPv6", "none CIDR", "none",
+                       "dual stack: the IPv6 addresses of services"},
     {NULL},
 };
 
@@ -98,6 +101,46 @@ static err_t set_load_balancer(network_settings_t *settings, const char *value, 
     return ERR_OK;
 }
 
+// A node's part of the pods' range is up to 16 bits longer, and needs 16 bits for its pods.
+static err_t set_ipv6_range(network_settings_t *settings, size_t row, const char *value,
+                            why_t *why) {
+    enum { BITS_MIN = 16, POD_BITS_MAX = 96, SERVICE_BITS_MAX = 124 };
+    bool is_of_pods = row == POD_RANGE;
+    int bits_max = is_of_pods ? POD_BITS_MAX : SERVICE_BITS_MAX;
+    cidr_t range = {0};
+    bool is_valid = cidr_parse(value, &range) && range.ip.family == IP_V6 &&
+                    range.bits >= BITS_MIN && range.bits <= bits_max &&
+                    !ip_compare(range.ip, cidr_masked(range).ip);
+    bool is_unicast = (range.ip.at[0] & 0xe0) == 0x20 || (range.ip.at[0] & 0xfe) == 0xfc;
+    if (!streq(value, "none") && !(is_valid && is_unicast))
+        return why_set(why, ERR_INVALID,
+                       "%s \"%.60s\": choose none, or a global or unique local IPv6 range of /%d "
+                       "to /%d, such as %s",
+                       network_options[row].key, value, BITS_MIN, bits_max,
+                       is_of_pods ? "fd00:10:244::/56" : "fd00:10:96::/112");
+    *(is_of_pods ? &settings->pod_range_ipv6 : &settings->service_range_ipv6) = range;
+    return ERR_OK;
+}
+
+static bool has_changed(cidr_t range, cidr_t before) {
+    return before.bits && (range.bits != before.bits || ip_compare(range.ip, before.ip));
+}
+
+err_t network_settings_check(const network_settings_t *settings, const network_settings_t *before,
+                             why_t *why) {
+    cidr_t pods = settings->pod_range_ipv6, services = settings->service_range_ipv6;
+    if (has_changed(pods, before->pod_range_ipv6) ||
+        has_changed(services, before->service_range_ipv6))
+        return why_set(why, ERR_INVALID,
+                       "podRangeIPv6 and serviceRangeIPv6 cannot change once they are set: nodes "
+                       "and services keep their addresses");
+    if (!pods.bits != !services.bits)
+        return why_set(why, ERR_INVALID, "set podRangeIPv6 and serviceRangeIPv6 together");
+    if (pods.bits && cidr_overlaps(pods, services))
+        return why_set(why, ERR_INVALID, "podRangeIPv6 and serviceRangeIPv6 must not overlap");
+    return ERR_OK;
+}
+
 err_t network_settings_set(network_settings_t *settings, const char *key, const char *value,
                            why_t *why) {
     size_t row = 0;
@@ -105,9 +148,10 @@ err_t network_settings_set(network_settings_t *settings, const char *key, const 
     if (!network_options[row].key)
         return why_set(why, ERR_INVALID,
                        "unknown setting \"%.40s\": choose loadBalancer, ingress, policies, "
-                       "podNetwork or services",
+                       "podNetwork, services, podRangeIPv6 or serviceRangeIPv6",
                        key);
     if (row == LOAD_BALANCER) return set_load_balancer(settings, value, why);
+    if (row == POD_RANGE || row == SERVICE_RANGE) return set_ipv6_range(settings, row, value, why);
     int position = position_of(value, network_options[row].values);
     if (position < 0)
         return why_set(why, ERR_INVALID, "%s \"%.40s\": choose one of: %s", key, value,

@@ -31,7 +31,8 @@ typedef struct {
     bool has_load_balancer, has_ingress, has_policies;
     address_pool_t pool; // of load balancers; empty: they get the addresses of the nodes
     pod_network_t pod_network;
-    bool uses_nftables; // for services
+    bool uses_nftables;                        // for services
+    cidr_t pod_range_ipv6, service_range_ipv6; // masked; `bits` is 0 without dual stack
 } network_settings_t;
 
 typedef struct {
@@ -47,6 +48,9 @@ err_t network_settings_set(network_settings_t *settings, const char *key, const 
                            why_t *why) MUST_USE;
 // `map` may be NULL. Keys and values that this release does not know are ignored.
 network_settings_t network_settings_of(const Core__ConfigMap *map);
+// Checks the settings against each other, and against those before the change.
+err_t network_settings_check(const network_settings_t *settings, const network_settings_t *before,
+                             why_t *why) MUST_USE;
 // Returns the ConfigMap of a new cluster.
 Core__ConfigMap *network_settings_initial(arena_t *arena);
 

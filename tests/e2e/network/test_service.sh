@@ -126,6 +126,8 @@ n=0
 for p in $(ctl get pods -l app=web-server -o jsonpath='{.items[*].metadata.name}'); do
     n=$((n + 1)); ctl exec "$p" -- sh -c "echo page-$n > /usr/share/nginx/html/index.html"
 done
+answers_with() { [ "$(fetch 30000)" = "$1" ]; }
+for n in 1 2 3; do await 20 answers_with "page-$n"; done # a pod that runs is not in the rules at once
 requests=300
 for i in $(seq $requests); do fetch 30000 "$(limit_s 2)" || echo failed; done | sort | uniq -c > "$WORK/counts"
 sed 's/^/#   /' "$WORK/counts"

@@ -25,15 +25,19 @@ static void check_network_settings(field_errors_t *e, const Core__ConfigMap *map
     if (!streq(or_empty(meta->name), NETWORK_SETTINGS_NAME) ||
         !streq(or_empty(meta->namespace_), NETWORK_SETTINGS_NAMESPACE))
         return;
+    size_t errors_before = e->len;
+    why_t why;
     for (size_t i = 0; i < map->n_data; i++) {
         const char *key = or_empty(map->data[i]->key), *value = or_empty(map->data[i]->value);
         const char *stored = old ? str_entry_find(old->data, old->n_data, key) : NULL;
-        why_t why;
         if (!(stored && streq(stored, value)) &&
             network_settings_set(&(network_settings_t){0}, key, value, &why))
             tell_invalid(e, PATH_KEY(PATH(ROOT, "data"), key), value,
                          arena_strdup(e->arena, why.text));
     }
+    network_settings_t settings = network_settings_of(map), before = network_settings_of(old);
+    if (e->len == errors_before && network_settings_check(&settings, &before, &why))
+        tell_forbidden(e, PATH(ROOT, "data"), arena_strdup(e->arena, why.text));
 }
 
 static void configmap_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old,

@@ -107,10 +107,11 @@ static void check_pod_ranges(field_errors_t *e, const Core__NodeSpec *spec) {
         tell_invalid_raw(e, path, "[]", "may specify no more than one CIDR for each IP family");
 }
 
-static bool same_ranges(const Core__NodeSpec *a, const Core__NodeSpec *b) {
-    if (a->n_podcidrs != b->n_podcidrs) return false;
-    for (size_t i = 0; i < a->n_podcidrs; i++)
-        if (!streq(a->podcidrs[i], b->podcidrs[i])) return false;
+// Unlike in Kubernetes a second range may be added, so that a running cluster can get dual stack.
+static bool keeps_ranges(const Core__NodeSpec *spec, const Core__NodeSpec *before) {
+    if (spec->n_podcidrs < before->n_podcidrs) return false;
+    for (size_t i = 0; i < before->n_podcidrs; i++)
+        if (!streq(spec->podcidrs[i], before->podcidrs[i])) return false;
     return true;
 }
 
@@ -132,7 +133,7 @@ static void check_node_update(field_errors_t *e, const ProtobufCMessage *obj,
     const Core__NodeStatus *status = ((const Core__Node *)obj)->status;
     const path_t *path = PATH(ROOT, "spec");
     check_addresses(e, PATH(PATH(ROOT, "status"), "addresses"), status);
-    if (before->n_podcidrs && !same_ranges(spec, before))
+    if (!keeps_ranges(spec, before))
         tell_forbidden(e, PATH(path, "podCIDRs"),
                        "node updates may not change podCIDR except from \"\" to valid");
     if (!is_empty(before->providerid) && !streq(or_empty(spec->providerid), before->providerid))

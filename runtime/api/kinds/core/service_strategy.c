@@ -171,8 +171,22 @@ static void follow_cluster_ip(arena_t *arena, Core__ServiceSpec *s, const Core__
         set_cluster_ips(arena, s, s->clusterip);
 }
 
-// The families of this cluster: IPv4 only. A headless service without a selector is the exception
-// that Kubernetes makes: somebody else fills in its endpoints, of any family.
+// An address implies its family.
+static void infer_families(arena_t *arena, Core__ServiceSpec *s) {
+    const char **families = ARENA_ARRAY(arena, const char *, s->n_ipfamilies + 2);
+    if (s->n_ipfamilies) memcpy(families, s->ipfamilies, s->n_ipfamilies * sizeof *families);
+    s->ipfamilies = families;
+    while (s->n_ipfamilies < s->n_clusterips && s->n_ipfamilies < 2) {
+        ip_family_t family = ip_parse_sloppy(s->clusterips[s->n_ipfamilies]).family;
+        const char *name = family == IP_V4 ? "IPv4" : "IPv6";
+        if (family == IP_NONE || (s->n_ipfamilies && streq(families[0], name))) break;
+        families[s->n_ipfamilies++] = name;
+    }
+}
+
+// IPv4 is the first family of every cluster; the API server adds the second one. A headless service
+// without a selector is the exception that Kubernetes makes: the user writes its endpoints, of any
+// family.
 static void fill_families(arena_t *arena, Core__ServiceSpec *s) {
     if (!needs_cluster_ip(s)) return;
     bool any_family = streq(or_empty(s->clusterip), "None") && !s->n_selector;
@@ -184,6 +198,18 @@ static void fill_families(arena_t *arena, Core__ServiceSpec *s) {
         s->ipfamilies[s->n_ipfamilies++] = "IPv6";
 }
 
+// A new policy SingleStack gives back the second address, unless the user has changed the lists.
+static void drop_second_family(Core__ServiceSpec *s, const Core__ServiceSpec *old) {
+    if (!same_text(s->ipfamilypolicy, "SingleStack") || same_text(old->ipfamilypolicy, "SingleStack"))
+        return;
+    if (s->n_clusterips > 1 &&
+        same_strings(s->clusterips, s->n_clusterips, old->clusterips, old->n_clusterips))
+        s->n_clusterips = 1;
+    if (s->n_ipfamilies > 1 &&
+        same_strings(s->ipfamilies, s->n_ipfamilies, old->ipfamilies, old->n_ipfamilies))
+        s->n_ipfamilies = 1;
+}
+
 // ---- the strategy -------------------------------------------------------------------------------
 void service_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
     Core__Service *service = (Core__Service *)obj;
@@ -193,6 +219,7 @@ void service_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
     Core__ServiceSpec *spec = service->spec;
     if (!is_empty(spec->clusterip) && !spec->n_clusterips)
         set_cluster_ips(arena, spec, spec->clusterip);
+    if (needs_cluster_ip(spec)) infer_families(arena, spec);
     fill_families(arena, spec);
 }
 
@@ -211,5 +238,7 @@ void service_prepare_update(arena_t *arena, ProtobufCMessage *obj, const Protobu
         service->spec->n_ipfamilies = before->n_ipfamilies;
     }
     if (needs_cluster_ip(before)) FILL_STR(service->spec->ipfamilypolicy, before->ipfamilypolicy);
+    drop_second_family(service->spec, before);
+    if (service->spec->n_clusterips > before->n_clusterips) infer_families(arena, service->spec);
     fill_families(arena, service->spec);
 }

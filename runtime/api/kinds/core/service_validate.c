@@ -153,21 +153,6 @@ static void check_families_of_ips(const service_check_t *c) {
     }
 }
 
-// The cluster has IPv4 only. The user writes the endpoints of a headless service without a
-// selector: they may have any family.
-static void check_cluster_has_families(const service_check_t *c) {
-    const Core__ServiceSpec *spec = c->spec;
-    bool is_foreign = is_headless(spec) && !spec->n_selector;
-    if (!needs_cluster_ip(spec) || is_foreign) return;
-    if (streq(or_empty(spec->ipfamilypolicy), "RequireDualStack"))
-        tell_invalid(c->e, PATH(c->path, "ipFamilyPolicy"), spec->ipfamilypolicy,
-                     "this cluster is not configured for dual-stack services");
-    for (size_t i = 0; i < spec->n_ipfamilies; i++)
-        if (streq(spec->ipfamilies[i], "IPv6"))
-            tell_invalid(c->e, PATH_AT(PATH(c->path, "ipFamilies"), i), "IPv6",
-                         "not configured on this cluster");
-}
-
 static bool same_families(const Core__ServiceSpec *a, const Core__ServiceSpec *b) {
     bool same = a->n_ipfamilies == b->n_ipfamilies &&
                 streq(or_empty(a->ipfamilypolicy), or_empty(b->ipfamilypolicy));
@@ -181,7 +166,6 @@ static bool tell_wrong_families(const service_check_t *c) {
     size_t before = c->e->len;
     if (c->old && same_families(c->spec, c->old)) return false;
     if (!is_headless(c->spec)) check_families_of_ips(c);
-    if (c->e->len == before) check_cluster_has_families(c);
     return c->e->len > before;
 }
 

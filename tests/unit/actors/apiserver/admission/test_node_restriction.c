@@ -20,6 +20,8 @@ Test(node_restriction, a_node_keeps_its_taints_owners_and_protected_labels)
         {"{\"metadata\":{\"labels\":{\"k8s.io/a\":\"c\"}}}", "modify labels: k8s.io/a"},
         {"{\"metadata\":{\"labels\":{\"k8s.io/a\":null}}}", "modify labels: k8s.io/a"},
         {"{\"spec\":{\"taints\":null}}", "modify taints"},
+        {"{\"spec\":{\"podCIDR\":\"10.244.0.0/24\"}}", "CONFIGURED"},
+        {"{\"spec\":{\"podCIDRs\":[\"10.244.0.0/24\",\"fd00::/64\"]}}", "modify podCIDRs"},
         {"{\"spec\":{\"taints\":[{\"key\":\"u\",\"effect\":\"NoSchedule\"}]}}", "modify taints"},
         {"{\"metadata\":{\"ownerReferences\":[{\"apiVersion\":\"v1\",\"kind\":\"Namespace\","
          "\"name\":\"x\",\"uid\":\"1\"}]}}",

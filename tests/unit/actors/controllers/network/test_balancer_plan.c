@@ -205,3 +205,17 @@ Test(balancer_plan, an_address_moves_within_its_subnet_and_does_not_move_back)
     for (size_t i = 0; i < LENGTH_OF(world.nodes); i++) world.nodes[i].is_eligible = false;
     EXPECT_PLAN("");
 }
+
+Test(balancer_plan, a_service_gets_only_addresses_of_its_families)
+{
+    world.nodes[1].ipv6 = ip_parse("fd00::2");
+    world.view.nodes_len = 2;
+    add("both", "spec.ipFamilies[0]=IPv4; spec.ipFamilies[1]=IPv6");
+    add("six", "spec.ipFamilies[0]=IPv6; spec.ports[0].port=81");
+    EXPECT_PLAN("both: 10.0.0.1 10.0.0.2 fd00::2 (each node serves 80/TCP)\n"
+                "six: fd00::2 (each node serves 81/TCP)\n");
+    set("10.0.0.200/30");
+    world.view.nodes_len = 1;
+    EXPECT_PLAN("both: 10.0.0.200 (announced by node n1)\n"
+                "six: (the range of load balancers is IPv4)\n");
+}

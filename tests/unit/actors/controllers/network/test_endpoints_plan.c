@@ -306,3 +306,20 @@ Test(endpoints_plan, obeying_converges)
 
 Test(canary, asserts_are_alive, .signal = SIGABRT)
 { endpoints_plan(&(endpoints_view_t){0}, NULL, NULL); }
+
+Test(endpoints_plan, each_family_has_its_slices_and_endpoints_have_the_first)
+{
+    world_t *w = new_world("spec.ipFamilies[0]=IPv6; spec.ipFamilies[1]=IPv4");
+    pod(w, "a", "10.1.0.1", READY "status.podIPs[0].ip=10.1.0.1; status.podIPs[1].ip=fd00::1");
+    pod(w, "b", "10.1.0.2", READY);
+    EXPECT_PLAN(w, "create endpoints fd00::1 :8080\n"
+                   "create slice fd00::1+ready+serving :8080\n"
+                   "create slice 10.1.0.1+ready+serving 10.1.0.2+ready+serving :8080\n");
+    cr_assert_eq(w->view.slices_len, 2);
+    cr_expect_str_eq(w->slices[0]->addresstype, "IPv6");
+    w->service->spec->n_ipfamilies = 1;
+    EXPECT_PLAN(w, "delete slice\n");
+    cr_expect_str_eq(w->slices[0]->addresstype, "IPv6");
+    end_world(w);
+    ASSERT_NO_LEAKS();
+}

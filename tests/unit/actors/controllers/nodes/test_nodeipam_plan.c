@@ -125,3 +125,23 @@ Test(nodeipam_plan, a_plan_is_bounded_and_says_that_there_is_more)
 
 Test(canary, asserts_are_alive, .signal = SIGABRT)
 { nodeipam_plan(&(nodeipam_view_t){0}, NULL, NULL); }
+
+Test(nodeipam_plan, the_ipv6_part_of_a_node_has_the_number_of_its_ipv4_part)
+{
+    static const char *const parts[][3] = {
+        {"fd00:1::/56", "10.244.0.0/24", "fd00:1::/64"},
+        {"fd00:1::/56", "10.244.255.0/24", "fd00:1:0:ff::/64"},
+        {"fd00:1::/32", "10.244.18.0/24", "fd00:1:0:12::/64"},
+        {"2001:db8::/64", "10.244.3.0/24", "2001:db8:0:0:300::/72"},
+        {"fd00:1::/56", "10.245.0.0/24", ""},
+        {"fd00:1::/56", "10.244.2.0/23", ""},
+    };
+    CLEANUP(arena_done) arena_t arena = {0};
+    nodeipam_view_t view = {.range = {ip_parse("10.244.0.0"), 16}, .node_bits = 24};
+    for (size_t i = 0; i < LENGTH_OF(parts); i++) {
+        cidr_t range;
+        cr_assert(cidr_parse(parts[i][0], &range));
+        cr_expect_str_eq(or_empty(nodeipam_ipv6_part(&view, range, parts[i][1], &arena)),
+                         parts[i][2], "%s of %s", parts[i][1], parts[i][0]);
+    }
+}

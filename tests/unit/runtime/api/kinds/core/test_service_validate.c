@@ -72,12 +72,7 @@ Test(service_validate, created)
          "`ipFamilies[0]`"},
         {SPEC("\"ipFamilies\":[\"IPv4\",\"IPv4\"]"),
          "spec.ipFamilies[1]: Duplicate value: \"IPv4\""},
-        {SPEC("\"ipFamilies\":[\"IPv6\"]"),
-         "spec.ipFamilies[0]: Invalid value: \"IPv6\": not configured on this cluster"},
         {SPEC("\"ipFamilyPolicy\":\"PreferDualStack\""), ""},
-        {SPEC("\"ipFamilyPolicy\":\"RequireDualStack\""),
-         "spec.ipFamilyPolicy: Invalid value: \"RequireDualStack\": this cluster is not configured "
-         "for dual-stack services"},
         // The user writes its endpoints, of any family.
         {SPEC("\"selector\":null,\"clusterIP\":\"None\",\"ipFamilies\":[\"IPv6\"]"), ""},
         {SPEC("\"sessionAffinity\":\"Cookie\""),
