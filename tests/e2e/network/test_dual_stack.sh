@@ -22,7 +22,7 @@ check "a node gets a second range" until_true 10 field_is node/w2 '.spec.podCIDR
 check "the default ServiceCIDR has both" until_true 10 field_is servicecidr/kubernetes '.spec.cidrs[*]' '10.96.0.0/16 fd00:10:96::/112'
 has_ipv6() { grep -rq fd00:10:244 "$WORK/$1/data/cni" "$WORK/$1/run/cni" 2> /dev/null; }
 for h in w1 w2; do await 20 has_ipv6 $h; done
-{ who_pod a who w1; who_pod b who w2; } | ctl create -f - > /dev/null
+{ who_pod a who w1; who_pod b who w2; who_pod near near w2; } | ctl create -f - > /dev/null
 check "new pods are ready" ctl wait --for=condition=Ready pod --all --timeout=60s
 check "they have both addresses" field_is pod/a '.status.podIPs[*].ip' '10\.244\.1\.[0-9]+ fd00:10:244:1::[0-9a-f]+'
 POD_A=$(field_of pod/a '.status.podIPs[1].ip')
@@ -60,6 +60,7 @@ ctl create -f - > /dev/null <<< "{kind: NetworkPolicy, apiVersion: networking.k8
 is_closed() { ! who_ask m1 "$POD_B" 1; }
 check "a policy closes a pod's IPv6 address" until_true 20 is_closed
 check "and admits the pods that it names" until_true 20 who_says pod/a "$POD_B" "b $POD_A"
+check "also on the same node" until_true 20 who_says pod/near "$POD_B" 'b fd00.*'
 ctl delete networkpolicy only-pods > /dev/null
 
 # ---- a further range --------------------------------------------------------------------------------
