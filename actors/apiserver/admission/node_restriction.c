@@ -169,8 +169,9 @@ static bool has_same_taints(const Core__NodeSpec *a, const Core__NodeSpec *b) {
     return true;
 }
 
-static bool adds_second_range(const Core__NodeSpec *spec, const Core__NodeSpec *old) {
-    return spec && old && old->n_podcidrs && spec->n_podcidrs > old->n_podcidrs;
+static size_t count_ranges(const ProtobufCMessage *node) {
+    const Core__NodeSpec *spec = field_message(node, "spec");
+    return spec ? spec->n_podcidrs : 0;
 }
 
 static bool has_same_owners(const Meta__ObjectMeta *a, const Meta__ObjectMeta *b) {
@@ -192,7 +193,7 @@ static const char *forbidden_node_change(const deciding_t *d) {
     }
     if (!has_same_taints(((const Core__Node *)d->obj)->spec, ((const Core__Node *)d->old)->spec))
         return "modify taints";
-    if (adds_second_range(((const Core__Node *)d->obj)->spec, ((const Core__Node *)d->old)->spec))
+    if (count_ranges(d->old) && count_ranges(d->obj) > count_ranges(d->old))
         return "modify podCIDRs";
     if (!has_same_owners(object_meta_read(d->obj), object_meta_read(d->old)))
         return "modify ownerReferences";
@@ -234,7 +235,7 @@ static const char *signing_refusal(const deciding_t *d) {
     const Certificates__CertificateSigningRequestSpec *spec =
         ((const Certificates__CertificateSigningRequest *)d->obj)->spec;
     const char *signer = spec ? or_empty(spec->signername) : "";
-    if (d->change != CHANGE_CREATE ||
+    if (!spec || d->change != CHANGE_CREATE ||
         (!streq(signer, "kubernetes.io/kube-apiserver-client-kubelet") &&
          !streq(signer, "kubernetes.io/kubelet-serving")))
         return NULL;
@@ -262,13 +263,18 @@ bool node_restriction_validate(deciding_t *d) {
         return plugin_forbid(d, "the DNS server of a node can only create objects named kube-dns");
     if (!r->who.node) return true;
     const char *why = NULL;
-    if (r->stored == &pod_kind) why = pod_refusal(d);
-    if (r->stored == &persistentvolume_kind) why = volume_refusal(d);
-    if (r->stored == &persistentvolumeclaim_kind && d->change == CHANGE_STATUS)
+    if (r->stored == &pod_kind)
+        why = pod_refusal(d);
+    else if (r->stored == &persistentvolume_kind)
+        why = volume_refusal(d);
+    else if (r->stored == &persistentvolumeclaim_kind && d->change == CHANGE_STATUS)
         why = claim_refusal(d);
-    if (r->stored == &resourceslice_kind) why = slice_refusal(d);
-    if (r->stored == &node_kind) why = own_node_refusal(d);
-    if (r->stored == &certificatesigningrequest_kind) why = signing_refusal(d);
+    else if (r->stored == &resourceslice_kind)
+        why = slice_refusal(d);
+    else if (r->stored == &node_kind)
+        why = own_node_refusal(d);
+    else if (r->stored == &certificatesigningrequest_kind)
+        why = signing_refusal(d);
     if ((r->stored->strategy & STRATEGY_NAMED_BY_NODE) && !streq(r->name, r->who.node))
         why = other_name_refusal(d);
     return !why || plugin_forbid(d, why);
