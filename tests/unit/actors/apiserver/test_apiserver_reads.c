@@ -403,6 +403,7 @@ Test(apiserver_reads, canary_a_creation_repeated_after_an_unknown_outcome_is_see
 {
     if (!canary_plant(CANARY_API_REPEATS_CREATION)) cr_skip_test("this build has no canaries");
     api_rig_t *rig = rig_new(1);
+    rig_delete_first_configmap(rig);
     fake_store_lose_and_change(rig->store, KEY_OF("a"), NULL);
     cr_expect_str_eq(rig_create(rig, CONFIG("a", "1")), "CREATED");
     cr_expect_eq(fake_store_count(rig->store, "/registry/configmaps/"), 1);
