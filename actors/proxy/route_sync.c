@@ -39,19 +39,20 @@ static err_t read_routes(const route_sync_t *self, const route_sync_input_t *inp
     records_t records = informer_all(input->nodes);
     const Core__Node **nodes = ARENA_ARRAY(arena, const Core__Node *, records.len);
     for (size_t i = 0; i < records.len; i++) nodes[i] = RECORD_AS(Core__Node, records.at[i]);
-    *ret_view =
-        (routes_view_t){.node = input->node,
-                        .node_ip = input->node_ip,
-                        .node_device = netlink_device_of(arena, input->node_ip),
-                        .service_cidr = input->service_range,
-                        .nodes = nodes,
-                        .nodes_len = records.len,
-                        .present = present,
-                        .present_len = present_len,
-                        .others = others,
-                        .others_len = others_len,
-                        .pod_ranges = input->pod_range,
-                        .has_no_direct_routes = input->settings->pod_network != POD_NETWORK_AUTO};
+    pod_network_t setting = input->settings->pod_network;
+    *ret_view = (routes_view_t){.node = input->node,
+                                .node_ip = input->node_ip,
+                                .node_device = netlink_device_of(arena, input->node_ip),
+                                .service_cidr = input->service_range,
+                                .nodes = nodes,
+                                .nodes_len = records.len,
+                                .present = present,
+                                .present_len = present_len,
+                                .others = others,
+                                .others_len = others_len,
+                                .pod_ranges = input->pod_range,
+                                .has_no_direct_routes = setting == POD_NETWORK_WIREGUARD ||
+                                                        setting == POD_NETWORK_NONE};
     return ERR_OK;
 }
 

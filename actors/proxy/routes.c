@@ -161,9 +161,9 @@ void routes_report_segments(const routes_view_t *v, const route_t *refused, size
                                        "network segment, and there is no tunnel to it",
                                        node_at(v, first->via), more, first->via);
     const char *cure = arena_printf(arena,
-                                    "start or upgrade Troupe on that node; or let your routers "
-                                    "forward each node's pod range, and type `sudo ip route add %s "
-                                    "via %s`",
+                                    "a tunnel needs `troupe network podNetwork=auto`, and this "
+                                    "release running on both nodes; or let your routers forward "
+                                    "each node's pod range, and type `sudo ip route add %s via %s`",
                                     cidr_print(arena, pod_range_for(v, first)),
                                     way ? way->via : "ROUTER");
     host_findings_add(findings, (host_finding_t){"PodsUnreachable", HOST_WARNING, message, cure});

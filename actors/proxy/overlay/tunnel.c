@@ -165,7 +165,7 @@ static uint32_t mtu_of(const tunnel_plan_t *plan) {
 
 tunnel_plan_t tunnel_plan(const routes_view_t *view, pod_network_t setting, uint32_t node_mtu,
                           arena_t *arena) {
-    if (setting == POD_NETWORK_NONE) return (tunnel_plan_t){0};
+    if (setting == POD_NETWORK_ROUTES || setting == POD_NETWORK_NONE) return (tunnel_plan_t){0};
     tunnel_kind_t kind = setting == POD_NETWORK_WIREGUARD ? TUNNEL_WIREGUARD : TUNNEL_VXLAN;
     tunnel_nodes_t all = read_nodes(view, kind, arena);
     tunnel_plan_t plan = {.self = all.self.node, .offer = {kind, node_mtu}, .peers = all.peers};

@@ -2,7 +2,7 @@
 // has them. Pure.
 //
 // The API server creates the ConfigMap in a new cluster. An upgraded cluster has none, so its own
-// load balancer, ingress controller or policy agent goes on unchanged.
+// load balancer, ingress controller, policy agent or routing goes on unchanged.
 #pragma once
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/base/why.h"
@@ -12,7 +12,8 @@
 #define NETWORK_SETTINGS_NAME      "troupe-network"
 
 typedef enum {
-    POD_NETWORK_AUTO, // routes within a segment, VXLAN between segments
+    POD_NETWORK_ROUTES, // between segments, the user's routers forward the pods' packets
+    POD_NETWORK_AUTO,   // routes within a segment, VXLAN between segments
     POD_NETWORK_WIREGUARD,
     POD_NETWORK_NONE, // a CNI plugin of the user connects the pods
 } pod_network_t;

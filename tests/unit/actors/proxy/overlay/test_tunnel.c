@@ -64,7 +64,7 @@ static void expect_plan(tunnel_scene_t *s, pod_network_t setting, bool has_devic
     size_t size;
     s->plan = tunnel_plan(&view, setting, 1500, &s->arena);
     view.tunnelled = tunnel_routes(&s->plan, &view, has_device, &s->arena, &view.tunnelled_len);
-    view.has_no_direct_routes = setting != POD_NETWORK_AUTO;
+    view.has_no_direct_routes = setting == POD_NETWORK_WIREGUARD || setting == POD_NETWORK_NONE;
     routes_plan(&view, &s->arena, &plan);
     FILE *out = open_memstream(&text, &size);
     routes_plan_print(&plan, out);
@@ -95,6 +95,16 @@ Test(tunnel, a_node_of_an_earlier_release_gets_an_offer_but_no_tunnel)
     expect_plan(&s, POD_NETWORK_AUTO, false, "vxlan 1500 192.0.2.0/24",
                 "add 10.244.1.0/24 via 198.51.100.1\n");
     cr_expect_eq(s.plan.kind, TUNNEL_NONE);
+    scene_close(&s);
+}
+
+Test(tunnel, an_upgraded_cluster_keeps_its_routing_between_segments)
+{
+    tunnel_scene_t s;
+    scene_open(&s, NULL);
+    add_node(&s, "198.51.100.1", NULL, "vxlan 1400 198.51.100.0/24");
+    expect_plan(&s, network_settings_of(NULL).pod_network, false, "",
+                "add 10.244.1.0/24 via 198.51.100.1\n");
     scene_close(&s);
 }
 
