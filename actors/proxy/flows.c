@@ -19,8 +19,7 @@ static int by_way_in(const void *a, const void *b) {
     return order ? order : compare(x->server_port, y->server_port);
 }
 
-static void add_way_in(flow_roads_t *roads, const proxy_port_t *port, ip_t ip,
-                       uint16_t number) {
+static void add_way_in(flow_roads_t *roads, const proxy_port_t *port, ip_t ip, uint16_t number) {
     flow_road_t road = {.protocol = protocol_of(port), .ip = ip, .port = number};
     if (!port->endpoints_len) roads->at[roads->len++] = road;
     for (size_t i = 0; i < port->endpoints_len; i++) {

@@ -59,9 +59,9 @@ typedef struct {
     int64_t next_revision, applied_revision; // of the slices; 0: no rules were written yet
     arena_t checks_arena;
     VEC(health_check_t) checks; // of the rules that are being written; sorted by port
-    health_t *health; // NULL: nothing can be opened here
-    char *made_with;  // the node's addresses and the ranges that the rules were made with; owned
-    char *dns_ip;     // owned; NULL: not read yet
+    health_t *health;           // NULL: nothing can be opened here
+    char *made_with; // the node's addresses and the ranges that the rules were made with; owned
+    char *dns_ip;    // owned; NULL: not read yet
     // "": no dual stack. They stay if the settings are deleted, as the pods' addresses do.
     char pod_range_ipv6[RANGE_TEXT_MAX], service_range_ipv6[RANGE_TEXT_MAX];
     int addresses_fd, rules_fd; // notifications of the kernel; -1: none
@@ -69,7 +69,7 @@ typedef struct {
     uint32_t rule_changes;      // by other programs
     bool is_check_due, is_check_soon;
     int64_t check_begun_ms, check_allowed_ms;
-    uint16_t api_port; // 0: this node does not serve the API
+    uint16_t api_port;      // 0: this node does not serve the API
     blob_t *policy_finding; // the last HostFinding of policy/NODE; NULL: no problem
 } proxy_t;
 
@@ -332,7 +332,8 @@ static void write_iptables(actor_t *me, proxy_t *self) {
 
 // Without a table of nftables, iptables has the services.
 static bool has_failed(const proxy_t *self) {
-    return self->iptables[0].phase == IPTABLES_FAILED || self->iptables[1].phase == IPTABLES_FAILED ||
+    return self->iptables[0].phase == IPTABLES_FAILED ||
+           self->iptables[1].phase == IPTABLES_FAILED ||
            (self->nft.phase == NFT_FAILED && self->nft.has_table);
 }
 
@@ -360,8 +361,8 @@ static bool advance(actor_t *me, proxy_t *self, bool uses_nftables) {
     if (ended == STAGE_CHECK) end_check(me, self);
     if (ended != STAGE_IDLE) return true;
     if (self->iptables[0].phase != IPTABLES_IDLE) return false;
-    bool must_remove = !uses_nftables && self->nft.has_table && self->nft.phase == NFT_IDLE &&
-                       !has_failed(self);
+    bool must_remove =
+        !uses_nftables && self->nft.has_table && self->nft.phase == NFT_IDLE && !has_failed(self);
     if (self->is_check_due && self->iptables[0].applied.len)
         begin_check(me, self);
     else if (self->rules_dirty || must_remove || needs_all(self, uses_nftables))
@@ -394,8 +395,8 @@ static void settle(actor_t *me) {
         route_sync_settle(&self->routes, me,
                           &(route_sync_input_t){self->node, own_ip(self, IP_V4),
                                                 both_ranges(self, arena, pod_range),
-                                                both_ranges(self, arena, service_range), self->nodes,
-                                                &settings});
+                                                both_ranges(self, arena, service_range),
+                                                self->nodes, &settings});
     compare_surroundings(self, arena, uses_nftables);
     if (balancer_node_settle(&self->balancer, me,
                              informer_by(self->services, 0, LOAD_BALANCER_INDEX_KEY),
@@ -409,7 +410,8 @@ static void settle(actor_t *me) {
 
 static void on_reply(actor_t *me, const message_t *msg, const void *body) {
     proxy_t *self = actor_state(me);
-    if (self->balancer.timer_tag && recorder_handle(&self->balancer.recorder, me, msg, body)) return;
+    if (self->balancer.timer_tag && recorder_handle(&self->balancer.recorder, me, msg, body))
+        return;
     if (informers_handle(&self->parts.triggers, me, msg, body)) return;
     informers_handle(&self->informers, me, msg, body);
     if (!streq(msg->type, api__watch_events__descriptor.name)) {
@@ -447,7 +449,8 @@ static void on_timer(actor_t *me, uint64_t tag) {
     if (informers_timer(&self->informers, me, tag) ||
         informers_timer(&self->parts.triggers, me, tag) ||
         route_sync_on_timer(&self->routes, me, tag) || flow_sweep_on_timer(&self->flows, me, tag) ||
-        balancer_node_on_timer(&self->balancer, me, tag) || nft_sync_on_timer(&self->nft, me, tag) ||
+        balancer_node_on_timer(&self->balancer, me, tag) ||
+        nft_sync_on_timer(&self->nft, me, tag) ||
         iptables_sync_on_timer(&self->iptables[0], me, tag) ||
         iptables_sync_on_timer(&self->iptables[1], me, tag))
         return;
@@ -484,8 +487,8 @@ static void on_check(actor_t *me, const message_t *msg, const void *body) {
     for (size_t i = 0; i < LENGTH_OF(problems); i++)
         if (problems[i]) reply.findings[reply.n_findings++] = host_finding_pack(arena, problems[i]);
     if (self->policy_finding)
-        reply.findings[reply.n_findings++] =
-            msg_unpack_own(arena, &node__host_finding__descriptor, blob_bytes(self->policy_finding));
+        reply.findings[reply.n_findings++] = msg_unpack_own(arena, &node__host_finding__descriptor,
+                                                            blob_bytes(self->policy_finding));
     route_sync_describe(&self->routes, &reply);
     actor_reply(me, msg, &reply.base);
 }

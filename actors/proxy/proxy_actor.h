@@ -28,7 +28,7 @@ typedef struct {
 #define PROXY_ARGS_DEFAULT                                                                  \
     {                                                                                       \
         .cluster_cidr = "10.244.0.0/16", .service_cidr = "10.96.0.0/16", .backend = "auto", \
-        .node_ip = "", .run_dir = "/run/troupe", .check_interval_ms = 60 * 1000                                       \
+        .node_ip = "", .run_dir = "/run/troupe", .check_interval_ms = 60 * 1000             \
     }
 extern const actor_def_t proxy_actor;
 extern const config_field_t proxy_config[];

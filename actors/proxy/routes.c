@@ -151,8 +151,7 @@ void routes_report_segments(const routes_view_t *v, const route_t *refused, size
     size_t count = 0;
     uint8_t bits;
     for (size_t i = 0; i < refused_len; i++)
-        if (!is_routed_by_hand(v, &refused[i], arena) && !count++)
-            first = &refused[i];
+        if (!is_routed_by_hand(v, &refused[i], arena) && !count++) first = &refused[i];
     if (!first) return;
     const route_t *way = other_route_to(v, first->via, &bits);
     const char *more = count > 1 ? arena_printf(arena, " and of %zu more", count - 1) : "";
@@ -160,12 +159,12 @@ void routes_report_segments(const routes_view_t *v, const route_t *refused, size
                                        "no route to the pods of node %s%s: %s is in another "
                                        "network segment, and there is no tunnel to it",
                                        node_at(v, first->via), more, first->via);
-    const char *cure = arena_printf(arena,
-                                    "a tunnel needs `troupe network podNetwork=auto`, and this "
-                                    "release running on both nodes; or let your routers forward "
-                                    "each node's pod range, and type `sudo ip route add %s via %s`",
-                                    cidr_print(arena, pod_range_for(v, first)),
-                                    way ? way->via : "ROUTER");
+    const char *cure =
+        arena_printf(arena,
+                     "a tunnel needs `troupe network podNetwork=auto`, and this "
+                     "release running on both nodes; or let your routers forward "
+                     "each node's pod range, and type `sudo ip route add %s via %s`",
+                     cidr_print(arena, pod_range_for(v, first)), way ? way->via : "ROUTER");
     host_findings_add(findings, (host_finding_t){"PodsUnreachable", HOST_WARNING, message, cure});
 }
 

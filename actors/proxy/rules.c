@@ -54,7 +54,7 @@ const char *chain_name(arena_t *arena, const char *prefix, const char *text) {
 
 typedef struct {
     const proxy_view_t *view;
-    arena_t *arena, *scratch;                // the second for parts of one port's rules
+    arena_t *arena, *scratch; // the second for parts of one port's rules
     VEC(chain_t) chains;
     text_t rules;                            // of the chain that is being made
     text_t services, nodeports;              // nat
@@ -237,7 +237,8 @@ static void add_rejects(build_t *b, const proxy_port_t *p, const names_t *n, boo
         text_addf(&b->reject_external,
                   "-A KUBE-EXTERNAL-SERVICES -d %s -p %s -m comment --comment \"%s %s\" -m %s "
                   "--dport %u -j %s\n",
-                  host(b, p->external_ips[i]), p->protocol, n->label, why, p->protocol, p->port, target);
+                  host(b, p->external_ips[i]), p->protocol, n->label, why, p->protocol, p->port,
+                  target);
     if (p->node_port)
         text_addf(&b->reject_external,
                   "-A KUBE-EXTERNAL-SERVICES -p %s -m comment --comment \"%s %s\" -m addrtype "
@@ -251,7 +252,8 @@ static void add_entrances(build_t *b, const proxy_port_t *p, const names_t *n,
         text_addf(&b->services,
                   "-A KUBE-SERVICES -d %s -p %s -m comment --comment \"%s cluster IP\" -m %s "
                   "--dport %u -j %s\n",
-                  host(b, p->cluster_ip), p->protocol, n->label, p->protocol, p->port, internal_chain);
+                  host(b, p->cluster_ip), p->protocol, n->label, p->protocol, p->port,
+                  internal_chain);
     for (size_t i = 0; external && i < p->external_ips_len; i++) {
         bool is_balancer = i >= p->external_ips_len - p->balancer_ips_len;
         text_addf(&b->services,
@@ -358,9 +360,10 @@ static void add_node_dns(build_t *b, text_t *open_ports) {
     static const char *const protocols[] = {"tcp", "udp"};
     const char *ip = b->view->dns_ip;
     for (size_t i = 0; !is_empty(ip) && i < LENGTH_OF(protocols); i++) {
-        const char *match = arena_printf(
-            b->arena, "-d %s -p %s -m comment --comment \"the node's DNS server\" -m %s --dport",
-            host(b, ip), protocols[i], protocols[i]);
+        const char *match =
+            arena_printf(b->arena,
+                         "-d %s -p %s -m comment --comment \"the node's DNS server\" -m %s --dport",
+                         host(b, ip), protocols[i], protocols[i]);
         text_addf(&b->services, "-A KUBE-SERVICES %s %d -j DNAT --to-destination %s:%d\n", match,
                   NODE_DNS_ASKED_PORT, ip, NODE_DNS_PORT);
         text_addf(&b->reject_services, "-A KUBE-SERVICES %s %d -j RETURN\n", match, NODE_DNS_PORT);
@@ -389,8 +392,7 @@ static void add_open_ports(build_t *b) {
     }
     for (size_t i = 0; i < b->view->ports_len; i++) {
         const proxy_port_t *p = &b->view->ports[i];
-        if (proxy_port_is_answered_by_nodes(p) &&
-            !streq(p->cluster_ip, or_empty(b->view->dns_ip)))
+        if (proxy_port_is_answered_by_nodes(p) && !streq(p->cluster_ip, or_empty(b->view->dns_ip)))
             text_addf(rules,
                       "-A KUBE-NODEPORTS -d %s -p %s -m comment --comment \"%s/%s:%s\" -m %s "
                       "--dport %u -j ACCEPT\n",

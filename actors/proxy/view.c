@@ -1,8 +1,8 @@
 #include "actors/proxy/view.h"
-#include "runtime/format/ip.h"
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"
 #include "runtime/client/load_balancer.h"
+#include "runtime/format/ip.h"
 
 #define SERVICE_LABEL  "kubernetes.io/service-name"
 #define PROXY_LABEL    "service.kubernetes.io/service-proxy-name"
@@ -96,9 +96,9 @@ static size_t collect(const proxy_objects_t *o, const slices_t *slices,
             bool is_local = streq(or_empty(endpoint->nodename), o->node);
             if (!ip) continue;
             vec_push(&sources, endpoint);
-            vec_push(&found,
-                     ((proxy_endpoint_t){ip, (uint16_t)target->port, is_local,
-                                         .may_be_local = is_local || is_empty(endpoint->nodename)}));
+            vec_push(&found, ((proxy_endpoint_t){ip, (uint16_t)target->port, is_local,
+                                                 .may_be_local =
+                                                     is_local || is_empty(endpoint->nodename)}));
         }
     }
     if (use == USE_READY) found.len = apply_hints(o, sources.at, found.at, found.len);

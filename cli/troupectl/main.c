@@ -162,7 +162,8 @@ static const verb_t verbs[] = {
      "last perfetto", cmd_trace,
      "troupectl trace --last\ntroupectl trace --last --svg request.svg\n"
      "troupectl trace --last --perfetto trace.json"},
-    {"explain-traffic", "FROM TO:PORT[/PROTOCOL]\n  FROM, TO: a pod as [NAMESPACE/]NAME, or an address",
+    {"explain-traffic",
+     "FROM TO:PORT[/PROTOCOL]\n  FROM, TO: a pod as [NAMESPACE/]NAME, or an address",
      "name the network policies that allow or deny a connection", "", cmd_explain_traffic,
      "troupectl explain-traffic web shop/db:5432\ntroupectl explain-traffic web 192.0.2.53:53/udp"},
     {"refused-traffic", "[NODE…]", "list the connections that network policies have refused",

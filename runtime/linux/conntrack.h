@@ -11,7 +11,7 @@
 
 // Ports are in host order.
 typedef struct {
-    ip_t dst, server;     // where the client sends it; who answers: another one after a translation
+    ip_t dst, server; // where the client sends it; who answers: another one after a translation
     uint16_t dst_port, server_port;
     uint8_t protocol; // IPPROTO_TCP, IPPROTO_UDP
     bool is_answered; // a packet came back, once

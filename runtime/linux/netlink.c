@@ -224,8 +224,9 @@ static err_t change(netlink_t *nl, const route_t *route, uint16_t type, uint16_t
     if (!cidr_parse(route->dst, &dst))
         return why_set(why, ERR_BAD_REQUEST, "route to \"%s\": not a CIDR", route->dst);
     if (route->via[0] && via.family != dst.ip.family)
-        return why_set(why, ERR_BAD_REQUEST, "route to %s: gateway \"%s\" is no address of its family",
-                       route->dst, route->via);
+        return why_set(why, ERR_BAD_REQUEST,
+                       "route to %s: gateway \"%s\" is no address of its family", route->dst,
+                       route->via);
     struct nlmsghdr *request = netlink_begin(nl, buf, type, NLM_F_ACK | flags);
     struct rtmsg *rtm = mnl_nlmsg_put_extra_header(request, sizeof *rtm);
     rtm->rtm_family = netlink_family(dst.ip);

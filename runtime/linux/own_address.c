@@ -48,10 +48,10 @@ own_addresses_t own_addresses(arena_t *arena) {
         const struct sockaddr_in *in = (const void *)at->ifa_addr;
         inet_ntop(AF_INET, &in->sin_addr, text, sizeof text);
         bool is_up = (at->ifa_flags & (IFF_UP | IFF_LOOPBACK)) == IFF_UP;
-        list[found.len++] = (own_address_t){arena_strdup(arena, text),
-                                            arena_strdup(arena, at->ifa_name),
-                                            is_up && !is_bridge(fd, at->ifa_name) &&
-                                                !has_prefix(at->ifa_name, "troupe-")};
+        list[found.len++] =
+            (own_address_t){arena_strdup(arena, text), arena_strdup(arena, at->ifa_name),
+                            is_up && !is_bridge(fd, at->ifa_name) &&
+                                !has_prefix(at->ifa_name, "troupe-")};
     }
     freeifaddrs(all);
     found.at = list;
@@ -106,5 +106,6 @@ const char *own_address_ipv6(arena_t *arena, const char *ipv4, const char *prese
     enum { TABLE_BYTES_MAX = 1 << 20 };
     text_t table = {.arena = arena};
     if (fs_read("/proc/thread-self/net/if_inet6", TABLE_BYTES_MAX, &table, NULL)) return present;
-    return own_address_choose_ipv6(arena, text_str(&table), netlink_device_of(arena, ipv4), present);
+    return own_address_choose_ipv6(arena, text_str(&table), netlink_device_of(arena, ipv4),
+                                   present);
 }

@@ -1,7 +1,7 @@
 #include "actors/apiserver/admission/admission.h"
 #include "actors/apiserver/admission/account_admission.h"
-#include "actors/apiserver/admission/plugins.h"
 #include "actors/apiserver/admission/escalation.h"
+#include "actors/apiserver/admission/plugins.h"
 #include "runtime/api/helpers/network_policy.h"
 #include "runtime/api/helpers/network_settings.h"
 

@@ -46,13 +46,14 @@ RULES(scheduler_rules) = {
 RULES(proxy_rules) = {
     RULE(MAY(READ), GROUP(""), ON("services")),
     RULE(MAY(READ), GROUP("discovery.k8s.io"), ON("endpointslices")),
-    RULE(MAY("watch"), GROUP(""), ON("nodes")), // only the fields of node_routing.h
+    RULE(MAY("watch"), GROUP(""), ON("nodes")),              // only the fields of node_routing.h
     RULE(MAY("watch"), GROUP(""), ON("pods", "namespaces")), // only the fields of pod_routing.h
     RULE(MAY("watch"), GROUP("networking.k8s.io"), ON("networkpolicies")),
     RULE(MAY("create", "patch"), GROUP(""), ON("events")),
 };
-RULES(network_settings_rules) = {RULE(MAY(READ), GROUP(""), ON("configmaps"),
-                                      WORDS(n_resourcenames, resourcenames, NETWORK_SETTINGS_NAME))};
+RULES(network_settings_rules) = {
+    RULE(MAY(READ), GROUP(""), ON("configmaps"),
+         WORDS(n_resourcenames, resourcenames, NETWORK_SETTINGS_NAME))};
 // For the proxy's child ingress/NODE; ingress_rights.h adds Secrets. The same key may already write
 // events as its kubelet.
 RULES(ingress_rules) = {

@@ -548,8 +548,8 @@ void endpoints_plan(const endpoints_view_t *view, arena_t *arena, endpoints_plan
     size_t families_len = spec->n_ipfamilies > 1 ? 2 : 1;
     for (size_t i = 0; i < families_len; i++) {
         p.family = families[i];
-        p.names = hash_fnv64a(or_empty(meta->uid), strlen(or_empty(meta->uid))) +
-                  streq(p.family, "IPv6");
+        p.names =
+            hash_fnv64a(or_empty(meta->uid), strlen(or_empty(meta->uid))) + streq(p.family, "IPv6");
         find_backends(&p);
         if (i == 0) plan_endpoints(&p); // Endpoints have only the first family
         plan_slices(&p);

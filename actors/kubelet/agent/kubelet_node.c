@@ -46,7 +46,7 @@ static node_state_t node_state(actor_t *me, const Core__NodeStatus *known) {
                           .runtime_version = self->runtime.version,
                           .message = self->runtime.message,
                           .ipv6 = kubelet_ipv6(me),
-.is_shutting_down = self->is_shutting_down,
+                          .is_shutting_down = self->is_shutting_down,
                           .is_restarting = k->is_restarting,
                           .now_ms = actor_wall_ms(me),
                           .pressure = self->pressure.is_known ? &self->pressure : NULL,
@@ -221,7 +221,8 @@ static void on_range_set(actor_t *me, const message_t *msg, const void *body) {
     const record_t *node = informer_get(self->node, NULL, actor_name(me));
     if (!k->range || streq(or_empty(k->pods_range), k->range)) return;
     // With a second range the addresses of running pods stay valid.
-    if (k->pods_range && !has_prefix(k->range, arena_printf(actor_arena(me), "%s,", k->pods_range))) {
+    if (k->pods_range &&
+        !has_prefix(k->range, arena_printf(actor_arena(me), "%s,", k->pods_range))) {
         log_warn(actor_address(me), "pod range changed from %s to %s: pods get new addresses",
                  k->pods_range, k->range);
         if (node)

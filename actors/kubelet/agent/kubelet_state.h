@@ -184,7 +184,7 @@ void kubelet_on_network_changed(actor_t *me, const message_t *msg, const void *b
 
 // ---- the kind of pod network (kubelet_network.c) ------------------------------------------------
 bool kubelet_has_plugin(actor_t *me);         // a CNI plugin of the user connects the pods
-bool kubelet_uses_own_network(actor_t *me);  // Troupe's configuration may be written
+bool kubelet_uses_own_network(actor_t *me);   // Troupe's configuration may be written
 bool kubelet_network_holds_pods(actor_t *me); // no sandbox may be created now
 void kubelet_set_tunnel_offer(actor_t *me, const char *offer); // "": none
 const char *kubelet_ipv6(actor_t *me); // the node's second address; "": none

@@ -207,7 +207,8 @@ const char *pod_field(const pod_scene_t *scene, const char *path, arena_t *arena
     if (streq(path, "spec.serviceAccountName")) return or_empty(pod->spec->serviceaccountname);
     if (streq(path, "status.hostIP")) return or_empty(scene->host_ip);
     if (streq(path, "status.podIP")) return or_empty(scene->pod_ip);
-    if (streq(path, "status.hostIPs")) return join_ips(arena, scene->host_ip, scene->second_host_ip);
+    if (streq(path, "status.hostIPs"))
+        return join_ips(arena, scene->host_ip, scene->second_host_ip);
     if (streq(path, "status.podIPs")) return join_ips(arena, scene->pod_ip, scene->second_pod_ip);
     const char *label = subscript(arena, path, "metadata.labels"),
                *annotation = subscript(arena, path, "metadata.annotations");

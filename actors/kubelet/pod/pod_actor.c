@@ -66,7 +66,8 @@ static void on_wish(actor_t *me, const message_t *msg, const void *body) {
     self->network_ready = wish->network_ready;
     if (!first && wish->token_key != self->token_key) pod_tokens_renew(me);
     self->token_key = wish->token_key;
-    pod_set_text((const char **)&self->host_ipv6, is_empty(wish->host_ipv6) ? NULL : wish->host_ipv6);
+    pod_set_text((const char **)&self->host_ipv6,
+                 is_empty(wish->host_ipv6) ? NULL : wish->host_ipv6);
     if (blob_attached(msg->body)) pod_set_pending(self, wish->resize_reason, wish->resize_message);
     if (blob_attached(msg->body))
         pod_set_text((const char **)&self->claims_in_use,
@@ -275,8 +276,8 @@ static const Core__PodStatus *report(actor_t *me, const pod_view_t *view) {
     pod_scene_t scene = pod_scene_of(self, me);
     pod_facts_t facts = {.host_ip = scene.host_ip,
                          .pod_ip = scene.pod_ip,
-.second_host_ip = scene.second_host_ip,
-.second_pod_ip = scene.second_pod_ip,
+                         .second_host_ip = scene.second_host_ip,
+                         .second_pod_ip = scene.second_pod_ip,
                          .old = self->status ? msg_unpack_own(arena, &core__pod_status__descriptor,
                                                               blob_bytes(self->status))
                                              : self->pod->status,

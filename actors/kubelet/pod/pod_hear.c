@@ -1,14 +1,14 @@
 // The pod actor's ears: what each answer changes in the view.
-#include "actors/kubelet/runtime/logs.h"
 #include "actors/kubelet/plan/pod_resolver.h"
 #include "actors/kubelet/pod/pod_state.h"
+#include "actors/kubelet/runtime/logs.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/utf8.h"
 #include "runtime/client/api_client.h"
 #include "runtime/format/duration.h"
-#include "troupe/api.pb-c.h"
 #include "runtime/format/ip.h"
+#include "troupe/api.pb-c.h"
 
 static int64_t ms_of(int64_t ns) { return ns / 1000000; }
 

@@ -223,7 +223,7 @@ typedef struct {
     bool has_other_resolv_conf;
     uint32_t first_user; // as in the scene
     char *claims_in_use; // as in the scene
-    char *host_ipv6; // NULL: none
+    char *host_ipv6;     // NULL: none
     size_t looking;            // questions of a look that are open
     bool look_failed;
     bool looked, leaving, gone, prepared, preparing, sandbox_busy, removing, removed,

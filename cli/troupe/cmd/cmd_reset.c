@@ -15,9 +15,9 @@
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/setup/data_remove.h"
 #include "cli/troupe/setup/leftovers.h"
-#include "cli/troupe/topology/lock.h"
 #include "cli/troupe/setup/machine_setup.h"
 #include "cli/troupe/supervisor/service.h"
+#include "cli/troupe/topology/lock.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/vec.h"
@@ -234,12 +234,14 @@ static bool clean_nftables(arena_t *arena) {
         if (nftables_has_table(nft_family(is_ipv6), NFT_SERVICES_TABLE))
             nft_table_print_removal(is_ipv6, &input);
     if (nftables_has_table("inet", POLICY_TABLE_NAME)) text_add(&input, POLICY_TABLE_REMOVE);
-    return !input.len || !program_run((const char *const[]){"nft", "-f", "-", NULL}, &input, NULL, NULL);
+    return !input.len ||
+           !program_run((const char *const[]){"nft", "-f", "-", NULL}, &input, NULL, NULL);
 }
 
 static err_t clean_network(arena_t *arena, const reset_t *r, why_t *why) {
-    bool ok = clean_iptables(arena, "iptables", "nft") && clean_iptables(arena, "iptables", "legacy") &&
-              clean_iptables(arena, "ip6tables", "nft") && clean_iptables(arena, "ip6tables", "legacy");
+    bool ok =
+        clean_iptables(arena, "iptables", "nft") && clean_iptables(arena, "iptables", "legacy") &&
+        clean_iptables(arena, "ip6tables", "nft") && clean_iptables(arena, "ip6tables", "legacy");
     netlink_t *nl;
     err_t err = netlink_new(&nl, why);
     if (err) return err;

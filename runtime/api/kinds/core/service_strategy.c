@@ -200,7 +200,8 @@ static void fill_families(arena_t *arena, Core__ServiceSpec *s) {
 
 // A new policy SingleStack gives back the second address, unless the user has changed the lists.
 static void drop_second_family(Core__ServiceSpec *s, const Core__ServiceSpec *old) {
-    if (!same_text(s->ipfamilypolicy, "SingleStack") || same_text(old->ipfamilypolicy, "SingleStack"))
+    if (!same_text(s->ipfamilypolicy, "SingleStack") ||
+        same_text(old->ipfamilypolicy, "SingleStack"))
         return;
     if (s->n_clusterips > 1 &&
         same_strings(s->clusterips, s->n_clusterips, old->clusterips, old->n_clusterips))

@@ -88,8 +88,7 @@ Test(flows, a_flow_that_began_before_its_rules_is_stale)
         {.protocol = "udp", .cluster_ip = "10.96.0.10", .port = 53, .endpoints = &dns, 1}};
     arena_t arena = {0};
     flow_roads_t roads;
-    ip_t own = ip_parse("172.31.0.1"), other = ip_parse("172.31.0.2"),
-         server = ip_parse(dns.ip);
+    ip_t own = ip_parse("172.31.0.1"), other = ip_parse("172.31.0.2"), server = ip_parse(dns.ip);
     flow_roads(&(proxy_view_t){.ports = ports, .ports_len = 2, .dns_ip = dns.ip}, &arena, &roads);
     roads.own_ips = &own;
     roads.own_ips_len = 1;

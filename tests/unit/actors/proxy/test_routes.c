@@ -102,7 +102,8 @@ Test(routes, a_node_in_another_segment_is_reported_until_its_range_is_routed)
                                      {"10.244.0.0/16", "192.0.2.1", "eth0", ""}},
                          far = {"10.244.1.0/24", "172.31.0.11", "", ""},
                          near = {"10.244.2.0/24", "192.0.2.6", "", ""};
-    routes_view_t view = {"n0", "192.0.2.5", "eth0", "", all, 3, NULL, 0, others, 3, "10.244.0.0/16"};
+    routes_view_t view = {"n0",   "192.0.2.5", "eth0",         "", all, 3, NULL, 0,
+                          others, 3,           "10.244.0.0/16"};
     host_findings_t findings = {0};
     make_nodes();
     cr_expect(routes_is_in_other_segment(&view, &far));
