@@ -31,7 +31,7 @@ const apiserver_args_t apiserver_args_default = {
     { key, type, offsetof(apiserver_args_t, member), min, max, help }
 const config_field_t apiserver_config[] = {
     FIELD("serviceRange", CONFIG_STRING, service_range, 0, 0,
-          "cluster IPs of services, an IPv4 range"),
+          "cluster IPs of services; with an IPv6 range the cluster has IPv6 alone"),
     FIELD("nodePortRange", CONFIG_STRING, node_port_range, 0, 0,
           "node ports of services, FIRST-LAST"),
     FIELD("defaultTolerationSeconds", CONFIG_INT, default_toleration_seconds, 0, INT32_MAX,

@@ -10,8 +10,10 @@ bool http_look_start(http_look_t *look, const char *address, int64_t now_ms) {
     *look = (http_look_t){.fd = -1, .begun_ms = now_ms};
     if (!colon || !number_parse(colon + 1, 1, UINT16_MAX, &port)) return false;
     *colon = 0;
-    if (!ip_is_v4(host)) return false;
-    socklen_t len = ip_to_sockaddr(ip_parse(host), (uint16_t)port, &to);
+    bool has_brackets = *host == '[' && colon[-1] == ']';
+    if (has_brackets) colon[-1] = 0;
+    socklen_t len = ip_to_sockaddr(ip_parse(host + has_brackets), (uint16_t)port, &to);
+    if (!len) return false;
     look->fd = http_socket_connect((const struct sockaddr *)&to, len);
     if (look->fd < 0) return false;
     text_t request = TEXT_HEAP;

@@ -1,6 +1,7 @@
 #include "actors/controllers/controllers_actor.h"
 #include "actors/controllers/controller.h"
 #include "runtime/actor/timeouts.h"
+#include "runtime/api/helpers/cluster_ranges.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/log.h"
 #include "runtime/client/catch_up.h"
@@ -24,7 +25,7 @@ enum {
 
 const controllers_args_t controllers_args_default = {
     .pod_range = "10.244.0.0/16",
-    .node_range_bits = 24,
+    .node_range_bits = CLUSTER_NODE_BITS,
     .node_silent_after_ms = TIMEOUT_UNSET,
     .node_unheard_after_ms = TIMEOUT_UNSET,
     .node_restart_wait_ms = TIMEOUT_UNSET,
@@ -42,7 +43,7 @@ const controllers_args_t controllers_args_default = {
 #define FIELD(member) offsetof(controllers_args_t, member)
 const config_field_t controllers_config[] = {
     {"podRange", CONFIG_STRING, FIELD(pod_range), 0, 0, "addresses of all pods"},
-    {"nodeRangeBits", CONFIG_INT, FIELD(node_range_bits), 8, 30,
+    {"nodeRangeBits", CONFIG_INT, FIELD(node_range_bits), 8, 126,
      "prefix length of a node's part of podRange"},
     {"allocateNodeRanges", CONFIG_BOOL, FIELD(allocate_node_ranges), 0, 0,
      "give each node a part of podRange"},
@@ -657,9 +658,9 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     self->args = args ? args : &controllers_args_default;
     cidr_t range;
     const char *pod_range = or_empty(self->args->pod_range);
-    if (!cidr_parse_v4(pod_range, &range))
+    if (!cidr_parse(pod_range, &range))
         return why_set(why, ERR_MALFORMED, "podRange: \"%s\" is no address range", pod_range);
-    if (self->args->node_range_bits <= range.bits || self->args->node_range_bits > range.bits + 16)
+    if (!cluster_node_bits(range, self->args->node_range_bits))
         return why_set(why, ERR_INVALID, "nodeRangeBits: %lld does not cut %s into node ranges",
                        (long long)self->args->node_range_bits, self->args->pod_range);
     recorder_init(&self->recorder, "controllers", NULL, TAG_EVENT);

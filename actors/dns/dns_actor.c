@@ -39,7 +39,7 @@ enum { LEFT_UDP, LEFT_TCP }; // sockets that the next life of the actor gets
 
 typedef struct {
     uint8_t in[DNS_QUERY_BYTES + 1], out[DNS_EDNS_BYTES];
-    struct sockaddr_in peer;
+    struct sockaddr_in6 peer; // or a sockaddr_in
 } packet_t;
 
 typedef struct {
@@ -50,11 +50,11 @@ typedef struct {
     bool is_changed; // the Service may be another one
     bool is_deleted; // the Service, just now
     bool is_publishing, is_usual_taken;
-    char address[INET_ADDRSTRLEN];    // where it answers; "": nowhere
-    char service_ip[INET_ADDRSTRLEN]; // of the Service, also when that has been deleted
-    int udp, tcp;                     // -1: not open
-    bool serves;                      // else what comes waits in the sockets
-    int addresses_fd;                 // notifications of the kernel; -1: none
+    char address[INET6_ADDRSTRLEN];    // where it answers; "": nowhere
+    char service_ip[INET6_ADDRSTRLEN]; // of the Service, also when that has been deleted
+    int udp, tcp;                      // -1: not open
+    bool serves;                       // else what comes waits in the sockets
+    int addresses_fd;                  // notifications of the kernel; -1: none
     netlink_t *netlink;
     dns_connections_t *connections;
     dns_lookups_t *lookups;
@@ -103,7 +103,7 @@ static void read_routes(actor_t *me, dns_t *self) {
 
 // True: `ret` has the answer. False: it comes later, or never.
 static bool answer(actor_t *me, dns_t *self, bytes_t message, uint32_t connection,
-                   const struct sockaddr_in *peer, uint8_t *buffer, dns_reply_t *ret) {
+                   const struct sockaddr_in6 *peer, uint8_t *buffer, dns_reply_t *ret) {
     enum { CLASS_IN = 1, META_FIRST = 249, META_LAST = 254 }; // transfers of zones and the like
     dns_query_t q;
     dns_code_t code;
@@ -222,19 +222,19 @@ static uint16_t own_port(const dns_t *self) {
 
 static err_t open_socket(actor_t *me, const char *ip, int type, int *ret_fd, why_t *why) {
     uint16_t port = own_port(actor_state(me));
-    struct sockaddr_in at = {.sin_family = AF_INET, .sin_port = htons(port)};
+    struct sockaddr_storage at;
+    socklen_t len = ip_to_sockaddr(ip_parse(ip), port, &at);
     int on = 1, bytes = RECEIVE_BUFFER_BYTES;
-    int fd = socket(AF_INET, type | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-    inet_pton(AF_INET, ip, &at.sin_addr);
+    int fd = socket(at.ss_family, type | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
     if (fd >= 0) {
         setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
         if (type == SOCK_DGRAM) setsockopt(fd, SOL_SOCKET, SO_RCVBUF, &bytes, sizeof bytes);
     }
-    if (fd < 0 || bind(fd, (struct sockaddr *)&at, sizeof at) < 0 ||
+    if (fd < 0 || bind(fd, (struct sockaddr *)&at, len) < 0 ||
         (type == SOCK_STREAM && listen(fd, LISTEN_BACKLOG) < 0)) {
         int code = errno;
         close_fdp(&fd);
-        return why_errno(why, code, "listen on %s:%d/%s", ip, port,
+        return why_errno(why, code, "listen on %s/%s", ip_with_port(actor_arena(me), ip, port),
                          type == SOCK_DGRAM ? "udp" : "tcp");
     }
     watch_socket(me, actor_state(me), fd);
@@ -247,6 +247,8 @@ static void open_sockets(actor_t *me, dns_t *self) {
     why_t why;
     err_t err = ERR_OK;
     if (!*self->address) return;
+    if (ip_is_v6(self->address))
+        netlink_watch_add_ipv6(self->addresses_fd, NETLINK_WATCH_ADDRESSES);
     if (self->udp < 0) err = open_socket(me, self->address, SOCK_DGRAM, &self->udp, &why);
     if (!err && self->tcp < 0) err = open_socket(me, self->address, SOCK_STREAM, &self->tcp, &why);
     if (!err) return;
@@ -266,7 +268,7 @@ static void set_address(actor_t *me, dns_t *self, const char *ip) {
     self->routes_until_ms = 0;
     vec_reset(&self->routes); // which leave it out
     if (!*ip) return log_info(actor_address(me), "the pods of Service " DNS_SERVICE " answer");
-    if (netlink_add_local(self->netlink, DNS_ADDRESS_LABEL, ip, &why))
+    if (netlink_add_local(self->netlink, DNS_ADDRESS_LABEL, "lo", ip, &why))
         log_warn(actor_address(me), "%s", why.text);
     log_info(actor_address(me), "answers on %s", ip);
     open_sockets(me, self);
@@ -276,7 +278,8 @@ static void set_address(actor_t *me, dns_t *self, const char *ip) {
 static void keep_address(actor_t *me, dns_t *self) {
     why_t why;
     (void)netlink_watch_read(self->addresses_fd);
-    if (*self->address && netlink_add_local(self->netlink, DNS_ADDRESS_LABEL, self->address, &why))
+    if (*self->address &&
+        netlink_add_local(self->netlink, DNS_ADDRESS_LABEL, "lo", self->address, &why))
         log_warn(actor_address(me), "%s", why.text);
 }
 
@@ -288,8 +291,8 @@ static void on_check(actor_t *me, const message_t *msg, const void *body) {
     if (*self->address && (self->udp < 0 || self->tcp < 0)) {
         host_finding_t finding = {
             "DnsPortInUse", HOST_WARNING,
-            arena_printf(arena, "the DNS server cannot listen on %s:%u: pods cannot resolve names",
-                         self->address, own_port(self)),
+            arena_printf(arena, "the DNS server cannot listen on %s: pods cannot resolve names",
+                         ip_with_port(arena, self->address, own_port(self))),
             arena_printf(arena, "stop the program that `sudo ss -lntup 'sport = :%u'` shows",
                          own_port(self))};
         packed = host_finding_pack(arena, &finding);

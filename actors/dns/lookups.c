@@ -51,7 +51,7 @@ struct dns_lookups {
     size_t silent_next;
 };
 
-dns_client_t *dns_client_new(uint32_t connection, const struct sockaddr_in *peer, bytes_t query) {
+dns_client_t *dns_client_new(uint32_t connection, const struct sockaddr_in6 *peer, bytes_t query) {
     dns_client_t *c = mem_new(sizeof *c + query.len);
     c->connection = connection;
     if (peer) c->peer = *peer;

@@ -13,12 +13,12 @@
 
 // Who asked, and what. Made by dns_client_new.
 typedef struct {
-    uint32_t connection; // of TCP; 0: UDP
-    struct sockaddr_in peer;
+    uint32_t connection;      // of TCP; 0: UDP
+    struct sockaddr_in6 peer; // or a sockaddr_in
     uint16_t len;
     uint8_t query[];
 } dns_client_t;
-dns_client_t *dns_client_new(uint32_t connection, const struct sockaddr_in *peer,
+dns_client_t *dns_client_new(uint32_t connection, const struct sockaddr_in6 *peer,
                              bytes_t query) MUST_USE; // free it
 
 typedef struct dns_lookups dns_lookups_t;

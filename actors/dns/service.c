@@ -29,7 +29,7 @@ const char *dns_service_address(const dns_names_t *names, bool *ret_is_own) {
 static const char *usual_address(arena_t *arena, const dns_names_t *names) {
     const Core__Service *api = find(names, "default/kubernetes");
     ip_t ip = ip_parse(api ? api->spec->clusterip : NULL);
-    return ip.family == IP_V4 ? ip_print(arena, ip_add(ip, USUAL_OFFSET)) : "";
+    return ip_print(arena, ip_add(ip, USUAL_OFFSET));
 }
 
 static void create(actor_t *me, const kind_t *k, const char *json, uint64_t tag) {

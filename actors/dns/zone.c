@@ -193,14 +193,16 @@ static bool answer_service(zone_asked_t *a, const label_t *l, size_t len) {
 
 // ---- other names of the zone -------------------------------------------------------------------
 static bool answer_pod(const zone_asked_t *a, const label_t *l, size_t len) {
-    char ip[INET_ADDRSTRLEN];
+    char ip[INET6_ADDRSTRLEN];
     if (!map_get_n(&a->zone->names.namespaces, l[1].at, l[1].len)) return false;
     if (len == 2) return true;
     if (len > 3 || l[2].len >= sizeof ip) return false;
     snprintf(ip, sizeof ip, "%.*s", (int)l[2].len, l[2].at);
     for (char *c = ip; *c; c++)
         if (*c == '-') *c = '.';
-    if (!ip_is_v4(ip)) return false;
+    if (!ip_is_v4(ip))
+        for (size_t i = 0; ip[i]; i++) ip[i] = (char)(l[2].at[i] == '-' ? ':' : l[2].at[i]);
+    if (!ip_parse(ip).family) return false;
     add_address(a, DNS_ANSWER, a->owner, ip);
     return true;
 }

@@ -9,6 +9,7 @@
 #include "runtime/api/check.h"
 #include "runtime/base/log.h"
 #include "troupe/keys.pb-c.h"
+#include <netinet/in.h>
 
 enum {
     RENEW_AFTER_MS_PER_DAY = 24 * 3600 * 1000 / 2,
@@ -20,8 +21,8 @@ enum {
 
 typedef struct {
     int64_t issued_ms;
-    char service_ip[sizeof "255.255.255.255"]; // address of Service default/kubernetes
-    bool has_new_name;                         // the certificate lacks it
+    char service_ip[INET6_ADDRSTRLEN]; // address of Service default/kubernetes
+    bool has_new_name;                 // the certificate lacks it
 } gateway_certificates_t;
 
 static gateway_certificates_t *state_of(actor_t *me) {
@@ -32,7 +33,7 @@ static void on_service(void *arg, const record_t *was, const record_t *is) {
     gateway_certificates_t *own = arg;
     const Core__ServiceSpec *spec = is ? RECORD_AS(Core__Service, is)->spec : NULL;
     const char *ip = or_empty(spec ? spec->clusterip : NULL);
-    if (ip_parse_sloppy(ip).family != IP_V4 || streq(ip, own->service_ip)) return;
+    if (!ip_parse_sloppy(ip).family || streq(ip, own->service_ip)) return;
     snprintf(own->service_ip, sizeof own->service_ip, "%s", ip);
     own->has_new_name = true;
 }
@@ -68,7 +69,8 @@ static err_t issue(actor_t *me, pki_pair_t *ret_pair, why_t *why) {
 static tls_options_t tls_options(actor_t *me, const pki_pair_t *pair) {
     const gateway_state_t *g = actor_state(me);
     const char *chain = arena_printf(actor_arena(me), "%s%s", pair->cert, pki_ca_chain(g->ca));
-    return (tls_options_t){.address = is_empty(g->args.address) ? NULL : g->args.address,
+    const char *all = ip_is_v6(g->args.node_ip) ? "::" : NULL;
+    return (tls_options_t){.address = is_empty(g->args.address) ? all : g->args.address,
                            .port = (uint16_t)g->args.port,
                            .cert = chain,
                            .key = pair->key,

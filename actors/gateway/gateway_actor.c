@@ -5,6 +5,7 @@
 //     HTTP answer  ◄───────────── handler ◄── reply, events         ◄──┘
 #include "actors/gateway/tables.h"
 #include "runtime/base/log.h"
+#include "runtime/format/ip.h"
 #include "troupe/audit.pb-c.h"
 #include "troupe/keys.pb-c.h"
 #include "troupe/store.pb-c.h"
@@ -27,7 +28,7 @@ const gateway_args_t gateway_args_default = {.port = 6443,
 #define FIELD(key, type, member, min, max, help) \
     { key, type, offsetof(gateway_args_t, member), min, max, help }
 const config_field_t gateway_config[] = {
-    FIELD("address", CONFIG_STRING, address, 0, 0, "IPv4 address to listen on; empty: all"),
+    FIELD("address", CONFIG_STRING, address, 0, 0, "address to listen on; empty: all"),
     FIELD("port", CONFIG_INT, port, 0, 65535, "HTTPS port of Kubernetes' API"),
     FIELD("pkiDir", CONFIG_STRING, pki_dir, 0, 0,
           "folder of the cluster's CA (ca.crt, ca.key); created at the first start"),
@@ -104,7 +105,7 @@ enum { TIMER_HTTP, TIMER_TICK, TIMER_LISTEN };
 const char *gateway_address(actor_t *me, arena_t *arena) {
     const gateway_state_t *g = actor_state(me);
     const char *ip = is_empty(g->args.node_ip) ? "127.0.0.1" : g->args.node_ip;
-    return arena_printf(arena, "%s:%u", ip, http_port(g->http));
+    return ip_with_port(arena, ip, http_port(g->http));
 }
 
 static bool after_http(actor_t *me) {

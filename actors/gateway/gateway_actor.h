@@ -25,3 +25,7 @@ typedef struct {
 extern const gateway_args_t gateway_args_default;
 extern const config_field_t gateway_config[];
 extern const actor_def_t gateway_actor; // args: gateway_args_t
+
+static inline bool gateway_listens_on_all(const gateway_args_t *args) {
+    return is_empty(args->address) || streq(args->address, "0.0.0.0") || streq(args->address, "::");
+}

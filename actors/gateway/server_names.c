@@ -1,7 +1,7 @@
 #include "actors/gateway/server_names.h"
 #include "runtime/api/check.h"
 
-enum { OWN_NAMES_MAX = 9 };
+enum { OWN_NAMES_MAX = 10 };
 
 static void add_once(const char **list, const char *name) {
     if (is_empty(name)) return;
@@ -24,11 +24,11 @@ server_names_t server_names(arena_t *arena, const gateway_args_t *args, const ch
                  arena_printf(arena, "kubernetes.default.svc.%s", args->cluster_domain));
     add_once(all.dns_names, node);
     add_once(all.addresses, "127.0.0.1");
+    if (ip_is_v6(args->node_ip)) add_once(all.addresses, "::1");
     add_once(all.addresses, service_ip);
     add_once(all.addresses, args->node_ip);
-    add_once(ip_is_v4(api_host) ? all.addresses : all.dns_names, api_host);
-    if (ip_parse_sloppy(or_empty(args->address)).family == IP_V4 &&
-        !streq(args->address, "0.0.0.0"))
+    add_once(ip_parse(api_host).family ? all.addresses : all.dns_names, api_host);
+    if (ip_parse_sloppy(args->address).family && !gateway_listens_on_all(args))
         add_once(all.addresses, args->address);
     for (size_t i = 0; i < args->cert_sans.len; i++) {
         const char *name = args->cert_sans.at[i];

@@ -5,7 +5,7 @@
 #include "actors/gateway/tables.h"
 #include "runtime/api/helpers/api_address.h"
 #include "runtime/base/log.h"
-#include "runtime/linux/arp.h"
+#include "runtime/linux/neighbours.h"
 #include "runtime/linux/netlink.h"
 
 enum { TAG_INFORMER, TAG_ASK };
@@ -36,15 +36,15 @@ static void release(gateway_address_t *a) {
 
 static err_t take(gateway_address_t *a, why_t *why) {
     const gateway_args_t *args = &((const gateway_state_t *)actor_state(a->me))->args;
-    const char *device = arp_device_for(actor_arena(a->me), or_empty(args->node_ip), a->host);
+    const char *device =
+        neighbours_device_for(actor_arena(a->me), or_empty(args->node_ip), a->host);
     if (!device) return why_set(why, ERR_INVALID, "it is not in the subnet of this node's address");
-    if (!is_empty(args->address) && !streq(args->address, "0.0.0.0"))
+    if (!gateway_listens_on_all(args))
         return why_set(why, ERR_INVALID, "the gateway listens only on %s", args->address);
     err_t err = a->netlink ? ERR_OK : netlink_new(&a->netlink, why);
     if (!err)
         err = netlink_hold_address(a->netlink, device, a->host, ADDRESS_LEASE_LIFETIME_S, why);
     if (err) return err;
-    if (a->arp_fd < 0) a->arp_fd = arp_open();
     a->device = str_dup(device);
     log_info("gateway", "takes the API's address %s on %s", a->host, device);
     return ERR_OK;
@@ -55,7 +55,7 @@ static void hold(gateway_address_t *a, bool announces) {
     err_t err = a->device ? netlink_hold_address(a->netlink, a->device, a->host,
                                                  ADDRESS_LEASE_LIFETIME_S, &why)
                           : take(a, &why);
-    if (!err && announces) err = arp_announce(a->arp_fd, a->device, a->host, &why);
+    if (!err && announces) err = neighbours_announce(&a->arp_fd, a->device, a->host, &why);
     if (err && !a->has_warned)
         log_warn("gateway", "the API's address %s is not served: %s", a->host, why.text);
     a->has_warned = err;

@@ -4,7 +4,7 @@
 #include "runtime/base/str_list.h"
 #include "runtime/client/load_balancer.h"
 #include "runtime/format/ip.h"
-#include "runtime/linux/arp.h"
+#include "runtime/linux/neighbours.h"
 #include <errno.h>
 #include <netinet/in.h>
 
@@ -24,14 +24,15 @@ static bool is_port_taken(const char *node_ip, const Core__ServicePort *port) {
     struct sockaddr_storage address;
     socklen_t len = ip_to_sockaddr(ip_parse(node_ip), (uint16_t)port->port, &address);
     CLEANUP(close_fdp)
-    int fd = socket(AF_INET, (is_udp ? SOCK_DGRAM : SOCK_STREAM) | SOCK_CLOEXEC, 0);
+    int fd = socket(address.ss_family, (is_udp ? SOCK_DGRAM : SOCK_STREAM) | SOCK_CLOEXEC, 0);
     int reuses = !is_udp; // connections in TIME_WAIT do not count
     setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &reuses, sizeof reuses);
     return bind(fd, (const struct sockaddr *)&address, len) && errno == EADDRINUSE;
 }
 
 static void find_taken_ports(balancer_node_t *self, actor_t *me, const Core__Service *service,
-                             const char *node_ip, map_t *taken) {
+                             map_t *taken) {
+    const char *node_ip = self->node_ips[*self->node_ips[IP_V4] ? IP_V4 : IP_V6];
     for (size_t i = 0; i < service->spec->n_ports; i++) {
         const Core__ServicePort *port = service->spec->ports[i];
         if (!is_port_taken(node_ip, port)) continue;
@@ -57,13 +58,6 @@ static bool replace_taken_ports(balancer_node_t *self, map_t *taken) {
 
 // ---- addresses ----------------------------------------------------------------------------------
 
-static const char *announced_address(const balancer_node_t *self, const Core__Service *service) {
-    if (!streq(load_balancer_announcer(service), self->recorder.host)) return NULL;
-    const Core__LoadBalancerStatus *status = service->status->loadbalancer;
-    return status && status->n_ingress && ip_is_v4(status->ingress[0]->ip) ? status->ingress[0]->ip
-                                                                           : NULL;
-}
-
 static bool ignores_arp(arena_t *arena, const char *device) {
     char value[2];
     return fs_read_start(arena_printf(arena, "/proc/sys/net/ipv4/conf/%s/arp_ignore", device),
@@ -71,51 +65,63 @@ static bool ignores_arp(arena_t *arena, const char *device) {
            *value != '0';
 }
 
-static err_t announce(balancer_node_t *self, arena_t *arena, const char *node_ip, const char *ip,
-                      why_t *why) {
-    const char *device = arp_device_for(arena, node_ip, ip);
-    if (!device)
+static err_t find_device(const balancer_node_t *self, arena_t *arena, const char *ip,
+                         const char **ret_device, why_t *why) {
+    const char *node_ip = or_empty(self->node_ips[ip_parse(ip).family]);
+    *ret_device = neighbours_device_for(arena, node_ip, ip);
+    if (!*ret_device)
         return why_set(why, ERR_INVALID,
                        "it is not in the subnet of %s; choose another range with `troupe network`, "
                        "or route it to the nodes",
-                       node_ip);
-    if (ignores_arp(arena, "all") || ignores_arp(arena, device))
-        return why_set(why, ERR_INVALID, "set net.ipv4.conf.{all,%s}.arp_ignore to 0", device);
-    if (self->arp_fd < 0) self->arp_fd = arp_open();
-    return arp_announce(self->arp_fd, device, ip, why);
+                       *node_ip ? node_ip : "an address of the node");
+    if (ip_is_v4(ip) && (ignores_arp(arena, "all") || ignores_arp(arena, *ret_device)))
+        return why_set(why, ERR_INVALID, "set net.ipv4.conf.{all,%s}.arp_ignore to 0", *ret_device);
+    return ERR_OK;
 }
 
-static err_t change_address(balancer_node_t *self, const char *ip, bool adds, why_t *why) {
+// A NULL `device` removes the address.
+static err_t change_address(balancer_node_t *self, const char *ip, const char *device, why_t *why) {
     err_t err = self->netlink ? ERR_OK : netlink_new(&self->netlink, why);
     if (err) return err;
-    return adds ? netlink_add_local(self->netlink, BALANCER_ADDRESS_LABEL, ip, why)
-                : netlink_delete_local(self->netlink, BALANCER_ADDRESS_LABEL, ip, why);
+    return device ? netlink_add_local(self->netlink, BALANCER_ADDRESS_LABEL, device, ip, why)
+                  : netlink_delete_local(self->netlink, BALANCER_ADDRESS_LABEL, ip, why);
+}
+
+// An address outside the subnet is held, too: a router may lead to it.
+static err_t announce(balancer_node_t *self, arena_t *arena, const char *ip, bool is_new,
+                      why_t *why) {
+    const char *device;
+    err_t silent = find_device(self, arena, ip, &device, why);
+    const char *holder = ip_is_v6(ip) && device ? device : "lo";
+    err_t err = is_new ? change_address(self, ip, holder, why) : ERR_OK;
+    if (is_new && !err) self->pause_ms = PAUSE_FIRST_MS;
+    return err ? err : silent ? silent : neighbours_announce(&self->arp_fd, device, ip, why);
 }
 
 // Returns true if this node announces an address.
-static bool settle_addresses(balancer_node_t *self, actor_t *me, records_t services,
-                             const char *node_ip) {
+static bool settle_addresses(balancer_node_t *self, actor_t *me, records_t services) {
+    enum { SERVICE_ADDRESSES_MAX = 2 };
     arena_t *arena = actor_arena(me);
     size_t held_len, wanted_len = 0;
     const char **held = netlink_locals_of(arena, BALANCER_ADDRESS_LABEL, &held_len);
-    const char **wanted = ARENA_ARRAY(arena, const char *, services.len + 1);
+    const char **wanted = ARENA_ARRAY(arena, const char *, SERVICE_ADDRESSES_MAX *services.len + 1);
     why_t why;
     for (size_t i = 0; i < services.len; i++) {
         const Core__Service *service = RECORD_AS(Core__Service, services.at[i]);
-        const char *ip = announced_address(self, service);
-        if (!ip) continue;
-        wanted[wanted_len++] = ip;
-        bool is_new = !str_list_has(held, held_len, ip);
-        err_t err = is_new ? change_address(self, ip, true, &why) : ERR_OK;
-        if (is_new && !err) self->pause_ms = PAUSE_FIRST_MS;
-        if (!err && (is_new || self->is_due)) err = announce(self, arena, node_ip, ip, &why);
-        if (err && is_new)
-            WARN(self, me, service, "NotAnnounced", "node %s cannot announce %s: %s",
-                 self->recorder.host, ip, why.text);
+        if (!streq(load_balancer_announcer(service), self->recorder.host)) continue;
+        const Core__LoadBalancerStatus *status = service->status->loadbalancer;
+        for (size_t k = 0; status && k < status->n_ingress && k < SERVICE_ADDRESSES_MAX; k++) {
+            const char *ip = ip_print(arena, ip_parse(status->ingress[k]->ip));
+            if (!*ip) continue;
+            wanted[wanted_len++] = ip;
+            bool is_new = !str_list_has(held, held_len, ip);
+            if ((is_new || self->is_due) && announce(self, arena, ip, is_new, &why) && is_new)
+                WARN(self, me, service, "NotAnnounced", "node %s cannot announce %s: %s",
+                     self->recorder.host, ip, why.text);
+        }
     }
     for (size_t i = 0; i < held_len; i++)
-        if (!str_list_has(wanted, wanted_len, held[i]) &&
-            change_address(self, held[i], false, &why))
+        if (!str_list_has(wanted, wanted_len, held[i]) && change_address(self, held[i], NULL, &why))
             log_warn(actor_address(me), "the load balancer address %s stays: %s", held[i],
                      why.text);
     return wanted_len > 0;
@@ -124,16 +130,19 @@ static bool settle_addresses(balancer_node_t *self, actor_t *me, records_t servi
 // ---- for the proxy ------------------------------------------------------------------------------
 
 bool balancer_node_settle(balancer_node_t *self, actor_t *me, records_t services,
-                          const char *node_ip) {
-    if (!self->timer_tag || !*node_ip || !(self->is_dirty || self->is_due)) return false;
+                          const char *node_ipv4, const char *node_ipv6) {
+    if (!self->timer_tag || !(*node_ipv4 || *node_ipv6) || !(self->is_dirty || self->is_due))
+        return false;
+    self->node_ips[IP_V4] = node_ipv4;
+    self->node_ips[IP_V6] = node_ipv6;
     map_t taken = {0};
     int64_t pause_ms = self->pause_ms;
-    bool is_in_use = settle_addresses(self, me, services, node_ip);
+    bool is_in_use = settle_addresses(self, me, services);
     for (size_t i = 0; i < services.len; i++) {
         const Core__Service *service = RECORD_AS(Core__Service, services.at[i]);
         if (!load_balancer_is_on_nodes(service)) continue;
         is_in_use = true;
-        find_taken_ports(self, me, service, node_ip, &taken);
+        find_taken_ports(self, me, service, &taken);
     }
     if (!is_in_use) self->pause_ms = 0;
     if (is_in_use && !self->pause_ms) self->pause_ms = PAUSE_FIRST_MS;

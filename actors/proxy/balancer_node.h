@@ -2,8 +2,8 @@
 // actor.
 //
 // It finds the ports that a program of the machine listens on, which no service may take over. And
-// it holds the addresses that this node announces. They are on the loopback device, where the
-// kernel answers ARP requests for them, also while Troupe is down.
+// it holds the addresses that this node announces. The kernel answers for them, also while
+// Troupe is down. Those of IPv4 are on the loopback device; IPv6 needs them on that of the LAN.
 #pragma once
 #include "runtime/client/informer.h"
 #include "runtime/client/recorder.h"
@@ -15,11 +15,12 @@ enum { BALANCER_NODE_TAGS = 2 };
 typedef struct {
     uint64_t timer_tag; // 0: not started
     recorder_t recorder;
-    netlink_t *netlink; // NULL until an address is first changed, as is the socket
+    netlink_t *netlink; // NULL until an address is first changed
     int arp_fd;
-    map_t taken_ports; // "80/TCP"
-    bool is_dirty;     // the proxy sets it when such a service or the node's address changes
-    bool is_due;       // the timer has rung
+    const char *node_ips[IP_V6 + 1]; // by family; borrowed during balancer_node_settle
+    map_t taken_ports;               // "80/TCP"
+    bool is_dirty; // the proxy sets it when such a service or the node's address changes
+    bool is_due;   // the timer has rung
     int64_t pause_ms;
 } balancer_node_t;
 
@@ -28,5 +29,6 @@ void balancer_node_start(balancer_node_t *self, const char *node, uint64_t first
 void balancer_node_stop(balancer_node_t *self); // also without a start
 bool balancer_node_on_timer(balancer_node_t *self, actor_t *me, uint64_t tag);
 // `services` are those of load_balancer_index. Returns true if `taken_ports` has changed.
+// An address is "" if the node has none.
 bool balancer_node_settle(balancer_node_t *self, actor_t *me, records_t services,
-                          const char *node_ip);
+                          const char *node_ipv4, const char *node_ipv6);

@@ -1,47 +1,71 @@
 #include "actors/proxy/health.h"
+#include "runtime/base/clock.h"
 #include "runtime/base/map.h"
 #include "runtime/base/text.h"
+#include "runtime/format/ip.h"
+#include "runtime/format/rfc3339.h"
 #include <errno.h>
 #include <microhttpd.h>
 #include <sys/epoll.h>
 #include <unistd.h>
 
 enum { CONNECTIONS_MAX = 16, CONNECTION_TIMEOUT_S = 10 };
+enum { STATUS_PORT = 10249, HEALTH_PORT = 10256 };
 
 typedef struct {
     const health_t *health;
     struct MHD_Daemon *daemon;
-    char *ns, *service;
+    char *ns, *service; // NULL: the proxy's own pages
     uint16_t port;
     size_t local_len;
 } proxy_check_t;
 
 struct health {
     int epoll_fd; // of the daemons' own
-    bool is_working;
+    bool is_working, has_own_pages;
+    const char *mode; // of the last rules
+    int64_t written_wall_ms;
     imap_t checks; // port -> proxy_check_t
 };
 
 // ---- answering ---------------------------------------------------------------------------------
 
+// Takes `text`.
+static enum MHD_Result reply(struct MHD_Connection *connection, unsigned code, char *text) {
+    const char *type = *text == '{' ? "application/json" : "text/plain; charset=utf-8";
+    struct MHD_Response *response =
+        MHD_create_response_from_buffer(strlen(text), text, MHD_RESPMEM_MUST_FREE);
+    MHD_add_response_header(response, MHD_HTTP_HEADER_CONTENT_TYPE, type);
+    MHD_add_response_header(response, "X-Content-Type-Options", "nosniff");
+    enum MHD_Result result = MHD_queue_response(connection, code, response);
+    MHD_destroy_response(response);
+    return result;
+}
+
+static enum MHD_Result reply_own(const health_t *h, struct MHD_Connection *connection,
+                                 const char *url) {
+    char written[TIME_TEXT_MAX], now[TIME_TEXT_MAX];
+    if (streq(url, "/proxyMode")) return reply(connection, MHD_HTTP_OK, str_dup(or_empty(h->mode)));
+    if (!streq(url, "/healthz") && !streq(url, "/livez"))
+        return reply(connection, MHD_HTTP_NOT_FOUND, str_dup("404 page not found\n"));
+    return reply(connection, h->is_working ? MHD_HTTP_OK : MHD_HTTP_SERVICE_UNAVAILABLE,
+                 str_printf("{\"lastUpdated\":\"%s\",\"currentTime\":\"%s\",\"healthy\":%s}\n",
+                            rfc3339_of_ms(h->written_wall_ms, written),
+                            rfc3339_of_ms(clock_wall_ms(), now), h->is_working ? "true" : "false"));
+}
+
 static enum MHD_Result on_request(void *arg, struct MHD_Connection *connection, const char *url,
                                   const char *method, const char *version, const char *upload,
                                   size_t *upload_len, void **state) {
     const proxy_check_t *check = arg;
+    if (!check->service) return reply_own(check->health, connection, url);
     bool is_working = check->health->is_working;
     char *text =
         str_printf("{\n\t\"service\": {\n\t\t\"namespace\": \"%s\",\n\t\t\"name\": \"%s\"\n"
                    "\t},\n\t\"localEndpoints\": %zu,\n\t\"serviceProxyHealthy\": %s\n}",
                    check->ns, check->service, check->local_len, is_working ? "true" : "false");
-    struct MHD_Response *response =
-        MHD_create_response_from_buffer(strlen(text), text, MHD_RESPMEM_MUST_FREE);
-    MHD_add_response_header(response, MHD_HTTP_HEADER_CONTENT_TYPE, "application/json");
-    MHD_add_response_header(response, "X-Content-Type-Options", "nosniff");
-    enum MHD_Result result = MHD_queue_response(
-        connection, check->local_len && is_working ? MHD_HTTP_OK : MHD_HTTP_SERVICE_UNAVAILABLE,
-        response);
-    MHD_destroy_response(response);
-    return result;
+    return reply(connection,
+                 check->local_len && is_working ? MHD_HTTP_OK : MHD_HTTP_SERVICE_UNAVAILABLE, text);
 }
 
 // ---- ports -------------------------------------------------------------------------------------
@@ -55,22 +79,25 @@ static void close_check(health_t *h, proxy_check_t *check) {
 }
 
 static struct MHD_Daemon *start_daemon(proxy_check_t *check, unsigned flags) {
+    struct sockaddr_storage loopback;
+    ip_to_sockaddr(ip_parse("127.0.0.1"), check->port, &loopback);
     return MHD_start_daemon(MHD_USE_EPOLL | flags, check->port, NULL, NULL, on_request, check,
                             MHD_OPTION_CONNECTION_LIMIT, (unsigned)CONNECTIONS_MAX,
                             MHD_OPTION_CONNECTION_TIMEOUT, (unsigned)CONNECTION_TIMEOUT_S,
+                            MHD_OPTION_SOCK_ADDR, check->service ? NULL : &loopback,
                             MHD_OPTION_END);
 }
 
 static err_t open_check(health_t *h, const health_check_t *wanted, why_t *why) {
     proxy_check_t *check = NEW(proxy_check_t);
     *check = (proxy_check_t){.health = h,
-                             .ns = str_dup(wanted->ns),
-                             .service = str_dup(wanted->service),
+                             .ns = wanted->ns ? str_dup(wanted->ns) : NULL,
+                             .service = wanted->service ? str_dup(wanted->service) : NULL,
                              .port = wanted->port,
                              .local_len = wanted->local_len};
     imap_put(&h->checks, check->port, check);
-    check->daemon = start_daemon(check, MHD_USE_DUAL_STACK);
-    if (!check->daemon) check->daemon = start_daemon(check, 0); // a kernel without IPv6
+    if (check->service) check->daemon = start_daemon(check, MHD_USE_DUAL_STACK);
+    if (!check->daemon) check->daemon = start_daemon(check, 0); // also on a kernel without IPv6
     int code = errno;
     struct epoll_event event = {.events = EPOLLIN, .data.ptr = check};
     if (check->daemon &&
@@ -80,8 +107,8 @@ static err_t open_check(health_t *h, const health_check_t *wanted, why_t *why) {
         return ERR_OK;
     if (check->daemon) code = errno;
     close_check(h, check);
-    return why_errno(why, code, "health check port %u of service %s/%s", wanted->port, wanted->ns,
-                     wanted->service);
+    return why_errno(why, code, "health check port %u of service %s/%s", wanted->port,
+                     or_empty(wanted->ns), or_empty(wanted->service));
 }
 
 static const health_check_t *wanted_for(const proxy_check_t *check, const health_check_t *checks,
@@ -99,6 +126,7 @@ err_t health_set(health_t *h, const health_check_t *checks, size_t len, why_t *w
     void *value;
     while (imap_next(&h->checks, &at, &port, &value)) {
         proxy_check_t *check = value;
+        if (!check->service) continue;
         const health_check_t *wanted = wanted_for(check, checks, len);
         if (wanted)
             check->local_len = wanted->local_len;
@@ -111,6 +139,19 @@ err_t health_set(health_t *h, const health_check_t *checks, size_t len, why_t *w
         if (one) err = one;
     }
     return err;
+}
+
+void health_open_own_pages(health_t *h) {
+    static const uint16_t ports[] = {STATUS_PORT, HEALTH_PORT};
+    for (size_t i = 0; i < LENGTH_OF(ports) && !h->has_own_pages; i++)
+        if (!imap_get(&h->checks, ports[i]))
+            (void)open_check(h, &(health_check_t){.port = ports[i]}, NULL);
+    h->has_own_pages = true;
+}
+
+void health_set_written(health_t *h, const char *mode, int64_t wall_ms) {
+    h->mode = mode;
+    h->written_wall_ms = wall_ms;
 }
 
 void health_set_working(health_t *h, bool is_working) { h->is_working = is_working; }

@@ -4,6 +4,8 @@
 // The answer is kube-proxy's: 200 while the node has ready endpoints of the service and the rules
 // are up to date, else 503, with the counts as JSON. Each port has an HTTP server; all of them
 // share one descriptor to watch.
+//
+// kube-proxy's own pages are served, too: /healthz, /livez and /proxyMode.
 #pragma once
 #include "actors/proxy/rules.h"
 #include "runtime/base/why.h"
@@ -16,6 +18,9 @@ void health_destroy(health_t **health);
 // needs. On an error some ports could not be opened (`why`: the last one); the next call tries
 // again.
 err_t health_set(health_t *h, const health_check_t *checks, size_t len, why_t *why) MUST_USE;
+// Opens kube-proxy's ports on 127.0.0.1, once. A port that another program has is left to it.
+void health_open_own_pages(health_t *h);
+void health_set_written(health_t *h, const char *mode, int64_t wall_ms); // `mode` is a constant
 void health_set_working(health_t *h, bool is_working); // are rules written as they should be?
 
 int health_fd(const health_t *h); // readable: call health_serve

@@ -111,7 +111,7 @@ static const Core__Node *own_node(const proxy_t *self) {
 }
 
 static const char *own_ip(const proxy_t *self, ip_family_t family) {
-    if (family == IP_V4 && !is_empty(self->args->node_ip)) return self->args->node_ip;
+    if (ip_parse(self->args->node_ip).family == family) return self->args->node_ip;
     const Core__Node *node = own_node(self);
     for (size_t i = 0; node && node->status && i < node->status->n_addresses; i++) {
         const Core__NodeAddress *address = node->status->addresses[i];
@@ -132,34 +132,42 @@ static const Core__Service *api_service(const proxy_t *self) {
     return record ? RECORD_AS(Core__Service, record) : NULL;
 }
 
+static ip_family_t first_family(const proxy_t *self) {
+    const char *range = cluster_service_range(self->args->service_cidr, api_service(self));
+    return cidr_parse_family(range) == IP_V6 ? IP_V6 : IP_V4;
+}
+
+// These two return "" for a family that the cluster lacks.
 static const char *pod_range(const proxy_t *self, ip_family_t family) {
-    return family == IP_V4 ? cluster_pod_range(self->args->cluster_cidr, api_service(self))
-                           : self->pod_range_ipv6;
+    if (family != first_family(self)) return family == IP_V6 ? self->pod_range_ipv6 : "";
+    const char *range = cluster_pod_range(self->args->cluster_cidr, api_service(self));
+    return cidr_parse_family(range) == family ? range : "";
 }
 
 static const char *service_range(const proxy_t *self, ip_family_t family) {
-    return family == IP_V4 ? cluster_service_range(self->args->service_cidr, api_service(self))
-                           : self->service_range_ipv6;
+    if (family != first_family(self)) return family == IP_V6 ? self->service_range_ipv6 : "";
+    return cluster_service_range(self->args->service_cidr, api_service(self));
 }
 
 // Returns the ranges of both families, separated by a comma.
 static const char *both_ranges(const proxy_t *self, arena_t *arena,
                                const char *(*range)(const proxy_t *, ip_family_t)) {
-    const char *second = range(self, IP_V6);
-    return arena_printf(arena, "%s%s%s", range(self, IP_V4), *second ? "," : "", second);
+    const char *v4 = range(self, IP_V4), *v6 = range(self, IP_V6);
+    return arena_printf(arena, "%s%s%s", v4, *v4 && *v6 ? "," : "", v6);
 }
 
 // Fills in all but the services and their slices. Returns the number of families.
 static size_t families_of(const proxy_t *self, proxy_objects_t ret_families[PROXY_FAMILIES]) {
     for (size_t i = 0; i < PROXY_FAMILIES; i++) {
         ip_family_t family = i ? IP_V6 : IP_V4;
-        bool hides_network = !i && self->routes.hides_network;
+        bool hides_network = family == first_family(self) && self->routes.hides_network;
         ret_families[i] =
             (proxy_objects_t){.node = self->node,
                               .node_ip = own_ip(self, family),
                               .cluster_cidr = pod_range(self, family),
                               .service_cidr = hides_network ? "" : service_range(self, family),
-                              .dns_ip = i ? NULL : self->dns_ip,
+                              .dns_ip =
+                                  ip_parse(self->dns_ip).family == family ? self->dns_ip : NULL,
                               .is_ipv6 = i,
                               .zone = own_zone(self),
                               .taken_ports = &self->balancer.taken_ports};
@@ -262,7 +270,12 @@ static void keep_checks(proxy_t *self, const proxy_view_t *views, size_t len) {
 
 static void answer_checks(actor_t *me, proxy_t *self) {
     why_t why;
-    if (self->health && health_set(self->health, self->checks.at, self->checks.len, &why))
+    if (!self->health) return;
+    health_set_written(self->health, self->nft.has_table ? "nftables" : "iptables",
+                       actor_wall_ms(me));
+    // In a cluster from 0.1.0, which has no settings, a pod may expect these ports to be free.
+    if (informer_len(self->settings)) health_open_own_pages(self->health);
+    if (health_set(self->health, self->checks.at, self->checks.len, &why))
         log_warn(actor_address(me), "%s; trying again with the next change", why.text);
 }
 
@@ -277,7 +290,8 @@ static void serve_checks(actor_t *me, proxy_t *self) {
 static uint16_t api_port_here(const proxy_t *self, const proxy_view_t *view) {
     const proxy_port_t *api = proxy_api_port(view);
     for (size_t i = 0; api && i < api->endpoints_len; i++)
-        if (streq(api->endpoints[i].ip, own_ip(self, IP_V4))) return api->endpoints[i].port;
+        if (streq(api->endpoints[i].ip, own_ip(self, first_family(self))))
+            return api->endpoints[i].port;
     return 0;
 }
 
@@ -327,7 +341,7 @@ static void write_iptables(actor_t *me, proxy_t *self) {
     }
     flow_sweep_prepare(&self->flows, views, len);
     keep_checks(self, views, len);
-    self->api_port = api_port_here(self, &views[0]);
+    self->api_port = api_port_here(self, &views[len > 1 && first_family(self) == IP_V6]);
 }
 
 // Without a table of nftables, iptables has the services.
@@ -370,15 +384,29 @@ static bool advance(actor_t *me, proxy_t *self, bool uses_nftables) {
     return self->stage != STAGE_IDLE;
 }
 
+static void read_addresses(actor_t *me, proxy_t *self) {
+    size_t len;
+    if (self->addresses_fd >= 0) (void)netlink_watch_read(self->addresses_fd);
+    const ip_t *ips = netlink_own_addresses(actor_arena(me), &len);
+    if (!ips) return;
+    vec_reset(&self->flows.own_ips);
+    for (size_t i = 0; i < len; i++) vec_push(&self->flows.own_ips, ips[i]);
+    free(self->dns_ip);
+    self->dns_ip = str_dup(netlink_local_of(actor_arena(me), DNS_ADDRESS_LABEL));
+}
+
 static void start_ipv6(actor_t *me, proxy_t *self, const network_settings_t *settings) {
-    if (!settings->pod_range_ipv6.bits) return;
-    snprintf(self->pod_range_ipv6, RANGE_TEXT_MAX, "%s",
-             cidr_print(actor_arena(me), settings->pod_range_ipv6));
-    snprintf(self->service_range_ipv6, RANGE_TEXT_MAX, "%s",
-             cidr_print(actor_arena(me), settings->service_range_ipv6));
-    if (self->iptables[1].phase == IPTABLES_UNUSED)
-        iptables_sync_start(&self->iptables[1], me, self->args, true,
-                            TAG_IPTABLES + IPTABLES_SYNC_TAGS);
+    if (settings->pod_range_ipv6.bits) {
+        snprintf(self->pod_range_ipv6, RANGE_TEXT_MAX, "%s",
+                 cidr_print(actor_arena(me), settings->pod_range_ipv6));
+        snprintf(self->service_range_ipv6, RANGE_TEXT_MAX, "%s",
+                 cidr_print(actor_arena(me), settings->service_range_ipv6));
+    }
+    if (self->iptables[1].phase != IPTABLES_UNUSED || !*service_range(self, IP_V6)) return;
+    iptables_sync_start(&self->iptables[1], me, self->args, true,
+                        TAG_IPTABLES + IPTABLES_SYNC_TAGS);
+    netlink_watch_add_ipv6(self->addresses_fd, NETLINK_WATCH_ADDRESSES);
+    read_addresses(me, self);
 }
 
 static void settle(actor_t *me) {
@@ -393,14 +421,14 @@ static void settle(actor_t *me) {
     if (is_real) proxy_parts_settle(&self->parts, me, self->args, &settings, TAG_PARTS);
     if (informer_is_synced(self->nodes))
         route_sync_settle(&self->routes, me,
-                          &(route_sync_input_t){self->node, own_ip(self, IP_V4),
+                          &(route_sync_input_t){self->node, own_ip(self, first_family(self)),
                                                 both_ranges(self, arena, pod_range),
                                                 both_ranges(self, arena, service_range),
                                                 self->nodes, &settings});
     compare_surroundings(self, arena, uses_nftables);
     if (balancer_node_settle(&self->balancer, me,
                              informer_by(self->services, 0, LOAD_BALANCER_INDEX_KEY),
-                             own_ip(self, IP_V4)))
+                             own_ip(self, IP_V4), own_ip(self, IP_V6)))
         touch_all_rules(self);
     if (!informer_is_synced(self->slices)) return;
     while (!is_busy(self) && advance(me, self, uses_nftables)) continue;
@@ -420,17 +448,6 @@ static void on_reply(actor_t *me, const message_t *msg, const void *body) {
         self->untold = false;
         tell_synced(me, self);
     }
-}
-
-static void read_addresses(actor_t *me, proxy_t *self) {
-    size_t len;
-    if (self->addresses_fd >= 0) (void)netlink_watch_read(self->addresses_fd);
-    const ip_t *ips = netlink_own_addresses(actor_arena(me), &len);
-    if (!ips) return;
-    vec_reset(&self->flows.own_ips);
-    for (size_t i = 0; i < len; i++) vec_push(&self->flows.own_ips, ips[i]);
-    free(self->dns_ip);
-    self->dns_ip = str_dup(netlink_local_of(actor_arena(me), DNS_ADDRESS_LABEL));
 }
 
 static void on_fd(actor_t *me, int fd, uint32_t events) {
@@ -478,8 +495,8 @@ static void on_check(actor_t *me, const message_t *msg, const void *body) {
         .base.descriptor = &node__network_check_reply__descriptor,
         .findings =
             ARENA_ARRAY(arena, Node__HostFinding *, request->n_findings + LENGTH_OF(problems) + 1),
-        .pod_range = knows_ranges ? pod_range(self, IP_V4) : "",
-        .service_range = knows_ranges ? service_range(self, IP_V4) : "",
+        .pod_range = knows_ranges ? pod_range(self, first_family(self)) : "",
+        .service_range = knows_ranges ? service_range(self, first_family(self)) : "",
         .rule_changes = self->rule_changes,
         .api_port = informer_len(self->nodes) > 1 ? self->api_port : 0};
     for (size_t i = 0; i < request->n_findings; i++)

@@ -211,8 +211,9 @@ void route_sync_settle(route_sync_t *self, actor_t *me, const route_sync_input_t
     err_t err = read_routes(self, input, arena, &pass.view, &why);
     bool is_read = !err;
     if (is_read) {
-        self->hides_network = routes_would_hide_network(
-            &pass.view, cidr_print(arena, host_range_in(input->service_range, IP_V4)));
+        const char *first = input->service_range;
+        self->hides_network =
+            routes_would_hide_network(&pass.view, arena_strndup(arena, first, strcspn(first, ",")));
         if (!self->args->fake) sync_device(self, setting, arena, &pass);
         if (!self->args->no_routes) err = sync_routes(self, arena, &pass, &why);
         if (!self->args->fake) run_programs(self, me, &pass);

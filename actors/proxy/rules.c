@@ -1,6 +1,7 @@
 #include "actors/proxy/rules.h"
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"
+#include "runtime/format/ip.h"
 #include "runtime/io/node_dns.h"
 #include <gnutls/crypto.h>
 
@@ -364,8 +365,8 @@ static void add_node_dns(build_t *b, text_t *open_ports) {
             arena_printf(b->arena,
                          "-d %s -p %s -m comment --comment \"the node's DNS server\" -m %s --dport",
                          host(b, ip), protocols[i], protocols[i]);
-        text_addf(&b->services, "-A KUBE-SERVICES %s %d -j DNAT --to-destination %s:%d\n", match,
-                  NODE_DNS_ASKED_PORT, ip, NODE_DNS_PORT);
+        text_addf(&b->services, "-A KUBE-SERVICES %s %d -j DNAT --to-destination %s\n", match,
+                  NODE_DNS_ASKED_PORT, ip_with_port(b->arena, ip, NODE_DNS_PORT));
         text_addf(&b->reject_services, "-A KUBE-SERVICES %s %d -j RETURN\n", match, NODE_DNS_PORT);
         text_addf(open_ports, "-A KUBE-NODEPORTS %s %d -j ACCEPT\n", match, NODE_DNS_PORT);
     }

@@ -1,5 +1,6 @@
 #include "cli/client/client_file.h"
 #include "runtime/api/helpers/machines.h"
+#include "runtime/format/ip.h"
 
 enum { MASTERS_PORT_FOR_CLIENTS = 6440 };
 
@@ -65,11 +66,11 @@ client_masters_t client_masters_of(arena_t *arena, ProtobufCMessage *const *mach
     for (size_t i = 0; i < len; i++) {
         const Machines__Machine *m = (const Machines__Machine *)machines[i];
         if (!streq(machine_role(m), MACHINE_ROLE_MASTER)) continue;
-        found.at[found.len++] =
-            (client_master_t){m->metadata->name,
-                              arena_printf(arena, "tcp://%s:%d", m->spec->address,
-                                           MASTERS_PORT_FOR_CLIENTS),
-                              m->spec->publickey};
+        found.at[found.len++] = (client_master_t){
+            m->metadata->name,
+            arena_printf(arena, "tcp://%s",
+                         ip_with_port(arena, m->spec->address, MASTERS_PORT_FOR_CLIENTS)),
+            m->spec->publickey};
     }
     return found;
 }

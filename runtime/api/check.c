@@ -152,6 +152,23 @@ faults_t rule_dns_subdomain(arena_t *arena, const char *value) {
     return faults;
 }
 
+// An underscore may stand wherever a dash may, and once before a label.
+faults_t rule_search_domain(arena_t *arena, const char *value) {
+#define RE_SEARCH_LABEL "_?[a-z0-9]([-_a-z0-9]*[a-z0-9])?"
+    faults_t faults = {0};
+    text_t plain = {.arena = arena};
+    for (const char *at = value; *at; at++)
+        if (*at != '_' || (at > value && at[-1] != '.')) text_addc(&plain, *at == '_' ? '-' : *at);
+    if (strlen(value) > SUBDOMAIN_MAX) add_fault(&faults, MAX_LEN_TEXT(253));
+    if (!is_subdomain(text_str(&plain)))
+        add_fault(&faults,
+                  "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric "
+                  "characters, '_', '-' or '.', and must start and end with an alphanumeric "
+                  "character (e.g. 'example.com', regex used for validation is '" RE_SEARCH_LABEL
+                  "(\\." RE_SEARCH_LABEL ")*')");
+    return faults;
+}
+
 faults_t rule_dns1035_label(arena_t *arena, const char *value) {
     faults_t faults = {0};
     size_t len = strlen(value);

@@ -48,9 +48,9 @@ typedef struct {
     size_t len;
 } faults_t;
 typedef faults_t rule_fn(arena_t *arena, const char *value);
-rule_fn rule_dns_label, rule_dns_subdomain, rule_dns1035_label, rule_qualified_name,
-    rule_label_value, rule_port_name, rule_env_name, rule_config_key, rule_http_header,
-    rule_any_name, rule_path_segment;
+rule_fn rule_dns_label, rule_dns_subdomain, rule_search_domain, rule_dns1035_label,
+    rule_qualified_name, rule_label_value, rule_port_name, rule_env_name, rule_config_key,
+    rule_http_header, rule_any_name, rule_path_segment;
 bool rule_holds(rule_fn *rule, const char *value);
 void check_rule(field_errors_t *e, const path_t *path, const char *value, rule_fn *rule);
 // As check_rule, but an empty value is a missing one.

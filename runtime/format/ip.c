@@ -38,6 +38,10 @@ const char *ip_print(arena_t *arena, ip_t ip) {
     return arena_strdup(arena, text);
 }
 
+const char *ip_with_port(arena_t *arena, const char *host, int port) {
+    return arena_printf(arena, strchr(host, ':') ? "[%s]:%d" : "%s:%d", host, port);
+}
+
 int ip_compare(ip_t a, ip_t b) {
     return a.family != b.family ? (int)a.family - (int)b.family : memcmp(a.at, b.at, sizeof a.at);
 }
@@ -63,10 +67,18 @@ ip_t ip_from_sockaddr(const struct sockaddr *address) {
         ip.family = IP_V4;
         memcpy(ip.at, &((const struct sockaddr_in *)(const void *)address)->sin_addr, ip_len(ip));
     } else if (address && address->sa_family == AF_INET6) {
-        ip.family = IP_V6;
-        memcpy(ip.at, &((const struct sockaddr_in6 *)(const void *)address)->sin6_addr, ip_len(ip));
+        const struct in6_addr *v6 =
+            &((const struct sockaddr_in6 *)(const void *)address)->sin6_addr;
+        ip.family = IN6_IS_ADDR_V4MAPPED(v6) ? IP_V4 : IP_V6;
+        memcpy(ip.at, v6->s6_addr + sizeof *v6 - ip_len(ip), ip_len(ip));
     }
     return ip;
+}
+
+uint16_t ip_port_of_sockaddr(const struct sockaddr_storage *address) {
+    const struct sockaddr_in *v4 = (const void *)address;
+    const struct sockaddr_in6 *v6 = (const void *)address;
+    return ntohs(address->ss_family == AF_INET ? v4->sin_port : v6->sin6_port);
 }
 
 socklen_t ip_to_sockaddr(ip_t ip, uint16_t port, struct sockaddr_storage *ret_address) {
@@ -105,6 +117,11 @@ bool cidr_parse_sloppy(const char *text, cidr_t *ret_cidr) {
 
 bool cidr_parse_v4(const char *text, cidr_t *ret_cidr) {
     return cidr_parse(text, ret_cidr) && ret_cidr->ip.family == IP_V4;
+}
+
+ip_family_t cidr_parse_family(const char *text) {
+    cidr_t range;
+    return cidr_parse(text, &range) ? range.ip.family : IP_NONE;
 }
 
 const char *cidr_print(arena_t *arena, cidr_t cidr) {

@@ -183,7 +183,7 @@ static bool is_free(const host_checking_t *c, const cidr_t *candidate) {
     const char *const taken[] = {c->needs->pod_range, c->needs->service_range};
     cidr_t other;
     for (size_t i = 0; i < LENGTH_OF(taken); i++)
-        if (cidr_parse_v4(taken[i], &other) && cidr_overlaps(*candidate, other)) return false;
+        if (cidr_parse(taken[i], &other) && cidr_overlaps(*candidate, other)) return false;
     for (size_t i = 0; i < c->facts->routes_len; i++)
         if (route_overlaps(&c->facts->routes[i], candidate, &other)) return false;
     return true;
@@ -195,6 +195,10 @@ static const char *free_range(const host_checking_t *c, bool is_for_services) {
         uint8_t first, from, to;
     } blocks[] = {{10, 42, 95}, {172, 20, 30}, {100, 64, 127}};
     size_t skip = is_for_services;
+    for (uint8_t third = 1; c->needs->is_ipv6 && third; third++) {
+        cidr_t candidate = {{IP_V6, {0xfd, 0, 0, 0x42, 0, third}}, is_for_services ? 112 : 56};
+        if (is_free(c, &candidate) && !skip--) return cidr_print(c->arena, candidate);
+    }
     for (size_t i = 0; i < LENGTH_OF(blocks); i++)
         for (uint32_t second = blocks[i].from; second <= blocks[i].to; second++) {
             cidr_t candidate = {{IP_V4, {blocks[i].first, (uint8_t)second}}, 16};
@@ -226,7 +230,7 @@ static void check_range(const host_checking_t *c, bool is_of_services) {
     const route_t *found = NULL;
     bool is_serious = false;
     cidr_t range, dst;
-    if (!cidr_parse_v4(text, &range)) return;
+    if (!cidr_parse(text, &range)) return;
     for (size_t i = 0; i < c->facts->routes_len && !is_serious; i++) {
         const route_t *route = &c->facts->routes[i];
         if (!*route->device || !route_overlaps(route, &range, &dst)) continue;
@@ -274,6 +278,18 @@ static void check_ranges(const host_checking_t *all) {
 }
 
 // ---- address, resolver, disk, clock -------------------------------------------------------------
+static void check_family(const host_checking_t *c) {
+    ip_family_t own = ip_parse(c->needs->node_ip).family;
+    ip_family_t first = cidr_parse_family(c->needs->service_range);
+    if (!own || !first || own == first || streq(c->needs->node_ip, "127.0.0.1")) return;
+    report(c, "AddressMissing", HOST_ERROR,
+           arena_printf(c->arena,
+                        "the cluster needs an %s address of the node, and %s is none: other nodes "
+                        "cannot reach its pods",
+                        ip_family_name(first), c->needs->node_ip),
+           "`sudo troupe down && sudo troupe up -d --node-ip ADDRESS`");
+}
+
 static void check_address(const host_checking_t *c) {
     if (!c->facts->lacks_node_ip) return;
     report(c, "AddressMissing", HOST_WARNING,
@@ -341,6 +357,7 @@ void host_check(const host_needs_t *needs, const host_facts_t *facts, arena_t *a
     check_cgroups(&c);
     check_ranges(&c);
     host_firewall_check(needs, facts, arena, findings);
+    check_family(&c);
     check_address(&c);
     check_resolver(&c);
     check_disk(&c);

@@ -52,9 +52,10 @@ typedef struct {
     bool is_running;
     bool has_other_runtime; // containerd is not Troupe's: it may do without overlayfs
     const char *pod_range, *service_range; // the cluster's ranges
-    const char *node_range;                // this node's part of the pod range
-    const char *node_range_ipv6;           // only with dual stack
+    const char *node_range;                // this node's part of the pod range, in IPv4
+    const char *node_range_ipv6;           // and in IPv6
     const char *node_ip;
+    bool is_ipv6;            // the node's address
     const char *bridge;      // the pods' bridge, whose route is no overlap
     const char *data_dir;    // need not exist yet
     const char *resolv_conf; // path

@@ -88,25 +88,29 @@ static const char *output_of(arena_t *arena, const char *const *argv) {
 }
 
 // Without `-t`, iptables-legacy-save would list the tables that exist; with it, it creates one.
-static const char *read_filter_rules(arena_t *arena) {
+static const char *read_filter_rules(arena_t *arena, bool is_ipv6) {
     char names[SMALL_FILE_BYTES];
-    const char *nft =
-        output_of(arena, (const char *const[]){"iptables-nft-save", "-t", "filter", NULL});
+    const char *argv[] = {is_ipv6 ? "ip6tables-nft-save" : "iptables-nft-save", "-t", "filter",
+                          NULL};
+    const char *legacy_tables =
+        is_ipv6 ? "/proc/self/net/ip6_tables_names" : "/proc/self/net/ip_tables_names";
+    const char *nft = output_of(arena, argv);
     bool is_in_use = nft && (strstr(nft, "\n-A ") || strstr(nft, "\n:INPUT DROP "));
-    if (is_in_use || !fs_read_start("/proc/self/net/ip_tables_names", names, sizeof names) ||
-        !strstr(names, "filter"))
+    if (is_in_use || !fs_read_start(legacy_tables, names, sizeof names) || !strstr(names, "filter"))
         return nft;
-    return output_of(arena, (const char *const[]){"iptables-legacy-save", "-t", "filter", NULL});
+    argv[0] = is_ipv6 ? "ip6tables-legacy-save" : "iptables-legacy-save";
+    return output_of(arena, argv);
 }
 
-static const char *read_nft_tables(arena_t *arena) {
+static const char *read_nft_tables(arena_t *arena, bool is_ipv6) {
     const char *list = output_of(arena, (const char *const[]){"nft", "list", "tables", NULL});
     text_t tables = {.arena = arena};
     char family[16], name[256];
     for (const char *line = list; line && (line = strstr(line, "table ")); line++) {
         if (sscanf(line, "table %15s %255s", family, name) != 2) continue;
         bool is_of_iptables = streq(name, "filter") || streq(name, "nat");
-        if (!streq(family, "inet") && (!streq(family, "ip") || is_of_iptables)) continue;
+        if (!streq(family, "inet") && (!streq(family, is_ipv6 ? "ip6" : "ip") || is_of_iptables))
+            continue;
         const char *const argv[] = {"nft", "list", "table", family, name, NULL};
         text_add(&tables, or_empty(output_of(arena, argv)));
     }
@@ -145,8 +149,8 @@ void host_facts_read(const host_needs_t *needs, arena_t *arena, host_facts_t *re
     read_routes(arena, &facts);
     facts.lacks_node_ip = !is_empty(needs->node_ip) && !own_address_is_local(needs->node_ip);
     if (needs->with_firewall && (needs->ports_len || needs->tunnel_port))
-        facts.filter_rules = read_filter_rules(arena);
-    if (needs->with_firewall) facts.nft_tables = read_nft_tables(arena);
+        facts.filter_rules = read_filter_rules(arena, needs->is_ipv6);
+    if (needs->with_firewall) facts.nft_tables = read_nft_tables(arena, needs->is_ipv6);
     if (!is_empty(needs->resolv_conf) && fs_read_start(needs->resolv_conf, text, sizeof text))
         facts.resolv_conf = arena_strdup(arena, text);
     if (!is_empty(needs->data_dir)) read_disk(arena, needs->data_dir, &facts);

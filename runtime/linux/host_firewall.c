@@ -94,8 +94,8 @@ typedef struct {
 
 #define TUNNEL_EFFECT "the tunnel from other nodes to its pods is closed"
 
-static void check_ports(const firewall_ports_t *ports, const char *saved, arena_t *arena,
-                        host_findings_t *findings) {
+static void check_ports(const firewall_ports_t *ports, const char *saved, bool is_ipv6,
+                        arena_t *arena, host_findings_t *findings) {
     firewall_walk_t w = {.arena = arena, .protocol = ports->protocol};
     text_t closed = {.arena = arena};
     read_rules(&w, saved);
@@ -109,8 +109,8 @@ static void check_ports(const firewall_ports_t *ports, const char *saved, arena_
     const char *cure =
         strstr(saved, "\n:ufw-")
             ? arena_printf(arena, "sudo ufw allow %s/%s", closed.at, w.protocol)
-            : arena_printf(arena, "sudo iptables -I INPUT -p %s -m multiport --dports %s -j ACCEPT",
-                           w.protocol, closed.at);
+            : arena_printf(arena, "sudo %s -I INPUT -p %s -m multiport --dports %s -j ACCEPT",
+                           is_ipv6 ? "ip6tables" : "iptables", w.protocol, closed.at);
     const char *message = arena_printf(arena, "the firewall blocks %s port %s: %s",
                                        ports->protocol_name, closed.at, ports->effect);
     host_findings_add(findings,
@@ -147,14 +147,14 @@ static const char *firewalld_cure(arena_t *arena, const char *options) {
 // A table that names the pods' range or bridge was written with the pods in mind.
 static void check_table(const host_needs_t *needs, const char *name, const char *table,
                         arena_t *arena, host_findings_t *findings) {
-    const char *range = needs->pod_range;
+    const char *range = needs->pod_range, *ip = needs->is_ipv6 ? "ip6" : "ip";
     if (is_empty(range) || strstr(table, range)) return;
     if (!is_empty(needs->bridge) && strstr(table, needs->bridge)) return;
     const char *cure =
         streq(name, "inet firewalld")
             ? firewalld_cure(arena, arena_printf(arena, "--zone=trusted --add-source=%s", range))
-            : nft_cure(arena, name, table, arena_printf(arena, "ip saddr %s", range),
-                       arena_printf(arena, "ip daddr %s", range));
+            : nft_cure(arena, name, table, arena_printf(arena, "%s saddr %s", ip, range),
+                       arena_printf(arena, "%s daddr %s", ip, range));
     if (!cure) return;
     const char *message =
         arena_printf(arena, "the nftables table \"%s\" drops packets of pods", name);
@@ -183,7 +183,7 @@ void host_firewall_check(const host_needs_t *needs, const host_facts_t *facts, a
         {"tcp", "TCP", needs->ports, needs->ports_len, "other nodes and their pods cannot connect"},
         {"udp", "UDP", &needs->tunnel_port, needs->tunnel_port != 0, TUNNEL_EFFECT}};
     for (size_t i = 0; facts->filter_rules && i < LENGTH_OF(ports); i++)
-        check_ports(&ports[i], facts->filter_rules, arena, findings);
+        check_ports(&ports[i], facts->filter_rules, needs->is_ipv6, arena, findings);
     for (const char *at = or_empty(facts->nft_tables); has_prefix(at, "table ");) {
         const char *next = strstr(at, "\ntable "), *head = at + strlen("table ");
         size_t len = next ? (size_t)(next + 1 - at) : strlen(at), head_len = strcspn(head, "{\n");

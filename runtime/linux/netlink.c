@@ -1,9 +1,7 @@
 #include "runtime/linux/netlink.h"
 #include "runtime/base/vec.h"
 #include "runtime/linux/netlink_request.h"
-#include <arpa/inet.h>
 #include <errno.h>
-#include <ifaddrs.h>
 #include <net/if.h>
 
 enum { BUFFER_BYTES = 32 * 1024 }; // the kernel fills a dump up to 32 KiB at a time
@@ -281,102 +279,4 @@ err_t netlink_delete_link(netlink_t *nl, const char *name, why_t *why) {
     if (netlink_ask(nl, request, NULL, NULL) < 0)
         return why_errno(why, errno, "delete network device %s", name);
     return ERR_OK;
-}
-
-// ---- addresses ---------------------------------------------------------------------------------
-typedef struct {
-    const char *device, *label, *ip; // label NULL: none
-    uint8_t scope;
-    uint32_t lifetime_s; // 0: for ever
-} netlink_address_t;
-
-static err_t change_address(netlink_t *nl, const netlink_address_t *a, uint16_t type,
-                            uint16_t flags, why_t *why) {
-    char buf[BUFFER_BYTES];
-    const char *ip = a->ip;
-    struct in_addr address;
-    if (inet_pton(AF_INET, ip, &address) != 1)
-        return why_set(why, ERR_BAD_REQUEST, "\"%s\" is no IPv4 address", ip);
-    struct nlmsghdr *request = netlink_begin(nl, buf, type, NLM_F_ACK | flags);
-    struct ifaddrmsg *about = mnl_nlmsg_put_extra_header(request, sizeof *about);
-    about->ifa_family = AF_INET;
-    about->ifa_prefixlen = 32;
-    about->ifa_scope = a->scope;
-    about->ifa_index = if_nametoindex(a->device);
-    mnl_attr_put(request, IFA_LOCAL, sizeof address, &address);
-    if (a->label) mnl_attr_put_strz(request, IFA_LABEL, a->label);
-    const struct ifa_cacheinfo life = {.ifa_prefered = a->lifetime_s, .ifa_valid = a->lifetime_s};
-    if (a->lifetime_s) mnl_attr_put(request, IFA_CACHEINFO, sizeof life, &life);
-    if (netlink_ask(nl, request, NULL, NULL) < 0 && errno != EEXIST && errno != EADDRNOTAVAIL)
-        return why_errno(why, errno, "%s address %s of the device %s",
-                         type == RTM_NEWADDR ? "add" : "delete", ip, a->device);
-    return ERR_OK;
-}
-
-// With the scope of the host it is never the source of packets that leave the host.
-static err_t change_local(netlink_t *nl, const char *label, const char *ip, uint16_t type,
-                          uint16_t flags, why_t *why) {
-    return change_address(nl, &(netlink_address_t){"lo", label, ip, RT_SCOPE_HOST}, type, flags,
-                          why);
-}
-
-err_t netlink_hold_address(netlink_t *nl, const char *device, const char *ip, uint32_t lifetime_s,
-                           why_t *why) {
-    const netlink_address_t address = {device, NULL, ip, RT_SCOPE_UNIVERSE, lifetime_s};
-    return lifetime_s ? change_address(nl, &address, RTM_NEWADDR, NLM_F_CREATE | NLM_F_REPLACE, why)
-                      : change_address(nl, &address, RTM_DELADDR, 0, why);
-}
-
-err_t netlink_add_local(netlink_t *nl, const char *label, const char *ip, why_t *why) {
-    return change_local(nl, label, ip, RTM_NEWADDR, NLM_F_CREATE | NLM_F_EXCL, why);
-}
-
-err_t netlink_delete_local(netlink_t *nl, const char *label, const char *ip, why_t *why) {
-    return change_local(nl, label, ip, RTM_DELADDR, 0, why);
-}
-
-// `label` NULL: the addresses of all devices.
-static const ip_t *addresses_of(arena_t *arena, const char *label, size_t *ret_len) {
-    struct ifaddrs *all;
-    size_t cap = 1;
-    *ret_len = 0;
-    if (getifaddrs(&all) != 0) return NULL;
-    for (struct ifaddrs *one = all; one; one = one->ifa_next) cap++;
-    ip_t *found = ARENA_ARRAY(arena, ip_t, cap);
-    for (struct ifaddrs *one = all; one; one = one->ifa_next) {
-        ip_t ip = ip_from_sockaddr(one->ifa_addr);
-        if (ip.family != IP_NONE && (!label || streq(one->ifa_name, label)))
-            found[(*ret_len)++] = ip;
-    }
-    freeifaddrs(all);
-    return found;
-}
-
-const char **netlink_locals_of(arena_t *arena, const char *label, size_t *ret_len) {
-    const ip_t *ips = addresses_of(arena, label, ret_len);
-    const char **found = ARENA_ARRAY(arena, const char *, *ret_len + 1);
-    for (size_t i = 0; i < *ret_len; i++) found[i] = ip_print(arena, ips[i]);
-    return found;
-}
-
-const char *netlink_local_of(arena_t *arena, const char *label) {
-    size_t len;
-    const ip_t *ips = addresses_of(arena, label, &len);
-    return len ? ip_print(arena, ips[0]) : "";
-}
-
-const ip_t *netlink_own_addresses(arena_t *arena, size_t *ret_len) {
-    return addresses_of(arena, NULL, ret_len);
-}
-
-const char *netlink_device_of(arena_t *arena, const char *ip) {
-    ip_t wanted = ip_parse(ip);
-    struct ifaddrs *all, *one;
-    const char *found = "";
-    if (wanted.family == IP_NONE || getifaddrs(&all) != 0) return found;
-    for (one = all; one && !found[0]; one = one->ifa_next)
-        if (ip_compare(ip_from_sockaddr(one->ifa_addr), wanted) == 0)
-            found = arena_strdup(arena, one->ifa_name);
-    freeifaddrs(all);
-    return found;
 }

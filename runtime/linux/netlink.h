@@ -37,11 +37,14 @@ err_t netlink_delete_route(netlink_t *nl, const route_t *route, why_t *why) MUST
 // A network device, with all that is attached to it. One that is not there is no error.
 err_t netlink_delete_link(netlink_t *nl, const char *name, why_t *why) MUST_USE;
 
-// An address of this host alone, on its loopback device. The label ("lo:dns") finds it again, also
-// after a restart. What is there already, or is gone, is no error.
-err_t netlink_add_local(netlink_t *nl, const char *label, const char *ip, why_t *why) MUST_USE;
+// An address that the host answers on, but does not send from. The label ("lo:dns") finds it again,
+// also after a restart. For IPv4 the device must be "lo". What is there already, or is gone, is no
+// error.
+err_t netlink_add_local(netlink_t *nl, const char *label, const char *device, const char *ip,
+                        why_t *why) MUST_USE;
 err_t netlink_delete_local(netlink_t *nl, const char *label, const char *ip, why_t *why) MUST_USE;
-// Adds or renews IP/32 on a device. The kernel removes it after `lifetime_s`; 0 removes it now.
+// Adds or renews one address on a device. The kernel removes it after `lifetime_s`; 0 removes it
+// now.
 err_t netlink_hold_address(netlink_t *nl, const char *device, const char *ip, uint32_t lifetime_s,
                            why_t *why) MUST_USE;
 // The first address with this label, "" when there is none. In the arena.

@@ -24,6 +24,15 @@ int netlink_watch_open(netlink_watch_t what) {
     return fd >= 0 && bind(fd, (struct sockaddr *)&at, sizeof at) == 0 ? x_steal_fd(&fd) : -1;
 }
 
+static void join_group(int fd, int group) {
+    if (fd >= 0) setsockopt(fd, SOL_NETLINK, NETLINK_ADD_MEMBERSHIP, &group, sizeof group);
+}
+
+void netlink_watch_add_ipv6(int fd, netlink_watch_t what) {
+    if (what != NETLINK_WATCH_ROUTES) join_group(fd, RTNLGRP_IPV6_IFADDR);
+    if (what != NETLINK_WATCH_ADDRESSES) join_group(fd, RTNLGRP_IPV6_ROUTE);
+}
+
 size_t netlink_watch_read(int fd) {
     _Alignas(struct nlmsghdr) char buf[WATCH_BUFFER_BYTES];
     size_t transactions = 0;

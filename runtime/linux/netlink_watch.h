@@ -12,6 +12,8 @@ typedef enum {
 
 // Returns a descriptor that the caller closes, or -1 if the kernel has no such notifications.
 int netlink_watch_open(netlink_watch_t what);
+// Adds the notifications of IPv6 to a watch of routes or addresses. `fd` may be -1.
+void netlink_watch_add_ipv6(int fd, netlink_watch_t what);
 // Reads what has arrived. Returns the number of nftables transactions in it, or NETLINK_WATCH_MANY
 // if notifications were lost.
 size_t netlink_watch_read(int fd);

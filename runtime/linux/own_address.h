@@ -2,12 +2,14 @@
 #pragma once
 #include "runtime/base/arena.h"
 #include "runtime/base/why.h"
+#include "runtime/format/ip.h"
 
 // The source address of the default route; without one that of any interface that is up, but for
-// loopback and bridges: those are of pods. "" : there is none. In the arena.
+// loopback and bridges: those are of pods. It is IPv6 only if there is no such IPv4 address.
+// "" : there is none. In the arena.
 const char *own_address(arena_t *arena);
 
-enum { OWN_ADDRESS_SIZE = 16, OWN_DEVICE_SIZE = 16 }; // with the NUL
+enum { OWN_ADDRESS_SIZE = 46, OWN_DEVICE_SIZE = 16 }; // with the NUL
 
 typedef struct {
     const char *ip, *device;
@@ -20,7 +22,8 @@ typedef struct {
     size_t len;
 } own_addresses_t;
 
-own_addresses_t own_addresses(arena_t *arena); // all IPv4 addresses of this machine
+// Returns all IPv4 addresses of this machine, or its lasting global IPv6 addresses.
+own_addresses_t own_addresses(arena_t *arena, ip_family_t family);
 const own_address_t *own_addresses_find(const own_addresses_t *all, const char *ip); // or NULL
 // Can a socket listen on this address?
 bool own_address_is_local(const char *ip);

@@ -30,7 +30,7 @@ static void copy_subject(exchange_t *x, tls_subject_t subject) {
 static void deliver(exchange_t *x, tls_link_t *link) {
     x->state = EXCHANGE_WAITING;
     x->is_delivered = true;
-    x->peer = *tls_peer(link);
+    x->peer = tls_peer(link);
     copy_subject(x, tls_subject(link, x->owner->now_ms));
     x->owner->handler.on_request(x->owner->arg, &x->face);
 }
@@ -143,9 +143,7 @@ void exchange_done(exchange_t *x) {
 }
 
 const char *http_peer(const http_exchange_t *face, arena_t *arena) {
-    char text[INET_ADDRSTRLEN] = "";
-    inet_ntop(AF_INET, &((const exchange_t *)face)->peer.sin_addr, text, sizeof text);
-    return arena_strdup(arena, text);
+    return ip_print(arena, ((const exchange_t *)face)->peer);
 }
 
 static size_t values_of(const http_pairs_t *pairs, int (*compare)(const char *, const char *),

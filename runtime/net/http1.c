@@ -291,11 +291,12 @@ static void http1_on_closed(void *state) {
 void http1_accept(http1_t *server, tls_link_t *link) {
     static const tls_handler_t handler = {http1_wants_input, http1_take, http1_give,
                                           http1_on_closed};
-    const struct sockaddr_in *peer = tls_peer(link);
+    struct sockaddr_storage peer;
+    socklen_t peer_len = ip_to_sockaddr(tls_peer(link), 0, &peer);
     int ends[2];
     server->is_idle = false;
     if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0, ends)) return;
-    if (MHD_add_connection(server->daemon, ends[1], (const struct sockaddr *)peer, sizeof *peer) !=
+    if (MHD_add_connection(server->daemon, ends[1], (const struct sockaddr *)&peer, peer_len) !=
         MHD_YES) {
         close(ends[0]); // it has closed the other one
         return;

@@ -57,7 +57,7 @@ struct exchange {
     int64_t progress_ms;
     bool is_delivered; // the owner has got it
     bool is_broken;    // the stream has no proper end
-    struct sockaddr_in peer;
+    ip_t peer;
     http_pairs_t headers, query; // their texts are in the arena, or outlive the exchange
     http_pairs_t added;          // by http_add_header
     text_t body;

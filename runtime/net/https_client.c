@@ -30,6 +30,8 @@ static err_t open_connection(const char *address, int64_t deadline_ms, int *ret_
     char *port = strrchr(host, ':');
     if (!port) return why_set(why, ERR_USAGE, "\"%s\": want HOST:PORT", address);
     *port++ = 0;
+    if (*host == '[') memmove(host, host + 1, strlen(host));
+    host[strcspn(host, "]")] = 0;
     struct addrinfo wanted = {.ai_socktype = SOCK_STREAM}, *found = NULL;
     int code = getaddrinfo(host, port, &wanted, &found);
     if (code)

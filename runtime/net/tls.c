@@ -49,7 +49,7 @@ struct tls_link {
     char *user;          // NULL: anonymous
     size_t *of_address;  // its counter in tls->by_address; NULL: it has a user, or is being closed
     size_t unsent_bytes; // its part of tls->unsent_bytes
-    struct sockaddr_in peer;
+    ip_t peer;
     size_t index; // in tls->links
     byte_queue_t received, to_client;
     tls_subject_t subject; // common_name NULL: not checked yet
@@ -68,7 +68,7 @@ struct tls {
     void *arg;
     VEC(tls_link_t *) links, due; // due: for the next tls_send
     shares_t users;               // connections by user
-    imap_t by_address;            // IPv4 address + 1 -> size_t *, owned: anonymous connections
+    imap_t by_address;            // address_key -> size_t *, owned: anonymous connections
     size_t anonymous;             // their sum
     size_t unsent_bytes;          // in `to_client` of all connections
     text_t plain, sealed;         // of the connection whose turn it is
@@ -90,7 +90,12 @@ static void set_accepting(tls_t *t, bool accepts) {
 }
 
 // ---- shares -------------------------------------------------------------------------------------
-static uint64_t address_key(const tls_link_t *l) { return (uint64_t)l->peer.sin_addr.s_addr + 1; }
+// An IPv6 client can choose among the addresses of its /64, so that counts as one address.
+static uint64_t address_key(const tls_link_t *l) {
+    uint64_t first_bytes;
+    memcpy(&first_bytes, l->peer.at, sizeof first_bytes);
+    return first_bytes + 1;
+}
 
 static void count_anonymous(tls_link_t *l) {
     l->of_address = imap_get(&l->tls->by_address, address_key(l));
@@ -194,14 +199,14 @@ void tls_wake(tls_link_t *l) {
     vec_push(&l->tls->due, l);
 }
 
-static void accept_one(tls_t *t, int fd, const struct sockaddr_in *peer, int64_t now_ms) {
+static void accept_one(tls_t *t, int fd, ip_t peer, int64_t now_ms) {
     static const gnutls_datum_t protocols[] = {{(unsigned char *)"h2", 2},
                                                {(unsigned char *)"http/1.1", 8}};
     int yes = 1;
     setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &yes, sizeof yes);
     setsockopt(fd, SOL_SOCKET, SO_KEEPALIVE, &yes, sizeof yes);
     tls_link_t *l = NEW(tls_link_t);
-    *l = (tls_link_t){.tls = t, .fd = fd, .since_ms = now_ms, .peer = *peer, .index = t->links.len};
+    *l = (tls_link_t){.tls = t, .fd = fd, .since_ms = now_ms, .peer = peer, .index = t->links.len};
     l->accepted_ms = now_ms;
     count_anonymous(l);
     gnutls_init(&l->session, GNUTLS_SERVER | GNUTLS_NONBLOCK | GNUTLS_NO_SIGNAL);
@@ -220,7 +225,7 @@ static void accept_one(tls_t *t, int fd, const struct sockaddr_in *peer, int64_t
 // Without a free file descriptor the listener stays ready, so it is not watched for a while.
 static void accept_some(tls_t *t, int64_t now_ms) {
     for (int i = 0; i < ACCEPTS_MAX; i++) {
-        struct sockaddr_in peer;
+        struct sockaddr_storage peer;
         socklen_t len = sizeof peer;
         int fd = accept4(t->listener, (struct sockaddr *)&peer, &len, SOCK_NONBLOCK | SOCK_CLOEXEC);
         if (fd < 0 && (errno == EMFILE || errno == ENFILE)) {
@@ -231,7 +236,7 @@ static void accept_some(tls_t *t, int64_t now_ms) {
         if (t->anonymous >= TLS_ANONYMOUS_MAX ||
             t->anonymous + t->users.used >= TLS_CONNECTIONS_MAX)
             make_room(t);
-        accept_one(t, fd, &peer, now_ms);
+        accept_one(t, fd, ip_from_sockaddr((struct sockaddr *)&peer), now_ms);
     }
 }
 
@@ -374,7 +379,7 @@ bool tls_is_http2(const tls_link_t *l) {
            bytes_eq((bytes_t){chosen.data, chosen.size}, bytes_of_str("h2"));
 }
 
-const struct sockaddr_in *tls_peer(const tls_link_t *l) { return &l->peer; }
+ip_t tls_peer(const tls_link_t *l) { return l->peer; }
 
 // NULL: there is no such part. "": it is unreadable, and names no user or group.
 static const char *name_part(arena_t *arena, gnutls_x509_crt_t cert, const char *oid,
@@ -454,17 +459,18 @@ err_t tls_renew(tls_t *t, const tls_options_t *options, why_t *why) {
 }
 
 static err_t listen_at(tls_t *t, const tls_options_t *o, why_t *why) {
-    struct sockaddr_in at = {.sin_family = AF_INET, .sin_port = htons(o->port)};
-    if (o->address && inet_pton(AF_INET, o->address, &at.sin_addr) != 1)
-        return why_set(why, ERR_INVALID, "\"%s\" is not an IPv4 address", o->address);
-    int yes = 1;
-    socklen_t len = sizeof at;
-    t->listener = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+    struct sockaddr_storage at;
+    socklen_t len = ip_to_sockaddr(ip_parse(o->address ? o->address : "0.0.0.0"), o->port, &at);
+    if (!len) return why_set(why, ERR_INVALID, "\"%s\" is not an IP address", o->address);
+    int yes = 1, no = 0;
+    t->listener = socket(at.ss_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+    if (at.ss_family == AF_INET6)
+        setsockopt(t->listener, IPPROTO_IPV6, IPV6_V6ONLY, &no, sizeof no);
     setsockopt(t->listener, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes);
-    if (bind(t->listener, (struct sockaddr *)&at, sizeof at) || listen(t->listener, SOMAXCONN) ||
+    if (bind(t->listener, (struct sockaddr *)&at, len) || listen(t->listener, SOMAXCONN) ||
         getsockname(t->listener, (struct sockaddr *)&at, &len))
         return why_errno(why, errno, "listen on %s:%u", o->address ? o->address : "*", o->port);
-    t->port = ntohs(at.sin_port);
+    t->port = ip_port_of_sockaddr(&at);
     return ERR_OK;
 }
 

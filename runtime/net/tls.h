@@ -9,6 +9,7 @@
 #include "runtime/base/bytes.h"
 #include "runtime/base/text.h"
 #include "runtime/base/why.h"
+#include "runtime/format/ip.h"
 #include "runtime/net/shares.h"
 #include <netinet/in.h>
 
@@ -46,7 +47,7 @@ typedef struct {
 typedef void tls_open_fn(void *arg, tls_link_t *link);
 
 typedef struct {
-    const char *address;                // IPv4; NULL: all
+    const char *address;                // NULL: all of IPv4; "::": all of both families
     uint16_t port;                      // 0: any
     const char *cert, *key, *client_ca; // PEM
 } tls_options_t;
@@ -74,7 +75,7 @@ bool tls_set_user(tls_link_t *link, const char *user, shares_rank_t rank);
 bool tls_has_user(const tls_link_t *link);
 size_t tls_user_connections(const tls_t *tls); // returns how many have a user
 bool tls_is_http2(const tls_link_t *link);     // the client has chosen it (ALPN)
-const struct sockaddr_in *tls_peer(const tls_link_t *link);
+ip_t tls_peer(const tls_link_t *link);
 
 typedef struct {
     const char *common_name;          // "": no certificate that the trusted CA has signed

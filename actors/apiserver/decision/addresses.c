@@ -1,4 +1,5 @@
 #include "actors/apiserver/decision/addresses.h"
+#include "actors/apiserver/decision/service_families.h"
 #include "k8s/networking_v1.pb-c.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/helpers/network_settings.h"
@@ -37,9 +38,9 @@ static alloc_ranges_t all_ranges(const deciding_t *d) {
     further[0] = network_settings_of(decide_find(d, &configmap_kind, NETWORK_SETTINGS_NAMESPACE,
                                                  NETWORK_SETTINGS_NAME))
                      .service_range_ipv6;
-    ranges.has_ipv6 = further[0].bits;
+    ranges.is_dual_stack = further[0].bits && ranges.services.ip.family == IP_V4;
     ranges.further = further;
-    ranges.further_len = ranges.has_ipv6;
+    ranges.further_len = ranges.is_dual_stack;
     for (size_t i = 0; i < objects.len; i++) {
         const Networking__ServiceCIDR *one = (const Networking__ServiceCIDR *)objects.at[i];
         if (one->metadata->deletiontimestamp || streq(one->metadata->name, "kubernetes")) continue;
@@ -51,7 +52,26 @@ static alloc_ranges_t all_ranges(const deciding_t *d) {
     return ranges;
 }
 
+void address_choose_family(deciding_t *d) {
+    if (d->r->stored != &service_kind || d->world->ranges.services.ip.family != IP_V6) return;
+    Core__Service *service = (Core__Service *)d->obj;
+    const Core__Service *old = (const Core__Service *)d->old;
+    if (service->spec) service_prefer_ipv6(d->arena, service->spec, old ? old->spec : NULL);
+}
+
+static bool check_second_family(deciding_t *d) {
+    const char *name = object_meta_read(d->obj)->name;
+    if (d->world->ranges.services.ip.family != IP_V6 || !streq(name, NETWORK_SETTINGS_NAME) ||
+        !streq(d->r->ns, NETWORK_SETTINGS_NAMESPACE) ||
+        !network_settings_of((const Core__ConfigMap *)d->obj).pod_range_ipv6.bits)
+        return true;
+    return decide_fail_err(d, ERR_INVALID,
+                           "this cluster has IPv6 alone; podRangeIPv6 and serviceRangeIPv6 are "
+                           "for one that has IPv4");
+}
+
 bool decide_allocate(deciding_t *d, alloc_plan_t *ret_plan) {
+    if (d->r->stored == &configmap_kind) return check_second_family(d);
     bool is_machine = d->r->stored == &machine_kind;
     if (d->r->stored != &service_kind && !is_machine) return true;
     field_errors_t errors = {.arena = d->arena};

@@ -7,3 +7,6 @@
 const char *address_of_key(arena_t *arena, const char *alloc_key);
 // The stored form of the object for the service `d->obj`; *returned*.
 blob_t *address_stored(deciding_t *d, const char *ip);
+// Gives a Service the cluster's first family, if it implies none. Call it before the kind's
+// strategy.
+void address_choose_family(deciding_t *d);

@@ -35,9 +35,11 @@ err_t alloc_ranges_parse(const char *cidr, const char *ports, alloc_ranges_t *re
     char *end;
     if (!strchr(cidr, '/'))
         return why_set(why, ERR_MALFORMED, "service range \"%s\": want ADDRESS/LENGTH", cidr);
-    if (!cidr_parse_v4(cidr, &range) || range.bits < 8 || range.bits > 29)
-        return why_set(why, ERR_MALFORMED, "service range \"%s\": want an IPv4 range of /8 to /29",
-                       cidr);
+    bool is_ipv6 = cidr_parse_family(cidr) == IP_V6;
+    if (!cidr_parse(cidr, &range) || range.bits < (is_ipv6 ? 16 : 8) ||
+        range.bits > (is_ipv6 ? 124 : 29))
+        return why_set(why, ERR_MALFORMED, "service range \"%s\": want an %s", cidr,
+                       is_ipv6 ? "IPv6 range of /16 to /124" : "IPv4 range of /8 to /29");
     long first = strtol(ports, &end, 10), last = 0;
     if (end != ports && *end == '-') last = strtol(end + 1, &end, 10);
     if (*end || first < 1 || last < first || last > 65535)
@@ -291,7 +293,8 @@ err_t service_allocate(arena_t *arena, const alloc_ranges_t *ranges, const alloc
         field_too_many(errors, "spec.ports", (int)svc->spec->n_ports, SERVICE_PORTS_MAX);
         return ERR_OK;
     }
-    service_fit_families(arena, svc->spec, old ? old->spec : NULL, ranges->has_ipv6, errors);
+    service_fit_families(arena, svc->spec, old ? old->spec : NULL,
+                         ranges->is_dual_stack ? IP_NONE : ranges->services.ip.family, errors);
     if (errors->len) return ERR_OK;
     allocator_t *a = ARENA_NEW(arena, allocator_t);
     *a =

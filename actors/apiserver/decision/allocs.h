@@ -26,11 +26,11 @@ void allocs_done(allocs_t *a);
 const char *allocs_owner(const allocs_t *a, const char *key); // NULL: free
 
 typedef struct {
-    cidr_t services; // IPv4, masked
+    cidr_t services; // masked; its family is the first one of the cluster
     int32_t port_first, port_last;
     const cidr_t *further; // masked; of both families, and used in this order after `services`
     size_t further_len;
-    bool has_ipv6; // the cluster has dual stack
+    bool is_dual_stack;
 } alloc_ranges_t;
 // "10.96.0.0/16", "30000-32767". ERR_MALFORMED.
 err_t alloc_ranges_parse(const char *cidr, const char *ports, alloc_ranges_t *ret_ranges,

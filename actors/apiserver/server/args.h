@@ -3,7 +3,7 @@
 #include "runtime/api/kinds.h"
 
 typedef struct {
-    const char *service_range;          // cluster IPs; IPv4
+    const char *service_range;          // cluster IPs
     const char *node_port_range;        // "FIRST-LAST"
     int64_t default_toleration_seconds; // TIMEOUT_UNSET: toleration_s of timeouts_t
     int64_t event_ttl_ms;               // how long events are kept

@@ -112,7 +112,8 @@ static void want_service_range(actor_t *me) {
     object_meta(arena, &range->base)->name = "kubernetes";
     range->spec =
         MSG_NEW(arena, Networking__ServiceCIDRSpec, networking__service_cidrspec__descriptor);
-    range->spec->cidrs = arena_dup(arena, &s->args.service_range, sizeof(char *));
+    const char *text = cidr_print(arena, s->ranges.services);
+    range->spec->cidrs = arena_dup(arena, &text, sizeof text);
     range->spec->n_cidrs = 1;
     first_object(me, &servicecidr_kind, &range->base);
 }

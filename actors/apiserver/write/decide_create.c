@@ -1,4 +1,5 @@
 // Create: POST of an object, apply of one that is not there, PUT of one where the kind allows it.
+#include "actors/apiserver/decision/addresses.h"
 #include "actors/apiserver/write/stages.h"
 
 // ---- decode -------------------------------------------------------------------------------------
@@ -54,6 +55,7 @@ void prepare_create(deciding_t *d) {
     const kind_t *k = decide_kind(d->r);
     decide_defaults(d, k, d->obj);
     fill_system_fields(d);
+    address_choose_family(d);
     if (k->prepare_create) k->prepare_create(d->arena, d->obj);
     own_prepared(d);
 }

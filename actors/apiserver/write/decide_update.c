@@ -1,5 +1,6 @@
 // Update and patch: of an object, of its status, of its scale, of a namespace's finalizers.
 #include "actors/apiserver/admission/bodies.h"
+#include "actors/apiserver/decision/addresses.h"
 #include "actors/apiserver/write/stages.h"
 #include "k8s/autoscaling_v1.pb-c.h"
 #include "runtime/api/codec/codec.h"
@@ -138,6 +139,7 @@ static void keep_metadata(deciding_t *d) {
 void prepare_update(deciding_t *d) {
     const kind_t *k = decide_kind(d->r);
     decide_defaults(d, k, d->obj);
+    address_choose_family(d);
     if (k->prepare_update) k->prepare_update(d->arena, d->obj, d->old);
     own_prepared(d);
 }

@@ -8,8 +8,11 @@ typedef struct {
     arena_t *arena;
     map_t port_owners;    // "80/TCP" or "ADDRESS 80/TCP" -> "service ns/name"
     map_t address_owners; // address -> the first Core__Service that has it
-    size_t free_range;    // the search for a free address goes on from here
-    ip_t free_ip;
+    map_t kept_addresses; // a service that gains a family must not take one of them
+    struct {
+        size_t range;
+        ip_t ip;
+    } next[IP_V6 + 1]; // by family: the search for a free address goes on from here
 } balancer_planner_t;
 
 // The wanted status of one service.
@@ -42,13 +45,14 @@ static size_t ingress_len(const Core__Service *s) {
 
 static bool can_serve(const balancer_view_t *view, const Core__Service *s,
                       const balancer_candidate_t *node) {
-    return node->is_eligible && node->ip.family != IP_NONE &&
+    return node->is_eligible && (node->ip.family || node->ipv6.family) &&
            (!is_local(s) || view->has_endpoint(view->has_endpoint_arg, s, node->name));
 }
 
 static const balancer_candidate_t *node_with(const balancer_view_t *view, ip_t ip) {
     for (size_t i = 0; ip.family != IP_NONE && i < view->nodes_len; i++)
-        if (!ip_compare(view->nodes[i].ip, ip)) return &view->nodes[i];
+        if (!ip_compare(view->nodes[i].ip, ip) || !ip_compare(view->nodes[i].ipv6, ip))
+            return &view->nodes[i];
     return NULL;
 }
 
@@ -158,7 +162,8 @@ static balancer_result_t plan_on_nodes(balancer_planner_t *p, const Core__Servic
     for (size_t i = 0; i < view->nodes_len && result.ips_len < BALANCER_NODE_ADDRESSES_MAX; i++) {
         const balancer_candidate_t *node = &view->nodes[i];
         if (only ? only != node : !can_serve(view, s, node)) continue;
-        if (has_family(s, "IPv4")) result.ips[result.ips_len++] = ip_print(p->arena, node->ip);
+        if (has_family(s, "IPv4") && node->ip.family)
+            result.ips[result.ips_len++] = ip_print(p->arena, node->ip);
         if (has_family(s, "IPv6") && node->ipv6.family)
             result.ips[result.ips_len++] = ip_print(p->arena, node->ipv6);
     }
@@ -172,25 +177,37 @@ static bool is_assignable(const balancer_view_t *view, ip_t ip) {
            ip_compare(ip, ip_parse(view->api_address));
 }
 
-// Returns the address that the service has and may keep, or IP_NONE.
-static ip_t kept_address(const balancer_view_t *view, const Core__Service *s) {
-    if (!load_balancer_condition(s) || ingress_len(s) != 1) return (ip_t){0};
-    ip_t ip = ip_parse(s->status->loadbalancer->ingress[0]->ip);
-    const char *wish = or_empty(s->spec->loadbalancerip);
-    return is_assignable(view, ip) && !(*wish && ip_compare(ip, ip_parse(wish))) ? ip : (ip_t){0};
+// Returns the address of a family that the service has and may keep, or IP_NONE.
+static ip_t kept_address(const balancer_view_t *view, const Core__Service *s, ip_family_t family) {
+    ip_t wish = ip_parse(s->spec->loadbalancerip);
+    for (size_t i = 0; load_balancer_condition(s) && i < ingress_len(s); i++) {
+        ip_t ip = ip_parse(s->status->loadbalancer->ingress[i]->ip);
+        if (ip.family == family && is_assignable(view, ip) &&
+            (wish.family != family || !ip_compare(ip, wish)))
+            return ip;
+    }
+    return (ip_t){0};
+}
+
+static bool pool_has_family(const address_pool_t *pool, ip_family_t family) {
+    for (size_t i = 0; i < pool->len; i++)
+        if (pool->at[i].first.family == family) return true;
+    return false;
 }
 
 // Addresses that end in 0 or 255 are left out: in most networks they are not those of hosts.
-static ip_t next_free_address(balancer_planner_t *p) {
+static ip_t next_free_address(balancer_planner_t *p, ip_family_t family) {
     const address_pool_t *pool = &p->view->settings.pool;
-    for (; p->free_range < pool->len; p->free_range++, p->free_ip = (ip_t){0}) {
-        const address_range_t *range = &pool->at[p->free_range];
-        if (p->free_ip.family == IP_NONE) p->free_ip = range->first;
-        for (; ip_compare(p->free_ip, range->last) <= 0; p->free_ip = ip_add(p->free_ip, 1)) {
-            uint8_t last = p->free_ip.at[ip_len(p->free_ip) - 1];
-            if (last && last != UINT8_MAX && is_assignable(p->view, p->free_ip) &&
-                !map_get(&p->address_owners, ip_print(p->arena, p->free_ip)))
-                return p->free_ip;
+    ip_t *ip = &p->next[family].ip;
+    for (size_t *at = &p->next[family].range; *at < pool->len; ++*at, *ip = (ip_t){0}) {
+        if (pool->at[*at].first.family != family) continue;
+        if (ip->family == IP_NONE) *ip = pool->at[*at].first;
+        for (; ip_compare(*ip, pool->at[*at].last) <= 0; *ip = ip_add(*ip, 1)) {
+            uint8_t last = ip->at[ip_len(*ip) - 1];
+            const char *address = ip_print(p->arena, *ip);
+            if (last && last != UINT8_MAX && is_assignable(p->view, *ip) &&
+                !map_get(&p->address_owners, address) && !map_get(&p->kept_addresses, address))
+                return *ip;
         }
     }
     return (ip_t){0};
@@ -220,7 +237,8 @@ static const char *choose_announcer(const balancer_view_t *view, const Core__Ser
         if (!can_serve(view, s, node)) continue;
         uint32_t hash = (uint32_t)hash_fnv64a_more(hash_fnv64a(node->name, strlen(node->name)),
                                                    ip.at, ip_len(ip));
-        uint64_t score = (uint64_t)common_bits(node->ip, ip) << 33 |
+        uint64_t score = (uint64_t)common_bits(ip.family == IP_V6 ? node->ipv6 : node->ip, ip)
+                             << 33 |
                          (uint64_t)streq(node->name, present) << 32 | hash;
         if (!best || score > best_score) best = node->name, best_score = score;
     }
@@ -228,26 +246,21 @@ static const char *choose_announcer(const balancer_view_t *view, const Core__Ser
     return best ? best : present;
 }
 
-static balancer_result_t plan_in_pool(balancer_planner_t *p, const Core__Service *s) {
-    const char *wish = or_empty(s->spec->loadbalancerip);
-    ip_t ip = *wish ? ip_parse(wish) : kept_address(p->view, s);
-    if (!has_family(s, "IPv4"))
-        return (balancer_result_t){"AddressNotAvailable",
-                                   "the range of load balancers is IPv4; add that family to the "
-                                   "service, or set `troupe network loadBalancer=nodes`"};
-    if (*wish && !is_assignable(p->view, ip))
-        return (balancer_result_t){
-            "AddressNotAvailable",
-            arena_printf(p->arena,
-                         "loadBalancerIP %.50s is not a free address of the range that `troupe "
-                         "network` shows",
-                         wish)};
-    if (!*wish && (ip.family == IP_NONE || map_get(&p->address_owners, ip_print(p->arena, ip))))
-        ip = next_free_address(p);
+// Takes an address of the family. The result has no reason, or says why there is none. `*ret_first`
+// is set if another service has the address.
+static balancer_result_t take_address(balancer_planner_t *p, const Core__Service *s,
+                                      ip_family_t family, const char **ret_address,
+                                      const Core__Service **ret_first) {
+    ip_t ip = ip_parse(s->spec->loadbalancerip);
+    if (ip.family != family) {
+        ip = kept_address(p->view, s, family);
+        if (!ip.family || map_get(&p->address_owners, ip_print(p->arena, ip)))
+            ip = next_free_address(p, family);
+    }
     if (ip.family == IP_NONE)
         return (balancer_result_t){"RangeFull", "all addresses are in use; add a range with "
                                                 "`troupe network loadBalancer=RANGE,RANGE`"};
-    const char *address = ip_print(p->arena, ip);
+    const char *address = *ret_address = ip_print(p->arena, ip);
     const Core__Service *first = map_get(&p->address_owners, address);
     if (first && !may_share(first, s))
         return (balancer_result_t){"AddressNotAvailable",
@@ -255,12 +268,43 @@ static balancer_result_t plan_in_pool(balancer_planner_t *p, const Core__Service
                                                 address, service_label(p->arena, first))};
     const char *conflict = take_ports(p, s, address, false);
     if (conflict) return (balancer_result_t){"PortInUse", conflict};
-    if (!first) map_put(&p->address_owners, address, (void *)s);
-    const char *node = choose_announcer(p->view, first ? first : s, ip);
-    return (balancer_result_t){LOAD_BALANCER_ANNOUNCED,
-                               *node ? arena_printf(p->arena, LOAD_BALANCER_ANNOUNCED_BY "%s", node)
-                                     : "no node has a ready endpoint yet",
-                               arena_dup(p->arena, &address, sizeof address), 1};
+    if (first)
+        *ret_first = first;
+    else
+        map_put(&p->address_owners, address, (void *)s);
+    return (balancer_result_t){0};
+}
+
+static balancer_result_t plan_in_pool(balancer_planner_t *p, const Core__Service *s) {
+    const char *wish = or_empty(s->spec->loadbalancerip);
+    ip_t named = ip_parse(wish);
+    if (*wish && !(is_assignable(p->view, named) && has_family(s, ip_family_name(named.family))))
+        return (balancer_result_t){
+            "AddressNotAvailable",
+            arena_printf(p->arena,
+                         "loadBalancerIP %.50s is not a free address of the range that `troupe "
+                         "network` shows",
+                         wish)};
+    balancer_result_t result = {LOAD_BALANCER_ANNOUNCED,
+                                .ips = ARENA_ARRAY(p->arena, const char *, 2)};
+    const Core__Service *leader = s;
+    for (ip_family_t family = IP_V4; family <= IP_V6; family++) {
+        if (!has_family(s, ip_family_name(family)) ||
+            !pool_has_family(&p->view->settings.pool, family))
+            continue;
+        balancer_result_t refusal =
+            take_address(p, s, family, &result.ips[result.ips_len++], &leader);
+        if (refusal.reason) return refusal;
+    }
+    if (!result.ips_len)
+        return (balancer_result_t){"AddressNotAvailable",
+                                   "the range of load balancers lacks the service's family; add a "
+                                   "range with `troupe network loadBalancer=RANGE,RANGE`"};
+    // Services that share an address must choose the same node.
+    const char *node = choose_announcer(p->view, leader, *wish ? named : ip_parse(result.ips[0]));
+    result.message = *node ? arena_printf(p->arena, LOAD_BALANCER_ANNOUNCED_BY "%s", node)
+                           : "no node has a ready endpoint yet";
+    return result;
 }
 
 // ---- the status ---------------------------------------------------------------------------------
@@ -344,9 +388,21 @@ static int claim_order(const void *va, const void *vb) {
     return a->position < b->position ? -1 : 1;
 }
 
-static int rank_of(const balancer_planner_t *p, const Core__Service *s) {
+// Returns false if the service keeps no address.
+static bool reserve_addresses(balancer_planner_t *p, const Core__Service *s) {
+    bool keeps = false;
+    for (ip_family_t family = IP_V4; family <= IP_V6; family++) {
+        ip_t ip = kept_address(p->view, s, family);
+        if (!ip.family || !has_family(s, ip_family_name(family))) continue;
+        map_put(&p->kept_addresses, ip_print(p->arena, ip), (void *)s);
+        keeps = true;
+    }
+    return keeps;
+}
+
+static int rank_of(balancer_planner_t *p, const Core__Service *s) {
     bool has_pool = p->view->settings.pool.len;
-    if (has_pool ? kept_address(p->view, s).family != IP_NONE : keeps_ports(p->arena, s)) return 0;
+    if (has_pool ? reserve_addresses(p, s) : keeps_ports(p->arena, s)) return 0;
     return has_pool && !is_empty(s->spec->loadbalancerip) ? 1 : 2;
 }
 
@@ -375,4 +431,5 @@ void balancer_plan(const balancer_view_t *view, arena_t *arena, balancer_plan_t 
     }
     map_done(&p.port_owners);
     map_done(&p.address_owners);
+    map_done(&p.kept_addresses);
 }

@@ -1,8 +1,8 @@
 // balancer_plan - gives Services of type LoadBalancer their addresses. Pure.
 //
 // Without a pool a service gets its ports on the addresses of all nodes. With a pool it gets an
-// address of its own, which one node announces. A service keeps what it has; free ports and
-// addresses go to the oldest service that asks for them.
+// address of its own in each family, which one node announces. A service keeps what it has; free
+// ports and addresses go to the oldest service that asks for them.
 #pragma once
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/client/load_balancer.h"
@@ -11,7 +11,7 @@ enum { BALANCER_NODE_ADDRESSES_MAX = 64 }; // in the status of a service
 
 typedef struct {
     const char *name;
-    ip_t ip;
+    ip_t ip;          // IPv4; IP_NONE: it has none
     bool is_eligible; // ready, and not excluded from load balancers by its label
     ip_t ipv6;        // IP_NONE: it has none
 } balancer_candidate_t;

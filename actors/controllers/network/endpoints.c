@@ -2,6 +2,7 @@
 // "ns/name".
 #include "actors/controllers/network/endpoints.h"
 #include "actors/controllers/rows.h"
+#include "runtime/client/records.h"
 
 enum { SERVICES, PODS, ENDPOINTS, SLICES, NODES };
 static const follow_t follows[] = {
@@ -47,11 +48,19 @@ static const char *find_zone(void *arg, const char *node) {
     return *zone ? zone : NULL;
 }
 
-// A new node has no pods yet.
+static zone_share_t share_of(const record_t *node) {
+    return node ? zone_share_of(RECORD_AS(Core__Node, node)) : (zone_share_t){0};
+}
+
+// A new node has no pods yet, but it changes the shares of the zones.
 static void on_node(void *arg, const record_t *was, const record_t *is) {
-    if (!was || !is || streq(zone_of(was), zone_of(is))) return;
+    bool has_moved = was && is && !streq(zone_of(was), zone_of(is));
+    zone_share_t before = share_of(was), now = share_of(is);
+    if (!has_moved && !before.name == !now.name && before.cpu_milli == now.cpu_milli) return;
     records_t services = informer_all(controller_cache(arg, SERVICES));
-    for (size_t i = 0; i < services.len; i++) controller_touch_record(arg, services.at[i]);
+    for (size_t i = 0; i < services.len; i++)
+        if (has_moved || zone_hints_are_wanted(RECORD_AS(Core__Service, services.at[i])))
+            controller_touch_record(arg, services.at[i]);
 }
 
 static void start(controller_t *c) {
@@ -98,6 +107,10 @@ static void sync(controller_t *c, const char *key) {
     const record_t *service = informer_get_key(controller_cache(c, SERVICES), key);
     const record_t *endpoints = informer_get_key(controller_cache(c, ENDPOINTS), key);
     if (service) view.service = RECORD_AS(Core__Service, service);
+    if (service && zone_hints_are_wanted(view.service)) {
+        records_t nodes = informer_all(controller_cache(c, NODES));
+        view.zones = zone_shares_of(arena, records_objects(arena, nodes), nodes.len);
+    }
     if (endpoints && (service || is_ours(endpoints)))
         view.endpoints = RECORD_AS(Core__Endpoints, endpoints);
     records_t pods = controller_by(c, PODS, index_by_namespace, view.namespace_);

@@ -22,6 +22,7 @@ typedef struct {
     size_t ports_len;
     bool is_ready, is_leaving, is_published; // published: ready as far as the service cares
     bool is_placed;                          // in a slice of the plan
+    const char *served_zone;                 // by zone_hints.h; NULL: none
 } backend_t;
 
 typedef struct {
@@ -319,20 +320,38 @@ static void plan_endpoints(planning_t *p) {
 
 // ---- EndpointSlices ----------------------------------------------------------------------------
 
-// Where it is, and, if the service prefers close endpoints, for whom it is meant.
-static void add_zone(planning_t *p, Discovery__Endpoint *e) {
-    const endpoints_view_t *v = p->view;
-    const char *prefers = or_empty(v->service->spec->trafficdistribution);
-    e->zone = v->zone && e->nodename ? v->zone(v->zone_arg, e->nodename) : NULL;
+static const char *zone_of(const planning_t *p, const backend_t *b) {
+    const char *node = b->pod->spec->nodename;
+    return p->view->zone && !is_empty(node) ? p->view->zone(p->view->zone_arg, node) : NULL;
+}
+
+static void divide_among_zones(planning_t *p) {
+    const char **zones = ARENA_ARRAY(p->arena, const char *, p->backends_len + 1);
+    size_t len = 0;
+    for (size_t i = 0; i < p->backends_len; i++)
+        if (p->backends[i].is_published) zones[len++] = zone_of(p, &p->backends[i]);
+    if (!zone_hints_assign(p->arena, p->view->zones, zones, len)) return;
+    for (size_t i = 0; i < p->backends_len; i++)
+        if (p->backends[i].is_published) p->backends[i].served_zone = *zones++;
+}
+
+// Where it is, and, if the service prefers close endpoints, for whom it is meant. The annotation
+// takes precedence over the field.
+static void add_zone(planning_t *p, const backend_t *b, Discovery__Endpoint *e) {
+    const Core__Service *service = p->view->service;
+    const char *prefers =
+        zone_hints_are_wanted(service) ? "" : or_empty(service->spec->trafficdistribution);
+    e->zone = zone_of(p, b);
     bool by_node = e->nodename && streq(prefers, "PreferSameNode");
     bool by_zone =
-        e->zone && (by_node || streq(prefers, "PreferClose") || streq(prefers, "PreferSameZone"));
+        b->served_zone ||
+        (e->zone && (by_node || streq(prefers, "PreferClose") || streq(prefers, "PreferSameZone")));
     if (!by_node && !by_zone) return;
     e->hints = MSG_NEW(p->arena, Discovery__EndpointHints, discovery__endpoint_hints__descriptor);
     if (by_zone) {
         Discovery__ForZone *zone =
             MSG_NEW(p->arena, Discovery__ForZone, discovery__for_zone__descriptor);
-        zone->name = e->zone;
+        zone->name = b->served_zone ? b->served_zone : e->zone;
         e->hints->forzones = arena_dup(p->arena, &zone, sizeof zone);
         e->hints->n_forzones = 1;
     }
@@ -361,7 +380,7 @@ static Discovery__Endpoint *endpoint_of(planning_t *p, const backend_t *b) {
     e->hostname = hostname_of(p, b->pod);
     e->targetref = reference_to(p->arena, b->pod);
     if (!is_empty(b->pod->spec->nodename)) e->nodename = b->pod->spec->nodename;
-    add_zone(p, e);
+    add_zone(p, b, e);
     return e;
 }
 
@@ -552,6 +571,7 @@ void endpoints_plan(const endpoints_view_t *view, arena_t *arena, endpoints_plan
             hash_fnv64a(or_empty(meta->uid), strlen(or_empty(meta->uid))) + streq(p.family, "IPv6");
         find_backends(&p);
         if (i == 0) plan_endpoints(&p); // Endpoints have only the first family
+        if (view->zones.len) divide_among_zones(&p);
         plan_slices(&p);
     }
     for (size_t i = 0; i < view->slices_len; i++)

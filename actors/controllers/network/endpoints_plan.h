@@ -5,6 +5,7 @@
 // listed. A named target port may mean another number in each pod: pods are grouped by what their
 // ports come to. Changes are as small as can be: an endpoint stays in its slice.
 #pragma once
+#include "actors/controllers/network/zone_hints.h"
 #include "k8s/core_v1.pb-c.h"
 #include "k8s/discovery_v1.pb-c.h"
 #include "runtime/base/arena.h"
@@ -25,6 +26,7 @@ typedef struct {
     const Core__Endpoints *endpoints;              // NULL: none
     const Discovery__EndpointSlice *const *slices; // those this controller manages, sorted by name
     size_t slices_len;
+    zone_shares_t zones; // only if zone_hints_are_wanted
 } endpoints_view_t;
 
 typedef enum { ENDPOINTS_CREATE, ENDPOINTS_UPDATE, ENDPOINTS_DELETE } endpoints_verb_t;

@@ -3,6 +3,7 @@
 #include "actors/controllers/rows.h"
 #include "k8s/coordination_v1.pb-c.h"
 #include "runtime/base/str_list.h"
+#include "runtime/format/ip.h"
 
 #define GATEWAY_LABEL "troupe.io/gateway"
 #define SERVICE       "kubernetes"
@@ -54,8 +55,10 @@ static gateways_t gateways_of(controller_t *c) {
         const char *colon = strrchr(spec->holderidentity, ':');
         // A gateway that serves this machine alone is no endpoint: Kubernetes refuses loopback.
         if (!colon || has_prefix(spec->holderidentity, "127.")) continue;
-        found.ips[found.len++] = arena_strndup(controller_arena(c), spec->holderidentity,
-                                               (size_t)(colon - spec->holderidentity));
+        const char *ip = arena_strndup(controller_arena(c), spec->holderidentity,
+                                       (size_t)(colon - spec->holderidentity));
+        if (streq(ip, "::1") || (found.len && ip_is_v6(ip) != ip_is_v6(found.ips[0]))) continue;
+        found.ips[found.len++] = ip;
         if (!found.port) found.port = (int32_t)strtol(colon + 1, NULL, 10);
     }
     str_list_sort(found.ips, found.len);
@@ -95,7 +98,7 @@ static Discovery__EndpointSlice *make_slice(arena_t *arena, const gateways_t *fo
     port->has_port = true;
     port->port = found->port;
     port->protocol = "TCP";
-    s->addresstype = "IPv4";
+    s->addresstype = ip_family_name(ip_parse(found->ips[0]).family);
     s->ports = arena_dup(arena, &port, sizeof(void *));
     s->n_ports = 1;
     s->endpoints = ARENA_ARRAY(arena, Discovery__Endpoint *, found->len);

@@ -9,7 +9,6 @@
 #include "runtime/format/json_writer.h"
 
 enum { NODES, SERVICES, CONFIGMAPS };
-enum { NODE_BITS_MAX = 30, PARTS_BITS_MAX = 16 };
 static const follow_t follows[] = {
     [NODES] = {"", "v1", "Node"},
     [SERVICES] = {"", "v1", "Service"},
@@ -58,24 +57,25 @@ static void start(controller_t *c) {
 }
 
 // ---- the range of the cluster (cluster_ranges.h) ------------------------------------------------
-// Replaces the default by the range that another master has published.
+// Replaces the default by the range that another master has published, or by that of IPv6.
 static void adopt_range(controller_t *c, const Core__Service *kubernetes) {
     state_t *state = controller_state(c);
     const char *own = controller_args(c)->pod_range, *text = cluster_pod_range(own, kubernetes);
     cidr_t range;
-    if (text == own || !cidr_parse_v4(text, &range)) return;
-    long bits =
-        strtol(or_empty(object_annotation(&kubernetes->base, CLUSTER_NODE_BITS_KEY)), NULL, 10);
-    if (bits <= range.bits || bits > range.bits + PARTS_BITS_MAX || bits > NODE_BITS_MAX) return;
+    if (streq(text, own) || !cidr_parse(text, &range)) return;
+    const char *published = object_annotation(&kubernetes->base, CLUSTER_NODE_BITS_KEY);
+    int bits = cluster_node_bits(range, published ? strtol(published, NULL, 10)
+                                                  : controller_args(c)->node_range_bits);
+    if (!bits) return;
     state->adopted = cidr_masked(range);
-    state->adopted_bits = (int)bits;
+    state->adopted_bits = bits;
 }
 
 // Nodes keep their parts when podRange changes. Their proxies must keep the old range, too.
 static bool has_node_outside(const nodeipam_view_t *view) {
     cidr_t part;
     for (size_t i = 0; i < view->nodes_len; i++)
-        if (cidr_parse_v4(view->nodes[i].range, &part) && !cidr_overlaps(view->range, part))
+        if (cidr_parse(view->nodes[i].range, &part) && !cidr_overlaps(view->range, part))
             return true;
     return false;
 }
@@ -146,10 +146,11 @@ static void perform(controller_t *c, const nodeipam_view_t *view, const nodeipam
 static void sync(controller_t *c, const char *key) {
     arena_t *arena = controller_arena(c);
     const state_t *state = controller_state(c);
-    nodeipam_view_t view = {.node_bits = (int)controller_args(c)->node_range_bits};
-    bool is_range = cidr_parse_v4(controller_args(c)->pod_range, &view.range);
+    nodeipam_view_t view = {0};
+    bool is_range = cidr_parse(controller_args(c)->pod_range, &view.range);
     assert(is_range); // the shell does not start with another
     view.range = cidr_masked(view.range);
+    view.node_bits = cluster_node_bits(view.range, controller_args(c)->node_range_bits);
     records_t all = informer_all(controller_cache(c, NODES));
     nodeipam_node_t *nodes = ARENA_ARRAY(arena, nodeipam_node_t, all.len);
     for (size_t i = 0; i < all.len; i++)

@@ -1,33 +1,42 @@
 #include "actors/controllers/nodes/nodeipam_plan.h"
 #include "runtime/base/canary.h"
 
-static uint32_t mask_of(int bits) { return bits ? ~UINT32_C(0) << (32 - bits) : 0; }
+// Returns the number of the part that contains an address of the range.
+static uint32_t part_number(const nodeipam_view_t *view, ip_t ip) {
+    uint32_t number = 0;
+    for (int bit = view->range.bits; bit < view->node_bits; bit++)
+        number = number << 1 | (ip.at[bit / 8] >> (7 - bit % 8) & 1);
+    return number;
+}
+
+static const char *print_part(arena_t *arena, cidr_t range, int bits, uint32_t number) {
+    cidr_t part = {range.ip, bits};
+    for (int bit = bits - 1; number; bit--, number >>= 1)
+        part.ip.at[bit / 8] |= (uint8_t)((number & 1) << (7 - bit % 8));
+    return cidr_print(arena, part);
+}
 
 // Marks every part that `held` touches: a node may hold a range of another size, from an older
 // configuration.
 static void mark(const nodeipam_view_t *view, const char *held, uint8_t *taken, uint32_t parts) {
     cidr_t range;
-    if (!cidr_parse_v4(held, &range)) return;
-    uint32_t first = ip_to_v4(cidr_masked(range).ip), last = first | ~mask_of(range.bits);
-    uint32_t low = ip_to_v4(view->range.ip), high = low | ~mask_of(view->range.bits);
-    if (last < low || first > high) return;
-    if (first < low) first = low;
-    if (last > high) last = high;
-    int shift = 32 - view->node_bits;
-    for (uint32_t part = (first - low) >> shift; part <= (last - low) >> shift; part++) {
-        assert(part < parts);
-        taken[part] = 1;
-    }
+    if (!cidr_parse(held, &range) || !cidr_overlaps(range, view->range)) return;
+    range = range.bits < view->range.bits ? view->range : cidr_masked(range);
+    uint32_t first = part_number(view, range.ip);
+    uint32_t count =
+        range.bits < view->node_bits ? UINT32_C(1) << (view->node_bits - range.bits) : 1;
+    assert(first + count <= parts);
+    memset(taken + first, 1, count);
 }
 
 // The part that `text` names; `parts`: it names none, or the part is not free.
 static uint32_t free_part(const nodeipam_view_t *view, const char *text, const uint8_t *taken,
                           uint32_t parts) {
     cidr_t range;
-    if (!cidr_parse_v4(text, &range)) return parts;
+    if (!cidr_parse(text, &range)) return parts;
     if (range.bits != view->node_bits || !cidr_contains(view->range, range.ip)) return parts;
-    uint32_t part = (ip_to_v4(range.ip) - ip_to_v4(view->range.ip)) >> (32 - view->node_bits);
-    return part < parts && !taken[part] ? part : parts;
+    uint32_t part = part_number(view, range.ip);
+    return taken[part] ? parts : part;
 }
 
 // Reserves the parts that nodes were offered, then those that nodes ask for. Returns the part of
@@ -49,12 +58,12 @@ static const uint32_t *reserve(const nodeipam_view_t *view, arena_t *arena, uint
 
 static void give(const nodeipam_view_t *view, arena_t *arena, const nodeipam_node_t *node,
                  uint32_t part, nodeipam_plan_t *plan) {
-    cidr_t own = {ip_add(view->range.ip, part << (32 - view->node_bits)), view->node_bits};
-    plan->actions[plan->actions_len++] = (nodeipam_action_t){node->name, cidr_print(arena, own)};
+    plan->actions[plan->actions_len++] =
+        (nodeipam_action_t){node->name, print_part(arena, view->range, view->node_bits, part)};
 }
 
 void nodeipam_plan(const nodeipam_view_t *view, arena_t *arena, nodeipam_plan_t *ret_plan) {
-    assert(view->node_bits > view->range.bits && view->node_bits <= 30);
+    assert(view->node_bits > view->range.bits && view->node_bits < 8 * (int)ip_len(view->range.ip));
     assert(view->node_bits - view->range.bits <= 24);
     uint32_t parts = UINT32_C(1) << (view->node_bits - view->range.bits);
     uint8_t *taken = arena_alloc(arena, parts);
@@ -96,12 +105,9 @@ const char *nodeipam_ipv6_part(const nodeipam_view_t *view, cidr_t range_ipv6, c
     if (!cidr_parse_v4(part, &own) || own.bits != view->node_bits ||
         !cidr_contains(view->range, own.ip))
         return NULL;
-    uint32_t number = (ip_to_v4(own.ip) - ip_to_v4(view->range.ip)) >> (32 - view->node_bits);
-    cidr_t result = {range_ipv6.ip, range_ipv6.bits + view->node_bits - view->range.bits};
-    if (result.bits < USUAL_BITS) result.bits = USUAL_BITS;
-    for (int bit = result.bits - 1; number; bit--, number >>= 1)
-        result.ip.at[bit / 8] |= (uint8_t)((number & 1) << (7 - bit % 8));
-    return cidr_print(arena, result);
+    int bits = range_ipv6.bits + view->node_bits - view->range.bits;
+    return print_part(arena, range_ipv6, bits < USUAL_BITS ? USUAL_BITS : bits,
+                      part_number(view, own.ip));
 }
 
 void nodeipam_plan_print(const nodeipam_plan_t *plan, text_t *out) {

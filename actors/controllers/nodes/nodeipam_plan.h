@@ -24,7 +24,7 @@ typedef struct {
     const char *offered; // by an earlier plan, to a node without a range; NULL: nothing
 } nodeipam_node_t;
 typedef struct {
-    cidr_t range;                 // IPv4, masked
+    cidr_t range;                 // masked
     int node_bits;                // > range.bits
     const nodeipam_node_t *nodes; // sorted by name
     size_t nodes_len;

@@ -1,23 +1,38 @@
 // Connections of streams: sockets on loopback that never make the actor wait.
 #include "actors/kubelet/agent/kubelet_stream.h"
-#include <arpa/inet.h>
+#include "runtime/format/ip.h"
 #include <errno.h>
+#include <poll.h>
 #include <sys/epoll.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
 enum { READ_BYTES = 32 << 10 };
 
+// Returns 0 or an errno.
+static int connect_to(const char *ip, uint16_t port, int *ret_fd) {
+    struct sockaddr_storage to;
+    socklen_t len = ip_to_sockaddr(ip_parse(ip), port, &to);
+    int fd CLEANUP(close_fdp) = socket(to.ss_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+    if (fd < 0 || (connect(fd, (struct sockaddr *)&to, len) < 0 && errno != EINPROGRESS))
+        return errno;
+    *ret_fd = x_steal_fd(&fd);
+    return 0;
+}
+
+// On loopback a refusal has arrived when connect returns.
+static bool is_refused(int fd) {
+    struct pollfd one = {fd, POLLOUT, 0};
+    return poll(&one, 1, 0) > 0 && (one.revents & POLLERR);
+}
+
 err_t connection_begin(actor_t *me, connection_t *c, uint16_t port, why_t *why) {
-    struct sockaddr_in to = {.sin_family = AF_INET,
-                             .sin_port = htons(port),
-                             .sin_addr = {htonl(INADDR_LOOPBACK)}};
-    c->fd = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
-    if (c->fd < 0) return why_errno(why, errno, "socket");
-    if (connect(c->fd, (struct sockaddr *)&to, sizeof to) < 0 && errno != EINPROGRESS) {
-        err_t err = why_errno(why, errno, "connect to port %u", port);
-        close_fdp(&c->fd);
-        return err;
+    int second CLEANUP(close_fdp) = c->fd = -1;
+    int code = connect_to("127.0.0.1", port, &c->fd);
+    if (code) return why_errno(why, code, "connect to port %u", port);
+    if (is_refused(c->fd) && !connect_to("::1", port, &second) && !is_refused(second)) {
+        close(c->fd);
+        c->fd = x_steal_fd(&second);
     }
     actor_watch_fd(me, c->fd, EPOLLIN | EPOLLOUT);
     return ERR_OK;

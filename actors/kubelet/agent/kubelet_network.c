@@ -163,7 +163,7 @@ void kubelet_find_ipv6(actor_t *me) {
     kubelet_network_t *k = module_state(me, MODULE_NETWORK);
     arena_t *arena = actor_arena(me);
     const char *found = "";
-    if (host_range_in(kubelet_wanted_range(me), IP_V6).ip.family == IP_V6)
+    if (!ip_is_v6(self->args.node_ip) && host_range_in(kubelet_wanted_range(me), IP_V6).ip.family)
         found = is_empty(self->args.node_ipv6)
                     ? own_address_ipv6(arena, self->args.node_ip, kubelet_ipv6(me))
                     : ip_print(arena, ip_parse(self->args.node_ipv6));

@@ -102,8 +102,8 @@ void stream_ask(actor_t *me, stream_t *s, stream_step_t step, const ProtobufCMes
                 int64_t timeout_ms);
 
 // ---- connections (kubelet_link.c) --------------------------------------------------------------
-// To a port of 127.0.0.1, as the calling thread's network has it. Begins; the socket tells the
-// rest.
+// To a port of 127.0.0.1 or ::1, as the calling thread's network has it. Begins; the socket tells
+// the rest.
 err_t connection_begin(actor_t *me, connection_t *c, uint16_t port, why_t *why) MUST_USE;
 // Writes what waits, as far as it goes, and listens for what can go on; false: the other side is
 // gone.

@@ -197,6 +197,7 @@ static void check(actor_t *me, const Node__HostCheck *request, host_findings_t *
                           .node_range_ipv6 =
                               has_other_network ? NULL : node_range(me, request, IP_V6),
                           .node_ip = self->args.node_ip,
+                          .is_ipv6 = ip_is_v6(self->args.node_ip),
                           .bridge = self->args.bridge,
                           .data_dir = self->args.data_dir,
                           .resolv_conf = is_empty(self->args.resolv_conf) ? "/etc/resolv.conf"

@@ -6,6 +6,7 @@
 #include "runtime/base/hash.h"
 #include "runtime/format/json_writer.h"
 #include "runtime/io/config_tree.h"
+#include "runtime/linux/netlink.h"
 #include "runtime/linux/spawn.h"
 #include <arpa/inet.h>
 #include <net/if.h>
@@ -167,9 +168,10 @@ void cni_config(const kubelet_args_t *a, const char *pod_range, int mtu, text_t 
     json_addf(out, ",\n   'ipam': {'type': 'host-local', 'dataDir': '%s/ipam', 'ranges': [",
               a->run_dir);
     char *copy CLEANUP(free_charp) = str_dup(pod_range), *second = copy;
-    json_addf(out, "[{'subnet': '%s'}]", strsep(&second, ","));
+    const char *first = strsep(&second, ",");
+    json_addf(out, "[{'subnet': '%s'}]", first);
     if (second) json_addf(out, ", [{'subnet': '%s'}]", second);
-    json_addf(out, "], 'routes': [{'dst': '0.0.0.0/0'}");
+    json_addf(out, "], 'routes': [{'dst': '%s'}", strchr(first, ':') ? "::/0" : "0.0.0.0/0");
     if (second) json_addf(out, ", {'dst': '::/0'}");
     json_addf(out, "]}},\n");
     json_addf(out, "  {'type': 'portmap', 'capabilities': {'portMappings': true}}\n]}\n");
@@ -191,12 +193,15 @@ err_t containerd_prepare(const kubelet_args_t *a, why_t *why) {
     return ERR_OK;
 }
 
-// The smallest MTU that leaves the machine unharmed: that of the default route's interface.
-static int default_mtu(void) {
+// The smallest MTU that leaves the machine unharmed: that of the default route's interface. With
+// IPv6 alone it is that of the interface with the node's address.
+static int default_mtu(const char *node_ip) {
+    CLEANUP(arena_done) arena_t arena = {0};
     FILE *file = fopen("/proc/net/route", "re");
     char line[LINE_MAX_BYTES], name[64], target[64];
     struct ifreq request = {0};
-    bool found = false;
+    bool found = ip_is_v6(node_ip);
+    if (found) snprintf(name, sizeof name, "%s", netlink_device_of(&arena, node_ip));
     while (file && !found && fgets(line, sizeof line, file))
         if (sscanf(line, "%63s %63s", name, target) == 2 && streq(target, "00000000")) found = true;
     if (file) fclose(file);
@@ -226,7 +231,7 @@ char *cni_range(const kubelet_args_t *a) {
 
 err_t cni_write(const kubelet_args_t *a, const char *pod_range, why_t *why) {
     text_t config = TEXT_HEAP;
-    cni_config(a, pod_range, default_mtu(), &config);
+    cni_config(a, pod_range, default_mtu(a->node_ip), &config);
     char *path CLEANUP(free_charp) = cni_path(a);
     err_t err = fs_replace_unsynced(path, config.at, config.len, 0644, why);
     text_done(&config);

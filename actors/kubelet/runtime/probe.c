@@ -25,23 +25,31 @@ static bool over(probe_t *p, bool ok, char *output) {
     return true;
 }
 
+// Returns "HOST:PORT"; *returned*.
+static char *authority_of(const probe_t *p) {
+    return str_printf(ip_is_v6(p->host) ? "[%s]:%u" : "%s:%u", p->host, p->port);
+}
+
 // As Go's HTTP client names the request that failed.
 static bool failed(probe_t *p, const char *why) {
+    char *address CLEANUP(free_charp) = authority_of(p);
     return over(p, false,
-                p->is_http ? str_printf("Get \"%s://%s:%u%s\": %s", p->is_tls ? "https" : "http",
-                                        p->host, p->port, p->path, why)
+                p->is_http ? str_printf("Get \"%s://%s%s\": %s", p->is_tls ? "https" : "http",
+                                        address, p->path, why)
                            : str_dup(why));
 }
 
 static bool dial_failed(probe_t *p, int code) {
     const char *text = strerror(code); // "Connection refused"; Go writes it in small letters
-    char *why CLEANUP(free_charp) = str_printf("dial tcp %s:%u: connect: %c%s", p->host, p->port,
+    char *address CLEANUP(free_charp) = authority_of(p);
+    char *why CLEANUP(free_charp) = str_printf("dial tcp %s: connect: %c%s", address,
                                                tolower((unsigned char)text[0]), text + 1);
     return failed(p, why);
 }
 
 void probe_time_out(probe_t *p) {
-    char *dial CLEANUP(free_charp) = str_printf("dial tcp %s:%u: i/o timeout", p->host, p->port);
+    char *address CLEANUP(free_charp) = authority_of(p);
+    char *dial CLEANUP(free_charp) = str_printf("dial tcp %s: i/o timeout", address);
     (void)failed(p, p->is_http ? "context deadline exceeded (Client.Timeout exceeded while "
                                  "awaiting headers)"
                                : dial);
@@ -49,7 +57,7 @@ void probe_time_out(probe_t *p) {
 
 // ---- one request ------------------------------------------------------------------------------
 static void start_request(probe_t *p) {
-    char *address CLEANUP(free_charp) = str_printf("%s:%u", p->host, p->port);
+    char *address CLEANUP(free_charp) = authority_of(p);
     text_t request = TEXT_HEAP;
     tls_client_t *tls = NULL;
     err_t err = p->is_tls ? tls_client_new(NULL, &tls, NULL) : ERR_OK;
@@ -63,7 +71,7 @@ static void start_request(probe_t *p) {
 
 // Connects and prepares the request. False: over.
 static bool begin(probe_t *p) {
-    if (!ip_is_v4(p->host)) {
+    if (!ip_parse(p->host).family) {
         char *why CLEANUP(free_charp) = str_printf("dial tcp: lookup %s: no such host", p->host);
         return !failed(p, why);
     }
@@ -118,9 +126,10 @@ static bool follow(probe_t *p, const char *location) {
     }
     char *path = NULL;
     if (has_prefix(rest, "//")) {
-        size_t host_len = strcspn(rest += 2, ":/?#");
+        bool has_brackets = rest[2] == '[';
+        size_t host_len = strcspn(rest += 2 + has_brackets, has_brackets ? "]" : ":/?#");
         if (host_len != strlen(p->host) || strncmp(rest, p->host, host_len) != 0) return false;
-        rest += host_len;
+        rest += host_len + (rest[host_len] == ']');
         p->port = *rest == ':' ? (uint32_t)strtoul(rest + 1, NULL, 10) : is_tls ? 443 : 80;
         rest += strcspn(rest, "/?#");
         path = str_printf("%s%s", *rest == '/' ? "" : "/", rest);
@@ -178,7 +187,7 @@ static bool read_answer(probe_t *p) {
 
 static bool read_health(probe_t *p, uint32_t epoll_events) {
     if (!p->health) {
-        char *authority CLEANUP(free_charp) = str_printf("%s:%u", p->host, p->port);
+        char *authority CLEANUP(free_charp) = authority_of(p);
         p->health = grpc_health_new(p->fd, authority, p->service);
     }
     const char *result = grpc_health_on_fd(p->health, epoll_events);

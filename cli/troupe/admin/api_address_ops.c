@@ -2,27 +2,28 @@
 #include "runtime/api/helpers/machines.h"
 #include "runtime/format/ip.h"
 #include "runtime/format/json_writer.h"
-#include "runtime/linux/arp.h"
+#include "runtime/linux/neighbours.h"
 #include "runtime/linux/own_address.h"
 #include <unistd.h>
 
 err_t api_address_choose(arena_t *arena, const topology_vars_t *vars, const char *host,
                          bool is_external, const api_address_t *present, api_address_t *ret,
                          why_t *why) {
-    if (!*host || !machine_address_is_valid(host) || strchr(host, ':'))
+    if (!*host || !machine_address_is_valid(host))
         return why_set(why, ERR_USAGE,
-                       "\"%s\": want an IPv4 address or a DNS name in lower case, without a port",
+                       "\"%s\": want an IP address or a DNS name in lower case, without a port",
                        host);
-    *ret = (api_address_t){host, ip_is_v4(host) && !is_external};
+    if (ip_is_v6(host)) host = ip_print(arena, ip_parse(host));
+    *ret = (api_address_t){host, ip_parse(host).family && !is_external};
     if (!ret->is_virtual || (present && present->is_virtual && streq(present->host, host)))
         return ERR_OK;
-    const char *device = arp_device_for(arena, vars->node_ip, host);
-    const own_addresses_t own = own_addresses(arena);
+    const char *device = neighbours_device_for(arena, vars->node_ip, host);
+    const own_addresses_t own = own_addresses(arena, ip_parse(host).family);
     err_t err = !device ? why_set(why, ERR_INVALID, "%s is no other address in the subnet of %s",
                                   host, vars->node_ip)
                 : own_addresses_find(&own, host)
                     ? why_set(why, ERR_EXISTS, "this machine has the address %s", host)
-                    : arp_probe(device, host, why);
+                    : neighbours_probe(device, host, why);
     if (err != ERR_INVALID && err != ERR_EXISTS) return err;
     return why_wrap(why, err,
                     "choose a free address, or for a load balancer use `troupe api-address "

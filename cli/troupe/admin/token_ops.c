@@ -1,8 +1,11 @@
 #include "cli/troupe/admin/token_ops.h"
 #include "runtime/crypto/pki.h"
+#include "runtime/format/ip.h"
 
 const char *token_address(arena_t *arena, const char *address) {
-    return strchr(address, ':') ? address : arena_printf(arena, "%s:%d", address, GATEWAY_PORT);
+    if (ip_is_v6(address)) return ip_with_port(arena, address, GATEWAY_PORT);
+    bool has_port = strchr(address, ':') && !has_suffix(address, "]");
+    return has_port ? address : arena_printf(arena, "%s:%d", address, GATEWAY_PORT);
 }
 
 static err_t read_ca(arena_t *arena, const topology_vars_t *vars, const char **ret_pem,
@@ -30,7 +33,8 @@ err_t token_add_master(client_t *client, arena_t *arena, const char *name, const
 err_t token_create(client_t *client, arena_t *arena, const topology_vars_t *vars,
                    const char *address, const join_token_t *token, const char **ret_line,
                    why_t *why) {
-    const char *ca = "", *at = token_address(arena, address ? address : vars->node_ip);
+    if (!address) address = vars->node_ip;
+    const char *ca = "", *at = token_address(arena, address);
     char hash[PKI_HASH_MAX];
     err_t err = read_ca(arena, vars, &ca, why);
     if (!err) err = pki_key_hash(ca, strlen(ca), hash, why);
@@ -40,7 +44,8 @@ err_t token_create(client_t *client, arena_t *arena, const topology_vars_t *vars
     join_token_print(&secret, token);
     err = admin_apply(client, arena, text_str(&rights), why);
     if (!err) err = admin_apply(client, arena, text_str(&secret), why);
-    join_line_print(&line, at, token->token, hash);
+    // Brackets would be a pattern to a shell.
+    join_line_print(&line, ip_is_v6(address) ? address : at, token->token, hash);
     *ret_line = text_str(&line);
     return err;
 }

@@ -147,9 +147,9 @@ static void check_apiserver(config_checker_t *c, const checked_actor_t *a) {
 static void check_controllers(config_checker_t *c, const checked_actor_t *a) {
     const controllers_args_t *args = a->args;
     cidr_t range;
-    if (!cidr_parse_v4(args->pod_range, &range)) return;
+    if (!cidr_parse(args->pod_range, &range)) return;
     int64_t bits = args->node_range_bits;
-    if (bits <= range.bits || bits > range.bits + NODE_RANGES_BITS_MAX)
+    if (!cluster_node_bits(range, bits))
         report(&c->found.errors,
                either(place_of(c, a, "nodeRangeBits"), place_of(c, a, "podRange")),
                "%s cannot be divided into ranges of /%lld; nodeRangeBits must be %d to %d",
@@ -244,7 +244,7 @@ static const checked_actor_t *first_of(const config_checker_t *c, const char *ro
 static void check_inside(config_checker_t *c, config_place_t at, const char *inner,
                          const char *outer, const char *advice) {
     cidr_t small, large;
-    if (!cidr_parse_v4(inner, &small) || !cidr_parse_v4(outer, &large)) return;
+    if (!cidr_parse(inner, &small) || !cidr_parse(outer, &large)) return;
     if (small.bits < large.bits || !cidr_overlaps(small, large))
         report(&c->found.warnings, at, "%s is not inside %s; %s", inner, outer, advice);
 }
@@ -252,10 +252,20 @@ static void check_inside(config_checker_t *c, config_place_t at, const char *inn
 static void check_apart(config_checker_t *c, config_place_t at, const char *pods,
                         const char *services) {
     cidr_t a, b;
-    if (cidr_parse_v4(pods, &a) && cidr_parse_v4(services, &b) && cidr_overlaps(a, b))
+    if (cidr_parse(pods, &a) && cidr_parse(services, &b) && cidr_overlaps(a, b))
         report(&c->found.warnings, at,
                "the range of pods (%s) and the range of services (%s) must not overlap", pods,
                services);
+}
+
+// The default of podRange takes the family of serviceRange.
+static void check_families(config_checker_t *c, config_place_t at, const char *pods,
+                           const char *services) {
+    ip_family_t of_pods = cidr_parse_family(pods), of_services = cidr_parse_family(services);
+    if (of_pods && of_services && of_pods != of_services && !streq(pods, CLUSTER_POD_RANGE))
+        report(&c->found.errors, at,
+               "%s is not of the family of serviceRange %s; for dual stack see `troupe network`",
+               pods, services);
 }
 
 static void check_ranges(config_checker_t *c) {
@@ -267,6 +277,9 @@ static void check_ranges(config_checker_t *c) {
     const config_place_t own_pods = place_of(c, node, "clusterCIDR"),
                          own_services = place_of(c, node, "serviceCIDR"),
                          own_part = place_of(c, kubelet, "podCIDR");
+    if (server && controllers)
+        check_families(c, place_of(c, control, "podRange"), controllers->pod_range,
+                       server->service_range);
     if (server && controllers)
         check_apart(c, either(place_of(c, api, "serviceRange"), place_of(c, control, "podRange")),
                     controllers->pod_range, server->service_range);

@@ -9,10 +9,6 @@
 #include <net/if.h>
 
 // ---- addresses ----------------------------------------------------------------------------------
-static const char *want_ipv4(const char *value) {
-    return ip_is_v4(value) ? NULL : "an IPv4 address, such as 192.168.1.10";
-}
-
 static const char *want_ipv6(const char *value) {
     return ip_parse(value).family == IP_V6 ? NULL : "an IPv6 address, such as 2001:db8::7";
 }
@@ -22,19 +18,21 @@ static const char *want_ip(const char *value) {
 }
 
 static const char *want_range(const char *value) {
-    cidr_t range;
-    return cidr_parse_v4(value, &range) ? NULL : "one IPv4 range, such as 10.244.0.0/16";
+    return cidr_parse_family(value) ? NULL : "one range, such as 10.244.0.0/16";
 }
 
 // Text that is no range is left to the other rule of its option.
 static const char *want_usable_range(const char *value) {
-    static const char *const reserved[] = {"0.0.0.0/8", "127.0.0.0/8", "224.0.0.0/4"};
+    static const char *const reserved[] = {"0.0.0.0/8", "127.0.0.0/8", "224.0.0.0/4",
+                                           "::/8",      "fe80::/10",   "ff00::/8"};
     cidr_t range, other;
-    if (!cidr_parse_v4(value, &range)) return NULL;
+    if (!cidr_parse(value, &range)) return NULL;
     for (size_t i = 0; i < LENGTH_OF(reserved); i++)
-        if (cidr_parse_v4(reserved[i], &other) && cidr_overlaps(range, other))
-            return "a range without the addresses 0.x, 127.x and 224.x to 239.x";
-    return ip_to_v4(range.ip) == ip_to_v4(cidr_masked(range).ip)
+        if (cidr_parse(reserved[i], &other) && cidr_overlaps(range, other))
+            return range.ip.family == IP_V6
+                       ? "a global or unique local range, such as " CLUSTER_POD_RANGE_IPV6
+                       : "a range without the addresses 0.x, 127.x and 224.x to 239.x";
+    return !ip_compare(range.ip, cidr_masked(range).ip)
                ? NULL
                : "a range that begins with its first address, such as 10.244.0.0/16";
 }
@@ -43,6 +41,7 @@ static const char *want_service_range(const char *value) {
     alloc_ranges_t ranges;
     return alloc_ranges_parse(value, "1-1", &ranges, NULL)
                ? "one IPv4 range of /8 to /29, such as " CLUSTER_SERVICE_RANGE
+                 ", or one IPv6 range of /16 to /124"
                : NULL;
 }
 
@@ -174,7 +173,7 @@ const config_rule_t config_rules[] = {
     {"controllers", "pkiDir", want_path},
     {"disk", "dataDir", want_path},
     {"dns", "clusterDomain", want_domain, .is_required = true},
-    {"gateway", "address", want_ipv4},
+    {"gateway", "address", want_ip},
     {"gateway", "nodeIP", want_ip},
     {"gateway", "certSANs", want_host, .is_required = true, .is_error = true},
     {"gateway", "clusterDomain", want_domain},
@@ -182,7 +181,7 @@ const config_rule_t config_rules[] = {
     {"gateway", "serviceAccountIssuer", want_issuer, .is_error = true},
     {"gateway", "serviceAccountJwksURI", want_https, .is_error = true},
     {"gateway", "auditLog", want_path},
-    {"kubelet", "nodeIP", want_ipv4},
+    {"kubelet", "nodeIP", want_ip},
     {"kubelet", "nodeIPv6", want_ipv6},
     {"kubelet", "hostname", want_label_value},
     {"kubelet", "dataDir", want_absolute},
@@ -210,7 +209,7 @@ const config_rule_t config_rules[] = {
     {"kubelet", "registerWithTaints", want_taint, .is_required = true},
     {"machines", "folder", want_path},
     {"proxy", "node", want_domain},
-    {"proxy", "nodeIP", want_ipv4},
+    {"proxy", "nodeIP", want_ip},
     {"proxy", "clusterCIDR", want_range},
     {"proxy", "serviceCIDR", want_range},
     {"proxy", "serviceCIDR", want_usable_range},

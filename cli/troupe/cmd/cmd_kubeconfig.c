@@ -1,5 +1,6 @@
 #include "cli/troupe/admin/api_address_ops.h"
 #include "cli/troupe/admin/kubeconfig.h"
+#include "cli/troupe/admin/token_ops.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/topology/vars.h"
 
@@ -62,8 +63,8 @@ err_t cmd_kubeconfig(int argc, char **argv, why_t *why) {
     if (!err) err = admin_vars_complete(&arena, &args.vars, why);
     if (!err && !args.pki) args.pki = arena_printf(&arena, "%s/pki", args.vars.data);
     if (!err && !args.server)
-        args.server =
-            arena_printf(&arena, "https://%s:6443", api_address_or_own(&arena, &args.vars));
+        args.server = arena_printf(&arena, "https://%s",
+                                   token_address(&arena, api_address_or_own(&arena, &args.vars)));
     if (!err) err = issue(&args, why);
     arena_done(&arena);
     return err;

@@ -9,7 +9,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/json_writer.h"
-#include "runtime/linux/arp.h"
+#include "runtime/linux/neighbours.h"
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -71,7 +71,7 @@ static err_t leave_api_address(client_t *client, const successor_t *s, why_t *wh
     const topology_vars_t *vars = &s->ops->vars;
     api_address_t address;
     err_t err = api_address_get(client, s->arena, &address, why);
-    if (err || !address.is_virtual || arp_device_for(s->arena, vars->node_ip, address.host))
+    if (err || !address.is_virtual || neighbours_device_for(s->arena, vars->node_ip, address.host))
         return err;
     printf("The API's address %s is not in this machine's subnet. Give it another one with `troupe "
            "api-address ADDRESS`, or type `troupe api-address --remove`.\n",

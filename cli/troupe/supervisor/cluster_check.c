@@ -4,6 +4,7 @@
 #include "cli/troupe/topology/role.h"
 #include "cli/troupe/topology/topology_machines.h"
 #include "runtime/base/log.h"
+#include "runtime/format/ip.h"
 #include "runtime/link/link.h"
 #include "runtime/linux/own_address.h"
 #include <ctype.h>
@@ -76,7 +77,9 @@ err_t cluster_check_links(const topology_t *t, why_t *why) {
 
 err_t cluster_check_node_ip(const topology_t *t, why_t *why) {
     if (t->vars.node_ip_is_detected || own_address_is_local(t->vars.node_ip)) return ERR_OK;
-    CLEANUP(free_charp) char *endpoint = str_printf("tcp://%s:", t->vars.node_ip);
+    CLEANUP(free_charp)
+    char *endpoint =
+        str_printf(ip_is_v6(t->vars.node_ip) ? "tcp://[%s]:" : "tcp://%s:", t->vars.node_ip);
     CLEANUP(free_charp)
     char *text =
         str_printf("this machine does not have the address %s, which --node-ip gave: start "

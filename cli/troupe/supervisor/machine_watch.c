@@ -82,7 +82,7 @@ static void update_files(const machine_watch_t *w) {
 static bool has_new_address(machine_watch_t *w, int64_t now_ms) {
     if (now_ms < w->due_ms) return false;
     arena_t arena = {0};
-    const own_addresses_t machine = own_addresses(&arena);
+    const own_addresses_t machine = own_addresses(&arena, w->topology->vars.family);
     bool was_lost = w->address.is_lost;
     w->due_ms = node_address_step(&w->address, &machine, now_ms);
     arena_done(&arena);
@@ -150,10 +150,11 @@ static void watch_addresses(machine_watch_t *w) {
     // At boot the interface of the last start may come up later than another one.
     bool has_home = !last_start_load(&arena, vars->data, &last, NULL) &&
                     last.vars.node_ip_is_detected &&
-                    !streq(own_addresses(&arena).of_route, vars->node_ip);
+                    !streq(own_addresses(&arena, vars->family).of_route, vars->node_ip);
     node_address_init(&w->address, has_home ? last.vars.node_ip : vars->node_ip, vars->node_ip);
     arena_done(&arena);
     w->fd = netlink_watch_open(NETLINK_WATCH_ROUTES_AND_ADDRESSES);
+    if (vars->family == IP_V6) netlink_watch_add_ipv6(w->fd, NETLINK_WATCH_ROUTES_AND_ADDRESSES);
     if (w->fd < 0)
         log_warn("troupe", "a new address is followed only at the next start: netlink: %s",
                  strerror(errno));

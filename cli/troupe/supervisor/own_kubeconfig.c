@@ -5,6 +5,8 @@
 #include "cli/troupe/topology/role.h"
 #include "runtime/base/clock.h"
 #include "runtime/format/base64.h"
+#include "runtime/format/ip.h"
+#include "runtime/net/url.h"
 #include <errno.h>
 #include <unistd.h>
 
@@ -42,10 +44,10 @@ err_t own_kubeconfig_write(arena_t *arena, const topology_t *topology, why_t *wh
                        : !is_empty(gateway->node_ip) ? gateway->node_ip
                                                      : "127.0.0.1";
     // The certificate has this name, whatever the address is.
-    const kubeconfig_t config = {.server =
-                                     arena_printf(arena, "https://%s:%d", host, (int)gateway->port),
-                                 .server_name = is_empty(gateway->address) ? NULL : "kubernetes",
-                                 .user = "admin"};
+    const kubeconfig_t config = {
+        .server = arena_printf(arena, "https://%s", ip_with_port(arena, host, (int)gateway->port)),
+        .server_name = is_empty(gateway->address) ? NULL : "kubernetes",
+        .user = "admin"};
     pki_ca_t *ca = NULL;
     err = pki_open_or_create(gateway->pki_dir, &ca, why);
     pki_close(&ca);
@@ -80,13 +82,13 @@ static const char *read_admin(arena_t *arena, const topology_vars_t *vars) {
 err_t own_kubeconfig_follow(arena_t *arena, const topology_vars_t *vars, const char *old_ip,
                             why_t *why) {
     const char *text = read_admin(arena, vars), *server = kubeconfig_value(arena, text, "server");
-    if (!old_ip && has_prefix(server, "https://"))
-        old_ip = arena_strndup(arena, server + strlen("https://"),
-                               strcspn(server + strlen("https://"), ":"));
-    if (!old_ip) return ERR_OK;
-    const char *old = arena_printf(arena, "https://%s:", old_ip);
-    if (!has_prefix(server, old) || streq(old_ip, vars->node_ip)) return ERR_OK;
-    server = arena_printf(arena, "https://%s:%s", vars->node_ip, server + strlen(old));
+    url_t url;
+    if (url_parse(arena, server, &url, NULL) || (old_ip && !streq(url.host, old_ip)) ||
+        streq(url.host, vars->node_ip))
+        return ERR_OK;
+    server = arena_printf(arena, "https://%s%s",
+                          ip_with_port(arena, vars->node_ip, (int)strtol(url.port, NULL, 10)),
+                          streq(url.path, "/") ? "" : url.path);
     return kubeconfig_replace(admin_path(arena, vars),
                               kubeconfig_with(arena, text, "server", server), why);
 }

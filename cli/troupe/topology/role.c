@@ -1,4 +1,5 @@
 #include "cli/troupe/topology/role.h"
+#include "runtime/format/ip.h"
 #include <unistd.h>
 
 const role_t *role_find(const char *role) {
@@ -80,6 +81,8 @@ err_t role_args(const role_t *role, const topology_t *t, const topology_actor_t 
     if (role->file_option)
         *(const char **)((char *)args + offset_of(role, role->file_option)) =
             arena_printf(arena, "%s/%s", t->vars.config, role->file_name);
+    if (role->ipv6_option && ip_is_v6(t->vars.node_ip))
+        *(const char **)((char *)args + offset_of(role, role->ipv6_option)) = role->ipv6_default;
     *ret_args = args;
     if (!role->config) {
         if (!actor->config && !actor->set) return ERR_OK;

@@ -25,6 +25,8 @@ typedef struct {
     size_t beside_at;
     // An option whose default is a file in the configuration folder. NULL: none.
     const char *file_option, *file_name;
+    // An option that has another default on a machine whose address is IPv6. NULL: none.
+    const char *ipv6_option, *ipv6_default;
 } role_t;
 
 extern const role_t roles[]; // roles.c

@@ -11,6 +11,7 @@
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_actor.h"
 #include "cli/troupe/topology/role.h"
+#include "runtime/api/helpers/cluster_ranges.h"
 #include "runtime/client/informers_actor.h"
 
 static const proxy_args_t proxy_args_default = PROXY_ARGS_DEFAULT;
@@ -19,7 +20,8 @@ static const proxy_args_t proxy_args_default = PROXY_ARGS_DEFAULT;
 //  whom it speaks with · why it stays · whether it goes to other machines, too
 const role_t roles[] = {
     {"apiserver", &apiserver_actor, sizeof(apiserver_args_t), &apiserver_args_default, "ApiServer",
-     apiserver_config, false, "* cli", NULL, true},
+     apiserver_config, false, "* cli", NULL, true, .ipv6_option = "serviceRange",
+     .ipv6_default = CLUSTER_SERVICE_RANGE_IPV6},
     {"chaos", &chaos_actor, 0, NULL, NULL, NULL, false, "*", NULL,
      true}, // sees whom it strikes fall
     {"controllers", &controllers_actor, sizeof(controllers_args_t), &controllers_args_default,

@@ -1,6 +1,7 @@
 #include "cli/troupe/topology/topology.h"
 #include "cli/troupe/topology/builtin.h"
 #include "runtime/base/map.h"
+#include "runtime/format/ip.h"
 #include <ctype.h>
 
 typedef struct {
@@ -167,6 +168,9 @@ static err_t read_endpoint(reader_t *r, const node_t *n, const char **into) {
         return ERR_OK;
     }
     const char *port = has_prefix(*into, "tcp://") ? strrchr(*into + 6, ':') : NULL;
+    const char *host = port ? arena_strndup(r->arena, *into + 6, (size_t)(port - *into - 6)) : "";
+    // ${nodeIP} has no brackets.
+    if (ip_is_v6(host)) *into = arena_printf(r->arena, "tcp://[%s]%s", host, port);
     if (port && (streq(port, ":*") || (isdigit((unsigned char)port[1]) &&
                                        strtol(port + 1, NULL, 10) <= UINT16_MAX)))
         return ERR_OK;

@@ -21,15 +21,17 @@
 // The whole format is in docs/dev/processes.md. Every mistake is an error with file and line.
 // Nothing is started here.
 #pragma once
-#include "runtime/link/machine_links.h"
-#include "runtime/process/process.h"
+#include "runtime/format/ip.h"
 #include "runtime/io/config.h"
 #include "runtime/io/config_tree.h"
+#include "runtime/link/machine_links.h"
+#include "runtime/process/process.h"
 
 // What ${…} stands for; the command line decides, defaults are in vars_defaults().
 typedef struct {
     const char *data, *run, *config, *node, *node_ip;
     bool node_ip_is_detected; // not given by --node-ip: it follows the machine (node_address.h)
+    ip_family_t family;       // in which it is detected; IP_NONE: that of the last start, or any
 } topology_vars_t;
 
 typedef struct {

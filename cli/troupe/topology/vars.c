@@ -41,9 +41,16 @@ static err_t complete_node(arena_t *arena, topology_vars_t *vars, why_t *why) {
     return ERR_OK;
 }
 
+// A node keeps its family: at boot the addresses of the other one may come first.
+static ip_family_t choose_family(arena_t *arena, const char *data) {
+    last_start_t last;
+    bool has_last = !last_start_load(arena, data, &last, NULL) && last.vars.node_ip;
+    return ip_is_v6(has_last ? last.vars.node_ip : own_address(arena)) ? IP_V6 : IP_V4;
+}
+
 // `last` NULL: none.
-static const char *detect_node_ip(arena_t *arena, const char *last) {
-    const own_addresses_t machine = own_addresses(arena);
+static const char *detect_node_ip(arena_t *arena, const char *last, ip_family_t family) {
+    const own_addresses_t machine = own_addresses(arena, family);
     node_address_t address;
     node_address_init(&address, last, NULL);
     (void)node_address_step(&address, &machine, 0);
@@ -53,10 +60,15 @@ static const char *detect_node_ip(arena_t *arena, const char *last) {
 static err_t complete_node_ip(arena_t *arena, topology_vars_t *vars, why_t *why) {
     if (vars->node_ip && streq(vars->node_ip, "auto")) vars->node_ip = NULL;
     if (!vars->node_ip) vars->node_ip_is_detected = true;
-    if (vars->node_ip_is_detected) vars->node_ip = detect_node_ip(arena, vars->node_ip);
+    if (vars->node_ip_is_detected) {
+        if (!vars->family) vars->family = choose_family(arena, vars->data);
+        vars->node_ip = detect_node_ip(arena, vars->node_ip, vars->family);
+    }
     if (!*vars->node_ip) vars->node_ip = NODE_ADDRESS_NONE;
-    if (!ip_is_v4(vars->node_ip))
-        return why_set(why, ERR_INVALID, "--node-ip \"%s\": not an IPv4 address", vars->node_ip);
+    ip_t ip = ip_parse(vars->node_ip);
+    if (!ip.family)
+        return why_set(why, ERR_INVALID, "--node-ip \"%s\": not an IP address", vars->node_ip);
+    if (ip.family == IP_V6) vars->node_ip = ip_print(arena, ip);
     return ERR_OK;
 }
 

@@ -2,6 +2,7 @@
 // to the pod's node, which connects inside of the pod's network.
 #include "cli/troupectl/ctl.h"
 #include "k8s/core_v1.pb-c.h"
+#include "runtime/format/ip.h"
 #include "runtime/format/number.h"
 #include <arpa/inet.h>
 #include <errno.h>
@@ -157,19 +158,20 @@ static bool read_port(ctl_t *ctl, const Core__Service *service, const Core__Pod 
 }
 
 static bool listen_on(const char *address, port_t *port) {
-    struct sockaddr_in at = {.sin_family = AF_INET, .sin_port = htons(port->local)};
-    socklen_t len = sizeof at;
+    struct sockaddr_storage at;
+    socklen_t len = ip_to_sockaddr(ip_parse(address), port->local, &at);
+    CLEANUP(arena_done) arena_t arena = {0};
     int on = 1;
-    if (inet_pton(AF_INET, address, &at.sin_addr) != 1)
-        return refuse("invalid --address \"%s\": want an IPv4 address", address), false;
-    port->fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    if (!len) return refuse("invalid --address \"%s\": want an IP address", address), false;
+    port->fd = socket(at.ss_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
     if (port->fd < 0 || setsockopt(port->fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) < 0 ||
         bind(port->fd, (struct sockaddr *)&at, len) < 0 || listen(port->fd, BACKLOG) < 0 ||
         getsockname(port->fd, (struct sockaddr *)&at, &len) < 0)
-        return refuse("unable to listen on %s:%u: %s", address, port->local, strerror(errno)),
+        return refuse("unable to listen on %s: %s", ip_with_port(&arena, address, port->local),
+                      strerror(errno)),
                false;
-    port->local = ntohs(at.sin_port);
-    printf("Forwarding from %s:%u -> %u\n", address, port->local, port->remote);
+    port->local = ip_port_of_sockaddr(&at);
+    printf("Forwarding from %s -> %u\n", ip_with_port(&arena, address, port->local), port->remote);
     return true;
 }
 

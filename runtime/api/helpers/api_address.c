@@ -7,5 +7,5 @@ api_address_t api_address_of(const Core__ConfigMap *map) {
     const char *host = map ? str_entry_find(map->data, map->n_data, "address") : NULL;
     if (is_empty(host) || !machine_address_is_valid(host)) return (api_address_t){""};
     const char *is_virtual = or_empty(str_entry_find(map->data, map->n_data, "virtual"));
-    return (api_address_t){host, streq(is_virtual, "true") && ip_is_v4(host)};
+    return (api_address_t){host, streq(is_virtual, "true") && ip_parse(host).family};
 }

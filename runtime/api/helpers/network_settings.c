@@ -28,8 +28,9 @@ static ip_t last_of(cidr_t cidr) {
 
 // Excludes unspecified, loopback, link-local, multicast and broadcast addresses.
 static bool is_usable(address_range_t range) {
-    static const char *const special[] = {"0.0.0.0/8", "127.0.0.0/8", "169.254.0.0/16",
-                                          "224.0.0.0/3"};
+    static const char *const special[] = {"0.0.0.0/8",   "127.0.0.0/8", "169.254.0.0/16",
+                                          "224.0.0.0/3", "::/8",        "fe80::/10",
+                                          "ff00::/8"};
     for (size_t i = 0; i < LENGTH_OF(special); i++) {
         cidr_t cidr;
         if (cidr_parse(special[i], &cidr) && ip_compare(cidr.ip, range.last) <= 0 &&
@@ -47,7 +48,7 @@ static bool read_range(char *text, address_range_t *ret_range) {
         *ret_range = (address_range_t){cidr_masked(cidr).ip, last_of(cidr)};
     else
         *ret_range = (address_range_t){ip_parse(first), ip_parse(text ? text : first)};
-    return ret_range->first.family == IP_V4 && ret_range->last.family == IP_V4 &&
+    return ret_range->first.family && ret_range->last.family == ret_range->first.family &&
            ip_compare(ret_range->first, ret_range->last) <= 0;
 }
 
@@ -60,7 +61,7 @@ static err_t read_pool(const char *text, address_pool_t *ret_pool, why_t *why) {
                            ADDRESS_POOL_RANGES_MAX);
         if (!read_range(item, &pool.at[pool.len]))
             return why_set(why, ERR_INVALID,
-                           "loadBalancer \"%.80s\": choose off, nodes, or IPv4 ranges such as "
+                           "loadBalancer \"%.80s\": choose off, nodes, or ranges such as "
                            "192.168.1.240-192.168.1.250,192.168.1.64/28",
                            text);
         if (!is_usable(pool.at[pool.len++]))

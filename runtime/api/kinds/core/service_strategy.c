@@ -184,9 +184,9 @@ static void infer_families(arena_t *arena, Core__ServiceSpec *s) {
     }
 }
 
-// IPv4 is the first family of every cluster; the API server adds the second one. A headless service
-// without a selector is the exception that Kubernetes makes: the user writes its endpoints, of any
-// family.
+// The API server has already chosen IPv6 if that is the cluster's first family, and it adds the
+// second one. A headless service without a selector is the exception that Kubernetes makes: the
+// user writes its endpoints, of any family.
 static void fill_families(arena_t *arena, Core__ServiceSpec *s) {
     if (!needs_cluster_ip(s)) return;
     bool any_family = streq(or_empty(s->clusterip), "None") && !s->n_selector;

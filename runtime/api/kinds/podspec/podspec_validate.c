@@ -30,8 +30,9 @@ static void check_dns(field_errors_t *e, const path_t *path, const Core__PodSpec
         const char *search = dns->searches[i];
         size_t len = strlen(search);
         bool complete = len > 1 && search[len - 1] == '.';
-        check_rule(e, PATH_AT(searches, i), arena_strndup(e->arena, search, len - complete),
-                   rule_dns_subdomain);
+        if (!streq(search, "."))
+            check_rule(e, PATH_AT(searches, i), arena_strndup(e->arena, search, len - complete),
+                       rule_search_domain);
     }
     for (size_t i = 0; i < dns->n_options; i++)
         if (is_empty(dns->options[i]->name))

@@ -217,5 +217,22 @@ Test(balancer_plan, a_service_gets_only_addresses_of_its_families)
     set("10.0.0.200/30");
     world.view.nodes_len = 1;
     EXPECT_PLAN("both: 10.0.0.200 (announced by node n1)\n"
-                "six: (the range of load balancers is IPv4)\n");
+                "six: (the range of load balancers lacks the service's family)\n");
+}
+
+Test(balancer_plan, a_service_gets_an_address_for_each_family_that_the_range_has)
+{
+    world.view.nodes_len = 1;
+    world.nodes[0].ipv6 = ip_parse("2001:db8::1");
+    set("10.0.0.50-10.0.0.59");
+    add("six", "spec.ipFamilies[0]=IPv6");
+    add("both", "spec.ipFamilies[0]=IPv4; spec.ipFamilies[1]=IPv6");
+    EXPECT_PLAN("six: (the range of load balancers lacks the service's family)\n"
+                "both: 10.0.0.50 (" LOAD_BALANCER_ANNOUNCED_BY "n1)\n");
+    set("10.0.0.50-10.0.0.59,2001:db8::/120");
+    EXPECT_PLAN("both: 10.0.0.50 2001:db8::2\n"
+                "six: 2001:db8::3 (" LOAD_BALANCER_ANNOUNCED_BY "n1)\n");
+    // An older service that gains a family does not take the address of a younger one.
+    build_into(&world.arena, world.services[0], "spec.ipFamilies[1]=IPv4");
+    EXPECT_PLAN("six: 10.0.0.51 2001:db8::3\n");
 }

@@ -7,7 +7,7 @@
 static const char *plan_of(arena_t *arena, const char *range, int node_bits,
                            const nodeipam_node_t *nodes, size_t len) {
     nodeipam_view_t view = {.node_bits = node_bits, .nodes = nodes, .nodes_len = len};
-    cr_assert(cidr_parse_v4(range, &view.range));
+    cr_assert(cidr_parse(range, &view.range));
     view.range = cidr_masked(view.range);
     nodeipam_plan_t plan;
     nodeipam_plan(&view, arena, &plan);
@@ -30,6 +30,16 @@ static const row_t rows[] = {
      24,
      {{"n1", ""}},
      "n1: 10.244.0.0/24\n"},
+    {"IPv6 is divided in the same way",
+     "fd00:1::/56",
+     64,
+     {{"n1", "fd00:1::/63"}, {"n2", "10.244.0.0/24"}, {"n3", "", "fd00:1:0:ff::/64"}, {"n4", ""}},
+     "n3: fd00:1:0:ff::/64\nn4: fd00:1:0:2::/64\n"},
+    {"a node that holds more than the range leaves nothing",
+     "fd00:1::/56",
+     64,
+     {{"n1", "fd00::/16"}, {"n2", ""}},
+     "n2: nothing left\n"},
     {"what others hold is passed over",
      "10.244.0.0/16",
      24,

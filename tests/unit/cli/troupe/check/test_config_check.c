@@ -45,10 +45,14 @@ Test(config_check, a_wrong_value_names_file_line_and_what_is_allowed)
         char want; // "e"rror, "w"arning, "-": neither
         const char *start;
     } rows[] = {
-        {"gateway", "address: localhost", 'w', "2: address: must be an IPv4 address"},
+        {"gateway", "address: localhost", 'w', "2: address: must be one IP address"},
         {"gateway", "address: \"\"", '-', ""},
         {"gateway", "tokenFile: /no/such", 'e', "2: tokenFile: /no/such: No such"},
-        {"proxy", "clusterCIDR: 10.244.0.0", 'w', "2: clusterCIDR: must be one IPv4 range"},
+        {"proxy", "clusterCIDR: 10.244.0.0", 'w', "2: clusterCIDR: must be one range"},
+        {"apiserver", "serviceRange: fe80::/112", 'w',
+         "2: serviceRange: must be a global or unique"},
+        {"controllers", "podRange: fd00:1::/56", 'e',
+         "2: podRange: fd00:1::/56 is not of the family"},
         {"proxy", "clusterCIDR: 10.50.0.0/16", 'w', "2: clusterCIDR: 10.244.0.0/16 is not inside"},
         {"proxy", "clusterCIDR: 10.0.0.0/8", '-', ""},
         {"proxy", "backend: iptables", 'e', "2: backend: must be auto, legacy or nft"},

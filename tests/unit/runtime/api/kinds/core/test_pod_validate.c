@@ -273,6 +273,11 @@ Test(pod_validate, the_rest_of_the_spec)
          "\"ClusterFirst\", \"Default\", \"None\""},
         {SPEC("\"dnsPolicy\":\"None\""),
          "spec.dnsConfig: Required value: must provide `dnsConfig` when `dnsPolicy` is None"},
+        {SPEC("\"dnsConfig\":{\"searches\":[\".\",\"_sip._tcp.a_b.example.\",\"a_\"]}"),
+         "spec.dnsConfig.searches[2]: Invalid value: \"a_\": a lowercase RFC 1123 subdomain must "
+         "consist of lower case alphanumeric characters, '_', '-' or '.', and must start and end "
+         "with an alphanumeric character (e.g. 'example.com', regex used for validation is "
+         "'_?[a-z0-9]([-_a-z0-9]*[a-z0-9])?(\\._?[a-z0-9]([-_a-z0-9]*[a-z0-9])?)*')"},
         {SPEC("\"dnsConfig\":{\"nameservers\":[\"1.2.3\"]}"),
          "spec.dnsConfig.nameservers[0]: Invalid value: \"1.2.3\": must be a valid IP address, "
          "(e.g. 10.9.8.7 or 2001:db8::ffff)"},
