@@ -93,7 +93,10 @@ static err_t announce(balancer_node_t *self, arena_t *arena, const char *ip, boo
     const char *device;
     err_t silent = find_device(self, arena, ip, &device, why);
     const char *holder = ip_is_v6(ip) && device ? device : "lo";
-    err_t err = is_new ? change_address(self, ip, holder, why) : ERR_OK;
+    // The node's own address may have come later, or moved to another device.
+    bool moves = !is_new && ip_is_v6(ip) && !streq(netlink_device_of(arena, ip), holder);
+    err_t err = moves ? change_address(self, ip, NULL, why) : ERR_OK;
+    if (!err && (is_new || moves)) err = change_address(self, ip, holder, why);
     if (is_new && !err) self->pause_ms = PAUSE_FIRST_MS;
     return err ? err : silent ? silent : neighbours_announce(&self->arp_fd, device, ip, why);
 }
@@ -104,7 +107,8 @@ static bool settle_addresses(balancer_node_t *self, actor_t *me, records_t servi
     arena_t *arena = actor_arena(me);
     size_t held_len, wanted_len = 0;
     const char **held = netlink_locals_of(arena, BALANCER_ADDRESS_LABEL, &held_len);
-    const char **wanted = ARENA_ARRAY(arena, const char *, SERVICE_ADDRESSES_MAX *services.len + 1);
+    const char **wanted =
+        ARENA_ARRAY(arena, const char *, (services.len + 1) * SERVICE_ADDRESSES_MAX);
     why_t why;
     for (size_t i = 0; i < services.len; i++) {
         const Core__Service *service = RECORD_AS(Core__Service, services.at[i]);

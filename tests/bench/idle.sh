@@ -62,6 +62,16 @@ ctl taint node master-1 node-role.kubernetes.io/control-plane- > /dev/null
 ctl run web --image=nginx --replicas=3 > /dev/null && ctl rollout status deployment/web --timeout=60s > /dev/null
 idle "control plane + agent, 3 pods" "$(pids_of "troupe (up|actor-process|run) .*--data $WORK/m1/data|troupe up .*$WORK/m1")" 48
 idle "  containerd and shims" "$(pids_of "containerd.*$WORK/m1")"
+troupe m1 network --run-dir "$WORK/m1/run" services=nftables podRangeIPv6=fd00:10:244::/56 serviceRangeIPv6=fd00:10:96::/112 > /dev/null
+ctl expose deployment web --type=LoadBalancer --port=81 --target-port=80 > /dev/null
+ctl create -f - > /dev/null << Y
+{kind: Ingress, apiVersion: networking.k8s.io/v1, metadata: {name: web}, spec: {defaultBackend: {service: {name: web, port: {number: 81}}}}}
+---
+{kind: NetworkPolicy, apiVersion: networking.k8s.io/v1, metadata: {name: web}, spec: {podSelector: {}, ingress: [{ports: [{port: 80}]}]}}
+Y
+await 30 from_lan curl -fsS -m 2 "http://${IP_OF[m1]}/" "http://${IP_OF[m1]}:81/" && await 10 on m1 nft list table inet troupe_policy || exit 1
+idle "all network features, with HAProxy" "$(pids_of "troupe (up|actor-process|run) .*--data $WORK/m1/data|troupe up .*$WORK/m1|haproxy .*$WORK/m1")" 48
+ctl delete ingress,networkpolicy,service web > /dev/null
 ctl delete deployment web > /dev/null; down m1
 start m1 run -f "$WORK/m1/config/topology.yaml" > /dev/null && start n1 run -f "$WORK/n1/config/topology.yaml" > /dev/null
 until_true 20 is_ready node-1 > /dev/null || { not_ok "the worker becomes Ready"; exit 1; }

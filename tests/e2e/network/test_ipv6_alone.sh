@@ -11,10 +11,11 @@ images || exit 1
 CTL_HOST=m1
 from_lan ip address add $CLIENT/64 dev br0 nodad
 for h in "${HOSTS[@]}"; do
-    lab_kubelet $h; lab_long_timeouts $h
+    lab_kubelet "$h"; lab_long_timeouts "$h"
+    # shellcheck disable=SC2004 # the array is associative
     IP_OF[$h]=2001:db8::${IP_OF[$h]##*.}
-    on $h sh -ec "ip address add ${IP_OF[$h]}/64 dev eth0 nodad; ip -6 route add default via $CLIENT"
-    [ $h = w1 ] || on $h ip -4 address flush dev eth0 # w1 has both families, and must choose IPv6
+    on "$h" sh -ec "ip address add ${IP_OF[$h]}/64 dev eth0 nodad; ip -6 route add default via $CLIENT"
+    [ "$h" = w1 ] || on "$h" ip -4 address flush dev eth0 # w1 has both families, and must choose IPv6
 done
 t() { troupe "$1" "${@:2}" --data "$WORK/$1/data" --run-dir "$WORK/$1/run" --config-dir "$WORK/$1/config" 2>&1; } # HOST VERB…
 field_is() { [[ $(field_of "$1" "$2") =~ ^$3$ ]]; } # KIND/NAME PATH REGEX
@@ -80,9 +81,15 @@ check "when it moves, clients learn that without asking" until_true 20 has_moved
 check "and go on" who_are lan '[2001:db8::201]:81' 'a b'
 
 # ---- changes of a machine ---------------------------------------------------------------------------
-on w1 sh -ec "ip address add 2001:db8::33/64 dev eth0; ip address delete ${IP_OF[w1]}/64 dev eth0"
-check "a worker follows its new address" until_true 40 field_is node/w1 '.status.addresses[0].address' 2001:db8::33
-check "and its pod is reached again" until_true 40 who_says pod/a web:80 "b $POD_A"
+from_lan sh -ec "ip link add br1 type bridge; ip address add 2001:db8:1::1/64 dev br1 nodad; ip link set br1 up
+    ip link set p-w1 master br1; echo 1 > /proc/sys/net/ipv6/conf/all/forwarding"
+on w1 sh -ec "ip address add 2001:db8:1::33/64 dev eth0; ip address delete ${IP_OF[w1]}/64 dev eth0; ip -6 route replace default via 2001:db8:1::1"
+check "a worker follows its move to another segment" until_true 40 field_is node/w1 '.status.addresses[0].address' 2001:db8:1::33
+check "and its pod is reached through a tunnel" until_true 40 who_says pod/a web:80 "b $POD_A"
+ctl create -f - > /dev/null <<< "{kind: NetworkPolicy, apiVersion: networking.k8s.io/v1, metadata: {name: only-pods},
+    spec: {podSelector: {}, ingress: [{from: [{podSelector: {}}]}], egress: [{to: [{namespaceSelector: {}}]}]}}"
+check "a policy closes the pod to other nodes" until_true 20 who_drops m2 "[$(field_of pod/b .status.podIP)]:8080"
+check "and admits pods, which still resolve names" until_true 20 who_says pod/a web:80 "b $POD_A"
 troupe w1 down --run-dir "$WORK/w1/run" > /dev/null
 check "it starts with its IPv4 address" t w1 up -d --node-ip "$NET.13"
 says_family() { field_of node/w1 '.status.conditions[*].message' | grep 'needs an IPv6 address'; }
