@@ -4,7 +4,7 @@
 #
 #   sudo KUBE_PROXY=PROGRAM tests/bench/proxy.sh [SERVICES [MODE…]]      10000; nftables and iptables
 #
-# A service has three endpoints. A change is timed from the start of the write until a new endpoint answers.
+# A service has three endpoints on another node. A change is timed from the start of the write until a new endpoint answers.
 [ -x "${KUBE_PROXY:-}" ] || { sed -n '2,7p' "$0" | sed 's/^# \{0,1\}//' >&2; exit 2; }
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../e2e/lab.sh"
@@ -27,7 +27,8 @@ for ((i = 0; i < services; i++)); do
     echo "{kind: Service, apiVersion: v1, metadata: {name: s$i}, spec: {clusterIP: 10.96.$at, ports: [{port: 80}]}}
 ---
 {kind: EndpointSlice, apiVersion: discovery.k8s.io/v1, metadata: {name: s$i, labels: {kubernetes.io/service-name: s$i}}, addressType: IPv4,
- ports: [{port: 8080}], endpoints: [{addresses: [10.201.$at]}, {addresses: [10.202.$at]}, {addresses: [10.203.$at]}]}
+ ports: [{port: 8080}],
+ endpoints: [{addresses: [10.201.$at], nodeName: m1}, {addresses: [10.202.$at], nodeName: m1}, {addresses: [10.203.$at], nodeName: m1}]}
 ---"
 done | ctl create -f - > /dev/null
 last=$(ctl get service "s$((services - 1))" -o 'jsonpath={.spec.clusterIP}')

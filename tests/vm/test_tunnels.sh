@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# VXLAN and WireGuard with Debian's kernel, whose modules are not loaded at first. Two nodes share one machine:
+# Tunnels, policies, nftables and IPv6 with Debian's kernel, whose modules are not loaded at first. Two nodes share one machine:
 #
 #     m1 (the machine) 192.0.2.1 ── router, with NAT for WireGuard ── 198.51.100.2 w1 (a namespace)
 #
@@ -61,3 +61,23 @@ check "a deleted device comes back" reaches m1 w1
 check "with a new key" test "$(vm 'wg show troupe-wg peers')" != "$key"
 check_text "no packet of a pod was sent in clear text" '^0$' "$(clear_packets)"
 check_empty "no node reports a problem of the tunnel" vm "! $CTL get nodes -o yaml | grep -E 'PodsUnreachable|TunnelRulesMissing'"
+
+# ---- the other features that need the kernel ------------------------------------------------------------------------
+vm "ip address add 2001:db8::1/64 dev up0 nodad; ip -n router address add 2001:db8::2/64 dev outside nodad"
+check "nftables, dual stack and a range of load balancers are turned on" vm "troupe network --run-dir /run/m1 services=nftables \
+    podRangeIPv6=fd00:10:244::/56 serviceRangeIPv6=fd00:10:96::/112 loadBalancer=192.0.2.50,2001:db8::50"
+vm_needs "the node has an IPv6 range" vm_until 'grep -r fd00:10:244 /srv/m1/data/cni'
+vm "$CTL create -f - << 'END'
+{apiVersion: v1, kind: Pod, metadata: {name: web, labels: {app: web}}, spec: {nodeName: m1, containers: [{name: c, image: busybox,
+ command: [sh, -c, 'mkdir /www; echo hello > /www/index.html; exec httpd -f -h /www']}]}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {type: LoadBalancer, ipFamilyPolicy: RequireDualStack, selector: {app: web},
+ sessionAffinity: ClientIP, externalTrafficPolicy: Local, ports: [{port: 80}]}}
+END" > /dev/null
+from_router() { echo "ip netns exec router timeout 3 bash -c 'exec 3<> /dev/tcp/$1/80; (echo GET / HTTP/1.0; echo) >&3; grep hello <&3'"; } # ADDRESS
+for address in 192.0.2.50 2001:db8::50; do check "the load balancer answers at $address" vm_until "$(from_router $address)"; done
+check "by nftables" vm 'nft list table ip6 troupe_services | grep 2001:db8::50'
+vm "$CTL create -f - <<< '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: pods},
+    spec: {podSelector: {}, ingress: [{from: [{podSelector: {}}]}]}}'" > /dev/null
+for address in 192.0.2.50 2001:db8::50; do check "a policy closes $address" vm_until "! $(from_router $address)"; done
+check "and admits a pod of the other node" reaches w1 m1
