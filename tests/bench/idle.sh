@@ -70,6 +70,7 @@ ctl create -f - > /dev/null << Y
 {kind: NetworkPolicy, apiVersion: networking.k8s.io/v1, metadata: {name: web}, spec: {podSelector: {}, ingress: [{ports: [{port: 80}]}]}}
 Y
 await 30 from_lan curl -fsS -m 2 "http://${IP_OF[m1]}/" "http://${IP_OF[m1]}:81/" && await 10 on m1 nft list table inet troupe_policy || exit 1
+wait_s "$seconds" # HAProxy's former process ends
 idle "all network features, with HAProxy" "$(pids_of "troupe (up|actor-process|run) .*--data $WORK/m1/data|troupe up .*$WORK/m1|haproxy .*$WORK/m1")" 48
 ctl delete ingress,networkpolicy,service web > /dev/null
 ctl delete deployment web > /dev/null; down m1

@@ -253,7 +253,7 @@ table() {
     for a in "${ACTORS[@]}"; do for s in "${SITUATIONS[@]}"; do
         row=
         for f in "${FAULTS[@]}"; do r=$(cat "$DIR/$a-$f-$s.result" 2> /dev/null); row+=" ${r:-·} |"; done
-        [[ "$row" =~ [0-9F] ]] && echo "| $a | $s |$row"
+        [[ ! "$row" =~ [0-9F] ]] || echo "| $a | $s |$row"
     done; done
 }
 table | sed 's/^/# /'
