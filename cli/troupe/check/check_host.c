@@ -3,7 +3,6 @@
 #include "actors/controllers/controllers_actor.h"
 #include "actors/kubelet/kubelet.h"
 #include "cli/troupe/topology/role.h"
-#include "runtime/api/helpers/cluster_ranges.h"
 
 // Collects the TCP ports on which other machines connect.
 static void add_ports(arena_t *arena, const topology_t *t, host_needs_t *needs) {
@@ -35,11 +34,8 @@ static void run_checks(arena_t *arena, const topology_t *t, bool with_firewall,
         .data_dir = node.data_dir,
         .resolv_conf = is_empty(node.resolv_conf) ? "/etc/resolv.conf" : node.resolv_conf,
         .with_firewall = with_firewall,
+        .is_ipv6 = ip_is_v6(t->vars.node_ip),
     };
-    needs.is_ipv6 = ip_is_v6(t->vars.node_ip);
-    if (cidr_parse_family(needs.service_range) == IP_V6 &&
-        streq(or_empty(needs.pod_range), CLUSTER_POD_RANGE))
-        needs.pod_range = CLUSTER_POD_RANGE_IPV6;
     host_facts_t facts;
     add_ports(arena, t, &needs);
     host_facts_read(&needs, arena, &facts);

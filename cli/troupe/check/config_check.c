@@ -262,7 +262,8 @@ static void check_apart(config_checker_t *c, config_place_t at, const char *pods
 static void check_families(config_checker_t *c, config_place_t at, const char *pods,
                            const char *services) {
     ip_family_t of_pods = cidr_parse_family(pods), of_services = cidr_parse_family(services);
-    if (of_pods && of_services && of_pods != of_services && !streq(pods, CLUSTER_POD_RANGE))
+    if (of_pods && of_services && of_pods != of_services && !streq(pods, CLUSTER_POD_RANGE) &&
+        !streq(pods, CLUSTER_POD_RANGE_IPV6))
         report(&c->found.errors, at,
                "%s is not of the family of serviceRange %s; for dual stack see `troupe network`",
                pods, services);

@@ -25,7 +25,8 @@ const role_t roles[] = {
     {"chaos", &chaos_actor, 0, NULL, NULL, NULL, false, "*", NULL,
      true}, // sees whom it strikes fall
     {"controllers", &controllers_actor, sizeof(controllers_args_t), &controllers_args_default,
-     "Controllers", controllers_config, false, "apiserver", NULL, true},
+     "Controllers", controllers_config, false, "apiserver", NULL, true, .ipv6_option = "podRange",
+     .ipv6_default = CLUSTER_POD_RANGE_IPV6},
     {"disk", &disk_actor, sizeof(disk_args_t), NULL, "Disk", disk_config, false, "store",
      "it holds the files of its store member"},
     {"dns", &dns_actor, sizeof(dns_args_t), &dns_args_default, "Dns", dns_config, true, "apiserver",
