@@ -6,7 +6,7 @@ struct tls_link {
     const tls_handler_t *handler;
     void *state;
     bool is_http2;
-    struct sockaddr_in peer;
+    ip_t peer;
 };
 struct tls {
     tls_open_fn *on_open;
@@ -22,7 +22,7 @@ static void close_link(void) {
 
 err_t tls_new(const tls_options_t *options, tls_open_fn *on_open, void *arg, tls_t **ret,
               why_t *why) {
-    one = (tls_t){on_open, arg, {.peer.sin_family = AF_INET}};
+    one = (tls_t){on_open, arg, {.peer = {IP_V4}}};
     *ret = &one;
     return ERR_OK;
 }
@@ -39,7 +39,7 @@ bool tls_set_user(tls_link_t *link, const char *user, shares_rank_t rank) { retu
 size_t tls_user_connections(const tls_t *tls) { return 0; }
 bool tls_has_user(const tls_link_t *link) { return false; }
 bool tls_is_http2(const tls_link_t *link) { return link->is_http2; }
-const struct sockaddr_in *tls_peer(const tls_link_t *link) { return &link->peer; }
+ip_t tls_peer(const tls_link_t *link) { return link->peer; }
 
 void tls_send(tls_t *tls) {
     text_t out = TEXT_HEAP;
