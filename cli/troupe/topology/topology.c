@@ -170,7 +170,7 @@ static err_t read_endpoint(reader_t *r, const node_t *n, const char **into) {
     const char *port = has_prefix(*into, "tcp://") ? strrchr(*into + 6, ':') : NULL;
     const char *host = port ? arena_strndup(r->arena, *into + 6, (size_t)(port - *into - 6)) : "";
     // ${nodeIP} has no brackets.
-    if (ip_is_v6(host)) *into = arena_printf(r->arena, "tcp://[%s]%s", host, port);
+    if (port && ip_is_v6(host)) *into = arena_printf(r->arena, "tcp://[%s]%s", host, port);
     if (port && (streq(port, ":*") || (isdigit((unsigned char)port[1]) &&
                                        strtol(port + 1, NULL, 10) <= UINT16_MAX)))
         return ERR_OK;
