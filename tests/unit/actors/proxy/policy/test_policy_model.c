@@ -388,6 +388,7 @@ static void open_network(void) {
         "cd /proc/sys/net; PATH=$PATH:/usr/sbin:/sbin\n"
         "echo 1 | tee ipv4/ip_forward ipv6/conf/all/forwarding\n"
         "echo 0 | tee ipv4/conf/*/rp_filter netfilter/nf_conntrack_checksum\n"
+        "for device in pods others; do tc qdisc replace dev $device root noqueue; done\n"
         "for device in lo pods others; do ip link set $device up; done\n"
         "ip route add 10.244.0.0/28 dev pods; ip route add 10.244.0.0/24 dev others\n"
         "ip route add fd00::/124 dev pods; ip route add fd00::/120 dev others\n");
@@ -423,7 +424,8 @@ static size_t make_packet(const model_flow_t *flow, int client_port, bool is_rep
     return len;
 }
 
-// The kernel forwards a packet within the call that writes it.
+// The kernel forwards a packet within the call that writes it, because the devices have no queue.
+// A queue may be emptied later by another core, which is sending one of the kernel's own packets.
 static bool kernel_forwards(const model_flow_t *flow, int client_port, bool is_reply) {
     uint8_t sent[128], got[2048];
     size_t len = make_packet(flow, client_port, is_reply, sent);
