@@ -51,7 +51,7 @@ typedef struct {
     bool is_deleted; // the Service, just now
     bool is_publishing, is_usual_taken;
     char address[INET6_ADDRSTRLEN];    // where it answers; "": nowhere
-    char service_ip[INET6_ADDRSTRLEN]; // of the Service, also when that has been deleted
+    char service_ip[INET6_ADDRSTRLEN]; // kept when the DNS Service is deleted
     int udp, tcp;                      // -1: not open
     bool serves;                       // else what comes waits in the sockets
     int addresses_fd;                  // notifications of the kernel; -1: none

@@ -13,7 +13,7 @@
 
 // Who asked, and what. Made by dns_client_new.
 typedef struct {
-    uint32_t connection;      // of TCP; 0: UDP
+    uint32_t connection;      // the TCP connection; 0 for UDP
     struct sockaddr_in6 peer; // or a sockaddr_in
     uint16_t len;
     uint8_t query[];

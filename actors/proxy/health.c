@@ -21,9 +21,9 @@ typedef struct {
 } proxy_check_t;
 
 struct health {
-    int epoll_fd; // of the daemons' own
+    int epoll_fd; // holds the epoll descriptor of each daemon
     bool is_working, has_own_pages;
-    const char *mode; // of the last rules
+    const char *mode; // the mode in which the last rules were written
     int64_t written_wall_ms;
     imap_t checks; // port -> proxy_check_t
 };

@@ -335,8 +335,8 @@ static void divide_among_zones(planning_t *p) {
         if (p->backends[i].is_published) p->backends[i].served_zone = *zones++;
 }
 
-// Where it is, and, if the service prefers close endpoints, for whom it is meant. The annotation
-// takes precedence over the field.
+// Sets the endpoint's zone. Adds hints if the service prefers close endpoints. The annotation
+// topology-mode takes precedence over the field trafficDistribution.
 static void add_zone(planning_t *p, const backend_t *b, Discovery__Endpoint *e) {
     const Core__Service *service = p->view->service;
     const char *prefers =
