@@ -5,8 +5,8 @@
 #define TROUPE_VERSION          "0.2.0"
 
 // The Kubernetes release whose API is served, and the one before it.
-#define KUBERNETES_MINOR        "33"
-#define KUBERNETES_MINOR_BEFORE "32"
+#define KUBERNETES_MINOR        "36"
+#define KUBERNETES_MINOR_BEFORE "35"
 #define KUBERNETES_VERSION      "v1." KUBERNETES_MINOR ".0"
 
 // The processor, by the name that Go and container images use.

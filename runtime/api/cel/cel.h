@@ -70,6 +70,10 @@ typedef struct cel cel_t; // in its arena; immutable
 // `variables` ends with NULL. ERR_INVALID: the why says what and where, as cel-go words it.
 err_t cel_compile(arena_t *arena, const char *text, const char *const *variables,
                   const cel_t **ret_cel, why_t *why) MUST_USE;
+// The same for a MutatingAdmissionPolicy. It also takes `Object{…}`, `Object.spec{…}` and
+// `JSONPatch{…}`, whose values are maps.
+err_t cel_compile_mutation(arena_t *arena, const char *text, const char *const *variables,
+                           const cel_t **ret_cel, why_t *why) MUST_USE;
 // `values` in the order of the variables. ERR_INVALID: it has no value; the why says the reason.
 err_t cel_eval(arena_t *arena, const cel_t *cel, const cel_value_t *values, cel_value_t *ret_value,
                why_t *why) MUST_USE;
@@ -80,6 +84,8 @@ err_t cel_eval_within(arena_t *arena, const cel_t *cel, const cel_value_t *value
 
 // A tree is read as it is used. NULL is null.
 cel_value_t cel_of_node(arena_t *arena, const node_t *node);
+// Writes a value as the tree of its JSON. ERR_INVALID: it has a part that JSON cannot hold.
+err_t cel_to_node(arena_t *arena, const cel_value_t *value, node_t *ret_node, why_t *why) MUST_USE;
 cel_value_t cel_of_text(const char *text);
 // A map; names and values are borrowed. A value may be an error, which counts where it is used.
 cel_value_t cel_map(arena_t *arena, const char *const *names, const cel_value_t *values,

@@ -14,7 +14,7 @@ typedef struct {
     size_t depth;
     uint32_t used;
     why_t *why;
-    bool has_failed;
+    bool has_failed, takes_objects;
 } cel_parser_t;
 
 static const expr_t *parse_expr(cel_parser_t *p);
@@ -305,12 +305,45 @@ static const expr_t *parse_space(cel_parser_t *p, const char *space, const cel_t
 }
 
 static bool is_space(const cel_parser_t *p, const char *name) {
-    static const char *const spaces[] = {"sets",    "optional", "cel",    "ip",
-                                         "strings", "math",     "format", "lists"};
+    static const char *const spaces[] = {"sets", "optional", "cel",   "ip",       "strings",
+                                         "math", "format",   "lists", "jsonpatch"};
     if (str_list_has(p->names, p->names_len, name)) return false;
     for (size_t i = 0; i < LENGTH_OF(spaces); i++)
         if (streq(spaces[i], name)) return *p->at.at == '.' && p->at.len == 1;
     return false;
+}
+
+// Parses `Object.spec{replicas: 1, ?paused: x}` or `JSONPatch{…}` behind its first name.
+static const expr_t *parse_object(cel_parser_t *p, const char *type) {
+    static const char *const patch_fields[] = {"op", "path", "from", "value"};
+    bool is_patch = streq(type, "JSONPatch");
+    exprs_t parts = {0};
+    while (!is_patch && take(p, ".")) {
+        if (p->at.kind != TOKEN_NAME) return fail(p);
+        type = arena_printf(p->arena, "%s.%.*s", type, (int)p->at.len, p->at.at);
+        next(p);
+    }
+    if (!expect(p, "{")) return NULL;
+    while (!take(p, "}")) {
+        bool is_optional = take(p, "?");
+        if (p->at.kind != TOKEN_NAME && p->at.kind != TOKEN_QUOTED_NAME) return fail(p);
+        const char *field = arena_strndup(p->arena, p->at.at, p->at.len);
+        if (is_patch && !str_list_has(patch_fields, LENGTH_OF(patch_fields), field))
+            return fail_at(p, &p->at, arena_printf(p->arena, "undefined field '%s'", field));
+        expr_t *key = (expr_t *)literal(p, cel_of_text(field));
+        key->is_optional_part = is_optional;
+        add(p, &parts, key);
+        next(p);
+        if (!expect(p, ":")) return NULL;
+        add(p, &parts, parse_expr(p));
+        if (p->has_failed) return NULL;
+        if (take(p, ",")) continue;
+        if (!expect(p, "}")) return NULL;
+        break;
+    }
+    expr_t *e = (expr_t *)with_args(p, EXPR_MAP, &parts);
+    e->name = type;
+    return e;
 }
 
 static const expr_t *parse_name(cel_parser_t *p) {
@@ -320,6 +353,8 @@ static const expr_t *parse_name(cel_parser_t *p) {
     if (streq(name, "true") || streq(name, "false"))
         return literal(p, cel_of_bool(streq(name, "true")));
     if (streq(name, "null")) return literal(p, (cel_value_t){.type = CEL_NULL});
+    if (p->takes_objects && (streq(name, "Object") || streq(name, "JSONPatch")))
+        return parse_object(p, name);
     if (is_space(p, name)) return parse_space(p, name, &token);
     if (!take(p, "(")) return variable(p, &token, name);
     return streq(name, "has") ? parse_has(p, &token) : call(p, &token, name, NULL);
@@ -488,7 +523,7 @@ const char *cel_gives(const cel_t *cel) {
     case EXPR_LIST:
     case EXPR_FILTER:
     case EXPR_MAP_TO: return "list";
-    case EXPR_MAP: return "map";
+    case EXPR_MAP: return cel->root->name ? cel->root->name : "map";
     case EXPR_HAS:
     case EXPR_AND:
     case EXPR_OR:
@@ -499,11 +534,12 @@ const char *cel_gives(const cel_t *cel) {
     }
 }
 
-err_t cel_compile(arena_t *arena, const char *text, const char *const *variables,
-                  const cel_t **ret_cel, why_t *why) {
+static err_t compile(arena_t *arena, const char *text, const char *const *variables,
+                     bool takes_objects, const cel_t **ret_cel, why_t *why) {
     cel_parser_t p = {.arena = arena,
                       .lexer = {.arena = arena, .text = text, .at = text},
-                      .why = why};
+                      .why = why,
+                      .takes_objects = takes_objects};
     if (strlen(text) > CEL_TEXT_MAX_BYTES)
         return why_set(why, ERR_INVALID, "an expression has at most %d bytes", CEL_TEXT_MAX_BYTES);
     for (; variables[p.inputs]; p.inputs++) {
@@ -519,4 +555,14 @@ err_t cel_compile(arena_t *arena, const char *text, const char *const *variables
     *cel = (cel_t){root, p.inputs, p.slots, text, p.used};
     *ret_cel = cel;
     return ERR_OK;
+}
+
+err_t cel_compile(arena_t *arena, const char *text, const char *const *variables,
+                  const cel_t **ret_cel, why_t *why) {
+    return compile(arena, text, variables, false, ret_cel, why);
+}
+
+err_t cel_compile_mutation(arena_t *arena, const char *text, const char *const *variables,
+                           const cel_t **ret_cel, why_t *why) {
+    return compile(arena, text, variables, true, ret_cel, why);
 }

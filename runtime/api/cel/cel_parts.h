@@ -41,7 +41,7 @@ typedef struct expr {
     uint32_t offset; // in the text, for errors
     size_t args_len;
     const struct expr **args;
-    const char *name; // SELECT, HAS
+    const char *name; // SELECT, HAS; MAP: its type, if it was written as an object
     const cel_function_t *function;
     cel_value_t value;
 } expr_t;

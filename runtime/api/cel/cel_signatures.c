@@ -286,7 +286,7 @@ static const struct {
     {" findAll ", "ss>Ls ssi>Ls", cost_pattern},
     {" charAt ", "si>s"},
     {" substring ", "si>s sii>s", cost_copy},
-    {" lowerAscii upperAscii trim strings.quote ", "s>s", cost_copy},
+    {" lowerAscii upperAscii trim strings.quote jsonpatch.escapeKey ", "s>s", cost_copy},
     {" split ", "ss>Ls ssi>Ls", cost_split},
     {" replace ", "sss>s sssi>s", cost_replace},
     {" join ", "Ls>s Lss>s", cost_join},

@@ -314,6 +314,19 @@ static cel_value_t quote(cel_run_t *run, const cel_value_t *a, size_t len) {
     return cel_string(text_str(&out), out.len);
 }
 
+// Writes a key as a part of a JSON pointer (RFC 6901).
+static cel_value_t escape_key(cel_run_t *run, const cel_value_t *a, size_t len) {
+    NEEDS_STRINGS(1);
+    text_t out = {.arena = run->arena};
+    for (size_t i = 0; i < a->len; i++) {
+        if (a->text[i] == '~' || a->text[i] == '/')
+            text_add(&out, a->text[i] == '~' ? "~0" : "~1");
+        else
+            text_addc(&out, a->text[i]);
+    }
+    return cel_string(text_str(&out), out.len);
+}
+
 const cel_function_t cel_text_functions[] = {
     {"size", size, 1, 1, .is_method = true, .is_global = true},
     {"contains", contains, 2, 2, .is_method = true},
@@ -333,5 +346,6 @@ const cel_function_t cel_text_functions[] = {
     {"reverse", reverse, 1, 1, .is_method = true},
     {"format", format, 2, 2, .is_method = true},
     {"strings.quote", quote, 1, 1, .is_global = true},
+    {"jsonpatch.escapeKey", escape_key, 1, 1, .is_global = true},
     {0},
 };

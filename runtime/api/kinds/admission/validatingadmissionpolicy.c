@@ -1,5 +1,5 @@
 // validatingadmissionpolicy - ValidatingAdmissionPolicy.
-#include "runtime/api/kinds/admission/webhook.h"
+#include "runtime/api/kinds/admission/admission_policy.h"
 
 typedef Admissionregistration__ValidatingAdmissionPolicy admission_policy_object_t;
 typedef Admissionregistration__ValidatingAdmissionPolicySpec policy_spec_t;
@@ -16,39 +16,6 @@ static void policy_defaults(arena_t *arena, ProtobufCMessage *obj) {
 }
 
 // ---- validation ---------------------------------------------------------------------------------
-static void check_param_kind(field_errors_t *e, const path_t *path,
-                             const Admissionregistration__ParamKind *kind) {
-    const path_t *at = PATH(path, "apiVersion");
-    const char *version = or_empty(kind->apiversion), *slash = strchr(version, '/');
-    if (!*version) {
-        tell_required(e, at, NULL);
-    } else if (slash && strchr(slash + 1, '/')) {
-        tell_invalid(e, at, version,
-                     arena_printf(e->arena, "unexpected GroupVersion string: %s", version));
-    } else {
-        const char *group =
-            slash ? arena_strndup(e->arena, version, (size_t)(slash - version)) : "";
-        const char *number = slash ? slash + 1 : version;
-        if (*group) check_rule(e, at, group, rule_dns_subdomain);
-        if (*number)
-            check_rule(e, at, number, rule_dns1035_label);
-        else
-            tell_invalid(e, at, version, "version must be specified");
-    }
-    if (is_empty(kind->kind))
-        tell_required(e, PATH(path, "kind"), NULL);
-    else if (!rule_holds(rule_dns1035_label, lower_text(e->arena, kind->kind)))
-        tell_invalid(
-            e, PATH(path, "kind"), kind->kind,
-            arena_printf(e->arena, "may have mixed case, but should otherwise match: %s",
-                         rule_dns1035_label(e->arena, lower_text(e->arena, kind->kind)).at[0]));
-}
-
-// Of `variables` only those that stand before an expression exist for it; which, shows when it
-// runs.
-static const char *const variables[] = {"object",          "oldObject", "request",   "authorizer",
-                                        "namespaceObject", "params",    "variables", NULL};
-
 static void check_validation(field_errors_t *e, const path_t *path,
                              const Admissionregistration__Validation *v) {
     static const char *const reasons[] = {"Forbidden", "Invalid", "RequestEntityTooLarge", NULL};
@@ -57,12 +24,13 @@ static void check_validation(field_errors_t *e, const path_t *path,
     if (!has_expression(v->expression))
         tell_required(e, PATH(path, "expression"), "expression is not specified");
     else
-        check_cel(e, PATH(path, "expression"), v->expression, variables, "bool");
+        check_cel(e, PATH(path, "expression"), v->expression, policy_variables, "bool");
     if (!is_empty(v->messageexpression) && !has_expression(v->messageexpression))
         tell_invalid(e, PATH(path, "messageExpression"), v->messageexpression,
                      "must be non-empty if specified");
     else if (!is_empty(v->messageexpression))
-        check_cel(e, PATH(path, "messageExpression"), v->messageexpression, variables, "string");
+        check_cel(e, PATH(path, "messageExpression"), v->messageexpression, policy_variables,
+                  "string");
     if (*text && !has_expression(text))
         tell_invalid(e, message, text, "message must be non-empty if specified");
     else if (strpbrk(text + strspn(text, " \t\r\n"), "\r\n"))
@@ -95,28 +63,22 @@ static void check_annotations_of(field_errors_t *e, const path_t *path, const ch
 static void policy_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old,
                             field_errors_t *e) {
     const policy_spec_t *spec = ((const admission_policy_object_t *)obj)->spec;
-    const path_t *path = PATH(ROOT, "spec"), *match = PATH(path, "matchConstraints");
+    const path_t *path = PATH(ROOT, "spec");
     const path_t *validations = PATH(path, "validations"), *notes = PATH(path, "auditAnnotations");
     check_meta(e, obj, old, false, rule_dns_subdomain);
     if (!spec) return;
     check_failure_policy(e, PATH(path, "failurePolicy"), spec->failurepolicy);
     if (spec->paramkind) check_param_kind(e, PATH(path, "paramKind"), spec->paramkind);
-    if (spec->matchconstraints) {
-        check_match_resources(e, match, spec->matchconstraints);
-        if (!spec->matchconstraints->n_resourcerules)
-            tell_required(e, PATH(match, "resourceRules"), NULL);
-    } else {
-        tell_required(e, match, NULL);
-    }
+    check_match_constraints(e, PATH(path, "matchConstraints"), spec->matchconstraints);
     check_match_conditions(e, PATH(path, "matchConditions"), spec->matchconditions,
-                           spec->n_matchconditions);
+                           spec->n_matchconditions, spec->paramkind != NULL);
     if (!spec->n_validations && !spec->n_auditannotations) {
         tell_required(e, validations, NOTHING_TO_DO);
         tell_required(e, notes, NOTHING_TO_DO);
     }
     for (size_t i = 0; i < spec->n_variables; i++)
         check_cel(e, PATH(PATH_AT(PATH(path, "variables"), i), "expression"),
-                  or_empty(spec->variables[i]->expression), variables, NULL);
+                  or_empty(spec->variables[i]->expression), policy_variables, NULL);
     for (size_t i = 0; i < spec->n_validations; i++)
         check_validation(e, PATH_AT(validations, i), spec->validations[i]);
     check_annotations_of(e, notes, or_empty(object_meta_read(obj)->name), spec);
@@ -143,9 +105,7 @@ CELL(policy_validations, admission_policy_object_t) {
     return cell_number(a, o->spec ? (int64_t)o->spec->n_validations : 0);
 }
 CELL(policy_param, admission_policy_object_t) {
-    const Admissionregistration__ParamKind *kind = o->spec ? o->spec->paramkind : NULL;
-    if (!kind) return "<unset>";
-    return arena_printf(a, "%s/%s", or_empty(kind->apiversion), or_empty(kind->kind));
+    return param_kind_text(a, o->spec ? o->spec->paramkind : NULL);
 }
 
 static const column_t policy_columns[] = {

@@ -1,6 +1,5 @@
 // validatingadmissionpolicybinding - ValidatingAdmissionPolicyBinding.
-#include "runtime/api/kinds/admission/webhook.h"
-#include "runtime/api/selector.h"
+#include "runtime/api/kinds/admission/admission_policy.h"
 
 typedef Admissionregistration__ValidatingAdmissionPolicyBinding binding_object_t;
 
@@ -26,33 +25,15 @@ static void check_actions(field_errors_t *e, const path_t *path, const char *con
     if (!len) tell_required(e, path, "at least one validation action is required");
 }
 
-#define EXCLUSIVE "name and selector are mutually exclusive"
-
 static void binding_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old,
                              field_errors_t *e) {
-    static const char *const missing[] = {"Deny", "Allow", NULL};
     const Admissionregistration__ValidatingAdmissionPolicyBindingSpec *spec =
         ((const binding_object_t *)obj)->spec;
-    const path_t *path = PATH(ROOT, "spec"), *param = PATH(path, "paramRef");
+    const path_t *path = PATH(ROOT, "spec");
     check_meta(e, obj, old, false, rule_dns_subdomain);
     if (!spec) return;
     check_required_rule(e, PATH(path, "policyName"), spec->policyname, rule_dns_subdomain);
-    const Admissionregistration__ParamRef *ref = spec->paramref;
-    if (ref) {
-        if (!is_empty(ref->name)) check_rule(e, PATH(param, "name"), ref->name, rule_path_segment);
-        if (ref->selector) check_label_selector(e, PATH(param, "selector"), ref->selector);
-        if (!is_empty(ref->name) && ref->selector) {
-            tell_forbidden(e, PATH(param, "name"), EXCLUSIVE);
-            tell_forbidden(e, PATH(param, "selector"), EXCLUSIVE);
-        }
-        if (is_empty(ref->name) && !ref->selector)
-            tell_required(e, param, "one of name or selector must be specified");
-        if (!ref->parameternotfoundaction)
-            tell_required(e, PATH(param, "parameterNotFoundAction"), NULL);
-        else if (!is_one_of(ref->parameternotfoundaction, missing))
-            tell_not_supported(e, PATH(param, "parameterNotFoundAction"),
-                               ref->parameternotfoundaction, missing);
-    }
+    if (spec->paramref) check_param_ref(e, PATH(path, "paramRef"), spec->paramref);
     if (spec->matchresources)
         check_match_resources(e, PATH(path, "matchResources"),
                               spec->matchresources); // as it is told
@@ -63,10 +44,7 @@ static void binding_validate(const ProtobufCMessage *obj, const ProtobufCMessage
 // ---- texts --------------------------------------------------------------------------------------
 CELL(binding_policy, binding_object_t) { return o->spec ? o->spec->policyname : NULL; }
 CELL(binding_param, binding_object_t) {
-    const Admissionregistration__ParamRef *ref = o->spec ? o->spec->paramref : NULL;
-    if (!ref) return "<unset>";
-    if (is_empty(ref->name)) return ref->selector ? selector_text(a, ref->selector) : "";
-    return arena_printf(a, "%s/%s", is_empty(ref->namespace_) ? "*" : ref->namespace_, ref->name);
+    return param_ref_text(a, o->spec ? o->spec->paramref : NULL);
 }
 
 static const column_t binding_columns[] = {

@@ -129,8 +129,9 @@ void check_cel(field_errors_t *e, const path_t *path, const char *text,
 }
 
 void check_match_conditions(field_errors_t *e, const path_t *path,
-                            match_condition_t *const *conditions, size_t len) {
-    static const char *const variables[] = {"object", "oldObject", "request", "authorizer", NULL};
+                            match_condition_t *const *conditions, size_t len, bool has_params) {
+    const char *const variables[] = {
+        "object", "oldObject", "request", "authorizer", has_params ? "params" : NULL, NULL};
     names_t names = NAMES(e->arena, conditions, len, match_condition_t, name);
     if (len > CONDITIONS_MAX) tell_too_many(e, path, len, CONDITIONS_MAX);
     for (size_t i = 0; i < len; i++) {
@@ -275,8 +276,8 @@ static void check_webhook(field_errors_t *e, const path_t *path, const webhook_t
     if (hook->reinvocation_policy && !is_one_of(hook->reinvocation_policy, again))
         tell_not_supported(e, PATH(path, "reinvocationPolicy"), hook->reinvocation_policy, again);
     check_client(e, PATH(path, "clientConfig"), hook->client);
-    check_match_conditions(e, PATH(path, "matchConditions"), hook->conditions,
-                           hook->conditions_len);
+    check_match_conditions(e, PATH(path, "matchConditions"), hook->conditions, hook->conditions_len,
+                           false);
     check_versions(e, PATH(path, "admissionReviewVersions"), hook);
 }
 

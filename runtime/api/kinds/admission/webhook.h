@@ -39,7 +39,7 @@ void match_resources_defaults(arena_t *arena, match_resources_t *match); // NULL
 void check_webhooks(field_errors_t *e, const webhook_t *hooks, size_t len);
 void check_failure_policy(field_errors_t *e, const path_t *path, const char *policy);
 void check_match_conditions(field_errors_t *e, const path_t *path,
-                            match_condition_t *const *conditions, size_t len);
+                            match_condition_t *const *conditions, size_t len, bool has_params);
 void check_match_resources(field_errors_t *e, const path_t *path, const match_resources_t *match);
 // An expression in CEL that is not compiled is told; `wants`: the type it must give, NULL: any.
 void check_cel(field_errors_t *e, const path_t *path, const char *text,
