@@ -22,7 +22,9 @@ static bool same_size(Core__Container *const *a, Core__Container *const *b, size
 }
 
 static bool same_sizes(const Core__PodSpec *a, const Core__PodSpec *b) {
-    return same_size(a->containers, b->containers, a->n_containers) &&
+    container_size_t x = container_size(a->resources), y = container_size(b->resources);
+    return container_size_equal(&x, &y) &&
+           same_size(a->containers, b->containers, a->n_containers) &&
            same_size(a->initcontainers, b->initcontainers, a->n_initcontainers);
 }
 
@@ -40,6 +42,7 @@ static Core__Container **sized_as(arena_t *arena, Core__Container *const *at, si
 static record_t *with_sizes(arena_t *arena, const Core__Pod *pod, const Core__PodSpec *like) {
     Core__Pod *copy = arena_dup(arena, pod, sizeof *pod);
     copy->spec = arena_dup(arena, pod->spec, sizeof *pod->spec);
+    copy->spec->resources = like->resources;
     copy->spec->containers =
         sized_as(arena, pod->spec->containers, pod->spec->n_containers, like->containers);
     copy->spec->initcontainers = sized_as(arena, pod->spec->initcontainers,
@@ -74,6 +77,7 @@ static const Core__PodSpec *told_spec(arena_t *arena, const Core__Pod *pod) {
     bool is_newest = s->observedgeneration == object_meta_read(&pod->base)->generation;
     if (is_newest && !pod_condition(pod, POD_RESIZE_PENDING)) return pod->spec;
     Core__PodSpec *spec = arena_dup(arena, pod->spec, sizeof *pod->spec);
+    if (spec->resources && s->resources) spec->resources = s->resources;
     spec->containers = sized_as_told(arena, spec->containers, spec->n_containers,
                                      s->containerstatuses, s->n_containerstatuses);
     spec->initcontainers = sized_as_told(arena, spec->initcontainers, spec->n_initcontainers,

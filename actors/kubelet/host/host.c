@@ -9,8 +9,10 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <linux/openat2.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <sys/vfs.h>
 #include <unistd.h>
 
@@ -287,6 +289,7 @@ err_t host_prepare(const Node__HostPrepare *wanted, pid_t mounts_of, why_t *why)
         case NODE__HOST_STEP__KIND__SUBPATH:
             err = mounts_call(mounts_of, mount_subpath, (void *)s, why);
             break;
+        case NODE__HOST_STEP__KIND__IMAGE: break; // host_actor.c has mounted it
         case NODE__HOST_STEP__KIND__REQUIRE: err = require_path(s, why); break;
         default: err = why_set(why, ERR_INVALID, "unknown step %d", (int)s->kind);
         }
@@ -332,8 +335,7 @@ bool host_remove(const Node__HostRemove *wanted, removal_t *later, pid_t mounts_
     return true;
 }
 
-err_t host_read(const char *path, size_t max_bytes, bool tail, text_t *out) {
-    int fd CLEANUP(close_fdp) = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
+static err_t read_file(int fd, size_t max_bytes, bool tail, text_t *out) {
     struct stat st;
     if (fd < 0 || fstat(fd, &st) || !S_ISREG(st.st_mode)) return ERR_NOT_FOUND;
     if (tail && st.st_size > (off_t)max_bytes)
@@ -346,4 +348,23 @@ err_t host_read(const char *path, size_t max_bytes, bool tail, text_t *out) {
         text_addn(out, buf, (size_t)got);
     }
     return ERR_OK;
+}
+
+err_t host_read(const char *path, size_t max_bytes, bool tail, text_t *out) {
+    int fd CLEANUP(close_fdp) = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
+    return read_file(fd, max_bytes, tail, out);
+}
+
+// The file is opened for reading only when it is known to be no device.
+err_t host_read_in_volume(const char *volume, const char *path, size_t max_bytes, text_t *out) {
+    int root CLEANUP(close_fdp) = open(volume, O_PATH | O_DIRECTORY | O_CLOEXEC);
+    struct open_how how = {.flags = O_PATH | O_CLOEXEC,
+                           .resolve = RESOLVE_IN_ROOT | RESOLVE_NO_XDEV};
+    int found CLEANUP(close_fdp) = (int)syscall(SYS_openat2, root, path, &how, sizeof how);
+    struct stat st;
+    if (found < 0) return errno == ENOSYS || errno == EAGAIN ? ERR_UNAVAILABLE : ERR_NOT_FOUND;
+    if (fstat(found, &st) || !S_ISREG(st.st_mode)) return ERR_NOT_FOUND;
+    char *again CLEANUP(free_charp) = str_printf("/proc/self/fd/%d", found);
+    int fd CLEANUP(close_fdp) = open(again, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+    return read_file(fd, max_bytes, false, out);
 }

@@ -15,6 +15,7 @@
 #include "actors/kubelet/host/disk_use.h"
 #include "actors/kubelet/host/host.h"
 #include "actors/kubelet/host/host_supply.h"
+#include "actors/kubelet/host/image_volume.h"
 #include "actors/kubelet/host/mounts.h"
 #include "actors/kubelet/host/pod_folders.h"
 #include "actors/kubelet/host/user_range.h"
@@ -74,11 +75,24 @@ static pid_t mounts_of(const host_t *self) {
     return self->has_shared_root ? 0 : containerd_shim_with_own_mounts(&self->args);
 }
 
+// They come before all other steps, because sub-paths may lie in them.
+static err_t mount_images(const host_t *self, const Node__HostPrepare *wanted, why_t *why) {
+    for (size_t i = 0; i < wanted->n_steps; i++) {
+        const Node__HostStep *step = wanted->steps[i];
+        if (step->kind != NODE__HOST_STEP__KIND__IMAGE) continue;
+        char *socket CLEANUP(free_charp) = containerd_socket(&self->args);
+        const image_runtime_t runtime = {socket, mounts_of(self)};
+        if (image_volume_mount(&runtime, step->source, step->path, why)) return ERR_IO;
+    }
+    return ERR_OK;
+}
+
 static void on_prepare(actor_t *me, const message_t *msg, const void *body) {
     why_t why = {0};
     const Node__HostPrepare *wanted = body;
     Node__HostPrepareReply reply = {.base.descriptor = &node__host_prepare_reply__descriptor};
-    err_t err = host_prepare(wanted, mounts_of(actor_state(me)), &why);
+    err_t err = mount_images(actor_state(me), wanted, &why);
+    if (!err) err = host_prepare(wanted, mounts_of(actor_state(me)), &why);
     if (!err && !is_empty(wanted->user_range_of))
         err = user_range_take(wanted->user_range_of, &reply.first_user, &why);
     if (err)
@@ -107,7 +121,15 @@ static void on_remove(actor_t *me, const message_t *msg, const void *body) {
     host_t *self = actor_state(me);
     Node__HostRemove wanted = *(const Node__HostRemove *)body;
     const char *cgroup = wanted.n_cgroups ? wanted.cgroups[0] : "";
-    while (!host_remove(&wanted, &self->removal, mounts_of(self))) {
+    char *socket CLEANUP(free_charp) = containerd_socket(&self->args);
+    const image_runtime_t runtime = {socket, mounts_of(self)};
+    why_t why;
+    if (!is_empty(wanted.image_volumes_of) &&
+        image_volumes_remove(&runtime, wanted.image_volumes_of, &why)) {
+        actor_fail(me, msg, ERR_UNAVAILABLE, why.text);
+        return;
+    }
+    while (!host_remove(&wanted, &self->removal, runtime.mounts_of)) {
         if (!is_given_up(me, cgroup)) {
             actor_fail(me, msg, ERR_UNAVAILABLE, "the cgroup still has processes");
             return;
@@ -128,7 +150,9 @@ static void on_read(actor_t *me, const message_t *msg, const void *body) {
     const Node__HostRead *wanted = body;
     text_t data = {.arena = actor_arena(me)};
     char *real CLEANUP(free_charp) = wanted->follows_links ? realpath(wanted->path, NULL) : NULL;
-    err_t err = host_read(real ? real : wanted->path, wanted->max_bytes, wanted->tail, &data);
+    err_t err = is_empty(wanted->volume)
+                    ? host_read(real ? real : wanted->path, wanted->max_bytes, wanted->tail, &data)
+                    : host_read_in_volume(wanted->volume, wanted->path, wanted->max_bytes, &data);
     if (err) {
         actor_fail(me, msg, err, wanted->path);
         return;

@@ -39,6 +39,10 @@ err_t mounts_call(pid_t pid, err_t (*call)(void *arg, why_t *why), void *arg, wh
 }
 
 bool mounts_has(const char *path) {
+    // A bind mount may have the device of its parent. Linux 5.8 and later report it.
+    struct statx found;
+    if (!statx(AT_FDCWD, path, 0, 0, &found) && found.stx_attributes_mask & STATX_ATTR_MOUNT_ROOT)
+        return found.stx_attributes & STATX_ATTR_MOUNT_ROOT;
     char *parent CLEANUP(free_charp) = str_printf("%s/..", path);
     struct stat here, above;
     return !stat(path, &here) && !stat(parent, &above) && here.st_dev != above.st_dev;

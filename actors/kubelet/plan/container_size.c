@@ -19,6 +19,14 @@ container_size_t container_size(const Core__ResourceRequirements *r) {
     };
 }
 
+container_size_t container_size_within(container_size_t size,
+                                       const Core__ResourceRequirements *of_pod) {
+    container_size_t pod = container_size(of_pod);
+    if (size.cpu_limit <= 0 && pod.cpu_limit > 0) size.cpu_limit = pod.cpu_limit;
+    if (size.memory_limit <= 0 && pod.memory_limit > 0) size.memory_limit = pod.memory_limit;
+    return size;
+}
+
 static bool same_cpu(const container_size_t *a, const container_size_t *b) {
     return a->cpu_request == b->cpu_request && a->cpu_limit == b->cpu_limit;
 }

@@ -12,6 +12,9 @@ typedef struct {
 
 container_size_t container_size(const Core__ResourceRequirements *resources); // NULL: none at all
 bool container_size_equal(const container_size_t *a, const container_size_t *b);
+// Returns the size with the limits of the whole pod where it has none. `of_pod` may be NULL.
+container_size_t container_size_within(container_size_t size,
+                                       const Core__ResourceRequirements *of_pod);
 // Room for both.
 container_size_t container_size_max(const container_size_t *a, const container_size_t *b);
 // As an annotation keeps it: "cpu=100/200 memory=1024/-1".

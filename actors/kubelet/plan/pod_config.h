@@ -25,6 +25,9 @@ typedef enum {
     OBJECT_DNS,        // Core__Service: kube-system/kube-dns, whose address pods ask for names
     OBJECT_RUNTIME_CLASS, // Node__RuntimeClass
     OBJECT_RUNTIME,       // Cri__StatusResponse, named "status": the features of the runtime
+    // The next two are texts, and are not fetched.
+    OBJECT_FILE_VALUE, // the value of a fileKeyRef, named CONTAINER/INDEX-OF-THE-VARIABLE
+    OBJECT_IMAGE,      // the runtime's id of the image of a volume, by the volume's name
 } object_kind_t;
 
 typedef struct {
@@ -115,6 +118,7 @@ const Core__PersistentVolume *pod_persistent_volume(const pod_scene_t *scene,
 const char *pod_volume_path(const pod_scene_t *scene, const Core__Volume *volume, arena_t *arena);
 // Returns the request that gives the files of its claims to its fsGroup. NULL: there are none.
 Node__HostMeasure *pod_group_change(const pod_scene_t *scene, arena_t *arena);
+#define IMAGE_VOLUMES_FOLDER "images" // in a pod's folder
 #define VOLUMES_FOLDER     "volumes" // of the built-in provisioners, below the data folder
 #define SIZED_VOLUME_MOUNT "mount"   // in the folder of a sized volume
 // Returns the folder of a volume of those provisioners. NULL: it is another one, or its name is

@@ -288,11 +288,26 @@ static err_t add_source(const pod_scene_t *scene, const Core__EnvFromSource *fro
     return err;
 }
 
-static err_t value_of(const pod_scene_t *scene, const Core__Container *c, const Core__EnvVar *var,
-                      env_t *env, const char **ret_value, why_t *why) {
+// An empty value counts as a missing key, as in Kubernetes.
+static err_t from_file(const pod_scene_t *scene, const Core__Container *c, size_t index,
+                       arena_t *arena, const char **ret_value, why_t *why) {
+    const Core__FileKeySelector *ref = c->env[index]->valuefrom->filekeyref;
+    const char *value = scene->find(scene->find_arg, OBJECT_FILE_VALUE,
+                                    arena_printf(arena, "%s/%zu", c->name, index));
+    if (!is_empty(value)) *ret_value = value;
+    if (!is_empty(value) || ref->optional) return ERR_OK;
+    return why_set(why, ERR_INVALID,
+                   "environment variable key \"%s\" not found in file \"%s\" of volume \"%s\"",
+                   or_empty(ref->key), or_empty(ref->path), or_empty(ref->volumename));
+}
+
+static err_t value_of(const pod_scene_t *scene, const Core__Container *c, size_t index, env_t *env,
+                      const char **ret_value, why_t *why) {
+    const Core__EnvVar *var = c->env[index];
     const Core__EnvVarSource *from = var->valuefrom;
     *ret_value = NULL;
     if (!from) return env_expand(env, or_empty(var->value), ret_value, why);
+    if (from->filekeyref) return from_file(scene, c, index, env->arena, ret_value, why);
     if (from->configmapkeyref)
         return from_config_map(scene, from->configmapkeyref, env->arena, ret_value, why);
     if (from->secretkeyref)
@@ -383,7 +398,7 @@ err_t pod_env(const pod_scene_t *scene, const Core__Container *c, env_t *env, wh
     }
     for (size_t i = 0; i < c->n_env; i++) {
         const char *value;
-        err_t err = value_of(scene, c, c->env[i], env, &value, why);
+        err_t err = value_of(scene, c, i, env, &value, why);
         if (!err && value) err = put(env, or_empty(c->env[i]->name), value, why);
         if (err) return err;
     }

@@ -23,6 +23,7 @@ static pod_mount_options_t options_of(const pod_scene_t *scene, const Core__Volu
 
 bool pod_volume_is_read_only(const pod_scene_t *scene, const Core__Volume *volume, arena_t *arena) {
     const Core__VolumeSource *source = volume->volumesource;
+    if (source && source->image) return true;
     return (source && source->persistentvolumeclaim && source->persistentvolumeclaim->readonly) ||
            options_of(scene, volume, arena).is_read_only;
 }

@@ -1,4 +1,6 @@
 #include "actors/kubelet/plan/pod_plan.h"
+#include "runtime/api/kinds/podspec/restart_rules.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/base/vec.h"
 
 enum { CLOCK_SLACK_MS = 1000 };
@@ -42,17 +44,42 @@ static const pod_container_t *current(const pod_view_t *v, const pod_member_t *m
     return c && sandbox && streq(c->sandbox_id, sandbox->id) ? c : NULL;
 }
 
+static bool triggers_restart_of_all(const pod_view_t *v, const pod_member_t *m,
+                                    const pod_container_t *c) {
+    return c && c->state == CONTAINER_EXITED && !c->replaced &&
+           restart_action_of(v->pod->spec, m->spec, c->exit_code) == RESTART_ALL_CONTAINERS;
+}
+
+bool pod_restarts_all(const pod_view_t *v) {
+    for (size_t i = 0; i < v->members_len && !v->leaving; i++) {
+        const pod_member_t *m = &v->members[i];
+        if (m->spec->n_restartpolicyrules && triggers_restart_of_all(v, m, pod_newest(v, m)))
+            return true;
+    }
+    return false;
+}
+
 bool pod_restarts(const pod_view_t *v, const pod_member_t *m, const pod_container_t *ended) {
-    int exit_code = ended->exit_code;
     if (m->is_sidecar || ended->replaced) return true;
     if (m->is_ephemeral) return false;
-    const char *policy = or_empty(v->pod->spec->restartpolicy);
-    if (streq(policy, "Never")) return false;
-    // It may have answered the TERM after a failed probe with exit code 0.
-    if (m->unhealthy_probe && streq(or_empty(m->unhealthy_id), ended->id)) return true;
+    restart_action_t action = restart_action_of(v->pod->spec, m->spec, ended->exit_code);
     // Init containers run once: success is their end under every policy.
-    if (streq(policy, "OnFailure") || m->is_init) return exit_code != 0;
-    return true;
+    if (m->is_init && !ended->exit_code) return action == RESTART_ALL_CONTAINERS;
+    if (action != RESTART_NOTHING) return true;
+    // It may have answered the TERM after a failed probe with exit code 0.
+    return !streq(restart_policy_of(v->pod->spec, m->spec), "Never") && m->unhealthy_probe &&
+           streq(or_empty(m->unhealthy_id), ended->id);
+}
+
+static bool mounts_image_volume(const pod_member_t *m, const pod_member_t *volume) {
+    return REPEATED_NAMED(m->spec, volumemounts, volume->spec->name + strlen(IMAGE_VOLUME_PREFIX));
+}
+
+const pod_member_t *pod_failed_image_volume(const pod_view_t *v, const pod_member_t *m) {
+    for (size_t i = v->members_len; i < v->members_len + v->image_volumes_len; i++)
+        if (v->members[i].waiting_reason && mounts_image_volume(m, &v->members[i]))
+            return &v->members[i];
+    return NULL;
 }
 
 // A time of the runtime lies in the future if the clock was set back since. The delay is over then.
@@ -105,6 +132,7 @@ bool pod_is_initialized(const pod_view_t *v) {
 bool pod_is_over(const pod_view_t *v, bool *ret_failed) {
     bool failed = false;
     size_t mains = 0;
+    if (pod_restarts_all(v)) return false;
     for (size_t i = 0; i < v->members_len; i++) {
         const pod_member_t *m = &v->members[i];
         const pod_container_t *c = pod_newest(v, m);
@@ -193,11 +221,15 @@ static const char *stopping_text(planner_t *p, const char *name) {
     return arena_printf(p->arena, "Stopping container %s", name);
 }
 
-static const pod_member_t *sidecar_of(const pod_view_t *v, const pod_container_t *c) {
+static const pod_member_t *member_of(const pod_view_t *v, const pod_container_t *c) {
     for (size_t i = 0; i < v->members_len; i++)
-        if (v->members[i].is_sidecar && streq(v->members[i].spec->name, c->name))
-            return &v->members[i];
+        if (streq(v->members[i].spec->name, c->name)) return &v->members[i];
     return NULL;
+}
+
+static const pod_member_t *sidecar_of(const pod_view_t *v, const pod_container_t *c) {
+    const pod_member_t *m = member_of(v, c);
+    return m && m->is_sidecar ? m : NULL;
 }
 
 // The sidecar that stops next: the last one of the spec that runs. NULL: others still run, or none.
@@ -284,7 +316,7 @@ static void plan_leaving(planner_t *p) {
 // sidecars last. Returns whether one still runs.
 static bool stop_containers_of(planner_t *p, const pod_sandbox_t *s) {
     const pod_view_t *v = p->v;
-    bool restarts = !streq(or_empty(v->pod->spec->restartpolicy), "Never"), runs = false;
+    bool runs = false;
     for (int sidecars = 0; sidecars < 2 && !runs; sidecars++) {
         for (size_t i = 0; i < v->containers_len; i++) {
             const pod_container_t *c = &v->containers[i];
@@ -292,6 +324,8 @@ static bool stop_containers_of(planner_t *p, const pod_sandbox_t *s) {
                 (sidecar_of(v, c) != NULL) != sidecars)
                 continue;
             runs = true;
+            const pod_member_t *m = member_of(v, c);
+            bool restarts = m && !streq(restart_policy_of(v->pod->spec, m->spec), "Never");
             (restarts ? replace_container : stop_container)(p, c, stopping_text(p, c->name));
         }
     }
@@ -344,6 +378,21 @@ static bool image_is_ready(planner_t *p, size_t at) {
     if (m->image == IMAGE_NEEDED || (m->image == IMAGE_FAILED && is_due(p, m->image_retry_ms)))
         act(p, (pod_action_t){POD_PULL, .member = at});
     return false;
+}
+
+static bool is_pull_planned(const planner_t *p, size_t at) {
+    for (size_t i = 0; i < p->plan->actions_len; i++)
+        if (p->plan->actions[i].kind == POD_PULL && p->plan->actions[i].member == at) return true;
+    return false;
+}
+
+static bool image_volumes_are_ready(planner_t *p, const pod_member_t *m) {
+    const pod_view_t *v = p->v;
+    bool are_ready = true;
+    for (size_t i = v->members_len; i < v->members_len + v->image_volumes_len; i++)
+        if (mounts_image_volume(m, &v->members[i]))
+            are_ready &= !is_pull_planned(p, i) && image_is_ready(p, i);
+    return are_ready;
 }
 
 // Its name and number are wanted for the one that takes its place.
@@ -407,6 +456,7 @@ static bool plan_member(planner_t *p, size_t at, const pod_sandbox_t *sandbox) {
     if (!is_due(p, m->retry_ms)) return true;
     if (!image_is_ready(p, at))
         return m->image == IMAGE_FAILED; // the others do not wait for a missing image
+    if (!image_volumes_are_ready(p, m)) return pod_failed_image_volume(v, m) != NULL;
     if (v->is_preparing || v->awaits_policies || (m->is_ephemeral && v->lacks_objects)) return true;
     act(p,
         (pod_action_t){POD_CREATE, .member = at, .attempt = next_attempt(v, m), .id = sandbox->id});
@@ -478,6 +528,31 @@ static void plan_sizes(planner_t *p, const pod_sandbox_t *sandbox) {
     }
 }
 
+// The containers that caused it go last and after their back-off. So the runtime's state alone
+// shows that the restart is not complete, also to an actor that was killed meanwhile.
+static void plan_restart_of_all(planner_t *p) {
+    const pod_view_t *v = p->v;
+    bool others_remain = false;
+    for (size_t i = 0; i < v->members_len; i++) others_remain |= v->members[i].busy;
+    for (size_t i = 0; i < v->containers_len; i++) {
+        const pod_container_t *c = &v->containers[i];
+        const pod_member_t *m = member_of(v, c);
+        bool is_newest = m && c == pod_newest(v, m);
+        if (!m || m->is_ephemeral || (is_newest && triggers_restart_of_all(v, m, c))) continue;
+        others_remain = true;
+        if (c->state == CONTAINER_RUNNING || c->state == CONTAINER_UNKNOWN)
+            stop_within(p, c, 0, stopping_text(p, c->name));
+        else if (!c->busy)
+            act(p, (pod_action_t){POD_REMOVE, .id = c->id, .keeps_log = is_newest});
+    }
+    for (size_t i = 0; i < v->members_len && !others_remain; i++) {
+        const pod_member_t *m = &v->members[i];
+        const pod_container_t *c = m->is_ephemeral ? NULL : pod_newest(v, m);
+        if (c && !c->busy && is_due(p, pod_restart_at_ms(v, m, c)))
+            act(p, (pod_action_t){POD_REMOVE, .id = c->id, .keeps_log = true});
+    }
+}
+
 static void plan_running(planner_t *p) {
     const pod_view_t *v = p->v;
     const pod_sandbox_t *sandbox = pod_sandbox(v);
@@ -526,7 +601,8 @@ static void plan_running(planner_t *p) {
 
 void pod_plan(const pod_view_t *view, arena_t *arena, pod_plan_t *ret_plan) {
     assert(view->pod && view->pod->spec);
-    size_t cap = 8 + 4 * view->members_len + 2 * (view->containers_len + view->sandboxes_len);
+    size_t cap = 8 + 4 * view->members_len + view->image_volumes_len +
+                 2 * (view->containers_len + view->sandboxes_len);
     *ret_plan =
         (pod_plan_t){.actions = ARENA_ARRAY(arena, pod_action_t, cap), .wake_ms = INT64_MAX};
     planner_t p = {view, arena, ret_plan, cap};
@@ -544,6 +620,8 @@ void pod_plan(const pod_view_t *view, arena_t *arena, pod_plan_t *ret_plan) {
     }
     if (view->is_halted)
         (void)wind_down(&p);
+    else if (pod_restarts_all(view))
+        plan_restart_of_all(&p);
     else
         plan_running(&p);
 }

@@ -130,6 +130,7 @@ typedef struct {
     int64_t settle_ms;
     pod_member_t *members; // init containers in order, then containers in order
     size_t members_len;
+    size_t image_volumes_len; // these follow in `members`; only their fields about images are used
     pod_container_t *containers;
     size_t containers_len;
     pod_sandbox_t *sandboxes;
@@ -164,6 +165,7 @@ typedef struct {
     int64_t grace_s;
     const char *text;
     bool replaces; // POD_STOP: a new container takes its place
+    bool keeps_log; // POD_REMOVE: deletes the log of the attempt before it instead
     bool only_hook; // POD_STOP: runs the preStop hook; another POD_STOP follows later
 } pod_action_t;
 
@@ -190,6 +192,9 @@ bool pod_is_up(const pod_container_t *c);
 const pod_container_t *pod_newest(const pod_view_t *view, const pod_member_t *member);
 // Will this container, that ended, be started again?
 bool pod_restarts(const pod_view_t *view, const pod_member_t *member, const pod_container_t *ended);
+// Returns whether a container has exited whose rule restarts all containers. They are then killed
+// and removed, that one last, and the pod begins again with its first init container.
+bool pod_restarts_all(const pod_view_t *view);
 // When its next start is due.
 int64_t pod_restart_at_ms(const pod_view_t *view, const pod_member_t *member,
                           const pod_container_t *ended);
@@ -201,6 +206,11 @@ int64_t pod_settled_at_ms(const pod_view_t *view, const pod_member_t *member,
 bool pod_is_over(const pod_view_t *view, bool *ret_failed);
 // All init containers are through.
 bool pod_is_initialized(const pod_view_t *view);
+
+// An image volume is pulled like the image of a container. Its entry has this before its name.
+#define IMAGE_VOLUME_PREFIX "/"
+// Returns an image volume of this container whose pull has failed, or NULL.
+const pod_member_t *pod_failed_image_volume(const pod_view_t *view, const pod_member_t *member);
 
 // ---- sizes (pod_plan_resize.c) ------------------------------------------------------------------
 // Does it run with another size than the spec wants?

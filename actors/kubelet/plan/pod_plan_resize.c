@@ -6,7 +6,7 @@
 
 bool pod_size_differs(const pod_member_t *m, const pod_container_t *c) {
     if (!c || c->state != CONTAINER_RUNNING || !c->has_size) return false;
-    if (m->is_ephemeral || (m->is_init && !m->is_sidecar)) return false;
+    if (m->is_ephemeral) return false;
     return !container_size_equal(&c->size, &m->size);
 }
 
@@ -37,6 +37,19 @@ static bool any_differs(const pod_view_t *v) {
     return false;
 }
 
+// A limit in the pod's own spec.resources falls only after those of its containers.
+static cgroup_limits_t above_containers(const pod_view_t *v, cgroup_limits_t limits) {
+    for (size_t i = 0; i < v->members_len; i++) {
+        const pod_container_t *c = pod_newest(v, &v->members[i]);
+        if (!pod_size_differs(&v->members[i], c)) continue;
+        int64_t quota_us = cpu_quota_us_of(c->size.cpu_limit);
+        if (limits.cpu_quota_us && limits.cpu_quota_us < quota_us) limits.cpu_quota_us = quota_us;
+        if (limits.memory_bytes && limits.memory_bytes < c->size.memory_limit)
+            limits.memory_bytes = c->size.memory_limit;
+    }
+    return limits;
+}
+
 cgroup_limits_t pod_cgroup_wanted(const pod_view_t *v, arena_t *arena) {
     if (!any_differs(v)) return v->limits;
     Core__PodSpec spec = *v->pod->spec;
@@ -44,7 +57,7 @@ cgroup_limits_t pod_cgroup_wanted(const pod_view_t *v, arena_t *arena) {
     spec.initcontainers = all_with_room(v, arena, spec.initcontainers, spec.n_initcontainers);
     Core__Pod pod = *v->pod;
     pod.spec = &spec;
-    return pod_cgroup_limits(&pod);
+    return above_containers(v, pod_cgroup_limits(&pod));
 }
 
 bool pod_resize_is_open(const pod_view_t *v) {

@@ -181,6 +181,7 @@ static void add_aliases(text_t *t, const Core__PodSpec *spec) {
 
 static const char *short_name(const pod_scene_t *s, arena_t *arena) {
     enum { LABEL_MAX = 63 };
+    if (s->pod->spec->hostnameoverride) return s->pod->spec->hostnameoverride;
     if (!is_empty(s->pod->spec->hostname)) return s->pod->spec->hostname;
     const char *name = or_empty(s->pod->metadata->name);
     size_t len = strlen(name) < LABEL_MAX ? strlen(name) : LABEL_MAX;
@@ -203,7 +204,8 @@ const char *pod_kernel_hostname(const pod_scene_t *s, arena_t *arena) {
 static void add_own_address(text_t *t, const pod_scene_t *s, const char *ip) {
     if (is_empty(ip)) return;
     text_add(t, ip);
-    if (!is_empty(s->pod->spec->subdomain)) text_addf(t, "\t%s", full_name(s, t->arena));
+    if (!is_empty(s->pod->spec->subdomain) && !s->pod->spec->hostnameoverride)
+        text_addf(t, "\t%s", full_name(s, t->arena));
     text_addf(t, "\t%s\n", short_name(s, t->arena));
 }
 

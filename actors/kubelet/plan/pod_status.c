@@ -1,9 +1,11 @@
 #include "actors/kubelet/plan/pod_status.h"
-#include "runtime/api/message/conditions.h"
-#include "runtime/api/message/msg.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/pod_level.h"
 #include "runtime/api/helpers/pod_sizes.h"
+#include "runtime/api/kinds/podspec/restart_rules.h"
+#include "runtime/api/message/conditions.h"
+#include "runtime/api/message/fill.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/api/message/repeated.h"
 
 static Meta__Time *time_of(arena_t *arena, int64_t wall_ms) {
@@ -63,9 +65,8 @@ static const char *go_seconds(arena_t *arena, int64_t ms) {
 
 // The API server takes such an end as the last one, and would refuse every later status.
 static bool looks_final(const pod_view_t *v, const pod_member_t *m, const pod_container_t *ended) {
-    const char *policy = or_empty(v->pod->spec->restartpolicy);
     return !m->is_init && !m->is_ephemeral &&
-           (streq(policy, "Never") || (streq(policy, "OnFailure") && !ended->exit_code));
+           restart_action_of(v->pod->spec, m->spec, ended->exit_code) == RESTART_NOTHING;
 }
 
 static Core__ContainerState *state_of(reporter_t *r, const pod_member_t *m,
@@ -95,8 +96,8 @@ static Core__ContainerState *state_of(reporter_t *r, const pod_member_t *m,
         s->terminated = (Core__ContainerStateTerminated *)m->last_end;
         return s;
     }
-    if (comes_back && m->waiting_reason)
-        return state_waiting(r, m->waiting_reason, m->waiting_message);
+    const pod_member_t *cause = m->waiting_reason ? m : pod_failed_image_volume(r->v, m);
+    if (comes_back && cause) return state_waiting(r, cause->waiting_reason, cause->waiting_message);
     if (c && c->state == CONTAINER_EXITED) {
         const Meta__ObjectMeta *meta = r->v->pod->metadata;
         const char *text =
@@ -141,25 +142,45 @@ static Core__ContainerStatus *kept_status(reporter_t *r, const pod_member_t *m,
     return has_ended ? old : NULL;
 }
 
+// Returns the requests as the entries of a field allocatedResources, which have this type.
+static void *allocated_of(reporter_t *r, const Core__ResourceRequirements *wanted,
+                          const ProtobufCMessageDescriptor *type) {
+    quantity_entry_t **all = ARENA_ARRAY(r->arena, quantity_entry_t *, wanted->n_requests + 1);
+    for (size_t i = 0; i < wanted->n_requests; i++) {
+        all[i] = msg_new(r->arena, type);
+        all[i]->key = wanted->requests[i]->key;
+        all[i]->value = wanted->requests[i]->value;
+    }
+    return all;
+}
+
 // What does not run is given its size when it starts.
 static void add_size(reporter_t *r, const pod_member_t *m, const pod_container_t *c,
                      Core__ContainerStatus *s) {
     const Core__ResourceRequirements *wanted = m->spec->resources;
     s->resources =
         MSG_NEW(r->arena, Core__ResourceRequirements, core__resource_requirements__descriptor);
-    if (wanted) *s->resources = *wanted;
-    if (pod_size_differs(m, c)) s->resources = container_size_write(r->arena, &c->size, wanted);
-    size_t len = wanted ? wanted->n_requests : 0;
+    if (!wanted) return;
+    *s->resources = *wanted;
+    s->n_allocatedresources = wanted->n_requests;
     s->allocatedresources =
-        ARENA_ARRAY(r->arena, Core__ContainerStatus__AllocatedResourcesEntry *, len + 1);
-    for (size_t i = 0; i < len; i++) {
-        Core__ContainerStatus__AllocatedResourcesEntry *entry =
-            MSG_NEW(r->arena, Core__ContainerStatus__AllocatedResourcesEntry,
-                    core__container_status__allocated_resources_entry__descriptor);
-        entry->key = wanted->requests[i]->key;
-        entry->value = wanted->requests[i]->value;
-        s->allocatedresources[s->n_allocatedresources++] = entry;
-    }
+        allocated_of(r, wanted, &core__container_status__allocated_resources_entry__descriptor);
+    if (!pod_size_differs(m, c)) return;
+    // A limit that comes from the pod is reported with the pod.
+    container_size_t size = c->size, own = container_size(wanted);
+    if (own.cpu_limit == SIZE_UNSET) size.cpu_limit = SIZE_UNSET;
+    if (own.memory_limit == SIZE_UNSET) size.memory_limit = SIZE_UNSET;
+    s->resources = container_size_write(r->arena, &size, wanted);
+}
+
+static void add_pod_size(reporter_t *r, Core__PodStatus *s) {
+    const Core__ResourceRequirements *wanted = pod_level_enforced(r->v->pod);
+    if (!wanted) return;
+    s->n_allocatedresources = wanted->n_requests;
+    s->allocatedresources =
+        allocated_of(r, wanted, &core__pod_status__allocated_resources_entry__descriptor);
+    bool keeps_old = r->facts->old && pod_resize_is_open(r->v);
+    s->resources = keeps_old ? r->facts->old->resources : r->v->pod->spec->resources;
 }
 
 // A restarted kubelet does not know the runtime's features at once, so a container keeps its list.
@@ -341,11 +362,18 @@ static void add_resize_conditions(reporter_t *r, Core__PodStatus *status) {
                       f->resize_error);
 }
 
+// `over`: the reason if the pod has ended, else NULL.
+static Core__PodCondition *restarting_condition(reporter_t *r, const char *over) {
+    if (over || !pod_restarts_all(r->v)) return condition(r, POD_ALL_RESTARTING, false, over, NULL);
+    return condition(r, POD_ALL_RESTARTING, true, "RestartAllContainersStarted",
+                     "container exited with restart policy rule");
+}
+
 static void add_conditions(reporter_t *r, Core__PodStatus *status) {
     static const char *const ours[] = {
-        "PodReadyToStartContainers", "Initialized",  "Ready",
-        "ContainersReady",           "PodScheduled", POD_RESIZE_PENDING,
-        POD_RESIZE_IN_PROGRESS};
+        "PodReadyToStartContainers", "Initialized",     "Ready",
+        "ContainersReady",           "PodScheduled",    POD_RESIZE_PENDING,
+        POD_RESIZE_IN_PROGRESS,      POD_ALL_RESTARTING};
     const Core__PodStatus *stored = r->facts->stored;
     status->conditions = ARENA_ARRAY(r->arena, Core__PodCondition *,
                                      LENGTH_OF(ours) + 1 + (stored ? stored->n_conditions : 0));
@@ -373,6 +401,8 @@ static void add_conditions(reporter_t *r, Core__PodStatus *status) {
     for (size_t i = 0; i < LENGTH_OF(made); i++)
         status->conditions[status->n_conditions++] = made[i];
     if (!over) add_resize_conditions(r, status);
+    if (restart_all_is_possible(r->v->pod->spec))
+        status->conditions[status->n_conditions++] = restarting_condition(r, over);
     // A Job's podFailurePolicy reads this: the pod has not failed by its own fault.
     bool is_disrupted = r->v->must_clear && r->v->is_evicted;
     if (is_disrupted)
@@ -461,6 +491,7 @@ Core__PodStatus *pod_status(const pod_view_t *view, const pod_facts_t *facts, ar
     if (s->has_observedgeneration) s->observedgeneration = meta->generation;
     add_reason(&r, s);
     add_addresses(&r, s);
+    add_pod_size(&r, s);
     const Core__PodStatus *old = facts->old;
     s->starttime = old && old->starttime ? old->starttime : time_of(arena, view->now_ms);
     if (old && old->nominatednodename) s->nominatednodename = old->nominatednodename;

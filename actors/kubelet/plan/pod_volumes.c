@@ -6,12 +6,13 @@
 #include "actors/kubelet/plan/pod_resources.h"
 #include "actors/kubelet/plan/pod_status.h"
 #include "k8s/authentication_v1.pb-c.h"
-#include "runtime/api/kinds/podspec/podspec.h"
-#include "runtime/api/message/msg.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/pod_level.h"
-#include "runtime/api/values/quantity.h"
 #include "runtime/api/helpers/volumes.h"
+#include "runtime/api/kinds/podspec/podspec.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/api/message/repeated.h"
+#include "runtime/api/values/quantity.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/map.h"
 #include "runtime/base/nul.h"
@@ -348,7 +349,9 @@ const char *pod_volume_path(const pod_scene_t *s, const Core__Volume *v, arena_t
     }
     const Core__VolumeSource *source = v->volumesource;
     if (source && source->hostpath) return or_empty(source->hostpath->path);
-    return arena_printf(arena, "%s/volumes/%s", pod_dir(s, arena), or_empty(v->name));
+    return arena_printf(arena, "%s/%s/%s", pod_dir(s, arena),
+                        source && source->image ? IMAGE_VOLUMES_FOLDER : "volumes",
+                        or_empty(v->name));
 }
 
 static err_t add_claim(steps_t *s, const char *claim, why_t *why) {
@@ -400,6 +403,7 @@ static err_t add_volume(steps_t *s, const Core__Volume *v, why_t *why) {
     const char *conflict = found ? pod_claim_conflict(s->arena, s->scene->pod, v, found) : NULL;
     if (conflict) return why_set(why, ERR_NOT_FOUND, "%s", conflict);
     if (claim) return add_claim(s, claim, why);
+    if (src && src->image) return ERR_OK; // mounted before the first container that needs it
     const char *dir =
         arena_printf(s->arena, "%s/volumes/%s", pod_dir(s->scene, s->arena), or_empty(v->name));
     if (src && src->hostpath) {
@@ -619,7 +623,7 @@ static void add_subpath(steps_t *s, const Core__VolumeMount *mount, env_t *env,
         const Core__VolumeSource *src = spec->volumes[k]->volumesource;
         if (!streq(or_empty(spec->volumes[k]->name), or_empty(mount->name)) ||
             (src && !src->emptydir && !src->hostpath && !src->persistentvolumeclaim &&
-             !src->ephemeral))
+             !src->ephemeral && !src->image))
             continue;
         const char *base = pod_volume_path(s->scene, spec->volumes[k], s->arena);
         if (!base) continue; // said when the container is made
@@ -679,6 +683,18 @@ static void add_mount_point(steps_t *s, const Core__Container *c, const Core__Vo
             ->source = source;
 }
 
+static void add_image_volumes(steps_t *s, const Core__Container *c) {
+    const Core__PodSpec *spec = s->scene->pod->spec;
+    for (size_t i = 0; i < spec->n_volumes; i++) {
+        const Core__Volume *v = spec->volumes[i];
+        if (!v->volumesource || !v->volumesource->image ||
+            !REPEATED_NAMED(c, volumemounts, or_empty(v->name)))
+            continue;
+        add(s, NODE__HOST_STEP__KIND__IMAGE, pod_volume_path(s->scene, v, s->arena))->source =
+            or_empty(s->scene->find(s->scene->find_arg, OBJECT_IMAGE, or_empty(v->name)));
+    }
+}
+
 Node__HostPrepare *pod_container_steps(const pod_scene_t *scene, const pod_member_t *m,
                                        uint32_t attempt, arena_t *arena) {
     steps_t s = steps_new(scene, arena);
@@ -698,6 +714,7 @@ Node__HostPrepare *pod_container_steps(const pod_scene_t *scene, const pod_membe
     }
     add(&s, NODE__HOST_STEP__KIND__FILE, pod_message_path(scene, m->spec->name, attempt, arena))
         ->mode = 0666;
+    add_image_volumes(&s, m->spec);
     env_t env = {.arena = arena};
     // What is wrong with the environment is said when the container is made.
     if (pod_env(scene, m->spec, &env, NULL)) env.len = 0;
@@ -712,6 +729,7 @@ Node__HostPrepare *pod_container_steps(const pod_scene_t *scene, const pod_membe
 Node__HostRemove *pod_volume_folders(const pod_scene_t *scene, arena_t *arena) {
     Node__HostRemove *r = MSG_NEW(arena, Node__HostRemove, node__host_remove__descriptor);
     const char *dir = pod_dir(scene, arena);
+    r->image_volumes_of = dir;
     r->paths = ARENA_ARRAY(arena, const char *, 2);
     r->paths[r->n_paths++] = arena_printf(arena, "%s/subpaths", dir);
     r->paths[r->n_paths++] = arena_printf(arena, "%s/volumes", dir);
@@ -737,7 +755,7 @@ Node__HostRemove *pod_traces(const pod_scene_t *scene, arena_t *arena) {
     Node__HostRemove *r = MSG_NEW(arena, Node__HostRemove, node__host_remove__descriptor);
     const Meta__ObjectMeta *meta = scene->pod->metadata;
     r->paths = ARENA_ARRAY(arena, const char *, 2);
-    r->paths[r->n_paths++] = pod_dir(scene, arena);
+    r->image_volumes_of = r->paths[r->n_paths++] = pod_dir(scene, arena);
     r->paths[r->n_paths++] = pod_log_dir(scene->args, or_empty(meta->namespace_),
                                          or_empty(meta->name), or_empty(meta->uid), arena);
     r->cgroups = ARENA_ARRAY(arena, const char *, 3);

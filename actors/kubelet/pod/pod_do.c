@@ -71,6 +71,7 @@ void pod_event(actor_t *me, const char *member, const char *type, const char *re
     text_addv(&text, fmt, args);
     va_end(args);
     char *mended CLEANUP(free_charp) = utf8_mend(text_str(&text)); // it may quote a container
+    if (member && has_prefix(member, IMAGE_VOLUME_PREFIX)) member = NULL;
     size_t at = member ? pod_member_at(self, member) : SIZE_MAX;
     const pod_member_t *m = at != SIZE_MAX ? &self->members.at[at] : NULL;
     const char *list = m && m->is_init        ? "initContainers"
@@ -267,20 +268,22 @@ static void stop_sandbox(actor_t *me, const char *id) {
     pod_ask_runtime(me, op, &request.base, POD_START_TIMEOUT_MS);
 }
 
-static void remove_logs(actor_t *me, const pod_container_t *removed) {
+static void remove_logs(actor_t *me, const char *container, uint32_t attempt) {
     pod_t *self = actor_state(me);
     if (self->leaving || self->gone || self->args->kubelet->simulated) return;
     pod_scene_t scene = pod_scene_of(self, me);
     const Node__HostRemove *files =
-        pod_container_files(&scene, removed->name, removed->attempt, actor_arena(me));
+        pod_container_files(&scene, container, attempt, actor_arena(me));
     pod_ask_runtime(me, pod_op(self, OP_LOGS, NULL, NULL), &files->base, POD_CALL_TIMEOUT_MS);
 }
 
 static void remove_sandbox(actor_t *me, const char *id) {
     pod_t *self = actor_state(me);
     self->sandboxes.at[pod_sandbox_at(self, id)].busy = true;
-    for (size_t i = 0; i < self->containers.len; i++)
-        if (streq(self->containers.at[i].sandbox_id, id)) remove_logs(me, &self->containers.at[i]);
+    for (size_t i = 0; i < self->containers.len; i++) {
+        const pod_container_t *c = &self->containers.at[i];
+        if (streq(c->sandbox_id, id)) remove_logs(me, c->name, c->attempt);
+    }
     op_t *op = pod_op(self, OP_REMOVE_SANDBOX, id, NULL);
     Cri__RemovePodSandboxRequest request = {.base.descriptor =
                                                 &cri__remove_pod_sandbox_request__descriptor,
@@ -288,15 +291,21 @@ static void remove_sandbox(actor_t *me, const char *id) {
     pod_ask_runtime(me, op, &request.base, POD_START_TIMEOUT_MS);
 }
 
-// Two questions: the host's files for this container, then the container.
+// Three steps: its files of variables are read, the host makes its files, the runtime creates it.
 static void create(actor_t *me, const pod_action_t *a) {
     pod_t *self = actor_state(me);
-    pod_member_t *m = &self->members.at[a->member];
+    self->members.at[a->member].busy = true;
+    pod_env_files_forget(&self->more.at[a->member]);
+    pod_create_next(me, a->member, a->attempt, a->id);
+}
+
+void pod_create_next(actor_t *me, size_t member, uint32_t attempt, const char *sandbox_id) {
+    pod_t *self = actor_state(me);
+    if (pod_env_files_ask(me, member, attempt, sandbox_id)) return;
     pod_scene_t scene = pod_scene_of(self, me);
-    m->busy = true;
-    op_t *op = pod_op(self, OP_STEPS, a->id, self->more.at[a->member].name);
-    op->attempt = a->attempt;
-    pod_build_t build = {POD_PART_CONTAINER_STEPS, &scene, m, a->attempt};
+    op_t *op = pod_op(self, OP_STEPS, sandbox_id, self->more.at[member].name);
+    op->attempt = attempt;
+    pod_build_t build = {POD_PART_CONTAINER_STEPS, &scene, &self->members.at[member], attempt};
     why_t why;
     if (pod_build(&build, actor_arena(me), &why))
         pod_fail_op(me, op, why.text);
@@ -413,11 +422,12 @@ void pod_drain_again(actor_t *me) {
     }
 }
 
-static void remove_container(actor_t *me, const char *id) {
+static void remove_container(actor_t *me, const pod_action_t *a) {
     pod_t *self = actor_state(me);
-    self->containers.at[pod_container_at(self, id)].busy = true;
-    remove_logs(me, &self->containers.at[pod_container_at(self, id)]);
-    op_t *op = pod_op(self, OP_REMOVE, id, NULL);
+    pod_container_t *c = &self->containers.at[pod_container_at(self, a->id)];
+    c->busy = true;
+    if (c->attempt >= a->keeps_log) remove_logs(me, c->name, c->attempt - a->keeps_log);
+    op_t *op = pod_op(self, OP_REMOVE, a->id, NULL);
     Cri__RemoveContainerRequest request = {.base.descriptor =
                                                &cri__remove_container_request__descriptor,
                                            .container_id = op->id};
@@ -458,7 +468,7 @@ void pod_perform(actor_t *me, const pod_action_t *a) {
     case POD_CREATE: create(me, a); break;
     case POD_START: start_container(me, a); break;
     case POD_STOP: stop_container(me, a); break;
-    case POD_REMOVE: remove_container(me, a->id); break;
+    case POD_REMOVE: remove_container(me, a); break;
     case POD_RESIZE_CGROUP: pod_resize_cgroup(me); break;
     case POD_RESIZE: pod_resize_container(me, a); break;
     case POD_REMOVE_VOLUMES: remove_volumes(me); break;

@@ -2,6 +2,7 @@
 #include "actors/kubelet/plan/pod_resolver.h"
 #include "actors/kubelet/pod/pod_state.h"
 #include "actors/kubelet/runtime/logs.h"
+#include "runtime/api/kinds/podspec/restart_rules.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/utf8.h"
@@ -287,6 +288,11 @@ static void heard_create(actor_t *me, const op_t *op, const Cri__CreateContainer
         m->crash_delay_ms = doubled(m->crash_delay_ms, CRASH_DELAY_FIRST_MS, CRASH_DELAY_MAX_MS);
     else if (before && before->state == CONTAINER_EXITED && before->exit_code != 0)
         m->crash_delay_ms = doubled(m->crash_delay_ms, CRASH_DELAY_FIRST_MS, CRASH_DELAY_MAX_MS);
+    else if (!before && m->last_end &&
+             restart_action_of(self->pod->spec, m->spec, m->last_end->exitcode) ==
+                 RESTART_ALL_CONTAINERS)
+        m->crash_delay_ms = doubled(m->crash_delay_ms, CRASH_DELAY_FIRST_MS, CRASH_DELAY_MAX_MS);
+    pod_env_files_forget(&self->more.at[at]);
     pod_container_t *c =
         pod_add_container(self, body->container_id, op->id, op->member, op->attempt);
     c->state = CONTAINER_CREATED;
@@ -331,6 +337,7 @@ static void create_failed(actor_t *me, const op_t *op, err_t err, const char *wh
     if (is_config)
         for (size_t i = 0; i < self->objects.len; i++) self->objects.at[i].known = false;
     if (!is_config) pod_look(me);
+    if (op->kind == OP_STEPS) pod_image_volumes_recheck(self);
 }
 
 static void heard_start(actor_t *me, const op_t *op) {
@@ -551,6 +558,7 @@ void pod_heard(actor_t *me, const op_t *op, const void *body) {
             pod_create_now(me, member, op->attempt, op->id);
         break;
     }
+    case OP_ENV_FILE: pod_env_files_read(me, op, body); break;
     case OP_CREATE: heard_create(me, op, body); break;
     case OP_START: heard_start(me, op); break;
     case OP_DRAIN: pod_stop_drained(me, op->id, op->grace_s); break;
@@ -640,6 +648,12 @@ void pod_heard_failure(actor_t *me, const op_t *op, err_t err, const char *why) 
     case OP_PULL:
     case OP_PULLED_IMAGE:
     case OP_FALLBACK: pod_image_on_failure(me, op, err, why); break;
+    case OP_ENV_FILE:
+        if (err == ERR_NOT_FOUND)
+            pod_env_files_read(me, op, NULL);
+        else
+            create_failed(me, op, err, why);
+        break;
     case OP_STEPS:
     case OP_CREATE: create_failed(me, op, err, why); break;
     case OP_START: start_failed(me, op, err, why); break;

@@ -1,13 +1,14 @@
 // pod_resize - gives running containers, and the pod's cgroup, other sizes (pod_plan decides
 // which).
 //
-//     resize-cgroup ─► host
-//     resize ─► memory limit falls? host: how much is in use ─► runtime: UpdateContainerResources
+//     memory limit falls? host: how much is in use ─┬─► the pod's cgroup: host
+//                                                   └─► a container: UpdateContainerResources
 //
 // After a failure the old size stays, and the change is tried again later.
 #include "actors/kubelet/pod/pod_state.h"
 #include "actors/kubelet/runtime/registry.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/api/helpers/pod_level.h"
 #include "runtime/api/helpers/pod_sizes.h"
 #include "runtime/api/message/conditions.h"
 #include "runtime/api/message/msg.h"
@@ -26,6 +27,17 @@ static bool is_same_definition(const pod_member_t *m, const pod_container_t *c, 
            (image && streq(image, or_empty(c->image)));
 }
 
+// Returns the resources of the whole pod that its running containers were given, or NULL.
+static const Core__ResourceRequirements *applied_pod_level(const Core__Pod *pod) {
+    const Core__PodStatus *s = pod->status;
+    if (!s || !pod_level_enforced(pod)) return NULL;
+    if (s->resources) return s->resources;
+    // Earlier releases did not report them, and did not change them.
+    bool is_settled = s->observedgeneration == pod->metadata->generation &&
+                      !CONDITION_OF(s, POD_RESIZE_IN_PROGRESS);
+    return is_settled ? pod->spec->resources : NULL;
+}
+
 void pod_read_marks(const pod_t *self, pod_container_t *c, const Cri__ContainerStatus *s) {
     size_t at = pod_member_at(self, c->name);
     const pod_member_t *m = at == SIZE_MAX ? NULL : &self->members.at[at];
@@ -40,6 +52,7 @@ void pod_read_marks(const pod_t *self, pod_container_t *c, const Cri__ContainerS
         c->size = container_size(told->resources);
     else if (!container_size_parse(size, &c->size))
         c->size = m->size;
+    if (c->adopted) c->size = container_size_within(c->size, applied_pod_level(self->pod));
     // It ran when its pod was seen last: the actor before this one has stopped it for a new size.
     if (c->state == CONTAINER_EXITED && told && told->state && told->state->running)
         c->replaced = container_size_needs_restart(m->spec, &c->size, &m->size);
@@ -70,21 +83,18 @@ static void fail(actor_t *me, const char *why) {
 
 void pod_resize_failed(actor_t *me, const op_t *op, const char *why) {
     pod_t *self = actor_state(me);
-    size_t at = op->kind == OP_RESIZE_CGROUP ? SIZE_MAX : pod_container_at(self, op->id);
+    size_t at = op->id ? pod_container_at(self, op->id) : SIZE_MAX;
     bool runs = at != SIZE_MAX && self->containers.at[at].state == CONTAINER_RUNNING;
-    if (runs || op->kind == OP_RESIZE_CGROUP)
+    if (runs || !op->id)
         fail(me, why);
     else
         self->resizing.is_busy = false; // the next container gets the new size
 }
 
 // ---- asking -------------------------------------------------------------------------------------
-void pod_resize_cgroup(actor_t *me) {
+static void update_cgroup(actor_t *me) {
     pod_t *self = actor_state(me);
     pod_scene_t scene = pod_scene_of(self, me);
-    const pod_view_t view = pod_view_of(self, me);
-    self->resizing.is_busy = true;
-    self->resizing.limits = pod_cgroup_wanted(&view, actor_arena(me));
     scene.limits = &self->resizing.limits;
     pod_ask_runtime(me, pod_op(self, OP_RESIZE_CGROUP, NULL, NULL),
                     &pod_cgroup_steps(&scene, actor_arena(me))->base, POD_CALL_TIMEOUT_MS);
@@ -104,12 +114,14 @@ static void update(actor_t *me, const char *id, const char *member) {
     pod_ask_runtime(me, op, &request.base, POD_CALL_TIMEOUT_MS);
 }
 
+// Asks about the whole pod if `id` and `member` are NULL.
 static void ask_memory(actor_t *me, const char *id, const char *member) {
     pod_t *self = actor_state(me);
     pod_scene_t scene = pod_scene_of(self, me);
     arena_t *arena = actor_arena(me);
+    const char *of_pod = pod_cgroup(&scene, arena);
     Node__CgroupRef of = {.base.descriptor = &node__cgroup_ref__descriptor,
-                          .path = arena_printf(arena, "%s/%s", pod_cgroup(&scene, arena), id)};
+                          .path = id ? arena_printf(arena, "%s/%s", of_pod, id) : of_pod};
     Node__CgroupRef *all[] = {&of};
     Node__HostCount request = {.base.descriptor = &node__host_count__descriptor,
                                .n_cgroups = 1,
@@ -117,16 +129,24 @@ static void ask_memory(actor_t *me, const char *id, const char *member) {
     pod_ask_runtime(me, pod_op(self, OP_MEMORY, id, member), &request.base, POD_CALL_TIMEOUT_MS);
 }
 
-static bool memory_limit_falls(const container_size_t *from, const container_size_t *to) {
-    bool is_limited = to->memory_limit > 0;
-    return is_limited && (from->memory_limit <= 0 || to->memory_limit < from->memory_limit);
+static bool limit_falls(int64_t from, int64_t to) { return to > 0 && (from <= 0 || to < from); }
+
+void pod_resize_cgroup(actor_t *me) {
+    pod_t *self = actor_state(me);
+    const pod_view_t view = pod_view_of(self, me);
+    self->resizing.is_busy = true;
+    self->resizing.limits = pod_cgroup_wanted(&view, actor_arena(me));
+    if (limit_falls(self->cgroup.memory_bytes, self->resizing.limits.memory_bytes))
+        ask_memory(me, NULL, NULL);
+    else
+        update_cgroup(me);
 }
 
 void pod_resize_container(actor_t *me, const pod_action_t *a) {
     pod_t *self = actor_state(me);
     const pod_container_t *c = &self->containers.at[pod_container_at(self, a->id)];
     self->resizing.is_busy = true;
-    if (memory_limit_falls(&c->size, &self->members.at[a->member].size))
+    if (limit_falls(c->size.memory_limit, self->members.at[a->member].size.memory_limit))
         ask_memory(me, a->id, self->more.at[a->member].name);
     else
         update(me, a->id, self->more.at[a->member].name);
@@ -138,16 +158,20 @@ void pod_resize_container(actor_t *me, const pod_action_t *a) {
 static void memory_counted(actor_t *me, const op_t *op, const Node__HostCountReply *reply) {
     pod_t *self = actor_state(me);
     const Node__CgroupCounts *is = reply->n_cgroups ? reply->cgroups[0] : NULL;
-    int64_t limit = self->members.at[pod_member_at(self, op->member)].size.memory_limit;
+    int64_t limit = op->id ? self->members.at[pod_member_at(self, op->member)].size.memory_limit
+                           : self->resizing.limits.memory_bytes;
     int64_t used = is && is->is_found ? is->memory_usage - is->memory_inactive_file : 0;
-    if (limit <= 0 || used < limit) {
+    arena_t *arena = actor_arena(me);
+    if (limit > 0 && used >= limit)
+        fail(me, arena_printf(arena,
+                              "cannot decrease memory limits: attempting to set %s memory limit "
+                              "(%lld) below current usage (%lld)",
+                              op->id ? arena_printf(arena, "container \"%s\"", op->member) : "pod",
+                              (long long)limit, (long long)used));
+    else if (op->id)
         update(me, op->id, op->member);
-        return;
-    }
-    fail(me, arena_printf(actor_arena(me),
-                          "cannot decrease memory limits: attempting to set container \"%s\" "
-                          "memory limit (%lld) below current usage (%lld)",
-                          op->member, (long long)limit, (long long)used));
+    else
+        update_cgroup(me);
 }
 
 void pod_resize_answered(actor_t *me, const op_t *op, const void *body) {
@@ -160,7 +184,8 @@ void pod_resize_answered(actor_t *me, const op_t *op, const void *body) {
     if (op->kind == OP_RESIZE_CGROUP) self->cgroup = self->resizing.limits;
     if (at != SIZE_MAX) self->containers.at[at].size = self->resizing.size;
     self->resizing.is_busy = false;
-    if (op->kind == OP_RESIZE) pod_resize_begins_anew(self);
+    if (op->kind == OP_RESIZE || cgroup_limits_equal(&self->cgroup, &self->limits))
+        pod_resize_begins_anew(self);
 }
 
 // ---- what the node does not grant ---------------------------------------------------------------

@@ -1,6 +1,7 @@
 #include "actors/kubelet/pod/pod_state.h"
 #include "k8s/authentication_v1.pb-c.h"
 #include "k8s/node_v1.pb-c.h"
+#include "runtime/api/helpers/pod_level.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/message/msg.h"
@@ -57,6 +58,8 @@ static void more_done(member_more_t *m) {
     free(m->waiting_message);
     free(m->unhealthy_id);
     free(m->pull_error);
+    free(m->volume_spec);
+    pod_env_files_forget(m);
     end_destroy(&m->end);
     for (int i = 0; i < PROBE_KINDS; i++) free(m->probes[i].container);
 }
@@ -94,7 +97,7 @@ void pod_adopt_health(pod_t *self, const char *name, const char *id) {
 static void add_member(pod_t *self, const Core__Container *c, bool is_init) {
     size_t at = pod_member_at(self, or_empty(c->name));
     if (at == SIZE_MAX) {
-        at = self->members.len;
+        at = self->members.len - self->image_volumes_len;
         pod_member_t fresh = {.is_init = is_init,
                               .is_sidecar = is_init && streq(or_empty(c->restartpolicy), "Always")};
         // What the API remembers is a floor: containers may have been collected since.
@@ -103,10 +106,11 @@ static void add_member(pod_t *self, const Core__Container *c, bool is_init) {
         if (known && has_begun(known)) fresh.attempt_next = fresh.restarts + 1;
         fresh.ready = !c->readinessprobe;
         fresh.started = !c->startupprobe;
-        vec_push(&self->members, fresh);
-        vec_push(&self->more, ((member_more_t){.name = str_dup(or_empty(c->name))}));
+        vec_insert(&self->members, at, fresh);
+        vec_insert(&self->more, at, ((member_more_t){.name = str_dup(or_empty(c->name))}));
     }
-    container_size_t size = container_size(c->resources);
+    container_size_t size =
+        container_size_within(container_size(c->resources), pod_level_enforced(self->pod));
     self->members.at[at].spec = c;
     uint32_t old_hash = self->members.at[at].hash;
     self->members.at[at].hash = container_hash(c);
@@ -115,12 +119,35 @@ static void add_member(pod_t *self, const Core__Container *c, bool is_init) {
     self->members.at[at].size = size;
 }
 
+static void add_image_volume(pod_t *self, const char *volume,
+                             const Core__ImageVolumeSource *source) {
+    char *name CLEANUP(free_charp) = str_printf(IMAGE_VOLUME_PREFIX "%s", volume);
+    if (pod_member_at(self, name) == SIZE_MAX) {
+        member_more_t more = {.name = str_dup(name), .volume_spec = NEW(Core__Container)};
+        vec_push(&self->members, ((pod_member_t){.spec = more.volume_spec}));
+        vec_push(&self->more, more);
+        self->image_volumes_len++;
+    }
+    member_more_t *more = &self->more.at[pod_member_at(self, name)];
+    *more->volume_spec = (Core__Container){.base.descriptor = &core__container__descriptor,
+                                           .name = more->name,
+                                           .image = source->reference,
+                                           .imagepullpolicy = source->pullpolicy};
+}
+
+void pod_image_volumes_recheck(pod_t *self) {
+    for (size_t i = self->members.len - self->image_volumes_len; i < self->members.len; i++)
+        if (self->members.at[i].image == IMAGE_READY) self->members.at[i].image = IMAGE_NEEDED;
+}
+
 void pod_take_spec(pod_t *self, const record_t *record) {
     record_ref(record); // first: it may be the one that is there
     record_unref((record_t **)&self->record);
     self->record = record;
     const Core__Pod *pod = self->pod = RECORD_AS(Core__Pod, record);
-    self->limits = pod_cgroup_limits(pod);
+    cgroup_limits_t limits = pod_cgroup_limits(pod);
+    if (!cgroup_limits_equal(&limits, &self->limits)) pod_resize_begins_anew(self);
+    self->limits = limits;
     for (size_t i = 0; i < pod->spec->n_initcontainers; i++)
         add_member(self, pod->spec->initcontainers[i], true);
     for (size_t i = 0; i < pod->spec->n_containers; i++)
@@ -130,6 +157,11 @@ void pod_take_spec(pod_t *self, const record_t *record) {
         if (pod_member_at(self, or_empty(c->name)) == SIZE_MAX) self->objects_listed = false;
         add_member(self, c, false);
         self->members.at[pod_member_at(self, or_empty(c->name))].is_ephemeral = true;
+    }
+    for (size_t i = 0; i < pod->spec->n_volumes; i++) {
+        const Core__Volume *volume = pod->spec->volumes[i];
+        if (volume->volumesource && volume->volumesource->image)
+            add_image_volume(self, or_empty(volume->name), volume->volumesource->image);
     }
 }
 
@@ -278,7 +310,8 @@ pod_view_t pod_view_of(pod_t *self, actor_t *me) {
         .is_halted = self->is_halted,
         .stop_at_ms = self->stop_at_ms,
         .members = self->members.at,
-        .members_len = self->members.len,
+        .members_len = self->members.len - self->image_volumes_len,
+        .image_volumes_len = self->image_volumes_len,
         .containers = self->containers.at,
         .containers_len = self->containers.len,
         .sandboxes = self->sandboxes.at,
@@ -308,6 +341,11 @@ static const void *find_object(void *arg, object_kind_t kind, const char *name) 
         [OBJECT_RUNTIME] = &cri__status_response__descriptor,
     };
     finder_t *f = arg;
+    if (kind == OBJECT_FILE_VALUE) return pod_env_files_value(f->self, name);
+    if (kind == OBJECT_IMAGE) {
+        size_t at = pod_member_at(f->self, arena_printf(f->arena, IMAGE_VOLUME_PREFIX "%s", name));
+        return at == SIZE_MAX ? NULL : f->self->more.at[at].image_ref;
+    }
     for (size_t i = 0; i < f->self->objects.len; i++) {
         const object_t *o = &f->self->objects.at[i];
         if (o->kind != kind || !streq(o->name, name) || !o->packed) continue;

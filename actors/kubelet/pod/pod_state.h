@@ -73,6 +73,7 @@ typedef enum {
     OP_PULL,
     OP_PULLED_IMAGE,
     OP_FALLBACK,
+    OP_ENV_FILE,
     OP_STEPS,
     OP_CREATE,
     OP_START,
@@ -110,7 +111,7 @@ typedef struct {
     int64_t began_ms;     // monotonic
     size_t steps_done;    // OP_PREPARE: when it is answered; 0: all
     int probe;            // OP_PROBE: probe_kind_t
-    size_t object;        // OP_OBJECT: index in pod_t.objects
+    size_t object;        // OP_OBJECT: index in pod_t.objects; OP_ENV_FILE: of the variable
     bool of_look;         // part of a look: counted there
     bool may_use_copy;    // OP_STAND_IN: no registry has answered
     bool has_stand_in;    // OP_FALLBACK
@@ -149,6 +150,9 @@ typedef struct {
     member_end_t *end; // owned; NULL: none yet
     probe_state_t probes[PROBE_KINDS];
     bool post_start_done;
+    char **file_values; // while it is created: by the index of its variables; all owned
+    size_t file_values_len;
+    Core__Container *volume_spec; // of an image volume: name, image and pull policy; owned
     bool has_new_image; // the fields about its image and its back-offs are still of the old one
 } member_more_t;
 
@@ -206,6 +210,7 @@ typedef struct {
     const Core__Pod *pod;           // its object
     VEC(pod_member_t) members;
     VEC(member_more_t) more;
+    size_t image_volumes_len; // the last entries of these two
     VEC(pod_container_t) containers;
     VEC(container_more_t) containers_more;
     VEC(pod_sandbox_t) sandboxes;
@@ -270,6 +275,7 @@ void pod_set_waiting(pod_t *self, size_t member, const char *reason,
                      const char *message); // NULL: nothing
 void pod_set_text(const char **field,
                   const char *value); // an owned string of a container or sandbox
+void pod_image_volumes_recheck(pod_t *self); // an image may have been deleted before it was mounted
 void pod_fail(pod_t *self, const char *reason, const char *message); // ends it; reason: a constant
 void pod_clear(pod_t *self);
 
@@ -290,6 +296,7 @@ void pod_stop_drained(actor_t *me, const char *id, int64_t grace_s); // pre-stop
 void pod_drain_again(actor_t *me);                                   // those whose asking failed
 void pod_seek_ends(actor_t *me);                                     // told, and not shown yet
 void pod_stop_now(actor_t *me, const char *id, int64_t grace_s);
+void pod_create_next(actor_t *me, size_t member, uint32_t attempt, const char *sandbox_id);
 void pod_create_now(actor_t *me, size_t member, uint32_t attempt, const char *sandbox_id);
 void pod_get_image(actor_t *me, size_t member); // pod_images.c, as are the next two
 void pod_image_on_reply(actor_t *me, const op_t *op, const void *body);
@@ -307,6 +314,14 @@ void pod_object_received(actor_t *me, const op_t *op, const void *body); // NULL
 void pod_object_failed(actor_t *me, const op_t *op, err_t err);
 // Fetches the services again, for the variables of later containers. No start waits for that.
 void pod_refresh_services(pod_t *self);
+
+// ---- variables from files (pod_env_files.c) -----------------------------------------------------
+// Asks for the next file that the container names. Returns false if all are read.
+bool pod_env_files_ask(actor_t *me, size_t member, uint32_t attempt, const char *sandbox_id);
+// Takes the file, and calls pod_create_next. `file` NULL: it does not exist.
+void pod_env_files_read(actor_t *me, const op_t *op, const Node__HostReadReply *file);
+const char *pod_env_files_value(const pod_t *self, const char *name); // as OBJECT_FILE_VALUE says
+void pod_env_files_forget(member_more_t *more);
 
 // ---- tokens of its service account (pod_tokens.c) ----------------------------------------------
 void pod_ask_token(actor_t *me, const op_t *op);

@@ -15,23 +15,37 @@ static bool same_texts(const void *a, size_t a_len, const void *b, size_t b_len)
     return true;
 }
 
-static bool is_resizing(const Core__Container *c, const Core__ContainerStatus *s) {
-    const Core__ResourceRequirements *wanted = c->resources, *has = s->resources;
+// The resources of a container, or of a pod as a whole.
+typedef struct {
+    const Core__ResourceRequirements *wanted, *has; // `has` NULL: the node has not reported them
+    const void *granted;                            // entries of allocatedResources
+    size_t granted_len;
+} pod_sizes_state_t;
+#define STATE_OF(spec, status)                                                                 \
+    ((pod_sizes_state_t){(spec)->resources, (status)->resources, (status)->allocatedresources, \
+                         (status)->n_allocatedresources})
+
+static bool is_resizing(pod_sizes_state_t s) {
+    const Core__ResourceRequirements *wanted = s.wanted, *has = s.has;
+    if (!has) return false;
     if (!wanted) return has->n_requests || has->n_limits;
     return !same_texts(wanted->requests, wanted->n_requests, has->requests, has->n_requests) ||
            !same_texts(wanted->limits, wanted->n_limits, has->limits, has->n_limits) ||
-           !same_texts(wanted->requests, wanted->n_requests, s->allocatedresources,
-                       s->n_allocatedresources);
+           !same_texts(wanted->requests, wanted->n_requests, s.granted, s.granted_len);
 }
 
-static Core__ResourceRequirements *resources_in_use(arena_t *arena, const Core__Container *c,
-                                                    const Core__ContainerStatus *s,
+// Kubernetes' kubelet reports totals also for a pod without resources of its own.
+static bool pod_level_is_resizing(const Core__PodSpec *spec, const Core__PodStatus *status) {
+    return spec->resources && is_resizing(STATE_OF(spec, status));
+}
+
+static Core__ResourceRequirements *resources_in_use(arena_t *arena, pod_sizes_state_t s,
                                                     bool is_infeasible) {
-    const Core__ResourceRequirements *wanted = is_infeasible ? NULL : c->resources;
-    Core__ResourceRequirements *r = arena_dup(arena, s->resources, sizeof *r);
+    const Core__ResourceRequirements *wanted = is_infeasible ? NULL : s.wanted;
+    Core__ResourceRequirements *r = arena_dup(arena, s.has, sizeof *r);
     quantities_t requests = quantities_read(arena, r->requests, r->n_requests);
     quantities_t limits = quantities_read(arena, r->limits, r->n_limits);
-    quantities_t granted = quantities_read(arena, s->allocatedresources, s->n_allocatedresources);
+    quantities_t granted = quantities_read(arena, s.granted, s.granted_len);
     quantities_raise_all(&requests, &granted);
     if (wanted) {
         quantities_t more = quantities_read(arena, wanted->requests, wanted->n_requests);
@@ -54,10 +68,10 @@ static Core__Container **containers_in_use(arena_t *arena, Core__Container **all
     Core__Container **out = all;
     for (size_t i = 0; i < len; i++) {
         const Core__ContainerStatus *s = FIND_NAMED(statuses, statuses_len, or_empty(all[i]->name));
-        if (!s || !s->resources || !is_resizing(all[i], s)) continue;
+        if (!s || !is_resizing(STATE_OF(all[i], s))) continue;
         if (out == all) out = arena_dup(arena, all, len * sizeof *all);
         out[i] = arena_dup(arena, all[i], sizeof *all[i]);
-        out[i]->resources = resources_in_use(arena, all[i], s, is_infeasible);
+        out[i]->resources = resources_in_use(arena, STATE_OF(all[i], s), is_infeasible);
     }
     return out;
 }
@@ -74,8 +88,10 @@ const Core__PodSpec *pod_spec_in_use(arena_t *arena, const Core__Pod *pod) {
     Core__Container **init = containers_in_use(arena, spec->initcontainers, spec->n_initcontainers,
                                                status->initcontainerstatuses,
                                                status->n_initcontainerstatuses, is_infeasible);
-    if (containers == spec->containers && init == spec->initcontainers) return spec;
+    bool as_whole = pod_level_is_resizing(spec, status);
+    if (containers == spec->containers && init == spec->initcontainers && !as_whole) return spec;
     Core__PodSpec *out = arena_dup(arena, spec, sizeof *spec);
+    if (as_whole) out->resources = resources_in_use(arena, STATE_OF(spec, status), is_infeasible);
     out->containers = containers;
     out->initcontainers = init;
     return out;
@@ -85,7 +101,7 @@ static bool any_is_resizing(Core__Container *const *all, size_t len,
                             Core__ContainerStatus *const *statuses, size_t statuses_len) {
     for (size_t i = 0; i < len; i++) {
         const Core__ContainerStatus *s = FIND_NAMED(statuses, statuses_len, or_empty(all[i]->name));
-        if (s && s->resources && is_resizing(all[i], s)) return true;
+        if (s && is_resizing(STATE_OF(all[i], s))) return true;
     }
     return false;
 }
@@ -94,7 +110,8 @@ bool pod_is_resizing(const Core__Pod *pod) {
     const Core__PodSpec *spec = pod->spec;
     const Core__PodStatus *s = pod->status;
     return spec && s &&
-           (any_is_resizing(spec->containers, spec->n_containers, s->containerstatuses,
+           (pod_level_is_resizing(spec, s) ||
+            any_is_resizing(spec->containers, spec->n_containers, s->containerstatuses,
                             s->n_containerstatuses) ||
             any_is_resizing(spec->initcontainers, spec->n_initcontainers, s->initcontainerstatuses,
                             s->n_initcontainerstatuses));

@@ -1,5 +1,6 @@
-// pod_resize - cpu and memory of a running pod's containers: the subresource "resize" (KEP-1287).
+// pod_resize - cpu and memory of a running pod and its containers: subresource "resize" (KEP-1287).
 #include "runtime/api/helpers/pod.h"
+#include "runtime/api/helpers/pod_level.h"
 #include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/values/quantity.h"
 
@@ -37,6 +38,7 @@ void resize_prepare(arena_t *arena, ProtobufCMessage *obj, const ProtobufCMessag
     const Core__PodSpec *wanted = pod->spec;
     if (same_containers(wanted, before)) {
         pod->spec = arena_dup(arena, before, sizeof *before);
+        pod->spec->resources = wanted->resources;
         pod->spec->containers =
             resized(arena, before->containers, wanted->containers, before->n_containers);
         pod->spec->initcontainers = resized(arena, before->initcontainers, wanted->initcontainers,
@@ -47,10 +49,10 @@ void resize_prepare(arena_t *arena, ProtobufCMessage *obj, const ProtobufCMessag
 }
 
 // ---- resources ----------------------------------------------------------------------------------
-static const Core__ResourceRequirements *resources_of(const Core__Container *c) {
+static const Core__ResourceRequirements *or_no_resources(const Core__ResourceRequirements *r) {
     static const Core__ResourceRequirements none = {.base.descriptor =
                                                         &core__resource_requirements__descriptor};
-    return c->resources ? c->resources : &none;
+    return r ? r : &none;
 }
 
 static bool is_resizable(const char *resource) {
@@ -82,17 +84,22 @@ static bool same_rest(const void *a, size_t a_len, const void *b, size_t b_len) 
     return has_rest_of(a, a_len, b, b_len) && has_rest_of(b, b_len, a, a_len);
 }
 
-// Is the container as it was, apart from cpu and memory?
-static bool is_only_resized(const Core__Container *now, const Core__Container *was) {
-    Core__Container a = *now, b = *was;
-    Core__ResourceRequirements x = *resources_of(now), y = *resources_of(was);
+// Returns whether only cpu and memory differ. Both may be NULL.
+static bool same_other_resources(const Core__ResourceRequirements *now,
+                                 const Core__ResourceRequirements *was) {
+    Core__ResourceRequirements x = *or_no_resources(now), y = *or_no_resources(was);
     if (!same_rest(x.requests, x.n_requests, y.requests, y.n_requests) ||
         !same_rest(x.limits, x.n_limits, y.limits, y.n_limits))
         return false;
     x.n_requests = x.n_limits = y.n_requests = y.n_limits = 0;
-    a.resources = &x;
-    b.resources = &y;
-    return msg_equal(&a.base, &b.base);
+    return msg_equal(&x.base, &y.base);
+}
+
+// Is the container as it was, apart from cpu and memory?
+static bool is_only_resized(const Core__Container *now, const Core__Container *was) {
+    Core__Container a = *now, b = *was;
+    a.resources = b.resources = NULL;
+    return same_other_resources(now->resources, was->resources) && msg_equal(&a.base, &b.base);
 }
 
 // ---- checks -------------------------------------------------------------------------------------
@@ -112,36 +119,49 @@ static bool check_order(field_errors_t *e, const path_t *path, const char *list,
     return e->len == before;
 }
 
-static void check_removed(field_errors_t *e, const path_t *path, const Core__Container *now,
-                          const Core__Container *was) {
-    const Core__ResourceRequirements *x = resources_of(now), *y = resources_of(was);
+static void check_removed(field_errors_t *e, const path_t *path, const char *level,
+                          const Core__ResourceRequirements *now,
+                          const Core__ResourceRequirements *was) {
+    const Core__ResourceRequirements *x = or_no_resources(now), *y = or_no_resources(was);
     const path_t *at = PATH(path, "resources");
     if (is_removed(x->requests, x->n_requests, y->requests, y->n_requests))
-        tell_forbidden(e, PATH(at, "requests"), "resource requests cannot be removed");
+        tell_forbidden(e, PATH(at, "requests"),
+                       arena_printf(e->arena, "%sresource requests cannot be removed", level));
     if (is_removed(x->limits, x->n_limits, y->limits, y->n_limits))
-        tell_forbidden(e, PATH(at, "limits"), "resource limits cannot be removed");
+        tell_forbidden(e, PATH(at, "limits"),
+                       arena_printf(e->arena, "%sresource limits cannot be removed", level));
 }
 
 static void check_sizes(field_errors_t *e, const path_t *path, const Core__PodSpec *now,
                         const Core__PodSpec *was) {
+    const path_t *init = PATH(path, "initContainers");
     for (size_t i = 0; i < was->n_initcontainers; i++)
-        if (container_is_sidecar(was->initcontainers[i]))
-            check_removed(e, PATH_AT(PATH(path, "initContainers"), i), now->initcontainers[i],
-                          was->initcontainers[i]);
+        check_removed(e, PATH_AT(init, i), "", now->initcontainers[i]->resources,
+                      was->initcontainers[i]->resources);
     for (size_t i = 0; i < was->n_containers; i++)
-        check_removed(e, PATH_AT(PATH(path, "containers"), i), now->containers[i],
-                      was->containers[i]);
+        check_removed(e, PATH_AT(PATH(path, "containers"), i), "", now->containers[i]->resources,
+                      was->containers[i]->resources);
     for (size_t i = 0; i < was->n_containers; i++)
         if (!is_only_resized(now->containers[i], was->containers[i]))
             tell_forbidden(e, path, "only cpu and memory resources are mutable");
-    for (size_t i = 0; i < was->n_initcontainers; i++) {
-        const Core__Container *a = now->initcontainers[i], *b = was->initcontainers[i];
-        if (!container_is_sidecar(b) && !msg_equal(&a->base, &b->base))
-            tell_forbidden(e, path, "resources for non-sidecar init containers are immutable");
-        if (container_is_sidecar(b) && !is_only_resized(a, b))
-            tell_forbidden(e, path,
-                           "only cpu and memory resources for sidecar containers are mutable");
+    for (size_t i = 0; i < was->n_initcontainers; i++)
+        if (!is_only_resized(now->initcontainers[i], was->initcontainers[i]))
+            tell_forbidden(
+                e, PATH_AT(init, i),
+                "only cpu and memory resources for init or sidecar containers are mutable");
+}
+
+static void check_pod_size(field_errors_t *e, const path_t *path, const Core__PodSpec *now,
+                           const Core__PodSpec *was) {
+    if (!pod_level_is_set(now) && !pod_level_is_set(was)) return;
+    if (!now->resources) {
+        tell_forbidden(e, PATH(path, "resources"), "pod-level resources cannot be removed");
+        return;
     }
+    check_pod_level(e, path, now);
+    check_removed(e, path, "pod-level ", now->resources, was->resources);
+    if (!same_other_resources(now->resources, was->resources))
+        tell_forbidden(e, path, "only cpu and memory resources are mutable at pod-level");
 }
 
 // A node that can resize tells the resources of what runs there.
@@ -159,8 +179,6 @@ static const char *refusal_of(const Core__Pod *was) {
     if (pod_is_mirror(&was->base)) return "static pods cannot be resized";
     if (spec->os && streq(or_empty(spec->os->name), "windows"))
         return "windows pods cannot be resized";
-    if (spec->resources && (spec->resources->n_requests || spec->resources->n_limits))
-        return "pods with pod-level resources cannot be resized";
     return NULL;
 }
 
@@ -178,6 +196,7 @@ void resize_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old, f
                      "Pod QOS Class may not change as a result of resizing");
     if (!node_can_resize(was->status))
         tell_forbidden(e, path, "Pod running on node without support for resize");
+    check_pod_size(e, path, pod->spec, was->spec);
     bool same = check_order(e, path, "containers", pod->spec->containers, pod->spec->n_containers,
                             was->spec->containers, was->spec->n_containers);
     same &= check_order(e, path, "initContainers", pod->spec->initcontainers,

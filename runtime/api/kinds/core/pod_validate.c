@@ -1,6 +1,7 @@
 // pod_validate - a pod: created, updated, its status.
-#include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/helpers/pod.h"
+#include "runtime/api/kinds/podspec/podspec.h"
+#include "runtime/api/kinds/podspec/restart_rules.h"
 #include <ctype.h>
 
 #define ANNOTATION_MIRROR        "kubernetes.io/config.mirror"
@@ -229,19 +230,22 @@ static const Core__PodStatus *status_of(const Core__Pod *pod) {
     return pod->status ? pod->status : &empty;
 }
 
-// What has ended for good does not come back: with restartPolicy Never any container, with
-// OnFailure one that ended well.
-static void check_no_resurrection(field_errors_t *e, const path_t *path, const char *policy,
-                                  Core__ContainerStatus *const *now, size_t now_len,
-                                  Core__ContainerStatus *const *old, size_t old_len) {
-    if (streq(policy, "Always") || !*policy) return;
-    names_t names = NAMES(e->arena, now, now_len, Core__ContainerStatus, name);
-    for (size_t i = 0; i < old_len; i++) {
-        const Core__ContainerStateTerminated *end =
-            old[i]->state ? old[i]->state->terminated : NULL;
-        if (!end || (end->exitcode != 0 && streq(policy, "OnFailure"))) continue;
-        size_t at = names_find(&names, old[i]->name);
-        if (at != SIZE_MAX && (!now[at]->state || !now[at]->state->terminated))
+// A container that has exited and is not restarted stays terminated.
+static void check_no_resurrection(field_errors_t *e, const path_t *path, const Core__PodSpec *spec,
+                                  const Core__PodStatus *status, const Core__PodStatus *was) {
+    static const Core__Container plain = {.base.descriptor = &core__container__descriptor};
+    if (restart_all_is_possible(spec)) return;
+    Core__ContainerStatus *const *now = status->containerstatuses;
+    names_t names = NAMES(e->arena, now, status->n_containerstatuses, Core__ContainerStatus, name);
+    names_t specs = NAMES(e->arena, spec->containers, spec->n_containers, Core__Container, name);
+    for (size_t i = 0; i < was->n_containerstatuses; i++) {
+        const Core__ContainerStatus *old = was->containerstatuses[i];
+        const Core__ContainerStateTerminated *end = old->state ? old->state->terminated : NULL;
+        size_t at = end ? names_find(&names, old->name) : SIZE_MAX;
+        if (at == SIZE_MAX || (now[at]->state && now[at]->state->terminated)) continue;
+        size_t own = names_find(&specs, old->name);
+        const Core__Container *c = own == SIZE_MAX ? &plain : spec->containers[own];
+        if (restart_action_of(spec, c, end->exitcode) == RESTART_NOTHING)
             tell_forbidden(e, PATH(PATH_AT(path, i), "state"),
                            "may not be transitioned to non-terminated state");
     }
@@ -278,7 +282,6 @@ void pod_validate_status(const ProtobufCMessage *obj, const ProtobufCMessage *ol
     const Core__Pod *pod = (const Core__Pod *)obj, *before = (const Core__Pod *)old;
     const Core__PodStatus *status = status_of(pod), *was = status_of(before);
     const path_t *path = PATH(ROOT, "status");
-    const char *policy = or_empty(spec_of(pod)->restartpolicy);
     check_meta(e, obj, old, true, rule_dns_subdomain);
     if (!streq(or_empty(spec_of(pod)->nodename), or_empty(spec_of(before)->nodename)))
         tell_forbidden(e, PATH(path, "nodeName"), "may not be changed directly");
@@ -288,9 +291,7 @@ void pod_validate_status(const ProtobufCMessage *obj, const ProtobufCMessage *ol
     if (!is_empty(was->qosclass) && !streq(or_empty(status->qosclass), was->qosclass) &&
         !starts_without_pod_level(pod, was))
         tell_invalid(e, PATH(path, "qosClass"), status->qosclass, TEXT_IMMUTABLE);
-    check_no_resurrection(e, PATH(path, "containerStatuses"), policy, status->containerstatuses,
-                          status->n_containerstatuses, was->containerstatuses,
-                          was->n_containerstatuses);
+    check_no_resurrection(e, PATH(path, "containerStatuses"), spec_of(pod), status, was);
     for (size_t i = 0; i < status->n_conditions; i++)
         check_rule(e, PATH(PATH_AT(PATH(path, "conditions"), i), "Type"),
                    status->conditions[i]->type, rule_qualified_name);

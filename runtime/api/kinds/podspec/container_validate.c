@@ -1,6 +1,7 @@
 // container_validate - the containers of a pod.
-#include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/helpers/pod.h"
+#include "runtime/api/kinds/podspec/podspec.h"
+#include "runtime/api/kinds/podspec/restart_rules.h"
 #include "runtime/api/values/quantity.h"
 #include "runtime/base/text.h"
 
@@ -272,7 +273,26 @@ static void check_key_ref(field_errors_t *e, const path_t *path,
     check_required_rule(e, PATH(path, "key"), key, rule_config_key);
 }
 
-static void check_env_source(field_errors_t *e, const path_t *path, const Core__EnvVar *env) {
+static void check_file_ref(const spec_check_t *s, const path_t *path,
+                           const Core__FileKeySelector *ref) {
+    field_errors_t *e = s->e;
+    const path_t *name = PATH(path, "volumeName");
+    size_t at = names_find(&s->volumes, or_empty(ref->volumename));
+    const Core__VolumeSource *source = at == SIZE_MAX ? NULL : s->spec->volumes[at]->volumesource;
+    check_required_rule(e, PATH(path, "key"), ref->key, rule_env_name);
+    check_required_rule(e, name, ref->volumename, rule_dns_label);
+    if (is_empty(ref->path))
+        tell_required(e, PATH(path, "path"), NULL);
+    else
+        check_no_backsteps(e, PATH(path, "path"), ref->path);
+    if (at == SIZE_MAX)
+        tell_not_found(e, name, or_empty(ref->volumename));
+    else if (source && !source->emptydir)
+        tell_invalid(e, name, ref->volumename, "referenced volume must be of type emptyDir");
+}
+
+static void check_env_source(const spec_check_t *s, const path_t *path, const Core__EnvVar *env) {
+    field_errors_t *e = s->e;
     const Core__EnvVarSource *from = env->valuefrom;
     size_t count = 0;
     if (from->fieldref) {
@@ -293,21 +313,25 @@ static void check_env_source(field_errors_t *e, const path_t *path, const Core__
         check_key_ref(e, PATH(path, "secretKeyRef"), from->secretkeyref->localobjectreference,
                       from->secretkeyref->key);
     }
+    if (from->filekeyref) {
+        count++;
+        check_file_ref(s, PATH(path, "fileKeyRef"), from->filekeyref);
+    }
     if (!count)
         tell_invalid(e, path, "",
-                     "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef` or "
-                     "`secretKeyRef`");
+                     "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`, "
+                     "`secretKeyRef` or `fileKeyRef`");
     else if (!is_empty(env->value))
         tell_invalid(e, path, "", "may not be specified when `value` is not empty");
     else if (count > 1)
         tell_invalid(e, path, "", "may not have more than one field specified at a time");
 }
 
-static void check_env(field_errors_t *e, const path_t *path, const Core__Container *c) {
+static void check_env(const spec_check_t *s, const path_t *path, const Core__Container *c) {
     for (size_t i = 0; i < c->n_env; i++) {
         const path_t *at = PATH_AT(path, i);
-        check_required_rule(e, PATH(at, "name"), c->env[i]->name, rule_env_name);
-        if (c->env[i]->valuefrom) check_env_source(e, PATH(at, "valueFrom"), c->env[i]);
+        check_required_rule(s->e, PATH(at, "name"), c->env[i]->name, rule_env_name);
+        if (c->env[i]->valuefrom) check_env_source(s, PATH(at, "valueFrom"), c->env[i]);
     }
 }
 
@@ -457,7 +481,7 @@ static void check_resize(const spec_check_t *s, const path_t *path, const Core__
         if (streq(or_empty(s->spec->restartpolicy), "Never") &&
             !streq(or_empty(policy->restartpolicy), "NotRequired"))
             tell_invalid(s->e, path, policy->restartpolicy,
-                         "must be 'NotRequired' when `restartPolicy` is 'Never'");
+                         "must be 'NotRequired' when pod `restartPolicy` is 'Never'");
     }
 }
 
@@ -471,7 +495,7 @@ static void check_common(const spec_check_t *s, const path_t *path, const Core__
     check_enum(e, PATH(path, "terminationMessagePolicy"), c->terminationmessagepolicy,
                message_policies);
     check_ports(e, PATH(path, "ports"), c);
-    check_env(e, PATH(path, "env"), c);
+    check_env(s, PATH(path, "env"), c);
     check_env_from(e, PATH(path, "envFrom"), c);
     taken_t taken = taken_of(e->arena, c);
     check_mounts(s, PATH(path, "volumeMounts"), c, &taken);
@@ -497,9 +521,7 @@ void check_containers(const spec_check_t *c, const path_t *path) {
             tell_duplicate(c->e, PATH(at, "name"), container->name);
         check_lifecycle(c, PATH(at, "lifecycle"), container->lifecycle);
         check_probes(c->e, at, container);
-        if (container->restartpolicy)
-            tell_forbidden(c->e, PATH(at, "restartPolicy"),
-                           "may not be set for non-init containers");
+        check_restart_rules(c->e, at, container);
     }
     check_host_ports(c->e, path, spec->containers, spec->n_containers);
 }
@@ -511,12 +533,14 @@ static void check_plain_init(field_errors_t *e, const path_t *at, const Core__Co
     if (c->livenessprobe) tell_forbidden(e, PATH(at, "livenessProbe"), text);
     if (c->readinessprobe) tell_forbidden(e, PATH(at, "readinessProbe"), text);
     if (c->startupprobe) tell_forbidden(e, PATH(at, "startupProbe"), text);
-    if (c->n_resizepolicy)
-        tell_invalid_raw(e, PATH(at, "resizePolicy"), "[]", "must not be set for init containers");
+    for (size_t i = 0; i < c->n_resizepolicy; i++)
+        if (streq(or_empty(c->resizepolicy[i]->restartpolicy), "RestartContainer"))
+            tell_invalid(e, PATH(PATH_AT(PATH(at, "resizePolicy"), i), "restartPolicy"),
+                         "RestartContainer",
+                         "must not be set to 'RestartContainer' for non-sidecar initContainers");
 }
 
 void check_init_containers(const spec_check_t *c, const path_t *path) {
-    static const char *const policies[] = {"Always", NULL};
     const Core__PodSpec *spec = c->spec;
     for (size_t i = 0; i < spec->n_initcontainers; i++) {
         const Core__Container *container = spec->initcontainers[i];
@@ -525,8 +549,7 @@ void check_init_containers(const spec_check_t *c, const path_t *path) {
         if (names_has(&c->containers, container->name) || names_repeat(&c->init_containers, i))
             tell_duplicate(c->e, PATH(at, "name"), container->name);
         check_host_ports(c->e, path, (Core__Container *const[]){spec->initcontainers[i]}, 1);
-        if (container->restartpolicy && !container_is_sidecar(container))
-            tell_not_supported(c->e, PATH(at, "restartPolicy"), container->restartpolicy, policies);
+        check_restart_rules(c->e, at, container);
         if (!container_is_sidecar(container)) {
             check_plain_init(c->e, at, container);
             continue;
@@ -561,5 +584,7 @@ void check_ephemeral_containers(const spec_check_t *c, const path_t *path) {
         if (container->readinessprobe) tell_forbidden(c->e, PATH(at, "readinessProbe"), text);
         if (container->startupprobe) tell_forbidden(c->e, PATH(at, "startupProbe"), text);
         if (container->lifecycle) tell_forbidden(c->e, PATH(at, "lifecycle"), text);
+        if (container->n_restartpolicyrules)
+            tell_forbidden(c->e, PATH(at, "restartPolicyRules"), text);
     }
 }

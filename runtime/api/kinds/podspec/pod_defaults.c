@@ -135,6 +135,8 @@ static void probe_defaults(Core__Probe *probe) {
 static void env_defaults(Core__EnvVar *env) {
     if (env->valuefrom && env->valuefrom->fieldref)
         FILL_STR(env->valuefrom->fieldref->apiversion, "v1");
+    if (env->valuefrom && env->valuefrom->filekeyref)
+        FILL_PTR(env->valuefrom->filekeyref, optional, false);
 }
 
 static void container_defaults(arena_t *arena, Core__Container *c) {

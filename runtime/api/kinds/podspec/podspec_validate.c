@@ -74,6 +74,17 @@ static void check_host_users(field_errors_t *e, const path_t *path, const Core__
     if (spec->hostipc) tell_forbidden(e, PATH(path, "HostIPC"), text);
 }
 
+static void check_hostname_override(field_errors_t *e, const path_t *path,
+                                    const Core__PodSpec *spec) {
+    enum { HOSTNAME_MAX = 64 };
+    if (!spec->hostnameoverride) return;
+    if (spec->sethostnameasfqdn)
+        tell_forbidden(e, path, "may not be specified when setHostnameAsFQDN is true");
+    if (spec->hostnetwork) tell_forbidden(e, path, "may not be specified when hostNetwork is true");
+    if (strlen(spec->hostnameoverride) > HOSTNAME_MAX) tell_too_long(e, path, HOSTNAME_MAX);
+    check_rule(e, path, spec->hostnameoverride, rule_dns_subdomain);
+}
+
 // ---- gates and claims ---------------------------------------------------------------------------
 static void check_gates(field_errors_t *e, const path_t *path, const Core__PodSpec *spec) {
     for (size_t i = 0; i < spec->n_readinessgates; i++) {
@@ -163,6 +174,7 @@ void check_podspec(field_errors_t *e, const path_t *path, const Core__PodSpec *g
     check_containers(&c, PATH(path, "containers"));
     check_init_containers(&c, PATH(path, "initContainers"));
     check_ephemeral_containers(&c, PATH(path, "ephemeralContainers"));
+    check_hostname_override(e, PATH(path, "hostnameOverride"), spec);
     check_host_network(&c, PATH(path, "containers"), spec->containers, spec->n_containers);
     check_enum(e, PATH(path, "restartPolicy"), spec->restartpolicy, restart_policies);
     check_enum(e, PATH(path, "dnsPolicy"), spec->dnspolicy, dns_policies);

@@ -2,6 +2,7 @@
 #include "actors/kubelet/plan/pod_plan.h"
 #include "actors/kubelet/plan/pod_status.h"
 #include "runtime/api/message/msg.h"
+#include "support/build.h"
 #include "support/leaks.h"
 
 enum { NOW = 1000000, MAX = 8 };
@@ -86,6 +87,8 @@ typedef struct {
     const char *story;
     const char *members[MAX], *sandboxes[MAX], *containers[MAX];
     const char *policy; // NULL: Always
+    const char *first;  // more fields of the first member's spec
+    const char *volume; // an image volume, written like a member
     bool is_preparing, awaits_policies;
     bool is_late; // the grace period is over
     bool leaving, unprepared, no_network, unseen;
@@ -93,7 +96,70 @@ typedef struct {
     const char *plan;
 } row_t;
 
+#define ON_42(action)                                               \
+    "restartPolicy=Never; restartPolicyRules[0].action=" action ";" \
+    "restartPolicyRules[0].exitCodes.operator=In; restartPolicyRules[0].exitCodes.values[0]=42"
+
 static const row_t rows[] = {
+    {"a container's own policy counts",
+     {"a+"},
+     {"s0 0 ready"},
+     {"c0 s0 a 0 1"},
+     .policy = "Never",
+     .first = "restartPolicy=OnFailure",
+     .plan = "create member=0 #1 in s0\n"},
+    {"a rule restarts it for its exit code",
+     {"a+"},
+     {"s0 0 ready"},
+     {"c0 s0 a 0 42"},
+     .first = ON_42("Restart"),
+     .plan = "create member=0 #1 in s0\n"},
+    {"and for no other",
+     {"a+"},
+     {"s0 0 ready"},
+     {"c0 s0 a 0 1"},
+     .first = ON_42("Restart"),
+     .plan = "stop-sandbox s0\n"},
+    {"a restart of all kills the others at once",
+     {"a+", "b+"},
+     {"s0 0 ready"},
+     {"c0 s0 a 0 42", "c1 s0 b 0 running"},
+     .policy = "Never",
+     .first = ON_42("RestartAllContainers"),
+     .plan = "stop c1 grace=0s \"Stopping container b\"\n"},
+    {"then removes them",
+     {"a+", "b+"},
+     {"s0 0 ready"},
+     {"c0 s0 a 0 42", "c1 s0 b 0 137"},
+     .policy = "Never",
+     .first = ON_42("RestartAllContainers"),
+     .plan = "remove c1\n"},
+    {"the one that caused it goes last",
+     {"a+", "b+"},
+     {"s0 0 ready"},
+     {"c0 s0 a 0 42"},
+     .policy = "Never",
+     .first = ON_42("RestartAllContainers"),
+     .plan = "remove c0\n"},
+    {"after its back-off",
+     {"a+", "b+"},
+     {"s0 0 ready"},
+     {"c0 s0 a 0 42"},
+     .policy = "Never",
+     .first = ON_42("RestartAllContainers"),
+     .crash_delay_ms = 10000,
+     .plan = "wake at 1009000\n"},
+    {"an image volume is pulled before its container is created",
+     {"a+"},
+     {"s0 0 ready"},
+     .first = "volumeMounts[0].name=v",
+     .volume = "/v",
+     .plan = "pull member=1\n"},
+    {"but not for a container that does not mount it",
+     {"a+"},
+     {"s0 0 ready"},
+     .volume = "/v",
+     .plan = "create member=0 #0 in s0\n"},
     {"a new pod gets its sandbox and its image at once",
      {"a"},
      .plan = "run-sandbox #0\npull member=0\n"},
@@ -339,6 +405,11 @@ static const char *plan_of(scene_t *s, const row_t *row) {
     for (size_t i = 0; i < MAX && row->members[i]; i++) add_member(s, row->members[i]);
     for (size_t i = 0; i < MAX && row->containers[i]; i++) add_container(s, row->containers[i]);
     for (size_t i = 0; i < MAX && row->sandboxes[i]; i++) add_sandbox(s, row->sandboxes[i]);
+    if (row->first) build_into(&s->arena, (void *)s->members[0].spec, row->first);
+    if (row->volume) {
+        add_member(s, row->volume);
+        s->view.members_len -= s->view.image_volumes_len = 1;
+    }
     s->members[0].crash_delay_ms = row->crash_delay_ms;
     s->pod->spec->restartpolicy = row->policy ? row->policy : "Always";
     s->view.members = s->members;

@@ -46,10 +46,10 @@ Test(pod_resize, changes_cpu_and_memory_only)
          "spec: Forbidden: only cpu and memory resources are mutable"},
         {C("\"resizePolicy\":[{\"resourceName\":\"cpu\",\"restartPolicy\":\"NotRequired\"}]"),
          "spec: Forbidden: only cpu and memory resources are mutable"},
-        {INIT("setup", REQUESTS("\"cpu\":\"1\"")),
-         "spec: Forbidden: resources for non-sidecar init containers are immutable"},
+        {INIT("setup", REQUESTS("\"cpu\":\"1\"")), ""},
         {INIT("side", REQUESTS("\"ephemeral-storage\":\"2Gi\"")),
-         "spec: Forbidden: only cpu and memory resources for sidecar containers are mutable"},
+         "spec.initContainers[1]: Forbidden: only cpu and memory resources for init or sidecar "
+         "containers are mutable"},
         {SPEC("\"containers\":[{\"name\":\"e\",\"image\":\"i\"}]"),
          "spec.containers: Forbidden: containers may not be added or removed on resize"},
         {SPEC("\"$setElementOrder/containers\":[{\"name\":\"d\"},{\"name\":\"c\"}]"),
@@ -90,13 +90,26 @@ Test(pod_resize, some_pods_cannot_be_resized)
     "containers: [{name: c, image: i}]}}"
     static const valid_row_t is_static = {NULL, "<nil>: Forbidden: static pods cannot be resized"};
     static const valid_row_t windows = {NULL, "<nil>: Forbidden: windows pods cannot be resized"};
-    static const valid_row_t has_own = {
-        NULL, "<nil>: Forbidden: pods with pod-level resources cannot be resized"};
     valid_check_subresource(POD(", annotations: {kubernetes.io/config.mirror: x}", ""), "resize",
                             &is_static, 1);
     valid_check_subresource(POD("", "os: {name: windows}, "), "resize", &windows, 1);
-    valid_check_subresource(POD("", "resources: {requests: {cpu: 1}}, "), "resize", &has_own, 1);
 #undef POD
+    ASSERT_NO_LEAKS();
+}
+
+Test(pod_resize, the_resources_of_a_whole_pod_can_change)
+{
+    static const char whole[] =
+        "{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {resources: {requests: {cpu: 200m},"
+        " limits: {cpu: 1}}, containers: [{name: c, image: i, resources: {limits: {cpu: 200m}}}]}}";
+    static const valid_row_t rows[] = {
+        {SPEC(LIMITS("\"cpu\":\"2\"")), ""},
+        {SPEC("\"resources\":null"),
+         "spec.resources: Forbidden: pod-level resources cannot be removed"},
+        {SPEC("\"resources\":{\"limits\":null}"),
+         "spec.resources.limits: Forbidden: pod-level resource limits cannot be removed"},
+    };
+    valid_check_subresource(whole, "resize", rows, LENGTH_OF(rows));
     ASSERT_NO_LEAKS();
 }
 
@@ -128,6 +141,10 @@ Test(pod_resize, a_pod_takes_the_larger_of_wanted_and_actual)
          "9", true},
         {SIZED("9", "100m", "100m", "{type: PodResizePending, status: 'True', reason: Infeasible}"),
          "100m", true},
+        {"{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {resources: {requests: {cpu: 1}}, "
+         "containers: [{name: c, image: i}]}, status: {allocatedResources: {cpu: 1}, resources: "
+         "{requests: {cpu: 2}}}}",
+         "2", true},
     };
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         arena_t arena = {0};

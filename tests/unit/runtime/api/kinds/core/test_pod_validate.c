@@ -1,4 +1,5 @@
 // pod_validate - every row: a good pod, one change, the texts that Kubernetes would tell.
+#include "k8s/core_v1.pb-c.h"
 #include "runtime/base/text.h"
 #include "support/leaks.h"
 #include "support/valid.h"
@@ -87,8 +88,6 @@ Test(pod_validate, containers)
         {C("\"terminationMessagePolicy\":\"Paper\""),
          "spec.containers[0].terminationMessagePolicy: Unsupported value: \"Paper\": supported "
          "values: \"File\", \"FallbackToLogsOnError\""},
-        {C("\"restartPolicy\":\"Always\""),
-         "spec.containers[0].restartPolicy: Forbidden: may not be set for non-init containers"},
         {C("\"ports\":[{\"containerPort\":70000}]"),
          "spec.containers[0].ports[0].containerPort: Invalid value: 70000: must be between 1 and "
          "65535, inclusive"},
@@ -113,7 +112,7 @@ Test(pod_validate, containers)
          "must consist only of printable ASCII characters other than '='"},
         {C("\"env\":[{\"name\":\"A\",\"valueFrom\":{}}]"),
          "spec.containers[0].env[0].valueFrom: Invalid value: \"\": must specify one of: "
-         "`fieldRef`, `resourceFieldRef`, `configMapKeyRef` or `secretKeyRef`"},
+         "`fieldRef`, `resourceFieldRef`, `configMapKeyRef`, `secretKeyRef` or `fileKeyRef`"},
         {C("\"env\":[{\"name\":\"A\",\"valueFrom\":{\"fieldRef\":{\"fieldPath\":\"status.podIP\"}}}"
            "]"),
          ""},
@@ -126,7 +125,8 @@ Test(pod_validate, containers)
         {C("\"env\":[{\"name\":\"A\",\"valueFrom\":{\"fieldRef\":{\"fieldPath\":\"status.phase\"}}"
            "}]"),
          "spec.containers[0].env[0].valueFrom.fieldRef.fieldPath: Unsupported value: "
-         "\"status.phase\": supported values: \"metadata.name\", \"metadata.namespace\", \"metadata.uid\", "
+         "\"status.phase\": supported values: \"metadata.name\", \"metadata.namespace\", "
+         "\"metadata.uid\", "
          "\"spec.nodeName\", \"spec.serviceAccountName\", \"status.hostIP\", \"status.hostIPs\", "
          "\"status.podIP\", \"status.podIPs\""},
         {C("\"env\":[{\"name\":\"A\",\"value\":\"x\",\"valueFrom\":{\"secretKeyRef\":{\"name\":"
@@ -432,6 +432,56 @@ Test(pod_validate, rules_for_the_scheduler_have_limits)
     };
     valid_check_create(pod, rows, LENGTH_OF(rows));
     valid_check_update(pod, rows, 2, false);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+#define RULES(policy, rule) C(policy "\"restartPolicyRules\":[{" rule "}]")
+#define NEVER               "\"restartPolicy\":\"Never\","
+#define ON_42               "\"exitCodes\":{\"operator\":\"In\",\"values\":[42]}"
+#define FILE_REF(body) \
+    C("\"env\":[{\"name\":\"A\",\"valueFrom\":{\"fileKeyRef\":{\"key\":\"K\"," body "}}}]")
+
+Test(pod_validate, restart_rules_files_of_variables_and_the_host_name)
+{
+    static const valid_row_t rows[] = {
+        {C("\"restartPolicy\":\"OnFailure\""), ""},
+        {RULES(NEVER, "\"action\":\"RestartAllContainers\"," ON_42), ""},
+        {RULES("", "\"action\":\"Restart\"," ON_42),
+         "spec.containers[0].restartPolicy: Required value: must specify restartPolicy when "
+         "restart rules are used"},
+        {RULES(NEVER, "\"action\":\"Stop\""),
+         "spec.containers[0].restartPolicyRules[0].action: Unsupported value: \"Stop\": supported "
+         "values: \"Restart\", \"RestartAllContainers\"\n"
+         "spec.containers[0].restartPolicyRules[0].exitCodes: Required value: must be specified"},
+        {FILE_REF("\"volumeName\":\"v\",\"path\":\"a/b\""), ""},
+        {FILE_REF("\"volumeName\":\"v\",\"path\":\"../b\""),
+         "spec.containers[0].env[0].valueFrom.fileKeyRef.path: Invalid value: \"../b\": must not "
+         "contain '..'"},
+        {FILE_REF("\"volumeName\":\"w\",\"path\":\"b\""),
+         "spec.containers[0].env[0].valueFrom.fileKeyRef.volumeName: Not found: \"w\""},
+        {SPEC("\"volumes\":[{\"name\":\"w\",\"hostPath\":{\"path\":\"/\"}}],\"containers\":[{"
+              "\"name\":\"c\",\"env\":[{\"name\":\"A\",\"valueFrom\":{\"fileKeyRef\":{\"key\":"
+              "\"K\",\"volumeName\":\"w\",\"path\":\"b\"}}}]}]"),
+         "spec.containers[0].env[0].valueFrom.fileKeyRef.volumeName: Invalid value: \"w\": "
+         "referenced volume must be of type emptyDir"},
+        {SPEC("\"hostnameOverride\":\"a.b.example\""), ""},
+        {SPEC("\"hostnameOverride\":\"a\",\"setHostnameAsFQDN\":true"),
+         "spec.hostnameOverride: Forbidden: may not be specified when setHostnameAsFQDN is true"},
+        {SPEC("\"hostnameOverride\":\"a\\nb\""),
+         "spec.hostnameOverride: Invalid value: \"a\\nb\": " SUBDOMAIN_TEXT},
+    };
+    valid_check_create(pod, rows, LENGTH_OF(rows));
+    ASSERT_NO_LEAKS();
+}
+
+Test(pod_validate, a_negative_grace_period_is_stored_as_one_second)
+{
+    arena_t arena = {0};
+    const Core__Pod *made = (const Core__Pod *)valid_object(
+        &arena, "{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: "
+                "{terminationGracePeriodSeconds: -5, containers: [{name: c, image: i}]}}");
+    cr_expect_eq(made->spec->terminationgraceperiodseconds, 1);
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
