@@ -96,7 +96,10 @@ const admission_plugin_t admission_plugins[] = {
     {"DefaultStorageClass", .mutate = set_storage_class},
     {"RuntimeClass", .mutate = runtimeclass_mutate, .validate = runtimeclass_validate},
     {"DefaultIngressClass", .mutate = set_ingress_class},
-    {"MutatingAdmissionWebhook", .mutate = webhooks_mutate},
+    {"PodTopologyLabels", .mutate = pod_node_copy_topology},
+    {"NodeDeclaredFeatureValidator", .validate = pod_node_check_features},
+    {"OlderMasters", .validate = older_masters_validate},
+    {"MutatingAdmissionPolicy, MutatingAdmissionWebhook", .mutate = policies_and_webhooks_mutate},
     {"ValidatingAdmissionPolicy", .validate = policies_validate},
     {"ValidatingAdmissionWebhook", .validate = webhooks_validate},
     {"ResourceQuota", .validate = quota_validate}, // last: what others refuse is not charged

@@ -18,7 +18,7 @@ bool body_mutate(deciding_t *d, admitted_body_t *body) {
                                                  "match the namespace sent on the request"));
     if (*d->r->ns) meta->namespace_ = d->r->ns;
     deciding_t on_body = decision_on(d, body);
-    bool goes_on = webhooks_mutate(&on_body);
+    bool goes_on = policies_and_webhooks_mutate(&on_body);
     body->obj = on_body.obj;
     d->warnings = on_body.warnings;
     return goes_on;

@@ -3,6 +3,7 @@
 #include "actors/apiserver/admission/plugins.h"
 #include "actors/apiserver/admission/webhook_review.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/api/kinds/admission/admission_policy.h"
 #include "runtime/api/selector.h"
 
 // ---- the change ---------------------------------------------------------------------------------
@@ -22,6 +23,16 @@ view_t view_in(const deciding_t *d, const kind_t *k) {
     bool is_deleted = d->change == CHANGE_DELETE;
     return (view_t){k, is_deleted ? NULL : in_version(d, k, d->obj),
                     in_version(d, k, is_deleted ? d->obj : d->old), k};
+}
+
+bool view_replace(deciding_t *d, const view_t *view, ProtobufCMessage *changed) {
+    if (!d->body_kind && view->kind != d->r->stored) {
+        d->obj = decide_to_stored(d, changed);
+        return d->obj != NULL;
+    }
+    decide_defaults(d, view->kind, changed);
+    d->obj = changed;
+    return true;
 }
 
 change_resource_t change_resource(const deciding_t *d, const kind_t *k) {
@@ -95,9 +106,6 @@ bool labels_match(const deciding_t *d, const Meta__LabelSelector *namespaces,
 }
 
 // ---- conditions ---------------------------------------------------------------------------------
-static const char *const condition_variables[] = {"object", "oldObject", "request", "authorizer",
-                                                  NULL};
-
 static cel_value_t of_object(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj) {
     return cel_of_node(arena, obj ? object_tree(arena, k, obj) : NULL);
 }
@@ -125,7 +133,7 @@ conditions_t conditions_check(arena_t *arena, match_condition_t *const *conditio
         const cel_t *cel;
         cel_value_t value;
         why_t why;
-        err_t err = cel_compile(arena, conditions[i]->expression, condition_variables, &cel, &why);
+        err_t err = cel_compile(arena, conditions[i]->expression, policy_variables, &cel, &why);
         if (!err) err = cel_eval(arena, cel, about, &value, &why);
         if (!err && value.type == CEL_BOOL && !value.is_true) return CONDITIONS_FAIL;
         if (!err && value.type == CEL_BOOL) continue;

@@ -12,6 +12,8 @@ typedef struct {
     const kind_t *resource; // differs from `kind` for the body of a subresource
 } view_t;
 view_t view_in(const deciding_t *d, const kind_t *k);
+// Makes `changed`, which has the view's version, the object of the change. False: refused.
+bool view_replace(deciding_t *d, const view_t *view, ProtobufCMessage *changed);
 
 // Returns the resource and subresource by which rules name the change.
 typedef struct {
@@ -32,7 +34,7 @@ const kind_t *matching_version(const deciding_t *d, const char *match_policy,
                                const void *of);
 
 // ---- conditions ---------------------------------------------------------------------------------
-// What expressions about a change may use; conditions know the first four only.
+// What expressions about a change may use, in the order of policy_variables.
 enum {
     ABOUT_OBJECT,
     ABOUT_OLD_OBJECT,

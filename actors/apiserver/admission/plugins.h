@@ -18,7 +18,12 @@ bool devices_validate(deciding_t *d);      // DeviceAdminAccess
 bool certificates_validate(deciding_t *d); // CertificateApproval, -Signing, -SubjectRestriction
 bool policies_validate(deciding_t *d);     // ValidatingAdmissionPolicy
 bool webhooks_mutate(deciding_t *d);       // MutatingAdmissionWebhook
-bool webhooks_validate(deciding_t *d);     // ValidatingAdmissionWebhook
+bool policies_and_webhooks_mutate(deciding_t *d); // MutatingAdmissionPolicy, around the last one
+bool webhooks_validate(deciding_t *d);            // ValidatingAdmissionWebhook
+
+bool pod_node_copy_topology(deciding_t *d);  // PodTopologyLabels
+bool pod_node_check_features(deciding_t *d); // NodeDeclaredFeatureValidator
+bool older_masters_validate(deciding_t *d);
 
 // Refuses: `pods "x" is forbidden: …`. False, so that a stage can end with it.
 bool plugin_forbid(deciding_t *d, const char *why);

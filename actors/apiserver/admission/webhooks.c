@@ -6,6 +6,7 @@
 // A question is known by its content (webhook_review.h). When the decision is made again, because
 // an answer has come or because the race for the object was lost, each question that is still the
 // same has its answer already.
+#include "actors/apiserver/admission/bound_policy.h"
 #include "actors/apiserver/admission/plugins.h"
 #include "actors/apiserver/admission/webhook_review.h"
 #include "actors/apiserver/webhooks/question.h"
@@ -31,9 +32,7 @@ typedef struct {
 static bool is_exempt(const deciding_t *d) {
     const request_t *r = d->r;
     return r->stored == &mutatingwebhookconfiguration_kind ||
-           r->stored == &validatingwebhookconfiguration_kind ||
-           r->stored == &validatingadmissionpolicy_kind ||
-           r->stored == &validatingadmissionpolicybinding_kind || change_is_internal(d);
+           r->stored == &validatingwebhookconfiguration_kind || policy_is_exempt(d);
 }
 
 // All webhooks of a kind of configuration, in Kubernetes' order: by the configurations' names.
@@ -181,13 +180,7 @@ static hook_outcome_t patch(deciding_t *d, const hook_t *hook, const view_t *vie
     err_t err = patch_json(d->arena, view->kind, view->obj, operations, PATCH_WORDS_KUBERNETES,
                            &patched, &why);
     if (err && err != ERR_MALFORMED) return fail(d, hook, why.text); // unknown fields are dropped
-    if (!d->body_kind && view->kind != d->r->stored) {
-        d->obj = decide_to_stored(d, patched);
-        return d->obj ? HOOK_ALLOWS : HOOK_REFUSES;
-    }
-    decide_defaults(d, view->kind, patched);
-    d->obj = patched;
-    return HOOK_ALLOWS;
+    return view_replace(d, view, patched) ? HOOK_ALLOWS : HOOK_REFUSES;
 }
 
 static hook_outcome_t consult_and_patch(deciding_t *d, const hook_t *hook) {

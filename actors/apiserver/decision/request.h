@@ -98,6 +98,7 @@ typedef struct {
     alloc_ranges_t ranges;
     int64_t not_ready_toleration_s, unreachable_toleration_s;
     int64_t event_ttl_ms;
+    const scheme_t *scheme;            // NULL: the compiled kinds
     const admission_plugin_t *plugins; // admission.h; NULL: none
     const rights_t *rights;            // NULL: nothing is checked against them any more
     const tokens_t *tokens;            // of service accounts; NULL: none

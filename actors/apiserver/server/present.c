@@ -86,6 +86,7 @@ world_t request_world(actor_t *me, const request_t *r) {
         .find = find_object,
         .list = list_objects,
         .lookup_arg = lookup,
+        .scheme = s->scheme,
         .plugins = admission_plugins,
         .rights = &s->rights,
         .tokens = accounts_tokens(me),

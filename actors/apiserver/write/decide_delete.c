@@ -297,6 +297,7 @@ bool decode_binding(deciding_t *d) {
     pod->spec->nodename = binding->target->name;
     add_annotations(d->arena, pod->metadata, meta);
     decide_set_condition(d, pod, "PodScheduled", NULL, NULL);
+    pod->status->nominatednodename = NULL;
     d->change = CHANGE_BIND;
     d->obj = &pod->base;
     d->old = d->present->obj;

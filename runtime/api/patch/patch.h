@@ -9,6 +9,7 @@
 #include "runtime/api/kinds.h"
 
 enum { PATCH_OPERATIONS_MAX = 10000 };
+#define PATCH_TEST_FAILED "test failed" // ends the why if the operation "test" does not hold
 // Of a value that cannot be read, Kubernetes' errors often do not name the field.
 typedef enum { PATCH_WORDS_WITH_FIELD, PATCH_WORDS_KUBERNETES } patch_words_t;
 err_t patch_strategic(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj,

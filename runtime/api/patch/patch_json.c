@@ -217,7 +217,7 @@ static err_t run_one(run_t *r, const node_t *o) {
     const node_t *have = find(r, path);
     bool same = have ? node_equal(have, value) : value->type == NODE_NULL;
     return same ? ERR_OK
-                : why_set(r->why, ERR_INVALID, "testing path %s failed: test failed", path);
+                : why_set(r->why, ERR_INVALID, "testing path %s failed: " PATCH_TEST_FAILED, path);
 }
 
 err_t patch_tree_json(arena_t *arena, node_t **doc, const node_t *operations, why_t *why) {

@@ -1,0 +1,60 @@
+// pod_node - the admission plugins that read the Node of a pod.
+#include "actors/apiserver/admission/plugins.h"
+#include "runtime/api/helpers/pod.h"
+#include "runtime/base/str_list.h"
+
+static const Core__Node *node_of(const deciding_t *d) {
+    const Core__PodSpec *spec = ((const Core__Pod *)d->obj)->spec;
+    return spec && !is_empty(spec->nodename) ? decide_find(d, &node_kind, "", spec->nodename)
+                                             : NULL;
+}
+
+// ---- PodTopologyLabels --------------------------------------------------------------------------
+// A pod can then read its zone through the downward API.
+bool pod_node_copy_topology(deciding_t *d) {
+    static const char *const keys[] = {"topology.kubernetes.io/region",
+                                       "topology.kubernetes.io/zone"};
+    if (d->change != CHANGE_BIND && !plugin_new_pod(d)) return true;
+    const Core__Node *node = node_of(d);
+    for (size_t i = 0; node && i < LENGTH_OF(keys); i++) {
+        const char *value = object_label(&node->base, keys[i]);
+        if (value) object_set_label(d->arena, d->obj, keys[i], value);
+    }
+    return true;
+}
+
+// ---- NodeDeclaredFeatureValidator ---------------------------------------------------------------
+static bool same_resources(const Core__ResourceRequirements *a,
+                           const Core__ResourceRequirements *b) {
+    return msg_equal(a ? &a->base : NULL, b ? &b->base : NULL);
+}
+
+static bool resizes_init_container(const Core__PodSpec *spec, const Core__PodSpec *old) {
+    for (size_t i = 0; i < old->n_initcontainers && i < spec->n_initcontainers; i++)
+        if (!container_is_sidecar(old->initcontainers[i]) &&
+            !same_resources(old->initcontainers[i]->resources, spec->initcontainers[i]->resources))
+            return true;
+    return false;
+}
+
+static bool require_feature(deciding_t *d, const char *feature) {
+    const Core__Node *node = node_of(d);
+    const Core__NodeStatus *status = node ? node->status : NULL;
+    if (!node ||
+        (status && str_list_has(status->declaredfeatures, status->n_declaredfeatures, feature)))
+        return true;
+    return plugin_forbid(
+        d, arena_printf(d->arena,
+                        "pod update requires features %s which are not available on node \"%s\"",
+                        feature, node->metadata->name));
+}
+
+// The node of an earlier release would ignore these changes.
+bool pod_node_check_features(deciding_t *d) {
+    if (!plugin_is_resize(d)) return true;
+    const Core__PodSpec *spec = ((Core__Pod *)d->obj)->spec, *old = ((Core__Pod *)d->old)->spec;
+    return (same_resources(spec->resources, old->resources) ||
+            require_feature(d, "InPlacePodLevelResourcesVerticalScaling")) &&
+           (!resizes_init_container(spec, old) ||
+            require_feature(d, "InPlacePodVerticalScalingInitContainers"));
+}

@@ -1,0 +1,76 @@
+// The admission plugins that depend on a node: pod_node and older_masters.
+#include "support/api_rig.h"
+#include "support/leaks.h"
+
+#define ZONE "topology.kubernetes.io/zone"
+#define POD(name, spec)                                                    \
+    "{kind: Pod, apiVersion: v1, metadata: {name: " name "}, spec: {" spec \
+    "containers: [{name: c, image: i}]}}"
+
+static api_rig_t *rig_with_node(void) {
+    api_rig_t *rig = rig_new(1);
+    cr_assert_str_eq(rig_create(rig,
+                                "{kind: Node, apiVersion: v1, metadata: {name: m, labels: {" ZONE
+                                ": east, other: a}}}"),
+                     "CREATED");
+    return rig;
+}
+
+static void set_status(api_rig_t *rig, const char *json) {
+    cr_assert_str_eq(rig_patch(rig, "v1", "Node", "", "m", "status", API__PATCH__TYPE__MERGE,
+                               arena_printf(&rig->arena, "{\"status\":%s}", json)),
+                     "CONFIGURED");
+}
+
+Test(pod_node, a_pod_gets_the_zone_of_its_node)
+{
+    api_rig_t *rig = rig_with_node();
+    cr_assert_str_eq(rig_create(rig, POD("placed", "nodeName: m, ")), "CREATED");
+    cr_expect_str_eq(object_label(rig->obj, ZONE), "east");
+    cr_assert_str_eq(rig_create(rig, POD("bound", "")), "CREATED");
+    cr_expect_null(object_label(rig->obj, ZONE));
+    rig_bind(rig, "default", "bound", "m");
+    rig_get(rig, "v1", "Pod", "default", "bound");
+    cr_expect_str_eq(object_label(rig->obj, ZONE), "east");
+    cr_expect_null(object_label(rig->obj, "other"));
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
+static const char *resize(api_rig_t *rig) {
+    return rig_patch(rig, "v1", "Pod", "default", "a", "resize", API__PATCH__TYPE__MERGE,
+                     "{\"spec\":{\"resources\":{\"requests\":{\"cpu\":\"2\"}}}}");
+}
+
+Test(pod_node, a_whole_pod_is_resized_only_on_a_node_that_declares_it)
+{
+    api_rig_t *rig = rig_with_node();
+    cr_assert_str_eq(rig_create(rig, POD("a", "nodeName: m, resources: {requests: {cpu: 1}}, ")),
+                     "CREATED");
+    cr_expect_str_eq(
+        resize(rig),
+        "pods \"a\" is forbidden: pod update requires features "
+        "InPlacePodLevelResourcesVerticalScaling which are not available on node \"m\"");
+    set_status(rig, "{\"declaredFeatures\":[\"InPlacePodLevelResourcesVerticalScaling\"]}");
+    cr_expect_str_eq(resize(rig), "CONFIGURED");
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
+Test(older_masters, new_fields_wait_for_the_last_master)
+{
+    api_rig_t *rig = rig_with_node();
+    const char *answer = rig_create(
+        rig, "{kind: Machine, apiVersion: troupe.io/v1, metadata: {name: m}, spec: {role: master, "
+             "address: '192.0.2.1:7000', publicKey: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa}}");
+    cr_assert_str_eq(answer, "CREATED", "%s", answer);
+    set_status(rig, "{\"nodeInfo\":{\"kubeletVersion\":\"v1.33.0+troupe-0.1.0\"}}");
+    cr_expect_str_eq(rig_create(rig, POD("a", "")), "CREATED");
+    cr_expect_str_eq(rig_create(rig, POD("b", "hostnameOverride: x, ")),
+                     "pods \"b\" is forbidden: hostnameOverride needs Troupe 0.2.0 on all masters, "
+                     "and master m has an earlier release; upgrade it");
+    set_status(rig, "{\"nodeInfo\":{\"kubeletVersion\":\"v1.36.0+troupe-0.2.0\"}}");
+    cr_expect_str_eq(rig_create(rig, POD("b", "hostnameOverride: x, ")), "CREATED");
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
