@@ -26,6 +26,7 @@ const controller_def_t *const controller_rows[] = {
     &aggregation_controller,   // cluster roles that are sums of others
     &apiservices_controller,   // which other API servers can be reached
     &flowschemas_controller,   // which priority levels exist
+    &policy_types_controller,  // types in admission policies
     &gateways_controller,      // endpoints of Service kubernetes
     &ingress_controller,       // the class, status and warnings of Ingresses
     &servicecidrs_controller,  // further ranges of services

@@ -22,6 +22,7 @@ extern const controller_def_t certificates_controller;
 extern const controller_def_t aggregation_controller;
 extern const controller_def_t apiservices_controller;
 extern const controller_def_t flowschemas_controller;
+extern const controller_def_t policy_types_controller;
 extern const controller_def_t gateways_controller;
 extern const controller_def_t ingress_controller;
 extern const controller_def_t servicecidrs_controller;
