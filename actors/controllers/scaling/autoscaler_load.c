@@ -106,6 +106,7 @@ typedef struct {
 typedef struct {
     int64_t percent; // of the requests; 0: `milli` is the target
     int64_t milli;   // of each pod
+    const AutoscalingV2__HorizontalPodAutoscalerBehavior *behavior;
 } goal_t;
 
 static int64_t percent_of(const sums_t *s) {
@@ -119,9 +120,17 @@ static double ratio_of(const sums_t *s, const goal_t *goal) {
     return (double)use / (double)(goal->percent ? goal->percent : goal->milli);
 }
 
-static bool is_near(double ratio) {
-    double off = ratio > 1.0 ? ratio - 1.0 : 1.0 - ratio;
-    return off * 100 <= TOLERANCE_PERCENT + 1e-9;
+static bool is_near(double ratio, const goal_t *goal) {
+    enum { NANO = 1000 * 1000 * 1000 };
+    const AutoscalingV2__HorizontalPodAutoscalerBehavior *b = goal->behavior;
+    const AutoscalingV2__HPAScalingRules *rules = !b            ? NULL
+                                                  : ratio > 1.0 ? b->scaleup
+                                                                : b->scaledown;
+    double tolerance = TOLERANCE_PERCENT / 100.0;
+    quantity_t own;
+    if (rules && rules->tolerance && !quantity_parse(or_empty(rules->tolerance->string), &own))
+        tolerance = (double)own.nano / NANO;
+    return (ratio > 1.0 ? ratio - 1.0 : 1.0 - ratio) <= tolerance + 1e-11;
 }
 
 static int32_t rounded_up(double pods) {
@@ -143,7 +152,7 @@ static int32_t replicas_for(const sums_t sums[], const goal_t *goal, int32_t now
     double ratio = ratio_of(counted, goal);
     bool weighs_unready = unready->pods && ratio > 1.0;
     if (!weighs_unready && !missing->pods)
-        return is_near(ratio) ? now : rounded_up(ratio * (double)counted->pods);
+        return is_near(ratio, goal) ? now : rounded_up(ratio * (double)counted->pods);
     int64_t busy_percent = goal->percent > 100 ? goal->percent : 100;
     int64_t busy =
         goal->percent ? missing->requested * busy_percent / 100 : missing->pods * goal->milli;
@@ -152,7 +161,7 @@ static int32_t replicas_for(const sums_t sums[], const goal_t *goal, int32_t now
     if (weighs_unready) add(&all, unready, 0);
     double careful = ratio_of(&all, goal);
     bool turned = (ratio < 1.0 && careful > 1.0) || (ratio > 1.0 && careful < 1.0);
-    if (is_near(careful) || turned) return now;
+    if (is_near(careful, goal) || turned) return now;
     int32_t replicas = rounded_up(careful * (double)all.pods);
     return (careful < 1.0 && replicas > now) || (careful > 1.0 && replicas < now) ? now : replicas;
 }
@@ -168,6 +177,7 @@ load_answer_t load_replicas(const load_view_t *v, const load_metric_t *m, arena_
         return fail("invalid resource metric source: neither an average utilization target nor an "
                     "average value (usage) target was set");
     goal.milli = quantity_milli(amount);
+    goal.behavior = m->behavior;
     if (!v->pods_len) return fail("no pods returned by selector while calculating replica count");
     sums_t sums[POD_COUNTED + 1] = {0};
     const char *failure = NULL;

@@ -23,6 +23,7 @@ typedef struct {
     const char *resource;  // "cpu", "memory"
     const char *container; // NULL: all of the pod
     const AutoscalingV2__MetricTarget *target;
+    const AutoscalingV2__HorizontalPodAutoscalerBehavior *behavior; // has tolerances; may be NULL
 } load_metric_t;
 
 typedef struct {

@@ -148,6 +148,7 @@ static bool ask_metric(draft_t *d, size_t i, load_answer_t *ret_answer, const ch
         *ret_failure = unknown_metric(d, or_empty(spec->type));
         return false;
     }
+    m.behavior = d->v->hpa->spec->behavior;
     if (d->v->no_metrics)
         *ret_answer = (load_answer_t){
             .failure = arena_printf(d->arena, "unable to get metrics for resource %s: %s",

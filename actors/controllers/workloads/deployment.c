@@ -108,8 +108,8 @@ static void perform(controller_t *c, const Apps__Deployment *d, memory_t *m,
                                                       .revision = object_revision(&a->set->base)});
             break;
         case DEPLOYMENT_ANNOTATE:
-            controller_patch(c, controller_kind(c, DEPLOYMENTS), ns, d->metadata->name, NULL,
-                             a->json, 0);
+            controller_patch(c, controller_kind(c, DEPLOYMENTS), ns, d->metadata->name, "status",
+                             a->json, 0); // through the status, it raises no generation
             break;
         case DEPLOYMENT_RELEASE:
             adoption_release(c, &sets_of_deployments, &d->base, &a->set->base);

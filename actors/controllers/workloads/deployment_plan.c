@@ -19,7 +19,7 @@ typedef struct {
     const Apps__ReplicaSet *set;
     Apps__ReplicaSet *made;            // the one that is made by this plan; then set is NULL
     int32_t was, replicas;             // wanted pods before and now
-    int32_t present, ready, available; // of its status
+    int32_t present, ready, available, terminating; // from its status
     int64_t revision, created_ms;
     bool is_leaving;
 } rs_t;
@@ -123,6 +123,7 @@ static rs_t rs_of(const Apps__ReplicaSet *set) {
         rs.present = set->status->replicas;
         rs.ready = set->status->readyreplicas;
         rs.available = set->status->availablereplicas;
+        rs.terminating = set->status->terminatingreplicas;
     }
     return rs;
 }
@@ -568,6 +569,7 @@ static Apps__DeploymentStatus *counted_status(planning_t *p) {
         s->replicas += p->all[i].present;
         s->readyreplicas += p->all[i].ready;
         s->availablereplicas += p->all[i].available;
+        s->terminatingreplicas += p->all[i].terminating;
     }
     s->updatedreplicas = p->fresh ? p->fresh->present : 0;
     s->unavailablereplicas = max32(asked - s->availablereplicas, 0);
@@ -695,7 +697,10 @@ static void plan_status(planning_t *p) {
     set_failure(p, s);
     Apps__DeploymentStatus none = {.base.descriptor = &apps__deployment_status__descriptor};
     const Apps__DeploymentStatus *was = p->d->status ? p->d->status : &none;
+    // A status that lacks the count is not written again only to say 0.
+    s->has_terminatingreplicas = was->has_terminatingreplicas || s->terminatingreplicas;
     if (!msg_equal(&was->base, &s->base)) p->plan->status = s;
+    s->has_terminatingreplicas = true;
     int64_t left_ms = deadline_in_ms(p, s);
     if (left_ms > 0 && !is_complete(p, s)) p->plan->again_in_ms = left_ms;
 }

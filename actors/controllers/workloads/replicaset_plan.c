@@ -160,6 +160,7 @@ typedef struct {
     bool set_is_leaving;
     candidate_t *active; // pods that count
     size_t active_len;
+    int32_t terminating;
 } planning_t;
 
 static void add_action(planning_t *p, replicaset_action_kind_t kind, const Core__Pod *pod,
@@ -172,6 +173,7 @@ static void claim(planning_t *p, const Core__Pod *pod, bool is_own) {
     claim_t claim = claim_of(&set->base, p->selector, &pod->base, is_own);
     if (claim == CLAIM_RELEASE) add_action(p, REPLICASET_RELEASE, pod, NULL);
     bool is_active = !object_meta_read(&pod->base)->deletiontimestamp && !pod_has_ended(pod);
+    p->terminating += claim == CLAIM_OWN && !is_active && !pod_has_ended(pod);
     if (!is_active || (claim != CLAIM_OWN && claim != CLAIM_ADOPT)) return;
     if (claim == CLAIM_ADOPT) add_action(p, REPLICASET_ADOPT, pod, NULL);
     p->active[p->active_len++] = candidate_of(pod, set->spec->template_);
@@ -276,7 +278,13 @@ static void plan_status(planning_t *p) {
     const Apps__ReplicaSetStatus *was = set->status ? set->status
                                                     : MSG_NEW(p->arena, Apps__ReplicaSetStatus,
                                                               apps__replica_set_status__descriptor);
-    if (!msg_equal(&was->base, &status->base)) p->plan->status = status;
+    // A status that lacks the count is not written again only to say 0.
+    bool has_count = p->view->kind == &replicaset_kind;
+    status->terminatingreplicas = has_count ? p->terminating : 0;
+    status->has_terminatingreplicas = was->has_terminatingreplicas || status->terminatingreplicas;
+    if (msg_equal(&was->base, &status->base)) return;
+    status->has_terminatingreplicas = has_count;
+    p->plan->status = status;
 }
 
 void replicaset_plan(const replicaset_view_t *view, arena_t *arena, replicaset_plan_t *ret_plan) {

@@ -62,7 +62,7 @@ static Apps__RollingUpdateStatefulSetStrategy *rolling_of(const ProtobufCMessage
     return spec && spec->updatestrategy ? spec->updatestrategy->rollingupdate : NULL;
 }
 
-// maxUnavailable is an alpha feature in Kubernetes 1.33, and not enabled.
+// maxUnavailable is off by default in Kubernetes.
 static void drop_disabled(ProtobufCMessage *obj, const ProtobufCMessage *old) {
     Apps__RollingUpdateStatefulSetStrategy *rolling = rolling_of(obj),
                                            *was = old ? rolling_of(old) : NULL;

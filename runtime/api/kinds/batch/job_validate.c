@@ -1,6 +1,7 @@
 // job_validate - what is wrong with a Job: its selector, what an update changes, its status.
 #include "runtime/api/kinds/batch/job.h"
 #include "runtime/api/kinds/podspec/podspec.h"
+#include "runtime/api/message/conditions.h"
 #include "runtime/api/selector.h"
 #include "runtime/api/values/index_set.h"
 
@@ -79,7 +80,7 @@ static void check_spec_with_selector(field_errors_t *e, const Batch__JobSpec *sp
 }
 
 // ---- updates ------------------------------------------------------------------------------------
-// What a queue may still decide about a suspended Job that never ran: where its pods go.
+// A queue may decide where the pods of a suspended Job go, and how large they are.
 static Core__PodTemplateSpec *without_placement(arena_t *arena,
                                                 const Core__PodTemplateSpec *template) {
     if (!template) return NULL;
@@ -88,6 +89,8 @@ static Core__PodTemplateSpec *without_placement(arena_t *arena,
     if (left->metadata) left->metadata->n_labels = left->metadata->n_annotations = 0;
     if (!spec) return left;
     spec->n_nodeselector = spec->n_tolerations = spec->n_schedulinggates = 0;
+    for (size_t i = 0; i < spec->n_containers; i++) spec->containers[i]->resources = NULL;
+    for (size_t i = 0; i < spec->n_initcontainers; i++) spec->initcontainers[i]->resources = NULL;
     if (spec->affinity) spec->affinity->nodeaffinity = NULL;
     if (spec->affinity && !spec->affinity->podaffinity && !spec->affinity->podantiaffinity)
         spec->affinity = NULL;
@@ -97,7 +100,10 @@ static Core__PodTemplateSpec *without_placement(arena_t *arena,
 static void check_template_change(field_errors_t *e, const path_t *path, const Batch__JobSpec *spec,
                                   const Batch__Job *old) {
     const Core__PodTemplateSpec *now = spec->template_, *was = spec_of(&old->base)->template_;
-    bool may_move = spec_of(&old->base)->suspend && !status_of(old)->starttime;
+    const Batch__JobStatus *status = status_of(old);
+    const Batch__JobCondition *suspended = CONDITION_OF(status, "Suspended");
+    bool has_stopped = suspended && streq(or_empty(suspended->status), "True") && !status->active;
+    bool may_move = spec_of(&old->base)->suspend && (!status->starttime || has_stopped);
     if (may_move) {
         now = without_placement(e->arena, now);
         was = without_placement(e->arena, was);

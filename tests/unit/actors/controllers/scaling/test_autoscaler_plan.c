@@ -73,6 +73,19 @@ Test(autoscaler_plan, by_utilization)
     ASSERT_NO_LEAKS();
 }
 
+Test(autoscaler_plan, each_direction_has_its_own_tolerance)
+{
+    static const char hpa[] =
+        HPA("averageUtilization=50") "; spec.behavior.scaleUp.tolerance=10m; "
+                                     "spec.behavior.scaleUp.policies[0].type=Pods; "
+                                     "spec.behavior.scaleUp.policies[0].value=4; "
+                                     "spec.behavior.scaleUp.policies[0].periodSeconds=15; "
+                                     "spec.behavior.scaleDown.tolerance=700m";
+    expect_row(hpa, &(autoscaler_plan_row_t){2, 52, 3, "DesiredWithinRange"});
+    expect_row(hpa, &(autoscaler_plan_row_t){4, 20, -1, "DesiredWithinRange"});
+    ASSERT_NO_LEAKS();
+}
+
 Test(autoscaler_plan, by_average)
 {
     expect_row(HPA("averageValue=30m"), &(autoscaler_plan_row_t){2, 60, 4, "DesiredWithinRange"});

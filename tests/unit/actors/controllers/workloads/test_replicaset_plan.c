@@ -80,6 +80,20 @@ Test(replicaset_plan, missing_pods_are_made_and_named)
     ASSERT_NO_LEAKS();
 }
 
+Test(replicaset_plan, the_status_counts_pods_that_terminate)
+{
+    world_t *w = new_world(1, "");
+    pod(w, "stays", OWNED MATCHING READY);
+    pod(w, "goes", OWNED MATCHING READY "metadata.deletionTimestamp=990");
+    pod(w, "over", OWNED MATCHING "status.phase=Failed; metadata.deletionTimestamp=990");
+    replicaset_plan_t out;
+    replicaset_plan(&w->view, &w->arena, &out);
+    cr_assert(out.status->has_terminatingreplicas);
+    cr_assert_eq(out.status->terminatingreplicas, 1);
+    end_world(w);
+    ASSERT_NO_LEAKS();
+}
+
 Test(replicaset_plan, a_made_pod_has_the_templates_face_and_its_owner)
 {
     world_t *w = new_world(1, "");

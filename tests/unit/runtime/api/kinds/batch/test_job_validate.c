@@ -112,6 +112,19 @@ Test(job_validate, changes_of_a_job)
     ASSERT_NO_LEAKS();
 }
 
+Test(job_validate, the_pods_of_a_suspended_job_can_get_another_size)
+{
+    static const char suspended[] =
+        "{apiVersion: batch/v1, kind: Job, metadata: {name: work, uid: u-1}, spec: {suspend: true, "
+        "template: {spec: {restartPolicy: Never, containers: [{name: c, image: busybox}]}}}}";
+    static const valid_row_t resized = {
+        SPEC("\"template\":{\"spec\":{\"containers\":[{\"name\":\"c\",\"resources\":{\"requests\":"
+             "{\"cpu\":\"2\"}}}]}}"),
+        ""};
+    valid_check_update(suspended, &resized, 1, false);
+    ASSERT_NO_LEAKS();
+}
+
 #define CONDITION(type) "{\"type\":\"" type "\",\"status\":\"True\"}"
 
 Test(job_validate, changes_of_a_status)
