@@ -5,6 +5,7 @@
 #include "actors/gateway/discovery/discovery.h"
 #include "actors/gateway/rest/translate_body.h"
 #include "actors/gateway/tables.h"
+#include "runtime/format/duration.h"
 
 const char *gateway_query(const void *http, const char *name) { return http_query(http, name); }
 
@@ -49,6 +50,24 @@ static bool check_headers(actor_t *me, gateway_request_t *r) {
         !media_negotiate(http_request_header(r->http, "Accept"), shapes, &r->form.media))
         r->refusal = refuse_accept(r, is_discovery);
     return true;
+}
+
+// The option has no further effect: a client that sets it ends the request itself.
+static bool check_timeout(actor_t *me, gateway_request_t *r) {
+    const char *text = http_query(r->http, "timeout");
+    int64_t nanos;
+    if (is_empty(text) || streq(r->route.sub, "proxy") ||
+        !duration_parse(text, strlen(text), &nanos))
+        return true;
+    gateway_send_status(
+        r,
+        status_bad_request(
+            &r->arena,
+            arena_printf(
+                &r->arena,
+                "invalid timeout specified in the request URL - time: invalid duration \"%.100s\"",
+                text)));
+    return false;
 }
 
 static bool check_size(actor_t *me, gateway_request_t *r) {
@@ -121,6 +140,7 @@ static gateway_stage_fn *const stages[] = {
     check_headers, // before authentication: a 401 has the media type that the client accepts
     gateway_check_oidc,
     gateway_authenticate,
+    check_timeout,
     gateway_admit,
     gateway_take_seat, // before any message to the API server, which the seats protect
     gateway_begin_audit,

@@ -311,6 +311,7 @@ void http1_accept(http1_t *server, tls_link_t *link) {
     imap_put(&server->by_given, (uint64_t)c->given + 1, c);
     watch_pair(c);
     tls_attach(link, &handler, c);
+    tls_linger(link, true); // until the other end of the pair is closed in both directions
 }
 
 // ---- the server ---------------------------------------------------------------------------------
@@ -323,6 +324,7 @@ void http1_run(http1_t *server) {
         http1_connection_t *c = events[i].data.ptr;
         if (!c) continue; // libmicrohttpd's own descriptor
         c->is_closed |= (events[i].events & (EPOLLRDHUP | EPOLLHUP | EPOLLERR)) != 0;
+        if (events[i].events & (EPOLLHUP | EPOLLERR)) tls_linger(c->link, false);
         c->has_output |= events[i].events != EPOLLOUT;
         send_to_server(c, (bytes_t){0});
         tls_wake(c->link);

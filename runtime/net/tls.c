@@ -40,6 +40,7 @@ struct tls_link {
     void *state;
     bool net_has_ended;                      // the client sends no more
     bool client_has_ended, server_has_ended; // the same of what is inside TLS
+    bool lingers, is_shut;                   // see tls_linger; the socket is closed for writing
     bool is_due;                             // it is in tls->due
     bool is_over;                            // tls_send closes it
     bool has_moved;                          // the client has taken bytes since the last tls_reap
@@ -269,7 +270,7 @@ static void shake_hands(tls_link_t *l) {
 }
 
 static bool can_deliver(const tls_link_t *l) {
-    return l->handler && !l->client_has_ended && !l->server_has_ended &&
+    return l->handler && !l->client_has_ended && (!l->server_has_ended || l->lingers) &&
            (byte_queue_len(&l->received) || l->net_has_ended) && l->handler->wants_input(l->state);
 }
 
@@ -338,7 +339,10 @@ static bool go_on(tls_link_t *l) {
     bool has_more = is_open && !byte_queue_len(&l->to_client) && send_output(l) == TLS_OUTPUT_MORE;
     count_unsent(l, byte_queue_len(&l->to_client));
     bool waits = byte_queue_len(&l->to_client);
-    if (l->server_has_ended && !waits) l->is_over = true;
+    if (l->server_has_ended && !waits) {
+        if (!l->is_shut && l->lingers) l->is_shut = !shutdown(l->fd, SHUT_WR);
+        l->is_over |= !l->is_shut || !l->lingers || l->net_has_ended;
+    }
     if (l->is_over || can_deliver(l)) tls_wake(l);
     bool reads = !byte_queue_len(&l->received) && !l->net_has_ended;
     watch(l->tls, l->fd, l, &l->events, (reads ? EPOLLIN : 0) | (waits || has_more ? EPOLLOUT : 0));
@@ -357,7 +361,8 @@ bool tls_has_output(const tls_t *t) { return t->due.len; }
 void tls_reap(tls_t *t, int64_t now_ms) {
     for (size_t i = 0; i < t->links.len; i++) {
         tls_link_t *l = t->links.at[i];
-        if (l->handler && (l->has_moved || !(l->events & EPOLLOUT))) l->since_ms = now_ms;
+        if (l->handler && !l->is_shut && (l->has_moved || !(l->events & EPOLLOUT)))
+            l->since_ms = now_ms;
         l->has_moved = false;
         bool is_surplus = l->of_address && *l->of_address > TLS_ANONYMOUS_PER_ADDRESS &&
                           now_ms - l->accepted_ms > TLS_HANDSHAKE_MS;
@@ -368,6 +373,8 @@ void tls_reap(tls_t *t, int64_t now_ms) {
 }
 
 // ---- what a handler wants to know ---------------------------------------------------------------
+void tls_linger(tls_link_t *l, bool lingers) { l->lingers = lingers; }
+
 void tls_attach(tls_link_t *l, const tls_handler_t *handler, void *state) {
     l->handler = handler;
     l->state = state;

@@ -68,6 +68,9 @@ void tls_reap(tls_t *tls, int64_t now_ms);
 
 void tls_attach(tls_link_t *link, const tls_handler_t *handler, void *state);
 void tls_wake(tls_link_t *link);
+// With `lingers`, TLS_OUTPUT_LAST ends only the server's direction, and input is still taken for up
+// to TLS_STALL_MS. Closing a socket with unread input would discard the output that is on its way.
+void tls_linger(tls_link_t *l, bool lingers);
 // Returns TLS_BATCH_BYTES, or less while much output waits for slow clients.
 size_t tls_batch_bytes(const tls_link_t *link);
 // Counts the connection for its first user. Returns false if that user has no share left.

@@ -15,7 +15,7 @@ struct websocket {
     VEC(blob_t *) waiting; // messages that could not be taken yet
     blob_t *extra;         // read before the socket is
     size_t extra_used;
-    bool has_channels, is_base64, has_ended, is_closing;
+    bool has_channels, is_base64, has_ended, is_closing, is_shut;
 };
 
 void websocket_accept(const char *key, text_t *out) {
@@ -129,6 +129,9 @@ bool websocket_run(websocket_t *w) {
         wslay_event_queue_close(w->context, WSLAY_CODE_NORMAL_CLOSURE, NULL, 0);
         ok = wslay_event_send(w->context) == 0;
     }
+    // The Python client finds frames in its TLS buffer only when the socket becomes readable.
+    if (ok && !w->is_shut && wslay_event_get_close_sent(w->context))
+        w->is_shut = !shutdown(w->fd, SHUT_WR);
     return ok && (wslay_event_want_read(w->context) || wslay_event_want_write(w->context));
 }
 

@@ -25,11 +25,14 @@ static bool on_message(void *arg, uint8_t channel, bytes_t payload) {
 }
 
 // Each channel begins with its port, in two bytes, the lower first.
-static void tell_channel(port_link_t *l, size_t channel) {
-    const char *port = l->ports[channel / 2];
-    unsigned long number = strtoul(port, NULL, 10);
+static void send_port(port_link_t *l, size_t channel) {
+    unsigned long number = strtoul(l->ports[channel / 2], NULL, 10);
     const uint8_t head[] = {(uint8_t)number, (uint8_t)(number >> 8)};
     websocket_send(l->websocket, (uint8_t)channel, (bytes_t){head, sizeof head});
+}
+
+static void tell_channel(port_link_t *l, size_t channel) {
+    const char *port = l->ports[channel / 2];
     char id[24];
     snprintf(id, sizeof id, "%zu", channel / 2);
     const spdy_header_t headers[] = {
@@ -39,6 +42,7 @@ static void tell_channel(port_link_t *l, size_t channel) {
 
 static void tell_channels(port_link_t *l) {
     l->is_told = true;
+    for (size_t channel = 0; channel < 2 * l->ports_len; channel++) send_port(l, channel);
     for (size_t i = 0; i < l->ports_len; i++) {
         tell_channel(l, 2 * i + 1); // as with SPDY, the one for errors comes first
         tell_channel(l, 2 * i);

@@ -251,6 +251,24 @@ static void add_path(text_t *out, const prune_path_t *path) {
         text_addf(out, "[%zu]", path->index);
 }
 
+static void drop_unknown(prune_t *p, node_t *field, const prune_path_t *path) {
+    field->removed = true;
+    if (!p->unknown) return;
+    text_t text = {.arena = p->arena};
+    add_path(&text, path);
+    p->unknown(p->arg, field, text_str(&text));
+}
+
+// The metadata of the object itself is a message. That of an embedded one is only JSON.
+static void prune_metadata(prune_t *p, node_t *metadata, const prune_path_t *path) {
+    const api_type_t *type = api_type_of(&meta__object_meta__descriptor);
+    if (metadata->type != NODE_MAP) return;
+    for (node_t *c = metadata->first; c; c = c->next)
+        if (!api_field_find(type, c->key, c->key_len, SIZE_MAX))
+            drop_unknown(p, c, &(prune_path_t){path, c->key, 0});
+    node_sweep(metadata);
+}
+
 static void prune(prune_t *p, const openapi_t *s, node_t *value, bool is_object,
                   const prune_path_t *path) {
     size_t i = 0;
@@ -259,18 +277,15 @@ static void prune(prune_t *p, const openapi_t *s, node_t *value, bool is_object,
             prune(p, s->items, c, false, &(prune_path_t){path, NULL, i++});
     if (value->type != NODE_MAP) return;
     for (node_t *c = value->first; c; c = c->next) {
-        if (is_object && openapi_is_typed_meta(c)) continue;
         const openapi_t *inside = openapi_value(s, c);
         prune_path_t here = {path, c->key, 0};
-        if (inside) {
+        if (is_object && openapi_is_typed_meta(c)) {
+            if (path && streq(c->key, "metadata")) prune_metadata(p, c, &here);
+        } else if (inside) {
             prune(p, inside, c, inside->is_embedded, &here);
-            continue;
+        } else {
+            drop_unknown(p, c, &here);
         }
-        c->removed = true;
-        if (!p->unknown) continue;
-        text_t text = {.arena = p->arena};
-        add_path(&text, &here);
-        p->unknown(p->arg, c, text_str(&text));
     }
     node_sweep(value);
 }

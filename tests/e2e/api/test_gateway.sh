@@ -34,6 +34,8 @@ for version in 1.1 2; do
     check_text "HTTP/$version is served" "^$version 200$" \
         "$(as admin GET /api/v1/nodes --http$version -o /dev/null -w '%{http_version} %{http_code}')"
 done
+check_text "a timeout that is no duration is refused" 'invalid timeout specified.*"code":400' "$(as admin GET '/version?timeout=soon')"
+check_text "a header may end in a space" '^ok' "$(as admin GET /healthz --http2 -H 'User-Agent: tool ')"
 check_text "a user without rights is refused by name" 'User \\"jane\\" cannot list resource \\"pods\\"' "$(as jane GET /api/v1/pods)"
 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 2 -subj /O=system:masters/CN=admin \
     -keyout "$WORK/stranger.key" -out "$WORK/stranger.crt" 2> /dev/null
@@ -234,16 +236,24 @@ with context.wrap_socket(socket.create_connection((address, 6443), 10), server_h
     frames = s.makefile("rb")
     while frames.readline().strip():
         pass
+    left = 2  # of a forwarded port, only the first message of each channel is read
     for message in messages:
         s.sendall(bytes([0x81, 0x80 | len(message), 0, 0, 0, 0]) + message.encode())
     while (head := frames.read(2)) and head[0] == 0x81:
-        print(frames.read(head[1] if head[1] < 126 else int.from_bytes(frames.read(2), "big")).decode())
+        print(frames.read(head[1] if head[1] < 126 else int.from_bytes(frames.read(2), "big")).decode(), flush=True)
+        if "portforward" in path and (left := left - 1) == 0:
+            sys.exit()
+    frames.read()  # as the official client, it does not answer the close
+    print("ended")
 PYTHON
 }
 command='/api/v1/namespaces/default/pods/guests/exec?command=head&command=-n1&stdin=true&stdout=true'
 answers=$(in_browser "$command" v4.base64.channel.k8s.io "0$(echo words | base64)" 2>&1)
 check_text "a command's input and output in base64" "^1$(echo words | base64)$" "$answers"
 check_text "and its Status" '"status":"Success"' "$(sed -n 's/^3//p' <<< "$answers" | base64 -d)"
+check_text "then the server ends the connection" '^ended$' "$answers"
+check_text "a forwarded port is named on the data channel first" '^0UAA= 1UAA=$' \
+    "$(in_browser '/api/v1/namespaces/default/pods/guests/portforward?ports=80' v4.base64.channel.k8s.io 2>&1 | xargs)"
 check_text "a proxy's path ends with a slash" "^location: $page/\?a=b" "$(as admin GET "$page?a=b" -i | tr -d '\r')"
 ctl delete pod guests --now > /dev/null
 check "a server that is gone makes its version stale" until_true 20 discovered '"guests.example.com",[^]]*"freshness":"Stale"'

@@ -99,6 +99,7 @@ Test(websocket, all_that_was_sent_arrives_before_the_close)
     // 10 bytes before the big message, 2 before the small one; then an empty close of 4 bytes.
     cr_assert_eq(got.len, 10 + 1 + SIZE + 2 + 4 + 4);
     cr_assert_eq(memcmp(got.at + got.len - 7, "end\x88\x02\x03\xe8", 7), 0);
+    cr_assert_eq(read(w->client, buffer, sizeof buffer), 0, "the stream ends after the close");
     text_done(&got);
     free(big);
     world_free(w);

@@ -14,6 +14,8 @@ static const char SCHEMA[] =
     "'items':{'type':'object','required':['id'],'properties':{'id':{'type':'string'},"
     "'n':{'type':'integer','default':1}}}},"
     "'free':{'type':'object','x-kubernetes-preserve-unknown-fields':true},"
+    "'inner':{'type':'object','x-kubernetes-embedded-resource':true,"
+    "'x-kubernetes-preserve-unknown-fields':true},"
     "'port':{'x-kubernetes-int-or-string':true},"
     "'when':{'type':'string','format':'date-time'},"
     "'maybe':{'type':'string','nullable':true},"
@@ -72,6 +74,9 @@ Test(openapi_schema, removes_unknown_fields_and_fills_in_defaults)
          "spec.unknown spec.parts[0].x "},
         {"{'kind':'Box','apiVersion':'v1','metadata':{'name':'a'},'other':{}}",
          "{'apiVersion':'v1','kind':'Box','metadata':{'name':'a'}}", "other "},
+        {"{'spec':{'inner':{'any':1,'metadata':{'name':'a','colour':'red'}}}}",
+         "{'spec':{'color':'red','inner':{'any':1,'metadata':{'name':'a'}}}}",
+         "spec.inner.metadata.colour "},
         {"{'spec':{'maybe':null,'color':null}}", "{'spec':{'color':'red','maybe':null}}", ""},
         {"{'spec':{'color':'blue','limits':{'any':'1'}}}",
          "{'spec':{'color':'blue','limits':{'any':'1'}}}", ""},
