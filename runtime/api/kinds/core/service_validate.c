@@ -357,7 +357,7 @@ void service_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old, 
                                         NULL};
     const path_t *path = PATH(ROOT, "spec");
     service_check_t c = {e, path, spec_of(obj), old ? spec_of(old) : NULL};
-    check_meta(e, obj, old, true, rule_dns1035_label);
+    check_meta(e, obj, old, true, rule_dns_label);
     if (tell_wrong_families(&c)) return;
     if (c.old) {
         check_kept_ips(&c);
@@ -401,7 +401,7 @@ void service_validate_status(const ProtobufCMessage *obj, const ProtobufCMessage
     const Core__ServiceStatus *status = ((const Core__Service *)obj)->status;
     const Core__LoadBalancerStatus *balancer = status ? status->loadbalancer : NULL;
     const path_t *path = PATH(PATH(PATH(ROOT, "status"), "loadBalancer"), "ingress");
-    check_meta(e, obj, old, true, rule_dns1035_label);
+    check_meta(e, obj, old, true, rule_dns_label);
     if (!balancer || !balancer->n_ingress) return;
     if (!type_is(spec_of(obj), "LoadBalancer"))
         tell_forbidden(e, path, "may only be used when `spec.type` is 'LoadBalancer'");

@@ -58,7 +58,7 @@ static void check_service(field_errors_t *e, const path_t *path,
         .base.descriptor = &networking__service_backend_port__descriptor};
     const Networking__ServiceBackendPort *port = service->port ? service->port : &none;
     const path_t *at = PATH(path, "service"), *port_path = PATH(at, "port");
-    check_required_rule(e, PATH(at, "name"), service->name, rule_dns1035_label);
+    check_required_rule(e, PATH(at, "name"), service->name, rule_dns_label);
     if (!is_empty(port->name) && port->number)
         tell_invalid(e, path, "", "cannot set both port name & port number");
     else if (!is_empty(port->name))

@@ -28,11 +28,9 @@ Test(service_validate, created)
 {
     static const valid_row_t rows[] = {
         {NULL, ""},
-        {"{\"metadata\":{\"name\":\"1web\"}}",
-         "metadata.name: Invalid value: \"1web\": a DNS-1035 label must consist of lower case "
-         "alphanumeric characters or '-', start with an alphabetic character, and end with an "
-         "alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is "
-         "'[a-z]([-a-z0-9]*[a-z0-9])?')"},
+        {"{\"metadata\":{\"name\":\"1web\"}}", ""},
+        {"{\"metadata\":{\"name\":\"a.b\"}}",
+         "metadata.name: Invalid value: \"a.b\": must not contain dots"},
         {SPEC("\"ports\":null"), "spec.ports: Required value"},
         {SPEC("\"ports\":null,\"clusterIP\":\"None\""), ""},
         {SPEC("\"ports\":[{\"$patch\":\"replace\"},{\"port\":0}]"),
