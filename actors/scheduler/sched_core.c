@@ -244,7 +244,7 @@ static void add_count(imap_t *by_slot, uint32_t slot, int by) {
         imap_remove(by_slot, slot + UINT64_C(1));
 }
 
-static void count_on_node(const sched_pod_t *pod, int by) {
+void sched_count_on_node(const sched_pod_t *pod, int by) {
     add_count(&pod->class_->on_node, pod->slot, by);
     if (pod->is_leaving) add_count(&pod->class_->leaving, pod->slot, by);
 }
@@ -281,7 +281,7 @@ void sched_place(sched_t *s, sched_pod_t *pod, uint32_t slot, sched_pod_state_t 
     pod->slot = slot;
     link_pod(node, pod);
     add_use(s, c, slot, 1);
-    count_on_node(pod, 1);
+    sched_count_on_node(pod, 1);
     for (size_t i = 0; i < c->ports_len; i++)
         vec_push(&node->ports, ((sched_used_port_t){c->ports[i], pod}));
     changed(s, slot);
@@ -294,7 +294,7 @@ void sched_unplace(sched_t *s, sched_pod_t *pod) {
     sched_node_t *node = &s->nodes[slot];
     unlink_pod(node, pod);
     add_use(s, pod->class_, slot, -1);
-    count_on_node(pod, -1);
+    sched_count_on_node(pod, -1);
     for (size_t i = node->ports.len; i-- > 0;)
         if (node->ports.at[i].pod == pod) vec_swap_remove(&node->ports, i);
     changed(s, slot);
@@ -421,9 +421,9 @@ static bool is_ours(const sched_t *s, const Core__Pod *pod) {
 static void set_leaving(sched_t *s, sched_pod_t *pod, bool is_leaving) {
     if (pod->is_leaving == is_leaving) return;
     bool is_placed = has_slot(pod);
-    if (is_placed) count_on_node(pod, -1);
+    if (is_placed) sched_count_on_node(pod, -1);
     pod->is_leaving = is_leaving;
-    if (is_placed) count_on_node(pod, 1);
+    if (is_placed) sched_count_on_node(pod, 1);
     if (s->rules_waiting) s->room++;
 }
 

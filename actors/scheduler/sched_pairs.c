@@ -428,6 +428,26 @@ bool sched_class_has_pairs(sched_t *s, const sched_class_t *c) {
     return found;
 }
 
+static bool keeps_away(const judging_t *j, const sched_class_t *owner, const sched_class_t *other) {
+    const Core__PodAntiAffinity *anti = anti_affinity_of(owner);
+    for (size_t i = 0; anti && i < anti->n_requiredduringschedulingignoredduringexecution; i++)
+        if (term_means(j->arena, owner, other, anti->requiredduringschedulingignoredduringexecution[i]))
+            return true;
+    return false;
+}
+
+bool sched_classes_are_paired(sched_t *s, sched_class_t *c, const sched_class_t *other) {
+    const judging_t j = {s, c, &s->judging};
+    const Core__PodSpec *spec = c->spec->spec;
+    const Core__PodAffinity *affinity = affinity_of(c);
+    bool found = keeps_away(&j, c, other) || keeps_away(&j, other, c) ||
+                 (affinity && affinity->n_requiredduringschedulingignoredduringexecution && all_terms_mean(&j, affinity, other));
+    for (size_t i = 0; i < spec->n_topologyspreadconstraints && !found; i++)
+        found = is_hard(spec->topologyspreadconstraints[i]) && spread_means(j.arena, c, other, spec->topologyspreadconstraints[i]);
+    arena_clear(&s->judging);
+    return found;
+}
+
 void sched_class_forget_pairs(sched_class_t *c) {
     free(c->pair_no);
     free(c->pair_score);

@@ -11,14 +11,13 @@
 //       pending ──► nominated ──► assumed
 //          ▲            │
 //          └────────────┘ the victims did not leave in time
-//
-// What it cannot do: free a node that only rules about other pods refuse.
 #include "actors/scheduler/sched_state.h"
 #include "runtime/base/hash.h"
 
 enum {
     CANDIDATES_MAX = 100,   // nodes that are looked at closely
     CANDIDATES_ENOUGH = 16, // if one of them loses a single pod of the lowest priority
+    JUDGINGS_MAX = 2000,    // of rules about other pods; each looks at all nodes
     NOMINATED_MAX_MS = 10 * 1000,
 };
 
@@ -84,10 +83,44 @@ typedef struct {
 
 typedef struct {
     sched_t *s;
-    const sched_class_t *class_;
+    sched_class_t *class_;
     arena_t *arena;
-    int32_t lowest; // priority of a pod on a node
+    int32_t lowest;         // priority of a pod on a node
+    const uint8_t *pair_no; // as long as all pods stay; NULL: no rule about other pods applies
+    size_t judgings;
 } preempt_search_t;
+
+static bool pairs_allow(sched_t *s, sched_class_t *c, uint32_t slot) {
+    sched_class_judge_pairs(s, c);
+    return c->pair_no[slot] == PAIR_YES;
+}
+
+static bool is_paired(const preempt_search_t *q, const sched_pod_t *pod) {
+    return q->pair_no && sched_classes_are_paired(q->s, q->class_, pod->class_);
+}
+
+// Takes the candidate's pods out of the counts that rules about other pods read, and asks these
+// rules. If they allow the node, the pods stay out until choose_victims has run.
+static bool pairs_allow_without(preempt_search_t *q, const preempt_candidate_t *c) {
+    size_t paired = 0;
+    for (size_t i = 0; i < c->pods.len; i++) paired += is_paired(q, c->pods.at[i]);
+    if (!paired && q->pair_no[c->slot] != PAIR_YES) return false;
+    for (size_t i = 0; i < c->pods.len; i++) sched_count_on_node(c->pods.at[i], -1);
+    q->judgings += paired > 0;
+    if (!paired || pairs_allow(q->s, q->class_, c->slot)) return true;
+    for (size_t i = 0; i < c->pods.len; i++) sched_count_on_node(c->pods.at[i], 1);
+    return false;
+}
+
+// Puts the pod back into those counts, if the rules still allow the node then.
+static bool pairs_allow_with(preempt_search_t *q, const sched_pod_t *pod) {
+    sched_count_on_node(pod, 1);
+    if (!is_paired(q, pod)) return true;
+    q->judgings++;
+    if (pairs_allow(q->s, q->class_, pod->slot)) return true;
+    sched_count_on_node(pod, -1);
+    return false;
+}
 
 static void collect_pods(const preempt_search_t *q, preempt_candidate_t *c) {
     for (sched_pod_t *pod = q->s->nodes[c->slot].pods; pod; pod = pod->next_on_node) {
@@ -102,16 +135,18 @@ static int64_t room_of(const sched_t *s, const preempt_candidate_t *c, size_t re
     return s->allocatable[resource][c->slot] - s->used[resource][c->slot] + c->freed[resource];
 }
 
-static bool would_fit(const preempt_search_t *q, preempt_candidate_t *c) {
+static bool would_fit(preempt_search_t *q, preempt_candidate_t *c) {
     const sched_t *s = q->s;
     const int64_t *wanted = q->class_->request;
     if (!s->nodes[c->slot].exists || q->class_->is_beyond) return false;
     for (const sched_filter_t *f = sched_filters; f->name; f++)
-        if (!f->is_about_room && !f->passes(s, q->class_, c->slot)) return false;
+        if (!f->is_about_room && !f->is_about_pods && !f->passes(s, q->class_, c->slot))
+            return false;
     collect_pods(q, c);
     for (size_t i = 0; i < s->resources_len; i++)
         if (wanted[i] > 0 && wanted[i] > room_of(s, c, i)) return false;
-    return !sched_ports_are_held(s, q->class_, c->slot);
+    return !sched_ports_are_held(s, q->class_, c->slot) &&
+           (!q->pair_no || pairs_allow_without(q, c));
 }
 
 // False: no pod has a lower priority.
@@ -137,11 +172,12 @@ static int by_importance(const void *a, const void *b) {
 }
 
 // Does the waiting pod still fit if this one stays? Then it does.
-static bool spare(const preempt_search_t *q, int64_t *room, const sched_pod_t *pod) {
+static bool spare(preempt_search_t *q, int64_t *room, const sched_pod_t *pod) {
     const int64_t *wanted = q->class_->request, *used = pod->class_->request;
     if (pod->is_leaving || sched_ports_collide(q->class_, pod->class_)) return false;
     for (size_t i = 0; i < q->s->resources_len; i++)
         if (wanted[i] > 0 && room[i] - used[i] < wanted[i]) return false;
+    if (q->pair_no && !pairs_allow_with(q, pod)) return false;
     for (size_t i = 0; i < q->s->resources_len; i++) room[i] -= used[i];
     return true;
 }
@@ -154,7 +190,7 @@ static void count_victim(preempt_candidate_t *c, const sched_pod_t *pod) {
     c->sum += (int64_t)priority - INT32_MIN + 1;
 }
 
-static void choose_victims(const preempt_search_t *q, preempt_candidate_t *c) {
+static void choose_victims(preempt_search_t *q, preempt_candidate_t *c) {
     const sched_t *s = q->s;
     int64_t room[SCHED_RESOURCES_MAX] = {0};
     int64_t *left = ARENA_ARRAY(q->arena, int64_t, s->budgets.len + 1);
@@ -176,6 +212,7 @@ static void choose_victims(const preempt_search_t *q, preempt_candidate_t *c) {
     for (size_t i = 0; i < c->pods.len; i++) {
         sched_pod_t *pod = c->pods.at[i];
         if (pod->is_victim && !pod->is_leaving) c->pods.at[c->victims_len++] = pod;
+        if (pod->is_victim && q->pair_no) sched_count_on_node(pod, 1);
         pod->is_victim = false;
     }
 }
@@ -192,8 +229,8 @@ static bool is_cheapest(const preempt_search_t *q, const preempt_candidate_t *c)
     return !c->overdrawn && c->victims_len == 1 && c->highest == q->lowest;
 }
 
-static void take_better(const preempt_search_t *q, preempt_candidate_t *best,
-                        preempt_candidate_t *c, bool is_first) {
+static void take_better(preempt_search_t *q, preempt_candidate_t *best, preempt_candidate_t *c,
+                        bool is_first) {
     if (!c->victims_len) c->highest = INT32_MIN;
     choose_victims(q, c);
     if (is_first || is_better(c, best)) {
@@ -201,36 +238,37 @@ static void take_better(const preempt_search_t *q, preempt_candidate_t *best,
         *best = *c;
         *c = worse;
     }
-    vec_done(&c->pods);
 }
 
 // Of a large cluster not every node is looked at. The next search goes on behind the last one: the
 // nodes before it have given up their pods.
-static size_t find_best(const preempt_search_t *q, preempt_candidate_t *best) {
+static size_t find_best(preempt_search_t *q, preempt_candidate_t *best) {
     sched_t *s = q->s;
     uint32_t len = (uint32_t)s->slots_len, from = s->preempt_from < len ? s->preempt_from : 0;
     size_t seen = 0;
     for (uint32_t i = 0; i < len; i++) {
         preempt_candidate_t c = {.slot = (from + i) % len};
-        if (!would_fit(q, &c)) {
-            vec_done(&c.pods);
-            continue;
-        }
-        take_better(q, best, &c, !seen++);
-        if (seen < CANDIDATES_ENOUGH || (seen < CANDIDATES_MAX && !is_cheapest(q, best))) continue;
+        if (would_fit(q, &c)) take_better(q, best, &c, !seen++);
+        vec_done(&c.pods);
+        bool has_enough =
+            seen == CANDIDATES_MAX || (seen >= CANDIDATES_ENOUGH && is_cheapest(q, best));
+        if (!has_enough && q->judgings < JUDGINGS_MAX) continue;
         s->preempt_from = (from + i + 1) % len;
         break;
     }
     return seen;
 }
 
-sched_victims_t sched_preempt(sched_t *s, const sched_class_t *c, arena_t *arena) {
+sched_victims_t sched_preempt(sched_t *s, sched_class_t *c, arena_t *arena) {
     sched_victims_t found = {.slot = UINT32_MAX};
     preempt_search_t q = {s, c, arena, 0};
     preempt_candidate_t best = {0};
-    if (streq(or_empty(c->spec->spec->preemptionpolicy), "Never") || !find_lowest(&q) ||
-        !find_best(&q, &best))
-        return found;
+    if (streq(or_empty(c->spec->spec->preemptionpolicy), "Never") || !find_lowest(&q)) return found;
+    if (sched_class_has_pairs(s, c)) {
+        sched_class_judge_pairs(s, c);
+        q.pair_no = arena_dup(arena, c->pair_no, s->slots_cap);
+    }
+    if (!find_best(&q, &best)) return found;
     found.slot = best.slot;
     found.len = best.victims_len;
     found.at = arena_dup(arena, best.pods.at, best.victims_len * sizeof *found.at);
@@ -258,15 +296,18 @@ void sched_leave_nominated(sched_t *s, sched_pod_t *pod) {
 }
 
 // It is counted on its node already: has everything that it needs become free?
-static bool has_room(const sched_t *s, const sched_pod_t *pod) {
-    const sched_class_t *c = pod->class_;
+static bool has_room(sched_t *s, const sched_pod_t *pod) {
+    sched_class_t *c = pod->class_;
     uint32_t slot = pod->slot;
     if (!s->nodes[slot].exists || !sched_ports_are_its_own(s, pod)) return false;
     for (size_t i = 0; i < s->resources_len; i++)
         if (c->request[i] > 0 && s->used[i][slot] > s->allocatable[i][slot]) return false;
     for (const sched_filter_t *f = sched_filters; f->name; f++)
         if (!f->is_about_room && !f->is_about_pods && !f->passes(s, c, slot)) return false;
-    return true;
+    sched_count_on_node(pod, -1);
+    bool is_allowed = !sched_class_has_pairs(s, c) || pairs_allow(s, c, slot);
+    sched_count_on_node(pod, 1);
+    return is_allowed;
 }
 
 // Another node may have become free sooner. UINT32_MAX: none has.

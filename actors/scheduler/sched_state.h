@@ -254,6 +254,8 @@ void sched_class_forget_pairs(sched_class_t *c);
 void sched_topologies_done(sched_t *s);
 bool sched_class_has_pairs(sched_t *s, const sched_class_t *c); // must be judged for each decision
 void sched_class_judge_pairs(sched_t *s, sched_class_t *c);     // fills pair_no and pair_score
+// Returns whether pods of `other` count in a required rule that decides where `c` may go.
+bool sched_classes_are_paired(sched_t *s, sched_class_t *c, const sched_class_t *other);
 bool sched_node_affinity_holds(const sched_t *s, const sched_class_t *c, uint32_t slot);
 bool sched_taints_are_tolerated(const sched_t *s, const sched_class_t *c, uint32_t slot);
 bool sched_ports_collide(const sched_class_t *a, const sched_class_t *b);
@@ -265,6 +267,7 @@ bool sched_ports_are_its_own(const sched_t *s,
 // ---- pods on their way (sched_core.c) -----------------------------------------------------------
 void sched_place(sched_t *s, sched_pod_t *pod, uint32_t slot, sched_pod_state_t state);
 void sched_unplace(sched_t *s, sched_pod_t *pod);
+void sched_count_on_node(const sched_pod_t *pod, int by); // in on_node and leaving of its class
 void sched_pend(sched_t *s, sched_pod_t *pod);
 void sched_unpend(sched_t *s, sched_pod_t *pod);
 
@@ -275,7 +278,7 @@ typedef struct {
     size_t len; // 0: they are leaving already
 } sched_victims_t;
 // Which pods must go so that one of this class fits?
-sched_victims_t sched_preempt(sched_t *s, const sched_class_t *c, arena_t *arena);
+sched_victims_t sched_preempt(sched_t *s, sched_class_t *c, arena_t *arena);
 void sched_nominate(sched_t *s, sched_pod_t *pod, uint32_t slot, int64_t now_ms);
 void sched_leave_nominated(sched_t *s, sched_pod_t *pod);
 // The next nominated pod that fits: it is assumed on its node. NULL: none.

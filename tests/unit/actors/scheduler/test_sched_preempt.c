@@ -13,9 +13,10 @@ typedef struct {
 static void node(sched_preempt_world_t *w, const char *name) {
     sched_node_set(w->s, build(&w->arena, &core__node__descriptor,
                                arena_printf(&w->arena,
-                                            "metadata.name=%s; status.allocatable[cpu]=4; "
+                                            "metadata.name=%s; metadata.labels[host]=%s; "
+                                            "status.allocatable[cpu]=4; "
                                             "status.allocatable[pods]=10",
-                                            name)));
+                                            name, name)));
 }
 
 static Core__Pod *pod(sched_preempt_world_t *w, const char *name, int priority, int cpu,
@@ -198,5 +199,54 @@ Test(sched_preempt, host_ports_are_freed_too)
     pod(&w, "other", 0, 1, ON("n"));
     pod(&w, "new", 9, 1, "spec.containers[0].ports[0].hostPort=80");
     expect(&w, "d/new takes n from d/holder\n");
+    end_world(&w);
+}
+
+#define REQUIRED(kind) "spec.affinity." kind ".requiredDuringSchedulingIgnoredDuringExecution[0]"
+#define RULE(kind, app) \
+    REQUIRED(kind) ".topologyKey=host;" REQUIRED(kind) ".labelSelector.matchLabels[app]=" app ";"
+
+Test(sched_preempt, anti_affinity_of_either_pod_makes_a_victim)
+{
+    sched_preempt_world_t w = {.s = sched_new("")};
+    node(&w, "n");
+    pod(&w, "unwanted", 1, 0, ON("n"));
+    pod(&w, "hostile", 2, 0, ON("n") RULE("podAntiAffinity", "new"));
+    pod(&w, "other", 0, 1, ON("n"));
+    pod(&w, "new", 9, 1, RULE("podAntiAffinity", "unwanted"));
+    expect(&w, "d/new takes n from d/hostile d/unwanted\n");
+    sched_pod_remove(w.s, "d", "hostile");
+    expect(&w, "nothing to do\n");
+    sched_pod_remove(w.s, "d", "unwanted");
+    expect(&w, "bind d/new to n\n");
+    end_world(&w);
+}
+
+Test(sched_preempt, as_many_leave_as_the_spread_needs)
+{
+    sched_preempt_world_t w = {.s = sched_new("")};
+    node(&w, "full");
+    node(&w, "n");
+    pod(&w, "large", 10, 4, ON("full"));
+    pod(&w, "low", 1, 0, ON("n") "metadata.labels[tier]=web");
+    pod(&w, "middle", 5, 0, ON("n") "metadata.labels[tier]=web");
+    pod(&w, "new", 9, 1,
+        "metadata.labels[tier]=web; spec.topologySpreadConstraints[0].topologyKey=host;"
+        "spec.topologySpreadConstraints[0].maxSkew=2;"
+        "spec.topologySpreadConstraints[0].labelSelector.matchLabels[tier]=web");
+    expect(&w, "d/new takes n from d/low\n");
+    sched_pod_remove(w.s, "d", "low");
+    expect(&w, "bind d/new to n\n");
+    end_world(&w);
+}
+
+Test(sched_preempt, the_pod_that_affinity_seeks_is_no_victim)
+{
+    sched_preempt_world_t w = {.s = sched_new("")};
+    node(&w, "n");
+    pod(&w, "friend", 1, 4, ON("n"));
+    pod(&w, "new", 9, 1, RULE("podAffinity", "friend"));
+    expect(&w, "Unschedulable d/new: 0/1 nodes are available: 1 Insufficient cpu. preemption: "
+               "0/1 nodes are available: 1 No preemption victims found for incoming pod.\n");
     end_world(&w);
 }
