@@ -46,6 +46,7 @@ typedef struct {
     const char *node;
     informers_t informers;
     informer_t *services, *slices, *nodes, *settings;
+    record_t *api_service; // has the cluster's ranges; it is kept while the Service is deleted
     iptables_sync_t iptables[PROXY_FAMILIES];
     nft_sync_t nft;
     flow_sweep_t flows;
@@ -85,7 +86,11 @@ static void service_changed(void *arg, const record_t *was, const record_t *is) 
     proxy_t *self = arg;
     const char *keys[INDEX_KEYS_MAX];
     rules_changed(self, (is ? is : was)->key, was && is);
-    self->routes.is_dirty |= is && streq(is->key, "default/kubernetes"); // it has the ranges
+    if (is && streq(is->key, "default/kubernetes")) {
+        record_unref(&self->api_service);
+        self->api_service = record_ref(is);
+        self->routes.is_dirty = true;
+    }
     self->balancer.is_dirty |= (was && load_balancer_index(was->object, keys)) ||
                                (is && load_balancer_index(is->object, keys));
 }
@@ -128,8 +133,7 @@ static const char *own_zone(const proxy_t *self) {
 }
 
 static const Core__Service *api_service(const proxy_t *self) {
-    const record_t *record = informer_get(self->services, "default", "kubernetes");
-    return record ? RECORD_AS(Core__Service, record) : NULL;
+    return self->api_service ? RECORD_AS(Core__Service, self->api_service) : NULL;
 }
 
 static ip_family_t first_family(const proxy_t *self) {
@@ -581,6 +585,7 @@ static void stop(actor_t *me) {
     blob_unref(&self->policy_finding);
     free(self->made_with);
     free(self->dns_ip);
+    record_unref(&self->api_service);
     close_watch(me, &self->addresses_fd);
     close_watch(me, &self->rules_fd);
     vec_done(&self->checks);
