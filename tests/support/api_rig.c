@@ -142,6 +142,20 @@ Api__Resource rig_resource(api_rig_t *rig, const char *api_version, const char *
     return r;
 }
 
+void rig_learn_kinds(api_rig_t *rig, const scheme_t **scheme) {
+    Api__ListKinds ask = API__LIST_KINDS__INIT;
+    ask.custom_only = true;
+    void *reply;
+    why_t why;
+    cr_assert_eq(sim_ask(rig->sim, rig->as, "apiserver", &ask.base, 1000, &rig->arena,
+                         &api__kinds__descriptor, &reply, &why),
+                 ERR_OK, "%s", why.text);
+    const Api__Kinds *told = reply;
+    if (*scheme) scheme_unref(scheme);
+    cr_assert_eq(scheme_with(&scheme_compiled, told->kinds, told->n_kinds, scheme, &why), ERR_OK);
+    rig->args.scheme = *scheme;
+}
+
 // The object of the text, and its resource.
 static const ProtobufCMessage *read_object(api_rig_t *rig, const char *text, Api__Resource *ret) {
     why_t why;

@@ -39,6 +39,9 @@ api_rig_t *rig_new_with(uint64_t seed, const apiserver_args_t *args) MUST_USE;
 void rig_destroy(api_rig_t **rig);
 void rig_run(api_rig_t *rig, int64_t ms);
 void rig_wait_ready(api_rig_t *rig); // after a kill: until a request is answered
+// Asks the server for its custom kinds, so that requests can name them. *scheme is NULL at first;
+// the caller unrefs it after the rig is destroyed.
+void rig_learn_kinds(api_rig_t *rig, const scheme_t **scheme);
 
 const char *rig_create(api_rig_t *rig, const char *text); // namespace from the text, else "default"
 const char *rig_update(api_rig_t *rig, const char *text, const char *subresource);

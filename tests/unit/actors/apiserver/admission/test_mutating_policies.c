@@ -1,4 +1,5 @@
 // MutatingAdmissionPolicy: expressions in CEL change what is written.
+#include "runtime/api/scheme.h"
 #include "support/api_rig.h"
 #include "support/leaks.h"
 
@@ -119,7 +120,9 @@ Test(mutating_policies, parameters_may_be_custom_objects_and_conditions_read_the
             "versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: "
             "object, x-kubernetes-preserve-unknown-fields: true}}}]}}"),
         "CREATED");
-    rig_run(rig, 100);
+    rig_run(rig, 500);
+    const scheme_t *scheme = NULL;
+    rig_learn_kinds(rig, &scheme);
     put_in_force(
         rig, "p",
         NEVER "paramKind: {apiVersion: a.io/v1, kind: Mark}, matchConditions: [{name: used, "
@@ -134,7 +137,9 @@ Test(mutating_policies, parameters_may_be_custom_objects_and_conditions_read_the
         "CREATED");
     cr_assert_str_eq(rig_create(rig, POD), "CREATED");
     cr_expect(object_label(rig->obj, "one") && !object_label(rig->obj, "two"));
-    done(&rig);
+    rig_destroy(&rig);
+    scheme_unref(&scheme);
+    ASSERT_NO_LEAKS();
 }
 
 Test(mutating_policies, a_wrong_policy_is_refused_when_it_is_written)

@@ -61,8 +61,9 @@ Test(older_masters, new_fields_wait_for_the_last_master)
 {
     api_rig_t *rig = rig_with_node();
     const char *answer = rig_create(
-        rig, "{kind: Machine, apiVersion: troupe.io/v1, metadata: {name: m}, spec: {role: master, "
-             "address: '192.0.2.1:7000', publicKey: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa}}");
+        rig, "{kind: Machine, apiVersion: cluster.troupe.io/v1, metadata: {name: m}, spec: {role: "
+             "master, "
+             "address: 192.0.2.1, publicKey: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa}}");
     cr_assert_str_eq(answer, "CREATED", "%s", answer);
     set_status(rig, "{\"nodeInfo\":{\"kubeletVersion\":\"v1.33.0+troupe-0.1.0\"}}");
     cr_expect_str_eq(rig_create(rig, POD("a", "")), "CREATED");

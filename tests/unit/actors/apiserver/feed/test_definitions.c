@@ -30,28 +30,13 @@ static bool is_served(api_rig_t *rig) {
     return !rig->err && definition_is((const definition_t *)rig->obj, "Established");
 }
 
-// What requests are written by: the kinds as the server tells them.
-static void learn_kinds(api_rig_t *rig, const scheme_t **scheme) {
-    Api__ListKinds ask = API__LIST_KINDS__INIT;
-    ask.custom_only = true;
-    void *reply;
-    why_t why;
-    cr_assert_eq(sim_ask(rig->sim, rig->as, "apiserver", &ask.base, 1000, &rig->arena,
-                         &api__kinds__descriptor, &reply, &why),
-                 ERR_OK, "%s", why.text);
-    const Api__Kinds *told = reply;
-    if (*scheme) scheme_unref(scheme);
-    cr_assert_eq(scheme_with(&scheme_compiled, told->kinds, told->n_kinds, scheme, &why), ERR_OK);
-    rig->args.scheme = *scheme;
-}
-
 static api_rig_t *rig_with_boxes(const char *definition, const scheme_t **scheme) {
     api_rig_t *rig = rig_new(1);
     cr_expect_str_eq(rig_create(rig, definition), "CREATED");
     rig_run(rig, 500);
     cr_expect(is_served(rig));
     *scheme = NULL;
-    learn_kinds(rig, scheme);
+    rig_learn_kinds(rig, scheme);
     return rig;
 }
 
@@ -247,7 +232,7 @@ Test(definitions, are_known_to_the_controllers)
     rig_create(rig, "{kind: Namespace, apiVersion: v1, metadata: {name: gone}}");
     rig_run(rig, 500);
     scheme = NULL;
-    learn_kinds(rig, &scheme);
+    rig_learn_kinds(rig, &scheme);
     rig_create(rig, "{apiVersion: " V1 ", kind: Box, metadata: {name: b, namespace: gone}}");
     rig_delete(rig, "v1", "Namespace", "", "gone");
     rig_run(rig, 3000);
