@@ -264,11 +264,12 @@ static void open_log(actor_t *me, stream_t *s) {
     pump_log(me, s);
 }
 
-static void log_found(actor_t *me, stream_t *s, const Cri__Container *c) {
-    s->id = str_dup(c->id);
-    s->ended = c->state == CRI__CONTAINER_STATE__CONTAINER_EXITED;
+// `c` is NULL if the container has been removed, as in a restart of all containers.
+static void log_found(actor_t *me, stream_t *s, const Cri__Container *c, uint32_t attempt) {
+    s->id = c ? str_dup(c->id) : NULL;
+    s->ended = !c || c->state == CRI__CONTAINER_STATE__CONTAINER_EXITED;
     char *dir = s->path;
-    s->path = str_printf("%s/%u.log", dir, c->metadata->attempt);
+    s->path = str_printf("%s/%u.log", dir, attempt);
     free(dir);
     open_log(me, s);
 }
@@ -380,7 +381,9 @@ static void listed(actor_t *me, stream_t *s, const Cri__ListContainersResponse *
     if (s->kind)
         s->kind->found(me, s, newest);
     else if (found && found->state != CRI__CONTAINER_STATE__CONTAINER_CREATED)
-        log_found(me, s, found);
+        log_found(me, s, found, found->metadata->attempt);
+    else if (s->previous && !before && newest && newest->metadata->attempt)
+        log_found(me, s, NULL, newest->metadata->attempt - 1);
     else if (s->previous)
         stream_end(me, s, ERR_BAD_REQUEST,
                    arena_printf(arena, "previous terminated container \"%s\" not found",

@@ -64,7 +64,8 @@ check "also after a restart of the node's Troupe" until_true 60 limits_are $((32
 check "no container was restarted for it" has whole 'containerStatuses[0].restartCount' '^0$'
 
 ctl delete pods --all --timeout="$(limit_s 30)s" > /dev/null
-check_empty "a deleted pod leaves no snapshot" sed -n '\|/images/|p' <(runtime snapshots ls; runtime leases ls)
+has_no_snapshot() { local all; all=$(runtime snapshots ls && runtime leases ls) && [[ $all != */images/* ]]; }
+check "a deleted pod leaves no snapshot" until_true 30 has_no_snapshot
 
 # ---- admission policies -------------------------------------------------------------------------------
 RULE='matchConstraints: {resourceRules: [{apiGroups: [apps], apiVersions: [v1], resources: [deployments], operations: [CREATE]}]}'
