@@ -365,10 +365,10 @@ static void lost(informer_t *inf, actor_t *me, err_t err, const char *why) {
     inf->is_refused = is_refused && (is_gone || !inf->synced);
     // A server that will never let us watch is somebody's mistake, and whoever waits for this cache
     // waits for ever: said at failure 1, 2, 4, 8 … Everything else passes.
-    log_line(is_refused && !(inf->failures & (inf->failures - 1)) ? LOG_LEVEL_WARN
-                                                                  : LOG_LEVEL_DEBUG,
-             actor_address(me), "watch of %s lost at %lld: %s", inf->spec.kind->plural,
-             (long long)inf->revision, is_empty(why) ? err_text(err) : why);
+    bool warns = is_refused && !is_gone && !(inf->failures & (inf->failures - 1));
+    log_line(warns ? LOG_LEVEL_WARN : LOG_LEVEL_DEBUG, actor_address(me),
+             "watch of %s lost at %lld: %s", inf->spec.kind->plural, (long long)inf->revision,
+             is_empty(why) ? err_text(err) : why);
     // Half of it is jitter: a thousand watchers of a dead server do not come back in step.
     actor_timer(me, inf->spec.tag, delay_ms / 2 + rng_between(actor_rng(me), 0, delay_ms / 2));
 }
