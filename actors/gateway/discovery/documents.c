@@ -12,9 +12,24 @@
 // /livez/CHECK asks for one of them; ?exclude=CHECK leaves one out, ?verbose lists them.
 typedef struct {
     const char *name;
-    bool needs_api_server;
+    enum { CHECK_ALWAYS, CHECK_IS_READY, CHECK_HAS_STARTED } needs;
 } document_check_t;
-static const document_check_t health_checks[] = {{"ping", false}, {"log", false}, {"etcd", true}};
+// An API server answers only when its cache is loaded and it has written its first objects
+// (actors/apiserver/startup/first_objects.c). The hooks are Kubernetes' names of these steps.
+static const document_check_t health_checks[] = {
+    {"ping", CHECK_ALWAYS},
+    {"log", CHECK_ALWAYS},
+    {"etcd", CHECK_IS_READY},
+    {"informer-sync", CHECK_HAS_STARTED},
+    {"poststarthook/storage-readiness", CHECK_HAS_STARTED},
+    {"poststarthook/crd-informer-synced", CHECK_HAS_STARTED},
+    {"poststarthook/start-system-namespaces-controller", CHECK_HAS_STARTED},
+    {"poststarthook/scheduling/bootstrap-system-priority-classes", CHECK_HAS_STARTED},
+    {"poststarthook/priority-and-fairness-config-producer", CHECK_HAS_STARTED},
+    {"poststarthook/bootstrap-controller", CHECK_HAS_STARTED},
+    {"poststarthook/kube-apiserver-autoregistration", CHECK_HAS_STARTED},
+    {"autoregister-completion", CHECK_HAS_STARTED},
+};
 
 static void add_health(const document_ask_t *ask, const char *probe, const char *only,
                        http_document_t *ret) {
@@ -25,7 +40,8 @@ static void add_health(const document_ask_t *ask, const char *probe, const char 
         const document_check_t *check = &health_checks[i];
         if (*only && !streq(only, check->name)) continue;
         // Liveness is the gateway's own: a restart of it would not bring an API server back.
-        bool holds = ask->is_ready || !check->needs_api_server || streq(probe, "livez");
+        bool holds = ask->is_ready || check->needs == CHECK_ALWAYS || streq(probe, "livez") ||
+                     (check->needs == CHECK_HAS_STARTED && !ask->is_starting);
         if (streq(excluded, check->name)) {
             text_addf(&details, "[+]%s excluded: ok\n", check->name);
         } else if (holds) {

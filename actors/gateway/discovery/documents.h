@@ -19,7 +19,8 @@ typedef struct {
     const char *server_address;             // "10.0.0.1:6443"
     const registered_version_t *registered; // the APIServices
     size_t registered_len;
-    bool is_ready; // an API server can be reached
+    bool is_ready;    // an API server can be reached
+    bool is_starting; // none has answered this gateway yet
 } document_ask_t;
 
 typedef enum {

@@ -13,6 +13,13 @@ static void send_found(const gateway_request_t *r, http_document_t *document) {
     http_answer_pieces(r->http, document->code, document->content_type, document->headers, &body);
 }
 
+static bool is_starting(actor_t *me) {
+    const gateway_state_t *g = actor_state(me);
+    for (size_t i = 0; i < g->informers.all.len; i++)
+        if (informer_is_synced(g->informers.all.at[i])) return false;
+    return true;
+}
+
 static void send_document(actor_t *me, gateway_request_t *r) {
     size_t registered_len;
     const registered_version_t *registered = extensions_registered(me, &r->arena, &registered_len);
@@ -30,6 +37,7 @@ static void send_document(actor_t *me, gateway_request_t *r) {
         .registered_len = registered_len,
         .server_address = gateway_address(me, &r->arena),
         .is_ready = actor_is_known(me, API_SERVER),
+        .is_starting = is_starting(me),
     };
     http_document_t document;
     switch (document_make(&r->arena, &r->route, &ask, &document)) {
