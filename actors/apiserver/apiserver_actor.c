@@ -9,6 +9,7 @@
 #include "actors/apiserver/server/explain.h"
 #include "actors/apiserver/startup/startup.h"
 #include "actors/apiserver/verbs/verbs.h"
+#include "runtime/actor/metrics.h"
 #include "runtime/actor/timeouts.h"
 #include "runtime/base/version.h"
 #include "troupe/chaos.pb-c.h"
@@ -169,6 +170,22 @@ static void on_new_kinds(actor_t *me, const message_t *msg, const void *body) {
 }
 
 // ---- life ---------------------------------------------------------------------------------------
+static void collect_metrics(actor_t *me, metrics_sink_t *sink) {
+    const server_t *s = actor_state(me);
+    const kind_t *k;
+    for (size_t i = 0; s->feed.is_ready && (k = scheme_at(s->scheme, i)); i++) {
+        const kind_cache_t *objects = k->stored_as ? NULL : cache_of(&s->cache, k);
+        size_t count = 0;
+        for (size_t c = 0; objects && c < objects->by_path.chunks.len; c++)
+            count += objects->by_path.chunks.at[c].len;
+        if (count)
+            metrics_add_gauge(sink, "apiserver_storage_objects",
+                              arena_printf(sink->arena, "resource=\"%s\"",
+                                           kind_qualified_plural(sink->arena, k)),
+                              (int64_t)count);
+    }
+}
+
 static err_t start(actor_t *me, const void *args, why_t *why) {
     static const module_t *const modules[] = {MODULES(MODULE_ROW)};
     server_t *s = actor_state(me);
@@ -188,6 +205,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     if (!err) err = shared_keys_start(me, why);
     if (err) return why_wrap(why, err, "apiserver");
     modules_start(me);
+    metrics_set_collector(me, collect_metrics);
     return ERR_OK;
 }
 

@@ -4,6 +4,7 @@
 #include "runtime/api/helpers/cluster_ranges.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/log.h"
+#include "runtime/client/api_outcomes.h"
 #include "runtime/client/catch_up.h"
 #include "runtime/client/discovery.h"
 #include "runtime/client/election.h"
@@ -125,6 +126,7 @@ typedef struct controllers {
     size_t all_len;
     imap_t writes; // ask id -> write_t
     size_t creating_bytes; // the size of the objects that they create
+    api_outcomes_t outcomes;
     recorder_t recorder;
     catch_up_t catch_up; // before the first sync
     uint64_t ages_stream;
@@ -182,10 +184,14 @@ informer_t *controller_informer_of(controller_t *c, const kind_t *kind) {
     return NULL;
 }
 
-void controller_touch(controller_t *c, const char *key) { workqueue_add(&c->queue, key); }
+void controller_touch(controller_t *c, const char *key) {
+    c->queue.now_ms = actor_now_ms(c->shell->me);
+    workqueue_add(&c->queue, key);
+}
 
 void controller_touch_after(controller_t *c, const char *key, int64_t delay_ms) {
-    workqueue_add_after(&c->queue, key, actor_now_ms(c->shell->me), delay_ms);
+    c->queue.now_ms = actor_now_ms(c->shell->me);
+    workqueue_add_after(&c->queue, key, c->queue.now_ms, delay_ms);
 }
 
 void controller_rest(controller_t *c, int64_t rest_ms) {
@@ -334,8 +340,9 @@ static void write_free(write_t *w) {
 
 // The last outcome of a key is known: it may be synced again.
 static void finish_key(controller_t *c, const char *key, bool failed) {
+    c->queue.now_ms = actor_now_ms(c->shell->me);
     if (failed)
-        workqueue_add_limited(&c->queue, key, actor_now_ms(c->shell->me));
+        workqueue_add_limited(&c->queue, key, c->queue.now_ms);
     else
         workqueue_forget(&c->queue, key);
     workqueue_finish(&c->queue, key); // last: it may free the key
@@ -356,8 +363,10 @@ static void settle_write(write_t *w, const ProtobufCMessage *obj, const api_fail
     write_free(w);
 }
 
-static write_t *write_of(controllers_t *self, const message_t *msg) {
-    return msg->tag == TAG_WRITE ? imap_remove(&self->writes, msg->in_reply_to) : NULL;
+static write_t *write_of(controllers_t *self, const message_t *msg, const void *body) {
+    if (msg->tag != TAG_WRITE) return NULL;
+    api_outcomes_count(&self->outcomes, actor_arena(self->me), msg, body);
+    return imap_remove(&self->writes, msg->in_reply_to);
 }
 
 static void learn(const write_t *w, const Api__Reply *reply, const record_t *r) {
@@ -373,7 +382,7 @@ static void learn(const write_t *w, const Api__Reply *reply, const record_t *r) 
 static void on_reply(actor_t *me, const message_t *msg, const void *body) {
     controllers_t *self = actor_state(me);
     if (recorder_handle(&self->recorder, me, msg, body)) return;
-    write_t *w = write_of(self, msg);
+    write_t *w = write_of(self, msg, body);
     if (!w) return;
     record_t *r = NULL;
     if (api_reply_record(actor_arena(me), body, w->kind, &r)) r = NULL;
@@ -388,19 +397,19 @@ static void on_recorded(actor_t *me, const message_t *msg, const void *body) {
 }
 
 static void on_delete_collection_reply(actor_t *me, const message_t *msg, const void *body) {
-    write_t *w = write_of(actor_state(me), msg);
+    write_t *w = write_of(actor_state(me), msg, body);
     if (!w) return;
     w->deleted = ((const Api__DeleteCollectionReply *)body)->deleted;
     settle_write(w, NULL, NULL);
 }
 
 static void on_list_reply(actor_t *me, const message_t *msg, const void *body) {
-    write_t *w = write_of(actor_state(me), msg);
+    write_t *w = write_of(actor_state(me), msg, body);
     if (w) settle_write(w, body, NULL);
 }
 
 static void on_member_reply(actor_t *me, const message_t *msg, const void *body) {
-    write_t *w = write_of(actor_state(me), msg);
+    write_t *w = write_of(actor_state(me), msg, body);
     if (w) settle_write(w, body, NULL);
 }
 
@@ -438,7 +447,7 @@ static void on_failure(actor_t *me, const message_t *msg, const void *body) {
         on_lost_ages(self);
         return;
     }
-    write_t *w = write_of(self, msg);
+    write_t *w = write_of(self, msg, body);
     if (!w) return;
     api_failure_t failure = api_failure(actor_arena(me), body);
     log_debug(actor_address(me), "%s %s: %s %s/%s: %s", w->controller->def->name, w->key,
@@ -652,6 +661,21 @@ static void on_kinds(actor_t *me, const message_t *msg, const void *body) {
         if (self->all[i].def->on_kinds) self->all[i].def->on_kinds(&self->all[i]);
 }
 
+// The queues of a standby only fill.
+static void collect_metrics(actor_t *me, metrics_sink_t *sink) {
+    const controllers_t *self = actor_state(me);
+    metrics_add_gauge(sink, "leader_election_master_status", "name=\"kube-controller-manager\"",
+                      self->election.leads);
+    api_outcomes_collect(&self->outcomes, sink);
+    for (size_t i = 0; self->election.leads && i < self->all_len; i++) {
+        const char *name = self->all[i].def->name;
+        size_t same = 0; // two rows may write events under one name
+        for (size_t k = 0; k < i; k++) same += streq(self->all[k].def->name, name);
+        if (same) name = arena_printf(sink->arena, "%s-%zu", name, same + 1);
+        workqueue_collect(&self->all[i].queue, name, sink);
+    }
+}
+
 static err_t start(actor_t *me, const void *args, why_t *why) {
     controllers_t *self = actor_state(me);
     self->me = me;
@@ -683,6 +707,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     }
     informers_start(&self->informers, me);
     election_start(&self->election, me, "controllers", TAG_ELECTION);
+    metrics_set_collector(me, collect_metrics);
     return ERR_OK;
 }
 
@@ -712,6 +737,7 @@ static void stop(actor_t *me) {
     for (size_t i = 0; i < self->followed.len; i++) free(self->followed.at[i]);
     vec_done(&self->followed);
     vec_done(&self->any);
+    vec_done(&self->outcomes);
     recorder_done(&self->recorder);
     discovery_done(&self->discovery);
 }

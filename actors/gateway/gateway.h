@@ -16,6 +16,7 @@
 #include "actors/gateway/memory_pool.h"
 #include "actors/gateway/rest/answer.h"
 #include "actors/gateway/rest/translate.h"
+#include "runtime/actor/metrics.h"
 #include "runtime/base/vec.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/informer.h"
@@ -37,6 +38,7 @@ typedef struct gateway_handler gateway_handler_t;
 typedef struct {
     uint64_t id; // the tag of its messages: a late reply finds no request
     http_exchange_t *http;
+    int64_t began_us;
     arena_t arena;
     const gateway_handler_t *handler;
     void *state; // of the handler, *owned*
@@ -194,6 +196,9 @@ void gateway_end_upload(actor_t *me, gateway_request_t *r, bool frees_arena);
 void gateway_open_audit(actor_t *me, gateway_request_t *r);
 void gateway_close_audit(actor_t *me, gateway_request_t *r);
 void gateway_on_command(actor_t *me, const message_t *msg, const void *body);
+// Count a request that has ended, and add all counts to a page (routes/request_metrics.c).
+void gateway_count_request(actor_t *me, const gateway_request_t *r);
+void gateway_collect_requests(actor_t *me, metrics_sink_t *sink);
 const scheme_t *gateway_scheme(actor_t *me); // the kinds that an API server sent last (kinds.c)
 // Gives g->http a new certificate, or creates it with one (certificates.c).
 err_t gateway_listen(actor_t *me, why_t *why) MUST_USE;

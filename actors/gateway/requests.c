@@ -120,6 +120,7 @@ static void on_request(void *arg, http_exchange_t *x) {
     gateway_request_t *r = NEW(gateway_request_t);
     r->id = ++g->last_id;
     r->http = x;
+    r->began_us = actor_now_us(me);
     arena_reserve(&r->arena, HTTP_FIRST_ARENA_BYTES);
     r->translated.warnings.arena = &r->arena;
     r->form.now_wall_ms = actor_wall_ms(me);
@@ -183,6 +184,7 @@ static void on_gone(void *arg, http_exchange_t *x) {
     actor_t *me = arg;
     gateway_state_t *g = actor_state(me);
     gateway_request_t *r = x->owner;
+    gateway_count_request(me, r);
     gateway_leave_seat(me, r);
     gateway_discharge(me, r, true);
     imap_remove(&g->requests, r->id);

@@ -33,6 +33,7 @@
     ROW(extensions_module)      \
     ROW(presence_module)        \
     ROW(lists_module)           \
+    ROW(request_metrics_module) \
     ROW(gateway_watches_module)
 
 #define GATEWAY_DECLARE_ROUTE(name)  extern const gateway_handler_t name;

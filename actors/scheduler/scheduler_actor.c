@@ -43,9 +43,12 @@ const config_field_t scheduler_config[] = {
 
 // ---- state -------------------------------------------------------------------------------------
 
+enum { ATTEMPT_SCHEDULED, ATTEMPT_UNSCHEDULABLE, ATTEMPT_ERROR, ATTEMPT_RESULTS };
+
 // A binding whose outcome is not known yet.
 typedef struct {
     char *namespace_, *name, *uid, *node;
+    int64_t began_us; // of the round that chose the node
 } binding_t;
 
 typedef struct {
@@ -61,6 +64,8 @@ typedef struct {
     imap_t looks;        // ask id -> key of `unknown`, owned
     workqueue_t unknown; // "ns/name": bound or not? to be read live
     volume_gate_t gate;
+    int64_t attempts[ATTEMPT_RESULTS];
+    histogram_t durations; // of attempts that bound a pod
 } scheduler_t;
 
 static void binding_free(binding_t *b) {
@@ -141,6 +146,8 @@ static Core__Pod *pod_of(arena_t *arena, const char *ns, const char *name, const
 static void on_bound(scheduler_t *self, const binding_t *b) {
     sched_bound(self->core, b->namespace_, b->name);
     actor_count(self->me, "scheduler_pods_bound_total", 1);
+    self->attempts[ATTEMPT_SCHEDULED]++;
+    histogram_add(&self->durations, actor_now_us(self->me) - b->began_us);
     Core__Pod *pod = pod_of(actor_arena(self->me), b->namespace_, b->name, b->uid);
     recorder_event(&self->recorder, self->me, self->pod_kind, &pod->base, NULL, EVENT_NORMAL,
                    "Scheduled", "Successfully assigned %s/%s to %s", b->namespace_, b->name,
@@ -161,6 +168,7 @@ static void on_not_bound(scheduler_t *self, const binding_t *b, const api_failur
         return;
     }
     actor_count(self->me, "scheduler_bindings_failed_total", 1);
+    self->attempts[ATTEMPT_ERROR]++;
     // It may be bound all the same: it goes on being counted on its node until it was looked at.
     if (failure->is_unknown)
         workqueue_add_limited(&self->unknown,
@@ -284,7 +292,7 @@ static void bind(scheduler_t *self, const sched_action_t *action) {
                                  "binding", &binding->base, TAG_BIND);
     binding_t *b = NEW(binding_t);
     *b = (binding_t){str_dup(action->namespace_), str_dup(action->name), str_dup(action->uid),
-                     str_dup(action->node)};
+                     str_dup(action->node), actor_now_us(self->me)};
     imap_put(&self->bindings, id, b);
 }
 
@@ -306,6 +314,7 @@ static void explain(scheduler_t *self, const sched_action_t *action) {
     api_patch(self->me, self->pod_kind, action->namespace_, action->name, "status",
               API__PATCH__TYPE__STRATEGIC, text_str(&json), 0, TAG_CONDITION);
     if (streq(action->reason, "SchedulingGated")) return;
+    self->attempts[ATTEMPT_UNSCHEDULABLE]++;
     Core__Pod *pod = pod_of(arena, action->namespace_, action->name, action->uid);
     recorder_event(&self->recorder, self->me, self->pod_kind, &pod->base, NULL, EVENT_WARNING,
                    "FailedScheduling", "%s", action->message);
@@ -395,6 +404,22 @@ static void settle(actor_t *me) {
 
 // ---- life --------------------------------------------------------------------------------------
 
+static void collect_metrics(actor_t *me, metrics_sink_t *sink) {
+    static const char *const results[ATTEMPT_RESULTS] = {"scheduled", "unschedulable", "error"};
+    const scheduler_t *self = actor_state(me);
+    const char *profile = metrics_escape(sink->arena, sched_name(self->core));
+    metrics_add_gauge(sink, "leader_election_master_status", "name=\"kube-scheduler\"",
+                      self->election.leads);
+    for (size_t i = 0; i < ATTEMPT_RESULTS; i++) {
+        const char *labels =
+            arena_printf(sink->arena, "profile=\"%s\",result=\"%s\"", profile, results[i]);
+        metrics_add_counter(sink, "scheduler_schedule_attempts_total", labels, self->attempts[i]);
+        if (i == ATTEMPT_SCHEDULED)
+            metrics_add_histogram(sink, "scheduler_scheduling_attempt_duration_seconds", labels,
+                                  &self->durations);
+    }
+}
+
 static err_t start(actor_t *me, const void *args, why_t *why) {
     scheduler_t *self = actor_state(me);
     self->me = me;
@@ -426,6 +451,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     volume_gate_start(&self->gate, &self->informers, TAG_VOLUMES);
     informers_start(&self->informers, me);
     election_start(&self->election, me, "scheduler", TAG_ELECTION);
+    metrics_set_collector(me, collect_metrics);
     return ERR_OK;
 }
 

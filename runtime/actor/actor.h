@@ -122,6 +122,3 @@ typedef struct {
 stage_counts_t stage_counts(const stage_t *s);
 // All actors in order of start, into `arena`.
 void stage_list(const stage_t *s, arena_t *arena, Actor__ActorInfos *ret_infos);
-typedef void (*metric_fn)(void *arg, const char *address, const char *metric, bool is_gauge,
-                          int64_t value);
-void stage_each_metric(const stage_t *s, metric_fn each, void *arg);

@@ -48,12 +48,26 @@ void stage_list(const stage_t *s, arena_t *arena, Actor__ActorInfos *ret_infos) 
             ret_infos->actors[ret_infos->n_actors++] = info_of(s, s->order.at[i], arena);
 }
 
-void stage_each_metric(const stage_t *s, metric_fn each, void *arg) {
-    for (size_t i = 0; i < s->order.len; i++) {
-        const actor_t *a = s->order.at[i];
-        for (size_t k = 0; a && a->desk && k < a->desk->counters.len; k++) {
-            const counter_t *c = &a->desk->counters.at[k];
-            each(arg, a->name->text, c->metric, c->is_gauge, c->value);
-        }
+void metrics_set_collector(actor_t *me, metrics_collector_fn *collector) {
+    actor_desk(me)->collector = collector;
+}
+
+static void collect(actor_t *a, metrics_sink_t *sink) {
+    if (!a || !a->desk) return;
+    if (metrics_is_of_cluster(sink)) sink->actor = arena_strdup(sink->arena, a->name->text);
+    for (size_t i = 0; i < a->desk->counters.len; i++) {
+        const counter_t *c = &a->desk->counters.at[i];
+        (c->is_gauge ? metrics_add_gauge : metrics_add_counter)(sink, c->metric, NULL, c->value);
     }
+    if (a->desk->collector) a->desk->collector(a, sink);
+}
+
+void metrics_collect_actor(actor_t *me, const char *address, metrics_sink_t *sink) {
+    collect(stage_find(actor_stage(me), address), sink);
+}
+
+void metrics_collect_all(actor_t *me, const char *process, metrics_sink_t *sink) {
+    const stage_t *s = actor_stage(me);
+    sink->process = process;
+    for (size_t i = 0; i < s->order.len; i++) collect(s->order.at[i], sink);
 }

@@ -1,5 +1,4 @@
 #include "runtime/actor/metrics.h"
-#include "runtime/actor/kit.h"
 #include "runtime/base/check.h"
 
 // What every actor has, one row a family.
@@ -52,40 +51,76 @@ static void print_infos(const Actor__ActorInfos *infos, text_t *out) {
     }
 }
 
-static int name_order(const void *a, const void *b) {
-    const Actor__Metric *x = *(Actor__Metric *const *)a, *y = *(Actor__Metric *const *)b;
-    size_t x_len = strcspn(x->name, "{"), y_len = strcspn(y->name, "{");
-    int order = memcmp(x->name, y->name, x_len < y_len ? x_len : y_len);
-    if (order || x_len != y_len) return order ? order : x_len < y_len ? -1 : 1;
-    order = strcmp(x->name, y->name);
-    return order ? order : strcmp(x->actor, y->actor);
+const char *metrics_escape(arena_t *arena, const char *value) {
+    text_t out = {.arena = arena};
+    add_label_value(&out, value);
+    return text_str(&out);
 }
 
-static void print_metric(const Actor__Metric *m, text_t *out) {
-    size_t family = strcspn(m->name, "{");
-    text_addn(out, m->name, family);
-    add_labels(out, m->actor, m->process);
-    if (m->name[family]) // its own labels follow: `{verb="get"}` without its brace
-        text_addf(out, ",%s", m->name + family + 1);
+typedef struct {
+    const Actor__Metric *metric;
+    size_t index, name_len, family_len; // the samples of a histogram have longer names
+} metrics_sample_t;
+
+static bool ends_with(const metrics_sample_t *s, const char *end) {
+    size_t len = strlen(end);
+    return s->name_len >= len && memcmp(s->metric->name + s->name_len - len, end, len) == 0;
+}
+
+static metrics_sample_t sample_of(const Actor__Metric *metric, size_t index) {
+    static const char *const ends[] = {"_seconds_bucket", "_seconds_sum", "_seconds_count"};
+    metrics_sample_t s = {metric, index, strcspn(metric->name, "{")};
+    s.family_len = s.name_len;
+    for (size_t i = 0; i < LENGTH_OF(ends); i++)
+        if (ends_with(&s, ends[i])) s.family_len -= strlen(ends[i]) - strlen("_seconds");
+    return s;
+}
+
+static int family_order(const metrics_sample_t *x, const metrics_sample_t *y) {
+    size_t len = x->family_len < y->family_len ? x->family_len : y->family_len;
+    int order = memcmp(x->metric->name, y->metric->name, len);
+    return order ? order : (x->family_len > len) - (y->family_len > len);
+}
+
+// The samples of a histogram keep their order: bounds must rise.
+static int sample_order(const void *a, const void *b) {
+    const metrics_sample_t *x = a, *y = b;
+    int order = family_order(x, y);
+    if (!order && x->family_len == x->name_len) order = strcmp(x->metric->name, y->metric->name);
+    if (!order) order = strcmp(x->metric->actor, y->metric->actor);
+    return order ? order : (x->index > y->index) - (x->index < y->index);
+}
+
+static void print_sample(const metrics_sample_t *s, text_t *out) {
+    const Actor__Metric *m = s->metric;
+    const char *own_labels = m->name + s->name_len; // `{verb="get"}`, or ""
+    text_addn(out, m->name, s->name_len);
+    if (*m->actor) {
+        add_labels(out, m->actor, m->process);
+        text_addc(out, *own_labels ? ',' : '}');
+        own_labels += *own_labels != 0;
+    }
+    text_add(out, own_labels);
+    if (ends_with(s, "_seconds_sum") || ends_with(s, "_seconds_total"))
+        text_addf(out, " %.6f\n", (double)m->value / 1e6);
     else
-        text_addc(out, '}');
-    text_addf(out, " %lld\n", (long long)m->value);
+        text_addf(out, " %lld\n", (long long)m->value);
 }
 
 void metrics_print(const Actor__ActorInfos *infos, const Actor__Metrics *metrics, text_t *out) {
     if (infos) print_infos(infos, out);
     if (!metrics || !metrics->n_metrics) return;
-    Actor__Metric **sorted = mem_new(metrics->n_metrics * sizeof *sorted);
-    memcpy(sorted, metrics->metrics, metrics->n_metrics * sizeof *sorted);
-    qsort(sorted, metrics->n_metrics, sizeof *sorted, name_order);
+    metrics_sample_t *sorted = mem_new(metrics->n_metrics * sizeof *sorted);
+    for (size_t i = 0; i < metrics->n_metrics; i++) sorted[i] = sample_of(metrics->metrics[i], i);
+    qsort(sorted, metrics->n_metrics, sizeof *sorted, sample_order);
     for (size_t i = 0; i < metrics->n_metrics; i++) {
-        size_t len = strcspn(sorted[i]->name, "{");
-        bool same = i > 0 && strcspn(sorted[i - 1]->name, "{") == len &&
-                    memcmp(sorted[i]->name, sorted[i - 1]->name, len) == 0;
-        if (!same)
-            text_addf(out, "# TYPE %.*s %s\n", (int)len, sorted[i]->name,
-                      sorted[i]->is_gauge ? "gauge" : "counter");
-        print_metric(sorted[i], out);
+        const metrics_sample_t *s = &sorted[i];
+        if (!i || family_order(s - 1, s))
+            text_addf(out, "# TYPE %.*s %s\n", (int)s->family_len, s->metric->name,
+                      s->family_len < s->name_len ? "histogram"
+                      : s->metric->is_gauge       ? "gauge"
+                                                  : "counter");
+        print_sample(s, out);
     }
     free(sorted);
 }

@@ -3,6 +3,7 @@
 #pragma once
 #include "runtime/actor/actor.h"
 #include "runtime/actor/alarms.h"
+#include "runtime/actor/metrics.h"
 #include "runtime/actor/rate.h"
 #include "runtime/base/map.h"
 
@@ -64,6 +65,7 @@ typedef struct {
     uint64_t last_stream;
     VEC(name_t *) watched; // addresses it monitors; owned
     VEC(counter_t) counters;
+    metrics_collector_fn *collector; // NULL: none
     VEC(watched_fd_t) fds;
 } desk_t;
 

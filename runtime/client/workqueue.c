@@ -14,6 +14,7 @@ struct workitem {
     size_t heap_at;      // waiting: its place in the heap
     unsigned failures;
     int64_t failing_since_ms;
+    int64_t since_ms; // queued, or processing
     workitem_t *next; // queued
 };
 
@@ -98,6 +99,8 @@ static workitem_t *item_of(workqueue_t *q, const char *key) {
 static void enqueue(workqueue_t *q, workitem_t *item) {
     if (item->state == ITEM_WAITING) heap_remove(q, item);
     item->state = ITEM_QUEUED;
+    item->since_ms = q->now_ms;
+    q->adds++;
     item->next = NULL;
     if (q->last)
         q->last->next = item;
@@ -172,6 +175,7 @@ void workqueue_add_limited(workqueue_t *q, const char *key, int64_t now_ms) {
     int64_t failing_ms = now_ms - item->failing_since_ms + q->backoff_first_ms;
     if (delay_ms > failing_ms) delay_ms = failing_ms;
     item->failures++;
+    q->retries++;
     workqueue_add_after(q, key, now_ms, delay_ms);
 }
 
@@ -202,6 +206,7 @@ static void end_rest(workqueue_t *q, workitem_t *item) {
 }
 
 const char *workqueue_next(workqueue_t *q, int64_t now_ms) {
+    q->now_ms = now_ms;
     while (q->heap.len && q->heap.at[0]->due_ms <= now_ms)
         if (q->heap.at[0]->rests)
             end_rest(q, q->heap.at[0]);
@@ -215,6 +220,8 @@ const char *workqueue_next(workqueue_t *q, int64_t now_ms) {
     q->processing_len++;
     item->next = NULL;
     item->state = ITEM_PROCESSING;
+    histogram_add(&q->waits, (now_ms - item->since_ms) * 1000);
+    item->since_ms = now_ms;
     item->again = false;
     item->rested_ms = q->rest_ms ? now_ms + q->rest_ms : 0;
     return item->key;
@@ -230,6 +237,7 @@ void workqueue_finish(workqueue_t *q, const char *key) {
     workitem_t *item = map_get(&q->items, key);
     assert(item && item->state == ITEM_PROCESSING);
     q->processing_len--;
+    histogram_add(&q->works, (q->now_ms - item->since_ms) * 1000);
     item->state = ITEM_IDLE;
     if (!item->again) {
         if (item->rested_ms) wait_until(q, item, item->rested_ms);
@@ -242,6 +250,15 @@ void workqueue_finish(workqueue_t *q, const char *key) {
         add_rested(q, item);
     else
         wait_until(q, item, item->again_at_ms);
+}
+
+void workqueue_collect(const workqueue_t *q, const char *name, metrics_sink_t *sink) {
+    const char *labels = arena_printf(sink->arena, "name=\"%s\"", name);
+    metrics_add_gauge(sink, "workqueue_depth", labels, (int64_t)q->queued_len);
+    metrics_add_counter(sink, "workqueue_adds_total", labels, q->adds);
+    metrics_add_counter(sink, "workqueue_retries_total", labels, q->retries);
+    metrics_add_histogram(sink, "workqueue_queue_duration_seconds", labels, &q->waits);
+    metrics_add_histogram(sink, "workqueue_work_duration_seconds", labels, &q->works);
 }
 
 int64_t workqueue_deadline_ms(const workqueue_t *q) {

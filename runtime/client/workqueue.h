@@ -12,6 +12,7 @@
 // added meanwhile when the rest is over. What changes in a burst is then worked on a few times, not
 // after each change.
 #pragma once
+#include "runtime/actor/metrics.h"
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"
 
@@ -29,6 +30,9 @@ typedef struct {
     int64_t backoff_first_ms, backoff_max_ms;
     int64_t
         rest_ms; // from being given out to being given out again; 0: none. May be set after init
+    // For metrics. An owner that reads them sets now_ms before it adds or finishes a key.
+    int64_t now_ms, adds, retries;
+    histogram_t waits, works; // from queued to given out; from then to finished
 } workqueue_t;
 
 // 0 for the defaults.
@@ -49,6 +53,9 @@ void workqueue_finish(workqueue_t *q, const char *key);
 // The key, which is being processed, rests until then if that is later than its rest was to end:
 // for keys whose work grows with what hangs on them.
 void workqueue_rest_until(workqueue_t *q, const char *key, int64_t until_ms);
+
+// Adds the metrics of client-go's queues, with this name as their label.
+void workqueue_collect(const workqueue_t *q, const char *name, metrics_sink_t *sink);
 
 // When workqueue_next will have something: 0 if it has now, INT64_MAX if nothing waits.
 int64_t workqueue_deadline_ms(const workqueue_t *q);

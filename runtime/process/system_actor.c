@@ -1,12 +1,13 @@
 #include "runtime/process/system_actor.h"
-#include "runtime/process/burner.h"
-#include "runtime/process/moves.h"
+#include "runtime/actor/metrics.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"
 #include "runtime/io/files.h"
+#include "runtime/process/burner.h"
+#include "runtime/process/moves.h"
 #include <signal.h>
 #include <unistd.h>
 
@@ -426,34 +427,12 @@ static void steward_list(actor_t *me, const message_t *msg, const void *body) {
     actor_reply(me, msg, &infos.base);
 }
 
-typedef struct {
-    arena_t *arena;
-    const char *process;
-    VEC(Actor__Metric *) metrics;
-} metrics_t;
-
-static void note_metric(void *arg, const char *address, const char *name, bool is_gauge,
-                        int64_t value) {
-    metrics_t *m = arg;
-    Actor__Metric *metric = MSG_NEW(m->arena, Actor__Metric, actor__metric__descriptor);
-    metric->actor = arena_strdup(m->arena, address);
-    metric->name = arena_strdup(m->arena, name);
-    metric->process = m->process;
-    metric->is_gauge = is_gauge;
-    metric->value = value;
-    vec_push(&m->metrics, metric);
-}
-
 static void steward_metrics(actor_t *me, const message_t *msg, const void *body) {
     const char *name = actor_name(me); // PROCESS/DISPATCHER
     arena_t *arena = actor_arena(me);
-    metrics_t m = {arena, arena_strndup(arena, name, (size_t)(strrchr(name, '/') - name))};
-    stage_each_metric(actor_stage(me), note_metric, &m);
-    Actor__Metrics reply = {PROTOBUF_C_MESSAGE_INIT(&actor__metrics__descriptor)};
-    reply.n_metrics = m.metrics.len;
-    reply.metrics = m.metrics.at;
-    actor_reply(me, msg, &reply.base);
-    vec_done(&m.metrics);
+    metrics_sink_t sink = {.arena = arena, .all.base.descriptor = &actor__metrics__descriptor};
+    metrics_collect_all(me, arena_strndup(arena, name, (size_t)(strrchr(name, '/') - name)), &sink);
+    actor_reply(me, msg, &sink.all.base);
 }
 
 static actor_t *wanted(actor_t *me, const message_t *msg, const char *address) {

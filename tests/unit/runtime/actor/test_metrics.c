@@ -127,3 +127,30 @@ Test(metrics, the_check_finds_what_is_wrong)
 
 Test(canary, asserts_are_alive, .signal = SIGABRT)
 { assert(!"this must die"); }
+
+Test(metrics, a_histogram_is_one_family_with_rising_bounds)
+{
+    arena_t arena = {0};
+    metrics_sink_t sink = {.arena = &arena};
+    histogram_t times = {0};
+    metrics_add_histogram(&sink, "empty_seconds", NULL, &times);
+    histogram_add(&times, 1000);
+    histogram_add(&times, 5000001);
+    histogram_add(&times, 1000LL * 1000 * 1000);
+    metrics_add_histogram(&sink, "a_seconds", "k=\"x\"", &times);
+    metrics_add_gauge(&sink, "a_seconds_max", NULL, 7);
+    metrics_add_histogram(&sink, "a_seconds", "k=\"b\"", &times);
+    text_t text = {.arena = &arena};
+    metrics_print(NULL, &sink.all, &text);
+    cr_expect(has_prefix(text.at, "# TYPE a_seconds histogram\n"
+                                  "a_seconds_bucket{k=\"x\",le=\"0.001\"} 1\n"));
+    cr_expect(strstr(text.at, "le=\"5\"} 1\na_seconds_bucket{k=\"x\",le=\"10\"} 2\n"));
+    cr_expect(has_suffix(text.at, "a_seconds_bucket{k=\"b\",le=\"+Inf\"} 3\n"
+                                  "a_seconds_sum{k=\"b\"} 1005.001001\n"
+                                  "a_seconds_count{k=\"b\"} 3\n"
+                                  "# TYPE a_seconds_max gauge\na_seconds_max 7\n"),
+              "%s", text.at);
+    cr_expect_null(strstr(text.at, "empty"));
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}

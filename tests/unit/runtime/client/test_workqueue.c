@@ -189,3 +189,19 @@ Test(canary, asserts_are_alive, .signal = SIGABRT)
     workqueue_t q = new_queue();
     workqueue_finish(&q, "never taken");
 }
+
+Test(workqueue, counts_how_long_keys_wait_and_are_worked_on)
+{
+    workqueue_t q = new_queue();
+    q.now_ms = 100;
+    workqueue_add(&q, "a");
+    workqueue_add(&q, "a");
+    cr_assert_str_eq(workqueue_next(&q, 130), "a");
+    q.now_ms = 137;
+    workqueue_add_limited(&q, "a", 137);
+    workqueue_finish(&q, "a");
+    cr_expect(q.adds == 1 && q.retries == 1);
+    cr_expect(q.waits.sum_us == 30000 && q.works.sum_us == 7000);
+    workqueue_done_all(&q);
+    ASSERT_NO_LEAKS();
+}

@@ -285,3 +285,23 @@ Test(openapi, the_packed_form_holds_the_same)
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(documents, a_step_of_the_start_fails_only_until_an_api_server_has_answered)
+{
+    arena_t arena = {0};
+    const parameter_t none = {"", ""};
+    document_ask_t ask = {.method = "GET",
+                          .path = "/readyz/poststarthook/bootstrap-controller",
+                          .query = query_of,
+                          .arg = &none};
+    rest_route_t route = route_parse(&arena, ask.path);
+    for (int is_starting = 0; is_starting < 2; is_starting++) {
+        http_document_t made;
+        ask.is_starting = is_starting;
+        cr_assert_eq(document_make(&arena, &route, &ask, &made), DOCUMENT_FOUND);
+        cr_expect_eq(made.code, is_starting ? 500 : 200);
+        text_done(&made.body);
+    }
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
