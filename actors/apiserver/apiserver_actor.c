@@ -7,6 +7,7 @@
 #include "actors/apiserver/operator/traces.h"
 #include "actors/apiserver/server/commands.h"
 #include "actors/apiserver/server/explain.h"
+#include "actors/apiserver/server/kubelet_certificates.h"
 #include "actors/apiserver/startup/startup.h"
 #include "actors/apiserver/verbs/verbs.h"
 #include "runtime/actor/metrics.h"
@@ -269,6 +270,7 @@ static const handler_t handlers[] = {
     {&actor__dead_letters__descriptor, modules_on_reply, .from = "system"},
     {&keys__step__descriptor, on_keys_step, .from = "cli test"},
     {&keys__report__descriptor, shared_keys_on_report, .from = "apiserver"},
+    {&keys__sign_kubelet__descriptor, kubelet_certificates_on_sign, .from = "kubelet"},
     {&keys__reloaded__descriptor, modules_on_reply, .from = "gateway"},
     {&api__await_drain__descriptor, drains_on_await, .from = "kubelet pod test"},
     {&api__endpoints_synced__descriptor, drains_on_synced, .from = "proxy ingress test"},

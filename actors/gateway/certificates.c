@@ -52,11 +52,24 @@ static err_t follow_service(actor_t *me, why_t *why) {
     return ERR_OK;
 }
 
+static server_names_t own_names(actor_t *me) {
+    const gateway_state_t *g = actor_state(me);
+    return server_names(actor_arena(me), &g->args, actor_name(me), state_of(me)->service_ip,
+                        gateway_api_host(me));
+}
+
+const char *gateway_names(actor_t *me) {
+    server_names_t names = own_names(me);
+    text_t all = {.arena = actor_arena(me)};
+    for (const char **n = names.dns_names; *n; n++) text_addf(&all, "%s%s", all.len ? "," : "", *n);
+    for (const char **a = names.addresses; *a; a++) text_addf(&all, ",%s", *a);
+    return text_str(&all);
+}
+
 static err_t issue(actor_t *me, pki_pair_t *ret_pair, why_t *why) {
     gateway_certificates_t *own = state_of(me);
     gateway_state_t *g = actor_state(me);
-    server_names_t names = server_names(actor_arena(me), &g->args, actor_name(me), own->service_ip,
-                                        gateway_api_host(me));
+    server_names_t names = own_names(me);
     const pki_subject_t subject = {.common_name = "kube-apiserver",
                                    .is_server = true,
                                    .dns_names = names.dns_names,

@@ -203,6 +203,7 @@ const scheme_t *gateway_scheme(actor_t *me); // the kinds that an API server sen
 // Gives g->http a new certificate, or creates it with one (certificates.c).
 err_t gateway_listen(actor_t *me, why_t *why) MUST_USE;
 void gateway_renew_certificate(actor_t *me); // soon, because a name has changed
+const char *gateway_names(actor_t *me);      // those in the certificate, separated by commas
 const char *gateway_api_host(actor_t *me);   // the address of the API (virtual_address.c), or ""
 
 // ---- answers (replies.c) ------------------------------------------------------------------------

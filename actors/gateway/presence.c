@@ -4,8 +4,7 @@
 #include "actors/gateway/tables.h"
 #include "k8s/coordination_v1.pb-c.h"
 #include "runtime/api/codec/codec.h"
-
-#define GATEWAY_LABEL "troupe.io/gateway"
+#include "runtime/api/helpers/api_address.h"
 
 enum { FIRST_MS = 100, RENEW_MS = 10 * 1000, LEASE_S = 30 };
 
@@ -32,9 +31,10 @@ static void renew(actor_t *me, uint64_t number) {
     Coordination__Lease *lease =
         MSG_NEW(arena, Coordination__Lease, coordination__lease__descriptor);
     Meta__ObjectMeta *meta = object_meta(arena, &lease->base);
-    meta->name = arena_printf(arena, "gateway-%s", actor_name(me));
+    meta->name = arena_printf(arena, GATEWAY_LEASE_PREFIX "%s", actor_name(me));
     meta->namespace_ = "kube-system";
     object_set_label(arena, &lease->base, GATEWAY_LABEL, "true");
+    object_set_annotation(arena, &lease->base, GATEWAY_NAMES, gateway_names(me));
     lease->spec = MSG_NEW(arena, Coordination__LeaseSpec, coordination__lease_spec__descriptor);
     lease->spec->holderidentity = arena_printf(arena, "%s:%u", g->args.node_ip, http_port(g->http));
     lease->spec->has_leasedurationseconds = true;

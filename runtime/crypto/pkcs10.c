@@ -1,6 +1,7 @@
 #include "runtime/crypto/pkcs10.h"
 #include "runtime/crypto/pki_inner.h"
 #include "runtime/crypto/subject_name.h"
+#include <gnutls/abstract.h>
 #include <time.h>
 
 enum { PART_MAX_BYTES = SUBJECT_NAME_MAX_BYTES, ORGANIZATIONS_MAX = 64, NAMES_MAX = 256 };
@@ -117,29 +118,46 @@ static int set_validity(gnutls_x509_crt_t cert, const pki_ca_t *ca, int64_t seco
     return code < 0 ? code : gnutls_x509_crt_set_expiration_time(cert, end > last ? last : end);
 }
 
-static int fill(gnutls_x509_crt_t cert, gnutls_x509_crq_t crq, const pki_ca_t *ca,
-                const pkcs10_t *request, const pkcs10_terms_t *terms) {
+static int set_own_subject(gnutls_x509_crt_t cert, gnutls_x509_crq_t crq, const pkcs10_t *request) {
     bool has_names = request->names_hosts || request->names_addresses || request->names_emails ||
                      request->names_uris;
     int code = gnutls_x509_crt_set_crq(cert, crq); // subject and key
-    if (code >= 0) code = gnutls_x509_crt_set_version(cert, 3);
-    if (code >= 0) code = pki_set_serial(cert);
-    if (code >= 0) code = set_validity(cert, ca, terms->seconds);
-    if (code >= 0) code = gnutls_x509_crt_set_basic_constraints(cert, 0, -1);
-    if (code >= 0) code = set_usages(cert, terms);
-    if (code >= 0) code = pki_set_authority(cert, ca->cert);
     if (code >= 0 && has_names)
         code = gnutls_x509_crt_set_crq_extension_by_oid(cert, crq, OID_ALT_NAME, 0);
     return code;
 }
 
-err_t pkcs10_sign(const pki_ca_t *ca, const pkcs10_t *request, const pkcs10_terms_t *terms,
-                  char **ret_pem, why_t *why) {
+static int set_other_subject(gnutls_x509_crt_t cert, gnutls_x509_crq_t crq,
+                             const pki_subject_t *subject) {
+    gnutls_pubkey_t key;
+    int code = gnutls_pubkey_init(&key);
+    if (code < 0) return code;
+    code = gnutls_pubkey_import_x509_crq(key, crq, 0);
+    if (code >= 0) code = gnutls_x509_crt_set_pubkey(cert, key);
+    gnutls_pubkey_deinit(key);
+    return code < 0 ? code : pki_set_names(cert, subject);
+}
+
+static int set_terms(gnutls_x509_crt_t cert, const pki_ca_t *ca, const pkcs10_terms_t *terms) {
+    int code = gnutls_x509_crt_set_version(cert, 3);
+    if (code >= 0) code = pki_set_serial(cert);
+    if (code >= 0) code = set_validity(cert, ca, terms->seconds);
+    if (code >= 0) code = gnutls_x509_crt_set_basic_constraints(cert, 0, -1);
+    if (code >= 0) code = set_usages(cert, terms);
+    return code < 0 ? code : pki_set_authority(cert, ca->cert);
+}
+
+// `subject` NULL: that of the request.
+static err_t sign(const pki_ca_t *ca, const pkcs10_t *request, const pki_subject_t *subject,
+                  const pkcs10_terms_t *terms, char **ret_pem, why_t *why) {
     gnutls_x509_crq_t crq = NULL;
     gnutls_x509_crt_t cert = NULL;
     int code = import(&crq, request->pem, strlen(request->pem));
     if (code >= 0) code = gnutls_x509_crt_init(&cert);
-    if (code >= 0) code = fill(cert, crq, ca, request, terms);
+    if (code >= 0)
+        code =
+            subject ? set_other_subject(cert, crq, subject) : set_own_subject(cert, crq, request);
+    if (code >= 0) code = set_terms(cert, ca, terms);
     if (code >= 0) code = gnutls_x509_crt_sign2(cert, ca->cert, ca->key, GNUTLS_DIG_SHA256, 0);
     char *pem = code >= 0 ? pki_print_cert(cert) : NULL;
     if (cert) gnutls_x509_crt_deinit(cert);
@@ -147,5 +165,52 @@ err_t pkcs10_sign(const pki_ca_t *ca, const pkcs10_t *request, const pkcs10_term
     *ret_pem = pem;
     if (pem) return ERR_OK;
     return why_set(why, ERR_INTERNAL, "sign the certificate: %s",
+                   gnutls_strerror(code < 0 ? code : GNUTLS_E_MEMORY_ERROR));
+}
+
+err_t pkcs10_sign(const pki_ca_t *ca, const pkcs10_t *request, const pkcs10_terms_t *terms,
+                  char **ret_pem, why_t *why) {
+    return sign(ca, request, NULL, terms, ret_pem, why);
+}
+
+err_t pkcs10_sign_server(const pki_ca_t *ca, const pkcs10_t *request, const pki_subject_t *subject,
+                         int64_t seconds, char **ret_pem, why_t *why) {
+    static const char *const usages[] = {"digital signature", "server auth"};
+    return sign(ca, request, subject, &(pkcs10_terms_t){usages, LENGTH_OF(usages), seconds},
+                ret_pem, why);
+}
+
+// ---- asking -------------------------------------------------------------------------------------
+static int make_request(gnutls_x509_privkey_t key, const char *common_name, char **ret_pem) {
+    gnutls_x509_crq_t crq;
+    gnutls_datum_t out = {0};
+    int code = gnutls_x509_crq_init(&crq);
+    if (code < 0) return code;
+    code = gnutls_x509_crq_set_version(crq, 1);
+    if (code >= 0) code = gnutls_x509_crq_set_key(crq, key);
+    if (code >= 0)
+        code = gnutls_x509_crq_set_dn_by_oid(crq, GNUTLS_OID_X520_COMMON_NAME, 0, common_name,
+                                             (unsigned)strlen(common_name));
+    if (code >= 0) code = gnutls_x509_crq_sign2(crq, key, GNUTLS_DIG_SHA256, 0);
+    if (code >= 0) code = gnutls_x509_crq_export2(crq, GNUTLS_X509_FMT_PEM, &out);
+    if (code >= 0) *ret_pem = str_dup_n((const char *)out.data, out.size);
+    gnutls_free(out.data);
+    gnutls_x509_crq_deinit(crq);
+    return code;
+}
+
+err_t pkcs10_new(const char *common_name, pki_pair_t *ret_pair, why_t *why) {
+    gnutls_x509_privkey_t key = NULL;
+    *ret_pair = (pki_pair_t){0};
+    int code = gnutls_x509_privkey_init(&key);
+    if (code >= 0)
+        code = gnutls_x509_privkey_generate(key, GNUTLS_PK_ECDSA,
+                                            GNUTLS_CURVE_TO_BITS(GNUTLS_ECC_CURVE_SECP256R1), 0);
+    if (code >= 0) code = make_request(key, common_name, &ret_pair->cert);
+    if (code >= 0) ret_pair->key = pki_print_key(key);
+    if (key) gnutls_x509_privkey_deinit(key);
+    if (ret_pair->key) return ERR_OK;
+    pki_pair_done(ret_pair);
+    return why_set(why, ERR_INTERNAL, "make a key: %s",
                    gnutls_strerror(code < 0 ? code : GNUTLS_E_MEMORY_ERROR));
 }

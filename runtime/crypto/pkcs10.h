@@ -24,3 +24,9 @@ typedef struct {
 // extension.
 err_t pkcs10_sign(const pki_ca_t *ca, const pkcs10_t *request, const pkcs10_terms_t *terms,
                   char **ret_pem, why_t *why) MUST_USE;
+// The same for a server whose names the signer chooses. Only the key is that of the request.
+err_t pkcs10_sign_server(const pki_ca_t *ca, const pkcs10_t *request, const pki_subject_t *subject,
+                         int64_t seconds, char **ret_pem, why_t *why) MUST_USE;
+
+// Makes a key, and a request for it in place of the certificate.
+err_t pkcs10_new(const char *common_name, pki_pair_t *ret_pair, why_t *why) MUST_USE;

@@ -43,7 +43,7 @@ char *pki_print_key(gnutls_x509_privkey_t key) {
 }
 
 // ---- certificates -------------------------------------------------------------------------------
-static int set_names(gnutls_x509_crt_t cert, const pki_subject_t *subject) {
+int pki_set_names(gnutls_x509_crt_t cert, const pki_subject_t *subject) {
     int code = 0;
     for (const char *const *o = subject->organizations; o && *o && code >= 0; o++)
         code = gnutls_x509_crt_set_dn_by_oid(cert, GNUTLS_OID_X520_ORGANIZATION_NAME, 0, *o,
@@ -103,7 +103,7 @@ static int fill(gnutls_x509_crt_t cert, gnutls_x509_privkey_t key, const pki_sub
     if (code >= 0) code = gnutls_x509_crt_set_activation_time(cert, from);
     if (code >= 0) code = gnutls_x509_crt_set_expiration_time(cert, now + (time_t)days * DAY_S);
     if (code >= 0) code = gnutls_x509_crt_set_key(cert, key);
-    if (code >= 0) code = set_names(cert, subject);
+    if (code >= 0) code = pki_set_names(cert, subject);
     if (code >= 0) code = set_purpose(cert, subject, is_ca);
     if (code >= 0)
         code = gnutls_x509_privkey_get_key_id(key, GNUTLS_KEYID_USE_SHA1, key_id, &key_id_len);

@@ -13,6 +13,7 @@ struct pki_ca {
     uint64_t generation;
 };
 
+int pki_set_names(gnutls_x509_crt_t cert, const pki_subject_t *subject);
 int pki_set_serial(gnutls_x509_crt_t cert); // a random one
 // Adds the Authority Key Identifier, which strict clients require (RFC 5280, 4.2.1.1).
 int pki_set_authority(gnutls_x509_crt_t cert, gnutls_x509_crt_t ca_cert);

@@ -2,11 +2,11 @@
 // There is one key, the name of the service.
 #include "actors/controllers/rows.h"
 #include "k8s/coordination_v1.pb-c.h"
+#include "runtime/api/helpers/api_address.h"
 #include "runtime/base/str_list.h"
 #include "runtime/format/ip.h"
 
-#define GATEWAY_LABEL "troupe.io/gateway"
-#define SERVICE       "kubernetes"
+#define SERVICE "kubernetes"
 
 enum { LOOK_MS = 10 * 1000, GATEWAYS_MAX = 100 };
 

@@ -6,6 +6,12 @@
 #define API_ADDRESS_NAMESPACE "kube-system"
 #define API_ADDRESS_NAME      "troupe-api-address"
 
+// Each gateway renews a Lease in kube-system that has this label, and its address as the holder.
+// The annotation lists the names in its certificate, separated by commas.
+#define GATEWAY_LEASE_PREFIX  "gateway-"
+#define GATEWAY_LABEL         "troupe.io/gateway"
+#define GATEWAY_NAMES         "troupe.io/names"
+
 typedef struct {
     const char *host; // an IPv4 address or a DNS name; "": none is set
     bool is_virtual;  // the masters hold it; else a name server or a balancer leads to them
