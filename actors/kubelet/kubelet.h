@@ -42,6 +42,10 @@ typedef struct {
     const char *bridge;           // default cni0
     const char *cgroup_root;      // prefix of every pod's cgroup: "/h1"; default ""
     const char *pod_log_dir;      // default /var/log/pods
+    const char *log_link_dir;     // default: "containers" beside pod_log_dir
+    const char *node_log_dir;     // what the page /logs/ shows; default /var/log; "none": nothing
+    const char *address;          // of the HTTPS port; default: all
+    int64_t port;                 // default 10250; <0: none
     int64_t log_max_bytes;        // a container's log moves aside past it; default 10 Mi; <0: never
     int64_t log_files_max;        // kept of one container, the present one included; default 5
     const char *manifest_dir;     // static pods; default: none

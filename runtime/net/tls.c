@@ -4,6 +4,7 @@
 #include "runtime/net/byte_queue.h"
 #include <arpa/inet.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <gnutls/gnutls.h>
 #include <gnutls/x509.h>
 #include <netinet/tcp.h>
@@ -62,6 +63,7 @@ struct tls {
     int epoll, listener;
     uint32_t listener_events;
     uint16_t port;
+    bool is_small;
     gnutls_certificate_credentials_t credentials;
     VEC(gnutls_certificate_credentials_t) former; // connections may still use them
     gnutls_priority_t priorities;
@@ -85,6 +87,8 @@ static void watch(const tls_t *t, int fd, tls_link_t *link, uint32_t *events, ui
     epoll_ctl(t->epoll, change, fd, &event);
     *events = wanted;
 }
+
+static size_t scaled(const tls_t *t, size_t limit) { return t->is_small ? limit / 16 : limit; }
 
 static void set_accepting(tls_t *t, bool accepts) {
     watch(t, t->listener, NULL, &t->listener_events, accepts ? EPOLLIN : 0);
@@ -214,8 +218,8 @@ static void accept_one(tls_t *t, int fd, ip_t peer, int64_t now_ms) {
     gnutls_priority_set(l->session, t->priorities);
     gnutls_credentials_set(l->session, GNUTLS_CRD_CERTIFICATE, t->credentials);
     gnutls_certificate_server_set_request(l->session, GNUTLS_CERT_REQUEST);
-    gnutls_alpn_set_protocols(l->session, protocols, LENGTH_OF(protocols),
-                              GNUTLS_ALPN_SERVER_PRECEDENCE);
+    gnutls_alpn_set_protocols(l->session, protocols + t->is_small,
+                              LENGTH_OF(protocols) - t->is_small, GNUTLS_ALPN_SERVER_PRECEDENCE);
     gnutls_transport_set_ptr(l->session, l);
     gnutls_transport_set_push_function(l->session, on_push);
     gnutls_transport_set_pull_function(l->session, on_pull);
@@ -234,8 +238,8 @@ static void accept_some(tls_t *t, int64_t now_ms) {
             if (t->anonymous > TLS_ANONYMOUS_PER_ADDRESS) make_room(t);
         }
         if (fd < 0) return;
-        if (t->anonymous >= TLS_ANONYMOUS_MAX ||
-            t->anonymous + t->users.used >= TLS_CONNECTIONS_MAX)
+        if (t->anonymous >= scaled(t, TLS_ANONYMOUS_MAX) ||
+            t->anonymous + t->users.used >= scaled(t, TLS_CONNECTIONS_MAX))
             make_room(t);
         accept_one(t, fd, ip_from_sockaddr((struct sockaddr *)&peer), now_ms);
     }
@@ -300,7 +304,7 @@ static void receive(tls_link_t *l) {
 
 void tls_receive(tls_t *t, int64_t now_ms) {
     struct epoll_event events[EVENTS_MAX];
-    int count = epoll_wait(t->epoll, events, EVENTS_MAX, 0);
+    int count = epoll_wait(t->epoll, events, t->is_small ? 1 : EVENTS_MAX, 0);
     for (int i = 0; i < count; i++) {
         tls_link_t *l = events[i].data.ptr;
         if (!l) {
@@ -465,6 +469,16 @@ err_t tls_renew(tls_t *t, const tls_options_t *options, why_t *why) {
     return ERR_OK;
 }
 
+static err_t adopt_listener(tls_t *t, int listener, why_t *why) {
+    struct sockaddr_storage at;
+    socklen_t len = sizeof at;
+    t->listener = fcntl(listener, F_DUPFD_CLOEXEC, 0);
+    if (t->listener < 0 || getsockname(t->listener, (struct sockaddr *)&at, &len))
+        return why_errno(why, errno, "use the listening socket");
+    t->port = ip_port_of_sockaddr(&at);
+    return ERR_OK;
+}
+
 static err_t listen_at(tls_t *t, const tls_options_t *o, why_t *why) {
     struct sockaddr_storage at;
     socklen_t len = ip_to_sockaddr(ip_parse(o->address ? o->address : "0.0.0.0"), o->port, &at);
@@ -484,14 +498,16 @@ static err_t listen_at(tls_t *t, const tls_options_t *o, why_t *why) {
 err_t tls_new(const tls_options_t *options, tls_open_fn *on_open, void *arg, tls_t **ret,
               why_t *why) {
     tls_t *t = NEW(tls_t);
-    *t = (tls_t){.listener = -1, .on_open = on_open, .arg = arg};
-    t->users = (shares_t){.max = TLS_CONNECTIONS_MAX - TLS_ANONYMOUS_MIN,
-                          .reserve = TLS_RESERVED_CONNECTIONS};
+    *t = (tls_t){.listener = -1, .on_open = on_open, .arg = arg, .is_small = options->is_small};
+    t->users = (shares_t){.max = scaled(t, TLS_CONNECTIONS_MAX - TLS_ANONYMOUS_MIN),
+                          .reserve = scaled(t, TLS_RESERVED_CONNECTIONS)};
     t->epoll = epoll_create1(EPOLL_CLOEXEC);
     err_t err = read_certificate(options, &t->credentials, why);
     if (!err && gnutls_priority_init(&t->priorities, PRIORITIES, NULL) < 0)
         err = why_set(why, ERR_INVALID, "GnuTLS does not have TLS 1.2 and 1.3");
-    if (!err) err = listen_at(t, options, why);
+    if (!err)
+        err = options->listener ? adopt_listener(t, *options->listener, why)
+                                : listen_at(t, options, why);
     if (!err) set_accepting(t, true);
     if (err)
         tls_destroy(&t);

@@ -50,6 +50,10 @@ typedef struct {
     const char *address;                // NULL: all of IPv4; "::": all of both families
     uint16_t port;                      // 0: any
     const char *cert, *key, *client_ca; // PEM
+    const int *listener;                // a listening socket to use instead; it is duplicated
+    // For a thread that has more urgent work: a sixteenth of the connections, no HTTP/2, and one
+    // step of a handshake for each tls_receive.
+    bool is_small;
 } tls_options_t;
 
 err_t tls_new(const tls_options_t *options, tls_open_fn *on_open, void *arg, tls_t **ret,

@@ -14,6 +14,7 @@
 #include "cri/containerd_snapshots.pb-c.h"
 #include "cri/containerd_tasks.pb-c.h"
 #include "cri/google.pb-c.h"
+#include "troupe/keys.pb-c.h"
 #include "troupe/netpol.pb-c.h"
 #include "troupe/usage.pb-c.h"
 
@@ -115,7 +116,7 @@ static const handler_t handlers[] = {
     {&api__pod_exec__descriptor, kubelet_on_exec, "apiserver test"},
     {&api__exec_input__descriptor, kubelet_on_exec_input, "apiserver test"},
     {&api__watch_events__descriptor, modules_on_reply},
-    {&api__reply__descriptor, modules_on_reply},
+    {&api__reply__descriptor, kubelet_count_outcome},
     {&api__recorded__descriptor, modules_on_reply},
     {&api__await_drain_reply__descriptor, modules_on_reply},
     {&api__list_reply__descriptor, modules_on_reply},
@@ -140,13 +141,16 @@ static const handler_t handlers[] = {
     {&containerd__delete_response__descriptor, modules_on_reply},
     {&google__empty__descriptor, modules_on_reply},
     {&node__host_count_reply__descriptor, modules_on_reply},
+    {&node__host_read_log_reply__descriptor, modules_on_reply},
+    {&keys__kubelet_certificate__descriptor, modules_on_reply, "apiserver"},
+    {&cri__status_response__descriptor, modules_on_reply},
     {&cri__list_container_stats_response__descriptor, modules_on_reply},
     {&node__host_supply_reply__descriptor, modules_on_reply},
     {&node__host_measure_reply__descriptor, modules_on_reply},
     {&cri__list_images_response__descriptor, modules_on_reply},
     {&cri__remove_image_response__descriptor, modules_on_reply},
     {&actor__stream_end__descriptor, modules_on_stream_end},
-    {&actor__failure__descriptor, modules_on_failure},
+    {&actor__failure__descriptor, kubelet_count_outcome},
     {&actor__up__descriptor, modules_on_up},
     {&actor__down__descriptor, modules_on_down},
     {&actor__stream_credit__descriptor, modules_on_stream_credit},

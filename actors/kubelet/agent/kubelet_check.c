@@ -9,6 +9,7 @@
 // the machine's router.
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/base/log.h"
 #include "runtime/linux/host_check.h"
 
@@ -65,6 +66,13 @@ void kubelet_on_network_changed(actor_t *me, const message_t *msg, const void *b
 }
 
 static void ask_host(actor_t *me, const Node__NetworkCheckReply *network) {
+    Node__HostFinding *of_port = kubelet_port_finding(me);
+    Node__NetworkCheckReply more = NODE__NETWORK_CHECK_REPLY__INIT;
+    if (of_port) {
+        if (network) more = *network;
+        REPEATED_ADD(actor_arena(me), &more, findings, of_port);
+        network = &more;
+    }
     Node__HostCheck request = {.base.descriptor = &node__host_check__descriptor,
                                .node_range = kubelet_wanted_range(me),
                                .network = (Node__NetworkCheckReply *)network,

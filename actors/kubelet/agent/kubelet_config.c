@@ -1,5 +1,6 @@
 // What kubelet.yaml may say, and what holds where it says nothing.
 #include "actors/kubelet/agent/kubelet_state.h"
+#include "actors/kubelet/host/log_links.h"
 #include "actors/kubelet/runtime/cni_plugin.h"
 #include "actors/kubelet/runtime/logs.h"
 #include "runtime/linux/own_address.h"
@@ -37,6 +38,14 @@ const config_field_t kubelet_config[] = {
           "prefix of the pods' cgroups; default none"),
     FIELD("podLogDir", CONFIG_STRING, pod_log_dir, 0, 0,
           "folder of the containers' logs; default /var/log/pods"),
+    FIELD(
+        "containerLogDir", CONFIG_STRING, log_link_dir, 0, 0,
+        "folder of links to these logs, for log collectors; default: containers beside podLogDir"),
+    FIELD("nodeLogDir", CONFIG_STRING, node_log_dir, 0, 0,
+          "folder that the page /logs/ shows, or none; default /var/log"),
+    FIELD("port", CONFIG_INT, port, -1, 65535,
+          "HTTPS port of the kubelet's pages, while kubeletPort is on; -1: none; default 10250"),
+    FIELD("address", CONFIG_STRING, address, 0, 0, "address of that port; default: all"),
     FIELD("containerLogMaxSize", CONFIG_BYTES, log_max_bytes, 0, 0,
           "a container's log that is larger is renamed; default 10Mi"),
     FIELD("containerLogMaxFiles", CONFIG_INT, log_files_max, 2, LOG_FILES_MAX,
@@ -133,6 +142,9 @@ kubelet_args_t kubelet_args_filled(arena_t *arena, const kubelet_args_t *args, c
     a.bridge = or_default(a.bridge, "cni0");
     a.cgroup_root = or_default(a.cgroup_root, "");
     a.pod_log_dir = or_default(a.pod_log_dir, "/var/log/pods");
+    if (is_empty(a.log_link_dir)) a.log_link_dir = log_links_default_dir(arena, a.pod_log_dir);
+    a.node_log_dir = or_default(a.node_log_dir, "/var/log");
+    if (!a.port) a.port = 10250;
     a.seccomp_dir = or_default(a.seccomp_dir, "/var/lib/kubelet/seccomp");
     a.cluster_domain = or_default(a.cluster_domain, "cluster.local");
     if (is_empty(a.node_ip)) a.node_ip = a.simulated ? "192.0.2.1" : own_address(arena);

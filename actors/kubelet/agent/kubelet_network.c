@@ -36,6 +36,10 @@ bool kubelet_has_plugin(actor_t *me) {
     return k->has_plugin;
 }
 
+const informer_t *kubelet_network_settings(actor_t *me) {
+    return ((const kubelet_network_t *)module_state(me, MODULE_NETWORK))->settings;
+}
+
 // With a range in its configuration, a node runs static pods without an API server.
 bool kubelet_uses_own_network(actor_t *me) {
     const kubelet_t *self = actor_state(me);
@@ -214,6 +218,7 @@ static void start(actor_t *me) {
     informer_spec_t spec = network_follow_spec(kubelet_informer_tag(MODULE_NETWORK));
     spec.shared = false;
     k->settings = informers_add(&self->informers, &spec);
+    informer_subscribe(k->settings, kubelet_port_on_settings, me);
     informer_start(k->settings, me);
 }
 

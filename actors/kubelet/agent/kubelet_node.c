@@ -1,13 +1,14 @@
 // The Node object that the kubelet keeps true, and the Lease by which it is seen to live.
-#include "actors/kubelet/runtime/containerd.h"
 #include "actors/kubelet/agent/kubelet_state.h"
+#include "actors/kubelet/runtime/containerd.h"
 #include "cri/cri.pb-c.h"
 #include "k8s/coordination_v1.pb-c.h"
 #include "runtime/api/helpers/machines.h"
-#include "runtime/base/hash.h"
-#include "runtime/api/message/msg.h"
 #include "runtime/api/helpers/pod.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/base/hash.h"
 #include "runtime/base/log.h"
+#include "runtime/format/json_writer.h"
 
 enum { TAG_GET, TAG_CREATE, TAG_STATUS, TAG_LEASE, TAG_RANGE, TAG_ALIVE }; // asks, and their timers
 
@@ -55,6 +56,8 @@ static node_state_t node_state(actor_t *me, const Core__NodeStatus *known) {
                                   ? msg_unpack_own(actor_arena(me), &core__node_status__descriptor,
                                                    blob_bytes(self->image_status))
                                   : NULL,
+                          .runtime = kubelet_runtime_features(me),
+                          .port = kubelet_port(me),
                           .check = kubelet_last_check(me),
                           .waits_for_check = !self->check && !self->args.simulated};
 }
@@ -107,6 +110,18 @@ static void tell_ready(actor_t *me, const Core__Node *node, bool ready) {
                    actor_name(me), ready ? "NodeReady" : "NodeNotReady");
 }
 
+// Earlier releases registered without these labels. If the patch fails, the next start repeats it.
+static void add_beta_labels(actor_t *me, const Core__Node *node) {
+    const char *arch = object_label(&node->base, "kubernetes.io/arch");
+    if (!arch || object_label(&node->base, "beta.kubernetes.io/arch")) return;
+    const char *patch = json_printf(actor_arena(me),
+                                    "{'metadata':{'labels':{'beta.kubernetes.io/arch':'%s',"
+                                    "'beta.kubernetes.io/os':'linux'}}}",
+                                    arch);
+    api_patch(me, kubelet_node_kind(), NULL, actor_name(me), NULL, API__PATCH__TYPE__MERGE, patch,
+              0, 0);
+}
+
 static void node_is_known(actor_t *me, const Core__Node *node) {
     kubelet_t *self = actor_state(me);
     kubelet_node_t *k = module_state(me, MODULE_NODE);
@@ -114,6 +129,7 @@ static void node_is_known(actor_t *me, const Core__Node *node) {
     self->registered = true;
     actor_set_ready(me, true);
     informer_learn(self->node, &node->base);
+    add_beta_labels(me, node);
     // The first report precedes the status: a Ready node without reports would be marked Unknown.
     if (self->args.alive_interval_ms > 0) api_tell_alive(me, &k->alive_turn);
     actor_timer(me, tag_of(TAG_LEASE), 1);

@@ -200,6 +200,7 @@ void kubelet_on_owns(actor_t *me, const message_t *msg, const void *body) {
     kubelet_confirm(me, msg);
     entry_t *e = map_get(&self->by_uid, owns->uid);
     if (e) map_put(&self->owners, owns->id, e);
+    kubelet_link_logs_soon(me);
     kubelet_images_changed(me);
 }
 

@@ -157,6 +157,10 @@ static void evict(actor_t *me, const pressure_pod_t *victim) {
     e->eviction = str_dup(pressure_message(&self->pressure, k->signal, victim, actor_arena(me)));
     e->dirty = self->stirred = true;
     k->victim = e->number;
+    actor_count(me,
+                arena_printf(actor_arena(me), "kubelet_evictions{eviction_signal=\"%s\"}",
+                             pressure_signal_name(k->signal)),
+                1);
     e->eviction_grace_s =
         self->pressure.levels[k->signal].is_soft ? self->args.eviction_grace_s : 0;
     k->next_eviction_ms = actor_now_ms(me) + CLEANUP_MS + e->eviction_grace_s * 1000;

@@ -4,12 +4,39 @@
 #include "actors/kubelet/plan/pod_config.h"
 #include "runtime/api/message/msg.h"
 
-enum { TAG_LIST, TAG_FOLDERS };
+enum { TAG_LIST, TAG_FOLDERS, TAG_FEATURES };
 
 typedef struct {
     size_t listing; // replies that are still missing
     bool listing_failed, runtime_seen;
+    bool has_features; // they were asked of this runtime, without a failure
+    blob_t *features;  // StatusResponse; NULL: none yet
 } kubelet_runtime_t;
+
+// ---- features -----------------------------------------------------------------------------------
+const Cri__StatusResponse *kubelet_runtime_features(actor_t *me) {
+    const kubelet_runtime_t *k = module_state(me, MODULE_RUNTIME);
+    if (!k->features) return NULL;
+    return msg_unpack_own(actor_arena(me), &cri__status_response__descriptor,
+                          blob_bytes(k->features));
+}
+
+static void ask_features(actor_t *me) {
+    const kubelet_t *self = actor_state(me);
+    kubelet_runtime_t *k = module_state(me, MODULE_RUNTIME);
+    if (k->has_features || self->args.simulated) return;
+    k->has_features = true;
+    kubelet_ask_runtime(me, msg_new(actor_arena(me), &cri__status_request__descriptor),
+                        module_tag(MODULE_RUNTIME, TAG_FEATURES));
+}
+
+static void on_features(actor_t *me, const message_t *msg, const void *body) {
+    kubelet_t *self = actor_state(me);
+    kubelet_runtime_t *k = module_state(me, MODULE_RUNTIME);
+    blob_unref(&k->features);
+    k->features = blob_ref(msg->body);
+    self->node_dirty = true;
+}
 
 // ---- lists --------------------------------------------------------------------------------------
 static void list_runtime(actor_t *me) {
@@ -21,6 +48,7 @@ static void list_runtime(actor_t *me) {
         return;
     }
     kubelet_images_changed(me);
+    ask_features(me);
     k->listing = 2;
     k->listing_failed = false;
     arena_t *arena = actor_arena(me);
@@ -98,12 +126,14 @@ static void on_list_containers(actor_t *me, const message_t *msg, const void *bo
             map_put(&self->on_runtime, uid, self);
     }
     kubelet_rotate_logs(me, list);
+    kubelet_link_logs(me, list);
     list_done(me);
 }
 
 static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
     kubelet_runtime_t *k = module_state(me, MODULE_RUNTIME);
-    if (tag_id(msg->tag) == TAG_FOLDERS) return; // the next list repeats it
+    if (tag_id(msg->tag) == TAG_FEATURES) k->has_features = false;
+    if (tag_id(msg->tag) != TAG_LIST) return; // the next list repeats it
     k->listing_failed = true;
     list_done(me);
 }
@@ -133,6 +163,7 @@ void kubelet_on_runtime_state(actor_t *me, const message_t *msg, const void *bod
     else
         self->node_dirty = true;
     if (now->ready && (session_changed || !was_ready)) {
+        ((kubelet_runtime_t *)module_state(me, MODULE_RUNTIME))->has_features = false;
         list_runtime(me);
         // List again: an exit is lost if it comes before its pod has reported the container id.
         actor_timer(me, module_tag(MODULE_RUNTIME, TAG_LIST), KUBELET_SECOND_LOOK_MS);
@@ -175,12 +206,18 @@ static void on_up(actor_t *me, const Actor__Up *up) {
     k->runtime_seen = true;
 }
 
+static void stop(actor_t *me) {
+    blob_unref(&((kubelet_runtime_t *)module_state(me, MODULE_RUNTIME))->features);
+}
+
 const module_t kubelet_runtime_module = {
+    .stop = stop,
     .state_size = sizeof(kubelet_runtime_t),
     .settle = send_network,
     .on_timer = on_timer,
     .replies = {{&cri__list_pod_sandbox_response__descriptor, on_list_sandboxes},
                 {&cri__list_containers_response__descriptor, on_list_containers},
+                {&cri__status_response__descriptor, on_features},
                 {&node__host_list_pods_reply__descriptor, on_list_folders}},
     .on_failure = on_failure,
     .on_up = on_up};

@@ -15,6 +15,12 @@
 // settle comes before PODS, so that they are handled in the same round.
 #define MODULES(ROW)                       \
     ROW(STREAMS, kubelet_streams_module)   \
+    ROW(PORT, kubelet_port_module)         \
+    ROW(PORT_KEY, kubelet_port_key_module) \
+    ROW(ACCESS, kubelet_access_module)     \
+    ROW(PAGES, kubelet_pages_module)       \
+    ROW(METRICS, kubelet_metrics_module)   \
+    ROW(LINKS, kubelet_log_links_module)   \
     ROW(RELAY, kubelet_relay_module)       \
     ROW(CLIENTS, kubelet_clients_module)   \
     ROW(NETWORK, kubelet_network_module)   \
@@ -159,10 +165,19 @@ void kubelet_on_done(actor_t *me, const message_t *msg, const void *body);
 
 // ---- the container runtime (kubelet_runtime.c) --------------------------------------------------
 void kubelet_on_runtime_state(actor_t *me, const message_t *msg, const void *body);
+const Cri__StatusResponse *kubelet_runtime_features(actor_t *me); // NULL: not known yet
 void kubelet_on_container_change(actor_t *me, const message_t *msg, const void *body);
 
-// ---- logs (kubelet_logs.c) ----------------------------------------------------------------------
+// ---- logs (kubelet_logs.c, kubelet_log_links.c) -------------------------------------------------
 void kubelet_rotate_logs(actor_t *me, const Cri__ListContainersResponse *list);
+void kubelet_link_logs(actor_t *me, const Cri__ListContainersResponse *list);
+void kubelet_link_logs_soon(actor_t *me); // a container may be new
+
+// ---- pages and metrics (actors/kubelet/pages) ---------------------------------------------------
+int32_t kubelet_port(actor_t *me);                    // as node_state_t has it
+Node__HostFinding *kubelet_port_finding(actor_t *me); // NULL: the port is open, or not wanted
+void kubelet_port_on_settings(void *arg, const record_t *was, const record_t *is);
+void kubelet_count_outcome(actor_t *me, const message_t *msg, const void *body); // and pass it on
 
 // ---- the node and its lease (kubelet_node.c) ----------------------------------------------------
 const kind_t *kubelet_node_kind(void);
@@ -183,6 +198,7 @@ void kubelet_check_again(actor_t *me);      // without waiting for the period
 void kubelet_on_network_changed(actor_t *me, const message_t *msg, const void *body);
 
 // ---- the kind of pod network (kubelet_network.c) ------------------------------------------------
+const informer_t *kubelet_network_settings(actor_t *me); // NULL on a simulated node
 bool kubelet_has_plugin(actor_t *me);         // a CNI plugin of the user connects the pods
 bool kubelet_uses_own_network(actor_t *me);   // Troupe's configuration may be written
 bool kubelet_network_holds_pods(actor_t *me); // no sandbox may be created now

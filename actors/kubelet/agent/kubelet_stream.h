@@ -21,9 +21,6 @@ typedef enum {
     STEP_LINGER,
     STEP_ATTACH,
     STEP_TASK,
-    STEP_SANDBOXES,
-    STEP_CONTAINERS,
-    STEP_COUNT,
     STEP_MAX,
 } stream_step_t;
 static_assert(STEP_MAX <= 16, "a stream's tags leave four bits for the step");
@@ -82,7 +79,7 @@ struct stream {
     bool is_over; // the session with the runtime; what may still come is `unread`
     text_t unread[OUTPUTS];
     uint16_t port;
-    struct node_page *page; // kubelet_pages.c
+    struct page_stream *page; // pages/page_stream.c
 };
 
 uint64_t stream_tag(const stream_t *s, stream_step_t step);

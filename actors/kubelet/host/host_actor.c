@@ -16,6 +16,8 @@
 #include "actors/kubelet/host/host.h"
 #include "actors/kubelet/host/host_supply.h"
 #include "actors/kubelet/host/image_volume.h"
+#include "actors/kubelet/host/log_files.h"
+#include "actors/kubelet/host/log_links.h"
 #include "actors/kubelet/host/mounts.h"
 #include "actors/kubelet/host/pod_folders.h"
 #include "actors/kubelet/host/user_range.h"
@@ -137,6 +139,8 @@ static void on_remove(actor_t *me, const message_t *msg, const void *body) {
         wanted.n_cgroups = 0;
     }
     free(map_remove(&self->busy_cgroups, cgroup));
+    if (wanted.n_paths && has_prefix(wanted.paths[wanted.n_paths - 1], self->args.pod_log_dir))
+        log_links_remove_broken(self->args.log_link_dir, self->args.pod_log_dir);
     actor_timer(me, TIMER_REMOVE, PAUSE_MS);
     actor_reply(me, msg, msg_new(actor_arena(me), &node__host_remove_reply__descriptor));
 }
@@ -162,6 +166,28 @@ static void on_read(actor_t *me, const message_t *msg, const void *body) {
     actor_reply(me, msg, &reply.base);
 }
 
+static void on_link_logs(actor_t *me, const message_t *msg, const void *body) {
+    const host_t *self = actor_state(me);
+    why_t why;
+    log_links_remove_broken(self->args.log_link_dir, self->args.pod_log_dir);
+    err_t err = log_links_make(self->args.log_link_dir, body, &why);
+    if (err)
+        actor_fail(me, msg, err, why.text);
+    else
+        actor_reply(me, msg, msg_new(actor_arena(me), &node__heard__descriptor));
+}
+
+static void on_read_log(actor_t *me, const message_t *msg, const void *body) {
+    const host_t *self = actor_state(me);
+    Node__HostReadLogReply reply = {.base.descriptor = &node__host_read_log_reply__descriptor};
+    why_t why;
+    err_t err = log_files_read(actor_arena(me), self->args.node_log_dir, body, &reply, &why);
+    if (err)
+        actor_fail(me, msg, err, why.text);
+    else
+        actor_reply(me, msg, &reply.base);
+}
+
 static void on_count(actor_t *me, const message_t *msg, const void *body) {
     const host_t *self = actor_state(me);
     arena_t *arena = actor_arena(me);
@@ -180,6 +206,9 @@ static void on_count(actor_t *me, const message_t *msg, const void *body) {
     for (size_t i = 0; i < wanted->n_cgroups; i++)
         reply.cgroups[i] = cgroup_counts(arena, HOST_CGROUPS, wanted->cgroups[i]->path,
                                          wanted->cgroups[i]->has_network);
+    reply.volumes = ARENA_ARRAY(arena, Node__VolumeCounts *, wanted->n_volumes + 1);
+    for (size_t i = 0; i < wanted->n_volumes; i++)
+        reply.volumes[reply.n_volumes++] = volume_counts(arena, wanted->volumes[i]);
     actor_reply(me, msg, &reply.base);
 }
 
@@ -377,6 +406,8 @@ static const handler_t handlers[] = {
     {&node__host_remove__descriptor, on_remove, "pod kubelet test", false},
     {&node__host_list_pods__descriptor, on_list_pods, "kubelet test", false},
     {&node__host_read__descriptor, on_read, "pod test", false},
+    {&node__host_link_logs__descriptor, on_link_logs, "kubelet test", false},
+    {&node__host_read_log__descriptor, on_read_log, "kubelet test", false},
     {&node__host_count__descriptor, on_count, "kubelet pod test", false},
     {&node__host_measure__descriptor, on_measure, "kubelet pod test", false},
     {&node__host_supply__descriptor, on_supply, "kubelet test", false},

@@ -1,8 +1,9 @@
 #include "actors/kubelet/plan/node.h"
-#include "runtime/api/kinds.h"
-#include "runtime/api/helpers/resources.h"
-#include "runtime/api/message/msg.h"
+#include "actors/kubelet/plan/node_offers.h"
 #include "runtime/api/helpers/pod.h"
+#include "runtime/api/helpers/resources.h"
+#include "runtime/api/kinds.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/version.h"
 #include "runtime/linux/host_check.h"
 #include <sys/statvfs.h>
@@ -296,6 +297,7 @@ Core__NodeStatus *node_status(const kubelet_args_t *a, const char *node, const n
         s->addresses[s->n_addresses++] = address(arena, "InternalIP", st->ipv6);
     s->addresses[s->n_addresses++] = address(arena, "Hostname", a->hostname);
     s->nodeinfo = system_info(f, st, arena);
+    node_offers(st, old, s, arena);
     const Core__NodeStatus *listed = st->images ? st->images : old;
     if (listed) {
         s->n_images = listed->n_images;
@@ -326,6 +328,8 @@ Core__Node *node_object(const kubelet_args_t *a, const char *node, const node_fa
     object_set_label(arena, &n->base, "kubernetes.io/hostname", a->hostname);
     object_set_label(arena, &n->base, "kubernetes.io/os", "linux");
     object_set_label(arena, &n->base, "kubernetes.io/arch", n->status->nodeinfo->architecture);
+    object_set_label(arena, &n->base, "beta.kubernetes.io/os", "linux");
+    object_set_label(arena, &n->base, "beta.kubernetes.io/arch", n->status->nodeinfo->architecture);
     for (size_t i = 0; i < a->labels.len; i++) {
         const char *equals = strchr(a->labels.at[i], '=');
         if (equals)

@@ -3,6 +3,7 @@
 // node_facts reads the machine once; the rest is pure.
 #pragma once
 #include "actors/kubelet/plan/pressure.h"
+#include "cri/cri.pb-c.h"
 #include "k8s/core_v1.pb-c.h"
 #include "troupe/node.pb-c.h"
 
@@ -27,6 +28,8 @@ typedef struct {
     bool waits_for_check; // a node that is not Ready does not become so
     const pressure_t *pressure;     // NULL: not measured yet; the old conditions stay
     const Core__NodeStatus *images; // only this field of it; NULL: the old ones stay
+    const Cri__StatusResponse *runtime; // its handlers and features; NULL: the old ones stay
+    int32_t port;                       // of the kubelet's pages; 0: none; -1: the old one stays
 } node_state_t;
 
 // The object as it is registered: labels, taints, status.

@@ -33,6 +33,8 @@ static const pressure_signal_def_t signals[SIGNAL_COUNT] = {
     [SIGNAL_PIDS] = {"pid.available", NULL, "pids", 10, 0, PRESSURE_PID, false},
 };
 
+const char *pressure_signal_name(pressure_signal_t signal) { return signals[signal].name; }
+
 const char *pressure_resource(pressure_signal_t signal) { return signals[signal].resource; }
 
 // ---- thresholds ---------------------------------------------------------------------------------

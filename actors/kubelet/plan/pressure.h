@@ -61,6 +61,7 @@ typedef struct {
 int64_t pressure_memory_high(const kubelet_args_t *args, const pressure_class_t *memory);
 // Returns Kubernetes' name: "memory", "ephemeral-storage", "inodes" or "pids".
 const char *pressure_resource(pressure_signal_t signal);
+const char *pressure_signal_name(pressure_signal_t signal); // "memory.available"
 
 typedef struct {
     const char *uid;

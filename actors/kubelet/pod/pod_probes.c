@@ -6,6 +6,7 @@
 //
 // A container with a startup probe gets no other probe until that one has succeeded.
 #include "actors/kubelet/pod/pod_state.h"
+#include "runtime/actor/metrics.h"
 #include "runtime/base/utf8.h"
 #include <strings.h>
 
@@ -172,6 +173,37 @@ void pod_probe_due(actor_t *me, uint64_t tag) {
                     timeout_ms + (state->has_hung ? CHILD_SLACK_MS : SLACK_MS));
 }
 
+// ---- the page /metrics/probes -----------------------------------------------------------------
+static void collect_metrics(actor_t *me, metrics_sink_t *sink) {
+    static const char *const results[PROBE_RESULTS] = {"successful", "failed", "unknown"};
+    const pod_t *self = actor_state(me);
+    arena_t *arena = sink->arena;
+    if (metrics_is_of_cluster(sink)) return;
+    const char *of_pod = arena_printf(arena, "namespace=\"%s\",pod=\"%s\",pod_uid=\"%s\"",
+                                      metrics_escape(arena, self->record->namespace_),
+                                      metrics_escape(arena, self->record->name),
+                                      metrics_escape(arena, self->args->uid));
+    for (size_t i = 0; i < self->more.len; i++) {
+        const member_more_t *more = &self->more.at[i];
+        for (size_t n = 0; n < (size_t)PROBE_KINDS * PROBE_RESULTS; n++) {
+            size_t kind = n / PROBE_RESULTS, result = n % PROBE_RESULTS;
+            if (!more->probe_results[kind][result]) continue;
+            const char *labels =
+                arena_printf(arena, "container=\"%s\",%s,probe_type=\"%s\",result=\"%s\"",
+                             metrics_escape(arena, more->name), of_pod, probe_names[kind],
+                             results[result]);
+            metrics_add_counter(sink, "prober_probe_total", labels,
+                                more->probe_results[kind][result]);
+        }
+    }
+}
+
+static void count_result(actor_t *me, size_t member, probe_kind_t kind, size_t result) {
+    pod_t *self = actor_state(me);
+    self->more.at[member].probe_results[kind][result]++;
+    metrics_set_collector(me, collect_metrics);
+}
+
 // ---- results ----------------------------------------------------------------------------------
 static void succeeded(pod_t *self, size_t member, probe_kind_t kind) {
     if (kind == PROBE_READINESS) self->members.at[member].ready = true;
@@ -210,6 +242,7 @@ void pod_probe_heard(actor_t *me, const op_t *op, bool ok, const char *output) {
     const Core__Probe *probe = spec_of(&self->members.at[member], kind);
     state->tries = 0;
     state->has_hung = false;
+    count_result(me, member, kind, ok ? PROBE_SUCCESSFUL : PROBE_FAILED);
     state->successes = ok ? state->successes + 1 : 0;
     state->failures = ok ? 0 : state->failures + 1;
     int enough = ok ? (probe->successthreshold > 0 ? probe->successthreshold : 1)
@@ -279,6 +312,7 @@ void pod_probe_failed(actor_t *me, const op_t *op, err_t err, const char *why) {
         return;
     }
     state->tries = 0;
+    count_result(me, member, kind, PROBE_UNKNOWN);
     pod_event(me, op->member, "Warning", "Unhealthy",
               "%s probe errored and resulted in unknown state: %s", probe_names[kind], why);
 }

@@ -119,6 +119,7 @@ typedef struct {
 } op_t;
 
 typedef enum { PROBE_STARTUP, PROBE_LIVENESS, PROBE_READINESS, PROBE_KINDS } probe_kind_t;
+enum { PROBE_SUCCESSFUL, PROBE_FAILED, PROBE_UNKNOWN, PROBE_RESULTS };
 typedef struct {
     int successes, failures; // in a row
     int tries;               // of the current probe, that the runtime failed to make
@@ -149,6 +150,7 @@ typedef struct {
     bool backoff_told;
     member_end_t *end; // owned; NULL: none yet
     probe_state_t probes[PROBE_KINDS];
+    uint32_t probe_results[PROBE_KINDS][PROBE_RESULTS]; // of all its containers
     bool post_start_done;
     char **file_values; // while it is created: by the index of its variables; all owned
     size_t file_values_len;

@@ -12,6 +12,7 @@
 #include "actors/kubelet/runtime/registry.h"
 #include "actors/kubelet/runtime/shims.h"
 #include "actors/kubelet/runtime/unpacker.h"
+#include "actors/kubelet/stats/operations.h"
 #include "cri/containerd_containers.pb-c.h"
 #include "cri/containerd_events.pb-c.h"
 #include "cri/containerd_snapshots.pb-c.h"
@@ -72,11 +73,12 @@ typedef struct {
     const ProtobufCMessageDescriptor *request, *response;
     const char *path;
     call_class_t class;
+    const char *operation; // its label in metrics; NULL: it is not counted
 } route_t;
 #define CRI(service, name, request, class)                                             \
     {                                                                                  \
         &cri__##request##_request__descriptor, &cri__##request##_response__descriptor, \
-            "/runtime.v1." service "/" name, class                                     \
+            "/runtime.v1." service "/" name, class, #request                           \
     }
 #define TASKS(name, request, response)                                         \
     {                                                                          \
@@ -145,6 +147,7 @@ typedef struct {
     caller_t *caller;
     blob_t *request; // while it waits for its turn
     uint64_t number;
+    int64_t began_us;
     bool counts; // towards the limit of its class
 } call_t;
 
@@ -189,6 +192,7 @@ typedef struct {
     Node__RuntimeState state; // as last told; strings owned
     char *name, *version, *message, *range;
     uint64_t session;
+    operation_counts_t operations[LENGTH_OF(routes)];
 } runtime_t;
 
 // ---- telling ----------------------------------------------------------------------------------
@@ -546,6 +550,8 @@ static void on_answer(void *arg, const grpc_result_t *result) {
     actor_t *me = call->me;
     runtime_t *self = actor_state(me);
     imap_remove(&self->calls, call->number);
+    operation_count(&self->operations[call->route - routes], actor_now_us(me) - call->began_us,
+                    result->err);
     if (result->err) {
         delete_leftover_task(me, call->route, result->message);
         // After a removal that has failed halfway, containerd 1.6 fails all further ones this way.
@@ -600,6 +606,7 @@ static void begin(actor_t *me, call_t *call) {
     call->counts = true;
     call->number = ++self->call_next;
     imap_put(&self->calls, call->number, call);
+    call->began_us = actor_now_us(me);
     if (waits_for_grace(me, call)) actor_timer(me, TAG_STOP + call->number, STOP_BUSY_MS);
     blob_t *request = x_steal(&call->request);
     mind_outputs(me, call->route, blob_bytes(request));
@@ -932,9 +939,16 @@ static err_t start_own(actor_t *me, why_t *why) {
     return ERR_OK;
 }
 
+static void collect_metrics(actor_t *me, metrics_sink_t *sink) {
+    const runtime_t *self = actor_state(me);
+    for (size_t i = 0; i < LENGTH_OF(routes) && !metrics_is_of_cluster(sink); i++)
+        if (routes[i].operation) operation_collect(&self->operations[i], routes[i].operation, sink);
+}
+
 static err_t start(actor_t *me, const void *args, why_t *why) {
     runtime_t *self = actor_state(me);
     self->args = args;
+    metrics_set_collector(me, collect_metrics);
     self->pidfd = -1;
     self->start_delay_ms = START_DELAY_FIRST_MS;
     self->status_delay_ms = STATUS_SOON_MS;

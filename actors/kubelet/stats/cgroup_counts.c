@@ -7,6 +7,7 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
@@ -108,6 +109,27 @@ static void read_io_stat(const cgroup_reader_t *r) {
     }
 }
 
+// ---- pressure stall information -------------------------------------------------------------------
+// "some avg10=0.00 avg60=0.00 avg300=0.00 total=123", in microseconds; then the same for "full".
+static int64_t stall_ns(const char *text, const char *line) {
+    const char *at = strstr(text, line), *total = at ? strstr(at, "total=") : NULL;
+    return total ? number_in(total + strlen("total=")) * 1000 : 0;
+}
+
+static void read_stalls(const cgroup_reader_t *r) {
+    static const char *const resources[] = {"cpu", "memory", "io"};
+    for (size_t i = 0; i < LENGTH_OF(resources); i++) {
+        const char *text = read_file(r, "", arena_printf(r->arena, "%s.pressure", resources[i]));
+        if (!*text) continue;
+        Node__StallCounts *one =
+            MSG_NEW(r->arena, Node__StallCounts, node__stall_counts__descriptor);
+        one->resource = resources[i];
+        one->some_ns = stall_ns(text, "some ");
+        one->full_ns = stall_ns(text, "full ");
+        REPEATED_ADD(r->arena, r->out, stalls, one);
+    }
+}
+
 // ---- versions -------------------------------------------------------------------------------------
 static void read_v1(const cgroup_reader_t *r) {
     Node__CgroupCounts *out = r->out;
@@ -179,6 +201,7 @@ static void read_v2(const cgroup_reader_t *r) {
     out->threads = number_of(r, "", "pids.current");
     out->threads_max = number_of(r, "", "pids.max");
     read_io_stat(r);
+    read_stalls(r);
 }
 
 // The root has no file of its memory in version 2.
@@ -219,6 +242,18 @@ void interface_counts(arena_t *arena, const char *text, Node__CgroupCounts *out)
         one->sent_errors = out_[2];
         one->sent_dropped = out_[3];
     }
+}
+
+Node__VolumeCounts *volume_counts(arena_t *arena, const char *folder) {
+    Node__VolumeCounts *out = MSG_NEW(arena, Node__VolumeCounts, node__volume_counts__descriptor);
+    struct statvfs fs;
+    if (statvfs(folder, &fs)) return out;
+    out->bytes = (int64_t)(fs.f_blocks * fs.f_frsize);
+    out->used = (int64_t)((fs.f_blocks - fs.f_bfree) * fs.f_frsize);
+    out->available = (int64_t)(fs.f_bavail * fs.f_frsize);
+    out->inodes = (int64_t)fs.f_files;
+    out->inodes_free = (int64_t)fs.f_ffree;
+    return out;
 }
 
 int64_t cgroup_working_set(const Node__CgroupCounts *c) {

@@ -8,6 +8,8 @@
 // whole machine. All files are read anew. The result lives in the arena.
 Node__CgroupCounts *cgroup_counts(arena_t *arena, const char *root, const char *path,
                                   bool has_network);
+// Measures the file system that holds the folder.
+Node__VolumeCounts *volume_counts(arena_t *arena, const char *folder);
 // Returns the memory that the kernel cannot easily reclaim.
 int64_t cgroup_working_set(const Node__CgroupCounts *counts);
 // The interfaces of a text like /proc/net/dev; loopback and the ends of other pods' links are left

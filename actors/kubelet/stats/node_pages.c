@@ -248,6 +248,40 @@ static void add_disk(const node_counts_t *c, text_t *out) {
     }
 }
 
+static const struct {
+    const char *resource;
+    family_t family;
+} stall_families[] = {
+#define STALL(resource, word, help, field)                                                    \
+    {                                                                                         \
+        resource, {                                                                           \
+            "container_pressure_" resource "_" word "_seconds_total", help, COUNTER, SECONDS, \
+                offsetof(Node__StallCounts, field), NULL                                      \
+        }                                                                                     \
+    }
+    STALL("cpu", "waiting", "Time in which some process waited for a processor.", some_ns),
+    STALL("cpu", "stalled", "Time in which all processes waited for a processor.", full_ns),
+    STALL("memory", "waiting", "Time in which some process waited for memory.", some_ns),
+    STALL("memory", "stalled", "Time in which all processes waited for memory.", full_ns),
+    STALL("io", "waiting", "Time in which some process waited for a disk.", some_ns),
+    STALL("io", "stalled", "Time in which all processes waited for a disk.", full_ns),
+};
+
+static void add_stalls(const node_counts_t *c, text_t *out) {
+    for (size_t i = 0; i < LENGTH_OF(stall_families); i++) {
+        const family_t *f = &stall_families[i].family;
+        size_t samples = 0;
+        for (size_t k = 0; k < c->parts_len; k++) {
+            const Node__CgroupCounts *use = c->parts[k].use;
+            for (size_t n = 0; use && n < use->n_stalls; n++) {
+                if (!streq(use->stalls[n]->resource, stall_families[i].resource)) continue;
+                if (!samples++) add_head(out, f);
+                add_part(out, f, &c->parts[k], field_at(use->stalls[n], f->field), c->now_ms);
+            }
+        }
+    }
+}
+
 void page_cadvisor(const node_counts_t *c, text_t *out) {
     add_machine(c, out);
     add_families(c, cgroup_families, LENGTH_OF(cgroup_families), false, out);
@@ -255,8 +289,44 @@ void page_cadvisor(const node_counts_t *c, text_t *out) {
     add_families(c, fault_families, LENGTH_OF(fault_families), false, out);
     add_working_sets(c, out);
     add_disk(c, out);
+    add_stalls(c, out);
     add_inner_families(c, interface_families, LENGTH_OF(interface_families), false, out);
     add_inner_families(c, device_families, LENGTH_OF(device_families), true, out);
+}
+
+// ---- claims ---------------------------------------------------------------------------------------
+#define VOLUME(field) GAUGE, PLAIN, offsetof(Node__VolumeCounts, field), NULL
+static const family_t claim_families[] = {
+    {"kubelet_volume_stats_capacity_bytes", "Size of the volume's file system.", VOLUME(bytes)},
+    {"kubelet_volume_stats_used_bytes", "Bytes in use on it.", VOLUME(used)},
+    {"kubelet_volume_stats_available_bytes", "Bytes that can be written.", VOLUME(available)},
+    {"kubelet_volume_stats_inodes", "Files that there can be.", VOLUME(inodes)},
+    {"kubelet_volume_stats_inodes_free", "Files that can still be made.", VOLUME(inodes_free)},
+    {"kubelet_volume_stats_inodes_used", "Files.", GAUGE, PLAIN, 0, NULL},
+};
+
+static bool is_first_use(const node_counts_t *c, size_t at) {
+    for (size_t i = 0; i < at; i++)
+        if (c->claims[i].use && streq(c->claims[i].name, c->claims[at].name) &&
+            streq(c->claims[i].ns, c->claims[at].ns))
+            return false;
+    return true;
+}
+
+void page_claims(const node_counts_t *c, text_t *out) {
+    for (size_t i = 0; i < LENGTH_OF(claim_families) && c->claims_len; i++) {
+        const family_t *f = &claim_families[i];
+        add_head(out, f);
+        for (size_t k = 0; k < c->claims_len; k++) {
+            const Node__VolumeCounts *use = c->claims[k].use;
+            if (!use || !is_first_use(c, k)) continue;
+            text_addf(out, "%s{", f->name);
+            add_label(out, "namespace", c->claims[k].ns);
+            add_label(out, "persistentvolumeclaim", c->claims[k].name);
+            add_value(out, f, f->field ? field_at(use, f->field) : use->inodes - use->inodes_free,
+                      0);
+        }
+    }
 }
 
 // ---- /metrics/resource ----------------------------------------------------------------------------

@@ -19,7 +19,16 @@ typedef struct {
     const char *ns, *pod, *uid;    // of the pod
     int64_t started_ms;            // wall; 0: not known
     const Node__CgroupCounts *use; // NULL: not measured
+    bool has_rate;                 // an earlier count is known
+    int64_t nano_cores;            // processor time in each second since then
 } node_part_t;
+
+// A claim that a pod uses. Several pods may use one.
+typedef struct {
+    const char *ns, *name;
+    const char *uid, *volume;      // of the pod; the name of the volume in it
+    const Node__VolumeCounts *use; // NULL: not measured
+} node_claim_t;
 
 typedef struct {
     const char *node;
@@ -28,8 +37,11 @@ typedef struct {
     int64_t disk_used, disk_bytes, inodes_free, inodes; // of the file system with the data folder
     const node_part_t *parts; // those of a pod follow each other: PART_POD first
     size_t parts_len;
+    const node_claim_t *claims;
+    size_t claims_len;
 } node_counts_t;
 
+void page_claims(const node_counts_t *counts, text_t *out); // kubelet_volume_stats_*
 void page_cadvisor(const node_counts_t *counts, text_t *out);
 void page_resource(const node_counts_t *counts, text_t *out);
 void page_summary(const node_counts_t *counts, text_t *out);      // JSON

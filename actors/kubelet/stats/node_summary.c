@@ -1,5 +1,4 @@
-// The page /stats/summary of node_pages.h: Kubernetes' stats.v1alpha1 Summary as JSON. Rates are
-// left out: a client computes them from two pages.
+// The page /stats/summary of node_pages.h: Kubernetes' stats.v1alpha1 Summary as JSON.
 #include "actors/kubelet/stats/cgroup_counts.h"
 #include "actors/kubelet/stats/node_pages.h"
 #include "runtime/api/tree/node.h"
@@ -24,9 +23,11 @@ static void open_part(text_t *out, const char *name, int64_t now_ms) {
     add_time(out, "time", now_ms);
 }
 
-static void add_use(const node_counts_t *c, const Node__CgroupCounts *use, text_t *out) {
+static void add_use(const node_counts_t *c, const node_part_t *part, text_t *out) {
+    const Node__CgroupCounts *use = part->use;
     int64_t set = cgroup_working_set(use);
     open_part(out, "cpu", c->now_ms);
+    if (part->has_rate) add_number(out, "usageNanoCores", part->nano_cores);
     add_number(out, "usageCoreNanoSeconds", use->cpu_ns);
     text_addc(out, '}');
     open_part(out, "memory", c->now_ms);
@@ -65,7 +66,7 @@ static void add_network(const node_counts_t *c, const Node__CgroupCounts *use, t
 static void add_node(const node_counts_t *c, const node_part_t *machine, text_t *out) {
     add_string(out, "nodeName", c->node);
     if (machine->started_ms) add_time(out, "startTime", machine->started_ms);
-    if (machine->use) add_use(c, machine->use, out);
+    if (machine->use) add_use(c, machine, out);
     add_network(c, machine->use, out);
     open_part(out, "fs", c->now_ms);
     add_number(out, "availableBytes", c->disk_bytes - c->disk_used);
@@ -75,6 +76,26 @@ static void add_node(const node_counts_t *c, const node_part_t *machine, text_t 
     add_number(out, "inodes", c->inodes);
     add_number(out, "inodesUsed", c->inodes - c->inodes_free);
     text_addc(out, '}');
+}
+
+static void add_claims(const node_counts_t *c, const char *uid, text_t *out) {
+    size_t written = 0;
+    for (size_t i = 0; i < c->claims_len; i++) {
+        const node_claim_t *claim = &c->claims[i];
+        if (!claim->use || !streq(claim->uid, uid)) continue;
+        if (!written++) json_addf(out, ",'volume':[");
+        json_addf(out, ",{'name':'%s','pvcRef':{'name':'%s','namespace':'%s'}", claim->volume,
+                  claim->name, claim->ns);
+        add_time(out, "time", c->now_ms);
+        add_number(out, "availableBytes", claim->use->available);
+        add_number(out, "capacityBytes", claim->use->bytes);
+        add_number(out, "usedBytes", claim->use->used);
+        add_number(out, "inodesFree", claim->use->inodes_free);
+        add_number(out, "inodes", claim->use->inodes);
+        add_number(out, "inodesUsed", claim->use->inodes - claim->use->inodes_free);
+        text_addc(out, '}');
+    }
+    if (written) text_addc(out, ']');
 }
 
 // The parts from `at` on that belong to one pod. Returns how many.
@@ -95,11 +116,12 @@ static size_t add_pod(const node_counts_t *c, size_t at, text_t *out) {
         json_addf(out, ",{");
         add_string(out, "name", p->container);
         if (p->started_ms) add_time(out, "startTime", p->started_ms);
-        add_use(c, p->use, out);
+        add_use(c, p, out);
         text_addc(out, '}');
     }
     text_addc(out, ']');
-    if (pod->use) add_use(c, pod->use, out);
+    if (pod->use) add_use(c, pod, out);
+    add_claims(c, pod->uid, out);
     for (size_t i = at + 1; i < end; i++)
         if (c->parts[i].kind == PART_SANDBOX) add_network(c, c->parts[i].use, out);
     return end - at;

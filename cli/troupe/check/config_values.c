@@ -158,6 +158,10 @@ static const char *want_absolute(const char *value) {
     return *value == '/' ? NULL : "a path that begins with /";
 }
 
+static const char *want_absolute_or_none(const char *value) {
+    return *value == '/' || streq(value, "none") ? NULL : "none, or a path that begins with /";
+}
+
 static const char *want_path(const char *value) {
     return *value == '~' || *value == '$' ? "a path without ~ and variables" : NULL;
 }
@@ -199,6 +203,9 @@ const config_rule_t config_rules[] = {
     {"kubelet", "bridge", want_device},
     {"kubelet", "cgroupRoot", want_absolute},
     {"kubelet", "podLogDir", want_absolute},
+    {"kubelet", "containerLogDir", want_absolute, .is_error = true},
+    {"kubelet", "nodeLogDir", want_absolute_or_none, .is_error = true},
+    {"kubelet", "address", want_ip, .is_error = true},
     {"kubelet", "staticPodPath", want_path},
     {"kubelet", "podCIDR", want_range},
     {"kubelet", "podCIDR", want_usable_range},

@@ -2,6 +2,7 @@
 // cgroups, rules, routes), not on what a running kubelet remembers: it must also clean up after a
 // crash. In the order in which things hold each other: processes, mounts, cgroups, network.
 #include "actors/dns/dns_actor.h"
+#include "actors/kubelet/host/log_links.h"
 #include "actors/kubelet/kubelet.h"
 #include "actors/kubelet/runtime/cni_plugin.h"
 #include "actors/proxy/balancer_node.h"
@@ -38,7 +39,7 @@ enum { TRIES = 500, TRY_AGAIN_MS = 20, OUTPUT_MAX_BYTES = 64 << 20 };
 
 typedef struct {
     topology_vars_t vars;
-    const char *cgroup_root, *bridge, *pod_logs;
+    const char *cgroup_root, *bridge, *pod_logs, *log_links;
     bool keep_data, delete_volumes, yes, help;
 } reset_t;
 
@@ -298,6 +299,8 @@ static err_t leave_cluster(const reset_t *r, why_t *why) {
     bool has_lost_name = lineage_has_lost_name(files_real(), store);
     err_t err = service_remove(&r->vars, why);
     if (!err) data_remove_logs(r->vars.data, r->pod_logs);
+    if (!err) log_links_remove_broken(r->log_links, r->pod_logs);
+    if (!err) (void)rmdir(r->log_links); // if it is empty now
     if (!err) err = data_remove(r->vars.data, why);
     if (!err) err = machine_setup_remove(&r->vars, why);
     if (!err && has_lost_name)
@@ -356,6 +359,7 @@ static err_t find_pods(arena_t *arena, reset_t *r, why_t *why) {
     err = config_read(arena, file, text, len, "Kubelet", kubelet_config, &kubelet, why);
     if (!r->cgroup_root) r->cgroup_root = kubelet.cgroup_root;
     if (kubelet.pod_log_dir) r->pod_logs = kubelet.pod_log_dir;
+    r->log_links = kubelet.log_link_dir;
     return err;
 }
 
@@ -381,6 +385,7 @@ err_t cmd_reset(int argc, char **argv, why_t *why) {
     if (is_empty(r.vars.node_ip)) r.vars.node_ip = "127.0.0.1"; // not asked here
     e = vars_complete(&arena, &r.vars, why);
     if (!e) e = find_pods(&arena, &r, why);
+    if (!e && is_empty(r.log_links)) r.log_links = log_links_default_dir(&arena, r.pod_logs);
     if (!e) e = reset(&arena, &r, why);
     arena_done(&arena);
     return e;

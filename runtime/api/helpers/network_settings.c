@@ -2,7 +2,16 @@
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/fill.h"
 
-enum { LOAD_BALANCER, INGRESS, POLICIES, POD_NETWORK, SERVICES, POD_RANGE, SERVICE_RANGE };
+enum {
+    LOAD_BALANCER,
+    INGRESS,
+    POLICIES,
+    POD_NETWORK,
+    SERVICES,
+    POD_RANGE,
+    SERVICE_RANGE,
+    KUBELET_PORT
+};
 const network_option_t network_options[] = {
     [LOAD_BALANCER] = {"loadBalancer", "off nodes RANGE", "nodes",
                        "addresses for services of type LoadBalancer"},
@@ -14,6 +23,7 @@ const network_option_t network_options[] = {
     [POD_RANGE] = {"podRangeIPv6", "none CIDR", "none", "dual stack: the IPv6 addresses of pods"},
     [SERVICE_RANGE] = {"serviceRangeIPv6", "none CIDR", "none",
                        "dual stack: the IPv6 addresses of services"},
+    [KUBELET_PORT] = {"kubeletPort", "off on", "on", "nodes serve metrics and logs at port 10250"},
     {NULL},
 };
 
@@ -149,7 +159,7 @@ err_t network_settings_set(network_settings_t *settings, const char *key, const 
     if (!network_options[row].key)
         return why_set(why, ERR_INVALID,
                        "unknown setting \"%.40s\": choose loadBalancer, ingress, policies, "
-                       "podNetwork, services, podRangeIPv6 or serviceRangeIPv6",
+                       "podNetwork, services, podRangeIPv6, serviceRangeIPv6 or kubeletPort",
                        key);
     if (row == LOAD_BALANCER) return set_load_balancer(settings, value, why);
     if (row == POD_RANGE || row == SERVICE_RANGE) return set_ipv6_range(settings, row, value, why);
@@ -159,6 +169,7 @@ err_t network_settings_set(network_settings_t *settings, const char *key, const 
                        network_options[row].values);
     if (row == INGRESS) settings->has_ingress = position;
     if (row == POLICIES) settings->has_policies = position;
+    if (row == KUBELET_PORT) settings->has_kubelet_port = position;
     if (row == POD_NETWORK) settings->pod_network = (pod_network_t)position;
     if (row == SERVICES) settings->uses_nftables = position;
     return ERR_OK;

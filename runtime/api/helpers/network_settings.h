@@ -29,7 +29,7 @@ typedef struct {
 
 // All zero: the settings of a cluster without the ConfigMap.
 typedef struct {
-    bool has_load_balancer, has_ingress, has_policies;
+    bool has_load_balancer, has_ingress, has_policies, has_kubelet_port;
     address_pool_t pool; // of load balancers; empty: they get the addresses of the nodes
     pod_network_t pod_network;
     bool uses_nftables;                        // for services

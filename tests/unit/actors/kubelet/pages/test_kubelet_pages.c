@@ -74,6 +74,14 @@ Test(kubelet_pages, are_served_through_the_api_server)
     rig_run(rig, 3000);
     rig_get(rig, "coordination.k8s.io/v1", "Lease", "kube-node-lease", "n1");
     cr_expect_str_eq(rig_field(rig, "metadata.ownerReferences[0].kind"), "Node");
+    // A node of an earlier release gets the labels at its next start.
+    rig_patch(rig, "v1", "Node", "", "n1", NULL, API__PATCH__TYPE__MERGE,
+              "{\"metadata\":{\"labels\":{\"beta.kubernetes.io/arch\":null}}}");
+    cr_assert_null(object_label(rig->obj, "beta.kubernetes.io/arch"));
+    sim_kill(rig->sim, "kubelet/n1", "test");
+    rig_run(rig, 3000);
+    rig_get(rig, "v1", "Node", "", "n1");
+    cr_expect_str_eq(or_empty(object_label(rig->obj, "beta.kubernetes.io/arch")), "amd64");
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         page_visit_t visit = {rows[i].node, rows[i].request, TEXT_HEAP};
         const char *name = arena_printf(&rig->arena, "v%zu", i);

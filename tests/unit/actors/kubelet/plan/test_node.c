@@ -65,3 +65,32 @@ Test(node, before_the_first_check_a_new_one_is_not_ready_and_an_old_one_does_not
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(node, what_is_not_known_after_a_restart_stays_in_the_status)
+{
+    arena_t arena = {0};
+    kubelet_args_t args = kubelet_args_filled(&arena, &(kubelet_args_t){.simulated = true}, "n1");
+    node_facts_t facts;
+    node_facts(&arena, &args, "n1", &facts);
+    Cri__RuntimeHandler runc = {.name = "runc",
+                                .features =
+                                    &(Cri__RuntimeHandlerFeatures){.user_namespaces = true}};
+    Cri__RuntimeHandler *handlers[] = {&runc, &(Cri__RuntimeHandler){.name = ""}};
+    Cri__StatusResponse runtime = {.n_runtime_handlers = 2,
+                                   .runtime_handlers = handlers,
+                                   .features =
+                                       &(Cri__RuntimeFeatures){.supplemental_groups_policy = true}};
+    const Core__NodeStatus *s =
+        node_status(&args, "n1", &facts, &(node_state_t){.runtime = &runtime, .port = 10250}, NULL,
+                    &arena);
+    s = node_status(&args, "n1", &facts, &(node_state_t){.port = -1}, s, &arena);
+    cr_expect_eq(s->daemonendpoints->kubeletendpoint->port, 10250);
+    cr_expect(s->features->supplementalgroupspolicy);
+    cr_assert_eq(s->n_runtimehandlers, 2);
+    cr_expect(!s->runtimehandlers[0]->features->usernamespaces &&
+              s->runtimehandlers[1]->features->usernamespaces);
+    cr_expect_null(
+        node_status(&args, "n1", &facts, &(node_state_t){0}, s, &arena)->daemonendpoints);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}

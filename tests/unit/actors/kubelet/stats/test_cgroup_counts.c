@@ -112,3 +112,16 @@ Test(cgroup_counts, links_to_pods_are_no_interfaces_of_their_own)
               i->sent_dropped == 8);
     arena_done(&arena);
 }
+
+Test(cgroup_counts, version_2_has_stalls)
+{
+    put("cgroup.controllers", "cpu\n");
+    put("pod/memory.pressure", "some avg10=0.00 avg60=0.00 avg300=0.00 total=12\n"
+                               "full avg10=0.00 avg60=0.00 avg300=0.00 total=5\n");
+    arena_t arena = {0};
+    const Node__CgroupCounts *c = cgroup_counts(&arena, root, "/pod", false);
+    cr_assert_eq(c->n_stalls, 1);
+    cr_expect(streq(c->stalls[0]->resource, "memory") && c->stalls[0]->some_ns == 12000 &&
+              c->stalls[0]->full_ns == 5000);
+    arena_done(&arena);
+}

@@ -144,3 +144,31 @@ Test(node_pages, the_summary_is_json_with_a_pod)
     text_done(&page);
     ASSERT_NO_LEAKS();
 }
+
+Test(node_pages, a_claim_of_two_pods_has_one_sample_and_stalls_have_their_families)
+{
+    counted_node_t s;
+    set_stage(&s);
+    const Node__VolumeCounts use = {.bytes = 100, .used = 30, .inodes = 9, .inodes_free = 2};
+    const node_claim_t claims[] = {{"default", "data", "u", "v", &use},
+                                   {"default", "data", "other", "v", &use},
+                                   {"default", "lost", "u", "w", NULL}};
+    Node__StallCounts io = {.resource = "io", .some_ns = 2500000000}, *stalls = &io;
+    s.counts.claims = claims;
+    s.counts.claims_len = LENGTH_OF(claims);
+    s.container.stalls = &stalls;
+    s.container.n_stalls = 1;
+    text_t page = TEXT_HEAP;
+    page_claims(&s.counts, &page);
+    page_cadvisor(&s.counts, &page);
+    static const char *const lines[] = {
+        "gauge\nkubelet_volume_stats_used_bytes{namespace=\"default\","
+        "persistentvolumeclaim=\"data\"} 30\n#",
+        "_inodes_used{namespace=\"default\",persistentvolumeclaim=\"data\"} 7\n",
+        "\ncontainer_pressure_io_waiting_seconds_total{" OF_NGINX "} 2.5 1000000\n"};
+    expect_lines(&page, lines, LENGTH_OF(lines));
+    expect_each_family_once(&page);
+    cr_expect_null(strstr(text_str(&page), "container_pressure_cpu"));
+    text_done(&page);
+    ASSERT_NO_LEAKS();
+}

@@ -3,12 +3,13 @@
 #include "tests/support/build.h"
 #include "tests/support/leaks.h"
 
-Test(network_settings, a_cluster_without_the_configmap_has_no_feature_and_a_new_one_has_three)
+Test(network_settings, a_cluster_without_the_configmap_has_no_feature_and_a_new_one_has_four)
 {
     CLEANUP(arena_done) arena_t arena = {0};
     network_settings_t old = network_settings_of(NULL);
     network_settings_t fresh = network_settings_of(network_settings_initial(&arena));
     cr_expect_not(old.has_load_balancer || old.has_ingress || old.has_policies);
+    cr_expect(fresh.has_kubelet_port && !old.has_kubelet_port);
     cr_expect_eq(old.pod_network, POD_NETWORK_ROUTES);
     cr_expect(fresh.has_load_balancer && fresh.has_ingress && fresh.has_policies);
     cr_expect_not(fresh.uses_nftables || fresh.pool.len || fresh.pod_network != POD_NETWORK_AUTO);

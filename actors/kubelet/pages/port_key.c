@@ -1,0 +1,122 @@
+// port_key - gets the certificate of the kubelet's port from an API server, and keeps it current.
+// The key is made here, and stays in memory.
+#include "actors/kubelet/pages/port.h"
+#include "runtime/base/log.h"
+#include "runtime/crypto/pkcs10.h"
+#include "troupe/keys.pb-c.h"
+
+enum { INCOMPLETE_AGAIN_MS = 60 * 1000 }; // another node may have given up a name
+
+typedef struct {
+    uint64_t ask;   // 0: none is open
+    char *key;      // of the request in that ask; NULL: it only asks for the state
+    uint64_t state; // as in the answer that had the certificate
+    int64_t issued_wall_ms, ends_wall_ms; // 0: there is no certificate
+    int64_t signed_ms;                    // the last answer with a certificate
+    char *left_out;                       // as in that answer
+    char *problem;                        // that was reported last; NULL: none
+} port_key_t;
+
+static port_key_t *state_of(actor_t *me) { return module_state(me, MODULE_PORT_KEY); }
+
+static void report(actor_t *me, const char *what, const char *why) {
+    kubelet_t *self = actor_state(me);
+    port_key_t *k = state_of(me);
+    const record_t *node = informer_get(self->node, NULL, actor_name(me));
+    if (streq(or_empty(k->problem), why)) return;
+    free(k->problem);
+    k->problem = str_dup(why);
+    if (!*why) return;
+    log_warn(actor_address(me), "port %lld %s: %s", (long long)self->args.port, what, why);
+    if (node)
+        recorder_event(&self->recorder, me, kubelet_node_kind(), node->object, NULL, EVENT_WARNING,
+                       "KubeletCertificate", "Port %lld %s: %s", (long long)self->args.port, what,
+                       why);
+}
+
+static void fail(actor_t *me, const char *why) {
+    report(me, "gets no certificate", why);
+    port_lacks_certificate(me);
+}
+
+static void ask(actor_t *me, bool wants_certificate) {
+    port_key_t *k = state_of(me);
+    pki_pair_t pair = {0};
+    why_t why;
+    if (wants_certificate && pkcs10_new("kubelet", &pair, &why)) return fail(me, why.text);
+    Keys__SignKubelet request = KEYS__SIGN_KUBELET__INIT;
+    request.request = or_empty(pair.cert);
+    k->ask =
+        actor_ask(me, API_SERVER, &request.base, API_TIMEOUT_MS, module_tag(MODULE_PORT_KEY, 0));
+    k->key = x_steal(&pair.key);
+    pki_pair_done(&pair);
+}
+
+// Also true if there is none, and if the clock was set back.
+static bool is_old(actor_t *me) {
+    enum { SET_BACK_MS = 60 * 1000, AGE_MIN_MS = 60 * 60 * 1000 };
+    const port_key_t *k = state_of(me);
+    int64_t age_ms = actor_wall_ms(me) - k->issued_wall_ms;
+    int64_t half_ms = (k->ends_wall_ms - k->issued_wall_ms) / 2;
+    return !k->ends_wall_ms || age_ms < -SET_BACK_MS ||
+           age_ms > (half_ms > AGE_MIN_MS ? half_ms : AGE_MIN_MS);
+}
+
+void port_key_refresh(actor_t *me) {
+    const port_key_t *k = state_of(me);
+    bool may_get_more =
+        !is_empty(k->left_out) && actor_now_ms(me) - k->signed_ms >= INCOMPLETE_AGAIN_MS;
+    if (!k->ask) ask(me, is_old(me) || may_get_more);
+}
+
+static void on_answer(actor_t *me, const message_t *msg, const void *body) {
+    const Keys__KubeletCertificate *answer = body;
+    port_key_t *k = state_of(me);
+    CLEANUP(free_charp) char *key = x_steal(&k->key);
+    k->ask = 0;
+    if (!key && answer->state != k->state) ask(me, true);
+    if (!key) return;
+    k->signed_ms = actor_now_ms(me);
+    if (!is_old(me) && answer->state == k->state && streq(answer->left_out, or_empty(k->left_out)))
+        return;
+    const tls_options_t pem = {.cert = answer->chain, .key = key, .client_ca = answer->client_ca};
+    why_t why;
+    if (port_use_certificate(me, &pem, &why)) return fail(me, why.text);
+    const char *own = pki_first_cert(actor_arena(me), answer->chain);
+    k->state = answer->state;
+    k->issued_wall_ms = actor_wall_ms(me);
+    k->ends_wall_ms = pki_ends_wall_ms(own, strlen(own));
+    free(k->left_out);
+    k->left_out = str_dup(answer->left_out);
+    report(me, "has a certificate that lacks a name of the node", answer->left_out);
+}
+
+// A certificate that is in use outlasts a short failure of the API server.
+static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
+    port_key_t *k = state_of(me);
+    bool had_request = k->key;
+    k->ask = 0;
+    free(x_steal(&k->key));
+    if (had_request) fail(me, failure->why);
+}
+
+void port_key_forget(actor_t *me) {
+    port_key_t *k = state_of(me);
+    if (k->ask) actor_forget(me, k->ask);
+    free(k->key);
+    free(k->left_out);
+    free(k->problem);
+    *k = (port_key_t){0};
+}
+
+void port_key_collect(actor_t *me, metrics_sink_t *sink) {
+    const port_key_t *k = state_of(me);
+    if (k->ends_wall_ms)
+        metrics_add_gauge(sink, "kubelet_certificate_manager_server_ttl_seconds", NULL,
+                          (k->ends_wall_ms - actor_wall_ms(me)) / 1000);
+}
+
+const module_t kubelet_port_key_module = {.state_size = sizeof(port_key_t),
+                                          .replies = {{&keys__kubelet_certificate__descriptor,
+                                                       on_answer}},
+                                          .on_failure = on_failure};
