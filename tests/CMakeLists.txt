@@ -93,5 +93,7 @@ endif()
 add_test(NAME tidy_words COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/words.py)
 add_test(NAME tidy_layout COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/layout.py)
 add_test(NAME tidy_fields COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/fields.py)
+# The manual's list of metrics, and those in the alert rules and the dashboard.
+add_test(NAME tidy_metrics COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/metrics.py)
 # The generator of the side table.
 add_test(NAME tidy_schemas COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/schemas.py)
