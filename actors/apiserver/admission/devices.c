@@ -1,6 +1,9 @@
 // DeviceAdminAccess: only in namespaces with a label may claims ask for devices that others use.
+// DeviceStatusRights: the parts of a claim's status need rights of their own.
 #include "actors/apiserver/admission/plugins.h"
 #include "k8s/resource_v1.pb-c.h"
+#include "runtime/api/devices/pod_claims.h"
+#include "runtime/api/message/repeated.h"
 
 #define ADMIN_LABEL "resource.kubernetes.io/admin-access"
 
@@ -33,15 +36,95 @@ static const char *new_access(const deciding_t *d) {
     return asked_access(d->arena, (const void *)msg_message_at(d->obj, path));
 }
 
+static bool refuse_field(deciding_t *d, const char *path, const char *why) {
+    const kind_t *k = d->r->stored;
+    field_errors_t errors = {.arena = d->arena};
+    field_forbidden(&errors, path, why);
+    return decide_fail(d, status_invalid(d->arena, k->group, k->name,
+                                         object_meta_read(d->obj)->name, &errors));
+}
+
 bool devices_validate(deciding_t *d) {
     const char *path = new_access(d);
     const ProtobufCMessage *ns = path ? decide_find(d, &namespace_kind, "", d->r->ns) : NULL;
     if (!path || (ns && streq(or_empty(object_label(ns, ADMIN_LABEL)), "true"))) return true;
-    const kind_t *k = d->r->stored;
-    field_errors_t errors = {.arena = d->arena};
-    field_forbidden(&errors, path,
-                    "admin access to devices requires the `" ADMIN_LABEL
-                    ": true` label on the containing namespace");
-    return decide_fail(d, status_invalid(d->arena, k->group, k->name,
-                                         object_meta_read(d->obj)->name, &errors));
+    return refuse_field(d, path,
+                        "admin access to devices requires the `" ADMIN_LABEL
+                        ": true` label on the containing namespace");
+}
+
+// ---- the status of a claim ----------------------------------------------------------------------
+static access_t status_access(const deciding_t *d, const char *prefix, const char *subresource) {
+    const char *verb = d->r->verb == VERB_UPDATE ? "update" : "patch";
+    return (access_t){.verb = arena_printf(d->arena, "%s%s", prefix, verb),
+                      .group = "resource.k8s.io",
+                      .plural = "resourceclaims",
+                      .subresource = subresource,
+                      .ns = "",
+                      .name = ""};
+}
+
+static bool check_binding(deciding_t *d) {
+    access_t what = status_access(d, "", "binding");
+    if (rights_allow(d->world->rights, &d->r->who, &what)) return true;
+    return refuse_field(d, "status.allocation",
+                        arena_printf(d->arena,
+                                     "changing status.allocation or status.reservedFor requires "
+                                     "resource=\"resourceclaims/binding\", verb=\"%s\" "
+                                     "permission: %s",
+                                     what.verb, rights_refusal(d->arena, &d->r->who, &what)));
+}
+
+// Returns whether the user is the service account of a pod on this node.
+static bool runs_on(const identity_t *who, const char *node) {
+    if (!node || !has_prefix(who->user, "system:serviceaccount:")) return false;
+    for (size_t i = 0; i < who->extra_len; i++)
+        if (streq(or_empty(who->extra[i]->key), "authentication.kubernetes.io/node-name"))
+            return who->extra[i]->n_values == 1 && streq(who->extra[i]->values[0], node);
+    return false;
+}
+
+static bool check_driver(deciding_t *d, const Resource__AllocationResult *allocation,
+                         const char *driver) {
+    const identity_t *who = &d->r->who;
+    access_t any = status_access(d, "arbitrary-node:", "driver");
+    access_t own = status_access(d, "associated-node:", "driver");
+    any.ns = own.ns = d->r->ns;
+    any.name = own.name = or_empty(driver);
+    bool is_local = runs_on(who, allocation_node(allocation));
+    if (rights_allow(d->world->rights, who, &any) ||
+        (is_local && rights_allow(d->world->rights, who, &own)))
+        return true;
+    return refuse_field(d, "status.devices",
+                        arena_printf(d->arena,
+                                     "changing status.devices requires "
+                                     "resource=\"resourceclaims/driver\", verb=\"[%s%s%s]\" "
+                                     "permission: %s",
+                                     is_local ? own.verb : "", is_local ? " " : "", any.verb,
+                                     rights_refusal(d->arena, who, is_local ? &own : &any)));
+}
+
+// Checks the driver of each report in `a` that `b` does not have in the same form.
+static bool check_reports(deciding_t *d, const Resource__AllocationResult *allocation,
+                          const Resource__ResourceClaimStatus *a,
+                          const Resource__ResourceClaimStatus *b) {
+    for (size_t i = 0; i < a->n_devices; i++) {
+        bool is_kept = false;
+        for (size_t k = 0; !is_kept && k < b->n_devices; k++)
+            is_kept = msg_equal(&a->devices[i]->base, &b->devices[k]->base);
+        if (!is_kept && !check_driver(d, allocation, a->devices[i]->driver)) return false;
+    }
+    return true;
+}
+
+bool device_status_validate(deciding_t *d) {
+    if (d->r->stored != &resourceclaim_kind || d->change != CHANGE_STATUS || !d->world->rights)
+        return true;
+    const Resource__ResourceClaimStatus *now = claim_status((const void *)d->obj),
+                                        *was = claim_status((const void *)d->old);
+    bool is_same = msg_equal((const void *)now->allocation, (const void *)was->allocation) &&
+                   REPEATED_EQUAL(now, was, reservedfor);
+    if (!is_same && !check_binding(d)) return false;
+    return !now->allocation || (check_reports(d, now->allocation, now, was) &&
+                                check_reports(d, now->allocation, was, now));
 }

@@ -20,6 +20,17 @@ static const char *pod_node(const ProtobufCMessage *obj) {
     return pod->spec ? or_empty(pod->spec->nodename) : "";
 }
 
+// A node may read the ResourceClaims that the status of its pods names, so its writes keep these
+// names. Refusing a change would also refuse a kubelet that has not seen them yet.
+static void keep_claim_names(Core__Pod *pod, const Core__Pod *old) {
+    static const Core__PodStatus none = {0};
+    const Core__PodStatus *was = old->status ? old->status : &none;
+    if (!pod->status) return;
+    pod->status->n_resourceclaimstatuses = was->n_resourceclaimstatuses;
+    pod->status->resourceclaimstatuses = was->resourceclaimstatuses;
+    pod->status->extendedresourceclaimstatus = was->extendedresourceclaimstatus;
+}
+
 static const char *pod_refusal(const deciding_t *d) {
     arena_t *arena = d->arena;
     const ProtobufCMessage *obj = d->obj, *old = d->old;
@@ -213,6 +224,8 @@ static const char *own_node_refusal(const deciding_t *d) {
 // object may be a master that has not registered yet.
 bool node_restriction_mutate(deciding_t *d) {
     const request_t *r = d->r;
+    if (r->who.node && r->stored == &pod_kind && d->change == CHANGE_STATUS)
+        keep_claim_names((Core__Pod *)d->obj, (const Core__Pod *)d->old);
     if (!r->who.node || r->who.is_client || r->stored != &node_kind || d->change != CHANGE_CREATE)
         return true;
     const Machines__Machine *machine = decide_find(d, &machine_kind, "", r->who.node);

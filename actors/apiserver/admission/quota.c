@@ -2,6 +2,7 @@
 // than allowed. What it uses is added to the quota's status in the transaction that creates it, so
 // that two requests cannot use the same rest.
 #include "actors/apiserver/admission/plugins.h"
+#include "runtime/api/devices/device_usage.h"
 #include "runtime/api/helpers/pod_level.h"
 #include "runtime/api/helpers/resources.h"
 #include "runtime/api/helpers/usage.h"
@@ -116,6 +117,7 @@ static bool may_use_more(const deciding_t *d) {
 static quantities_t growth(const deciding_t *d, const Core__ResourceQuota *quota) {
     int64_t now_ms = d->world->now_wall_ms;
     quantities_t usage = usage_of(d->arena, d->r->stored, d->obj, now_ms);
+    device_usage_add(&usage, d->obj, d->world->find, d->world->lookup_arg);
     if (!d->old || !usage_in_scopes(quota->spec, d->old)) return usage;
     quantities_t before = usage_of(d->arena, d->r->stored, d->old, now_ms);
     for (size_t i = 0; i < usage.len; i++) {

@@ -1,4 +1,5 @@
 #include "actors/apiserver/auth/node_uses.h"
+#include "runtime/api/devices/pod_claims.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/fill.h"
@@ -78,7 +79,8 @@ static void use_all(uses_t *u, const Core__Pod *pod) {
     for (size_t i = 0; i < spec->n_imagepullsecrets; i++)
         use(u, SECRETS, name_of(spec->imagepullsecrets[i]));
     for (size_t i = 0; i < spec->n_resourceclaims; i++)
-        use(u, "resourceclaims", spec->resourceclaims[i]->resourceclaimname);
+        use(u, "resourceclaims", pod_device_claim_name(pod, spec->resourceclaims[i]));
+    use(u, "resourceclaims", pod_extended_claim_name(pod));
 }
 
 static void uses_done(uses_t *u) {
@@ -128,10 +130,14 @@ static void count_pod(node_uses_t *x, const cached_t *cached, int by) {
     uses_done(&u);
 }
 
-static bool has_same_spec(const cached_t *was, const cached_t *now) {
-    enum { SPEC = 2 };
-    return was && now &&
-           bytes_eq(packed_at(blob_bytes(was->blob), SPEC), packed_at(blob_bytes(now->blob), SPEC));
+// The spec names what a pod uses. Only the names of generated ResourceClaims are in the status.
+static bool has_same_uses(const cached_t *was, const cached_t *now) {
+    enum { SPEC = 2, STATUS = 3, SPEC_CLAIMS = 39, STATUS_EXTENDED_CLAIM = 18 };
+    if (!was || !now) return false;
+    bytes_t a = blob_bytes(was->blob), b = blob_bytes(now->blob), spec = packed_at(a, SPEC);
+    return bytes_eq(spec, packed_at(b, SPEC)) && !packed_at(spec, SPEC_CLAIMS).len &&
+           bytes_eq(packed_at(packed_at(a, STATUS), STATUS_EXTENDED_CLAIM),
+                    packed_at(packed_at(b, STATUS), STATUS_EXTENDED_CLAIM));
 }
 
 // ---- volumes ------------------------------------------------------------------------------------
@@ -167,7 +173,7 @@ void node_uses_change(node_uses_t *x, const cached_t *was, const cached_t *now) 
         count_owned(x, now, 1);
         count_owned(x, was, -1);
     }
-    if (k != &pod_kind || has_same_spec(was, now)) return;
+    if (k != &pod_kind || has_same_uses(was, now)) return;
     count_pod(x, now, 1);
     count_pod(x, was, -1);
 }

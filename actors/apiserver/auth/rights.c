@@ -39,6 +39,8 @@ RULES(scheduler_rules) = {
     RULE(MAY("update", "patch"), GROUP(""), ON("pods/status")),
     RULE(MAY("delete"), GROUP(""), ON("pods")),                  // preemption
     RULE(MAY("patch"), GROUP(""), ON("persistentvolumeclaims")), // the node of a claim's first pod
+    RULE(MAY("create", "update", "delete"), GROUP("resource.k8s.io"),
+         ON("resourceclaims", "resourceclaims/status", "resourceclaims/binding")),
     RULE(MAY(WRITE), GROUP(""), ON("events")),
     RULE(MAY(WRITE), GROUP("coordination.k8s.io"), ON("leases")),
 };

@@ -2,6 +2,7 @@
 // times of its conditions, the last phase change of a volume.
 #include "actors/apiserver/write/stages.h"
 #include "k8s/certificates_v1.pb-c.h"
+#include "k8s/resource_v1.pb-c.h"
 #include "runtime/api/check.h"
 #include "runtime/api/message/conditions.h"
 
@@ -65,6 +66,16 @@ static void set_phase_time(deciding_t *d, Core__PersistentVolume *volume,
         status->lastphasetransitiontime = time_new(d->arena, d->world->now_wall_ms);
 }
 
+// ---- devices ------------------------------------------------------------------------------------
+static void set_taint_times(deciding_t *d, const Resource__ResourceSliceSpec *spec) {
+    for (size_t i = 0; spec && i < spec->n_devices; i++)
+        for (size_t k = 0; k < spec->devices[i]->n_taints; k++) {
+            Resource__DeviceTaint *taint = spec->devices[i]->taints[k];
+            if (!taint->timeadded)
+                taint->timeadded = time_new(d->arena, d->world->now_wall_ms / 1000 * 1000);
+        }
+}
+
 void fill_server_fields(deciding_t *d) {
     const kind_t *k = d->r->stored;
     bool is_status = d->change == CHANGE_STATUS;
@@ -74,4 +85,6 @@ void fill_server_fields(deciding_t *d) {
         set_condition_times(d, (server_csr_t *)d->obj, (const server_csr_t *)d->old);
     else if (k == &persistentvolume_kind && is_status)
         set_phase_time(d, (Core__PersistentVolume *)d->obj, (const Core__PersistentVolume *)d->old);
+    else if (k == &resourceslice_kind)
+        set_taint_times(d, ((Resource__ResourceSlice *)d->obj)->spec);
 }

@@ -8,12 +8,14 @@
 #include "actors/controllers/scaling/resourcequota_plan.h"
 #include "runtime/api/helpers/pod_sizes.h"
 
-enum { QUOTAS, PODS, SERVICES, CLAIMS };
+enum { QUOTAS, PODS, SERVICES, CLAIMS, DEVICE_CLAIMS, DEVICE_CLASSES };
 static const follow_t follows[] = {
     [QUOTAS] = {"", "v1", "ResourceQuota", {index_by_namespace}},
     [PODS] = {"", "v1", "Pod", {index_by_namespace}},
     [SERVICES] = {"", "v1", "Service"},
     [CLAIMS] = {"", "v1", "PersistentVolumeClaim"},
+    [DEVICE_CLAIMS] = {"resource.k8s.io", "v1", "ResourceClaim"},
+    [DEVICE_CLASSES] = {"resource.k8s.io", "v1", "DeviceClass"},
     {0},
 };
 
@@ -45,7 +47,14 @@ static void on_change(void *arg, const kind_t *kind, const record_t *was, const 
             controller_touch_record(arg, quotas.at[i]);
 }
 
+// A class decides which extended resource its devices count for.
+static void on_class(void *arg, const record_t *was, const record_t *is) {
+    records_t quotas = informer_all(controller_cache(arg, QUOTAS));
+    for (size_t i = 0; i < quotas.len; i++) controller_touch_record(arg, quotas.at[i]);
+}
+
 static void start(controller_t *c) {
+    informer_subscribe(controller_cache(c, DEVICE_CLASSES), on_class, c);
     controller_touch_each(c, QUOTAS);
     controller_follow_all(c, on_change, c);
 }
@@ -79,6 +88,11 @@ static bool add_kinds(controller_t *c, const record_t *quota, quota_view_t *view
     return !is_behind;
 }
 
+static const ProtobufCMessage *find(void *arg, const kind_t *k, const char *ns, const char *name) {
+    const record_t *r = informer_get(controller_informer_of(arg, k), ns, name);
+    return r ? r->object : NULL;
+}
+
 // Counting a namespace of many pods each time that one of them changes would take all the time.
 enum { OBJECTS_PER_REST_MS = 500 };
 
@@ -90,7 +104,9 @@ static void sync(controller_t *c, const char *key) {
     }
     quota_memory_t *m = controller_memory(c, key);
     quota_view_t view = {.quota = RECORD_AS(Core__ResourceQuota, r),
-                         .now_wall_ms = actor_wall_ms(controller_actor(c))};
+                         .now_wall_ms = actor_wall_ms(controller_actor(c)),
+                         .find = find,
+                         .find_arg = c};
     if (!view.quota->spec) return;
     if (!add_kinds(c, r, &view) && m->waits++ < BEHIND_WAITS_MAX) {
         controller_touch_after(c, key, BEHIND_WAIT_MS);

@@ -5,6 +5,7 @@ static void count(const quota_view_t *v, const quota_objects_t *of, quantities_t
         const ProtobufCMessage *obj = of->objects.at[i]->object;
         if (!usage_in_scopes(v->quota->spec, obj)) continue;
         quantities_t usage = usage_of(used->arena, of->kind, obj, v->now_wall_ms);
+        device_usage_add(&usage, obj, v->find, v->find_arg);
         for (size_t k = 0; k < usage.len; k++)
             if (quantities_find(used, usage.at[k].name))
                 quantities_add(used, usage.at[k].name, usage.at[k].q, usage.at[k].like);

@@ -1,6 +1,7 @@
 // resourcequota_plan - the status of a ResourceQuota: its limits, and what the objects of its
 // namespace use of each. Pure.
 #pragma once
+#include "runtime/api/devices/device_usage.h"
 #include "runtime/api/helpers/usage.h"
 #include "runtime/client/record.h"
 
@@ -14,6 +15,8 @@ typedef struct {
     const quota_objects_t *kinds; // those that the quota limits
     size_t kinds_len;
     int64_t now_wall_ms;
+    device_usage_find_fn *find;
+    void *find_arg;
 } quota_view_t;
 
 // NULL: the status is right as it is.

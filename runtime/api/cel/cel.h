@@ -90,6 +90,9 @@ cel_value_t cel_of_text(const char *text);
 // A map; names and values are borrowed. A value may be an error, which counts where it is used.
 cel_value_t cel_map(arena_t *arena, const char *const *names, const cel_value_t *values,
                     size_t len);
+// The same, but reading a key that the map lacks gives `missing` and no error.
+cel_value_t cel_map_or(arena_t *arena, const char *const *names, const cel_value_t *values,
+                       size_t len, cel_value_t missing);
 cel_value_t cel_list(arena_t *arena, const cel_value_t *at, size_t len); // `at` is borrowed
 cel_value_t cel_optional(arena_t *arena, const cel_value_t *of);         // `of` NULL: none
 // Returns whether the expression reads this one of the variables of cel_compile.

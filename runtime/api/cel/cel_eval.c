@@ -46,6 +46,10 @@ static bool find_item(cel_run_t *run, const cel_value_t *in, const cel_value_t *
                       cel_value_t *ret, cel_value_t *ret_error) {
     if (in->type == CEL_MAP) {
         if (cel_map_get(run, in, key, ret)) return true;
+        if (in->items->missing) {
+            *ret = *in->items->missing;
+            return true;
+        }
         if (!ret_error) return false;
         *ret_error = key->type == CEL_STRING ? cel_error(run, "no such key: %s", key->text)
                                              : cel_error(run, "no such key");

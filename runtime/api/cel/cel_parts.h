@@ -92,6 +92,7 @@ struct cel_items {
     node_index_t by_name;    // of a map that is not read yet; made with the first look
     const cel_value_t *keys; // of a map
     const cel_value_t *at;
+    const cel_value_t *missing; // of a map: the value of all other keys; NULL: none
     size_t len;
 };
 cel_value_t cel_error(cel_run_t *run, const char *fmt, ...) PRINTF_LIKE(2, 3);

@@ -27,6 +27,13 @@ cel_value_t cel_string(const char *text, size_t len) {
     return (cel_value_t){.type = CEL_STRING, .text = text, .len = len};
 }
 
+cel_value_t cel_map_or(arena_t *arena, const char *const *names, const cel_value_t *values,
+                       size_t len, cel_value_t missing) {
+    cel_value_t map = cel_map(arena, names, values, len);
+    map.items->missing = arena_dup(arena, &missing, sizeof missing);
+    return map;
+}
+
 cel_value_t cel_list(arena_t *arena, const cel_value_t *at, size_t len) {
     cel_items_t *items = ARENA_NEW(arena, cel_items_t);
     *items = (cel_items_t){.at = at, .len = len};

@@ -42,6 +42,10 @@ bool resource_is_extended(const char *name) {
     return !is_native(name) && !has_prefix(name, REQUESTS);
 }
 
+bool resource_may_be_devices(const char *name) {
+    return resource_is_extended(name) || has_prefix(name, RESOURCE_OF_CLASS);
+}
+
 bool resource_is_counted(const char *name) {
     return is_one_of(name, counted) || resource_is_extended(name);
 }

@@ -4,6 +4,9 @@
 #include "runtime/api/check.h"
 #include "runtime/api/values/quantity.h"
 
+// Followed by the name of a DeviceClass, it is a resource that stands for the class's devices.
+#define RESOURCE_OF_CLASS "deviceclass.resource.kubernetes.io/"
+bool resource_may_be_devices(const char *name); // an extended resource, or that of a class
 bool resource_is_extended(const char *name);    // "example.com/gpu": only whole ones, never shared
 bool resource_is_counted(const char *name);     // only whole numbers make sense
 bool resource_may_overcommit(const char *name); // more may be promised than there is

@@ -58,11 +58,15 @@ static void add_pod(quantities_t *to, const Core__Pod *pod, int64_t now_wall_ms)
         const quantities_item_t *one = &requests.at[i];
         bool is_huge = has_prefix(one->name, HUGEPAGES);
         if (is_compute(one->name) || is_huge) add_as(to, "", one);
-        if (is_compute(one->name) || is_huge || resource_is_extended(one->name))
+        if (is_compute(one->name) || is_huge || resource_may_be_devices(one->name))
             add_as(to, "requests.", one);
     }
     for (size_t i = 0; i < limits.len; i++)
         if (is_compute(limits.at[i].name)) add_as(to, "limits.", &limits.at[i]);
+}
+
+static bool is_device_request(const char *name) {
+    return has_prefix(name, "requests.") && resource_may_be_devices(name + strlen("requests."));
 }
 
 static bool is_pod_resource(const char *name) {
@@ -71,7 +75,7 @@ static bool is_pod_resource(const char *name) {
     for (size_t i = 0; i < LENGTH_OF(prefixes); i++)
         if (has_prefix(name, prefixes[i]) && is_compute(name + strlen(prefixes[i]))) return true;
     if (has_prefix(name, HUGEPAGES) || has_prefix(name, "requests." HUGEPAGES)) return true;
-    return has_prefix(name, "requests.") && resource_is_extended(name + strlen("requests."));
+    return is_device_request(name);
 }
 
 // ---- services -----------------------------------------------------------------------------------
@@ -135,6 +139,8 @@ bool usage_has_resource(const kind_t *k, const char *resource) {
     if (is_count_of(k, resource)) return true;
     if (has_old_name(k) && streq(resource, k->plural)) return true;
     if (is_pod(k)) return is_pod_resource(resource);
+    if (k == &resourceclaim_kind)
+        return has_suffix(resource, USAGE_DEVICES_SUFFIX) || is_device_request(resource);
     if (is_service(k)) return has_prefix(resource, "services.");
     return is_claim(k) && (streq(resource, "requests.storage") || strstr(resource, CLASS_SUFFIX));
 }

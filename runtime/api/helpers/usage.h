@@ -4,6 +4,8 @@
 #include "runtime/api/helpers/quantities.h"
 #include "runtime/api/kinds.h"
 
+#define USAGE_DEVICES_SUFFIX ".deviceclass.resource.k8s.io/devices" // follows the name of a class
+
 // Pods that have ended, or should be gone, use nothing but their place in the store ("count/pods").
 quantities_t usage_of(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj,
                       int64_t now_wall_ms);

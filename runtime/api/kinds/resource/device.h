@@ -17,6 +17,20 @@ void check_device_selectors(field_errors_t *e, const path_t *path,
 void check_device_configuration(field_errors_t *e, const path_t *path,
                                 const Resource__DeviceConfiguration *configuration);
 
+// ---- taints, counters, shares and binding conditions (device_sharing.c) -------------------------
+void check_device_tolerations(field_errors_t *e, const path_t *path,
+                              Resource__DeviceToleration *const *at, size_t len);
+void check_device_taints(field_errors_t *e, const path_t *path, const Resource__Device *device);
+void check_counter_sets(field_errors_t *e, const path_t *path,
+                        const Resource__ResourceSliceSpec *spec);
+void check_consumed_counters(field_errors_t *e, const path_t *path, const Resource__Device *device);
+void check_request_policy(field_errors_t *e, const path_t *path, const Resource__Device *device,
+                          const Resource__DeviceCapacity *capacity);
+void check_share_id(field_errors_t *e, const path_t *path, const char *id); // NULL is valid
+// `path` is that of the device or the result that has both lists.
+void check_binding_conditions(field_errors_t *e, const path_t *path, const char *const *wanted,
+                              size_t wanted_len, const char *const *failures, size_t failures_len);
+
 // ---- the spec of a claim (device_claim.c) -------------------------------------------------------
 void device_claim_defaults(arena_t *arena, Resource__ResourceClaimSpec *spec);
 void check_device_claim(field_errors_t *e, const path_t *path,

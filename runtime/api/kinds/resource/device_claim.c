@@ -11,16 +11,22 @@ enum { ALTERNATIVES_MAX = 8, CONSTRAINTS_MAX = 32 };
 // ---- defaults -----------------------------------------------------------------------------------
 static bool is_exact_count(const char *mode) { return streq(or_empty(mode), "ExactCount"); }
 
+static void toleration_defaults(Resource__DeviceToleration *const *at, size_t len) {
+    for (size_t i = 0; i < len; i++) FILL_STR(at[i]->operator_, "Equal");
+}
+
 static void request_defaults(Resource__DeviceRequest *request) {
     Resource__ExactDeviceRequest *exactly = request->exactly;
     if (exactly) {
         FILL_STR(exactly->allocationmode, "ExactCount");
         if (is_exact_count(exactly->allocationmode)) FILL_NUM(exactly, count, 1);
+        toleration_defaults(exactly->tolerations, exactly->n_tolerations);
     }
     for (size_t i = 0; i < request->n_firstavailable; i++) {
         Resource__DeviceSubRequest *one = request->firstavailable[i];
         FILL_STR(one->allocationmode, "ExactCount");
         if (is_exact_count(one->allocationmode)) FILL_NUM(one, count, 1);
+        toleration_defaults(one->tolerations, one->n_tolerations);
     }
 }
 
@@ -57,6 +63,8 @@ static void check_alternatives(field_errors_t *e, const path_t *path,
                             rule_dns_subdomain);
         check_device_selectors(e, PATH(one, "selectors"), at[i]->selectors, at[i]->n_selectors);
         check_allocation_mode(e, one, at[i]->allocationmode, at[i]->count);
+        check_device_tolerations(e, PATH(one, "tolerations"), at[i]->tolerations,
+                                 at[i]->n_tolerations);
     }
     tell_repeats(e, path, &names);
 }
@@ -76,6 +84,8 @@ static void check_request(field_errors_t *e, const path_t *path,
                             rule_dns_subdomain);
         check_device_selectors(e, PATH(at, "selectors"), exactly->selectors, exactly->n_selectors);
         check_allocation_mode(e, at, exactly->allocationmode, exactly->count);
+        check_device_tolerations(e, PATH(at, "tolerations"), exactly->tolerations,
+                                 exactly->n_tolerations);
     } else {
         tell_required(e, path, TEXT_ONE_REQUEST);
     }
@@ -132,12 +142,15 @@ void check_request_references(field_errors_t *e, const path_t *path,
 static void check_constraint(field_errors_t *e, const path_t *path,
                              const Resource__DeviceClaim *devices,
                              const Resource__DeviceConstraint *constraint) {
-    const path_t *attribute = PATH(path, "matchAttribute");
-    const char *name = constraint->matchattribute;
+    bool matches = constraint->matchattribute != NULL;
+    const path_t *attribute = PATH(path, matches ? "matchAttribute" : "distinctAttribute");
+    const char *name = matches ? constraint->matchattribute : constraint->distinctattribute;
     check_request_references(e, PATH(path, "requests"), devices, constraint->requests,
                              constraint->n_requests);
     if (!name) {
-        tell_required(e, attribute, NULL);
+        tell_required(e, path,
+                      "exactly one of \"matchAttribute\" or \"distinctAttribute\" is required, but "
+                      "multiple fields are set");
         return;
     }
     check_attribute_name(e, attribute, name);

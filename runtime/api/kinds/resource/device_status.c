@@ -26,8 +26,9 @@ enum {
 
 // ---- devices of an allocation -------------------------------------------------------------------
 static const char *device_id(arena_t *arena, const char *driver, const char *pool,
-                             const char *device) {
-    return arena_printf(arena, "%s/%s/%s", or_empty(driver), or_empty(pool), or_empty(device));
+                             const char *device, const char *share) {
+    return arena_printf(arena, "%s/%s/%s%s%s", or_empty(driver), or_empty(pool), or_empty(device),
+                        share ? "/" : "", or_empty(share));
 }
 
 static names_t allocated_ids(arena_t *arena, const claim_status_t *status) {
@@ -37,7 +38,7 @@ static names_t allocated_ids(arena_t *arena, const claim_status_t *status) {
     const char **ids = ARENA_ARRAY(arena, const char *, len + 1);
     for (size_t i = 0; i < len; i++) {
         const allocated_device_t *one = devices->results[i];
-        ids[i] = device_id(arena, one->driver, one->pool, one->device);
+        ids[i] = device_id(arena, one->driver, one->pool, one->device, one->shareid);
     }
     return names_of(arena, ids, len, NAMES_ARE_ITEMS);
 }
@@ -47,7 +48,7 @@ void drop_released_devices(arena_t *arena, claim_status_t *status, const claim_s
     size_t len = 0;
     for (size_t i = 0; i < status->n_devices; i++) {
         Resource__AllocatedDeviceStatus *one = status->devices[i];
-        const char *id = device_id(arena, one->driver, one->pool, one->device);
+        const char *id = device_id(arena, one->driver, one->pool, one->device, one->shareid);
         if (!names_has(&before, id) || names_has(&now, id)) status->devices[len++] = one;
     }
     status->n_devices = len;
@@ -115,6 +116,7 @@ static void check_device_status(field_errors_t *e, const path_t *path, const nam
     check_driver_name(e, PATH(path, "driver"), one->driver);
     check_pool_name(e, PATH(path, "pool"), one->pool);
     check_rule(e, PATH(path, "device"), one->device, rule_dns_label);
+    check_share_id(e, PATH(path, "shareID"), one->shareid);
     if (!names_has(allocated, id))
         tell_invalid(e, path, id, "must be an allocated device in the claim");
     check_device_conditions(e, PATH(path, "conditions"), one->conditions, one->n_conditions);
@@ -128,7 +130,7 @@ static void check_device_statuses(field_errors_t *e, const path_t *path,
     names_t allocated = allocated_ids(e->arena, status);
     for (size_t i = 0; i < status->n_devices; i++) {
         const Resource__AllocatedDeviceStatus *one = status->devices[i];
-        ids[i] = device_id(e->arena, one->driver, one->pool, one->device);
+        ids[i] = device_id(e->arena, one->driver, one->pool, one->device, one->shareid);
         check_device_status(e, PATH_AT(path, i), &allocated, ids[i], one);
     }
     names_t names = names_of(e->arena, ids, status->n_devices, NAMES_ARE_ITEMS);
@@ -178,6 +180,9 @@ static void check_results(field_errors_t *e, const path_t *path,
         check_driver_name(e, PATH(at, "driver"), one->driver);
         check_pool_name(e, PATH(at, "pool"), one->pool);
         check_rule(e, PATH(at, "device"), one->device, rule_dns_label);
+        check_binding_conditions(e, at, one->bindingconditions, one->n_bindingconditions,
+                                 one->bindingfailureconditions, one->n_bindingfailureconditions);
+        check_share_id(e, PATH(at, "shareID"), one->shareid);
     }
 }
 

@@ -1,4 +1,5 @@
 // deviceclass - DeviceClass: a sort of devices that claims ask for.
+#include "runtime/api/helpers/resources.h"
 #include "runtime/api/kinds/resource/device.h"
 
 static void device_class_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old,
@@ -8,6 +9,11 @@ static void device_class_validate(const ProtobufCMessage *obj, const ProtobufCMe
     check_meta(e, obj, old, false, rule_dns_subdomain);
     if (!spec) return;
     check_device_selectors(e, PATH(path, "selectors"), spec->selectors, spec->n_selectors);
+    const char *name = spec->extendedresourcename;
+    if (name && (!resource_is_extended(name) ||
+                 !rule_holds(rule_qualified_name, arena_printf(e->arena, "requests.%s", name))))
+        tell_invalid(e, PATH(path, "extendedResourceName"), name,
+                     "must be a valid extended resource name");
     if (!check_list_len(e, configs, spec->n_config, DEVICE_CONFIGS_MAX)) return;
     for (size_t i = 0; i < spec->n_config; i++)
         check_device_configuration(e, PATH_AT(configs, i), spec->config[i]->deviceconfiguration);
@@ -15,8 +21,9 @@ static void device_class_validate(const ProtobufCMessage *obj, const ProtobufCMe
 
 // ---- texts --------------------------------------------------------------------------------------
 static const explain_text_t device_class_texts[] = {
-    {"DeviceClass", "A sort of devices that claims ask for. No devices are allocated yet."},
+    {"DeviceClass", "A sort of devices that claims ask for."},
     {"DeviceClassSpec.config", "How drivers set up devices of the class."},
+    {"DeviceClassSpec.extendedResourceName", "The resource by which containers may ask for them."},
     {"DeviceClassSpec.selectors", "What is true of every device of the class."},
     {"DeviceSelector.cel", "An expression about `device`: its driver, attributes and capacity."},
     {"CELDeviceSelector.expression", "The expression; it gives true for devices that match."},

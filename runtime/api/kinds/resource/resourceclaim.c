@@ -67,7 +67,7 @@ static const column_t claim_columns[] = {
 };
 
 static const explain_text_t claim_texts[] = {
-    {"ResourceClaim", "Devices that pods want. None are allocated yet."},
+    {"ResourceClaim", "Devices that pods want."},
     {"ResourceClaim.spec", "The devices that are wanted; it cannot change."},
     {"ResourceClaim.status", "The devices that were allocated, and the pods that use them."},
     {"ResourceClaimSpec.devices", "Requests for devices, with constraints and configurations."},
@@ -77,13 +77,17 @@ static const explain_text_t claim_texts[] = {
     {"DeviceClaim.config", "How drivers set up the devices."},
     {"DeviceClaim.constraints", "What the devices of several requests must have in common."},
     {"DeviceClaim.requests", "The devices that are wanted; all requests must be met."},
+    {"DeviceConstraint.distinctAttribute", "An attribute in which all the devices must differ."},
+    {"DeviceConstraint.matchAttribute", "An attribute in which all the devices must be equal."},
     {"DeviceRequest.exactly", "Devices of one class."},
     {"DeviceRequest.firstAvailable", "Alternatives; the first that can be met is taken."},
     {"ExactDeviceRequest.adminAccess", "Whether devices that others use are good, too."},
     {"ExactDeviceRequest.allocationMode", "ExactCount: as many as `count`; All: all that match."},
+    {"ExactDeviceRequest.capacity", "How much of each device's capacity is needed."},
     {"ExactDeviceRequest.count", "How many devices are wanted."},
     {"ExactDeviceRequest.deviceClassName", "The class of the devices."},
     {"ExactDeviceRequest.selectors", "What must be true of the devices, besides their class."},
+    {"ExactDeviceRequest.tolerations", "The taints that the devices may have."},
     {0},
 };
 

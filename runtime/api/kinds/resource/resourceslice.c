@@ -5,10 +5,17 @@
 
 typedef Resource__ResourceSliceSpec slice_spec_t;
 
-enum { DEVICES_MAX = 128, PROPERTIES_MAX = 32, ATTRIBUTE_MAX_BYTES = 64 };
+enum {
+    DEVICES_MAX = 128,
+    ADVANCED_DEVICES_MAX = 64, // if a device has taints or consumes counters
+    PROPERTIES_MAX = 32,
+    ATTRIBUTE_MAX_BYTES = 64,
+};
 
 #define TEXT_ONE_OF_NODES \
     "exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required"
+
+#define TEXT_UNSET_OR_TRUE "must be either unset or set to true"
 
 static const slice_spec_t *spec_of(const ProtobufCMessage *obj) {
     return ((const Resource__ResourceSlice *)obj)->spec;
@@ -17,6 +24,16 @@ static const slice_spec_t *spec_of(const ProtobufCMessage *obj) {
 static void slice_defaults(arena_t *arena, ProtobufCMessage *obj) {
     object_meta(arena, obj);
     fill_message(arena, fill_message(arena, obj, "spec"), "pool");
+}
+
+// An allocation joins the selectors of its devices, which needs a single term of each.
+static void check_slice_selector(field_errors_t *e, const path_t *path,
+                                 const Core__NodeSelector *selector) {
+    const path_t *at = PATH(path, "nodeSelector");
+    check_node_selector(e, at, selector);
+    if (selector->n_nodeselectorterms != 1)
+        tell_invalid_raw(e, PATH(at, "nodeSelectorTerms"), "[]",
+                         "must have exactly one node selector term");
 }
 
 // ---- devices ------------------------------------------------------------------------------------
@@ -36,7 +53,32 @@ static void check_attribute(field_errors_t *e, const path_t *path,
     if (values > 1) tell_invalid_raw(e, path, "{}", "exactly one value must be specified");
 }
 
-static void check_device(field_errors_t *e, const path_t *path, const Resource__Device *device) {
+static void check_device_nodes(field_errors_t *e, const path_t *path, const slice_spec_t *spec,
+                               const Resource__Device *device) {
+    static const char one_of[] =
+        "exactly one of `nodeName`, `nodeSelector`, or `allNodes` is required when "
+        "`perDeviceNodeSelection` is set to true in the ResourceSlice spec";
+    if (!spec->perdevicenodeselection) {
+        if (device->nodename || device->nodeselector || device->has_allnodes)
+            tell_invalid_raw(e, path, "null",
+                             "`nodeName`, `nodeSelector` and `allNodes` can only be set if "
+                             "`perDeviceNodeSelection` is set to true in the ResourceSlice spec");
+        return;
+    }
+    if (!is_empty(device->nodename))
+        check_rule(e, PATH(path, "nodeName"), device->nodename, rule_dns_subdomain);
+    else if (device->nodename)
+        tell_invalid(e, PATH(path, "nodeName"), "", "must not be empty");
+    if (device->nodeselector) check_slice_selector(e, path, device->nodeselector);
+    if (device->has_allnodes && !device->allnodes)
+        tell_invalid_raw(e, PATH(path, "allNodes"), "false", TEXT_UNSET_OR_TRUE);
+    int count = !is_empty(device->nodename) + !!device->nodeselector + !!device->allnodes;
+    if (!count) tell_required(e, path, one_of);
+    if (count > 1) tell_invalid_raw(e, path, "null", one_of);
+}
+
+static void check_device(field_errors_t *e, const path_t *path, const slice_spec_t *spec,
+                         const Resource__Device *device) {
     size_t properties = device->n_attributes + device->n_capacity;
     check_rule(e, PATH(path, "name"), device->name, rule_dns_label);
     if (properties > PROPERTIES_MAX)
@@ -50,8 +92,22 @@ static void check_device(field_errors_t *e, const path_t *path, const Resource__
     }
     for (size_t i = 0; i < device->n_capacity; i++) {
         const char *name = or_empty(device->capacity[i]->key);
-        check_attribute_name(e, PATH_KEY(PATH(path, "capacity"), name), name);
+        const path_t *at = PATH_KEY(PATH(path, "capacity"), name);
+        check_attribute_name(e, at, name);
+        check_request_policy(e, PATH(at, "requestPolicy"), device, device->capacity[i]->value);
     }
+    check_device_taints(e, PATH(path, "taints"), device);
+    check_consumed_counters(e, PATH(path, "consumesCounters"), device);
+    check_device_nodes(e, path, spec, device);
+    check_binding_conditions(e, path, device->bindingconditions, device->n_bindingconditions,
+                             device->bindingfailureconditions, device->n_bindingfailureconditions);
+}
+
+static int devices_max(const slice_spec_t *spec) {
+    for (size_t i = 0; i < spec->n_devices; i++)
+        if (spec->devices[i]->n_taints || spec->devices[i]->n_consumescounters)
+            return ADVANCED_DEVICES_MAX;
+    return DEVICES_MAX;
 }
 
 // ---- the spec -----------------------------------------------------------------------------------
@@ -66,7 +122,6 @@ static void check_pool(field_errors_t *e, const path_t *path, const Resource__Re
 }
 
 static void check_slice_nodes(field_errors_t *e, const path_t *path, const slice_spec_t *spec) {
-    const path_t *selector = PATH(path, "nodeSelector");
     text_t set = {.arena = e->arena};
     int count = 0;
     if (spec->nodename && *spec->nodename) {
@@ -78,15 +133,16 @@ static void check_slice_nodes(field_errors_t *e, const path_t *path, const slice
     }
     if (spec->nodeselector) {
         text_addf(&set, "%s`nodeSelector`", count++ ? ", " : "");
-        check_node_selector(e, selector, spec->nodeselector);
-        if (spec->nodeselector->n_nodeselectorterms != 1)
-            tell_invalid_raw(e, PATH(selector, "nodeSelectorTerms"), "[]",
-                             "must have exactly one node selector term");
+        check_slice_selector(e, path, spec->nodeselector);
     }
     if (spec->has_allnodes && spec->allnodes)
         text_addf(&set, "%s`allNodes`", count++ ? ", " : "");
     else if (spec->has_allnodes)
-        tell_invalid_raw(e, PATH(path, "allNodes"), "false", "must be either unset or set to true");
+        tell_invalid_raw(e, PATH(path, "allNodes"), "false", TEXT_UNSET_OR_TRUE);
+    if (spec->perdevicenodeselection)
+        text_addf(&set, "%s`perDeviceNodeSelection`", count++ ? ", " : "");
+    else if (spec->has_perdevicenodeselection)
+        tell_invalid_raw(e, PATH(path, "perDeviceNodeSelection"), "false", TEXT_UNSET_OR_TRUE);
     if (!count) tell_required(e, path, TEXT_ONE_OF_NODES);
     if (count > 1)
         tell_invalid(e, path, arena_printf(e->arena, "{%s}", text_str(&set)),
@@ -109,10 +165,13 @@ static void slice_validate(const ProtobufCMessage *obj, const ProtobufCMessage *
         check_unchanged(e, PATH(path, "nodeName"), spec->nodename, before->nodename);
     }
     check_slice_nodes(e, path, spec);
-    if (!check_list_len(e, devices, spec->n_devices, DEVICES_MAX)) return;
+    if (spec->n_sharedcounters && spec->n_devices)
+        tell_invalid(e, path, "", "only one of `sharedCounters` or `devices` is allowed");
+    check_counter_sets(e, PATH(path, "sharedCounters"), spec);
+    if (!check_list_len(e, devices, spec->n_devices, devices_max(spec))) return;
     names_t names = NAMES(e->arena, spec->devices, spec->n_devices, Resource__Device, name);
     for (size_t i = 0; i < spec->n_devices; i++)
-        check_device(e, PATH_AT(devices, i), spec->devices[i]);
+        check_device(e, PATH_AT(devices, i), spec, spec->devices[i]);
     tell_repeats(e, devices, &names);
 }
 
@@ -143,17 +202,25 @@ static const column_t slice_columns[] = {
 };
 
 static const explain_text_t slice_texts[] = {
-    {"ResourceSlice", "Devices that a driver offers. No devices are allocated yet."},
+    {"ResourceSlice", "Devices that a driver offers."},
     {"ResourceSliceSpec.allNodes", "Whether every node has access to the devices."},
     {"ResourceSliceSpec.devices", "The devices, at most 128."},
     {"ResourceSliceSpec.driver", "The driver of the devices; it cannot change."},
     {"ResourceSliceSpec.nodeName", "The node that has the devices; it cannot change."},
     {"ResourceSliceSpec.nodeSelector", "The nodes that have access to the devices."},
+    {"ResourceSliceSpec.perDeviceNodeSelection", "Whether each device names its own nodes."},
+    {"ResourceSliceSpec.sharedCounters", "Amounts that the devices of the pool consume."},
     {"ResourceSliceSpec.pool", "The pool of the devices, which may have several slices."},
     {"ResourcePool.generation", "Of a pool, the slices with the highest generation count."},
     {"ResourcePool.resourceSliceCount", "How many slices the pool has in this generation."},
     {"Device.attributes",
      "What selectors can ask for, each a number, a truth, a text or a version."},
+    {"Device.allowMultipleAllocations", "Whether several requests may share its capacity."},
+    {"Device.bindingConditions", "Conditions that must be true before a pod is bound."},
+    {"Device.bindingFailureConditions", "Conditions that make the scheduler allocate again."},
+    {"Device.bindsToNode", "Whether an allocation is valid only on its first pod's node."},
+    {"Device.consumesCounters", "What it takes from the pool's counters while it is allocated."},
+    {"Device.taints", "Only requests that tolerate them get the device."},
     {"Device.capacity", "Amounts that selectors can ask for."},
     {0},
 };

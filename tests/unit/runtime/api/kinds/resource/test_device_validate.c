@@ -76,7 +76,8 @@ Test(device_validate, claims)
          "spec.devices.constraints[0].requests[0]: Invalid value: \"a/big\": " REFERENCE_TEXT "\n"
          "spec.devices.constraints[0].requests[1]: Invalid value: \"q\": " REFERENCE_TEXT "\n"
          "spec.devices.constraints[0].requests[2]: Invalid value: \"a/b/c\": " REFERENCE_TEXT "\n"
-         "spec.devices.constraints[0].matchAttribute: Required value\n"
+         "spec.devices.constraints[0]: Required value: exactly one of \"matchAttribute\" or "
+         "\"distinctAttribute\" is required, but multiple fields are set\n"
          "spec.devices.constraints[1].matchAttribute: Invalid value: \"numa\": a fully qualified "
          "name must be a domain and a name separated by a slash"},
     };
