@@ -32,6 +32,9 @@ const controller_def_t *const controller_rows[] = {
     &servicecidrs_controller,  // further ranges of services
     &volumes_controller,       // claims and their volumes
     &ephemeral_controller,     // claims of single pods
+    &podclaims_controller,     // ResourceClaims from templates
+    &deviceclaims_controller,  // frees the devices of pods that are done
+    &devicetaints_controller,  // evicts pods from tainted devices
     &resourcequota_controller, // what namespaces use
     &disruption_controller,    // how many pods may be evicted
     &autoscaler_controller,    // numbers of pods by their load
