@@ -173,14 +173,14 @@ static void explain_pair(const sched_t *s, const sched_class_t *c, uint32_t slot
 
 // ---- DynamicResources --------------------------------------------------------------------------
 
-// No devices are allocated here.
 static bool passes_claims(const sched_t *s, const sched_class_t *c, uint32_t slot) {
-    return !c->spec->spec->n_resourceclaims;
+    return !c->refusals || sched_devices_try(s, c, slot).kind == SCHED_FITS;
 }
 
 static void explain_claims(const sched_t *s, const sched_class_t *c, uint32_t slot, arena_t *arena,
                            sched_reasons_t *reasons) {
-    add(reasons, "cannot allocate all claims", false);
+    const char *why = sched_devices_try(s, c, slot).why;
+    add(reasons, why ? why : "timed out trying to allocate devices", false);
 }
 
 const sched_filter_t sched_filters[] = {

@@ -260,6 +260,7 @@ sched_class_t *sched_class_take(sched_t *s, const Core__Pod *pod) {
     sched_class_t *c = take(s, &s->classes, msg_pack(arena, &slim->base));
     if (c->pods_len > 1) return c;
     if (sched_class_keeps_away(c)) vec_push(&s->anti, c);
+    if (c->spec->spec->n_resourceclaims) c->refusals = NEW(sched_refusals_t);
     // Without what only rules about other pods read.
     slim->metadata = NULL;
     c->shape = take(s, &s->shapes, msg_pack(arena, &slim->base));
@@ -270,6 +271,8 @@ void sched_class_free(sched_class_t *c) {
     free(c->keys);
     free(c->tree);
     sched_class_forget_pairs(c);
+    if (c->refusals) sched_refusals_done(c->refusals);
+    free(c->refusals);
     free(c->message);
     free(c->reasons);
     imap_done(&c->on_node);
@@ -482,9 +485,13 @@ uint32_t sched_class_best(sched_t *s, sched_class_t *c) {
     if (sched_class_has_pairs(s, c)) {
         sched_class_judge_pairs(s, c);
         tree_refresh(s, c->shape);
-        return look_at_all(s, c);
+        return c->refusals ? sched_devices_best(s, c) : look_at_all(s, c);
     }
     sched_class_forget_pairs(c); // perhaps the last pod that kept others away is gone
+    if (c->refusals) {
+        tree_refresh(s, c->shape);
+        return sched_devices_best(s, c);
+    }
     if (c->only_node) return look_at_only(s, c);
     // A class that is on most nodes would make the search look at most of them: it has a tree of
     // its own.
@@ -541,6 +548,7 @@ static tallies_t tally_nodes(sched_t *s, sched_class_t *c, arena_t *arena) {
                                          : "Preemption is not helpful for scheduling");
     }
     tallies_t tallies = {tally(&reasons, arena), tally(&preemption, arena)};
+    if (c->refusals && c->refusals->of_pod) tallies.reasons = c->refusals->of_pod;
     map_done(&reasons);
     map_done(&preemption);
     return tallies;

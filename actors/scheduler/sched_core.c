@@ -180,7 +180,8 @@ Core__Node *sched_slim_node(arena_t *arena, const Core__Node *node) {
     return out;
 }
 
-static void set_allocatable(sched_t *s, uint32_t slot, const Core__NodeStatus *status) {
+void sched_read_allocatable(sched_t *s, uint32_t slot) {
+    const Core__NodeStatus *status = s->nodes[slot].node->status;
     for (size_t i = 0; i < s->resources_len; i++) s->allocatable[i][slot] = 0;
     for (size_t i = 0; status && i < status->n_allocatable; i++) {
         size_t column = sched_resource(s, or_empty(status->allocatable[i]->key));
@@ -190,6 +191,9 @@ static void set_allocatable(sched_t *s, uint32_t slot, const Core__NodeStatus *s
             continue;
         s->allocatable[column][slot] = column == RES_CPU ? quantity_milli(q) : quantity_value(q);
     }
+    for (size_t i = RES_FIRST_OTHER; i < s->resources_len; i++)
+        if (s->is_served[i] && !s->allocatable[i][slot]) s->allocatable[i][slot] = INT32_MAX;
+    changed(s, slot);
 }
 
 void sched_node_set(sched_t *s, const Core__Node *node) {
@@ -212,9 +216,8 @@ void sched_node_set(sched_t *s, const Core__Node *node) {
     entry->arena = arena;
     entry->node = slim;
     entry->exists = true;
-    set_allocatable(s, slot, slim->status);
+    sched_read_allocatable(s, slot);
     s->nodes_changed++;
-    changed(s, slot);
     s->room++;
 }
 
@@ -587,6 +590,8 @@ static void add_binding(sched_t *s, sched_plan_t *plan, const sched_pod_t *pod) 
     sched_action_t *action = add_action(plan, pod);
     action->kind = SCHED_BIND;
     action->node = s->nodes[pod->slot].name;
+    if (pod->class_->refusals)
+        s->devices.take_node(s->devices.arg, pod->key, s->nodes[pod->slot].node);
 }
 
 static void bind_nominated(sched_t *s, int64_t now_ms, size_t actions_max, sched_plan_t *plan) {
@@ -688,6 +693,11 @@ static void bind_all(sched_t *s, int64_t now_ms, size_t actions_max, arena_t *ar
         }
         sched_class_t *c = heap.at[0];
         uint32_t slot = sched_class_best(s, c);
+        if (slot == UINT32_MAX && c->refusals && s->devices_are_late) {
+            plan->cut = true;
+            heap_pop(&heap);
+            continue;
+        }
         if (slot == UINT32_MAX) {
             bool tries = now_ms >= c->preempt_at_ms && may_preempt(s, c, &preemptions);
             if (tries && !preemptions.left) {

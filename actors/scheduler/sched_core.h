@@ -61,6 +61,28 @@ void sched_bound(sched_t *s, const char *ns, const char *name);
 // It is not: pending again after a back-off.
 void sched_unbound(sched_t *s, const char *ns, const char *name, int64_t now_ms);
 
+// ---- devices (sched_devices.c) -----------------------------------------------------------------
+// The core asks these functions about pods that have spec.resourceClaims. Pods with equal lists
+// must fit on the same nodes. Without the functions, such pods fit nowhere.
+typedef enum { SCHED_FITS, SCHED_NOT_HERE, SCHED_NOWHERE, SCHED_LATER } sched_verdict_kind_t;
+typedef struct {
+    sched_verdict_kind_t kind; // LATER: no time is left in this plan
+    const char *why;           // NOT_HERE, NOWHERE
+    int rank;                  // FITS: a lower rank counts for more than all scores
+} sched_verdict_t;
+typedef struct {
+    sched_verdict_t (*try_node)(void *arg, const char *pod_key, const Core__Node *node);
+    void (*take_node)(void *arg, const char *pod_key, const Core__Node *node); // it is assumed
+    // Returns whether devices serve this resource on the nodes that do not have it.
+    bool (*serves)(void *arg, const char *resource);
+    void *arg;
+} sched_devices_t;
+void sched_set_devices(sched_t *s, const sched_devices_t *devices); // copied
+void sched_devices_changed(sched_t *s); // a node that was refused may do now
+void sched_find_served(sched_t *s);     // asks `serves` about each resource again
+bool sched_has_resource(const sched_t *s, const char *name); // a node or a pod has named it
+size_t sched_resources_len(const sched_t *s);
+
 // ---- the plan ----------------------------------------------------------------------------------
 typedef struct {
     const char *namespace_, *name, *uid;

@@ -31,6 +31,13 @@ typedef struct {
     sched_pod_t *pod;
 } sched_used_port_t; // strings: the pod's class
 
+// Why devices do not fit for a class. The texts are owned.
+typedef struct {
+    uint64_t as_of; // s->devices_changed + s->nodes_changed
+    imap_t by_slot; // slot + 1 -> text
+    char *of_pod;   // on no node; NULL: it depends on the node
+} sched_refusals_t;
+
 // Pods that every rule treats alike: one template, one namespace, one owner.
 struct sched_class {
     arena_t arena;         // holds signature and spec
@@ -68,6 +75,7 @@ struct sched_class {
     // NULL.
     uint8_t *pair_no; // sched_pair_no_t
     int32_t *pair_score;
+    sched_refusals_t *refusals; // owned; NULL: it needs no devices, or is a shape
 
     sched_class_t *shape; // what filters and scores read of it, shared with classes that differ
                           // only in labels, namespace and owner; NULL: this is a shape
@@ -183,6 +191,11 @@ struct sched {
     uint32_t *change_log;  // ring: slots in the order they changed
     size_t change_log_cap; // power of two
     uint64_t changes;
+
+    sched_devices_t devices;
+    uint64_t devices_changed;
+    bool devices_are_late;               // the last search for a node was cut short
+    bool is_served[SCHED_RESOURCES_MAX]; // by devices, on nodes that do not have the resource
 };
 
 static inline const char *slot_name(const sched_t *s, uint32_t slot) { return s->nodes[slot].name; }
@@ -264,8 +277,15 @@ bool sched_ports_are_held(const sched_t *s, const sched_class_t *c, uint32_t slo
 bool sched_ports_are_its_own(const sched_t *s,
                              const sched_pod_t *pod); // nobody else uses them there
 
+// ---- devices (sched_devices.c) ------------------------------------------------------------------
+// Both are for classes with `refusals`. The shape's keys must be up to date for the second.
+sched_verdict_t sched_devices_try(const sched_t *s, const sched_class_t *c, uint32_t slot);
+uint32_t sched_devices_best(sched_t *s, const sched_class_t *c);
+void sched_refusals_done(sched_refusals_t *refusals);
+
 // ---- pods on their way (sched_core.c) -----------------------------------------------------------
 void sched_place(sched_t *s, sched_pod_t *pod, uint32_t slot, sched_pod_state_t state);
+void sched_read_allocatable(sched_t *s, uint32_t slot); // from its node
 void sched_unplace(sched_t *s, sched_pod_t *pod);
 void sched_count_on_node(const sched_pod_t *pod, int by); // in on_node and leaving of its class
 void sched_pend(sched_t *s, sched_pod_t *pod);

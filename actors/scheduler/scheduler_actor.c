@@ -1,4 +1,5 @@
 #include "actors/scheduler/scheduler_actor.h"
+#include "actors/scheduler/device_gate.h"
 #include "actors/scheduler/sched_core.h"
 #include "actors/scheduler/volume_gate.h"
 #include "runtime/api/helpers/pod.h"
@@ -25,6 +26,7 @@ enum {
     TAG_BUDGETS,
     TAG_VOLUMES,                 // and two more
     TAG_CLAIM = TAG_VOLUMES + 3, // a claim is told its node; timer: that failed
+    TAG_DEVICES = 200,           // DEVICE_GATE_TAGS of them
     ACTIONS_PER_SETTLE = 256,    // keeps a round below its 5 ms
 };
 
@@ -61,6 +63,7 @@ typedef struct {
     imap_t looks;        // ask id -> key of `unknown`, owned
     workqueue_t unknown; // "ns/name": bound or not? to be read live
     volume_gate_t gate;
+    device_gate_t devices;
 } scheduler_t;
 
 static void binding_free(binding_t *b) {
@@ -83,7 +86,7 @@ static void on_node(void *arg, const record_t *was, const record_t *is) {
 
 static void look_at_pod(void *arg, const record_t *pod) {
     scheduler_t *self = arg;
-    const Core__Pod *seen = volume_gate_pass(&self->gate, pod);
+    const Core__Pod *seen = device_gate_pass(&self->devices, pod, volume_gate_pass(&self->gate, pod));
     if (seen)
         sched_pod_set(self->core, seen, actor_now_ms(self->me));
     else
@@ -96,6 +99,7 @@ static void on_pod(void *arg, const record_t *was, const record_t *is) {
         look_at_pod(self, is);
     } else {
         volume_gate_forget(&self->gate, was);
+        device_gate_forget(&self->devices, was->key);
         sched_pod_remove(self->core, was->namespace_, was->name);
     }
     bool has_left =
@@ -115,6 +119,7 @@ static void on_budget(void *arg, const record_t *was, const record_t *is) {
 static ProtobufCMessage *slim_pod(arena_t *arena, const ProtobufCMessage *pod) {
     Core__Pod *slim = sched_slim_pod(arena, (const Core__Pod *)pod);
     volume_gate_slim(arena, slim, (const Core__Pod *)pod);
+    device_gate_slim(slim, (const Core__Pod *)pod);
     return &slim->base;
 }
 static ProtobufCMessage *slim_node(arena_t *arena, const ProtobufCMessage *node) {
@@ -123,7 +128,8 @@ static ProtobufCMessage *slim_node(arena_t *arena, const ProtobufCMessage *node)
 
 static void on_watch_events(actor_t *me, const message_t *msg, const void *body) {
     scheduler_t *self = actor_state(me);
-    informers_handle(&self->informers, me, msg, body);
+    if (!device_gate_handle(&self->devices, msg, body))
+        informers_handle(&self->informers, me, msg, body);
 }
 
 // ---- outcomes ----------------------------------------------------------------------------------
@@ -151,6 +157,7 @@ static void unbind(scheduler_t *self, const char *ns, const char *name) {
     sched_unbound(self->core, ns, name, actor_now_ms(self->me));
     const char *key = arena_printf(actor_arena(self->me), "%s/%s", ns, name);
     if (map_get(&self->gate.binding, key)) volume_gate_release(&self->gate, key);
+    device_gate_release(&self->devices, key);
 }
 
 static void on_not_bound(scheduler_t *self, const binding_t *b, const api_failure_t *failure) {
@@ -185,6 +192,7 @@ static void on_looked(scheduler_t *self, const char *key, const Core__Pod *pod) 
 static void on_reply(actor_t *me, const message_t *msg, const void *body) {
     scheduler_t *self = actor_state(me);
     if (recorder_handle(&self->recorder, me, msg, body)) return;
+    if (device_gate_handle(&self->devices, msg, body)) return;
     if (msg->tag == TAG_BIND) {
         binding_t *b = imap_remove(&self->bindings, msg->in_reply_to);
         if (!b) return;
@@ -222,7 +230,8 @@ static void on_failure(actor_t *me, const message_t *msg, const void *body) {
     if (informers_handle(&self->informers, me, msg, body) ||
         election_handle(&self->election, me, msg, body) ||
         catch_up_handle(&self->catch_up, me, msg, body) ||
-        recorder_handle(&self->recorder, me, msg, body))
+        recorder_handle(&self->recorder, me, msg, body) ||
+        device_gate_handle(&self->devices, msg, body))
         return;
     api_failure_t failure = api_failure(actor_arena(me), body);
     if (msg->tag == TAG_BIND) {
@@ -241,7 +250,8 @@ static void on_failure(actor_t *me, const message_t *msg, const void *body) {
 
 static void on_stream_end(actor_t *me, const message_t *msg, const void *body) {
     scheduler_t *self = actor_state(me);
-    informers_handle(&self->informers, me, msg, body);
+    if (!device_gate_handle(&self->devices, msg, body))
+        informers_handle(&self->informers, me, msg, body);
 }
 
 static void on_elect_reply(actor_t *me, const message_t *msg, const void *body) {
@@ -255,14 +265,16 @@ static void on_elect_reply(actor_t *me, const message_t *msg, const void *body) 
 
 static void on_current_revision(actor_t *me, const message_t *msg, const void *body) {
     scheduler_t *self = actor_state(me);
-    catch_up_handle(&self->catch_up, me, msg, body);
+    if (!device_gate_handle(&self->devices, msg, body))
+        catch_up_handle(&self->catch_up, me, msg, body);
 }
 
 static void on_timer(actor_t *me, uint64_t tag) {
     scheduler_t *self = actor_state(me);
     bool is_known =
         informers_timer(&self->informers, me, tag) || election_timer(&self->election, me, tag) ||
-        catch_up_timer(&self->catch_up, me, tag) || recorder_timer(&self->recorder, me, tag);
+        catch_up_timer(&self->catch_up, me, tag) || recorder_timer(&self->recorder, me, tag) ||
+        device_gate_timer(&self->devices, tag);
     if (tag == TAG_CLAIM) volume_gate_look(&self->gate);
     assert(is_known || tag == TAG_WAKE || tag == TAG_CLAIM);
 }
@@ -330,6 +342,33 @@ static void explain_waiting(scheduler_t *self) {
                                       nodes, w.why, nodes, nodes)});
 }
 
+static sched_action_t action_for(const record_t *pod) {
+    return (sched_action_t){.namespace_ = pod->namespace_, .name = pod->name, .uid = pod->uid};
+}
+
+static void on_devices_reserved(void *arg, const record_t *pod, const char *node) {
+    sched_action_t action = action_for(pod);
+    action.node = node;
+    bind(arg, &action);
+}
+
+static void on_devices_failed(void *arg, const record_t *pod, const char *why) {
+    sched_action_t action = action_for(pod);
+    action.kind = SCHED_EXPLAIN;
+    action.reason = "SchedulerError";
+    action.message = why;
+    action.is_first = true;
+    explain(arg, &action);
+    unbind(arg, pod->namespace_, pod->name);
+}
+
+static void on_devices_wait(void *arg, const record_t *pod, const char *node) {
+    scheduler_t *self = arg;
+    recorder_event(&self->recorder, self->me, self->pod_kind, pod->object, NULL, EVENT_NORMAL,
+                   "BindingConditionsPending",
+                   "waiting for binding conditions for device on node %s", node);
+}
+
 static void evict(scheduler_t *self, const sched_victim_t *victim, const sched_action_t *action) {
     arena_t *arena = actor_arena(self->me);
     char when[TIME_TEXT_MAX];
@@ -364,6 +403,7 @@ static void settle(actor_t *me) {
     scheduler_t *self = actor_state(me);
     if (!self->election.leads || !catch_up_is_done(&self->catch_up)) return;
     look_at_unknown(self);
+    device_gate_settle(&self->devices);
     explain_waiting(self);
     size_t under_way = imap_len(&self->bindings), max = (size_t)self->args->concurrent_binds_max;
     if (under_way >= max) return; // the next outcome settles again
@@ -375,12 +415,18 @@ static void settle(actor_t *me) {
         const sched_action_t *action = &plan.actions[i];
         const char *ns = arena_strdup(actor_arena(me), action->namespace_);
         const char *name = arena_strdup(actor_arena(me), action->name);
-        if (action->kind != SCHED_BIND)
+        const char *key =
+            map_len(&self->devices.jobs) ? arena_printf(actor_arena(me), "%s/%s", ns, name) : "";
+        if (action->kind != SCHED_BIND) {
             explain(self, action);
-        else if (volume_gate_holds(&self->gate, ns, name, action->node, TAG_CLAIM))
+        } else if (volume_gate_holds(&self->gate, ns, name, action->node, TAG_CLAIM)) {
             sched_pod_remove(self->core, ns, name);
-        else
+            device_gate_release(&self->devices, key);
+        } else if (!device_gate_holds(&self->devices, key)) {
             bind(self, action);
+        }
+        if (action->kind == SCHED_EXPLAIN)
+            device_gate_unschedulable(&self->devices, key, action->message);
         for (size_t k = 0; k < action->victims_len; k++) evict(self, &action->victims[k], action);
     }
     actor_gauge(me, "scheduler_pending_pods", (int64_t)sched_pending_len(self->core));
@@ -420,6 +466,12 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     self->gate.arg = self;
     self->gate.nodes = informers_add(&self->informers, &nodes);
     self->gate.pods = informers_add(&self->informers, &pods);
+    self->devices = (device_gate_t){
+        .me = me,
+        .core = self->core,
+        .pods = self->gate.pods,
+        .calls = {look_at_pod, on_devices_reserved, on_devices_failed, on_devices_wait, self},
+        .first_tag = TAG_DEVICES};
     informer_subscribe(self->gate.nodes, on_node, self);
     informer_subscribe(self->gate.pods, on_pod, self);
     informer_subscribe(informers_add(&self->informers, &budgets), on_budget, self);
@@ -442,6 +494,7 @@ static void stop(actor_t *me) {
     workqueue_done_all(&self->unknown);
     recorder_done(&self->recorder);
     volume_gate_done(&self->gate);
+    device_gate_done(&self->devices);
     informers_done(&self->informers);
     sched_destroy(&self->core);
 }
