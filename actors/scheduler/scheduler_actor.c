@@ -86,7 +86,8 @@ static void on_node(void *arg, const record_t *was, const record_t *is) {
 
 static void look_at_pod(void *arg, const record_t *pod) {
     scheduler_t *self = arg;
-    const Core__Pod *seen = device_gate_pass(&self->devices, pod, volume_gate_pass(&self->gate, pod));
+    const Core__Pod *seen =
+        device_gate_pass(&self->devices, pod, volume_gate_pass(&self->gate, pod));
     if (seen)
         sched_pod_set(self->core, seen, actor_now_ms(self->me));
     else
@@ -466,12 +467,12 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     self->gate.arg = self;
     self->gate.nodes = informers_add(&self->informers, &nodes);
     self->gate.pods = informers_add(&self->informers, &pods);
-    self->devices = (device_gate_t){
-        .me = me,
-        .core = self->core,
-        .pods = self->gate.pods,
-        .calls = {look_at_pod, on_devices_reserved, on_devices_failed, on_devices_wait, self},
-        .first_tag = TAG_DEVICES};
+    self->devices = (device_gate_t){.me = me,
+                                    .core = self->core,
+                                    .pods = self->gate.pods,
+                                    .calls = {look_at_pod, on_devices_reserved, on_devices_failed,
+                                              on_devices_wait, self},
+                                    .first_tag = TAG_DEVICES};
     informer_subscribe(self->gate.nodes, on_node, self);
     informer_subscribe(self->gate.pods, on_pod, self);
     informer_subscribe(informers_add(&self->informers, &budgets), on_budget, self);

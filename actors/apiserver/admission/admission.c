@@ -88,7 +88,7 @@ const admission_plugin_t admission_plugins[] = {
     {"NodeRestriction", .mutate = node_restriction_mutate, .validate = node_restriction_validate},
     {"PodSecurity", .validate = podsecurity_validate},
     {"DeviceAdminAccess", .validate = devices_validate},
-    {"DeviceStatusRights", .validate = device_status_validate},
+    {"DeviceStatusRights", .validate = claim_status_validate},
     {"Certificates", .validate = certificates_validate},
     {"NetworkPolicyWarning", .validate = warn_of_unenforced_policy},
     {"Priority", .mutate = priority_mutate, .validate = priority_validate},

@@ -117,7 +117,7 @@ static bool check_reports(deciding_t *d, const Resource__AllocationResult *alloc
     return true;
 }
 
-bool device_status_validate(deciding_t *d) {
+bool claim_status_validate(deciding_t *d) {
     if (d->r->stored != &resourceclaim_kind || d->change != CHANGE_STATUS || !d->world->rights)
         return true;
     const Resource__ResourceClaimStatus *now = claim_status((const void *)d->obj),

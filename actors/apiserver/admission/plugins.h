@@ -15,7 +15,7 @@ bool runtimeclass_mutate(deciding_t *d); // RuntimeClass
 bool runtimeclass_validate(deciding_t *d);
 bool podsecurity_validate(deciding_t *d);  // PodSecurity
 bool devices_validate(deciding_t *d);      // DeviceAdminAccess
-bool device_status_validate(deciding_t *d); // DeviceStatusRights
+bool claim_status_validate(deciding_t *d); // DeviceStatusRights
 bool certificates_validate(deciding_t *d); // CertificateApproval, -Signing, -SubjectRestriction
 bool policies_validate(deciding_t *d);     // ValidatingAdmissionPolicy
 bool webhooks_mutate(deciding_t *d);       // MutatingAdmissionWebhook

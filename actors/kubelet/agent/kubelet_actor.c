@@ -14,6 +14,7 @@
 #include "cri/containerd_snapshots.pb-c.h"
 #include "cri/containerd_tasks.pb-c.h"
 #include "cri/google.pb-c.h"
+#include "troupe/devices.pb-c.h"
 #include "troupe/netpol.pb-c.h"
 #include "troupe/usage.pb-c.h"
 
@@ -102,6 +103,8 @@ static const handler_t handlers[] = {
     {&api__await_drain__descriptor, kubelet_on_relay, "pod"},
     {&netpol__await_rules__descriptor, kubelet_on_await_rules, "pod"},
     {&netpol__refused__descriptor, modules_on_reply},
+    {&devices__wanted__descriptor, kubelet_on_devices_wanted, "pod test"},
+    {&api__delete_collection_reply__descriptor, modules_on_reply},
     {&node__pod_report__descriptor, kubelet_on_report, "pod test"},
     {&node__pod_event__descriptor, kubelet_on_pod_event, "pod test"},
     {&node__pod_owns__descriptor, kubelet_on_owns, "pod test"},

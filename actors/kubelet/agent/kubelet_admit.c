@@ -100,6 +100,7 @@ bool kubelet_takes(actor_t *me, entry_t *e) {
                                  .unsafe_sysctls = self->args.unsafe_sysctls.at,
                                  .unsafe_sysctls_len = self->args.unsafe_sysctls.len,
                                  .others_len = kubelet_others(self, e, others)};
+        view.whole = pod;
         view.lacks_apparmor =
             !self->args.simulated && apparmor_is_named(pod, arena) && !apparmor_is_enabled();
         refusal = pod_admit(&view, arena);

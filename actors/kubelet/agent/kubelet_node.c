@@ -135,6 +135,7 @@ static void write_node(actor_t *me) {
     node_state_t state = node_state(me, RECORD_AS(Core__Node, record)->status);
     node->status = node_status(&self->args, actor_name(me), &self->facts, &state,
                                RECORD_AS(Core__Node, record)->status, arena);
+    kubelet_devices_offer(me, node->status);
     self->node_dirty = false;
     k->node_writing = true;
     object_meta(arena, &node->base)->resourceversion = NULL; // its state is ours to tell
@@ -286,7 +287,7 @@ void kubelet_on_node_changed(void *arg, const record_t *was, const record_t *is)
     self->room_changed = true;
     if (!self->registered) return;
     if (is) {
-        self->node_dirty |= !node_offers_all(RECORD_AS(Core__Node, is)->status);
+        self->node_dirty |= !kubelet_offers_all(me, RECORD_AS(Core__Node, is)->status);
         contradict_if_doubted(me, RECORD_AS(Core__Node, is));
         return;
     }

@@ -6,7 +6,10 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 
+extern const plugin_type_t kubelet_device_plugin_type, kubelet_dra_plugin_type;
 static const plugin_type_t *const types[] = {
+    &kubelet_device_plugin_type,
+    &kubelet_dra_plugin_type,
     NULL,
 };
 

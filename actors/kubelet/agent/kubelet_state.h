@@ -30,6 +30,7 @@
     ROW(SHUTDOWN, kubelet_shutdown_module) \
     ROW(ADMIT, kubelet_admit_module)       \
     ROW(PODS, kubelet_pods_module)         \
+    ROW(DEVICES, kubelet_devices_module)   \
     ROW(WEIGHTS, kubelet_weights_module)   \
     ROW(LOGS, kubelet_logs_module)         \
     ROW(PRESSURE, kubelet_pressure_module) \
@@ -218,6 +219,13 @@ void kubelet_resize_done(kubelet_t *self, entry_t *e);
 // ---- node plugins (kubelet_plugins.c) -----------------------------------------------------------
 plugin_clients_t *kubelet_plugin_clients(actor_t *me);        // for any module's gRPC clients
 const char *kubelet_root_path(actor_t *me, const char *name); // "ROOT/name", for the round
+
+// ---- devices (actors/kubelet/devices) -----------------------------------------------------------
+void kubelet_on_devices_wanted(actor_t *me, const message_t *msg, const void *body);
+// Adds the health of the pod's devices. Returns false if the status must not be written yet.
+bool kubelet_devices_pass_status(actor_t *me, const entry_t *e, Core__PodStatus *status);
+void kubelet_devices_offer(actor_t *me, Core__NodeStatus *status); // adds those of device plugins
+bool kubelet_offers_all(actor_t *me, const Core__NodeStatus *status); // node_offers_all with these
 
 // ---- persistent volumes (kubelet_volumes.c) -----------------------------------------------------
 void kubelet_volumes_of_pod(actor_t *me, const Core__Pod *pod);

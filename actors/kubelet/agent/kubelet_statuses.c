@@ -16,10 +16,11 @@ static uint64_t tag_of(const entry_t *e, uint64_t what) {
 void kubelet_write_status(actor_t *me, entry_t *e) {
     arena_t *arena = actor_arena(me);
     if (e->writing || !e->status || !e->record) return;
-    const Core__PodStatus *status =
+    Core__PodStatus *status =
         msg_unpack_own(arena, &core__pod_status__descriptor, blob_bytes(e->status));
+    if (!kubelet_devices_pass_status(me, e, status)) return;
     Core__Pod *pod = msg_dup(arena, e->record->object);
-    pod->status = (Core__PodStatus *)status;
+    pod->status = status;
     // The kubelet owns the status, so a stale version is no conflict. The UID identifies the pod.
     object_meta(arena, &pod->base)->resourceversion = NULL;
     blob_unref(&e->sent);

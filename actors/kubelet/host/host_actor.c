@@ -24,11 +24,13 @@
 #include "actors/kubelet/stats/cgroup_counts.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/base/map.h"
 #include "runtime/io/disk_reserve.h"
 #include "runtime/linux/host_check.h"
 #include "runtime/linux/host_repair.h"
+#include "troupe/devices.pb-c.h"
 #include <fcntl.h>
 #include <sys/statvfs.h>
 
@@ -372,7 +374,18 @@ static void stop(actor_t *me) {
     arena_done(&self->arena);
 }
 
+static void on_store(actor_t *me, const message_t *msg, const void *body) {
+    const Devices__Store *file = body;
+    why_t why;
+    err_t err = fs_replace(file->path, file->content.data, file->content.len, 0600, &why);
+    if (err)
+        actor_fail(me, msg, err, why.text);
+    else
+        actor_reply(me, msg, msg_new(actor_arena(me), &node__heard__descriptor));
+}
+
 static const handler_t handlers[] = {
+    {&devices__store__descriptor, on_store, "kubelet test", false},
     {&node__host_prepare__descriptor, on_prepare, "pod kubelet test", false},
     {&node__host_remove__descriptor, on_remove, "pod kubelet test", false},
     {&node__host_list_pods__descriptor, on_list_pods, "kubelet test", false},

@@ -1,4 +1,5 @@
 #include "actors/kubelet/plan/pod_admit.h"
+#include "runtime/api/devices/pod_claims.h"
 #include "runtime/api/helpers/placement.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/pod_sizes.h"
@@ -67,6 +68,7 @@ static pod_refusal_t check_extended(const pod_admit_view_t *v, const quantities_
     for (size_t i = 0; i < requests.len; i++) {
         const char *name = requests.at[i].name;
         if (!resource_is_extended(name) || !quantities_find(allocatable, name)) continue;
+        if (v->whole && pod_extended_claim_has(v->whole, name)) continue;
         fit_t fit = {name, quantity_value(requests.at[i].q), 0, amount_of(allocatable, name)};
         for (size_t j = 0; j < v->others_len; j++) {
             quantities_t other = pod_requests(arena, v->others[j].spec);
@@ -222,9 +224,6 @@ pod_refusal_t pod_admit(const pod_admit_view_t *v, arena_t *arena) {
     if (spec->os && !streq(or_empty(spec->os->name), "linux"))
         return (pod_refusal_t){"PodOSNotSupported",
                                "Failed to admit pod as the OS field doesn't match node OS"};
-    if (spec->n_resourceclaims)
-        return (pod_refusal_t){"UnexpectedAdmissionError",
-                               "the pod claims devices, and this node has no driver for them"};
     const char *sysctl = forbidden_sysctl(v, arena);
     if (sysctl)
         return (

@@ -28,7 +28,8 @@ typedef struct {
     size_t others_len;
     const char *const *unsafe_sysctls; // that the node allows: names, or prefixes with "*"
     size_t unsafe_sysctls_len;
-    bool lacks_apparmor; // the pod names a profile, and the host has no AppArmor
+    bool lacks_apparmor;    // the pod names a profile, and the host has no AppArmor
+    const Core__Pod *whole; // its status names the resources that a claim serves; may be NULL
 } pod_admit_view_t;
 
 typedef struct {

@@ -12,6 +12,7 @@
 #include "runtime/base/log.h"
 #include "runtime/base/utf8.h"
 #include "runtime/client/api_client.h"
+#include "troupe/devices.pb-c.h"
 
 // ---- handlers ---------------------------------------------------------------------------------
 static void set_kill_time(pod_t *self, int64_t kill_at_ms) {
@@ -406,6 +407,7 @@ static const handler_t handlers[] = {
     {&node__host_measure_reply__descriptor, on_answer, NULL, false},
     {&node__host_count_reply__descriptor, on_answer, NULL, false},
     {&node__probe_reply__descriptor, on_answer, NULL, false},
+    {&devices__granted__descriptor, on_answer, NULL, false},
     {&node__heard__descriptor, on_answer, NULL, false},
     {&api__reply__descriptor, on_answer, NULL, false},
     {&api__list_reply__descriptor, on_answer, NULL, false},

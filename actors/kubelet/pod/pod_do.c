@@ -236,6 +236,7 @@ void pod_read_node_files(actor_t *me) {
 // ---- actions ----------------------------------------------------------------------------------
 static void run_sandbox(actor_t *me, uint32_t attempt) {
     pod_t *self = actor_state(me);
+    if (pod_grants_hold_sandbox(me)) return;
     pod_scene_t scene = pod_scene_of(self, me);
     if (self->sandboxes.len)
         pod_event(me, NULL, "Normal", "SandboxChanged",
@@ -315,6 +316,7 @@ void pod_create_next(actor_t *me, size_t member, uint32_t attempt, const char *s
 
 void pod_create_now(actor_t *me, size_t member, uint32_t attempt, const char *sandbox_id) {
     pod_t *self = actor_state(me);
+    if (pod_grants_hold_container(me, member, attempt, sandbox_id)) return;
     pod_member_t *m = &self->members.at[member];
     arena_t *arena = actor_arena(me);
     pod_scene_t scene = pod_scene_of(self, me);
@@ -328,6 +330,7 @@ void pod_create_now(actor_t *me, size_t member, uint32_t attempt, const char *sa
         pod_fail_op(me, op, why.text);
         return;
     }
+    pod_grants_apply(me, build.config);
     size_t sandbox = pod_sandbox_at(self, sandbox_id);
     uint32_t sandbox_attempt = sandbox == SIZE_MAX ? 0 : self->sandboxes.at[sandbox].attempt;
     Cri__CreateContainerRequest request = {.base.descriptor =

@@ -559,6 +559,7 @@ void pod_heard(actor_t *me, const op_t *op, const void *body) {
         break;
     }
     case OP_ENV_FILE: pod_env_files_read(me, op, body); break;
+    case OP_DEVICES: pod_grants_answered(me, op, body); break;
     case OP_CREATE: heard_create(me, op, body); break;
     case OP_START: heard_start(me, op); break;
     case OP_DRAIN: pod_stop_drained(me, op->id, op->grace_s); break;
@@ -656,6 +657,12 @@ void pod_heard_failure(actor_t *me, const op_t *op, err_t err, const char *why) 
         break;
     case OP_STEPS:
     case OP_CREATE: create_failed(me, op, err, why); break;
+    case OP_DEVICES:
+        if (op->member)
+            create_failed(me, op, err, why);
+        else
+            pod_grants_refused(me, why);
+        break;
     case OP_START: start_failed(me, op, err, why); break;
     case OP_DRAIN: {
         size_t at = pod_container_at(self, op->id);

@@ -75,6 +75,7 @@ typedef enum {
     OP_FALLBACK,
     OP_ENV_FILE,
     OP_STEPS,
+    OP_DEVICES, // without a member: for the sandbox
     OP_CREATE,
     OP_START,
     OP_DRAIN,
@@ -247,6 +248,8 @@ typedef struct {
     bool must_clear, is_halted; // as in the view
     int64_t stop_at_ms;
     char *sandbox_error; // why the last sandbox could not be made; NULL: it was made
+    bool has_devices;    // they are ready for the next sandbox
+    const void *granted; // Devices__Granted, while a container is configured; else NULL
     bool stirred;    // something has come since it last settled that was no mere "heard"
     blob_t *layers;  // ListContainerStatsResponse, while its folders are measured; else NULL
     blob_t *status;  // packed, as last told
@@ -357,6 +360,15 @@ void pod_policies_begin_anew(actor_t *me);                                   // 
 void pod_policies_settle(actor_t *me, const pod_view_t *view);
 void pod_policies_answered(actor_t *me, const op_t *op, const void *body);
 void pod_policies_failed(actor_t *me, const op_t *op, err_t err, const char *why);
+
+// ---- devices (pod_grants.c) ---------------------------------------------------------------------
+// Both return true if they have asked the kubelet first. The creation then goes on by itself.
+bool pod_grants_hold_sandbox(actor_t *me);
+bool pod_grants_hold_container(actor_t *me, size_t member, uint32_t attempt,
+                               const char *sandbox_id);
+void pod_grants_apply(actor_t *me, Cri__ContainerConfig *config);
+void pod_grants_answered(actor_t *me, const op_t *op, const void *body);
+void pod_grants_refused(actor_t *me, const char *why); // for the sandbox
 
 // ---- limits of disk space (pod_evict.c) ---------------------------------------------------------
 void pod_storage_watch(actor_t *me, int64_t busy_ms); // `busy_ms`: what the last measurement took

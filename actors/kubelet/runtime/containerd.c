@@ -141,6 +141,7 @@ void containerd_config(const kubelet_args_t *a, const containerd_probe_t *p, tex
               p->lacks_sys_resource ? "true" : "false", p->has_apparmor ? "false" : "true");
     text_addf(out, "  netns_mounts_under_state_dir = true\n  max_container_log_line_size = %d\n",
               LOG_LINE_MAX);
+    text_add(out, "  enable_cdi = true\n"); // off by default in 1.7; unknown to 1.6
     text_add(
         out,
         "  [plugins.\"io.containerd.grpc.v1.cri\".containerd]\n    snapshotter = \"overlayfs\"\n");

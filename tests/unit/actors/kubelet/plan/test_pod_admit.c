@@ -60,8 +60,6 @@ static const admit_row_t rows[] = {
      "TaintToleration: Predicate TaintToleration failed: node(s) had taints that the pod didn't "
      "tolerate"},
     {"a taint for the scheduler alone", TAINT("NoSchedule"), "", "", ""},
-    {"a pod that claims devices", "", "resourceClaims[0].name=gpu;", "",
-     "UnexpectedAdmissionError: the pod claims devices, and this node has no driver for them"},
     {"a safe sysctl, with slashes", "", SYSCTL("net/ipv4/tcp_syncookies"), "", ""},
     {"an unsafe sysctl that the node allows", "", SYSCTL("net.core.somaxconn"), "", ""},
     {"an unsafe sysctl", "", SYSCTL("kernel.msgmax"), "",
