@@ -5,7 +5,8 @@ find_program(PYTHON3 python3 REQUIRED)
 set(PROTO_DIR ${CMAKE_SOURCE_DIR}/proto)
 set(PROTO_OUT ${CMAKE_BINARY_DIR}/proto)
 file(GLOB PROTO_K8S CONFIGURE_DEPENDS ${PROTO_DIR}/k8s/*.proto)
-file(GLOB PROTO_OWN CONFIGURE_DEPENDS ${PROTO_DIR}/troupe/*.proto ${PROTO_DIR}/cri/*.proto)
+file(GLOB PROTO_OWN CONFIGURE_DEPENDS ${PROTO_DIR}/troupe/*.proto ${PROTO_DIR}/cri/*.proto
+     ${PROTO_DIR}/plugins/*.proto)
 file(MAKE_DIRECTORY ${PROTO_OUT})
 
 function(troupe_proto name)

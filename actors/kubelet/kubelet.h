@@ -22,6 +22,8 @@
 #define KUBELET_SHUTDOWN_WANTED KUBELET_SHUTDOWN_DIR "/wanted"
 #define KUBELET_SHUTDOWN_DONE   KUBELET_SHUTDOWN_DIR "/done"
 
+#define KUBELET_ROOT_DIR "/var/lib/kubelet" // the charts of drivers assume it
+
 enum { USER_RANGE_IDS = 1 << 16 }; // user and group ids of one pod with `hostUsers: false`
 
 // All configuration of a node. Strings NULL or "": the default.
@@ -31,6 +33,7 @@ typedef struct {
     const char *hostname;   // default: the node's name
     const char *data_dir;   // default /var/lib/troupe
     const char *run_dir;    // default /run/troupe
+    const char *root_dir;   // sockets and mounts of drivers; default KUBELET_ROOT_DIR
     const char *images_dir; // default DATA/images
     const char *registries_file; // default CONFIG/registries.yaml, which need not exist
     const char *socket;     // of a running containerd; default: one of our own, started and adopted
@@ -61,7 +64,7 @@ typedef struct {
     int64_t pids_max;              // threads of the whole node; the kubelet finds it out
     int64_t pod_pids_max;          // default: half of `pids_max`; <0: no limit
     bool kills_single_process;     // out of memory, the kernel kills no whole container
-    const char *seccomp_dir;       // default /var/lib/kubelet/seccomp
+    const char *seccomp_dir;       // default ROOT/seccomp
     config_strings_t eviction_hard; // "memory.available<100Mi"; defaults: pressure.c
     config_strings_t eviction_soft; // the same form; default: none
     config_strings_t

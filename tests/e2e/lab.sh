@@ -112,9 +112,10 @@ host_power_on() { # NAME
     note "host $h did not start"; return 1
 }
 lab_tool() { local name=$1; shift; cc -D_GNU_SOURCE -O1 -pthread -o "$WORK/$name" "$here/tests/e2e/$name.c" "$@"; } # NAME [FLAGS…]: a program beside this file
-# What a kubelet of the lab must know: its cgroups and logs are its own.
+# What a kubelet of the lab must know: its cgroups, logs and root folder are its own.
 lab_kubelet() { # HOST
     printf 'kind: Kubelet\ncgroupRoot: /%s-%s\npodLogDir: %s\n' "$LAB" "$1" "$WORK/$1/pod-logs" > "$WORK/$1/config/kubelet.yaml"
+    echo "rootDir: $WORK/$1/kubelet" >> "$WORK/$1/config/kubelet.yaml"
 }
 # A busy machine must not look like a lost node. Tests about failures set REAL_TIMEOUTS.
 lab_long_timeouts() { # HOST

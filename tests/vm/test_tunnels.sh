@@ -30,7 +30,7 @@ table inet router {
 END
     for n in m1 w1; do
         mkdir -p /srv/\$n/config
-        printf 'kind: Kubelet\ncgroupRoot: /%s\npodLogDir: /srv/%s/logs\n' \$n \$n > /srv/\$n/config/kubelet.yaml
+        printf 'kind: Kubelet\ncgroupRoot: /%s\npodLogDir: /srv/%s/logs\nrootDir: /srv/%s/kubelet\n' \$n \$n \$n > /srv/\$n/config/kubelet.yaml
     done"
 folders() { echo "--node $1 --data /srv/$1/data --run-dir /run/$1 --config-dir /srv/$1/config"; } # NODE
 ON_W1='nsenter --net=/run/netns/w1' CTL='troupectl --socket /run/m1/troupe.sock'

@@ -16,6 +16,8 @@ const config_field_t kubelet_config[] = {
           "host name in the Node object; default: the node's name"),
     FIELD("dataDir", CONFIG_STRING, data_dir, 0, 0, "data folder; default /var/lib/troupe"),
     FIELD("runDir", CONFIG_STRING, run_dir, 0, 0, "folder of sockets; default /run/troupe"),
+    FIELD("rootDir", CONFIG_STRING, root_dir, 0, 0,
+          "folder of the sockets and mounts of drivers; default /var/lib/kubelet"),
     FIELD("imagesDir", CONFIG_STRING, images_dir, 0, 0,
           "images served without a registry; default DATA/images"),
     FIELD("registriesFile", CONFIG_STRING, registries_file, 0, 0,
@@ -69,7 +71,7 @@ const config_field_t kubelet_config[] = {
         "singleProcessOOMKill", CONFIG_BOOL, kills_single_process, 0, 0,
         "out of memory, one process is killed, not its whole container; always so with cgroup v1"),
     FIELD("seccompProfileRoot", CONFIG_STRING, seccomp_dir, 0, 0,
-          "folder of seccomp profiles of the type Localhost; default /var/lib/kubelet/seccomp"),
+          "folder of seccomp profiles of the type Localhost; default seccomp in rootDir"),
     FIELD("evictionHard", CONFIG_STRINGS, eviction_hard, 0, 0,
           "pods are evicted below these: memory.available<100Mi, nodefs.available<5% (default: at "
           "most 1Gi), nodefs.inodesFree<1%, pid.available<10%; 0 turns one off"),
@@ -133,7 +135,8 @@ kubelet_args_t kubelet_args_filled(arena_t *arena, const kubelet_args_t *args, c
     a.bridge = or_default(a.bridge, "cni0");
     a.cgroup_root = or_default(a.cgroup_root, "");
     a.pod_log_dir = or_default(a.pod_log_dir, "/var/log/pods");
-    a.seccomp_dir = or_default(a.seccomp_dir, "/var/lib/kubelet/seccomp");
+    a.root_dir = or_default(a.root_dir, KUBELET_ROOT_DIR);
+    if (is_empty(a.seccomp_dir)) a.seccomp_dir = arena_printf(arena, "%s/seccomp", a.root_dir);
     a.cluster_domain = or_default(a.cluster_domain, "cluster.local");
     if (is_empty(a.node_ip)) a.node_ip = a.simulated ? "192.0.2.1" : own_address(arena);
     if (!a.log_max_bytes) a.log_max_bytes = KUBELET_LOG_MAX_BYTES;

@@ -4,6 +4,7 @@
 #include "actors/kubelet/plan/image_gc.h"
 #include "actors/kubelet/plan/node.h"
 #include "actors/kubelet/plan/pod_admit.h"
+#include "actors/kubelet/plugins/plugin_client.h"
 #include "cri/cri.pb-c.h"
 #include "runtime/actor/module.h"
 #include "runtime/client/api_client.h"
@@ -23,6 +24,7 @@
     ROW(NODE, kubelet_node_module)         \
     ROW(STATUSES, kubelet_statuses_module) \
     ROW(STATIC, kubelet_static_module)     \
+    ROW(PLUGINS, kubelet_plugins_module)   \
     ROW(VOLUMES, kubelet_volumes_module)   \
     ROW(GROWTH, kubelet_growth_module)     \
     ROW(SHUTDOWN, kubelet_shutdown_module) \
@@ -212,6 +214,10 @@ size_t kubelet_others(const kubelet_t *self, const entry_t *e, pod_on_node_t *re
 void kubelet_resize(actor_t *me, entry_t *e); // decides what its actor gets: `granted`
 void kubelet_resizes_again(actor_t *me);      // those that were refused
 void kubelet_resize_done(kubelet_t *self, entry_t *e);
+
+// ---- node plugins (kubelet_plugins.c) -----------------------------------------------------------
+plugin_clients_t *kubelet_plugin_clients(actor_t *me);        // for any module's gRPC clients
+const char *kubelet_root_path(actor_t *me, const char *name); // "ROOT/name", for the round
 
 // ---- persistent volumes (kubelet_volumes.c) -----------------------------------------------------
 void kubelet_volumes_of_pod(actor_t *me, const Core__Pod *pod);

@@ -187,6 +187,7 @@ const config_rule_t config_rules[] = {
     {"kubelet", "dataDir", want_absolute},
     {"kubelet", "runDir", want_absolute},
     {"kubelet", "imagesDir", want_path},
+    {"kubelet", "rootDir", want_absolute},
     {"kubelet", "containerdSocket", want_absolute},
     {"kubelet", "ociRuntime", want_oci_runtime},
     {"kubelet", "runtimeHandlers", want_runtime_handler, .is_required = true, .is_error = true},
