@@ -3,6 +3,7 @@
 #include "runtime/api/helpers/pod_level.h"
 #include "runtime/api/helpers/pod_sizes.h"
 #include "runtime/api/helpers/resources.h"
+#include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/api/selector.h"
 
@@ -182,8 +183,19 @@ static bool matches_class(const Core__ScopedResourceSelectorRequirement *r, cons
     return !has_class || !REPEATED_HAS(r, values, class); // NotIn
 }
 
+static bool claim_in_scope(const Core__ScopedResourceSelectorRequirement *r,
+                           const Core__PersistentVolumeClaim *claim) {
+    const char *names[CLAIM_ATTRIBUTE_CLASSES_MAX];
+    size_t len = claim_attribute_classes(claim, names);
+    bool matches = !len && matches_class(r, NULL);
+    for (size_t i = 0; i < len; i++) matches |= matches_class(r, names[i]);
+    return matches && streq(or_empty(r->scopename), "VolumeAttributesClass");
+}
+
 static bool in_scope(const Core__ScopedResourceSelectorRequirement *r,
                      const ProtobufCMessage *obj) {
+    if (obj->descriptor == &core__persistent_volume_claim__descriptor)
+        return claim_in_scope(r, (const Core__PersistentVolumeClaim *)obj);
     const Core__Pod *pod = (const Core__Pod *)obj;
     const Core__PodSpec *spec = pod->spec;
     const char *scope = or_empty(r->scopename);

@@ -3,6 +3,7 @@
 #include "runtime/api/message/fill.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/api/selector.h"
+#include <gnutls/crypto.h>
 
 #define CLASS_ANNOTATION "volume.beta.kubernetes.io/storage-class" // older than the field
 
@@ -28,6 +29,11 @@ static quantity_t storage_of(const void *entries, size_t len) {
 quantity_t claim_size(const Core__PersistentVolumeClaim *claim) {
     const Core__VolumeResourceRequirements *asked = claim->spec ? claim->spec->resources : NULL;
     return asked ? storage_of(asked->requests, asked->n_requests) : (quantity_t){0};
+}
+
+quantity_t claim_present_size(const Core__PersistentVolumeClaim *claim) {
+    return claim->status ? storage_of(claim->status->capacity, claim->status->n_capacity)
+                         : (quantity_t){0};
 }
 
 quantity_t volume_size(const Core__PersistentVolume *volume) {
@@ -69,6 +75,9 @@ const char *volume_mismatch(const Core__PersistentVolume *volume,
         return "requested PV is too small";
     if (!streq(volume_class(volume), or_empty(claim_class(claim))))
         return "storageClassName does not match";
+    if (!streq(or_empty(volume->spec->volumeattributesclassname),
+               or_empty(claim->spec->volumeattributesclassname)))
+        return "volumeAttributesClassName does not match";
     if (!streq(mode_of(volume->spec->volumemode), mode_of(claim->spec->volumemode)))
         return "incompatible volumeMode";
     if (!has_modes(volume->spec, claim->spec)) return "incompatible accessMode";
@@ -252,6 +261,8 @@ Core__PersistentVolume *volume_new_local(arena_t *arena, const Core__PersistentV
     spec->accessmodes = claim->spec->accessmodes;
     spec->n_accessmodes = claim->spec->n_accessmodes;
     spec->volumemode = claim->spec->volumemode;
+    if (!is_empty(claim->spec->volumeattributesclassname))
+        spec->volumeattributesclassname = claim->spec->volumeattributesclassname;
     spec->persistentvolumereclaimpolicy = class->reclaimpolicy;
     spec->mountoptions = class->mountoptions;
     spec->n_mountoptions = class->n_mountoptions;
@@ -266,6 +277,73 @@ Core__PersistentVolume *volume_new_local(arena_t *arena, const Core__PersistentV
     spec->nodeaffinity =
         only_on(arena, hostname ? hostname : or_empty(object_meta_read(&node->base)->name));
     return volume;
+}
+
+// ---- drivers ------------------------------------------------------------------------------------
+#define UNIQUE_PREFIX "kubernetes.io/csi/"
+
+const Core__CSIPersistentVolumeSource *volume_csi(const Core__PersistentVolume *volume) {
+    const Core__PersistentVolumeSource *s =
+        volume->spec ? volume->spec->persistentvolumesource : NULL;
+    return s && !volume_local_folder(volume) ? s->csi : NULL;
+}
+
+bool volume_has_driver(const Core__PersistentVolume *volume) {
+    const Core__PersistentVolumeSource *s =
+        volume->spec ? volume->spec->persistentvolumesource : NULL;
+    return s && (s->nfs || volume_csi(volume));
+}
+
+bool csi_needs_attachment(const Storage__CSIDriverSpec *spec) {
+    return !spec || !spec->has_attachrequired || spec->attachrequired;
+}
+
+bool node_is_out_of_service(const Core__Node *node) {
+    for (size_t i = 0; node && node->spec && i < node->spec->n_taints; i++)
+        if (streq(or_empty(node->spec->taints[i]->key), "node.kubernetes.io/out-of-service"))
+            return true;
+    return false;
+}
+
+const char *csi_hash(arena_t *arena, const char *text) {
+    uint8_t digest[32];
+    int code = gnutls_hash_fast(GNUTLS_DIG_SHA256, text, strlen(text), digest);
+    assert(code == 0);
+    (void)code;
+    char *hex = arena_alloc(arena, 2 * sizeof digest + 1);
+    for (size_t i = 0; i < sizeof digest; i++) snprintf(hex + 2 * i, 3, "%02x", digest[i]);
+    return hex;
+}
+
+const char *csi_attachment_name(arena_t *arena, const char *driver, const char *handle,
+                                const char *node) {
+    return arena_printf(arena, "csi-%s",
+                        csi_hash(arena, arena_printf(arena, "%s%s%s", handle, driver, node)));
+}
+
+const char *csi_unique_name(arena_t *arena, const char *driver, const char *handle) {
+    return arena_printf(arena, UNIQUE_PREFIX "%s^%s", driver, handle);
+}
+
+const char *csi_attachment_of(arena_t *arena, const char *unique_name, const char *node) {
+    const char *mark = has_prefix(unique_name, UNIQUE_PREFIX) ? strchr(unique_name, '^') : NULL;
+    if (!mark) return NULL;
+    const char *driver = unique_name + strlen(UNIQUE_PREFIX);
+    return csi_attachment_name(arena, arena_strndup(arena, driver, (size_t)(mark - driver)),
+                               mark + 1, node);
+}
+
+size_t claim_attribute_classes(const Core__PersistentVolumeClaim *claim, const char *ret_names[]) {
+    const Core__PersistentVolumeClaimStatus *s = claim->status;
+    const char *const names[CLAIM_ATTRIBUTE_CLASSES_MAX] = {
+        claim->spec ? claim->spec->volumeattributesclassname : NULL,
+        s ? s->currentvolumeattributesclassname : NULL,
+        s && s->modifyvolumestatus ? s->modifyvolumestatus->targetvolumeattributesclassname : NULL};
+    size_t len = 0;
+    for (size_t i = 0; i < LENGTH_OF(names); i++)
+        if (!is_empty(names[i]) && !str_list_has(ret_names, len, names[i]))
+            ret_names[len++] = names[i];
+    return len;
 }
 
 // ---- pods ---------------------------------------------------------------------------------------

@@ -26,6 +26,7 @@
 const char *claim_class(const Core__PersistentVolumeClaim *claim);
 const char *volume_class(const Core__PersistentVolume *volume); // never NULL
 quantity_t claim_size(const Core__PersistentVolumeClaim *claim);
+quantity_t claim_present_size(const Core__PersistentVolumeClaim *claim); // status.capacity
 quantity_t volume_size(const Core__PersistentVolume *volume);
 // Bound for good, as the claim says.
 bool claim_is_bound(const Core__PersistentVolumeClaim *claim);
@@ -56,6 +57,25 @@ Core__PersistentVolume *volume_new_local(arena_t *arena, const Core__PersistentV
 // The size that the claim asks for.
 void volume_set_capacity(arena_t *arena, Core__PersistentVolumeSpec *spec,
                          const Core__PersistentVolumeClaim *claim);
+
+// ---- drivers ------------------------------------------------------------------------------------
+// Returns the source of a volume that a CSI driver serves. NULL: another one, also a built-in one.
+const Core__CSIPersistentVolumeSource *volume_csi(const Core__PersistentVolume *volume);
+bool volume_has_driver(const Core__PersistentVolume *volume);  // a CSI driver, or NFS
+bool csi_needs_attachment(const Storage__CSIDriverSpec *spec); // NULL: there is no CSIDriver object
+// Returns whether an administrator has declared that the node is off. NULL: no.
+bool node_is_out_of_service(const Core__Node *node);
+// These names are Kubernetes', because sidecars and drivers compute them, too.
+const char *csi_hash(arena_t *arena, const char *text); // SHA-256, in hexadecimal
+const char *csi_attachment_name(arena_t *arena, const char *driver, const char *handle,
+                                const char *node);
+// Returns the volume's name in a node's volumesAttached and volumesInUse.
+const char *csi_unique_name(arena_t *arena, const char *driver, const char *handle);
+// Returns the name of the VolumeAttachment for such a name, or NULL if it has another form.
+const char *csi_attachment_of(arena_t *arena, const char *unique_name, const char *node);
+// Stores the VolumeAttributesClasses that a claim has, asks for, or is being changed to.
+enum { CLAIM_ATTRIBUTE_CLASSES_MAX = 3 };
+size_t claim_attribute_classes(const Core__PersistentVolumeClaim *claim, const char *ret_names[]);
 
 // ---- pods ---------------------------------------------------------------------------------------
 // The claim behind a volume of a pod, made for the pod alone if it is ephemeral; NULL: none.

@@ -49,17 +49,7 @@ static void volume_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
         MSG_NEW(arena, Core__PersistentVolumeStatus, core__persistent_volume_status__descriptor);
     volume->status->phase = "Pending";
     volume->status->lastphasetransitiontime = object_meta(arena, obj)->creationtimestamp;
-    if (volume->spec) volume->spec->volumeattributesclassname = NULL;
     add_finalizer(arena, obj, "kubernetes.io/pv-protection");
-}
-
-static void volume_prepare_update(arena_t *arena, ProtobufCMessage *obj,
-                                  const ProtobufCMessage *old) {
-    const Core__PersistentVolumeSpec *before = ((const volume_object_t *)old)->spec;
-    Core__PersistentVolumeSpec *spec = ((volume_object_t *)obj)->spec;
-    keep_status(arena, obj, old);
-    if (spec && (!before || !before->volumeattributesclassname))
-        spec->volumeattributesclassname = NULL;
 }
 
 // ---- validation ---------------------------------------------------------------------------------
@@ -124,6 +114,9 @@ static void volume_validate(const ProtobufCMessage *obj, const ProtobufCMessage 
     // Kubernetes leaves out "spec" here.
     if (!streq(or_empty(spec->volumemode), or_empty(before->volumemode)))
         tell_invalid(e, PATH(ROOT, "volumeMode"), spec->volumemode, TEXT_IMMUTABLE);
+    if (before->volumeattributesclassname && !spec->volumeattributesclassname)
+        tell_forbidden(e, PATH(path, "volumeAttributesClassName"),
+                       "update from non-nil value to nil is forbidden");
     if (before->nodeaffinity && !same_affinity(e->arena, before->nodeaffinity, spec->nodeaffinity))
         tell_invalid_raw(e, PATH(path, "nodeAffinity"), "{}",
                          "field is immutable, except for updating from beta label to GA");
@@ -317,7 +310,7 @@ const kind_t persistentvolume_kind = {
     .subresources = with_status,
     .defaults = volume_defaults,
     .prepare_create = volume_prepare_create,
-    .prepare_update = volume_prepare_update,
+    .prepare_update = keep_status,
     .prepare_status = keep_spec,
     .validate = volume_validate,
     .validate_status = volume_validate_status,

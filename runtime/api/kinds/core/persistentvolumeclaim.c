@@ -40,17 +40,6 @@ static void claim_prepare_update(arena_t *arena, ProtobufCMessage *obj,
     claim_spec_prepare(arena, ((claim_object_t *)obj)->spec, ((const claim_object_t *)old)->spec);
 }
 
-static void claim_prepare_status(arena_t *arena, ProtobufCMessage *obj,
-                                 const ProtobufCMessage *old) {
-    const Core__PersistentVolumeClaimStatus *before = ((const claim_object_t *)old)->status;
-    Core__PersistentVolumeClaimStatus *status = ((claim_object_t *)obj)->status;
-    keep_spec(arena, obj, old);
-    if (!status) return;
-    if (!before || !before->currentvolumeattributesclassname)
-        status->currentvolumeattributesclassname = NULL;
-    if (!before || !before->modifyvolumestatus) status->modifyvolumestatus = NULL;
-}
-
 // ---- validation ---------------------------------------------------------------------------------
 static const char *storage_of(const void *entries, size_t len) {
     const char *text = quantity_entry_find(entries, len, "storage");
@@ -85,10 +74,22 @@ static bool is_same_claim(field_errors_t *e, const claim_object_t *claim, const 
     if (!before.storageclassname && may_get_class) before.storageclassname = spec.storageclassname;
     if (claim->status && streq(or_empty(claim->status->phase), "Bound")) {
         keep_size(e->arena, &spec, &before);
-        if (spec.volumeattributesclassname)
-            spec.volumeattributesclassname = before.volumeattributesclassname;
+        spec.volumeattributesclassname = before.volumeattributesclassname;
     }
     return msg_equal(&spec.base, &before.base);
+}
+
+static void check_attributes_update(field_errors_t *e, const claim_object_t *claim,
+                                    const claim_object_t *old) {
+    const char *name = claim->spec->volumeattributesclassname;
+    if (!old->status || !old->status->currentvolumeattributesclassname || !is_empty(name) ||
+        is_empty(old->spec->volumeattributesclassname))
+        return;
+    tell_forbidden(e, PATH(PATH(ROOT, "spec"), "volumeAttributesClassName"),
+                   arena_printf(e->arena,
+                                "update to %s is forbidden when "
+                                "status.currentVolumeAttributesClassName is not nil",
+                                name ? "empty string" : "nil"));
 }
 
 static void check_claim_update(field_errors_t *e, const claim_object_t *claim,
@@ -113,6 +114,7 @@ static void check_claim_update(field_errors_t *e, const claim_object_t *claim,
                        "field can not be less than status.capacity");
     if (!streq(or_empty(claim->spec->volumemode), or_empty(old->spec->volumemode)))
         tell_invalid(e, PATH(ROOT, "volumeMode"), claim->spec->volumemode, TEXT_IMMUTABLE);
+    check_attributes_update(e, claim, old);
 }
 
 static void claim_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old,
@@ -320,7 +322,7 @@ const kind_t persistentvolumeclaim_kind = {
     .defaults = claim_defaults,
     .prepare_create = claim_prepare_create,
     .prepare_update = claim_prepare_update,
-    .prepare_status = claim_prepare_status,
+    .prepare_status = keep_spec,
     .validate = claim_validate,
     .validate_status = claim_validate_status,
     .warn = claim_warn,

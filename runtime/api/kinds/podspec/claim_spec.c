@@ -80,7 +80,6 @@ static bool is_classic_source(const Core__TypedLocalObjectReference *source) {
 void claim_spec_prepare(arena_t *arena, Core__PersistentVolumeClaimSpec *spec,
                         const Core__PersistentVolumeClaimSpec *old) {
     if (!spec) return;
-    if (!old || !old->volumeattributesclassname) spec->volumeattributesclassname = NULL;
     Core__TypedObjectReference *ref = spec->datasourceref;
     if (ref && !is_empty(ref->namespace_) && (!old || !old->datasourceref))
         ref = spec->datasourceref = NULL;

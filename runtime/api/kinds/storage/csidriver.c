@@ -1,6 +1,7 @@
 // csidriver - CSIDriver.
 #include "k8s/storage_v1.pb-c.h"
 #include "runtime/api/kinds/podspec/volume.h"
+#include "runtime/api/message/repeated.h"
 
 typedef Storage__CSIDriver driver_object_t;
 enum { TOKEN_SECONDS_MIN = 600, UPDATE_SECONDS_MIN = 10 };
@@ -64,6 +65,10 @@ static void check_driver_spec(field_errors_t *e, const path_t *path,
         tell_invalid_int(e, PATH(path, "nodeAllocatableUpdatePeriodSeconds"),
                          spec->nodeallocatableupdateperiodseconds,
                          "must be greater than or equal to 10 seconds");
+    if (spec->has_serviceaccounttokeninsecrets && !spec->n_tokenrequests)
+        tell_invalid_raw(e, PATH(path, "serviceAccountTokenInSecrets"),
+                         spec->serviceaccounttokeninsecrets ? "true" : "false",
+                         "serviceAccountTokenInSecrets is set but no tokenRequests are specified");
 }
 
 static bool same_modes(const Storage__CSIDriverSpec *a, const Storage__CSIDriverSpec *b) {
@@ -88,6 +93,16 @@ static void driver_validate(const ProtobufCMessage *obj, const ProtobufCMessage 
                          TEXT_IMMUTABLE);
     if (!same_modes(spec, before))
         tell_invalid_raw(e, PATH(path, "volumeLifecycleModes"), "[]", TEXT_IMMUTABLE);
+}
+
+static void driver_warn(const ProtobufCMessage *obj, const ProtobufCMessage *old, warnings_t *w) {
+    const Storage__CSIDriverSpec *spec = ((const driver_object_t *)obj)->spec;
+    const Storage__CSIDriverSpec *before = old ? ((const driver_object_t *)old)->spec : NULL;
+    if (!spec || !spec->n_tokenrequests || spec->has_serviceaccounttokeninsecrets) return;
+    if (!before || !REPEATED_EQUAL(spec, before, tokenrequests))
+        warnings_add(w, "spec.serviceAccountTokenInSecrets is unset; if supported by this CSI "
+                        "driver, set to true to prevent possible logging of tokens in volume "
+                        "attributes");
 }
 
 // ---- texts --------------------------------------------------------------------------------------
@@ -154,6 +169,7 @@ const kind_t csidriver_kind = {
     .prepare_create = plain_prepare_create,
     .prepare_update = driver_prepare_update,
     .validate = driver_validate,
+    .warn = driver_warn,
     .columns = driver_columns,
     .explain = driver_texts,
 };

@@ -3,7 +3,7 @@
 #include "runtime/api/kinds/podspec/volume.h"
 
 typedef Storage__CSINode csinode_object_t;
-enum { NODE_ID_MAX = 192 };
+enum { NODE_ID_MAX = 256 };
 
 static void csinode_defaults(arena_t *arena, ProtobufCMessage *obj) {
     object_meta(arena, obj);
@@ -17,7 +17,7 @@ static void check_driver(field_errors_t *e, const path_t *path, const Storage__C
     if (is_empty(d->nodeid))
         tell_required(e, PATH(path, "nodeID"), NULL);
     else if (strlen(d->nodeid) > NODE_ID_MAX)
-        tell_invalid(e, PATH(path, "nodeID"), d->nodeid, "must be 192 characters or less");
+        tell_invalid(e, PATH(path, "nodeID"), d->nodeid, "must be 256 characters or less");
     if (d->allocatable && d->allocatable->has_count)
         check_not_negative(e, PATH(PATH(path, "allocatable"), "count"), d->allocatable->count);
     names_t keys = names_of(e->arena, d->topologykeys, d->n_topologykeys, NAMES_ARE_ITEMS);
@@ -31,13 +31,16 @@ static void check_driver(field_errors_t *e, const path_t *path, const Storage__C
     }
 }
 
-// A driver may come and go; it cannot change.
+// A driver may come and go. Only its limit of volumes can change.
 static void check_same_drivers(field_errors_t *e, const path_t *path,
                                const Storage__CSINodeSpec *spec, const Storage__CSINodeSpec *old) {
     names_t names = NAMES(e->arena, spec->drivers, spec->n_drivers, Storage__CSINodeDriver, name);
     for (size_t i = 0; i < old->n_drivers; i++) {
         size_t now = names_find(&names, or_empty(old->drivers[i]->name));
-        if (now != SIZE_MAX && !msg_equal(&spec->drivers[now]->base, &old->drivers[i]->base))
+        if (now == SIZE_MAX) continue;
+        Storage__CSINodeDriver driver = *spec->drivers[now];
+        driver.allocatable = old->drivers[i]->allocatable;
+        if (!msg_equal(&driver.base, &old->drivers[i]->base))
             tell_invalid_raw(e, path, "{}", TEXT_IMMUTABLE);
     }
 }
