@@ -32,6 +32,8 @@ const controller_def_t *const controller_rows[] = {
     &servicecidrs_controller,  // further ranges of services
     &volumes_controller,       // claims and their volumes
     &ephemeral_controller,     // claims of single pods
+    &attachments_controller,   // volumes of CSI drivers on nodes
+    &attribute_classes_controller,
     &resourcequota_controller, // what namespaces use
     &disruption_controller,    // how many pods may be evicted
     &autoscaler_controller,    // numbers of pods by their load

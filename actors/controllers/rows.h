@@ -28,6 +28,8 @@ extern const controller_def_t ingress_controller;
 extern const controller_def_t servicecidrs_controller;
 extern const controller_def_t volumes_controller;
 extern const controller_def_t ephemeral_controller;
+extern const controller_def_t attachments_controller;
+extern const controller_def_t attribute_classes_controller;
 extern const controller_def_t job_controller;
 extern const controller_def_t job_strays_controller;
 extern const controller_def_t cronjob_controller;

@@ -404,6 +404,11 @@ const bootstrap_row_t bootstrap_controller_roles[] = {
     MAY(READ, "admissionregistration.k8s.io", "validatingadmissionpolicies"),
     MAY("get patch update", "admissionregistration.k8s.io", "validatingadmissionpolicies/status"),
     MAY(WRITE, "core events.k8s.io", "events"),
+    {.role = "system:controller:volumeattributesclass-protection-controller"},
+    MAY(READ, "core", "persistentvolumeclaims"),
+    MAY(READ, "core", "persistentvolumes"),
+    MAY("get list update watch", "storage.k8s.io", "volumeattributesclasses"),
+    MAY(WRITE, "core events.k8s.io", "events"),
     {0},
 };
 

@@ -1,6 +1,7 @@
 // podgc - performs podgc_plan. Keys: "node NAME", "pod NS/NAME", "finished".
 #include "actors/controllers/nodes/podgc_plan.h"
 #include "actors/controllers/rows.h"
+#include "runtime/api/helpers/volumes.h"
 
 enum { NODES, PODS };
 static const follow_t follows[] = {
@@ -18,8 +19,15 @@ typedef struct {
     map_t gone;
 } state_t; // nodes that a live look did not find
 
+// The kubelet of such a node will not end the deletion of its pods.
+static bool is_off(const record_t *r) {
+    const Core__Node *node = r ? RECORD_AS(Core__Node, r) : NULL;
+    return node && node_is_out_of_service(node) && !node_is_ready(node->status);
+}
+
 static void on_node(void *arg, const record_t *was, const record_t *is) {
     state_t *state = controller_state(arg);
+    if (is_off(is)) controller_touch(arg, arena_printf(controller_arena(arg), NODE "%s", is->name));
     if (is)
         map_remove(&state->gone, is->name);
     else
@@ -34,6 +42,9 @@ static void on_pod(void *arg, const record_t *was, const record_t *is) {
     arena_t *arena = controller_arena(arg);
     if (*node && !was && !informer_get(controller_cache(arg, NODES), "", node))
         controller_touch_after(arg, arena_printf(arena, NODE "%s", node), QUARANTINE_MS);
+    if (object_meta_read(is->object)->deletiontimestamp &&
+        is_off(informer_get(controller_cache(arg, NODES), "", node)))
+        controller_touch(arg, arena_printf(arena, NODE "%s", node));
     if (podgc_is_stuck(is)) controller_touch(arg, arena_printf(arena, POD "%s", is->key));
     if (pod_has_ended(pod)) controller_touch(arg, FINISHED);
 }
@@ -55,9 +66,13 @@ static void remove_all(controller_t *c, const podgc_plan_t *plan) {
 static void sync_node(controller_t *c, const char *name) {
     state_t *state = controller_state(c);
     records_t pods = controller_by(c, PODS, index_by_pod_node, name);
-    bool is_here = informer_get(controller_cache(c, NODES), "", name);
+    const record_t *node = informer_get(controller_cache(c, NODES), "", name);
+    for (size_t i = 0; is_off(node) && i < pods.len; i++) {
+        const Meta__ObjectMeta *meta = object_meta_read(pods.at[i]->object);
+        if (meta->deletiontimestamp && meta->deletiongraceperiodseconds) remove_now(c, pods.at[i]);
+    }
     podgc_plan_t plan;
-    podgc_plan_node(pods, is_here, map_get(&state->gone, name), controller_arena(c), &plan);
+    podgc_plan_node(pods, node != NULL, map_get(&state->gone, name), controller_arena(c), &plan);
     if (plan.look) controller_get(c, controller_kind(c, NODES), "", name);
     remove_all(c, &plan);
     if (!pods.len) map_remove(&state->gone, name);

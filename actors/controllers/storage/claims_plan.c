@@ -22,19 +22,9 @@ static claim_plan_t with_phase(const claim_view_t *v, const char *phase, claim_p
 }
 
 // ---- bound claims -------------------------------------------------------------------------------
-static quantity_t status_size(const Core__PersistentVolumeClaim *claim) {
-    quantity_t size = {0};
-    for (size_t i = 0; claim->status && i < claim->status->n_capacity; i++)
-        if (streq(or_empty(claim->status->capacity[i]->key), "storage") &&
-            claim->status->capacity[i]->value &&
-            quantity_parse(or_empty(claim->status->capacity[i]->value->string), &size))
-            return (quantity_t){0};
-    return size;
-}
-
 // A request that the node could not meet may be lowered again, down to above the present size.
 static bool needs_other_size(const claim_view_t *v) {
-    quantity_t asked = claim_size(v->claim), present = status_size(v->claim);
+    quantity_t asked = claim_size(v->claim), present = claim_present_size(v->claim);
     int order = quantity_cmp(volume_size(v->named), asked);
     if (order < 0) return volume_local_folder(v->named) != NULL;
     return order > 0 && volume_is_sized(v->named) && present.nano > 0 &&
@@ -63,8 +53,12 @@ static claim_plan_t plan_bound(const claim_view_t *v) {
     if (needs_other_size(v)) return (claim_plan_t){.step = CLAIM_STEP_GROW, .volume = v->named};
     // The size of a volume that others made grow is written by those who did, such as its node.
     bool is_folder = volume_local_folder(v->named) && !volume_is_sized(v->named);
-    bool is_known = quantity_cmp(status_size(v->claim), size) == 0 ||
-                    (status_size(v->claim).nano > 0 && !is_folder);
+    bool is_known = quantity_cmp(claim_present_size(v->claim), size) == 0 ||
+                    (claim_present_size(v->claim).nano > 0 && !is_folder);
+    if (streq(phase_of(v->claim), "Bound") && is_known && volume_csi(v->named) &&
+        quantity_cmp(size, claim_size(v->claim)) < 0)
+        return say(false, "ExternalExpanding",
+                   "waiting for an external controller to expand this PVC");
     if (streq(phase_of(v->claim), "Bound") && is_known)
         return v->is_first_use ? (claim_plan_t){.step = CLAIM_STEP_MARK_USED, .volume = v->named}
                                : (claim_plan_t){0};

@@ -309,6 +309,8 @@ static void write_status(controller_t *c, const claim_view_t *v, const claim_pla
                          : MSG_NEW(arena, Core__PersistentVolumeClaimStatus,
                                    core__persistent_volume_claim_status__descriptor);
     const Core__PersistentVolumeSpec *spec = plan->volume ? plan->volume->spec : NULL;
+    if (!spec || streq(or_empty(status->phase), "Pending")) // later the resizer writes it
+        status->currentvolumeattributesclassname = spec ? spec->volumeattributesclassname : NULL;
     status->phase = plan->phase;
     status->n_accessmodes = spec ? spec->n_accessmodes : 0;
     status->accessmodes = spec ? spec->accessmodes : NULL;
@@ -453,6 +455,21 @@ static void delete_volume(controller_t *c, const char *key, const record_t *r, b
         controller_get(c, controller_kind(c, CLAIMS), ref->namespace_, ref->name);
 }
 
+// A provisioner deletes the data of a Released volume, so the cache alone does not decide that.
+static bool awaits_live_claim(controller_t *c, const char *key, const record_t *r,
+                              const char *phase) {
+    const Core__PersistentVolume *volume = RECORD_AS(Core__PersistentVolume, r);
+    volumes_memory_t *memory = controller_memory(c, key);
+    const record_t *claim = claim_of_volume(c, volume);
+    if (streq(phase, "Bound")) memory->claim_is_gone = false;
+    if (!streq(phase, "Released") || !volume_csi(volume) || memory->claim_is_gone ||
+        (claim && volume_is_for(volume, RECORD_AS(Core__PersistentVolumeClaim, claim))))
+        return false;
+    controller_get(c, controller_kind(c, CLAIMS), volume->spec->claimref->namespace_,
+                   volume->spec->claimref->name);
+    return true;
+}
+
 static void sync_volume(controller_t *c, const char *key, const char *name) {
     const record_t *r = informer_get_key(controller_cache(c, VOLUMES), name);
     if (!r) {
@@ -470,6 +487,7 @@ static void sync_volume(controller_t *c, const char *key, const char *name) {
     switch (plan.step) {
     case VOLUME_STEP_NONE: break;
     case VOLUME_STEP_SET_STATUS: {
+        if (awaits_live_claim(c, key, r, plan.phase)) break;
         Core__PersistentVolumeStatus *status = MSG_NEW(arena, Core__PersistentVolumeStatus,
                                                        core__persistent_volume_status__descriptor);
         status->phase = plan.phase;

@@ -60,6 +60,10 @@ volume_plan_t volumes_plan(arena_t *arena, const volume_view_t *view) {
         return in_phase(volume, "Bound");
     if (!*named) return (volume_plan_t){0}; // the claim is about to name it
     if (volume_local_folder(volume)) return (volume_plan_t){.step = VOLUME_STEP_DELETE};
+    // It was made for this claim, which has taken another one meanwhile.
+    if (object_annotation(&volume->base, ANNOTATION_PROVISIONER) &&
+        streq(or_empty(volume->spec->persistentvolumereclaimpolicy), "Delete"))
+        return plan_released(arena, volume);
     return (volume_plan_t){.step = VOLUME_STEP_FREE};
 }
 
