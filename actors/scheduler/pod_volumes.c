@@ -37,7 +37,8 @@ static const Core__NodeSelector *both(arena_t *arena, const Core__NodeSelector *
                                       const Core__NodeSelector *b) {
     if (!a || !b) return a ? a : b;
     size_t len = a->n_nodeselectorterms * b->n_nodeselectorterms;
-    if (len > TERMS_MAX) return a; // unusual; the kubelet refuses what cannot be
+    if (len > TERMS_MAX && b->n_nodeselectorterms > 1)
+        return a; // unusual; the kubelet refuses what cannot be
     Core__NodeSelector *ret = MSG_NEW(arena, Core__NodeSelector, core__node_selector__descriptor);
     ret->nodeselectorterms = ARENA_ARRAY(arena, Core__NodeSelectorTerm *, len + 1);
     for (size_t i = 0; i < a->n_nodeselectorterms; i++)
@@ -77,6 +78,20 @@ static const Core__Pod *with_nodes(arena_t *arena, const Core__Pod *pod,
                                    nodes);
     ret->spec->affinity->nodeaffinity = affinity;
     return ret;
+}
+
+const Core__Pod *pod_without_nodes(arena_t *arena, const Core__Pod *pod, const char **names,
+                                   size_t len) {
+    Core__NodeSelectorRequirement *r = msg_new(arena, &core__node_selector_requirement__descriptor);
+    Core__NodeSelectorTerm *term = msg_new(arena, &core__node_selector_term__descriptor);
+    Core__NodeSelector *nodes = msg_new(arena, &core__node_selector__descriptor);
+    r->key = "metadata.name";
+    r->operator_ = "NotIn";
+    r->values = names;
+    r->n_values = len;
+    REPEATED_ADD(arena, term, matchfields, r);
+    REPEATED_ADD(arena, nodes, nodeselectorterms, term);
+    return with_nodes(arena, pod, len ? nodes : NULL);
 }
 
 // ---- one claim ----------------------------------------------------------------------------------

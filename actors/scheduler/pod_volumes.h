@@ -30,4 +30,7 @@ typedef struct {
 } pod_volumes_t;
 
 bool pod_has_claims(const Core__Pod *pod);
+// Returns the pod with a node affinity that leaves out these nodes.
+const Core__Pod *pod_without_nodes(arena_t *arena, const Core__Pod *pod, const char **names,
+                                   size_t len);
 pod_volumes_t pod_volumes(arena_t *arena, const Core__Pod *pod, const volume_source_t *source);

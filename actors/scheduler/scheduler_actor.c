@@ -23,9 +23,9 @@ enum {
     TAG_NODES = 100,
     TAG_PODS,
     TAG_BUDGETS,
-    TAG_VOLUMES,                 // and two more
-    TAG_CLAIM = TAG_VOLUMES + 3, // a claim is told its node; timer: that failed
-    ACTIONS_PER_SETTLE = 256,    // keeps a round below its 5 ms
+    TAG_VOLUMES,
+    TAG_CLAIM = TAG_VOLUMES + VOLUME_GATE_TAGS, // a claim is told its node; timer: that failed
+    ACTIONS_PER_SETTLE = 256,                   // keeps a round below its 5 ms
 };
 
 const scheduler_args_t scheduler_args_default = {
@@ -291,13 +291,15 @@ static void bind(scheduler_t *self, const sched_action_t *action) {
 // Condition PodScheduled, and the node that others leave for it.
 static void explain(scheduler_t *self, const sched_action_t *action) {
     arena_t *arena = actor_arena(self->me);
+    const char *message =
+        volume_gate_explain(&self->gate, action->namespace_, action->name, action->message);
     text_t json = {.arena = arena};
     json_addf(&json, "{'metadata':{'uid':'%s'},'status':{", action->uid);
     if (action->kind == SCHED_PREEMPT) json_addf(&json, "'nominatedNodeName':'%s',", action->node);
     json_addf(&json,
               "'conditions':[{'type':'PodScheduled','status':'False','reason':'%s',"
               "'message':'%s'",
-              action->reason, action->message);
+              action->reason, message);
     char when[TIME_TEXT_MAX];
     if (action->is_first)
         json_addf(&json, ",'lastTransitionTime':'%s'",
@@ -308,7 +310,7 @@ static void explain(scheduler_t *self, const sched_action_t *action) {
     if (streq(action->reason, "SchedulingGated")) return;
     Core__Pod *pod = pod_of(arena, action->namespace_, action->name, action->uid);
     recorder_event(&self->recorder, self->me, self->pod_kind, &pod->base, NULL, EVENT_WARNING,
-                   "FailedScheduling", "%s", action->message);
+                   "FailedScheduling", "%s", message);
 }
 
 // Pods that the core does not see, because their volumes are not there yet.
@@ -364,6 +366,7 @@ static void settle(actor_t *me) {
     scheduler_t *self = actor_state(me);
     if (!self->election.leads || !catch_up_is_done(&self->catch_up)) return;
     look_at_unknown(self);
+    volume_gate_settle(&self->gate);
     explain_waiting(self);
     size_t under_way = imap_len(&self->bindings), max = (size_t)self->args->concurrent_binds_max;
     if (under_way >= max) return; // the next outcome settles again
@@ -408,7 +411,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
         .kind = kind_find("", "v1", "Node"), .tag = TAG_NODES, .slim = slim_node, .shared = true};
     informer_spec_t pods = {.kind = self->pod_kind,
                             .tag = TAG_PODS,
-                            .indexes = {index_by_claim_name},
+                            .indexes = {index_by_claim_name, index_by_claim_node},
                             .slim = slim_pod,
                             .shared = true};
     informer_spec_t budgets = {.kind = &poddisruptionbudget_kind,

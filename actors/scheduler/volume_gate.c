@@ -1,4 +1,5 @@
 #include "actors/scheduler/volume_gate.h"
+#include "runtime/api/helpers/placement.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/client/api_client.h"
@@ -25,6 +26,13 @@ size_t index_by_claim_name(const ProtobufCMessage *object, const char *ret_keys[
             ret_keys[len++] = or_empty(source->persistentvolumeclaim->claimname);
     }
     return len;
+}
+
+size_t index_by_claim_node(const ProtobufCMessage *object, const char *ret_keys[INDEX_KEYS_MAX]) {
+    const Core__Pod *pod = (const Core__Pod *)object;
+    if (!pod_has_claims(pod) || is_empty(pod->spec->nodename)) return 0;
+    ret_keys[0] = pod->spec->nodename;
+    return 1;
 }
 
 void volume_gate_slim(arena_t *arena, Core__Pod *slim, const Core__Pod *pod) {
@@ -83,10 +91,65 @@ static bool is_in_use(void *arg, const Core__Pod *pod, const char *claim) {
     return false;
 }
 
-static pod_volumes_t look(volume_gate_t *g, const record_t *pod) {
-    volume_source_t source = {find_claim,       find_volume, find_class, has_node,
-                              volumes_of_class, g,           is_in_use};
-    return pod_volumes(actor_arena(g->me), RECORD_AS(Core__Pod, pod), &source);
+static volume_source_t source_of(volume_gate_t *g) {
+    return (volume_source_t){find_claim,       find_volume, find_class, has_node,
+                             volumes_of_class, g,           is_in_use};
+}
+
+static pod_volumes_t look(volume_gate_t *g, const record_t *r) {
+    const volume_source_t source = source_of(g);
+    const Core__Pod *pod = RECORD_AS(Core__Pod, r);
+    pod_volumes_t volumes = pod_volumes(actor_arena(g->me), pod, &source);
+    if (volumes.state != VOLUMES_WAIT && volume_room_concerns(&g->room, &source, pod) &&
+        !volume_room_is_known(&g->room))
+        return (pod_volumes_t){VOLUMES_WAIT};
+    return volumes;
+}
+
+// ---- room for the volumes of drivers ------------------------------------------------------------
+static const char *refusal_of(volume_gate_t *g, const record_t *pod, const record_t *node) {
+    const volume_source_t source = source_of(g);
+    if (!node || !volume_room_concerns(&g->room, &source, RECORD_AS(Core__Pod, pod))) return NULL;
+    records_t placed = informer_by(g->pods, 1, node->name);
+    VEC(const record_t *) others = {0};
+    for (size_t i = 0; i < placed.len; i++) vec_push(&others, placed.at[i]);
+    size_t at = 0;
+    const char *key;
+    for (void *to; map_next(&g->binding, &at, &key, &to);) {
+        const record_t *other = streq(to, node->name) ? informer_get_key(g->pods, key) : NULL;
+        if (other && other != pod) vec_push(&others, other);
+    }
+    const char *why =
+        volume_room_refusal(&g->room, &source, RECORD_AS(Core__Pod, pod),
+                            RECORD_AS(Core__Node, node), (records_t){others.at, others.len});
+    vec_done(&others);
+    return why;
+}
+
+// All nodes are checked only for a pod whose chosen node had no room.
+static const Core__Pod *without_full_nodes(volume_gate_t *g, const record_t *r,
+                                           const Core__Pod *pod) {
+    records_t nodes = informer_all(g->nodes);
+    const char **full = ARENA_ARRAY(actor_arena(g->me), const char *, nodes.len + 1);
+    text_t reasons = TEXT_HEAP;
+    size_t len = 0;
+    for (size_t i = 0; i < nodes.len; i++) {
+        if (!pod_selects_node(pod->spec, RECORD_AS(Core__Node, nodes.at[i]))) continue;
+        const char *why = refusal_of(g, r, nodes.at[i]);
+        if (why) full[len++] = nodes.at[i]->name;
+        if (why && !strstr(text_str(&reasons), why))
+            text_addf(&reasons, "%s%s", reasons.len ? ", or " : "", why);
+    }
+    free(map_put(&g->limited, r->key, len ? str_printf("%zu %s", len, reasons.at) : str_dup("")));
+    text_done(&reasons);
+    return pod_without_nodes(actor_arena(g->me), pod, full, len);
+}
+
+const char *volume_gate_explain(volume_gate_t *g, const char *ns, const char *name,
+                                const char *message) {
+    arena_t *arena = actor_arena(g->me);
+    const char *why = map_get(&g->limited, arena_printf(arena, "%s/%s", ns, name));
+    return is_empty(why) ? message : arena_printf(arena, "%s volumes: %s.", message, why);
 }
 
 // ---- changes ------------------------------------------------------------------------------------
@@ -94,8 +157,11 @@ void volume_gate_look(volume_gate_t *g) {
     size_t at = 0, len = 0;
     const char *key;
     void *value;
-    const char **keys = ARENA_ARRAY(actor_arena(g->me), const char *, map_len(&g->waiting) + 1);
+    const char **keys = ARENA_ARRAY(actor_arena(g->me), const char *,
+                                    map_len(&g->waiting) + map_len(&g->limited) + 1);
     while (map_next(&g->waiting, &at, &key, &value))
+        keys[len++] = arena_strdup(actor_arena(g->me), key);
+    for (at = 0; map_next(&g->limited, &at, &key, &value);)
         keys[len++] = arena_strdup(actor_arena(g->me), key);
     for (size_t i = 0; i < len; i++) {
         const record_t *pod = informer_get_key(g->pods, keys[i]);
@@ -115,7 +181,20 @@ static void on_claim(void *arg, const record_t *was, const record_t *is) {
 
 static void on_other(void *arg, const record_t *was, const record_t *is) { volume_gate_look(arg); }
 
+static void on_room(void *arg, const record_t *was, const record_t *is) {
+    volume_gate_t *g = arg;
+    g->has_changes |= map_len(&g->limited) > 0;
+}
+
+void volume_gate_settle(volume_gate_t *g) {
+    bool is_known = volume_room_is_known(&g->room);
+    if (g->has_changes || is_known != g->was_room_known) volume_gate_look(g);
+    g->was_room_known = is_known;
+    g->has_changes = false;
+}
+
 void volume_gate_start(volume_gate_t *g, informers_t *set, uint64_t first_tag) {
+    g->room = (volume_room_t){g->me, set, first_tag + 3, on_room, g};
     g->claims = informers_add(set, &(informer_spec_t){.kind = &persistentvolumeclaim_kind,
                                                       .tag = first_tag,
                                                       .shared = true});
@@ -136,16 +215,20 @@ void volume_gate_done(volume_gate_t *g) {
     void *value;
     while (map_next(&g->waiting, &at, &key, &value)) told_free(value);
     map_done(&g->waiting);
+    for (at = 0; map_next(&g->binding, &at, &key, &value);) free(value);
     map_done(&g->binding);
+    for (at = 0; map_next(&g->limited, &at, &key, &value);) free(value);
+    map_done(&g->limited);
 }
 
 // ---- the gate -----------------------------------------------------------------------------------
 void volume_gate_forget(volume_gate_t *g, const record_t *pod) {
     told_free(map_remove(&g->waiting, pod->key));
+    free(map_remove(&g->limited, pod->key));
 }
 
 void volume_gate_release(volume_gate_t *g, const char *key) {
-    map_remove(&g->binding, key);
+    free(map_remove(&g->binding, key));
     volume_gate_look(g);
 }
 
@@ -169,8 +252,8 @@ const Core__Pod *volume_gate_pass(volume_gate_t *g, const record_t *r) {
     const Core__Pod *pod = RECORD_AS(Core__Pod, r);
     if (!pod->spec || !is_empty(pod->spec->nodename) || !pod_has_claims(pod) ||
         pod->spec->n_schedulinggates || !is_ours(g, pod->spec)) {
-        if (map_len(&g->waiting)) volume_gate_forget(g, r);
-        if (map_len(&g->binding)) map_remove(&g->binding, r->key);
+        if (map_len(&g->waiting) || map_len(&g->limited)) volume_gate_forget(g, r);
+        if (map_len(&g->binding)) free(map_remove(&g->binding, r->key));
         return pod;
     }
     pod_volumes_t volumes = look(g, r);
@@ -178,8 +261,8 @@ const Core__Pod *volume_gate_pass(volume_gate_t *g, const record_t *r) {
         hold(g, r->key, volumes.why);
         return NULL;
     }
-    volume_gate_forget(g, r);
-    return volumes.pod;
+    told_free(map_remove(&g->waiting, r->key));
+    return map_get(&g->limited, r->key) ? without_full_nodes(g, r, volumes.pod) : volumes.pod;
 }
 
 bool volume_gate_holds(volume_gate_t *g, const char *ns, const char *name, const char *node,
@@ -187,8 +270,15 @@ bool volume_gate_holds(volume_gate_t *g, const char *ns, const char *name, const
     const record_t *r = informer_get(g->pods, ns, name);
     if (!r || !pod_has_claims(RECORD_AS(Core__Pod, r))) return false;
     pod_volumes_t volumes = look(g, r);
+    if (volumes.state != VOLUMES_WAIT && refusal_of(g, r, informer_get(g->nodes, "", node))) {
+        free(map_put(&g->limited, r->key, str_dup("")));
+        g->has_changes = true;
+        actor_settle_again(g->me);
+        return true;
+    }
+    free(map_remove(&g->limited, r->key));
     if (volumes.state == VOLUMES_READY) {
-        map_put(&g->binding, r->key, g);
+        free(map_put(&g->binding, r->key, str_dup(node)));
         return false;
     }
     text_t json = {.arena = actor_arena(g->me)};
