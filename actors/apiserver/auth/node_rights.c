@@ -48,6 +48,8 @@ static const char *check_use(const node_uses_t *nodes, const char *node, const a
                                  ? node_uses_volume(nodes, node, what->name)
                                  : node_uses_object(nodes, node, what->plural, or_empty(what->ns),
                                                     what->name));
+    if (!is_used && nodes && streq(what->plural, "secrets"))
+        is_used = node_uses_volume_secret(nodes, node, or_empty(what->ns), what->name);
     return is_used ? NULL : unrelated;
 }
 

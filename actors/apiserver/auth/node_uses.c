@@ -135,7 +135,30 @@ static bool has_same_spec(const cached_t *was, const cached_t *now) {
 }
 
 // ---- volumes ------------------------------------------------------------------------------------
+// The Secrets of a driver's controller are not for nodes.
+static void count_secrets(node_uses_t *x, const cached_t *cached, int by) {
+    if (!cached) return;
+    arena_t arena CLEANUP(arena_done) = {0};
+    const Core__CSIPersistentVolumeSource *csi = volume_csi(cached_object(&arena, cached));
+    if (!csi) return;
+    const Core__SecretReference *const refs[] = {csi->nodestagesecretref, csi->nodepublishsecretref,
+                                                 csi->nodeexpandsecretref};
+    for (size_t i = 0; i < LENGTH_OF(refs); i++) {
+        if (!refs[i]) continue;
+        const char *key =
+            arena_printf(&arena, "%s/%s", or_empty(refs[i]->namespace_), or_empty(refs[i]->name));
+        map_t *volumes = map_get(&x->secrets, key);
+        if (!volumes) map_put(&x->secrets, key, volumes = NEW(map_t));
+        count(volumes, cached->name, by);
+        if (map_len(volumes)) continue;
+        map_done(volumes);
+        free(map_remove(&x->secrets, key));
+    }
+}
+
 static void set_volume(node_uses_t *x, const cached_t *was, const cached_t *now) {
+    count_secrets(x, now, 1);
+    count_secrets(x, was, -1);
     arena_t arena = {0};
     char *claim = NULL;
     if (now) {
@@ -184,6 +207,8 @@ void node_uses_done(node_uses_t *x) {
     void *names;
     while (map_next(&x->nodes, &at, NULL, &names)) free_all(names);
     free_all(&x->nodes);
+    for (at = 0; map_next(&x->secrets, &at, NULL, &names);) free_all(names);
+    free_all(&x->secrets);
     free_all(&x->volumes);
     *x = (node_uses_t){0};
 }
@@ -209,4 +234,14 @@ bool node_uses_volume(const node_uses_t *x, const char *node, const char *volume
     bool is_used = map_get(names, text_str(&key)) != NULL;
     text_done(&key);
     return is_used;
+}
+
+bool node_uses_volume_secret(const node_uses_t *x, const char *node, const char *ns,
+                             const char *name) {
+    CLEANUP(free_charp) char *key = str_printf("%s/%s", ns, name);
+    const map_t *volumes = map_get(&x->secrets, key);
+    size_t at = 0;
+    for (const char *volume; volumes && map_next(volumes, &at, &volume, NULL);)
+        if (node_uses_volume(x, node, volume)) return true;
+    return false;
 }

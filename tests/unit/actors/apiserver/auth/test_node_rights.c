@@ -73,6 +73,8 @@ Test(node_rights, a_node_reads_what_its_pods_use)
         {"list", "secrets", "s3", "ok"},
         {"get", "secrets", "s4", "ok"},
         {"get", "secrets", "pull", "ok"},
+        {"get", "secrets", "stage", "ok"},
+        {"get", "secrets", "attach", UNRELATED("n1")},
         {"get", "configmaps", "m1", "ok"},
         {"get", "configmaps", "m2", "ok"},
         {"get", "persistentvolumeclaims", "disk", "ok"},
@@ -107,12 +109,14 @@ Test(node_rights, a_node_reads_what_its_pods_use)
     put(&c, &x, pod);
     put(&c, &x,
         "apiVersion: v1\nkind: PersistentVolume\nmetadata: {name: pv}\n"
-        "spec: {claimRef: {namespace: a, name: disk}}\n");
+        "spec: {claimRef: {namespace: a, name: disk}, csi: {nodeStageSecretRef: {namespace: a, "
+        "name: stage}, controllerPublishSecretRef: {namespace: a, name: attach}}}\n");
     put(&c, &x, "apiVersion: v1\nkind: PersistentVolume\nmetadata: {name: free}\n");
     for (size_t i = 0; i < LENGTH_OF(rows); i++)
         cr_expect_str_eq(may(&arena, &x, "n1", rows[i].verb, rows[i].resource, rows[i].name),
                          rows[i].want, "%s %s %s", rows[i].verb, rows[i].resource, rows[i].name);
     cr_expect_str_eq(may(&arena, &x, "n2", "get", "secrets", "s1"), UNRELATED("n2"));
+    cr_expect_str_eq(may(&arena, &x, "n2", "get", "secrets", "stage"), UNRELATED("n2"));
     cr_expect_str_eq(may(&arena, &x, "n2", "get", "persistentvolumes", "pv"), UNRELATED("n2"));
     node_uses_done(&x);
     cache_done(&c);
