@@ -14,6 +14,7 @@
 #include "cri/containerd_snapshots.pb-c.h"
 #include "cri/containerd_tasks.pb-c.h"
 #include "cri/google.pb-c.h"
+#include "troupe/mounts.pb-c.h"
 #include "troupe/netpol.pb-c.h"
 #include "troupe/usage.pb-c.h"
 
@@ -105,6 +106,7 @@ static const handler_t handlers[] = {
     {&node__pod_report__descriptor, kubelet_on_report, "pod test"},
     {&node__pod_event__descriptor, kubelet_on_pod_event, "pod test"},
     {&node__pod_owns__descriptor, kubelet_on_owns, "pod test"},
+    {&node__pod_mounts__descriptor, kubelet_on_pod_mounts, "pod test"},
     {&node__pod_done__descriptor, kubelet_on_done, "pod test"},
     {&node__runtime_state__descriptor, kubelet_on_runtime_state, "runtime test"},
     {&node__container_change__descriptor, kubelet_on_container_change, "runtime test"},
@@ -122,6 +124,7 @@ static const handler_t handlers[] = {
     {&node__heard__descriptor, modules_on_reply},
     {&node__image_part__descriptor, modules_on_reply},
     {&node__host_prepare_reply__descriptor, modules_on_reply},
+    {&node__host_mount_reply__descriptor, modules_on_reply},
     {&node__host_remove_reply__descriptor, modules_on_reply},
     {&node__host_list_pods_reply__descriptor, modules_on_reply},
     {&node__network_check_reply__descriptor, modules_on_reply},

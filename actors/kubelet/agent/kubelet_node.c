@@ -137,7 +137,11 @@ static void write_node(actor_t *me) {
                                RECORD_AS(Core__Node, record)->status, arena);
     self->node_dirty = false;
     k->node_writing = true;
-    object_meta(arena, &node->base)->resourceversion = NULL; // its state is ours to tell
+    kubelet_add_volumes_in_use(me, node->status);
+    // The status is the kubelet's, so a stale version is no conflict. Only volumesAttached is the
+    // controller's: an old list must not come back while a volume is being detached.
+    if (!node->status->n_volumesattached && !node->status->n_volumesinuse)
+        object_meta(arena, &node->base)->resourceversion = NULL;
     tell_ready(me, node, node_is_ready(node->status));
     api_update(me, kubelet_node_kind(), "status", &node->base, tag_of(TAG_STATUS));
     kubelet_write_node_in(me, self->args.status_interval_ms);
@@ -280,6 +284,7 @@ void kubelet_on_node_changed(void *arg, const record_t *was, const record_t *is)
     actor_t *me = arg;
     kubelet_t *self = actor_state(me);
     if (is) follow_token_key(me, is);
+    kubelet_storage_on_node_changed(me, was, is);
     if (is && node_is_ready(RECORD_AS(Core__Node, is)->status) &&
         !(was && node_is_ready(RECORD_AS(Core__Node, was)->status)))
         doubt_all(self);

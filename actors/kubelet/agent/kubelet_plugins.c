@@ -7,6 +7,7 @@
 #include "runtime/base/log.h"
 
 static const plugin_type_t *const types[] = {
+    &csi_plugin_type,
     NULL,
 };
 

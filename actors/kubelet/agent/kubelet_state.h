@@ -4,7 +4,7 @@
 #include "actors/kubelet/plan/image_gc.h"
 #include "actors/kubelet/plan/node.h"
 #include "actors/kubelet/plan/pod_admit.h"
-#include "actors/kubelet/plugins/plugin_client.h"
+#include "actors/kubelet/plugins/plugin_registry.h"
 #include "cri/cri.pb-c.h"
 #include "runtime/actor/module.h"
 #include "runtime/client/api_client.h"
@@ -30,6 +30,8 @@
     ROW(SHUTDOWN, kubelet_shutdown_module) \
     ROW(ADMIT, kubelet_admit_module)       \
     ROW(PODS, kubelet_pods_module)         \
+    ROW(CSI, kubelet_csi_module)           \
+    ROW(MOUNTS, kubelet_mounts_module)     \
     ROW(WEIGHTS, kubelet_weights_module)   \
     ROW(LOGS, kubelet_logs_module)         \
     ROW(PRESSURE, kubelet_pressure_module) \
@@ -223,6 +225,22 @@ const char *kubelet_root_path(actor_t *me, const char *name); // "ROOT/name", fo
 void kubelet_volumes_of_pod(actor_t *me, const Core__Pod *pod);
 const char *kubelet_claims_in_use(actor_t *me, const entry_t *e); // for its PodWish
 informer_t *kubelet_volumes(actor_t *me); // NULL: no pod has used a claim yet
+
+// ---- volumes of drivers (actors/kubelet/storage) -------------------------------------------------
+extern const plugin_type_t csi_plugin_type;
+void kubelet_on_pod_mounts(actor_t *me, const message_t *msg, const void *body);
+bool kubelet_has_mounts(actor_t *me, const char *uid); // one of the pod's may still be mounted
+void kubelet_add_volumes_in_use(actor_t *me, Core__NodeStatus *status);
+void kubelet_storage_on_node_changed(actor_t *me, const record_t *was, const record_t *is);
+typedef struct {
+    int64_t total, used, available;
+} kubelet_amounts_t;
+typedef struct {
+    kubelet_amounts_t bytes, inodes;
+} kubelet_mount_usage_t;
+// Returns the last figures of a pod's PersistentVolume, and has it measured again. False: none.
+bool kubelet_mount_usage(actor_t *me, const char *uid, const char *volume_name,
+                         kubelet_mount_usage_t *ret_usage);
 
 // ---- shutdown (kubelet_shutdown.c) --------------------------------------------------------------
 // Returns the seconds in which the pod's containers must end; 0: they go on.

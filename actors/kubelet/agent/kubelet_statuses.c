@@ -89,6 +89,7 @@ void kubelet_on_pod_event(actor_t *me, const message_t *msg, const void *body) {
 void kubelet_delete_pod(actor_t *me, entry_t *e) {
     const Meta__ObjectMeta *meta = object_meta_read(e->record->object);
     if (!meta->deletiontimestamp || e->deleting || e->writing || e->status) return;
+    if (kubelet_has_mounts(me, e->uid)) return;
     e->deleting = true;
     api_delete_options_t options = {.uid = e->uid, .has_grace = true, .grace_seconds = 0};
     api_delete(me, &pod_kind, e->record->namespace_, e->record->name, &options,

@@ -5,6 +5,7 @@
 //     disk_use.c
 //     kubelet/NODE ── HostCheck ──► host/NODE ──► runtime/linux/host_repair.h, host_check.h
 //     kubelet/NODE ── HostListPods ──► host/NODE ──► pod_folders.h
+//     kubelet/NODE, pod/… ── HostMount ──► host/NODE ──► mount_work.h
 //     kubelet/NODE ── HostSupply ──► host/NODE ──► host_supply.h, runtime/io/disk_reserve.h
 //
 // It runs on a thread of its own beside every kubelet (roles.c), so a slow disk or a volume with
@@ -16,6 +17,7 @@
 #include "actors/kubelet/host/host.h"
 #include "actors/kubelet/host/host_supply.h"
 #include "actors/kubelet/host/image_volume.h"
+#include "actors/kubelet/host/mount_work.h"
 #include "actors/kubelet/host/mounts.h"
 #include "actors/kubelet/host/pod_folders.h"
 #include "actors/kubelet/host/user_range.h"
@@ -57,6 +59,7 @@ typedef struct {
     kubelet_args_t args;
     bool has_shared_root;
     removal_t removal;
+    side_threads_t side_threads;
     map_t busy_cgroups;              // path -> int64_t, owned: when its removal first failed
     VEC(measurement_t) measurements; // the first one is under way
     disk_use_t use;
@@ -87,12 +90,37 @@ static err_t mount_images(const host_t *self, const Node__HostPrepare *wanted, w
     return ERR_OK;
 }
 
+static void run_aside(actor_t *me, const message_t *msg, const void *body, const char *key,
+                      side_work_fn *run) {
+    host_t *self = actor_state(me);
+    side_threads_start(&self->side_threads, me, msg, key, run,
+                       &(side_work_t){.request = body,
+                                      .data_dir = self->args.data_dir,
+                                      .root_dir = self->args.root_dir,
+                                      .node = actor_name(me),
+                                      .mounts_of = mounts_of(self)});
+}
+
+static void on_mount(actor_t *me, const message_t *msg, const void *body) {
+    run_aside(me, msg, body, mount_work_key(actor_arena(me), body), mount_work_run);
+}
+
+static void on_fd(actor_t *me, int fd, uint32_t epoll_events) {
+    side_threads_on_fd(&((host_t *)actor_state(me))->side_threads, me, fd);
+}
+
 static void on_prepare(actor_t *me, const message_t *msg, const void *body) {
     why_t why = {0};
     const Node__HostPrepare *wanted = body;
+    const host_t *self = actor_state(me);
+    err_t err = mount_images(self, wanted, &why);
+    const char *key = err ? NULL : mount_work_prepare_key(wanted, self->args.root_dir);
+    if (key) {
+        run_aside(me, msg, body, key, mount_work_prepare);
+        return;
+    }
     Node__HostPrepareReply reply = {.base.descriptor = &node__host_prepare_reply__descriptor};
-    err_t err = mount_images(actor_state(me), wanted, &why);
-    if (!err) err = host_prepare(wanted, mounts_of(actor_state(me)), &why);
+    if (!err) err = host_prepare(wanted, mounts_of(self), &why);
     if (!err && !is_empty(wanted->user_range_of))
         err = user_range_take(wanted->user_range_of, &reply.first_user, &why);
     if (err)
@@ -363,6 +391,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
 static void stop(actor_t *me) {
     host_t *self = actor_state(me);
     removal_done(&self->removal);
+    side_threads_done(&self->side_threads, me);
     size_t at = 0;
     for (void *since; map_next(&self->busy_cgroups, &at, NULL, &since);) free(since);
     map_done(&self->busy_cgroups);
@@ -375,6 +404,7 @@ static void stop(actor_t *me) {
 static const handler_t handlers[] = {
     {&node__host_prepare__descriptor, on_prepare, "pod kubelet test", false},
     {&node__host_remove__descriptor, on_remove, "pod kubelet test", false},
+    {&node__host_mount__descriptor, on_mount, "pod kubelet test", false},
     {&node__host_list_pods__descriptor, on_list_pods, "kubelet test", false},
     {&node__host_read__descriptor, on_read, "pod test", false},
     {&node__host_count__descriptor, on_count, "kubelet pod test", false},
@@ -392,5 +422,6 @@ const actor_def_t host_actor = {
     .start = start,
     .handlers = handlers,
     .on_timer = on_timer,
+    .on_fd = on_fd,
     .stop = stop,
 };

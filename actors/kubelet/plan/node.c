@@ -289,6 +289,8 @@ Core__NodeStatus *node_status(const kubelet_args_t *a, const char *node, const n
     Core__NodeStatus *s = MSG_NEW(arena, Core__NodeStatus, core__node_status__descriptor);
     add_amounts(a, f, old, s, arena);
     add_conditions(st, old, s, arena);
+    if (old)
+        s->volumesattached = old->volumesattached, s->n_volumesattached = old->n_volumesattached;
     s->addresses = ARENA_ARRAY(arena, Core__NodeAddress *, 3);
     if (!is_empty(a->node_ip))
         s->addresses[s->n_addresses++] = address(arena, "InternalIP", a->node_ip);

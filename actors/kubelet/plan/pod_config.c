@@ -1,16 +1,17 @@
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/plan/apparmor.h"
+#include "actors/kubelet/plan/pod_driver_volumes.h"
 #include "actors/kubelet/plan/pod_env.h"
 #include "actors/kubelet/plan/pod_mount_options.h"
 #include "actors/kubelet/plan/pod_resolver.h"
 #include "actors/kubelet/plan/pod_resources.h"
 #include "actors/kubelet/plan/pod_status.h"
 #include "k8s/node_v1.pb-c.h"
-#include "runtime/api/kinds/podspec/podspec.h"
-#include "runtime/api/message/msg.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/pod_level.h"
 #include "runtime/api/helpers/volumes.h"
+#include "runtime/api/kinds/podspec/podspec.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/api/values/quantity.h"
 
@@ -523,8 +524,6 @@ err_t pod_container_config(const pod_scene_t *s, const pod_member_t *m, uint32_t
     Cri__ContainerConfig *config =
         MSG_NEW(arena, Cri__ContainerConfig, cri__container_config__descriptor);
     env_t env = {.arena = arena};
-    if (c->n_volumedevices)
-        return why_set(why, ERR_UNSUPPORTED, "volumeDevices are not supported; use volumeMounts");
     err_t err = check_not_root(s, m, arena, why);
     if (!err) err = check_user_namespace(s, why);
     if (!err) err = pod_env(s, c, &env, why);
@@ -542,6 +541,7 @@ err_t pod_container_config(const pod_scene_t *s, const pod_member_t *m, uint32_t
     err = expand_all(&env, c->command, c->n_command, &config->command, why);
     if (!err) err = expand_all(&env, c->args, c->n_args, &config->args, why);
     if (!err) err = add_mounts(s, m, attempt, config, &env, why);
+    if (!err) err = pod_add_volume_devices(s, c, config, arena, why);
     if (err) return err;
     add_marks(s, m, attempt, config, arena);
     config->log_path = arena_printf(arena, "%s/%u.log", c->name, attempt);

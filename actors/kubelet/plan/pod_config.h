@@ -10,6 +10,7 @@
 #include "actors/kubelet/kubelet.h"
 #include "actors/kubelet/plan/pod_plan.h"
 #include "cri/cri.pb-c.h"
+#include "k8s/authentication_v1.pb-c.h"
 #include "troupe/node.pb-c.h"
 
 // What a pod refers to: by name and in its own namespace, but for OBJECT_MASTER, OBJECT_VOLUME and
@@ -110,6 +111,9 @@ static inline bool object_is_of_services(object_kind_t kind) {
     return kind == OBJECT_MASTER || kind == OBJECT_SERVICES || kind == OBJECT_DNS;
 }
 size_t pod_object_refs(const Core__Pod *pod, arena_t *arena, object_ref_t **ret_refs);
+// Returns the request for a token that is bound to the pod. "" and 0 are the defaults.
+Authentication__TokenRequest *pod_token_request(const Core__Pod *pod, const char *audience,
+                                                int64_t lifetime_s, arena_t *arena);
 
 // Returns the PersistentVolume behind a volume of the pod, or NULL.
 const Core__PersistentVolume *pod_persistent_volume(const pod_scene_t *scene,

@@ -1,4 +1,5 @@
 #include "actors/kubelet/plan/pod_mount_options.h"
+#include "runtime/api/helpers/volumes.h"
 
 typedef struct {
     bool is_read_only;
@@ -18,13 +19,17 @@ static pod_mount_options_t options_of(const pod_scene_t *scene, const Core__Volu
                 text_addf(&out.ignored, "%s%s", out.ignored.len ? "," : "", one);
         }
     }
-    return out;
+    if (!bound || !volume_has_driver(bound)) return out;
+    const Core__NFSVolumeSource *nfs = bound->spec->persistentvolumesource->nfs;
+    return (pod_mount_options_t){out.is_read_only || (nfs && nfs->readonly)}; // all options count
 }
 
 bool pod_volume_is_read_only(const pod_scene_t *scene, const Core__Volume *volume, arena_t *arena) {
     const Core__VolumeSource *source = volume->volumesource;
     if (source && source->image) return true;
     return (source && source->persistentvolumeclaim && source->persistentvolumeclaim->readonly) ||
+           (source && source->csi && source->csi->readonly) ||
+           (source && source->nfs && source->nfs->readonly) ||
            options_of(scene, volume, arena).is_read_only;
 }
 

@@ -1,5 +1,6 @@
 // The host's side of a pod: folders, volumes, cgroup, and the files that are made for it.
 #include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/plan/pod_driver_volumes.h"
 #include "actors/kubelet/plan/pod_env.h"
 #include "actors/kubelet/plan/pod_mount_options.h"
 #include "actors/kubelet/plan/pod_resolver.h"
@@ -332,7 +333,7 @@ static const char *path_of_volume(const pod_scene_t *s, const Core__PersistentVo
                                   arena_t *arena) {
     const Core__PersistentVolumeSource *source = volume->spec->persistentvolumesource;
     bool is_device = streq(or_empty(volume->spec->volumemode), "Block");
-    if (!source || is_device) return NULL;
+    if (!source || (is_device && !source->local)) return NULL;
     if (source->hostpath) return or_empty(source->hostpath->path);
     if (source->local) return or_empty(source->local->path);
     const char *folder = local_volume_folder(s->args, volume, arena);
@@ -342,6 +343,8 @@ static const char *path_of_volume(const pod_scene_t *s, const Core__PersistentVo
 }
 
 const char *pod_volume_path(const pod_scene_t *s, const Core__Volume *v, arena_t *arena) {
+    const Node__Mount *of_driver = pod_driver_volume(s, v, arena);
+    if (of_driver) return of_driver->record->path;
     const char *claim = pod_claim_name(arena, s->pod, v);
     if (claim) {
         const Core__PersistentVolume *volume = claimed(s, claim, NULL);
@@ -376,7 +379,9 @@ static err_t add_claim(steps_t *s, const char *claim, why_t *why) {
         set_group(s, folder);
     } else {
         add(s, NODE__HOST_STEP__KIND__REQUIRE, path)->host_path_type =
-            source->hostpath ? or_empty(source->hostpath->type) : "Directory";
+            source->hostpath                                     ? or_empty(source->hostpath->type)
+            : streq(or_empty(volume->spec->volumemode), "Block") ? "BlockDevice"
+                                                                 : "Directory";
     }
     return ERR_OK;
 }
@@ -402,6 +407,8 @@ static err_t add_volume(steps_t *s, const Core__Volume *v, why_t *why) {
         claim ? s->scene->find(s->scene->find_arg, OBJECT_CLAIM, claim) : NULL;
     const char *conflict = found ? pod_claim_conflict(s->arena, s->scene->pod, v, found) : NULL;
     if (conflict) return why_set(why, ERR_NOT_FOUND, "%s", conflict);
+    if (pod_volume_check_use(s->scene, v, s->arena, why)) return ERR_UNSUPPORTED;
+    if (pod_driver_volume(s->scene, v, s->arena)) return ERR_OK; // pod_mounts.c asks for it
     if (claim) return add_claim(s, claim, why);
     if (src && src->image) return ERR_OK; // mounted before the first container that needs it
     const char *dir =
@@ -577,6 +584,7 @@ Node__HostMeasure *pod_group_change(const pod_scene_t *scene, arena_t *arena) {
         const Core__PersistentVolume *volume = claim ? claimed(scene, claim, NULL) : NULL;
         const char *path = volume ? path_of_volume(scene, volume, arena) : NULL;
         if (!path || volume->spec->persistentvolumesource->hostpath) continue;
+        if (streq(or_empty(volume->spec->volumemode), "Block")) continue;
         if (!pod_mounts_volume(spec, spec->volumes[i])) continue;
         if (volume->spec->persistentvolumesource->local &&
             strstr(or_empty(scene->claims_in_use), arena_printf(arena, "/%s/", claim)))
@@ -623,7 +631,7 @@ static void add_subpath(steps_t *s, const Core__VolumeMount *mount, env_t *env,
         const Core__VolumeSource *src = spec->volumes[k]->volumesource;
         if (!streq(or_empty(spec->volumes[k]->name), or_empty(mount->name)) ||
             (src && !src->emptydir && !src->hostpath && !src->persistentvolumeclaim &&
-             !src->ephemeral && !src->image))
+             !src->ephemeral && !src->image && !src->csi && !src->nfs))
             continue;
         const char *base = pod_volume_path(s->scene, spec->volumes[k], s->arena);
         if (!base) continue; // said when the container is made
@@ -843,4 +851,24 @@ size_t pod_object_refs(const Core__Pod *pod, arena_t *arena, object_ref_t **ret_
     map_done(&r.seen);
     *ret_refs = r.at;
     return r.len;
+}
+
+Authentication__TokenRequest *pod_token_request(const Core__Pod *pod, const char *audience,
+                                                int64_t lifetime_s, arena_t *arena) {
+    Authentication__TokenRequest *request =
+        msg_new(arena, &authentication__token_request__descriptor);
+    Authentication__TokenRequestSpec *spec = request->spec =
+        msg_new(arena, &authentication__token_request_spec__descriptor);
+    if (!is_empty(audience)) {
+        spec->audiences = arena_dup(arena, &audience, sizeof audience);
+        spec->n_audiences = 1;
+    }
+    spec->has_expirationseconds = lifetime_s != 0;
+    spec->expirationseconds = lifetime_s;
+    spec->boundobjectref = msg_new(arena, &authentication__bound_object_reference__descriptor);
+    spec->boundobjectref->kind = "Pod";
+    spec->boundobjectref->apiversion = "v1";
+    spec->boundobjectref->name = pod->metadata->name;
+    spec->boundobjectref->uid = pod->metadata->uid;
+    return request;
 }

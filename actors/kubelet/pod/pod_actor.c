@@ -12,6 +12,7 @@
 #include "runtime/base/log.h"
 #include "runtime/base/utf8.h"
 #include "runtime/client/api_client.h"
+#include "troupe/mounts.pb-c.h"
 
 // ---- handlers ---------------------------------------------------------------------------------
 static void set_kill_time(pod_t *self, int64_t kill_at_ms) {
@@ -342,6 +343,7 @@ static void settle(actor_t *me) {
         if (wants_life && now_ms >= self->prepare_retry_ms) {
             pod_fetch_objects(me);
             pod_prepare(me);
+            pod_mounts_ask(me);
         }
     }
     pod_view_t view = pod_view_of(self, me);
@@ -402,6 +404,8 @@ static const handler_t handlers[] = {
     ANSWER(pull_image),
     {&node__host_prepare_reply__descriptor, on_answer, NULL, false},
     {&node__host_remove_reply__descriptor, on_answer, NULL, false},
+    {&node__host_mount_reply__descriptor, on_answer, NULL, false},
+    {&node__pod_mounts_reply__descriptor, on_answer, NULL, false},
     {&node__host_read_reply__descriptor, on_answer, NULL, false},
     {&node__host_measure_reply__descriptor, on_answer, NULL, false},
     {&node__host_count_reply__descriptor, on_answer, NULL, false},

@@ -570,8 +570,11 @@ void pod_heard(actor_t *me, const op_t *op, const void *body) {
         if (at != SIZE_MAX) pod_drop_container(self, at, false, actor_wall_ms(me));
         break;
     }
+    case OP_MOUNTS:
+    case OP_MOUNTS_GROUP: pod_mounts_answered(me, op, body); break;
+    case OP_VOLUMES: pod_mounts_release(me); break;
     case OP_LOGS:
-    case OP_VOLUMES: break;
+    case OP_RELEASE_MOUNTS: break;
     case OP_RESIZE_CGROUP:
     case OP_MEMORY:
     case OP_RESIZE: pod_resize_answered(me, op, body); break;
@@ -685,6 +688,9 @@ void pod_heard_failure(actor_t *me, const op_t *op, err_t err, const char *why) 
     case OP_RESIZE_CGROUP:
     case OP_MEMORY:
     case OP_RESIZE: pod_resize_failed(me, op, why); break;
+    case OP_MOUNTS:
+    case OP_MOUNTS_GROUP: pod_mounts_failed(me, op, err, why); break;
+    case OP_RELEASE_MOUNTS:
     case OP_VOLUMES:
         self->volumes_removed = false;
         hold(me, POD_HOLD_MS);

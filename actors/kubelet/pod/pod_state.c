@@ -291,7 +291,8 @@ pod_view_t pod_view_of(pod_t *self, actor_t *me) {
         .looked = self->looked,
         .leaving = self->leaving || self->gone,
         .kill_at_ms = self->kill_at_ms,
-        .prepared = self->prepared,
+        .prepared =
+            self->prepared && (self->mounts == POD_MOUNTS_NONE || self->mounts == POD_MOUNTS_READY),
         .is_preparing = !self->prepared && !self->prepare_retry_ms,
         .lacks_objects = self->pod->spec->n_ephemeralcontainers && lacks_objects(self),
         .may_start = self->network_ready || self->pod->spec->hostnetwork,

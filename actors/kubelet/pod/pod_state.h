@@ -63,6 +63,9 @@ typedef enum {
     OP_OBJECT,
     OP_PREPARE,
     OP_GROUP, // gives the files of claims to the fsGroup
+    OP_MOUNTS,
+    OP_MOUNTS_GROUP,
+    OP_RELEASE_MOUNTS,
     OP_NODE_FILE,
     OP_RUN_SANDBOX,
     OP_STOP_SANDBOX,
@@ -191,6 +194,15 @@ typedef struct {
     char *error;                // of the last change; NULL: it worked
 } pod_resizing_t;
 
+// The volumes of drivers.
+typedef enum {
+    POD_MOUNTS_UNKNOWN,
+    POD_MOUNTS_NONE,
+    POD_MOUNTS_ASKED,
+    POD_MOUNTS_READY,  // for a new sandbox
+    POD_MOUNTS_IN_USE, // by the sandbox that runs
+} pod_mounts_t;
+
 // Whether the containers of a new sandbox must wait for network policies.
 typedef struct {
     bool is_busy;             // an ask is open, or the pause after a failure
@@ -227,6 +239,7 @@ typedef struct {
     unsigned resolv_reads;     // files that were read for resolv_conf
     bool has_other_resolv_conf;
     uint32_t first_user; // as in the scene
+    pod_mounts_t mounts;
     char *claims_in_use; // as in the scene
     char *host_ipv6;     // NULL: none
     size_t looking;            // questions of a look that are open
@@ -322,6 +335,12 @@ bool pod_env_files_ask(actor_t *me, size_t member, uint32_t attempt, const char 
 void pod_env_files_read(actor_t *me, const op_t *op, const Node__HostReadReply *file);
 const char *pod_env_files_value(const pod_t *self, const char *name); // as OBJECT_FILE_VALUE says
 void pod_env_files_forget(member_more_t *more);
+
+// ---- volumes of drivers (pod_mounts.c) ----------------------------------------------------------
+void pod_mounts_ask(actor_t *me); // in settle, if that is due
+void pod_mounts_release(actor_t *me);
+void pod_mounts_answered(actor_t *me, const op_t *op, const void *body);
+void pod_mounts_failed(actor_t *me, const op_t *op, err_t err, const char *why);
 
 // ---- tokens of its service account (pod_tokens.c) ----------------------------------------------
 void pod_ask_token(actor_t *me, const op_t *op);

@@ -29,22 +29,8 @@ void pod_ask_token(actor_t *me, const op_t *op) {
     const Meta__ObjectMeta *meta = self->pod->metadata;
     const Core__ServiceAccountTokenProjection *source = source_of(spec, op->id);
     assert(source); // the name was made from it
-    Authentication__TokenRequest *request =
-        MSG_NEW(arena, Authentication__TokenRequest, authentication__token_request__descriptor);
-    request->spec = MSG_NEW(arena, Authentication__TokenRequestSpec,
-                            authentication__token_request_spec__descriptor);
-    if (!is_empty(source->audience)) {
-        request->spec->audiences = arena_dup(arena, &source->audience, sizeof(char *));
-        request->spec->n_audiences = 1;
-    }
-    request->spec->has_expirationseconds = source->has_expirationseconds;
-    request->spec->expirationseconds = source->expirationseconds;
-    request->spec->boundobjectref = MSG_NEW(arena, Authentication__BoundObjectReference,
-                                            authentication__bound_object_reference__descriptor);
-    request->spec->boundobjectref->kind = "Pod";
-    request->spec->boundobjectref->apiversion = "v1";
-    request->spec->boundobjectref->name = meta->name;
-    request->spec->boundobjectref->uid = meta->uid;
+    const Authentication__TokenRequest *request =
+        pod_token_request(self->pod, source->audience, source->expirationseconds, arena);
     bytes_t packed = msg_pack(arena, &request->base);
     const char *account = is_empty(spec->serviceaccountname) ? "default" : spec->serviceaccountname;
     Api__Resource resource =

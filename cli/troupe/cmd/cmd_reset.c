@@ -2,6 +2,7 @@
 // cgroups, rules, routes), not on what a running kubelet remembers: it must also clean up after a
 // crash. In the order in which things hold each other: processes, mounts, cgroups, network.
 #include "actors/dns/dns_actor.h"
+#include "actors/kubelet/host/mount_records.h"
 #include "actors/kubelet/kubelet.h"
 #include "actors/kubelet/runtime/cni_plugin.h"
 #include "actors/proxy/balancer_node.h"
@@ -38,7 +39,7 @@ enum { TRIES = 500, TRY_AGAIN_MS = 20, OUTPUT_MAX_BYTES = 64 << 20 };
 
 typedef struct {
     topology_vars_t vars;
-    const char *cgroup_root, *bridge, *pod_logs;
+    const char *cgroup_root, *bridge, *pod_logs, *root_dir;
     bool keep_data, delete_volumes, yes, help;
 } reset_t;
 
@@ -323,6 +324,7 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
     ingress_remove(r->vars.run);
     bool emptied = empty_cgroups(r);
     size_t mounts = unmount_all(r, &failed);
+    mounts += mount_records_reset(r->vars.data, r->root_dir, leaves_cluster(r));
     bool removed = remove_cgroups(r);
     size_t leftovers = leftovers_remove("", r->vars.data);
     if (cni_plugin_is_chosen(r->vars.data)) cni_plugin_unlink_programs();
@@ -351,11 +353,13 @@ static err_t find_pods(arena_t *arena, reset_t *r, why_t *why) {
     size_t len;
     kubelet_args_t kubelet = {0};
     r->pod_logs = "/var/log/pods";
+    r->root_dir = KUBELET_ROOT_DIR;
     err_t err = config_load_file(file, &text, &len, why);
     if (err) return err == ERR_NOT_FOUND ? ERR_OK : err;
     err = config_read(arena, file, text, len, "Kubelet", kubelet_config, &kubelet, why);
     if (!r->cgroup_root) r->cgroup_root = kubelet.cgroup_root;
     if (kubelet.pod_log_dir) r->pod_logs = kubelet.pod_log_dir;
+    if (!is_empty(kubelet.root_dir)) r->root_dir = kubelet.root_dir;
     return err;
 }
 

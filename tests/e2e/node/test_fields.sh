@@ -41,7 +41,7 @@ pod files 'serviceAccountName: robot, volumes: [{name: d, downwardAPI: {defaultM
 pod late 'activeDeadlineSeconds: 1,' '' 'sleep 3600'
 pod windows 'os: {name: windows},' '' true
 pod long "subdomain: $(printf 'a%.0s' {1..50}), setHostnameAsFQDN: true," '' true
-pod remote 'volumes: [{name: v, nfs: {server: a.test, path: /}}],' "$(mounted)" true
+pod remote 'volumes: [{name: v, fc: {wwids: [a]}}],' "$(mounted)" true
 pod pages 'volumes: [{name: v, emptyDir: {medium: HugePages}}],' "$(mounted)" true
 pod pipe "volumes: [{name: v, hostPath: {path: $WORK/host/pipe, type: FileOrCreate}}]," "$(mounted)" true
 pod device 'volumes: [{name: v, ephemeral: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}}}],' \
@@ -65,7 +65,7 @@ check "a host name that is too long" until_true 60 has_event long 'FQDN .* is to
 check "a kind of volume that is not there" until_true 60 has_event remote 'FailedMount.*not supported'
 check "huge pages" until_true 60 has_event pages 'FailedMount.*"HugePages" is not supported'
 check "a hostPath of another type" until_true 60 has_event pipe 'FailedMount.*pipe is not a File$'
-check "block devices" until_true 60 has device 'containerStatuses[0].state.waiting.message' 'volumeDevices are not supported'
+check "a folder as a block device" until_true 60 has_event device 'FailedMount.*volumeMode Filesystem, but is specified in volumeDevices'
 
 ctl delete pods --all > /dev/null
 sandboxes_are_gone() { ! on m1 pgrep -x pause && [ -z "$(on m1 ctr -a "$WORK/m1/run/containerd.sock" -n k8s.io containers list -q)" ]; }

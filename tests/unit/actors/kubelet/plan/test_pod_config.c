@@ -458,8 +458,7 @@ static const Node__HostStep *last_step(stage_t *s) {
 
 Test(pod_config, a_volume_that_no_container_mounts_does_not_hold_the_pod_back)
 {
-    static const char *const sources[] = {"secret: {secretName: missing}",
-                                          "nfs: {server: a.test, path: /}",
+    static const char *const sources[] = {"secret: {secretName: missing}", "fc: {wwids: [a]}",
                                           "hostPath: {path: /a, type: Socket}"};
     for (size_t i = 0; i < 2 * LENGTH_OF(sources); i++) {
         bool is_mounted = i % 2;

@@ -1,0 +1,108 @@
+#include "actors/kubelet/host/side_threads.h"
+#include <errno.h>
+#include <pthread.h>
+#include <signal.h>
+#include <sys/epoll.h>
+#include <sys/eventfd.h>
+
+enum { STACK_BYTES = 512 << 10 };
+
+struct side_thread {
+    _Atomic int owners; // the actor, and the thread
+    _Atomic bool has_ended;
+    int fd; // becomes readable at the end
+    const char *key;
+    caller_t *caller; // the actor's alone
+    side_work_fn *run;
+    side_work_t work;
+    err_t err;
+};
+
+static void release(side_thread_t *t) {
+    if (--t->owners) return;
+    close_fdp(&t->fd);
+    arena_done(&t->work.arena);
+    free(t);
+}
+
+static void *run_thread(void *arg) {
+    side_thread_t *t = arg;
+    t->err = t->run(&t->work);
+    t->has_ended = true;
+    (void)eventfd_write(t->fd, 1);
+    release(t);
+    return NULL;
+}
+
+// Returns 0 or an errno. The thread gets no signals.
+static int start_thread(side_thread_t *t) {
+    pthread_attr_t attributes;
+    pthread_t id;
+    sigset_t all;
+    sigfillset(&all);
+    pthread_attr_init(&attributes);
+    pthread_attr_setdetachstate(&attributes, PTHREAD_CREATE_DETACHED);
+    pthread_attr_setstacksize(&attributes, STACK_BYTES);
+    pthread_attr_setsigmask_np(&attributes, &all);
+    int code = pthread_create(&id, &attributes, run_thread, t);
+    pthread_attr_destroy(&attributes);
+    return code;
+}
+
+void side_threads_start(side_threads_t *all, actor_t *me, const message_t *msg, const char *key,
+                        side_work_fn *run, const side_work_t *work) {
+    for (size_t i = 0; i < all->len; i++) {
+        if (!streq(all->at[i]->key, key)) continue;
+        actor_fail(me, msg, ERR_OVERLOADED,
+                   "an earlier access to the volume has not ended; check its server or driver");
+        return;
+    }
+    side_thread_t *t = NEW(side_thread_t);
+    arena_t *arena = &t->work.arena;
+    t->owners = 2;
+    t->run = run;
+    t->key = arena_strdup(arena, key);
+    t->work.request = msg_dup(arena, work->request);
+    t->work.data_dir = arena_strdup(arena, work->data_dir);
+    t->work.root_dir = arena_strdup(arena, work->root_dir);
+    t->work.node = arena_strdup(arena, work->node);
+    t->work.mounts_of = work->mounts_of;
+    t->fd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
+    int code = t->fd < 0 ? errno : start_thread(t);
+    if (code) {
+        why_t why;
+        actor_fail(me, msg, why_errno(&why, code, "start a thread"), why.text);
+        t->owners = 1;
+        release(t);
+        return;
+    }
+    t->caller = actor_keep_caller(me, msg);
+    actor_watch_fd(me, t->fd, EPOLLIN);
+    vec_push(all, t);
+}
+
+static void drop(side_threads_t *all, actor_t *me, size_t at) {
+    side_thread_t *t = all->at[at];
+    vec_swap_remove(all, at);
+    caller_drop(&t->caller);
+    actor_unwatch_fd(me, t->fd);
+    release(t);
+}
+
+void side_threads_on_fd(side_threads_t *all, actor_t *me, int fd) {
+    for (size_t i = 0; i < all->len; i++) {
+        side_thread_t *t = all->at[i];
+        if (t->fd != fd || !t->has_ended) continue;
+        if (t->err)
+            caller_fail(me, &t->caller, t->err, t->work.why.text);
+        else
+            caller_reply(me, &t->caller, t->work.reply);
+        drop(all, me, i);
+        return;
+    }
+}
+
+void side_threads_done(side_threads_t *all, actor_t *me) {
+    while (all->len) drop(all, me, 0);
+    vec_done(all);
+}
