@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
-# A node on a whole machine: a sized volume grows while it is mounted, and pods end in order when the machine reboots.
+# A node on a whole machine: a sized volume grows while it is mounted, pods end in order when the machine reboots,
+# and a pod mounts a folder of an NFS server.
 #
 #   tests/vm/test_node.sh [RELEASE [ARCH]]       default: bookworm amd64
 . "$(dirname "$0")/../e2e/lab.sh"
 . "$(dirname "$0")/vm.sh"
-vm_new "${1:-bookworm}" "${2:-amd64}" e2fsprogs
+vm_new "${1:-bookworm}" "${2:-amd64}" e2fsprogs nfs-kernel-server
 vm_boot
 vm_install
 vm_needs "Troupe starts" vm 'systemctl enable --now troupe'
@@ -38,3 +39,15 @@ check "the container has gone on through both" has_log started
 vm_reboot
 check "at a reboot the hook runs, the container gets its time, and it starts again" has_log 'started hook saved started'
 check_text "the volume has kept its size and files" '^20971520$' "$(ctl exec database -- stat -c %s /v/large)"
+
+vm_needs "the machine exports a folder" vm 'mkdir -p /srv/nfs && echo served > /srv/nfs/word && systemctl start nfs-server &&
+    exportfs -o rw,no_root_squash,fsid=0 127.0.0.1:/srv/nfs'
+vm "troupectl create -f - << 'Y'
+{apiVersion: v1, kind: Pod, metadata: {name: reader}, spec: {terminationGracePeriodSeconds: 0, volumes: [{name: v, nfs: {server: 127.0.0.1, path: /}}],
+ containers: [{name: c, image: busybox, command: [sleep, '100000'], volumeMounts: [{name: v, mountPath: /word, subPath: word}]}]}}
+Y" > /dev/null
+check "a pod reads a file of an NFS volume" vm_until 'troupectl exec reader -- cat /word | grep -x served'
+check "systemd restarts Troupe again" vm 'systemctl restart troupe'
+check_text "the volume is mounted once" '^1$' "$(vm 'grep -c kubernetes.io~nfs /proc/mounts')"
+ctl delete pod reader > /dev/null
+check_text "it is unmounted with its pod, and keeps its files" '^0 served$' "$(vm 'grep -c kubernetes.io~nfs /proc/mounts; cat /srv/nfs/word' | xargs)"
