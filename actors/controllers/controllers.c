@@ -35,6 +35,8 @@ const controller_def_t *const controller_rows[] = {
     &podclaims_controller,     // ResourceClaims from templates
     &deviceclaims_controller,  // frees the devices of pods that are done
     &devicetaints_controller,  // evicts pods from tainted devices
+    &attachments_controller,   // volumes of CSI drivers on nodes
+    &attribute_classes_controller,
     &resourcequota_controller, // what namespaces use
     &disruption_controller,    // how many pods may be evicted
     &autoscaler_controller,    // numbers of pods by their load

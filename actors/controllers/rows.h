@@ -31,6 +31,8 @@ extern const controller_def_t ephemeral_controller;
 extern const controller_def_t podclaims_controller;
 extern const controller_def_t deviceclaims_controller;
 extern const controller_def_t devicetaints_controller;
+extern const controller_def_t attachments_controller;
+extern const controller_def_t attribute_classes_controller;
 extern const controller_def_t job_controller;
 extern const controller_def_t job_strays_controller;
 extern const controller_def_t cronjob_controller;

@@ -4,6 +4,7 @@
 #include "actors/dns/dns_actor.h"
 #include "actors/kubelet/host/log_links.h"
 #include "actors/kubelet/devices/device_sockets.h"
+#include "actors/kubelet/host/mount_records.h"
 #include "actors/kubelet/kubelet.h"
 #include "actors/kubelet/runtime/cni_plugin.h"
 #include "actors/proxy/balancer_node.h"
@@ -328,6 +329,7 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
     if (leaves_cluster(r)) device_sockets_reset(r->root_dir);
     bool emptied = empty_cgroups(r);
     size_t mounts = unmount_all(r, &failed);
+    mounts += mount_records_reset(r->vars.data, r->root_dir, leaves_cluster(r));
     bool removed = remove_cgroups(r);
     size_t leftovers = leftovers_remove("", r->vars.data);
     if (cni_plugin_is_chosen(r->vars.data)) cni_plugin_unlink_programs();
