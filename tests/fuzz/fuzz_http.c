@@ -34,6 +34,7 @@ void tls_receive(tls_t *tls, int64_t now_ms) {}
 bool tls_has_output(const tls_t *tls) { return false; }
 void tls_reap(tls_t *tls, int64_t now_ms) {}
 void tls_wake(tls_link_t *link) {}
+void tls_linger(tls_link_t *link, bool lingers) {}
 size_t tls_batch_bytes(const tls_link_t *link) { return TLS_BATCH_BYTES; }
 bool tls_set_user(tls_link_t *link, const char *user, shares_rank_t rank) { return true; }
 size_t tls_user_connections(const tls_t *tls) { return 0; }
