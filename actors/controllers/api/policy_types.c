@@ -1,4 +1,5 @@
 // policy_types - writes status.typeChecking of each ValidatingAdmissionPolicy. A key is its name.
+// Controllers know custom kinds without their schemas, so these accept any field.
 #include "actors/controllers/api/policy_types_plan.h"
 #include "actors/controllers/rows.h"
 #include "runtime/base/budget.h"
@@ -13,11 +14,6 @@ static const follow_t follows[] = {
 };
 
 static void start(controller_t *c) { controller_touch_each(c, POLICIES); }
-
-static void on_kinds(controller_t *c) {
-    records_t all = informer_all(controller_cache(c, POLICIES));
-    for (size_t i = 0; i < all.len; i++) controller_touch_record(c, all.at[i]);
-}
 
 typedef struct {
     controller_t *controller;
@@ -57,5 +53,4 @@ const controller_def_t policy_types_controller = {.name =
                                                       "validatingadmissionpolicy-status-controller",
                                                   .follows = follows,
                                                   .start = start,
-                                                  .sync = sync,
-                                                  .on_kinds = on_kinds};
+                                                  .sync = sync};

@@ -302,11 +302,13 @@ static void add_schema(document_t *d, const api_type_t *type) {
         text_addc(d->out, '}');
         return;
     }
-    json_addf(d->out, ",'type':'object','properties':{");
+    // Go's clients read an empty "properties", and do not write it again.
+    bool has_properties = type->type_meta || type->len;
+    json_addf(d->out, has_properties ? ",'type':'object','properties':{" : ",'type':'object'");
     if (type->type_meta)
         json_addf(d->out, "'apiVersion':" OPENAPI_API_VERSION ",'kind':" OPENAPI_KIND);
     for (size_t i = 0; i < type->len; i++) add_property(d, type, &api_fields(type)[i]);
-    text_addc(d->out, '}');
+    if (has_properties) text_addc(d->out, '}');
     add_required(type, d->out);
     add_kinds_of(d, type);
     add_union(type, d->out);

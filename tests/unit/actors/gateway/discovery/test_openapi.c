@@ -99,6 +99,15 @@ Test(openapi_document, fields_tell_how_they_merge, .fini = tear_down)
         "\"DirectoryOrCreate\",\"File\",\"FileOrCreate\",\"Socket\"]}");
 }
 
+Test(openapi_document, a_type_without_fields_has_no_properties, .fini = tear_down)
+{
+    const node_t *schemas = node_get(node_get(document("", "v1"), "components"), "schemas");
+    for (const node_t *one = schemas->first; one; one = one->next) {
+        const node_t *properties = node_get(one, "properties");
+        cr_expect(!properties || properties->first);
+    }
+}
+
 Test(openapi_document, what_is_no_kind_has_documents_too, .fini = tear_down)
 {
     group_versions_t all = group_versions_list(&arena, &scheme_compiled, NULL, 0);
