@@ -92,6 +92,21 @@ static void find_bound_volumes(actor_t *me, map_t *by_claim) {
     }
 }
 
+// Returns the figures that the volume's driver gave last, or NULL.
+static const Node__VolumeCounts *driver_counts(actor_t *me, arena_t *arena, const char *uid,
+                                               const char *volume) {
+    kubelet_mount_usage_t usage;
+    if (!kubelet_mount_usage(me, uid, volume, &usage)) return NULL;
+    Node__VolumeCounts *counts =
+        MSG_NEW(arena, Node__VolumeCounts, node__volume_counts__descriptor);
+    counts->bytes = usage.bytes.total;
+    counts->used = usage.bytes.used;
+    counts->available = usage.bytes.available;
+    counts->inodes = usage.inodes.total;
+    counts->inodes_free = usage.inodes.available;
+    return counts;
+}
+
 static void add_claims(actor_t *me, kubelet_page_t *p, Node__HostCount *request) {
     arena_t *arena = actor_arena(me);
     map_t by_claim = {0};
@@ -104,12 +119,13 @@ static void add_claims(actor_t *me, kubelet_page_t *p, Node__HostCount *request)
             const char *name = pod_claim_name(arena, pod, pod->spec->volumes[i]);
             const Core__PersistentVolume *volume =
                 name ? map_get(&by_claim, arena_printf(arena, "%s/%s", ns, name)) : NULL;
-            const char *folder = volume ? measured_folder(me, volume) : NULL;
-            if (!folder) continue;
-            REPEATED_ADD(arena, request, volumes, folder);
+            if (!volume) continue;
+            const char *folder = measured_folder(me, volume);
+            REPEATED_ADD(arena, request, volumes, or_empty(folder));
             node_claim_t claim = {arena_strdup(&p->arena, ns), arena_strdup(&p->arena, name),
                                   arena_strdup(&p->arena, e->uid),
                                   arena_strdup(&p->arena, or_empty(pod->spec->volumes[i]->name))};
+            if (!folder) claim.use = driver_counts(me, &p->arena, e->uid, volume->metadata->name);
             vec_push(&p->claims, claim);
         }
     }

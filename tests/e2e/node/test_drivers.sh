@@ -54,6 +54,8 @@ check "the volume is staged at Kubernetes' path, with its options, attachment an
     "^stage data mode=7 fs=ext4 flags=noatime attached=lun=7 secrets=word=open at $ROOT/plugins/kubernetes.io/csi/csi.test/$(printf data | sha256sum | cut -c-64)/globalmount$"
 check "and published with the pod's data" called "^publish data .* ro=0 .*ephemeral=false.*pod.name=one.* at $ROOT/pods/$uid/volumes/kubernetes.io~csi/data/mount$"
 check_text "its files belong to the fsGroup" '^7$' "$(stat -c %g "$DRIVER/volumes/data/in-use-$uid")"
+has_figures() { ctl get --raw /api/v1/nodes/w1/proxy/metrics | grep -E '^kubelet_volume_stats_used_bytes.*"data".* 400$'; }
+check "the node's metrics have the driver's figures" until_true 30 has_figures
 ctl exec one -- sh -c 'mkdir /v/part; echo kept > /v/part/word'
 pod two 'persistentVolumeClaim: {claimName: data, readOnly: true}' '' 'volumeMounts: [{name: v, mountPath: /v, subPath: part}]'
 truncate -s 1M "$WORK/disk"; device=$(losetup --find --show "$WORK/disk"); exec {OPEN}< "$device"; losetup -d "$device" # it goes with the lab
