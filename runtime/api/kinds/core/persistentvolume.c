@@ -42,6 +42,15 @@ static void volume_defaults(arena_t *arena, ProtobufCMessage *obj) {
 }
 
 // ---- preparation --------------------------------------------------------------------------------
+// Only a CSI volume has attributes. Kubernetes refuses other volumes that name a class of them;
+// Troupe has always accepted these.
+static void drop_unused_attributes(Core__PersistentVolumeSpec *spec) {
+    if (!spec) return;
+    bool is_csi = spec->persistentvolumesource && spec->persistentvolumesource->csi;
+    if (!is_csi || is_empty(spec->volumeattributesclassname))
+        spec->volumeattributesclassname = NULL;
+}
+
 static void volume_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
     volume_object_t *volume = (volume_object_t *)obj;
     plain_prepare_create(arena, obj);
@@ -49,7 +58,14 @@ static void volume_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
         MSG_NEW(arena, Core__PersistentVolumeStatus, core__persistent_volume_status__descriptor);
     volume->status->phase = "Pending";
     volume->status->lastphasetransitiontime = object_meta(arena, obj)->creationtimestamp;
+    drop_unused_attributes(volume->spec);
     add_finalizer(arena, obj, "kubernetes.io/pv-protection");
+}
+
+static void volume_prepare_update(arena_t *arena, ProtobufCMessage *obj,
+                                  const ProtobufCMessage *old) {
+    keep_status(arena, obj, old);
+    drop_unused_attributes(((volume_object_t *)obj)->spec);
 }
 
 // ---- validation ---------------------------------------------------------------------------------
@@ -310,7 +326,7 @@ const kind_t persistentvolume_kind = {
     .subresources = with_status,
     .defaults = volume_defaults,
     .prepare_create = volume_prepare_create,
-    .prepare_update = keep_status,
+    .prepare_update = volume_prepare_update,
     .prepare_status = keep_spec,
     .validate = volume_validate,
     .validate_status = volume_validate_status,

@@ -485,23 +485,6 @@ static void check_resize(const spec_check_t *s, const path_t *path, const Core__
     }
 }
 
-static void check_used_claims(const spec_check_t *s, const path_t *path,
-                              const Core__ResourceRequirements *resources) {
-    if (!resources->n_claims) return;
-    names_t known = NAMES(s->e->arena, s->spec->resourceclaims, s->spec->n_resourceclaims,
-                          Core__PodResourceClaim, name);
-    for (size_t i = 0; i < resources->n_claims; i++) {
-        const Core__ResourceClaim *claim = resources->claims[i];
-        const path_t *at = PATH_AT(path, i);
-        if (!is_empty(claim->request))
-            check_rule(s->e, PATH(at, "request"), claim->request, rule_dns_label);
-        if (is_empty(claim->name))
-            tell_required(s->e, at, NULL);
-        else if (!names_has(&known, claim->name))
-            tell_not_found(s->e, at, claim->name);
-    }
-}
-
 // What holds for every container, whatever its role.
 static void check_common(const spec_check_t *s, const path_t *path, const Core__Container *c) {
     static const char *const message_policies[] = {"File", "FallbackToLogsOnError", NULL};
@@ -519,7 +502,6 @@ static void check_common(const spec_check_t *s, const path_t *path, const Core__
     check_devices(s, PATH(path, "volumeDevices"), c, &taken);
     check_enum(e, PATH(path, "imagePullPolicy"), c->imagepullpolicy, pull_policies);
     if (c->resources) check_requirements(e, PATH(path, "resources"), c->resources);
-    if (c->resources) check_used_claims(s, PATH(PATH(path, "resources"), "claims"), c->resources);
     check_resize(s, PATH(path, "resizePolicy"), c);
     if (c->securitycontext)
         check_container_security(s, PATH(path, "securityContext"), c->securitycontext);

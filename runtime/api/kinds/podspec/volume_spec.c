@@ -178,20 +178,6 @@ static void check_mode(field_errors_t *e, const path_t *path,
         tell_not_supported(e, at, spec->volumemode, volume_modes);
 }
 
-static void check_attributes_class(field_errors_t *e, const path_t *path,
-                                   const Core__PersistentVolumeSpec *spec) {
-    const char *name = spec->volumeattributesclassname;
-    const path_t *at = PATH(path, "volumeAttributesClassName");
-    if (!name) return;
-    if (*name)
-        check_rule(e, at, name, rule_dns_subdomain);
-    else
-        tell_required(e, at, "an empty string is disallowed");
-    if (!spec->persistentvolumesource || !spec->persistentvolumesource->csi)
-        tell_required(e, PATH(path, "csi"),
-                      "has to be specified when using volumeAttributesClassName");
-}
-
 void check_volume_spec(field_errors_t *e, const path_t *path,
                        const Core__PersistentVolumeSpec *spec, bool inline_) {
     static const Core__PersistentVolumeSpec empty = {.base.descriptor =
@@ -215,5 +201,4 @@ void check_volume_spec(field_errors_t *e, const path_t *path,
                        "may not be 'recycle' for a hostPath mount of '/'");
     check_class(e, path, spec, inline_);
     check_mode(e, path, spec, inline_);
-    check_attributes_class(e, path, spec);
 }

@@ -61,6 +61,7 @@ Test(storage_validate, volumes)
 {
     static const valid_row_t rows[] = {
         {NULL, ""},
+        {"{\"spec\":{\"volumeAttributesClassName\":\"fast\"}}", ""},
         {"{\"spec\":null}",
          "spec.accessModes: Required value\n"
          "spec.capacity: Required value\n"
