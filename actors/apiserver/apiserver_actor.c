@@ -79,10 +79,11 @@ static void on_write(actor_t *me, const message_t *msg, const void *body) {
     begin(me, msg, body, &request_job, false);
 }
 // A kubelet asks for the tokens of a pod as soon as the pod is bound: the cache must show that.
+// An eviction must see every budget that was created before it.
 static void on_create(actor_t *me, const message_t *msg, const void *body) {
     const Api__Resource *resource = ((const Api__Create *)body)->resource;
-    bool is_token = resource && streq(or_empty(resource->subresource), "token");
-    begin(me, msg, body, &request_job, is_token);
+    const char *sub = resource ? or_empty(resource->subresource) : "";
+    begin(me, msg, body, &request_job, streq(sub, "token") || streq(sub, "eviction"));
 }
 static void on_sweep(actor_t *me, const message_t *msg, const void *body) {
     begin(me, msg, body, &sweep_job, true);

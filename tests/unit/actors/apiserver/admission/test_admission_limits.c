@@ -224,7 +224,6 @@ Test(admission_limits, evictions_obey_budgets)
                                      "{name: p}, spec: {minAvailable: 1, selector: {matchLabels: "
                                      "{app: a}}}}"),
                      "CREATED");
-    rig_run(rig, 100); // the cache of the API server gets the budget
     const char *busy = "Cannot evict pod as it would violate the pod's disruption budget.";
     cr_expect_str_eq(evict(rig, "a"), busy); // the budget has no status yet
     set_status(rig, "policy/v1", "PodDisruptionBudget", "p",
