@@ -3,6 +3,8 @@
 // To add one: a function that passes or not, one that says why not, a row.
 #include "actors/scheduler/sched_state.h"
 #include "runtime/api/kinds.h"
+#include "runtime/api/kinds/podspec/restart_rules.h"
+#include "runtime/base/str_list.h"
 
 static void add(sched_reasons_t *reasons, const char *text, bool helped_by_leaving) {
     assert(reasons->len < SCHED_REASONS_MAX);
@@ -183,6 +185,19 @@ static void explain_claims(const sched_t *s, const sched_class_t *c, uint32_t sl
     add(reasons, why ? why : "timed out trying to allocate devices", false);
 }
 
+// ---- NodeDeclaredFeatures ----------------------------------------------------------------------
+
+static bool passes_features(const sched_t *s, const sched_class_t *c, uint32_t slot) {
+    const Core__NodeStatus *status = s->nodes[slot].node->status;
+    return !restart_all_is_possible(c->spec->spec) ||
+           str_list_has(status->declaredfeatures, status->n_declaredfeatures, FEATURE_RESTART_ALL);
+}
+
+static void explain_features(const sched_t *s, const sched_class_t *c, uint32_t slot,
+                             arena_t *arena, sched_reasons_t *reasons) {
+    add(reasons, "node(s) didn't match Pod's required features", false);
+}
+
 const sched_filter_t sched_filters[] = {
     {"NodeUnschedulable", passes_unschedulable, explain_unschedulable},
     {"TaintToleration", sched_taints_are_tolerated, explain_taints},
@@ -192,5 +207,6 @@ const sched_filter_t sched_filters[] = {
     {"PodTopologySpread", passes_spread, explain_pair, .is_about_pods = true},
     {"InterPodAffinity", passes_pods, explain_pair, .is_about_pods = true},
     {"DynamicResources", passes_claims, explain_claims},
+    {"NodeDeclaredFeatures", passes_features, explain_features},
     {0},
 };

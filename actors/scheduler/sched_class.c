@@ -125,6 +125,8 @@ static Core__Container **slim_containers(arena_t *arena, Core__Container *const 
         out[i]->n_ports = all[i]->n_ports;
         out[i]->ports = all[i]->ports;
         out[i]->restartpolicy = all[i]->restartpolicy;
+        out[i]->n_restartpolicyrules = all[i]->n_restartpolicyrules;
+        out[i]->restartpolicyrules = all[i]->restartpolicyrules;
     }
     return out;
 }

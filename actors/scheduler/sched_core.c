@@ -176,6 +176,8 @@ Core__Node *sched_slim_node(arena_t *arena, const Core__Node *node) {
     if (node->status) {
         out->status->n_allocatable = node->status->n_allocatable;
         out->status->allocatable = node->status->allocatable;
+        out->status->n_declaredfeatures = node->status->n_declaredfeatures;
+        out->status->declaredfeatures = node->status->declaredfeatures;
     }
     return out;
 }

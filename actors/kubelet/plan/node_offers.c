@@ -1,10 +1,11 @@
 #include "actors/kubelet/plan/node_offers.h"
+#include "runtime/api/kinds/podspec/restart_rules.h"
 #include "runtime/api/message/msg.h"
 
-// Kubernetes' names, sorted. Other programs place pods that need a feature only on such a node.
+// Kubernetes' names, sorted. A pod that needs a feature is placed only on a node that has it.
 static const char *declared_features[] = {"InPlacePodLevelResourcesVerticalScaling",
                                           "InPlacePodVerticalScalingInitContainers",
-                                          "RestartAllContainersOnContainerExits"};
+                                          FEATURE_RESTART_ALL};
 
 static Core__NodeDaemonEndpoints *endpoints_of(int32_t port, arena_t *arena) {
     Core__NodeDaemonEndpoints *all =

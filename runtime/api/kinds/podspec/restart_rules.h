@@ -4,7 +4,8 @@
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/check.h"
 
-#define POD_ALL_RESTARTING "AllContainersRestarting" // a condition
+#define POD_ALL_RESTARTING  "AllContainersRestarting"              // a condition
+#define FEATURE_RESTART_ALL "RestartAllContainersOnContainerExits" // in a node's declaredFeatures
 
 typedef enum { RESTART_NOTHING, RESTART_CONTAINER, RESTART_ALL_CONTAINERS } restart_action_t;
 

@@ -106,6 +106,12 @@ static const row_t rows[] = {
      "spec.tolerations[0].operator=Exists", "bind default/p to n\n"},
     {"a taint that only prefers is no hindrance",
      "spec.taints[0].key=a; spec.taints[0].effect=PreferNoSchedule", "", "bind default/p to n\n"},
+#define RESTARTS_ALL "spec.containers[0].restartPolicyRules[0].action=RestartAllContainers"
+    {"a feature that the node declares",
+     "status.declaredFeatures[0]=RestartAllContainersOnContainerExits", RESTARTS_ALL,
+     "bind default/p to n\n"},
+    {"a feature that it lacks", "", RESTARTS_ALL,
+     NO("node(s) didn't match Pod's required features", USELESS)},
     {"a node selector that fits", "metadata.labels[disk]=ssd", "spec.nodeSelector[disk]=ssd",
      "bind default/p to n\n"},
     {"a node selector that does not", "metadata.labels[disk]=hdd", "spec.nodeSelector[disk]=ssd",
