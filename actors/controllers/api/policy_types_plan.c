@@ -4,7 +4,7 @@
 #include "runtime/api/schema/schema_decl.h"
 #include "runtime/base/str_list.h"
 
-enum { KINDS_MAX = 10, TYPE_WARNINGS_MAX = 100 };
+enum { KINDS_MAX = POLICY_TYPES_KINDS_MAX, TYPE_WARNINGS_MAX = 100, PAIRS_MAX = 100 };
 
 typedef struct {
     arena_t *arena;
@@ -58,13 +58,18 @@ static void check_expression(policy_typing_t *t, size_t index, const char *field
     REPEATED_ADD(t->arena, t->out, expressionwarnings, warning);
 }
 
+static const kind_t *
+kind_of_params(const scheme_t *scheme,
+               const Admissionregistration__ValidatingAdmissionPolicySpec *spec) {
+    const param_kind_t *named = spec->paramkind;
+    return named ? scheme_by_api_version(scheme, or_empty(named->apiversion), or_empty(named->kind))
+                 : NULL;
+}
+
 Admissionregistration__TypeChecking *
 policy_types_plan(arena_t *arena, const scheme_t *scheme,
                   const Admissionregistration__ValidatingAdmissionPolicySpec *spec) {
-    const param_kind_t *named = spec->paramkind;
-    const kind_t *params =
-        named ? scheme_by_api_version(scheme, or_empty(named->apiversion), or_empty(named->kind))
-              : NULL;
+    const kind_t *params = kind_of_params(scheme, spec);
     policy_typing_t t = {.arena = arena,
                          .scheme = scheme,
                          .namespace_ = schema_decl_of_kind(arena, &namespace_kind),
@@ -80,4 +85,32 @@ policy_types_plan(arena_t *arena, const scheme_t *scheme,
         check_expression(&t, i, "messageExpression", spec->validations[i]->messageexpression);
     }
     return t.out;
+}
+
+static void add_definition(arena_t *arena, policy_definitions_t *all, const char *group,
+                           const char *plural) {
+    if (!strchr(group, '.') || strpbrk(plural, "*/") ||
+        scheme_by_plural(&scheme_compiled, group, "", plural))
+        return;
+    const char *name = arena_printf(arena, "%s.%s", plural, group);
+    if (!str_list_has(all->names, all->len, name)) all->names[all->len++] = name;
+}
+
+policy_definitions_t
+policy_types_definitions(arena_t *arena, const scheme_t *scheme,
+                         const Admissionregistration__ValidatingAdmissionPolicySpec *spec) {
+    policy_definitions_t all = {0};
+    const kind_t *params = kind_of_params(scheme, spec);
+    if (params && params->plural) add_definition(arena, &all, params->group, params->plural);
+    const match_resources_t *match = spec->matchconstraints;
+    for (size_t i = 0; match && i < match->n_resourcerules; i++) {
+        const Admissionregistration__RuleWithOperations *with =
+            match->resourcerules[i]->rulewithoperations;
+        const Admissionregistration__Rule *rule = with ? with->rule : NULL;
+        size_t pairs = rule ? rule->n_apigroups * rule->n_resources : 0;
+        for (size_t k = 0; k < pairs && k < PAIRS_MAX && all.len < LENGTH_OF(all.names); k++)
+            add_definition(arena, &all, rule->apigroups[k / rule->n_resources],
+                           rule->resources[k % rule->n_resources]);
+    }
+    return all;
 }

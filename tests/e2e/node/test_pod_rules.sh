@@ -83,3 +83,15 @@ check "a mutating policy changes a Deployment" field_is deployment/web .spec.rep
 await 30 field_is deployment/web '.metadata.annotations.deployment\.kubernetes\.io/revision' '^1$'
 check "its revision is no change of its generation" field_is deployment/web .metadata.generation '^1$'
 check "a validating policy gets warnings about its types" until_true 30 field_is validatingadmissionpolicy/typo .status.typeChecking "undefined field 'replica'"
+ctl create -f - > /dev/null << Y
+{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: boxes.example.com}, spec: {group: example.com, scope: Cluster,
+    names: {kind: Box, plural: boxes}, versions: [{name: v1, served: true, storage: true,
+    schema: {openAPIV3Schema: {type: object, properties: {size: {type: integer}}}}}]}}
+Y
+await 30 ctl get boxes
+ctl create -f - > /dev/null << Y
+{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: box}, spec: {
+    matchConstraints: {resourceRules: [{apiGroups: [example.com], apiVersions: [v1], resources: [missing, boxes], operations: [CREATE]}]},
+    validations: [{expression: "object.size < 5"}, {expression: "object.weight < 5"}]}}
+Y
+check "also for a custom kind" until_true 30 field_is validatingadmissionpolicy/box '.status.typeChecking.expressionWarnings[*].fieldRef' '^spec.validations\[1\].expression$'
