@@ -127,8 +127,10 @@ static void tell(job_planning_t *p, const char *type, const char *reason, const 
 
 void job_set_suspended(job_planning_t *p) {
     if (p->spec->suspend) {
-        if (set_condition(p, "Suspended", true, "JobSuspended", "Job suspended"))
+        if (set_condition(p, "Suspended", true, "JobSuspended", "Job suspended")) {
             tell(p, EVENT_NORMAL, "Suspended", "Job suspended");
+            p->status->starttime = NULL;
+        }
     } else if (set_condition(p, "Suspended", false, "JobResumed", "Job resumed")) {
         tell(p, EVENT_NORMAL, "Resumed", "Job resumed");
         p->status->starttime = time_new(p->arena, p->view->now_wall_ms);

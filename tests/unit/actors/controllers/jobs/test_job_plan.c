@@ -282,6 +282,16 @@ Test(job_plan, a_suspended_job_has_no_pods)
                    "Suspended\ntell Suspended: Job suspended\n");
 }
 
+Test(job_plan, a_suspended_job_loses_its_start_time)
+{
+    job_plan_world_t *w = new_world("spec.suspend=true");
+    job_plan_t out;
+    job_plan(&w->view, &w->arena, &out);
+    cr_assert_not_null(out.status);
+    cr_expect_null(out.status->starttime);
+    end_world(w);
+}
+
 Test(job_plan, a_job_has_its_time)
 {
     job_plan_world_t *w = new_world("spec.activeDeadlineSeconds=100; status.active=1");
