@@ -1,4 +1,4 @@
-// The roles and bindings of Kubernetes 1.34, as facts; those for resource.k8s.io are of 1.35.
+// The roles and bindings of Kubernetes 1.36, as facts. The rights that 1.34 had besides are kept.
 #include "actors/apiserver/auth/bootstrap.h"
 
 #define READ   "get list watch"
@@ -31,6 +31,7 @@ const bootstrap_row_t bootstrap_cluster_roles[] = {
         "configmaps events persistentvolumeclaims replicationcontrollers "
         "replicationcontrollers/scale secrets serviceaccounts services services/proxy"),
     MAY("create", "core", "serviceaccounts/token"),
+    MAY(CHANGE, "events.k8s.io", "events"),
     MAY(CHANGE, "apps",
         "daemonsets deployments deployments/rollback deployments/scale replicasets "
         "replicasets/scale statefulsets statefulsets/scale"),
@@ -52,6 +53,7 @@ const bootstrap_row_t bootstrap_cluster_roles[] = {
         "bindings events limitranges namespaces/status pods/log pods/status "
         "replicationcontrollers/status resourcequotas resourcequotas/status"),
     MAY(READ, "core", "namespaces"),
+    MAY(READ, "events.k8s.io", "events"),
     MAY(READ, "discovery.k8s.io", "endpointslices"),
     MAY(READ, "apps",
         "controllerrevisions daemonsets daemonsets/status deployments deployments/scale "
@@ -141,6 +143,7 @@ const bootstrap_row_t bootstrap_cluster_roles[] = {
     MAY("*", "core", "nodes/configz nodes/healthz nodes/pods"),
     {.role = "system:monitoring"},
     PATHS("get", "/healthz /healthz/* /livez /livez/* /metrics /metrics/slis /readyz /readyz/*"),
+    PATHS("get", "/flagz /statusz"),
     MAY("get", "core", "nodes/metrics"),
     {.role = "system:node"},
     MAY("create", "authentication.k8s.io", "tokenreviews"),
@@ -149,7 +152,7 @@ const bootstrap_row_t bootstrap_cluster_roles[] = {
     MAY("create get list watch", "core", "nodes"),
     MAY("patch update", "core", "nodes/status"),
     MAY("patch update", "core", "nodes"),
-    MAY(WRITE, "core", "events"),
+    MAY(WRITE, "core events.k8s.io", "events"),
     MAY(READ, "core", "pods"),
     MAY("create delete", "core", "pods"),
     MAY("patch update", "core", "pods/status"),
@@ -261,11 +264,13 @@ const bootstrap_row_t bootstrap_controller_roles[] = {
     MAY("create", "core", "endpoints/restricted"),
     MAY(WRITE, "core events.k8s.io", "events"),
     {.role = "system:controller:endpointslice-controller"},
+    MAY("create", "discovery.k8s.io", "endpointslices/restricted"),
     MAY(READ, "core", "nodes pods services"),
     MAY("update", "core", "services/finalizers"),
     MAY("create delete get list update watch", "discovery.k8s.io", "endpointslices"),
     MAY(WRITE, "core events.k8s.io", "events"),
     {.role = "system:controller:endpointslicemirroring-controller"},
+    MAY("create", "discovery.k8s.io", "endpointslices/restricted"),
     MAY(READ, "core", "endpoints services"),
     MAY("update", "core", "services/finalizers"),
     MAY("update", "core", "endpoints/finalizers"),
@@ -332,6 +337,7 @@ const bootstrap_row_t bootstrap_controller_roles[] = {
     MAY("get list update watch", "core", "persistentvolumes"),
     MAY(WRITE, "core events.k8s.io", "events"),
     {.role = "system:controller:pvc-protection-controller"},
+    MAY("update", "core", "persistentvolumeclaims/status"),
     MAY("get list update watch", "core", "persistentvolumeclaims"),
     MAY(READ, "core", "pods"),
     MAY(WRITE, "core events.k8s.io", "events"),
