@@ -6,7 +6,7 @@
 #include "runtime/api/kinds/admission/admission_policy.h"
 
 typedef struct {
-    const match_resources_t *constraints, *resources; // of the policy; of the binding
+    const match_resources_t *constraints, *resources; // the policy's and the binding's
     const param_kind_t *param_kind;
     const param_ref_t *param_ref;
     match_condition_t *const *conditions;

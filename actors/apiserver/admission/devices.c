@@ -77,11 +77,8 @@ static bool check_binding(deciding_t *d) {
 
 // Returns whether the user is the service account of a pod on this node.
 static bool runs_on(const identity_t *who, const char *node) {
-    if (!node || !has_prefix(who->user, "system:serviceaccount:")) return false;
-    for (size_t i = 0; i < who->extra_len; i++)
-        if (streq(or_empty(who->extra[i]->key), "authentication.kubernetes.io/node-name"))
-            return who->extra[i]->n_values == 1 && streq(who->extra[i]->values[0], node);
-    return false;
+    return !is_empty(node) && has_prefix(who->user, USER_ACCOUNT) &&
+           streq(identity_pod_node(who), node);
 }
 
 static bool check_driver(deciding_t *d, const Resource__AllocationResult *allocation,

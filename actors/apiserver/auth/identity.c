@@ -16,3 +16,10 @@ const char *identity_node(const identity_t *who) {
 bool identity_is_role(const identity_t *who, const char *role) {
     return !who->is_client && streq(or_empty(who->role), role);
 }
+
+const char *identity_pod_node(const identity_t *who) {
+    for (size_t i = 0; i < who->extra_len; i++)
+        if (streq(or_empty(who->extra[i]->key), "authentication.kubernetes.io/node-name"))
+            return who->extra[i]->n_values == 1 ? who->extra[i]->values[0] : "";
+    return "";
+}

@@ -3,7 +3,6 @@
 #include "actors/apiserver/auth/node_rights.h"
 #include "actors/apiserver/auth/rule_words.h"
 #include "runtime/actor/timeouts.h"
-#include "runtime/api/check.h"
 #include "runtime/api/helpers/api_address.h"
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/api/ingress/ingress_plan.h"
@@ -179,86 +178,6 @@ identity_t rights_identify(arena_t *arena, const char *from, const char *princip
     return who;
 }
 
-// ---- on whose behalf ----------------------------------------------------------------------------
-typedef struct {
-    arena_t *arena;
-    const rights_t *rights;
-    const identity_t *peer;
-    Meta__Status *refused;
-} impersonation_t;
-
-static void check_part(impersonation_t *i, access_t what) {
-    what.verb = "impersonate";
-    if (!i->refused) i->refused = rights_check(i->arena, i->rights, i->peer, &what);
-}
-
-// A service account is a resource of its own: "system:serviceaccount:NAMESPACE:NAME". With
-// names that no account can have, it is an ordinary user.
-static access_t user_access(arena_t *arena, const char *user) {
-    const char *ns = has_prefix(user, USER_ACCOUNT) ? user + strlen(USER_ACCOUNT) : "";
-    const char *colon = strchr(ns, ':');
-    if (colon) ns = arena_strndup(arena, ns, (size_t)(colon - ns));
-    if (!colon || !rule_holds(rule_dns_label, ns) || !rule_holds(rule_dns_subdomain, colon + 1))
-        return (access_t){.group = "", .plural = "users", .name = user};
-    return (access_t){.group = "", .plural = "serviceaccounts", .ns = ns, .name = colon + 1};
-}
-
-// A service account is in the groups of all accounts, and of those in its namespace.
-static void add_account_groups(arena_t *arena, identity_t *who, const char **groups) {
-    const char *ns = who->groups_len ? NULL : user_access(arena, who->user).ns;
-    if (!ns) return;
-    groups[who->groups_len++] = "system:serviceaccounts";
-    groups[who->groups_len++] = arena_printf(arena, "system:serviceaccounts:%s", ns);
-}
-
-static identity_t identity_of(arena_t *arena, const Api__Identity *as, const char *role) {
-    enum { MORE = 3 }; // groups that are added
-    identity_t who = {.user = as->user,
-                      .uid = or_empty(as->uid),
-                      .extra = as->extra,
-                      .extra_len = as->n_extra,
-                      .role = role,
-                      .is_client = true};
-    const char **groups = ARENA_ARRAY(arena, const char *, as->n_groups + MORE);
-    if (as->n_groups) memcpy(groups, as->groups, as->n_groups * sizeof *groups);
-    who.groups = groups;
-    who.groups_len = as->n_groups;
-    add_account_groups(arena, &who, groups);
-    const char *all = streq(as->user, USER_ANONYMOUS) ? GROUP_UNAUTHENTICATED : GROUP_AUTHENTICATED;
-    if (!identity_is_in(&who, all)) groups[who.groups_len++] = all;
-    who.node = identity_node(&who);
-    return who;
-}
-
-Meta__Status *rights_impersonate(arena_t *arena, const rights_t *rights, const identity_t *peer,
-                                 const Api__Identity *as, identity_t *ret) {
-    *ret = *peer;
-    if (!as) return NULL;
-    if (!is_empty(as->token))
-        return rights->authenticate
-                   ? rights->authenticate(rights->authenticate_arg, arena, as->token, ret)
-                   : status_new(arena, 401, "Unauthorized", "Unauthorized");
-    identity_t by = *peer;
-    Meta__Status *status = as->by ? rights_impersonate(arena, rights, peer, as->by, &by) : NULL;
-    if (status) return status;
-    if (is_empty(as->user))
-        return status_bad_request(arena, "an identity without a user cannot be impersonated");
-    impersonation_t i = {arena, rights, &by, NULL};
-    check_part(&i, user_access(arena, as->user));
-    if (!is_empty(as->uid))
-        check_part(&i, (access_t){.group = AUTHENTICATION, .plural = "uids", .name = as->uid});
-    for (size_t k = 0; k < as->n_groups; k++)
-        check_part(&i, (access_t){.group = "", .plural = "groups", .name = as->groups[k]});
-    for (size_t k = 0; k < as->n_extra; k++)
-        for (size_t v = 0; v < as->extra[k]->n_values; v++)
-            check_part(&i, (access_t){.group = AUTHENTICATION,
-                                      .plural = "userextras",
-                                      .subresource = as->extra[k]->key,
-                                      .name = as->extra[k]->values[v]});
-    if (!i.refused) *ret = identity_of(arena, as, peer->role);
-    return i.refused;
-}
-
 // ---- what may it do -----------------------------------------------------------------------------
 typedef struct {
     const access_t *what;
@@ -293,8 +212,8 @@ bool rights_allow(const rights_t *rights, const identity_t *who, const access_t 
     return rights_binding(rights, who, what) != NULL;
 }
 
-Meta__Status *rights_check(arena_t *arena, const rights_t *rights, const identity_t *who,
-                           const access_t *what) {
+static Meta__Status *check_own(arena_t *arena, const rights_t *rights, const identity_t *who,
+                               const access_t *what) {
     if (rights_allow(rights, who, what)) return NULL;
     if (rights->is_loading)
         return status_new(arena, 503, "ServiceUnavailable",
@@ -308,6 +227,24 @@ Meta__Status *rights_check(arena_t *arena, const rights_t *rights, const identit
         status_new(arena, 403, "Forbidden", arena_printf(arena, "forbidden: %s", why));
     status->details = MSG_NEW(arena, Meta__StatusDetails, meta__status_details__descriptor);
     return status;
+}
+
+static Meta__Status *check_limit(arena_t *arena, const rights_t *rights,
+                                 const identity_limit_t *limit, const access_t *what) {
+    Meta__Status *status = NULL;
+    access_t on = *what;
+    for (size_t i = 0; i < limit->modes_len; i++) {
+        on.verb = arena_printf(arena, "impersonate-on:%s:%s", limit->modes[i], what->verb);
+        status = rights_check(arena, rights, &limit->by, &on);
+        if (!status) break;
+    }
+    return status;
+}
+
+Meta__Status *rights_check(arena_t *arena, const rights_t *rights, const identity_t *who,
+                           const access_t *what) {
+    Meta__Status *status = who->limit ? check_limit(arena, rights, who->limit, what) : NULL;
+    return status ? status : check_own(arena, rights, who, what);
 }
 
 access_t rights_access(arena_t *arena, const policy_right_t *right, const char *ns) {

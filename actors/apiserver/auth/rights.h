@@ -2,7 +2,7 @@
 //
 // The bus has proved which role a peer has; a role is shown as a user with groups, as Kubernetes
 // names them. A peer that may impersonate, like the gateway, sends the identity of its client with
-// each request.
+// each request (impersonation.h).
 //
 // Rights are rules in the form of RBAC's PolicyRule, bound to users and groups: those of the
 // cluster's own parts are written here, all others are objects (rbac_index.h). They are a value
@@ -46,13 +46,10 @@ extern const rights_t rights_builtin; // of the cluster's own parts, and of admi
 
 // The peer itself. `from` is a full address, `principal` what the bus says (NULL: this process).
 identity_t rights_identify(arena_t *arena, const char *from, const char *principal);
-// On whose behalf the peer asks: `as` NULL is the peer itself. NULL: `ret` is filled, else the
-// Status to fail with, where the peer may not impersonate that user.
-Meta__Status *rights_impersonate(arena_t *arena, const rights_t *rights, const identity_t *peer,
-                                 const Api__Identity *as, identity_t *ret);
 
 bool rights_allow(const rights_t *rights, const identity_t *who, const access_t *what);
 // NULL: allowed. Else the Status to fail with: Forbidden; or unavailable, while it cannot be known.
+// Every request passes this check. Unlike rights_allow, it obeys the limit of an identity.
 Meta__Status *rights_check(arena_t *arena, const rights_t *rights, const identity_t *who,
                            const access_t *what);
 // The binding that allows it; NULL: none does.

@@ -1,5 +1,6 @@
-#include "actors/apiserver/decision/decide.h"
+#include "actors/apiserver/auth/impersonation.h"
 #include "actors/apiserver/cache/selection.h"
+#include "actors/apiserver/decision/decide.h"
 #include "runtime/api/selector_clause.h"
 #include <stddef.h>
 
@@ -36,7 +37,7 @@ Meta__Status *request_authenticate(arena_t *arena, const rights_t *rights, const
                                    const char *principal, const ProtobufCMessage *body,
                                    identity_t *ret) {
     identity_t peer = rights_identify(arena, from, principal);
-    return rights_impersonate(arena, rights, &peer, identity_in(body), ret);
+    return impersonation_check(arena, rights, &peer, identity_in(body), ret);
 }
 
 Meta__Status *request_resource(arena_t *arena, const scheme_t *scheme, const rights_t *rights,
@@ -126,7 +127,8 @@ Meta__Status *request_read(arena_t *arena, const scheme_t *scheme, const rights_
                          .subresource = "",
                          .ns = r.ns,
                          .name = r.name};
-    if (may_make_missing(&r)) r.no_creation = rights_check(arena, rights, who, &creation);
+    r.who.limit = NULL; // it applies to the request's own verb, which is checked
+    if (may_make_missing(&r)) r.no_creation = rights_check(arena, rights, &r.who, &creation);
     bool is_plain_create = r.verb == VERB_CREATE && !*r.sub;
     if (k->namespaced && !*r.ns)
         return status_bad_request(

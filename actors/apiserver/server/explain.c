@@ -1,4 +1,5 @@
 #include "actors/apiserver/server/explain.h"
+#include "actors/apiserver/auth/impersonation.h"
 #include "actors/apiserver/cache/selection.h"
 #include "runtime/api/selector_clause.h"
 
@@ -41,17 +42,17 @@ const Meta__Status *explain_request(arena_t *arena, const rights_t *rights, cons
     const Api__Identity *as = request->as;
     const Meta__Status *status = NULL;
     if (identity_is_role(&peer, "gateway"))
-        status = rights_impersonate(arena, rights, &peer, as && as->by ? as->by : as, &sender);
+        status = impersonation_check(arena, rights, &peer, as && as->by ? as->by : as, &sender);
     if (status) return status;
     *ret = (Audit__Decision)AUDIT__DECISION__INIT;
     ret->user = identity_message(arena, &sender);
-    status = rights_impersonate(arena, rights, &peer, as, &who);
+    status = impersonation_check(arena, rights, &peer, as, &who);
     if (status) {
         ret->reason = or_empty(status->message);
         return NULL;
     }
     access_t access = access_of(arena, request);
-    ret->allowed = rights_allow(rights, &who, &access);
+    ret->allowed = !rights_check(arena, rights, &who, &access);
     const rbac_binding_t *by = ret->allowed && !identity_is_in(&who, GROUP_MASTERS)
                                    ? rights_binding(rights, &who, &access)
                                    : NULL;

@@ -44,6 +44,20 @@ check_text "a user without a group has no rights either" 'User \\"guest\\" canno
 check_text "a space after a header's value is dropped" 'User \\"jane\\" cannot list' "$(as admin GET /api/v1/pods --http2 -H 'Impersonate-User: jane ')"
 check_text "an administrator acts as another user" 'User \\"jane\\" cannot list' "$(as admin GET /api/v1/pods -H 'Impersonate-User: jane')"
 check_text "others may not" 'User \\"jane\\" cannot impersonate' "$(as jane GET /api/v1/pods -H 'Impersonate-User: admin')"
+ctl create -f - > /dev/null << Y
+{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: limited}, rules: [
+  {apiGroups: [authentication.k8s.io], resources: [users], resourceNames: [viewer], verbs: ["impersonate:user-info"]},
+  {apiGroups: [""], resources: [pods], verbs: ["impersonate-on:user-info:list"]}]}
+Y
+ctl create clusterrolebinding limited --clusterrole=limited --user=guest > /dev/null
+ctl create clusterrolebinding viewer --clusterrole=view --user=viewer > /dev/null
+as_viewer() { as guest GET "$1" -H 'Impersonate-User: viewer' | grep -E "$2"; } # PATH REGEX
+check "a user may act as another one for one verb" until_true 10 as_viewer /api/v1/pods '"kind":"PodList"'
+check "not for another kind" as_viewer /api/v1/configmaps 'cannot impersonate-on:user-info:list'
+check "not for a watch" as_viewer '/api/v1/pods?watch=1' 'cannot impersonate-on:user-info:watch'
+check "not for logs" as_viewer /api/v1/namespaces/default/pods/a/log 'cannot impersonate-on:user-info:get'
+check "not for a path" as_viewer /apis 'cannot impersonate-on:user-info:get path'
+ctl delete clusterrolebinding limited viewer > /dev/null
 check_text "resources are discovered" '"name":"deployments/scale"' "$(as admin GET /apis/apps/v1)"
 check_text "an object is created" '^201$' \
     "$(as admin POST /api/v1/namespaces/default/configmaps "${json[@]}" -d '{"metadata":{"name":"a"},"data":{"k":"v"}}')"

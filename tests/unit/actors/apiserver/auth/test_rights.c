@@ -1,4 +1,5 @@
 // Who may do what.
+#include "actors/apiserver/auth/impersonation.h"
 #include "actors/apiserver/auth/rights.h"
 #include "runtime/base/text.h"
 #include "tests/support/leaks.h"
@@ -167,7 +168,7 @@ Test(rights, only_a_peer_that_may_impersonate_asks_for_others)
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         identity_t peer = rights_identify(&arena, rows[i].from, NULL), who;
         const Meta__Status *status =
-            rights_impersonate(&arena, &rights_builtin, &peer, rows[i].as, &who);
+            impersonation_check(&arena, &rights_builtin, &peer, rows[i].as, &who);
         const char *outcome =
             status ? status->message
                    : arena_printf(&arena, "%s (%s) %s", who.user, groups_of(&arena, &who),
