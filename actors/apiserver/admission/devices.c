@@ -64,6 +64,12 @@ static access_t status_access(const deciding_t *d, const char *prefix, const cha
                       .name = ""};
 }
 
+static const char *forbidden_text(deciding_t *d, const access_t *what) {
+    return status_forbidden(d->arena, what->group, what->plural, what->name,
+                            rights_refusal(d->arena, &d->r->who, what))
+        ->message;
+}
+
 static bool check_binding(deciding_t *d) {
     access_t what = status_access(d, "", "binding");
     if (rights_allow(d->world->rights, &d->r->who, &what)) return true;
@@ -72,7 +78,7 @@ static bool check_binding(deciding_t *d) {
                                      "changing status.allocation or status.reservedFor requires "
                                      "resource=\"resourceclaims/binding\", verb=\"%s\" "
                                      "permission: %s",
-                                     what.verb, rights_refusal(d->arena, &d->r->who, &what)));
+                                     what.verb, forbidden_text(d, &what)));
 }
 
 // Returns whether the user is the service account of a pod on this node.
@@ -98,7 +104,7 @@ static bool check_driver(deciding_t *d, const Resource__AllocationResult *alloca
                                      "resource=\"resourceclaims/driver\", verb=\"[%s%s%s]\" "
                                      "permission: %s",
                                      is_local ? own.verb : "", is_local ? " " : "", any.verb,
-                                     rights_refusal(d->arena, who, is_local ? &own : &any)));
+                                     forbidden_text(d, is_local ? &own : &any)));
 }
 
 // Checks the driver of each report in `a` that `b` does not have in the same form.

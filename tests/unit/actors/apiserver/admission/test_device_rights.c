@@ -63,6 +63,7 @@ Test(device_rights, allocations_and_reports_need_rights_of_their_own)
     api_rig_t *rig = rig_with_claim();
     allow(rig, "status", "resources: [resourceclaims/status], verbs: [patch]");
     expect_text(patch_from(rig, "n1", ALLOCATION), "requires resource=\"resourceclaims/binding\"");
+    expect_text(patch_from(rig, "n1", ALLOCATION), "is forbidden");
     allow(rig, "binding", "resources: [resourceclaims/binding], verbs: [patch]");
     expect_text(patch_from(rig, "n1", ALLOCATION), "CONFIGURED");
     allow(rig, "other", "resources: [resourceclaims/driver], resourceNames: [e], verbs: ['*']");
