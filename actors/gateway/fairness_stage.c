@@ -40,13 +40,26 @@ static const fairness_row_t *classify(const fairness_state_t *state,
     return &state->rows.at[i];
 }
 
+// Returns the user as whom a member of system:masters acts. Whether others may is not known yet.
+static subject_t subject_acted_as(gateway_request_t *r) {
+    size_t len = 0;
+    while (r->user->groups[len]) len++;
+    const char **groups = ARENA_ARRAY(&r->arena, const char *, len + 2);
+    memcpy(groups, r->user->groups, len * sizeof *groups);
+    groups[len] = "system:authenticated";
+    return (subject_t){r->user->name, r->user->uid, groups};
+}
+
 bool gateway_take_seat(actor_t *me, gateway_request_t *r) {
     const rest_route_t *route = &r->route;
-    if (r->seat.level || r->rank == SHARES_ADMIN || route->kind == ROUTE_HEALTH) return true;
+    if (r->seat.level || route->kind == ROUTE_HEALTH) return true;
+    bool acts_as_other = r->user->by && user_is_master(r->user->by);
+    if (r->rank == SHARES_ADMIN && !acts_as_other) return true;
+    const subject_t subject = acts_as_other ? subject_acted_as(r) : r->sender;
     fairness_state_t *state = state_of(me);
     const flow_request_t request = {
-        .user = r->sender.name,
-        .groups = r->sender.groups,
+        .user = subject.name,
+        .groups = subject.groups,
         .verb = r->verb ? r->verb : gateway_verb_of_path(&r->arena, r->http->method),
         .path = r->verb ? "" : r->http->path,
         .group = route->group,
@@ -54,7 +67,8 @@ bool gateway_take_seat(actor_t *me, gateway_request_t *r) {
         .sub = route->sub,
         .ns = !*route->group && streq(route->plural, "namespaces") ? route->name : route->ns};
     const fairness_row_t *row = classify(state, &request);
-    if (row->is_custom && !r->upload) { // after an upload the request has them already
+    bool shows_row = row->is_custom || (acts_as_other && row->record);
+    if (shows_row && !r->upload) { // after an upload the request has them already
         http_add_header(r->http, "X-Kubernetes-Pf-Flowschema-Uid", row->record->uid);
         http_add_header(r->http, "X-Kubernetes-Pf-Prioritylevel-Uid", row->level->uid);
     }
@@ -102,6 +116,22 @@ static void refuse_late(actor_t *me) {
     }
     actor_gauge(me, "gateway_seats", (int64_t)queues->taken);
     actor_gauge(me, "gateway_waiting_requests", (int64_t)queues->waiting);
+}
+
+void gateway_collect_levels(actor_t *me, metrics_sink_t *sink) {
+    const fairness_t *queues = &state_of(me)->queues;
+    for (size_t i = 0; i < queues->levels.len; i++) {
+        const fairness_level_t *level = queues->levels.at[i];
+        if (level->is_deleted) continue;
+        const char *labels = arena_printf(sink->arena, "priority_level=\"%s\"",
+                                          metrics_escape(sink->arena, level->name));
+        metrics_add_gauge(sink, "apiserver_flowcontrol_nominal_limit_seats", labels,
+                          (int64_t)level->seats);
+        metrics_add_gauge(sink, "apiserver_flowcontrol_current_executing_requests", labels,
+                          (int64_t)level->taken);
+        metrics_add_gauge(sink, "apiserver_flowcontrol_current_inqueue_requests", labels,
+                          (int64_t)level->waiting);
+    }
 }
 
 // ---- the configuration --------------------------------------------------------------------------

@@ -199,6 +199,7 @@ void gateway_on_command(actor_t *me, const message_t *msg, const void *body);
 // Count a request that has ended, and add all counts to a page (routes/request_metrics.c).
 void gateway_count_request(actor_t *me, const gateway_request_t *r);
 void gateway_collect_requests(actor_t *me, metrics_sink_t *sink);
+void gateway_collect_levels(actor_t *me, metrics_sink_t *sink); // fairness_stage.c
 const scheme_t *gateway_scheme(actor_t *me); // the kinds that an API server sent last (kinds.c)
 // Gives g->http a new certificate, or creates it with one (certificates.c).
 err_t gateway_listen(actor_t *me, why_t *why) MUST_USE;

@@ -15,6 +15,7 @@ static void on_metrics(actor_t *me, gateway_request_t *r, uint64_t tag, const vo
     metrics_sink_t own = {.arena = &arena};
     metrics_add_process(&own);
     gateway_collect_requests(me, &own);
+    gateway_collect_levels(me, &own);
     metrics_print(NULL, &own.all, &out);
     metrics_print(NULL, body, &out);
     http_answer(r->http, 200, "text/plain; version=0.0.4; charset=utf-8; escaping=underscores",

@@ -105,6 +105,8 @@ has_schema() {
         grep -i "^x-kubernetes-pf-flowschema-uid: $(ctl get flowschema devs -o jsonpath='{.metadata.uid}')"
 }
 check "a new FlowSchema takes the requests that it matches" until_true 10 has_schema
+check_text "also those of an administrator who acts as such a user" "[Uu]id: $(ctl get flowschema devs -o jsonpath='{.metadata.uid}')" \
+    "$(api GET /version -i -H 'Impersonate-User: joe' -H 'Impersonate-Group: dev')"
 ctl chaos delay gateway:apiserver --delay 30ms --for 60s > /dev/null # so that they meet
 codes=$(many --cert "$WORK/jane.crt" --key "$WORK/jane.key")
 ctl chaos clear > /dev/null

@@ -114,6 +114,7 @@ page=$(as_admin fetch "$API/metrics")
 for sample in 'apiserver_request_total.code="404",.*resource="pods",scope="resource",subresource="",verb="GET",version="v1". 1' \
     'apiserver_request_duration_seconds_bucket.*resource="pods",scope="namespace".*verb="LIST".*le="\+Inf". 1' \
     'apiserver_storage_objects.*resource="pods". 1' 'workqueue_adds_total.*name="namespace-controller". [1-9].*' \
+    'apiserver_flowcontrol_nominal_limit_seats.*priority_level="global-default". [1-9].*' \
     'scheduler_schedule_attempts_total.*result="scheduled". 1' 'process_cpu_seconds_total [0-9.]+'; do
     check_text "the API has ${sample%%[ .]*}" "^$sample$" "$page"
 done
