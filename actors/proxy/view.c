@@ -233,7 +233,8 @@ static void group_slices(const proxy_objects_t *o, arena_t *arena, map_t *groups
     for (size_t i = 0; i < o->slices_len; i++) {
         const Discovery__EndpointSlice *slice = o->slices[i];
         const char *service = object_label(&slice->base, SERVICE_LABEL);
-        if (!service || !streq(or_empty(slice->addresstype), o->is_ipv6 ? "IPv6" : "IPv4"))
+        if (!service || object_label(&slice->base, HEADLESS_LABEL) ||
+            !streq(or_empty(slice->addresstype), o->is_ipv6 ? "IPv6" : "IPv4"))
             continue;
         const char *key = arena_printf(arena, "%s/%s", slice->metadata->namespace_, service);
         slices_t *group = map_get(groups, key);

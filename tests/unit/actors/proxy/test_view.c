@@ -140,3 +140,13 @@ Test(proxy_view, a_load_balancer_with_the_mode_proxy_sees_the_traffic_itself)
     arena_done(&w.arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(proxy_view, a_slice_with_the_label_headless_gets_no_traffic)
+{
+    view_world_t w = {0};
+    view_of(&w, "",
+            "metadata.labels[service.kubernetes.io/headless]=;" ENDPOINT(0, "10.0.0.1", "n1"));
+    cr_expect_str_eq(print(&w), "");
+    arena_done(&w.arena);
+    ASSERT_NO_LEAKS();
+}
