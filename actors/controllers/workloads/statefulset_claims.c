@@ -116,8 +116,9 @@ const char *claim_owner_patch(arena_t *arena, const Apps__StatefulSet *set, cons
         const Meta__OwnerReference *ref = meta->ownerreferences[i];
         const char *of = or_empty(ref->uid);
         bool ours = streq(of, set->metadata->uid) || streq(of, pod_meta->uid);
-        if (ours && streq(of, uid)) has_it = true;
-        if (ours && !streq(of, uid)) has_other = true;
+        bool is_wanted = streq(of, uid) && ref->controller;
+        has_it |= ours && is_wanted;
+        has_other |= ours && !is_wanted;
         if (ours) continue;
         json_addf(&json, ",");
         json_write_msg(&ref->base, &json);

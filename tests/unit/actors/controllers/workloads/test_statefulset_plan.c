@@ -306,6 +306,11 @@ Test(statefulset_plan, a_pod_waits_for_its_claims)
          "{\"metadata\":{\"ownerReferences\":[{\"apiVersion\":\"apps/v1\",\"kind\":\"StatefulSet\","
          "\"name\":\"web\",\"uid\":\"u-web\",\"controller\":true,\"blockOwnerDeletion\":true}]}} "
          "data-web-0\n"},
+        {"the set becomes its controller again", WHEN("whenDeleted"),
+         "metadata.name=data-web-0; metadata.ownerReferences[0].uid=u-web", READY,
+         "{\"metadata\":{\"ownerReferences\":[{\"apiVersion\":\"apps/v1\",\"kind\":\"StatefulSet\","
+         "\"name\":\"web\",\"uid\":\"u-web\",\"controller\":true,\"blockOwnerDeletion\":true}]}} "
+         "data-web-0\n"},
         {"or with the pod, which waits for that", WHEN("whenScaled") "spec.replicas=0",
          "metadata.name=data-web-0", READY,
          "{\"metadata\":{\"ownerReferences\":[{\"apiVersion\":\"v1\",\"kind\":\"Pod\","
