@@ -124,6 +124,8 @@ static void on_budget(void *arg, const record_t *was, const record_t *is) {
 
 static ProtobufCMessage *slim_pod(arena_t *arena, const ProtobufCMessage *pod) {
     Core__Pod *slim = sched_slim_pod(arena, (const Core__Pod *)pod);
+    slim->metadata->generation = object_meta_read(pod)->generation;
+    slim->metadata->has_generation = true;
     volume_gate_slim(arena, slim, (const Core__Pod *)pod);
     device_gate_slim(slim, (const Core__Pod *)pod);
     return &slim->base;
@@ -321,6 +323,9 @@ static void explain(scheduler_t *self, const sched_action_t *action) {
               "'conditions':[{'type':'PodScheduled','status':'False','reason':'%s',"
               "'message':'%s'",
               action->reason, message);
+    const record_t *seen = informer_get(self->gate.pods, action->namespace_, action->name);
+    int64_t generation = seen ? object_meta_read(seen->object)->generation : 0;
+    if (generation) json_addf(&json, ",'observedGeneration':%lld", (long long)generation);
     char when[TIME_TEXT_MAX];
     if (action->is_first)
         json_addf(&json, ",'lastTransitionTime':'%s'",

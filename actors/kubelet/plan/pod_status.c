@@ -247,6 +247,8 @@ static Core__ContainerStatus *container_status(reporter_t *r, const pod_member_t
             s->laststate->terminated = (Core__ContainerStateTerminated *)m->last_end;
     } else if (c && previous_of(r, c)) {
         s->laststate->terminated = terminated_of(r, previous_of(r, c));
+    } else if (c && m->last_end && !streq(or_empty(m->last_end->containerid), s->containerid)) {
+        s->laststate->terminated = (Core__ContainerStateTerminated *)m->last_end;
     }
     return s;
 }

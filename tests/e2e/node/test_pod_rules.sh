@@ -25,13 +25,16 @@ pod image "volumes: [{name: v, image: {reference: nginx, pullPolicy: IfNotPresen
     'volumeMounts: [{name: v, mountPath: /v}, {name: v, mountPath: /part, subPath: etc/nginx}],')]"
 pod missing "volumes: [{name: v, image: {reference: none.invalid/none, pullPolicy: Never}}], containers: [$(box c true "$MOUNT")]"
 pod whole "resources: {limits: {cpu: 500m, memory: 64Mi}}, containers: [$(box c 'exec sleep 3600')]"
+pod nowhere "nodeSelector: {disk: none}, containers: [$(box c true)]"
 
+check "the scheduler names the generation that it saw" until_true 60 has nowhere 'conditions[0].observedGeneration' '^1$'
 check "hostnameOverride" until_true 60 says named '^till.shop.example [0-9.]+.till.shop.example$'
 check_text "a pod has the zone of its node" '^east$' "$(ctl get pod named -o 'jsonpath={.metadata.labels.topology\.kubernetes\.io/zone}')"
 check "a rule restarts a container for one exit code" until_true 60 has retried phase Failed
 check "and not for another" has retried 'containerStatuses[0].restartCount' '^1$'
 check "a rule restarts all containers, init containers first" until_true 60 says all '^setup other setup other$'
 check "the pod is ready again" ctl wait --for=condition=Ready pod/all --timeout="$(limit_s 30)s"
+check "an init container that ran again shows its earlier end" has all 'initContainerStatuses[0].lastState.terminated.reason' Completed
 check_text "the log of the container that caused it is kept" '^first$' "$(ctl logs all -c c --previous)"
 check "variables come from a file" until_true 60 says vars '^9 \$a b 99 unset$'
 check "a link does not lead out of the volume" until_true 60 has vars 'containerStatuses[1].state.waiting.message' 'key "SECRET" not found'
