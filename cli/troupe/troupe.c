@@ -1,3 +1,4 @@
+#include "actors/proxy/nftables/nft_load.h"
 #include "cli/troupe/cmd.h"
 #include "runtime/io/config_tree.h"
 
@@ -39,6 +40,7 @@ static const cmd_t commands[] = {
     {"kubeconfig", "print a configuration for kubectl and client libraries", cmd_kubeconfig},
     {"version", "print the version", cmd_version},
     {"actor-process", NULL, cmd_actor_process},
+    {NFT_LOAD_VERB, NULL, cmd_load_services},
 };
 
 static const cmd_t *find(const char *verb) {

@@ -1,4 +1,5 @@
 #include "runtime/linux/nftables.h"
+#include <arpa/inet.h>
 #include <libmnl/libmnl.h>
 #include <linux/netfilter.h>
 #include <linux/netfilter/nf_tables.h>
@@ -6,8 +7,14 @@
 
 enum { BUFFER_BYTES = 4096 };
 
+static int find_flags(const struct nlattr *attr, void *ret_flags) {
+    if (mnl_attr_get_type(attr) == NFTA_TABLE_FLAGS)
+        *(uint32_t *)ret_flags = ntohl(mnl_attr_get_u32(attr));
+    return MNL_CB_OK;
+}
+
 // The kernel has answered when the call to send returns.
-bool nftables_has_table(const char *family, const char *name) {
+static bool get_table(const char *family, const char *name, uint32_t *ret_flags) {
     _Alignas(struct nlmsghdr) char buffer[BUFFER_BYTES];
     struct mnl_socket *socket = mnl_socket_open2(NETLINK_NETFILTER, SOCK_CLOEXEC | SOCK_NONBLOCK);
     if (!socket) return false;
@@ -23,5 +30,15 @@ bool nftables_has_table(const char *family, const char *name) {
                     mnl_socket_recvfrom(socket, buffer, sizeof buffer) > 0 &&
                     message->nlmsg_type != NLMSG_ERROR;
     mnl_socket_close(socket);
+    if (is_there) mnl_attr_parse(message, sizeof *header, find_flags, ret_flags);
     return is_there;
+}
+
+bool nftables_has_table(const char *family, const char *name) {
+    return get_table(family, name, &(uint32_t){0});
+}
+
+bool nftables_has_active_table(const char *family, const char *name) {
+    uint32_t flags = 0;
+    return get_table(family, name, &flags) && !(flags & NFT_TABLE_F_DORMANT);
 }

@@ -3,6 +3,7 @@
 //     nft_elements   a view ─► elements, and a few rules
 //     nft_table      the elements of all services ─► a transaction with what has changed
 //     nft_sync       tracks the services that have changed, and runs nft
+//     nft_load       the elements of a new table ─► netlink messages
 //
 // A packet finds its endpoint by one lookup in a map. There is a map for each kind of destination
 // and each number of endpoints, because a rule has one modulus:

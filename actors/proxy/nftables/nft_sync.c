@@ -1,4 +1,5 @@
 #include "actors/proxy/nftables/nft_sync.h"
+#include "actors/proxy/nftables/nft_load.h"
 #include "runtime/base/log.h"
 #include "runtime/client/records.h"
 #include "runtime/linux/nftables.h"
@@ -21,6 +22,7 @@ static void forget(nft_sync_t *self) {
     for (size_t i = 0; i < PROXY_FAMILIES; i++) nft_table_done(&self->tables[i]);
     map_done(&self->changed);
     map_done(&self->shared);
+    text_done(&self->elements);
     self->changed = self->shared = (map_t){0};
     self->is_current = false;
 }
@@ -59,18 +61,27 @@ static void put_group(nft_sync_t *self, const nft_sync_input_t *input, const cha
     arena_clear(arena);
 }
 
+// Returns true if the service is or was in the common group.
+static bool put_service(nft_sync_t *self, const nft_sync_input_t *input, const char *key,
+                        arena_t *arena) {
+    bool shares = is_shared(informer_get_key(input->services, key));
+    bool shared = shares ? map_put(&self->shared, key, self) : map_remove(&self->shared, key);
+    put_group(self, input, key, &key, shares ? 0 : 1, arena);
+    return shares || shared;
+}
+
 static void put_changes(nft_sync_t *self, const nft_sync_input_t *input) {
     CLEANUP(arena_done) arena_t arena = {0};
     bool has_shared_changed = false;
     const char *key;
-    for (size_t at = 0; map_next(&self->changed, &at, &key, NULL);) {
-        bool shares = is_shared(informer_get_key(input->services, key));
-        bool shared = shares ? map_put(&self->shared, key, self) : map_remove(&self->shared, key);
-        has_shared_changed |= shares || shared;
-        put_group(self, input, key, &key, shares ? 0 : 1, &arena);
-    }
+    // The objects lie in memory in the order of their keys, so this is faster than a map's order.
+    records_t all = self->is_current ? (records_t){0} : informer_all(input->services);
+    for (size_t i = 0; i < all.len; i++)
+        has_shared_changed |= put_service(self, input, all.at[i]->key, &arena);
+    for (size_t at = 0; map_next(&self->changed, &at, &key, NULL);)
+        has_shared_changed |= put_service(self, input, key, &arena);
     map_done(&self->changed);
-    self->changed = (map_t){0};
+    self->is_current = true;
     if (!has_shared_changed) return;
     const char **keys = map_sorted_keys(&self->shared);
     put_group(self, input, SHARED_GROUP, keys, map_len(&self->shared), &arena);
@@ -81,7 +92,7 @@ static void put_changes(nft_sync_t *self, const nft_sync_input_t *input) {
 
 // Without a table iptables routes the services, so they have rules either way.
 static void fail(nft_sync_t *self, actor_t *me) {
-    rule_program_fail(&self->program, me, "nft", true);
+    rule_program_fail(&self->program, me, self->phase == NFT_LOADING ? "nftables" : "nft", true);
     forget(self);
     self->phase = NFT_FAILED;
 }
@@ -94,23 +105,36 @@ static void run(nft_sync_t *self, actor_t *me, nft_phase_t phase, const text_t *
         fail(self, me);
 }
 
+// If this fails, the dormant tables stay, and nft replaces them at the next try.
+static void load(nft_sync_t *self, actor_t *me) {
+    const char *const argv[] = {"/proc/self/exe", NFT_LOAD_VERB, NULL};
+    self->phase = NFT_LOADING;
+    self->program.commits += NFT_LOAD_COMMITS;
+    if (!rule_program_run(&self->program, me, argv, &self->elements)) fail(self, me);
+    text_done(&self->elements);
+}
+
 static void child_ended(nft_sync_t *self, actor_t *me) {
     if (!rule_program_has_worked(&self->program)) return fail(self, me);
+    if (self->elements.len) return load(self, me);
     rule_program_succeed(&self->program);
-    self->has_table = self->phase == NFT_WRITING;
+    self->has_table = self->phase != NFT_REMOVING;
     self->phase = NFT_IDLE;
 }
 
 void nft_sync_write(nft_sync_t *self, actor_t *me, const nft_sync_input_t *input) {
     if (self->phase != NFT_IDLE) return;
-    if (!self->is_current) {
-        self->is_current = true;
-        nft_sync_touch_all(self, input->services);
-    }
     text_t commands = TEXT_HEAP;
     put_changes(self, input);
-    for (size_t i = 0; i < input->families_len; i++)
-        nft_table_print(&self->tables[i], input->families[i].cluster_cidr, &commands);
+    for (size_t i = 0; i < input->families_len; i++) {
+        nft_table_t *table = &self->tables[i];
+        const char *pod_range = input->families[i].cluster_cidr;
+        // A table that carries traffic must be replaced in one transaction, so nft gets all of it.
+        if (table->chains || nftables_has_table(nft_family(table->is_ipv6), NFT_SERVICES_TABLE))
+            nft_table_print(table, pod_range, &commands);
+        else
+            nft_table_print_new(table, pod_range, &commands, &self->elements);
+    }
     if (commands.len) run(self, me, NFT_WRITING, &commands);
     text_done(&commands);
 }
@@ -152,7 +176,7 @@ bool nft_sync_on_timer(nft_sync_t *self, actor_t *me, uint64_t tag) {
 
 void nft_sync_start(nft_sync_t *self, uint64_t first_tag) {
     *self = (nft_sync_t){.tables[1].is_ipv6 = true,
-                         .has_table = nftables_has_table("ip", NFT_SERVICES_TABLE)};
+                         .has_table = nftables_has_active_table("ip", NFT_SERVICES_TABLE)};
     rule_program_init(&self->program, first_tag, "nftables");
 }
 

@@ -9,7 +9,7 @@
 #include "actors/proxy/view.h"
 #include "runtime/client/informer.h"
 
-typedef enum { NFT_IDLE, NFT_FAILED, NFT_WRITING, NFT_REMOVING } nft_phase_t;
+typedef enum { NFT_IDLE, NFT_FAILED, NFT_WRITING, NFT_LOADING, NFT_REMOVING } nft_phase_t;
 
 typedef struct {
     rule_program_t program;
@@ -17,8 +17,9 @@ typedef struct {
     nft_table_t tables[PROXY_FAMILIES];
     map_t changed;   // keys of services
     map_t shared;    // keys of the services in the common group
+    text_t elements; // of new tables, while nft creates these
     bool is_current; // the kernel has the tables, but for `changed`
-    bool has_table;  // the kernel has one, even if it is out of date
+    bool has_table;  // the kernel has an active one, even if it is out of date
 } nft_sync_t;
 
 typedef struct {

@@ -2,38 +2,53 @@
 
 #define MARK   "meta mark set meta mark | 0x4000"
 #define UNMARK "meta mark set meta mark & 0xffffbfff"
-enum { AFFINITY_CLIENTS_MAX = 262144, SET_NAME_MAX = 48 };
+enum { AFFINITY_CLIENTS_MAX = 262144 };
 
 typedef struct {
     size_t len;
     bool is_declared;
 } nft_map_t;
 
-static const bool in_kernel[] = {false, true}; // values of `touched`
-
 // ---- elements -----------------------------------------------------------------------------------
 
+// Adds to a number in a map that has no entries for 0. Returns the sum.
+static intptr_t add_to(map_t *numbers, const char *key, int by) {
+    intptr_t sum = (intptr_t)map_get(numbers, key) + by;
+    if (sum)
+        map_put(numbers, key, (void *)sum); // NOLINT(*-int-to-ptr): a number
+    else
+        map_remove(numbers, key);
+    return sum;
+}
+
 static void count_in_map(nft_table_t *t, const char *element, int by) {
-    char name[SET_NAME_MAX];
-    if (!strstr(element, " : ")) return;
-    snprintf(name, sizeof name, "%.*s", (int)strcspn(element, " "), element);
-    nft_map_t *map = map_get(&t->maps, name);
-    if (!map) map_put(&t->maps, name, map = NEW(nft_map_t));
+    size_t name_len = strcspn(element, " ");
+    nft_map_t *map = map_get_n(&t->maps, element, name_len);
+    if (!map) {
+        char *name CLEANUP(free_charp) = str_dup_n(element, name_len);
+        map_put(&t->maps, name, map = NEW(nft_map_t));
+    }
     map->len += (size_t)by;
 }
 
+// `by` is 1 or -1.
 static void count_lines(nft_table_t *t, const char *lines, int by) {
     char *copy CLEANUP(free_charp) = str_dup(lines);
     for (char *rest = copy, *element; (element = strsep(&rest, "\n")) && *element;) {
-        intptr_t was = (intptr_t)map_get(&t->counts, element);
-        if (was + by)
-            map_put(&t->counts, element, (void *)(was + by)); // NOLINT(*-int-to-ptr): a count
-        else
-            map_remove(&t->counts, element);
-        if (was && was + by) continue;
-        count_in_map(t, element, by);
-        if (!map_get(&t->touched, element))
-            map_put(&t->touched, element, (void *)&in_kernel[was > 0]);
+        if (strstr(element, " : "))
+            count_in_map(t, element, by);
+        else if (add_to(&t->counts, element, by) != (by > 0))
+            continue; // another group has it, too
+        if (t->chains) add_to(&t->changes, element, by);
+    }
+}
+
+static void mark_all_as_added(nft_table_t *t) {
+    void *lines;
+    for (size_t at = 0; map_next(&t->groups, &at, NULL, &lines);) {
+        char *copy CLEANUP(free_charp) = str_dup(lines);
+        for (char *rest = copy, *element; (element = strsep(&rest, "\n")) && *element;)
+            add_to(&t->changes, element, 1);
     }
 }
 
@@ -56,10 +71,9 @@ void nft_table_put_rules(nft_table_t *t, const nft_elements_t *rules) {
 // One command for each set: nft takes much longer for many small ones. `elements` is sorted.
 static void print_elements(const nft_table_t *t, const char **elements, bool adds, text_t *out) {
     const char *set = NULL; // the element that has begun the present command
-    for (size_t i = 0; i < map_len(&t->touched); i++) {
+    for (size_t i = 0; i < map_len(&t->changes); i++) {
         const char *element = elements[i], *value = strstr(element, " : ");
-        bool was = *(const bool *)map_get(&t->touched, element), is = map_get(&t->counts, element);
-        if (was == is || is != adds) continue;
+        if (((intptr_t)map_get(&t->changes, element) > 0) != adds) continue;
         size_t name_len = strcspn(element, " ");
         if (!set || strncmp(set, element, name_len + 1) != 0) {
             text_addf(out, "%s%s element %s " NFT_SERVICES_TABLE " %.*s {\n", set ? "}\n" : "",
@@ -91,11 +105,10 @@ static void expand(const nft_table_t *t, const char *text, text_t *out) {
 }
 
 // The priorities are ahead of iptables. A translated packet no longer has a key of `refused_*`.
-static void print_fixed(const nft_table_t *t, text_t *out) {
-    nft_table_print_removal(t->is_ipv6, out);
+static void print_fixed(bool is_dormant, text_t *out) {
     text_addf(
         out,
-        "table $T {\n"
+        "table $T {%s\n"
         "set dropped_cluster { type $A . inet_proto . inet_service; }\n"
         "set dropped_external { type $A . inet_proto . inet_service; }\n"
         "set masquerade_external { type $A . inet_proto . inet_service; }\n"
@@ -119,7 +132,7 @@ static void print_fixed(const nft_table_t *t, text_t *out) {
         "chain refuse_output { type filter hook output priority -1;\n"
         "  ct state new $K @refused_address reject; }\n"
         "}\n",
-        AFFINITY_CLIENTS_MAX);
+        is_dormant ? " flags dormant;" : "", AFFINITY_CLIENTS_MAX);
 }
 
 // Each map has a chain, so that its rule is written only once, together with it: nft 1.0 cannot add
@@ -165,9 +178,10 @@ static void print_chains(const nft_table_t *t, const char **maps, const char *po
                       strstr(maps[i], "node_") ? "$N" : "", maps[i]);
 }
 
-static void print_structure(nft_table_t *t, const char **maps, const char *pod_range, text_t *out) {
+static void print_structure(nft_table_t *t, const char *pod_range, bool is_dormant, text_t *out) {
+    const char **maps = map_sorted_keys(&t->maps);
     text_t text = TEXT_HEAP, chains = TEXT_HEAP;
-    if (!t->chains) print_fixed(t, &text);
+    if (!t->chains) print_fixed(is_dormant, &text);
     for (size_t i = 0; i < map_len(&t->maps); i++) {
         nft_map_t *map = map_get(&t->maps, maps[i]);
         if (map->len && !map->is_declared) print_map(maps[i], &text);
@@ -179,6 +193,7 @@ static void print_structure(nft_table_t *t, const char **maps, const char *pod_r
     t->chains = text_steal(&chains);
     expand(t, text_str(&text), out);
     text_done(&text);
+    free(maps);
 }
 
 static void remove_empty_maps(nft_table_t *t, text_t *out) {
@@ -197,15 +212,26 @@ static void remove_empty_maps(nft_table_t *t, text_t *out) {
 }
 
 void nft_table_print(nft_table_t *t, const char *pod_range, text_t *out) {
-    const char **maps = map_sorted_keys(&t->maps), **elements = map_sorted_keys(&t->touched);
-    print_structure(t, maps, pod_range, out);
+    if (!t->chains) {
+        nft_table_print_removal(t->is_ipv6, out);
+        mark_all_as_added(t);
+    }
+    const char **elements = map_sorted_keys(&t->changes);
+    print_structure(t, pod_range, false, out);
     print_elements(t, elements, false, out);
     print_elements(t, elements, true, out);
-    free(maps);
     free(elements);
     remove_empty_maps(t, out);
-    map_done(&t->touched);
-    t->touched = (map_t){0};
+    map_done(&t->changes);
+}
+
+void nft_table_print_new(nft_table_t *t, const char *pod_range, text_t *commands,
+                         text_t *elements) {
+    assert(!t->chains);
+    print_structure(t, pod_range, true, commands);
+    text_addf(elements, "%s\n", nft_family(t->is_ipv6));
+    void *lines; // the kernel accepts an element twice
+    for (size_t at = 0; map_next(&t->groups, &at, NULL, &lines);) text_add(elements, lines);
 }
 
 // `delete` alone fails if there is no table.
@@ -224,7 +250,7 @@ void nft_table_done(nft_table_t *t) {
     free_values(&t->groups);
     free_values(&t->maps);
     map_done(&t->counts);
-    map_done(&t->touched);
+    map_done(&t->changes);
     text_done(&t->source_ranges);
     text_done(&t->inside);
     text_done(&t->outside);

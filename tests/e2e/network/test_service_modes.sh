@@ -80,6 +80,9 @@ ctl label pod b app=who --overwrite > /dev/null
 check "and comes back" until_true 10 who_are m1 "$(inner plain)" 'a b'
 on w1 nft delete table ip troupe_services
 check "a deleted table is written again" until_true 10 who_says w1 "$(inner plain)" '[ab] .*'
+on w1 nft add table ip troupe_services '{ flags dormant; }'
+await 10 ctl chaos kill proxy/w1
+check "a table that was left dormant is replaced" until_true 10 who_says w1 "$(inner plain)" '[ab] .*'
 check "the proxies are killed" ctl chaos kill 'proxy/*'
 check_text "traffic goes on" '^a b$' "$(who_answers lan "$W1:$(node_port plain)")"
 gone=$(node_port sticky)

@@ -91,6 +91,18 @@ Test(nft_table, an_element_and_a_map_go_with_their_last_service)
     cr_expect_not(strstr(last, "jump cluster_1"), "%s", last);
 }
 
+Test(nft_table, the_elements_of_a_service_may_move_to_another_group)
+{
+    put("a", port_of("10.96.0.9", pods, 2));
+    transaction();
+    put("b", port_of("10.96.0.9", pods, 2));
+    nft_table_put(&table, "a", "");
+    EXPECT_TEXT(transaction(), "");
+    nft_table_put(&table, "b", "");
+    put("a", port_of("10.96.0.9", pods, 2));
+    EXPECT_TEXT(transaction(), "");
+}
+
 // nft refuses the whole transaction if a key has two values.
 Test(nft_table, the_first_service_gets_an_external_address_that_two_name)
 {
