@@ -30,29 +30,34 @@ static bool is_port_taken(const char *node_ip, const Core__ServicePort *port) {
     return bind(fd, (const struct sockaddr *)&address, len) && errno == EADDRINUSE;
 }
 
+static bool has_family(const Core__ServiceSpec *spec, ip_family_t family) {
+    return ip_parse(spec->clusterip).family == family ||
+           (spec->n_clusterips > 1 && ip_parse(spec->clusterips[1]).family == family);
+}
+
 static void find_taken_ports(balancer_node_t *self, actor_t *me, const Core__Service *service,
-                             map_t *taken) {
-    const char *node_ip = self->node_ips[*self->node_ips[IP_V4] ? IP_V4 : IP_V6];
+                             ip_family_t family, map_t *taken) {
+    const char *node_ip = self->node_ips[family];
+    if (!*node_ip || !has_family(service->spec, family)) return;
     for (size_t i = 0; i < service->spec->n_ports; i++) {
         const Core__ServicePort *port = service->spec->ports[i];
         if (!is_port_taken(node_ip, port)) continue;
         const char *name = load_balancer_port_name(actor_arena(me), port->port, port->protocol);
         map_put(taken, name, self);
-        if (!map_get(&self->taken_ports, name))
+        if (!map_get(&self->taken_ports[family], name))
             WARN(self, me, service, "PortInUse",
-                 "node %s does not serve port %s: a program of that machine listens on it",
-                 self->recorder.host, name);
+                 "node %s does not serve port %s on %s: a program of that machine listens on it",
+                 self->recorder.host, name, node_ip);
     }
 }
 
 // Takes `taken`. Returns true if it differs from the ports before.
-static bool replace_taken_ports(balancer_node_t *self, map_t *taken) {
-    bool has_changed = map_len(taken) != map_len(&self->taken_ports);
+static bool replace_taken_ports(map_t *before, map_t *taken) {
+    bool has_changed = map_len(taken) != map_len(before);
     const char *name;
-    for (size_t at = 0; map_next(taken, &at, &name, NULL);)
-        has_changed |= !map_get(&self->taken_ports, name);
-    map_done(&self->taken_ports);
-    self->taken_ports = *taken;
+    for (size_t at = 0; map_next(taken, &at, &name, NULL);) has_changed |= !map_get(before, name);
+    map_done(before);
+    *before = *taken;
     return has_changed;
 }
 
@@ -139,21 +144,25 @@ bool balancer_node_settle(balancer_node_t *self, actor_t *me, records_t services
         return false;
     self->node_ips[IP_V4] = node_ipv4;
     self->node_ips[IP_V6] = node_ipv6;
-    map_t taken = {0};
+    map_t taken[IP_V6 + 1] = {0};
     int64_t pause_ms = self->pause_ms;
     bool is_in_use = settle_addresses(self, me, services);
     for (size_t i = 0; i < services.len; i++) {
         const Core__Service *service = RECORD_AS(Core__Service, services.at[i]);
         if (!load_balancer_is_on_nodes(service)) continue;
         is_in_use = true;
-        find_taken_ports(self, me, service, &taken);
+        for (ip_family_t family = IP_V4; family <= IP_V6; family++)
+            find_taken_ports(self, me, service, family, &taken[family]);
     }
     if (!is_in_use) self->pause_ms = 0;
     if (is_in_use && !self->pause_ms) self->pause_ms = PAUSE_FIRST_MS;
     if (is_in_use && (self->is_due || self->pause_ms != pause_ms))
         actor_timer(me, self->timer_tag, self->pause_ms);
     self->is_dirty = self->is_due = false;
-    return replace_taken_ports(self, &taken);
+    bool has_changed = false;
+    for (ip_family_t family = IP_V4; family <= IP_V6; family++)
+        has_changed |= replace_taken_ports(&self->taken_ports[family], &taken[family]);
+    return has_changed;
 }
 
 bool balancer_node_on_timer(balancer_node_t *self, actor_t *me, uint64_t tag) {
@@ -174,5 +183,5 @@ void balancer_node_stop(balancer_node_t *self) {
     recorder_done(&self->recorder);
     netlink_destroy(&self->netlink);
     close_fdp(&self->arp_fd);
-    map_done(&self->taken_ports);
+    for (size_t i = 0; i < LENGTH_OF(self->taken_ports); i++) map_done(&self->taken_ports[i]);
 }

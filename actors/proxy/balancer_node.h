@@ -18,7 +18,7 @@ typedef struct {
     netlink_t *netlink; // NULL until an address is first changed
     int arp_fd;
     const char *node_ips[IP_V6 + 1]; // by family; borrowed during balancer_node_settle
-    map_t taken_ports;               // "80/TCP"
+    map_t taken_ports[IP_V6 + 1];    // by family: "80/TCP"
     bool is_dirty; // the proxy sets it when such a service or the node's address changes
     bool is_due;   // the timer has rung
     int64_t pause_ms;

@@ -174,7 +174,7 @@ static size_t families_of(const proxy_t *self, proxy_objects_t ret_families[PROX
                                   ip_parse(self->dns_ip).family == family ? self->dns_ip : NULL,
                               .is_ipv6 = i,
                               .zone = own_zone(self),
-                              .taken_ports = &self->balancer.taken_ports};
+                              .taken_ports = &self->balancer.taken_ports[family]};
     }
     return self->iptables[1].phase == IPTABLES_UNUSED ? 1 : PROXY_FAMILIES;
 }

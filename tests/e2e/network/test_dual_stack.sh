@@ -54,6 +54,15 @@ check_text "a name has the IPv6 address" "$SIX" "$(names both)"
 check_text "a headless service has those of its pods" "$POD_A" "$(names headless)"
 check "a pod reaches a service of IPv6 alone by name" who_says pod/b sticky:82 '[ab] fd00.*'
 
+echo machine > "$WORK/index.html"
+on w1 busybox httpd -p "[$W1]:2222" -h "$WORK"
+who_service ssh 2222 'type: LoadBalancer, ipFamilyPolicy: RequireDualStack'
+has_event() { ctl get events --field-selector involvedObject.name=ssh | grep -F "$1"; }
+check "a port that a program has in IPv6 gives an event" until_true 20 has_event "node w1 does not serve port 2222/TCP on $W1"
+check "the node serves it in IPv4" until_true 20 who_says lan "${IP_OF[w1]}:2222" '(a|b|old) .*'
+check "and the program keeps it in IPv6" who_says lan "[$W1]:2222" machine
+ctl delete service ssh > /dev/null
+
 POD_B="[$(field_of pod/b '.status.podIPs[1].ip')]:8080"
 ctl create -f - > /dev/null <<< "{kind: NetworkPolicy, apiVersion: networking.k8s.io/v1, metadata: {name: only-pods},
     spec: {podSelector: {}, ingress: [{from: [{podSelector: {}}]}]}}"
@@ -62,6 +71,17 @@ check "a policy closes a pod's IPv6 address" until_true 20 is_closed
 check "and admits the pods that it names" until_true 20 who_says pod/a "$POD_B" "b $POD_A"
 check "also on the same node" until_true 20 who_says pod/near "$POD_B" 'b fd00.*'
 ctl delete networkpolicy only-pods > /dev/null
+
+# ---- a load balancer's own address ------------------------------------------------------------------
+OWN=2001:db8::201
+ctl label node m1 w1 node.kubernetes.io/exclude-from-external-load-balancers= --overwrite > /dev/null
+ctl delete service both > /dev/null
+network loadBalancer=$OWN-$OWN > /dev/null
+is_held_on() { on w2 ip -o address show to $OWN | awk '{print $2}' | xargs | grep -x "$1"; } # DEVICE
+check "an IPv6 address is held on the device of the node's" until_true 20 is_held_on eth0
+on w2 sh -ec "ip link add lan0 up link eth0 type macvlan; ip address add $W2/64 dev lan0 nodad; ip address delete $W2/64 dev eth0"
+check "it follows that to another device" until_true 20 is_held_on lan0
+check "and clients reach it there" until_true 20 who_says lan "[$OWN]:81" "b $CLIENT"
 
 # ---- a further range --------------------------------------------------------------------------------
 ctl create -f - > /dev/null <<< '{kind: ServiceCIDR, apiVersion: networking.k8s.io/v1, metadata: {name: more}, spec: {cidrs: [10.97.0.0/24]}}'
