@@ -111,6 +111,8 @@ static const char *read_nft_tables(arena_t *arena, bool is_ipv6) {
         bool is_of_iptables = streq(name, "filter") || streq(name, "nat");
         if (!streq(family, "inet") && (!streq(family, is_ipv6 ? "ip6" : "ip") || is_of_iptables))
             continue;
+        // Troupe's own tables are no firewall, and nft takes a second to list 10,000 services.
+        if (has_prefix(name, "troupe_")) continue;
         const char *const argv[] = {"nft", "list", "table", family, name, NULL};
         text_add(&tables, or_empty(output_of(arena, argv)));
     }
