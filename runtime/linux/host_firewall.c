@@ -107,7 +107,7 @@ static void check_ports(const firewall_ports_t *ports, const char *saved, bool i
     }
     if (!closed.len) return;
     const char *cure =
-        strstr(saved, "\n:ufw-")
+        strstr(saved, is_ipv6 ? "\n:ufw6-" : "\n:ufw-")
             ? arena_printf(arena, "sudo ufw allow %s/%s", closed.at, w.protocol)
             : arena_printf(arena, "sudo %s -I INPUT -p %s -m multiport --dports %s -j ACCEPT",
                            is_ipv6 ? "ip6tables" : "iptables", w.protocol, closed.at);

@@ -80,6 +80,21 @@ ctl label node "$holder" node.kubernetes.io/exclude-from-external-load-balancers
 check "when it moves, clients learn that without asking" until_true 20 has_moved "$holder"
 check "and go on" who_are lan '[2001:db8::201]:81' 'a b'
 
+# ---- a firewall -------------------------------------------------------------------------------------
+finding() { field_of node/m2 '.status.conditions[?(@.type=="FirewallBlocks")].message'; }
+finding_is() { [[ $(finding) =~ ^$1$ ]]; } # REGEX
+on m2 ip6tables-nft-restore --noflush <<< '*filter
+-A INPUT -p ipv6-icmp -j ACCEPT
+-A INPUT -p udp -j ACCEPT
+-A INPUT -p tcp -m multiport --dports 1:6442,6444:65535 -j ACCEPT
+-A INPUT -j DROP
+COMMIT'
+check "a firewall of IPv6 that closes the API's port is reported" until_true 40 finding_is '.*blocks TCP port 6443.*'
+cure=$(finding)
+check "the finding's command runs" on m2 sh -c "${cure#*sudo }"
+check "and opens the port" api_answers "${IP_OF[m2]}"
+on m2 ip6tables-nft -D INPUT -j DROP
+
 # ---- changes of a machine ---------------------------------------------------------------------------
 from_lan sh -ec "ip link add br1 type bridge; ip address add 2001:db8:1::1/64 dev br1 nodad; ip link set br1 up
     ip link set p-w1 master br1; echo 1 > /proc/sys/net/ipv6/conf/all/forwarding"

@@ -275,6 +275,28 @@ Test(host_check, a_closed_port_of_the_tunnel_is_named_with_the_command)
     scene_finds(&s, "FirewallBlocks:W ", "insert rule inet own in udp dport 8472 accept");
 }
 
+Test(host_check, the_commands_for_a_firewall_of_ipv6_are_of_that_family)
+{
+    host_scene_t s;
+    scene_open(&s);
+    s.needs.is_ipv6 = true;
+    s.needs.pod_range = "fd00:10:244::/56";
+    s.needs.tunnel_port = 8472;
+    s.facts.filter_rules = OPEN("-A INPUT -p ipv6-icmp -j ACCEPT\n-A INPUT -j DROP\n");
+    scene_finds(&s, "FirewallBlocks:W ", "sudo ip6tables -I INPUT -p udp");
+    s.facts.filter_rules = OPEN("-A INPUT -s 2001:db8::/64 -j ACCEPT\n-A INPUT -j DROP\n");
+    scene_finds(&s, "", "");
+    s.facts.filter_rules = "*filter\n:INPUT DROP [0:0]\n:ufw6-before-input - [0:0]\n"
+                           "-A INPUT -j ufw6-before-input\nCOMMIT\n";
+    scene_finds(&s, "FirewallBlocks:W ", "sudo ufw allow 8472/udp");
+    s.needs.tunnel_port = 0;
+    s.facts.nft_tables = NFT("ip6 own", "drop", "");
+    scene_finds(&s, "FirewallBlocks:W ",
+                "ip6 saddr fd00:10:244::/56 accept; insert rule ip6 own pass ip6 daddr fd00:");
+    s.facts.nft_tables = NFT("ip6 own", "drop", "ip6 saddr fd00:10:244::/56 accept");
+    scene_finds(&s, "", "");
+}
+
 Test(host_check, ipv6_is_checked_only_on_a_node_with_such_a_range)
 {
     host_scene_t s;
