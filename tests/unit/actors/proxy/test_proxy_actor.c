@@ -1,5 +1,6 @@
 // The proxy in the simulator: an API server, rules and routes in memory.
 #include "actors/proxy/proxy_actor.h"
+#include "runtime/api/helpers/cluster_ranges.h"
 #include "tests/support/api_rig.h"
 #include "tests/support/leaks.h"
 
@@ -8,13 +9,15 @@ typedef struct {
     proxy_args_t args;
 } proxy_actor_world_t;
 
-static proxy_actor_world_t new_world(void) {
-    proxy_actor_world_t w = {.rig = rig_new(1), .args = PROXY_ARGS_DEFAULT};
+static proxy_actor_world_t world_on(api_rig_t *rig) {
+    proxy_actor_world_t w = {.rig = rig, .args = PROXY_ARGS_DEFAULT};
     w.args.backend = "legacy";
     w.args.fake = tables_fake_new();
     w.args.fake_routes = netlink_fake_new();
     return w;
 }
+
+static proxy_actor_world_t new_world(void) { return world_on(rig_new(1)); }
 
 static void end_world(proxy_actor_world_t *w) {
     rig_destroy(&w->rig);
@@ -90,6 +93,38 @@ Test(proxy_actor, flushed_rules_come_back_while_services_keep_changing)
     }
     tables_fake_save(w.args.fake, &saved);
     cr_assert_not_null(strstr(text_str(&saved), "\n-A KUBE-POSTROUTING "));
+    end_world(&w);
+    ASSERT_NO_LEAKS();
+}
+
+static bool has_rule(const proxy_actor_world_t *w, const char *part) {
+    text_t saved = {.arena = &w->rig->arena};
+    tables_fake_save(w->args.fake, &saved);
+    return strstr(text_str(&saved), part);
+}
+
+Test(proxy_actor, the_ranges_stay_while_the_service_kubernetes_is_deleted)
+{
+    apiserver_args_t args = apiserver_args_default;
+    args.without_first_objects = true; // or the API server creates the Service again at once
+    proxy_actor_world_t w = world_on(rig_new_with(1, &args));
+    cr_assert_str_eq(rig_create(w.rig,
+                                "{kind: Namespace, apiVersion: v1, metadata: {name: default}}"),
+                     "CREATED");
+    cr_assert_str_eq(rig_create(w.rig,
+                                "{kind: Service, apiVersion: v1, metadata: {name: kubernetes, "
+                                "annotations: {" CLUSTER_POD_RANGE_KEY
+                                ": 10.42.0.0/16, " CLUSTER_SERVICE_RANGE_KEY ": 10.43.0.0/16}}, "
+                                "spec: {ports: [{port: 443}]}}"),
+                     "CREATED");
+    start_proxy(&w);
+    rig_run(w.rig, 1000);
+    cr_assert(has_rule(&w, "default/kubernetes"));
+    rig_delete(w.rig, "v1", "Service", "default", "kubernetes");
+    rig_run(w.rig, 1000);
+    cr_assert_not(has_rule(&w, "default/kubernetes"));
+    cr_expect(has_rule(&w, "10.42.0.0/16") && !has_rule(&w, CLUSTER_POD_RANGE));
+    cr_expect(has_rule(&w, "10.43.0.0/16") && !has_rule(&w, CLUSTER_SERVICE_RANGE));
     end_world(&w);
     ASSERT_NO_LEAKS();
 }

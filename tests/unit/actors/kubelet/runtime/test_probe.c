@@ -1,5 +1,6 @@
 // Probes against a small server on the loopback address.
 #include "actors/kubelet/runtime/probe.h"
+#include "runtime/format/ip.h"
 #include "support/leaks.h"
 #include <arpa/inet.h>
 #include <gnutls/gnutls.h>
@@ -16,8 +17,9 @@ enum { ANSWERS_MAX = 12, REQUEST_MAX = 1024, TIMEOUT_MS = 20 * 1000 };
 typedef struct {
     const char *answers[ANSWERS_MAX];             // one for each connection, in order
     gnutls_certificate_credentials_t credentials; // NULL: plain HTTP
+    const char *host;                             // NULL: 127.0.0.1
     int fd;
-    uint32_t port;
+    uint32_t port; // 0: it does not listen yet
     char requests[ANSWERS_MAX][REQUEST_MAX];
     size_t served;
 } probe_server_t;
@@ -61,19 +63,21 @@ static void *serve(void *arg) {
 }
 
 static void listen_on_loopback(probe_server_t *s) {
-    struct sockaddr_in to = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
-    socklen_t len = sizeof to;
-    s->fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    cr_assert_eq(bind(s->fd, (const struct sockaddr *)&to, sizeof to), 0);
+    struct sockaddr_storage to;
+    socklen_t len = ip_to_sockaddr(ip_parse(s->host ? s->host : "127.0.0.1"), 0, &to);
+    s->fd = socket(to.ss_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    int failure = bind(s->fd, (const struct sockaddr *)&to, len);
+    if (failure && to.ss_family == AF_INET6) cr_skip_test("needs IPv6 on the loopback device");
+    cr_assert_eq(failure, 0);
     cr_assert_eq(listen(s->fd, 8), 0);
     cr_assert_eq(getsockname(s->fd, (struct sockaddr *)&to, &len), 0);
-    s->port = ntohs(to.sin_port);
+    s->port = ip_port_of_sockaddr(&to);
 }
 
 // "ok OUTPUT" or "failed OUTPUT"; *returned*
 static char *run(Node__Probe what) {
     what.base.descriptor = &node__probe__descriptor;
-    what.host = "127.0.0.1";
+    if (!what.host) what.host = "127.0.0.1";
     if (!what.path) what.path = "";
     if (!what.host_header) what.host_header = "";
     probe_t probe;
@@ -90,7 +94,8 @@ static char *run(Node__Probe what) {
 
 static char *run_against(probe_server_t *s, Node__Probe what) {
     pthread_t thread;
-    listen_on_loopback(s);
+    if (!s->port) listen_on_loopback(s);
+    what.host = s->host;
     cr_assert_eq(pthread_create(&thread, NULL, serve, s), 0);
     what.port = s->port;
     char *result = run(what);
@@ -141,6 +146,24 @@ Test(probe, redirects_to_the_same_host_are_followed)
     cr_expect(has_prefix(s.requests[1], "GET /b/c?x=1 HTTP/1.1\r\nHost: web\r\n"), "%s",
               s.requests[1]);
     cr_expect(has_prefix(s.requests[2], "GET /b/d HTTP/1.1\r\nHost: web\r\n"), "%s", s.requests[2]);
+    ASSERT_NO_LEAKS();
+}
+
+Test(probe, a_redirect_to_an_ipv6_address_is_followed_only_on_the_same_host)
+{
+    probe_server_t s = {.host = "::1"};
+    listen_on_loopback(&s);
+    char same[128], other[128], request[128];
+    snprintf(same, sizeof same, HTTP("302 Found", "Location: http://[::1]:%u/b\r\n"), s.port);
+    snprintf(other, sizeof other, HTTP("302 Found", "Location: http://[::1:1]:%u/c\r\n"), s.port);
+    snprintf(request, sizeof request, "GET /b HTTP/1.1\r\nHost: [::1]:%u\r\n", s.port);
+    s.answers[0] = same;
+    s.answers[1] = other;
+    s.answers[2] = HTTP("500 Internal Server Error", "");
+    char *result CLEANUP(free_charp) = run_against(
+        &s, (Node__Probe){.kind = NODE__PROBE__KIND__HTTP, .path = "/a", .host_header = "web"});
+    cr_expect_str_eq(result, "ok Probe terminated redirects, Response body: ");
+    cr_expect(has_prefix(s.requests[1], request), "%s", s.requests[1]);
     ASSERT_NO_LEAKS();
 }
 
