@@ -35,6 +35,16 @@ static bool raise_switch(const char *name, int64_t least, text_t *done) {
     return old >= 0 && old < least && set_switch(name, old, least, done);
 }
 
+// The kernel copies ip_forward to all devices. It may skip that if two threads write the switch at
+// once, as the kubelet and the proxy do.
+static void forward_on_all_devices(void) {
+    glob_t found;
+    (void)write_number("/proc/sys/net/ipv4/conf/default/forwarding", 1);
+    if (glob("/proc/sys/net/ipv4/conf/*/forwarding", 0, NULL, &found) != 0) return;
+    for (size_t i = 0; i < found.gl_pathc; i++) (void)write_number(found.gl_pathv[i], 1);
+    globfree(&found);
+}
+
 void host_repair_switches(text_t *done) {
     static const struct {
         const char *name;
@@ -43,7 +53,9 @@ void host_repair_switches(text_t *done) {
                     {CONNTRACK "tcp_timeout_close_wait", 60, 3600}};
     for (host_switch_id_t id = 0; id < host_switches_end(false); id++) {
         const host_switch_t *wanted = &host_switches[id];
-        if (raise_switch(wanted->name, wanted->least, done) && id == HOST_SWITCH_CONNTRACK_MAX)
+        if (!raise_switch(wanted->name, wanted->least, done)) continue;
+        if (id == HOST_SWITCH_FORWARD) forward_on_all_devices();
+        if (id == HOST_SWITCH_CONNTRACK_MAX)
             (void)raise_switch(CONNTRACK "buckets", wanted->least / CONNTRACK_ENTRIES_PER_BUCKET,
                                done);
     }
