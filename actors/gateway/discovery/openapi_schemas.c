@@ -236,16 +236,25 @@ static const kind_t *find_body(const kind_t *k, const api_type_t *type) {
     return NULL;
 }
 
+// The kinds of one group and version need not be neighbours in a scheme.
+static bool is_first_of_version(const scheme_t *s, size_t index) {
+    const kind_t *k = scheme_at(s, index);
+    while (index--) {
+        const kind_t *before = scheme_at(s, index);
+        if (streq(before->group, k->group) && streq(before->version, k->version)) return false;
+    }
+    return true;
+}
+
 // Messages of the API itself are kinds of the core group; two of them are kinds of all groups.
 static void add_meta_kinds(const document_t *d, const api_type_t *type) {
     const char *name = type->descriptor->short_name;
     bool is_event = type->descriptor == &meta__watch_event__descriptor,
          is_of_all = is_event || type->descriptor == &meta__delete_options__descriptor;
     if (!has_prefix(type->descriptor->name, "k8s.io.apimachinery.pkg.apis.meta.")) return;
-    const kind_t *before = NULL, *k;
-    for (size_t i = 0; is_of_all && (k = scheme_at(d->scheme, i)); before = k, i++)
-        if (!before || !streq(before->group, k->group) || !streq(before->version, k->version))
-            add_kind(k, name, d->out);
+    const kind_t *k;
+    for (size_t i = 0; is_of_all && (k = scheme_at(d->scheme, i)); i++)
+        if (is_first_of_version(d->scheme, i)) add_kind(k, name, d->out);
     if (type->type_meta && !is_of_all) add_kind(&pod_kind, name, d->out);
 }
 

@@ -123,6 +123,21 @@ Test(openapi_document, what_is_no_kind_has_documents_too, .fini = tear_down)
     text_done(&json);
 }
 
+// Argo CD syncs nothing if the document names a kind twice.
+Test(openapi_document, version_2_names_each_kind_once, .fini = tear_down)
+{
+    text_t json = TEXT_HEAP, seen = {.arena = &arena};
+    openapi_2(&scheme_compiled, NULL, &json);
+    for (const node_t *s = node_get(parse(&json), "definitions")->first; s; s = s->next) {
+        const node_t *kinds = node_get(s, "x-kubernetes-group-version-kind");
+        for (const node_t *kind = kinds ? kinds->first : NULL; kind; kind = kind->next) {
+            cr_expect_null(strstr(text_str(&seen), text_of(kind)), "%s", text_of(kind));
+            text_add(&seen, text_of(kind));
+        }
+    }
+    cr_expect(strstr(text_str(&seen), "{\"group\":\"extensions\",\"kind\":\"DeleteOptions\""));
+}
+
 // Each parameter that an operation refers to stands in the document.
 Test(openapi_document, version_2_shares_parameters, .fini = tear_down)
 {
