@@ -10,7 +10,7 @@ enum { SOON_MS = 500 };
 enum { TAG_LIST, TAG_LINK };
 
 typedef struct {
-    int64_t delay_ms; // of the last timer
+    int64_t delay_ms; // the last wait before listing containers; it doubles with each retry
     bool has_timer, has_warned;
 } kubelet_log_links_t;
 
