@@ -458,6 +458,7 @@ static bool plan_member(planner_t *p, size_t at, const pod_sandbox_t *sandbox) {
         return m->image == IMAGE_FAILED; // the others do not wait for a missing image
     if (!image_volumes_are_ready(p, m)) return pod_failed_image_volume(v, m) != NULL;
     if (v->is_preparing || v->awaits_policies || (m->is_ephemeral && v->lacks_objects)) return true;
+    if (!is_due(p, v->refresh_until_ms)) return true;
     act(p,
         (pod_action_t){POD_CREATE, .member = at, .attempt = next_attempt(v, m), .id = sandbox->id});
     return false;

@@ -110,6 +110,7 @@ typedef struct {
     bool prepared;            // directories, volumes and cgroup stand
     bool is_preparing;        // its first attempt at that is under way, also after a restart
     bool lacks_objects;       // not all objects that ephemeral containers name are fetched
+    int64_t refresh_until_ms; // new containers wait for fresh objects, at most until then
     bool awaits_policies;     // the new sandbox may lack the rules of network policies
     bool may_start;           // the network is ready, or the pod is on the host's
     bool sandbox_busy;        // a sandbox is being made

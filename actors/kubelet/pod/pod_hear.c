@@ -66,7 +66,7 @@ static void notice_end(actor_t *me, size_t at) {
     if (c->started_ms && c->finished_ms - c->started_ms >= CRASH_FORGIVEN_MS) m->crash_delay_ms = 0;
     self->more.at[member].backoff_told = false;
     const pod_view_t view = pod_view_of(self, me);
-    if (pod_restarts(&view, m, c)) pod_refresh_services(self);
+    if (m->is_init || pod_restarts(&view, m, c)) pod_refresh_objects(me);
     if (!self->args->kubelet->simulated) ask_message(me, c, member);
 }
 

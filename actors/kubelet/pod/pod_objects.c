@@ -9,6 +9,7 @@ enum {
     OBJECTS_AT_ONCE = 8,
     OBJECTS_MAX_BYTES = 32 << 20, // all ConfigMaps and Secrets of one pod
     FIRST_PAUSE_MS = 10,          // after a failure; doubles up to POD_HOLD_MS
+    REFRESH_WAIT_MS = 3000,       // containers must restart without an API server, too
 };
 
 // ---- asking -------------------------------------------------------------------------------------
@@ -145,6 +146,12 @@ static void refuse(actor_t *me, object_t *o) {
     pause_fetching(me, POD_RETRY_MAX_MS);
 }
 
+static bool knows_all(const pod_t *self) {
+    for (size_t i = 0; i < self->objects.len; i++)
+        if (!self->objects.at[i].known) return false;
+    return true;
+}
+
 void pod_object_received(actor_t *me, const op_t *op, const void *body) {
     pod_t *self = actor_state(me);
     object_t *o = &self->objects.at[op->object];
@@ -155,6 +162,7 @@ void pod_object_received(actor_t *me, const op_t *op, const void *body) {
     if (!o->known) refuse(me, o);
     if (o->kind == OBJECT_TOKEN) pod_tokens_heard(me);
     if (body && o->kind == OBJECT_CLAIM) add_volume(me, op->id);
+    if (knows_all(self)) self->refresh_until_ms = 0;
     if (!self->objects_asked) pod_files_sync(me);
 }
 
@@ -177,14 +185,20 @@ void pod_object_failed(actor_t *me, const op_t *op, err_t err) {
         return;
     }
     self->objects_asked--;
+    self->refresh_until_ms = 0;
     if (self->is_fetch_paused) return;
     self->fetch_pause_ms = self->fetch_pause_ms ? 2 * self->fetch_pause_ms : FIRST_PAUSE_MS;
     if (self->fetch_pause_ms > POD_HOLD_MS) self->fetch_pause_ms = POD_HOLD_MS;
     pause_fetching(me, kind == OBJECT_DNS ? POD_DNS_WAIT_MS : self->fetch_pause_ms);
 }
 
-void pod_refresh_services(pod_t *self) {
+void pod_refresh_objects(actor_t *me) {
+    pod_t *self = actor_state(me);
     if (self->args->kubelet->simulated || goes_without(self, OBJECT_SERVICES)) return;
-    for (size_t i = 0; i < self->objects.len; i++)
-        if (self->objects.at[i].kind == OBJECT_SERVICES) self->objects.at[i].known = false;
+    for (size_t i = 0; i < self->objects.len; i++) {
+        object_t *o = &self->objects.at[i];
+        if (o->kind != OBJECT_SERVICES && !object_is_in_files(o)) continue;
+        o->known = false;
+        if (!self->fetch_pause_ms) self->refresh_until_ms = actor_wall_ms(me) + REFRESH_WAIT_MS;
+    }
 }

@@ -295,6 +295,7 @@ pod_view_t pod_view_of(pod_t *self, actor_t *me) {
             self->prepared && (self->mounts == POD_MOUNTS_NONE || self->mounts == POD_MOUNTS_READY),
         .is_preparing = !self->prepared && !self->prepare_retry_ms,
         .lacks_objects = self->pod->spec->n_ephemeralcontainers && lacks_objects(self),
+        .refresh_until_ms = self->refresh_until_ms,
         .may_start = self->network_ready || self->pod->spec->hostnetwork,
         .sandbox_busy = self->sandbox_busy,
         .sandbox_retry_ms = self->sandbox_retry_ms,

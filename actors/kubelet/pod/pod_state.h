@@ -236,6 +236,7 @@ typedef struct {
     size_t objects_asked, object_next; // open requests; where the next ones begin
     size_t objects_bytes;              // ConfigMaps and Secrets only
     int64_t fetch_pause_ms;
+    int64_t refresh_until_ms; // of pod_refresh_objects; 0: no new container waits
     size_t steps_done; // while a large pod is prepared by several messages
     VEC(pod_files_t) files;
     char *resolv_conf, *hosts; // the node's files; NULL: not read
@@ -330,8 +331,9 @@ void pod_event(actor_t *me, const char *member, const char *type, const char *re
 void pod_fetch_objects(actor_t *me); // asks for the next few that are not known
 void pod_object_received(actor_t *me, const op_t *op, const void *body); // NULL: it does not exist
 void pod_object_failed(actor_t *me, const op_t *op, err_t err);
-// Fetches the services again, for the variables of later containers. No start waits for that.
-void pod_refresh_services(pod_t *self);
+// Fetches services, ConfigMaps and Secrets again, for the variables of later containers. These wait
+// for the answers, but only for a short time and not after a failure.
+void pod_refresh_objects(actor_t *me);
 
 // ---- variables from files (pod_env_files.c) -----------------------------------------------------
 // Asks for the next file that the container names. Returns false if all are read.

@@ -40,6 +40,8 @@ pod missing 'runtimeClassName: missing,' '' 'sleep 3600'
 pod users 'hostUsers: false,' '' 'sleep 3600'
 pod confined 'securityContext: {appArmorProfile: {type: Localhost, localhostProfile: not-loaded}},' '' 'sleep 3600'
 pod limited 'restartPolicy: Never, resources: {limits: {memory: 32Mi}},' '' 'exec dd if=/dev/zero of=/dev/null bs=100M count=1'
+pod later "initContainers: [{name: i, image: busybox, command: [sh, -c, 'until [ -e /go ]; do sleep 0.1; done']}]," \
+    'envFrom: [{secretRef: {name: later, optional: true}}],' 'echo got $WORD; sleep 3600'
 on_claim kept kept 'echo data > /v/file'
 on_claim bound bound 'echo data > /v/file'
 ctl create -f - > /dev/null << 'Y'
@@ -56,6 +58,13 @@ uid=$(ctl get pod nested -o 'jsonpath={.metadata.uid}')
 check "it is deleted" ctl delete pod nested --grace-period=1 --timeout=60s
 unmounted() { ! on m1 grep -q "$uid" /proc/mounts; }
 check "with its mounts" until_true 60 unmounted
+
+await 60 has later 'initContainerStatuses[0].state' running
+ctl create secret generic later --from-literal=WORD=new > /dev/null
+ctl exec later -c i -- touch /go > /dev/null 2>&1
+has_logged() { ctl logs later -c c | grep -q got; }
+await 60 has_logged
+check_text "a container gets a Secret that was created while the init container ran" 'got new' "$(ctl logs later -c c)"
 
 # ---- isolation ------------------------------------------------------------------------------------------
 check "a pod of a RuntimeClass runs" until_true 60 has other phase Running

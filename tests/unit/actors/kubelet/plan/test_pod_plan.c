@@ -92,7 +92,7 @@ typedef struct {
     bool is_preparing, awaits_policies;
     bool is_late; // the grace period is over
     bool leaving, unprepared, no_network, unseen;
-    int64_t crash_delay_ms;
+    int64_t crash_delay_ms, refresh_until_ms;
     const char *plan;
 } row_t;
 
@@ -331,6 +331,12 @@ static const row_t rows[] = {
      {"c0 s0 a 0 1"},
      .is_preparing = true,
      .plan = ""},
+    {"a restart waits a limited time for fresh objects",
+     {"a+"},
+     {"s0 0 ready"},
+     {"c0 s0 a 0 1"},
+     .refresh_until_ms = NOW + 3000,
+     .plan = "wake at 1003000\n"},
     {"an unknown container is stopped",
      {"a"},
      {"s0 0 ready"},
@@ -419,6 +425,7 @@ static const char *plan_of(scene_t *s, const row_t *row) {
     s->view.kill_at_ms = row->is_late ? NOW : NOW + 10000;
     s->view.prepared = !row->unprepared;
     s->view.is_preparing = row->is_preparing;
+    s->view.refresh_until_ms = row->refresh_until_ms;
     s->view.awaits_policies = row->awaits_policies;
     s->view.may_start = !row->no_network;
     s->view.looked = !row->unseen;
