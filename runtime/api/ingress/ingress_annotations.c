@@ -33,6 +33,12 @@ static bool is_protection(const char *name) {
     return false;
 }
 
+// cert-manager puts such a list on each Ingress that answers an ACME challenge.
+static bool allows_all_clients(const char *name, const char *value) {
+    return (streq(name, "whitelist-source-range") || streq(name, "allowlist-source-range")) &&
+           streq(value, "0.0.0.0/0,::/0");
+}
+
 // Returns false if the annotation is not about redirects.
 static bool read_redirect(const char *name, const char *value, bool *redirects) {
     if (streq(name, "ssl-redirect") || streq(name, "force-ssl-redirect") ||
@@ -58,7 +64,9 @@ ingress_annotations_t ingress_annotations_read(arena_t *arena, const Networking_
         if (!slash || !(streq(key, "troupe.io/ssl-redirect") ||
                         is_of_other_controller(key, (size_t)(slash - key))))
             continue;
-        if (read_redirect(slash + 1, or_empty(meta->annotations[i]->value), &redirects)) continue;
+        const char *value = or_empty(meta->annotations[i]->value);
+        if (read_redirect(slash + 1, value, &redirects) || allows_all_clients(slash + 1, value))
+            continue;
         // Another entry point of Traefik is usually an internal port.
         bool protects = is_protection(slash + 1) || streq(slash + 1, "router.entrypoints");
         add_key(protects ? &protecting : &ignored, key);

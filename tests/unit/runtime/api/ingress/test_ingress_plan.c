@@ -178,6 +178,11 @@ Test(ingress_plan, annotations_never_lose_protection)
         {"traefik.ingress.kubernetes.io/router.middlewares: x",
          "refused\na UnsupportedProtection\n"},
         {"nginx.ingress.kubernetes.io/auth-url: x", "refused\na UnsupportedProtection\n"},
+        {"nginx.ingress.kubernetes.io/whitelist-source-range: '0.0.0.0/0,::/0'", "d_web_80\n"},
+        {"nginx.ingress.kubernetes.io/whitelist-source-range: '10.0.0.0/8,::/0'",
+         "refused\na UnsupportedProtection\n"},
+        {"nginx.ingress.kubernetes.io/denylist-source-range: '0.0.0.0/0,::/0'",
+         "refused\na UnsupportedProtection\n"},
         {"haproxy.org/allow-list: x", "refused\na UnsupportedProtection\n"},
     };
     arena_t arena = {0};
