@@ -96,9 +96,8 @@ err_t patch_strategic(arena_t *arena, const kind_t *k, const ProtobufCMessage *o
                        "application/apply-patch+yaml");
     err_t err = parse_patch(arena, patch_json, NODE_MAP, "", &patch, why);
     if (err) return err;
-    if ((err = check_identity(arena, k, patch, why))) return err;
     tree = object_tree(arena, k, obj);
-    drop_identity(patch);
+    drop_identity(patch); // not checked, as in Kubernetes: Ansible calls a Scale "Deployment"
     schema_t schema = merge_schema(k);
     if ((err = patch_tree_strategic(arena, &schema, tree, patch, why))) return err;
     return object_of(arena, k, tree, words_of(words, READ_WORDS_CONVERTER), ret_obj, why);

@@ -132,10 +132,8 @@ Test(patch, strategic_merge_knows_lists_by_their_keys)
          POD("'volumes':[{'name':'v','emptyDir':{}}]"), NULL},
         {"it may say what it is", POD("'nodeName':'a'"), "{'kind':'Pod','apiVersion':'v1'}",
          POD("'nodeName':'a'"), NULL},
-        {"kind cannot change", POD(""), "{'kind':'Service'}",
-         "a patch cannot make a Service of a Pod", NULL},
-        {"nor can the version", POD(""), "{'apiVersion':'v9'}",
-         "no kind \"Pod\" is registered for version \"v9\" in scheme \"troupe\"", NULL},
+        {"another kind or version is ignored", POD("'nodeName':'a'"),
+         "{'kind':'Service','apiVersion':'v9'}", POD("'nodeName':'a'"), NULL},
         {"the key is missing", POD("'containers':[{'name':'a'}]"),
          "{'spec':{'containers':[{'image':'x'}]}}",
          "map: map[image:x] does not contain declared merge key: name", NULL},
@@ -168,6 +166,10 @@ Test(patch, merge_patch_follows_rfc_7386)
         {"nothing", META("'name':'p'"), "{}", META("'name':'p'"), NULL},
         {"dollar is no directive", META("'name':'p'"), "{'metadata':{'$patch':'x'}}",
          "strict decoding error: unknown field \"metadata.$patch\"", NULL},
+        {"kind cannot change", POD(""), "{'kind':'Service'}",
+         "a patch cannot make a Service of a Pod", NULL},
+        {"nor can the version", POD(""), "{'apiVersion':'v9'}",
+         "no kind \"Pod\" is registered for version \"v9\" in scheme \"troupe\"", NULL},
     };
     check(MERGE, ROWS, LENGTH_OF(ROWS));
 }
