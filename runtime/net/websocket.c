@@ -12,9 +12,11 @@ struct websocket {
     wslay_event_context_ptr context;
     websocket_fn *on_message;
     void *arg;
+    text_t piece;          // of the message that is being read; it begins with the channel
     VEC(blob_t *) waiting; // messages that could not be taken yet
     blob_t *extra;         // read before the socket is
     size_t extra_used;
+    bool is_in_control_frame;
     bool has_channels, is_base64, has_ended, is_closing, is_shut;
 };
 
@@ -81,12 +83,38 @@ static bool give(const websocket_t *w, const uint8_t *at, size_t len) {
                         : w->on_message(w->arg, channel, payload);
 }
 
+// Passes on `piece`. Its channel stays for the rest of the message.
+static void give_piece(websocket_t *w) {
+    const uint8_t *at = (const uint8_t *)w->piece.at;
+    if (w->waiting.len || !give(w, at, w->piece.len))
+        vec_push(&w->waiting, blob_from(at, w->piece.len));
+    w->piece.len = w->has_channels;
+}
+
+static void on_frame(wslay_event_context_ptr context,
+                     const struct wslay_event_on_frame_recv_start_arg *frame, void *arg) {
+    ((websocket_t *)arg)->is_in_control_frame = wslay_is_ctrl_frame(frame->opcode);
+}
+
+static void on_chunk(wslay_event_context_ptr context,
+                     const struct wslay_event_on_frame_recv_chunk_arg *chunk, void *arg) {
+    static_assert(WEBSOCKET_PIECE_BYTES % 4 == 0, "base64 is decoded piece by piece");
+    websocket_t *w = arg;
+    const size_t full = WEBSOCKET_PIECE_BYTES + w->has_channels;
+    for (size_t at = 0, len; !w->is_in_control_frame && at < chunk->data_length; at += len) {
+        if (w->piece.len == full) give_piece(w);
+        len = chunk->data_length - at;
+        if (len > full - w->piece.len) len = full - w->piece.len;
+        text_addn(&w->piece, chunk->data + at, len);
+    }
+}
+
 static void on_message(wslay_event_context_ptr context,
                        const struct wslay_event_on_msg_recv_arg *message, void *arg) {
     websocket_t *w = arg;
-    if (wslay_is_ctrl_frame(message->opcode) || !message->msg_length) return;
-    if (!w->waiting.len && give(w, message->msg, message->msg_length)) return;
-    vec_push(&w->waiting, blob_from(message->msg, message->msg_length));
+    if (wslay_is_ctrl_frame(message->opcode) || !w->piece.len) return;
+    give_piece(w);
+    text_done(&w->piece);
 }
 
 // ---- life ---------------------------------------------------------------------------------------
@@ -94,6 +122,8 @@ websocket_t *websocket_new(int fd, bytes_t extra, bool has_channels, websocket_f
                            void *arg) {
     static const struct wslay_event_callbacks callbacks = {.recv_callback = on_recv,
                                                            .send_callback = on_send,
+                                                           .on_frame_recv_start_callback = on_frame,
+                                                           .on_frame_recv_chunk_callback = on_chunk,
                                                            .on_msg_recv_callback = on_message};
     websocket_t *w = NEW(websocket_t);
     w->fd = fd;
@@ -103,7 +133,7 @@ websocket_t *websocket_new(int fd, bytes_t extra, bool has_channels, websocket_f
     if (extra.len) w->extra = blob_from(extra.at, extra.len);
     int code = wslay_event_context_server_init(&w->context, &callbacks, w);
     assert(code == 0);
-    wslay_event_config_set_max_recv_msg_length(w->context, WEBSOCKET_MESSAGE_MAX_BYTES);
+    wslay_event_config_set_no_buffering(w->context, 1);
     return w;
 }
 
@@ -115,6 +145,7 @@ void websocket_destroy(websocket_t **websocket) {
     wslay_event_context_free(w->context);
     for (size_t i = 0; i < w->waiting.len; i++) blob_unref(&w->waiting.at[i]);
     vec_done(&w->waiting);
+    text_done(&w->piece);
     blob_unref(&w->extra);
     free(w);
     *websocket = NULL;
@@ -132,7 +163,12 @@ bool websocket_run(websocket_t *w) {
     // The Python client finds frames in its TLS buffer only when the socket becomes readable.
     if (ok && !w->is_shut && wslay_event_get_close_sent(w->context))
         w->is_shut = !shutdown(w->fd, SHUT_WR);
+    if (w->waiting.len && websocket_has_received_close(w)) return true; // they came before it
     return ok && (wslay_event_want_read(w->context) || wslay_event_want_write(w->context));
+}
+
+bool websocket_has_received_close(const websocket_t *w) {
+    return wslay_event_get_close_received(w->context);
 }
 
 uint32_t websocket_events(const websocket_t *w) {

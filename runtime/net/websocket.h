@@ -13,7 +13,8 @@ enum {
     CHANNEL_RESIZE,      // {"Width": 80, "Height": 24}
     CHANNEL_CLOSE = 255, // v5: the channel in the second byte has ended
 };
-enum { WEBSOCKET_MESSAGE_MAX_BYTES = 1 << 20 };
+// A longer message is given in pieces of this size, each with the message's channel.
+enum { WEBSOCKET_PIECE_BYTES = 64 << 10 };
 
 typedef struct websocket websocket_t;
 // False: the message cannot be taken now. It is given again after websocket_resume.
@@ -29,6 +30,7 @@ websocket_t *websocket_new(int fd, bytes_t extra, bool has_channels, websocket_f
 void websocket_use_base64(websocket_t *w);       // before the first message
 void websocket_destroy(websocket_t **websocket); // does not close the socket
 bool websocket_run(websocket_t *w); // reads and writes what the socket allows; false: it has ended
+bool websocket_has_received_close(const websocket_t *w);
 uint32_t websocket_events(const websocket_t *w); // of epoll, to wait for
 void websocket_resume(websocket_t *w);
 void websocket_send(websocket_t *w, uint8_t channel, bytes_t payload);

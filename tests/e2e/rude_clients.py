@@ -19,10 +19,13 @@ import ssl
 import subprocess
 import sys
 import time
+import urllib.parse
 from typing import Callable, Iterator, Optional
 
 DEFAULT = "/api/v1/namespaces/default/"
 PROTOBUF = "application/vnd.kubernetes.protobuf"
+UPGRADE = {"Connection": "Upgrade", "Upgrade": "websocket", "Sec-WebSocket-Version": "13",
+           "Sec-WebSocket-Key": "A" * 22 + "==", "Sec-WebSocket-Protocol": "v5.channel.k8s.io"}
 CONTEXT = ssl._create_unverified_context()
 Link = http.client.HTTPSConnection
 
@@ -245,14 +248,30 @@ def beside_streams(count: str, path: str, other_path: str) -> str:
     return f"{codes}; others {others}, health {begin('GET', '/readyz', '').getresponse().status}"
 
 
+def input_frame(size: int) -> bytes:
+    """Returns a WebSocket frame with so many zeros for stdin. Its mask and its channel are zeros, too."""
+    length = bytes([0x80 | (size + 1)]) if size < 125 else b"\xff" + (size + 1).to_bytes(8, "big")
+    return b"\x82" + length + bytes(4 + 1 + size)
+
+
+def input_and_close(size: str) -> str:
+    """Sends input to a command in the pod p and closes at once, as the official Python client does."""
+    script = f"until [ -e /tmp/go ]; do sleep 0.1; done; wc -c > /tmp/count{size}"
+    command = "command=sh&command=-c&command=" + urllib.parse.quote(script)
+    link = begin("GET", f"pods/p/exec?{command}&stdin=true&stdout=true", headers=UPGRADE).sock
+    link.recv(4096)
+    link.sendall(input_frame(int(size)) + b"\x88\x80" + bytes(4))
+    while link.recv(4096):
+        pass
+    return "closed"
+
+
 def unread_input(streams: str, frames: str) -> str:
     """Sends frames of 512 KiB to commands in the pod p that read nothing. Returns why the first one ends."""
-    upgrade = {"Connection": "Upgrade", "Upgrade": "websocket", "Sec-WebSocket-Version": "13",
-               "Sec-WebSocket-Key": "A" * 22 + "==", "Sec-WebSocket-Protocol": "v5.channel.k8s.io"}
-    frame = b"\x82\xff" + (512 << 10).to_bytes(8, "big") + bytes(4 + (512 << 10))
+    frame = input_frame((512 << 10) - 1)
     received = {}
     for _ in range(int(streams)):
-        link = begin("GET", "pods/p/exec?command=sleep&command=600&stdin=true&stdout=true", headers=upgrade).sock
+        link = begin("GET", "pods/p/exec?command=sleep&command=600&stdin=true&stdout=true", headers=UPGRADE).sock
         received[link] = link.recv(4096)
         with contextlib.suppress(OSError):  # the stream may have ended
             link.sendall(frame * int(frames))

@@ -10,7 +10,7 @@ typedef struct {
 
 static bool on_message(void *arg, uint8_t channel, bytes_t payload) {
     fuzz_echo_t *echo = arg;
-    assert(payload.len <= WEBSOCKET_MESSAGE_MAX_BYTES);
+    assert(payload.len <= WEBSOCKET_PIECE_BYTES);
     if (++echo->calls % 3 == 0) return false; // now and then there is no room
     websocket_send(echo->socket, channel, payload);
     return true;

@@ -10,11 +10,14 @@
 
 // A client closes the connection of its command; one that does not is cut off.
 enum { REMOTE_LINGER_MS = 10 * 1000 };
+enum { INPUT_LINGER_MS = 60 * 1000 }; // for a command to read the input of a client that has left
 
-// Both are NULL before the upgrade.
+// All are NULL before the upgrade.
 typedef struct {
+    actor_t *me;
     remote_t *remote;
     forward_t *forward;
+    bool lingers; // the timer of INPUT_LINGER_MS is set
 } gateway_upgraded_t;
 
 static gateway_upgraded_t *state_of(const gateway_request_t *r) { return r->state; }
@@ -43,12 +46,27 @@ static void on_remote_allowed(actor_t *me, gateway_request_t *r, uint64_t tag, c
 
 static void on_remote_upgraded(actor_t *me, gateway_request_t *r, bytes_t extra) {
     gateway_open(me, r, r->translated.message);
-    state_of(r)->remote = is_log(r) ? remote_new_log(me, r->http, r->ask, r->fd, extra)
-                                    : remote_new(me, r->http, r->ask, r->fd, extra);
+    state_of(r)->me = me;
+    if (is_log(r)) {
+        state_of(r)->remote = remote_new_log(me, r->http, r->ask, r->fd, extra);
+        return;
+    }
+    // Only these commands go on without their client.
+    const Api__PodExec *exec = (const Api__PodExec *)r->translated.message;
+    state_of(r)->remote =
+        remote_new(me, r->http, r->ask, r->fd, extra, !exec->tty && !exec->attach);
+}
+
+static void limit_lingering(gateway_request_t *r) {
+    gateway_upgraded_t *u = state_of(r);
+    if (u->lingers || !remote_lingers(u->remote)) return;
+    u->lingers = true;
+    gateway_timer(u->me, r, 0, INPUT_LINGER_MS);
 }
 
 static void on_remote_output(actor_t *me, gateway_request_t *r, uint64_t tag, const void *body) {
     remote_output(state_of(r)->remote, body);
+    limit_lingering(r);
 }
 
 static void on_remote_log(actor_t *me, gateway_request_t *r, uint64_t tag, const void *body) {
@@ -70,7 +88,10 @@ static void on_linger_timer(actor_t *me, gateway_request_t *r, unsigned timer) {
     http_close(r->http);
 }
 
-static void on_remote_ready(gateway_request_t *r) { remote_run(state_of(r)->remote); }
+static void on_remote_ready(gateway_request_t *r) {
+    remote_run(state_of(r)->remote);
+    limit_lingering(r);
+}
 
 static void remote_done(actor_t *me, gateway_request_t *r) { remote_destroy(&state_of(r)->remote); }
 

@@ -107,6 +107,10 @@ bool channels_run(channels_t *c) {
     return websocket_run(c->websocket);
 }
 
+bool channels_has_received_close(const channels_t *c) {
+    return c->websocket && websocket_has_received_close(c->websocket);
+}
+
 uint32_t channels_events(const channels_t *c) {
     return c->spdy ? spdy_link_events(c->spdy) : websocket_events(c->websocket);
 }

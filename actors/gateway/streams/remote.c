@@ -12,7 +12,9 @@ struct remote {
     uint32_t events; // that are waited for
     channels_t *channels;
     bool is_held, has_status;
-    bool has_plain_errors; // no Status, only the text of a failure
+    bool has_input, has_ended_input; // data was pushed; its end was pushed
+    bool may_linger, lingers;        // see remote_lingers
+    bool has_plain_errors;           // no Status, only the text of a failure
 };
 
 // ---- from the client ----------------------------------------------------------------------------
@@ -29,13 +31,14 @@ static void read_size(const remote_t *r, bytes_t json, Api__ExecInput *input) {
 }
 
 static bool on_message(void *arg, uint8_t channel, bytes_t payload) {
-    const remote_t *r = arg;
+    remote_t *r = arg;
     if (!r->ask) return true; // the command has ended: its input is dropped
     Api__ExecInput input = API__EXEC_INPUT__INIT;
     switch (channel) {
     case CHANNEL_STDIN:
         if (!payload.len) return true;
         input.data = (ProtobufCBinaryData){payload.len, (uint8_t *)payload.at};
+        r->has_input = true;
         break;
     case CHANNEL_RESIZE:
         read_size(r, payload, &input);
@@ -61,9 +64,25 @@ static void watch(remote_t *r) {
         actor_unwatch_fd(r->me, r->fd);
 }
 
+// Cancelling the stream now would drop the input that is still on its way to the node.
+static void linger(remote_t *r) {
+    Api__ExecInput end = API__EXEC_INPUT__INIT;
+    end.end = true;
+    if (r->events) actor_unwatch_fd(r->me, r->fd);
+    r->events = 0;
+    r->lingers = true;
+    actor_stream_hold(r->me, r->ask, false);
+    if (!r->has_ended_input) r->has_ended_input = actor_push(r->me, r->ask, &end.base);
+}
+
+bool remote_lingers(const remote_t *r) { return r->lingers; }
+
 void remote_run(remote_t *r) {
-    if (!channels_run(r->channels)) {
-        http_close(r->http); // on_gone ends the rest
+    if (r->lingers || !channels_run(r->channels)) {
+        if (r->ask && r->may_linger && r->has_input && channels_has_received_close(r->channels))
+            linger(r);
+        else
+            http_close(r->http); // on_gone ends the rest
         return;
     }
     bool is_full = channels_queued(r->channels) > HTTP_QUEUE_MAX_BYTES;
@@ -111,6 +130,7 @@ static void send_exit(remote_t *r, const Api__ExecOutput *output) {
 }
 
 void remote_output(remote_t *r, const Api__ExecOutput *output) {
+    if (r->lingers) return;
     bytes_t data = {output->data.data, output->data.len};
     if (output->channel == API__EXEC_OUTPUT__CHANNEL__EXIT)
         send_exit(r, output);
@@ -139,10 +159,11 @@ void remote_end(remote_t *r, const Meta__Status *failure) {
 }
 
 // ---- life ---------------------------------------------------------------------------------------
-remote_t *remote_new(actor_t *me, http_exchange_t *x, uint64_t ask, int fd, bytes_t extra) {
+remote_t *remote_new(actor_t *me, http_exchange_t *x, uint64_t ask, int fd, bytes_t extra,
+                     bool may_linger) {
     bool is_spdy = upgrade_of(x) == UPGRADE_SPDY;
     remote_t *r = NEW(remote_t);
-    *r = (remote_t){.me = me, .http = x, .ask = ask, .fd = fd};
+    *r = (remote_t){.me = me, .http = x, .ask = ask, .fd = fd, .may_linger = may_linger};
     r->has_plain_errors = upgrade_has_plain_errors(x);
     r->channels = channels_new(fd, extra, is_spdy, on_message, r);
     if (upgrade_has_base64(x, UPGRADE_FOR_COMMAND)) channels_use_base64(r->channels);

@@ -10,13 +10,17 @@
 typedef struct remote remote_t;
 
 // `ask` is the stream of Api__ExecOutput. The remote reads and writes the exchange's socket.
-remote_t *remote_new(actor_t *me, http_exchange_t *x, uint64_t ask, int fd, bytes_t extra) MUST_USE;
+remote_t *remote_new(actor_t *me, http_exchange_t *x, uint64_t ask, int fd, bytes_t extra,
+                     bool may_linger) MUST_USE;
 // A log: the client sends nothing that matters.
 remote_t *remote_new_log(actor_t *me, http_exchange_t *x, uint64_t ask, int fd,
                          bytes_t extra) MUST_USE;
 void remote_destroy(remote_t **remote);
 
 void remote_run(remote_t *remote); // the socket is ready, or there is credit for input again
+// Returns whether the client has sent input and closed its WebSocket, and the stream is kept open
+// to deliver that input. The owner limits this time.
+bool remote_lingers(const remote_t *remote);
 void remote_output(remote_t *remote, const Api__ExecOutput *output);
 void remote_log(remote_t *remote, bytes_t lines);
 // The stream has ended. NULL: all is well.

@@ -32,9 +32,15 @@ check_text "so does a list that is not read" '^small 200, administrator 16, last
 
 # ---- streams and connections
 check "a pod runs" ctl wait --for=condition=Ready pod/p --timeout=60s
-stays_small "input that containers do not read is limited on the node" 'too much input waits on this node' unread_input 30 8
-stays_small "and on its way" 'too much data waits for slow readers' unread_input 1 100
+stays_small "input that containers do not read is limited on the node" 'too much input waits on this node' unread_input 60 1
+stays_small "and on its way" 'too much data waits for slow readers' unread_input 6 8
 check_text "other commands get all their input" '^ *50000000$' "$(head -c 50000000 /dev/zero | ctl exec -i p -- wc -c)"
+has_counted() { ctl exec p -- cat "/tmp/count$1" | grep -x "$1"; }
+rude input_and_close 2000000 > /dev/null
+ctl exec p -- touch /tmp/go
+check "a command that reads only after its WebSocket was closed gets all input" until_true 30 has_counted 2000000
+rude input_and_close 40000000 > /dev/null
+check "one message may be larger than all buffers" until_true 30 has_counted 40000000
 check_text "a user gets a share of the streams of a node" '^200: 96, 429: 204; others \[200, 200\], health 200$' \
     "$(rude beside_streams 300 'pods/p/log?follow=true' pods/p/log)"
 has_share_again() { rude beside_streams 96 'pods/p/log?follow=true' pods/p/log | grep '^200: 96;'; }

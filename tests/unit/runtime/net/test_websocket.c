@@ -80,6 +80,40 @@ Test(websocket, a_slow_reader_gets_each_message_once_and_in_order)
     ASSERT_NO_LEAKS();
 }
 
+Test(websocket, messages_before_a_close_reach_a_slow_reader)
+{
+    websocket_world_t *w = world_new();
+    w->heard.is_full = true;
+    send_frame(w, 2, CHANNEL_STDIN, "a");
+    send_frame(w, 8, 1000 >> 8, "\xe8"); // a close with the code 1000
+    cr_assert(websocket_run(w->socket));
+    w->heard.is_full = false;
+    websocket_resume(w->socket);
+    cr_expect(!websocket_run(w->socket));
+    cr_expect_str_eq(text_str(&w->heard.said), "0:a ");
+    world_free(w);
+    ASSERT_NO_LEAKS();
+}
+
+Test(websocket, a_long_message_is_given_in_pieces_without_the_pings_inside_it)
+{
+    websocket_world_t *w = world_new();
+    static const uint8_t head[] = {2, 0xff, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, CHANNEL_RESIZE};
+    static char text[WEBSOCKET_PIECE_BYTES];
+    memset(text, 'x', sizeof text - 1);
+    cr_assert_eq(write(w->client, head, sizeof head), (ssize_t)sizeof head);
+    cr_assert_eq(write(w->client, text, strlen(text)), (ssize_t)strlen(text));
+    send_frame(w, 9, 'p', "ing");
+    send_frame(w, 0, 'a', "bc"); // the last fragment
+    send_frame(w, 2, CHANNEL_STDIN, "d");
+    cr_assert(websocket_run(w->socket));
+    cr_assert_gt(w->heard.said.len, sizeof text);
+    cr_expect(has_prefix(w->heard.said.at, "4:x"));
+    cr_expect_str_eq(w->heard.said.at + sizeof text, "xa 4:bc 0:d ");
+    world_free(w);
+    ASSERT_NO_LEAKS();
+}
+
 // The exit code is the last message: a close that overtakes it would lose it.
 Test(websocket, all_that_was_sent_arrives_before_the_close)
 {
