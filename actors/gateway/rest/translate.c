@@ -11,10 +11,10 @@ static const char *query(const rest_call_t *call, const char *name) {
     return or_empty(call->query(call->arg, name));
 }
 
-// Go's url.Values: anything but "false" and "0" is true, also an empty value that was given.
+// Anything but "0" and "false" is true, also an empty value. Python sends "False".
 static bool query_bool(const rest_call_t *call, const char *name) {
     const char *text = call->query(call->arg, name);
-    return text && !streq(text, "false") && !streq(text, "0");
+    return text && strcasecmp(text, "false") != 0 && !streq(text, "0");
 }
 
 // Kubernetes answers a revision that is no number with 500.

@@ -49,6 +49,7 @@ Test(translate, each_method_is_a_verb_or_refused)
         {"GET", PODS "/p", "troupe.api.Get"},
         {"GET", PODS "?watch=true", "troupe.api.Watch"},
         {"GET", PODS "?watch=false", "troupe.api.List"},
+        {"GET", PODS "?watch=False", "troupe.api.List"},
         {"GET", "/api/v1/watch/namespaces/a/pods", "troupe.api.Watch"},
         {"GET", PODS "/p/log?follow=true", "troupe.api.PodLogs"},
         {"POST", MAPS, "troupe.api.Create"},
