@@ -6,10 +6,6 @@
 // False: refused.
 static bool check_metadata(deciding_t *d, const ProtobufCMessage *asked) {
     const Meta__ObjectMeta *meta = object_meta_read(asked);
-    if (!is_empty(meta->resourceversion))
-        return decide_fail(d, status_new(d->arena, 500, "",
-                                         "resourceVersion should not be set on objects to be "
-                                         "created"));
     bool is_elsewhere = d->r->stored->namespaced && !is_empty(meta->namespace_) &&
                         !streq(meta->namespace_, d->r->ns);
     return !is_elsewhere ||
@@ -73,5 +69,9 @@ static bool check_free(deciding_t *d) {
 
 void commit_create(deciding_t *d) {
     alloc_plan_t allocs = {0};
-    if (decide_allocate(d, &allocs) && check_free(d)) decide_put(d, API__OUTCOME__CREATED, &allocs);
+    if (!is_empty(object_meta_read(d->obj)->resourceversion))
+        decide_fail(d, status_new(d->arena, 500, "",
+                                  "resourceVersion should not be set on objects to be created"));
+    else if (decide_allocate(d, &allocs) && check_free(d))
+        decide_put(d, API__OUTCOME__CREATED, &allocs);
 }

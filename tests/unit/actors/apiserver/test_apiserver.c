@@ -131,6 +131,9 @@ Test(apiserver, bad_creates_are_refused_to_the_letter_and_change_nothing)
         {CONFIG("there", "1"), "configmaps \"there\" already exists"},
         {"{kind: ConfigMap, apiVersion: v1, metadata: {name: a, resourceVersion: \"7\"}}",
          "resourceVersion should not be set on objects to be created"},
+        {"{kind: ConfigMap, apiVersion: v1, metadata: {name: a, namespace: nowhere, "
+         "resourceVersion: \"7\"}}",
+         "namespaces \"nowhere\" not found"},
         {"{kind: ConfigMap, apiVersion: v1, metadata: {name: a, namespace: nowhere}}",
          "namespaces \"nowhere\" not found"},
         {SERVICE("x", "type: NodePort, ports: [{port: 80, nodePort: 80}]"),
