@@ -2,6 +2,7 @@
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/pod_level.h"
 #include "runtime/api/helpers/pod_sizes.h"
+#include "runtime/api/helpers/quantities.h"
 #include "runtime/api/kinds/podspec/restart_rules.h"
 #include "runtime/api/message/conditions.h"
 #include "runtime/api/message/fill.h"
@@ -142,12 +143,10 @@ static Core__ContainerStatus *kept_status(reporter_t *r, const pod_member_t *m,
     return has_ended ? old : NULL;
 }
 
-// Returns the requests as the entries of a field allocatedResources, which have this type.
-static void *allocated_of(reporter_t *r, const Core__ResourceRequirements *wanted,
-                          const ProtobufCMessageDescriptor *type) {
+static void *allocated_of(reporter_t *r, const Core__ResourceRequirements *wanted) {
     quantity_entry_t **all = ARENA_ARRAY(r->arena, quantity_entry_t *, wanted->n_requests + 1);
     for (size_t i = 0; i < wanted->n_requests; i++) {
-        all[i] = msg_new(r->arena, type);
+        all[i] = msg_new(r->arena, &core__container_status__allocated_resources_entry__descriptor);
         all[i]->key = wanted->requests[i]->key;
         all[i]->value = wanted->requests[i]->value;
     }
@@ -163,8 +162,7 @@ static void add_size(reporter_t *r, const pod_member_t *m, const pod_container_t
     if (!wanted) return;
     *s->resources = *wanted;
     s->n_allocatedresources = wanted->n_requests;
-    s->allocatedresources =
-        allocated_of(r, wanted, &core__container_status__allocated_resources_entry__descriptor);
+    s->allocatedresources = allocated_of(r, wanted);
     if (!pod_size_differs(m, c)) return;
     // A limit that comes from the pod is reported with the pod.
     container_size_t size = c->size, own = container_size(wanted);
@@ -175,10 +173,13 @@ static void add_size(reporter_t *r, const pod_member_t *m, const pod_container_t
 
 static void add_pod_size(reporter_t *r, Core__PodStatus *s) {
     const Core__ResourceRequirements *wanted = pod_level_enforced(r->v->pod);
-    if (!wanted) return;
-    s->n_allocatedresources = wanted->n_requests;
+    Core__PodSpec spec = *r->v->pod->spec;
+    if (!wanted) spec.resources = NULL;
+    quantities_t total = pod_requests(r->arena, &spec);
+    s->n_allocatedresources = total.len;
     s->allocatedresources =
-        allocated_of(r, wanted, &core__pod_status__allocated_resources_entry__descriptor);
+        quantities_write(&total, &core__pod_status__allocated_resources_entry__descriptor);
+    if (!wanted) return;
     bool keeps_old = r->facts->old && pod_resize_is_open(r->v);
     s->resources = keeps_old ? r->facts->old->resources : r->v->pod->spec->resources;
 }

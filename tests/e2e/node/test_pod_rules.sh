@@ -12,7 +12,7 @@ on_42() { echo "$MOUNT restartPolicy: Never, restartPolicyRules: [{action: $1, e
 from_file() { echo "{name: $1, valueFrom: {fileKeyRef: {volumeName: v, path: $2, key: $1, ${3:-}}}}"; } # KEY PATH [FIELDS]
 ctl label node w1 topology.kubernetes.io/zone=east > /dev/null
 
-pod named "hostnameOverride: till.shop.example, subdomain: other, containers: [$(box c 'hostname; tail -n 1 /etc/hosts')]"
+pod named "hostnameOverride: till.shop.example, subdomain: other, containers: [$(box c 'hostname; tail -n 1 /etc/hosts' 'resources: {requests: {cpu: 2m}},')]"
 pod retried "$SHARED containers: [$(box c 'test -e /v/again && exit 3; touch /v/again; exit 42' "$(on_42 Restart)")]"
 pod all "$SHARED initContainers: [$(box setup 'echo setup >> /v/runs' "$MOUNT")], containers: [$(box other 'echo other >> /v/runs; exec sleep 3600' "$MOUNT"),
     $(box c 'until grep -q other /v/runs; do sleep 0.1; done; test -e /v/again && exec tail -f /v/runs; touch /v/again; echo first; exit 42' "$(on_42 RestartAllContainers)")]"
@@ -29,6 +29,7 @@ pod nowhere "nodeSelector: {disk: none}, containers: [$(box c true)]"
 
 check "the scheduler names the generation that it saw" until_true 60 has nowhere 'conditions[0].observedGeneration' '^1$'
 check "hostnameOverride" until_true 60 says named '^till.shop.example [0-9.]+.till.shop.example$'
+check "a pod reports the sum of its requests" until_true 30 has named allocatedResources '^\{"cpu":"2m"\}$'
 check_text "a pod has the zone of its node" '^east$' "$(ctl get pod named -o 'jsonpath={.metadata.labels.topology\.kubernetes\.io/zone}')"
 check "a rule restarts a container for one exit code" until_true 60 has retried phase Failed
 check "and not for another" has retried 'containerStatuses[0].restartCount' '^1$'
