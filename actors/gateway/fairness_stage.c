@@ -40,7 +40,7 @@ static const fairness_row_t *classify(const fairness_state_t *state,
     return &state->rows.at[i];
 }
 
-// Returns the user as whom a member of system:masters acts. Whether others may is not known yet.
+// Returns the impersonated user. Only a member of system:masters is known to have that right.
 static subject_t subject_acted_as(gateway_request_t *r) {
     size_t len = 0;
     while (r->user->groups[len]) len++;
