@@ -4,14 +4,14 @@
 #include "runtime/base/hash.h"
 
 static size_t index_by_attached_node(const ProtobufCMessage *object, const char *ret_keys[]);
-static size_t index_by_attached_volume(const ProtobufCMessage *object, const char *ret_keys[]);
+static size_t index_by_attacher(const ProtobufCMessage *object, const char *ret_keys[]);
 
 enum { ATTACHMENTS, DRIVERS, VOLUMES, CLAIMS, NODES, PODS };
 static const follow_t follows[] = {
     [ATTACHMENTS] = {"storage.k8s.io",
                      "v1",
                      "VolumeAttachment",
-                     {index_by_attached_node, index_by_attached_volume}},
+                     {index_by_attached_node, index_by_attacher}},
     [DRIVERS] = {"storage.k8s.io", "v1", "CSIDriver"},
     [VOLUMES] = {"", "v1", "PersistentVolume"},
     [CLAIMS] = {"", "v1", "PersistentVolumeClaim"},
@@ -21,7 +21,7 @@ static const follow_t follows[] = {
 };
 
 typedef struct {
-    // Volume -> node, owned: attachments that are being created, and that the cache may lack.
+    // A volume's unique name -> node, owned: new attachments, which the cache may still lack.
     map_t creating;
     map_t blocked; // nodes that wait until another one has given up a volume
 } attachments_state_t;
@@ -54,9 +54,9 @@ static size_t index_by_attached_node(const ProtobufCMessage *object, const char 
     return spec != NULL;
 }
 
-static size_t index_by_attached_volume(const ProtobufCMessage *object, const char *ret_keys[]) {
+static size_t index_by_attacher(const ProtobufCMessage *object, const char *ret_keys[]) {
     const Storage__VolumeAttachmentSpec *spec = own_spec(object);
-    if (spec) ret_keys[0] = spec->source->persistentvolumename;
+    if (spec) ret_keys[0] = or_empty(spec->attacher);
     return spec != NULL;
 }
 
@@ -181,12 +181,28 @@ static attach_item_t *item_named(attach_items_t *items, const char *name) {
     return &items->at[items->len - 1];
 }
 
-static const char *volume_name(const attach_item_t *item) {
-    return object_meta_read(&item->volume->base)->name;
+static const char *unique_name(controller_t *c, const attach_item_t *item) {
+    const Core__CSIPersistentVolumeSource *csi = volume_csi(item->volume);
+    return csi_unique_name(controller_arena(c), csi->driver, csi->volumehandle);
+}
+
+// Several PersistentVolumes may have one handle, and an attachment may outlast its
+// PersistentVolume. So this compares the names of attachments, which are made from the handle.
+static bool is_attached_anywhere(controller_t *c, const attach_item_t *item) {
+    const attachments_state_t *state = controller_state(c);
+    const Core__CSIPersistentVolumeSource *csi = volume_csi(item->volume);
+    arena_t names CLEANUP(arena_done) = {0};
+    records_t all = controller_by(c, ATTACHMENTS, index_by_attacher, csi->driver);
+    for (size_t i = 0; i < all.len; i++) {
+        const char *node = or_empty(own_spec(all.at[i]->object)->nodename);
+        if (streq(all.at[i]->name,
+                  csi_attachment_name(&names, csi->driver, csi->volumehandle, node)))
+            return true;
+    }
+    return map_get(&state->creating, unique_name(c, item)) != NULL;
 }
 
 static void add_needed(controller_t *c, const char *node, attach_items_t *items) {
-    const attachments_state_t *state = controller_state(c);
     records_t pods = controller_by(c, PODS, index_by_pod_node, node);
     for (size_t i = 0; i < pods.len; i++)
         for (size_t k = 0;
@@ -198,9 +214,8 @@ static void add_needed(controller_t *c, const char *node, attach_items_t *items)
                 item_named(items, csi_attachment_name(controller_arena(c), csi->driver,
                                                       csi->volumehandle, node));
             item->volume = volume;
-            item->is_elsewhere =
-                map_get(&state->creating, volume_name(item)) ||
-                controller_by(c, ATTACHMENTS, index_by_attached_volume, volume_name(item)).len;
+            item->is_elsewhere = !informer_get(controller_cache(c, ATTACHMENTS), "", item->name) &&
+                                 is_attached_anywhere(c, item);
         }
 }
 
@@ -256,7 +271,7 @@ static void perform(controller_t *c, const attach_view_t *view, const attach_ite
     const kind_t *kind = controller_kind(c, ATTACHMENTS);
     report(c, view->node_name, item, action);
     if (action->step == ATTACH_CREATE) {
-        free(map_put(&state->creating, volume_name(item), str_dup(view->node_name)));
+        free(map_put(&state->creating, unique_name(c, item), str_dup(view->node_name)));
         controller_create(c, kind,
                           &attachment_new(controller_arena(c), item, view->node_name)->base);
     } else if (action->step == ATTACH_DELETE) {

@@ -15,10 +15,10 @@ enum {
 
 // A volume that a pod of the node needs, or an attachment of the node, or both.
 typedef struct {
-    const char *name;                            // of the attachment
+    const char *name;                            // the name of the VolumeAttachment
     const Storage__VolumeAttachment *attachment; // NULL: there is none
     const Core__PersistentVolume *volume;        // NULL: no pod of the node needs it
-    bool is_elsewhere;                           // another node has it, or is getting it
+    bool is_elsewhere;                           // it is attached to another node, or will be
     int64_t unneeded_ms;                         // for how long no pod has needed it
 } attach_item_t;
 

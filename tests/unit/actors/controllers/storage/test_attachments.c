@@ -110,6 +110,21 @@ Test(attachments, two_nodes_that_ask_at_once_get_a_volume_only_if_it_can_be_shar
     cr_expect_eq(rig->list->n_items, 3);
 }
 
+Test(attachments, two_volumes_with_one_handle_are_not_attached_to_two_nodes)
+{
+    volume("v", "ReadWriteOnce", "");
+    CREATE("{kind: PersistentVolume, apiVersion: v1, metadata: {name: same}, spec: {"
+           "storageClassName: s, accessModes: [ReadWriteOnce], capacity: {storage: 10}, claimRef: "
+           "{namespace: default, name: same}, csi: {driver: d.test, volumeHandle: v}}}");
+    claim("same", "ReadWriteOnce", "");
+    pod("a", "v", "nodeName: node-1,");
+    attach("node-1");
+    pod("b", "same", "nodeName: node-2,");
+    cr_expect_not(is_on("node-2"));
+    rig_delete(rig, "v1", "Pod", "default", "a");
+    cr_expect(is_on("node-2"));
+}
+
 Test(attachments, a_driver_that_needs_no_attachment_loses_those_that_were_made)
 {
     volume("v", "ReadWriteOnce", "");
