@@ -70,7 +70,8 @@ device_claim_end_t device_claim_end_plan(arena_t *arena, const device_claim_end_
 }
 
 // ---- taints -------------------------------------------------------------------------------------
-// Of the tolerations that match, the one with the shortest time counts, as for taints of nodes.
+// Returns when this taint evicts the device's pods; INT64_MAX: never. If several tolerations match,
+// the shortest time applies, as for taints of nodes.
 static int64_t eviction_by(const Resource__DeviceRequestAllocationResult *result,
                            const Resource__DeviceTaint *taint) {
     int64_t added_ms = time_wall_ms(taint->timeadded), at_ms = INT64_MAX;

@@ -1,5 +1,5 @@
-// devices_module - the kubelet's module DEVICES: stores its state, and adds devices to the statuses
-// of pods.
+// devices_module - the kubelet's module DEVICES. It saves the assigned devices on the disk, and
+// reports their health in the status of each pod.
 #include "actors/kubelet/devices/device_sockets.h"
 #include "actors/kubelet/devices/devices_state.h"
 #include "runtime/api/message/repeated.h"

@@ -22,7 +22,7 @@ typedef struct {
     arena_t arena;                            // holds `list`
     Deviceplugin__ListAndWatchResponse *list; // as last reported; each id once
     plugin_client_t *client;                  // NULL: the plugin is gone
-    uint64_t session;                         // of the client: the tag of its calls
+    uint64_t session;                         // the tag of this client's calls
     bool needs_pre_start, has_preferences;
     bool is_listed;   // the present client has sent the list
     bool is_trusted;  // the health in the list counts
@@ -36,9 +36,9 @@ typedef struct {
     VEC(plugin_t *) plugins; // the newest last
     int64_t lost_ms;   // since when none is connected; 0: one is; INT64_MAX: no slices are left
     uint64_t wipe_ask; // the deletion of its ResourceSlices that is in progress; 0: none
-    const plugin_t *watched; // whose stream of health is open, or not offered; NULL: none
-    uint64_t session;        // of that stream
-    int64_t watch_at_ms;     // not before
+    const plugin_t *watched; // the plugin that was asked for a health stream; NULL: none
+    uint64_t session;        // the tag of the health stream
+    int64_t watch_at_ms;     // the earliest time to open the stream again
     map_t health;            // "pool/device" -> device_health_t
 } claim_driver_t;
 
@@ -61,8 +61,8 @@ typedef struct {
     device_stage_t stage;
     size_t at;               // the place in the stage's list
     bool is_busy;            // a call is in progress
-    caller_t *caller;        // of Wanted; NULL: none
-    char *container;         // the same; "": the sandbox
+    caller_t *caller;        // the pod actor that waits for a reply to Wanted; NULL: none
+    char *container;         // the container that Wanted names; "": the sandbox
     uint64_t waits_for;      // the change that must be on the disk
     const char *calling;     // the uid of the claim, or the resource, that the call is about
     const char *calling_for; // the container
