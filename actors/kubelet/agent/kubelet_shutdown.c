@@ -2,6 +2,9 @@
 //
 //     RUN/shutdown/wanted ─► ordinary pods end ─► critical pods end ─► RUN/shutdown/done
 //
+// Each stage also waits until its pods' volumes of drivers are unmounted, since the drivers are
+// critical pods.
+//
 // The request is a file, since a worker has no socket for commands. It also outlasts a restart of
 // the kubelet. The pods stay in the API, and run again at the next start of Troupe.
 #include "actors/kubelet/agent/kubelet_state.h"
@@ -77,7 +80,9 @@ static void on_timer(actor_t *me, uint64_t id) {
                             module_tag(MODULE_SHUTDOWN, 0));
         return;
     }
-    log_warn(actor_address(me), "some containers have not ended in time");
+    log_warn(
+        actor_address(me),
+        "some containers have not ended, or volumes are still mounted; the shutdown continues");
     end_stage(me);
 }
 
@@ -93,7 +98,7 @@ static bool is_awaited(actor_t *me, const Cri__Container *c) {
 
 static void on_containers(actor_t *me, const message_t *msg, const void *body) {
     const Cri__ListContainersResponse *list = body;
-    bool waits = false;
+    bool waits = kubelet_is_unmounting(me);
     for (size_t i = 0; i < list->n_containers; i++) waits |= is_awaited(me, list->containers[i]);
     if (waits)
         actor_timer(me, msg->tag, LOOK_MS);

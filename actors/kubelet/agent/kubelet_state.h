@@ -255,6 +255,8 @@ informer_t *kubelet_volumes(actor_t *me); // NULL: no pod has used a claim yet
 extern const plugin_type_t csi_plugin_type;
 void kubelet_on_pod_mounts(actor_t *me, const message_t *msg, const void *body);
 bool kubelet_has_mounts(actor_t *me, const char *uid); // one of the pod's may still be mounted
+// Returns whether the shutdown should wait for volumes of the pods that it has stopped so far.
+bool kubelet_is_unmounting(actor_t *me);
 void kubelet_add_volumes_in_use(actor_t *me, Core__NodeStatus *status);
 void kubelet_storage_on_node_changed(actor_t *me, const record_t *was, const record_t *is);
 typedef struct {

@@ -100,6 +100,8 @@ const char *pod_subpath_mount(const pod_scene_t *scene, const char *container, s
                               arena_t *arena);
 // Sub-paths are mounted from volumes: they go first.
 Node__HostRemove *pod_volume_folders(const pod_scene_t *scene, arena_t *arena);
+// Returns the request that removes only the mounts of its sub-paths.
+Node__HostRemove *pod_subpath_folder(const pod_scene_t *scene, arena_t *arena);
 // The pod's folder, its logs, and its cgroup.
 Node__HostRemove *pod_traces(const pod_scene_t *scene, arena_t *arena);
 

@@ -600,6 +600,10 @@ static void plan_running(planner_t *p) {
     }
 }
 
+static void plan_halted(planner_t *p) {
+    if (wind_down(p) && p->v->may_hold_mounts) act(p, (pod_action_t){POD_UNMOUNT});
+}
+
 void pod_plan(const pod_view_t *view, arena_t *arena, pod_plan_t *ret_plan) {
     assert(view->pod && view->pod->spec);
     size_t cap = 8 + 4 * view->members_len + view->image_volumes_len +
@@ -620,7 +624,7 @@ void pod_plan(const pod_view_t *view, arena_t *arena, pod_plan_t *ret_plan) {
         return;
     }
     if (view->is_halted)
-        (void)wind_down(&p);
+        plan_halted(&p);
     else if (pod_restarts_all(view))
         plan_restart_of_all(&p);
     else
@@ -640,6 +644,7 @@ void pod_plan_print(const pod_plan_t *plan, text_t *out) {
         [POD_RESIZE_CGROUP] = "resize-cgroup",
         [POD_RESIZE] = "resize",
         [POD_REMOVE_VOLUMES] = "remove-volumes",
+        [POD_UNMOUNT] = "unmount",
         [POD_REMOVE_TRACES] = "remove-traces",
         [POD_DONE] = "done",
     };

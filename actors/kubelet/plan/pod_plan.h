@@ -119,6 +119,7 @@ typedef struct {
     bool volumes_removed;     // its volumes are removed, or being removed
     bool is_evicted;          // its containers get a second to end
     bool must_clear;          // the node needs what it uses: its containers and logs go, too
+    bool may_hold_mounts;     // its volumes of drivers, if it has any, are not released
     bool is_halted;           // the machine shuts down: containers end, and the pod stays
     int64_t stop_at_ms;       // halted or evicted: when grace is over; 0: it has none
     bool resizing;            // a size is being changed
@@ -154,6 +155,7 @@ typedef enum {
     POD_RESIZE_CGROUP,  // of the pod, to pod_cgroup_wanted
     POD_RESIZE,         // member, id: a running container gets the size that the spec wants
     POD_REMOVE_VOLUMES, // of a pod that is over
+    POD_UNMOUNT,        // releases a halted pod's volumes of drivers; its other volumes stay
     POD_REMOVE_TRACES,  // directories, volumes, cgroup
     POD_DONE,           // nothing is left: tell the kubelet
 } pod_action_kind_t;

@@ -734,12 +734,17 @@ Node__HostPrepare *pod_container_steps(const pod_scene_t *scene, const pod_membe
     return s.out;
 }
 
-Node__HostRemove *pod_volume_folders(const pod_scene_t *scene, arena_t *arena) {
+Node__HostRemove *pod_subpath_folder(const pod_scene_t *scene, arena_t *arena) {
     Node__HostRemove *r = MSG_NEW(arena, Node__HostRemove, node__host_remove__descriptor);
+    r->paths = ARENA_ARRAY(arena, const char *, 2); // pod_volume_folders adds one
+    r->paths[r->n_paths++] = arena_printf(arena, "%s/subpaths", pod_dir(scene, arena));
+    return r;
+}
+
+Node__HostRemove *pod_volume_folders(const pod_scene_t *scene, arena_t *arena) {
+    Node__HostRemove *r = pod_subpath_folder(scene, arena);
     const char *dir = pod_dir(scene, arena);
     r->image_volumes_of = dir;
-    r->paths = ARENA_ARRAY(arena, const char *, 2);
-    r->paths[r->n_paths++] = arena_printf(arena, "%s/subpaths", dir);
     r->paths[r->n_paths++] = arena_printf(arena, "%s/volumes", dir);
     return r;
 }

@@ -475,6 +475,7 @@ void pod_perform(actor_t *me, const pod_action_t *a) {
     case POD_RESIZE_CGROUP: pod_resize_cgroup(me); break;
     case POD_RESIZE: pod_resize_container(me, a); break;
     case POD_REMOVE_VOLUMES: remove_volumes(me); break;
+    case POD_UNMOUNT: pod_mounts_unmount(me); break;
     case POD_REMOVE_TRACES: remove_traces(me); break;
     case POD_DONE: done(me); break;
     }

@@ -700,6 +700,7 @@ void pod_heard_failure(actor_t *me, const op_t *op, err_t err, const char *why) 
     case OP_RELEASE_MOUNTS:
     case OP_VOLUMES:
         self->volumes_removed = false;
+        if (self->mounts == POD_MOUNTS_RELEASED) self->mounts = POD_MOUNTS_UNKNOWN;
         hold(me, POD_HOLD_MS);
         break;
     case OP_TRACES:

@@ -33,6 +33,7 @@ static void ask_kubelet(actor_t *me, op_kind_t kind, const Node__PodMounts *requ
 void pod_mounts_ask(actor_t *me) {
     pod_t *self = actor_state(me);
     if (!self->prepared || self->is_halted || self->mounts == POD_MOUNTS_NONE) return;
+    if (self->mounts == POD_MOUNTS_RELEASED) self->mounts = POD_MOUNTS_UNKNOWN;
     if (self->mounts == POD_MOUNTS_READY && has_sandbox(me)) self->mounts = POD_MOUNTS_IN_USE;
     if (self->mounts == POD_MOUNTS_IN_USE && !has_sandbox(me)) self->mounts = POD_MOUNTS_UNKNOWN;
     if (self->mounts != POD_MOUNTS_UNKNOWN) return;
@@ -60,6 +61,15 @@ void pod_mounts_release(actor_t *me) {
     if (may_have_mounts(me)) ask_kubelet(me, OP_RELEASE_MOUNTS, &request);
 }
 
+void pod_mounts_unmount(actor_t *me) {
+    pod_t *self = actor_state(me);
+    self->mounts = POD_MOUNTS_RELEASED;
+    if (!may_have_mounts(me)) return;
+    pod_scene_t scene = pod_scene_of(self, me);
+    pod_ask_runtime(me, pod_op(self, OP_VOLUMES, NULL, NULL),
+                    &pod_subpath_folder(&scene, actor_arena(me))->base, POD_START_TIMEOUT_MS);
+}
+
 static void set_group(actor_t *me, const Node__PodMountsReply *reply) {
     pod_t *self = actor_state(me);
     const Core__PodSecurityContext *security = self->pod->spec->securitycontext;
@@ -80,6 +90,7 @@ void pod_mounts_answered(actor_t *me, const op_t *op, const void *body) {
     pod_t *self = actor_state(me);
     const Node__PodMountsReply *mounted = op->kind == OP_MOUNTS ? body : NULL;
     const Node__HostMountReply *changed = mounted ? NULL : body;
+    if (self->mounts == POD_MOUNTS_RELEASED) return;
     if (mounted && mounted->n_group_paths && !has_sandbox(me) && !self->leaving && !self->gone) {
         set_group(me, mounted);
         return;
@@ -93,6 +104,7 @@ void pod_mounts_answered(actor_t *me, const op_t *op, const void *body) {
 
 void pod_mounts_failed(actor_t *me, const op_t *op, err_t err, const char *why) {
     pod_t *self = actor_state(me);
+    if (self->mounts == POD_MOUNTS_RELEASED) return;
     self->mounts = POD_MOUNTS_UNKNOWN;
     self->prepare_retry_ms = actor_wall_ms(me) + POD_HOLD_MS * 2;
     if (err == ERR_CANCELLED) return;

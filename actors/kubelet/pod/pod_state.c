@@ -309,6 +309,7 @@ pod_view_t pod_view_of(pod_t *self, actor_t *me) {
         .cgroup = self->cgroup,
         .is_evicted = self->fail_reason && streq(self->fail_reason, POD_EVICTED),
         .must_clear = self->must_clear,
+        .may_hold_mounts = self->mounts != POD_MOUNTS_NONE && self->mounts != POD_MOUNTS_RELEASED,
         .is_halted = self->is_halted,
         .stop_at_ms = self->stop_at_ms,
         .members = self->members.at,

@@ -202,8 +202,9 @@ typedef enum {
     POD_MOUNTS_UNKNOWN,
     POD_MOUNTS_NONE,
     POD_MOUNTS_ASKED,
-    POD_MOUNTS_READY,  // for a new sandbox
-    POD_MOUNTS_IN_USE, // by the sandbox that runs
+    POD_MOUNTS_READY,    // for a new sandbox
+    POD_MOUNTS_IN_USE,   // by the sandbox that runs
+    POD_MOUNTS_RELEASED, // the node shuts down
 } pod_mounts_t;
 
 // Whether the containers of a new sandbox must wait for network policies.
@@ -346,6 +347,7 @@ void pod_env_files_forget(member_more_t *more);
 // ---- volumes of drivers (pod_mounts.c) ----------------------------------------------------------
 void pod_mounts_ask(actor_t *me); // in settle, if that is due
 void pod_mounts_release(actor_t *me);
+void pod_mounts_unmount(actor_t *me); // unmounts the sub-paths, then releases the mounts
 void pod_mounts_answered(actor_t *me, const op_t *op, const void *body);
 void pod_mounts_failed(actor_t *me, const op_t *op, err_t err, const char *why);
 

@@ -8,6 +8,8 @@
 #include "runtime/api/message/repeated.h"
 #include "runtime/base/log.h"
 
+enum { FAILING_PAUSE_MS = 8 * MOUNT_RETRY_FIRST_MS }; // the pause after the fourth failure
+
 typedef struct {
     map_t by_key; // -> mount_volume_t, owned
     imap_t by_number;
@@ -97,6 +99,25 @@ bool kubelet_has_mounts(actor_t *me, const char *uid) {
     for (const mount_volume_t *v; (v = mounts_next(me, &at));)
         for (size_t i = 0; i < v->state.pods.len; i++)
             if (streq(v->state.pods.at[i]->record->pod_uid, uid)) return true;
+    return false;
+}
+
+// The shutdown does not wait for a driver that has exited, or whose calls keep failing.
+bool kubelet_is_unmounting(actor_t *me) {
+    const kubelet_t *self = actor_state(me);
+    size_t at = 0;
+    for (const mount_volume_t *v; (v = mounts_next(me, &at));) {
+        const plugin_client_t *client = *v->driver ? csi_driver(me, v->driver).client : NULL;
+        if (*v->driver && !(client && plugin_client_is_connected(client))) continue;
+        if (!v->state.pods.len && v->state.stage.retry.pause_ms < FAILING_PAUSE_MS) return true;
+        for (size_t i = 0; i < v->state.pods.len; i++) {
+            const mount_t *m = v->state.pods.at[i];
+            const entry_t *e = map_get(&self->by_uid, m->record->pod_uid);
+            if (m->want == MOUNT_RELEASED ? m->retry.pause_ms < FAILING_PAUSE_MS
+                                          : e && kubelet_shutdown_seconds(me, e))
+                return true;
+        }
+    }
     return false;
 }
 

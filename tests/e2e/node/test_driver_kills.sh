@@ -47,6 +47,21 @@ check "a volume stays attached for a pod that is deleted while Troupe is down" h
 check "Troupe starts again" up
 check "and unmounts it after the container has ended" until_true 60 nothing_is_left
 
+# The driver holds its answer, so a shutdown that does not wait for it ends too early.
+pod user "$(uses data)" '' 'volumeMounts: [{name: v, mountPath: /v}, {name: v, mountPath: /part, subPath: part}]'
+await 60 is_ready user
+hold Unstage
+troupe w1 node stop --run-dir "$WORK/w1/run" > /dev/null & stop=$!
+check "a shutdown unmounts the volume of a pod that stays" until_true 60 called '^holds NodeUnstageVolume'
+await 60 has node/w1 '{.status.conditions}' 'node is shutting down'
+check "and waits for the driver" kill -0 $stop
+rm "$DRIVER/hold-NodeUnstageVolume"; wait $stop
+check_empty "then no mount has a record" ls "$WORK/w1/data/mounts"
+troupe w1 down --run-dir "$WORK/w1/run" > /dev/null; up > /dev/null
+check "the pod gets its volume at the next start" until_true 60 ctl exec user -- touch /part/again
+check "also its sub-path" test -e "$DRIVER/volumes/data/part/again"
+ctl delete pod user > /dev/null; await 60 nothing_is_left
+
 # Where / is not shared, containerd has a mount namespace of its own, and a driver's pod mounts there.
 pod user "$(uses data)"; await 60 is_ready user
 ctl exec user -- sh -c 'echo kept > /v/word'

@@ -885,6 +885,13 @@ Test(pod_plan, at_a_shutdown_containers_get_the_time_that_is_left_and_none_start
     cr_assert_eq(plan.actions_len, 1);
     cr_expect_eq(plan.actions[0].kind, POD_STOP);
     cr_expect_eq(plan.actions[0].grace_s, 7);
+    s.view.may_hold_mounts = true;
+    pod_plan(&s.view, &s.arena, &plan);
+    cr_expect_eq(plan.actions_len, 1, "nothing is unmounted while a container runs");
+    s.view.containers_len = s.view.sandboxes_len = 0;
+    pod_plan(&s.view, &s.arena, &plan);
+    cr_assert_eq(plan.actions_len, 1);
+    cr_expect_eq(plan.actions[0].kind, POD_UNMOUNT);
     arena_done(&s.arena);
     ASSERT_NO_LEAKS();
 }
