@@ -245,6 +245,10 @@ Test(device_claims, a_class_serves_an_extended_resource_and_quotas_count_it_once
     EXPECT_FIELD("Pod", "a", "spec.nodeName", "node-2");
     EXPECT_FIELD("Pod", "a", "status.extendedResourceClaimStatus.requestMappings[2].requestName",
                  "container-0-request-0");
+    cr_expect(strstr(rig_patch(rig, "v1", "Pod", "default", "a", "status", API__PATCH__TYPE__MERGE,
+                               "{\"status\":{\"extendedResourceClaimStatus\":{\"requestMappings\":"
+                               "[{\"containerName\":\"none\"}]}}}"),
+                     "must match the name of an entry"));
     create(rig, pod_text(rig, "b", "", "deviceclass.resource.kubernetes.io/gpu: 1"));
     EXPECT_FIELD("Pod", "b", "spec.nodeName", "node-2");
     create(rig, CLAIM);

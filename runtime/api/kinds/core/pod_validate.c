@@ -277,6 +277,55 @@ static bool starts_without_pod_level(const Core__Pod *pod, const Core__PodStatus
            streq(or_empty(status_of(pod)->qosclass), pod_containers_qos_class(spec_of(pod)));
 }
 
+static void check_request_mappings(field_errors_t *e, const path_t *path, const Core__PodSpec *spec,
+                                   const Core__PodExtendedResourceClaimStatus *claim) {
+    const names_t inits =
+        NAMES(e->arena, spec->initcontainers, spec->n_initcontainers, Core__Container, name);
+    const names_t mains =
+        NAMES(e->arena, spec->containers, spec->n_containers, Core__Container, name);
+    const char **keys = ARENA_ARRAY(e->arena, const char *, claim->n_requestmappings + 1);
+    for (size_t i = 0; i < claim->n_requestmappings; i++) {
+        const Core__ContainerExtendedResourceRequest *m = claim->requestmappings[i];
+        keys[i] = arena_printf(e->arena, "%s %s %s", or_empty(m->containername),
+                               or_empty(m->resourcename), or_empty(m->requestname));
+    }
+    const names_t all = names_of(e->arena, keys, claim->n_requestmappings, NAMES_ARE_ITEMS);
+    for (size_t i = 0; i < claim->n_requestmappings; i++) {
+        const Core__ContainerExtendedResourceRequest *m = claim->requestmappings[i];
+        const path_t *at = PATH_AT(PATH(path, "requestMappings"), i);
+        const char *name = or_empty(m->containername), *resource = or_empty(m->resourcename);
+        size_t main_at = names_find(&mains, name), init_at = names_find(&inits, name);
+        const Core__Container *c = main_at != SIZE_MAX   ? spec->containers[main_at]
+                                   : init_at != SIZE_MAX ? spec->initcontainers[init_at]
+                                                         : NULL;
+        if (!c)
+            tell_invalid(e, PATH(at, "containerName"), name,
+                         "must match the name of an entry in spec.initContainers.name or "
+                         "spec.containers.name");
+        else if (!c->resources ||
+                 !quantity_entry_find(c->resources->requests, c->resources->n_requests, resource))
+            tell_invalid(e, PATH(at, "resourceName"), resource,
+                         "must match the extended resource name of an entry in "
+                         "spec.initContainers.resources.requests or "
+                         "spec.containers.resources.requests");
+        check_rule(e, PATH(path, "requestName"), or_empty(m->requestname), rule_dns_label);
+        if (!names_repeat(&all, i)) continue;
+        tell_duplicate(e, PATH(at, "containerName"), name);
+        tell_duplicate(e, PATH(at, "resourceName"), resource);
+        tell_duplicate(e, PATH(at, "requestName"), or_empty(m->requestname));
+    }
+}
+
+static void check_extended_claim(field_errors_t *e, const path_t *path, const Core__Pod *pod) {
+    const Core__PodExtendedResourceClaimStatus *claim = status_of(pod)->extendedresourceclaimstatus;
+    if (!claim) return;
+    if (!claim->n_requestmappings)
+        tell_required(e, PATH(path, "requestMappings"), "at least one request mapping is required");
+    check_request_mappings(e, path, spec_of(pod), claim);
+    check_required_rule(e, PATH(path, "resourceClaimName"), claim->resourceclaimname,
+                        rule_dns_subdomain);
+}
+
 void pod_validate_status(const ProtobufCMessage *obj, const ProtobufCMessage *old,
                          field_errors_t *e) {
     const Core__Pod *pod = (const Core__Pod *)obj, *before = (const Core__Pod *)old;
@@ -295,6 +344,7 @@ void pod_validate_status(const ProtobufCMessage *obj, const ProtobufCMessage *ol
     for (size_t i = 0; i < status->n_conditions; i++)
         check_rule(e, PATH(PATH_AT(PATH(path, "conditions"), i), "Type"),
                    status->conditions[i]->type, rule_qualified_name);
+    check_extended_claim(e, PATH(path, "extendedResourceClaimStatus"), pod);
     check_pod_ips(e, PATH(path, "podIPs"), status);
     check_host_ips(e, PATH(path, "hostIPs"), status);
 }
