@@ -28,8 +28,9 @@ static volume_plan_t plan_released(arena_t *arena, const Core__PersistentVolume 
         return (volume_plan_t){0};
     if (streq(policy, "Delete") && volume_local_folder(volume))
         return (volume_plan_t){.step = VOLUME_STEP_DELETE};
-    // Who made it takes care of it.
-    if (streq(policy, "Delete") && object_annotation(&volume->base, ANNOTATION_PROVISIONER))
+    // Its provisioner deletes it. That of a CSI driver also deletes volumes that a user has made.
+    if (streq(policy, "Delete") &&
+        (volume_csi(volume) || object_annotation(&volume->base, ANNOTATION_PROVISIONER)))
         return (volume_plan_t){0};
     bool deletes = streq(policy, "Delete");
     return (volume_plan_t){

@@ -124,6 +124,10 @@ static const struct {
     {"or deleted, if they are ours",
      VOLUME TAKEN OURS "status.phase=Released;spec.persistentVolumeReclaimPolicy=Delete", NULL,
      "delete"},
+    {"or left to their CSI driver",
+     VOLUME TAKEN "status.phase=Released;spec.persistentVolumeReclaimPolicy=Delete;"
+                  "spec.persistentVolumeSource.csi.driver=d.test",
+     NULL, "nothing to do"},
     {"or fail", VOLUME TAKEN "status.phase=Released;spec.persistentVolumeReclaimPolicy=Delete",
      NULL,
      "status Failed: error getting deleter volume plugin for volume \"v\": no volume plugin "
