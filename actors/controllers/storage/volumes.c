@@ -7,6 +7,7 @@
 #include "runtime/base/hash.h"
 
 static size_t index_by_volume_class(const ProtobufCMessage *object, const char *ret_keys[]);
+static size_t index_by_claim_name(const ProtobufCMessage *object, const char *ret_keys[]);
 static size_t index_by_claim_class(const ProtobufCMessage *object, const char *ret_keys[]);
 
 #define DEFAULT_CLASS "storageclass.kubernetes.io/is-default-class"
@@ -14,7 +15,7 @@ static size_t index_by_claim_class(const ProtobufCMessage *object, const char *r
 enum { CLAIMS, VOLUMES, CLASSES, NODES, PODS };
 static const follow_t follows[] = {
     [CLAIMS] = {"", "v1", "PersistentVolumeClaim", {index_by_claim_class}},
-    [VOLUMES] = {"", "v1", "PersistentVolume", {index_by_volume_class}},
+    [VOLUMES] = {"", "v1", "PersistentVolume", {index_by_volume_class, index_by_claim_name}},
     [CLASSES] = {"storage.k8s.io", "v1", "StorageClass"},
     [NODES] = {"", "v1", "Node"},
     [PODS] = {"", "v1", "Pod", {index_by_namespace}},
@@ -34,6 +35,13 @@ typedef struct {
 // ---- indexes ------------------------------------------------------------------------------------
 static size_t index_by_volume_class(const ProtobufCMessage *object, const char *ret_keys[]) {
     ret_keys[0] = volume_class((const Core__PersistentVolume *)object);
+    return 1;
+}
+
+static size_t index_by_claim_name(const ProtobufCMessage *object, const char *ret_keys[]) {
+    const Core__PersistentVolumeSpec *spec = ((const Core__PersistentVolume *)object)->spec;
+    if (!spec || !spec->claimref) return 0;
+    ret_keys[0] = or_empty(spec->claimref->name);
     return 1;
 }
 
@@ -234,12 +242,14 @@ static claim_view_t view_of(controller_t *c, const record_t *r) {
     if (!class) v.default_class = default_class(c);
     v.node = node_of(c, &v);
     records_t volumes = controller_by(c, VOLUMES, index_by_volume_class, or_empty(class));
+    records_t reserved = controller_by(c, VOLUMES, index_by_claim_name, r->name); // of any class
+    v.volumes_len = volumes.len + reserved.len;
     const Core__PersistentVolume **all =
-        ARENA_ARRAY(controller_arena(c), const Core__PersistentVolume *, volumes.len + 1);
-    for (size_t i = 0; i < volumes.len; i++)
-        all[i] = RECORD_AS(Core__PersistentVolume, volumes.at[i]);
+        ARENA_ARRAY(controller_arena(c), const Core__PersistentVolume *, v.volumes_len + 1);
+    for (size_t i = 0; i < v.volumes_len; i++)
+        all[i] = RECORD_AS(Core__PersistentVolume,
+                           i < volumes.len ? volumes.at[i] : reserved.at[i - volumes.len]);
     v.volumes = all;
-    v.volumes_len = volumes.len;
     return v;
 }
 

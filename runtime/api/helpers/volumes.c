@@ -68,12 +68,12 @@ static bool has_modes(const Core__PersistentVolumeSpec *volume,
 
 static const char *mode_of(const char *mode) { return is_empty(mode) ? "Filesystem" : mode; }
 
-const char *volume_mismatch(const Core__PersistentVolume *volume,
-                            const Core__PersistentVolumeClaim *claim) {
+static const char *mismatch(const Core__PersistentVolume *volume,
+                            const Core__PersistentVolumeClaim *claim, bool compares_class) {
     if (!volume->spec || !claim->spec) return "it has no spec";
     if (quantity_cmp(volume_size(volume), claim_size(claim)) < 0)
         return "requested PV is too small";
-    if (!streq(volume_class(volume), or_empty(claim_class(claim))))
+    if (compares_class && !streq(volume_class(volume), or_empty(claim_class(claim))))
         return "storageClassName does not match";
     if (!streq(or_empty(volume->spec->volumeattributesclassname),
                or_empty(claim->spec->volumeattributesclassname)))
@@ -82,6 +82,11 @@ const char *volume_mismatch(const Core__PersistentVolume *volume,
         return "incompatible volumeMode";
     if (!has_modes(volume->spec, claim->spec)) return "incompatible accessMode";
     return NULL;
+}
+
+const char *volume_mismatch(const Core__PersistentVolume *volume,
+                            const Core__PersistentVolumeClaim *claim) {
+    return mismatch(volume, claim, true);
 }
 
 static bool is_free(const Core__PersistentVolume *volume) {
@@ -100,8 +105,9 @@ const Core__PersistentVolume *volume_for(arena_t *arena, const Core__PersistentV
         return NULL;
     for (size_t i = 0; i < len; i++) {
         const Core__PersistentVolume *volume = volumes[i];
-        if (!volume->spec || volume_mismatch(volume, claim)) continue;
-        if (volume_is_for(volume, claim)) return volume;
+        bool is_reserved = volume_is_for(volume, claim); // then its class does not matter
+        if (mismatch(volume, claim, !is_reserved)) continue;
+        if (is_reserved) return volume;
         if (reserved_only || !is_free(volume)) continue;
         if (selector && !selector_matches(selector, &volume->base)) continue;
         if (node && !node_is_selected(volume_nodes(volume), node)) continue;

@@ -135,6 +135,15 @@ Test(attachments, a_driver_that_needs_no_attachment_loses_those_that_were_made)
     cr_expect_not(is_on("node-1"));
 }
 
+Test(attachments, a_volume_that_names_a_claim_is_bound_although_its_class_differs)
+{
+    CREATE("{kind: PersistentVolume, apiVersion: v1, metadata: {name: v}, spec: {accessModes: "
+           "[ReadWriteOnce], capacity: {storage: 10}, claimRef: {namespace: default, name: c}, "
+           "csi: {driver: d.test, volumeHandle: v}}}");
+    claim("c", "ReadWriteOnce", "");
+    cr_expect_str_eq(field("v1", "PersistentVolumeClaim", "c", "status.phase"), "Bound");
+}
+
 // The node "lost" has no kubelet, so it is not Ready.
 static void use_on_lost_node(void) {
     CREATE("{kind: Node, apiVersion: v1, metadata: {name: lost}}");
