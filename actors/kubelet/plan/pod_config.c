@@ -14,6 +14,7 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/api/values/quantity.h"
+#include "runtime/format/number.h"
 
 enum { KERNEL_HOSTNAME_MAX = 64 };
 
@@ -101,12 +102,20 @@ static void set_user(const Core__PodSecurityContext *p, const Core__SecurityCont
         *ret_group = number(arena, p->runasgroup);
 }
 
-static size_t groups_of(const Core__PodSecurityContext *p, arena_t *arena, int64_t **ret_groups) {
-    if (!p) return 0;
-    int64_t *groups = ARENA_ARRAY(arena, int64_t, p->n_supplementalgroups + 1);
-    size_t len = 0;
-    for (size_t i = 0; i < p->n_supplementalgroups; i++) groups[len++] = p->supplementalgroups[i];
-    if (p->has_fsgroup) groups[len++] = p->fsgroup;
+// A PersistentVolume can name the group that has access to its files.
+static size_t groups_of(const pod_scene_t *s, arena_t *arena, int64_t **ret_groups) {
+    const Core__PodSpec *spec = s->pod->spec;
+    const Core__PodSecurityContext *p = spec->securitycontext;
+    size_t len = 0, listed = p ? p->n_supplementalgroups : 0;
+    int64_t *groups = ARENA_ARRAY(arena, int64_t, listed + spec->n_volumes + 1);
+    for (size_t i = 0; i < listed; i++) groups[len++] = p->supplementalgroups[i];
+    if (p && p->has_fsgroup) groups[len++] = p->fsgroup;
+    for (size_t i = 0; i < spec->n_volumes; i++) {
+        const Core__PersistentVolume *volume = pod_persistent_volume(s, spec->volumes[i], arena);
+        if (volume && number_parse(object_annotation(&volume->base, "pv.beta.kubernetes.io/gid"), 0,
+                                   INT32_MAX, &groups[len]))
+            len++;
+    }
     *ret_groups = groups;
     return len;
 }
@@ -226,7 +235,7 @@ static Cri__LinuxPodSandboxConfig *sandbox_linux(const pod_scene_t *s, arena_t *
     set_user(p, NULL, arena, &sec->run_as_user, &sec->run_as_group);
     // containerd refuses a group without a user.
     if (!sec->run_as_user) sec->run_as_group = NULL;
-    sec->n_supplemental_groups = groups_of(p, arena, &sec->supplemental_groups);
+    sec->n_supplemental_groups = groups_of(s, arena, &sec->supplemental_groups);
     size_t sysctls = p ? p->n_sysctls : 0;
     l->sysctls = ARENA_ARRAY(arena, Cri__LinuxPodSandboxConfig__SysctlsEntry *, sysctls + 1);
     for (size_t i = 0; i < sysctls; i++)
@@ -383,7 +392,7 @@ static Cri__LinuxContainerSecurityContext *security_of(const pod_scene_t *s, con
         x->run_as_username = m->image_username;
     else if (!x->run_as_user)
         x->run_as_user = number(arena, m->image_uid);
-    x->n_supplemental_groups = groups_of(p, arena, &x->supplemental_groups);
+    x->n_supplemental_groups = groups_of(s, arena, &x->supplemental_groups);
     x->seccomp = profile_of(s,
                             own && own->seccompprofile ? own->seccompprofile
                             : p                        ? p->seccompprofile

@@ -32,6 +32,7 @@ create << Y
 Y
 KEY='{namespace: kube-system, name: key}'
 claim data '' 'mountOptions: [noatime],' "fsType: ext4, nodeStageSecretRef: $KEY, nodeExpandSecretRef: $KEY,"
+ctl annotate pv data pv.beta.kubernetes.io/gid=777 > /dev/null
 pod one "$(uses data)" 'securityContext: {fsGroup: 7},'
 pod dead 'nfs: {server: dead.test, path: /}'
 pod option 'nfs: {server: -onosuid, path: /}'
@@ -54,6 +55,7 @@ check "the volume is staged at Kubernetes' path, with its options, attachment an
     "^stage data mode=7 fs=ext4 flags=noatime attached=lun=7 secrets=word=open at $ROOT/plugins/kubernetes.io/csi/csi.test/$(printf data | sha256sum | cut -c-64)/globalmount$"
 check "and published with the pod's data" called "^publish data .* ro=0 .*ephemeral=false.*pod.name=one.* at $ROOT/pods/$uid/volumes/kubernetes.io~csi/data/mount$"
 check_text "its files belong to the fsGroup" '^7$' "$(stat -c %g "$DRIVER/volumes/data/in-use-$uid")"
+check_text "the container has the group that the volume names" '\b777\b' "$(ctl exec one -- id -G)"
 has_figures() { ctl get --raw /api/v1/nodes/w1/proxy/metrics | grep -E '^kubelet_volume_stats_used_bytes.*"data".* 400$'; }
 check "the node's metrics have the driver's figures" until_true 30 has_figures
 ctl exec one -- sh -c 'mkdir /v/part; echo kept > /v/part/word'
