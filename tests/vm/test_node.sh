@@ -50,4 +50,5 @@ check "a pod reads a file of an NFS volume" vm_until 'troupectl exec reader -- c
 check "systemd restarts Troupe again" vm 'systemctl restart troupe'
 check_text "the volume is mounted once" '^1$' "$(vm 'grep -c kubernetes.io~nfs /proc/mounts')"
 ctl delete pod reader > /dev/null
-check_text "it is unmounted with its pod, and keeps its files" '^0 served$' "$(vm 'grep -c kubernetes.io~nfs /proc/mounts; cat /srv/nfs/word' | xargs)"
+check "it is unmounted after its pod" vm_until '! grep -E " nfs4? " /proc/mounts'
+check_text "and keeps its files" '^served$' "$(vm 'cat /srv/nfs/word')"
