@@ -11,7 +11,8 @@
 // node_restart_wait_ms, since the containers keep running.
 //
 // If no other node reports either, this master is probably cut off and the pods run on. Then the
-// nodes become NotReady, but their pods are left as they are for CUT_OFF_MS.
+// nodes become NotReady, but their pods are left as they are for CUT_OFF_MS. So are the pods of a
+// cluster's only machine, whose kubelet can be late under load: no other pod could serve for them.
 //
 // Other kubelets, such as virtual ones, do not report to the API servers. As in Kubernetes they
 // renew a Lease, or the heartbeat of condition Ready.
@@ -380,7 +381,9 @@ static bool holds_pods(controller_t *c, const record_t *node, node_voice_t voice
                      CUT_OFF_MS / 1000);
         state->is_cut_off |= holds;
         life->has_timed_out = true;
-        life->held_until_ms = holds ? now_ms + CUT_OFF_MS : 0;
+        bool is_alone =
+            is_own_node(c, node->name) && informer_all(controller_cache(c, NODES)).len == 1;
+        life->held_until_ms = holds || is_alone ? now_ms + CUT_OFF_MS : 0;
     }
     if (life->held_until_ms <= now_ms) return false;
     controller_touch_after(c, node->key, life->held_until_ms - now_ms);

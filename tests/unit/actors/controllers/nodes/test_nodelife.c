@@ -94,17 +94,23 @@ static void run_with(api_rig_t *rig, const char *nodes, int64_t ms) {
     }
 }
 
+static void add_ready_pod(api_rig_t *rig, const char *node) {
+    rig_create(rig, arena_printf(&rig->arena,
+                                 "{kind: Pod, apiVersion: v1, metadata: {name: p}, spec: "
+                                 "{nodeName: %s, containers: [{name: c, image: nginx}]}}",
+                                 node));
+    rig_patch(rig, "v1", "Pod", "default", "p", "status", API__PATCH__TYPE__MERGE,
+              "{\"status\": {\"phase\": \"Running\", \"conditions\": [{\"type\": \"Ready\", "
+              "\"status\": \"True\"}]}}");
+}
+
 // The master m1, which takes pods, and two workers. A ready pod runs on w1.
 static api_rig_t *rig_with_pod(void) {
     api_rig_t *rig = rig_with_controllers();
     rig_create(rig, OURS("m1"));
     rig_create(rig, OURS("w1"));
     rig_create(rig, OURS("w2"));
-    rig_create(rig, "{kind: Pod, apiVersion: v1, metadata: {name: p}, spec: {nodeName: w1, "
-                    "containers: [{name: c, image: nginx}]}}");
-    rig_patch(rig, "v1", "Pod", "default", "p", "status", API__PATCH__TYPE__MERGE,
-              "{\"status\": {\"phase\": \"Running\", \"conditions\": [{\"type\": \"Ready\", "
-              "\"status\": \"True\"}]}}");
+    add_ready_pod(rig, "w1");
     run_with(rig, "m1 w1 w2", 4000);
     return rig;
 }
@@ -188,5 +194,17 @@ Test(nodelife, the_only_worker_times_out_as_usual_if_the_master_takes_pods)
     api_rig_t *rig = rig_with_pod();
     rig_delete(rig, "v1", "Node", "", "w2");
     expect_pod_ready_after(rig, "m1", 1000, false);
+    finish(rig);
+}
+
+Test(nodelife, the_pods_of_a_single_machine_stay_ready_while_its_kubelet_is_late)
+{
+    api_rig_t *rig = rig_with_controllers();
+    rig_create(rig, OURS("m1"));
+    add_ready_pod(rig, "m1");
+    run_with(rig, "m1", 4000);
+    expect_pod_ready_after(rig, "", 49000, true);
+    cr_expect_str_eq(ready_of(rig, "m1"), "Unknown");
+    expect_pod_ready_after(rig, "", 3000, false);
     finish(rig);
 }
