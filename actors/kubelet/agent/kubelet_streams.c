@@ -303,24 +303,33 @@ static size_t input_bytes(const stream_t *s) { return s->kind ? s->rest.cap + s-
 
 static void on_client_gone(actor_t *me, uint64_t handle);
 
-// Ends the stream with the largest buffers if all together are too large.
-static void limit_all_input(actor_t *me) {
-    kubelet_streams_t *k = module_state(me, MODULE_STREAMS);
-    stream_t *largest = NULL;
+// Returns the stream to end if all buffers together are too large, else NULL: the one with the
+// largest buffers. Streams whose client has gone come first.
+static stream_t *stream_to_end(const kubelet_streams_t *k) {
+    stream_t *worst = NULL;
     size_t sum = 0;
     for (size_t i = 0; i < k->streams.len; i++) {
         stream_t *s = k->streams.at[i];
+        if (!input_bytes(s)) continue;
         sum += input_bytes(s);
-        if (!largest || input_bytes(s) > input_bytes(largest)) largest = s;
+        if (!worst ||
+            (s->is_gone == worst->is_gone ? input_bytes(s) > input_bytes(worst) : s->is_gone))
+            worst = s;
     }
-    if (!largest || sum <= INPUT_MAX_BYTES) return;
-    text_done(&largest->rest);
-    text_done(&largest->link.out);
-    largest->must_end = true; // it must not take a part of its input for the whole
-    if (!largest->is_gone)
-        actor_stream_end(me, largest->handle, ERR_OVERLOADED,
-                         "too much input waits on this node for containers that do not read it");
-    on_client_gone(me, largest->handle);
+    return sum > INPUT_MAX_BYTES ? worst : NULL;
+}
+
+static void limit_all_input(actor_t *me) {
+    for (stream_t *s; (s = stream_to_end(module_state(me, MODULE_STREAMS)));) {
+        text_done(&s->rest);
+        text_done(&s->link.out);
+        s->must_end = true; // it must not take a part of its input for the whole
+        if (!s->is_gone)
+            actor_stream_end(
+                me, s->handle, ERR_OVERLOADED,
+                "too much input waits on this node for containers that do not read it");
+        on_client_gone(me, s->handle);
+    }
 }
 
 void kubelet_on_exec_input(actor_t *me, const message_t *msg, const void *body) {
