@@ -118,6 +118,7 @@ void store_on_disk_state(actor_t *me, const message_t *msg, const void *body) {
         .witness = store_is_witness(s),
         .witness_entries_max = (uint64_t)s->args->witness_entries,
         .lease_reads = s->args->lease_reads,
+        .starts_first_election = s->args->starts_first_election,
         .config_index = mvcc_meta(s->mvcc)->config_index,
     };
     err = store_first_config(me, &s->raft_options.config, &why);

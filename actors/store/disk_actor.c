@@ -604,6 +604,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     self->args = args;
     assert(!is_empty(self->args->member) && !is_empty(self->args->data_dir));
     self->files = self->args->files ? self->args->files : files_real();
+    if (self->args->is_unsynced) files_real_skip_syncs();
     self->store = str_printf("store/%s", self->args->member);
     self->reserve = str_printf("%s/reserve", self->args->data_dir);
     CLEANUP(free_charp) char *dir = str_printf("%s/log", self->args->data_dir);
@@ -666,6 +667,8 @@ const config_field_t disk_config[] = {
      "size of one segment of the log"},
     {"reserve", CONFIG_BYTES, offsetof(disk_args_t, reserve_bytes), 1 << 20, INT64_MAX,
      "room that is kept for deletions and compaction when the disk is full"},
+    {"unsafeNoSync", CONFIG_BOOL, offsetof(disk_args_t, is_unsynced), 0, 0,
+     "for tests: do not wait for the disk, so a power failure destroys the log; default false"},
     {NULL},
 };
 

@@ -31,6 +31,7 @@ typedef struct {
     uint64_t cluster_id;
     const char *cluster;
     uint64_t reserve_bytes; // 0: DISK_RESERVE_BYTES, of a simulated disk two segments
+    bool is_unsynced;       // see files_real_skip_syncs
 } disk_args_t;
 
 // In data_dir: this folder takes the place of one that was lost; its member is taken out of the

@@ -392,10 +392,13 @@ const config_field_t store_config[] = {
     {"join", CONFIG_BOOL, offsetof(store_args_t, join), 0, 0,
      "a new member of an existing cluster: waits until `troupe member add`; default false"},
     {"electionTimeout", CONFIG_DURATION_MS, offsetof(store_args_t, election_timeout_ms), 10,
-     60 * 1000, "an election starts when the leader has sent nothing for this long; default 250ms, "
+     60 * 1000,
+     "an election starts when the leader has sent nothing for this long; default 250ms, "
      "or as `troupe timeouts` says"},
     {"heartbeat", CONFIG_DURATION_MS, offsetof(store_args_t, heartbeat_ms), 1, 10 * 1000,
      "interval of the leader's heartbeats; default 50ms"},
+    {"startsFirstElection", CONFIG_BOOL, offsetof(store_args_t, starts_first_election), 0, 0,
+     "in a new cluster this member asks for votes at once; default false"},
     {"leaseReads", CONFIG_BOOL, offsetof(store_args_t, lease_reads), 0, 0,
      "the leader reads without a round of heartbeats while it has a lease; default false"},
     {"historyKeep", CONFIG_DURATION_MS, offsetof(store_args_t, history_keep_ms), 1000, INT64_MAX,

@@ -38,6 +38,7 @@ typedef struct {
     // Reads without a round of heartbeats, by read lease (docs/dev/store.md). Without it a member
     // promises no lease either, so it serves when a majority has it.
     bool lease_reads;
+    bool starts_first_election; // see raft_options_t
     // History older than this may be compacted away by the leader; 0: 10 minutes; < 0: never.
     int64_t history_keep_ms;
     // … but not the newest so many revisions; 0: STORE_HISTORY_KEEP_REVISIONS in a small database.

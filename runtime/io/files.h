@@ -63,6 +63,8 @@ int64_t files_take_delay_us(files_t *files);
 // The real side, the whole process (any thread): each write and sync takes so much longer; there is
 // no room for another byte, only for writing over what is there. 0, false: all is well.
 void files_real_set_faults(int64_t delay_us, bool is_full);
+// From now on the whole process syncs no file and no folder of the real side.
+void files_real_skip_syncs(void);
 
 // The fake side only.
 void files_fake_crash(files_t *files); // power cut; handles die, work goes on after

@@ -20,6 +20,9 @@ typedef struct {
 
 static _Atomic int64_t fault_delay_us;
 static _Atomic bool fault_is_full;
+static _Atomic bool skips_syncs;
+
+void files_real_skip_syncs(void) { skips_syncs = true; }
 
 void files_real_set_faults(int64_t delay_us, bool is_full) {
     fault_delay_us = delay_us;
@@ -91,7 +94,7 @@ static err_t real_remove(files_t *files, const char *path, why_t *why) {
 static err_t real_sync_dir(files_t *files, const char *dir, why_t *why) {
     CLEANUP(close_fdp) int fd = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (fd < 0) return why_errno(why, errno, "open folder %s", dir);
-    if (fsync(fd) != 0) return why_errno(why, errno, "sync folder %s", dir);
+    if (!skips_syncs && fsync(fd) != 0) return why_errno(why, errno, "sync folder %s", dir);
     return ERR_OK;
 }
 
@@ -206,7 +209,8 @@ static err_t real_sync(file_t *file, why_t *why) {
     suffer_delay();
     // After a failed fdatasync the kernel may have dropped the pages: the caller must not try
     // again and believe a second "ok" (fsyncgate, 2018).
-    if (fdatasync(real_of(file)->fd) != 0) return why_errno(why, errno, "sync %s", file->path);
+    if (!skips_syncs && fdatasync(real_of(file)->fd) != 0)
+        return why_errno(why, errno, "sync %s", file->path);
     return ERR_OK;
 }
 

@@ -21,6 +21,10 @@ void raft_reset_election(raft_t *r) {
     r->election_deadline_ms = r->now_ms + election_wait_ms(r) + spread;
     // A witness lets those go first that have something to serve.
     if (r->witness) r->election_deadline_ms += r->election_timeout_ms;
+    // Term 0 has no leader to disturb. The pre-vote is repeated until a majority has started.
+    enum { FIRST_ELECTION_RETRY_MS = 10 };
+    if (r->starts_first_election && r->hard.term == 0)
+        r->election_deadline_ms = r->now_ms + FIRST_ELECTION_RETRY_MS;
 }
 
 bool raft_hears_leader(const raft_t *r) {

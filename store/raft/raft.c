@@ -202,6 +202,7 @@ static void take_options(raft_t *r, const raft_options_t *o) {
     r->disk_stuck_ms = o->disk_stuck_ms ? o->disk_stuck_ms : RAFT_DISK_STUCK_DEFAULT_MS;
     r->drift_percent = o->drift_percent ? o->drift_percent : RAFT_DRIFT_DEFAULT_PERCENT;
     r->lease_reads = o->lease_reads;
+    r->starts_first_election = o->starts_first_election;
     r->witness = o->witness;
     r->witness_entries_max =
         o->witness_entries_max ? o->witness_entries_max : RAFT_WITNESS_ENTRIES_DEFAULT;

@@ -211,6 +211,7 @@ typedef struct {
     // members' clocks the faster one gains at most drift_percent (0: the default).
     bool lease_reads;
     int64_t drift_percent;
+    bool starts_first_election;   // in a new cluster it does not wait for the election timeout
     bool witness;                 // this member has no state machine; its configurations say so too
     uint64_t witness_entries_max; // 0: the default; it takes no more than so many
     // What the disk said:

@@ -47,7 +47,7 @@ struct raft {
     raft_id_t id;
     int64_t election_timeout_ms, heartbeat_ms, disk_stuck_ms;
     int64_t leader_pause_ms; // see raft_allow_pause
-    bool lease_reads;
+    bool lease_reads, starts_first_election;
     int64_t drift_percent;
     bool witness;
     uint64_t witness_entries_max;
