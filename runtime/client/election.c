@@ -14,6 +14,13 @@ static void stand(election_t *e, actor_t *me) {
 }
 
 static void stand_later(election_t *e, actor_t *me) {
+    enum { QUICK_MS = 10, QUICK_ATTEMPTS = 25 };
+    // An API server that starts along with this actor is ready within moments.
+    if (!e->epoch && !actor_is_known(me, API_SERVER) && e->quick_attempts < QUICK_ATTEMPTS) {
+        e->quick_attempts++;
+        actor_timer(me, e->tag, QUICK_MS);
+        return;
+    }
     int64_t jitter_ms = rng_between(actor_rng(me), 0, ELECTION_RETRY_MS);
     actor_timer(me, e->tag, ELECTION_RETRY_MS + jitter_ms);
 }

@@ -23,6 +23,7 @@ typedef struct {
     uint64_t epoch;   // ours when leading, else the last seen
     int64_t revision; // leading: of the take-over; 0: not known
     uint64_t renewals;
+    int quick_attempts; // made before any API server was known
 } election_t;
 
 void election_start(election_t *e, actor_t *me, const char *role, uint64_t tag);

@@ -8,6 +8,7 @@
 //      ▲                │ closed, refused, silent             │ closed
 //      └── back-off ────┴─────────────────────────────────────┘
 enum { TIMER_RETRY = 1, TIMER_HELLO, TIMER_STUCK };
+enum { QUICK_IPC_ATTEMPTS = 24 }; // before the delay begins to double
 enum { ROUND_MAX = 512 };
 
 typedef struct {
@@ -45,12 +46,15 @@ static void close_all(connector_t *self, actor_t *me, const char *reason) {
 static void try_again(connector_t *self, actor_t *me, const char *reason) {
     const connect_options_t *o = &self->link.args->connect;
     if (self->was_up) self->attempts = 0, self->is_told = false;
-    if (!self->is_told && self->attempts == 3) // a peer that starts along with us is no news
+    // A process of this machine usually starts along with us, and an attempt costs little.
+    unsigned quick = self->is_tcp ? 0 : QUICK_IPC_ATTEMPTS;
+    if (!self->is_told && self->attempts == quick + 3)
         log_warn(actor_address(me), "%s (%s): %s; trying on",
                  is_empty(o->peer) ? "the peer" : o->peer, o->endpoint, reason);
-    self->is_told |= self->attempts == 3;
+    self->is_told |= self->attempts == quick + 3;
     close_all(self, me, reason);
-    int64_t delay_ms = link_retry_delay_ms(++self->attempts);
+    self->attempts++;
+    int64_t delay_ms = link_retry_delay_ms(self->attempts > quick ? self->attempts - quick : 1);
     actor_timer(me, TIMER_RETRY, delay_ms / 2 + rng_between(actor_rng(me), 0, delay_ms / 2));
 }
 

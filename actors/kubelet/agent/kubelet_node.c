@@ -14,6 +14,7 @@ enum { TAG_GET, TAG_CREATE, TAG_STATUS, TAG_LEASE, TAG_RANGE, TAG_ALIVE }; // as
 
 typedef struct {
     int64_t register_delay_ms;
+    int quick_attempts;      // to register, made while no API server was known
     int64_t contradicted_ms; // when it last took back that the node is gone; 0: never
     uint64_t alive_turn;     // which API server is told next
     int64_t reported_ms;     // last report that the node is alive; 0: none
@@ -64,8 +65,14 @@ static node_state_t node_state(actor_t *me, const Core__NodeStatus *known) {
 
 // At our birth the API server is often being born too.
 static void register_later(actor_t *me) {
-    enum { UNLINKED_MS = 100 };
+    enum { UNLINKED_MS = 100, QUICK_MS = 10, QUICK_ATTEMPTS = 25 };
     kubelet_node_t *k = module_state(me, MODULE_NODE);
+    // An API server that starts along with this kubelet is ready within moments.
+    if (!actor_is_known(me, API_SERVER) && k->quick_attempts < QUICK_ATTEMPTS) {
+        k->quick_attempts++;
+        actor_timer(me, tag_of(TAG_GET), QUICK_MS);
+        return;
+    }
     int64_t delay_ms = k->register_delay_ms ? k->register_delay_ms : KUBELET_REGISTER_MS;
     k->register_delay_ms = delay_ms * 2 < KUBELET_RETRY_MS ? delay_ms * 2 : KUBELET_RETRY_MS;
     // Without a link no message is sent, so a short delay costs the masters nothing.
