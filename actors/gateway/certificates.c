@@ -7,6 +7,7 @@
 #include "actors/gateway/tables.h"
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/check.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "troupe/keys.pb-c.h"
 #include <netinet/in.h>
@@ -14,7 +15,8 @@
 enum {
     RENEW_AFTER_MS_PER_DAY = 24 * 3600 * 1000 / 2,
     SET_BACK_MS = 60 * 1000,
-    CHECK_MS = 10 * 1000
+    CHECK_MS = 10 * 1000,
+    PEM_MAX_BYTES = 1 << 20,
 };
 
 #define USUAL_SERVICE_IP "10.96.0.1"
@@ -90,14 +92,38 @@ static tls_options_t tls_options(actor_t *me, const pki_pair_t *pair) {
                            .client_ca = pki_ca_cert(g->ca)};
 }
 
+// Replaces *pem by `before` and the file's content, unless `path` is empty.
+static err_t read_pem(actor_t *me, const char *path, const char *before, const char **pem,
+                      why_t *why) {
+    if (is_empty(path)) return ERR_OK;
+    text_t text = {.arena = actor_arena(me)};
+    text_add(&text, before);
+    err_t err = fs_read(path, PEM_MAX_BYTES, &text, why);
+    *pem = text_str(&text);
+    return err;
+}
+
+static err_t read_configured_files(actor_t *me, tls_options_t *options, why_t *why) {
+    const gateway_args_t *args = &((const gateway_state_t *)actor_state(me))->args;
+    err_t err = read_pem(me, args->cert_file, "", &options->cert, why);
+    if (!err) err = read_pem(me, args->key_file, "", &options->key, why);
+    if (!err)
+        err = read_pem(me, args->client_ca_file, options->client_ca, &options->client_ca, why);
+    return err;
+}
+
 err_t gateway_listen(actor_t *me, why_t *why) {
     gateway_state_t *g = actor_state(me);
     pki_pair_t pair;
     err_t err = issue(me, &pair, why);
     if (err) return err;
     tls_options_t options = tls_options(me, &pair);
-    err = g->http ? http_renew(g->http, &options, why)
-                  : http_new(&options, &gateway_http_handler, me, &g->http, why);
+    const int listener = (int)g->args.listener_fd;
+    if (listener) options.listener = &listener;
+    err = read_configured_files(me, &options, why);
+    if (!err)
+        err = g->http ? http_renew(g->http, &options, why)
+                      : http_new(&options, &gateway_http_handler, me, &g->http, why);
     pki_pair_done(&pair);
     return err;
 }

@@ -13,7 +13,8 @@
 
 enum {
     LISTEN_RETRY_MS = 5000, // when the port is in use
-    MODULE_SHIFT = 56,      // a tag is the index of a module, then a number of that module
+    API_RETRY_MAX_MS = 200,
+    MODULE_SHIFT = 56, // a tag is the index of a module, then a number of that module
 };
 
 // ---- configuration ------------------------------------------------------------------------------
@@ -35,6 +36,13 @@ const config_field_t gateway_config[] = {
     FIELD("nodeIP", CONFIG_STRING, node_ip, 0, 0, "address that clients use, for the certificate"),
     FIELD("certSANs", CONFIG_STRINGS, cert_sans, 0, 0,
           "more DNS names and IP addresses that clients use, for the certificate"),
+    FIELD("certFile", CONFIG_STRING, cert_file, 0, 0,
+          "certificate to show in place of one of the cluster's CA; pods do not trust it"),
+    FIELD("keyFile", CONFIG_STRING, key_file, 0, 0, "private key of certFile"),
+    FIELD("clientCAFile", CONFIG_STRING, client_ca_file, 0, 0,
+          "more CAs whose client certificates are accepted"),
+    FIELD("listenerFD", CONFIG_INT, listener_fd, 0, INT32_MAX,
+          "an inherited listening socket to use in place of address and port; 0: none"),
     FIELD("clusterDomain", CONFIG_STRING, cluster_domain, 0, 0,
           "kubernetes.default.svc.DOMAIN is in the certificate; default: that of the DNS server"),
     FIELD("tokenFile", CONFIG_STRING, token_file, 0, 0,
@@ -136,10 +144,24 @@ static void on_fd(actor_t *me, int fd, uint32_t events) {
         if (modules[i]->on_fd) modules[i]->on_fd(me, fd);
 }
 
+// An inherited socket queues connections, and other gateways may share it. So this one accepts none
+// before it can answer. The delay grows with the time that it has waited.
+static bool awaits_api(actor_t *me) {
+    const gateway_state_t *g = actor_state(me);
+    if (!g->args.listener_fd || actor_is_known(me, API_SERVER)) return false;
+    int64_t *waited_ms = gateway_module_state(me, &listener_module);
+    int64_t delay_ms = *waited_ms < 20 * API_RETRY_MAX_MS ? 1 + *waited_ms / 20 : API_RETRY_MAX_MS;
+    *waited_ms += delay_ms;
+    actor_timer(me, gateway_tag(&listener_module, TIMER_LISTEN), delay_ms);
+    return true;
+}
+
 // A port that is in use must not end the process, which may hold the store too.
 static void try_listen(actor_t *me) {
     const gateway_state_t *g = actor_state(me);
     why_t why;
+    if (awaits_api(me)) return;
+    *(int64_t *)gateway_module_state(me, &listener_module) = 0; // from here on it counts ticks
     if (gateway_listen(me, &why)) {
         log_warn("gateway", "Kubernetes' HTTPS API is not served: %s; trying again", why.text);
         actor_timer(me, gateway_tag(&listener_module, TIMER_LISTEN), LISTEN_RETRY_MS);

@@ -20,6 +20,9 @@ typedef struct {
     config_strings_t cert_sans;                // more names and addresses in it
     const char *authentication_config;         // a file; "" or NULL: none
     const char *token_issuer, *token_keys_url; // for service accounts; "" or NULL: the default
+    const char *cert_file, *key_file;          // shown to clients; "" or NULL: one of the CA
+    const char *client_ca_file;                // trusted beside the CA; "" or NULL: none
+    int64_t listener_fd;                       // an inherited socket in place of address and port
 } gateway_args_t;
 
 extern const gateway_args_t gateway_args_default;
