@@ -1,4 +1,5 @@
 #include "actors/apiserver/apiserver_actor.h"
+#include "actors/apiserver/admission/admission.h"
 #include "actors/apiserver/cluster/cluster.h"
 #include "actors/apiserver/cluster/drains.h"
 #include "actors/apiserver/feed/definitions.h"
@@ -55,6 +56,8 @@ const config_field_t apiserver_config[] = {
           "issuer in new tokens of service accounts; empty: https://kubernetes.default.svc"),
     FIELD("encryptionKeys", CONFIG_STRING, encryption_keys, 0, 0,
           "file of the keys that encrypt stored Secrets; empty: they are not encrypted"),
+    FIELD("disabledAdmissionPlugins", CONFIG_STRINGS, disabled_plugins, 0, 0,
+          "for tests: admission plugins that do not run, such as ServiceAccount"),
     {NULL},
 };
 
@@ -203,6 +206,8 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     s->scheme = scheme_ref(s->args.scheme ? s->args.scheme : &scheme_compiled);
     cache_init(&s->cache, s->scheme);
     err_t err = alloc_ranges_parse(s->args.service_range, s->args.node_port_range, &s->ranges, why);
+    const config_strings_t *disabled = &s->args.disabled_plugins;
+    if (!err) err = admission_disable(disabled->at, disabled->len, &s->disabled_plugins, why);
     if (!err) err = encryption_start(&s->encryption, s->args.encryption_keys, why);
     if (!err) err = shared_keys_start(me, why);
     if (err) return why_wrap(why, err, "apiserver");

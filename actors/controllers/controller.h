@@ -79,6 +79,8 @@ typedef struct controller_def {
     void (*stop)(controller_t *c);
 } controller_def_t;
 extern const controller_def_t *const controller_rows[]; // ends with NULL
+// Those of them that Kubernetes runs in kube-apiserver.
+extern const controller_def_t *const controller_api_rows[];
 
 // ---- for a controller's own functions ----------------------------------------------------------
 void *controller_state(controller_t *c);

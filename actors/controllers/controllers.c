@@ -45,6 +45,10 @@ const controller_def_t *const controller_rows[] = {
     NULL,
 };
 
+const controller_def_t *const controller_api_rows[] = {&apiservices_controller,
+                                                       &flowschemas_controller,
+                                                       &gateways_controller, NULL};
+
 bool object_owners_equal(const Meta__ObjectMeta *a, const Meta__ObjectMeta *b) {
     return REPEATED_EQUAL(a, b, ownerreferences);
 }

@@ -75,6 +75,8 @@ const config_field_t controllers_config[] = {
      "finished pods that are kept"},
     {"concurrentWrites", CONFIG_INT, FIELD(concurrent_writes_max), 1, 4096,
      "API writes in progress"},
+    {"apiOnly", CONFIG_BOOL, FIELD(api_only), 0, 0,
+     "for tests: run only the controllers that Kubernetes has in its API server"},
     {0},
 };
 
@@ -689,12 +691,14 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
                        (long long)self->args->node_range_bits, self->args->pod_range);
     recorder_init(&self->recorder, "controllers", NULL, TAG_EVENT);
     discovery_start(&self->discovery, me, TAG_KINDS);
+    const controller_def_t *const *rows =
+        self->args->api_only ? controller_api_rows : controller_rows;
     size_t rows_len = 0;
-    while (controller_rows[rows_len]) rows_len++;
+    while (rows[rows_len]) rows_len++;
     self->all = mem_new(rows_len * sizeof *self->all);
     for (; self->all_len < rows_len; self->all_len++) {
         controller_t *c = &self->all[self->all_len];
-        *c = (controller_t){.def = controller_rows[self->all_len], .shell = self};
+        *c = (controller_t){.def = rows[self->all_len], .shell = self};
         add_follows(self, c);
     }
     for (size_t i = 0; i < self->followed.len; i++) open_cache(self, i, NULL);

@@ -24,6 +24,7 @@ typedef struct {
     const char *pki_dir;                   // the cluster's CA; NULL or "": nothing is signed
     bool allocate_node_ranges;             // true
     bool local_path_class;                 // true: there is a default storage class
+    bool api_only;                         // false; see controller_api_rows
 } controllers_args_t;
 extern const controllers_args_t controllers_args_default;
 extern const config_field_t controllers_config[]; // kind: Controllers

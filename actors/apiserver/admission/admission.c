@@ -106,3 +106,25 @@ const admission_plugin_t admission_plugins[] = {
     {"ResourceQuota", .validate = quota_validate}, // last: what others refuse is not charged
     {0},
 };
+static_assert(LENGTH_OF(admission_plugins) <= 64, "world_t has one bit for each plugin");
+
+// The others keep stored objects consistent, or guard the rights of users and nodes.
+static const char optional_plugins[] =
+    " ServiceAccount LimitRanger PodSecurity DefaultTolerationSeconds PersistentVolumeClaimResize "
+    "DefaultStorageClass RuntimeClass DefaultIngressClass PodTopologyLabels "
+    "ValidatingAdmissionPolicy ValidatingAdmissionWebhook ResourceQuota ";
+
+err_t admission_disable(const char *const *names, size_t len, uint64_t *ret_bits, why_t *why) {
+    *ret_bits = 0;
+    for (size_t i = 0; i < len; i++) {
+        CLEANUP(free_charp) char *word = str_printf(" %s ", names[i]);
+        size_t at = 0;
+        while (admission_plugins[at].name && !streq(admission_plugins[at].name, names[i])) at++;
+        if (!admission_plugins[at].name || !strstr(optional_plugins, word))
+            return why_set(why, ERR_INVALID,
+                           "admission plugin \"%s\" cannot be disabled; these can:%s", names[i],
+                           optional_plugins);
+        *ret_bits |= UINT64_C(1) << at;
+    }
+    return ERR_OK;
+}

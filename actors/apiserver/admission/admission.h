@@ -10,6 +10,9 @@ struct admission_plugin {
     bool (*validate)(deciding_t *d);
 };
 extern const admission_plugin_t admission_plugins[];
+// Sets the bit of each named plugin, by its index. ERR_INVALID names those that may be disabled.
+err_t admission_disable(const char *const *names, size_t len, uint64_t *ret_bits,
+                        why_t *why) MUST_USE;
 
 // ---- plugins of classes (admission_classes.c) ---------------------------------------------------
 bool set_storage_class(deciding_t *d);

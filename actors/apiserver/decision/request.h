@@ -100,6 +100,7 @@ typedef struct {
     int64_t event_ttl_ms;
     const scheme_t *scheme;            // NULL: the compiled kinds
     const admission_plugin_t *plugins; // admission.h; NULL: none
+    uint64_t disabled_plugins;         // a bit for each index of `plugins`
     const rights_t *rights;            // NULL: nothing is checked against them any more
     const tokens_t *tokens;            // of service accounts; NULL: none
     const answer_t *answers;           // to the calls of earlier decisions on this request

@@ -1,6 +1,7 @@
 // args - the configuration of an API server.
 #pragma once
 #include "runtime/api/kinds.h"
+#include "runtime/io/config.h"
 
 typedef struct {
     const char *service_range;          // cluster IPs
@@ -17,4 +18,5 @@ typedef struct {
     const char *encryption_keys; // file of keys for stored Secrets; NULL, "": not encrypted
     const scheme_t *scheme;      // kinds at start; NULL: the compiled ones
     bool without_first_objects;  // do not make the namespaces and the kubernetes service
+    config_strings_t disabled_plugins; // of admission, by name
 } apiserver_args_t;
