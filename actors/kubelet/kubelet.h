@@ -86,6 +86,7 @@ typedef struct {
     bool has_runtime;              // somebody else runs runtime/NODE: it outlives the kubelet
     // simulated: how long things take
     int64_t sim_sandbox_ms, sim_create_ms, sim_start_ms, sim_pull_ms, sim_stop_ms;
+    int64_t sim_task_ms; // init containers and those of Jobs end after this; default 0: never
     int64_t sim_exit_ms; // an end is written down this much later than it is told; default 0
     double sim_fault;    // probability that a call fails
     double sim_crash;    // probability per start that the container ends by itself within seconds

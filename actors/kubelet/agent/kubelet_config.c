@@ -121,6 +121,8 @@ const config_field_t kubelet_config[] = {
           "the same for an image; default 30ms"),
     FIELD("simulatedStop", CONFIG_DURATION_MS, sim_stop_ms, 0, 0,
           "the same for its end; default 50ms"),
+    FIELD("simulatedTask", CONFIG_DURATION_MS, sim_task_ms, 0, 0,
+          "how long simulated init containers and those of Jobs run; default: without end"),
     {0},
 };
 

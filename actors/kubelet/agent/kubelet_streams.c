@@ -8,11 +8,13 @@
 #include "actors/kubelet/agent/kubelet_stream.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/plan/pod_status.h"
+#include "actors/kubelet/simulated/sim_log.h"
 #include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/message/msg.h"
 #include <fcntl.h>
 #include <sys/epoll.h>
 #include <sys/inotify.h>
+#include <sys/mman.h>
 #include <unistd.h>
 
 enum {
@@ -30,6 +32,10 @@ typedef struct {
 } kubelet_streams_t;
 
 // ---- streams ----------------------------------------------------------------------------------
+static bool is_simulated(actor_t *me) {
+    return ((const kubelet_t *)actor_state(me))->args.simulated;
+}
+
 uint64_t stream_tag(const stream_t *s, stream_step_t step) {
     return module_tag(MODULE_STREAMS, s->number * 16 + step);
 }
@@ -264,10 +270,35 @@ static void open_log(actor_t *me, stream_t *s) {
     pump_log(me, s);
 }
 
+// A simulated container has no file: its log is written from its status, into memory.
+static void add_to_simulated_log(stream_t *s, const text_t *lines) {
+    (void)!write(s->file, text_str(lines), lines->len);
+}
+
+static void open_simulated_log(actor_t *me, stream_t *s, const Cri__ContainerStatus *status) {
+    text_t lines = {.arena = actor_arena(me)};
+    s->file = memfd_create("log", MFD_CLOEXEC);
+    if (s->file < 0 || !status) {
+        stream_end(me, s, ERR_IO, "the log cannot be opened");
+        return;
+    }
+    sim_log_print(&lines, status);
+    add_to_simulated_log(s, &lines);
+    s->ended |= status->finished_at != 0;
+    if (s->offset == 0 && s->tail >= 0) s->offset = logs_tail_offset(s->file, s->tail);
+    pump_log(me, s);
+}
+
 // `c` is NULL if the container has been removed, as in a restart of all containers.
 static void log_found(actor_t *me, stream_t *s, const Cri__Container *c, uint32_t attempt) {
     s->id = c ? str_dup(c->id) : NULL;
     s->ended = !c || c->state == CRI__CONTAINER_STATE__CONTAINER_EXITED;
+    if (c && is_simulated(me)) {
+        Cri__ContainerStatusRequest request = CRI__CONTAINER_STATUS_REQUEST__INIT;
+        request.container_id = s->id;
+        kubelet_ask_runtime(me, &request.base, stream_tag(s, STEP_SPEC));
+        return;
+    }
     char *dir = s->path;
     s->path = str_printf("%s/%u.log", dir, attempt);
     free(dir);
@@ -285,6 +316,13 @@ void kubelet_on_exec(actor_t *me, const message_t *msg, const void *body) {
         actor_fail(me, msg, ERR_BAD_REQUEST,
                    wanted->port ? "a port is at most 65535"
                                 : "you must specify at least one command for the container");
+        return;
+    }
+    if (is_simulated(me)) {
+        actor_fail(me, msg, ERR_BAD_REQUEST,
+                   arena_printf(actor_arena(me),
+                                "node %s is simulated: pod %s has no processes and no network",
+                                actor_name(me), or_empty(wanted->pod)));
         return;
     }
     stream_t *s =
@@ -407,6 +445,8 @@ static void on_reply(actor_t *me, const message_t *msg, const void *body) {
     stream_step_t step = (stream_step_t)(tag_id(msg->tag) % 16);
     if (step == STEP_LIST)
         listed(me, s, body);
+    else if (!s->kind)
+        open_simulated_log(me, s, ((const Cri__ContainerStatusResponse *)body)->status);
     else
         s->kind->heard(me, s, step, body);
 }
@@ -416,7 +456,7 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
     if (!s) return;
     stream_step_t step = (stream_step_t)(tag_id(msg->tag) % 16);
     const char *why = api_failure(actor_arena(me), failure->body).why;
-    if (step == STEP_LIST)
+    if (step == STEP_LIST || !s->kind)
         stream_end(me, s, failure->err, why);
     else
         s->kind->failed(me, s, step, failure->err, why);
@@ -494,6 +534,11 @@ void kubelet_stream_container_ended(actor_t *me, const Node__ContainerChange *de
         if (s->kind) {
             if (s->kind->deleted) s->kind->deleted(me, s, deleted);
             continue;
+        }
+        if (is_simulated(me) && !s->ended && s->file >= 0) {
+            text_t line = {.arena = actor_arena(me)};
+            sim_log_print_exit(&line, actor_wall_ms(me), deleted->exit_code);
+            add_to_simulated_log(s, &line);
         }
         s->ended = true;
         if (s->file >= 0) pump_log(me, s);

@@ -6,6 +6,7 @@
 #include "actors/kubelet/plan/pod_resolver.h"
 #include "actors/kubelet/plan/pod_resources.h"
 #include "actors/kubelet/plan/pod_status.h"
+#include "actors/kubelet/simulated/sim_script.h"
 #include "k8s/node_v1.pb-c.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/pod_level.h"
@@ -493,7 +494,7 @@ static void add_marks(const pod_scene_t *s, const pod_member_t *m, uint32_t atte
     const Meta__ObjectMeta *meta = s->pod->metadata;
     const Core__PodSpec *spec = s->pod->spec;
     config->labels = ARENA_ARRAY(arena, Cri__ContainerConfig__LabelsEntry *, 4);
-    config->annotations = ARENA_ARRAY(arena, Cri__ContainerConfig__AnnotationsEntry *, 6);
+    config->annotations = ARENA_ARRAY(arena, Cri__ContainerConfig__AnnotationsEntry *, 8);
 #define LABEL(k, v)                                                     \
     ADD_ENTRY(arena, config, labels, Cri__ContainerConfig__LabelsEntry, \
               cri__container_config__labels_entry__descriptor, k, v)
@@ -514,7 +515,19 @@ static void add_marks(const pod_scene_t *s, const pod_member_t *m, uint32_t atte
     NOTE(ANNOTATION_GRACE, str_number(arena, pod_grace_s(spec)));
     NOTE(ANNOTATION_SIZE, container_size_print(arena, &m->size));
 #undef LABEL
+}
+
+// Passes the pod's annotations for this container to the simulated runtime.
+static err_t add_script(const pod_scene_t *s, const pod_member_t *m, Cri__ContainerConfig *config,
+                        arena_t *arena, why_t *why) {
+    sim_script_t script;
+    if (!s->args->simulated) return ERR_OK;
+    err_t err = sim_script_read(s->pod, m->spec, &script, why);
+    if (err || sim_script_is_plain(&script)) return err;
+    NOTE(SIM_NOTE_SCRIPT, sim_script_print(arena, &script));
+    NOTE(SIM_NOTE_LOG, or_empty(script.log));
 #undef NOTE
+    return ERR_OK;
 }
 
 static err_t expand_all(env_t *env, const char *const *from, size_t len, const char ***ret_to,
@@ -553,6 +566,8 @@ err_t pod_container_config(const pod_scene_t *s, const pod_member_t *m, uint32_t
     if (!err) err = pod_add_volume_devices(s, c, config, arena, why);
     if (err) return err;
     add_marks(s, m, attempt, config, arena);
+    err = add_script(s, m, config, arena, why);
+    if (err) return err;
     config->log_path = arena_printf(arena, "%s/%u.log", c->name, attempt);
     config->stdin = c->stdin;
     config->stdin_once = c->stdinonce;

@@ -9,6 +9,7 @@
 #include "actors/kubelet/pod/pod_state.h"
 #include "actors/kubelet/pod/pull_secrets.h"
 #include "actors/kubelet/runtime/registry.h"
+#include "actors/kubelet/simulated/sim_script.h"
 #include "runtime/format/duration.h"
 
 static const char *image_of(actor_t *me, size_t at) {
@@ -66,8 +67,29 @@ static void image_is_missing(actor_t *me, size_t at) {
 }
 
 // ---- requests -----------------------------------------------------------------------------------
-static void ask_status(actor_t *me, op_t *op, const char *name) {
+// On a simulated node the pod's annotations may make the pull slow, or let it fail.
+static Cri__ImageSpec image_spec(actor_t *me, const op_t *op, const char *name) {
+    const pod_t *self = actor_state(me);
+    arena_t *arena = actor_arena(me);
     Cri__ImageSpec image = {.base.descriptor = &cri__image_spec__descriptor, .image = name};
+    if (!self->args->kubelet->simulated || op->kind == OP_PULLED_IMAGE) return image;
+    size_t at = pod_member_at(self, op->member);
+    sim_script_t script;
+    if (at == SIZE_MAX || sim_script_read(self->pod, self->members.at[at].spec, &script, NULL) ||
+        (script.pull_ms == SIM_UNSET && script.failure != SIM_FAILURE_PULL))
+        return image;
+    Cri__ImageSpec__AnnotationsEntry *note =
+        MSG_NEW(arena, Cri__ImageSpec__AnnotationsEntry,
+                cri__image_spec__annotations_entry__descriptor);
+    note->key = SIM_NOTE_SCRIPT;
+    note->value = sim_script_print(arena, &script);
+    image.annotations = arena_dup(arena, &note, sizeof(void *));
+    image.n_annotations = 1;
+    return image;
+}
+
+static void ask_status(actor_t *me, op_t *op, const char *name) {
+    Cri__ImageSpec image = image_spec(me, op, name);
     Cri__ImageStatusRequest request = {.base.descriptor = &cri__image_status_request__descriptor,
                                        .image = &image};
     pod_ask_runtime(me, op, &request.base, POD_CALL_TIMEOUT_MS);
@@ -80,7 +102,7 @@ static void ask_folder(actor_t *me, op_t *op, const char *name) {
 
 static void ask_pull(actor_t *me, op_t *op, const char *name, Cri__AuthConfig *credential) {
     op->began_ms = actor_now_ms(me);
-    Cri__ImageSpec image = {.base.descriptor = &cri__image_spec__descriptor, .image = name};
+    Cri__ImageSpec image = image_spec(me, op, name);
     Cri__PullImageRequest request = {.base.descriptor = &cri__pull_image_request__descriptor,
                                      .image = &image,
                                      .auth = credential};

@@ -6,6 +6,7 @@
 //
 // A container with a startup probe gets no other probe until that one has succeeded.
 #include "actors/kubelet/pod/pod_state.h"
+#include "actors/kubelet/simulated/sim_script.h"
 #include "runtime/actor/metrics.h"
 #include "runtime/base/utf8.h"
 #include <strings.h>
@@ -142,6 +143,27 @@ static void ask_network(actor_t *me, const op_t *op, const pod_member_t *m,
     pod_op_done(&refused);
 }
 
+// Returns true if the annotations of a simulated pod have made the probe fail.
+static bool fails_by_script(actor_t *me, const op_t *op, const pod_member_t *m,
+                            const pod_container_t *c) {
+    static const sim_failure_t failures[PROBE_KINDS] = {[PROBE_STARTUP] = SIM_FAILURE_STARTUP,
+                                                        [PROBE_LIVENESS] = SIM_FAILURE_LIVENESS,
+                                                        [PROBE_READINESS] = SIM_FAILURE_READINESS};
+    pod_t *self = actor_state(me);
+    sim_script_t script;
+    why_t why;
+    op_t taken;
+    if (!self->args->kubelet->simulated) return false;
+    const char *output =
+        sim_script_read(self->pod, m->spec, &script, &why)
+            ? why.text
+            : sim_script_probe(&script, failures[op->probe], actor_wall_ms(me) - c->started_ms);
+    if (!output || !pod_take_op(self, POD_TAG_OP + op->number, &taken)) return false;
+    pod_probe_heard(me, &taken, false, output);
+    pod_op_done(&taken);
+    return true;
+}
+
 void pod_probe_due(actor_t *me, uint64_t tag) {
     pod_t *self = actor_state(me);
     size_t member = (tag - POD_TAG_PROBE) / 4;
@@ -160,6 +182,7 @@ void pod_probe_due(actor_t *me, uint64_t tag) {
     op->probe = (int)kind;
     op->began_ms = actor_now_ms(me);
     int64_t timeout_ms = timeout_ms_of(probe);
+    if (fails_by_script(me, op, m, c)) return;
     if (!probe->handler->exec) {
         ask_network(me, op, m, probe->handler, timeout_ms);
         return;

@@ -5,6 +5,7 @@
 #include "actors/kubelet/kubelet.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/plan/pressure.h"
+#include "actors/kubelet/simulated/sim_script.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"
@@ -15,9 +16,11 @@ enum {
     TAG_TELL = 1,
     TAG_LATER = 1ull << 32,
     CRASH_MAX_MS = 5000,
+    ADDRESSES = 250,
     IMAGE_BYTES = 4 << 20,
     USE_CPU_MILLI = 10, // what a running container uses
     USE_MEMORY_BYTES = 16 << 20,
+    EXIT_NOT_STARTED = 128,
     EXIT_KILLED = 137,
     EXIT_TERMINATED = 143,
     ENDLESS = -1,
@@ -32,13 +35,17 @@ typedef struct {
 
 typedef struct {
     const sandbox_t *sandbox; // goes last
-    char *id, *name, *image, *hash, *size;
+    char *id, *name, *image, *hash, *size, *log;
+    int64_t stop_ms; // SIM_UNSET: as the args say
+    sim_failure_t failure;
+    const char *reason; // of its end; NULL: the usual one
     uint32_t attempt;
     Cri__ContainerState state;
     int64_t created_ms, started_ms, finished_ms;
     int exit_code;
     int64_t ends_after_ms; // by itself, with `own_exit_code`; ENDLESS: never
     int own_exit_code;
+    bool is_exact; // an annotation has set `ends_after_ms`
 } container_t;
 
 typedef enum {
@@ -46,8 +53,10 @@ typedef enum {
     LATER_CREATE,
     LATER_START,
     LATER_STOP,
+    LATER_KILL,
     LATER_STOP_SANDBOX,
     LATER_PULL,
+    LATER_FAILED_PULL,
     LATER_EXEC,
     LATER_CRASH,
     LATER_END,
@@ -113,24 +122,30 @@ static void container_free(container_t *c) {
     free(c->image);
     free(c->hash);
     free(c->size);
+    free(c->log);
     free(c);
 }
 
 // ---- later ------------------------------------------------------------------------------------
-static void do_later(actor_t *me, const message_t *msg, later_kind_t kind, const char *id,
-                     int64_t delay_ms) {
+static void do_exactly(actor_t *me, const message_t *msg, later_kind_t kind, const char *id,
+                       int64_t delay_ms) {
     sim_runtime_t *self = actor_state(me);
     later_t *l = NEW(later_t);
     *l = (later_t){.kind = kind,
                    .caller = msg ? actor_keep_caller(me, msg) : NULL,
                    .id = str_dup(id)};
-    // A fifth around the given time, so that a thousand nodes do not step in time.
     rng_t *rng = actor_rng(me);
-    int64_t jitter = delay_ms / 5;
-    if (jitter > 0) delay_ms += rng_between(rng, -jitter, jitter);
     l->fails = msg && self->args->sim_fault > 0 && rng_chance(rng, self->args->sim_fault);
     imap_put(&self->later, ++self->next, l);
     actor_timer(me, TAG_LATER + self->next, delay_ms);
+}
+
+// A fifth around the given time, so that a thousand nodes do not step in time.
+static void do_later(actor_t *me, const message_t *msg, later_kind_t kind, const char *id,
+                     int64_t delay_ms) {
+    int64_t jitter = delay_ms / 5;
+    if (jitter > 0) delay_ms += rng_between(actor_rng(me), -jitter, jitter);
+    do_exactly(me, msg, kind, id, delay_ms);
 }
 
 static void tell_end(actor_t *me, const char *id, int exit_code) {
@@ -178,6 +193,15 @@ static void reply_empty(actor_t *me, caller_t **caller, const ProtobufCMessageDe
     caller_reply(me, caller, reply);
 }
 
+// As containerd does it when the command cannot be run.
+static void fail_start(actor_t *me, container_t *c, caller_t **caller) {
+    c->state = CRI__CONTAINER_STATE__CONTAINER_EXITED;
+    c->finished_ms = actor_wall_ms(me);
+    c->exit_code = EXIT_NOT_STARTED;
+    c->reason = "StartError";
+    caller_fail(me, caller, ERR_INTERNAL, SIM_FAILED_ON_PURPOSE);
+}
+
 static void happen(actor_t *me, later_t *l) {
     sim_runtime_t *self = actor_state(me);
     container_t *c = map_get(&self->containers, l->id);
@@ -203,16 +227,22 @@ static void happen(actor_t *me, later_t *l) {
             caller_fail(me, &l->caller, ERR_NOT_FOUND, "no such container");
             break;
         }
+        if (c->failure == SIM_FAILURE_START) {
+            fail_start(me, c, &l->caller);
+            break;
+        }
         c->state = CRI__CONTAINER_STATE__CONTAINER_RUNNING;
         c->started_ms = actor_wall_ms(me);
         note_run(me, c, true);
         reply_empty(me, &l->caller, &cri__start_container_response__descriptor);
         if (self->args->sim_crash > 0 && rng_chance(actor_rng(me), self->args->sim_crash))
             do_later(me, NULL, LATER_CRASH, l->id, rng_between(actor_rng(me), 1, CRASH_MAX_MS));
-        if (c->ends_after_ms != ENDLESS) do_later(me, NULL, LATER_END, l->id, c->ends_after_ms);
+        if (c->ends_after_ms != ENDLESS)
+            (c->is_exact ? do_exactly : do_later)(me, NULL, LATER_END, l->id, c->ends_after_ms);
         break;
     case LATER_STOP:
-        if (c) end_container(me, c, EXIT_TERMINATED);
+    case LATER_KILL:
+        if (c) end_container(me, c, l->kind == LATER_KILL ? EXIT_KILLED : EXIT_TERMINATED);
         reply_empty(me, &l->caller, &cri__stop_container_response__descriptor);
         break;
     case LATER_STOP_SANDBOX:
@@ -226,11 +256,13 @@ static void happen(actor_t *me, later_t *l) {
         caller_reply(me, &l->caller, &reply.base);
         break;
     }
+    case LATER_FAILED_PULL: caller_fail(me, &l->caller, ERR_INTERNAL, SIM_FAILED_ON_PURPOSE); break;
     case LATER_EXEC: reply_empty(me, &l->caller, &cri__exec_sync_response__descriptor); break;
     case LATER_CRASH:
         if (c) end_container(me, c, 1);
         break;
     case LATER_END:
+        if (c && !c->finished_ms && c->failure == SIM_FAILURE_MEMORY) c->reason = "OOMKilled";
         if (c) end_container(me, c, c->own_exit_code);
         break;
     case LATER_EXITED:
@@ -264,6 +296,22 @@ static const char *address_of(actor_t *me, const sandbox_t *s) {
     return ip_print(actor_arena(me), ip_add(first, s->address));
 }
 
+static bool is_address_taken(const sim_runtime_t *self, uint32_t address) {
+    size_t at = 0;
+    void *value;
+    while (map_next(&self->sandboxes, &at, NULL, &value))
+        if (((const sandbox_t *)value)->address == address) return true;
+    return false;
+}
+
+// Addresses are shared only when a node has more pods than a range of 24 bits holds.
+static uint32_t next_address(sim_runtime_t *self) {
+    uint32_t address;
+    do address = 2 + self->address_next++ % ADDRESSES;
+    while (map_len(&self->sandboxes) < ADDRESSES && is_address_taken(self, address));
+    return address;
+}
+
 static void on_run_sandbox(actor_t *me, const message_t *msg, const void *body) {
     sim_runtime_t *self = actor_state(me);
     const Cri__PodSandboxConfig *config = ((const Cri__RunPodSandboxRequest *)body)->config;
@@ -278,7 +326,7 @@ static void on_run_sandbox(actor_t *me, const message_t *msg, const void *body) 
                      .uid = str_dup(config->metadata->uid),
                      .attempt = config->metadata->attempt,
                      .created_ms = actor_wall_ms(me),
-                     .address = 2 + self->address_next++ % 250};
+                     .address = next_address(self)};
     map_put(&self->sandboxes, s->id, s);
     do_later(me, msg, LATER_SANDBOX, s->id, self->args->sim_sandbox_ms);
 }
@@ -386,6 +434,19 @@ static void set_end(container_t *c, const Cri__ContainerConfig *config) {
     c->own_exit_code = streq(command, "false");
 }
 
+static void follow_script(container_t *c, const Cri__ContainerConfig *config, int64_t task_ms) {
+    sim_script_t script = sim_script_parse(note_of(config, SIM_NOTE_SCRIPT));
+    const char *log = note_of(config, SIM_NOTE_LOG);
+    c->log = *log ? str_dup(log) : NULL;
+    c->stop_ms = script.stop_ms;
+    c->failure = script.failure;
+    if (script.is_task && task_ms && c->ends_after_ms == ENDLESS) c->ends_after_ms = task_ms;
+    if (script.exit_ms == SIM_UNSET) return;
+    c->ends_after_ms = script.exit_ms == SIM_NEVER ? ENDLESS : script.exit_ms;
+    c->own_exit_code = (int)script.exit_code;
+    c->is_exact = true;
+}
+
 static void on_create(actor_t *me, const message_t *msg, const void *body) {
     sim_runtime_t *self = actor_state(me);
     const Cri__CreateContainerRequest *request = body;
@@ -406,6 +467,7 @@ static void on_create(actor_t *me, const message_t *msg, const void *body) {
                       .state = CRI__CONTAINER_STATE__CONTAINER_CREATED,
                       .created_ms = actor_wall_ms(me)};
     set_end(c, request->config);
+    follow_script(c, request->config, self->args->sim_task_ms);
     map_put(&self->containers, c->id, c);
     do_later(me, msg, LATER_CREATE, c->id, self->args->sim_create_ms);
 }
@@ -419,8 +481,15 @@ static void on_start(actor_t *me, const message_t *msg, const void *body) {
 static void on_stop(actor_t *me, const message_t *msg, const void *body) {
     sim_runtime_t *self = actor_state(me);
     const Cri__StopContainerRequest *request = body;
-    do_later(me, msg, LATER_STOP, request->container_id,
-             request->timeout > 0 ? self->args->sim_stop_ms : 1);
+    const container_t *c = map_get(&self->containers, request->container_id);
+    int64_t grace_ms = request->timeout * 1000;
+    if (!c || c->stop_ms == SIM_UNSET || c->finished_ms)
+        do_later(me, msg, LATER_STOP, request->container_id,
+                 request->timeout > 0 ? self->args->sim_stop_ms : 1);
+    else if (c->stop_ms < grace_ms)
+        do_exactly(me, msg, LATER_STOP, c->id, c->stop_ms);
+    else
+        do_exactly(me, msg, LATER_KILL, c->id, grace_ms);
 }
 
 static void on_remove(actor_t *me, const message_t *msg, const void *body) {
@@ -481,10 +550,12 @@ static void on_container_status(actor_t *me, const message_t *msg, const void *b
     s->started_at = c->started_ms * 1000000;
     s->finished_at = c->finished_ms * 1000000;
     s->exit_code = c->exit_code;
+    s->reason = or_empty(c->reason);
     s->image = MSG_NEW(arena, Cri__ImageSpec, cri__image_spec__descriptor);
     s->image->image = c->image;
     s->image_ref = c->image;
-    s->annotations = ARENA_ARRAY(arena, Cri__ContainerStatus__AnnotationsEntry *, 2);
+    s->annotations = ARENA_ARRAY(arena, Cri__ContainerStatus__AnnotationsEntry *, 3);
+    if (c->log) add_note(s, arena, SIM_NOTE_LOG, c->log);
     add_note(s, arena, ANNOTATION_HASH, c->hash);
     add_note(s, arena, ANNOTATION_SIZE, c->size);
     actor_reply(me, msg, &reply->base);
@@ -617,11 +688,21 @@ static void on_count(actor_t *me, const message_t *msg, const void *body) {
 }
 
 // ---- images, host, the rest -------------------------------------------------------------------
+// An image comes with a script only if its pull is to be slow or to fail. Returns "" for others.
+static const char *script_of(const Cri__ImageSpec *image) {
+    return image && image->n_annotations ? image->annotations[0]->value : "";
+}
+
 static void on_pull(actor_t *me, const message_t *msg, const void *body) {
     sim_runtime_t *self = actor_state(me);
     const Cri__PullImageRequest *request = body;
-    do_later(me, msg, LATER_PULL, request->image ? request->image->image : "",
-             self->args->sim_pull_ms);
+    const char *image = request->image ? request->image->image : "";
+    sim_script_t script = sim_script_parse(script_of(request->image));
+    later_kind_t kind = script.failure == SIM_FAILURE_PULL ? LATER_FAILED_PULL : LATER_PULL;
+    if (script.pull_ms == SIM_UNSET)
+        do_later(me, msg, kind, image, self->args->sim_pull_ms);
+    else
+        do_exactly(me, msg, kind, image, script.pull_ms);
 }
 
 static void on_image_status(actor_t *me, const message_t *msg, const void *body) {
@@ -630,7 +711,7 @@ static void on_image_status(actor_t *me, const message_t *msg, const void *body)
     Cri__ImageStatusResponse *reply =
         MSG_NEW(arena, Cri__ImageStatusResponse, cri__image_status_response__descriptor);
     reply->image = MSG_NEW(arena, Cri__Image, cri__image__descriptor);
-    reply->image->id = request->image ? request->image->image : "";
+    reply->image->id = request->image && !*script_of(request->image) ? request->image->image : "";
     reply->image->size = IMAGE_BYTES;
     actor_reply(me, msg, &reply->base);
 }
