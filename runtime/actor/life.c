@@ -345,7 +345,9 @@ static void restart_group(stage_t *s, actor_t *a, int64_t at_us) {
 static void crashed(stage_t *s, actor_t *a, bool counts) {
     a->life = LIFE_BACKOFF;
     a->restarts++;
-    int64_t wait_ms = 0;
+    // A policy with one fixed delay applies it to kills, too.
+    bool is_fixed = a->policy.backoff_first_ms == a->policy.backoff_max_ms;
+    int64_t wait_ms = is_fixed ? a->policy.backoff_first_ms : 0;
     if (counts) {
         if (!within_budget(s, a)) {
             escalate(s, a);

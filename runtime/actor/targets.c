@@ -61,6 +61,13 @@ static bool is_plumbing(const char *role) {
     return streq(role, "system") || streq(role, "steward") || streq(role, "cli");
 }
 
+// A kubelet that has not the name of its host is a node of its own, such as a simulated one.
+static bool is_guest_node(const char *target, const Actor__ActorInfo *a) {
+    if (!has_prefix(target, "node/") || !has_prefix(a->address, "kubelet/")) return false;
+    return !pattern_matches(target + 5, a->host) &&
+           pattern_matches(target + 5, a->address + strlen("kubelet/"));
+}
+
 static bool target_matches(const char *target, const Actor__ActorInfo *a) {
     if (has_prefix(target, "process/")) return pattern_matches(target + 8, a->process);
     if (has_prefix(target, "node/")) return pattern_matches(target + 5, a->host);
@@ -70,10 +77,11 @@ static bool target_matches(const char *target, const Actor__ActorInfo *a) {
 
 bool target_means(const char *target, const Actor__ActorInfo *actor) {
     const char *colon = strchr(target, ':');
-    if (target_matches(target, actor)) return true;
+    if (target_matches(target, actor) || is_guest_node(target, actor)) return true;
     if (!colon) return false;
     char *one = str_dup_n(target, (size_t)(colon - target));
-    bool means = target_matches(one, actor) || target_matches(colon + 1, actor);
+    bool means = target_matches(one, actor) || target_matches(colon + 1, actor) ||
+                 is_guest_node(one, actor) || is_guest_node(colon + 1, actor);
     free(one);
     return means;
 }
@@ -83,6 +91,16 @@ static err_t nobody(const resolver_t *r, const char *target) {
                        : has_prefix(target, "node/")  ? "node"
                                                       : "actor";
     return why_set(r->why, ERR_NOT_FOUND, "no %s matches \"%s\"", what, target);
+}
+
+// Returns "kubelet/NAME" for a "node/NAME" that names guest nodes and no host; else the target.
+static const char *as_guest_node(const resolver_t *r, const char *target) {
+    bool names_guest = false;
+    for (size_t i = 0; i < r->actors->n_actors; i++) {
+        if (target_matches(target, r->actors->actors[i])) return target;
+        names_guest |= is_guest_node(target, r->actors->actors[i]);
+    }
+    return names_guest ? arena_printf(r->arena, "kubelet/%s", target + strlen("node/")) : target;
 }
 
 // The processes that this target names, or that run what it names.
@@ -197,9 +215,9 @@ static err_t on_the_bus(resolver_t *r, const char *target) {
     const char *colon = colon_of(r, target);
     const char *one = colon ? arena_strndup(r->arena, target, (size_t)(colon - target)) : target;
     words_t from = {0}, to = {0};
-    err_t err = end_patterns(r, one, &from);
+    err_t err = end_patterns(r, as_guest_node(r, one), &from);
     if (!err && colon)
-        err = end_patterns(r, colon + 1, &to);
+        err = end_patterns(r, as_guest_node(r, colon + 1), &to);
     else if (!err)
         vec_push(&to, "");
     bool border = is_process_or_node(one) || (colon && is_process_or_node(colon + 1));
@@ -285,8 +303,12 @@ static err_t resolve(resolver_t *r, const char *target) {
         kind == ACTOR__FAULT_RULE__KIND__DISK_FULL || kind == ACTOR__FAULT_RULE__KIND__CPU;
     if (kind == ACTOR__FAULT_RULE__KIND__HANG && is_process_or_node(target))
         return why_set(r->why, ERR_BAD_REQUEST, "\"%s\": only an actor can hang", target);
-    return of_process || is_process_or_node(target) ? on_processes(r, target)
-                                                    : on_actors(r, target);
+    const char *meant = as_guest_node(r, target);
+    if (of_process && meant != target)
+        return why_set(r->why, ERR_BAD_REQUEST,
+                       "\"%s\" shares its process with other nodes: %s needs that process", target,
+                       fault_kind_name(kind));
+    return of_process || is_process_or_node(meant) ? on_processes(r, meant) : on_actors(r, meant);
 }
 
 err_t targets_resolve(arena_t *arena, const Actor__ActorInfos *actors, const fault_wish_t *wish,

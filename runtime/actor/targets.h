@@ -7,6 +7,7 @@
 //
 // Who kills a process or a node by name kills its processes; who slows the disk of an actor slows
 // its process'. A process' or node's name cuts at its border: inside, it goes on speaking.
+// A simulated node has no host of its own: node/NAME is then its kubelet.
 #pragma once
 #include "runtime/base/arena.h"
 #include "runtime/base/why.h"

@@ -281,6 +281,8 @@ static bool is_meant(const words_t *targets, const Actor__FaultRule *pause) {
         const char *target = targets->at[i];
         bool is_there = has_prefix(target, "node/") && has_prefix(address, "process/") &&
                         pattern_matches(target + strlen("node/"), pause->host);
+        is_there |= has_prefix(target, "node/") && has_prefix(address, "kubelet/") &&
+                    pattern_matches(target + strlen("node/"), address + strlen("kubelet/"));
         size_t role_len = strcspn(address, "/");
         bool is_role = strlen(target) == role_len && !strncmp(target, address, role_len);
         if (is_there || is_role || pattern_matches(target, address)) return true;
