@@ -4,6 +4,7 @@ _troupe() {
     if [ "$COMP_CWORD" -eq 1 ]; then words=$(troupe --help | awk '/^  [a-z]/ {print $1}')
     elif [[ $cur == -* ]]; then words=$(troupe "$verb" --help 2> /dev/null | grep -oE -- '--[a-z][a-z-]*')
     elif [ "$verb" = config ]; then words=$(troupe config | awk '{print $1}')
+    elif [ "$verb" = dev ] && [ "$COMP_CWORD" -eq 2 ]; then words="reset save restore assets"
     elif [ "$verb" = node ]; then words="ps rm"
     elif [ "$verb" = token ]; then words="create list delete"; fi
     COMPREPLY=($(compgen -W "$words" -- "$cur"))

@@ -1,5 +1,6 @@
 #include "actors/proxy/nftables/nft_load.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/dev/envtest.h"
 #include "runtime/io/config_tree.h"
 
 static const cmd_t commands[] = {
@@ -14,6 +15,7 @@ static const cmd_t commands[] = {
     {"timeouts", "show or set how soon a machine counts as failed", cmd_timeouts},
     {"network", "show or set load balancers, ingress, policies and the pod network", cmd_network},
     {"up", "start a cluster on this machine", cmd_up},
+    {"dev", "start a cluster for tests, with simulated nodes and without root", cmd_dev},
     {"run", "start the processes of a topology file", cmd_run},
     {"down", "stop what `up` or `run` started; containers continue", cmd_down},
     {"reset", "remove containers, mounts and network rules of a stopped node", cmd_reset},
@@ -81,6 +83,7 @@ static int unknown_verb(const char *verb) {
 }
 
 int troupe_main(int argc, char **argv) {
+    if (argc > 0 && envtest_is_program(argv[0])) return envtest_main(argc, argv);
     if (argc < 2) {
         print_overview(stderr);
         return err_exit_code(ERR_USAGE);

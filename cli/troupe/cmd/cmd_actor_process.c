@@ -24,6 +24,7 @@
 #include <unistd.h>
 
 enum { REPORTS_PER_HANG = 4, SERVES_LOOK_MS = 100 };
+enum { SIMULATED_BOOT_MS = 3000 }; // a killed simulated node is down long enough to be NotReady
 enum { PREPARE_STOP_MS = 500 }; // the parent may kill this process 1 s after SIGTERM
 
 typedef struct {
@@ -135,10 +136,12 @@ static err_t spawn_actor(cell_t *cell, const home_t *home, const char *name, why
     err_t e = process_add_dispatcher(cell->p, home->dispatcher->name, why);
     if (e && e != ERR_EXISTS) return e;
     e = role_args(role, cell->topology, home->actor, cell->arena, &args, why);
-    if (!e) e = spawn_companion(cell, role, name, args, why);
-    if (!e)
-        e = process_spawn(cell->p, home->dispatcher->name, role->def, name, args,
-                          &(restart_policy_t){.strategy = home->dispatcher->strategy}, why);
+    restart_policy_t policy = {.strategy = home->dispatcher->strategy};
+    if (!e && role_is_simulated(role, args))
+        policy.backoff_first_ms = policy.backoff_max_ms = SIMULATED_BOOT_MS;
+    else if (!e)
+        e = spawn_companion(cell, role, name, args, why);
+    if (!e) e = process_spawn(cell->p, home->dispatcher->name, role->def, name, args, &policy, why);
     return e ? why_wrap(why, e, "%s/%s", role->role, name) : ERR_OK;
 }
 
@@ -340,7 +343,7 @@ static err_t run(const child_options_t *o, arena_t *arena, why_t *why) {
     topology.folder = cell.folder;
     if (!e)
         e = process_new(&(process_options_t){.name = cell.of.name,
-                                             .host = o->vars.node,
+                                             .host = cell.of.host ? cell.of.host : o->vars.node,
                                              .may_speak_as = may_speak_as,
                                              .may_speak_as_arg = &topology,
                                              .machines = cell.folder,

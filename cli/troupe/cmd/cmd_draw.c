@@ -47,9 +47,7 @@ static err_t parts_of_files(arena_t *arena, const char *const *files, size_t len
 
 static err_t parts_of_cluster(arena_t *arena, const draw_t *draw, cluster_parts_t *ret,
                               why_t *why) {
-    const char *run = vars_absolute(arena, draw->run);
-    client_options_t to = {.socket = draw->socket ? draw->socket
-                                                  : arena_printf(arena, "%s/troupe.sock", run),
+    client_options_t to = {.socket = vars_socket(arena, draw->socket, draw->run),
                            .timeout_ms = DRAW_TIMEOUT_MS};
     client_t *client;
     err_t err = client_new(&to, &client, why);
@@ -68,7 +66,7 @@ static err_t parts_of_cluster(arena_t *arena, const draw_t *draw, cluster_parts_
 }
 
 err_t cmd_draw(int argc, char **argv, why_t *why) {
-    draw_t draw = {.run = "/run/troupe"};
+    draw_t draw = {0};
     const char *files[DRAW_FILES_MAX];
     size_t files_len;
     err_t err =

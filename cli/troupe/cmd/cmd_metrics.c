@@ -4,6 +4,7 @@
 #include "cli/troupe/backup/backup_folder.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/topology/last_start.h"
+#include "cli/troupe/topology/vars.h"
 #include "runtime/actor/metrics.h"
 #include "runtime/base/log.h"
 
@@ -51,7 +52,7 @@ static void print_backup(arena_t *arena, const char *data) {
 }
 
 err_t cmd_metrics(int argc, char **argv, why_t *why) {
-    metrics_t m = {.run = "/run/troupe", .data = "/var/lib/troupe"};
+    metrics_t m = {.data = "/var/lib/troupe"};
     size_t positional_len;
     err_t e = options_parse(options, argc - 1, argv + 1, &m, NULL, 0, &positional_len, why);
     if (e) return e;
@@ -60,8 +61,7 @@ err_t cmd_metrics(int argc, char **argv, why_t *why) {
                         "Prints the counters of every actor in Prometheus' text format.", options);
     if (!getenv("TROUPE_LOG")) log_set_level(LOG_LEVEL_ERROR);
     arena_t arena = {0};
-    client_options_t to = {.socket =
-                               m.socket ? m.socket : arena_printf(&arena, "%s/troupe.sock", m.run),
+    client_options_t to = {.socket = vars_socket(&arena, m.socket, m.run),
                            .timeout_ms = TIMEOUT_MS};
     client_t *client;
     e = client_new(&to, &client, why);

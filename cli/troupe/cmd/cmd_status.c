@@ -1,5 +1,6 @@
 // status: the state of the cluster at a glance, and the next step if something is wrong.
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/dev/dev_folder.h"
 #include "cli/troupe/view/status_query.h"
 
 typedef struct {
@@ -25,8 +26,13 @@ err_t cmd_status(int argc, char **argv, why_t *why) {
                         options);
     arena_t arena = {0};
     cluster_status_t now = {0};
+    topology_vars_t *vars = &status.ops.vars;
+    if (!vars->run && !vars->data) vars->run = vars_socket_folder(&arena);
+    bool is_dev = vars->run && !vars->data && dev_folder_is(vars->run);
+    if (is_dev) vars->data = vars->run;
     err = store_vars_complete(&arena, &status.ops.vars, why);
     if (!err) err = status_query(&status.ops, &arena, &now, why);
+    if (is_dev) now.backup = NULL; // it makes none
     if (!err) {
         text_t out = TEXT_HEAP;
         cluster_status(&now, &out);

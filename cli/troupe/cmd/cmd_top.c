@@ -2,6 +2,7 @@
 #include "cli/client/client.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/topology/vars.h"
 #include "cli/troupe/view/top_view.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/msg.h"
@@ -118,7 +119,7 @@ static err_t show(client_t *client, const top_t *top, why_t *why) {
 }
 
 err_t cmd_top(int argc, char **argv, why_t *why) {
-    top_t top = {.run = "/run/troupe", .interval_s = TOP_INTERVAL_S};
+    top_t top = {.interval_s = TOP_INTERVAL_S};
     size_t positional_len;
     err_t err = options_parse(options, argc - 1, argv + 1, &top, NULL, 0, &positional_len, why);
     if (err) return err;
@@ -132,8 +133,7 @@ err_t cmd_top(int argc, char **argv, why_t *why) {
         return why_set(why, ERR_USAGE, "--interval must be 1 to 3600 seconds");
     if (!getenv("TROUPE_LOG")) log_set_level(LOG_LEVEL_ERROR);
     arena_t arena = {0};
-    client_options_t to = {.socket = top.socket ? top.socket
-                                                : arena_printf(&arena, "%s/troupe.sock", top.run),
+    client_options_t to = {.socket = vars_socket(&arena, top.socket, top.run),
                            .timeout_ms = TOP_TIMEOUT_MS};
     client_t *client;
     err = client_new(&to, &client, why);

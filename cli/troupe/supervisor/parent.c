@@ -458,7 +458,8 @@ static bool stop_next(parent_t *p) {
 static void on_signal(parent_t *p) {
     struct signalfd_siginfo info;
     if (read(p->signal_fd, &info, sizeof info) != (ssize_t)sizeof info) return;
-    if (p->stopping) { // asked twice: no more patience
+    if (p->stopping || p->options->kills_at_stop) { // asked twice: no more patience
+        p->stopping = true;
         for (size_t i = 0; i < p->len; i++)
             if (p->children[i].pid) pidfd_send_signal(p->children[i].pidfd, SIGKILL, NULL, 0);
         return;

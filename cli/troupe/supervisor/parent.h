@@ -14,6 +14,7 @@ typedef struct {
     int lock_fd;                // the data folder's lock, handed to every child
     int status_fd;              // told "ready" and "failed …" (child_status.h); -1: nobody
     machine_watch_t *watch;     // says when all children must start again; borrowed
+    bool kills_at_stop;         // children get SIGKILL at once: no container outlives them
 } parent_options_t;
 
 enum { PAUSE_MAX_MS = 3600 * 1000 };

@@ -1,4 +1,5 @@
 #include "cli/troupe/topology/role.h"
+#include "actors/kubelet/kubelet.h"
 #include "runtime/format/ip.h"
 #include <unistd.h>
 
@@ -95,6 +96,10 @@ err_t role_args(const role_t *role, const topology_t *t, const topology_actor_t 
     if (!e && actor->set)
         e = config_read_map(arena, t->file, actor->set, role->config_kind, role->config, args, why);
     return e;
+}
+
+bool role_is_simulated(const role_t *role, const void *args) {
+    return streq(role->role, "kubelet") && ((const kubelet_args_t *)args)->simulated;
 }
 
 bool role_is_in(const topology_t *t, const char *role) { return find_actor(t, role, NULL); }

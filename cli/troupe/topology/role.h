@@ -38,6 +38,8 @@ const char *role_file(arena_t *arena, const topology_t *t, const topology_actor_
 // which must outlive the actor.
 err_t role_args(const role_t *role, const topology_t *t, const topology_actor_t *actor,
                 arena_t *arena, const void **ret_args, why_t *why) MUST_USE;
+// Returns true for the kubelet of a simulated node, which needs no companion.
+bool role_is_simulated(const role_t *role, const void *args);
 bool role_is_in(const topology_t *t, const char *role); // has the topology such an actor?
 // Returns the args of the topology's first actor of this role; NULL: none, or its file is wrong.
 const void *role_first_args(const char *role, const topology_t *t, arena_t *arena);

@@ -263,6 +263,9 @@ static err_t read_connect(reader_t *r, const node_t *n, void *into) {
 static err_t process_name_of(reader_t *r, const node_t *n, void *into) {
     return read_name_with(r, n, "/", &((topology_process_t *)into)->name);
 }
+static err_t process_host(reader_t *r, const node_t *n, void *into) {
+    return read_name(r, n, &((topology_process_t *)into)->host);
+}
 static err_t process_dispatchers(reader_t *r, const node_t *n, void *into) {
     topology_process_t *p = into;
     return read_list(r, n, sizeof *p->dispatchers, read_dispatcher, &p->dispatchers,
@@ -330,7 +333,8 @@ static err_t read_process(reader_t *r, const node_t *n, void *into) {
     static const member_t members[] = {
         {"name", true, process_name_of},    {"dispatchers", true, process_dispatchers},
         {"listen", false, process_listens}, {"connect", false, process_connects},
-        {"hangAfter", false, process_hang}, {"mesh", false, process_mesh}};
+        {"hangAfter", false, process_hang}, {"mesh", false, process_mesh},
+        {"host", false, process_host}};
     topology_process_t *p = into;
     p->line = n->line;
     p->hang_ms = HANG_DEFAULT_MS;

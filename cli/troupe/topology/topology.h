@@ -51,6 +51,7 @@ typedef struct {
 
 typedef struct {
     const char *name;
+    const char *host; // the machine that it stands for; NULL: this one, ${node}
     topology_dispatcher_t *dispatchers;
     size_t dispatchers_len;
     listen_options_t *listens;

@@ -72,6 +72,19 @@ static err_t complete_node_ip(arena_t *arena, topology_vars_t *vars, why_t *why)
     return ERR_OK;
 }
 
+const char *vars_socket(arena_t *arena, const char *socket, const char *run) {
+    if (!socket && !run) socket = getenv("TROUPE_SOCKET");
+    if (!is_empty(socket)) return socket;
+    return arena_printf(arena, "%s/troupe.sock", vars_absolute(arena, run ? run : "/run/troupe"));
+}
+
+const char *vars_socket_folder(arena_t *arena) {
+    const char *socket = getenv("TROUPE_SOCKET");
+    if (is_empty(socket)) return NULL;
+    socket = vars_absolute(arena, socket);
+    return arena_strndup(arena, socket, (size_t)(strrchr(socket, '/') - socket));
+}
+
 const char *vars_data(arena_t *arena, const topology_vars_t *vars) {
     return vars_absolute(arena, vars->data ? vars->data : "/var/lib/troupe");
 }

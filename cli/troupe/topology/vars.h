@@ -27,6 +27,11 @@
 // the last start on the data folder. A detected address is detected again (node_address.h);
 // --node-ip auto does so without regard to the last one. In the arena.
 err_t vars_complete(arena_t *arena, topology_vars_t *vars, why_t *why) MUST_USE;
+// Returns the command socket for a verb that only reads: `socket`, else the one in the folder
+// `run`, else $TROUPE_SOCKET, else the usual one. The first two may be NULL. In the arena.
+const char *vars_socket(arena_t *arena, const char *socket, const char *run);
+// Returns the folder of $TROUPE_SOCKET; NULL: it is not set. In the arena.
+const char *vars_socket_folder(arena_t *arena);
 // The data folder, also before vars_complete. In the arena.
 const char *vars_data(arena_t *arena, const topology_vars_t *vars);
 // `path` itself if it is absolute, else below the current folder. In the arena.

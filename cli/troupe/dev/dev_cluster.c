@@ -1,0 +1,260 @@
+#include "cli/troupe/dev/dev_cluster.h"
+#include "cli/troupe/admin/admin_api.h"
+#include "cli/troupe/admin/kubeconfig.h"
+#include "cli/troupe/dev/dev_folder.h"
+#include "cli/troupe/supervisor/child_status.h"
+#include "cli/troupe/supervisor/parent.h"
+#include "cli/troupe/topology/lock.h"
+#include "runtime/api/helpers/pod.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
+#include "runtime/base/log.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <sys/pidfd.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/signalfd.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+enum {
+    LISTENER_FD_MIN = 64, // above those that children get at fixed numbers
+    KEY_MAX_BYTES = 1 << 16,
+    READY_TIMEOUT_MS = 120 * 1000,
+    CONNECT_MS = 250, // signals are checked between two attempts
+    CALL_MS = 10 * 1000,
+    CHILDREN_GONE_MS = 5000,
+};
+
+static const char *path_of(dev_cluster_t *c, const char *name) {
+    return arena_printf(&c->arena, "%s/%s", c->folder, name);
+}
+
+// ---- before the start ---------------------------------------------------------------------------
+static err_t open_signals(dev_cluster_t *c, why_t *why) {
+    static const int signals[] = {SIGINT, SIGTERM, SIGHUP, SIGQUIT};
+    sigset_t set;
+    sigemptyset(&set);
+    for (size_t i = 0; i < LENGTH_OF(signals); i++) sigaddset(&set, signals[i]);
+    struct sigaction hangup;
+    if (!sigaction(SIGHUP, NULL, &hangup) && hangup.sa_handler == SIG_IGN)
+        sigdelset(&set, SIGHUP); // nohup
+    sigprocmask(SIG_BLOCK, &set, NULL);
+    signal(SIGPIPE, SIG_IGN);
+    signal(SIGCHLD, SIG_DFL); // ignored, it would discard exit codes
+    c->signal_fd = signalfd(-1, &set, SFD_CLOEXEC | SFD_NONBLOCK);
+    return c->signal_fd < 0 ? why_errno(why, errno, "signalfd") : ERR_OK;
+}
+
+// The parent keeps the socket open. So no other program can take the port, and connections wait
+// while a master restarts.
+static err_t open_listener(dev_cluster_t *c, const dev_options_t *o, int *ret_fd, why_t *why) {
+    const char *address = o->address ? o->address : "127.0.0.1";
+    const int yes = 1;
+    struct sockaddr_storage at;
+    socklen_t len = ip_to_sockaddr(ip_parse(address), (uint16_t)o->port, &at);
+    CLEANUP(close_fdp) int fd = socket(at.ss_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+    if (fd < 0 || setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes) ||
+        bind(fd, (struct sockaddr *)&at, len) || listen(fd, SOMAXCONN) ||
+        getsockname(fd, (struct sockaddr *)&at, &len) ||
+        (*ret_fd = fcntl(fd, F_DUPFD, LISTENER_FD_MIN)) < 0)
+        return why_errno(why, errno, "listen on %s",
+                         ip_with_port(&c->arena, address, (int)o->port));
+    c->server = arena_printf(&c->arena, "https://%s",
+                             ip_with_port(&c->arena, address, ip_port_of_sockaddr(&at)));
+    return ERR_OK;
+}
+
+static err_t write_file(dev_cluster_t *c, const char *name, const char *text, why_t *why) {
+    return fs_replace_unsynced(path_of(c, name), text, strlen(text), 0600, why);
+}
+
+static err_t write_configuration(dev_cluster_t *c, const dev_options_t *o, int listener_fd,
+                                 why_t *why) {
+    const char *const files[][3] = {{"apiserver.yaml", "ApiServer", o->apiserver_lines},
+                                    {"gateway.yaml", "Gateway", o->gateway_lines},
+                                    {"disk.yaml", "Disk", o->disk_lines},
+                                    {"backup.yaml", "Backup", "interval: 0s\n"}};
+    CLEANUP(text_done) text_t topology = TEXT_HEAP;
+    dev_topology_print(&topology, &o->shape, listener_fd);
+    err_t err = write_file(c, "topology.yaml", text_str(&topology), why);
+    for (size_t i = 0; i < LENGTH_OF(files) && !err; i++)
+        if (files[i][2])
+            err =
+                write_file(c, files[i][0],
+                           arena_printf(&c->arena, "kind: %s\n%s", files[i][1], files[i][2]), why);
+    if (!err && o->store_dir && symlink(o->store_dir, path_of(c, "master-1")) < 0)
+        err = why_errno(why, errno, "link to %s", o->store_dir);
+    return err;
+}
+
+// All masters share the folder of keys, so it must be complete before they start.
+static err_t write_keys(dev_cluster_t *c, const dev_options_t *o, why_t *why) {
+    const kubeconfig_t config = {.server = c->server, .user = "admin"};
+    text_t key = {.arena = &c->arena};
+    pki_ca_t *ca = NULL;
+    err_t err = pki_open_or_create(path_of(c, "pki"), &ca, why);
+    pki_close(&ca);
+    if (!err && o->signing_key) err = fs_read(o->signing_key, KEY_MAX_BYTES, &key, why);
+    if (!err && o->signing_key) err = write_file(c, "pki/sa.key", text_str(&key), why);
+    if (err) return err;
+    return kubeconfig_save(path_of(c, DEV_KUBECONFIG), path_of(c, "pki"), &config, "system:masters",
+                           why);
+}
+
+// ---- the parent ---------------------------------------------------------------------------------
+// The parent has a session of its own: Ctrl-C and Ctrl-Z must not reach the cluster.
+static void detach(const char *log) {
+    struct rlimit files;
+    setsid();
+    prctl(PR_SET_NAME, "troupe:parent");
+    if (getrlimit(RLIMIT_NOFILE, &files) == 0)
+        setrlimit(RLIMIT_NOFILE, &(struct rlimit){files.rlim_max, files.rlim_max});
+    CLEANUP(close_fdp) int null_fd = open("/dev/null", O_RDWR | O_CLOEXEC);
+    dup2(null_fd, STDIN_FILENO);
+    dup2(null_fd, STDOUT_FILENO);
+    CLEANUP(close_fdp)
+    int log_fd = log ? open(log, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600) : -1;
+    if (log_fd >= 0) dup2(log_fd, STDERR_FILENO);
+}
+
+static _Noreturn void be_parent(dev_cluster_t *c, const dev_options_t *o, pid_t starter,
+                                int status_fd) {
+    const char *file = path_of(c, "topology.yaml");
+    const char *log = o->logs_to_stderr ? NULL : path_of(c, DEV_LOG);
+    const topology_vars_t vars = {c->folder, c->folder, c->folder, "master-1", "127.0.0.1"};
+    topology_t topology;
+    why_t why;
+    detach(log);
+    prctl(PR_SET_PDEATHSIG, SIGTERM);
+    if (getppid() != starter) raise(SIGTERM);
+    err_t err = topology_load(&c->arena, file, &vars, &topology, &why);
+    if (!err)
+        err = parent_run(&(parent_options_t){.topology = &topology,
+                                             .topology_file = file,
+                                             .log = log,
+                                             .lock_fd = c->lock_fd,
+                                             .status_fd = status_fd,
+                                             .watch = machine_watch_new(&topology, file, false),
+                                             .kills_at_stop = true},
+                         &why);
+    if (err) child_status_send(status_fd, "failed", why.text);
+    dev_folder_remove(c->folder);
+    _exit(err_exit_code(err));
+}
+
+static err_t start_parent(dev_cluster_t *c, const dev_options_t *o, why_t *why) {
+    int pipe_fds[2];
+    if (pipe2(pipe_fds, O_CLOEXEC | O_NONBLOCK) < 0) return why_errno(why, errno, "pipe");
+    c->status_fd = pipe_fds[0];
+    CLEANUP(close_fdp) int write_fd = pipe_fds[1];
+    pid_t starter = getpid(), pid = fork();
+    if (pid < 0) return why_errno(why, errno, "fork");
+    if (pid == 0) be_parent(c, o, starter, write_fd);
+    c->parent_fd = pidfd_open(pid, 0);
+    return c->parent_fd < 0 ? why_errno(why, errno, "pidfd_open") : ERR_OK;
+}
+
+static err_t await_processes(dev_cluster_t *c, why_t *why) {
+    text_t heard = {.arena = &c->arena}, line = {.arena = &c->arena};
+    const char *word, *sentence;
+    for (bool is_open = true; !child_status_next(&heard, &line, &word, &sentence);) {
+        struct pollfd fds[] = {{c->signal_fd, POLLIN, 0}, {c->status_fd, POLLIN, 0}};
+        if (!is_open) return why_set(why, ERR_UNAVAILABLE, "the cluster ended while it started");
+        if (poll(fds, LENGTH_OF(fds), READY_TIMEOUT_MS) == 0)
+            return why_set(why, ERR_TIMEOUT, "the processes did not start; see --verbose");
+        if (fds[0].revents) return why_set(why, ERR_CANCELLED, "interrupted");
+        is_open = child_status_read(c->status_fd, &heard);
+    }
+    return streq(word, "ready") ? ERR_OK : why_set(why, ERR_UNAVAILABLE, "%s", sentence);
+}
+
+err_t dev_cluster_start(dev_cluster_t *c, const dev_options_t *o, why_t *why) {
+    *c = (dev_cluster_t){.lock_fd = -1, .signal_fd = -1, .parent_fd = -1, .status_fd = -1};
+    CLEANUP(close_fdp) int listener_fd = -1;
+    err_t err = open_signals(c, why);
+    if (!err) err = open_listener(c, o, &listener_fd, why);
+    if (!err) err = dev_folder_make(&c->arena, &c->folder, &c->lock_fd, why);
+    if (err) return err;
+    c->socket = path_of(c, "troupe.sock");
+    err = write_configuration(c, o, listener_fd, why);
+    if (!err) err = write_keys(c, o, why);
+    if (!err) err = start_parent(c, o, why);
+    return err ? err : await_processes(c, why);
+}
+
+// ---- until it is ready --------------------------------------------------------------------------
+static bool takes_pods(const Core__Node *node) {
+    for (size_t i = 0; node->spec && i < node->spec->n_taints; i++)
+        if (streq(or_empty(node->spec->taints[i]->key), "node.kubernetes.io/not-ready"))
+            return false;
+    return node_is_ready(node->status);
+}
+
+// Returns ERR_OK if the cluster is ready, else what is missing.
+static err_t check_ready(client_t *client, const dev_shape_t *shape, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    admin_list_t accounts, nodes;
+    if (!shape->has_controllers) return ERR_OK;
+    err_t err = admin_list(client, &arena, &serviceaccount_kind, "default", "metadata.name=default",
+                           &accounts, why);
+    if (!err && !accounts.len)
+        err = why_set(why, ERR_NOT_FOUND, "the controllers have not started");
+    if (!err) err = admin_list(client, &arena, &node_kind, "", "", &nodes, why);
+    if (err) return err;
+    int64_t ready = 0;
+    for (size_t i = 0; i < nodes.len; i++) ready += takes_pods((const Core__Node *)nodes.at[i]);
+    if (ready >= shape->nodes) return ERR_OK;
+    return why_set(why, ERR_UNAVAILABLE, "%lld of %lld nodes are ready", (long long)ready,
+                   (long long)shape->nodes);
+}
+
+err_t dev_cluster_await(dev_cluster_t *c, const dev_shape_t *shape, why_t *why) {
+    const client_options_t to = {.socket = c->socket, .timeout_ms = CONNECT_MS};
+    CLEANUP(client_destroy) client_t *client = NULL;
+    if (!getenv("TROUPE_LOG")) log_set_level(LOG_LEVEL_ERROR);
+    for (int64_t began_ms = clock_monotonic_ms();;) {
+        err_t err = client ? ERR_OK : client_new(&to, &client, why);
+        if (!err) client_set_timeout(client, CALL_MS);
+        if (!err) err = check_ready(client, shape, why);
+        if (!err) return ERR_OK;
+        // The delay grows, so that the lists of a large cluster do not slow its start.
+        int64_t waited_ms = clock_monotonic_ms() - began_ms;
+        struct pollfd fds[] = {{c->signal_fd, POLLIN, 0}, {c->parent_fd, POLLIN, 0}};
+        if (waited_ms > READY_TIMEOUT_MS) return why_wrap(why, err, "the cluster is not ready");
+        poll(fds, LENGTH_OF(fds), (int)(2 + waited_ms / 16));
+        if (fds[0].revents) return why_set(why, ERR_CANCELLED, "interrupted");
+        if (fds[1].revents) return why_set(why, ERR_UNAVAILABLE, "the cluster has ended");
+    }
+}
+
+// ---- the end ------------------------------------------------------------------------------------
+// The children of a killed parent hold the lock until the kernel has ended them.
+static void remove_folder(dev_cluster_t *c) {
+    const char *lock = path_of(c, "troupe.lock");
+    int64_t deadline_ms = clock_monotonic_ms() + CHILDREN_GONE_MS;
+    pid_t holder;
+    close_fdp(&c->lock_fd);
+    while (!lock_holder(lock, &holder, NULL) && clock_monotonic_ms() < deadline_ms)
+        poll(NULL, 0, 1);
+    dev_folder_remove(c->folder);
+}
+
+void dev_cluster_stop(dev_cluster_t *c) {
+    siginfo_t info;
+    if (c->parent_fd >= 0) {
+        pidfd_send_signal(c->parent_fd, SIGTERM, NULL, 0);
+        pidfd_send_signal(c->parent_fd, SIGCONT, NULL, 0);
+        waitid(P_PIDFD, (id_t)c->parent_fd, &info, WEXITED);
+    }
+    if (c->folder) remove_folder(c);
+    close_fdp(&c->lock_fd);
+    close_fdp(&c->parent_fd);
+    close_fdp(&c->status_fd);
+    close_fdp(&c->signal_fd);
+    arena_done(&c->arena);
+    c->folder = NULL;
+}

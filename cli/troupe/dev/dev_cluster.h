@@ -1,0 +1,36 @@
+// dev_cluster - starts and ends a development cluster, for `troupe dev` and for envtest.
+//
+//     this process ──fork──► parent (parent.h) ──► masters, nodes
+//
+// Each of the two removes the folder when the other one is killed.
+#pragma once
+#include "cli/troupe/dev/dev_topology.h"
+
+typedef struct {
+    dev_shape_t shape;
+    const char *address; // of the HTTPS API; NULL: 127.0.0.1
+    int64_t port;        // 0: any that is free
+    // Lines for the component files of these roles; NULL: none.
+    const char *apiserver_lines, *gateway_lines, *disk_lines;
+    const char *store_dir;   // an existing folder for the first master's data; NULL: its own
+    const char *signing_key; // a file with the key of service account tokens; NULL: a new key
+    bool logs_to_stderr;     // else into DEV_LOG
+} dev_options_t;
+
+typedef struct {
+    arena_t arena;
+    const char *folder; // NULL: there is none yet
+    const char *socket; // for troupectl
+    const char *server; // the URL of the HTTPS API
+    int lock_fd;
+    int signal_fd; // has SIGINT, SIGTERM, SIGHUP and SIGQUIT, which stay blocked
+    int parent_fd; // a pidfd: readable when the cluster has ended
+    int status_fd; // the parent's reports
+} dev_cluster_t;
+
+// Returns when all processes have started. Call it before this process has threads, and call
+// dev_cluster_stop afterwards, also after an error. ERR_CANCELLED: a signal came first.
+err_t dev_cluster_start(dev_cluster_t *c, const dev_options_t *options, why_t *why) MUST_USE;
+// Waits until the API answers, all nodes take pods, and pods can be made in the default namespace.
+err_t dev_cluster_await(dev_cluster_t *c, const dev_shape_t *shape, why_t *why) MUST_USE;
+void dev_cluster_stop(dev_cluster_t *c); // ends all processes and removes the folder

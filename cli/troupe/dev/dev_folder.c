@@ -1,0 +1,71 @@
+#include "cli/troupe/dev/dev_folder.h"
+#include "cli/troupe/setup/data_remove.h"
+#include "cli/troupe/topology/lock.h"
+#include "cli/troupe/topology/vars.h"
+#include "runtime/base/fs.h"
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+#define PREFIX "troupe-dev-"
+#define MARK   "dev-cluster" // written when the folder is locked
+
+enum {
+    MEMORY_FREE_MIN_BYTES = 1 << 30, // in a container /dev/shm usually has 64 MiB
+    BASE_LEN_MAX = 60,               // the path of a socket has at most 107 bytes
+};
+
+// In memory a sync costs nothing, and a start has about thirty.
+static const char *choose_base(arena_t *arena) {
+    const char *wanted = getenv("TMPDIR");
+    struct statvfs memory;
+    if (!is_empty(wanted) && strlen(vars_absolute(arena, wanted)) <= BASE_LEN_MAX)
+        return vars_absolute(arena, wanted);
+    bool has_room = access("/dev/shm", W_OK | X_OK) == 0 && statvfs("/dev/shm", &memory) == 0 &&
+                    (uint64_t)memory.f_bavail * memory.f_frsize >= MEMORY_FREE_MIN_BYTES;
+    return has_room ? "/dev/shm" : "/tmp";
+}
+
+bool dev_folder_is(const char *path) {
+    CLEANUP(free_charp) char *mark = str_printf("%s/" MARK, path);
+    return access(mark, F_OK) == 0;
+}
+
+void dev_folder_remove(const char *path) {
+    if (!data_remove(path, NULL)) rmdir(path);
+}
+
+static void remove_if_abandoned(const char *path) {
+    struct stat st;
+    if (lstat(path, &st) < 0 || !S_ISDIR(st.st_mode) || st.st_uid != geteuid() ||
+        (st.st_mode & (S_IRWXG | S_IRWXO)) || !dev_folder_is(path))
+        return;
+    CLEANUP(free_charp) char *lock = str_printf("%s/troupe.lock", path);
+    CLEANUP(close_fdp) int fd = open(lock, O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
+    if (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) == 0) dev_folder_remove(path);
+}
+
+static void remove_abandoned(arena_t *arena, const char *base) {
+    DIR *dir = opendir(base);
+    for (const struct dirent *f; dir && (f = readdir(dir));)
+        if (has_prefix(f->d_name, PREFIX))
+            remove_if_abandoned(arena_printf(arena, "%s/%s", base, f->d_name));
+    if (dir) closedir(dir);
+}
+
+err_t dev_folder_make(arena_t *arena, const char **ret_path, int *ret_lock_fd, why_t *why) {
+    const char *base = choose_base(arena);
+    remove_abandoned(arena, base);
+    char *path = arena_printf(arena, "%s/" PREFIX "XXXXXX", base);
+    if (!mkdtemp(path))
+        return why_errno(why, errno, "make a folder in %s (TMPDIR names another place)", base);
+    err_t err = lock_take(arena_printf(arena, "%s/troupe.lock", path), 0, ret_lock_fd, why);
+    if (!err) err = fs_write(arena_printf(arena, "%s/" MARK, path), "", 0, why);
+    if (err) dev_folder_remove(path);
+    if (!err) *ret_path = path;
+    return err;
+}

@@ -1,0 +1,103 @@
+#include "cli/troupe/dev/dev_topology.h"
+
+enum {
+    NODES_DEFAULT = 3,
+    NODES_OF_USUAL_RANGE = 256, // 10.244.0.0/16 in parts of /24
+    NODES_PER_THREAD = 500,
+    NODE_THREADS_MAX = 4,
+    HOSTS_PER_SUBNET = 250,
+};
+
+err_t dev_shape_complete(dev_shape_t *shape, why_t *why) {
+    if (shape->nodes == DEV_UNSET) shape->nodes = shape->has_controllers ? NODES_DEFAULT : 0;
+    if (shape->masters < 1 || shape->masters > DEV_MASTERS_MAX)
+        return why_set(why, ERR_USAGE, "--masters must be 1 to %d", DEV_MASTERS_MAX);
+    if (shape->nodes > DEV_NODES_MAX)
+        return why_set(why, ERR_USAGE, "--nodes must be at most %d", DEV_NODES_MAX);
+    if (shape->nodes && !shape->has_controllers)
+        return why_set(why, ERR_USAGE,
+                       "nodes need the controllers, which give them their pod ranges");
+    return ERR_OK;
+}
+
+// Adds a link to each master. `more` are further keys of each link.
+static void print_links(text_t *out, int masters, const char *more) {
+    for (int m = 1; m <= masters; m++)
+        text_addf(out, "  - {peer: master-%d, endpoint: \"ipc://${run}/parts/master-%d.sock\"%s}\n",
+                  m, m, more);
+}
+
+// The log's files are small, because they may lie in memory.
+static void print_store(text_t *out, const char *name, int number, int masters) {
+    text_addf(out,
+              "  - name: disk\n    actors:\n"
+              "    - {role: disk, name: %s, set: {dataDir: \"${data}/%s/store\", member: %s,\n"
+              "       cluster: dev, segmentSize: 1Mi, reserve: 1Mi}}\n",
+              name, name, name);
+    text_addf(out,
+              "  - name: store\n    actors:\n"
+              "    - {role: store, name: %s, set: {dataDir: \"${data}/%s/store\", member: %s,\n"
+              "       startsFirstElection: %s, members: [master-1",
+              name, name, name, number == 1 && masters > 1 ? "true" : "false");
+    for (int m = 2; m <= masters; m++) text_addf(out, ", master-%d", m);
+    text_add(out, "]}}\n");
+}
+
+static void print_control(text_t *out, const char *name, const dev_shape_t *shape) {
+    text_addf(out,
+              "  - name: control\n    actors:\n"
+              "    - {role: informers, name: %s}\n"
+              "    - {role: controllers, name: %s, set: {pkiDir: \"${data}/pki\", apiOnly: %s%s}}\n"
+              "    - {role: chaos, name: %s}\n",
+              name, name, shape->has_controllers ? "false" : "true",
+              shape->nodes > NODES_OF_USUAL_RANGE ? ", podRange: 10.128.0.0/11" : "", name);
+    if (shape->has_controllers) text_addf(out, "    - {role: scheduler, name: %s}\n", name);
+}
+
+static void print_master(text_t *out, int number, const dev_shape_t *shape, int listener_fd) {
+    char name[32];
+    snprintf(name, sizeof name, "master-%d", number);
+    text_addf(out, "- name: %s\n  host: %s\n  dispatchers:\n", name, name);
+    print_store(out, name, number, (int)shape->masters);
+    text_addf(out,
+              "  - name: api\n    actors:\n"
+              "    - {role: apiserver, name: %s, set: {pkiDir: \"${data}/pki\"}}\n",
+              name);
+    print_control(out, name, shape);
+    text_addf(out,
+              "  - name: gateway\n    actors:\n"
+              "    - {role: gateway, name: %s, set: {pkiDir: \"${data}/pki\", listenerFD: %d}}\n",
+              name, listener_fd);
+    // Commands that are given troupe.sock also use troupe-*.sock.
+    text_addf(out,
+              "  listen:\n"
+              "  - {endpoint: \"ipc://${run}/parts/%s.sock\", principal: part}\n"
+              "  - {endpoint: \"ipc://${run}/troupe%s%s.sock\", principal: admin}\n",
+              name, number > 1 ? "-" : "", number > 1 ? name : "");
+    if (shape->masters == 1) return;
+    text_add(out, "  mesh:\n");
+    print_links(out, (int)shape->masters, "");
+}
+
+// The addresses are of 198.18.0.0/15, which is reserved for tests (RFC 2544).
+static void print_nodes(text_t *out, int nodes, int masters) {
+    int threads = 1 + (nodes - 1) / NODES_PER_THREAD;
+    if (threads > NODE_THREADS_MAX) threads = NODE_THREADS_MAX;
+    text_add(out, "- name: nodes\n  host: nodes\n  dispatchers:\n");
+    for (int thread = 0; thread < threads; thread++) {
+        text_addf(out, "  - name: nodes-%d\n    actors:\n", thread + 1);
+        for (int i = thread; i < nodes; i += threads)
+            text_addf(out,
+                      "    - {role: kubelet, name: node-%d, set: {nodeIP: 198.18.%d.%d, "
+                      "simulated: true, simulatedTask: 200ms}}\n",
+                      i + 1, i / HOSTS_PER_SUBNET, 1 + i % HOSTS_PER_SUBNET);
+    }
+    text_add(out, "  connect:\n");
+    print_links(out, masters, "");
+}
+
+void dev_topology_print(text_t *out, const dev_shape_t *shape, int listener_fd) {
+    text_add(out, "kind: Topology\nprocesses:\n");
+    for (int m = 1; m <= shape->masters; m++) print_master(out, m, shape, listener_fd);
+    if (shape->nodes) print_nodes(out, (int)shape->nodes, (int)shape->masters);
+}

@@ -1,0 +1,19 @@
+// dev_topology - writes the topology of a development cluster. Pure.
+//
+//     master-1 ── master-2 ── master-3      each a process and a host; all accept on one socket
+//          └─────── nodes ───────┘          one process with kubelet/node-1, kubelet/node-2, …
+#pragma once
+#include "runtime/base/text.h"
+#include "runtime/base/why.h"
+
+enum { DEV_MASTERS_MAX = 7, DEV_NODES_MAX = 5000, DEV_UNSET = -1 };
+
+typedef struct {
+    int64_t masters, nodes;
+    bool has_controllers; // and a scheduler
+} dev_shape_t;
+
+// Gives `nodes` its default if it is DEV_UNSET. ERR_USAGE: no such cluster can be started.
+err_t dev_shape_complete(dev_shape_t *shape, why_t *why) MUST_USE;
+// The gateways use the inherited socket `listener_fd`.
+void dev_topology_print(text_t *out, const dev_shape_t *shape, int listener_fd);
