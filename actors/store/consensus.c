@@ -285,6 +285,7 @@ static void follow_log(actor_t *me, const Raftpb__Message *source) {
 static void perform(actor_t *me, const Raftpb__Message *source) {
     store_t *s = actor_state(me);
     follow_role(me);
+    store_note_transition(me);
     follow_log(me, source);
     store_send_messages(me);
     if (s->out.write) {

@@ -308,6 +308,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     err = mvcc_open(s->backlog, &s->mvcc, why);
     if (err != ERR_OK) return err;
     actor_monitor(me, s->disk);
+    survey_set_member(me, store_survey);
     store_ask_disk(me);
     return ERR_OK;
 }

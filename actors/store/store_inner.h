@@ -2,6 +2,7 @@
 #pragma once
 #include "actors/store/entries.h"
 #include "actors/store/store_actor.h"
+#include "runtime/actor/survey.h"
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"
 #include "store/lessor.h"
@@ -51,6 +52,14 @@ typedef struct {
 
 // How far a member of a new folder has come back; rejoin.c.
 typedef enum { REJOIN_NO, REJOIN_OUT, REJOIN_IN, REJOIN_CATCHING_UP } rejoin_t;
+
+enum { TRANSITIONS_KEPT = 16 };
+typedef struct {
+    int64_t wall_ms;
+    raft_term_t term;
+    raft_role_t role;
+    raft_id_t leader, vote;
+} store_transition_t;
 
 // A message that promises what is not durable yet.
 typedef struct {
@@ -166,6 +175,8 @@ typedef struct {
 
     uint32_t sync_us[SYNC_SAMPLES]; // newest samples, a ring
     uint64_t syncs;
+    store_transition_t transitions[TRANSITIONS_KEPT]; // a ring
+    size_t transitions_len;                           // all that were noted
 } store_t;
 
 static inline bool store_is_witness(const store_t *s) {
@@ -305,3 +316,7 @@ void store_on_watch_progress(actor_t *me, const message_t *msg, const void *body
 void store_on_stream_gone(actor_t *me, const message_t *msg, const void *body);
 void store_flush_watches(actor_t *me);
 void store_end_watches(actor_t *me, err_t err, const char *why);
+
+// ---- transitions.c ------------------------------------------------------------------------------
+void store_note_transition(actor_t *me); // after each step of the core
+survey_member_fn store_survey;

@@ -782,7 +782,7 @@ void actor_gauge(actor_t *me, const char *metric, int64_t value) {
 
 bool actor_is_desk_idle(const desk_t *desk) {
     return imap_len(&desk->asks) + imap_len(&desk->timers) + desk->last_stream + desk->watched.len +
-               desk->counters.len + desk->fds.len + (desk->collector != NULL) ==
+               desk->counters.len + desk->fds.len + (desk->collector || desk->member) ==
            0;
 }
 

@@ -104,7 +104,7 @@ typedef struct {
     // Every message to this very actor, answers and failures included, instead of its table.
     void (*raw)(actor_t *me, const message_t *msg);
 } gateway_t;
-void actor_set_gateway(actor_t *me, const gateway_t *gateway); // in start; borrowed
+void actor_set_gateway(actor_t *me, const gateway_t *gateway); // once a life; borrowed
 // A message that came over a link: stamped with its principal, `from` checked by the link. *Taken*.
 // Routed to its actor in this process; duplicate and reorder faults apply here.
 void actor_inject(actor_t *link, envelope_t **env);

@@ -1,7 +1,7 @@
 // What a stage tells of its actors: for `get actors` and for metrics.
 #include "runtime/actor/stage_inner.h"
 
-static const char *state_of(const actor_t *a) {
+const char *actor_state_text(const actor_t *a) {
     switch (a->life) {
     case LIFE_STARTING: return "starting";
     case LIFE_ALIVE: return a->paused ? "paused" : a->ready ? "ready" : "running";
@@ -22,7 +22,7 @@ static Actor__ActorInfo *info_of(const stage_t *s, const actor_t *a, arena_t *ar
         .process = arena_strdup(arena, or_empty(o->process)),
         .host = arena_strdup(arena, or_empty(o->host_name)),
         .dispatcher = arena_strdup(arena, or_empty(o->dispatcher)),
-        .state = (char *)state_of(a),
+        .state = (char *)actor_state_text(a),
         .last_reason = arena_strdup(arena, or_empty(a->exit_reason)),
         .incarnation = a->incarnation,
         .restarts = a->restarts,

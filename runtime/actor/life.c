@@ -29,7 +29,11 @@ static restart_policy_t policy_of(const restart_policy_t *given) {
 
 // ---- telling the directory ---------------------------------------------------------------------
 
-static void tell_directory(stage_t *s, const actor_t *a) {
+static void tell_directory(stage_t *s, actor_t *a) {
+    if (a->ready && a->gone_us) { // 1 µs more, since 0 means no recovery
+        a->recovery_us = s->options.host.tick_us(s->options.host.arg) - a->gone_us + 1;
+        a->gone_us = 0;
+    }
     directory_set(s->options.directory, &(place_t){.address = a->name,
                                                    .incarnation = a->incarnation,
                                                    .ready = a->ready,
@@ -191,6 +195,8 @@ static void forget_gateway(stage_t *s, const actor_t *a) {
 static void end_life(stage_t *s, actor_t *a, const char *reason, bool tell) {
     if (!a->state) return; // dead already: in back-off
     stop_children(s, a, "its parent ended", tell);
+    if (!a->gone_us) a->gone_us = s->tick_us;
+    a->recovery_us = 0;
     a->life = LIFE_STOPPING;
     a->exiting = false;
     actor_t *outer = s->running;

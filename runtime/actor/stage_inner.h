@@ -5,6 +5,7 @@
 #include "runtime/actor/alarms.h"
 #include "runtime/actor/metrics.h"
 #include "runtime/actor/rate.h"
+#include "runtime/actor/survey.h"
 #include "runtime/base/map.h"
 
 typedef enum {
@@ -66,6 +67,7 @@ typedef struct {
     VEC(name_t *) watched; // addresses it monitors; owned
     VEC(counter_t) counters;
     metrics_collector_fn *collector; // NULL: none
+    survey_member_fn *member;        // NULL: none
     VEC(watched_fd_t) fds;
 } desk_t;
 
@@ -120,6 +122,8 @@ struct actor {
     uint64_t messages, handling_us, wait_us; // wait: moving mean
     rate_t rate;                             // of messages
     int64_t started_wall_ms;
+    int64_t gone_us;     // when it exited; 0: it has been ready since
+    int64_t recovery_us; // from then until it was ready; 0: no exit, or not ready yet
 };
 
 // What the directory says of a text, kept until that changes.
@@ -195,6 +199,9 @@ const route_t *stage_resolve(stage_t *s, const char *to);
 bool route_known(const route_t *route);
 void queue_remove(actor_t *a);
 uint64_t stage_new_trace(stage_t *s);
+
+// ---- census.c ----------------------------------------------------------------------------------
+const char *actor_state_text(const actor_t *a); // as in actor.ActorInfo
 
 // ---- life.c ------------------------------------------------------------------------------------
 void life_restart(stage_t *s, actor_t *a); // its back-off is over

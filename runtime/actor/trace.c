@@ -47,8 +47,29 @@ static const hop_t *hop_at(const trace_t *t, size_t age) { // 0: the oldest
     return &t->ring[(t->next + t->cap - t->len + age) % t->cap];
 }
 
+static int64_t handled_at_us(const hop_t *hop) { return hop->sent_us + hop->queued_us; }
+
+double trace_sample(trace_t *t, int64_t now_us, int64_t window_us, size_t max,
+                    void (*each)(void *arg, const hop_t *hop), void *arg) {
+    pthread_mutex_lock(&t->lock);
+    size_t first = 0; // the ring is in order of time, but for the length of a round
+    for (size_t end = t->len; first < end;) {
+        size_t middle = (first + end) / 2;
+        if (handled_at_us(hop_at(t, middle)) <= now_us - window_us)
+            first = middle + 1;
+        else
+            end = middle;
+    }
+    if (first == 0 && t->len == t->cap) window_us = now_us - handled_at_us(hop_at(t, 0));
+    size_t all = t->len - first, sampled = all < max ? all : max;
+    for (size_t i = t->len - sampled; i < t->len; i++) each(arg, hop_at(t, i));
+    pthread_mutex_unlock(&t->lock);
+    return sampled && window_us > 0 ? (double)all / (double)sampled * 1e6 / (double)window_us : 0;
+}
+
 static bool from_command_line(const hop_t *hop) {
-    return hop->from->role_len == 3 && memcmp(hop->from->text, "cli", 3) == 0;
+    return hop->from->role_len == 3 && memcmp(hop->from->text, "cli", 3) == 0 &&
+           !has_prefix(hop->from->text, "cli/" TRACE_PAGE_NAME);
 }
 
 // Looking at a trace leaves one, too; nobody means that.

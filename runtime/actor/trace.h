@@ -6,6 +6,8 @@
 #include "troupe/actor.pb-c.h"
 
 enum { TRACE_HOPS_DEFAULT = 16 * 1024 };
+// Begins the name of the actor of `troupectl ui`. Its requests never count as the last command.
+#define TRACE_PAGE_NAME "cli-page-"
 
 typedef struct {
     uint64_t trace_id, id, in_reply_to;
@@ -20,6 +22,10 @@ typedef struct trace trace_t;
 trace_t *trace_new(size_t hops_max) MUST_USE;
 void trace_destroy(trace_t **trace);
 void trace_add(trace_t *t, hop_t *hops, size_t len); // their names are *taken*
+// Calls `each` for the latest hops of a window of time, at most `max`, under the ring's lock.
+// Returns how many messages a second each of them stands for.
+double trace_sample(trace_t *t, int64_t now_us, int64_t window_us, size_t max,
+                    void (*each)(void *arg, const hop_t *hop), void *arg);
 // All hops of one trace, oldest first. Trace 0: of the last one that a command line ("cli/…") spoke
 // to this process in. `wall_offset_us`, of the wall clock from the monotonic one, is added to their
 // times: hosts have been up for different times, and their hops are put together.

@@ -8,6 +8,7 @@
 #include "runtime/io/files.h"
 #include "runtime/process/burner.h"
 #include "runtime/process/moves.h"
+#include "runtime/process/surveyor.h"
 #include <signal.h>
 #include <unistd.h>
 
@@ -43,8 +44,9 @@ typedef struct {
     imap_t trips; // tag -> round_trip_t
     uint64_t last_tag;
     moves_t moves;
-    burner_t *burner; // owned
-    int death;        // signal that ends this process at TAG_DIE
+    burner_t *burner;     // owned
+    surveyor_t *surveyor; // owned; NULL until the first survey
+    int death;            // signal that ends this process at TAG_DIE
 } system_t;
 
 static void trip_destroy(system_t *self, uint64_t tag) {
@@ -119,6 +121,7 @@ static void on_failure(actor_t *me, const message_t *msg, const void *body) {
     system_t *self = actor_state(me);
     const Actor__Failure *failure = body;
     round_trip_t *t = imap_get(&self->trips, msg->tag);
+    if (SURVEYOR_TAG(msg->tag)) surveyor_on_outcome(self->surveyor, msg, (err_t)failure->err);
     if (MOVES_TAG(msg->tag))
         moves_on_answer(&self->moves, me, self->args->options, msg->tag, (err_t)failure->err,
                         failure->why);
@@ -166,6 +169,36 @@ static void on_up(actor_t *me, const message_t *msg, const void *body) {
 static void on_move(actor_t *me, const message_t *msg, const void *body) {
     system_t *self = actor_state(me);
     moves_on_order(&self->moves, me, self->args->options, msg, body);
+}
+
+// ---- system: surveys ---------------------------------------------------------------------------
+
+static void on_notice(actor_t *me, const notice_t *notice) {
+    surveyor_on_notice(((system_t *)actor_state(me))->surveyor, notice);
+}
+
+static surveyor_t *surveyor_of(actor_t *me) {
+    static const gateway_t follows_directory = {.changed = on_notice};
+    system_t *self = actor_state(me);
+    if (self->surveyor) return self->surveyor;
+    actor_set_gateway(me, &follows_directory);
+    return self->surveyor = surveyor_new(me, self->args);
+}
+
+static void on_survey_watch(actor_t *me, const message_t *msg, const void *body) {
+    surveyor_on_watch(surveyor_of(me), msg, body);
+}
+static void on_survey_request(actor_t *me, const message_t *msg, const void *body) {
+    surveyor_on_request(surveyor_of(me), msg);
+}
+static void on_survey_changed(actor_t *me, const message_t *msg, const void *body) {
+    surveyor_on_changed(surveyor_of(me), msg);
+}
+static void on_survey_report(actor_t *me, const message_t *msg, const void *body) {
+    surveyor_on_outcome(surveyor_of(me), msg, ERR_OK);
+}
+static void on_watcher_gone(actor_t *me, const message_t *msg, const void *body) {
+    surveyor_on_watcher_gone(surveyor_of(me), ((const Actor__StreamGone *)body)->stream);
 }
 
 // ---- system: faults ----------------------------------------------------------------------------
@@ -267,6 +300,7 @@ static void apply_faults(actor_t *me) {
     files_real_set_faults(delay_ms * 1000, is_full);
     faults_set_skew(faults, skew_ms);
     burner_set(&self->burner, share);
+    if (self->surveyor) surveyor_on_faults_changed(self->surveyor);
     if (on.n_rules) actor_beat(me, TAG_REMIND, REMIND_MS);
     if (next_us < INT64_MAX) actor_timer(me, TAG_EXPIRE, (next_us - actor_now_us(me)) / 1000 + 1);
 }
@@ -351,6 +385,7 @@ static void die_of(int signal_number) {
 
 static void system_timer(actor_t *me, uint64_t tag) {
     system_t *self = actor_state(me);
+    if (SURVEYOR_TAG(tag)) return surveyor_on_timer(self->surveyor, tag);
     if (tag == TAG_DIE) die_of(self->death);
     if (tag == TAG_SLEEP) put_to_sleep(me);
     if (tag == TAG_REMIND) remind(me);
@@ -386,6 +421,7 @@ static void system_stop(actor_t *me) {
     while (imap_next(&self->trips, &at, &tag, NULL)) trip_destroy(self, tag);
     imap_done(&self->trips);
     moves_done(&self->moves);
+    surveyor_destroy(&self->surveyor);
     burner_set(&self->burner, 0);
 }
 
@@ -401,6 +437,11 @@ static const handler_t system_rows[] = {
     {&actor__list_faults__descriptor, on_list_faults, WHO_ASKS},
     {&actor__trace_query__descriptor, on_trace, WHO_ASKS},
     {&actor__list_dead_letters__descriptor, on_dead_letters, WHO_ASKS},
+    {&survey__watch__descriptor, on_survey_watch, "cli admin"},
+    {&survey__request__descriptor, on_survey_request, "system"},
+    {&survey__changed__descriptor, on_survey_changed, "cli admin system"},
+    {&survey__report__descriptor, on_survey_report, "steward system"},
+    {&actor__stream_gone__descriptor, on_watcher_gone},
     {&actor__actor_infos__descriptor, on_steward, "steward"},
     {&actor__metrics__descriptor, on_steward, "steward"},
     {&actor__done__descriptor, on_steward, "steward system"},
@@ -433,6 +474,12 @@ static void steward_metrics(actor_t *me, const message_t *msg, const void *body)
     metrics_sink_t sink = {.arena = arena, .all.base.descriptor = &actor__metrics__descriptor};
     metrics_collect_all(me, arena_strndup(arena, name, (size_t)(strrchr(name, '/') - name)), &sink);
     actor_reply(me, msg, &sink.all.base);
+}
+
+static void steward_survey(actor_t *me, const message_t *msg, const void *body) {
+    Survey__Report part = SURVEY__REPORT__INIT;
+    survey_add_stage(&part, actor_arena(me), actor_stage(me));
+    actor_reply(me, msg, &part.base);
 }
 
 static actor_t *wanted(actor_t *me, const message_t *msg, const char *address) {
@@ -537,6 +584,7 @@ static void steward_stop(actor_t *me) {
 static const handler_t steward_rows[] = {
     {&actor__list_actors__descriptor, steward_list, "system"},
     {&actor__get_metrics__descriptor, steward_metrics, "system"},
+    {&survey__request__descriptor, steward_survey, "system"},
     {&actor__kill_actor__descriptor, steward_kill, "system"},
     {&actor__pause_actor__descriptor, steward_pause, "system"},
     {&actor__retire_actor__descriptor, steward_retire, "system"},

@@ -266,6 +266,7 @@ int64_t raft_deadline_ms(const raft_t *raft) {
 raft_role_t raft_role(const raft_t *raft) { return raft->role; }
 raft_term_t raft_term(const raft_t *raft) { return raft->hard.term; }
 raft_id_t raft_leader(const raft_t *raft) { return raft->leader; }
+raft_id_t raft_vote(const raft_t *raft) { return raft->hard.vote; }
 raft_index_t raft_commit(const raft_t *raft) { return raft->commit; }
 raft_index_t raft_apply_limit(const raft_t *raft) {
     return raft->commit < raft->durable ? raft->commit : raft->durable;

@@ -235,6 +235,7 @@ int64_t raft_deadline_ms(const raft_t *raft); // when the next TICK is due
 raft_role_t raft_role(const raft_t *raft);
 raft_term_t raft_term(const raft_t *raft);
 raft_id_t raft_leader(const raft_t *raft); // 0: unknown
+raft_id_t raft_vote(const raft_t *raft);   // in this term; 0: none
 raft_index_t raft_commit(const raft_t *raft);
 raft_index_t raft_apply_limit(const raft_t *raft); // min(commit, durable here)
 const trail_t *raft_trail(const raft_t *raft);
