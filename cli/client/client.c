@@ -691,3 +691,4 @@ void client_close(client_stream_t **stream) {
 void client_set_timeout(client_t *c, int64_t timeout_ms) { c->timeout_ms = timeout_ms; }
 int64_t client_timeout_ms(const client_t *c) { return c->timeout_ms; }
 uint64_t client_trace_id(const client_t *c) { return c->trace_id; }
+process_t *client_process(const client_t *c) { return c->process; }

@@ -55,6 +55,7 @@ err_t client_next(client_stream_t *s, arena_t *arena, const ProtobufCMessageDesc
 err_t client_push(client_stream_t *s, const ProtobufCMessage *chunk, int64_t timeout_ms) MUST_USE;
 void client_close(client_stream_t **s);
 
+struct process *client_process(const client_t *c); // to run further actors on its links
 uint64_t client_trace_id(const client_t *c); // all calls of one client belong to one trace
 
 // While Troupe runs on a master, its run folder has a file of this name.

@@ -9,6 +9,8 @@
 //   stage_next_us ─► RUN ────────────────────────┘
 #include "runtime/sim/sim.h"
 #include "runtime/actor/actor.h"
+#include "runtime/actor/survey.h"
+#include "runtime/actor/trace.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/vec.h"
@@ -80,6 +82,7 @@ struct process_sim {
     double drift;
     arrivals_t arrivals; // from other processes
     VEC(crash_hook_t) hooks;
+    trace_t *trace; // owned; NULL: none is kept
 };
 
 // A hand of the test: an actor whose messages the test sees.
@@ -265,6 +268,13 @@ static void on_hop(void *arg, const actor_t *actor, envelope_t *env, uint64_t ta
         tell_story(sim, "%s timer %llu", actor_address(actor), (unsigned long long)tag);
         return;
     }
+    if (d->proc->trace)
+        trace_add(d->proc->trace,
+                  &(hop_t){.from = name_ref(env->from),
+                           .to = name_ref(env->to),
+                           .sent_us = env->sent_us,
+                           .queued_us = begun_us - env->sent_us},
+                  1);
     mix_text(sim, env->from->text);
     mix_text(sim, envelope_type(env));
     if (env->body) mix(sim, env->body->at, env->body->len);
@@ -457,6 +467,7 @@ static void proc_destroy(proc_t *p) {
     directory_destroy(&p->directory);
     vec_done(&p->arrivals);
     vec_done(&p->hooks);
+    trace_destroy(&p->trace);
     name_unref(&p->link);
     free(p->name);
     free(p->host);
@@ -676,6 +687,38 @@ bool sim_run_until(sim_t *sim, bool (*done)(void *arg), void *arg, int64_t timeo
         sim_step(sim);
     }
     return true;
+}
+
+// ---- surveys -----------------------------------------------------------------------------------
+
+int64_t sim_wall_ms(const sim_t *sim) { return start_wall_ms + (sim->now_us - START_US) / 1000; }
+
+void sim_keep_traces(sim_t *sim) {
+    for (size_t i = 0; i < sim->procs.len; i++)
+        if (!sim->procs.at[i]->trace) sim->procs.at[i]->trace = trace_new(0);
+}
+
+void sim_survey(sim_t *sim, arena_t *arena, bool with_flows,
+                void (*each)(void *arg, Survey__Report *report), void *arg) {
+    Actor__Faults on = ACTOR__FAULTS__INIT;
+    faults_list(sim->faults, sim->now_us, arena, &on);
+    for (size_t i = 0; i < sim->procs.len; i++) {
+        const proc_t *p = sim->procs.at[i];
+        Survey__Report report = SURVEY__REPORT__INIT;
+        report.process = p->name;
+        report.host = p->host;
+        report.state = p->down ? SURVEY__REPORT__STATE__GONE : SURVEY__REPORT__STATE__RUNNING;
+        for (size_t k = 0; !p->down && k < p->disps.len; k++)
+            survey_add_stage(&report, arena, p->disps.at[k]->stage);
+        if (!p->down && with_flows && p->trace)
+            survey_set_flows(&report, arena, p->trace, local_us(p, sim->now_us));
+        if (!p->down) {
+            report.faults = on.rules;
+            report.n_faults = on.n_rules;
+            on.n_rules = 0;
+        }
+        each(arg, &report);
+    }
 }
 
 // ---- hands -------------------------------------------------------------------------------------

@@ -5,6 +5,7 @@
 // body), every crash and every timer.
 #pragma once
 #include "runtime/actor/kit.h"
+#include "troupe/survey.pb-c.h"
 
 typedef struct sim sim_t;
 sim_t *sim_new(uint64_t seed) MUST_USE;
@@ -55,6 +56,14 @@ void sim_run_for(sim_t *sim, int64_t ms);
 bool sim_run_until(sim_t *sim, bool (*done)(void *arg), void *arg, int64_t timeout_ms);
 uint64_t sim_trace_hash(const sim_t *sim);
 void sim_trace_to(sim_t *sim, FILE *out); // the story, a line per delivery; NULL: off
+
+// These only read: they change neither the run nor its hash.
+int64_t sim_wall_ms(const sim_t *sim); // of a process without skew
+void sim_keep_traces(sim_t *sim);      // from now on, for the flows of sim_survey
+// Calls `each` with the report of each process, in the arena. The first one that runs has the
+// faults of the bus.
+void sim_survey(sim_t *sim, arena_t *arena, bool with_flows,
+                void (*each)(void *arg, Survey__Report *report), void *arg);
 
 // A hand in the simulation: send as "test/NAME" and collect what comes back.
 void sim_tell(sim_t *sim, const char *from, const char *to, const ProtobufCMessage *body);

@@ -8,6 +8,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/io/config_tree.h"
+#include <errno.h>
 #include <unistd.h>
 
 enum { SHRINK_MS = 3 * 60 * 1000 };
@@ -16,7 +17,7 @@ typedef struct {
     int64_t seed, seeds;
     int64_t masters, nodes, pods, minutes; // 0: the scenario's
     int64_t jobs, within, at_least;        // within: seconds
-    const char *scenario, *only, *json, *canary;
+    const char *scenario, *only, *json, *canary, *record;
     bool trace, whole, help;
 } simulate_options_t;
 
@@ -41,6 +42,7 @@ static const option_t options[] = {
     OPTION("json", OPTION_STRING, json, "FILE", "write the results to this file"),
     OPTION("canary", OPTION_STRING, canary, "NAME",
            "plant this bug, to test the checks; only in builds with a sanitizer"),
+    OPTION("record", OPTION_STRING, record, "FILE", "write the run for `troupectl ui -f FILE`"),
     OPTION("trace", OPTION_FLAG, trace, NULL, "print every message"),
     {"help", 'h', OPTION_FLAG, offsetof(simulate_options_t, help), NULL, "this text", NULL},
     {0},
@@ -239,14 +241,23 @@ static err_t fail(tally_t *t, const fault_plan_t *given, why_t *why) {
                          again);
 }
 
+static err_t run_with_outputs(tally_t *t, const fault_plan_t *plan, why_t *why) {
+    const simulate_options_t *o = t->options;
+    simulate_outputs_t outputs = {o->trace ? stdout : NULL,
+                                  o->record ? fopen(o->record, "we") : NULL};
+    if (o->record && !outputs.recording) return why_errno(why, errno, "write %s", o->record);
+    verdict_t one;
+    simulate(t->scenario, (uint64_t)o->seed, plan, &outputs, &one);
+    tell(t, (uint64_t)o->seed, &one);
+    if (!outputs.recording) return ERR_OK;
+    bool has_failed = ferror(outputs.recording);
+    if (fclose(outputs.recording) == 0 && !has_failed) return ERR_OK;
+    return why_errno(why, has_failed ? EIO : errno, "write %s", o->record);
+}
+
 static err_t run_seeds(tally_t *t, const fault_plan_t *plan, why_t *why) {
     const simulate_options_t *o = t->options;
-    if (o->trace) {
-        verdict_t one;
-        simulate(t->scenario, (uint64_t)o->seed, plan, stdout, &one);
-        tell(t, (uint64_t)o->seed, &one);
-        return ERR_OK;
-    }
+    if (o->trace || o->record) return run_with_outputs(t, plan, why);
     simulate_jobs_t jobs = {.scenario = t->scenario,
                             .plan = plan,
                             .first_seed = (uint64_t)o->seed,
@@ -265,8 +276,8 @@ static err_t run(const simulate_options_t *o, arena_t *arena, why_t *why) {
     if (err) return err;
     if (o->jobs < 1 || o->jobs > SIMULATE_JOBS_MAX)
         return why_set(why, ERR_USAGE, "--jobs: 1 to %d", SIMULATE_JOBS_MAX);
-    if ((o->only || o->trace) && o->seeds != 1)
-        return why_set(why, ERR_USAGE, "--only and --trace are for one seed");
+    if ((o->only || o->trace || o->record) && o->seeds != 1)
+        return why_set(why, ERR_USAGE, "--only, --trace and --record are for one seed");
     if (o->only) {
         simulate_plan(&scenario, (uint64_t)o->seed, &plan);
         err = fault_plan_choose(&plan, o->only, why);

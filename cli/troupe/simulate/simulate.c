@@ -9,13 +9,14 @@
 #include "actors/store/store_actor.h"
 #include "cli/troupe/simulate/simulate_batch.h"
 #include "cli/troupe/simulate/simulate_experimenter.h"
+#include "cli/troupe/simulate/simulate_record.h"
 #include "cli/troupe/simulate/simulate_sets.h"
 #include "cli/troupe/simulate/simulate_writer.h"
+#include "runtime/actor/targets.h"
 #include "runtime/base/str_list.h"
+#include "runtime/client/informers_actor.h"
 #include "runtime/process/process.h"
 #include "runtime/process/system_actor.h"
-#include "runtime/actor/targets.h"
-#include "runtime/client/informers_actor.h"
 #include "runtime/sim/sim.h"
 
 enum {
@@ -156,6 +157,7 @@ typedef struct {
     size_t proxies_len;
     VEC(const char *) processes, actors, ends; // whom faults may hit; ends: patterns of links
     VEC(trouble_t) troubles;
+    recorder_t recorder;
     size_t masters_actors, masters_processes; // they come first
     size_t faults;
     uint32_t struck[FAULT_KINDS_LEN][CLUSTER_STATES_LEN];
@@ -564,6 +566,23 @@ static void strike(world_t *w, const fault_t *fault) {
 }
 
 // ---- driving ------------------------------------------------------------------------------------
+static void record_frame(world_t *w) {
+    arena_t arena = {0};
+    Actor__Faults on = {.rules = ARENA_ARRAY(&arena, Actor__FaultRule *, w->troubles.len + 1)};
+    for (size_t i = 0; i < w->troubles.len; i++) {
+        const trouble_t *t = &w->troubles.at[i];
+        Actor__FaultRule *rule = msg_new(&arena, &actor__fault_rule__descriptor);
+        rule->name = arena_printf(&arena, "%s-%s", fault_kind_name(t->kind), t->process);
+        rule->kind = t->kind;
+        rule->process = t->process;
+        rule->target = arena_printf(&arena, "process/%s", t->process);
+        rule->for_ms = (uint32_t)(t->until_ms - sim_now_ms(w->sim));
+        on.rules[on.n_rules++] = rule;
+    }
+    recorder_add_frame(&w->recorder, &on);
+    arena_done(&arena);
+}
+
 static void advance(world_t *w, int64_t ms) {
     int64_t until_ms = sim_now_ms(w->sim) + ms;
     while (sim_now_ms(w->sim) < until_ms && !simulate_book_broken(&w->book, NULL) &&
@@ -571,6 +590,7 @@ static void advance(world_t *w, int64_t ms) {
         crash_what_fell(w);
         end_troubles(w, false);
         look_for_livelock(w);
+        if (recorder_is_due(&w->recorder)) record_frame(w);
     }
 }
 
@@ -631,12 +651,14 @@ static void run(world_t *w, const fault_plan_t *plan) {
     settle(w);
 }
 
-void simulate(const scenario_t *scenario, uint64_t seed, const fault_plan_t *plan, FILE *trace,
-              verdict_t *ret_verdict) {
+void simulate(const scenario_t *scenario, uint64_t seed, const fault_plan_t *plan,
+              const simulate_outputs_t *outputs, verdict_t *ret_verdict) {
     world_t w;
     fault_plan_t all = {0};
     if (!plan) simulate_plan(scenario, seed, &all);
-    world_open(&w, scenario, seed, trace);
+    world_open(&w, scenario, seed, outputs ? outputs->trace : NULL);
+    if (outputs && outputs->recording)
+        recorder_start(&w.recorder, outputs->recording, w.sim, &w.book, seed);
     int64_t begun_ms = sim_now_ms(w.sim);
     run(&w, plan ? plan : &all);
     *ret_verdict = (verdict_t){.promise = -1,
@@ -653,6 +675,7 @@ void simulate(const scenario_t *scenario, uint64_t seed, const fault_plan_t *pla
         ret_verdict->checked[i] = w.book.ledger.findings[i].checked;
     for (size_t i = 0; i < PROMISES_LEN; i++)
         ret_verdict->promised[i] = w.book.checks.findings[i].checked;
+    recorder_finish(&w.recorder, ret_verdict->broken);
     world_close(&w);
     fault_plan_done(&all);
 }

@@ -56,7 +56,11 @@ typedef struct {
 } verdict_t;
 
 void simulate_plan(const scenario_t *scenario, uint64_t seed, fault_plan_t *ret_plan);
-// `plan`: some of the seed's faults; NULL: all. `trace`: the story, a line for each delivery and
-// fault; NULL: none.
-void simulate(const scenario_t *scenario, uint64_t seed, const fault_plan_t *plan, FILE *trace,
-              verdict_t *ret_verdict);
+// Either may be NULL.
+typedef struct {
+    FILE *trace;     // a line for each delivery and fault
+    FILE *recording; // see simulate_record.h
+} simulate_outputs_t;
+// `plan`: some of the seed's faults; NULL: all. `outputs` may be NULL.
+void simulate(const scenario_t *scenario, uint64_t seed, const fault_plan_t *plan,
+              const simulate_outputs_t *outputs, verdict_t *ret_verdict);
