@@ -80,9 +80,23 @@ endfunction()
 troupe_program(troupe cli_options cli_client troupe_actors)
 troupe_program(troupectl cli_options cli_client troupe_runtime)
 
-# The ready topologies are part of the program (cli/troupe/topology/builtin.c).
+# The source copies these files into the program with .incbin, which ccache does not see. So their
+# hash is part of its command line.
+function(troupe_embed source definition)
+    set(hashes)
+    foreach(file ${ARGN})
+        file(SHA1 ${file} hash)
+        string(APPEND hashes ${hash})
+    endforeach()
+    string(SHA1 hash "${hashes}")
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${ARGN})
+    set_source_files_properties(${CMAKE_SOURCE_DIR}/${source} PROPERTIES
+        COMPILE_DEFINITIONS "${definition};EMBEDDED_HASH=${hash}")
+endfunction()
+
 file(GLOB topologies CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/configs/*.yaml
      ${CMAKE_SOURCE_DIR}/configs/troupe.service)
-set_source_files_properties(${CMAKE_SOURCE_DIR}/cli/troupe/topology/builtin.c PROPERTIES
-    OBJECT_DEPENDS "${topologies}"
-    COMPILE_DEFINITIONS CONFIGS_DIR="${CMAKE_SOURCE_DIR}/configs")
+troupe_embed(cli/troupe/topology/builtin.c CONFIGS_DIR="${CMAKE_SOURCE_DIR}/configs" ${topologies})
+set(page_dir ${CMAKE_SOURCE_DIR}/cli/troupectl/ui/page)
+file(GLOB page_files CONFIGURE_DEPENDS ${page_dir}/*)
+troupe_embed(cli/troupectl/ui/ui_files.c PAGE_DIR="${page_dir}" ${page_files})

@@ -33,7 +33,7 @@ int create_token(ctl_t *ctl); // of `create`
 bool plugin_run(char **argv);
 int get_raw(ctl_t *ctl);
 int auth_reconcile(ctl_t *ctl);
-verb_fn cmd_actors, cmd_chaos, cmd_dead_letters, cmd_explain_traffic, cmd_refused_traffic;
+verb_fn cmd_actors, cmd_chaos, cmd_dead_letters, cmd_explain_traffic, cmd_refused_traffic, cmd_ui;
 
 enum { EXIT_FAILED = 1, EXIT_USAGE = 1 }; // kubectl's: 1 for every refusal
 

@@ -32,7 +32,7 @@ typedef struct {
     bool stdin_, tty, force, now, ignore_not_found, overwrite, list, recursive;
     bool short_, current, all_containers, prefix, one_way, command, rm, attach, quiet, client_only,
         last, show_kind, server_side, force_conflicts, show_managed_fields,
-        remove_extra_permissions, remove_extra_subjects;
+        remove_extra_permissions, remove_extra_subjects, no_browser;
 } flags_t;
 
 extern const option_t flags_common[]; // every verb takes these

@@ -182,6 +182,10 @@ static const verb_t verbs[] = {
      "troupectl chaos partition node/n1 --for 5s\ntroupectl chaos partition "
      "kubelet/n1:apiserver\n"
      "troupectl chaos list"},
+    {"ui", "[--port=PORT] | -f RECORDING",
+     "open a live page of the cluster, or show a run of `troupe simulate --record`",
+     "port no-browser filename", cmd_ui,
+     "troupectl ui\ntroupectl ui --port=8001 --no-browser\ntroupectl ui -f seed-7.jsonl"},
     {"auth", "can-i VERB TYPE[/NAME] | can-i VERB /PATH | whoami | reconcile -f FILE",
      "show your user name and your rights; complete roles and bindings",
      "as as-group subresource all-namespaces quiet output filename recursive dry-run "

@@ -1,0 +1,34 @@
+// The five guided experiments do what the page says to expect, on `troupe dev --masters=3`.
+import assert from 'node:assert/strict';
+import { check, ctl, finish, openPage, startUi, until } from './browser.js';
+
+const page = await openPage((await startUi()).url);
+await page.sees('.summary', 'may still fail');
+await page.press('Experiments');
+
+const guide = (title, name, expect) => check(`guided: ${title}`, async () => {
+    await page.sees('.summary', '3 of 3');
+    const leader = await page.leader();
+    await page.press(`Run: ${title}`);
+    await expect(leader);
+    await page.sees(`[data-id="${name}-1"] .verdict`, /Passed|Failed/);
+    assert.match(await ctl('chaos', 'report', `${name}-1`), /Completed, Passed/);
+});
+const otherLeads = leader => until(async () => await page.leader() !== leader);
+
+await guide('A slow disk', 'slow-disk', () => page.sees('.strip .last', /; ([2-9]\d\d ms|\d\.\d s) at/));
+await guide('The leader dies', 'leader-dies', () => Promise.resolve());
+await guide('A minority is cut off', 'minority', otherLeads);
+await guide('The quorum is lost and returns', 'quorum', () => page.sees('.summary', 'No quorum'));
+await guide('A node dies under load', 'node-dies', async () => {
+    const podsOnFirst = async () => (await ctl('get', 'pods', '--field-selector', 'spec.nodeName=node-1', '--no-headers'));
+    await until(async () => /Running/.test(await podsOnFirst()));
+    await until(async () => /Terminating/.test(await podsOnFirst()));
+    await until(async () => !await podsOnFirst());
+});
+await check('the load is deleted with its experiment', async () => {
+    await page.part('node-dies-1').getByRole('button', { name: 'Delete' }).click();
+    await until(async () => !await ctl('get', 'deployments', '-o', 'name'));
+});
+await check('the console has no error', () => assert.deepEqual(page.problems, []));
+await finish();
