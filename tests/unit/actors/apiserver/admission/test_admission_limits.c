@@ -245,6 +245,25 @@ Test(admission_limits, evictions_obey_budgets)
     ASSERT_NO_LEAKS();
 }
 
+Test(admission_limits, an_eviction_sees_a_budget_that_the_cache_does_not_have_yet)
+{
+    api_rig_t *rig = rig_new(1);
+    run_pod(rig, POD("a", ""), "a");
+    rig_run(rig, 100);
+    Actor__FaultRule lag = ACTOR__FAULT_RULE__INIT;
+    lag.type = "troupe.store.WatchEvents";
+    lag.kind = ACTOR__FAULT_RULE__KIND__DELAY;
+    lag.delay_ms = 300;
+    sim_set_fault(rig->sim, &lag);
+    cr_expect_str_eq(rig_create(rig, "{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: "
+                                     "{name: p}, spec: {minAvailable: 1, selector: {}}}"),
+                     "CREATED");
+    cr_expect_str_eq(evict(rig, "a"),
+                     "Cannot evict pod as it would violate the pod's disruption budget.");
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
 static const char *resize(api_rig_t *rig, const char *requests) {
     return rig_patch(rig, "v1", "Pod", "default", "a", "resize", API__PATCH__TYPE__STRATEGIC,
                      arena_printf(&rig->arena,
