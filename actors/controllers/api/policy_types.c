@@ -20,7 +20,7 @@ static const follow_t follows[] = {
 
 typedef struct {
     const scheme_t *scheme; // one reference: the compiled kinds, and the definitions read so far
-    int64_t revision;       // of the policy for which they are read; 0: they must be read again
+    int64_t revision;       // the policy's revision when the kinds were read; 0: read them again
 } policy_kinds_t;
 
 static void forget(void *memory) { scheme_unref(&((policy_kinds_t *)memory)->scheme); }

@@ -242,7 +242,8 @@ static claim_view_t view_of(controller_t *c, const record_t *r) {
     if (!class) v.default_class = default_class(c);
     v.node = node_of(c, &v);
     records_t volumes = controller_by(c, VOLUMES, index_by_volume_class, or_empty(class));
-    records_t reserved = controller_by(c, VOLUMES, index_by_claim_name, r->name); // of any class
+    // A volume whose claimRef names this claim may have any storage class.
+    records_t reserved = controller_by(c, VOLUMES, index_by_claim_name, r->name);
     v.volumes_len = volumes.len + reserved.len;
     const Core__PersistentVolume **all =
         ARENA_ARRAY(controller_arena(c), const Core__PersistentVolume *, v.volumes_len + 1);
