@@ -157,7 +157,7 @@ typedef struct {
     size_t proxies_len;
     VEC(const char *) processes, actors, ends; // whom faults may hit; ends: patterns of links
     VEC(trouble_t) troubles;
-    recorder_t recorder;
+    run_recorder_t recorder;
     size_t masters_actors, masters_processes; // they come first
     size_t faults;
     uint32_t struck[FAULT_KINDS_LEN][CLUSTER_STATES_LEN];

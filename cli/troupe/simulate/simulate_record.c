@@ -5,27 +5,27 @@
 enum { FLOWS_EVERY = 1000 / RECORD_FRAME_MS }; // frames
 
 typedef struct {
-    recorder_t *recorder;
+    run_recorder_t *recorder;
     arena_t arena;
     const Actor__Faults *faults;
     bool has_flows;
 } recorded_frame_t;
 
-static void flush(recorder_t *r) {
+static void flush(run_recorder_t *r) {
     fputs(text_str(&r->feed.changes), r->out);
     text_reset(&r->feed.changes);
 }
 
 static void on_object(void *arg, const record_t *was, const record_t *is) {
-    recorder_t *r = arg;
+    run_recorder_t *r = arg;
     if (!r->out) return;
     r->feed.now_ms = sim_wall_ms(r->sim);
     page_rows_of_object(&r->feed, was, is);
 }
 
-void recorder_start(recorder_t *r, FILE *out, sim_t *sim, const simulate_book_t *book,
+void recorder_start(run_recorder_t *r, FILE *out, sim_t *sim, const simulate_book_t *book,
                     uint64_t seed) {
-    *r = (recorder_t){.out = out, .sim = sim, .book = book, .feed.now_ms = sim_wall_ms(sim)};
+    *r = (run_recorder_t){.out = out, .sim = sim, .book = book, .feed.now_ms = sim_wall_ms(sim)};
     CLEANUP(free_charp) char *head = str_printf("{\"seed\":\"%llu\"}", (unsigned long long)seed);
     page_feed_note(&r->feed, "recording", head);
     sim_keep_traces(sim);
@@ -48,7 +48,7 @@ static void on_report(void *arg, Survey__Report *report) {
     if (frame->has_flows) page_rows_of_flows(&frame->recorder->feed, report);
 }
 
-void recorder_add_frame(recorder_t *r, const Actor__Faults *faults) {
+void recorder_add_frame(run_recorder_t *r, const Actor__Faults *faults) {
     recorded_frame_t frame = {r, .faults = faults, .has_flows = r->frames++ % FLOWS_EVERY == 0};
     r->feed.now_ms = sim_wall_ms(r->sim);
     sim_survey(r->sim, &frame.arena, frame.has_flows, on_report, &frame);
@@ -60,7 +60,7 @@ void recorder_add_frame(recorder_t *r, const Actor__Faults *faults) {
     arena_done(&frame.arena);
 }
 
-void recorder_finish(recorder_t *r, const char *broken) {
+void recorder_finish(run_recorder_t *r, const char *broken) {
     if (!r->out) return;
     arena_t arena = {0};
     r->feed.now_ms = sim_wall_ms(r->sim);

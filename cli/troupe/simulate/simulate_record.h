@@ -16,14 +16,14 @@ typedef struct {
     int64_t next_ms; // of the next frame
     size_t frames;
     size_t operations; // acknowledged until the last frame
-} recorder_t;
+} run_recorder_t;
 
 // Call it when the client has started.
-void recorder_start(recorder_t *r, FILE *out, sim_t *sim, const simulate_book_t *book,
+void recorder_start(run_recorder_t *r, FILE *out, sim_t *sim, const simulate_book_t *book,
                     uint64_t seed);
-static inline bool recorder_is_due(const recorder_t *r) {
+static inline bool recorder_is_due(const run_recorder_t *r) {
     return r->out && sim_now_ms(r->sim) >= r->next_ms;
 }
 // `faults` are those that the simulation's driver keeps; each names its process.
-void recorder_add_frame(recorder_t *r, const Actor__Faults *faults);
-void recorder_finish(recorder_t *r, const char *broken); // "": the run has passed
+void recorder_add_frame(run_recorder_t *r, const Actor__Faults *faults);
+void recorder_finish(run_recorder_t *r, const char *broken); // "": the run has passed

@@ -119,7 +119,7 @@ static void begin_logs(actor_t *me, ui_work_t *w) {
     logs.namespace_ = ui_call_query(w->call, "namespace");
     logs.pod = ui_call_query(w->call, "name");
     logs.container = ui_call_query(w->call, "container");
-    logs.previous = *ui_call_query(w->call, "previous");
+    logs.previous = streq(ui_call_query(w->call, "previous"), "true");
     logs.has_tail = true;
     logs.tail_lines = LOG_LINES;
     logs.limit_bytes = LOG_MAX_BYTES;

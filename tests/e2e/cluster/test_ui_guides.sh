@@ -4,5 +4,7 @@
 . "$here/tests/ui/page.sh"
 lab_cluster 1
 
-page_test test_real_nodes.js env TROUPE_SOCKET="$WORK/m1/run/troupe.sock"
+cluster m1 user anna > "$WORK/anna.cluster" # troupectl connects as from another computer
+chmod 600 "$WORK/anna.cluster"
+page_test test_real_nodes.js env TROUPE_CONFIG="$WORK/anna.cluster"
 page_test test_guides.js troupe dev --masters=3 --

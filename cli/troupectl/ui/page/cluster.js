@@ -58,10 +58,10 @@ function drawBox(scene, box, pods) {
     h('title', {}, label),
     h('rect', { x, y, width: w, height, rx: isActor ? 7 : 10 }),
     h('text.name', isActor ? { x: x + w / 2, y: y + 18 } : { x: x + 10, y: y + (part.kind === 'machine' ? 21 : 16) },
-        shorten(title, isActor ? 12 : Math.floor((w - 24 - side.length * 6) / (CHAR + 0.6)))),
+        shorten(title, isActor ? 12 : Math.floor((w - 16 - side.length * CHAR) / (side ? CHAR + 1 : CHAR)))),
     part.node && podDots(box, pods.get(part.name) ?? []),
     Number(part.actor?.mailbox) > 1 && pill(number(Number(part.actor?.mailbox)), x + w - 2, y, 'waits'),
-    part.kind !== 'machine' && words && pill(words, x + w / 2, y + height + 2, look));
+    part.kind !== 'machine' && words && pill(words.replace('back after', '↻'), x + w / 2, isActor ? y + height + 2 : y - 1, look));
 }
 
 /** Stores are joined above their machines, and API servers below. @param {Link} link @param {Rect} a @param {Rect} b */
@@ -76,8 +76,12 @@ function curveOf(link, a, b) {
     }
     const [ay, by] = [a.y + a.h / 2, b.y + b.h / 2];
     if (ax === bx && role === 'store' && halves(link.b)[0] === role) { // the masters stand above each other
-        const reach = ax + 130 + Math.abs(ay - by) / 7;
+        const reach = ax + 110 + Math.abs(ay - by) / 12;
         return { d: `M${ax} ${ay}C${reach} ${ay} ${reach} ${by} ${bx} ${by}`, x: ax + (reach - ax) * 0.7, y: (ay + by) / 2 + 16 };
+    }
+    if (ay === by && Math.abs(ax - bx) > 1.5 * a.w) { // around the actors between them
+        const y = a.y + a.h;
+        return { d: `M${ax} ${y}C${ax} ${y + 22} ${bx} ${y + 22} ${bx} ${y}`, x: (ax + bx) / 2, y: y + 16 };
     }
     const middle = { x: (ax + bx) / 2, y: (ay + by) / 2 };
     const isFar = Math.abs(ay - by) > 50 && Math.hypot(ax - bx, ay - by) > 150;
@@ -174,6 +178,7 @@ export function clusterView(scene) {
             h('svg.cluster', { viewBox: `0 0 ${width} ${height}`, role: 'group', 'aria-label': 'machines, processes and actors' },
                 draw(false), grid && drawGrid(scene, grid, pods), h('g', {}, drawn.map(link => link.line)), draw(true),
                 h('g.labels', {}, drawn.map(link => link.label), boxes.filter(box => box.part.kind === 'machine').map(box => drawSide(scene, box)))),
-            legend({ leads: 'leads its role', bad: 'in trouble', waits: 'not ready, or messages queue', line: 'messages; larger dots are more' })),
+            legend({ leads: 'leads its role', bad: 'in trouble', waits: 'not ready, or messages queue',
+                line: 'messages; larger dots are more' }, '↻ time to recover')),
         inspector(scene, links));
 }

@@ -5,7 +5,7 @@ import { duration } from './format.js';
 import { buildModel, troubleAround } from './model.js';
 
 const RED_MS = 1200; // a restart of a few milliseconds stays visible for so long
-const SHOWN_MS = 20e3;
+const SHOWN_MS = 10e3;
 
 /** @param {Part} part @returns {boolean} */
 const isReady = part => !troubleAround(part) && (part.actor?.state ?? 'ready') === 'ready' && part.children.every(isReady);

@@ -85,12 +85,19 @@ function addProcess(model, tables, name, row) {
     if (part) part.trouble = faultOn(model.faults, part.id) || STATE_WORDS[row.state] || '';
 }
 
-/** A trouble that all parts of a machine have is the machine's. @param {Model} model @param {Part} machine */
-function liftTrouble(model, machine) {
-    const [first] = machine.children;
-    const isShared = first?.trouble && machine.children.every(part => part.trouble === first.trouble);
-    if (isShared) machine.trouble = first.trouble;
-    for (const part of isShared ? machine.children : []) part.trouble = '';
+/** A trouble that all of a machine's processes have is the machine's, and likewise for actors. @param {Part} part */
+function liftTrouble(part) {
+    part.children.forEach(liftTrouble);
+    const [first, second] = part.children;
+    if (part.trouble || !first?.trouble || (first.actor && !second)) return;
+    if (part.children.some(child => child.trouble !== first.trouble)) return;
+    part.trouble = first.trouble;
+    for (const child of part.children) child.trouble = '';
+}
+
+/** @param {Model} model @param {Part} machine */
+function findTrouble(model, machine) {
+    liftTrouble(machine);
     const kubelet = model.parts.get(`kubelet/${machine.name}`);
     const isKubeletAlone = machine.node && (!kubelet || kubelet.parent === machine); // a simulated node's faults hit its kubelet
     if (isKubeletAlone) machine.trouble ||= faultOn(model.faults, `kubelet/${machine.name}`);
@@ -139,7 +146,7 @@ export function buildModel(tables, now) {
     for (const [name, row] of runningFirst) addProcess(model, tables, name, row);
     for (const [name, node] of tables.node) addPart(model, 'machine', `node/${name}`).node = node;
     const machines = () => [...model.parts.values()].filter(part => part.kind === 'machine');
-    for (const machine of machines()) liftTrouble(model, machine);
+    for (const machine of machines()) findTrouble(model, machine);
     model.quorum = quorumOf(model, tables);
     for (const member of model.quorum.members.filter(one => !one.machine))
         Object.assign(addPart(model, 'machine', `node/${member.name}`), { isMaster: true, trouble: member.trouble });

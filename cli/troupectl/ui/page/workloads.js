@@ -6,6 +6,7 @@ import { byName, clock, count, halves, number, quote } from './format.js';
 import { facts } from './inspector.js';
 
 const SHOWN = { deployments: 12, nodes: 12, dots: 120, pods: 40, events: 20 };
+let isLogAwaited = false; // a node that does not answer must not use up the browser's connections
 
 /** @param {PodRow} pod */
 export function podLook(pod) {
@@ -37,10 +38,13 @@ function selectPod(scene, key) {
 /** Reads the end of the selected container's log. @param {Scene} scene */
 export async function loadLog({ choices, choose, isLive }) {
     const { pod, container, previous } = choices;
-    if (!pod || !isLive || choices.view !== 'Workloads') return;
+    if (!pod || !isLive || choices.view !== 'Workloads' || isLogAwaited) return;
     const [namespace, name] = halves(pod);
+    isLogAwaited = true;
     const answer = await call('logs', { namespace, name, container, previous: previous ? 'true' : '' });
-    if (choices.pod === pod && choices.container === container) choose({ log: answer.error ?? (answer.text || 'The log is empty.') });
+    isLogAwaited = false;
+    if (choices.pod === pod && choices.container === container && choices.previous === previous)
+        choose({ log: answer.error ?? (answer.text || 'The log is empty.') });
 }
 
 /** @param {Scene} scene */
