@@ -5,8 +5,18 @@ enum { HTTPS_PORT = 443 };
 
 static int port_of(const webhook_place_t *place) { return place->port ? place->port : HTTPS_PORT; }
 
+// Go's client does the same. envtest writes such URLs, and Go's server would redirect them.
+static const char *with_single_slashes(arena_t *arena, const char *url) {
+    const char *host = strstr(url, "://");
+    text_t out = {.arena = arena};
+    for (const char *c = url; *c; c++)
+        if (!host || c < host + strlen("://") || c[0] != '/' || c[1] != '/') text_addc(&out, *c);
+    return text_str(&out);
+}
+
 static const char *url_of(arena_t *arena, const webhook_place_t *place, const char *query) {
-    const char *path = or_empty(place->path), *url = or_empty(place->url);
+    const char *path = or_empty(place->path),
+               *url = with_single_slashes(arena, or_empty(place->url));
     if (!is_empty(place->name))
         url = arena_printf(arena, "https://%s.%s.svc:%d%s%s", place->name, place->ns,
                            port_of(place), *path == '/' ? "" : "/", path);
