@@ -213,6 +213,14 @@ static void age_pull_failures(actor_t *me) {
     }
 }
 
+static void wake_for_pull_failures(actor_t *me, pod_plan_t *plan) {
+    const pod_t *self = actor_state(me);
+    for (size_t i = 0; i < self->members.len; i++) {
+        int64_t due_ms = self->more.at[i].pull_failed_ms + POD_HOLD_MS;
+        if (due_ms > actor_wall_ms(me) && due_ms < plan->wake_ms) plan->wake_ms = due_ms;
+    }
+}
+
 // A container with another image starts without the back-offs of the old one.
 static void forget_old_images(pod_t *self) {
     for (size_t i = 0; i < self->members.len; i++) {
@@ -361,6 +369,7 @@ static void settle(actor_t *me) {
     }
     if (self->prepare_retry_ms > now_ms && self->prepare_retry_ms < plan.wake_ms)
         plan.wake_ms = self->prepare_retry_ms;
+    wake_for_pull_failures(me, &plan);
     if (held) plan.wake_ms = self->hold_until_ms;
     if (plan.wake_ms != INT64_MAX)
         actor_timer(me, POD_TAG_WAKE, plan.wake_ms > now_ms ? plan.wake_ms - now_ms : 1);

@@ -53,7 +53,6 @@ static void image_failed(actor_t *me, size_t at, const char *reason, const char 
     more->pull_error = kept;
     pod_set_waiting(self, at, reason, message);
     pod_event(me, more->name, "Warning", "Failed", "Error: %s", reason);
-    actor_timer(me, POD_TAG_WAKE, POD_HOLD_MS);
 }
 
 static void image_is_missing(actor_t *me, size_t at) {
