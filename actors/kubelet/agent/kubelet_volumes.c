@@ -48,7 +48,7 @@ static void on_volume(void *arg, const record_t *was, const record_t *is) {
 static void follow(actor_t *me) {
     kubelet_t *self = actor_state(me);
     kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
-    if (k->volumes || self->args.simulated) return;
+    if (k->volumes) return;
     k->volumes = informers_add(&self->informers,
                                &(informer_spec_t){.kind = &persistentvolume_kind,
                                                   .tag = kubelet_informer_tag(MODULE_VOLUMES)});
@@ -114,7 +114,7 @@ static void drop_finalizer(actor_t *me, const record_t *r) {
 static void settle(actor_t *me) {
     kubelet_t *self = actor_state(me);
     kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
-    if (self->args.simulated || !k->volumes_dirty || k->removing) return;
+    if (!k->volumes_dirty || k->removing) return;
     k->volumes_dirty = false;
     records_t all = informer_all(k->volumes);
     for (size_t i = 0; i < all.len && !k->removing; i++) {
@@ -129,8 +129,8 @@ static void settle(actor_t *me) {
         Node__HostRemove remove = {.base.descriptor = &node__host_remove__descriptor,
                                    .n_paths = 1,
                                    .paths = &path};
-        actor_ask(me, arena_printf(actor_arena(me), "host/%s", actor_name(me)), &remove.base,
-                  KUBELET_VOLUME_TIMEOUT_MS, module_tag(MODULE_VOLUMES, 0));
+        actor_ask(me, self->host_address, &remove.base, KUBELET_VOLUME_TIMEOUT_MS,
+                  module_tag(MODULE_VOLUMES, 0));
     }
 }
 
