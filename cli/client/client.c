@@ -409,7 +409,7 @@ static bool is_running(const char *run_dir) {
     return pid > 0 && (kill(pid, 0) == 0 || errno == EPERM);
 }
 
-static err_t connect_to_socket(client_t *c, const char *path, why_t *why) {
+static err_t connect_to_socket(client_t *c, const char *path, bool has_others, why_t *why) {
     const char *slash = strrchr(path, '/');
     CLEANUP(free_charp) char *run_dir = slash ? str_dup_n(path, (size_t)(slash - path)) : str_dup(".");
     if (access(path, F_OK) != 0 && errno == ENOENT && is_running(run_dir))
@@ -426,7 +426,9 @@ static err_t connect_to_socket(client_t *c, const char *path, why_t *why) {
                            : "permission denied: %s. Use sudo, or join the group that owns it",
                        path);
     CLEANUP(free_charp) char *endpoint = str_printf("ipc://%s", path);
-    return process_connect(c->process, &(connect_options_t){.peer = "", .endpoint = endpoint}, why);
+    // A paused master is dropped only if another one can take its place.
+    const connect_options_t to = {.peer = "", .endpoint = endpoint, .has_heartbeats = has_others};
+    return process_connect(c->process, &to, why);
 }
 
 static err_t connect_to(client_t *c, const client_options_t *o, why_t *why) {
@@ -437,7 +439,8 @@ static err_t connect_to(client_t *c, const client_options_t *o, why_t *why) {
     bool any = false;
     for (size_t i = 0; i < sockets.gl_pathc; i++) {
         why_t ignored;
-        err_t err = connect_to_socket(c, sockets.gl_pathv[i], i ? &ignored : why);
+        err_t err =
+            connect_to_socket(c, sockets.gl_pathv[i], sockets.gl_pathc > 1, i ? &ignored : why);
         if (i == 0) first = err;
         any |= err == ERR_OK;
     }

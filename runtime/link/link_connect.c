@@ -82,7 +82,8 @@ static err_t set_keys(const connector_t *self, void *socket, why_t *why) {
 static err_t open_lane(connector_t *self, actor_t *me, lane_kind_t kind, why_t *why) {
     const link_args_t *args = self->link.args;
     link_socket_t *s = &self->sockets[kind];
-    err_t e = link_socket_open(me, &args->of, ZMQ_DEALER, self->is_tcp, s, why);
+    bool has_heartbeats = self->is_tcp || args->connect.has_heartbeats;
+    err_t e = link_socket_open(me, &args->of, ZMQ_DEALER, has_heartbeats, s, why);
     if (!e && self->is_tcp) e = set_keys(self, s->socket, why);
     if (!e && zmq_connect(s->socket, args->connect.endpoint) < 0)
         e = why_set(why, ERR_INVALID, "%s: %s", args->connect.endpoint, zmq_strerror(errno));

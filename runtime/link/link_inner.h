@@ -125,7 +125,7 @@ void link_drop_machines(link_t *l); // lets go peers whose machine was removed o
 
 // ---- sockets -----------------------------------------------------------------------------------
 // Socket with limits, watched by the actor; not yet bound or connected. `domain`: who may connect.
-err_t link_socket_open(actor_t *me, const link_process_t *of, int type, bool is_tcp,
+err_t link_socket_open(actor_t *me, const link_process_t *of, int type, bool has_heartbeats,
                        link_socket_t *ret, why_t *why) MUST_USE;
 void link_socket_close(actor_t *me, link_socket_t *s);
 // One message of two frames (behind the routing id, of a ROUTER). The frames are inited, and the

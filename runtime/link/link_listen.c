@@ -218,7 +218,8 @@ static err_t start(actor_t *me, const void *args_at, why_t *why) {
     self->is_tcp = has_prefix(args->listen.endpoint, "tcp:");
     link_init(&self->link, me, args, lose);
     actor_set_gateway(me, &gateway);
-    err_t e = link_socket_open(me, &args->of, ZMQ_ROUTER, self->is_tcp, &self->socket, why);
+    bool has_heartbeats = self->is_tcp || args->listen.has_heartbeats;
+    err_t e = link_socket_open(me, &args->of, ZMQ_ROUTER, has_heartbeats, &self->socket, why);
     if (!e) e = bind_socket(self, &args->listen, why);
     if (!e) actor_settle_again(me);
     return e;

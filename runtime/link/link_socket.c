@@ -21,7 +21,7 @@ static int fd_of(void *socket) {
     return fd;
 }
 
-err_t link_socket_open(actor_t *me, const link_process_t *of, int type, bool is_tcp,
+err_t link_socket_open(actor_t *me, const link_process_t *of, int type, bool has_heartbeats,
                        link_socket_t *ret, why_t *why) {
     static _Atomic uint64_t monitors; // inproc names must not repeat within a context
     link_socket_t s = {.socket = zmq_socket(of->context, type)};
@@ -40,7 +40,7 @@ err_t link_socket_open(actor_t *me, const link_process_t *of, int type, bool is_
         set_int(s.socket, ZMQ_RECONNECT_IVL,
                 -1); // a new connection is a new socket, with new numbers
     }
-    if (is_tcp) {
+    if (has_heartbeats) {
         const timeouts_t *timeouts = actor_timeouts(me);
         s.timeout_ms = timeouts->link_ms;
         set_int(s.socket, ZMQ_HEARTBEAT_IVL, LINK_HEARTBEAT_MS);

@@ -69,6 +69,7 @@ typedef struct {
     // Where the link runs; NULL: on one of all such links. On the dispatcher of the actor that most
     // messages are for it saves a thread's wake-up each way, and stands still when that one does.
     const char *dispatcher;
+    bool has_heartbeats; // ipc: a peer that is stopped is dropped, as over tcp
 } listen_options_t;
 err_t process_listen(process_t *p, const listen_options_t *options, why_t *why) MUST_USE;
 
@@ -79,6 +80,7 @@ typedef struct {
     const char *server_key_file; // tcp: its public certificate …
     const char *server_key;      // … or the key itself, Z85; `peer` is its principal then
     const char *dispatcher;      // as of listen_options_t
+    bool has_heartbeats;         // the same
 } connect_options_t;
 err_t process_connect(process_t *p, const connect_options_t *options, why_t *why) MUST_USE;
 void process_disconnect(process_t *p, const char *endpoint); // for good

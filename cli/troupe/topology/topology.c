@@ -343,6 +343,9 @@ static err_t read_process(reader_t *r, const node_t *n, void *into) {
     if (!e) e = check_links(r, n, "connect", p);
     if (!e) e = check_links(r, n, "mesh", p);
     if (!e && p->mesh_len) join_mesh(r, p);
+    for (size_t i = 0; !e && i < p->connects_len; i++) p->connects[i].has_heartbeats = p->host;
+    for (size_t i = 0; !e && i < p->listens_len; i++)
+        p->listens[i].has_heartbeats = p->host && streq(or_empty(p->listens[i].principal), "part");
     return e;
 }
 
