@@ -58,6 +58,8 @@ const config_field_t apiserver_config[] = {
           "file of the keys that encrypt stored Secrets; empty: they are not encrypted"),
     FIELD("disabledAdmissionPlugins", CONFIG_STRINGS, disabled_plugins, 0, 0,
           "for tests: admission plugins that do not run, such as ServiceAccount"),
+    FIELD("restartsWhenCutOff", CONFIG_BOOL, restarts_when_cut_off, 0, 0,
+          "for tests: after `chaos partition` of its master, clients move to the other masters"),
     {NULL},
 };
 

@@ -4,6 +4,7 @@
 //     HTTP request ──► stages ──► handler ──► ask, or open a stream ──► API server
 //     HTTP answer  ◄───────────── handler ◄── reply, events         ◄──┘
 #include "actors/gateway/tables.h"
+#include "runtime/actor/actor.h"
 #include "runtime/base/log.h"
 #include "runtime/format/ip.h"
 #include "troupe/audit.pb-c.h"
@@ -144,11 +145,21 @@ static void on_fd(actor_t *me, int fd, uint32_t events) {
         if (modules[i]->on_fd) modules[i]->on_fd(me, fd);
 }
 
+// The API servers of other masters do not count: this master may be cut off from them.
+static bool is_own_api_ready(actor_t *me) {
+    const char *address = arena_printf(actor_arena(me), API_SERVER "/%s", actor_name(me));
+    place_t place;
+    if (!directory_find(actor_directory(me), address, &place)) return false;
+    bool is_ready = place.ready;
+    place_done(&place);
+    return is_ready;
+}
+
 // An inherited socket queues connections, and other gateways may share it. So this one accepts none
 // before it can answer. The delay grows with the time that it has waited.
 static bool awaits_api(actor_t *me) {
     const gateway_state_t *g = actor_state(me);
-    if (!g->args.listener_fd || actor_is_known(me, API_SERVER)) return false;
+    if (!g->args.listener_fd || is_own_api_ready(me)) return false;
     int64_t *waited_ms = gateway_module_state(me, &listener_module);
     int64_t delay_ms = *waited_ms < 20 * API_RETRY_MAX_MS ? 1 + *waited_ms / 20 : API_RETRY_MAX_MS;
     *waited_ms += delay_ms;

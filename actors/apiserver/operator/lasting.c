@@ -13,6 +13,8 @@ typedef struct {
 
 typedef struct {
     map_t told; // "system/PROCESS" -> told_t *
+    bool is_cut_off; // a fault separates this process from all others
+    char own_system[ADDRESS_MAX];
 } lasting_t;
 
 static void told_free(told_t *t) {
@@ -87,7 +89,39 @@ static void on_up(actor_t *me, const Actor__Up *up) {
         tell_life(me, up->address, told, up->incarnation);
 }
 
+// A real partition ends the links, and clients then use another master. A fault only drops
+// messages. So this server and its gateway restart; both stay unready until the store answers.
+static void note_own_faults(actor_t *me, const char *system, const Actor__Faults *on) {
+    enum { CUT_OFF_MS = 500 }; // about as long as a link takes to time out
+    lasting_t *s = module_state(me, MODULE_LASTING);
+    bool was_cut_off = s->is_cut_off;
+    s->is_cut_off = false;
+    snprintf(s->own_system, sizeof s->own_system, "%s", system);
+    for (size_t i = 0; i < on->n_rules; i++) {
+        const Actor__FaultRule *r = on->rules[i];
+        s->is_cut_off |= r->kind == ACTOR__FAULT_RULE__KIND__PARTITION && is_empty(r->to) &&
+                         is_empty(r->type) && r->for_ms > CUT_OFF_MS &&
+                         has_prefix(r->from, "process/") &&
+                         pattern_matches(r->from + strlen("process/"), r->process);
+    }
+    if (s->is_cut_off && !was_cut_off) actor_timer(me, module_tag(MODULE_LASTING, 0), CUT_OFF_MS);
+}
+
+static void on_timer(actor_t *me, uint64_t id) {
+    const lasting_t *s = module_state(me, MODULE_LASTING);
+    if (!s->is_cut_off || !((const server_t *)actor_state(me))->first_objects_done) return;
+    Actor__KillActor kill = ACTOR__KILL_ACTOR__INIT;
+    kill.reason = "its master is cut off";
+    static const char *const roles[] = {"apiserver", "gateway"};
+    for (size_t i = 0; i < LENGTH_OF(roles); i++) {
+        kill.address = arena_printf(actor_arena(me), "%s/%s", roles[i], actor_name(me));
+        actor_tell(me, s->own_system, &kill.base);
+    }
+}
+
 void lasting_on_report(actor_t *me, const message_t *msg, const Actor__Faults *on) {
+    if (!msg->principal && ((const server_t *)actor_state(me))->args.restarts_when_cut_off)
+        note_own_faults(me, msg->from, on);
     const lasting_t *s = module_state(me, MODULE_LASTING);
     told_t *told = map_get(&s->told, msg->from);
     if (told && told->incarnation != msg->from_incarnation) {
@@ -181,4 +215,4 @@ static void stop(actor_t *me) {
     map_done(&s->told);
 }
 
-const module_t lasting_module = {.state_size = sizeof(lasting_t), .stop = stop, .on_up = on_up};
+const module_t lasting_module = {.state_size = sizeof(lasting_t), .stop = stop, .on_up = on_up, .on_timer = on_timer};

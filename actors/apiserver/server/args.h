@@ -19,4 +19,5 @@ typedef struct {
     const scheme_t *scheme;      // kinds at start; NULL: the compiled ones
     bool without_first_objects;  // do not make the namespaces and the kubernetes service
     config_strings_t disabled_plugins; // of admission, by name
+    bool restarts_when_cut_off;        // by a fault; see lasting.c
 } apiserver_args_t;

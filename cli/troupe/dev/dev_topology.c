@@ -20,11 +20,11 @@ err_t dev_shape_complete(dev_shape_t *shape, why_t *why) {
     return ERR_OK;
 }
 
-// Adds a link to each master. `more` are further keys of each link.
-static void print_links(text_t *out, int masters, const char *more) {
+// Adds a link to each master.
+static void print_links(text_t *out, int masters) {
     for (int m = 1; m <= masters; m++)
-        text_addf(out, "  - {peer: master-%d, endpoint: \"ipc://${run}/parts/master-%d.sock\"%s}\n",
-                  m, m, more);
+        text_addf(out, "  - {peer: master-%d, endpoint: \"ipc://${run}/parts/master-%d.sock\"}\n",
+                  m, m);
 }
 
 // The log's files are small, because they may lie in memory.
@@ -61,8 +61,9 @@ static void print_master(text_t *out, int number, const dev_shape_t *shape, int 
     print_store(out, name, number, (int)shape->masters);
     text_addf(out,
               "  - name: api\n    actors:\n"
-              "    - {role: apiserver, name: %s, set: {pkiDir: \"${data}/pki\"}}\n",
-              name);
+              "    - {role: apiserver, name: %s, set: {pkiDir: \"${data}/pki\",\n"
+              "       restartsWhenCutOff: %s}}\n",
+              name, shape->masters > 1 ? "true" : "false");
     print_control(out, name, shape);
     text_addf(out,
               "  - name: gateway\n    actors:\n"
@@ -76,7 +77,7 @@ static void print_master(text_t *out, int number, const dev_shape_t *shape, int 
               name, number > 1 ? "-" : "", number > 1 ? name : "");
     if (shape->masters == 1) return;
     text_add(out, "  mesh:\n");
-    print_links(out, (int)shape->masters, "");
+    print_links(out, (int)shape->masters);
 }
 
 // The addresses are of 198.18.0.0/15, which is reserved for tests (RFC 2544).
@@ -93,7 +94,7 @@ static void print_nodes(text_t *out, int nodes, int masters) {
                       i + 1, i / HOSTS_PER_SUBNET, 1 + i % HOSTS_PER_SUBNET);
     }
     text_add(out, "  connect:\n");
-    print_links(out, masters, "");
+    print_links(out, masters);
 }
 
 void dev_topology_print(text_t *out, const dev_shape_t *shape, int listener_fd) {
