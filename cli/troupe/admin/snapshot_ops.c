@@ -10,6 +10,7 @@ enum {
 
 typedef struct {
     client_t *client;
+    bool is_quiet;
     snapshot_header_t header;
     snapshot_writer_t *writer;
     VEC(Store__SnapshotLease) leases; // sorted by id
@@ -60,7 +61,7 @@ static err_t save_page(snapshot_save_t *s, const char *path, const Store__RangeR
     chunk.kvs = page->kvs;
     chunk.n_kvs = page->n_kvs;
     if (err == ERR_OK) err = snapshot_add(s->writer, &chunk, why);
-    if (err == ERR_OK)
+    if (err == ERR_OK && !s->is_quiet)
         store_progress.tell(NULL, "saving, keys", snapshot_written(s->writer)->keys, 0);
     return err;
 }
@@ -136,7 +137,7 @@ static err_t save_all(snapshot_save_t *s, const char *path, const Store__Snapsho
 
 err_t snapshot_save(const store_ops_t *o, const char *path, const Store__SnapshotChunk *machine,
                     snapshot_content_t *ret, why_t *why) {
-    snapshot_save_t s = {0};
+    snapshot_save_t s = {.is_quiet = o->is_quiet};
     err_t err = store_connect(o, &s.client, why);
     if (err == ERR_OK) err = save_all(&s, path, machine, why);
     store_progress_end();

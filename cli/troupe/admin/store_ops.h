@@ -14,6 +14,7 @@ typedef struct {
     const char *socket;
     int64_t timeout_s, gap;
     bool yes, dry_run, witness, help;
+    bool is_quiet; // snapshot_save shows no progress
 } store_ops_t;
 
 extern const option_t store_online_options[], store_offline_options[];

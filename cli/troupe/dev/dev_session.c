@@ -124,6 +124,9 @@ err_t dev_session_run(dev_cluster_t *c, const char *const *command, bool has_ui,
                       why_t *why) {
     int command_fd = -1, ui_fd = -1;
     *ret_exit_code = 0;
+    // The command would miss a Ctrl-C that came before its start.
+    if (poll(&(struct pollfd){c->signal_fd, POLLIN, 0}, 1, 0) > 0)
+        return why_set(why, ERR_CANCELLED, "interrupted");
     set_variables(c, !command);
     if (!command) fprintf(stderr, "The cluster is ready. Ctrl-C ends it and deletes its data.\n");
     err_t err = has_ui ? start_ui(c, &ui_fd, why) : ERR_OK;

@@ -18,7 +18,8 @@ typedef VEC(Store__KeyValue *) key_values_t;
 err_t dev_state_save(const char *folder, const char *file, why_t *why) {
     CLEANUP(free_charp) char *socket = str_printf("%s/troupe.sock", folder);
     snapshot_content_t saved;
-    return snapshot_save(&(store_ops_t){.socket = socket}, file, NULL, &saved, why);
+    const store_ops_t store = {.socket = socket, .is_quiet = true};
+    return snapshot_save(&store, file, NULL, &saved, why);
 }
 
 // ---- reading ------------------------------------------------------------------------------------

@@ -72,6 +72,9 @@ static err_t get_store(arena_t *arena, envtest_endpoint_t etcd, text_t *body, wh
     socklen_t len = ip_to_sockaddr(ip_parse(etcd.host), (uint16_t)etcd.port, &at);
     CLEANUP(close_fdp) int fd = http_socket_connect((struct sockaddr *)&at, len);
     if (fd < 0) return why_errno(why, errno, "connect");
+    poll(&(struct pollfd){fd, POLLOUT, 0}, 1, ASK_TIMEOUT_MS);
+    int code = http_socket_error(fd);
+    if (code) return why_errno(why, code, "connect");
     text_t request = {.arena = arena};
     http_head_begin(&request, "GET", STORE_PATH, ip_with_port(arena, etcd.host, (int)etcd.port));
     http_head_end(&request, (bytes_t){0});
