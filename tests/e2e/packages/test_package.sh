@@ -48,6 +48,10 @@ check "install" on_machine "$install /debs/*.deb"
 check_text "nothing was started, and will not be" "^inactive disabled none$" \
     "$(on_machine 'echo $(systemctl is-active troupe) $(systemctl is-enabled troupe) $(pgrep -x troupe || echo none)')"
 check "the group exists" on_machine "getent group troupe"
+as_user() { on_machine "cd /; setpriv --reuid=65534 --regid=65534 --clear-groups $*"; }
+check_text "an ordinary user runs two development clusters at once" "^namespace/inner created$" \
+    "$(as_user "troupe dev -- sh -c 'troupectl create namespace inner >&2 && troupe dev -- troupectl create namespace inner'" 2> /dev/null)"
+check_empty "they leave nothing" on_machine "find /tmp /dev/shm -name 'troupe-dev-*'; pgrep troupe || true"
 
 # ---- use ---------------------------------------------------------------------------------------------------------
 ready() { ctl get node m1 --no-headers | grep -qw Ready; }

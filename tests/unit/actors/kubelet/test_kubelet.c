@@ -83,6 +83,83 @@ Test(kubelet, a_pod_runs_with_an_address_of_the_nodes_range)
     bench_close(&b);
 }
 
+// ---- annotations of simulated pods --------------------------------------------------------------
+#define SCRIPTED(annotation, extra, container)                                                  \
+    "{kind: Pod, apiVersion: v1, metadata: {name: a, annotations: {simulated.troupe.io/" annotation \
+    "}}, spec: {nodeName: n1, " extra "containers: [{name: c, image: nginx" container "}]}}"
+#define PROBE(kind) ", " kind "Probe: {periodSeconds: 1, tcpSocket: {port: 80}}"
+#define FIRST       "status.containerStatuses[0]."
+
+Test(kubelet, annotations_make_simulated_pods_slow_or_let_them_fail)
+{
+    static const struct {
+        const char *pod, *path, *value;
+        int64_t not_before_ms;
+    } rows[] = {
+        {SCRIPTED("pull-time: 40s", "", ""), "status.phase", "Running", 39000},
+        {SCRIPTED("ready-after: 9s", "", PROBE("readiness")), FIRST "ready", "true", 8900},
+        {SCRIPTED("exit-after: 7s", "restartPolicy: Never, ", ""), "status.phase", "Succeeded", 6900},
+        {SCRIPTED("exit-code: '3'", "", ""), FIRST "lastState.terminated.exitCode", "3"},
+        {SCRIPTED("exit-code: '3'", "", ""), FIRST "state.waiting.reason", "CrashLoopBackOff"},
+        {SCRIPTED("fail: pull", "", ""), FIRST "state.waiting.reason", "ImagePullBackOff"},
+        {SCRIPTED("fail: start", "", ""), FIRST "lastState.terminated.reason", "StartError"},
+        {SCRIPTED("fail: memory", "", ""), FIRST "lastState.terminated.reason", "OOMKilled"},
+        {SCRIPTED("fail: liveness", "", PROBE("liveness")), FIRST "restartCount", "1"},
+        {SCRIPTED("fail: startup", "", PROBE("startup")), FIRST "restartCount", "1"},
+        {SCRIPTED("log: x", "initContainers: [{name: i, image: x}], ", ""), "status.phase", "Running"},
+        {SCRIPTED("exit-after.i: 5s", "initContainers: [{name: i, image: x}], ", ""), "status.phase",
+         "Running", 4900},
+        {SCRIPTED("exit-after: soon", "", ""), FIRST "state.waiting.message",
+         "annotation simulated.troupe.io/exit-after must be a duration such as 5s, or never"},
+        {SCRIPTED("fail: liveness", "", ""), FIRST "state.waiting.message",
+         "annotation simulated.troupe.io/fail needs a container with such a probe"},
+        {SCRIPTED("fail.d: pull", "", ""), FIRST "state.waiting.message",
+         "annotation simulated.troupe.io/fail.d names no container of the pod"},
+    };
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        bench_t b;
+        bench_open(&b, &(kubelet_args_t){.sim_task_ms = 200});
+        cr_assert_str_eq(rig_create(b.rig, rows[i].pod), "CREATED", "row %zu", i);
+        rig_run(b.rig, rows[i].not_before_ms);
+        cr_expect_str_neq(field(&b, "Pod", "a", rows[i].path), rows[i].value, "row %zu", i);
+        wait_for(&b, "Pod", "a", rows[i].path, rows[i].value);
+        bench_close(&b);
+    }
+}
+
+Test(kubelet, a_simulated_pod_follows_a_new_annotation_and_stops_slowly)
+{
+    bench_t b;
+    bench_open(&b, NULL);
+    rig_create(b.rig, SCRIPTED("stop-time: 20s", "", PROBE("readiness")));
+    wait_for(&b, "Pod", "a", FIRST "ready", "true");
+    rig_patch(b.rig, "v1", "Pod", "default", "a", NULL, API__PATCH__TYPE__MERGE,
+              "{\"metadata\":{\"annotations\":{\"simulated.troupe.io/fail\":\"readiness\"}}}");
+    wait_for(&b, "Pod", "a", "status.conditions[2].status", "False");
+    rig_delete(b.rig, "v1", "Pod", "default", "a");
+    rig_run(b.rig, 19000);
+    cr_expect_str_eq(field(&b, "Pod", "a", "status.phase"), "Running");
+    rig_run(b.rig, 3000);
+    cr_expect_str_eq(field(&b, "Pod", "a", "status.phase"), "pods \"a\" not found");
+    bench_close(&b);
+}
+
+Test(kubelet, a_simulated_pod_gets_no_address_that_is_in_use)
+{
+    bench_t b;
+    bench_open(&b, NULL);
+    rig_create(b.rig, POD("first", ""));
+    wait_for(&b, "Pod", "first", "status.podIP", "10.244.3.2");
+    for (int i = 0; i < 250; i++) {
+        cr_assert_str_eq(rig_create(b.rig, POD("a", "")), "CREATED");
+        wait_for(&b, "Pod", "a", "status.phase", "Running");
+        cr_assert_str_neq(rig_field(b.rig, "status.podIP"), "10.244.3.2");
+        rig_delete(b.rig, "v1", "Pod", "default", "a");
+        wait_for(&b, "Pod", "a", "status.phase", "pods \"a\" not found");
+    }
+    bench_close(&b);
+}
+
 static void give_range(bench_t *b, const char *range) {
     CLEANUP(free_charp)
     char *json = str_printf("{\"spec\":{\"podCIDR\":\"%s\",\"podCIDRs\":[\"%s\"]}}", range, range);

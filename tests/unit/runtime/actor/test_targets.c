@@ -98,6 +98,42 @@ Test(targets, become_rules_for_processes)
     ASSERT_NO_LEAKS();
 }
 
+Test(targets, a_simulated_node_is_its_kubelet)
+{
+    static const struct {
+        Actor__FaultRule__Kind kind;
+        const char *target, *rules; // NULL: refused
+    } rows[] = {
+        {KIND(KILL), "node/node-2", "n1: f/1 kill kubelet/node-2\n"},
+        {KIND(PAUSE), "node/node-*", "n1: f/1 pause kubelet/node-2\n"},
+        {KIND(KILL), "node/n*", "n1: f/1 kill\n"}, // a host has precedence
+        {KIND(PARTITION), "node/node-2",
+         "main: f/1 partition from kubelet/node-2 to  at the border\n"
+         "sched: f/2 partition from kubelet/node-2 to  at the border\n"
+         "n1: f/3 partition from kubelet/node-2 to  at the border\n"},
+        {KIND(CPU), "node/node-2", NULL},
+    };
+    arena_t arena = {0};
+    Actor__ActorInfos infos = actors_of_cluster(&arena);
+    infos.actors[6]->address = "kubelet/node-2", infos.actors[6]->role = "kubelet";
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        Actor__FaultRule rule = ACTOR__FAULT_RULE__INIT;
+        rule.name = "f", rule.kind = rows[i].kind;
+        Chaos__Inject inject;
+        why_t why = {0};
+        text_t out = {.arena = &arena};
+        err_t err =
+            targets_resolve(&arena, &infos, &(fault_wish_t){&rule, &rows[i].target, 1}, &inject, &why);
+        cr_expect_eq(err, rows[i].rules ? ERR_OK : ERR_BAD_REQUEST, "row %zu: %s", i, why.text);
+        if (!err) print(&out, &inject);
+        cr_expect_str_eq(text_str(&out), or_empty(rows[i].rules), "row %zu: %s", i, text_str(&out));
+    }
+    cr_expect(target_means("node/node-2", infos.actors[6]));
+    cr_expect_not(target_means("node/node-2", infos.actors[4]));
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
 Test(targets, may_be_the_leader_of_a_role)
 {
     static const struct {
