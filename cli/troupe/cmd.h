@@ -48,3 +48,7 @@ err_t cmd_load_services(int argc, char **argv, why_t *why);
 // Prints "usage: …", the text and the options; ERR_OK.
 err_t cmd_help(const char *usage, const char *text, const option_t *options);
 int troupe_main(int argc, char **argv);
+
+// Under the names etcd and kube-apiserver this program stands in for them (dev/envtest.h).
+bool envtest_is_program(const char *argv0);
+int envtest_main(int argc, char **argv); // returns the exit code

@@ -1,6 +1,5 @@
 #include "actors/proxy/nftables/nft_load.h"
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/dev/envtest.h"
 #include "runtime/io/config_tree.h"
 
 static const cmd_t commands[] = {

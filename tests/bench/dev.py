@@ -140,8 +140,7 @@ def measure_envtest(assets: Path) -> dict[str, float]:
         figures["memory after it, MiB"] = memory_mib(etcd.pid) + memory_mib(server.pid)
         api.close()
         began = time.monotonic()
-        programs.close()
-        return {**figures, "stop, ms": ms_since(began)}
+    return {**figures, "stop, ms": ms_since(began)}
 
 
 # ---- troupe dev ---------------------------------------------------------------------------------
@@ -174,7 +173,8 @@ def measure_dev(*options: str) -> dict[str, float]:
 def measure_many(count: int) -> dict[str, float]:
     with ExitStack() as stack:
         clusters = [stack.enter_context(cluster()) for _ in range(count)]
-        return {f"{count} clusters at once: memory and files, MiB": sum(used_mib(*one) for one in clusters)}
+        used = sum(used_mib(*one) for one in clusters)
+    return {f"{count} clusters at once: memory and files, MiB": used}
 
 
 def print_medians(*systems: list[dict[str, float]]) -> None:
@@ -195,8 +195,8 @@ def main() -> None:
             if os.environ.get("KUBE_BIN"):
                 theirs.append(measure_envtest(Path(os.environ["KUBE_BIN"])))
     print_medians(ours, theirs)
-    for options in ([], ["--masters=3"], ["--nodes=1000"]):
-        print_medians([measure_dev(*options) for _ in range(rounds)])
+    for options in ("", "--masters=3", "--nodes=1000"):
+        print_medians([measure_dev(*options.split()) for _ in range(rounds)])
     print_medians([measure_many(int(os.environ.get("CLUSTERS", "50")))])
 
 

@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # dev - a host of the lab with an ordinary user, for the tests of `troupe dev`. Source it after lab.sh.
 # The user's folder is the current one. Clusters keep their folders in $WORK/tmp.
 lab_new

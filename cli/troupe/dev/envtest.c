@@ -1,4 +1,5 @@
 #include "cli/troupe/dev/envtest.h"
+#include "cli/troupe/cmd.h"
 #include "cli/troupe/dev/dev_session.h"
 #include "cli/troupe/dev/envtest_etcd.h"
 #include "runtime/base/fs.h"

@@ -1,12 +1,9 @@
 // envtest - lets Troupe take the place of kube-apiserver and etcd in Go's envtest.
 //
 // The folder that KUBEBUILDER_ASSETS names has links of these two names to this program, and the
-// file troupe.yaml, which says whether controllers and nodes run.
+// file troupe.yaml, which says whether controllers and nodes run. cmd.h declares the entry.
 #pragma once
 #include "cli/troupe/dev/dev_topology.h"
-
-bool envtest_is_program(const char *argv0); // it has one of the two names
-int envtest_main(int argc, char **argv);    // returns the exit code
 
 // Makes or updates that folder. It also links kubectl, if PATH has one. ERR_EXISTS: the folder has
 // a file of one of the two names that is not a link; nothing is changed.

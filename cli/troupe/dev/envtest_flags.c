@@ -19,7 +19,7 @@ typedef enum {
 typedef struct {
     const char *name;
     envtest_flag_type_t type;
-    size_t offset;
+    unsigned offset;
     const char *key;
     const char *reason; // why other values are refused
     bool is_boolean;    // the next word is not its value

@@ -10,9 +10,9 @@
 typedef struct {
     const char *key, *uid, *content; // key NULL: the end
     int64_t lease;
-} row_t;
+} key_row_t;
 
-static state_keys_t keys_of(arena_t *arena, const row_t *rows) {
+static state_keys_t keys_of(arena_t *arena, const key_row_t *rows) {
     state_keys_t keys = {ARENA_ARRAY(arena, Store__KeyValue *, 16)};
     for (; rows->key; rows++) {
         const char *script =
@@ -28,7 +28,7 @@ static state_keys_t keys_of(arena_t *arena, const row_t *rows) {
     return keys;
 }
 
-static void expect_plan(const row_t *present, const row_t *saved, const char *expected) {
+static void expect_plan(const key_row_t *present, const key_row_t *saved, const char *expected) {
     arena_t arena = {0};
     text_t out = {.arena = &arena};
     state_plan_t plan = state_plan(&arena, keys_of(&arena, present), keys_of(&arena, saved));
@@ -46,40 +46,40 @@ static void expect_plan(const row_t *present, const row_t *saved, const char *ex
 
 Test(state_plan, writes_only_what_differs)
 {
-    expect_plan((row_t[]){{"/registry/p/changed", "1", "new"},
-                          {"/registry/p/made", "2", "x"},
-                          {"/registry/p/same", "3", "x"},
-                          {"/troupe/alloc/ip/1", "4", "x"},
-                          {0}},
-                (row_t[]){{"/registry/p/changed", "1", "old"},
-                          {"/registry/p/deleted", "5", "x"},
-                          {"/registry/p/same", "3", "x"},
-                          {0}},
+    expect_plan((key_row_t[]){{"/registry/p/changed", "1", "new"},
+                              {"/registry/p/made", "2", "x"},
+                              {"/registry/p/same", "3", "x"},
+                              {"/troupe/alloc/ip/1", "4", "x"},
+                              {0}},
+                (key_row_t[]){{"/registry/p/changed", "1", "old"},
+                              {"/registry/p/deleted", "5", "x"},
+                              {"/registry/p/same", "3", "x"},
+                              {0}},
                 "-/registry/p/made -/troupe/alloc/ip/1 +/registry/p/changed +/registry/p/deleted ");
 }
 
 Test(state_plan, deletes_an_object_that_has_taken_the_name_of_a_saved_one)
 {
-    expect_plan((row_t[]){{"/registry/p/a", "2", "x"}, {0}},
-                (row_t[]){{"/registry/p/a", "1", "x"}, {0}}, "-/registry/p/a +/registry/p/a ");
+    expect_plan((key_row_t[]){{"/registry/p/a", "2", "x"}, {0}},
+                (key_row_t[]){{"/registry/p/a", "1", "x"}, {0}}, "-/registry/p/a +/registry/p/a ");
 }
 
 Test(state_plan, keeps_a_definition_as_long_as_its_objects)
 {
-    expect_plan((row_t[]){{"/registry/a/w", "1", "x"}, {DEFINITION, "2", "x"}, {0}},
-                (row_t[]){{"/registry/a/w", "3", "x"}, {DEFINITION, "4", "x"}, {0}},
+    expect_plan((key_row_t[]){{"/registry/a/w", "1", "x"}, {DEFINITION, "2", "x"}, {0}},
+                (key_row_t[]){{"/registry/a/w", "3", "x"}, {DEFINITION, "4", "x"}, {0}},
                 "-/registry/a/w -" DEFINITION " +" DEFINITION " +/registry/a/w ");
 }
 
 Test(state_plan, drops_events_and_leaves_epochs_and_leases_of_nodes)
 {
-    expect_plan((row_t[]){{"/registry/events/d/e", "1", "x", 7},
-                          {"/registry/leases/kube-node-lease/n", "2", "new"},
-                          {"/troupe/epoch/scheduler", "3", "new"},
-                          {0}},
-                (row_t[]){{"/registry/events/d/e", "1", "x", 7},
-                          {"/registry/leases/kube-node-lease/n", "2", "old"},
-                          {"/troupe/epoch/scheduler", "3", "old"},
-                          {0}},
+    expect_plan((key_row_t[]){{"/registry/events/d/e", "1", "x", 7},
+                              {"/registry/leases/kube-node-lease/n", "2", "new"},
+                              {"/troupe/epoch/scheduler", "3", "new"},
+                              {0}},
+                (key_row_t[]){{"/registry/events/d/e", "1", "x", 7},
+                              {"/registry/leases/kube-node-lease/n", "2", "old"},
+                              {"/troupe/epoch/scheduler", "3", "old"},
+                              {0}},
                 "-/registry/events/d/e ");
 }
