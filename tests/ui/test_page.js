@@ -45,6 +45,16 @@ await check('a click kills the leader, and another master leads in a later term'
     await page.press('Cluster');
 });
 
+await check('while the first master is paused, another one reports the nodes', async () => {
+    await page.select('node/master-1');
+    await page.press('Pause');
+    await page.sees('.incidents li', /node\/master-1 paused/);
+    await until(() => ctl('chaos', 'kill', 'kubelet/node-1').catch(() => false));
+    await page.sees('.incidents li', /kubelet\/node-1 .*back after/);
+    await page.sees('.incidents li', /node\/master-1 paused, back after/);
+    await isWell();
+});
+
 await page.getByLabel('A fault ends after').selectOption('60');
 await check('without a quorum the strip shows a gap, and the page goes on', async () => {
     const leader = await page.leader();

@@ -50,11 +50,11 @@ export class History {
         else if (NAMES.some(name => name === table)) this.set(/** @type {keyof Tables} */ (table), key, row);
     }
 
-    /** A process that does not report keeps its actors. @param {string} name @param {ProcessRow} row */
+    /** A process that does not report keeps its actors, and its pause. @param {string} name @param {ProcessRow} row */
     withLastKnown(name, row) {
         const known = this.live.process.get(name);
         if (!known || row.state === 'running') return row;
-        return { ...known, state: row.state, faults: row.state === 'silent' ? known.faults : [] };
+        return { ...known, state: row.state, faults: known.faults.filter(fault => fault.kind === 'pause') };
     }
 
     /** After a new connection all rows come again. */

@@ -67,8 +67,8 @@ function slider({ now, choices, choose }, history) {
     };
     const play = () => choose({ plays: !choices.plays, at: now < history.last ? now : history.first });
     return h('div.slider', {},
-        choices.at === null ? h('button', { onclick: () => choose({ at: history.last, plays: false }) }, 'Pause')
-            : h('button', { onclick: play }, choices.plays ? 'Pause' : 'Play'),
+        choices.at === null ? h('button', { onclick: () => choose({ at: history.last, plays: false }) }, 'Hold')
+            : h('button', { onclick: play }, choices.plays ? 'Hold' : 'Play'),
         h('input', { type: 'range', min: 0, max: 1000, 'aria-label': 'Time', 'aria-valuetext': text, oninput,
             value: choices.at === null ? 1000 : Math.min(Math.round(((now - history.first) / length) * 1000), history.recording ? 1000 : 999) }),
         h('output.hint', { 'aria-live': 'off' }, text),
