@@ -55,7 +55,7 @@ static void set_state(actor_t *me, const report_source_t *source, Survey__Report
     report.state = state;
     page_rows_of_report(ui_feed(me), &report);
     page_rows_of_flows(ui_feed(me), &report);
-    ui_set_busy(me);
+    if (state != SURVEY__REPORT__STATE__UNSUPPORTED) ui_set_busy(me);
 }
 
 static void note_system(void *arg, const char *address, const char *process) {
