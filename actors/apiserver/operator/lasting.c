@@ -89,21 +89,38 @@ static void on_up(actor_t *me, const Actor__Up *up) {
         tell_life(me, up->address, told, up->incarnation);
 }
 
-// A real partition ends the links, and clients then use another master. A fault only drops
-// messages. So this server and its gateway restart; both stay unready until the store answers.
-static void note_own_faults(actor_t *me, const char *system, const Actor__Faults *on) {
-    enum { CUT_OFF_MS = 500 }; // about as long as a link takes to time out
-    lasting_t *s = module_state(me, MODULE_LASTING);
-    bool was_cut_off = s->is_cut_off;
-    s->is_cut_off = false;
-    snprintf(s->own_system, sizeof s->own_system, "%s", system);
+enum { CUT_OFF_MS = 500 }; // about as long as a link takes to time out
+
+static bool is_cut_off(const Actor__Faults *on, const char *process) {
     for (size_t i = 0; i < on->n_rules; i++) {
         const Actor__FaultRule *r = on->rules[i];
-        s->is_cut_off |= r->kind == ACTOR__FAULT_RULE__KIND__PARTITION && is_empty(r->to) &&
-                         is_empty(r->type) && r->for_ms > CUT_OFF_MS &&
-                         has_prefix(r->from, "process/") &&
-                         pattern_matches(r->from + strlen("process/"), r->process);
+        if (r->kind == ACTOR__FAULT_RULE__KIND__PARTITION && is_empty(r->to) && is_empty(r->type) &&
+            has_prefix(r->from, "process/") && pattern_matches(r->from + strlen("process/"), process))
+            return true;
     }
+    return false;
+}
+
+typedef struct {
+    const Actor__Faults *on;
+    bool is_found;
+} connected_server_t;
+
+static void find_connected(void *arg, const char *address, const char *process) {
+    connected_server_t *other = arg;
+    other->is_found |= *process && !is_cut_off(other->on, process);
+}
+
+// A real partition ends the links, and clients then use another master. A fault only drops
+// messages. So this server and its gateway restart; both stay unready until the store answers.
+// If all masters are cut off, this one stays: `chaos clear` needs an API server.
+static void note_own_faults(actor_t *me, const char *system, const Actor__Faults *on) {
+    lasting_t *s = module_state(me, MODULE_LASTING);
+    connected_server_t other = {on};
+    bool was_cut_off = s->is_cut_off;
+    actor_each_known(me, "apiserver", find_connected, &other);
+    s->is_cut_off = other.is_found && is_cut_off(on, system + strlen(SYSTEM));
+    snprintf(s->own_system, sizeof s->own_system, "%s", system);
     if (s->is_cut_off && !was_cut_off) actor_timer(me, module_tag(MODULE_LASTING, 0), CUT_OFF_MS);
 }
 

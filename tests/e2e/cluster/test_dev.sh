@@ -155,6 +155,11 @@ for fault in partition pause; do
     check_time "and pods start" "$(until_true 30 shows 6/6 ctl get deployment $fault)" 3000
     ctl delete deployment $fault > /dev/null; ctl chaos clear > /dev/null 2>&1
 done
+await 60 is_whole
+ctl chaos partition 'node/master-*' --for=5m > /dev/null
+is_refused() { ! writes; }
+soon "without a quorum no write succeeds" is_refused
+check "the fault can still be cleared" ctl chaos clear
 for fault in "delay process/master-3 --delay=50ms" "disk-slow disk/master-1 --delay=50ms"; do
     await 60 is_whole
     # shellcheck disable=SC2086
