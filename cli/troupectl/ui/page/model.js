@@ -15,6 +15,7 @@ const STATE_WORDS = {
     gone: 'not reachable', silent: 'does not answer',
 };
 const NODE_ROLES = ['kubelet', 'runtime', 'host', 'proxy', 'dns'];
+const SPARED_ROLES = ['cli', 'admin', 'chaos']; // by the faults of messages
 const LOST_MS = 1000; // the leader has had no answer of a member for so long
 
 /** @param {string} pattern with '*' for any text @param {string} text */
@@ -158,6 +159,7 @@ export function buildModel(tables, now) {
 
 /** @param {Model} model @param {string} a @param {string} b */
 function faultBetween(model, a, b) {
+    if ([a, b].some(address => SPARED_ROLES.includes(halves(address)[0]))) return '';
     const processOf = (/** @type {string} */ address) => model.parts.get(address)?.parent?.id ?? '';
     const isEnd = (/** @type {string} */ pattern, /** @type {string} */ address) =>
         names(pattern, address) || (pattern.startsWith('process/') && matches(pattern, processOf(address)));
