@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # kubernetes - Troupe against a real Kubernetes on this machine, one after the other, with the same
-# client (h2load), the same token and the same requests. Prints both and the ratio.
+# clients (h2load, curl), the same token and the same requests. Prints both and the ratio.
 #
 #   KUBE_BIN=DIR tests/bench/kubernetes.sh [ROUNDS]     1 round unless said; medians are printed
 #
@@ -11,19 +11,32 @@
 # Variables: PODS created one by one [10000]  REPLICAS of the deployment [3000]  NODES [50]  WATCHERS [1000]
 #            ONLY=troupe|kubernetes           BIN=DIR with Troupe's programs [build/release/bin]
 #            HTTP=2|1.1 [2, as programs in Go use it: 20 watches share a connection]
+#            WORK=cluster|operators|"ROW…" [cluster and operators]
+#
+# The work of operators (operator_work.py has its rows) runs on API servers and stores alone, so DIR needs
+# only kube-apiserver and etcd for it. OBJECTS is its number of pods [5000]. PROFILE=DIR writes a file of
+# `perf record $PERF_OPTIONS` for each row.
 set -euo pipefail
 here=$(cd "$(dirname "$0")/../.." && pwd)
 BIN=${BIN:-$here/build/release/bin} PODS=${PODS:-10000} REPLICAS=${REPLICAS:-3000} NODES=${NODES:-50} WATCHERS=${WATCHERS:-1000}
-[ "${1:-1}" -ge 1 ] 2> /dev/null && [ -n "${KUBE_BIN:-}" ] || { sed -n '2,14p' "$0" | sed 's/^# \{0,1\}//' >&2; exit 2; }
+[ "${1:-1}" -ge 1 ] 2> /dev/null && [[ -n ${KUBE_BIN:-} || ${ONLY:-} = troupe ]] || { sed -n '2,/^set /s/^# \{0,1\}//p' "$0" >&2; exit 2; }
 rounds=${1:-1}
 case ${HTTP:-2} in
 2) protocol=(--npn-list=h2) shared=20 ;;
 1.1) protocol=(--h1) shared=1 ;;
 *) echo "HTTP=$HTTP: it must be 2 or 1.1" >&2; exit 2 ;;
 esac
-PATH=$KUBE_BIN:$PATH
-for program in kube-apiserver kube-scheduler kube-controller-manager etcd h2load curl openssl python3; do
-    command -v $program > /dev/null || { echo "$program is missing: KUBE_BIN, or scripts/packages bench" >&2; exit 1; }
+PATH=${KUBE_BIN:+$KUBE_BIN:}$PATH
+parts=(cluster operators) operator_rows=() programs=(h2load curl openssl python3)
+case ${WORK:-} in
+'') ;;
+cluster | operators) parts=("$WORK") ;;
+*) parts=(operators); read -ra operator_rows <<< "$WORK" ;;
+esac
+[ "${ONLY:-}" = troupe ] || programs+=(kube-apiserver etcd)
+[[ ${ONLY:-} = troupe || ${parts[0]} != cluster ]] || programs+=(kube-scheduler kube-controller-manager)
+for program in "${programs[@]}"; do
+    command -v "$program" > /dev/null || { echo "$program is missing: KUBE_BIN, or scripts/packages bench" >&2; exit 1; }
 done
 
 work=$(mktemp -d /tmp/troupe-kubernetes-XXXXXX)
@@ -44,6 +57,9 @@ until_true() { # SECONDS COMMAND…
 
 # ---- the two systems --------------------------------------------------------------------------------------
 start_troupe() { # FOLDER
+    local control=
+    [ "$part" != cluster ] || control="- {name: control, actors: [{role: informers, name: bench},
+      {role: controllers, name: bench, set: {pkiDir: \"$1/pki\", nodeUnheardAfter: 10m}}, {role: scheduler, name: bench}]}"
     cat > "$1/topology.yaml" << END
 kind: Topology
 processes:
@@ -52,11 +68,7 @@ processes:
   - {name: disk, actors: [{role: disk, name: bench, set: {dataDir: "$1/store", member: bench}}]}
   - {name: store, actors: [{role: store, name: bench, set: {dataDir: "$1/store", member: bench}}]}
   - {name: api, actors: [{role: apiserver, name: bench, set: {pkiDir: "$1/pki"}}]}
-  - name: control
-    actors:
-    - {role: informers, name: bench}
-    - {role: controllers, name: bench, set: {pkiDir: "$1/pki", nodeUnheardAfter: 10m}}
-    - {role: scheduler, name: bench}
+  $control
   - name: gateway
     actors:
     - {role: gateway, name: bench, set: {address: 127.0.0.1, port: $port, nodeIP: 127.0.0.1, pkiDir: "$1/pki", tokenFile: "$work/tokens.csv"}}
@@ -79,6 +91,7 @@ start_kubernetes() { # FOLDER
         --etcd-servers="http://127.0.0.1:$client" --service-cluster-ip-range=10.96.0.0/16 --token-auth-file="$work/tokens.csv" \
         --authorization-mode=RBAC --service-account-issuer=https://bench --service-account-key-file="$1/sa.key" \
         --service-account-signing-key-file="$1/sa.key" --disable-admission-plugins=TaintNodesByCondition
+    [ "$part" = cluster ] || return 0
     cat > "$1/config" << END
 {apiVersion: v1, kind: Config, current-context: c, contexts: [{name: c, context: {cluster: c, user: u}}],
  clusters: [{name: c, cluster: {server: "https://127.0.0.1:$port", insecure-skip-tls-verify: true}}], users: [{name: u, user: {token: $token}}]}
@@ -106,16 +119,14 @@ load() { # KEY REQUESTS CONNECTIONS PATH [BODY]
 }
 pods=/api/v1/namespaces/default/pods
 spec='{"containers":[{"name":"c","image":"nginx","resources":{"requests":{"cpu":"1m"}}}]}'
-is_serving() { [ "$(api -o /dev/null -w '%{http_code}' "$url/api/v1/namespaces/default/serviceaccounts/default" 2> /dev/null)" = 200 ]; }
+is_served() { [ "$(api -o /dev/null -w '%{http_code}' "$url$1" 2> /dev/null)" = 200 ]; } # PATH
 are_made() { api "$url/apis/apps/v1/namespaces/default/deployments/web" | grep -q "\"replicas\": *$REPLICAS,.*\"updatedReplicas\"\|\"updatedReplicas\": *$REPLICAS\b"; }
 are_bound() { api "$url$pods?fieldSelector=spec.nodeName=&labelSelector=app=web&limit=1" | tr -d ' \n' | grep -q '"items":\[\]'; }
 
-measure() { # SYSTEM
-    local folder=$work/$1 began i cpu_before
-    system=$1 port=$(free_port); url=https://127.0.0.1:$port
-    mkdir -p "$folder"
-    began=$(now_ms); "start_$1" "$folder"
-    until_true 120 is_serving
+measure_cluster() { # FOLDER
+    local began i cpu_before
+    began=$(now_ms); "start_$system" "$1"
+    until_true 120 is_served /api/v1/namespaces/default/serviceaccounts/default
     record start "$(awk "BEGIN {print ($(now_ms) - $began) / 1000}")"
     pause 10; record memory_idle "$(memory_mib)"
 
@@ -157,6 +168,19 @@ measure() { # SYSTEM
     grep -q " $WATCHERS succeeded, 0 failed" "$work/watch" && [ "$received" -gt $((WATCHERS * 100 * 150)) ] || # an event has more than 150 bytes
         { echo "not every watcher received every event" >&2; cat "$work/watch" >&2; exit 1; }
     record memory_end "$(memory_mib)"
+}
+
+measure_operators() { # FOLDER
+    "start_$system" "$1"
+    until_true 120 is_served /readyz; until_true 120 is_served /api/v1/namespaces/default
+    "$here/tests/bench/operator_work.py" "$url" "$token" "$1" "$(processes)" "${operator_rows[@]}" | while read -r key value; do record "$key" "$value"; done
+}
+
+measure() { # SYSTEM PART
+    local folder=$work/$1
+    system=$1 part=$2 port=$(free_port); url=https://127.0.0.1:$port
+    mkdir -p "$folder"
+    "measure_$part" "$folder"
     stop
     rm -rf "$folder"
 }
@@ -178,16 +202,38 @@ list_gzip more the same lists with gzip, per second
 list_protobuf more the same lists with gzip and protobuf, per second
 open_watch less CPU time to open a watch, µs
 watch less CPU time for each event and watcher, WATCHERS watchers, µs
-memory_end less memory at the end, MiB'
+memory_end less memory at the end, MiB
+apply_create more custom objects created by apply per second, 16 clients
+cpu_apply_create less   CPU time of such a create, µs
+apply_change more custom objects changed by apply per second
+cpu_apply_change less   CPU time of such a change, µs
+status_patch more patches of their status per second
+cpu_status_patch less   CPU time of such a patch, µs
+pod_create more watched pods created per second, 16 clients
+cpu_pod_create less   CPU time of such a create, µs
+pod_patch more strategic patches of pods per second
+cpu_pod_patch less   CPU time of such a patch, µs
+merge_patch more merge patches of pods per second, one client
+cpu_merge_patch less   CPU time of such a patch, µs
+first_list more first lists of these pods per second
+cpu_first_list less   CPU time of such a list, µs
+secret_create more Secrets of 200 kB created per second, 4 clients
+cpu_secret_create less   CPU time of such a create, µs
+secret_list more first lists of these Secrets per second
+cpu_secret_list less   CPU time of such a list, µs'
 median() { awk -v s="$1" -v k="$2" '$1 == s && $2 == k {print $3}' "$work/results" | sort -g | awk '{v[NR] = $1} END {if (NR) print v[int((NR + 1) / 2)]}'; }
 
 echo "load of the machine before: $(cut -d' ' -f1-3 /proc/loadavg), $(nproc) processors"
-for _ in $(seq "$rounds"); do for s in troupe kubernetes; do [ "${ONLY:-$s}" != $s ] || measure $s; done; done
+for _ in $(seq "$rounds"); do
+    for p in "${parts[@]}"; do for s in troupe kubernetes; do [ "${ONLY:-$s}" != $s ] || measure $s "$p"; done; done
+done
 echo "load of the machine after: $(cut -d' ' -f1-3 /proc/loadavg)"
 printf '%-75s %10s %10s %8s\n' '' Troupe Kubernetes 'better by'
 while read -r key better title; do
     title=${title/NODES/$NODES} title=${title/REPLICAS/$REPLICAS} title=${title/PODS/$PODS} title=${title/WATCHERS/$WATCHERS}
     awk -v t="$title" -v a="$(median troupe "$key")" -v b="$(median kubernetes "$key")" -v better="$better" 'BEGIN {
+        if (a b == "") exit
         ratio = a && b ? sprintf("%.1f×", better == "more" ? a / b : b / a) : "-"
-        printf "%-75s %10.5g %10.5g %8s\n", t, a, b, ratio}'
+        printf "%-75s %10s %10s %8s\n", t, shown(a), shown(b), ratio}
+        function shown(v) {return v == "" ? "-" : sprintf(v >= 1000 ? "%.0f" : "%.4g", v)}'
 done <<< "$rows"

@@ -1,0 +1,247 @@
+#!/usr/bin/env python3
+"""operator_work - sends the requests of operators and Helm to an API server, for kubernetes.sh.
+
+    operator_work.py URL TOKEN FOLDER "PID…" [ROW…]
+
+Prints "ROW RATE" and "cpu_ROW MICROSECONDS" for each row. The CPU time is that of the PIDs.
+The client is curl: one connection with HTTP/2, JSON, and gzip accepted, as in client-go.
+Each write changes its object, and a row ends when every watcher has received every change.
+"""
+import base64
+import json
+import os
+import random
+import signal
+import subprocess
+import sys
+import threading
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+
+OBJECTS = int(os.environ.get("OBJECTS", "5000"))
+WATCHERS = 2  # of each kind
+PATIENCE_S = 120
+DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
+WIDGETS = "/apis/bench.example.com/v1/namespaces/default/widgets"
+PODS = "/api/v1/namespaces/default/pods"
+SECRETS = "/api/v1/namespaces/default/secrets"
+COUNTS = {WIDGETS: OBJECTS // 5, PODS: OBJECTS, SECRETS: OBJECTS * 3 // 50}
+
+
+# ---- the requests --------------------------------------------------------------------------------
+@dataclass
+class Request:
+    method: str
+    path: str
+    body: object = None
+    media: str = "json"
+
+
+def struct(**properties: object) -> dict[str, object]:
+    return {"type": "object", "properties": properties}
+
+
+def keyed_list(key: str, item: dict[str, object]) -> dict[str, object]:
+    return {"type": "array", "maxItems": 100, "items": item | {"required": [key]},
+            "x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": [key]}
+
+
+def definition() -> Request:
+    text, number = {"type": "string"}, {"type": "integer"}
+    part = struct(name=text | {"pattern": "^[a-z][a-z0-9-]*$", "maxLength": 63}, value=text,
+                  weight=number | {"default": 1})
+    rule = {"x-kubernetes-validations": [{"rule": "self.parts.all(p, p.weight <= self.size)"}]}
+    schema = struct(spec=struct(size=number, parts=keyed_list("name", part)) | rule,
+                    status=struct(phase=text, observedGeneration=number))
+    version = {"name": "v1", "served": True, "storage": True, "subresources": {"status": {}},
+               "schema": {"openAPIV3Schema": schema}}
+    return Request("POST", DEFINITIONS, {
+        "apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
+        "metadata": {"name": "widgets.bench.example.com"},
+        "spec": {"group": "bench.example.com", "scope": "Namespaced", "versions": [version],
+                 "names": {"plural": "widgets", "kind": "Widget"}}})
+
+
+def apply_widget(i: int, size: int) -> Request:
+    parts = [{"name": f"part-{k}", "value": f"value {k} of widget {i}"} for k in range(20)]
+    return Request("PATCH", f"{WIDGETS}/w-{i}?fieldManager=operator&force=true", {
+        "apiVersion": "bench.example.com/v1", "kind": "Widget",
+        "metadata": {"labels": {"app": "bench"}, "name": f"w-{i}"},
+        "spec": {"parts": parts, "size": size}}, "apply-patch+yaml")
+
+
+def patch_status(i: int) -> Request:
+    status = {"status": {"observedGeneration": 2, "phase": "Ready"}}
+    return Request("PATCH", f"{WIDGETS}/w-{i}/status", status, "merge-patch+json")
+
+
+def create_pod(i: int) -> Request:
+    container = {"name": "web", "image": "nginx:1", "ports": [{"containerPort": 80}],
+                 "env": [{"name": "MODE", "value": "bench"}],
+                 "resources": {"requests": {"cpu": "100m", "memory": "64Mi"}}}
+    return Request("POST", PODS, {
+        "kind": "Pod", "apiVersion": "v1", "metadata": {"name": f"p-{i}", "labels": {"app": "bench"}},
+        "spec": {"containers": [container]}})
+
+
+def patch_image(i: int) -> Request:
+    patch = {"spec": {"containers": [{"name": "web", "image": "nginx:2"}]}}
+    return Request("PATCH", f"{PODS}/p-{i}", patch, "strategic-merge-patch+json")
+
+
+def patch_label(i: int) -> Request:
+    return Request("PATCH", f"{PODS}/p-{i}", {"metadata": {"labels": {"step": "2"}}}, "merge-patch+json")
+
+
+def create_secret(i: int) -> Request:
+    data = base64.b64encode(random.Random(i).randbytes(200_000)).decode()
+    return Request("POST", SECRETS, {
+        "kind": "Secret", "apiVersion": "v1", "metadata": {"name": f"s-{i}"}, "data": {"release": data}})
+
+
+@dataclass
+class Row:
+    collection: str
+    request: Callable[[int], Request] | None  # None: one list of the collection
+    after: str = ""  # the row that makes its objects
+    clients: int = 16
+    share: int = 1  # it changes one of so many objects
+
+
+ROWS = {
+    "apply_create": Row(WIDGETS, lambda i: apply_widget(i, 3)),
+    "apply_change": Row(WIDGETS, lambda i: apply_widget(i, 4), "apply_create"),
+    "status_patch": Row(WIDGETS, patch_status, "apply_create"),
+    "pod_create": Row(PODS, create_pod),
+    "pod_patch": Row(PODS, patch_image, "pod_create"),
+    "merge_patch": Row(PODS, patch_label, "pod_create", clients=1, share=5),
+    "first_list": Row(PODS, None, "pod_create"),
+    "secret_create": Row(SECRETS, create_secret, clients=4),
+    "secret_list": Row(SECRETS, None, "secret_create"),
+}
+
+
+# ---- the client ----------------------------------------------------------------------------------
+def wait_until(what: str, holds: Callable[[], bool]) -> None:
+    deadline = time.monotonic() + PATIENCE_S
+    while not holds():
+        if time.monotonic() > deadline:
+            sys.exit(f"no result in time: {what}")
+        time.sleep(0.005)
+
+
+class Watcher(threading.Thread):
+    """Counts the events of a watch."""
+
+    def __init__(self, command: list[str]) -> None:
+        super().__init__(daemon=True)
+        self.curl = subprocess.Popen(command, stdout=subprocess.PIPE)
+        self.events = 0
+        self.start()
+
+    def run(self) -> None:
+        assert self.curl.stdout
+        while data := os.read(self.curl.stdout.fileno(), 1 << 20):
+            self.events += data.count(b"\n")
+
+
+@dataclass
+class Server:
+    url: str
+    token: str
+    folder: Path
+    pids: list[int]
+
+    def curl(self, path: str) -> list[str]:
+        return ["curl", "-sfkN", "-H", f"Authorization: Bearer {self.token}", self.url + path]
+
+    def prepare(self, requests: list[Request]) -> None:
+        blocks = []
+        for i, r in enumerate(requests):
+            lines = [f'url = "{self.url}{r.path}"', f"request = {r.method}", "insecure", "output = /dev/null",
+                     f'header = "Authorization: Bearer {self.token}"', 'header = "Accept-Encoding: gzip"',
+                     r'write-out = "%{http_code}\n"']
+            if r.body:
+                body = self.folder / f"body-{i}"
+                body.write_text(json.dumps(r.body, separators=(",", ":")))
+                lines += [f'header = "Content-Type: application/{r.media}"', f'data-binary = "@{body}"']
+            blocks.append("\n".join(lines))
+        (self.folder / "requests").write_text("\nnext\n".join(blocks))
+
+    def send_prepared(self, clients: int = 1) -> None:
+        command = ["curl", "--no-progress-meter", "-Z", "--parallel-max", str(clients), "-K", f"{self.folder}/requests"]
+        codes = set(subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True).stdout.split())
+        if not codes or codes - {"200", "201"}:
+            sys.exit(f"the server answered with {sorted(codes)}")
+
+    def revision(self, collection: str) -> str:
+        """Returns "" while the collection is not served."""
+        answer = subprocess.run(self.curl(collection + "?limit=1"), check=False, stdout=subprocess.PIPE).stdout
+        return str(json.loads(answer)["metadata"]["resourceVersion"]) if answer else ""
+
+    def cpu_s(self) -> float:
+        return sum(time.clock_gettime(~pid << 3 | 2) for pid in self.pids)  # as clock_getcpuclockid(3)
+
+    @contextmanager
+    def watched(self, collection: str, count: int) -> Iterator[list[Watcher]]:
+        path = f"{collection}?watch=true&resourceVersion={self.revision(collection)}"
+        watchers = [Watcher(self.curl(path)) for _ in range(count)]
+        try:
+            yield watchers
+        finally:
+            for watcher in watchers:
+                watcher.curl.terminate()
+                watcher.curl.wait()
+
+    @contextmanager
+    def profiled(self, name: str) -> Iterator[None]:
+        if not os.environ.get("PROFILE"):
+            yield
+            return
+        command = ["perf", "record", "-q", "-o", f"{os.environ['PROFILE']}/{name}", "-p", ",".join(map(str, self.pids)),
+                   "-D", "-1", "--control", "fd:0,1", *os.environ.get("PERF_OPTIONS", "").split()]
+        with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0) as perf:
+            assert perf.stdin and perf.stdout
+            try:
+                perf.stdin.write(b"enable\n")
+                perf.stdout.readline()  # it records from here on
+                yield
+            finally:
+                perf.send_signal(signal.SIGINT)
+                perf.wait()
+
+
+def measure(server: Server, name: str) -> str:
+    row = ROWS[name]
+    count = COUNTS[row.collection] // row.share if row.request else 1
+    server.prepare([row.request(i) if row.request else Request("GET", row.collection) for i in range(count)])
+    with server.watched(row.collection, WATCHERS if row.request else 0) as watchers, server.profiled(name):
+        began, cpu_before = time.monotonic(), server.cpu_s()
+        server.send_prepared(row.clients)
+        wait_until(f"the events of {name}", lambda: all(w.events >= count for w in watchers))
+        seconds, cpu = time.monotonic() - began, server.cpu_s() - cpu_before
+    return f"{name} {count / seconds}\ncpu_{name} {cpu * 1e6 / count}"
+
+
+def main() -> None:
+    url, token, folder, pids, *wanted = sys.argv[1:]
+    wanted = wanted or list(ROWS)
+    if set(wanted) - set(ROWS):
+        sys.exit(f"the rows are: {' '.join(ROWS)}")
+    server = Server(url, token, Path(folder), [int(pid) for pid in pids.split()])
+    account = {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default"}}
+    server.prepare([definition(), Request("POST", "/api/v1/namespaces/default/serviceaccounts", account)])
+    server.send_prepared()
+    wait_until("widgets are served", lambda: server.revision(WIDGETS) != "")
+    for name in ROWS:
+        if name in wanted:
+            print(measure(server, name))
+        elif any(ROWS[other].after == name for other in wanted):
+            measure(server, name)
+
+
+if __name__ == "__main__":
+    main()
