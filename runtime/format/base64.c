@@ -1,9 +1,62 @@
 #include "runtime/format/base64.h"
+#include "runtime/format/byte_vector.h"
 
+// ---- blocks of 12 bytes and 16 letters ----------------------------------------------------------
+enum { BLOCK_BYTES = 12 };
+typedef uint32_t base64_groups_t __attribute__((vector_size(BYTE_VECTOR_LEN))); // 3 bytes in each
+
+#if defined(__x86_64__) // the first processors with amd64 cannot shuffle bytes
+#define SHUFFLES       __attribute__((target("ssse3")))
+#define HAS_SHUFFLES() __builtin_cpu_supports("ssse3")
+#else
+#define SHUFFLES
+#define HAS_SHUFFLES() true
+#endif
+
+// Returns how many bytes it has encoded. It reads 4 bytes beyond each block.
+SHUFFLES static size_t print_blocks(const uint8_t *at, size_t len, char *out) {
+    size_t done = 0;
+    for (; len - done >= BYTE_VECTOR_LEN; done += BLOCK_BYTES, out += BYTE_VECTOR_LEN) {
+        byte_vector_t in = byte_vector_load(at + done);
+        base64_groups_t g = (base64_groups_t)__builtin_shufflevector(in, in, 2, 1, 0, 0, 5, 4, 3, 3,
+                                                                     8, 7, 6, 6, 11, 10, 9, 9);
+        byte_vector_t v = (byte_vector_t)((g >> 18 & 0x3f) | (g >> 4 & 0x3f00) |
+                                          (g << 10 & 0x3f0000) | (g << 24 & 0x3f000000));
+        // Each range of the alphabet adds its distance to the range before it.
+        byte_vector_t letters =
+            v + ('A' + ((v > 25) & ('a' - 'Z' - 1)) + ((v > 51) & ('0' - 'z' - 1)) +
+                 ((v > 61) & ('+' - '9' - 1)) + ((v > 62) & ('/' - '+' - 1)));
+        memcpy(out, &letters, sizeof letters);
+    }
+    return done;
+}
+
+// Returns how many letters it has decoded. It stops at a block that has another character.
+SHUFFLES static size_t parse_blocks(const char *text, size_t len, uint8_t *out) {
+    size_t done = 0;
+    for (; len - done >= BYTE_VECTOR_LEN; done += BYTE_VECTOR_LEN, out += BLOCK_BYTES) {
+        byte_vector_t c = byte_vector_load(text + done);
+        byte_vector_t shift = ((c >= 'A') & (c <= 'Z') & -'A') |
+                              ((c >= 'a') & (c <= 'z') & (26 - 'a')) |
+                              ((c >= '0') & (c <= '9') & (52 - '0')) | ((c == '+') & (62 - '+')) |
+                              ((c == '/') & (63 - '/'));
+        if (byte_vector_first(shift == 0) < BYTE_VECTOR_LEN) break;
+        base64_groups_t v = (base64_groups_t)(c + shift);
+        byte_vector_t g =
+            (byte_vector_t)((v & 0x3f) << 18 | (v & 0x3f00) << 4 | (v >> 10 & 0xfc0) | v >> 24);
+        g = __builtin_shufflevector(g, g, 2, 1, 0, 6, 5, 4, 10, 9, 8, 14, 13, 12, 0, 0, 0, 0);
+        memcpy(out, &g, BLOCK_BYTES);
+    }
+    return done;
+}
+
+// ---- whole texts --------------------------------------------------------------------------------
 void base64_print(const uint8_t *at, size_t len, char *out) {
     static const char LETTERS[] =
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    for (size_t i = 0; i < len; i += 3) {
+    size_t done = HAS_SHUFFLES() ? print_blocks(at, len, out) : 0;
+    out += done / 3 * 4;
+    for (size_t i = done; i < len; i += 3) {
         size_t have = len - i < 3 ? len - i : 3;
         uint32_t v = (uint32_t)at[i] << 16 | (have > 1 ? (uint32_t)at[i + 1] << 8 : 0) |
                      (have > 2 ? at[i + 2] : 0);
@@ -40,7 +93,7 @@ static size_t wrong_padding(const char *text, size_t len, size_t at, size_t rest
 }
 
 err_t base64_parse(const char *text, size_t len, uint8_t *out, size_t *ret_len) {
-    size_t done = 0, letters = 0, at = 0;
+    size_t at = HAS_SHUFFLES() ? parse_blocks(text, len, out) : 0, done = at / 4 * 3, letters = 0;
     uint32_t bits = 0;
     for (; (at = skip_line_ends(text, len, at)) < len; at++) {
         int v = base64_value(text[at]);
