@@ -6,6 +6,7 @@
 
 enum {
     STEP_BYTES = 256 * 1024,
+    NOISE_MIN_BYTES = 4096,  // a shorter step is compressed without a test
     GROWTH_MAX_BYTES = 1024, // of a step that cannot be compressed
 };
 
@@ -24,7 +25,38 @@ bool gzip_is_accepted(const char *accept_encoding) {
     return false;
 }
 
-static void add_step(gzip_part_t *part, bytes_t plain) {
+// Samples the text for words of four bytes that repeat. Compressed or encrypted data has almost
+// none, also in base64: deflate would save a quarter at most, and cost more than all other work.
+static bool is_noise(bytes_t plain) {
+    enum { SAMPLES = 32, SAMPLE_BYTES = 64, SLOT_BITS = 10, REPEATS_MAX = 16 };
+    if (plain.len < NOISE_MIN_BYTES) return false;
+    uint32_t seen[1 << SLOT_BITS] = {0}, word;
+    size_t repeats = 0;
+    for (size_t sample = 0; sample < SAMPLES && repeats <= REPEATS_MAX; sample++) {
+        const uint8_t *at = plain.at + plain.len / SAMPLES * sample;
+        for (size_t i = 0; i < SAMPLE_BYTES; i++) {
+            memcpy(&word, at + i, sizeof word);
+            uint32_t *slot = &seen[word * 0x9e3779b1U >> (32 - SLOT_BITS)];
+            repeats += *slot == word;
+            *slot = word;
+        }
+    }
+    return repeats <= REPEATS_MAX;
+}
+
+// Adds stored blocks (RFC 1951, 3.2.4). Each step ends at the border of a byte.
+static void add_stored(gzip_part_t *part, bytes_t plain) {
+    text_reserve(&part->blocks, plain.len + GROWTH_MAX_BYTES);
+    for (size_t at = 0; at < plain.len; at += UINT16_MAX) {
+        size_t len = plain.len - at < UINT16_MAX ? plain.len - at : UINT16_MAX;
+        const uint8_t head[] = {0, (uint8_t)len, (uint8_t)(len >> 8), (uint8_t)~len,
+                                (uint8_t)(~len >> 8)};
+        text_addn(&part->blocks, head, sizeof head);
+        text_addn(&part->blocks, plain.at + at, len);
+    }
+}
+
+static void add_deflated(gzip_part_t *part, bytes_t plain) {
     struct isal_zstream stream;
     isal_deflate_stateless_init(&stream);
     stream.hist_bits = 0; // the default window; ISA-L 2.30 leaves this unset
@@ -39,6 +71,13 @@ static void add_step(gzip_part_t *part, bytes_t plain) {
     assert(code == COMP_OK);
     part->blocks.len -= stream.avail_out;
     part->blocks.at[part->blocks.len] = 0;
+}
+
+static void add_step(gzip_part_t *part, bytes_t plain) {
+    if (is_noise(plain))
+        add_stored(part, plain);
+    else
+        add_deflated(part, plain);
     part->crc = crc32_gzip_refl(part->crc, plain.at, plain.len);
     part->plain_len += plain.len;
 }

@@ -3,6 +3,7 @@
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/kinds/kind.h"
 #include "runtime/base/rng.h"
+#include "runtime/format/base64.h"
 #include "support/leaks.h"
 #include <zlib.h>
 
@@ -43,6 +44,24 @@ static bytes_t any_bytes(arena_t *arena, rng_t *rng) {
 static __attribute__((noinline)) void fill_stack(uint16_t word) {
     volatile uint16_t words[128 * 1024];
     for (size_t i = 0; i < LENGTH_OF(words); i++) words[i] = word;
+}
+
+Test(gzip, random_data_in_base64_is_stored_and_text_behind_it_is_compressed)
+{
+    enum { NOISE_BYTES = 192 * 1024 }; // one step in base64
+    arena_t a = {0};
+    rng_t rng;
+    rng_init(&rng, 1);
+    uint8_t *noise = arena_alloc(&a, NOISE_BYTES);
+    for (size_t i = 0; i < NOISE_BYTES; i++) noise[i] = (uint8_t)rng_next(&rng);
+    text_t plain = {.arena = &a}, packed = {.arena = &a};
+    text_add(&plain, base64_encode(&a, noise, NOISE_BYTES));
+    size_t stored = plain.len;
+    for (int i = 0; i < 2000; i++) text_addf(&plain, "{\"name\":\"pod-%d\"},", i);
+    gzip_pack(&(pieces_t){0}, &(gzip_part_t){0}, bytes_of(&plain), &packed);
+    cr_expect(packed.len > stored && packed.len < stored + (plain.len - stored) / 3, "%zu", packed.len);
+    cr_expect(bytes_eq(unpack(&a, &packed, plain.len), bytes_of(&plain)));
+    arena_done(&a);
 }
 
 Test(gzip, the_result_does_not_depend_on_leftovers_of_the_stack)
