@@ -26,19 +26,13 @@ uint32_t utf8_at(const char *s, size_t len, size_t *ret_len) {
 bool utf8_is_valid(const char *s, size_t len) {
     size_t i = 0;
     while (i < len) {
-        // Nearly all text is ASCII: eight bytes at a time while it lasts.
-        uint64_t eight;
-        if (len - i >= sizeof eight) {
-            memcpy(&eight, s + i, sizeof eight);
-            if (!(eight & 0x8080808080808080ull)) {
-                i += sizeof eight;
-                continue;
-            }
+        // Nearly all text is ASCII: 16 bytes at a time while it lasts.
+        for (uint64_t words[2]; len - i >= sizeof words; i += sizeof words) {
+            memcpy(words, s + i, sizeof words);
+            if ((words[0] | words[1]) & 0x8080808080808080ull) break;
         }
-        if ((uint8_t)s[i] < 0x80) {
-            i++;
-            continue;
-        }
+        while (i < len && (uint8_t)s[i] < 0x80) i++;
+        if (i == len) break;
         size_t step;
         if (utf8_at(s + i, len - i, &step) == 0xfffd && step == 1) return false;
         i += step;

@@ -3,6 +3,7 @@
 #include "runtime/api/tree/node.h"
 #include "runtime/base/nul.h"
 #include "runtime/base/utf8.h"
+#include "runtime/format/byte_vector.h"
 #include "runtime/format/number.h"
 
 typedef struct {
@@ -32,7 +33,8 @@ static err_t unexpected(const parser_t *p, const char *where) {
                    where);
 }
 
-static void skip_space(parser_t *p) {
+static inline void skip_space(parser_t *p) {
+    if (*p->at > ' ') return;
     for (; p->at < p->end; p->at++) {
         if (*p->at == '\n')
             p->line++;
@@ -45,6 +47,16 @@ static void skip_space(parser_t *p) {
 // What stops
 // the fast walk through a string: quote, backslash, control characters.
 static const bool STOPS[256] = {['"'] = true, ['\\'] = true, [0 ... 0x1f] = true};
+
+static inline char *find_stop(char *at, const char *end) {
+    for (; end - at >= BYTE_VECTOR_LEN; at += BYTE_VECTOR_LEN) {
+        byte_vector_t c = byte_vector_load(at);
+        size_t first = byte_vector_first((c == '"') | (c == '\\') | ((c & ~0x1f) == 0));
+        if (first < BYTE_VECTOR_LEN) return at + first;
+    }
+    while (!STOPS[(uint8_t)*at]) at++; // the NUL at the end stops it as well
+    return at;
+}
 
 static bool read_hex4(const char *s, uint32_t *ret_v) {
     uint32_t v = 0;
@@ -87,23 +99,25 @@ static err_t read_escape(parser_t *p, char **out) {
     return ERR_OK;
 }
 
-// p->at is behind the opening quote.
-static err_t read_string(parser_t *p, const char **ret_text, size_t *ret_len) {
-    char *start = p->at, *out;
-    char *at = p->at;
-    while (!STOPS[(uint8_t)*at]) at++; // the NUL at the end stops it as well
-    for (out = p->at = at; p->at < p->end && *p->at != '"';) {
-        if ((uint8_t)*p->at < 0x20)
-            return refuse(p, ERR_MALFORMED, "a control character in a string");
-        if (*p->at != '\\') {
-            *out++ = *p->at++;
-            continue;
-        }
-        p->at++;
-        err_t err = read_escape(p, &out);
+// Moves the rest of a string to *out, without its escapes. It ends at the closing quote.
+static err_t read_escaped(parser_t *p, char **out) {
+    while (p->at < p->end && *p->at != '"') {
+        if (*p->at++ != '\\') return refuse(p, ERR_MALFORMED, "a control character in a string");
+        err_t err = read_escape(p, out);
         if (err) return err;
+        size_t len = (size_t)(find_stop(p->at, p->end) - p->at);
+        memmove(*out, p->at, len);
+        *out += len;
+        p->at += len;
     }
-    if (p->at >= p->end) return refuse(p, ERR_MALFORMED, "unexpected end of JSON input");
+    return p->at < p->end ? ERR_OK : refuse(p, ERR_MALFORMED, "unexpected end of JSON input");
+}
+
+// p->at is behind the opening quote.
+static inline err_t read_string(parser_t *p, const char **ret_text, size_t *ret_len) {
+    char *start = p->at, *out = p->at = find_stop(start, p->end);
+    err_t err = *out == '"' ? ERR_OK : read_escaped(p, &out);
+    if (err) return err;
     p->at++; // the quote; `out` is at or before it
     *out = 0;
     *ret_text = start;

@@ -1,4 +1,6 @@
+#include "runtime/api/tree/node.h"
 #include "runtime/base/nul.h"
+#include "runtime/base/utf8.h"
 #include "runtime/format/json_writer.h"
 #include "support/leaks.h"
 
@@ -39,4 +41,32 @@ Test(json_writer, a_comma_is_left_out_before_the_first_value)
     json_addf(&out, ",'b':1}");
     cr_expect_str_eq(out.at, "{\"a\":[\"[\",\"[\"],\"b\":1}");
     text_done(&out);
+}
+
+// A single character is too short for the vector code.
+Test(json_writer, a_character_is_written_and_read_alike_at_each_place_of_a_long_string)
+{
+    static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMN";
+    for (uint32_t c = 0; c < 0x2030; c = c == 0x100 ? 0x2020 : c + 1) {
+        char one[5] = NUL_ENCODED;
+        if (c) one[utf8_put(c, one)] = 0;
+        arena_t a = {0};
+        text_t alone = {.arena = &a};
+        json_write_string(&alone, one, strlen(one));
+        for (int at = 0; at <= (int)strlen(letters); at++) {
+            const char *text = arena_printf(&a, "%.*s%s%s%s", at, letters, one, letters + at, one);
+            int len = (int)alone.len - 2;
+            text_t json = {.arena = &a};
+            json_write_string(&json, text, strlen(text));
+            cr_assert(streq(json.at, arena_printf(&a, "\"%.*s%.*s%s%.*s\"", at, letters, len, alone.at + 1,
+                                                  letters + at, len, alone.at + 1)), "%s", json.at);
+            node_t *read;
+            cr_assert(node_parse_json(&a, json.at, json.len, 1, &read, NULL) == ERR_OK);
+            cr_assert(streq(read->text, text), "%s", json.at);
+            if (c >= ' ') continue;
+            const char *raw = arena_printf(&a, "\"%s\"", text); // NUL_ENCODED is not UTF-8
+            cr_assert(node_parse_json(&a, raw, strlen(raw), 1, &read, NULL) == ERR_MALFORMED);
+        }
+        arena_done(&a);
+    }
 }
