@@ -1,4 +1,4 @@
-#include "runtime/base/arena.h"
+#include "runtime/base/arena_parts.h"
 #include "runtime/base/budget.h"
 #include <stdarg.h>
 
@@ -29,8 +29,7 @@ static void chunk_free(arena_chunk_t *chunk) {
     free(chunk);
 }
 
-// Not zeroed: for who fills it at once.
-static void *take(arena_t *a, size_t size) {
+void *arena_take(arena_t *a, size_t size) {
     size_t need = (size + ARENA_ALIGN_BYTES - 1) & ~(size_t)(ARENA_ALIGN_BYTES - 1);
     if (need < size || (a->limit && (need > a->limit || a->used > a->limit - need))) {
         a->hit_limit = true;
@@ -53,7 +52,7 @@ static void *take(arena_t *a, size_t size) {
 }
 
 void *arena_alloc(arena_t *a, size_t size) {
-    void *at = take(a, size);
+    void *at = arena_take(a, size);
     return at ? memset(at, 0, size) : NULL;
 }
 
@@ -97,14 +96,14 @@ void arena_done(arena_t *a) {
 char *arena_strdup(arena_t *a, const char *s) { return s ? arena_strndup(a, s, strlen(s)) : NULL; }
 
 char *arena_strndup(arena_t *a, const char *s, size_t len) {
-    char *copy = take(a, len + 1);
+    char *copy = arena_take(a, len + 1);
     if (copy && len) memcpy(copy, s, len);
     if (copy) copy[len] = 0;
     return copy;
 }
 
 void *arena_dup(arena_t *a, const void *at, size_t size) {
-    void *copy = take(a, size);
+    void *copy = arena_take(a, size);
     if (copy && size) memcpy(copy, at, size);
     return copy;
 }
@@ -119,7 +118,7 @@ char *arena_printf(arena_t *a, const char *fmt, ...) {
     int len = vsnprintf(there, room, fmt, args);
     va_end(args);
     assert(len >= 0);
-    char *text = take(a, (size_t)len + 1);
+    char *text = arena_take(a, (size_t)len + 1);
     if (text && text != there) vsnprintf(text, (size_t)len + 1, fmt, again);
     va_end(again);
     return text;

@@ -1,4 +1,5 @@
 #include "runtime/base/text.h"
+#include "runtime/base/arena_parts.h"
 #include "runtime/base/budget.h"
 
 enum { TEXT_FIRST_BYTES = 128 };
@@ -7,14 +8,14 @@ __attribute__((noinline)) static bool text_grow(text_t *t, size_t more) {
     size_t cap = t->cap ? t->cap : TEXT_FIRST_BYTES;
     while (cap - t->len <= more) cap *= 2;
     if (t->arena) {
-        char *grown = arena_alloc(t->arena, cap);
+        char *grown = arena_take(t->arena, cap);
         if (!grown) return false;
-        if (t->len) memcpy(grown, t->at, t->len + 1);
+        if (t->len) memcpy(grown, t->at, t->len);
         t->at = grown;
     } else {
         t->at = mem_resize(t->at, cap);
-        t->at[t->len] = 0;
     }
+    t->at[t->len] = 0;
     t->cap = cap;
     return true;
 }
