@@ -1,4 +1,4 @@
-// arena_parts - what an arena offers to the other modules of this folder.
+// arena_parts - what an arena offers to hot code that fills its memory at once.
 #pragma once
 #include "runtime/base/arena.h"
 

@@ -36,7 +36,9 @@ void budget_sort(void *at, size_t len, size_t size, int (*order)(const void *, c
     if (len < 2) return;
     for (size_t part = len; part > 1; part /= 2) budget_spend(len * COMPARISON_STEPS);
     BUDGET_SUSPEND(); // qsort would not free its buffer
-    qsort(at, len, size, order);
+    size_t sorted = 1;
+    for (const char *one = at; sorted < len && order(one, one + size) <= 0; one += size) sorted++;
+    if (sorted < len) qsort(at, len, size, order);
 }
 
 err_t budget_run(budget_t limits, void (*work)(void *arg), void *arg, why_t *why) {

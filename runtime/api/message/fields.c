@@ -60,6 +60,7 @@ const api_field_t *api_field_sorted(const api_type_t *t, size_t i) {
 }
 
 static int name_cmp(const api_field_t *f, const char *name, size_t len) {
+    if (len && *f->json != *name) return (uint8_t)*f->json - (uint8_t)*name; // saves most calls
     size_t shorter = f->json_len < len ? f->json_len : len;
     int order = memcmp(f->json, name, shorter);
     return order ? order : (f->json_len > len) - (f->json_len < len);

@@ -176,7 +176,8 @@ const openapi_t *openapi_property(const openapi_t *s, const char *name, size_t l
         size_t middle = (low + high) / 2;
         const openapi_property_t *p = &s->properties[middle];
         size_t shorter = p->len < len ? p->len : len;
-        int order = memcmp(p->name, name, shorter);
+        int order = shorter ? (uint8_t)*p->name - (uint8_t)*name : 0; // saves most calls
+        if (!order) order = memcmp(p->name, name, shorter);
         if (!order) order = (p->len > len) - (p->len < len);
         if (!order) return p->schema;
         if (order < 0)

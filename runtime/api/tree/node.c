@@ -1,9 +1,10 @@
 #include "runtime/api/tree/node.h"
+#include "runtime/base/arena_parts.h"
 #include "runtime/base/budget.h"
 
 node_t *node_new(arena_t *arena, node_type_t type) {
-    node_t *n = ARENA_NEW(arena, node_t);
-    if (n) n->type = (uint8_t)type, n->weight = 1;
+    node_t *n = arena_take(arena, sizeof *n);
+    if (n) *n = (node_t){.type = (uint8_t)type, .weight = 1};
     return n;
 }
 
@@ -21,12 +22,19 @@ static bool has_children(const node_t *n) {
 
 node_t *node_dup(arena_t *arena, const node_t *n) {
     if (!n) return NULL;
-    node_t *copy = arena_dup(arena, n, sizeof *n);
+    node_t *copy = arena_take(arena, sizeof *n);
+    *copy = *n;
     copy->next = NULL;
     if (!has_children(n)) return copy;
     copy->first = copy->last = NULL;
     for (const node_t *c = n->first; c; c = c->next) node_add(copy, node_dup(arena, c));
     return copy;
+}
+
+// Most keys differ in their length or in their first byte, which needs no call.
+static inline bool has_key(const node_t *n, const char *key, size_t len) {
+    return n->key_len == len &&
+           (n->key == key || !len || (*n->key == *key && memcmp(n->key, key, len) == 0));
 }
 
 node_t *node_get(const node_t *map, const char *key) {
@@ -35,7 +43,7 @@ node_t *node_get(const node_t *map, const char *key) {
     node_t *found = NULL; // the last one wins, as in Go
     size_t steps = 0;
     for (node_t *c = map->first; c; c = c->next, steps++)
-        if (c->key_len == len && memcmp(c->key, key, len) == 0) found = c;
+        if (has_key(c, key, len)) found = c;
     budget_spend(steps);
     return found;
 }
@@ -147,8 +155,7 @@ node_t *node_index_get(const node_index_t *x, const node_t *key) {
     } else {
         node_t *c = x->map ? x->map->first : NULL;
         for (size_t i = 0; i < x->len; i++, c = c->next)
-            if (c->key_len == key->key_len && memcmp(c->key, key->key, key->key_len) == 0)
-                found = c;
+            if (has_key(c, key->key, key->key_len)) found = c;
     }
     return found && !found->removed ? found : NULL;
 }
@@ -206,9 +213,19 @@ static void sort_by_key(const node_t *map, const node_t **at) {
     budget_sort(at, len, sizeof *at, key_cmp);
 }
 
+static bool children_equal(const node_t *a, const node_t *b) {
+    const node_t *x = a->first, *y = b->first;
+    for (; x && y; x = x->next, y = y->next)
+        if (!node_equal(x, y)) return false;
+    return !x && !y;
+}
+
 static bool maps_equal(const node_t *a, const node_t *b) {
     size_t len = node_len(a);
     if (len != node_len(b)) return false;
+    const node_t *c = a->first;
+    for (const node_t *d = b->first; c && has_key(c, d->key, d->key_len); d = d->next) c = c->next;
+    if (!c) return children_equal(a, b); // the keys have the same order
     const node_t **x CLEANUP(node_array_free) = mem_new((len + 1) * sizeof *x);
     const node_t **y CLEANUP(node_array_free) = mem_new((len + 1) * sizeof *y);
     sort_by_key(a, x);
@@ -228,19 +245,22 @@ bool node_equal(const node_t *a, const node_t *b) {
     case NODE_BOOL: return a->is_true == b->is_true;
     case NODE_NUMBER:
     case NODE_STRING: return same_text(a, b);
-    case NODE_LIST: {
-        const node_t *x = a->first, *y = b->first;
-        for (; x && y; x = x->next, y = y->next)
-            if (!node_equal(x, y)) return false;
-        return !x && !y;
-    }
+    case NODE_LIST: return children_equal(a, b);
     case NODE_MAP: return maps_equal(a, b);
     }
     return false;
 }
 
+static bool has_repeated_key(const node_t *map) {
+    for (const node_t *c = map->first; c; c = c->next)
+        for (const node_t *later = c->next; later; later = later->next)
+            if (has_key(later, c->key, c->key_len)) return true;
+    return false;
+}
+
 size_t node_repeated(const node_t *map, const node_t **ret_nodes, size_t max) {
     size_t len = node_len(map), found = 0;
+    if (len <= SEARCHED_MAX && !has_repeated_key(map)) return 0;
     const node_t **sorted CLEANUP(node_array_free) = mem_new((len + 1) * sizeof *sorted);
     sort_by_key(map, sorted);
     for (size_t i = 1; i < len && found < max; i++)

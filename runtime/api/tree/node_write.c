@@ -30,32 +30,42 @@ static const node_t **sorted_children(const node_t *map, size_t len,
     return x_steal(&sorted);
 }
 
+static bool is_sorted(const node_t *map) {
+    for (const node_t *c = map->first; c && c->next; c = c->next)
+        if (strcmp(c->key, c->next->key) > 0) return false;
+    return true;
+}
+
+static inline void put(text_t *out, char c) {
+    char *to = text_extend(out, 1);
+    if (to) *to = c;
+}
+
 static void write_json(const node_t *n, bool sort, int indent, text_t *out);
 
 static void write_children(const node_t *n, bool sort, int indent, text_t *out) {
+    enum { CHILD_STEPS = 3 };
     bool is_map = n->type == NODE_MAP;
     size_t len = node_len(n);
-    if (len == 0) {
-        text_add(out, is_map ? "{}" : "[]");
-        return;
-    }
+    budget_spend(len * CHILD_STEPS);
     const node_t **sorted CLEANUP(node_array_free) =
-        is_map && sort ? sorted_children(n, len, key_cmp) : NULL;
+        is_map && sort && !is_sorted(n) ? sorted_children(n, len, key_cmp) : NULL;
     int inner = indent == COMPACT ? COMPACT : indent + 1;
-    text_addc(out, is_map ? '{' : '[');
+    put(out, is_map ? '{' : '[');
     const node_t *c = n->first;
     for (size_t i = 0; i < len; i++, c = c->next) {
         const node_t *child = sorted ? sorted[i] : c;
-        if (i) text_addc(out, ',');
+        if (i) put(out, ',');
         new_line(out, inner);
         if (is_map) {
             json_write_string(out, child->key, child->key_len);
-            text_add(out, indent == COMPACT ? ":" : ": ");
+            put(out, ':');
+            if (indent != COMPACT) put(out, ' ');
         }
         write_json(child, sort, inner, out);
     }
-    new_line(out, indent);
-    text_addc(out, is_map ? '}' : ']');
+    if (len) new_line(out, indent);
+    put(out, is_map ? '}' : ']');
 }
 
 static void write_json(const node_t *n, bool sort, int indent, text_t *out) {
