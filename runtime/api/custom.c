@@ -4,6 +4,7 @@
 #include "runtime/api/print/table.h"
 #include "runtime/api/schema/openapi_schema.h"
 #include "runtime/api/tree/jsonpath.h"
+#include "runtime/api/tree/node_outline.h"
 #include "runtime/format/rfc3339.h"
 #include <math.h>
 
@@ -14,11 +15,20 @@ const kind_t any_custom_kind = {.group = "",
                                 .list_type = &custom__object_list__descriptor};
 
 // ---- the content --------------------------------------------------------------------------------
-node_t *custom_content(arena_t *arena, const ProtobufCMessage *obj) {
+// `levels` as for node_parse_outline; 0: all.
+static node_t *read_content(arena_t *arena, const ProtobufCMessage *obj, int levels) {
     const char *text = or_empty(((const Custom__Object *)obj)->content);
     node_t *tree = NULL;
-    if (*text && node_parse_json(arena, text, strlen(text), SIZE_MAX, &tree, NULL)) tree = NULL;
+    if (*text && node_parse_outline(arena, text, strlen(text), levels, &tree)) tree = NULL;
     return tree && tree->type == NODE_MAP ? tree : node_new(arena, NODE_MAP);
+}
+
+node_t *custom_content(arena_t *arena, const ProtobufCMessage *obj) {
+    return read_content(arena, obj, 0);
+}
+
+node_t *custom_outline(arena_t *arena, const ProtobufCMessage *obj) {
+    return read_content(arena, obj, 1);
 }
 
 void custom_set_content(arena_t *arena, ProtobufCMessage *obj, const node_t *tree) {
@@ -30,6 +40,7 @@ void custom_set_content(arena_t *arena, ProtobufCMessage *obj, const node_t *tre
         node_add(rest, own);
     }
     text_t out = {.arena = arena};
+    text_reserve(&out, strlen(or_empty(((Custom__Object *)obj)->content)));
     node_write_json_sorted(rest, &out);
     ((Custom__Object *)obj)->content = text_str(&out);
 }
@@ -73,11 +84,13 @@ void custom_validate(const kind_t *k, const ProtobufCMessage *obj, const Protobu
 
 // ---- JSON ---------------------------------------------------------------------------------------
 // Everything but kind and apiVersion, which are the kind's.
-static node_t *whole_tree(arena_t *arena, const ProtobufCMessage *obj) {
-    node_t *tree = custom_content(arena, obj), *metadata;
+static node_t *whole_tree(arena_t *arena, const ProtobufCMessage *obj, bool is_outline) {
+    enum { FIELDS_V1_LEVEL = 3 }; // metadata, managedFields, an entry
+    node_t *tree = read_content(arena, obj, is_outline), *metadata;
     text_t meta = {.arena = arena};
     json_write_msg(&object_meta_read(obj)->base, &meta);
-    err_t err = node_parse_json(arena, text_str(&meta), meta.len, CODEC_NODES_MAX, &metadata, NULL);
+    err_t err = node_parse_outline(arena, text_str(&meta), meta.len,
+                                   is_outline ? FIELDS_V1_LEVEL : 0, &metadata);
     assert(err == ERR_OK); // we wrote it
     node_put(arena, tree, "metadata", metadata);
     return tree;
@@ -85,7 +98,7 @@ static node_t *whole_tree(arena_t *arena, const ProtobufCMessage *obj) {
 
 void custom_write_json(const kind_t *k, const ProtobufCMessage *obj, text_t *out) {
     arena_t scratch CLEANUP(arena_done) = {0};
-    node_t *tree = whole_tree(&scratch, obj);
+    node_t *tree = whole_tree(&scratch, obj, true);
     node_put(&scratch, tree, "apiVersion", node_str(&scratch, kind_api_version(&scratch, k)));
     node_put(&scratch, tree, "kind", node_str(&scratch, k->name));
     node_write_json_sorted(tree, out);
@@ -103,7 +116,7 @@ static const char *age_text(arena_t *arena, const node_t *value, int64_t now_wal
 // A value of another type than the column's is not shown.
 const char *custom_cell(arena_t *arena, const column_t *column, const ProtobufCMessage *obj,
                         int64_t now_wall_ms) {
-    const node_t *value = jsonpath_first(arena, column->path, whole_tree(arena, obj));
+    const node_t *value = jsonpath_first(arena, column->path, whole_tree(arena, obj, false));
     if (!value || value->type == NODE_NULL) return NULL;
     bool is_number = value->type == NODE_NUMBER;
     switch (column->type) {

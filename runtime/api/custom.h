@@ -42,6 +42,8 @@ static inline bool object_is_custom(const ProtobufCMessage *obj) {
 void custom_write_json(const kind_t *k, const ProtobufCMessage *obj, text_t *out);
 // The content as a tree that may be changed; an empty map when it is no JSON map.
 node_t *custom_content(arena_t *arena, const ProtobufCMessage *obj);
+// The same, but only to add or remove whole fields: their values may be text (node_outline.h).
+node_t *custom_outline(arena_t *arena, const ProtobufCMessage *obj);
 // Makes it of a tree, in canonical form: without kind, apiVersion and metadata.
 void custom_set_content(arena_t *arena, ProtobufCMessage *obj, const node_t *tree);
 // Makes the content what the kind's schema allows: unknown fields go, defaults come. Nothing to do

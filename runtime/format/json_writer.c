@@ -1,7 +1,7 @@
 #include "runtime/format/json_writer.h"
 #include "runtime/base/nul.h"
 #include "runtime/base/utf8.h"
-#include "runtime/format/byte_vector.h"
+#include "runtime/format/json_plain.h"
 
 // ---- strings ------------------------------------------------------------------------------------
 static const char *short_escape(uint8_t c) {
@@ -17,28 +17,9 @@ static const char *short_escape(uint8_t c) {
     }
 }
 
-// Bytes that do not go out as they are. Above 0x7f only E2 may begin what Go escapes (U+2028,
-// U+2029), and C0 a NUL: our strings are valid UTF-8.
-static const bool ESCAPED[256] = {['"'] = true, ['\\'] = true, ['<'] = true,  ['>'] = true,
-                                  ['&'] = true, [0xe2] = true, [0xc0] = true, [0 ... 0x1f] = true};
-
-// Returns how many bytes at the start are not ESCAPED.
-static inline size_t plain_len(const char *s, size_t len) {
-    size_t i = 0;
-    for (; len - i >= BYTE_VECTOR_LEN; i += BYTE_VECTOR_LEN) {
-        byte_vector_t c = byte_vector_load(s + i);
-        size_t first =
-            byte_vector_first((c == '"') | (c == '\\') | (c == '<') | (c == '>') | (c == '&') |
-                              (c == (int8_t)0xe2) | (c == (int8_t)0xc0) | ((c & ~0x1f) == 0));
-        if (first < BYTE_VECTOR_LEN) return i + first;
-    }
-    while (i < len && !ESCAPED[(uint8_t)s[i]]) i++;
-    return i;
-}
-
 // Most strings need no escape.
 static bool write_plain(text_t *out, const char *s, size_t len) {
-    if (plain_len(s, len) < len) return false;
+    if (json_plain_len(s, len) < len) return false;
     char *to = text_extend(out, len + 2);
     if (!to) return true;
     to[0] = to[len + 1] = '"';
@@ -48,7 +29,7 @@ static bool write_plain(text_t *out, const char *s, size_t len) {
 
 static void write_escaped(text_t *out, const char *s, size_t len) {
     size_t start = 0;
-    for (size_t i = 0; (i += plain_len(s + i, len - i)) < len;) {
+    for (size_t i = 0; (i += json_plain_len(s + i, len - i)) < len;) {
         uint8_t c = (uint8_t)s[i];
         size_t step = 1;
         bool separator = c == 0xe2 && len - i >= 3 && (uint8_t)s[i + 1] == 0x80 &&

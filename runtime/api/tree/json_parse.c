@@ -1,9 +1,11 @@
 // JSON text -> tree (RFC 8259). The text is copied into the arena once; strings are unescaped in
 // that copy and end in a NUL where their closing quote stood, so a string costs no allocation.
-#include "runtime/api/tree/node.h"
+#include "runtime/api/tree/node_outline.h"
+#include "runtime/base/budget.h"
 #include "runtime/base/nul.h"
 #include "runtime/base/utf8.h"
 #include "runtime/format/byte_vector.h"
+#include "runtime/format/json_plain.h"
 #include "runtime/format/number.h"
 
 typedef struct {
@@ -14,6 +16,7 @@ typedef struct {
     uint32_t line;
     size_t nodes, nodes_max;
     int depth;
+    int outline_depth; // see node_parse_outline; 0: everything is read
     why_t *why;
 } parser_t;
 
@@ -172,6 +175,63 @@ static err_t read_word(parser_t *p, node_t *n) {
     return unexpected(p, "looking for beginning of value");
 }
 
+// ---- values that stay text ----------------------------------------------------------------------
+// Each of these functions returns false unless node_write_json_sorted would write just this text.
+// Rare forms also give false, and are then read as usual.
+static bool skip_string(parser_t *p, bool is_key) {
+    if (*p->at != '"') return false;
+    for (p->at++;;) {
+        p->at += json_plain_len(p->at, (size_t)(p->end - p->at));
+        if (*p->at == '"') return p->at++, true;
+        if (*p->at != '\\') return false;
+        if (p->at[1] == '"' || (!is_key && (p->at[1] == '\\' || p->at[1] == 'n')))
+            p->at += 2;
+        else
+            return false;
+    }
+}
+
+// Both point into keys that skip_string has accepted. A backslash stands before a quote there.
+static bool is_key_before(const char *a, const char *b) {
+    for (; *a == *b && *a != '"'; a++, b++)
+        if (*a == '\\') a++, b++;
+    if (*a == '"' || *b == '"') return *b != '"';
+    return (uint8_t)a[*a == '\\'] < (uint8_t)b[*b == '\\'];
+}
+
+static bool skip_value(parser_t *p, int depth) {
+    node_t scalar;
+    if (*p->at == '"') return skip_string(p, false);
+    if (*p->at == '-' || is_digit(*p->at)) return read_number(p, &scalar) == ERR_OK;
+    if (*p->at != '{' && *p->at != '[') return read_word(p, &scalar) == ERR_OK;
+    if (depth >= NODE_DEPTH_MAX) return false;
+    char close = *p->at == '{' ? '}' : ']';
+    if (p->at[1] == close) return p->at += 2, true;
+    const char *last_key = NULL;
+    do {
+        const char *key = ++p->at + 1;
+        if (close == '}' && (!skip_string(p, true) || *p->at++ != ':' ||
+                             (last_key && !is_key_before(last_key, key))))
+            return false;
+        last_key = key;
+        budget_spend(2);
+        if (!skip_value(p, depth + 1)) return false;
+    } while (*p->at == ',');
+    return *p->at++ == close;
+}
+
+static bool keep_as_text(parser_t *p, node_t *n) {
+    parser_t ahead = *p;
+    ahead.why = NULL;
+    if (!skip_value(&ahead, p->depth)) return false;
+    n->type = NODE_NUMBER;
+    n->text = p->at;
+    n->text_len = (size_t)(ahead.at - p->at);
+    p->at = ahead.at;
+    return true;
+}
+
+// ---- maps and lists -----------------------------------------------------------------------------
 static err_t read_value(parser_t *p, node_t *n);
 
 static err_t read_key(parser_t *p, node_t *n) {
@@ -253,7 +313,9 @@ static err_t read_value(parser_t *p, node_t *n) {
     n->line = p->line;
     switch (*p->at) {
     case '{':
-    case '[': return read_children(p, n);
+    case '[':
+        if (p->outline_depth && p->depth == p->outline_depth && keep_as_text(p, n)) return ERR_OK;
+        return read_children(p, n);
     case '"':
         p->at++;
         n->type = NODE_STRING;
@@ -286,15 +348,28 @@ static err_t read_root(parser_t *p, node_t **ret_node) {
     return ERR_OK;
 }
 
+static err_t read_only_value(parser_t *p, node_t **ret_node) {
+    node_t *root;
+    err_t err = read_root(p, &root);
+    if (err) return err;
+    if (p->at < p->end) return unexpected(p, "after top-level value");
+    *ret_node = root;
+    return ERR_OK;
+}
+
 err_t node_parse_json(arena_t *arena, const char *text, size_t len, size_t nodes_max,
                       node_t **ret_node, why_t *why) {
     parser_t p;
-    node_t *root;
     err_t err = start(&p, arena, text, len, nodes_max, why);
-    if (err || (err = read_root(&p, &root))) return err;
-    if (p.at < p.end) return unexpected(&p, "after top-level value");
-    *ret_node = root;
-    return ERR_OK;
+    return err ? err : read_only_value(&p, ret_node);
+}
+
+err_t node_parse_outline(arena_t *arena, const char *text, size_t len, int levels,
+                         node_t **ret_node) {
+    parser_t p;
+    err_t err = start(&p, arena, text, len, SIZE_MAX, NULL);
+    p.outline_depth = levels;
+    return err ? err : read_only_value(&p, ret_node);
 }
 
 err_t node_read_json(const char *text, size_t len, size_t nodes_max, const node_sink_t *sink,

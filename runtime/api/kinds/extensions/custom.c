@@ -9,12 +9,10 @@
 // Whatever form the client sent the content in, one form is stored.
 static void custom_defaults(arena_t *arena, ProtobufCMessage *obj) {
     object_meta(arena, obj);
-    custom_set_content(arena, obj, custom_content(arena, obj));
+    custom_set_content(arena, obj, custom_outline(arena, obj));
 }
 
-static void set_status(arena_t *arena, ProtobufCMessage *obj, const node_t *content,
-                       const node_t *status) {
-    node_t *tree = node_dup(arena, content);
+static void set_status(arena_t *arena, ProtobufCMessage *obj, node_t *tree, const node_t *status) {
     node_remove(tree, "status");
     if (status) node_put(arena, tree, "status", node_dup(arena, status));
     custom_set_content(arena, obj, tree);
@@ -22,7 +20,7 @@ static void set_status(arena_t *arena, ProtobufCMessage *obj, const node_t *cont
 
 static void create_with_status(arena_t *arena, ProtobufCMessage *obj) {
     counted_prepare_create(arena, obj);
-    set_status(arena, obj, custom_content(arena, obj), NULL);
+    set_status(arena, obj, custom_outline(arena, obj), NULL);
 }
 
 // The generation counts changes of everything but metadata (and the status, where it has a
@@ -35,15 +33,15 @@ static void update_plain(arena_t *arena, ProtobufCMessage *obj, const ProtobufCM
 }
 
 static void update_with_status(arena_t *arena, ProtobufCMessage *obj, const ProtobufCMessage *old) {
-    set_status(arena, obj, custom_content(arena, obj),
-               node_get(custom_content(arena, old), "status"));
+    set_status(arena, obj, custom_outline(arena, obj),
+               node_get(custom_outline(arena, old), "status"));
     update_plain(arena, obj, old);
 }
 
 // An update of the status changes nothing else, metadata included.
 static void update_status(arena_t *arena, ProtobufCMessage *obj, const ProtobufCMessage *old) {
-    set_status(arena, obj, custom_content(arena, old),
-               node_get(custom_content(arena, obj), "status"));
+    set_status(arena, obj, custom_outline(arena, old),
+               node_get(custom_outline(arena, obj), "status"));
     ((Custom__Object *)obj)->metadata =
         arena_dup(arena, object_meta_read(old), sizeof(Meta__ObjectMeta));
 }
