@@ -20,8 +20,42 @@ bool apply_is_asked(const rest_call_t *call) {
     return strcspn(type, "; ") == strlen(TYPE) && has_prefix(type, TYPE);
 }
 
+// YAML rewrites other numbers, refuses long keys, and warns of repeated ones.
+static bool is_same_in_yaml(const node_t *n, int depth) {
+    enum { KEY_MAX_BYTES = 128 };
+    int64_t number;
+    const node_t *again;
+    if (depth > NODE_DEPTH_MAX || n->key_len > KEY_MAX_BYTES) return false;
+    if (n->type == NODE_NUMBER) return node_is_int(n, &number) && (number || n->text_len == 1);
+    if (n->type == NODE_MAP && node_repeated(n, &again, 1)) return false;
+    if (n->type != NODE_MAP && n->type != NODE_LIST) return true;
+    for (const node_t *c = n->first; c; c = c->next)
+        if (!is_same_in_yaml(c, depth + 1)) return false;
+    return true;
+}
+
+// Programs send one line of JSON, which libyaml reads ten times slower than the parser for JSON.
+static bool is_plain_json(bytes_t body) {
+    if (body.len && body.at[body.len - 1] == '\n') body.len--;
+    if (!body.len || body.at[0] != '{') return false;
+    for (size_t i = 0; i < body.len; i++)
+        if (body.at[i] < ' ' || body.at[i] > '~') return false;
+    if (memmem(body.at, body.len, "\\ud", 3) || memmem(body.at, body.len, "\\uD", 3))
+        return false; // YAML has no surrogates
+    arena_t scratch CLEANUP(arena_done) = {0};
+    node_t *tree;
+    size_t nodes_max = CODEC_NODES_MAX / 2; // YAML counts the keys, too
+    return !node_parse_json(&scratch, (const char *)body.at, body.len, nodes_max, &tree, NULL) &&
+           is_same_in_yaml(tree, 1);
+}
+
 Meta__Status *apply_read(arena_t *arena, const rest_call_t *call, ProtobufCBinaryData *ret_json,
                          translated_t *out) {
+    if (is_plain_json(call->body)) {
+        *ret_json =
+            (ProtobufCBinaryData){call->body.len, arena_dup(arena, call->body.at, call->body.len)};
+        return NULL;
+    }
     why_t why = {0};
     nodes_t documents = {0};
     if (node_parse_yaml(arena, (const char *)call->body.at, call->body.len, CODEC_NODES_MAX, 1,
