@@ -141,6 +141,12 @@ static Meta__Status *settle(managers_t *m, const manager_t *self, bool force,
     return NULL;
 }
 
+static const field_set_t *all_owned(const managers_t *m) {
+    const field_set_t *owned = NULL;
+    for (size_t i = 0; i < m->len; i++) owned = field_set_union(m->arena, owned, m->at[i].set);
+    return owned;
+}
+
 Meta__Status *managed_apply(arena_t *arena, const field_writer_t *w, bool force,
                             const ProtobufCMessage *live, node_t *wanted,
                             ProtobufCMessage **ret_obj) {
@@ -158,7 +164,8 @@ Meta__Status *managed_apply(arena_t *arena, const field_writer_t *w, bool force,
     else
         managers = (managers_t){.arena = arena};
     ProtobufCMessage *base = managed_bare(arena, w->kind, live);
-    node_t *before = managed_tree(arena, w->kind, base);
+    node_t *after = object_tree(arena, w->kind, base), *before = node_dup(arena, after);
+    managed_strip(before);
     if (live && !managers_count(&managers)) {
         field_writer_t unknown = {w->kind, BEFORE_FIRST_APPLY, "", w->now_wall_ms};
         const ProtobufCMessage *nothing = msg_new(arena, w->kind->type);
@@ -168,16 +175,14 @@ Meta__Status *managed_apply(arena_t *arena, const field_writer_t *w, bool force,
     }
     manager_t self_name = manager_self(arena, w, true),
               *self = managers_find(&managers, &self_name);
-    const field_set_t *last = self ? self->set : NULL, *owned = NULL;
+    const field_set_t *last = self ? self->set : NULL;
     if (!self) self = managers_add(&managers, self_name);
     self->set =
         field_set_without(arena, managed_fields(arena, &schema, wanted), managed_resets(arena, w));
 
-    node_t *after = object_tree(arena, w->kind, base);
     merge_wanted(arena, &schema, after, wanted);
-    for (size_t i = 0; i < managers.len; i++)
-        owned = field_set_union(arena, owned, managers.at[i].set);
-    merge_prune(arena, &schema, after, last, owned);
+    if (last && !field_set_equal(last, self->set))
+        merge_prune(arena, &schema, after, last, all_owned(&managers));
     if ((status = object_of(arena, w->kind, after, ret_obj))) return status;
 
     managed_strip(after);

@@ -80,9 +80,10 @@ static void check_items(merge_check_t *c, const schema_t *s, const node_t *list,
     place_items_t items = s->is_atomic ? (place_items_t){0} : place_items(c->arena, s, list);
     size_t i = 0;
     for (const node_t *item = list->first; item; item = item->next, i++) {
-        const char *why = NULL, *name = arena_printf(c->arena, "i:%zu", i);
+        const char *why = NULL, *name = s->is_atomic ? arena_printf(c->arena, "i:%zu", i)
+                                                     : items.in_order[i].name;
         if (!s->is_atomic) {
-            name = place_of_item(c->arena, s, item, &why);
+            if (!name) name = place_of_item(c->arena, s, item, &why);
             if (!name) refuse(c, at, arena_printf(c->arena, "element %zu: %s", i, why));
             if (!name) continue;
             if (place_items_find(&items, name)->at != i) {

@@ -1,4 +1,5 @@
 #include "runtime/api/apply/places.h"
+#include "runtime/base/arena_parts.h"
 #include "runtime/base/budget.h"
 #include "runtime/base/str_list.h"
 #include "runtime/format/json_writer.h"
@@ -14,7 +15,7 @@ bool place_is_leaf(const schema_t *s, const node_t *v) {
 }
 
 const char *place_of_field(arena_t *arena, const node_t *field) {
-    char *name = arena_alloc(arena, field->key_len + 3);
+    char *name = arena_take(arena, field->key_len + 3);
     memcpy(name, "f:", 2);
     memcpy(name + 2, field->key, field->key_len);
     name[field->key_len + 2] = 0;
@@ -36,7 +37,7 @@ static const char *place_by_keys(arena_t *arena, const schema_t *list, const cha
     if (item->type != NODE_MAP)
         return no_place(ret_why, "associative list with keys may not have non-map elements");
     for (; keys[len] && len < KEYS_MAX; len++) sorted[len] = keys[len];
-    str_list_sort(sorted, len);
+    if (len > 1) str_list_sort(sorted, len);
     text_t out = {.arena = arena};
     text_add(&out, "k:{");
     for (size_t i = 0; i < len; i++) {
@@ -48,7 +49,9 @@ static const char *place_by_keys(arena_t *arena, const schema_t *list, const cha
                                                   "omits key field \"%s\" (and doesn't have "
                                                   "default value)",
                                                   sorted[i]));
-        json_addf(&out, "%s'%s':", i ? "," : "", sorted[i]);
+        if (i) text_addc(&out, ',');
+        json_write_string(&out, sorted[i], strlen(sorted[i]));
+        text_addc(&out, ':');
         if (value)
             node_write_json_sorted(value, &out);
         else
@@ -190,6 +193,7 @@ static places_between_t maps_between(arena_t *arena, const schema_t *s, const no
 static places_between_t lists_between(arena_t *arena, const schema_t *s, const node_t *before,
                                       const node_t *after) {
     places_between_t below = {0};
+    if (node_equal(before, after)) return below; // cheaper than the names of the items
     schema_t inner = schema_item(s);
     place_items_t old = place_items(arena, s, before), new = place_items(arena, s, after);
     for (int pass = 0; pass < 2; pass++) {

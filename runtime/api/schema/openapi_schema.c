@@ -4,6 +4,7 @@
 #include "runtime/base/budget.h"
 
 const openapi_t openapi_any = {.type = "object",
+                               .form = SCHEMA_STRUCT,
                                .format = "",
                                .preserves_unknown = true,
                                .min_length = -1,
@@ -13,6 +14,7 @@ const openapi_t openapi_any = {.type = "object",
                                .min_properties = -1,
                                .max_properties = -1};
 static const openapi_t inside_any = {.type = "",
+                                     .form = SCHEMA_ANY,
                                      .format = "",
                                      .preserves_unknown = true,
                                      .min_length = -1,
@@ -125,6 +127,18 @@ static void parse_limits(parse_t *p, const node_t *tree, openapi_t *s) {
     s->is_unique = node_get_true(tree, "uniqueItems");
 }
 
+static schema_form_t form_of(const openapi_t *s) {
+    static const struct {
+        const char *type;
+        schema_form_t form;
+    } forms[] = {{"object", SCHEMA_STRUCT},  {"array", SCHEMA_LIST},    {"string", SCHEMA_STRING},
+                 {"integer", SCHEMA_NUMBER}, {"number", SCHEMA_NUMBER}, {"boolean", SCHEMA_BOOL}};
+    schema_form_t form = s->int_or_string ? SCHEMA_SCALAR : SCHEMA_ANY;
+    for (size_t i = 0; i < LENGTH_OF(forms); i++)
+        if (streq(forms[i].type, s->type)) form = forms[i].form;
+    return form == SCHEMA_STRUCT && !s->properties_len && s->additional ? SCHEMA_MAP : form;
+}
+
 static err_t parse_schema(parse_t *p, const node_t *tree, int depth, const openapi_t **ret) {
     if (depth > NODE_DEPTH_MAX) return why_set(p->why, ERR_TOO_LARGE, "the schema is too deep");
     if (tree->type != NODE_MAP)
@@ -159,6 +173,7 @@ static err_t parse_schema(parse_t *p, const node_t *tree, int depth, const opena
     if (!err) err = parse_several(p, tree, "oneOf", depth, &s->one_of);
     // additionalProperties: true
     if (node_get_true(tree, "additionalProperties")) s->additional = &inside_any;
+    s->form = form_of(s);
     if (!err) s->differs_in_cel = openapi_differs_in_cel(p->arena, s);
     *ret = s;
     return err;
@@ -338,18 +353,8 @@ void openapi_default(arena_t *arena, const openapi_t *schema, node_t *object) {
 
 // ---- for schema.c -------------------------------------------------------------------------------
 static schema_t schema_of(const openapi_t *s, bool is_element) {
-    static const struct {
-        const char *type;
-        schema_form_t form;
-    } forms[] = {{"object", SCHEMA_STRUCT},  {"array", SCHEMA_LIST},    {"string", SCHEMA_STRING},
-                 {"integer", SCHEMA_NUMBER}, {"number", SCHEMA_NUMBER}, {"boolean", SCHEMA_BOOL}};
-    schema_t ret = {.form = SCHEMA_ANY, .open = s, .is_element = is_element};
-    ret.is_atomic = s->is_atomic;
-    if (s->int_or_string) ret.form = SCHEMA_SCALAR;
-    for (size_t i = 0; i < LENGTH_OF(forms); i++)
-        if (streq(forms[i].type, s->type)) ret.form = forms[i].form;
-    if (ret.form == SCHEMA_STRUCT && !s->properties_len && s->additional) ret.form = SCHEMA_MAP;
-    return ret;
+    return (
+        schema_t){.form = s->form, .open = s, .is_element = is_element, .is_atomic = s->is_atomic};
 }
 
 schema_t openapi_field(const schema_t *s, const char *name, size_t len) {
@@ -358,9 +363,9 @@ schema_t openapi_field(const schema_t *s, const char *name, size_t len) {
         if (*name == 'm') return schema_of_type(api_type_of(&meta__object_meta__descriptor));
         return (schema_t){.form = SCHEMA_STRING};
     }
-    const openapi_t *inside = openapi_value(s->open, &key);
-    bool is_named = openapi_property(s->open, name, len) != NULL;
-    return inside ? schema_of(inside, !is_named) : (schema_t){0};
+    const openapi_t *named = openapi_property(s->open, name, len);
+    const openapi_t *inside = named ? named : openapi_value(s->open, &key);
+    return inside ? schema_of(inside, !named) : (schema_t){0};
 }
 
 schema_t openapi_item(const schema_t *list) {

@@ -23,6 +23,7 @@ typedef struct openapi_rule openapi_rule_t; // openapi_rules.c
 
 struct openapi {
     const char *type; // "object", "array", "string", …; "": any
+    schema_form_t form;
     const char *format, *pattern;
     bool preserves_unknown, int_or_string, is_embedded, is_nullable;
     bool is_atomic, is_set; // by x-kubernetes-list-type and -map-type
