@@ -118,8 +118,9 @@ static void tell_limit(field_errors_t *e, const path_t *path, const node_t *v, c
 
 static void check_number(field_errors_t *e, const openapi_t *s, const node_t *v,
                          const path_t *path) {
-    double number = strtod(node_scalar_text(e->arena, v), NULL);
     const openapi_limit_t *max = &s->maximum, *min = &s->minimum, *unit = &s->multiple_of;
+    if (!max->node && !min->node && !unit->node) return;
+    double number = strtod(node_scalar_text(e->arena, v), NULL);
     if (unit->node && unit->value != 0 && fmod(number, unit->value) != 0)
         tell_limit(e, path, v, "a multiple of", unit);
     if (max->node && s->excludes_maximum && number >= max->value)
@@ -172,7 +173,8 @@ static const char *identity_of(field_errors_t *e, const openapi_t *s, const node
     for (const char *const *key = s->list_keys; *key; key++) {
         const node_t *value = node_get(item, *key);
         if (!value) continue;
-        text_addf(&out, "%s\"%s\":%s", len++ ? ", " : "", *key, shown(e, value));
+        const char *const parts[] = {len++ ? ", \"" : "\"", *key, "\":", shown(e, value)};
+        for (size_t i = 0; i < LENGTH_OF(parts); i++) text_add(&out, parts[i]);
     }
     text_addc(&out, '}');
     return text_str(&out);
@@ -292,6 +294,7 @@ static void validate_value(field_errors_t *e, const openapi_t *s, const node_t *
 // What did not change may stay as wrong as it was: the schema may be newer than the object.
 static void validate(field_errors_t *e, const openapi_t *s, const node_t *v, const node_t *old,
                      const path_t *path) {
+    if (old && (s->properties_len || s->items) && node_equal(v, old)) return;
     size_t len = e->len, dropped = e->dropped;
     validate_value(e, s, v, old, path, s->is_embedded);
     bool is_wrong = e->len > len || e->dropped > dropped;
@@ -322,6 +325,12 @@ static void check_unique(field_errors_t *e, const openapi_t *s, const node_t *v,
         check_unique(e, s->items, c, PATH_AT(path, i), s->items->is_embedded);
 }
 
+static bool has_repeated_items(arena_t *arena, const openapi_t *schema, const node_t *object) {
+    field_errors_t found = {.arena = arena};
+    check_unique(&found, schema, object, ROOT, true);
+    return found.len > 0;
+}
+
 // Errors behind which Kubernetes does not evaluate rules any more.
 static bool is_blocking(const field_error_t *error) {
     switch (error->kind) {
@@ -338,9 +347,9 @@ bool openapi_validate_values(const openapi_t *schema, const node_t *object, cons
                              field_errors_t *errors) {
     size_t first = errors->len;
     validate_value(errors, schema, object, old, ROOT, true);
-    field_errors_t repeated_before = {.arena = errors->arena};
-    if (old) check_unique(&repeated_before, schema, old, ROOT, true);
-    if (!repeated_before.len) check_unique(errors, schema, object, ROOT, true);
+    if (has_repeated_items(errors->arena, schema, object) &&
+        !(old && has_repeated_items(errors->arena, schema, old)))
+        check_unique(errors, schema, object, ROOT, true);
     bool is_blocked = false;
     for (size_t i = first; i < errors->len; i++) is_blocked |= is_blocking(&errors->at[i]);
     return !is_blocked;
