@@ -114,6 +114,10 @@ static blob_t *conforming_blob(cached_t *r, const kind_t *k) {
     return add_form(r, form_id(k), blob)->blob;
 }
 
+bool cached_conforms(const cached_t *r, const kind_t *k) {
+    return kind_is_custom(k) && form_of(r, form_id(k)) == r->blob;
+}
+
 blob_t *cached_blob(cached_t *r, const kind_t *asked) {
     if (asked == r->kind) return r->blob; // most are: lists ask for thousands
     if (conversion_is_needed(r->version, asked)) return form_of(r, form_id(asked));

@@ -123,6 +123,8 @@ const ProtobufCMessage *cached_setting(cached_t *r);
 // Packed in the version `asked`; *borrowed* from the record, made on first use. NULL: a webhook has
 // to convert it, and its answer comes here (conversion_calls.h).
 blob_t *cached_blob(cached_t *r, const kind_t *asked);
+// Returns true if cached_blob has found that the schema of this custom kind changes nothing.
+bool cached_conforms(const cached_t *r, const kind_t *k);
 // Returns a Node, Pod or Namespace as proxies get it (node_routing.h, pod_routing.h); *borrowed*,
 // made on first use.
 blob_t *cached_routing(cached_t *r);

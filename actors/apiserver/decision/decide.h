@@ -51,6 +51,9 @@ struct deciding {
     also_t *also;
     size_t also_len;
     conversions_t *conversions; // that webhooks have to make
+    // The last result of decide_defaults for a custom object. A change makes a new text.
+    const kind_t *defaulted_kind;
+    const char *defaulted_content;
 };
 
 // Calls work(arg), which fills `out`. If it needs more than the user's budget, `out` is a refusal.

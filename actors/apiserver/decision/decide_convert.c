@@ -95,7 +95,7 @@ void convert_present(deciding_t *d, const present_t *present, present_t *ret) {
     if (conversion_is_needed(ret->version, stored)) {
         if (is_read) return; // from the version that it has to the asked one
         ret->obj = decide_convert(d, ret->version, stored, present->obj);
-    } else {
+    } else if (!present->conforms) {
         const char *before = or_empty(((const Custom__Object *)ret->obj)->content);
         custom_conform(d->arena, stored, ret->obj);
         ret->is_outdated |= !streq(before, or_empty(((const Custom__Object *)ret->obj)->content));

@@ -56,6 +56,7 @@ typedef struct {
     int64_t revision;      // of the object; of a missing one: as of which it is known to be missing
     const char *version;   // of a custom object's content; NULL: the stored one
     bool is_outdated;      // it would be written in another way now: no update of it is in vain
+    bool conforms; // a custom object is known to have just the fields and defaults of its schema
 } present_t;
 
 typedef struct {

@@ -17,6 +17,7 @@ present_t request_present(actor_t *me, const request_t *r) {
     present.obj = cached_object(arena, cached);
     present.revision = cached->revision;
     present.version = cached->version;
+    present.conforms = cached_conforms(cached, r->stored);
     return present;
 }
 
