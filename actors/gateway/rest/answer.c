@@ -140,9 +140,10 @@ static err_t add_protobuf(arena_t *arena, const answer_form_t *form, const kind_
 
 static err_t add_json(arena_t *arena, const answer_form_t *form, const kind_t *k, bytes_t packed,
                       encode_cache_use_t use, bool with_columns, text_t *out) {
-    if (is_written_once(form, k)) {
+    if (form->written && form->media.shape == SHAPE_OBJECT) {
         const blob_t *json = encode_cache_json(form->written, k, packed, use);
-        if (json) add_known(k, blob_bytes(json), out);
+        if (json && kind_is_custom(k)) text_addn(out, json->at, json->len);
+        if (json && !kind_is_custom(k)) add_known(k, blob_bytes(json), out);
         return json ? ERR_OK : ERR_CORRUPT;
     }
     if (form->media.shape == SHAPE_OBJECT && !kind_is_custom(k))

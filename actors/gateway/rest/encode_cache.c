@@ -2,6 +2,7 @@
 #include "actors/gateway/rest/encode_cache.h"
 #include "actors/gateway/rest/protobuf_defaults.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/api/custom.h"
 #include "runtime/api/message/packed.h"
 #include "runtime/base/hash.h"
 
@@ -99,15 +100,24 @@ blob_t *encode_cache_keep(encode_cache_t *w, const encode_cache_key_t *key, blob
     return w->unkept;
 }
 
+static bool write_json(arena_t *arena, const kind_t *k, bytes_t packed, text_t *out) {
+    if (!kind_is_custom(k)) return json_write_packed(k->type, packed, out);
+    const ProtobufCMessage *obj = msg_unpack_own(arena, k->type, packed);
+    if (obj) custom_write_json(k, obj, out);
+    return obj != NULL;
+}
+
 static blob_t *find_or_write(encode_cache_t *w, const kind_t *k, bool is_json, bytes_t packed,
                              encode_cache_use_t use) {
     encode_cache_key_t key = {k, is_json ? ENCODE_CACHE_JSON : 0,
                               hash_object(packed.at, packed.len), packed_identity(packed)};
+    // The row of another version may get the address of one that was freed.
+    if (kind_is_custom(k)) key.hash ^= ((const custom_kind_t *)k)->id;
     blob_t *text = encode_cache_find(w, &key);
     if (text) return text;
     text_t out = {.arena = &w->scratch};
     text_reserve(&out, 3 * packed.len);
-    if (is_json ? json_write_packed(k->type, packed, &out)
+    if (is_json ? write_json(&w->scratch, k, packed, &out)
                 : protobuf_defaults_fill(k->type, packed, &out))
         text = encode_cache_keep(w, &key, blob_from(out.at, out.len), use);
     arena_clear(&w->scratch);

@@ -21,8 +21,8 @@ typedef struct {
     arena_t scratch;
 } encode_cache_t;
 
-// An object of a compiled kind, packed, as JSON without `kind` and `apiVersion`. Borrowed until the
-// next call. NULL: the object cannot be read.
+// Returns a packed object as JSON. Only a custom object has `kind` and `apiVersion` there. Borrowed
+// until the next call. NULL: the object cannot be read.
 blob_t *encode_cache_json(encode_cache_t *w, const kind_t *k, bytes_t packed,
                           encode_cache_use_t use);
 // The same as Kubernetes packs it (protobuf_defaults.h).

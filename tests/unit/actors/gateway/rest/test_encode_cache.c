@@ -1,6 +1,7 @@
 // The JSON that the gateway keeps, when there is more of it than has room.
 #include "actors/gateway/rest/encode_cache.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/api/custom.h"
 #include "support/leaks.h"
 
 enum { NAME_BYTES = 1 << 20, OBJECTS = ENCODE_CACHE_MAX_BYTES / NAME_BYTES }; // each is kept twice
@@ -83,4 +84,25 @@ Test(written, two_states_with_one_revision_are_kept_apart_and_only_as_json)
     encode_cache_done(&w);
     arena_done(&arena);
     ASSERT_NO_LEAKS();
+}
+
+Test(written, a_custom_object_is_kept_for_one_definition)
+{
+    arena_t arena = {0};
+    encode_cache_t w = {0};
+    custom_kind_t kind = {.row = any_custom_kind, .id = 1};
+    kind.row.version = "v1";
+    Custom__Object *obj = msg_new(&arena, kind.row.type);
+    object_meta(&arena, &obj->base)->name = "a";
+    obj->content = "{\"data\":{\"b\":1},\"spec\":[2]}";
+    bytes_t packed = msg_pack(&arena, &obj->base);
+    const blob_t *json = encode_cache_json(&w, &kind.row, packed, ENCODE_CACHE_FOR_WATCH);
+    cr_expect(has_prefix((const char *)json->at, "{\"apiVersion\":\"v1\",\"data\":{\"b\":1},\"kind\""));
+    cr_expect_eq(encode_cache_json(&w, &kind.row, packed, ENCODE_CACHE_FOR_WATCH), json);
+    kind.id = 2;
+    kind.row.version = "v2";
+    json = encode_cache_json(&w, &kind.row, packed, ENCODE_CACHE_FOR_WATCH);
+    cr_expect(has_prefix((const char *)json->at, "{\"apiVersion\":\"v2\""));
+    encode_cache_done(&w);
+    arena_done(&arena);
 }
