@@ -196,14 +196,28 @@ ProtobufCMessage *managed_bare(arena_t *arena, const kind_t *k, const ProtobufCM
     return copy;
 }
 
-// What both have the same is compared as messages, which is cheaper than as trees.
-static void drop_equal(ProtobufCMessage *a, ProtobufCMessage *b) {
+// Removes the texts, lists and structs that both have the same: messages are cheaper to compare
+// than trees. Only `a` and `b` themselves are changed; the structs in them are copied.
+static void drop_equal(arena_t *arena, ProtobufCMessage *a, ProtobufCMessage *b) {
     for (unsigned i = 0; i < a->descriptor->n_fields; i++) {
         const ProtobufCFieldDescriptor *f = &a->descriptor->fields[i];
-        if (f->type != PROTOBUF_C_TYPE_MESSAGE || f->label == PROTOBUF_C_LABEL_REPEATED) continue;
-        const ProtobufCMessage **x = &FIELD_AT(a, f->offset, const ProtobufCMessage *),
-                               **y = &FIELD_AT(b, f->offset, const ProtobufCMessage *);
-        if (*x && *y && msg_identical(*x, *y)) *x = *y = NULL;
+        if (f->label == PROTOBUF_C_LABEL_REPEATED) {
+            size_t *len = &FIELD_AT(a, f->quantifier_offset, size_t);
+            if (*len && msg_field_identical(f, a, b))
+                *len = FIELD_AT(b, f->quantifier_offset, size_t) = 0;
+            continue;
+        }
+        if (f->type != PROTOBUF_C_TYPE_MESSAGE && f->type != PROTOBUF_C_TYPE_STRING) continue;
+        void **x = &FIELD_AT(a, f->offset, void *), **y = &FIELD_AT(b, f->offset, void *);
+        if (!*x || !*y) continue;
+        if (msg_field_identical(f, a, b)) {
+            *x = *y = NULL;
+        } else if (f->type == PROTOBUF_C_TYPE_MESSAGE && !api_type_of(f->descriptor)->special) {
+            size_t size = ((const ProtobufCMessageDescriptor *)f->descriptor)->sizeof_message;
+            *x = arena_dup(arena, *x, size);
+            *y = arena_dup(arena, *y, size);
+            drop_equal(arena, *x, *y);
+        }
     }
 }
 
@@ -294,7 +308,7 @@ static places_between_t objects_between(arena_t *arena, const field_writer_t *w,
                                         const ProtobufCMessage *old, const ProtobufCMessage *new) {
     ProtobufCMessage *before = managed_bare(arena, w->kind, old),
                      *after = managed_bare(arena, w->kind, new);
-    if (old) drop_equal(before, after);
+    if (old) drop_equal(arena, before, after);
     node_t *was = managed_tree(arena, w->kind, before), *is = managed_tree(arena, w->kind, after);
     schema_t schema = schema_of_kind(w->kind);
     bool is_main = is_empty(w->subresource);

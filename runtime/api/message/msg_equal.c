@@ -108,3 +108,8 @@ bool msg_equal(const ProtobufCMessage *a, const ProtobufCMessage *b) {
 bool msg_identical(const ProtobufCMessage *a, const ProtobufCMessage *b) {
     return equal(AMOUNTS_BY_TEXT, a, b);
 }
+
+bool msg_field_identical(const ProtobufCFieldDescriptor *f, const ProtobufCMessage *a,
+                         const ProtobufCMessage *b) {
+    return field_equal(AMOUNTS_BY_TEXT, api_type_of(a->descriptor), f, a, b);
+}

@@ -27,6 +27,9 @@ static inline bool msg_field_is_set(const api_type_t *type, const ProtobufCMessa
                          : f->quantifier_offset && !FIELD_IN(msg, f->quantifier_offset, int);
     return !is_absent && msg_scalar_is_set(type, msg, f);
 }
+// As msg_identical, for one field of two messages of the same type.
+bool msg_field_identical(const ProtobufCFieldDescriptor *f, const ProtobufCMessage *a,
+                         const ProtobufCMessage *b);
 bool msg_map_is_sorted(ProtobufCMessage *const *entries, size_t len); // and no key stands twice
 // Sorts map entries by key, the last of equal keys stays; returns how many are left.
 size_t msg_map_sort(ProtobufCMessage **entries, size_t len);
