@@ -1,5 +1,6 @@
 #include "runtime/api/apply/managed_parts.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/api/codec/without_managers.h"
 #include "runtime/api/message/msg_walk.h"
 #include "runtime/base/budget.h"
 
@@ -187,13 +188,7 @@ const field_set_t *managed_fields(arena_t *arena, const schema_t *schema, const 
 
 // A copy of the topmost structs, without managers: they are long, and nothing of them is compared.
 ProtobufCMessage *managed_bare(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj) {
-    if (!obj) return msg_new(arena, k->type);
-    ProtobufCMessage *copy = arena_dup(arena, obj, obj->descriptor->sizeof_message);
-    const Meta__ObjectMeta *meta = object_meta_read(obj);
-    Meta__ObjectMeta *own = arena_dup(arena, meta, sizeof *meta);
-    own->n_managedfields = 0;
-    FIELD_AT(copy, obj->descriptor->fields[0].offset, Meta__ObjectMeta *) = own;
-    return copy;
+    return obj ? object_without_managers(arena, obj) : msg_new(arena, k->type);
 }
 
 // Removes the texts, lists and structs that both have the same: messages are cheaper to compare

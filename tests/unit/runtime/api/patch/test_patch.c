@@ -438,3 +438,20 @@ Test(patch, a_null_in_a_list_that_is_replaced_is_left_out)
     };
     check(STRATEGIC, ROWS, LENGTH_OF(ROWS));
 }
+
+#define MANAGED(metadata) "{'kind':'ConfigMap','apiVersion':'v1','metadata':{'name':'a'" metadata "}}"
+#define MANAGERS ",'managedFields':[{'manager':'m','fieldsV1':{'f:data':{}}}]"
+
+Test(patch, managers_stay_unless_the_patch_changes_them)
+{
+    static const row_t ROWS[] = {
+        {"a label", MANAGED(MANAGERS), "{'metadata':{'labels':{'x':'y'}}}",
+         MANAGED(MANAGERS ",'labels':{'x':'y'}"), NULL},
+        {"removed", MANAGED(MANAGERS), "{'metadata':{'managedFields':null}}", MANAGED(""), NULL},
+        {"no metadata", MANAGED(MANAGERS), "{'metadata':null}", "{'kind':'ConfigMap','apiVersion':'v1'}", NULL},
+        {"metadata replaced", MANAGED(MANAGERS), "{'metadata':{'$patch':'replace','name':'a'}}", MANAGED(""), NULL},
+        {"all replaced", MANAGED(MANAGERS), "{'$patch':'replace','metadata':{'name':'a'}}", MANAGED(""), NULL},
+    };
+    check(STRATEGIC, ROWS, LENGTH_OF(ROWS));
+    check(MERGE, ROWS, 3); // it has no directives
+}
