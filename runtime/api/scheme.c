@@ -374,19 +374,38 @@ scheme_state_t scheme_state_parse(const char *text) {
     return state;
 }
 
+static bool is_told(const kind_t *k, bool custom_only) {
+    return is_served(k) && (!custom_only || kind_is_custom(k));
+}
+
 Api__Kinds *scheme_message(arena_t *arena, const scheme_t *s, bool custom_only) {
     Api__Kinds *kinds = MSG_NEW(arena, Api__Kinds, api__kinds__descriptor);
     kinds->kinds = ARENA_ARRAY(arena, Api__Kind *, s->len);
     for (size_t i = 0; i < s->len; i++)
-        if (is_served(s->kinds[i]) && (!custom_only || kind_is_custom(s->kinds[i])))
+        if (is_told(s->kinds[i], custom_only))
             kinds->kinds[kinds->n_kinds++] = tell_kind(arena, s->kinds[i]);
     kinds->state = state_text(arena, s, kinds->n_kinds, kinds->n_kinds);
     return kinds;
 }
 
+// A gateway asks before each request for a custom object, so this case describes no kind.
+static Api__Kinds *answer_if_unchanged(arena_t *arena, const scheme_t *s,
+                                       const Api__ListKinds *ask) {
+    size_t len = 0;
+    for (size_t i = 0; i < s->len; i++) len += is_told(s->kinds[i], ask->custom_only);
+    const char *state = state_text(arena, s, len, len);
+    if (!streq(or_empty(ask->known), state)) return NULL;
+    Api__Kinds *answer = MSG_NEW(arena, Api__Kinds, api__kinds__descriptor);
+    answer->unchanged = true;
+    answer->state = state;
+    return answer;
+}
+
 Api__Kinds *scheme_answer(arena_t *arena, const scheme_t *s, const Api__ListKinds *ask) {
     enum { ANSWER_MAX_BYTES = 2 << 20, KIND_BYTES = 512 };
-    Api__Kinds *answer = scheme_message(arena, s, ask->custom_only);
+    Api__Kinds *answer = answer_if_unchanged(arena, s, ask);
+    if (answer) return answer;
+    answer = scheme_message(arena, s, ask->custom_only);
     scheme_state_t known = scheme_state_parse(ask->known), now = scheme_state_parse(answer->state);
     size_t first = known.hash == now.hash && known.told <= now.len ? known.told : 0, len = 0;
     Api__Kind **kinds = answer->kinds + first;
