@@ -1,3 +1,4 @@
+#include "k8s/core_v1.pb-c.h"
 #include "runtime/api/apply/managed_parts.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/codec/without_managers.h"
@@ -216,6 +217,17 @@ static void drop_equal(arena_t *arena, ProtobufCMessage *a, ProtobufCMessage *b)
     }
 }
 
+// The owners of a new object do not depend on its values, and Secrets have long ones.
+static void drop_bytes(arena_t *arena, ProtobufCMessage *obj) {
+    if (obj->descriptor != &core__secret__descriptor) return;
+    Core__Secret *secret = (Core__Secret *)obj;
+    secret->data = arena_dup(arena, secret->data, secret->n_data * sizeof *secret->data);
+    for (size_t i = 0; i < secret->n_data; i++) {
+        secret->data[i] = arena_dup(arena, secret->data[i], sizeof *secret->data[i]);
+        secret->data[i]->value.len = 0;
+    }
+}
+
 node_t *managed_tree(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj) {
     node_t *tree = object_tree(arena, k, obj);
     managed_strip(tree);
@@ -304,6 +316,7 @@ static places_between_t objects_between(arena_t *arena, const field_writer_t *w,
     ProtobufCMessage *before = managed_bare(arena, w->kind, old),
                      *after = managed_bare(arena, w->kind, new);
     if (old) drop_equal(arena, before, after);
+    if (!old) drop_bytes(arena, after);
     node_t *was = managed_tree(arena, w->kind, before), *is = managed_tree(arena, w->kind, after);
     schema_t schema = schema_of_kind(w->kind);
     bool is_main = is_empty(w->subresource);
