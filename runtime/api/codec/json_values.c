@@ -1,6 +1,8 @@
 #include "runtime/api/codec/json_values.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/base/utf8.h"
 #include "runtime/format/base64.h"
+#include "runtime/format/json_plain.h"
 #include "runtime/format/rfc3339.h"
 #include <math.h>
 
@@ -48,14 +50,14 @@ void json_write_base64(text_t *out, bytes_t bytes) {
 }
 
 // ---- raw JSON -----------------------------------------------------------------------------------
-// Behind a key of printable ASCII that json_write_string would write just so. NULL: it is none.
+// Behind a key that json_write_string would write just so. NULL: it is none.
 static const uint8_t *skip_plain_key(const uint8_t *at, const uint8_t *end) {
     if (at == end || *at++ != '"') return NULL;
-    for (; at < end && *at != '"'; at++) {
-        if (*at == '\\' && (++at == end || *at != '"')) return NULL;
-        if (*at < ' ' || *at > '~' || *at == '<' || *at == '>' || *at == '&') return NULL;
+    for (;; at += 2) {
+        at += json_plain_len((const char *)at, (size_t)(end - at));
+        if (end - at < 2 || at[0] != '\\' || at[1] != '"') break;
     }
-    return end - at >= 2 && at[1] == ':' ? at + 2 : NULL;
+    return end - at >= 2 && at[0] == '"' && at[1] == ':' ? at + 2 : NULL;
 }
 
 // Behind compact maps with nothing but maps in them, as managedFields has. NULL: something else.
@@ -72,7 +74,8 @@ static const uint8_t *skip_plain_maps(const uint8_t *at, const uint8_t *end, int
 
 // Raw JSON was checked and made compact when it was read; from protobuf it may be anything.
 void json_write_raw(text_t *out, bytes_t json) {
-    if (json.len && skip_plain_maps(json.at, json.at + json.len, 1) == json.at + json.len) {
+    if (json.len && skip_plain_maps(json.at, json.at + json.len, 1) == json.at + json.len &&
+        utf8_is_valid((const char *)json.at, json.len)) {
         text_addn(out, json.at, json.len);
         return;
     }

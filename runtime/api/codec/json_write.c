@@ -23,17 +23,23 @@ typedef struct {
 } json_writer_t;
 
 enum { FIELDS_MAX = 64 }; // of one message, as api_type_t has bits for them
+enum { MESSAGE_STEPS = 3 };
 
 // Where the fields of one message are.
 typedef struct {
     const ProtobufCMessageDescriptor *descriptor;
     uint64_t present;                 // bit i: descriptor->fields[i]
-    packed_field_t first[FIELDS_MAX]; // of those that are present; a list goes on behind it
+    packed_field_t first[FIELDS_MAX + 1]; // of those that are present; a list goes on behind it
     const uint8_t *end;
 } found_fields_t;
 
 static void write_message(json_writer_t *w, const api_type_t *type, bytes_t packed);
 static void write_fields(json_writer_t *w, const api_type_t *type, bytes_t packed, bool first);
+
+static inline void put(json_writer_t *w, char c) {
+    char *to = text_extend(w->out, 1);
+    if (to) *to = c;
+}
 
 // ---- finding fields -----------------------------------------------------------------------------
 static void find_fields(json_writer_t *w, const ProtobufCMessageDescriptor *d, bytes_t rest,
@@ -41,12 +47,15 @@ static void find_fields(json_writer_t *w, const ProtobufCMessageDescriptor *d, b
     ret->descriptor = d;
     ret->present = 0;
     ret->end = rest.len ? rest.at + rest.len : NULL;
-    packed_field_t field;
-    for (unsigned i = 0; packed_next(&rest, &field);) {
-        while (i < d->n_fields && d->fields[i].id < field.number) i++;
-        if (i == d->n_fields || d->fields[i].id != field.number) continue; // unknown, or a list
+    // Each field is read into the next free place, where it mostly belongs: to copy a struct that
+    // was just written stalls the processor.
+    for (unsigned i = 0; packed_next(&rest, &ret->first[i]);) {
+        unsigned read_at = i, number = ret->first[i].number;
+        while (i < d->n_fields && d->fields[i].id < number) i++;
+        if (i == d->n_fields || d->fields[i].id != number) continue; // unknown, or a list
         ret->present |= 1ull << i;
-        ret->first[i++] = field;
+        if (i != read_at) ret->first[i] = ret->first[read_at];
+        i++;
     }
     w->is_corrupt |= rest.len > 0;
 }
@@ -62,7 +71,7 @@ static const packed_field_t *field_at(const found_fields_t *found, unsigned inde
 }
 
 // As msg_field_is_set, had the message been unpacked.
-static bool is_set(const found_fields_t *found, const api_field_t *row) {
+static inline bool is_set(const found_fields_t *found, const api_field_t *row) {
     if (!is_present(found, row->at)) return false;
     const packed_field_t *value = &found->first[row->at];
     if (value->scalar || value->payload.len || row->flags & API_POINTER) return true;
@@ -118,7 +127,7 @@ static void write_entry(json_writer_t *w, field_t *map, const api_type_t *type, 
     found_fields_t entry;
     find_fields(w, d, packed, &entry);
     write_text(w, field_at(&entry, 0)->payload);
-    text_addc(w->out, ':');
+    put(w, ':');
     write_value(w, &d->fields[1], type, field_at(&entry, 1));
 }
 
@@ -140,18 +149,18 @@ static void write_map(json_writer_t *w, const found_fields_t *found, unsigned in
     for (size_t i = 0; i < entries.len; i++) {
         if (!is_sorted && i + 1 < entries.len && !key_order(entries.at[i], entries.at[i + 1]))
             continue;
-        text_addc(w->out, before);
+        put(w, before);
         write_entry(w, &found->descriptor->fields[index], type, entries.at[i]);
         before = ',';
     }
-    text_addc(w->out, '}');
+    put(w, '}');
 }
 
 // The claims that a StatefulSet makes are the only objects inside others that name their kind.
 static void write_claim(json_writer_t *w, const api_type_t *type, bytes_t packed) {
     text_add(w->out, "{\"kind\":\"PersistentVolumeClaim\",\"apiVersion\":\"v1\"");
     write_fields(w, type, packed, false);
-    text_addc(w->out, '}');
+    put(w, '}');
 }
 
 static void write_list(json_writer_t *w, const found_fields_t *found, unsigned index,
@@ -162,14 +171,14 @@ static void write_list(json_writer_t *w, const found_fields_t *found, unsigned i
     packed_field_t element = found->first[index];
     char before = '[';
     do {
-        text_addc(w->out, before);
+        put(w, before);
         if (has_claims)
             write_claim(w, type, element.payload);
         else
             write_value(w, f, type, &element);
         before = ',';
     } while (next_element(found, &element));
-    text_addc(w->out, ']');
+    put(w, ']');
 }
 
 // ---- special types ------------------------------------------------------------------------------
@@ -257,7 +266,7 @@ static void write_name(text_t *out, const api_field_t *row, bool first) {
     if (!to) return;
     if (!first) *to++ = ',';
     *to++ = '"';
-    for (const char *name = row->json; *name;) *to++ = *name++; // too short for memcpy to pay
+    to = mempcpy(to, row->json, row->json_len);
     *to++ = '"';
     *to = ':';
 }
@@ -308,13 +317,14 @@ static void write_message(json_writer_t *w, const api_type_t *type, bytes_t pack
         w->is_corrupt = true;
         return;
     }
+    budget_spend(MESSAGE_STEPS);
     w->depth++;
     if (type->special) {
         write_special(w, type, packed);
     } else {
-        text_addc(w->out, '{');
+        put(w, '{');
         write_fields(w, type, packed, true);
-        text_addc(w->out, '}');
+        put(w, '}');
     }
     w->depth--;
 }

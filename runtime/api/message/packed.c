@@ -8,7 +8,7 @@ enum {
     TAG_RESOURCE_VERSION = RESOURCE_VERSION << 3 | 2,
 };
 
-static bool take_varint(bytes_t *from, uint64_t *ret) {
+static inline bool take_varint(bytes_t *from, uint64_t *ret) {
     if (!from->len) return false;
     const uint8_t *end = from->at + from->len;
     bool is_read = varint_take(&from->at, end, ret);
