@@ -58,8 +58,9 @@ Test(json_writer, a_character_is_written_and_read_alike_at_each_place_of_a_long_
             int len = (int)alone.len - 2;
             text_t json = {.arena = &a};
             json_write_string(&json, text, strlen(text));
-            cr_assert(streq(json.at, arena_printf(&a, "\"%.*s%.*s%s%.*s\"", at, letters, len, alone.at + 1,
-                                                  letters + at, len, alone.at + 1)), "%s", json.at);
+            cr_assert(streq(json.at, arena_printf(&a, "\"%.*s%.*s%s%.*s\"", at, letters, len,
+                                                  alone.at + 1, letters + at, len, alone.at + 1)),
+                      "%s", json.at);
             node_t *read;
             cr_assert(node_parse_json(&a, json.at, json.len, 1, &read, NULL) == ERR_OK);
             cr_assert(streq(read->text, text), "%s", json.at);

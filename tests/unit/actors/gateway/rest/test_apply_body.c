@@ -26,11 +26,24 @@ Test(apply_body, json_is_read_as_yaml_reads_it)
     for (int i = 0; i < NODE_DEPTH_MAX - 1; i++) text_addc(&deep, '[');
     text_addc(&deep, '1');
     for (int i = 0; i < NODE_DEPTH_MAX - 1; i++) text_addc(&deep, ']');
-    const char *const values[] = {
-        "[1,-2,0,true,null,\"yes\",{},[]]", "1.0", "1e3", "-0", "18446744073709551616", "010",
-        "\"\\u003c\\/\\b\\f\\n\\u0000\\u00e4  #: x \"", "\"\\ud83d\\ude00\"", "\"\\uD83D\"", "\"\x7f\"", "\"\xc2\x85\"",
-        "{\"b\":1,\"b\":2}", "{\"<<\":{\"b\":1}}", "{\"\":1}", "{\"b\"\n:1}", "{b: on}", deep.at,
-        arena_printf(&a, "{\"%01100d\":1}", 0)};
+    const char *const values[] = {"[1,-2,0,true,null,\"yes\",{},[]]",
+                                  "1.0",
+                                  "1e3",
+                                  "-0",
+                                  "18446744073709551616",
+                                  "010",
+                                  "\"\\u003c\\/\\b\\f\\n\\u0000\\u00e4  #: x \"",
+                                  "\"\\ud83d\\ude00\"",
+                                  "\"\\uD83D\"",
+                                  "\"\x7f\"",
+                                  "\"\xc2\x85\"",
+                                  "{\"b\":1,\"b\":2}",
+                                  "{\"<<\":{\"b\":1}}",
+                                  "{\"\":1}",
+                                  "{\"b\"\n:1}",
+                                  "{b: on}",
+                                  deep.at,
+                                  arena_printf(&a, "{\"%01100d\":1}", 0)};
     for (size_t i = 0; i < LENGTH_OF(values); i++) {
         const char *body = arena_printf(&a, " {\"a\":%s}\n", values[i]);
         cr_expect_str_eq(outcome(&a, body + 1), outcome(&a, body), "%s", body);

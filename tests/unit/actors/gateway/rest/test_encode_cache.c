@@ -97,7 +97,8 @@ Test(written, a_custom_object_is_kept_for_one_definition)
     obj->content = "{\"data\":{\"b\":1},\"spec\":[2]}";
     bytes_t packed = msg_pack(&arena, &obj->base);
     const blob_t *json = encode_cache_json(&w, &kind.row, packed, ENCODE_CACHE_FOR_WATCH);
-    cr_expect(has_prefix((const char *)json->at, "{\"apiVersion\":\"v1\",\"data\":{\"b\":1},\"kind\""));
+    cr_expect(
+        has_prefix((const char *)json->at, "{\"apiVersion\":\"v1\",\"data\":{\"b\":1},\"kind\""));
     cr_expect_eq(encode_cache_json(&w, &kind.row, packed, ENCODE_CACHE_FOR_WATCH), json);
     kind.id = 2;
     kind.row.version = "v2";

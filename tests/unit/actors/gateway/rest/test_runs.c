@@ -59,7 +59,8 @@ Test(gzip, random_data_in_base64_is_stored_and_text_behind_it_is_compressed)
     size_t stored = plain.len;
     for (int i = 0; i < 2000; i++) text_addf(&plain, "{\"name\":\"pod-%d\"},", i);
     gzip_pack(&(pieces_t){0}, &(gzip_part_t){0}, bytes_of(&plain), &packed);
-    cr_expect(packed.len > stored && packed.len < stored + (plain.len - stored) / 3, "%zu", packed.len);
+    cr_expect(packed.len > stored && packed.len < stored + (plain.len - stored) / 3, "%zu",
+              packed.len);
     cr_expect(bytes_eq(unpack(&a, &packed, plain.len), bytes_of(&plain)));
     arena_done(&a);
 }

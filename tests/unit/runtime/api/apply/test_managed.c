@@ -260,16 +260,21 @@ Test(managed, gives_up_what_was_changed_in_another_version)
 Test(managed, finds_changes_without_changing_the_objects)
 {
     static const managed_step_t steps[] = {
-        {"a", false, "{'data':{'k':'AAAA'},'type':'t','metadata':{'labels':{'x':'1'}}}", NULL, NULL},
+        {"a", false, "{'data':{'k':'AAAA'},'type':'t','metadata':{'labels':{'x':'1'}}}", NULL,
+         NULL},
         {"b", false, "{'metadata':{'annotations':{'y':'2'}}}", NULL, NULL}};
     arena_t a = {0};
     ProtobufCMessage *obj = NULL;
     run_step(&a, &secret_kind, &steps[0], 1000, &obj);
-    cr_expect_str_eq(run_step(&a, &secret_kind, &steps[1], 2000, &obj),
-                     "a Update {'f:data':{'.':{},'f:k':{}},'f:metadata':{'f:labels':{'.':{},'f:x':{}}},'f:type':{}}; "
-                     "b Update {'f:metadata':{'f:annotations':{'.':{},'f:y':{}}}}");
+    cr_expect_str_eq(
+        run_step(&a, &secret_kind, &steps[1], 2000, &obj),
+        "a Update "
+        "{'f:data':{'.':{},'f:k':{}},'f:metadata':{'f:labels':{'.':{},'f:x':{}}},'f:type':{}}; "
+        "b Update {'f:metadata':{'f:annotations':{'.':{},'f:y':{}}}}");
     text_t json = {.arena = &a};
     json_write_object(&secret_kind, obj, &json);
-    cr_expect(strstr(json.at, "\"labels\":{\"x\":\"1\"}") && strstr(json.at, "\"data\":{\"k\":\"AAAA\"},\"type\":\"t\""), "%s", json.at);
+    cr_expect(strstr(json.at, "\"labels\":{\"x\":\"1\"}") &&
+                  strstr(json.at, "\"data\":{\"k\":\"AAAA\"},\"type\":\"t\""),
+              "%s", json.at);
     arena_done(&a);
 }

@@ -4,8 +4,10 @@
 #include "support/leaks.h"
 
 static void add_any(rng_t *rng, int depth, text_t *out) {
-    static const char *const strings[] = {"", "a", "a!", "a#", "a\\\"", "a\\\"b", "a\\\\", "a]", "b", "\\n", "\\t", "<",
-                                          "\\u003c", "\\u0061", "\\/", "ä", "\xe2\x80\xa8", "0123456789abcdefg"};
+    static const char *const strings[] = {
+        "",        "a",       "a!",  "a#",  "a\\\"",        "a\\\"b",
+        "a\\\\",   "a]",      "b",   "\\n", "\\t",          "<",
+        "\\u003c", "\\u0061", "\\/", "ä",   "\xe2\x80\xa8", "0123456789abcdefg"};
     static const char *const others[] = {"null", "true", "-1.5e3", "0", " 1", "{}", "[]"};
     uint64_t sort = rng_below(rng, depth < 4 ? 5 : 2);
     if (sort == 0) text_add(out, others[rng_below(rng, LENGTH_OF(others))]);
