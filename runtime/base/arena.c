@@ -1,4 +1,4 @@
-#include "runtime/base/arena_parts.h"
+#include "runtime/base/arena.h"
 #include "runtime/base/budget.h"
 #include <stdarg.h>
 
@@ -29,6 +29,8 @@ static void chunk_free(arena_chunk_t *chunk) {
     free(chunk);
 }
 
+// Not zeroed: the caller fills it. text.c uses it, too.
+void *arena_take(arena_t *a, size_t size);
 void *arena_take(arena_t *a, size_t size) {
     size_t need = (size + ARENA_ALIGN_BYTES - 1) & ~(size_t)(ARENA_ALIGN_BYTES - 1);
     if (need < size || (a->limit && (need > a->limit || a->used > a->limit - need))) {

@@ -1,6 +1,8 @@
 #include "runtime/base/text.h"
-#include "runtime/base/arena_parts.h"
 #include "runtime/base/budget.h"
+
+// In arena.c. The memory is not zeroed, so pages that a text never fills cost nothing.
+void *arena_take(arena_t *a, size_t size);
 
 enum { TEXT_FIRST_BYTES = 128 };
 

@@ -1,5 +1,4 @@
 #include "runtime/api/apply/places.h"
-#include "runtime/base/arena_parts.h"
 #include "runtime/base/budget.h"
 #include "runtime/base/str_list.h"
 #include "runtime/format/json_writer.h"
@@ -15,7 +14,7 @@ bool place_is_leaf(const schema_t *s, const node_t *v) {
 }
 
 const char *place_of_field(arena_t *arena, const node_t *field) {
-    char *name = arena_take(arena, field->key_len + 3);
+    char *name = arena_alloc(arena, field->key_len + 3);
     memcpy(name, "f:", 2);
     memcpy(name + 2, field->key, field->key_len);
     name[field->key_len + 2] = 0;

@@ -1,10 +1,9 @@
 #include "runtime/api/tree/node.h"
-#include "runtime/base/arena_parts.h"
 #include "runtime/base/budget.h"
 
 node_t *node_new(arena_t *arena, node_type_t type) {
-    node_t *n = arena_take(arena, sizeof *n);
-    if (n) *n = (node_t){.type = (uint8_t)type, .weight = 1};
+    node_t *n = ARENA_NEW(arena, node_t);
+    if (n) n->type = (uint8_t)type, n->weight = 1;
     return n;
 }
 
@@ -22,8 +21,7 @@ static bool has_children(const node_t *n) {
 
 node_t *node_dup(arena_t *arena, const node_t *n) {
     if (!n) return NULL;
-    node_t *copy = arena_take(arena, sizeof *n);
-    *copy = *n;
+    node_t *copy = arena_dup(arena, n, sizeof *n);
     copy->next = NULL;
     if (!has_children(n)) return copy;
     copy->first = copy->last = NULL;
