@@ -65,7 +65,7 @@ Test(json_writer, a_character_is_written_and_read_alike_at_each_place_of_a_long_
             cr_assert(node_parse_json(&a, json.at, json.len, 1, &read, NULL) == ERR_OK);
             cr_assert(streq(read->text, text), "%s", json.at);
             if (c >= ' ') continue;
-            const char *raw = arena_printf(&a, "\"%s\"", text); // NUL_ENCODED is not UTF-8
+            const char *raw = arena_printf(&a, "\"%.*s%s%s\"", at, letters, one, letters + at);
             cr_assert(node_parse_json(&a, raw, strlen(raw), 1, &read, NULL) == ERR_MALFORMED);
         }
         arena_done(&a);
