@@ -25,6 +25,7 @@ struct directory {
     void *told_arg;
     link_cluster_t *cluster;
     _Atomic(const timeouts_t *) timeouts;
+    _Atomic int64_t next_loss_notice_us;
 };
 
 directory_t *directory_new(void) {
@@ -82,6 +83,12 @@ void directory_destroy(directory_t **directory) {
 void directory_subscribe(directory_t *d, notice_fn told, void *arg) {
     d->told = told;
     d->told_arg = arg;
+}
+
+void directory_note_loss(directory_t *d, int64_t now_us) {
+    if (!d->told || now_us < d->next_loss_notice_us) return;
+    d->next_loss_notice_us = now_us + LOSS_NOTICE_US;
+    d->told(d->told_arg, &(notice_t){.is_loss = true});
 }
 
 static void bump(directory_t *d) {

@@ -31,6 +31,7 @@ typedef struct {
     bool gone;          // else: it came, or ready/leader changed
     bool came;          // a new incarnation (Up)
     const char *reason; // gone: why; borrowed
+    bool is_loss;       // no change and no place: see directory_note_loss
 } notice_t;
 typedef void (*notice_fn)(void *arg, const notice_t *notice);
 
@@ -42,6 +43,9 @@ void directory_set_timeouts(directory_t *d, const timeouts_t *timeouts);
 // Called after each change, on the changing thread, with the directory unlocked. Set once, at
 // start.
 void directory_subscribe(directory_t *d, notice_fn told, void *arg);
+// Notifies the dispatchers that this process has dropped a message, at most once in LOSS_NOTICE_US.
+enum { LOSS_NOTICE_US = 1000 * 1000 };
+void directory_note_loss(directory_t *d, int64_t now_us);
 
 // The next incarnation of an address of this process: above every one seen here. The wall clock
 // makes it differ from those of earlier runs of the process; it need not be above them.

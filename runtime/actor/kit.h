@@ -230,7 +230,7 @@ err_t actor_spawn(actor_t *me, const actor_def_t *def, const char *name, const v
                   why_t *why);
 void actor_stop_child(actor_t *me, const char *address);
 // Down (row) now or when it dies or its process is not heard; Up (row) when it is there (again).
-// Works for addresses that do not exist yet. Ends with the actor.
+// The address need not exist yet. A bare role gives Up for each of its actors, and never Down.
 void actor_monitor(actor_t *me, const char *address);
 void actor_demonitor(actor_t *me, const char *address);
 // Is there anybody at this address, or any ready one of this role, as far as this process knows?

@@ -477,9 +477,12 @@ static bool is_watching(const watchers_t *w, const actor_t *me) {
     return false;
 }
 
+static void report_up(void *me, const place_t *place) { stage_report_up(me, place); }
+
 void actor_monitor(actor_t *me, const char *address) {
     stage_t *s = me->stage;
-    const route_t *r = stage_resolve(s, address);
+    bool is_role = !strchr(address, '/');
+    const route_t *r = is_role ? &(const route_t){0} : stage_resolve(s, address);
     // The tables' key as well: whatever was said, it can be undone.
     name_t *name = route_known(r) && streq(r->place.address->text, address)
                        ? name_ref(r->place.address)
@@ -496,11 +499,10 @@ void actor_monitor(actor_t *me, const char *address) {
     }
     vec_push(&actor_desk(me)->watched, name);
     vec_push(&w->watchers, ((watcher_t){me, route_known(r) ? r->place.incarnation : 0}));
-    if (route_known(r)) {
-        Actor__Up up = {PROTOBUF_C_MESSAGE_INIT(&actor__up__descriptor)};
-        up.address = name->text;
-        up.incarnation = r->place.incarnation;
-        stage_self(s, me, name, 0, &up.base);
+    if (is_role) {
+        directory_each_of(s->options.directory, address, report_up, me);
+    } else if (route_known(r)) {
+        stage_report_up(me, &r->place);
     } else {
         Actor__Down down = {PROTOBUF_C_MESSAGE_INIT(&actor__down__descriptor)};
         down.address = name->text;

@@ -108,6 +108,8 @@ void stage_dead_letter(stage_t *s, envelope_t **env, const char *why) {
               e->to->text, why);
     if (s->options.dead_letters)
         dead_letters_add(s->options.dead_letters, e, why, s->clocks.wall_ms);
+    stream_note_loss(s);
+    directory_note_loss(s->options.directory, s->clocks.monotonic_us);
     envelope_destroy(&e);
 }
 
@@ -471,6 +473,20 @@ static bool is_current(const stage_t *s, const notice_t *n) {
     return is_same;
 }
 
+void stage_report_up(actor_t *watcher, const place_t *place) {
+    Actor__Up up = {PROTOBUF_C_MESSAGE_INIT(&actor__up__descriptor)};
+    up.address = place->address->text;
+    up.incarnation = place->incarnation;
+    stage_self(watcher->stage, watcher, place->address, 0, &up.base);
+}
+
+static void tell_watchers_of_role(stage_t *s, const notice_t *n) {
+    const watchers_t *w =
+        map_get_n(&s->watchers, n->place.address->text, n->place.address->role_len);
+    for (size_t i = 0; w && i < w->watchers.len; i++)
+        stage_report_up(w->watchers.at[i].actor, &n->place);
+}
+
 static void tell_watchers(stage_t *s, const notice_t *n) {
     const watchers_t *w = map_get(&s->watchers, n->place.address->text);
     for (size_t i = 0; w && i < w->watchers.len; i++) {
@@ -488,16 +504,18 @@ static void tell_watchers(stage_t *s, const notice_t *n) {
             watcher->up = n->place.incarnation ? n->place.incarnation - 1 : 0;
         } else if (n->place.incarnation > watcher->up) {
             watcher->up = n->place.incarnation;
-            Actor__Up up = {PROTOBUF_C_MESSAGE_INIT(&actor__up__descriptor)};
-            up.address = n->place.address->text;
-            up.incarnation = n->place.incarnation;
-            stage_self(s, a, n->place.address, 0, &up.base);
+            stage_report_up(a, &n->place);
         }
     }
 }
 
 void stage_notice(stage_t *s, const notice_t *n) {
+    if (n->is_loss) {
+        stream_note_loss(s);
+        return;
+    }
     tell_watchers(s, n);
+    if (n->came) tell_watchers_of_role(s, n);
     bool matters = n->gone ? *stage_awaited(s, n->place.address) > 0 : n->place.leader;
     for (size_t i = 0; matters && i < s->order.len; i++)
         if (s->order.at[i] && s->order.at[i]->desk) actor_notice(s, s->order.at[i], n);

@@ -167,7 +167,8 @@ struct stage {
     alarms_t alarms;
     imap_t kept;                 // key of an ask whose caller is kept here -> how many times
     VEC(ask_t *) streams;        // accepted ones that actors of this stage opened
-    alarm_t ping;                // set while there are any
+    alarm_t ping;                // set while any of them needs pings
+    unsigned pings_after_loss;   // so many more pings include the streams within this process
     actor_list_t ready, serving; // with something to do: next round; this round, not yet served
     VEC(actor_t *) touched;
     VEC(actor_t *) buried; // to be freed at the round's end
@@ -229,6 +230,7 @@ bool actor_call_row(stage_t *s, actor_t *a, const envelope_t *env, uint64_t tag,
                     err_t *ret_err);
 
 // The number of an ask among those of all askers, but for a chance in 2^64.
+void stage_report_up(actor_t *watcher, const place_t *place);
 uint64_t ask_key(const char *asker, uint64_t incarnation, uint64_t ask_id);
 
 // ---- stream.c ----------------------------------------------------------------------------------
@@ -247,5 +249,6 @@ void stream_on_unwanted(actor_t *a, const envelope_t *env);
 void stream_tell_cancel(actor_t *me, const ask_t *ask);
 void stream_forget(stage_t *s, ask_t *ask); // no more pings
 void stream_ping_all(stage_t *s);           // the stage's alarm has rung
+void stream_note_loss(stage_t *s);          // this process has dropped a message
 void stream_on_gone(stage_t *s, actor_t *a, const notice_t *gone);
 void stream_clear(actor_t *a); // no goodbyes: notices of its death say them

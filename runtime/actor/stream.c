@@ -23,11 +23,17 @@
 //     last chunk                 less than it has sent  answers with the number of its next: a gap
 //     last push                  more than has come     ends it, as at any gap
 //     server's credit            less than it gave      says it again, the same answer
+//
+// A process knows when it drops a message. So a stream within one process is pinged only after
+// that.
 #include "runtime/actor/stage_inner.h"
 #include "runtime/base/utf8.h"
 
 // What it heals is rare; what it costs, every open stream pays.
 enum { PING_EVERY_US = 3 * 1000 * 1000 };
+// The first ping may come before a later loss, which has no notice of its own.
+enum { PINGS_AFTER_LOSS = 2 };
+static_assert((int)LOSS_NOTICE_US < (int)PING_EVERY_US, "the second ping follows such a loss");
 
 static stream_t *stream_find(const actor_t *a, const name_t *opener, uint64_t incarnation,
                              uint64_t ask_id) {
@@ -429,10 +435,35 @@ static void ping(stage_t *s, const ask_t *ask) {
     send_to(a, ask->to, ask->to_incarnation, &e);
 }
 
+static bool is_within_process(stage_t *s, const ask_t *ask) {
+    if (ask->to->len == ask->to->role_len) return false;
+    const route_t *server = stage_resolve(s, ask->to->text);
+    return route_known(server) && !server->place.link && !server->place.process;
+}
+
+static void ping_later(stage_t *s) {
+    if (s->streams.len && s->ping.slot == ALARM_OFF)
+        alarms_set(&s->alarms, &s->ping, s->clocks.monotonic_us + PING_EVERY_US);
+}
+
 void stream_ping_all(stage_t *s) {
+    bool follows_loss = s->pings_after_loss > 0, has_remote = false;
+    s->pings_after_loss -= follows_loss;
     s->trace_id = stage_new_trace(s);
-    for (size_t i = 0; i < s->streams.len; i++) ping(s, s->streams.at[i]);
-    alarms_set(&s->alarms, &s->ping, s->clocks.monotonic_us + PING_EVERY_US);
+    for (size_t i = 0; i < s->streams.len; i++) {
+        const ask_t *ask = s->streams.at[i];
+        const actor_t *opener = ask->alarm.owner;
+        bool is_remote = !is_within_process(s, ask);
+        has_remote |= is_remote;
+        if (follows_loss && opener->paused) s->pings_after_loss = PINGS_AFTER_LOSS;
+        if (follows_loss || is_remote) ping(s, ask);
+    }
+    if (has_remote || s->pings_after_loss) ping_later(s);
+}
+
+void stream_note_loss(stage_t *s) {
+    s->pings_after_loss = PINGS_AFTER_LOSS;
+    ping_later(s);
 }
 
 static void accepted(stage_t *s, ask_t *ask) {
@@ -441,8 +472,7 @@ static void accepted(stage_t *s, ask_t *ask) {
     alarms_cancel(&s->alarms, &ask->alarm);
     ask->stream_at = s->streams.len;
     vec_push(&s->streams, ask);
-    if (s->ping.slot == ALARM_OFF)
-        alarms_set(&s->alarms, &s->ping, s->clocks.monotonic_us + PING_EVERY_US);
+    ping_later(s);
 }
 
 void stream_forget(stage_t *s, ask_t *ask) {

@@ -76,7 +76,7 @@ struct process_sim {
     directory_t *directory;
     bool paused, down;
     bool gave_up; // its root supervisor has: a parent would start it anew
-    uint64_t boot;
+    uint64_t boot, wakeups;
     // its clock: local = base + (now - since) * (1 + drift)
     int64_t base_us, since_us, wall_offset_ms;
     double drift;
@@ -371,7 +371,7 @@ static void on_directory(void *arg, const notice_t *n) {
         notice_t kept = notice_keep(n);
         vec_push(&p->disps.at[i]->notices, kept);
     }
-    if (n->place.link) return;
+    if (n->place.link || n->is_loss) return;
     for (size_t i = 0; i < p->sim->procs.len; i++) send_news(p, p->sim->procs.at[i], n);
 }
 
@@ -476,6 +476,7 @@ static void proc_destroy(proc_t *p) {
 
 // One round: what has come, then the stage's turn.
 static void disp_round(disp_t *d) {
+    d->proc->wakeups += d->proc->sim->now_us > d->free_at_us;
     stage_begin(d->stage);
     for (size_t i = 0; i < d->notices.len; i++) { // a notice may cause further ones
         notice_t n = d->notices.at[i];
@@ -526,6 +527,10 @@ err_t sim_spawn(sim_t *sim, const char *host, const char *where, const actor_def
     sim->spawning = false;
     note_act(sim, "spawn", name);
     return err;
+}
+
+uint64_t sim_wakeups(const sim_t *sim, const char *process) {
+    return proc_find(sim, process)->wakeups;
 }
 
 void sim_kill(sim_t *sim, const char *address, const char *reason) {

@@ -54,6 +54,8 @@ bool sim_step(sim_t *sim);  // next event; false: nothing is left to happen
 void sim_run_for(sim_t *sim, int64_t ms);
 // Runs until done(arg) or the deadline; true: done.
 bool sim_run_until(sim_t *sim, bool (*done)(void *arg), void *arg, int64_t timeout_ms);
+// Returns how often the dispatchers of this process have begun a round after a pause.
+uint64_t sim_wakeups(const sim_t *sim, const char *process);
 uint64_t sim_trace_hash(const sim_t *sim);
 void sim_trace_to(sim_t *sim, FILE *out); // the story, a line per delivery; NULL: off
 

@@ -725,6 +725,30 @@ Test(stream, whatever_message_was_the_last_one_its_loss_is_healed)
     ASSERT_NO_LEAKS();
 }
 
+Test(stream, within_a_process_it_is_pinged_only_after_a_loss)
+{
+    stream_args_t args = {.count = 5, .window = 8, .hold = true};
+    world_t w = {.sim = sim_new(1)};
+    cr_assert_eq(sim_spawn(w.sim, "h1", "p1/a", &source_actor, "s", &args, NULL), ERR_OK);
+    cr_assert_eq(sim_spawn(w.sim, "h1", "p1/b", &sink_actor, "k", &args, NULL), ERR_OK);
+    sim_run_for(w.sim, 2 * HEAL_MS);
+    uint64_t wakeups = sim_wakeups(w.sim, "p1");
+    sim_run_for(w.sim, 60 * 1000);
+    cr_expect_eq(sim_wakeups(w.sim, "p1"), wakeups);
+    Actor__FaultRule rule = {PROTOBUF_C_MESSAGE_INIT(&actor__fault_rule__descriptor)};
+    rule.name = "lose";
+    rule.to = "sink/*";
+    sim_set_fault(w.sim, &rule);
+    args.count = 6;
+    ask_number(&w, "source/s", 0); // it sends the sixth chunk
+    sim_run_for(w.sim, 100);
+    sim_clear_faults(w.sim);
+    sim_run_for(w.sim, HEAL_MS);
+    cr_expect_eq(ask_number(&w, "sink/k", 2), ERR_GAP);
+    world_done(&w);
+    ASSERT_NO_LEAKS();
+}
+
 Test(stream, a_lost_cancel_is_repeated_at_the_next_chunk)
 {
     stream_args_t args = {.count = 5, .window = 8, .hold = true};
