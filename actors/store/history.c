@@ -11,6 +11,7 @@ enum {
     READ_PAUSE_MAX_MS = 10 * 1000, // between two pages of a list or a snapshot
     READERS_FACTOR = 4,            // history that is still being read may be so much larger
     MEASURES_PER_MAX = 16,
+    BATCHES_PER_KEPT = 100,
 };
 
 static int64_t or_usual(int64_t given, int64_t usual) { return given ? given : usual; }
@@ -34,6 +35,8 @@ static revision_t superfluous(const store_t *s, int64_t now_ms) {
     if (s->history.due_ms && now_ms >= s->history.due_ms) {
         int64_t keep = revisions_kept(s);
         upto = s->history.mark < now - keep ? s->history.mark : now - keep;
+        // A compaction is a write. An idle cluster would make one for every few revisions.
+        if (upto - s->history.asked < keep / BATCHES_PER_KEPT) upto = s->history.asked;
     }
     if (now - s->history.asked > max && upto < now - max + max / 4) upto = now - max + max / 4;
     return upto;

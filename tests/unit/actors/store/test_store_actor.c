@@ -401,6 +401,25 @@ Test(store_actor, old_history_is_forgotten_but_for_the_newest_revisions)
     ASSERT_NO_LEAKS();
 }
 
+Test(store_actor, rare_writes_are_compacted_many_at_once)
+{
+    enum { KEEP = 1000, KEEP_MS = 500, RARE = 30 };
+    world_t w;
+    world_open(&w, 10);
+    w.store.history_keep_ms = KEEP_MS;
+    w.store.history_keep_revisions = KEEP;
+    for (int i = 0; i < KEEP; i++) put(&w, "busy", "1");
+    uint64_t entries = status_of(&w)->last_index;
+    for (int i = 0; i < RARE; i++) {
+        put(&w, "busy", "1");
+        sim_run_for(w.sim, 2 * KEEP_MS);
+    }
+    cr_expect_geq(status_of(&w)->compact_revision, RARE - KEEP / 100);
+    cr_expect_leq(status_of(&w)->last_index - entries, RARE + 3);
+    world_close(&w);
+    ASSERT_NO_LEAKS();
+}
+
 Test(store_actor, young_history_has_a_limit_too)
 {
     enum { MAX = 100, WRITES = 1000 };
