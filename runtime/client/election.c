@@ -29,10 +29,12 @@ static void renew(election_t *e, actor_t *me) {
     Api__Renew renewal = {.base.descriptor = &api__renew__descriptor,
                           .role = e->role,
                           .epoch = e->epoch};
-    if (++e->renewals % ELECTION_RENEWS_PER_ASK == 0)
+    if (++e->renewals % ELECTION_RENEWS_PER_ASK == 0 || e->rests) {
+        e->rests = e->was_woken = false;
         actor_ask(me, API_SERVER, &renewal.base, ELECTION_ASK_TIMEOUT_MS, e->tag);
-    else
+    } else {
         actor_tell(me, API_SERVER, &renewal.base);
+    }
     actor_beat(me, e->tag, ELECTION_RENEW_MS); // the leaders of a process together
 }
 
@@ -41,9 +43,22 @@ void election_start(election_t *e, actor_t *me, const char *role, uint64_t tag) 
     stand(e, me);
 }
 
+static void rest(election_t *e, actor_t *me) {
+    e->rests = true;
+    actor_beat(me, e->tag, ELECTION_REST_MS);
+}
+
+static void wake(election_t *e, actor_t *me) {
+    if (e->rests) renew(e, me);
+    e->was_woken = true;
+}
+
 static void on_reply(election_t *e, actor_t *me, const Api__ElectReply *reply) {
     if (e->leads) {
-        if (!reply->you || reply->epoch != e->epoch) actor_exit(me, "deposed");
+        if (!reply->you || reply->epoch != e->epoch)
+            actor_exit(me, "deposed");
+        else if (reply->is_unopposed && !e->was_woken)
+            rest(e, me);
         return;
     }
     bool is_news = reply->epoch != e->epoch;
@@ -64,9 +79,13 @@ static void on_reply(election_t *e, actor_t *me, const Api__ElectReply *reply) {
 }
 
 bool election_handle(election_t *e, actor_t *me, const message_t *msg, const void *body) {
-    if (msg->tag != e->tag || !body) return false;
+    if (!body) return false;
     const ProtobufCMessageDescriptor *type = ((const ProtobufCMessage *)body)->descriptor;
-    if (type == &api__elect_reply__descriptor) {
+    if (type == &api__elect_reply__descriptor && !msg->in_reply_to) {
+        wake(e, me);
+    } else if (msg->tag != e->tag) {
+        return false;
+    } else if (type == &api__elect_reply__descriptor) {
         on_reply(e, me, body);
     } else if (type == &actor__failure__descriptor) {
         const Actor__Failure *failure = body;

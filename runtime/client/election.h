@@ -6,6 +6,9 @@
 // it with each write: two leaders may believe, but only one can write. So an election may be lost
 // or won late without harm; whoever finds itself deposed ends at once and comes back as standby
 // with empty caches.
+//
+// Renewals only keep other candidates from taking over. While there are none, the API server lets
+// the leader rest: it then renews rarely, until the server wakes it.
 #pragma once
 #include "runtime/actor/kit.h"
 
@@ -14,6 +17,7 @@ enum {
     ELECTION_RENEWS_PER_ASK = 10, // every tenth renewal is an ask, so that a deposed leader learns
     ELECTION_RETRY_MS = 50,       // no API server answered; with as much jitter again
     ELECTION_ASK_TIMEOUT_MS = 5000,
+    ELECTION_REST_MS = 30 * 1000, // between two renewals of a leader that rests
 };
 
 typedef struct {
@@ -24,6 +28,8 @@ typedef struct {
     int64_t revision; // leading: of the take-over; 0: not known
     uint64_t renewals;
     int quick_attempts; // made before any API server was known
+    bool rests;
+    bool was_woken; // since the last ask, so its answer may be out of date
 } election_t;
 
 void election_start(election_t *e, actor_t *me, const char *role, uint64_t tag);

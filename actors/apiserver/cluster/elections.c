@@ -28,7 +28,20 @@ void election_learn(election_t *one, uint64_t epoch, const char *leader, uint64_
     one->revision = 0;
     one->heard_ms = now_ms;
     one->retry_ms = one->suspected_ms = 0;
-    one->is_gone = one->was_excused = false;
+    one->is_gone = one->was_excused = one->rests = false;
+}
+
+bool election_allow_rest(election_t *one, bool has_peers, int64_t now_ms) {
+    bool is_allowed = !has_peers && now_ms >= one->opposed_until_ms;
+    one->rests |= is_allowed;
+    return is_allowed;
+}
+
+bool election_end_rest(election_t *one, int64_t now_ms) {
+    if (!one->rests) return false;
+    one->rests = false;
+    one->heard_ms = now_ms;
+    return true;
 }
 
 void election_failed(election_t *one, int64_t now_ms) {
@@ -79,8 +92,10 @@ bool election_end_check(election_t *one, int64_t now_ms) {
 
 election_move_t election_ask(election_t *one, const char *candidate, uint64_t incarnation,
                              uint64_t seen_epoch, int64_t now_ms) {
-    if (one->is_taking) return ELECTION_HOLD;
     bool is_leader = one->leader && streq(one->leader, candidate);
+    if (!is_leader && (one->leader || one->is_taking))
+        one->opposed_until_ms = now_ms + ELECTION_OPPOSED_MS;
+    if (one->is_taking) return ELECTION_HOLD;
     if (is_leader && one->incarnation == incarnation) {
         one->heard_ms = now_ms;
         return ELECTION_ANSWER;

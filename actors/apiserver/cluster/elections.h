@@ -13,6 +13,9 @@
 // A server that is cut off receives no renewals either. So it reads the epoch from the store before
 // it replaces another leader. If that answer comes late, the leader gets the usual time once more.
 //
+// A leader without other candidates may rest (runtime/client/election.h). Its time to renew then
+// begins when it is woken.
+//
 // Pure: told the time; the shell does the swap.
 #pragma once
 #include "runtime/base/check.h"
@@ -23,6 +26,7 @@ enum {
     ELECTION_RETRY_MS = 20,        // after a swap whose outcome is not known: no store answered
     ELECTION_LATE_MS = 200,        // of that answer, counted from the first attempt
     ELECTION_ROLES_MAX = 16,
+    ELECTION_OPPOSED_MS = 10 * 1000, // a candidate asks again well within this time
 };
 
 typedef struct {
@@ -38,6 +42,8 @@ typedef struct {
     bool was_excused;     // by a late answer; once, since a store may always be slow
     int64_t suspected_ms; // when the first read began; 0: none did
     int64_t pause_ms;     // leader_pause_ms of timeouts_t
+    int64_t opposed_until_ms; // another candidate may be waiting until then
+    bool rests;               // the leader was allowed to
 } election_t;
 
 typedef struct {
@@ -56,6 +62,11 @@ void election_heard(election_t *one, uint64_t epoch, const char *from, uint64_t 
 
 // Nobody could be heard until now: who led has the usual time to speak.
 void elections_woke(elections_t *e, int64_t now_ms);
+
+// Returns whether the leader may rest from now on. `has_peers`: there are other API servers.
+bool election_allow_rest(election_t *one, bool has_peers, int64_t now_ms);
+// Ends the leader's rest. Returns true if it rested: the shell must wake it.
+bool election_end_rest(election_t *one, int64_t now_ms);
 
 // The swap's outcome is not known: if it was carried out, the store says so.
 void election_failed(election_t *one, int64_t now_ms);

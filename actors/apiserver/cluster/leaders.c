@@ -311,6 +311,40 @@ static bool has_just_woken(const actor_t *me, const leaders_t *leaders) {
     return leaders->woke_ms && actor_now_ms(me) - leaders->woke_ms < ELECTION_SILENCE_MAX_MS;
 }
 
+// ---- leaders that rest --------------------------------------------------------------------------
+static void wake(actor_t *me, const char *leader) {
+    const Api__ElectReply wake_up = API__ELECT_REPLY__INIT;
+    actor_tell(me, leader, &wake_up.base);
+}
+
+static void end_rest(actor_t *me, election_t *one) {
+    if (election_end_rest(one, actor_now_ms(me))) wake(me, one->leader);
+}
+
+static bool allow_rest(actor_t *me, election_t *one) {
+    return election_allow_rest(one, cluster_shared(me)->peers.len > 0, actor_now_ms(me));
+}
+
+static const char *const elected_roles[] = {"scheduler", "controllers", "chaos"};
+
+// A new API server must receive renewals. And a leader may rest by leave of an earlier start of
+// this server, or may have missed its wake-up while the link was down.
+static void on_up(actor_t *me, const Actor__Up *up) {
+    leaders_t *leaders = module_state(me, MODULE_LEADERS);
+    const char *role = rights_identify(actor_arena(me), up->address, NULL).role;
+    for (size_t i = 0; i < LENGTH_OF(elected_roles); i++)
+        if (streq(role, elected_roles[i])) wake(me, up->address);
+    if (!streq(role, API_SERVER)) return;
+    leaders->peers_at_ms = 0;
+    for (size_t i = 0; i < leaders->cluster.elections.all.len; i++)
+        end_rest(me, &leaders->cluster.elections.all.at[i]);
+}
+
+static void start(actor_t *me) {
+    actor_monitor(me, API_SERVER);
+    for (size_t i = 0; i < LENGTH_OF(elected_roles); i++) actor_monitor(me, elected_roles[i]);
+}
+
 // ---- messages -----------------------------------------------------------------------------------
 
 static void hold(actor_t *me, const message_t *msg, const Api__Elect *elect, bool first) {
@@ -341,6 +375,7 @@ void leaders_on_elect(actor_t *me, const message_t *msg, const void *body) {
         actor_fail(me, msg, ERR_BAD_REQUEST, "no such role");
         return;
     }
+    end_rest(me, one);
     switch (
         election_ask(one, msg->from, msg->from_incarnation, elect->seen_epoch, actor_now_ms(me))) {
     case ELECTION_ANSWER: {
@@ -382,6 +417,7 @@ void leaders_on_renew(actor_t *me, const message_t *msg, const void *body) {
     if (!msg->deadline_ms) return;
     Api__ElectReply reply = API__ELECT_REPLY__INIT;
     if (one) fill_answer(one, msg->from, msg->from_incarnation, &reply);
+    reply.is_unopposed = reply.you && allow_rest(me, one);
     actor_reply(me, msg, &reply.base);
 }
 
@@ -463,7 +499,9 @@ static void stop(actor_t *me) {
 }
 
 const module_t leaders_module = {.state_size = sizeof(leaders_t),
+                                 .start = start,
                                  .stop = stop,
+                                 .on_up = on_up,
                                  .on_timer = on_timer,
                                  .on_failure = on_failure,
                                  .on_down = on_down,
