@@ -3,7 +3,9 @@
 # beside them, and the time from `troupe up` to a Ready node. Needs root: hosts are namespaces
 # (tests/e2e/lab.sh). Each figure is over SECONDS of doing nothing, three times; the worst is printed.
 #
-#   sudo tests/bench/idle.sh [SECONDS]       10 unless said
+#   sudo tests/bench/idle.sh [SECONDS]             10 unless said
+#   sudo tests/bench/idle.sh --silence [SECONDS]   disk writes and wake-ups instead: see silence.sh
+[ "${1:-}" != --silence ] || exec "$(dirname "$0")/silence.sh" "${@:2}"
 . "$(dirname "$0")/../e2e/lab.sh" > /dev/null
 seconds=${1:-10} rounds=3
 lab_new
