@@ -2,6 +2,7 @@
 #include "actors/apiserver/admission/admission.h"
 #include "actors/apiserver/cluster/cluster.h"
 #include "actors/apiserver/cluster/drains.h"
+#include "actors/apiserver/cluster/leases.h"
 #include "actors/apiserver/feed/definitions.h"
 #include "actors/apiserver/operator/lasting.h"
 #include "actors/apiserver/operator/rounds.h"
@@ -262,6 +263,7 @@ static const handler_t handlers[] = {
     {&usage__node_usage__descriptor, modules_on_reply, .from = "kubelet test"},
     {&webhook__answer__descriptor, modules_on_reply, .from = "webhooks test"},
     {&api__node_alive__descriptor, lives_on_alive, .from = "kubelet test", .control = true},
+    {&api__lease_renewal__descriptor, leases_on_renewal, .from = "kubelet gateway"},
     {&api__node_ages__descriptor, lives_on_gossip, .from = "apiserver", .control = true},
     {&api__watch_node_ages__descriptor, lives_open, .from = "controllers test"},
     {&actor__trace_query__descriptor, traces_on_query, .from = "cli admin test"},

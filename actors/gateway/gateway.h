@@ -177,7 +177,8 @@ subject_t gateway_subject(actor_t *me, arena_t *arena, const user_t *user);
 void gateway_forget_tokens(actor_t *me); // their signatures are checked again
 // Reads the CA and the key for tokens again, and renews the certificates (certificates.c).
 void gateway_on_reload(actor_t *me, const message_t *msg, const void *body);
-const char *gateway_verb_of_path(arena_t *arena, const char *method); // "get"
+void presence_on_up(actor_t *me, const message_t *msg, const void *body); // of an API server
+const char *gateway_verb_of_path(arena_t *arena, const char *method);     // "get"
 // Lets the next request run. A handler that may last for hours calls it (fairness_stage.c).
 void gateway_leave_seat(actor_t *me, gateway_request_t *r);
 // Counts a request that begins to wait in its user's share. Returns false if there is no room; the

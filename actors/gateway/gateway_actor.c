@@ -269,6 +269,8 @@ static const handler_t handlers[] = {
     {&api__log_chunk__descriptor, on_message, .from = "apiserver test"},
     {&api__exec_output__descriptor, on_message, .from = "apiserver test"},
     {&store__status_reply__descriptor, on_message, .from = "store"},
+    {&api__lease_renewal_reply__descriptor, on_message, .from = "apiserver"},
+    {&actor__up__descriptor, presence_on_up},
     {&actor__stream_credit__descriptor, on_message},
     {&actor__failure__descriptor, on_message},
     {&actor__stream_end__descriptor, on_message},

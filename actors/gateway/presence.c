@@ -5,12 +5,17 @@
 #include "k8s/coordination_v1.pb-c.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/helpers/api_address.h"
+#include "runtime/base/hash.h"
+#include "runtime/client/own_lease.h"
 
 enum { FIRST_MS = 100, RENEW_MS = 10 * 1000, LEASE_S = 30 };
+enum { TAG_WRITE, TAG_RENEWAL };
 
 typedef struct {
-    bool is_written;  // the Lease, since the start
-    int64_t delay_ms; // until then: the back-off
+    bool is_written;                   // the Lease, since the start
+    int64_t delay_ms;                  // until then: the back-off
+    uint64_t sent_names, stored_names; // hashes of the annotation GATEWAY_NAMES; 0: not stored
+    bool is_refused;                   // the last renewal, so the Lease was written for it
 } gateway_presence_t;
 
 // The first write is retried soon: after a change of address, pods cannot reach the API before it.
@@ -21,12 +26,22 @@ static int64_t next_delay_ms(const gateway_state_t *g, gateway_presence_t *prese
     return presence->delay_ms;
 }
 
-// The answers are not waited for: the next renewal repeats what was lost.
-static void renew(actor_t *me, uint64_t number) {
+static const char *holder(actor_t *me) {
     const gateway_state_t *g = actor_state(me);
-    uint64_t tag = gateway_tag(&presence_module, 0);
-    actor_timer(me, tag, next_delay_ms(g, gateway_module_state(me, &presence_module)));
-    if (is_empty(g->args.node_ip) || !actor_is_known(me, API_SERVER)) return;
+    return arena_printf(actor_arena(me), "%s:%u", g->args.node_ip, http_port(g->http));
+}
+
+static uint64_t names_hash(actor_t *me) {
+    const char *names = gateway_names(me);
+    return hash_fnv64a(names, strlen(names));
+}
+
+// The answers are not waited for: the next renewal repeats what was lost.
+static void write_lease(actor_t *me) {
+    gateway_presence_t *presence = gateway_module_state(me, &presence_module);
+    uint64_t tag = gateway_tag(&presence_module, TAG_WRITE);
+    presence->sent_names = names_hash(me);
+    presence->stored_names = 0;
     arena_t *arena = actor_arena(me);
     Coordination__Lease *lease =
         MSG_NEW(arena, Coordination__Lease, coordination__lease__descriptor);
@@ -35,8 +50,9 @@ static void renew(actor_t *me, uint64_t number) {
     meta->namespace_ = "kube-system";
     object_set_label(arena, &lease->base, GATEWAY_LABEL, "true");
     object_set_annotation(arena, &lease->base, GATEWAY_NAMES, gateway_names(me));
+    own_lease_mark(arena, &lease->base);
     lease->spec = MSG_NEW(arena, Coordination__LeaseSpec, coordination__lease_spec__descriptor);
-    lease->spec->holderidentity = arena_printf(arena, "%s:%u", g->args.node_ip, http_port(g->http));
+    lease->spec->holderidentity = holder(me);
     lease->spec->has_leasedurationseconds = true;
     lease->spec->leasedurationseconds = LEASE_S;
     lease->spec->renewtime = microtime_new(arena, actor_wall_ms(me));
@@ -48,11 +64,37 @@ static void renew(actor_t *me, uint64_t number) {
               text_str(&json), 0, tag);
 }
 
-static void on_listen(actor_t *me) { actor_timer(me, gateway_tag(&presence_module, 0), FIRST_MS); }
+static void renew(actor_t *me, uint64_t number) {
+    const gateway_state_t *g = actor_state(me);
+    gateway_presence_t *presence = gateway_module_state(me, &presence_module);
+    actor_timer(me, gateway_tag(&presence_module, TAG_WRITE), next_delay_ms(g, presence));
+    if (is_empty(g->args.node_ip) || !actor_is_known(me, API_SERVER)) return;
+    presence->is_refused = false;
+    if (presence->stored_names == names_hash(me))
+        own_lease_renew(me, holder(me), gateway_tag(&presence_module, TAG_RENEWAL));
+    else
+        write_lease(me);
+}
+
+static void on_listen(actor_t *me) {
+    actor_timer(me, gateway_tag(&presence_module, TAG_WRITE), FIRST_MS);
+    actor_monitor(me, API_SERVER);
+}
+
+void presence_on_up(actor_t *me, const message_t *msg, const void *body) {
+    const gateway_presence_t *presence = gateway_module_state(me, &presence_module);
+    if (presence->is_written) actor_timer(me, gateway_tag(&presence_module, TAG_WRITE), FIRST_MS);
+}
 
 static void on_message(actor_t *me, uint64_t number, const ProtobufCMessage *body) {
     gateway_presence_t *presence = gateway_module_state(me, &presence_module);
-    if (body->descriptor == &api__reply__descriptor) presence->is_written = true;
+    if (body->descriptor == &api__reply__descriptor) {
+        presence->is_written = true;
+        presence->stored_names = presence->sent_names;
+    } else if (number == TAG_RENEWAL && body->descriptor == &actor__failure__descriptor) {
+        if (!presence->is_refused) write_lease(me);
+        presence->is_refused = true;
+    }
 }
 
 const gateway_module_t presence_module = {.state_size = sizeof(gateway_presence_t),

@@ -29,6 +29,7 @@ void lives_on_gossip(actor_t *me, const message_t *msg,
                      const void *body); // from another API server
 void lives_open(actor_t *me, const message_t *msg, const void *body);
 void lives_forget(actor_t *me, bytes_t node); // the Node object is gone
+int64_t lives_timeout_ms(actor_t *me);        // the shortest that a listener has; 0: there is none
 
 // ---- members.c ----------------------------------------------------------------------------------
 void members_on_wish(actor_t *me, const message_t *msg, const void *body);

@@ -29,6 +29,18 @@ static void hear_node(actor_t *me, const char *node, uint64_t incarnation, int64
     // Only news needs a look at the listeners: thousands of nodes report several times a second.
     for (size_t i = 0; i < lives->listening.len; i++)
         if (listener_wants(&lives->listening.at[i].listener, node)) lives->listeners_dirty = true;
+    // With one node a look costs less than the timer's wake-up, which it postpones.
+    if (map_len(&cluster->liveness.nodes) == 1) lives->listeners_dirty = true;
+}
+
+int64_t lives_timeout_ms(actor_t *me) {
+    const lives_t *lives = module_state(me, MODULE_LIVES);
+    int64_t shortest_ms = 0;
+    for (size_t i = 0; i < lives->listening.len; i++) {
+        int64_t ms = lives->listening.at[i].listener.silent_after_ms;
+        if (!shortest_ms || ms < shortest_ms) shortest_ms = ms;
+    }
+    return shortest_ms;
 }
 
 // The nodes that reported since the last time, in one message.

@@ -9,6 +9,7 @@
 // watchers of an API server that was killed resume instead of listing everything again.
 // CustomResourceDefinitions are read first: without them, custom objects are unknown keys.
 #include "actors/apiserver/cluster/cluster.h"
+#include "actors/apiserver/cluster/leases.h"
 #include "actors/apiserver/feed/definitions.h"
 #include "actors/apiserver/verbs/verbs.h"
 
@@ -70,6 +71,7 @@ static void load_from(actor_t *me, int64_t revision) {
     free(feed->load_from);
     feed->load_from = str_dup(DEFINITIONS);
     definitions_reset(me);
+    leases_reset(me);
     cache_reset(&s->cache, revision);
     allocs_reset(&s->allocs);
     encryption_forget(&s->encryption);
@@ -115,6 +117,7 @@ static void take_key(actor_t *me, const Store__KeyValue *kv) {
         allocs_set(&s->allocs, key, value);
     else
         leaders_on_key(me, key, value);
+    if (k == &lease_kind) leases_on_change(me, path);
 }
 
 static void open_watch(actor_t *me) {
@@ -231,6 +234,7 @@ static void take_event(actor_t *me, const Store__Event *event) {
     if (event->deleted) s->first_objects_done = false;
     if (event->deleted && k == &apiservice_kind) s->local_services_done = false;
     if (event->deleted && k == &node_kind) lives_forget(me, path);
+    if (k == &lease_kind) leases_on_change(me, path);
     if (ch) node_uses_change(&s->nodes, ch->was, ch->now);
     if (ch) watchers_offer(&s->watchers, k, ch);
     if (k == &customresourcedefinition_kind)

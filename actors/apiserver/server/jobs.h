@@ -81,6 +81,7 @@ struct job {
     int64_t deadline_ms, retry_at_ms;
     int64_t need_revision, cache_wait_until_ms;
     bool wants_revision; // must see what the store holds when it came
+    bool has_renewals;   // a read of Leases: it has waited for them (cluster/leases.h)
     bool only_reads;     // the transaction under way
     bool is_unknown;     // a transaction may have been carried out, but its reply was lost
 };

@@ -8,9 +8,10 @@
 //   resourceVersion   ""  consistent: as of the store's revision now
 //                     "0" whatever the cache holds
 //                     N   not older than N, or with match Exact: as of N
+#include "actors/apiserver/cluster/leases.h"
 #include "actors/apiserver/operator/unstored.h"
-#include "actors/apiserver/verbs/verbs.h"
 #include "actors/apiserver/server/conversion_calls.h"
+#include "actors/apiserver/verbs/verbs.h"
 #include "runtime/api/custom.h"
 
 enum { ITEM_BYTES = 8 }; // for the tag and the length of an item in the reply
@@ -298,6 +299,7 @@ static void drop_others(list_work_t *list) {
 
 static void run(actor_t *me, job_t *job) {
     list_work_t *list = job->work;
+    if (!list->at_revision && leases_delay_read(me, job, &list->selection)) return;
     if (!list->is_taken && !take_snapshot(me, job)) return;
     bool is_cheap = !selection_has_selectors(&list->selection) &&
                     list->selection.asked == list->selection.stored;

@@ -11,6 +11,7 @@
 // was to be created, too, even if it has been changed since. Else the changes since then tell
 // (fate.h).
 #include "actors/apiserver/cache/fate.h"
+#include "actors/apiserver/cluster/leases.h"
 #include "actors/apiserver/operator/unstored.h"
 #include "actors/apiserver/server/commands.h"
 #include "actors/apiserver/verbs/verbs.h"
@@ -373,6 +374,8 @@ static void run(actor_t *me, job_t *job) {
         job_become(me, job, unstored_job(r.stored));
         return;
     }
+    if (r.verb == VERB_GET && r.stored == &lease_kind && leases_delay_get(me, job, r.ns, r.name))
+        return;
     if (reply_cached(me, job, &r)) return;
     present_t present = present_of(me, job, &r);
     while (draws_name_again(job, &r, &present)) {

@@ -1,4 +1,5 @@
 // watches - streams of changes to clients.
+#include "actors/apiserver/cluster/leases.h"
 #include "actors/apiserver/server/commands.h"
 #include "actors/apiserver/server/conversion_calls.h"
 #include "actors/apiserver/verbs/verbs.h"
@@ -96,6 +97,7 @@ static void run(actor_t *me, job_t *job) {
         job_end(me, job);
         return;
     }
+    if (leases_delay_read(me, job, &one->selection)) return;
     const Api__Watch *watch = job_body(me, job);
     one->seen = 0;
     if (watch->from_revision == 0) {

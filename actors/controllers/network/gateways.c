@@ -4,6 +4,7 @@
 #include "k8s/coordination_v1.pb-c.h"
 #include "runtime/api/helpers/api_address.h"
 #include "runtime/base/str_list.h"
+#include "runtime/client/own_lease.h"
 #include "runtime/format/ip.h"
 
 #define SERVICE "kubernetes"
@@ -40,8 +41,10 @@ typedef struct {
     int32_t port; // of the first; gateways of one cluster have the same
 } gateways_t;
 
-static bool is_alive(const Coordination__LeaseSpec *spec, int64_t now_ms) {
-    return spec && !is_empty(spec->holderidentity) &&
+static bool is_alive(const record_t *lease, int64_t now_ms) {
+    const Coordination__LeaseSpec *spec = RECORD_AS(Coordination__Lease, lease)->spec;
+    if (!spec || is_empty(spec->holderidentity)) return false;
+    return own_lease_is_on_demand(lease->object) ||
            microtime_wall_ms(spec->renewtime) + spec->leasedurationseconds * 1000ll > now_ms;
 }
 
@@ -51,7 +54,8 @@ static gateways_t gateways_of(controller_t *c) {
     records_t all = informer_all(controller_cache(c, LEASES));
     for (size_t i = 0; i < all.len && found.len < GATEWAYS_MAX; i++) {
         const Coordination__LeaseSpec *spec = RECORD_AS(Coordination__Lease, all.at[i])->spec;
-        if (!object_label(all.at[i]->object, GATEWAY_LABEL) || !is_alive(spec, now_ms)) continue;
+        if (!object_label(all.at[i]->object, GATEWAY_LABEL) || !is_alive(all.at[i], now_ms))
+            continue;
         const char *colon = strrchr(spec->holderidentity, ':');
         // A gateway that serves this machine alone is no endpoint: Kubernetes refuses loopback.
         if (!colon || has_prefix(spec->holderidentity, "127.")) continue;

@@ -123,6 +123,7 @@ static const handler_t handlers[] = {
     {&api__watch_events__descriptor, modules_on_reply},
     {&api__reply__descriptor, kubelet_count_outcome},
     {&api__recorded__descriptor, modules_on_reply},
+    {&api__lease_renewal_reply__descriptor, modules_on_reply, "apiserver"},
     {&api__await_drain_reply__descriptor, modules_on_reply},
     {&api__list_reply__descriptor, modules_on_reply},
     {&node__heard__descriptor, modules_on_reply},

@@ -105,7 +105,8 @@ const config_field_t kubelet_config[] = {
     FIELD("imageMinimumGCAge", CONFIG_DURATION_MS, image_min_age_ms, 1, INT32_MAX,
           "a younger image is deleted only from a nearly full disk; default 2m"),
     FIELD("aliveInterval", CONFIG_DURATION_MS, alive_interval_ms, 0, 0,
-          "how often the node reports to the API server; default 200ms"),
+          "how often the node reports to the API server; default 200ms, which means 375ms on the "
+          "only master"),
     FIELD("leaseInterval", CONFIG_DURATION_MS, lease_interval_ms, 0, 0,
           "how often the Lease object is renewed; default 10s"),
     FIELD("nodeStatusReportFrequency", CONFIG_DURATION_MS, status_interval_ms, 0, 0,

@@ -8,9 +8,20 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
+#include "runtime/client/own_lease.h"
 #include "runtime/format/json_writer.h"
 
-enum { TAG_GET, TAG_CREATE, TAG_STATUS, TAG_LEASE, TAG_RANGE, TAG_ALIVE }; // asks, and their timers
+// Asks, and their timers.
+enum {
+    TAG_GET,
+    TAG_CREATE,
+    TAG_STATUS,
+    TAG_LEASE,
+    TAG_RANGE,
+    TAG_ALIVE,
+    TAG_LEASE_GET,
+    TAG_RENEWAL
+};
 
 typedef struct {
     int64_t register_delay_ms;
@@ -21,6 +32,8 @@ typedef struct {
     // Longest time between two reports: in the period at hand, and in the one before.
     int64_t gap_ms, last_gap_ms, gap_since_ms;
     bool node_writing, was_ready, lease_writing;
+    bool lease_is_written;   // since the node was registered
+    int64_t node_timeout_ms; // as this machine's API server has named it; 0: not known
     bool is_restarting; // the process is about to stop
     char *range;      // as told to the runtime
     char *pods_range; // the range that the bridge and its pods use; NULL: unknown, or none
@@ -139,6 +152,7 @@ static void node_is_known(actor_t *me, const Core__Node *node) {
     add_beta_labels(me, node);
     // The first report precedes the status: a Ready node without reports would be marked Unknown.
     if (self->args.alive_interval_ms > 0) api_tell_alive(me, &k->alive_turn);
+    k->lease_is_written = false;
     actor_timer(me, tag_of(TAG_LEASE), 1);
     kubelet_write_node_in(me, self->args.status_interval_ms);
     recorder_event(&self->recorder, me, kubelet_node_kind(), &node->base, NULL, EVENT_NORMAL,
@@ -327,7 +341,6 @@ void kubelet_on_node_changed(void *arg, const record_t *was, const record_t *is)
 static void write_lease(actor_t *me) {
     kubelet_t *self = actor_state(me);
     kubelet_node_t *k = module_state(me, MODULE_NODE);
-    actor_timer(me, tag_of(TAG_LEASE), self->args.lease_interval_ms);
     if (k->lease_writing || !self->registered) return;
     arena_t *arena = actor_arena(me);
     Coordination__Lease *lease =
@@ -346,6 +359,7 @@ static void write_lease(actor_t *me) {
                                   .uid = node ? object_meta_read(node->object)->uid : NULL};
     Meta__OwnerReference *owners[] = {&owner};
     if (node) meta->ownerreferences = owners, meta->n_ownerreferences = 1;
+    own_lease_mark(arena, &lease->base);
     if (!lease->spec)
         lease->spec = MSG_NEW(arena, Coordination__LeaseSpec, coordination__lease_spec__descriptor);
     lease->spec->holderidentity = actor_name(me);
@@ -362,6 +376,29 @@ static void write_lease(actor_t *me) {
         api_create(me, &lease_kind, &lease->base, tag_of(TAG_LEASE));
 }
 
+static void renew_lease(actor_t *me) {
+    const kubelet_t *self = actor_state(me);
+    const kubelet_node_t *k = module_state(me, MODULE_NODE);
+    actor_timer(me, tag_of(TAG_LEASE), self->args.lease_interval_ms);
+    if (self->registered && k->lease_is_written)
+        own_lease_renew(me, actor_name(me), tag_of(TAG_RENEWAL));
+    else
+        write_lease(me);
+}
+
+static void on_renewed(actor_t *me, const message_t *msg, const void *body) {
+    kubelet_node_t *k = module_state(me, MODULE_NODE);
+    if (streq(msg->from + strlen(API_SERVER "/"), actor_name(me)))
+        k->node_timeout_ms = ((const Api__LeaseRenewalReply *)body)->node_timeout_ms;
+}
+
+static void on_up(actor_t *me, const Actor__Up *up) {
+    kubelet_node_t *k = module_state(me, MODULE_NODE);
+    if (!has_prefix(up->address, API_SERVER "/")) return;
+    k->node_timeout_ms = 0;
+    if (k->lease_is_written) actor_timer(me, tag_of(TAG_LEASE), 1);
+}
+
 // ---- answers of the API server ----------------------------------------------------------------
 static void on_reply(actor_t *me, const message_t *msg, const void *body) {
     kubelet_t *self = actor_state(me);
@@ -369,10 +406,12 @@ static void on_reply(actor_t *me, const message_t *msg, const void *body) {
     const Api__Reply *reply = body;
     uint64_t tag = tag_id(msg->tag);
     void *object;
-    if (tag == TAG_LEASE) {
+    if (tag == TAG_LEASE || tag == TAG_LEASE_GET) {
         k->lease_writing = false;
+        k->lease_is_written = tag == TAG_LEASE;
         blob_unref(&k->lease);
         if (reply->object) k->lease = blob_from(reply->object->raw.data, reply->object->raw.len);
+        if (tag == TAG_LEASE_GET) actor_timer(me, tag_of(TAG_LEASE), KUBELET_RETRY_MS / 5);
     } else if (api_reply_object(actor_arena(me), reply, kubelet_node_kind(), &object)) {
         return;
     } else if (tag == TAG_STATUS) {
@@ -407,12 +446,15 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
         kubelet_write_node_in(me, KUBELET_RETRY_MS / 5);
         break;
     case TAG_RANGE: actor_timer(me, tag_of(TAG_RANGE), KUBELET_RETRY_MS); break;
+    case TAG_RENEWAL: write_lease(me); break;
     case TAG_LEASE:
-        k->lease_writing = false;
-        // Written by another hand, or there already: read anew by creating (EXISTS) or by nothing.
+    case TAG_LEASE_GET:
         blob_unref(&k->lease);
-        if (failure->err == ERR_EXISTS)
-            api_get(me, &lease_kind, "kube-node-lease", actor_name(me), tag_of(TAG_LEASE));
+        k->lease_is_written = false;
+        // It exists already, or an API server has written a renewal since.
+        k->lease_writing = failure->err == ERR_EXISTS || failure->err == ERR_CONFLICT;
+        if (k->lease_writing)
+            api_get(me, &lease_kind, "kube-node-lease", actor_name(me), tag_of(TAG_LEASE_GET));
         else
             actor_timer(me, tag_of(TAG_LEASE), KUBELET_RETRY_MS);
         break;
@@ -436,26 +478,42 @@ static void note_gap(actor_t *me, int64_t now_ms) {
                 k->gap_ms > k->last_gap_ms ? k->gap_ms : k->last_gap_ms);
 }
 
+static void count_server(void *arg, const char *address, const char *process) { ++*(size_t *)arg; }
+
+// Four reports fit into a node's timeout, since some may be lost between machines. The only master
+// needs two for its own node. More than half of the timeout would make the server check the store.
+static int64_t alive_interval_ms(actor_t *me) {
+    enum { DEFAULT_MS = 200, LOCAL_MS = 375, LOCAL_TIMEOUT_MIN_MS = 800 };
+    const kubelet_t *self = actor_state(me);
+    const kubelet_node_t *k = module_state(me, MODULE_NODE);
+    if (self->args.alive_interval_ms != DEFAULT_MS || k->node_timeout_ms < LOCAL_TIMEOUT_MIN_MS)
+        return self->args.alive_interval_ms;
+    size_t servers = 0;
+    actor_each_known(me, API_SERVER, count_server, &servers);
+    return servers == 1 ? LOCAL_MS : DEFAULT_MS;
+}
+
 static void on_timer(actor_t *me, uint64_t id) {
     kubelet_t *self = actor_state(me);
     kubelet_node_t *k = module_state(me, MODULE_NODE);
     switch (id) {
     case TAG_GET: register_node(me); break;
     case TAG_STATUS: self->node_dirty = true; break;
-    case TAG_LEASE: write_lease(me); break;
+    case TAG_LEASE: renew_lease(me); break;
     case TAG_RANGE: kubelet_forget_range(me); break;
     default: // TAG_ALIVE
         if (self->registered) {
             api_tell_alive(me, &k->alive_turn);
             note_gap(me, actor_now_ms(me));
         }
-        actor_beat(me, tag_of(TAG_ALIVE), self->args.alive_interval_ms);
+        actor_beat(me, tag_of(TAG_ALIVE), alive_interval_ms(me));
     }
 }
 
 static void start(actor_t *me) {
     const kubelet_t *self = actor_state(me);
     register_node(me);
+    actor_monitor(me, API_SERVER);
     if (self->args.alive_interval_ms > 0) actor_timer(me, tag_of(TAG_ALIVE), 1);
 }
 
@@ -476,6 +534,9 @@ const module_t kubelet_node_module = {.state_size = sizeof(kubelet_node_t),
                                       .stop = stop,
                                       .settle = settle,
                                       .on_timer = on_timer,
+                                      .on_up = on_up,
                                       .replies = {{&api__reply__descriptor, on_reply},
+                                                  {&api__lease_renewal_reply__descriptor,
+                                                   on_renewed},
                                                   {&node__heard__descriptor, on_range_set}},
                                       .on_failure = on_failure};
