@@ -4,6 +4,7 @@
 //
 //     bench_store [--seconds 2] [--rounds 3] [--dir /tmp] [--only troupe|etcd] [--members 1|3]
 //     bench_store --row "put list"     only rows of these names, after the fill
+//     bench_store --etcd PATH      another etcd than /usr/bin/etcd; its version is printed
 //     bench_store --quick          one round of half a second each
 //     bench_store --members 3 --lease      reads without a round of heartbeats (leaseReads: true)
 //
@@ -594,6 +595,15 @@ static void etcd_watch(etcd_t *e, uint64_t streams[WATCHERS]) {
     while (e->watching < WATCHERS && clock_monotonic_ms() < until) loop_turn(e);
 }
 
+static const char *etcd_path = "/usr/bin/etcd";
+
+static void etcd_print_version(void) {
+    const char *argv[] = {etcd_path, "--version", NULL};
+    pid_t pid;
+    if (posix_spawn(&pid, etcd_path, NULL, NULL, (char **)argv, environ) == 0)
+        waitpid(pid, NULL, 0);
+}
+
 // Unix sockets of etcd 3.4 have names of the form host:port, in its working folder.
 static pid_t etcd_spawn(const char *dir, size_t member, const char *cluster) {
     const char *name = member_names[member];
@@ -610,7 +620,7 @@ static pid_t etcd_spawn(const char *dir, size_t member, const char *cluster) {
     const char *argv[] = {"setpriv",
                           "--pdeathsig",
                           "KILL",
-                          "etcd",
+                          etcd_path,
                           "--name",
                           name,
                           "--data-dir",
@@ -930,14 +940,18 @@ static wish_t read_wish(int argc, char **argv) {
             w.members = (int)strtol(value, NULL, 10), i++;
         else if (streq(argv[i], "--only"))
             w.only = value, i++;
+        else if (streq(argv[i], "--etcd"))
+            etcd_path = value, i++;
         else if (streq(argv[i], "--row"))
             w.row = value, i++;
         else
             refuse("unknown argument %s; they are listed at the top of tests/bench/bench_store.c",
                    argv[i]);
     }
-    if (!streq(w.only, "troupe") && access("/usr/bin/etcd", X_OK))
-        refuse("etcd is not here: %s", "sudo scripts/packages bench, or give --only troupe");
+    if (!streq(w.only, "troupe") && (*etcd_path != '/' || access(etcd_path, X_OK)))
+        refuse("%s is not the absolute path of a program: sudo scripts/packages bench, or give "
+               "--only troupe",
+               etcd_path);
     if (w.rounds < 1 || w.rounds > ROUNDS_MAX) w.rounds = 3;
     return w;
 }
@@ -1010,6 +1024,7 @@ int main(int argc, char **argv) {
         return 1;
     }
     CLEANUP(free_charp) char *three = str_printf("%s/three", dir);
+    if (!streq(wish.only, "troupe")) etcd_print_version();
     print_floor(dir, 1);
     if (wish.members != 3) run_one(&wish, dir);
     if (wish.members != 1) run_three(&wish, three);

@@ -3,8 +3,9 @@
 # (bench_store), then how long a leader that is killed is missed (failover.sh).
 #
 #   sudo tests/bench/store.sh [ROUNDS [RUNS]]     3 rounds of each row, 20 deaths: half an hour
+#   ETCD=/PATH …                                  bench_store compares with this etcd
 set -euo pipefail
 here=$(cd "$(dirname "$0")/../.." && pwd)
 "$here/scripts/packages" bench
-"$here/build/release/bin/bench_store" --rounds "${1:-3}"
+"$here/build/release/bin/bench_store" --rounds "${1:-3}" ${ETCD:+--etcd "$ETCD"}
 exec "$here/tests/bench/failover.sh" "${2:-20}" leaders etcd
