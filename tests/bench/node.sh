@@ -1,0 +1,130 @@
+#!/usr/bin/env bash
+# node - a whole machine with Troupe against one with Kubernetes, one after the other. Both use the same containerd,
+# configuration, CNI plugins and kubectl. Prints the memory and the start of pods of both, and the ratios.
+#
+#   sudo KUBE_BIN=DIR tests/bench/node.sh
+#
+# DIR has kube-apiserver, kube-controller-manager, kube-scheduler, kubelet, kube-proxy and kubectl; etcd may also come
+# from the package (scripts/packages bench). Kubernetes runs no DNS server here, Troupe does.
+# Memory is the PSS of all processes but the pods' own. A start lasts from `kubectl apply` of a Deployment and its
+# Service until all pods are Ready and the Service answers.
+#
+# Variables: MEMORY_PODS ["0 10 100"]  START_PODS ["1 50"]  REST_S before memory is measured [10]
+[ -x "${KUBE_BIN:-}/kubelet" ] || { sed -n '2,12p' "$0" | sed 's/^# \{0,1\}//' >&2; exit 2; }
+PATH=$KUBE_BIN:$PATH SERVICE_IP=10.96.0.80
+for name in kube-apiserver kube-controller-manager kube-scheduler kube-proxy kubectl etcd; do
+    command -v $name > /dev/null || { echo "$name is missing: KUBE_BIN, or scripts/packages bench" >&2; exit 1; }
+done
+# shellcheck source=tests/e2e/lab.sh
+. "$(dirname "$0")/../e2e/lab.sh"
+lab_new
+# A copy, so that its pages are not shared with other clusters of this machine.
+mkdir "$WORK/bin" && cp "$BIN/troupe" "$WORK/bin/" && BIN=$WORK/bin
+host_add troupe 11; host_add kubernetes 12
+images || exit 1
+K=$WORK/kubernetes
+
+# ---- the two systems --------------------------------------------------------------------------------------
+start_troupe() {
+    lab_kubelet troupe
+    troupe troupe up -d --data "$WORK/troupe/data" --run-dir "$WORK/troupe/run" --config-dir "$WORK/troupe/config" \
+        --node troupe --node-ip "${IP_OF[troupe]}" > /dev/null
+    cp "$WORK/troupe/run/kubeconfig" "$WORK/troupe/kubeconfig" || exit 1
+}
+# A kubelet writes to fixed folders, and insists on settings of the whole kernel. It gets private copies of both.
+isolate_kubelet() {
+    local folder setting
+    on kubernetes sh -c 'mount --make-rslave / && mount --make-rshared /' || exit 1
+    for folder in /var/lib /var/log; do on kubernetes mount -t tmpfs private $folder || exit 1; done
+    on kubernetes mount -t tmpfs private /run || exit 1
+    for setting in vm/overcommit_memory=1 vm/panic_on_oom=0 kernel/panic=10 kernel/panic_on_oops=1 \
+        kernel/keys/root_maxkeys=1000000 kernel/keys/root_maxbytes=25000000; do
+        echo "${setting#*=}" > "$K/${setting##*/}"
+        on kubernetes mount --bind "$K/${setting##*/}" "/proc/sys/${setting%=*}" || exit 1
+    done
+}
+program() { on kubernetes "$@" > "$K/$1.log" 2>&1 & disown; } # PROGRAM OPTIONS…: it ends with the host
+start_containerd() { # with the files that Troupe has made for its own
+    local file image
+    mkdir -p "$K/data/cni"
+    for file in containerd.toml cni/10-troupe.conflist; do sed "s,$WORK/troupe,$K,g" "$WORK/troupe/data/$file" > "$K/data/$file"; done
+    program containerd --config "$K/data/containerd.toml"
+    for image in pause nginx; do await 30 on kubernetes ctr -a "$K/run/containerd.sock" -n k8s.io images import "$K/data/images/$image.tar" || exit 1; done
+}
+start_control_plane() {
+    local token; token=$(openssl rand -hex 16)
+    echo "$token,bench,1,\"system:masters\"" > "$K/tokens.csv"
+    openssl genrsa -out "$K/sa.key" 2048 2> /dev/null
+    cat > "$K/kubeconfig" << END
+{apiVersion: v1, kind: Config, current-context: c, contexts: [{name: c, context: {cluster: c, user: u}}],
+ clusters: [{name: c, cluster: {server: "https://127.0.0.1:6443", insecure-skip-tls-verify: true}}], users: [{name: u, user: {token: $token}}]}
+END
+    program etcd --data-dir "$K/etcd"
+    program kube-apiserver --advertise-address="${IP_OF[kubernetes]}" --cert-dir="$K/certificates" --etcd-servers=http://127.0.0.1:2379 \
+        --service-cluster-ip-range=10.96.0.0/16 --token-auth-file="$K/tokens.csv" --authorization-mode=Node,RBAC \
+        --service-account-issuer=https://bench --service-account-key-file="$K/sa.key" --service-account-signing-key-file="$K/sa.key"
+    await 120 kube get --raw /readyz || exit 1
+    program kube-controller-manager --kubeconfig="$K/kubeconfig" --service-account-private-key-file="$K/sa.key" \
+        --root-ca-file="$K/certificates/apiserver.crt" --leader-elect=false
+    program kube-scheduler --kubeconfig="$K/kubeconfig" --leader-elect=false
+}
+start_kubernetes() {
+    isolate_kubelet; start_containerd; start_control_plane
+    cat > "$K/kubelet.yaml" << END
+apiVersion: kubelet.config.k8s.io/v1beta1
+kind: KubeletConfiguration
+containerRuntimeEndpoint: unix://$K/run/containerd.sock
+cgroupRoot: /$LAB-kubernetes
+failCgroupV1: false
+failSwapOn: false
+protectKernelDefaults: true
+oomScoreAdj: 0
+imageGCHighThresholdPercent: 100
+evictionHard: {memory.available: 100Mi}
+END
+    program kubelet --config="$K/kubelet.yaml" --kubeconfig="$K/kubeconfig" --root-dir="$K/kubelet" --node-ip="${IP_OF[kubernetes]}"
+    program kube-proxy --kubeconfig="$K/kubeconfig" --oom-score-adj 0 \
+        --conntrack-max-per-core 0 --conntrack-tcp-timeout-established 0 --conntrack-tcp-timeout-close-wait 0
+}
+
+# ---- what is measured -------------------------------------------------------------------------------------
+kube() { on "$system" kubectl --kubeconfig "$WORK/$system/kubeconfig" "$@"; }
+record() { printf '%s\t%s\t%s\n' "$system" "$1" "$2" >> "$WORK/results"; } # WHAT VALUE
+pss_mib() { # NAMES, as a pattern
+    # shellcheck disable=SC2016
+    on "$system" sh -c 'for pid in $(pgrep -x "$0"); do cat /proc/$pid/smaps_rollup; done' "$1" | awk '/^Pss:/ {sum += $2} END {print sum / 1024}'
+}
+run_pods() { # COUNT
+    kube apply -f - > /dev/null << END || exit 1
+{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: $1, selector: {matchLabels: {app: web}},
+ template: {metadata: {labels: {app: web}}, spec: {terminationGracePeriodSeconds: 1, containers: [{name: c, image: nginx, imagePullPolicy: Never}]}}}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {clusterIP: $SERVICE_IP, selector: {app: web}, ports: [{port: 80}]}}
+END
+    kube wait deployment/web --for="jsonpath={.status.readyReplicas}=$1" --timeout=600s > /dev/null || exit 1
+    await 60 on "$system" curl -fsS --connect-timeout 0.1 "http://$SERVICE_IP/" || exit 1
+}
+has_no_shims() { ! on "$system" pgrep -x containerd-shim; }
+remove_pods() { kube delete deployment/web service/web > /dev/null && await 300 has_no_shims || exit 1; }
+measure() {
+    local pods began own='troupe.*|exe|etcd|kube.*'
+    await 40 kube wait "node/$system" --for=condition=Ready --timeout=5s && await 60 kube get serviceaccount default || exit 1
+    for pods in ${MEMORY_PODS:-0 10 100}; do
+        [ "$pods" = 0 ] || run_pods "$pods"
+        wait_s "${REST_S:-10}"
+        record "MiB with $pods pods, without containerd and shims" "$(pss_mib "$own")"
+        record "MiB with $pods pods, with them" "$(pss_mib "$own|containerd.*")"
+    done
+    [ "$pods" = 0 ] || remove_pods
+    for pods in ${START_PODS:-1 50}; do
+        began=$(now_ms); run_pods "$pods"
+        record "ms to start $pods pods" $(($(now_ms) - began))
+        remove_pods
+    done
+}
+
+for system in troupe kubernetes; do "start_$system"; measure; power_cut $system; done
+kubelet --version; containerd --version
+awk -F'\t' 'BEGIN { printf "%-50s %10s %10s %8s\n", "", "Troupe", "Kubernetes", "ratio" }
+    $1 == "troupe" { own[$2] = $3; next }
+    { printf "%-50s %10.1f %10.1f %8.1f\n", $2, own[$2], $3, $3 / own[$2] }' "$WORK/results"
