@@ -248,6 +248,10 @@ static void run_renewal(actor_t *me, job_t *job) {
     one->has_ended = false;
     if (is_watched(me, path) || one->is_awaited) want(l, path, one);
     set_awaited(l, one, false);
+    actor_count(me,
+                has_prefix(path, NODE_LEASES) ? "apiserver_lease_renewals_total{role=\"kubelet\"}"
+                                              : "apiserver_lease_renewals_total{role=\"gateway\"}",
+                1);
     Api__LeaseRenewalReply reply = API__LEASE_RENEWAL_REPLY__INIT;
     reply.node_timeout_ms = lives_timeout_ms(me);
     caller_reply(me, &job->caller, &reply.base);

@@ -173,3 +173,7 @@ rm "$WORK/taken"
 check "the kubelet takes it when it is free" until_true 20 is 10250 port_of w1
 check "and the condition goes" until_true 20 is '' finding
 check_empty "a deleted definition has caused no warnings" sed -n '/watch of frogs lost/p' "$WORK/m1/data/troupe.log"
+metrics() { troupe m1 metrics --run-dir "$WORK/m1/run"; }
+for role in kubelet gateway; do
+    check "a $role renews its Lease without a write" until_true 30 has "^apiserver_lease_renewals_total.*role=\"$role\"" metrics
+done
