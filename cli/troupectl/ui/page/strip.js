@@ -46,7 +46,7 @@ function requests(scene, history) {
     const writes = scene.tables.setting.has('writes');
     return h('div.strip', {},
         h('div.row', {},
-            h('span', {}, h('b', {}, 'A client\'s requests '), h('span.hint', {}, 'in the last 30 s: '),
+            h('span', {}, h('b', {}, 'Requests '), h('span.hint', {}, 'of a client in the last 30 s: '),
                 h('span.gap', { class: longest > 0 && 'bad' }, longest ? `longest gap ${duration(longest)}` : 'no gap'),
                 h('span.hint.last', {}, last?.error ? `; ${last.error}` : last?.server && `; ${duration(last.ms)} at ${last.server}`)),
             !history.recording && h('label', {}, h('input', { type: 'checkbox', checked: writes, disabled: !scene.isLive,

@@ -108,7 +108,7 @@ function podCard(scene) {
         scene.choose({ ...choice, log: '' });
         loadLog(scene);
     };
-    return h('section.card', { key: 'pod' },
+    return h('section.card.chosen', { key: 'pod' },
         h('div.row', {}, h('h2', {}, key), h('button', { onclick: () => scene.choose({ pod: '' }) }, 'Close')),
         pod ? facts([['Status', pod.status], ['Why it waits', pod.why], ['Node', pod.node], ['Deployment', pod.deployment], ['Labels', pod.labels.join(', ')]])
             : h('p', {}, 'The pod is deleted.'),
