@@ -483,6 +483,11 @@ typedef struct {
     bool is_used;                     // belongs to a group of the plan
 } slice_plan_t;
 
+// The empty slice of a service without pods. As in Kubernetes, the first pod fills it.
+static bool is_placeholder(const Discovery__EndpointSlice *slice) {
+    return !slice->n_ports && !slice->n_endpoints;
+}
+
 // All backends whose ports come to the same: those that are in a slice stay there, the others fill
 // the room that is left, then new slices.
 static void plan_group(planning_t *p, slice_plan_t *slices, size_t *len, const backend_t *like) {
@@ -490,7 +495,8 @@ static void plan_group(planning_t *p, slice_plan_t *slices, size_t *len, const b
     Discovery__EndpointPort **ports = slice_ports(p, like, &ports_len);
     for (size_t i = 0; i < *len; i++) {
         slice_plan_t *sp = &slices[i];
-        if (sp->is_used || !has_ports(sp->was, ports, ports_len)) continue;
+        if (sp->is_used || !(is_placeholder(sp->was) || has_ports(sp->was, ports, ports_len)))
+            continue;
         sp->is_used = true;
         sp->wanted = slice_like(p, sp->was, ports, ports_len);
         for (size_t j = 0;

@@ -95,6 +95,16 @@ Test(endpoints_plan, a_service_without_pods_has_empty_ones)
     ASSERT_NO_LEAKS();
 }
 
+Test(endpoints_plan, the_first_pod_fills_the_empty_slice)
+{
+    world_t *w = new_world("");
+    plan(w, true);
+    pod(w, "a", "10.1.0.1", READY);
+    EXPECT_PLAN(w, "update endpoints 10.1.0.1 :8080\nupdate slice 10.1.0.1+ready+serving :8080\n");
+    end_world(w);
+    ASSERT_NO_LEAKS();
+}
+
 Test(endpoints_plan, pods_count_by_what_they_are)
 {
     world_t *w = new_world("");
