@@ -63,6 +63,7 @@ void kubelet_on_pod_changed(void *arg, const record_t *was, const record_t *is) 
     }
     if (!is) return;
     entry_t *e = kubelet_entry(me, is->uid, is->namespace_, is->name);
+    if (e->gone && e->spawned) return; // see drop_removed_pod
     self->room_changed = true;
     record_unref((record_t **)&e->record);
     e->record = record_ref(is);
@@ -125,10 +126,22 @@ static void spawn_pod(actor_t *me, entry_t *e) {
     actor_monitor(me, e->address);
 }
 
+// A restore can bring a pod back while its containers are being stopped. It then starts anew, so
+// that their exits do not make it fail.
+static void drop_removed_pod(actor_t *me, entry_t *e) {
+    const kubelet_t *self = actor_state(me);
+    const record_t *back = e->own ? informer_get_key(self->pods, e->own->key) : NULL;
+    bool is_back = back && streq(back->uid, e->uid);
+    kubelet_entry_drop(me, e);
+    if (!is_back) return;
+    kubelet_on_pod_changed(me, NULL, back);
+    actor_settle_again(me);
+}
+
 static void sync_pod(actor_t *me, entry_t *e) {
     e->dirty = false;
     if (e->gone && (!e->spawned || e->done)) {
-        kubelet_entry_drop(me, e);
+        drop_removed_pod(me, e);
         return;
     }
     if (!e->spawned && !kubelet_takes(me, e)) {

@@ -103,7 +103,11 @@ void kubelet_on_done(actor_t *me, const message_t *msg, const void *body) {
     kubelet_confirm(me, msg);
     if (!e) return;
     e->done = true;
-    if (e->gone || !e->record || e->is_static) {
+    if (e->gone && !e->is_static) {
+        e->dirty = self->stirred = true; // kubelet_pods.c drops it
+        return;
+    }
+    if (!e->record || e->is_static) {
         kubelet_entry_drop(me, e);
         return;
     }
