@@ -90,20 +90,30 @@ static err_t clear_faults(client_t *client, arena_t *arena, why_t *why) {
     return admin_ask(client, arena, &all.base, &actor__done__descriptor, &reply, why);
 }
 
-// Controllers would act on a state that is half put back.
-static err_t pause_controllers(client_t *client, arena_t *arena, why_t *why) {
-    Actor__ListActors list = ACTOR__LIST_ACTORS__INIT;
+static err_t hit_controllers(client_t *client, arena_t *arena, const Actor__ActorInfos *actors,
+                             Actor__FaultRule__Kind kind, why_t *why) {
     Actor__FaultRule rule = ACTOR__FAULT_RULE__INIT;
     rule.name = "restore";
-    rule.kind = ACTOR__FAULT_RULE__KIND__PAUSE;
-    rule.for_ms = PAUSE_MS;
+    rule.kind = kind;
+    rule.for_ms = kind == ACTOR__FAULT_RULE__KIND__PAUSE ? PAUSE_MS : 0;
     const fault_wish_t wish = {&rule, (const char *const[]){"controllers"}, 1};
     Chaos__Inject order;
-    void *actors, *reply;
-    err_t err = admin_ask(client, arena, &list.base, &actor__actor_infos__descriptor, &actors, why);
-    if (!err) err = targets_resolve(arena, actors, &wish, &order, why);
+    void *reply;
+    err_t err = targets_resolve(arena, actors, &wish, &order, why);
     return err ? err
                : admin_ask(client, arena, &order.base, &chaos__injected__descriptor, &reply, why);
+}
+
+// Controllers would act on a state that is half put back, so they are paused. Afterwards they are
+// restarted: only a new leader waits until the caches of all kinds have the writes.
+static err_t write_without_controllers(client_t *client, arena_t *arena, state_keys_t saved,
+                                       why_t *why) {
+    Actor__ListActors list = ACTOR__LIST_ACTORS__INIT;
+    void *actors;
+    err_t err = admin_ask(client, arena, &list.base, &actor__actor_infos__descriptor, &actors, why);
+    if (!err) err = hit_controllers(client, arena, actors, ACTOR__FAULT_RULE__KIND__PAUSE, why);
+    if (!err) err = write_difference(client, arena, saved, why);
+    return err ? err : hit_controllers(client, arena, actors, ACTOR__FAULT_RULE__KIND__KILL, why);
 }
 
 static err_t restore(const char *folder, arena_t *arena, state_keys_t saved, why_t *why) {
@@ -119,8 +129,7 @@ static err_t restore(const char *folder, arena_t *arena, state_keys_t saved, why
     err_t err = client_new(&to, &client, why);
     if (!err) err = clear_faults(client, arena, why);
     if (err) return err;
-    err = pause_controllers(client, arena, why);
-    if (!err) err = write_difference(client, arena, saved, why);
+    err = write_without_controllers(client, arena, saved, why);
     err_t resumed = clear_faults(client, arena, err ? NULL : why);
     return err ? err : resumed;
 }

@@ -1,6 +1,6 @@
 // state_plan - decides which writes turn the keys of a running store into saved ones. Pure.
 //
-// Clients and controllers see these writes as ordinary watch events, so nothing restarts.
+// Clients see these writes as ordinary watch events.
 #pragma once
 #include "runtime/base/arena.h"
 #include "troupe/store.pb-c.h"

@@ -92,6 +92,9 @@ check "the objects are back" diff <(echo "$before") <(names)
 check "custom ones, too" ctl get widget w
 soon "the deployment is available" shows 3/3 ctl get deployment web
 check "with the same pods" diff <(echo "$pods") <(ctl get pods -l app=web -o name)
+check "restores while the pods are still stopping" at sh -ec 'for _ in $(seq 10); do troupe dev reset; troupe dev restore saved.state; sleep 0.1; done'
+has_same_objects() { shows 3/3 ctl get deployment web && diff <(echo "$before$pods") <(echo "$(names)$(ctl get pods -l app=web -o name)"); }
+soon "no pod has failed, and no object is made anew" has_same_objects
 check_text "a new cluster begins with a saved state, and reset returns to it" "^widget.example.com/w$" "$(user troupe dev --from saved.state -- sh -c '
     troupectl delete deployment web && troupe dev reset && troupectl rollout status deployment/web && troupectl get widget w -o name')"
 
