@@ -1,8 +1,8 @@
 #include "store/rocks.h"
+#include "runtime/base/thread_pool.h"
 #include "runtime/base/vec.h"
 #include "runtime/io/disk_reserve.h"
 #include "store/rocks_reclaim.h"
-#include "store/team.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <pthread.h>
@@ -42,7 +42,8 @@ typedef struct {
     rocksdb_iterator_t *cursors[FAMILIES]; // NULL: none since the last write
     rocksdb_iterator_t *cursor;            // the one that was sought last; NULL: none
     rocksdb_writebatch_t *batch;
-    team_t *team;           // reads many at once
+    thread_pool_t *readers; // of many values
+    int64_t share_ns;
     rocks_reclaim_t reclaim; // of the growing family
     char *path, *side_path; // owned; "…/db", "…/db.new"
     char *mark_path;        // owned; "…/db.damaged"; NULL: read only
@@ -257,7 +258,7 @@ static void keep_values(many_t *many, const wanted_t *wanted, size_t len,
     }
 }
 
-static void get_share(void *arg, size_t number) {
+static void get_share(void *arg, size_t number, size_t thread) {
     many_t *many = arg;
     size_t from = number * SHARE_KEYS, left = many->len - from;
     size_t len = left < SHARE_KEYS ? left : SHARE_KEYS;
@@ -298,10 +299,7 @@ static err_t rocks_get_many(kv_t *kv, const bytes_t *keys, size_t len, arena_t *
                    .why = why,
                    .lock = PTHREAD_MUTEX_INITIALIZER};
     size_t shares = (len + SHARE_KEYS - 1) / SHARE_KEYS;
-    if (shares > 1)
-        team_run(rocks->team, get_share, &many, shares);
-    else if (shares == 1)
-        get_share(&many, 0);
+    thread_pool_run(rocks->readers, &rocks->share_ns, get_share, &many, shares);
     return many.err;
 }
 
@@ -418,7 +416,7 @@ static bool rocks_reclaim(kv_t *kv) {
 static void rocks_destroy(kv_t *kv) {
     rocks_t *rocks = rocks_of(kv);
     rocks_reclaim_cancel(&rocks->reclaim);
-    team_destroy(&rocks->team);
+    thread_pool_destroy(&rocks->readers);
     drop_cursors(rocks);
     close_base(&rocks->base);
     close_base(&rocks->side);
@@ -623,7 +621,7 @@ static err_t open_db(const char *path, bool read_only, kv_t **ret_kv, why_t *why
     rocks_t *rocks = NEW(rocks_t);
     rocks->face.ops = &rocks_ops;
     set_options(rocks);
-    rocks->team = team_new("kv-reader");
+    rocks->readers = thread_pool_new("kv-reader", thread_pool_count_processors() > 1 ? 2 : 1);
     rocks->path = str_dup(path);
     rocks->side_path = str_printf("%s.new", path);
     if (!read_only) rocks->mark_path = str_printf("%s.damaged", path);

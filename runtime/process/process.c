@@ -1,11 +1,12 @@
 // A process is built by one thread (main's), which also stops it; everything else happens on the
 // dispatchers' threads. The first dispatcher, "system", runs system/PROCESS; every dispatcher has
 // a steward.
-#include "runtime/process/process_inner.h"
-#include "runtime/process/system_actor.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
+#include "runtime/base/thread_pool.h"
 #include "runtime/base/vec.h"
+#include "runtime/process/process_inner.h"
+#include "runtime/process/system_actor.h"
 #include <errno.h>
 #include <malloc.h>
 #include <poll.h>
@@ -183,6 +184,7 @@ static void keep_freed_memory(void) {
 
 err_t process_new(const process_options_t *options, process_t **ret_process, why_t *why) {
     keep_freed_memory();
+    thread_pool_set_processors(thread_pool_count_processors());
     process_t *p = NEW(process_t);
     p->options = *options;
     p->options.name = arena_strdup(&p->arena, options->name);
