@@ -19,8 +19,10 @@ static void out_of_memory(size_t size) {
 }
 
 void *mem_new(size_t size) {
-    void *at = calloc(1, size ? size : 1);
+    enum { CACHED_MAX_BYTES = 1024 }; // glibc's calloc does not use the cache of the thread
+    void *at = size > CACHED_MAX_BYTES ? calloc(1, size) : malloc(size ? size : 1);
     if (!at) out_of_memory(size);
+    if (size <= CACHED_MAX_BYTES) explicit_bzero(at, size); // GCC would turn memset into calloc
     return at;
 }
 

@@ -1,5 +1,6 @@
 #include "runtime/base/text.h"
 #include "runtime/base/budget.h"
+#include "runtime/base/format.h"
 
 // In arena.c. The memory is not zeroed, so pages that a text never fills cost nothing.
 void *arena_take(arena_t *a, size_t size);
@@ -50,12 +51,12 @@ void text_addv(text_t *t, const char *fmt, va_list args) {
     va_list again;
     va_copy(again, args);
     size_t room = t->cap - t->len;
-    int len = vsnprintf(room ? t->at + t->len : NULL, room, fmt, args);
+    int len = format_print(room ? t->at + t->len : NULL, room, fmt, args);
     assert(len >= 0);
     bool fits = (size_t)len < room;
     if (!fits && room) t->at[t->len] = 0; // what was cut is no part of it
     if (!fits && text_room(t, (size_t)len)) {
-        vsnprintf(t->at + t->len, (size_t)len + 1, fmt, again);
+        format_print(t->at + t->len, (size_t)len + 1, fmt, again);
         fits = true;
     }
     if (fits) t->len += (size_t)len;
