@@ -1,10 +1,13 @@
 #include "runtime/api/custom.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/api/codec/msg_tree.h"
 #include "runtime/api/custom_scale.h"
 #include "runtime/api/print/table.h"
 #include "runtime/api/schema/openapi_schema.h"
 #include "runtime/api/tree/jsonpath.h"
+#include "runtime/api/tree/node_map.h"
 #include "runtime/api/tree/node_outline.h"
+#include "runtime/base/budget.h"
 #include "runtime/format/rfc3339.h"
 #include <math.h>
 
@@ -85,23 +88,54 @@ void custom_validate(const kind_t *k, const ProtobufCMessage *obj, const Protobu
 // ---- JSON ---------------------------------------------------------------------------------------
 // Everything but kind and apiVersion, which are the kind's.
 static node_t *whole_tree(arena_t *arena, const ProtobufCMessage *obj, bool is_outline) {
-    enum { FIELDS_V1_LEVEL = 3 }; // metadata, managedFields, an entry
-    node_t *tree = read_content(arena, obj, is_outline), *metadata;
-    text_t meta = {.arena = arena};
-    json_write_msg(&object_meta_read(obj)->base, &meta);
-    err_t err = node_parse_outline(arena, text_str(&meta), meta.len,
-                                   is_outline ? FIELDS_V1_LEVEL : 0, &metadata);
-    assert(err == ERR_OK); // we wrote it
-    node_put(arena, tree, "metadata", metadata);
+    node_t *tree = read_content(arena, obj, is_outline);
+    node_put(arena, tree, "metadata", msg_tree(arena, &object_meta_read(obj)->base, is_outline));
     return tree;
 }
 
+static void put_kind(arena_t *arena, node_t *tree, const kind_t *k) {
+    node_put(arena, tree, "apiVersion", node_str(arena, kind_api_version(arena, k)));
+    node_put(arena, tree, "kind", node_str(arena, k->name));
+}
+
 void custom_write_json(const kind_t *k, const ProtobufCMessage *obj, text_t *out) {
+    enum { METADATA_BYTES = 16 * 1024 };
     arena_t scratch CLEANUP(arena_done) = {0};
+    arena_reserve(&scratch,
+                  strlen(or_empty(((const Custom__Object *)obj)->content)) + METADATA_BYTES);
     node_t *tree = whole_tree(&scratch, obj, true);
-    node_put(&scratch, tree, "apiVersion", node_str(&scratch, kind_api_version(&scratch, k)));
-    node_put(&scratch, tree, "kind", node_str(&scratch, k->name));
+    put_kind(&scratch, tree, k);
     node_write_json_sorted(tree, out);
+}
+
+// Sorts the keys of a map, and counts the nodes below it again.
+static void sort_keys(arena_t *arena, node_t *map) {
+    size_t len = 0;
+    node_t **children = ARENA_ARRAY(arena, node_t *, node_len(map) + 1);
+    for (node_t *c = map->first; c; c = c->next) children[len++] = c;
+    budget_sort(children, len, sizeof *children, node_key_order);
+    map->first = map->last = NULL;
+    map->weight = 1;
+    for (size_t i = 0; i < len; i++) {
+        children[i]->next = NULL;
+        node_add(map, children[i]);
+        map->weight += children[i]->weight;
+    }
+}
+
+static void sort_all_keys(arena_t *arena, node_t *n) {
+    if (n->type != NODE_MAP && n->type != NODE_LIST) return;
+    for (node_t *c = n->first; c; c = c->next) sort_all_keys(arena, c);
+    if (n->type == NODE_MAP) sort_keys(arena, n);
+}
+
+// The content is stored with sorted keys.
+node_t *custom_tree(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj) {
+    node_t *tree = whole_tree(arena, obj, false);
+    put_kind(arena, tree, k);
+    sort_all_keys(arena, node_get(tree, "metadata"));
+    sort_keys(arena, tree);
+    return tree;
 }
 
 // ---- columns ------------------------------------------------------------------------------------

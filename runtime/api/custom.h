@@ -40,6 +40,7 @@ static inline bool object_is_custom(const ProtobufCMessage *obj) {
 
 // The whole object as Kubernetes writes it: sorted keys, kind and apiVersion among them.
 void custom_write_json(const kind_t *k, const ProtobufCMessage *obj, text_t *out);
+node_t *custom_tree(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj); // the same
 // The content as a tree that may be changed; an empty map when it is no JSON map.
 node_t *custom_content(arena_t *arena, const ProtobufCMessage *obj);
 // The same, but only to add or remove whole fields: their values may be text (node_outline.h).

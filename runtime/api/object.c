@@ -1,5 +1,6 @@
 // object - what every API object has: metadata, labels, times, and the form it is stored in.
 #include "runtime/api/kinds.h"
+#include "runtime/api/message/msg_stored.h"
 #include "runtime/api/message/packed.h"
 
 // ---- metadata -----------------------------------------------------------------------------------
@@ -167,29 +168,16 @@ static uint8_t *put_api_version(uint8_t *at, const kind_t *k) {
 
 blob_t *object_encode_stored(const kind_t *k, const ProtobufCMessage *obj) {
     assert(!k->stored_as && obj->descriptor == k->type);
-    // Only our packer restores NUL in strings (nul.h).
-    blob_t *own CLEANUP(blob_unref) = k == &configmap_kind ? msg_blob(obj) : NULL;
-    size_t packed_len = own ? own->len : protobuf_c_message_get_packed_size(obj);
     size_t meta_len = field_len(api_version_len(k)) + field_len(strlen(k->name));
-    blob_t *blob =
-        blob_new(sizeof magic + field_len(meta_len) + field_len(packed_len) + sizeof ending);
-    uint8_t *at = blob->at;
-    memcpy(at, magic, sizeof magic);
-    at += sizeof magic;
+    blob_t *head CLEANUP(blob_unref) = blob_new(sizeof magic + field_len(meta_len) + 1);
+    uint8_t *at = mempcpy(head->at, magic, sizeof magic);
     *at++ = TAG_TYPE_META;
     at = varint_put(at, meta_len);
     at = put_api_version(at, k);
     at = put_field(at, TAG_KIND, k->name, strlen(k->name));
     *at++ = TAG_RAW;
-    at = varint_put(at, packed_len);
-    if (own)
-        memcpy(at, own->at, own->len);
-    else
-        protobuf_c_message_pack(obj, at);
-    at += packed_len;
-    memcpy(at, ending, sizeof ending);
-    assert(at + sizeof ending == blob->at + blob->len);
-    return blob;
+    assert(at == head->at + head->len);
+    return msg_blob_between(blob_bytes(head), obj, (bytes_t){ending, sizeof ending});
 }
 
 // Takes one length-delimited field with this tag off the front of *from.

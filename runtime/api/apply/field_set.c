@@ -90,17 +90,26 @@ const field_set_t *field_set_parse(arena_t *arena, const char *json, size_t len,
     return *ret_valid ? set : NULL;
 }
 
+static void put(text_t *out, const char *piece, size_t len) {
+    char *to = text_extend(out, len);
+    if (to) memcpy(to, piece, len);
+}
+
 void field_set_write(const field_set_t *set, text_t *out) {
-    text_addc(out, '{');
+    static const char self[] = "{\".\":{},";
     const field_set_t *first = set ? set->first : NULL;
-    if (first && set->is_member) text_add(out, "\".\":{},");
+    put(out, self, first && set->is_member ? strlen(self) : 1);
     for (const field_set_t *c = first; c; c = c->next) {
-        if (c != first) text_addc(out, ',');
+        budget_spend(4);
         json_write_string(out, c->name, strlen(c->name));
-        text_addc(out, ':');
-        field_set_write(c, out);
+        put(out, ":", 1);
+        if (c->first)
+            field_set_write(c, out);
+        else
+            put(out, "{}", 2);
+        if (c->next) put(out, ",", 1);
     }
-    text_addc(out, '}');
+    put(out, "}", 1);
 }
 
 // k:{"containerPort":80,"protocol":"TCP"} -> [containerPort=80,protocol="TCP"]

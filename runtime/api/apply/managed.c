@@ -20,8 +20,37 @@ manager_t *managers_add(managers_t *m, manager_t one) {
     return &m->at[m->len - 1];
 }
 
-// False: entries that cannot be read; they count as none.
-bool managers_read(arena_t *arena, const Meta__ObjectMeta *meta, managers_t *ret) {
+// An update, and what it changes.
+typedef struct {
+    manager_t self;
+    places_between_t diff;
+} managed_change_t;
+
+static bool names_field_of(arena_t *arena, ProtobufCBinaryData json, const field_set_t *set) {
+    for (const field_set_t *field = set ? set->first : NULL; field; field = field->next) {
+        text_t name = {.arena = arena};
+        json_write_string(&name, field->name, strlen(field->name));
+        budget_spend(json.len / 16);
+        if (memmem(json.data, json.len, name.at, name.len)) return true;
+    }
+    return false;
+}
+
+// Returns true if another manager has no field below the top-level fields that are changed. So a
+// change of the status does not read the managers of the spec.
+static bool is_untouched(arena_t *arena, const managed_change_t *change, const manager_t *one,
+                         ProtobufCBinaryData json) {
+    const manager_t *self = &change->self;
+    bool is_self =
+        !one->applies && streq(one->name, self->name) && streq(one->subresource, self->subresource);
+    return !is_self && json.len > strlen("{}") && streq(one->api_version, self->api_version) &&
+           !names_field_of(arena, json, change->diff.changed) &&
+           !names_field_of(arena, json, change->diff.removed);
+}
+
+// With a `change`, the entries must be stored ones: those that it cannot concern are not read.
+static bool read_entries(arena_t *arena, const Meta__ObjectMeta *meta,
+                         const managed_change_t *change, managers_t *ret) {
     *ret = (managers_t){.arena = arena};
     for (size_t i = 0; i < meta->n_managedfields && i < MANAGERS_MAX; i++) {
         const Meta__ManagedFieldsEntry *e = meta->managedfields[i];
@@ -38,13 +67,19 @@ bool managers_read(arena_t *arena, const Meta__ObjectMeta *meta, managers_t *ret
                          applies,
                          e->time,
                          NULL};
-        if (fields && fields->raw.len)
+        if (change && fields && is_untouched(arena, change, &one, fields->raw))
+            one.untouched = meta->managedfields[i];
+        else if (fields && fields->raw.len)
             one.set = field_set_parse(arena, (char *)fields->raw.data, fields->raw.len, &valid);
         if (!valid) ret->len = 0;
         if (!valid) return false;
-        if (one.set) managers_add(ret, one);
+        if (one.set || one.untouched) managers_add(ret, one);
     }
     return true;
+}
+
+bool managers_read(arena_t *arena, const Meta__ObjectMeta *meta, managers_t *ret) {
+    return read_entries(arena, meta, NULL, ret);
 }
 
 static int64_t seconds_of(const manager_t *m) { return m->time ? m->time->seconds : 0; }
@@ -66,6 +101,7 @@ void managers_write(managers_t *m, Meta__ObjectMeta *meta) {
     meta->n_managedfields = 0;
     for (size_t i = 0; i < m->len; i++) {
         const manager_t *one = &m->at[i];
+        if (one->untouched) meta->managedfields[meta->n_managedfields++] = one->untouched;
         if (!one->set) continue;
         Meta__ManagedFieldsEntry *e =
             MSG_NEW(arena, Meta__ManagedFieldsEntry, meta__managed_fields_entry__descriptor);
@@ -372,7 +408,9 @@ void managed_update(arena_t *arena, const field_writer_t *w, const ProtobufCMess
         meta->n_managedfields = had->n_managedfields;
         return;
     }
-    if (!is_given) managers_read(arena, had, &managers);
+    const managed_change_t change = {manager_self(arena, w, false), diff};
+    bool may_be_capped = had->n_managedfields >= UPDATERS_MAX; // that needs the fields of all
+    if (!is_given) read_entries(arena, had, old && !may_be_capped ? &change : NULL, &managers);
     managers_compare(w, &managers, old, obj, diff);
     managers_update(w, &managers, diff);
     managers_write(&managers, meta);

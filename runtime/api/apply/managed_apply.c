@@ -186,7 +186,9 @@ Meta__Status *managed_apply(arena_t *arena, const field_writer_t *w, bool force,
     if ((status = object_of(arena, w->kind, after, ret_obj))) return status;
 
     managed_strip(after);
-    places_between_t diff = managed_between(arena, w, before, after);
+    // A new object has no other manager, and all that the writer owns is a change.
+    places_between_t diff =
+        live ? managed_between(arena, w, before, after) : (places_between_t){.changed = self->set};
     bool is_kubectl = streq(w->manager, KUBECTL) && live;
     const field_set_t *allowed = is_kubectl ? applied_before(arena, w, live, before) : NULL;
     managers_compare(w, &managers, live, *ret_obj, diff);

@@ -9,6 +9,8 @@ typedef struct {
     const Meta__Time *time; // NULL: unknown
     const field_set_t *set; // NULL: it has lost all
     places_between_t diff;  // what a write changes, in this manager's version of the kind
+    // The stored entry, if the write cannot concern it. `set` is NULL then: it was not read.
+    Meta__ManagedFieldsEntry *untouched;
 } manager_t;
 
 typedef struct {

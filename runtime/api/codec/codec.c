@@ -1,17 +1,28 @@
 // Objects and manifests: which kind a text is of, and kubectl's way of printing them.
 #include "runtime/api/codec/codec.h"
-#include "runtime/api/tree/encoding.h"
 #include "runtime/api/codec/json_read.h"
+#include "runtime/api/codec/msg_tree.h"
+#include "runtime/api/custom.h"
 #include "runtime/api/scheme.h"
+#include "runtime/api/tree/encoding.h"
 
 // ---- printing -----------------------------------------------------------------------------------
-// kubectl prints what it got as a tree of Go maps: the same fields, keys sorted.
+static void put_first(node_t *map, const char *key, node_t *value) {
+    value->key = key;
+    value->key_len = (uint32_t)strlen(key);
+    value->line = 1;
+    value->next = map->first;
+    map->first = value;
+    if (!map->last) map->last = value;
+    map->weight++;
+}
+
 node_t *object_tree(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj) {
-    text_t json CLEANUP(text_done) = TEXT_HEAP;
-    node_t *tree = NULL;
-    json_write_object(k, obj, &json);
-    err_t err = node_parse_json(arena, text_str(&json), json.len, SIZE_MAX, &tree, NULL);
-    assert(err == ERR_OK);
+    if (object_is_custom(obj)) return custom_tree(arena, k, obj);
+    assert(obj->descriptor == k->type);
+    node_t *tree = msg_tree(arena, obj, 0);
+    put_first(tree, "apiVersion", node_str(arena, kind_api_version(arena, k)));
+    put_first(tree, "kind", node_str(arena, k->name));
     return tree;
 }
 

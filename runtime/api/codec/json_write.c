@@ -299,6 +299,7 @@ static void write_fields(json_writer_t *w, const api_type_t *type, bytes_t packe
     find_fields(w, type->descriptor, packed, &own);
     const api_field_t *row = api_fields(type), *end = row + type->len, *inlined_of = NULL;
     for (; row < end; row++) {
+        if (!(row->via[0] | (row->flags & API_EMITTED) | is_present(&own, row->at))) continue;
         if (row->via[0] &&
             (!inlined_of || memcmp(inlined_of->via, row->via, sizeof row->via) != 0)) {
             find_inlined(w, &own, row, &inlined);
@@ -341,6 +342,7 @@ bool json_write_packed_object(const kind_t *k, bytes_t packed, text_t *out) {
     const api_type_t *type = api_type_of(k->type);
     assert(type && !kind_is_custom(k));
     json_writer_t w = {.out = out};
+    text_reserve(out, packed.len + packed.len / 2);
     text_addf(out, "{\"kind\":\"%s\",\"apiVersion\":\"%s%s%s\"", k->name, k->group,
               *k->group ? "/" : "", k->version);
     write_fields(&w, type, packed, false);

@@ -1,5 +1,6 @@
 #include "runtime/api/message/msg.h"
 #include "k8s/core_v1.pb-c.h"
+#include "runtime/api/message/msg_stored.h"
 #include "runtime/api/message/msg_walk.h"
 #include "runtime/base/budget.h"
 #include "runtime/base/nul.h"
@@ -135,6 +136,7 @@ size_t msg_map_sort(ProtobufCMessage **entries, size_t len) {
 typedef struct {
     uint8_t *end;    // behind the last byte of the buffer
     size_t len, cap; // past `cap` it only counts
+    bool keeps_zeros;
 } packer_t;
 
 static void put_bytes(packer_t *p, const void *bytes, size_t len) {
@@ -245,7 +247,7 @@ static void put_list(packer_t *p, desc_t *owner, field_t *f, const void *list, s
 
 static void put_message(packer_t *p, const ProtobufCMessage *msg) {
     desc_t *d = msg->descriptor;
-    const api_type_t *type = api_type_of(d);
+    const api_type_t *type = p->keeps_zeros ? NULL : api_type_of(d);
     for (unsigned i = msg->n_unknown_fields; i > 0; i--) {
         const ProtobufCMessageUnknownField *unknown = &msg->unknown_fields[i - 1];
         put_bytes(p, unknown->data, unknown->len);
@@ -284,7 +286,7 @@ static void bring(const packer_t *p, const ProtobufCMessage *msg, uint8_t *to) {
         memcpy(to, p->end - p->len, p->len);
         return;
     }
-    packer_t again = {to + p->len, 0, p->len};
+    packer_t again = {to + p->len, 0, p->len, p->keeps_zeros};
     put_message(&again, msg);
     assert(again.len == p->len);
 }
@@ -306,5 +308,17 @@ blob_t *msg_blob(const ProtobufCMessage *msg) {
     put_message(&p, msg);
     blob_t *blob = blob_new(p.len);
     bring(&p, msg, blob->at);
+    return blob;
+}
+
+blob_t *msg_blob_between(bytes_t before, const ProtobufCMessage *msg, bytes_t after) {
+    BUDGET_SUSPEND();
+    uint8_t scratch[SCRATCH_BYTES];
+    packer_t p = {scratch + sizeof scratch, 0, sizeof scratch, .keeps_zeros = true};
+    put_message(&p, msg);
+    blob_t *blob = blob_new(before.len + varint_len(p.len) + p.len + after.len);
+    uint8_t *at = varint_put(mempcpy(blob->at, before.at, before.len), p.len);
+    bring(&p, msg, at);
+    memcpy(at + p.len, after.at, after.len);
     return blob;
 }

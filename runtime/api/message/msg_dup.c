@@ -142,6 +142,12 @@ static bool dup_list(copier_t *c, field_t *f, ProtobufCMessage *to, const Protob
     return true;
 }
 
+static inline bool points_somewhere(field_t *f, const ProtobufCMessage *msg) {
+    bool is_pointer = f->label == PROTOBUF_C_LABEL_REPEATED || f->type == PROTOBUF_C_TYPE_STRING ||
+                      f->type == PROTOBUF_C_TYPE_MESSAGE;
+    return is_pointer ? FIELD_IN(msg, f->offset, void *) != NULL : f->type == PROTOBUF_C_TYPE_BYTES;
+}
+
 static bool dup_unknown(arena_t *arena, ProtobufCMessage *copy) {
     ProtobufCMessageUnknownField *list =
         arena_dup(arena, copy->unknown_fields, copy->n_unknown_fields * sizeof *list);
@@ -159,6 +165,7 @@ static ProtobufCMessage *dup_message(copier_t *c, const ProtobufCMessage *msg,
     if (!copy || (copy->n_unknown_fields && !dup_unknown(c->arena, copy))) return NULL;
     for (unsigned i = 0; i < d->n_fields; i++) {
         field_t *f = &d->fields[i];
+        if (!points_somewhere(f, msg)) continue; // most fields; they are copied already
         bool has_like = like && !is_passed_over(f, like);
         bool whole = f->label == PROTOBUF_C_LABEL_REPEATED ? dup_list(c, f, copy, msg, like)
                      : is_passed_over(f, msg)

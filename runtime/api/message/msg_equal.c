@@ -96,8 +96,11 @@ static bool equal(amounts_t amounts, const ProtobufCMessage *a, const ProtobufCM
         return quantity_equal((const Resource__Quantity *)a, (const Resource__Quantity *)b);
     const api_type_t *type = api_type_of(a->descriptor);
     budget_spend(a->descriptor->n_fields);
-    for (unsigned i = 0; i < a->descriptor->n_fields; i++)
-        if (!field_equal(amounts, type, &a->descriptor->fields[i], a, b)) return false;
+    for (unsigned i = 0; i < a->descriptor->n_fields; i++) {
+        const ProtobufCFieldDescriptor *f = &a->descriptor->fields[i];
+        if (!msg_field_is_set(type, a, f) && !msg_field_is_set(type, b, f)) continue; // most fields
+        if (!field_equal(amounts, type, f, a, b)) return false;
+    }
     return true;
 }
 

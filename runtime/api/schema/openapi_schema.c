@@ -341,6 +341,7 @@ static void add_defaults(arena_t *arena, const openapi_t *s, node_t *value, int6
         *room -= (int64_t)(p->len + strlen("\"\":") + strlen(p->schema->default_json));
     }
     for (node_t *c = value->first; c; c = c->next) {
+        if (c->type != NODE_MAP && c->type != NODE_LIST) continue;
         const openapi_t *inside = openapi_value(s, c);
         if (inside) add_defaults(arena, inside, c, room);
     }

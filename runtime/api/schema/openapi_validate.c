@@ -180,6 +180,25 @@ static const char *identity_of(field_errors_t *e, const openapi_t *s, const node
     return text_str(&out);
 }
 
+// Returns true for a short list whose items all differ in their first key, which is a string.
+// Most lists are like that, and need no texts for their identities.
+static bool has_distinct_names(const openapi_t *s, const node_t *list) {
+    enum { ITEMS_MAX = 32 };
+    const node_t *names[ITEMS_MAX];
+    size_t len = 0;
+    if (!s->list_keys || !*s->list_keys) return false;
+    for (const node_t *c = list->first; c; c = c->next) {
+        const node_t *name = node_get(c, *s->list_keys);
+        if (len == ITEMS_MAX || !name || name->type != NODE_STRING) return false;
+        budget_spend(len);
+        for (size_t i = 0; i < len; i++)
+            if (names[i]->text_len == name->text_len && !strcmp(names[i]->text, name->text))
+                return false;
+        names[len++] = name;
+    }
+    return true;
+}
+
 // Places of the items that equal an earlier one, in their order.
 static size_t *repeated(field_errors_t *e, const openapi_t *s, const node_t *list,
                         const openapi_identity_t **ret_all, size_t *ret_len) {
@@ -310,12 +329,13 @@ static void check_unique(field_errors_t *e, const openapi_t *s, const node_t *v,
     size_t i = 0, len = 0;
     if (v->type == NODE_MAP)
         for (const node_t *c = v->first; c; c = c->next) {
+            if (c->type != NODE_MAP && c->type != NODE_LIST) continue;
             const openapi_t *inside = openapi_value(s, c);
             if (inside && !(is_object && openapi_is_typed_meta(c)))
                 check_unique(e, inside, c, PATH(path, c->key), inside->is_embedded);
         }
     if (v->type != NODE_LIST) return;
-    if (s->is_set || s->list_keys) {
+    if ((s->is_set || s->list_keys) && !has_distinct_names(s, v)) {
         const openapi_identity_t *all;
         const size_t *places = repeated(e, s, v, &all, &len);
         for (size_t p = 0; p < len; p++)

@@ -32,6 +32,7 @@ struct pattern {
     size_t width;      // see pattern_width
     size_t bytes;      // what the cache counts
     uint64_t last_use;
+    pattern_t *spare; // in the cache: another copy, for a thread that needs it at the same time
     pattern_alphabet_t alphabet;
 };
 
@@ -138,7 +139,10 @@ static uint64_t cache_uses;
 
 static pattern_t *cache_remove(const char *text) {
     pattern_t *p = map_remove(&cache, text);
-    if (p) cache_bytes -= p->bytes;
+    if (!p) return NULL;
+    cache_bytes -= p->bytes;
+    pattern_t *spare = x_steal(&p->spare);
+    if (spare) map_put(&cache, spare->text, spare);
     return p;
 }
 
@@ -171,8 +175,7 @@ void pattern_close(pattern_t **pattern) {
     if (!p) return;
     BUDGET_SUSPEND();
     pthread_mutex_lock(&cache_lock);
-    pattern_t *duplicate = cache_remove(p->text);
-    if (duplicate) pattern_free(duplicate);
+    p->spare = map_remove(&cache, p->text);
     p->last_use = ++cache_uses;
     map_put(&cache, p->text, p);
     cache_bytes += p->bytes;

@@ -154,16 +154,24 @@ static void check_removed_gates(field_errors_t *e, const path_t *path, const Cor
     "`spec.tolerations` (only additions to existing tolerations),"                            \
     "`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)"
 
-static void take_images(Core__Container *const *now, size_t len, Core__Container *const *before) {
-    for (size_t i = 0; i < len; i++) now[i]->image = before[i]->image;
+// Returns copies of the containers with the images of `before`. All other parts are shared.
+static Core__Container **with_images(arena_t *arena, Core__Container *const *now, size_t len,
+                                     Core__Container *const *before) {
+    Core__Container **copies = ARENA_ARRAY(arena, Core__Container *, len);
+    for (size_t i = 0; i < len; i++) {
+        copies[i] = arena_dup(arena, now[i], sizeof *now[i]);
+        copies[i]->image = before[i]->image;
+    }
+    return copies;
 }
 
 // Is the spec the old one, but for what may change?
 static bool only_mutable_changes(arena_t *arena, const Core__PodSpec *spec,
                                  const Core__PodSpec *old) {
-    Core__PodSpec *munged = msg_dup(arena, &spec->base);
-    take_images(munged->containers, munged->n_containers, old->containers);
-    take_images(munged->initcontainers, munged->n_initcontainers, old->initcontainers);
+    Core__PodSpec *munged = arena_dup(arena, spec, sizeof *spec);
+    munged->containers = with_images(arena, spec->containers, spec->n_containers, old->containers);
+    munged->initcontainers =
+        with_images(arena, spec->initcontainers, spec->n_initcontainers, old->initcontainers);
     munged->has_activedeadlineseconds = old->has_activedeadlineseconds;
     munged->activedeadlineseconds = old->activedeadlineseconds;
     munged->tolerations = old->tolerations;

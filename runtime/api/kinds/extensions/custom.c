@@ -18,9 +18,14 @@ static void set_status(arena_t *arena, ProtobufCMessage *obj, node_t *tree, cons
     custom_set_content(arena, obj, tree);
 }
 
+// A stored or defaulted content has its keys in just this form.
+static bool may_have_status(const ProtobufCMessage *obj) {
+    return strstr(or_empty(((const Custom__Object *)obj)->content), "\"status\":");
+}
+
 static void create_with_status(arena_t *arena, ProtobufCMessage *obj) {
     counted_prepare_create(arena, obj);
-    set_status(arena, obj, custom_outline(arena, obj), NULL);
+    if (may_have_status(obj)) set_status(arena, obj, custom_outline(arena, obj), NULL);
 }
 
 // The generation counts changes of everything but metadata (and the status, where it has a
@@ -33,8 +38,9 @@ static void update_plain(arena_t *arena, ProtobufCMessage *obj, const ProtobufCM
 }
 
 static void update_with_status(arena_t *arena, ProtobufCMessage *obj, const ProtobufCMessage *old) {
-    set_status(arena, obj, custom_outline(arena, obj),
-               node_get(custom_outline(arena, old), "status"));
+    if (may_have_status(obj) || may_have_status(old))
+        set_status(arena, obj, custom_outline(arena, obj),
+                   node_get(custom_outline(arena, old), "status"));
     update_plain(arena, obj, old);
 }
 

@@ -1,6 +1,7 @@
 // volume_validate - the volumes of a pod.
 #include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/kinds/podspec/volume.h"
+#include "runtime/api/message/msg_walk.h"
 #include "runtime/api/values/quantity.h"
 
 enum { FILE_MODE_MAX = 0777, DRIVER_NAME_MAX = 63, TOKEN_SECONDS_MIN = 600 };
@@ -265,10 +266,24 @@ static const struct {
     {"image", "image", NULL, check_image},
 };
 
+// Returns the name of the field if just one is set, else NULL.
+static const char *only_field(const Core__VolumeSource *source) {
+    const char *name = NULL;
+    for (unsigned i = 0; i < source->base.descriptor->n_fields; i++) {
+        const ProtobufCFieldDescriptor *f = &source->base.descriptor->fields[i];
+        if (!FIELD_IN(source, f->offset, void *)) continue;
+        if (name) return NULL;
+        name = f->name;
+    }
+    return name;
+}
+
 static void check_source(field_errors_t *e, const path_t *path, const Core__VolumeSource *source) {
     size_t count = 0;
+    const char *only = source ? only_field(source) : NULL; // saves thirty searches by name
     for (size_t i = 0; source && i < LENGTH_OF(sources); i++) {
-        if (!field_message(source, sources[i].field)) continue;
+        if (only ? !streq(only, sources[i].field) : !field_message(source, sources[i].field))
+            continue;
         if (count++) {
             const char *type = sources[i].type ? sources[i].type : sources[i].name;
             tell_forbidden(e, PATH(path, type), "may not specify more than 1 volume type");

@@ -104,6 +104,25 @@ Test(managed, shares_takes_and_gives_up_fields)
     TELL(&configmap_kind, steps);
 }
 
+// An update reads only those managers that have a field below the ones that it changes.
+Test(managed, keeps_the_managers_of_other_parts_and_takes_from_those_of_the_same)
+{
+#define A "a Apply {'f:data':{'f:a':{}}}"
+#define L "l Apply {'f:metadata':{'f:labels':{'f:l':{}}}}"
+    static const managed_step_t steps[] = {
+        {"a", true, "{'data':{'a':'1'}}", A, NULL},
+        {"l", true, "{'metadata':{'labels':{'l':'1'}}}", A "; " L, NULL},
+        {"u", false, "{'immutable':false}", A "; " L "; u Update {'f:immutable':{}}", NULL},
+        {"u", false, "{'data':{'a':'2'}}", L "; u Update {'f:data':{'f:a':{}},'f:immutable':{}}",
+         NULL},
+        {"v", false, "{'metadata':{'labels':null},'immutable':null}",
+         "u Update {'f:data':{'f:a':{}}}", NULL},
+    };
+    TELL(&configmap_kind, steps);
+#undef A
+#undef L
+}
+
 Test(managed, knows_items_by_their_keys)
 {
     static const managed_step_t steps[] = {

@@ -243,6 +243,20 @@ Test(pattern, the_cache_keeps_the_patterns_in_use_and_is_bounded)
     ASSERT_NO_LEAKS();
 }
 
+Test(pattern, one_that_is_open_twice_is_compiled_twice_and_never_again)
+{
+    for (int round = 0; round < 3; round++) {
+        pattern_t *first, *second;
+        size_t steps = 0;
+        cr_assert_eq(pattern_open("^twice$", &first, &steps, NULL), ERR_OK);
+        cr_assert_eq(pattern_open("^twice$", &second, &steps, NULL), ERR_OK);
+        cr_expect_neq(first, second);
+        cr_expect_eq(steps > 0, round == 0);
+        pattern_close(&first);
+        pattern_close(&second);
+    }
+}
+
 static void *count_matches(void *arg) {
     for (int i = 0; i < 2000; i++) *(int *)arg += pattern_is_in("^(a|b)+c$", i % 2 ? "abc" : "ab");
     return NULL;
