@@ -262,6 +262,7 @@ static void settle(actor_t *me) {
     store_serve_reads(me);
     store_flush_watches(me);
     if (s->stopping) return;
+    mvcc_drop_recent(s->mvcc);
     store_prune_history(me);
     if (s->stopping) return;
     if (!s->disk_space.stalled && backlog_bytes(s->backlog)) store_drain_backlog(me);

@@ -233,6 +233,24 @@ static void note_head(mvcc_t *m, const change_t *change) {
         heads_put(&m->heads, change->key, &change->head);
 }
 
+void mvcc_drop_recent(mvcc_t *m) {
+    vec_reset(&m->recent.ops);
+    arena_clear(&m->recent.arena);
+    m->recent.after = m->recent.until;
+}
+
+// Leaves the operations and the batch empty.
+static void keep_as_recent(mvcc_t *m) {
+    mvcc_drop_recent(m);
+    arena_t cleared = m->recent.arena;
+    kv_op_list_t empty = m->recent.ops;
+    m->recent.arena = m->batch;
+    m->recent.ops = m->ops;
+    m->recent.until = m->meta.revision;
+    m->batch = cleared;
+    m->ops = empty;
+}
+
 err_t mvcc_write_pending(mvcc_t *m, why_t *why) {
     assert(m->txn.len == 0);
     // The meta record goes with it: an entry that changed nothing moves the applied index all the
@@ -244,9 +262,8 @@ err_t mvcc_write_pending(mvcc_t *m, why_t *why) {
         return err;
     }
     for (size_t i = 0; i < m->pending.len; i++) note_head(m, &m->pending.at[i].change);
-    vec_reset(&m->ops);
     vec_reset(&m->pending);
-    arena_clear(&m->batch);
+    keep_as_recent(m);
     m->txn_ops = 0;
     return err;
 }
@@ -300,7 +317,7 @@ err_t mvcc_open(kv_t *kv, mvcc_t **ret_mvcc, why_t *why) {
     else if (err == ERR_OK && value.at && !keys_get_meta(value, &m->meta))
         err = why_set(why, ERR_CORRUPT, "the state's meta record is damaged");
     arena_clear(&m->batch);
-    m->deleted_at = m->meta.revision;
+    m->deleted_at = m->recent.after = m->recent.until = m->meta.revision;
     if (err == ERR_OK) err = load_heads(m, why);
     if (err != ERR_OK)
         mvcc_destroy(&m);
@@ -316,6 +333,8 @@ void mvcc_destroy(mvcc_t **mvcc) {
     vec_done(&m->pending);
     vec_done(&m->txn);
     arena_done(&m->batch);
+    vec_done(&m->recent.ops);
+    arena_done(&m->recent.arena);
     heads_done(&m->heads);
     free(m);
 }
@@ -381,43 +400,4 @@ err_t mvcc_flushed(mvcc_t *m, meta_t *ret_meta, why_t *why) {
 bool mvcc_is_refusal(err_t err) {
     return err == ERR_DEPOSED || err == ERR_COMPACTED || err == ERR_FUTURE_REVISION ||
            err == ERR_NOT_FOUND || err == ERR_INVALID || err == ERR_EXISTS || err == ERR_TOO_LARGE;
-}
-
-// ---- changes, for watches -----------------------------------------------------------------------
-err_t mvcc_changes(mvcc_t *m, arena_t *arena, revision_t from, uint32_t from_sub, size_t bytes_max,
-                   changes_t *ret_changes, why_t *why) {
-    if (from <= m->meta.compacted)
-        return why_set(why, ERR_COMPACTED, "revision %lld is compacted; the oldest kept is %lld",
-                       (long long)from, (long long)m->meta.compacted + 1);
-    VEC(change_t) found = {0};
-    *ret_changes = (changes_t){.next = m->meta.revision + 1};
-    size_t bytes = 0;
-    revision_t last = 0;
-    bytes_t key, value;
-    err_t err = kv_seek(m->kv, keys_change(arena, from, from_sub), why);
-    while (err == ERR_OK && kv_here(m->kv, &key, &value) && key.at[0] == KEYS_CHANGES) {
-        change_t change;
-        if (!keys_get_change(key, value, &change)) {
-            err = why_set(why, ERR_CORRUPT, "a change cannot be read");
-            break;
-        }
-        if (mvcc_part_ends(bytes, bytes_max, change.head.mod == last)) {
-            ret_changes->next = change.head.mod;
-            ret_changes->next_sub = change.head.mod == last ? change.head.sub : 0;
-            break;
-        }
-        last = change.head.mod;
-        bytes += value.len;
-        uint8_t *copy = arena_dup(arena, change.key.at, change.key.len + change.value.len);
-        change.key.at = copy;
-        change.value.at = copy + change.key.len;
-        vec_push(&found, change);
-        err = kv_next(m->kv, why);
-    }
-    if (err == ERR_OK) {
-        ret_changes->changes = arena_dup(arena, found.at, found.len * sizeof *found.at);
-        ret_changes->len = found.len;
-    }
-    vec_done(&found);
-    return err;
 }

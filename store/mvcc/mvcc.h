@@ -102,6 +102,8 @@ static inline bool mvcc_part_ends(size_t bytes, size_t bytes_max, bool within) {
 }
 err_t mvcc_changes(mvcc_t *mvcc, arena_t *arena, revision_t from, uint32_t from_sub,
                    size_t bytes_max, changes_t *ret_changes, why_t *why) MUST_USE;
+// Frees the copy of the last commit that mvcc_changes uses. Call it when the watchers are served.
+void mvcc_drop_recent(mvcc_t *mvcc);
 // The key as it was at `revision`; found = false: it was not there, or that is forgotten.
 err_t mvcc_get_at(mvcc_t *mvcc, arena_t *arena, bytes_t key, revision_t revision, bool *ret_found,
                   change_t *ret_change, why_t *why) MUST_USE;

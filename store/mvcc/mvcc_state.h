@@ -9,6 +9,7 @@ typedef struct {
     change_t change; // the batch's arena
 } pending_t;
 typedef VEC(pending_t) pendings_t;
+typedef VEC(kv_op_t) kv_op_list_t;
 
 struct mvcc {
     kv_t *kv;
@@ -16,7 +17,7 @@ struct mvcc {
     heads_t heads;
     revision_t deleted_at; // newest revision with a deletion, or above it; what is committed
     arena_t batch;         // memory of everything below; cleared by the commit
-    VEC(kv_op_t) ops;      // the next kv write
+    kv_op_list_t ops;      // the next kv write
     pendings_t pending;    // keys changed by entries since the last commit
     pendings_t txn;        // keys changed by the transaction under way
     size_t txn_ops;        // ops before it: to undo it
@@ -24,6 +25,12 @@ struct mvcc {
     size_t reply_room;     // bytes that its answer may still take; SIZE_MAX: any
     size_t written;        // changes since the last look at what may be forgotten
     uint32_t pruned_sub;   // changes of revision pruned + 1 before this one are pruned, too
+    // The last kv write. Watchers that are up to date get their changes from it.
+    struct {
+        arena_t arena;
+        kv_op_list_t ops;
+        revision_t after, until; // it has all changes of these revisions
+    } recent;
 };
 
 static inline bytes_t bytes_of(ProtobufCBinaryData data) { return (bytes_t){data.data, data.len}; }

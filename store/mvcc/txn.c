@@ -111,19 +111,22 @@ bool mvcc_txn_is_read_only(const Store__TxnRequest *txn) {
     return mvcc_txn_only_deletes(txn) && !has_op(txn, STORE__OP__OP_DELETE);
 }
 
-// Does it look at more than single keys? Then walks must see the entries before it.
-static bool walks(const Store__TxnRequest *txn) {
+// Ranges read only what is written to the kv, so the entries before them must be written first.
+static bool compares_walk(const Store__TxnRequest *txn) {
     for (size_t i = 0; i < txn->n_compares; i++)
         if (txn->compares[i]->range_end.len) return true;
-    Store__Op **lists[] = {txn->then, txn->else_};
-    size_t lens[] = {txn->n_then, txn->n_else_};
-    for (size_t list = 0; list < 2; list++) {
-        for (size_t i = 0; i < lens[list]; i++) {
-            const Store__Op *op = lists[list][i];
-            if (op->op_case == STORE__OP__OP_RANGE) return true;
-            if (op->op_case == STORE__OP__OP_DELETE && op->delete_->range_end.len) return true;
-            if (op->op_case == STORE__OP__OP_TXN && walks(op->txn)) return true;
-        }
+    return false;
+}
+
+static bool ops_walk(Store__Op *const *ops, size_t len) {
+    for (size_t i = 0; i < len; i++) {
+        const Store__Op *op = ops[i];
+        const Store__TxnRequest *inner = op->op_case == STORE__OP__OP_TXN ? op->txn : NULL;
+        if (op->op_case == STORE__OP__OP_RANGE) return true;
+        if (op->op_case == STORE__OP__OP_DELETE && op->delete_->range_end.len) return true;
+        if (inner && (compares_walk(inner) || ops_walk(inner->then, inner->n_then) ||
+                      ops_walk(inner->else_, inner->n_else_)))
+            return true;
     }
     return false;
 }
@@ -229,7 +232,7 @@ static err_t one_compare(mvcc_t *m, arena_t *arena, const Store__Compare *compar
 }
 
 // ---- operations ---------------------------------------------------------------------------------
-static err_t run_txn(mvcc_t *m, arena_t *arena, const Store__TxnRequest *txn,
+static err_t run_txn(mvcc_t *m, arena_t *arena, const Store__TxnRequest *txn, bool is_outermost,
                      Store__TxnReply **ret_reply, why_t *why);
 
 static err_t take_room(mvcc_t *m, const ProtobufCMessage *part, why_t *why) {
@@ -313,12 +316,12 @@ static err_t run_op(mvcc_t *m, arena_t *arena, const Store__Op *op, Store__OpRep
         return err == ERR_OK ? take_room(m, &reply->range->base, why) : err;
     case STORE__OP__OP_TXN:
         reply->reply_case = STORE__OP_REPLY__REPLY_TXN;
-        return run_txn(m, arena, op->txn, &reply->txn, why);
+        return run_txn(m, arena, op->txn, false, &reply->txn, why);
     default: return why_set(why, ERR_INVALID, "an operation of no known sort");
     }
 }
 
-static err_t run_txn(mvcc_t *m, arena_t *arena, const Store__TxnRequest *txn,
+static err_t run_txn(mvcc_t *m, arena_t *arena, const Store__TxnRequest *txn, bool is_outermost,
                      Store__TxnReply **ret_reply, why_t *why) {
     bool holds = true;
     for (size_t i = 0; i < txn->n_compares && holds; i++) {
@@ -327,6 +330,11 @@ static err_t run_txn(mvcc_t *m, arena_t *arena, const Store__TxnRequest *txn,
     }
     Store__Op **ops = holds ? txn->then : txn->else_;
     size_t len = holds ? txn->n_then : txn->n_else_;
+    // A write of the API server reads only if it has lost a race, so most share one kv write.
+    if (is_outermost && m->ops.len && ops_walk(ops, len)) {
+        err_t err = mvcc_write_pending(m, why);
+        if (err != ERR_OK) return err;
+    }
     Store__TxnReply *reply = MSG_NEW(arena, Store__TxnReply, store__txn_reply__descriptor);
     reply->succeeded = holds;
     reply->replies = ARENA_ARRAY(arena, Store__OpReply *, len + 1);
@@ -362,13 +370,13 @@ static err_t check_epoch(mvcc_t *m, arena_t *arena, const Store__TxnRequest *txn
 err_t mvcc_txn(mvcc_t *m, arena_t *arena, const Store__TxnRequest *txn, Store__TxnReply **ret_reply,
                why_t *why) {
     err_t err = ERR_OK;
-    if (m->ops.len > MVCC_PENDING_OPS_MAX || (m->ops.len && walks(txn)))
+    if (m->ops.len > MVCC_PENDING_OPS_MAX || (m->ops.len && compares_walk(txn)))
         err = mvcc_write_pending(m, why);
     if (err != ERR_OK) return err;
     mvcc_begin(m);
     m->reply_room = txn->reply_bytes_max ? txn->reply_bytes_max : SIZE_MAX;
     err = check_epoch(m, arena, txn, why);
-    if (err == ERR_OK) err = run_txn(m, arena, txn, ret_reply, why);
+    if (err == ERR_OK) err = run_txn(m, arena, txn, true, ret_reply, why);
     mvcc_end(m, err == ERR_OK);
     return err;
 }
