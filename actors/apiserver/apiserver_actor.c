@@ -14,6 +14,7 @@
 #include "actors/apiserver/verbs/verbs.h"
 #include "runtime/actor/metrics.h"
 #include "runtime/actor/timeouts.h"
+#include "runtime/base/thread_pool.h"
 #include "runtime/base/version.h"
 #include "troupe/chaos.pb-c.h"
 #include "troupe/usage.pb-c.h"
@@ -50,6 +51,8 @@ const config_field_t apiserver_config[] = {
     FIELD("requestsMax", CONFIG_INT, jobs_max, 1, 1000000,
           "requests in progress; above it clients must retry"),
     FIELD("watchersMax", CONFIG_INT, watchers_max, 1, 10000000, "open watches"),
+    FIELD("threads", CONFIG_INT, threads, 0, THREAD_POOL_MAX,
+          "threads that validate requests; 0: half of the processors, at most 8"),
     FIELD("pkiDir", CONFIG_STRING, pki_dir, 0, 0,
           "folder of the cluster's CA and of the key for tokens of service accounts; empty: no "
           "tokens"),
@@ -224,6 +227,7 @@ static void stop(actor_t *me) {
     modules_stop(me);
     watchers_done(&s->watchers);
     allocs_done(&s->allocs);
+    imap_done(&s->conforming);
     rbac_index_done(&s->rbac);
     node_uses_done(&s->nodes);
     encryption_stop(&s->encryption);

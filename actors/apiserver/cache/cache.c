@@ -104,14 +104,16 @@ static blob_t *conforming_blob(cached_t *r, const kind_t *k) {
     if (blob) return blob;
     arena_t scratch = {0};
     ProtobufCMessage *obj = cached_object(&scratch, r);
+    const char *before = or_empty(((const Custom__Object *)obj)->content);
     custom_conform(&scratch, k, obj);
-    blob = msg_blob(obj);
+    blob =
+        streq(before, ((const Custom__Object *)obj)->content) ? blob_ref(r->blob) : msg_blob(obj);
     arena_done(&scratch);
-    if (bytes_eq(blob_bytes(blob), blob_bytes(r->blob))) {
-        blob_unref(&blob);
-        blob = blob_ref(r->blob);
-    }
     return add_form(r, form_id(k), blob)->blob;
+}
+
+void cached_set_conforming(cached_t *r, uint64_t kind_id) {
+    add_form(r, kind_id, blob_ref(r->blob));
 }
 
 bool cached_conforms(const cached_t *r, const kind_t *k) {

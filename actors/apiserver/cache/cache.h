@@ -125,6 +125,8 @@ const ProtobufCMessage *cached_setting(cached_t *r);
 blob_t *cached_blob(cached_t *r, const kind_t *asked);
 // Returns true if cached_blob has found that the schema of this custom kind changes nothing.
 bool cached_conforms(const cached_t *r, const kind_t *k);
+// Records the same without a check, for the `id` of a custom kind.
+void cached_set_conforming(cached_t *r, uint64_t kind_id);
 // Returns a Node, Pod or Namespace as proxies get it (node_routing.h, pod_routing.h); *borrowed*,
 // made on first use.
 blob_t *cached_routing(cached_t *r);

@@ -42,7 +42,10 @@ ProtobufCMessage *decide_unpack(deciding_t *d, const kind_t *k, ProtobufCBinaryD
 void decide_defaults(deciding_t *d, const kind_t *k, ProtobufCMessage *obj) {
     const Custom__Object *custom = object_is_custom(obj) ? (const Custom__Object *)obj : NULL;
     if (custom && d->defaulted_kind == k && d->defaulted_content == custom->content) return;
-    if (k->defaults) k->defaults(d->arena, obj);
+    if (custom && custom_schema(k))
+        object_meta(d->arena, obj); // custom_conform does the rest of the kind's defaults
+    else if (k->defaults)
+        k->defaults(d->arena, obj);
     if (!custom) return;
     custom_conform(d->arena, k, obj);
     d->defaulted_kind = k;

@@ -129,6 +129,7 @@ typedef struct {
     Store__TxnRequest *txn; // fence not yet filled in
     blob_t *value;          // *owned*: obj in stored form; the txn borrows its bytes
     bool changes_others;    // WRITE: changes other objects, too, as a quota that is charged
+    bool conforms;          // WRITE: as in present_t
     const call_t *calls;
     size_t calls_len;
     warnings_t warnings; // REPLY, WRITE: what the answer tells besides

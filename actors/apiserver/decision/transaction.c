@@ -142,6 +142,11 @@ static bool leads_to_deletions(const deciding_t *d) {
             msg_int_at(d->obj, scale->spec_replicas, &after) && after < before);
 }
 
+static bool is_known_to_conform(const deciding_t *d) {
+    if (d->defaulted_kind != d->r->stored || !custom_schema(d->r->stored)) return false;
+    return streq(d->defaulted_content, or_empty(((const Custom__Object *)d->obj)->content));
+}
+
 void decide_put(deciding_t *d, Api__Outcome outcome, const alloc_plan_t *allocs) {
     if (d->r->dry_run) {
         decide_reply(d, d->obj, outcome);
@@ -162,12 +167,14 @@ void decide_put(deciding_t *d, Api__Outcome outcome, const alloc_plan_t *allocs)
     const char *key = txn_begin_write(d, allocs, &b);
     txn_put(&b, key, blob_bytes(value), lease);
     b.txn->frees_space = leads_to_deletions(d);
+    bool conforms = is_known_to_conform(d);
     *d->out = (decision_t){.kind = DECISION_WRITE,
                            .obj = d->obj,
                            .outcome = outcome,
                            .txn = b.txn,
                            .value = x_steal(&value),
-                           .changes_others = d->also_len > 0};
+                           .changes_others = d->also_len > 0,
+                           .conforms = conforms};
 }
 
 void decide_remove(deciding_t *d) {

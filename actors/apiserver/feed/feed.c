@@ -74,6 +74,7 @@ static void load_from(actor_t *me, int64_t revision) {
     leases_reset(me);
     cache_reset(&s->cache, revision);
     allocs_reset(&s->allocs);
+    imap_done(&s->conforming);
     encryption_forget(&s->encryption);
     rbac_index_done(&s->rbac);
     node_uses_done(&s->nodes);
@@ -229,6 +230,9 @@ static void take_event(actor_t *me, const Store__Event *event) {
     bool is_gone = event->deleted || (k == &secret_kind && !value.at);
     change_t *ch = is_gone ? cache_remove(&s->cache, k, path, kv->mod_revision)
                            : cache_put(&s->cache, k, path, value, kv->mod_revision);
+    uintptr_t conforms_to =
+        kind_is_custom(k) ? (uintptr_t)imap_remove(&s->conforming, (uint64_t)kv->mod_revision) : 0;
+    if (ch && ch->now && conforms_to) cached_set_conforming(ch->now, conforms_to);
     update_rights(me, k, path, event->deleted ? (bytes_t){0} : value);
     // The `kubernetes` service and the first namespaces come back when somebody deletes them.
     if (event->deleted) s->first_objects_done = false;

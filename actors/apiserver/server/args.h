@@ -20,4 +20,5 @@ typedef struct {
     bool without_first_objects;  // do not make the namespaces and the kubernetes service
     config_strings_t disabled_plugins; // of admission, by name
     bool restarts_when_cut_off;        // by a fault; see lasting.c
+    int64_t threads;                   // as for thread_pool_new
 } apiserver_args_t;

@@ -417,7 +417,6 @@ static void jobs_on_txn_failed(actor_t *me, uint64_t id, err_t err, const char *
 }
 
 static void jobs_run(actor_t *me) {
-    enum { SLICE_STEPS = 1000 * 1000 };
     server_t *s = actor_state(me);
     if (!s->feed.is_ready) return;
     // A job that is queued again goes to the end of the queue, and waits for the next round.

@@ -40,6 +40,7 @@ typedef enum {
     JOB_WAITS_STORE,
     JOB_WAITS_RETRY, // until retry_at_ms
     JOB_WAITS_OTHERS,
+    JOB_WAITS_DECISION, // until the end of the round (decisions.c)
     JOB_RUNNABLE,
 } job_state_t;
 

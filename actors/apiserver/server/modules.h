@@ -14,6 +14,7 @@
     ROW(SHARED_KEYS, shared_keys_module)           \
     ROW(LEASES, leases_module)                     \
     ROW(JOBS, jobs_module)                         \
+    ROW(DECISIONS, decisions_module)               \
     ROW(HISTORY, history_module)                   \
     ROW(WATCHES, watches_module)                   \
     ROW(LEADERS, leaders_module)                   \

@@ -2,6 +2,7 @@
 #include "actors/apiserver/admission/admission.h"
 #include "actors/apiserver/server/server.h"
 #include "runtime/actor/timeouts.h"
+#include <pthread.h>
 
 present_t request_present(actor_t *me, const request_t *r) {
     server_t *s = actor_state(me);
@@ -23,9 +24,17 @@ present_t request_present(actor_t *me, const request_t *r) {
 
 // ---- objects that admission looks up -----------------------------------------------------------
 typedef struct {
-    actor_t *me;
+    const cache_t *cache;
+    arena_t *arena;
     bool is_used;
 } present_lookup_t;
+
+// Decisions run on several threads, and a lookup counts references and keeps unpacked objects.
+static pthread_mutex_t lookup_lock = PTHREAD_MUTEX_INITIALIZER;
+
+static void unlock(const int *locked) { pthread_mutex_unlock(&lookup_lock); }
+// Holds the lock to the end of the block, also if the budget runs out.
+#define LOCK_LOOKUPS() const int locked CLEANUP(unlock) = pthread_mutex_lock(&lookup_lock)
 
 // Pods are many and seldom looked up, so the cache does not keep them unpacked.
 static const ProtobufCMessage *object_of(arena_t *arena, cached_t *cached) {
@@ -36,21 +45,22 @@ static const ProtobufCMessage *object_of(arena_t *arena, cached_t *cached) {
 static const ProtobufCMessage *find_object(void *arg, const kind_t *k, const char *ns,
                                            const char *name) {
     present_lookup_t *lookup = arg;
-    const server_t *s = actor_state(lookup->me);
     lookup->is_used = true;
-    cached_t *cached = cache_get(&s->cache, k, keys_path(actor_arena(lookup->me), k, ns, name));
-    return cached ? object_of(actor_arena(lookup->me), cached) : NULL;
+    cached_t *cached = cache_get(lookup->cache, k, keys_path(lookup->arena, k, ns, name));
+    if (!cached) return NULL;
+    LOCK_LOOKUPS();
+    return object_of(lookup->arena, cached);
 }
 
 static found_t list_objects(void *arg, const kind_t *k, const char *ns) {
     present_lookup_t *lookup = arg;
-    const server_t *s = actor_state(lookup->me);
-    arena_t *arena = actor_arena(lookup->me);
-    cached_list_t cached CLEANUP(cached_list_done) = {0};
+    arena_t *arena = lookup->arena;
     lookup->is_used = true;
-    if (!cache_has_any(&s->cache, k)) return (found_t){0};
-    err_t err = cache_snapshot(&s->cache, k, *ns ? arena_printf(arena, "%s/", ns) : "", NULL, 0, 0,
-                               &cached);
+    if (!cache_has_any(lookup->cache, k)) return (found_t){0};
+    LOCK_LOOKUPS();
+    cached_list_t cached CLEANUP(cached_list_done) = {0};
+    err_t err = cache_snapshot(lookup->cache, k, *ns ? arena_printf(arena, "%s/", ns) : "", NULL, 0,
+                               0, &cached);
     assert(err == ERR_OK); // the present is always there
     const ProtobufCMessage **at = ARENA_ARRAY(arena, const ProtobufCMessage *, cached.len + 1);
     for (size_t i = 0; i < cached.len; i++)
@@ -70,10 +80,14 @@ bool world_was_searched(const world_t *world) {
     return ((const present_lookup_t *)world->lookup_arg)->is_used;
 }
 
+void world_set_arena(world_t *world, arena_t *arena) {
+    ((present_lookup_t *)world->lookup_arg)->arena = arena;
+}
+
 world_t request_world(actor_t *me, const request_t *r) {
     server_t *s = actor_state(me);
     present_lookup_t *lookup = ARENA_NEW(actor_arena(me), present_lookup_t);
-    *lookup = (present_lookup_t){.me = me};
+    *lookup = (present_lookup_t){.cache = &s->cache, .arena = actor_arena(me)};
     int64_t toleration_s =
         timeout_or(s->args.default_toleration_seconds, actor_timeouts(me)->toleration_s);
     world_t world = {

@@ -21,9 +21,10 @@ enum {
     PROGRESS_AGAIN_MS = 300,      // of that wait, then the store is asked again how far it is
     RETRY_MS = 25,                // before the store is asked again: a leader is found soon
     FEED_RETRY_MAX_MS = 200,
-    FEED_PAGE = 300,     // objects per page while loading: one page per round
-    SLICE_REQUESTS = 64, // decisions per round, ≈ 40 µs each
-    SLICE_OBJECTS = 400, // objects unpacked per round by lists and watches, ≈ 5 µs each
+    FEED_PAGE = 300,           // objects per page while loading: one page per round
+    SLICE_REQUESTS = 64,       // decisions per round, ≈ 40 µs each
+    SLICE_STEPS = 1000 * 1000, // of their budgets; then the round begins no further decision
+    SLICE_OBJECTS = 400,       // objects unpacked per round by lists and watches, ≈ 5 µs each
     LIST_REPLY_MAX_BYTES = 4 << 20,
     RELAYS_MAX = 1024,
 };
@@ -43,6 +44,9 @@ struct server {
     cache_t cache;
     allocs_t allocs;
     watchers_t watchers;
+    // Own writes of custom objects that are not in the cache yet, and fit the schema of their kind:
+    // revision -> the id of that kind.
+    imap_t conforming;
 
     struct {
         uint64_t stream; // the store's watch; 0: none
@@ -76,6 +80,19 @@ const char *refusal_text(actor_t *me); // "" while the store answers
 present_t request_present(actor_t *me, const request_t *r);
 world_t request_world(actor_t *me, const request_t *r);
 bool world_was_searched(const world_t *world); // the decision rests on other cached objects
+void world_set_arena(world_t *world, arena_t *arena); // for the objects that a decision looks up
+
+// ---- decisions.c --------------------------------------------------------------------------------
+typedef struct {
+    request_t request;
+    present_t present;
+    world_t world; // from request_world
+} decision_input_t;
+typedef void decided_fn(actor_t *me, job_t *job, const decision_input_t *input,
+                        decision_t *decision);
+// Decides the request and calls `on_decided` in this round, unless the job ends before. If the
+// round has no time left, the job runs again instead.
+void decisions_add(actor_t *me, job_t *job, decision_input_t *input, decided_fn *on_decided);
 
 // ---- turns.c: writes that also change a quota or a disruption budget, one a namespace -----------
 bool turn_take(actor_t *me, const job_t *job, const char *ns); // false: the job runs again later

@@ -16,6 +16,7 @@
 #include "actors/apiserver/server/commands.h"
 #include "actors/apiserver/verbs/verbs.h"
 #include "actors/apiserver/write/stages.h"
+#include "runtime/api/custom.h"
 #include "runtime/api/message/packed.h"
 #include "runtime/base/canary.h"
 
@@ -44,9 +45,10 @@ typedef struct {
     size_t warnings_len;
     Api__Outcome outcome;
     fresh_t fresh;
-    bool rests_on_cache; // the last decision looked at other cached objects
-    char *turn;          // the namespace where it writes alone, or will
-    int64_t wrote;       // revision of its write
+    bool rests_on_cache;  // the last decision looked at other cached objects
+    char *turn;           // the namespace where it writes alone, or will
+    int64_t wrote;        // revision of its write
+    uint64_t conforms_to; // the id of the custom kind whose schema `value` fits; 0: not known
 } request_work_t;
 
 // ---- life ---------------------------------------------------------------------------------------
@@ -194,6 +196,7 @@ static void write_txn(actor_t *me, job_t *job, const request_t *r, decision_t *d
     if (decision->answer) work->answer = msg_blob(decision->answer);
     blob_unref(&work->value);
     work->value = x_steal(&decision->value);
+    work->conforms_to = decision->conforms ? ((const custom_kind_t *)r->stored)->id : 0;
     if (!job->is_unknown) work->sent_after = ((server_t *)actor_state(me))->cache.revision;
     job_send(me, job, &r->who, decision->txn);
 }
@@ -204,7 +207,9 @@ static bool read_request(actor_t *me, job_t *job, request_t *r) {
     enum { LARGE_BYTES = 64 * 1024 };
     size_t used_before = actor_arena(me)->used;
     const server_t *s = actor_state(me);
-    const ProtobufCMessage *body = job_body(me, job);
+    const ProtobufCMessage *body = msg_unpack_view(actor_arena(me), job->body_type,
+                                                   blob_bytes(job->body)); // `r` needs the job
+    assert(body); // it was unpacked when it came
     identity_t who;
     const Meta__Status *status = job_authenticate(me, job, body, &who);
     const rights_t *rights = job->type == &swept_job ? NULL : &s->rights;
@@ -364,6 +369,22 @@ static bool reply_cached(actor_t *me, job_t *job, const request_t *r) {
     return true;
 }
 
+static void on_decided(actor_t *me, job_t *job, const decision_input_t *input,
+                       decision_t *decision) {
+    const request_t *r = &input->request;
+    actor_set_trace(me, job->trace_id);
+    keep_warnings(job->work, &decision->warnings);
+    ((request_work_t *)job->work)->rests_on_cache = world_was_searched(&input->world);
+    switch (decision->kind) {
+    case DECISION_FAIL: job_fail_warned(me, job, decision->status, &decision->warnings); break;
+    case DECISION_REPLY:
+        reply(me, job, r, decision->obj, decision->revision, decision->outcome);
+        break;
+    case DECISION_WRITE: write_txn(me, job, r, decision); break;
+    case DECISION_CALL: perform(me, job, r, decision); break;
+    }
+}
+
 static void run(actor_t *me, job_t *job) {
     if (!job->work) job->work = NEW(request_work_t);
     request_t r;
@@ -386,18 +407,7 @@ static void run(actor_t *me, job_t *job) {
         job_fail(me, job, ERR_CORRUPT, "the stored object is unreadable");
         return;
     }
-    world_t world = world_of(me, job, &r);
-    decision_t decision = request_decide_within_budget(actor_arena(me), &r, &present, &world);
-    keep_warnings(job->work, &decision.warnings);
-    ((request_work_t *)job->work)->rests_on_cache = world_was_searched(&world);
-    switch (decision.kind) {
-    case DECISION_FAIL: job_fail_warned(me, job, decision.status, &decision.warnings); break;
-    case DECISION_REPLY:
-        reply(me, job, &r, decision.obj, decision.revision, decision.outcome);
-        break;
-    case DECISION_WRITE: write_txn(me, job, &r, &decision); break;
-    case DECISION_CALL: perform(me, job, &r, &decision); break;
-    }
+    decisions_add(me, job, &(decision_input_t){r, present, world_of(me, job, &r)}, on_decided);
 }
 
 // ---- answers of the store -----------------------------------------------------------------------
@@ -447,9 +457,12 @@ static void learn(actor_t *me, job_t *job, const Store__TxnReply *reply) {
 
 static void on_txn(actor_t *me, job_t *job, const Store__TxnReply *answer) {
     request_work_t *work = job->work;
+    server_t *s = actor_state(me);
     if (answer->succeeded && !job->only_reads) {
         request_t r;
         work->wrote = answer->revision;
+        if (work->conforms_to && s->feed.is_ready && answer->revision > s->cache.revision)
+            imap_put(&s->conforming, (uint64_t)answer->revision, (void *)work->conforms_to);
         if (finish_packed(me, job, answer->revision)) return;
         if (read_request(me, job, &r)) finish_write(me, job, &r, answer->revision);
         return;
