@@ -89,7 +89,8 @@ static tls_options_t tls_options(actor_t *me, const pki_pair_t *pair) {
                            .port = (uint16_t)g->args.port,
                            .cert = chain,
                            .key = pair->key,
-                           .client_ca = pki_ca_cert(g->ca)};
+                           .client_ca = pki_ca_cert(g->ca),
+                           .pool = g->pool};
 }
 
 // Replaces *pem by `before` and the file's content, unless `path` is empty.

@@ -5,6 +5,7 @@
 //     tables.h          the tables of routes and of modules
 //     stages.c          the table of stages that each request passes before its handler
 //     requests.c        the life of a request; passes timers and replies to its handler
+//     steps.c           decodes and encodes on several threads
 //     uploads.c         receives large bodies
 //     memory.c          the shares of users in connections and memory
 //     replies.c         sends answers
@@ -127,6 +128,7 @@ typedef struct {
     auditor_t auditor;
     informers_t informers; // modules add theirs in `start`, with a tag from gateway_tag
     http_server_t *http;   // NULL: the port is not open yet
+    thread_pool_t *pool;   // NULL: the dispatcher is the only thread
     encode_cache_t written;
     shares_t charges;            // see gateway_charge
     memory_pool_t bodies, lists; // see uploads.c and routes/lists.c
@@ -170,6 +172,15 @@ gateway_stage_fn gateway_authenticate, gateway_admit, gateway_take_seat, gateway
 gateway_stage_fn gateway_review_token_file, gateway_review_oidc;
 void gateway_continue(actor_t *me, gateway_request_t *r);      // runs the remaining stages
 const char *gateway_query(const void *http, const char *name); // http_query, for pure functions
+
+// ---- steps (steps.c) ----------------------------------------------------------------------------
+typedef struct {
+    // May run on another thread. It changes nothing but `r` and `arg`.
+    void (*compute)(gateway_request_t *r, void *arg);
+    void (*finish)(actor_t *me, gateway_request_t *r, void *arg);
+} gateway_step_t;
+// Runs both functions at the end of this round, unless the request is answered or gone by then.
+void gateway_add_step(actor_t *me, gateway_request_t *r, const gateway_step_t *step, void *arg);
 
 // ---- what modules do for others -----------------------------------------------------------------
 // Returns the name and groups of the user that has sent a request (authorize.c).

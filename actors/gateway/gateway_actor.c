@@ -58,6 +58,8 @@ const config_field_t gateway_config[] = {
           "requests in progress; above it users wait for their turn"),
     FIELD("watchesMax", CONFIG_INT, watches_max, 1, 1000000,
           "watches and logs that one user may have open; further ones are answered with 429"),
+    FIELD("threads", CONFIG_INT, threads, 0, THREAD_POOL_MAX,
+          "threads that decode, encode and encrypt; 0: half of the processors, at most 8"),
     FIELD("auditPolicy", CONFIG_STRING, audit_policy, 0, 0,
           "file with a Policy of audit.k8s.io/v1; empty: there is no audit log"),
     FIELD("auditLog", CONFIG_STRING, audit_log, 0, 0, "file of the audit log"),
@@ -217,6 +219,7 @@ static void settle(actor_t *me) {
 static err_t start(actor_t *me, const void *args, why_t *why) {
     gateway_state_t *g = actor_state(me);
     g->args = args ? *(const gateway_args_t *)args : gateway_args_default;
+    g->pool = g->written.pool = thread_pool_new("gateway-pool", (size_t)g->args.threads);
     g->modules = mem_new(LENGTH_OF(modules) * sizeof(void *));
     for (size_t i = 0; i < LENGTH_OF(modules); i++)
         if (modules[i]->state_size) g->modules[i] = mem_new(modules[i]->state_size);
@@ -249,6 +252,7 @@ static void stop(actor_t *me) {
     imap_done(&g->requests);
     imap_done(&g->upgraded);
     encode_cache_done(&g->written);
+    thread_pool_destroy(&g->pool);
     auditor_close(&g->auditor);
     pki_close(&g->ca);
     jwt_key_close(&g->token_key);

@@ -23,6 +23,7 @@ typedef struct {
     const char *cert_file, *key_file;          // shown to clients; "" or NULL: one of the CA
     const char *client_ca_file;                // trusted beside the CA; "" or NULL: none
     int64_t listener_fd;                       // an inherited socket in place of address and port
+    int64_t threads;                           // as for thread_pool_new
 } gateway_args_t;
 
 extern const gateway_args_t gateway_args_default;

@@ -1,5 +1,6 @@
 // kinds - the gateway's custom kinds. An API server is asked before each request that is about them
-// or that lists kinds; while nothing has changed, its answer is a few bytes.
+// or that lists kinds; while nothing has changed, its answer is a few bytes. The requests of one
+// round share one question.
 #include "actors/gateway/tables.h"
 #include "runtime/base/log.h"
 #include "runtime/client/kinds_reply.h"
@@ -7,8 +8,15 @@
 enum { KINDS_TIMEOUT_MS = 3 * 1000 }; // then the answer is made of the kinds that are known
 
 typedef struct {
+    uint64_t request;
+    uint64_t question; // the number of the first one that is sent after the request came
+} kinds_waiter_t;
+
+typedef struct {
     const scheme_t *scheme; // one reference
     kinds_reply_t reply;
+    VEC(kinds_waiter_t) waiters; // in the order of their questions
+    uint64_t asked;              // the number of the last question
 } gateway_kinds_t;
 
 static gateway_kinds_t *state_of(actor_t *me) { return gateway_module_state(me, &kinds_module); }
@@ -35,18 +43,26 @@ static bool needs_kinds(const gateway_request_t *r) {
     }
 }
 
-static void ask_kinds(actor_t *me, const gateway_request_t *r) {
+static void ask_kinds(actor_t *me, uint64_t question) {
     Api__ListKinds ask = API__LIST_KINDS__INIT;
     ask.custom_only = true;
     ask.known = kinds_reply_state(&state_of(me)->reply);
-    actor_ask(me, API_SERVER, &ask.base, KINDS_TIMEOUT_MS, gateway_tag(&kinds_module, r->id));
+    actor_ask(me, API_SERVER, &ask.base, KINDS_TIMEOUT_MS, gateway_tag(&kinds_module, question));
 }
 
 bool gateway_await_kinds(actor_t *me, gateway_request_t *r) {
     if (!needs_kinds(r)) return true;
+    gateway_kinds_t *kinds = state_of(me);
     r->lacks_kinds = !actor_is_known(me, API_SERVER);
-    if (!r->lacks_kinds) ask_kinds(me, r);
+    if (!r->lacks_kinds) vec_push(&kinds->waiters, ((kinds_waiter_t){r->id, kinds->asked + 1}));
     return r->lacks_kinds;
+}
+
+static bool ask_for_waiters(actor_t *me) {
+    gateway_kinds_t *kinds = state_of(me);
+    if (kinds->waiters.len && kinds->waiters.at[kinds->waiters.len - 1].question > kinds->asked)
+        ask_kinds(me, ++kinds->asked);
+    return false;
 }
 
 // False: a part of them is missing.
@@ -64,16 +80,26 @@ static bool learn(gateway_kinds_t *kinds, const Api__Kinds *answer) {
     return true;
 }
 
-static void on_message(actor_t *me, uint64_t id, const ProtobufCMessage *body) {
+// A request that goes on may let others begin, and these are added to the waiters.
+static void on_message(actor_t *me, uint64_t question, const ProtobufCMessage *body) {
+    gateway_kinds_t *kinds = state_of(me);
     bool has_failed = body->descriptor != &api__kinds__descriptor;
-    bool has_all = has_failed || learn(state_of(me), (const Api__Kinds *)body);
-    gateway_request_t *r = gateway_find(me, id);
-    if (!r) return; // its client is gone
-    r->lacks_kinds = has_failed;
-    if (has_all)
+    bool has_all = has_failed || learn(kinds, (const Api__Kinds *)body), is_awaited = false;
+    size_t kept = 0;
+    for (size_t i = 0; i < kinds->waiters.len; i++) {
+        kinds_waiter_t waiter = kinds->waiters.at[i];
+        gateway_request_t *r = gateway_find(me, waiter.request);
+        if (!r) continue; // its client is gone
+        is_awaited |= waiter.question == question;
+        if (waiter.question != question || !has_all) {
+            kinds->waiters.at[kept++] = waiter;
+            continue;
+        }
+        r->lacks_kinds = has_failed;
         gateway_continue(me, r);
-    else
-        ask_kinds(me, r);
+    }
+    kinds->waiters.len = kept;
+    if (is_awaited && !has_all) ask_kinds(me, question);
 }
 
 static err_t start(actor_t *me, why_t *why) {
@@ -84,7 +110,11 @@ static err_t start(actor_t *me, why_t *why) {
 static void stop(actor_t *me) {
     scheme_unref(&state_of(me)->scheme);
     kinds_reply_done(&state_of(me)->reply);
+    vec_done(&state_of(me)->waiters);
 }
 
-const gateway_module_t kinds_module = {
-    .state_size = sizeof(gateway_kinds_t), .start = start, .on_message = on_message, .stop = stop};
+const gateway_module_t kinds_module = {.state_size = sizeof(gateway_kinds_t),
+                                       .start = start,
+                                       .on_message = on_message,
+                                       .after_http = ask_for_waiters,
+                                       .stop = stop};

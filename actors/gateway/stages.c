@@ -106,19 +106,18 @@ static bool choose_text(gateway_request_t *r) {
     return true;
 }
 
-static bool read_body(actor_t *me, gateway_request_t *r) {
-    if (r->handler != &objects_route || r->refusal) return true;
+static void translate_request(gateway_request_t *r, void *wall_ms) {
     const rest_call_t call = {.scheme = r->form.scheme,
                               .method = r->http->method,
                               .content_type = http_request_header(r->http, "Content-Type"),
                               .user_agent = http_request_header(r->http, "User-Agent"),
                               .body = r->http->body,
-                              .now_wall_ms = actor_wall_ms(me),
+                              .now_wall_ms = *(const int64_t *)wall_ms,
                               .query = gateway_query,
                               .query_all = query_all,
                               .arg = r->http};
     r->refusal = translate_within_budget(gateway_body_arena(r), &r->route, &call, &r->translated);
-    if (r->refusal) return true;
+    if (r->refusal) return;
     const kind_t *k = r->translated.kind;
     bool is_review = k->strategy & STRATEGY_ANSWERED;
     if ((is_review && r->form.media.shape != SHAPE_OBJECT) ||
@@ -126,7 +125,20 @@ static bool read_body(actor_t *me, gateway_request_t *r) {
         r->refusal = refuse_accept(r, true);
     else
         r->refusal = answer_check_shape(&r->arena, &r->form, &r->translated);
-    return true;
+}
+
+static void on_translated(actor_t *me, gateway_request_t *r, void *arg) { gateway_continue(me, r); }
+
+static bool read_body(actor_t *me, gateway_request_t *r) {
+    static const gateway_step_t step = {translate_request, on_translated};
+    if (r->handler != &objects_route || r->refusal) return true;
+    int64_t wall_ms = actor_wall_ms(me);
+    if (!r->http->body.len) {
+        translate_request(r, &wall_ms);
+        return true;
+    }
+    gateway_add_step(me, r, &step, arena_dup(actor_arena(me), &wall_ms, sizeof wall_ms));
+    return false;
 }
 
 // ---- the table ----------------------------------------------------------------------------------

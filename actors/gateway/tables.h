@@ -15,7 +15,7 @@
     ROW(pages_route) /* matches every path, so it is the last row */
 
 // Modules start in this order, and stop in the opposite one. requests_module is the first, so the
-// id of a request is a tag.
+// id of a request is a tag. steps_module and kinds_module follow all that can let a request go on.
 #define GATEWAY_MODULES(ROW)    \
     ROW(requests_module)        \
     ROW(listener_module)        \
@@ -25,7 +25,6 @@
     ROW(memory_module)          \
     ROW(uploads_module)         \
     ROW(audit_module)           \
-    ROW(kinds_module)           \
     ROW(schemas_module)         \
     ROW(certificates_module)    \
     ROW(virtual_address_module) \
@@ -33,6 +32,8 @@
     ROW(extensions_module)      \
     ROW(presence_module)        \
     ROW(lists_module)           \
+    ROW(steps_module)           \
+    ROW(kinds_module)           \
     ROW(request_metrics_module) \
     ROW(gateway_watches_module)
 

@@ -19,6 +19,8 @@ enum {
     SUBJECT_KEPT_MS = 1000, // a certificate that expires is accepted for so much longer
     ORGANIZATIONS_MAX = 64,
     UNSENT_MAX_BYTES = 8 << 20, // all connections together; above it a batch is one record
+    TURNS_MAX = 16,             // connections that a thread pool gets at once
+    TURN_KEPT_BYTES = 64 * 1024,
 };
 
 // AES-128 comes first, as in Kubernetes: it is the fastest. So is X25519, for which nearly all
@@ -54,10 +56,18 @@ struct tls_link {
     ip_t peer;
     size_t index; // in tls->links
     byte_queue_t received, to_client;
+    text_t *sealed;        // where GnuTLS writes: a buffer of one of tls->turns
     tls_subject_t subject; // common_name NULL: not checked yet
     int64_t subject_ms;
     arena_t arena; // of the subject
 };
+
+// The output of one connection in tls_send.
+typedef struct {
+    tls_link_t *link;
+    tls_output_t output;
+    text_t plain, sealed;
+} tls_turn_t;
 
 struct tls {
     int epoll, listener;
@@ -74,7 +84,9 @@ struct tls {
     imap_t by_address;            // address_key -> size_t *, owned: anonymous connections
     size_t anonymous;             // their sum
     size_t unsent_bytes;          // in `to_client` of all connections
-    text_t plain, sealed;         // of the connection whose turn it is
+    tls_turn_t turns[TURNS_MAX];  // without a pool only the first is used
+    thread_pool_t *pool;
+    int64_t turn_ns;
     uint8_t batch[RECEIVE_BYTES];
 };
 
@@ -159,7 +171,7 @@ size_t tls_batch_bytes(const tls_link_t *l) {
 
 // ---- a connection's life ------------------------------------------------------------------------
 static ssize_t on_push(gnutls_transport_ptr_t link, const void *at, size_t len) {
-    text_addn(&((tls_link_t *)link)->tls->sealed, at, len);
+    text_addn(((tls_link_t *)link)->sealed, at, len);
     return (ssize_t)len;
 }
 
@@ -213,6 +225,7 @@ static void accept_one(tls_t *t, int fd, ip_t peer, int64_t now_ms) {
     tls_link_t *l = NEW(tls_link_t);
     *l = (tls_link_t){.tls = t, .fd = fd, .since_ms = now_ms, .peer = peer, .index = t->links.len};
     l->accepted_ms = now_ms;
+    l->sealed = &t->turns[0].sealed;
     count_anonymous(l);
     gnutls_init(&l->session, GNUTLS_SERVER | GNUTLS_NONBLOCK | GNUTLS_NO_SIGNAL);
     gnutls_priority_set(l->session, t->priorities);
@@ -248,7 +261,7 @@ static void accept_some(tls_t *t, int64_t now_ms) {
 // ---- bytes --------------------------------------------------------------------------------------
 // Sends what GnuTLS has written.
 static void send_sealed(tls_link_t *l) {
-    text_t *sealed = &l->tls->sealed;
+    text_t *sealed = l->sealed;
     if (!byte_queue_send(&l->to_client, l->fd, (bytes_t){(const uint8_t *)sealed->at, sealed->len}))
         l->is_over = true;
     text_reset(sealed);
@@ -257,8 +270,8 @@ static void send_sealed(tls_link_t *l) {
 // No record of TLS begins with a capital letter, and each method of HTTP does.
 static bool refuse_plain_http(tls_link_t *l, uint8_t first) {
     if (first < 'A' || first > 'Z') return false;
-    text_add(&l->tls->sealed, "HTTP/1.0 400 Bad Request\r\n\r\n"
-                              "Client sent an HTTP request to an HTTPS server.\n");
+    text_add(l->sealed, "HTTP/1.0 400 Bad Request\r\n\r\n"
+                        "Client sent an HTTP request to an HTTPS server.\n");
     send_sealed(l);
     l->is_over = true;
     return true;
@@ -316,31 +329,44 @@ void tls_receive(tls_t *t, int64_t now_ms) {
     }
 }
 
-static tls_output_t send_output(tls_link_t *l) {
-    text_t *plain = &l->tls->plain;
-    tls_output_t output = l->handler->give(l->state, plain);
+// Runs in the pool, and changes nothing but its turn and its link.
+static void send_turn(void *arg, size_t item, size_t thread) {
+    tls_turn_t *turn = (tls_turn_t *)arg + item;
+    tls_link_t *l = turn->link;
+    const text_t *plain = &turn->plain;
+    text_t *usual = l->sealed;
+    l->sealed = &turn->sealed;
     for (size_t at = 0; at < plain->len && !l->is_over;) {
         ssize_t sent = gnutls_record_send(l->session, plain->at + at, plain->len - at);
         l->is_over = sent <= 0;
         at += (size_t)sent;
     }
     l->has_moved |= plain->len > 0;
-    text_reset(plain);
-    l->server_has_ended = output == TLS_OUTPUT_LAST;
+    l->server_has_ended = turn->output == TLS_OUTPUT_LAST;
     if (l->server_has_ended) gnutls_bye(l->session, GNUTLS_SHUT_WR);
     send_sealed(l);
-    return output;
+    l->sealed = usual;
 }
 
-// False: the connection is over.
-static bool go_on(tls_link_t *l) {
+// Returns false if the connection is over.
+static bool begin_turn(tls_link_t *l) {
     size_t before = byte_queue_len(&l->to_client);
     if (l->is_over || !byte_queue_flush(&l->to_client, l->fd)) return false;
     l->has_moved |= byte_queue_len(&l->to_client) < before;
     open_records(l);
-    bool is_open = l->handler && !l->server_has_ended;
     l->is_due = false; // what happens from here on needs another turn
-    bool has_more = is_open && !byte_queue_len(&l->to_client) && send_output(l) == TLS_OUTPUT_MORE;
+    return true;
+}
+
+// Returns true if the handler has something to send.
+static bool fill_turn(tls_link_t *l, tls_turn_t *turn) {
+    if (!l->handler || l->server_has_ended || byte_queue_len(&l->to_client)) return false;
+    turn->link = l;
+    turn->output = l->handler->give(l->state, &turn->plain);
+    return turn->plain.len || turn->output != TLS_OUTPUT_ALL;
+}
+
+static void end_turn(tls_link_t *l, bool has_more) {
     count_unsent(l, byte_queue_len(&l->to_client));
     bool waits = byte_queue_len(&l->to_client);
     if (l->server_has_ended && !waits) {
@@ -350,13 +376,36 @@ static bool go_on(tls_link_t *l) {
     if (l->is_over || can_deliver(l)) tls_wake(l);
     bool reads = !byte_queue_len(&l->received) && !l->net_has_ended;
     watch(l->tls, l->fd, l, &l->events, (reads ? EPOLLIN : 0) | (waits || has_more ? EPOLLOUT : 0));
-    return true;
+}
+
+static void send_turns(tls_t *t, size_t len) {
+    thread_pool_run(t->pool, &t->turn_ns, send_turn, t->turns, len);
+    for (size_t i = 0; i < len; i++) {
+        tls_turn_t *turn = &t->turns[i];
+        end_turn(turn->link, turn->output == TLS_OUTPUT_MORE);
+        text_reset(&turn->plain);
+        if (!i || turn->plain.cap <= TURN_KEPT_BYTES) continue;
+        text_done(&turn->plain);
+        text_done(&turn->sealed);
+    }
 }
 
 void tls_send(tls_t *t) {
-    size_t count = t->due.len;
-    for (size_t i = 0; i < count; i++)
-        if (!go_on(t->due.at[i])) link_close(t->due.at[i]);
+    size_t count = t->due.len, turns = 0, bytes = 0;
+    for (size_t i = 0; i < count; i++) {
+        tls_link_t *l = t->due.at[i];
+        if (!begin_turn(l))
+            link_close(l);
+        else if (fill_turn(l, &t->turns[turns]))
+            bytes += t->turns[turns++].plain.len;
+        else
+            end_turn(l, false);
+        bool is_full =
+            turns == TURNS_MAX || bytes >= thread_pool_threads(t->pool) * TLS_BATCH_BYTES;
+        if (t->pool && !is_full && i + 1 < count) continue;
+        send_turns(t, turns);
+        turns = bytes = 0;
+    }
     vec_remove_first(&t->due, count);
 }
 
@@ -499,6 +548,7 @@ err_t tls_new(const tls_options_t *options, tls_open_fn *on_open, void *arg, tls
               why_t *why) {
     tls_t *t = NEW(tls_t);
     *t = (tls_t){.listener = -1, .on_open = on_open, .arg = arg, .is_small = options->is_small};
+    t->pool = options->pool;
     t->users = (shares_t){.max = scaled(t, TLS_CONNECTIONS_MAX - TLS_ANONYMOUS_MIN),
                           .reserve = scaled(t, TLS_RESERVED_CONNECTIONS)};
     t->epoll = epoll_create1(EPOLL_CLOEXEC);
@@ -528,8 +578,10 @@ void tls_destroy(tls_t **tls) {
     for (size_t i = 0; i < t->former.len; i++) gnutls_certificate_free_credentials(t->former.at[i]);
     vec_done(&t->former);
     if (t->priorities) gnutls_priority_deinit(t->priorities);
-    text_done(&t->plain);
-    text_done(&t->sealed);
+    for (size_t i = 0; i < TURNS_MAX; i++) {
+        text_done(&t->turns[i].plain);
+        text_done(&t->turns[i].sealed);
+    }
     close_fdp(&t->listener);
     close_fdp(&t->epoll);
     free(t);

@@ -8,6 +8,7 @@
 #pragma once
 #include "runtime/base/bytes.h"
 #include "runtime/base/text.h"
+#include "runtime/base/thread_pool.h"
 #include "runtime/base/why.h"
 #include "runtime/format/ip.h"
 #include "runtime/net/shares.h"
@@ -54,6 +55,7 @@ typedef struct {
     // For a thread that has more urgent work: a sixteenth of the connections, no HTTP/2, and one
     // step of a handshake for each tls_receive.
     bool is_small;
+    thread_pool_t *pool; // encrypts and sends for several connections at once; may be NULL
 } tls_options_t;
 
 err_t tls_new(const tls_options_t *options, tls_open_fn *on_open, void *arg, tls_t **ret,

@@ -74,8 +74,21 @@ static bool is_written_once(const answer_form_t *form, const kind_t *k) {
     return form->written && form->media.shape == SHAPE_OBJECT && !kind_is_custom(k);
 }
 
-// As json_write_object does, from what json_write_msg wrote.
+// Returns the object as a watcher has got it, or NULL.
+static const blob_t *find_watched(const answer_form_t *form, const kind_t *k, bool is_json,
+                                  bytes_t packed) {
+    if (!form->watched || form->media.shape != SHAPE_OBJECT) return NULL;
+    return encode_cache_peek(form->watched, k, is_json, packed);
+}
+
+// As json_write_object does, from what the encode cache has.
 static void add_known(const kind_t *k, bytes_t json, text_t *out) {
+    enum { FRAME_BYTES = 160 }; // the usual kind and version, and what ends an event
+    text_reserve(out, json.len + FRAME_BYTES);
+    if (kind_is_custom(k)) {
+        text_addn(out, json.at, json.len);
+        return;
+    }
     // Without printf: this runs for each event and watcher.
     const char *const words[] = {
         "{\"kind\":\"",       k->name,    "\",\"apiVersion\":\"",     k->group,
@@ -116,6 +129,11 @@ static bool make_protobuf(arena_t *arena, const answer_form_t *form, const kind_
         if (known) *packed = blob_bytes(known);
         return known != NULL;
     }
+    const blob_t *watched = find_watched(form, k, false, *packed);
+    if (watched) {
+        *packed = blob_bytes(watched);
+        return true;
+    }
     text_t sent = {.arena = arena};
     if (form->media.shape == SHAPE_METADATA) {
         ProtobufCMessage *obj = msg_unpack_own(arena, k->type, *packed);
@@ -142,9 +160,13 @@ static err_t add_json(arena_t *arena, const answer_form_t *form, const kind_t *k
                       encode_cache_use_t use, bool with_columns, text_t *out) {
     if (form->written && form->media.shape == SHAPE_OBJECT) {
         const blob_t *json = encode_cache_json(form->written, k, packed, use);
-        if (json && kind_is_custom(k)) text_addn(out, json->at, json->len);
-        if (json && !kind_is_custom(k)) add_known(k, blob_bytes(json), out);
+        if (json) add_known(k, blob_bytes(json), out);
         return json ? ERR_OK : ERR_CORRUPT;
+    }
+    const blob_t *watched = find_watched(form, k, true, packed);
+    if (watched) {
+        add_known(k, blob_bytes(watched), out);
+        return ERR_OK;
     }
     if (form->media.shape == SHAPE_OBJECT && !kind_is_custom(k))
         return json_write_packed_object(k, packed, out) ? ERR_OK : ERR_CORRUPT;
@@ -412,6 +434,20 @@ static const ProtobufCMessage *bookmark(arena_t *arena, const answer_form_t *for
     return obj;
 }
 
+void answer_prepare_events(arena_t *arena, const answer_form_t *form, const kind_t *k,
+                           const Api__WatchEvents *events) {
+    bool is_json = !is_protobuf(form);
+    if (!form->written || !form->written->pool || form->media.shape != SHAPE_OBJECT ||
+        (!is_json && kind_is_custom(k)))
+        return;
+    bytes_t *objects = ARENA_ARRAY(arena, bytes_t, events->n_events);
+    size_t len = 0;
+    for (size_t i = 0; i < events->n_events; i++)
+        if (events->events[i]->type != API__WATCH_EVENT__TYPE__BOOKMARK)
+            objects[len++] = bytes_in(events->events[i]->object);
+    encode_cache_prepare(form->written, arena, k, is_json, objects, len);
+}
+
 err_t answer_event(arena_t *arena, const answer_form_t *form, const kind_t *k,
                    const Api__WatchEvent *event, bool is_first, bool ends_initial, text_t *out) {
     static const char *const types[] = {"ADDED", "MODIFIED", "DELETED", "BOOKMARK"};
@@ -427,7 +463,6 @@ err_t answer_event(arena_t *arena, const answer_form_t *form, const kind_t *k,
         return err;
     }
     size_t start = out->len;
-    text_reserve(out, 2 * packed.len);
     text_add(out, "{\"type\":\"");
     text_add(out, type);
     text_add(out, "\",\"object\":");

@@ -12,8 +12,9 @@ typedef struct {
     const scheme_t *scheme; // NULL: the compiled kinds
     media_t media;
     include_t include;
-    int64_t now_wall_ms;     // for ages
-    encode_cache_t *written; // NULL: each object is written anew
+    int64_t now_wall_ms;           // for ages
+    encode_cache_t *written;       // NULL: each object is written anew
+    const encode_cache_t *watched; // without `written`: is searched, but gets nothing new
 } answer_form_t;
 
 // The refusal of a read of one object as a list of metadata, or of a list as one; else NULL.
@@ -41,6 +42,9 @@ bool answer_needs_length(const answer_form_t *form);
 Meta__Status *answer_deleted(arena_t *arena, const answer_form_t *form, const kind_t *k,
                              const Api__Object *object);
 
+// Encodes the objects of these events on several threads, if the cache has them. Else does nothing.
+void answer_prepare_events(arena_t *arena, const answer_form_t *form, const kind_t *k,
+                           const Api__WatchEvents *events);
 // One event of a watch, as a line of JSON or a frame of protobuf. `is_first`: a Table names its
 // columns. A bookmark's object has nothing but its revision; `ends_initial`: and the annotation
 // that says so.

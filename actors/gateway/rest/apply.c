@@ -40,7 +40,8 @@ static bool is_plain_json(bytes_t body) {
     if (!body.len || body.at[0] != '{') return false;
     for (size_t i = 0; i < body.len; i++)
         if (body.at[i] < ' ' || body.at[i] > '~') return false;
-    if (memmem(body.at, body.len, "\\ud", 3) || memmem(body.at, body.len, "\\uD", 3))
+    if (memchr(body.at, '\\', body.len) &&
+        (memmem(body.at, body.len, "\\ud", 3) || memmem(body.at, body.len, "\\uD", 3)))
         return false; // YAML has no surrogates
     arena_t scratch CLEANUP(arena_done) = {0};
     node_t *tree;

@@ -107,21 +107,69 @@ static bool write_json(arena_t *arena, const kind_t *k, bytes_t packed, text_t *
     return obj != NULL;
 }
 
-static blob_t *find_or_write(encode_cache_t *w, const kind_t *k, bool is_json, bytes_t packed,
-                             encode_cache_use_t use) {
+// The result is *returned*. NULL: the object cannot be read.
+static blob_t *encode(arena_t *scratch, const encode_cache_key_t *key, bytes_t packed) {
+    text_t out = {.arena = scratch};
+    text_reserve(&out, 3 * packed.len);
+    bool is_read = key->how & ENCODE_CACHE_JSON
+                       ? write_json(scratch, key->kind, packed, &out)
+                       : protobuf_defaults_fill(key->kind->type, packed, &out);
+    return is_read ? blob_from(out.at, out.len) : NULL;
+}
+
+static encode_cache_key_t key_of(const kind_t *k, bool is_json, bytes_t packed) {
     encode_cache_key_t key = {k, is_json ? ENCODE_CACHE_JSON : 0,
                               hash_object(packed.at, packed.len), packed_identity(packed)};
     // The row of another version may get the address of one that was freed.
     if (kind_is_custom(k)) key.hash ^= ((const custom_kind_t *)k)->id;
+    return key;
+}
+
+static blob_t *find_or_write(encode_cache_t *w, const kind_t *k, bool is_json, bytes_t packed,
+                             encode_cache_use_t use) {
+    encode_cache_key_t key = key_of(k, is_json, packed);
     blob_t *text = encode_cache_find(w, &key);
     if (text) return text;
-    text_t out = {.arena = &w->scratch};
-    text_reserve(&out, 3 * packed.len);
-    if (is_json ? write_json(&w->scratch, k, packed, &out)
-                : protobuf_defaults_fill(k->type, packed, &out))
-        text = encode_cache_keep(w, &key, blob_from(out.at, out.len), use);
+    text = encode(&w->scratch, &key, packed);
     arena_clear(&w->scratch);
-    return text;
+    return text ? encode_cache_keep(w, &key, text, use) : NULL;
+}
+
+const blob_t *encode_cache_peek(const encode_cache_t *w, const kind_t *k, bool is_json,
+                                bytes_t packed) {
+    if (!w->young_bytes) return NULL;
+    encode_cache_key_t key = key_of(k, is_json, packed);
+    const encode_cache_one_t *one = imap_get(&w->young, key.hash + key.how);
+    return is_it(one, &key) ? one->bytes : NULL;
+}
+
+typedef struct {
+    encode_cache_key_t key;
+    bytes_t packed;
+    blob_t *text;
+} encode_cache_miss_t;
+
+static void encode_miss(void *arg, size_t item, size_t thread) {
+    encode_cache_miss_t *miss = (encode_cache_miss_t *)arg + item;
+    arena_t scratch CLEANUP(arena_done) = {0};
+    miss->text = encode(&scratch, &miss->key, miss->packed);
+}
+
+void encode_cache_prepare(encode_cache_t *w, arena_t *arena, const kind_t *k, bool is_json,
+                          const bytes_t *packed, size_t len) {
+    encode_cache_miss_t *misses = ARENA_ARRAY(arena, encode_cache_miss_t, len);
+    size_t count = 0;
+    for (size_t i = 0; i < len; i++) {
+        misses[count] = (encode_cache_miss_t){key_of(k, is_json, packed[i]), packed[i]};
+        if (!encode_cache_find(w, &misses[count].key))
+            count++;
+        else if (i == 0)
+            return; // another watcher has got these events
+    }
+    thread_pool_run(w->pool, &w->object_ns, encode_miss, misses, count);
+    for (size_t i = 0; i < count; i++)
+        if (misses[i].text)
+            encode_cache_keep(w, &misses[i].key, misses[i].text, ENCODE_CACHE_FOR_WATCH);
 }
 
 blob_t *encode_cache_json(encode_cache_t *w, const kind_t *k, bytes_t packed,

@@ -4,6 +4,7 @@
 #pragma once
 #include "runtime/api/kinds.h"
 #include "runtime/base/map.h"
+#include "runtime/base/thread_pool.h"
 
 // Reads may use three quarters. A list that is larger keeps its beginning: to make room for its end
 // would drop just what the next list asks for first, and what watchers wait for.
@@ -19,6 +20,8 @@ typedef struct {
     size_t yielded_bytes; // see encode_cache_yield
     blob_t *unkept;       // the last result, if there was no room for it
     arena_t scratch;
+    thread_pool_t *pool;       // *borrowed*; NULL: one thread encodes
+    int64_t object_ns, run_ns; // see thread_pool_run
 } encode_cache_t;
 
 // Returns a packed object as JSON. Only a custom object has `kind` and `apiVersion` there. Borrowed
@@ -28,6 +31,13 @@ blob_t *encode_cache_json(encode_cache_t *w, const kind_t *k, bytes_t packed,
 // The same as Kubernetes packs it (protobuf_defaults.h).
 blob_t *encode_cache_protobuf(encode_cache_t *w, const kind_t *k, bytes_t packed,
                               encode_cache_use_t use);
+
+// Returns an object that is encoded already, or NULL. Several threads may call it at once.
+const blob_t *encode_cache_peek(const encode_cache_t *w, const kind_t *k, bool is_json,
+                                bytes_t packed);
+// Encodes those objects that are missing in the pool, and keeps them for watchers.
+void encode_cache_prepare(encode_cache_t *w, arena_t *arena, const kind_t *k, bool is_json,
+                          const bytes_t *packed, size_t len);
 
 // What a text was written from, and how. Users can make objects with equal hashes, so their
 // identities (packed.h) are compared too, which the API server gives.

@@ -6,12 +6,14 @@
 
 // Shorter runs are written anew less often, and compress worse.
 enum { RUN_MIN_OBJECTS = 16, RUN_END_ODDS = 32, RUN_MAX_BYTES = 256 * 1024, ITEMS_FIELD = 2 };
+enum { RUNS_AT_ONCE = 16 }; // in a thread pool
 
 typedef struct {
     encode_cache_key_t key;
     const ProtobufCBinaryData *objects;
     size_t len;
     text_t identities, text, object; // used again by the next run
+    blob_t *result;                  // one reference; NULL: not written yet, or unreadable
 } list_run_t;
 
 static bytes_t bytes_of(const text_t *text) {
@@ -48,44 +50,66 @@ static bool write_object(list_run_t *run, size_t i) {
     return true;
 }
 
-static blob_t *find_or_write(encode_cache_t *w, list_run_t *run) {
-    blob_t *text = encode_cache_find(w, &run->key);
-    if (text) return text;
+static void write_run(void *arg, size_t item, size_t thread) {
+    list_run_t *run = ((list_run_t **)arg)[item];
     text_reset(&run->text);
     for (size_t i = 0; i < run->len; i++)
-        if (!write_object(run, i)) return NULL;
-    text = run->key.how & ENCODE_CACHE_GZIP ? gzip_keep(bytes_of(&run->text))
-                                            : blob_from(run->text.at, run->text.len);
-    return encode_cache_keep(w, &run->key, text, ENCODE_CACHE_FOR_READ);
+        if (!write_object(run, i)) return;
+    run->result = run->key.how & ENCODE_CACHE_GZIP ? gzip_keep(bytes_of(&run->text))
+                                                   : blob_from(run->text.at, run->text.len);
 }
 
-static err_t add_run(encode_cache_t *w, list_run_t *run, bool is_json, list_items_t *items) {
-    items->is_compressing |= items->takes_gzip && pieces_len(&items->pieces) >= GZIP_MIN_BYTES;
-    bool is_compressed = items->is_compressing;
-    run->key.how = ENCODE_CACHE_RUN | (is_json ? ENCODE_CACHE_JSON : 0) |
-                   (items->len ? 0 : ENCODE_CACHE_FIRST) | (is_compressed ? ENCODE_CACHE_GZIP : 0);
-    blob_t *text = find_or_write(w, run);
-    if (!text) return ERR_CORRUPT;
-    if (is_compressed)
-        gzip_add_kept(&items->compressed, text);
-    else
-        pieces_add(&items->pieces, text);
-    items->len += run->len;
-    return ERR_OK;
+static void find_or_write(encode_cache_t *w, list_run_t *runs, size_t len) {
+    list_run_t *missing[RUNS_AT_ONCE];
+    size_t count = 0;
+    for (size_t i = 0; i < len; i++) {
+        runs[i].result = blob_ref(encode_cache_find(w, &runs[i].key));
+        if (!runs[i].result) missing[count++] = &runs[i];
+    }
+    thread_pool_run(w->pool, &w->run_ns, write_run, missing, count);
+    for (size_t i = 0; i < count; i++)
+        if (missing[i]->result)
+            encode_cache_keep(w, &missing[i]->key, blob_ref(missing[i]->result),
+                              ENCODE_CACHE_FOR_READ);
+}
+
+static err_t add_runs(list_run_t *runs, size_t len, list_items_t *items) {
+    err_t err = ERR_OK;
+    for (size_t i = 0; i < len; i++) {
+        if (!runs[i].result) err = ERR_CORRUPT;
+        if (!err && items->is_compressing) gzip_add_kept(&items->compressed, runs[i].result);
+        if (!err && !items->is_compressing) pieces_add(&items->pieces, runs[i].result);
+        if (!err) items->len += runs[i].len;
+        blob_unref(&runs[i].result);
+    }
+    return err;
 }
 
 err_t runs_add(encode_cache_t *w, const kind_t *k, bool is_json, const Api__ListReply *page,
                list_items_t *items) {
-    list_run_t run = {.key.kind = k};
+    list_run_t runs[RUNS_AT_ONCE] = {0};
     err_t err = ERR_OK;
-    for (size_t at = 0; at < page->n_items && !err; at += run.len) {
-        run.objects = page->items + at;
-        measure(&run, page->n_items - at);
-        err = add_run(w, &run, is_json, items);
+    for (size_t at = 0; at < page->n_items && !err;) {
+        items->is_compressing |= items->takes_gzip && pieces_len(&items->pieces) >= GZIP_MIN_BYTES;
+        unsigned how = ENCODE_CACHE_RUN | (is_json ? ENCODE_CACHE_JSON : 0) |
+                       (items->is_compressing ? ENCODE_CACHE_GZIP : 0);
+        // Until compression begins, the form of a run depends on the size of those before it.
+        size_t max = w->pool && (items->is_compressing || !items->takes_gzip) ? RUNS_AT_ONCE : 1;
+        size_t len = 0;
+        for (; len < max && at < page->n_items; at += runs[len++].len) {
+            runs[len].key.kind = k;
+            runs[len].key.how = how | (items->len || len ? 0 : ENCODE_CACHE_FIRST);
+            runs[len].objects = page->items + at;
+            measure(&runs[len], page->n_items - at);
+        }
+        find_or_write(w, runs, len);
+        err = add_runs(runs, len, items);
     }
-    text_done(&run.identities);
-    text_done(&run.text);
-    text_done(&run.object);
+    for (size_t i = 0; i < RUNS_AT_ONCE; i++) {
+        text_done(&runs[i].identities);
+        text_done(&runs[i].text);
+        text_done(&runs[i].object);
+    }
     return err;
 }
 

@@ -12,6 +12,35 @@ static void send_done(gateway_request_t *r) {
     gateway_send_status(r, status);
 }
 
+typedef struct {
+    const Api__Object *object;
+    int code;
+    err_t err;
+    pieces_t out;
+} object_answer_t;
+
+static void encode_object(gateway_request_t *r, void *arg) {
+    object_answer_t *answer = arg;
+    arena_t scratch CLEANUP(arena_done) = {0};
+    answer->err = answer_object(&scratch, &r->form, answer->object, &answer->out.own);
+}
+
+static void send_object(actor_t *me, gateway_request_t *r, void *arg) {
+    object_answer_t *answer = arg;
+    gateway_send_made(r, answer->code, answer->err, &answer->out, false);
+}
+
+// The watch event of a write comes right behind its reply. So the answer waits for the end of the
+// round, and finds the object encoded if this gateway has a watcher for it.
+static void send_written(actor_t *me, gateway_request_t *r, const Api__Object *object, int code) {
+    static const gateway_step_t step = {encode_object, send_object};
+    const gateway_state_t *g = actor_state(me);
+    object_answer_t *answer = ARENA_NEW(actor_arena(me), object_answer_t);
+    *answer = (object_answer_t){msg_dup(actor_arena(me), &object->base), code};
+    r->form.watched = &g->written;
+    gateway_add_step(me, r, &step, answer);
+}
+
 static void on_reply(actor_t *me, gateway_request_t *r, uint64_t tag, const void *body) {
     const Api__Reply *reply = body;
     for (size_t i = 0; i < reply->n_warnings; i++)
@@ -27,11 +56,15 @@ static void on_reply(actor_t *me, gateway_request_t *r, uint64_t tag, const void
         send_done(r);
         return;
     }
-    pieces_t out = {0};
     if (r->audit) audit_set_reply(actor_arena(me), r->audit, r->form.scheme, reply->object);
-    err_t err = answer_object(actor_arena(me), &r->form, reply->object, &out.own);
     bool is_made =
         r->translated.answer == ANSWER_CREATED || reply->outcome == API__OUTCOME__CREATED;
+    if (reply->object && !r->form.written) {
+        send_written(me, r, reply->object, is_made ? 201 : 200);
+        return;
+    }
+    pieces_t out = {0};
+    err_t err = answer_object(actor_arena(me), &r->form, reply->object, &out.own);
     gateway_send_made(r, is_made ? 201 : 200, err, &out, false);
 }
 

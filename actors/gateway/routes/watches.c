@@ -112,7 +112,11 @@ static void on_events(actor_t *me, gateway_request_t *r, uint64_t tag, const voi
     gateway_stream_t *stream = r->state;
     arena_t *arena = actor_arena(me);
     r->form.now_wall_ms = actor_wall_ms(me);
+    answer_prepare_events(arena, &r->form, r->translated.kind, events);
     text_t out = {.arena = arena};
+    size_t packed_bytes = 0;
+    for (size_t i = 0; i < events->n_events; i++) packed_bytes += events->events[i]->object.len;
+    text_reserve(&out, packed_bytes + packed_bytes / 2);
     for (size_t i = 0; i < events->n_events; i++) {
         const Api__WatchEvent *event = events->events[i];
         bool is_mark = event->type == API__WATCH_EVENT__TYPE__BOOKMARK;

@@ -225,3 +225,55 @@ Test(runs, an_object_that_cannot_be_read_fails_the_list_each_time)
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(runs, several_threads_write_the_same_lists)
+{
+    arena_t arena = {0};
+    encode_cache_t written = {.pool = thread_pool_new("pool", 4), .run_ns = 1000 * 1000};
+    ProtobufCBinaryData *pods = all_pods(&arena);
+    size_t all = expect_lists(&written, pods, OBJECTS);
+    pods[OBJECTS / 2] = pod(&arena, OBJECTS / 2, 2);
+    size_t anew = expect_lists(&written, pods, OBJECTS);
+    cr_expect(anew > 0 && anew < all / 10, "%zu of %zu", anew, all);
+    thread_pool_destroy(&written.pool);
+    encode_cache_done(&written);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(runs, the_answer_to_a_write_is_taken_from_the_event_that_several_threads_have_prepared)
+{
+    enum { EVENTS = 40 };
+    arena_t arena = {0};
+    encode_cache_t written = {.pool = thread_pool_new("pool", 4), .object_ns = 1000 * 1000};
+    Api__WatchEvents events = API__WATCH_EVENTS__INIT;
+    events.events = ARENA_ARRAY(&arena, Api__WatchEvent *, EVENTS);
+    for (; events.n_events < EVENTS; events.n_events++) {
+        events.events[events.n_events] = msg_new(&arena, &api__watch_event__descriptor);
+        events.events[events.n_events]->object = pod(&arena, (int)events.n_events, 1);
+    }
+    for (int is_json = 0; is_json < 2; is_json++) {
+        const media_t media = {is_json ? MEDIA_JSON : MEDIA_PROTOBUF, SHAPE_OBJECT, false};
+        answer_prepare_events(&arena, &(answer_form_t){.media = media, .written = &written},
+                              &pod_kind, &events);
+        size_t bytes = written.young_bytes;
+        for (int i = 0; i <= EVENTS; i++) { // the last one has no event
+            Api__Object object = API__OBJECT__INIT;
+            object.api_version = "v1", object.kind = "Pod", object.raw = pod(&arena, i, 1);
+            bytes_t packed = {object.raw.data, object.raw.len};
+            cr_expect_eq(encode_cache_peek(&written, &pod_kind, is_json, packed) != NULL,
+                         i < EVENTS);
+            text_t wanted = {.arena = &arena}, got = {.arena = &arena};
+            answer_form_t form = {.media = media};
+            cr_assert_eq(answer_object(&arena, &form, &object, &wanted), ERR_OK);
+            form.watched = &written;
+            cr_assert_eq(answer_object(&arena, &form, &object, &got), ERR_OK);
+            cr_expect(bytes_eq(bytes_of(&got), bytes_of(&wanted)), "object %d", i);
+        }
+        cr_expect_eq(written.young_bytes, bytes, "answers add nothing");
+    }
+    thread_pool_destroy(&written.pool);
+    encode_cache_done(&written);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
