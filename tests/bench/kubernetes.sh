@@ -15,7 +15,8 @@
 #
 # The work of operators (operator_work.py has its rows) runs on API servers and stores alone, so DIR needs
 # only kube-apiserver and etcd for it. OBJECTS is its number of pods [5000]. PROFILE=DIR writes a file of
-# `perf record $PERF_OPTIONS` for each row.
+# `perf record $PERF_OPTIONS` for each row. With THREADS=N Troupe's gateway and API server have N threads each,
+# and the share of the busiest thread in the work that cannot be spread is printed.
 set -euo pipefail
 here=$(cd "$(dirname "$0")/../.." && pwd)
 BIN=${BIN:-$here/build/release/bin} PODS=${PODS:-10000} REPLICAS=${REPLICAS:-3000} NODES=${NODES:-50} WATCHERS=${WATCHERS:-1000}
@@ -67,11 +68,13 @@ processes:
   dispatchers:
   - {name: disk, actors: [{role: disk, name: bench, set: {dataDir: "$1/store", member: bench}}]}
   - {name: store, actors: [{role: store, name: bench, set: {dataDir: "$1/store", member: bench}}]}
-  - {name: api, actors: [{role: apiserver, name: bench, set: {pkiDir: "$1/pki"}}]}
+  - {name: api, actors: [{role: apiserver, name: bench, set: {pkiDir: "$1/pki", threads: ${THREADS:-0}}}]}
   $control
   - name: gateway
     actors:
-    - {role: gateway, name: bench, set: {address: 127.0.0.1, port: $port, nodeIP: 127.0.0.1, pkiDir: "$1/pki", tokenFile: "$work/tokens.csv"}}
+    - role: gateway
+      name: bench
+      set: {address: 127.0.0.1, port: $port, nodeIP: 127.0.0.1, pkiDir: "$1/pki", tokenFile: "$work/tokens.csv", threads: ${THREADS:-0}}
   listen:
   - {endpoint: "ipc://$1/run/troupe.sock", principal: admin}
 END
@@ -236,4 +239,6 @@ while read -r key better title; do
         ratio = a && b ? sprintf("%.1f×", better == "more" ? a / b : b / a) : "-"
         printf "%-75s %10s %10s %8s\n", t, shown(a), shown(b), ratio}
         function shown(v) {return v == "" ? "-" : sprintf(v >= 1000 ? "%.0f" : "%.4g", v)}'
+    serial=$(median troupe "${key/cpu_/serial_}")
+    [[ $key != cpu_* || -z $serial ]] || printf '%-75s %10.1f\n' 'its serial part on the busiest thread, %' "$serial"
 done <<< "$rows"

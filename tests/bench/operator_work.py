@@ -4,6 +4,7 @@
     operator_work.py URL TOKEN FOLDER "PID…" [ROW…]
 
 Prints "ROW RATE" and "cpu_ROW MICROSECONDS" for each row. The CPU time is that of the PIDs.
+If Troupe has thread pools, "serial_ROW PERCENT" is the largest share that one thread must do alone.
 The client is curl: one connection with HTTP/2, JSON, and gzip accepted, as in client-go.
 Each write changes its object, and a row ends when every watcher has received every change.
 """
@@ -11,6 +12,7 @@ import base64
 import json
 import os
 import random
+import re
 import signal
 import subprocess
 import sys
@@ -28,6 +30,7 @@ DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 WIDGETS = "/apis/bench.example.com/v1/namespaces/default/widgets"
 PODS = "/api/v1/namespaces/default/pods"
 SECRETS = "/api/v1/namespaces/default/secrets"
+DISPATCHERS = {"gateway": "gateway", "api": "apiserver", "store": "store", "disk": "disk"}  # and their roles
 COUNTS = {WIDGETS: OBJECTS // 5, PODS: OBJECTS, SECRETS: OBJECTS * 3 // 50}
 
 
@@ -185,6 +188,19 @@ class Server:
     def cpu_s(self) -> float:
         return sum(time.clock_gettime(~pid << 3 | 2) for pid in self.pids)  # as clock_getcpuclockid(3)
 
+    def serial_s(self) -> dict[str, float]:
+        """Returns the CPU time of Troupe's dispatchers without the loops of their pools."""
+        if int(os.environ.get("THREADS", "0")) < 2:
+            return {}
+        metrics = subprocess.run(self.curl("/metrics"), check=True, stdout=subprocess.PIPE, text=True).stdout
+        seconds = {}
+        for task in (task for pid in self.pids for task in Path(f"/proc/{pid}/task").iterdir()):
+            if (name := (task / "comm").read_text().strip()) in DISPATCHERS:
+                in_loops = re.search(rf"^{DISPATCHERS[name]}_parallel_microseconds_total\S* (\d+)", metrics, re.M)
+                on_cpu_ns = int((task / "schedstat").read_text().split()[0])
+                seconds[name] = on_cpu_ns / 1e9 - (int(in_loops[1]) / 1e6 if in_loops else 0)
+        return seconds
+
     @contextmanager
     def watched(self, collection: str, count: int) -> Iterator[list[Watcher]]:
         path = f"{collection}?watch=true&resourceVersion={self.revision(collection)}"
@@ -219,11 +235,14 @@ def measure(server: Server, name: str) -> str:
     count = COUNTS[row.collection] // row.share if row.request else 1
     server.prepare([row.request(i) if row.request else Request("GET", row.collection) for i in range(count)])
     with server.watched(row.collection, WATCHERS if row.request else 0) as watchers, server.profiled(name):
+        serial_before = server.serial_s()
         began, cpu_before = time.monotonic(), server.cpu_s()
         server.send_prepared(row.clients)
         wait_until(f"the events of {name}", lambda: all(w.events >= count for w in watchers))
         seconds, cpu = time.monotonic() - began, server.cpu_s() - cpu_before
-    return f"{name} {count / seconds}\ncpu_{name} {cpu * 1e6 / count}"
+        serial = [after - serial_before[thread] for thread, after in server.serial_s().items()]
+    lines = [f"{name} {count / seconds}", f"cpu_{name} {cpu * 1e6 / count}"]
+    return "\n".join(lines + ([f"serial_{name} {100 * max(serial) / cpu}"] if serial else []))
 
 
 def main() -> None:
