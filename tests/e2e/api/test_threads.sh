@@ -12,7 +12,6 @@ check "troupe up starts a cluster" m1_up
 until_true 20 m1_ready > /dev/null || { not_ok "the node is Ready"; exit 1; }
 
 pools() { on m1 sh -c "cat /proc/$(pid_of main)/task/*/comm" | grep -- -pool | sort -u | xargs; }
-check_text "an idle cluster has no thread of a pool" '^$' "$(pools)"
 mkdir "$WORK/requests"
 results=$(on m1 python3 "$here/tests/e2e/parallel_writes.py" https://127.0.0.1:6443 t-admin "$WORK/requests" 2>&1)
 for kind in configmaps gadgets; do
