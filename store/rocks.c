@@ -1,5 +1,5 @@
 #include "store/rocks.h"
-#include "runtime/base/thread_pool.h"
+#include "runtime/linux/thread_pool.h"
 #include "runtime/base/vec.h"
 #include "runtime/io/disk_reserve.h"
 #include "store/rocks_reclaim.h"

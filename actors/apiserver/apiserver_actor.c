@@ -14,7 +14,7 @@
 #include "actors/apiserver/verbs/verbs.h"
 #include "runtime/actor/metrics.h"
 #include "runtime/actor/timeouts.h"
-#include "runtime/base/thread_pool.h"
+#include "runtime/linux/thread_pool.h"
 #include "runtime/base/version.h"
 #include "troupe/chaos.pb-c.h"
 #include "troupe/usage.pb-c.h"

@@ -1,6 +1,8 @@
 #include "runtime/base/arena.h"
 #include "runtime/base/budget.h"
-#include "runtime/base/format.h"
+#include <stdarg.h>
+
+int text_print(char *to, size_t room, const char *fmt, va_list args) PRINTF_LIKE(3, 0); // text.c
 
 enum {
     CHUNK_MIN_BYTES = 4096 - 64,  // one page with malloc's own header
@@ -126,11 +128,11 @@ char *arena_printf(arena_t *a, const char *fmt, ...) {
     // Straight to where it will lie; most texts fit into what is left of the chunk.
     size_t room = a->head ? a->head->cap - a->head->len : 0;
     char *there = room ? (char *)a->head->at + a->head->len : NULL;
-    int len = format_print(there, room, fmt, args);
+    int len = text_print(there, room, fmt, args);
     va_end(args);
     assert(len >= 0);
     char *text = arena_take(a, (size_t)len + 1);
-    if (text && text != there) format_print(text, (size_t)len + 1, fmt, again);
+    if (text && text != there) text_print(text, (size_t)len + 1, fmt, again);
     va_end(again);
     return text;
 }

@@ -8,9 +8,9 @@
 #pragma once
 #include "runtime/base/bytes.h"
 #include "runtime/base/text.h"
-#include "runtime/base/thread_pool.h"
 #include "runtime/base/why.h"
 #include "runtime/format/ip.h"
+#include "runtime/linux/thread_pool.h"
 #include "runtime/net/shares.h"
 #include <netinet/in.h>
 

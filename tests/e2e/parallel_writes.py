@@ -75,10 +75,11 @@ def compare(path: str, api_version: str, kind: str) -> None:
             watcher.kill()
             watcher.wait()
     written = by_name(answers)
+    lists = [get(selected), get(selected, "--compressed")]
     results = {
         "answers": [a.get("data") for a in answers] == [o["data"] for o in objects],
         "watchers": all(events == written for events in seen),
-        "lists": all(by_name(get(selected, *options)["items"]) == written for options in ([], ["--compressed"]))}
+        "lists": all(by_name(one["items"]) == written for one in lists)}
     for what, is_right in results.items():
         print(f"{path.rsplit('/', 1)[1]} {what}: {'right' if is_right else 'wrong'}")
 

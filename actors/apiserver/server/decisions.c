@@ -7,7 +7,7 @@
 #include "actors/apiserver/server/server.h"
 #include "actors/apiserver/write/stages.h"
 #include "runtime/base/budget.h"
-#include "runtime/base/thread_pool.h"
+#include "runtime/linux/thread_pool.h"
 
 typedef struct {
     uint64_t job;

@@ -34,7 +34,8 @@ static pthread_mutex_t lookup_lock = PTHREAD_MUTEX_INITIALIZER;
 
 static void unlock(const int *locked) { pthread_mutex_unlock(&lookup_lock); }
 // Holds the lock to the end of the block, also if the budget runs out.
-#define LOCK_LOOKUPS() const int locked CLEANUP(unlock) = pthread_mutex_lock(&lookup_lock)
+#define LOCK_LOOKUPS() \
+    const int locked CLEANUP(unlock) __attribute__((unused)) = pthread_mutex_lock(&lookup_lock)
 
 // Pods are many and seldom looked up, so the cache does not keep them unpacked.
 static const ProtobufCMessage *object_of(arena_t *arena, cached_t *cached) {

@@ -462,6 +462,7 @@ static void on_txn(actor_t *me, job_t *job, const Store__TxnReply *answer) {
         request_t r;
         work->wrote = answer->revision;
         if (work->conforms_to && s->feed.is_ready && answer->revision > s->cache.revision)
+            // NOLINTNEXTLINE(performance-no-int-to-ptr): the map holds numbers
             imap_put(&s->conforming, (uint64_t)answer->revision, (void *)work->conforms_to);
         if (finish_packed(me, job, answer->revision)) return;
         if (read_request(me, job, &r)) finish_write(me, job, &r, answer->revision);

@@ -4,7 +4,7 @@
 #pragma once
 #include "runtime/api/kinds.h"
 #include "runtime/base/map.h"
-#include "runtime/base/thread_pool.h"
+#include "runtime/linux/thread_pool.h"
 
 // Reads may use three quarters. A list that is larger keeps its beginning: to make room for its end
 // would drop just what the next list asks for first, and what watchers wait for.

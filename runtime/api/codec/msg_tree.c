@@ -9,7 +9,7 @@
 #include "runtime/base/nul.h"
 #include "runtime/format/base64.h"
 
-typedef const ProtobufCFieldDescriptor field_t;
+typedef const ProtobufCFieldDescriptor tree_field_t;
 typedef struct {
     arena_t *arena;
     int raw_levels;
@@ -44,9 +44,9 @@ static void add_child(node_t *parent, const char *key, size_t key_len, node_t *c
 
 // ---- scalars ------------------------------------------------------------------------------------
 // Packing replaces a NUL in most fields.
-static node_t *of_string(const tree_maker_t *m, field_t *f, const char *s) {
+static node_t *of_string(const tree_maker_t *m, tree_field_t *f, const char *s) {
     size_t len = strlen(s);
-    if (!memchr(s, NUL_ENCODED[0], len) || msg_field_takes_nul(f))
+    if (!strchr(s, NUL_ENCODED[0]) || msg_field_takes_nul(f))
         return of_text(m, NODE_STRING, arena_strndup(m->arena, s, len), len);
     text_t text = {.arena = m->arena};
     for (const char *nul; (nul = strstr(s, NUL_ENCODED)); s = nul + strlen(NUL_ENCODED)) {
@@ -57,7 +57,8 @@ static node_t *of_string(const tree_maker_t *m, field_t *f, const char *s) {
     return of_text(m, NODE_STRING, text_str(&text), text.len);
 }
 
-static node_t *of_value(const tree_maker_t *m, field_t *f, const api_type_t *type, const void *at) {
+static node_t *of_value(const tree_maker_t *m, tree_field_t *f, const api_type_t *type,
+                        const void *at) {
     const ProtobufCBinaryData *bytes = at;
     text_t number = {.arena = m->arena};
     node_t *n;
@@ -100,10 +101,11 @@ static node_t *of_special(const tree_maker_t *m, special_t special, const Protob
 }
 
 // ---- maps, lists and fields ---------------------------------------------------------------------
-static node_t *of_map(const tree_maker_t *m, field_t *f, const api_type_t *type,
+static node_t *of_map(const tree_maker_t *m, tree_field_t *f, const api_type_t *type,
                       ProtobufCMessage **entries, size_t len) {
     static const ProtobufCBinaryData no_bytes;
-    field_t *key = ((const ProtobufCMessageDescriptor *)f->descriptor)->fields, *value = key + 1;
+    tree_field_t *key = ((const ProtobufCMessageDescriptor *)f->descriptor)->fields,
+                 *value = key + 1;
     if (!msg_map_is_sorted(entries, len)) {
         entries = arena_dup(m->arena, entries, len * sizeof *entries);
         len = msg_map_sort(entries, len);
@@ -132,8 +134,8 @@ static node_t *of_claim(const tree_maker_t *m, const api_type_t *type,
     return map;
 }
 
-static node_t *of_list(const tree_maker_t *m, field_t *f, const api_type_t *type, const char *items,
-                       size_t len) {
+static node_t *of_list(const tree_maker_t *m, tree_field_t *f, const api_type_t *type,
+                       const char *items, size_t len) {
     bool has_claims = f->descriptor == &core__persistent_volume_claim__descriptor &&
                       streq(f->name, "volumeClaimTemplates");
     node_t *list = new_node(m, NODE_LIST);
@@ -146,7 +148,7 @@ static node_t *of_list(const tree_maker_t *m, field_t *f, const api_type_t *type
     return list;
 }
 
-static node_t *of_field(const tree_maker_t *m, const api_field_t *row, field_t *f,
+static node_t *of_field(const tree_maker_t *m, const api_field_t *row, tree_field_t *f,
                         const ProtobufCMessage *holder) {
     const api_type_t *type = api_type_at(row->type);
     if (f->label != PROTOBUF_C_LABEL_REPEATED)
@@ -157,7 +159,7 @@ static node_t *of_field(const tree_maker_t *m, const api_field_t *row, field_t *
 }
 
 // Returns what Go writes for a zero value without omitempty.
-static node_t *of_empty_field(const tree_maker_t *m, const api_field_t *row, field_t *f) {
+static node_t *of_empty_field(const tree_maker_t *m, const api_field_t *row, tree_field_t *f) {
     static const ProtobufCBinaryData zeros;
     const api_type_t *type = api_type_at(row->type);
     special_t special = type ? type->special : SPECIAL_NONE;
@@ -169,7 +171,7 @@ static node_t *of_empty_field(const tree_maker_t *m, const api_field_t *row, fie
 }
 
 // An empty struct that is no pointer in Go is not packed. Most such structs are written anyway.
-static bool is_dropped(const api_field_t *row, field_t *f, const ProtobufCMessage *holder) {
+static bool is_dropped(const api_field_t *row, tree_field_t *f, const ProtobufCMessage *holder) {
     if (f->type != PROTOBUF_C_TYPE_MESSAGE || f->label == PROTOBUF_C_LABEL_REPEATED ||
         row->flags & API_POINTER)
         return false;
@@ -185,7 +187,7 @@ static void add_fields(const tree_maker_t *m, const api_type_t *type, const Prot
     for (const api_field_t *end = row + type->len; row < end; row++) {
         const ProtobufCMessage *holder = msg;
         const api_type_t *holder_type = type;
-        field_t *f = NULL;
+        tree_field_t *f = NULL;
         if (row->via[0]) {
             holder = msg_holder(msg, type->descriptor, row, &f);
             holder_type = holder ? api_type_of(holder->descriptor) : NULL;

@@ -4,7 +4,8 @@
 . "$(dirname "$0")/../lab.sh"
 lab_m1
 { echo 't-admin,admin,a,"system:masters"'; for i in 0 1 2 3 4; do echo "t-team$i,team$i,$i,teams"; done; } > "$WORK/tokens"
-printf 'kind: Gateway\ntokenFile: %s\n' "$WORK/tokens" > "$WORK/m1/config/gateway.yaml"
+printf 'kind: Gateway\nthreads: 1\ntokenFile: %s\n' "$WORK/tokens" > "$WORK/m1/config/gateway.yaml"
+printf 'kind: ApiServer\nthreads: 1\n' > "$WORK/m1/config/apiserver.yaml"
 check "troupe up starts a cluster" m1_up
 await 20 m1_ready || exit 1
 await 20 ctl get serviceaccount default

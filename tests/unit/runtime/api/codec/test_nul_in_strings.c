@@ -38,7 +38,10 @@ Test(nul_in_strings, data_keeps_it_in_json_yaml_and_protobuf)
     bytes_t packed = msg_pack(&arena, obj);
     cr_expect(bytes_eq(packed, (bytes_t){(const uint8_t *)PACKED, sizeof PACKED - 1}));
     blob_t *stored = object_encode_stored(&configmap_kind, obj);
-    cr_expect(bytes_eq(object_stored_packed(blob_bytes(stored)), packed));
+    static const char STORED[] =
+        "\x0a\x00\x12\x0a\x0a\x01k\x12\x05\0a\n\0\0"; // with empty metadata
+    cr_expect(bytes_eq(object_stored_packed(blob_bytes(stored)),
+                       (bytes_t){(const uint8_t *)STORED, sizeof STORED - 1}));
     blob_unref(&stored);
     void *foreign;
     cr_assert_eq(msg_unpack(&arena, configmap_kind.type, packed, &foreign, NULL), ERR_OK);

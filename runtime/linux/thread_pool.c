@@ -1,4 +1,4 @@
-#include "runtime/base/thread_pool.h"
+#include "runtime/linux/thread_pool.h"
 #include <pthread.h>
 #include <sched.h>
 #include <stdatomic.h>

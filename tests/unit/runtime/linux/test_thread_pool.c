@@ -1,5 +1,5 @@
 // Loops that several threads share.
-#include "runtime/base/thread_pool.h"
+#include "runtime/linux/thread_pool.h"
 #include "tests/support/leaks.h"
 #include <pthread.h>
 #include <stdatomic.h>
