@@ -68,13 +68,13 @@ processes:
   dispatchers:
   - {name: disk, actors: [{role: disk, name: bench, set: {dataDir: "$1/store", member: bench}}]}
   - {name: store, actors: [{role: store, name: bench, set: {dataDir: "$1/store", member: bench}}]}
-  - {name: api, actors: [{role: apiserver, name: bench, set: {pkiDir: "$1/pki", threads: ${THREADS:-0}}}]}
+  - {name: api, actors: [{role: apiserver, name: bench, set: {pkiDir: "$1/pki"${THREADS:+, threads: $THREADS}}}]}
   $control
   - name: gateway
     actors:
     - role: gateway
       name: bench
-      set: {address: 127.0.0.1, port: $port, nodeIP: 127.0.0.1, pkiDir: "$1/pki", tokenFile: "$work/tokens.csv", threads: ${THREADS:-0}}
+      set: {address: 127.0.0.1, port: $port, nodeIP: 127.0.0.1, pkiDir: "$1/pki", tokenFile: "$work/tokens.csv"${THREADS:+, threads: $THREADS}}
   listen:
   - {endpoint: "ipc://$1/run/troupe.sock", principal: admin}
 END
