@@ -21,8 +21,8 @@ typedef struct {
     VEC(queued_decision_t *) queue; // in the round's arena
     thread_pool_t *pool;
     int64_t item_ns;
-    arena_t *own_arena;              // the dispatcher's
-    arena_t arenas[THREAD_POOL_MAX]; // of the other threads
+    arena_t *own_arena;              // thread 0, the dispatcher, uses the round's arena
+    arena_t arenas[THREAD_POOL_MAX]; // each other thread has its own
     // What each thread has spent in this round. Above the limits it begins no further decision.
     struct {
         int64_t steps;
@@ -75,7 +75,8 @@ static void drop_ended(server_t *s, decisions_t *all) {
     all->queue.len = kept;
 }
 
-// Jobs without a decision are the first of the next round.
+// Jobs without a decision are the first of the next round. Later jobs follow them, also if another
+// thread has decided one, so that the order of writes does not depend on the threads.
 static void deliver(actor_t *me, decisions_t *all) {
     server_t *s = actor_state(me);
     size_t postponed = 0;
@@ -84,10 +85,11 @@ static void deliver(actor_t *me, decisions_t *all) {
         job_t *job = job_of(s, one->job);
         if (!job) {
             blob_unref(&one->decision.value);
-        } else if (one->is_decided) {
+        } else if (one->is_decided && !postponed) {
             job->state = JOB_RUNNABLE;
             one->on_decided(me, job, &one->input, &one->decision);
         } else {
+            blob_unref(&one->decision.value);
             job->state = JOB_RUNNABLE;
             vec_insert(&s->runnable, postponed, job->id);
             postponed++;

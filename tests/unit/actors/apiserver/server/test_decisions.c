@@ -11,6 +11,7 @@ typedef struct {
     size_t len;
     bytes_t pods[PODS_MAX];
     const char *results[PODS_MAX]; // the name, the CPU limit and the owners; or the refusal
+    int64_t revisions[PODS_MAX];   // 0: refused
 } burst_t;
 
 static burst_t *burst_of(actor_t *me) { return *(burst_t **)actor_state(me); }
@@ -39,6 +40,7 @@ static void on_reply(actor_t *me, const message_t *msg, const void *body) {
         msg_unpack_own(actor_arena(me), pod_kind.type, (bytes_t){raw.data, raw.len});
     const char *limit =
         msg_text_at(actor_arena(me), &pod->base, "spec.containers[0].resources.limits.cpu");
+    burst->revisions[msg->tag] = strtoll(pod->metadata->resourceversion, NULL, 10);
     burst->results[msg->tag] = arena_printf(&burst->arena, "%s %s %zu", pod->metadata->name, limit,
                                             pod->metadata->managedfields[0]->fieldsv1->raw.len);
 }
@@ -83,6 +85,13 @@ static void send_burst(burst_t *burst, int64_t threads) {
                  ERR_OK);
     rig_run(rig, 5000);
     rig_destroy(&rig);
+    int64_t last = 0;
+    for (size_t i = 0; i < burst->len; i++) {
+        if (!burst->revisions[i]) continue;
+        cr_expect_gt(burst->revisions[i], last, "pod %zu is written too early", i);
+        last = burst->revisions[i];
+    }
+    cr_expect_gt(last, 0);
 }
 
 static void expect_same_with_threads(size_t pods, int variables) {
