@@ -82,8 +82,11 @@ Test(custom_kinds, have_a_status_of_its_own)
     const scheme_t *scheme;
     api_rig_t *rig = rig_with_widgets(&scheme);
     rig_create(rig, "{kind: Widget, apiVersion: " V1 ", metadata: {name: a}, spec: {color: red}, "
-                    "status: {n: 1}}");
+                    "status: {'n': 1}}"); // without quotes, YAML reads n as false
     cr_expect_str_eq(rig_field(rig, "status.n"), "");
+    cr_expect_str_eq(rig_patch(rig, V1, "Widget", "default", "a", "", API__PATCH__TYPE__MERGE,
+                               "{\"status\":{\"n\":1}}"),
+                     "UNCHANGED");
     cr_expect_str_eq(rig_patch(rig, V1, "Widget", "default", "a", "status", API__PATCH__TYPE__MERGE,
                                "{\"metadata\":{\"labels\":{\"x\":\"y\"}},\"spec\":{\"color\":"
                                "\"no\"},\"status\":{\"n\":2}}"),

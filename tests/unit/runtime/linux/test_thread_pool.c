@@ -34,6 +34,7 @@ typedef struct {
     pthread_cond_t changed;
     unsigned threads; // a bit for each that has begun an item
     bool has_timed_out;
+    atomic_int ended; // items
 } meeting_t;
 
 static void await_all_threads(void *arg, size_t item, size_t thread) {
@@ -47,14 +48,17 @@ static void await_all_threads(void *arg, size_t item, size_t thread) {
     while (m->threads != (1U << THREADS) - 1 && !m->has_timed_out)
         m->has_timed_out = pthread_cond_timedwait(&m->changed, &m->lock, &until) != 0;
     pthread_mutex_unlock(&m->lock);
+    if (thread) nanosleep(&(struct timespec){.tv_nsec = 50L * LONG_ITEM_NS}, NULL);
+    atomic_fetch_add(&m->ended, 1);
 }
 
-Test(thread_pool, long_items_run_at_the_same_time, .timeout = 120)
+Test(thread_pool, long_items_run_at_the_same_time_and_are_awaited, .timeout = 120)
 {
     thread_pool_t *pool = thread_pool_new("pool", THREADS);
     meeting_t m = {PTHREAD_MUTEX_INITIALIZER, PTHREAD_COND_INITIALIZER};
     thread_pool_run(pool, &(int64_t){LONG_ITEM_NS}, await_all_threads, &m, THREADS);
     cr_expect_not(m.has_timed_out, "only the threads %x came", m.threads);
+    cr_expect_eq(atomic_load(&m.ended), THREADS);
     thread_pool_destroy(&pool);
     ASSERT_NO_LEAKS();
 }

@@ -150,6 +150,24 @@ Test(definitions, fill_new_defaults_into_old_objects)
     ASSERT_NO_LEAKS();
 }
 
+// A create drops the status after the defaults are set, so the stored object lacks this default.
+Test(definitions, fill_the_default_of_a_status_into_a_new_object)
+{
+    const scheme_t *scheme;
+    api_rig_t *rig = rig_with_boxes(
+        DEFINITION("{name: v1, served: true, storage: true, subresources: {status: {}}, schema: "
+                   "{openAPIV3Schema: {type: object, properties: {status: {type: object, "
+                   "default: {phase: new}, properties: {phase: {type: string}}}}}}}"),
+        &scheme);
+    cr_expect_str_eq(rig_create(rig, "{apiVersion: " V1 ", kind: Box, metadata: {name: a}}"),
+                     "CREATED");
+    rig_run(rig, 100);
+    cr_expect_str_eq(rig_list(rig, V1, "Box", &(Api__List)API__LIST__INIT), "a");
+    cr_expect(memmem(rig->list->items[0].data, rig->list->items[0].len, "\"new\"", 5));
+    finish(&rig, &scheme);
+    ASSERT_NO_LEAKS();
+}
+
 Test(definitions, serve_one_object_in_several_versions)
 {
     const scheme_t *scheme;
