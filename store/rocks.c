@@ -1,7 +1,7 @@
 #include "store/rocks.h"
-#include "runtime/linux/thread_pool.h"
 #include "runtime/base/vec.h"
 #include "runtime/io/disk_reserve.h"
+#include "runtime/linux/thread_pool.h"
 #include "store/rocks_reclaim.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -42,8 +42,8 @@ typedef struct {
     rocksdb_iterator_t *cursors[FAMILIES]; // NULL: none since the last write
     rocksdb_iterator_t *cursor;            // the one that was sought last; NULL: none
     rocksdb_writebatch_t *batch;
-    thread_pool_t *readers; // of many values
-    int64_t share_ns;
+    thread_pool_t *readers; // shares the reads of rocks_get_many
+    int64_t share_ns;       // see thread_pool_run
     rocks_reclaim_t reclaim; // of the growing family
     char *path, *side_path; // owned; "…/db", "…/db.new"
     char *mark_path;        // owned; "…/db.damaged"; NULL: read only

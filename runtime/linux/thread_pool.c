@@ -5,8 +5,9 @@
 #include <time.h>
 
 enum {
-    NAME_MAX_BYTES = 16,      // as pthread_setname_np limits it
-    SHARE_MIN_NS = 50 * 1000, // of work for one thread; waking it costs a fifth of that
+    NAME_MAX_BYTES = 16, // as pthread_setname_np limits it
+    // A thread is woken only for this much work. The wake-up costs a fifth of that.
+    SHARE_MIN_NS = 50 * 1000,
     DEFAULT_THREADS_MAX = 8,
 };
 

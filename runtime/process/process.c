@@ -3,8 +3,8 @@
 // a steward.
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
-#include "runtime/linux/thread_pool.h"
 #include "runtime/base/vec.h"
+#include "runtime/linux/thread_pool.h"
 #include "runtime/process/process_inner.h"
 #include "runtime/process/system_actor.h"
 #include <errno.h>

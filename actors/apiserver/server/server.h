@@ -23,7 +23,7 @@ enum {
     FEED_RETRY_MAX_MS = 200,
     FEED_PAGE = 300,           // objects per page while loading: one page per round
     SLICE_REQUESTS = 64,       // decisions per round, ≈ 40 µs each
-    SLICE_STEPS = 1000 * 1000, // of their budgets; then the round begins no further decision
+    SLICE_STEPS = 1000 * 1000, // budget steps per round and thread; then no decision begins
     SLICE_OBJECTS = 400,       // objects unpacked per round by lists and watches, ≈ 5 µs each
     LIST_REPLY_MAX_BYTES = 4 << 20,
     RELAYS_MAX = 1024,
