@@ -10,9 +10,12 @@ IP=${IP_OF[m1]} PKI=$WORK/m1/data/pki
 
 set_clock() { echo "$2" > "$WORK/$1/clock.part"; mv "$WORK/$1/clock.part" "$WORK/$1/clock"; } # HOST OFFSET
 to_1970() { echo "-$((EPOCHSECONDS - 86400))"; }
+# With its "monotonic fix", libfaketime 0.9.10 compares a monotonic deadline with the faked wall clock.
+# In 1970 a timeout then grows with the uptime of the machine.
 faked() { # HOST COMMAND…
     local h=$1; shift
-    on "$h" env LD_PRELOAD="$lib" FAKETIME_TIMESTAMP_FILE="$WORK/$h/clock" FAKETIME_NO_CACHE=1 FAKETIME_DONT_FAKE_MONOTONIC=1 NO_FAKE_STAT=1 "$@"
+    on "$h" env LD_PRELOAD="$lib" FAKETIME_TIMESTAMP_FILE="$WORK/$h/clock" FAKETIME_NO_CACHE=1 FAKETIME_DONT_FAKE_MONOTONIC=1 \
+        FAKETIME_FORCE_MONOTONIC_FIX=0 NO_FAKE_STAT=1 "$@"
 }
 faked_up() { local h=$1; shift; faked "$h" "$BIN/troupe" up "$@" --data "$WORK/$h/data" --run-dir "$WORK/$h/run" --config-dir "$WORK/$h/config"; }
 down() { troupe "$1" down --run-dir "$WORK/$1/run" > /dev/null; }
