@@ -332,9 +332,16 @@ static void wake_when_settled(const pod_view_t *view, pod_plan_t *plan) {
     }
 }
 
+// Clients take the first report of a container's end as final, so it must have the message.
+static bool is_reading_termination_message(const pod_t *self) {
+    for (size_t i = 0; i < self->ops.len; i++)
+        if (self->ops.at[i].kind == OP_MESSAGE || self->ops.at[i].kind == OP_LOG_TAIL) return true;
+    return false;
+}
+
 static void settle(actor_t *me) {
     pod_t *self = actor_state(me);
-    if (!self->pod || !self->stirred) return;
+    if (!self->pod || !self->stirred || is_reading_termination_message(self)) return;
     self->stirred = false;
     int64_t now_ms = actor_wall_ms(me);
     forget_old_images(self);

@@ -70,7 +70,7 @@ check_text "and an event says so" "PostStartHook failed" "$(ctl describe pod bad
 # ---- ends -------------------------------------------------------------------------------------------
 check "a container that wrote bytes of no text is restarted and ready" ready bytes
 check_text "its message is repaired" "^bad.+byte 3$" "$(status bytes lastState.terminated.message) $(status bytes lastState.terminated.exitCode)"
-failed() { [ "$(ctl get pod logged -o jsonpath='{.status.phase}')" = Failed ] && [ -n "$(status logged state.terminated.message)" ]; }
+failed() { [ "$(ctl get pod logged -o jsonpath='{.status.phase}')" = Failed ]; }
 await 20 failed
 check_text "the log's end is a message without prefixes" "^first last $" "$(status logged state.terminated.message | tr '\n' ' ')"
 
@@ -164,3 +164,11 @@ check_text "the next pod finds what it wrote" '^kept$' "$(inside reader cat /v/f
 ctl delete pod reader > /dev/null; ctl delete pvc data > /dev/null
 no_volumes() { [ -z "$(ls "$WORK/m1/data/volumes")" ] && [ -z "$(ctl get pv -o name)" ]; }
 check "the volume goes with its claim" until_true 20 no_volumes
+
+# ---- the order of reports ---------------------------------------------------------------------------
+pod result '  restartPolicy: Never' '    command: [sh, -c, "until [ -e /end ]; do sleep 0.1; done; printf 42 > /dev/termination-log"]' | ctl create -f - > /dev/null
+ready result
+check "the node reads files slowly" ctl chaos delay host/m1 --delay 1s --for 5s
+inside result touch /end > /dev/null
+await 40 status_is result state.terminated.exitCode 0
+check_text "the first report of a container's end has its message" '^42$' "$(status result state.terminated.message)"
