@@ -159,7 +159,8 @@ static ProtobufCMessage *pod_metrics(actor_t *me, const Usage__NodeUsage *usage,
         MSG_NEW(arena, usage_pod_metrics_t, metrics_v1beta1__pod_metrics__descriptor);
     Meta__ObjectMeta *meta = object_meta(arena, &m->base);
     const cached_t *pod = pod_of(me, first->namespace_, first->pod);
-    const Meta__ObjectMeta *of = pod ? object_meta_read(cached_object(arena, pod)) : NULL;
+    const ProtobufCMessage *object = pod ? cached_object(arena, pod) : NULL;
+    const Meta__ObjectMeta *of = object ? object_meta_read(object) : NULL;
     meta->name = first->pod;
     meta->namespace_ = first->namespace_;
     meta->creationtimestamp = m->timestamp = time_new(arena, usage->wall_ms);
@@ -170,7 +171,9 @@ static ProtobufCMessage *pod_metrics(actor_t *me, const Usage__NodeUsage *usage,
         ARENA_ARRAY(arena, MetricsV1beta1__ContainerMetrics *, usage->n_containers - *at);
     for (; *at < usage->n_containers; ++*at) {
         const Usage__ContainerUsage *c = usage->containers[*at];
-        if (!streq(c->pod, first->pod) || !streq(c->namespace_, first->namespace_)) break;
+        if (!streq(c->pod, first->pod) || !streq(c->namespace_, first->namespace_) ||
+            !streq(c->pod_uid, first->pod_uid))
+            break;
         MetricsV1beta1__ContainerMetrics *one = m->containers[m->n_containers++] =
             MSG_NEW(arena, MetricsV1beta1__ContainerMetrics,
                     metrics_v1beta1__container_metrics__descriptor);
@@ -180,7 +183,9 @@ static ProtobufCMessage *pod_metrics(actor_t *me, const Usage__NodeUsage *usage,
                             c->used);
         one->n_usage = 2;
     }
-    return pod ? &m->base : NULL; // deleted meanwhile
+    // Since the measurement the pod may have been deleted, or replaced by one with its name.
+    bool is_same = object && (!*first->pod_uid || streq(first->pod_uid, pod_uid_on_node(object)));
+    return is_same ? &m->base : NULL;
 }
 
 typedef VEC(ProtobufCMessage *) usage_objects_t;

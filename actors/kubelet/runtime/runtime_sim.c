@@ -600,9 +600,10 @@ static Cri__ContainerStats *stats_of(arena_t *arena, const container_t *c, int64
     s->attributes = MSG_NEW(arena, Cri__ContainerAttributes, cri__container_attributes__descriptor);
     s->attributes->id = c->id;
     s->attributes->metadata = container_metadata(arena, c);
-    static const char *const keys[] = {LABEL_POD_NAMESPACE, LABEL_POD_NAME};
-    const char *const values[] = {c->sandbox->ns, c->sandbox->name};
-    s->attributes->labels = ARENA_ARRAY(arena, Cri__ContainerAttributes__LabelsEntry *, 2);
+    static const char *const keys[] = {LABEL_POD_NAMESPACE, LABEL_POD_NAME, LABEL_POD_UID};
+    const char *const values[] = {c->sandbox->ns, c->sandbox->name, c->sandbox->uid};
+    s->attributes->labels =
+        ARENA_ARRAY(arena, Cri__ContainerAttributes__LabelsEntry *, LENGTH_OF(keys));
     for (size_t i = 0; i < LENGTH_OF(keys); i++) {
         Cri__ContainerAttributes__LabelsEntry *label = s->attributes->labels[i] =
             MSG_NEW(arena, Cri__ContainerAttributes__LabelsEntry,

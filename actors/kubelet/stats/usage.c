@@ -71,6 +71,7 @@ static Usage__ContainerUsage *container_usage(arena_t *arena, const Cri__Contain
         MSG_NEW(arena, Usage__ContainerUsage, usage__container_usage__descriptor);
     use->namespace_ = label_of(of, LABEL_POD_NAMESPACE);
     use->pod = label_of(of, LABEL_POD_NAME);
+    use->pod_uid = label_of(of, LABEL_POD_UID);
     use->name = of->metadata->name;
     int64_t memory =
         is->memory->working_set_bytes ? (int64_t)is->memory->working_set_bytes->value : 0;
@@ -86,6 +87,7 @@ static int by_pod(const void *a, const void *b) {
                                 *y = *(Usage__ContainerUsage *const *)b;
     int order = strcmp(x->namespace_, y->namespace_);
     if (!order) order = strcmp(x->pod, y->pod);
+    if (!order) order = strcmp(x->pod_uid, y->pod_uid);
     return order ? order : strcmp(x->name, y->name);
 }
 

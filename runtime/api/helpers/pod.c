@@ -79,6 +79,11 @@ bool node_is_ready(const Core__NodeStatus *status) {
     return ready && streq(or_empty(ready->status), "True");
 }
 
+const char *pod_uid_on_node(const ProtobufCMessage *obj) {
+    const char *static_uid = object_annotation(obj, ANNOTATION_MIRROR);
+    return static_uid ? static_uid : or_empty(object_meta_read(obj)->uid);
+}
+
 bool pod_is_mirror(const ProtobufCMessage *obj) {
     return object_annotation(obj, ANNOTATION_MIRROR) != NULL;
 }

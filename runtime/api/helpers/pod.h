@@ -25,6 +25,8 @@ bool node_is_ready(const Core__NodeStatus *status); // may be NULL
 #define NODE_REASON_RESTARTING "KubeletRestarting"
 bool node_is_restarting(const Core__NodeStatus *status);
 bool pod_is_mirror(const ProtobufCMessage *obj);    // stands for a file in a node's manifest folder
+// The uid in the labels of its containers. For a mirror pod that is the static pod's uid.
+const char *pod_uid_on_node(const ProtobufCMessage *obj);
 // An init container that goes on beside the others (restartPolicy Always).
 bool container_is_sidecar(const Core__Container *init_container);
 

@@ -257,6 +257,28 @@ Test(kubelet, a_deleted_pod_leaves_in_two_steps)
     bench_close(&b);
 }
 
+Test(kubelet, a_pod_does_not_show_the_usage_of_an_earlier_pod_with_its_name)
+{
+    bench_t b;
+    bench_open(&b, NULL);
+    rig_create(b.rig, POD("a", ""));
+    wait_for(&b, "Pod", "a", "status.phase", "Running");
+    rig_get(b.rig, "metrics.k8s.io/v1beta1", "PodMetrics", "default", "a");
+    cr_assert_eq(b.rig->err, ERR_OK);
+    rig_delete(b.rig, "v1", "Pod", "default", "a");
+    wait_for(&b, "Pod", "a", "metadata.name", "pods \"a\" not found");
+    rig_create(b.rig, POD("a", ""));
+    wait_for(&b, "Pod", "a", "status.phase", "Running");
+    rig_get(b.rig, "metrics.k8s.io/v1beta1", "PodMetrics", "default", "a");
+    cr_expect_eq(b.rig->err, ERR_NOT_FOUND);
+    for (int i = 0; i < 2; i++) { // the new container must be in two measurements
+        rig_run(b.rig, 6000);
+        rig_get(b.rig, "metrics.k8s.io/v1beta1", "PodMetrics", "default", "a");
+    }
+    cr_expect_eq(b.rig->err, ERR_OK);
+    bench_close(&b);
+}
+
 Test(kubelet, many_pods_run_and_go)
 {
     bench_t b;
