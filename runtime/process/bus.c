@@ -1,11 +1,15 @@
-// A parcel is 16 bytes through ZeroMQ: a kind and a pointer whose ownership goes with it.
+// A parcel goes through ZeroMQ: a kind, a pointer whose ownership goes with it, and its sender.
 //
-//   port A: out[B] chains ─► PUSH ─► inproc://port-B ─► PULL (port B) ─► stage_deliver, one by one
-//   no port's thread: bus_order ─► the bus' own PUSH per port, under a mutex ─► the same PULL
+//   port A: out[B] chains ─┐
+//   any thread: bus_order ─┴─► port B's PUSH, under its mutex ─► inproc ─► its PULL ─► stage_deliver
 //
-// Ports send with DONTWAIT below a high-water mark and keep what is refused, so that two
+// A counter says how many parcels the pipe has, and its reader never asks for more. So ZeroMQ never
+// takes the reader for asleep, and sends no commands: each costs five system calls. A sleeping
+// thread is woken by one write to its eventfd instead.
+//
+// A port has at most BUS_CHAINS_MAX parcels under way to another one, and keeps the rest. So two
 // dispatchers that flood each other never wait for each other. Orders from outside are few and
-// must not fail: their sockets have no mark. Orders of a port's own thread stand in the queue
+// must not fail: they have no limit. Orders of a port's own thread stand in the queue
 // behind the envelopes it has sent: nobody hears of a death before the last words.
 #include "runtime/process/bus.h"
 #include "runtime/actor/own_pid.h"
@@ -13,7 +17,8 @@
 #include <errno.h>
 #include <pthread.h>
 #include <stdalign.h>
-#include <sys/epoll.h>
+#include <sys/eventfd.h>
+#include <unistd.h>
 #include <zmq.h>
 
 // TSan does not see the fences inside libzmq: say that what was written before a send is seen
@@ -30,8 +35,9 @@ void __tsan_acquire(void *at);
 
 typedef enum { PARCEL_CHAIN, PARCEL_ORDER } parcel_kind_t;
 typedef struct {
-    uint64_t kind;
+    parcel_kind_t kind;
     void *at;
+    struct bus_port *from; // NULL: an order from outside
 } parcel_t;
 
 typedef struct {
@@ -41,32 +47,32 @@ typedef struct {
 
 // What one port has for another.
 typedef struct {
-    void *socket;             // PUSH; NULL: not connected yet
-    VEC(closed_t) closed;     // goes first: orders, and chains that stand before one
-    envelope_t *first, *last; // the open chain; owned
-    size_t len, chain_len;    // envelopes: all, in the open chain
-    bool dirty;               // in the port's list
-    bool in_epoll;
+    VEC(closed_t) closed;       // goes first: orders, and chains that stand before one
+    envelope_t *first, *last;   // the open chain; owned
+    size_t len, chain_len;      // envelopes: all, in the open chain
+    bool dirty;                 // in the port's list
+    _Atomic uint32_t under_way; // parcels that the other port has not taken yet
 } out_t;
 
 struct bus_port {
     bus_t *bus;
     uint32_t number;
-    void *inbox; // PULL
-    int fd;
+    void *inbox;         // PULL
+    int bell;            // eventfd; never read
     out_t *out;          // [BUS_PORTS_MAX]
     VEC(uint32_t) dirty; // those with a chain to send
     uint64_t received;   // parcels
-    bool has_held;
-    parcel_t held;                        // received by bus_may_sleep, for the next bus_receive
-    _Alignas(64) _Atomic uint64_t pushed; // parcels sent here; a line of its own: others write it
+    // What senders write has a cache line of its own.
+    _Alignas(64) _Atomic uint64_t pushed; // parcels
+    atomic_bool is_asleep;
+    pthread_mutex_t entrance_lock;
+    void *entrance; // PUSH
 };
 
 struct bus {
     void *context;
-    pthread_mutex_t lock; // of all below
+    pthread_mutex_t lock; // for adding a port
     bus_port_t *ports[BUS_PORTS_MAX];
-    void *order_sockets[BUS_PORTS_MAX];
     _Atomic uint32_t len;
 };
 
@@ -85,23 +91,14 @@ bus_t *bus_new(void) {
 void *bus_context(const bus_t *bus) { return bus->context; }
 uint32_t bus_ports(bus_t *bus) { return atomic_load(&bus->len); }
 
-// An inproc socket that nobody waits for at its end.
-static void *socket_new(const bus_t *bus, int type, int high_water) {
+// An inproc socket without a high-water mark, which nobody waits for at its end.
+static void *socket_new(const bus_t *bus, int type) {
     void *socket = zmq_socket(bus->context, type);
     assert(socket); // out of sockets or memory: nothing can go on
     int zero = 0;
     zmq_setsockopt(socket, ZMQ_LINGER, &zero, sizeof zero);
-    zmq_setsockopt(socket, ZMQ_SNDHWM, &high_water, sizeof high_water);
-    zmq_setsockopt(socket, ZMQ_RCVHWM, &high_water, sizeof high_water);
-    return socket;
-}
-
-static void *connect_to(const bus_t *bus, uint32_t port, int high_water) {
-    void *socket = socket_new(bus, ZMQ_PUSH, high_water);
-    char endpoint[32];
-    snprintf(endpoint, sizeof endpoint, "inproc://port-%u", port);
-    int rc = zmq_connect(socket, endpoint);
-    assert(rc == 0);
+    zmq_setsockopt(socket, ZMQ_SNDHWM, &zero, sizeof zero);
+    zmq_setsockopt(socket, ZMQ_RCVHWM, &zero, sizeof zero);
     return socket;
 }
 
@@ -116,15 +113,15 @@ bus_port_t *bus_port_new(bus_t *bus) {
         port->bus = bus;
         port->number = number;
         port->out = mem_new(BUS_PORTS_MAX * sizeof *port->out);
-        port->inbox = socket_new(bus, ZMQ_PULL, BUS_CHAINS_MAX);
+        port->inbox = socket_new(bus, ZMQ_PULL);
+        port->entrance = socket_new(bus, ZMQ_PUSH);
+        port->bell = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
+        pthread_mutex_init(&port->entrance_lock, NULL);
         char endpoint[32];
         snprintf(endpoint, sizeof endpoint, "inproc://port-%u", number);
-        int rc = zmq_bind(port->inbox, endpoint);
-        assert(rc == 0);
-        size_t size = sizeof port->fd;
-        zmq_getsockopt(port->inbox, ZMQ_FD, &port->fd, &size);
+        bool failed = zmq_bind(port->inbox, endpoint) || zmq_connect(port->entrance, endpoint);
+        assert(!failed && port->bell >= 0);
         bus->ports[number] = port;
-        bus->order_sockets[number] = connect_to(bus, number, 0);
         atomic_store(&bus->len, number + 1);
     }
     pthread_mutex_unlock(&bus->lock);
@@ -132,7 +129,9 @@ bus_port_t *bus_port_new(bus_t *bus) {
 }
 
 uint32_t bus_port_number(const bus_port_t *port) { return port->number; }
-int bus_port_fd(const bus_port_t *port) { return port->fd; }
+int bus_port_fd(const bus_port_t *port) { return port->bell; }
+
+static void ring(const bus_port_t *port) { eventfd_write(port->bell, 1); }
 
 static void chain_destroy(envelope_t *first) {
     while (first) {
@@ -142,16 +141,20 @@ static void chain_destroy(envelope_t *first) {
     }
 }
 
-static bool receive(bus_port_t *port, parcel_t *ret) {
-    int size = zmq_recv(port->inbox, ret, sizeof *ret, ZMQ_DONTWAIT);
-    if (size < 0) return false; // EAGAIN; ETERM cannot be: the context outlives the ports
-    assert(size == sizeof *ret);
-    TAKE_OVER(ret->at);
+// Call it only if bus_has_mail.
+static parcel_t receive(bus_port_t *port) {
+    parcel_t parcel;
+    int size;
+    do size = zmq_recv(port->inbox, &parcel, sizeof parcel, 0);
+    while (size < 0 && errno == EINTR);
+    assert(size == sizeof parcel);
+    TAKE_OVER(parcel.at);
     port->received++;
-    return true;
+    bus_port_t *from = parcel.from;
+    if (from && atomic_fetch_sub(&from->out[port->number].under_way, 1) == BUS_CHAINS_MAX)
+        ring(from);
+    return parcel;
 }
-
-static bool take(bus_port_t *port, parcel_t *ret);
 
 static void parcel_drop(const parcel_t *parcel) {
     bus_order_t *order = parcel->at;
@@ -162,8 +165,10 @@ static void parcel_drop(const parcel_t *parcel) {
 }
 
 static void port_drain(bus_port_t *port) {
-    parcel_t parcel;
-    while (take(port, &parcel)) parcel_drop(&parcel);
+    while (bus_has_mail(port)) {
+        parcel_t parcel = receive(port);
+        parcel_drop(&parcel);
+    }
 }
 
 static void port_destroy(bus_port_t *port) {
@@ -172,9 +177,11 @@ static void port_destroy(bus_port_t *port) {
         for (size_t k = 0; k < out->closed.len; k++) parcel_drop(&out->closed.at[k].parcel);
         vec_done(&out->closed);
         chain_destroy(out->first);
-        if (out->socket) zmq_close(out->socket);
     }
+    zmq_close(port->entrance);
     zmq_close(port->inbox);
+    close(port->bell);
+    pthread_mutex_destroy(&port->entrance_lock);
     vec_done(&port->dirty);
     free(port->out);
     free(port);
@@ -185,7 +192,6 @@ void bus_destroy(bus_t **bus) {
     if (!b) return;
     uint32_t len = bus_ports(b);
     for (uint32_t i = 0; i < len; i++) port_drain(b->ports[i]); // all, before any is closed
-    for (uint32_t i = 0; i < len; i++) zmq_close(b->order_sockets[i]);
     for (uint32_t i = 0; i < len; i++) port_destroy(b->ports[i]);
     zmq_ctx_term(b->context);
     pthread_mutex_destroy(&b->lock);
@@ -205,24 +211,14 @@ static size_t deliver_chain(stage_t *stage, envelope_t *first) {
     return len;
 }
 
-// The sender counts after it has sent, so it may be behind what was received, never ahead of it: a
-// sender that the kernel holds up in between keeps nobody busy.
-bool bus_has_mail(const bus_port_t *port) {
-    uint64_t pushed = atomic_load_explicit(&port->pushed, memory_order_acquire);
-    return port->has_held || (int64_t)(pushed - port->received) > 0;
-}
+// A sender counts after it has sent, so each counted parcel is in the pipe.
+bool bus_has_mail(const bus_port_t *port) { return atomic_load(&port->pushed) != port->received; }
 
+// This thread sets the flag and then reads the counter; a sender does the reverse. So at least one
+// of them sees what the other has done.
 bool bus_may_sleep(bus_port_t *port) {
-    assert(!port->has_held);
-    port->has_held = receive(port, &port->held);
-    return !port->has_held;
-}
-
-static bool take(bus_port_t *port, parcel_t *ret) {
-    if (!port->has_held) return receive(port, ret);
-    *ret = port->held;
-    port->has_held = false;
-    return true;
+    atomic_store(&port->is_asleep, true);
+    return !bus_has_mail(port);
 }
 
 static size_t deliver(const parcel_t *parcel, stage_t *stage) {
@@ -233,9 +229,9 @@ static size_t deliver(const parcel_t *parcel, stage_t *stage) {
 }
 
 void bus_receive(bus_port_t *port, stage_t *stage, size_t envelopes_max) {
-    parcel_t parcel;
+    if (atomic_load(&port->is_asleep)) atomic_store(&port->is_asleep, false);
     for (size_t done = 0; done < envelopes_max && bus_has_mail(port);) {
-        if (!take(port, &parcel)) return;
+        parcel_t parcel = receive(port);
         done += deliver(&parcel, stage);
     }
 }
@@ -269,64 +265,49 @@ static void close_chain(out_t *out) {
     out->chain_len = 0;
 }
 
-static bool push(bus_t *bus, uint32_t to, void *socket, parcel_t parcel) {
+static void push(bus_port_t *to, parcel_t parcel) {
     HAND_OVER(parcel.at);
-    int rc;
-    do rc = zmq_send(socket, &parcel, sizeof parcel, ZMQ_DONTWAIT);
-    while (rc < 0 && errno == EINTR);
-    if (rc < 0) return false;
-    atomic_fetch_add_explicit(&bus->ports[to]->pushed, 1, memory_order_release);
+    pthread_mutex_lock(&to->entrance_lock);
+    int size;
+    do size = zmq_send(to->entrance, &parcel, sizeof parcel, 0);
+    while (size < 0 && errno == EINTR);
+    assert(size == sizeof parcel); // no high-water mark, and the inbox lives as long as the bus
+    atomic_fetch_add(&to->pushed, 1);
+    pthread_mutex_unlock(&to->entrance_lock);
+    if (atomic_load(&to->is_asleep) && atomic_exchange(&to->is_asleep, false)) ring(to);
+}
+
+// Returns false at the limit. The receiver rings when it takes the next parcel.
+static bool push_within_limit(bus_port_t *port, uint32_t to, parcel_t parcel) {
+    _Atomic uint32_t *under_way = &port->out[to].under_way;
+    if (atomic_load(under_way) == BUS_CHAINS_MAX) return false;
+    atomic_fetch_add(under_way, 1);
+    parcel.from = port;
+    push(port->bus->ports[to], parcel);
     return true;
 }
 
-static void ring_when_free(out_t *out, int epoll) {
-    if (out->in_epoll) return;
-    int fd;
-    size_t size = sizeof fd;
-    zmq_getsockopt(out->socket, ZMQ_FD, &fd, &size);
-    struct epoll_event event = {.events = EPOLLIN | EPOLLET, .data.u64 = BUS_EPOLL_OUT};
-    out->in_epoll = epoll_ctl(epoll, EPOLL_CTL_ADD, fd, &event) == 0;
-}
-
-static bool is_writable(const out_t *out) {
-    int events = 0;
-    size_t size = sizeof events;
-    zmq_getsockopt(out->socket, ZMQ_EVENTS, &events, &size);
-    return events & ZMQ_POLLOUT;
-}
-
-static bool push_or_ring(bus_port_t *port, uint32_t to, parcel_t parcel, int epoll) {
+static bool flush_one(bus_port_t *port, uint32_t to) {
     out_t *out = &port->out[to];
-    while (!push(port->bus, to, out->socket, parcel)) {
-        ring_when_free(out, epoll);
-        // The fd rings on an edge: look once more, it may be behind us already.
-        if (!is_writable(out)) return false;
-    }
-    return true;
-}
-
-static bool flush_one(bus_port_t *port, uint32_t to, int epoll) {
-    out_t *out = &port->out[to];
-    if (!out->socket) out->socket = connect_to(port->bus, to, BUS_CHAINS_MAX);
     size_t sent = 0;
     for (; sent < out->closed.len; sent++) {
-        if (!push_or_ring(port, to, out->closed.at[sent].parcel, epoll)) break;
+        if (!push_within_limit(port, to, out->closed.at[sent].parcel)) break;
         out->len -= out->closed.at[sent].len;
     }
     vec_remove_first(&out->closed, sent);
     if (out->closed.len) return false;
     if (!out->first) return true;
-    if (!push_or_ring(port, to, (parcel_t){PARCEL_CHAIN, out->first}, epoll)) return false;
+    if (!push_within_limit(port, to, (parcel_t){PARCEL_CHAIN, out->first})) return false;
     out->first = out->last = NULL;
     out->len = out->chain_len = 0;
     return true;
 }
 
-void bus_flush(bus_port_t *port, int epoll) {
+void bus_flush(bus_port_t *port) {
     size_t kept = 0;
     for (size_t i = 0; i < port->dirty.len; i++) {
         uint32_t to = port->dirty.at[i];
-        if (flush_one(port, to, epoll))
+        if (flush_one(port, to))
             port->out[to].dirty = false;
         else
             port->dirty.at[kept++] = to;
@@ -347,9 +328,6 @@ void bus_order(bus_t *bus, uint32_t to, bus_order_t *order) {
         mark_dirty(own, to);
         return;
     }
-    pthread_mutex_lock(&bus->lock);
-    assert(to < atomic_load(&bus->len));
-    bool sent = push(bus, to, bus->order_sockets[to], parcel);
-    pthread_mutex_unlock(&bus->lock);
-    assert(sent); // no high-water mark, and the receiver is bound as long as the bus lives
+    assert(to < bus_ports(bus));
+    push(bus->ports[to], parcel);
 }

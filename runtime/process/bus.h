@@ -27,9 +27,8 @@ typedef struct bus_port bus_port_t;
 enum {
     BUS_PORTS_MAX = 256,
     BUS_QUEUE_MAX = 64 * 1024, // envelopes waiting in one port for a receiver that does not drain
-    BUS_CHAINS_MAX = 1024,     // chains under way between two ports: the sockets' high-water mark
+    BUS_CHAINS_MAX = 1024,     // chains and orders under way from one port to another
 };
-#define BUS_EPOLL_OUT UINT64_MAX // epoll's data.u64 of a socket that takes chains again
 
 // An order to a port's thread, run there before the next round's messages. `run` owns the order:
 // it frees it or hands it back. stage NULL: the port is closing, nothing can be done any more.
@@ -45,7 +44,8 @@ void *bus_context(const bus_t *bus); // the ZeroMQ context: links open their soc
 // NULL: BUS_PORTS_MAX are open. The port is the bus'; it closes with it.
 bus_port_t *bus_port_new(bus_t *bus) MUST_USE;
 uint32_t bus_port_number(const bus_port_t *port);
-int bus_port_fd(const bus_port_t *port); // ZMQ_FD of the inbox; level-triggered epoll will do
+// Rings for mail after bus_may_sleep, and when bus_flush can go on. Watch it with EPOLLET.
+int bus_port_fd(const bus_port_t *port);
 
 // ---- the port's own thread ---------------------------------------------------------------------
 // Once, at the thread's start: what it orders of other ports leaves with bus_flush from now on,
@@ -55,14 +55,12 @@ void bus_port_enter(bus_port_t *port);
 bool bus_has_mail(const bus_port_t *port);
 // Hands what has arrived to the stage, up to about `envelopes_max`.
 void bus_receive(bus_port_t *port, stage_t *stage, size_t envelopes_max);
-// Before every wait on the fd: ZeroMQ rings it only for a reader that found nothing. False:
-// something came meanwhile, bus_receive hands it over.
+// Call it before each wait on the fd, and bus_receive after it. False: mail has come meanwhile.
 bool bus_may_sleep(bus_port_t *port);
 // Queue for another port; leaves with bus_flush. False: BUS_QUEUE_MAX is reached, nothing taken.
 bool bus_send(bus_port_t *port, uint32_t to, envelope_t **env);
-// Sends the queues as far as the receivers take them. What must wait has its socket's fd put into
-// `epoll` (BUS_EPOLL_OUT): flush again when it rings.
-void bus_flush(bus_port_t *port, int epoll);
+// Sends the queues as far as the receivers take them. Call it again when the port's fd rings.
+void bus_flush(bus_port_t *port);
 
 // ---- any thread --------------------------------------------------------------------------------
 void bus_order(bus_t *bus, uint32_t to, bus_order_t *order); // *taken*

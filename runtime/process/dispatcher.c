@@ -1,14 +1,12 @@
 // The loop, as FIRST_POD §3 has it:
 //
-//   epoll (ZMQ_FD of the inbox, fds of actors, out-sockets that were full)  until the next timer
+//   epoll (the bell of the port, fds of actors)  until the next timer
 //     └► begin ─► fds ─► inbox, up to a budget ─► run ─► flush ─► is there more? then no sleep
 //
-// ZMQ_FD tells of commands to a socket, not of messages, and any call on the socket may swallow
-// them. The inbox is only ever received from, and before a sleep until it says EAGAIN: what comes
-// after that rings the fd again. Until then a counter says what has arrived, and answers that come
-// within microseconds are found there: a sleep and a wake-up cost more than they do (see spin).
-// (Each out-socket has commands of its own; a link's sockets, which send and receive, must look at
-// ZMQ_EVENTS after every send.)
+// A counter says what has arrived, and answers that come within microseconds are found there: a
+// sleep and a wake-up cost more than they do (see spin).
+// A link's sockets are watched by their ZMQ_FD. That tells of commands to a socket, not of
+// messages, and any call may swallow them: a link must look at ZMQ_EVENTS after every send.
 #include "runtime/process/dispatcher.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
@@ -86,7 +84,7 @@ static void host_watch_fd(void *arg, actor_t *actor, int fd, uint32_t events) {
         imap_put(&d->watches, (uint64_t)fd, w);
     }
     w->actor = actor;
-    w->serial = ++d->last_serial & INT32_MAX; // never all ones: those mean inbox and out-sockets
+    w->serial = ++d->last_serial & INT32_MAX; // never all ones: that means the inbox
     struct epoll_event event = {.events = events,
                                 .data.u64 = (uint64_t)w->serial << 32 | (uint32_t)fd};
     int rc = epoll_ctl(d->epoll, is_new ? EPOLL_CTL_ADD : EPOLL_CTL_MOD, fd, &event);
@@ -132,7 +130,7 @@ static int sleep_ms(const dispatcher_t *d) {
 static void take_fds(dispatcher_t *d, const struct epoll_event *events, int len) {
     for (int i = 0; i < len; i++) {
         uint64_t data = events[i].data.u64;
-        if (data == EPOLL_INBOX || data == BUS_EPOLL_OUT) continue; // every round looks and flushes
+        if (data == EPOLL_INBOX) continue; // every round looks and flushes
         int fd = (int)(uint32_t)data;
         const watch_t *w = imap_get(&d->watches, (uint64_t)fd);
         if (w && w->serial == data >> 32) stage_fd(d->stage, w->actor, fd, events[i].events);
@@ -147,7 +145,7 @@ static void round_of(dispatcher_t *d, const struct epoll_event *events, int len)
     // Before what was sent leaves: then causes stand before their effects in the ring.
     if (d->hops.len) trace_add(d->options.trace, d->hops.at, d->hops.len);
     vec_reset(&d->hops);
-    bus_flush(d->port, d->epoll);
+    bus_flush(d->port);
 }
 
 static void pause_cpu(void) {
@@ -196,7 +194,7 @@ static void *run(void *arg) {
         round_of(d, events, len > 0 ? len : 0);
     }
     stage_destroy(&d->stage);
-    bus_flush(d->port, d->epoll);
+    bus_flush(d->port);
     return NULL;
 }
 
@@ -255,7 +253,7 @@ static err_t open_all(dispatcher_t *d, why_t *why) {
         return why_set(why, ERR_EXHAUSTED, "dispatcher %s: too many dispatchers", d->name);
     d->epoll = epoll_create1(EPOLL_CLOEXEC);
     if (d->epoll < 0) return why_errno(why, errno, "epoll of dispatcher %s", d->name);
-    struct epoll_event event = {.events = EPOLLIN, .data.u64 = EPOLL_INBOX};
+    struct epoll_event event = {.events = EPOLLIN | EPOLLET, .data.u64 = EPOLL_INBOX};
     if (epoll_ctl(d->epoll, EPOLL_CTL_ADD, bus_port_fd(d->port), &event) < 0)
         return why_errno(why, errno, "inbox of dispatcher %s", d->name);
     d->stage =
