@@ -65,7 +65,8 @@ static void name_gzip(http_header_t ret_headers[static 2]) {
 }
 
 void gateway_pack(const gateway_request_t *r, pieces_t *body, http_header_t ret_headers[static 2]) {
-    if (pieces_len(body) < GZIP_MIN_BYTES || !gateway_takes_gzip(r)) return;
+    if (pieces_len(body) < GZIP_MIN_BYTES || !gateway_takes_gzip(r) || gzip_is_useless(body))
+        return;
     pieces_t packed = {0};
     gzip_pack(body, &(gzip_part_t){0}, (bytes_t){0}, &packed.own);
     pieces_done(body);

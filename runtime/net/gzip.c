@@ -44,6 +44,15 @@ static bool is_noise(bytes_t plain) {
     return repeats <= REPEATS_MAX;
 }
 
+bool gzip_is_useless(const pieces_t *plain) {
+    size_t len, other_bytes = 0;
+    struct iovec *all = pieces_vectors(plain, &len);
+    for (size_t i = 0; i < len && other_bytes < NOISE_MIN_BYTES; i++)
+        if (!is_noise((bytes_t){all[i].iov_base, all[i].iov_len})) other_bytes += all[i].iov_len;
+    free(all);
+    return other_bytes < NOISE_MIN_BYTES;
+}
+
 // Adds stored blocks (RFC 1951, 3.2.4). Each step ends at the border of a byte.
 static void add_stored(gzip_part_t *part, bytes_t plain) {
     text_reserve(&part->blocks, plain.len + GROWTH_MAX_BYTES);

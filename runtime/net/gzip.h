@@ -12,6 +12,8 @@ typedef struct {
 } gzip_part_t;
 
 bool gzip_is_accepted(const char *accept_encoding); // the header; NULL: not given
+// Returns true if nearly all of the text looks random, so that it would only be copied.
+bool gzip_is_useless(const pieces_t *plain);
 
 blob_t *gzip_keep(bytes_t plain) MUST_USE; // *returned*, for gzip_add_kept
 void gzip_add_kept(gzip_part_t *part, const blob_t *kept);

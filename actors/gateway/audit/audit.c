@@ -145,8 +145,10 @@ void audit_set_reply(arena_t *scratch, audit_t *audit, const scheme_t *scheme,
                      const Api__Object *object) {
     const answer_form_t plain = {.scheme = scheme, .media = {MEDIA_JSON, SHAPE_OBJECT, false}};
     if (object) note_name(audit, object->raw);
-    if (audit_wants_reply(audit) && answer_object(scratch, &plain, object, &audit->reply))
-        text_reset(&audit->reply);
+    if (!audit_wants_reply(audit)) return;
+    pieces_t json = {.own = audit->reply}; // nothing is shared without a cache
+    if (answer_object(scratch, &plain, object, &json)) text_reset(&json.own);
+    audit->reply = json.own;
 }
 
 void audit_set_status(audit_t *audit, const Meta__Status *status) {

@@ -75,26 +75,17 @@ static bool is_written_once(const answer_form_t *form, const kind_t *k) {
 }
 
 // Returns the object as a watcher has got it, or NULL.
-static const blob_t *find_watched(const answer_form_t *form, const kind_t *k, bool is_json,
-                                  bytes_t packed) {
+static blob_t *find_watched(const answer_form_t *form, const kind_t *k, bool is_json,
+                            bytes_t packed) {
     if (!form->watched || form->media.shape != SHAPE_OBJECT) return NULL;
     return encode_cache_peek(form->watched, k, is_json, packed);
 }
 
-// As json_write_object does, from what the encode cache has.
-static void add_known(const kind_t *k, bytes_t json, text_t *out) {
-    enum { FRAME_BYTES = 160 }; // the usual kind and version, and what ends an event
-    text_reserve(out, json.len + FRAME_BYTES);
-    if (kind_is_custom(k)) {
-        text_addn(out, json.at, json.len);
-        return;
-    }
-    // Without printf: this runs for each event and watcher.
-    const char *const words[] = {
-        "{\"kind\":\"",       k->name,    "\",\"apiVersion\":\"",     k->group,
-        *k->group ? "/" : "", k->version, json.len > 2 ? "\"," : "\""};
-    for (size_t i = 0; i < LENGTH_OF(words); i++) text_add(out, words[i]);
-    text_addn(out, json.at + 1, json.len - 1);
+static void add_known(blob_t *json, pieces_t *out) {
+    if (json->len >= ANSWER_SHARED_MIN_BYTES)
+        pieces_add(out, json);
+    else
+        text_addn(&out->own, json->at, json->len);
 }
 
 // ---- one object ---------------------------------------------------------------------------------
@@ -157,37 +148,33 @@ static err_t add_protobuf(arena_t *arena, const answer_form_t *form, const kind_
 }
 
 static err_t add_json(arena_t *arena, const answer_form_t *form, const kind_t *k, bytes_t packed,
-                      encode_cache_use_t use, bool with_columns, text_t *out) {
-    if (form->written && form->media.shape == SHAPE_OBJECT) {
-        const blob_t *json = encode_cache_json(form->written, k, packed, use);
-        if (json) add_known(k, blob_bytes(json), out);
-        return json ? ERR_OK : ERR_CORRUPT;
-    }
-    const blob_t *watched = find_watched(form, k, true, packed);
-    if (watched) {
-        add_known(k, blob_bytes(watched), out);
-        return ERR_OK;
-    }
+                      encode_cache_use_t use, bool with_columns, pieces_t *out) {
+    bool is_kept = form->written && form->media.shape == SHAPE_OBJECT;
+    blob_t *json = is_kept ? encode_cache_json(form->written, k, packed, use)
+                           : find_watched(form, k, true, packed);
+    if (json) add_known(json, out);
+    if (json || is_kept) return json ? ERR_OK : ERR_CORRUPT;
     if (form->media.shape == SHAPE_OBJECT && !kind_is_custom(k))
-        return json_write_packed_object(k, packed, out) ? ERR_OK : ERR_CORRUPT;
+        return json_write_packed_object(k, packed, &out->own) ? ERR_OK : ERR_CORRUPT;
     ProtobufCMessage *obj = msg_unpack_own(arena, k->type, packed);
-    if (obj) add_object(arena, form, k, obj, with_columns, out);
+    if (obj) add_object(arena, form, k, obj, with_columns, &out->own);
     return obj ? ERR_OK : ERR_CORRUPT;
 }
 
 err_t answer_object(arena_t *arena, const answer_form_t *form, const Api__Object *object,
-                    text_t *out) {
+                    pieces_t *out) {
     const kind_t *k = object ? kind_of_object(form, object) : NULL;
     if (!k) return ERR_CORRUPT;
     bytes_t packed = bytes_in(object->raw);
-    if (is_protobuf(form)) return add_protobuf(arena, form, k, packed, ENCODE_CACHE_FOR_READ, out);
+    if (is_protobuf(form))
+        return add_protobuf(arena, form, k, packed, ENCODE_CACHE_FOR_READ, &out->own);
     if (form->media.type == MEDIA_YAML) {
         const ProtobufCMessage *obj = msg_unpack_own(arena, k->type, packed);
-        if (obj) yaml_write_object(k, obj, out);
+        if (obj) yaml_write_object(k, obj, &out->own);
         return obj ? ERR_OK : ERR_CORRUPT;
     }
     err_t err = add_json(arena, form, k, packed, ENCODE_CACHE_FOR_READ, true, out);
-    if (!err) text_addc(out, '\n');
+    if (!err) text_addc(&out->own, '\n');
     return err;
 }
 
@@ -449,7 +436,7 @@ void answer_prepare_events(arena_t *arena, const answer_form_t *form, const kind
 }
 
 err_t answer_event(arena_t *arena, const answer_form_t *form, const kind_t *k,
-                   const Api__WatchEvent *event, bool is_first, bool ends_initial, text_t *out) {
+                   const Api__WatchEvent *event, bool is_first, bool ends_initial, pieces_t *out) {
     static const char *const types[] = {"ADDED", "MODIFIED", "DELETED", "BOOKMARK"};
     bool is_bookmark = event->type == API__WATCH_EVENT__TYPE__BOOKMARK;
     const char *type = event->type < LENGTH_OF(types) ? types[event->type] : "ERROR";
@@ -459,18 +446,19 @@ err_t answer_event(arena_t *arena, const answer_form_t *form, const kind_t *k,
     if (is_protobuf(form)) {
         text_t object = {.arena = arena};
         err_t err = add_protobuf(arena, form, k, packed, ENCODE_CACHE_FOR_WATCH, &object);
-        if (!err) add_frame(arena, type, bytes_of(&object), out);
+        if (!err) add_frame(arena, type, bytes_of(&object), &out->own);
         return err;
     }
-    size_t start = out->len;
-    text_add(out, "{\"type\":\"");
-    text_add(out, type);
-    text_add(out, "\",\"object\":");
+    text_t *own = &out->own;
+    size_t start = own->len;
+    text_add(own, "{\"type\":\"");
+    text_add(own, type);
+    text_add(own, "\",\"object\":");
     err_t err = add_json(arena, form, k, packed, ENCODE_CACHE_FOR_WATCH, is_first, out);
     if (err)
-        out->at[out->len = start] = 0;
+        own->at[own->len = start] = 0;
     else
-        text_add(out, "}\n");
+        text_add(own, "}\n");
     return err;
 }
 

@@ -7,6 +7,8 @@
 #include "runtime/base/text.h"
 #include "troupe/api.pb-c.h"
 
+enum { ANSWER_SHARED_MIN_BYTES = 16 * 1024 }; // the JSON of a larger object is not copied
+
 typedef enum { INCLUDE_METADATA, INCLUDE_NONE, INCLUDE_OBJECT } include_t; // of a Table's rows
 typedef struct {
     const scheme_t *scheme; // NULL: the compiled kinds
@@ -23,7 +25,7 @@ Meta__Status *answer_check_shape(arena_t *arena, const answer_form_t *form,
 
 void answer_status(arena_t *arena, media_type_t type, const Meta__Status *status, text_t *out);
 err_t answer_object(arena_t *arena, const answer_form_t *form, const Api__Object *object,
-                    text_t *out) MUST_USE; // ERR_CORRUPT: the object cannot be read
+                    pieces_t *out) MUST_USE; // ERR_CORRUPT: the object cannot be read
 
 // The items of a list are written page by page; list_items_done ends it early.
 err_t answer_items_add(const answer_form_t *form, const kind_t *k, const Api__ListReply *page,
@@ -50,6 +52,6 @@ void answer_prepare_events(arena_t *arena, const answer_form_t *form, const kind
 // that says so.
 err_t answer_event(arena_t *arena, const answer_form_t *form, const kind_t *k,
                    const Api__WatchEvent *event, bool is_first, bool ends_initial,
-                   text_t *out) MUST_USE;
+                   pieces_t *out) MUST_USE;
 void answer_event_error(arena_t *arena, const answer_form_t *form, const Meta__Status *status,
                         text_t *out);

@@ -101,7 +101,7 @@ blob_t *encode_cache_keep(encode_cache_t *w, const encode_cache_key_t *key, blob
 }
 
 static bool write_json(arena_t *arena, const kind_t *k, bytes_t packed, text_t *out) {
-    if (!kind_is_custom(k)) return json_write_packed(k->type, packed, out);
+    if (!kind_is_custom(k)) return json_write_packed_object(k, packed, out);
     const ProtobufCMessage *obj = msg_unpack_own(arena, k->type, packed);
     if (obj) custom_write_json(k, obj, out);
     return obj != NULL;
@@ -135,8 +135,7 @@ static blob_t *find_or_write(encode_cache_t *w, const kind_t *k, bool is_json, b
     return text ? encode_cache_keep(w, &key, text, use) : NULL;
 }
 
-const blob_t *encode_cache_peek(const encode_cache_t *w, const kind_t *k, bool is_json,
-                                bytes_t packed) {
+blob_t *encode_cache_peek(const encode_cache_t *w, const kind_t *k, bool is_json, bytes_t packed) {
     if (!w->young_bytes) return NULL;
     encode_cache_key_t key = key_of(k, is_json, packed);
     const encode_cache_one_t *one = imap_get(&w->young, key.hash + key.how);

@@ -24,8 +24,7 @@ typedef struct {
     int64_t object_ns, run_ns; // see thread_pool_run
 } encode_cache_t;
 
-// Returns a packed object as JSON. Only a custom object has `kind` and `apiVersion` there. Borrowed
-// until the next call. NULL: the object cannot be read.
+// Returns a packed object as JSON, borrowed until the next call. NULL: the object cannot be read.
 blob_t *encode_cache_json(encode_cache_t *w, const kind_t *k, bytes_t packed,
                           encode_cache_use_t use);
 // The same as Kubernetes packs it (protobuf_defaults.h).
@@ -33,8 +32,7 @@ blob_t *encode_cache_protobuf(encode_cache_t *w, const kind_t *k, bytes_t packed
                               encode_cache_use_t use);
 
 // Returns an object that is encoded already, or NULL. Several threads may call it at once.
-const blob_t *encode_cache_peek(const encode_cache_t *w, const kind_t *k, bool is_json,
-                                bytes_t packed);
+blob_t *encode_cache_peek(const encode_cache_t *w, const kind_t *k, bool is_json, bytes_t packed);
 // Encodes those objects that are missing in the pool, and keeps them for watchers.
 void encode_cache_prepare(encode_cache_t *w, arena_t *arena, const kind_t *k, bool is_json,
                           const bytes_t *packed, size_t len);

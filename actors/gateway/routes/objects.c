@@ -22,7 +22,7 @@ typedef struct {
 static void encode_object(gateway_request_t *r, void *arg) {
     object_answer_t *answer = arg;
     arena_t scratch CLEANUP(arena_done) = {0};
-    answer->err = answer_object(&scratch, &r->form, answer->object, &answer->out.own);
+    answer->err = answer_object(&scratch, &r->form, answer->object, &answer->out);
 }
 
 static void send_object(actor_t *me, gateway_request_t *r, void *arg) {
@@ -64,7 +64,7 @@ static void on_reply(actor_t *me, gateway_request_t *r, uint64_t tag, const void
         return;
     }
     pieces_t out = {0};
-    err_t err = answer_object(actor_arena(me), &r->form, reply->object, &out.own);
+    err_t err = answer_object(actor_arena(me), &r->form, reply->object, &out);
     gateway_send_made(r, is_made ? 201 : 200, err, &out, false);
 }
 

@@ -71,12 +71,6 @@ static void send_headers(actor_t *me, gateway_request_t *r) {
     http_stream(r->http, 200, type, gateway_headers(r, 0, &len));
 }
 
-static void write_stream(actor_t *me, gateway_request_t *r, bytes_t bytes) {
-    send_headers(me, r);
-    http_write(r->http, bytes);
-    gateway_hold_if_full(me, r);
-}
-
 // A stream that has begun can report a failure only inside itself. A watch from a revision that is
 // gone also answers 200, and reports it in its first event.
 static void on_end(actor_t *me, gateway_request_t *r, uint64_t tag, const Meta__Status *failure) {
@@ -86,10 +80,9 @@ static void on_end(actor_t *me, gateway_request_t *r, uint64_t tag, const Meta__
     }
     send_headers(me, r);
     if (failure && r->translated.answer == ANSWER_WATCH) {
-        text_t out = TEXT_HEAP;
-        answer_event_error(&r->arena, &r->form, failure, &out);
-        http_write(r->http, (bytes_t){(const uint8_t *)text_str(&out), out.len});
-        text_done(&out);
+        pieces_t out = {0};
+        answer_event_error(&r->arena, &r->form, failure, &out.own);
+        http_write_pieces(r->http, &out);
     }
     http_end(r->http);
 }
@@ -107,16 +100,28 @@ static void start_watch(actor_t *me, gateway_request_t *r) {
         gateway_timer(me, r, TIMER_LAST_MARK, (seconds - WATCH_LAST_MARK_S) * 1000);
 }
 
+static void write_events(actor_t *me, gateway_request_t *r, pieces_t *events) {
+    send_headers(me, r);
+    http_write_pieces(r->http, events);
+    gateway_hold_if_full(me, r);
+}
+
+static size_t guess_copied_bytes(const Api__WatchEvents *events) {
+    size_t bytes = 0;
+    for (size_t i = 0; i < events->n_events; i++)
+        if (events->events[i]->object.len < ANSWER_SHARED_MIN_BYTES)
+            bytes += 2 * events->events[i]->object.len;
+    return bytes;
+}
+
 static void on_events(actor_t *me, gateway_request_t *r, uint64_t tag, const void *body) {
     const Api__WatchEvents *events = body;
     gateway_stream_t *stream = r->state;
     arena_t *arena = actor_arena(me);
     r->form.now_wall_ms = actor_wall_ms(me);
     answer_prepare_events(arena, &r->form, r->translated.kind, events);
-    text_t out = {.arena = arena};
-    size_t packed_bytes = 0;
-    for (size_t i = 0; i < events->n_events; i++) packed_bytes += events->events[i]->object.len;
-    text_reserve(&out, packed_bytes + packed_bytes / 2);
+    pieces_t out = {.own = {.arena = arena}};
+    text_reserve(&out.own, guess_copied_bytes(events));
     for (size_t i = 0; i < events->n_events; i++) {
         const Api__WatchEvent *event = events->events[i];
         bool is_mark = event->type == API__WATCH_EVENT__TYPE__BOOKMARK;
@@ -130,7 +135,7 @@ static void on_events(actor_t *me, gateway_request_t *r, uint64_t tag, const voi
         stream->has_events = true;
     }
     if (events->revision > stream->revision) stream->revision = events->revision;
-    write_stream(me, r, (bytes_t){(const uint8_t *)text_str(&out), out.len});
+    write_events(me, r, &out);
 }
 
 // Shortly before a watch ends the client learns from where it can go on.
@@ -140,11 +145,11 @@ static void send_last_mark(actor_t *me, gateway_request_t *r) {
     event.type = API__WATCH_EVENT__TYPE__BOOKMARK;
     event.revision = stream_of(r)->revision;
     arena_t *arena = actor_arena(me);
-    text_t out = {.arena = arena};
+    pieces_t out = {0};
     err_t err = answer_event(arena, &r->form, r->translated.kind, &event, !stream_of(r)->has_events,
                              false, &out);
     assert(!err); // it is made here
-    write_stream(me, r, (bytes_t){(const uint8_t *)text_str(&out), out.len});
+    write_events(me, r, &out);
 }
 
 static void on_timer(actor_t *me, gateway_request_t *r, unsigned timer) {
@@ -164,7 +169,9 @@ const gateway_handler_t watch_handler = {.state_size = sizeof(gateway_stream_t),
 // ---- logs ---------------------------------------------------------------------------------------
 static void on_log(actor_t *me, gateway_request_t *r, uint64_t tag, const void *body) {
     const Api__LogChunk *chunk = body;
-    write_stream(me, r, (bytes_t){chunk->data.data, chunk->data.len});
+    send_headers(me, r);
+    http_write(r->http, (bytes_t){chunk->data.data, chunk->data.len});
+    gateway_hold_if_full(me, r);
 }
 
 const gateway_handler_t log_handler = {.state_size = sizeof(gateway_stream_t),

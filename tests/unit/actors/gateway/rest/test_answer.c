@@ -24,10 +24,10 @@ static Api__Object object_of(arena_t *arena, const kind_t *k, const char *json) 
 static const node_t *table_of(arena_t *arena, const kind_t *k, const char *json, bool is_beta) {
     answer_form_t form = {.media = {MEDIA_JSON, SHAPE_TABLE, is_beta}, .include = INCLUDE_NONE};
     Api__Object object = object_of(arena, k, json);
-    text_t out = {.arena = arena};
+    pieces_t out = {.own = {.arena = arena}};
     cr_assert_eq(answer_object(arena, &form, &object, &out), ERR_OK);
     node_t *tree;
-    cr_assert_eq(node_parse_json(arena, text_str(&out), out.len, SIZE_MAX, &tree, NULL), ERR_OK);
+    cr_assert_eq(node_parse_json(arena, text_str(&out.own), out.own.len, SIZE_MAX, &tree, NULL), ERR_OK);
     return tree;
 }
 
@@ -93,8 +93,13 @@ static bytes_t list_and_event(arena_t *arena, const answer_form_t *form, const k
     for (size_t i = 0; i < len; i++) {
         Api__WatchEvent event = API__WATCH_EVENT__INIT;
         event.object = objects[i].raw;
-        cr_assert_eq(answer_event(arena, form, k, &event, false, false, &out), ERR_OK);
-        cr_assert_eq(answer_object(arena, form, &objects[i], &out), ERR_OK);
+        cr_assert_eq(answer_event(arena, form, k, &event, false, false, &pieces), ERR_OK);
+        cr_assert_eq(answer_object(arena, form, &objects[i], &pieces), ERR_OK);
+        bool is_shared = form->written && form->media.type == MEDIA_JSON &&
+                         objects[i].raw.len > ANSWER_SHARED_MIN_BYTES;
+        cr_expect_eq(pieces.shared.len, is_shared ? 2 : 0);
+        pieces_join(&pieces, &out);
+        pieces_done(&pieces);
     }
     return (bytes_t){(const uint8_t *)text_str(&out), out.len};
 }
@@ -105,7 +110,9 @@ Test(answer, what_others_were_sent_is_what_would_be_written_anew)
     encode_cache_t written = {0};
     for (size_t i = 0; (k = kind_at(i)); i++) {
         arena_t arena = {0};
-        const Api__Object objects[] = {object_of(&arena, k, "{}"),
+        const char *large =
+            arena_printf(&arena, "{\"metadata\":{\"name\":\"%*s\"}}", ANSWER_SHARED_MIN_BYTES, "c");
+        const Api__Object objects[] = {object_of(&arena, k, "{}"), object_of(&arena, k, large),
                                        object_of(&arena, k, "{\"metadata\":{\"name\":\"a\"}}"),
                                        object_of(&arena, k, "{\"metadata\":{\"name\":\"b\"}}")};
         for (int round = 0; round < 6; round++) {
@@ -122,10 +129,10 @@ Test(answer, what_others_were_sent_is_what_would_be_written_anew)
     Api__WatchEvent event = API__WATCH_EVENT__INIT;
     event.object = (ProtobufCBinaryData){3, (uint8_t *)"\xff\xff\xff"};
     const answer_form_t form = {.media = {MEDIA_JSON, SHAPE_OBJECT, false}, .written = &written};
-    text_t out = TEXT_HEAP;
+    pieces_t out = {0};
     cr_expect_eq(answer_event(NULL, &form, &pod_kind, &event, false, false, &out), ERR_CORRUPT);
-    cr_expect_eq(out.len, 0);
-    text_done(&out);
+    cr_expect_eq(pieces_len(&out), 0);
+    pieces_done(&out);
     encode_cache_done(&written);
     ASSERT_NO_LEAKS();
 }

@@ -46,6 +46,26 @@ static __attribute__((noinline)) void fill_stack(uint16_t word) {
     for (size_t i = 0; i < LENGTH_OF(words); i++) words[i] = word;
 }
 
+Test(gzip, is_useless_only_if_nearly_all_is_random)
+{
+    enum { SIZE = 200 * 1000 };
+    blob_t *random = blob_new(SIZE);
+    rng_t rng;
+    rng_init(&rng, 1);
+    for (size_t i = 0; i < SIZE; i++) random->at[i] = (uint8_t)rng_next(&rng);
+    pieces_t shared = {0}, mixed = {0};
+    pieces_add(&shared, random);
+    text_add(&shared.own, "\n");
+    cr_expect(gzip_is_useless(&shared));
+    text_addf(&shared.own, "%*s", SIZE / 10, "");
+    cr_expect(!gzip_is_useless(&shared));
+    pieces_join(&shared, &mixed.own);
+    cr_expect(!gzip_is_useless(&mixed));
+    pieces_done(&shared);
+    pieces_done(&mixed);
+    blob_unref(&random);
+}
+
 Test(gzip, random_data_in_base64_is_stored_and_text_behind_it_is_compressed)
 {
     enum { NOISE_BYTES = 192 * 1024 }; // one step in base64
@@ -263,12 +283,12 @@ Test(runs, the_answer_to_a_write_is_taken_from_the_event_that_several_threads_ha
             bytes_t packed = {object.raw.data, object.raw.len};
             cr_expect_eq(encode_cache_peek(&written, &pod_kind, is_json, packed) != NULL,
                          i < EVENTS);
-            text_t wanted = {.arena = &arena}, got = {.arena = &arena};
+            pieces_t wanted = {.own = {.arena = &arena}}, got = wanted;
             answer_form_t form = {.media = media};
             cr_assert_eq(answer_object(&arena, &form, &object, &wanted), ERR_OK);
             form.watched = &written;
             cr_assert_eq(answer_object(&arena, &form, &object, &got), ERR_OK);
-            cr_expect(bytes_eq(bytes_of(&got), bytes_of(&wanted)), "object %d", i);
+            cr_expect(bytes_eq(bytes_of(&got.own), bytes_of(&wanted.own)), "object %d", i);
         }
         cr_expect_eq(written.young_bytes, bytes, "answers add nothing");
     }
