@@ -2,7 +2,7 @@
 // strictly through the descriptors: no patch can make what a manifest could not.
 #include "runtime/api/patch/patch.h"
 #include "runtime/api/codec/json_read.h"
-#include "runtime/api/codec/without_managers.h"
+#include "runtime/api/patch/left_out.h"
 #include "runtime/api/patch/patch_tree.h"
 #include "runtime/api/tree/node_map.h"
 
@@ -59,37 +59,6 @@ static err_t object_of(arena_t *arena, const kind_t *k, const node_t *tree, read
     return err && is_readable ? ERR_MALFORMED : ERR_INVALID;
 }
 
-// ---- managedFields ------------------------------------------------------------------------------
-// They are half of a small object, and few patches name them. So they stay out of the tree.
-static bool may_change_managers(const node_t *patch) {
-    for (const node_t *c = patch->first; c; c = c->next) {
-        if (c->key[0] == '$') return true;
-        if (!streq(c->key, "metadata")) continue;
-        if (c->type != NODE_MAP) return true;
-        for (const node_t *field = c->first; field; field = field->next)
-            if (field->key[0] == '$' || streq(field->key, "managedFields")) return true;
-    }
-    return false;
-}
-
-// *ret_left_out is for restore_managers.
-static node_t *tree_to_patch(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj,
-                             const node_t *patch, const Meta__ObjectMeta **ret_left_out) {
-    const Meta__ObjectMeta *meta = object_meta_read(obj);
-    *ret_left_out = meta->n_managedfields && !may_change_managers(patch) ? meta : NULL;
-    return object_tree(arena, k, *ret_left_out ? object_without_managers(arena, obj) : obj);
-}
-
-static void restore_managers(arena_t *arena, const Meta__ObjectMeta *left_out,
-                             ProtobufCMessage *obj) {
-    if (!left_out) return;
-    Meta__ObjectMeta *meta = object_meta(arena, obj);
-    meta->n_managedfields = left_out->n_managedfields;
-    meta->managedfields = ARENA_ARRAY(arena, Meta__ManagedFieldsEntry *, meta->n_managedfields);
-    for (size_t i = 0; i < meta->n_managedfields; i++)
-        meta->managedfields[i] = msg_dup(arena, &left_out->managedfields[i]->base);
-}
-
 // ---- patches ------------------------------------------------------------------------------------
 // What an object is does not change by a patch.
 static void drop_identity(node_t *patch) {
@@ -129,13 +98,13 @@ err_t patch_strategic(arena_t *arena, const kind_t *k, const ProtobufCMessage *o
                        "application/apply-patch+yaml");
     err_t err = parse_patch(arena, patch_json, NODE_MAP, "", &patch, why);
     if (err) return err;
-    const Meta__ObjectMeta *left_out;
-    tree = tree_to_patch(arena, k, obj, patch, &left_out);
+    left_out_t left_out;
+    tree = left_out_split(arena, k, obj, patch, &left_out);
     drop_identity(patch); // not checked, as in Kubernetes: Ansible calls a Scale "Deployment"
     schema_t schema = merge_schema(k);
     if ((err = patch_tree_strategic(arena, &schema, tree, patch, why))) return err;
     err = object_of(arena, k, tree, words_of(words, READ_WORDS_CONVERTER), ret_obj, why);
-    if (!err || err == ERR_MALFORMED) restore_managers(arena, left_out, *ret_obj);
+    if (!err || err == ERR_MALFORMED) left_out_restore(arena, &left_out, *ret_obj);
     return err;
 }
 
@@ -145,12 +114,12 @@ err_t patch_merge(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj, 
     err_t err = parse_patch(arena, patch_json, NODE_MAP, DECODING, &patch, why);
     if (err) return err;
     if ((err = check_identity(arena, k, patch, why))) return err;
-    const Meta__ObjectMeta *left_out;
-    tree = tree_to_patch(arena, k, obj, patch, &left_out);
+    left_out_t left_out;
+    tree = left_out_split(arena, k, obj, patch, &left_out);
     drop_identity(patch);
     patch_tree_merge(arena, tree, patch);
     err = object_of(arena, k, tree, words_of(words, READ_WORDS_DECODER), ret_obj, why);
-    if (!err || err == ERR_MALFORMED) restore_managers(arena, left_out, *ret_obj);
+    if (!err || err == ERR_MALFORMED) left_out_restore(arena, &left_out, *ret_obj);
     return err;
 }
 
