@@ -117,18 +117,21 @@ const place_item_t *place_items_find(const place_items_t *items, const char *nam
 }
 
 // ---- the fields of a tree -----------------------------------------------------------------------
+static const field_set_t *places_below(arena_t *arena, const schema_t *s, const node_t *v);
+
 static const field_set_t *fields_below(arena_t *arena, const schema_t *s, const node_t *map) {
     const field_set_t *below = NULL;
     node_index_t index = node_index(arena, (node_t *)map);
     for (const node_t *c = map->first; c; c = c->next) {
         if (node_index_get(&index, c) != c) continue; // the last of equal keys counts
         schema_t inner = schema_field(s, c->key, c->key_len);
-        const field_set_t *inside = place_is_leaf(&inner, c) ? NULL : places_of(arena, &inner, c);
+        bool is_leaf = place_is_leaf(&inner, c);
+        const field_set_t *inside = is_leaf ? NULL : places_below(arena, &inner, c);
         // A field that holds others is not wanted for itself; the key of a map is.
         bool is_empty_map = c->type == NODE_MAP && !c->first;
-        bool is_member = place_is_leaf(&inner, c) || is_empty_map || inner.is_element;
-        below = field_set_link(field_set_place(arena, is_member, inside ? inside->first : NULL),
-                               place_of_field(arena, c), below);
+        bool is_member = is_leaf || is_empty_map || inner.is_element;
+        below = field_set_link(field_set_place(arena, is_member, inside), place_of_field(arena, c),
+                               below);
     }
     return below;
 }
@@ -137,22 +140,23 @@ static const field_set_t *items_below(arena_t *arena, const schema_t *s, const n
     const field_set_t *below = NULL;
     schema_t inner = schema_item(s);
     place_items_t items = place_items(arena, s, list);
-    for (size_t i = 0; i < items.len; i++) {
-        const place_item_t *item = &items.in_order[i];
-        const place_item_t *first = place_items_find(&items, item->name);
-        if (!first || first->at != i) continue;
+    for (size_t i = 0; i < items.len && items.by_name[i].name; i++) {
+        const place_item_t *item = &items.by_name[i];
+        if (i && streq(item[-1].name, item->name)) continue; // the first of equal items counts
         const field_set_t *inside =
-            place_is_leaf(&inner, item->node) ? NULL : places_of(arena, &inner, item->node);
-        below = field_set_link(field_set_place(arena, true, inside ? inside->first : NULL),
-                               item->name, below);
+            place_is_leaf(&inner, item->node) ? NULL : places_below(arena, &inner, item->node);
+        below = field_set_link(field_set_place(arena, true, inside), item->name, below);
     }
     return below;
 }
 
+// Returns a list for field_set_place.
+static const field_set_t *places_below(arena_t *arena, const schema_t *s, const node_t *v) {
+    return is_map(v) ? fields_below(arena, s, v) : is_list(v) ? items_below(arena, s, v) : NULL;
+}
+
 const field_set_t *places_of(arena_t *arena, const schema_t *schema, const node_t *tree) {
-    if (is_map(tree)) return field_set_place(arena, false, fields_below(arena, schema, tree));
-    if (is_list(tree)) return field_set_place(arena, false, items_below(arena, schema, tree));
-    return NULL;
+    return field_set_place(arena, false, places_below(arena, schema, tree));
 }
 
 // ---- differences --------------------------------------------------------------------------------
