@@ -94,12 +94,15 @@ static int on_send_data(nghttp2_session *session, nghttp2_frame *frame, const ui
     http2_stream_t *s = source->ptr;
     text_t *out = s->connection->out;
     if (len > exchange_pending(&s->base)) return NGHTTP2_ERR_TEMPORAL_CALLBACK_FAILURE; // aborted
+    size_t batch = tls_batch_bytes(s->connection->link), pending = exchange_pending(&s->base);
+    size_t room = batch > out->len ? batch - out->len : 0;
+    text_reserve(out, pending < room ? pending : room); // to grow in steps would copy it
     text_addn(out, header, FRAME_HEADER_BYTES);
     text_reserve(out, len);
     exchange_take(&s->base, out->at + out->len, len);
     out->len += len;
     s->has_moved = true;
-    return out->len < tls_batch_bytes(s->connection->link) ? 0 : NGHTTP2_ERR_PAUSE;
+    return out->len < batch ? 0 : NGHTTP2_ERR_PAUSE;
 }
 
 static const char *date_now(http2_t *server) {

@@ -13,6 +13,7 @@
 
 enum {
     RECORD_BYTES = 16 * 1024, // the most that a record of TLS holds
+    RECORD_OVERHEAD_BYTES = 32,
     RECEIVE_BYTES = 128 * 1024,
     EVENTS_MAX = 64,
     ACCEPTS_MAX = 16,
@@ -336,6 +337,7 @@ static void send_turn(void *arg, size_t item, size_t thread) {
     const text_t *plain = &turn->plain;
     text_t *usual = l->sealed;
     l->sealed = &turn->sealed;
+    text_reserve(l->sealed, plain->len + (plain->len / RECORD_BYTES + 1) * RECORD_OVERHEAD_BYTES);
     for (size_t at = 0; at < plain->len && !l->is_over;) {
         ssize_t sent = gnutls_record_send(l->session, plain->at + at, plain->len - at);
         l->is_over = sent <= 0;
