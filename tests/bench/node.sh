@@ -10,11 +10,13 @@
 # Service until all pods are Ready and the Service answers.
 #
 # Variables: MEMORY_PODS ["0 10 100"]  START_PODS ["1 50"]  REST_S before memory is measured [10]
-[ -x "${KUBE_BIN:-}/kubelet" ] || { sed -n '2,12p' "$0" | sed 's/^# \{0,1\}//' >&2; exit 2; }
+#            RUNTIME=crun|runc of both [crun]; with runc, crun must not be installed
+[ -x "${KUBE_BIN:-}/kubelet" ] || { sed -n '2,13p' "$0" | sed 's/^# \{0,1\}//' >&2; exit 2; }
 PATH=$KUBE_BIN:$PATH SERVICE_IP=10.96.0.80
 for name in kube-apiserver kube-controller-manager kube-scheduler kube-proxy kubectl etcd; do
     command -v $name > /dev/null || { echo "$name is missing: KUBE_BIN, or scripts/packages bench" >&2; exit 1; }
 done
+[ "${RUNTIME:-crun}" = runc ] || LAB_CRUN=1 PATH=/usr/local/sbin:$PATH
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../e2e/lab.sh"
 lab_new
@@ -124,7 +126,7 @@ measure() {
 }
 
 for system in troupe kubernetes; do "start_$system"; measure; power_cut $system; done
-kubelet --version; containerd --version
+kubelet --version; containerd --version; grep -o -m1 'container runtime: [a-z]*' "$WORK/troupe/data/troupe.log"
 awk -F'\t' 'BEGIN { printf "%-50s %10s %10s %8s\n", "", "Troupe", "Kubernetes", "ratio" }
     $1 == "troupe" { own[$2] = $3; next }
     { printf "%-50s %10.1f %10.1f %8.1f\n", $2, own[$2], $3, $3 / own[$2] }' "$WORK/results"

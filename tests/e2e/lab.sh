@@ -11,6 +11,7 @@
 #
 # TROUPE_TEST_PATIENCE_S=N (scripts/test sets it): no limit on the wall clock is shorter than N seconds, and
 # nodes of the standard labs do not time out sooner. Without it the limits hold as the scripts write them.
+# LAB_CRUN=1: the hosts have crun, and a cgroup layout in which Troupe chooses it.
 # A failure leaves the logs of all hosts in LOG_DIR [build/log/labs/SCRIPT].
 set -uo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
@@ -98,6 +99,14 @@ host_add() { # NAME LAST-BYTE
     for c in /sys/fs/cgroup/*/; do [ -e "$c/cgroup.procs" ] && mkdir -p "$c/$LAB-$h" 2> /dev/null; done
     host_power_on "$h"
 }
+# crun refuses a machine with both versions of cgroups, so the host keeps only version 1. Its later mounts are its own.
+give_crun() { # HOST
+    local dir
+    [ -n "${LAB_CRUN:-}" ] || return 0
+    dir=$("$here/tests/fetch_crun") &&
+        on "$1" sh -c 'mount --make-rslave / && mount --make-rshared / && mount --bind "$0" /usr/local/sbin &&
+            { ! mountpoint -q "$1" || umount "$1"; }' "$dir" /sys/fs/cgroup/unified
+}
 host_power_on() { # NAME
     local h=$1
     nsenter --net="/run/netns/$LAB-$h" unshare -m -u -i -p -f --mount-proc --propagation shared \
@@ -106,7 +115,7 @@ host_power_on() { # NAME
     disown $outer
     for i in $(seq 100); do
         INIT_PID[$h]=$(pgrep -P $outer 2> /dev/null | head -1)
-        [ -n "${INIT_PID[$h]}" ] && [ "$(readlink "/proc/${INIT_PID[$h]}/exe" 2> /dev/null)" = "$WORK/init" ] && return
+        [ -n "${INIT_PID[$h]}" ] && [ "$(readlink "/proc/${INIT_PID[$h]}/exe" 2> /dev/null)" = "$WORK/init" ] && { give_crun "$h"; return; }
         wait_s 0.02
     done
     note "host $h did not start"; return 1

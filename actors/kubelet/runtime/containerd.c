@@ -1,6 +1,7 @@
 #include "actors/kubelet/runtime/containerd.h"
 #include "actors/kubelet/plan/apparmor.h"
 #include "actors/kubelet/runtime/cni_plugin.h"
+#include "actors/kubelet/runtime/crun_version.h"
 #include "actors/kubelet/runtime/shims.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/hash.h"
@@ -70,6 +71,7 @@ void containerd_probe(containerd_probe_t *p) {
         .has_crun = is_program("crun"),
         .has_apparmor = apparmor_can_load(),
     };
+    p->crun_fits = p->has_crun && crun_version_check();
 }
 
 const char *containerd_oci_runtime(const kubelet_args_t *args, const containerd_probe_t *probe) {
@@ -78,7 +80,8 @@ const char *containerd_oci_runtime(const kubelet_args_t *args, const containerd_
     // In a mount namespace of containerd's own the unified hierarchy can be put out of crun's
     // sight.
     bool layout_fits = !probe->cgroup_hybrid || !probe->root_is_shared;
-    return probe->has_crun && (layout_fits || !probe->has_runc) ? "crun" : "runc";
+    bool works = probe->crun_fits && layout_fits;
+    return probe->has_crun && (works || !probe->has_runc) ? "crun" : "runc";
 }
 
 // ---- texts ------------------------------------------------------------------------------------

@@ -15,6 +15,7 @@ typedef struct {
     bool cgroup_v2;          // the unified layout
     bool cgroup_hybrid;      // v1 with a unified hierarchy beside it: crun 1.8 refuses that
     bool has_runc, has_crun, has_apparmor;
+    bool crun_fits;      // see crun_version.h
     bool has_cni_plugin; // see cni_plugin.h; the caller of containerd_probe sets it
 } containerd_probe_t;
 void containerd_probe(containerd_probe_t *ret_probe);
