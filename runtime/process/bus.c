@@ -62,10 +62,10 @@ struct bus_port {
     out_t *out;          // [BUS_PORTS_MAX]
     VEC(uint32_t) dirty; // those with a chain to send
     uint64_t received;   // parcels
-    // What senders write has a cache line of its own.
+    // What senders write has cache lines of its own; a waiting receiver polls the first.
     _Alignas(64) _Atomic uint64_t pushed; // parcels
     atomic_bool is_asleep;
-    pthread_mutex_t entrance_lock;
+    _Alignas(64) pthread_mutex_t entrance_lock;
     void *entrance; // PUSH
 };
 
