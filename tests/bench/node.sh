@@ -16,7 +16,7 @@ PATH=$KUBE_BIN:$PATH SERVICE_IP=10.96.0.80
 for name in kube-apiserver kube-controller-manager kube-scheduler kube-proxy kubectl etcd; do
     command -v $name > /dev/null || { echo "$name is missing: KUBE_BIN, or scripts/packages bench" >&2; exit 1; }
 done
-[ "${RUNTIME:-crun}" = runc ] || LAB_CRUN=1 PATH=/usr/local/sbin:$PATH
+[ "${RUNTIME:-crun}" = runc ] || export LAB_CRUN=1 PATH=/usr/local/sbin:$PATH
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../e2e/lab.sh"
 lab_new

@@ -27,7 +27,8 @@ static const node_t *table_of(arena_t *arena, const kind_t *k, const char *json,
     pieces_t out = {.own = {.arena = arena}};
     cr_assert_eq(answer_object(arena, &form, &object, &out), ERR_OK);
     node_t *tree;
-    cr_assert_eq(node_parse_json(arena, text_str(&out.own), out.own.len, SIZE_MAX, &tree, NULL), ERR_OK);
+    cr_assert_eq(node_parse_json(arena, text_str(&out.own), out.own.len, SIZE_MAX, &tree, NULL),
+                 ERR_OK);
     return tree;
 }
 

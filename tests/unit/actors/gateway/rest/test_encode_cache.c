@@ -12,11 +12,11 @@ static blob_t *json_of(encode_cache_t *w, int number, encode_cache_use_t use) {
     ProtobufCMessage *obj = msg_new(&arena, pod_kind.type);
     object_meta(&arena, obj)->name = arena_printf(&arena, "%-*d", NAME_BYTES, number);
     blob_t *json = encode_cache_json(w, &pod_kind, msg_pack(&arena, obj), use);
-    cr_assert(has_prefix((const char *)json->at,
-                         arena_printf(&arena,
-                                      "{\"kind\":\"Pod\",\"apiVersion\":\"v1\","
-                                      "\"metadata\":{\"name\":\"%d ",
-                                      number)));
+    cr_assert(
+        has_prefix((const char *)json->at, arena_printf(&arena,
+                                                        "{\"kind\":\"Pod\",\"apiVersion\":\"v1\","
+                                                        "\"metadata\":{\"name\":\"%d ",
+                                                        number)));
     cr_assert_leq(w->young_bytes + w->old_bytes, ENCODE_CACHE_MAX_BYTES);
     arena_done(&arena);
     return blob_ref(json);
