@@ -1,6 +1,7 @@
 #include "runtime/api/scheme.h"
 #include "runtime/api/custom.h"
 #include "runtime/api/definitions.h"
+#include "runtime/base/budget.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/text.h"
 #include <stdatomic.h>
@@ -9,7 +10,8 @@
 // A custom kind, with all that its row points at.
 typedef struct {
     _Atomic uint32_t refs;
-    uint64_t hash; // of the definition
+    uint32_t group; // its hash
+    uint64_t hash;  // of the definition
     custom_kind_t kind;
     arena_t arena;
 } scheme_made_t;
@@ -20,6 +22,9 @@ struct scheme {
     size_t len;
     scheme_made_t **made; // the custom ones among them: one reference each
     size_t made_len;
+    uint32_t *groups;  // the hash of each one's group: a search reads only the rows of its group
+    uint64_t hash;     // of their definitions
+    size_t served_len; // of the custom kinds
 };
 
 // The order of the list is that of discovery: a bare name means the first row that has it.
@@ -38,7 +43,7 @@ static const kind_t *const bodies[] = {
 #undef KIND
 #undef BODY
 
-const scheme_t scheme_compiled = {.kinds = rows, .len = LENGTH_OF(rows)};
+const scheme_t scheme_compiled = {.kinds = rows, .len = LENGTH_OF(rows), .hash = 1};
 
 // ---- questions ----------------------------------------------------------------------------------
 const kind_t *scheme_at(const scheme_t *s, size_t i) { return i < s->len ? s->kinds[i] : NULL; }
@@ -51,14 +56,57 @@ static const kind_t *any_at(const scheme_t *s, size_t i) {
 
 static bool is_served(const kind_t *k) { return !(k->strategy & STRATEGY_UNSERVED); }
 
+scheme_group_t scheme_group(const scheme_t *s, const char *group, size_t len) {
+    return (scheme_group_t){s, hash_fnv32a(group, len)};
+}
+
+const kind_t *scheme_group_next(scheme_group_t *g) {
+    const scheme_t *s = g->scheme;
+    size_t i = g->at;
+    while (i < s->made_len && s->groups[i] != g->hash) i++;
+    g->at = i + 1;
+    return i < s->made_len ? &s->made[i]->kind.row : NULL;
+}
+
+// The kinds of one group and version; an empty version stands for all.
+typedef struct {
+    const char *group, *version;
+    size_t group_len;
+    size_t field; // offset in kind_t of the name that is searched
+    const char *name;
+} kind_search_t;
+
+static inline bool is_wanted(const kind_t *k, const kind_search_t *q) {
+    const char *name = *(const char *const *)((const char *)k + q->field);
+    return *name == *q->name && streq(name, q->name) &&
+           strncmp(k->group, q->group, q->group_len) == 0 && !k->group[q->group_len] &&
+           (!*q->version || streq(k->version, q->version)) && is_served(k);
+}
+
+static const kind_t *search(const scheme_t *s, const kind_search_t *q) {
+    budget_spend((LENGTH_OF(rows) + s->made_len) / 4);
+    for (size_t i = 0; i < LENGTH_OF(rows); i++)
+        if (is_wanted(rows[i], q)) return rows[i];
+    scheme_group_t group = scheme_group(s, q->group, q->group_len);
+    for (const kind_t *k; (k = scheme_group_next(&group));)
+        if (is_wanted(k, q)) return k;
+    return NULL;
+}
+
+static const kind_t *search_name(const scheme_t *s, const char *group, size_t group_len,
+                                 const char *version, const char *name) {
+    const kind_search_t q = {group, version, group_len, offsetof(kind_t, name), name};
+    if (!*version) return NULL;
+    const kind_t *k = search(s, &q);
+    for (size_t i = 0; !k && i < LENGTH_OF(bodies); i++)
+        if (is_wanted(bodies[i], &q)) k = bodies[i];
+    return k;
+}
+
 const kind_t *scheme_find(const scheme_t *s, const char *group, const char *version,
                           const char *name) {
-    const kind_t *k;
-    for (size_t i = 0; (k = any_at(s, i)); i++)
-        if (streq(k->name, or_empty(name)) && streq(k->group, or_empty(group)) &&
-            streq(k->version, or_empty(version)) && is_served(k))
-            return k;
-    return NULL;
+    group = or_empty(group);
+    return search_name(s, group, strlen(group), or_empty(version), or_empty(name));
 }
 
 const kind_t *scheme_by_type(const scheme_t *s, const ProtobufCMessageDescriptor *type) {
@@ -70,26 +118,16 @@ const kind_t *scheme_by_type(const scheme_t *s, const ProtobufCMessageDescriptor
 
 const kind_t *scheme_by_plural(const scheme_t *s, const char *group, const char *version,
                                const char *plural) {
-    const kind_t *k;
-    for (size_t i = 0; (k = scheme_at(s, i)); i++)
-        if (streq(k->plural, or_empty(plural)) && streq(k->group, or_empty(group)) &&
-            (is_empty(version) || streq(k->version, version)) && is_served(k))
-            return k;
-    return NULL;
+    group = or_empty(group);
+    return search(s, &(kind_search_t){group, or_empty(version), strlen(group),
+                                      offsetof(kind_t, plural), or_empty(plural)});
 }
 
 const kind_t *scheme_by_api_version(const scheme_t *s, const char *api_version, const char *name) {
     if (!api_version || !name) return NULL;
     const char *slash = strchr(api_version, '/');
     if (!slash) return scheme_find(s, "", api_version, name);
-    if (strchr(slash + 1, '/')) return NULL;
-    const kind_t *k;
-    for (size_t i = 0; (k = any_at(s, i)); i++)
-        if (streq(k->name, name) && streq(k->version, slash + 1) &&
-            strlen(k->group) == (size_t)(slash - api_version) &&
-            has_prefix(api_version, k->group) && is_served(k))
-            return k;
-    return NULL;
+    return search_name(s, api_version, (size_t)(slash - api_version), slash + 1, name);
 }
 
 static bool eq_n(const char *s, const char *word, size_t len) {
@@ -140,12 +178,22 @@ void scheme_unref(const scheme_t **s_p) {
     }
     free((void *)s->kinds);
     free(s->made);
+    free(s->groups);
     free(s);
 }
 
 static void add_made(scheme_t *s, scheme_made_t *made) {
+    s->groups[s->made_len] = made->group;
     s->made[s->made_len++] = made;
     ((const kind_t **)s->kinds)[s->len++] = &made->kind.row;
+    s->hash = s->hash * 1099511628211u + made->hash;
+    s->served_len += is_served(&made->kind.row);
+}
+
+static void clear_made(scheme_t *s) {
+    s->len = scheme_compiled.len;
+    s->hash = scheme_compiled.hash;
+    s->made_len = s->served_len = 0;
 }
 
 static bool is_kind(const kind_t *k, const char *group, const char *plural) {
@@ -156,12 +204,12 @@ static bool is_kind(const kind_t *k, const char *group, const char *plural) {
 static scheme_t *scheme_dup(const scheme_t *base, size_t more, const char *group,
                             const char *plural) {
     scheme_t *s = NEW(scheme_t);
-    size_t compiled = LENGTH_OF(rows);
     atomic_init(&s->refs, 1);
     s->kinds = mem_new((base->len + more) * sizeof *s->kinds);
     s->made = mem_new((base->made_len + more) * sizeof *s->made);
-    memcpy((const kind_t **)s->kinds, rows, compiled * sizeof *rows);
-    s->len = compiled;
+    s->groups = mem_new((base->made_len + more) * sizeof *s->groups);
+    memcpy((const kind_t **)s->kinds, rows, sizeof rows);
+    clear_made(s);
     for (size_t i = 0; i < base->made_len; i++) {
         scheme_made_t *made = base->made[i];
         if (group && is_kind(&made->kind.row, group, plural)) continue;
@@ -194,6 +242,7 @@ static err_t add_kind(scheme_t *s, const Api__Kind *definition, why_t *why) {
         free(made);
         return err;
     }
+    made->group = hash_fnv32a(made->kind.row.group, strlen(made->kind.row.group));
     made->hash = made->kind.id = hash_of(definition);
     add_made(s, made);
     return ERR_OK;
@@ -277,8 +326,9 @@ err_t scheme_set(const scheme_t *base, const char *group, const char *plural,
         scheme_t *s = scheme_dup(base, len, group, plural);
         err = add_kinds(s, sorted, len, why);
         if (s->made_len) qsort(s->made, s->made_len, sizeof *s->made, made_order);
-        for (size_t i = 0; i < s->made_len; i++)
-            ((const kind_t **)s->kinds)[LENGTH_OF(rows) + i] = &s->made[i]->kind.row;
+        size_t made_len = s->made_len;
+        clear_made(s);
+        for (size_t i = 0; i < made_len; i++) add_made(s, s->made[i]);
         *ret_scheme = s;
         if (err) scheme_unref(ret_scheme);
     }
@@ -360,9 +410,7 @@ static Api__Kind *tell_kind(arena_t *arena, const kind_t *k) {
 }
 
 static const char *state_text(arena_t *arena, const scheme_t *s, size_t told, size_t len) {
-    uint64_t hash = 1;
-    for (size_t i = 0; i < s->made_len; i++) hash = hash * 1099511628211u + s->made[i]->hash;
-    return arena_printf(arena, "%016llx:%zu/%zu", (unsigned long long)hash, told, len);
+    return arena_printf(arena, "%016llx:%zu/%zu", (unsigned long long)s->hash, told, len);
 }
 
 scheme_state_t scheme_state_parse(const char *text) {
@@ -388,11 +436,11 @@ Api__Kinds *scheme_message(arena_t *arena, const scheme_t *s, bool custom_only) 
     return kinds;
 }
 
-// A gateway asks before each request for a custom object, so this case describes no kind.
+// A gateway asks before requests for custom objects, so this case describes no kind.
 static Api__Kinds *answer_if_unchanged(arena_t *arena, const scheme_t *s,
                                        const Api__ListKinds *ask) {
-    size_t len = 0;
-    for (size_t i = 0; i < s->len; i++) len += is_told(s->kinds[i], ask->custom_only);
+    size_t len = s->served_len;
+    for (size_t i = 0; !ask->custom_only && i < LENGTH_OF(rows); i++) len += is_served(rows[i]);
     const char *state = state_text(arena, s, len, len);
     if (!streq(or_empty(ask->known), state)) return NULL;
     Api__Kinds *answer = MSG_NEW(arena, Api__Kinds, api__kinds__descriptor);

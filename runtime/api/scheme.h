@@ -43,6 +43,15 @@ scheme_state_t scheme_state_parse(const char *text); // zero: no such text
 // In discovery order; NULL past the end. In an API server's scheme there may be versions that are
 // stored but not served (STRATEGY_UNSERVED); the other questions do not find them.
 const kind_t *scheme_at(const scheme_t *s, size_t i);
+// Iterates over the custom kinds of one group, served or not. It may return kinds of another group
+// with the same hash, too.
+typedef struct {
+    const scheme_t *scheme;
+    uint32_t hash;
+    size_t at;
+} scheme_group_t;
+scheme_group_t scheme_group(const scheme_t *s, const char *group, size_t len);
+const kind_t *scheme_group_next(scheme_group_t *g); // NULL past the end
 // Beside the resources, scheme_find and scheme_by_api_version know the kinds that exist only as
 // bodies of requests and answers: Binding, Scale, Status. Their plural is NULL.
 const kind_t *scheme_find(const scheme_t *s, const char *group, const char *version,

@@ -209,3 +209,33 @@ Test(scheme, custom_objects_take_the_patches_that_need_no_merge_keys)
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(scheme, each_of_many_kinds_is_found_in_its_own_group)
+{
+    enum { KINDS = 300, GROUPS = 7 };
+    arena_t arena = {0};
+    const scheme_t *s = &scheme_compiled;
+    for (int i = 0; i < KINDS; i++) {
+        Api__Kind d = API__KIND__INIT, *versions = &d;
+        d.group = arena_printf(&arena, "g%d.example.com", i % GROUPS);
+        d.version = "v1";
+        d.kind = arena_printf(&arena, "K%d", i / GROUPS);
+        d.plural = arena_printf(&arena, "k%ds", i / GROUPS);
+        const scheme_t *more;
+        cr_assert_eq(scheme_set(s, d.group, d.plural, &versions, 1, &more, NULL), ERR_OK);
+        scheme_unref(&s);
+        s = more;
+    }
+    size_t found = 0;
+    const kind_t *k;
+    for (size_t i = 0; (k = scheme_at(s, i)); i++)
+        found += kind_is_custom(k) && scheme_by_plural(s, k->group, "", k->plural) == k &&
+                 scheme_by_api_version(s, kind_api_version(&arena, k), k->name) == k;
+    cr_expect_eq(found, KINDS);
+    cr_expect_null(scheme_by_api_version(s, "g1.example.co/v1", "K1"));
+    cr_expect_null(scheme_by_api_version(s, "g1.example.com/", "K1"));
+    cr_expect_null(scheme_by_api_version(s, "g1.example.com/v1/", "K1"));
+    scheme_unref(&s);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
