@@ -1,11 +1,12 @@
 // kinds - the gateway's custom kinds. An API server is asked before each request that is about them
 // or that lists kinds; while nothing has changed, its answer is a few bytes. The requests of one
-// round share one question.
+// round share one question. Most patches need none shortly after an answer.
 #include "actors/gateway/tables.h"
 #include "runtime/base/log.h"
 #include "runtime/client/kinds_reply.h"
 
 enum { KINDS_TIMEOUT_MS = 3 * 1000 }; // then the answer is made of the kinds that are known
+enum { KINDS_RECENT_MS = 100 };
 
 typedef struct {
     uint64_t request;
@@ -17,6 +18,7 @@ typedef struct {
     kinds_reply_t reply;
     VEC(kinds_waiter_t) waiters; // in the order of their questions
     uint64_t asked;              // the number of the last question
+    int64_t recent_until_ms;     // see is_plain_patch
 } gateway_kinds_t;
 
 static gateway_kinds_t *state_of(actor_t *me) { return gateway_module_state(me, &kinds_module); }
@@ -43,6 +45,18 @@ static bool needs_kinds(const gateway_request_t *r) {
     }
 }
 
+// The API server applies a patch with its own definition of the kind. The gateway needs only the
+// names, unless it checks the patch's fields or writes a Table.
+static bool is_plain_patch(const scheme_t *scheme, const gateway_request_t *r) {
+    const rest_route_t *route = &r->route;
+    if (route->kind != ROUTE_OBJECTS || !streq(r->verb, "patch") ||
+        r->form.media.shape == SHAPE_TABLE ||
+        streq(or_empty(http_query(r->http, "fieldValidation")), "Strict"))
+        return false;
+    const kind_t *k = scheme_by_plural(scheme, route->group, route->version, route->plural);
+    return k && k->namespaced == !!*route->ns && (!*route->sub || kind_subresource(k, route->sub));
+}
+
 static void ask_kinds(actor_t *me, uint64_t question) {
     Api__ListKinds ask = API__LIST_KINDS__INIT;
     ask.custom_only = true;
@@ -53,6 +67,7 @@ static void ask_kinds(actor_t *me, uint64_t question) {
 bool gateway_await_kinds(actor_t *me, gateway_request_t *r) {
     if (!needs_kinds(r)) return true;
     gateway_kinds_t *kinds = state_of(me);
+    if (actor_now_ms(me) < kinds->recent_until_ms && is_plain_patch(kinds->scheme, r)) return true;
     r->lacks_kinds = !actor_is_known(me, API_SERVER);
     if (!r->lacks_kinds) vec_push(&kinds->waiters, ((kinds_waiter_t){r->id, kinds->asked + 1}));
     return r->lacks_kinds;
@@ -85,6 +100,7 @@ static void on_message(actor_t *me, uint64_t question, const ProtobufCMessage *b
     gateway_kinds_t *kinds = state_of(me);
     bool has_failed = body->descriptor != &api__kinds__descriptor;
     bool has_all = has_failed || learn(kinds, (const Api__Kinds *)body), is_awaited = false;
+    if (has_all && !has_failed) kinds->recent_until_ms = actor_now_ms(me) + KINDS_RECENT_MS;
     size_t kept = 0;
     for (size_t i = 0; i < kinds->waiters.len; i++) {
         kinds_waiter_t waiter = kinds->waiters.at[i];
