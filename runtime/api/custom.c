@@ -1,13 +1,10 @@
 #include "runtime/api/custom.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/codec/msg_tree.h"
-#include "runtime/api/custom_scale.h"
 #include "runtime/api/print/table.h"
 #include "runtime/api/schema/openapi_schema.h"
 #include "runtime/api/tree/jsonpath.h"
-#include "runtime/api/tree/node_map.h"
 #include "runtime/api/tree/node_outline.h"
-#include "runtime/base/budget.h"
 #include "runtime/format/rfc3339.h"
 #include <math.h>
 
@@ -18,20 +15,28 @@ const kind_t any_custom_kind = {.group = "",
                                 .list_type = &custom__object_list__descriptor};
 
 // ---- the content --------------------------------------------------------------------------------
-// `levels` as for node_parse_outline; 0: all.
-static node_t *read_content(arena_t *arena, const ProtobufCMessage *obj, int levels) {
-    const char *text = or_empty(((const Custom__Object *)obj)->content);
+static const char *text_of(const ProtobufCMessage *obj) {
+    return or_empty(((const Custom__Object *)obj)->content);
+}
+
+static node_t *or_empty_map(arena_t *arena, err_t err, node_t *tree) {
+    return !err && tree->type == NODE_MAP ? tree : node_new(arena, NODE_MAP);
+}
+
+node_t *custom_changed(arena_t *arena, const ProtobufCMessage *obj, const node_t *outline) {
     node_t *tree = NULL;
-    if (*text && node_parse_outline(arena, text, strlen(text), levels, &tree)) tree = NULL;
-    return tree && tree->type == NODE_MAP ? tree : node_new(arena, NODE_MAP);
+    err_t err = node_parse_changed(arena, text_of(obj), strlen(text_of(obj)), outline, &tree);
+    return or_empty_map(arena, err, tree);
 }
 
 node_t *custom_content(arena_t *arena, const ProtobufCMessage *obj) {
-    return read_content(arena, obj, 0);
+    return custom_changed(arena, obj, NULL);
 }
 
 node_t *custom_outline(arena_t *arena, const ProtobufCMessage *obj) {
-    return read_content(arena, obj, 1);
+    node_t *tree = NULL;
+    err_t err = node_parse_outline(arena, text_of(obj), strlen(text_of(obj)), &tree);
+    return or_empty_map(arena, err, tree);
 }
 
 void custom_set_content(arena_t *arena, ProtobufCMessage *obj, const node_t *tree) {
@@ -43,52 +48,28 @@ void custom_set_content(arena_t *arena, ProtobufCMessage *obj, const node_t *tre
         node_add(rest, own);
     }
     text_t out = {.arena = arena};
-    text_reserve(&out, strlen(or_empty(((Custom__Object *)obj)->content)));
+    text_reserve(&out, strlen(text_of(obj)));
     node_write_json_sorted(rest, &out);
     ((Custom__Object *)obj)->content = text_str(&out);
 }
 
-// ---- the schema ---------------------------------------------------------------------------------
-void custom_conform(arena_t *arena, const kind_t *k, ProtobufCMessage *obj) {
-    const openapi_t *schema = custom_schema(k);
-    if (!schema) return;
-    node_t *tree = custom_content(arena, obj);
-    openapi_prune(arena, schema, tree, NULL, NULL);
-    // An earlier call has stopped at the limit if the object is this large.
-    if (strlen(or_empty(((const Custom__Object *)obj)->content)) < OPENAPI_DEFAULTS_MAX_BYTES)
-        openapi_default(arena, schema, tree);
-    custom_set_content(arena, obj, tree);
-}
-
-// With as much of the typed fields as a schema may ask for.
-static const node_t *checked_tree(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj) {
-    if (!obj) return NULL;
-    const Meta__ObjectMeta *meta = object_meta_read(obj);
-    node_t *tree = custom_content(arena, obj), *metadata = node_new(arena, NODE_MAP);
-    if (!is_empty(meta->name)) node_put(arena, metadata, "name", node_str(arena, meta->name));
-    if (!is_empty(meta->generatename))
-        node_put(arena, metadata, "generateName", node_str(arena, meta->generatename));
-    node_put(arena, tree, "metadata", metadata);
-    node_put(arena, tree, "apiVersion", node_str(arena, kind_api_version(arena, k)));
-    node_put(arena, tree, "kind", node_str(arena, k->name));
-    return tree;
-}
-
-void custom_validate(const kind_t *k, const ProtobufCMessage *obj, const ProtobufCMessage *old,
-                     field_errors_t *errors) {
-    const openapi_t *schema = custom_schema(k);
-    arena_t *arena = errors->arena;
-    if (!schema) return;
-    const node_t *now = checked_tree(arena, k, obj), *was = checked_tree(arena, k, old);
-    bool has_right_types = openapi_validate_values(schema, now, was, errors);
-    if (k->scale) custom_scale_validate(k->scale, now, was, errors);
-    openapi_validate_rules(schema, now, was, has_right_types, errors);
+void custom_drop_equal(arena_t *arena, ProtobufCMessage *a, ProtobufCMessage *b) {
+    node_t *x = custom_outline(arena, a), *y = custom_outline(arena, b);
+    const node_t *others = y->first;
+    for (node_t *field = x->first; field; field = field->next) {
+        node_t *other = (node_t *)node_seek(&others, field->key);
+        if (other && node_equal(field, other)) field->removed = other->removed = true;
+    }
+    node_sweep(x);
+    node_sweep(y);
+    custom_set_content(arena, a, x);
+    custom_set_content(arena, b, y);
 }
 
 // ---- JSON ---------------------------------------------------------------------------------------
 // Everything but kind and apiVersion, which are the kind's.
 static node_t *whole_tree(arena_t *arena, const ProtobufCMessage *obj, bool is_outline) {
-    node_t *tree = read_content(arena, obj, is_outline);
+    node_t *tree = is_outline ? custom_outline(arena, obj) : custom_content(arena, obj);
     node_put(arena, tree, "metadata", msg_tree(arena, &object_meta_read(obj)->base, is_outline));
     return tree;
 }
@@ -101,41 +82,37 @@ static void put_kind(arena_t *arena, node_t *tree, const kind_t *k) {
 void custom_write_json(const kind_t *k, const ProtobufCMessage *obj, text_t *out) {
     enum { METADATA_BYTES = 16 * 1024 };
     arena_t scratch CLEANUP(arena_done) = {0};
-    arena_reserve(&scratch,
-                  strlen(or_empty(((const Custom__Object *)obj)->content)) + METADATA_BYTES);
+    arena_reserve(&scratch, strlen(text_of(obj)) + METADATA_BYTES);
     node_t *tree = whole_tree(&scratch, obj, true);
     put_kind(&scratch, tree, k);
     node_write_json_sorted(tree, out);
 }
 
-// Sorts the keys of a map, and counts the nodes below it again.
-static void sort_keys(arena_t *arena, node_t *map) {
-    size_t len = 0;
-    node_t **children = ARENA_ARRAY(arena, node_t *, node_len(map) + 1);
-    for (node_t *c = map->first; c; c = c->next) children[len++] = c;
-    budget_sort(children, len, sizeof *children, node_key_order);
-    map->first = map->last = NULL;
-    map->weight = 1;
-    for (size_t i = 0; i < len; i++) {
-        children[i]->next = NULL;
-        node_add(map, children[i]);
-        map->weight += children[i]->weight;
-    }
-}
-
-static void sort_all_keys(arena_t *arena, node_t *n) {
-    if (n->type != NODE_MAP && n->type != NODE_LIST) return;
-    for (node_t *c = n->first; c; c = c->next) sort_all_keys(arena, c);
-    if (n->type == NODE_MAP) sort_keys(arena, n);
-}
-
 // The content is stored with sorted keys.
+static node_t *sorted_tree(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj,
+                           node_t *content) {
+    node_t *metadata = msg_tree(arena, &object_meta_read(obj)->base, false);
+    node_sort_all_keys(arena, metadata);
+    node_put(arena, content, "metadata", metadata);
+    put_kind(arena, content, k);
+    node_sort_keys(arena, content);
+    content->weight = 1;
+    for (const node_t *field = content->first; field; field = field->next)
+        content->weight += field->weight;
+    return content;
+}
+
 node_t *custom_tree(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj) {
-    node_t *tree = whole_tree(arena, obj, false);
-    put_kind(arena, tree, k);
-    sort_all_keys(arena, node_get(tree, "metadata"));
-    sort_keys(arena, tree);
-    return tree;
+    return sorted_tree(arena, k, obj, custom_content(arena, obj));
+}
+
+node_t *custom_tree_to_merge(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj,
+                             const node_t *patch) {
+    node_t *content = custom_outline(arena, obj);
+    node_index_t named = node_index(arena, (node_t *)patch);
+    for (node_t *field = content->first; field; field = field->next)
+        if (node_index_get(&named, field)) node_expand(arena, field);
+    return sorted_tree(arena, k, obj, content);
 }
 
 // ---- columns ------------------------------------------------------------------------------------

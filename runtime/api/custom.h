@@ -41,17 +41,20 @@ static inline bool object_is_custom(const ProtobufCMessage *obj) {
 // The whole object as Kubernetes writes it: sorted keys, kind and apiVersion among them.
 void custom_write_json(const kind_t *k, const ProtobufCMessage *obj, text_t *out);
 node_t *custom_tree(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj); // the same
+// The same for a merge patch: the fields that it does not name stay text (node_outline.h).
+node_t *custom_tree_to_merge(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj,
+                             const node_t *patch);
 // The content as a tree that may be changed; an empty map when it is no JSON map.
 node_t *custom_content(arena_t *arena, const ProtobufCMessage *obj);
-// The same, but only to add or remove whole fields: their values may be text (node_outline.h).
+// The same, but the fields that `outline` also has stay text.
+node_t *custom_changed(arena_t *arena, const ProtobufCMessage *obj, const node_t *outline);
+// The same, but all maps and lists stay text. The content must be in canonical form. Only that of
+// a client which sends protobuf may not be, until it has got its defaults.
 node_t *custom_outline(arena_t *arena, const ProtobufCMessage *obj);
 // Makes it of a tree, in canonical form: without kind, apiVersion and metadata.
 void custom_set_content(arena_t *arena, ProtobufCMessage *obj, const node_t *tree);
-// Makes the content what the kind's schema allows: unknown fields go, defaults come. Nothing to do
-// for kinds without one; the same for custom_validate, where `old` is NULL for new objects.
-void custom_conform(arena_t *arena, const kind_t *k, ProtobufCMessage *obj);
-void custom_validate(const kind_t *k, const ProtobufCMessage *obj, const ProtobufCMessage *old,
-                     field_errors_t *errors);
+// Removes the top-level fields that two canonical contents have in common.
+void custom_drop_equal(arena_t *arena, ProtobufCMessage *a, ProtobufCMessage *b);
 // A value by its path (".spec.color", "spec.replicas"), as text; NULL: unset, a map or a list.
 const char *custom_text_at(arena_t *arena, const ProtobufCMessage *obj, const char *path);
 // False: something on the way is no map.

@@ -27,6 +27,24 @@ static bool write_plain(text_t *out, const char *s, size_t len) {
     return true;
 }
 
+// The keys of managedFields are short, and have quotes. Returns false if another byte needs an
+// escape.
+static bool write_quotes(text_t *out, const char *s, size_t len) {
+    char escaped[256], *to = escaped;
+    if (len > sizeof escaped / 2 - 1) return false;
+    *to++ = '"';
+    for (size_t i = 0; i < len; i++) {
+        if (JSON_ESCAPED[(uint8_t)s[i]]) {
+            if (s[i] != '"') return false;
+            *to++ = '\\';
+        }
+        *to++ = s[i];
+    }
+    *to++ = '"';
+    text_addn(out, escaped, (size_t)(to - escaped));
+    return true;
+}
+
 static void write_escaped(text_t *out, const char *s, size_t len) {
     size_t start = 0;
     for (size_t i = 0; (i += json_plain_len(s + i, len - i)) < len;) {
@@ -53,11 +71,16 @@ static void write_escaped(text_t *out, const char *s, size_t len) {
     text_addn(out, s + start, len - start);
 }
 
-void json_write_string(text_t *out, const char *s, size_t len) {
-    if (write_plain(out, s, len)) return;
+// It is not inlined, so that json_write_string saves few registers.
+__attribute__((noinline)) static void write_unusual(text_t *out, const char *s, size_t len) {
+    if (write_quotes(out, s, len)) return;
     text_addc(out, '"');
     write_escaped(out, s, len);
     text_addc(out, '"');
+}
+
+void json_write_string(text_t *out, const char *s, size_t len) {
+    if (!write_plain(out, s, len)) write_unusual(out, s, len);
 }
 
 // Accepts any bytes. NUL_ENCODED is not valid UTF-8, but it stands for a character.

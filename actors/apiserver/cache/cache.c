@@ -10,7 +10,7 @@
 #include "actors/apiserver/cache/keys.h"
 #include "actors/apiserver/cache/node_routing.h"
 #include "actors/apiserver/cache/pod_routing.h"
-#include "runtime/api/custom.h"
+#include "runtime/api/custom_check.h"
 #include "runtime/api/message/packed.h"
 #include "runtime/base/budget.h"
 
@@ -105,7 +105,7 @@ static blob_t *conforming_blob(cached_t *r, const kind_t *k) {
     arena_t scratch = {0};
     ProtobufCMessage *obj = cached_object(&scratch, r);
     const char *before = or_empty(((const Custom__Object *)obj)->content);
-    custom_conform(&scratch, k, obj);
+    custom_conform(&scratch, k, obj, NULL);
     blob =
         streq(before, ((const Custom__Object *)obj)->content) ? blob_ref(r->blob) : msg_blob(obj);
     arena_done(&scratch);

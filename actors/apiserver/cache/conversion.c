@@ -1,6 +1,7 @@
 #include "actors/apiserver/cache/conversion.h"
 #include "actors/apiserver/webhooks/question.h"
 #include "runtime/api/codec/json_read.h"
+#include "runtime/api/custom_check.h"
 #include "runtime/format/json_writer.h"
 
 // ---- the question -------------------------------------------------------------------------------
@@ -97,7 +98,7 @@ static err_t read_object(arena_t *arena, const kind_t *to, const ProtobufCMessag
         if (!obj) return why_set(why, ERR_MALFORMED, "it is too large");
         return read_errors_why(&errors, why);
     }
-    custom_conform(arena, to, obj);
+    custom_conform(arena, to, obj, NULL);
     *ret = obj;
     return restore_meta(arena, original, obj, why);
 }

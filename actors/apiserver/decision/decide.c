@@ -1,4 +1,5 @@
 #include "actors/apiserver/decision/decide.h"
+#include "runtime/api/custom_check.h"
 #include "runtime/api/message/unknown_fields.h"
 #include "runtime/base/budget.h"
 
@@ -47,7 +48,8 @@ void decide_defaults(deciding_t *d, const kind_t *k, ProtobufCMessage *obj) {
     else if (k->defaults)
         k->defaults(d->arena, obj);
     if (!custom) return;
-    custom_conform(d->arena, k, obj);
+    bool has_old = k == d->r->stored && d->present->exists; // see convert_present
+    d->defaulted_tree = custom_conform(d->arena, k, obj, has_old ? d->present->obj : NULL);
     d->defaulted_kind = k;
     d->defaulted_content = custom->content;
 }

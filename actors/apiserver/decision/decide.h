@@ -54,6 +54,7 @@ struct deciding {
     // The last result of decide_defaults for a custom object. A change makes a new text.
     const kind_t *defaulted_kind;
     const char *defaulted_content;
+    node_t *defaulted_tree; // NULL: the kind has no schema, or validation has used it
 };
 
 // Calls work(arg), which fills `out`. If it needs more than the user's budget, `out` is a refusal.

@@ -3,6 +3,7 @@
 // convert where it must, and all questions that are known by then are asked at once.
 #include "actors/apiserver/cache/conversion.h"
 #include "actors/apiserver/decision/decide.h"
+#include "runtime/api/custom_check.h"
 
 struct conversions {
     call_t *calls; // not yet answered
@@ -97,7 +98,7 @@ void convert_present(deciding_t *d, const present_t *present, present_t *ret) {
         ret->obj = decide_convert(d, ret->version, stored, present->obj);
     } else if (!present->conforms) {
         const char *before = or_empty(((const Custom__Object *)ret->obj)->content);
-        custom_conform(d->arena, stored, ret->obj);
+        custom_conform(d->arena, stored, ret->obj, NULL);
         ret->is_outdated |= !streq(before, or_empty(((const Custom__Object *)ret->obj)->content));
     }
     ret->version = stored->version;

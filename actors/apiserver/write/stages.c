@@ -1,6 +1,7 @@
 #include "actors/apiserver/write/stages.h"
 #include "actors/apiserver/admission/admission.h"
 #include "actors/apiserver/write/reviews.h"
+#include "runtime/api/custom_check.h"
 #include "runtime/api/message/unknown_fields.h"
 #include "runtime/base/budget.h"
 
@@ -84,13 +85,21 @@ static void find_errors(const deciding_t *d, field_errors_t *errors) {
         k->validate(d->obj, d->old, errors);
 }
 
+static void find_schema_errors(deciding_t *d, field_errors_t *errors) {
+    const kind_t *k = d->r->stored, *asked = d->r->asked;
+    custom_write_t write = {decide_convert(d, k->version, asked, d->obj),
+                            d->old ? decide_convert(d, k->version, asked, d->old) : NULL};
+    if (((const Custom__Object *)write.obj)->content == d->defaulted_content)
+        write.content = x_steal(&d->defaulted_tree);
+    custom_validate(asked, &write, errors, &d->warnings);
+}
+
 static bool validate(deciding_t *d) {
     if (!changes[d->change].validates) return true;
     field_errors_t errors = {.arena = d->arena};
-    const kind_t *k = d->r->stored, *asked = d->r->asked;
+    const kind_t *k = d->r->stored;
     find_errors(d, &errors);
-    custom_validate(asked, decide_convert(d, k->version, asked, d->obj),
-                    d->old ? decide_convert(d, k->version, asked, d->old) : NULL, &errors);
+    if (kind_is_custom(k)) find_schema_errors(d, &errors);
     if (errors.len == 0) {
         if (d->change != CHANGE_STATUS && k->warn) k->warn(d->obj, d->old, &d->warnings);
         return true;

@@ -3,6 +3,7 @@
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/patch/patch_text.h"
 #include "runtime/api/schema/schema.h"
+#include "runtime/format/byte_vector.h"
 
 const char *apply_manager(arena_t *arena, const rest_call_t *call) {
     enum { NAME_MAX_BYTES = 128 };
@@ -34,12 +35,22 @@ static bool is_same_in_yaml(const node_t *n, int depth) {
     return true;
 }
 
+static bool is_printable(bytes_t text) {
+    size_t i = 0;
+    for (; text.len - i >= BYTE_VECTOR_LEN; i += BYTE_VECTOR_LEN) {
+        byte_vector_t c = byte_vector_load(text.at + i);
+        if (byte_vector_first((c < ' ') | (c > '~')) < BYTE_VECTOR_LEN) return false;
+    }
+    for (; i < text.len; i++)
+        if (text.at[i] < ' ' || text.at[i] > '~') return false;
+    return true;
+}
+
 // Programs send one line of JSON, which libyaml reads ten times slower than the parser for JSON.
 static bool is_plain_json(bytes_t body) {
     if (body.len && body.at[body.len - 1] == '\n') body.len--;
     if (!body.len || body.at[0] != '{') return false;
-    for (size_t i = 0; i < body.len; i++)
-        if (body.at[i] < ' ' || body.at[i] > '~') return false;
+    if (!is_printable(body)) return false;
     if (memchr(body.at, '\\', body.len) &&
         (memmem(body.at, body.len, "\\ud", 3) || memmem(body.at, body.len, "\\uD", 3)))
         return false; // YAML has no surrogates

@@ -239,7 +239,7 @@ const field_set_t *field_set_without(arena_t *arena, const field_set_t *a, const
 }
 
 bool field_set_equal(const field_set_t *a, const field_set_t *b) {
-    if (!a || !b) return a == b;
+    if (!a || !b || a == b) return a == b;
     if (a->is_member != b->is_member) return false;
     const field_set_t *x = a->first, *y = b->first;
     for (; x && y; x = x->next, y = y->next)

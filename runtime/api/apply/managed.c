@@ -2,6 +2,7 @@
 #include "runtime/api/apply/managed_parts.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/codec/without_managers.h"
+#include "runtime/api/custom.h"
 #include "runtime/api/message/msg_walk.h"
 #include "runtime/base/budget.h"
 
@@ -49,9 +50,9 @@ static bool is_untouched(arena_t *arena, const managed_change_t *change, const m
 }
 
 // With a `change`, the entries must be stored ones: those that it cannot concern are not read.
-static bool read_entries(arena_t *arena, const Meta__ObjectMeta *meta,
-                         const managed_change_t *change, managers_t *ret) {
-    *ret = (managers_t){.arena = arena};
+static bool read_entries(const Meta__ObjectMeta *meta, const managed_change_t *change,
+                         managers_t *ret) {
+    arena_t *arena = ret->arena;
     for (size_t i = 0; i < meta->n_managedfields && i < MANAGERS_MAX; i++) {
         const Meta__ManagedFieldsEntry *e = meta->managedfields[i];
         const Meta__FieldsV1 *fields = e->fieldsv1;
@@ -69,6 +70,9 @@ static bool read_entries(arena_t *arena, const Meta__ObjectMeta *meta,
                          NULL};
         if (change && fields && is_untouched(arena, change, &one, fields->raw))
             one.untouched = meta->managedfields[i];
+        else if (fields &&
+                 bytes_eq((bytes_t){fields->raw.data, fields->raw.len}, ret->applied_json))
+            one.set = ret->applied;
         else if (fields && fields->raw.len)
             one.set = field_set_parse(arena, (char *)fields->raw.data, fields->raw.len, &valid);
         if (!valid) ret->len = 0;
@@ -78,8 +82,16 @@ static bool read_entries(arena_t *arena, const Meta__ObjectMeta *meta,
     return true;
 }
 
-bool managers_read(arena_t *arena, const Meta__ObjectMeta *meta, managers_t *ret) {
-    return read_entries(arena, meta, NULL, ret);
+bool managers_read(managers_t *m, const Meta__ObjectMeta *meta) {
+    return read_entries(meta, NULL, m);
+}
+
+bytes_t managed_json(arena_t *arena, const field_set_t *set) {
+    enum { USUAL_BYTES = 1000 };
+    text_t json = {.arena = arena};
+    text_reserve(&json, USUAL_BYTES);
+    field_set_write(set, &json);
+    return (bytes_t){(const uint8_t *)json.at, json.len};
 }
 
 static int64_t seconds_of(const manager_t *m) { return m->time ? m->time->seconds : 0; }
@@ -105,8 +117,7 @@ void managers_write(managers_t *m, Meta__ObjectMeta *meta) {
         if (!one->set) continue;
         Meta__ManagedFieldsEntry *e =
             MSG_NEW(arena, Meta__ManagedFieldsEntry, meta__managed_fields_entry__descriptor);
-        text_t json = {.arena = arena};
-        field_set_write(one->set, &json);
+        bytes_t json = one->set == m->applied ? m->applied_json : managed_json(arena, one->set);
         e->manager = one->name;
         e->operation = one->applies ? "Apply" : "Update";
         e->apiversion = one->api_version;
@@ -214,9 +225,21 @@ void managed_strip(node_t *tree) {
         node_remove(metadata, NAMES[i]);
 }
 
+// Copies the parts that managed_strip changes. The others are shared.
+static node_t *copy_to_strip(arena_t *arena, const node_t *tree) {
+    node_t *copy = node_new(arena, NODE_MAP);
+    for (const node_t *c = tree->first; c; c = c->next) {
+        node_t *own =
+            streq(c->key, "metadata") ? node_dup(arena, c) : arena_dup(arena, c, sizeof *c);
+        own->next = NULL;
+        node_add(copy, own);
+    }
+    return copy;
+}
+
 // What a manager wants who sends this tree.
 const field_set_t *managed_fields(arena_t *arena, const schema_t *schema, const node_t *tree) {
-    node_t *fields = node_dup(arena, tree);
+    node_t *fields = copy_to_strip(arena, tree);
     managed_strip(fields);
     const node_t *metadata = node_get(fields, "metadata");
     if (metadata && !metadata->first) node_remove(fields, "metadata"); // it had a name only
@@ -352,6 +375,7 @@ static places_between_t objects_between(arena_t *arena, const field_writer_t *w,
     ProtobufCMessage *before = managed_bare(arena, w->kind, old),
                      *after = managed_bare(arena, w->kind, new);
     if (old) drop_equal(arena, before, after);
+    if (old && object_is_custom(old)) custom_drop_equal(arena, before, after);
     if (!old) drop_bytes(arena, after);
     node_t *was = managed_tree(arena, w->kind, before), *is = managed_tree(arena, w->kind, after);
     schema_t schema = schema_of_kind(w->kind);
@@ -388,7 +412,7 @@ void managers_compare(const field_writer_t *w, managers_t *m, const ProtobufCMes
 
 void managed_update(arena_t *arena, const field_writer_t *w, const ProtobufCMessage *old,
                     ProtobufCMessage *obj) {
-    managers_t managers;
+    managers_t managers = {.arena = arena};
     const Meta__ObjectMeta *had = object_meta_read(old ? old : obj);
     Meta__ObjectMeta *meta = object_meta(arena, obj);
     bool is_main = is_empty(w->subresource);
@@ -399,7 +423,7 @@ void managed_update(arena_t *arena, const field_writer_t *w, const ProtobufCMess
     // A client may send other managers than there were: kubectl does, to take over from client-side
     // apply.
     bool is_given = is_main && old && meta->n_managedfields && !managed_equal(had, meta) &&
-                    managers_read(arena, meta, &managers) && managers_count(&managers);
+                    managers_read(&managers, meta) && managers_count(&managers);
     bool is_recorded = !old || is_given || had->n_managedfields;
     places_between_t diff = {0};
     if (is_recorded) diff = objects_between(arena, w, old, obj);
@@ -410,7 +434,7 @@ void managed_update(arena_t *arena, const field_writer_t *w, const ProtobufCMess
     }
     const managed_change_t change = {manager_self(arena, w, false), diff};
     bool may_be_capped = had->n_managedfields >= UPDATERS_MAX; // that needs the fields of all
-    if (!is_given) read_entries(arena, had, old && !may_be_capped ? &change : NULL, &managers);
+    if (!is_given) read_entries(had, old && !may_be_capped ? &change : NULL, &managers);
     managers_compare(w, &managers, old, obj, diff);
     managers_update(w, &managers, diff);
     managers_write(&managers, meta);

@@ -158,11 +158,11 @@ Meta__Status *managed_apply(arena_t *arena, const field_writer_t *w, bool force,
         return status_new(arena, 500, "",
                           arena_printf(arena, "failed to create typed patch object (%s): %s",
                                        object_name(arena, wanted), wrong));
-    managers_t managers;
-    if (live)
-        managers_read(arena, object_meta_read(live), &managers);
-    else
-        managers = (managers_t){.arena = arena};
+    managers_t managers = {.arena = arena};
+    managers.applied =
+        field_set_without(arena, managed_fields(arena, &schema, wanted), managed_resets(arena, w));
+    managers.applied_json = managed_json(arena, managers.applied);
+    if (live) managers_read(&managers, object_meta_read(live));
     ProtobufCMessage *base = managed_bare(arena, w->kind, live);
     node_t *after = object_tree(arena, w->kind, base), *before = node_dup(arena, after);
     managed_strip(before);
@@ -177,8 +177,7 @@ Meta__Status *managed_apply(arena_t *arena, const field_writer_t *w, bool force,
               *self = managers_find(&managers, &self_name);
     const field_set_t *last = self ? self->set : NULL;
     if (!self) self = managers_add(&managers, self_name);
-    self->set =
-        field_set_without(arena, managed_fields(arena, &schema, wanted), managed_resets(arena, w));
+    self->set = managers.applied;
 
     merge_wanted(arena, &schema, after, wanted);
     if (last && !field_set_equal(last, self->set))

@@ -17,10 +17,14 @@ typedef struct {
     arena_t *arena;
     manager_t *at;
     size_t len, cap;
+    // The fields that an apply wants, and their text. An entry with this text is not parsed.
+    const field_set_t *applied;
+    bytes_t applied_json;
 } managers_t;
 
-// False: entries that cannot be read; they count as none.
-bool managers_read(arena_t *arena, const Meta__ObjectMeta *meta, managers_t *ret);
+// Adds the entries to `m`, which has none. False: entries that cannot be read; they count as none.
+bool managers_read(managers_t *m, const Meta__ObjectMeta *meta);
+bytes_t managed_json(arena_t *arena, const field_set_t *set);
 void managers_write(managers_t *m, Meta__ObjectMeta *meta);
 manager_t *managers_add(managers_t *m, manager_t one);
 manager_t *managers_find(const managers_t *m, const manager_t *wanted);

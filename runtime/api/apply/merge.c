@@ -1,4 +1,5 @@
 #include "runtime/api/apply/merge.h"
+#include "runtime/api/tree/node_map.h"
 
 // ---- is it a tree of the schema? ----------------------------------------------------------------
 typedef struct {
@@ -7,15 +8,21 @@ typedef struct {
     size_t len;
 } merge_check_t;
 
+// A field of a map, or an item of a list. Its name is made only for an error.
 typedef struct where {
     const struct where *up;
-    const char *name; // as in field_set.h
+    const node_t *node;
+    const schema_t *list; // NULL: a field
+    size_t index;
 } where_t;
 
 static void add_where(arena_t *arena, const where_t *at, text_t *out) {
     if (!at) return;
     add_where(arena, at->up, out);
-    field_set_add_name(arena, at->name, out);
+    const char *name = !at->list             ? place_of_field(arena, at->node)
+                       : at->list->is_atomic ? arena_printf(arena, "i:%zu", at->index)
+                                             : place_of_item(arena, at->list, at->node, NULL);
+    field_set_add_name(arena, name, out);
 }
 
 static void refuse(merge_check_t *c, const where_t *at, const char *what) {
@@ -66,7 +73,7 @@ static void check_fields(merge_check_t *c, const schema_t *s, const node_t *map,
                          const where_t *at) {
     for (const node_t *f = map->first; f; f = f->next) {
         schema_t inner = schema_field(s, f->key, f->key_len);
-        where_t here = {at, place_of_field(c->arena, f)};
+        where_t here = {at, f};
         if (inner.form == SCHEMA_UNKNOWN)
             refuse(c, &here, "field not declared in schema");
         else
@@ -74,27 +81,30 @@ static void check_fields(merge_check_t *c, const schema_t *s, const node_t *map,
     }
 }
 
+// Returns false if the item has no name.
+static bool check_name(merge_check_t *c, const schema_t *s, const place_items_t *items, size_t i,
+                       const where_t *at) {
+    const char *why = NULL, *name = items->in_order[i].name;
+    if (!name) {
+        place_of_item(c->arena, s, items->in_order[i].node, &why);
+        refuse(c, at, arena_printf(c->arena, "element %zu: %s", i, why));
+    } else if (place_items_find(items, name)->at != i) {
+        text_t shown = {.arena = c->arena};
+        field_set_add_name(c->arena, name, &shown);
+        refuse(c, at, arena_printf(c->arena, "duplicate entries for key %s", text_str(&shown)));
+    }
+    return name != NULL;
+}
+
 static void check_items(merge_check_t *c, const schema_t *s, const node_t *list,
                         const where_t *at) {
     schema_t inner = schema_item(s);
-    place_items_t items = s->is_atomic ? (place_items_t){0} : place_items(c->arena, s, list);
+    bool has_right_names = s->is_atomic || node_has_distinct_names(list, schema_list_keys(s));
+    place_items_t items = has_right_names ? (place_items_t){0} : place_items(c->arena, s, list);
     size_t i = 0;
-    for (const node_t *item = list->first; item; item = item->next, i++) {
-        const char *why = NULL, *name = s->is_atomic ? arena_printf(c->arena, "i:%zu", i)
-                                                     : items.in_order[i].name;
-        if (!s->is_atomic) {
-            if (!name) name = place_of_item(c->arena, s, item, &why);
-            if (!name) refuse(c, at, arena_printf(c->arena, "element %zu: %s", i, why));
-            if (!name) continue;
-            if (place_items_find(&items, name)->at != i) {
-                text_t shown = {.arena = c->arena};
-                field_set_add_name(c->arena, name, &shown);
-                refuse(c, at,
-                       arena_printf(c->arena, "duplicate entries for key %s", text_str(&shown)));
-            }
-        }
-        check(c, &inner, item, &(where_t){at, name});
-    }
+    for (const node_t *item = list->first; item; item = item->next, i++)
+        if (has_right_names || check_name(c, s, &items, i, at))
+            check(c, &inner, item, &(where_t){at, item, s, i});
 }
 
 static void check(merge_check_t *c, const schema_t *s, const node_t *v, const where_t *at) {
@@ -145,8 +155,10 @@ static void merge_fields(arena_t *arena, const schema_t *s, node_t *live, const 
     node_index_t have = node_index(arena, live), want = node_index(arena, (node_t *)wanted);
     for (const node_t *c = wanted->first; c; c = c->next) {
         if (node_index_get(&want, c) != c) continue; // the last of equal keys counts
+        node_t *old = node_index_get(&have, c);
+        if (old && c->type != NODE_MAP && c->type != NODE_LIST && node_equal(old, c)) continue;
         schema_t inner = schema_field(s, c->key, c->key_len);
-        node_t *old = node_index_get(&have, c), *value = merged(arena, &inner, old, c);
+        node_t *value = merged(arena, &inner, old, c);
         if (value != old) node_index_put(&have, c, value);
     }
 }
@@ -201,6 +213,25 @@ static void merge_order(merge_order_t *o) {
     }
 }
 
+// Returns true if both lists have items with the same keys in the same order, as most applies do.
+static bool has_same_items(const schema_t *s, const node_t *live, const node_t *wanted) {
+    const char *const *keys = schema_list_keys(s);
+    const node_t *a = live->first, *b = wanted->first;
+    for (; keys && a && b; a = a->next, b = b->next)
+        for (const char *const *key = keys; *key; key++) {
+            const node_t *value = node_get(a, *key);
+            if (!value || !node_equal(value, node_get(b, *key))) return false;
+        }
+    return keys && *keys && !a && !b;
+}
+
+static void merge_pairs(arena_t *arena, const schema_t *s, node_t *live, const node_t *wanted) {
+    schema_t item = schema_item(s);
+    const node_t *next = wanted->first;
+    for (node_t *c = live->first; c; c = c->next, next = next->next)
+        node_assign(c, merged(arena, &item, c, next));
+}
+
 static void merge_items(arena_t *arena, const schema_t *s, node_t *live, const node_t *wanted) {
     merge_order_t o = {.arena = arena,
                        .item = schema_item(s),
@@ -225,6 +256,8 @@ static node_t *merged(arena_t *arena, const schema_t *s, node_t *live, const nod
         return node_dup(arena, wanted);
     if (live->type == NODE_MAP)
         merge_fields(arena, s, live, wanted);
+    else if (has_same_items(s, live, wanted))
+        merge_pairs(arena, s, live, wanted);
     else
         merge_items(arena, s, live, wanted);
     return live;

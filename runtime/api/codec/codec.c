@@ -20,7 +20,7 @@ static void put_first(node_t *map, const char *key, node_t *value) {
 node_t *object_tree(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj) {
     if (object_is_custom(obj)) return custom_tree(arena, k, obj);
     assert(obj->descriptor == k->type);
-    node_t *tree = msg_tree(arena, obj, 0);
+    node_t *tree = msg_tree(arena, obj, false);
     put_first(tree, "apiVersion", node_str(arena, kind_api_version(arena, k)));
     put_first(tree, "kind", node_str(arena, k->name));
     return tree;

@@ -72,10 +72,14 @@ static const uint8_t *skip_plain_maps(const uint8_t *at, const uint8_t *end, int
     return *at == '}' ? at + 1 : NULL;
 }
 
+bool json_is_plain_maps(bytes_t json) {
+    return json.len && skip_plain_maps(json.at, json.at + json.len, 1) == json.at + json.len &&
+           utf8_is_valid((const char *)json.at, json.len);
+}
+
 // Raw JSON was checked and made compact when it was read; from protobuf it may be anything.
 void json_write_raw(text_t *out, bytes_t json) {
-    if (json.len && skip_plain_maps(json.at, json.at + json.len, 1) == json.at + json.len &&
-        utf8_is_valid((const char *)json.at, json.len)) {
+    if (json_is_plain_maps(json)) {
         text_addn(out, json.at, json.len);
         return;
     }

@@ -28,7 +28,7 @@ enum { MESSAGE_STEPS = 3 };
 // Where the fields of one message are.
 typedef struct {
     const ProtobufCMessageDescriptor *descriptor;
-    uint64_t present;                 // bit i: descriptor->fields[i]
+    uint64_t present;                     // bit i: descriptor->fields[i]
     packed_field_t first[FIELDS_MAX + 1]; // of those that are present; a list goes on behind it
     const uint8_t *end;
 } found_fields_t;
@@ -261,14 +261,28 @@ static void write_empty(json_writer_t *w, const api_field_t *row, field_t *f,
         write_value(w, f, type, &(packed_field_t){0});
 }
 
+// For a length below 256 the compiler replaces memcpy with a loop that takes twice as long.
+static inline void copy_name(char *to, const char *name, size_t len) {
+    if (len >= 4 && len <= 16) {
+        size_t step = len < 8 ? 0 : 4;
+        memcpy(to, name, 4);
+        memcpy(to + step, name + step, 4);
+        memcpy(to + len - 4 - step, name + len - 4 - step, 4);
+        memcpy(to + len - 4, name + len - 4, 4);
+        return;
+    }
+    memcpy(to, name, len);
+}
+
 static void write_name(text_t *out, const api_field_t *row, bool first) {
-    char *to = text_extend(out, !first + row->json_len + strlen("\"\":"));
+    size_t len = row->json_len;
+    char *to = text_extend(out, !first + len + strlen("\"\":"));
     if (!to) return;
     if (!first) *to++ = ',';
     *to++ = '"';
-    to = mempcpy(to, row->json, row->json_len);
-    *to++ = '"';
-    *to = ':';
+    copy_name(to, row->json, len);
+    to[len] = '"';
+    to[len + 1] = ':';
 }
 
 static void write_field(json_writer_t *w, const api_field_t *row, const found_fields_t *holder) {

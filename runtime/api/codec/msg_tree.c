@@ -4,7 +4,6 @@
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/codec/json_values.h"
 #include "runtime/api/message/msg_walk.h"
-#include "runtime/api/tree/node_outline.h"
 #include "runtime/base/budget.h"
 #include "runtime/base/nul.h"
 #include "runtime/format/base64.h"
@@ -12,7 +11,7 @@
 typedef const ProtobufCFieldDescriptor tree_field_t;
 typedef struct {
     arena_t *arena;
-    int raw_levels;
+    bool keeps_text;
 } tree_maker_t;
 
 static node_t *of_message(const tree_maker_t *m, const api_type_t *type,
@@ -84,10 +83,13 @@ static node_t *of_value(const tree_maker_t *m, tree_field_t *f, const api_type_t
 static node_t *of_raw(const tree_maker_t *m, const ProtobufCMessage *msg) {
     ProtobufCBinaryData json =
         FIELD_IN(msg, msg->descriptor->fields[0].offset, ProtobufCBinaryData);
+    const char *text = (const char *)json.data;
+    if (m->keeps_text && json_is_plain_maps((bytes_t){json.data, json.len}))
+        return of_text(m, NODE_NUMBER, text, json.len);
     node_t *tree;
-    bool is_read = json.len && !node_parse_outline(m->arena, (const char *)json.data, json.len,
-                                                   m->raw_levels, &tree);
-    return is_read && tree->weight <= CODEC_NODES_MAX ? tree : new_node(m, NODE_NULL);
+    bool is_read =
+        json.len && !node_parse_json(m->arena, text, json.len, CODEC_NODES_MAX, &tree, NULL);
+    return is_read ? tree : new_node(m, NODE_NULL);
 }
 
 static node_t *of_special(const tree_maker_t *m, special_t special, const ProtobufCMessage *msg) {
@@ -211,8 +213,8 @@ static node_t *of_message(const tree_maker_t *m, const api_type_t *type,
     return map;
 }
 
-node_t *msg_tree(arena_t *arena, const ProtobufCMessage *msg, int raw_levels) {
+node_t *msg_tree(arena_t *arena, const ProtobufCMessage *msg, bool keeps_text) {
     const api_type_t *type = api_type_of(msg->descriptor);
     assert(type);
-    return of_message(&(tree_maker_t){arena, raw_levels}, type, msg);
+    return of_message(&(tree_maker_t){arena, keeps_text}, type, msg);
 }

@@ -4,5 +4,6 @@
 #include <protobuf-c/protobuf-c.h>
 
 // Returns the tree that node_parse_json would make of the text from json_write_msg. It shares
-// nothing with the message. Fields with raw JSON are read with `raw_levels`, as in node_outline.h.
-node_t *msg_tree(arena_t *arena, const ProtobufCMessage *msg, int raw_levels);
+// nothing with the message. But with `keeps_text` the fields of managedFields stay the message's
+// text, as in node_outline.h.
+node_t *msg_tree(arena_t *arena, const ProtobufCMessage *msg, bool keeps_text);

@@ -1,6 +1,7 @@
 #include "runtime/api/patch/left_out.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/codec/without_managers.h"
+#include "runtime/api/custom.h"
 #include "runtime/api/message/msg_walk.h"
 
 // A directive of strategic merge may concern any field of its map.
@@ -50,7 +51,8 @@ node_t *left_out_split(arena_t *arena, const kind_t *k, const ProtobufCMessage *
     *ret = (left_out_t){.meta = meta->n_managedfields && !may_change_managers(patch) ? meta : NULL};
     ProtobufCMessage *rest = ret->meta ? object_without_managers(arena, obj)
                                        : arena_dup(arena, obj, obj->descriptor->sizeof_message);
-    if (!kind_is_custom(k)) ret->fields = take_unnamed(arena, rest, patch);
+    if (kind_is_custom(k)) return custom_tree_to_merge(arena, k, rest, patch);
+    ret->fields = take_unnamed(arena, rest, patch);
     return object_tree(arena, k, rest);
 }
 

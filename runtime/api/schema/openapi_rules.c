@@ -152,7 +152,7 @@ static cel_value_t value_of(arena_t *arena, const openapi_t *s, const node_t *v)
 
 // ---- running ------------------------------------------------------------------------------------
 typedef struct {
-    field_errors_t *errors;
+    field_errors_t *errors, *tolerated;
     int64_t steps; // left for all rules of the object
 } openapi_rules_rules_t;
 
@@ -212,11 +212,14 @@ static void tell_broken(field_errors_t *e, const openapi_t *s, const path_t *pat
         tell_invalid(e, at, s->type, message);
 }
 
-// What was as wrong before, and did not change, is let be.
+static bool is_same(const openapi_rules_change_t *v) {
+    return v->old && node_equal(v->now, v->old);
+}
+
+// A value that did not change may break a rule, unless the rule is about changes.
 static void run_rules(openapi_rules_rules_t *r, const openapi_t *s, const openapi_rules_change_t *v,
                       const openapi_rules_change_t *known, const path_t *path) {
     field_errors_t *e = r->errors;
-    bool is_same = known->old && node_equal(known->now, known->old);
     cel_value_t self = value_of(e->arena, s, v->now), old = {.type = CEL_NULL};
     if (v->old) old = value_of(e->arena, s, v->old);
     for (size_t i = 0; i < s->rules_len && r->steps > 0; i++) {
@@ -231,8 +234,9 @@ static void run_rules(openapi_rules_rules_t *r, const openapi_t *s, const openap
         why_t why;
         if (evaluate(r, rule->holds, values, &holds, &why))
             tell_steps(e, s, path, rule, why.text);
-        else if (!(holds.type == CEL_BOOL && holds.is_true) && (rule->uses_old || !is_same))
-            tell_broken(e, s, path, rule, message_of(r, rule, values));
+        else if (!(holds.type == CEL_BOOL && holds.is_true))
+            tell_broken(rule->uses_old || !is_same(known) ? e : r->tolerated, s, path, rule,
+                        message_of(r, rule, values));
     }
 }
 
@@ -258,7 +262,7 @@ static void check(openapi_rules_rules_t *r, const openapi_t *s, openapi_rules_ch
 }
 
 void openapi_check_rules(const openapi_t *schema, const node_t *object, const node_t *old,
-                         field_errors_t *errors) {
-    openapi_rules_rules_t r = {errors, CEL_COST_MAX};
+                         field_errors_t *errors, field_errors_t *tolerated) {
+    openapi_rules_rules_t r = {errors, tolerated, CEL_COST_MAX};
     check(&r, schema, (openapi_rules_change_t){object, old}, &(openapi_rules_change_t){0}, ROOT);
 }

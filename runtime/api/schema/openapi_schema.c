@@ -210,8 +210,10 @@ const openapi_t *openapi_value(const openapi_t *s, const node_t *value) {
 }
 
 bool openapi_is_typed_meta(const node_t *field) {
-    return streq(field->key, "kind") || streq(field->key, "apiVersion") ||
-           streq(field->key, "metadata");
+    char first = *field->key;
+    return (first == 'k' && streq(field->key, "kind")) ||
+           (first == 'a' && streq(field->key, "apiVersion")) ||
+           (first == 'm' && streq(field->key, "metadata"));
 }
 
 // ---- what a value was ---------------------------------------------------------------------------

@@ -7,7 +7,7 @@
 //     openapi_prune(schema, object, NULL);
 //     openapi_default(arena, schema, object);
 //     bool has_right_types = openapi_validate_values(schema, object, old, &errors);
-//     openapi_validate_rules(schema, object, old, has_right_types, &errors);
+//     openapi_validate_rules(schema, object, old, has_right_types, &errors, &tolerated);
 //
 // Objects are trees (node.h). Metadata, kind and apiVersion of the object itself are left alone:
 // they are typed; rules in CEL (x-kubernetes-validations) may ask for them.
@@ -35,9 +35,10 @@ void openapi_default(arena_t *arena, const openapi_t *schema, node_t *object);
 bool openapi_validate_values(const openapi_t *schema, const node_t *object, const node_t *old,
                              field_errors_t *errors);
 // Rules in CEL, which may compare with `old`. Without right types, one error says that they were
-// not checked.
+// not checked. The errors of values that did not change go to `tolerated`.
 void openapi_validate_rules(const openapi_t *schema, const node_t *object, const node_t *old,
-                            bool has_right_types, field_errors_t *errors);
+                            bool has_right_types, field_errors_t *errors,
+                            field_errors_t *tolerated);
 // Of the schema itself, which stands at `path`: defaults that it does not allow.
 typedef struct path path_t; // kinds/check.h
 void openapi_check_defaults(const openapi_t *schema, const path_t *path, field_errors_t *errors);

@@ -61,4 +61,4 @@ void openapi_read_rules(arena_t *arena, const node_t *list, openapi_t *s);
 bool openapi_differs_in_cel(arena_t *arena, const openapi_t *s); // s: all but that is read
 // Of an object that is right otherwise; `old` NULL: it is new.
 void openapi_check_rules(const openapi_t *schema, const node_t *object, const node_t *old,
-                         field_errors_t *errors);
+                         field_errors_t *errors, field_errors_t *tolerated);

@@ -3,6 +3,7 @@
 #include "runtime/api/check.h"
 #include "runtime/api/schema/openapi_schema.h"
 #include "runtime/api/schema/openapi_schema_parts.h"
+#include "runtime/api/tree/node_map.h"
 #include "runtime/api/values/pattern.h"
 #include "runtime/base/budget.h"
 #include "runtime/base/utf8.h"
@@ -70,6 +71,7 @@ static void tell_type(field_errors_t *e, const path_t *path, const char *wanted,
 static bool has_type(const openapi_t *s, const node_t *v) {
     int64_t number;
     if (s->int_or_string) return v->type == NODE_STRING || node_is_int(v, &number);
+    if (s->form == SCHEMA_STRING) return v->type == NODE_STRING;
     if (!*s->type) return true;
     if (streq(s->type, "number")) return v->type == NODE_NUMBER;
     return streq(s->type, type_name(v));
@@ -98,7 +100,8 @@ static bool fits_pattern(const char *go, const char *text) {
 static void check_string(field_errors_t *e, const openapi_t *s, const node_t *v,
                          const path_t *path) {
     budget_spend(v->text_len / BYTES_PER_STEP);
-    int64_t len = (int64_t)utf8_count(v->text, strlen(v->text));
+    bool has_limits = s->min_length > 0 || (size_t)s->max_length < v->text_len;
+    int64_t len = has_limits ? (int64_t)utf8_count(v->text, strlen(v->text)) : 0;
     if (s->max_length >= 0 && len > s->max_length) tell_too_long(e, path, (int)s->max_length);
     if (s->min_length >= 0 && len < s->min_length)
         tell_value(e, path, v,
@@ -178,25 +181,6 @@ static const char *identity_of(field_errors_t *e, const openapi_t *s, const node
     }
     text_addc(&out, '}');
     return text_str(&out);
-}
-
-// Returns true for a short list whose items all differ in their first key, which is a string.
-// Most lists are like that, and need no texts for their identities.
-static bool has_distinct_names(const openapi_t *s, const node_t *list) {
-    enum { ITEMS_MAX = 32 };
-    const node_t *names[ITEMS_MAX];
-    size_t len = 0;
-    if (!s->list_keys || !*s->list_keys) return false;
-    for (const node_t *c = list->first; c; c = c->next) {
-        const node_t *name = node_get(c, *s->list_keys);
-        if (len == ITEMS_MAX || !name || name->type != NODE_STRING) return false;
-        budget_spend(len);
-        for (size_t i = 0; i < len; i++)
-            if (names[i]->text_len == name->text_len && !strcmp(names[i]->text, name->text))
-                return false;
-        names[len++] = name;
-    }
-    return true;
 }
 
 // Places of the items that equal an earlier one, in their order.
@@ -304,7 +288,7 @@ static void validate_value(field_errors_t *e, const openapi_t *s, const node_t *
     if (is_typed && v->type == NODE_STRING) check_string(e, s, v, path);
     if (is_typed && v->type == NODE_NUMBER) check_number(e, s, v, path);
     if (s->values) check_values(e, s, v, path);
-    const node_t *const *olds = is_typed ? openapi_old_parts(e->arena, s, v, old) : NULL;
+    const node_t *const *olds = is_typed && old ? openapi_old_parts(e->arena, s, v, old) : NULL;
     if (is_typed && v->type == NODE_LIST) check_list(e, s, v, olds, path);
     if (is_typed && v->type == NODE_MAP) check_map(e, s, v, olds, path, is_object);
     check_combined(e, s, v, path);
@@ -335,7 +319,7 @@ static void check_unique(field_errors_t *e, const openapi_t *s, const node_t *v,
                 check_unique(e, inside, c, PATH(path, c->key), inside->is_embedded);
         }
     if (v->type != NODE_LIST) return;
-    if ((s->is_set || s->list_keys) && !has_distinct_names(s, v)) {
+    if ((s->is_set || s->list_keys) && !node_has_distinct_names(v, s->list_keys)) {
         const openapi_identity_t *all;
         const size_t *places = repeated(e, s, v, &all, &len);
         for (size_t p = 0; p < len; p++)
@@ -376,9 +360,10 @@ bool openapi_validate_values(const openapi_t *schema, const node_t *object, cons
 }
 
 void openapi_validate_rules(const openapi_t *schema, const node_t *object, const node_t *old,
-                            bool has_right_types, field_errors_t *errors) {
+                            bool has_right_types, field_errors_t *errors,
+                            field_errors_t *tolerated) {
     if (has_right_types)
-        openapi_check_rules(schema, object, old, errors);
+        openapi_check_rules(schema, object, old, errors, tolerated);
     else if (schema->has_rules)
         tell_invalid_raw(errors, ROOT, "\"null\"",
                          "some validation rules were not checked because the object was invalid; "

@@ -5,7 +5,6 @@
 #include "runtime/base/nul.h"
 #include "runtime/base/utf8.h"
 #include "runtime/format/byte_vector.h"
-#include "runtime/format/json_plain.h"
 #include "runtime/format/number.h"
 
 typedef struct {
@@ -16,7 +15,8 @@ typedef struct {
     uint32_t line;
     size_t nodes, nodes_max;
     int depth;
-    int outline_depth; // see node_parse_outline; 0: everything is read
+    bool is_outline;     // see node_parse_outline
+    const node_t *known; // see node_parse_changed; the first field whose key may still follow
     why_t *why;
 } parser_t;
 
@@ -176,58 +176,38 @@ static err_t read_word(parser_t *p, node_t *n) {
 }
 
 // ---- values that stay text ----------------------------------------------------------------------
-// Each of these functions returns false unless node_write_json_sorted would write just this text.
-// Rare forms also give false, and are then read as usual.
-static bool skip_string(parser_t *p, bool is_key) {
-    if (*p->at != '"') return false;
-    for (p->at++;;) {
-        p->at += json_plain_len(p->at, (size_t)(p->end - p->at));
-        if (*p->at == '"') return p->at++, true;
-        if (*p->at != '\\') return false;
-        if (p->at[1] == '"' || (!is_key && (p->at[1] == '\\' || p->at[1] == 'n')))
-            p->at += 2;
-        else
-            return false;
-    }
-}
-
-// Both point into keys that skip_string has accepted. A backslash stands before a quote there.
-static bool is_key_before(const char *a, const char *b) {
-    for (; *a == *b && *a != '"'; a++, b++)
-        if (*a == '\\') a++, b++;
-    if (*a == '"' || *b == '"') return *b != '"';
-    return (uint8_t)a[*a == '\\'] < (uint8_t)b[*b == '\\'];
-}
-
-static bool skip_value(parser_t *p, int depth) {
-    node_t scalar;
-    if (*p->at == '"') return skip_string(p, false);
-    if (*p->at == '-' || is_digit(*p->at)) return read_number(p, &scalar) == ERR_OK;
-    if (*p->at != '{' && *p->at != '[') return read_word(p, &scalar) == ERR_OK;
-    if (depth >= NODE_DEPTH_MAX) return false;
-    char close = *p->at == '{' ? '}' : ']';
-    if (p->at[1] == close) return p->at += 2, true;
-    const char *last_key = NULL;
+// Returns the end of the map or list at `at`, or NULL. Only quotes and brackets are checked.
+static char *skip_container(char *at, const char *end) {
+    size_t depth = 0;
     do {
-        const char *key = ++p->at + 1;
-        if (close == '}' && (!skip_string(p, true) || *p->at++ != ':' ||
-                             (last_key && !is_key_before(last_key, key))))
-            return false;
-        last_key = key;
-        budget_spend(2);
-        if (!skip_value(p, depth + 1)) return false;
-    } while (*p->at == ',');
-    return *p->at++ == close;
+        char c = *at++;
+        if (!c) return NULL;
+        depth += c == '{' || c == '[';
+        depth -= c == '}' || c == ']';
+        if (c != '"') continue;
+        for (at = find_stop(at, end); at[0] == '\\' && at[1];) at = find_stop(at + 2, end);
+        if (*at++ != '"') return NULL;
+    } while (depth);
+    return at;
+}
+
+// Returns the end of the value of `field` if the known field has the same text, or NULL.
+static char *skip_known(parser_t *p, const node_t *field) {
+    const node_t *same = field->key ? node_seek(&p->known, field->key) : NULL;
+    bool is_same = same && node_is_text(same) && (size_t)(p->end - p->at) >= same->text_len &&
+                   memcmp(p->at, same->text, same->text_len) == 0;
+    return is_same ? p->at + same->text_len : NULL;
 }
 
 static bool keep_as_text(parser_t *p, node_t *n) {
-    parser_t ahead = *p;
-    ahead.why = NULL;
-    if (!skip_value(&ahead, p->depth)) return false;
+    enum { BYTES_PER_STEP = 8 };
+    char *end = p->is_outline ? skip_container(p->at, p->end) : skip_known(p, n);
+    if (!end) return false;
     n->type = NODE_NUMBER;
     n->text = p->at;
-    n->text_len = (size_t)(ahead.at - p->at);
-    p->at = ahead.at;
+    n->text_len = (size_t)(end - p->at);
+    p->at = end;
+    budget_spend(n->text_len / BYTES_PER_STEP);
     return true;
 }
 
@@ -314,7 +294,7 @@ static err_t read_value(parser_t *p, node_t *n) {
     switch (*p->at) {
     case '{':
     case '[':
-        if (p->outline_depth && p->depth == p->outline_depth && keep_as_text(p, n)) return ERR_OK;
+        if (p->depth == 1 && (p->is_outline || p->known) && keep_as_text(p, n)) return ERR_OK;
         return read_children(p, n);
     case '"':
         p->at++;
@@ -364,12 +344,27 @@ err_t node_parse_json(arena_t *arena, const char *text, size_t len, size_t nodes
     return err ? err : read_only_value(&p, ret_node);
 }
 
-err_t node_parse_outline(arena_t *arena, const char *text, size_t len, int levels,
+err_t node_parse_outline(arena_t *arena, const char *text, size_t len, node_t **ret_node) {
+    parser_t p;
+    err_t err = start(&p, arena, text, len, SIZE_MAX, NULL);
+    p.is_outline = true;
+    return err ? err : read_only_value(&p, ret_node);
+}
+
+err_t node_parse_changed(arena_t *arena, const char *text, size_t len, const node_t *outline,
                          node_t **ret_node) {
     parser_t p;
     err_t err = start(&p, arena, text, len, SIZE_MAX, NULL);
-    p.outline_depth = levels;
+    p.known = outline ? outline->first : NULL;
     return err ? err : read_only_value(&p, ret_node);
+}
+
+void node_expand(arena_t *arena, node_t *n) {
+    if (!node_is_text(n)) return;
+    parser_t p;
+    node_t null = {.type = NODE_NULL, .weight = 1}, *value = &null;
+    if (!start(&p, arena, n->text, n->text_len, SIZE_MAX, NULL)) (void)read_only_value(&p, &value);
+    node_assign(n, value);
 }
 
 err_t node_read_json(const char *text, size_t len, size_t nodes_max, const node_sink_t *sink,

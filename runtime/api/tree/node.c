@@ -1,4 +1,4 @@
-#include "runtime/api/tree/node.h"
+#include "runtime/api/tree/node_map.h"
 #include "runtime/base/budget.h"
 
 node_t *node_new(arena_t *arena, node_type_t type) {
@@ -82,7 +82,7 @@ bool node_remove(node_t *map, const char *key) {
     return any;
 }
 
-static void replace_value(node_t *old, const node_t *value) {
+void node_assign(node_t *old, const node_t *value) {
     node_t *next = old->next;
     const char *key = old->key;
     uint32_t key_len = old->key_len;
@@ -96,13 +96,40 @@ void node_put(arena_t *arena, node_t *map, const char *key, node_t *value) {
     assert(map->type == NODE_MAP && value);
     node_t *old = node_get(map, key);
     if (old) {
-        replace_value(old, value);
+        node_assign(old, value);
         return;
     }
     value->key = arena_strdup(arena, key);
     value->key_len = (uint32_t)strlen(key);
     value->next = NULL;
     node_add(map, value);
+}
+
+bool node_has_sorted_keys(const node_t *map) {
+    for (const node_t *c = map->first; c && c->next; c = c->next) {
+        const char *key = c->key, *next = c->next->key;
+        if (*key == *next ? strcmp(key, next) > 0 : (uint8_t)*key > (uint8_t)*next) return false;
+    }
+    return true;
+}
+
+void node_sort_keys(arena_t *arena, node_t *map) {
+    if (node_has_sorted_keys(map)) return;
+    size_t len = 0;
+    node_t **children = ARENA_ARRAY(arena, node_t *, node_len(map));
+    for (node_t *c = map->first; c; c = c->next) children[len++] = c;
+    budget_sort(children, len, sizeof *children, node_key_order);
+    map->first = map->last = NULL;
+    for (size_t i = 0; i < len; i++) {
+        children[i]->next = NULL;
+        node_add(map, children[i]);
+    }
+}
+
+void node_sort_all_keys(arena_t *arena, node_t *n) {
+    if (n->type == NODE_MAP) node_sort_keys(arena, n);
+    for (node_t *c = has_children(n) ? n->first : NULL; c; c = c->next)
+        if (has_children(c)) node_sort_all_keys(arena, c);
 }
 
 // ---- changing many keys of one map --------------------------------------------------------------
@@ -161,7 +188,7 @@ node_t *node_index_get(const node_index_t *x, const node_t *key) {
 void node_index_put(node_index_t *x, const node_t *key, node_t *value) {
     node_t *old = node_index_get(x, key);
     if (old) {
-        replace_value(old, value);
+        node_assign(old, value);
         return;
     }
     value->key = key->key;
@@ -243,8 +270,8 @@ bool node_equal(const node_t *a, const node_t *b) {
     case NODE_BOOL: return a->is_true == b->is_true;
     case NODE_NUMBER:
     case NODE_STRING: return same_text(a, b);
-    case NODE_LIST: return children_equal(a, b);
-    case NODE_MAP: return maps_equal(a, b);
+    case NODE_LIST: return a->first == b->first || children_equal(a, b);
+    case NODE_MAP: return a->first == b->first || maps_equal(a, b);
     }
     return false;
 }
@@ -264,6 +291,27 @@ size_t node_repeated(const node_t *map, const node_t **ret_nodes, size_t max) {
     for (size_t i = 1; i < len && found < max; i++)
         if (streq(sorted[i - 1]->key, sorted[i]->key)) ret_nodes[found++] = sorted[i];
     return found;
+}
+
+bool node_has_distinct_names(const node_t *list, const char *const *keys) {
+    enum { ITEMS_MAX = 32 };
+    const node_t *names[ITEMS_MAX];
+    size_t len = 0;
+    if (!keys || !*keys) return false;
+    for (const node_t *c = list->first; c; c = c->next) {
+        const node_t *name = node_get(c, *keys);
+        if (len == ITEMS_MAX || !name || name->type != NODE_STRING) return false;
+        for (const char *const *key = keys + 1; *key; key++)
+            if (!node_get(c, *key)) return false;
+        budget_spend(len);
+        size_t last = name->text_len - !!name->text_len; // names often differ only at their ends
+        for (size_t i = 0; i < len; i++)
+            if (names[i]->text_len == name->text_len && names[i]->text[last] == name->text[last] &&
+                same_text(names[i], name))
+                return false;
+        names[len++] = name;
+    }
+    return true;
 }
 
 bool node_is_int(const node_t *n, int64_t *ret_v) {

@@ -8,7 +8,7 @@
 #include "runtime/base/why.h"
 #include "runtime/format/json_writer.h"
 
-enum { NODE_DEPTH_MAX = 128 }; // messages nest to 64; raw JSON inside them needs some room
+enum { NODE_DEPTH_MAX = 128 };   // messages nest to 64; raw JSON inside them needs some room
 enum { YAML_EVENT_STEPS = 100 }; // budget steps for one event of libyaml
 
 typedef enum { NODE_NULL, NODE_BOOL, NODE_NUMBER, NODE_STRING, NODE_LIST, NODE_MAP } node_type_t;
@@ -77,8 +77,12 @@ node_t *node_get(const node_t *map, const char *key);         // NULL: none, or 
 const char *node_get_str(const node_t *map, const char *key); // NULL: none, or no string
 void node_add(node_t *list_or_map, node_t *child);            // at the end
 void node_put(arena_t *arena, node_t *map, const char *key, node_t *value); // replaces in place
+void node_assign(node_t *n, const node_t *value); // keeps its key and place; shares the children
 bool node_remove(node_t *map, const char *key);
 bool node_unlink(node_t *list_or_map, const node_t *child);
+bool node_has_sorted_keys(const node_t *map);
+void node_sort_keys(arena_t *arena, node_t *map);
+void node_sort_all_keys(arena_t *arena, node_t *n); // those of all maps from here down
 // Changing many keys of one map: a lookup costs O(log n), so a patch as large as the map stays
 // cheap. While an index is in use, change the map through it only, then sweep. Keys that were added
 // meanwhile are not found.

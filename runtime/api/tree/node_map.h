@@ -20,3 +20,7 @@ static inline node_t *node_map_at(arena_t *arena, node_t *map, const char *key) 
 static inline int node_key_order(const void *a, const void *b) {
     return strcmp((*(const node_t *const *)a)->key, (*(const node_t *const *)b)->key);
 }
+
+// Returns true for a short list of maps that have all `keys`, and differ in the first one, which is
+// a string. Most lists with keys are like that. `keys` ends with NULL, or is NULL.
+bool node_has_distinct_names(const node_t *list, const char *const *keys);

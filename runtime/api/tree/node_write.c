@@ -30,12 +30,6 @@ static const node_t **sorted_children(const node_t *map, size_t len,
     return x_steal(&sorted);
 }
 
-static bool is_sorted(const node_t *map) {
-    for (const node_t *c = map->first; c && c->next; c = c->next)
-        if (strcmp(c->key, c->next->key) > 0) return false;
-    return true;
-}
-
 static inline void put(text_t *out, char c) {
     char *to = text_extend(out, 1);
     if (to) *to = c;
@@ -43,28 +37,43 @@ static inline void put(text_t *out, char c) {
 
 static void write_json(const node_t *n, bool sort, int indent, text_t *out);
 
+static inline void write_child(const node_t *child, bool is_field, bool sort, int indent,
+                               text_t *out) {
+    enum { CHILD_STEPS = 4 };
+    budget_spend(CHILD_STEPS);
+    if (indent != COMPACT) new_line(out, indent);
+    if (is_field) {
+        json_write_string(out, child->key, child->key_len);
+        put(out, ':');
+        if (indent != COMPACT) put(out, ' ');
+    }
+    if (child->type == NODE_STRING)
+        json_write_string(out, child->text, child->text_len);
+    else
+        write_json(child, sort, indent, out);
+}
+
+static void write_unsorted_fields(const node_t *map, int indent, text_t *out) {
+    size_t len = node_len(map);
+    const node_t **sorted CLEANUP(node_array_free) = sorted_children(map, len, key_cmp);
+    for (size_t i = 0; i < len; i++) {
+        if (i) put(out, ',');
+        write_child(sorted[i], true, true, indent, out);
+    }
+}
+
 static void write_children(const node_t *n, bool sort, int indent, text_t *out) {
-    enum { CHILD_STEPS = 3 };
     bool is_map = n->type == NODE_MAP;
-    size_t len = node_len(n);
-    budget_spend(len * CHILD_STEPS);
-    const node_t **sorted CLEANUP(node_array_free) =
-        is_map && sort && !is_sorted(n) ? sorted_children(n, len, key_cmp) : NULL;
     int inner = indent == COMPACT ? COMPACT : indent + 1;
     put(out, is_map ? '{' : '[');
-    const node_t *c = n->first;
-    for (size_t i = 0; i < len; i++, c = c->next) {
-        const node_t *child = sorted ? sorted[i] : c;
-        if (i) put(out, ',');
-        new_line(out, inner);
-        if (is_map) {
-            json_write_string(out, child->key, child->key_len);
-            put(out, ':');
-            if (indent != COMPACT) put(out, ' ');
+    if (is_map && sort && !node_has_sorted_keys(n))
+        write_unsorted_fields(n, inner, out);
+    else
+        for (const node_t *c = n->first; c; c = c->next) {
+            write_child(c, is_map, sort, inner, out);
+            if (c->next) put(out, ',');
         }
-        write_json(child, sort, inner, out);
-    }
-    if (len) new_line(out, indent);
+    if (n->first) new_line(out, indent);
     put(out, is_map ? '}' : ']');
 }
 

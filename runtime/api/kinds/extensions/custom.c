@@ -9,7 +9,7 @@
 // Whatever form the client sent the content in, one form is stored.
 static void custom_defaults(arena_t *arena, ProtobufCMessage *obj) {
     object_meta(arena, obj);
-    custom_set_content(arena, obj, custom_outline(arena, obj));
+    custom_set_content(arena, obj, custom_content(arena, obj));
 }
 
 static void set_status(arena_t *arena, ProtobufCMessage *obj, node_t *tree, const node_t *status) {

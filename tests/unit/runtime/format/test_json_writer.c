@@ -71,3 +71,23 @@ Test(json_writer, a_character_is_written_and_read_alike_at_each_place_of_a_long_
         arena_done(&a);
     }
 }
+
+Test(json_writer, a_quote_or_a_bracket_is_escaped_at_each_place_of_a_string_of_each_length)
+{
+    for (int len = 1; len < 140; len++) {
+        arena_t a CLEANUP(arena_done) = {0};
+        char *plain = memset(arena_alloc(&a, (size_t)len + 1), 'x', (size_t)len);
+        for (int at = 0; at < len; at++) {
+            const char *escape = at % 3 == len % 3 ? "\\u003c" : "\\\"";
+            char *text = mem_resize(NULL, (size_t)len); // a sanitizer finds a read behind it
+            memcpy(text, plain, (size_t)len);
+            text[at] = escape[1] == 'u' ? '<' : '"';
+            text_t json = {.arena = &a};
+            json_write_string(&json, text, (size_t)len);
+            free(text);
+            if (!streq(json.at,
+                       arena_printf(&a, "\"%.*s%s%s\"", at, plain, escape, plain + at + 1)))
+                cr_assert_fail("%s", json.at);
+        }
+    }
+}

@@ -30,7 +30,8 @@ static const char SCHEMA[] =
 static void validate(const openapi_t *schema, const node_t *object, const node_t *old,
                      field_errors_t *errors) {
     openapi_validate_rules(schema, object, old,
-                           openapi_validate_values(schema, object, old, errors), errors);
+                           openapi_validate_values(schema, object, old, errors), errors,
+                           &(field_errors_t){.arena = errors->arena});
 }
 
 static node_t *tree_of(arena_t *a, const char *text) {

@@ -1,0 +1,62 @@
+#include "runtime/api/custom_check.h"
+#include "runtime/api/custom_scale.h"
+#include "runtime/api/schema/openapi_schema.h"
+#include "runtime/api/tree/node_outline.h"
+
+node_t *custom_conform(arena_t *arena, const kind_t *k, ProtobufCMessage *obj,
+                       const ProtobufCMessage *old) {
+    const openapi_t *schema = custom_schema(k);
+    if (!schema) return NULL;
+    node_t *tree = custom_changed(arena, obj, old ? custom_outline(arena, old) : NULL);
+    openapi_prune(arena, schema, tree, NULL, NULL);
+    // An earlier call has stopped at the limit if the object is this large.
+    if (strlen(or_empty(((const Custom__Object *)obj)->content)) < OPENAPI_DEFAULTS_MAX_BYTES)
+        openapi_default(arena, schema, tree);
+    node_sort_all_keys(arena, tree);
+    custom_set_content(arena, obj, tree);
+    return tree;
+}
+
+// Parses the fields that are still text. Equal ones are shared, and so are compared in one step.
+static void expand_both(arena_t *arena, node_t *now, node_t *was) {
+    const node_t *olds = was ? was->first : NULL;
+    for (node_t *field = now->first; field; field = field->next) {
+        if (!node_is_text(field)) continue;
+        node_t *old = (node_t *)node_seek(&olds, field->key);
+        bool is_same = old && node_equal(field, old);
+        node_expand(arena, field);
+        if (is_same) node_assign(old, field);
+    }
+    for (node_t *old = was ? was->first : NULL; old; old = old->next) node_expand(arena, old);
+}
+
+// Adds as much of the typed fields as a schema may ask for.
+static void add_identity(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj,
+                         node_t *content) {
+    const Meta__ObjectMeta *meta = object_meta_read(obj);
+    node_t *metadata = node_new(arena, NODE_MAP);
+    if (!is_empty(meta->name)) node_put(arena, metadata, "name", node_str(arena, meta->name));
+    if (!is_empty(meta->generatename))
+        node_put(arena, metadata, "generateName", node_str(arena, meta->generatename));
+    node_put(arena, content, "metadata", metadata);
+    node_put(arena, content, "apiVersion", node_str(arena, kind_api_version(arena, k)));
+    node_put(arena, content, "kind", node_str(arena, k->name));
+}
+
+void custom_validate(const kind_t *k, const custom_write_t *write, field_errors_t *errors,
+                     warnings_t *warnings) {
+    const openapi_t *schema = custom_schema(k);
+    arena_t *arena = errors->arena;
+    if (!schema) return;
+    node_t *was = write->old ? custom_outline(arena, write->old) : NULL;
+    node_t *now = write->content ? write->content : custom_changed(arena, write->obj, was);
+    expand_both(arena, now, was);
+    add_identity(arena, k, write->obj, now);
+    if (was) add_identity(arena, k, write->old, was);
+    bool has_right_types = openapi_validate_values(schema, now, was, errors);
+    if (k->scale) custom_scale_validate(k->scale, now, was, errors);
+    field_errors_t tolerated = {.arena = arena};
+    openapi_validate_rules(schema, now, was, has_right_types, errors, &tolerated);
+    for (size_t i = 0; i < tolerated.len; i++)
+        warnings_add(warnings, "%s", field_error_text(arena, &tolerated.at[i]));
+}
