@@ -409,7 +409,8 @@ err_t ctl_watch(ctl_t *ctl, const kind_t *k, const char *ns, const char *label_s
         // that is too old; one that never gets anywhere does not.
         bool resumable = err == ERR_GAP || err == ERR_UNAVAILABLE || err == ERR_CANCELLED ||
                          err == ERR_OVERLOADED || err == ERR_EXPIRED;
-        fruitless = revision == resumed_at ? fruitless + 1 : 0;
+        // An API server without its store refuses with ERR_OVERLOADED; that may last for long.
+        fruitless = revision == resumed_at && err != ERR_OVERLOADED ? fruitless + 1 : 0;
         if (!resumable || fruitless > RESUMES_MAX) return err;
         resumed_at = revision;
         if (err == ERR_EXPIRED) revision = 0;

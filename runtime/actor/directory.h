@@ -23,12 +23,13 @@ typedef struct {
     name_t *link;    // borrowed; the link actor that carries to it; NULL: an actor of this process
     name_t *process; // borrowed; its process; NULL: this one
     name_t *host;    // borrowed; that process' machine; NULL: this one's, or not known
+    bool degraded;   // see actor_set_degraded
 } place_t;
 
 // One change, as dispatchers and links are told.
 typedef struct {
     place_t place;      // borrowed
-    bool gone;          // else: it came, or ready/leader changed
+    bool gone;          // else: it came, or its state changed
     bool came;          // a new incarnation (Up)
     const char *reason; // gone: why; borrowed
     bool is_loss;       // no change and no place: see directory_note_loss
@@ -72,6 +73,7 @@ uint64_t directory_version(const directory_t *d);
 bool directory_find(directory_t *d, const char *address, place_t *ret_place);
 // Whom a bare role means: the leader with the highest epoch; if there is none, the nearest ready
 // instances (those on `port`, else those of this process, else the others), in address order.
+// Degraded instances count as the farthest.
 // Returned: an array of places with references of their own (place_done each, then free).
 size_t directory_resolve(directory_t *d, const char *role, uint32_t port, place_t **ret_places);
 // All entries in address order, under the lock: `each` must not call the directory.

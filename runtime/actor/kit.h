@@ -125,6 +125,8 @@ int64_t actor_wall_ms(const actor_t *me);
 struct link_cluster *actor_cluster(const actor_t *me);
 rng_t *actor_rng(actor_t *me);                 // seeded by the kernel, or by the simulator's seed
 void actor_set_ready(actor_t *me, bool ready); // may a bare role reach it?
+// A bare role reaches a degraded instance only if all ready ones are degraded.
+void actor_set_degraded(actor_t *me, bool degraded);
 void actor_set_leader(actor_t *me, bool leader,
                       uint64_t epoch); // bare role -> this one; epoch rides on its sends
 void actor_exit(actor_t *me,

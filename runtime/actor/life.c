@@ -39,7 +39,14 @@ static void tell_directory(stage_t *s, actor_t *a) {
                                                    .ready = a->ready,
                                                    .leader = a->leader,
                                                    .epoch = a->epoch,
-                                                   .port = s->options.port});
+                                                   .port = s->options.port,
+                                                   .degraded = a->degraded});
+}
+
+void actor_set_degraded(actor_t *me, bool degraded) {
+    if (me->degraded == degraded) return;
+    me->degraded = degraded;
+    if (me->life == LIFE_ALIVE) tell_directory(me->stage, me);
 }
 
 void actor_set_ready(actor_t *me, bool ready) {
@@ -82,7 +89,7 @@ static err_t be_born(stage_t *s, actor_t *a, why_t *why) {
         directory_next_incarnation(s->options.directory, a->name->text, s->clocks.wall_ms);
     a->state = mem_new(a->def->state_size ? a->def->state_size : 1);
     a->ready = !a->def->starts_unready;
-    a->leader = false;
+    a->leader = a->degraded = false;
     a->epoch = 0;
     a->last_id = 0;
     a->exiting = a->again = false;

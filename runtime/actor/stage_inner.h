@@ -96,7 +96,7 @@ struct actor {
     uint64_t trace_id; // of what it handled last
     uint64_t epoch;
     life_t life;
-    bool ready, leader, paused;
+    bool ready, degraded, leader, paused;
     bool touched;      // in this round: settle is due
     bool again;        // settle in the next round
     bool exiting;      // actor_exit was called; the reason is exit_reason (NULL: done)

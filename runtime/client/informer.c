@@ -10,6 +10,7 @@ enum {
     DEFINITIONS_WINDOW = 4, // definitions seldom change, and fill each message of the first list
     RETRY_FIRST_MS = 20,    // a killed API server is back within tens of milliseconds
     RETRY_MAX_MS = 5 * 1000,
+    RETRY_BUSY_MS = 1000,  // as Retry-After says; the API server may only wait for its store
     RETRY_NOBODY_MS = 400, // behind a pulled cable: a look that leaves the process costs nobody
     KEY_MAX = 640,         // namespace (63) + name (253, files allow more) + '/'
 };
@@ -358,6 +359,7 @@ static void lost(informer_t *inf, actor_t *me, err_t err, const char *why) {
         inf->failures++;
     else if (delay_ms > RETRY_NOBODY_MS)
         delay_ms = RETRY_NOBODY_MS;
+    if (err == ERR_OVERLOADED && delay_ms > RETRY_BUSY_MS) delay_ms = RETRY_BUSY_MS;
     bool is_refused = err == ERR_FORBIDDEN || err == ERR_NOT_FOUND || err == ERR_NOT_ALLOWED ||
                       err == ERR_UNHANDLED || err == ERR_BAD_REQUEST;
     // A custom kind may have been removed: there is nothing to wait for.

@@ -1,9 +1,9 @@
-#include "runtime/link/link_inner.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
 #include "runtime/base/version.h"
+#include "runtime/link/link_inner.h"
 #include <errno.h>
 
 enum {
@@ -197,6 +197,7 @@ static Actor__ActorEntry entry_of(const place_t *place) {
         .ready = place->ready,
         .leader = place->leader,
         .epoch = place->epoch,
+        .degraded = place->degraded,
     };
 }
 
@@ -441,6 +442,7 @@ static void learn_actor(conn_t *c, const Actor__ActorEntry *entry) {
                                               .link = actor_full_name(l->me),
                                               .process = p->name,
                                               .host = p->host,
+                                              .degraded = entry->degraded,
                                           });
 }
 

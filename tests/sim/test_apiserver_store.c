@@ -62,6 +62,42 @@ Test(apiserver_store, a_list_does_not_wait_long_for_a_change_that_was_lost_on_it
     ASSERT_NO_LEAKS();
 }
 
+Test(apiserver_store, watches_end_after_some_seconds_without_the_store_and_then_resume)
+{
+    api_rig_t *rig = rig_new_on_real_store(1);
+    const rig_watch_t ending = {"v1", "Secret"}, resuming = {"v1", "Secret", .resumes = true};
+    rig_watcher_t *once = rig_watch(rig, "once", &ending);
+    rig_watcher_t *again = rig_watch(rig, "again", &resuming);
+    rig_run(rig, 100);
+    rig_seen(once);
+    for (int i = 0; i < 3; i++) { // short losses do not add up
+        sim_crash_process(rig->sim, "store");
+        rig_run(rig, 1500);
+        sim_restart_process(rig->sim, "store");
+        rig_run(rig, 1500);
+    }
+    cr_expect_str_eq(rig_seen(once), "");
+
+    sim_crash_process(rig->sim, "store");
+    rig_run(rig, 4000);
+    cr_expect_str_eq(rig_seen(once), "END OVERLOADED\n");
+    rig_watcher_t *late =
+        rig_watch(rig, "late", &(rig_watch_t){"v1", "Service", .from_revision = 1, .is_proxy = true});
+    rig_run(rig, 100);
+    cr_expect_str_eq(rig_seen(late), "END OVERLOADED\n");
+
+    sim_restart_process(rig->sim, "store");
+    rig_run(rig, 1500);
+    rig_seen(again);
+    cr_expect_str_eq(rig_create(rig, "{kind: Secret, apiVersion: v1, metadata: {name: a}}"), "CREATED");
+    rig_run(rig, 100);
+    cr_expect_str_eq(rig_seen(again), "ADDED default/a\n");
+    rig_destroy(&rig);
+    rig_watcher_free(&once);
+    rig_watcher_free(&again);
+    rig_watcher_free(&late);
+}
+
 Test(apiserver_store, nothing_answered_is_lost_and_watches_see_everything_once)
 {
     for (uint64_t seed = seed_first(1), left = seeds_count(SEEDS); left--; seed++) {

@@ -8,19 +8,24 @@
 // Loading begins a little in the past, so that the window holds the last changes when requests run:
 // watchers of an API server that was killed resume instead of listing everything again.
 // CustomResourceDefinitions are read first: without them, custom objects are unknown keys.
+//
+// While the store is not reachable, the other masters may go on. So after FEED_STALE_MS this server
+// is degraded and serves no watches: its clients then use another API server.
 #include "actors/apiserver/cluster/cluster.h"
 #include "actors/apiserver/cluster/leases.h"
 #include "actors/apiserver/feed/definitions.h"
 #include "actors/apiserver/verbs/verbs.h"
 
 enum { FEED_KEY_RETRY_MS = 5 * 1000 };
-enum { FEED_WINDOW = 16 }; // while the watch catches up, each message has 512 KiB
+enum { FEED_STALE_MS = 3 * 1000 }; // longer than an election
+enum { FEED_WINDOW = 16 };         // while the watch catches up, each message has 512 KiB
 #define FEED_FIRST      KEYS_REGISTRY
 #define FEED_END        "/troupe0" // addresses held and epochs lie behind the registry
 #define DEFINITIONS     KEYS_REGISTRY "apiextensions.k8s.io/customresourcedefinitions/"
 #define DEFINITIONS_END KEYS_REGISTRY "apiextensions.k8s.io/customresourcedefinitions0"
 
 enum { ASK_PAGE, ASK_WATCH };
+enum { TIMER_RETRY, TIMER_STALE };
 
 typedef struct {
     enum { FEED_STARTS, FEED_DEFINES, FEED_LOADS, FEED_WATCHES } phase;
@@ -28,6 +33,7 @@ typedef struct {
     int64_t load_revision;
     char *load_from; // next key to read
     int64_t backoff_ms;
+    bool is_reachable; // the store has answered since the start, and since the last failure
 } feed_state_t;
 
 static ProtobufCBinaryData binary(const char *text) {
@@ -38,7 +44,19 @@ static void retry_later(actor_t *me) {
     feed_state_t *feed = module_state(me, MODULE_FEED);
     feed->backoff_ms = feed->backoff_ms ? feed->backoff_ms * 2 : 20;
     if (feed->backoff_ms > FEED_RETRY_MAX_MS) feed->backoff_ms = FEED_RETRY_MAX_MS;
-    actor_timer(me, module_tag(MODULE_FEED, 0), feed->backoff_ms);
+    actor_timer(me, module_tag(MODULE_FEED, TIMER_RETRY), feed->backoff_ms);
+}
+
+static void on_answer(actor_t *me) {
+    server_t *s = actor_state(me);
+    feed_state_t *feed = module_state(me, MODULE_FEED);
+    feed->backoff_ms = 0;
+    if (feed->is_reachable) return;
+    if (s->feed.is_stale) log_info("apiserver", "the store is reachable again");
+    feed->is_reachable = true;
+    s->feed.is_stale = false;
+    actor_timer_cancel(me, module_tag(MODULE_FEED, TIMER_STALE));
+    actor_set_degraded(me, false);
 }
 
 // ---- loading ------------------------------------------------------------------------------------
@@ -167,7 +185,7 @@ static bool lacks_key(actor_t *me, const Store__KeyValue *kv) {
     leave(me);
     encryption_read_again(&s->encryption, s->args.encryption_keys);
     feed->phase = FEED_STARTS;
-    actor_timer(me, module_tag(MODULE_FEED, 0), FEED_KEY_RETRY_MS);
+    actor_timer(me, module_tag(MODULE_FEED, TIMER_RETRY), FEED_KEY_RETRY_MS);
     return true;
 }
 
@@ -177,7 +195,7 @@ static void on_page(actor_t *me, const message_t *msg, const void *body) {
     server_t *s = actor_state(me);
     feed_state_t *feed = module_state(me, MODULE_FEED);
     refusal_over(me);
-    feed->backoff_ms = 0;
+    on_answer(me);
     if (feed->phase == FEED_STARTS) {
         feed->target = page->revision;
         int64_t back = page->revision - s->args.history_revisions;
@@ -263,8 +281,7 @@ static void on_events(actor_t *me, const message_t *msg, const void *body) {
     if (tag_id(msg->tag) != ASK_WATCH) return;
     const Store__WatchEvents *events = body;
     server_t *s = actor_state(me);
-    feed_state_t *feed = module_state(me, MODULE_FEED);
-    feed->backoff_ms = 0;
+    on_answer(me);
     if (is_another_store(s, events)) {
         start_over(me, "its revisions went back");
         return;
@@ -291,6 +308,10 @@ static void on_lost(actor_t *me, const message_t *msg, const module_failure_t *f
     server_t *s = actor_state(me);
     feed_state_t *feed = module_state(me, MODULE_FEED);
     s->feed.stream = 0;
+    if (feed->is_reachable) {
+        feed->is_reachable = false;
+        actor_timer(me, module_tag(MODULE_FEED, TIMER_STALE), FEED_STALE_MS);
+    }
     bool is_too_old = err == ERR_COMPACTED || err == ERR_EXPIRED || err == ERR_FUTURE_REVISION;
     bool is_loading = feed->phase == FEED_LOADS || feed->phase == FEED_DEFINES;
     bool reads_past = is_loading && feed->load_revision < feed->target;
@@ -309,9 +330,20 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
     on_lost(me, msg, failure);
 }
 
+static void become_stale(actor_t *me) {
+    server_t *s = actor_state(me);
+    s->feed.is_stale = true;
+    log_warn("apiserver",
+             "the store is not reachable: watches end, and other API servers take the requests");
+    actor_set_degraded(me, true);
+    watches_end_all(me, ERR_OVERLOADED, watches_stale_text(me));
+}
+
 static void on_timer(actor_t *me, uint64_t id) {
     feed_state_t *feed = module_state(me, MODULE_FEED);
-    if (feed->phase == FEED_WATCHES)
+    if (id == TIMER_STALE)
+        become_stale(me);
+    else if (feed->phase == FEED_WATCHES)
         open_watch(me);
     else
         ask_page(me);

@@ -52,6 +52,7 @@ struct server {
         uint64_t stream; // the store's watch; 0: none
         bool progress_asked;
         bool is_ready; // loaded and caught up: requests run
+        bool is_stale; // the store is not reachable for some time: clients cannot watch
     } feed;
 
     imap_t jobs; // id -> job_t *

@@ -18,6 +18,7 @@ void list_open(actor_t *me, const message_t *msg, const void *body);
 // ---- watches.c ----------------------------------------------------------------------------------
 void watch_open(actor_t *me, const message_t *msg, const void *body);
 void watches_end_all(actor_t *me, err_t err, const char *why);
+const char *watches_stale_text(actor_t *me); // why watches end while feed.is_stale
 // Definitions have changed: watches of kinds that are served no more end.
 void watches_set_scheme(actor_t *me, const scheme_t *scheme);
 

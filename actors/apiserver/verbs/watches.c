@@ -26,6 +26,12 @@ static const Meta__Status *limit_to_routing(arena_t *arena, selection_t *selecti
     return NULL;
 }
 
+const char *watches_stale_text(actor_t *me) {
+    const char *refusal = refusal_text(me);
+    return arena_printf(actor_arena(me), "this API server cannot reach the store%s%s",
+                        *refusal ? ": " : "", refusal);
+}
+
 static const Meta__Status *read_watch(actor_t *me, const message_t *msg, const Api__Watch *watch,
                                       arena_t *arena, selection_t *ret) {
     server_t *s = actor_state(me);
@@ -38,6 +44,8 @@ static const Meta__Status *read_watch(actor_t *me, const message_t *msg, const A
         status = request_resource(round, s->scheme, &s->rights, &who, "watch", watch->resource,
                                   watch->field_selector, &k);
     if (status) return status;
+    // With 429, client-go watches again from its revision. Other codes make it list first.
+    if (s->feed.is_stale) return status_from_err(round, ERR_OVERLOADED, watches_stale_text(me));
     // The last tenth is for administrators, nodes and the cluster's own parts.
     bool has_reserve = !who.is_client || who.node || identity_is_in(&who, GROUP_MASTERS);
     int64_t max = s->args.watchers_max - (has_reserve ? 0 : s->args.watchers_max / 10);

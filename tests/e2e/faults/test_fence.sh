@@ -5,12 +5,14 @@
 # its way. Another takes over and does the work. When the old one goes on, its write is refused, which is
 # counted; it ends and is back as a standby.
 #
+# Then each master is cut off from the other masters only, and the workers still get new pods ("apart").
+#
 # Then any one master is killed, frozen, cut off while clients read and write through all three, and it is
 # measured how long they get no answer.
 #
-#   FENCE_ONLY=REGEX   only these scenes ("any": the second part)
-#   FENCE_ROUNDS=3     of the second part; each master goes once a round and kind
-#   FENCE_STRICT=1     the second part fails by what the time-outs promise, not by what a busy machine needs
+#   FENCE_ONLY=REGEX   only these scenes ("any": the last part)
+#   FENCE_ROUNDS=3     of the last part; each master goes once a round and kind
+#   FENCE_STRICT=1     the last part fails by what the time-outs promise, not by what a busy machine needs
 . "$(dirname "$0")/../masters.sh"
 masters_new 2
 masters_start
@@ -116,6 +118,27 @@ if [ $SCENES -gt 0 ]; then
     containers() { local n; for n in "${NODES[@]}"; do troupe "$n" node ps --run-dir "$WORK/$n/run" --data "$WORK/$n/data"; done | grep -c ' Running '; }
     [ "$(containers)" = "$(ctl get pods --no-headers | wc -l)" ] && ok "each pod runs once" || not_ok "$(containers) containers for $(ctl get pods --no-headers | wc -l) pods"
 fi
+
+# ---- a master loses the other masters, but not its clients -------------------------------------------------
+routes_of() { # add|del HOST
+    local h
+    for h in "${MASTERS[@]}"; do [ "$h" = "$2" ] || { on "$2" ip route "$1" blackhole "${IP_OF[$h]}"; on "$h" ip route "$1" blackhole "${IP_OF[$2]}"; }; done
+}
+runs() { [ "$(ctl get pod "$1" --request-timeout=3s -o jsonpath='{.status.phase}')" = Running ]; }
+apart() { # HOST
+    local h
+    await 30 settled
+    CTL_HOST=$(another "$1")
+    routes_of add "$1"
+    await 20 ctl create configmap "apart-$1" --request-timeout=3s --dry-run=server
+    for h in "${NODES[@]}"; do
+        printf '{apiVersion: v1, kind: Pod, metadata: {name: %s}, spec: {nodeName: %s, containers: [{name: c, image: nginx}]}}' "$h-$1" "${NODE[$h]}" | ctl create -f - > /dev/null
+    done
+    for h in "${NODES[@]}"; do check "${NODE[$1]} is apart: ${NODE[$h]} runs a new pod" until_true 30 runs "$h-$1"; done
+    routes_of del "$1"
+}
+# Each worker watches through one of the masters.
+if [[ apart =~ ${FENCE_ONLY:-.} ]]; then for h in "${MASTERS[@]}"; do apart "$h"; done; fi
 
 # ---- any one master goes, clients go on -------------------------------------------------------------------
 # A reader and a writer outside, each request a command of its own that knows all three masters. What is

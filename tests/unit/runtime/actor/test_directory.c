@@ -35,11 +35,12 @@ typedef struct {
     uint64_t epoch;
     uint32_t port;
     const char *link;
+    bool degraded;
 } row_t;
 static void set(world_t *w, row_t r) {
     name_t *address = name_new(r.address), *link = r.link ? name_new(r.link) : NULL;
     directory_set(w->d, &(place_t){address, r.incarnation, r.ready, r.leader, r.epoch, r.port, link,
-                                   NULL});
+                                   .degraded = r.degraded});
     name_unref(&address);
     name_unref(&link);
 }
@@ -109,6 +110,21 @@ Test(directory, a_bare_role_means_its_leader_or_the_nearest_ready_ones)
     set(&w, (row_t){"s/there", 5, true, true, 8, 2});
     cr_assert_str_eq(means(&w, "s", 1, &out), "s/there", "the higher epoch");
     cr_assert_str_eq(means(&w, "sx", 1, &out), "");
+    text_done(&out);
+    finish(&w);
+}
+
+Test(directory, a_degraded_instance_is_chosen_only_if_all_are_degraded)
+{
+    world_t w;
+    begin(&w);
+    text_t out = TEXT_HEAP;
+    set(&w, (row_t){"s/here", 1, true, .port = 1});
+    set(&w, (row_t){"s/far", 2, true, .port = 9, .link = "link/x"});
+    set(&w, (row_t){"s/here", 1, true, .port = 1, .degraded = true});
+    cr_assert_str_eq(means(&w, "s", 1, &out), "s/far");
+    set(&w, (row_t){"s/far", 2, true, .port = 9, .link = "link/x", .degraded = true});
+    cr_assert_str_eq(means(&w, "s", 1, &out), "s/here");
     text_done(&out);
     finish(&w);
 }
