@@ -108,11 +108,9 @@ op_t *pod_ask_sandbox(actor_t *me, const char *id) {
 
 void pod_look(actor_t *me) {
     pod_t *self = actor_state(me);
-    if (self->looking) {
-        // The answers that are coming may be older than what made us look again.
-        actor_timer(me, POD_TAG_LOOK, POD_EXIT_LOOK_MS);
-        return;
-    }
+    // The answers that are coming may be older than what made us look again.
+    self->looks_again = self->looking;
+    if (self->looking) return;
     self->looking = 2;
     self->look_failed = false;
     Cri__PodSandboxFilter__LabelSelectorEntry by_uid = {

@@ -220,14 +220,17 @@ static void heard_sandboxes(actor_t *me, const op_t *op, const Cri__ListPodSandb
 }
 
 // Half a look is none: what it did not show may well be there.
-static void look_step_done(pod_t *self) {
-    if (self->looking && --self->looking == 0) self->looked |= !self->look_failed;
+static void look_step_done(actor_t *me) {
+    pod_t *self = actor_state(me);
+    if (!self->looking || --self->looking) return;
+    self->looked |= !self->look_failed;
+    if (self->looks_again) actor_timer(me, POD_TAG_LOOK_SOON, POD_SANDBOX_LOOK_MS);
 }
 
 static void look_step_failed(actor_t *me) {
     pod_t *self = actor_state(me);
     self->look_failed = true;
-    look_step_done(self);
+    look_step_done(me);
     actor_timer(me, POD_TAG_LOOK, POD_EXIT_LOOK_MS);
 }
 
@@ -499,20 +502,20 @@ void pod_heard(actor_t *me, const op_t *op, const void *body) {
     switch (op->kind) {
     case OP_LIST_SANDBOXES:
         heard_sandboxes(me, op, body);
-        look_step_done(self);
+        look_step_done(me);
         break;
     case OP_LIST_CONTAINERS:
         heard_containers(me, op, body);
-        look_step_done(self);
+        look_step_done(me);
         break;
     case OP_SANDBOX_STATUS:
         heard_sandbox(me, op, body);
         if (op->of_run) self->sandbox_busy = false;
-        if (op->of_look) look_step_done(self);
+        if (op->of_look) look_step_done(me);
         break;
     case OP_CONTAINER_STATUS:
         heard_container(me, op, body);
-        if (op->of_look) look_step_done(self);
+        if (op->of_look) look_step_done(me);
         break;
     case OP_OBJECT: pod_object_received(me, op, body); break;
     case OP_PREPARE:
@@ -607,7 +610,7 @@ void pod_heard_failure(actor_t *me, const op_t *op, err_t err, const char *why) 
             break;
         }
         if (at != SIZE_MAX) pod_drop_sandbox(self, at);
-        if (op->of_look) look_step_done(self);
+        if (op->of_look) look_step_done(me);
         break;
     }
     case OP_CONTAINER_STATUS:
@@ -616,7 +619,7 @@ void pod_heard_failure(actor_t *me, const op_t *op, err_t err, const char *why) 
             break;
         }
         container_gone(me, op->id);
-        if (op->of_look) look_step_done(self);
+        if (op->of_look) look_step_done(me);
         break;
     case OP_OBJECT: pod_object_failed(me, op, err); break;
     case OP_GROUP:

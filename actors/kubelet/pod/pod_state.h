@@ -249,6 +249,7 @@ typedef struct {
     char *host_ipv6;     // NULL: none
     size_t looking;            // questions of a look that are open
     bool look_failed;
+    bool looks_again; // a look was wanted while one was under way
     bool looked, leaving, gone, prepared, preparing, sandbox_busy, removing, removed,
         volumes_removed, final_, network_ready, done_told;
     uint64_t token_key; // see PodWish

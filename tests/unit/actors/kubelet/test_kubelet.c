@@ -603,6 +603,44 @@ Test(kubelet, a_look_while_a_sandbox_is_made_does_not_take_it_for_a_dead_one)
     bench_close(&b);
 }
 
+Test(kubelet, a_look_during_a_slow_look_follows_it_without_polling)
+{
+    bench_t b;
+    bench_open(&b, NULL);
+    rig_create(b.rig, POD("a", ""));
+    wait_for(&b, "Pod", "a", "status.phase", "Running");
+    rig_run(b.rig, 5000);
+    Actor__FaultRule slow = ACTOR__FAULT_RULE__INIT;
+    slow.name = "slow";
+    slow.from = "pod/*";
+    slow.to = "runtime/*";
+    slow.type = "runtime.v1.ListContainersRequest";
+    slow.kind = ACTOR__FAULT_RULE__KIND__DELAY;
+    slow.delay_ms = 20 * 1000;
+    sim_set_fault(b.rig->sim, &slow);
+    look_now(&b);
+    uint64_t first = sim_wakeups(b.rig->sim, "n1");
+    rig_run(b.rig, 9000);
+    uint64_t second = sim_wakeups(b.rig->sim, "n1");
+    look_now(&b);
+    rig_run(b.rig, 9000);
+    cr_expect_lt(sim_wakeups(b.rig->sim, "n1") - second, second - first + 10);
+
+    char *story;
+    size_t len, lists = 0;
+    FILE *out = open_memstream(&story, &len);
+    sim_clear_faults(b.rig->sim);
+    sim_trace_to(b.rig->sim, out);
+    rig_run(b.rig, 3000);
+    sim_trace_to(b.rig->sim, NULL);
+    fclose(out);
+    for (char *rest = story, *line; (line = strsep(&rest, "\n"));)
+        lists += strstr(line, "pod/") && strstr(line, "ListContainersResponse");
+    free(story);
+    cr_expect_eq(lists, 2, "%zu looks", lists);
+    bench_close(&b);
+}
+
 Test(kubelet, a_kubelet_that_starts_again_adopts_what_runs)
 {
     bench_t b = {.rig = rig_new(7)};
