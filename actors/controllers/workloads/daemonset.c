@@ -168,6 +168,9 @@ static void sync_pods(controller_t *c, const record_t *r, daemonset_memory_t *m,
     daemonset_plan_t plan;
     daemonset_plan(&view, arena, &plan);
     perform(c, set, m, &plan);
+    // Each sync reads all nodes and pods, and most only find new counts for the status.
+    enum { NODES_PER_REST_MS = 25 };
+    if (!plan.actions_len) controller_rest(c, (int64_t)(nodes.len / NODES_PER_REST_MS));
     history_trim(history, arena, set_pods_revisions(c, &pods), pods.own_len,
                  set->spec->revisionhistorylimit, true);
     set_finish(c, SETS, r,

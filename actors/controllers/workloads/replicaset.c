@@ -146,6 +146,7 @@ static void add_related(controller_t *c, const record_t *set, replicaset_view_t 
 // All pods of a set are looked at each time: 150,000 of them three times a second, not fifty. Their
 // creation is no slower for that: what is made at once grows with the time in between.
 enum { PODS_PER_REST_MS = 500, BURST_REST_MS = 100 };
+enum { STATUS_REST_FACTOR = 5 }; // the rest is longer while only the counts in the status change
 
 static void sync(controller_t *c, const char *key) {
     const record_t *r = informer_get_key(controller_cache(c, SETS), key);
@@ -182,6 +183,7 @@ static void sync(controller_t *c, const char *key) {
     replicaset_plan_t plan;
     replicaset_plan(&view, arena, &plan);
     perform(c, r->object, m, &plan);
+    if (!plan.actions_len && plan.status) controller_rest(c, (int64_t)rest_ms * STATUS_REST_FACTOR);
     if (plan.status) write_status(c, r, plan.status);
     if (plan.cut) controller_touch(c, key);
     if (plan.again_in_ms < INT64_MAX) controller_touch_after(c, key, plan.again_in_ms);
