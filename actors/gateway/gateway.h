@@ -61,6 +61,7 @@ typedef struct {
     } seat;
     size_t charged_bytes;          // see gateway_charge
     struct gateway_upload *upload; // receives a large body; NULL: there is none (uploads.c)
+    blob_t *reply; // one reference, while a step needs the bytes of the reply
     bool lacks_kinds;              // no API server has sent the custom kinds
     bool is_allowed;               // the user is authorized
 
@@ -134,6 +135,7 @@ typedef struct {
     memory_pool_t bodies, lists; // see uploads.c and routes/lists.c
     imap_t requests;             // id, or tag of a forwarded port -> gateway_request_t *
     imap_t upgraded;             // file descriptor -> gateway_request_t *
+    blob_t *received;            // the packed message that is being handled; borrowed
     uint64_t last_id;
     void **modules; // their states, in the order of GATEWAY_MODULES
 } gateway_state_t;

@@ -107,7 +107,9 @@ static void on_message(actor_t *me, const message_t *msg, const void *body) {
     gateway_state_t *g = actor_state(me);
     const gateway_module_t *module = module_of(msg->tag);
     if (module != &requests_module && informers_handle(&g->informers, me, msg, body)) return;
+    g->received = msg->body;
     if (module->on_message) module->on_message(me, number_of(msg->tag), body);
+    g->received = NULL;
 }
 
 // ---- the HTTP server ----------------------------------------------------------------------------

@@ -193,6 +193,7 @@ static void on_gone(void *arg, http_exchange_t *x) {
     if (r->audit) gateway_close_audit(me, r);
     if (r->upload) gateway_end_upload(me, r, true);
     free(r->state);
+    blob_unref(&r->reply);
     scheme_unref(&r->form.scheme);
     arena_done(&r->arena);
     free(r);

@@ -27,6 +27,7 @@ static void encode_object(gateway_request_t *r, void *arg) {
 
 static void send_object(actor_t *me, gateway_request_t *r, void *arg) {
     object_answer_t *answer = arg;
+    blob_unref(&r->reply);
     gateway_send_made(r, answer->code, answer->err, &answer->out, false);
 }
 
@@ -36,7 +37,8 @@ static void send_written(actor_t *me, gateway_request_t *r, const Api__Object *o
     static const gateway_step_t step = {encode_object, send_object};
     const gateway_state_t *g = actor_state(me);
     object_answer_t *answer = ARENA_NEW(actor_arena(me), object_answer_t);
-    *answer = (object_answer_t){msg_dup(actor_arena(me), &object->base), code};
+    *answer = (object_answer_t){object, code};
+    r->reply = blob_ref(g->received); // the object's bytes are a part of it
     r->form.watched = &g->written;
     gateway_add_step(me, r, &step, answer);
 }
