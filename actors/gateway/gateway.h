@@ -61,7 +61,7 @@ typedef struct {
     } seat;
     size_t charged_bytes;          // see gateway_charge
     struct gateway_upload *upload; // receives a large body; NULL: there is none (uploads.c)
-    blob_t *reply; // one reference, while a step needs the bytes of the reply
+    blob_t *reply;                 // one reference, while a step needs the bytes of the reply
     bool lacks_kinds;              // no API server has sent the custom kinds
     bool is_allowed;               // the user is authorized
 

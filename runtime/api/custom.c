@@ -79,13 +79,21 @@ static void put_kind(arena_t *arena, node_t *tree, const kind_t *k) {
     node_put(arena, tree, "kind", node_str(arena, k->name));
 }
 
-void custom_write_json(const kind_t *k, const ProtobufCMessage *obj, text_t *out) {
+static void write_json(const kind_t *k, const ProtobufCMessage *obj, bool is_outline, text_t *out) {
     enum { METADATA_BYTES = 16 * 1024 };
     arena_t scratch CLEANUP(arena_done) = {0};
     arena_reserve(&scratch, strlen(text_of(obj)) + METADATA_BYTES);
-    node_t *tree = whole_tree(&scratch, obj, true);
+    node_t *tree = whole_tree(&scratch, obj, is_outline);
     put_kind(&scratch, tree, k);
     node_write_json_sorted(tree, out);
+}
+
+void custom_write_json(const kind_t *k, const ProtobufCMessage *obj, text_t *out) {
+    write_json(k, obj, false, out);
+}
+
+void custom_write_stored_json(const kind_t *k, const ProtobufCMessage *obj, text_t *out) {
+    write_json(k, obj, true, out);
 }
 
 // The content is stored with sorted keys.

@@ -40,7 +40,9 @@ static inline bool object_is_custom(const ProtobufCMessage *obj) {
 
 // The whole object as Kubernetes writes it: sorted keys, kind and apiVersion among them.
 void custom_write_json(const kind_t *k, const ProtobufCMessage *obj, text_t *out);
-node_t *custom_tree(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj); // the same
+// The same for an object from an API server: its content is copied without a check.
+void custom_write_stored_json(const kind_t *k, const ProtobufCMessage *obj, text_t *out);
+node_t *custom_tree(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj); // as a tree
 // The same for a merge patch: the fields that it does not name stay text (node_outline.h).
 node_t *custom_tree_to_merge(arena_t *arena, const kind_t *k, const ProtobufCMessage *obj,
                              const node_t *patch);

@@ -91,7 +91,7 @@ bus_t *bus_new(void) {
 void *bus_context(const bus_t *bus) { return bus->context; }
 uint32_t bus_ports(bus_t *bus) { return atomic_load(&bus->len); }
 
-// An inproc socket without a high-water mark, which nobody waits for at its end.
+// Returns an inproc socket without a high-water mark. Closing it drops its queued messages.
 static void *socket_new(const bus_t *bus, int type) {
     void *socket = zmq_socket(bus->context, type);
     assert(socket); // out of sockets or memory: nothing can go on
@@ -214,8 +214,8 @@ static size_t deliver_chain(stage_t *stage, envelope_t *first) {
 // A sender counts after it has sent, so each counted parcel is in the pipe.
 bool bus_has_mail(const bus_port_t *port) { return atomic_load(&port->pushed) != port->received; }
 
-// This thread sets the flag and then reads the counter; a sender does the reverse. So at least one
-// of them sees what the other has done.
+// This thread sets is_asleep and then reads `pushed`. A sender raises `pushed` and then reads
+// is_asleep. So either this thread finds the message, or the sender wakes it.
 bool bus_may_sleep(bus_port_t *port) {
     atomic_store(&port->is_asleep, true);
     return !bus_has_mail(port);

@@ -89,6 +89,13 @@ static void add_known(blob_t *json, pieces_t *out) {
 }
 
 // ---- one object ---------------------------------------------------------------------------------
+static void write_stored(const kind_t *k, const ProtobufCMessage *obj, text_t *out) {
+    if (object_is_custom(obj))
+        custom_write_stored_json(k, obj, out);
+    else
+        json_write_object(k, obj, out);
+}
+
 static void add_object(arena_t *arena, const answer_form_t *form, const kind_t *k,
                        ProtobufCMessage *obj, bool with_columns, text_t *out) {
     switch (form->media.shape) {
@@ -99,7 +106,7 @@ static void add_object(arena_t *arena, const answer_form_t *form, const kind_t *
         text_add(out, "]}");
         break;
     case SHAPE_METADATA: shapes_add_metadata(arena, form, k, obj, out); break;
-    default: json_write_object(k, obj, out);
+    default: write_stored(k, obj, out);
     }
 }
 
@@ -276,7 +283,7 @@ static err_t add_item(arena_t *arena, const answer_form_t *form, const kind_t *k
     else if (form->media.shape == SHAPE_METADATA)
         shapes_add_metadata(arena, form, k, obj, out);
     else if (kind_is_custom(k))
-        json_write_object(k, obj, out);
+        write_stored(k, obj, out);
     else
         json_write_msg(obj, out); // items of a typed list do not name their kind
     return ERR_OK;

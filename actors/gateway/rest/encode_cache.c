@@ -103,7 +103,7 @@ blob_t *encode_cache_keep(encode_cache_t *w, const encode_cache_key_t *key, blob
 static bool write_json(arena_t *arena, const kind_t *k, bytes_t packed, text_t *out) {
     if (!kind_is_custom(k)) return json_write_packed_object(k, packed, out);
     const ProtobufCMessage *obj = msg_unpack_own(arena, k->type, packed);
-    if (obj) custom_write_json(k, obj, out);
+    if (obj) custom_write_stored_json(k, obj, out);
     return obj != NULL;
 }
 

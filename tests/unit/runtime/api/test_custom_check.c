@@ -1,4 +1,5 @@
 // Updates of custom objects give the same results whether unchanged fields stay text or not.
+#include "runtime/api/codec/codec.h"
 #include "runtime/api/custom_check.h"
 #include "runtime/api/patch/patch.h"
 #include "runtime/api/tree/node_outline.h"
@@ -114,4 +115,12 @@ Test(custom_check, a_merge_patch_changes_only_the_fields_that_it_names)
                  ERR_OK);
     cr_expect_str_eq(content_of(obj),
                      "{\"spec\":{\"size\":2},\"status\":{\"color\":\"\",\"size\":3}}");
+}
+
+// The audit log has the bodies of requests that no API server has checked.
+Test(custom_check, a_content_that_is_no_json_is_not_written)
+{
+    text_t out = {.arena = &arena};
+    json_write_object(&widget.row, object_of("{\"spec\":{\n not JSON ]}"), &out);
+    cr_expect_null(strstr(out.at, "not JSON"), "%s", out.at);
 }
