@@ -321,3 +321,23 @@ k exec deployment/web -- sh -c 'exit 7' > /dev/null 2>&1
 check_text "its exit code comes back" '^7$' "$?"
 check_text "a megabyte comes whole" '^1000000$' "$(k exec deployment/web -- head -c 1000000 /dev/zero 2> /dev/null | wc -c)"
 check_text "kubectl deletes and waits" 'deployment.apps "web" deleted' "$(k delete deployment web 2>&1)"
+
+# A patch may use the kinds that the gateway has read a moment ago, but not if they would refuse it.
+gears=/apis/example.com/v1/gears definitions=/apis/apiextensions.k8s.io/v1/customresourcedefinitions
+gear_versions() { # MORE-OF-THE-VERSION PROPERTIES
+    printf '[{"name":"v1","served":true,"storage":true,%s"schema":{"openAPIV3Schema":{"type":"object","properties":{%s}}}}]' "$1" "$2"
+}
+in_a_row() { # VERSIONS PATH PATCH: reads the gear, changes its definition and patches it, on one connection
+    local same=(-sS --max-time 10 --cacert "$WORK/ca.crt" --cert "$WORK/admin.crt" --key "$WORK/admin.key")
+    local patch=(-X PATCH -H 'Content-Type: application/merge-patch+json')
+    on m1 curl "${same[@]}" -o /dev/null "$URL$gears/a" \
+        --next "${same[@]}" "${patch[@]}" -o /dev/null -d "{\"spec\":{\"versions\":$1}}" "$URL$definitions/gears.example.com" \
+        --next "${same[@]}" "${patch[@]}" -d "$3" "$URL$gears/$2"
+}
+as admin POST $definitions "${json[@]}" -d "{\"metadata\":{\"name\":\"gears.example.com\"},\"spec\":{\"group\":\"example.com\",\"scope\":\"Cluster\",
+    \"names\":{\"plural\":\"gears\",\"kind\":\"Gear\"},\"versions\":$(gear_versions '' '')}}" > /dev/null
+await 10 as admin POST $gears -f "${json[@]}" -d '{"apiVersion":"example.com/v1","kind":"Gear","metadata":{"name":"a"}}'
+check_text "a strict patch may set a field that was defined a moment ago" '"teeth":7' \
+    "$(in_a_row "$(gear_versions '' '"teeth":{"type":"integer"}')" 'a?fieldValidation=Strict' '{"teeth":7}')"
+check_text "a patch may use a subresource that was defined a moment ago" '"status":\{\}' \
+    "$(in_a_row "$(gear_versions '"subresources":{"status":{}},' '"status":{"type":"object"}')" a/status '{"status":{}}')"
