@@ -1,4 +1,5 @@
 // Updates of custom objects give the same results whether unchanged fields stay text or not.
+#include "runtime/api/apply/managed.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/custom_check.h"
 #include "runtime/api/patch/patch.h"
@@ -123,4 +124,17 @@ Test(custom_check, a_content_that_is_no_json_is_not_written)
     text_t out = {.arena = &arena};
     json_write_object(&widget.row, object_of("{\"spec\":{\n not JSON ]}"), &out);
     cr_expect_null(strstr(out.at, "not JSON"), "%s", out.at);
+}
+
+Test(custom_check, an_update_owns_only_the_fields_that_it_changes)
+{
+    const field_writer_t a = {&widget.row, "a", ""}, b = {&widget.row, "b", ""};
+    ProtobufCMessage *old = object_of("{\"spec\":{\"size\":2},\"status\":{\"size\":3}}");
+    ProtobufCMessage *obj = object_of("{\"spec\":{\"size\":2},\"status\":{\"size\":4}}");
+    managed_update(&arena, &a, NULL, old);
+    managed_update(&arena, &b, old, obj);
+    const Meta__ObjectMeta *meta = object_meta_read(obj);
+    cr_assert_eq(meta->n_managedfields, 2);
+    cr_expect_str_eq((const char *)meta->managedfields[1]->fieldsv1->raw.data,
+                     "{\"f:status\":{\"f:size\":{}}}");
 }
