@@ -1,7 +1,7 @@
 // custom_check - applies the schema of a custom kind to its objects: pruning, defaults and
 // validation. Nothing is done for a kind without a schema.
 //
-// An update parses each top-level field once, and does not prune those that it leaves unchanged.
+// A top-level field that an update leaves unchanged is not pruned, and is parsed only once.
 #pragma once
 #include "runtime/api/custom.h"
 
@@ -12,7 +12,8 @@ node_t *custom_conform(arena_t *arena, const kind_t *k, ProtobufCMessage *obj,
 
 typedef struct {
     const ProtobufCMessage *obj, *old; // old is NULL for a new object
-    node_t *content; // of obj, from custom_conform; it is changed. NULL: it is parsed again
+    // The tree that custom_conform returned for obj. Validation changes it. NULL: obj is parsed.
+    node_t *content;
 } custom_write_t;
 // A rule that an unchanged value breaks gives a warning instead of an error.
 void custom_validate(const kind_t *k, const custom_write_t *write, field_errors_t *errors,

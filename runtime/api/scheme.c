@@ -10,8 +10,8 @@
 // A custom kind, with all that its row points at.
 typedef struct {
     _Atomic uint32_t refs;
-    uint32_t group; // its hash
-    uint64_t hash;  // of the definition
+    uint32_t group; // the hash of its group
+    uint64_t hash;  // the hash of its definition
     custom_kind_t kind;
     arena_t arena;
 } scheme_made_t;
@@ -23,8 +23,8 @@ struct scheme {
     scheme_made_t **made; // the custom ones among them: one reference each
     size_t made_len;
     uint32_t *groups;  // the hash of each one's group: a search reads only the rows of its group
-    uint64_t hash;     // of their definitions
-    size_t served_len; // of the custom kinds
+    uint64_t hash;     // the hash of all their definitions
+    size_t served_len; // the number of custom kinds that are served
 };
 
 // The order of the list is that of discovery: a bare name means the first row that has it.

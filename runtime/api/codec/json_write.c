@@ -261,7 +261,7 @@ static void write_empty(json_writer_t *w, const api_field_t *row, field_t *f,
         write_value(w, f, type, &(packed_field_t){0});
 }
 
-// For a length below 256 the compiler replaces memcpy with a loop that takes twice as long.
+// For a length below 256 the compiler replaces memcpy with a slow loop.
 static inline void copy_name(char *to, const char *name, size_t len) {
     if (len >= 4 && len <= 16) {
         size_t step = len < 8 ? 0 : 4;
