@@ -155,8 +155,9 @@ Test(managed, knows_items_by_their_keys)
 
 Test(managed, does_not_merge_items_that_share_only_their_position)
 {
-#define OWNS(manager, name) \
-    manager " Apply {'f:spec':{'f:containers':{'k:{\\'name\\':\\'" name "\\'}':{'.':{},'f:name':{}}}}}"
+#define OWNS(manager, name)                                             \
+    manager " Apply {'f:spec':{'f:containers':{'k:{\\'name\\':\\'" name \
+            "\\'}':{'.':{},'f:name':{}}}}}"
     static const managed_step_t steps[] = {
         {"a", true, "{'spec':{'containers':[{'name':'x'}]}}", OWNS("a", "x"), NULL},
         {"b", true, "{'spec':{'containers':[{'name':'y'}]}}", OWNS("a", "x") "; " OWNS("b", "y"),
