@@ -19,7 +19,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 SCALARS = {"string", "bytes", "bool", "int32", "int64", "double"}
-FIELDS_MAX = 64  # the bits of api_type_t.pointers
+FIELDS_MAX = 64  # the bits of api_type_t.pointers and api_type_t.emitted
 INLINE_DEPTH_MAX = 2  # the length of api_field_t.via
 
 # A tag's name -> the pattern of its value; "": it takes none.
@@ -156,6 +156,7 @@ def rows_of(schema: Schema, message: Message, via: tuple[int, ...] = ()) -> list
         if "inline" in f.tags:
             need(f.label == "optional" and f.type in schema, f.place, "only a single message can be inline")
             need(len(via) < INLINE_DEPTH_MAX, f.place, f"inline nests deeper than {INLINE_DEPTH_MAX} levels")
+            need(schema[f.type].fields, f.place, "an inline message needs a field")
             rows += rows_of(schema, schema[f.type], via + (at,))
         else:
             rows.append(Row(f, at, via))
@@ -183,14 +184,15 @@ def check_field(schema: Schema, f: Field) -> None:
 
 
 def check_message(schema: Schema, message: Message) -> None:
-    need(len(message.fields) <= FIELDS_MAX, message.place, f"more than {FIELDS_MAX} fields")
     numbers, names = set(), set()
     for f in message.fields:
         need(f.number not in message.reserved, f.place, f"number {f.number} is reserved")
         need(f.number not in numbers, f.place, f"number {f.number} is used twice")
         numbers.add(f.number)
         check_field(schema, f)
-    for row in rows_of(schema, message):
+    rows = rows_of(schema, message)
+    need(len(rows) <= FIELDS_MAX, message.place, f"more than {FIELDS_MAX} fields")
+    for row in rows:
         need(row.field.json not in names, row.field.place, f"{message.name} has the name {row.field.json} twice")
         names.add(row.field.json)
 
@@ -206,6 +208,11 @@ def flags_of(f: Field) -> str:
     return " | ".join("API_" + flag for flag in sorted(flags)) or "0"
 
 
+def own_index(row: Row) -> int:
+    """Returns the index of the descriptor's field that is this row, or that inlines it."""
+    return row.via[0] if row.via else row.at
+
+
 def c_array(declaration: str, lines: list[str]) -> list[str]:
     return ["", f"static const {declaration}[] = {{", *("    " + line for line in lines), "};"]
 
@@ -213,15 +220,18 @@ def c_array(declaration: str, lines: list[str]) -> list[str]:
 def side_table(schema: Schema) -> str:
     index = {name: i for i, name in enumerate(sorted(schema))}  # fields.c asserts this order
     fields: list[str] = []
-    by_name, enums, defaults, types, key_arrays = [], [], [], [], set()
+    by_name, by_field, enums, defaults, types, key_arrays = [], [], [], [], [], set()
     for message in (schema[name] for name in index):
         rows = rows_of(schema, message)
         pointers = sum(1 << row.at for row in rows if not row.via and "pointer" in row.field.tags)
+        first_rows = {own_index(row): i for i, row in reversed(list(enumerate(rows)))}
+        emitted = sum({1 << first_rows[own_index(row)] for row in rows if "emitted" in row.field.tags})
         type_meta, atomic = (json.dumps(tag in message.tags) for tag in ("typeMeta", "atomic"))
         types.append(f"{{&{message.descriptor}, {len(fields)}, {len(rows)}, {type_meta}, {atomic}, "
-                     f"SPECIAL_{message.tags.get('special', 'NONE')}, {pointers:#x}}},")
+                     f"SPECIAL_{message.tags.get('special', 'NONE')}, {pointers:#x}, {emitted:#x}}},")
         if rows:
             by_name.append(" ".join(f"{i}," for i in sorted(range(len(rows)), key=lambda i: rows[i].field.json)))
+            by_field.append(" ".join(f"{first_rows.get(at, 0)}," for at in range(len(rows))))
         for row in rows:
             f = row.field
             if values := items_of(f.tags.get("enum", "") + f.tags.get("values", "")):
@@ -238,6 +248,7 @@ def side_table(schema: Schema) -> str:
     return "\n".join(["// Made by proto/gen/gen.py. runtime/api/message/fields.h explains the columns.",
                       *sorted({f'#include "{message.header}"' for message in schema.values()}), *sorted(key_arrays),
                       *c_array("api_field_t API_FIELDS", fields), *c_array("uint8_t API_SORTED", by_name),
+                      *c_array("uint8_t API_ROWS_BY_FIELD", by_field),
                       *c_array("api_words_t API_ENUMS", enums), *c_array("api_words_t API_DEFAULTS", defaults),
                       *c_array("api_type_t API_TYPES", types), ""])
 

@@ -54,8 +54,9 @@ class Generator(unittest.TestCase):
         for line, *wanted in [
             ("optional int32 n = 1 /* pointer json=count */;",
              'F("size", 1, 0, 0, 0, -1, NULL),\n    F("count", 0, 0, 0, API_POINTER, -1, NULL),', "{\n    1, 0,\n",
-             "{&toys__apitoy_box__descriptor, 0, 2, true, false, SPECIAL_NONE, 0x1},",
-             "{&toys__part__descriptor, 2, 1, false, true, SPECIAL_NONE, 0x0},"),
+             "{&toys__apitoy_box__descriptor, 0, 2, true, false, SPECIAL_NONE, 0x1, 0x0},",
+             "{&toys__part__descriptor, 2, 1, false, true, SPECIAL_NONE, 0x0, 0x0},"),
+            ("optional int32 n = 1 /* emitted */;", "SPECIAL_NONE, 0x0, 0x2},", "API_ROWS_BY_FIELD[] = {\n    1, 0,\n"),
             ("repeated Part parts = 6;", 'F("parts", 1, 0, 0, API_ATOMIC, 1, NULL),'),
             ("repeated Part parts = 6 /* merge listType=map keys=(name) */;",
              'F("parts", 1, 0, 0, API_LIST_TOLD | API_MERGE, 1, KEYS_name),', 'KEYS_name[] = {"name", NULL};'),

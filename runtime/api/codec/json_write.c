@@ -34,7 +34,7 @@ typedef struct {
 } found_fields_t;
 
 static void write_message(json_writer_t *w, const api_type_t *type, bytes_t packed);
-static void write_fields(json_writer_t *w, const api_type_t *type, bytes_t packed, bool first);
+static bool write_fields(json_writer_t *w, const api_type_t *type, bytes_t packed, bool first);
 
 static inline void put(json_writer_t *w, char c) {
     char *to = text_extend(w->out, 1);
@@ -51,8 +51,11 @@ static void find_fields(json_writer_t *w, const ProtobufCMessageDescriptor *d, b
     // was just written stalls the processor.
     for (unsigned i = 0; packed_next(&rest, &ret->first[i]);) {
         unsigned read_at = i, number = ret->first[i].number;
-        while (i < d->n_fields && d->fields[i].id < number) i++;
-        if (i == d->n_fields || d->fields[i].id != number) continue; // unknown, or a list
+        // Numbers have few gaps, and a field's index is less than its number.
+        unsigned end = number < d->n_fields ? number : d->n_fields;
+        while (end > i && d->fields[end - 1].id > number) end--;
+        if (end <= i || d->fields[end - 1].id != number) continue; // unknown, or a list
+        i = end - 1;
         ret->present |= 1ull << i;
         if (i != read_at) ret->first[i] = ret->first[read_at];
         i++;
@@ -298,33 +301,33 @@ static void write_field(json_writer_t *w, const api_field_t *row, const found_fi
         write_value(w, f, type, &holder->first[row->at]);
 }
 
-// The fields of the inlined message that has this row.
-static void find_inlined(json_writer_t *w, const found_fields_t *outer, const api_field_t *row,
-                         found_fields_t *ret) {
-    for (size_t i = 0; i < LENGTH_OF(row->via) && row->via[i]; i++, outer = ret) {
-        unsigned index = row->via[i] - 1u;
-        find_fields(w, outer->descriptor->fields[index].descriptor, field_at(outer, index)->payload,
-                    ret);
-    }
+// Returns a bit for each row that may have to be written. Most rows of a type are absent.
+static uint64_t rows_to_write(const api_type_t *type, const found_fields_t *found) {
+    const uint8_t *row_of = api_rows_by_field(type);
+    uint64_t rows = type->emitted;
+    for (uint64_t left = found->present; left; left &= left - 1)
+        rows |= 1ull << row_of[__builtin_ctzll(left)];
+    return rows;
 }
 
-static void write_fields(json_writer_t *w, const api_type_t *type, bytes_t packed, bool first) {
-    found_fields_t own, inlined;
-    find_fields(w, type->descriptor, packed, &own);
-    const api_field_t *row = api_fields(type), *end = row + type->len, *inlined_of = NULL;
-    for (; row < end; row++) {
-        if (!(row->via[0] | (row->flags & API_EMITTED) | is_present(&own, row->at))) continue;
-        if (row->via[0] &&
-            (!inlined_of || memcmp(inlined_of->via, row->via, sizeof row->via) != 0)) {
-            find_inlined(w, &own, row, &inlined);
-            inlined_of = row;
+// `first`: the JSON object has no field yet. Returns true if it still has none.
+static bool write_fields(json_writer_t *w, const api_type_t *type, bytes_t packed, bool first) {
+    found_fields_t found;
+    find_fields(w, type->descriptor, packed, &found);
+    const api_field_t *rows = api_fields(type);
+    for (uint64_t left = rows_to_write(type, &found); left; left &= left - 1) {
+        const api_field_t *row = &rows[__builtin_ctzll(left)];
+        if (row->via[0]) {
+            unsigned at = row->via[0] - 1u;
+            first = write_fields(w, api_type_of(type->descriptor->fields[at].descriptor),
+                                 field_at(&found, at)->payload, first);
+        } else if (is_set(&found, row) || row->flags & API_EMITTED) {
+            write_name(w->out, row, first);
+            write_field(w, row, &found);
+            first = false;
         }
-        const found_fields_t *holder = row->via[0] ? &inlined : &own;
-        if (!is_set(holder, row) && !(row->flags & API_EMITTED)) continue;
-        write_name(w->out, row, first);
-        write_field(w, row, holder);
-        first = false;
     }
+    return first;
 }
 
 static void write_message(json_writer_t *w, const api_type_t *type, bytes_t packed) {

@@ -54,6 +54,8 @@ const api_type_t *api_type_at(int i) {
 
 const api_field_t *api_fields(const api_type_t *t) { return &API_FIELDS[t->first]; }
 
+const uint8_t *api_rows_by_field(const api_type_t *t) { return &API_ROWS_BY_FIELD[t->first]; }
+
 const api_field_t *api_field_sorted(const api_type_t *t, size_t i) {
     assert(i < t->len);
     return &API_FIELDS[t->first + API_SORTED[t->first + i]];

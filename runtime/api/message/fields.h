@@ -60,6 +60,7 @@ typedef struct {
     bool atomic;         // server-side apply: an item of a list or map has one owner
     special_t special;
     uint64_t pointers; // bit i: descriptor->fields[i] is API_POINTER
+    uint64_t emitted;  // bit i: row i is API_EMITTED, or begins an inlined message with such a row
 } api_type_t;
 
 // NULL: not a message of the API (map entries, messages of the bus).
@@ -68,6 +69,9 @@ int api_types_len(void);
 const api_type_t *api_type_at(int i);                               // NULL for -1
 const api_field_t *api_fields(const api_type_t *t);                 // t->len of them, in JSON order
 const api_field_t *api_field_sorted(const api_type_t *t, size_t i); // the i-th by JSON name
+// Returns the index of the row for each field of the descriptor. For an inlined message that is the
+// first of its rows.
+const uint8_t *api_rows_by_field(const api_type_t *t);
 // By JSON name. `guess` is where to look first (any number): texts mostly come in table order.
 const api_field_t *api_field_find(const api_type_t *t, const char *name, size_t len, size_t guess);
 // The values that an enumeration takes: "Always, IfNotPresent, Never". NULL: not one.
