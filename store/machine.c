@@ -3,7 +3,7 @@
 
 static err_t apply_txn(mvcc_t *m, arena_t *arena, bytes_t data, machine_result_t *result,
                        why_t *why) {
-    Store__TxnRequest *txn = msg_unpack_own(arena, &store__txn_request__descriptor, data);
+    Store__TxnRequest *txn = msg_unpack_view(arena, &store__txn_request__descriptor, data);
     if (!txn) return why_set(why, ERR_CORRUPT, "a transaction cannot be read");
     Store__TxnReply *reply = NULL;
     err_t err = mvcc_txn(m, arena, txn, &reply, why);

@@ -19,6 +19,7 @@ typedef struct {
 } machine_result_t;
 
 // Apply one entry, whole or not at all. An error returned (not in the result) is the disk's, or
-// ERR_CORRUPT: bytes that nobody could have proposed; the member must stop.
+// ERR_CORRUPT: bytes that nobody could have proposed; the member must stop. The result may point into
+// `data`.
 err_t machine_apply(mvcc_t *mvcc, arena_t *arena, uint64_t index, uint64_t term, uint8_t kind,
                     bytes_t data, machine_result_t *ret_result, why_t *why) MUST_USE;

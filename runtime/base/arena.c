@@ -56,8 +56,6 @@ static ALWAYS_INLINE void *take(arena_t *a, size_t size) {
     return at;
 }
 
-// Not zeroed: the caller fills it. text.c uses it, too.
-void *arena_take(arena_t *a, size_t size);
 void *arena_take(arena_t *a, size_t size) { return take(a, size); }
 
 void *arena_alloc(arena_t *a, size_t size) {

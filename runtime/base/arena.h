@@ -18,6 +18,8 @@ typedef struct {
 } arena_t;
 
 void *arena_alloc(arena_t *a, size_t size);
+// As arena_alloc, but the memory is not zeroed. So pages that the caller never fills cost nothing.
+void *arena_take(arena_t *a, size_t size);
 // The next `size` bytes come from one chunk of just that size, where that is more than is left: for
 // many small arenas that each hold one object of known size.
 void arena_reserve(arena_t *a, size_t size);

@@ -1,9 +1,6 @@
 #include "runtime/base/text.h"
 #include "runtime/base/budget.h"
 
-// In arena.c. The memory is not zeroed, so pages that a text never fills cost nothing.
-void *arena_take(arena_t *a, size_t size);
-
 // ---- a fast path for the conversions that names and keys use ------------------------------------
 // The C library needs about 900 instructions to begin a printf, and a request makes twenty calls.
 typedef struct {

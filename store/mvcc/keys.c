@@ -82,7 +82,7 @@ bytes_t keys_put_change(arena_t *arena, const change_t *change) {
     const head_t *h = &change->head;
     size_t len = CHANGE_HEAD_BYTES + change->key.len + change->value.len;
     if (change->replaced) len += CHANGE_REPLACED_BYTES;
-    uint8_t *at = arena_alloc(arena, len);
+    uint8_t *at = arena_take(arena, len);
     at[0] = (h->deleted ? KEYS_FLAG_DELETED : 0) | (change->replaced ? KEYS_FLAG_REPLACES : 0);
     uint8_t *to =
         put64(put64(put64(at + 1, (uint64_t)h->create), (uint64_t)h->version), (uint64_t)h->lease);

@@ -305,7 +305,7 @@ static void read_bytes(read_t *r, ProtobufCBinaryData *to, const node_t *node, c
         type_error(r, node, path, owner, "[]uint8");
         return;
     }
-    uint8_t *bytes = arena_alloc(r->arena, node->text_len + 1);
+    uint8_t *bytes = arena_take(r->arena, node->text_len);
     if (!bytes) {
         r->no_memory = true;
         return;

@@ -295,7 +295,7 @@ bytes_t msg_pack(arena_t *arena, const ProtobufCMessage *msg) {
     uint8_t scratch[SCRATCH_BYTES];
     packer_t p = {scratch + sizeof scratch, 0, sizeof scratch};
     put_message(&p, msg);
-    uint8_t *at = arena_alloc(arena, p.len);
+    uint8_t *at = arena_take(arena, p.len);
     if (!at) return (bytes_t){0};
     bring(&p, msg, at);
     return (bytes_t){at, p.len};
