@@ -4,15 +4,16 @@
 #include "runtime/api/patch/patch_tree.h"
 
 // ---- merge patch --------------------------------------------------------------------------------
-// A value for a place where nothing stood: the nulls in its maps mean absence there as well.
+// A value for a place where nothing stood: the nulls in its maps mean absence there as well. Unlike
+// RFC 7386, Kubernetes also drops them from the maps in a list.
 static node_t *without_nulls(arena_t *arena, const node_t *value) {
     node_t *copy = arena_dup(arena, value, sizeof *value);
     copy->next = NULL;
-    if (value->type == NODE_LIST) return node_dup(arena, value);
-    if (value->type != NODE_MAP) return copy;
+    if (value->type != NODE_MAP && value->type != NODE_LIST) return copy;
     copy->first = copy->last = NULL;
     for (const node_t *c = value->first; c; c = c->next)
-        if (c->type != NODE_NULL) node_add(copy, without_nulls(arena, c));
+        if (c->type != NODE_NULL || value->type == NODE_LIST)
+            node_add(copy, without_nulls(arena, c));
     return copy;
 }
 

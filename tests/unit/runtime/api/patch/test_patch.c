@@ -174,6 +174,15 @@ Test(patch, merge_patch_follows_rfc_7386)
     check(MERGE, ROWS, LENGTH_OF(ROWS));
 }
 
+Test(patch, merge_patch_drops_nulls_from_the_maps_in_a_list)
+{
+#define REVISION(data) "{'kind':'ControllerRevision','apiVersion':'apps/v1','data':" data "}"
+    static const row_t ROW = {"in a list", REVISION("{}"), "{'data':{'l':[{'a':1,'b':null},null]}}",
+                              REVISION("{'l':[{'a':1},null]}"), NULL};
+    check(MERGE, &ROW, 1);
+#undef REVISION
+}
+
 Test(patch, json_patch_follows_rfc_6902)
 {
     static const row_t ROWS[] = {
