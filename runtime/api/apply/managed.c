@@ -158,13 +158,23 @@ manager_t manager_self(arena_t *arena, const field_writer_t *w, bool applies) {
                        NULL};
 }
 
+bool manager_is(const manager_t *a, const manager_t *b) {
+    return a->applies == b->applies && streq(a->name, b->name) &&
+           streq(a->subresource, b->subresource) &&
+           (a->applies || streq(a->api_version, b->api_version));
+}
+
 manager_t *managers_find(const managers_t *m, const manager_t *wanted) {
     for (size_t i = 0; i < m->len; i++)
-        if (m->at[i].applies == wanted->applies && streq(m->at[i].name, wanted->name) &&
-            streq(m->at[i].api_version, wanted->api_version) &&
-            streq(m->at[i].subresource, wanted->subresource))
-            return &m->at[i];
+        if (manager_is(&m->at[i], wanted)) return &m->at[i];
     return NULL;
+}
+
+void managers_fit_schema(const field_writer_t *w, managers_t *m) {
+    if (!kind_is_custom(w->kind)) return;
+    schema_t schema = schema_of_kind(w->kind);
+    for (size_t i = 0; i < m->len; i++)
+        if (m->at[i].set != m->applied) m->at[i].set = places_fit(m->arena, &schema, m->at[i].set);
 }
 
 size_t managers_count(const managers_t *m) {
@@ -385,28 +395,16 @@ static places_between_t objects_between(arena_t *arena, const field_writer_t *w,
     return managed_between(arena, w, was, is);
 }
 
-// The version that the manager has written in. NULL: the writer's, or a custom kind's.
-static const kind_t *version_of(const field_writer_t *w, const manager_t *one) {
-    const kind_t *k = kind_by_api_version(one->api_version, w->kind->name);
-    return k && k != w->kind && kind_stored(k) == kind_stored(w->kind) ? k : NULL;
-}
-
-static const ProtobufCMessage *converted(arena_t *arena, const kind_t *from, const kind_t *to,
-                                         const ProtobufCMessage *obj) {
-    if (obj && from->to_stored) obj = from->to_stored(arena, obj);
-    return obj && to->from_stored ? to->from_stored(arena, obj) : obj;
-}
-
 void managers_compare(const field_writer_t *w, managers_t *m, const ProtobufCMessage *old,
                       const ProtobufCMessage *new, places_between_t diff) {
     for (size_t i = 0; i < m->len; i++) {
         manager_t *one = &m->at[i];
-        const kind_t *k = version_of(w, one);
+        const kind_t *k = manager_version(w, one);
         one->diff = diff;
         if (!k) continue;
         const field_writer_t theirs = {k, w->manager, w->subresource, w->now_wall_ms};
-        one->diff = objects_between(m->arena, &theirs, converted(m->arena, w->kind, k, old),
-                                    converted(m->arena, w->kind, k, new));
+        one->diff = objects_between(m->arena, &theirs, managed_converted(m->arena, w->kind, k, old),
+                                    managed_converted(m->arena, w->kind, k, new));
     }
 }
 
@@ -435,6 +433,7 @@ void managed_update(arena_t *arena, const field_writer_t *w, const ProtobufCMess
     const managed_change_t change = {manager_self(arena, w, false), diff};
     bool may_be_capped = had->n_managedfields >= UPDATERS_MAX; // that needs the fields of all
     if (!is_given) read_entries(had, old && !may_be_capped ? &change : NULL, &managers);
+    managers_fit_schema(w, &managers);
     managers_compare(w, &managers, old, obj, diff);
     managers_update(w, &managers, diff);
     managers_write(&managers, meta);

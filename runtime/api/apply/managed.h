@@ -1,8 +1,9 @@
 // managed - who owns which field of an object: metadata.managedFields, kept for each write.
 //
-// A manager is a name, an operation (Apply or Update), a version and a subresource. An update gives
-// the writer what it changed and takes that from the others. An apply gives the writer what its
-// manifest names; a change of what another one owns is a conflict, unless it is forced.
+// A manager is a name, an operation (Apply or Update) and a subresource; for updates also a
+// version. An update gives the writer what it changed and takes that from the others. An apply
+// gives the writer what its manifest names; a change of what another one owns is a conflict, unless
+// it is forced.
 //
 // An object without managers has none made by updates (they would own a part of it only): the first
 // apply gives all that is there to "before-first-apply", as in Kubernetes.

@@ -4,6 +4,7 @@
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/codec/json_read.h"
 #include "runtime/api/patch/patch.h"
+#include "runtime/base/budget.h"
 
 #define BEFORE_FIRST_APPLY "before-first-apply"
 #define KUBECTL            "kubectl" // the manager that takes over from client-side apply
@@ -42,14 +43,28 @@ static void add_conflict(void *arg, const char *path) {
     text_addf(&c->lines, "\n- %s", path);
 }
 
-// `sets`: what is in conflict, by manager.
-static Meta__Status *refuse_conflicts(managers_t *m, const field_set_t *const *sets) {
+typedef struct {
+    const manager_t *manager;
+    const field_set_t *fields;
+} conflict_t;
+
+// Kubernetes' order in the message. Of the subresources the object itself comes last.
+static int conflict_order(const void *a, const void *b) {
+    const manager_t *x = ((const conflict_t *)a)->manager, *y = ((const conflict_t *)b)->manager;
+    int order = strcmp(x->name, y->name);
+    if (!order) order = y->applies - x->applies;
+    if (!order && !x->applies) order = strcmp(x->api_version, y->api_version);
+    if (!order) order = !*x->subresource - !*y->subresource;
+    return order ? order : strcmp(x->subresource, y->subresource);
+}
+
+static Meta__Status *refuse_conflicts(managers_t *m, conflict_t *conflicts, size_t len) {
     conflicts_t c = {.arena = m->arena, .lines = {.arena = m->arena}};
-    for (size_t i = 0; i < m->len; i++) {
-        if (!sets[i]) continue;
-        c.text = manager_text(m->arena, &m->at[i]);
+    budget_sort(conflicts, len, sizeof *conflicts, conflict_order);
+    for (size_t i = 0; i < len; i++) {
+        c.text = manager_text(m->arena, conflicts[i].manager);
         text_addf(&c.lines, "%sconflicts with %s:", c.lines.len ? "\n" : "", c.text);
-        field_set_each(m->arena, sets[i], add_conflict, &c);
+        field_set_each(m->arena, conflicts[i].fields, add_conflict, &c);
     }
     const char *message = c.len == 1
                               ? arena_printf(m->arena, "Apply failed with 1 conflict: %s: %s",
@@ -128,23 +143,43 @@ static Meta__Status *object_of(arena_t *arena, const kind_t *k, const node_t *tr
 // Takes from the others what changed, or says who is against it.
 static Meta__Status *settle(managers_t *m, const manager_t *self, bool force,
                             const field_set_t *allowed) {
-    const field_set_t **sets = ARENA_ARRAY(m->arena, const field_set_t *, m->len + 1);
-    bool is_refused = false;
-    for (size_t i = 0; i < m->len; i++) {
-        if (&m->at[i] == self) continue;
-        sets[i] = field_set_common(m->arena, m->at[i].set, m->at[i].diff.changed);
-        sets[i] = field_set_minus(m->arena, sets[i], allowed);
-        is_refused |= sets[i] != NULL;
+    conflict_t *conflicts = ARENA_ARRAY(m->arena, conflict_t, m->len);
+    size_t len = 0;
+    for (const manager_t *one = m->at; one < m->at + m->len; one++) {
+        if (one == self) continue;
+        const field_set_t *fields = field_set_common(m->arena, one->set, one->diff.changed);
+        fields = field_set_minus(m->arena, fields, allowed);
+        if (fields) conflicts[len++] = (conflict_t){one, fields};
     }
-    if (is_refused && !force) return refuse_conflicts(m, sets);
+    if (len && !force) return refuse_conflicts(m, conflicts, len);
     managers_take(m, self);
     return NULL;
 }
 
-static const field_set_t *all_owned(const managers_t *m) {
+static const field_set_t *all_owned(const field_writer_t *w, const managers_t *m,
+                                    const node_t *tree) {
     const field_set_t *owned = NULL;
-    for (size_t i = 0; i < m->len; i++) owned = field_set_union(m->arena, owned, m->at[i].set);
+    for (size_t i = 0; i < m->len; i++)
+        owned = field_set_union(m->arena, owned,
+                                manager_fields_as_written(m->arena, w, &m->at[i], tree));
     return owned;
+}
+
+// Gives the writer the fields and the version of this apply. *ret_last is what it had before.
+// Earlier releases stored an entry for each version that it had used; these become one.
+static manager_t *enter_self(const field_writer_t *w, managers_t *m, const field_set_t **ret_last) {
+    manager_t wanted = manager_self(m->arena, w, true), *self = NULL;
+    *ret_last = NULL;
+    for (size_t i = 0; i < m->len; i++) {
+        if (!manager_is(&m->at[i], &wanted)) continue;
+        self = &m->at[i];
+        *ret_last = field_set_union(m->arena, *ret_last, self->set);
+        self->set = NULL;
+    }
+    if (!self) self = managers_add(m, wanted);
+    self->api_version = wanted.api_version;
+    self->set = m->applied;
+    return self;
 }
 
 Meta__Status *managed_apply(arena_t *arena, const field_writer_t *w, bool force,
@@ -173,15 +208,13 @@ Meta__Status *managed_apply(arena_t *arena, const field_writer_t *w, bool force,
                         managed_between(arena, &unknown, managed_tree(arena, w->kind, nothing),
                                         before));
     }
-    manager_t self_name = manager_self(arena, w, true),
-              *self = managers_find(&managers, &self_name);
-    const field_set_t *last = self ? self->set : NULL;
-    if (!self) self = managers_add(&managers, self_name);
-    self->set = managers.applied;
+    managers_fit_schema(w, &managers);
+    const field_set_t *last;
+    manager_t *self = enter_self(w, &managers, &last);
 
     merge_wanted(arena, &schema, after, wanted);
     if (last && !field_set_equal(last, self->set))
-        merge_prune(arena, &schema, after, last, all_owned(&managers));
+        merge_prune(arena, &schema, after, last, all_owned(w, &managers, after));
     if ((status = object_of(arena, w->kind, after, ret_obj))) return status;
 
     managed_strip(after);

@@ -1,4 +1,4 @@
-// managed_parts - managers in a form to work with. Private to managed.c and managed_apply.c.
+// managed_parts - managers in a form to work with. Private to managed*.c.
 #pragma once
 #include "runtime/api/apply/managed.h"
 #include "runtime/api/apply/places.h"
@@ -27,7 +27,11 @@ bool managers_read(managers_t *m, const Meta__ObjectMeta *meta);
 bytes_t managed_json(arena_t *arena, const field_set_t *set);
 void managers_write(managers_t *m, Meta__ObjectMeta *meta);
 manager_t *managers_add(managers_t *m, manager_t one);
+// Returns true if both entries belong to one manager.
+bool manager_is(const manager_t *a, const manager_t *b);
 manager_t *managers_find(const managers_t *m, const manager_t *wanted);
+// A definition may have made a list or map atomic. Who owned a part of it gets all of it.
+void managers_fit_schema(const field_writer_t *w, managers_t *m);
 size_t managers_count(const managers_t *m);
 // What a write made of `old` (NULL: of nothing), for managers_take. `diff`: in the writer's
 // version.
@@ -51,3 +55,12 @@ void managers_update(const field_writer_t *w, managers_t *m, places_between_t di
 // As far as this writer changes things.
 places_between_t managed_between(arena_t *arena, const field_writer_t *w, const node_t *before,
                                  const node_t *after);
+
+// ---- managed_versions.c -------------------------------------------------------------------------
+// The version that the manager has written in. NULL: the writer's, or a custom kind's.
+const kind_t *manager_version(const field_writer_t *w, const manager_t *one);
+const ProtobufCMessage *managed_converted(arena_t *arena, const kind_t *from, const kind_t *to,
+                                          const ProtobufCMessage *obj);
+// Returns the manager's fields, and also their names in `tree`, which is in the writer's version.
+const field_set_t *manager_fields_as_written(arena_t *arena, const field_writer_t *w,
+                                             const manager_t *one, const node_t *tree);

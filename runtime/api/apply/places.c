@@ -38,17 +38,11 @@ static const char *place_by_keys(arena_t *arena, const schema_t *list, const cha
     for (; keys[len] && len < KEYS_MAX; len++) sorted[len] = keys[len];
     if (len > 1) str_list_sort(sorted, len);
     text_t out = {.arena = arena};
-    text_add(&out, "k:{");
     for (size_t i = 0; i < len; i++) {
         const node_t *value = node_get(item, sorted[i]);
         const char *missing = value ? NULL : schema_key_default(list, sorted[i]);
-        if (!value && !missing)
-            return no_place(ret_why, arena_printf(arena,
-                                                  "associative list with keys has an element that "
-                                                  "omits key field \"%s\" (and doesn't have "
-                                                  "default value)",
-                                                  sorted[i]));
-        if (i) text_addc(&out, ',');
+        if (!value && !missing) continue; // an optional key is no part of the name
+        text_add(&out, out.len ? "," : "k:{");
         json_write_string(&out, sorted[i], strlen(sorted[i]));
         text_addc(&out, ':');
         if (value)
@@ -56,6 +50,12 @@ static const char *place_by_keys(arena_t *arena, const schema_t *list, const cha
         else
             text_add(&out, missing);
     }
+    if (!out.len)
+        return no_place(ret_why,
+                        arena_printf(arena,
+                                     "associative list with keys has an element that omits "
+                                     "key field \"%s\" (and doesn't have default value)",
+                                     or_empty(*keys)));
     text_addc(&out, '}');
     return text_str(&out);
 }
@@ -224,4 +224,27 @@ places_between_t places_between(arena_t *arena, const schema_t *s, const node_t 
                                            : lists_between(arena, s, before, after);
     return (places_between_t){field_set_place(arena, !before, below.changed),
                               field_set_place(arena, !after, below.removed)};
+}
+
+// ---- sets from before a change of the schema ----------------------------------------------------
+static schema_t schema_of_place(const schema_t *parent, const field_set_t *place) {
+    const char *key = place->name + strlen("f:");
+    return *place->name == 'f' ? schema_field(parent, key, strlen(key)) : schema_item(parent);
+}
+
+// Returns the atomic places that the set has something below.
+static const field_set_t *entered_atoms(arena_t *arena, const schema_t *s, const field_set_t *set) {
+    if (s->is_atomic) return field_set_place(arena, true, NULL);
+    const field_set_t *below = NULL;
+    for (const field_set_t *c = set->first; c; c = c->next) {
+        if (!c->first) continue;
+        schema_t inner = schema_of_place(s, c);
+        below = field_set_link(entered_atoms(arena, &inner, c), c->name, below);
+    }
+    return field_set_place(arena, false, below);
+}
+
+const field_set_t *places_fit(arena_t *arena, const schema_t *schema, const field_set_t *set) {
+    const field_set_t *atoms = set ? entered_atoms(arena, schema, set) : NULL;
+    return field_set_union(arena, field_set_without(arena, set, atoms), atoms);
 }

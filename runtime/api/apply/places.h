@@ -18,6 +18,9 @@ typedef struct {
 places_between_t places_between(arena_t *arena, const schema_t *schema, const node_t *before,
                                 const node_t *after);
 
+// Returns the set with each atomic place whole, in place of parts of it.
+const field_set_t *places_fit(arena_t *arena, const schema_t *schema, const field_set_t *set);
+
 // ---- for those who walk trees -------------------------------------------------------------------
 // Is the value one leaf: a scalar, or owned as a whole?
 bool place_is_leaf(const schema_t *schema, const node_t *value);

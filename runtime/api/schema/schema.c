@@ -93,6 +93,8 @@ schema_t schema_field(const schema_t *s, const char *name, size_t len) {
 
 schema_t schema_item(const schema_t *list) {
     if (list->open) return openapi_item(list);
+    if (list->form == SCHEMA_LIST && list->type && list->type->special == SPECIAL_STRINGS)
+        return (schema_t){.form = SCHEMA_STRING, .is_element = true};
     if (list->form == SCHEMA_LIST && list->field) return element_of(list);
     return (schema_t){.form = SCHEMA_ANY, .is_element = true, .is_atomic = true};
 }

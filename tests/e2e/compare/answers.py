@@ -26,6 +26,15 @@ class Answer:
     warnings: list[str]
 
 
+def manager_key(entry: dict[str, Any], entries: list[dict[str, Any]]) -> str:
+    """Has the version only if the manager has entries in several versions."""
+    def name(e: dict[str, Any]) -> str:
+        return f"{e.get('manager')}/{e.get('operation')}/{e.get('subresource', '')}"
+
+    is_alone = [name(e) for e in entries].count(name(entry)) == 1
+    return name(entry) if is_alone else f"{name(entry)}/{entry.get('apiVersion')}"
+
+
 def masked(value: Any) -> Any:
     if isinstance(value, str):
         for pattern, text in MASKS:
@@ -37,8 +46,9 @@ def masked(value: Any) -> Any:
         return value
     result = {masked(key) if key.startswith("k:") else key: "N" if key in DRAWN and item else masked(item) for key, item in value.items()}
     if isinstance(result.get("managedFields"), list):  # the order depends on the second of each write
-        result["managedFields"] = {f"{e.get('manager')}/{e.get('operation')}/{e.get('subresource', '')}": e
-                                   for e in result["managedFields"]}
+        result["managedFields"] = {manager_key(e, result["managedFields"]): e for e in result["managedFields"]}
+    if result.get("reason") == "Conflict" and "causes" in result.get("details", {}):  # in random order
+        result["details"]["causes"].sort(key=str)
     return result
 
 

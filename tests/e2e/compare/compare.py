@@ -8,6 +8,7 @@ import cluster
 import drawn
 import guards
 import rights
+import upgrades
 from servers import Pair, Server
 
 SEEDS = [1, 2]
@@ -15,7 +16,8 @@ SHOWN_MAX = 40
 FIXED = (("the built-in roles", rights.compare_roles), ("every verb for every user", rights.compare_verbs),
          ("what policies see", guards.compare_policies), ("guards", guards.compare_guards))
 DRAWN = (("random objects and patches", drawn.compare_objects), ("random applies", drawn.compare_applies),
-         ("random delete options", drawn.compare_deletes))
+         ("random delete options", drawn.compare_deletes), ("a custom kind that is upgraded", upgrades.compare_gadgets),
+         ("autoscalers in two versions", upgrades.compare_autoscalers))
 
 
 def report(number: int, title: str, problems: list[str]) -> bool:

@@ -2,7 +2,9 @@
 // server of Kubernetes answered to the same steps.
 #include "runtime/api/apply/managed.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/api/custom.h"
 #include "runtime/api/patch/patch.h"
+#include "runtime/format/json_writer.h"
 #include "support/leaks.h"
 
 typedef struct {
@@ -58,18 +60,21 @@ static const char *run_step(arena_t *a, const kind_t *k, const managed_step_t *s
     return owners_of(a, made);
 }
 
+static void check_step(arena_t *a, const kind_t *k, const managed_step_t *step, size_t i,
+                       ProtobufCMessage **obj) {
+    const char *got = run_step(a, k, step, (int64_t)(i + 1) * 1000, obj);
+    cr_expect_str_eq(got, step->owners, "step %zu: %s", i, got);
+    if (!step->holds) return;
+    text_t json = {.arena = a};
+    json_write_object(k, *obj, &json);
+    const char *all = quoted(a, text_str(&json), '"', '\'');
+    cr_expect(strstr(all, step->holds), "step %zu: %s", i, all);
+}
+
 static void tell(const kind_t *k, const managed_step_t *steps, size_t len) {
     arena_t a = {0};
     ProtobufCMessage *obj = NULL;
-    for (size_t i = 0; i < len; i++) {
-        const char *got = run_step(&a, k, &steps[i], (int64_t)(i + 1) * 1000, &obj);
-        cr_expect_str_eq(got, steps[i].owners, "step %zu: %s", i, got);
-        if (!steps[i].holds) continue;
-        text_t json = {.arena = &a};
-        json_write_object(k, obj, &json);
-        const char *all = quoted(&a, text_str(&json), '"', '\'');
-        cr_expect(strstr(all, steps[i].holds), "step %zu: %s", i, all);
-    }
+    for (size_t i = 0; i < len; i++) check_step(&a, k, &steps[i], i, &obj);
     arena_done(&a);
     ASSERT_NO_LEAKS();
 }
@@ -151,6 +156,36 @@ Test(managed, knows_items_by_their_keys)
          NULL},
     };
     TELL(&service_kind, steps);
+}
+
+Test(managed, knows_an_item_without_its_optional_key)
+{
+#define DEVICE "'driver':'d','pool':'p','device':'x'"
+#define OWNS(keys, more)                                                                     \
+    "Apply "                                                                                 \
+    "{'f:status':{'f:devices':{'k:{\\'device\\':\\'x\\',\\'driver\\':\\'d\\',\\'pool\\':\\'" \
+    "p\\'" keys "}':{'.':{},'f:device':{},'f:driver':{},'f:pool':{}" more "}}}}"
+    // With a status of its own, the kind would give no owner to what these steps send.
+    kind_t claim = resourceclaim_kind;
+    claim.strategy &= ~STRATEGY_HAS_STATUS;
+    static const managed_step_t steps[] = {
+        {"a", true, "{'status':{'devices':[{" DEVICE "}]}}", "a " OWNS("", "")},
+        {"b", true, "{'status':{'devices':[{" DEVICE ",'shareID':'s'}]}}",
+         "a " OWNS("", "") "; b " OWNS(",\\'shareID\\':\\'s\\'", ",'f:shareID':{}")},
+        {"b", true, "{}", "a " OWNS("", ""), "'device':'x'"},
+        {"a", true, "{}", "", "'status':{}"},
+    };
+    TELL(&claim, steps);
+#undef DEVICE
+#undef OWNS
+}
+
+Test(managed, applies_a_map_of_lists)
+{
+    static const managed_step_t steps[] = {
+        {"a", true, "{'spec':{'extra':{'k':['v']}}}", "", "'extra':{'k':['v']}"},
+    };
+    TELL(&certificatesigningrequest_kind, steps);
 }
 
 Test(managed, does_not_merge_items_that_share_only_their_position)
@@ -288,6 +323,126 @@ Test(managed, gives_up_what_was_changed_in_another_version)
                      "a Update {'f:spec':{'f:maxReplicas':{}}}; "
                      "b Update {'f:spec':{'f:targetCPUUtilizationPercentage':{}}}");
     arena_done(&a);
+}
+
+// A step in its own version of the kind, or with its own schema.
+typedef struct {
+    const kind_t *kind;
+    managed_step_t step;
+} versioned_step_t;
+
+static void tell_in_versions(const versioned_step_t *steps, size_t len) {
+    arena_t a = {0};
+    ProtobufCMessage *obj = NULL;
+    for (size_t i = 0; i < len; i++) {
+        const kind_t *k = steps[i].kind;
+        if (obj && k->from_stored) obj = k->from_stored(&a, obj);
+        check_step(&a, k, &steps[i].step, i, &obj);
+        if (k->to_stored) obj = k->to_stored(&a, obj);
+    }
+    arena_done(&a);
+}
+
+#define CPU_60                                                         \
+    "'metrics':[{'type':'Resource','resource':{'name':'cpu','target':" \
+    "{'type':'Utilization','averageUtilization':60}}}]"
+
+Test(managed, knows_who_applies_in_another_version)
+{
+    const kind_t *v2 = kind_find("autoscaling", "v2", "HorizontalPodAutoscaler"),
+                 *v1 = kind_find("autoscaling", "v1", "HorizontalPodAutoscaler");
+    const versioned_step_t steps[] = {
+        {v1,
+         {"a", true, "{'spec':{'minReplicas':2,'maxReplicas':5}}",
+          "a Apply {'f:spec':{'f:maxReplicas':{},'f:minReplicas':{}}}"}},
+        {v2,
+         {"a", true, "{'spec':{'maxReplicas':6}}", "a Apply {'f:spec':{'f:maxReplicas':{}}}",
+          "'name':''},'maxReplicas':6"}},
+        {v2,
+         {"a", true, "{'spec':{'maxReplicas':6}}", "a Apply {'f:spec':{'f:maxReplicas':{}}}",
+          "'operation':'Apply','apiVersion':'autoscaling/v2'"}},
+    };
+    tell_in_versions(steps, LENGTH_OF(steps));
+}
+
+Test(managed, keeps_what_another_manager_owns_under_another_name)
+{
+#define B "b Apply {'f:spec':{'f:targetCPUUtilizationPercentage':{}}}"
+    const kind_t *v2 = kind_find("autoscaling", "v2", "HorizontalPodAutoscaler"),
+                 *v1 = kind_find("autoscaling", "v1", "HorizontalPodAutoscaler");
+    const versioned_step_t steps[] = {
+        {v2, {"a", true, "{'spec':{" CPU_60 "}}", "a Apply {'f:spec':{'f:metrics':{}}}"}},
+        {v1,
+         {"b", true, "{'spec':{'targetCPUUtilizationPercentage':60}}",
+          B "; a Apply {'f:spec':{'f:metrics':{}}}"}},
+        {v2, {"a", true, "{}", B, "'averageUtilization':60"}},
+    };
+    tell_in_versions(steps, LENGTH_OF(steps));
+#undef B
+}
+
+Test(managed, joins_the_entries_that_earlier_releases_kept_for_each_version)
+{
+#define ENTRY(version, key)                                                                  \
+    "{'manager':'a','operation':'Apply','apiVersion':'" version "','fieldsType':'FieldsV1'," \
+    "'fieldsV1':{'f:data':{'f:" key "':{}}}}"
+    static const managed_step_t steps[] = {
+        {"", false,
+         "{'data':{'x':'1','y':'1'},'metadata':{'managedFields':[" ENTRY("v0", "x") "," ENTRY(
+             "v1", "y") "]}}",
+         "a Apply {'f:data':{'f:x':{}}}; a Apply {'f:data':{'f:y':{}}}"},
+        {"a", true, "{'data':{'z':'1'}}", "a Apply {'f:data':{'f:z':{}}}", "'data':{'z':'1'}"},
+    };
+    TELL(&configmap_kind, steps);
+#undef ENTRY
+}
+
+static void make_widget(arena_t *a, const char *map_type, custom_kind_t *ret_kind) {
+    Api__Kind d = API__KIND__INIT;
+    d.group = "example.com";
+    d.version = "v1";
+    d.kind = "Widget";
+    d.plural = "widgets";
+    d.schema =
+        json_printf(a,
+                    "{'type':'object','properties':{'m':{'type':'object',"
+                    "'additionalProperties':{'type':'string'},'x-kubernetes-map-type':'%s'}}}",
+                    map_type);
+    why_t why = {0};
+    cr_assert_eq(custom_kind(a, &d, ret_kind, &why), ERR_OK, "%s", why.text);
+}
+
+Test(managed, follows_a_map_that_becomes_atomic_and_granular_again)
+{
+    arena_t a = {0};
+    custom_kind_t granular, atomic;
+    make_widget(&a, "granular", &granular);
+    make_widget(&a, "atomic", &atomic);
+    const versioned_step_t steps[] = {
+        {&granular.row, {"a", true, "{'m':{'x':'1'}}", "a Apply {'f:m':{'f:x':{}}}"}},
+        {&atomic.row,
+         {"b", true, "{'m':{'y':'1'}}", "Apply failed with 1 conflict: conflict with 'a': .m"}},
+        {&atomic.row, {"u", false, "{'m':{'y':'1'}}", "u Update {'f:m':{}}"}},
+        {&atomic.row, {"b!", true, "{'m':{'z':'1'}}", "b Apply {'f:m':{}}", "'m':{'z':'1'}"}},
+        {&granular.row, {"b", true, "{}", "", "'kind':'Widget','metadata'"}},
+    };
+    tell_in_versions(steps, LENGTH_OF(steps));
+    custom_kind_done(&granular);
+    custom_kind_done(&atomic);
+    arena_done(&a);
+}
+
+Test(managed, names_the_managers_of_a_conflict_in_the_order_of_their_names)
+{
+    static const managed_step_t steps[] = {
+        {"z", true, "{'data':{'x':'1'}}", "z Apply {'f:data':{'f:x':{}}}"},
+        {"u", false, "{'data':{'y':'1'}}",
+         "z Apply {'f:data':{'f:x':{}}}; u Update {'f:data':{'f:y':{}}}"},
+        {"a", true, "{'data':{'x':'2','y':'2'}}",
+         "Apply failed with 2 conflicts: conflicts with 'u' using v1:\n- .data.y\n"
+         "conflicts with 'z':\n- .data.x"},
+    };
+    TELL(&configmap_kind, steps);
 }
 
 Test(managed, finds_changes_without_changing_the_objects)
