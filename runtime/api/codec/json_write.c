@@ -94,8 +94,8 @@ static void write_text(json_writer_t *w, bytes_t text) {
     json_write_string(w->out, text.len ? (const char *)text.at : "", text.len);
 }
 
-static void write_value(json_writer_t *w, field_t *f, const api_type_t *type,
-                        const packed_field_t *value) {
+static inline void write_value(json_writer_t *w, field_t *f, const api_type_t *type,
+                               const packed_field_t *value) {
     double real;
     switch (f->type) {
     case PROTOBUF_C_TYPE_STRING: write_text(w, value->payload); break;
@@ -288,10 +288,11 @@ static void write_name(text_t *out, const api_field_t *row, bool first) {
     to[len + 1] = ':';
 }
 
-static void write_field(json_writer_t *w, const api_field_t *row, const found_fields_t *holder) {
+static void write_field(json_writer_t *w, const api_field_t *row, const found_fields_t *holder,
+                        bool has_value) {
     field_t *f = &holder->descriptor->fields[row->at];
-    const api_type_t *type = api_type_at(row->type);
-    if (!is_set(holder, row))
+    const api_type_t *type = row->type < 0 ? NULL : api_type_at(row->type);
+    if (!has_value)
         write_empty(w, row, f, type);
     else if (row->flags & API_MAP)
         write_map(w, holder, row->at, type);
@@ -321,11 +322,13 @@ static bool write_fields(json_writer_t *w, const api_type_t *type, bytes_t packe
             unsigned at = row->via[0] - 1u;
             first = write_fields(w, api_type_of(type->descriptor->fields[at].descriptor),
                                  field_at(&found, at)->payload, first);
-        } else if (is_set(&found, row) || row->flags & API_EMITTED) {
-            write_name(w->out, row, first);
-            write_field(w, row, &found);
-            first = false;
+            continue;
         }
+        bool has_value = is_set(&found, row);
+        if (!has_value && !(row->flags & API_EMITTED)) continue;
+        write_name(w->out, row, first);
+        write_field(w, row, &found, has_value);
+        first = false;
     }
     return first;
 }

@@ -10,6 +10,11 @@ enum {
 
 static inline bool take_varint(bytes_t *from, uint64_t *ret) {
     if (!from->len) return false;
+    if (*from->at < 0x80) { // as most tags and lengths
+        *ret = *from->at++;
+        from->len--;
+        return true;
+    }
     const uint8_t *end = from->at + from->len;
     bool is_read = varint_take(&from->at, end, ret);
     from->len = (size_t)(end - from->at);
