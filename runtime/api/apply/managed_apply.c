@@ -48,7 +48,7 @@ typedef struct {
     const field_set_t *fields;
 } conflict_t;
 
-// Kubernetes' order in the message. Of the subresources the object itself comes last.
+// Kubernetes' order in the message. Subresources come before the object itself.
 static int conflict_order(const void *a, const void *b) {
     const manager_t *x = ((const conflict_t *)a)->manager, *y = ((const conflict_t *)b)->manager;
     int order = strcmp(x->name, y->name);

@@ -30,7 +30,7 @@ manager_t *managers_add(managers_t *m, manager_t one);
 // Returns true if both entries belong to one manager.
 bool manager_is(const manager_t *a, const manager_t *b);
 manager_t *managers_find(const managers_t *m, const manager_t *wanted);
-// A definition may have made a list or map atomic. Who owned a part of it gets all of it.
+// A definition may have made a list or map atomic. A manager of a part gets all of it.
 void managers_fit_schema(const field_writer_t *w, managers_t *m);
 size_t managers_count(const managers_t *m);
 // What a write made of `old` (NULL: of nothing), for managers_take. `diff`: in the writer's

@@ -305,17 +305,19 @@ static void read_bytes(read_t *r, ProtobufCBinaryData *to, const node_t *node, c
         type_error(r, node, path, owner, "[]uint8");
         return;
     }
-    uint8_t *bytes = arena_take(r->arena, node->text_len);
+    uint8_t *bytes = arena_take(r->arena, node->text_len + 1);
     if (!bytes) {
         r->no_memory = true;
         return;
     }
     size_t len;
-    if (base64_parse(node->text, node->text_len, bytes, &len))
+    if (base64_parse(node->text, node->text_len, bytes, &len)) {
         value_error(r, node, path,
                     arena_printf(r->arena, "illegal base64 data at input byte %zu", len));
-    else
-        *to = (ProtobufCBinaryData){len, bytes};
+        return;
+    }
+    bytes[len] = 0;
+    *to = (ProtobufCBinaryData){len, bytes};
 }
 
 static void read_number(read_t *r, field_t *f, void *to, const node_t *node, const path_t *path,

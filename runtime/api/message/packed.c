@@ -10,7 +10,7 @@ enum {
 
 static inline bool take_varint(bytes_t *from, uint64_t *ret) {
     if (!from->len) return false;
-    if (*from->at < 0x80) { // as most tags and lengths
+    if (*from->at < 0x80) { // most tags and lengths have one byte
         *ret = *from->at++;
         from->len--;
         return true;
