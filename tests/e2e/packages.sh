@@ -29,4 +29,6 @@ sed -i /^troupe:/d etc/group etc/gshadow
 rm -f usr/sbin/policy-rc.d
 rm -rf debs; cp -r $2 debs"
 }
-on_machine() { inside env PATH=/usr/sbin:/usr/bin DEBIAN_FRONTEND=noninteractive sh -c "$*"; }
+# The machine is a copy of this one, so the caller's PATH might find a build in place of the packages.
+inside() { nsenter -t "${INIT_PID[$BOOTED]}" -a --wd env PATH=/usr/sbin:/usr/bin:/sbin:/bin "$@"; }
+on_machine() { inside env DEBIAN_FRONTEND=noninteractive sh -c "$*"; }
