@@ -136,10 +136,11 @@ ctl delete pod web > /dev/null
 check "the links go with the pod, and one of another program stays" until_true 30 is foreign.log ls "$LINKS"
 
 # ---- limits
-from_lan python3 -c 'import socket, sys
+from_lan python3 -c 'import os, socket, sys, time
+parent = os.getppid()
 held = [socket.create_connection((sys.argv[1], 10250)) for _ in range(300)]
 print(flush=True)
-sys.stdin.read()' "${IP_OF[w1]}" > "$WORK/held" <&"$SILENCE" & JOBS+=($!)
+while os.getppid() == parent: time.sleep(0.2)' "${IP_OF[w1]}" > "$WORK/held" & JOBS+=($!)
 await 60 test -s "$WORK/held"
 check_text "300 idle connections keep no client out" '^200$' "$(as metrics code "$W1/metrics")"
 check_text "and few of them stay open" '^[0-6]?[0-9]$' "$(on w1 ss -Htn state established 'sport = :10250' | wc -l)"
