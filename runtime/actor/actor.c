@@ -537,7 +537,7 @@ static void on_outcome(stage_t *s, actor_t *a, ask_t *ask, const envelope_t *env
     err_t err = ERR_OK;
     if (actor_call_row(s, a, env, tag, 0, &err)) return;
     if (is_failure(env) && err != ERR_MALFORMED) { // no such row
-        if (is_stream) stream_refused(s, a, env, tag);
+        if (is_stream) stream_on_failure(s, a, env, tag);
         return;
     }
     char *why = str_printf("%s takes no %s from %s: %s", a->name->text, envelope_type(env),

@@ -236,8 +236,8 @@ uint64_t ask_key(const char *asker, uint64_t incarnation, uint64_t ask_id);
 // ---- stream.c ----------------------------------------------------------------------------------
 bool stream_is_there(const actor_t *a, const name_t *opener, uint64_t incarnation, uint64_t ask_id);
 void stream_on_answer(stage_t *s, actor_t *a, ask_t *ask, const envelope_t *env);
-// The opening failed and there is no Failure row: the StreamEnd row hears of it.
-void stream_refused(stage_t *s, actor_t *a, const envelope_t *failure, uint64_t tag);
+// Passes a Failure to the StreamEnd row: the stream was accepted, or there is no Failure row.
+void stream_on_failure(stage_t *s, actor_t *a, const envelope_t *failure, uint64_t tag);
 void stream_call_end_row(stage_t *s, actor_t *a, const envelope_t *like, uint64_t tag, err_t err,
                          const char *why);
 void stream_on_push(stage_t *s, actor_t *a, const envelope_t *env);

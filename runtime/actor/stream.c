@@ -350,23 +350,28 @@ void stream_call_end_row(stage_t *s, actor_t *a, const envelope_t *like, uint64_
     call_kits_row(s, a, like, tag, 0, &end.base);
 }
 
-void stream_refused(stage_t *s, actor_t *a, const envelope_t *env, uint64_t tag) {
+void stream_on_failure(stage_t *s, actor_t *a, const envelope_t *env, uint64_t tag) {
     const Actor__Failure *failure = actor_unpack_kits(a, env);
-    if (failure)
-        stream_call_end_row(s, a, env, tag, failure->err, failure->why);
-    else
+    if (!failure) {
         stream_call_end_row(s, a, env, tag, ERR_MALFORMED, "the refusal cannot be read");
+        return;
+    }
+    Actor__StreamEnd end = {PROTOBUF_C_MESSAGE_INIT(&actor__stream_end__descriptor)};
+    end.err = failure->err;
+    end.why = failure->why;
+    end.status = failure->status;
+    call_kits_row(s, a, env, tag, 0, &end.base);
 }
 
 // The stream is over: its end, as the server or we ourselves say it, reaches the StreamEnd row.
+// Our own is a Failure if the server died while its acceptance was still in the mailbox.
 static void on_end(stage_t *s, actor_t *a, uint64_t ask_id, const envelope_t *env) {
     uint64_t tag = ((ask_t *)imap_get(&a->desk->asks, ask_id))->tag;
     actor_forget(a, ask_id);
     err_t err = ERR_OK;
-    if (actor_call_row(s, a, env, tag, 0, &err)) return;
     if (env->type == &actor__failure__descriptor)
-        stream_refused(s, a, env, tag);
-    else if (err == ERR_MALFORMED)
+        stream_on_failure(s, a, env, tag);
+    else if (!actor_call_row(s, a, env, tag, 0, &err) && err == ERR_MALFORMED)
         stream_call_end_row(s, a, env, tag, err, "the end of the stream cannot be read");
 }
 

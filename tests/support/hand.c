@@ -232,6 +232,7 @@ bool hand_reaches(hand_t *h, const char *to) {
 typedef struct {
     uint64_t stream;
     int64_t left, sent;
+    bool stays_open;
 } echo_t;
 
 static void echo_on_chunk(actor_t *me, const message_t *msg, const void *body) {
@@ -254,7 +255,7 @@ static void pour(actor_t *me) {
         if (!actor_stream_send(me, self->stream, &chunk.base)) return;
         self->sent++, self->left--;
     }
-    if (self->left == 0 && self->stream) {
+    if (self->stream && !self->stays_open) {
         actor_stream_end(me, self->stream, ERR_OK, "");
         self->stream = 0;
     }
@@ -264,7 +265,8 @@ static void echo_on_logs(actor_t *me, const message_t *msg, const void *body) {
     const Api__PodLogs *logs = body;
     self->stream = actor_stream_accept(me, msg, 0);
     self->sent = 0;
-    self->left = logs->tail_lines;
+    self->stays_open = logs->tail_lines < 0;
+    self->left = self->stays_open ? 1 : logs->tail_lines;
     pour(me);
 }
 static void echo_on_credit(actor_t *me, const message_t *msg, const void *body) { pour(me); }

@@ -44,5 +44,6 @@ const heard_t *hand_heard(hand_t *h, size_t n);
 void hand_forget(hand_t *h); // what was heard
 
 // "echo/NAME": answers a LogChunk with itself (its text followed by " by NAME for PRINCIPAL"), and
-// a PodLogs (opened as a stream) with tail_lines chunks, then the end; below 0: it stays open.
+// a PodLogs (opened as a stream) with tail_lines chunks, then the end. Below 0 it sends one chunk
+// and stays open. Only a chunk shows that the stream is accepted: a reply may overtake that news.
 extern const actor_def_t echo_actor;

@@ -616,6 +616,44 @@ Test(stream, the_death_of_one_side_reaches_the_other)
     ASSERT_NO_LEAKS();
 }
 
+// A sink that the test can pause, and that has a Failure row.
+static actor_t *slow_sink;
+static err_t slow_sink_start(actor_t *me, const void *args, why_t *why) {
+    slow_sink = me;
+    return sink_start(me, args, why);
+}
+static void slow_sink_failure(actor_t *me, const message_t *msg, const void *body) {
+    cr_expect_fail("the Failure row was called: %s", ((const Actor__Failure *)body)->why);
+}
+static const handler_t slow_sink_rows[] = {
+    {&actor__trace_query__descriptor, sink_chunk},
+    {&actor__stream_end__descriptor, sink_end},
+    {&actor__failure__descriptor, slow_sink_failure},
+    {0},
+};
+static const actor_def_t slow_sink_actor = {"sink", sizeof(sink_t), slow_sink_start,
+                                            slow_sink_rows};
+
+Test(stream, ends_in_the_end_row_if_its_server_dies_while_the_acceptance_is_in_the_mailbox)
+{
+    for (uint64_t chunks = 0; chunks <= 2; chunks += 2) {
+        stream_args_t args = {.count = chunks, .window = 8, .hold = true};
+        world_t w = {.sim = sim_new(1)};
+        cr_assert_eq(sim_spawn(w.sim, "h1", "p1", &source_actor, "s", &args, NULL), ERR_OK);
+        cr_assert_eq(sim_spawn(w.sim, "h2", "p2", &slow_sink_actor, "k", &args, NULL), ERR_OK);
+        stage_pause(actor_stage(slow_sink), slow_sink, true);
+        sim_run_for(w.sim, 100);
+        sim_kill(w.sim, "source/s", "chaos");
+        sim_run_for(w.sim, 100);
+        stage_pause(actor_stage(slow_sink), slow_sink, false);
+        cr_expect_eq(ask_number(&w, "sink/k", 0), chunks);
+        cr_expect_eq(ask_number(&w, "sink/k", 1), 1);
+        cr_expect_eq(ask_number(&w, "sink/k", 2), ERR_UNAVAILABLE);
+        world_done(&w);
+    }
+    ASSERT_NO_LEAKS();
+}
+
 // A server of streams whose refusal, or whose end, cannot be unpacked.
 static void garbler_open(actor_t *me, const message_t *msg, const void *body) {
     if (!msg->stream_window) return;

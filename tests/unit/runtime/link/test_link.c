@@ -190,10 +190,11 @@ Test(link, a_stream_flows_longer_than_its_window)
     // Its server's process ends: the stream does, too, at once.
     hand_forget(&p.hand);
     hand_open(&p.hand, "echo", -1, 6);
+    ASSERT_HEARD(&p.hand, 0, "LogChunk", "");
     hand_ask(&p.hand, "echo", "still there", 0, 7);
-    ASSERT_HEARD(&p.hand, 0, "LogChunk", "still there by of-a for part");
+    ASSERT_HEARD(&p.hand, 1, "LogChunk", "still there by of-a for part");
     end(&p.a);
-    last = hand_heard(&p.hand, 1);
+    last = hand_heard(&p.hand, 2);
     cr_assert_not_null(last);
     cr_assert_str_eq(last->type, "StreamEnd");
     cr_assert_eq(last->err, ERR_UNAVAILABLE);
@@ -362,14 +363,15 @@ Test(link, over_tcp_a_key_that_is_removed_loses_its_connection)
     cr_assert_eq(connect_tcp(b, folder, endpoint, "node-1", "master"), ERR_OK);
     cr_assert(hand_reaches(&node, "echo"));
     hand_open(&node, "echo", -1, 1);
+    ASSERT_HEARD(&node, 0, "LogChunk", "");
     hand_ask(&node, "echo", "x", 0, 2);
-    ASSERT_HEARD(&node, 0, "LogChunk", "x by of-a for node-1");
+    ASSERT_HEARD(&node, 1, "LogChunk", "x by of-a for node-1");
     cr_assert_eq(unlink(file), 0);
-    const heard_t *heard = hand_heard(&node, 1);
+    const heard_t *heard = hand_heard(&node, 2);
     cr_assert_not_null(heard, "the stream is still open");
     cr_assert_str_eq(heard->type, "StreamEnd");
     hand_ask(&node, "echo", "x", 0, 3);
-    heard = hand_heard(&node, 2);
+    heard = hand_heard(&node, 3);
     cr_assert(heard && heard->err != ERR_OK);
     end(&b), end(&a);
     hand_done(&node);
