@@ -278,8 +278,8 @@ static void prune(arena_t *arena, const schema_t *s, node_t *live, const field_s
 
 // Does the value go with all that is in it? A struct does, since its other fields were filled in
 // for those that the manager wanted. Maps, lists and the fields of the object itself lose only what
-// was the manager's: Troupe's own actors write there, too, and are no managers. In
-// the content of custom objects they write only the replicas, so all of that goes whole.
+// was the manager's: Troupe's own actors write there, too, and are no managers. In the content of
+// custom objects they write only the replicas, so all of that goes whole.
 static bool goes_whole(const schema_t *s, const node_t *value, bool of_object) {
     return s->open || place_is_leaf(s, value) || !value->first ||
            (s->form == SCHEMA_STRUCT && !of_object);

@@ -5,6 +5,7 @@
 #include "runtime/api/tree/node.h"
 #include "support/api_rig.h"
 #include "support/leaks.h"
+#include "troupe/apply.pb-c.h"
 #include "troupe/webhook.pb-c.h"
 
 #define BOXES "boxes.example.com"
@@ -132,6 +133,20 @@ static void store_v2(boxes_t *b) {
 #define BOX_V2(name, width) \
     "{apiVersion: " V2 ", kind: Box, metadata: {name: " name "}, spec: {width: " width "}}"
 
+static const char *apply_box(boxes_t *b, const char *manager, const char *version,
+                             const char *spec) {
+    char *json = arena_printf(&b->rig->arena,
+                              "{\"apiVersion\":\"%s\",\"kind\":\"Box\","
+                              "\"metadata\":{\"name\":\"a\"},\"spec\":%s}",
+                              version, spec);
+    Api__Resource resource = rig_resource(b->rig, version, "Box", "default", "a");
+    Apply__Manifest manifest = APPLY__MANIFEST__INIT;
+    manifest.resource = &resource;
+    manifest.field_manager = manager;
+    manifest.json = (ProtobufCBinaryData){strlen(json), (uint8_t *)json};
+    return rig_ask(b->rig, &manifest.base);
+}
+
 // ---- tests --------------------------------------------------------------------------------------
 Test(conversion, one_object_is_read_and_written_in_every_version)
 {
@@ -219,5 +234,19 @@ Test(conversion, a_webhook_that_fails_leaves_the_stored_version)
                      "conversion webhook for example.com/v2, Kind=Box failed: no idea");
     cr_expect_str_eq(rig_get(b.rig, V1, "Box", "default", "a"), "UNCHANGED");
     cr_expect_str_eq(rig_list(b.rig, V1, "Box", &(Api__List)API__LIST__INIT), "a");
+    boxes_end(&b);
+}
+
+// A documented limit: Kubernetes converts the fields of each manager through the webhook.
+Test(conversion, apply_compares_the_fields_of_two_versions_by_name)
+{
+    boxes_t b;
+    boxes_begin(&b, "/ok");
+    cr_expect_str_eq(apply_box(&b, "first", V1, "{\"size\":3}"), "CREATED");
+    cr_expect(strstr(apply_box(&b, "second", V1, "{\"size\":4}"), "conflict with \"first\""));
+    cr_expect_str_eq(apply_box(&b, "second", V2, "{\"width\":4}"), "CONFIGURED");
+    cr_expect_str_eq(rig_field(b.rig, "spec.width"), "4");
+    cr_expect_str_eq(apply_box(&b, "second", V1, "{}"), "CONFIGURED");
+    cr_expect_str_eq(rig_field(b.rig, "spec.size"), "4");
     boxes_end(&b);
 }

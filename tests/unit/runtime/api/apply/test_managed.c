@@ -432,6 +432,23 @@ Test(managed, follows_a_map_that_becomes_atomic_and_granular_again)
     arena_done(&a);
 }
 
+// A documented limit: in Kubernetes the autoscaler is a manager, so its field would stay.
+Test(managed, drops_a_custom_field_with_what_an_actor_wrote_into_it)
+{
+    static const managed_step_t steps[] = {
+        {"a", true, "{'m':{'x':'1'}}", "a Apply {'f:m':{'f:x':{}}}"},
+        {"", false, "{'m':{'y':'1'}}", "a Apply {'f:m':{'f:x':{}}}"},
+        {"a", true, "{'m':{'z':'1'}}", "a Apply {'f:m':{'f:z':{}}}", "'m':{'y':'1','z':'1'}"},
+        {"a", true, "{}", "", "'kind':'Widget','metadata'"},
+    };
+    arena_t a = {0};
+    custom_kind_t widget;
+    make_widget(&a, "granular", &widget);
+    TELL(&widget.row, steps);
+    custom_kind_done(&widget);
+    arena_done(&a);
+}
+
 Test(managed, names_the_managers_of_a_conflict_in_the_order_of_their_names)
 {
     static const managed_step_t steps[] = {
