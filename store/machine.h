@@ -18,8 +18,7 @@ typedef struct {
     ProtobufCMessage *reply; // ERR_OK: to whoever asked; NULL: nobody could ask for this
 } machine_result_t;
 
-// Apply one entry, whole or not at all. An error returned (not in the result) is the disk's, or
-// ERR_CORRUPT: bytes that nobody could have proposed; the member must stop. The result may point into
-// `data`.
+// Applies one entry, whole or not at all. The result may point into `data`. A returned error means
+// that the member must stop: the disk has failed, or the entry is invalid (ERR_CORRUPT).
 err_t machine_apply(mvcc_t *mvcc, arena_t *arena, uint64_t index, uint64_t term, uint8_t kind,
                     bytes_t data, machine_result_t *ret_result, why_t *why) MUST_USE;
