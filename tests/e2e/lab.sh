@@ -50,6 +50,10 @@ check_empty() { # WHAT COMMAND…: it succeeds, and prints nothing but errors
     local what=$1 out; shift
     if out=$("$@" 2> "$WORK/errors") && [ -z "$out" ]; then ok "$what"; else not_ok "$what"; cat - "$WORK/errors" <<< "$out" | sed 's/^/#   /' | tail -n 20; fi
 }
+prints_no_line() { # REGEX COMMAND…: it succeeds, and no line of its output matches; prints those that do
+    local out
+    out=$("${@:2}") && ! grep -E -- "$1" <<< "$out"
+}
 limit_ms() { echo $(($1 > PATIENCE_S * 1000 ? $1 : PATIENCE_S * 1000)); } # MS: this limit on the wall clock, in this run
 limit_s() { echo $(($1 > PATIENCE_S ? $1 : PATIENCE_S)); }              # SECONDS: the same, for a request that must succeed
 check_time() { # WHAT TOOK-MS LIMIT-MS; an empty TOOK-MS means that it never happened
@@ -74,7 +78,8 @@ lab_new() {
     [ "$(id -u)" -eq 0 ] || { skip "$0" "needs root"; exit 0; }
     trap lab_done EXIT
     trap 'exit 130' INT TERM
-    ip netns add "$LAB-lan" && ip -n "$LAB-lan" link add br0 type bridge && ip -n "$LAB-lan" link set br0 up
+    # A bridge without a MAC of its own takes the lowest of its ports. If that changes, hosts lose their gateway for up to a minute.
+    ip netns add "$LAB-lan" && ip -n "$LAB-lan" link add br0 address 02:00:00:00:00:fe type bridge && ip -n "$LAB-lan" link set br0 up
     ip -n "$LAB-lan" addr add "$NET.1/24" dev br0
     ip -n "$LAB-lan" link set lo up
     printf 'nameserver %s.1\n' "$NET" > "$WORK/resolv.conf" # see dns_server.py; without it there are no names

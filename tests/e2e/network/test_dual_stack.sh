@@ -95,5 +95,5 @@ ctl delete service more > /dev/null
 
 troupe w2 down --run-dir "$WORK/w2/run" > /dev/null
 check "a node is reset" troupe w2 reset --yes --data "$WORK/w2/data" --run-dir "$WORK/w2/run" --cgroup-root "/$LAB-w2" --node w2
-check_text "it has no IPv6 rule or route left" '^0$' "$(on w2 sh -c 'ip6tables-save; nft list tables; ip -6 route' | grep -cE 'KUBE-|CNI-|troupe|fd00')"
+check "it has no IPv6 rule or route left" prints_no_line 'KUBE-|CNI-|troupe|fd00' on w2 sh -ec 'ip6tables-save; nft list tables; ip -6 route'
 check "the further range goes after its service" ctl wait --for=delete servicecidr/more --timeout=40s

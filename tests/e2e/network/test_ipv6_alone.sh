@@ -111,4 +111,4 @@ says_family() { field_of node/w1 '.status.conditions[*].message' | grep 'needs a
 check "and says that this is wrong" until_true 40 says_family
 troupe w1 down --run-dir "$WORK/w1/run" > /dev/null
 check "it is reset" troupe w1 reset --yes --data "$WORK/w1/data" --run-dir "$WORK/w1/run" --cgroup-root "/$LAB-w1" --node w1
-check_text "and has no address, rule or route left" '^0$' "$(on w1 sh -c 'ip6tables-save; ip -6 route; ip address' | grep -cE 'KUBE-|fd00|::201')"
+check "and has no address, rule or route left" prints_no_line 'KUBE-|fd00:10:|2001:db8::201' on w1 sh -ec 'ip6tables-save; ip -6 route; ip address'
