@@ -440,7 +440,7 @@ static const actor_def_t source_actor = {"source", sizeof(source_t) + sizeof(voi
 
 typedef struct {
     const stream_args_t *args;
-    uint64_t ask, seen, ends, to_push, pushed;
+    uint64_t ask, seen, ends, to_push, pushed, status_len;
     int32_t err;
 } sink_t;
 static void sink_open(actor_t *me) {
@@ -459,7 +459,8 @@ static err_t sink_start(actor_t *me, const void *args, why_t *why) {
 static void sink_chunk(actor_t *me, const message_t *msg, const void *body) {
     sink_t *self = actor_state(me);
     if (!msg->stream_seq) { // a question of the test
-        uint64_t values[] = {self->seen, self->ends, (uint64_t)self->err, self->pushed};
+        uint64_t values[] = {self->seen, self->ends, (uint64_t)self->err, self->pushed,
+                             self->status_len};
         Actor__TraceQuery reply = number(values[((const Actor__TraceQuery *)body)->trace_id]);
         actor_reply(me, msg, &reply.base);
         return;
@@ -474,6 +475,7 @@ static void sink_end(actor_t *me, const message_t *msg, const void *body) {
     cr_assert_eq(msg->tag, 7);
     self->ends++;
     self->err = ((const Actor__StreamEnd *)body)->err;
+    self->status_len = ((const Actor__StreamEnd *)body)->status.len;
 }
 static void sink_settle(actor_t *me) {
     sink_t *self = actor_state(me);
@@ -651,6 +653,25 @@ Test(stream, ends_in_the_end_row_if_its_server_dies_while_the_acceptance_is_in_t
         cr_expect_eq(ask_number(&w, "sink/k", 2), ERR_UNAVAILABLE);
         world_done(&w);
     }
+    ASSERT_NO_LEAKS();
+}
+
+static void refuser_open(actor_t *me, const message_t *msg, const void *body) {
+    if (msg->stream_window) actor_fail_status(me, msg, ERR_FORBIDDEN, "no", bytes_of_str("status"));
+}
+
+Test(stream, without_a_failure_row_a_refusal_reaches_the_end_row_with_its_status)
+{
+    static const handler_t rows[] = {{&actor__trace_query__descriptor, refuser_open}, {0}};
+    static const actor_def_t refuser_actor = {"source", 0, .handlers = rows};
+    stream_args_t args = {.window = 8};
+    world_t w = {.sim = sim_new(1)};
+    cr_assert_eq(sim_spawn(w.sim, "h1", "p1", &refuser_actor, "s", NULL, NULL), ERR_OK);
+    cr_assert_eq(sim_spawn(w.sim, "h2", "p2", &sink_actor, "k", &args, NULL), ERR_OK);
+    sim_run_for(w.sim, 100);
+    cr_expect_eq(ask_number(&w, "sink/k", 2), ERR_FORBIDDEN);
+    cr_expect_eq(ask_number(&w, "sink/k", 4), strlen("status"));
+    world_done(&w);
     ASSERT_NO_LEAKS();
 }
 
