@@ -81,9 +81,9 @@ condition() { ctl get node "$1" -o jsonpath="{.status.conditions[?(@.type==\"$2\
 has_condition() { condition "$1" "$2" | grep -E -- "$3"; } # NODE TYPE REGEX
 lacks_condition() { local text; text=$(condition "$1" "$2") && [ -z "$text" ]; }
 has_no_tunnel() { # HOST…
-    local h state
+    local h
     for h; do
-        state=$(on "$h" sh -c 'ip link; ip route; nft list tables') && ! grep -E 'troupe-(vxlan|wg|tunnel)|unreachable' <<< "$state" || return 1
+        prints_no_line 'troupe-(vxlan|wg|tunnel)|unreachable' on "$h" sh -c 'ip link; ip route; nft list tables' || return 1
     done
 }
-has_no_offer() { local nodes; nodes=$(ctl get nodes -o yaml) && ! grep ' troupe.io/tunnel:' <<< "$nodes"; }
+has_no_offer() { prints_no_line ' troupe.io/tunnel:' ctl get nodes -o yaml; }

@@ -9,7 +9,6 @@ variable() { sed -n "s/^export $2=//p" "$1.out"; }                              
 at() { user env TROUPE_SOCKET="$(variable "$cluster" TROUPE_SOCKET)" "$@"; }                                         # COMMAND…
 ctl() { at troupectl "$@"; }
 shows() { local wanted=$1; shift; "$@" 2>&1 | tee /dev/stderr | grep -cE -- "$wanted"; }                             # REGEX COMMAND…
-lacks() { local out wanted=$1; shift; out=$("$@") && ! grep -E -- "$wanted" <<< "$out"; }                            # REGEX COMMAND…
 soon() { local what=$1; shift; check "$what" until_true 30 "$@"; }
 https() { # PATH: with what the kubeconfig has
     local key config; config=$(variable "$cluster" KUBECONFIG)
@@ -41,7 +40,7 @@ check_empty "nothing is left" leftovers
 start a; start b
 cluster=b; ctl create namespace of-b > /dev/null
 cluster=a
-check "two clusters do not share objects" lacks of-b https /api/v1/namespaces
+check "two clusters do not share objects" prints_no_line of-b https /api/v1/namespaces
 check_text "a port in use is reported" "Address already in use" \
     "$(user troupe dev --port="$(sed -n 's/.* server: .*://p' "$(variable a KUBECONFIG)")" -- true 2>&1)"
 cat > objects.yaml << 'Y'
@@ -71,7 +70,7 @@ background follow env TROUPE_SOCKET="$(variable a TROUPE_SOCKET)" troupectl logs
 await 30 grep -q two follow.out
 ctl delete pod/talks pvc/data > /dev/null
 check_text "a log that is followed ends with its container" "^0 .* exited with code 143$" "$(exit_code follow) $(tail -n 1 follow.out)"
-soon "the volume of a deleted claim goes" lacks . ctl get pv -o name
+soon "the volume of a deleted claim goes" prints_no_line . ctl get pv -o name
 
 # ---- states ---------------------------------------------------------------------------------------------------------
 ctl create -f - <<< '{apiVersion: example.com/v1, kind: Widget, metadata: {name: w, finalizers: [example.com/stays]}}' > /dev/null
@@ -82,8 +81,8 @@ check "save" at troupe dev save saved.state
 ctl cordon node-1 > /dev/null; ctl create namespace more > /dev/null
 began=$(now_ms); check "reset" at troupe dev reset
 check_time "it is quick" $(($(now_ms) - began)) 100
-check "the new objects are gone, the node takes pods" lacks "web|work|widget|more|Disabled" ctl get -A deployments,services,jobs,crd,namespaces,nodes
-soon "and no pod is left" lacks . ctl get pods -A -o name
+check "the new objects are gone, the node takes pods" prints_no_line "web|work|widget|more|Disabled" ctl get -A deployments,services,jobs,crd,namespaces,nodes
+soon "and no pod is left" prints_no_line . ctl get pods -A -o name
 check "the service's address is free" ctl create -f - <<< "{apiVersion: v1, kind: Service, metadata: {name: other}, spec: {clusterIP: $ip, ports: [{port: 80}]}}"
 head -c 1000 saved.state > cut.state
 check_text "a damaged file changes nothing" "cut.state.* service/other" "$(at troupe dev restore cut.state 2>&1) $(ctl get service other -o name)"
@@ -123,7 +122,7 @@ check_text "a killed parent process is reported" "^1 .*was stopped" "$(exit_code
 soon "and nothing is left" is_clean
 start a; parent=$(on h1 pgrep -P "$(< a.pid)")
 on h1 kill -STOP "$parent"; on h1 kill -KILL "$(< a.pid)" "$parent"
-await 30 lacks troupe on h1 ps -e -o comm=
+await 30 prints_no_line troupe on h1 ps -e -o comm=
 user mkdir -m 700 "$WORK/tmp/troupe-dev-mine"
 user troupe dev -- true
 check_text "the next start removes the folder of a cluster that was killed whole, and no other" "^troupe-dev-mine$" "$(leftovers | tr -d '\n')"
@@ -140,7 +139,7 @@ check_empty "and ends it" leftovers
 # ---- three masters ---------------------------------------------------------------------------------------------------------
 start a --masters=3
 writes() { ctl label --overwrite --request-timeout=2s namespace default "at=$(now_ms)"; }
-is_whole() { shows "1 of 3 members may fail" at troupe status && lacks . ctl chaos list; }
+is_whole() { shows "1 of 3 members may fail" at troupe status && prints_no_line . ctl chaos list; }
 soon "three members" is_whole
 check_text "each master is a host and a process" "^master-2 master-2$" "$(ctl get actor store/master-2 -o jsonpath='{.status.host} {.status.process}')"
 ctl create configmap kept > /dev/null
@@ -194,6 +193,6 @@ ctl apply -f - > /dev/null << 'Y'
 Y
 soon "a killed node is NotReady for a while" shows NotReady ctl get node node-2
 soon "an experiment passes" shows "Completed, Passed" ctl chaos report x
-soon "all nodes are back" lacks NotReady ctl get nodes
+soon "all nodes are back" prints_no_line NotReady ctl get nodes
 signal INT a; exit_code a > /dev/null
 check_empty "nothing is left" leftovers

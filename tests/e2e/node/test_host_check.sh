@@ -19,7 +19,7 @@ switch_is() { [ "$(on m1 cat "/proc/sys/net/$1")" = "$2" ]; }
 resolves() { ctl exec client -- nslookup -timeout=2 web.default.svc.cluster.local | grep 'Address: 10\.96\.'; }
 reaches_api() { ctl exec client -- sh -c 'nc -w 2 10.96.0.1 443 < /dev/null'; }
 has_rule() { on m1 "iptables-$1-save" | grep -E -- "$2"; } # BACKEND REGEX
-lacks_rule() { local rules; rules=$(on m1 "iptables-$1-save") && ! grep -E -- "$2" <<< "$rules"; }
+lacks_rule() { prints_no_line "$2" on m1 "iptables-$1-save"; }
 has_route() { on m1 ip route show proto 84 | grep -E -- "$1"; }
 gets_page() { ctl exec client -- timeout 2 wget -q -O - http://web/ | grep Welcome; }
 
