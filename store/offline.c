@@ -2,6 +2,7 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/clock.h"
+#include "runtime/io/tree_remove.h"
 #include "store/lineage.h"
 #include "store/log/record.h"
 #include "store/machine.h"
@@ -9,10 +10,9 @@
 #include "troupe/raft.pb-c.h"
 #include <errno.h>
 #include <fcntl.h>
-#include <ftw.h>
 #include <unistd.h>
 
-enum { READ_BYTES_MAX = 1 << 20, APPLY_BYTES_MAX = 8 << 20, FOLDERS_OPEN_MAX = 8 };
+enum { READ_BYTES_MAX = 1 << 20, APPLY_BYTES_MAX = 8 << 20 };
 
 static void tell(const progress_t *progress, const char *what, uint64_t done, uint64_t of) {
     if (progress && progress->tell) progress->tell(progress->arg, what, done, of);
@@ -184,15 +184,10 @@ typedef struct {
     mvcc_t *mvcc;
 } made_t;
 
-static int remove_entry(const char *path, const struct stat *st, int type, struct FTW *at) {
-    (void)remove(path); // refuse_leftover reports what stays
-    return 0;
-}
-
 // What did not become a whole folder is taken away.
 static void remove_leftover(const char *dir) {
     CLEANUP(free_charp) char *made = str_printf("%s.new", dir);
-    (void)nftw(made, remove_entry, FOLDERS_OPEN_MAX, FTW_DEPTH | FTW_PHYS | FTW_MOUNT);
+    (void)!tree_remove(made, TREE_MOUNTS_STAY, NULL); // refuse_leftover reports what stays
 }
 
 static void made_close(made_t *m) {

@@ -151,6 +151,25 @@ Test(tidy, cores_know_no_clock_no_dice_no_log_no_socket)
     unload();
 }
 
+// nftw enters bind mounts, and a container can exchange a folder for a link between two calls.
+Test(tidy, only_tree_remove_deletes_trees)
+{
+    static const char *const walkers[] = {"FTW_MOUNT", "FTS_DP", "\"-rf\"", "rm -r"};
+    load();
+    text_t complaints = TEXT_HEAP;
+    for (size_t i = 0; i < files.len; i++) {
+        const file_t *file = &files.at[i];
+        if (below(file->path, "tests")) continue;
+        bool deletes = strstr(file->text, "nftw(") &&
+                       (strstr(file->text, "remove(path") || strstr(file->text, "unlink("));
+        for (size_t w = 0; w < LENGTH_OF(walkers); w++) deletes |= !!strstr(file->text, walkers[w]);
+        if (deletes) text_addf(&complaints, "%s\n", file->path);
+    }
+    cr_assert_eq(complaints.len, 0, "use runtime/io/tree_remove.h in:\n%s", text_str(&complaints));
+    text_done(&complaints);
+    unload();
+}
+
 // ---- nothing dead, nothing unhandled -----------------------------------------------------------
 
 static map_t included_somewhere;

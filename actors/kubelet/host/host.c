@@ -308,11 +308,8 @@ static bool is_of_same_data(const char *path, const char *trash) {
 }
 
 void host_remove_folder(const char *path) {
-    removal_t here;
-    removal_init(&here, path);
-    while (removal_step(&here, INT64_MAX / 2)) {}
-    removal_done(&here);
-    if (remove(path) && errno != ENOENT) log_warn("host", "%s stays: %s", path, strerror(errno));
+    why_t why;
+    if (tree_remove(path, TREE_MOUNTS_DETACH, &why)) log_warn("host", "%s", why.text);
 }
 
 bool host_remove(const Node__HostRemove *wanted, removal_t *later, pid_t mounts_of) {

@@ -98,8 +98,17 @@ static bool is_at_or_below(const char *path, const char *folder) {
     return !strncmp(path, folder, len) && (!path[len] || path[len] == '/');
 }
 
+// Returns the path as mountinfo has it. Its last part is not resolved: it may be a link that a pod
+// has made, or a mount that does not answer.
+static char *resolve_parent(const char *path) {
+    const char *name = strrchr(path, '/');
+    char *parent CLEANUP(free_charp) = str_dup_n(path, name ? (size_t)(name - path) : 0);
+    char *real CLEANUP(free_charp) = realpath(parent, NULL);
+    return real ? str_printf("%s%s", streq(real, "/") ? "" : real, name) : str_dup(path);
+}
+
 static err_t unmount_below(void *arg, why_t *why) {
-    const char *folder = arg;
+    char *folder CLEANUP(free_charp) = resolve_parent(arg);
     FILE *file = fopen("/proc/thread-self/mountinfo", "re");
     VEC(char *) points = {0};
     char *line = NULL;

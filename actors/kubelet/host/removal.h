@@ -5,24 +5,17 @@
 // Whatever is in the trash folder is to be deleted: after a restart the next process continues from
 // what it finds there.
 //
-// A sub-folder that is not empty is moved up into the trash folder. So there is no recursion, and
-// paths stay short however deep a container has nested its folders. A mount point can neither be
-// moved nor removed: it is unmounted, and what was mounted is never deleted.
+// A mount point in the trash folder is unmounted, and what was mounted is never deleted.
 #pragma once
 #include "runtime/base/text.h"
-#include "runtime/base/why.h"
-#include <dirent.h>
+#include "runtime/io/tree_remove.h"
 
 typedef struct {
-    char *trash; // path of the trash folder; owned
-    DIR *list;   // of the trash folder; NULL: not open
-    DIR *folder; // the one that is being emptied; NULL: none
-    char name[NAME_MAX + 1];
-    uint64_t number; // of the next folder that is moved
-    // Since the trash folder was last read from its start:
-    bool progress;
-    size_t refused, refused_told; // files that could not be deleted
-    int refused_errno;
+    char *trash;             // path of the trash folder; owned
+    tree_removal_t *current; // NULL: the trash folder is not being emptied
+    uint64_t number;         // of the next folder that is moved
+    bool has_grown;          // a folder was moved there since `current` began
+    bool has_warned;         // the last emptying left files
 } removal_t;
 
 // `trash` is created when it is needed; its parent must exist.

@@ -3,15 +3,15 @@
 #include "runtime/crypto/server_pair.h"
 #include "runtime/format/ip.h"
 #include "runtime/format/number.h"
+#include "runtime/io/tree_remove.h"
 #include <dirent.h>
 #include <errno.h>
-#include <ftw.h>
 #include <netinet/in.h>
 #include <signal.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { STAT_MAX_BYTES = 1024, COMMAND_MAX_BYTES = 4096, FOLDER_MAX_BYTES = 72, OPEN_FOLDERS = 4 };
+enum { STAT_MAX_BYTES = 1024, COMMAND_MAX_BYTES = 4096, FOLDER_MAX_BYTES = 72 };
 
 // ---- processes ----------------------------------------------------------------------------------
 
@@ -54,15 +54,11 @@ haproxy_processes_t haproxy_process_find(const char *folder) {
     return found;
 }
 
-static int remove_entry(const char *path, const struct stat *about, int kind, struct FTW *where) {
-    return remove(path);
-}
-
 void haproxy_process_remove(const char *folder) {
     haproxy_processes_t found = haproxy_process_find(folder);
     for (size_t i = 0; i < found.len; i++) kill(found.at[i].pid, SIGKILL);
     vec_done(&found);
-    nftw(folder, remove_entry, OPEN_FOLDERS, FTW_DEPTH | FTW_PHYS | FTW_MOUNT);
+    (void)!tree_remove(folder, TREE_MOUNTS_STAY, NULL);
 }
 
 const char *const *haproxy_process_command(arena_t *arena, const char *folder, pid_t running) {

@@ -23,7 +23,6 @@
 #include "cli/troupe/topology/lock.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/fs.h"
-#include "runtime/base/vec.h"
 #include "runtime/linux/netlink.h"
 #include "runtime/linux/nftables.h"
 #include "runtime/linux/program.h"
@@ -33,7 +32,6 @@
 #include <fcntl.h>
 #include <ftw.h>
 #include <signal.h>
-#include <sys/mount.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -66,13 +64,25 @@ static void pause_ms(int ms) {
 
 // ---- processes ---------------------------------------------------------------------------------
 
+// Compares the folders as files, because a path can be typed in several ways.
+static bool is_inside(const char *path, const char *folder) {
+    CLEANUP(free_charp) char *above = str_dup(path);
+    struct stat wanted, found;
+    if (*path != '/') return false;
+    if (stat(folder, &wanted)) return has_prefix(path, folder) && path[strlen(folder)] == '/';
+    for (char *slash; (slash = strrchr(above, '/')); *slash = 0)
+        if (!stat(above, &found) && found.st_dev == wanted.st_dev && found.st_ino == wanted.st_ino)
+            return true;
+    return false;
+}
+
 // containerd and its shims carry the path of our socket or configuration in their arguments.
 static bool is_ours(const text_t *cmdline, const reset_t *r) {
     const char *name = strrchr(text_str(cmdline), '/');
     name = name ? name + 1 : text_str(cmdline);
     if (!streq(name, "containerd") && !has_prefix(name, "containerd-shim")) return false;
     for (const char *arg = cmdline->at; arg < cmdline->at + cmdline->len; arg += strlen(arg) + 1)
-        if (has_prefix(arg, r->vars.data) || has_prefix(arg, r->vars.run)) return true;
+        if (is_inside(arg, r->vars.data) || is_inside(arg, r->vars.run)) return true;
     return false;
 }
 
@@ -160,47 +170,6 @@ static bool remove_cgroups(const reset_t *r) {
         pause_ms(TRY_AGAIN_MS); // the kernel empties a cgroup a moment after its last process
     }
     return false;
-}
-
-// ---- mounts ------------------------------------------------------------------------------------
-
-static bool is_below(const char *path, const char *folder) {
-    size_t len = strlen(folder);
-    return strncmp(path, folder, len) == 0 && path[len] == '/';
-}
-
-// A disk that the user has mounted for all volumes, or for one volume that stays.
-static bool holds_volumes(const reset_t *r, const char *point) {
-    CLEANUP(free_charp) char *volumes = str_printf("%s/" DATA_VOLUMES, r->vars.data);
-    if (!is_below(point, volumes)) return streq(point, volumes);
-    return !r->delete_volumes && !strchr(point + strlen(volumes) + 1, '/');
-}
-
-// Newest first, so that what is mounted on top goes before what carries it.
-static size_t unmount_all(const reset_t *r, size_t *ret_failed) {
-    text_t info = TEXT_HEAP;
-    VEC(char *) points = {0};
-    size_t unmounted = 0;
-    *ret_failed = 0;
-    if (!fs_read("/proc/self/mountinfo", OUTPUT_MAX_BYTES, &info, NULL)) {
-        char *rest = info.at, *line;
-        while (rest && (line = strsep(&rest, "\n"))) {
-            for (int field = 0; field < 4 && line; field++) strsep(&line, " ");
-            char *point = line ? strsep(&line, " ") : NULL;
-            if (point && (is_below(point, r->vars.data) || is_below(point, r->vars.run)) &&
-                !holds_volumes(r, point))
-                vec_push(&points, point);
-        }
-    }
-    for (size_t i = points.len; i-- > 0;) {
-        if (umount2(points.at[i], MNT_DETACH) == 0)
-            unmounted++;
-        else if (errno != EINVAL)
-            ++*ret_failed;
-    }
-    vec_done(&points);
-    text_done(&info);
-    return unmounted;
 }
 
 // ---- network -----------------------------------------------------------------------------------
@@ -324,11 +293,13 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
                        "the cluster still runs (process %d): stop it first with `troupe down`",
                        (int)pid);
     if (!is_confirmed(r)) return why_set(why, ERR_CANCELLED, "nothing was changed");
-    size_t runtimes = kill_runtime(r), failed;
+    size_t runtimes = kill_runtime(r), mounts;
     ingress_remove(r->vars.run);
     if (leaves_cluster(r)) device_sockets_reset(r->root_dir);
     bool emptied = empty_cgroups(r);
-    size_t mounts = unmount_all(r, &failed);
+    why_t mounts_why;
+    err_t mounts_err =
+        data_unmount(r->vars.data, r->vars.run, r->delete_volumes, &mounts, &mounts_why);
     mounts += mount_records_reset(r->vars.data, r->root_dir, leaves_cluster(r));
     bool removed = remove_cgroups(r);
     size_t leftovers = leftovers_remove("", r->vars.data);
@@ -339,9 +310,7 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
     if (!err && (!emptied || !removed))
         err = why_set(why, ERR_IO, "some cgroups below %s/kubepods could not be emptied",
                       or_empty(r->cgroup_root));
-    if (!err && failed)
-        err = why_set(why, ERR_IO, "%zu mounts below %s could not be taken away", failed,
-                      r->vars.data);
+    if (!err && mounts_err) err = why_set(why, mounts_err, "%s", mounts_why.text);
     if (!err && r->delete_volumes) err = data_remove_volumes(r->vars.data, why);
     size_t volumes = err ? 0 : data_count_volumes(r->vars.data);
     if (volumes)

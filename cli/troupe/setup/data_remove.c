@@ -1,29 +1,102 @@
 #include "cli/troupe/setup/data_remove.h"
 #include "cli/troupe/backup/backup_config.h"
 #include "runtime/base/text.h"
+#include "runtime/base/vec.h"
+#include "runtime/io/tree_remove.h"
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <ftw.h>
+#include <mntent.h>
+#include <sys/mount.h>
 #include <unistd.h>
 
-enum { FILES_OPEN_MAX = 32 };
+static const char *const kept_folders[] = {DATA_VOLUMES, BACKUP_FOLDER, "images"};
 
-static int remove_one(const char *path, const struct stat *st, int type, struct FTW *at) {
-    return remove(path) < 0 && errno != ENOENT ? -1 : 0;
+// Returns what follows `folder` in `path`: "" or "/…". NULL: the path lies elsewhere.
+static const char *rest_below(const char *path, const char *folder) {
+    const char *rest = folder && path && has_prefix(path, folder) ? path + strlen(folder) : NULL;
+    return rest && (!*rest || *rest == '/') ? rest : NULL;
 }
 
-static int remove_tree(const char *path) {
-    return nftw(path, remove_one, FILES_OPEN_MAX, FTW_DEPTH | FTW_PHYS | FTW_MOUNT);
+// Returns the path without links; NULL: there is no such file.
+static char *resolve(const char *folder, const char *name) {
+    CLEANUP(free_charp) char *path = str_printf("%s/%s", folder, name);
+    return realpath(path, NULL);
 }
 
+// A kept folder may be a link to another place in the data folder.
+static bool is_kept(const char *data, const char *name) {
+    CLEANUP(free_charp) char *path = resolve(data, name);
+    for (size_t i = 0; i < LENGTH_OF(kept_folders); i++) {
+        CLEANUP(free_charp) char *kept = resolve(data, kept_folders[i]);
+        if (streq(name, kept_folders[i]) || rest_below(kept, path)) return true;
+    }
+    return false;
+}
+
+// ---- mounts -------------------------------------------------------------------------------------
+typedef struct {
+    char *data, *run, *kept[LENGTH_OF(kept_folders)]; // without links; NULL: missing
+    bool deletes_volumes;
+} data_folders_t;
+
+// A disk that the user has mounted for a kept folder stays, as does that of one volume that stays.
+static bool must_unmount(const data_folders_t *f, const char *point) {
+    for (size_t i = 0; i < LENGTH_OF(f->kept); i++) {
+        if (rest_below(f->kept[i], point)) return false;
+        const char *rest = rest_below(point, f->kept[i]);
+        if (rest)
+            return streq(kept_folders[i], DATA_VOLUMES) &&
+                   (f->deletes_volumes || strchr(rest + 1, '/'));
+    }
+    return !is_empty(rest_below(point, f->data)) || !is_empty(rest_below(point, f->run));
+}
+
+// The newest mount goes first, since it may lie on an older one.
+static err_t unmount_all(const data_folders_t *f, size_t *ret_count, why_t *why) {
+    FILE *table = setmntent("/proc/self/mounts", "re");
+    if (!table) return why_errno(why, errno, "read /proc/self/mounts");
+    VEC(char *) points = {0};
+    struct mntent mount;
+    char line[2 * PATH_MAX];
+    while (getmntent_r(table, &mount, line, sizeof line))
+        if (must_unmount(f, mount.mnt_dir)) vec_push(&points, str_dup(mount.mnt_dir));
+    endmntent(table);
+    err_t err = ERR_OK;
+    for (size_t i = points.len; i-- > 0;) {
+        if (umount2(points.at[i], MNT_DETACH | UMOUNT_NOFOLLOW) == 0)
+            ++*ret_count;
+        else if (errno != EINVAL && errno != ENOENT) // it went together with another one
+            err = why_errno(why, errno, "unmount %s", points.at[i]);
+        free(points.at[i]);
+    }
+    vec_done(&points);
+    return err;
+}
+
+err_t data_unmount(const char *data, const char *run, bool deletes_volumes, size_t *ret_count,
+                   why_t *why) {
+    data_folders_t f = {.data = realpath(data, NULL),
+                        .run = realpath(run, NULL),
+                        .deletes_volumes = deletes_volumes};
+    for (size_t i = 0; i < LENGTH_OF(f.kept); i++) f.kept[i] = resolve(data, kept_folders[i]);
+    *ret_count = 0;
+    err_t err = unmount_all(&f, ret_count, why);
+    for (size_t i = 0; i < LENGTH_OF(f.kept); i++) free(f.kept[i]);
+    free(f.data);
+    free(f.run);
+    return err;
+}
+
+// ---- files --------------------------------------------------------------------------------------
 void data_remove_logs(const char *data, const char *logs) {
     DIR *dir = opendir(logs);
     for (const struct dirent *f; dir && (f = readdir(dir));) {
         const char *uid = strrchr(f->d_name, '_');
         CLEANUP(free_charp) char *pod = str_printf("%s/pods/%s", data, uid ? uid + 1 : "");
         CLEANUP(free_charp) char *path = str_printf("%s/%s", logs, f->d_name);
-        if (uid && uid[1] && access(pod, F_OK) == 0) (void)remove_tree(path);
+        if (uid && uid[1] && access(pod, F_OK) == 0)
+            (void)!tree_remove(path, TREE_MOUNTS_STAY, NULL);
     }
     if (dir) closedir(dir);
     rmdir(logs); // if it is empty now
@@ -34,13 +107,13 @@ err_t data_remove(const char *data, why_t *why) {
     if (!dir) return errno == ENOENT ? ERR_OK : why_errno(why, errno, "open %s", data);
     err_t err = ERR_OK;
     for (const struct dirent *f; !err && (f = readdir(dir));) {
-        if (streq(f->d_name, ".") || streq(f->d_name, "..") || streq(f->d_name, "images")) continue;
+        if (streq(f->d_name, ".") || streq(f->d_name, "..")) continue;
         if (streq(f->d_name, DATA_VOLUMES) || streq(f->d_name, BACKUP_FOLDER)) {
             (void)unlinkat(dirfd(dir), f->d_name, AT_REMOVEDIR); // if it is empty
             continue;
         }
         CLEANUP(free_charp) char *path = str_printf("%s/%s", data, f->d_name);
-        if (remove_tree(path) < 0) err = why_errno(why, errno, "delete %s", path);
+        if (!is_kept(data, f->d_name)) err = tree_remove(path, TREE_MOUNTS_STAY, why);
     }
     closedir(dir);
     return err;
@@ -66,7 +139,7 @@ err_t data_remove_volumes(const char *data, why_t *why) {
     err_t err = ERR_OK;
     for (const struct dirent *f; !err && (f = readdir(dir));) {
         CLEANUP(free_charp) char *path = str_printf("%s/%s", volumes, f->d_name);
-        if (is_volume(f) && remove_tree(path) < 0) err = why_errno(why, errno, "delete %s", path);
+        if (is_volume(f)) err = tree_remove(path, TREE_MOUNTS_STAY, why);
     }
     closedir(dir);
     rmdir(volumes); // unless it is a file system of its own

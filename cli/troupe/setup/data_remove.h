@@ -4,9 +4,13 @@
 
 #define DATA_VOLUMES "volumes" // holds local-path volumes, below the data folder
 
+// Unmounts what lies below the data folder and the run folder, which may be links. The user's disks
+// for volumes, backups and images stay.
+err_t data_unmount(const char *data, const char *run, bool deletes_volumes, size_t *ret_count,
+                   why_t *why) MUST_USE;
 // The logs of the pods in DATA/pods, which are in a folder of their own: LOGS/NAMESPACE_NAME_UID.
 void data_remove_logs(const char *data, const char *logs);
-// All but the images, the volumes and the backups. Mounts are not entered.
+// All but the images, the volumes and the backups. A mount point stays, and is an error.
 err_t data_remove(const char *data, why_t *why) MUST_USE;
 size_t data_count_volumes(const char *data);
 err_t data_remove_volumes(const char *data, why_t *why) MUST_USE;

@@ -1,14 +1,10 @@
 #include "cli/troupe/setup/leftovers.h"
+#include "runtime/io/tree_remove.h"
 #include <dirent.h>
 #include <errno.h>
-#include <ftw.h>
 #include <sys/socket.h>
 #include <sys/un.h>
 #include <unistd.h>
-
-static int remove_entry(const char *path, const struct stat *about, int kind, struct FTW *where) {
-    return remove(path);
-}
 
 typedef bool visit_fn(const char *path, const char *name,
                       const char *id); // true: it was taken away
@@ -47,7 +43,7 @@ static size_t remove_state(const char *root, const char *id) {
     for (size_t i = 0; i < LENGTH_OF(runtimes); i++) {
         char *path CLEANUP(free_charp) =
             str_printf("%s/run/containerd/%s/k8s.io/%s", root, runtimes[i], id);
-        taken += nftw(path, remove_entry, 16, FTW_DEPTH | FTW_PHYS | FTW_MOUNT) == 0;
+        taken += access(path, F_OK) == 0 && !tree_remove(path, TREE_MOUNTS_STAY, NULL);
     }
     return taken;
 }

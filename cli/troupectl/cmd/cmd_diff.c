@@ -2,6 +2,7 @@
 #include "cli/troupectl/ctl.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/base/fs.h"
+#include "runtime/io/tree_remove.h"
 #include "runtime/linux/spawn.h"
 #include <errno.h>
 #include <unistd.h>
@@ -69,6 +70,7 @@ int cmd_diff(ctl_t *ctl) {
     vec_done(&wanteds);
     int code = run("diff", (const char *const[]){"diff", "-u", "-N", "-r", folders.live,
                                                  folders.merged, NULL});
-    run("rm", (const char *const[]){"rm", "-rf", "--", folders.live, folders.merged, NULL});
+    (void)!tree_remove(folders.live, TREE_MOUNTS_STAY, NULL);
+    (void)!tree_remove(folders.merged, TREE_MOUNTS_STAY, NULL);
     return worst ? worst : code;
 }

@@ -3,6 +3,7 @@
 # The data of volumes outlive mistakes, and neither a leftover task nor a probe that hangs blocks a pod.
 . "$(dirname "$0")/../lab.sh"
 lab_m1
+mv "$WORK/m1/data" "$WORK/m1/large-disk"; ln -s large-disk "$WORK/m1/data"
 chmod 711 "$WORK" # for the root of a user namespace
 echo "runtimeHandlers: [other=$WORK/other]" >> "$WORK/m1/config/kubelet.yaml"
 printf '#!/bin/sh\ntouch %s/other-ran\nexec %s "$@"\n' "$WORK" "$(command -v runc)" > "$WORK/other"
@@ -105,7 +106,12 @@ check "until its claim is gone" until_true 60 test ! -e "$volumes/$bound"
 
 check "a failed probe whose child outlives the timeout restarts its container" until_true 60 has hangs 'containerStatuses[0].restartCount' '^[1-9]'
 
+# A subPath is a mount below the data folder, which is a link here.
+pod part "volumes: [{name: v, hostPath: {path: $volumes}}]," "volumeMounts: [{name: v, mountPath: /v, subPath: $kept}]," 'sleep 999'
+await 60 has part phase Running
 troupe m1 down --run-dir "$WORK/m1/run" > /dev/null
 check_text "reset names the volumes that it keeps" "volumes stay: 1 in $volumes" "$(cluster m1 reset --yes)"
+check "their files stay, also those that a pod had mounted" test -s "$volumes/$kept/file"
+check "no mount of a pod is left" prints_no_line "$WORK/m1/large-disk/" on m1 cat /proc/self/mounts
 check "reset --delete-volumes" cluster m1 reset --yes --delete-volumes
 check "deletes them" test ! -e "$volumes"

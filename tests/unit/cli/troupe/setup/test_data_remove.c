@@ -1,0 +1,65 @@
+// A reset deletes no file of a volume, however the data folder is named.
+#include "cli/troupe/setup/data_remove.h"
+#include "runtime/base/fs.h"
+#include "support/leaks.h"
+#include "support/scratch.h"
+#include <sched.h>
+#include <sys/mount.h>
+#include <unistd.h>
+
+#define DISK "large disk"
+static char root[SCRATCH_PATH_BYTES];
+static why_t why;
+
+static void make_folder(const char *path) {
+    cr_assert_eq(fs_make_dirs(path, 0755, &why), ERR_OK, "%s", why.text);
+}
+
+static void bind_mount(const char *from, const char *to) {
+    make_folder(from);
+    make_folder(to);
+    cr_assert_eq(mount(from, to, NULL, MS_BIND, NULL), 0);
+}
+
+static void set_up(void) {
+    scratch_make(root);
+    cr_assert_eq(chdir(root), 0);
+    make_folder(DISK);
+    cr_assert_eq(symlink(DISK, "data"), 0);
+}
+
+static void tear_down(void) {
+    scratch_remove(root);
+    ASSERT_NO_LEAKS();
+}
+TestSuite(data_remove, .init = set_up, .fini = tear_down);
+
+Test(data_remove, spares_volumes_that_pods_have_mounted)
+{
+    if (unshare(CLONE_NEWNS)) cr_skip_test("needs root");
+    cr_assert_eq(mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL), 0);
+    const char *const spellings[] = {"data", "data/", "large disk/", "./large disk"};
+    make_folder("data/volumes/pvc-1/table");
+    bind_mount("nas", "data/backups");
+    for (size_t i = 0; i < LENGTH_OF(spellings); i++) {
+        size_t count;
+        bind_mount("data/volumes/pvc-1", "data/pods/u-1/sub-path");
+        cr_assert_eq(data_remove(spellings[i], &why), ERR_CONFLICT);
+        cr_assert_eq(data_unmount(spellings[i], "run", false, &count, &why), ERR_OK);
+        cr_assert_eq(count, 1, "%s", spellings[i]);
+        cr_assert_eq(data_remove(spellings[i], &why), ERR_OK, "%s", why.text);
+        cr_assert_neq(access("data/pods", F_OK), 0);
+        cr_assert_eq(access("data/volumes/pvc-1/table", F_OK), 0);
+    }
+    cr_assert_eq(umount("data/backups"), 0, "the disk for backups was unmounted");
+}
+
+Test(data_remove, spares_volumes_behind_a_link_into_the_data_folder)
+{
+    make_folder("data/second/volumes/pvc-1");
+    make_folder("data/store");
+    cr_assert_eq(symlink("second/volumes", "data/volumes"), 0);
+    cr_assert_eq(data_remove("data", &why), ERR_OK, "%s", why.text);
+    cr_assert_eq(data_count_volumes("data"), 1);
+    cr_assert_neq(access("data/store", F_OK), 0);
+}
