@@ -1,4 +1,5 @@
 #include "actors/proxy/view.h"
+#include "runtime/api/kinds/core/service_ranges.h"
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"
 #include "runtime/client/load_balancer.h"
@@ -174,18 +175,24 @@ static void fill_external_ips(const proxy_objects_t *o, const Core__Service *s,
     port->balancer_ips_len = len - own_len;
 }
 
-static void fill_source_ranges(const proxy_objects_t *o, const Core__ServiceSpec *spec,
-                               arena_t *arena, proxy_port_t *port) {
-    const char **ranges = ARENA_ARRAY(arena, const char *, spec->n_loadbalancersourceranges + 1);
-    for (size_t i = 0; i < spec->n_loadbalancersourceranges; i++) {
-        const char *text = or_empty(spec->loadbalancersourceranges[i]);
-        text += strspn(text, " ");
-        text = arena_strndup(arena, text, strcspn(text, " "));
+// A list without a valid range of this family admits no client of it. The exception is 0.0.0.0/0,
+// which means "all clients" to Kubernetes.
+static void fill_source_ranges(const proxy_objects_t *o, const Core__Service *s, arena_t *arena,
+                               proxy_port_t *port) {
+    service_ranges_t written = service_ranges_of(arena, s);
+    const char **ranges = ARENA_ARRAY(arena, const char *, written.len + 1);
+    bool admits_all = !written.len;
+    for (size_t i = 0; i < written.len; i++) {
         cidr_t range;
-        if (!cidr_parse(text, &range) || (range.ip.family == IP_V6) != o->is_ipv6) continue;
+        if (!cidr_parse_sloppy(written.at[i], &range)) continue;
+        admits_all |= range.ip.family == IP_V4 && range.bits == 0;
+        if ((range.ip.family == IP_V6) != o->is_ipv6) continue;
         ranges[port->source_ranges_len++] = cidr_print(arena, cidr_masked(range));
         port->ranges_have_node |= cidr_contains(range, ip_parse(o->node_ip));
     }
+    // No client has the unspecified address.
+    if (!port->source_ranges_len && !admits_all)
+        ranges[port->source_ranges_len++] = o->is_ipv6 ? "::/128" : "0.0.0.0/32";
     port->source_ranges = ranges;
 }
 
@@ -212,7 +219,7 @@ static proxy_port_t view_port(const proxy_objects_t *o, const Core__Service *s,
                                                                      : AFFINITY_DEFAULT_SECONDS;
     }
     fill_external_ips(o, s, p, arena, &port);
-    fill_source_ranges(o, spec, arena, &port);
+    fill_source_ranges(o, s, arena, &port);
     port.endpoints_len = collect(o, slices, p, USE_READY, arena, &port.endpoints);
     if (!port.endpoints_len)
         port.endpoints_len = collect(o, slices, p, USE_TERMINATING, arena, &port.endpoints);

@@ -16,6 +16,8 @@ who_service plain 80 "type: NodePort, externalIPs: [$OUTER]"
 who_service local 81 "type: NodePort, externalTrafficPolicy: Local, internalTrafficPolicy: Local"
 who_service sticky 82 "type: NodePort, sessionAffinity: ClientIP"
 who_service closed 83 "type: LoadBalancer, loadBalancerSourceRanges: [198.51.100.0/24]"
+who_service annotated 88 "type: LoadBalancer"
+ctl annotate service annotated service.beta.kubernetes.io/load-balancer-source-ranges=fd00::/8 > /dev/null
 who_service open 84 "type: LoadBalancer, loadBalancerSourceRanges: [$CLIENT/32]"
 who_service near 85 "trafficDistribution: PreferSameNode"
 who_service empty 86 "type: NodePort"
@@ -41,6 +43,7 @@ check_services() { # MODE
     check_text "$1: affinity keeps a client at one pod" '^[ab]$' "$(who_answers lan "$M1:$(node_port sticky)")"
     check "$1: a client in the source ranges is served" is_told lan "$W1:84" '[ab] .*'
     check "$1: another is dropped" who_drops lan "$W1:83"
+    check "$1: also by the annotation, and if no range has its family" who_drops lan "$W1:88"
     check_text "$1: a hint keeps traffic on the node" '^b$' "$(who_answers w2 "$(inner near)")"
     check_text "$1: a node without a hint uses all pods" '^a b$' "$(who_answers m1 "$(inner near)")"
     check "$1: a service without pods refuses" who_refuses w1 "$(inner empty)"

@@ -2,6 +2,7 @@
 // what is free by whoever allocates them.
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/kinds/core/service.h"
+#include "runtime/api/kinds/core/service_ranges.h"
 #include "runtime/base/text.h"
 
 enum { AFFINITY_SECONDS_MAX = 86400, CLUSTER_IPS_MAX = 2 };
@@ -301,6 +302,20 @@ static void check_balancer(const service_check_t *c) {
         tell_forbidden(c->e, class, text);
 }
 
+// Earlier releases stored any text in the annotation, and such a Service must stay updatable.
+static void check_annotated_ranges(field_errors_t *e, const ProtobufCMessage *obj,
+                                   const ProtobufCMessage *old) {
+    const Core__Service *service = (const Core__Service *)obj;
+    const char *text = object_annotation(obj, SERVICE_RANGES_ANNOTATION);
+    if (!text || !service->spec || service->spec->n_loadbalancersourceranges) return;
+    if (old && streq(text, or_empty(object_annotation(old, SERVICE_RANGES_ANNOTATION)))) return;
+    const path_t *path =
+        PATH_KEY(PATH(PATH(ROOT, "metadata"), "annotations"), SERVICE_RANGES_ANNOTATION);
+    service_ranges_t ranges = service_ranges_of(e->arena, service);
+    for (size_t i = 0; i < ranges.len; i++)
+        if (cidr_family(ranges.at[i]) == IP_NONE) tell_invalid(e, path, ranges.at[i], TEXT_CIDR);
+}
+
 // ---- updates ------------------------------------------------------------------------------------
 static void check_kept_ips(const service_check_t *c) {
     const Core__ServiceSpec *spec = c->spec, *old = c->old;
@@ -374,6 +389,7 @@ void service_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old, 
     check_enum(e, PATH(path, "type"), c.spec->type, types);
     check_unique_ports(&c);
     check_balancer(&c);
+    check_annotated_ranges(e, obj, old);
     check_external_policy(&c);
     check_internal_policy(&c);
 }

@@ -150,3 +150,50 @@ Test(proxy_view, a_slice_with_the_label_headless_gets_no_traffic)
     arena_done(&w.arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(proxy_view, source_ranges_never_open_a_load_balancer_to_other_clients)
+{
+#define ANNOTATED "metadata.annotations[service.beta.kubernetes.io/load-balancer-source-ranges]="
+#define FIELD     "spec.loadBalancerSourceRanges[0]="
+    static const char *const rows[][2] = {
+        {ANNOTATED "192.0.2.0/24 , 198.51.100.7/24", "192.0.2.0/24 198.51.100.0/24 "},
+        {ANNOTATED "192.0.2.0/24;" FIELD "198.51.100.0/24", "198.51.100.0/24 "},
+        {ANNOTATED "", ""},
+        {ANNOTATED "office,192.0.2.0/24", "192.0.2.0/24 "},
+        {ANNOTATED "office", "0.0.0.0/32 "},
+        {FIELD "192.000.002.0/24", "192.0.2.0/24 "},
+        {FIELD "fd00::/8", "0.0.0.0/32 "},
+        {FIELD "::/0", "0.0.0.0/32 "},
+    };
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        view_world_t w = {0};
+        view_of(&w, arena_printf(&w.arena, "spec.type=LoadBalancer; %s", rows[i][0]),
+                ENDPOINT(0, "10.0.0.1", "n1"));
+        text_t ranges = {.arena = &w.arena};
+        for (size_t k = 0; k < w.view.ports[0].source_ranges_len; k++)
+            text_addf(&ranges, "%s ", w.view.ports[0].source_ranges[k]);
+        cr_expect_str_eq(text_str(&ranges), rows[i][1], "row %zu: %s", i, text_str(&ranges));
+        arena_done(&w.arena);
+    }
+    ASSERT_NO_LEAKS();
+}
+
+Test(proxy_view, the_range_of_all_ipv4_clients_also_admits_ipv6)
+{
+    static const char *const rows[][2] = {{"0.0.0.0/0", NULL}, {"192.0.2.0/24", "::/128"}};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        view_world_t w = {0};
+        const Core__Service *service =
+            build(&w.arena, &core__service__descriptor,
+                  arena_printf(&w.arena,
+                               "metadata.name=web; metadata.namespace=d; spec.clusterIP=fd00::9;"
+                               "spec.type=LoadBalancer; spec.ports[0].port=80;" FIELD "%s",
+                               rows[i][0]));
+        proxy_objects_t objects = {.services = &service, .services_len = 1, .is_ipv6 = true};
+        proxy_view(&objects, &w.arena, &w.view);
+        cr_assert_eq(w.view.ports[0].source_ranges_len, rows[i][1] != NULL);
+        if (rows[i][1]) cr_expect_str_eq(w.view.ports[0].source_ranges[0], rows[i][1]);
+        arena_done(&w.arena);
+    }
+    ASSERT_NO_LEAKS();
+}

@@ -176,6 +176,26 @@ Test(service_validate, endpoints)
     ASSERT_NO_LEAKS();
 }
 
+#define RANGES_KEY "service.beta.kubernetes.io/load-balancer-source-ranges"
+#define ANNOTATED(value) "{\"metadata\":{\"annotations\":{\"" RANGES_KEY "\":\"" value "\"}}}"
+
+Test(service_validate, the_annotation_of_source_ranges)
+{
+    static const valid_row_t rows[] = {
+        {ANNOTATED(" 192.0.2.0/24,\\n fd00::/8 "), ""},
+        {ANNOTATED(" "), ""},
+        {ANNOTATED("192.0.2.0/24,192.0.2.1"),
+         "metadata.annotations[" RANGES_KEY "]: Invalid value: \"192.0.2.1\": must be a valid CIDR "
+         "value, (e.g. 10.9.8.0/24 or 2001:db8::/64)"},
+    };
+    valid_check_create(balancer, rows, LENGTH_OF(rows));
+    valid_check_create(service, &(valid_row_t){ANNOTATED("office"), ""}, 1);
+    valid_check_update("{apiVersion: v1, kind: Service, metadata: {name: stored, annotations: "
+                       "{" RANGES_KEY ": office}}, spec: {type: LoadBalancer, ports: [{port: 80}]}}",
+                       &(valid_row_t){"{\"metadata\":{\"labels\":{\"a\":\"b\"}}}", ""}, 1, false);
+    ASSERT_NO_LEAKS();
+}
+
 Test(service_validate, endpoint_slices)
 {
     static const char slice[] = "apiVersion: discovery.k8s.io/v1\n"
