@@ -1,6 +1,7 @@
 #include "actors/proxy/ingress/haproxy_config.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/str_list.h"
+#include <ctype.h>
 
 enum { NAMES_PER_LINE = 100 };
 
@@ -12,26 +13,49 @@ enum { NAMES_PER_LINE = 100 };
 //     the default         example.com|
 //
 // Without a match the same is tried for the wildcard, PARENT!PATH/. and then for |PATH/.
+//
+// A fence has the key ~HOST|START in lower case, and the length of START as its value. While there
+// are fences, each route has the length of its PATH/ after its backend. The longer one wins.
 
-static const char *route_line(arena_t *arena, const ingress_route_t *route) {
+static void add_key(text_t *line, const char *host, const char *path) {
+    bool is_wildcard = has_prefix(host, "*.");
+    text_addf(line, "%s%c", host + (is_wildcard ? 2 : 0), is_wildcard ? '!' : '|');
+    for (const char *c = path; *c; c++) text_addf(line, "%02X", (unsigned char)*c);
+}
+
+static const char *route_line(arena_t *arena, const ingress_route_t *route, bool has_fences) {
     text_t line = {.arena = arena};
-    bool is_wildcard = has_prefix(route->host, "*.");
-    text_addf(&line, "%s%c", route->host + (is_wildcard ? 2 : 0), is_wildcard ? '!' : '|');
-    for (const char *c = route->path; *c; c++) text_addf(&line, "%02X", (unsigned char)*c);
+    add_key(&line, route->host, route->path);
     if (route->match != INGRESS_DEFAULT)
         text_add(&line, route->match == INGRESS_EXACT ? "2F." : "2F");
-    text_addf(&line, " %s%s\n", route->backend ? route->backend : "refused",
-              route->redirects ? "+https" : "");
+    text_addf(&line, " %s", route->backend ? route->backend : "refused");
+    if (has_fences)
+        text_addf(&line, "+%zu", strlen(route->path) + (route->match != INGRESS_DEFAULT));
+    text_add(&line, route->redirects ? "+https\n" : "\n");
+    return text_str(&line);
+}
+
+static const char *fence_line(arena_t *arena, const ingress_fence_t *fence) {
+    text_t line = {.arena = arena};
+    char *start = arena_strdup(arena, fence->start);
+    for (char *c = start; *c; c++) *c = (char)tolower((unsigned char)*c);
+    text_addc(&line, '~');
+    add_key(&line, fence->host, start);
+    text_addf(&line, " %zu\n", strlen(start));
     return text_str(&line);
 }
 
 // In descending order a key stands before its prefixes, so the first match is also the longest.
 static const char *render_routes(arena_t *arena, const ingress_plan_t *plan) {
-    const char **lines = ARENA_ARRAY(arena, const char *, plan->routes.len);
-    for (size_t i = 0; i < plan->routes.len; i++) lines[i] = route_line(arena, &plan->routes.at[i]);
-    str_list_sort(lines, plan->routes.len);
+    const char **lines = ARENA_ARRAY(arena, const char *, plan->routes.len + plan->fences.len);
+    size_t len = 0;
+    for (size_t i = 0; i < plan->routes.len; i++)
+        lines[len++] = route_line(arena, &plan->routes.at[i], plan->fences.len > 0);
+    for (size_t i = 0; i < plan->fences.len; i++)
+        lines[len++] = fence_line(arena, &plan->fences.at[i]);
+    str_list_sort(lines, len);
     text_t out = {.arena = arena};
-    for (size_t i = plan->routes.len; i-- > 0;) text_add(&out, lines[i]);
+    for (size_t i = len; i-- > 0;) text_add(&out, lines[i]);
     return text_str(&out);
 }
 
@@ -122,11 +146,33 @@ static void add_listeners(text_t *out, const haproxy_host_t *host) {
         "  http-request set-var(req.route) str(successor) if { stopping } { fc_http_major 1 }\n");
 }
 
+static void add_lookups(text_t *out, const haproxy_host_t *host, bool has_fences) {
+    static const char *const hosts[] = {"var(req.host),concat(|",
+                                        "var(req.host),field(2,.,0),concat(!", "str(|),concat("};
+    if (has_fences)
+        text_addf(out,
+                  "  http-request set-var(req.lower) var(req.path),bytes(0,%d),lower,hex\n"
+                  "  acl fenced var(req.fence) -m found\n",
+                  INGRESS_PATH_MAX_BYTES);
+    for (size_t i = 0; i < LENGTH_OF(hosts); i++) {
+        if (has_fences)
+            text_addf(out,
+                      "  http-request set-var(req.fence_key) %s,req.lower)\n"
+                      "  http-request set-var(req.fence) str(~),concat(,req.fence_key),"
+                      "map_beg(%s/" HAPROXY_ROUTES ") if !routed\n",
+                      hosts[i], host->folder);
+        text_addf(out,
+                  "  http-request set-var(req.route) %s,req.key),map_beg(%s/" HAPROXY_ROUTES
+                  ") if !routed\n",
+                  hosts[i], host->folder);
+        if (has_fences)
+            text_add(out, "  http-request deny if fenced !routed || fenced"
+                          " { var(req.route),field(2,+),sub(req.fence) -m int lt 0 }\n");
+    }
+}
+
 // A request is refused if the backend could read its host or path in another way than the map.
-static void add_routing(text_t *out, const haproxy_host_t *host) {
-    static const char *const keys[] = {"var(req.host),concat(|,req.key)",
-                                       "var(req.host),field(2,.,0),concat(!,req.key)",
-                                       "str(|),concat(,req.key)"};
+static void add_routing(text_t *out, const haproxy_host_t *host, bool has_fences) {
     text_addf(out,
               "  http-request set-var(req.host) req.fhdr(host),field(1,:),lower,rtrim(.)\n"
               "  http-request set-var(req.path) path,url_dec,regsub(//+,/,g),concat(/)\n"
@@ -136,11 +182,7 @@ static void add_routing(text_t *out, const haproxy_host_t *host) {
               "  http-request set-var(req.key) var(req.path),bytes(0,%d),hex,concat(.)\n"
               "  acl routed var(req.route) -m found\n",
               INGRESS_PATH_MAX_BYTES + 2);
-    for (size_t i = 0; i < LENGTH_OF(keys); i++)
-        text_addf(out,
-                  "  http-request set-var(req.route) %s,map_beg(%s/" HAPROXY_ROUTES
-                  ") if !routed\n",
-                  keys[i], host->folder);
+    add_lookups(out, host, has_fences);
     text_add(out,
              "  http-request deny deny_status 404 if !routed\n"
              "  http-request redirect scheme https code 308 if { var(req.route) -m end +https }"
@@ -179,7 +221,7 @@ haproxy_files_t haproxy_config_render(arena_t *arena, const haproxy_host_t *host
     text_t start = {.arena = arena}, empty = {.arena = arena}, filled = {.arena = arena};
     add_global(&start, host);
     add_listeners(&start, host);
-    add_routing(&start, host);
+    add_routing(&start, host, plan->fences.len > 0);
     add_backends(&empty, plan, NULL);
     add_backends(&filled, plan, servers);
     uint64_t hash = hash_more(hash_more(HASH_FNV64_START, files.routes), files.certificate_list);

@@ -58,7 +58,7 @@ static void add_key(text_t *list, const char *key) {
 ingress_annotations_t ingress_annotations_read(arena_t *arena, const Networking__Ingress *ingress) {
     const Meta__ObjectMeta *meta = object_meta_read(&ingress->base);
     text_t protecting = {.arena = arena}, ignored = {.arena = arena};
-    bool redirects = false;
+    bool redirects = false, covers_hosts = false;
     for (size_t i = 0; i < meta->n_annotations; i++) {
         const char *key = or_empty(meta->annotations[i]->key), *slash = strchr(key, '/');
         if (!slash || !(streq(key, "troupe.io/ssl-redirect") ||
@@ -69,7 +69,13 @@ ingress_annotations_t ingress_annotations_read(arena_t *arena, const Networking_
             continue;
         // Another entry point of Traefik is usually an internal port.
         bool protects = is_protection(slash + 1) || streq(slash + 1, "router.entrypoints");
+        // Client certificates are checked for a host. Traefik's patterns may match inside a path.
+        covers_hosts |= has_prefix(slash + 1, "auth-tls-") ||
+                        (streq(slash + 1, "router.pathmatcher") && streq(value, "PathRegexp"));
         add_key(protects ? &protecting : &ignored, key);
     }
-    return (ingress_annotations_t){redirects, text_str(&protecting), text_str(&ignored)};
+    return (ingress_annotations_t){.redirects = redirects,
+                                   .protecting = text_str(&protecting),
+                                   .ignored = text_str(&ignored),
+                                   .protects_hosts = covers_hosts && protecting.len};
 }

@@ -9,6 +9,7 @@ typedef struct {
     // Keys without an effect here, separated by commas; "" if there is none.
     const char *protecting; // they may restrict access, so the Ingress must not be served
     const char *ignored;    // the others
+    bool protects_hosts;    // a protection may cover all paths of the Ingress's hosts
 } ingress_annotations_t;
 
 ingress_annotations_t ingress_annotations_read(arena_t *arena, const Networking__Ingress *ingress);

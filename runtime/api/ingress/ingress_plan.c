@@ -1,6 +1,7 @@
 #include "runtime/api/ingress/ingress_plan.h"
 #include "runtime/api/check.h"
 #include "runtime/api/ingress/ingress_annotations.h"
+#include "runtime/api/ingress/ingress_fence.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/map.h"
@@ -138,6 +139,7 @@ static const char *route_name(arena_t *arena, const ingress_route_t *route) {
 static void add_route(ingress_planner_t *p, ingress_route_t route,
                       const Networking__IngressBackend *wanted) {
     ingress_upstream_t backend = find_backend(p, wanted);
+    route.ingress = p->ingress;
     route.backend = backend.name;
     route.redirects = p->annotations.redirects;
     const char *target = arena_printf(p->arena, "%s %d", or_empty(backend.name), route.redirects);
@@ -158,9 +160,25 @@ static const char *normal_path(arena_t *arena, const char *path, ingress_match_t
     return normal;
 }
 
+// Fences do not count as claims: a protected path that is not served must still be refused.
+static void add_fence(ingress_planner_t *p, const char *host, const char *start,
+                      size_t pattern_len) {
+    start = normal_path(p->arena, start, INGRESS_EXACT);
+    vec_push(&p->plan.fences,
+             ((ingress_fence_t){.host = host,
+                                .start =
+                                    arena_printf(p->arena, "%.*s", INGRESS_PATH_MAX_BYTES, start),
+                                .pattern_len = pattern_len,
+                                .ingress = p->ingress}));
+}
+
 static void add_path(ingress_planner_t *p, const char *host,
                      const Networking__HTTPIngressPath *path) {
     const char *text = or_empty(path->path), *type = or_empty(path->pathtype);
+    bool is_pattern = ingress_fence_is_pattern(text);
+    bool is_left_out = strlen(text) > INGRESS_PATH_MAX_BYTES || p->claims_len >= INGRESS_CLAIMS_MAX;
+    if (*p->annotations.protecting && (is_pattern || is_left_out || !streq(type, "Exact")))
+        add_fence(p, host, ingress_fence_start(p->arena, text), is_pattern ? strlen(text) : 0);
     if (strlen(text) > INGRESS_PATH_MAX_BYTES) {
         warn(p, "InvalidRule", "a path is longer than %d bytes", INGRESS_PATH_MAX_BYTES);
         return;
@@ -184,6 +202,7 @@ static void add_rules(ingress_planner_t *p) {
         const Networking__IngressRuleValue *value = spec->rules[i]->ingressrulevalue;
         if (!is_valid_host(p, host)) continue;
         add_default(p, host);
+        if (p->annotations.protects_hosts) add_fence(p, host, "/", SIZE_MAX);
         for (size_t k = 0; value && value->http && k < value->http->n_paths; k++)
             add_path(p, host, value->http->paths[k]);
     }
@@ -249,6 +268,23 @@ static void add_last_default(ingress_planner_t *p) {
     p->plan.warnings.len = warnings_len; // the backend's warnings were given before
 }
 
+// The routes of an Ingress follow each other, so each Ingress gets one warning.
+static void refuse_fenced_routes(ingress_planner_t *p) {
+    const Networking__Ingress *warned = NULL;
+    ingress_fence_mark_routes(p->arena, &p->plan);
+    for (size_t i = 0; i < p->plan.routes.len; i++) {
+        ingress_route_t *route = &p->plan.routes.at[i];
+        if (!route->is_fenced) continue;
+        route->backend = NULL;
+        if (route->ingress == warned) continue;
+        begin(p, warned = route->ingress);
+        warn(p, "Conflict",
+             "%.300s is refused, because it may overlap with an Ingress of this namespace that has "
+             "the event UnsupportedProtection",
+             route_name(p->arena, route));
+    }
+}
+
 static int age_order(const void *left, const void *right) {
     const Meta__ObjectMeta *a = meta_of(*(const Networking__Ingress *const *)left);
     const Meta__ObjectMeta *b = meta_of(*(const Networking__Ingress *const *)right);
@@ -266,6 +302,7 @@ ingress_plan_t ingress_plan(arena_t *arena, const ingress_view_t *view) {
     if (p.plan.served.len) qsort(p.plan.served.at, p.plan.served.len, sizeof(void *), age_order);
     for (size_t i = 0; i < p.plan.served.len; i++) add_ingress(&p, p.plan.served.at[i]);
     add_last_default(&p);
+    refuse_fenced_routes(&p);
     map_done(&p.claims);
     map_done(&p.backends);
     return p.plan;
@@ -274,6 +311,7 @@ ingress_plan_t ingress_plan(arena_t *arena, const ingress_view_t *view) {
 void ingress_plan_done(ingress_plan_t *plan) {
     vec_done(&plan->served);
     vec_done(&plan->routes);
+    vec_done(&plan->fences);
     vec_done(&plan->backends);
     vec_done(&plan->certificates);
     vec_done(&plan->warnings);

@@ -22,7 +22,17 @@ typedef struct {
     ingress_match_t match;
     const char *backend; // "NAMESPACE_SERVICE_PORT"; NULL: its requests are refused
     bool redirects;      // from HTTP to HTTPS
+    bool is_fenced;      // its requests are refused, because a protected pattern may match them
+    const Networking__Ingress *ingress;
 } ingress_route_t;
+
+// Refuses the requests that begin with `start`, in upper or lower case, unless a route with at
+// least as long a path matches them (ingress_fence.h).
+typedef struct {
+    const char *host, *start; // as in a route
+    size_t pattern_len;       // 0: the path is no pattern
+    const Networking__Ingress *ingress;
+} ingress_fence_t;
 
 typedef struct {
     const char *name, *service_key;
@@ -53,6 +63,7 @@ typedef struct {
 typedef struct {
     VEC(const Networking__Ingress *) served; // oldest first
     VEC(ingress_route_t) routes;
+    VEC(ingress_fence_t) fences;
     VEC(ingress_upstream_t) backends;
     VEC(ingress_certificate_t) certificates;
     VEC(ingress_warning_t) warnings;

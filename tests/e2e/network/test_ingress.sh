@@ -206,9 +206,24 @@ ingress redirect "rules: [$(rule redirect)]" "troupe.io/ssl-redirect: 'true'"
 ingress wrong "tls: [{hosts: [a.test], secretName: mismatch}, {hosts: [b.test], secretName: absent}, {hosts: [odd.test], secretName: odd}], rules: [
     $(rule secure.test "$(path Prefix / c)")
     $(rule wrong "$(path Prefix /gone 80 absent; path Prefix '"/a b\n  bind :81 #${X}%[src]\\"' b)")]"
-ingress guarded "rules: [$(rule secure.test "$(path Prefix /admin a)")]" 'nginx.ingress.kubernetes.io/auth-type: basic'
+ingress beside "rules: [$(rule secure.test "$(path Prefix /admin/help b; path Prefix /team/a b)") $(rule one.guarded.test) $(rule '' "$(path Prefix /inner c)")]"
+ingress guarded "rules: [$(rule secure.test "$(path Prefix /admin a; path ImplementationSpecific "'/team(/|$)(.*)'" a)")
+    $(rule '*.guarded.test' "$(path ImplementationSpecific "'/in+'" a)")]" 'nginx.ingress.kubernetes.io/auth-type: basic'
 soon "a path with any characters is only a path" is '^8002 ' fetch 'http://wrong/a%20b%0A%20%20bind%20:81%20%23$%7BX%7D%25%5Bsrc%5D%5C'
 soon "an Ingress that asks for authentication refuses requests" is ' 403$' fetch http://secure.test/%61dmin
+check "and all that its paths might match" answers << 'T'
+secure.test/team 403
+secure.test/team/users 403
+secure.test//TE%41M/users 403
+secure.test/team/a 403
+secure.test/Admin.php 403
+secure.test/ADMIN/help 403
+secure.test/admin/help 8002
+secure.test/tea 8001
+any.guarded.test/inner 403
+one.guarded.test/inner 8001
+unknown.test/inner 8003
+T
 check "a missing Service gives 503" is ' 503$' fetch http://wrong/gone
 check "the older Ingress keeps its path" is '^8001 ' fetch http://secure.test/
 check "HTTP is redirected" is '^location: https://redirect/a\?b' fetch -i 'http://redirect/a?b'
@@ -218,6 +233,7 @@ for event in 'Conflict the prefix / of secure.test is taken by Ingress default/m
     'InvalidCertificate Secret default/mismatch: tls.key is not' 'InvalidCertificate Secret default/absent' 'InvalidCertificate node w1'; do
     soon "event: $event" is "$event" events_of wrong
 done
+ctl delete ingress beside > /dev/null
 soon "event: UnsupportedProtection" is 'UnsupportedProtection .*auth-type' events_of guarded
 check "the actor is killed" ctl chaos kill ingress/w1
 secret site renewed renewed

@@ -37,6 +37,8 @@ static const char *print(arena_t *arena, const ingress_plan_t *plan) {
          r++)
         text_addf(&out, "%s %s%s %s%s\n", matches[r->match], r->host, r->path,
                   r->backend ? r->backend : "refused", r->redirects ? " https" : "");
+    for (size_t i = 0; i < plan->fences.len; i++)
+        text_addf(&out, "fence %s%s\n", plan->fences.at[i].host, plan->fences.at[i].start);
     for (size_t i = 0; i < plan->certificates.len; i++)
         text_addf(&out, "tls %s %s\n", plan->certificates.at[i].host,
                   plan->certificates.at[i].secret_key);
@@ -174,22 +176,103 @@ Test(ingress_plan, annotations_never_lose_protection)
         {"cert-manager.io/cluster-issuer: auth", "d_web_80\n"},
         {"nginx.ingress.kubernetes.io/rewrite-target: /", "d_web_80\na IgnoredAnnotation\n"},
         {"traefik.ingress.kubernetes.io/router.entrypoints: internal",
-         "refused\na UnsupportedProtection\n"},
+         "refused\nfence h/\na UnsupportedProtection\n"},
         {"traefik.ingress.kubernetes.io/router.middlewares: x",
-         "refused\na UnsupportedProtection\n"},
-        {"nginx.ingress.kubernetes.io/auth-url: x", "refused\na UnsupportedProtection\n"},
+         "refused\nfence h/\na UnsupportedProtection\n"},
+        {"nginx.ingress.kubernetes.io/auth-url: x", "refused\nfence h/\na UnsupportedProtection\n"},
         {"nginx.ingress.kubernetes.io/whitelist-source-range: '0.0.0.0/0,::/0'", "d_web_80\n"},
         {"nginx.ingress.kubernetes.io/whitelist-source-range: '10.0.0.0/8,::/0'",
-         "refused\na UnsupportedProtection\n"},
+         "refused\nfence h/\na UnsupportedProtection\n"},
         {"nginx.ingress.kubernetes.io/denylist-source-range: '0.0.0.0/0,::/0'",
-         "refused\na UnsupportedProtection\n"},
-        {"haproxy.org/allow-list: x", "refused\na UnsupportedProtection\n"},
+         "refused\nfence h/\na UnsupportedProtection\n"},
+        {"haproxy.org/allow-list: x", "refused\nfence h/\na UnsupportedProtection\n"},
     };
     arena_t arena = {0};
     for (size_t i = 0; i < LENGTH_OF(rows); i++)
         expect(arena_printf(&arena, INGRESS("a", 1, "%s", ROOT_OF("h")), rows[i][0]),
                arena_printf(&arena, "prefix h %s", rows[i][1]));
     arena_done(&arena);
+}
+
+#define PASSWORD "nginx.ingress.kubernetes.io/auth-type: basic"
+
+Test(ingress_plan, a_protected_path_is_refused_as_widely_as_it_might_match)
+{
+    static const char *const rows[][2] = {
+        {"/admin(/|$)(.*)", "/admin"},
+        {"/admin.php", "/admin.php"},
+        {"/a//%62/", "/a/b/"},
+        {"/admins?", "/admin"},
+        {"/a/*", "/a"},
+        {"/a.*", "/a"},
+        {"/a+b", "/a"},
+        {"/a/{id}", "/a"},
+        {"/a\\.b", "/a"},
+        {"/a[0-9]", "/a"},
+        {"/a|/b", "/"},
+        {"/a(b)|/c", "/"},
+        {"/a\\(|/b", "/"},
+        {"/a[(]|/b", "/"},
+        {"/~/a", "/"},
+        {"/*", "/"},
+        {"", "/"},
+    };
+    arena_t arena = {0};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        const char *plan =
+            plan_of(&arena, arena_printf(&arena,
+                                         INGRESS("a", 1, PASSWORD,
+                                                 "rules: [" RULE("h", PATH("ImplementationSpecific",
+                                                                           "'%s'", WEB)) "]"),
+                                         rows[i][0]));
+        cr_expect(strstr(plan, arena_printf(&arena, "\nfence h%s\n", rows[i][1])), "%s", plan);
+    }
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+#define PREFIX(path) PATH("Prefix", path, WEB)
+#define OF_ANOTHER_NAMESPACE(paths)                                                          \
+    "---\n{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {namespace: e, name: " \
+    "other}, spec: {rules: [" RULE("h", paths) "]}}\n"
+
+Test(ingress_plan, a_protected_pattern_wins_over_shorter_paths_of_its_namespace)
+{
+    expect(INGRESS("public", 1, "",
+                   "rules: [" RULE("h", PREFIX("/") PREFIX("/API/v1") PREFIX("/api/v1/documents")
+                                            PREFIX("/app")) RULE("i", PREFIX("/api/v1")) "]")
+               INGRESS("admin", 2, PASSWORD,
+                       "rules: [" RULE("h", PREFIX("'/api/.*/admin'") PREFIX("/api/v")) "]")
+                   OF_ANOTHER_NAMESPACE(PREFIX("/api/v2")),
+           "prefix h/api/v2 e_web_80\nprefix h d_web_80\nprefix h/API/v1 refused\n"
+           "prefix h/api/v1/documents d_web_80\nprefix h/app d_web_80\nprefix i/api/v1 d_web_80\n"
+           "prefix h/api/.*/admin refused\nprefix h/api/v refused\nfence h/api/\nfence h/api/v\n"
+           "other InvalidBackend\nadmin UnsupportedProtection\npublic Conflict\n");
+}
+
+Test(ingress_plan, client_certificates_protect_the_whole_host)
+{
+    expect(INGRESS("public", 1, "", "rules: [" RULE("h", PREFIX("/public")) "]")
+               INGRESS("admin", 2, "nginx.ingress.kubernetes.io/auth-tls-secret: ca",
+                       "rules: [" RULE("h", PATH("Exact", "/a", WEB)) "]"),
+           "prefix h/public refused\nexact h/a refused\nfence h/\nadmin UnsupportedProtection\n"
+           "public Conflict\n");
+}
+
+Test(ingress_plan, a_protected_path_beyond_the_limits_is_refused)
+{
+    arena_t arena = {0};
+    text_t paths = {.arena = &arena};
+    text_addf(&paths, PATH("Exact", "/%0*d", WEB), INGRESS_PATH_MAX_BYTES, 0);
+    for (int i = 0; i <= INGRESS_CLAIMS_MAX; i++) text_addf(&paths, PATH("Exact", "/%d", WEB), i);
+    const char *plan =
+        plan_of(&arena,
+                arena_printf(&arena, INGRESS("a", 1, PASSWORD, "rules: [" RULE("h", "%s") "]"),
+                             paths.at));
+    cr_expect(strstr(plan, arena_printf(&arena, "h/1999 refused\nfence h/%0*d\nfence h/2000\n",
+                                        INGRESS_PATH_MAX_BYTES - 1, 0)));
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
 }
 
 Test(ingress_plan, a_huge_ingress_is_cut_and_harms_no_other)

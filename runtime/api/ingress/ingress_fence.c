@@ -1,0 +1,87 @@
+#include "runtime/api/ingress/ingress_fence.h"
+#include "runtime/api/kinds.h"
+
+#define PATTERN_CHARACTERS "*+?(){}[]|^$\\"
+
+bool ingress_fence_is_pattern(const char *path) {
+    return strpbrk(path, PATTERN_CHARACTERS) || has_prefix(path, "/~/");
+}
+
+// Returns true for "/a|/b". With escapes or classes, parentheses are not counted reliably.
+static bool may_have_alternatives(const char *pattern) {
+    int depth = 0;
+    bool is_quoted = false, is_unsure = false;
+    for (const char *c = pattern; *c; c++) {
+        if (*c == '|' && (depth <= 0 || is_unsure)) return true;
+        is_quoted |= *c == '\\' || *c == '[';
+        is_unsure |= is_quoted && *c == '(';
+        depth += (*c == '(') - (*c == ')');
+    }
+    return false;
+}
+
+const char *ingress_fence_start(arena_t *arena, const char *path) {
+    size_t len = strlen(path);
+    if (ingress_fence_is_pattern(path)) {
+        len = strcspn(path, "." PATTERN_CHARACTERS);
+        if (len && path[len] && strchr("*?{", path[len])) len--; // the character is optional
+        if (may_have_alternatives(path) || has_prefix(path, "/~/")) len = 0; // "/~" is Kong's mark
+    }
+    return len ? arena_strndup(arena, path, len) : "/";
+}
+
+// ---- routes behind fences -----------------------------------------------------------------------
+
+typedef struct {
+    const char *key;        // "NAMESPACE HOST PATH"
+    ingress_route_t *route; // NULL: a fence
+    size_t pattern_len;
+} ingress_fence_entry_t;
+
+// A fence stands directly before all keys that begin with its own.
+static int entry_order(const void *left, const void *right) {
+    const ingress_fence_entry_t *a = left, *b = right;
+    int order = strcasecmp(a->key, b->key);
+    return order ? order : (a->route != NULL) - (b->route != NULL);
+}
+
+static const char *entry_key(arena_t *arena, const Networking__Ingress *ingress, const char *host,
+                             const char *path, const char *end) {
+    return arena_printf(arena, "%s %s %s%s", or_empty(object_meta_read(&ingress->base)->namespace_),
+                        host, path, end);
+}
+
+static bool is_behind(const ingress_fence_entry_t *entry, const ingress_fence_entry_t *fence) {
+    return strncasecmp(entry->key, fence->key, strlen(fence->key)) == 0;
+}
+
+void ingress_fence_mark_routes(arena_t *arena, ingress_plan_t *plan) {
+    if (!plan->fences.len) return;
+    size_t len = 0, depth = 0;
+    ingress_fence_entry_t *entries =
+        ARENA_ARRAY(arena, ingress_fence_entry_t, plan->fences.len + plan->routes.len);
+    for (size_t i = 0; i < plan->fences.len; i++) {
+        const ingress_fence_t *fence = &plan->fences.at[i];
+        const char *key = entry_key(arena, fence->ingress, fence->host, fence->start, "");
+        entries[len++] = (ingress_fence_entry_t){.key = key, .pattern_len = fence->pattern_len};
+    }
+    for (size_t i = 0; i < plan->routes.len; i++) {
+        ingress_route_t *route = &plan->routes.at[i];
+        if (!route->backend || route->match == INGRESS_DEFAULT) continue;
+        const char *key = entry_key(arena, route->ingress, route->host, route->path, "/");
+        entries[len++] = (ingress_fence_entry_t){.key = key, .route = route};
+    }
+    qsort(entries, len, sizeof *entries, entry_order);
+    // The stack has the fences before the present entry, each with the longest pattern so far.
+    ingress_fence_entry_t *stack = ARENA_ARRAY(arena, ingress_fence_entry_t, plan->fences.len);
+    for (size_t i = 0; i < len; i++) {
+        ingress_fence_entry_t entry = entries[i];
+        while (depth && !is_behind(&entry, &stack[depth - 1])) depth--;
+        size_t longest = depth ? stack[depth - 1].pattern_len : 0;
+        if (entry.pattern_len < longest) entry.pattern_len = longest;
+        if (entry.route)
+            entry.route->is_fenced = longest && strlen(entry.route->path) <= longest;
+        else
+            stack[depth++] = entry;
+    }
+}
