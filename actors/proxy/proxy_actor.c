@@ -46,6 +46,7 @@ typedef struct {
     const char *node;
     informers_t informers;
     informer_t *services, *slices, *nodes, *settings;
+    network_held_t held;
     record_t *api_service; // has the cluster's ranges; it is kept while the Service is deleted
     iptables_sync_t iptables[PROXY_FAMILIES];
     nft_sync_t nft;
@@ -277,8 +278,8 @@ static void answer_checks(actor_t *me, proxy_t *self) {
     if (!self->health) return;
     health_set_written(self->health, self->nft.has_table ? "nftables" : "iptables",
                        actor_wall_ms(me));
-    // In a cluster from 0.1.0, which has no settings, a pod may expect these ports to be free.
-    if (informer_len(self->settings)) health_open_own_pages(self->health);
+    // In a cluster from 0.1.0, a pod may expect these ports to be free.
+    if (self->held.settings.has_proxy_pages) health_open_own_pages(self->health);
     if (health_set(self->health, self->checks.at, self->checks.len, &why))
         log_warn(actor_address(me), "%s; trying again with the next change", why.text);
 }
@@ -419,7 +420,7 @@ static void settle(actor_t *me) {
     watch_commits(me, self);
     if (self->health) health_set_working(self->health, !has_failed(self));
     if (!network_follow_is_known(self->settings) || !informer_is_synced(self->services)) return;
-    network_settings_t settings = network_follow_settings(self->settings);
+    network_settings_t settings = network_follow_held(&self->held, self->settings);
     bool is_real = !self->args->fake, uses_nftables = settings.uses_nftables && is_real;
     if (is_real) start_ipv6(me, self, &settings);
     if (is_real) proxy_parts_settle(&self->parts, me, self->args, &settings, TAG_PARTS);

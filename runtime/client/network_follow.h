@@ -8,3 +8,12 @@ informer_spec_t network_follow_spec(uint64_t tag);
 // settings are then those of an upgraded cluster.
 bool network_follow_is_known(const informer_t *informer);
 network_settings_t network_follow_settings(const informer_t *informer);
+
+// All zero at first.
+typedef struct {
+    network_settings_t settings;
+    bool has_seen_map;
+} network_held_t;
+// The same, but a setting keeps its last value while that is missing or unreadable. A master of an
+// earlier release lets a client delete the ConfigMap, and a later one may write unknown values.
+network_settings_t network_follow_held(network_held_t *held, const informer_t *informer);

@@ -91,6 +91,7 @@ const admission_plugin_t admission_plugins[] = {
     {"DeviceStatusRights", .validate = claim_status_validate},
     {"Certificates", .validate = certificates_validate},
     {"NetworkPolicyWarning", .validate = warn_of_unenforced_policy},
+    {"ClusterSettings", .mutate = cluster_settings_mutate, .validate = cluster_settings_validate},
     {"Priority", .mutate = priority_mutate, .validate = priority_validate},
     {"DefaultTolerationSeconds", .mutate = add_tolerations},
     {"PersistentVolumeClaimResize", .validate = check_claim_resize},

@@ -25,6 +25,8 @@ bool webhooks_validate(deciding_t *d);            // ValidatingAdmissionWebhook
 bool pod_node_copy_topology(deciding_t *d);  // PodTopologyLabels
 bool pod_node_check_features(deciding_t *d); // NodeDeclaredFeatureValidator
 bool older_masters_validate(deciding_t *d);
+bool cluster_settings_mutate(deciding_t *d); // ClusterSettings
+bool cluster_settings_validate(deciding_t *d);
 
 // Refuses: `pods "x" is forbidden: …`. False, so that a stage can end with it.
 bool plugin_forbid(deciding_t *d, const char *why);

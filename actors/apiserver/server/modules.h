@@ -10,6 +10,7 @@
     ROW(FIRST_RIGHTS, first_rights_module)         \
     ROW(DEFINITIONS, definitions_module)           \
     ROW(CA_MAP, ca_map_module)                     \
+    ROW(NETWORK_MAP, network_map_module)           \
     ROW(KEY_ROTATION, key_rotation_module)         \
     ROW(SHARED_KEYS, shared_keys_module)           \
     ROW(LEASES, leases_module)                     \

@@ -72,8 +72,8 @@ static void want_kubernetes_service(actor_t *me) {
     first_object(me, &service_kind, &svc->base);
 }
 
-// Only a new cluster gets them: it has no node and no Service `kubernetes`. Returns false while
-// that Service must wait for them.
+// Only a new cluster gets the initial values: it has no node and no Service `kubernetes`. Returns
+// false while that Service must wait for them. network_map.c writes those of other clusters.
 static bool want_network_settings(actor_t *me) {
     server_t *s = actor_state(me);
     if (cache_has_any(&s->cache, &node_kind) ||

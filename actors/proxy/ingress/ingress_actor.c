@@ -32,6 +32,7 @@ typedef struct {
     informers_t informers;
     informer_t *settings, *ingresses, *classes;
     informer_t *services, *slices, *list; // they are started with the first Ingress of our class
+    network_held_t held;
     recorder_t recorder;
     certificate_files_t certificates;
     haproxy_sync_t haproxy;
@@ -242,7 +243,8 @@ static void sync_haproxy(actor_t *me, ingress_t *self) {
 static void settle(actor_t *me) {
     ingress_t *self = actor_state(me);
     if (!network_follow_is_known(self->settings)) return;
-    if (!network_follow_settings(self->settings).has_ingress) return remove_haproxy(me, self);
+    if (!network_follow_held(&self->held, self->settings).has_ingress)
+        return remove_haproxy(me, self);
     if (!informer_is_synced(self->ingresses) || !informer_is_synced(self->classes)) return;
     if (self->is_dirty &&
         !ingress_follow_has_served(actor_arena(me), self->ingresses, self->classes))

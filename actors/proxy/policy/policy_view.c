@@ -106,8 +106,8 @@ static bool are_complete(const informers_t *set) {
 
 bool policy_view_settle(policy_view_t *view, actor_t *me) {
     if (!are_complete(&view->always)) return false;
-    bool is_in_force =
-        network_follow_settings(view->settings).has_policies && informer_len(view->policies) > 0;
+    bool is_in_force = network_follow_held(&view->held, view->settings).has_policies &&
+                       informer_len(view->policies) > 0;
     if (is_in_force && !view->pods) follow_cluster(view, me);
     if (!is_in_force && view->pods) forget_cluster(view, me);
     return are_complete(&view->in_force);
@@ -135,8 +135,7 @@ bool policy_view_has_pod(const policy_view_t *view, const char *key, const char 
 
 const char *policy_view_own_range(const policy_view_t *view) {
     const char *range = range_of(informer_get(view->nodes, NULL, view->node));
-    return *range && network_follow_settings(view->settings).pod_network != POD_NETWORK_NONE ? range
-                                                                                             : NULL;
+    return *range && view->held.settings.pod_network != POD_NETWORK_NONE ? range : NULL;
 }
 
 static const void *objects_of(informer_t *informer, arena_t *arena, size_t *ret_len) {

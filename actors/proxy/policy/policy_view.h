@@ -12,6 +12,7 @@ typedef struct {
     uint64_t first_tag;
     informers_t always, in_force;
     informer_t *settings, *policies, *pods, *namespaces, *nodes, *dns;
+    network_held_t held;
     bool has_changed; // the caller clears it
 } policy_view_t;
 

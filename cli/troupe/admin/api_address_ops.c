@@ -40,8 +40,12 @@ err_t api_address_get(client_t *client, arena_t *arena, api_address_t *ret, why_
 
 err_t api_address_set(client_t *client, arena_t *arena, api_address_t address, why_t *why) {
     if (!*address.host) {
-        err_t err = admin_delete(client, arena, &configmap_kind, API_ADDRESS_NAMESPACE,
-                                 API_ADDRESS_NAME, why);
+        // The API server refuses to delete an address that is in force.
+        err_t err = admin_patch_in(client, arena, &configmap_kind, API_ADDRESS_NAMESPACE,
+                                   API_ADDRESS_NAME, "{\"data\":{\"address\":\"\"}}", why);
+        if (!err)
+            err = admin_delete(client, arena, &configmap_kind, API_ADDRESS_NAMESPACE,
+                               API_ADDRESS_NAME, why);
         return err == ERR_NOT_FOUND ? ERR_OK : err;
     }
     return admin_apply(client, arena,

@@ -175,27 +175,54 @@ err_t network_settings_set(network_settings_t *settings, const char *key, const 
     return ERR_OK;
 }
 
-network_settings_t network_settings_of(const Core__ConfigMap *map) {
-    network_settings_t settings = {0};
-    for (size_t i = 0; map && i < map->n_data; i++)
-        if (network_settings_set(&settings, or_empty(map->data[i]->key),
-                                 or_empty(map->data[i]->value), NULL))
-            continue; // written by a later release
-    return settings;
+bool network_settings_have_effect(const Core__ConfigMap *map) {
+    for (const network_option_t *option = network_options; map && option->key; option++) {
+        const char *value = str_entry_find(map->data, map->n_data, option->key);
+        if (value && position_of(value, option->values) != 0) return true;
+    }
+    return false;
 }
 
-Core__ConfigMap *network_settings_initial(arena_t *arena) {
+network_settings_t network_settings_over(network_settings_t last, const Core__ConfigMap *map) {
+    if (!map) return last;
+    for (size_t i = 0; i < map->n_data; i++)
+        if (network_settings_set(&last, or_empty(map->data[i]->key), or_empty(map->data[i]->value),
+                                 NULL))
+            continue; // written by a later release
+    last.has_proxy_pages = !object_annotation(&map->base, NETWORK_SETTINGS_UPGRADED) ||
+                           network_settings_have_effect(map);
+    return last;
+}
+
+static bool has_key(const Core__ConfigMap *map, size_t row) {
+    return map && str_entry_find(map->data, map->n_data, network_options[row].key);
+}
+
+network_settings_t network_settings_of(const Core__ConfigMap *map) {
+    network_settings_t closed = {.has_policies = has_key(map, POLICIES),
+                                 .pod_network = has_key(map, POD_NETWORK) ? POD_NETWORK_WIREGUARD
+                                                                          : POD_NETWORK_ROUTES};
+    return network_settings_over(closed, map);
+}
+
+static Core__ConfigMap *new_map(arena_t *arena, bool is_upgraded) {
     Core__ConfigMap *map = MSG_NEW(arena, Core__ConfigMap, core__config_map__descriptor);
     Meta__ObjectMeta *meta = object_meta(arena, &map->base);
     meta->namespace_ = NETWORK_SETTINGS_NAMESPACE;
     meta->name = NETWORK_SETTINGS_NAME;
+    if (is_upgraded) object_set_annotation(arena, &map->base, NETWORK_SETTINGS_UPGRADED, "true");
     map->data = ARENA_ARRAY(arena, Core__ConfigMap__DataEntry *, LENGTH_OF(network_options));
     for (const network_option_t *option = network_options; option->key; option++) {
         Core__ConfigMap__DataEntry *entry =
             MSG_NEW(arena, Core__ConfigMap__DataEntry, core__config_map__data_entry__descriptor);
         entry->key = option->key;
-        entry->value = option->initial;
+        entry->value = is_upgraded
+                           ? arena_strndup(arena, option->values, strcspn(option->values, " "))
+                           : option->initial;
         map->data[map->n_data++] = entry;
     }
     return map;
 }
+
+Core__ConfigMap *network_settings_initial(arena_t *arena) { return new_map(arena, false); }
+Core__ConfigMap *network_settings_upgraded(arena_t *arena) { return new_map(arena, true); }

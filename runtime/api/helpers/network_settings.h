@@ -1,8 +1,8 @@
 // network_settings - the network features of a cluster, as the ConfigMap kube-system/troupe-network
 // has them. Pure.
 //
-// The API server creates the ConfigMap in a new cluster. An upgraded cluster has none, so its own
-// load balancer, ingress controller, policy agent or routing goes on unchanged.
+// The API server creates the ConfigMap. In a cluster from 0.1.0 it has all features off, so the
+// cluster's own load balancer, ingress controller, policy agent or routing goes on unchanged.
 #pragma once
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/base/why.h"
@@ -10,6 +10,8 @@
 
 #define NETWORK_SETTINGS_NAMESPACE "kube-system"
 #define NETWORK_SETTINGS_NAME      "troupe-network"
+// The annotation of a ConfigMap that the API server has written for a cluster from 0.1.0.
+#define NETWORK_SETTINGS_UPGRADED  "troupe.io/upgraded"
 
 typedef enum {
     POD_NETWORK_ROUTES, // between segments, the user's routers forward the pods' packets
@@ -30,7 +32,8 @@ typedef struct {
 // All zero: the settings of a cluster without the ConfigMap.
 typedef struct {
     bool has_load_balancer, has_ingress, has_policies, has_kubelet_port;
-    address_pool_t pool; // of load balancers; empty: they get the addresses of the nodes
+    bool has_proxy_pages; // false in a cluster from 0.1.0, until one of its settings is changed
+    address_pool_t pool;  // of load balancers; empty: they get the addresses of the nodes
     pod_network_t pod_network;
     bool uses_nftables;                        // for services
     cidr_t pod_range_ipv6, service_range_ipv6; // masked; `bits` is 0 without dual stack
@@ -47,12 +50,19 @@ extern const network_option_t network_options[]; // ends with a NULL key
 // Changes one setting. ERR_INVALID names the keys or the values that there are.
 err_t network_settings_set(network_settings_t *settings, const char *key, const char *value,
                            why_t *why) MUST_USE;
-// `map` may be NULL. Keys and values that this release does not know are ignored.
+// Returns `last` with the values of `map`, which may be NULL. A setting whose value is missing, or
+// is not known to this release, stays as it is.
+network_settings_t network_settings_over(network_settings_t last, const Core__ConfigMap *map);
+// The same without earlier settings. An unknown value turns policies or encryption on, because the
+// release that wrote it may have protected more.
 network_settings_t network_settings_of(const Core__ConfigMap *map);
+// Returns true if a value of `map` differs from what applies without the ConfigMap.
+bool network_settings_have_effect(const Core__ConfigMap *map);
 // Checks the settings against each other, and against those before the change.
 err_t network_settings_check(const network_settings_t *settings, const network_settings_t *before,
                              why_t *why) MUST_USE;
-// Returns the ConfigMap of a new cluster.
+// Return the ConfigMap of a new cluster, and that of a cluster which has had none.
 Core__ConfigMap *network_settings_initial(arena_t *arena);
+Core__ConfigMap *network_settings_upgraded(arena_t *arena);
 
 bool address_pool_contains(const address_pool_t *pool, ip_t ip);

@@ -29,7 +29,8 @@ down() { troupe m1 down --run-dir "$WORK/m1/run"; }
 new_data() { rm -rf "$WORK/m1/data/store" "$WORK/m1/data/last-start.yaml"; }
 # The revisions of a restored snapshot are new ones.
 kind_is_the_same() { # FOLDER KIND [IGNORED-REGEX]
-    diff <(grep -vE "${3:-^$}" "$1/objects/$2.json") <(ctl get "$2" -A -o json | grep -vE "${3:-^$}")
+    # The API server adds the network settings.
+    diff <(grep -vE "${3:-^$}" "$1/objects/$2.json") <(ctl get "$2" -A --field-selector 'metadata.name!=troupe-network' -o json | grep -vE "${3:-^$}")
 }
 all_kinds_are_the_same() { # FOLDER [IGNORED-REGEX]
     local file kind
@@ -57,7 +58,8 @@ for folder in "$released"/*/; do
     new_data; tar -xzf "$folder/store.tar.gz" -C "$WORK/m1/data"
     check "$release: the whole cluster starts on its data" m1_up -f @all-in-one
     took=$(until_true 60 serves) && ok "$release: its service answers ($took ms)" || { not_ok "$release: its service answers"; ctl get pods -A | sed 's/^/#   /'; }
-    check_text "$release: it gets no new network feature" NotFound "$(ctl get configmap troupe-network -n kube-system 2>&1)"
+    check_text "$release: it gets no new network feature" '^off off off routes off$' \
+        "$(ctl get configmap troupe-network -n kube-system -o 'jsonpath={.data.loadBalancer} {.data.ingress} {.data.policies} {.data.podNetwork} {.data.kubeletPort}')"
     check "$release: its manifest is applied" ctl apply -f "$folder/manifest.yaml"
     down > /dev/null
 

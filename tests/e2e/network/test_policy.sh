@@ -226,12 +226,16 @@ allowed "and opens the pods" near db 5432
 check_text "a new policy gets a warning" "Warning: .*troupe network policies=on" "$(policy ops/none 'podSelector: {}' 2>&1)"
 network policies=on
 denied "policies=on closes them" near db 5432
-ctl -n kube-system delete configmap troupe-network > /dev/null
-allowed "without settings, as after an upgrade, policies have no effect" near db 5432
-pod shop/upgraded w1 web | ctl apply -f - > /dev/null
-check "and a selected pod starts" ctl -n shop wait --for=condition=Ready pod/upgraded --timeout="$(limit_s 20)s"
-network policies=on
-denied "until they are turned on" near db 5432
+check_text "the settings cannot be deleted" 'troupe network KEY=VALUE' "$(ctl -n kube-system delete configmap troupe-network 2>&1)"
+check_text "a missing key keeps its value" 'Warning: data.policies. is missing' \
+    "$(ctl -n kube-system patch configmap troupe-network -p '{"data": null, "immutable": true}' 2>&1)"
+handle=$(table_handle)
+check "immutable settings can be deleted" ctl -n kube-system delete configmap troupe-network --wait=false
+await 10 ctl -n kube-system get configmap troupe-network
+pod shop/later w1 web | ctl apply -f - > /dev/null
+check "a selected pod starts afterwards" ctl -n shop wait --for=condition=Ready pod/later --timeout="$(limit_s 20)s"
+check "the table was never removed" test "$(table_handle)" = "$handle"
+denied "and the policies hold" near db 5432
 check "a worker stops" troupe w1 down --run-dir "$WORK/w1/run"
 denied "its rules still refuse" near db 8010
 allowed "and allow" far db 5432

@@ -75,6 +75,7 @@ Test(machines_actor, the_file_of_timeouts_follows_the_configmap)
     rig_apply(rig, TIMEOUTS("slow"));
     cr_expect_str_eq(timeouts_in(rig, dir), "patient", "a wrong name changes nothing");
     sim_crash_process(rig->sim, "w1");
+    rig_apply(rig, TIMEOUTS("standard"));
     rig_delete(rig, "v1", "ConfigMap", "kube-system", "troupe-timeouts");
     sim_restart_process(rig->sim, "w1");
     cr_expect_str_eq(timeouts_in(rig, dir), "standard");

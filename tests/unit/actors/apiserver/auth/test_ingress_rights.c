@@ -68,7 +68,8 @@ Test(ingress_rights, the_right_ends_with_the_ingress_and_with_the_setting)
     cr_expect_eq(get_as(rig, "ingress/n1", "default", "site"), ERR_FORBIDDEN);
     rig_create(rig, INGRESS("own", "troupe", "{secretName: site}"));
     cr_expect_eq(get_as(rig, "ingress/n1", "default", "site"), ERR_OK);
-    rig_delete(rig, "v1", "ConfigMap", "kube-system", "troupe-network");
+    rig_patch(rig, "v1", "ConfigMap", "kube-system", "troupe-network", "", API__PATCH__TYPE__MERGE,
+              "{\"data\":{\"ingress\":\"off\"}}");
     cr_expect_eq(get_as(rig, "ingress/n1", "default", "site"), ERR_FORBIDDEN);
     rig_destroy(&rig);
     ASSERT_NO_LEAKS();

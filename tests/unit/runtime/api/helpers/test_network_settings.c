@@ -25,6 +25,31 @@ Test(network_settings, what_a_later_release_has_written_is_ignored)
     cr_expect_not(settings.uses_nftables);
 }
 
+Test(network_settings, what_is_missing_or_unreadable_turns_nothing_off)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    const Core__ConfigMap *unreadable =
+        build(&arena, &core__config_map__descriptor,
+              "data[policies]=strict; data[podNetwork]=ipsec; data[ingress]=auto");
+    network_settings_t last = network_settings_of(network_settings_initial(&arena));
+    last = network_settings_over(network_settings_over(last, NULL), unreadable);
+    cr_expect(last.has_policies && last.has_ingress && last.has_load_balancer);
+    cr_expect_eq(last.pod_network, POD_NETWORK_AUTO);
+    network_settings_t first = network_settings_of(unreadable);
+    cr_expect(first.has_policies && !first.has_ingress);
+    cr_expect_eq(first.pod_network, POD_NETWORK_WIREGUARD);
+}
+
+Test(network_settings, an_upgraded_cluster_opens_the_proxy_pages_with_its_first_change)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    Core__ConfigMap *map = network_settings_upgraded(&arena);
+    cr_expect_not(network_settings_of(map).has_proxy_pages);
+    map->data[0]->value = network_options[0].initial;
+    cr_expect(network_settings_of(map).has_proxy_pages);
+    cr_expect(network_settings_of(network_settings_initial(&arena)).has_proxy_pages);
+}
+
 Test(network_settings, a_pool_has_ranges_networks_and_single_addresses)
 {
     network_settings_t settings = {0};
