@@ -75,6 +75,18 @@ err_t admin_apply(client_t *client, arena_t *arena, const char *yaml, why_t *why
     return err;
 }
 
+err_t admin_get(client_t *client, arena_t *arena, const kind_t *k, const char *ns, const char *name,
+                void **ret_object, why_t *why) {
+    Api__Resource resource = api_resource(k, ns, name, "");
+    Api__Get request = {.base.descriptor = &api__get__descriptor, .resource = &resource};
+    Api__Reply *reply = NULL;
+    err_t err =
+        admin_ask(client, arena, &request.base, &api__reply__descriptor, (void **)&reply, why);
+    if (err) return err;
+    const bytes_t packed = {reply->object->raw.data, reply->object->raw.len};
+    return msg_unpack(arena, k->type, packed, ret_object, why);
+}
+
 err_t admin_list(client_t *client, arena_t *arena, const kind_t *k, const char *ns,
                  const char *field_selector, admin_list_t *ret, why_t *why) {
     Api__Resource resource = api_resource(k, ns, "", "");

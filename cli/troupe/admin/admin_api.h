@@ -24,6 +24,10 @@ err_t admin_patch(client_t *client, arena_t *arena, const kind_t *k, const char 
 err_t admin_patch_in(client_t *client, arena_t *arena, const kind_t *k, const char *ns,
                      const char *name, const char *json, why_t *why) MUST_USE;
 
+// Returns one object, in the arena. ERR_NOT_FOUND.
+err_t admin_get(client_t *client, arena_t *arena, const kind_t *k, const char *ns, const char *name,
+                void **ret_object, why_t *why) MUST_USE;
+
 typedef struct {
     ProtobufCMessage **at;
     size_t len;

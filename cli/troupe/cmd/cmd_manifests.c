@@ -4,35 +4,38 @@
 #include "cli/troupe/manifests/manifest_sync.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/vars.h"
+#include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include <errno.h>
 #include <fcntl.h>
+#include <poll.h>
 #include <sys/file.h>
 #include <unistd.h>
 
+enum { QUIET_MS = 30 * 1000, POLL_MS = 500 };
+
 typedef struct {
     topology_vars_t vars;
-    bool is_scheduled, help;
+    bool is_scheduled, is_first, help;
 } manifests_flags_t;
 
 static const option_t options[] = {
     VARS_OPTIONS(manifests_flags_t, vars),
     {"scheduled", 0, OPTION_FLAG, offsetof(manifests_flags_t, is_scheduled), NULL, NULL},
+    {"first", 0, OPTION_FLAG, offsetof(manifests_flags_t, is_first), NULL, NULL},
     {"help", 'h', OPTION_FLAG, offsetof(manifests_flags_t, help), NULL, "this text"},
     {NULL},
 };
 
-static err_t sync_folder(arena_t *arena, const topology_vars_t *vars, text_t *report,
-                         text_t *problems, why_t *why) {
+static err_t sync_folder(arena_t *arena, const topology_vars_t *vars, const char *dir,
+                         manifest_run_t *run, why_t *why) {
     const char *path = arena_printf(arena, "%s/manifests.lock", vars->run);
     CLEANUP(close_fdp) int lock = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
     client_t *client = NULL;
     err_t err = admin_connect(vars, 0, &client, why);
     if (!err && (lock < 0 || flock(lock, LOCK_EX))) err = why_errno(why, errno, "lock %s", path);
-    if (!err)
-        err = manifest_sync(client, arena, arena_printf(arena, "%s/" MANIFEST_FOLDER, vars->config),
-                            vars->node, report, problems, why);
+    if (!err) err = manifest_sync(client, arena, dir, vars->node, run, why);
     client_destroy(&client);
     return err;
 }
@@ -55,6 +58,38 @@ static void log_lines(text_t *lines) {
     for (char *rest = lines->at; !is_empty(rest);) log_info("manifests", "%s", strsep(&rest, "\n"));
 }
 
+// Prints the changes, and leaves the problems for `troupe status`.
+static err_t run_once(arena_t *arena, const manifests_flags_t *flags, const char *dir,
+                      manifest_run_t *run, why_t *why) {
+    text_t *problems = &run->problems;
+    run->report = *problems = (text_t){.arena = arena};
+    err_t err = sync_folder(arena, &flags->vars, dir, run, why);
+    if (err) text_addf(problems, "%s\n", why->text);
+    const char *path = arena_printf(arena, "%s/" MANIFEST_PROBLEMS_FILE, flags->vars.run);
+    (void)unlink(path);
+    if (problems->len && err != ERR_NOT_FOUND)
+        (void)!fs_replace_unsynced(path, problems->at, problems->len, 0600, NULL);
+    if (!err && problems->len)
+        err = why_set(why, ERR_INVALID, "%.*s", (int)problems->len - 1, problems->at);
+    if (flags->is_scheduled)
+        log_lines(&run->report);
+    else
+        fputs(text_str(&run->report), stdout);
+    return err;
+}
+
+// Returns false as soon as the folder changes; the master then starts another run.
+static bool await_quiet(const char *dir, uint64_t fingerprint) {
+    log_info("manifests", "objects have left %s; they are pruned if it stays unchanged for %d s",
+             dir, QUIET_MS / 1000);
+    int64_t deadline_ms = clock_monotonic_ms() + QUIET_MS;
+    while (manifest_folder_fingerprint(dir) == fingerprint) {
+        if (clock_monotonic_ms() >= deadline_ms) return true;
+        (void)poll(NULL, 0, POLL_MS);
+    }
+    return false;
+}
+
 err_t cmd_manifests(int argc, char **argv, why_t *why) {
     manifests_flags_t flags = {0};
     size_t len;
@@ -67,21 +102,17 @@ err_t cmd_manifests(int argc, char **argv, why_t *why) {
                         "by itself, at its start and after each change.",
                         options);
     CLEANUP(arena_done) arena_t arena = {0};
-    text_t report = {.arena = &arena}, problems = {.arena = &arena};
     err = admin_vars_complete(&arena, &flags.vars, why);
     if (!err) err = check_folder(&arena, &flags.vars, why);
     if (err) return err;
-    err = sync_folder(&arena, &flags.vars, &report, &problems, why);
-    if (err) text_addf(&problems, "%s\n", why->text);
-    const char *path = arena_printf(&arena, "%s/" MANIFEST_PROBLEMS_FILE, flags.vars.run);
-    (void)unlink(path);
-    if (problems.len && err != ERR_NOT_FOUND)
-        (void)!fs_replace_unsynced(path, problems.at, problems.len, 0600, NULL);
-    if (!err && problems.len)
-        err = why_set(why, ERR_INVALID, "%.*s", (int)problems.len - 1, problems.at);
-    if (flags.is_scheduled)
-        log_lines(&report);
-    else
-        fputs(text_str(&report), stdout);
-    return err;
+    const char *dir = arena_printf(&arena, "%s/" MANIFEST_FOLDER, flags.vars.config);
+    manifest_run_t run = {.is_first = flags.is_first, .needs_quiet = flags.is_scheduled};
+    err = run_once(&arena, &flags, dir, &run, why);
+    if (!run.pending_fingerprint) return err;
+    if (!flags.is_scheduled)
+        return why_set(why, ERR_CONFLICT,
+                       "%s has changed meanwhile, so nothing is pruned; try again", dir);
+    if (!await_quiet(dir, run.pending_fingerprint)) return err;
+    run.quiet_fingerprint = run.pending_fingerprint;
+    return run_once(&arena, &flags, dir, &run, why);
 }

@@ -66,3 +66,11 @@ err_t manifest_folder_read(arena_t *arena, const char *dir, manifest_folder_t *r
     vec_done(&names);
     return err;
 }
+
+uint64_t manifest_folder_fingerprint(const char *dir) {
+    enum { UNREADABLE = 2 }; // the others are odd
+    CLEANUP(arena_done) arena_t arena = {0};
+    manifest_folder_t folder = {0};
+    err_t err = manifest_folder_read(&arena, dir, &folder, NULL);
+    return !err ? folder.fingerprint : err == ERR_NOT_FOUND ? 0 : UNREADABLE;
+}

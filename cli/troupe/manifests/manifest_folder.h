@@ -18,3 +18,6 @@ bool manifest_folder_is_static(const topology_t *topology);
 // listed, so that no file seems deleted. ERR_NOT_FOUND: there is no such folder.
 err_t manifest_folder_read(arena_t *arena, const char *dir, manifest_folder_t *ret,
                            why_t *why) MUST_USE;
+// Returns the folder's fingerprint. 0: there is no folder. A folder that cannot be listed has one
+// that no other has.
+uint64_t manifest_folder_fingerprint(const char *dir);

@@ -2,7 +2,9 @@
 #include "cli/client/client_scheme.h"
 #include "cli/troupe/manifests/manifest_folder.h"
 #include "cli/troupe/manifests/manifest_inventory.h"
+#include "cli/troupe/manifests/manifest_owners.h"
 #include "k8s/core_v1.pb-c.h"
+#include "runtime/api/helpers/network_settings.h"
 #include "runtime/api/message/fill.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/api/tree/node.h"
@@ -15,6 +17,7 @@
 #include "troupe/apply.pb-c.h"
 
 #define ANNOTATION "manifests.troupe.io/"
+#define ADOPTED    "troupe.io/existed-before-manifests"
 #define NAMESPACE  "kube-system"
 enum { FILE_MAX_BYTES = 64 << 20, ANNOTATION_NAME_MAX = 63 };
 
@@ -28,11 +31,12 @@ typedef struct {
     arena_t *arena;
     const char *node, *annotation, *inventory_name;
     const scheme_t *scheme;
-    text_t *report, *problems;
+    manifest_run_t *run;
     VEC(sync_object_t) objects; // of the files, in their order
     inventory_t before, wanted;
     const char *stored; // the inventory's text in the cluster; NULL: there is no ConfigMap
     bool has_broken_file;
+    map_t data_owners; // see manifest_owners_find
 } manifest_sync_t;
 
 // ---- requests -----------------------------------------------------------------------------------
@@ -45,18 +49,6 @@ static err_t apply(const manifest_sync_t *s, Api__Resource resource, const char 
                                .force = true};
     return admin_ask(s->client, s->arena, &request.base, &api__reply__descriptor,
                      (void **)ret_reply, why);
-}
-
-static err_t get(const manifest_sync_t *s, const kind_t *kind, const char *ns, const char *name,
-                 void **ret_object, why_t *why) {
-    Api__Resource resource = api_resource(kind, ns, name, "");
-    Api__Get request = {.base.descriptor = &api__get__descriptor, .resource = &resource};
-    Api__Reply *reply = NULL;
-    err_t err = admin_ask(s->client, s->arena, &request.base, &api__reply__descriptor,
-                          (void **)&reply, why);
-    if (err) return err;
-    const bytes_t packed = {reply->object->raw.data, reply->object->raw.len};
-    return msg_unpack(s->arena, kind->type, packed, ret_object, why);
 }
 
 // The event's name depends on the text, so a problem that lasts keeps its one event.
@@ -73,13 +65,14 @@ static void add_problem(const manifest_sync_t *s, const char *text) {
         name, s->inventory_name, text, rfc3339_of_ms(clock_wall_ms(), now), s->node);
     Api__Reply *reply;
     (void)apply(s, api_resource(&event_kind, NAMESPACE, name, ""), event, &reply, NULL);
-    text_addf(s->problems, "%s\n", text);
+    text_addf(&s->run->problems, "%s\n", text);
 }
 
 // ---- the inventory ------------------------------------------------------------------------------
 static err_t load_inventory(manifest_sync_t *s, why_t *why) {
     Core__ConfigMap *map = NULL;
-    err_t err = get(s, &configmap_kind, NAMESPACE, s->inventory_name, (void **)&map, why);
+    err_t err = admin_get(s->client, s->arena, &configmap_kind, NAMESPACE, s->inventory_name,
+                          (void **)&map, why);
     if (err) return err == ERR_NOT_FOUND ? ERR_OK : err;
     s->stored = or_empty(str_entry_find(map->data, map->n_data, "objects"));
     inventory_parse(&s->before, s->stored);
@@ -115,13 +108,30 @@ static void add_object(manifest_sync_t *s, const char *file, const manifest_t *m
         vec_push(&s->objects, ((sync_object_t){item, *m}));
 }
 
+static bool has_had_objects(const manifest_sync_t *s, const char *file) {
+    for (size_t i = 0; i < s->before.items.len; i++)
+        if (streq(s->before.items.at[i].file, file)) return true;
+    return false;
+}
+
+// A program that writes the file may have printed nothing yet, or only comments. A file that never
+// had more than comments is a note.
+static err_t check_written(const manifest_sync_t *s, const char *file, const text_t *text,
+                           const manifests_t *found, why_t *why) {
+    bool is_blank = strspn(text_str(text), " \t\r\n") == text->len;
+    if (found->len || (!is_blank && !has_had_objects(s, file))) return ERR_OK;
+    return why_set(why, ERR_INVALID,
+                   "%s has no object, so nothing is pruned; fill the file or delete it", file);
+}
+
 // The documents that can be read are applied all the same: they may define the missing kind.
 static void read_file(manifest_sync_t *s, const char *dir, const char *file) {
     text_t text = {.arena = s->arena};
     manifests_t found = {0};
     why_t why;
     if (fs_read(arena_printf(s->arena, "%s/%s", dir, file), FILE_MAX_BYTES, &text, &why) ||
-        manifests_read(s->arena, s->scheme, file, text_str(&text), text.len, true, &found, &why)) {
+        manifests_read(s->arena, s->scheme, file, text_str(&text), text.len, true, &found, &why) ||
+        check_written(s, file, &text, &found, &why)) {
         s->has_broken_file = true;
         add_problem(s, arena_strdup(s->arena, why.text));
     }
@@ -135,24 +145,54 @@ static node_t *map_in(arena_t *arena, node_t *parent, const char *key) {
     return map;
 }
 
-static void apply_object(const manifest_sync_t *s, const sync_object_t *o) {
+static size_t count_masters(const ProtobufCMessage *object) {
+    const Meta__ObjectMeta *meta = object_meta_read(object);
+    size_t masters = 0;
+    for (size_t i = 0; i < meta->n_annotations; i++)
+        masters += has_prefix(meta->annotations[i]->key, ANNOTATION);
+    return masters;
+}
+
+static err_t apply_annotated(const manifest_sync_t *s, const sync_object_t *o, bool is_adopted,
+                             Api__Reply **ret_reply, why_t *why) {
     const manifest_t *m = &o->manifest;
     text_t json = {.arena = s->arena};
-    Api__Reply *reply = NULL;
     node_t *root = NULL;
-    why_t why;
     err_t err =
-        node_parse_json(s->arena, (const char *)m->json.at, m->json.len, SIZE_MAX, &root, &why);
-    if (!err) {
-        node_t *annotations = map_in(s->arena, map_in(s->arena, root, "metadata"), "annotations");
-        node_put(s->arena, annotations, s->annotation, node_str(s->arena, o->item.file));
-        node_write_json(root, &json);
-        err = apply(s, api_resource(m->kind, o->item.ns, o->item.name, ""), json.at, &reply, &why);
-    }
-    if (err)
+        node_parse_json(s->arena, (const char *)m->json.at, m->json.len, SIZE_MAX, &root, why);
+    if (err) return err;
+    node_t *annotations = map_in(s->arena, map_in(s->arena, root, "metadata"), "annotations");
+    node_put(s->arena, annotations, s->annotation, node_str(s->arena, o->item.file));
+    if (is_adopted) node_put(s->arena, annotations, ADOPTED, node_str(s->arena, "true"));
+    node_write_json(root, &json);
+    return apply(s, api_resource(m->kind, o->item.ns, o->item.name, ""), json.at, ret_reply, why);
+}
+
+// An object that no master's manifests have created is adopted. That includes one which another
+// client creates between the read and the write.
+static err_t create_or_adopt(const manifest_sync_t *s, const sync_object_t *o,
+                             Api__Reply **ret_reply, why_t *why) {
+    const kind_t *kind = o->manifest.kind;
+    void *object = NULL;
+    err_t err = admin_get(s->client, s->arena, kind, o->item.ns, o->item.name, &object, why);
+    if (!err)
+        return apply_annotated(s, o, !count_masters(object) || object_annotation(object, ADOPTED),
+                               ret_reply, why);
+    if (err == ERR_NOT_FOUND) err = apply_annotated(s, o, false, ret_reply, why);
+    if (err || (*ret_reply)->outcome == API__OUTCOME__CREATED) return err;
+    err = admin_get(s->client, s->arena, kind, o->item.ns, o->item.name, &object, why);
+    return err || count_masters(object) > 1 ? err : apply_annotated(s, o, true, ret_reply, why);
+}
+
+static void apply_object(const manifest_sync_t *s, const sync_object_t *o) {
+    const manifest_t *m = &o->manifest;
+    Api__Reply *reply = NULL;
+    why_t why;
+    if (create_or_adopt(s, o, &reply, &why))
         add_problem(s, arena_printf(s->arena, "%s:%d: %s", o->item.file, m->line, why.text));
     else if (reply->outcome != API__OUTCOME__UNCHANGED)
-        text_addf(s->report, "%s: %s %s is applied\n", o->item.file, m->kind->name, o->item.name);
+        text_addf(&s->run->report, "%s: %s %s is applied\n", o->item.file, m->kind->name,
+                  o->item.name);
 }
 
 // Namespaces and definitions come first, since other objects need them.
@@ -167,46 +207,90 @@ static void apply_all(const manifest_sync_t *s) {
 }
 
 // ---- pruning ------------------------------------------------------------------------------------
+// Releases before the annotation ADOPTED did not record that Troupe makes this object itself.
+static bool is_network_settings(const inventory_item_t *item) {
+    return !*item->group && streq(item->plural, "configmaps") && streq(item->ns, NAMESPACE) &&
+           streq(item->name, NETWORK_SETTINGS_NAME);
+}
+
+// Returns NULL if the object is to be deleted.
+static const char *reason_to_keep(const manifest_sync_t *s, const inventory_item_t *item,
+                                  const ProtobufCMessage *object) {
+    const char *holder = map_get(&s->data_owners, or_empty(object_meta_read(object)->uid));
+    if (count_masters(object) > 1) return "another master has it";
+    if (object_annotation(object, ADOPTED) || is_network_settings(item))
+        return "it existed before its manifest";
+    if (inventory_holds_data(item)) return "it may hold data; delete it yourself";
+    return holder ? arena_printf(s->arena, "it owns %s; delete it yourself", holder) : NULL;
+}
+
+static err_t delete_or_release(const manifest_sync_t *s, const kind_t *kind,
+                               const inventory_item_t *item, const ProtobufCMessage *object,
+                               why_t *why) {
+    const char *version = object_meta_read(object)->resourceversion;
+    const char *reason = reason_to_keep(s, item, object);
+    Api__Resource resource = api_resource(kind, item->ns, item->name, "");
+    const char *json =
+        json_printf(s->arena,
+                    count_masters(object) > 1
+                        ? "{'metadata':{'resourceVersion':'%s','annotations':{'%s':null}}}"
+                        : "{'metadata':{'resourceVersion':'%s','annotations':{'%s':null,'" ADOPTED
+                          "':null}}}",
+                    version, s->annotation);
+    Api__Patch release = {.base.descriptor = &api__patch__descriptor,
+                          .resource = &resource,
+                          .type = API__PATCH__TYPE__MERGE,
+                          .patch = {strlen(json), (uint8_t *)json}};
+    Api__Delete delete = {.base.descriptor = &api__delete__descriptor,
+                          .resource = &resource,
+                          .resource_version = version,
+                          .propagation = "Background"};
+    void *reply = NULL;
+    err_t err = admin_ask(s->client, s->arena, reason ? &release.base : &delete.base,
+                          &api__reply__descriptor, &reply, why);
+    if (!err)
+        text_addf(&s->run->report, "%s: %s %s %s%s\n", item->file, kind->name, item->name,
+                  reason ? "stays, because " : "is deleted", or_empty(reason));
+    return err;
+}
+
 // Returns false if the object must stay in the inventory.
 static bool prune(const manifest_sync_t *s, const inventory_item_t *item) {
-    if (s->has_broken_file) return false;
     const kind_t *kind = scheme_by_plural(s->scheme, item->group, "", item->plural);
-    void *object = NULL, *reply = NULL;
+    void *object = NULL;
     why_t why;
-    err_t err = kind ? get(s, kind, item->ns, item->name, &object, &why) : ERR_NOT_FOUND;
-    const Meta__ObjectMeta *meta = err ? NULL : object_meta_read(object);
-    size_t masters = 0;
-    for (size_t i = 0; meta && i < meta->n_annotations; i++)
-        masters += has_prefix(meta->annotations[i]->key, ANNOTATION);
-    if (meta && str_entry_find(meta->annotations, meta->n_annotations, s->annotation)) {
-        Api__Resource resource = api_resource(kind, item->ns, item->name, "");
-        const char *json =
-            json_printf(s->arena, "{'metadata':{'resourceVersion':'%s','annotations':{'%s':null}}}",
-                        meta->resourceversion, s->annotation);
-        Api__Patch release = {.base.descriptor = &api__patch__descriptor,
-                              .resource = &resource,
-                              .type = API__PATCH__TYPE__MERGE,
-                              .patch = {strlen(json), (uint8_t *)json}};
-        Api__Delete delete = {.base.descriptor = &api__delete__descriptor,
-                              .resource = &resource,
-                              .resource_version = meta->resourceversion,
-                              .propagation = "Background"};
-        bool deletes = masters == 1 && !inventory_holds_data(item);
-        err = admin_ask(s->client, s->arena, deletes ? &delete.base : &release.base,
-                        &api__reply__descriptor, &reply, &why);
-        if (!err)
-            text_addf(s->report, "%s: %s %s %s\n", item->file, kind->name, item->name,
-                      deletes       ? "is deleted"
-                      : masters > 1 ? "stays, because another master has it"
-                                    : "stays, because it may hold data; delete it yourself");
-    }
+    err_t err = kind ? admin_get(s->client, s->arena, kind, item->ns, item->name, &object, &why)
+                     : ERR_NOT_FOUND;
+    if (!err && object_annotation(object, s->annotation))
+        err = delete_or_release(s, kind, item, object, &why);
     if (!err || err == ERR_NOT_FOUND) return true;
     add_problem(s, arena_printf(s->arena, "%s: %s is not pruned: %s", item->file, item->name,
                                 why.text));
     return false;
 }
 
-static err_t run(manifest_sync_t *s, const char *dir, why_t *why) {
+// Decides whether the objects that have left the folder are pruned in this run.
+static bool begin_pruning(manifest_sync_t *s, const char *dir, const manifest_folder_t *folder) {
+    manifest_run_t *run = s->run;
+    why_t why;
+    if (s->has_broken_file) return false;
+    if (run->is_first && !folder->len) {
+        text_addf(&run->report, "%s is empty, so nothing is pruned; `troupe manifests` prunes\n",
+                  dir);
+        return false;
+    }
+    bool is_quiet = !run->needs_quiet || run->quiet_fingerprint == folder->fingerprint;
+    if (!is_quiet || manifest_folder_fingerprint(dir) != folder->fingerprint) {
+        run->pending_fingerprint = folder->fingerprint;
+        return false;
+    }
+    if (!manifest_owners_find(s->client, s->arena, s->scheme, &s->data_owners, &why)) return true;
+    add_problem(s, arena_printf(s->arena, "nothing is pruned: find the owners of claims: %s",
+                                why.text));
+    return false;
+}
+
+static err_t sync_folder(manifest_sync_t *s, const char *dir, why_t *why) {
     manifest_folder_t folder;
     err_t err = manifest_folder_read(s->arena, dir, &folder, why);
     if (!err) err = load_inventory(s, why);
@@ -220,13 +304,14 @@ static err_t run(manifest_sync_t *s, const char *dir, why_t *why) {
     err = store_inventory(s, &all, why);
     if (err) return err;
     apply_all(s);
+    bool prunes = wanted_len < all.items.len && begin_pruning(s, dir, &folder);
     for (size_t i = wanted_len; i < all.items.len; i++)
-        if (!prune(s, &all.items.at[i])) inventory_add(&s->wanted, all.items.at[i]);
+        if (!prunes || !prune(s, &all.items.at[i])) inventory_add(&s->wanted, all.items.at[i]);
     return store_inventory(s, &s->wanted, why);
 }
 
 err_t manifest_sync(client_t *client, arena_t *arena, const char *dir, const char *node,
-                    text_t *report, text_t *problems, why_t *why) {
+                    manifest_run_t *run, why_t *why) {
     const char *name =
         strlen(node) <= ANNOTATION_NAME_MAX
             ? node
@@ -236,11 +321,12 @@ err_t manifest_sync(client_t *client, arena_t *arena, const char *dir, const cha
                          .node = node,
                          .annotation = arena_printf(arena, ANNOTATION "%s", name),
                          .inventory_name = arena_printf(arena, "manifests-%s", name),
-                         .report = report,
-                         .problems = problems,
+                         .run = run,
                          .before = {arena},
                          .wanted = {arena}};
-    err_t err = run(&s, dir, why);
+    run->pending_fingerprint = 0;
+    err_t err = sync_folder(&s, dir, why);
+    map_done(&s.data_owners);
     vec_done(&s.objects);
     inventory_done(&s.before);
     inventory_done(&s.wanted);

@@ -1,13 +1,22 @@
 // manifest_sync - applies a master's folder of manifests once, and prunes what has left it.
 //
 // Each object gets the annotation manifests.troupe.io/MASTER. Only an object that has this
-// master's annotation, and none of another master, is deleted. The ConfigMap
+// master's annotation, and none of another master, is deleted. An object that the manifests did not
+// create gets the annotation troupe.io/existed-before-manifests, and stays. The ConfigMap
 // kube-system/manifests-MASTER holds the inventory. It is written before the objects, so an
 // interrupted run forgets none.
 #pragma once
 #include "cli/troupe/admin/admin_api.h"
 
-// Adds a line to `report` for each change, and one to `problems` for each file or object that
-// fails; those also become events. An error means that the run could not go on at all.
+typedef struct {
+    bool is_first;    // since the master's start: an empty folder may be a disk that is not mounted
+    bool needs_quiet; // prune only if the folder has `quiet_fingerprint`
+    uint64_t quiet_fingerprint;
+    // Results. There is a line for each change, and for each file or object that fails.
+    text_t report, problems;
+    uint64_t pending_fingerprint; // of the folder, if pruning waits until it is quiet; else 0
+} manifest_run_t;
+
+// Problems also become events. An error means that the run could not go on at all.
 err_t manifest_sync(client_t *client, arena_t *arena, const char *dir, const char *node,
-                    text_t *report, text_t *problems, why_t *why) MUST_USE;
+                    manifest_run_t *run, why_t *why) MUST_USE;

@@ -8,7 +8,6 @@
 #include <sys/wait.h>
 
 enum { LOOK_MS = 2000, REAP_MS = 200, RETRY_FIRST_MS = 1000, RETRY_MAX_MS = 5 * 60 * 1000 };
-#define UNREADABLE 2 // as a fingerprint; the command reports the cause
 
 manifest_watch_t manifest_watch_init(const topology_t *topology) {
     bool applies = role_is_in(topology, "apiserver") && !manifest_folder_is_static(topology);
@@ -17,12 +16,8 @@ manifest_watch_t manifest_watch_init(const topology_t *topology) {
 
 // Returns 0 if there is no folder.
 static uint64_t fingerprint(const topology_vars_t *vars) {
-    CLEANUP(arena_done) arena_t arena = {0};
-    manifest_folder_t folder;
-    err_t err =
-        manifest_folder_read(&arena, arena_printf(&arena, "%s/" MANIFEST_FOLDER, vars->config),
-                             &folder, NULL);
-    return !err ? folder.fingerprint : err == ERR_NOT_FOUND ? 0 : UNREADABLE;
+    CLEANUP(free_charp) char *dir = str_printf("%s/" MANIFEST_FOLDER, vars->config);
+    return manifest_folder_fingerprint(dir);
 }
 
 static void run_ended(manifest_watch_t *w, bool has_failed, int64_t now_ms) {
@@ -33,8 +28,10 @@ static void run_ended(manifest_watch_t *w, bool has_failed, int64_t now_ms) {
 }
 
 static void start(manifest_watch_t *w, int64_t now_ms) {
+    w->has_changed |= w->applied && w->seen != w->applied;
     const char *const argv[] = {"troupe", "manifests",   "--scheduled",
-                                "--data", w->vars->data, NULL};
+                                "--data", w->vars->data, w->has_changed ? NULL : "--first",
+                                NULL};
     if (w->seen != w->applied) w->delay_ms = 0;
     w->applied = w->seen;
     int code = spawn_start(&(spawn_t){argv, "/proc/self/exe", SPAWN_OWN_GROUP}, &w->pid);
@@ -43,7 +40,7 @@ static void start(manifest_watch_t *w, int64_t now_ms) {
     run_ended(w, true, now_ms);
 }
 
-// The folder must be the same at two looks, so that a file is not pruned while it is being copied.
+// The folder must be the same at two looks, so that a file is not applied while it is being copied.
 int64_t manifest_watch_look(manifest_watch_t *w) {
     int64_t now_ms = clock_monotonic_ms();
     int status = 0;

@@ -10,6 +10,7 @@ typedef struct {
     int64_t look_ms;             // the next look
     int64_t retry_ms, delay_ms;  // 0: the last run succeeded
     pid_t pid;                   // 0: none runs
+    bool has_changed;            // the folder, since the first run
 } manifest_watch_t;
 
 // `topology` is borrowed.

@@ -9,6 +9,7 @@ map() { printf -- '---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: %s}, 
 has() { [ "$(ctl get configmap "$1" -o 'jsonpath={.data.v}')" = "$2" ]; }
 lacks() { [[ $(ctl get "$@" 2>&1) = *'not found'* ]]; }
 logged() { grep -E -- "$2" "$WORK/$1/data/troupe.log"; } # HOST REGEX
+prune() { cluster m1 manifests 2>&1; }
 status_says() { { cluster m1 status 2>&1 || true; } | grep -E -- "$1"; }
 
 mkdir -p "$one/shop"
@@ -39,7 +40,10 @@ ctl delete configmap taken > /dev/null; ctl create configmap taken --from-litera
 map first 2 > "$one/maps.yaml"
 check "a changed file is applied" until_true 60 has first 2
 check_text "fields that it does not name stay" '^kept$' "$(ctl get configmap first -o 'jsonpath={.data.more}')"
-check "an object that has left the file is deleted" until_true 60 lacks configmap second
+await 60 logged m1 'they are pruned if it stays unchanged'
+check "an object that has left the file stays until the folder is quiet" has second 1
+check "or until the command is typed" prune
+check "it is deleted then" lacks configmap second
 check "but not another one of the same name" has taken own
 
 # ---- a broken file
@@ -57,19 +61,39 @@ check_text "and remains the same" "^$uid\$" "$(ctl get configmap first -o 'jsonp
 check "the command reports no problem then" until_true 60 cluster m1 manifests
 
 # ---- pruning
-rm -r "$one/shop"
-check "a custom object is pruned" until_true 60 lacks shelf top -n shop
-check "the log says that its namespace stays" until_true 60 logged m1 'Namespace shop stays, because it may hold data'
+owned_by() { echo "ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: $1, uid: $(ctl get configmap "$1" -o 'jsonpath={.metadata.uid}')}]"; }
+{ map database 1; map taken 2; map plain 1; } > "$one/db.yaml"
+await 60 prune
+ctl create -f - > /dev/null <<< "{apiVersion: v1, kind: ConfigMap, metadata: {name: instance, $(owned_by database)}}"
+ctl create -f - > /dev/null <<< "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data, $(owned_by instance)},
+  spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}"
+for text in '' '# rendered by a slow program'; do
+    echo "$text" > "$one/db.yaml"
+    check_text "a file with \"$text\" is broken" 'db.yaml has no object' "$(prune)"
+    check "and its objects stay" has plain 1
+done
+rm -r "$one/db.yaml" "$one/shop"
+echo '# a note' > "$one/note.yaml"
+said=$(prune)
+check "a custom object is pruned" lacks shelf top -n shop
+check "and those of a deleted file" lacks configmap plain
+check_text "the owner of a claim stays" 'database stays, because it owns PersistentVolumeClaim data' "$said"
+check "an object stays that the manifest has only changed" has taken 2
+check_text "a namespace stays" 'Namespace shop stays, because it may hold data' "$said"
 check "as does its definition" ctl get namespace/shop crd/shelves.shop.test
 mkdir "$two"; cp "$one/new.yaml" "$two"
 # shellcheck disable=SC2086
 check "a second master joins" cluster m2 join $line --master
 await 60 logged m2 'ConfigMap third is applied'
 rm "$one/new.yaml"
-check "an object stays while another master has it" until_true 60 logged m1 'third stays, because another master'
+check_text "an object stays while another master has it" 'third stays, because another master' "$(prune)"
+mv "$one" "$one.disk"; mkdir "$one"
+check_text "a folder that is empty at the start prunes nothing" 'is empty, so nothing is pruned.* 3$' \
+    "$(cluster m1 manifests --scheduled --first 2>&1 | tr '\n' ' ') $(ctl get configmap first -o 'jsonpath={.data.v}')"
+rmdir "$one"; mv "$one.disk" "$one"
 mv "$one" "$one.away"
 check_text "a missing folder prunes nothing" 'No such file.* 3$' "$(cluster m1 manifests 2>&1 | xargs) $(ctl get configmap first -o 'jsonpath={.data.v}')"
 rm "$two/new.yaml"
-check "the last master deletes it" until_true 60 lacks configmap third
+check "the last master deletes it, when its folder is quiet" until_true 90 lacks configmap third
 echo "staticPodPath: $two/" >> "$WORK/m2/config/kubelet.yaml"
 check_text "a folder of static pods is not applied" 'holds static pods' "$(cluster m2 manifests 2>&1)"
