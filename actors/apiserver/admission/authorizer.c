@@ -1,4 +1,5 @@
 #include "actors/apiserver/admission/authorizer.h"
+#include "actors/apiserver/admission/matching.h"
 #include "runtime/api/cel/cel_authorizer.h"
 
 static identity_t account_of(arena_t *arena, const cel_access_t *access) {
@@ -31,7 +32,7 @@ cel_value_t authorizer_of(const deciding_t *d) {
     const request_t *r = d->r;
     const cel_authorizer_t authorizer = {.allows = allows,
                                          .arg = d,
-                                         .request = {.group = r->asked->group,
+                                         .request = {.group = change_version(d)->group,
                                                      .resource = r->asked->plural,
                                                      .subresource = r->sub,
                                                      .ns = r->ns,

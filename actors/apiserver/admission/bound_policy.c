@@ -28,7 +28,7 @@ static bool rules_match(const deciding_t *d, const kind_t *k, const void *of) {
 
 // NULL: they do not concern this change.
 static const kind_t *version_for(const deciding_t *d, const match_resources_t *match) {
-    if (!match) return d->r->asked;
+    if (!match) return change_version(d);
     const kind_t *k = matching_version(d, match->matchpolicy, rules_match, match);
     return k && labels_match(d, match->namespaceselector, match->objectselector) ? k : NULL;
 }

@@ -40,6 +40,16 @@ change_resource_t change_resource(const deciding_t *d, const kind_t *k) {
                               : (change_resource_t){k->plural, d->r->sub};
 }
 
+// Kubernetes serves no beta version of a compiled kind that has a stable one. So webhooks and
+// policies that are written for it do not expect them.
+static bool is_removed_version(const kind_t *k) {
+    return k->stored_as && !kind_is_custom(k) && strstr(k->version, "beta");
+}
+
+const kind_t *change_version(const deciding_t *d) {
+    return is_removed_version(d->r->asked) ? d->r->stored : d->r->asked;
+}
+
 // ---- rules --------------------------------------------------------------------------------------
 static bool has_word(const char *const *words, size_t len, const char *word) {
     for (size_t i = 0; i < len; i++)
@@ -76,6 +86,7 @@ const kind_t *matching_version(const deciding_t *d, const char *match_policy,
                                                const void *of),
                                const void *of) {
     const kind_t *asked = d->r->asked, *stored = d->r->stored;
+    if (change_version(d) != asked && matches(d, stored, of)) return stored;
     if (matches(d, asked, of)) return asked;
     bool is_exact = streq(or_empty(match_policy), "Exact");
     return !is_exact && stored != asked && matches(d, stored, of) ? stored : NULL;

@@ -21,13 +21,16 @@ typedef struct {
 } change_resource_t;
 change_resource_t change_resource(const deciding_t *d, const kind_t *k);
 
+// Returns the version that admission takes for the asked one: the current one for a removed one.
+const kind_t *change_version(const deciding_t *d);
+
 // Returns whether the change follows from a body that was checked in its place (bodies.h).
 bool change_is_internal(const deciding_t *d);
 bool rule_matches(const deciding_t *d, const kind_t *k, const admission_rule_t *rule);
 bool labels_match(const deciding_t *d, const Meta__LabelSelector *namespaces,
                   const Meta__LabelSelector *objects);
-// The version in which `matches` holds: that of the request, else the stored one where an
-// equivalent is wanted. NULL: none.
+// Returns the first version in which `matches` holds: change_version, that of the request, or the
+// stored one where an equivalent is wanted. NULL: none.
 const kind_t *matching_version(const deciding_t *d, const char *match_policy,
                                bool (*matches)(const deciding_t *d, const kind_t *k,
                                                const void *of),

@@ -56,8 +56,9 @@ static void add_about(const deciding_t *d, const view_t *view, text_t *out) {
     const char *operation = change_operation(d);
     add_kind(out, "kind", view->kind);
     add_resource(d, out, "resource", "subResource", view->resource);
-    add_kind(out, "requestKind", d->body_kind ? d->body_kind : r->asked);
-    add_resource(d, out, "requestResource", "requestSubResource", r->asked);
+    const kind_t *asked = view->resource == r->asked ? r->asked : change_version(d);
+    add_kind(out, "requestKind", d->body_kind ? d->body_kind : asked);
+    add_resource(d, out, "requestResource", "requestSubResource", asked);
     if (*r->name) json_addf(out, ",'name':'%s'", r->name);
     const char *ns = r->stored == &namespace_kind ? r->name : r->ns;
     if (*ns) json_addf(out, ",'namespace':'%s'", ns);

@@ -150,3 +150,50 @@ Test(policies, can_ask_the_authorizer)
     cr_expect_str_eq(rig_create(rig, MAP("robot")), "CREATED");
     done(&rig);
 }
+
+// The policy refuses everything that it matches, and says how the request looks.
+static api_rig_t *rig_with_exact_policy(const char *groups) {
+    api_rig_t *rig = rig_new(1);
+    const char *text = arena_printf(
+        &rig->arena,
+        "{kind: ValidatingAdmissionPolicy, " META ", spec: {matchConstraints: {matchPolicy: Exact, "
+        "resourceRules: [{apiGroups: [%s], apiVersions: ['*'], resources: ['*'], operations: "
+        "[CREATE]}]}, validations: [{expression: 'false', messageExpression: \"object.apiVersion + "
+        "' ' + request.kind.group + ' ' + request.requestKind.version + ' ' + "
+        "request.requestResource.group\"}]}}",
+        groups);
+    cr_assert_str_eq(rig_create(rig, text), "CREATED");
+    bind(rig, "validationActions: [Deny], matchResources: {matchPolicy: Exact}");
+    return rig;
+}
+
+static void expect_seen_as(api_rig_t *rig, const char *api_version, const char *wanted) {
+    const char *text = arena_printf(
+        &rig->arena,
+        "{kind: Deployment, apiVersion: %s, metadata: {name: a}, spec: {selector: {matchLabels: "
+        "{a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: "
+        "i}]}}}}",
+        api_version);
+    const char *answer = rig_create(rig, text);
+    cr_expect(has_suffix(answer, wanted), "%s: %s", api_version, answer);
+}
+
+Test(policies, get_removed_versions_as_the_current_one)
+{
+    const char *const groups[] = {"'*'", "apps"};
+    for (size_t i = 0; i < LENGTH_OF(groups); i++) {
+        api_rig_t *rig = rig_with_exact_policy(groups[i]);
+        expect_seen_as(rig, "extensions/v1beta1", "request: apps/v1 apps v1 apps");
+        expect_seen_as(rig, "apps/v1beta1", "request: apps/v1 apps v1 apps");
+        expect_seen_as(rig, "apps/v1beta2", "request: apps/v1 apps v1 apps");
+        done(&rig);
+    }
+}
+
+Test(policies, can_name_a_removed_version)
+{
+    api_rig_t *rig = rig_with_exact_policy("extensions");
+    expect_seen_as(rig, "extensions/v1beta1", "extensions/v1beta1 extensions v1beta1 extensions");
+    expect_seen_as(rig, "apps/v1", "CREATED");
+    done(&rig);
+}
