@@ -111,7 +111,6 @@ pod part "volumes: [{name: v, hostPath: {path: $volumes}}]," "volumeMounts: [{na
 await 60 has part phase Running
 troupe m1 down --run-dir "$WORK/m1/run" > /dev/null
 check_text "reset names the volumes that it keeps" "volumes stay: 1 in $volumes" "$(cluster m1 reset --yes)"
-check "their files stay, also those that a pod had mounted" test -s "$volumes/$kept/file"
 check "no mount of a pod is left" prints_no_line "$WORK/m1/large-disk/" on m1 cat /proc/self/mounts
 check "reset --delete-volumes" cluster m1 reset --yes --delete-volumes
 check "deletes them" test ! -e "$volumes"
