@@ -18,7 +18,7 @@ enum {
     TAG_EVENT,
     TAG_BIND,
     TAG_CONDITION,
-    TAG_VICTIM, // its condition, and its deletion
+    TAG_VICTIM, // its condition, and then its deletion
     TAG_LOOK,   // a pod whose binding's outcome is unknown, read live
     TAG_WAKE,   // timer: a back-off ends
     TAG_NODES = 100,
@@ -63,6 +63,7 @@ typedef struct {
     catch_up_t catch_up;
     recorder_t recorder;
     imap_t bindings;     // ask id -> binding_t
+    imap_t victims;      // ask id of the condition -> "NAMESPACE/NAME/UID", owned
     imap_t looks;        // ask id -> key of `unknown`, owned
     workqueue_t unknown; // "ns/name": bound or not? to be read live
     volume_gate_t gate;
@@ -200,6 +201,15 @@ static void on_looked(scheduler_t *self, const char *key, const Core__Pod *pod) 
     workqueue_forget(&self->unknown, key);
 }
 
+// A Job must find the condition when the pod ends. A victim is deleted also if that write failed.
+static void delete_victim(scheduler_t *self, const message_t *msg) {
+    CLEANUP(free_charp) char *victim = imap_remove(&self->victims, msg->in_reply_to);
+    if (!victim) return;
+    char *uid = victim;
+    const char *ns = strsep(&uid, "/"), *name = strsep(&uid, "/");
+    api_delete(self->me, self->pod_kind, ns, name, &(api_delete_options_t){.uid = uid}, TAG_VICTIM);
+}
+
 static void on_reply(actor_t *me, const message_t *msg, const void *body) {
     scheduler_t *self = actor_state(me);
     if (recorder_handle(&self->recorder, me, msg, body)) return;
@@ -216,6 +226,8 @@ static void on_reply(actor_t *me, const message_t *msg, const void *body) {
         if (api_reply_object(actor_arena(me), body, self->pod_kind, &pod)) pod = NULL;
         on_looked(self, key, pod);
         free(key);
+    } else if (msg->tag == TAG_VICTIM) {
+        delete_victim(self, msg);
     }
 }
 
@@ -254,6 +266,8 @@ static void on_failure(actor_t *me, const message_t *msg, const void *body) {
         on_look_failed(self, msg, &failure);
     } else if (failure.err == ERR_DEPOSED) {
         actor_exit(me, "deposed");
+    } else if (msg->tag == TAG_VICTIM) {
+        delete_victim(self, msg);
     } else if (msg->tag == TAG_CLAIM) {
         actor_timer(me, TAG_CLAIM, SCHED_BACKOFF_FIRST_MS);
     }
@@ -397,10 +411,10 @@ static void evict(scheduler_t *self, const sched_victim_t *victim, const sched_a
                     "'lastTransitionTime':'%s'}]}}",
                     victim->uid, sched_name(self->core),
                     rfc3339_of_ms(actor_wall_ms(self->me), when));
-    api_patch(self->me, self->pod_kind, victim->namespace_, victim->name, "status",
-              API__PATCH__TYPE__STRATEGIC, json, 0, TAG_VICTIM);
-    api_delete(self->me, self->pod_kind, victim->namespace_, victim->name,
-               &(api_delete_options_t){.uid = victim->uid}, TAG_VICTIM);
+    uint64_t id = api_patch(self->me, self->pod_kind, victim->namespace_, victim->name, "status",
+                            API__PATCH__TYPE__STRATEGIC, json, 0, TAG_VICTIM);
+    imap_put(&self->victims, id,
+             str_printf("%s/%s/%s", victim->namespace_, victim->name, victim->uid));
     Core__Pod *pod = pod_of(arena, victim->namespace_, victim->name, victim->uid);
     recorder_event(&self->recorder, self->me, self->pod_kind, &pod->base, NULL, EVENT_NORMAL,
                    "Preempted", "Preempted by pod %s on node %s", action->uid, action->node);
@@ -526,6 +540,9 @@ static void stop(actor_t *me) {
     at = 0;
     while (imap_next(&self->looks, &at, &id, &value)) free(value);
     imap_done(&self->looks);
+    at = 0;
+    while (imap_next(&self->victims, &at, &id, &value)) free(value);
+    imap_done(&self->victims);
     workqueue_done_all(&self->unknown);
     recorder_done(&self->recorder);
     volume_gate_done(&self->gate);

@@ -1,12 +1,11 @@
 // devicetaints - evicts the pods of a ResourceClaim whose device has a NoExecute taint that the
 // claim does not tolerate. Keys: "NS/NAME" of claims.
+#include "actors/controllers/common/pod_disruption.h"
 #include "actors/controllers/devices/claim_keys.h"
 #include "actors/controllers/devices/devices_plan.h"
 #include "actors/controllers/rows.h"
-#include "runtime/api/message/repeated.h"
 
 #define TAINTED "NoExecute"
-#define REASON  "DeletionByDeviceTaintManager"
 
 static size_t index_by_taint(const ProtobufCMessage *object, const char *ret_keys[INDEX_KEYS_MAX]) {
     const Resource__ResourceSliceSpec *spec = ((const Resource__ResourceSlice *)object)->spec;
@@ -62,26 +61,17 @@ static void evict(controller_t *c, const record_t *r, int64_t now_wall_ms) {
     const Core__Pod *pod = RECORD_AS(Core__Pod, r);
     if (pod->metadata->deletiontimestamp || is_empty(pod->spec->nodename) || pod_has_ended(pod))
         return;
-    const Core__PodCondition *known = pod_condition(pod, "DisruptionTarget");
-    if (known && streq(or_empty(known->status), "True")) {
-        controller_event(c, &pod_kind, r->object, EVENT_NORMAL, "DeviceTaintManagerEviction",
-                         "Marking for deletion");
-        controller_delete(c, &pod_kind, r->namespace_, r->name,
-                          &(api_delete_options_t){.uid = r->uid});
+    static const pod_disruption_t cause = {
+        .reason = "DeletionByDeviceTaintManager",
+        .message = "Device Taint manager: deleting due to NoExecute taint"};
+    const Core__Pod *marked = pod_disruption_mark(arena, pod, &cause, now_wall_ms);
+    if (marked) {
+        controller_update(c, &pod_kind, "status", &marked->base);
         return;
     }
-    Core__Pod *next = msg_dup(arena, r->object);
-    Core__PodCondition *condition = (Core__PodCondition *)pod_condition(next, "DisruptionTarget");
-    if (!condition) {
-        condition = msg_new(arena, &core__pod_condition__descriptor);
-        REPEATED_ADD(arena, next->status, conditions, condition);
-    }
-    condition->type = "DisruptionTarget";
-    condition->status = "True";
-    condition->reason = REASON;
-    condition->message = "Device Taint manager: deleting due to NoExecute taint";
-    condition->lasttransitiontime = time_new(arena, now_wall_ms / 1000 * 1000);
-    controller_update(c, &pod_kind, "status", &next->base);
+    controller_event(c, &pod_kind, r->object, EVENT_NORMAL, "DeviceTaintManagerEviction",
+                     "Marking for deletion");
+    controller_delete(c, &pod_kind, r->namespace_, r->name, &(api_delete_options_t){.uid = r->uid});
 }
 
 static void sync(controller_t *c, const char *key) {

@@ -16,6 +16,7 @@
 //
 // Other kubelets, such as virtual ones, do not report to the API servers. As in Kubernetes they
 // renew a Lease, or the heartbeat of condition Ready.
+#include "actors/controllers/common/pod_disruption.h"
 #include "actors/controllers/nodes/nodelife_plan.h"
 #include "actors/controllers/rows.h"
 #include "k8s/coordination_v1.pb-c.h"
@@ -445,7 +446,16 @@ static void mark_unready(controller_t *c, const Core__Pod *pod) {
 }
 
 static void evict(controller_t *c, const Core__Pod *pod) {
+    static const pod_disruption_t cause = {
+        .reason = "DeletionByTaintManager",
+        .message = "Taint manager: deleting due to NoExecute taint"};
     const Meta__ObjectMeta *meta = object_meta_read(&pod->base);
+    const Core__Pod *marked =
+        pod_disruption_mark(controller_arena(c), pod, &cause, actor_wall_ms(controller_actor(c)));
+    if (marked) {
+        controller_update(c, controller_kind(c, PODS), "status", &marked->base);
+        return;
+    }
     controller_event(c, controller_kind(c, PODS), &pod->base, EVENT_NORMAL, "TaintManagerEviction",
                      "Marking for deletion Pod %s/%s", meta->namespace_, meta->name);
     controller_delete(c, controller_kind(c, PODS), meta->namespace_, meta->name,
@@ -510,6 +520,13 @@ static void sync(controller_t *c, const char *key) {
     if (wait_ms < INT64_MAX) controller_touch_after(c, key, wait_ms);
 }
 
+// A pod is deleted once its condition is written.
+static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *obj,
+                    const api_failure_t *failure) {
+    if (!failure && w->verb == WRITE_UPDATE && w->kind == controller_kind(c, PODS))
+        controller_touch(c, w->key);
+}
+
 static void stop(controller_t *c) {
     state_t *state = controller_state(c);
     size_t at = 0;
@@ -529,6 +546,7 @@ const controller_def_t nodelife_controller = {
     .state_size = sizeof(state_t),
     .start = start,
     .sync = sync,
+    .outcome = outcome,
     .on_ages = on_ages,
     .stop = stop,
 };
