@@ -629,7 +629,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     (void)files_take_delay_us(self->files);
     look_first(me);
     if (journal_torn_bytes(self->journal))
-        log_info(actor_address(me), "cut %llu bytes that were never synced off the log's end",
+        log_warn(actor_address(me), "cut %llu bytes that were never synced off the log's end",
                  (unsigned long long)journal_torn_bytes(self->journal));
     return ERR_OK;
 }
@@ -663,8 +663,8 @@ const config_field_t disk_config[] = {
     {"member", CONFIG_STRING, offsetof(disk_args_t, member), 0, 0, "name of the member"},
     {"cluster", CONFIG_STRING, offsetof(disk_args_t, cluster), 0, 0,
      "word that all members of this cluster share, or its id in 16 hex digits"},
-    {"segmentSize", CONFIG_BYTES, offsetof(disk_args_t, segment_bytes), 1 << 20, 1 << 30,
-     "size of one segment of the log"},
+    {"segmentSize", CONFIG_BYTES, offsetof(disk_args_t, segment_bytes), JOURNAL_SEGMENT_BYTES_MIN,
+     1 << 30, "size of one segment of the log"},
     {"reserve", CONFIG_BYTES, offsetof(disk_args_t, reserve_bytes), 1 << 20, INT64_MAX,
      "room that is kept for deletions and compaction when the disk is full"},
     {"unsafeNoSync", CONFIG_BOOL, offsetof(disk_args_t, is_unsynced), 0, 0,

@@ -5,6 +5,7 @@
 #define DAMAGED                                                                         \
     "the log is damaged. With other members: troupe store rebuild. Without: restore a " \
     "snapshot"
+#define CUT_SHORT "the file is too short; " DAMAGED
 
 // Where an entry stands.
 typedef struct {
@@ -116,13 +117,17 @@ static err_t begin_segment(journal_t *j, uint64_t room, bool begins, why_t *why)
                              .hard = j->hard,
                              .begins = begins,
                          }};
-    segment.bytes = segment_bytes_for(j, room);
+    segment.header.bytes = segment.bytes = segment_bytes_for(j, room);
     CLEANUP(free_charp) char *path = path_of(j, segment.header.sequence);
     err_t err = take_file(j, segment.bytes, path, &segment.header, &segment.file, why);
     if (err != ERR_OK) return why_wrap(why, err, "begin log segment %s", path);
     vec_push(&j->segments, segment);
     j->end = j->synced = RECORD_SEGMENT_HEADER_BYTES;
-    return ERR_OK;
+    if (j->segments.len == 1 || begins) return ERR_OK;
+    // No sync: a crash that loses this flag loses only a check.
+    segment_t *before = last_segment(j) - 1;
+    before->header.has_next = true;
+    return write_header(before->file, &before->header, why);
 }
 
 // Before a spare file is written to again, its old name must be gone for good: sync the folder
@@ -234,25 +239,41 @@ static bool next_record(const journal_t *j, bytes_t from, uint32_t seed, record_
     return record_get(from, seed, ret_record);
 }
 
+// Finds what lies behind the last good record, which ends at `end`, and cuts it off.
+static err_t cut_tail(journal_t *j, segment_t *s, const uint8_t *bytes, uint64_t end, why_t *why) {
+    uint64_t remains = 0;
+    uint64_t torn_end =
+        end + record_announced_bytes((bytes_t){bytes + end, s->bytes - end}, j->trail.last + 1);
+    // No record is written across the end of a file. This finds a cut without header.bytes.
+    if (torn_end > s->bytes) return corrupt_at(s, s->bytes, CUT_SHORT, why);
+    if (s->header.has_next) return corrupt_at(s, end, "the next segment is missing; " DAMAGED, why);
+    err_t err = scan_behind(s, bytes, end, &remains, why);
+    return err == ERR_OK ? erase(j, s, end, remains > torn_end ? remains : torn_end, why) : err;
+}
+
 static err_t replay(journal_t *j, segment_t *s, bool is_last, why_t *why) {
     uint8_t *bytes = NULL;
     err_t err = load_segment(s, &bytes, why);
     if (err != ERR_OK) return err;
     uint32_t seed = record_seed(s->header.sequence);
-    uint64_t at = RECORD_SEGMENT_HEADER_BYTES, remains = 0;
+    uint64_t at = RECORD_SEGMENT_HEADER_BYTES;
     record_t record;
     while (err == ERR_OK && at < s->bytes &&
            next_record(j, (bytes_t){bytes + at, s->bytes - at}, seed, &record)) {
         err = take_record(j, s, &record, at, why);
         at += record_bytes(record.body.len);
     }
-    if (err == ERR_OK && is_last) {
-        err = scan_behind(s, bytes, at, &remains, why);
-        if (err == ERR_OK) err = erase(j, s, at, remains, why);
-    }
+    if (err == ERR_OK && is_last) err = cut_tail(j, s, bytes, at, why);
     free(bytes);
     j->end = j->synced = at;
     return err;
+}
+
+// A header of release 0.2 has no size. Its log may have been written with another segment_bytes.
+static uint64_t least_bytes(const journal_t *j, const segment_header_t *header) {
+    if (header->bytes) return header->bytes;
+    uint64_t configured = j->options.segment_bytes;
+    return configured < JOURNAL_SEGMENT_BYTES_MIN ? configured : JOURNAL_SEGMENT_BYTES_MIN;
 }
 
 static err_t open_segment(journal_t *j, const char *name, segment_t *ret_segment, why_t *why) {
@@ -266,13 +287,15 @@ static err_t open_segment(journal_t *j, const char *name, segment_t *ret_segment
     err = file_size(s.file, &s.bytes, why);
     if (err == ERR_OK) err = file_read_at(s.file, 0, bytes, sizeof bytes, &have, why);
     if (err == ERR_OK && have != sizeof bytes)
-        err = corrupt_at(&s, have, "the file is too short", why);
+        err = corrupt_at(&s, have, CUT_SHORT, why);
     if (err == ERR_OK) {
         err = record_get_segment(bytes, &s.header, why);
         if (err != ERR_OK) why_wrap(why, err, "%s at 0", path);
     }
     if (err == ERR_OK && strtoull(name, NULL, 16) != s.header.sequence)
         err = corrupt_at(&s, 16, "the header belongs to another segment", why);
+    if (err == ERR_OK && s.bytes < least_bytes(j, &s.header))
+        err = corrupt_at(&s, s.bytes, CUT_SHORT, why);
     if (err != ERR_OK) {
         file_close(&s.file);
         return err;

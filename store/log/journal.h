@@ -16,6 +16,7 @@
 
 enum {
     JOURNAL_SEGMENT_BYTES_DEFAULT = 8 << 20, // zeroed at first start: 8 MiB take ~10 ms
+    JOURNAL_SEGMENT_BYTES_MIN = 1 << 20,     // in a configuration; tests use smaller ones
     // Files that wait to be written to. One of them is begun without delay when a segment is full;
     // the other is what a full disk leaves for deletions, compaction and elections.
     JOURNAL_SPARES = 2, // more are deleted
@@ -38,8 +39,9 @@ typedef struct {
     bytes_t data;
 } journal_entry_t;
 
-// ERR_CORRUPT with file and position: a record that was durable cannot be read; nothing is
-// changed. ERR_CONFLICT: the log of another cluster or member. A torn tail is cut off.
+// ERR_CORRUPT with file and position: a record that was durable cannot be read, or a segment is
+// short or missing; nothing is changed. ERR_CONFLICT: the log of another cluster or member. A torn
+// tail is cut off.
 // A new log belongs to options->cluster_id, or, where that is 0, to `cluster_id_if_new`.
 err_t journal_open(files_t *files, const journal_options_t *options, uint64_t cluster_id_if_new,
                    journal_t **ret_journal, why_t *why) MUST_USE;

@@ -33,6 +33,8 @@ void record_put_segment(const segment_header_t *header,
     le_put64(to + 56, header->hard.term);
     le_put64(to + 64, header->hard.vote);
     to[72] = header->begins;
+    to[73] = header->has_next;
+    le_put64(to + 80, header->bytes);
     le_put32(to + 12, segment_crc(to));
 }
 
@@ -54,6 +56,8 @@ err_t record_get_segment(const uint8_t from[static RECORD_SEGMENT_HEADER_BYTES],
         .prev_term = le_get64(from + 48),
         .hard = {.term = le_get64(from + 56), .vote = le_get64(from + 64)},
         .begins = from[72],
+        .has_next = from[73],
+        .bytes = le_get64(from + 80),
     };
     return ERR_OK;
 }
@@ -99,4 +103,12 @@ bool record_get(bytes_t from, uint32_t seed, record_t *ret_record) {
     if (crc != le_get32(from.at)) return false;
     *ret_record = record;
     return true;
+}
+
+size_t record_announced_bytes(bytes_t from, raft_index_t index) {
+    if (from.len < RECORD_HEADER_BYTES) return 0;
+    uint32_t len = le_get32(from.at + 4);
+    bool is_entry = from.at[8] == RECORD_ENTRY && !from.at[10] && !from.at[11];
+    if (!is_entry || len > RECORD_BODY_BYTES_MAX || le_get64(from.at + 16) != index) return 0;
+    return record_bytes(len);
 }

@@ -7,9 +7,10 @@
 //       8   4 version, 1                    56   8 hard term
 //      12   4 crc of all other bytes        64   8 hard vote
 //      16   8 sequence                      72   1 begins: 1, older segments do not count
-//      24   8 cluster id                    73 439 zeros
-//      32   8 member id
-//      40   8 prev_index
+//      24   8 cluster id                    73   1 has_next: 1, the next segment was begun
+//      32   8 member id                     74   6 zeros
+//      40   8 prev_index                    80   8 size of the file; 0: written by release 0.2
+//                                           88 424 zeros
 //
 // Record, 32 bytes and the body, padded with zeros to a multiple of 8:
 //
@@ -48,6 +49,8 @@ typedef struct {
     raft_term_t prev_term;
     raft_hard_t hard; // in force when the segment was begun
     bool begins;      // the log begins here, after prev_index: a snapshot has all before
+    bool has_next;    // set afterwards, so that the loss of the newest segment is found
+    uint64_t bytes;   // size of the file; 0: not recorded
 } segment_header_t;
 
 typedef enum { RECORD_ENTRY = 1, RECORD_HARD = 2 } record_kind_t;
@@ -74,3 +77,6 @@ void record_put(const record_t *record, uint32_t seed, uint8_t *to);
 bool record_get(bytes_t from, uint32_t seed, record_t *ret_record) MUST_USE;
 // The same without looking at the checksum: what a careless log would take. For a canary only.
 bool record_get_blindly(bytes_t from, record_t *ret_record) MUST_USE;
+// Returns the whole size of the entry `index` if its header is at the beginning of `from`, else 0.
+// The checksum is not verified, and the size may exceed `from`.
+size_t record_announced_bytes(bytes_t from, raft_index_t index);

@@ -329,6 +329,120 @@ Test(journal, a_missing_segment_is_refused)
     ASSERT_NO_LEAKS();
 }
 
+#define FIRST_SEGMENT "/log/0000000000000001.seg"
+
+static void append_large(journal_t *j, raft_index_t first, raft_index_t last) {
+    char data[1000] = {0};
+    memset(data, 'd', sizeof data - 1);
+    for (raft_index_t i = first; i <= last; i++) append(j, i, 1, data);
+    sync_it(j);
+}
+
+// Keeps `len` bytes of the first segment. With `is_old` its header becomes one of release 0.2.
+static void rewrite_segment(files_t *files, size_t len, bool is_old) {
+    CLEANUP(file_close) file_t *file = NULL;
+    uint8_t *bytes = mem_new(len + RECORD_SEGMENT_HEADER_BYTES);
+    segment_header_t header;
+    cr_assert_eq(files_open(files, FIRST_SEGMENT, FILE_OPEN_WRITE, &file, NULL), ERR_OK);
+    cr_assert_eq(file_read_at(file, 0, bytes, len, &len, NULL), ERR_OK);
+    if (is_old) {
+        cr_assert_eq(record_get_segment(bytes, &header, NULL), ERR_OK);
+        header.bytes = 0;
+        record_put_segment(&header, bytes);
+    }
+    cr_assert_eq(file_allocate(file, len, NULL), ERR_OK);
+    cr_assert_eq(file_write_at(file, 0, (bytes_t){bytes, len}, NULL), ERR_OK);
+    free(bytes);
+}
+
+static void expect_damage(files_t *files, const char *text) {
+    journal_t *j = NULL;
+    why_t why;
+    cr_assert_eq(try_open(files, &j, &why), ERR_CORRUPT);
+    cr_assert_not_null(strstr(why.text, text), "%s", why.text);
+}
+
+Test(journal, a_segment_that_was_cut_short_anywhere_is_refused)
+{
+    for (size_t len = 8; len < SEGMENT; len += 8) {
+        files_t *files = files_fake_new(1);
+        journal_t *j = opened(files);
+        append_large(j, 1, 3);
+        journal_close(&j);
+        rewrite_segment(files, len, false);
+        expect_damage(files, "too short");
+        files_fake_destroy(&files);
+    }
+    ASSERT_NO_LEAKS();
+}
+
+Test(journal, a_segment_without_a_recorded_size_is_refused_only_if_it_is_short)
+{
+    enum { LARGER = 3 * SEGMENT };
+    files_t *files = files_fake_new(1);
+    journal_options_t larger = options;
+    larger.segment_bytes = LARGER;
+    journal_t *j = NULL;
+    cr_assert_eq(journal_open(files, &larger, CLUSTER, &j, NULL), ERR_OK);
+    append_large(j, 1, 10);
+    journal_close(&j);
+    rewrite_segment(files, LARGER, true);
+    j = opened(files);
+    cr_assert_eq(journal_trail(j)->last, 10);
+    journal_close(&j);
+    rewrite_segment(files, 2 * SEGMENT, true); // inside of a record
+    expect_damage(files, "too short");
+    rewrite_segment(files, RECORD_SEGMENT_HEADER_BYTES + record_bytes(999), true); // between two
+    expect_damage(files, "too short");
+    files_fake_destroy(&files);
+    ASSERT_NO_LEAKS();
+}
+
+Test(journal, a_log_opens_with_a_larger_segment_size)
+{
+    files_t *files = files_fake_new(1);
+    journal_t *j = opened(files);
+    append_large(j, 1, 10);
+    journal_close(&j);
+    journal_options_t larger = options;
+    larger.segment_bytes = 3 * SEGMENT;
+    cr_assert_eq(journal_open(files, &larger, CLUSTER, &j, NULL), ERR_OK);
+    cr_assert_eq(journal_trail(j)->last, 10);
+    journal_close(&j);
+    files_fake_destroy(&files);
+    ASSERT_NO_LEAKS();
+}
+
+Test(journal, the_loss_of_the_newest_segment_is_refused)
+{
+    files_t *files = files_fake_new(1);
+    journal_t *j = opened(files);
+    append_large(j, 1, 5);
+    cr_assert_eq(journal_segments(j), 2);
+    journal_close(&j);
+    cr_assert_eq(files_remove(files, "/log/0000000000000002.seg", NULL), ERR_OK);
+    expect_damage(files, "the next segment is missing");
+    files_fake_destroy(&files);
+    ASSERT_NO_LEAKS();
+}
+
+Test(journal, a_torn_last_record_is_reported_once)
+{
+    files_t *files = files_fake_new(1);
+    journal_t *j = opened(files);
+    append_large(j, 1, 1);
+    journal_close(&j);
+    cr_assert_eq(files_fake_flip_bit(files, FIRST_SEGMENT, 1024, NULL), ERR_OK);
+    j = opened(files);
+    cr_assert_eq(journal_trail(j)->last, 0);
+    cr_assert_eq(journal_torn_bytes(j), record_bytes(999));
+    reopen(files, &j);
+    cr_assert_eq(journal_torn_bytes(j), 0);
+    journal_close(&j);
+    files_fake_destroy(&files);
+    ASSERT_NO_LEAKS();
+}
+
 Test(journal, damage_found_while_reading_back_is_told)
 {
     files_t *files = files_fake_new(1);
