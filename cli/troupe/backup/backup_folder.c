@@ -1,5 +1,7 @@
 #include "cli/troupe/backup/backup_folder.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/vec.h"
+#include "store/snapshot.h"
 #include <dirent.h>
 #include <errno.h>
 #include <time.h>
@@ -44,6 +46,39 @@ backup_list_t backup_list(arena_t *arena, const char *dir, const char *node, int
     backup_list_t list = {arena_dup(arena, found.at, found.len * sizeof *found.at), found.len};
     vec_done(&found);
     return list;
+}
+
+static char *label_path(const char *path) {
+    const char *name = strrchr(path, '/') + 1;
+    return str_printf("%.*s.%s.cluster", (int)(name - path), path, name);
+}
+
+err_t backup_label(const char *path, uint64_t cluster_id, why_t *why) {
+    CLEANUP(free_charp) char *label = label_path(path);
+    CLEANUP(free_charp) char *text = str_printf("%016llx\n", (unsigned long long)cluster_id);
+    return fs_replace(label, text, strlen(text), 0600, why);
+}
+
+// Returns 0 if the id cannot be read.
+static uint64_t cluster_of(const char *path, const char *label) {
+    char text[32];
+    if (has_suffix(path, ".age"))
+        return fs_read_start(label, text, sizeof text) ? strtoull(text, NULL, 16) : 0;
+    snapshot_reader_t *reader = NULL;
+    if (snapshot_open(files_real(), path, &reader, NULL)) return 0;
+    uint64_t id = snapshot_header(reader)->cluster_id;
+    snapshot_reader_destroy(&reader);
+    return id;
+}
+
+void backup_retain(backup_list_t all, const lineage_t *own, size_t keep, const char *newest) {
+    size_t seen = 0;
+    for (const backup_entry_t *b = all.at; b < all.at + all.len; b++) {
+        CLEANUP(free_charp) char *label = label_path(b->path);
+        uint64_t id = cluster_of(b->path, label);
+        if (!id || (id != own->cluster && !lineage_replaces(own, id))) continue;
+        if (++seen > keep && !streq(b->path, newest) && !unlink(b->path)) (void)unlink(label);
+    }
 }
 
 backup_entry_t backup_last(arena_t *arena, const topology_vars_t *vars) {

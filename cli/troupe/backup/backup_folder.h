@@ -1,9 +1,11 @@
 // backup_folder - the names of scheduled backups, which of them stay, and when the next one is due.
 //
 // A name is troupe-NODE-YYYYMMDDThhmmssZ.backup, with .age behind it if the file is encrypted.
-// Several masters may share a folder: each counts only its own files.
+// Several masters may share a folder: each counts only its own files. An encrypted file does not
+// show its cluster, so the hidden file .NAME.cluster beside it has the id.
 #pragma once
 #include "cli/troupe/backup/backup_config.h"
+#include "store/lineage.h"
 
 #define BACKUP_FAILURE_FILE "backup-failed" // in the run folder: why the last scheduled one failed
 
@@ -21,6 +23,11 @@ const char *backup_name(arena_t *arena, const char *node, int64_t wall_ms, bool 
 // Returns the node's backups, the newest first. Those with a time in the future come last, because
 // they were made before the clock was set back.
 backup_list_t backup_list(arena_t *arena, const char *dir, const char *node, int64_t now_wall_ms);
+// Writes the hidden file of an encrypted backup.
+err_t backup_label(const char *path, uint64_t cluster_id, why_t *why) MUST_USE;
+// Deletes all but the first `keep` backups of the cluster `own` and of those that it replaces.
+// `newest` stays in any case. So does a backup of another cluster, or of one that is not known.
+void backup_retain(backup_list_t all, const lineage_t *own, size_t keep, const char *newest);
 
 // The folder may be on a file server that hangs, so the link DATA/last-backup names the newest
 // backup. The path is NULL if there is none.

@@ -114,6 +114,15 @@ static err_t run_hook(const backup_job_t *job, why_t *why) {
                    argv[0], code);
 }
 
+// A cluster that was restored or recovered goes on with the backups of the one before it.
+static lineage_t own_lineage(const backup_job_t *job) {
+    const char *store = arena_printf(job->arena, "%s/store", job->ops->vars.data);
+    lineage_t own;
+    if (lineage_read(files_real(), store, &own, NULL)) own = (lineage_t){0};
+    own.cluster = job->content.header.cluster_id;
+    return own;
+}
+
 static err_t write_into_folder(backup_job_t *job, why_t *why) {
     const backup_config_t *c = &job->config;
     const char *node = job->ops->vars.node;
@@ -123,11 +132,12 @@ static err_t write_into_folder(backup_job_t *job, why_t *why) {
     err_t err = fs_make_dirs(c->dir, 0700, why);
     if (!err) err = check_room(job, backup_list(job->arena, c->dir, node, now_ms), why);
     if (!err) err = write_file(job, arena_printf(job->arena, "%s/.%s.new", c->dir, node), why);
+    if (!err && c->recipients.len)
+        err = backup_label(job->path, job->content.header.cluster_id, why);
     if (!err) err = backup_set_last(&job->ops->vars, job->path, why);
     if (err) return err;
-    backup_list_t all = backup_list(job->arena, c->dir, node, now_ms);
-    for (size_t i = (size_t)c->keep; i < all.len; i++)
-        if (!streq(all.at[i].path, job->path)) (void)unlink(all.at[i].path);
+    const lineage_t own = own_lineage(job);
+    backup_retain(backup_list(job->arena, c->dir, node, now_ms), &own, (size_t)c->keep, job->path);
     return is_empty(c->hook) ? ERR_OK : run_hook(job, why);
 }
 

@@ -1,7 +1,9 @@
 // Which files of a folder count as backups, their order, and when the next one is due.
 #include "cli/troupe/backup/backup_folder.h"
 #include "runtime/base/fs.h"
+#include "store/snapshot.h"
 #include "support/leaks.h"
+#include "tests/support/scratch.h"
 #include <unistd.h>
 
 #define NOON_MS 1798459200000LL // 2026-12-28T12:00:00Z
@@ -39,4 +41,41 @@ Test(backup_folder, a_backup_is_due_after_its_interval_and_after_the_clock_went_
     cr_expect_eq(backup_due_in_ms(NOON_MS - 13 * HOUR_MS, 12 * HOUR_MS, NOON_MS), 0);
     cr_expect_eq(backup_due_in_ms(NOON_MS + HOUR_MS, 12 * HOUR_MS, NOON_MS), 0);
     cr_expect_eq(backup_due_in_ms(0, 12 * HOUR_MS, HOUR_MS), 0);
+}
+
+Test(backup_folder, retention_spares_files_of_other_clusters_and_of_unknown_ones)
+{
+    static const struct {
+        uint64_t cluster; // 0: not known
+        bool is_encrypted, stays;
+    } newest_first[] = {{1, false, true},  {9, false, true}, {1, true, true},
+                        {1, false, false}, {2, true, false}, {2, false, false},
+                        {9, true, true},   {0, true, true},  {0, false, true}};
+    char dir[SCRATCH_PATH_BYTES];
+    scratch_make(dir);
+    arena_t arena = {0};
+    const char *paths[LENGTH_OF(newest_first)];
+    for (size_t i = 0; i < LENGTH_OF(paths); i++) {
+        uint64_t cluster = newest_first[i].cluster;
+        bool is_encrypted = newest_first[i].is_encrypted;
+        const char *name = backup_name(&arena, "m1", NOON_MS - (int64_t)i * HOUR_MS, is_encrypted);
+        paths[i] = arena_printf(&arena, "%s/%s", dir, name);
+        if (is_encrypted || !cluster) {
+            cr_assert_eq(fs_write(paths[i], "", 0, NULL), ERR_OK);
+            if (cluster) cr_assert_eq(backup_label(paths[i], cluster, NULL), ERR_OK);
+            continue;
+        }
+        snapshot_writer_t *writer = NULL;
+        const snapshot_header_t header = {.cluster_id = cluster, .revision = 1};
+        cr_assert_eq(snapshot_create(files_real(), paths[i], &header, &writer, NULL), ERR_OK);
+        cr_assert_eq(snapshot_finish(writer, NULL), ERR_OK);
+        snapshot_writer_destroy(&writer);
+    }
+    const lineage_t own = {.cluster = 1, .replaces = {2}, .replaces_len = 1};
+    backup_retain(backup_list(&arena, dir, "m1", NOON_MS), &own, 2, paths[0]);
+    for (size_t i = 0; i < LENGTH_OF(paths); i++)
+        cr_expect_eq(access(paths[i], F_OK) == 0, newest_first[i].stays, "file %zu", i);
+    scratch_remove(dir);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
 }
