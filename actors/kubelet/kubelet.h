@@ -22,6 +22,8 @@
 #define KUBELET_SHUTDOWN_WANTED KUBELET_SHUTDOWN_DIR "/wanted"
 #define KUBELET_SHUTDOWN_DONE   KUBELET_SHUTDOWN_DIR "/done"
 
+#define KUBELET_CLUSTER_FILE "cluster-uid" // in the data folder of a worker; see kubelet_cluster.c
+
 #define KUBELET_ROOT_DIR "/var/lib/kubelet" // the charts of drivers assume it
 
 enum { USER_RANGE_IDS = 1 << 16 }; // user and group ids of one pod with `hostUsers: false`

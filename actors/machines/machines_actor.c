@@ -305,9 +305,12 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     self->args = args ? args : &machines_args_default;
     self->must_look = true;
     self->key_queries = (key_queries_t){.folder = self->args->folder, .tag = TAG_KEY_QUERY};
+    // With the key or the address of a backup, this machine would lose its link to the master
+    // before `troupe restore` has corrected the Machine.
     self->machines = informers_add(&self->informers, &(informer_spec_t){.kind = &machine_kind,
                                                                         .tag = TAG_MACHINES,
-                                                                        .shared = true});
+                                                                        .shared = true,
+                                                                        .keeps_newer = true});
     informer_subscribe(self->machines, on_machine, self);
     self->timeouts = timeouts_file_watch(&self->informers, TAG_TIMEOUTS);
     informer_subscribe(self->timeouts, on_machine, self);

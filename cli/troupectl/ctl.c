@@ -1,6 +1,7 @@
 #include "cli/troupectl/ctl.h"
 #include "cli/client/client_scheme.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/api/message/unknown_fields.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/utf8.h"
@@ -193,7 +194,7 @@ ProtobufCMessage *ctl_unpack(ctl_t *ctl, const kind_t *k, const Api__Object *obj
                              failure_t *ret_failure) {
     void *obj = NULL;
     why_t why = {.text = "it is missing"};
-    if (!object || msg_unpack(&ctl->arena, k->type, (bytes_t){object->raw.data, object->raw.len},
+    if (!object || msg_unpack_stored(&ctl->arena, k->type, (bytes_t){object->raw.data, object->raw.len},
                               &obj, &why)) {
         broken_object(ret_failure, why.text);
         return NULL;
@@ -238,7 +239,7 @@ err_t ctl_list_page(ctl_t *ctl, const kind_t *k, const char *ns, Api__List *list
     for (size_t i = 0; i < reply->n_items; i++) {
         void *obj;
         why_t why;
-        err = msg_unpack(&ctl->arena, k->type, (bytes_t){reply->items[i].data, reply->items[i].len},
+        err = msg_unpack_stored(&ctl->arena, k->type, (bytes_t){reply->items[i].data, reply->items[i].len},
                          &obj, &why);
         if (err) {
             broken_object(ret_failure, why.text);
@@ -371,7 +372,7 @@ static err_t watch_stream(client_stream_t *stream, const kind_t *k, int64_t *rev
                 if (event->type == API__WATCH_EVENT__TYPE__BOOKMARK) continue;
                 void *obj;
                 why_t why;
-                err = msg_unpack(&arena, k->type, (bytes_t){event->object.data, event->object.len},
+                err = msg_unpack_stored(&arena, k->type, (bytes_t){event->object.data, event->object.len},
                                  &obj, &why);
                 if (err)
                     broken_object(ret_failure, why.text);

@@ -18,6 +18,7 @@ struct link_cluster {
     pthread_mutex_t lock;
     uint64_t id, version;
     size_t sources[SOURCES]; // how many of each kind say so now
+    link_cluster_uid_t uid;
     foreign_t foreign[FOREIGN_MAX];
     link_member_t own, refused;
     atomic_bool has_refused;
@@ -107,6 +108,20 @@ void link_cluster_leave(link_cluster_t *c, link_claim_t claim, bool is_local) {
     if (source && claim.id == c->id && c->sources[source]) c->sources[source]--;
     if (best_source(c) == SOURCE_NONE) c->id = 0;
     pthread_mutex_unlock(&c->lock);
+}
+
+// ---- the cluster's identity ---------------------------------------------------------------------
+void link_cluster_set_uid(link_cluster_t *c, const char *uid) {
+    pthread_mutex_lock(&c->lock);
+    snprintf(c->uid.text, sizeof c->uid.text, "%s", uid);
+    pthread_mutex_unlock(&c->lock);
+}
+
+link_cluster_uid_t link_cluster_uid(link_cluster_t *c) {
+    pthread_mutex_lock(&c->lock);
+    link_cluster_uid_t uid = best_source(c) >= SOURCE_MACHINE ? (link_cluster_uid_t){0} : c->uid;
+    pthread_mutex_unlock(&c->lock);
+    return uid;
 }
 
 // ---- refused peers ------------------------------------------------------------------------------

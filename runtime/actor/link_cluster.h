@@ -42,6 +42,16 @@ bool link_cluster_accepts(link_cluster_t *c, link_claim_t claim, bool is_local);
 bool link_cluster_join(link_cluster_t *c, link_claim_t claim, bool is_local);
 void link_cluster_leave(link_cluster_t *c, link_claim_t claim, bool is_local);
 
+// ---- the cluster's identity ---------------------------------------------------------------------
+// A restore or a recovery changes the id above, but not the UID of the namespace kube-system. A
+// worker's kubelet sets that UID, and all informers of the process then follow no other cluster.
+typedef struct {
+    char text[64];
+} link_cluster_uid_t;
+void link_cluster_set_uid(link_cluster_t *c, const char *uid);
+// Returns "" if none is set, or if this machine has a store: then that one decides.
+link_cluster_uid_t link_cluster_uid(link_cluster_t *c);
+
 // ---- refused peers, for the store's status ------------------------------------------------------
 enum { LINK_FOREIGN_MS = 10 * 1000 }; // a refused peer tries again several times within this
 void link_cluster_note_foreign(link_cluster_t *c, const char *process, uint64_t id, int64_t now_ms);

@@ -1,5 +1,7 @@
 #include "runtime/client/informer.h"
 #include "k8s/core_v1.pb-c.h"
+#include "runtime/actor/link_cluster.h"
+#include "runtime/api/message/packed.h"
 #include "runtime/base/log.h"
 #include "runtime/base/str_list.h"
 #include "runtime/client/api_client.h"
@@ -114,11 +116,13 @@ struct informer {
     record_list_t all;
     map_t indexes[INFORMER_INDEXES_MAX]; // index key -> record_list_t
     map_t buried;     // key -> revision of its deletion by us, until the watch is past it
+    map_t older;      // key -> record_t of this listing that is older than what the cache knows
     uint64_t changes; // count, from 1
     VEC(subscriber_t) subscribers;
     char *feeder;     // the process's informers, once found; NULL: the API server itself
     uint64_t stream;  // ask id of the open watch; 0: none
     int64_t revision; // everything up to here was seen; 0: start with a listing
+    int64_t highest;  // of the revisions that this feeder or the API servers have reported
     bool synced, listing;
     bool is_refused;   // the server will not let us watch, and never has
     int64_t gone_at;   // revision of the deletion that is being told
@@ -136,6 +140,14 @@ informer_t *informer_new(const informer_spec_t *spec) {
     while (inf->indexes_len < INFORMER_INDEXES_MAX && spec->indexes[inf->indexes_len])
         inf->indexes_len++;
     return inf;
+}
+
+static void forget_older(informer_t *inf) {
+    size_t at = 0;
+    const char *key;
+    void *value;
+    while (map_next(&inf->older, &at, &key, &value)) record_unref(&(record_t *){value});
+    map_done(&inf->older);
 }
 
 void informer_destroy(informer_t **inf_p) {
@@ -160,6 +172,7 @@ void informer_destroy(informer_t **inf_p) {
     at = 0;
     while (map_next(&inf->buried, &at, &key, &value)) free(value);
     map_done(&inf->buried);
+    forget_older(inf);
     list_done(&inf->all);
     vec_done(&inf->subscribers);
     free(inf->feeder);
@@ -209,29 +222,37 @@ static void tell(informer_t *inf, const record_t *was, const record_t *is) {
         inf->subscribers.at[i].changed(inf->subscribers.at[i].arg, was, is);
 }
 
+// Puts `r` into the cache, which takes the reference. `entry` is that of its key, or NULL.
+static void put(informer_t *inf, entry_t *entry, record_t *r) {
+    record_t *was = entry ? entry->record : NULL;
+    if (!entry) entry = NEW(entry_t);
+    entry->seen = inf->listings;
+    entry->record = r;
+    map_put(&inf->entries, r->key, entry);
+    replace(inf, entry, was, r);
+    if (!was || was->revision != r->revision) tell(inf, was, r);
+    record_unref(&was);
+}
+
 // Takes `r` in unless something as new is already there. A record of the process takes the place of
-// the actor's own copy of the same state.
-static void take(informer_t *inf, record_t *r, bool is_shared) {
+// the actor's own copy of the same state. False: the cache knows a newer state of the object.
+static bool take(informer_t *inf, record_t *r, bool is_shared) {
     int64_t *buried = map_get(&inf->buried, r->key);
     entry_t *entry = map_get(&inf->entries, r->key);
     if (entry) entry->seen = inf->listings;
     int64_t known = entry ? entry->record->revision : 0;
+    if ((buried && *buried >= r->revision) || known > r->revision) return false;
     bool is_same = entry && known == r->revision && (!is_shared || entry->record == r);
-    if ((buried && *buried >= r->revision) || known > r->revision || is_same) {
-        record_unref(&r);
-        return;
-    }
-    record_t *was = entry ? entry->record : NULL;
-    if (!entry) {
-        entry = NEW(entry_t);
-        entry->seen = inf->listings;
-    }
-    bool is_news = !was || was->revision < r->revision;
-    entry->record = r;
-    map_put(&inf->entries, r->key, entry);
-    replace(inf, entry, was, r);
-    if (is_news) tell(inf, was, r);
-    record_unref(&was);
+    if (!is_same) put(inf, entry, record_ref(r));
+    return true;
+}
+
+// A listed object that is older than the cached one was restored, or the actor has just written it.
+// Only the listing's revision says which, so the object waits for finish_listing.
+static void take_watched(informer_t *inf, record_t *r, bool is_shared) {
+    if (take(inf, r, is_shared) || !inf->listing || inf->spec.keeps_newer) return;
+    record_unref(&(record_t *){map_remove(&inf->older, r->key)});
+    map_put(&inf->older, r->key, record_ref(r));
 }
 
 static void drop(informer_t *inf, const char *key, int64_t revision) {
@@ -253,9 +274,13 @@ static const char *key_of(const char *ns, const char *name, char buf[static KEY_
     return buf;
 }
 
-static const char *key_of_object(const ProtobufCMessage *obj, char buf[static KEY_MAX]) {
-    const Meta__ObjectMeta *meta = object_meta_read(obj);
-    return key_of(meta->namespace_, meta->name, buf);
+// Reads only the name and the namespace, so it also works for an object that cannot be unpacked.
+static const char *key_of_packed(arena_t *arena, bytes_t packed) {
+    enum { OBJECT_METADATA = 1, METADATA_NAME = 1, METADATA_NAMESPACE = 3 };
+    bytes_t meta = packed_at(packed, OBJECT_METADATA);
+    bytes_t name = packed_at(meta, METADATA_NAME), ns = packed_at(meta, METADATA_NAMESPACE);
+    return arena_printf(arena, "%.*s%s%.*s", (int)ns.len, or_empty((const char *)ns.at),
+                        ns.len ? "/" : "", (int)name.len, or_empty((const char *)name.at));
 }
 
 static void drop_at(informer_t *inf, const char *key, int64_t revision) {
@@ -269,7 +294,9 @@ void informer_learn(informer_t *inf, const ProtobufCMessage *object) {
     // The watch has told more by now: a late answer brings no deleted object back.
     if (object_revision(object) <= inf->revision) return;
     arena_t scratch = {0};
-    take(inf, record_new(inf->spec.slim ? inf->spec.slim(&scratch, object) : object), false);
+    record_t *r = record_new(inf->spec.slim ? inf->spec.slim(&scratch, object) : object);
+    take(inf, r, false);
+    record_unref(&r);
     arena_done(&scratch);
 }
 
@@ -277,7 +304,7 @@ void informer_learn_record(informer_t *inf, const record_t *r) {
     if (inf->spec.slim)
         informer_learn(inf, r->object);
     else if (r->revision > inf->revision)
-        take(inf, record_ref(r), false);
+        take(inf, (record_t *)r, false); // only its count changes
 }
 
 void informer_learn_deleted(informer_t *inf, const char *ns, const char *name, int64_t revision) {
@@ -299,12 +326,15 @@ void informer_learn_deleted(informer_t *inf, const char *ns, const char *name, i
 static void begin_listing(informer_t *inf) {
     inf->listing = true;
     inf->listings++;
+    forget_older(inf);
 }
 
 // Found once, they stay its feeder: killed, they are back in a moment.
 static void find_feeder(void *arg, const char *address, const char *process) {
     informer_t *inf = arg;
-    if (is_empty(process) && !inf->feeder) inf->feeder = str_dup(address);
+    if (!is_empty(process) || inf->feeder) return;
+    inf->feeder = str_dup(address);
+    inf->highest = 0; // it may lag behind the API server
 }
 
 static const char *whom(const informer_t *inf) { return inf->feeder ? inf->feeder : API_SERVER; }
@@ -312,6 +342,7 @@ static const char *whom(const informer_t *inf) { return inf->feeder ? inf->feede
 static void open_watch(informer_t *inf, actor_t *me) {
     assert(!inf->stream);
     Api__Resource resource = api_resource(inf->spec.kind, inf->spec.namespace_, NULL, NULL);
+    const link_cluster_uid_t cluster = link_cluster_uid(actor_cluster(me));
     Api__Watch watch = {
         .base.descriptor = &api__watch__descriptor,
         .resource = &resource,
@@ -320,6 +351,7 @@ static void open_watch(informer_t *inf, actor_t *me) {
         .from_revision = inf->revision,
         .bookmarks = true,
         .fresh = inf->wants_mark,
+        .cluster_uid = cluster.text,
     };
     // The informers of a process know the compiled kinds alone.
     bool may_share = inf->spec.shared && !kind_is_custom(inf->spec.kind);
@@ -351,7 +383,9 @@ void informer_refresh(informer_t *inf, actor_t *me) {
 static void lost(informer_t *inf, actor_t *me, err_t err, const char *why) {
     inf->stream = 0;
     // A listing that was cut has no revision to resume at; one that is too old neither.
-    if (err == ERR_EXPIRED || err == ERR_COMPACTED || inf->listing) inf->revision = 0;
+    // A revision that the server does not reach is of a store that has gone back in time.
+    bool is_ahead = err == ERR_TIMEOUT && strstr(or_empty(why), "Too large resource version");
+    if (err == ERR_EXPIRED || err == ERR_COMPACTED || is_ahead || inf->listing) inf->revision = 0;
     int64_t delay_ms = RETRY_FIRST_MS;
     for (unsigned i = 0; i < inf->failures && delay_ms < RETRY_MAX_MS; i++) delay_ms *= 2;
     if (delay_ms > RETRY_MAX_MS) delay_ms = RETRY_MAX_MS;
@@ -379,33 +413,68 @@ static bool is_stale(const entry_t *entry, uint64_t listing, int64_t revision) {
     return entry->seen != listing && entry->record->revision <= revision;
 }
 
-// The listing is whole: what it has not seen is gone.
+// Takes the listed objects in the place of newer states up to revision `covered`. In the order of
+// the keys, as a listing has them.
+static void take_older(informer_t *inf, int64_t covered) {
+    record_list_t list = {0};
+    entry_t *listed = mem_new((map_len(&inf->older) + 1) * sizeof *listed);
+    size_t at = 0, len = 0;
+    const char *key;
+    void *value;
+    while (map_next(&inf->older, &at, &key, &value)) {
+        listed[len].record = value;
+        list_add(&list, &listed[len++]);
+    }
+    list_merge(&list);
+    for (size_t i = 0; i < len; i++) {
+        record_t *r = list.sorted.at[i]->record;
+        entry_t *entry = map_get(&inf->entries, r->key);
+        const int64_t *buried = map_get(&inf->buried, r->key);
+        if ((!buried || *buried <= covered) && (!entry || entry->record->revision <= covered))
+            put(inf, entry, record_ref(r));
+    }
+    list_done(&list);
+    free(listed);
+    forget_older(inf);
+}
+
+static void forget_buried(informer_t *inf, int64_t covered) {
+    size_t at = 0;
+    const char *key;
+    void *value;
+    while (map_len(&inf->buried) && map_next(&inf->buried, &at, &key, &value)) {
+        if (*(int64_t *)value > covered) continue;
+        map_remove(&inf->buried, key);
+        free(value);
+    }
+}
+
+// The listing is whole, and replaces the cache but for own writes after its revision. A listing is
+// never older than what was seen before it, unless the store went back in time: then nothing stays.
 static void finish_listing(informer_t *inf, int64_t revision) {
+    int64_t covered = revision < inf->highest ? INT64_MAX : revision;
+    take_older(inf, covered);
+    forget_buried(inf, covered);
     VEC(char *) gone = {0};
     records_t all = list_look(&inf->all, inf->changes);
     for (size_t i = 0; i < all.len; i++) {
         const entry_t *entry = map_get(&inf->entries, all.at[i]->key);
-        if (is_stale(entry, inf->listings, revision)) vec_push(&gone, str_dup(all.at[i]->key));
+        if (is_stale(entry, inf->listings, covered)) vec_push(&gone, str_dup(all.at[i]->key));
     }
     for (size_t i = 0; i < gone.len; i++) {
         drop(inf, gone.at[i], revision);
         free(gone.at[i]);
     }
     vec_done(&gone);
+    if (covered != revision) inf->revision = inf->highest = revision;
     inf->listing = false;
     inf->synced = true;
 }
 
 static void reached(informer_t *inf, int64_t revision) {
     if (revision > inf->revision) inf->revision = revision;
-    size_t at = 0;
-    const char *key;
-    void *value;
-    while (map_len(&inf->buried) && map_next(&inf->buried, &at, &key, &value)) {
-        if (*(int64_t *)value > inf->revision) continue;
-        map_remove(&inf->buried, key);
-        free(value);
-    }
+    if (revision > inf->highest) inf->highest = revision;
+    forget_buried(inf, inf->revision);
 }
 
 static void on_event(informer_t *inf, actor_t *me, arena_t *scratch, const Api__WatchEvent *event) {
@@ -416,25 +485,24 @@ static void on_event(informer_t *inf, actor_t *me, arena_t *scratch, const Api__
         return;
     }
     arena_clear(scratch);
-    const ProtobufCMessageDescriptor *type = inf->spec.kind->type;
     bytes_t packed = {event->object.data, event->object.len};
-    bool is_gone = event->type == API__WATCH_EVENT__TYPE__DELETED;
-    void *last = NULL;
+    if (event->type == API__WATCH_EVENT__TYPE__DELETED) {
+        drop_at(inf, key_of_packed(scratch, packed), event->revision);
+        return;
+    }
     record_t *r = NULL;
     why_t why;
-    if (is_gone ? msg_unpack(scratch, type, packed, &last, &why)
-                : record_read(type, inf->spec.slim, packed, scratch, &r, &why)) {
-        log_error(actor_address(me), "watch of %s: %s", inf->spec.kind->plural, why.text);
-        actor_count(me, "informer_undecodable_total", 1);
+    if (!record_read(inf->spec.kind->type, inf->spec.slim, packed, scratch, &r, &why)) {
+        take_watched(inf, r, false);
+        record_unref(&r);
         return;
     }
-    if (!is_gone) {
-        take(inf, r, false);
-        return;
-    }
-    char buf[KEY_MAX];
-    int64_t revision = event->revision ? event->revision : object_revision(last);
-    drop_at(inf, key_of_object(last, buf), revision);
+    // The object exists, so its last readable state stays.
+    const char *key = key_of_packed(scratch, packed);
+    entry_t *entry = map_get(&inf->entries, key);
+    if (entry) entry->seen = inf->listings;
+    log_error(actor_address(me), "cannot read %s %s: %s", inf->spec.kind->name, key, why.text);
+    actor_count(me, "informer_undecodable_total", 1);
 }
 
 static void take_shared(informer_t *inf, const record_changes_t *changes) {
@@ -443,7 +511,7 @@ static void take_shared(informer_t *inf, const record_changes_t *changes) {
         if (changes->at[i].gone_at)
             drop_at(inf, r->key, changes->at[i].gone_at);
         else
-            take(inf, record_ref(r), true);
+            take_watched(inf, r, true);
     }
 }
 

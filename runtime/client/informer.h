@@ -8,6 +8,7 @@
 // objects, ends its start with a mark (synced), goes on with changes. A lost stream resumes at the
 // informer's revision with back-off and jitter, at whichever API server answers; a revision that no
 // server has any more (ERR_EXPIRED) starts anew, and what is gone by then is told as deleted.
+// Such a listing replaces the cache: after a restore, a change can lead to a lower revision.
 //
 //     actor's rows                         actor's code
 //     WatchEvents, StreamEnd, Failure ──►  if (informers_handle(&self->informers, me, msg, body))
@@ -50,7 +51,8 @@ typedef struct {
     // What of an object is worth keeping (memory); NULL: all. The result may share parts with obj.
     // Records that the process shares are whole.
     record_form_fn slim;
-    bool shared;   // others of this process may follow the same
+    bool shared;      // others of this process may follow the same
+    bool keeps_newer; // a restore does not set an object back; only its next change counts
 } informer_spec_t; // strings borrowed for the informer's life
 
 typedef struct informer informer_t;

@@ -98,3 +98,11 @@ void cluster_check(api_rig_t *rig) {
     }
     map_done(&milli);
 }
+
+void cluster_go_back(api_rig_t *rig, int64_t revision, int64_t next) {
+    sim_kill(rig->sim, "apiserver/m1", "restore");
+    sim_kill(rig->sim, "store/m1", "restore");
+    fake_store_go_back(rig->store, revision, next);
+    sim_run_for(rig->sim, 1000);
+    rig_wait_ready(rig);
+}

@@ -28,5 +28,7 @@ bool cluster_is_ready(api_rig_t *rig, const char *deployment,
 void cluster_expect_ready(api_rig_t *rig, const char *deployment, int pods);
 // The longest back-off of a killed actor is over, and the API answers.
 void cluster_all_back(api_rig_t *rig);
+// Sets the fake store back as fake_store_go_back does, and starts it and apiserver/m1 again.
+void cluster_go_back(api_rig_t *rig, int64_t revision, int64_t next);
 // No node has more on it than it can hold; a pod that exists has one node at most.
 void cluster_check(api_rig_t *rig);

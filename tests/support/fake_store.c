@@ -85,6 +85,17 @@ static void change(fake_store_t *s, const char *key, const void *value, size_t l
 
 int64_t fake_store_revision(const fake_store_t *s) { return s->revision; }
 void fake_store_compact(fake_store_t *s, int64_t revision) { s->compacted = revision; }
+void fake_store_go_back(fake_store_t *s, int64_t revision, int64_t next) {
+    fake_store_t *kept = fake_store_new();
+    for (const change_t *c = s->log.at; c < s->log.at + s->log.len && c->revision <= revision; c++)
+        change(kept, c->key, c->value ? c->value->at : NULL, c->value ? c->value->len : 0, c->lease,
+               c->revision);
+    kept->revision = kept->compacted = next;
+    const fake_store_t old = *s;
+    *s = *kept;
+    *kept = old;
+    fake_store_destroy(&kept);
+}
 void fake_store_lose_answers(fake_store_t *s, int n) { s->lose = n; }
 void fake_store_lose_and_change(fake_store_t *s, const char *key, const blob_t *value) {
     s->lose = 1;

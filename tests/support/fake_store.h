@@ -19,6 +19,9 @@ const blob_t *fake_store_blob(const fake_store_t *store, const char *key);
 size_t fake_store_count(const fake_store_t *store, const char *prefix);
 // Everything up to `revision` is history no more.
 void fake_store_compact(fake_store_t *store, int64_t revision);
+// Forgets all changes after `revision`, and goes on from `next` without a history, as a restore
+// does. Kill its actor and the API servers afterwards.
+void fake_store_go_back(fake_store_t *store, int64_t revision, int64_t next);
 // Behind everybody's back, as another client of the store would.
 void fake_store_put(fake_store_t *store, const char *key, const char *value);
 // The next n transactions are carried out and their answers lost.

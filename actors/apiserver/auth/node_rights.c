@@ -158,6 +158,10 @@ const char *node_refusal(const node_uses_t *nodes, const identity_t *who, const 
             return check_slice(nodes, who->node, what);
     }
     if (!who->is_client && ALLOWS(part_rules)) return NULL;
+    // The UID of this namespace identifies the cluster.
+    if (!who->is_client && is_about(what, "", "namespaces") && !refuse_get(what) &&
+        streq(or_empty(what->name), "kube-system"))
+        return NULL;
     if (!who->is_client && is_about(what, "", "configmaps") && !refuse_read(what) &&
         streq(what->ns, NETWORK_SETTINGS_NAMESPACE) &&
         streq(or_empty(what->name), NETWORK_SETTINGS_NAME))

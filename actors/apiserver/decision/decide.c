@@ -29,9 +29,12 @@ ProtobufCMessage *decide_unpack(deciding_t *d, const kind_t *k, ProtobufCBinaryD
     }
     // Controllers copy templates, which may have fields of a later release.
     bytes_t packed = {body.data, body.len};
+    // A kubelet or the scheduler sends the whole stored object with its status.
+    bool is_stored = !d->r->who.is_client && streq(d->r->sub, "status") && d->present->exists;
     err_t err = identity_is_role(&d->r->who, "controllers")
                     ? msg_unpack_whole(d->arena, k->type, packed, &obj, &why)
-                    : msg_unpack(d->arena, k->type, packed, &obj, &why);
+                : is_stored ? msg_unpack_stored(d->arena, k->type, packed, &obj, &why)
+                            : msg_unpack(d->arena, k->type, packed, &obj, &why);
     if (!err) return obj;
     decide_fail(d, status_bad_request(
                        d->arena,

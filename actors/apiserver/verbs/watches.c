@@ -98,6 +98,13 @@ void watch_open(actor_t *me, const message_t *msg, const void *body) {
     job_start(me, job);
 }
 
+static bool is_of_other_cluster(const server_t *s, const Api__Watch *watch) {
+    if (is_empty(watch->cluster_uid)) return false;
+    cached_t *system = cache_get(&s->cache, &namespace_kind, "kube-system");
+    return !system ||
+           !streq(or_empty(object_meta_read(cached_setting(system))->uid), watch->cluster_uid);
+}
+
 static void run(actor_t *me, job_t *job) {
     server_t *s = actor_state(me);
     watcher_t *one = watchers_get(&s->watchers, job->stream);
@@ -107,6 +114,10 @@ static void run(actor_t *me, job_t *job) {
     }
     if (leases_delay_read(me, job, &one->selection)) return;
     const Api__Watch *watch = job_body(me, job);
+    if (is_of_other_cluster(s, watch)) {
+        job_fail(me, job, ERR_CONFLICT, "the node belongs to another cluster");
+        return;
+    }
     one->seen = 0;
     if (watch->from_revision == 0) {
         watcher_start_now(&s->watchers, one, &s->cache);

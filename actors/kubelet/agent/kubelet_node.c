@@ -27,6 +27,7 @@ typedef struct {
     int64_t register_delay_ms;
     int quick_attempts;      // to register, made while no API server was known
     int64_t contradicted_ms; // when it last took back that the node is gone; 0: never
+    uint64_t listing;        // number of the last whole listing of the Node; 0: none
     uint64_t alive_turn;     // which API server is told next
     int64_t reported_ms;     // last report that the node is alive; 0: none
     // Longest time between two reports: in the period at hand, and in the one before.
@@ -94,8 +95,13 @@ static void register_later(actor_t *me) {
 }
 
 static void register_node(actor_t *me) {
-    api_get(me, kubelet_node_kind(), NULL, actor_name(me), tag_of(TAG_GET));
+    if (kubelet_allow_registration(me))
+        api_get(me, kubelet_node_kind(), NULL, actor_name(me), tag_of(TAG_GET));
+    else
+        register_later(me);
 }
+
+void kubelet_register_now(actor_t *me) { actor_timer(me, tag_of(TAG_GET), 1); }
 
 // After a restart: the network configuration on disk has the range that the bridge was made with.
 static const char *pods_range(actor_t *me) {
@@ -517,7 +523,17 @@ static void start(actor_t *me) {
     if (self->args.alive_interval_ms > 0) actor_timer(me, tag_of(TAG_ALIVE), 1);
 }
 
+// The Node is listed again after a restore, which brings back the status of the backup.
+static void report_after_relist(actor_t *me) {
+    kubelet_t *self = actor_state(me);
+    kubelet_node_t *k = module_state(me, MODULE_NODE);
+    if (informer_is_listing(self->node) || k->listing == informer_listings(self->node)) return;
+    self->node_dirty |= k->listing != 0;
+    k->listing = informer_listings(self->node);
+}
+
 static void settle(actor_t *me) {
+    report_after_relist(me);
     tell_range(me);
     write_node(me);
 }

@@ -37,6 +37,7 @@ void kubelet_entry_drop(actor_t *me, entry_t *e) {
     self->room_changed = self->pods_changed = true;
     record_unref((record_t **)&e->record);
     record_unref((record_t **)&e->own);
+    record_unref(&e->written);
     blob_unref(&e->status);
     blob_unref(&e->sent);
     free(e->eviction);

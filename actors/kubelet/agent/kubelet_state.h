@@ -28,6 +28,7 @@
     ROW(NETWORK, kubelet_network_module)   \
     ROW(CHECK, kubelet_check_module)       \
     ROW(RUNTIME, kubelet_runtime_module)   \
+    ROW(CLUSTER, kubelet_cluster_module)   \
     ROW(NODE, kubelet_node_module)         \
     ROW(STATUSES, kubelet_statuses_module) \
     ROW(STATIC, kubelet_static_module)     \
@@ -79,6 +80,7 @@ typedef struct {
     const record_t *record; // as the API has it; NULL: an orphan, or deleted
     // An orphan's pod, made from its labels; a static pod's manifest; a deleted pod's last state.
     const record_t *own;
+    record_t *written; // the reply to the last write of the status; NULL: none yet
     blob_t *status; // to be written; NULL: nothing new
     blob_t *sent;   // being written; becomes `status` again when that fails
     bool writing, deleting, dirty, gone, done, spawned, up_seen;
@@ -185,8 +187,13 @@ Node__HostFinding *kubelet_port_finding(actor_t *me); // NULL: the port is open,
 void kubelet_port_on_settings(void *arg, const record_t *was, const record_t *is);
 void kubelet_count_outcome(actor_t *me, const message_t *msg, const void *body); // and pass it on
 
+// ---- the cluster that the node belongs to (kubelet_cluster.c) -----------------------------------
+// Returns false while the API may be that of another cluster; kubelet_register_now follows later.
+bool kubelet_allow_registration(actor_t *me);
+
 // ---- the node and its lease (kubelet_node.c) ----------------------------------------------------
 const kind_t *kubelet_node_kind(void);
+void kubelet_register_now(actor_t *me);
 void kubelet_write_node_in(actor_t *me, int64_t delay_ms);
 // Returns the node's pod range; until the API has named one, that of the last start; else "".
 // With dual stack there are two ranges, separated by a comma.

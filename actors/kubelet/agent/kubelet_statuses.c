@@ -125,7 +125,8 @@ static void on_reply(actor_t *me, const message_t *msg, const void *body) {
     e->writing = false;
     if (api_reply_record(actor_arena(me), body, &pod_kind, &pod) == ERR_OK)
         informer_learn_record(self->pods, pod);
-    record_unref(&pod);
+    record_unref(&e->written);
+    e->written = pod;
     e->doubted = self->stirred = true;
     kubelet_write_status(me, e);
     if (e->done && e->record) kubelet_delete_pod(me, e);
@@ -136,7 +137,8 @@ static void status_failed(actor_t *me, entry_t *e, const api_failure_t *failure)
     // Retry on the newest object, unless a newer status waits.
     if (!e->status) e->status = x_steal(&e->sent);
     if (failure->err == ERR_NOT_FOUND) return;
-    if (failure->err == ERR_INVALID || failure->err == ERR_BAD_REQUEST) {
+    if (failure->err == ERR_INVALID || failure->err == ERR_BAD_REQUEST ||
+        failure->err == ERR_TOO_LARGE) {
         // Retrying would fail the same way.
         log_warn(actor_address(me), "status of %s is refused: %s", e->address, failure->why);
         blob_unref(&e->status);
@@ -170,8 +172,38 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
 // ---- statuses that the API has lost -------------------------------------------------------------
 static bool says_ready(const Core__PodStatus *s) { return CONDITION_IS_TRUE(s, "Ready"); }
 
+// Returns the fields that only the kubelet sets. The result points into `s`.
+static Core__PodStatus own_fields(const Core__PodStatus *s) {
+    return (Core__PodStatus){.base.descriptor = &core__pod_status__descriptor,
+                             .phase = s->phase,
+                             .hostip = s->hostip,
+                             .n_hostips = s->n_hostips,
+                             .hostips = s->hostips,
+                             .podip = s->podip,
+                             .n_podips = s->n_podips,
+                             .podips = s->podips,
+                             .starttime = s->starttime,
+                             .n_initcontainerstatuses = s->n_initcontainerstatuses,
+                             .initcontainerstatuses = s->initcontainerstatuses,
+                             .n_containerstatuses = s->n_containerstatuses,
+                             .containerstatuses = s->containerstatuses,
+                             .n_ephemeralcontainerstatuses = s->n_ephemeralcontainerstatuses,
+                             .ephemeralcontainerstatuses = s->ephemeralcontainerstatuses};
+}
+
+// A controller may end a pod, so a final phase stays.
+static bool is_overwritten(const Core__PodStatus *written, const Core__PodStatus *stored) {
+    if (!written || !stored) return written != NULL;
+    const char *phase = or_empty(stored->phase);
+    if (streq(phase, "Succeeded") || streq(phase, "Failed")) return false;
+    const Core__PodStatus ours = own_fields(written), theirs = own_fields(stored);
+    return !msg_equal(&ours.base, &theirs.base);
+}
+
 // The node controller marks pods as not ready while their node is not reachable. That is corrected
 // only when the node is ready again, else the two would overwrite each other without end.
+// A restore brings back a whole status. It is compared with the stored form of the last write, so
+// that a webhook which changes statuses causes no loop.
 static bool is_contradicted(actor_t *me, const entry_t *e) {
     const kubelet_t *self = actor_state(me);
     const record_t *node = informer_get(self->node, NULL, actor_name(me));
@@ -179,10 +211,13 @@ static bool is_contradicted(actor_t *me, const entry_t *e) {
     if (!node_is_ready(RECORD_AS(Core__Node, node)->status)) return false;
     const Core__PodStatus *said =
         msg_unpack_own(actor_arena(me), &core__pod_status__descriptor, blob_bytes(e->sent));
-    return says_ready(said) != says_ready(RECORD_AS(Core__Pod, e->record)->status);
+    const Core__PodStatus *stored = RECORD_AS(Core__Pod, e->record)->status;
+    if (says_ready(said) != says_ready(stored)) return true;
+    return e->written && e->written != e->record &&
+           is_overwritten(RECORD_AS(Core__Pod, e->written)->status, stored);
 }
 
-// Writes the last status again: to a new mirror pod, and to a pod whose readiness was overwritten.
+// Writes the last status again: to a new mirror pod, and to a pod whose status was overwritten.
 static void settle(actor_t *me) {
     kubelet_t *self = actor_state(me);
     size_t at = 0;

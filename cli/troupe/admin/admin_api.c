@@ -2,6 +2,7 @@
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/api/message/unknown_fields.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
 #include "runtime/client/api_client.h"
@@ -107,7 +108,7 @@ err_t admin_list(client_t *client, arena_t *arena, const kind_t *k, const char *
         for (size_t i = 0; !err && i < page->n_items; i++) {
             void *obj;
             const bytes_t packed = {page->items[i].data, page->items[i].len};
-            err = msg_unpack(arena, k->type, packed, &obj, why);
+            err = msg_unpack_stored(arena, k->type, packed, &obj, why);
             if (!err) all[ret->len++] = obj;
         }
         ask.continue_ = or_empty(page->continue_);

@@ -4,6 +4,7 @@
 //
 //     requirements ──► the cluster's CA, checked by its hash ──► the request, by the token
 //                  ──► the files (machine_setup.h) ──► start
+#include "actors/kubelet/kubelet.h"
 #include "actors/machines/key_files.h"
 #include "cli/troupe/admin/api_address_ops.h"
 #include "cli/troupe/admin/token_ops.h"
@@ -19,6 +20,7 @@
 #include "runtime/crypto/pki.h"
 #include "runtime/format/json_writer.h"
 #include "runtime/net/https_client.h"
+#include <unistd.h>
 
 enum { TIMEOUT_MS = 15 * 1000 };
 
@@ -175,7 +177,11 @@ static err_t join(arena_t *arena, const join_args_t *a, const char *typed, why_t
     const https_client_t client = {master, ca, a->token, TIMEOUT_MS};
     err = ask(arena, &client, &self, &answer, why);
     if (!err) err = set_up(arena, a, &self, &answer, &is_new, why);
-    if (!err && (is_new || !service_has_started(&a->vars))) err = service_start(&a->vars, why);
+    if (!err && (is_new || !service_has_started(&a->vars))) {
+        // The user has named this cluster, so the node may leave its former one.
+        (void)unlink(arena_printf(arena, "%s/" KUBELET_CLUSTER_FILE, a->vars.data));
+        err = service_start(&a->vars, why);
+    }
     if (!err && a->master)
         err = own_kubeconfig_admin(arena, &a->vars, api_address_or_own(arena, &a->vars), why);
     if (!err) printf("%s is a %s of the cluster now\n", self.name, machine_role_text(self.role));

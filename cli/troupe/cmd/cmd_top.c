@@ -6,6 +6,7 @@
 #include "cli/troupe/view/top_view.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/api/message/unknown_fields.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
 #include "runtime/base/vec.h"
@@ -60,8 +61,8 @@ static err_t ask_pods(client_t *client, top_sample_t *s, why_t *why) {
     s->pods = ARENA_ARRAY(&s->arena, const ProtobufCMessage *, reply->n_items + 1);
     for (size_t i = 0; i < reply->n_items && !err; i++) {
         void *pod;
-        err = msg_unpack(&s->arena, pod_kind.type,
-                         (bytes_t){reply->items[i].data, reply->items[i].len}, &pod, why);
+        err = msg_unpack_stored(&s->arena, pod_kind.type,
+                                (bytes_t){reply->items[i].data, reply->items[i].len}, &pod, why);
         if (!err) s->pods[s->pods_len++] = pod;
     }
     return err;

@@ -36,6 +36,8 @@ typedef struct {
 enum {
     UNPACK_FLOOR_BYTES = 64 * 1024, // small messages may be mostly structure
     SCHEMA_FACTOR_MAX = 64, // a field in the schema of a custom kind has 15 bytes, and takes 700
+    // The API server has less than this for all the work on a request that stores an object.
+    STORED_BYTES_MAX = 256 << 20,
 };
 
 // ---- refusing -----------------------------------------------------------------------------------
@@ -326,25 +328,35 @@ static err_t unpack(unpack_t *u, desc_t *type, bytes_t packed, void **ret_msg) {
     return err;
 }
 
-static err_t unpack_foreign(arena_t *arena, desc_t *type, bytes_t packed, bool drops_unknown,
-                            void **ret_msg, why_t *why) {
+err_t msg_unpack(arena_t *arena, desc_t *type, bytes_t packed, void **ret_msg, why_t *why) {
     bool is_schema = type == &apiextensions__custom_resource_definition__descriptor;
     size_t factor = is_schema ? SCHEMA_FACTOR_MAX : MSG_ARENA_FACTOR_MAX;
     unpack_t u = {.arena = arena,
                   .bytes_left = packed.len * factor + UNPACK_FLOOR_BYTES,
                   .elements_left = MSG_ELEMENTS_MAX,
                   .is_foreign = true,
+                  .drops_unknown = true,
+                  .why = why};
+    return unpack(&u, type, packed, ret_msg);
+}
+
+static err_t unpack_stored(arena_t *arena, desc_t *type, bytes_t packed, bool drops_unknown,
+                           void **ret_msg, why_t *why) {
+    unpack_t u = {.arena = arena,
+                  .bytes_left = STORED_BYTES_MAX,
+                  .elements_left = SIZE_MAX,
+                  .is_foreign = true,
                   .drops_unknown = drops_unknown,
                   .why = why};
     return unpack(&u, type, packed, ret_msg);
 }
 
-err_t msg_unpack(arena_t *arena, desc_t *type, bytes_t packed, void **ret_msg, why_t *why) {
-    return unpack_foreign(arena, type, packed, true, ret_msg, why);
+err_t msg_unpack_stored(arena_t *arena, desc_t *type, bytes_t packed, void **ret_msg, why_t *why) {
+    return unpack_stored(arena, type, packed, true, ret_msg, why);
 }
 
 err_t msg_unpack_whole(arena_t *arena, desc_t *type, bytes_t packed, void **ret_msg, why_t *why) {
-    return unpack_foreign(arena, type, packed, false, ret_msg, why);
+    return unpack_stored(arena, type, packed, false, ret_msg, why);
 }
 
 static void *unpack_own(arena_t *arena, desc_t *type, bytes_t packed, bool borrows) {

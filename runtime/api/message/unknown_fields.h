@@ -6,8 +6,12 @@
 #pragma once
 #include "runtime/api/message/msg.h"
 
-// Unpacks like msg_unpack, but keeps unknown fields. Use it only for bytes from the control plane:
-// nothing validates these fields, and a later release acts on them.
+// Unpacks an object that an API server has stored, and drops unknown fields. Defaults and patches
+// can take an object beyond the limits of msg_unpack on elements and memory, so these do not apply.
+err_t msg_unpack_stored(arena_t *arena, const ProtobufCMessageDescriptor *type, bytes_t packed,
+                        void **ret_msg, why_t *why) MUST_USE;
+// The same, but keeps unknown fields. Use it only for bytes from the control plane: nothing
+// validates these fields, and a later release acts on them.
 err_t msg_unpack_whole(arena_t *arena, const ProtobufCMessageDescriptor *type, bytes_t packed,
                        void **ret_msg, why_t *why) MUST_USE;
 

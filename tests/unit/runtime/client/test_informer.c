@@ -1,10 +1,12 @@
 // informer: an actor that follows pods of an API server in the simulator and writes down each
 // change: "+a" added, "~a" changed, "-a" gone.
+#include "runtime/actor/link_cluster.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/catch_up.h"
 #include "runtime/client/informer.h"
 #include "tests/support/api_rig.h"
 #include "tests/support/build.h"
+#include "tests/support/cluster.h"
 #include "tests/support/leaks.h"
 #include <criterion/criterion.h>
 
@@ -169,6 +171,81 @@ Test(informer, lists_anew_when_its_revision_has_expired_and_tells_what_is_gone)
     cr_assert_not_null(strstr(seen, "+c "), "%s", seen);
     cr_assert_not_null(strstr(seen, "+d "), "%s", seen);
     cr_assert_eq(informer_len(w->probe.inf), 3);
+    end_world(w);
+    ASSERT_NO_LEAKS();
+}
+
+static void set_label(world_t *w, const char *name) {
+    rig_patch(w->rig, "v1", "Pod", "default", name, "", API__PATCH__TYPE__MERGE,
+              "{\"metadata\":{\"labels\":{\"n\":\"1\"}}}");
+}
+
+// `gap`: how far the revisions go on behind the backup. With 0 they go back.
+static void expect_restore_to_replace_the_cache(int64_t gap) {
+    world_t *w = new_world(&(informer_spec_t){0});
+    create(w, "changed", "");
+    create(w, "deleted", "");
+    create(w, "own-deletion", "");
+    create(w, "own-write", "");
+    create(w, "same", "");
+    int64_t backup = fake_store_revision(w->rig->store);
+    begin(w);
+    set_label(w, "changed");
+    rig_delete(w->rig, "v1", "Pod", "default", "deleted");
+    create(w, "later", "");
+    sim_run_for(w->rig->sim, 500);
+    informer_stop(w->probe.inf, w->probe.me); // the watch reports no more of these
+    set_label(w, "own-write");
+    informer_learn(w->probe.inf, w->rig->obj);
+    rig_delete(w->rig, "v1", "Pod", "default", "own-deletion");
+    informer_learn_deleted(w->probe.inf, "default", "own-deletion", w->rig->revision);
+    text_reset(&w->probe.seen);
+    cluster_go_back(w->rig, backup, backup + gap);
+    informer_start(w->probe.inf, w->probe.me);
+    sim_run_for(w->rig->sim, 10 * 1000);
+    EXPECT_SEEN(w, "+deleted ~changed +own-deletion ~own-write -later ");
+    cr_assert_null(object_label(informer_get(w->probe.inf, "default", "changed")->object, "n"));
+    set_label(w, "same");
+    EXPECT_SEEN(w, "~same ");
+    end_world(w);
+    ASSERT_NO_LEAKS();
+}
+
+Test(informer, a_restore_replaces_the_cache) { expect_restore_to_replace_the_cache(1000); }
+Test(informer, so_does_a_store_whose_revisions_go_back) { expect_restore_to_replace_the_cache(0); }
+
+Test(informer, keeps_newer_objects_through_a_restore_if_it_is_told_to)
+{
+    world_t *w = new_world(&(informer_spec_t){.keeps_newer = true});
+    create(w, "a", "");
+    int64_t backup = fake_store_revision(w->rig->store);
+    set_label(w, "a");
+    begin(w);
+    cluster_go_back(w->rig, backup, backup + 1000);
+    sim_run_for(w->rig->sim, 10 * 1000);
+    EXPECT_SEEN(w, "+a ");
+    cr_assert_eq(informer_listings(w->probe.inf), 2);
+    end_world(w);
+    ASSERT_NO_LEAKS();
+}
+
+Test(informer, follows_only_the_cluster_of_its_process)
+{
+    world_t *w = new_world(&(informer_spec_t){0});
+    create(w, "a", "");
+    begin(w);
+    rig_get(w->rig, "v1", "Namespace", NULL, "kube-system");
+    CLEANUP(free_charp) char *uid = str_dup(rig_field(w->rig, "metadata.uid"));
+    link_cluster_set_uid(actor_cluster(w->probe.me), "another");
+    informer_refresh(w->probe.inf, w->probe.me);
+    rig_delete(w->rig, "v1", "Pod", "default", "a");
+    sim_run_for(w->rig->sim, 10 * 1000);
+    EXPECT_SEEN(w, "+a ");
+    cr_assert_not(informer_is_refused(w->probe.inf)); // its actor would go on without the objects
+    link_cluster_set_uid(actor_cluster(w->probe.me), uid);
+    sim_run_for(w->rig->sim, 10 * 1000);
+    EXPECT_SEEN(w, "-a ");
+    free_charp(&uid);
     end_world(w);
     ASSERT_NO_LEAKS();
 }

@@ -4,6 +4,7 @@
 #include "runtime/client/informers_actor.h"
 #include "tests/support/api_rig.h"
 #include "tests/support/build.h"
+#include "tests/support/cluster.h"
 #include "tests/support/leaks.h"
 #include <criterion/criterion.h>
 #include <semaphore.h>
@@ -179,6 +180,26 @@ Test(informers_actor, what_the_store_forgot_is_told_as_gone)
     EXPECT_SEEN(w->a, "+x +g +u -g -x ");
     cr_assert_eq(informer_len(w->b.inf), 1);
     end_world(w);
+}
+
+Test(informers_actor, a_restore_reaches_the_followers)
+{
+    for (int64_t gap = 0; gap <= 1000; gap += 1000) {
+        world_t *w = new_world();
+        int64_t backup = fake_store_revision(w->rig->store);
+        label(w, "x", 1);
+        create(w, "later");
+        sim_run_for(w->rig->sim, 500);
+        EXPECT_SEEN(w->a, "+x ~x +later ");
+        cluster_go_back(w->rig, backup, backup + gap);
+        sim_run_for(w->rig->sim, 10 * 1000);
+        EXPECT_SEEN(w->a, "~x -later ");
+        cr_assert_null(object_label(informer_get(w->b.inf, "default", "x")->object, "n"));
+        label(w, "x", 2);
+        sim_run_for(w->rig->sim, 500);
+        EXPECT_SEEN(w->a, "~x ");
+        end_world(w);
+    }
 }
 
 static void delay(world_t *w, int64_t ms) {

@@ -1,0 +1,122 @@
+// The API and a node agree after a restore, and for a pod beyond the limits of one request.
+#include "actors/kubelet/kubelet.h"
+#include "runtime/api/message/msg.h"
+#include "support/leaks.h"
+#include "tests/support/cluster.h"
+
+#define POD                                                                              \
+    "{kind: Pod, apiVersion: v1, metadata: {name: a}, spec: {nodeName: n1, containers: " \
+    "[{name: c, image: nginx}]}}"
+
+static const kubelet_args_t node_args = {.simulated = true, .pod_range = "10.244.3.0/24"};
+
+static const char *field(api_rig_t *rig, const char *kind, const char *path) {
+    bool is_node = streq(kind, "Node");
+    const char *outcome =
+        rig_get(rig, "v1", kind, is_node ? NULL : "default", is_node ? "n1" : "a");
+    return rig->err ? outcome : rig_field(rig, path);
+}
+
+static void wait_for(api_rig_t *rig, const char *kind, const char *path, const char *wanted) {
+    for (int i = 0; i < 30 && !streq(field(rig, kind, path), wanted); i++) rig_run(rig, 500);
+    cr_assert_str_eq(field(rig, kind, path), wanted, "%s: %s", path, field(rig, kind, path));
+}
+
+static api_rig_t *new_node(void) {
+    api_rig_t *rig = rig_new(1);
+    cr_assert_eq(sim_spawn(rig->sim, "n1", "n1", &kubelet_actor, "n1", &node_args, NULL), ERR_OK);
+    wait_for(rig, "Node", "status.conditions[3].status", "True");
+    return rig;
+}
+
+static void patch_status(api_rig_t *rig, const char *kind, const char *json) {
+    bool is_node = streq(kind, "Node");
+    cr_assert_str_eq(rig_patch(rig, "v1", kind, is_node ? NULL : "default", is_node ? "n1" : "a",
+                               "status", API__PATCH__TYPE__MERGE, json),
+                     "CONFIGURED");
+}
+
+Test(node_statuses, a_restore_is_followed_by_the_true_statuses)
+{
+    api_rig_t *rig = new_node();
+    rig_create(rig, POD);
+    wait_for(rig, "Pod", "status.containerStatuses[0].ready", "true");
+    patch_status(rig, "Node", "{\"status\":{\"nodeInfo\":{\"kubeletVersion\":\"old\"}}}");
+    int64_t backup = fake_store_revision(rig->store);
+    sim_kill(rig->sim, "runtime/n1", "test"); // the pod gets a new sandbox and a new container
+    rig_run(rig, 60 * 1000);
+    wait_for(rig, "Pod", "status.containerStatuses[0].ready", "true");
+    const char *path = "status.containerStatuses[0].state.running.startedAt";
+    char *started = str_dup(field(rig, "Pod", path));
+    char *version = str_dup(field(rig, "Node", "status.nodeInfo.kubeletVersion"));
+    cr_assert_str_neq(version, "old");
+
+    sim_pause(rig->sim, "n1", true);
+    cluster_go_back(rig, backup, backup + 1000);
+    cr_assert_str_neq(field(rig, "Pod", path), started);
+    // With this change the pod is newer than the one in the node's cache.
+    rig_patch(rig, "v1", "Pod", "default", "a", NULL, API__PATCH__TYPE__MERGE,
+              "{\"metadata\":{\"labels\":{\"n\":\"1\"}}}");
+    sim_pause(rig->sim, "n1", false);
+    wait_for(rig, "Pod", path, started);
+    wait_for(rig, "Node", "status.nodeInfo.kubeletVersion", version);
+    free(started);
+    free(version);
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
+Test(node_statuses, a_wrong_address_is_corrected_once_and_fields_of_others_stay)
+{
+    api_rig_t *rig = new_node();
+    rig_create(rig, POD);
+    wait_for(rig, "Pod", "status.containerStatuses[0].ready", "true");
+    patch_status(rig, "Pod",
+                 "{\"status\":{\"podIP\":\"10.244.3.9\",\"podIPs\":[{\"ip\":\"10.244.3.9\"}]}}");
+    wait_for(rig, "Pod", "status.podIP", "10.244.3.2");
+    patch_status(rig, "Pod", "{\"status\":{\"message\":\"seen\"}}");
+    char *revision = str_dup(rig_field(rig, "metadata.resourceVersion"));
+    rig_run(rig, 30 * 1000);
+    cr_expect_str_eq(field(rig, "Pod", "metadata.resourceVersion"), revision);
+    free(revision);
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
+static const char *list_of(api_rig_t *rig, const char *before, size_t len, const char *after) {
+    text_t json = {.arena = &rig->arena};
+    text_addf(&json, "%s[\"\"", before);
+    for (size_t i = 1; i < len; i++) text_add(&json, ",\"\"");
+    text_addf(&json, "]%s", after);
+    return text_str(&json);
+}
+
+Test(node_statuses, a_pod_with_more_elements_than_a_request_runs_and_ends)
+{
+    api_rig_t *rig = rig_new(1);
+    cr_assert_str_eq(
+        rig_create(rig, list_of(rig,
+                                "{\"kind\":\"Pod\",\"apiVersion\":\"v1\",\"metadata\":{\"name\":"
+                                "\"a\"},\"spec\":{\"nodeName\":\"n1\",\"containers\":[{\"name\":"
+                                "\"c\",\"image\":\"nginx\",\"lifecycle\":{\"preStop\":{\"exec\":{"
+                                "\"command\":",
+                                MSG_ELEMENTS_MAX - 2000, "}}}}]}}")),
+        "CREATED");
+    text_t labels = {.arena = &rig->arena};
+    text_add(&labels, "{\"metadata\":{\"labels\":{\"k\":\"\"");
+    for (int i = 0; i < 1500; i++) text_addf(&labels, ",\"k%d\":\"\"", i);
+    text_add(&labels, "}}}");
+    cr_assert_str_eq(rig_patch(rig, "v1", "Pod", "default", "a", NULL, API__PATCH__TYPE__MERGE,
+                               text_str(&labels)),
+                     "CONFIGURED");
+    void *refused = NULL;
+    cr_assert_eq(msg_unpack(&rig->arena, rig->obj->descriptor, msg_pack(&rig->arena, rig->obj),
+                            &refused, NULL),
+                 ERR_TOO_LARGE);
+    cr_assert_eq(sim_spawn(rig->sim, "n1", "n1", &kubelet_actor, "n1", &node_args, NULL), ERR_OK);
+    wait_for(rig, "Pod", "status.phase", "Running");
+    rig_delete(rig, "v1", "Pod", "default", "a");
+    wait_for(rig, "Pod", "status.phase", "pods \"a\" not found");
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
