@@ -339,6 +339,16 @@ static bool read_header(arena_t *arena, const char *dir, segment_header_t *ret_h
            !record_get_segment(bytes, ret_header, NULL);
 }
 
+bool offline_has_log(const char *dir) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char **names = NULL;
+    size_t len = 0;
+    err_t err =
+        files_list(files_real(), arena_printf(&arena, "%s/log", dir), &arena, &names, &len, NULL);
+    if (err) return err != ERR_NOT_FOUND;
+    return len && names[0][0] == '0'; // segments come first
+}
+
 uint64_t offline_cluster_id(const char *dir) {
     CLEANUP(arena_done) arena_t arena = {0};
     segment_header_t header;

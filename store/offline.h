@@ -44,6 +44,8 @@ err_t offline_check(const char *dir, const progress_t *progress, offline_report_
 // The same without reading what is long: who, and how far. Also the lock: nobody runs on it.
 err_t offline_look(const char *dir, offline_report_t *ret_report, why_t *why) MUST_USE;
 
+// Returns true if the folder has a segment of a log, or if its log cannot be listed.
+bool offline_has_log(const char *dir);
 // Returns the id in the header of the log, also of a folder in use; 0: it cannot be read.
 uint64_t offline_cluster_id(const char *dir);
 

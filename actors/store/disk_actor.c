@@ -619,9 +619,12 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
         err = lineage_check_replaced(self->files, self->args->data_dir, why);
     if (err == ERR_OK) err = lineage_read(self->files, self->args->data_dir, &self->lineage, why);
     options.cluster_id = lineage_log_id(&self->lineage, configured_id(self));
+    if (err == ERR_OK) err = look_for_mark(self, why);
+    // A restart of this actor founds nothing. The process is checked at its own start.
+    options.must_exist = self->files == files_real() && !self->has_mark &&
+                         streq(link_cluster_member(actor_cluster(me)).name, self->args->member);
     if (err == ERR_OK)
         err = journal_open(self->files, &options, lot ? lot : 1, &self->journal, why);
-    if (err == ERR_OK) err = look_for_mark(self, why);
     if (err == ERR_OK) err = record_configured(self, why);
     if (err != ERR_OK) return err;
     publish_member(me);

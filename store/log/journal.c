@@ -395,16 +395,17 @@ err_t journal_open(files_t *files, const journal_options_t *options, uint64_t cl
     const char **names = NULL;
     size_t len = 0;
     CLEANUP(free_charp) char *lock = str_printf("%s/lock", j->dir);
-    err_t err = options->read_only ? files_list(files, j->dir, &arena, &names, &len, why)
-                                   : files_make_dir(files, j->dir, why);
-    if (err == ERR_OK && options->read_only && len == 0)
+    bool must_exist = options->read_only || options->must_exist;
+    err_t err = must_exist ? files_list(files, j->dir, &arena, &names, &len, why)
+                           : files_make_dir(files, j->dir, why);
+    if (err == ERR_OK && must_exist && len == 0)
         err = why_set(why, ERR_NOT_FOUND, "%s: there is no log", j->dir);
     if (err == ERR_OK) err = files_lock(files, lock, &j->lock, why);
     if (err == ERR_OK) err = files_list(files, j->dir, &arena, &names, &len, why);
     if (err == ERR_OK) err = recover(j, names, len, why);
     if (err == ERR_OK && j->segments.len == 0)
-        err = options->read_only ? why_set(why, ERR_NOT_FOUND, "%s: there is no log", j->dir)
-                                 : begin_segment(j, 0, false, why);
+        err = must_exist ? why_set(why, ERR_NOT_FOUND, "%s: there is no log", j->dir)
+                         : begin_segment(j, 0, false, why);
     arena_done(&arena);
     if (err != ERR_OK) {
         journal_close(&j);

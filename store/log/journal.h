@@ -30,6 +30,7 @@ typedef struct {
     raft_id_t member_id;    // must be the log's own; 0: any, read_only
     uint64_t segment_bytes; // 0: the default
     bool read_only;         // nothing is changed, a torn tail neither; ERR_NOT_FOUND: no log
+    bool must_exist;        // ERR_NOT_FOUND: no log; nothing is created
 } journal_options_t;
 
 typedef struct {

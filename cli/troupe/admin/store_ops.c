@@ -1,5 +1,6 @@
 #include "cli/troupe/admin/store_ops.h"
 #include "actors/store/disk_actor.h"
+#include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/lock.h"
 #include "runtime/api/print/table.h"
@@ -90,6 +91,7 @@ err_t store_connect_to(const store_ops_t *o, const char *peer, client_t **ret_cl
     globfree(&found);
     if (err == ERR_OK) return ERR_OK;
     if (err == ERR_PERMISSION) return why_set(why, err, "%s", last.text);
+    if (data_record_check_stopped(&o->vars, why)) return ERR_UNAVAILABLE;
     arena_t arena = {0};
     const char *no_leader = streq(peer, "store") ? store_no_leader(o, &arena, NULL) : NULL;
     if (no_leader)

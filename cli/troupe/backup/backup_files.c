@@ -1,6 +1,7 @@
 #include "cli/troupe/backup/backup_files.h"
 #include "actors/apiserver/apiserver_actor.h"
 #include "actors/gateway/gateway_actor.h"
+#include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/role.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/fs.h"
@@ -47,6 +48,7 @@ static err_t add_file(backup_collector_t *c, const char *name, const char *path,
 // The data folder may lie in the configuration folder, or be the same.
 static bool is_left_out(const backup_collector_t *c, const FTSENT *folder) {
     if (!folder->fts_level) return false;
+    if (folder->fts_level == 1 && streq(folder->fts_name, DATA_RECORD_FOLDER)) return true;
     if (folder->fts_level == 1 && has_prefix(folder->fts_path, c->vars->data) &&
         streq(c->vars->config, c->vars->data))
         return !streq(folder->fts_name, "keys") && !streq(folder->fts_name, "machines") &&

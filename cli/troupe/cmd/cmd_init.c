@@ -9,6 +9,7 @@
 #include "cli/troupe/setup/requirements.h"
 #include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/supervisor/service.h"
+#include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
@@ -41,6 +42,7 @@ static const option_t options[] = {
 // ---- before anything is changed -----------------------------------------------------------------
 static err_t check_machine(const init_args_t *a, why_t *why) {
     err_t err = machine_setup_check(&a->vars, why);
+    if (!err) err = data_record_check_stopped(&a->vars, why);
     CLEANUP(free_charp) char *join = str_printf("%s/pki/ca.crt", a->vars.data);
     if (!err && machine_setup_is_done(&a->vars) && access(join, F_OK) < 0)
         return why_set(why, ERR_CONFLICT,

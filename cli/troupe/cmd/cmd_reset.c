@@ -20,6 +20,7 @@
 #include "cli/troupe/setup/leftovers.h"
 #include "cli/troupe/setup/machine_setup.h"
 #include "cli/troupe/supervisor/service.h"
+#include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/lock.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/fs.h"
@@ -317,6 +318,7 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
         printf("local-path volumes stay: %zu in %s/" DATA_VOLUMES
                "; --delete-volumes deletes them\n",
                volumes, r->vars.data);
+    if (!err && !r->keep_data) err = data_record_remove(&r->vars, why);
     return !err && leaves_cluster(r) ? leave_cluster(r, why) : err;
 }
 
@@ -352,6 +354,8 @@ err_t cmd_reset(int argc, char **argv, why_t *why) {
                         "deletes what these have\n"
                         "written and the cluster's data. Elsewhere the files in the data folder "
                         "stay.\n"
+                        "Only after a reset does a machine that has lost its data found a new "
+                        "cluster.\n"
                         "The data of local-path volumes stay, except with --delete-volumes.",
                         options);
     if (r.keep_data && r.delete_volumes)

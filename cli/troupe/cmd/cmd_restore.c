@@ -21,6 +21,7 @@
 #include "cli/troupe/supervisor/former_master.h"
 #include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/supervisor/service.h"
+#include "cli/troupe/topology/data_record.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
@@ -105,8 +106,12 @@ static err_t check_machine(restore_job_t *job, const char *typed_node, why_t *wh
     err_t err = last_start_load(job->arena, vars->data, &last, why);
     if (err) return err;
     bool has_ca = !access(arena_printf(job->arena, "%s/pki/ca.crt", vars->data), F_OK);
-    if (!has_ca && (machine_setup_is_done(vars) || successor_has_store(&job->successor)))
-        return refuse_machine(job, "a worker or a witness", why);
+    const Store__SnapshotOrigin *origin = job->content.machine.origin;
+    bool made_backup =
+        origin && data_record_has(vars, origin->node, job->content.header.cluster_id);
+    if (!has_ca && !made_backup &&
+        (machine_setup_is_done(vars) || successor_has_store(&job->successor)))
+        return refuse_machine(job, "a worker, a witness or a master without its data", why);
     bool is_foreign = backup_origin(job->arena, vars, &job->content) == BACKUP_ORIGIN_FOREIGN;
     if (is_foreign && job->content.machine.origin)
         return refuse_machine(job, "a master of another cluster", why);

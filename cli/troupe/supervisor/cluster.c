@@ -10,6 +10,7 @@
 #include "cli/troupe/supervisor/service.h"
 #include "cli/troupe/supervisor/shutdown.h"
 #include "cli/troupe/supervisor/unit.h"
+#include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/lock.h"
 #include "cli/troupe/topology/placement.h"
@@ -142,6 +143,7 @@ static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
     CLEANUP(close_fdp) int data_fd = -1;
     CLEANUP(close_fdp) int pid_fd = -1;
     e = take_locks(arena, &o->vars, &data_fd, &pid_fd, why);
+    if (!e) e = data_record_prepare(&topology, why);
     if (e) return e;
     protect_data(o->vars.data);
     shutdown_forget(arena, &o->vars);
@@ -160,6 +162,7 @@ static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
                                        .topology_file = o->topology,
                                        .lock_fd = data_fd,
                                        .watch = watch,
+                                       .on_ready = data_record_write,
                                        .log = has_log_file(o) ? cluster_log(arena, o) : NULL,
                                        .status_fd = o->status_fd ? (int)o->status_fd : -1},
                    why);

@@ -157,6 +157,7 @@ static void all_ready(parent_t *p) {
         if (!p->children[i].ready && !p->children[i].unwanted) return;
     if (p->was_ready || p->stopping) return;
     p->was_ready = true;
+    if (p->options->on_ready) p->options->on_ready(p->options->topology);
     notify_send("READY=1\nSTATUS=running");
     child_status_send(p->options->status_fd, "ready", NULL);
     log_info("troupe", "ready: %zu process%s, node %s, data in %s", p->len, p->len == 1 ? "" : "es",

@@ -15,6 +15,7 @@ typedef struct {
     int status_fd;              // told "ready" and "failed …" (child_status.h); -1: nobody
     machine_watch_t *watch;     // says when all children must start again; borrowed
     bool kills_at_stop;         // children get SIGKILL at once: no container outlives them
+    void (*on_ready)(const topology_t *topology); // all children have started; may be NULL
 } parent_options_t;
 
 enum { PAUSE_MAX_MS = 3600 * 1000 };

@@ -26,7 +26,7 @@ processes:
   - {endpoint: "ipc://${run}/parts/main.sock", principal: part}
 YAML
 down() { troupe m1 down --run-dir "$WORK/m1/run"; }
-new_data() { rm -rf "$WORK/m1/data/store" "$WORK/m1/data/last-start.yaml"; }
+new_data() { rm -rf "$WORK"/m1/data/{store,last-start.yaml,in-use} "$WORK/m1/config/data-folders"; }
 # The revisions of a restored snapshot are new ones.
 kind_is_the_same() { # FOLDER KIND [IGNORED-REGEX]
     # The API server adds the network settings.

@@ -145,7 +145,7 @@ sed '0,/ put /s/ put \([^ ]*\) / put \1x /' "$WORK/alone.history" > "$WORK/forge
 "$BIN/store_load" check "$WORK/forged.history" > "$WORK/forged.out" 2>&1
 [ $? -eq 1 ] && ok "a forged history is told from a true one" || { not_ok "a forged history is told from a true one"; sed 's/^/#   /' "$WORK/forged.out"; }
 check "it stops" stop m1
-on m1 rm -rf "$WORK/m1/data/store"
+on m1 rm -rf "$WORK"/m1/data/{store,in-use} "$WORK/m1/config/data-folders"
 
 # ---- three members -------------------------------------------------------------------------------------
 MEMBERS=(m1 m2 m3) STANDBY=m4

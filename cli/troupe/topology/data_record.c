@@ -1,0 +1,283 @@
+#include "cli/troupe/topology/data_record.h"
+#include "actors/kubelet/kubelet.h"
+#include "actors/store/disk_actor.h"
+#include "actors/store/store_actor.h"
+#include "cli/troupe/topology/last_start.h"
+#include "cli/troupe/topology/role.h"
+#include "cli/troupe/topology/vars.h"
+#include "runtime/base/fs.h"
+#include "runtime/base/hash.h"
+#include "runtime/base/log.h"
+#include "store/lineage.h"
+#include "store/offline.h"
+#include <errno.h>
+#include <unistd.h>
+
+#define HEADING "# Written by troupe: this data folder is in use. `troupe reset` deletes this file."
+enum { RECORD_BYTES_MAX = 1 << 20, ID_DIGITS = 16 };
+
+data_record_verdict_t data_record_judge(const data_record_view_t *view) {
+    if (!view->is_recorded || view->is_marked) return DATA_RECORD_START;
+    if (view->has_log) return view->is_of_other ? DATA_RECORD_OTHER : DATA_RECORD_START;
+    if (!view->has_data) return DATA_RECORD_MISSING;
+    if (view->joins) return DATA_RECORD_START; // it waits until a leader adds it
+    return view->has_peers ? DATA_RECORD_REBUILD : DATA_RECORD_MISSING;
+}
+
+// ---- the file -----------------------------------------------------------------------------------
+// Drops repeated slashes, "." and a slash at the end. Links stay: their target may be missing.
+static const char *plain_path(arena_t *arena, const char *path) {
+    text_t out = {.arena = arena};
+    char *rest = arena_strdup(arena, path);
+    for (const char *part; (part = strsep(&rest, "/"));)
+        if (*part && !streq(part, ".")) text_addf(&out, "/%s", part);
+    return out.len ? text_str(&out) : "/";
+}
+
+static const char *record_path(arena_t *arena, const topology_vars_t *vars) {
+    const char *data = plain_path(arena, vars->data);
+    return arena_printf(arena, "%s/" DATA_RECORD_FOLDER "/%.64s-%08x", vars->config,
+                        strrchr(data, '/') + 1, (unsigned)hash_fnv64a(data, strlen(data)));
+}
+
+static const char *copy_path(arena_t *arena, const topology_vars_t *vars) {
+    return arena_printf(arena, "%s/in-use", vars->data);
+}
+
+typedef struct {
+    arena_t *arena;
+    const topology_vars_t *vars;
+    bool exists;      // also if it is empty or cannot be read
+    const char *text; // of both files; each line stands between two line ends
+} record_file_t;
+
+static record_file_t record_load(arena_t *arena, const topology_vars_t *vars) {
+    const char *const paths[] = {record_path(arena, vars), copy_path(arena, vars)};
+    const char *own = arena_printf(arena, "\ndata %s\n", plain_path(arena, vars->data));
+    record_file_t record = {.arena = arena, .vars = vars, .text = ""};
+    for (size_t i = 0; i < LENGTH_OF(paths); i++) {
+        text_t text = {.arena = arena};
+        record.exists |= access(paths[i], F_OK) == 0;
+        (void)fs_read(paths[i], RECORD_BYTES_MAX, &text, NULL);
+        // The copy in a folder that was moved names its former place.
+        if (strstr(text_str(&text), own))
+            record.text = arena_printf(arena, "%s\n%s", record.text, text_str(&text));
+    }
+    return record;
+}
+
+static const char *store_line(arena_t *arena, uint64_t id, const char *dir) {
+    return arena_printf(arena, "\nstore %016llx %s\n", (unsigned long long)id, dir);
+}
+
+// Parses the next line of a store after *at, and advances *at. Returns NULL at the end.
+static const char *next_store(arena_t *arena, const char **at, uint64_t *ret_id) {
+    for (const char *line; (line = strstr(*at, "\nstore "));) {
+        const char *digits = line + strlen("\nstore ");
+        *at = strchrnul(digits, '\n');
+        if (*at - digits <= ID_DIGITS + 1 || !**at) continue;
+        *ret_id = strtoull(digits, NULL, 16);
+        return arena_strndup(arena, digits + ID_DIGITS + 1, (size_t)(*at - digits) - ID_DIGITS - 1);
+    }
+    return NULL;
+}
+
+// ---- what the machine has -----------------------------------------------------------------------
+typedef struct {
+    const char *dir;
+    bool joins, has_peers;
+} record_store_t;
+
+typedef struct {
+    record_store_t *at;
+    size_t len;
+} record_stores_t;
+
+static void add_store(arena_t *arena, record_stores_t *stores, record_store_t store) {
+    record_store_t *all = ARENA_ARRAY(arena, record_store_t, stores->len + 1);
+    for (size_t i = 0; i < stores->len; i++) all[i] = stores->at[i];
+    all[stores->len++] = store;
+    stores->at = all;
+}
+
+static record_stores_t stores_of(arena_t *arena, const topology_t *t) {
+    record_stores_t stores = {0};
+    for (size_t p = 0; p < t->processes_len; p++)
+        for (size_t d = 0; d < t->processes[p].dispatchers_len; d++) {
+            const topology_dispatcher_t *at = &t->processes[p].dispatchers[d];
+            for (const topology_actor_t *a = at->actors; a < at->actors + at->actors_len; a++) {
+                const void *found = NULL;
+                if (!streq(a->role, "store") ||
+                    role_args(role_find("store"), t, a, arena, &found, NULL))
+                    continue;
+                const store_args_t *args = found;
+                const char *dir = plain_path(arena, vars_absolute(arena, or_empty(args->data_dir)));
+                add_store(arena, &stores, (record_store_t){dir, args->join, args->members.len > 1});
+            }
+        }
+    return stores;
+}
+
+static bool has_store(record_stores_t stores, const char *dir) {
+    for (size_t i = 0; i < stores.len; i++)
+        if (streq(stores.at[i].dir, dir)) return true;
+    return false;
+}
+
+static bool has_data(const record_file_t *r) {
+    return !access(copy_path(r->arena, r->vars), F_OK) ||
+           !access(last_start_file(r->arena, r->vars->data), F_OK);
+}
+
+static data_record_view_t view_of(const record_file_t *r, const record_store_t *store) {
+    uint64_t id = offline_cluster_id(store->dir);
+    bool is_listed = strstr(r->text, arena_printf(r->arena, " %s\n", store->dir));
+    lineage_t lineage;
+    bool has_lineage = lineage_read(files_real(), store->dir, &lineage, NULL) || lineage.cluster;
+    return (data_record_view_t){
+        // A damaged record lists nothing, and counts for every store.
+        .is_recorded = is_listed || (r->exists && !*r->text),
+        .has_data = has_data(r),
+        .has_log = offline_has_log(store->dir),
+        .is_marked = !access(arena_printf(r->arena, "%s/" DISK_REJOIN_MARK, store->dir), F_OK),
+        .is_of_other = is_listed && id && !has_lineage &&
+                       !strstr(r->text, store_line(r->arena, id, store->dir)),
+        .joins = store->joins,
+        .has_peers = store->has_peers};
+}
+
+// ---- checks -------------------------------------------------------------------------------------
+static err_t check_store(const record_file_t *r, const record_store_t *store, why_t *why) {
+    const data_record_view_t view = view_of(r, store);
+    data_record_verdict_t verdict = data_record_judge(&view);
+    if (verdict == DATA_RECORD_MISSING)
+        return why_set(why, ERR_NOT_FOUND,
+                       "%s had this cluster's data, and is missing or empty. Is its disk mounted? "
+                       "If the data are lost: %s; else `troupe restore FILE`. To found a new "
+                       "cluster instead: `troupe reset`",
+                       store->dir,
+                       view.has_data ? "with other masters `troupe store rebuild`"
+                                     : "with other masters `troupe reset`, and join again");
+    if (verdict == DATA_RECORD_OTHER)
+        return why_set(why, ERR_CONFLICT,
+                       "%s has the data of another cluster than at the last start. Is the right "
+                       "disk mounted? To start this one all the same: rm -f %s %s",
+                       store->dir, record_path(r->arena, r->vars), copy_path(r->arena, r->vars));
+    return ERR_OK;
+}
+
+static err_t check_all(const record_file_t *r, record_stores_t stores, why_t *why) {
+    err_t err = ERR_OK;
+    for (size_t i = 0; !err && i < stores.len; i++) err = check_store(r, &stores.at[i], why);
+    if (err || !r->exists || has_data(r)) return err;
+    // A restore or a rebuild has begun to fill the folder again.
+    for (size_t i = 0; i < stores.len; i++) {
+        const data_record_view_t view = view_of(r, &stores.at[i]);
+        if (view.has_log || view.is_marked) return ERR_OK;
+    }
+    return why_set(why, ERR_NOT_FOUND,
+                   "%s had this machine's data, and is missing or empty. Is its disk mounted? To "
+                   "start without them, and with empty volumes: rm %s",
+                   r->vars->data, record_path(r->arena, r->vars));
+}
+
+err_t data_record_check(const topology_t *t, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const record_file_t record = record_load(&arena, &t->vars);
+    return record.exists ? check_all(&record, stores_of(&arena, t), why) : ERR_OK;
+}
+
+err_t data_record_check_stopped(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const record_file_t record = record_load(&arena, vars);
+    record_stores_t stores = {0};
+    const char *at = record.text;
+    uint64_t id = 0;
+    for (const char *dir; (dir = next_store(&arena, &at, &id));)
+        if (!has_store(stores, dir)) add_store(&arena, &stores, (record_store_t){.dir = dir});
+    return check_all(&record, stores, why);
+}
+
+bool data_record_has(const topology_vars_t *vars, const char *node, uint64_t cluster_id) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const record_file_t record = record_load(&arena, vars);
+    return strstr(record.text, arena_printf(&arena, "\nnode %s\n", node)) &&
+           strstr(record.text,
+                  arena_printf(&arena, "\nstore %016llx ", (unsigned long long)cluster_id));
+}
+
+// ---- changes ------------------------------------------------------------------------------------
+static void add_line(arena_t *arena, text_t *out, uint64_t id, const char *dir) {
+    const char *line = store_line(arena, id, dir);
+    if (id && !strstr(text_str(out), line)) text_add(out, line + 1);
+}
+
+// The ids of a lineage are recorded, too: the user may go back to the cluster before a recovery.
+static const char *record_print(const record_file_t *r, record_stores_t stores) {
+    text_t out = {.arena = r->arena};
+    text_addf(&out, HEADING "\ndata %s\nnode %s\n", plain_path(r->arena, r->vars->data),
+              r->vars->node);
+    const char *at = r->text;
+    uint64_t id = 0;
+    for (const char *dir; (dir = next_store(r->arena, &at, &id));)
+        if (has_store(stores, dir) || offline_has_log(dir)) add_line(r->arena, &out, id, dir);
+    for (const record_store_t *s = stores.at; s < stores.at + stores.len; s++) {
+        lineage_t lineage;
+        add_line(r->arena, &out, offline_cluster_id(s->dir), s->dir);
+        if (lineage_read(files_real(), s->dir, &lineage, NULL)) continue;
+        for (size_t i = 0; i < lineage.replaces_len; i++)
+            add_line(r->arena, &out, lineage.replaces[i], s->dir);
+    }
+    return text_str(&out);
+}
+
+static err_t replace_if_other(arena_t *arena, const char *path, const char *text, why_t *why) {
+    text_t old = {.arena = arena};
+    if (!fs_read(path, RECORD_BYTES_MAX, &old, NULL) && streq(text_str(&old), text)) return ERR_OK;
+    const char *dir = arena_strndup(arena, path, (size_t)(strrchr(path, '/') - path));
+    err_t err = fs_make_dirs(dir, 0755, why);
+    return err ? err : fs_replace(path, text, strlen(text), 0644, why);
+}
+
+void data_record_write(const topology_t *t) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const record_file_t record = record_load(&arena, &t->vars);
+    const char *text = record_print(&record, stores_of(&arena, t));
+    why_t why;
+    err_t err = replace_if_other(&arena, copy_path(&arena, &t->vars), text, &why);
+    if (replace_if_other(&arena, record_path(&arena, &t->vars), text, &why) || err)
+        log_warn("troupe", "%s; a missing data folder may not be noticed at the next start",
+                 why.text);
+}
+
+err_t data_record_prepare(const topology_t *t, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const record_file_t record = record_load(&arena, &t->vars);
+    const record_stores_t stores = stores_of(&arena, t);
+    err_t err = check_all(&record, stores, why);
+    bool has_log = false;
+    for (const record_store_t *s = stores.at; !err && s < stores.at + stores.len; s++) {
+        const data_record_view_t view = view_of(&record, s);
+        has_log |= view.has_log;
+        if (data_record_judge(&view) != DATA_RECORD_REBUILD) continue;
+        CLEANUP(free_charp) char *kept = NULL;
+        log_warn("troupe",
+                 "%s: the data folder was lost: it is made anew from the others. If no other "
+                 "member has the data, restore a backup",
+                 s->dir);
+        err = offline_rebuild(s->dir, DISK_REJOIN_MARK, &kept, why);
+    }
+    if (!err && has_log) data_record_write(t);
+    return err;
+}
+
+err_t data_record_remove(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *const paths[] = {record_path(&arena, vars), copy_path(&arena, vars),
+                                 arena_printf(&arena, "%s/" KUBELET_CLUSTER_FILE, vars->data)};
+    for (size_t i = 0; i < LENGTH_OF(paths); i++)
+        if (access(paths[i], F_OK) == 0 && unlink(paths[i]) < 0)
+            return why_errno(why, errno, "remove %s", paths[i]);
+    (void)rmdir(arena_printf(&arena, "%s/" DATA_RECORD_FOLDER, vars->config)); // if it is empty
+    return ERR_OK;
+}

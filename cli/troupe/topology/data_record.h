@@ -1,0 +1,46 @@
+// data_record - records that a data folder is in use, so that its absence founds nothing.
+//
+// A disk that did not mount looks like a new machine. So the record is in the configuration folder,
+// as CONFIG/data-folders/NAME-HASH. Its copy DATA/in-use serves users who cannot write there.
+//
+//     data PATH
+//     node NAME
+//     store ID PATH     one line for each cluster id that this store folder has had
+#pragma once
+#include "cli/troupe/topology/topology.h"
+
+#define DATA_RECORD_FOLDER "data-folders"
+
+// What is known about one store folder at a start.
+typedef struct {
+    bool is_recorded;      // it has had a log
+    bool has_data;         // the data folder is there
+    bool has_log;          // it has a segment, sound or not
+    bool is_marked;        // `troupe store rebuild` has made it
+    bool is_of_other;      // its log has a cluster id that is neither recorded nor from a restore
+    bool joins, has_peers; // by its configuration: `join: true`; more than one first member
+} data_record_view_t;
+
+typedef enum {
+    DATA_RECORD_START,
+    DATA_RECORD_REBUILD, // it starts with the mark, and gets its data from the other members
+    DATA_RECORD_MISSING,
+    DATA_RECORD_OTHER,
+} data_record_verdict_t;
+
+data_record_verdict_t data_record_judge(const data_record_view_t *view); // pure
+
+// Returns ERR_NOT_FOUND if the data folder or a store was in use and is gone, and ERR_CONFLICT for
+// the store of another cluster. `why` has the next steps. Changes nothing.
+err_t data_record_check(const topology_t *t, why_t *why) MUST_USE;
+// The same without a topology, for a machine on which Troupe does not run.
+err_t data_record_check_stopped(const topology_vars_t *vars, why_t *why) MUST_USE;
+// Checks, then marks the stores that must be rebuilt and records those that exist. Hold the data
+// folder's lock.
+err_t data_record_prepare(const topology_t *t, why_t *why) MUST_USE;
+// Adds the topology's stores to the record. A failure is logged.
+void data_record_write(const topology_t *t);
+// Returns true if the record names this node, and a store of that cluster.
+bool data_record_has(const topology_vars_t *vars, const char *node, uint64_t cluster_id);
+// The next start may found a cluster, or serve any cluster as a worker.
+err_t data_record_remove(const topology_vars_t *vars, why_t *why) MUST_USE;

@@ -1,0 +1,103 @@
+#!/usr/bin/env bash
+# A missing store or data folder founds nothing, a worker serves only its own cluster, and a restore reaches it.
+. "$(dirname "$0")/../lab.sh"
+lab_cluster 1
+
+t() { troupe "$1" "${@:2}" --data "$WORK/$1/data" --run-dir "$WORK/$1/run" --config-dir "$WORK/$1/config" 2>&1; } # HOST VERB…
+down() { troupe "$1" down --run-dir "$WORK/$1/run" > /dev/null; }
+logs() { grep -qE -- "$2" "$WORK/$1/data/troupe.log"; } # HOST REGEX
+DATA=$WORK/m1/data
+
+objects() { # NODE-PORT TEXT INGRESS-RULES
+    ctl apply -f - > /dev/null << Y
+{apiVersion: v1, kind: Service, metadata: {name: shop}, spec: {type: NodePort, selector: {app: shop}, ports: [{port: 80, nodePort: $1}]}}
+---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: page}, data: {index.html: $2}}
+---
+{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: db}, spec: {podSelector: {matchLabels: {app: db}}, ingress: $3}}
+Y
+}
+objects 30080 good '[]'
+for app in shop db; do
+    ctl create -f - > /dev/null << Y
+{apiVersion: v1, kind: Pod, metadata: {name: $app, labels: {app: $app}}, spec: {volumes: [{name: p, configMap: {name: page}}],
+  containers: [{name: c, image: busybox, command: [httpd, -f, -p, "80", -h, /w], volumeMounts: [{name: p, mountPath: /w}]}]}}
+Y
+done
+await 60 ctl wait --for=condition=Ready pod --all --timeout=30s || exit 1
+db=$(ctl get pod db -o 'jsonpath={.status.podIP}')
+serves() { [ "$(from_lan curl -s -m 1 "http://${IP_OF[w1]}:$1/")" = "$2" ]; } # NODE-PORT TEXT
+db_is() { [ "$(ctl exec shop -- sh -c "timeout 1 wget -qO /dev/null http://$db/ && echo open || echo closed")" = "$1" ]; }
+await 60 serves 30080 good && t m1 backup > /dev/null || exit 1
+backup=$(echo "$DATA"/backups/*.backup)
+restore() { t m1 restore "$backup" --yes; }
+
+# ---- a restore reaches the worker
+objects 30081 bad '[{}]'
+on w1 kill -9 "$(on w1 pgrep -nx httpd)"
+restarted() { [ "$(ctl get pods -o 'jsonpath={.items[*].status.containerStatuses[0].restartCount}' | tr -d ' 0')" = 1 ]; }
+await 60 restarted && await 60 serves 30081 bad && await 60 db_is open || exit 1
+check "a backup is restored" restore
+check "the worker has its node port and its file again" until_true 60 serves 30080 good
+check "and its policy" until_true 60 db_is closed
+check "a pod's status shows the restart that came after the backup" until_true 60 restarted
+
+# ---- the only master loses its store
+mv "$DATA/store" "$WORK/store.lost"
+on m1 kill -9 "$(pid_of m1)"
+check "a process that is restarted without its store founds nothing" until_true 30 logs m1 'store had this cluster.s data, and is missing'
+down m1
+check_text "nor does a start" 'store had this cluster.s data, and is missing or empty. Is its disk mounted' "$(t m1 up -d)"
+check_text "status gives the reason" 'is missing or empty.*troupe restore FILE' "$(t m1 status)"
+check_text "so does init" 'is missing or empty' "$(cluster m1 init 2>&1)"
+check_text "there is no other master to rebuild it from" 'only voting member' "$(t m1 store rebuild --yes)"
+check "no store was made" test ! -e "$DATA/store"
+
+# ---- it founds a cluster with the same keys, as an earlier release does
+rm -r "$WORK/m1/config/data-folders" "$DATA/in-use"
+check "without its record the master starts an empty cluster" t m1 up -d
+check "the worker says that this is not its cluster" until_true 60 logs w1 'the masters run another cluster'
+down w1; : > "$WORK/w1/data/troupe.log"; t w1 up -d --wait 1 > /dev/null
+check "also after a restart" until_true 60 logs w1 'the masters run another cluster'
+check_text "it does not register" NotFound "$(ctl get node w1 2>&1)"
+check "its pod and its service stay" serves 30080 good
+echo '{kind: Backup, keep: 1}' > "$WORK/m1/config/backup.yaml"
+check "the empty cluster makes a backup" t m1 backup
+check "that of the real cluster stays" test -e "$backup"
+check "it is restored" restore
+check "and the worker follows by itself" until_true 60 db_is closed
+check "with the containers that it had" restarted
+
+# ---- the disk of the data folder is not mounted
+cp "$backup" "$WORK/kept.backup"; backup=$WORK/kept.backup
+for h in m1 w1; do
+    down "$h"; on "$h" mount -t tmpfs -o mode=700 empty "$WORK/$h/data"
+    check_text "$h does not start on an empty data folder" 'is missing or empty. Is its disk mounted' "$(t "$h" up -d)"
+    on "$h" umount "$WORK/$h/data"
+done
+rm -r "$DATA"/{store*,pki,last-start.yaml,in-use}
+check "a master that has lost all its data restores its own backup" restore
+check "the worker starts" t w1 up -d
+check "and serves the cluster" until_true 60 db_is closed
+
+# ---- the first master of three loses its store
+voters_are() { [ "$(t m2 member list --timeout 3 | grep -cw voter)" = "$1" ]; }
+line=$(t m1 token create | join_line)
+for i in 2 3; do
+    host_add "m$i" $((20 + i)); lab_kubelet "m$i"
+    # shellcheck disable=SC2086
+    check "master m$i joins" cluster "m$i" join $line --master
+done
+await 60 voters_are 3 || exit 1
+down m1; rm -r "$DATA/store"
+check_text "it founds no second cluster" 'with other masters .troupe store rebuild' "$(t m1 up -d)"
+t m1 store rebuild --yes > "$WORK/rebuild.out" & rebuild=$!; JOBS+=("$rebuild")
+await 30 test -e "$DATA/store/rejoin" && t m1 up -d > /dev/null
+wait "$rebuild"
+check_text "that advice brings it back" 'm1 has everything and votes' "$(cat "$WORK/rebuild.out")"
+check "with the cluster's objects" until_true 60 ctl get pod db
+
+# ---- a reset allows a new cluster
+down m3; rm -r "$WORK/m3/data/store"
+check "a master without its store is reset" cluster m3 reset --yes
+check_text "and then founds a cluster" 'is the first master' "$(cluster m3 init 2>&1)"

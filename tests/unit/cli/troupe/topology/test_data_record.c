@@ -1,0 +1,160 @@
+// What a start does when a data folder or its store is missing, or is that of another cluster.
+#include "actors/store/disk_actor.h"
+#include "cli/troupe/topology/data_record.h"
+#include "runtime/base/fs.h"
+#include "store/lineage.h"
+#include "store/log/journal.h"
+#include "support/leaks.h"
+#include "tests/support/scratch.h"
+#include <unistd.h>
+
+typedef struct {
+    char dir[SCRATCH_PATH_BYTES];
+    arena_t arena;
+    topology_t topology;
+    why_t why;
+} record_bench_t;
+
+static const char *at(record_bench_t *b, const char *name) {
+    return arena_printf(&b->arena, "%s/%s", b->dir, name);
+}
+
+static void load(record_bench_t *b, const char *topology, const char *data) {
+    const topology_vars_t vars = {.data = at(b, data),
+                                  .run = at(b, "run"),
+                                  .config = at(b, "config"),
+                                  .node = "m1",
+                                  .node_ip = "127.0.0.1"};
+    cr_assert_eq(topology_load(&b->arena, topology, &vars, &b->topology, &b->why), ERR_OK, "%s",
+                 b->why.text);
+}
+
+static void make_log(record_bench_t *b, uint64_t cluster) {
+    const journal_options_t options = {.dir = at(b, "data/store/log"),
+                                       .member_id = 1,
+                                       .segment_bytes = 4096};
+    journal_t *journal = NULL;
+    cr_assert_eq(journal_open(files_real(), &options, cluster, &journal, NULL), ERR_OK);
+    journal_close(&journal);
+}
+
+static void move(record_bench_t *b, const char *from, const char *to) {
+    cr_assert_eq(rename(at(b, from), at(b, to)), 0);
+}
+
+static err_t start(record_bench_t *b) { return data_record_prepare(&b->topology, &b->why); }
+
+// A master after its first start. `settings` are those of its store.
+static void bench_open(record_bench_t *b, const char *settings) {
+    *b = (record_bench_t){0};
+    scratch_make(b->dir);
+    const char *file = arena_printf(&b->arena, "{kind: Store%s}", settings);
+    cr_assert_eq(fs_make_dirs(at(b, "config"), 0700, NULL), ERR_OK);
+    cr_assert_eq(fs_write(at(b, "config/store.yaml"), file, strlen(file), NULL), ERR_OK);
+    load(b, "@all-in-one", "data");
+    cr_assert_eq(start(b), ERR_OK, "%s", b->why.text);
+    make_log(b, 7);
+    data_record_write(&b->topology);
+}
+
+static void bench_close(record_bench_t *b) {
+    scratch_remove(b->dir);
+    arena_done(&b->arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(data_record, a_missing_log_store_or_data_folder_founds_nothing_until_a_reset)
+{
+    static const char *const lost[] = {"data/store/log", "data/store", "data"};
+    record_bench_t b;
+    bench_open(&b, "");
+    for (size_t i = 0; i < LENGTH_OF(lost); i++) {
+        move(&b, lost[i], "away");
+        cr_expect_eq(start(&b), ERR_NOT_FOUND, "%s", lost[i]);
+        cr_expect_eq(data_record_check(&b.topology, NULL), ERR_NOT_FOUND);
+        cr_expect_eq(data_record_check_stopped(&b.topology.vars, NULL), ERR_NOT_FOUND);
+        move(&b, "away", lost[i]);
+        cr_expect_eq(start(&b), ERR_OK);
+    }
+    move(&b, "data", "away");
+    load(&b, "@all-in-one", "./data//");
+    cr_expect_eq(start(&b), ERR_NOT_FOUND);
+    cr_expect_eq(data_record_remove(&b.topology.vars, NULL), ERR_OK);
+    cr_expect_eq(start(&b), ERR_OK);
+    bench_close(&b);
+}
+
+Test(data_record, the_first_start_on_the_data_of_an_earlier_release_records_them)
+{
+    record_bench_t b;
+    bench_open(&b, "");
+    cr_assert_eq(data_record_remove(&b.topology.vars, NULL), ERR_OK);
+    cr_expect_not(data_record_has(&b.topology.vars, "m1", 7));
+    cr_expect_eq(start(&b), ERR_OK);
+    cr_expect(data_record_has(&b.topology.vars, "m1", 7));
+    cr_expect_not(data_record_has(&b.topology.vars, "m2", 7));
+    bench_close(&b);
+}
+
+Test(data_record, an_empty_copy_alone_still_protects_the_store)
+{
+    record_bench_t b;
+    bench_open(&b, "");
+    move(&b, "config/" DATA_RECORD_FOLDER, "records");
+    cr_assert_eq(truncate(at(&b, "data/in-use"), 0), 0);
+    move(&b, "data/store", "away");
+    cr_expect_eq(start(&b), ERR_NOT_FOUND);
+    bench_close(&b);
+}
+
+Test(data_record, another_cluster_starts_only_if_a_restore_has_made_it)
+{
+    record_bench_t b;
+    bench_open(&b, "");
+    move(&b, "data/store", "first");
+    make_log(&b, 8);
+    cr_expect_eq(start(&b), ERR_CONFLICT);
+    const lineage_t restored = {.cluster = 8};
+    cr_assert_eq(lineage_write(files_real(), at(&b, "data/store"), &restored, NULL), ERR_OK);
+    cr_expect_eq(start(&b), ERR_OK);
+    move(&b, "data/store", "second");
+    move(&b, "first", "data/store");
+    cr_expect_eq(start(&b), ERR_OK, "the way back: %s", b.why.text);
+    bench_close(&b);
+}
+
+Test(data_record, one_of_several_first_members_is_rebuilt_and_founds_nothing)
+{
+    record_bench_t b;
+    bench_open(&b, ", members: [m1, m2, m3]");
+    move(&b, "data", "away");
+    cr_expect_eq(start(&b), ERR_NOT_FOUND, "its disk may not be mounted");
+    move(&b, "away", "data");
+    move(&b, "data/store", "away");
+    cr_expect_eq(start(&b), ERR_OK);
+    cr_expect_eq(access(at(&b, "data/store/" DISK_REJOIN_MARK), F_OK), 0);
+    bench_close(&b);
+}
+
+Test(data_record, a_member_that_joins_may_start_empty_but_not_without_its_data_folder)
+{
+    record_bench_t b;
+    bench_open(&b, ", join: true");
+    move(&b, "data/store", "store");
+    cr_expect_eq(start(&b), ERR_OK);
+    move(&b, "data", "away");
+    cr_expect_eq(start(&b), ERR_NOT_FOUND);
+    bench_close(&b);
+}
+
+Test(data_record, a_folder_that_was_moved_is_not_missed)
+{
+    record_bench_t b;
+    bench_open(&b, "");
+    move(&b, "data", "larger-disk");
+    load(&b, "@all-in-one", "larger-disk");
+    cr_expect_eq(data_record_check_stopped(&b.topology.vars, &b.why), ERR_OK, "%s", b.why.text);
+    cr_expect_eq(start(&b), ERR_OK);
+    cr_expect_eq(data_record_check_stopped(&b.topology.vars, &b.why), ERR_OK, "%s", b.why.text);
+    bench_close(&b);
+}
