@@ -169,13 +169,9 @@ static void print_all(iptables_sync_t *self, arena_t *arena, text_t *out) {
 
 void iptables_sync_write(iptables_sync_t *self, actor_t *me, const proxy_view_t *view) {
     if (self->phase != IPTABLES_IDLE) return;
-    size_t left_out;
     text_t input = TEXT_HEAP;
     arena_clear(&self->next_arena);
-    proxy_rules(view, &self->next_arena, &self->next, &left_out);
-    if (left_out)
-        log_warn(actor_address(me),
-                 "%zu service ports or endpoints are over the limit and have no rules", left_out);
+    proxy_rules(view, &self->next_arena, &self->next);
     if (!self->is_ipv6) actor_gauge(me, "proxy_chains", (int64_t)self->next.len);
     if (!self->applied.len) print_all(self, actor_arena(me), &input);
     if (!self->applied.len || chains_print_change(&self->applied, &self->next, &input)) {

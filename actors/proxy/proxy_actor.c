@@ -6,6 +6,7 @@
 #include "actors/proxy/nftables/nft_sync.h"
 #include "actors/proxy/parts.h"
 #include "actors/proxy/route_sync.h"
+#include "actors/proxy/service_shares.h"
 #include "runtime/api/helpers/cluster_ranges.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/log.h"
@@ -28,7 +29,8 @@ enum {
     TAG_IPTABLES,
     TAG_NFT = TAG_IPTABLES + PROXY_FAMILIES * IPTABLES_SYNC_TAGS,
     TAG_BALANCER = TAG_NFT + RULE_PROGRAM_TAGS,
-    TAG_PARTS = TAG_BALANCER + BALANCER_NODE_TAGS,
+    TAG_SHARES = TAG_BALANCER + BALANCER_NODE_TAGS,
+    TAG_PARTS = TAG_SHARES + SHARE_EVENTS_TAGS,
     TAG_ROUTES = TAG_PARTS + PROXY_PARTS_MAX,
     CHECK_SOON_MS = 200,   // another program has changed rules, and may not be done yet
     CHECK_PAUSE_MS = 1000, // at least between two such checks; more if a check takes long
@@ -53,6 +55,7 @@ typedef struct {
     flow_sweep_t flows;
     route_sync_t routes;
     balancer_node_t balancer;
+    service_shares_t shares;
     proxy_parts_t parts;
     proxy_stage_t stage;
     bool rules_dirty;
@@ -79,6 +82,12 @@ typedef struct {
 
 static void rules_changed(proxy_t *self, const char *service, bool is_update) {
     if (CANARY(PROXY_KEEPS_DEAD) && is_update) return;
+    self->rules_dirty = self->shares.is_dirty = true;
+    nft_sync_touch(&self->nft, service);
+}
+
+static void share_changed(void *arg, const char *service) {
+    proxy_t *self = arg;
     self->rules_dirty = true;
     nft_sync_touch(&self->nft, service);
 }
@@ -181,7 +190,7 @@ static size_t families_of(const proxy_t *self, proxy_objects_t ret_families[PROX
 }
 
 static void touch_all_rules(proxy_t *self) {
-    self->rules_dirty = true;
+    self->rules_dirty = self->shares.is_dirty = true;
     nft_sync_touch_all(&self->nft, self->services);
 }
 
@@ -314,23 +323,36 @@ static bool needs_all(const proxy_t *self, bool uses_nftables) {
            (uses_nftables && self->nft.phase == NFT_IDLE && !self->nft.is_current);
 }
 
+// Each stage calls it, because services may change while nft runs.
+static void settle_shares(actor_t *me, proxy_t *self) {
+    service_shares_settle(&self->shares, me,
+                          &(service_shares_input_t){.services = self->services,
+                                                    .slices = self->slices,
+                                                    .uses_nftables = self->uses_nftables,
+                                                    .changed = share_changed,
+                                                    .arg = self});
+}
+
 // nftables is first. So when the mode changes, one of the two has the services at each moment.
 static void begin_write(actor_t *me, proxy_t *self, bool uses_nftables) {
     proxy_objects_t families[PROXY_FAMILIES];
     self->stage = STAGE_NFT;
-    self->rules_dirty = false;
     self->uses_nftables = uses_nftables;
+    settle_shares(me, self);
+    self->rules_dirty = false;
     self->writes_all |= needs_all(self, uses_nftables);
     self->next_revision = informer_revision(self->slices);
     if (uses_nftables)
         nft_sync_write(&self->nft, me,
                        &(nft_sync_input_t){self->services, self->slices, families,
-                                           families_of(self, families)});
+                                           families_of(self, families), &self->shares.left_out});
 }
 
 static void write_iptables(actor_t *me, proxy_t *self) {
     arena_t *arena = actor_arena(me);
-    records_t services = informer_all(self->services), slices = informer_all(self->slices);
+    settle_shares(me, self);
+    records_t services = service_shares_served(&self->shares, arena, informer_all(self->services));
+    records_t slices = informer_all(self->slices);
     proxy_objects_t families[PROXY_FAMILIES];
     proxy_view_t views[PROXY_FAMILIES];
     size_t len = families_of(self, families);
@@ -445,6 +467,7 @@ static void on_reply(actor_t *me, const message_t *msg, const void *body) {
     proxy_t *self = actor_state(me);
     if (self->balancer.timer_tag && recorder_handle(&self->balancer.recorder, me, msg, body))
         return;
+    if (recorder_handle(&self->shares.events.recorder, me, msg, body)) return;
     if (informers_handle(&self->parts.triggers, me, msg, body)) return;
     informers_handle(&self->informers, me, msg, body);
     if (!streq(msg->type, api__watch_events__descriptor.name)) {
@@ -477,6 +500,8 @@ static void on_timer(actor_t *me, uint64_t tag) {
         iptables_sync_on_timer(&self->iptables[1], me, tag))
         return;
     if (tag == TAG_CHECK) self->is_check_due = true, self->is_check_soon = false;
+    if (share_events_on_timer(&self->shares.events, me, tag))
+        self->rules_dirty = self->shares.is_dirty = true;
     if (tag == TAG_HEALTH) serve_checks(me, self);
 }
 
@@ -555,6 +580,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
         return why_set(why, ERR_USAGE, "proxy: backend \"%s\": want auto, legacy or nft", wish);
     informer_spec_t services = {&service_kind, .tag = TAG_SERVICES, {load_balancer_index}},
                     slices = {&endpointslice_kind, .tag = TAG_SLICES, {index_by_service_name}};
+    service_shares_start(&self->shares, self->node, TAG_SHARES);
     self->services = follow(self, services, service_changed);
     self->slices = follow(self, slices, slice_changed);
     self->nodes = follow(self, (informer_spec_t){&node_kind, .tag = TAG_NODES}, routes_changed);
@@ -579,6 +605,7 @@ static void stop(actor_t *me) {
     flow_sweep_stop(&self->flows, me);
     route_sync_stop(&self->routes, me);
     balancer_node_stop(&self->balancer);
+    service_shares_stop(&self->shares);
     informers_done(&self->informers);
     informers_done(&self->parts.triggers);
     if (self->health) actor_unwatch_fd(me, health_fd(self->health));

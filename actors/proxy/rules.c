@@ -61,7 +61,6 @@ typedef struct {
     text_t services, nodeports;              // nat
     text_t reject_services, reject_external; // filter
     text_t firewall;                         // filter: load balancers' addresses
-    size_t endpoints_used, left_out;
 } build_t;
 
 static void add_chain(build_t *b, table_t table, const char *name, const text_t *rules) {
@@ -285,11 +284,6 @@ static void add_port(build_t *b, const proxy_port_t *given) {
         return;
     }
     if (b->view->is_in_nftables) return;
-    if (b->endpoints_used + p.endpoints_len > PROXY_ENDPOINTS_MAX) {
-        b->left_out += p.endpoints_len;
-        p.endpoints_len = 0;
-    }
-    b->endpoints_used += p.endpoints_len;
     names_t n = name_port(b, &p);
     bool external = is_external(&p);
     bool internal_serves = p.local_internal ? n.local_len > 0 : p.endpoints_len > 0;
@@ -409,8 +403,7 @@ static int chain_order(const void *va, const void *vb) {
     return strcmp(a->name, b->name);
 }
 
-void proxy_rules(const proxy_view_t *view, arena_t *arena, chains_t *ret_chains,
-                 size_t *ret_left_out) {
+void proxy_rules(const proxy_view_t *view, arena_t *arena, chains_t *ret_chains) {
     assert(view->ports || view->ports_len == 0);
     build_t b = {.view = view,
                  .arena = arena,
@@ -422,11 +415,9 @@ void proxy_rules(const proxy_view_t *view, arena_t *arena, chains_t *ret_chains,
                  .firewall = TEXT_HEAP};
     arena_t scratch = {0};
     b.scratch = &scratch;
-    size_t used = view->ports_len < PROXY_PORTS_MAX ? view->ports_len : PROXY_PORTS_MAX;
-    b.left_out = view->is_in_nftables ? 0 : view->ports_len - used;
     add_fixed_chains(&b);
     add_open_ports(&b);
-    for (size_t i = 0; i < used; i++) {
+    for (size_t i = 0; i < view->ports_len; i++) {
         add_port(&b, &view->ports[i]);
         arena_clear(&scratch);
     }
@@ -453,7 +444,6 @@ void proxy_rules(const proxy_view_t *view, arena_t *arena, chains_t *ret_chains,
     text_t *const texts[] = {&b.rules,           &b.services,        &b.nodeports,
                              &b.reject_services, &b.reject_external, &b.firewall};
     for (size_t i = 0; i < LENGTH_OF(texts); i++) text_done(texts[i]);
-    if (ret_left_out) *ret_left_out = b.left_out;
 }
 
 // ---- printing ----------------------------------------------------------------------------------

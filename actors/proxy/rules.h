@@ -91,9 +91,8 @@ enum {
     NFT_TRANSACTION_MAX = 250,
 };
 
-// Chains live in the arena. Endpoints past the limits are left out: *ret_left_out counts them.
-void proxy_rules(const proxy_view_t *view, arena_t *arena, chains_t *ret_chains,
-                 size_t *ret_left_out);
+// Chains live in the arena. The caller keeps the view within the limits (service_costs.h).
+void proxy_rules(const proxy_view_t *view, arena_t *arena, chains_t *ret_chains);
 // Input for iptables-restore --noflush: everything. The chains of `stale` (KUBE- chains that exist
 // and are not wanted; NULL: none) are emptied and deleted; of proxy_jumps, those whose bit is set
 // in `missing_jumps` are inserted. At most `transaction_max` chains a transaction (0: all in one

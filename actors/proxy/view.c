@@ -140,11 +140,15 @@ static void add_local_terminating(const proxy_objects_t *o, const slices_t *slic
 
 // ---- services ----------------------------------------------------------------------------------
 
+bool proxy_view_has_rules(const Core__Service *s) {
+    return s->spec && s->metadata && !streq(or_empty(s->spec->type), "ExternalName") &&
+           !streq(or_empty(s->spec->clusterip), "None") && !object_label(&s->base, PROXY_LABEL) &&
+           !object_label(&s->base, HEADLESS_LABEL);
+}
+
 // Returns NULL if the service gets no rules.
 static const char *cluster_ip_of(const proxy_objects_t *o, const Core__Service *s, arena_t *arena) {
-    if (!s->spec || !s->metadata || streq(or_empty(s->spec->type), "ExternalName") ||
-        object_label(&s->base, PROXY_LABEL) || object_label(&s->base, HEADLESS_LABEL))
-        return NULL;
+    if (!proxy_view_has_rules(s)) return NULL;
     const char *ip = address_of(o, s->spec->clusterip, arena);
     return ip || s->spec->n_clusterips < 2 ? ip : address_of(o, s->spec->clusterips[1], arena);
 }

@@ -25,3 +25,5 @@ typedef struct {
 // proxy. Hints narrow the ready endpoints to those for this node, else for its zone, if all have
 // such hints and one matches. Memory is the arena's; strings may be the objects' own.
 void proxy_view(const proxy_objects_t *objects, arena_t *arena, proxy_view_t *ret_view);
+// Returns false if the service has no rules in any family.
+bool proxy_view_has_rules(const Core__Service *service);

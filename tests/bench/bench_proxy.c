@@ -50,7 +50,7 @@ static void render(const services_t *s, size_t len, arena_t *arena, chains_t *re
                          .service_cidr = "10.96.0.0/16",
                          .ports = s->ports,
                          .ports_len = len};
-    proxy_rules(&view, arena, ret_chains, NULL);
+    proxy_rules(&view, arena, ret_chains);
 }
 
 static int64_t cpu_us(int who) {

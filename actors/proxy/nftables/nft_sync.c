@@ -33,12 +33,16 @@ static bool is_shared(const record_t *service) {
                     streq(or_empty(spec->sessionaffinity), "ClientIP"));
 }
 
+static const record_t *find_service(const nft_sync_input_t *input, const char *key) {
+    return map_get(input->left_out, key) ? NULL : informer_get_key(input->services, key);
+}
+
 // Renders the services with these keys as one group.
 static void put_group(nft_sync_t *self, const nft_sync_input_t *input, const char *group,
                       const char *const *keys, size_t len, arena_t *arena) {
     VEC(const record_t *) services = {0}, slices = {0};
     for (size_t i = 0; i < len; i++) {
-        const record_t *service = informer_get_key(input->services, keys[i]);
+        const record_t *service = find_service(input, keys[i]);
         records_t own = informer_by(input->slices, 0, keys[i]);
         if (service) vec_push(&services, service);
         for (size_t k = 0; k < own.len; k++) vec_push(&slices, own.at[k]);
@@ -64,7 +68,7 @@ static void put_group(nft_sync_t *self, const nft_sync_input_t *input, const cha
 // Returns true if the service is or was in the common group.
 static bool put_service(nft_sync_t *self, const nft_sync_input_t *input, const char *key,
                         arena_t *arena) {
-    bool shares = is_shared(informer_get_key(input->services, key));
+    bool shares = is_shared(find_service(input, key));
     bool shared = shares ? map_put(&self->shared, key, self) : map_remove(&self->shared, key);
     put_group(self, input, key, &key, shares ? 0 : 1, arena);
     return shares || shared;

@@ -26,6 +26,7 @@ typedef struct {
     informer_t *services, *slices;   // index 0 of the slices is index_by_service_name
     const proxy_objects_t *families; // without services and slices
     size_t families_len;
+    const map_t *left_out; // keys of services that get no rules
 } nft_sync_input_t;
 
 // Uses RULE_PROGRAM_TAGS tags from `first_tag`.

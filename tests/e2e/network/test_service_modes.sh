@@ -50,6 +50,27 @@ check_services() { # MODE
     check "$1: also on its node port" who_refuses lan "$W1:$(node_port empty)"
     check "$1: names are found" is_told pod/a plain '[ab] .*'
 }
+# 251 external addresses times 1,001 endpoints exceed a limit of the node.
+check_limit() { # MODE
+    local address slice
+    ctl create -f - > /dev/null <<< "{kind: Service, apiVersion: v1, metadata: {name: wide-$1}, spec: {ports: [{name: p1, port: 1, targetPort: 8080}]}}"
+    slice="{kind: EndpointSlice, apiVersion: discovery.k8s.io/v1, addressType: IPv4, metadata: {name: wide-$1-%s, labels: {kubernetes.io/service-name: wide-$1}},
+        ports: [%s], endpoints: [%s]}"
+    # shellcheck disable=SC2059
+    printf "$slice" pod '{name: p1, port: 8080}' "{addresses: [$POD_A]}" | ctl create -f - > /dev/null
+    address=$(inner "wide-$1")
+    await 20 who_says w1 "$address" 'a .*'
+    ctl patch service "wide-$1" -p "{\"spec\": {\"externalIPs\": [$(printf '"198.18.0.%d",' {1..250})\"198.18.1.1\"]}}" > /dev/null
+    # shellcheck disable=SC2059
+    printf "$slice" many '{name: p1, port: 8080}' "$(printf '{addresses: [198.19.%s], conditions: {ready: false}},' {1..4}.{1..250})" | ctl create -f - > /dev/null
+    check "$1: a Service beyond a limit is closed" until_true 10 who_refuses w1 "$address"
+    check "$1: and gets an event" until_true 10 has_event "wide-$1"
+    check "$1: others are served" is_told w1 "$(inner plain)" '[ab] .*'
+    ctl delete endpointslice "wide-$1-many" > /dev/null
+    check "$1: it is served when it fits" until_true 10 who_says w1 "$address" 'a .*'
+    ctl delete service "wide-$1" > /dev/null
+}
+has_event() { ctl get events --field-selector "involvedObject.name=$1,reason=ShareExceeded" | grep 'node w1 does not serve'; } # SERVICE
 has_table() { on "$1" nft list tables | grep troupe_services; }
 has_chains() { on "$1" iptables-save -t nat | grep -c KUBE-SVC; }
 uses_nftables() { has_table "$1" && ! has_chains "$1"; }
@@ -71,11 +92,13 @@ switch_to() { # MODE
 
 check "a new cluster uses iptables" uses_iptables w1
 check_services iptables
+check_limit iptables
 check_text "an unknown mode is refused" 'choose one of: iptables nftables' "$(network services=ipvs 2>&1)"
 check_text "also in the ConfigMap" 'choose one of: iptables nftables' \
     "$(ctl patch configmap troupe-network -n kube-system -p '{"data":{"services":"ipvs"}}' 2>&1)"
 switch_to nftables
 check_services nftables
+check_limit nftables
 
 ctl label pod b app=away --overwrite > /dev/null
 check "an endpoint is removed" until_true 10 who_are m1 "$(inner plain)" a

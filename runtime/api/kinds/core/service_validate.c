@@ -3,6 +3,7 @@
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/kinds/core/service.h"
 #include "runtime/api/kinds/core/service_ranges.h"
+#include "runtime/api/kinds/core/service_size.h"
 #include "runtime/base/text.h"
 
 enum { AFFINITY_SECONDS_MAX = 86400, CLUSTER_IPS_MAX = 2 };
@@ -316,6 +317,19 @@ static void check_annotated_ranges(field_errors_t *e, const ProtobufCMessage *ob
         if (cidr_family(ranges.at[i]) == IP_NONE) tell_invalid(e, path, ranges.at[i], TEXT_CIDR);
 }
 
+// A stored Service that is too large may stay so, for example while a finalizer is removed.
+static void check_size(field_errors_t *e, const ProtobufCMessage *obj,
+                       const ProtobufCMessage *old) {
+    uint64_t rules = service_size_of(e->arena, (const Core__Service *)obj).address_rules;
+    if (rules <= SERVICE_ADDRESS_RULES_MAX) return;
+    if (old && rules <= service_size_of(e->arena, (const Core__Service *)old).address_rules) return;
+    tell_forbidden(e, PATH(ROOT, "spec"),
+                   arena_printf(e->arena,
+                                "its ports times its external addresses and source ranges are %llu "
+                                "rules, and a node has room for %d",
+                                (unsigned long long)rules, SERVICE_ADDRESS_RULES_MAX));
+}
+
 // ---- updates ------------------------------------------------------------------------------------
 static void check_kept_ips(const service_check_t *c) {
     const Core__ServiceSpec *spec = c->spec, *old = c->old;
@@ -390,6 +404,7 @@ void service_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old, 
     check_unique_ports(&c);
     check_balancer(&c);
     check_annotated_ranges(e, obj, old);
+    check_size(e, obj, old);
     check_external_policy(&c);
     check_internal_policy(&c);
 }

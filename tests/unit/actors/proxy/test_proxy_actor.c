@@ -1,5 +1,6 @@
 // The proxy in the simulator: an API server, rules and routes in memory.
 #include "actors/proxy/proxy_actor.h"
+#include "actors/proxy/rules.h"
 #include "runtime/api/helpers/cluster_ranges.h"
 #include "tests/support/api_rig.h"
 #include "tests/support/leaks.h"
@@ -125,6 +126,41 @@ Test(proxy_actor, the_ranges_stay_while_the_service_kubernetes_is_deleted)
     cr_assert_not(has_rule(&w, "default/kubernetes"));
     cr_expect(has_rule(&w, "10.42.0.0/16") && !has_rule(&w, CLUSTER_POD_RANGE));
     cr_expect(has_rule(&w, "10.43.0.0/16") && !has_rule(&w, CLUSTER_SERVICE_RANGE));
+    end_world(&w);
+    ASSERT_NO_LEAKS();
+}
+
+static void create_service(api_rig_t *rig, const char *ns, int number, int ports) {
+    text_t text = {.arena = &rig->arena};
+    text_addf(
+        &text,
+        "{kind: Service, apiVersion: v1, metadata: {namespace: %s, name: s%03d}, spec: {ports: [",
+        ns, number);
+    for (int i = 1; i <= ports; i++) text_addf(&text, "{name: p%d, port: %d},", i, i);
+    text_add(&text, "]}}");
+    cr_assert_str_eq(rig_create(rig, text_str(&text)), "CREATED");
+}
+
+Test(proxy_actor, the_namespace_with_too_many_ports_loses_its_newest_services)
+{
+    enum { PORTS = 250, SERVICES = PROXY_PORTS_MAX / PORTS };
+    proxy_actor_world_t w = new_world();
+    rig_create(w.rig, "{kind: Namespace, apiVersion: v1, metadata: {name: a}}");
+    for (int i = 1; i <= SERVICES; i++) create_service(w.rig, "a", i, PORTS);
+    create_service(w.rig, "default", 0, 1);
+    start_proxy(&w);
+    rig_run(w.rig, 1000);
+    cr_expect(has_rule(&w, "default/kubernetes") && has_rule(&w, "default/s000"));
+    cr_expect(has_rule(&w, "a/s199:p250") && !has_rule(&w, "a/s200"));
+    Api__Resource events = rig_resource(w.rig, "v1", "Event", "a", "");
+    Api__List list = {.base.descriptor = &api__list__descriptor,
+                      .resource = &events,
+                      .field_selector = "reason=ShareExceeded"};
+    const char *names = rig_list(w.rig, "v1", "Event", &list);
+    cr_expect(w.rig->list->n_items == 1 && strstr(names, "s200."), "%s", names);
+    rig_delete(w.rig, "v1", "Service", "default", "s000");
+    rig_run(w.rig, 1000);
+    cr_expect(has_rule(&w, "a/s200:p250"), "it is served when all fit");
     end_world(&w);
     ASSERT_NO_LEAKS();
 }

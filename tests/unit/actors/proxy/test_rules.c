@@ -19,7 +19,7 @@ static proxy_port_t web(size_t endpoints_len) {
 }
 static chains_t render(arena_t *arena, const proxy_port_t *ports, size_t len) {
     chains_t chains;
-    proxy_rules(&(proxy_view_t){"10.244.0.0/16", "10.96.0.0/16", ports, len}, arena, &chains, NULL);
+    proxy_rules(&(proxy_view_t){"10.244.0.0/16", "10.96.0.0/16", ports, len}, arena, &chains);
     return chains;
 }
 static const chain_t *find(const chains_t *chains, table_t table, const char *name) {
@@ -251,4 +251,4 @@ Test(proxy_rules, the_same_view_gives_the_same_bytes)
 }
 
 Test(canary, asserts_are_alive, .signal = SIGABRT)
-{ proxy_rules(&(proxy_view_t){"", "", NULL, 1}, NULL, NULL, NULL); }
+{ proxy_rules(&(proxy_view_t){"", "", NULL, 1}, NULL, NULL); }

@@ -90,7 +90,7 @@ Test(tables_fake, tells_where_packets_come_out_of_the_rules_that_the_proxy_write
     proxy_view_t view = {"10.244.0.0/16", "10.96.0.0/16", ports, LENGTH_OF(ports)};
     chains_t chains;
     text_t input = {.arena = &arena};
-    proxy_rules(&view, &arena, &chains, NULL);
+    proxy_rules(&view, &arena, &chains);
     chains_print(&chains, NULL, ~0u >> (32 - proxy_jumps_len), 2, &input);
     tables_fake_t *t = tables_fake_new();
     give(t, text_str(&input), ERR_OK);

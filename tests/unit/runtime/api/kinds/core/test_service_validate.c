@@ -1,4 +1,5 @@
 // service_validate, endpoints_validate - row by row.
+#include "runtime/base/text.h"
 #include "support/leaks.h"
 #include "support/valid.h"
 
@@ -193,6 +194,38 @@ Test(service_validate, the_annotation_of_source_ranges)
     valid_check_update("{apiVersion: v1, kind: Service, metadata: {name: stored, annotations: "
                        "{" RANGES_KEY ": office}}, spec: {type: LoadBalancer, ports: [{port: 80}]}}",
                        &(valid_row_t){"{\"metadata\":{\"labels\":{\"a\":\"b\"}}}", ""}, 1, false);
+    ASSERT_NO_LEAKS();
+}
+
+static const char *wide_spec(arena_t *arena, int addresses) {
+    text_t text = {.arena = arena};
+    text_add(&text, "\"spec\":{\"ports\":[{\"name\":\"p80\",\"port\":80}");
+    for (int i = 81; i < 330; i++) text_addf(&text, ",{\"name\":\"p%d\",\"port\":%d}", i, i);
+    text_add(&text, "],\"externalIPs\":[");
+    for (int i = 0; i < addresses; i++)
+        text_addf(&text, "%s\"198.18.%d.%d\"", i ? "," : "", i / 250, i % 250 + 1);
+    text_add(&text, "]}");
+    return text_str(&text);
+}
+
+Test(service_validate, a_service_that_no_node_can_serve_is_refused_unless_it_is_stored)
+{
+#define TOO_LARGE(rules)                                                                      \
+    "spec: Forbidden: its ports times its external addresses and source ranges are " #rules \
+    " rules, and a node has room for 100000"
+    arena_t arena = {0};
+    const valid_row_t created[] = {
+        {arena_printf(&arena, "{%s}", wide_spec(&arena, 400)), ""},
+        {arena_printf(&arena, "{%s}", wide_spec(&arena, 401)), TOO_LARGE(100250)}};
+    const valid_row_t updates[] = {
+        {"{\"metadata\":{\"labels\":{\"a\":\"b\"}}}", ""},
+        {arena_printf(&arena, "{%s}", wide_spec(&arena, 402)), TOO_LARGE(100500)}};
+    valid_check_create(service, created, LENGTH_OF(created));
+    valid_check_update(arena_printf(&arena,
+                                    "{apiVersion: v1, kind: Service, metadata: {name: web}, %s}",
+                                    wide_spec(&arena, 401)),
+                       updates, LENGTH_OF(updates), false);
+    arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
 
