@@ -1,9 +1,10 @@
 #include "runtime/crypto/jwks.h"
 #include "runtime/api/tree/node.h"
+#include "runtime/crypto/foreign_keys.h"
 #include <gnutls/abstract.h>
 #include <gnutls/crypto.h>
 
-enum { NODES_MAX = 10 * 1000, RSA_MIN_BYTES = 2048 / 8, RSA_MAX_BYTES = 8192 / 8 + 1 };
+enum { NODES_MAX = 10 * 1000, RSA_MIN_BYTES = 2048 / 8 };
 
 struct jwks {
     size_t len;
@@ -46,9 +47,7 @@ static bool import_key(arena_t *arena, const node_t *jwk, gnutls_pubkey_t key) {
     gnutls_datum_t a = number_at(arena, jwk, is_rsa ? "n" : "x"),
                    b = number_at(arena, jwk, is_rsa ? "e" : "y");
     if ((use && !streq(use, "sig")) || !a.size || !b.size) return false;
-    if (is_rsa)
-        return a.size >= RSA_MIN_BYTES && a.size <= RSA_MAX_BYTES && b.size <= sizeof(uint64_t) &&
-               gnutls_pubkey_import_rsa_raw(key, &a, &b) >= 0;
+    if (is_rsa) return a.size >= RSA_MIN_BYTES && gnutls_pubkey_import_rsa_raw(key, &a, &b) >= 0;
     for (size_t i = 0; streq(type, "EC") && i < LENGTH_OF(algorithms); i++)
         if (algorithms[i].curve &&
             streq(algorithms[i].curve_name, or_empty(node_get_str(jwk, "crv"))))
@@ -67,7 +66,7 @@ err_t jwks_parse(bytes_t json, jwks_t **ret, why_t *why) {
          jwk && keys->len < JWKS_KEYS_MAX; jwk = jwk->next) {
         gnutls_pubkey_t key;
         if (gnutls_pubkey_init(&key) < 0) break;
-        if (import_key(&arena, jwk, key)) {
+        if (import_key(&arena, jwk, key) && !foreign_key_check(key, NULL)) {
             keys->at[keys->len].key = key;
             keys->at[keys->len++].id = str_dup(or_empty(node_get_str(jwk, "kid")));
         } else {

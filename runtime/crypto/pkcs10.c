@@ -1,10 +1,13 @@
 #include "runtime/crypto/pkcs10.h"
+#include "runtime/crypto/foreign_keys.h"
 #include "runtime/crypto/pki_inner.h"
 #include "runtime/crypto/subject_name.h"
 #include <gnutls/abstract.h>
+#include <gnutls/x509-ext.h>
 #include <time.h>
 
 enum { PART_MAX_BYTES = SUBJECT_NAME_MAX_BYTES, ORGANIZATIONS_MAX = 64, NAMES_MAX = 256 };
+enum { EXTENSIONS_MAX = 32 };
 #define OID_ALT_NAME "2.5.29.17"
 
 static err_t refuse(why_t *why, const char *text) { return why_set(why, ERR_INVALID, "%s", text); }
@@ -42,14 +45,14 @@ static err_t read_subject(arena_t *arena, gnutls_x509_crq_t crq, pkcs10_t *ret, 
     return ERR_OK;
 }
 
-static err_t read_names(gnutls_x509_crq_t crq, pkcs10_t *ret, why_t *why) {
+static err_t read_name_types(gnutls_subject_alt_names_t names, pkcs10_t *ret, why_t *why) {
     for (unsigned i = 0; i < NAMES_MAX; i++) {
-        char name[PART_MAX_BYTES];
-        size_t size = sizeof name;
+        gnutls_datum_t name, other_oid;
         unsigned type = 0;
-        int code = gnutls_x509_crq_get_subject_alt_name(crq, i, name, &size, &type, NULL);
+        int code = gnutls_subject_alt_names_get(names, i, &type, &name, &other_oid);
         if (code == GNUTLS_E_REQUESTED_DATA_NOT_AVAILABLE) return ERR_OK;
-        if (code < 0) return refuse(why, "a subjectAltName is unreadable");
+        if (code < 0 || name.size >= PART_MAX_BYTES)
+            return refuse(why, "a subjectAltName is unreadable");
         ret->names_hosts |= type == GNUTLS_SAN_DNSNAME;
         ret->names_addresses |= type == GNUTLS_SAN_IPADDRESS;
         ret->names_emails |= type == GNUTLS_SAN_RFC822NAME;
@@ -58,19 +61,37 @@ static err_t read_names(gnutls_x509_crq_t crq, pkcs10_t *ret, why_t *why) {
     return refuse(why, "too many subjectAltNames");
 }
 
-static int import(gnutls_x509_crq_t *ret_crq, const void *pem, size_t len) {
-    gnutls_datum_t data = {(unsigned char *)pem, (unsigned)len};
-    int code = gnutls_x509_crq_init(ret_crq);
-    if (code < 0) *ret_crq = NULL;
-    return code < 0 ? code : gnutls_x509_crq_import(*ret_crq, &data, GNUTLS_X509_FMT_PEM);
+// GnuTLS decodes all extensions again for each one that it passes, so they are searched only once.
+static err_t read_names(gnutls_x509_crq_t crq, pkcs10_t *ret, why_t *why) {
+    char oid[PART_MAX_BYTES];
+    size_t size = sizeof oid;
+    if (gnutls_x509_crq_get_extension_info(crq, EXTENSIONS_MAX, oid, &size, NULL) !=
+        GNUTLS_E_REQUESTED_DATA_NOT_AVAILABLE)
+        return refuse(why, "the extensions are too many or unreadable");
+    gnutls_datum_t extension = {0};
+    gnutls_subject_alt_names_t names = NULL;
+    int code = gnutls_x509_crq_get_extension_by_oid2(crq, OID_ALT_NAME, 0, &extension, NULL);
+    if (code == GNUTLS_E_REQUESTED_DATA_NOT_AVAILABLE) return ERR_OK;
+    if (code >= 0) code = gnutls_subject_alt_names_init(&names);
+    if (code >= 0) code = gnutls_x509_ext_import_subject_alt_names(&extension, names, 0);
+    err_t err =
+        code < 0 ? refuse(why, "a subjectAltName is unreadable") : read_name_types(names, ret, why);
+    if (names) gnutls_subject_alt_names_deinit(names);
+    gnutls_free(extension.data);
+    return err;
+}
+
+static err_t import(gnutls_x509_crq_t *ret_crq, bytes_t pem, why_t *why) {
+    if (gnutls_x509_crq_init(ret_crq) >= 0)
+        return foreign_request_read(pem, *ret_crq, why) ? ERR_INVALID : ERR_OK;
+    *ret_crq = NULL;
+    return why_set(why, ERR_INTERNAL, "out of memory");
 }
 
 err_t pkcs10_parse(arena_t *arena, const void *pem, size_t len, pkcs10_t *ret, why_t *why) {
     gnutls_x509_crq_t crq = NULL;
-    err_t err = ERR_OK;
     *ret = (pkcs10_t){.pem = arena_strndup(arena, pem, len)};
-    int code = import(&crq, pem, len);
-    if (code < 0) err = refuse(why, "PEM block type must be CERTIFICATE REQUEST");
+    err_t err = import(&crq, (bytes_t){pem, len}, why);
     if (!err && gnutls_x509_crq_verify(crq, 0) < 0)
         err = refuse(why, "x509: the signature of the request is wrong");
     if (!err) err = read_subject(arena, crq, ret, why);
@@ -152,7 +173,7 @@ static err_t sign(const pki_ca_t *ca, const pkcs10_t *request, const pki_subject
                   const pkcs10_terms_t *terms, char **ret_pem, why_t *why) {
     gnutls_x509_crq_t crq = NULL;
     gnutls_x509_crt_t cert = NULL;
-    int code = import(&crq, request->pem, strlen(request->pem));
+    int code = import(&crq, bytes_of_str(request->pem), NULL) ? GNUTLS_E_INVALID_REQUEST : 0;
     if (code >= 0) code = gnutls_x509_crt_init(&cert);
     if (code >= 0)
         code =

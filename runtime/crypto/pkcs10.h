@@ -11,7 +11,8 @@ typedef struct {
     const char *pem;
 } pkcs10_t;
 
-// ERR_INVALID: not a request, a wrong signature, or a subject with two meanings.
+// ERR_INVALID: not a request, a key that foreign_keys.h refuses, a wrong signature, or a subject
+// with two meanings.
 err_t pkcs10_parse(arena_t *arena, const void *pem, size_t len, pkcs10_t *ret, why_t *why) MUST_USE;
 
 typedef struct {

@@ -1,6 +1,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/text.h"
+#include "runtime/crypto/foreign_keys.h"
 #include "runtime/crypto/keyring_files.h"
 #include "runtime/crypto/pki_inner.h"
 #include "runtime/format/ip.h"
@@ -168,12 +169,9 @@ const char *pki_first_cert(arena_t *arena, const char *pem) {
 }
 
 int64_t pki_ends_wall_ms(const void *pem, size_t len) {
-    gnutls_datum_t data = {(unsigned char *)pem, (unsigned)len};
-    gnutls_x509_crt_t cert;
-    if (gnutls_x509_crt_init(&cert) < 0) return 0;
-    bool ok = gnutls_x509_crt_import(cert, &data, GNUTLS_X509_FMT_PEM) >= 0;
-    time_t end = ok ? gnutls_x509_crt_get_expiration_time(cert) : 0;
-    gnutls_x509_crt_deinit(cert);
+    CLEANUP(foreign_certs_done) foreign_certs_t certs = {0};
+    if (foreign_cert_parse((bytes_t){pem, len}, &certs, NULL)) return 0;
+    time_t end = gnutls_x509_crt_get_expiration_time(certs.at[0]);
     return end > 0 ? (int64_t)end * 1000 : 0;
 }
 
@@ -184,13 +182,8 @@ static bool is_valid_now(gnutls_x509_crt_t cert) {
 }
 
 bool pki_is_valid_now(const void *pem, size_t len) {
-    gnutls_datum_t data = {(unsigned char *)pem, (unsigned)len};
-    gnutls_x509_crt_t cert;
-    if (gnutls_x509_crt_init(&cert) < 0) return false;
-    bool is_valid =
-        gnutls_x509_crt_import(cert, &data, GNUTLS_X509_FMT_PEM) >= 0 && is_valid_now(cert);
-    gnutls_x509_crt_deinit(cert);
-    return is_valid;
+    CLEANUP(foreign_certs_done) foreign_certs_t certs = {0};
+    return !foreign_cert_parse((bytes_t){pem, len}, &certs, NULL) && is_valid_now(certs.at[0]);
 }
 
 err_t pki_check_clock(why_t *why) {
@@ -205,15 +198,12 @@ err_t pki_check_clock(why_t *why) {
 
 err_t pki_key_hash(const void *pem, size_t len, char ret_hash[static PKI_HASH_MAX], why_t *why) {
     enum { HASH_BYTES = 32 };
-    gnutls_datum_t data = {(unsigned char *)pem, (unsigned)len};
     unsigned char hash[HASH_BYTES];
     size_t hash_len = sizeof hash;
-    gnutls_x509_crt_t cert;
-    if (gnutls_x509_crt_init(&cert) < 0) return why_set(why, ERR_INTERNAL, "out of memory");
-    int code = gnutls_x509_crt_import(cert, &data, GNUTLS_X509_FMT_PEM);
-    if (code >= 0)
-        code = gnutls_x509_crt_get_key_id(cert, GNUTLS_KEYID_USE_SHA256, hash, &hash_len);
-    gnutls_x509_crt_deinit(cert);
+    CLEANUP(foreign_certs_done) foreign_certs_t certs = {0};
+    if (foreign_cert_parse((bytes_t){pem, len}, &certs, why))
+        return why_wrap(why, ERR_MALFORMED, "a certificate");
+    int code = gnutls_x509_crt_get_key_id(certs.at[0], GNUTLS_KEYID_USE_SHA256, hash, &hash_len);
     if (code < 0) return why_set(why, ERR_MALFORMED, "a certificate: %s", gnutls_strerror(code));
     int at = snprintf(ret_hash, PKI_HASH_MAX, "sha256:");
     for (size_t i = 0; i < hash_len; i++)

@@ -1,4 +1,5 @@
 #include "runtime/crypto/server_pair.h"
+#include "runtime/crypto/foreign_keys.h"
 #include "runtime/crypto/pki_inner.h"
 #include <gnutls/crypto.h>
 
@@ -59,9 +60,11 @@ static err_t add_with_key(gnutls_x509_crt_t *chain, unsigned len, gnutls_datum_t
                           why_t *why) {
     gnutls_x509_privkey_t key;
     if (gnutls_x509_privkey_init(&key) < 0) return why_set(why, ERR_IO, "out of memory");
-    err_t err = !text.size || gnutls_x509_privkey_import(key, &text, GNUTLS_X509_FMT_PEM) < 0
-                    ? why_set(why, ERR_INVALID, "tls.key has no unencrypted key in PEM format")
-                    : check_pair(chain[0], key, why);
+    err_t err = foreign_private_key_read((bytes_t){text.data, text.size}, key, why);
+    if (err == ERR_NOT_FOUND)
+        err = why_set(why, ERR_INVALID, "tls.key has no unencrypted key in PEM format");
+    else
+        err = err ? why_wrap(why, err, "tls.key") : check_pair(chain[0], key, why);
     if (!err) err = add_pair(chain, len, key, pem, why);
     gnutls_x509_privkey_deinit(key);
     return err;
@@ -69,20 +72,17 @@ static err_t add_with_key(gnutls_x509_crt_t *chain, unsigned len, gnutls_datum_t
 
 err_t server_pair_from_secret(const Core__Secret *secret, text_t *pem, why_t *why) {
     gnutls_datum_t certs = value_of(secret, "tls.crt"), key = value_of(secret, "tls.key");
-    gnutls_x509_crt_t *chain = NULL;
-    unsigned len = 0;
+    CLEANUP(foreign_certs_done) foreign_certs_t chain = {0};
     if (!streq(or_empty(secret->type), "kubernetes.io/tls"))
         return why_set(why, ERR_INVALID, "its type is not kubernetes.io/tls");
     if (certs.size + key.size > SERVER_PAIR_MAX_BYTES)
         return why_set(why, ERR_INVALID, "tls.crt and tls.key have more than %d bytes",
                        SERVER_PAIR_MAX_BYTES);
-    if (!certs.size ||
-        gnutls_x509_crt_list_import2(&chain, &len, &certs, GNUTLS_X509_FMT_PEM, 0) < 0 || !len)
+    err_t err = foreign_chain_read((bytes_t){certs.data, certs.size}, &chain, why);
+    if (err == ERR_NOT_FOUND)
         return why_set(why, ERR_INVALID, "tls.crt has no certificate in PEM format");
-    err_t err = add_with_key(chain, len, key, pem, why);
-    for (unsigned i = 0; i < len; i++) gnutls_x509_crt_deinit(chain[i]);
-    gnutls_free(chain);
-    return err;
+    if (err) return why_wrap(why, err, "tls.crt");
+    return add_with_key(chain.at, (unsigned)chain.len, key, pem, why);
 }
 
 err_t server_pair_self_signed(const char *common_name, text_t *pem, why_t *why) {

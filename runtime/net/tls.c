@@ -1,5 +1,6 @@
 #include "runtime/net/tls.h"
 #include "runtime/base/vec.h"
+#include "runtime/crypto/foreign_keys.h"
 #include "runtime/crypto/subject_name.h"
 #include "runtime/net/byte_queue.h"
 #include <arpa/inet.h>
@@ -230,6 +231,7 @@ static void accept_one(tls_t *t, int fd, ip_t peer, int64_t now_ms) {
     count_anonymous(l);
     gnutls_init(&l->session, GNUTLS_SERVER | GNUTLS_NONBLOCK | GNUTLS_NO_SIGNAL);
     gnutls_priority_set(l->session, t->priorities);
+    foreign_guard_session(l->session, NULL);
     gnutls_credentials_set(l->session, GNUTLS_CRD_CERTIFICATE, t->credentials);
     gnutls_certificate_server_set_request(l->session, GNUTLS_CERT_REQUEST);
     gnutls_alpn_set_protocols(l->session, protocols + t->is_small,
@@ -504,6 +506,7 @@ static err_t read_certificate(const tls_options_t *o, gnutls_certificate_credent
     gnutls_datum_t key = {(unsigned char *)o->key, (unsigned)strlen(o->key)};
     gnutls_datum_t ca = {(unsigned char *)o->client_ca, (unsigned)strlen(o->client_ca)};
     int code = gnutls_certificate_allocate_credentials(ret);
+    if (code >= 0) foreign_guard_credentials(*ret);
     if (code >= 0)
         code = gnutls_certificate_set_x509_key_mem(*ret, &cert, &key, GNUTLS_X509_FMT_PEM);
     if (code >= 0) code = gnutls_certificate_set_x509_trust_mem(*ret, &ca, GNUTLS_X509_FMT_PEM);

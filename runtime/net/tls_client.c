@@ -1,4 +1,5 @@
 #include "runtime/net/tls_client.h"
+#include "runtime/crypto/foreign_keys.h"
 #include "runtime/format/ip.h"
 #include <errno.h>
 #include <gnutls/gnutls.h>
@@ -11,7 +12,11 @@ struct tls_client {
     text_t waiting; // plain, until then
     bytes_t in;     // during tls_client_run
     text_t *out;
+    why_t refusal; // of the server's chain; empty: none
 };
+
+// With these key exchanges the server would choose the size of the numbers.
+#define WITHOUT_DIFFIE_HELLMAN "-DHE-RSA:-DHE-DSS:-GROUP-DH-ALL"
 
 static ssize_t on_push(gnutls_transport_ptr_t arg, const void *at, size_t len) {
     tls_client_t *c = arg;
@@ -31,14 +36,18 @@ static ssize_t on_pull(gnutls_transport_ptr_t arg, void *at, size_t max) {
     return (ssize_t)len;
 }
 
+static err_t add_authorities(const tls_client_t *c, bytes_t pem, why_t *why) {
+    CLEANUP(foreign_certs_done) foreign_certs_t certs = {0};
+    err_t err = pem.len ? foreign_bundle_read(pem, &certs, why) : ERR_OK;
+    if (err) return err == ERR_NOT_FOUND ? why_set(why, err, "there is none in the bundle") : err;
+    int code = pem.len ? gnutls_certificate_set_x509_trust(c->credentials, certs.at, (int)certs.len)
+                       : gnutls_certificate_set_x509_system_trust(c->credentials);
+    return code < 0 ? why_set(why, ERR_MALFORMED, "%s", gnutls_strerror(code)) : ERR_OK;
+}
+
 static err_t set_trust(tls_client_t *c, const tls_trust_t *trust, why_t *why) {
-    gnutls_datum_t pem = {(unsigned char *)trust->authorities.at, (unsigned)trust->authorities.len};
-    int found =
-        pem.size ? gnutls_certificate_set_x509_trust_mem(c->credentials, &pem, GNUTLS_X509_FMT_PEM)
-                 : gnutls_certificate_set_x509_system_trust(c->credentials);
-    if (found < 0 || (!found && pem.size))
-        return why_set(why, ERR_MALFORMED, "unable to load root certificates: %s",
-                       found < 0 ? gnutls_strerror(found) : "there is none in the bundle");
+    if (add_authorities(c, trust->authorities, why))
+        return why_wrap(why, ERR_MALFORMED, "unable to load root certificates");
     c->host = str_dup(trust->host);
     if (!ip_parse(c->host).family)
         (void)gnutls_server_name_set(c->session, GNUTLS_NAME_DNS, c->host, strlen(c->host));
@@ -50,9 +59,11 @@ err_t tls_client_new(const tls_trust_t *trust, tls_client_t **ret_client, why_t 
     tls_client_t *c = NEW(tls_client_t);
     int err = gnutls_certificate_allocate_credentials(&c->credentials);
     if (!err) err = gnutls_init(&c->session, GNUTLS_CLIENT | GNUTLS_NONBLOCK);
-    if (!err) err = gnutls_set_default_priority(c->session);
+    if (!err) err = gnutls_set_default_priority_append(c->session, WITHOUT_DIFFIE_HELLMAN, NULL, 0);
     if (!err) err = gnutls_credentials_set(c->session, GNUTLS_CRD_CERTIFICATE, c->credentials);
     assert(!err);
+    foreign_guard_credentials(c->credentials);
+    foreign_guard_session(c->session, &c->refusal);
     gnutls_transport_set_ptr(c->session, c);
     gnutls_transport_set_push_function(c->session, on_push);
     gnutls_transport_set_pull_function(c->session, on_pull);
@@ -136,6 +147,8 @@ err_t tls_client_run(tls_client_t *c, bytes_t received, text_t *plain, text_t *o
     c->is_open = code >= 0;
     if (code >= 0) code = send_waiting(c);
     if (code >= 0) code = receive_all(c, plain);
+    if (*c->refusal.text)
+        return why_set(why, ERR_IO, "tls: the server's chain is refused: %s", c->refusal.text);
     if (code == GNUTLS_E_CERTIFICATE_VERIFICATION_ERROR) return refuse_certificate(c, why);
     // A server may close without saying so; then the length of its answer tells whether it is
     // whole.
