@@ -147,7 +147,10 @@ static void on_upgraded(void *arg, http_exchange_t *x, int fd, bytes_t extra) {
     r->is_stream = true;
     r->fd = fd;
     imap_put(&g->upgraded, (uint64_t)fd, r);
-    r->handler->on_upgraded(arg, r, extra);
+    if (r->handler->on_upgraded)
+        r->handler->on_upgraded(arg, r, extra);
+    else // gateway_abort came first
+        http_close(x);
 }
 
 static void on_body(void *arg, http_exchange_t *x) { gateway_on_body(arg, x->owner); }

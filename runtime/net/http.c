@@ -116,7 +116,7 @@ static void count_queued(exchange_t *x) {
     size_t shared = x->whole.shared_bytes;
     if (shared > SHARED_COUNTED_BYTES) shared = SHARED_COUNTED_BYTES;
     size_t whole = x->is_lent || !x->left ? 0 : x->whole.own.len + shared;
-    size_t bytes = whole + x->queue.bytes.len + x->blobs_left + x->blob_taken;
+    size_t bytes = whole + x->queue.bytes.len + x->blobs_left + x->blob_taken + x->upgraded_bytes;
     if (!x->queued_bytes) x->progress_ms = x->owner->now_ms;
     x->owner->queued_bytes = x->owner->queued_bytes - x->queued_bytes + bytes;
     x->queued_bytes = bytes;
@@ -126,7 +126,7 @@ static void drop_queued(exchange_t *x) {
     byte_queue_done(&x->queue);
     for (size_t i = x->blob; i < x->blobs.len; i++) blob_unref(&x->blobs.at[i]);
     vec_done(&x->blobs);
-    x->blob = x->blob_taken = x->blobs_left = x->left = 0;
+    x->blob = x->blob_taken = x->blobs_left = x->left = x->upgraded_bytes = 0;
     pieces_done(&x->whole);
     count_queued(x);
 }
@@ -306,7 +306,10 @@ void http_abort(http_exchange_t *face) {
     drop_queued(x);
     x->is_broken = true;
     if (x->state == EXCHANGE_STREAMING) x->state = EXCHANGE_ENDED;
-    x->protocol->abort(x);
+    if (x->state == EXCHANGE_UPGRADED)
+        http_close(face);
+    else
+        x->protocol->abort(x);
 }
 
 size_t exchange_pending(const exchange_t *x) {
@@ -341,13 +344,7 @@ static void take_blobs(exchange_t *x, char *to, size_t len) {
     }
 }
 
-void exchange_take(exchange_t *x, char *to, size_t len) {
-    if (x->state == EXCHANGE_ANSWERED)
-        take_parts(x, to, len);
-    else if (x->blobs_left)
-        take_blobs(x, to, len);
-    else
-        byte_queue_take(&x->queue, to, len);
+static void count_taken(exchange_t *x, size_t len) {
     count_queued(x);
     x->taken_bytes += len;
     if (x->taken_bytes >= PROGRESS_BYTES) {
@@ -355,6 +352,24 @@ void exchange_take(exchange_t *x, char *to, size_t len) {
         x->progress_ms = x->owner->now_ms;
     }
     if (!x->queued_bytes && x->is_delivered) x->owner->handler.on_drained(x->owner->arg, &x->face);
+}
+
+void exchange_take(exchange_t *x, char *to, size_t len) {
+    if (x->state == EXCHANGE_ANSWERED)
+        take_parts(x, to, len);
+    else if (x->blobs_left)
+        take_blobs(x, to, len);
+    else
+        byte_queue_take(&x->queue, to, len);
+    count_taken(x, len);
+}
+
+void http_set_queued(http_exchange_t *face, size_t bytes) {
+    exchange_t *x = (exchange_t *)face;
+    size_t before = x->upgraded_bytes;
+    assert(x->state == EXCHANGE_UPGRADED);
+    x->upgraded_bytes = bytes;
+    if (bytes != before) count_taken(x, bytes < before ? before - bytes : 0);
 }
 
 // ---- the server ---------------------------------------------------------------------------------

@@ -124,3 +124,6 @@ void http_each_header(const http_exchange_t *x, http_pair_fn *fn, void *arg);
 // http_close gives the connection back, which ends it.
 void http_upgrade(http_exchange_t *x, const http_header_t *headers);
 void http_close(http_exchange_t *x);
+// Reports how many bytes the owner keeps for an upgraded connection. They count for http_queued and
+// on_drained, and http_abort closes the connection.
+void http_set_queued(http_exchange_t *x, size_t bytes);

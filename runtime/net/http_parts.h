@@ -53,6 +53,7 @@ struct exchange {
     size_t declared_bytes; // by Content-Length; 0: not given
     bool is_lent;          // libmicrohttpd reads `whole` itself
     size_t queued_bytes;   // its part of owner->queued_bytes
+    size_t upgraded_bytes; // see http_set_queued
     size_t taken_bytes;    // since progress_ms
     int64_t progress_ms;
     bool is_delivered; // the owner has got it

@@ -39,14 +39,15 @@ static const char *const *websocket_protocols(upgrade_use_t use) {
     static const char *const ports[] = {"SPDY/3.1+portforward.k8s.io", "v4.channel.k8s.io",
                                         "v4.base64.channel.k8s.io", NULL};
     static const char *const log[] = {"binary.k8s.io", "base64.binary.k8s.io", NULL};
-    return use == UPGRADE_FOR_PORTS ? ports : use == UPGRADE_FOR_LOG ? log : commands;
+    return use == UPGRADE_FOR_PORTS ? ports : use == UPGRADE_FOR_COMMAND ? commands : log;
 }
 
 // NULL: none that is served. "": the client names none, and gets the oldest binary one.
 static const char *websocket_protocol(const http_exchange_t *x, upgrade_use_t use) {
     static const char header[] = "Sec-WebSocket-Protocol";
     if (upgrade_of(x) != UPGRADE_WEBSOCKET) return NULL;
-    return http_request_header(x, header) ? choose(x, header, websocket_protocols(use)) : "";
+    const char *chosen = choose(x, header, websocket_protocols(use));
+    return use == UPGRADE_FOR_WATCH || !http_request_header(x, header) ? or_empty(chosen) : chosen;
 }
 
 static const http_header_t *accept_websocket(arena_t *arena, const http_exchange_t *x,
@@ -82,7 +83,7 @@ static const char *const *spdy_protocols(upgrade_use_t use) {
     static const char *const commands[] = {"v4.channel.k8s.io", NULL};
     static const char *const ports[] = {"portforward.k8s.io", NULL};
     static const char *const none[] = {NULL};
-    return use == UPGRADE_FOR_PORTS ? ports : use == UPGRADE_FOR_LOG ? none : commands;
+    return use == UPGRADE_FOR_PORTS ? ports : use == UPGRADE_FOR_COMMAND ? commands : none;
 }
 
 static const http_header_t *accept_spdy(arena_t *arena, const http_exchange_t *x,

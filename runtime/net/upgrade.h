@@ -7,13 +7,19 @@
 //                                v4.channel.k8s.io
 //                     SPDY/3.1:  portforward.k8s.io
 //     log             WebSocket: binary.k8s.io
+//     watch           WebSocket: the same; the events do not depend on the protocol
 //
 // WebSockets also have v4.base64.channel.k8s.io, base64.channel.k8s.io and base64.binary.k8s.io.
 #pragma once
 #include "runtime/net/http.h"
 
 typedef enum { UPGRADE_NONE, UPGRADE_WEBSOCKET, UPGRADE_SPDY } upgrade_t;
-typedef enum { UPGRADE_FOR_COMMAND, UPGRADE_FOR_PORTS, UPGRADE_FOR_LOG } upgrade_use_t;
+typedef enum {
+    UPGRADE_FOR_COMMAND,
+    UPGRADE_FOR_PORTS,
+    UPGRADE_FOR_LOG,
+    UPGRADE_FOR_WATCH
+} upgrade_use_t;
 
 upgrade_t upgrade_of(const http_exchange_t *x); // what the request asks for
 // The headers of the answer (http_upgrade). NULL: nothing that is served.

@@ -17,7 +17,7 @@ struct websocket {
     blob_t *extra;         // read before the socket is
     size_t extra_used;
     bool is_in_control_frame;
-    bool has_channels, is_base64, has_ended, is_closing, is_shut;
+    bool has_channels, is_text, is_base64, has_ended, is_closing, is_shut;
 };
 
 void websocket_accept(const char *key, text_t *out) {
@@ -32,11 +32,17 @@ void websocket_accept(const char *key, text_t *out) {
     text_done(&joined);
 }
 
+// Input waits for a slow owner, and for a client that sends pings and does not read the answers.
+static bool is_paused(const websocket_t *w) {
+    enum { UNSENT_MESSAGES_MAX = 4096 };
+    return w->waiting.len || wslay_event_get_queued_msg_count(w->context) > UNSENT_MESSAGES_MAX;
+}
+
 // ---- what libwslay calls ------------------------------------------------------------------------
 static ssize_t on_recv(wslay_event_context_ptr context, uint8_t *buffer, size_t len, int flags,
                        void *arg) {
     websocket_t *w = arg;
-    if (w->waiting.len) { // the owner is slow: so is the client
+    if (is_paused(w)) {
         wslay_event_set_error(context, WSLAY_ERR_WOULDBLOCK);
         return -1;
     }
@@ -126,18 +132,25 @@ websocket_t *websocket_new(int fd, bytes_t extra, bool has_channels, websocket_f
                                                            .on_frame_recv_chunk_callback = on_chunk,
                                                            .on_msg_recv_callback = on_message};
     websocket_t *w = NEW(websocket_t);
-    w->fd = fd;
+    websocket_attach(w, fd, extra);
     w->has_channels = has_channels;
     w->on_message = message_fn;
     w->arg = arg;
-    if (extra.len) w->extra = blob_from(extra.at, extra.len);
     int code = wslay_event_context_server_init(&w->context, &callbacks, w);
     assert(code == 0);
     wslay_event_config_set_no_buffering(w->context, 1);
     return w;
 }
 
-void websocket_use_base64(websocket_t *w) { w->is_base64 = true; }
+void websocket_attach(websocket_t *w, int fd, bytes_t extra) {
+    assert(!w->extra);
+    w->fd = fd;
+    if (extra.len) w->extra = blob_from(extra.at, extra.len);
+}
+
+void websocket_use_text(websocket_t *w) { w->is_text = true; }
+
+void websocket_use_base64(websocket_t *w) { w->is_text = w->is_base64 = true; }
 
 void websocket_destroy(websocket_t **websocket) {
     websocket_t *w = *websocket;
@@ -172,7 +185,7 @@ bool websocket_has_received_close(const websocket_t *w) {
 }
 
 uint32_t websocket_events(const websocket_t *w) {
-    bool reads = !w->waiting.len && wslay_event_want_read(w->context);
+    bool reads = !is_paused(w) && wslay_event_want_read(w->context);
     return (reads ? EPOLLIN : 0) | (wslay_event_want_write(w->context) ? EPOLLOUT : 0);
 }
 
@@ -193,7 +206,7 @@ void websocket_send(websocket_t *w, uint8_t channel, bytes_t payload) {
     } else {
         text_addn(&message, payload.at, payload.len);
     }
-    struct wslay_event_msg out = {w->is_base64 ? WSLAY_TEXT_FRAME : WSLAY_BINARY_FRAME,
+    struct wslay_event_msg out = {w->is_text ? WSLAY_TEXT_FRAME : WSLAY_BINARY_FRAME,
                                   (const uint8_t *)message.at, message.len};
     wslay_event_queue_msg(w->context, &out); // copied
     text_done(&message);

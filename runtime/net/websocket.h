@@ -27,6 +27,9 @@ void websocket_accept(const char *key, text_t *out);
 // Without channels, `channel` is always 0.
 websocket_t *websocket_new(int fd, bytes_t extra, bool has_channels, websocket_fn *on_message,
                            void *arg) MUST_USE;
+// Gives the socket to a WebSocket that was made with -1. Until then it only queues messages.
+void websocket_attach(websocket_t *w, int fd, bytes_t extra);
+void websocket_use_text(websocket_t *w);         // what is sent is UTF-8; before the first message
 void websocket_use_base64(websocket_t *w);       // before the first message
 void websocket_destroy(websocket_t **websocket); // does not close the socket
 bool websocket_run(websocket_t *w); // reads and writes what the socket allows; false: it has ended

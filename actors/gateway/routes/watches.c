@@ -1,21 +1,27 @@
 // watches - serves watches and logs: answers that continue while the API server sends.
+// A watch that asks for a WebSocket is upgraded where another one gets its headers.
+#include "actors/gateway/streams/watch_socket.h"
 #include "actors/gateway/tables.h"
 #include "runtime/base/log.h"
+#include "runtime/net/upgrade.h"
 
 enum {
     WATCH_TIMEOUT_S = 1800, // for a watch that does not name one
     // The headers go out with the API server's first message. An API server of an earlier release
     // sends none until there is an event, and the client must not wait that long.
     WATCH_HEADERS_MS = 5000,
-    WATCH_LAST_MARK_S = 2, // before the end of a watch: where the next one can begin
+    WATCH_LAST_MARK_S = 2,       // before the end of a watch: where the next one can begin
+    WATCH_LINGER_MS = 10 * 1000, // for a client to close its WebSocket, once it has all events
 };
 
-enum { TIMER_END, TIMER_HEADERS, TIMER_LAST_MARK };
+enum { TIMER_END, TIMER_HEADERS, TIMER_LAST_MARK, TIMER_LINGER };
 
 typedef struct {
     bool is_counted; // among the streams of its user
     bool has_headers, has_events, is_past_initial;
-    int64_t revision; // everything up to here was sent
+    int64_t revision;             // everything up to here was sent
+    const http_header_t *upgrade; // the headers that accept a WebSocket; NULL: none is wanted
+    watch_socket_t *socket;       // NULL: it is not accepted yet, or not wanted
 } gateway_stream_t;
 
 static gateway_stream_t *stream_of(const gateway_request_t *r) { return r->state; }
@@ -64,11 +70,43 @@ static void open_stream(actor_t *me, gateway_request_t *r) {
 static void send_headers(actor_t *me, gateway_request_t *r) {
     if (stream_of(r)->has_headers) return;
     stream_of(r)->has_headers = true;
+    if (stream_of(r)->upgrade) {
+        stream_of(r)->socket = watch_socket_new(me, r->http, answer_needs_length(&r->form));
+        http_upgrade(r->http, stream_of(r)->upgrade);
+        return;
+    }
     const char *type = r->translated.answer == ANSWER_LOG
                            ? "text/plain"
                            : media_content_type(r->form.media.type, true);
     size_t len;
     http_stream(r->http, 200, type, gateway_headers(r, 0, &len));
+}
+
+// A WebSocket takes each event alone. Otherwise the events stay in `out`, and are written together.
+static void end_event(gateway_request_t *r, pieces_t *out) {
+    if (stream_of(r)->socket) watch_socket_add(stream_of(r)->socket, out);
+}
+
+static void write_events(actor_t *me, gateway_request_t *r, pieces_t *events) {
+    end_event(r, events);
+    if (stream_of(r)->socket)
+        watch_socket_run(stream_of(r)->socket);
+    else
+        http_write_pieces(r->http, events);
+    gateway_hold_if_full(me, r);
+}
+
+static void end_stream(actor_t *me, gateway_request_t *r) {
+    watch_socket_t *socket = stream_of(r)->socket;
+    if (!socket) {
+        http_end(r->http);
+        return;
+    }
+    if (r->ask) actor_cancel(me, r->ask);
+    r->ask = 0;
+    watch_socket_end(socket);
+    watch_socket_run(socket);
+    gateway_timer(me, r, TIMER_LINGER, WATCH_LINGER_MS);
 }
 
 // A stream that has begun can report a failure only inside itself. A watch from a revision that is
@@ -82,14 +120,22 @@ static void on_end(actor_t *me, gateway_request_t *r, uint64_t tag, const Meta__
     if (failure && r->translated.answer == ANSWER_WATCH) {
         pieces_t out = {0};
         answer_event_error(&r->arena, &r->form, failure, &out.own);
-        http_write_pieces(r->http, &out);
+        write_events(me, r, &out);
     }
-    http_end(r->http);
+    end_stream(me, r);
 }
 
 // ---- watches ------------------------------------------------------------------------------------
 static void start_watch(actor_t *me, gateway_request_t *r) {
     const translated_t *watch = &r->translated;
+    if (upgrade_of(r->http) == UPGRADE_WEBSOCKET) {
+        stream_of(r)->upgrade = upgrade_accept(&r->arena, r->http, UPGRADE_FOR_WATCH);
+        if (!stream_of(r)->upgrade) {
+            gateway_send_status(r, status_bad_request(&r->arena,
+                                                      "the header Sec-WebSocket-Key is missing"));
+            return;
+        }
+    }
     open_stream(me, r);
     if (!stream_of(r)->is_counted) return;
     int64_t seconds = watch->timeout_s > 0 ? watch->timeout_s : WATCH_TIMEOUT_S;
@@ -98,12 +144,6 @@ static void start_watch(actor_t *me, gateway_request_t *r) {
     stream_of(r)->revision = watch->from_revision;
     if (watch->wants_bookmarks && seconds > WATCH_LAST_MARK_S)
         gateway_timer(me, r, TIMER_LAST_MARK, (seconds - WATCH_LAST_MARK_S) * 1000);
-}
-
-static void write_events(actor_t *me, gateway_request_t *r, pieces_t *events) {
-    send_headers(me, r);
-    http_write_pieces(r->http, events);
-    gateway_hold_if_full(me, r);
 }
 
 static size_t guess_copied_bytes(const Api__WatchEvents *events) {
@@ -121,7 +161,8 @@ static void on_events(actor_t *me, gateway_request_t *r, uint64_t tag, const voi
     r->form.now_wall_ms = actor_wall_ms(me);
     answer_prepare_events(arena, &r->form, r->translated.kind, events);
     pieces_t out = {.own = {.arena = arena}};
-    text_reserve(&out.own, guess_copied_bytes(events));
+    send_headers(me, r);
+    if (!stream->socket) text_reserve(&out.own, guess_copied_bytes(events));
     for (size_t i = 0; i < events->n_events; i++) {
         const Api__WatchEvent *event = events->events[i];
         bool is_mark = event->type == API__WATCH_EVENT__TYPE__BOOKMARK;
@@ -133,6 +174,7 @@ static void on_events(actor_t *me, gateway_request_t *r, uint64_t tag, const voi
                                  ends_initial, &out);
         if (err) log_warn("gateway", "an event of %s cannot be read", r->translated.kind->plural);
         stream->has_events = true;
+        end_event(r, &out);
     }
     if (events->revision > stream->revision) stream->revision = events->revision;
     write_events(me, r, &out);
@@ -153,10 +195,27 @@ static void send_last_mark(actor_t *me, gateway_request_t *r) {
 }
 
 static void on_timer(actor_t *me, gateway_request_t *r, unsigned timer) {
+    if (timer == TIMER_LINGER && http_queued(r->http))
+        gateway_timer(me, r, TIMER_LINGER, WATCH_LINGER_MS);
+    else if (timer == TIMER_LINGER)
+        http_close(r->http);
     if (!r->ask) return; // it has ended
     send_headers(me, r);
     if (timer == TIMER_LAST_MARK) send_last_mark(me, r);
-    if (timer == TIMER_END) http_end(r->http);
+    if (timer == TIMER_END) end_stream(me, r);
+}
+
+static void on_upgraded(actor_t *me, gateway_request_t *r, bytes_t extra) {
+    watch_socket_attach(stream_of(r)->socket, r->fd, extra);
+}
+
+static void on_ready(gateway_request_t *r) {
+    if (stream_of(r)->socket) watch_socket_run(stream_of(r)->socket);
+}
+
+static void watch_done(actor_t *me, gateway_request_t *r) {
+    watch_socket_destroy(&stream_of(r)->socket);
+    uncount_stream(me, r);
 }
 
 const gateway_handler_t watch_handler = {.state_size = sizeof(gateway_stream_t),
@@ -164,7 +223,9 @@ const gateway_handler_t watch_handler = {.state_size = sizeof(gateway_stream_t),
                                          .replies = {{&api__watch_events__descriptor, on_events}},
                                          .on_end = on_end,
                                          .on_timer = on_timer,
-                                         .done = uncount_stream};
+                                         .on_upgraded = on_upgraded,
+                                         .on_ready = on_ready,
+                                         .done = watch_done};
 
 // ---- logs ---------------------------------------------------------------------------------------
 static void on_log(actor_t *me, gateway_request_t *r, uint64_t tag, const void *body) {

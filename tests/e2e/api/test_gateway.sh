@@ -127,6 +127,8 @@ check_text "a watch is still refused with its own code" '^403$' "$(as jane GET '
 check "the API server is fast again" ctl chaos clear
 check_text "a watch without events has its headers at once" '^200$' "$(as admin GET '/api/v1/limitranges?watch=true' --max-time 3 2>&1)"
 
+check "watches by WebSocket" on m1 python3 "$here/tests/e2e/api/websocket_watches.py" "$IP" "$WORK/ca.crt" "$WORK/admin.crt" "$WORK/admin.key"
+
 # A user may have three watches here.
 watches=()
 for i in 1 2 3; do
