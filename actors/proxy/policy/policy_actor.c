@@ -2,12 +2,22 @@
 #include "actors/proxy/policy/policy_kernel.h"
 #include "actors/proxy/policy/policy_refused.h"
 #include "actors/proxy/policy/policy_waiters.h"
+#include "actors/proxy/share_events.h"
 #include "runtime/base/log.h"
 #include "runtime/linux/host_check.h"
 #include "runtime/linux/netlink_watch.h"
 #include <sys/epoll.h>
 
-enum { TAG_NFT = 1, TAG_REFUSED, TAG_WAITERS, TAG_RETRY, TAG_PAUSE, TAG_CHECK, TAG_VIEW };
+enum {
+    TAG_NFT = 1,
+    TAG_REFUSED,
+    TAG_WAITERS,
+    TAG_RETRY,
+    TAG_PAUSE,
+    TAG_CHECK,
+    TAG_EVENTS,
+    TAG_VIEW = TAG_EVENTS + SHARE_EVENTS_TAGS
+};
 enum {
     NFT_TIMEOUT_MS = 120 * 1000,
     RETRY_FIRST_MS = 100,
@@ -15,6 +25,9 @@ enum {
     REPAIR_PAUSE_MS = 200, // another program may remove the rules again and again
     PODS_PER_PAUSE_MS =
         400, // rendering takes longer with more pods, and must leave time for others
+    STEPS_PER_PAUSE_MS = 20000, // and with larger policies
+    PAUSE_MAX_MS = 1000,
+    CLOSED_NAMED_MAX = 5,
     ERROR_MAX_BYTES = 200,
 };
 
@@ -23,6 +36,8 @@ typedef struct {
     policy_view_t view;
     policy_waiters_t waiters;
     policy_refused_t refused;
+    share_events_t events;
+    char *closed; // names the closed namespaces of the last rendering; NULL: none
     child_t nft;
     policy_table_t applied; // empty: the kernel's table is not known, or none is wanted
     policy_table_t next;    // while nft runs
@@ -36,7 +51,7 @@ typedef struct {
 } policy_actor_t;
 
 // ---- problems -----------------------------------------------------------------------------------
-// `cause` NULL: the node enforces. Pods that wait get their answer.
+// `cause` NULL: the node enforces.
 static void report(actor_t *me, policy_actor_t *self, const char *cause, const char *cure) {
     arena_t *arena = actor_arena(me);
     Node__HostFinding *finding = msg_new(arena, &node__host_finding__descriptor);
@@ -52,11 +67,11 @@ static void report(actor_t *me, policy_actor_t *self, const char *cause, const c
         actor_tell(me, arena_printf(arena, "proxy/%s", actor_name(me)), &finding->base);
     free(self->problem);
     self->problem = str_dup(finding->text);
-    policy_waiters_answer(&self->waiters, me, cause ? self->problem : NULL);
 }
 
 static void fail(actor_t *me, policy_actor_t *self, const char *cause, const char *cure) {
     report(me, self, cause, cure);
+    policy_waiters_answer(&self->waiters, me, self->problem);
     actor_count(me, "policy_sync_failures_total", 1);
     self->is_dirty = self->is_backing_off = true;
     actor_timer(me, TAG_RETRY, self->retry_ms);
@@ -69,7 +84,27 @@ static void succeed(actor_t *me, policy_actor_t *self) {
                     "`sudo modprobe br_netfilter`, and set net.bridge.bridge-nf-call-iptables and "
                     "net.bridge.bridge-nf-call-ip6tables to 1");
     self->retry_ms = RETRY_FIRST_MS;
-    report(me, self, NULL, NULL);
+    report(me, self, self->closed,
+           "delete or shrink policies there; the event " SHARE_EVENT_REASON " names the limit");
+    policy_waiters_answer(&self->waiters, me, NULL); // a closed pod may start
+}
+
+static void note_closed(actor_t *me, policy_actor_t *self, const policy_closed_t *closed,
+                        size_t len) {
+    share_loss_t *losses = ARENA_ARRAY(actor_arena(me), share_loss_t, len + 1);
+    text_t names = {.arena = actor_arena(me)};
+    for (size_t i = 0; i < len; i++) {
+        losses[i] = (share_loss_t){.object = &closed[i].policy->base, .limit = closed[i].limit};
+        const char *name = or_empty(object_meta_read(losses[i].object)->namespace_);
+        if (i <= CLOSED_NAMED_MAX)
+            text_addf(&names, "%s%s", i ? ", " : "", i < CLOSED_NAMED_MAX ? name : "and more");
+    }
+    share_events_report(&self->events, me, losses, len);
+    free(self->closed);
+    self->closed =
+        len ? str_printf("they allow nothing in these namespaces, which exceed their shares: %s",
+                         text_str(&names))
+            : NULL;
 }
 
 // ---- other programs -----------------------------------------------------------------------------
@@ -145,6 +180,7 @@ static void run_nft(actor_t *me, policy_actor_t *self, const char *input) {
 static void remove_table(actor_t *me, policy_actor_t *self) {
     bool has_table = self->applied.objects.len || policy_kernel_has_rules();
     policy_waiters_mark_rendered(&self->waiters, NULL);
+    note_closed(me, self, NULL, 0);
     policy_table_done(&self->applied);
     watch_commits(me, self, false);
     actor_timer_cancel(me, TAG_CHECK);
@@ -165,20 +201,19 @@ static void write_table(actor_t *me, policy_actor_t *self) {
     policy_waiters_mark_rendered(&self->waiters, &rendered);
     watch_commits(me, self, true);
     actor_timer(me, TAG_CHECK, self->args->check_interval_ms);
-    if (world.pods_len >= PODS_PER_PAUSE_MS)
-        pause_for(me, self, (int64_t)(world.pods_len / PODS_PER_PAUSE_MS));
+    note_closed(me, self, rendered.closed, rendered.closed_len);
+    uint64_t pause_ms = rendered.steps / STEPS_PER_PAUSE_MS;
+    if (pause_ms > PAUSE_MAX_MS) pause_ms = PAUSE_MAX_MS;
+    if (pause_ms < world.pods_len / PODS_PER_PAUSE_MS)
+        pause_ms = world.pods_len / PODS_PER_PAUSE_MS;
+    if (pause_ms) pause_for(me, self, (int64_t)pause_ms);
     text_t input = TEXT_HEAP;
-    if (!rendered.is_too_large) policy_table_print_change(&self->applied, &rendered.table, &input);
+    policy_table_print_change(&self->applied, &rendered.table, &input);
     if (input.len)
         self->next = rendered.table;
     else
         policy_table_done(&rendered.table);
-    if (rendered.is_too_large)
-        fail(me, self,
-             arena_printf(actor_arena(me), "they need more than %d rules and set elements",
-                          POLICY_ELEMENTS_MAX),
-             "use fewer different selectors in the policies for the pods of this node");
-    else if (input.len)
+    if (input.len)
         run_nft(me, self, input.at);
     else
         succeed(me, self);
@@ -202,8 +237,10 @@ static void settle(actor_t *me) {
 }
 
 // ---- handlers -----------------------------------------------------------------------------------
-static void on_informer(actor_t *me, const message_t *msg, const void *body) {
-    policy_view_handle(&((policy_actor_t *)actor_state(me))->view, me, msg, body);
+static void on_reply(actor_t *me, const message_t *msg, const void *body) {
+    policy_actor_t *self = actor_state(me);
+    if (!recorder_handle(&self->events.recorder, me, msg, body))
+        policy_view_handle(&self->view, me, msg, body);
 }
 
 static void on_await(actor_t *me, const message_t *msg, const void *body) {
@@ -228,6 +265,7 @@ static void on_fd(actor_t *me, int fd, uint32_t events) {
 static void on_timer(actor_t *me, uint64_t tag) {
     policy_actor_t *self = actor_state(me);
     if (policy_view_timer(&self->view, me, tag)) return;
+    if (share_events_on_timer(&self->events, me, tag)) self->is_dirty = true;
     if (tag == TAG_NFT) (void)child_timer(&self->nft, me, tag);
     if (tag == TAG_REFUSED) (void)child_timer(&self->refused.child, me, tag);
     if (tag == TAG_WAITERS) policy_waiters_expire(&self->waiters, me);
@@ -250,8 +288,10 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     child_init(&self->nft, TAG_NFT);
     self->nft.needs_whole_input = true;
     policy_refused_init(&self->refused, TAG_REFUSED);
-    policy_view_start(&self->view, me,
-                      is_empty(self->args->node) ? actor_name(me) : self->args->node, TAG_VIEW);
+    const char *node = is_empty(self->args->node) ? actor_name(me) : self->args->node;
+    share_events_init(&self->events, node, &networkpolicy_kind,
+                      "closes the pods that policies of this namespace select", TAG_EVENTS);
+    policy_view_start(&self->view, me, node, TAG_VIEW);
     return ERR_OK;
 }
 
@@ -264,13 +304,17 @@ static void stop(actor_t *me) {
     policy_view_stop(&self->view);
     policy_table_done(&self->applied);
     policy_table_done(&self->next);
+    share_events_done(&self->events);
+    free(self->closed);
     free(self->problem);
 }
 
 static const handler_t handlers[] = {
-    {&api__watch_events__descriptor, on_informer},
-    {&actor__stream_end__descriptor, on_informer},
-    {&actor__failure__descriptor, on_informer},
+    {&api__watch_events__descriptor, on_reply},
+    {&actor__stream_end__descriptor, on_reply},
+    {&actor__failure__descriptor, on_reply},
+    {&api__reply__descriptor, on_reply},
+    {&api__recorded__descriptor, on_reply},
     {&netpol__await_rules__descriptor, on_await, "kubelet test"},
     {&netpol__list_refused__descriptor, on_list_refused, "kubelet test"},
     {NULL},

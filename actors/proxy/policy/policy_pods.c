@@ -100,8 +100,8 @@ static bool *match_namespaces(const policy_pods_t *pods, const Meta__LabelSelect
     return matches;
 }
 
-void policy_pods_select(const policy_pods_t *pods, const char *namespace_name,
-                        const Networking__NetworkPolicyPeer *peer, policy_addresses_t *out) {
+size_t policy_pods_select(const policy_pods_t *pods, const char *namespace_name,
+                          const Networking__NetworkPolicyPeer *peer, policy_addresses_t *out) {
     const Meta__LabelSelector *labels = peer->podselector;
     const selector_t *selector = policy_selector(pods->scratch, labels);
     bool *matches =
@@ -114,6 +114,7 @@ void policy_pods_select(const policy_pods_t *pods, const char *namespace_name,
                         or_empty(labels->matchlabels[i]->value)),
                &candidates);
     const address_link_t *link = candidates.list;
+    size_t compared = matches ? pods->world->namespaces_len : 0;
     for (size_t i = 0; candidates.is_narrowed ? link != NULL : i < pods->all_len; i++) {
         const policy_address_t *address = link ? link->address : &pods->all[i];
         bool is_in_namespace =
@@ -122,6 +123,8 @@ void policy_pods_select(const policy_pods_t *pods, const char *namespace_name,
         if (is_in_namespace && selector_matches(selector, &address->pod->base))
             vec_push(out, address);
         if (link) link = link->next;
+        compared++;
     }
     free(matches);
+    return compared;
 }

@@ -43,5 +43,6 @@ void policy_pods_init(policy_pods_t *pods, const policy_world_t *world, arena_t 
                       arena_t *scratch);
 void policy_pods_done(policy_pods_t *pods);
 // Appends the addresses that the selectors of a peer match, for a policy in `namespace_name`.
-void policy_pods_select(const policy_pods_t *pods, const char *namespace_name,
-                        const Networking__NetworkPolicyPeer *peer, policy_addresses_t *out);
+// Returns how many pods and namespaces it has compared.
+size_t policy_pods_select(const policy_pods_t *pods, const char *namespace_name,
+                          const Networking__NetworkPolicyPeer *peer, policy_addresses_t *out);

@@ -20,6 +20,22 @@ static const family_words_t families[] = {
 static const char *const direction_words[] = {
     [POLICY_INGRESS] = POLICY_INGRESS_CHAIN, [POLICY_EGRESS] = "egress"};
 
+typedef enum {
+    COST_RULES,
+    COST_RANGES,
+    COST_OBJECTS,
+    COST_ELEMENTS,
+    COST_STEPS,
+    COSTS
+} policy_limit_row_t;
+static const share_limit_t limits[COSTS] = {
+    [COST_RULES] = {.what = "rules of policies", .max = POLICY_RULES_MAX},
+    [COST_RANGES] = {.what = "address ranges of policies", .max = POLICY_RANGES_MAX},
+    [COST_OBJECTS] = {.what = "sets and chains of policies", .max = POLICY_OBJECTS_MAX},
+    [COST_ELEMENTS] = {.what = "pods in sets of policies", .max = POLICY_ELEMENTS_MAX},
+    [COST_STEPS] = {.what = "steps of work for policies", .max = POLICY_STEPS_MAX}};
+enum { ITEM_STEPS = 20 }; // to read or print a range, a port, a peer or a jump
+
 typedef struct {
     const policy_world_t *world;
     const policy_table_t *previous;
@@ -27,8 +43,19 @@ typedef struct {
     arena_t *scratch;
     policy_pods_t pods;
     policy_end_t dns;
-    size_t elements; // and rules, so far
+    const char *only_namespace; // NULL: all
+    const map_t *closed;        // names of namespaces; may be NULL
+    bool is_trial;              // it stops at the first limit, and leaves the table incomplete
+    uint64_t costs[COSTS];
+    const network_policy_t *largest;
+    uint64_t largest_steps;
 } renderer_t;
+
+static bool has_stopped(const renderer_t *r) {
+    for (size_t i = 0; r->is_trial && i < COSTS; i++)
+        if (r->costs[i] > limits[i].max) return true;
+    return false;
+}
 
 static const char *protocol_word(const char *protocol) {
     return streq(protocol, "UDP") ? "udp" : streq(protocol, "SCTP") ? "sctp" : "tcp";
@@ -52,12 +79,11 @@ static void set_elements(renderer_t *r, policy_object_t *set, const text_t *line
     set->elements = ARENA_ARRAY(&r->table->arena, const char *, set->elements_len + 1);
     for (size_t i = 0; i < set->elements_len; i++) set->elements[i] = strsep(&rest, "\n");
     qsort(set->elements, set->elements_len, sizeof *set->elements, compare_texts);
-    r->elements += set->elements_len;
 }
 
 static void set_rules(renderer_t *r, policy_object_t *chain, const text_t *rules) {
     chain->rules = arena_strdup(&r->table->arena, text_str(rules));
-    r->elements += count_lines(rules);
+    r->costs[COST_RULES] += count_lines(rules);
 }
 
 // Returns the object for `key` within its prefix. The caller fills it if it is new.
@@ -66,6 +92,7 @@ static policy_object_t *object_for(renderer_t *r, policy_object_kind_t kind, con
     char *whole CLEANUP(free_charp) = str_printf("%s %s", prefix, key);
     policy_object_t *object = map_get(&r->table->by_key, whole);
     *ret_is_new = !object;
+    r->costs[COST_OBJECTS] += !object;
     return object ? object : policy_table_add_keyed(r->table, r->previous, kind, prefix, whole);
 }
 
@@ -91,12 +118,14 @@ static const policy_object_t *named_port_set(renderer_t *r, policy_direction_t d
          i++) {
         const policy_address_t *address =
             direction == POLICY_INGRESS ? r->pods.local.at[i] : &r->pods.all[i];
+        r->costs[COST_STEPS]++;
         if (address->family != f->family) continue;
         int number = policy_pod_port(address->pod, port.name, port.protocol);
         if (number) text_addf(&lines, "%s . %d\n", address->text, number);
     }
     set->declaration = arena_printf(&r->table->arena, "type %s . inet_service;", f->type);
     set_elements(r, set, &lines);
+    r->costs[COST_ELEMENTS] += set->elements_len;
     text_done(&lines);
     return set;
 }
@@ -106,7 +135,7 @@ static const char *ports_verdict(renderer_t *r, policy_direction_t direction,
                                  const policy_rule_t *rule) {
     text_t rules = {.arena = r->scratch};
     if (!rule->ports_len) return "accept";
-    for (size_t i = 0; i < rule->ports_len && r->elements <= POLICY_ELEMENTS_MAX; i++) {
+    for (size_t i = 0; i < rule->ports_len && !has_stopped(r); i++) {
         policy_port_range_t port = policy_port_range(rule->ports[i]);
         const char *protocol = protocol_word(port.protocol);
         if (port.name) {
@@ -161,10 +190,13 @@ static void remove_duplicates(policy_addresses_t *addresses) {
 static void fill_peers(renderer_t *r, policy_object_t *set, const char *namespace_name,
                        const policy_rule_t *rule, const family_words_t *f) {
     policy_addresses_t found = {0};
-    for (size_t i = 0; i < rule->peers_len; i++) {
+    for (size_t i = 0; i < rule->peers_len && !has_stopped(r); i++) {
         if (rule->peers[i]->ipblock) continue;
-        policy_pods_select(&r->pods, namespace_name, rule->peers[i], &found);
-        if (found.len > 2 * r->pods.all_len) remove_duplicates(&found);
+        r->costs[COST_STEPS] +=
+            policy_pods_select(&r->pods, namespace_name, rule->peers[i], &found);
+        if (found.len <= 2 * r->pods.all_len) continue;
+        r->costs[COST_STEPS] += found.len;
+        remove_duplicates(&found);
     }
     remove_duplicates(&found);
     set->declaration = arena_printf(&r->table->arena, "type %s;", f->type);
@@ -172,7 +204,7 @@ static void fill_peers(renderer_t *r, policy_object_t *set, const char *namespac
     for (size_t i = 0; i < found.len; i++)
         if (found.at[i]->family == f->family)
             set->elements[set->elements_len++] = found.at[i]->text;
-    r->elements += set->elements_len;
+    r->costs[COST_ELEMENTS] += set->elements_len;
     vec_done(&found);
 }
 
@@ -181,6 +213,7 @@ static const policy_object_t *peers_set(renderer_t *r, const char *namespace_nam
                                         const policy_rule_t *rule, const family_words_t *f) {
     if (!r->pods.has_family[f->family]) return NULL;
     const char *key = selectors_key(r, namespace_name, rule);
+    r->costs[COST_STEPS] += strlen(key);
     if (!*key) return NULL;
     bool is_new;
     policy_object_t *set = object_for(r, POLICY_OBJECT_SET, "peers",
@@ -200,12 +233,21 @@ static const policy_object_t *blocks_set(renderer_t *r, const policy_rule_t *rul
     if (!is_new) return set;
     set->declaration = arena_printf(&r->table->arena, "type %s; flags interval;", f->type);
     set_elements(r, set, &lines);
+    r->costs[COST_RANGES] += set->elements_len;
     return set;
 }
 
 // ---- policies -----------------------------------------------------------------------------------
+static uint64_t count_items(const policy_rule_t *rule) {
+    uint64_t items = 1 + rule->ports_len + rule->peers_len;
+    for (size_t i = 0; i < rule->peers_len; i++)
+        if (rule->peers[i]->ipblock) items += rule->peers[i]->ipblock->n_except;
+    return items;
+}
+
 static void add_rule(renderer_t *r, const char *namespace_name, policy_direction_t direction,
                      const policy_rule_t *rule, text_t *rules) {
+    r->costs[COST_STEPS] += ITEM_STEPS * count_items(rule);
     const char *verdict = ports_verdict(r, direction, rule);
     if (!rule->peers_len) return text_addf(rules, "%s\n", verdict);
     EACH_FAMILY(f) {
@@ -240,11 +282,11 @@ static const char *policy_chain(renderer_t *r, const network_policy_t *policy,
     const char *namespace_name = or_empty(meta->namespace_);
     text_t rules = {.arena = r->scratch};
     size_t len = policy_rules_len(policy, direction);
-    for (size_t i = 0; i < len && r->elements <= POLICY_ELEMENTS_MAX; i++) {
+    for (size_t i = 0; i < len && !has_stopped(r); i++) {
         policy_rule_t rule = policy_rule(policy, direction, i);
         add_rule(r, namespace_name, direction, &rule, &rules);
     }
-    if (direction == POLICY_EGRESS) add_dns_rules(r, policy, &rules);
+    if (direction == POLICY_EGRESS && !has_stopped(r)) add_dns_rules(r, policy, &rules);
     const char *key =
         arena_printf(r->scratch, "%d %s/%s", direction, namespace_name, or_empty(meta->name));
     bool is_new;
@@ -253,20 +295,37 @@ static const char *policy_chain(renderer_t *r, const network_policy_t *policy,
     return chain->name;
 }
 
-// Appends a jump to the text of each local address that the policy selects.
+// The rules of a local address in one direction.
+typedef struct {
+    bool is_isolated;
+    text_t jumps;
+} policy_isolation_t;
+
+// Isolates each local address that the policy selects, and gives it a jump to the policy's chain.
 static void add_jumps(renderer_t *r, const network_policy_t *policy, policy_direction_t direction,
-                      text_t *jumps) {
+                      policy_isolation_t *isolations) {
     const char *namespace_name = or_empty(object_meta_read(&policy->base)->namespace_);
+    if (r->only_namespace && !streq(r->only_namespace, namespace_name)) return;
+    bool is_closed = r->closed && map_get(r->closed, namespace_name);
+    uint64_t steps_before = r->costs[COST_STEPS];
     const selector_t *selector = NULL;
     const char *chain = NULL;
     for (size_t i = 0; i < r->pods.local.len; i++) {
         const policy_address_t *address = r->pods.local.at[i];
         if (!streq(address->namespace_name, namespace_name)) continue;
+        if (is_closed && isolations[i].is_isolated) continue;
         if (!selector) selector = policy_selector(r->scratch, policy->spec->podselector);
+        r->costs[COST_STEPS]++;
         if (!selector_matches(selector, &address->pod->base)) continue;
+        isolations[i].is_isolated = true;
+        if (is_closed) continue;
         if (!chain) chain = policy_chain(r, policy, direction);
-        text_addf(&jumps[i], "jump %s\n", chain);
+        r->costs[COST_STEPS] += ITEM_STEPS;
+        text_addf(&isolations[i].jumps, "jump %s\n", chain);
     }
+    if (r->costs[COST_STEPS] - steps_before <= r->largest_steps) return;
+    r->largest = policy;
+    r->largest_steps = r->costs[COST_STEPS] - steps_before;
 }
 
 // ---- the fixed part -----------------------------------------------------------------------------
@@ -281,18 +340,20 @@ static void add_fixed_set(renderer_t *r, policy_object_kind_t kind, const char *
 
 // Adds the maps from the addresses of isolated pods to their chains.
 static void add_isolated(renderer_t *r, policy_direction_t direction, policy_local_t *locals) {
-    text_t *jumps = ARENA_ARRAY(r->scratch, text_t, r->pods.local.len + 1);
-    for (size_t i = 0; i < r->world->policies_len; i++)
+    policy_isolation_t *isolations =
+        ARENA_ARRAY(r->scratch, policy_isolation_t, r->pods.local.len + 1);
+    for (size_t i = 0; i < r->world->policies_len && !has_stopped(r); i++)
         if (policy_has_type(r->world->policies[i], direction))
-            add_jumps(r, r->world->policies[i], direction, jumps);
+            add_jumps(r, r->world->policies[i], direction, isolations);
     EACH_FAMILY(f) {
         text_t lines = {.arena = r->scratch};
         for (size_t i = 0; i < r->pods.local.len; i++) {
-            if (!jumps[i].len || r->pods.local.at[i]->family != f->family) continue;
+            text_t *jumps = &isolations[i].jumps;
+            if (!isolations[i].is_isolated || r->pods.local.at[i]->family != f->family) continue;
             locals[i].is_selected = true;
-            text_add(&jumps[i], "goto refuse\n");
-            text_addf(&lines, "%s : jump %s\n", locals[i].ip, shared_chain(r, "pod", &jumps[i]));
-            text_done(&jumps[i]);
+            text_add(jumps, "goto refuse\n");
+            text_addf(&lines, "%s : jump %s\n", locals[i].ip, shared_chain(r, "pod", jumps));
+            text_done(jumps);
         }
         add_fixed_set(r, POLICY_OBJECT_MAP, direction_words[direction], f, " : verdict", &lines);
     }
@@ -354,6 +415,11 @@ static void add_refuse_chain(renderer_t *r) {
     set_rules(r, policy_table_add(r->table, POLICY_OBJECT_CHAIN, "refuse"), &rules);
 }
 
+static policy_end_t dns_end(const renderer_t *r) {
+    const Core__Namespace *const *system = map_get(&r->pods.namespaces, "kube-system");
+    return (policy_end_t){.pod = policy_dns_pod(r->scratch), .namespace_ = system ? *system : NULL};
+}
+
 static policy_local_t *list_locals(renderer_t *r) {
     policy_local_t *locals = ARENA_ARRAY(&r->table->arena, policy_local_t, r->pods.local.len + 1);
     for (size_t i = 0; i < r->pods.local.len; i++) {
@@ -365,24 +431,99 @@ static policy_local_t *list_locals(renderer_t *r) {
     return locals;
 }
 
-void policy_render(const policy_world_t *world, const policy_table_t *previous,
-                   policy_rendered_t *ret_rendered) {
+// ---- the table ----------------------------------------------------------------------------------
+// The texts of the addresses are in the table's arena.
+static void render_table(renderer_t *r, policy_rendered_t *ret_rendered) {
     arena_t scratch = {0};
     *ret_rendered = (policy_rendered_t){0};
-    renderer_t r = {world, previous, &ret_rendered->table, &scratch};
-    policy_pods_init(&r.pods, world, &r.table->arena, &scratch);
-    const Core__Namespace *const *system = map_get(&r.pods.namespaces, "kube-system");
-    r.dns = (policy_end_t){.pod = policy_dns_pod(&scratch), .namespace_ = system ? *system : NULL};
-    ret_rendered->locals = list_locals(&r);
-    ret_rendered->locals_len = r.pods.local.len;
-    EACH_FAMILY(f) add_address_sets(&r, f);
-    add_refuse_chain(&r);
-    add_isolated(&r, POLICY_INGRESS, ret_rendered->locals);
-    add_isolated(&r, POLICY_EGRESS, ret_rendered->locals);
-    add_base_chain(&r, "egress", HOOK("forward"), POLICY_EGRESS);
-    add_base_chain(&r, POLICY_INGRESS_CHAIN, HOOK("forward"), POLICY_INGRESS);
-    add_base_chain(&r, "to_node", HOOK("input"), POLICY_EGRESS);
-    ret_rendered->is_too_large = r.elements > POLICY_ELEMENTS_MAX;
-    policy_pods_done(&r.pods);
+    r->table = &ret_rendered->table;
+    r->scratch = &scratch;
+    policy_pods_init(&r->pods, r->world, &r->table->arena, &scratch);
+    r->dns = dns_end(r);
+    ret_rendered->locals = list_locals(r);
+    ret_rendered->locals_len = r->pods.local.len;
+    EACH_FAMILY(f) add_address_sets(r, f);
+    add_refuse_chain(r);
+    add_isolated(r, POLICY_INGRESS, ret_rendered->locals);
+    add_isolated(r, POLICY_EGRESS, ret_rendered->locals);
+    add_base_chain(r, "egress", HOOK("forward"), POLICY_EGRESS);
+    add_base_chain(r, POLICY_INGRESS_CHAIN, HOOK("forward"), POLICY_INGRESS);
+    add_base_chain(r, "to_node", HOOK("input"), POLICY_EGRESS);
+    ret_rendered->steps = r->costs[COST_STEPS];
+    policy_pods_done(&r->pods);
     arena_done(&scratch);
+    r->scratch = NULL;
+}
+
+// Renders one namespace into a table that is dropped, up to the first limit.
+static share_item_t measure_namespace(const policy_pods_t *pods, const char *namespace_name,
+                                      const network_policy_t **ret_largest) {
+    arena_t scratch = {0};
+    policy_table_t table = {0}, none = {0};
+    renderer_t r = {.world = pods->world,
+                    .previous = &none,
+                    .table = &table,
+                    .scratch = &scratch,
+                    .pods = *pods,
+                    .only_namespace = namespace_name,
+                    .is_trial = true};
+    r.pods.scratch = &scratch;
+    r.dns = dns_end(&r);
+    policy_local_t *locals = list_locals(&r);
+    add_isolated(&r, POLICY_INGRESS, locals);
+    add_isolated(&r, POLICY_EGRESS, locals);
+    share_item_t item = {.namespace_name = namespace_name, .rank = (int64_t)r.costs[COST_STEPS]};
+    memcpy(item.costs, r.costs, sizeof r.costs);
+    *ret_largest = r.largest;
+    policy_table_done(&table);
+    arena_done(&scratch);
+    return item;
+}
+
+// Returns the namespaces above their shares, in the arena, and adds its work to `steps`.
+static policy_closed_t *find_closed(arena_t *arena, const policy_world_t *world, size_t *ret_len,
+                                    uint64_t *steps) {
+    policy_pods_t pods;
+    policy_pods_init(&pods, world, arena, arena);
+    share_item_t *items = ARENA_ARRAY(arena, share_item_t, pods.local.len + 1);
+    policy_closed_t *closed = ARENA_ARRAY(arena, policy_closed_t, pods.local.len + 1);
+    map_t seen = {0};
+    size_t len = 0;
+    for (size_t i = 0; i < pods.local.len; i++) {
+        const char *name = pods.local.at[i]->namespace_name;
+        if (streq(name, "kube-system") || map_put(&seen, name, &seen)) continue;
+        items[len] = measure_namespace(&pods, name, &closed[len].policy);
+        *steps += items[len++].costs[COST_STEPS];
+    }
+    shares_divide(items, len, limits, COSTS);
+    *ret_len = 0;
+    for (size_t i = 0; i < len; i++)
+        if (items[i].exceeded)
+            closed[(*ret_len)++] =
+                (policy_closed_t){.policy = closed[i].policy, .limit = items[i].exceeded};
+    map_done(&seen);
+    policy_pods_done(&pods);
+    return closed;
+}
+
+// Namespaces share sets and chains, so only a trial with all of them shows whether they fit.
+void policy_render(const policy_world_t *world, const policy_table_t *previous,
+                   policy_rendered_t *ret_rendered) {
+    renderer_t trial = {.world = world, .previous = previous, .is_trial = true};
+    render_table(&trial, ret_rendered);
+    if (!has_stopped(&trial)) return;
+    policy_table_done(&ret_rendered->table);
+    CLEANUP(arena_done) arena_t arena = {0};
+    uint64_t steps = ret_rendered->steps;
+    size_t len;
+    const policy_closed_t *closed = find_closed(&arena, world, &len, &steps);
+    map_t names = {0};
+    for (size_t i = 0; i < len; i++)
+        map_put(&names, or_empty(object_meta_read(&closed[i].policy->base)->namespace_), &names);
+    render_table(&(renderer_t){.world = world, .previous = previous, .closed = &names},
+                 ret_rendered);
+    map_done(&names);
+    ret_rendered->closed = arena_dup(&ret_rendered->table.arena, closed, len * sizeof *closed);
+    ret_rendered->closed_len = len;
+    ret_rendered->steps += steps;
 }

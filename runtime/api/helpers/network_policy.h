@@ -16,6 +16,8 @@ typedef enum { POLICY_INGRESS, POLICY_EGRESS, POLICY_DIRECTIONS } policy_directi
 // The kubelet's page with one line for each refused flow: FROM TO PROTOCOL PORT PACKETS AGE_S.
 #define POLICY_REFUSED_PAGE "/refused-flows"
 enum { POLICY_REFUSED_KEPT_S = 600 };
+// Of all policies on a node. nft needs 2 s for so many rules, and 5 s for so many ranges.
+enum { POLICY_RULES_MAX = 50000, POLICY_RANGES_MAX = 100000 };
 #define NETWORK_POLICIES_OFF                                                                   \
     "Troupe does not enforce network policies in this cluster; unless a network plugin does, " \
     "turn them on with `troupe network policies=on`"

@@ -208,6 +208,29 @@ handle=$(table_handle); on w1 nft flush ruleset
 check "and a flushed ruleset" until_true 10 is_rewritten
 denied "the policies hold again" near db 5432
 
+# ---- a namespace above its share ----------------------------------------------------------------------
+large() { # NAME FIRST-PORT
+    ctl create -f - > /dev/null <<< "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {namespace: ops, name: $1},
+        spec: {podSelector: {matchLabels: {app: web}}, policyTypes: [Egress], egress: [{}, {ports: [$(seq -f '{port: %g},' "$2" $(($2 + 26000)))]}]}}"
+}
+share_event() { ctl -n ops get events --field-selector reason=ShareExceeded | grep 'node w2 closes the pods .* 50000 rules'; }
+share_condition() { ctl get node w2 -o jsonpath='{.status.conditions[?(@.type=="PoliciesNotEnforced")].message}' | grep 'shares: ops'; }
+allowed "a pod reaches the network" watch lan 80
+ctl -n ops label pod watch app=away --overwrite > /dev/null
+large one 1; large two 2
+ctl -n ops label pod watch app=web --overwrite > /dev/null
+denied "too large policies close it, although they allow all" watch lan 80
+check "the namespace gets an event" until_true 10 share_event
+check "and the node a condition" until_true 20 share_condition
+allowed "a pod of another namespace is open" w1 far 8011
+policy shop/far 'podSelector: {matchLabels: {app: web}}' > /dev/null
+denied "and its new policy is enforced" w1 far 8011
+ctl -n shop delete networkpolicy far > /dev/null
+ctl -n ops label pod watch app=away --overwrite > /dev/null
+ctl -n ops delete networkpolicy one two > /dev/null
+ctl -n ops label pod watch app=web --overwrite > /dev/null
+allowed "without the large policies the pod is open again" watch lan 80
+
 # ---- a node without nft -----------------------------------------------------------------------------
 nft=$(realpath "$(command -v nft)")
 condition() { ctl get node w2 -o jsonpath='{.status.conditions[?(@.type=="PoliciesNotEnforced")].message}' | grep -F "apt install nftables"; }

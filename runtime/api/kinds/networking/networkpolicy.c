@@ -1,6 +1,7 @@
 // networkpolicy - NetworkPolicy, also as extensions/v1beta1.
 #include "k8s/extensions_v1beta1.pb-c.h"
 #include "k8s/networking_v1.pb-c.h"
+#include "runtime/api/helpers/network_policy.h"
 #include "runtime/api/kinds/podspec/workload.h"
 #include "runtime/api/selector.h"
 
@@ -97,6 +98,30 @@ static void check_traffic(field_errors_t *e, const path_t *path, const char *to_
         check_peer(e, PATH_AT(PATH(path, to_or_from), i), peers[i]);
 }
 
+typedef struct {
+    size_t rules, ranges;
+} policy_size_t;
+
+static policy_size_t size_of(const network_policy_t *policy) {
+    policy_size_t size = {0};
+    for (policy_direction_t way = 0; policy && policy->spec && way < POLICY_DIRECTIONS; way++)
+        for (size_t i = 0; i < policy_rules_len(policy, way); i++) {
+            policy_rule_t rule = policy_rule(policy, way, i);
+            size.rules += 1 + rule.ports_len;
+            for (size_t k = 0; k < rule.peers_len; k++)
+                if (rule.peers[k]->ipblock) size.ranges += 1 + rule.peers[k]->ipblock->n_except;
+        }
+    return size;
+}
+
+// A stored policy that is too large may stay so, for example while a finalizer is removed.
+static void check_size(field_errors_t *e, const char *what, size_t count, size_t stored, int max) {
+    if (count <= (size_t)max || count <= stored) return;
+    tell_forbidden(e, PATH(ROOT, "spec"),
+                   arena_printf(e->arena, "it has %zu %s, and a node has room for %d", count, what,
+                                max));
+}
+
 static void policy_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old,
                             field_errors_t *e) {
     static const char *const types[] = {"Ingress", "Egress", NULL};
@@ -105,6 +130,10 @@ static void policy_validate(const ProtobufCMessage *obj, const ProtobufCMessage 
                  *out = PATH(path, "egress");
     check_meta(e, obj, old, true, rule_dns_subdomain);
     if (!spec) return;
+    policy_size_t size = size_of((const network_policy_t *)obj),
+                  stored = size_of((const network_policy_t *)old);
+    check_size(e, "rules and ports", size.rules, stored.rules, POLICY_RULES_MAX);
+    check_size(e, "address ranges", size.ranges, stored.ranges, POLICY_RANGES_MAX);
     check_label_selector(e, PATH(path, "podSelector"), spec->podselector);
     for (size_t i = 0; i < spec->n_ingress; i++)
         check_traffic(e, PATH_AT(in, i), "from", spec->ingress[i]->ports, spec->ingress[i]->n_ports,

@@ -154,3 +154,32 @@ Test(network_validate, webhooks)
     valid_check_create(hooks, rows, LENGTH_OF(rows));
     ASSERT_NO_LEAKS();
 }
+
+// Returns a spec with `count` times `item` in one rule.
+static const char *large_spec(arena_t *arena, const char *list, const char *item, size_t count) {
+    text_t text = {.arena = arena};
+    text_addf(&text, "\"spec\":{\"podSelector\":{},\"ingress\":[{%s", list);
+    for (size_t i = 0; i < count; i++) text_addf(&text, "%s%s", i ? "," : "", item);
+    text_add(&text, strstr(list, "except") ? "]}}]}]}" : "]}]}");
+    return text_str(&text);
+}
+
+Test(network_validate, a_policy_that_no_node_can_serve_is_refused_unless_it_is_stored)
+{
+#define POLICY_START      "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: p}"
+#define MANY_PORTS(count) large_spec(&arena, "\"ports\":[", "{}", count)
+#define HOLES(count) \
+    large_spec(&arena, "\"from\":[{\"ipBlock\":{\"cidr\":\"::/0\",\"except\":[", "\"::/1\"", count)
+    arena_t arena = {0};
+    const valid_row_t rows[] = {
+        {arena_printf(&arena, "{%s}", MANY_PORTS(49999)), ""},
+        {arena_printf(&arena, "{%s}", MANY_PORTS(50000)),
+         "spec: Forbidden: it has 50001 rules and ports, and a node has room for 50000"},
+        {arena_printf(&arena, "{%s}", HOLES(100000)),
+         "spec: Forbidden: it has 100001 address ranges, and a node has room for 100000"}};
+    valid_check_create(POLICY_START "}", rows, LENGTH_OF(rows));
+    valid_check_update(arena_printf(&arena, POLICY_START ", %s}", MANY_PORTS(50000)),
+                       &(valid_row_t){"{\"metadata\":{\"labels\":{\"a\":\"b\"}}}", ""}, 1, false);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
