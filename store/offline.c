@@ -3,6 +3,7 @@
 #include "runtime/base/canary.h"
 #include "runtime/base/clock.h"
 #include "runtime/io/tree_remove.h"
+#include "store/damage.h"
 #include "store/lineage.h"
 #include "store/log/record.h"
 #include "store/machine.h"
@@ -554,4 +555,19 @@ err_t offline_rebuild(const char *dir, const char *mark, char **ret_kept, why_t 
     file_close(&lock);
     if (err == ERR_OK) *ret_kept = exists ? x_steal(&made) : NULL;
     return err;
+}
+
+bool offline_was_damaged_since(const char *dir, int64_t wall_ms) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    CLEANUP(free_charp) char *parent = parent_of(dir);
+    const char *slash = strrchr(dir, '/'), **names = NULL;
+    const char *prefix = arena_printf(&arena, "%s.before-", slash ? slash + 1 : dir);
+    size_t len = 0;
+    if (files_list(files_real(), parent, &arena, &names, &len, NULL)) return false;
+    for (size_t i = 0; i < len; i++)
+        if (has_prefix(names[i], prefix) &&
+            strtoll(names[i] + strlen(prefix), NULL, 10) >= wall_ms &&
+            damage_read(arena_printf(&arena, "%s/%s", parent, names[i]), NULL))
+            return true;
+    return false;
 }

@@ -79,6 +79,8 @@ err_t offline_recover(const offline_anew_t *anew, offline_made_t *ret_made, why_
 // be missing. A member that starts on it gets everything from the others. ERR_EXISTS: in use.
 // *ret_kept: where the old folder is now; the caller frees it; NULL: there was none.
 err_t offline_rebuild(const char *dir, const char *mark, char **ret_kept, why_t *why) MUST_USE;
+// Returns true if a rebuild has set a damaged folder aside at or after that time.
+bool offline_was_damaged_since(const char *dir, int64_t wall_ms);
 // Removes the new folder of an interrupted recovery or restore, unless it is in place, and puts the
 // old one back if DIR is missing. Needs `tried->kept`. Hold the data folder's lock.
 err_t offline_undo(const offline_anew_t *tried, why_t *why) MUST_USE;

@@ -3,6 +3,7 @@
 #include "runtime/io/disk_reserve.h"
 #include "runtime/linux/thread_pool.h"
 #include "store/rocks_reclaim.h"
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <pthread.h>
@@ -99,11 +100,20 @@ static err_t check_mark(const rocks_t *rocks, why_t *why) {
     if (fd < 0 && errno == ENOENT) return ERR_OK;
     if (fd < 0) return why_errno(why, errno, "%s", rocks->mark_path);
     (void)!read(fd, text, sizeof text - 1);
-    return why_set(
-        why, ERR_CORRUPT,
-        "damage was found while it served (%s): %s. Make it anew from the other members: "
-        "troupe store rebuild; or from a snapshot: troupe snapshot restore",
-        rocks->mark_path, text);
+    return why_set(why, ERR_CORRUPT, "damage was found while it served (%s): %s", rocks->mark_path,
+                   text);
+}
+
+// Without the file CURRENT, RocksDB would make a new database and delete the tables.
+static err_t check_current(const char *path, why_t *why) {
+    CLEANUP(free_charp) char *current = str_printf("%s/CURRENT", path);
+    if (access(current, F_OK) == 0) return ERR_OK;
+    bool has_tables = false;
+    DIR *files = opendir(path);
+    for (const struct dirent *f; files && (f = readdir(files));)
+        has_tables |= has_suffix(f->d_name, ".sst");
+    if (files) closedir(files);
+    return has_tables ? why_set(why, ERR_CORRUPT, "%s is missing", current) : ERR_OK;
 }
 
 // As rocks_error, of a database that serves.
@@ -138,7 +148,11 @@ static err_t open_base(const rocks_t *rocks, const char *path, bool read_only, b
                                                                      base.families, false, &error)
                         : rocksdb_open_column_families(options[0], path, FAMILIES, family_names,
                                                        options, base.families, &error);
-    if (error) return rocks_error(error, "open", why);
+    bool lacks_file = error && strstr(error, "No such file"); // a table or the manifest
+    if (error) {
+        err_t err = rocks_error(error, "open", why);
+        return lacks_file ? ERR_CORRUPT : err;
+    }
     *ret_base = base;
     return ERR_OK;
 }
@@ -643,13 +657,20 @@ err_t rocks_open(const char *path, kv_t **ret_kv, why_t *why) {
         return why_errno(why, errno, "make folder %s", path);
     // RocksDB aborts the process if it cannot write its manifest while it opens.
     if (disk_check_room(path, why)) return ERR_DISK_FULL;
-    return open_db(path, false, ret_kv, why);
+    err_t err = check_current(path, why);
+    return err ? err : open_db(path, false, ret_kv, why);
+}
+
+void rocks_uncache(kv_t *kv) {
+    rocksdb_cache_set_capacity(rocks_of(kv)->cache, 0);
+    rocksdb_cache_set_capacity(rocks_of(kv)->cache, ROCKS_CACHE_BYTES);
 }
 
 void rocks_never_wait(kv_t *kv) { rocks_of(kv)->never_waits = true; }
 
 err_t rocks_open_read_only(const char *path, kv_t **ret_kv, why_t *why) {
     CLEANUP(free_charp) char *current = str_printf("%s/CURRENT", path);
+    if (check_current(path, why)) return ERR_CORRUPT;
     if (access(current, R_OK) != 0 && errno == ENOENT)
         return why_set(why, ERR_NOT_FOUND, "%s: there is no database", path);
     if (access(current, R_OK) != 0) return why_errno(why, errno, "%s", current);

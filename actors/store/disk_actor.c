@@ -6,6 +6,7 @@
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
 #include "runtime/base/vec.h"
+#include "store/damage.h"
 #include "store/lineage.h"
 #include "store/log/journal.h"
 #include "troupe/moved.pb-c.h"
@@ -17,6 +18,7 @@ enum {
     TIMER_HELD = 1,
     TIMER_LOOK,
     TIMER_MARK,
+    TIMER_VERIFY,
     MARK_IDLE_MS = 50, // after the last sync
 };
 
@@ -44,6 +46,7 @@ typedef struct {
     VEC(blob_t *) queue; // writes that found no room in the log, in order; owned
     bool has_mark;       // DISK_REJOIN_MARK is in the folder
     lineage_t lineage;
+    journal_position_t verified;
 } disk_t;
 
 uint64_t store_member_id(const char *member) {
@@ -75,6 +78,15 @@ static void fail(actor_t *me, err_t err, const why_t *why) {
     self->failed = true;
     tell_failed(me, self->session, err, why->text);
     actor_exit(me, why->text);
+}
+
+// On a real disk the process must start again, with the repair actor in this one's place.
+static void fail_reading(actor_t *me, err_t err, const why_t *why) {
+    const disk_t *self = actor_state(me);
+    bool is_damage = err == ERR_CORRUPT && self->files == files_real();
+    if (is_damage) damage_mark(self->args->data_dir, why->text, false);
+    fail(me, err, why);
+    if (is_damage) actor_exit_process(me, why->text);
 }
 
 // A link that broke may have lost a write: what comes after it must not be appended. The store
@@ -391,7 +403,7 @@ static void on_read(actor_t *me, const message_t *msg, const void *body) {
         log_error(actor_address(me), "%s", why.text);
         actor_fail(me, msg, err, why.text);
         // Who cannot read its own log must not lead by it, nor vote. Opened anew it is refused.
-        if (err == ERR_CORRUPT) fail(me, err, &why);
+        if (err == ERR_CORRUPT) fail_reading(me, err, &why);
         return;
     }
     Raftpb__DiskEntries *reply =
@@ -450,8 +462,8 @@ static void on_lost(actor_t *me, const message_t *msg, const void *body) {
     err_t err = files_open(self->files, path, FILE_OPEN_CREATE, &mark, &why);
     if (err == ERR_OK) err = files_sync_dir(self->files, self->args->data_dir, &why);
     if (err == ERR_OK)
-        err =
-            why_set(&why, ERR_CORRUPT, "the data folder was lost: it is made anew from the others");
+        err = why_set(&why, ERR_UNAVAILABLE,
+                      "the data folder was lost: it is made anew from the others");
     fail(me, err, &why);
 }
 
@@ -576,6 +588,26 @@ static void mark(actor_t *me) {
     if (err != ERR_OK) fail(me, err, &why);
 }
 
+static void verify_step(actor_t *me) {
+    disk_t *self = actor_state(me);
+    why_t why;
+    if (self->failed) return;
+    if (!self->verified.sequence) damage_uncache(self->args->data_dir, "log");
+    err_t err = journal_verify(self->journal, &self->verified, DISK_VERIFY_STEP_BYTES,
+                               actor_arena(me), &why);
+    if (err != ERR_OK) {
+        Raftpb__DiskDamaged body = PROTOBUF_C_MESSAGE_INIT(&raftpb__disk_damaged__descriptor);
+        body.why = why.text;
+        if (err == ERR_CORRUPT)
+            actor_tell(me, self->store, &body.base);
+        else
+            log_error(actor_address(me), "cannot verify the log: %s", why.text);
+        self->verified = (journal_position_t){0};
+    }
+    actor_timer(me, TIMER_VERIFY,
+                self->verified.sequence ? DISK_VERIFY_STEP_MS : DISK_VERIFY_PERIOD_MS);
+}
+
 static void settle(actor_t *me) {
     disk_t *self = actor_state(me);
     if (!self->failed && self->write != self->write_synced && !self->held.write) sync(me);
@@ -586,6 +618,7 @@ static void on_timer(actor_t *me, uint64_t tag) {
     if (tag == TIMER_HELD) release_held(me);
     if (tag == TIMER_LOOK) look_again(me);
     if (tag == TIMER_MARK) mark(me);
+    if (tag == TIMER_VERIFY) verify_step(me);
 }
 
 // ---- life ---------------------------------------------------------------------------------------
@@ -623,14 +656,17 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     // A restart of this actor founds nothing. The process is checked at its own start.
     options.must_exist = self->files == files_real() && !self->has_mark &&
                          streq(link_cluster_member(actor_cluster(me)).name, self->args->member);
-    if (err == ERR_OK)
-        err = journal_open(self->files, &options, lot ? lot : 1, &self->journal, why);
+    if (err != ERR_OK) return err;
+    err = journal_open(self->files, &options, lot ? lot : 1, &self->journal, why);
+    if (err == ERR_CORRUPT && self->files == files_real())
+        damage_mark(self->args->data_dir, why->text, false);
     if (err == ERR_OK) err = record_configured(self, why);
     if (err != ERR_OK) return err;
     publish_member(me);
     link_cluster_own(actor_cluster(me), journal_cluster_id(self->journal));
     (void)files_take_delay_us(self->files);
     look_first(me);
+    if (self->files == files_real()) actor_timer(me, TIMER_VERIFY, DISK_VERIFY_FIRST_MS);
     if (journal_torn_bytes(self->journal))
         log_warn(actor_address(me), "cut %llu bytes that were never synced off the log's end",
                  (unsigned long long)journal_torn_bytes(self->journal));

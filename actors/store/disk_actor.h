@@ -14,7 +14,7 @@
 //
 // Accepts from its store: DiskRecover, DiskRestart, DiskRead (asks), DiskWrite, DiskCut,
 // DiskFull, DiskLost, DiskJoined, DiskLeave (tells).
-// Tells its store: DiskSynced, DiskSpace, DiskFailed.
+// Tells its store: DiskSynced, DiskSpace, DiskFailed, DiskDamaged.
 #pragma once
 #include "runtime/actor/kit.h"
 #include "runtime/io/config.h"
@@ -42,6 +42,11 @@ enum {
     DISK_RESERVE_BYTES = 32 << 20, // three memtables, what a compaction rewrites, and as much again
     DISK_LOOK_MS = 500,
     DISK_LOOK_BYTES = 1 << 20, // … and each time so much was written while there is room
+    // The log and the database are read back in steps: soon after a start, and then once a day.
+    DISK_VERIFY_FIRST_MS = 10 * 1000,
+    DISK_VERIFY_PERIOD_MS = 24 * 3600 * 1000,
+    DISK_VERIFY_STEP_MS = 50,
+    DISK_VERIFY_STEP_BYTES = 256 << 10,
 };
 
 extern const actor_def_t disk_actor;

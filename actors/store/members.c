@@ -209,6 +209,7 @@ static caller_t *take_forward(store_t *s, uint64_t ask) {
 void store_on_forward_reply(actor_t *me, const message_t *msg, const void *body) {
     caller_t *caller = take_forward(actor_state(me), msg->in_reply_to);
     if (msg->tag == TAG_REJOIN) store_on_rejoin_answer(me, ERR_OK);
+    if (msg->tag == TAG_DAMAGE) store_on_who_serves(me, body);
     if (caller)
         caller_reply_blob(me, &caller, ((const ProtobufCMessage *)body)->descriptor, msg->body);
 }

@@ -92,7 +92,7 @@ bool store_has_lost(actor_t *me, const raft_message_t *m) {
     store_die(me, ERR_CORRUPT,
               arena_printf(actor_arena(me),
                            "the log ends at entry %llu, but %s knows that this member had entry "
-                           "%llu: its data folder was replaced. Make it anew: troupe store rebuild",
+                           "%llu: its data folder was replaced",
                            (unsigned long long)last, store_member_name(s, m->from),
                            (unsigned long long)m->commit));
     return true;

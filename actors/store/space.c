@@ -204,6 +204,7 @@ static void add_foreign_peers(actor_t *me, Store__StatusReply *reply) {
 void store_add_alarms(actor_t *me, Store__StatusReply *reply) {
     const store_t *s = actor_state(me);
     arena_t *arena = actor_arena(me);
+    if (s->damage) add_alarm(reply, arena, store_damage_alarm(me));
     if (s->disk_space.full)
         add_alarm(reply, arena,
                   arena_printf(arena, "disk full: writes are refused (%s)", s->disk_space.why));

@@ -5,6 +5,7 @@
 #include "runtime/base/canary.h"
 #include "runtime/base/log.h"
 #include "runtime/io/files.h"
+#include "store/damage.h"
 #include "store/rocks.h"
 
 enum { DISK_RETRY_MS = 5 };
@@ -16,6 +17,10 @@ void store_die(actor_t *me, err_t err, const char *why) {
     s->stopping = true;
     log_error(actor_address(me), "%s: %s", err_text(err), why);
     actor_exit(me, why);
+    if (err != ERR_CORRUPT || s->args->kv) return;
+    // The process starts again, with the repair actor in this one's place.
+    damage_mark(s->args->data_dir, why, s->has_lost);
+    actor_exit_process(me, why);
 }
 
 void store_propose(actor_t *me, uint8_t kind, blob_t *data, caller_t *caller) {
@@ -279,6 +284,8 @@ static void on_timer(actor_t *me, uint64_t tag) {
     if (tag == TIMER_SNAPSHOT && s->phase == STORE_RUNNING && !s->stopping)
         store_look_after_snapshots(me);
     if (tag == TIMER_REJOIN && !s->stopping) store_go_on_rejoining(me);
+    if (tag == TIMER_VERIFY && !s->stopping) store_verify_step(me);
+    if (tag == TIMER_DAMAGE && !s->stopping) store_ask_who_serves(me);
     // The others only wake settle.
 }
 
@@ -304,10 +311,11 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     s->id = store_member_id(s->args->member);
     s->disk = str_printf("disk/%s", s->args->member);
     err_t err = open_kv(s, why);
+    if (err == ERR_OK) s->backlog = backlog_new(s->kv);
+    if (err == ERR_OK) err = mvcc_open(s->backlog, &s->mvcc, why);
+    if (err == ERR_CORRUPT && !s->args->kv) damage_mark(s->args->data_dir, why->text, false);
     if (err != ERR_OK) return err;
-    s->backlog = backlog_new(s->kv);
-    err = mvcc_open(s->backlog, &s->mvcc, why);
-    if (err != ERR_OK) return err;
+    store_begin_verifying(me);
     actor_monitor(me, s->disk);
     survey_set_member(me, store_survey);
     store_ask_disk(me);
@@ -324,6 +332,8 @@ static void stop(actor_t *me) {
         blob_unref(&s->reads.at[i].body);
     }
     for (size_t i = 0; i < s->watchers.len; i++) blob_unref(&s->watchers.at[i].names);
+    blob_unref(&s->verified);
+    free(s->damage);
     vec_done(&s->proposals);
     vec_done(&s->held);
     vec_done(&s->reads);
@@ -374,6 +384,7 @@ static const handler_t handlers[] = {
     {&raftpb__disk_synced__descriptor, store_on_disk_synced, "disk"},
     {&raftpb__disk_space__descriptor, store_on_disk_space, "disk"},
     {&raftpb__disk_failed__descriptor, store_on_disk_failed, "disk"},
+    {&raftpb__disk_damaged__descriptor, store_on_disk_damaged, "disk"},
     {&actor__failure__descriptor, on_failure, NULL},
     {&actor__down__descriptor, on_down, NULL},
     {&actor__up__descriptor, on_up, NULL},

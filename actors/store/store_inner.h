@@ -112,8 +112,10 @@ enum {
     TIMER_SLOW_DISK,
     TIMER_REJOIN,
     TIMER_RECLAIM,
+    TIMER_VERIFY,
+    TIMER_DAMAGE,
 };
-enum { TAG_RECOVER = 1, TAG_READ, TAG_PEER, TAG_FORWARD, TAG_REJOIN };
+enum { TAG_RECOVER = 1, TAG_READ, TAG_PEER, TAG_FORWARD, TAG_REJOIN, TAG_DAMAGE };
 
 typedef struct {
     const store_args_t *args;
@@ -143,6 +145,8 @@ typedef struct {
     uint64_t rejoin_ask; // 0: nothing is asked
     bool is_removed;     // the others have gone on without us
     int64_t measured_ms; // see measure.c
+    blob_t *verified;    // the last key that verify.c has read; NULL: it starts at the first
+    char *damage;        // what a verification has found; owned; NULL: nothing
     bool has_lost;       // entries that it had synced: it must vote for nobody
 
     VEC(entry_t) proposals; // of this round
@@ -282,6 +286,14 @@ void store_begin_rejoin(actor_t *me, bool is_empty); // the log and the state ma
 void store_go_on_rejoining(actor_t *me);             // TIMER_REJOIN
 void store_on_rejoin_answer(actor_t *me, err_t err);
 bool store_has_lost(actor_t *me, const raft_message_t *m); // … what this message says it had
+
+// ---- verify.c -----------------------------------------------------------------------------------
+void store_begin_verifying(actor_t *me);
+void store_verify_step(actor_t *me); // TIMER_VERIFY
+void store_on_disk_damaged(actor_t *me, const message_t *msg, const void *body);
+void store_ask_who_serves(actor_t *me); // TIMER_DAMAGE
+void store_on_who_serves(actor_t *me, const Store__MemberReply *leader);
+const char *store_damage_alarm(actor_t *me); // needs `damage`
 
 // ---- successor.c --------------------------------------------------------------------------------
 void store_follow_successor(actor_t *me); // may end the actor

@@ -2,10 +2,8 @@
 #include "runtime/base/canary.h"
 #include "store/log/record.h"
 
-#define DAMAGED                                                                         \
-    "the log is damaged. With other members: troupe store rebuild. Without: restore a " \
-    "snapshot"
-#define CUT_SHORT "the file is too short; " DAMAGED
+#define DAMAGED   "the log is damaged"
+#define CUT_SHORT "the file is too short"
 
 // Where an entry stands.
 typedef struct {
@@ -17,6 +15,7 @@ typedef struct {
     segment_header_t header;
     file_t *file;   // owned
     uint64_t bytes; // size of the file
+    uint64_t end;   // of its records; not kept up for the last segment
 } segment_t;
 
 struct journal {
@@ -121,6 +120,7 @@ static err_t begin_segment(journal_t *j, uint64_t room, bool begins, why_t *why)
     CLEANUP(free_charp) char *path = path_of(j, segment.header.sequence);
     err_t err = take_file(j, segment.bytes, path, &segment.header, &segment.file, why);
     if (err != ERR_OK) return why_wrap(why, err, "begin log segment %s", path);
+    if (j->segments.len) last_segment(j)->end = j->end;
     vec_push(&j->segments, segment);
     j->end = j->synced = RECORD_SEGMENT_HEADER_BYTES;
     if (j->segments.len == 1 || begins) return ERR_OK;
@@ -246,7 +246,7 @@ static err_t cut_tail(journal_t *j, segment_t *s, const uint8_t *bytes, uint64_t
         end + record_announced_bytes((bytes_t){bytes + end, s->bytes - end}, j->trail.last + 1);
     // No record is written across the end of a file. This finds a cut without header.bytes.
     if (torn_end > s->bytes) return corrupt_at(s, s->bytes, CUT_SHORT, why);
-    if (s->header.has_next) return corrupt_at(s, end, "the next segment is missing; " DAMAGED, why);
+    if (s->header.has_next) return corrupt_at(s, end, "the next segment is missing", why);
     err_t err = scan_behind(s, bytes, end, &remains, why);
     return err == ERR_OK ? erase(j, s, end, remains > torn_end ? remains : torn_end, why) : err;
 }
@@ -265,7 +265,7 @@ static err_t replay(journal_t *j, segment_t *s, bool is_last, why_t *why) {
     }
     if (err == ERR_OK && is_last) err = cut_tail(j, s, bytes, at, why);
     free(bytes);
-    j->end = j->synced = at;
+    s->end = j->end = j->synced = at;
     return err;
 }
 
@@ -579,29 +579,65 @@ static segment_t *segment_of(journal_t *j, uint64_t sequence) {
     return &j->segments.at[sequence - first];
 }
 
-static err_t read_entry(journal_t *j, raft_index_t index, arena_t *arena,
-                        journal_entry_t *ret_entry, why_t *why) {
-    place_t place = j->places.at[index - j->trail.base - 1];
-    segment_t *s = segment_of(j, place.sequence);
-    uint8_t head[RECORD_HEADER_BYTES];
+static err_t read_record(const segment_t *s, uint64_t offset, arena_t *arena, record_t *ret_record,
+                         why_t *why) {
+    uint8_t head[RECORD_HEADER_BYTES] = {0};
     size_t have = 0;
-    err_t err = file_read_at(s->file, place.offset, head, sizeof head, &have, why);
+    err_t err = file_read_at(s->file, offset, head, sizeof head, &have, why);
     if (err != ERR_OK) return err;
     uint32_t len = (uint32_t)head[4] | (uint32_t)head[5] << 8 | (uint32_t)head[6] << 16 |
                    (uint32_t)head[7] << 24;
     if (have < sizeof head || len > RECORD_BODY_BYTES_MAX)
-        return corrupt_at(s, place.offset, "the record's length is wrong", why);
+        return corrupt_at(s, offset, "the record's length is wrong", why);
     size_t whole = record_bytes(len);
     uint8_t *bytes = arena_alloc(arena, whole);
     if (!bytes) return why_set(why, ERR_TOO_LARGE, "no room for an entry of %zu bytes", whole);
-    err = file_read_at(s->file, place.offset, bytes, whole, &have, why);
+    err = file_read_at(s->file, offset, bytes, whole, &have, why);
     if (err != ERR_OK) return err;
+    if (!record_get((bytes_t){bytes, have}, record_seed(s->header.sequence), ret_record))
+        return corrupt_at(s, offset, "the record cannot be read back", why);
+    return ERR_OK;
+}
+
+static err_t read_entry(journal_t *j, raft_index_t index, arena_t *arena,
+                        journal_entry_t *ret_entry, why_t *why) {
+    place_t place = j->places.at[index - j->trail.base - 1];
+    const segment_t *s = segment_of(j, place.sequence);
     record_t record;
-    if (!record_get((bytes_t){bytes, have}, record_seed(place.sequence), &record) ||
-        record.kind != RECORD_ENTRY || record.index != index)
+    err_t err = read_record(s, place.offset, arena, &record, why);
+    if (err != ERR_OK) return err;
+    if (record.kind != RECORD_ENTRY || record.index != index)
         return corrupt_at(s, place.offset, "the record cannot be read back", why);
     *ret_entry = (journal_entry_t){record.index, record.term, record.entry_kind, record.body};
     return ERR_OK;
+}
+
+// Opens the file by its name, since the open one outlives its deletion.
+static err_t verify_header(journal_t *j, const segment_t *s, why_t *why) {
+    segment_t again;
+    err_t err = open_segment(j, strrchr(file_path(s->file), '/') + 1, &again, why);
+    if (err == ERR_OK) file_close(&again.file);
+    return err == ERR_NOT_FOUND ? corrupt_at(s, 0, "the file is missing", why) : err;
+}
+
+err_t journal_verify(journal_t *journal, journal_position_t *at, uint64_t bytes_max, arena_t *arena,
+                     why_t *why) {
+    journal_t *j = journal;
+    uint64_t first = j->segments.at[0].header.sequence;
+    if (at->sequence < first) *at = (journal_position_t){first, 0};
+    const segment_t *s = segment_of(j, at->sequence);
+    bool is_last = s == last_segment(j);
+    err_t err = at->offset ? ERR_OK : verify_header(j, s, why);
+    if (!at->offset) at->offset = RECORD_SEGMENT_HEADER_BYTES;
+    uint64_t end = is_last ? j->end : s->end, stop = at->offset + bytes_max;
+    while (err == ERR_OK && at->offset < end && at->offset < stop) {
+        record_t record;
+        err = read_record(s, at->offset, arena, &record, why);
+        if (err == ERR_OK) at->offset += record_bytes(record.body.len);
+    }
+    if (err == ERR_OK && at->offset >= end)
+        *at = (journal_position_t){is_last ? 0 : at->sequence + 1, 0};
+    return err;
 }
 
 err_t journal_read(journal_t *journal, raft_index_t first, uint64_t bytes_max, arena_t *arena,

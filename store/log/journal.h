@@ -77,6 +77,13 @@ err_t journal_reserve(journal_t *journal, bool *ret_made, why_t *why) MUST_USE;
 // checked. The arena's.
 err_t journal_read(journal_t *journal, raft_index_t first, uint64_t bytes_max, arena_t *arena,
                    journal_entry_t **ret_entries, size_t *ret_len, why_t *why) MUST_USE;
+// Reads about `bytes_max` of the segments back from *at on, and advances *at. It is all zeros before
+// the first call and after the last one. ERR_CORRUPT.
+typedef struct {
+    uint64_t sequence, offset;
+} journal_position_t;
+err_t journal_verify(journal_t *journal, journal_position_t *at, uint64_t bytes_max, arena_t *arena,
+                     why_t *why) MUST_USE;
 // Forget every entry and begin anew after `index`: a snapshot has all up to there. The hard state
 // stays. Durable on return; a crash leaves the log as it was or begun anew, ERR_DISK_FULL as it
 // was.

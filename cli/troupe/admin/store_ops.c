@@ -3,10 +3,12 @@
 #include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/lock.h"
+#include "cli/troupe/topology/store_damage.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
 #include "runtime/base/rng.h"
+#include "store/damage.h"
 #include "store/lineage.h"
 #include "troupe/store.pb-c.h"
 #include <glob.h>
@@ -91,7 +93,8 @@ err_t store_connect_to(const store_ops_t *o, const char *peer, client_t **ret_cl
     globfree(&found);
     if (err == ERR_OK) return ERR_OK;
     if (err == ERR_PERMISSION) return why_set(why, err, "%s", last.text);
-    if (data_record_check_stopped(&o->vars, why)) return ERR_UNAVAILABLE;
+    if (data_record_check_stopped(&o->vars, why) || store_is_damaged(&o->vars, why))
+        return ERR_UNAVAILABLE;
     arena_t arena = {0};
     const char *no_leader = streq(peer, "store") ? store_no_leader(o, &arena, NULL) : NULL;
     if (no_leader)
@@ -160,6 +163,32 @@ bool store_is_replaced(const topology_vars_t *vars, why_t *why) {
     why_t found;
     if (lineage_check_replaced(files_real(), dir, &found) != ERR_CONFLICT) return false;
     why_set(why, ERR_CONFLICT, "%s", found.text);
+    return true;
+}
+
+bool store_is_damaged(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *dir = arena_printf(&arena, "%s/store", vars->data);
+    damage_t damage;
+    if (!damage_read(dir, &damage)) return false;
+    last_start_t last;
+    bool is_alone = !last_start_load(&arena, vars->data, &last, NULL) &&
+                    last_start_voters(&arena, &last, dir) == 1 &&
+                    store_damage_count_machines(vars->config) <= 1;
+    char backup[PATH_MAX] = "";
+    (void)!readlink(arena_printf(&arena, "%s/last-backup", vars->data), backup, sizeof backup - 1);
+    if (is_alone)
+        why_set(why, ERR_CORRUPT,
+                "the store is damaged: %s. No other master has its data. Go back to a backup: "
+                "`sudo troupe restore %s%s`",
+                damage.reason, *backup ? backup : "FILE",
+                has_suffix(backup, ".age") ? " --identity KEY-FILE" : "");
+    else
+        why_set(why, ERR_CORRUPT,
+                "the store is damaged: %s. It is rebuilt while this master runs and a majority "
+                "serves without it. `sudo troupe up -d` starts it, and `sudo troupe status` then "
+                "shows what is missing",
+                damage.reason);
     return true;
 }
 

@@ -45,6 +45,8 @@ offline_anew_t store_anew(const store_ops_t *o, const char *dir);
 
 // Returns true, and the message in `why`, if a successor cluster has stopped this machine's member.
 bool store_is_replaced(const topology_vars_t *vars, why_t *why);
+// Returns true, with the reason and the next step, if DATA/store is marked as damaged.
+bool store_is_damaged(const topology_vars_t *vars, why_t *why);
 
 // The next steps after a recovery or a restore.
 #define STORE_NEW_CLUSTER                                                                   \

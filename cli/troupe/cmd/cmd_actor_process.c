@@ -1,6 +1,7 @@
 // One process of a topology, as the parent starts it: builds it, says "ready", waits for SIGTERM or
 // for the process to give up.
 #include "actors/machines/timeouts_file.h"
+#include "actors/store/repair_actor.h"
 #include "cli/troupe/supervisor/announcement.h"
 #include "cli/troupe/supervisor/former_master.h"
 #include "cli/troupe/supervisor/child_status.h"
@@ -10,6 +11,7 @@
 #include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/placement.h"
 #include "cli/troupe/topology/role.h"
+#include "cli/troupe/topology/store_damage.h"
 #include "cli/troupe/topology/topology_machines.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/process/trim.h"
@@ -133,6 +135,11 @@ static err_t spawn_companion(cell_t *cell, const role_t *role, const char *name,
 static err_t spawn_actor(cell_t *cell, const home_t *home, const char *name, why_t *why) {
     const role_t *role = role_find(home->actor->role);
     if (!role) return why_set(why, ERR_NOT_FOUND, "no role is called %s", home->actor->role);
+    const actor_def_t *def = role->def;
+    if (store_damage_is_repaired(cell->topology, home->actor)) {
+        if (!streq(role->role, repair_actor.role)) return ERR_OK;
+        def = &repair_actor;
+    }
     const void *args;
     err_t e = process_add_dispatcher(cell->p, home->dispatcher->name, why);
     if (e && e != ERR_EXISTS) return e;
@@ -142,7 +149,7 @@ static err_t spawn_actor(cell_t *cell, const home_t *home, const char *name, why
         policy.backoff_first_ms = policy.backoff_max_ms = SIMULATED_BOOT_MS;
     else if (!e)
         e = spawn_companion(cell, role, name, args, why);
-    if (!e) e = process_spawn(cell->p, home->dispatcher->name, role->def, name, args, &policy, why);
+    if (!e) e = process_spawn(cell->p, home->dispatcher->name, def, name, args, &policy, why);
     return e ? why_wrap(why, e, "%s/%s", role->role, name) : ERR_OK;
 }
 
@@ -361,6 +368,7 @@ static err_t run(const child_options_t *o, arena_t *arena, why_t *why) {
         machine_folder_close(&cell.folder);
         return e;
     }
+    bool had_repair = store_damage_has_repair(&topology);
     e = build(&cell, why);
     if (!e) {
         link_machines(&cell);
@@ -370,7 +378,9 @@ static err_t run(const child_options_t *o, arena_t *arena, why_t *why) {
         // At a power-off the containers end, too: no restart may be announced.
         if (!e && !unit_machine_is_stopping()) process_prepare_stop(cell.p, PREPARE_STOP_MS);
     } else {
-        child_status_send(CHILD_STATUS_FD, "failed", why->text);
+        // After damage that was found just now, the next start has the repair actor.
+        bool tries_again = !had_repair && store_damage_has_repair(&topology);
+        child_status_send(CHILD_STATUS_FD, tries_again ? "ending" : "failed", why->text);
     }
     announcement_done(&cell.announcement);
     former_master_done(&cell.former);

@@ -1,9 +1,9 @@
 // store: how the store fares, and what can be done to a member's data folder.
-#include "actors/machines/machine_files.h"
 #include "actors/store/disk_actor.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/admin/store_ops.h"
+#include "cli/troupe/topology/store_damage.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/clock.h"
 #include "store/lineage.h"
@@ -209,16 +209,6 @@ static err_t wait_until_back(const store_ops_t *o, const char *member, why_t *wh
     return ERR_OK;
 }
 
-static size_t count_member_files(arena_t *arena, const char *config) {
-    known_machine_t *files = NULL;
-    size_t len = 0, members = 0;
-    if (machine_files_read(arena, arena_printf(arena, "%s/machines", config), &files, &len, NULL))
-        return 0;
-    for (size_t i = 0; i < len; i++)
-        members += kind_has_word("master witness", or_empty(files[i].role));
-    return members;
-}
-
 // Without another voter nothing could bring the data back.
 static err_t refuse_only_voter(const store_ops_t *o, const char *named, arena_t *arena,
                                why_t *why) {
@@ -231,15 +221,15 @@ static err_t refuse_only_voter(const store_ops_t *o, const char *named, arena_t 
     if (err != ERR_OK) return err;
     size_t begun = last_start_voters(arena, &last, dir);
     // The first master began alone, and a lost folder cannot say which masters have joined since.
-    size_t listed = count_member_files(arena, last.vars.config ? last.vars.config : o->vars.config);
+    size_t listed = store_damage_count_machines(last.vars.config ? last.vars.config : o->vars.config);
     if (!found.log_is_read && begun <= 1 && listed) begun = listed;
     if (!voters || (!found.log_is_read && begun > voters)) voters = begun;
     if (voters != 1) return ERR_OK;
     return why_set(why, ERR_CONFLICT,
                    "%s is the only voting member of its store: no other member has its data. "
                    "`troupe store check` says whether the folder is damaged; to go back to a "
-                   "snapshot, move %s away and run `troupe snapshot restore FILE`",
-                   o->vars.node, dir);
+                   "backup or a snapshot: `troupe restore FILE`",
+                   o->vars.node);
 }
 
 static err_t rebuild(const store_ops_t *o, const char *dir, arena_t *arena, why_t *why) {

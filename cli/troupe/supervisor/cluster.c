@@ -15,6 +15,7 @@
 #include "cli/troupe/topology/lock.h"
 #include "cli/troupe/topology/placement.h"
 #include "cli/troupe/topology/role.h"
+#include "cli/troupe/topology/store_damage.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
@@ -146,6 +147,7 @@ static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
     if (!e) e = data_record_prepare(&topology, why);
     if (e) return e;
     protect_data(o->vars.data);
+    store_damage_forget(&topology);
     shutdown_forget(arena, &o->vars);
     mark_master(arena, &o->vars, role_is_in(&topology, "apiserver"));
     if (role_is_in(&topology, "kubelet")) protect_from_oom_killer();
@@ -166,6 +168,7 @@ static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
                                        .log = has_log_file(o) ? cluster_log(arena, o) : NULL,
                                        .status_fd = o->status_fd ? (int)o->status_fd : -1},
                    why);
+    if (e) (void)store_is_damaged(&o->vars, why);
     machine_watch_destroy(&watch);
     mark_master(arena, &o->vars, false);
     unlink(vars_pid_file(arena, &o->vars)); // still under its lock
@@ -212,6 +215,7 @@ static err_t await_service(status_reader_t *r, const cluster_options_t *o, int64
     const char *missing;
     if (await_serves(r, o, deadline_ms, arena, &open, &missing)) return ERR_OK;
     if (store_is_replaced(&o->vars, why)) return ERR_CONFLICT;
+    if (store_is_damaged(&o->vars, why)) return ERR_CORRUPT;
     if (!open)
         return why_set(why, ERR_UNAVAILABLE, "it ended; its log is %s", cluster_log(arena, o));
     if (!missing) missing = cluster_missing(arena, o);
@@ -232,7 +236,8 @@ static err_t await_ready(int fd, const cluster_options_t *o, arena_t *arena, why
     else if (!said)
         e = why_set(why, ERR_UNAVAILABLE, "it ended without a word; its log is %s", log);
     else if (!streq(r.word, "ready"))
-        e = why_set(why, ERR_UNAVAILABLE, "%s", r.sentence);
+        e = store_is_damaged(&o->vars, why) ? ERR_CORRUPT
+                                            : why_set(why, ERR_UNAVAILABLE, "%s", r.sentence);
     else
         e = await_service(&r, o, deadline_ms, arena, why);
     text_done(&r.heard);

@@ -102,19 +102,11 @@ static void add_store(arena_t *arena, record_stores_t *stores, record_store_t st
 
 static record_stores_t stores_of(arena_t *arena, const topology_t *t) {
     record_stores_t stores = {0};
-    for (size_t p = 0; p < t->processes_len; p++)
-        for (size_t d = 0; d < t->processes[p].dispatchers_len; d++) {
-            const topology_dispatcher_t *at = &t->processes[p].dispatchers[d];
-            for (const topology_actor_t *a = at->actors; a < at->actors + at->actors_len; a++) {
-                const void *found = NULL;
-                if (!streq(a->role, "store") ||
-                    role_args(role_find("store"), t, a, arena, &found, NULL))
-                    continue;
-                const store_args_t *args = found;
-                const char *dir = plain_path(arena, vars_absolute(arena, or_empty(args->data_dir)));
-                add_store(arena, &stores, (record_store_t){dir, args->join, args->members.len > 1});
-            }
-        }
+    for (const void **all = role_all_args("store", t, arena); *all; all++) {
+        const store_args_t *args = *all;
+        const char *dir = plain_path(arena, vars_absolute(arena, or_empty(args->data_dir)));
+        add_store(arena, &stores, (record_store_t){dir, args->join, args->members.len > 1});
+    }
     return stores;
 }
 

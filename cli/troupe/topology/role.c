@@ -1,5 +1,6 @@
 #include "cli/troupe/topology/role.h"
 #include "actors/kubelet/kubelet.h"
+#include "runtime/base/vec.h"
 #include "runtime/format/ip.h"
 #include <unistd.h>
 
@@ -141,4 +142,21 @@ err_t role_check_topology(const topology_t *t, why_t *why) {
         }
     arena_done(&arena);
     return e;
+}
+
+const void **role_all_args(const char *role, const topology_t *t, arena_t *arena) {
+    VEC(const void *) all = {0};
+    for (size_t p = 0; p < t->processes_len; p++)
+        for (size_t d = 0; d < t->processes[p].dispatchers_len; d++) {
+            const topology_dispatcher_t *at = &t->processes[p].dispatchers[d];
+            for (const topology_actor_t *a = at->actors; a < at->actors + at->actors_len; a++) {
+                const void *args = NULL;
+                if (streq(a->role, role) && !role_args(role_find(role), t, a, arena, &args, NULL))
+                    vec_push(&all, args);
+            }
+        }
+    vec_push(&all, NULL);
+    const void **list = arena_dup(arena, all.at, all.len * sizeof *all.at);
+    vec_done(&all);
+    return list;
 }

@@ -1,4 +1,5 @@
 #include "cli/troupe/view/cluster_status.h"
+#include "actors/store/repair_actor.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/print/table.h"
 #include "runtime/linux/host_check.h"
@@ -36,8 +37,22 @@ size_t status_may_fail(const Store__StatusReply *store) {
     return up > majority ? up - majority : 0;
 }
 
+static bool is_in_repair(const Store__StatusReply *reply) {
+    return streq(or_empty(reply->role), REPAIR_ROLE);
+}
+
+// `member` NULL: any.
+static bool is_damaged(const cluster_status_t *status, const char *member) {
+    for (size_t i = 0; i < status->links.others_len; i++) {
+        const Store__StatusReply *other = status->links.others[i];
+        if (is_in_repair(other) && (!member || streq(other->member, member))) return true;
+    }
+    return false;
+}
+
 static const char *state_of(status_page_t *page, const Store__PeerStatus *p) {
     const Store__StatusReply *store = page->status->store;
+    if (is_damaged(page->status, p->member)) return "damaged";
     if (leads(store, p)) return "leads";
     if (p->last_heard_ms < 0) return "missing";
     if (!is_up(store, p))
@@ -55,6 +70,7 @@ static bool has_machine(const cluster_status_t *s, const char *name) {
 }
 
 static void advise_member(status_page_t *page, const Store__PeerStatus *p) {
+    if (is_damaged(page->status, p->member)) return; // its alarm has the next step
     if (!is_up(page->status->store, p))
         text_addf(&page->next,
                   "%s does not answer. Start it there with `sudo troupe up -d`. If the machine is "
@@ -84,9 +100,11 @@ static void add_outsider(status_page_t *page) {
 
 static void add_members(status_page_t *page) {
     const Store__StatusReply *store = page->status->store;
+    if (is_in_repair(store)) return add_line(page, "store:", "damaged");
     if (is_empty(store->leader) && is_empty(store->no_leader)) return add_outsider(page);
     if (!is_empty(store->no_leader)) {
         add_line(page, "store:", store->no_leader);
+        if (is_damaged(page->status, NULL)) return;
         if (page->status->serving_master) {
             text_addf(&page->next,
                       "The cluster serves at %s, without this master. Do not recover here. If "
@@ -216,6 +234,14 @@ void cluster_status(const cluster_status_t *status, text_t *out) {
     add_members(&page);
     for (size_t i = 0; i < status->store->n_alarms; i++)
         text_addf(&page.next, "%s\n", status->store->alarms[i]);
+    for (size_t m = 0; m < status->links.others_len; m++) {
+        const Store__StatusReply *other = status->links.others[m];
+        for (size_t i = 0; i < other->n_alarms; i++)
+            if (is_in_repair(other))
+                text_addf(&page.next, "%s\n", other->alarms[i]);
+            else
+                text_addf(&page.next, "On %s: %s\n", other->member, other->alarms[i]);
+    }
     if (status->api_problem) {
         add_line(&page, "nodes:", arena_printf(&arena, "not known: %s", status->api_problem));
     } else {

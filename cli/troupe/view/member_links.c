@@ -1,4 +1,5 @@
 #include "cli/troupe/view/member_links.h"
+#include "actors/store/repair_actor.h"
 #include "runtime/base/text.h"
 
 enum { MEMBERS_MAX = 16 }; // above the store's limit
@@ -27,7 +28,7 @@ static member_graph_t graph_of(const Store__StatusReply *const *replies, size_t 
     }
     for (size_t r = 0; r < len; r++) {
         size_t from = index_of(leader, replies[r]->member);
-        if (from >= g.len) continue;
+        if (from >= g.len || streq(or_empty(replies[r]->role), REPAIR_ROLE)) continue;
         g.up |= 1u << from;
         for (size_t p = 0; p < replies[r]->n_peers; p++) {
             size_t to = index_of(leader, replies[r]->peers[p]->member);
@@ -71,7 +72,6 @@ member_links_t member_links_of(arena_t *arena, const Store__StatusReply *const *
 
 member_links_t member_links_ask(arena_t *arena, client_t *client, const char *to,
                                 const Store__StatusReply *leader) {
-    if (!is_empty(leader->no_leader)) return (member_links_t){0};
     const Store__StatusReply **replies =
         ARENA_ARRAY(arena, const Store__StatusReply *, leader->n_peers + 1);
     size_t len = 0;
@@ -85,5 +85,9 @@ member_links_t member_links_ask(arena_t *arena, client_t *client, const char *to
                        NULL))
             replies[len++] = reply;
     }
-    return member_links_of(arena, replies, len);
+    member_links_t links =
+        is_empty(leader->no_leader) ? member_links_of(arena, replies, len) : (member_links_t){0};
+    links.others = replies + 1;
+    links.others_len = len - 1;
+    return links;
 }

@@ -107,18 +107,23 @@ for i in $(seq 16); do
 done
 # What is written behind them tells damage from a torn tail, wherever a segment of the log ends.
 for i in $(seq 20); do echo "{apiVersion: v1, kind: ConfigMap, metadata: {name: small-$i}}" | ctl create -f - > /dev/null || not_ok "a small object is stored"; done
-# Its log is damaged while it is down: it refuses to serve, and one command on its machine makes it whole.
-power_cut "$lost"; rm -rf "${WORK:?}/$lost/run"/*
-for segment in "$WORK/$lost"/data/store/log/0*.seg; do printf 'damage' | dd of="$segment" bs=1 seek=600 conv=notrunc status=none; done
-host_power_on "$lost"; start "$lost" > "$WORK/$lost/start.log" 2>&1 &
-damage_is_told() { grep -qE '\.seg at [0-9]+' "$WORK/$lost/data/troupe.log" "$WORK/$lost/start.log"; }
-until_true 20 damage_is_told > /dev/null && ok "a damaged log is told with file and position" || { not_ok "a damaged log is told with file and position"; tail -n 20 "$WORK/$lost/data/troupe.log" | sed 's/^/#   /'; }
+# Its log is damaged while it is down: it rebuilds itself. The second time within a day it waits for one command.
+damage_log() {
+    power_cut "$lost"; rm -rf "${WORK:?}/$lost/run"/*
+    for segment in "$WORK/$lost"/data/store/log/0*.seg; do printf 'damage' | dd of="$segment" bs=1 seek=200 conv=notrunc status=none; done
+    host_power_on "$lost"; start "$lost" > "$WORK/$lost/start.log" 2>&1
+}
+lost_logs() { grep -qE "$1" "$WORK/$lost/data/troupe.log" "$WORK/$lost/start.log"; }
+kept_are() { [ "$(compgen -G "$WORK/$lost/data/store.before-*" | wc -l)" = "$1" ]; }
+damage_log
+check "a damaged log is told with file and position" until_true 20 lost_logs '\.seg at [0-9]+'
+check "the member rebuilds itself" until_true 60 lost_logs 'is a member again'
+damage_log
+check "but not twice a day" until_true 20 lost_logs 'second time within a day.*troupe store rebuild'
 rebuild() { troupe "$lost" store rebuild --run-dir "$WORK/$lost/run" --data "$WORK/$lost/data" --node "${NODE[$lost]}" "$@"; }
 check_text "a dry run rebuilds nothing" 'nothing was changed' "$(rebuild --dry-run 2>&1)"
-compgen -G "$WORK/$lost/data/store.before-*" > /dev/null && not_ok "… nothing at all" || ok "… nothing at all"
+check "… nothing at all" kept_are 1
 start_ms=$(now_ms)
-# Damaged, it did not stay up: it is started while the command waits for it.
-{ until compgen -G "$WORK/$lost/data/store.before-*" > /dev/null; do wait_s 0.05; done; start "$lost" > "$WORK/$lost/start.log" 2>&1; } & JOBS+=($!)
 check_text "one command rebuilds it from the others" 'has everything and votes' "$(rebuild --yes 2>&1)"
 note "after $(($(now_ms) - start_ms)) ms"
 check_text "all know it as a voter" "${NODE[$lost]} +voter" "$(member "$CTL_HOST" list)"

@@ -309,7 +309,7 @@ Test(rocks, damage_that_was_found_is_not_served_again)
     kv_destroy(&kv);
     cr_assert_eq(rocks_open(path, &kv, &why), ERR_CORRUPT);
     const char *table = strrchr(tables.gl_pathv[0], '/') + 1;
-    cr_assert(strstr(why.text, table) && strstr(why.text, "store rebuild"), "%s", why.text);
+    cr_assert(strstr(why.text, table) && strstr(why.text, "damage was found"), "%s", why.text);
     cr_assert_eq(rocks_open_read_only(path, &kv, &why), ERR_OK, "%s", why.text); // to look at
     kv_destroy(&kv);
     globfree(&tables);

@@ -426,6 +426,44 @@ Test(journal, the_loss_of_the_newest_segment_is_refused)
     ASSERT_NO_LEAKS();
 }
 
+static err_t verify_all(journal_t *j, size_t *ret_steps) {
+    journal_position_t at = {0};
+    arena_t arena = {0};
+    err_t err;
+    *ret_steps = 0;
+    do {
+        err = journal_verify(j, &at, 1500, &arena, NULL);
+        ++*ret_steps;
+    } while (!err && at.sequence);
+    arena_done(&arena);
+    return err;
+}
+
+Test(journal, a_verification_finds_damage_in_each_segment_while_the_log_is_open)
+{
+    static const char *const segments[] = {FIRST_SEGMENT, "/log/0000000000000002.seg",
+                                           "/log/0000000000000003.seg"};
+    files_t *files = files_fake_new(1);
+    journal_t *j = opened(files);
+    size_t steps;
+    append_large(j, 1, 4);
+    reopen(files, &j);
+    append_large(j, 5, 9);
+    cr_assert_eq(verify_all(j, &steps), ERR_OK);
+    cr_assert_eq(steps, 6);
+    for (size_t i = 0; i < LENGTH_OF(segments); i++)
+        for (uint64_t offset = 40; offset < 3600; offset += 700) {
+            cr_assert_eq(files_fake_flip_bit(files, segments[i], offset, NULL), ERR_OK);
+            cr_expect_eq(verify_all(j, &steps), ERR_CORRUPT, "%s at %d", segments[i], (int)offset);
+            cr_assert_eq(files_fake_flip_bit(files, segments[i], offset, NULL), ERR_OK);
+        }
+    cr_assert_eq(files_remove(files, segments[1], NULL), ERR_OK);
+    cr_expect_eq(verify_all(j, &steps), ERR_CORRUPT);
+    journal_close(&j);
+    files_fake_destroy(&files);
+    ASSERT_NO_LEAKS();
+}
+
 Test(journal, a_torn_last_record_is_reported_once)
 {
     files_t *files = files_fake_new(1);

@@ -1,0 +1,79 @@
+// verify - reads the whole database in the background, so that damage is found while other members
+// still have the data. RocksDB verifies the checksum of each block that it reads.
+//
+// A member with such damage stops only when the others are a majority without it. Until then it
+// serves what it can, so that a backup can be made.
+#include "actors/store/disk_actor.h"
+#include "actors/store/repair_actor.h"
+#include "actors/store/store_inner.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/base/log.h"
+#include "store/damage.h"
+#include "store/rocks.h"
+
+enum { ASK_MS = 1000 };
+
+void store_begin_verifying(actor_t *me) {
+    const store_t *s = actor_state(me);
+    if (!s->args->kv) actor_timer(me, TIMER_VERIFY, DISK_VERIFY_FIRST_MS);
+}
+
+void store_ask_who_serves(actor_t *me) {
+    actor_timer(me, TIMER_DAMAGE, ASK_MS);
+    actor_ask(me, "store", msg_new(actor_arena(me), &store__member_list__descriptor), ASK_MS,
+              TAG_DAMAGE);
+}
+
+void store_on_who_serves(actor_t *me, const Store__MemberReply *leader) {
+    const store_t *s = actor_state(me);
+    const repair_view_t view = {.member = s->args->member, .leader = leader};
+    if (repair_judge(&view) != REPAIR_NO_MAJORITY) store_die(me, ERR_CORRUPT, s->damage);
+}
+
+const char *store_damage_alarm(actor_t *me) {
+    const store_t *s = actor_state(me);
+    return arena_printf(actor_arena(me),
+                        "The store of %s is damaged: %s. It serves on while the others are no "
+                        "majority, and may not start again. Type now: `sudo troupe backup`. Then "
+                        "start the missing masters; if none is missing, restore that backup.",
+                        s->args->member, s->damage);
+}
+
+static void note_damage(actor_t *me, const char *why) {
+    store_t *s = actor_state(me);
+    if (s->damage) return;
+    s->damage = str_dup(why);
+    actor_gauge(me, "store_damaged", 1);
+    log_error(actor_address(me), "%s", store_damage_alarm(me));
+    store_ask_who_serves(me);
+}
+
+void store_on_disk_damaged(actor_t *me, const message_t *msg, const void *body) {
+    note_damage(me, or_empty(((const Raftpb__DiskDamaged *)body)->why));
+}
+
+// Each step has a view of its own, since a snapshot may replace the database between two steps.
+void store_verify_step(actor_t *me) {
+    store_t *s = actor_state(me);
+    if (!s->verified) {
+        rocks_uncache(s->kv);
+        damage_uncache(s->args->data_dir, "db");
+    }
+    kv_view_t *view = NULL;
+    kv_op_t *pairs = NULL;
+    size_t len = 0;
+    why_t why;
+    err_t err = kv_view_open(s->kv, &view, &why);
+    if (!err)
+        err = kv_view_read(view, s->verified ? blob_bytes(s->verified) : (bytes_t){0},
+                           DISK_VERIFY_STEP_BYTES, actor_arena(me), &pairs, &len, &why);
+    if (view) kv_view_close(&view);
+    blob_unref(&s->verified);
+    if (err == ERR_CORRUPT) note_damage(me, why.text);
+    if (err && err != ERR_CORRUPT)
+        log_error(actor_address(me), "cannot verify the database: %s", why.text);
+    if (err) len = 0;
+    if (len) s->verified = blob_from(pairs[len - 1].key.at, pairs[len - 1].key.len);
+    if (!len && !err) actor_count(me, "store_verifications_total", 1);
+    actor_timer(me, TIMER_VERIFY, len ? DISK_VERIFY_STEP_MS : DISK_VERIFY_PERIOD_MS);
+}

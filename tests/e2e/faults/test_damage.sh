@@ -1,0 +1,78 @@
+#!/usr/bin/env bash
+# Each form of a damaged store is found. It is repaired from a majority, or status has advice that works.
+# DAMAGE_QUICK=1 tries fewer forms.
+. "$(dirname "$0")/../lab.sh"
+lab_new
+for i in 1 2 3; do host_add "m$i" $((10 + i)); lab_kubelet "m$i"; lab_long_timeouts "m$i"; done
+images || exit 1
+export CTL_HOST=m1
+
+t() { troupe "$1" "${@:2}" --data "$WORK/$1/data" --run-dir "$WORK/$1/run" --config-dir "$WORK/$1/config" 2>&1; } # HOST VERB…
+says() { { t "${@:2}" || true; } | grep -E -- "$1"; } # REGEX HOST VERB…
+down() { troupe "$1" down --run-dir "$WORK/$1/run" > /dev/null; }
+fill() { # NAME: an object that takes most of a table
+    head -c 150000 /dev/urandom | base64 > "$WORK/value"
+    ctl create configmap "$1" --from-file=v="$WORK/value" > /dev/null
+}
+flip() { printf 'damage' | dd of="$1" bs=1 seek="$2" conv=notrunc status=none; } # FILE OFFSET
+damage() { # HOST FORM
+    local store=$WORK/$1/data/store table segment
+    table=$(find "$store/db" -name '*.sst' -printf '%s %p\n' | sort -n | sed -n '$s/^[0-9]* //p')
+    segment=$(printf '%s\n' "$store"/log/0*.seg | tail -n 1)
+    case $2 in
+    table-block) flip "$table" $(($(stat -c %s "$table") / 2)) ;;
+    table-short) truncate -s -100 "$table" ;;
+    table-missing) rm "$table" ;;
+    current-missing) rm "$store/db/CURRENT" ;;
+    current-empty) : > "$store/db/CURRENT" ;;
+    manifest-missing) rm "$store"/db/MANIFEST-* ;;
+    manifest-flipped) flip "$store/db/$(cat "$store/db/CURRENT")" 30 ;;
+    log-header) flip "$segment" 200 ;;
+    log-record) flip "$segment" 520 ;;
+    log-short) truncate -s 4000 "$segment" ;;
+    log-empty) : > "$segment" ;;
+    esac
+}
+FORMS=(table-short table-missing current-missing current-empty manifest-missing manifest-flipped log-header log-record log-short log-empty)
+[ -z "${DAMAGE_QUICK:-}" ] || FORMS=(current-missing log-short)
+
+# ---- the only master
+line=$(cluster m1 init | join_line)
+fill first && t m1 backup > /dev/null || exit 1
+down m1; cp -a "$WORK/m1/data/store" "$WORK/sound"
+for form in "${FORMS[@]}"; do
+    rm -r "$WORK/m1/data/store"; cp -a "$WORK/sound" "$WORK/m1/data/store"
+    damage m1 "$form" || not_ok "$form is made"
+    said=$(t m1 up -d)
+    check_text "$form: the start names the damage and the backup" 'the store is damaged: .*troupe restore /.*\.backup`' "$said"
+    check_text "$form: so does status" 'the store is damaged: .*troupe restore /' "$(t m1 status)"
+    down m1
+done
+check "that command works" t m1 restore "$(sed -n 's/.*troupe restore \(.*\)`.*/\1/p' <<< "$said")" --yes
+fill second; down m1; t m1 up -d > /dev/null
+damage m1 log-record
+check "damage is found while it runs" until_true 60 says 'The store of m1 is damaged: .*troupe backup' m1 status
+check "it serves on, and makes a backup" t m1 backup "$WORK/rescue.backup"
+check "which is restored" t m1 restore "$WORK/rescue.backup" --yes
+check "without a loss" ctl get configmap first second
+
+# ---- three masters
+# shellcheck disable=SC2086
+for h in m2 m3; do check "master $h joins" cluster "$h" join $line --master; done
+is_whole() { says '1 of 3 members may fail' m1 status && ! says 'damaged' m1 status; }
+is_repaired() { compgen -G "$WORK/$1/data/store.before-*/damaged" && [ ! -e "$WORK/$1/data/store/rejoin" ] && is_whole; }
+await 60 is_whole || exit 1
+fill third; down m3; damage m3 table-block; t m3 up -d > /dev/null
+check "a flipped byte on a follower is found and repaired" until_true 90 is_repaired m3
+check "it can lead" t m1 member transfer m3
+check "with all data" until_true 30 ctl get configmap first second third
+
+# ---- no majority
+rm -r "$WORK"/m1/data/store.before-*
+down m3; down m1; damage m1 log-short; t m1 up -d > /dev/null
+for h in m1 m2; do
+    check "status on $h names the damage" until_true 60 says 'The store of m1 is damaged: .*too short.*start the other masters' "$h" status
+done
+check "one sound master of three rebuilds nothing" test -e "$WORK/m1/data/store/damaged"
+t m3 up -d > /dev/null
+check "with a majority the first master is repaired" until_true 90 is_repaired m1
