@@ -205,6 +205,12 @@ err_t store_confirm(const store_ops_t *o, const char *what, why_t *why) {
     return why_set(why, ERR_CANCELLED, "nothing was changed");
 }
 
+err_t store_result(const store_ops_t *o, err_t err, const why_t *why) {
+    if (!o->dry_run || err != ERR_CANCELLED) return err;
+    puts(why->text);
+    return ERR_OK;
+}
+
 static bool progress_shown;
 
 static void show(void *arg, const char *what, uint64_t done, uint64_t of) {

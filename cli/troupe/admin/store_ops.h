@@ -56,6 +56,9 @@ bool store_is_damaged(const topology_vars_t *vars, why_t *why);
 // ---- talking with people ------------------------------------------------------------------------
 // Prints what will happen and asks; a dry run ends here. ERR_CANCELLED: nothing is to be done.
 err_t store_confirm(const store_ops_t *o, const char *what, why_t *why) MUST_USE;
+// Returns the result of a verb that has ended with `err`. A dry run that has reached
+// store_confirm is a success.
+err_t store_result(const store_ops_t *o, err_t err, const why_t *why) MUST_USE;
 extern const progress_t store_progress; // one line on a terminal; nothing elsewhere
 void store_progress_end(void);
 // Members as the leader knows them.

@@ -93,5 +93,5 @@ err_t cmd_recover(int argc, char **argv, why_t *why) {
                         store_offline_options);
     CLEANUP(arena_done) arena_t arena = {0};
     err = admin_vars_complete(&arena, &o.vars, why);
-    return err ? err : recover(&o, &arena, why);
+    return err ? err : store_result(&o, recover(&o, &arena, why), why);
 }

@@ -238,5 +238,5 @@ err_t cmd_restore(int argc, char **argv, why_t *why) {
     if (err) return err;
     job.successor = successor_load(&arena, job.ops, job.content.header.made_ms);
     err = check_machine(&job, typed_node, why);
-    return err ? err : restore(&job, why);
+    return err ? err : store_result(job.ops, restore(&job, why), why);
 }

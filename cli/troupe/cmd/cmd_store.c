@@ -295,7 +295,7 @@ err_t cmd_store(int argc, char **argv, why_t *why) {
             options);
     arena_t arena = {0};
     err = store_vars_complete(&arena, &o.vars, why);
-    if (err == ERR_OK) err = run(&o, words, len, &arena, why);
+    if (err == ERR_OK) err = store_result(&o, run(&o, words, len, &arena, why), why);
     arena_done(&arena);
     return err;
 }

@@ -10,6 +10,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/format/json_writer.h"
 #include "runtime/linux/neighbours.h"
+#include "runtime/linux/own_address.h"
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -66,17 +67,25 @@ err_t successor_prepare(const successor_t *s, int *ret_lock, why_t *why) {
     return err ? err : write_unfinished(s, why);
 }
 
-// A machine in another subnet cannot hold the API's address, which admin.conf names.
-static err_t leave_api_address(client_t *client, const successor_t *s, why_t *why) {
-    const topology_vars_t *vars = &s->ops->vars;
+// admin.conf may name an address that the API had after the backup, or one that a machine in
+// another subnet cannot hold. A name or an address outside of the subnet is the user's choice,
+// and stays.
+static err_t follow_api_address(client_t *client, const successor_t *s, why_t *why) {
+    topology_vars_t vars = s->ops->vars;
     api_address_t address;
     err_t err = api_address_get(client, s->arena, &address, why);
-    if (err || !address.is_virtual || neighbours_device_for(s->arena, vars->node_ip, address.host))
-        return err;
-    printf("The API's address %s is not in this machine's subnet. Give it another one with `troupe "
-           "api-address ADDRESS`, or type `troupe api-address --remove`.\n",
-           address.host);
-    return own_kubeconfig_follow(s->arena, vars, address.host, why);
+    if (err || (*address.host && !address.is_virtual)) return err;
+    if (*address.host && neighbours_device_for(s->arena, vars.node_ip, address.host))
+        vars.node_ip = address.host;
+    else if (*address.host)
+        printf("The API's address %s is not in this machine's subnet. Give it another one with "
+               "`troupe api-address ADDRESS`, or type `troupe api-address --remove`.\n",
+               address.host);
+    const char *named = own_kubeconfig_host(s->arena, &vars);
+    bool is_lost = streq(named, address.host) ||
+                   (neighbours_device_for(s->arena, s->ops->vars.node_ip, named) &&
+                    !own_address_is_local(named));
+    return is_lost ? own_kubeconfig_follow(s->arena, &vars, named, why) : ERR_OK;
 }
 
 typedef struct {
@@ -136,7 +145,7 @@ static err_t make_join_line(const successor_t *s, const successor_machines_t *kn
     if (!err)
         err = token_add_master(client, s->arena, self->name, self->address, self->public_key, why);
     if (!err) err = token_create(client, s->arena, vars, self->address, &token, ret_line, why);
-    if (!err) err = leave_api_address(client, s, why);
+    if (!err) err = follow_api_address(client, s, why);
     client_destroy(&client);
     return err;
 }

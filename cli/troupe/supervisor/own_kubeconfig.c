@@ -79,6 +79,12 @@ static const char *read_admin(arena_t *arena, const topology_vars_t *vars) {
     return arena_strdup(arena, text);
 }
 
+const char *own_kubeconfig_host(arena_t *arena, const topology_vars_t *vars) {
+    url_t url;
+    const char *server = kubeconfig_value(arena, read_admin(arena, vars), "server");
+    return url_parse(arena, server, &url, NULL) ? "" : url.host;
+}
+
 err_t own_kubeconfig_follow(arena_t *arena, const topology_vars_t *vars, const char *old_ip,
                             why_t *why) {
     const char *text = read_admin(arena, vars), *server = kubeconfig_value(arena, text, "server");

@@ -11,6 +11,8 @@ err_t own_kubeconfig_write(arena_t *arena, const topology_t *topology, why_t *wh
 // Writes CONFIG/admin.conf anew, for the API at `host`.
 err_t own_kubeconfig_admin(arena_t *arena, const topology_vars_t *vars, const char *host,
                            why_t *why) MUST_USE;
+// Returns the host of the server in that file; "": it has none.
+const char *own_kubeconfig_host(arena_t *arena, const topology_vars_t *vars);
 // These two change single values in that file, and keep what its
 // user has added. A missing file is no error.
 // Replaces `old_ip` as the server's address by vars->node_ip. NULL stands for any address.

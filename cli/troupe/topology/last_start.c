@@ -35,6 +35,11 @@ err_t last_start_load(arena_t *arena, const char *data, last_start_t *ret, why_t
     err_t e = config_load_file(file, &text, &len, why);
     if (e) return e == ERR_NOT_FOUND ? ERR_OK : e;
     e = config_read(arena, file, text, len, "LastStart", fields, ret, why);
+    if (e)
+        why_wrap(why, e,
+                 "the record of the last start is damaged. Type `sudo rm %s`, then `sudo troupe up "
+                 "-d` with the options of the first start",
+                 file);
     ret->vars.node_ip_is_detected = !e && was_detected(arena, text, ret->vars.node_ip);
     ret->lacks_origin = !strstr(text, GIVEN) && !strstr(text, DETECTED);
     return e;

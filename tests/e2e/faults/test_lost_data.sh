@@ -37,7 +37,10 @@ objects 30081 bad '[{}]'
 on w1 kill -9 "$(on w1 pgrep -nx httpd)"
 restarted() { [ "$(ctl get pods -o 'jsonpath={.items[*].status.containerStatuses[0].restartCount}' | tr -d ' 0')" = 1 ]; }
 await 60 restarted && await 60 serves 30081 bad && await 60 db_is open || exit 1
+t m1 api-address "$NET.100" > /dev/null
+check "a dry run of a restore succeeds" t m1 restore "$backup" --dry-run
 check "a backup is restored" restore
+check_text "admin.conf does not name the API's later address" "server: .*https://$IP:6443" "$(cat "$WORK/m1/config/admin.conf")"
 check "the worker has its node port and its file again" until_true 60 serves 30080 good
 check "and its policy" until_true 60 db_is closed
 check "a pod's status shows the restart that came after the backup" until_true 60 restarted
@@ -77,6 +80,9 @@ for h in m1 w1; do
 done
 rm -r "$DATA"/{store*,pki,last-start.yaml,in-use}
 check "a master that has lost all its data restores its own backup" restore
+: > "$WORK/w1/data/last-start.yaml"
+check_text "an empty record of the last start names its cure" 'sudo rm /.*/last-start.yaml., then .sudo troupe up -d' "$(t w1 up -d)"
+rm "$WORK/w1/data/last-start.yaml"
 check "the worker starts" t w1 up -d
 check "and serves the cluster" until_true 60 db_is closed
 
