@@ -22,7 +22,7 @@ err_t keyring_parse(arena_t *arena, bytes_t packed, Keys__Keyring **ret_ring, wh
     if (msg_unpack(arena, &keys__keyring__descriptor, packed, &ring, NULL) ||
         !keyring_find(ring, KEYS__PURPOSE__CA, KEYS__STAGE__ACTIVE) ||
         !keyring_find(ring, KEYS__PURPOSE__ACCOUNTS, KEYS__STAGE__ACTIVE))
-        return why_set(why, ERR_CORRUPT, "is damaged; copy it from another master or a backup");
+        return why_set(why, ERR_CORRUPT, "the keyring is damaged");
     *ret_ring = ring;
     return ERR_OK;
 }
@@ -34,7 +34,12 @@ err_t keyring_read(arena_t *arena, const char *dir, Keys__Keyring **ret_ring, wh
     err_t err = fs_read(path, FILE_MAX_BYTES, &text, why);
     if (err) return err == ERR_NOT_FOUND ? ERR_OK : err;
     err = keyring_parse(arena, (bytes_t){(const uint8_t *)text.at, text.len}, ret_ring, why);
-    return err ? why_wrap(why, err, "%s", path) : ERR_OK;
+    if (!err) return ERR_OK;
+    return why_set(why, err,
+                   "%s is damaged. Type `sudo rm %s`, and start again; other masters then send "
+                   "theirs. On the only master, if %s/secrets.keys exists, first name it as "
+                   "`encryptionKeys` in apiserver.yaml",
+                   path, path, dir);
 }
 
 static err_t read_text(arena_t *arena, const char *dir, const char *name, const char **ret_text,

@@ -128,10 +128,45 @@ static err_t rotate(rotation_t *r, const char *name, why_t *why) {
     return err;
 }
 
+// With --all --force, a machine that is off keeps its key.
+static bool skip_if_off(rotation_t *r, arena_t *arena, const char *name) {
+    if (!r->forces) return false;
+    const rotation_report_t own = query(r, arena, name, name, false);
+    if (own.keys || own.is_old) return false;
+    printf("%s is not reachable, and keeps its key. If it cannot connect when it returns, type "
+           "`troupe join` on it again. Then: sudo troupe rotate machine %s\n",
+           name, name);
+    return true;
+}
+
+// The file of a client has the keys of the masters. troupectl renews it when it connects.
+static void warn_clients(arena_t *arena, const admin_list_t *before, const admin_list_t *now) {
+    text_t names = {.arena = arena};
+    size_t masters = 0, kept = 0;
+    for (size_t i = 0; i < before->len; i++) {
+        const Machines__Machine *was = (const Machines__Machine *)before->at[i];
+        const ProtobufCMessage *is = NULL;
+        if (streq(machine_role(was), MACHINE_ROLE_CLIENT))
+            text_addf(&names, "%s%s", names.len ? ", " : "", name_of(&was->base));
+        if (!streq(machine_role(was), MACHINE_ROLE_MASTER) ||
+            find(now, name_of(&was->base), &is, NULL) || !is)
+            continue;
+        masters++;
+        kept += streq(was->spec->publickey, ((const Machines__Machine *)is)->spec->publickey);
+    }
+    if (!names.len || kept == masters) return;
+    printf("The files of `troupe user` have old keys of masters: %s. %s `troupectl delete machine "
+           "NAME`, then `sudo troupe user NAME`.\n",
+           text_str(&names),
+           kept ? "A file renews itself when it is used while one of its masters has the old key. "
+                  "Otherwise:"
+                : "They work no more. Make each again:");
+}
+
 err_t rotation_of_machines(rotation_t *r, const char *const *names, size_t len, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const ProtobufCMessage *machine;
-    admin_list_t all;
+    admin_list_t all = {0};
     err_t err = admin_list(r->client, &arena, &machine_kind, NULL, "", &all, why);
     if (!err && !all.len)
         return why_set(why, ERR_NOT_FOUND,
@@ -140,7 +175,11 @@ err_t rotation_of_machines(rotation_t *r, const char *const *names, size_t len, 
     for (size_t i = 0; !err && i < len; i++) err = find(&all, names[i], &machine, why);
     for (size_t i = 0; !err && i < len; i++) err = rotate(r, names[i], why);
     for (size_t i = 0; !err && r->is_for_all && i < all.len; i++)
-        if (runs_troupe(all.at[i])) err = rotate(r, name_of(all.at[i]), why);
+        if (runs_troupe(all.at[i]) && !skip_if_off(r, &arena, name_of(all.at[i])))
+            err = rotate(r, name_of(all.at[i]), why);
+    admin_list_t now;
+    if (!admin_list(r->client, &arena, &machine_kind, NULL, "", &now, NULL))
+        warn_clients(&arena, &all, &now);
     if (!err) puts("Earlier backups have the old keys. Make a new one: sudo troupe backup");
     return err;
 }

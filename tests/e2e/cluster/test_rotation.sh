@@ -58,9 +58,11 @@ check_text "and reads them" swordfish "$(password m3)"
 down m3
 check_text "no step is taken without a master" 'master m3 is not reachable.*type this command again' "$(t m1 rotate secrets --timeout 1)"
 mv "$WORK/m3/data/pki/keyring" "$WORK/keyring"; head -c 100 "$WORK/keyring" > "$WORK/m3/data/pki/keyring"
-check_text "a damaged keyring is named" 'keyring: is damaged; copy it from another master' "$(t m3 up -d)"
-down m3; mv "$WORK/keyring" "$WORK/m3/data/pki/keyring"
+check_text "a damaged keyring is named" 'keyring is damaged. Type .sudo rm /.*/pki/keyring`' "$(t m3 up -d)"
+down m3; rm "$WORK/m3/data/pki/keyring"
 t m3 up -d > /dev/null
+check "without it the master gets that of the others" until_true 60 cmp "$WORK/keyring" "$WORK/m3/data/pki/keyring"
+await 60 password m3
 check_text "they are decrypted again" 'plain text' "$(rotate m3 secrets --off)"
 check_text "so the store has a plain copy" '^1$' "$(plain_copies)"
 check "and get another key" rotate m1 secrets
@@ -103,9 +105,14 @@ check "the CA is rotated a second time" rotate m1 ca
 # ---- keys of machines
 before=$(for h in "${HOSTS[@]}"; do key_of "$h"; echo; done)
 cp -a "$WORK/w1/config" "$WORK/stolen"
-check_text "all machines get new keys" '^4$' "$(rotate m2 machine --all | grep -c 'has a new key')"
+t m1 user anna > /dev/null
+said=$(rotate m2 machine --all)
+check_text "all machines get new keys" '^4$' "$(grep -c 'has a new key' <<< "$said")"
+check_text "the users whose files work no more are named" 'old keys of masters: anna. They work no more' "$said"
+ctl delete machine anna > /dev/null
 check_empty "the cluster has none of the old ones" sh -c '! echo "$1" | grep -F -- "$2"' - "$(for h in "${HOSTS[@]}"; do key_of "$h"; done)" "$before"
 check "the worker answers" until_true 30 in_pod token
+check_text "its upgrade --check asks the masters" 'This worker may be restarted now' "$(t w1 upgrade --check)"
 check "the masters are linked" until_true 30 voters_are 3
 down w1
 check_text "a master waits for a worker" 'machine w1 is not reachable.*--force' "$(t m1 rotate machine m3 --timeout 1)"
@@ -122,9 +129,13 @@ check "no container was restarted" test "$running" = "$(container)"
 
 # ---- restores
 t m1 backup "$WORK/last.backup" > /dev/null
-keys=$(cat "$WORK/m1/data/pki/ca.crt"; key_of m1; key_of w1)
 check_text "a restore finds the other masters, although their CA is new" 'still runs' "$(t m1 restore "$WORK/first.backup" --yes)"
-for h in m2 m3; do down $h; done
+down m3
+said=$(rotate m1 machine --all --force)
+check_text "--all --force leaves out a master that is off" '^m3 is not reachable, and keeps its key' "$said"
+check_text "and rotates the others" '^3$' "$(grep -c 'has a new key' <<< "$said")"
+keys=$(cat "$WORK/m1/data/pki/ca.crt"; key_of m1; key_of w1)
+down m2
 read -ra line <<< "$(t m1 restore "$WORK/first.backup" --yes | join_line)"
 check "a backup from before all rotations is restored, and the new keys stay" test "$keys" = "$(cat "$WORK/m1/data/pki/ca.crt"; key_of m1; key_of w1)"
 check "the worker takes the printed line" cluster w1 join "${line[@]}"
