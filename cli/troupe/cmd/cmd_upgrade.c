@@ -1,11 +1,14 @@
 // cmd_upgrade - says what a restart of this machine with this program would do. It changes nothing.
+#include "actors/machines/machine_files.h"
 #include "cli/troupe/admin/admin_api.h"
+#include "cli/troupe/admin/token_ops.h"
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/role.h"
 #include "cli/troupe/view/status_query.h"
 #include "runtime/base/version.h"
+#include "runtime/net/https_client.h"
 
 typedef struct {
     store_ops_t ops;
@@ -36,6 +39,41 @@ static err_t check_member(const store_ops_t *o, arena_t *arena, why_t *why) {
     return ERR_OK;
 }
 
+// Returns the version of the master at `address`; NULL: it does not answer. A worker has no CA, and
+// needs none for this advice.
+static const char *ask_version(arena_t *arena, const char *address) {
+    enum { TIMEOUT_MS = 3000 };
+    const https_client_t client = {.address = token_address(arena, address),
+                                   .timeout_ms = TIMEOUT_MS};
+    https_answer_t answer;
+    if (https_call(&client, "/version", NULL, &answer, NULL)) return NULL;
+    const char *found = strstr(text_str(&answer.body), "+troupe."), *version = NULL;
+    if (found) found += strlen("+troupe.");
+    if (found) version = arena_strndup(arena, found, strspn(found, "0123456789."));
+    https_answer_done(&answer);
+    return version;
+}
+
+static err_t check_worker(const topology_t *t, arena_t *arena, why_t *why) {
+    known_machine_t *files = NULL;
+    size_t len = 0;
+    bool knows_all = t->machines && !machine_files_read(arena, t->machines, &files, &len, NULL);
+    for (size_t i = 0; i < len; i++) {
+        if (!streq(or_empty(files[i].role), "master")) continue;
+        const char *version = ask_version(arena, files[i].address);
+        knows_all &= version != NULL;
+        if (!version) printf("The master %s does not report its version.\n", files[i].name);
+        if (version && strverscmp(version, TROUPE_VERSION) < 0)
+            return why_set(why, ERR_UNAVAILABLE,
+                           "do not restart this machine now: upgrade the master %s first, which "
+                           "runs %s",
+                           files[i].name, version);
+    }
+    printf("This worker may be restarted %s. Its containers go on.\n",
+           knows_all ? "now" : "after all masters are upgraded");
+    return ERR_OK;
+}
+
 static err_t check(const store_ops_t *o, arena_t *arena, why_t *why) {
     last_start_t last;
     topology_t topology;
@@ -51,9 +89,8 @@ static err_t check(const store_ops_t *o, arena_t *arena, why_t *why) {
                        (int)found.errors.len - 1, found.errors.at);
     printf("It accepts the configuration%s\n%s", found.warnings.len ? ", with warnings:" : ".",
            text_str(&found.warnings));
-    if (role_is_in(&topology, "store")) return check_member(o, arena, why);
-    puts("This worker may be restarted after all masters are upgraded. Its containers go on.");
-    return ERR_OK;
+    return role_is_in(&topology, "store") ? check_member(o, arena, why)
+                                          : check_worker(&topology, arena, why);
 }
 
 err_t cmd_upgrade(int argc, char **argv, why_t *why) {

@@ -190,6 +190,17 @@ static void add_faults(status_page_t *page) {
                           "chaos clear` ends them.\n");
 }
 
+// Returns the name of a master whose API server runs but serves nothing, or NULL. So does one that
+// lacks a key of Secrets.
+static const char *idle_api_server(const cluster_status_t *status) {
+    for (size_t i = 0; status->actors && i < status->actors->n_actors; i++) {
+        const Actor__ActorInfo *a = status->actors->actors[i];
+        if (has_prefix(a->address, "apiserver/") && streq(a->state, "running"))
+            return strchr(a->address, '/') + 1;
+    }
+    return NULL;
+}
+
 // ---- upgrades -----------------------------------------------------------------------------------
 const char *status_why_not_stop(arena_t *arena, const cluster_status_t *status) {
     const Store__StatusReply *store = status->store;
@@ -200,6 +211,8 @@ const char *status_why_not_stop(arena_t *arena, const cluster_status_t *status) 
         if (!votes(p) || p->lag >= STATUS_BEHIND_ENTRIES)
             return arena_printf(arena, "%s is still catching up", p->member);
     }
+    const char *idle = idle_api_server(status);
+    if (idle) return arena_printf(arena, "the API server of %s does not serve", idle);
     return is_empty(status->links.missing) ? NULL : "links between the masters are missing";
 }
 
@@ -248,6 +261,10 @@ void cluster_status(const cluster_status_t *status, text_t *out) {
         add_nodes(&page);
         add_faults(&page);
         add_versions(&page);
+        if (idle_api_server(status))
+            text_addf(&page.next,
+                      "The API server of %s does not serve. If that lasts, its log says why.\n",
+                      idle_api_server(status));
     }
     if (status->timeouts) add_line(&page, "timing:", status->timeouts);
     if (status->backup) add_line(&page, "backup:", status->backup);

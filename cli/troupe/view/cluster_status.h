@@ -17,8 +17,9 @@ typedef struct {
     const ProtobufCMessage *const *machines; // Machines__Machine; none where keys are made by hand
     size_t machines_len;
     const Actor__Faults *faults;
-    const char *api_problem;       // why nodes and faults are not known; NULL: they are
-    member_links_t links;          // between all members
+    const Actor__ActorInfos *actors; // NULL: not known
+    const char *api_problem;         // why nodes and faults are not known; NULL: they are
+    member_links_t links;            // between all members
     const char *serving_master;    // another one that has a leader while this one has none; or NULL
     const char *timeouts;          // the cluster's setting in words; NULL: it has none
     const char *backup;            // this master's last backup in words; NULL: it makes none

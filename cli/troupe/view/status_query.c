@@ -68,6 +68,11 @@ static void ask_about_nodes(const store_ops_t *o, arena_t *arena, cluster_status
     if (!err) err = admin_list(client, arena, &machine_kind, NULL, "", &machines, &why);
     if (!err)
         err = admin_ask(client, arena, &faults.base, &actor__faults__descriptor, &reply, &why);
+    Actor__ListActors list = ACTOR__LIST_ACTORS__INIT;
+    void *actors = NULL;
+    if (!err && status->store->n_peers > 1 &&
+        !admin_ask(client, arena, &list.base, &actor__actor_infos__descriptor, &actors, NULL))
+        status->actors = actors;
     const char *timeouts;
     if (!err && machines.len && !timeouts_get(client, arena, &timeouts, NULL))
         status->timeouts = timeouts_describe(arena, timeouts);

@@ -33,6 +33,7 @@ export CTL_HOST=m1
 read -ra line < <(cluster m1 init | join_line)
 for h in m2 m3; do check "$h joins as a master" cluster $h join "${line[@]}" --master; done
 for h in "${WORKERS[@]}"; do check "$h joins" cluster "$h" join "${line[@]}"; done
+check_text "no worker may be upgraded before the masters" 'upgrade the master m. first' "$(new_t w1 upgrade --check 2>&1)"
 ctl create -f - > /dev/null << 'Y'
 {kind: Deployment, apiVersion: apps/v1, metadata: {name: web}, spec: {replicas: 2, selector: {matchLabels: {app: web}},
  strategy: {rollingUpdate: {maxSurge: 100%, maxUnavailable: 0}},

@@ -179,3 +179,22 @@ Test(cluster_status, versions_that_differ_are_listed_with_the_next_step)
     }
     ASSERT_NO_LEAKS();
 }
+
+Test(cluster_status, an_api_server_that_serves_nothing_is_named_and_holds_an_upgrade_back)
+{
+    Actor__ActorInfo server = {.address = "apiserver/m2", .state = "ready"};
+    const Actor__ActorInfos actors = {.n_actors = 1, .actors = &(Actor__ActorInfo *){&server}};
+    arena_t arena = {0};
+    status_scene_t s;
+    scene_open(&s);
+    s.status.actors = &actors;
+    cr_expect_null(status_why_not_stop(&arena, &s.status));
+    server.state = "running";
+    cr_expect_str_eq(or_empty(status_why_not_stop(&arena, &s.status)),
+                     "the API server of m2 does not serve");
+    cluster_status(&s.status, &s.out);
+    cr_expect(strstr(s.out.at, "The API server of m2 does not serve."), "%s", s.out.at);
+    text_done(&s.out);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
