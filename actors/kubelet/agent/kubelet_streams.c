@@ -201,7 +201,7 @@ void kubelet_on_logs(actor_t *me, const message_t *msg, const void *body) {
 
 // The writer opens the new file a moment after the old one moved. True: it is open.
 static bool follow_moved(actor_t *me, stream_t *s) {
-    int file = open(s->path, O_RDONLY | O_CLOEXEC);
+    int file = logs_open(s->path, O_RDONLY);
     if (file < 0) {
         actor_timer(me, stream_tag(s, STEP_POLL), FOLLOW_POLL_MS);
         return false;
@@ -250,7 +250,7 @@ static void pump_log(actor_t *me, stream_t *s) {
 }
 
 static void open_log(actor_t *me, stream_t *s) {
-    s->file = open(s->path, O_RDONLY | O_CLOEXEC);
+    s->file = logs_open(s->path, O_RDONLY);
     if (s->file < 0) {
         // A container that is created but has not run yet has no file.
         stream_end(me, s, s->ended ? ERR_OK : ERR_NOT_FOUND,

@@ -3,7 +3,7 @@
 #include "actors/kubelet/host/mounts.h"
 #include "actors/kubelet/host/payload.h"
 #include "actors/kubelet/host/sized_volume.h"
-#include "actors/kubelet/host/subpath_links.h"
+#include "actors/kubelet/host/subpath.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include <dirent.h>
@@ -82,71 +82,6 @@ static err_t require_path(const Node__HostStep *s, why_t *why) {
     return fits ? ERR_OK
                 : why_set(why, ERR_NOT_FOUND, "hostPath type check failed: %s is not a %.*s",
                           s->path, shown, type);
-}
-
-// A container may put symbolic links into its own volume: the way to a sub-path must not follow
-// them, or it would lead anywhere on the host. The descriptor stays what was checked, whatever the
-// containers do to the way meanwhile.
-static err_t open_subpath(const Node__HostStep *s, int *ret_fd, why_t *why) {
-    char *rest CLEANUP(free_charp) = subpath_resolve_links(s->path, s->below);
-    int dir CLEANUP(close_fdp) = open(s->path, O_PATH | O_DIRECTORY | O_CLOEXEC);
-    struct stat volume;
-    if (dir < 0 || fstat(dir, &volume)) return why_errno(why, errno, "%s", s->path);
-    char *at = rest;
-    while (at && *at) {
-        char *slash = strchr(at, '/');
-        if (slash) *slash++ = 0;
-        if (streq(at, ".."))
-            return why_set(why, ERR_INVALID, "subPath \"%s\" must not leave its volume", s->below);
-        bool is_step = *at && !streq(at, ".");
-        int next = is_step ? openat(dir, at, O_PATH | O_NOFOLLOW | O_CLOEXEC) : -1;
-        // A container that may write to the volume may write to its sub-paths.
-        if (is_step && next < 0 && errno == ENOENT && mkdirat(dir, at, 0755) == 0 &&
-            fchmodat(dir, at, volume.st_mode & 07777, 0) == 0)
-            next = openat(dir, at, O_PATH | O_NOFOLLOW | O_CLOEXEC);
-        struct stat st;
-        if (is_step && (next < 0 || fstat(next, &st) || S_ISLNK(st.st_mode))) {
-            if (next >= 0) close(next);
-            return why_set(why, ERR_INVALID, "subPath \"%s\" cannot be followed at \"%s\"",
-                           s->below, at);
-        }
-        if (is_step) {
-            close(dir);
-            dir = next;
-        }
-        at = slash;
-    }
-    *ret_fd = dir;
-    dir = -1;
-    return ERR_OK;
-}
-
-static err_t make_mount_point(const char *path, bool is_folder, why_t *why) {
-    char *parent CLEANUP(free_charp) = str_dup(path);
-    *strrchr(parent, '/') = 0;
-    err_t err = fs_make_dirs(parent, 0750, why);
-    if (err) return err;
-    // Of an earlier container; the sub-path may have been a file then.
-    while (umount2(path, MNT_DETACH | UMOUNT_NOFOLLOW) == 0) {}
-    (void)remove(path);
-    if (is_folder) return mkdir(path, 0750) ? why_errno(why, errno, "%s", path) : ERR_OK;
-    int fd CLEANUP(close_fdp) = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0640);
-    return fd < 0 ? why_errno(why, errno, "%s", path) : ERR_OK;
-}
-
-static err_t mount_subpath(void *arg, why_t *why) {
-    const Node__HostStep *s = arg;
-    int fd CLEANUP(close_fdp) = -1;
-    struct stat st;
-    char found[64];
-    err_t err = open_subpath(s, &fd, why);
-    if (err || is_empty(s->mount_at)) return err;
-    if (fstat(fd, &st)) return why_errno(why, errno, "subPath \"%s\"", s->below);
-    err = make_mount_point(s->mount_at, S_ISDIR(st.st_mode), why);
-    snprintf(found, sizeof found, "/proc/self/fd/%d", fd);
-    if (!err && mount(found, s->mount_at, NULL, MS_BIND, NULL))
-        err = why_errno(why, errno, "mount subPath \"%s\"", s->below);
-    return err;
 }
 
 // ---- cgroups ----------------------------------------------------------------------------------
@@ -286,9 +221,7 @@ err_t host_prepare(const Node__HostPrepare *wanted, pid_t mounts_of, why_t *why)
             err = host_has_cgroup_v2() ? cgroup_v2(s, why) : cgroup_v1(s, why);
             if (s->is_parent) err = ERR_OK;
             break;
-        case NODE__HOST_STEP__KIND__SUBPATH:
-            err = mounts_call(mounts_of, mount_subpath, (void *)s, why);
-            break;
+        case NODE__HOST_STEP__KIND__SUBPATH: err = subpath_mount(s, mounts_of, why); break;
         case NODE__HOST_STEP__KIND__IMAGE: break; // host_actor.c has mounted it
         case NODE__HOST_STEP__KIND__REQUIRE: err = require_path(s, why); break;
         default: err = why_set(why, ERR_INVALID, "unknown step %d", (int)s->kind);

@@ -671,8 +671,8 @@ static const char *source_of(const steps_t *s, const Core__VolumeMount *mount, e
 }
 
 // Adds the mount point of a mount that lies in a volume of configuration files.
-static void add_mount_point(steps_t *s, const Core__Container *c, const Core__VolumeMount *mount,
-                            env_t *env) {
+static void add_mount_point(steps_t *s, const Core__Container *c, size_t at, env_t *env) {
+    const Core__VolumeMount *mount = c->volumemounts[at];
     const Core__VolumeMount *around = NULL;
     const char *rest = NULL;
     for (size_t i = 0; i < c->n_volumemounts; i++) {
@@ -685,7 +685,11 @@ static void add_mount_point(steps_t *s, const Core__Container *c, const Core__Vo
     bool is_made = false;
     const char *folder = around ? source_of(s, around, env, &is_made) : NULL;
     if (!folder || !is_made || !path_stays_below(rest)) return;
+    const char *subpath = pod_subpath_mount(s->scene, c->name, at, s->arena);
     const char *source = source_of(s, mount, env, &is_made);
+    // By name, a link of the pod could lead to any file of the node.
+    for (size_t i = 0; i < s->out->n_steps; i++)
+        if (streq(or_empty(s->out->steps[i]->mount_at), subpath)) source = subpath;
     if (source)
         add(s, NODE__HOST_STEP__KIND__MOUNT_POINT, arena_printf(s->arena, "%s/%s", folder, rest))
             ->source = source;
@@ -729,8 +733,7 @@ Node__HostPrepare *pod_container_steps(const pod_scene_t *scene, const pod_membe
     for (size_t i = 0; i < m->spec->n_volumemounts; i++)
         add_subpath(&s, m->spec->volumemounts[i], &env,
                     pod_subpath_mount(scene, m->spec->name, i, arena));
-    for (size_t i = 0; i < m->spec->n_volumemounts; i++)
-        add_mount_point(&s, m->spec, m->spec->volumemounts[i], &env);
+    for (size_t i = 0; i < m->spec->n_volumemounts; i++) add_mount_point(&s, m->spec, i, &env);
     return s.out;
 }
 

@@ -1,5 +1,6 @@
 #include "actors/kubelet/runtime/logs.h"
 #include "runtime/format/rfc3339.h"
+#include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -72,6 +73,24 @@ int64_t logs_tail_offset(int fd, int64_t lines) {
         end = start;
     }
     return 0;
+}
+
+int logs_open(const char *path, int flags) {
+    enum { PARTS = 3 };
+    size_t len = strlen(path);
+    for (int part = 0; part < PARTS; part++)
+        while (len && path[--len] != '/') {}
+    if (!path[len]) return -1;
+    CLEANUP(free_charp) char *top = str_dup_n(path, len + 1), *below = str_dup(path + len + 1);
+    CLEANUP(close_fdp) int fd = open(top, O_PATH | O_DIRECTORY | O_CLOEXEC);
+    for (char *rest = below, *name; fd >= 0 && (name = strsep(&rest, "/"));) {
+        CLEANUP(close_fdp) int parent = fd;
+        fd = openat(parent, name, O_PATH | O_NOFOLLOW | O_CLOEXEC);
+    }
+    struct stat found;
+    if (fd < 0 || fstat(fd, &found) || !S_ISREG(found.st_mode)) return -1;
+    CLEANUP(free_charp) char *checked = str_printf("/proc/self/fd/%d", fd);
+    return open(checked, flags | O_NONBLOCK | O_CLOEXEC);
 }
 
 bool logs_rotate(const char *path, int64_t max_bytes, int64_t keep) {

@@ -29,6 +29,9 @@ size_t logs_filter(log_filter_t *filter, const char *in, size_t len, text_t *out
 // of the file; `is_cut`: it begins inside a line.
 void logs_last_text(const char *in, size_t len, bool is_cut, size_t lines_max, size_t bytes_max,
                     text_t *out);
+// Opens LOGS/POD/CONTAINER/FILE. Returns -1 unless it is a regular file, and no part below LOGS is a
+// link: pods that collect logs can often write to that folder.
+int logs_open(const char *path, int flags);
 // The offset at which the last `lines` lines of the file begin.
 int64_t logs_tail_offset(int fd, int64_t lines);
 // A log over `max_bytes` moves aside: path -> path.1 -> … -> path.(keep - 1) -> gone. True: it has

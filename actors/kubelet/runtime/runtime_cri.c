@@ -6,6 +6,7 @@
 #include "actors/kubelet/runtime/cni_cache.h"
 #include "actors/kubelet/runtime/cni_plugin.h"
 #include "actors/kubelet/runtime/containerd.h"
+#include "actors/kubelet/runtime/logs.h"
 #include "actors/kubelet/runtime/master_images.h"
 #include "actors/kubelet/runtime/outputs.h"
 #include "actors/kubelet/runtime/probe.h"
@@ -252,7 +253,7 @@ static void append_to_log(actor_t *me, const deleted_t *d, const char *path) {
     const char *time = arena_printf(actor_arena(me), "%.19s.%03dZ", seconds, (int)(now_ms % 1000));
     text_t lines = TEXT_HEAP;
     for (int i = 0; i < OUTPUTS; i++) outputs_log_lines(names[i], &d->rest[i], time, &lines);
-    int fd = is_empty(path) ? -1 : open(path, O_WRONLY | O_APPEND | O_CLOEXEC);
+    int fd = is_empty(path) ? -1 : logs_open(path, O_WRONLY | O_APPEND);
     if (fd < 0 || write(fd, lines.at, lines.len) != (ssize_t)lines.len)
         log_warn(actor_address(me), "the end of the log of container %s is lost", d->id);
     close_fdp(&fd);

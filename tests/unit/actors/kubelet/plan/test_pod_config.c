@@ -608,3 +608,20 @@ Test(pod_config, a_pod_that_is_too_much_work_is_refused)
     arena_done(&s.arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(pod_config, a_mount_point_takes_its_type_from_the_mounted_sub_path)
+{
+    stage_t s;
+    stage_open(
+        &s, NULL,
+        "volumes: [{name: v, emptyDir: {}}, {name: d, downwardAPI: {}}], containers: [{name: "
+        "c, image: i, volumeMounts: [{name: d, mountPath: /d}, {name: v, mountPath: /d/x, "
+        "subPath: link}]}]");
+    const pod_member_t member = {.spec = s.scene.pod->spec->containers[0]};
+    const Node__HostPrepare *steps = pod_container_steps(&s.scene, &member, 0, &s.arena);
+    const Node__HostStep *last = steps->steps[steps->n_steps - 1];
+    cr_assert_eq(last->kind, NODE__HOST_STEP__KIND__MOUNT_POINT);
+    cr_expect_str_eq(last->source, pod_subpath_mount(&s.scene, "c", 1, &s.arena));
+    arena_done(&s.arena);
+    ASSERT_NO_LEAKS();
+}

@@ -1,7 +1,9 @@
 // The log reader: CRI's lines in, people's lines out.
 #include "actors/kubelet/runtime/logs.h"
 #include "support/leaks.h"
+#include "support/scratch.h"
 #include <fcntl.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 static const char file_text[] = "2026-11-22T08:00:00.1Z stdout F one\n"
@@ -165,5 +167,29 @@ Test(logs, the_last_lines_are_plain_text)
     logs_last_text("", 0, false, 80, 2048, &none);
     cr_expect_str_eq(text_str(&none), "");
     text_done(&none);
+    ASSERT_NO_LEAKS();
+}
+
+Test(logs, only_a_regular_file_without_links_below_the_log_folder_is_opened)
+{
+    char root[SCRATCH_PATH_BYTES], path[128];
+    scratch_make(root);
+    int dir CLEANUP(close_fdp) = open(root, O_PATH | O_CLOEXEC);
+    cr_assert(!mkdirat(dir, "pod", 0700) && !mkdirat(dir, "pod/c", 0700));
+    close(openat(dir, "pod/c/0.log", O_CREAT | O_WRONLY | O_CLOEXEC, 0600));
+    cr_assert(!symlinkat("0.log", dir, "pod/c/1.log") && !mkfifoat(dir, "pod/c/2.log", 0600));
+    cr_assert(!symlinkat("c", dir, "pod/d") && !symlinkat("pod", dir, "other"));
+    cr_assert(!symlinkat(".", dir, "logs"));
+    static const struct {
+        const char *path;
+        bool opens;
+    } rows[] = {{"pod/c/0.log", true}, {"logs/pod/c/0.log", true}, {"pod/c/1.log"},
+                {"pod/c/2.log"},       {"pod/d/0.log"},            {"other/c/0.log"}};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        snprintf(path, sizeof path, "%s/%s", root, rows[i].path);
+        int fd CLEANUP(close_fdp) = logs_open(path, O_RDONLY);
+        cr_expect_eq(fd >= 0, rows[i].opens, "%s", rows[i].path);
+    }
+    scratch_remove(root);
     ASSERT_NO_LEAKS();
 }
