@@ -113,6 +113,26 @@ static void on_network_checked(actor_t *me, const message_t *msg, const void *bo
     ask_host(me, network);
 }
 
+// The findings stay, with one more. The next check that ends replaces them.
+static void report_stuck_host(actor_t *me) {
+    kubelet_t *self = actor_state(me);
+    kubelet_check_t *k = module_state(me, MODULE_CHECK);
+    Node__HostCheckReply check = *kubelet_last_check(me);
+    Node__HostFinding stuck = {.base.descriptor = &node__host_finding__descriptor,
+                               .name = "DiskStuck",
+                               .text = "work on the node's own folders has not ended for a minute, "
+                                       "so no pod can start or end; check the disks of the data "
+                                       "folder and of the logs with `dmesg`",
+                               .is_error = true};
+    if (REPEATED_NAMED(&check, findings, stuck.name)) return;
+    log_warn(actor_address(me), "%s", stuck.text);
+    REPEATED_ADD(actor_arena(me), &check, findings, &stuck);
+    blob_t *blob = msg_blob(&check.base);
+    blob_unref(&self->check);
+    self->check = blob;
+    self->node_dirty = k->has_new_findings = true;
+}
+
 static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
     kubelet_check_t *k = module_state(me, MODULE_CHECK);
     if (tag_id(msg->tag) == TAG_DNS) {
@@ -120,6 +140,7 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
     } else if (tag_id(msg->tag) == TAG_PROXY) {
         ask_host(me, NULL);
     } else {
+        if (failure->err == ERR_TIMEOUT && kubelet_last_check(me)) report_stuck_host(me);
         k->is_checking = false;
         k->is_check_paused = true;
         actor_timer(me, module_tag(MODULE_CHECK, 0), CHECK_RETRY_MS);

@@ -62,6 +62,14 @@ static void leave(disk_use_t *u) {
     if (!goes_on) disk_use_done(u);
 }
 
+// Sends nothing to the server of what is mounted there. Linux 5.8 and later report it.
+static bool is_mount_point(int dir, const char *name) {
+    struct statx found;
+    return !statx(dir, name, AT_SYMLINK_NOFOLLOW | AT_NO_AUTOMOUNT | AT_STATX_DONT_SYNC, 0,
+                  &found) &&
+           found.stx_attributes & STATX_ATTR_MOUNT_ROOT;
+}
+
 static void read_entry(disk_use_t *u) {
     DIR *dir = u->levels.at[u->levels.len - 1].dir;
     const struct dirent *e = readdir(dir);
@@ -71,6 +79,7 @@ static void read_entry(disk_use_t *u) {
     }
     struct stat st;
     if (streq(e->d_name, ".") || streq(e->d_name, "..")) return;
+    if (is_mount_point(dirfd(dir), e->d_name)) return;
     if (fstatat(dirfd(dir), e->d_name, &st, AT_SYMLINK_NOFOLLOW)) return; // deleted meanwhile
     if (u->visit && st.st_dev == u->device) u->visit(u->visit_arg, dirfd(dir), e->d_name);
     if (!S_ISDIR(st.st_mode))

@@ -1,8 +1,8 @@
 // disk_use - measures how much disk space a folder uses, in small steps.
 //
 // A volume may hold millions of files. So the walk through it can be interrupted after each entry.
-// It keeps a few folders open, however deep they are nested, and never leaves the file system or
-// follows links.
+// It keeps a few folders open, however deep they are nested, and never enters a mount or follows
+// links.
 #pragma once
 #include "runtime/base/vec.h"
 #include <dirent.h>

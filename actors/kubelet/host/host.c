@@ -199,7 +199,14 @@ static err_t put_mount_point(const Node__HostStep *s, why_t *why) {
     struct stat st;
     if (stat(s->path, &st) == 0) return ERR_OK;
     bool is_file = stat(s->source, &st) == 0 && !S_ISDIR(st.st_mode);
-    return is_file ? put_file(s, why) : put_folder(s, why);
+    if (!is_file) return put_folder(s, why);
+    // The file is never replaced: another container may have made it and mounted on it meanwhile.
+    char *parent CLEANUP(free_charp) = str_dup(s->path);
+    *strrchr(parent, '/') = 0;
+    err_t err = fs_make_dirs(parent, 0755, why);
+    if (err) return err;
+    int fd CLEANUP(close_fdp) = open(s->path, O_RDONLY | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0644);
+    return fd < 0 ? why_errno(why, errno, "%s", s->path) : ERR_OK;
 }
 
 err_t host_prepare(const Node__HostPrepare *wanted, pid_t mounts_of, why_t *why) {

@@ -8,6 +8,7 @@
 #include <sys/types.h>
 
 #define HOST_CGROUPS "/sys/fs/cgroup"
+#define HOST_TRASH   "pods/.removed" // below the data folder
 
 // `mounts_of`: a process in whose mount namespace file systems are mounted (containerd's, when it
 // has one of its own); 0: ours. Steps are done in order; the first failure ends it.

@@ -8,6 +8,8 @@
 //     kubelet/NODE, pod/… ── HostMount ──► host/NODE ──► mount_work.h
 //     kubelet/NODE ── HostSupply ──► host/NODE ──► host_supply.h, runtime/io/disk_reserve.h
 //
+// Paths of users may hang, so only side threads touch them (user_paths.h).
+//
 // It runs on a thread of its own beside every kubelet (roles.c), so a slow disk or a volume with
 // millions of files delays neither the kubelet nor the container runtime. Removing a pod's folder
 // means moving it to DATA/pods/.removed; it is emptied in slices of a few milliseconds. Volumes are
@@ -17,13 +19,12 @@
 #include "actors/kubelet/host/host.h"
 #include "actors/kubelet/host/host_supply.h"
 #include "actors/kubelet/host/image_volume.h"
-#include "actors/kubelet/host/log_files.h"
 #include "actors/kubelet/host/log_links.h"
 #include "actors/kubelet/host/mount_work.h"
 #include "actors/kubelet/host/mounts.h"
 #include "actors/kubelet/host/pod_folders.h"
+#include "actors/kubelet/host/user_paths.h"
 #include "actors/kubelet/host/user_range.h"
-#include "actors/kubelet/host/volume_group.h"
 #include "actors/kubelet/runtime/containerd.h"
 #include "actors/kubelet/stats/cgroup_counts.h"
 #include "runtime/api/message/msg.h"
@@ -35,7 +36,6 @@
 #include "runtime/linux/host_check.h"
 #include "runtime/linux/host_repair.h"
 #include "troupe/devices.pb-c.h"
-#include <fcntl.h>
 #include <sys/statvfs.h>
 
 enum {
@@ -54,8 +54,6 @@ typedef struct {
     VEC(int64_t) bytes; // of the folders that are done
     VEC(int64_t) files;
     int64_t busy_us;
-    gid_t group;
-    why_t group_error;
 } measurement_t;
 
 typedef struct {
@@ -94,41 +92,47 @@ static err_t mount_images(const host_t *self, const Node__HostPrepare *wanted, w
     return ERR_OK;
 }
 
-static void run_aside(actor_t *me, const message_t *msg, const void *body, const char *key,
-                      side_work_fn *run) {
+// Adds the node's folders to `work`.
+static void run_aside(actor_t *me, const message_t *msg, const char *key, side_work_fn *run,
+                      side_work_t *work) {
     host_t *self = actor_state(me);
-    side_threads_start(&self->side_threads, me, msg, key, run,
-                       &(side_work_t){.request = body,
-                                      .data_dir = self->args.data_dir,
-                                      .root_dir = self->args.root_dir,
-                                      .node = actor_name(me),
-                                      .mounts_of = mounts_of(self)});
+    work->data_dir = self->args.data_dir;
+    work->root_dir = self->args.root_dir;
+    work->node_log_dir = self->args.node_log_dir;
+    work->node = actor_name(me);
+    work->mounts_of = mounts_of(self);
+    side_threads_start(&self->side_threads, me, msg, key, run, work);
 }
 
 static void on_mount(actor_t *me, const message_t *msg, const void *body) {
-    run_aside(me, msg, body, mount_work_key(actor_arena(me), body), mount_work_run);
+    run_aside(me, msg, mount_work_key(actor_arena(me), body), mount_work_run,
+              &(side_work_t){.request = body});
 }
 
 static void on_fd(actor_t *me, int fd, uint32_t epoll_events) {
-    side_threads_on_fd(&((host_t *)actor_state(me))->side_threads, me, fd);
+    host_t *self = actor_state(me);
+    if (side_threads_on_fd(&self->side_threads, me, fd) != user_paths_remove) return;
+    log_links_remove_broken(self->args.log_link_dir, self->args.pod_log_dir);
+    self->removal.has_grown = true;
+    actor_timer(me, TIMER_REMOVE, PAUSE_MS);
 }
 
+// The node's own steps come first, so they stay in order with the removal of the pod.
 static void on_prepare(actor_t *me, const message_t *msg, const void *body) {
     why_t why = {0};
-    const Node__HostPrepare *wanted = body;
     const host_t *self = actor_state(me);
-    err_t err = mount_images(self, wanted, &why);
-    const char *key = err ? NULL : mount_work_prepare_key(wanted, self->args.root_dir);
-    if (key) {
-        run_aside(me, msg, body, key, mount_work_prepare);
-        return;
-    }
+    Node__HostPrepare own, of_user;
+    user_paths_divide(actor_arena(me), body, self->args.data_dir, &own, &of_user);
     Node__HostPrepareReply reply = {.base.descriptor = &node__host_prepare_reply__descriptor};
-    if (!err) err = host_prepare(wanted, mounts_of(self), &why);
-    if (!err && !is_empty(wanted->user_range_of))
-        err = user_range_take(wanted->user_range_of, &reply.first_user, &why);
+    err_t err = mount_images(self, &own, &why);
+    if (!err) err = host_prepare(&own, mounts_of(self), &why);
+    if (!err && !is_empty(own.user_range_of))
+        err = user_range_take(own.user_range_of, &reply.first_user, &why);
     if (err)
         actor_fail(me, msg, err, why.text);
+    else if (of_user.n_steps)
+        run_aside(me, msg, user_paths_prepare_key(actor_arena(me), msg->from, body),
+                  user_paths_prepare, &(side_work_t){.request = &of_user, .reply = &reply.base});
     else
         actor_reply(me, msg, &reply.base);
 }
@@ -161,14 +165,19 @@ static void on_remove(actor_t *me, const message_t *msg, const void *body) {
         actor_fail(me, msg, ERR_UNAVAILABLE, why.text);
         return;
     }
-    while (!host_remove(&wanted, &self->removal, runtime.mounts_of)) {
-        if (!is_given_up(me, cgroup)) {
-            actor_fail(me, msg, ERR_UNAVAILABLE, "the cgroup still has processes");
-            return;
-        }
-        wanted.n_cgroups = 0;
+    const Node__HostRemove cgroups = {.n_cgroups = wanted.n_cgroups, .cgroups = wanted.cgroups};
+    if (!host_remove(&cgroups, NULL, 0) && !is_given_up(me, cgroup)) {
+        actor_fail(me, msg, ERR_UNAVAILABLE, "the cgroup still has processes");
+        return;
     }
     free(map_remove(&self->busy_cgroups, cgroup));
+    wanted.n_cgroups = 0;
+    if (user_paths_are_removed(&wanted, &self->args)) {
+        run_aside(me, msg, arena_printf(actor_arena(me), "remove %s", wanted.paths[0]),
+                  user_paths_remove, &(side_work_t){.request = &wanted});
+        return;
+    }
+    (void)host_remove(&wanted, &self->removal, runtime.mounts_of);
     if (wanted.n_paths && has_prefix(wanted.paths[wanted.n_paths - 1], self->args.pod_log_dir))
         log_links_remove_broken(self->args.log_link_dir, self->args.pod_log_dir);
     actor_timer(me, TIMER_REMOVE, PAUSE_MS);
@@ -208,14 +217,9 @@ static void on_link_logs(actor_t *me, const message_t *msg, const void *body) {
 }
 
 static void on_read_log(actor_t *me, const message_t *msg, const void *body) {
-    const host_t *self = actor_state(me);
-    Node__HostReadLogReply reply = {.base.descriptor = &node__host_read_log_reply__descriptor};
-    why_t why;
-    err_t err = log_files_read(actor_arena(me), self->args.node_log_dir, body, &reply, &why);
-    if (err)
-        actor_fail(me, msg, err, why.text);
-    else
-        actor_reply(me, msg, &reply.base);
+    const Node__HostReadLog *wanted = body;
+    run_aside(me, msg, arena_printf(actor_arena(me), "read %s", wanted->path), user_paths_read_log,
+              &(side_work_t){.request = body, .shares_key = true});
 }
 
 static void on_count(actor_t *me, const message_t *msg, const void *body) {
@@ -236,10 +240,12 @@ static void on_count(actor_t *me, const message_t *msg, const void *body) {
     for (size_t i = 0; i < wanted->n_cgroups; i++)
         reply.cgroups[i] = cgroup_counts(arena, HOST_CGROUPS, wanted->cgroups[i]->path,
                                          wanted->cgroups[i]->has_network);
-    reply.volumes = ARENA_ARRAY(arena, Node__VolumeCounts *, wanted->n_volumes + 1);
-    for (size_t i = 0; i < wanted->n_volumes; i++)
-        reply.volumes[reply.n_volumes++] = volume_counts(arena, wanted->volumes[i]);
-    actor_reply(me, msg, &reply.base);
+    // While a volume hangs, the pages have all figures but those of volumes.
+    if (wanted->n_volumes && !side_threads_is_stuck(&self->side_threads, me, "count"))
+        run_aside(me, msg, "count", user_paths_count,
+                  &(side_work_t){.request = body, .reply = &reply.base, .shares_key = true});
+    else
+        actor_reply(me, msg, &reply.base);
 }
 
 // ---- the machine --------------------------------------------------------------------------------
@@ -331,6 +337,11 @@ static void on_supply(actor_t *me, const message_t *msg, const void *body) {
 
 static void on_measure(actor_t *me, const message_t *msg, const void *body) {
     host_t *self = actor_state(me);
+    if (((const Node__HostMeasure *)body)->gives_to) {
+        run_aside(me, msg, arena_printf(actor_arena(me), "group %s", msg->from),
+                  user_paths_set_group, &(side_work_t){.request = body});
+        return;
+    }
     vec_push(&self->measurements, ((measurement_t){.caller = actor_keep_caller(me, msg),
                                                    .request = blob_ref(msg->body)}));
     if (self->measurements.len == 1) actor_timer(me, TIMER_MEASURE, 1);
@@ -351,35 +362,18 @@ static void answer_first(actor_t *me) {
                                     .bytes = m->bytes.at,
                                     .n_files = m->files.len,
                                     .files = m->files.at,
-                                    .busy_ms = m->busy_us / 1000,
-                                    .group_error = m->group_error.text};
+                                    .busy_ms = m->busy_us / 1000};
     caller_reply(me, &m->caller, &reply.base);
     measurement_done(m);
     vec_remove(&self->measurements, 0);
 }
 
-static void set_group(void *arg, int dir, const char *name) {
-    host_t *self = arg;
-    measurement_t *m = &self->measurements.at[0];
-    (void)volume_group_set(dir, name, m->group, *m->group_error.text ? NULL : &m->group_error);
-}
-
 // Works on the next folder of the first measurement for about this long.
 static void walk(host_t *self, const Node__HostMeasure *wanted, int64_t budget_us) {
     measurement_t *m = &self->measurements.at[0];
-    const Node__VolumeGroup *group = wanted->gives_to;
-    // The dot follows a link that the administrator has made.
-    char *top CLEANUP(free_charp) = str_printf(group ? "%s/." : "%s", wanted->paths[m->bytes.len]);
-    if (!self->is_measuring) {
-        m->group = group ? (gid_t)group->id : 0;
-        bool is_done = group && group->only_if_top_differs && volume_group_is_set(top, m->group);
-        disk_use_begin(&self->use, is_done ? "" : top);
-        self->use.visit = group ? set_group : NULL;
-        self->use.visit_arg = self;
-    }
+    if (!self->is_measuring) disk_use_begin(&self->use, wanted->paths[m->bytes.len]);
     self->is_measuring = disk_use_step(&self->use, budget_us);
     if (self->is_measuring) return;
-    if (group) set_group(self, AT_FDCWD, top);
     vec_push(&m->bytes, self->use.bytes);
     vec_push(&m->files, self->use.files);
     disk_use_done(&self->use);
@@ -412,8 +406,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     host_t *self = actor_state(me);
     self->args = kubelet_args_filled(&self->arena, args, actor_name(me));
     self->has_shared_root = self->args.simulated || containerd_root_is_shared();
-    removal_init(&self->removal,
-                 arena_printf(&self->arena, "%s/pods/.removed", self->args.data_dir));
+    removal_init(&self->removal, arena_printf(&self->arena, "%s/" HOST_TRASH, self->args.data_dir));
     // An earlier process may have left something.
     if (!self->args.simulated) actor_timer(me, TIMER_REMOVE, PAUSE_MS);
     return ERR_OK;

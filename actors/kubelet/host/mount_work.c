@@ -1,6 +1,4 @@
 #include "actors/kubelet/host/mount_work.h"
-#include "actors/kubelet/host/disk_use.h"
-#include "actors/kubelet/host/host.h"
 #include "actors/kubelet/host/mount_records.h"
 #include "actors/kubelet/host/mounts.h"
 #include "actors/kubelet/host/volume_group.h"
@@ -82,7 +80,7 @@ static err_t change_nfs(side_work_t *w, why_t *why) {
     return err;
 }
 
-// ---- usage and groups ---------------------------------------------------------------------------
+// ---- usage --------------------------------------------------------------------------------------
 static void add_usage(side_work_t *w, Csi__VolumeUsage__Unit unit, uint64_t total, uint64_t unused,
                       uint64_t available) {
     Node__HostMountReply *reply = (Node__HostMountReply *)w->reply;
@@ -102,25 +100,6 @@ static err_t measure(side_work_t *w, const char *path, why_t *why) {
               fs.f_bfree * fs.f_frsize, fs.f_bavail * fs.f_frsize);
     add_usage(w, CSI__VOLUME_USAGE__UNIT__INODES, fs.f_files, fs.f_ffree, fs.f_ffree);
     return ERR_OK;
-}
-
-static void set_group_of_file(void *arg, int dir, const char *name) {
-    side_work_t *w = arg;
-    const Node__HostMount *request = w->request;
-    (void)volume_group_set(dir, name, (gid_t)request->group->id, *w->why.text ? NULL : &w->why);
-}
-
-static void set_group(side_work_t *w, const char *folder) {
-    const Node__VolumeGroup *group = ((const Node__HostMount *)w->request)->group;
-    const char *top = arena_printf(&w->arena, "%s/.", folder); // a driver may have made a link
-    if (group->only_if_top_differs && volume_group_is_set(top, (gid_t)group->id)) return;
-    disk_use_t walk;
-    disk_use_begin(&walk, top);
-    walk.visit = set_group_of_file;
-    walk.visit_arg = w;
-    while (disk_use_step(&walk, INT32_MAX)) {}
-    disk_use_done(&walk);
-    set_group_of_file(w, AT_FDCWD, top);
 }
 
 // ---- requests -----------------------------------------------------------------------------------
@@ -143,7 +122,8 @@ static err_t perform(void *arg, why_t *why) {
     case NODE__HOST_MOUNT__KIND__UNMOUNT_NFS: return change_nfs(w, why);
     case NODE__HOST_MOUNT__KIND__MEASURE: return measure(w, request->record->path, why);
     case NODE__HOST_MOUNT__KIND__SET_GROUP:
-        for (size_t i = 0; i < request->n_paths; i++) set_group(w, request->paths[i]);
+        for (size_t i = 0; i < request->n_paths; i++)
+            volume_group_set_all(request->paths[i], request->group, why);
         return ERR_OK;
     default: return why_set(why, ERR_INVALID, "unknown request %d", (int)request->kind);
     }
@@ -157,20 +137,4 @@ err_t mount_work_run(side_work_t *w) {
     utf8_add_mended(&warning, w->why.text, strlen(w->why.text));
     reply->warning = text_str(&warning);
     return err;
-}
-
-const char *mount_work_prepare_key(const Node__HostPrepare *request, const char *root_dir) {
-    for (size_t i = 0; i < request->n_steps; i++) {
-        const Node__HostStep *step = request->steps[i];
-        bool is_subpath = step->kind == NODE__HOST_STEP__KIND__SUBPATH;
-        const char *read = or_empty(is_subpath ? step->path : step->source);
-        if (has_prefix(read, root_dir) && strstr(read, "/volumes/kubernetes.io~"))
-            return is_subpath ? step->mount_at : step->path;
-    }
-    return NULL;
-}
-
-err_t mount_work_prepare(side_work_t *w) {
-    w->reply = msg_new(&w->arena, &node__host_prepare_reply__descriptor);
-    return host_prepare(w->request, w->mounts_of, &w->why);
 }

@@ -6,7 +6,3 @@
 
 const char *mount_work_key(arena_t *arena, const Node__HostMount *request);
 err_t mount_work_run(side_work_t *work); // HostMount
-
-// Returns NULL if no step reads a volume of a driver.
-const char *mount_work_prepare_key(const Node__HostPrepare *request, const char *root_dir);
-err_t mount_work_prepare(side_work_t *work); // HostPrepare

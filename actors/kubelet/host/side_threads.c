@@ -5,13 +5,14 @@
 #include <sys/epoll.h>
 #include <sys/eventfd.h>
 
-enum { STACK_BYTES = 512 << 10 };
+enum { STACK_BYTES = 512 << 10, STUCK_MS = 5000 };
 
 struct side_thread {
     _Atomic int owners; // the actor, and the thread
     _Atomic bool has_ended;
     int fd; // becomes readable at the end
     const char *key;
+    int64_t began_ms;
     caller_t *caller; // the actor's alone
     side_work_fn *run;
     side_work_t work;
@@ -49,12 +50,27 @@ static int start_thread(side_thread_t *t) {
     return code;
 }
 
+static const side_thread_t *find(const side_threads_t *all, actor_t *me, const char *key,
+                                 int64_t age_min_ms) {
+    for (size_t i = 0; i < all->len; i++)
+        if (streq(all->at[i]->key, key) && actor_now_ms(me) - all->at[i]->began_ms >= age_min_ms)
+            return all->at[i];
+    return NULL;
+}
+
+bool side_threads_is_stuck(const side_threads_t *all, actor_t *me, const char *key) {
+    return find(all, me, key, STUCK_MS) != NULL;
+}
+
 void side_threads_start(side_threads_t *all, actor_t *me, const message_t *msg, const char *key,
                         side_work_fn *run, const side_work_t *work) {
-    for (size_t i = 0; i < all->len; i++) {
-        if (!streq(all->at[i]->key, key)) continue;
+    const side_thread_t *earlier = find(all, me, key, work->shares_key ? STUCK_MS : 0);
+    if (earlier) {
+        const char *path = earlier->work.path;
         actor_fail(me, msg, ERR_OVERLOADED,
-                   "an earlier access to the volume has not ended; check its server or driver");
+                   arena_printf(actor_arena(me),
+                                "an earlier access to %s has not ended; check its server or driver",
+                                path ? path : "the volume"));
         return;
     }
     side_thread_t *t = NEW(side_thread_t);
@@ -63,6 +79,9 @@ void side_threads_start(side_threads_t *all, actor_t *me, const message_t *msg, 
     t->run = run;
     t->key = arena_strdup(arena, key);
     t->work.request = msg_dup(arena, work->request);
+    t->work.reply = work->reply ? msg_dup(arena, work->reply) : NULL;
+    t->began_ms = actor_now_ms(me);
+    t->work.node_log_dir = arena_strdup(arena, or_empty(work->node_log_dir));
     t->work.data_dir = arena_strdup(arena, work->data_dir);
     t->work.root_dir = arena_strdup(arena, work->root_dir);
     t->work.node = arena_strdup(arena, work->node);
@@ -89,7 +108,7 @@ static void drop(side_threads_t *all, actor_t *me, size_t at) {
     release(t);
 }
 
-void side_threads_on_fd(side_threads_t *all, actor_t *me, int fd) {
+side_work_fn *side_threads_on_fd(side_threads_t *all, actor_t *me, int fd) {
     for (size_t i = 0; i < all->len; i++) {
         side_thread_t *t = all->at[i];
         if (t->fd != fd || !t->has_ended) continue;
@@ -97,9 +116,11 @@ void side_threads_on_fd(side_threads_t *all, actor_t *me, int fd) {
             caller_fail(me, &t->caller, t->err, t->work.why.text);
         else
             caller_reply(me, &t->caller, t->work.reply);
+        side_work_fn *run = t->run;
         drop(all, me, i);
-        return;
+        return run;
     }
+    return NULL;
 }
 
 void side_threads_done(side_threads_t *all, actor_t *me) {

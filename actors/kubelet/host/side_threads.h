@@ -11,9 +11,11 @@
 typedef struct {
     arena_t arena;
     const void *request;
-    const char *data_dir, *root_dir, *node;
-    pid_t mounts_of; // as in mounts.h
-    ProtobufCMessage *reply;
+    const char *data_dir, *root_dir, *node_log_dir, *node;
+    pid_t mounts_of;          // as in mounts.h
+    bool shares_key;          // see side_threads_start
+    const char *_Atomic path; // in `arena`: what the thread works on now; NULL: not known
+    ProtobufCMessage *reply;  // the actor may have begun it
     why_t why;
 } side_work_t;
 typedef err_t side_work_fn(side_work_t *work); // sets `reply`, or `why`
@@ -21,9 +23,13 @@ typedef err_t side_work_fn(side_work_t *work); // sets `reply`, or `why`
 typedef struct side_thread side_thread_t;
 typedef VEC(side_thread_t *) side_threads_t;
 
-// Copies the request and the texts of `work`. Fails the request at once while an earlier one with
-// the same key is in progress, so a volume that hangs costs one thread.
+// Copies the messages and the texts of `work`. Fails the request at once while an earlier one with
+// the same key is in progress, so a volume that hangs costs one thread. With `shares_key` it fails
+// only if the earlier one is stuck.
 void side_threads_start(side_threads_t *all, actor_t *me, const message_t *msg, const char *key,
                         side_work_fn *run, const side_work_t *work);
-void side_threads_on_fd(side_threads_t *all, actor_t *me, int fd);
+// Returns whether a request with this key has been in progress for some seconds.
+bool side_threads_is_stuck(const side_threads_t *all, actor_t *me, const char *key);
+// Answers the request of a thread that has ended. Returns its function; NULL: none has ended.
+side_work_fn *side_threads_on_fd(side_threads_t *all, actor_t *me, int fd);
 void side_threads_done(side_threads_t *all, actor_t *me);

@@ -6,6 +6,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/loop.h>
+#include <sys/file.h>
 #include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
@@ -35,6 +36,20 @@ static err_t run(const char *const *argv, why_t *why) {
     for (size_t i = 0; i < errors.len; i++)
         if (errors.at[i] == '\n') errors.at[i] = ' ';
     return code ? why_set(why, ERR_IO, "%s failed: %s", argv[0], text_str(&errors)) : ERR_OK;
+}
+
+// Each pod is prepared on a thread of its own. `ret_fd` holds the lock until it is closed.
+static err_t lock_folder(const char *folder, int *ret_fd, why_t *why) {
+    *ret_fd = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    return *ret_fd < 0 || flock(*ret_fd, LOCK_EX) ? why_errno(why, errno, "lock %s", folder)
+                                                  : ERR_OK;
+}
+
+// Two volumes must not count on the same free space.
+static err_t lock_all_volumes(const sized_volume_t *v, int *ret_fd, why_t *why) {
+    char *all CLEANUP(free_charp) = str_dup(v->folder);
+    *strrchr(all, '/') = 0;
+    return lock_folder(all, ret_fd, why);
 }
 
 // ---- the file -----------------------------------------------------------------------------------
@@ -73,12 +88,21 @@ static err_t format(const sized_volume_t *v, const char *path, why_t *why) {
 // The file gets its name when it is complete, so a power cut leaves no half-made volume.
 static err_t create(const sized_volume_t *v, why_t *why) {
     char *part CLEANUP(free_charp) = str_printf("%s.new", v->image);
-    err_t err = format(v, part, why);
+    int lock CLEANUP(close_fdp) = -1;
+    err_t err = lock_all_volumes(v, &lock, why);
+    if (!err) err = format(v, part, why);
     int folder CLEANUP(close_fdp) = open(v->folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (!err && (folder < 0 || rename(part, v->image) || fsync(folder)))
         err = why_errno(why, errno, "%s", v->image);
     if (err) (void)unlink(part);
     return err;
+}
+
+// Another pod may have created the file while this one waited for the lock.
+static err_t create_once(const sized_volume_t *v, why_t *why) {
+    struct stat st;
+    if (stat(v->image, &st) == 0) return st.st_size ? ERR_OK : create(v, why);
+    return errno == ENOENT ? create(v, why) : why_errno(why, errno, "%s", v->image);
 }
 
 // ---- the mount ----------------------------------------------------------------------------------
@@ -123,7 +147,9 @@ err_t sized_volume_put(const Node__HostStep *step, pid_t mounts_of, why_t *why) 
                        "start without its data",
                        v.image);
     err_t err = fs_make_dirs(v.mount, 0700, why);
-    if (!err && (!exists || !st.st_size)) err = create(&v, why);
+    int lock CLEANUP(close_fdp) = -1;
+    if (!err) err = lock_folder(v.folder, &lock, why);
+    if (!err && (!exists || !st.st_size)) err = create_once(&v, why);
     if (!err && has_other_file(&v, &arena)) {
         mounts_remove(mounts_of, v.mount);
         if (mounts_of) mounts_remove(0, v.mount);
@@ -137,7 +163,9 @@ static err_t enlarge_file(const sized_volume_t *v, why_t *why) {
     int fd CLEANUP(close_fdp) = open(v->image, O_RDWR | O_CLOEXEC);
     if (fd < 0 || fstat(fd, &st)) return why_errno(why, errno, "%s", v->image);
     if (st.st_size / MIB >= v->mib) return ERR_OK;
-    err_t err = check_room(v, st.st_blocks / (MIB / STAT_BLOCK), why);
+    int lock CLEANUP(close_fdp) = -1;
+    err_t err = lock_all_volumes(v, &lock, why);
+    if (!err) err = check_room(v, st.st_blocks / (MIB / STAT_BLOCK), why);
     return err ? err : allocate(fd, v, why);
 }
 
@@ -145,7 +173,9 @@ err_t sized_volume_grow(const Node__HostStep *step, why_t *why) {
     arena_t arena CLEANUP(arena_done) = {0};
     sized_volume_t v = volume_of(step, &arena);
     if (!mounts_has(v.mount)) return why_set(why, ERR_NOT_FOUND, "%s is not mounted", v.mount);
-    err_t err = enlarge_file(&v, why);
+    int lock CLEANUP(close_fdp) = -1;
+    err_t err = lock_folder(v.folder, &lock, why);
+    if (!err) err = enlarge_file(&v, why);
     if (err) return err;
     const char *argv[] = {"resize2fs", device_of(v.mount, &arena), NULL};
     int loop CLEANUP(close_fdp) = open(argv[1], O_RDONLY | O_CLOEXEC);

@@ -5,9 +5,8 @@
 // Containers may change the volume meanwhile, so no symbolic link is followed.
 #pragma once
 #include "runtime/base/why.h"
-#include <sys/types.h>
+#include "troupe/node.pb-c.h"
 
-// Returns whether the top folder has the group and the mode already.
-bool volume_group_is_set(const char *folder, gid_t group);
-// Changes one entry of the open folder `dir`. An entry that is gone is no error.
-err_t volume_group_set(int dir, const char *name, gid_t group, why_t *why);
+// Walks through the whole folder, which may take hours. Continues after an error. `first_error` is
+// set only while it is empty.
+void volume_group_set_all(const char *folder, const Node__VolumeGroup *group, why_t *first_error);

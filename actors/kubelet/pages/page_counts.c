@@ -70,7 +70,6 @@ static void add_pod_parts(const kubelet_t *self, kubelet_page_t *p, const Cri__P
 
 // ---- claims -------------------------------------------------------------------------------------
 // Returns a folder on the volume's file system, or NULL if host/NODE does not measure the volume.
-// It must be one that cannot hang: host/NODE serves all pods.
 static const char *measured_folder(actor_t *me, const Core__PersistentVolume *volume) {
     const kubelet_t *self = actor_state(me);
     const char *folder = local_volume_folder(&self->args, volume, actor_arena(me));

@@ -38,6 +38,7 @@
 // other (measured: 8.8 pods/s with 2, 10.2 with 4, 9.8 with 24 at a time).
 enum {
     HEAVY_MAX = 4,
+    BUSY_MAX_MS = 10 * 1000, // a start or stop that takes longer may hang in a volume
     PULLS_MAX = 3,
     // All containers of a pod share a shim, which stops one after the other: 100 stops at once
     // would time out. One that waits for a grace period needs the processor only until its signal
@@ -65,7 +66,7 @@ enum {
     TAG_UNPACK,
     TAG_SHIMS,
     TAG_PROBE = 1 << 16,
-    TAG_STOP = 1ll << 40 // + the call's number
+    TAG_CALL = 1ll << 40 // + the call's number
 };
 
 // ---- what is passed on ------------------------------------------------------------------------
@@ -567,7 +568,7 @@ static void on_answer(void *arg, const grpc_result_t *result) {
         caller_reply_blob(me, &call->caller, call->route->response, body);
         blob_unref(&body);
     }
-    if (call->route->class == CALL_STOP) actor_timer_cancel(me, TAG_STOP + call->number);
+    if (call->route->class != CALL_LIGHT) actor_timer_cancel(me, TAG_CALL + call->number);
     make_room(me, call);
     call_done(&call);
     if (self->needs_restart && !imap_len(&self->calls))
@@ -608,7 +609,10 @@ static void begin(actor_t *me, call_t *call) {
     call->number = ++self->call_next;
     imap_put(&self->calls, call->number, call);
     call->began_us = actor_now_us(me);
-    if (waits_for_grace(me, call)) actor_timer(me, TAG_STOP + call->number, STOP_BUSY_MS);
+    if (waits_for_grace(me, call))
+        actor_timer(me, TAG_CALL + call->number, STOP_BUSY_MS);
+    else if (call->route->class == CALL_HEAVY || call->route->class == CALL_STOP)
+        actor_timer(me, TAG_CALL + call->number, BUSY_MAX_MS);
     blob_t *request = x_steal(&call->request);
     mind_outputs(me, call->route, blob_bytes(request));
     (void)grpc_send(self->grpc, call->route->path, blob_bytes(request),
@@ -896,8 +900,8 @@ static void on_timer(actor_t *me, uint64_t tag) {
         ask_version(me);
     else if (tag == TAG_STATUS)
         ask_status(me);
-    else if (tag >= TAG_STOP) {
-        call_t *call = imap_get(&self->calls, tag - TAG_STOP);
+    else if (tag >= TAG_CALL) {
+        call_t *call = imap_get(&self->calls, tag - TAG_CALL);
         if (call) make_room(me, call);
     } else if (tag >= TAG_PROBE)
         probe_timed_out(me, tag - TAG_PROBE);

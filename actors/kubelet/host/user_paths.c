@@ -1,0 +1,110 @@
+#include "actors/kubelet/host/user_paths.h"
+#include "actors/kubelet/host/host.h"
+#include "actors/kubelet/host/log_files.h"
+#include "actors/kubelet/host/volume_group.h"
+#include "actors/kubelet/stats/cgroup_counts.h"
+#include "runtime/base/hash.h"
+#include "runtime/base/utf8.h"
+#include <unistd.h>
+
+// ---- which requests -----------------------------------------------------------------------------
+static bool is_of_pod(const char *path, const char *data_dir) {
+    return has_prefix(path, data_dir) && has_prefix(path + strlen(data_dir), "/pods/");
+}
+
+static bool is_step_of_user(const Node__HostStep *step, const char *data_dir) {
+    switch (step->kind) {
+    case NODE__HOST_STEP__KIND__REQUIRE:
+    case NODE__HOST_STEP__KIND__SIZED_VOLUME:
+    case NODE__HOST_STEP__KIND__GROW:
+    case NODE__HOST_STEP__KIND__SUBPATH: // also in an emptyDir: a link may lead anywhere
+    case NODE__HOST_STEP__KIND__MOUNT_POINT: return true;
+    case NODE__HOST_STEP__KIND__VOLUME: return !is_of_pod(step->path, data_dir);
+    default: return false;
+    }
+}
+
+void user_paths_divide(arena_t *arena, const Node__HostPrepare *all, const char *data_dir,
+                       Node__HostPrepare *ret_own, Node__HostPrepare *ret_of_user) {
+    *ret_own = *ret_of_user = *all;
+    ret_own->n_steps = ret_of_user->n_steps = 0;
+    ret_own->steps = ARENA_ARRAY(arena, Node__HostStep *, all->n_steps + 1);
+    ret_of_user->steps = ARENA_ARRAY(arena, Node__HostStep *, all->n_steps + 1);
+    for (size_t i = 0; i < all->n_steps; i++) {
+        Node__HostPrepare *part = is_step_of_user(all->steps[i], data_dir) ? ret_of_user : ret_own;
+        part->steps[part->n_steps++] = all->steps[i];
+    }
+}
+
+const char *user_paths_prepare_key(arena_t *arena, const char *sender,
+                                   const Node__HostPrepare *all) {
+    uint64_t hash = 0;
+    for (size_t i = 0; i < all->n_steps; i++)
+        hash = hash_fnv64a_more(hash, all->steps[i]->path, strlen(all->steps[i]->path) + 1);
+    return arena_printf(arena, "prepare %s %llx", sender, (unsigned long long)hash);
+}
+
+// The last unmount of a file system waits for its server.
+bool user_paths_are_removed(const Node__HostRemove *request, const kubelet_args_t *args) {
+    for (size_t i = 0; i < request->n_paths; i++) {
+        const char *path = request->paths[i];
+        if (has_prefix(path, args->pod_log_dir) && path[strlen(args->pod_log_dir)] == '/') continue;
+        if (!is_of_pod(path, args->data_dir)) return true;
+        CLEANUP(free_charp)
+        char *mounts = str_printf(has_suffix(path, "/subpaths") ? "%s" : "%s/subpaths", path);
+        if (access(mounts, F_OK) == 0) return true;
+    }
+    return false;
+}
+
+// ---- on the side thread -------------------------------------------------------------------------
+err_t user_paths_prepare(side_work_t *work) {
+    const Node__HostPrepare *request = work->request;
+    err_t err = ERR_OK;
+    for (size_t i = 0; i < request->n_steps && !err; i++) {
+        const Node__HostStep *step = request->steps[i];
+        work->path = is_empty(step->source) ? step->path : step->source;
+        const Node__HostPrepare one = {.n_steps = 1, .steps = &request->steps[i]};
+        err = host_prepare(&one, work->mounts_of, &work->why);
+    }
+    return err;
+}
+
+err_t user_paths_remove(side_work_t *work) {
+    removal_t later;
+    removal_init(&later, arena_printf(&work->arena, "%s/" HOST_TRASH, work->data_dir));
+    (void)host_remove(work->request, &later, work->mounts_of);
+    removal_done(&later);
+    work->reply = msg_new(&work->arena, &node__host_remove_reply__descriptor);
+    return ERR_OK;
+}
+
+err_t user_paths_count(side_work_t *work) {
+    const Node__HostCount *request = work->request;
+    Node__HostCountReply *reply = (Node__HostCountReply *)work->reply;
+    reply->volumes = ARENA_ARRAY(&work->arena, Node__VolumeCounts *, request->n_volumes);
+    for (size_t i = 0; i < request->n_volumes; i++)
+        reply->volumes[reply->n_volumes++] = volume_counts(&work->arena, request->volumes[i]);
+    return ERR_OK;
+}
+
+err_t user_paths_set_group(side_work_t *work) {
+    const Node__HostMeasure *request = work->request;
+    why_t first = {0};
+    for (size_t i = 0; i < request->n_paths; i++) {
+        work->path = request->paths[i];
+        volume_group_set_all(request->paths[i], request->gives_to, &first);
+    }
+    text_t error = {.arena = &work->arena}; // it may quote a file's name
+    utf8_add_mended(&error, first.text, strlen(first.text));
+    Node__HostMeasureReply *reply = msg_new(&work->arena, &node__host_measure_reply__descriptor);
+    reply->group_error = text_str(&error);
+    work->reply = &reply->base;
+    return ERR_OK;
+}
+
+err_t user_paths_read_log(side_work_t *work) {
+    Node__HostReadLogReply *reply = msg_new(&work->arena, &node__host_read_log_reply__descriptor);
+    work->reply = &reply->base;
+    return log_files_read(&work->arena, work->node_log_dir, work->request, reply, &work->why);
+}
