@@ -3,10 +3,12 @@
 #include "cri/cri.pb-c.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
+#include "runtime/linux/own_process.h"
 #include <dirent.h>
 #include <signal.h>
+#include <sys/pidfd.h>
 
-enum { CMDLINE_MAX_BYTES = 16 << 10, DELAY_MS = 5000, CALL_TIMEOUT_MS = 10 * 1000 };
+enum { DELAY_MS = 5000, CALL_TIMEOUT_MS = 10 * 1000 };
 
 // ---- processes ----------------------------------------------------------------------------------
 const char *shim_sandbox_id(const char *cmdline, size_t len, const char *socket) {
@@ -24,20 +26,21 @@ const char *shim_sandbox_id(const char *cmdline, size_t len, const char *socket)
     return is_of_pods && is_ours && !is_command && id && strlen(id) <= SHIM_ID_MAX ? id : NULL;
 }
 
-// The name is read first: reading the arguments of a process that hangs can block.
-static bool read_shim(pid_t pid, const char *socket, shim_t *ret_shim) {
+// Returns a descriptor of the process, or -1. The name is read first, since that costs least.
+static int open_shim(pid_t pid, const char *socket, shim_t *ret_shim) {
     char path[64], name[32];
     snprintf(path, sizeof path, "/proc/%d/comm", (int)pid);
-    if (!fs_read_start(path, name, sizeof name) || !has_prefix(name, "containerd-shim"))
-        return false;
-    snprintf(path, sizeof path, "/proc/%d/cmdline", (int)pid);
+    if (!fs_read_start(path, name, sizeof name) || !has_prefix(name, "containerd-shim")) return -1;
+    CLEANUP(close_fdp) int process = own_process_open(pid, NULL);
     CLEANUP(text_done) text_t cmdline = TEXT_HEAP;
-    if (fs_read(path, CMDLINE_MAX_BYTES, &cmdline, NULL)) return false;
+    if (process < 0 || !own_process_is_of_caller(process) ||
+        own_process_arguments(process, &cmdline))
+        return -1;
     const char *id = shim_sandbox_id(cmdline.at, cmdline.len, socket);
-    if (!id) return false;
+    if (!id) return -1;
     ret_shim->pid = pid;
     snprintf(ret_shim->id, sizeof ret_shim->id, "%s", id);
-    return true;
+    return x_steal_fd(&process);
 }
 
 void shims_find(const char *socket, shim_list_t *out) {
@@ -46,7 +49,8 @@ void shims_find(const char *socket, shim_list_t *out) {
     for (const struct dirent *e; (e = readdir(proc));) {
         pid_t pid = (pid_t)strtol(e->d_name, NULL, 10);
         shim_t shim;
-        if (pid > 0 && read_shim(pid, socket, &shim)) vec_push(out, shim);
+        CLEANUP(close_fdp) int process = pid > 0 ? open_shim(pid, socket, &shim) : -1;
+        if (process >= 0) vec_push(out, shim);
     }
     closedir(proc);
 }
@@ -68,8 +72,10 @@ static void go_to_next(shim_sweep_t *s, err_t err) {
 static void on_sandbox(void *arg, const grpc_result_t *result) {
     shim_sweep_t *s = arg;
     shim_t now; // the pid may belong to another process by now
-    if (result->err == ERR_NOT_FOUND && read_shim(current(s)->pid, s->socket, &now) &&
-        streq(now.id, current(s)->id) && kill(now.pid, SIGKILL) == 0)
+    CLEANUP(close_fdp)
+    int process = result->err == ERR_NOT_FOUND ? open_shim(current(s)->pid, s->socket, &now) : -1;
+    if (process >= 0 && streq(now.id, current(s)->id) &&
+        pidfd_send_signal(process, SIGKILL, NULL, 0) == 0)
         log_info(actor_address(s->me), "sandbox %s is removed: killed its shim (pid %d)", now.id,
                  (int)now.pid);
     go_to_next(s, result->err);

@@ -21,6 +21,7 @@ typedef VEC(shim_t) shim_list_t;
 // pod of the containerd at `socket`.
 const char *shim_sandbox_id(const char *cmdline, size_t len, const char *socket);
 // Adds the shims of the containerd at `socket` to `out`. It reads the name of every process.
+// A process in a container is never one of them (own_process.h).
 void shims_find(const char *socket, shim_list_t *out);
 
 // A check runs some seconds after its cause, when a shim has had time to exit by itself.

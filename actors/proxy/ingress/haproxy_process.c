@@ -4,6 +4,7 @@
 #include "runtime/format/ip.h"
 #include "runtime/format/number.h"
 #include "runtime/io/tree_remove.h"
+#include "runtime/linux/own_process.h"
 #include <dirent.h>
 #include <errno.h>
 #include <netinet/in.h>
@@ -11,7 +12,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { STAT_MAX_BYTES = 1024, COMMAND_MAX_BYTES = 4096, FOLDER_MAX_BYTES = 72 };
+enum { STAT_MAX_BYTES = 1024, FOLDER_MAX_BYTES = 72 };
 
 // ---- processes ----------------------------------------------------------------------------------
 
@@ -28,25 +29,26 @@ static unsigned long long start_of(pid_t pid) {
     return started;
 }
 
-static bool reads_config(pid_t pid, const char *config) {
-    char path[64];
+// A pod can give a process the same name and arguments.
+static bool reads_config(pid_t pid, const char *folder) {
+    char *config CLEANUP(free_charp) = str_printf("%s/" HAPROXY_CONFIG, folder);
+    char *root CLEANUP(free_charp) = str_printf("%s/" HAPROXY_ROOT, folder);
+    int process CLEANUP(close_fdp) = own_process_open(pid, root);
     text_t words CLEANUP(text_done) = TEXT_HEAP;
-    snprintf(path, sizeof path, "/proc/%d/cmdline", (int)pid);
-    if (fs_read(path, COMMAND_MAX_BYTES, &words, NULL)) return false;
+    if (process < 0 || own_process_arguments(process, &words)) return false;
     for (size_t at = 0; at < words.len; at += strlen(words.at + at) + 1)
         if (streq(words.at + at, config)) return true;
     return false;
 }
 
 haproxy_processes_t haproxy_process_find(const char *folder) {
-    char *config CLEANUP(free_charp) = str_printf("%s/" HAPROXY_CONFIG, folder);
     haproxy_processes_t found = {0};
     DIR *proc = opendir("/proc");
     for (struct dirent *entry; proc && (entry = readdir(proc));) {
         int64_t pid;
         if (!number_parse(entry->d_name, 1, INT32_MAX, &pid)) continue;
         haproxy_process_t one = {(pid_t)pid, start_of((pid_t)pid)};
-        if (!one.started || !reads_config(one.pid, config)) continue;
+        if (!one.started || !reads_config(one.pid, folder)) continue;
         size_t place = vec_place(&found, other, other->started <= one.started);
         vec_insert(&found, place, one);
     }

@@ -26,6 +26,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/linux/netlink.h"
 #include "runtime/linux/nftables.h"
+#include "runtime/linux/own_process.h"
 #include "runtime/linux/program.h"
 #include "store/lineage.h"
 #include <dirent.h>
@@ -33,6 +34,7 @@
 #include <fcntl.h>
 #include <ftw.h>
 #include <signal.h>
+#include <sys/pidfd.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -91,12 +93,12 @@ static size_t kill_runtime(const reset_t *r) {
     DIR *proc = opendir("/proc");
     size_t killed = 0;
     for (struct dirent *e; proc && (e = readdir(proc));) {
-        char path[300];
+        pid_t pid = (pid_t)strtol(e->d_name, NULL, 10);
+        CLEANUP(close_fdp) int process = pid > 0 ? own_process_open(pid, NULL) : -1;
         text_t cmdline = TEXT_HEAP;
-        snprintf(path, sizeof path, "/proc/%s/cmdline", e->d_name);
-        if (e->d_name[0] >= '1' && e->d_name[0] <= '9' &&
-            !fs_read(path, OUTPUT_MAX_BYTES, &cmdline, NULL) && cmdline.len && is_ours(&cmdline, r))
-            killed += kill((pid_t)strtol(e->d_name, NULL, 10), SIGKILL) == 0;
+        if (process >= 0 && !own_process_arguments(process, &cmdline) && cmdline.len &&
+            is_ours(&cmdline, r))
+            killed += pidfd_send_signal(process, SIGKILL, NULL, 0) == 0;
         text_done(&cmdline);
     }
     if (proc) closedir(proc);
