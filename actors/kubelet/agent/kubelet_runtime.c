@@ -1,16 +1,20 @@
 // kubelet_runtime - follows the state of runtime/NODE and passes its events to the pod actors.
 // Lists sandboxes, containers and the folders of pods when it connects and every two minutes.
+// While it is down, pods whose containers have ended are marked as not ready.
 #include "actors/kubelet/agent/kubelet_state.h"
+#include "actors/kubelet/agent/pod_outage.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "runtime/api/message/msg.h"
 
-enum { TAG_LIST, TAG_FOLDERS, TAG_FEATURES };
+enum { TAG_LIST, TAG_FOLDERS, TAG_FEATURES, TAG_OUTAGE };
 
 typedef struct {
     size_t listing; // replies that are still missing
     bool listing_failed, runtime_seen;
     bool has_features; // they were asked of this runtime, without a failure
     blob_t *features;  // StatusResponse; NULL: none yet
+    blob_t *counting;  // HostCount, in progress; NULL: none
+    bool is_outage_reported;
 } kubelet_runtime_t;
 
 // ---- features -----------------------------------------------------------------------------------
@@ -130,15 +134,80 @@ static void on_list_containers(actor_t *me, const message_t *msg, const void *bo
     list_done(me);
 }
 
+// ---- while the runtime is down ------------------------------------------------------------------
+static bool scene_of(actor_t *me, const entry_t *e, pod_scene_t *ret_scene) {
+    const kubelet_t *self = actor_state(me);
+    const record_t *record = e->record;
+    if (!record) return false;
+    Core__Pod *pod = msg_dup(actor_arena(me), record->object);
+    pod->metadata->uid = e->uid; // a mirror pod has another one
+    *ret_scene = (pod_scene_t){.args = &self->args, .pod = pod};
+    return pod->spec != NULL;
+}
+
+// Runs when the grace period of the runtime ends, and then as often while it is down.
+static void check_outage(actor_t *me) {
+    kubelet_t *self = actor_state(me);
+    kubelet_runtime_t *k = module_state(me, MODULE_RUNTIME);
+    uint64_t tag = module_tag(MODULE_RUNTIME, TAG_OUTAGE);
+    self->node_dirty |= !k->is_outage_reported;
+    k->is_outage_reported = true;
+    if (self->args.simulated) return;
+    actor_timer(me, tag, KUBELET_RUNTIME_GRACE_MS);
+    Node__HostCount request = {.base.descriptor = &node__host_count__descriptor};
+    size_t at = 0;
+    pod_scene_t scene;
+    for (entry_t *e; (e = kubelet_next_entry(self, &at));)
+        if (scene_of(me, e, &scene)) pod_outage_add_cgroups(&scene, actor_arena(me), &request);
+    if (k->counting || !request.n_cgroups) return;
+    k->counting = msg_blob(&request.base);
+    actor_ask(me, self->host_address, &request.base, KUBELET_LOOK_TIMEOUT_MS, tag);
+}
+
+// A write that fails, or that meets a newer version of the pod, is repeated at the next check.
+static void on_cgroups(actor_t *me, const message_t *msg, const void *body) {
+    const kubelet_t *self = actor_state(me);
+    kubelet_runtime_t *k = module_state(me, MODULE_RUNTIME);
+    arena_t *arena = actor_arena(me);
+    const Node__HostCountReply *reply = body;
+    const Node__HostCount *request =
+        msg_unpack_own(arena, &node__host_count__descriptor, blob_bytes(k->counting));
+    map_t counts CLEANUP(map_done) = {0};
+    for (size_t i = 0; i < request->n_cgroups && i < reply->n_cgroups; i++)
+        map_put(&counts, request->cgroups[i]->path, reply->cgroups[i]);
+    blob_unref(&k->counting);
+    size_t at = 0;
+    pod_scene_t scene;
+    for (entry_t *e; self->runtime_lost_ms && (e = kubelet_next_entry(self, &at));) {
+        if (!scene_of(me, e, &scene)) continue;
+        Core__Pod *pod = pod_outage_mark(&scene, &counts, actor_wall_ms(me), arena);
+        if (!pod) continue;
+        pod->metadata->uid = e->record->uid;
+        api_update(me, &pod_kind, "status", &pod->base, 0);
+    }
+}
+
+static void begin_outage(actor_t *me) {
+    ((kubelet_runtime_t *)module_state(me, MODULE_RUNTIME))->is_outage_reported = false;
+    // The first grace period may begin at 1 ms (kubelet_actor.c).
+    actor_timer(me, module_tag(MODULE_RUNTIME, TAG_OUTAGE), KUBELET_RUNTIME_GRACE_MS + 1);
+}
+
 static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
     kubelet_runtime_t *k = module_state(me, MODULE_RUNTIME);
     if (tag_id(msg->tag) == TAG_FEATURES) k->has_features = false;
+    if (tag_id(msg->tag) == TAG_OUTAGE) blob_unref(&k->counting);
     if (tag_id(msg->tag) != TAG_LIST) return; // the next list repeats it
     k->listing_failed = true;
     list_done(me);
 }
 
-static void on_timer(actor_t *me, uint64_t id) { list_runtime(me); }
+static void on_timer(actor_t *me, uint64_t id) {
+    if (id == TAG_OUTAGE)
+        check_outage(me);
+    else
+        list_runtime(me);
+}
 
 // ---- state and events ---------------------------------------------------------------------------
 void kubelet_on_runtime_state(actor_t *me, const message_t *msg, const void *body) {
@@ -147,10 +216,14 @@ void kubelet_on_runtime_state(actor_t *me, const message_t *msg, const void *bod
     kubelet_confirm(me, msg);
     bool session_changed = now->session != self->runtime.session;
     bool was_ready = self->runtime.ready;
-    if (now->ready)
+    kubelet_runtime_t *k = module_state(me, MODULE_RUNTIME);
+    if (now->ready) {
         self->runtime_lost_ms = 0;
-    else if (was_ready)
+        actor_timer_cancel(me, module_tag(MODULE_RUNTIME, TAG_OUTAGE));
+    } else if (was_ready) {
         self->runtime_lost_ms = actor_now_ms(me);
+        begin_outage(me);
+    }
     free((char *)self->runtime.name);
     free((char *)self->runtime.version);
     free((char *)self->runtime.message);
@@ -158,12 +231,9 @@ void kubelet_on_runtime_state(actor_t *me, const message_t *msg, const void *bod
     self->runtime.name = str_dup(now->name);
     self->runtime.version = str_dup(now->version);
     self->runtime.message = str_dup(now->message);
-    if (self->runtime_lost_ms)
-        kubelet_write_node_in(me, KUBELET_RUNTIME_GRACE_MS);
-    else
-        self->node_dirty = true;
+    self->node_dirty |= now->ready || k->is_outage_reported;
     if (now->ready && (session_changed || !was_ready)) {
-        ((kubelet_runtime_t *)module_state(me, MODULE_RUNTIME))->has_features = false;
+        k->has_features = false;
         list_runtime(me);
         // List again: an exit is lost if it comes before its pod has reported the container id.
         actor_timer(me, module_tag(MODULE_RUNTIME, TAG_LIST), KUBELET_SECOND_LOOK_MS);
@@ -207,10 +277,13 @@ static void on_up(actor_t *me, const Actor__Up *up) {
 }
 
 static void stop(actor_t *me) {
-    blob_unref(&((kubelet_runtime_t *)module_state(me, MODULE_RUNTIME))->features);
+    kubelet_runtime_t *k = module_state(me, MODULE_RUNTIME);
+    blob_unref(&k->features);
+    blob_unref(&k->counting);
 }
 
 const module_t kubelet_runtime_module = {
+    .start = begin_outage,
     .stop = stop,
     .state_size = sizeof(kubelet_runtime_t),
     .settle = send_network,
@@ -218,6 +291,7 @@ const module_t kubelet_runtime_module = {
     .replies = {{&cri__list_pod_sandbox_response__descriptor, on_list_sandboxes},
                 {&cri__list_containers_response__descriptor, on_list_containers},
                 {&cri__status_response__descriptor, on_features},
+                {&node__host_count_reply__descriptor, on_cgroups},
                 {&node__host_list_pods_reply__descriptor, on_list_folders}},
     .on_failure = on_failure,
     .on_up = on_up};

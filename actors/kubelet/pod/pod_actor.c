@@ -277,6 +277,22 @@ static void check_deadline(actor_t *me, const Core__PodStatus *told, pod_plan_t 
     settle_again(me);
 }
 
+// The runtime has lost a pod that has run, as when its damaged state was set aside. With the policy
+// Never, its containers must not run a second time.
+static void fail_if_lost(actor_t *me) {
+    pod_t *self = actor_state(me);
+    const Core__PodStatus *stored = self->pod->status;
+    if (!self->looked || self->final_ || self->leaving || self->gone || !stored) return;
+    if (self->sandboxes.len || self->sandbox_busy || self->containers.len || self->looking) return;
+    if (!streq(or_empty(self->pod->spec->restartpolicy), "Never") ||
+        !streq(or_empty(stored->phase), "Running"))
+        return;
+    pod_keep_stored_ends(self, actor_wall_ms(me));
+    pod_fail(self, "ContainerStatusUnknown",
+             "The container runtime no longer has the pod, and its restartPolicy is Never");
+    pod_event(me, NULL, "Warning", self->fail_reason, "%s", self->fail_message);
+}
+
 static void drop_blob(void *blob) { blob_unref(&(blob_t *){blob}); }
 
 // What it has told by now.
@@ -344,6 +360,7 @@ static void settle(actor_t *me) {
     if (!self->pod || !self->stirred || is_reading_termination_message(self)) return;
     self->stirred = false;
     int64_t now_ms = actor_wall_ms(me);
+    fail_if_lost(me);
     forget_old_images(self);
     age_pull_failures(me);
     bool held = now_ms < self->hold_until_ms;

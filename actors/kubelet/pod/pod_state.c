@@ -252,6 +252,27 @@ static void keep_end(pod_t *self, const pod_container_t *c, bool vanished, int64
                                                   .finishedat = &end->finished};
 }
 
+void pod_keep_stored_ends(pod_t *self, int64_t now_ms) {
+    for (size_t i = 0; i < self->members.len; i++) {
+        const Core__ContainerStatus *known = status_of(self->pod, self->more.at[i].name);
+        const char *id = known ? strrchr(or_empty(known->containerid), '/') : NULL;
+        if (!id || !known->state || self->more.at[i].end) continue;
+        const Core__ContainerStateTerminated *end = known->state->terminated;
+        if (!end && !known->state->running) continue;
+        const pod_container_t lost = {
+            .id = id + 1,
+            .name = self->more.at[i].name,
+            .attempt = self->members.at[i].restarts,
+            .state = end ? CONTAINER_EXITED : CONTAINER_RUNNING,
+            .exit_code = end ? end->exitcode : 0,
+            .reason = end ? end->reason : NULL,
+            .message = end ? end->message : NULL,
+            .started_ms = time_wall_ms(end ? end->startedat : known->state->running->startedat),
+            .finished_ms = end ? time_wall_ms(end->finishedat) : 0};
+        keep_end(self, &lost, true, now_ms);
+    }
+}
+
 void pod_drop_container(pod_t *self, size_t at, bool vanished, int64_t now_ms) {
     assert(at < self->containers.len);
     keep_end(self, &self->containers.at[at], vanished, now_ms);

@@ -159,6 +159,7 @@ typedef struct {
     char **file_values; // while it is created: by the index of its variables; all owned
     size_t file_values_len;
     Core__Container *volume_spec; // of an image volume: name, image and pull policy; owned
+    bool lacks_layers;  // the runtime could not unpack its image: it is pulled again
     bool has_new_image; // the fields about its image and its back-offs are still of the old one
 } member_more_t;
 
@@ -290,6 +291,8 @@ const Core__ContainerStatus *pod_status_told(const pod_t *self, const char *name
 // A running container that was there before this actor: what the API last said of its probes holds
 // on until they speak, or every restart of a node's agent would take its pods out of service.
 void pod_adopt_health(pod_t *self, const char *name, const char *id);
+// For a pod that the runtime has lost: takes the ends of its containers from the stored status.
+void pod_keep_stored_ends(pod_t *self, int64_t now_ms);
 void pod_drop_container(pod_t *self, size_t at, bool vanished, int64_t now_ms);
 void pod_drop_sandbox(pod_t *self, size_t at);
 void pod_set_waiting(pod_t *self, size_t member, const char *reason,

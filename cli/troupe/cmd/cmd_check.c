@@ -1,6 +1,8 @@
 // check - checks this machine before a start, and a running cluster with real traffic.
 #include "actors/gateway/gateway_actor.h"
+#include "actors/kubelet/kubelet.h"
 #include "cli/troupe/admin/admin_api.h"
+#include "cli/troupe/admin/runtime_client.h"
 #include "cli/troupe/check/check_host.h"
 #include "cli/troupe/check/check_traffic.h"
 #include "cli/troupe/check/config_check.h"
@@ -97,6 +99,21 @@ static void report_host(check_report_t *report, arena_t *arena, const topology_t
                          "kernel, cgroups, routes, firewall, resolver, disk and clock");
 }
 
+static void report_runtime(check_report_t *report, arena_t *arena, const topology_t *t) {
+    const kubelet_args_t *kubelet = role_first_args("kubelet", t, arena);
+    if (!kubelet || kubelet->simulated) return;
+    runtime_client_t client = {0};
+    const Cri__ListContainersResponse *containers;
+    why_t why;
+    const char *socket = is_empty(kubelet->socket) ? NULL : kubelet->socket;
+    err_t err = runtime_client_open(&client, arena, socket, t->vars.run, &why);
+    if (!err) err = runtime_client_containers(&client, &containers, &why);
+    runtime_client_close(&client);
+    check_report_add(report, err ? CHECK_FAILED : CHECK_OK, "runtime",
+                     err ? arena_printf(arena, "%s; see %s/troupe.log", why.text, t->vars.data)
+                         : "containerd answers");
+}
+
 // ---- the cluster --------------------------------------------------------------------------------
 static err_t report_nodes(check_report_t *report, arena_t *arena, client_t *client,
                           const check_args_t *a, why_t *why) {
@@ -135,6 +152,7 @@ static err_t check(check_report_t *report, arena_t *arena, const check_args_t *a
     if (is_running && role_is_in(&t, "apiserver")) return report_cluster(report, arena, a, why);
     if (!is_running) report_requirements(report, arena, &t);
     report_host(report, arena, &t);
+    if (is_running) report_runtime(report, arena, &t);
     check_report_add(report, CHECK_WARNING, "traffic",
                      is_running ? "not tested; type `troupe check` on a master"
                                 : "not tested, because Troupe does not run on this machine");

@@ -1004,6 +1004,37 @@ static void open_with_pod(bench_t *b, const kubelet_args_t *args, const char *po
     wait_for(b, "Pod", "a", "status.phase", "Running");
 }
 
+Test(kubelet, a_ready_node_whose_runtime_does_not_start_becomes_not_ready)
+{
+    bench_t b = {.rig = rig_new(7), .args = {.simulated = true, .has_runtime = true}};
+    cr_assert_str_eq(rig_create(b.rig, "{kind: Node, apiVersion: v1, metadata: {name: n1}, status: "
+                                       "{conditions: [{type: Ready, status: 'True'}]}}"),
+                     "CREATED");
+    why_t why;
+    cr_assert_eq(sim_spawn(b.rig->sim, "n1", "n1", &kubelet_actor, "n1", &b.args, &why), 0);
+    rig_run(b.rig, 4000);
+    cr_expect_str_eq(field(&b, "Node", "n1", "status.conditions[3].status"), "True");
+    rig_run(b.rig, 2000);
+    cr_expect_str_eq(field(&b, "Node", "n1", "status.conditions[3].status"), "False");
+    bench_close(&b);
+}
+
+Test(kubelet, a_pod_that_the_runtime_has_lost_runs_again_unless_its_policy_is_never)
+{
+    bench_t b;
+    bench_open(&b, NULL);
+    rig_create(b.rig, POD("once", "restartPolicy: Never, "));
+    rig_create(b.rig, POD("always", ""));
+    wait_for(&b, "Pod", "once", "status.phase", "Running");
+    wait_for(&b, "Pod", "always", "status.phase", "Running");
+    sim_kill(b.rig->sim, "kubelet/n1", "test"); // with its runtime
+    wait_for(&b, "Pod", "always", STATUS "restartCount", "1");
+    cr_expect_str_eq(field(&b, "Pod", "once", "status.phase"), "Failed");
+    cr_expect_str_eq(rig_field(b.rig, STATUS "restartCount"), "");
+    cr_expect_str_eq(rig_field(b.rig, STATUS "state.terminated.exitCode"), "137");
+    bench_close(&b);
+}
+
 Test(kubelet, a_running_container_gets_another_size)
 {
     bench_t b;
