@@ -438,7 +438,7 @@ static void on_store(actor_t *me, const message_t *msg, const void *body) {
 static const handler_t handlers[] = {
     {&devices__store__descriptor, on_store, "kubelet test", false},
     {&node__host_prepare__descriptor, on_prepare, "pod kubelet test", false},
-    {&node__host_remove__descriptor, on_remove, "pod kubelet test", false},
+    {&node__host_remove__descriptor, on_remove, "pod kubelet runtime test", false},
     {&node__host_mount__descriptor, on_mount, "pod kubelet test", false},
     {&node__host_list_pods__descriptor, on_list_pods, "kubelet test", false},
     {&node__host_read__descriptor, on_read, "pod test", false},

@@ -337,6 +337,10 @@ static void create_failed(actor_t *me, const op_t *op, err_t err, const char *wh
         m->attempt_next = op->attempt + 1;
     }
     retry_member(me, at, is_config ? "CreateContainerConfigError" : "CreateContainerError", why);
+    if (strstr(why, "error unpacking image")) {
+        self->more.at[at].lacks_layers = true;
+        m->image = IMAGE_NEEDED;
+    }
     if (is_config)
         for (size_t i = 0; i < self->objects.len; i++) self->objects.at[i].known = false;
     if (!is_config) pod_look(me);

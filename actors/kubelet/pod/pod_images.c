@@ -263,7 +263,10 @@ void pod_image_on_reply(actor_t *me, const op_t *op, const void *body) {
         ask_status(me, pulled, ((const Cri__PullImageResponse *)body)->image_ref);
     } else {
         const Cri__Image *image = ((const Cri__ImageStatusResponse *)body)->image;
-        if (image && !is_empty(image->id))
+        member_more_t *more = &((pod_t *)actor_state(me))->more.at[at];
+        bool lacks_layers = op->kind == OP_IMAGE_STATUS && more->lacks_layers;
+        more->lacks_layers = false;
+        if (image && !is_empty(image->id) && !lacks_layers)
             on_image_found(me, at, op, image);
         else
             on_image_absent(me, at, op);

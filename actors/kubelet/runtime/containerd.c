@@ -1,5 +1,6 @@
 #include "actors/kubelet/runtime/containerd.h"
 #include "actors/kubelet/plan/apparmor.h"
+#include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/runtime/cni_plugin.h"
 #include "actors/kubelet/runtime/crun_version.h"
 #include "actors/kubelet/runtime/shims.h"
@@ -287,6 +288,21 @@ pid_t containerd_shim_with_own_mounts(const kubelet_args_t *a) {
     }
     vec_done(&shims);
     return found;
+}
+
+// A container outlives a shim that was killed.
+bool containerd_has_containers(const kubelet_args_t *a) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *pods = all_pods_cgroup(a, &arena);
+    if (fs_number_after(arena_printf(&arena, CGROUPS "%s/pids.current", pods), "") ||
+        fs_number_after(arena_printf(&arena, CGROUPS "/pids%s/pids.current", pods), ""))
+        return true;
+    char *socket CLEANUP(free_charp) = containerd_socket(a);
+    shim_list_t shims = {0};
+    shims_find(socket, &shims);
+    bool has_shims = shims.len > 0;
+    vec_done(&shims);
+    return has_shims;
 }
 
 static uint64_t fingerprint_of(const kubelet_args_t *a, const containerd_probe_t *p,

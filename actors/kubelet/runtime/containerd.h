@@ -37,6 +37,8 @@ char *cni_range(const kubelet_args_t *args); // as last written; *returned*; NUL
 pid_t containerd_find(const kubelet_args_t *args);
 // Returns the pid of one of its shims that is in another mount namespace than the caller, or 0.
 pid_t containerd_shim_with_own_mounts(const kubelet_args_t *args);
+// Returns whether one of its shims, or a process of a pod, exists.
+bool containerd_has_containers(const kubelet_args_t *args);
 // Returns whether it was started with other settings.
 bool containerd_is_outdated(const kubelet_args_t *args, const containerd_probe_t *probe,
                             const pull_settings_t *pulls);

@@ -6,6 +6,8 @@
 #include "actors/kubelet/runtime/cni_cache.h"
 #include "actors/kubelet/runtime/cni_plugin.h"
 #include "actors/kubelet/runtime/containerd.h"
+#include "actors/kubelet/runtime/containerd_repair.h"
+#include "actors/kubelet/runtime/layer_sync.h"
 #include "actors/kubelet/runtime/logs.h"
 #include "actors/kubelet/runtime/master_images.h"
 #include "actors/kubelet/runtime/outputs.h"
@@ -55,6 +57,8 @@ enum {
     CALL_TIMEOUT_MS = 10 * 1000,
     HUNG_CALLS = 4, // so many calls for its state in a row have timed out
     PROBES_MAX = 512,
+    REPAIR_AGAIN_MS = 5000,
+    EXPIRY_AGAIN_MS = 60 * 1000,
 };
 enum {
     TAG_GRPC = 1,
@@ -65,6 +69,10 @@ enum {
     TAG_TELL,
     TAG_UNPACK,
     TAG_SHIMS,
+    TAG_SYNC,
+    TAG_SYNC_CHILD,
+    TAG_REPAIR,
+    TAG_EXPIRY,
     TAG_PROBE = 1 << 16,
     TAG_CALL = 1ll << 40 // + the call's number
 };
@@ -182,6 +190,10 @@ typedef struct {
     master_images_t master_images;
     unpacker_t unpacker;
     shim_sweep_t shims;
+    layer_sync_t layers;
+    containerd_repair_t repair;
+    int64_t started_ms; // when containerd was started or adopted
+    bool has_refused;   // this containerd has refused a request that a sound one answers
     size_t running[CALL_CLASSES];
     VEC(call_t *) queue[CALL_CLASSES];
     imap_t calls; // call_t by number: under way
@@ -205,6 +217,8 @@ static void tell(actor_t *me, const ProtobufCMessage *body) {
 
 static void tell_state(actor_t *me, bool ready, bool network_ready, const char *message) {
     runtime_t *self = actor_state(me);
+    if (ready) containerd_repair_done(&self->repair);
+    if (self->repair.reason) message = self->repair.reason;
     bool same = self->state.base.descriptor && self->state.ready == ready &&
                 self->state.network_ready == network_ready &&
                 self->state.session == self->session && streq(or_empty(self->message), message);
@@ -337,6 +351,8 @@ static void on_event(void *arg, bytes_t packed) {
         const char *id = ((const Containerd__ContainerDelete *)unpacked)->id;
         tell_change(me, NODE__CONTAINER_CHANGE__WHAT__DELETED, id, 0);
         shim_sweep_add(&((runtime_t *)actor_state(me))->shims, id);
+    } else if (streq(topic, "/snapshot/commit")) {
+        layer_sync_schedule(&((runtime_t *)actor_state(me))->layers);
     }
 }
 
@@ -352,7 +368,8 @@ static void subscribe(actor_t *me) {
     static const char *filters[] = {"namespace==k8s.io,topic==\"/tasks/exit\"",
                                     "namespace==k8s.io,topic==\"/tasks/delete\"",
                                     "namespace==k8s.io,topic==\"/tasks/oom\"",
-                                    "namespace==k8s.io,topic==\"/containers/delete\""};
+                                    "namespace==k8s.io,topic==\"/containers/delete\"",
+                                    "namespace==k8s.io,topic==\"/snapshot/commit\""};
     Containerd__SubscribeRequest request = {.base.descriptor =
                                                 &containerd__subscribe_request__descriptor,
                                             .n_filters = LENGTH_OF(filters),
@@ -372,6 +389,26 @@ static void count_timeout(actor_t *me, err_t err) {
              (int)self->pid, HUNG_CALLS * CALL_TIMEOUT_MS / 1000);
     (void)pidfd_send_signal(self->pidfd, SIGKILL, NULL, 0);
     self->timeouts = 0;
+}
+
+static void restart_containerd(actor_t *me, const char *reason);
+
+// A containerd that cannot open a database may go on running, and even report that it is ready.
+static void try_repair(actor_t *me) {
+    runtime_t *self = actor_state(me);
+    if (containerd_repair_is_due(&self->repair, me))
+        restart_containerd(me, "containerd cannot read its state");
+    else if (self->repair.is_damaged)
+        actor_timer(me, TAG_REPAIR, REPAIR_AGAIN_MS);
+    if (self->repair.is_damaged || !self->state.ready)
+        tell_state(me, false, false, "container runtime is down");
+}
+
+static void on_refusal(actor_t *me, const char *error) {
+    runtime_t *self = actor_state(me);
+    if (self->pidfd < 0) return; // it is not ours, or has exited
+    containerd_repair_on_error(&self->repair, me, error);
+    try_repair(me);
 }
 
 static void on_status(void *arg, const grpc_result_t *result) {
@@ -396,7 +433,9 @@ static void on_status(void *arg, const grpc_result_t *result) {
                                "podNetwork is none: install a CNI plugin, which writes its "
                                "configuration to " CNI_PLUGIN_CONF_DIR " (%s)",
                                or_empty(message));
-    tell_state(me, ready, network && !self->is_restarting, or_empty(message));
+    ready &= !self->repair.is_damaged;
+    if (!ready || !self->layers.is_checking) // else on_layers_checked asks again
+        tell_state(me, ready, network && !self->is_restarting, or_empty(message));
     self->status_delay_ms = self->status_delay_ms * 2 < STATUS_SOON_MAX_MS
                                 ? self->status_delay_ms * 2
                                 : STATUS_SOON_MAX_MS;
@@ -418,6 +457,7 @@ static void resubscribe(actor_t *me) {
     if (!grpc_is_connected(self->grpc)) return;
     self->session++;
     subscribe(me);
+    layer_sync_schedule(&self->layers);
     ask_status(me);
 }
 
@@ -428,6 +468,8 @@ static void on_version(void *arg, const grpc_result_t *result) {
     count_timeout(me, result->err);
     if (result->err || msg_unpack(actor_arena(me), &cri__version_response__descriptor, result->body,
                                   &unpacked, NULL)) {
+        if (result->err == ERR_UNHANDLED && !self->has_refused) on_refusal(me, result->message);
+        self->has_refused |= result->err == ERR_UNHANDLED;
         // CRI comes up a little after the socket does.
         actor_timer(me, TAG_STATUS, self->status_delay_ms);
         return;
@@ -471,6 +513,8 @@ static void loop_connection(void *arg, bool connected) {
     actor_timer_cancel(me, TAG_EVENTS);
     // Subscribe first: what changes from here on is told, what was before is found by looking.
     subscribe(me);
+    self->has_refused = false;
+    layer_sync_check(&self->layers);
     ask_version(me);
     outputs_open_all(&self->outputs, self->state_dir);
 }
@@ -490,11 +534,20 @@ static void call_done(call_t **call_p) {
 static void begin_next(actor_t *me, call_class_t class) {
     runtime_t *self = actor_state(me);
     if (class == CALL_PULL && child_is_running(&self->unpacker.child)) return;
+    if ((class == CALL_PULL || class == CALL_HEAVY) && self->layers.is_checking) return;
     while (self->queue[class].len && self->running[class] < class_max[class]) {
         call_t *next = self->queue[class].at[0];
         vec_remove(&self->queue[class], 0);
         begin(me, next);
     }
+}
+
+static void on_layers_checked(actor_t *me, const char *error) {
+    const runtime_t *self = actor_state(me);
+    if (error) on_refusal(me, error);
+    if (self->name) ask_status(me);
+    begin_next(me, CALL_PULL);
+    begin_next(me, CALL_HEAVY);
 }
 
 // The call no longer counts: the next one of its class may begin.
@@ -691,6 +744,7 @@ static void on_image_part(actor_t *me, const message_t *msg, const void *body) {
 
 static void on_failure(actor_t *me, const message_t *msg, const void *body) {
     runtime_t *self = actor_state(me);
+    if (msg->tag == TAG_EXPIRY) return; // its timer repeats it
     if (msg->tag < MASTER_IMAGES_TAG) {
         actor_timer(me, TAG_TELL, RUNTIME_TELL_AGAIN_MS);
         return;
@@ -707,6 +761,12 @@ static bool unpack_on(actor_t *me, child_state_t state) {
         unpacker_on_child_done(&self->unpacker, me);
         if (!unpacker_run(&self->unpacker, me)) begin_next(me, CALL_PULL);
     }
+    return state != CHILD_NOT_MINE;
+}
+
+// Returns whether the event was that of the sync.
+static bool sync_on(actor_t *me, child_state_t state) {
+    if (state == CHILD_DONE) layer_sync_on_child_done(&((runtime_t *)actor_state(me))->layers);
     return state != CHILD_NOT_MINE;
 }
 
@@ -815,11 +875,27 @@ static void probe_ready(actor_t *me, probing_t *probing, int fd, uint32_t events
 static void adopt(actor_t *me, pid_t pid) {
     runtime_t *self = actor_state(me);
     self->pid = pid;
+    self->started_ms = actor_now_ms(me);
     self->pidfd = pidfd_open(pid, 0);
     if (self->pidfd >= 0)
         actor_watch_fd(me, self->pidfd, EPOLLIN);
     else
         actor_timer(me, TAG_START, START_DELAY_FIRST_MS);
+}
+
+// Deletes damaged state when it has been kept long enough.
+static void expire_damaged_state(actor_t *me) {
+    const runtime_t *self = actor_state(me);
+    int64_t wait_ms;
+    const char *folder = containerd_repair_oldest(&self->repair, me, &wait_ms);
+    if (!folder) return;
+    actor_timer(me, TAG_EXPIRY, wait_ms > 0 ? wait_ms : EXPIRY_AGAIN_MS);
+    Node__HostRemove remove = {.base.descriptor = &node__host_remove__descriptor,
+                               .n_paths = 1,
+                               .paths = &folder};
+    if (wait_ms <= 0)
+        actor_ask(me, arena_printf(actor_arena(me), "host/%s", actor_name(me)), &remove.base,
+                  EXPIRY_AGAIN_MS, TAG_EXPIRY);
 }
 
 static void start_containerd(actor_t *me) {
@@ -829,6 +905,7 @@ static void start_containerd(actor_t *me) {
     if (pull_settings_apply(actor_arena(me), self->args, registry_port(self->registry), &pulls,
                             &why))
         log_error(actor_address(me), "%s; no image is pulled until this is corrected", why.text);
+    actor_timer(me, TAG_EXPIRY, START_DELAY_MAX_MS);
     pid_t pid = containerd_find(self->args);
     if (pid) {
         log_info(actor_address(me), "containerd (pid %d) is running: adopted", (int)pid);
@@ -839,8 +916,10 @@ static void start_containerd(actor_t *me) {
     size_t damaged = cni_cache_repair(CNI_CACHE_DIR);
     if (damaged)
         log_warn(actor_address(me), "deleted %zu damaged files in " CNI_CACHE_DIR, damaged);
+    containerd_repair_before_start(&self->repair, me);
     if (containerd_start(self->args, &self->machine, &pulls, &pid, &why)) {
         log_error(actor_address(me), "%s", why.text);
+        tell_state(me, false, false, why.text);
         self->start_delay_ms = self->start_delay_ms * 2 < START_DELAY_MAX_MS
                                    ? self->start_delay_ms * 2
                                    : START_DELAY_MAX_MS;
@@ -865,6 +944,9 @@ static void containerd_died(actor_t *me) {
         log_warn(actor_address(me), "containerd exited; containers continue; restart in %lld ms",
                  (long long)self->start_delay_ms);
     self->is_restarting = self->needs_restart = false;
+    containerd_repair_on_exit(&self->repair, me, actor_now_ms(me) - self->started_ms);
+    (void)containerd_repair_is_due(&self->repair, me);
+    tell_state(me, false, false, "container runtime is down");
     actor_timer(me, TAG_START, self->start_delay_ms);
     self->start_delay_ms = self->start_delay_ms * 2 < START_DELAY_MAX_MS ? self->start_delay_ms * 2
                                                                          : START_DELAY_MAX_MS;
@@ -890,6 +972,14 @@ static void on_timer(actor_t *me, uint64_t tag) {
         (void)unpack_on(me, child_timer(&self->unpacker.child, me, tag));
     else if (tag == TAG_SHIMS)
         shim_sweep_on_timer(&self->shims);
+    else if (tag == TAG_SYNC)
+        layer_sync_run(&self->layers);
+    else if (tag == TAG_SYNC_CHILD)
+        (void)sync_on(me, child_timer(&self->layers.child, me, tag));
+    else if (tag == TAG_REPAIR)
+        try_repair(me);
+    else if (tag == TAG_EXPIRY)
+        expire_damaged_state(me);
     else if (tag == TAG_START)
         start_containerd(me);
     else if (tag == TAG_EVENTS)
@@ -915,7 +1005,8 @@ static void on_fd(actor_t *me, int fd, uint32_t events) {
         serve_registry(me);
     else if (imap_get(&self->probes, (uint64_t)fd))
         probe_ready(me, imap_get(&self->probes, (uint64_t)fd), fd, events);
-    else if (!self->registry || !unpack_on(me, child_ready(&self->unpacker.child, me, fd)))
+    else if (!self->registry || (!unpack_on(me, child_ready(&self->unpacker.child, me, fd)) &&
+                                 !sync_on(me, child_ready(&self->layers.child, me, fd))))
         grpc_on_fd(self->grpc, fd, events);
 }
 
@@ -952,7 +1043,7 @@ static void collect_metrics(actor_t *me, metrics_sink_t *sink) {
 
 static err_t start(actor_t *me, const void *args, why_t *why) {
     runtime_t *self = actor_state(me);
-    self->args = args;
+    self->args = self->repair.args = args;
     metrics_set_collector(me, collect_metrics);
     self->pidfd = -1;
     self->start_delay_ms = START_DELAY_FIRST_MS;
@@ -969,8 +1060,14 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     grpc_loop_t loop = {me, loop_watch, loop_unwatch, loop_timer, loop_now, loop_connection};
     self->grpc = grpc_new(socket, &loop, 0);
     grpc_set_header(self->grpc, "containerd-namespace", "k8s.io");
-    if (is_empty(self->args->socket))
-        shim_sweep_init(&self->shims, me, self->grpc, socket, TAG_SHIMS);
+    if (!is_empty(self->args->socket)) return ERR_OK;
+    shim_sweep_init(&self->shims, me, self->grpc, socket, TAG_SHIMS);
+    self->layers = (layer_sync_t){.me = me,
+                                  .args = self->args,
+                                  .grpc = self->grpc,
+                                  .timer_tag = TAG_SYNC,
+                                  .on_checked = on_layers_checked};
+    child_init(&self->layers.child, TAG_SYNC_CHILD);
     return ERR_OK;
 }
 
@@ -978,6 +1075,8 @@ static void stop(actor_t *me) {
     runtime_t *self = actor_state(me);
     grpc_destroy(&self->grpc);
     shim_sweep_done(&self->shims);
+    layer_sync_done(&self->layers);
+    containerd_repair_done(&self->repair);
     size_t at = 0;
     uint64_t key;
     void *value;
@@ -1064,6 +1163,7 @@ static const handler_t handlers[] = {
     {&node__image_part__descriptor, on_image_part, NULL, false},
     {&node__probe__descriptor, on_probe, FROM, false},
     {&node__heard__descriptor, on_heard, NULL, false},
+    {&node__host_remove_reply__descriptor, on_heard, NULL, false},
     {&actor__failure__descriptor, on_failure, NULL, false},
     {0},
 };

@@ -1,5 +1,6 @@
-// cmd_image - imports, lists and deletes the images of this node, without the API.
+// cmd_image - imports, lists, deletes and repairs the images of this node, without the API.
 #include "actors/kubelet/plan/image_gc.h"
+#include "actors/kubelet/runtime/layer_sync.h"
 #include "actors/kubelet/runtime/registry.h"
 #include "cli/client/client.h"
 #include "cli/troupe/admin/image_import.h"
@@ -10,6 +11,7 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/api/print/table.h"
+#include "runtime/base/fs.h"
 #include "runtime/io/config_tree.h"
 #include <unistd.h>
 
@@ -188,6 +190,16 @@ static err_t import(const image_flags_t *flags, arena_t *arena, const char *sour
     return err;
 }
 
+// Layers cannot be replaced below containers that run.
+static err_t repair(const image_flags_t *flags, arena_t *arena, why_t *why) {
+    if (!is_empty(kubelet_args_of(flags, arena).socket))
+        return why_set(why, ERR_UNSUPPORTED, "this node has a containerd of its own");
+    const char *request = arena_printf(arena, "%s/" LAYER_SYNC_UNPACK_AGAIN, flags->vars.data);
+    err_t err = fs_replace(request, "", 0, 0644, why);
+    if (!err) printf("Reboot this machine now. All its images are then unpacked again.\n");
+    return err;
+}
+
 err_t cmd_image(int argc, char **argv, why_t *why) {
     image_flags_t flags = {0};
     const char *words[WORDS_MAX];
@@ -196,24 +208,28 @@ err_t cmd_image(int argc, char **argv, why_t *why) {
     if (err) return err;
     if (flags.help)
         return cmd_help(
-            "troupe image import FILE… | list | remove IMAGE… | remove --unused [OPTIONS]",
+            "troupe image import FILE… | list | remove IMAGE… | remove --unused | repair [OPTIONS]",
             "import   copies OCI or Docker archives into the images folder of this node.\n"
             "         They may be compressed. The file - is standard input.\n"
             "         The images in the folder of a master serve all nodes\n"
             "list     shows the images of this node, and whether they are used\n"
             "remove   deletes images with all their names. Those of the images folder\n"
-            "         are unpacked again when a pod needs them",
+            "         are unpacked again when a pod needs them\n"
+            "repair   has all images unpacked again at the next boot, without a registry",
             options);
     bool lists = len == 1 && streq(words[0], "list") && !flags.unused;
     bool removes = len && streq(words[0], "remove") && (len > 1) != flags.unused;
     bool imports = len > 1 && streq(words[0], "import") && !flags.unused;
-    if (!lists && !removes && !imports)
+    bool repairs = len == 1 && streq(words[0], "repair") && !flags.unused;
+    if (!lists && !removes && !imports && !repairs)
         return why_set(why, ERR_USAGE,
-                       "say `import` and files, `list`, `remove` and images, or `remove --unused`");
+                       "say `import` and files, `list`, `remove` and images, `remove --unused`, or "
+                       "`repair`");
     arena_t arena = {0};
     err = vars_complete(&arena, &flags.vars, why);
     for (size_t i = 1; !err && imports && i < len; i++) err = import(&flags, &arena, words[i], why);
-    if (!err && !imports) err = list_or_remove(&flags, &arena, words, len, why);
+    if (!err && repairs) err = repair(&flags, &arena, why);
+    if (!err && (lists || removes)) err = list_or_remove(&flags, &arena, words, len, why);
     arena_done(&arena);
     return err;
 }

@@ -1,0 +1,51 @@
+#!/usr/bin/env bash
+# Images after a power cut that loses the page cache: ext4 is shut down without a flush.
+# shellcheck source=tests/e2e/lab.sh
+. "$(dirname "$0")/../lab.sh"
+mkdir "$WORK/bin"
+printf '#!/bin/sh\n[ ! -e %s ] || exec sleep 3600\n%s "$@" && touch %s\n' "$WORK/slow" "$(command -v sync)" "$WORK/synced" > "$WORK/bin/sync"
+chmod +x "$WORK/bin/sync"
+lab_m1
+DATA=$WORK/m1/data
+mv "$DATA/images" "$WORK/images"; truncate -s 2G "$WORK/disk.img"; mkfs.ext4 -q "$WORK/disk.img"
+
+start() { on m1 mount -o loop "$WORK/disk.img" "$DATA" && on m1 cp -rn "$WORK/images" "$DATA" && PATH=$WORK/bin:$PATH m1_up > /dev/null; }
+is_free() { [ -z "$(losetup -j "$WORK/disk.img")" ]; }
+reboot() {
+    on m1 python3 -c 'import fcntl, os, struct, sys; fcntl.ioctl(os.open(sys.argv[1], os.O_RDONLY), 0x8004587D, struct.pack("I", 2))' "$DATA"
+    power_cut m1; rm -rf "$WORK/m1/run" "$WORK/slow" "$WORK/synced"; mkdir "$WORK/m1/run"; ip -n "$LAB-m1" link del cni0
+    await 60 is_free; host_power_on m1; start
+}
+serves() { on m1 curl -fs --max-time 3 -o /dev/null "http://$(ctl get pod web -o 'jsonpath={.status.podIP}')/"; }
+cannot_start() { ctl logs web | grep 'exec format error'; }
+empty_nginx() { on m1 find "$DATA/containerd" -path '*/fs/*' -type f -name nginx -exec truncate -s 0 {} + && on m1 sync -f "$DATA"; }
+image() { troupe m1 image "$@" --data "$DATA" --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/config"; }
+
+start; await 60 m1_ready; await 60 ctl get serviceaccount default; on m1 sync -f "$DATA"
+touch "$WORK/slow"
+ctl run web --image=nginx > /dev/null; await 60 serves
+reboot
+check "layers that were not synced yet are unpacked again, also that of the sandbox" until_true 60 serves
+
+check "new layers are synced" until_true 60 test -e "$WORK/synced"
+last_layer() { on m1 sh -c "ls -td $DATA/containerd/*overlayfs/snapshots/*/fs/usr/*bin/nginx" | head -1; }
+is_recorded() { on m1 find "$DATA/containerd/synced" -cnewer "$1" -newermc "$1" | grep -q .; }
+layer=$(last_layer); await 60 is_recorded "$layer"
+on m1 python3 -c 'import os, sys; os.fsync(os.open(sys.argv[1], os.O_RDONLY))' "$DATA/containerd/synced"
+reboot
+check "they outlast a power cut" until_true 60 serves
+check_text "and are not unpacked again" "^$layer$" "$(last_layer)"
+
+empty_nginx; reboot
+check "an image that was damaged earlier cannot run" until_true 60 cannot_start
+check "troupe image repair" image repair
+reboot
+check "has it unpacked again at the next boot" until_true 60 serves
+
+# containerd does not fetch the archive of a layer that it has unpacked from another image.
+image repair > /dev/null
+on m1 sh -c "for blob in \$(find $DATA/containerd/*content/blobs -type f -size +1024k -printf 'sha256:%f\n' | head -5); do
+    tar -tf $DATA/images/pause*.tar | grep -q \${blob#*:} || ctr -a $WORK/m1/run/containerd.sock -n k8s.io content rm \$blob; done" > "$WORK/removed"
+check "the archive of a layer is missing" test -s "$WORK/removed"
+reboot
+check "the image is pulled again" until_true 90 serves

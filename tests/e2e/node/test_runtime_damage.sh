@@ -1,0 +1,68 @@
+#!/usr/bin/env bash
+# A worker whose containerd is damaged or cannot start: it is NotReady, only its running pods stay in their services,
+# and damaged state is set aside when no container runs.
+# shellcheck source=tests/e2e/lab.sh
+. "$(dirname "$0")/../lab.sh"
+mkdir "$WORK/bin" "$WORK/out"
+printf '#!/bin/sh\n[ ! -e %s ] || { echo "containerd: wrong setting" >&2; exit 1; }\nexec %s "$@"\n' "$WORK/wrong" "$(command -v containerd)" > "$WORK/bin/containerd"
+chmod +x "$WORK/bin/containerd"; PATH=$WORK/bin:$PATH
+lab_cluster 1
+STATE=$WORK/w1/data/containerd
+META=$STATE/io.containerd.metadata.v1.bolt/meta.db LAYERS=$STATE/io.containerd.snapshotter.v1.overlayfs/metadata.db
+
+w1() { troupe w1 "$@" --data "$WORK/w1/data" --run-dir "$WORK/w1/run" --config-dir "$WORK/w1/config"; }
+restart() { troupe w1 down --run-dir "$WORK/w1/run" > /dev/null && w1 up -d > /dev/null; }
+boot() { host_power_on w1 && w1 up -d > /dev/null; }
+says() { ctl get node w1 -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status} {.status.conditions[?(@.type=="Ready")].message}' | grep -E -- "$1"; }
+serving() { ctl get endpoints web -o 'jsonpath={.subsets[*].addresses[*].targetRef.name}' | xargs -n1 | sort | xargs | grep -x -- "$1"; }
+work() { says ^True && serving 'a b' && ctl exec a -- true && ctl exec b -- true; }
+repairs() { find "$STATE" -maxdepth 1 -name 'damaged-*' | wc -l; }
+zero() { dd if=/dev/zero of="$1" bs=4096 seek="$2" count=$(($(stat -c %s "$1") / 4096 - $2)) conv=notrunc status=none; } # FILE FIRST-PAGE
+kill_containerd() { on w1 kill -9 "$(cut -d' ' -f1 "$WORK/w1/run/containerd.pid")"; }
+
+await 60 ctl get serviceaccount default
+for name in a b; do ctl run "$name" --image=busybox --labels=app=web --command -- sh -c "sleep 3600; : pod-$name" > /dev/null; done
+ctl create -f - > /dev/null << Y
+{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
+---
+{apiVersion: v1, kind: Pod, metadata: {name: once}, spec: {restartPolicy: Never, volumes: [{name: v, hostPath: {path: $WORK/out}}],
+  containers: [{name: c, image: busybox, command: [sh, -c, 'echo ran >> /v/once; sleep 3600'], volumeMounts: [{name: v, mountPath: /v}]}]}}
+Y
+await 60 work; await 60 ctl wait --for=condition=Ready pod/once
+
+# ---- containerd cannot start
+touch "$WORK/wrong"; kill_containerd; restart
+check "the node is NotReady, with containerd's words" until_true 30 says '^False .*containerd fails: wrong setting'
+check_text "troupe check fails there" '^FAILED +runtime' "$(w1 check 2>&1)"
+check "running pods stay in their service" serving 'a b'
+on w1 kill -9 "$(on w1 pgrep -f ': [p]od-b')"
+check "a pod whose container ends leaves it" until_true 30 serving a
+rm "$WORK/wrong"
+check "all is back with containerd" until_true 60 work
+check_text "nothing is set aside for a wrong setting" '^0$' "$(repairs)"
+
+# ---- a damaged database
+touch "$WORK/wrong"; kill_containerd; await 30 says 'wrong setting'; zero "$META" 2; rm "$WORK/wrong"
+check "damaged state stays while containers run" until_true 90 says '^False .*damaged.*reboot this machine'
+check "and they stay in their service" serving 'a b'
+touch "$WORK/wrong"; power_cut w1; boot
+check "after a boot without a runtime the dead pods leave it" until_true 30 serving ''
+rm "$WORK/wrong"
+check "the state is set aside, and the pods run again" until_true 90 work
+check "the damaged database is kept" test -s "$STATE"/damaged-*/io.containerd.metadata.v1.bolt/meta.db
+check_text "a pod with the policy Never has failed, and has run once" '^Failed ran$' "$(ctl get pod once -o 'jsonpath={.status.phase}') $(xargs < "$WORK/out/once")"
+
+power_cut w1; zero "$META" 0; boot
+check "a second damage within an hour needs a person" until_true 60 says '^False .*second time in an hour'
+mv "$STATE"/damaged-* "$STATE/damaged-1000"
+check "a database that containerd refuses is set aside, too" until_true 90 work
+check "old state is deleted after a day" until_true 60 test ! -e "$STATE/damaged-1000"
+
+# ---- the database of the layers, on a disk of its own
+power_cut w1; rm -r "$STATE"/damaged-*; zero "$LAYERS" 0; mv "$STATE" "$WORK/state"; mkdir "$STATE"
+truncate -s 400M "$WORK/disk.img"; mkfs.ext4 -q -m0 "$WORK/disk.img"; host_power_on w1
+on w1 sh -c "mount -o loop $WORK/disk.img $STATE && cp -a $WORK/state/. $STATE && fallocate -l \$((\$(df -B1 --output=avail $STATE | tail -1) - 20000000)) $STATE/.filler"
+w1 up -d > /dev/null
+check "nothing is set aside on a full disk" until_true 60 says '^False .*damaged; its disk is full'
+on w1 rm "$STATE/.filler"
+check "but when it has room" until_true 90 work
