@@ -1,4 +1,5 @@
-// kubelet_shutdown - stops all containers in order when `troupe node stop` asks for it.
+// kubelet_shutdown - stops all containers in order when `troupe node stop` asks for it, or when
+// systemd-logind announces a shutdown (shutdown_lock.h).
 //
 //     RUN/shutdown/wanted ─► ordinary pods end ─► critical pods end ─► RUN/shutdown/done
 //
@@ -8,7 +9,9 @@
 // The request is a file, since a worker has no socket for commands. It also outlasts a restart of
 // the kubelet. The pods stay in the API, and run again at the next start of Troupe.
 #include "actors/kubelet/agent/kubelet_state.h"
+#include "actors/kubelet/agent/shutdown_lock.h"
 #include "actors/kubelet/plan/pod_storage.h"
+#include "actors/kubelet/runtime/containerd.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
@@ -20,7 +23,10 @@
 enum {
     LOOK_MS = 200,
     KILL_MS = 5000, // after the grace period, until killed containers have ended
+    LOCK_SLACK_MS = 3 * KILL_MS,
+    LOCK_AGAIN_MS = 10 * 1000, // after the bus was restarted
 };
+enum { TAG_LOOK, TAG_LOCK };
 
 typedef enum { STAGE_NONE, STAGE_ORDINARY, STAGE_CRITICAL } shutdown_stage_t;
 
@@ -29,6 +35,7 @@ typedef struct {
     bool has_fd;
     shutdown_stage_t stage;
     int64_t stage_ends_ms;
+    shutdown_lock_t *lock; // NULL: none
 } kubelet_shutdown_t;
 
 static const char *run_path(actor_t *me, const char *name) {
@@ -60,24 +67,28 @@ static void begin_stage(actor_t *me, shutdown_stage_t stage) {
         (stage == STAGE_CRITICAL ? critical_ms : self->args.shutdown_ms - critical_ms);
     size_t at = 0;
     for (entry_t *e; (e = kubelet_next_entry(self, &at));) e->dirty = self->stirred = true;
-    actor_timer(me, module_tag(MODULE_SHUTDOWN, 0), LOOK_MS);
+    actor_timer(me, module_tag(MODULE_SHUTDOWN, TAG_LOOK), LOOK_MS);
 }
 
 static void end_stage(actor_t *me) {
     const kubelet_shutdown_t *k = module_state(me, MODULE_SHUTDOWN);
     why_t why;
-    if (k->stage == STAGE_ORDINARY)
+    if (k->stage == STAGE_ORDINARY) {
         begin_stage(me, STAGE_CRITICAL);
-    else if (fs_replace_unsynced(run_path(me, KUBELET_SHUTDOWN_DONE), "", 0, 0644, &why))
+        return;
+    }
+    if (fs_replace_unsynced(run_path(me, KUBELET_SHUTDOWN_DONE), "", 0, 0644, &why))
         log_error(actor_address(me), "%s", why.text);
+    if (k->lock) shutdown_lock_release(k->lock);
 }
 
 // ---- waiting for the containers -----------------------------------------------------------------
-static void on_timer(actor_t *me, uint64_t id) {
+static void check_containers(actor_t *me) {
     const kubelet_shutdown_t *k = module_state(me, MODULE_SHUTDOWN);
+    if (k->stage == STAGE_NONE) return;
     if (actor_now_ms(me) < k->stage_ends_ms + KILL_MS) {
         kubelet_ask_runtime(me, msg_new(actor_arena(me), &cri__list_containers_request__descriptor),
-                            module_tag(MODULE_SHUTDOWN, 0));
+                            module_tag(MODULE_SHUTDOWN, TAG_LOOK));
         return;
     }
     log_warn(
@@ -98,6 +109,7 @@ static bool is_awaited(actor_t *me, const Cri__Container *c) {
 
 static void on_containers(actor_t *me, const message_t *msg, const void *body) {
     const Cri__ListContainersResponse *list = body;
+    if (!((const kubelet_t *)actor_state(me))->is_shutting_down) return;
     bool waits = kubelet_is_unmounting(me);
     for (size_t i = 0; i < list->n_containers; i++) waits |= is_awaited(me, list->containers[i]);
     if (waits)
@@ -106,21 +118,78 @@ static void on_containers(actor_t *me, const message_t *msg, const void *body) {
         end_stage(me);
 }
 
+// A runtime that is down must not delay the shutdown of a node without containers.
 static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
-    actor_timer(me, msg->tag, LOOK_MS);
+    const kubelet_t *self = actor_state(me);
+    if (!self->is_shutting_down) return;
+    if (is_empty(self->args.socket) && !containerd_has_containers(&self->args))
+        end_stage(me);
+    else
+        actor_timer(me, msg->tag, LOOK_MS);
 }
 
 // ---- the request --------------------------------------------------------------------------------
-static void look_for_request(actor_t *me) {
+static void begin(actor_t *me) {
     kubelet_t *self = actor_state(me);
-    if (self->is_shutting_down || access(run_path(me, KUBELET_SHUTDOWN_WANTED), F_OK)) return;
+    if (self->is_shutting_down) return;
     log_info(actor_address(me), "the node shuts down: all containers are stopped");
     self->is_shutting_down = self->node_dirty = true;
     begin_stage(me, STAGE_ORDINARY);
 }
 
+static bool is_requested(actor_t *me) {
+    return access(run_path(me, KUBELET_SHUTDOWN_WANTED), F_OK) == 0;
+}
+
+static void look_for_request(actor_t *me) {
+    if (is_requested(me)) begin(me);
+}
+
+static void cancel(actor_t *me) {
+    kubelet_t *self = actor_state(me);
+    kubelet_shutdown_t *k = module_state(me, MODULE_SHUTDOWN);
+    (void)unlink(run_path(me, KUBELET_SHUTDOWN_DONE));
+    if (!self->is_shutting_down) return;
+    log_info(actor_address(me), "the shutdown is cancelled: the pods run again");
+    self->is_shutting_down = false;
+    self->node_dirty = true;
+    k->stage = STAGE_NONE;
+    size_t at = 0;
+    for (entry_t *e; (e = kubelet_next_entry(self, &at));) e->dirty = self->stirred = true;
+}
+
+// ---- systemd-logind -----------------------------------------------------------------------------
+static void on_machine_state(actor_t *me, bool is_shutting_down) {
+    const kubelet_shutdown_t *k = module_state(me, MODULE_SHUTDOWN);
+    if (!is_shutting_down) {
+        if (!is_requested(me)) cancel(me);
+        return;
+    }
+    // After `troupe node stop` there is nothing to wait for.
+    if (access(run_path(me, KUBELET_SHUTDOWN_DONE), F_OK) == 0) shutdown_lock_release(k->lock);
+    begin(me);
+}
+
+// Only the Troupe of the default folders belongs to the machine, as with troupe.service.
+static void take_lock(actor_t *me) {
+    const kubelet_t *self = actor_state(me);
+    kubelet_shutdown_t *k = module_state(me, MODULE_SHUTDOWN);
+    if (!streq(self->args.run_dir, "/run/troupe") || access("/run/systemd/system", F_OK)) return;
+    shutdown_lock_destroy(&k->lock);
+    k->lock = shutdown_lock_new(me, self->args.shutdown_ms + LOCK_SLACK_MS, on_machine_state);
+}
+
+static void on_timer(actor_t *me, uint64_t id) {
+    if (id == TAG_LOOK)
+        check_containers(me);
+    else if (!((const kubelet_t *)actor_state(me))->is_shutting_down)
+        take_lock(me);
+}
+
 static void on_fd(actor_t *me, int fd, uint32_t epoll_events) {
     const kubelet_shutdown_t *k = module_state(me, MODULE_SHUTDOWN);
+    if (k->lock && !shutdown_lock_on_fd(k->lock, fd))
+        actor_timer(me, module_tag(MODULE_SHUTDOWN, TAG_LOCK), LOCK_AGAIN_MS);
     if (!k->has_fd || fd != k->fd) return;
     char events[4096];
     while (read(fd, events, sizeof events) > 0) {}
@@ -143,10 +212,12 @@ static void start(actor_t *me) {
         (void)rmdir(folder); // so that the command does not wait
     }
     look_for_request(me);
+    take_lock(me);
 }
 
 static void stop(actor_t *me) {
     kubelet_shutdown_t *k = module_state(me, MODULE_SHUTDOWN);
+    shutdown_lock_destroy(&k->lock);
     if (!k->has_fd) return;
     actor_unwatch_fd(me, k->fd);
     close_fdp(&k->fd);
