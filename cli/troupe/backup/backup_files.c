@@ -140,7 +140,7 @@ static err_t restore_file(arena_t *arena, const Store__SnapshotFile *file, const
                           why_t *why) {
     text_t old = {.arena = arena};
     err_t err = fs_read(path, BACKUP_FILE_MAX_BYTES, &old, NULL);
-    if (err != ERR_NOT_FOUND) {
+    if (err ? err != ERR_NOT_FOUND : old.len > 0) {
         if (old.len != file->data.len || (old.len && memcmp(old.at, file->data.data, old.len) != 0))
             printf("%s stays as it is; that of the backup differs\n", path);
         return ERR_OK;

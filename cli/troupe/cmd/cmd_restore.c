@@ -31,11 +31,14 @@
 typedef struct {
     store_ops_t ops;
     const char *identity;
+    bool only_keys;
 } restore_flags_t;
 
 static const option_t options[] = {
     {"identity", 'i', OPTION_STRING, offsetof(restore_flags_t, identity), "FILE",
      "the private key for an encrypted backup"},
+    {"keys", 0, OPTION_FLAG, offsetof(restore_flags_t, only_keys), NULL,
+     "only put this master's missing or empty keys back; the objects stay as they are"},
     VARS_OPTIONS(restore_flags_t, ops.vars),
     {"yes", 'y', OPTION_FLAG, offsetof(restore_flags_t, ops.yes), NULL, "do not ask"},
     {"dry-run", 0, OPTION_FLAG, offsetof(restore_flags_t, ops.dry_run), NULL,
@@ -216,6 +219,19 @@ static err_t restore(const restore_job_t *job, why_t *why) {
     return err ? err : successor_start(s, job->topology, why);
 }
 
+static err_t restore_keys(const restore_job_t *job, why_t *why) {
+    const Store__SnapshotChunk *files = &job->content.machine;
+    const topology_vars_t *vars = &job->ops->vars;
+    if (!files->origin ||
+        !data_record_has(vars, files->origin->node, job->content.header.cluster_id))
+        return why_set(why, ERR_CONFLICT, "--keys needs a backup that this master has made");
+    if (job->ops->dry_run) return store_confirm(job->ops, "Missing keys would be put back.", why);
+    err_t err = backup_files_restore(job->arena, files, vars, "pki/", why);
+    if (!err) err = backup_files_restore(job->arena, files, vars, "config/keys/", why);
+    if (!err) puts("No key of the backup is missing now. Start the master: sudo troupe up -d");
+    return err;
+}
+
 err_t cmd_restore(int argc, char **argv, why_t *why) {
     restore_flags_t flags = {.ops.gap = OFFLINE_REVISION_GAP};
     CLEANUP(arena_done) arena_t arena = {0};
@@ -236,6 +252,7 @@ err_t cmd_restore(int argc, char **argv, why_t *why) {
     err = admin_vars_complete(&arena, &flags.ops.vars, why);
     if (!err) err = open_backup(&job, flags.identity, &plain, why);
     if (err) return err;
+    if (flags.only_keys) return store_result(job.ops, restore_keys(&job, why), why);
     job.successor = successor_load(&arena, job.ops, job.content.header.made_ms);
     err = check_machine(&job, typed_node, why);
     return err ? err : store_result(job.ops, restore(&job, why), why);

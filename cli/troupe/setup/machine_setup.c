@@ -60,7 +60,8 @@ bool machine_setup_is_done(const topology_vars_t *vars) {
 
 err_t machine_setup_check(const topology_vars_t *vars, why_t *why) {
     CLEANUP(free_charp) char *path = str_printf("%s/topology.yaml", vars->config);
-    if (access(path, F_OK) < 0 || machine_setup_is_done(vars)) return ERR_OK;
+    struct stat st;
+    if (stat(path, &st) < 0 || st.st_size == 0 || machine_setup_is_done(vars)) return ERR_OK;
     return why_set(why, ERR_CONFLICT,
                    "%s was written by hand, so this machine may belong to another cluster. Move "
                    "that file away first",

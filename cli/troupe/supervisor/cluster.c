@@ -307,7 +307,7 @@ static err_t choose_topology(cluster_options_t *o, arena_t *arena, why_t *why) {
     if (o->topology[0] != '@' && access(o->topology, R_OK) < 0)
         return why_set(why, ERR_NOT_FOUND,
                        "%s was last started with the topology %s, which cannot be read: %s. Name "
-                       "one with -f",
+                       "one with -f. If `troupe init` or `troupe join` wrote it, type that again",
                        data, o->topology, strerror(errno));
     if (!o->status_fd)
         printf("starting %s as node %s, as at the last start on %s\n", o->topology, o->vars.node,

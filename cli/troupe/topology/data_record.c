@@ -1,4 +1,5 @@
 #include "cli/troupe/topology/data_record.h"
+#include "actors/gateway/gateway_actor.h"
 #include "actors/kubelet/kubelet.h"
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_actor.h"
@@ -8,9 +9,11 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
+#include "runtime/crypto/keyring_files.h"
 #include "store/lineage.h"
 #include "store/offline.h"
 #include <errno.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #define HEADING "# Written by troupe: this data folder is in use. `troupe reset` deletes this file."
@@ -138,6 +141,24 @@ static data_record_view_t view_of(const record_file_t *r, const record_store_t *
         .has_peers = store->has_peers};
 }
 
+// Returns the paths of the keys that a start would make anew; the list ends with NULL.
+static const char **key_files(arena_t *arena, const topology_t *t) {
+    static const char *const names[] = {"ca.crt", "ca.key", "sa.key", "front-proxy/ca.crt",
+                                        "front-proxy/ca.key"};
+    const gateway_args_t *gateway = role_first_args("gateway", t, arena);
+    const char **paths = ARENA_ARRAY(arena, const char *, LENGTH_OF(names) + 1);
+    if (!gateway || is_empty(gateway->pki_dir)) return paths;
+    const char *dir = plain_path(arena, vars_absolute(arena, gateway->pki_dir));
+    for (size_t i = 0; i < LENGTH_OF(names); i++)
+        paths[i] = arena_printf(arena, "%s/%s", dir, names[i]);
+    return paths;
+}
+
+static bool has_content(const char *path) {
+    struct stat st;
+    return !stat(path, &st) && st.st_size > 0;
+}
+
 // ---- checks -------------------------------------------------------------------------------------
 static err_t check_store(const record_file_t *r, const record_store_t *store, why_t *why) {
     const data_record_view_t view = view_of(r, store);
@@ -173,10 +194,27 @@ static err_t check_all(const record_file_t *r, record_stores_t stores, why_t *wh
                    r->vars->data, record_path(r->arena, r->vars));
 }
 
+static err_t check_keys(const record_file_t *r, const topology_t *t, why_t *why) {
+    const char **paths = key_files(r->arena, t);
+    const char *dir =
+        *paths ? arena_strndup(r->arena, *paths, (size_t)(strrchr(*paths, '/') - *paths)) : "";
+    // The files are copies of a keyring, if there is one.
+    if (has_content(arena_printf(r->arena, "%s/" KEYRING_FILE, dir))) return ERR_OK;
+    for (; *paths; paths++)
+        if (strstr(r->text, arena_printf(r->arena, "\nkey %s\n", *paths)) && !has_content(*paths))
+            return why_set(why, ERR_NOT_FOUND,
+                           "%s is missing or empty. Copy it from another master, or take it from "
+                           "a backup: `sudo troupe restore FILE --keys`. To make a new one, which "
+                           "locks out all who trust the old one: rm -f %s %s",
+                           *paths, record_path(r->arena, r->vars), copy_path(r->arena, r->vars));
+    return ERR_OK;
+}
+
 err_t data_record_check(const topology_t *t, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const record_file_t record = record_load(&arena, &t->vars);
-    return record.exists ? check_all(&record, stores_of(&arena, t), why) : ERR_OK;
+    err_t err = record.exists ? check_all(&record, stores_of(&arena, t), why) : ERR_OK;
+    return err || !record.exists ? err : check_keys(&record, t, why);
 }
 
 err_t data_record_check_stopped(const topology_vars_t *vars, why_t *why) {
@@ -205,10 +243,13 @@ static void add_line(arena_t *arena, text_t *out, uint64_t id, const char *dir) 
 }
 
 // The ids of a lineage are recorded, too: the user may go back to the cluster before a recovery.
-static const char *record_print(const record_file_t *r, record_stores_t stores) {
+static const char *record_print(const record_file_t *r, const topology_t *t) {
+    const record_stores_t stores = stores_of(r->arena, t);
     text_t out = {.arena = r->arena};
     text_addf(&out, HEADING "\ndata %s\nnode %s\n", plain_path(r->arena, r->vars->data),
               r->vars->node);
+    for (const char **key = key_files(r->arena, t); *key; key++)
+        if (has_content(*key)) text_addf(&out, "key %s\n", *key);
     const char *at = r->text;
     uint64_t id = 0;
     for (const char *dir; (dir = next_store(r->arena, &at, &id));)
@@ -234,7 +275,7 @@ static err_t replace_if_other(arena_t *arena, const char *path, const char *text
 void data_record_write(const topology_t *t) {
     CLEANUP(arena_done) arena_t arena = {0};
     const record_file_t record = record_load(&arena, &t->vars);
-    const char *text = record_print(&record, stores_of(&arena, t));
+    const char *text = record_print(&record, t);
     why_t why;
     err_t err = replace_if_other(&arena, copy_path(&arena, &t->vars), text, &why);
     if (replace_if_other(&arena, record_path(&arena, &t->vars), text, &why) || err)
@@ -247,6 +288,7 @@ err_t data_record_prepare(const topology_t *t, why_t *why) {
     const record_file_t record = record_load(&arena, &t->vars);
     const record_stores_t stores = stores_of(&arena, t);
     err_t err = check_all(&record, stores, why);
+    if (!err) err = check_keys(&record, t, why);
     bool has_log = false;
     for (const record_store_t *s = stores.at; !err && s < stores.at + stores.len; s++) {
         const data_record_view_t view = view_of(&record, s);

@@ -5,6 +5,7 @@
 //
 //     data PATH
 //     node NAME
+//     key PATH          one line for each file of the CA and of the key of tokens
 //     store ID PATH     one line for each cluster id that this store folder has had
 #pragma once
 #include "cli/troupe/topology/topology.h"
@@ -30,8 +31,8 @@ typedef enum {
 
 data_record_verdict_t data_record_judge(const data_record_view_t *view); // pure
 
-// Returns ERR_NOT_FOUND if the data folder or a store was in use and is gone, and ERR_CONFLICT for
-// the store of another cluster. `why` has the next steps. Changes nothing.
+// Returns ERR_NOT_FOUND if the data folder, a store or a key was in use and is gone, and
+// ERR_CONFLICT for the store of another cluster. `why` has the next steps. Changes nothing.
 err_t data_record_check(const topology_t *t, why_t *why) MUST_USE;
 // The same without a topology, for a machine on which Troupe does not run.
 err_t data_record_check_stopped(const topology_vars_t *vars, why_t *why) MUST_USE;

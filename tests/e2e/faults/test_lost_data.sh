@@ -45,6 +45,14 @@ check "the worker has its node port and its file again" until_true 60 serves 300
 check "and its policy" until_true 60 db_is closed
 check "a pod's status shows the restart that came after the backup" until_true 60 restarted
 
+# ---- the only master loses its keys
+down m1; mv "$DATA/pki" "$WORK/pki"
+check_text "it makes no new CA" 'pki/ca.crt is missing or empty.*restore FILE --keys' "$(t m1 up -d)"
+: > "$WORK/m1/config/keys/m1.cert_secret"
+check "the keys come back from the backup" t m1 restore "$backup" --keys
+check "all of them" diff -r "$DATA/pki" "$WORK/pki"
+check "and it starts" t m1 up -d
+
 # ---- the only master loses its store
 mv "$DATA/store" "$WORK/store.lost"
 on m1 kill -9 "$(pid_of m1)"
