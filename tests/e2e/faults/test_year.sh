@@ -1,0 +1,180 @@
+#!/usr/bin/env bash
+# A year of a cluster in minutes. Three masters and a worker get commands, deletions, damage, power cuts and restores
+# from a seed. After each step only the advice that Troupe prints is typed. Then status must be green, the nodes must
+# agree with the API, and a ledger in objects and in a volume must be whole.
+#
+#   SEED=N [1]   YEAR_STEPS=N [25]   YEAR_ONLY=REGEX: only the steps with these names
+. "$(dirname "$0")/../lab.sh"
+export DRAW_STATE=${SEED:-1}
+MASTERS=(m1 m2 m3)
+lab_new
+i=10; for h in "${MASTERS[@]}" w1; do host_add "$h" $((i += 1)); lab_kubelet "$h"; done
+images || exit 1
+mv "$WORK/w1/data" "$WORK/w1/disk"; ln -s disk "$WORK/w1/data"
+export CTL_HOST=m1
+
+t() { # HOST VERB…; all commands and their output are in commands.log
+    local out code
+    out=$(troupe "$1" "${@:2}" --data "$WORK/$1/data" --run-dir "$WORK/$1/run" --config-dir "$WORK/$1/config" 2>&1 < /dev/null); code=$?
+    printf '%s$ troupe %s\n%s\n' "$1" "${*:2}" "$out" >> "$WORK/commands.log"
+    echo "$out"; return $code
+}
+down() { troupe "$1" down --run-dir "$WORK/$1/run" > /dev/null 2>&1; }
+pick() { local at=$((DRAW % $# + 1)); PICK=${!at}; } # WORD…: sets PICK
+cut_power() { power_cut "$1"; rm -rf "${WORK:?}/$1/run"/*; host_power_on "$1"; }
+
+# ---- advice ------------------------------------------------------------------------------------------------------
+rebuild() { # HOST: the command waits for the member
+    t "$1" store rebuild --yes > /dev/null & local job=$!
+    until_true 20 test -e "$WORK/$1/data/store/rejoin" > /dev/null 2>&1 && t "$1" up -d > /dev/null
+    wait $job
+}
+obey() { # HOST TEXT: types what the text advises on that host
+    local h=$1 text=$2 removal='sudo rm (/[^`]*)`' rotation='sudo troupe (rotate [a-z-]+( --finish)?)'
+    if [[ $text =~ $removal ]]; then rm "${BASH_REMATCH[1]}"; start "$h"
+    elif [[ $text = *'restore FILE --keys'* ]]; then cp -r "$WORK/$(other_than "$h")/data/pki" "$WORK/$h/data/"; start "$h"
+    elif [[ $text =~ (serves\ no\ more|missing\ or\ empty|store\ of\ $h\ is\ damaged).*troupe\ store\ rebuild ]]; then down "$h"; rebuild "$h"
+    elif [[ $text =~ $rotation ]]; then
+        # shellcheck disable=SC2086
+        t "$h" ${BASH_REMATCH[1]} ${BASH_REMATCH[2]:+--force} > /dev/null
+    elif [[ $text =~ (not\ running\ here|sudo\ troupe\ up\ -d) && -z ${3:-} ]]; then start "$h"
+    fi
+}
+start() { local said; said=$(t "$1" up -d) || obey "$1" "$said" after-start; }
+other_than() { [ "$1" = m1 ] && echo m2 || echo m1; }
+is_green() { # TEXT of status: it has no paragraph of advice
+    grep -q '1 of 3 members may fail' <<< "$1" && grep -q '4 of 4 are Ready' <<< "$1" &&
+        ! grep -vE '^((store|nodes|timing|backup): |MEMBER |m[123] +voter |$)' <<< "$1"
+}
+turn_green() { # one round of status on each master
+    local h said result=0
+    for h in "${MASTERS[@]}"; do
+        said=$(t "$h" status)
+        is_green "$said" && continue
+        result=1; echo "$h: $said"
+        [[ $said =~ not\ Ready:.*w1.*Start\ a\ stopped\ one ]] && start w1
+        [[ $said = *' does not answer. Start it there'* || $said = *'Start the missing ones'* ]] || obey "$h" "$said"
+    done
+    return $result
+}
+
+# ---- the ledger, and what the nodes do ---------------------------------------------------------------------------
+STEP=0 ENTRIES=() SAVED=() LINES=0
+desire() { # NUMBER: the service's node port and a page follow it, and a policy closes the pod db at odd numbers
+    ctl apply -f - << Y
+{apiVersion: v1, kind: Service, metadata: {name: shop}, spec: {type: NodePort, selector: {app: shop}, ports: [{port: 80, nodePort: $((30100 + $1))}]}}
+---
+{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: db}, spec: {podSelector: {matchLabels: {app: db}}, ingress: [$( (($1 % 2)) || echo '{}')]}}
+Y
+}
+agrees() {
+    local port ip h reach wanted=open
+    port=$(ctl get service shop -o 'jsonpath={.spec.ports[0].nodePort}') && ip=$(ctl get pod db -o 'jsonpath={.status.podIP}') || return 1
+    for h in "${HOSTS[@]}"; do [ "$(from_lan curl -s -m 1 "http://${IP_OF[$h]}:$port/")" = shop ] || { echo "port $port of $h"; return 1; }; done
+    [ "$(on w1 curl -s -m 1 "http://$ip/")" = db ] || { echo "db is not at $ip"; return 1; }
+    [ -n "$(ctl get networkpolicy db -o 'jsonpath={.spec.ingress}')" ] || wanted=closed
+    reach=$(ctl exec shop -- sh -c "timeout 1 wget -qO /dev/null http://$ip/ && echo open || echo closed")
+    [ "$reach" = $wanted ] || { echo "db is '$reach', not $wanted"; return 1; }
+}
+is_whole() {
+    diff <(printf 'configmap/entry-%s\n' "${ENTRIES[@]}" | sort) <(ctl get configmaps -o name | grep /entry- | sort) &&
+        diff <(seq 0 "$LINES") <(ctl exec db -- cat /v/ledger)
+}
+write() { # each write may be repeated
+    ctl apply -f - <<< "{apiVersion: v1, kind: ConfigMap, metadata: {name: entry-$STEP}}" && desire "$STEP" &&
+        ctl exec db -- sh -c "grep -qx $STEP /v/ledger || echo $STEP >> /v/ledger; sync /v/ledger"
+}
+pods() {
+    local app
+    for app in shop db; do
+        ctl get pod $app > /dev/null 2>&1 || ctl create -f - << Y || return 1
+{apiVersion: v1, kind: Pod, metadata: {name: $app, labels: {app: $app}}, spec: {nodeSelector: {kubernetes.io/hostname: w1},
+  terminationGracePeriodSeconds: 0, volumes: [{name: v, persistentVolumeClaim: {claimName: ledger}}],
+  containers: [{name: c, image: busybox, command: [sh, -c, "mkdir -p /w; echo $app > /w/index.html; exec httpd -f -p 80 -h /w"],
+    volumeMounts: [{name: v, mountPath: /v, subPath: books}]}]}}
+Y
+    done
+    agrees
+}
+settles() { turn_green && pods; } # a node that has just stopped is still Ready
+
+# ---- steps -------------------------------------------------------------------------------------------------------
+step_backup() { pick "${MASTERS[@]}"; t "$PICK" backup "$WORK/last.backup" && SAVED=("${ENTRIES[@]}"); }
+step_command() {
+    local h words
+    pick "${HOSTS[@]}"; h=$PICK
+    pick 'rotate ca' 'rotate service-accounts' 'rotate secrets' 'rotate secrets --off' 'rotate machine --all' 'rotate ca --finish' \
+        'member transfer m1' 'member transfer m3' 'member promote m2' 'timeouts patient' 'network services=nftables' 'network services=iptables' \
+        "api-address $NET.100" 'api-address --remove' 'token create' 'user anna' 'upgrade --check' backup manifests check 'store check' \
+        'store recover --yes' 'recover --yes' "restore $WORK/none --yes" 'reset --yes' 'up -d' "snapshot restore $WORK/last.backup" \
+        "snapshot save $WORK/snapshot" 'bakup' 'rotate' 'store rebuild --yes --dry-run' 'reset --yse' 'image list'
+    read -ra words <<< "$PICK"; echo "$h: $PICK"
+    pick once twice together
+    case $PICK in
+    once) t "$h" "${words[@]}" ;;
+    twice) t "$h" "${words[@]}"; t "$h" "${words[@]}" ;;
+    together) t "$h" "${words[@]}" & local job=$!; t "$h" "${words[@]}"; wait $job ;;
+    esac
+}
+step_delete() {
+    pick 'node m2' 'node w1' 'service kubernetes' 'configmap kube-root-ca.crt' 'configmap -n kube-system --all' 'leases -n kube-node-lease --all' \
+        'storageclass --all' 'serviceaccount default' 'endpointslices --all' 'clusterrolebindings --all' 'namespace kube-public' 'pod db'
+    echo "$PICK"
+    # shellcheck disable=SC2086
+    ctl delete $PICK --wait=false
+}
+step_stop() { pick "${HOSTS[@]}"; echo "$PICK"; down "$PICK"; }
+step_power() { pick m1 m2 m3 w1 'm1 m2' 'm1 m2 m3 w1'; echo "$PICK"; for h in $PICK; do cut_power "$h"; done; }
+step_reset_worker() { down w1; t w1 reset --yes --keep-data; }
+step_damage() {
+    local h file files
+    pick "${MASTERS[@]}"; h=$PICK; down "$h"
+    pick 'store/log/0*.seg' 'store/db/*.sst' 'store/db/[CM][UA]*' 'store' 'store/log' 'store/db' 'pki/[cs]a.*' 'pki/keyring' 'last-start.yaml' 'in-use' \
+        'containerd/*bolt/meta.db' '../config/machines/*.cert' '../config/data-folders/*'
+    mapfile -t files < <(compgen -G "$WORK/$h/data/$PICK")
+    [ ${#files[@]} -gt 0 ] || return 0
+    pick "${files[@]}"; file=$PICK
+    if [ -d "$file" ]; then pick remove; elif [[ $file = */store/* ]]; then pick remove empty half flip; else pick remove empty; fi
+    echo "$PICK $file"
+    case $PICK in
+    remove) rm -r "$file" ;;
+    empty) : > "$file" ;;
+    half) truncate -s $(($(stat -c %s "$file") / 2)) "$file" ;;
+    flip) printf damage | dd of="$file" bs=1 seek=$((DRAW % 600)) conv=notrunc status=none ;;
+    esac
+}
+step_unmount() { # the disk is missing at a start, and comes back
+    pick "${HOSTS[@]}"; echo "$PICK"; down "$PICK"
+    on "$PICK" mount -t tmpfs -o mode=700 empty "$WORK/$PICK/data/"
+    if t "$PICK" up -d; then echo "$PICK has started without its data" > "$WORK/wrong"; down "$PICK"; fi
+    on "$PICK" umount -l "$WORK/$PICK/data/"
+}
+alone() { local h; pick "${MASTERS[@]}"; echo "$PICK"; for h in "${MASTERS[@]}"; do [ "$h" = "$PICK" ] || down "$h"; done; }
+step_restore() {
+    alone; t "$PICK" restore "$WORK/last.backup" --yes && ENTRIES=("${SAVED[@]}")
+}
+step_recover() { alone; until_true 30 t "$PICK" recover --yes; }
+mapfile -t STEPS < <(printf '%s\n' backup command command command command delete delete stop power power reset_worker damage damage damage \
+    unmount restore recover | grep -E "${YEAR_ONLY:-.}")
+
+# ---- the year ----------------------------------------------------------------------------------------------------
+read -ra line < <(cluster m1 init | join_line)
+for h in m2 m3; do check "master $h joins" cluster $h join "${line[@]}" --master; done
+check "the worker joins" cluster w1 join "${line[@]}"
+ctl create -f - > /dev/null <<< '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: ledger}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}'
+desire 0 > /dev/null
+await 90 settles && await 30 write || exit 1
+ENTRIES=(0); step_backup > /dev/null
+while ((STEP < ${YEAR_STEPS:-25})); do
+    pick "${STEPS[@]}"; name=$PICK
+    "step_$name" > "$WORK/step.out" 2>&1
+    what="seed ${SEED:-1}, step $((STEP + 1)), $name $(head -n 1 "$WORK/step.out" | sed "s|$WORK/||g" | cut -c 1-70)"
+    if [ -e "$WORK/wrong" ]; then not_ok "$what: $(cat "$WORK/wrong")"
+    elif ! until_true 150 settles > /dev/null; then
+        not_ok "$what: $(turn_green > /dev/null && echo 'status is green, but the nodes disagree with the API' || echo 'the advice does not lead back to green')"
+    elif ! until_true 10 is_whole > /dev/null; then not_ok "$what: acknowledged data are gone"
+    else ok "$what"; fi
+    [ "$FAILURES" = 0 ] || exit 1
+    LINES=$((++STEP)); ENTRIES+=("$STEP")
+    await 60 write || exit 1
+done
