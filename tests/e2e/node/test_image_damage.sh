@@ -27,14 +27,15 @@ ctl run web --image=nginx > /dev/null; await 60 serves
 reboot
 check "layers that were not synced yet are unpacked again, also that of the sandbox" until_true 60 serves
 
-check "new layers are synced" until_true 60 test -e "$WORK/synced"
-last_layer() { on m1 sh -c "ls -td $DATA/containerd/*overlayfs/snapshots/*/fs/usr/*bin/nginx" | head -1; }
-is_recorded() { on m1 find "$DATA/containerd/synced" -cnewer "$1" -newermc "$1" | grep -q .; }
-layer=$(last_layer); await 60 is_recorded "$layer"
+snapshots() { on m1 ctr -a "$WORK/m1/run/containerd.sock" -n k8s.io snapshots "$@"; }
+layer_times() { snapshots ls | awk '$NF == "Committed" {print $1}' | while read -r key; do snapshots info "$key" | sed -n 's/.*"Created": "\(.*\)".*/\1/p'; done | sort; }
+is_synced() { [ -e "$WORK/synced" ] && on m1 find "$DATA/containerd/synced" -newermt "$(tail -1 <<< "$layers")" | grep -q .; }
+layers=$(layer_times)
+check "new layers are synced" until_true 60 is_synced
 on m1 python3 -c 'import os, sys; os.fsync(os.open(sys.argv[1], os.O_RDONLY))' "$DATA/containerd/synced"
 reboot
 check "they outlast a power cut" until_true 60 serves
-check_text "and are not unpacked again" "^$layer$" "$(last_layer)"
+check "and are not unpacked again" test "${layers:-none}" = "$(layer_times)"
 
 empty_nginx; reboot
 check "an image that was damaged earlier cannot run" until_true 60 cannot_start
