@@ -3,6 +3,8 @@
 #
 #   jobs_begin DIR
 #   job NAME COMMAND…     its output goes to DIR/NAME.log; lines of TAP ("ok", "not ok") are counted
+#   job_once KEY NAME COMMAND…   the same, unless it has passed with this key; JOBS_PASSED is the folder of those
+#   jobs_key PATHSPEC…    prints a hash of these files of the checkout
 #   tap WHAT COMMAND…     for use in a job: one line of TAP for a command
 #   jobs_end              prints the failures, the seconds of each job and the sums, and exits
 jobs_begin() {
@@ -44,6 +46,23 @@ job() {
     echo "$name $passed $failed $skipped $wall $((user + system))" >> "$JOBS_DIR/results"
     printf '%4d s  %-28s %s\n' "$SECONDS" "$name" "$([ "$failed" = 0 ] && echo ok || echo "FAILED, see $log")"
     [ "$failed" = 0 ]
+}
+
+jobs_key() { git ls-files -z --cached --others --exclude-standard -- "$@" | xargs -0 sha256sum 2> /dev/null | sha256sum | cut -c 1-64; }
+
+job_once() {
+    local key=$1 name=$2 file=${JOBS_PASSED:-}/$2; shift
+    [ -n "${JOBS_PASSED:-}" ] || { job "$@"; return; }
+    if [ -f "$file" ] && [ "$(head -n 1 "$file")" = "$key" ]; then
+        tail -n 1 "$file" >> "$JOBS_DIR/results"
+        echo "# passed in an earlier run" > "$JOBS_DIR/$name.log"
+        printf '%4d s  %-28s %s\n' "$SECONDS" "$name" "ok in an earlier run"
+        return
+    fi
+    mkdir -p "$JOBS_PASSED"; rm -f "$file"
+    job "$@" || return
+    # A skipped check has not passed.
+    awk -v name="$name" -v key="$key" -v file="$file" '$1 == name && !$4 { print key "\n" $0 > file }' "$JOBS_DIR/results"
 }
 
 jobs_end() {
