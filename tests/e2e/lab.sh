@@ -140,6 +140,12 @@ on() { # HOST COMMAND…
     local pid=${INIT_PID[$1]}; shift
     nsenter -t "$pid" -m -u -i -n -p --wd="$PWD" "$@"
 }
+# Gives the host an empty folder of its own in the place of FOLDER. The checkout stays if it lies below that.
+host_empty_folder() { # HOST FOLDER
+    on "$1" sh -ec 'case $1/ in "$0"/*) ;; *) exec mount -t tmpfs empty "$0" ;; esac
+        mkdir -p "$2"; mount -t tmpfs empty "$2"; mount --make-private "$2"; mkdir -p "$2/${1#"$0"/}"
+        mount --rbind "$1" "$2/${1#"$0"/}"; mount --rbind "$2" "$0"' "$2" "$here" "$WORK/$1/empty"
+}
 # runc freezes a container for a moment. If runc is killed then, the container stays frozen, and with cgroup v1 a
 # frozen process does not exit.
 thaw_cgroups() { find "/sys/fs/cgroup/freezer/$LAB-$1" -name freezer.state -exec sh -c 'for f; do echo THAWED > "$f"; done' - {} + 2> /dev/null; } # HOST
@@ -153,7 +159,12 @@ unplug() { ip -n "$LAB-lan" link set "p-$1" down; }
 plug() { ip -n "$LAB-lan" link set "p-$1" up; }
 from_lan() { ip netns exec "$LAB-lan" "$@"; }
 
-troupe() { local h=$1; shift; on "$h" "$BIN/troupe" "$@"; }
+troupe() { # HOST ARGUMENT…; ends the test if the program is missing there, since all that follows would wait in vain
+    on "$1" "$BIN/troupe" "${@:2}" && return
+    local code=$?
+    if [ $code = 127 ] && ! on "$1" test -x "$BIN/troupe"; then echo "$BIN/troupe is missing on $1" >> "$WORK/fatal"; kill -TERM $$; fi
+    return $code
+}
 ctl_on() { local h=$1; shift; on "$h" "$BIN/troupectl" --socket "$WORK/$h/run/troupe.sock" "$@"; }
 CTL_HOST=
 ctl() { ctl_on "$CTL_HOST" "$@"; }
@@ -240,6 +251,7 @@ lab_done() {
     local code=$? h
     trap '' PIPE INT TERM # the clean-up ends also without a reader of its output
     [ ${#JOBS[@]} -gt 0 ] && kill "${JOBS[@]}" 2> /dev/null
+    [ ! -e "$WORK/fatal" ] || not_ok "$(head -n 1 "$WORK/fatal")"
     [ "$FAILURES$code" = 00 ] || keep_logs
     if [ -n "$KEEP" ]; then note "kept: $WORK, namespaces $LAB-*"; exit "$code"; fi
     for h in "${HOSTS[@]}"; do [ -n "${INIT_PID[$h]:-}" ] && kill -9 "${INIT_PID[$h]}" 2> /dev/null; done

@@ -15,7 +15,7 @@ esac
 i=10
 for h in "${MASTERS[@]}" "${WORKERS[@]}"; do host_add "$h" $((i += 1)); lab_kubelet "$h"; ln -s "$OLD" "$WORK/$h/bin"; done
 # The old release refuses the option rootDir, so each host gets its own /var/lib.
-for h in "${HOSTS[@]}"; do sed -i '/^rootDir:/d' "$WORK/$h/config/kubelet.yaml"; on "$h" mount -t tmpfs lib /var/lib; done
+for h in "${HOSTS[@]}"; do sed -i '/^rootDir:/d' "$WORK/$h/config/kubelet.yaml"; host_empty_folder "$h" /var/lib; done
 images || exit 1
 lab_tool load
 

@@ -63,5 +63,5 @@ check_time "a node whose pods were stopped is not waited for" "$(until_true 5 re
 
 check "troupe status works" t m1 status --data "$WORK/m1/data"
 logged=$(wc -l < "$WORK/m1/data/troupe.log")
-said=$(for _ in 1 2 3; do t m1 status --data "$WORK/m1/data" 2>&1; done; tail -n "+$((logged + 1))" "$WORK/m1/data/troupe.log")
-check_text "… and logs no lost connection" '^0$' "$(grep -c 'connection to .* lost' <<< "$said")"
+status_and_log() { for _ in 1 2 3; do t m1 status --data "$WORK/m1/data" 2>&1 || return; done; tail -n "+$((logged + 1))" "$WORK/m1/data/troupe.log"; }
+check "… and logs no lost connection" prints_no_line 'connection to .* lost' status_and_log

@@ -7,7 +7,7 @@ echo 'leaseInterval: 1s' >> "$WORK/m1/config/kubelet.yaml"
 # The host gets an /etc and an /opt of its own.
 mkdir "$WORK"/m1/{etc,etc-work}
 on m1 sh -ec "mount -t overlay overlay -o lowerdir=/etc,upperdir=$WORK/m1/etc,workdir=$WORK/m1/etc-work /etc
-    mount --bind $WORK/resolv.conf /etc/resolv.conf; mount -t tmpfs none /opt" || exit 1
+    mount --bind $WORK/resolv.conf /etc/resolv.conf" && host_empty_folder m1 /opt || exit 1
 on m1 rm -rf /etc/cni
 check "troupe up starts a cluster" m1_up
 await 20 m1_ready

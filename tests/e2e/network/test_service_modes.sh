@@ -120,4 +120,4 @@ network services=nftables > /dev/null
 await 20 uses_nftables w2
 troupe w2 down --run-dir "$WORK/w2/run" > /dev/null
 check "a node is reset" troupe w2 reset --yes --data "$WORK/w2/data" --run-dir "$WORK/w2/run" --cgroup-root "/$LAB-w2" --node w2
-check_text "it has no table left" '^0$' "$(on w2 nft list tables | grep -c troupe)"
+check "it has no table left" prints_no_line troupe on w2 nft list tables

@@ -90,7 +90,7 @@ set_clock m1 -340d
 faked m1 "$BIN/troupe" kubeconfig --data "$WORK/m1/data" > "$WORK/ending.conf"
 headers_for() { serves_by "$1" > /dev/null && from_lan curl -sS -o /dev/null -D - --noproxy '*' --cacert "$PKI/ca.crt" --cert "$WORK/client-certificate" --key "$WORK/client-key" "https://$IP:6443/api/v1/nodes"; }
 check_text "a user is warned of the end of the certificate" 'your client certificate ends at' "$(headers_for "$WORK/ending.conf")"
-check_text "but not before" '^0$' "$(headers_for "$WORK/m1/config/admin.conf" | grep -ci warning)"
+check "but not before" prints_no_line '[Ww]arning' headers_for "$WORK/m1/config/admin.conf"
 down m1
 before=$(cat "$WORK/m1/config/admin.conf")
 set_clock m1 +340d

@@ -47,7 +47,7 @@ check "a driver in a pod registers, too" until_true 60 has node/w1 '{.metadata.a
 
 # ---- one volume, two pods
 await 60 has node/w1 '{.status.volumesInUse}' 'kubernetes.io/csi/csi.test\^data'
-check_text "nothing is staged before it is attached" '^0$' "$(called '^stage' | wc -l)"
+check "nothing is staged before it is attached" prints_no_line '^stage' cat "$DRIVER/calls"
 attacher_start
 check "the pod starts" is_ready one
 uid=$(value pod/one '{.metadata.uid}')
@@ -114,7 +114,7 @@ check "a file system and a call that hang do not stop other pods" is_ready plain
 check "a deleted pod stays until its volume is unmounted" ctl get pod two
 rm "$DRIVER/hold-NodeUnpublishVolume"
 check "then it goes" until_true 60 is_gone pod two
-check_text "a volume stays staged for its other pod, and one that never was is not unstaged" '^0$' "$(called '^unstage (data|refused)' | wc -l)"
+check "a volume stays staged for its other pod, and one that never was is not unstaged" prints_no_line '^unstage (data|refused)' cat "$DRIVER/calls"
 
 # ---- the end
 driver_kill; driver_start

@@ -39,7 +39,7 @@ on w1 kill -9 "$(on w1 pgrep -f ': [p]od-b')"
 check "a pod whose container ends leaves it" until_true 30 serving a
 rm "$WORK/wrong"
 check "all is back with containerd" until_true 60 work
-check_text "nothing is set aside for a wrong setting" '^0$' "$(repairs)"
+check "nothing is set aside for a wrong setting" prints_no_line '^damaged-' ls "$STATE"
 
 # ---- a damaged database
 touch "$WORK/wrong"; kill_containerd; await 30 says 'wrong setting'; zero "$META" 2; rm "$WORK/wrong"

@@ -227,6 +227,9 @@ Test(admission_limits, evictions_obey_budgets)
     const char *busy = "Cannot evict pod as it would violate the pod's disruption budget.";
     cr_expect_str_eq(evict(rig, "a"), busy); // the budget has no status yet
     set_status(rig, "policy/v1", "PodDisruptionBudget", "p",
+               "{\"status\":{\"disruptionsAllowed\":1}}");
+    cr_expect_str_eq(evict(rig, "a"), busy); // nor one for its generation
+    set_status(rig, "policy/v1", "PodDisruptionBudget", "p",
                "{\"status\":{\"observedGeneration\":1,\"disruptionsAllowed\":1,\"currentHealthy\":"
                "2,\"desiredHealthy\":1,\"expectedPods\":2}}");
     evict(rig, "a");

@@ -244,6 +244,11 @@ Test(wireguard, the_device_is_configured_only_if_it_differs)
         cr_expect(streq(config, rows[i].config), "row %zu:\n%s", i, config);
         cr_expect_eq(wireguard_first_unconnected(&device, wanted) != NULL, i < 2, "row %zu", i);
     }
+    cr_expect_not_null(strstr(tunnel_rules(&s.plan, PODS, &s.arena),
+                              "hook prerouting priority -300;\n"
+                              "    ip saddr 10.244.0.0/16 fib saddr . iif oif missing drop\n"
+                              "    ip6 saddr fd00::/48 fib saddr . iif oif missing drop\n"),
+                       "%s", tunnel_rules(&s.plan, PODS, &s.arena));
     cr_expect_not(wireguard_parse("", &s.arena, &device));
     cr_expect_not(wireguard_parse(DEVICE KEY_B "\t(none)\n", &s.arena, &device));
     scene_close(&s);
