@@ -648,6 +648,7 @@ err_t client_next(client_stream_t *s, arena_t *arena, const ProtobufCMessageDesc
     } else if (s->call->ended) {
         *ret_failure = s->call->failure;
         err = s->call->failure.err ? s->call->failure.err : ERR_CANCELLED;
+        if (err == ERR_TIMEOUT) err = ERR_UNAVAILABLE; // callers would wait for the next chunk
     }
     pthread_mutex_unlock(&c->lock);
     return err;

@@ -28,8 +28,12 @@ static void send_all(actor_t *me) {
 }
 
 static void on_logs(actor_t *me, const message_t *msg, const void *body) {
-    ((client_flood_t *)actor_state(me))->stream = actor_stream_accept(me, msg, 0);
-    send_all(me);
+    client_flood_t *self = actor_state(me);
+    self->stream = actor_stream_accept(me, msg, 0);
+    if (streq(((const Api__PodLogs *)body)->pod, "stuck"))
+        actor_stream_end(me, self->stream, ERR_TIMEOUT, "the runtime does not answer");
+    else
+        send_all(me);
 }
 
 static void on_credit(actor_t *me, const message_t *msg, const void *body) { send_all(me); }
@@ -91,6 +95,30 @@ Test(client, a_slow_reader_slows_the_stream_down, .timeout = 60)
     cr_expect_eq(err, ERR_CANCELLED, "%s", failure.message); // it ended well
     cr_expect_eq(read, CHUNKS);
     arena_done(&arena);
+    client_close(&stream);
+    client_destroy(&client);
+    process_stop(server);
+    process_destroy(&server);
+    scratch_remove(dir);
+}
+
+Test(client, a_stream_that_ends_with_a_timeout_has_ended, .timeout = 60)
+{
+    char dir[SCRATCH_PATH_BYTES];
+    scratch_make(dir);
+    CLEANUP(arena_done) arena_t arena = {0};
+    client_options_t options = {.socket = arena_printf(&arena, "%s/sock", dir),
+                                .timeout_ms = 20000};
+    process_t *server = server_start(arena_printf(&arena, "ipc://%s", options.socket));
+    client_t *client;
+    cr_assert_not(client_new(&options, &client, NULL));
+    Api__PodLogs request = {PROTOBUF_C_MESSAGE_INIT(&api__pod_logs__descriptor), .pod = "stuck"};
+    client_stream_t *stream = client_open(client, "apiserver", &request.base);
+    void *chunk;
+    failure_t failure = {0};
+    cr_expect_eq(client_next(stream, &arena, &api__log_chunk__descriptor, 20000, &chunk, &failure),
+                 ERR_UNAVAILABLE);
+    cr_expect_str_eq(failure.message, "the runtime does not answer");
     client_close(&stream);
     client_destroy(&client);
     process_stop(server);
