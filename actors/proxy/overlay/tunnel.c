@@ -171,6 +171,7 @@ tunnel_plan_t tunnel_plan(const routes_view_t *view, pod_network_t setting, uint
     tunnel_plan_t plan = {.self = all.self.node, .offer = {kind, node_mtu}, .peers = all.peers};
     if (kind == TUNNEL_VXLAN) {
         plan.offer = vxlan_offer(&all, node_mtu, arena);
+        if (setting == POD_NETWORK_VXLAN) plan.offer.direct_len = 0;
         if (!choose_vxlan(&all, &plan.offer)) return (tunnel_plan_t){0};
     } else {
         for (size_t i = 0; i < all.peers_len; i++)

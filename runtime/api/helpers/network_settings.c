@@ -17,7 +17,7 @@ const network_option_t network_options[] = {
                        "addresses for services of type LoadBalancer"},
     [INGRESS] = {"ingress", "off on", "on", "HAProxy serves the Ingresses of class troupe"},
     [POLICIES] = {"policies", "off on", "on", "nodes enforce NetworkPolicies"},
-    [POD_NETWORK] = {"podNetwork", "routes auto wireguard none", "auto",
+    [POD_NETWORK] = {"podNetwork", "routes auto wireguard none vxlan", "auto",
                      "how pods on different nodes reach each other"},
     [SERVICES] = {"services", "iptables nftables", "iptables", "what routes services on each node"},
     [POD_RANGE] = {"podRangeIPv6", "none CIDR", "none", "dual stack: the IPv6 addresses of pods"},

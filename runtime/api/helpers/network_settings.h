@@ -17,7 +17,8 @@ typedef enum {
     POD_NETWORK_ROUTES, // between segments, the user's routers forward the pods' packets
     POD_NETWORK_AUTO,   // routes within a segment, VXLAN between segments
     POD_NETWORK_WIREGUARD,
-    POD_NETWORK_NONE, // a CNI plugin of the user connects the pods
+    POD_NETWORK_NONE,  // a CNI plugin of the user connects the pods
+    POD_NETWORK_VXLAN, // also within a segment, for networks that drop foreign source addresses
 } pod_network_t;
 
 enum { ADDRESS_POOL_RANGES_MAX = 16 };

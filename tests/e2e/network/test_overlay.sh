@@ -112,3 +112,11 @@ check "troupe reset" cluster w2 reset --yes
 check "leaves no device, route or table" has_no_tunnel w2
 ctl delete node w2 > /dev/null
 eventually "the other nodes remove their tunnels" has_no_tunnel m1 w1
+
+# ---- a network that drops foreign source addresses ---------------------------------------------------------------
+web_pod m1
+eventually "pods of one segment reach each other" reaches w1 m1
+from_lan sh -ec "sysctl -qw net.bridge.bridge-nf-call-iptables=1; iptables -A FORWARD ! -s $NET.0/24 -j DROP"
+check "a source check on the switch stops that" fails reaches w1 m1
+set_network podNetwork=vxlan
+eventually "VXLAN passes it" reaches w1 m1
