@@ -324,6 +324,11 @@ static void check_disk(const host_checking_t *c) {
     const char *dir = c->needs->data_dir;
     int64_t least_bytes = f->disk_bytes / 100 * DISK_FREE_PERCENT;
     if (least_bytes > DISK_ENOUGH_BYTES) least_bytes = DISK_ENOUGH_BYTES;
+    if (f->is_on_overlayfs && !c->needs->has_other_runtime)
+        report(c, "DiskUnfit", HOST_ERROR,
+               arena_printf(c->arena, "%s is on overlayfs: containers cannot start", dir),
+               arena_printf(c->arena, "mount a disk or a volume at %s, or name another with --data",
+                            dir));
     if (f->disk_free_bytes < least_bytes)
         report(c, "DiskAlmostFull", HOST_WARNING,
                arena_printf(c->arena,

@@ -124,6 +124,7 @@ typedef struct {
     const char *nft_tables;   // output of `nft list table` for each table that is not iptables'
     const char *resolv_conf;  // text; NULL: it cannot be read
     int64_t disk_bytes, disk_free_bytes, inodes, inodes_free; // 0 in total: not known
+    bool is_on_overlayfs; // containerd's folder in the data folder
     int64_t wall_ms;
 } host_facts_t;
 

@@ -121,16 +121,24 @@ static const char *read_nft_tables(arena_t *arena, bool is_ipv6) {
 
 // ---- all ----------------------------------------------------------------------------------------
 // A folder that does not exist yet will be on the disk of its nearest parent.
-static void read_disk(arena_t *arena, const char *data_dir, host_facts_t *facts) {
-    char *dir = arena_strdup(arena, data_dir);
-    struct statvfs disk;
-    while (statvfs(*dir ? dir : "/", &disk) != 0) {
+static bool find_disk(arena_t *arena, const char *path, struct statfs *ret_disk) {
+    char *dir = arena_strdup(arena, path);
+    while (statfs(*dir ? dir : "/", ret_disk) != 0) {
         char *slash = strrchr(dir, '/');
-        if (!slash) return;
+        if (!slash) return false;
         *slash = 0;
     }
-    facts->disk_bytes = (int64_t)(disk.f_blocks * disk.f_frsize);
-    facts->disk_free_bytes = (int64_t)(disk.f_bavail * disk.f_frsize);
+    return true;
+}
+
+static void read_disk(arena_t *arena, const char *data_dir, host_facts_t *facts) {
+    struct statfs disk;
+    facts->is_on_overlayfs =
+        find_disk(arena, arena_printf(arena, "%s/containerd", data_dir), &disk) &&
+        disk.f_type == OVERLAYFS_SUPER_MAGIC;
+    if (!find_disk(arena, data_dir, &disk)) return;
+    facts->disk_bytes = (int64_t)disk.f_blocks * disk.f_frsize;
+    facts->disk_free_bytes = (int64_t)disk.f_bavail * disk.f_frsize;
     facts->inodes = (int64_t)disk.f_files;
     facts->inodes_free = (int64_t)disk.f_ffree;
 }

@@ -177,6 +177,58 @@ static void check_table_for_tunnel(uint16_t port, const char *name, const char *
                       (host_finding_t){HOST_FIREWALL_FINDING, HOST_WARNING, message, cure});
 }
 
+// Returns true if the line has the number, or a range such as "6440-6443" with it.
+static bool line_has_port(const char *line, uint16_t port) {
+    for (const char *at = line; *(at += strcspn(at, "0123456789"));) {
+        char *end;
+        unsigned long low = strtoul(at, &end, 10);
+        unsigned long high = *end == '-' ? strtoul(end + 1, &end, 10) : low;
+        if (low <= port && port <= high) return true;
+        at = end;
+    }
+    return false;
+}
+
+// A rule that accepts a sender other than the pods, or a device other than lo, may be meant for the
+// other nodes.
+static bool table_opens(const host_needs_t *needs, const char *table, uint16_t port,
+                        arena_t *arena) {
+    char *rest = arena_strdup(arena, table);
+    for (const char *line; (line = strsep(&rest, "\n"));) {
+        bool is_for_pods = (!is_empty(needs->pod_range) && strstr(line, needs->pod_range)) ||
+                           (!is_empty(needs->bridge) && strstr(line, needs->bridge));
+        bool names_sender =
+            strstr(line, "saddr ") || (strstr(line, "iif") && !strstr(line, "\"lo\""));
+        if (line_has_port(line, port)) return true;
+        if (names_sender && !is_for_pods && !strstr(line, "port ") && strstr(line, " accept"))
+            return true;
+    }
+    return false;
+}
+
+static void check_table_for_ports(const host_needs_t *needs, const char *name, const char *table,
+                                  arena_t *arena, host_findings_t *findings) {
+    text_t closed = {.arena = arena}, options = {.arena = arena};
+    if (has_prefix(name, needs->is_ipv6 ? "ip " : "ip6 ")) return;
+    for (size_t i = 0; i < needs->ports_len; i++) {
+        if (table_opens(needs, table, needs->ports[i], arena)) continue;
+        text_addf(&options, "%s--add-port=%u/tcp", closed.len ? " " : "", needs->ports[i]);
+        text_addf(&closed, "%s%u", closed.len ? "," : "", needs->ports[i]);
+    }
+    if (!closed.len) return;
+    const char *cure =
+        streq(name, "inet firewalld")
+            ? firewalld_cure(arena, options.at)
+            : nft_cure(arena, name, table, arena_printf(arena, "tcp dport {%s}", closed.at), NULL);
+    if (!cure) return;
+    const char *message =
+        arena_printf(arena,
+                     "the nftables table \"%s\" blocks TCP port %s: other nodes cannot connect",
+                     name, closed.at);
+    host_findings_add(findings,
+                      (host_finding_t){HOST_FIREWALL_FINDING, HOST_WARNING, message, cure});
+}
+
 void host_firewall_check(const host_needs_t *needs, const host_facts_t *facts, arena_t *arena,
                          host_findings_t *findings) {
     const firewall_ports_t ports[] = {
@@ -190,6 +242,7 @@ void host_firewall_check(const host_needs_t *needs, const host_facts_t *facts, a
         const char *table = arena_strndup(arena, at, len);
         const char *name = arena_strndup(arena, head, head_len ? head_len - 1 : 0);
         check_table(needs, name, table, arena, findings);
+        check_table_for_ports(needs, name, table, arena, findings);
         check_table_for_tunnel(needs->tunnel_port, name, table, arena, findings);
         at += len;
     }

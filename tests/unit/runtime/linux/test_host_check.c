@@ -275,6 +275,41 @@ Test(host_check, a_closed_port_of_the_tunnel_is_named_with_the_command)
     scene_finds(&s, "FirewallBlocks:W ", "insert rule inet own in udp dport 8472 accept");
 }
 
+Test(host_check, a_table_of_nftables_that_closes_the_ports_of_a_master_is_named)
+{
+    static const uint16_t ports[] = {6440, 6443};
+    static const char *const rows[][2] = {{"tcp dport 22 accept", "tcp dport {6440,6443} accept"},
+                                          {"iif \"lo\" accept", "tcp dport {6440,6443} accept"},
+                                          {"tcp dport { 22, 6443 } accept",
+                                           "tcp dport {6440} accept"},
+                                          {"tcp dport 6440-6443 accept", NULL},
+                                          {"ip saddr 192.0.2.0/24 accept", NULL},
+                                          {"iifname \"eth1\" accept", NULL}};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        char table[256];
+        snprintf(table, sizeof table,
+                 "table inet own {\n\tchain in {\n\t\ttype filter hook input priority filter; "
+                 "policy drop;\n\t\tip saddr 10.244.0.0/16 accept\n\t\t%s\n\t}\n}\n",
+                 rows[i][0]);
+        host_scene_t s;
+        scene_open(&s);
+        s.needs.ports = ports;
+        s.needs.ports_len = LENGTH_OF(ports);
+        s.facts.nft_tables = table;
+        scene_finds(&s, rows[i][1] ? "FirewallBlocks:W " : "", or_empty(rows[i][1]));
+    }
+}
+
+Test(host_check, a_data_folder_on_overlayfs_is_an_error_with_the_own_runtime)
+{
+    host_scene_t s;
+    scene_open(&s);
+    s.facts.is_on_overlayfs = true;
+    scene_finds(&s, "DiskUnfit:E ", "--data");
+    s.needs.has_other_runtime = true;
+    scene_finds(&s, "", "");
+}
+
 Test(host_check, the_commands_for_a_firewall_of_ipv6_are_of_that_family)
 {
     host_scene_t s;
