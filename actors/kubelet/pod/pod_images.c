@@ -276,15 +276,17 @@ void pod_image_on_reply(actor_t *me, const op_t *op, const void *body) {
 static void on_pull_failed(actor_t *me, size_t at, const op_t *op, err_t err, const char *why) {
     if (!op->id && pull_with(me, at, op->attempt + 1)) return;
     const char *name = op->id ? op->id : image_of(me, at);
+    pull_failure_t failure = pull_failure_of(err, why);
+    if (failure == PULL_DOWNLOAD_FAILED)
+        why = "the registry has the image, but its download failed: the registry may limit the "
+              "rate of pulls, or the host of its layers may be out of reach";
     pod_event(me, op->member, "Warning", "Failed", "Failed to pull image \"%s\": %s", name, why);
     char *whole CLEANUP(free_charp) = image_whole_name(name);
-    bool has_no_answer = pull_reached_no_registry(err, why);
-    // containerd 2.1 also reports "not found" when no registry answers. Docker Hub has every image
-    // that has a stand-in.
+    // Docker Hub has every image that has a stand-in, so an unknown name means that it is silent.
     if (!whole || strstr(why, "invalid reference format"))
         image_failed(me, at, "InvalidImageName", why);
-    else if (!op->id && (has_no_answer || err == ERR_NOT_FOUND))
-        find_stand_in(me, at, why, has_no_answer);
+    else if (!op->id && (failure == PULL_NO_ANSWER || failure == PULL_UNKNOWN_NAME))
+        find_stand_in(me, at, why, failure == PULL_NO_ANSWER);
     else
         image_failed(me, at, "ErrImagePull", why);
 }

@@ -15,5 +15,12 @@
 size_t pull_credentials(arena_t *arena, const Core__Secret *const *secrets, size_t secrets_len,
                         const char *image, Cri__AuthConfig **ret_credentials);
 
-// Whether a pull failed because no registry answered. `why` is the runtime's message.
-bool pull_reached_no_registry(err_t err, const char *why);
+typedef enum {
+    PULL_NO_ANSWER,       // no registry answered
+    PULL_UNKNOWN_NAME,    // no registry has the name; containerd 2.1 also says so without an answer
+    PULL_DOWNLOAD_FAILED, // a registry has the name, and containerd hides why it sent no content
+    PULL_OTHER,
+} pull_failure_t;
+
+// `why` is the runtime's message.
+pull_failure_t pull_failure_of(err_t err, const char *why);

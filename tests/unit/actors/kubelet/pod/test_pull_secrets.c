@@ -93,8 +93,21 @@ Test(pull_secrets, a_refusal_is_an_answer_of_the_registry)
         "r.example/a:1: not found",
     };
     for (size_t i = 0; i < LENGTH_OF(answers); i++)
-        cr_expect_not(pull_reached_no_registry(ERR_INTERNAL, answers[i]), "%s", answers[i]);
-    cr_expect(pull_reached_no_registry(ERR_TIMEOUT, "context deadline exceeded"));
-    cr_expect(pull_reached_no_registry(
-        ERR_INTERNAL, "failed to do request: Head \"https://r.example/\": dial tcp: no such host"));
+        cr_expect_eq(pull_failure_of(ERR_INTERNAL, answers[i]), PULL_OTHER, "%s", answers[i]);
+    cr_expect_eq(pull_failure_of(ERR_NOT_FOUND, "r.example/a:1: not found"), PULL_UNKNOWN_NAME);
+    cr_expect_eq(pull_failure_of(ERR_INTERNAL, "failed to do request: dial tcp: no such host"),
+                 PULL_NO_ANSWER);
+    cr_expect_eq(pull_failure_of(ERR_TIMEOUT, "failed to do request: dial tcp: i/o timeout"),
+                 PULL_NO_ANSWER);
+}
+
+Test(pull_secrets, a_download_that_fails_or_takes_too_long_had_a_registry)
+{
+    cr_expect_eq(pull_failure_of(ERR_NOT_FOUND,
+                                 "failed to copy: httpReadSeeker: failed open: content at "
+                                 "http://127.0.0.1:40627/v2/a/manifests/sha256:54 not found"),
+                 PULL_DOWNLOAD_FAILED);
+    cr_expect_eq(pull_failure_of(ERR_INTERNAL, "failed to copy: failed to do request: EOF"),
+                 PULL_OTHER);
+    cr_expect_eq(pull_failure_of(ERR_TIMEOUT, "context deadline exceeded"), PULL_OTHER);
 }
