@@ -80,6 +80,7 @@ typedef struct {
     int64_t shutdown_ms, shutdown_critical_ms; // default 4 min; its last 30 s for critical pods
     int64_t pressure_transition_ms; // a condition outlasts its cause by this; default 30 s
     int64_t image_gc_high_percent, image_gc_low_percent; // default 85 and 80
+    int64_t volume_trash_ms;                             // default 24 h
     int64_t image_min_age_ms;                            // default 2 min
     int64_t alive_interval_ms;     // default 200; <0: never
     int64_t lease_interval_ms;     // default 10 s

@@ -15,6 +15,7 @@ err_t cmd_down(int argc, char **argv, why_t *why);
 err_t cmd_reset(int argc, char **argv, why_t *why);
 err_t cmd_node(int argc, char **argv, why_t *why);
 err_t cmd_image(int argc, char **argv, why_t *why);
+err_t cmd_volume(int argc, char **argv, why_t *why);
 err_t cmd_config(int argc, char **argv, why_t *why);
 err_t cmd_member(int argc, char **argv, why_t *why);
 err_t cmd_snapshot(int argc, char **argv, why_t *why);

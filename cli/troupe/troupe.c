@@ -20,6 +20,7 @@ static const cmd_t commands[] = {
     {"reset", "remove containers, mounts and network rules of a stopped node", cmd_reset},
     {"node", "list or kill containers of this node, without the API", cmd_node},
     {"image", "import, list or delete images of this node", cmd_image},
+    {"volume", "list the volumes and the trash of this node, or restore one", cmd_volume},
     {"member", "members of the store: list, add, promote, remove, transfer the lead", cmd_member},
     {"manifests", "apply this master's folder of manifests now", cmd_manifests},
     {"backup", "write the cluster's data, keys and configuration into one file", cmd_backup},

@@ -12,13 +12,14 @@ static size_t index_by_claim_class(const ProtobufCMessage *object, const char *r
 
 #define DEFAULT_CLASS "storageclass.kubernetes.io/is-default-class"
 
-enum { CLAIMS, VOLUMES, CLASSES, NODES, PODS };
+enum { CLAIMS, VOLUMES, CLASSES, NODES, PODS, NAMESPACES };
 static const follow_t follows[] = {
     [CLAIMS] = {"", "v1", "PersistentVolumeClaim", {index_by_claim_class}},
     [VOLUMES] = {"", "v1", "PersistentVolume", {index_by_volume_class, index_by_claim_name}},
     [CLASSES] = {"storage.k8s.io", "v1", "StorageClass"},
     [NODES] = {"", "v1", "Node"},
     [PODS] = {"", "v1", "Pod", {index_by_namespace}},
+    [NAMESPACES] = {"", "v1", "Namespace"},
     {0},
 };
 #define CLAIM  "claim "
@@ -187,11 +188,18 @@ static bool is_ready(const Core__Node *node) {
     return CONDITION_IS_TRUE(node->status, "Ready");
 }
 
-// A volume that is made at once may be on any ready node that its class allows.
+// A volume that is made at once may be on any ready node that its class allows. A node with the
+// claim's earlier data comes first.
 static const Core__Node *any_node(controller_t *c, const claim_view_t *v) {
     const char *uid = or_empty(object_meta_read(&v->claim->base)->uid);
     const Core__NodeSelector *allowed = class_nodes(controller_arena(c), v->class);
     records_t all = informer_all(controller_cache(c, NODES));
+    for (size_t i = 0; i < all.len; i++) {
+        const Core__Node *node = RECORD_AS(Core__Node, all.at[i]);
+        if (node_awaits_claim(controller_arena(c), node, v->claim) &&
+            node_is_selected(allowed, node))
+            return node;
+    }
     size_t from = all.len ? hash_fnv32a(uid, strlen(uid)) % all.len : 0;
     for (size_t i = 0; i < all.len; i++) {
         const Core__Node *node = RECORD_AS(Core__Node, all.at[(from + i) % all.len]);
@@ -380,6 +388,35 @@ static void mark_used(controller_t *c, const Core__PersistentVolume *volume) {
     controller_update(c, controller_kind(c, VOLUMES), NULL, &next->base);
 }
 
+// The node gives the data to a later claim only within the same namespace. Returns false if the
+// volume stays as it is.
+static bool set_namespace_uid(controller_t *c, Core__PersistentVolume *volume) {
+    const record_t *ns = informer_get(controller_cache(c, NAMESPACES), "",
+                                      or_empty(volume->spec->claimref->namespace_));
+    const char *old = or_empty(object_annotation(&volume->base, ANNOTATION_NAMESPACE_UID));
+    if (!ns || object_meta_read(ns->object)->deletiontimestamp || streq(old, ns->uid)) return false;
+    object_set_annotation(controller_arena(c), &volume->base, ANNOTATION_NAMESPACE_UID, ns->uid);
+    return true;
+}
+
+static void make_volume(controller_t *c, const claim_view_t *v) {
+    Core__PersistentVolume *volume =
+        volume_new_local(controller_arena(c), v->claim, v->class, v->node);
+    (void)set_namespace_uid(c, volume);
+    controller_create(c, controller_kind(c, VOLUMES), &volume->base);
+}
+
+// Earlier releases made volumes without it, and a retained volume may go to another namespace.
+static void update_namespace_uid(controller_t *c, const Core__PersistentVolume *volume,
+                                 const record_t *claim) {
+    if (!volume_local_folder(volume) || !claim ||
+        !streq(or_empty(volume->spec->claimref->uid), claim->uid))
+        return;
+    Core__PersistentVolume *next = msg_dup(controller_arena(c), &volume->base);
+    if (set_namespace_uid(c, next))
+        controller_update(c, controller_kind(c, VOLUMES), NULL, &next->base);
+}
+
 // The cache may lack a pod that has just got a node, so the API server is asked before the data go.
 // In a large namespace a list for each claim would take too long.
 static void unprotect(controller_t *c, const char *key, const record_t *r) {
@@ -438,10 +475,7 @@ static void sync_claim(controller_t *c, const char *key, const char *name) {
     case CLAIM_STEP_MARK_USED: mark_used(c, plan.volume); break;
     case CLAIM_STEP_UNSELECT: unselect(c, &v); break;
     case CLAIM_STEP_UNPROTECT: unprotect(c, key, r); break;
-    case CLAIM_STEP_MAKE:
-        controller_create(c, controller_kind(c, VOLUMES),
-                          &volume_new_local(arena, v.claim, v.class, v.node)->base);
-        break;
+    case CLAIM_STEP_MAKE: make_volume(c, &v); break;
     }
     // A node may become ready; nothing tells.
     if (plan.reason && v.class && class_is_local(v.class) && !v.node && plan.is_warning)
@@ -496,7 +530,7 @@ static void sync_volume(controller_t *c, const char *key, const char *name) {
                                                     : NULL});
     say(c, key, VOLUMES, r->object, true, plan.reason, plan.message);
     switch (plan.step) {
-    case VOLUME_STEP_NONE: break;
+    case VOLUME_STEP_NONE: update_namespace_uid(c, volume, claim); break;
     case VOLUME_STEP_SET_STATUS: {
         if (awaits_live_claim(c, key, r, plan.phase)) break;
         Core__PersistentVolumeStatus *status = MSG_NEW(arena, Core__PersistentVolumeStatus,

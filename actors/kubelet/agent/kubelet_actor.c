@@ -131,6 +131,7 @@ static const handler_t handlers[] = {
     {&node__host_prepare_reply__descriptor, modules_on_reply},
     {&node__host_mount_reply__descriptor, modules_on_reply},
     {&node__host_remove_reply__descriptor, modules_on_reply},
+    {&node__host_sweep_reply__descriptor, modules_on_reply},
     {&node__host_list_pods_reply__descriptor, modules_on_reply},
     {&node__network_check_reply__descriptor, modules_on_reply},
     {&node__host_check_reply__descriptor, modules_on_reply},

@@ -66,11 +66,13 @@ void kubelet_on_network_changed(actor_t *me, const message_t *msg, const void *b
 }
 
 static void ask_host(actor_t *me, const Node__NetworkCheckReply *network) {
-    Node__HostFinding *of_port = kubelet_port_finding(me);
+    Node__HostFinding *own[] = {kubelet_port_finding(me), kubelet_unclaimed_finding(me),
+                                kubelet_damage_finding(me)};
     Node__NetworkCheckReply more = NODE__NETWORK_CHECK_REPLY__INIT;
-    if (of_port) {
+    for (size_t i = 0; i < LENGTH_OF(own); i++) {
+        if (!own[i]) continue;
         if (network) more = *network;
-        REPEATED_ADD(actor_arena(me), &more, findings, of_port);
+        REPEATED_ADD(actor_arena(me), &more, findings, own[i]);
         network = &more;
     }
     Node__HostCheck request = {.base.descriptor = &node__host_check__descriptor,

@@ -104,6 +104,8 @@ const config_field_t kubelet_config[] = {
           "and until it is only so full; default 80"),
     FIELD("imageMinimumGCAge", CONFIG_DURATION_MS, image_min_age_ms, 1, INT32_MAX,
           "a younger image is deleted only from a nearly full disk; default 2m"),
+    FIELD("volumeTrashPeriod", CONFIG_DURATION_MS, volume_trash_ms, 1000, INT64_MAX,
+          "the data of a deleted volume stay in the node's trash for so long; default 24h"),
     FIELD("aliveInterval", CONFIG_DURATION_MS, alive_interval_ms, 0, 0,
           "how often the node reports to the API server; default 200ms, which means 375ms on the "
           "only master"),
@@ -166,6 +168,7 @@ kubelet_args_t kubelet_args_filled(arena_t *arena, const kubelet_args_t *args, c
     if (!a.image_gc_high_percent) a.image_gc_high_percent = 85;
     if (!a.image_gc_low_percent) a.image_gc_low_percent = 80;
     if (!a.image_min_age_ms) a.image_min_age_ms = 2 * 60 * 1000;
+    if (!a.volume_trash_ms) a.volume_trash_ms = 24 * 60 * 60 * 1000;
     if (!a.alive_interval_ms) a.alive_interval_ms = 200;
     if (!a.lease_interval_ms) a.lease_interval_ms = 10 * 1000;
     if (!a.status_interval_ms) a.status_interval_ms = 5 * 60 * 1000;

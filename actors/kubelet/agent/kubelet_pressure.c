@@ -124,10 +124,15 @@ static void ask_folders(actor_t *me) {
               module_tag(MODULE_PRESSURE, TAG_POD_USE));
 }
 
-static bool may_evict_for(actor_t *me, pressure_signal_t signal) {
+// Unused images go first, then the trash of volumes, then pods.
+static bool clears_way_to_evict(actor_t *me, pressure_signal_t signal) {
+    const kubelet_t *self = actor_state(me);
     kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
-    return !is_of_disk(signal) ||
-           (!kubelet_images_are_busy(me) && actor_now_ms(me) >= k->folders_due_ms);
+    if (!is_of_disk(signal)) return true;
+    const pressure_level_t *level = &self->pressure.levels[signal];
+    int64_t wanted = level->threshold > level->available ? level->threshold : level->available + 1;
+    return !kubelet_images_are_busy(me) && !kubelet_trash_gives_room(me, signal, wanted) &&
+           actor_now_ms(me) >= k->folders_due_ms;
 }
 
 // Measures the pods for the first low signal from `first` on.
@@ -135,7 +140,7 @@ static void relieve(actor_t *me, pressure_signal_t first) {
     kubelet_t *self = actor_state(me);
     kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
     k->signal = pressure_next(&self->pressure, first);
-    k->is_relieving = k->signal < SIGNAL_COUNT && may_evict_for(me, k->signal);
+    k->is_relieving = k->signal < SIGNAL_COUNT && clears_way_to_evict(me, k->signal);
     if (!k->is_relieving) {
         if (k->signal < SIGNAL_COUNT) relieve(me, k->signal + 1);
     } else if (is_of_disk(k->signal)) {

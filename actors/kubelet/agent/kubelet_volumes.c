@@ -1,48 +1,107 @@
-// kubelet_volumes - deletes the folders of deleted volumes that the built-in provisioner made here.
+// kubelet_volumes - has host/NODE keep the folders of the built-in provisioners in line with the
+// API.
 //
-//     PersistentVolume is being deleted ─► host/NODE removes DATA/volumes/NAME ─► its finalizer
-//     goes
+//     a volume changes ─► HostSweep (volume_sweep.h) ─┬─► a deleted volume's finalizer goes
+//                                                     ├─► a finding names folders without a claim
+//                                                     └─► the Node names claims whose data wait
 //
-// The folder stays unless the reclaim policy is Delete. Nothing happens while a claim is bound.
+// Data go to the trash only if the reclaim policy is Delete. Nothing happens while a claim is
+// bound.
 //
 // Volumes are followed from the first pod on that uses a claim: most nodes of a simulation never
-// need to. One folder is removed at a time; what is left after a restart is found in the API.
+// need to. One sweep runs at a time. `troupe volume` asks for one by writing to RUN/volumes.
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "runtime/api/helpers/volumes.h"
+#include "runtime/api/message/repeated.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/format/json_writer.h"
+#include <sys/epoll.h>
+#include <sys/inotify.h>
 #include <unistd.h>
 
+enum {
+    AWAITED_MAX = 200,        // claims in the Node's annotation
+    NAMED_MAX = 5,            // folders in the finding
+    UNCLAIMED_MS = 60 * 1000, // between sweeps while a person may delete such a folder
+    AFTER_ERROR_MS = 5 * 1000,
+};
+
+enum { TAG_SWEEP, TAG_FINALIZER, TAG_ANNOTATION };
+
 typedef struct {
-    informer_t *volumes; // NULL: no pod has used a claim yet
-    char *removing;      // the volume whose folder is being removed; NULL: none
-    bool volumes_dirty;
+    informer_t *volumes;              // NULL: no pod has used a claim yet
+    VEC(const record_t *) deleted;    // the deleted volumes of the sweep in progress
+    char *awaited;                    // the wanted ANNOTATION_AWAITED; NULL: none
+    char *unclaimed, *damage, *error; // of the last sweep; NULL: none
+    int64_t free_bytes, free_inodes;  // for the next sweep
+    int fd;                           // inotify; valid with `has_fd`
+    bool has_fd, is_dirty, is_sweeping, is_annotating;
+    bool is_complete; // `awaited` is known
+    bool lacks_list;  // the last sweep did not have the API's volumes
+    bool can_give_room;
 } kubelet_volumes_t;
 
-// ---- which volume is next -----------------------------------------------------------------------
-static bool has_finalizer(const record_t *r) {
-    const Meta__ObjectMeta *meta = object_meta_read(r->object);
-    for (size_t i = 0; i < meta->n_finalizers; i++)
-        if (streq(meta->finalizers[i], LOCAL_PATH)) return true;
-    return false;
-}
-
-static bool is_to_be_removed(actor_t *me, const record_t *r) {
+// ---- which volumes ------------------------------------------------------------------------------
+static bool is_here(actor_t *me, const Core__PersistentVolume *volume) {
     const kubelet_t *self = actor_state(me);
     const record_t *node = informer_get(self->node, NULL, actor_name(me));
-    const Core__PersistentVolume *volume = RECORD_AS(Core__PersistentVolume, r);
-    const char *folder = local_volume_folder(&self->args, volume, actor_arena(me));
+    return node && node_is_selected(volume_nodes(volume), RECORD_AS(Core__Node, node));
+}
+
+// Returns whether this node must remove the volume's finalizer.
+static bool is_deleted(const Core__PersistentVolume *volume) {
+    const Meta__ObjectMeta *meta = object_meta_read(&volume->base);
     bool is_bound = volume->status && streq(or_empty(volume->status->phase), "Bound");
-    return node && folder && !is_bound && object_meta_read(r->object)->deletiontimestamp &&
-           has_finalizer(r) && volume_nodes(volume) &&
-           node_is_selected(volume_nodes(volume), RECORD_AS(Core__Node, node));
+    return !is_bound && meta->deletiontimestamp && REPEATED_HAS(meta, finalizers, LOCAL_PATH) &&
+           volume_nodes(volume);
+}
+
+// Returns NULL for a volume that does not concern this node.
+static Node__LocalVolume *describe(actor_t *me, const record_t *r) {
+    const kubelet_t *self = actor_state(me);
+    const kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
+    arena_t *arena = actor_arena(me);
+    const Core__PersistentVolume *volume = RECORD_AS(Core__PersistentVolume, r);
+    if (!local_volume_folder(&self->args, volume, arena)) return NULL;
+    Node__LocalVolume *local = local_volume_describe(volume, arena);
+    if (!is_here(me, volume)) {
+        bool is_bound = local->state == NODE__LOCAL_VOLUME__STATE__BOUND;
+        const char *claim = arena_printf(arena, ",%s/%s,", local->namespace_, local->claim);
+        local->state = NODE__LOCAL_VOLUME__STATE__ELSEWHERE;
+        return is_bound && strstr(or_empty(k->awaited), claim) ? local : NULL;
+    }
+    if (is_deleted(volume))
+        local->state = streq(or_empty(volume->spec->persistentvolumereclaimpolicy), "Delete")
+                           ? NODE__LOCAL_VOLUME__STATE__DELETED
+                           : NODE__LOCAL_VOLUME__STATE__RELEASED;
+    return local;
 }
 
 static void on_volume(void *arg, const record_t *was, const record_t *is) {
     kubelet_volumes_t *k = module_state(arg, MODULE_VOLUMES);
     ((kubelet_t *)actor_state(arg))->volumes_changed = true;
-    k->volumes_dirty |= !is || object_meta_read(is->object)->deletiontimestamp;
+    k->is_dirty |= describe(arg, is ? is : was) != NULL;
+}
+
+static void watch_command(actor_t *me) {
+    const kubelet_t *self = actor_state(me);
+    kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
+    const char *folder = arena_printf(actor_arena(me), "%s/" VOLUMES_FOLDER, self->args.run_dir);
+    k->fd = fs_make_dirs(folder, 0700, NULL) ? -1 : inotify_init1(IN_NONBLOCK | IN_CLOEXEC);
+    k->has_fd = k->fd >= 0 && inotify_add_watch(k->fd, folder, IN_CLOSE_WRITE) >= 0;
+    if (k->has_fd)
+        actor_watch_fd(me, k->fd, EPOLLIN);
+    else
+        close_fdp(&k->fd); // the next sweep finds the change
+}
+
+static void on_fd(actor_t *me, int fd, uint32_t epoll_events) {
+    kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
+    if (!k->has_fd || fd != k->fd) return;
+    char events[sizeof(struct inotify_event) + NAME_MAX + 1];
+    while (read(fd, events, sizeof events) > 0) k->is_dirty = true;
 }
 
 static void follow(actor_t *me) {
@@ -54,6 +113,9 @@ static void follow(actor_t *me) {
                                                   .tag = kubelet_informer_tag(MODULE_VOLUMES)});
     informer_subscribe(k->volumes, on_volume, me);
     informer_start(k->volumes, me);
+    k->is_dirty = k->lacks_list = true;
+    k->can_give_room = !self->args.simulated; // until the first sweep
+    if (!self->args.simulated) watch_command(me);
 }
 
 static void start(actor_t *me) {
@@ -99,7 +161,7 @@ informer_t *kubelet_volumes(actor_t *me) {
     return ((kubelet_volumes_t *)module_state(me, MODULE_VOLUMES))->volumes;
 }
 
-// ---- one after the other ------------------------------------------------------------------------
+// ---- sweeps -------------------------------------------------------------------------------------
 static void drop_finalizer(actor_t *me, const record_t *r) {
     const Meta__ObjectMeta *meta = object_meta_read(r->object);
     text_t json = {.arena = actor_arena(me)};
@@ -108,65 +170,212 @@ static void drop_finalizer(actor_t *me, const record_t *r) {
         if (!streq(meta->finalizers[i], LOCAL_PATH)) json_addf(&json, ",'%s'", meta->finalizers[i]);
     text_add(&json, "]}}");
     api_patch(me, &persistentvolume_kind, NULL, r->name, NULL, API__PATCH__TYPE__MERGE,
-              text_str(&json), r->revision, module_tag(MODULE_VOLUMES, 0));
+              text_str(&json), r->revision, module_tag(MODULE_VOLUMES, TAG_FINALIZER));
+}
+
+static void forget_deleted(kubelet_volumes_t *k) {
+    for (size_t i = 0; i < k->deleted.len; i++) record_unref((record_t **)&k->deleted.at[i]);
+    vec_done(&k->deleted);
+}
+
+static bool has_list(actor_t *me) {
+    const kubelet_t *self = actor_state(me);
+    const kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
+    return informer_is_synced(k->volumes) && !informer_is_listing(k->volumes) &&
+           informer_get(self->node, NULL, actor_name(me));
+}
+
+// Without the API's list a sweep only empties the trash.
+static void sweep(actor_t *me) {
+    const kubelet_t *self = actor_state(me);
+    kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
+    records_t all = has_list(me) ? informer_all(k->volumes) : (records_t){0};
+    Node__HostSweep request = {.base.descriptor = &node__host_sweep__descriptor,
+                               .volumes =
+                                   ARENA_ARRAY(actor_arena(me), Node__LocalVolume *, all.len + 1),
+                               .keep_ms = self->args.volume_trash_ms,
+                               .free_bytes = k->free_bytes,
+                               .free_inodes = k->free_inodes,
+                               .is_complete = has_list(me),
+                               .revision = informer_revision(k->volumes)};
+    for (size_t i = 0; i < all.len; i++) {
+        Node__LocalVolume *local = describe(me, all.at[i]);
+        if (!local) continue;
+        request.volumes[request.n_volumes++] = local;
+        if (local->state == NODE__LOCAL_VOLUME__STATE__ELSEWHERE ||
+            !is_deleted(RECORD_AS(Core__PersistentVolume, all.at[i])))
+            continue;
+        if (self->args.simulated)
+            drop_finalizer(me, all.at[i]);
+        else
+            vec_push(&k->deleted, record_ref(all.at[i]));
+    }
+    k->is_dirty = false;
+    k->lacks_list = !request.is_complete;
+    k->free_bytes = k->free_inodes = 0;
+    k->is_sweeping = !self->args.simulated;
+    if (k->is_sweeping)
+        actor_ask(me, self->host_address, &request.base, KUBELET_VOLUME_TIMEOUT_MS,
+                  module_tag(MODULE_VOLUMES, TAG_SWEEP));
+}
+
+// `text` NULL or "": none. Returns whether it differs from the one before.
+static bool replace_text(char **kept, const char *text) {
+    if (streq(or_empty(*kept), or_empty(text))) return false;
+    free(*kept);
+    *kept = is_empty(text) ? NULL : str_dup(text);
+    return true;
+}
+
+static void keep_unclaimed(actor_t *me, const Node__HostSweepReply *reply) {
+    kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
+    text_t awaited = {.arena = actor_arena(me)}, finding = {.arena = actor_arena(me)};
+    for (size_t i = 0; i < reply->n_awaited && i < AWAITED_MAX; i++)
+        text_addf(&awaited, "%s%s,", i ? "" : ",", reply->awaited[i]);
+    for (size_t i = 0; i < reply->n_unclaimed && i < NAMED_MAX; i++)
+        text_addf(&finding, "%s%s",
+                  i ? ", " : "folders with data have no volume: ", reply->unclaimed[i]);
+    if (reply->n_unclaimed > NAMED_MAX)
+        text_addf(&finding, " and %zu more", reply->n_unclaimed - NAMED_MAX);
+    if (finding.len)
+        text_add(&finding, ". On that node, `sudo troupe volume list` shows them, and `sudo troupe "
+                           "volume restore NAME` gives one to its claim");
+    k->is_complete = true;
+    k->is_dirty |= replace_text(&k->awaited, text_str(&awaited)); // more volumes concern it now
+    if (replace_text(&k->unclaimed, text_str(&finding))) kubelet_check_again(me);
+}
+
+static void keep_damage(actor_t *me, const Node__HostSweepReply *reply) {
+    static const char *const cure = "its file system has met an error, and is read-only. Delete "
+                                    "all its pods: it is checked before the next one starts";
+    kubelet_t *self = actor_state(me);
+    kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
+    text_t text = {.arena = actor_arena(me)};
+    for (size_t i = 0; i < reply->n_damaged && i < NAMED_MAX; i++)
+        text_addf(&text, "%sclaim %s/%s", i ? ", " : "", reply->damaged[i]->namespace_,
+                  reply->damaged[i]->claim);
+    if (reply->n_damaged > NAMED_MAX)
+        text_addf(&text, " and %zu more", reply->n_damaged - NAMED_MAX);
+    if (text.len) text_addf(&text, ": %s", cure);
+    if (!replace_text(&k->damage, text_str(&text))) return;
+    kubelet_check_again(me);
+    for (size_t i = 0; i < reply->n_damaged; i++) {
+        ProtobufCMessage *claim = msg_new(actor_arena(me), persistentvolumeclaim_kind.type);
+        Meta__ObjectMeta *meta = object_meta(actor_arena(me), claim);
+        meta->namespace_ = reply->damaged[i]->namespace_;
+        meta->name = reply->damaged[i]->claim;
+        meta->uid = reply->damaged[i]->claim_uid;
+        recorder_event(&self->recorder, me, &persistentvolumeclaim_kind, claim, NULL, EVENT_WARNING,
+                       "VolumeDamaged", "%s", cure);
+    }
+}
+
+static void on_swept(actor_t *me, const message_t *msg, const void *body) {
+    kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
+    const Node__HostSweepReply *reply = body;
+    for (size_t i = 0; i < k->deleted.len; i++)
+        if (REPEATED_HAS(reply, finished,
+                         volume_local_folder(RECORD_AS(Core__PersistentVolume, k->deleted.at[i]))))
+            drop_finalizer(me, k->deleted.at[i]);
+    forget_deleted(k);
+    k->is_sweeping = false;
+    k->can_give_room = reply->can_give_room;
+    if (!k->lacks_list) {
+        keep_unclaimed(me, reply);
+        keep_damage(me, reply);
+    }
+    if (replace_text(&k->error, reply->error) && k->error)
+        log_warn(actor_address(me), "folders of volumes: %s", k->error);
+    int64_t next_ms = k->error ? AFTER_ERROR_MS : k->unclaimed ? UNCLAIMED_MS : 0;
+    if (!next_ms || (reply->next_ms && reply->next_ms < next_ms)) next_ms = reply->next_ms;
+    if (next_ms) actor_timer(me, msg->tag, next_ms);
+}
+
+static Node__HostFinding *finding_of(actor_t *me, const char *name, const char *text) {
+    if (!text) return NULL;
+    Node__HostFinding *finding = msg_new(actor_arena(me), &node__host_finding__descriptor);
+    finding->name = name;
+    finding->text = text;
+    return finding;
+}
+
+Node__HostFinding *kubelet_unclaimed_finding(actor_t *me) {
+    const kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
+    return finding_of(me, "UnclaimedVolumes", k->unclaimed);
+}
+
+Node__HostFinding *kubelet_damage_finding(actor_t *me) {
+    const kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
+    return finding_of(me, "VolumeDamaged", k->damage);
+}
+
+bool kubelet_trash_gives_room(actor_t *me, pressure_signal_t signal, int64_t amount) {
+    kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
+    if (!k->can_give_room) return false;
+    *(signal == SIGNAL_DISK ? &k->free_bytes : &k->free_inodes) = amount;
+    k->is_dirty = true;
+    return true;
+}
+
+// The scheduler reads it.
+static void annotate_node(actor_t *me) {
+    const kubelet_t *self = actor_state(me);
+    kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
+    const record_t *node = informer_get(self->node, NULL, actor_name(me));
+    if (!node ||
+        streq(or_empty(object_annotation(node->object, ANNOTATION_AWAITED)), or_empty(k->awaited)))
+        return;
+    arena_t *arena = actor_arena(me);
+    k->is_annotating = true;
+    api_patch(me, kubelet_node_kind(), NULL, node->name, NULL, API__PATCH__TYPE__MERGE,
+              json_printf(arena, "{'metadata':{'annotations':{'" ANNOTATION_AWAITED "':%s}}}",
+                          k->awaited ? json_printf(arena, "'%s'", k->awaited) : "null"),
+              0, module_tag(MODULE_VOLUMES, TAG_ANNOTATION));
 }
 
 static void settle(actor_t *me) {
-    kubelet_t *self = actor_state(me);
     kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
-    if (!k->volumes_dirty || k->removing) return;
-    k->volumes_dirty = false;
-    records_t all = informer_all(k->volumes);
-    for (size_t i = 0; i < all.len && !k->removing; i++) {
-        if (!is_to_be_removed(me, all.at[i])) continue;
-        const Core__PersistentVolume *volume = RECORD_AS(Core__PersistentVolume, all.at[i]);
-        k->removing = str_dup(all.at[i]->name);
-        if (!streq(or_empty(volume->spec->persistentvolumereclaimpolicy), "Delete")) {
-            drop_finalizer(me, all.at[i]);
-            return;
-        }
-        const char *path = local_volume_folder(&self->args, volume, actor_arena(me));
-        Node__HostRemove remove = {.base.descriptor = &node__host_remove__descriptor,
-                                   .n_paths = 1,
-                                   .paths = &path};
-        actor_ask(me, self->host_address, &remove.base, KUBELET_VOLUME_TIMEOUT_MS,
-                  module_tag(MODULE_VOLUMES, 0));
-    }
+    if (!k->volumes) return;
+    if (!k->is_sweeping && (k->is_dirty || (k->lacks_list && has_list(me)))) sweep(me);
+    if (k->is_complete && !k->is_annotating) annotate_node(me);
 }
 
-static void next(actor_t *me) {
-    kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
-    free(k->removing);
-    k->removing = NULL;
-    k->volumes_dirty = true;
+// The cache gets time to show the annotation.
+static void on_patched(actor_t *me, const message_t *msg, const void *body) {
+    if (tag_id(msg->tag) == TAG_ANNOTATION) actor_timer(me, msg->tag, KUBELET_RETRY_MS);
 }
 
-static void on_folder_removed(actor_t *me, const message_t *msg, const void *body) {
+static void on_timer(actor_t *me, uint64_t id) {
     kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
-    const record_t *r = k->removing ? informer_get(k->volumes, "", k->removing) : NULL;
-    if (!r) {
-        next(me);
-        return;
-    }
-    drop_finalizer(me, r);
+    if (id == TAG_ANNOTATION)
+        k->is_annotating = false;
+    else
+        k->is_dirty = true;
 }
-
-static void on_patched(actor_t *me, const message_t *msg, const void *body) { next(me); }
-static void on_timer(actor_t *me, uint64_t id) { next(me); }
 
 static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
-    if (failure->err == ERR_NOT_FOUND) {
-        next(me);
-        return;
+    kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
+    if (tag_id(msg->tag) == TAG_FINALIZER && failure->err == ERR_NOT_FOUND) return;
+    if (tag_id(msg->tag) == TAG_SWEEP) {
+        forget_deleted(k);
+        k->is_sweeping = false;
+        k->can_give_room &= failure->err == ERR_UNAVAILABLE; // host/NODE may be starting
     }
-    log_debug(actor_address(me), "volume folder: %s",
+    log_debug(actor_address(me), "folders of volumes: %s",
               api_failure(actor_arena(me), failure->body).why);
-    actor_timer(me, module_tag(MODULE_VOLUMES, 0), KUBELET_RETRY_MS);
+    actor_timer(me, msg->tag, KUBELET_RETRY_MS);
 }
 
 static void stop(actor_t *me) {
     kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
-    free(k->removing);
+    forget_deleted(k);
+    free(k->awaited);
+    free(k->unclaimed);
+    free(k->damage);
+    free(k->error);
+    if (!k->has_fd) return;
+    actor_unwatch_fd(me, k->fd);
+    close_fdp(&k->fd);
 }
 
 const module_t kubelet_volumes_module = {.state_size = sizeof(kubelet_volumes_t),
@@ -174,7 +383,8 @@ const module_t kubelet_volumes_module = {.state_size = sizeof(kubelet_volumes_t)
                                          .stop = stop,
                                          .settle = settle,
                                          .on_timer = on_timer,
-                                         .replies = {{&node__host_remove_reply__descriptor,
-                                                      on_folder_removed},
+                                         .on_fd = on_fd,
+                                         .replies = {{&node__host_sweep_reply__descriptor,
+                                                      on_swept},
                                                      {&api__reply__descriptor, on_patched}},
                                          .on_failure = on_failure};

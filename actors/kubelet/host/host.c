@@ -1,6 +1,6 @@
 #include "actors/kubelet/host/host.h"
 #include "actors/kubelet/host/cgroup_removal.h"
-#include "actors/kubelet/host/mounts.h"
+#include "actors/kubelet/volumes/mounts.h"
 #include "actors/kubelet/host/payload.h"
 #include "actors/kubelet/host/sized_volume.h"
 #include "actors/kubelet/host/subpath.h"

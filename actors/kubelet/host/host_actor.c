@@ -6,6 +6,7 @@
 //     kubelet/NODE ── HostCheck ──► host/NODE ──► runtime/linux/host_repair.h, host_check.h
 //     kubelet/NODE ── HostListPods ──► host/NODE ──► pod_folders.h
 //     kubelet/NODE, pod/… ── HostMount ──► host/NODE ──► mount_work.h
+//     kubelet/NODE ── HostSweep ──► host/NODE ──► volume_sweep.h
 //     kubelet/NODE ── HostSupply ──► host/NODE ──► host_supply.h, runtime/io/disk_reserve.h
 //
 // Paths of users may hang, so only side threads touch them (user_paths.h).
@@ -15,18 +16,18 @@
 // means moving it to DATA/pods/.removed; it is emptied in slices of a few milliseconds. Volumes are
 // measured in such slices, too.
 // Between two slices requests of other pods are handled, and others get the processor and the disk.
-#include "actors/kubelet/host/disk_use.h"
 #include "actors/kubelet/host/host.h"
 #include "actors/kubelet/host/host_supply.h"
 #include "actors/kubelet/host/image_volume.h"
 #include "actors/kubelet/host/log_links.h"
 #include "actors/kubelet/host/mount_work.h"
-#include "actors/kubelet/host/mounts.h"
 #include "actors/kubelet/host/pod_folders.h"
 #include "actors/kubelet/host/user_paths.h"
 #include "actors/kubelet/host/user_range.h"
 #include "actors/kubelet/runtime/containerd.h"
 #include "actors/kubelet/stats/cgroup_counts.h"
+#include "actors/kubelet/volumes/disk_use.h"
+#include "actors/kubelet/volumes/mounts.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
@@ -107,6 +108,10 @@ static void run_aside(actor_t *me, const message_t *msg, const char *key, side_w
 static void on_mount(actor_t *me, const message_t *msg, const void *body) {
     run_aside(me, msg, mount_work_key(actor_arena(me), body), mount_work_run,
               &(side_work_t){.request = body});
+}
+
+static void on_sweep(actor_t *me, const message_t *msg, const void *body) {
+    run_aside(me, msg, "sweep", user_paths_sweep, &(side_work_t){.request = body});
 }
 
 static void on_fd(actor_t *me, int fd, uint32_t epoll_events) {
@@ -440,6 +445,7 @@ static const handler_t handlers[] = {
     {&node__host_prepare__descriptor, on_prepare, "pod kubelet test", false},
     {&node__host_remove__descriptor, on_remove, "pod kubelet runtime test", false},
     {&node__host_mount__descriptor, on_mount, "pod kubelet test", false},
+    {&node__host_sweep__descriptor, on_sweep, "kubelet test", false},
     {&node__host_list_pods__descriptor, on_list_pods, "kubelet test", false},
     {&node__host_read__descriptor, on_read, "pod test", false},
     {&node__host_link_logs__descriptor, on_link_logs, "kubelet test", false},

@@ -1,6 +1,6 @@
 #include "actors/kubelet/host/image_volume.h"
-#include "actors/kubelet/host/mounts.h"
 #include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/volumes/mounts.h"
 #include "runtime/base/fs.h"
 #include "runtime/linux/program.h"
 #include <dirent.h>

@@ -1,7 +1,7 @@
 #include "actors/kubelet/host/mount_work.h"
 #include "actors/kubelet/host/mount_records.h"
-#include "actors/kubelet/host/mounts.h"
 #include "actors/kubelet/host/volume_group.h"
+#include "actors/kubelet/volumes/mounts.h"
 #include "runtime/base/utf8.h"
 #include "runtime/linux/spawn.h"
 #include <errno.h>

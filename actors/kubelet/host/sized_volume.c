@@ -1,10 +1,14 @@
 #include "actors/kubelet/host/sized_volume.h"
-#include "actors/kubelet/host/mounts.h"
 #include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/volumes/mounts.h"
+#include "actors/kubelet/volumes/volume_trash.h"
+#include "actors/kubelet/volumes/volume_use.h"
 #include "runtime/base/fs.h"
+#include "runtime/base/log.h"
 #include "runtime/linux/program.h"
 #include <errno.h>
 #include <fcntl.h>
+#include <linux/fs.h>
 #include <linux/loop.h>
 #include <sys/file.h>
 #include <sys/ioctl.h>
@@ -18,11 +22,12 @@ enum { MIB = 1 << 20, IMAGE_MIN_MIB = 16, SPARE_MAX_MIB = 2048, SPARE_PART = 10,
 typedef struct {
     const char *folder, *image, *mount;
     int64_t mib;
+    pid_t mounts_of;
 } sized_volume_t;
 
 static sized_volume_t volume_of(const Node__HostStep *step, arena_t *arena) {
     int64_t mib = step->size_limit / MIB + (step->size_limit % MIB != 0);
-    return (sized_volume_t){step->path, arena_printf(arena, "%s/disk.img", step->path),
+    return (sized_volume_t){step->path, arena_printf(arena, "%s/" VOLUME_IMAGE, step->path),
                             arena_printf(arena, "%s/" SIZED_VOLUME_MOUNT, step->path),
                             mib > IMAGE_MIN_MIB ? mib : IMAGE_MIN_MIB};
 }
@@ -54,15 +59,32 @@ static err_t lock_all_volumes(const sized_volume_t *v, int *ret_fd, why_t *why) 
 
 // ---- the file -----------------------------------------------------------------------------------
 // Twice the default threshold of eviction stays free, since no eviction would relieve the disk.
-static err_t check_room(const sized_volume_t *v, int64_t has_mib, why_t *why) {
+static err_t measure_room(const sized_volume_t *v, int64_t *ret_mib, why_t *why) {
     struct statvfs disk;
     if (statvfs(v->folder, &disk)) return why_errno(why, errno, "%s", v->folder);
     int64_t spare_mib = (int64_t)(disk.f_blocks * disk.f_frsize / MIB / SPARE_PART);
     if (spare_mib > SPARE_MAX_MIB) spare_mib = SPARE_MAX_MIB;
-    int64_t room_mib = (int64_t)(disk.f_bavail * disk.f_frsize / MIB) - spare_mib;
-    if (v->mib - has_mib <= room_mib) return ERR_OK;
+    *ret_mib = (int64_t)(disk.f_bavail * disk.f_frsize / MIB) - spare_mib;
+    return ERR_OK;
+}
+
+static err_t check_room(const sized_volume_t *v, int64_t has_mib, why_t *why) {
+    int64_t room_mib = 0;
+    err_t err = measure_room(v, &room_mib, why);
+    if (err || v->mib - has_mib <= room_mib) return err;
     return why_set(why, ERR_DISK_FULL, "the volume needs %lld MiB more, and the node has %lld MiB",
                    (long long)(v->mib - has_mib), (long long)(room_mib > 0 ? room_mib : 0));
+}
+
+// A volume on a disk of its own gains nothing from the trash.
+static void take_room_of_trash(const sized_volume_t *v, volume_folders_t *all) {
+    int64_t room_mib = 0;
+    struct stat own, root;
+    if (stat(v->folder, &own) || stat(all->root, &root) || own.st_dev != root.st_dev ||
+        measure_room(v, &room_mib, NULL))
+        return;
+    if (v->mib > room_mib && v->mib - room_mib < INT64_MAX / MIB)
+        volume_trash_make_room(all, (v->mib - room_mib) * MIB, v->mounts_of);
 }
 
 // On a file system that cannot allocate in advance, such as ZFS, the file stays sparse.
@@ -72,6 +94,14 @@ static err_t allocate(int fd, const sized_volume_t *v, why_t *why) {
     return failed || fsync(fd) ? why_errno(why, errno, "allocate %s", v->image) : ERR_OK;
 }
 
+// On btrfs each write would need a new block. Only an empty file can get this flag.
+static void forbid_copy_on_write(int fd) {
+    int flags = 0;
+    if (ioctl(fd, FS_IOC_GETFLAGS, &flags)) return;
+    flags |= FS_NOCOW_FL;
+    (void)ioctl(fd, FS_IOC_SETFLAGS, &flags); // other file systems refuse it
+}
+
 static err_t format(const sized_volume_t *v, const char *path, why_t *why) {
     // Without -T a small file would get small blocks, and keep them when it grows.
     const char *argv[] = {
@@ -79,6 +109,7 @@ static err_t format(const sized_volume_t *v, const char *path, why_t *why) {
         path,        NULL};
     int fd CLEANUP(close_fdp) = open(path, O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
     if (fd < 0) return why_errno(why, errno, "%s", path);
+    forbid_copy_on_write(fd);
     err_t err = check_room(v, 0, why);
     if (!err && ftruncate(fd, v->mib * MIB)) err = why_errno(why, errno, "%s", path);
     if (!err) err = run(argv, why);
@@ -88,8 +119,11 @@ static err_t format(const sized_volume_t *v, const char *path, why_t *why) {
 // The file gets its name when it is complete, so a power cut leaves no half-made volume.
 static err_t create(const sized_volume_t *v, why_t *why) {
     char *part CLEANUP(free_charp) = str_printf("%s.new", v->image);
-    int lock CLEANUP(close_fdp) = -1;
-    err_t err = lock_all_volumes(v, &lock, why);
+    CLEANUP(free_charp)
+    char *root = str_dup_n(v->folder, (size_t)(strrchr(v->folder, '/') - v->folder));
+    volume_folders_t all CLEANUP(volume_folders_done); // has the lock of all volumes
+    err_t err = volume_folders_init(&all, root, why);
+    if (!err) take_room_of_trash(v, &all);
     if (!err) err = format(v, part, why);
     int folder CLEANUP(close_fdp) = open(v->folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (!err && (folder < 0 || rename(part, v->image) || fsync(folder)))
@@ -105,7 +139,47 @@ static err_t create_once(const sized_volume_t *v, why_t *why) {
     return errno == ENOENT ? create(v, why) : why_errno(why, errno, "%s", v->image);
 }
 
+// `fstrim` on the mount gives blocks back. Without room the volume is still usable.
+static void fill_holes(const sized_volume_t *v) {
+    struct stat st;
+    int fd CLEANUP(close_fdp) = open(v->image, O_RDWR | O_CLOEXEC);
+    if (fd < 0 || fstat(fd, &st) || st.st_blocks * STAT_BLOCK >= st.st_size) return;
+    sized_volume_t present = *v;
+    present.mib = st.st_size / MIB;
+    why_t why;
+    int lock CLEANUP(close_fdp) = -1;
+    err_t err = lock_all_volumes(v, &lock, &why);
+    if (!err) err = check_room(&present, st.st_blocks / (MIB / STAT_BLOCK), &why);
+    if (!err && fallocate(fd, 0, 0, st.st_size) && errno != EOPNOTSUPP)
+        err = why_errno(&why, errno, "allocate");
+    if (err) log_warn("host", "the space of %s is not reserved: %s", v->image, why.text);
+}
+
 // ---- the mount ----------------------------------------------------------------------------------
+// A file that still has a loop device may be mounted in another namespace, and must not be checked.
+static err_t check_file_system(const sized_volume_t *v, why_t *why) {
+    enum { FSCK_CORRECTED = 1, FSCK_CORRECTED_ROOT = 2 };
+    arena_t arena CLEANUP(arena_done) = {0};
+    // Without the mount, a container that restarts must not get an empty folder.
+    (void)!symlink("data", arena_printf(&arena, "%s/data", v->mount));
+    const volume_loop_t *loop = volume_loop_of(&arena, v->folder);
+    if (loop && loop->has_errors)
+        return why_set(why, ERR_UNAVAILABLE,
+                       "%s has errors, and is checked when no process has it mounted", v->image);
+    if (loop) return ERR_OK;
+    const char *argv[] = {"e2fsck", "-p", v->image, NULL};
+    int code = program_run(argv, NULL, NULL, NULL);
+    if (code == PROGRAM_NOT_FOUND)
+        return why_set(why, ERR_UNSUPPORTED, "e2fsck is missing; install the package e2fsprogs");
+    if (code < 0 || code > (FSCK_CORRECTED | FSCK_CORRECTED_ROOT))
+        return why_set(why, ERR_IO,
+                       "the volume's file system could not be repaired automatically; on the node, "
+                       "copy the file, and run: sudo flock %s e2fsck -fy %s",
+                       v->folder, v->image);
+    if (code) log_warn("host", "e2fsck has repaired %s", v->image);
+    return ERR_OK;
+}
+
 // mount(8) takes the loop device that has the file already, if a container still holds one.
 // Trimming, and zeroing the tables of inodes, would make holes in the file.
 static err_t mount_image(void *arg, why_t *why) {
@@ -113,7 +187,9 @@ static err_t mount_image(void *arg, why_t *why) {
     const char *argv[] = {
         "mount",  "-text4", "-oloop,errors=remount-ro,noinit_itable,X-fstrim.notrim",
         v->image, v->mount, NULL};
-    return mounts_has(v->mount) ? ERR_OK : run(argv, why);
+    if (mounts_has(v->mount)) return ERR_OK;
+    err_t err = check_file_system(v, why);
+    return err ? err : run(argv, why);
 }
 
 // Returns the path of the block device of a mount, or "".
@@ -135,9 +211,15 @@ static bool has_other_file(const sized_volume_t *v, arena_t *arena) {
     return loop >= 0 && !ioctl(loop, LOOP_GET_STATUS64, &info) && info.lo_inode != st.st_ino;
 }
 
+static bool needs_repair(const sized_volume_t *v, arena_t *arena) {
+    const volume_loop_t *loop = volume_loop_of(arena, v->folder);
+    return loop && loop->has_errors && !volume_user(v->folder);
+}
+
 err_t sized_volume_put(const Node__HostStep *step, pid_t mounts_of, why_t *why) {
     arena_t arena CLEANUP(arena_done) = {0};
     sized_volume_t v = volume_of(step, &arena);
+    v.mounts_of = mounts_of;
     struct stat st;
     bool exists = stat(v.image, &st) == 0;
     if (!exists && errno != ENOENT) return why_errno(why, errno, "%s", v.image);
@@ -150,7 +232,8 @@ err_t sized_volume_put(const Node__HostStep *step, pid_t mounts_of, why_t *why) 
     int lock CLEANUP(close_fdp) = -1;
     if (!err) err = lock_folder(v.folder, &lock, why);
     if (!err && (!exists || !st.st_size)) err = create_once(&v, why);
-    if (!err && has_other_file(&v, &arena)) {
+    if (!err) fill_holes(&v);
+    if (!err && (has_other_file(&v, &arena) || needs_repair(&v, &arena))) {
         mounts_remove(mounts_of, v.mount);
         if (mounts_of) mounts_remove(0, v.mount);
     }

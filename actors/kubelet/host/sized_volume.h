@@ -5,6 +5,8 @@
 //
 // All blocks of the file are allocated at once: a write that finds the disk below it full would
 // damage the file system. It stays mounted until the volume is deleted. Both calls can be repeated.
+// e2fsck checks it before each mount. After an error it is mounted anew for the first pod that
+// finds it unused.
 #pragma once
 #include "runtime/base/why.h"
 #include "troupe/node.pb-c.h"

@@ -1,5 +1,5 @@
 #include "actors/kubelet/host/subpath.h"
-#include "actors/kubelet/host/mounts.h"
+#include "actors/kubelet/volumes/mounts.h"
 #include "runtime/base/text.h"
 #include <errno.h>
 #include <fcntl.h>

@@ -3,6 +3,7 @@
 #include "actors/kubelet/host/log_files.h"
 #include "actors/kubelet/host/volume_group.h"
 #include "actors/kubelet/stats/cgroup_counts.h"
+#include "actors/kubelet/volumes/volume_sweep.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/utf8.h"
 #include <unistd.h>
@@ -65,7 +66,8 @@ err_t user_paths_prepare(side_work_t *work) {
         const Node__HostStep *step = request->steps[i];
         work->path = is_empty(step->source) ? step->path : step->source;
         const Node__HostPrepare one = {.n_steps = 1, .steps = &request->steps[i]};
-        err = host_prepare(&one, work->mounts_of, &work->why);
+        if (step->volume) err = volume_sweep_prepare(step->path, step->volume, &work->why);
+        if (!err) err = host_prepare(&one, work->mounts_of, &work->why);
     }
     return err;
 }
@@ -77,6 +79,14 @@ err_t user_paths_remove(side_work_t *work) {
     removal_done(&later);
     work->reply = msg_new(&work->arena, &node__host_remove_reply__descriptor);
     return ERR_OK;
+}
+
+err_t user_paths_sweep(side_work_t *work) {
+    Node__HostSweepReply *reply = NULL;
+    err_t err = volume_sweep_run(&work->arena, work->request, work->data_dir, work->mounts_of,
+                                 &reply, &work->why);
+    work->reply = &reply->base;
+    return err;
 }
 
 err_t user_paths_count(side_work_t *work) {

@@ -18,6 +18,7 @@ bool user_paths_are_removed(const Node__HostRemove *request, const kubelet_args_
 
 err_t user_paths_prepare(side_work_t *work);   // HostPrepare; `reply` is given
 err_t user_paths_remove(side_work_t *work);    // HostRemove, without cgroups
+err_t user_paths_sweep(side_work_t *work);     // HostSweep
 err_t user_paths_count(side_work_t *work);     // HostCount: adds the volumes to the given `reply`
 err_t user_paths_set_group(side_work_t *work); // HostMeasure with `gives_to`
 err_t user_paths_read_log(side_work_t *work);  // HostReadLog

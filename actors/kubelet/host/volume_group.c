@@ -1,5 +1,5 @@
 #include "actors/kubelet/host/volume_group.h"
-#include "actors/kubelet/host/disk_use.h"
+#include "actors/kubelet/volumes/disk_use.h"
 #include "runtime/base/text.h"
 #include <errno.h>
 #include <fcntl.h>

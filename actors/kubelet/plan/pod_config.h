@@ -127,6 +127,8 @@ Node__HostMeasure *pod_group_change(const pod_scene_t *scene, arena_t *arena);
 #define IMAGE_VOLUMES_FOLDER "images" // in a pod's folder
 #define VOLUMES_FOLDER     "volumes" // of the built-in provisioners, below the data folder
 #define SIZED_VOLUME_MOUNT "mount"   // in the folder of a sized volume
+// Returns such a volume for host/NODE, as BOUND or RELEASED. It shares the volume's strings.
+Node__LocalVolume *local_volume_describe(const Core__PersistentVolume *volume, arena_t *arena);
 // Returns the folder of a volume of those provisioners. NULL: it is another one, or its name is
 // wrong.
 const char *local_volume_folder(const kubelet_args_t *args, const Core__PersistentVolume *volume,

@@ -324,8 +324,27 @@ const Core__PersistentVolume *pod_persistent_volume(const pod_scene_t *s, const 
 const char *local_volume_folder(const kubelet_args_t *args, const Core__PersistentVolume *volume,
                                 arena_t *arena) {
     const char *name = volume_local_folder(volume);
-    if (!name || strchr(name, '/') || streq(name, ".") || !path_stays_below(name)) return NULL;
+    if (!name || strchr(name, '/') || name[0] == '.' || !path_stays_below(name)) return NULL;
     return arena_printf(arena, "%s/" VOLUMES_FOLDER "/%s", args->data_dir, name);
+}
+
+Node__LocalVolume *local_volume_describe(const Core__PersistentVolume *volume, arena_t *arena) {
+    enum { DECIMAL = 10 };
+    Node__LocalVolume *local = msg_new(arena, &node__local_volume__descriptor);
+    const Core__ObjectReference *claim = volume->spec->claimref;
+    const char *phase = volume->status ? or_empty(volume->status->phase) : "";
+    local->folder = volume_local_folder(volume);
+    local->is_sized = volume_is_sized(volume);
+    local->revision =
+        strtoll(or_empty(object_meta_read(&volume->base)->resourceversion), NULL, DECIMAL);
+    if (!claim || is_empty(claim->uid) || streq(phase, "Released") || streq(phase, "Failed"))
+        local->state = NODE__LOCAL_VOLUME__STATE__RELEASED;
+    if (!claim) return local;
+    local->namespace_ = or_empty(claim->namespace_);
+    local->namespace_uid = or_empty(object_annotation(&volume->base, ANNOTATION_NAMESPACE_UID));
+    local->claim = or_empty(claim->name);
+    local->claim_uid = or_empty(claim->uid);
+    return local;
 }
 
 // Pods do not see the top of a sized volume: databases refuse a folder that has lost+found.
@@ -371,11 +390,13 @@ static err_t add_claim(steps_t *s, const char *claim, why_t *why) {
                                     local_volume_folder(s->scene->args, volume, s->arena));
         image->size_limit = quantity_value(volume_size(volume));
         image->must_exist = is_used;
+        image->volume = local_volume_describe(volume, s->arena);
     }
     if (source->csi) {
         Node__HostStep *folder = add(s, NODE__HOST_STEP__KIND__VOLUME, path);
         folder->mode = 0777;
         folder->must_exist = is_used && !volume_is_sized(volume);
+        if (!volume_is_sized(volume)) folder->volume = local_volume_describe(volume, s->arena);
         set_group(s, folder);
     } else {
         add(s, NODE__HOST_STEP__KIND__REQUIRE, path)->host_path_type =

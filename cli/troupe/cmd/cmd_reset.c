@@ -260,6 +260,10 @@ static bool is_confirmed(const reset_t *r) {
     if (volumes)
         printf("The data of local-path volumes %s: %zu in %s/" DATA_VOLUMES ".\n",
                r->delete_volumes ? "ARE DELETED" : "stay", volumes, r->vars.data);
+    size_t in_trash = data_count_trash(r->vars.data);
+    if (in_trash)
+        printf("Deleted volumes in the trash %s: %zu.\n",
+               r->delete_volumes ? "ARE DELETED" : "stay", in_trash);
     printf("Go on? [y/N] ");
     fflush(stdout);
     char answer[16];
@@ -320,6 +324,9 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
         printf("local-path volumes stay: %zu in %s/" DATA_VOLUMES
                "; --delete-volumes deletes them\n",
                volumes, r->vars.data);
+    size_t in_trash = err ? 0 : data_count_trash(r->vars.data);
+    if (in_trash)
+        printf("deleted volumes stay in the trash: %zu; --delete-volumes deletes them\n", in_trash);
     if (!err && !r->keep_data) err = data_record_remove(&r->vars, why);
     return !err && leaves_cluster(r) ? leave_cluster(r, why) : err;
 }

@@ -1,4 +1,5 @@
 #include "cli/troupe/setup/data_remove.h"
+#include "actors/kubelet/volumes/volume_folders.h"
 #include "cli/troupe/backup/backup_config.h"
 #include "runtime/base/text.h"
 #include "runtime/base/vec.h"
@@ -123,14 +124,17 @@ static bool is_volume(const struct dirent *f) {
     return f->d_name[0] != '.' && !streq(f->d_name, "lost+found");
 }
 
-size_t data_count_volumes(const char *data) {
-    CLEANUP(free_charp) char *volumes = str_printf("%s/" DATA_VOLUMES, data);
+static size_t count_in(const char *data, const char *folder) {
+    CLEANUP(free_charp) char *volumes = str_printf("%s/%s", data, folder);
     DIR *dir = opendir(volumes);
     size_t count = 0;
     for (const struct dirent *f; dir && (f = readdir(dir));) count += is_volume(f);
     if (dir) closedir(dir);
     return count;
 }
+
+size_t data_count_volumes(const char *data) { return count_in(data, DATA_VOLUMES); }
+size_t data_count_trash(const char *data) { return count_in(data, DATA_VOLUMES "/" VOLUME_TRASH); }
 
 err_t data_remove_volumes(const char *data, why_t *why) {
     CLEANUP(free_charp) char *volumes = str_printf("%s/" DATA_VOLUMES, data);
@@ -139,7 +143,8 @@ err_t data_remove_volumes(const char *data, why_t *why) {
     err_t err = ERR_OK;
     for (const struct dirent *f; !err && (f = readdir(dir));) {
         CLEANUP(free_charp) char *path = str_printf("%s/%s", volumes, f->d_name);
-        if (is_volume(f)) err = tree_remove(path, TREE_MOUNTS_STAY, why);
+        if (is_volume(f) || streq(f->d_name, VOLUME_TRASH) || streq(f->d_name, VOLUME_RECORDS))
+            err = tree_remove(path, TREE_MOUNTS_STAY, why);
     }
     closedir(dir);
     rmdir(volumes); // unless it is a file system of its own

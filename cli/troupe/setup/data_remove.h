@@ -13,4 +13,6 @@ void data_remove_logs(const char *data, const char *logs);
 // All but the images, the volumes and the backups. A mount point stays, and is an error.
 err_t data_remove(const char *data, why_t *why) MUST_USE;
 size_t data_count_volumes(const char *data);
+size_t data_count_trash(const char *data); // deleted volumes
+// Also deletes the trash.
 err_t data_remove_volumes(const char *data, why_t *why) MUST_USE;

@@ -204,6 +204,14 @@ const char *volume_local_folder(const Core__PersistentVolume *volume) {
 }
 
 // ---- volumes of the built-in provisioner --------------------------------------------------------
+bool node_awaits_claim(arena_t *arena, const Core__Node *node,
+                       const Core__PersistentVolumeClaim *claim) {
+    const char *awaited = object_annotation(&node->base, ANNOTATION_AWAITED);
+    const Meta__ObjectMeta *meta = object_meta_read(&claim->base);
+    return awaited && strstr(awaited, arena_printf(arena, ",%s/%s,", or_empty(meta->namespace_),
+                                                   or_empty(meta->name)));
+}
+
 void volume_set_capacity(arena_t *arena, Core__PersistentVolumeSpec *spec,
                          const Core__PersistentVolumeClaim *claim) {
     const Core__VolumeResourceRequirements *asked = claim->spec->resources;

@@ -20,6 +20,10 @@
 #define ANNOTATION_BOUND_BY_US   "pv.kubernetes.io/bound-by-controller"
 #define ANNOTATION_PROVISIONER   "pv.kubernetes.io/provisioned-by"
 #define ANNOTATION_FOLDER_USED   "troupe.io/folder-used" // a pod has run on this local-path volume
+// On a built-in volume: the UID of its claim's namespace.
+#define ANNOTATION_NAMESPACE_UID "troupe.io/namespace-uid"
+// On a Node: ",NAMESPACE/CLAIM,…," for the claims whose earlier data wait there.
+#define ANNOTATION_AWAITED       "troupe.io/awaited-claims"
 #define LABEL_HOSTNAME           "kubernetes.io/hostname"
 
 // The class that is asked for; "": none; NULL: the default one, which is not known yet.
@@ -50,6 +54,9 @@ bool class_is_local(const Storage__StorageClass *class); // it has a built-in pr
 // A volume of a built-in provisioner: the folder's name; NULL: another volume.
 const char *volume_local_folder(const Core__PersistentVolume *volume);
 bool volume_is_sized(const Core__PersistentVolume *volume);
+// Returns whether earlier data of the claim wait on this node.
+bool node_awaits_claim(arena_t *arena, const Core__Node *node,
+                       const Core__PersistentVolumeClaim *claim);
 // A new one on this node, for this claim. Shares parts with the arguments.
 Core__PersistentVolume *volume_new_local(arena_t *arena, const Core__PersistentVolumeClaim *claim,
                                          const Storage__StorageClass *class,

@@ -79,6 +79,22 @@ check "the critical pod and the evicted ones can be deleted" ctl delete pod seco
 await 60 is_healthy
 
 # ---- the disk -----------------------------------------------------------------------------------------------------------
+ctl create -f - > /dev/null << 'Y'
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: old}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}
+---
+{apiVersion: v1, kind: Pod, metadata: {name: old}, spec: {restartPolicy: Never, volumes: [{name: v, persistentVolumeClaim: {claimName: old}}],
+  containers: [{name: c, image: busybox, command: [sh, -c, 'head -c 30m /dev/zero > /v/file'], volumeMounts: [{name: v, mountPath: /v}]}]}}
+Y
+run modest 'head -c 5m /dev/zero > /file; sync; exec sleep 10000'
+await 60 has pod/old '{.status.phase}' Succeeded; await 60 ctl exec modest -- pidof sleep
+trashed=$DATA/volumes/.trash/$(value pvc/old '{.spec.volumeName}')
+ctl delete pod/old pvc/old > /dev/null
+await 60 on m1 test -s "$trashed/file"
+on m1 sh -c "fallocate -l \$((\$(df -B1 --output=avail $DATA | tail -1) - 5000000)) $DATA/filler"
+eventually "on a full disk the trash of volumes is emptied" on m1 test ! -e "$trashed"
+check_text "and no pod is evicted" '^Running$' "$(value pod/modest '{.status.phase}')"
+on m1 rm "$DATA/filler"; ctl delete pod modest > /dev/null
+await 60 is_healthy
 run writer 'while :; do cat /dev/zero >> /file 2> /dev/null; sleep 0.2; done'
 eventually "a pod that fills the disk is evicted" is_evicted writer ephemeral-storage
 eventually "the node had DiskPressure and its taint" had DiskPressure disk-pressure

@@ -63,6 +63,18 @@ check "its pod runs, with the data" until_true 60 has_word one
 check "the pods that were stopped run again" is_ready slow stubborn critical
 check_text "there is one loop device" '^1$' "$(loops)"
 
+# ---- an error of the file system
+loop=$(losetup -nO NAME -j "$image")
+on w1 fstrim "${image%/*}/mount"
+echo test > "/sys/fs/ext4/${loop#/dev/}/trigger_fs_error"
+touch "$WORK/w1/run/volumes/changed" # instead of waiting for the next poll
+check "the claim gets an event" until_true 60 has_event data VolumeDamaged
+ctl delete pod one > /dev/null; user_of one data
+await 60 has_word one
+check "the next pod can write" ctl exec one -- sh -c 'echo more > /v/other && sync'
+check_text "the file system was checked" '^Filesystem state: +clean$' "$(dumpe2fs -h "$image" 2>&1)"
+check "and has its space again" test "$(($(stat -c %b "$image") * 512))" -ge "$(stat -c %s "$image")"
+
 # ---- a lost file, and deletion
 ctl delete pod one > /dev/null
 mv "$image" "$image.away"; user_of three data
@@ -74,5 +86,5 @@ rm "$image"; touch "$image"; user_of four data
 check "an empty file in its place becomes a new volume" is_ready four
 check_empty "which is mounted in place of the old one" ctl exec four -- ls /v
 ctl delete pod four > /dev/null; ctl delete pvc data > /dev/null
-is_gone() { [ -z "$(ls -A "$VOLUMES")$(ctl get pv -o name)" ] && [ "$(loops)" = 0 ]; }
-check "deleting the claim removes the file and the loop device" until_true 60 is_gone
+is_gone() { [ -z "$(ls "$VOLUMES")$(ctl get pv -o name)" ] && [ "$(loops)" = 0 ]; }
+check "deleting the claim removes the folder and the loop device" until_true 60 is_gone

@@ -63,3 +63,13 @@ Test(data_remove, spares_volumes_behind_a_link_into_the_data_folder)
     cr_assert_eq(data_count_volumes("data"), 1);
     cr_assert_neq(access("data/store", F_OK), 0);
 }
+
+Test(data_remove, the_trash_stays_and_goes_with_the_volumes)
+{
+    make_folder("data/volumes/.claims");
+    make_folder("data/volumes/.trash/pvc-1/table");
+    cr_assert_eq(data_remove("data", &why), ERR_OK, "%s", why.text);
+    cr_assert_eq(data_count_trash("data"), 1);
+    cr_assert_eq(data_remove_volumes("data", &why), ERR_OK, "%s", why.text);
+    cr_assert_neq(access("data/volumes", F_OK), 0);
+}

@@ -1,5 +1,5 @@
 // The disk space of a folder is measured in steps, whatever it holds.
-#include "actors/kubelet/host/disk_use.h"
+#include "actors/kubelet/volumes/disk_use.h"
 #include "runtime/base/text.h"
 #include "support/leaks.h"
 #include "support/scratch.h"

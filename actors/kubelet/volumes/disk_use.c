@@ -1,4 +1,4 @@
-#include "actors/kubelet/host/disk_use.h"
+#include "actors/kubelet/volumes/disk_use.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/text.h"
 #include <errno.h>

@@ -1,4 +1,4 @@
-#include "actors/kubelet/host/mounts.h"
+#include "actors/kubelet/volumes/mounts.h"
 #include "runtime/base/log.h"
 #include "runtime/base/text.h"
 #include "runtime/base/vec.h"

@@ -1,0 +1,141 @@
+#include "actors/kubelet/volumes/volume_folders.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+enum { RECORD_MAX_BYTES = 16 << 10, BOOT_ID_BYTES = 37 };
+
+static const char *parent_of(volume_folders_t *all, bool in_trash) {
+    return in_trash ? arena_printf(&all->arena, "%s/" VOLUME_TRASH, all->root) : all->root;
+}
+
+static const char *records_of(volume_folders_t *all, bool in_trash) {
+    return arena_printf(&all->arena, "%s/" VOLUME_RECORDS, parent_of(all, in_trash));
+}
+
+static const char *record_path(volume_folders_t *all, const volume_folder_t *folder) {
+    return arena_printf(&all->arena, "%s/%s", records_of(all, folder->is_in_trash), folder->name);
+}
+
+const char *volume_folder_path(volume_folders_t *all, const volume_folder_t *folder) {
+    return arena_printf(&all->arena, "%s/%s", parent_of(all, folder->is_in_trash), folder->name);
+}
+
+// ---- listing ------------------------------------------------------------------------------------
+static int is_volume(const struct dirent *entry) {
+    return entry->d_name[0] != '.' && entry->d_type != DT_REG &&
+           !streq(entry->d_name, "lost+found");
+}
+
+static err_t add_folders(volume_folders_t *all, bool in_trash, why_t *why) {
+    struct dirent **entries = NULL;
+    const char *parent = parent_of(all, in_trash);
+    int len = scandir(parent, &entries, is_volume, alphasort);
+    if (len < 0) return errno == ENOENT ? ERR_OK : why_errno(why, errno, "read %s", parent);
+    volume_folder_t *at = ARENA_ARRAY(&all->arena, volume_folder_t, all->len + (size_t)len + 1);
+    for (size_t i = 0; i < all->len; i++) at[i] = all->at[i];
+    all->at = at;
+    for (int i = 0; i < len; i++) {
+        volume_folder_t *folder = &at[all->len++];
+        text_t text = {.arena = &all->arena};
+        *folder = (volume_folder_t){.name = arena_strdup(&all->arena, entries[i]->d_name),
+                                    .is_in_trash = in_trash};
+        if (!fs_read(record_path(all, folder), RECORD_MAX_BYTES, &text, NULL))
+            folder->record = volume_record_parse(&all->arena, text_str(&text));
+        free(entries[i]);
+    }
+    free(entries);
+    return ERR_OK;
+}
+
+err_t volume_folders_init(volume_folders_t *all, const char *root, why_t *why) {
+    *all = (volume_folders_t){.lock_fd = open(root, O_RDONLY | O_DIRECTORY | O_CLOEXEC)};
+    if (all->lock_fd < 0 || flock(all->lock_fd, LOCK_EX))
+        return why_errno(why, errno, "lock %s", root);
+    char boot_id[BOOT_ID_BYTES];
+    (void)fs_read_start("/proc/sys/kernel/random/boot_id", boot_id, sizeof boot_id);
+    all->root = arena_strdup(&all->arena, root);
+    all->now = (volume_clock_t){.boot_id = arena_strdup(&all->arena, boot_id),
+                                .uptime_ms = clock_monotonic_ms()};
+    err_t err = add_folders(all, false, why);
+    return err ? err : add_folders(all, true, why);
+}
+
+void volume_folders_unlock(volume_folders_t *all) { close_fdp(&all->lock_fd); }
+
+void volume_folders_done(volume_folders_t *all) {
+    volume_folders_unlock(all);
+    arena_done(&all->arena);
+}
+
+volume_folder_t *volume_folders_find(const volume_folders_t *all, const char *name, bool in_trash) {
+    for (size_t i = 0; i < all->len; i++)
+        if (all->at[i].name && all->at[i].is_in_trash == in_trash && streq(all->at[i].name, name))
+            return &all->at[i];
+    return NULL;
+}
+
+const char *volume_folders_free_name(volume_folders_t *all, const char *name, bool in_trash) {
+    const char *next = name;
+    for (size_t number = 2; volume_folders_find(all, next, in_trash); number++)
+        next = arena_printf(&all->arena, "%s.%zu", name, number);
+    return next;
+}
+
+// ---- changes ------------------------------------------------------------------------------------
+// The trash is made early, because a full disk has no room for it.
+static err_t store(volume_folders_t *all, const volume_folder_t *folder, why_t *why) {
+    const char *text = volume_record_print(&all->arena, &folder->record);
+    err_t err = fs_make_dirs(records_of(all, false), 0700, why);
+    if (!err) err = fs_make_dirs(parent_of(all, true), 0700, why);
+    if (!err) err = fs_make_dirs(records_of(all, true), 0700, why);
+    return err ? err : fs_replace(record_path(all, folder), text, strlen(text), 0600, why);
+}
+
+err_t volume_folder_write(volume_folders_t *all, volume_folder_t *folder,
+                          const volume_record_t *record, why_t *why) {
+    if (streq(volume_record_print(&all->arena, record),
+              volume_record_print(&all->arena, &folder->record)))
+        return ERR_OK;
+    folder->record = *record;
+    return store(all, folder, why);
+}
+
+static err_t sync_parent(volume_folders_t *all, bool in_trash, why_t *why) {
+    int fd CLEANUP(close_fdp) = open(parent_of(all, in_trash), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    return fd < 0 || fsync(fd) ? why_errno(why, errno, "sync %s", parent_of(all, in_trash))
+                               : ERR_OK;
+}
+
+err_t volume_folder_move(volume_folders_t *all, volume_folder_t *folder, const volume_folder_t *to,
+                         why_t *why) {
+    const char *path = volume_folder_path(all, folder);
+    err_t err = store(all, to, why);
+    // On a full disk the old record must do. Its time in the trash begins when it can be written.
+    if (err == ERR_DISK_FULL && to->is_in_trash) {
+        (void)unlink(record_path(all, to));
+        (void)!link(record_path(all, folder), record_path(all, to));
+    } else if (err) {
+        return err;
+    }
+    if (rename(path, volume_folder_path(all, to))) {
+        int code = errno;
+        (void)unlink(record_path(all, to));
+        return code == EBUSY ? why_set(why, ERR_UNSUPPORTED,
+                                       "%s is a disk of its own, and cannot be moved", path)
+                             : why_errno(why, code, "move %s", path);
+    }
+    err = sync_parent(all, to->is_in_trash, why);
+    if (!err) (void)unlink(record_path(all, folder));
+    *folder = *to;
+    return err;
+}
+
+void volume_folder_forget(volume_folders_t *all, volume_folder_t *folder) {
+    (void)unlink(record_path(all, folder));
+    *folder = (volume_folder_t){0};
+}

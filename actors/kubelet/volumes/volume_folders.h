@@ -1,0 +1,53 @@
+// volume_folders - lists and moves the folders of the built-in provisioners, with their records.
+//
+//     DATA/volumes/NAME                  the data; a pod sees only this
+//     DATA/volumes/.claims/NAME          the record (volume_record.h)
+//     DATA/volumes/.trash/NAME           the data of a deleted volume
+//     DATA/volumes/.trash/.claims/NAME
+//
+// Data move by one rename, after their new record is written. A record without a folder means
+// nothing. So a kill at any step loses nothing. The kubelet's threads and `troupe volume` exclude
+// each other by a lock on DATA/volumes. A volume's folder is not entered here: it may be a mount
+// that hangs.
+#pragma once
+#include "actors/kubelet/volumes/volume_record.h"
+#include "runtime/base/why.h"
+
+#define VOLUME_RECORDS ".claims"
+#define VOLUME_TRASH   ".trash"
+
+typedef struct {
+    const char *name; // NULL: it has been deleted since the listing
+    bool is_in_trash;
+    volume_record_t record;
+} volume_folder_t;
+
+typedef struct {
+    arena_t arena;
+    const char *root; // DATA/volumes
+    int lock_fd;
+    volume_clock_t now;
+    volume_folder_t *at; // sorted by name, those in the trash last
+    size_t len;
+} volume_folders_t;
+
+// Waits for the lock, and lists. ERR_NOT_FOUND: there is no `root`. Call volume_folders_done also
+// after an error.
+err_t volume_folders_init(volume_folders_t *all, const char *root, why_t *why) MUST_USE;
+void volume_folders_unlock(volume_folders_t *all);
+void volume_folders_done(volume_folders_t *all);
+
+// Returns NULL if there is no such folder.
+volume_folder_t *volume_folders_find(const volume_folders_t *all, const char *name, bool in_trash);
+const char *volume_folder_path(volume_folders_t *all, const volume_folder_t *folder);
+// Returns `name`, with a number if a folder has that name already.
+const char *volume_folders_free_name(volume_folders_t *all, const char *name, bool in_trash);
+
+// Stores the record, unless it is the same as before.
+err_t volume_folder_write(volume_folders_t *all, volume_folder_t *folder,
+                          const volume_record_t *record, why_t *why) MUST_USE;
+// Gives the folder the place and the record of `to`. ERR_UNSUPPORTED: it is a mount point.
+err_t volume_folder_move(volume_folders_t *all, volume_folder_t *folder, const volume_folder_t *to,
+                         why_t *why) MUST_USE;
+// Deletes the record of a folder that is gone.
+void volume_folder_forget(volume_folders_t *all, volume_folder_t *folder);

@@ -1,0 +1,77 @@
+#include "actors/kubelet/volumes/volume_restore.h"
+#include "actors/kubelet/volumes/volume_trash.h"
+#include "actors/kubelet/volumes/volume_use.h"
+#include <unistd.h>
+
+static volume_folder_t *folder_of(const volume_folders_t *all, volume_state_t state,
+                                  const char *namespace_, const char *claim) {
+    for (size_t i = 0; i < all->len; i++)
+        if (!all->at[i].is_in_trash && all->at[i].record.state == state &&
+            volume_record_names(&all->at[i].record, namespace_, claim))
+            return &all->at[i];
+    return NULL;
+}
+
+static bool is_sized(volume_folders_t *all, const volume_folder_t *folder) {
+    if (!is_empty(folder->record.claim)) return folder->record.is_sized;
+    const char *path = volume_folder_path(all, folder);
+    return access(arena_printf(&all->arena, "%s/" VOLUME_IMAGE, path), F_OK) == 0;
+}
+
+static err_t check_unused(volume_folders_t *all, const volume_folder_t *folder, why_t *why) {
+    pid_t user = volume_user(volume_folder_path(all, folder));
+    if (!user) return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "process %d uses %s; stop the pods of claim %s first, for example with "
+                   "`troupectl scale --replicas=0`",
+                   user, folder->name, volume_record_claim(&all->arena, &folder->record));
+}
+
+// `present`: the claim's folder, or NULL.
+static err_t check(volume_folders_t *all, const volume_folder_t *folder,
+                   const volume_folder_t *present, why_t *why) {
+    if (!folder->is_in_trash && folder->record.state == VOLUME_STATE_BOUND)
+        return why_set(why, ERR_CONFLICT, "%s is the present volume of claim %s", folder->name,
+                       volume_record_claim(&all->arena, &folder->record));
+    if (present && present->record.is_sized != is_sized(all, folder))
+        return why_set(why, ERR_INVALID, "%s needs a claim of the class %s", folder->name,
+                       present->record.is_sized ? "local-path" : "local-sized");
+    err_t err = check_unused(all, folder, why);
+    return err || !present ? err : check_unused(all, present, why);
+}
+
+// The new name is that of no PersistentVolume, so the deletion of the old one has no effect on it.
+static err_t make_waiting(volume_folders_t *all, volume_folder_t *folder, const char *namespace_,
+                          const char *claim, why_t *why) {
+    const volume_folder_t to = {
+        .name = volume_folders_free_name(
+            all, arena_printf(&all->arena, "restored-%.100s-%.100s", namespace_, claim), false),
+        .record = {.state = VOLUME_STATE_RESTORED,
+                   .namespace_ = namespace_,
+                   .claim = claim,
+                   .is_sized = is_sized(all, folder)}};
+    volume_folder_t *earlier = folder_of(all, VOLUME_STATE_RESTORED, namespace_, claim);
+    if (earlier == folder) return ERR_OK;
+    if (earlier) {
+        volume_record_t record = earlier->record;
+        record.state = VOLUME_STATE_UNCLAIMED;
+        if (volume_folder_write(all, earlier, &record, why)) return ERR_IO;
+    }
+    return volume_folder_move(all, folder, &to, why);
+}
+
+err_t volume_restore(volume_folders_t *all, volume_folder_t *folder, const char *namespace_,
+                     const char *claim, volume_restored_t *ret, why_t *why) {
+    volume_folder_t *present = folder_of(all, VOLUME_STATE_BOUND, namespace_, claim);
+    *ret = (volume_restored_t){0};
+    err_t err = check(all, folder, present, why);
+    if (!err) err = make_waiting(all, folder, namespace_, claim, why);
+    if (err || !present) return err;
+    const volume_folder_t place = *present;
+    present->record.claim_uid = NULL; // so these data do not return from the trash by themselves
+    err = volume_trash_put(all, present, 0, why);
+    if (!err) err = volume_folder_move(all, folder, &place, why);
+    if (err) return why_wrap(why, err, "the data are in %s", volume_folder_path(all, folder));
+    *ret = (volume_restored_t){.is_in_place = true, .replaced = present->name};
+    return ERR_OK;
+}

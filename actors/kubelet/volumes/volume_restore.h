@@ -1,0 +1,16 @@
+// volume_restore - gives the data in a folder to a claim, on a person's order.
+//
+// The folder first becomes one that waits for the claim. If the claim has a folder on this node,
+// that goes to the trash, and the data take its place. After a kill between these two steps the
+// kubelet does the last one.
+#pragma once
+#include "actors/kubelet/volumes/volume_folders.h"
+
+typedef struct {
+    bool is_in_place;     // false: the data wait for a new volume of the claim
+    const char *replaced; // the name in the trash of the claim's former data; NULL: it had none
+} volume_restored_t;
+
+// Refuses data that a claim has or a process uses, and a claim of the other class.
+err_t volume_restore(volume_folders_t *all, volume_folder_t *folder, const char *namespace_,
+                     const char *claim, volume_restored_t *ret, why_t *why) MUST_USE;

@@ -1,0 +1,264 @@
+#include "actors/kubelet/volumes/volume_sweep.h"
+#include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/volumes/volume_trash.h"
+#include "actors/kubelet/volumes/volume_use.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/api/message/repeated.h"
+#include "runtime/base/fs.h"
+#include "runtime/base/log.h"
+#include "runtime/base/utf8.h"
+#include "runtime/io/tree_remove.h"
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+
+enum { DELETE_SLICE_MS = 1000, NEXT_SLICE_MS = 10, DAMAGE_PERIOD_MS = 30 * 1000 };
+
+typedef struct {
+    arena_t *arena;
+    const char *data_dir;
+    pid_t mounts_of;
+    const Node__HostSweep *request;
+    Node__HostSweepReply *reply;
+    volume_folders_t all;
+    bool needs_room; // the node would evict pods, and the trash is on that disk
+} volume_sweep_t;
+
+// ---- data that wait for a claim -----------------------------------------------------------------
+// A person's order comes first. Of two other folders the later one has the newer data.
+static bool is_preferred(const volume_record_t *a, const volume_record_t *b) {
+    if (a->state == b->state) return a->revision > b->revision;
+    return a->state == VOLUME_STATE_RESTORED ||
+           (a->state == VOLUME_STATE_DELETED && b->state != VOLUME_STATE_RESTORED);
+}
+
+static err_t take_waiting_data(volume_folders_t *all, const Node__LocalVolume *volume, why_t *why) {
+    volume_folder_t *best = NULL;
+    for (size_t i = 0; i < all->len; i++)
+        if (volume_record_is_for(&all->at[i].record, volume) &&
+            (!best || is_preferred(&all->at[i].record, &best->record)))
+            best = &all->at[i];
+    if (!best) return ERR_OK;
+    const char *path = volume_folder_path(all, best);
+    const volume_folder_t to = {.name = volume->folder,
+                                .record = volume_record_with(&(volume_record_t){0}, volume,
+                                                             volume->revision)};
+    err_t err = volume_folder_move(all, best, &to, why);
+    if (err)
+        return why_wrap(why, err, "the claim's earlier data belong at %s",
+                        volume_folder_path(all, &to));
+    log_info("host", "claim %s/%s gets its data back from %s", volume->namespace_, volume->claim,
+             path);
+    return ERR_OK;
+}
+
+static err_t check_earlier_volumes(const volume_folders_t *all, const Node__LocalVolume *volume,
+                                   why_t *why) {
+    for (size_t i = 0; i < all->len; i++) {
+        const volume_folder_t *folder = &all->at[i];
+        if (!folder->is_in_trash && folder->record.state == VOLUME_STATE_BOUND &&
+            volume_record_names(&folder->record, volume->namespace_, volume->claim) &&
+            !streq(or_empty(folder->record.claim_uid), volume->claim_uid))
+            return why_set(why, ERR_UNAVAILABLE,
+                           "volume %s of an earlier claim with this name is not released yet",
+                           folder->name);
+    }
+    return ERR_OK;
+}
+
+err_t volume_sweep_prepare(const char *path, const Node__LocalVolume *volume, why_t *why) {
+    struct stat st;
+    if (lstat(path, &st) == 0) return ERR_OK;
+    char *root CLEANUP(free_charp) = str_dup_n(path, (size_t)(strrchr(path, '/') - path));
+    if (fs_make_dirs(root, 0755, why)) return ERR_IO;
+    volume_folders_t all CLEANUP(volume_folders_done);
+    err_t err = volume_folders_init(&all, root, why);
+    if (err || volume_folders_find(&all, volume->folder, false)) return err;
+    err = check_earlier_volumes(&all, volume, why);
+    if (!err) err = take_waiting_data(&all, volume, why);
+    if (err || volume_folders_find(&all, volume->folder, false)) return err;
+    volume_folder_t folder = {.name = volume->folder};
+    const volume_record_t record = volume_record_with(&folder.record, volume, volume->revision);
+    return volume_folder_write(&all, &folder, &record, why);
+}
+
+// ---- volumes of the API -------------------------------------------------------------------------
+// A file's name may have any bytes.
+static const char *reply_text(volume_sweep_t *s, const char *text) {
+    text_t out = {.arena = s->arena};
+    utf8_add_mended(&out, text, strlen(text));
+    return text_str(&out);
+}
+
+static void note_failure(volume_sweep_t *s, const why_t *why) {
+    if (is_empty(s->reply->error)) s->reply->error = reply_text(s, why->text);
+}
+
+static err_t delete_volume(volume_sweep_t *s, volume_folder_t *folder,
+                           const volume_record_t *record, why_t *why) {
+    // The record says "released" until the data have moved, so no later claim gets them.
+    err_t written = volume_folder_write(&s->all, folder, record, why);
+    err_t err = volume_trash_put(&s->all, folder, s->mounts_of, why);
+    if (err == ERR_UNSUPPORTED) {
+        log_warn("host", "%s to the trash; its data stay there", why->text);
+        return written;
+    }
+    s->reply->can_give_room |= err == ERR_DISK_FULL && !s->needs_room;
+    if (err != ERR_DISK_FULL || !s->needs_room) return err;
+    err = tree_remove(volume_folder_path(&s->all, folder), TREE_MOUNTS_DETACH, why);
+    if (!err) volume_folder_forget(&s->all, folder);
+    return err;
+}
+
+static err_t follow_volume(volume_sweep_t *s, const Node__LocalVolume *volume, why_t *why) {
+    volume_folder_t *folder = volume_folders_find(&s->all, volume->folder, false);
+    if (!folder)
+        return volume->state == NODE__LOCAL_VOLUME__STATE__BOUND
+                   ? take_waiting_data(&s->all, volume, why)
+                   : ERR_OK;
+    const volume_record_t record =
+        volume_record_with(&folder->record, volume, s->request->revision);
+    return volume->state == NODE__LOCAL_VOLUME__STATE__DELETED
+               ? delete_volume(s, folder, &record, why)
+               : volume_folder_write(&s->all, folder, &record, why);
+}
+
+static void follow_volumes(volume_sweep_t *s) {
+    for (size_t i = 0; i < s->request->n_volumes; i++) {
+        const Node__LocalVolume *volume = s->request->volumes[i];
+        why_t why;
+        if (volume->state == NODE__LOCAL_VOLUME__STATE__ELSEWHERE) continue;
+        if (follow_volume(s, volume, &why))
+            note_failure(s, &why);
+        else if (volume->state != NODE__LOCAL_VOLUME__STATE__BOUND)
+            REPEATED_ADD(s->arena, s->reply, finished, volume->folder);
+    }
+}
+
+// The kernel sends no notice of an error, so mounted volumes are polled.
+static void report_damage(volume_sweep_t *s) {
+    volume_loops_t loops = volume_loops(s->arena, s->all.root);
+    if (loops.len && (!s->reply->next_ms || s->reply->next_ms > DAMAGE_PERIOD_MS))
+        s->reply->next_ms = DAMAGE_PERIOD_MS;
+    for (size_t i = 0; i < loops.len; i++)
+        for (size_t k = 0; loops.at[i].has_errors && k < s->request->n_volumes; k++) {
+            Node__LocalVolume *volume = s->request->volumes[k];
+            if (volume->state == NODE__LOCAL_VOLUME__STATE__BOUND &&
+                !strstr(loops.at[i].folder, "/" VOLUME_TRASH "/") &&
+                streq(strrchr(loops.at[i].folder, '/') + 1, volume->folder))
+                REPEATED_ADD(s->arena, s->reply, damaged, volume);
+        }
+}
+
+// ---- folders without a volume -------------------------------------------------------------------
+static bool has_volume(const volume_sweep_t *s, const volume_folder_t *folder) {
+    for (size_t i = 0; i < s->request->n_volumes; i++)
+        if (s->request->volumes[i]->state != NODE__LOCAL_VOLUME__STATE__ELSEWHERE &&
+            streq(s->request->volumes[i]->folder, folder->name))
+            return true;
+    return false;
+}
+
+// A claim that goes on with other data must not get these later, after it was deleted on purpose.
+static bool has_other_data(const volume_sweep_t *s, const volume_record_t *record) {
+    for (size_t i = 0; i < s->request->n_volumes; i++) {
+        const Node__LocalVolume *volume = s->request->volumes[i];
+        bool still_waits = volume->state == NODE__LOCAL_VOLUME__STATE__BOUND &&
+                           volume_record_is_for(record, volume) &&
+                           !volume_folders_find(&s->all, volume->folder, false);
+        if (volume_record_names(record, volume->namespace_, volume->claim) && !still_waits &&
+            volume->state != NODE__LOCAL_VOLUME__STATE__RELEASED)
+            return true;
+    }
+    return false;
+}
+
+static void change_state(volume_sweep_t *s, volume_folder_t *folder, volume_state_t state) {
+    volume_record_t next = folder->record;
+    why_t why;
+    next.state = state;
+    if (volume_folder_write(&s->all, folder, &next, &why)) note_failure(s, &why);
+}
+
+static void mark_lost_volumes(volume_sweep_t *s) {
+    for (size_t i = 0; i < s->all.len; i++) {
+        volume_folder_t *folder = &s->all.at[i];
+        if (!folder->is_in_trash && !has_volume(s, folder))
+            change_state(s, folder, volume_record_without(&folder->record, s->request->revision));
+    }
+}
+
+static void report_unclaimed(volume_sweep_t *s) {
+    arena_t *arena = s->arena;
+    for (size_t i = 0; i < s->all.len; i++) {
+        volume_folder_t *folder = &s->all.at[i];
+        const volume_record_t *record = &folder->record;
+        if (!folder->name || folder->is_in_trash || record->state == VOLUME_STATE_RELEASED ||
+            has_volume(s, folder))
+            continue;
+        if (record->state == VOLUME_STATE_AWAITED && has_other_data(s, record))
+            change_state(s, folder, VOLUME_STATE_UNCLAIMED);
+        const char *claim = volume_record_claim(arena, record);
+        if (record->state == VOLUME_STATE_AWAITED || record->state == VOLUME_STATE_RESTORED)
+            REPEATED_ADD(arena, s->reply, awaited, claim);
+        const char *text = reply_text(s, arena_printf(arena, "%s (claim %s)", folder->name, claim));
+        REPEATED_ADD(arena, s->reply, unclaimed, text);
+    }
+}
+
+// ---- the trash ----------------------------------------------------------------------------------
+static bool is_on_data_disk(const volume_sweep_t *s) {
+    struct stat data, volumes;
+    struct statvfs a, b;
+    if (stat(s->data_dir, &data) || stat(s->all.root, &volumes)) return false;
+    // Subvolumes of btrfs have devices of their own, and share their space.
+    return data.st_dev == volumes.st_dev ||
+           (!statvfs(s->data_dir, &a) && !statvfs(s->all.root, &b) && a.f_blocks == b.f_blocks &&
+            a.f_bfree == b.f_bfree);
+}
+
+static bool lacks_room(const volume_sweep_t *s) {
+    struct statvfs disk;
+    return !statvfs(s->all.root, &disk) &&
+           ((int64_t)(disk.f_bavail * disk.f_frsize) < s->request->free_bytes ||
+            (int64_t)disk.f_ffree < s->request->free_inodes);
+}
+
+// One folder is given up at a time, and only after the one before it has been deleted.
+static void empty_trash(volume_sweep_t *s, bool is_deleting) {
+    pid_t mounts_of = s->mounts_of;
+    s->reply->next_ms = volume_trash_expire(&s->all, s->request->keep_ms, mounts_of);
+    bool is_stuck =
+        s->needs_room && !is_deleting && !volume_trash_give_up_oldest(&s->all, mounts_of);
+    for (size_t i = 0; i < s->all.len; i++)
+        s->reply->can_give_room |= s->all.at[i].is_in_trash && !is_stuck;
+    volume_folders_unlock(&s->all);
+    if (is_deleting || volume_trash_delete(s->all.root, DELETE_SLICE_MS)) {
+        s->reply->next_ms = NEXT_SLICE_MS;
+        s->reply->can_give_room = true;
+    }
+    s->reply->can_give_room &= is_on_data_disk(s);
+}
+
+err_t volume_sweep_run(arena_t *arena, const Node__HostSweep *request, const char *data_dir,
+                       pid_t mounts_of, Node__HostSweepReply **ret_reply, why_t *why) {
+    volume_sweep_t s = {.arena = arena,
+                        .data_dir = data_dir,
+                        .mounts_of = mounts_of,
+                        .request = request,
+                        .reply = msg_new(arena, &node__host_sweep_reply__descriptor)};
+    const char *root = arena_printf(arena, "%s/" VOLUMES_FOLDER, data_dir);
+    *ret_reply = s.reply;
+    bool is_deleting = volume_trash_delete(root, DELETE_SLICE_MS);
+    err_t err = volume_folders_init(&s.all, root, why);
+    if (err == ERR_NOT_FOUND) follow_volumes(&s); // no volume has got its folder yet
+    if (!err) {
+        s.needs_room = is_on_data_disk(&s) && lacks_room(&s);
+        if (s.request->is_complete) mark_lost_volumes(&s);
+        follow_volumes(&s);
+        if (s.request->is_complete) report_unclaimed(&s);
+        empty_trash(&s, is_deleting);
+        report_damage(&s);
+    }
+    volume_folders_done(&s.all);
+    return err == ERR_NOT_FOUND ? ERR_OK : err;
+}

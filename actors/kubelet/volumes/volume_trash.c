@@ -1,0 +1,169 @@
+#include "actors/kubelet/volumes/volume_trash.h"
+#include "actors/kubelet/volumes/disk_use.h"
+#include "actors/kubelet/volumes/mounts.h"
+#include "actors/kubelet/volumes/volume_use.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/log.h"
+#include "runtime/io/tree_remove.h"
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define GIVEN_UP ".removed-"
+
+enum {
+    SAVE_AGE_MS = 10 * 60 * 1000, // a reboot loses at most so much of the age
+    IN_USE_RETRY_MS = 60 * 1000,
+    MEASURE_SLICE_US = 1000 * 1000,
+};
+
+static void unmount_below(const char *path, pid_t mounts_of) {
+    mounts_remove(mounts_of, path);
+    if (mounts_of) mounts_remove(0, path);
+}
+
+static volume_record_t with_age(const volume_folders_t *all, volume_record_t record,
+                                int64_t age_ms) {
+    record.state = VOLUME_STATE_DELETED;
+    record.age_ms = age_ms;
+    record.uptime_ms = all->now.uptime_ms;
+    record.boot_id = all->now.boot_id;
+    return record;
+}
+
+err_t volume_trash_put(volume_folders_t *all, volume_folder_t *folder, pid_t mounts_of,
+                       why_t *why) {
+    const volume_folder_t to = {.name = volume_folders_free_name(all, folder->name, true),
+                                .is_in_trash = true,
+                                .record = with_age(all, folder->record, 0)};
+    err_t err = volume_folder_move(all, folder, &to, why);
+    if (!err) unmount_below(volume_folder_path(all, folder), mounts_of);
+    return err;
+}
+
+// ---- giving up ----------------------------------------------------------------------------------
+static bool can_give_up(volume_folders_t *all, const volume_folder_t *folder) {
+    return folder->is_in_trash && !volume_user(volume_folder_path(all, folder));
+}
+
+static bool give_up(volume_folders_t *all, volume_folder_t *folder, pid_t mounts_of,
+                    const char *cause) {
+    const char *path = volume_folder_path(all, folder);
+    const char *hidden = arena_printf(&all->arena, "%s/" VOLUME_TRASH "/" GIVEN_UP "%llx",
+                                      all->root, (unsigned long long)clock_wall_us());
+    why_t why;
+    unmount_below(path, mounts_of);
+    // A full disk may have no room for a new name.
+    if (rename(path, hidden) && tree_remove(path, TREE_MOUNTS_DETACH, &why)) {
+        log_warn("host", "%s", why.text);
+        return false;
+    }
+    log_info("host", "volume %s of claim %s is deleted from the trash: %s", folder->name,
+             volume_record_claim(&all->arena, &folder->record), cause);
+    volume_folder_forget(all, folder);
+    return true;
+}
+
+// Returns the time until this is due again.
+static int64_t save_age(volume_folders_t *all, volume_folder_t *folder, int64_t age_ms) {
+    const volume_record_t *old = &folder->record;
+    bool is_counting =
+        old->state == VOLUME_STATE_DELETED && streq(or_empty(old->boot_id), all->now.boot_id);
+    if (is_counting && age_ms - old->age_ms < SAVE_AGE_MS)
+        return SAVE_AGE_MS - (age_ms - old->age_ms);
+    const volume_record_t next = with_age(all, *old, age_ms);
+    why_t why;
+    if (volume_folder_write(all, folder, &next, &why)) log_debug("host", "%s", why.text);
+    return SAVE_AGE_MS;
+}
+
+int64_t volume_trash_expire(volume_folders_t *all, int64_t keep_ms, pid_t mounts_of) {
+    int64_t next_ms = 0;
+    for (size_t i = 0; i < all->len; i++) {
+        volume_folder_t *folder = &all->at[i];
+        if (!folder->is_in_trash) continue;
+        int64_t age_ms = volume_record_age_ms(&folder->record, all->now);
+        int64_t due_ms = age_ms < keep_ms ? keep_ms - age_ms : IN_USE_RETRY_MS;
+        if (age_ms >= keep_ms && can_give_up(all, folder) &&
+            give_up(all, folder, mounts_of, "volumeTrashPeriod has passed"))
+            continue;
+        int64_t save_ms = save_age(all, folder, age_ms);
+        if (save_ms < due_ms) due_ms = save_ms;
+        if (!next_ms || due_ms < next_ms) next_ms = due_ms;
+    }
+    return next_ms;
+}
+
+static volume_folder_t *oldest(volume_folders_t *all) {
+    size_t found = all->len;
+    int64_t found_ms = -1;
+    for (size_t i = 0; i < all->len; i++) {
+        int64_t age_ms = volume_record_age_ms(&all->at[i].record, all->now);
+        if (age_ms <= found_ms || !can_give_up(all, &all->at[i])) continue;
+        found = i;
+        found_ms = age_ms;
+    }
+    return found < all->len ? &all->at[found] : NULL;
+}
+
+bool volume_trash_give_up_oldest(volume_folders_t *all, pid_t mounts_of) {
+    volume_folder_t *folder = oldest(all);
+    return folder && give_up(all, folder, mounts_of, "the disk is nearly full");
+}
+
+// ---- deleting -----------------------------------------------------------------------------------
+static bool is_folder(const char *path) {
+    struct stat st;
+    return lstat(path, &st) == 0 && S_ISDIR(st.st_mode);
+}
+
+// Returns true if time ran out.
+static bool delete_tree(const char *path, int64_t deadline_ms) {
+    bool has_more = is_folder(path);
+    tree_removal_t *removal = has_more ? tree_removal_new(path, TREE_MOUNTS_DETACH) : NULL;
+    while (has_more && clock_monotonic_ms() < deadline_ms) has_more = tree_removal_step(removal);
+    if (removal) tree_removal_destroy(&removal);
+    why_t why;
+    if (!has_more && tree_remove(path, TREE_MOUNTS_DETACH, &why)) log_warn("host", "%s", why.text);
+    return has_more;
+}
+
+bool volume_trash_delete(const char *root, int64_t budget_ms) {
+    int64_t deadline_ms = clock_monotonic_ms() + budget_ms;
+    char *trash CLEANUP(free_charp) = str_printf("%s/" VOLUME_TRASH, root);
+    DIR *dir = opendir(trash);
+    if (!dir) return false;
+    bool has_more = false, has_deleted = false;
+    for (const struct dirent *entry; !has_more && (entry = readdir(dir));) {
+        if (!has_prefix(entry->d_name, GIVEN_UP)) continue;
+        char *path CLEANUP(free_charp) = str_printf("%s/%s", trash, entry->d_name);
+        has_more = delete_tree(path, deadline_ms);
+        has_deleted = true;
+    }
+    if (has_deleted && !has_more) (void)fsync(dirfd(dir)); // btrfs frees blocks at a commit
+    closedir(dir);
+    return has_more;
+}
+
+static int64_t bytes_of(volume_folders_t *all, const volume_folder_t *folder) {
+    const char *path = volume_folder_path(all, folder);
+    if (!is_folder(path)) return 0;
+    disk_use_t use = {0};
+    disk_use_begin(&use, path);
+    while (disk_use_step(&use, MEASURE_SLICE_US)) {}
+    int64_t bytes = use.bytes;
+    disk_use_done(&use);
+    return bytes;
+}
+
+void volume_trash_make_room(volume_folders_t *all, int64_t bytes, pid_t mounts_of) {
+    int64_t total = 0;
+    for (size_t i = 0; i < all->len && total < bytes; i++)
+        if (can_give_up(all, &all->at[i])) total += bytes_of(all, &all->at[i]);
+    if (total < bytes) return;
+    for (volume_folder_t *folder; bytes > 0 && (folder = oldest(all));) {
+        bytes -= bytes_of(all, folder);
+        if (!give_up(all, folder, mounts_of, "a new sized volume needs the room")) break;
+    }
+    (void)volume_trash_delete(all->root, INT32_MAX);
+}

@@ -1,0 +1,20 @@
+// volume_trash - keeps the data of deleted volumes for a while, and then deletes them.
+//
+// Data that are given up get a hidden name first, so a half-deleted folder is never restored. Data
+// that a process has mounted are not given up. `mounts_of` is as in mounts.h.
+#pragma once
+#include "actors/kubelet/volumes/volume_folders.h"
+#include <sys/types.h>
+
+// Moves the folder to the trash, and unmounts what is below it. ERR_UNSUPPORTED: it is a mount
+// point.
+err_t volume_trash_put(volume_folders_t *all, volume_folder_t *folder, pid_t mounts_of,
+                       why_t *why) MUST_USE;
+// Gives up what is older than `keep_ms`. Returns the time until it must be called again; 0: never.
+int64_t volume_trash_expire(volume_folders_t *all, int64_t keep_ms, pid_t mounts_of);
+// Gives up the oldest data. Returns false if there are none.
+bool volume_trash_give_up_oldest(volume_folders_t *all, pid_t mounts_of);
+// Deletes for about this long what was given up. Needs no lock. Returns true if time ran out.
+bool volume_trash_delete(const char *root, int64_t budget_ms);
+// Deletes the oldest data until they have freed `bytes`. Deletes nothing if all would not suffice.
+void volume_trash_make_room(volume_folders_t *all, int64_t bytes, pid_t mounts_of);

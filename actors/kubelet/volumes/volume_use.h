@@ -1,0 +1,26 @@
+// volume_use - finds out who uses a volume of a built-in provisioner. It reads only /proc and /sys,
+// so a disk that hangs does not hold it up.
+#pragma once
+#include "runtime/base/arena.h"
+#include <sys/types.h>
+
+#define VOLUME_IMAGE "disk.img" // in the folder of a sized volume
+
+// A loop device that has the file of a sized volume.
+typedef struct {
+    const char *folder; // without links
+    const char *device; // "7:0"
+    bool has_errors;    // ext4 has met an error, and has stopped writing
+} volume_loop_t;
+
+typedef struct {
+    volume_loop_t *at;
+    size_t len;
+} volume_loops_t;
+
+// Returns those of the folders in `root` and in its trash.
+volume_loops_t volume_loops(arena_t *arena, const char *root);
+// `folder` is a path that ends in "/volumes/NAME" or "/volumes/.trash/NAME". NULL: it has none.
+const volume_loop_t *volume_loop_of(arena_t *arena, const char *folder);
+// Returns a process that has the folder's data mounted, such as that of a container; 0: none.
+pid_t volume_user(const char *folder);

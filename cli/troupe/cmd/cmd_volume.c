@@ -1,0 +1,126 @@
+// volume - lists the volumes and the trash of this node, and gives data back to a claim.
+#include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/volumes/volume_restore.h"
+#include "cli/troupe/admin/admin_api.h"
+#include "cli/troupe/cmd.h"
+#include "cli/troupe/topology/vars.h"
+#include "runtime/api/print/table.h"
+#include "runtime/base/fs.h"
+
+#define IN_TRASH "trash/" // before the name of a folder in the trash
+
+enum { WORDS_MAX = 3, COLUMNS = 4 };
+
+typedef struct {
+    topology_vars_t vars;
+    bool help;
+} volume_args_t;
+
+static const option_t options[] = {
+    VARS_OPTIONS(volume_args_t, vars),
+    {"help", 'h', OPTION_FLAG, offsetof(volume_args_t, help), NULL, "this text"},
+    {NULL},
+};
+
+// ---- list ---------------------------------------------------------------------------------------
+static const char *state_of(volume_folders_t *all, const volume_folder_t *folder) {
+    if (folder->is_in_trash)
+        return arena_printf(&all->arena, "in the trash for %s",
+                            human_duration(&all->arena,
+                                           volume_record_age_ms(&folder->record, all->now)));
+    switch (folder->record.state) {
+    case VOLUME_STATE_BOUND: return "bound";
+    case VOLUME_STATE_RELEASED: return "retained";
+    case VOLUME_STATE_AWAITED:
+    case VOLUME_STATE_RESTORED: return "waits for its claim";
+    default: return "without a claim";
+    }
+}
+
+static void list(volume_folders_t *all) {
+    static const char *const heads[COLUMNS] = {"NAME", "CLAIM", "CLASS", "STATE"};
+    const char **cells = ARENA_ARRAY(&all->arena, const char *, (all->len + 1) * COLUMNS);
+    for (size_t k = 0; k < COLUMNS; k++) cells[k] = heads[k];
+    for (size_t i = 0; i < all->len; i++) {
+        const volume_folder_t *folder = &all->at[i];
+        const char *class = folder->record.is_sized ? "local-sized" : "local-path";
+        const char *row[COLUMNS] = {
+            arena_printf(&all->arena, "%s%s", folder->is_in_trash ? IN_TRASH : "", folder->name),
+            volume_record_claim(&all->arena, &folder->record),
+            is_empty(folder->record.claim) ? "unknown" : class, state_of(all, folder)};
+        for (size_t k = 0; k < COLUMNS; k++) cells[(i + 1) * COLUMNS + k] = row[k];
+    }
+    text_t out = {.arena = &all->arena};
+    table_print_cells(cells, all->len + 1, COLUMNS, NULL, &out);
+    volume_folders_unlock(all); // a pager may take its time
+    (void)fputs(all->len ? text_str(&out) : "This node has no volumes.\n", stdout);
+}
+
+// ---- restore ------------------------------------------------------------------------------------
+static bool is_name(const char *text) {
+    return !is_empty(text) && !text[strspn(text, "abcdefghijklmnopqrstuvwxyz0123456789-.")];
+}
+
+// `target`: "NAMESPACE/CLAIM"; NULL: the claim that the data belonged to.
+static err_t restore(volume_folders_t *all, const char *name, const char *target, why_t *why) {
+    bool in_trash = has_prefix(name, IN_TRASH);
+    volume_folder_t *folder =
+        volume_folders_find(all, name + (in_trash ? strlen(IN_TRASH) : 0), in_trash);
+    if (!folder)
+        return why_set(why, ERR_NOT_FOUND, "this node has no \"%s\"; see `troupe volume list`",
+                       name);
+    char *claim = arena_printf(&all->arena, "%s",
+                               target ? target : volume_record_claim(&all->arena, &folder->record));
+    const char *namespace_ = strsep(&claim, "/");
+    if (!is_name(namespace_) || !is_name(claim))
+        return why_set(why, ERR_USAGE, "name the claim that gets the data: NAMESPACE/CLAIM");
+    volume_restored_t done;
+    err_t err = volume_restore(all, folder, namespace_, claim, &done, why);
+    if (err) return err;
+    if (done.is_in_place)
+        printf("Claim %s/%s has the data now. Its former data are in " IN_TRASH "%s.\n", namespace_,
+               claim, done.replaced);
+    else
+        printf("The data wait for claim %s/%s. Create it and its pod, which then runs on this "
+               "node.\nIf the claim has a volume on another node, delete the claim first. Those "
+               "data go to that node's trash.\n",
+               namespace_, claim);
+    return ERR_OK;
+}
+
+// A kubelet that does not run reads the folders at its start.
+static void notify_kubelet(arena_t *arena, const topology_vars_t *vars) {
+    (void)!fs_write(arena_printf(arena, "%s/" VOLUMES_FOLDER "/changed", vars->run), "", 0, NULL);
+}
+
+err_t cmd_volume(int argc, char **argv, why_t *why) {
+    volume_args_t args = {0};
+    const char *words[WORDS_MAX] = {0};
+    size_t len;
+    err_t err = options_parse(options, argc - 1, argv + 1, &args, words, WORDS_MAX, &len, why);
+    if (err) return err;
+    if (args.help)
+        return cmd_help("troupe volume list | restore NAME [NAMESPACE/CLAIM] [OPTIONS]",
+                        "list     shows this node's volumes of the classes local-path and "
+                        "local-sized, its trash,\n         and folders without a claim\n"
+                        "restore  gives such data to a claim; default: the one that had them. The "
+                        "claim's present\n         data go to the trash",
+                        options);
+    bool is_list = len == 1 && streq(words[0], "list");
+    if (!is_list && (len < 2 || !streq(words[0], "restore")))
+        return why_set(why, ERR_USAGE, "say `list`, or `restore` and a name from that list");
+    arena_t arena CLEANUP(arena_done) = {0};
+    err = admin_vars_complete(&arena, &args.vars, why);
+    if (err) return err;
+    volume_folders_t all CLEANUP(volume_folders_done);
+    err =
+        volume_folders_init(&all, arena_printf(&arena, "%s/" VOLUMES_FOLDER, args.vars.data), why);
+    if (err && err != ERR_NOT_FOUND) return err;
+    if (is_list) {
+        list(&all);
+        return ERR_OK;
+    }
+    err = restore(&all, words[1], words[2], why);
+    notify_kubelet(&arena, &args.vars);
+    return err;
+}

@@ -1,0 +1,102 @@
+#!/usr/bin/env bash
+# The data of volumes survive a deletion and a restore of the cluster: the trash, `troupe volume`, and folders without
+# a claim. The volumes of w1 are on a small disk of their own.
+. "$(dirname "$0")/../lab.sh"
+lab_cluster 2
+VOLUMES=$WORK/w1/data/volumes
+folders() { echo --data "$WORK/$1/data" --run-dir "$WORK/$1/run" --config-dir "$WORK/$1/config"; }
+# shellcheck disable=SC2046
+verb() { local h=$1; shift; troupe "$h" "$@" $(folders "$h") 2>&1; }
+restart_w1() { troupe w1 down --run-dir "$WORK/w1/run" && "$@" && verb w1 up -d; } # COMMAND…: runs while it is down
+claim() { ctl create -n "$1" -f - > /dev/null <<< "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: $2}, spec: {storageClassName: ${3:-local-path}, accessModes: [ReadWriteOnce], resources: {requests: {storage: ${4:-16Mi}}}}}"; } # NAMESPACE NAME [CLASS [SIZE]]
+pod() { # NAMESPACE CLAIM [NODE]: without NODE it prefers w2
+    local place='affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, preference: {matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [w2]}]}}]}}'
+    [ -z "${3:-}" ] || place="nodeSelector: {kubernetes.io/hostname: $3}"
+    ctl create -n "$1" -f - > /dev/null <<< "{apiVersion: v1, kind: Pod, metadata: {name: $2}, spec: {$place, terminationGracePeriodSeconds: 1, volumes: [{name: v, persistentVolumeClaim: {claimName: $2}}],
+        containers: [{name: c, image: busybox, volumeMounts: [{name: v, mountPath: /v}], command: [sh, -c, 'trap exit TERM; sleep 3600 & wait']}]}}"
+}
+in_pod() { await 60 ctl exec -n "$1" "$2" -- true && ctl exec -n "$1" "$2" -- sh -c "$3"; } # NAMESPACE NAME SCRIPT
+app() { claim "$1" "$2" "${4:-}" "${5:-}"; pod "$1" "$2" w1; in_pod "$1" "$2" "echo $3 > /v/word"; } # NAMESPACE NAME WORD [CLASS [SIZE]]
+content() { in_pod "$1" "$2" 'echo "[$(ls -A /v)]" $(cat /v/word 2> /dev/null)'; }
+volume_of() { ctl get pvc -n "$1" "$2" -o 'jsonpath={.spec.volumeName}'; }
+remove() { local v; v=$(volume_of "$1" "$2"); ctl delete -n "$1" "pod/$2" "pvc/$2" > /dev/null; await 60 prints_no_line "$v" ctl get pv; }
+lists() { verb w1 volume list | grep -E -- "$1"; }
+status_has() { verb m1 status | grep -E -- "$1"; }
+has_event() { ctl get events -A | grep -E -- "$1"; }
+new_namespace() { ctl create namespace "$1" > /dev/null; await 60 ctl get serviceaccount default -n "$1"; }
+
+mkdir "$VOLUMES"; truncate -s 200M "$WORK/disk"; mkfs.ext4 -q -m0 "$WORK/disk"
+check "w1 starts with a disk for its volumes" restart_w1 on w1 mount -o loop "$WORK/disk" "$VOLUMES"
+
+# ---- the trash, and the way back
+app default db first; first=$(volume_of default db)
+check_text "a pod sees only its data" '^\[word\] first$' "$(content default db)"
+check "the list names the claim" lists "^$first +default/db +local-path +bound"
+check "a folder of an earlier release" restart_w1 on w1 rm -r "$VOLUMES/.claims"
+check "gets its record" until_true 60 lists "^$first +default/db +local-path +bound"
+remove default db
+check "deleted data are in the trash" lists "^trash/$first +default/db +local-path +in the trash"
+claim default db; pod default db w1
+check_text "a claim that was deleted on purpose starts empty" '^\[\]$' "$(content default db)"
+in_pod default db 'echo second > /v/word'; second=$(volume_of default db)
+check_text "restore refuses while a pod uses the claim" 'stop the pods of claim default/db' "$(verb w1 volume restore "trash/$first")"
+check_text "and refuses the volume of a claim" 'is the present volume' "$(verb w1 volume restore "$second" default/other)"
+check_text "and a name that is not in the list" 'this node has no' "$(verb w1 volume restore trash/..)"
+ctl delete pod db > /dev/null
+check_text "without the pod it succeeds" "former data are in trash/$second" "$(verb w1 volume restore "trash/$first")"
+pod default db
+check_text "the claim has its first data" 'first$' "$(content default db)"
+check_text "data can wait for a claim" 'wait for claim default/copy' "$(verb w1 volume restore "trash/$second" default/copy)"
+await 60 status_has 'restored-default-copy'
+claim default copy; pod default copy
+check_text "its pod goes to their node" 'second$' "$(content default copy)"
+
+# ---- sized volumes
+app default large kept local-sized 100Mi; large=$(volume_of default large)
+remove default large
+claim default huge local-sized 900Ti; pod default huge w1
+await 60 has_event 'huge.*MiB more'
+check "a volume that cannot fit takes nothing from the trash" verb w1 volume restore "trash/$large"
+remove default huge
+await 60 status_has 'restored-default-large'
+claim default large local-sized 100Mi; pod default large
+check_text "a sized volume comes back" 'kept$' "$(content default large)"
+large=$(volume_of default large); remove default large
+app default next new local-sized 100Mi
+check_text "a new one gets the room of the trash" 'new$' "$(content default next)"
+check "which has given up the data" prints_no_line "$large" verb w1 volume list
+remove default next
+
+truncate -s 200M "$WORK/btrfs"; mkfs.btrfs -q "$WORK/btrfs" > /dev/null
+mkdir "$WORK/w2/data/volumes"; on w2 mount -o loop "$WORK/btrfs" "$WORK/w2/data/volumes"
+claim default fixed local-sized; pod default fixed w2; in_pod default fixed true
+check_text "on btrfs the file is written in place" '^-*C-* ' "$(on w2 lsattr "$WORK/w2/data/volumes/$(volume_of default fixed)/disk.img")"
+
+# ---- a restore of the cluster
+check "a backup" verb m1 backup "$WORK/backup"
+new_namespace tenant
+app default ledger precious; app default moved old; app tenant ledger secret
+ledger=$(volume_of default ledger) secret=$(volume_of tenant ledger) moved=$(volume_of default moved)
+remove default copy
+check "is restored" verb m1 restore "$WORK/backup" --yes
+check "status names the folders without a claim" until_true 90 status_has "node w1: .*$ledger \(claim default/ledger\)"
+check_text "a claim that the restore brings back has its data" 'second$' "$(content default copy)"
+claim default ledger; pod default ledger
+check_text "so has a claim that is made again" 'precious$' "$(content default ledger)"
+new_namespace tenant; claim tenant ledger; pod tenant ledger w1
+check_text "a new namespace with an old name gets no data" '^\[\]$' "$(content tenant ledger)"
+check "they stay" until_true 60 lists "^$secret +tenant/ledger +local-path +without a claim"
+claim default moved; pod default moved w2
+check "data do not wait for a claim that goes on elsewhere" until_true 60 lists "^$moved .*without a claim"
+
+# ---- a disk for one volume, and the end of the period
+own=$(volume_of tenant ledger)
+on w1 sh -c 'mount -t tmpfs tmpfs "$0" && touch "$0/word"' "$VOLUMES/$own"
+remove tenant ledger
+check "a deleted volume on a disk of its own stays" lists "^$own .*retained"
+remove default db
+await 60 lists '^trash/'
+check "the period is shortened" restart_w1 sed -i '$a volumeTrashPeriod: 1s' "$WORK/w1/config/kubelet.yaml"
+is_emptied() { [ "$(on w1 ls -A "$VOLUMES/.trash")" = .claims ]; }
+check "the trash is emptied after it" until_true 60 is_emptied
+check "all else stays" on w1 test -e "$VOLUMES/$own/word" -a -e "$VOLUMES/$secret/word"

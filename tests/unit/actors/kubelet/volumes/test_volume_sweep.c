@@ -1,0 +1,211 @@
+// The folders of volumes follow the API. No kill, clock or damaged record makes data go early, or
+// go to the wrong claim.
+#include "actors/kubelet/volumes/volume_restore.h"
+#include "actors/kubelet/volumes/volume_sweep.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/base/fs.h"
+#include "runtime/io/tree_remove.h"
+#include "store/offline.h"
+#include "support/leaks.h"
+#include <criterion/criterion.h>
+#include <unistd.h>
+
+#define TEXT(...) arena_printf(&arena, __VA_ARGS__)
+#define BOUND     NODE__LOCAL_VOLUME__STATE__BOUND
+#define RELEASED  NODE__LOCAL_VOLUME__STATE__RELEASED
+#define DELETED   NODE__LOCAL_VOLUME__STATE__DELETED
+
+enum { DAY_MS = 24 * 3600 * 1000, FIRST_REVISION = 100 };
+
+static char data[] = "/tmp/volume-sweep-XXXXXX";
+static arena_t arena;
+static Node__HostSweep request;
+
+static void set_up(void) {
+    cr_assert_not_null(mkdtemp(data));
+    request = (Node__HostSweep){.base.descriptor = &node__host_sweep__descriptor,
+                                .keep_ms = DAY_MS,
+                                .is_complete = true,
+                                .revision = FIRST_REVISION};
+}
+static void tear_down(void) {
+    cr_expect_eq(tree_remove(data, TREE_MOUNTS_STAY, NULL), ERR_OK);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+TestSuite(volume_sweep, .init = set_up, .fini = tear_down);
+
+static const char *path_of(const char *name) { return TEXT("%s/volumes/%s", data, name); }
+static bool exists(const char *name) { return access(path_of(name), F_OK) == 0; }
+static void put(const char *name, const char *text) {
+    cr_assert_eq(fs_write(path_of(name), text, strlen(text), NULL), ERR_OK);
+}
+
+// A volume of the claim shop/db.
+static Node__LocalVolume *volume(const char *folder, Node__LocalVolume__State state) {
+    Node__LocalVolume *v = msg_new(&arena, &node__local_volume__descriptor);
+    v->folder = v->claim_uid = folder;
+    v->state = state;
+    v->namespace_ = "shop";
+    v->namespace_uid = "shop-1";
+    v->claim = "db";
+    v->revision = request.revision;
+    return v;
+}
+
+// `only` NULL: the API has no volume.
+static const Node__HostSweepReply *sweep(Node__LocalVolume *only) {
+    Node__HostSweep now = request;
+    now.volumes = &only;
+    now.n_volumes = only != NULL;
+    Node__HostSweepReply *reply;
+    why_t why;
+    cr_assert_eq(volume_sweep_run(&arena, &now, data, 0, &reply, &why), ERR_OK, "%s", why.text);
+    cr_assert_str_empty(reply->error);
+    return reply;
+}
+
+static err_t prepare(const Node__LocalVolume *v) {
+    return volume_sweep_prepare(path_of(v->folder), v, NULL);
+}
+
+// The folder gets a file with the volume's name.
+static void use(const char *name) {
+    cr_assert_eq(prepare(volume(name, BOUND)), ERR_OK);
+    cr_assert_eq(fs_make_dirs(path_of(name), 0700, NULL), ERR_OK);
+    put(TEXT("%s/%s", name, name), "");
+}
+
+static void use_and_delete(const char *name) {
+    use(name);
+    cr_assert_eq(sweep(volume(name, DELETED))->n_finished, 1);
+    cr_assert(exists(TEXT(".trash/%s/%s", name, name)));
+}
+
+static void set_age(const char *name, int age_ms) {
+    put(TEXT(".trash/.claims/%s", name),
+        TEXT("{\"state\":\"deleted\",\"ageMs\":%d,\"bootID\":\"earlier\"}", age_ms));
+}
+
+// ---- the trash ----------------------------------------------------------------------------------
+Test(volume_sweep, only_time_in_which_the_machine_runs_counts)
+{
+    const volume_record_t record = {
+        .state = VOLUME_STATE_DELETED, .age_ms = 7, .uptime_ms = 100, .boot_id = "a"};
+    cr_expect_eq(volume_record_age_ms(&record, (volume_clock_t){"a", 150}), 57);
+    cr_expect_eq(volume_record_age_ms(&record, (volume_clock_t){"b", DAY_MS}), 7);
+    use_and_delete("a");
+    use_and_delete("b");
+    set_age("a", DAY_MS / 2);
+    set_age("b", DAY_MS);
+    cr_expect_gt(sweep(NULL)->next_ms, 0);
+    cr_expect(exists(".trash/a/a"));
+    cr_expect_not(exists(".trash/b"));
+}
+
+Test(volume_sweep, a_damaged_record_deletes_nothing)
+{
+    use_and_delete("a");
+    use("b");
+    put(".trash/.claims/a", "{\"sta");
+    put(".claims/b", "");
+    request.keep_ms = 1;
+    const Node__HostSweepReply *reply = sweep(NULL);
+    cr_expect(exists(".trash/a/a") && exists("b/b"));
+    cr_assert_eq(reply->n_unclaimed, 1);
+    cr_expect_str_eq(reply->unclaimed[0], "b (claim unknown)");
+}
+
+Test(volume_sweep, a_full_disk_takes_the_oldest_data_first)
+{
+    use_and_delete("a");
+    use_and_delete("b");
+    set_age("b", DAY_MS / 2);
+    request.free_bytes = 1;
+    cr_expect(sweep(NULL)->can_give_room);
+    cr_expect(exists(".trash/b/b"));
+    request.free_bytes = INT64_MAX;
+    request.is_complete = false;
+    cr_expect(sweep(NULL)->can_give_room);
+    cr_expect(exists(".trash/a/a") && !exists(".trash/b"));
+    cr_expect_not(sweep(NULL)->can_give_room);
+    cr_expect_not(exists(".trash/a"));
+}
+
+Test(volume_sweep, a_deletion_goes_on_after_a_kill)
+{
+    use_and_delete("a");
+    cr_expect_eq(sweep(volume("a", DELETED))->n_finished, 1);
+    cr_expect(exists(".trash/a/a"));
+    // The new record was written, with an age that must not count.
+    use("b");
+    set_age("b", DAY_MS);
+    cr_assert_eq(fs_make_dirs(path_of(".trash/.removed-1/half"), 0700, NULL), ERR_OK);
+    cr_expect_eq(sweep(volume("b", DELETED))->n_finished, 1);
+    cr_expect(exists(".trash/b/b"));
+    cr_expect_not(exists(".trash/.removed-1"));
+}
+
+// ---- data and claims ----------------------------------------------------------------------------
+Test(volume_sweep, a_claim_that_was_deleted_on_purpose_starts_empty)
+{
+    use_and_delete("trashed");
+    use("retained");
+    sweep(volume("retained", RELEASED));
+    use("forced"); // its finalizer is removed while the node is off
+    sweep(NULL);
+    request.revision += OFFLINE_REVISION_GAP;
+    cr_expect_eq(sweep(NULL)->n_awaited, 0);
+    cr_expect_eq(prepare(volume("new", BOUND)), ERR_OK);
+    cr_expect_not(exists("new"));
+}
+
+Test(volume_sweep, after_a_restore_only_the_same_namespace_gets_the_data)
+{
+    use("a");
+    request.revision += OFFLINE_REVISION_GAP;
+    cr_expect_eq(prepare(volume("b", BOUND)), ERR_UNAVAILABLE);
+    cr_expect_eq(sweep(NULL)->n_awaited, 1);
+    Node__LocalVolume *others[] = {volume("b", BOUND), volume("b", BOUND), volume("b", BOUND),
+                                   volume("b", BOUND), volume("b", BOUND)};
+    others[0]->namespace_ = "other";
+    others[1]->namespace_uid = "shop-2";
+    others[2]->namespace_uid = "";
+    others[3]->claim = "other";
+    others[4]->is_sized = true;
+    for (size_t i = 0; i < LENGTH_OF(others); i++) {
+        cr_expect_eq(prepare(others[i]), ERR_OK);
+        cr_assert_not(exists("b"), "row %zu", i);
+    }
+    cr_expect_eq(prepare(volume("b", BOUND)), ERR_OK);
+    cr_expect(exists("b/a"));
+}
+
+Test(volume_sweep, without_a_list_no_folder_loses_its_claim)
+{
+    use("a");
+    request.is_complete = false;
+    request.revision = 0;
+    cr_expect_eq(sweep(NULL)->n_unclaimed, 0);
+    cr_expect_eq(prepare(volume("b", BOUND)), ERR_UNAVAILABLE);
+}
+
+Test(volume_sweep, the_kubelet_ends_a_restore_that_was_killed)
+{
+    use_and_delete("a");
+    use("b");
+    volume_folders_t all;
+    volume_restored_t done;
+    cr_assert_eq(volume_folders_init(&all, path_of(""), NULL), ERR_OK);
+    volume_folders_find(&all, "b", false)->record.state =
+        VOLUME_STATE_UNKNOWN; // only the first step
+    cr_assert_eq(volume_restore(&all, volume_folders_find(&all, "a", true), "shop", "db", &done,
+                                NULL),
+                 ERR_OK);
+    volume_folders_done(&all);
+    sweep(volume("b", BOUND));
+    cr_expect(exists("b/b"));
+    cr_assert_eq(rename(path_of("b"), path_of(".trash/b")), 0);
+    sweep(volume("b", BOUND));
+    cr_expect(exists("b/a") && exists(".trash/b/b"));
+}
