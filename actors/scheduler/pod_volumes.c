@@ -80,18 +80,23 @@ static const Core__Pod *with_nodes(arena_t *arena, const Core__Pod *pod,
     return ret;
 }
 
-const Core__Pod *pod_without_nodes(arena_t *arena, const Core__Pod *pod, const char **names,
-                                   size_t len) {
+static const Core__NodeSelector *by_names(arena_t *arena, const char *relation, const char **names,
+                                          size_t len) {
     Core__NodeSelectorRequirement *r = msg_new(arena, &core__node_selector_requirement__descriptor);
     Core__NodeSelectorTerm *term = msg_new(arena, &core__node_selector_term__descriptor);
     Core__NodeSelector *nodes = msg_new(arena, &core__node_selector__descriptor);
     r->key = "metadata.name";
-    r->operator_ = "NotIn";
+    r->operator_ = relation;
     r->values = names;
     r->n_values = len;
     REPEATED_ADD(arena, term, matchfields, r);
     REPEATED_ADD(arena, nodes, nodeselectorterms, term);
-    return with_nodes(arena, pod, len ? nodes : NULL);
+    return nodes;
+}
+
+const Core__Pod *pod_without_nodes(arena_t *arena, const Core__Pod *pod, const char **names,
+                                   size_t len) {
+    return with_nodes(arena, pod, len ? by_names(arena, "NotIn", names, len) : NULL);
 }
 
 // ---- one claim ----------------------------------------------------------------------------------
@@ -136,7 +141,8 @@ free_nodes(pod_volumes_work_t *w, const Core__PersistentVolumeClaim *claim, size
     return ret;
 }
 
-static void add_unbound(pod_volumes_work_t *w, const Core__PersistentVolumeClaim *claim) {
+static void add_unbound(pod_volumes_work_t *w, const Core__Pod *pod,
+                        const Core__PersistentVolumeClaim *claim) {
     const char *class_name = claim_class(claim);
     const Storage__StorageClass *class =
         is_empty(class_name) ? NULL : w->source->class(w->source->arg, class_name);
@@ -158,6 +164,13 @@ static void add_unbound(pod_volumes_work_t *w, const Core__PersistentVolumeClaim
     } else {
         w->nodes = both(w->arena, w->nodes, either(w->arena, class_nodes(w->arena, class), nodes));
     }
+    const char *awaiting = class_is_local(class) && w->source->awaiting_node
+                               ? w->source->awaiting_node(w->source->arg, pod, claim)
+                               : NULL;
+    if (awaiting)
+        w->nodes =
+            both(w->arena, w->nodes,
+                 by_names(w->arena, "In", arena_dup(w->arena, &awaiting, sizeof awaiting), 1));
     w->unbound[w->out.claims_len++] = object_meta_read(&claim->base)->name;
 }
 
@@ -183,7 +196,7 @@ static void add_claim(pod_volumes_work_t *w, const Core__Pod *pod, const Core__V
         return;
     }
     if (!claim_is_bound(claim)) {
-        add_unbound(w, claim);
+        add_unbound(w, pod, claim);
         return;
     }
     const Core__PersistentVolume *volume =

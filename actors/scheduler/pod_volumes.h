@@ -19,6 +19,9 @@ typedef struct {
     void *arg;
     // Whether a pod other than `pod` has a node and uses the claim. Asked for ReadWriteOncePod.
     bool (*is_in_use)(void *arg, const Core__Pod *pod, const char *claim);
+    // Returns the name of a node that the pod may use, on which earlier data of the claim wait.
+    const char *(*awaiting_node)(void *arg, const Core__Pod *pod,
+                                 const Core__PersistentVolumeClaim *claim);
 } volume_source_t;
 
 typedef struct {

@@ -132,7 +132,10 @@ static ProtobufCMessage *slim_pod(arena_t *arena, const ProtobufCMessage *pod) {
     return &slim->base;
 }
 static ProtobufCMessage *slim_node(arena_t *arena, const ProtobufCMessage *node) {
-    return &sched_slim_node(arena, (const Core__Node *)node)->base;
+    Core__Node *slim = sched_slim_node(arena, (const Core__Node *)node);
+    const char *awaited = object_annotation(node, ANNOTATION_AWAITED);
+    if (awaited) object_set_annotation(arena, &slim->base, ANNOTATION_AWAITED, awaited);
+    return &slim->base;
 }
 
 static void on_watch_events(actor_t *me, const message_t *msg, const void *body) {

@@ -91,9 +91,21 @@ static bool is_in_use(void *arg, const Core__Pod *pod, const char *claim) {
     return false;
 }
 
+static const char *awaiting_node(void *arg, const Core__Pod *pod,
+                                 const Core__PersistentVolumeClaim *claim) {
+    volume_gate_t *g = arg;
+    records_t nodes = informer_all(g->nodes);
+    for (size_t i = 0; i < nodes.len; i++) {
+        const Core__Node *node = RECORD_AS(Core__Node, nodes.at[i]);
+        if (node_awaits_claim(actor_arena(g->me), node, claim) && pod_selects_node(pod->spec, node))
+            return nodes.at[i]->name;
+    }
+    return NULL;
+}
+
 static volume_source_t source_of(volume_gate_t *g) {
     return (volume_source_t){find_claim,       find_volume, find_class, has_node,
-                             volumes_of_class, g,           is_in_use};
+                             volumes_of_class, g,           is_in_use,  awaiting_node};
 }
 
 static pod_volumes_t look(volume_gate_t *g, const record_t *r) {
@@ -145,11 +157,68 @@ static const Core__Pod *without_full_nodes(volume_gate_t *g, const record_t *r,
     return pod_without_nodes(actor_arena(g->me), pod, full, len);
 }
 
+// ---- why a pod fits nowhere ---------------------------------------------------------------------
+// Returns the host name if the selector allows only one, else NULL.
+static const char *only_host(const Core__NodeSelector *nodes) {
+    const Core__NodeSelectorTerm *term =
+        nodes && nodes->n_nodeselectorterms == 1 ? nodes->nodeselectorterms[0] : NULL;
+    for (size_t i = 0; term && i < term->n_matchexpressions; i++) {
+        const Core__NodeSelectorRequirement *r = term->matchexpressions[i];
+        if (streq(or_empty(r->key), LABEL_HOSTNAME) && streq(or_empty(r->operator_), "In") &&
+            r->n_values == 1)
+            return r->values[0];
+    }
+    return NULL;
+}
+
+// Adds nothing for a volume that several nodes reach.
+static void explain_volume(volume_gate_t *g, const Core__PersistentVolumeClaim *claim,
+                           text_t *out) {
+    const Core__PersistentVolume *volume = find_volume(g, claim->spec->volumename);
+    const Core__NodeSelector *selector = volume ? volume_nodes(volume) : NULL;
+    records_t nodes = informer_all(g->nodes);
+    const char *node = NULL;
+    if (!selector) return;
+    for (size_t i = 0; i < nodes.len; i++) {
+        if (!node_is_selected(selector, RECORD_AS(Core__Node, nodes.at[i]))) continue;
+        if (node) return;
+        node = nodes.at[i]->name;
+    }
+    text_addf(out, " The volume \"%s\" of claim \"%s\" ", claim->spec->volumename,
+              claim->metadata->name);
+    if (node)
+        text_addf(out, "is on node \"%s\".", node);
+    else if (only_host(selector))
+        text_addf(out, "is on node \"%s\", which is not in the cluster.", only_host(selector));
+    else
+        text_add(out, "has a node affinity that no node matches.");
+}
+
+static void explain_claims(volume_gate_t *g, const record_t *r, text_t *out) {
+    enum { EXPLAINED_MAX_BYTES = 1000 };
+    const Core__Pod *pod = RECORD_AS(Core__Pod, r);
+    size_t len_max = out->len + EXPLAINED_MAX_BYTES;
+    for (size_t i = 0; pod->spec && i < pod->spec->n_volumes && out->len < len_max; i++) {
+        const char *name = pod_claim_name(actor_arena(g->me), pod, pod->spec->volumes[i]);
+        const Core__PersistentVolumeClaim *claim = name ? find_claim(g, r->namespace_, name) : NULL;
+        if (!claim) continue;
+        const char *awaiting = claim_is_bound(claim) ? NULL : awaiting_node(g, pod, claim);
+        if (awaiting)
+            text_addf(out, " The earlier data of claim \"%s\" are on node \"%s\".", name, awaiting);
+        if (claim_is_bound(claim)) explain_volume(g, claim, out);
+    }
+}
+
 const char *volume_gate_explain(volume_gate_t *g, const char *ns, const char *name,
                                 const char *message) {
-    arena_t *arena = actor_arena(g->me);
-    const char *why = map_get(&g->limited, arena_printf(arena, "%s/%s", ns, name));
-    return is_empty(why) ? message : arena_printf(arena, "%s volumes: %s.", message, why);
+    const record_t *pod = informer_get(g->pods, ns, name);
+    if (!pod || !pod_has_claims(RECORD_AS(Core__Pod, pod))) return message;
+    const char *why = map_get(&g->limited, pod->key);
+    text_t out = {.arena = actor_arena(g->me)};
+    text_add(&out, message);
+    if (!is_empty(why)) text_addf(&out, " volumes: %s.", why);
+    explain_claims(g, pod, &out);
+    return text_str(&out);
 }
 
 // ---- changes ------------------------------------------------------------------------------------
@@ -186,6 +255,20 @@ static void on_room(void *arg, const record_t *was, const record_t *is) {
     g->has_changes |= map_len(&g->limited) > 0;
 }
 
+static const char *awaited_on(const record_t *node) {
+    return node ? or_empty(object_annotation(node->object, ANNOTATION_AWAITED)) : "";
+}
+
+static void on_node(void *arg, const record_t *was, const record_t *is) {
+    volume_gate_t *g = arg;
+    if (streq(awaited_on(was), awaited_on(is))) return;
+    records_t pods = informer_all(g->pods);
+    for (size_t i = 0; i < pods.len; i++) {
+        const Core__Pod *pod = RECORD_AS(Core__Pod, pods.at[i]);
+        if (pod_has_claims(pod) && is_empty(pod->spec->nodename)) g->again(g->arg, pods.at[i]);
+    }
+}
+
 void volume_gate_settle(volume_gate_t *g) {
     bool is_known = volume_room_is_known(&g->room);
     if (g->has_changes || is_known != g->was_room_known) volume_gate_look(g);
@@ -204,6 +287,7 @@ void volume_gate_start(volume_gate_t *g, informers_t *set, uint64_t first_tag) {
                                                        .shared = true});
     g->classes = informers_add(
         set, &(informer_spec_t){.kind = &storageclass_kind, .tag = first_tag + 2, .shared = true});
+    informer_subscribe(g->nodes, on_node, g);
     informer_subscribe(g->claims, on_claim, g);
     informer_subscribe(g->volumes, on_other, g);
     informer_subscribe(g->classes, on_other, g);

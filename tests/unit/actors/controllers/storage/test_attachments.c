@@ -183,6 +183,23 @@ static const char *why_pending(const char *name) {
     return field("v1", "Pod", name, "status.conditions[0].message");
 }
 
+Test(attachments, a_pod_whose_volume_is_on_a_lost_node_gets_the_names_of_both)
+{
+    CREATE("{kind: Node, apiVersion: v1, metadata: {name: lost, labels: {kubernetes.io/hostname: "
+           "lost}}}");
+    CREATE("{kind: PersistentVolume, apiVersion: v1, metadata: {name: disk}, spec: {"
+           "storageClassName: s, accessModes: [ReadWriteOnce], capacity: {storage: 10}, local: "
+           "{path: /d}, nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: "
+           "kubernetes.io/hostname, operator: In, values: [lost]}]}]}}}}");
+    claim("c", "ReadWriteOnce", "");
+    pod("a", "c", "");
+    cr_expect(strstr(why_pending("a"), "volume \"disk\" of claim \"c\" is on node \"lost\"."), "%s",
+              why_pending("a"));
+    rig_delete(rig, "v1", "Node", "", "lost");
+    cr_expect(strstr(why_pending("a"), "is on node \"lost\", which is not in the cluster."), "%s",
+              why_pending("a"));
+}
+
 Test(attachments, a_node_gets_no_more_volumes_than_its_driver_allows)
 {
     static const char *const names[] = {"a", "b"};
