@@ -97,13 +97,15 @@ static attach_action_t plan_needed(attach_work_t *w, const attach_item_t *item) 
 static bool may_force(attach_work_t *w, const attach_item_t *item) {
     const Core__Node *node = w->view->node;
     if (node_is_out_of_service(node)) return true;
-    if (node_is_ready(node->status)) return false;
+    if (node && node_is_ready(node->status)) return false;
     if (item->unneeded_ms < ATTACH_FORCE_MS) wait_at_most(w, ATTACH_FORCE_MS - item->unneeded_ms);
     return item->unneeded_ms >= ATTACH_FORCE_MS;
 }
 
 static attach_action_t plan_unneeded(attach_work_t *w, const attach_item_t *item) {
     const char *in_use = map_get(&w->in_use, item->name);
+    // The machine of a deleted Node may still run, with the volume mounted.
+    if (!w->view->node && !may_force(w, item)) return (attach_action_t){0};
     if (in_use && !may_force(w, item)) {
         if (is_attached(item->attachment)) list(w, in_use);
         return (attach_action_t){0};

@@ -166,6 +166,19 @@ Test(attachments, a_lost_node_keeps_a_volume_in_use_for_six_minutes)
     cr_expect_not(is_on("lost"));
 }
 
+Test(attachments, a_deleted_node_keeps_a_volume_for_six_minutes)
+{
+    use_on_lost_node();
+    Api__Delete now = API__DELETE__INIT;
+    now.has_grace = true;
+    rig_delete(rig, "v1", "Node", "", "lost");
+    rig_delete_with(rig, "v1", "Pod", "default", "a", &now);
+    rig_run(rig, 350 * 1000);
+    cr_expect(is_on("lost"));
+    rig_run(rig, 10 * 1000);
+    cr_expect_not(is_on("lost"));
+}
+
 Test(attachments, a_node_that_is_out_of_service_loses_its_pods_and_volumes_at_once)
 {
     use_on_lost_node();
