@@ -117,7 +117,7 @@ static void check_cgroups(const host_checking_t *c) {
     static const struct {
         const char *name, *effect;
     } controllers[] = {{"cpu", "processor requests and limits do not work"},
-                       {"memory", "memory limits do not work"},
+                       {"memory", "pods with memory limits do not start"},
                        {"pids", "processes are not counted"}};
     if (!c->facts->has_cgroup_v2 && !has_controller(c, "devices")) {
         report(c, "CgroupMissing", HOST_ERROR,

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # A node on a whole machine: a sized volume grows while it is mounted, pods end in order when the machine reboots,
-# and a pod mounts a folder of an NFS server.
+# a pod mounts a folder of an NFS server, and pods run without the memory cgroup.
 #
 #   tests/vm/test_node.sh [RELEASE [ARCH]]       default: bookworm amd64
 . "$(dirname "$0")/../e2e/lab.sh"
@@ -52,3 +52,10 @@ check_text "the volume is mounted once" '^1$' "$(vm 'grep -c kubernetes.io~nfs /
 ctl delete pod reader > /dev/null
 check "it is unmounted after its pod" vm_until '! grep -E " nfs4? " /proc/mounts'
 check_text "and keeps its files" '^served$' "$(vm 'cat /srv/nfs/word')"
+
+VM_KERNEL_OPTIONS=cgroup_disable=memory vm_reboot # as Raspberry Pi OS boots
+check "without the memory cgroup a pod starts" has_log 'started hook saved started hook saved started'
+vm "troupectl create -f - << 'Y'
+{apiVersion: v1, kind: Pod, metadata: {name: limited}, spec: {containers: [{name: c, image: busybox, resources: {limits: {memory: 64Mi}}}]}}
+Y" > /dev/null
+check "one with a memory limit says why it does not" vm_until 'troupectl describe pod limited | grep "lacks the cgroup controller memory"'

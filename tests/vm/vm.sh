@@ -46,7 +46,7 @@ vm_boot() {
     ip netns exec "$LAB-lan" "${machine[@]}" -icount shift=0 -m 1024 -nodefaults -display none -no-reboot \
         -chardev "file,id=console,path=$VM_DIR/console.log,append=on" -serial chardev:console \
         -kernel "$VM_DIR/kernel" -initrd "$VM_DIR/initrd" \
-        -append "console=$console quiet mitigations=off init_on_alloc=0 cryptomgr.notests net.ifnames=0 panic=1 rw vm_address=$VM_IP/24 vm_router=$NET.1" \
+        -append "console=$console quiet mitigations=off init_on_alloc=0 cryptomgr.notests net.ifnames=0 panic=1 rw ${VM_KERNEL_OPTIONS:-} vm_address=$VM_IP/24 vm_router=$NET.1" \
         "${disks[@]}" -device virtio-rng-pci \
         -device virtio-serial-pci -chardev "pipe,id=port,path=$VM_DIR/port" -device virtserialport,chardev=port \
         -netdev tap,id=lan,ifname=tap0,script=no,downscript=no -device virtio-net-pci,netdev=lan,romfile= \

@@ -68,7 +68,8 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     if (!self->args.memory_bytes) self->args.memory_bytes = self->facts.memory_bytes;
     if (!self->args.cpu_milli) self->args.cpu_milli = self->facts.cpu_milli;
     if (!self->args.simulated) self->args.pids_max = host_pid_capacity(self->args.cgroup_root);
-    if (self->args.simulated || !host_has_cgroup_v2()) self->args.kills_single_process = true;
+    if (self->args.simulated || !host_has_cgroup_v2() || !host_has_memory_cgroup())
+        self->args.kills_single_process = true;
     self->by_uid.borrows_keys = true;
     recorder_init(&self->recorder, "kubelet", actor_name(me), module_tag(MODULE_CLIENTS, 0));
     self->pods = add_informer(me, &pod_kind, "spec.nodeName", MODULE_PODS);

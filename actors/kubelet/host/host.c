@@ -90,6 +90,13 @@ bool host_has_cgroup_v2(void) {
     return statfs(CGROUPS, &fs) == 0 && fs.f_type == CGROUP2_MAGIC;
 }
 
+bool host_has_memory_cgroup(void) {
+    char names[256] = "";
+    if (!host_has_cgroup_v2()) return access(CGROUPS "/memory/tasks", F_OK) == 0;
+    (void)fs_read_start(CGROUPS "/cgroup.controllers", names, sizeof names);
+    return strstr(names, "memory");
+}
+
 static bool put_number(const char *dir, const char *file, int64_t value) {
     char path[512], text[32];
     snprintf(path, sizeof path, "%s/%s", dir, file);
@@ -149,6 +156,15 @@ static err_t cgroup_v2(const Node__HostStep *s, why_t *why) {
     if (s->cpu_quota_us) done &= put_text(dir, "cpu.max", quota);
     if (s->memory_limit) done &= put_number(dir, "memory.max", s->memory_limit);
     return done ? ERR_OK : why_errno(why, errno, "set limits of cgroup %s", s->path);
+}
+
+static err_t put_cgroup(const Node__HostStep *s, why_t *why) {
+    err_t err = host_has_cgroup_v2() ? cgroup_v2(s, why) : cgroup_v1(s, why);
+    if (err && s->memory_limit && !host_has_memory_cgroup())
+        return why_set(why, ERR_UNSUPPORTED,
+                       "the pod has a memory limit, and this node lacks the cgroup controller "
+                       "memory; `troupe check` there says how to turn it on");
+    return err;
 }
 
 // ---- the steps --------------------------------------------------------------------------------
@@ -225,7 +241,7 @@ err_t host_prepare(const Node__HostPrepare *wanted, pid_t mounts_of, why_t *why)
         case NODE__HOST_STEP__KIND__TMPFS: err = put_tmpfs(s, mounts_of, why); break;
         case NODE__HOST_STEP__KIND__SECRETS: err = put_secrets_folder(s, mounts_of, why); break;
         case NODE__HOST_STEP__KIND__CGROUP:
-            err = host_has_cgroup_v2() ? cgroup_v2(s, why) : cgroup_v1(s, why);
+            err = put_cgroup(s, why);
             if (s->is_parent) err = ERR_OK;
             break;
         case NODE__HOST_STEP__KIND__SUBPATH: err = subpath_mount(s, mounts_of, why); break;

@@ -26,3 +26,4 @@ err_t host_read(const char *path, size_t max_bytes, bool tail, text_t *out) MUST
 err_t host_read_in_volume(const char *volume, const char *path, size_t max_bytes,
                           text_t *out) MUST_USE;
 bool host_has_cgroup_v2(void);
+bool host_has_memory_cgroup(void);
