@@ -11,9 +11,11 @@
 #include "troupe/raft.pb-c.h"
 #include <errno.h>
 #include <fcntl.h>
+#include <poll.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
-enum { READ_BYTES_MAX = 1 << 20, APPLY_BYTES_MAX = 8 << 20 };
+enum { READ_BYTES_MAX = 1 << 20, APPLY_BYTES_MAX = 8 << 20, LOCK_TRIES = 100, LOCK_RETRY_MS = 50 };
 
 static void tell(const progress_t *progress, const char *what, uint64_t done, uint64_t of) {
     if (progress && progress->tell) progress->tell(progress->arg, what, done, of);
@@ -212,7 +214,8 @@ static err_t refuse_leftover(const made_t *m, why_t *why) {
 static err_t made_begin(made_t *m, const offline_anew_t *anew, why_t *why) {
     *m = (made_t){.anew = anew, .dir = str_printf("%s.new", anew->dir)};
     m->db_dir = str_printf("%s/db", m->dir);
-    err_t err = refuse_leftover(m, why);
+    err_t err = offline_check_replaceable(anew->dir, why);
+    if (err == ERR_OK) err = refuse_leftover(m, why);
     m->begun = err == ERR_OK;
     return err == ERR_OK ? files_make_dir(files_real(), m->dir, why) : err;
 }
@@ -348,6 +351,32 @@ bool offline_has_log(const char *dir) {
         files_list(files_real(), arena_printf(&arena, "%s/log", dir), &arena, &names, &len, NULL);
     if (err) return err != ERR_NOT_FOUND;
     return len && names[0][0] == '0'; // segments come first
+}
+
+bool offline_log_is_whole(const char *dir) {
+    CLEANUP(free_charp) char *log_dir = str_printf("%s/log", dir);
+    const journal_options_t options = {.dir = log_dir, .read_only = true};
+    journal_t *journal = NULL;
+    err_t err = ERR_EXISTS;
+    // A member that is started again and again holds the lock for moments.
+    for (int tries = 0; err == ERR_EXISTS && tries < LOCK_TRIES; tries++) {
+        if (tries) poll(NULL, 0, LOCK_RETRY_MS);
+        err = journal_open(files_real(), &options, 0, &journal, NULL);
+    }
+    bool is_whole = !err && !journal_trail(journal)->base && journal_trail(journal)->last;
+    journal_close(&journal);
+    return is_whole;
+}
+
+err_t offline_check_replaceable(const char *dir, why_t *why) {
+    struct statx st;
+    if (statx(AT_FDCWD, dir, AT_SYMLINK_NOFOLLOW, 0, &st) ||
+        !(st.stx_attributes & STATX_ATTR_MOUNT_ROOT))
+        return ERR_OK;
+    return why_set(why, ERR_UNSUPPORTED,
+                   "%s is a mount point, so a new folder cannot take its place. Stop Troupe, mount "
+                   "that disk elsewhere, copy its files into %s, and type the command again",
+                   dir, dir);
 }
 
 uint64_t offline_cluster_id(const char *dir) {
@@ -546,6 +575,7 @@ err_t offline_rebuild(const char *dir, const char *mark, char **ret_kept, why_t 
     err_t err = exists ? files_lock(files_real(), lock_path, &lock, why) : ERR_OK;
     if (err == ERR_EXISTS) why_wrap(why, err, "the store is running: run `sudo troupe down` first");
     if (err == ERR_NOT_FOUND) err = ERR_OK; // not even a log is there
+    if (err == ERR_OK) err = offline_check_replaceable(dir, why);
     if (err == ERR_OK && access(made, F_OK) == 0)
         err = why_set(why, ERR_EXISTS, "%s is there already", made);
     if (err == ERR_OK) err = make_marked(made, mark, why);
@@ -557,17 +587,17 @@ err_t offline_rebuild(const char *dir, const char *mark, char **ret_kept, why_t 
     return err;
 }
 
-bool offline_was_damaged_since(const char *dir, int64_t wall_ms) {
-    CLEANUP(arena_done) arena_t arena = {0};
+const char *offline_damaged_since(arena_t *arena, const char *dir, int64_t wall_ms) {
     CLEANUP(free_charp) char *parent = parent_of(dir);
     const char *slash = strrchr(dir, '/'), **names = NULL;
-    const char *prefix = arena_printf(&arena, "%s.before-", slash ? slash + 1 : dir);
+    const char *prefix = arena_printf(arena, "%s.before-", slash ? slash + 1 : dir);
     size_t len = 0;
-    if (files_list(files_real(), parent, &arena, &names, &len, NULL)) return false;
-    for (size_t i = 0; i < len; i++)
+    if (files_list(files_real(), parent, arena, &names, &len, NULL)) return NULL;
+    for (size_t i = 0; i < len; i++) {
+        const char *kept = arena_printf(arena, "%s/%s", parent, names[i]);
         if (has_prefix(names[i], prefix) &&
-            strtoll(names[i] + strlen(prefix), NULL, 10) >= wall_ms &&
-            damage_read(arena_printf(&arena, "%s/%s", parent, names[i]), NULL))
-            return true;
-    return false;
+            strtoll(names[i] + strlen(prefix), NULL, 10) >= wall_ms && damage_read(kept, NULL))
+            return kept;
+    }
+    return NULL;
 }

@@ -46,6 +46,11 @@ err_t offline_look(const char *dir, offline_report_t *ret_report, why_t *why) MU
 
 // Returns true if the folder has a segment of a log, or if its log cannot be listed.
 bool offline_has_log(const char *dir);
+// Returns true if the log is sound and has every entry since the cluster began. A start without
+// DIR/db then makes the database anew.
+bool offline_log_is_whole(const char *dir);
+// Returns ERR_UNSUPPORTED if DIR is a mount point, which no new folder can replace.
+err_t offline_check_replaceable(const char *dir, why_t *why) MUST_USE;
 // Returns the id in the header of the log, also of a folder in use; 0: it cannot be read.
 uint64_t offline_cluster_id(const char *dir);
 
@@ -79,8 +84,8 @@ err_t offline_recover(const offline_anew_t *anew, offline_made_t *ret_made, why_
 // be missing. A member that starts on it gets everything from the others. ERR_EXISTS: in use.
 // *ret_kept: where the old folder is now; the caller frees it; NULL: there was none.
 err_t offline_rebuild(const char *dir, const char *mark, char **ret_kept, why_t *why) MUST_USE;
-// Returns true if a rebuild has set a damaged folder aside at or after that time.
-bool offline_was_damaged_since(const char *dir, int64_t wall_ms);
+// Returns a damaged folder that a rebuild has set aside at or after that time, or NULL.
+const char *offline_damaged_since(arena_t *arena, const char *dir, int64_t wall_ms);
 // Removes the new folder of an interrupted recovery or restore, unless it is in place, and puts the
 // old one back if DIR is missing. Needs `tried->kept`. Hold the data folder's lock.
 err_t offline_undo(const offline_anew_t *tried, why_t *why) MUST_USE;

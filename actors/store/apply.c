@@ -201,7 +201,10 @@ static void serve(actor_t *me, pending_read_t *read) {
         caller_reply(me, &read->caller, reply);
     else
         caller_fail(me, &read->caller, err, why.text);
-    if (err != ERR_OK && !mvcc_is_refusal(err)) store_die(me, err, why.text);
+    if (err == ERR_CORRUPT && !s->args->kv)
+        store_note_damage(me, why.text);
+    else if (err != ERR_OK && !mvcc_is_refusal(err))
+        store_die(me, err, why.text);
 }
 
 // What is ready, as far as a round goes: heartbeats and writes do not wait for a hundred lists.

@@ -114,7 +114,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     self->verdict = REPAIR_NO_MAJORITY;
     (void)damage_read(self->args->data_dir, &self->damage);
     self->was_repaired_lately =
-        offline_was_damaged_since(self->args->data_dir, actor_wall_ms(me) - LATELY_MS);
+        offline_damaged_since(actor_arena(me), self->args->data_dir, actor_wall_ms(me) - LATELY_MS);
     actor_gauge(me, "store_damaged", 1);
     actor_timer(me, 0, HEARD_MS);
     return ERR_OK;

@@ -15,6 +15,7 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/base/log.h"
+#include "store/offline.h"
 
 enum {
     STALL_RETRY_MS = 200,
@@ -196,15 +197,22 @@ static void add_foreign_peers(actor_t *me, Store__StatusReply *reply) {
     for (size_t i = 0; i < len; i++)
         add_alarm(reply, arena,
                   arena_printf(arena,
-                               "%s is refused: it belongs to another cluster, %016llx. See "
-                               "`troupe recover --help`",
+                               "%s is refused: it belongs to another cluster, %016llx. If that "
+                               "lasts for a minute, see `troupe recover --help`",
                                foreign[i].process, (unsigned long long)foreign[i].id));
 }
 
 void store_add_alarms(actor_t *me, Store__StatusReply *reply) {
     const store_t *s = actor_state(me);
     arena_t *arena = actor_arena(me);
+    const char *kept = s->args->kv ? NULL : offline_damaged_since(arena, s->args->data_dir, 0);
     if (s->damage) add_alarm(reply, arena, store_damage_alarm(me));
+    if (kept)
+        add_alarm(reply, arena,
+                  arena_printf(arena,
+                               "The store of %s was replaced after damage. Check its disk. When "
+                               "all is well, delete the folder %s there.",
+                               s->args->member, kept));
     if (s->disk_space.full)
         add_alarm(reply, arena,
                   arena_printf(arena, "disk full: writes are refused (%s)", s->disk_space.why));

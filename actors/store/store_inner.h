@@ -291,6 +291,8 @@ bool store_has_lost(actor_t *me, const raft_message_t *m); // … what this mess
 void store_begin_verifying(actor_t *me);
 void store_verify_step(actor_t *me); // TIMER_VERIFY
 void store_on_disk_damaged(actor_t *me, const message_t *msg, const void *body);
+// The member stops when the others are a majority without it.
+void store_note_damage(actor_t *me, const char *why);
 void store_ask_who_serves(actor_t *me); // TIMER_DAMAGE
 void store_on_who_serves(actor_t *me, const Store__MemberReply *leader);
 const char *store_damage_alarm(actor_t *me); // needs `damage`

@@ -34,12 +34,14 @@ const char *store_damage_alarm(actor_t *me) {
     const store_t *s = actor_state(me);
     return arena_printf(actor_arena(me),
                         "The store of %s is damaged: %s. It serves on while the others are no "
-                        "majority, and may not start again. Type now: `sudo troupe backup`. Then "
-                        "start the missing masters; if none is missing, restore that backup.",
+                        "majority, but may stop at any write. Type now: `sudo troupe backup`. Then "
+                        "start the missing masters; if none is missing, restore that backup. If "
+                        "the backup fails, save what has changed since the last one with "
+                        "`troupectl get KIND -A -o yaml` before you stop this master.",
                         s->args->member, s->damage);
 }
 
-static void note_damage(actor_t *me, const char *why) {
+void store_note_damage(actor_t *me, const char *why) {
     store_t *s = actor_state(me);
     if (s->damage) return;
     s->damage = str_dup(why);
@@ -49,7 +51,7 @@ static void note_damage(actor_t *me, const char *why) {
 }
 
 void store_on_disk_damaged(actor_t *me, const message_t *msg, const void *body) {
-    note_damage(me, or_empty(((const Raftpb__DiskDamaged *)body)->why));
+    store_note_damage(me, or_empty(((const Raftpb__DiskDamaged *)body)->why));
 }
 
 // Each step has a view of its own, since a snapshot may replace the database between two steps.
@@ -69,7 +71,7 @@ void store_verify_step(actor_t *me) {
                            DISK_VERIFY_STEP_BYTES, actor_arena(me), &pairs, &len, &why);
     if (view) kv_view_close(&view);
     blob_unref(&s->verified);
-    if (err == ERR_CORRUPT) note_damage(me, why.text);
+    if (err == ERR_CORRUPT) store_note_damage(me, why.text);
     if (err && err != ERR_CORRUPT)
         log_error(actor_address(me), "cannot verify the database: %s", why.text);
     if (err) len = 0;

@@ -177,7 +177,13 @@ bool store_is_damaged(const topology_vars_t *vars, why_t *why) {
                     store_damage_count_machines(vars->config) <= 1;
     char backup[PATH_MAX] = "";
     (void)!readlink(arena_printf(&arena, "%s/last-backup", vars->data), backup, sizeof backup - 1);
-    if (is_alone)
+    if (is_alone && strstr(damage.reason, "/store/db") && offline_log_is_whole(dir))
+        why_set(why, ERR_CORRUPT,
+                "the database is damaged, but the log has all changes. Type `sudo troupe down`, "
+                "`sudo mv %s/db* FOLDER` with a folder of your own, and `sudo troupe up -d`. The "
+                "damage: %s",
+                dir, damage.reason);
+    else if (is_alone)
         why_set(why, ERR_CORRUPT,
                 "the store is damaged: %s. No other master has its data. Go back to a backup: "
                 "`sudo troupe restore %s%s`",

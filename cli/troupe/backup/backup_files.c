@@ -178,6 +178,14 @@ static err_t append_keys(arena_t *arena, const Store__SnapshotFile *saved, const
     return fs_replace(path, all.at, all.len, FS_KEEP_MODE, why);
 }
 
+uint64_t backup_files_keyring_generation(arena_t *arena, const Store__SnapshotChunk *backup) {
+    const Store__SnapshotFile *file = backup_file(backup, "pki/" KEYRING_FILE);
+    Keys__Keyring *ring = NULL;
+    if (!file || keyring_parse(arena, (bytes_t){file->data.data, file->data.len}, &ring, NULL))
+        return 0;
+    return ring->generation;
+}
+
 // The newer keys stay, so a key that was rotated after the backup remains refused.
 static err_t merge_keyring(arena_t *arena, const Store__SnapshotChunk *backup,
                            const topology_vars_t *vars, why_t *why) {

@@ -24,3 +24,5 @@ err_t backup_files_restore(arena_t *arena, const Store__SnapshotChunk *backup,
 err_t backup_files_merge_keys(arena_t *arena, const Store__SnapshotChunk *backup,
                               const char *topology, const topology_vars_t *vars,
                               why_t *why) MUST_USE;
+// Returns 0 if the backup is from before the first rotation.
+uint64_t backup_files_keyring_generation(arena_t *arena, const Store__SnapshotChunk *backup);

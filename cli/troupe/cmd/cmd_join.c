@@ -14,6 +14,7 @@
 #include "cli/troupe/setup/requirements.h"
 #include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/supervisor/service.h"
+#include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/api/tree/node.h"
 #include "runtime/base/clock.h"
@@ -71,6 +72,7 @@ static err_t check_machine(const join_args_t *a, why_t *why) {
                                      [MACHINE_WITNESS] = NEEDED_BY_WITNESS,
                                      [MACHINE_WORKER] = NEEDED_BY_WORKER};
     err_t err = machine_setup_check(&a->vars, why);
+    if (!err && !service_runs(&a->vars)) err = data_record_check_stopped(&a->vars, why);
     if (err) return err;
     if (service_runs(&a->vars) && !machine_setup_is_done(&a->vars))
         return why_set(why, ERR_CONFLICT,

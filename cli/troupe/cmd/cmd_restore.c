@@ -25,6 +25,7 @@
 #include "runtime/api/print/table.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
+#include "runtime/crypto/keyring_files.h"
 #include "runtime/format/rfc3339.h"
 #include <unistd.h>
 
@@ -56,7 +57,23 @@ typedef struct {
     successor_t successor;
 } restore_job_t;
 
+#define RETIRED_KEYS                                                                             \
+    "Keys were rotated after this backup, and this machine has lost the new ones. Certificates " \
+    "and\ntokens that were retired since become valid again, so repeat `troupe rotate` "         \
+    "afterwards."
+
 // ---- before anything is changed -----------------------------------------------------------------
+static bool has_pki_file(const restore_job_t *job, const char *name) {
+    return !access(arena_printf(job->arena, "%s/pki/%s", job->ops->vars.data, name), F_OK);
+}
+
+// With a keyring, the newer keys stay in force.
+static bool brings_retired_keys(const restore_job_t *job) {
+    return job->content.machine.origin && !has_pki_file(job, KEYRING_FILE) &&
+           backup_files_keyring_generation(job->arena, &job->content.machine) <
+               data_record_keyring_generation(&job->ops->vars);
+}
+
 static err_t open_backup(restore_job_t *job, const char *identity, int *ret_fd, why_t *why) {
     const char *named = job->path;
     if (backup_is_encrypted(named)) {
@@ -108,7 +125,7 @@ static err_t check_machine(restore_job_t *job, const char *typed_node, why_t *wh
     last_start_t last;
     err_t err = last_start_load(job->arena, vars->data, &last, why);
     if (err) return err;
-    bool has_ca = !access(arena_printf(job->arena, "%s/pki/ca.crt", vars->data), F_OK);
+    bool has_ca = has_pki_file(job, "ca.crt");
     const Store__SnapshotOrigin *origin = job->content.machine.origin;
     bool made_backup =
         origin && data_record_has(vars, origin->node, job->content.header.cluster_id);
@@ -158,6 +175,7 @@ static err_t confirm(const restore_job_t *job, why_t *why) {
     if (!job->content.machine.origin &&
         backup_origin(job->arena, &job->ops->vars, &job->content) != BACKUP_ORIGIN_OWN)
         text_add(&text, "The file is a snapshot without keys, so it may be of another cluster.\n");
+    if (brings_retired_keys(job)) text_add(&text, RETIRED_KEYS "\n");
     if (job->successor.is_new_machine)
         text_addf(&text, "This machine takes the place of %s, with its name and its key.",
                   job->ops->vars.node);
@@ -225,8 +243,22 @@ static err_t restore_keys(const restore_job_t *job, why_t *why) {
     if (!files->origin ||
         !data_record_has(vars, files->origin->node, job->content.header.cluster_id))
         return why_set(why, ERR_CONFLICT, "--keys needs a backup that this master has made");
-    if (job->ops->dry_run) return store_confirm(job->ops, "Missing keys would be put back.", why);
-    err_t err = backup_files_restore(job->arena, files, vars, "pki/", why);
+    bool is_outdated = brings_retired_keys(job);
+    if (is_outdated && (has_pki_file(job, "ca.key") || has_pki_file(job, "secrets.keys")))
+        return why_set(why, ERR_CONFLICT,
+                       "%s/pki has newer keys than this backup. Use a backup from after the last "
+                       "`troupe rotate`, or copy the folder from another master",
+                       vars->data);
+    err_t err = ERR_OK;
+    if (is_outdated)
+        err = store_confirm(job->ops,
+                            RETIRED_KEYS "\nAfter `troupe rotate secrets` the API will not serve: "
+                                         "then restore without --keys.\nA newer backup or the "
+                                         "folder pki of another master avoids all that.",
+                            why);
+    else if (job->ops->dry_run)
+        err = store_confirm(job->ops, "Missing keys would be put back.", why);
+    if (!err) err = backup_files_restore(job->arena, files, vars, "pki/", why);
     if (!err) err = backup_files_restore(job->arena, files, vars, "config/keys/", why);
     if (!err) puts("No key of the backup is missing now. Start the master: sudo troupe up -d");
     return err;

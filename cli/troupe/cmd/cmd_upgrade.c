@@ -4,6 +4,7 @@
 #include "cli/troupe/admin/token_ops.h"
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/role.h"
 #include "cli/troupe/view/status_query.h"
@@ -87,6 +88,8 @@ static err_t check(const store_ops_t *o, arena_t *arena, why_t *why) {
     if (found.errors.len)
         return why_set(why, ERR_INVALID, "it would not start with this configuration:\n%.*s",
                        (int)found.errors.len - 1, found.errors.at);
+    err = data_record_check(&topology, why);
+    if (err) return why_wrap(why, err, "it would not start");
     printf("It accepts the configuration%s\n%s", found.warnings.len ? ", with warnings:" : ".",
            text_str(&found.warnings));
     return role_is_in(&topology, "store") ? check_member(o, arena, why)

@@ -15,6 +15,7 @@
 #include "runtime/format/json_writer.h"
 #include "runtime/format/rfc3339.h"
 #include "troupe/apply.pb-c.h"
+#include <unistd.h>
 
 #define ANNOTATION "manifests.troupe.io/"
 #define ADOPTED    "troupe.io/existed-before-manifests"
@@ -269,6 +270,30 @@ static bool prune(const manifest_sync_t *s, const inventory_item_t *item) {
     return false;
 }
 
+static bool has_files_in(const manifest_folder_t *folder, const char *prefix) {
+    for (size_t i = 0; i < folder->len; i++)
+        if (has_prefix(folder->names[i], prefix)) return true;
+    return false;
+}
+
+// A subfolder without manifests may be a disk that is not mounted. Only a person prunes for it.
+static bool is_in_empty_folder(const manifest_sync_t *s, const char *dir,
+                               const manifest_folder_t *folder, const char *file) {
+    for (const char *end = file; s->run->needs_quiet && (end = strchr(end, '/'));) {
+        const char *prefix = arena_strndup(s->arena, file, (size_t)(++end - file));
+        const char *path = arena_printf(s->arena, "%s/%s", dir, prefix);
+        if (has_files_in(folder, prefix)) continue;
+        if (access(path, F_OK)) return false;
+        const char *text = arena_printf(s->arena,
+                                        "%s is empty, so its objects stay. Is its disk mounted? To "
+                                        "delete them: `sudo troupe manifests`",
+                                        prefix);
+        if (!strstr(text_str(&s->run->problems), text)) add_problem(s, text);
+        return true;
+    }
+    return false;
+}
+
 // Decides whether the objects that have left the folder are pruned in this run.
 static bool begin_pruning(manifest_sync_t *s, const char *dir, const manifest_folder_t *folder) {
     manifest_run_t *run = s->run;
@@ -306,7 +331,9 @@ static err_t sync_folder(manifest_sync_t *s, const char *dir, why_t *why) {
     apply_all(s);
     bool prunes = wanted_len < all.items.len && begin_pruning(s, dir, &folder);
     for (size_t i = wanted_len; i < all.items.len; i++)
-        if (!prunes || !prune(s, &all.items.at[i])) inventory_add(&s->wanted, all.items.at[i]);
+        if (is_in_empty_folder(s, dir, &folder, all.items.at[i].file) || !prunes ||
+            !prune(s, &all.items.at[i]))
+            inventory_add(&s->wanted, all.items.at[i]);
     return store_inventory(s, &s->wanted, why);
 }
 

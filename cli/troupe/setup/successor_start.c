@@ -60,7 +60,8 @@ bool successor_has_store(const successor_t *s) {
 // ---- steps --------------------------------------------------------------------------------------
 err_t successor_prepare(const successor_t *s, int *ret_lock, why_t *why) {
     const topology_vars_t *vars = &s->ops->vars;
-    err_t err = service_runs(vars) ? service_stop(vars, why) : ERR_OK;
+    err_t err = offline_check_replaceable(s->anew.dir, why);
+    if (!err && service_runs(vars)) err = service_stop(vars, why);
     if (!err) err = fs_make_dirs(vars->data, 0700, why);
     if (!err) err = lock_take(vars_lock_file(s->arena, vars), LOCK_MS, ret_lock, why);
     if (!err) err = offline_undo(s->tried.kept ? &s->tried : &s->anew, why);

@@ -174,6 +174,7 @@ const char *cluster_missing(arena_t *arena, const cluster_options_t *o) {
         arena,
         "%s runs, but no API server has accepted it yet: are the masters up, and is "
         "this node's public key in their folder of machines or allowed keys? If all masters have "
-        "new addresses, see `troupe address --help`. The log is %s",
+        "new addresses, see `troupe address --help`. The log is %s; it also says if the masters "
+        "run another cluster",
         o->vars.node, cluster_log(arena, o));
 }

@@ -1,6 +1,7 @@
 #include "cli/troupe/supervisor/machine_watch.h"
 #include "actors/machines/machine_files.h"
 #include "cli/troupe/supervisor/own_kubeconfig.h"
+#include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/node_address.h"
 #include "cli/troupe/topology/vars.h"
@@ -128,7 +129,9 @@ bool machine_watch_look(machine_watch_t *w, int64_t *ret_due_ms) {
     int64_t now_ms = clock_monotonic_ms();
     bool has_jumped = has_clock_jumped(w, now_ms);
     bool has_changed = has_new_address(w, now_ms) || has_jumped;
-    if (has_new_keyring(w) || has_changed) update_files(w);
+    bool has_rotated = has_new_keyring(w);
+    if (has_rotated) data_record_write(w->topology);
+    if (has_rotated || has_changed) update_files(w);
     check_certificates(w, now_ms);
     *ret_due_ms = w->due_ms < now_ms + CLOCK_CHECK_MS ? w->due_ms : now_ms + CLOCK_CHECK_MS;
     return has_changed;

@@ -1,10 +1,12 @@
 #include "cli/troupe/topology/data_record.h"
+#include "actors/apiserver/server/args.h"
 #include "actors/gateway/gateway_actor.h"
 #include "actors/kubelet/kubelet.h"
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_actor.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/role.h"
+#include "cli/troupe/topology/store_damage.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/hash.h"
@@ -141,15 +143,19 @@ static data_record_view_t view_of(const record_file_t *r, const record_store_t *
         .has_peers = store->has_peers};
 }
 
+static const char *pki_dir_of(arena_t *arena, const topology_t *t) {
+    const gateway_args_t *gateway = role_first_args("gateway", t, arena);
+    if (!gateway || is_empty(gateway->pki_dir)) return NULL;
+    return plain_path(arena, vars_absolute(arena, gateway->pki_dir));
+}
+
 // Returns the paths of the keys that a start would make anew; the list ends with NULL.
 static const char **key_files(arena_t *arena, const topology_t *t) {
     static const char *const names[] = {"ca.crt", "ca.key", "sa.key", "front-proxy/ca.crt",
                                         "front-proxy/ca.key"};
-    const gateway_args_t *gateway = role_first_args("gateway", t, arena);
+    const char *dir = pki_dir_of(arena, t);
     const char **paths = ARENA_ARRAY(arena, const char *, LENGTH_OF(names) + 1);
-    if (!gateway || is_empty(gateway->pki_dir)) return paths;
-    const char *dir = plain_path(arena, vars_absolute(arena, gateway->pki_dir));
-    for (size_t i = 0; i < LENGTH_OF(names); i++)
+    for (size_t i = 0; dir && i < LENGTH_OF(names); i++)
         paths[i] = arena_printf(arena, "%s/%s", dir, names[i]);
     return paths;
 }
@@ -194,20 +200,34 @@ static err_t check_all(const record_file_t *r, record_stores_t stores, why_t *wh
                    r->vars->data, record_path(r->arena, r->vars));
 }
 
+// Other masters send their keyring. Without any, no Secret could be read.
+static err_t check_lost_keyring(const record_file_t *r, const topology_t *t, why_t *why) {
+    const char *dir = pki_dir_of(r->arena, t);
+    const apiserver_args_t *api = role_first_args("apiserver", t, r->arena);
+    const store_args_t *store = role_first_args("store", t, r->arena);
+    if (!api || !is_empty(api->encryption_keys) || !store || store->join ||
+        store->members.len > 1 || store_damage_count_machines(r->vars->config) > 1 ||
+        !has_content(arena_printf(r->arena, "%s/secrets.keys", dir)))
+        return ERR_OK;
+    return why_set(why, ERR_NOT_FOUND,
+                   "%s/" KEYRING_FILE " is missing. Its keys of Secrets have a copy: add the line "
+                   "`encryptionKeys: %s/secrets.keys` to %s/apiserver.yaml, below `kind: "
+                   "ApiServer`, and start again",
+                   dir, dir, r->vars->config);
+}
+
 static err_t check_keys(const record_file_t *r, const topology_t *t, why_t *why) {
-    const char **paths = key_files(r->arena, t);
-    const char *dir =
-        *paths ? arena_strndup(r->arena, *paths, (size_t)(strrchr(*paths, '/') - *paths)) : "";
+    const char *dir = pki_dir_of(r->arena, t);
     // The files are copies of a keyring, if there is one.
-    if (has_content(arena_printf(r->arena, "%s/" KEYRING_FILE, dir))) return ERR_OK;
-    for (; *paths; paths++)
+    if (!dir || has_content(arena_printf(r->arena, "%s/" KEYRING_FILE, dir))) return ERR_OK;
+    for (const char **paths = key_files(r->arena, t); *paths; paths++)
         if (strstr(r->text, arena_printf(r->arena, "\nkey %s\n", *paths)) && !has_content(*paths))
             return why_set(why, ERR_NOT_FOUND,
                            "%s is missing or empty. Copy it from another master, or take it from "
                            "a backup: `sudo troupe restore FILE --keys`. To make a new one, which "
                            "locks out all who trust the old one: rm -f %s %s",
                            *paths, record_path(r->arena, r->vars), copy_path(r->arena, r->vars));
-    return ERR_OK;
+    return check_lost_keyring(r, t, why);
 }
 
 err_t data_record_check(const topology_t *t, why_t *why) {
@@ -236,6 +256,12 @@ bool data_record_has(const topology_vars_t *vars, const char *node, uint64_t clu
                   arena_printf(&arena, "\nstore %016llx ", (unsigned long long)cluster_id));
 }
 
+uint64_t data_record_keyring_generation(const topology_vars_t *vars) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *line = strstr(record_load(&arena, vars).text, "\nkeyring ");
+    return line ? strtoull(line + strlen("\nkeyring "), NULL, 10) : 0;
+}
+
 // ---- changes ------------------------------------------------------------------------------------
 static void add_line(arena_t *arena, text_t *out, uint64_t id, const char *dir) {
     const char *line = store_line(arena, id, dir);
@@ -250,7 +276,10 @@ static const char *record_print(const record_file_t *r, const topology_t *t) {
               r->vars->node);
     for (const char **key = key_files(r->arena, t); *key; key++)
         if (has_content(*key)) text_addf(&out, "key %s\n", *key);
-    const char *at = r->text;
+    const char *pki = pki_dir_of(r->arena, t), *at = r->text;
+    Keys__Keyring *ring = NULL;
+    if (pki && !keyring_read(r->arena, pki, &ring, NULL) && ring)
+        text_addf(&out, "keyring %llu\n", (unsigned long long)ring->generation);
     uint64_t id = 0;
     for (const char *dir; (dir = next_store(r->arena, &at, &id));)
         if (has_store(stores, dir) || offline_has_log(dir)) add_line(r->arena, &out, id, dir);
@@ -307,9 +336,11 @@ err_t data_record_prepare(const topology_t *t, why_t *why) {
 
 err_t data_record_remove(const topology_vars_t *vars, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
-    const char *const paths[] = {record_path(&arena, vars), copy_path(&arena, vars),
-                                 arena_printf(&arena, "%s/" KUBELET_CLUSTER_FILE, vars->data)};
-    for (size_t i = 0; i < LENGTH_OF(paths); i++)
+    const char *const paths[] = {record_path(&arena, vars),
+                                 arena_printf(&arena, "%s/" KUBELET_CLUSTER_FILE, vars->data),
+                                 copy_path(&arena, vars)};
+    bool keeps_copy = !data_record_check_stopped(vars, NULL);
+    for (size_t i = 0; i < LENGTH_OF(paths) - keeps_copy; i++)
         if (access(paths[i], F_OK) == 0 && unlink(paths[i]) < 0)
             return why_errno(why, errno, "remove %s", paths[i]);
     (void)rmdir(arena_printf(&arena, "%s/" DATA_RECORD_FOLDER, vars->config)); // if it is empty

@@ -6,6 +6,7 @@
 //     data PATH
 //     node NAME
 //     key PATH          one line for each file of the CA and of the key of tokens
+//     keyring NUMBER    its generation, after a rotation
 //     store ID PATH     one line for each cluster id that this store folder has had
 #pragma once
 #include "cli/troupe/topology/topology.h"
@@ -43,5 +44,8 @@ err_t data_record_prepare(const topology_t *t, why_t *why) MUST_USE;
 void data_record_write(const topology_t *t);
 // Returns true if the record names this node, and a store of that cluster.
 bool data_record_has(const topology_vars_t *vars, const char *node, uint64_t cluster_id);
-// The next start may found a cluster, or serve any cluster as a worker.
+// Returns the generation of the keyring that this master had last; 0: there was no rotation.
+uint64_t data_record_keyring_generation(const topology_vars_t *vars);
+// The next start may found a cluster, or serve any cluster as a worker. The copy stays with stores
+// that are still there, and guards them and their keys until the data folder is deleted.
 err_t data_record_remove(const topology_vars_t *vars, why_t *why) MUST_USE;

@@ -98,11 +98,29 @@ static void add_outsider(status_page_t *page) {
                           "`troupe reset`, and join again.\n");
 }
 
+// A member that has lost its data is linked, but does not vote before a leader has added it.
+static bool add_empty_member(status_page_t *page) {
+    const member_links_t *links = &page->status->links;
+    for (size_t i = 0; i < links->others_len; i++) {
+        const char *name = links->others[i]->member;
+        if (!streq(or_empty(links->others[i]->role), "joining")) continue;
+        add_line(page, "store:", arena_printf(page->arena, "no leader: %s has no data", name));
+        text_addf(&page->next,
+                  "%s gets its data only from a majority without it. Start all other masters. If "
+                  "too few have their data, as with two masters: `sudo troupe down` on %s, then "
+                  "`sudo troupe recover` here.\n",
+                  name, name);
+        return true;
+    }
+    return false;
+}
+
 static void add_members(status_page_t *page) {
     const Store__StatusReply *store = page->status->store;
     if (is_in_repair(store)) return add_line(page, "store:", "damaged");
     if (is_empty(store->leader) && is_empty(store->no_leader)) return add_outsider(page);
     if (!is_empty(store->no_leader)) {
+        if (!page->status->serving_master && add_empty_member(page)) return;
         add_line(page, "store:", store->no_leader);
         if (is_damaged(page->status, NULL)) return;
         if (page->status->serving_master) {

@@ -99,8 +99,9 @@ static void look_at_backups(const topology_vars_t *vars, arena_t *arena, cluster
     backup_entry_t last = backup_last(arena, vars);
     int64_t age_ms = clock_wall_ms() - last.made_wall_ms;
     if (last.path)
-        status->backup = arena_printf(arena, "%s old, %s",
-                                      human_duration(arena, age_ms > 0 ? age_ms : 0), last.path);
+        status->backup =
+            arena_printf(arena, "%s old, %s%s", human_duration(arena, age_ms > 0 ? age_ms : 0),
+                         last.path, access(last.path, F_OK) ? " (the file is missing)" : "");
     else if (!access(arena_printf(arena, "%s/pki", vars->data), F_OK))
         status->backup = "none yet";
     status->backup_failure = run_file(vars, arena, BACKUP_FAILURE_FILE);

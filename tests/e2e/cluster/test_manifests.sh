@@ -72,7 +72,8 @@ for text in '' '# rendered by a slow program'; do
     check_text "a file with \"$text\" is broken" 'db.yaml has no object' "$(prune)"
     check "and its objects stay" has plain 1
 done
-rm -r "$one/db.yaml" "$one/shop"
+rm -r "$one/db.yaml" "$one/shop"/*
+check "a subfolder without files may be a missing disk" until_true 60 status_says '^shop/ is empty, so its objects stay'
 echo '# a note' > "$one/note.yaml"
 said=$(prune)
 check "a custom object is pruned" lacks shelf top -n shop

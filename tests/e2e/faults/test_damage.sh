@@ -43,12 +43,21 @@ down m1; cp -a "$WORK/m1/data/store" "$WORK/sound"
 for form in "${FORMS[@]}"; do
     rm -r "$WORK/m1/data/store"; cp -a "$WORK/sound" "$WORK/m1/data/store"
     damage m1 "$form" || not_ok "$form is made"
-    said=$(t m1 up -d)
-    check_text "$form: the start names the damage and the backup" 'the store is damaged: .*troupe restore /.*\.backup`' "$said"
-    check_text "$form: so does status" 'the store is damaged: .*troupe restore /' "$(t m1 status)"
+    said=$(t m1 up -d) advice='the store is damaged: .*troupe restore /.*\.backup`'
+    [[ $form = log-* ]] || advice='the database is damaged, but the log has all changes.*mv /.*/store/db\* FOLDER'
+    check_text "$form: the start names the damage and the next step" "$advice" "$said"
+    check_text "$form: so does status" "$advice" "$(t m1 status)"
+    down m1
+    [[ $form = log-* ]] && continue
+    mv "$WORK"/m1/data/store/db* "$(mktemp -d -p "$WORK")"; t m1 up -d > /dev/null
+    check "$form: that step loses nothing" ctl get configmap first
     down m1
 done
-check "that command works" t m1 restore "$(sed -n 's/.*troupe restore \(.*\)`.*/\1/p' <<< "$said")" --yes
+backup=$(sed -n 's/.*troupe restore \(.*\)`.*/\1/p' <<< "$said")
+on m1 mount --bind "$WORK/m1/data/store" "$WORK/m1/data/store"
+check_text "a store on a mount point is not replaced" 'store is a mount point' "$(t m1 restore "$backup" --yes)"
+on m1 umount "$WORK/m1/data/store"
+check "the backup is restored" t m1 restore "$backup" --yes
 fill second; down m1; t m1 up -d > /dev/null
 damage m1 log-record
 check "damage is found while it runs" until_true 60 says 'The store of m1 is damaged: .*troupe backup' m1 status
@@ -64,6 +73,7 @@ is_repaired() { compgen -G "$WORK/$1/data/store.before-*/damaged" && [ ! -e "$WO
 await 60 is_whole || exit 1
 fill third; down m3; damage m3 table-block; t m3 up -d > /dev/null
 check "a flipped byte on a follower is found and repaired" until_true 90 is_repaired m3
+check "status on another master names the folder that was set aside" says 'On m3: .*Check its disk.*delete the folder /.*/m3/data/store.before-' m1 status
 check "it can lead" t m1 member transfer m3
 check "with all data" until_true 30 ctl get configmap first second third
 

@@ -53,6 +53,17 @@ check "the keys come back from the backup" t m1 restore "$backup" --keys
 check "all of them" diff -r "$DATA/pki" "$WORK/pki"
 check "and it starts" t m1 up -d
 
+t m1 rotate secrets > /dev/null
+await 30 grep -q '^keyring ' "$DATA/in-use"
+down m1; rm -r "$WORK/pki"; mv "$DATA/pki" "$WORK/pki"
+check_text "keys from before a rotation come back only after a question" 'Keys were rotated after this backup' "$(t m1 restore "$backup" --keys < /dev/null)"
+cp -a "$WORK/pki" "$DATA"; rm "$DATA/pki/keyring"
+check_text "and not beside newer ones" 'has newer keys than this backup' "$(t m1 restore "$backup" --keys --yes)"
+check_text "a lost keyring is named" 'keyring is missing.*encryptionKeys: /.*/secrets.keys' "$(t m1 up -d)"
+echo "{kind: ApiServer, encryptionKeys: $DATA/pki/secrets.keys}" > "$WORK/m1/config/apiserver.yaml"
+check "with that setting the master serves" t m1 up -d
+down m1; rm "$WORK/m1/config/apiserver.yaml"; cp -a "$WORK/pki" "$DATA"; t m1 up -d > /dev/null
+
 # ---- the only master loses its store
 mv "$DATA/store" "$WORK/store.lost"
 on m1 kill -9 "$(pid_of m1)"
@@ -84,6 +95,7 @@ cp "$backup" "$WORK/kept.backup"; backup=$WORK/kept.backup
 for h in m1 w1; do
     down "$h"; on "$h" mount -t tmpfs -o mode=700 empty "$WORK/$h/data"
     check_text "$h does not start on an empty data folder" 'is missing or empty. Is its disk mounted' "$(t "$h" up -d)"
+    check_text "nor does it join" 'Is its disk mounted' "$(cluster "$h" join "$IP" --token abcdef.0123456789abcdef --ca-hash "sha256:$(printf %064d 0)" 2>&1)"
     on "$h" umount "$WORK/$h/data"
 done
 rm -r "$DATA"/{store*,pki,last-start.yaml,in-use}
@@ -110,6 +122,14 @@ await 30 test -e "$DATA/store/rejoin" && t m1 up -d > /dev/null
 wait "$rebuild"
 check_text "that advice brings it back" 'm1 has everything and votes' "$(cat "$WORK/rebuild.out")"
 check "with the cluster's objects" until_true 60 ctl get pod db
+
+# ---- too few masters have their data
+down m1; down m3; rm -r "$WORK/m3/data/store"
+t m3 store rebuild --yes > /dev/null & rebuild=$!; JOBS+=("$rebuild")
+await 30 test -e "$WORK/m3/data/store/rejoin" && t m3 up -d --wait 1 > /dev/null
+status_says() { t m2 status | grep -E "$1"; }
+check "status names the empty one, and the ways out" until_true 60 status_says 'm3 gets its data only from a majority.*troupe recover'
+t m1 up -d > /dev/null; wait "$rebuild"
 
 # ---- a reset allows a new cluster
 down m3; rm -r "$WORK/m3/data/store"

@@ -31,7 +31,9 @@ rebuild() { # HOST: the command waits for the member
 }
 obey() { # HOST TEXT: types what the text advises on that host
     local h=$1 text=$2 removal='sudo rm (/[^`]*)`' rotation='sudo troupe (rotate [a-z-]+( --finish)?)'
-    if [[ $text =~ $removal ]]; then rm "${BASH_REMATCH[1]}"; start "$h"
+    local aside='delete the folder (/[^ ]*) there'
+    if [[ $text =~ $aside ]]; then rm -r "${BASH_REMATCH[1]}"
+    elif [[ $text =~ $removal ]]; then rm "${BASH_REMATCH[1]}"; start "$h"
     elif [[ $text = *'restore FILE --keys'* ]]; then cp -r "$WORK/$(other_than "$h")/data/pki" "$WORK/$h/data/"; start "$h"
     elif [[ $text =~ (serves\ no\ more|missing\ or\ empty|store\ of\ $h\ is\ damaged).*troupe\ store\ rebuild ]]; then down "$h"; rebuild "$h"
     elif [[ $text =~ $rotation ]]; then

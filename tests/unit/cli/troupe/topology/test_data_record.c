@@ -88,11 +88,24 @@ Test(data_record, the_first_start_on_the_data_of_an_earlier_release_records_them
 {
     record_bench_t b;
     bench_open(&b, "");
-    cr_assert_eq(data_record_remove(&b.topology.vars, NULL), ERR_OK);
+    move(&b, "config/" DATA_RECORD_FOLDER, "records");
+    move(&b, "data/in-use", "copy");
     cr_expect_not(data_record_has(&b.topology.vars, "m1", 7));
     cr_expect_eq(start(&b), ERR_OK);
     cr_expect(data_record_has(&b.topology.vars, "m1", 7));
     cr_expect_not(data_record_has(&b.topology.vars, "m2", 7));
+    bench_close(&b);
+}
+
+Test(data_record, a_store_that_outlasts_a_reset_stays_protected)
+{
+    record_bench_t b;
+    bench_open(&b, "");
+    cr_assert_eq(data_record_remove(&b.topology.vars, NULL), ERR_OK);
+    move(&b, "data/store", "away");
+    cr_expect_eq(start(&b), ERR_NOT_FOUND);
+    cr_assert_eq(data_record_remove(&b.topology.vars, NULL), ERR_OK);
+    cr_expect_eq(start(&b), ERR_OK);
     bench_close(&b);
 }
 
