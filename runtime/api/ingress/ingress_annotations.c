@@ -58,7 +58,7 @@ static void add_key(text_t *list, const char *key) {
 ingress_annotations_t ingress_annotations_read(arena_t *arena, const Networking__Ingress *ingress) {
     const Meta__ObjectMeta *meta = object_meta_read(&ingress->base);
     text_t protecting = {.arena = arena}, ignored = {.arena = arena};
-    bool redirects = false, covers_hosts = false;
+    bool redirects = false, covers_hosts = false, has_patterns = false;
     for (size_t i = 0; i < meta->n_annotations; i++) {
         const char *key = or_empty(meta->annotations[i]->key), *slash = strchr(key, '/');
         if (!slash || !(streq(key, "troupe.io/ssl-redirect") ||
@@ -72,10 +72,13 @@ ingress_annotations_t ingress_annotations_read(arena_t *arena, const Networking_
         // Client certificates are checked for a host. Traefik's patterns may match inside a path.
         covers_hosts |= has_prefix(slash + 1, "auth-tls-") ||
                         (streq(slash + 1, "router.pathmatcher") && streq(value, "PathRegexp"));
+        has_patterns |= streq(slash + 1, "rewrite-target") ||
+                        (streq(slash + 1, "use-regex") && strcasecmp(value, "false") != 0);
         add_key(protects ? &protecting : &ignored, key);
     }
     return (ingress_annotations_t){.redirects = redirects,
                                    .protecting = text_str(&protecting),
                                    .ignored = text_str(&ignored),
-                                   .protects_hosts = covers_hosts && protecting.len};
+                                   .protects_hosts = covers_hosts && protecting.len,
+                                   .has_patterns = has_patterns};
 }

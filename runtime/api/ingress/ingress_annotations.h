@@ -10,6 +10,7 @@ typedef struct {
     const char *protecting; // they may restrict access, so the Ingress must not be served
     const char *ignored;    // the others
     bool protects_hosts;    // a protection may cover all paths of the Ingress's hosts
+    bool has_patterns;      // ingress-nginx reads all paths of these hosts as patterns
 } ingress_annotations_t;
 
 ingress_annotations_t ingress_annotations_read(arena_t *arena, const Networking__Ingress *ingress);

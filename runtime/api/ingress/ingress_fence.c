@@ -79,9 +79,13 @@ void ingress_fence_mark_routes(arena_t *arena, ingress_plan_t *plan) {
         while (depth && !is_behind(&entry, &stack[depth - 1])) depth--;
         size_t longest = depth ? stack[depth - 1].pattern_len : 0;
         if (entry.pattern_len < longest) entry.pattern_len = longest;
-        if (entry.route)
-            entry.route->is_fenced = longest && strlen(entry.route->path) <= longest;
-        else
+        if (!entry.route) {
             stack[depth++] = entry;
+            continue;
+        }
+        // The prefix /a takes the place of the protected /a/, which other controllers prefer.
+        bool is_twin = depth && entry.route->match == INGRESS_PREFIX && *entry.route->path &&
+                       strlen(entry.key) == strlen(stack[depth - 1].key);
+        entry.route->is_fenced = is_twin || (longest && strlen(entry.route->path) <= longest);
     }
 }

@@ -23,6 +23,7 @@ typedef struct {
     // The Ingress that is being read:
     const Networking__Ingress *ingress;
     ingress_annotations_t annotations;
+    map_t hosts_with_patterns;
     size_t first_warning, claims_len;
 } ingress_planner_t;
 
@@ -177,7 +178,8 @@ static void add_path(ingress_planner_t *p, const char *host,
     const char *text = or_empty(path->path), *type = or_empty(path->pathtype);
     bool is_pattern = ingress_fence_is_pattern(text);
     bool is_left_out = strlen(text) > INGRESS_PATH_MAX_BYTES || p->claims_len >= INGRESS_CLAIMS_MAX;
-    if (*p->annotations.protecting && (is_pattern || is_left_out || !streq(type, "Exact")))
+    bool is_exact = streq(type, "Exact") && !is_pattern && !map_get(&p->hosts_with_patterns, host);
+    if (*p->annotations.protecting && (is_left_out || !is_exact))
         add_fence(p, host, ingress_fence_start(p->arena, text), is_pattern ? strlen(text) : 0);
     if (strlen(text) > INGRESS_PATH_MAX_BYTES) {
         warn(p, "InvalidRule", "a path is longer than %d bytes", INGRESS_PATH_MAX_BYTES);
@@ -285,6 +287,12 @@ static void refuse_fenced_routes(ingress_planner_t *p) {
     }
 }
 
+static void note_patterns(ingress_planner_t *p, const Networking__Ingress *ingress) {
+    if (!ingress_annotations_read(p->arena, ingress).has_patterns) return;
+    for (size_t i = 0; i < ingress->spec->n_rules; i++)
+        map_put(&p->hosts_with_patterns, or_empty(ingress->spec->rules[i]->host), p);
+}
+
 static int age_order(const void *left, const void *right) {
     const Meta__ObjectMeta *a = meta_of(*(const Networking__Ingress *const *)left);
     const Meta__ObjectMeta *b = meta_of(*(const Networking__Ingress *const *)right);
@@ -300,9 +308,11 @@ ingress_plan_t ingress_plan(arena_t *arena, const ingress_view_t *view) {
         if (view->ingresses[i]->spec && ingress_class_serves(view->classes, view->ingresses[i]))
             vec_push(&p.plan.served, view->ingresses[i]);
     if (p.plan.served.len) qsort(p.plan.served.at, p.plan.served.len, sizeof(void *), age_order);
+    for (size_t i = 0; i < p.plan.served.len; i++) note_patterns(&p, p.plan.served.at[i]);
     for (size_t i = 0; i < p.plan.served.len; i++) add_ingress(&p, p.plan.served.at[i]);
     add_last_default(&p);
     refuse_fenced_routes(&p);
+    map_done(&p.hosts_with_patterns);
     map_done(&p.claims);
     map_done(&p.backends);
     return p.plan;

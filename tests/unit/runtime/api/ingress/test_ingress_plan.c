@@ -250,6 +250,25 @@ Test(ingress_plan, a_protected_pattern_wins_over_shorter_paths_of_its_namespace)
            "other InvalidBackend\nadmin UnsupportedProtection\npublic Conflict\n");
 }
 
+Test(ingress_plan, a_public_prefix_does_not_take_the_place_of_a_protected_folder)
+{
+    expect(INGRESS("public", 1, "",
+                   "rules: [" RULE("h", PREFIX("/app") PATH("Exact", "/app", WEB)) "]")
+               INGRESS("admin", 2, PASSWORD, "rules: [" RULE("h", PREFIX("/app/")) "]"),
+           "prefix h/app refused\nexact h/app d_web_80\nfence h/app/\n"
+           "admin UnsupportedProtection\nadmin Conflict\npublic Conflict\n");
+}
+
+Test(ingress_plan, an_exact_path_is_a_prefix_on_a_host_with_patterns)
+{
+    expect(INGRESS("admin", 1, PASSWORD,
+                   "rules: [" RULE("h", PATH("Exact", "/a", WEB))
+                       RULE("i", PATH("Exact", "/a", WEB)) "]")
+               INGRESS("public", 2, "nginx.ingress.kubernetes.io/use-regex: 'true'", ROOT_OF("h")),
+           "exact h/a refused\nexact i/a refused\nprefix h d_web_80\nfence h/a\n"
+           "admin UnsupportedProtection\npublic IgnoredAnnotation\n");
+}
+
 Test(ingress_plan, client_certificates_protect_the_whole_host)
 {
     expect(INGRESS("public", 1, "", "rules: [" RULE("h", PREFIX("/public")) "]")
