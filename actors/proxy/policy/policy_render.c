@@ -480,50 +480,87 @@ static share_item_t measure_namespace(const policy_pods_t *pods, const char *nam
     return item;
 }
 
-// Returns the namespaces above their shares, in the arena, and adds its work to `steps`.
-static policy_closed_t *find_closed(arena_t *arena, const policy_world_t *world, size_t *ret_len,
-                                    uint64_t *steps) {
+typedef struct {
+    share_item_t *items;
+    const network_policy_t **largest; // of each item
+    size_t len;
+} policy_measures_t;
+
+// The result is in the arena. Adds its work to `steps`.
+static policy_measures_t measure_all(arena_t *arena, const policy_world_t *world, uint64_t *steps) {
     policy_pods_t pods;
     policy_pods_init(&pods, world, arena, arena);
-    share_item_t *items = ARENA_ARRAY(arena, share_item_t, pods.local.len + 1);
-    policy_closed_t *closed = ARENA_ARRAY(arena, policy_closed_t, pods.local.len + 1);
+    policy_measures_t m = {.items = ARENA_ARRAY(arena, share_item_t, pods.local.len + 1),
+                           .largest =
+                               ARENA_ARRAY(arena, const network_policy_t *, pods.local.len + 1)};
     map_t seen = {0};
-    size_t len = 0;
     for (size_t i = 0; i < pods.local.len; i++) {
         const char *name = pods.local.at[i]->namespace_name;
         if (streq(name, "kube-system") || map_put(&seen, name, &seen)) continue;
-        items[len] = measure_namespace(&pods, name, &closed[len].policy);
-        *steps += items[len++].costs[COST_STEPS];
+        m.items[m.len] = measure_namespace(&pods, name, &m.largest[m.len]);
+        *steps += m.items[m.len++].costs[COST_STEPS];
     }
-    shares_divide(items, len, limits, COSTS);
-    *ret_len = 0;
-    for (size_t i = 0; i < len; i++)
-        if (items[i].exceeded)
-            closed[(*ret_len)++] =
-                (policy_closed_t){.policy = closed[i].policy, .limit = items[i].exceeded};
     map_done(&seen);
     policy_pods_done(&pods);
+    return m;
+}
+
+// Returns the namespaces above their shares, in the arena. The measures count a common list once
+// for each namespace, so only the limits that a trial has exceeded are divided.
+static policy_closed_t *find_closed(arena_t *arena, const policy_measures_t *m,
+                                    const bool is_divided[COSTS], size_t *ret_len) {
+    share_item_t *items = arena_dup(arena, m->items, (m->len + 1) * sizeof *items);
+    policy_closed_t *closed = ARENA_ARRAY(arena, policy_closed_t, m->len + 1);
+    for (size_t i = 0; i < m->len; i++)
+        for (size_t k = 0; k < COSTS; k++)
+            if (!is_divided[k] && items[i].costs[k] <= limits[k].max) items[i].costs[k] = 0;
+    shares_divide(items, m->len, limits, COSTS);
+    *ret_len = 0;
+    for (size_t i = 0; i < m->len; i++)
+        if (items[i].exceeded)
+            closed[(*ret_len)++] =
+                (policy_closed_t){.policy = m->largest[i], .limit = items[i].exceeded};
     return closed;
 }
 
-// Namespaces share sets and chains, so only a trial with all of them shows whether they fit.
+// Returns false if the trial has exceeded no further limit.
+static bool add_exceeded(const renderer_t *trial, bool is_divided[COSTS]) {
+    bool has_new = false;
+    for (size_t k = 0; k < COSTS; k++)
+        if (!is_divided[k] && trial->costs[k] > limits[k].max) is_divided[k] = has_new = true;
+    return has_new;
+}
+
+// Namespaces share sets and chains, so only a trial with all open ones shows whether they fit.
 void policy_render(const policy_world_t *world, const policy_table_t *previous,
                    policy_rendered_t *ret_rendered) {
-    renderer_t trial = {.world = world, .previous = previous, .is_trial = true};
-    render_table(&trial, ret_rendered);
-    if (!has_stopped(&trial)) return;
-    policy_table_done(&ret_rendered->table);
+    renderer_t r = {.world = world, .previous = previous, .is_trial = true};
+    render_table(&r, ret_rendered);
+    if (!has_stopped(&r)) return;
     CLEANUP(arena_done) arena_t arena = {0};
     uint64_t steps = ret_rendered->steps;
-    size_t len;
-    const policy_closed_t *closed = find_closed(&arena, world, &len, &steps);
-    map_t names = {0};
-    for (size_t i = 0; i < len; i++)
-        map_put(&names, or_empty(object_meta_read(&closed[i].policy->base)->namespace_), &names);
-    render_table(&(renderer_t){.world = world, .previous = previous, .closed = &names},
-                 ret_rendered);
-    map_done(&names);
+    const policy_measures_t measures = measure_all(&arena, world, &steps);
+    bool is_divided[COSTS] = {0};
+    const policy_closed_t *closed = NULL;
+    size_t len = 0;
+    do {
+        policy_table_done(&ret_rendered->table);
+        bool is_trial = add_exceeded(&r, is_divided);
+        // What kube-system needs is not divided, so the last table may exceed a limit.
+        for (size_t k = 0; !is_trial && k < COSTS; k++) is_divided[k] = true;
+        closed = find_closed(&arena, &measures, is_divided, &len);
+        map_t names = {0};
+        for (size_t i = 0; i < len; i++)
+            map_put(&names, or_empty(object_meta_read(&closed[i].policy->base)->namespace_),
+                    &names);
+        r = (renderer_t){
+            .world = world, .previous = previous, .closed = &names, .is_trial = is_trial};
+        render_table(&r, ret_rendered);
+        r.closed = NULL;
+        map_done(&names);
+        steps += ret_rendered->steps;
+    } while (has_stopped(&r));
     ret_rendered->closed = arena_dup(&ret_rendered->table.arena, closed, len * sizeof *closed);
     ret_rendered->closed_len = len;
-    ret_rendered->steps += steps;
+    ret_rendered->steps = steps;
 }

@@ -149,6 +149,18 @@ Test(policy_limits, too_many_rules)
     expect_closed("rules");
 }
 
+Test(policy_limits, a_common_list_costs_nothing_when_another_limit_is_exceeded)
+{
+    static const char *const teams[] = {"a", "b", "c"};
+    add_neighbours("large");
+    for (size_t i = 0; i < 2; i++) add_policy("large", ports, i, POLICY_RULES_MAX / 2);
+    for (size_t i = 0; i < LENGTH_OF(teams); i++) {
+        add_pod(teams[i], "web", "here");
+        add_policy(teams[i], holes, 0, POLICY_RANGES_MAX / 2);
+    }
+    expect_closed("rules");
+}
+
 Test(policy_limits, too_many_sets)
 {
     add_neighbours("large");
