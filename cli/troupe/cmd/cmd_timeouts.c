@@ -57,7 +57,10 @@ err_t cmd_timeouts(int argc, char **argv, why_t *why) {
     if (!err) err = admin_vars_complete(&arena, &flags.vars, why);
     if (!err) err = admin_connect(&flags.vars, 0, &client, why);
     if (!err) err = timeouts_get(client, &arena, &old_name, why);
-    if (!err && wanted) err = check_cluster(client, &arena, why);
+    // Any cluster may undo a setting that a manifest has made.
+    bool undoes = wanted && streq(wanted->name, "standard") && !is_empty(old_name) &&
+                  !streq(old_name, wanted->name);
+    if (!err && wanted && !undoes) err = check_cluster(client, &arena, why);
     if (!err && wanted) err = timeouts_set(client, &arena, wanted, why);
     client_destroy(&client);
     if (err) return err;
