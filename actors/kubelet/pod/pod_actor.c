@@ -277,6 +277,15 @@ static void check_deadline(actor_t *me, const Core__PodStatus *told, pod_plan_t 
     settle_again(me);
 }
 
+static bool has_begun(const Core__PodStatus *stored) {
+    if (!streq(or_empty(stored->phase), "Pending")) return streq(or_empty(stored->phase), "Running");
+    for (size_t i = 0; i < stored->n_initcontainerstatuses; i++) {
+        const Core__ContainerState *state = stored->initcontainerstatuses[i]->state;
+        if (state && (state->running || state->terminated)) return true;
+    }
+    return false;
+}
+
 // The runtime has lost a pod that has run, as when its damaged state was set aside. With the policy
 // Never, its containers must not run a second time.
 static void fail_if_lost(actor_t *me) {
@@ -284,9 +293,7 @@ static void fail_if_lost(actor_t *me) {
     const Core__PodStatus *stored = self->pod->status;
     if (!self->looked || self->final_ || self->leaving || self->gone || !stored) return;
     if (self->sandboxes.len || self->sandbox_busy || self->containers.len || self->looking) return;
-    if (!streq(or_empty(self->pod->spec->restartpolicy), "Never") ||
-        !streq(or_empty(stored->phase), "Running"))
-        return;
+    if (!streq(or_empty(self->pod->spec->restartpolicy), "Never") || !has_begun(stored)) return;
     pod_keep_stored_ends(self, actor_wall_ms(me));
     pod_fail(self, "ContainerStatusUnknown",
              "The container runtime no longer has the pod, and its restartPolicy is Never");

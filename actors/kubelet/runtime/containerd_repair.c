@@ -11,6 +11,7 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
+#define LAYERS     "containerd/io.containerd.snapshotter.v1.overlayfs"
 #define ASIDE      "damaged-"
 #define UNFINISHED ASIDE "part" // the next start continues a move that was interrupted
 
@@ -167,11 +168,29 @@ static void set_aside(containerd_repair_t *r, actor_t *me) {
              target);
 }
 
+// containerd takes an empty database of layers for a new one, and then cannot use any image. It
+// fills the file at once, so a mark records the damage.
+static bool has_lost_layers(const containerd_repair_t *r, actor_t *me) {
+    const char *mark = data_path(r, me, "containerd/layers-lost");
+    struct stat file;
+    if (!access(mark, F_OK)) return true;
+    if (stat(data_path(r, me, LAYERS "/metadata.db"), &file) ? errno != ENOENT : file.st_size > 0)
+        return false;
+    bool has_layers = false;
+    DIR *dir = opendir(data_path(r, me, LAYERS "/snapshots"));
+    for (const struct dirent *e; dir && !has_layers && (e = readdir(dir));)
+        has_layers = *e->d_name != '.';
+    if (dir) closedir(dir);
+    if (has_layers) (void)!fs_replace(mark, "", 0, 0644, NULL);
+    return has_layers;
+}
+
 void containerd_repair_before_start(containerd_repair_t *r, actor_t *me) {
+    r->is_damaged |= has_lost_layers(r, me);
     bool is_unfinished = access(data_path(r, me, "containerd/" UNFINISHED), F_OK) == 0;
     if (containerd_repair_is_due(r, me) || (is_unfinished && !containerd_has_containers(r->args)))
         set_aside(r, me);
-    r->is_damaged = false; // each run must show it anew
+    r->is_damaged = has_lost_layers(r, me); // each run must show other damage anew
     struct stat log;
     r->log_offset = stat(data_path(r, me, "containerd.log"), &log) ? 0 : log.st_size;
 }

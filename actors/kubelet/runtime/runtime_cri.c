@@ -544,7 +544,7 @@ static void begin_next(actor_t *me, call_class_t class) {
 
 static void on_layers_checked(actor_t *me, const char *error) {
     const runtime_t *self = actor_state(me);
-    if (error) on_refusal(me, error);
+    if (error || self->repair.is_damaged) on_refusal(me, or_empty(error));
     if (self->name) ask_status(me);
     begin_next(me, CALL_PULL);
     begin_next(me, CALL_HEAVY);

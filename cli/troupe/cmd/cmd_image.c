@@ -3,6 +3,7 @@
 #include "actors/kubelet/runtime/layer_sync.h"
 #include "actors/kubelet/runtime/registry.h"
 #include "cli/client/client.h"
+#include "cli/troupe/admin/image_archives.h"
 #include "cli/troupe/admin/image_import.h"
 #include "cli/troupe/admin/runtime_client.h"
 #include "cli/troupe/admin/store_ops.h"
@@ -20,7 +21,7 @@ enum { ID_SHOWN = 13, WORDS_MAX = 256, UNPACK_TIMEOUT_MS = 60 * 60 * 1000 };
 typedef struct {
     topology_vars_t vars;
     const char *socket;
-    bool unused, help;
+    bool unused, force, help;
 } image_flags_t;
 
 static const option_t options[] = {
@@ -29,6 +30,8 @@ static const option_t options[] = {
      "containerd's [RUN/containerd.sock]"},
     {"unused", 0, OPTION_FLAG, offsetof(image_flags_t, unused), NULL,
      "remove: all images that no container uses"},
+    {"force", 0, OPTION_FLAG, offsetof(image_flags_t, force), NULL,
+     "repair: also if images must be pulled again"},
     {"help", 'h', OPTION_FLAG, offsetof(image_flags_t, help), NULL, "this text"},
     {NULL},
 };
@@ -195,7 +198,17 @@ static err_t repair(const image_flags_t *flags, arena_t *arena, why_t *why) {
     if (!is_empty(kubelet_args_of(flags, arena).socket))
         return why_set(why, ERR_UNSUPPORTED, "this node has a containerd of its own");
     const char *request = arena_printf(arena, "%s/" LAYER_SYNC_UNPACK_AGAIN, flags->vars.data);
-    err_t err = fs_replace(request, "", 0, 0644, why);
+    const char *socket =
+        flags->socket ? flags->socket : arena_printf(arena, "%s/containerd.sock", flags->vars.run);
+    text_t lacking = {.arena = arena};
+    err_t err = image_archives_check(arena, flags->vars.data, socket, &lacking, why);
+    if (!err && lacking.len) printf("These images must be pulled again:\n%s", lacking.at);
+    fflush(stdout);
+    if (!err && lacking.len && !flags->force)
+        err = why_set(why, ERR_CONFLICT,
+                      "the repair would lose these images, unless a registry or the images folder "
+                      "has them. Check that, then add --force");
+    if (!err) err = fs_replace(request, "", 0, 0644, why);
     if (!err) printf("Reboot this machine now. All its images are then unpacked again.\n");
     return err;
 }
@@ -215,7 +228,7 @@ err_t cmd_image(int argc, char **argv, why_t *why) {
             "list     shows the images of this node, and whether they are used\n"
             "remove   deletes images with all their names. Those of the images folder\n"
             "         are unpacked again when a pod needs them\n"
-            "repair   has all images unpacked again at the next boot, without a registry",
+            "repair   has all images unpacked again at the next boot",
             options);
     bool lists = len == 1 && streq(words[0], "list") && !flags.unused;
     bool removes = len && streq(words[0], "remove") && (len > 1) != flags.unused;

@@ -50,3 +50,9 @@ on m1 sh -c "for blob in \$(find $DATA/containerd/*content/blobs -type f -size +
 check "the archive of a layer is missing" test -s "$WORK/removed"
 reboot
 check "the image is pulled again" until_true 90 serves
+
+on m1 sh -c "dd if=/dev/zero of=\$(ls -S $DATA/containerd/*content/blobs/sha256/* | head -1) count=1 conv=notrunc status=none"
+check_text "the repair names an image whose archive is damaged, and waits" 'nginx:latest.*add --force' "$(image repair 2>&1 | tr '\n' ' ')"
+check "it can be forced" image repair --force
+on m1 sync -f "$DATA"; reboot
+check "and the image comes from the images folder" until_true 90 serves

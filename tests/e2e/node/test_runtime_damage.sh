@@ -27,7 +27,11 @@ ctl create -f - > /dev/null << Y
 ---
 {apiVersion: v1, kind: Pod, metadata: {name: once}, spec: {restartPolicy: Never, volumes: [{name: v, hostPath: {path: $WORK/out}}],
   containers: [{name: c, image: busybox, command: [sh, -c, 'echo ran >> /v/once; sleep 3600'], volumeMounts: [{name: v, mountPath: /v}]}]}}
+---
+{apiVersion: v1, kind: Pod, metadata: {name: early}, spec: {restartPolicy: Never, volumes: [{name: v, hostPath: {path: $WORK/out}}], containers: [{name: c, image: busybox}],
+  initContainers: [{name: i, image: busybox, command: [sh, -c, 'echo ran >> /v/early; sleep 3600'], volumeMounts: [{name: v, mountPath: /v}]}]}}
 Y
+await 60 ctl wait '--for=jsonpath={.status.initContainerStatuses[0].started}=true' pod/early
 await 60 work; await 60 ctl wait --for=condition=Ready pod/once
 
 # ---- containerd cannot start
@@ -51,12 +55,18 @@ rm "$WORK/wrong"
 check "the state is set aside, and the pods run again" until_true 90 work
 check "the damaged database is kept" test -s "$STATE"/damaged-*/io.containerd.metadata.v1.bolt/meta.db
 check_text "a pod with the policy Never has failed, and has run once" '^Failed ran$' "$(ctl get pod once -o 'jsonpath={.status.phase}') $(xargs < "$WORK/out/once")"
+check_text "so has one that was in its init container" '^Failed ran$' "$(ctl get pod early -o 'jsonpath={.status.phase}') $(xargs < "$WORK/out/early")"
 
 power_cut w1; zero "$META" 0; boot
 check "a second damage within an hour needs a person" until_true 60 says '^False .*second time in an hour'
 mv "$STATE"/damaged-* "$STATE/damaged-1000"
 check "a database that containerd refuses is set aside, too" until_true 90 work
 check "old state is deleted after a day" until_true 60 test ! -e "$STATE/damaged-1000"
+
+power_cut w1; : > "$LAYERS"; boot
+check "an empty database of layers is damage, too" until_true 60 says '^False .*second time in an hour'
+rm -r "$STATE"/damaged-*
+check "and is set aside" until_true 90 work
 
 # ---- the database of the layers, on a disk of its own
 power_cut w1; rm -r "$STATE"/damaged-*; zero "$LAYERS" 0; mv "$STATE" "$WORK/state"; mkdir "$STATE"
