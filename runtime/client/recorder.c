@@ -261,7 +261,9 @@ static void record(recorder_t *r, actor_t *me, event_t *e) {
         count_up(r, me, e, key, told);
         return;
     }
-    *told = (told_t){(uint64_t)wall_ms * 1000000 + r->sequence++ % 1000000, now_ms, 1, false};
+    // Several nodes may report on one object in the same millisecond.
+    uint64_t number = hash_more(source, r->host) % 1000000 + r->sequence++;
+    *told = (told_t){(uint64_t)wall_ms * 1000000 + number % 1000000, now_ms, 1, false};
     wait_to_be_written(r, me, make(r, me, e, told, wall_ms));
 }
 

@@ -33,7 +33,8 @@ static void on_timer(actor_t *me, uint64_t tag) {
     cr_assert(recorder_timer(&((teller_t *)actor_state(me))->recorder, me, tag));
 }
 static err_t start(actor_t *me, const void *args, why_t *why) {
-    recorder_init(&((teller_t *)actor_state(me))->recorder, "teller", "host-1", 9);
+    recorder_init(&((teller_t *)actor_state(me))->recorder, "teller",
+                  streq(actor_name(me), "teller") ? "host-1" : "host-2", 9);
     return ERR_OK;
 }
 static void stop(actor_t *me) { recorder_done(&((teller_t *)actor_state(me))->recorder); }
@@ -97,6 +98,20 @@ Test(recorder, an_event_says_who_what_and_when)
     cr_assert_str_eq(rig_field(rig, "source.component"), "teller");
     cr_assert_str_eq(rig_field(rig, "source.host"), "host-1");
     cr_assert_str_eq(rig_field(rig, "count"), "1");
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
+Test(recorder, two_hosts_that_report_in_one_millisecond_get_two_events)
+{
+    api_rig_t *rig = new_world();
+    cr_assert_eq(sim_spawn(rig->sim, "n", "n", &teller, "other", NULL, NULL), ERR_OK);
+    Actor__KillActor what = ACTOR__KILL_ACTOR__INIT;
+    what.address = "a";
+    what.reason = "hello";
+    sim_tell(rig->sim, "test/t", "test/other", &what.base);
+    tell(rig, "a", "hello");
+    cr_assert_eq(events(rig), 2);
     rig_destroy(&rig);
     ASSERT_NO_LEAKS();
 }
