@@ -50,6 +50,26 @@ static err_t read_text(arena_t *arena, const char *dir, const char *name, const 
     return err;
 }
 
+// The first rotation writes secrets.keys anew. After the loss of a keyring, that file has the only
+// copies of its keys.
+static err_t add_secrets_keys(arena_t *arena, const char *dir, Keys__Keyring *ring, why_t *why) {
+    const char *text = NULL;
+    err_t err = read_text(arena, dir, KEYRING_SECRETS_FILE, &text, why);
+    if (err) return err == ERR_NOT_FOUND ? ERR_OK : err;
+    char *rest = arena_strdup(arena, text);
+    for (char *line; (line = strsep(&rest, "\n"));) {
+        char *words = NULL;
+        Keys__Key key = KEYS__KEY__INIT;
+        key.purpose = KEYS__PURPOSE__SECRETS;
+        key.stage = KEYS__STAGE__RETIRED;
+        key.id = strtok_r(line, " \t\r", &words);
+        key.secret = key.id ? strtok_r(NULL, " \t\r", &words) : NULL;
+        if (key.secret && *key.id != '#' && !streq(key.secret, "lost"))
+            keyring_add(arena, ring, &key);
+    }
+    return ERR_OK;
+}
+
 err_t keyring_from_files(arena_t *arena, const char *dir, Keys__Keyring **ret_ring, why_t *why) {
     Keys__Key ca = KEYS__KEY__INIT, accounts = KEYS__KEY__INIT;
     err_t err = read_text(arena, dir, "ca.key", &ca.secret, why);
@@ -68,7 +88,7 @@ err_t keyring_from_files(arena_t *arena, const char *dir, Keys__Keyring **ret_ri
     *ret_ring = MSG_NEW(arena, Keys__Keyring, keys__keyring__descriptor);
     keyring_add(arena, *ret_ring, &ca);
     keyring_add(arena, *ret_ring, &accounts);
-    return ERR_OK;
+    return add_secrets_keys(arena, dir, *ret_ring, why);
 }
 
 // ---- writing ------------------------------------------------------------------------------------
@@ -110,7 +130,7 @@ err_t keyring_write(const char *dir, const Keys__Keyring *ring, why_t *why) {
                  {"sa.key", bytes_of_str(accounts->secret)},
                  {"front-proxy/ca.crt", bytes_of_str(front->front_cert)},
                  {"front-proxy/ca.key", bytes_of_str(front->front_secret)},
-                 {"secrets.keys", bytes_of_str(print_secrets_keys(&arena, ring))}};
+                 {KEYRING_SECRETS_FILE, bytes_of_str(print_secrets_keys(&arena, ring))}};
     // The front CA is read from its two files, under this lock (pki_open_or_create).
     const char *front_dir = arena_printf(&arena, "%s/front-proxy", dir);
     err_t err = fs_make_dirs(front_dir, 0755, why);

@@ -11,7 +11,8 @@
 #include "runtime/base/bytes.h"
 #include "runtime/crypto/keyring.h"
 
-#define KEYRING_FILE "keyring"
+#define KEYRING_FILE         "keyring"
+#define KEYRING_SECRETS_FILE "secrets.keys"
 
 // ERR_CORRUPT: the bytes are no keyring with an active CA and an active key for tokens.
 err_t keyring_parse(arena_t *arena, bytes_t packed, Keys__Keyring **ret_ring, why_t *why) MUST_USE;

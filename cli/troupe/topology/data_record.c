@@ -149,10 +149,14 @@ static const char *pki_dir_of(arena_t *arena, const topology_t *t) {
     return plain_path(arena, vars_absolute(arena, gateway->pki_dir));
 }
 
-// Returns the paths of the keys that a start would make anew; the list ends with NULL.
+// Returns the paths of the keys that no start may lack; the list ends with NULL.
 static const char **key_files(arena_t *arena, const topology_t *t) {
-    static const char *const names[] = {"ca.crt", "ca.key", "sa.key", "front-proxy/ca.crt",
-                                        "front-proxy/ca.key"};
+    static const char *const names[] = {"ca.crt",
+                                        "ca.key",
+                                        "sa.key",
+                                        "front-proxy/ca.crt",
+                                        "front-proxy/ca.key",
+                                        KEYRING_SECRETS_FILE};
     const char *dir = pki_dir_of(arena, t);
     const char **paths = ARENA_ARRAY(arena, const char *, LENGTH_OF(names) + 1);
     for (size_t i = 0; dir && i < LENGTH_OF(names); i++)
@@ -216,12 +220,21 @@ static err_t check_lost_keyring(const record_file_t *r, const topology_t *t, why
                    dir, dir, r->vars->config);
 }
 
+// A restored store may be older than the keys of Secrets.
+static bool is_needed(const record_file_t *r, const topology_t *t, const char *key) {
+    if (!strstr(r->text, arena_printf(r->arena, "\nkey %s\n", key))) return false;
+    const record_stores_t stores = stores_of(r->arena, t);
+    if (!stores.len || !has_suffix(key, "/" KEYRING_SECRETS_FILE)) return true;
+    const char *dir = stores.at[0].dir;
+    return strstr(r->text, store_line(r->arena, offline_cluster_id(dir), dir));
+}
+
 static err_t check_keys(const record_file_t *r, const topology_t *t, why_t *why) {
     const char *dir = pki_dir_of(r->arena, t);
     // The files are copies of a keyring, if there is one.
     if (!dir || has_content(arena_printf(r->arena, "%s/" KEYRING_FILE, dir))) return ERR_OK;
     for (const char **paths = key_files(r->arena, t); *paths; paths++)
-        if (strstr(r->text, arena_printf(r->arena, "\nkey %s\n", *paths)) && !has_content(*paths))
+        if (!has_content(*paths) && is_needed(r, t, *paths))
             return why_set(why, ERR_NOT_FOUND,
                            "%s is missing or empty. Copy it from another master, or take it from "
                            "a backup: `sudo troupe restore FILE --keys`. To make a new one, which "

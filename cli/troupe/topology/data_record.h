@@ -5,7 +5,7 @@
 //
 //     data PATH
 //     node NAME
-//     key PATH          one line for each file of the CA and of the key of tokens
+//     key PATH          one line for each file of the CA, and of the keys of tokens and Secrets
 //     keyring NUMBER    its generation, after a rotation
 //     store ID PATH     one line for each cluster id that this store folder has had
 #pragma once

@@ -62,7 +62,11 @@ check_text "and not beside newer ones" 'has newer keys than this backup' "$(t m1
 check_text "a lost keyring is named" 'keyring is missing.*encryptionKeys: /.*/secrets.keys' "$(t m1 up -d)"
 echo "{kind: ApiServer, encryptionKeys: $DATA/pki/secrets.keys}" > "$WORK/m1/config/apiserver.yaml"
 check "with that setting the master serves" t m1 up -d
-down m1; rm "$WORK/m1/config/apiserver.yaml"; cp -a "$WORK/pki" "$DATA"; t m1 up -d > /dev/null
+t m1 rotate secrets > /dev/null
+check "the next rotation keeps the old key" grep -qxFf "$WORK/pki/secrets.keys" "$DATA/pki/secrets.keys"
+down m1; rm "$WORK/m1/config/apiserver.yaml"; mv "$DATA"/pki/{keyring,secrets.keys} "$WORK/pki"
+check_text "without any key of Secrets it does not start" 'secrets.keys is missing.*restore FILE --keys' "$(t m1 up -d)"
+mv "$WORK"/pki/{keyring,secrets.keys} "$DATA/pki"; t m1 up -d > /dev/null
 
 # ---- the only master loses its store
 mv "$DATA/store" "$WORK/store.lost"
