@@ -259,6 +259,7 @@ const char *kubelet_claims_in_use(actor_t *me, const entry_t *e); // for its Pod
 informer_t *kubelet_volumes(actor_t *me); // NULL: no pod has used a claim yet
 Node__HostFinding *kubelet_unclaimed_finding(actor_t *me); // NULL: each folder has its claim
 Node__HostFinding *kubelet_damage_finding(actor_t *me);    // NULL: no sized volume has an error
+Node__HostFinding *kubelet_sweep_finding(actor_t *me);
 // Deletes data in the trash until `amount` of a disk signal is available. Returns false if the trash
 // cannot help, so that pods must be evicted.
 bool kubelet_trash_gives_room(actor_t *me, pressure_signal_t signal, int64_t amount);

@@ -284,8 +284,10 @@ static void on_swept(actor_t *me, const message_t *msg, const void *body) {
         keep_unclaimed(me, reply);
         keep_damage(me, reply);
     }
-    if (replace_text(&k->error, reply->error) && k->error)
-        log_warn(actor_address(me), "folders of volumes: %s", k->error);
+    if (replace_text(&k->error, reply->error)) {
+        if (k->error) log_warn(actor_address(me), "folders of volumes: %s", k->error);
+        kubelet_check_again(me);
+    }
     int64_t next_ms = k->error ? AFTER_ERROR_MS : k->unclaimed ? UNCLAIMED_MS : 0;
     if (!next_ms || (reply->next_ms && reply->next_ms < next_ms)) next_ms = reply->next_ms;
     if (next_ms) actor_timer(me, msg->tag, next_ms);
@@ -307,6 +309,11 @@ Node__HostFinding *kubelet_unclaimed_finding(actor_t *me) {
 Node__HostFinding *kubelet_damage_finding(actor_t *me) {
     const kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
     return finding_of(me, "VolumeDamaged", k->damage);
+}
+
+Node__HostFinding *kubelet_sweep_finding(actor_t *me) {
+    const kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
+    return finding_of(me, "VolumeStuck", k->error);
 }
 
 bool kubelet_trash_gives_room(actor_t *me, pressure_signal_t signal, int64_t amount) {

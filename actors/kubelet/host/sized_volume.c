@@ -1,6 +1,7 @@
 #include "actors/kubelet/host/sized_volume.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/volumes/mounts.h"
+#include "actors/kubelet/volumes/volume_folders.h"
 #include "actors/kubelet/volumes/volume_trash.h"
 #include "actors/kubelet/volumes/volume_use.h"
 #include "runtime/base/fs.h"
@@ -171,11 +172,17 @@ static err_t check_file_system(const sized_volume_t *v, why_t *why) {
     int code = program_run(argv, NULL, NULL, NULL);
     if (code == PROGRAM_NOT_FOUND)
         return why_set(why, ERR_UNSUPPORTED, "e2fsck is missing; install the package e2fsprogs");
-    if (code < 0 || code > (FSCK_CORRECTED | FSCK_CORRECTED_ROOT))
+    char *root = arena_strdup(&arena, v->folder), *name = strrchr(root, '/');
+    *name++ = 0;
+    const char *mark = arena_printf(&arena, VOLUME_UNSOUND, root, name);
+    if (code < 0 || code > (FSCK_CORRECTED | FSCK_CORRECTED_ROOT)) {
+        (void)!fs_write(mark, "", 0, NULL);
         return why_set(why, ERR_IO,
                        "the volume's file system could not be repaired automatically; on the node, "
                        "copy the file, and run: sudo flock %s e2fsck -fy %s",
                        v->folder, v->image);
+    }
+    (void)unlink(mark);
     if (code) log_warn("host", "e2fsck has repaired %s", v->image);
     return ERR_OK;
 }

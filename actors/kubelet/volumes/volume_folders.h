@@ -2,6 +2,7 @@
 //
 //     DATA/volumes/NAME                  the data; a pod sees only this
 //     DATA/volumes/.claims/NAME          the record (volume_record.h)
+//     DATA/volumes/.claims/.NAME.unsound e2fsck has failed on this sized volume
 //     DATA/volumes/.trash/NAME           the data of a deleted volume
 //     DATA/volumes/.trash/.claims/NAME
 //
@@ -15,6 +16,7 @@
 
 #define VOLUME_RECORDS ".claims"
 #define VOLUME_TRASH   ".trash"
+#define VOLUME_UNSOUND "%s/" VOLUME_RECORDS "/.%s.unsound" // of the root and a name
 
 typedef struct {
     const char *name; // NULL: it has been deleted since the listing

@@ -67,7 +67,7 @@ bool volume_record_names(const volume_record_t *record, const char *namespace_, 
     return is_known_as(record->namespace_, namespace_) && is_known_as(record->claim, claim);
 }
 
-// A restore skips more revisions than a cluster writes. A second one may also set them back.
+// A cluster that has written so much by itself also counts. Its data go only to their own claim.
 static bool has_restore_since(const volume_record_t *record, int64_t revision) {
     return revision < record->revision || revision - record->revision > VOLUME_RESTORE_REVISIONS;
 }
@@ -101,8 +101,10 @@ bool volume_record_is_for(const volume_record_t *record, const Node__LocalVolume
         record->is_sized != (bool)volume->is_sized)
         return false;
     switch (record->state) {
-    case VOLUME_STATE_RESTORED: return true;
     // A namespace that was made again may belong to another tenant.
+    case VOLUME_STATE_RESTORED:
+        return is_empty(record->namespace_uid) ||
+               streq(record->namespace_uid, volume->namespace_uid);
     case VOLUME_STATE_AWAITED: return is_known_as(record->namespace_uid, volume->namespace_uid);
     // A restore has brought back the very claim that was deleted.
     case VOLUME_STATE_DELETED: return is_known_as(record->claim_uid, volume->claim_uid);

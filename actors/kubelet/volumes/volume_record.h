@@ -10,7 +10,8 @@
 #include "runtime/base/text.h"
 #include "troupe/node.pb-c.h"
 
-enum { VOLUME_RESTORE_REVISIONS = 500 * 1000 * 1000 }; // half of what a restore skips
+// A restore sets the revision to the time in microseconds, so a second one may skip only seconds.
+enum { VOLUME_RESTORE_REVISIONS = 2 * 1000 * 1000 };
 
 typedef enum {
     VOLUME_STATE_UNKNOWN, // the record is missing or unreadable

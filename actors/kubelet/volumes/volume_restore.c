@@ -29,10 +29,17 @@ static err_t check_unused(volume_folders_t *all, const volume_folder_t *folder, 
 
 // `present`: the claim's folder, or NULL.
 static err_t check(volume_folders_t *all, const volume_folder_t *folder,
-                   const volume_folder_t *present, why_t *why) {
+                   const volume_folder_t *present, volume_target_t target, why_t *why) {
     if (!folder->is_in_trash && folder->record.state == VOLUME_STATE_BOUND)
         return why_set(why, ERR_CONFLICT, "%s is the present volume of claim %s", folder->name,
                        volume_record_claim(&all->arena, &folder->record));
+    if (present && !is_empty(target.namespace_uid) &&
+        !streq(target.namespace_uid, or_empty(present->record.namespace_uid)))
+        return why_set(
+            why, ERR_CONFLICT,
+            "%s is of an earlier namespace %s, which may have had another owner. To give "
+            "the data to the present one, add %s/%s",
+            folder->name, target.namespace_, target.namespace_, target.claim);
     if (present && present->record.is_sized != is_sized(all, folder))
         return why_set(why, ERR_INVALID, "%s needs a claim of the class %s", folder->name,
                        present->record.is_sized ? "local-path" : "local-sized");
@@ -41,17 +48,19 @@ static err_t check(volume_folders_t *all, const volume_folder_t *folder,
 }
 
 // The new name is that of no PersistentVolume, so the deletion of the old one has no effect on it.
-static err_t make_waiting(volume_folders_t *all, volume_folder_t *folder, const char *namespace_,
-                          const char *claim, why_t *why) {
+static err_t make_waiting(volume_folders_t *all, volume_folder_t *folder, volume_target_t target,
+                          why_t *why) {
+    const char *namespace_ = target.namespace_, *claim = target.claim;
     const volume_folder_t to = {
         .name = volume_folders_free_name(
             all, arena_printf(&all->arena, "restored-%.100s-%.100s", namespace_, claim), false),
         .record = {.state = VOLUME_STATE_RESTORED,
                    .namespace_ = namespace_,
+                   .namespace_uid = target.namespace_uid,
                    .claim = claim,
                    .is_sized = is_sized(all, folder)}};
     volume_folder_t *earlier = folder_of(all, VOLUME_STATE_RESTORED, namespace_, claim);
-    if (earlier == folder) return ERR_OK;
+    if (earlier == folder) return volume_folder_write(all, folder, &to.record, why);
     if (earlier) {
         volume_record_t record = earlier->record;
         record.state = VOLUME_STATE_UNCLAIMED;
@@ -60,12 +69,12 @@ static err_t make_waiting(volume_folders_t *all, volume_folder_t *folder, const 
     return volume_folder_move(all, folder, &to, why);
 }
 
-err_t volume_restore(volume_folders_t *all, volume_folder_t *folder, const char *namespace_,
-                     const char *claim, volume_restored_t *ret, why_t *why) {
-    volume_folder_t *present = folder_of(all, VOLUME_STATE_BOUND, namespace_, claim);
+err_t volume_restore(volume_folders_t *all, volume_folder_t *folder, volume_target_t target,
+                     volume_restored_t *ret, why_t *why) {
+    volume_folder_t *present = folder_of(all, VOLUME_STATE_BOUND, target.namespace_, target.claim);
     *ret = (volume_restored_t){0};
-    err_t err = check(all, folder, present, why);
-    if (!err) err = make_waiting(all, folder, namespace_, claim, why);
+    err_t err = check(all, folder, present, target, why);
+    if (!err) err = make_waiting(all, folder, target, why);
     if (err || !present) return err;
     const volume_folder_t place = *present;
     present->record.claim_uid = NULL; // so these data do not return from the trash by themselves

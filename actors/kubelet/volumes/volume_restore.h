@@ -11,6 +11,12 @@ typedef struct {
     const char *replaced; // the name in the trash of the claim's former data; NULL: it had none
 } volume_restored_t;
 
-// Refuses data that a claim has or a process uses, and a claim of the other class.
-err_t volume_restore(volume_folders_t *all, volume_folder_t *folder, const char *namespace_,
-                     const char *claim, volume_restored_t *ret, why_t *why) MUST_USE;
+typedef struct {
+    const char *namespace_, *claim;
+    const char *namespace_uid; // NULL or "": any namespace with that name
+} volume_target_t;
+
+// Refuses data that a claim has or a process uses, a claim of the other class, and one of a
+// namespace with another UID.
+err_t volume_restore(volume_folders_t *all, volume_folder_t *folder, volume_target_t target,
+                     volume_restored_t *ret, why_t *why) MUST_USE;

@@ -10,6 +10,7 @@
 #include "runtime/io/tree_remove.h"
 #include <sys/stat.h>
 #include <sys/statvfs.h>
+#include <unistd.h>
 
 enum { DELETE_SLICE_MS = 1000, NEXT_SLICE_MS = 10, DAMAGE_PERIOD_MS = 30 * 1000 };
 
@@ -134,10 +135,29 @@ static void follow_volumes(volume_sweep_t *s) {
     }
 }
 
-// The kernel sends no notice of an error, so mounted volumes are polled.
+// Returns whether the volume is a sized one with a claim.
+static bool report_if_unsound(volume_sweep_t *s, const Node__LocalVolume *volume) {
+    if (!volume->is_sized) return false;
+    const char *mark = arena_printf(s->arena, VOLUME_UNSOUND, s->all.root, volume->folder);
+    if (volume->state == NODE__LOCAL_VOLUME__STATE__DELETED) (void)unlink(mark);
+    if (volume->state != NODE__LOCAL_VOLUME__STATE__BOUND) return false;
+    if (access(mark, F_OK)) return true;
+    why_t why;
+    why_set(&why, ERR_IO,
+            "the file system of claim %s/%s could not be repaired; `troupectl events -n %s` has "
+            "the command to type",
+            volume->namespace_, volume->claim, volume->namespace_);
+    note_failure(s, &why);
+    return true;
+}
+
+// The kernel sends no notice of an error, so sized volumes are polled.
 static void report_damage(volume_sweep_t *s) {
     volume_loops_t loops = volume_loops(s->arena, s->all.root);
-    if (loops.len && (!s->reply->next_ms || s->reply->next_ms > DAMAGE_PERIOD_MS))
+    bool polls = loops.len;
+    for (size_t i = 0; i < s->request->n_volumes; i++)
+        polls |= report_if_unsound(s, s->request->volumes[i]);
+    if (polls && (!s->reply->next_ms || s->reply->next_ms > DAMAGE_PERIOD_MS))
         s->reply->next_ms = DAMAGE_PERIOD_MS;
     for (size_t i = 0; i < loops.len; i++)
         for (size_t k = 0; loops.at[i].has_errors && k < s->request->n_volumes; k++) {

@@ -58,7 +58,8 @@ static void list(volume_folders_t *all) {
 
 // ---- restore ------------------------------------------------------------------------------------
 static bool is_name(const char *text) {
-    return !is_empty(text) && !text[strspn(text, "abcdefghijklmnopqrstuvwxyz0123456789-.")];
+    return !is_empty(text) && *text != '.' &&
+           !text[strspn(text, "abcdefghijklmnopqrstuvwxyz0123456789-.")];
 }
 
 // `target`: "NAMESPACE/CLAIM"; NULL: the claim that the data belonged to.
@@ -75,16 +76,24 @@ static err_t restore(volume_folders_t *all, const char *name, const char *target
     if (!is_name(namespace_) || !is_name(claim))
         return why_set(why, ERR_USAGE, "name the claim that gets the data: NAMESPACE/CLAIM");
     volume_restored_t done;
-    err_t err = volume_restore(all, folder, namespace_, claim, &done, why);
+    const volume_target_t to = {.namespace_ = namespace_,
+                                .claim = claim,
+                                .namespace_uid = target ? NULL : folder->record.namespace_uid};
+    err_t err = volume_restore(all, folder, to, &done, why);
     if (err) return err;
     if (done.is_in_place)
         printf("Claim %s/%s has the data now. Its former data are in " IN_TRASH "%s.\n", namespace_,
                claim, done.replaced);
     else
-        printf("The data wait for claim %s/%s. Create it and its pod, which then runs on this "
-               "node.\nIf the claim has a volume on another node, delete the claim first. Those "
+        printf("The data wait for claim %s/%s of the class %s. Create it and its pod, which then "
+               "runs on this node.\nIf the claim has a volume on another node, delete the claim "
+               "first. Those "
                "data go to that node's trash.\n",
-               namespace_, claim);
+               namespace_, claim, folder->record.is_sized ? "local-sized" : "local-path");
+    if (!done.is_in_place && !is_empty(to.namespace_uid))
+        printf("If the namespace was created again, it gets them only by `troupe volume restore %s "
+               "%s/%s`.\n",
+               folder->name, namespace_, claim);
     return ERR_OK;
 }
 

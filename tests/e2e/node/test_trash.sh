@@ -86,8 +86,29 @@ check_text "so has a claim that is made again" 'precious$' "$(content default le
 new_namespace tenant; claim tenant ledger; pod tenant ledger w1
 check_text "a new namespace with an old name gets no data" '^\[\]$' "$(content tenant ledger)"
 check "they stay" until_true 60 lists "^$secret +tenant/ledger +local-path +without a claim"
+check_text "nor by a restore that does not name it" 'is of an earlier namespace tenant' "$(verb w1 volume restore "$secret")"
+new_namespace brief; app brief db hidden; hidden=$(volume_of brief db); remove brief db
+verb w1 volume restore "trash/$hidden" > /dev/null; ctl delete namespace brief > /dev/null
+new_namespace brief; claim brief db; pod brief db w1
+check_text "nor data that waited in the earlier one" '^\[\]$' "$(content brief db)"
 claim default moved; pod default moved w2
 check "data do not wait for a claim that goes on elsewhere" until_true 60 lists "^$moved .*without a claim"
+
+claim default again; pod default again w1; in_pod default again 'echo twice > /v/word'; again=$(volume_of default again)
+check "the backup is restored once more" verb m1 restore "$WORK/backup" --yes
+await 90 lists "^$again .*waits for its claim"
+claim default again; pod default again w1
+check_text "and a claim gets its data back once more" 'twice$' "$(content default again)"
+new_namespace tenant; app tenant ledger new
+
+# ---- a file system that cannot be repaired
+app default broken word local-sized; broken=$VOLUMES/$(volume_of default broken)
+ctl delete pod broken > /dev/null
+unmount_all() { on w1 sh -c "for p in /proc/[0-9]*; do nsenter -m -t \${p#/proc/} umount $broken/mount; done 2> /dev/null; ! losetup -j $broken/disk.img | grep ."; }
+await 60 unmount_all
+on w1 dd if=/dev/zero of="$broken/disk.img" bs=4k count=1 conv=notrunc status=none; pod default broken w1
+check "status names it" until_true 90 status_has 'claim default/broken could not be repaired'
+remove default broken
 
 # ---- a disk for one volume, and the end of the period
 own=$(volume_of tenant ledger)

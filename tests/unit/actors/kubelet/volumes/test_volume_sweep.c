@@ -199,7 +199,8 @@ Test(volume_sweep, the_kubelet_ends_a_restore_that_was_killed)
     cr_assert_eq(volume_folders_init(&all, path_of(""), NULL), ERR_OK);
     volume_folders_find(&all, "b", false)->record.state =
         VOLUME_STATE_UNKNOWN; // only the first step
-    cr_assert_eq(volume_restore(&all, volume_folders_find(&all, "a", true), "shop", "db", &done,
+    cr_assert_eq(volume_restore(&all, volume_folders_find(&all, "a", true),
+                                (volume_target_t){.namespace_ = "shop", .claim = "db"}, &done,
                                 NULL),
                  ERR_OK);
     volume_folders_done(&all);
