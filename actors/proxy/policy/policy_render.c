@@ -541,11 +541,14 @@ void policy_render(const policy_world_t *world, const policy_table_t *previous,
     uint64_t steps = ret_rendered->steps;
     const policy_measures_t measures = measure_all(&arena, world, &steps);
     bool is_divided[COSTS] = {0};
-    const policy_closed_t *closed = NULL;
     size_t len = 0;
+    (void)find_closed(&arena, &measures, is_divided, &len);
+    bool divides = !len; // those that exceed a limit alone go first
+    const policy_closed_t *closed = NULL;
     do {
         policy_table_done(&ret_rendered->table);
-        bool is_trial = add_exceeded(&r, is_divided);
+        bool is_trial = !divides || add_exceeded(&r, is_divided);
+        divides = true;
         // What kube-system needs is not divided, so the last table may exceed a limit.
         for (size_t k = 0; !is_trial && k < COSTS; k++) is_divided[k] = true;
         closed = find_closed(&arena, &measures, is_divided, &len);

@@ -161,6 +161,17 @@ Test(policy_limits, a_common_list_costs_nothing_when_another_limit_is_exceeded)
     expect_closed("rules");
 }
 
+Test(policy_limits, a_common_list_costs_nothing_when_one_namespace_alone_has_too_many_ranges)
+{
+    static const char *const teams[] = {"a", "b", "c"};
+    add_many_ranges("large", 1);
+    for (size_t i = 0; i < LENGTH_OF(teams); i++) {
+        add_pod(teams[i], "web", "here");
+        add_policy(teams[i], holes, 0, POLICY_RANGES_MAX / 2);
+    }
+    expect_closed("address ranges");
+}
+
 Test(policy_limits, too_many_sets)
 {
     add_neighbours("large");
