@@ -73,7 +73,9 @@ static err_t restore(volume_folders_t *all, const char *name, const char *target
     char *claim = arena_printf(&all->arena, "%s",
                                target ? target : volume_record_claim(&all->arena, &folder->record));
     const char *namespace_ = strsep(&claim, "/");
-    if (!is_name(namespace_) || !is_name(claim))
+    // Without the UID, the present namespace of that name may have another owner.
+    if (!is_name(namespace_) || !is_name(claim) ||
+        (!target && is_empty(folder->record.namespace_uid)))
         return why_set(why, ERR_USAGE, "name the claim that gets the data: NAMESPACE/CLAIM");
     volume_restored_t done;
     const volume_target_t to = {.namespace_ = namespace_,
