@@ -52,7 +52,8 @@ static err_t read_text(arena_t *arena, const char *dir, const char *name, const 
 
 // The first rotation writes secrets.keys anew. After the loss of a keyring, that file has the only
 // copies of its keys.
-static err_t add_secrets_keys(arena_t *arena, const char *dir, Keys__Keyring *ring, why_t *why) {
+static err_t add_secrets_keys(arena_t *arena, const char *dir, Keys__Stage first,
+                              Keys__Keyring *ring, why_t *why) {
     const char *text = NULL;
     err_t err = read_text(arena, dir, KEYRING_SECRETS_FILE, &text, why);
     if (err) return err == ERR_NOT_FOUND ? ERR_OK : err;
@@ -61,16 +62,18 @@ static err_t add_secrets_keys(arena_t *arena, const char *dir, Keys__Keyring *ri
         char *words = NULL;
         Keys__Key key = KEYS__KEY__INIT;
         key.purpose = KEYS__PURPOSE__SECRETS;
-        key.stage = KEYS__STAGE__RETIRED;
+        key.stage = first;
         key.id = strtok_r(line, " \t\r", &words);
-        key.secret = key.id ? strtok_r(NULL, " \t\r", &words) : NULL;
-        if (key.secret && *key.id != '#' && !streq(key.secret, "lost"))
+        if (!key.id || *key.id == '#') continue;
+        key.secret = or_empty(strtok_r(NULL, " \t\r", &words));
+        if (*key.secret ? !streq(key.secret, "lost") : first == KEYS__STAGE__ACTIVE)
             keyring_add(arena, ring, &key);
+        first = KEYS__STAGE__RETIRED;
     }
     return ERR_OK;
 }
 
-err_t keyring_from_files(arena_t *arena, const char *dir, Keys__Keyring **ret_ring, why_t *why) {
+static err_t read_signers(arena_t *arena, const char *dir, Keys__Keyring **ret_ring, why_t *why) {
     Keys__Key ca = KEYS__KEY__INIT, accounts = KEYS__KEY__INIT;
     err_t err = read_text(arena, dir, "ca.key", &ca.secret, why);
     if (!err) err = read_text(arena, dir, "ca.crt", &ca.cert, why);
@@ -88,7 +91,12 @@ err_t keyring_from_files(arena_t *arena, const char *dir, Keys__Keyring **ret_ri
     *ret_ring = MSG_NEW(arena, Keys__Keyring, keys__keyring__descriptor);
     keyring_add(arena, *ret_ring, &ca);
     keyring_add(arena, *ret_ring, &accounts);
-    return add_secrets_keys(arena, dir, *ret_ring, why);
+    return ERR_OK;
+}
+
+err_t keyring_from_files(arena_t *arena, const char *dir, Keys__Keyring **ret_ring, why_t *why) {
+    err_t err = read_signers(arena, dir, ret_ring, why);
+    return err ? err : add_secrets_keys(arena, dir, KEYS__STAGE__RETIRED, *ret_ring, why);
 }
 
 // ---- writing ------------------------------------------------------------------------------------
@@ -141,4 +149,14 @@ err_t keyring_write(const char *dir, const Keys__Keyring *ring, why_t *why) {
         err = write_if_changed(&arena, arena_printf(&arena, "%s/%s", dir, files[i].name),
                                files[i].content, why);
     return err;
+}
+
+err_t keyring_rebuild(const char *dir, uint64_t generation, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    Keys__Keyring *ring = NULL;
+    err_t err = read_signers(&arena, dir, &ring, why);
+    if (!err) err = add_secrets_keys(&arena, dir, KEYS__STAGE__ACTIVE, ring, why);
+    if (err) return err;
+    ring->generation = generation;
+    return keyring_write(dir, ring, why);
 }

@@ -23,5 +23,7 @@ err_t keyring_from_files(arena_t *arena, const char *dir, Keys__Keyring **ret_ri
                          why_t *why) MUST_USE;
 // Writes the keyring first, then the copies. Files that have the right content are not touched.
 err_t keyring_write(const char *dir, const Keys__Keyring *ring, why_t *why) MUST_USE;
+// Writes a keyring with the keys of the copies. It has no rotation in progress.
+err_t keyring_rebuild(const char *dir, uint64_t generation, why_t *why) MUST_USE;
 // Returns the id of a key with this secret.
 const char *keyring_id_of(arena_t *arena, const char *secret);

@@ -225,12 +225,14 @@ static err_t write_machine(const restore_job_t *job, why_t *why) {
 
 static err_t restore(const restore_job_t *job, why_t *why) {
     const successor_t *s = &job->successor;
+    const topology_vars_t *vars = &job->ops->vars;
     int lock = -1;
     err_t err = s->is_in_place ? ERR_OK : check_others(job, why);
+    if (!err && !job->ops->dry_run)
+        err = data_record_mend_keyring(vars, arena_printf(job->arena, "%s/pki", vars->data), why);
     if (!err) err = confirm(job, why);
     if (!err && !s->is_new_machine)
-        err = backup_files_merge_keys(job->arena, &job->content.machine, job->topology,
-                                      &job->ops->vars, why);
+        err = backup_files_merge_keys(job->arena, &job->content.machine, job->topology, vars, why);
     if (!err) err = successor_prepare(s, &lock, why);
     if (!err) err = s->is_new_machine ? write_machine(job, why) : write_store(job, why);
     close_fdp(&lock);
@@ -260,6 +262,8 @@ static err_t restore_keys(const restore_job_t *job, why_t *why) {
         err = store_confirm(job->ops, "Missing keys would be put back.", why);
     if (!err) err = backup_files_restore(job->arena, files, vars, "pki/", why);
     if (!err) err = backup_files_restore(job->arena, files, vars, "config/keys/", why);
+    if (!err && !is_empty(files->origin->encryption_keys))
+        err = backup_files_restore(job->arena, files, vars, files->origin->encryption_keys, why);
     if (!err) puts("No key of the backup is missing now. Start the master: sudo troupe up -d");
     return err;
 }

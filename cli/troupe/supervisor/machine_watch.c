@@ -182,6 +182,7 @@ machine_watch_t *machine_watch_new(topology_t *topology, const char *topology_fi
 
 void machine_watch_destroy(machine_watch_t **watch) {
     machine_watch_t *w = x_steal(watch);
+    if (w && has_new_keyring(w)) data_record_write(w->topology);
     if (w) close_fdp(&w->fd);
     free(w);
 }

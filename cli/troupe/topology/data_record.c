@@ -1,5 +1,4 @@
 #include "cli/troupe/topology/data_record.h"
-#include "actors/apiserver/server/args.h"
 #include "actors/gateway/gateway_actor.h"
 #include "actors/kubelet/kubelet.h"
 #include "actors/store/disk_actor.h"
@@ -8,6 +7,7 @@
 #include "cli/troupe/topology/role.h"
 #include "cli/troupe/topology/store_damage.h"
 #include "cli/troupe/topology/vars.h"
+#include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
@@ -204,22 +204,6 @@ static err_t check_all(const record_file_t *r, record_stores_t stores, why_t *wh
                    r->vars->data, record_path(r->arena, r->vars));
 }
 
-// Other masters send their keyring. Without any, no Secret could be read.
-static err_t check_lost_keyring(const record_file_t *r, const topology_t *t, why_t *why) {
-    const char *dir = pki_dir_of(r->arena, t);
-    const apiserver_args_t *api = role_first_args("apiserver", t, r->arena);
-    const store_args_t *store = role_first_args("store", t, r->arena);
-    if (!api || !is_empty(api->encryption_keys) || !store || store->join ||
-        store->members.len > 1 || store_damage_count_machines(r->vars->config) > 1 ||
-        !has_content(arena_printf(r->arena, "%s/secrets.keys", dir)))
-        return ERR_OK;
-    return why_set(why, ERR_NOT_FOUND,
-                   "%s/" KEYRING_FILE " is missing. Its keys of Secrets have a copy: add the line "
-                   "`encryptionKeys: %s/secrets.keys` to %s/apiserver.yaml, below `kind: "
-                   "ApiServer`, and start again",
-                   dir, dir, r->vars->config);
-}
-
 // A restored store may be older than the keys of Secrets.
 static bool is_needed(const record_file_t *r, const topology_t *t, const char *key) {
     if (!strstr(r->text, arena_printf(r->arena, "\nkey %s\n", key))) return false;
@@ -229,18 +213,29 @@ static bool is_needed(const record_file_t *r, const topology_t *t, const char *k
     return strstr(r->text, store_line(r->arena, offline_cluster_id(dir), dir));
 }
 
+static err_t refuse_without_key(const record_file_t *r, const char *path, why_t *why) {
+    const char *last_way =
+        has_suffix(path, "/" KEYRING_SECRETS_FILE)
+            ? "No Secret can be read without it. If all backups are older than the last `troupe "
+              "rotate secrets`, restore one without --keys"
+            : arena_printf(r->arena,
+                           "To make a new one, which locks out all who trust the old one: rm -f %s "
+                           "%s",
+                           record_path(r->arena, r->vars), copy_path(r->arena, r->vars));
+    return why_set(why, ERR_NOT_FOUND,
+                   "%s is missing or empty. Copy it from another master, or take it from a backup: "
+                   "`sudo troupe restore FILE --keys`. %s",
+                   path, last_way);
+}
+
 static err_t check_keys(const record_file_t *r, const topology_t *t, why_t *why) {
     const char *dir = pki_dir_of(r->arena, t);
     // The files are copies of a keyring, if there is one.
     if (!dir || has_content(arena_printf(r->arena, "%s/" KEYRING_FILE, dir))) return ERR_OK;
     for (const char **paths = key_files(r->arena, t); *paths; paths++)
         if (!has_content(*paths) && is_needed(r, t, *paths))
-            return why_set(why, ERR_NOT_FOUND,
-                           "%s is missing or empty. Copy it from another master, or take it from "
-                           "a backup: `sudo troupe restore FILE --keys`. To make a new one, which "
-                           "locks out all who trust the old one: rm -f %s %s",
-                           *paths, record_path(r->arena, r->vars), copy_path(r->arena, r->vars));
-    return check_lost_keyring(r, t, why);
+            return refuse_without_key(r, *paths, why);
+    return ERR_OK;
 }
 
 err_t data_record_check(const topology_t *t, why_t *why) {
@@ -291,8 +286,10 @@ static const char *record_print(const record_file_t *r, const topology_t *t) {
         if (has_content(*key)) text_addf(&out, "key %s\n", *key);
     const char *pki = pki_dir_of(r->arena, t), *at = r->text;
     Keys__Keyring *ring = NULL;
-    if (pki && !keyring_read(r->arena, pki, &ring, NULL) && ring)
-        text_addf(&out, "keyring %llu\n", (unsigned long long)ring->generation);
+    uint64_t generation = pki && !keyring_read(r->arena, pki, &ring, NULL) && ring
+                              ? ring->generation
+                              : data_record_keyring_generation(r->vars);
+    if (generation) text_addf(&out, "keyring %llu\n", (unsigned long long)generation);
     uint64_t id = 0;
     for (const char *dir; (dir = next_store(r->arena, &at, &id));)
         if (has_store(stores, dir) || offline_has_log(dir)) add_line(r->arena, &out, id, dir);
@@ -325,12 +322,34 @@ void data_record_write(const topology_t *t) {
                  why.text);
 }
 
+// The generation is the time, so the new keyring is newer than that of any backup.
+err_t data_record_mend_keyring(const topology_vars_t *vars, const char *pki_dir, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *path = arena_printf(&arena, "%s/" KEYRING_FILE, pki_dir);
+    if (!data_record_keyring_generation(vars) || !access(path, F_OK) || errno != ENOENT)
+        return ERR_OK;
+    char *rest = arena_strdup(&arena, record_load(&arena, vars).text);
+    for (const char *line; (line = strsep(&rest, "\n"));)
+        if (has_prefix(line, "key ") && !has_content(line + strlen("key "))) return ERR_OK;
+    log_warn("troupe", "%s is missing: it is made anew from the other files", path);
+    return keyring_rebuild(pki_dir, (uint64_t)clock_wall_ms(), why);
+}
+
+static bool is_only_master(const topology_t *t, record_stores_t stores) {
+    return stores.len == 1 && !stores.at[0].joins && !stores.at[0].has_peers &&
+           store_damage_count_machines(t->vars.config) <= 1;
+}
+
 err_t data_record_prepare(const topology_t *t, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const record_file_t record = record_load(&arena, &t->vars);
     const record_stores_t stores = stores_of(&arena, t);
     err_t err = check_all(&record, stores, why);
     if (!err) err = check_keys(&record, t, why);
+    const char *pki = pki_dir_of(&arena, t);
+    // Other masters would send their keyring.
+    if (!err && pki && is_only_master(t, stores))
+        err = data_record_mend_keyring(&t->vars, pki, why);
     bool has_log = false;
     for (const record_store_t *s = stores.at; !err && s < stores.at + stores.len; s++) {
         const data_record_view_t view = view_of(&record, s);

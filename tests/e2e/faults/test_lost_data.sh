@@ -54,17 +54,19 @@ check "all of them" diff -r "$DATA/pki" "$WORK/pki"
 check "and it starts" t m1 up -d
 
 t m1 rotate secrets > /dev/null
-await 30 grep -q '^keyring ' "$DATA/in-use"
 down m1; rm -r "$WORK/pki"; mv "$DATA/pki" "$WORK/pki"
 check_text "keys from before a rotation come back only after a question" 'Keys were rotated after this backup' "$(t m1 restore "$backup" --keys < /dev/null)"
 cp -a "$WORK/pki" "$DATA"; rm "$DATA/pki/keyring"
 check_text "and not beside newer ones" 'has newer keys than this backup' "$(t m1 restore "$backup" --keys --yes)"
-check_text "a lost keyring is named" 'keyring is missing.*encryptionKeys: /.*/secrets.keys' "$(t m1 up -d)"
-echo "{kind: ApiServer, encryptionKeys: $DATA/pki/secrets.keys}" > "$WORK/m1/config/apiserver.yaml"
-check "with that setting the master serves" t m1 up -d
+check "a lost keyring is made anew" t m1 up -d
+ctl create secret generic word --from-literal=k=v > /dev/null; t m1 backup "$WORK/rotated.backup" > /dev/null
 t m1 rotate secrets > /dev/null
 check "the next rotation keeps the old key" grep -qxFf "$WORK/pki/secrets.keys" "$DATA/pki/secrets.keys"
-down m1; rm "$WORK/m1/config/apiserver.yaml"; mv "$DATA"/pki/{keyring,secrets.keys} "$WORK/pki"
+down m1; rm "$DATA/pki/keyring"; cp "$DATA/pki/secrets.keys" "$WORK/newest.keys"
+check "a restore without a keyring works" t m1 restore "$WORK/rotated.backup" --yes
+check "and keeps the newer keys" cmp "$WORK/newest.keys" "$DATA/pki/secrets.keys"
+check "its Secrets can be read" ctl get secret word
+down m1; mv "$DATA"/pki/{keyring,secrets.keys} "$WORK/pki"
 check_text "without any key of Secrets it does not start" 'secrets.keys is missing.*restore FILE --keys' "$(t m1 up -d)"
 mv "$WORK"/pki/{keyring,secrets.keys} "$DATA/pki"; t m1 up -d > /dev/null
 
