@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <gnutls/crypto.h>
 #include <sys/file.h>
+#include <unistd.h>
 
 enum { FILE_MAX_BYTES = 4 << 20, SHA256_BYTES = 32, ID_BYTES = 6 };
 
@@ -97,6 +98,17 @@ static err_t read_signers(arena_t *arena, const char *dir, Keys__Keyring **ret_r
 err_t keyring_from_files(arena_t *arena, const char *dir, Keys__Keyring **ret_ring, why_t *why) {
     err_t err = read_signers(arena, dir, ret_ring, why);
     return err ? err : add_secrets_keys(arena, dir, KEYS__STAGE__RETIRED, *ret_ring, why);
+}
+
+err_t keyring_of_secrets(arena_t *arena, const char *dir, Keys__Keyring **ret_ring, why_t *why) {
+    *ret_ring = MSG_NEW(arena, Keys__Keyring, keys__keyring__descriptor);
+    return add_secrets_keys(arena, dir, KEYS__STAGE__RETIRED, *ret_ring, why);
+}
+
+const char *keyring_orphaned_secrets(arena_t *arena, const char *dir) {
+    if (is_empty(dir) || !access(arena_printf(arena, "%s/" KEYRING_FILE, dir), F_OK)) return NULL;
+    const char *path = arena_printf(arena, "%s/" KEYRING_SECRETS_FILE, dir);
+    return access(path, F_OK) ? NULL : path;
 }
 
 // ---- writing ------------------------------------------------------------------------------------

@@ -21,6 +21,11 @@ err_t keyring_read(arena_t *arena, const char *dir, Keys__Keyring **ret_ring, wh
 // Makes generation 0 from the other files. It is not written.
 err_t keyring_from_files(arena_t *arena, const char *dir, Keys__Keyring **ret_ring,
                          why_t *why) MUST_USE;
+// The same with only the keys of Secrets, to be merged into another keyring.
+err_t keyring_of_secrets(arena_t *arena, const char *dir, Keys__Keyring **ret_ring,
+                         why_t *why) MUST_USE;
+// Returns the path of secrets.keys if that file has outlasted the keyring; else NULL.
+const char *keyring_orphaned_secrets(arena_t *arena, const char *dir);
 // Writes the keyring first, then the copies. Files that have the right content are not touched.
 err_t keyring_write(const char *dir, const Keys__Keyring *ring, why_t *why) MUST_USE;
 // Writes a keyring with the keys of the copies. It has no rotation in progress.

@@ -166,7 +166,9 @@ err_t backup_files_restore(arena_t *arena, const Store__SnapshotChunk *backup,
 static err_t append_keys(arena_t *arena, const Store__SnapshotFile *saved, const char *path,
                          why_t *why) {
     text_t own, all = {.arena = arena};
-    if (access(path, F_OK) && errno == ENOENT) return restore_file(arena, saved, path, why);
+    struct stat st;
+    if (stat(path, &st) ? errno == ENOENT : !st.st_size)
+        return restore_file(arena, saved, path, why);
     err_t err = typed_file_read(arena, path, &own, why);
     if (err) return err;
     typed_lines_t lines = {typed_text(arena, (const char *)saved->data.data, saved->data.len).at};
@@ -197,9 +199,8 @@ static err_t merge_keyring(arena_t *arena, const Store__SnapshotChunk *backup,
     err_t err = keyring_parse(arena, (bytes_t){file->data.data, file->data.len}, &saved, why);
     if (err) return why_wrap(why, err, "the backup's keyring");
     err = keyring_read(arena, dir, &own, why);
-    // Keys of Secrets that only the other files have must stay.
-    if (!err && !own && keyring_from_files(arena, dir, &own, NULL)) own = NULL;
-    return err ? err : keyring_write(dir, own ? keyring_merge(arena, own, saved) : saved, why);
+    if (!err && !own) err = keyring_of_secrets(arena, dir, &own, why);
+    return err ? err : keyring_write(dir, keyring_merge(arena, own, saved), why);
 }
 
 err_t backup_files_merge_keys(arena_t *arena, const Store__SnapshotChunk *backup,

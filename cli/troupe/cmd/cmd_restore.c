@@ -57,14 +57,19 @@ typedef struct {
     successor_t successor;
 } restore_job_t;
 
-#define RETIRED_KEYS                                                                             \
-    "Keys were rotated after this backup, and this machine has lost the new ones. Certificates " \
-    "and\ntokens that were retired since become valid again, so repeat `troupe rotate` "         \
-    "afterwards."
+#define RETIRED_KEYS                                                                               \
+    "Keys were rotated after this backup, and this machine has lost some of the new ones. "        \
+    "Retired\n"                                                                                    \
+    "certificates and tokens may become valid again, and new Secrets may be stored unencrypted.\n" \
+    "So repeat `troupe rotate` afterwards."
 
 // ---- before anything is changed -----------------------------------------------------------------
+static const char *pki_dir(const restore_job_t *job) {
+    return arena_printf(job->arena, "%s/pki", job->ops->vars.data);
+}
+
 static bool has_pki_file(const restore_job_t *job, const char *name) {
-    return !access(arena_printf(job->arena, "%s/pki/%s", job->ops->vars.data, name), F_OK);
+    return !access(arena_printf(job->arena, "%s/%s", pki_dir(job), name), F_OK);
 }
 
 // With a keyring, the newer keys stay in force.
@@ -175,7 +180,8 @@ static err_t confirm(const restore_job_t *job, why_t *why) {
     if (!job->content.machine.origin &&
         backup_origin(job->arena, &job->ops->vars, &job->content) != BACKUP_ORIGIN_OWN)
         text_add(&text, "The file is a snapshot without keys, so it may be of another cluster.\n");
-    if (brings_retired_keys(job)) text_add(&text, RETIRED_KEYS "\n");
+    if (brings_retired_keys(job) && !data_record_can_mend_keyring(&job->ops->vars, pki_dir(job)))
+        text_add(&text, RETIRED_KEYS "\n");
     if (job->successor.is_new_machine)
         text_addf(&text, "This machine takes the place of %s, with its name and its key.",
                   job->ops->vars.node);
@@ -228,9 +234,8 @@ static err_t restore(const restore_job_t *job, why_t *why) {
     const topology_vars_t *vars = &job->ops->vars;
     int lock = -1;
     err_t err = s->is_in_place ? ERR_OK : check_others(job, why);
-    if (!err && !job->ops->dry_run)
-        err = data_record_mend_keyring(vars, arena_printf(job->arena, "%s/pki", vars->data), why);
     if (!err) err = confirm(job, why);
+    if (!err) err = data_record_mend_keyring(vars, pki_dir(job), why);
     if (!err && !s->is_new_machine)
         err = backup_files_merge_keys(job->arena, &job->content.machine, job->topology, vars, why);
     if (!err) err = successor_prepare(s, &lock, why);
@@ -246,25 +251,26 @@ static err_t restore_keys(const restore_job_t *job, why_t *why) {
         !data_record_has(vars, files->origin->node, job->content.header.cluster_id))
         return why_set(why, ERR_CONFLICT, "--keys needs a backup that this master has made");
     bool is_outdated = brings_retired_keys(job);
-    if (is_outdated && (has_pki_file(job, "ca.key") || has_pki_file(job, "secrets.keys")))
-        return why_set(why, ERR_CONFLICT,
-                       "%s/pki has newer keys than this backup. Use a backup from after the last "
-                       "`troupe rotate`, or copy the folder from another master",
-                       vars->data);
     err_t err = ERR_OK;
     if (is_outdated)
         err = store_confirm(job->ops,
-                            RETIRED_KEYS "\nAfter `troupe rotate secrets` the API will not serve: "
-                                         "then restore without --keys.\nA newer backup or the "
+                            RETIRED_KEYS " If the newest key of Secrets is lost, restore "
+                                         "without --keys.\nA newer backup or the "
                                          "folder pki of another master avoids all that.",
                             why);
     else if (job->ops->dry_run)
         err = store_confirm(job->ops, "Missing keys would be put back.", why);
-    if (!err) err = backup_files_restore(job->arena, files, vars, "pki/", why);
+    // An older keyring would replace the newer keys that are left.
+    static const char *const signers[] = {"pki/ca.", "pki/sa.", "pki/front-proxy/"};
+    bool has_newer =
+        is_outdated && (has_pki_file(job, "ca.key") || has_pki_file(job, KEYRING_SECRETS_FILE));
+    for (size_t i = 0; !err && has_newer && i < LENGTH_OF(signers); i++)
+        err = backup_files_restore(job->arena, files, vars, signers[i], why);
+    if (!err && !has_newer) err = backup_files_restore(job->arena, files, vars, "pki/", why);
     if (!err) err = backup_files_restore(job->arena, files, vars, "config/keys/", why);
     if (!err && !is_empty(files->origin->encryption_keys))
         err = backup_files_restore(job->arena, files, vars, files->origin->encryption_keys, why);
-    if (!err) puts("No key of the backup is missing now. Start the master: sudo troupe up -d");
+    if (!err) puts("Missing keys are put back. Start the master: sudo troupe up -d");
     return err;
 }
 

@@ -322,17 +322,26 @@ void data_record_write(const topology_t *t) {
                  why.text);
 }
 
-// The generation is the time, so the new keyring is newer than that of any backup.
-err_t data_record_mend_keyring(const topology_vars_t *vars, const char *pki_dir, why_t *why) {
+bool data_record_can_mend_keyring(const topology_vars_t *vars, const char *pki_dir) {
     CLEANUP(arena_done) arena_t arena = {0};
     const char *path = arena_printf(&arena, "%s/" KEYRING_FILE, pki_dir);
     if (!data_record_keyring_generation(vars) || !access(path, F_OK) || errno != ENOENT)
-        return ERR_OK;
+        return false;
     char *rest = arena_strdup(&arena, record_load(&arena, vars).text);
     for (const char *line; (line = strsep(&rest, "\n"));)
-        if (has_prefix(line, "key ") && !has_content(line + strlen("key "))) return ERR_OK;
-    log_warn("troupe", "%s is missing: it is made anew from the other files", path);
-    return keyring_rebuild(pki_dir, (uint64_t)clock_wall_ms(), why);
+        if (has_prefix(line, "key ") && !has_content(line + strlen("key "))) return false;
+    return true;
+}
+
+// The new keyring must be newer than that of any backup, and the record may be a minute late.
+err_t data_record_mend_keyring(const topology_vars_t *vars, const char *pki_dir, why_t *why) {
+    if (!data_record_can_mend_keyring(vars, pki_dir)) return ERR_OK;
+    uint64_t now = (uint64_t)clock_wall_ms(), next = data_record_keyring_generation(vars) + 1;
+    log_warn("troupe",
+             "%s/" KEYRING_FILE " is missing: it is made anew from the other files. If the CA was "
+             "being rotated, both CAs stay accepted: rotate it again",
+             pki_dir);
+    return keyring_rebuild(pki_dir, now > next ? now : next, why);
 }
 
 static bool is_only_master(const topology_t *t, record_stores_t stores) {

@@ -47,6 +47,7 @@ bool data_record_has(const topology_vars_t *vars, const char *node, uint64_t clu
 // Returns the generation of the keyring that this master had last; 0: there was no rotation.
 uint64_t data_record_keyring_generation(const topology_vars_t *vars);
 // Makes a lost keyring anew, if the record has one and all its copies are there.
+bool data_record_can_mend_keyring(const topology_vars_t *vars, const char *pki_dir);
 err_t data_record_mend_keyring(const topology_vars_t *vars, const char *pki_dir,
                                why_t *why) MUST_USE;
 // The next start may found a cluster, or serve any cluster as a worker. The copy stays with stores

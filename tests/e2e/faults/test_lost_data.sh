@@ -57,18 +57,21 @@ t m1 rotate secrets > /dev/null
 down m1; rm -r "$WORK/pki"; mv "$DATA/pki" "$WORK/pki"
 check_text "keys from before a rotation come back only after a question" 'Keys were rotated after this backup' "$(t m1 restore "$backup" --keys < /dev/null)"
 cp -a "$WORK/pki" "$DATA"; rm "$DATA/pki/keyring"
-check_text "and not beside newer ones" 'has newer keys than this backup' "$(t m1 restore "$backup" --keys --yes)"
+rm "$DATA/pki/sa.key"; t m1 restore "$backup" --keys --yes > /dev/null
+check "and replace no newer ones" diff -r -x keyring "$WORK/pki" "$DATA/pki"
 check "a lost keyring is made anew" t m1 up -d
 ctl create secret generic word --from-literal=k=v > /dev/null; t m1 backup "$WORK/rotated.backup" > /dev/null
 t m1 rotate secrets > /dev/null
 check "the next rotation keeps the old key" grep -qxFf "$WORK/pki/secrets.keys" "$DATA/pki/secrets.keys"
-down m1; rm "$DATA/pki/keyring"; cp "$DATA/pki/secrets.keys" "$WORK/newest.keys"
+down m1; rm "$DATA"/pki/{keyring,front-proxy/ca.key}; cp "$DATA/pki/secrets.keys" "$WORK/newest.keys"
 check "a restore without a keyring works" t m1 restore "$WORK/rotated.backup" --yes
-check "and keeps the newer keys" cmp "$WORK/newest.keys" "$DATA/pki/secrets.keys"
+check "and keeps the newer keys" diff <(sort "$WORK/newest.keys") <(sort "$DATA/pki/secrets.keys")
 check "its Secrets can be read" ctl get secret word
 down m1; mv "$DATA"/pki/{keyring,secrets.keys} "$WORK/pki"
 check_text "without any key of Secrets it does not start" 'secrets.keys is missing.*restore FILE --keys' "$(t m1 up -d)"
-mv "$WORK"/pki/{keyring,secrets.keys} "$DATA/pki"; t m1 up -d > /dev/null
+mv "$WORK/pki/secrets.keys" "$DATA/pki"; sed -i '/^keyring /d' "$DATA/in-use" "$WORK"/m1/config/data-folders/*; t m1 up -d > /dev/null
+check "with only their copy, Secrets can be read" ctl get secret word
+down m1; mv "$WORK/pki/keyring" "$DATA/pki"; t m1 up -d > /dev/null
 
 # ---- the only master loses its store
 mv "$DATA/store" "$WORK/store.lost"
