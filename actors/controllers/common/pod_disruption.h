@@ -9,7 +9,7 @@
 #define POD_DISRUPTION_TARGET "DisruptionTarget"
 
 typedef struct {
-    const char *reason, *message; // of the condition; NULL: the pod gets none
+    const char *reason, *message; // the condition's texts; NULL: the pod gets none
     bool fails;                   // no kubelet will write the final phase
 } pod_disruption_t;
 

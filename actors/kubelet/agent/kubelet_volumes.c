@@ -34,7 +34,7 @@ typedef struct {
     informer_t *volumes;              // NULL: no pod has used a claim yet
     VEC(const record_t *) deleted;    // the deleted volumes of the sweep in progress
     char *awaited;                    // the wanted ANNOTATION_AWAITED; NULL: none
-    char *unclaimed, *damage, *error; // of the last sweep; NULL: none
+    char *unclaimed, *damage, *error; // the last sweep's findings; NULL: none
     int64_t free_bytes, free_inodes;  // for the next sweep
     int fd;                           // inotify; valid with `has_fd`
     bool has_fd, is_dirty, is_sweeping, is_annotating;

@@ -13,7 +13,7 @@
 typedef struct {
     char *trash;             // path of the trash folder; owned
     tree_removal_t *current; // NULL: the trash folder is not being emptied
-    uint64_t number;         // of the next folder that is moved
+    uint64_t number;         // names the next folder that is moved
     bool has_grown;          // a folder was moved there since `current` began
     bool has_warned;         // the last emptying left files
 } removal_t;

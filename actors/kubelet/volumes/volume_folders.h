@@ -16,7 +16,7 @@
 
 #define VOLUME_RECORDS ".claims"
 #define VOLUME_TRASH   ".trash"
-#define VOLUME_UNSOUND "%s/" VOLUME_RECORDS "/.%s.unsound" // of the root and a name
+#define VOLUME_UNSOUND "%s/" VOLUME_RECORDS "/.%s.unsound" // takes the root and a name
 
 typedef struct {
     const char *name; // NULL: it has been deleted since the listing

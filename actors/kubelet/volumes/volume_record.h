@@ -28,7 +28,7 @@ typedef struct {
     volume_state_t state;
     const char *namespace_, *namespace_uid, *claim, *claim_uid;
     bool is_sized;
-    int64_t revision; // of the store, at some time when the volume existed
+    int64_t revision; // the store's revision at some time when the volume existed
     // DELETED: the data had been in the trash for `age_ms` at this time since this boot.
     int64_t age_ms, uptime_ms;
     const char *boot_id;

@@ -482,7 +482,7 @@ static share_item_t measure_namespace(const policy_pods_t *pods, const char *nam
 
 typedef struct {
     share_item_t *items;
-    const network_policy_t **largest; // of each item
+    const network_policy_t **largest; // each item's largest policy
     size_t len;
 } policy_measures_t;
 

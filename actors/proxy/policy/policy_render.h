@@ -15,7 +15,7 @@
 #include "actors/proxy/shares.h"
 
 enum {
-    // Of one node, beside the two limits in network_policy.h:
+    // These limits hold for one node, beside the two in network_policy.h:
     POLICY_OBJECTS_MAX = 10000,          // sets and chains; nft's time grows with their square
     POLICY_ELEMENTS_MAX = 500000,        // pods in sets
     POLICY_STEPS_MAX = 20 * 1000 * 1000, // a step is the work of comparing one pod with a selector
@@ -30,7 +30,7 @@ typedef struct {
 } policy_local_t;
 
 typedef struct {
-    const network_policy_t *policy; // of the world: the largest one that was counted
+    const network_policy_t *policy; // the largest one counted; borrowed from the world
     const share_limit_t *limit;
 } policy_closed_t;
 
