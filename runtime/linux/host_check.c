@@ -329,6 +329,10 @@ static void check_disk(const host_checking_t *c) {
                arena_printf(c->arena, "%s is on overlayfs: containers cannot start", dir),
                arena_printf(c->arena, "mount a disk or a volume at %s, or name another with --data",
                             dir));
+    if (f->is_read_only)
+        report(c, "DiskUnfit", HOST_ERROR,
+               arena_printf(c->arena, "a disk of %s is read-only: no pod can start", dir),
+               "if `sudo dmesg` shows errors of that disk, repair it; then mount it writable");
     if (f->disk_free_bytes < least_bytes)
         report(c, "DiskAlmostFull", HOST_WARNING,
                arena_printf(c->arena,

@@ -125,6 +125,7 @@ typedef struct {
     const char *resolv_conf;  // text; NULL: it cannot be read
     int64_t disk_bytes, disk_free_bytes, inodes, inodes_free; // 0 in total: not known
     bool is_on_overlayfs; // containerd's folder in the data folder
+    bool is_read_only;    // that folder, or the data folder
     int64_t wall_ms;
 } host_facts_t;
 

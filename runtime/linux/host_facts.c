@@ -133,10 +133,12 @@ static bool find_disk(arena_t *arena, const char *path, struct statfs *ret_disk)
 
 static void read_disk(arena_t *arena, const char *data_dir, host_facts_t *facts) {
     struct statfs disk;
-    facts->is_on_overlayfs =
-        find_disk(arena, arena_printf(arena, "%s/containerd", data_dir), &disk) &&
-        disk.f_type == OVERLAYFS_SUPER_MAGIC;
+    if (find_disk(arena, arena_printf(arena, "%s/containerd", data_dir), &disk)) {
+        facts->is_on_overlayfs = disk.f_type == OVERLAYFS_SUPER_MAGIC;
+        facts->is_read_only = disk.f_flags & ST_RDONLY;
+    }
     if (!find_disk(arena, data_dir, &disk)) return;
+    facts->is_read_only |= (disk.f_flags & ST_RDONLY) != 0;
     facts->disk_bytes = (int64_t)disk.f_blocks * disk.f_frsize;
     facts->disk_free_bytes = (int64_t)disk.f_bavail * disk.f_frsize;
     facts->inodes = (int64_t)disk.f_files;

@@ -45,6 +45,7 @@ report() { # HOST LIMIT-MIB [LIMIT-WAKE-UPS]
 lab_new
 host_with_disk single 10
 for i in $(seq "$masters"); do host_with_disk "m$i" $((10 + i)); done
+images || exit 1
 troupe single up -d --data "$WORK/single/data" --run-dir "$WORK/single/run" --config-dir "$WORK/single/config" \
     --node single --node-ip "${IP_OF[single]}" > /dev/null || exit 1
 [ "$masters" = 0 ] || line=$(cluster m1 init | join_line)

@@ -67,7 +67,8 @@ void kubelet_on_network_changed(actor_t *me, const message_t *msg, const void *b
 
 static void ask_host(actor_t *me, const Node__NetworkCheckReply *network) {
     Node__HostFinding *own[] = {kubelet_port_finding(me), kubelet_unclaimed_finding(me),
-                                kubelet_damage_finding(me), kubelet_sweep_finding(me)};
+                                kubelet_damage_finding(me), kubelet_sweep_finding(me),
+                                kubelet_sandbox_finding(me)};
     Node__NetworkCheckReply more = NODE__NETWORK_CHECK_REPLY__INIT;
     for (size_t i = 0; i < LENGTH_OF(own); i++) {
         if (!own[i]) continue;
@@ -119,7 +120,8 @@ static void on_network_checked(actor_t *me, const message_t *msg, const void *bo
 static void report_stuck_host(actor_t *me) {
     kubelet_t *self = actor_state(me);
     kubelet_check_t *k = module_state(me, MODULE_CHECK);
-    Node__HostCheckReply check = *kubelet_last_check(me);
+    Node__HostCheckReply check = NODE__HOST_CHECK_REPLY__INIT;
+    if (self->check) check = *kubelet_last_check(me);
     Node__HostFinding stuck = {.base.descriptor = &node__host_finding__descriptor,
                                .name = "DiskStuck",
                                .text = "work on the node's own folders has not ended for a minute, "
@@ -142,7 +144,7 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
     } else if (tag_id(msg->tag) == TAG_PROXY) {
         ask_host(me, NULL);
     } else {
-        if (failure->err == ERR_TIMEOUT && kubelet_last_check(me)) report_stuck_host(me);
+        if (failure->err == ERR_TIMEOUT) report_stuck_host(me);
         k->is_checking = false;
         k->is_check_paused = true;
         actor_timer(me, module_tag(MODULE_CHECK, 0), CHECK_RETRY_MS);

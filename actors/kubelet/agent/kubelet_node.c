@@ -74,7 +74,9 @@ static node_state_t node_state(actor_t *me, const Core__NodeStatus *known) {
                           .runtime = kubelet_runtime_features(me),
                           .port = kubelet_port(me),
                           .check = kubelet_last_check(me),
-                          .waits_for_check = !self->check && !self->args.simulated};
+                          .pending = !self->check && !self->args.simulated
+                                         ? "the machine is being checked"
+                                         : kubelet_sandbox_test_pending(me)};
 }
 
 // At our birth the API server is often being born too.

@@ -3,7 +3,7 @@
 // While it is down, pods whose containers have ended are marked as not ready.
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "actors/kubelet/agent/pod_outage.h"
-#include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/agent/sandbox_test.h"
 #include "runtime/api/message/msg.h"
 
 enum { TAG_LIST, TAG_FOLDERS, TAG_FEATURES, TAG_OUTAGE };
@@ -96,6 +96,7 @@ static record_t *pod_of_labels(arena_t *arena, const char *ns, const char *name,
 // A pod without an entry is removed, unless the first list of the API has it (kubelet_pods.c).
 static void add_orphan(actor_t *me, const char *ns, const char *name, const char *uid) {
     kubelet_t *self = actor_state(me);
+    if (streq(uid, SANDBOX_TEST_UID)) return kubelet_sandbox_test_again(me, true);
     if (map_get(&self->by_uid, uid)) return;
     for (size_t i = 0; i < self->orphans.len; i++)
         if (streq(self->orphans.at[i]->uid, uid)) return;
@@ -115,7 +116,8 @@ static void on_list_sandboxes(actor_t *me, const message_t *msg, const void *bod
     for (size_t i = 0; i < list->n_items; i++) {
         const Cri__PodSandboxMetadata *m = list->items[i]->metadata;
         if (!m || is_empty(m->uid)) continue;
-        if (!map_get(&self->on_runtime, m->uid)) map_put(&self->on_runtime, m->uid, self);
+        if (!map_get(&self->on_runtime, m->uid) && !streq(m->uid, SANDBOX_TEST_UID))
+            map_put(&self->on_runtime, m->uid, self);
         add_orphan(me, m->namespace_, m->name, m->uid);
     }
     list_done(me);
@@ -198,6 +200,7 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
     if (tag_id(msg->tag) == TAG_FEATURES) k->has_features = false;
     if (tag_id(msg->tag) == TAG_OUTAGE) blob_unref(&k->counting);
     if (tag_id(msg->tag) != TAG_LIST) return; // the next list repeats it
+    if (failure->err == ERR_TIMEOUT) kubelet_sandbox_test_again(me, false);
     k->listing_failed = true;
     list_done(me);
 }
@@ -223,6 +226,7 @@ void kubelet_on_runtime_state(actor_t *me, const message_t *msg, const void *bod
     } else if (was_ready) {
         self->runtime_lost_ms = actor_now_ms(me);
         begin_outage(me);
+        kubelet_sandbox_test_reset(me);
     }
     free((char *)self->runtime.name);
     free((char *)self->runtime.version);

@@ -223,8 +223,7 @@ static const char *why_not_ready(const node_state_t *st, const Core__NodeStatus 
     if (!st->network_ready)
         return arena_printf(arena, "container runtime network not ready: %s",
                             or_empty(st->message));
-    if (st->waits_for_check && !(old && node_is_ready(old))) return "the machine is being checked";
-    return NULL;
+    return old && node_is_ready(old) ? NULL : st->pending;
 }
 
 static void add_conditions(const node_state_t *st, const Core__NodeStatus *old, Core__NodeStatus *s,

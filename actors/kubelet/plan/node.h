@@ -25,7 +25,7 @@ typedef struct {
     int64_t now_ms;      // wall
     // The last check of the machine. NULL: there was none yet; the old findings stay.
     const Node__HostCheckReply *check;
-    bool waits_for_check; // a node that is not Ready does not become so
+    const char *pending; // why a node that is not Ready does not become so yet; NULL: it does
     const pressure_t *pressure;     // NULL: not measured yet; the old conditions stay
     const Core__NodeStatus *images; // only this field of it; NULL: the old ones stay
     const Cri__StatusResponse *runtime; // its handlers and features; NULL: the old ones stay

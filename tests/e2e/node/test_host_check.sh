@@ -160,3 +160,21 @@ rm "$WORK/bin/iptables-nft-restore"
 on m1 ip address del 10.244.0.11/24 dev eth0
 eventually "without both the node is Ready" m1_ready
 eventually "and its pods work" gets_page
+
+# ---- disks that containers cannot use, and a sandbox that cannot start --------------------------------
+check "the cluster stops" troupe m1 down --run-dir "$WORK/m1/run"
+power_cut m1; host_power_on m1
+mv "$WORK/m1/data/containerd" "$WORK/containerd"
+mkdir "$WORK"/{lower,upper,overlay-work} "$WORK/m1/data/containerd"
+on m1 mount -t overlay overlay -o "lowerdir=$WORK/lower,upperdir=$WORK/upper,workdir=$WORK/overlay-work" "$WORK/m1/data/containerd"
+check "it starts with containerd's data on overlayfs" m1_up
+eventually "that is a condition" has_condition DiskUnfit 'is on overlayfs.*--data'
+check_text "and the node is not Ready" '^False .*overlayfs' "$(condition Ready status) $(condition Ready)"
+check "the cluster stops again" troupe m1 down --run-dir "$WORK/m1/run"
+power_cut m1; host_power_on m1
+echo 'sandboxImage: lab.invalid/pause:1' >> "$WORK/m1/config/kubelet.yaml"
+check "it starts on a plain disk, with an image for sandboxes that does not exist" m1_up
+eventually "the test sandbox fails" has_condition SandboxFails 'lab.invalid/pause:1.*troupe image import'
+check_text "and the node is not Ready for that" '^False pods cannot start' "$(condition Ready status) $(condition Ready)"
+on m1 sh -c 'mount --bind "$0" "$0" && mount -o remount,bind,ro "$0"' "$WORK/m1/data/containerd"
+eventually "a disk that becomes read-only is a condition" has_condition DiskUnfit 'is read-only'

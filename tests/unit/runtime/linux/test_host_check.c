@@ -310,6 +310,14 @@ Test(host_check, a_data_folder_on_overlayfs_is_an_error_with_the_own_runtime)
     scene_finds(&s, "", "");
 }
 
+Test(host_check, a_read_only_disk_is_an_error)
+{
+    host_scene_t s;
+    scene_open(&s);
+    s.facts.is_read_only = true;
+    scene_finds(&s, "DiskUnfit:E ", "dmesg");
+}
+
 Test(host_check, the_commands_for_a_firewall_of_ipv6_are_of_that_family)
 {
     host_scene_t s;

@@ -17,7 +17,7 @@ static Core__NodeStatus *status_after(arena_t *arena, const Core__NodeStatus *ol
     node_state_t state = {.runtime_ready = true,
                           .network_ready = true,
                           .check = findings ? &check : NULL,
-                          .waits_for_check = !findings};
+                          .pending = findings ? NULL : "the machine is being checked"};
     return node_status(&args, "n1", &facts, &state, old, arena);
 }
 
