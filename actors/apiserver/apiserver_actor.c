@@ -15,7 +15,6 @@
 #include "runtime/actor/metrics.h"
 #include "runtime/actor/timeouts.h"
 #include "runtime/base/version.h"
-#include "runtime/crypto/keyring_files.h"
 #include "runtime/linux/thread_pool.h"
 #include "troupe/chaos.pb-c.h"
 #include "troupe/usage.pb-c.h"
@@ -215,9 +214,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     err_t err = alloc_ranges_parse(s->args.service_range, s->args.node_port_range, &s->ranges, why);
     const config_strings_t *disabled = &s->args.disabled_plugins;
     if (!err) err = admission_disable(disabled->at, disabled->len, &s->disabled_plugins, why);
-    const char *keys = s->args.encryption_keys;
-    if (is_empty(keys)) keys = keyring_orphaned_secrets(actor_arena(me), s->args.pki_dir);
-    if (!err) err = encryption_start(&s->encryption, keys, why);
+    if (!err) err = encryption_start(&s->encryption, s->args.encryption_keys, why);
     if (!err) err = shared_keys_start(me, why);
     if (err) return why_wrap(why, err, "apiserver");
     modules_start(me);

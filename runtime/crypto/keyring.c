@@ -97,9 +97,8 @@ static bool keyring_has(const Keys__Keyring *ring, const char *id) {
     return false;
 }
 
-const Keys__Keyring *keyring_merge(arena_t *arena, const Keys__Keyring *a, const Keys__Keyring *b) {
-    bool is_a_newer = strcmp(keyring_version(arena, a), keyring_version(arena, b)) >= 0;
-    const Keys__Keyring *newer = is_a_newer ? a : b, *older = is_a_newer ? b : a;
+const Keys__Keyring *keyring_with_secrets(arena_t *arena, const Keys__Keyring *newer,
+                                          const Keys__Keyring *older) {
     Keys__Keyring *both = keyring_new(arena, newer->generation + 1);
     for (size_t i = 0; i < newer->n_keys; i++) keyring_add(arena, both, newer->keys[i]);
     for (size_t i = 0; i < older->n_keys; i++) {
@@ -109,6 +108,11 @@ const Keys__Keyring *keyring_merge(arena_t *arena, const Keys__Keyring *a, const
             keyring_add(arena, both, &key);
     }
     return both->n_keys > newer->n_keys ? both : newer;
+}
+
+const Keys__Keyring *keyring_merge(arena_t *arena, const Keys__Keyring *a, const Keys__Keyring *b) {
+    bool is_a_newer = strcmp(keyring_version(arena, a), keyring_version(arena, b)) >= 0;
+    return keyring_with_secrets(arena, is_a_newer ? a : b, is_a_newer ? b : a);
 }
 
 // ---- certificates -------------------------------------------------------------------------------

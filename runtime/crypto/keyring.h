@@ -12,6 +12,8 @@
 #include "runtime/base/why.h"
 #include "troupe/keys.pb-c.h"
 
+#define KEYRING_CA_PREFIX "troupe-ca-" // begins the name of each CA that a rotation makes
+
 // Returns NULL if there is no such key. `ring` may be NULL.
 const Keys__Key *keyring_find(const Keys__Keyring *ring, Keys__Purpose purpose, Keys__Stage stage);
 void keyring_add(arena_t *arena, Keys__Keyring *ring, const Keys__Key *key); // texts are borrowed
@@ -27,6 +29,9 @@ err_t keyring_step(arena_t *arena, const Keys__Keyring *ring, const Keys__Step *
 // Returns the newer keyring. If only the older one has some keys of Secrets, as after a restore,
 // the result is a new generation with these keys, too.
 const Keys__Keyring *keyring_merge(arena_t *arena, const Keys__Keyring *a, const Keys__Keyring *b);
+// The same if the caller has decided which one is newer.
+const Keys__Keyring *keyring_with_secrets(arena_t *arena, const Keys__Keyring *newer,
+                                          const Keys__Keyring *older);
 
 // Return the certificates of all accepted CAs as PEM, the active one first.
 const char *keyring_bundle(arena_t *arena, const Keys__Keyring *ring);

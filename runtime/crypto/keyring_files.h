@@ -1,34 +1,25 @@
-// keyring_files - reads and writes the keyring in a master's pki folder.
+// keyring_files - reads and writes the keyring and the other key files in a master's pki folder.
 //
 // The first rotation makes DIR/keyring, which is replaced as a whole. From then on the other files
-// are copies, for people and for earlier releases:
-//
-//     ca.crt          all accepted CAs, the active one first
-//     ca.key, sa.key  the active keys
-//     front-proxy/    the CA that signs for the gateway
-//     secrets.keys    the keys of Secrets, in the form that sealed.h describes
+// are copies (key_copies.h): for people, for earlier releases, and to make a lost keyring anew.
 #pragma once
 #include "runtime/base/bytes.h"
-#include "runtime/crypto/keyring.h"
+#include "runtime/crypto/key_copies.h"
 
-#define KEYRING_FILE         "keyring"
-#define KEYRING_SECRETS_FILE "secrets.keys"
+#define KEYRING_FILE "keyring"
+enum { KEYRING_FILE_MAX_BYTES = 4 << 20 };
 
 // ERR_CORRUPT: the bytes are no keyring with an active CA and an active key for tokens.
 err_t keyring_parse(arena_t *arena, bytes_t packed, Keys__Keyring **ret_ring, why_t *why) MUST_USE;
 // Sets *ret_ring to NULL if the folder has no keyring.
 err_t keyring_read(arena_t *arena, const char *dir, Keys__Keyring **ret_ring, why_t *why) MUST_USE;
-// Makes generation 0 from the other files. It is not written.
+// A missing file is no error.
+err_t keyring_read_copies(arena_t *arena, const char *dir, key_copies_t *ret_copies,
+                          why_t *why) MUST_USE;
+// Makes generation 0 from the other files. It is not written, and its keys of Secrets only decrypt.
 err_t keyring_from_files(arena_t *arena, const char *dir, Keys__Keyring **ret_ring,
                          why_t *why) MUST_USE;
-// The same with only the keys of Secrets, to be merged into another keyring.
-err_t keyring_of_secrets(arena_t *arena, const char *dir, Keys__Keyring **ret_ring,
-                         why_t *why) MUST_USE;
-// Returns the path of secrets.keys if that file has outlasted the keyring; else NULL.
-const char *keyring_orphaned_secrets(arena_t *arena, const char *dir);
 // Writes the keyring first, then the copies. Files that have the right content are not touched.
 err_t keyring_write(const char *dir, const Keys__Keyring *ring, why_t *why) MUST_USE;
-// Writes a keyring with the keys of the copies. It has no rotation in progress.
-err_t keyring_rebuild(const char *dir, uint64_t generation, why_t *why) MUST_USE;
-// Returns the id of a key with this secret.
-const char *keyring_id_of(arena_t *arena, const char *secret);
+// Writes only the texts that are not NULL.
+err_t keyring_write_copies(const char *dir, const key_copies_t *copies, why_t *why) MUST_USE;

@@ -58,7 +58,7 @@ static err_t make_ca(arena_t *arena, const Keys__Keyring *ring, Keys__Key *key, 
         err = why_set(why, ERR_INVALID,
                       "the cluster's CA has the path length 0, so clients would refuse its "
                       "successor; replace it by hand, as the manual's page Security says");
-    const char *name = arena_printf(arena, "troupe-ca-%s", key->id);
+    const char *name = arena_printf(arena, KEYRING_CA_PREFIX "%s", key->id);
     int code = err ? 0 : make_pair(arena, name, &key->secret, &key->cert);
     if (!err && code >= 0)
         code = make_pair(arena, arena_printf(arena, "troupe-front-proxy-%s", key->id),

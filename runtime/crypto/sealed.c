@@ -91,6 +91,14 @@ err_t sealed_keys_check(const char *path, text_t *warnings, why_t *why) {
     return err;
 }
 
+bool sealed_text_is_valid(const char *text) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    sealed_keys_t *keys = NEW(sealed_keys_t);
+    err_t err = read_lines(typed_text(&arena, text, strlen(text)).at, "", keys, NULL, NULL);
+    sealed_keys_destroy(&keys);
+    return !err;
+}
+
 static void add_from_keyring(sealed_keys_t *keys, const Keys__Key *from) {
     sealed_key_t key;
     char *line =

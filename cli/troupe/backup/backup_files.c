@@ -1,6 +1,7 @@
 #include "cli/troupe/backup/backup_files.h"
 #include "actors/apiserver/apiserver_actor.h"
 #include "actors/gateway/gateway_actor.h"
+#include "actors/machines/machine_files.h"
 #include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/role.h"
 #include "runtime/api/message/msg.h"
@@ -8,6 +9,7 @@
 #include "runtime/base/vec.h"
 #include "runtime/crypto/keyring_files.h"
 #include "runtime/io/typed_file.h"
+#include "runtime/link/link.h"
 #include <errno.h>
 #include <fts.h>
 #include <sys/stat.h>
@@ -103,6 +105,13 @@ static err_t add_named(backup_collector_t *c, const topology_t *t, Store__Snapsh
     return err || is_empty(api->pki_dir) ? err : add_folder(c, "pki", api->pki_dir, why);
 }
 
+// Backups without the keys would replace the good ones, one by one.
+static err_t check_keys(arena_t *arena, const topology_vars_t *vars, why_t *why) {
+    key_folder_t keys;
+    err_t err = data_record_read_keys(arena, vars, &keys, why);
+    return err ? err : key_folder_check_running(&keys, why);
+}
+
 err_t backup_files_collect(arena_t *arena, const last_start_t *last, const char *backups,
                            Store__SnapshotChunk *ret, why_t *why) {
     backup_collector_t c = {arena, &last->vars, backups};
@@ -113,6 +122,7 @@ err_t backup_files_collect(arena_t *arena, const last_start_t *last, const char 
     origin->topology = name_of(&c, last->topology);
     topology_t topology;
     err_t err = topology_load(arena, last->topology, &last->vars, &topology, why);
+    if (!err) err = check_keys(arena, &last->vars, why);
     if (!err) err = add_named(&c, &topology, origin, why);
     if (!err) err = add_folder(&c, "config", last->vars.config, why);
     *ret = (Store__SnapshotChunk){.origin = origin, .n_files = c.files.len};
@@ -151,15 +161,64 @@ static err_t restore_file(arena_t *arena, const Store__SnapshotFile *file, const
                : fs_replace(path, file->data.data, file->data.len, file->mode & ACCESSPERMS, why);
 }
 
+static bool is_shared_key(const char *name) {
+    if (!has_prefix(name, "pki/")) return false;
+    const char *below = name + strlen("pki/");
+    for (key_part_t part = 0; part < KEY_PART_COUNT; part++)
+        if (streq(below, or_empty(key_copies_names.of[part].cert)) ||
+            streq(below, key_copies_names.of[part].secret))
+            return true;
+    return streq(below, KEYRING_FILE);
+}
+
 err_t backup_files_restore(arena_t *arena, const Store__SnapshotChunk *backup,
                            const topology_vars_t *vars, const char *prefix, why_t *why) {
     err_t err = ERR_OK;
     for (size_t i = 0; !err && i < backup->n_files; i++) {
         const Store__SnapshotFile *file = backup->files[i];
         const char *path = backup_file_path(arena, vars, file->name);
-        if (path && has_prefix(file->name, prefix)) err = restore_file(arena, file, path, why);
+        if (path && has_prefix(file->name, prefix) && !is_shared_key(file->name))
+            err = restore_file(arena, file, path, why);
     }
     return err;
+}
+
+// Returns the backup's file of this machine's key, if the machine has lost its own; else NULL.
+static const Store__SnapshotFile *
+lost_machine_key(arena_t *arena, const Store__SnapshotChunk *backup, const topology_vars_t *vars) {
+    const char *name = arena_printf(arena, "config/keys/%s.cert_secret", backup->origin->node);
+    const char *path = backup_file_path(arena, vars, name);
+    char key[LINK_KEY_TEXT];
+    bool is_lost = path && (link_read_key(path, "secret-key", key, NULL) ||
+                            link_read_key(path, "public-key", key, NULL));
+    explicit_bzero(key, sizeof key);
+    return is_lost ? backup_file(backup, name) : NULL;
+}
+
+err_t backup_files_check_machine_key(arena_t *arena, const Store__SnapshotChunk *backup,
+                                     const topology_vars_t *vars, why_t *why) {
+    const Store__SnapshotFile *saved = lost_machine_key(arena, backup, vars);
+    const char *folder = arena_printf(arena, "%s/machines", vars->config);
+    known_machine_t own;
+    if (!saved || machine_files_read_one(arena, folder, backup->origin->node, &own, NULL) ||
+        memmem(saved->data.data, saved->data.len, own.public_key, strlen(own.public_key)))
+        return ERR_OK;
+    return why_set(
+        why, ERR_CONFLICT,
+        "the key of this machine is lost, and was rotated after this backup. Use a newer "
+        "backup, or remove the machine from the cluster and join again. On the only "
+        "master, move %s and %s away, and restore without --keys",
+        vars->config, vars->data);
+}
+
+err_t backup_files_restore_machine_key(arena_t *arena, const Store__SnapshotChunk *backup,
+                                       const topology_vars_t *vars, why_t *why) {
+    const Store__SnapshotFile *saved = lost_machine_key(arena, backup, vars);
+    const char *path = saved ? backup_file_path(arena, vars, saved->name) : NULL;
+    err_t err = ERR_OK;
+    if (path && !access(path, F_OK))
+        err = fs_replace(path, saved->data.data, saved->data.len, saved->mode & ACCESSPERMS, why);
+    return err ? err : backup_files_restore(arena, backup, vars, "config/keys/", why);
 }
 
 // The first line stays first, so the key that encrypts remains the same.
@@ -181,26 +240,32 @@ static err_t append_keys(arena_t *arena, const Store__SnapshotFile *saved, const
     return fs_replace(path, all.at, all.len, FS_KEEP_MODE, why);
 }
 
-uint64_t backup_files_keyring_generation(arena_t *arena, const Store__SnapshotChunk *backup) {
-    const Store__SnapshotFile *file = backup_file(backup, "pki/" KEYRING_FILE);
-    Keys__Keyring *ring = NULL;
-    if (!file || keyring_parse(arena, (bytes_t){file->data.data, file->data.len}, &ring, NULL))
-        return 0;
-    return ring->generation;
+// `name` may be NULL.
+static const Store__SnapshotFile *pki_file(arena_t *arena, const Store__SnapshotChunk *backup,
+                                           const char *name) {
+    return name ? backup_file(backup, arena_printf(arena, "pki/%s", name)) : NULL;
 }
 
-// The newer keys stay, so a key that was rotated after the backup remains refused.
-static err_t merge_keyring(arena_t *arena, const Store__SnapshotChunk *backup,
-                           const topology_vars_t *vars, why_t *why) {
-    const Store__SnapshotFile *file = backup_file(backup, "pki/" KEYRING_FILE);
-    const char *dir = arena_printf(arena, "%s/pki", vars->data);
-    Keys__Keyring *saved = NULL, *own = NULL;
-    if (!file) return ERR_OK;
-    err_t err = keyring_parse(arena, (bytes_t){file->data.data, file->data.len}, &saved, why);
-    if (err) return why_wrap(why, err, "the backup's keyring");
-    err = keyring_read(arena, dir, &own, why);
-    if (!err && !own) err = keyring_of_secrets(arena, dir, &own, why);
-    return err ? err : keyring_write(dir, keyring_merge(arena, own, saved), why);
+static const char *pki_text(arena_t *arena, const Store__SnapshotChunk *backup, const char *name) {
+    const Store__SnapshotFile *file = pki_file(arena, backup, name);
+    if (!file) return NULL;
+    return file->data.len ? arena_strndup(arena, (const char *)file->data.data, file->data.len)
+                          : "";
+}
+
+err_t backup_files_read_keys(arena_t *arena, const Store__SnapshotChunk *backup,
+                             const topology_vars_t *vars, key_folder_t *ret_folder, why_t *why) {
+    err_t err = data_record_read_keys(arena, vars, ret_folder, why);
+    if (err) return err;
+    key_copies_t copies = {0};
+    for (key_part_t part = 0; part < KEY_PART_COUNT; part++) {
+        copies.of[part].cert = pki_text(arena, backup, key_copies_names.of[part].cert);
+        copies.of[part].secret = pki_text(arena, backup, key_copies_names.of[part].secret);
+    }
+    const Store__SnapshotFile *ring = pki_file(arena, backup, KEYRING_FILE);
+    key_folder_set_backup(ret_folder, &copies,
+                          ring ? (bytes_t){ring->data.data, ring->data.len} : (bytes_t){0});
+    return ERR_OK;
 }
 
 err_t backup_files_merge_keys(arena_t *arena, const Store__SnapshotChunk *backup,
@@ -208,8 +273,7 @@ err_t backup_files_merge_keys(arena_t *arena, const Store__SnapshotChunk *backup
     const Store__SnapshotFile *saved =
         backup->origin ? backup_file(backup, backup->origin->encryption_keys) : NULL;
     topology_t t;
-    err_t err = merge_keyring(arena, backup, vars, why);
-    if (!err && saved) err = topology_load(arena, topology, vars, &t, why);
+    err_t err = saved ? topology_load(arena, topology, vars, &t, why) : ERR_OK;
     if (err || !saved) return err;
     const apiserver_args_t *api = role_first_args("apiserver", &t, arena);
     if (!api || is_empty(api->encryption_keys))

@@ -4,6 +4,7 @@
 //     pki/PATH       DATA/pki
 //     /PATH          a file that an option names, such as that of encryptionKeys
 #pragma once
+#include "cli/troupe/topology/key_folder.h"
 #include "cli/troupe/topology/last_start.h"
 #include "troupe/store.pb-c.h"
 
@@ -18,11 +19,20 @@ const Store__SnapshotFile *backup_file(const Store__SnapshotChunk *backup, const
 // Returns the place of a file on this machine; NULL: the name has none of the forms above.
 const char *backup_file_path(arena_t *arena, const topology_vars_t *vars, const char *name);
 // Writes the files whose names begin with `prefix`, unless they exist. Prints those that differ.
+// The files of key_folder.h are left out.
 err_t backup_files_restore(arena_t *arena, const Store__SnapshotChunk *backup,
                            const topology_vars_t *vars, const char *prefix, why_t *why) MUST_USE;
+// ERR_CONFLICT: the machine has lost its own key, and the other machines refuse that of the backup.
+err_t backup_files_check_machine_key(arena_t *arena, const Store__SnapshotChunk *backup,
+                                     const topology_vars_t *vars, why_t *why) MUST_USE;
+// Replaces a garbled key of the machine, and adds the missing files of CONFIG/keys.
+err_t backup_files_restore_machine_key(arena_t *arena, const Store__SnapshotChunk *backup,
+                                       const topology_vars_t *vars, why_t *why) MUST_USE;
 // Appends the backup's keys of Secrets to the file that the API server of `topology` reads.
 err_t backup_files_merge_keys(arena_t *arena, const Store__SnapshotChunk *backup,
                               const char *topology, const topology_vars_t *vars,
                               why_t *why) MUST_USE;
-// Returns 0 if the backup is from before the first rotation.
-uint64_t backup_files_keyring_generation(arena_t *arena, const Store__SnapshotChunk *backup);
+// Reads the master's keys and those of the backup, for key_folder_mend.
+err_t backup_files_read_keys(arena_t *arena, const Store__SnapshotChunk *backup,
+                             const topology_vars_t *vars, key_folder_t *ret_folder,
+                             why_t *why) MUST_USE;

@@ -31,7 +31,9 @@ backup_origin_t backup_origin(arena_t *arena, const topology_vars_t *vars,
     const Store__SnapshotFile *saved_ca = backup_file(&content->machine, "pki/ca.crt");
     const char *ca_file = arena_printf(arena, "%s/pki/ca.crt", vars->data);
     text_t ca = {.arena = arena};
-    if (saved_ca && !fs_read(ca_file, BACKUP_FILE_MAX_BYTES, &ca, NULL))
+    // A garbled file says nothing about the cluster.
+    if (saved_ca && !fs_read(ca_file, BACKUP_FILE_MAX_BYTES, &ca, NULL) &&
+        pki_ends_wall_ms(text_str(&ca), ca.len))
         return is_same_ca(text_str(&ca), saved_ca) || was_own_ca(arena, vars, saved_ca)
                    ? BACKUP_ORIGIN_OWN
                    : BACKUP_ORIGIN_FOREIGN;

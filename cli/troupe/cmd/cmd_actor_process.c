@@ -345,7 +345,8 @@ static err_t run(const child_options_t *o, arena_t *arena, why_t *why) {
     cell_t cell = {.topology = &topology, .arena = arena};
     CLEANUP(close_fdp) int signal_fd = -1;
     err_t e = topology_load(arena, o->topology, &o->vars, &topology, why);
-    if (!e && o->restarts) e = data_record_check(&topology, why); // the parent checks a first start
+    // The parent prepares a first start.
+    if (!e && o->restarts) e = data_record_prepare_restart(&topology, why);
     if (!e) e = find_process(&topology, o->process, arena, &cell.of, why);
     if (!e) e = open_signals(&signal_fd, why);
     if (!e && topology.machines) e = machine_folder_open(topology.machines, &cell.folder, why);

@@ -25,7 +25,6 @@
 #include "runtime/api/print/table.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
-#include "runtime/crypto/keyring_files.h"
 #include "runtime/format/rfc3339.h"
 #include <unistd.h>
 
@@ -39,7 +38,7 @@ static const option_t options[] = {
     {"identity", 'i', OPTION_STRING, offsetof(restore_flags_t, identity), "FILE",
      "the private key for an encrypted backup"},
     {"keys", 0, OPTION_FLAG, offsetof(restore_flags_t, only_keys), NULL,
-     "only put this master's missing or empty keys back; the objects stay as they are"},
+     "only put this master's missing or damaged keys back; the objects stay as they are"},
     VARS_OPTIONS(restore_flags_t, ops.vars),
     {"yes", 'y', OPTION_FLAG, offsetof(restore_flags_t, ops.yes), NULL, "do not ask"},
     {"dry-run", 0, OPTION_FLAG, offsetof(restore_flags_t, ops.dry_run), NULL,
@@ -58,25 +57,24 @@ typedef struct {
 } restore_job_t;
 
 #define RETIRED_KEYS                                                                               \
-    "Keys were rotated after this backup, and this machine has lost some of the new ones. "        \
-    "Retired\n"                                                                                    \
-    "certificates and tokens may become valid again, and new Secrets may be stored unencrypted.\n" \
-    "So repeat `troupe rotate` afterwards."
+    "Keys were rotated after this backup, and this machine has lost some of the new ones.\n"       \
+    "Retired certificates and tokens may become valid again, newer ones may be refused, and new\n" \
+    "Secrets may be stored unencrypted. So repeat `troupe rotate` afterwards."
 
 // ---- before anything is changed -----------------------------------------------------------------
-static const char *pki_dir(const restore_job_t *job) {
-    return arena_printf(job->arena, "%s/pki", job->ops->vars.data);
+static err_t read_keys(const restore_job_t *job, key_folder_t *ret_keys, why_t *why) {
+    return backup_files_read_keys(job->arena, &job->content.machine, &job->ops->vars, ret_keys,
+                                  why);
 }
 
-static bool has_pki_file(const restore_job_t *job, const char *name) {
-    return !access(arena_printf(job->arena, "%s/%s", pki_dir(job), name), F_OK);
-}
-
-// With a keyring, the newer keys stay in force.
-static bool brings_retired_keys(const restore_job_t *job) {
-    return job->content.machine.origin && !has_pki_file(job, KEYRING_FILE) &&
-           backup_files_keyring_generation(job->arena, &job->content.machine) <
-               data_record_keyring_generation(&job->ops->vars);
+// Sets *ret_goes_back if retired keys would come back.
+static err_t check_keys(const restore_job_t *job, key_occasion_t occasion, bool *ret_goes_back,
+                        why_t *why) {
+    key_folder_t keys;
+    err_t err = read_keys(job, &keys, why);
+    if (err) return err;
+    *ret_goes_back = key_folder_plan(&keys, occasion).goes_back;
+    return key_folder_check(&keys, occasion, why);
 }
 
 static err_t open_backup(restore_job_t *job, const char *identity, int *ret_fd, why_t *why) {
@@ -130,7 +128,7 @@ static err_t check_machine(restore_job_t *job, const char *typed_node, why_t *wh
     last_start_t last;
     err_t err = last_start_load(job->arena, vars->data, &last, why);
     if (err) return err;
-    bool has_ca = has_pki_file(job, "ca.crt");
+    bool has_ca = !access(arena_printf(job->arena, "%s/pki/ca.crt", vars->data), F_OK);
     const Store__SnapshotOrigin *origin = job->content.machine.origin;
     bool made_backup =
         origin && data_record_has(vars, origin->node, job->content.header.cluster_id);
@@ -162,7 +160,7 @@ static err_t check_others(const restore_job_t *job, why_t *why) {
                    other->name, other->address);
 }
 
-static err_t confirm(const restore_job_t *job, why_t *why) {
+static err_t confirm(const restore_job_t *job, bool has_old_keys, why_t *why) {
     if (job->successor.is_in_place)
         return store_confirm(job->ops,
                              "An interrupted restore of this file is finished. Changes since that "
@@ -180,8 +178,7 @@ static err_t confirm(const restore_job_t *job, why_t *why) {
     if (!job->content.machine.origin &&
         backup_origin(job->arena, &job->ops->vars, &job->content) != BACKUP_ORIGIN_OWN)
         text_add(&text, "The file is a snapshot without keys, so it may be of another cluster.\n");
-    if (brings_retired_keys(job) && !data_record_can_mend_keyring(&job->ops->vars, pki_dir(job)))
-        text_add(&text, RETIRED_KEYS "\n");
+    if (has_old_keys) text_add(&text, RETIRED_KEYS "\n");
     if (job->successor.is_new_machine)
         text_addf(&text, "This machine takes the place of %s, with its name and its key.",
                   job->ops->vars.node);
@@ -206,6 +203,13 @@ static err_t follow_address(const restore_job_t *job, why_t *why) {
     if (!err) err = fs_replace(former, old_ip, strlen(old_ip), 0644, why);
     if (err || !streq(own.address, old_ip)) return err;
     return machine_files_move(folder, &own, vars->node_ip, why);
+}
+
+// The keys are read again: they may have changed since the question.
+static err_t write_keys(const restore_job_t *job, key_occasion_t occasion, why_t *why) {
+    key_folder_t keys;
+    err_t err = read_keys(job, &keys, why);
+    return err ? err : key_folder_mend(&keys, occasion, why);
 }
 
 static err_t write_store(const restore_job_t *job, why_t *why) {
@@ -234,11 +238,13 @@ static err_t restore(const restore_job_t *job, why_t *why) {
     const topology_vars_t *vars = &job->ops->vars;
     int lock = -1;
     err_t err = s->is_in_place ? ERR_OK : check_others(job, why);
-    if (!err) err = confirm(job, why);
-    if (!err) err = data_record_mend_keyring(vars, pki_dir(job), why);
+    bool goes_back = false;
+    if (!err) err = check_keys(job, KEY_OCCASION_RESTORE, &goes_back, why);
+    if (!err) err = confirm(job, goes_back, why);
     if (!err && !s->is_new_machine)
         err = backup_files_merge_keys(job->arena, &job->content.machine, job->topology, vars, why);
     if (!err) err = successor_prepare(s, &lock, why);
+    if (!err) err = write_keys(job, KEY_OCCASION_RESTORE, why);
     if (!err) err = s->is_new_machine ? write_machine(job, why) : write_store(job, why);
     close_fdp(&lock);
     return err ? err : successor_start(s, job->topology, why);
@@ -250,27 +256,22 @@ static err_t restore_keys(const restore_job_t *job, why_t *why) {
     if (!files->origin ||
         !data_record_has(vars, files->origin->node, job->content.header.cluster_id))
         return why_set(why, ERR_CONFLICT, "--keys needs a backup that this master has made");
-    bool is_outdated = brings_retired_keys(job);
-    err_t err = ERR_OK;
-    if (is_outdated)
+    bool goes_back = false;
+    err_t err = check_keys(job, KEY_OCCASION_RESTORE_KEYS, &goes_back, why);
+    if (!err) err = backup_files_check_machine_key(job->arena, files, vars, why);
+    if (!err && goes_back)
         err = store_confirm(job->ops,
-                            RETIRED_KEYS " If the newest key of Secrets is lost, restore "
-                                         "without --keys.\nA newer backup or the "
-                                         "folder pki of another master avoids all that.",
+                            RETIRED_KEYS
+                            " A newer backup or the folder pki of another master avoids that.",
                             why);
-    else if (job->ops->dry_run)
-        err = store_confirm(job->ops, "Missing keys would be put back.", why);
-    // An older keyring would replace the newer keys that are left.
-    static const char *const signers[] = {"pki/ca.", "pki/sa.", "pki/front-proxy/"};
-    bool has_newer =
-        is_outdated && (has_pki_file(job, "ca.key") || has_pki_file(job, KEYRING_SECRETS_FILE));
-    for (size_t i = 0; !err && has_newer && i < LENGTH_OF(signers); i++)
-        err = backup_files_restore(job->arena, files, vars, signers[i], why);
-    if (!err && !has_newer) err = backup_files_restore(job->arena, files, vars, "pki/", why);
-    if (!err) err = backup_files_restore(job->arena, files, vars, "config/keys/", why);
+    else if (!err && job->ops->dry_run)
+        err = store_confirm(job->ops, "Missing and damaged keys would be put back.", why);
+    if (!err) err = write_keys(job, KEY_OCCASION_RESTORE_KEYS, why);
+    if (!err) err = backup_files_restore(job->arena, files, vars, "pki/", why);
+    if (!err) err = backup_files_restore_machine_key(job->arena, files, vars, why);
     if (!err && !is_empty(files->origin->encryption_keys))
         err = backup_files_restore(job->arena, files, vars, files->origin->encryption_keys, why);
-    if (!err) puts("Missing keys are put back. Start the master: sudo troupe up -d");
+    if (!err) puts("Missing and damaged keys are put back. Start the master: sudo troupe up -d");
     return err;
 }
 

@@ -4,7 +4,7 @@
 #include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/view/status_query.h"
 #include "runtime/base/clock.h"
-#include "runtime/crypto/keyring.h"
+#include "runtime/crypto/key_copies.h"
 
 // Programs read their token and the CA again within minutes; people need longer.
 enum { OVERLAP_MIN_MINUTES = 60 };
@@ -89,6 +89,7 @@ static err_t conclude(rotation_t *r, arena_t *arena, const rotation_view_t *view
     if (err) return err;
     if (r->finishes) {
         printf("All masters accept only the %s %s.\n", is_ca ? "CA" : "key", active->id);
+        if (is_ca && key_copies_kept_old_front(ring)) puts(STATUS_OLD_FRONT_CA);
         return ERR_OK;
     }
     printf("All masters sign with the new %s %s, and still accept the old one.\n",

@@ -11,7 +11,11 @@
 #include "runtime/crypto/pki.h"
 #include "runtime/linux/netlink_watch.h"
 #include <errno.h>
+#include <limits.h>
+#include <sys/epoll.h>
+#include <sys/inotify.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 enum {
     SETTLE_MS = 100,            // an address and its routes come in several notifications
@@ -24,7 +28,10 @@ struct machine_watch {
     topology_t *topology;
     const char *topology_file;
     bool writes_kubeconfig;
-    int fd;
+    int fd; // polls the next two; -1: neither is open
+    int netlink_fd, keys_fd;
+    bool watches_keys; // both folders of keys exist, and keys_fd reports their new files
+    bool has_new_keys; // the record of the data folder does not have them yet
     node_address_t address;
     char node_ip[OWN_ADDRESS_SIZE]; // topology->vars.node_ip after a change
     int64_t due_ms;                 // when the addresses are read again
@@ -125,12 +132,34 @@ static bool has_new_keyring(machine_watch_t *w) {
     return w->keyring_changed_ns != before_ns;
 }
 
+static void add_to_poll(machine_watch_t *w, int fd) {
+    if (w->fd < 0) w->fd = epoll_create1(EPOLL_CLOEXEC);
+    (void)epoll_ctl(w->fd, EPOLL_CTL_ADD, fd, &(struct epoll_event){.events = EPOLLIN});
+}
+
+// The first start makes the folders. Without inotify, a new keyring is noticed within a minute.
+static void watch_keys(machine_watch_t *w) {
+    CLEANUP(free_charp) char *pki = str_printf("%s/pki", w->topology->vars.data);
+    CLEANUP(free_charp) char *front = str_printf("%s/front-proxy", pki);
+    if (w->watches_keys || access(pki, F_OK)) return;
+    if (w->keys_fd < 0) {
+        w->keys_fd = inotify_init1(IN_NONBLOCK | IN_CLOEXEC);
+        if (w->keys_fd < 0) return;
+        add_to_poll(w, w->keys_fd);
+    }
+    w->watches_keys = inotify_add_watch(w->keys_fd, pki, IN_MOVED_TO | IN_CREATE) >= 0 &&
+                      inotify_add_watch(w->keys_fd, front, IN_MOVED_TO) >= 0;
+    w->has_new_keys |= w->watches_keys;
+}
+
 bool machine_watch_look(machine_watch_t *w, int64_t *ret_due_ms) {
     int64_t now_ms = clock_monotonic_ms();
     bool has_jumped = has_clock_jumped(w, now_ms);
     bool has_changed = has_new_address(w, now_ms) || has_jumped;
     bool has_rotated = has_new_keyring(w);
-    if (has_rotated) data_record_write(w->topology);
+    watch_keys(w);
+    if (has_rotated || w->has_new_keys) data_record_write_keys(w->topology);
+    w->has_new_keys = false;
     if (has_rotated || has_changed) update_files(w);
     check_certificates(w, now_ms);
     *ret_due_ms = w->due_ms < now_ms + CLOCK_CHECK_MS ? w->due_ms : now_ms + CLOCK_CHECK_MS;
@@ -141,7 +170,10 @@ int machine_watch_fd(const machine_watch_t *w) { return w->fd; }
 
 void machine_watch_read(machine_watch_t *w) {
     int64_t due_ms = clock_monotonic_ms() + SETTLE_MS;
-    netlink_watch_read(w->fd);
+    char events[sizeof(struct inotify_event) + NAME_MAX + 1];
+    while (w->keys_fd >= 0 && read(w->keys_fd, events, sizeof events) > 0) w->has_new_keys = true;
+    if (w->netlink_fd < 0) return;
+    netlink_watch_read(w->netlink_fd);
     if (due_ms < w->due_ms) w->due_ms = due_ms;
 }
 
@@ -156,9 +188,11 @@ static void watch_addresses(machine_watch_t *w) {
                     !streq(own_addresses(&arena, vars->family).of_route, vars->node_ip);
     node_address_init(&w->address, has_home ? last.vars.node_ip : vars->node_ip, vars->node_ip);
     arena_done(&arena);
-    w->fd = netlink_watch_open(NETLINK_WATCH_ROUTES_AND_ADDRESSES);
-    if (vars->family == IP_V6) netlink_watch_add_ipv6(w->fd, NETLINK_WATCH_ROUTES_AND_ADDRESSES);
-    if (w->fd < 0)
+    w->netlink_fd = netlink_watch_open(NETLINK_WATCH_ROUTES_AND_ADDRESSES);
+    if (vars->family == IP_V6)
+        netlink_watch_add_ipv6(w->netlink_fd, NETLINK_WATCH_ROUTES_AND_ADDRESSES);
+    if (w->netlink_fd >= 0) add_to_poll(w, w->netlink_fd);
+    if (w->netlink_fd < 0 || w->fd < 0)
         log_warn("troupe", "a new address is followed only at the next start: netlink: %s",
                  strerror(errno));
     w->due_ms = 0; // the address may have changed since it was detected
@@ -171,6 +205,8 @@ machine_watch_t *machine_watch_new(topology_t *topology, const char *topology_fi
                            .topology_file = topology_file,
                            .writes_kubeconfig = writes_kubeconfig,
                            .fd = -1,
+                           .netlink_fd = -1,
+                           .keys_fd = -1,
                            .due_ms = INT64_MAX,
                            .certificates_ms = clock_monotonic_ms() + CLOCK_CHECK_MS,
                            .clock_offset_ms = clock_wall_ms() - clock_monotonic_ms()};
@@ -182,7 +218,10 @@ machine_watch_t *machine_watch_new(topology_t *topology, const char *topology_fi
 
 void machine_watch_destroy(machine_watch_t **watch) {
     machine_watch_t *w = x_steal(watch);
-    if (w && has_new_keyring(w)) data_record_write(w->topology);
-    if (w) close_fdp(&w->fd);
+    if (!w) return;
+    if (has_new_keyring(w)) data_record_write_keys(w->topology);
+    close_fdp(&w->fd);
+    close_fdp(&w->netlink_fd);
+    close_fdp(&w->keys_fd);
     free(w);
 }

@@ -7,7 +7,6 @@
 #include "cli/troupe/topology/role.h"
 #include "cli/troupe/topology/store_damage.h"
 #include "cli/troupe/topology/vars.h"
-#include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
@@ -15,7 +14,6 @@
 #include "store/lineage.h"
 #include "store/offline.h"
 #include <errno.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #define HEADING "# Written by troupe: this data folder is in use. `troupe reset` deletes this file."
@@ -149,24 +147,71 @@ static const char *pki_dir_of(arena_t *arena, const topology_t *t) {
     return plain_path(arena, vars_absolute(arena, gateway->pki_dir));
 }
 
-// Returns the paths of the keys that no start may lack; the list ends with NULL.
-static const char **key_files(arena_t *arena, const topology_t *t) {
-    static const char *const names[] = {"ca.crt",
-                                        "ca.key",
-                                        "sa.key",
-                                        "front-proxy/ca.crt",
-                                        "front-proxy/ca.key",
-                                        KEYRING_SECRETS_FILE};
-    const char *dir = pki_dir_of(arena, t);
-    const char **paths = ARENA_ARRAY(arena, const char *, LENGTH_OF(names) + 1);
-    for (size_t i = 0; dir && i < LENGTH_OF(names); i++)
-        paths[i] = arena_printf(arena, "%s/%s", dir, names[i]);
-    return paths;
+// ---- keys ---------------------------------------------------------------------------------------
+// Returns the rest of the first line that begins with `word`, or NULL.
+static const char *value_of(const record_file_t *r, const char *word) {
+    const char *begin = arena_printf(r->arena, "\n%s ", word), *line = strstr(r->text, begin);
+    const char *end = line ? strchr(line + 1, '\n') : NULL;
+    if (!end) return NULL;
+    return arena_strndup(r->arena, line + strlen(begin), (size_t)(end - line) - strlen(begin));
 }
 
-static bool has_content(const char *path) {
-    struct stat st;
-    return !stat(path, &st) && st.st_size > 0;
+static const char *key_word(arena_t *arena, key_part_t part) {
+    return arena_printf(arena, "key %s", key_copies_names.of[part].secret);
+}
+
+static key_record_t keys_of(const record_file_t *r) {
+    key_record_t keys = {.generation = strtoull(or_empty(value_of(r, "keyring")), NULL, 10),
+                         .paths = arena_printf(r->arena, "%s %s", record_path(r->arena, r->vars),
+                                               copy_path(r->arena, r->vars))};
+    for (key_part_t part = 0; part < KEY_PART_COUNT; part++)
+        keys.ids[part] = value_of(r, key_word(r->arena, part));
+    return keys;
+}
+
+static err_t read_keys(const record_file_t *r, const char *dir, key_folder_t *ret, why_t *why) {
+    const key_record_t keys = keys_of(r);
+    return key_folder_read(r->arena, dir, &keys, ret, why);
+}
+
+static void print_keys(const record_file_t *r, const char *dir, text_t *out) {
+    key_folder_t folder;
+    const key_record_t keys =
+        read_keys(r, dir, &folder, NULL) ? keys_of(r) : key_folder_record(&folder);
+    text_addf(out, "pki %s\n", dir);
+    for (key_part_t part = 0; part < KEY_PART_COUNT; part++)
+        if (keys.ids[part]) text_addf(out, "%s %s\n", key_word(r->arena, part), keys.ids[part]);
+    if (keys.generation) text_addf(out, "keyring %llu\n", (unsigned long long)keys.generation);
+}
+
+static key_occasion_t start_occasion(const topology_t *t, record_stores_t stores) {
+    bool is_alone = stores.len == 1 && !stores.at[0].joins && !stores.at[0].has_peers &&
+                    store_damage_count_machines(t->vars.config) <= 1;
+    return is_alone ? KEY_OCCASION_START_ALONE : KEY_OCCASION_START_WITH_PEERS;
+}
+
+static err_t check_keys(const record_file_t *r, const topology_t *t, bool mends, why_t *why) {
+    const char *dir = pki_dir_of(r->arena, t);
+    key_folder_t folder;
+    if (!dir) return ERR_OK;
+    err_t err = read_keys(r, dir, &folder, why);
+    if (err) return err;
+    key_occasion_t occasion = start_occasion(t, stores_of(r->arena, t));
+    if (!mends) return key_folder_check(&folder, occasion, why);
+    if (key_folder_plan(&folder, occasion).keyring)
+        log_warn("troupe",
+                 "%s/" KEYRING_FILE " is missing or damaged: it is made anew from the "
+                 "other files",
+                 dir);
+    return key_folder_mend(&folder, occasion, why);
+}
+
+err_t data_record_read_keys(arena_t *arena, const topology_vars_t *vars, key_folder_t *ret_folder,
+                            why_t *why) {
+    const record_file_t record = record_load(arena, vars);
+    const char *dir = value_of(&record, "pki");
+    return read_keys(&record, dir ? dir : arena_printf(arena, "%s/pki", vars->data), ret_folder,
+                     why);
 }
 
 // ---- checks -------------------------------------------------------------------------------------
@@ -204,45 +249,17 @@ static err_t check_all(const record_file_t *r, record_stores_t stores, why_t *wh
                    r->vars->data, record_path(r->arena, r->vars));
 }
 
-// A restored store may be older than the keys of Secrets.
-static bool is_needed(const record_file_t *r, const topology_t *t, const char *key) {
-    if (!strstr(r->text, arena_printf(r->arena, "\nkey %s\n", key))) return false;
-    const record_stores_t stores = stores_of(r->arena, t);
-    if (!stores.len || !has_suffix(key, "/" KEYRING_SECRETS_FILE)) return true;
-    const char *dir = stores.at[0].dir;
-    return strstr(r->text, store_line(r->arena, offline_cluster_id(dir), dir));
-}
-
-static err_t refuse_without_key(const record_file_t *r, const char *path, why_t *why) {
-    const char *last_way =
-        has_suffix(path, "/" KEYRING_SECRETS_FILE)
-            ? "No Secret can be read without it. If all backups are older than the last `troupe "
-              "rotate secrets`, restore one without --keys"
-            : arena_printf(r->arena,
-                           "To make a new one, which locks out all who trust the old one: rm -f %s "
-                           "%s",
-                           record_path(r->arena, r->vars), copy_path(r->arena, r->vars));
-    return why_set(why, ERR_NOT_FOUND,
-                   "%s is missing or empty. Copy it from another master, or take it from a backup: "
-                   "`sudo troupe restore FILE --keys`. %s",
-                   path, last_way);
-}
-
-static err_t check_keys(const record_file_t *r, const topology_t *t, why_t *why) {
-    const char *dir = pki_dir_of(r->arena, t);
-    // The files are copies of a keyring, if there is one.
-    if (!dir || has_content(arena_printf(r->arena, "%s/" KEYRING_FILE, dir))) return ERR_OK;
-    for (const char **paths = key_files(r->arena, t); *paths; paths++)
-        if (!has_content(*paths) && is_needed(r, t, *paths))
-            return refuse_without_key(r, *paths, why);
-    return ERR_OK;
-}
-
-err_t data_record_check(const topology_t *t, why_t *why) {
+static err_t check_topology(const topology_t *t, bool mends, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const record_file_t record = record_load(&arena, &t->vars);
     err_t err = record.exists ? check_all(&record, stores_of(&arena, t), why) : ERR_OK;
-    return err || !record.exists ? err : check_keys(&record, t, why);
+    return err || !record.exists ? err : check_keys(&record, t, mends, why);
+}
+
+err_t data_record_check(const topology_t *t, why_t *why) { return check_topology(t, false, why); }
+
+err_t data_record_prepare_restart(const topology_t *t, why_t *why) {
+    return check_topology(t, true, why);
 }
 
 err_t data_record_check_stopped(const topology_vars_t *vars, why_t *why) {
@@ -264,12 +281,6 @@ bool data_record_has(const topology_vars_t *vars, const char *node, uint64_t clu
                   arena_printf(&arena, "\nstore %016llx ", (unsigned long long)cluster_id));
 }
 
-uint64_t data_record_keyring_generation(const topology_vars_t *vars) {
-    CLEANUP(arena_done) arena_t arena = {0};
-    const char *line = strstr(record_load(&arena, vars).text, "\nkeyring ");
-    return line ? strtoull(line + strlen("\nkeyring "), NULL, 10) : 0;
-}
-
 // ---- changes ------------------------------------------------------------------------------------
 static void add_line(arena_t *arena, text_t *out, uint64_t id, const char *dir) {
     const char *line = store_line(arena, id, dir);
@@ -282,14 +293,8 @@ static const char *record_print(const record_file_t *r, const topology_t *t) {
     text_t out = {.arena = r->arena};
     text_addf(&out, HEADING "\ndata %s\nnode %s\n", plain_path(r->arena, r->vars->data),
               r->vars->node);
-    for (const char **key = key_files(r->arena, t); *key; key++)
-        if (has_content(*key)) text_addf(&out, "key %s\n", *key);
     const char *pki = pki_dir_of(r->arena, t), *at = r->text;
-    Keys__Keyring *ring = NULL;
-    uint64_t generation = pki && !keyring_read(r->arena, pki, &ring, NULL) && ring
-                              ? ring->generation
-                              : data_record_keyring_generation(r->vars);
-    if (generation) text_addf(&out, "keyring %llu\n", (unsigned long long)generation);
+    if (pki) print_keys(r, pki, &out);
     uint64_t id = 0;
     for (const char *dir; (dir = next_store(r->arena, &at, &id));)
         if (has_store(stores, dir) || offline_has_log(dir)) add_line(r->arena, &out, id, dir);
@@ -322,31 +327,9 @@ void data_record_write(const topology_t *t) {
                  why.text);
 }
 
-bool data_record_can_mend_keyring(const topology_vars_t *vars, const char *pki_dir) {
+void data_record_write_keys(const topology_t *t) {
     CLEANUP(arena_done) arena_t arena = {0};
-    const char *path = arena_printf(&arena, "%s/" KEYRING_FILE, pki_dir);
-    if (!data_record_keyring_generation(vars) || !access(path, F_OK) || errno != ENOENT)
-        return false;
-    char *rest = arena_strdup(&arena, record_load(&arena, vars).text);
-    for (const char *line; (line = strsep(&rest, "\n"));)
-        if (has_prefix(line, "key ") && !has_content(line + strlen("key "))) return false;
-    return true;
-}
-
-// The new keyring must be newer than that of any backup, and the record may be a minute late.
-err_t data_record_mend_keyring(const topology_vars_t *vars, const char *pki_dir, why_t *why) {
-    if (!data_record_can_mend_keyring(vars, pki_dir)) return ERR_OK;
-    uint64_t now = (uint64_t)clock_wall_ms(), next = data_record_keyring_generation(vars) + 1;
-    log_warn("troupe",
-             "%s/" KEYRING_FILE " is missing: it is made anew from the other files. If the CA was "
-             "being rotated, both CAs stay accepted: rotate it again",
-             pki_dir);
-    return keyring_rebuild(pki_dir, now > next ? now : next, why);
-}
-
-static bool is_only_master(const topology_t *t, record_stores_t stores) {
-    return stores.len == 1 && !stores.at[0].joins && !stores.at[0].has_peers &&
-           store_damage_count_machines(t->vars.config) <= 1;
+    if (record_load(&arena, &t->vars).exists) data_record_write(t);
 }
 
 err_t data_record_prepare(const topology_t *t, why_t *why) {
@@ -354,11 +337,7 @@ err_t data_record_prepare(const topology_t *t, why_t *why) {
     const record_file_t record = record_load(&arena, &t->vars);
     const record_stores_t stores = stores_of(&arena, t);
     err_t err = check_all(&record, stores, why);
-    if (!err) err = check_keys(&record, t, why);
-    const char *pki = pki_dir_of(&arena, t);
-    // Other masters would send their keyring.
-    if (!err && pki && is_only_master(t, stores))
-        err = data_record_mend_keyring(&t->vars, pki, why);
+    if (!err) err = check_keys(&record, t, true, why);
     bool has_log = false;
     for (const record_store_t *s = stores.at; !err && s < stores.at + stores.len; s++) {
         const data_record_view_t view = view_of(&record, s);

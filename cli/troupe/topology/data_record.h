@@ -5,10 +5,12 @@
 //
 //     data PATH
 //     node NAME
-//     key PATH          one line for each file of the CA, and of the keys of tokens and Secrets
-//     keyring NUMBER    its generation, after a rotation
+//     pki PATH
+//     key FILE HASH     one line for each part of the keys that is in use (key_folder.h)
+//     keyring NUMBER    its highest generation, after a rotation
 //     store ID PATH     one line for each cluster id that this store folder has had
 #pragma once
+#include "cli/troupe/topology/key_folder.h"
 #include "cli/troupe/topology/topology.h"
 
 #define DATA_RECORD_FOLDER "data-folders"
@@ -37,19 +39,20 @@ data_record_verdict_t data_record_judge(const data_record_view_t *view); // pure
 err_t data_record_check(const topology_t *t, why_t *why) MUST_USE;
 // The same without a topology, for a machine on which Troupe does not run.
 err_t data_record_check_stopped(const topology_vars_t *vars, why_t *why) MUST_USE;
-// Checks, then marks the stores that must be rebuilt and records those that exist. Hold the data
-// folder's lock.
+// Checks, makes a lost keyring anew, marks the stores that must be rebuilt and records those that
+// exist. Hold the data folder's lock.
 err_t data_record_prepare(const topology_t *t, why_t *why) MUST_USE;
-// Adds the topology's stores to the record. A failure is logged.
+// Checks, and makes a lost keyring anew: for a process that starts while others run.
+err_t data_record_prepare_restart(const topology_t *t, why_t *why) MUST_USE;
+// Adds the topology's stores and keys to the record. A failure is logged.
 void data_record_write(const topology_t *t);
+// The same, but only if there is a record: a first start that fails leaves none.
+void data_record_write_keys(const topology_t *t);
 // Returns true if the record names this node, and a store of that cluster.
 bool data_record_has(const topology_vars_t *vars, const char *node, uint64_t cluster_id);
-// Returns the generation of the keyring that this master had last; 0: there was no rotation.
-uint64_t data_record_keyring_generation(const topology_vars_t *vars);
-// Makes a lost keyring anew, if the record has one and all its copies are there.
-bool data_record_can_mend_keyring(const topology_vars_t *vars, const char *pki_dir);
-err_t data_record_mend_keyring(const topology_vars_t *vars, const char *pki_dir,
-                               why_t *why) MUST_USE;
-// The next start may found a cluster, or serve any cluster as a worker. The copy stays with stores
-// that are still there, and guards them and their keys until the data folder is deleted.
+// Reads the master's keys, together with what the record says about them.
+err_t data_record_read_keys(arena_t *arena, const topology_vars_t *vars, key_folder_t *ret_folder,
+                            why_t *why) MUST_USE;
+// Removes the record, so the next start may found a cluster, or serve any cluster as a worker. The
+// copy stays with stores that are still there, and guards them and their keys.
 err_t data_record_remove(const topology_vars_t *vars, why_t *why) MUST_USE;

@@ -41,11 +41,12 @@ static err_t check_own_key(const topology_t *t, const machine_entry_t *machines,
     char key[LINK_KEY_TEXT];
     const char *file = key_file(&arena, t);
     err_t e = link_read_key(file, "public-key", key, why);
-    if (e == ERR_NOT_FOUND)
+    if (e == ERR_NOT_FOUND || e == ERR_INVALID)
         why_set(why, e,
-                "the secret key of this machine, %s, is missing: `troupe init` and `troupe join` "
-                "make it",
-                file);
+                "the secret key of this machine, %s, is %s. On a master, take it from a backup: "
+                "`sudo troupe restore FILE --keys`. Otherwise remove the machine from the cluster, "
+                "type `troupe reset`, and join again",
+                file, e == ERR_INVALID ? "damaged" : "missing");
     for (size_t i = 0; !e && i < len; i++)
         if (streq(machines[i].name, t->vars.node) && !streq(machines[i].public_key, key) &&
             !streq(machines[i].second_key, key))

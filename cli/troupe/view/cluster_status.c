@@ -291,6 +291,7 @@ void cluster_status(const cluster_status_t *status, text_t *out) {
     if (status->manifest_problems)
         text_addf(&page.next, "The folder of manifests is not applied in full:\n%s",
                   status->manifest_problems);
+    if (status->key_problem) text_addf(&page.next, "%s\n", status->key_problem);
     if (status->ending_ca) text_addf(&page.next, "%s\n", status->ending_ca);
     if (status->open_rotations) text_add(&page.next, status->open_rotations);
     if (page.next.len) text_addf(out, "\n%s", text_str(&page.next));

@@ -10,6 +10,10 @@
 
 enum { STATUS_LOST_MS = 3 * 1000, STATUS_BEHIND_ENTRIES = 1000 };
 
+#define STATUS_OLD_FRONT_CA                                                                       \
+    "The keyring was lost during the last rotation of the CA, so other API servers still accept " \
+    "the gateway's old CA. Replace it: sudo troupe rotate ca"
+
 typedef struct {
     const Store__StatusReply *store;      // of the leader, or of the member here if none leads
     const ProtobufCMessage *const *nodes; // Core__Node
@@ -26,6 +30,7 @@ typedef struct {
     const char *backup_failure;    // why the last attempt failed; NULL: it did not
     const char *manifest_problems; // lines; NULL: none
     const char *ending_ca;         // a warning; NULL: none
+    const char *key_problem;       // lost or damaged key files of this master; NULL: none
     const char *open_rotations;    // lines; NULL: none
 } cluster_status_t;
 

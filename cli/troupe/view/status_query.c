@@ -1,9 +1,13 @@
 #include "cli/troupe/view/status_query.h"
+#include "actors/apiserver/apiserver_actor.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/admin/timeouts_ops.h"
 #include "cli/troupe/backup/backup_folder.h"
 #include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/manifests/manifest_folder.h"
+#include "cli/troupe/topology/data_record.h"
+#include "cli/troupe/topology/last_start.h"
+#include "cli/troupe/topology/role.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
@@ -124,14 +128,53 @@ static const char *open_rotations(arena_t *arena, const char *pki_dir) {
                       "An old key is still accepted. End that: sudo troupe rotate %s --finish\n",
                       words[i]);
     }
+    if (key_copies_kept_old_front(ring) &&
+        !keyring_find(ring, KEYS__PURPOSE__CA, KEYS__STAGE__FORMER))
+        text_add(&lines, STATUS_OLD_FRONT_CA "\n");
     return lines.len ? text_str(&lines) : NULL;
+}
+
+static bool has_own_key_file(arena_t *arena, const topology_vars_t *vars) {
+    last_start_t last;
+    topology_t topology;
+    if (last_start_load(arena, vars->data, &last, NULL) || !last.topology ||
+        topology_load(arena, last.topology, &last.vars, &topology, NULL))
+        return false;
+    const apiserver_args_t *api = role_first_args("apiserver", &topology, arena);
+    return api && !is_empty(api->encryption_keys);
+}
+
+// Returns what a person must do about this master's key files, or NULL. Only root can read them.
+static const char *key_problem(arena_t *arena, const topology_vars_t *vars) {
+    key_folder_t keys;
+    why_t why;
+    err_t err = data_record_read_keys(arena, vars, &keys, &why);
+    if (!err) err = key_folder_check_running(&keys, &why);
+    if (err) return err == ERR_PERMISSION ? NULL : arena_strdup(arena, why.text);
+    if (!key_folder_plan(&keys, KEY_OCCASION_START_ALONE).ignores_secrets ||
+        has_own_key_file(arena, vars))
+        return NULL;
+    return arena_printf(arena,
+                        "%s/secrets.keys is not in use, because there is no keyring. If Secrets "
+                        "were encrypted with it, name it as `encryptionKeys` in apiserver.yaml and "
+                        "restart Troupe. Otherwise move it away",
+                        keys.dir);
+}
+
+// A start that was refused for its keys leaves no socket.
+static err_t explain_by_keys(arena_t *arena, const topology_vars_t *vars, err_t err, why_t *why) {
+    key_folder_t keys;
+    if (!data_record_check_stopped(vars, NULL) && !data_record_read_keys(arena, vars, &keys, NULL))
+        (void)!key_folder_check(&keys, KEY_OCCASION_START_ALONE, why);
+    return err;
 }
 
 err_t status_query(const store_ops_t *o, arena_t *arena, cluster_status_t *ret, why_t *why) {
     *ret = (cluster_status_t){0};
     err_t err = ask_store(o, arena, ret, why);
-    if (err) return err;
+    if (err) return explain_by_keys(arena, &o->vars, err, why);
     ask_about_nodes(o, arena, ret);
+    ret->key_problem = key_problem(arena, &o->vars);
     look_at_backups(&o->vars, arena, ret);
     ret->manifest_problems = run_file(&o->vars, arena, MANIFEST_PROBLEMS_FILE);
     ret->open_rotations = open_rotations(arena, arena_printf(arena, "%s/pki", o->vars.data));

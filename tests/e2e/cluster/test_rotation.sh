@@ -58,10 +58,8 @@ check_text "and reads them" swordfish "$(password m3)"
 down m3
 check_text "no step is taken without a master" 'master m3 is not reachable.*type this command again' "$(t m1 rotate secrets --timeout 1)"
 mv "$WORK/m3/data/pki/keyring" "$WORK/keyring"; head -c 100 "$WORK/keyring" > "$WORK/m3/data/pki/keyring"
-check_text "a damaged keyring is named" 'keyring is damaged. Type .sudo rm /.*/pki/keyring`' "$(t m3 up -d)"
-down m3; rm "$WORK/m3/data/pki/keyring"
-t m3 up -d > /dev/null
-check "without it the master gets that of the others" until_true 60 cmp "$WORK/keyring" "$WORK/m3/data/pki/keyring"
+check "a master with a damaged keyring starts" t m3 up -d
+check "and gets that of the others" until_true 60 cmp "$WORK/keyring" "$WORK/m3/data/pki/keyring"
 await 60 password m3
 check_text "they are decrypted again" 'plain text' "$(rotate m3 secrets --off)"
 check_text "so the store has a plain copy" '^1$' "$(plain_copies)"

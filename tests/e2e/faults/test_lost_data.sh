@@ -48,17 +48,26 @@ check "a pod's status shows the restart that came after the backup" until_true 6
 # ---- the only master loses its keys
 down m1; mv "$DATA/pki" "$WORK/pki"
 check_text "it makes no new CA" 'pki/ca.crt is missing or empty.*restore FILE --keys' "$(t m1 up -d)"
-: > "$WORK/m1/config/keys/m1.cert_secret"
+check_text "status gives the same advice" 'pki/ca.crt is missing or empty.*restore FILE --keys' "$(t m1 status)"
+echo garbage > "$WORK/m1/config/keys/m1.cert_secret"
+check_text "so does a start without the machine's key" 'm1.cert_secret, is damaged.*restore FILE --keys' "$(t m1 up -d)"
 check "the keys come back from the backup" t m1 restore "$backup" --keys
 check "all of them" diff -r "$DATA/pki" "$WORK/pki"
 check "and it starts" t m1 up -d
 
 t m1 rotate secrets > /dev/null
+check "the record has a rotation at once" until_true 30 grep -q '^key secrets.keys ' "$DATA/in-use"
+mv "$DATA/pki/keyring" "$WORK/keyring"
+check_text "status names a keyring that is lost while the master runs" 'keyring is missing or damaged.*troupe up -d' "$(t m1 status)"
+check_text "no backup is made without it" 'keyring is missing' "$(t m1 backup)"
+mv "$WORK/keyring" "$DATA/pki"
 down m1; rm -r "$WORK/pki"; mv "$DATA/pki" "$WORK/pki"
-check_text "keys from before a rotation come back only after a question" 'Keys were rotated after this backup' "$(t m1 restore "$backup" --keys < /dev/null)"
+check_text "--keys refuses a backup without the key of the Secrets" 'secrets.keys is missing.*this backup lacks it' "$(t m1 restore "$backup" --keys --yes)"
+check_text "a whole restore asks first" 'Keys were rotated after this backup' "$(t m1 restore "$backup" < /dev/null)"
+check "and neither has written a key" test ! -e "$DATA/pki"
 cp -a "$WORK/pki" "$DATA"; rm "$DATA/pki/keyring"
 rm "$DATA/pki/sa.key"; t m1 restore "$backup" --keys --yes > /dev/null
-check "and replace no newer ones" diff -r -x keyring "$WORK/pki" "$DATA/pki"
+check "one key comes back, and newer ones stay" diff -r -x keyring "$WORK/pki" "$DATA/pki"
 check "a lost keyring is made anew" t m1 up -d
 ctl create secret generic word --from-literal=k=v > /dev/null; t m1 backup "$WORK/rotated.backup" > /dev/null
 t m1 rotate secrets > /dev/null
@@ -69,8 +78,14 @@ check "and keeps the newer keys" diff <(sort "$WORK/newest.keys") <(sort "$DATA/
 check "its Secrets can be read" ctl get secret word
 down m1; mv "$DATA"/pki/{keyring,secrets.keys} "$WORK/pki"
 check_text "without any key of Secrets it does not start" 'secrets.keys is missing.*restore FILE --keys' "$(t m1 up -d)"
-mv "$WORK/pki/secrets.keys" "$DATA/pki"; sed -i '/^keyring /d' "$DATA/in-use" "$WORK"/m1/config/data-folders/*; t m1 up -d > /dev/null
-check "with only their copy, Secrets can be read" ctl get secret word
+mv "$WORK/pki/secrets.keys" "$DATA/pki"; sed -i '/^keyring /d; /^key secrets/d' "$DATA/in-use" "$WORK"/m1/config/data-folders/*
+t m1 up -d --wait 1 > /dev/null
+check "a copy that no record names is not used, and nothing is served without it" until_true 60 logs m1 'word is encrypted with key'
+status_says() { t "$1" status | grep -E "$2"; } # HOST REGEX
+check "status names that file" until_true 60 status_says m1 'secrets.keys is not in use.*name it as .encryptionKeys'
+down m1; echo "{kind: ApiServer, encryptionKeys: $DATA/pki/secrets.keys}" > "$WORK/m1/config/apiserver.yaml"; t m1 up -d > /dev/null
+check "with that advice Secrets can be read" ctl get secret word
+rm "$WORK/m1/config/apiserver.yaml"
 down m1; mv "$WORK/pki/keyring" "$DATA/pki"; t m1 up -d > /dev/null
 
 # ---- the only master loses its store
@@ -136,8 +151,7 @@ check "with the cluster's objects" until_true 60 ctl get pod db
 down m1; down m3; rm -r "$WORK/m3/data/store"
 t m3 store rebuild --yes > /dev/null & rebuild=$!; JOBS+=("$rebuild")
 await 30 test -e "$WORK/m3/data/store/rejoin" && t m3 up -d --wait 1 > /dev/null
-status_says() { t m2 status | grep -E "$1"; }
-check "status names the empty one, and the ways out" until_true 60 status_says 'm3 gets its data only from a majority.*troupe recover'
+check "status names the empty one, and the ways out" until_true 60 status_says m2 'm3 gets its data only from a majority.*troupe recover'
 t m1 up -d > /dev/null; wait "$rebuild"
 
 # ---- a reset allows a new cluster

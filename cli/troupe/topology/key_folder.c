@@ -1,0 +1,218 @@
+#include "cli/troupe/topology/key_folder.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
+#include "runtime/crypto/keyring_files.h"
+
+static const char *path_of(const key_folder_t *f, const char *name) {
+    return arena_printf(f->arena, "%s/%s", f->dir, name);
+}
+
+// ---- reading ------------------------------------------------------------------------------------
+static Keys__Keyring *parse_sound(arena_t *arena, bytes_t packed) {
+    Keys__Keyring *ring = NULL;
+    if (!packed.len || keyring_parse(arena, packed, &ring, NULL)) return NULL;
+    return key_copies_keyring_is_sound(ring) ? ring : NULL;
+}
+
+// A file that was cut between two keys can still be parsed.
+static bool is_cut(const Keys__Keyring *ring, const key_record_t *record) {
+    return ring->generation == record->generation && record->ids[KEY_PART_SECRETS] &&
+           !keyring_find(ring, KEYS__PURPOSE__SECRETS, KEYS__STAGE__ACTIVE);
+}
+
+err_t key_folder_read(arena_t *arena, const char *dir, const key_record_t *record,
+                      key_folder_t *ret_folder, why_t *why) {
+    key_folder_t f = {.arena = arena, .dir = dir, .record = *record};
+    text_t packed = {.arena = arena};
+    err_t err = fs_read(path_of(&f, KEYRING_FILE), KEYRING_FILE_MAX_BYTES, &packed, why);
+    if (err && err != ERR_NOT_FOUND) return err;
+    f.own.has_keyring_file = !err;
+    f.own.ring = parse_sound(arena, (bytes_t){(const uint8_t *)packed.at, packed.len});
+    if (f.own.ring && is_cut(f.own.ring, record)) f.own.ring = NULL;
+    if (f.own.ring) f.own.copies = key_copies_from_keyring(arena, f.own.ring);
+    err = f.own.ring ? ERR_OK : keyring_read_copies(arena, dir, &f.own.copies, why);
+    if (!err) *ret_folder = f;
+    return err;
+}
+
+void key_folder_set_backup(key_folder_t *f, const key_copies_t *copies, bytes_t keyring) {
+    Keys__Keyring *ring = parse_sound(f->arena, keyring);
+    f->saved = (key_set_t){.copies = ring ? key_copies_from_keyring(f->arena, ring) : *copies,
+                           .has_keyring_file = keyring.at,
+                           .ring = ring};
+}
+
+// Returns NULL unless the part is sound.
+static const char *sound_id(const key_folder_t *f, const key_set_t *set, key_part_t part) {
+    const key_copy_t copy = set->copies.of[part];
+    bool is_sound = set->ring ? copy.secret != NULL : key_copy_is_sound(part, copy);
+    return is_sound ? key_copy_id(f->arena, part, copy) : NULL;
+}
+
+key_record_t key_folder_record(const key_folder_t *f) {
+    key_record_t record = f->record;
+    const Keys__Keyring *ring = f->own.ring;
+    if (ring && ring->generation > record.generation) record.generation = ring->generation;
+    if (ring && !record.generation) record.generation = 1;
+    for (key_part_t part = 0; part < KEY_PART_COUNT; part++) {
+        const char *id = sound_id(f, &f->own, part);
+        // Only a keyring says whether secrets.keys is in use.
+        if (ring || (id && part != KEY_PART_SECRETS)) record.ids[part] = id;
+    }
+    return record;
+}
+
+// ---- the view -----------------------------------------------------------------------------------
+static key_ring_state_t ring_state(const key_folder_t *f) {
+    if (f->own.ring)
+        return f->own.ring->generation < f->record.generation ? KEY_RING_INTERIM : KEY_RING_SOUND;
+    if (f->record.generation || f->record.ids[KEY_PART_SECRETS]) return KEY_RING_LOST;
+    return f->own.has_keyring_file ? KEY_RING_GARBLED : KEY_RING_NONE;
+}
+
+static key_age_t saved_age(const key_folder_t *f) {
+    if (!f->saved.ring) return f->saved.has_keyring_file ? KEY_AGE_OLDER : KEY_AGE_NO_KEYRING;
+    // The generation of a garbled keyring without a record is not known.
+    if (ring_state(f) == KEY_RING_GARBLED) return KEY_AGE_EQUAL;
+    uint64_t own = key_folder_record(f).generation, saved = f->saved.ring->generation;
+    if (saved == own) return KEY_AGE_EQUAL;
+    return saved < own ? KEY_AGE_OLDER : KEY_AGE_NEWER;
+}
+
+key_plan_t key_folder_plan(const key_folder_t *f, key_occasion_t occasion) {
+    key_view_t view = {.occasion = occasion, .ring = ring_state(f), .saved_ring = saved_age(f)};
+    for (key_part_t part = 0; part < KEY_PART_COUNT; part++) {
+        const char *own = sound_id(f, &f->own, part), *saved = sound_id(f, &f->saved, part);
+        const char *last = own ? own : f->record.ids[part];
+        const key_copy_t copy = f->own.copies.of[part];
+        if (copy.cert || copy.secret)
+            view.parts[part].files = own ? KEY_FILES_SOUND : KEY_FILES_BROKEN;
+        view.parts[part].is_recorded = f->record.ids[part];
+        if (saved)
+            view.parts[part].saved = !last || streq(last, saved) ? KEY_SAVED_SAME : KEY_SAVED_OTHER;
+    }
+    return key_plan(&view);
+}
+
+// ---- advice -------------------------------------------------------------------------------------
+static const char *describe_fault(const key_folder_t *f, key_part_t part) {
+    const key_copy_t names = key_copies_names.of[part], copy = f->own.copies.of[part];
+    bool lacks_cert = names.cert && is_empty(copy.cert);
+    if (lacks_cert || is_empty(copy.secret))
+        return arena_printf(f->arena, "%s is missing or empty",
+                            path_of(f, lacks_cert ? names.cert : names.secret));
+    if (!names.cert) return arena_printf(f->arena, "%s is damaged", path_of(f, names.secret));
+    return arena_printf(f->arena, "%s or its key is damaged, or they are no pair",
+                        path_of(f, names.cert));
+}
+
+static const char *advise_last_way(const key_folder_t *f, key_part_t part) {
+    const key_copy_t names = key_copies_names.of[part];
+    if (part == KEY_PART_SECRETS)
+        return "No Secret can be read without it. If all backups are older than the last `troupe "
+               "rotate secrets`, restore one without --keys";
+    text_t text = {.arena = f->arena};
+    text_addf(&text, "To make a new one, which locks out all who trust the old one: rm -f %s %s",
+              f->record.paths, path_of(f, names.secret));
+    if (names.cert) text_addf(&text, " %s", path_of(f, names.cert));
+    if (f->own.has_keyring_file) text_addf(&text, " %s", path_of(f, KEYRING_FILE));
+    return text_str(&text);
+}
+
+err_t key_folder_check(const key_folder_t *f, key_occasion_t occasion, why_t *why) {
+    const key_plan_t plan = key_folder_plan(f, occasion);
+    if (!plan.is_refused) return ERR_OK;
+    bool has_backup = occasion == KEY_OCCASION_RESTORE_KEYS || occasion == KEY_OCCASION_RESTORE;
+    return why_set(why, ERR_NOT_FOUND, "%s%s. %s", describe_fault(f, plan.lacking),
+                   has_backup ? ", and this backup lacks it, too. Copy it from another master, or "
+                                "use a newer backup"
+                              : ". Copy it from another master, or take it from a backup: `sudo "
+                                "troupe restore FILE --keys`",
+                   advise_last_way(f, plan.lacking));
+}
+
+err_t key_folder_check_running(const key_folder_t *f, why_t *why) {
+    if (!key_folder_plan(f, KEY_OCCASION_START_ALONE).keyring)
+        return key_folder_check(f, KEY_OCCASION_START_ALONE, why);
+    return why_set(
+        why, ERR_NOT_FOUND,
+        "%s is missing or damaged. A start makes it anew: `sudo troupe down; sudo troupe "
+        "up -d`",
+        path_of(f, KEYRING_FILE));
+}
+
+// ---- writing ------------------------------------------------------------------------------------
+// Copies the file unless it has the text `next`. It stays in place, so a crash loses nothing.
+static err_t keep_file(const key_folder_t *f, const char *name, const char *next, why_t *why) {
+    text_t old = {.arena = f->arena};
+    err_t err = name ? fs_read(path_of(f, name), KEYRING_FILE_MAX_BYTES, &old, why) : ERR_OK;
+    if (err) return err == ERR_NOT_FOUND ? ERR_OK : err;
+    if (!old.len || (next && streq(text_str(&old), next))) return ERR_OK;
+    const char *kept =
+        arena_printf(f->arena, "%s.before-%lld", path_of(f, name), (long long)clock_wall_ms());
+    return fs_replace(kept, old.at, old.len, 0600, why);
+}
+
+static err_t keep_replaced(const key_folder_t *f, const key_copies_t *next, why_t *why) {
+    err_t err = ERR_OK;
+    for (key_part_t part = 0; !err && part < KEY_PART_COUNT; part++) {
+        if (!next->of[part].secret) continue;
+        err = keep_file(f, key_copies_names.of[part].cert, next->of[part].cert, why);
+        if (!err) err = keep_file(f, key_copies_names.of[part].secret, next->of[part].secret, why);
+    }
+    return err;
+}
+
+static Keys__Keyring *make_keyring(const key_folder_t *f, const key_plan_t *plan) {
+    key_copies_t copies = {0};
+    for (key_part_t part = 0; part < KEY_PART_COUNT; part++)
+        if (plan->takes[part])
+            copies.of[part] = f->saved.copies.of[part];
+        else if (sound_id(f, &f->own, part))
+            copies.of[part] = f->own.copies.of[part];
+    Keys__Keyring *ring = key_copies_to_keyring(f->arena, &copies, plan->encrypts);
+    int64_t now_ms = clock_wall_ms();
+    uint64_t next = f->record.generation + 1;
+    for (size_t i = 0; i < ring->n_keys; i++) ring->keys[i]->since_wall_ms = now_ms;
+    if (plan->keyring == KEY_WRITE_NEWEST_KEYRING)
+        ring->generation = (uint64_t)now_ms > next ? (uint64_t)now_ms : next;
+    return ring;
+}
+
+// Snapshots and the store's history may need any key of Secrets.
+static const Keys__Keyring *with_secrets_of(const key_folder_t *f, const Keys__Keyring *ring,
+                                            const key_set_t *set) {
+    if (set->ring) return keyring_with_secrets(f->arena, ring, set->ring);
+    if (!sound_id(f, set, KEY_PART_SECRETS)) return ring;
+    const char *text = set->copies.of[KEY_PART_SECRETS].secret;
+    return keyring_with_secrets(f->arena, ring, key_copies_parse_secrets(f->arena, text));
+}
+
+static err_t write_keyring(const key_folder_t *f, const key_plan_t *plan, why_t *why) {
+    const Keys__Keyring *ring = f->own.ring;
+    if (plan->keyring == KEY_WRITE_SAVED_KEYRING)
+        ring = f->saved.ring;
+    else if (plan->keyring != KEY_WRITE_OWN_KEYRING)
+        ring = make_keyring(f, plan);
+    ring = with_secrets_of(f, ring, &f->own);
+    ring = with_secrets_of(f, ring, &f->saved);
+    const key_copies_t next = key_copies_from_keyring(f->arena, ring);
+    bool replaces = plan->keyring != KEY_WRITE_OWN_KEYRING;
+    err_t err = replaces ? keep_file(f, KEYRING_FILE, NULL, why) : ERR_OK;
+    if (!err && replaces) err = keep_replaced(f, &next, why);
+    return err ? err : keyring_write(f->dir, ring, why);
+}
+
+err_t key_folder_mend(const key_folder_t *f, key_occasion_t occasion, why_t *why) {
+    const key_plan_t plan = key_folder_plan(f, occasion);
+    if (plan.is_refused) return key_folder_check(f, occasion, why);
+    if (plan.keyring) return write_keyring(f, &plan, why);
+    key_copies_t taken = {0};
+    bool takes_any = false;
+    for (key_part_t part = 0; part < KEY_PART_COUNT; part++) {
+        if (plan.takes[part]) taken.of[part] = f->saved.copies.of[part];
+        takes_any |= plan.takes[part];
+    }
+    err_t err = keep_replaced(f, &taken, why);
+    return err || !takes_any ? err : keyring_write_copies(f->dir, &taken, why);
+}

@@ -1,0 +1,207 @@
+// Real key files that are lost or garbled, at a start and at a restore.
+#include "cli/troupe/topology/key_folder.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/base/fs.h"
+#include "runtime/crypto/keyring_files.h"
+#include "runtime/crypto/new_key.h"
+#include "runtime/crypto/pki.h"
+#include "tests/support/leaks.h"
+#include "tests/support/scratch.h"
+#include <criterion/criterion.h>
+#include <glob.h>
+#include <unistd.h>
+
+typedef struct {
+    char dir[SCRATCH_PATH_BYTES];
+    arena_t arena;
+    key_record_t record;
+    key_copies_t saved;
+    bytes_t saved_ring;
+    why_t why;
+} keys_bench_t;
+
+static const char *at(keys_bench_t *b, const char *name) {
+    return arena_printf(&b->arena, "%s/%s", b->dir, name);
+}
+
+static text_t content(keys_bench_t *b, const char *name) {
+    text_t text = {.arena = &b->arena};
+    cr_assert_eq(fs_read(at(b, name), KEYRING_FILE_MAX_BYTES, &text, NULL), ERR_OK, "%s", name);
+    return text;
+}
+
+static void lose(keys_bench_t *b, const char *name) { cr_assert_eq(unlink(at(b, name)), 0); }
+
+// Changes one character, `offset` bytes behind the first `mark`, to another one of base64.
+static void garble(keys_bench_t *b, const char *name, const char *mark, size_t offset) {
+    text_t text = content(b, name);
+    char *found = memmem(text.at, text.len, mark, strlen(mark));
+    cr_assert(found);
+    found[offset] = found[offset] == 'A' ? 'B' : 'A';
+    cr_assert_eq(fs_write(at(b, name), text.at, text.len, NULL), ERR_OK);
+}
+
+static key_folder_t folder(keys_bench_t *b) {
+    key_folder_t f;
+    cr_assert_eq(key_folder_read(&b->arena, b->dir, &b->record, &f, NULL), ERR_OK);
+    key_folder_set_backup(&f, &b->saved, b->saved_ring);
+    return f;
+}
+
+static err_t mend(keys_bench_t *b, key_occasion_t occasion) {
+    key_folder_t f = folder(b);
+    err_t err = key_folder_mend(&f, occasion, &b->why);
+    f = folder(b);
+    if (!err) b->record = key_folder_record(&f);
+    return err;
+}
+
+static Keys__Keyring *ring(keys_bench_t *b) {
+    Keys__Keyring *found = NULL;
+    cr_assert_eq(keyring_read(&b->arena, b->dir, &found, NULL), ERR_OK);
+    if (!found) cr_assert_eq(keyring_from_files(&b->arena, b->dir, &found, NULL), ERR_OK);
+    return found;
+}
+
+static void step(keys_bench_t *b, Keys__Purpose purpose, Keys__Step__Action action) {
+    Keys__Keyring *before = ring(b), *next = NULL;
+    Keys__Step step = KEYS__STEP__INIT;
+    Keys__Key key = KEYS__KEY__INIT;
+    step.action = action;
+    step.purpose = purpose;
+    step.version = keyring_version(&b->arena, before);
+    // One id in 280 has only digits, and is not checked as a hash.
+    while (strspn(key.id, "0123456789") == strlen(key.id))
+        cr_assert_eq(new_key_make(&b->arena, before, &step, &key, NULL), ERR_OK);
+    cr_assert_eq(keyring_step(&b->arena, before, &step, &key, 1000, &next, NULL), ERR_OK);
+    cr_assert_eq(keyring_write(b->dir, next, NULL), ERR_OK);
+    cr_assert_eq(mend(b, KEY_OCCASION_START_ALONE), ERR_OK);
+}
+
+static void rotate(keys_bench_t *b, Keys__Purpose purpose) {
+    step(b, purpose, KEYS__STEP__ACTION__ADD);
+    step(b, purpose, KEYS__STEP__ACTION__USE);
+}
+
+static void back_up(keys_bench_t *b) {
+    cr_assert_eq(keyring_read_copies(&b->arena, b->dir, &b->saved, NULL), ERR_OK);
+    if (!access(at(b, KEYRING_FILE), F_OK)) b->saved_ring = msg_pack(&b->arena, &ring(b)->base);
+}
+
+static void bench_open(keys_bench_t *b) {
+    *b = (keys_bench_t){.record.paths = "RECORD"};
+    scratch_make(b->dir);
+    const char *const dirs[] = {b->dir, at(b, "front-proxy")};
+    for (size_t i = 0; i < LENGTH_OF(dirs); i++) {
+        pki_ca_t *ca = NULL;
+        cr_assert_eq(pki_open_or_create(dirs[i], &ca, NULL), ERR_OK);
+        pki_close(&ca);
+    }
+    cr_assert_eq(mend(b, KEY_OCCASION_START_ALONE), ERR_OK);
+}
+
+static void bench_close(keys_bench_t *b) {
+    scratch_remove(b->dir);
+    arena_done(&b->arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(key_folder, one_changed_character_in_a_key_file_is_named_and_mended)
+{
+    static const struct {
+        const char *name;
+        size_t offset;
+    } files[] = {{"ca.crt", 200}, {"ca.key", 100}, {"sa.key", 100}, {"front-proxy/ca.crt", 200}};
+    keys_bench_t b;
+    bench_open(&b);
+    back_up(&b);
+    for (size_t i = 0; i < LENGTH_OF(files); i++) {
+        const char *name = files[i].name, *before = content(&b, name).at;
+        garble(&b, name, "-----BEGIN", files[i].offset);
+        cr_assert_eq(mend(&b, KEY_OCCASION_START_ALONE), ERR_NOT_FOUND, "%s", name);
+        cr_expect(strstr(b.why.text, "is damaged") && strstr(b.why.text, "restore FILE --keys") &&
+                      strstr(b.why.text, at(&b, name)),
+                  "%s", b.why.text);
+        cr_assert_eq(mend(&b, KEY_OCCASION_RESTORE_KEYS), ERR_OK);
+        cr_expect_str_eq(content(&b, name).at, before);
+    }
+    bench_close(&b);
+}
+
+Test(key_folder, a_rotation_of_the_ca_can_be_finished_after_the_loss_of_the_keyring)
+{
+    keys_bench_t b;
+    bench_open(&b);
+    const char *old = content(&b, "ca.crt").at;
+    rotate(&b, KEYS__PURPOSE__CA);
+    const char *both = content(&b, "ca.crt").at;
+    lose(&b, KEYRING_FILE);
+    cr_assert_eq(mend(&b, KEY_OCCASION_START_ALONE), ERR_OK);
+    cr_expect_str_eq(content(&b, "ca.crt").at, both);
+    step(&b, KEYS__PURPOSE__CA, KEYS__STEP__ACTION__RETIRE);
+    cr_expect_null(strstr(content(&b, "ca.crt").at, old));
+    cr_expect(key_copies_kept_old_front(ring(&b)));
+    rotate(&b, KEYS__PURPOSE__CA);
+    cr_expect_not(key_copies_kept_old_front(ring(&b)));
+    bench_close(&b);
+}
+
+Test(key_folder, a_garbled_or_cut_keyring_does_not_overwrite_the_key_of_secrets)
+{
+    keys_bench_t b;
+    bench_open(&b);
+    rotate(&b, KEYS__PURPOSE__SECRETS);
+    const char *keys = content(&b, "secrets.keys").at;
+    garble(&b, KEYRING_FILE, arena_strndup(&b.arena, strchr(keys, ' ') + 1, 20), 3);
+    cr_assert_eq(mend(&b, KEY_OCCASION_START_ALONE), ERR_OK);
+    cr_expect_str_eq(key_copies_from_keyring(&b.arena, ring(&b)).of[KEY_PART_SECRETS].secret, keys);
+    Keys__Keyring *cut = ring(&b);
+    cut->n_keys--;
+    cr_assert_eq(keyring_write(b.dir, cut, NULL), ERR_OK);
+    cr_assert_eq(mend(&b, KEY_OCCASION_START_ALONE), ERR_OK);
+    cr_expect(keyring_find(ring(&b), KEYS__PURPOSE__SECRETS, KEYS__STAGE__ACTIVE));
+    bench_close(&b);
+}
+
+Test(key_folder, an_outdated_backup_gives_whole_pairs_and_the_key_of_secrets)
+{
+    keys_bench_t b;
+    bench_open(&b);
+    rotate(&b, KEYS__PURPOSE__SECRETS);
+    back_up(&b);
+    rotate(&b, KEYS__PURPOSE__CA);
+    step(&b, KEYS__PURPOSE__CA, KEYS__STEP__ACTION__RETIRE);
+    const char *newer = content(&b, "ca.crt").at;
+    lose(&b, KEYRING_FILE), lose(&b, "secrets.keys");
+    cr_assert_eq(mend(&b, KEY_OCCASION_RESTORE_KEYS), ERR_OK);
+    cr_expect_str_eq(content(&b, "secrets.keys").at, b.saved.of[KEY_PART_SECRETS].secret);
+    cr_expect_str_eq(content(&b, "ca.crt").at, newer);
+    lose(&b, "ca.key");
+    const key_folder_t f = folder(&b);
+    cr_expect(key_folder_plan(&f, KEY_OCCASION_RESTORE_KEYS).goes_back);
+    cr_assert_eq(mend(&b, KEY_OCCASION_RESTORE_KEYS), ERR_OK);
+    cr_expect_str_eq(content(&b, "ca.crt").at, b.saved.of[KEY_PART_CA].cert);
+    glob_t kept = {0};
+    cr_expect_eq(glob(at(&b, "ca.crt.before-*"), 0, NULL, &kept), 0);
+    globfree(&kept);
+    cr_expect_eq(mend(&b, KEY_OCCASION_START_ALONE), ERR_OK);
+    bench_close(&b);
+}
+
+Test(key_folder, an_interim_keyring_yields_to_peers_but_not_to_an_older_backup)
+{
+    keys_bench_t b;
+    bench_open(&b);
+    rotate(&b, KEYS__PURPOSE__SECRETS);
+    back_up(&b);
+    rotate(&b, KEYS__PURPOSE__ACCOUNTS);
+    const Keys__Keyring *of_peer = ring(&b);
+    const char *newer = content(&b, "sa.key").at;
+    lose(&b, KEYRING_FILE);
+    cr_assert_eq(mend(&b, KEY_OCCASION_START_WITH_PEERS), ERR_OK);
+    cr_expect_eq(keyring_merge(&b.arena, ring(&b), of_peer), of_peer);
+    cr_assert_eq(mend(&b, KEY_OCCASION_RESTORE), ERR_OK);
+    cr_expect_str_eq(content(&b, "sa.key").at, newer);
+    cr_expect_gt(ring(&b)->generation, of_peer->generation);
+    bench_close(&b);
+}
