@@ -24,6 +24,12 @@
 
 #define KUBELET_CLUSTER_FILE "cluster-uid" // in the data folder of a worker; see kubelet_cluster.c
 
+// The page with the node's real state, and the internal verb of `troupe` that prints it. With names
+// of Services behind the slash, the page has their addresses instead.
+#define KUBELET_STATE_PAGE "/real-state/"
+#define KUBELET_STATE_VERB "node-state"
+enum { KUBELET_STATE_SIMULATED = 501 }; // the HTTP status of that page on a simulated node
+
 #define KUBELET_ROOT_DIR "/var/lib/kubelet" // the charts of drivers assume it
 
 enum { USER_RANGE_IDS = 1 << 16 }; // user and group ids of one pod with `hostUsers: false`

@@ -45,6 +45,7 @@ err_t cmd_kubeconfig(int argc, char **argv, why_t *why);
 err_t cmd_version(int argc, char **argv, why_t *why);
 err_t cmd_actor_process(int argc, char **argv, why_t *why);
 err_t cmd_load_services(int argc, char **argv, why_t *why);
+err_t cmd_node_state(int argc, char **argv, why_t *why);
 
 // Prints "usage: …", the text and the options; ERR_OK.
 err_t cmd_help(const char *usage, const char *text, const option_t *options);

@@ -1,3 +1,4 @@
+#include "actors/kubelet/kubelet.h"
 #include "actors/proxy/nftables/nft_load.h"
 #include "cli/troupe/cmd.h"
 #include "runtime/io/config_tree.h"
@@ -32,7 +33,7 @@ static const cmd_t commands[] = {
     {"config", "print the configuration file of a role, with all options", cmd_config},
     {"simulate", "simulate a cluster under random faults", cmd_simulate},
     {"status", "who leads, what is missing, how much may still fail, the next step", cmd_status},
-    {"check", "check this machine before a start, or a cluster with real traffic", cmd_check},
+    {"check", "check this machine before a start, or the nodes of a running cluster", cmd_check},
     {"upgrade", "with --check: may this machine be restarted with this version?", cmd_upgrade},
     {"top", "show faults, links, actors and pods live", cmd_top},
     {"draw", "draw the processes, actors and links of a cluster as SVG", cmd_draw},
@@ -43,6 +44,7 @@ static const cmd_t commands[] = {
     {"version", "print the version", cmd_version},
     {"actor-process", NULL, cmd_actor_process},
     {NFT_LOAD_VERB, NULL, cmd_load_services},
+    {KUBELET_STATE_VERB, NULL, cmd_node_state},
 };
 
 static const cmd_t *find(const char *verb) {

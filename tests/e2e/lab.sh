@@ -246,9 +246,12 @@ keep_logs() {
     [ -z "$CTL_HOST" ] || ctl get nodes,pods,events,actors -A -o wide --request-timeout=3s > "$LOG_DIR/cluster.txt" 2>&1
     note "the logs of all hosts are in $LOG_DIR"
 }
+# shellcheck source=tests/e2e/agreement.sh
+. "$here/tests/e2e/agreement.sh"
 cgroups_of_lab() { find /sys/fs/cgroup -depth -type d -path "*/$LAB-*" 2> /dev/null; }
 lab_done() {
     local code=$? h
+    [ "$FAILURES$code" != 00 ] || check_agreement
     trap '' PIPE INT TERM # the clean-up ends also without a reader of its output
     [ ${#JOBS[@]} -gt 0 ] && kill "${JOBS[@]}" 2> /dev/null
     [ ! -e "$WORK/fatal" ] || not_ok "$(head -n 1 "$WORK/fatal")"

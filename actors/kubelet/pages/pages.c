@@ -5,6 +5,7 @@
 
 #define JSON       "application/json"
 #define PROMETHEUS "text/plain; version=0.0.4; charset=utf-8"
+enum { CHILDREN_MAX = 2 };
 
 typedef struct {
     imap_t open; // id of its tag -> kubelet_page_t; the transports own them
@@ -58,6 +59,7 @@ static const page_def_t pages[] = {
     {"/stats/summary", JSON, {"stats"}, page_count_all, NULL, page_summary},
     {"/logs/", PAGE_TEXT, {"log"}, page_read_log},
     {POLICY_REFUSED_PAGE, PAGE_TEXT, {"proxy"}, ask_refused_flows},
+    {KUBELET_STATE_PAGE, PAGE_TEXT, {"proxy"}, page_read_state},
 };
 
 static const page_def_t *find_page(arena_t *arena, const char *path) {
@@ -89,6 +91,7 @@ kubelet_page_t *page_open(actor_t *me, const page_request_t *request, page_part_
     p->def = find_page(actor_arena(me), request->path);
     p->on_part = on_part;
     p->arg = arg;
+    child_init(&p->child, p->tag);
     actor_timer(me, p->tag, 0);
     return p;
 }
@@ -105,6 +108,7 @@ void page_close(actor_t *me, kubelet_page_t **page) {
     if (!p) return;
     imap_remove(&k->open, tag_id(p->tag));
     actor_timer_cancel(me, p->tag);
+    child_done(&p->child, me);
     vec_done(&p->parts);
     vec_done(&p->claims);
     arena_done(&p->arena);
@@ -115,13 +119,38 @@ static kubelet_page_t *page_of(actor_t *me, uint64_t id) {
     return imap_get(&((kubelet_pages_t *)module_state(me, MODULE_PAGES))->open, id);
 }
 
+static size_t count_children(const kubelet_pages_t *k) {
+    size_t count = 0;
+    void *p;
+    for (size_t at = 0; imap_next(&k->open, &at, NULL, &p);)
+        count += child_is_running(&((kubelet_page_t *)p)->child);
+    return count;
+}
+
+static void on_fd(actor_t *me, int fd, uint32_t events) {
+    kubelet_pages_t *k = module_state(me, MODULE_PAGES);
+    void *value;
+    for (size_t at = 0; imap_next(&k->open, &at, NULL, &value);) {
+        kubelet_page_t *p = value;
+        if (child_is_running(&p->child) && child_ready(&p->child, me, fd) == CHILD_DONE)
+            return page_on_state(me, p);
+    }
+}
+
 static void on_timer(actor_t *me, uint64_t id) {
     kubelet_page_t *p = page_of(me, id);
     if (!p) return;
+    if (child_is_running(&p->child)) { // its own children may keep its output open
+        (void)child_timer(&p->child, me, p->tag);
+        return page_on_state(me, p);
+    }
     if (!p->def)
         page_refuse(me, p, 404, "404 page not found");
     else if (!streq(p->request.method, "GET") && !streq(p->request.method, "HEAD"))
         page_refuse(me, p, 405, "405 method not allowed; use GET");
+    else if (p->def->begin == page_read_state &&
+             count_children(module_state(me, MODULE_PAGES)) >= CHILDREN_MAX)
+        page_refuse(me, p, 429, "other clients are reading the node's state; try again");
     else
         p->def->begin(me, p);
 }
@@ -167,5 +196,6 @@ static void stop(actor_t *me) {
 const module_t kubelet_pages_module = {.state_size = sizeof(kubelet_pages_t),
                                        .stop = stop,
                                        .on_timer = on_timer,
+                                       .on_fd = on_fd,
                                        .on_other_reply = on_reply,
                                        .on_failure = on_failure};

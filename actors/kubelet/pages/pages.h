@@ -2,12 +2,14 @@
 //
 //     nodes/NAME/proxy ─► page_stream.c ─┐    ┌─► page_texts.c    known at once
 //                                        ├─► pages.c ─► page_counts.c   cgroups and volumes
-//     port 10250 ─► port.c ──────────────┘    └─► page_logs.c     files, in parts
+//     port 10250 ─► port.c ──────────────┘    ├─► page_logs.c     files, in parts
+//                                             └─► page_state.c    kernel, containerd and HAProxy
 //
 // All pages only read. Private to this folder.
 #pragma once
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "actors/kubelet/stats/node_pages.h"
+#include "runtime/actor/child.h"
 
 #define PAGE_TEXT "text/plain; charset=utf-8"
 
@@ -61,6 +63,8 @@ struct kubelet_page {
     int64_t offset, size;
     uint64_t inode;
     bool is_paused; // until page_ask_more
+    // page_state.c
+    child_t child;
 };
 
 // Both may free the page.
@@ -86,3 +90,6 @@ void page_rates_done(map_t *rates);
 void page_read_log(actor_t *me, kubelet_page_t *page);
 void page_on_log(actor_t *me, kubelet_page_t *page, const Node__HostReadLogReply *reply);
 void page_on_log_failure(actor_t *me, kubelet_page_t *page, const module_failure_t *failure);
+
+void page_read_state(actor_t *me, kubelet_page_t *page);
+void page_on_state(actor_t *me, kubelet_page_t *page); // its child has ended

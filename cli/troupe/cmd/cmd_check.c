@@ -1,4 +1,5 @@
-// check - checks this machine before a start, and a running cluster with real traffic.
+// check - checks this machine before a start. In a running cluster it compares the nodes with the
+// API, and sends real traffic.
 #include "actors/gateway/gateway_actor.h"
 #include "actors/kubelet/kubelet.h"
 #include "cli/troupe/admin/admin_api.h"
@@ -7,21 +8,25 @@
 #include "cli/troupe/check/check_traffic.h"
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/compare/compare_nodes.h"
 #include "cli/troupe/setup/requirements.h"
 #include "cli/troupe/supervisor/service.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/lock.h"
 #include "cli/troupe/topology/role.h"
 #include "cli/troupe/topology/vars.h"
+#include "runtime/base/str_list.h"
 #include <unistd.h>
 
-enum { RETRY_S = 30, RETRY_MAX_S = 600, CONNECT_MS = 10 * 1000 };
+enum { RETRY_S = 30, RETRY_MAX_S = 600, CONNECT_MS = 10 * 1000, NODES_MAX = 256 };
 
 typedef struct {
     topology_vars_t vars;
     const char *image;
     int64_t retry_s;
-    bool master, worker, witness, help;
+    bool master, worker, witness, no_traffic, help;
+    const char *nodes[NODES_MAX]; // none: all
+    size_t nodes_len;
 } check_args_t;
 
 static const option_t options[] = {
@@ -34,7 +39,9 @@ static const option_t options[] = {
     {"image", 0, OPTION_STRING, offsetof(check_args_t, image), "IMAGE",
      "the image of the test pods [busybox]"},
     {"wait", 0, OPTION_COUNT, offsetof(check_args_t, retry_s), "SECONDS",
-     "how long a test pod retries a request [30]"},
+     "how long a difference may last, and a test pod retries a request [30]"},
+    {"no-traffic", 0, OPTION_FLAG, offsetof(check_args_t, no_traffic), NULL,
+     "start no test pods; the check then changes nothing"},
     VARS_OPTIONS(check_args_t, vars),
     {"help", 'h', OPTION_FLAG, offsetof(check_args_t, help), NULL, "this text"},
     {NULL},
@@ -115,29 +122,46 @@ static void report_runtime(check_report_t *report, arena_t *arena, const topolog
 }
 
 // ---- the cluster --------------------------------------------------------------------------------
+static err_t report_traffic(check_report_t *report, arena_t *arena, client_t *client,
+                            const check_args_t *a, const char **nodes, size_t len, why_t *why) {
+    CLEANUP(close_fdp) int lock = -1;
+    err_t err = lock_take(arena_printf(arena, "%s/check.lock", a->vars.run), 0, &lock, why);
+    if (err) return why_wrap(why, err, "another check runs, or sudo is missing");
+    check_plan_t plan = {.image = a->image,
+                         .retry_s = a->retry_s,
+                         .targets = ARENA_ARRAY(arena, check_target_t, len),
+                         .len = len};
+    for (size_t i = 0; i < len; i++) plan.targets[i].node = nodes[i];
+    return check_traffic(client, arena, &plan, report, why);
+}
+
 static err_t report_nodes(check_report_t *report, arena_t *arena, client_t *client,
                           const check_args_t *a, why_t *why) {
     admin_list_t nodes;
     err_t err = admin_list(client, arena, &node_kind, NULL, "", &nodes, why);
     if (err) return why_wrap(why, err, "list the nodes (see `troupe status`)");
-    check_plan_t plan = {.image = a->image,
-                         .retry_s = a->retry_s,
-                         .targets = ARENA_ARRAY(arena, check_target_t, nodes.len + 1)};
+    const char **names = ARENA_ARRAY(arena, const char *, nodes.len + 1);
+    size_t ready = 0;
+    for (size_t i = 0; i < nodes.len; i++) names[i] = object_meta_read(nodes.at[i])->name;
+    for (size_t i = 0; i < a->nodes_len; i++)
+        if (!str_list_has(names, nodes.len, a->nodes[i]))
+            return why_set(why, ERR_NOT_FOUND, "no node is called \"%s\"", a->nodes[i]);
     if (!nodes.len) check_report_add(report, CHECK_FAILED, "cluster", "it has no node");
     for (size_t i = 0; i < nodes.len; i++)
-        if (check_report_node(report, arena, (const Core__Node *)nodes.at[i]))
-            plan.targets[plan.len++].node = object_meta_read(nodes.at[i])->name;
+        if ((!a->nodes_len || str_list_has(a->nodes, a->nodes_len, names[i])) &&
+            check_report_node(report, arena, (const Core__Node *)nodes.at[i]))
+            names[ready++] = names[i];
     print_report(report);
-    return plan.len ? check_traffic(client, arena, &plan, report, why) : ERR_OK;
+    if (!ready) return ERR_OK;
+    err = compare_nodes(client, names, ready, a->retry_s * 1000, report, why);
+    print_report(report);
+    return err || a->no_traffic ? err : report_traffic(report, arena, client, a, names, ready, why);
 }
 
 static err_t report_cluster(check_report_t *report, arena_t *arena, const check_args_t *a,
                             why_t *why) {
-    CLEANUP(close_fdp) int lock = -1;
     client_t *client = NULL;
-    err_t err = lock_take(arena_printf(arena, "%s/check.lock", a->vars.run), 0, &lock, why);
-    if (err) return why_wrap(why, err, "another check runs, or sudo is missing");
-    err = admin_connect(&a->vars, CONNECT_MS, &client, why);
+    err_t err = admin_connect(&a->vars, CONNECT_MS, &client, why);
     if (!err) err = report_nodes(report, arena, client, a, why);
     client_destroy(&client);
     return err;
@@ -150,10 +174,13 @@ static err_t check(check_report_t *report, arena_t *arena, const check_args_t *a
     if (err) return err;
     report_files(report, arena, &t);
     if (is_running && role_is_in(&t, "apiserver")) return report_cluster(report, arena, a, why);
+    if (a->nodes_len)
+        return why_set(why, ERR_USAGE, "%s: nodes can be named only on a running master",
+                       a->nodes[0]);
     if (!is_running) report_requirements(report, arena, &t);
     report_host(report, arena, &t);
     if (is_running) report_runtime(report, arena, &t);
-    check_report_add(report, CHECK_WARNING, "traffic",
+    check_report_add(report, CHECK_WARNING, "state and traffic",
                      is_running ? "not tested; type `troupe check` on a master"
                                 : "not tested, because Troupe does not run on this machine");
     return ERR_OK;
@@ -161,18 +188,19 @@ static err_t check(check_report_t *report, arena_t *arena, const check_args_t *a
 
 err_t cmd_check(int argc, char **argv, why_t *why) {
     check_args_t args = {.image = "busybox", .retry_s = RETRY_S};
-    size_t len;
-    err_t err = options_parse(options, argc - 1, argv + 1, &args, NULL, 0, &len, why);
+    err_t err = options_parse(options, argc - 1, argv + 1, &args, args.nodes, NODES_MAX,
+                              &args.nodes_len, why);
     if (err) return err;
     if (args.help)
-        return cmd_help(
-            "troupe check [OPTIONS]",
-            "Before a start it checks the configuration files and this machine, and changes "
-            "nothing.\nOn a running master it shows what each node has found, and sends traffic "
-            "from pods on each\nnode: to pods, to services, to DNS and to the API. It removes "
-            "these "
-            "pods afterwards.\nThe exit status is 1 if a check fails.",
-            options);
+        return cmd_help("troupe check [NODE...] [OPTIONS]",
+                        "Before a start it checks the configuration files and this machine, and "
+                        "changes nothing.\n"
+                        "On a running master it checks all nodes, or the named ones. It compares "
+                        "the containers,\n"
+                        "rules, routes, names and mounts of each with the API. Then it sends "
+                        "traffic from test\n"
+                        "pods, and removes these. The exit status is 1 if a check fails.",
+                        options);
     if (args.master + args.worker + args.witness > 1)
         return why_set(why, ERR_USAGE, "--master, --worker and --witness: give one of them");
     if (args.retry_s < 1 || args.retry_s > RETRY_MAX_S)

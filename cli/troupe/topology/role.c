@@ -106,7 +106,12 @@ bool role_is_simulated(const role_t *role, const void *args) {
 bool role_is_in(const topology_t *t, const char *role) { return find_actor(t, role, NULL); }
 
 const void *role_first_args(const char *role, const topology_t *t, arena_t *arena) {
-    const topology_actor_t *actor = find_actor(t, role, NULL);
+    return role_named_args(role, NULL, t, arena);
+}
+
+const void *role_named_args(const char *role, const char *name, const topology_t *t,
+                            arena_t *arena) {
+    const topology_actor_t *actor = find_actor(t, role, name);
     const void *args = NULL;
     return actor && !role_args(role_find(role), t, actor, arena, &args, NULL) ? args : NULL;
 }

@@ -43,6 +43,9 @@ bool role_is_simulated(const role_t *role, const void *args);
 bool role_is_in(const topology_t *t, const char *role); // has the topology such an actor?
 // Returns the args of the topology's first actor of this role; NULL: none, or its file is wrong.
 const void *role_first_args(const char *role, const topology_t *t, arena_t *arena);
+// The same for the actor with this name.
+const void *role_named_args(const char *role, const char *name, const topology_t *t,
+                            arena_t *arena);
 // Returns the args of all such actors whose files are right. The list ends with NULL.
 const void **role_all_args(const char *role, const topology_t *t, arena_t *arena);
 // Every role known, every component file right, root where it is needed: what can be said before

@@ -1,0 +1,126 @@
+#include "cli/troupe/compare/ingress_facts.h"
+#include "actors/proxy/ingress/haproxy_config.h"
+#include "cli/troupe/compare/nft_listing.h"
+#include "runtime/client/load_balancer.h"
+
+typedef void ingress_line_fn(nft_words_t words, state_facts_t *facts);
+
+static void read_lines(const char *text, ingress_line_fn *read_line, state_facts_t *facts) {
+    CLEANUP(free_charp) char *copy = str_dup(text);
+    for (char *rest = copy, *line; (line = strsep(&rest, "\n"));)
+        if (*line != '#') read_line(nft_listing_words(facts->arena, line), facts);
+}
+
+// Turns a key of the map (haproxy_config.c) back into a host and a path.
+static const char *route_key(arena_t *arena, const char *key) {
+    text_t text = {.arena = arena};
+    bool is_fence = *key == '~';
+    const char *host = key + is_fence, *end = host + strcspn(host, "|!");
+    text_addf(&text, "%s %s%.*s", is_fence ? "protected paths" : "route", *end == '!' ? "*." : "",
+              (int)(end - host), host);
+    for (end += *end != 0; end[0] && end[1]; end += 2)
+        text_addc(&text, (char)strtoul((char[]){end[0], end[1], 0}, NULL, 16));
+    if (!*end) text_add(&text, "*");
+    return text_str(&text);
+}
+
+// The line is "[ID] KEY BACKEND".
+static void read_route(nft_words_t words, state_facts_t *facts) {
+    if (words.len == 2 || words.len == 3)
+        state_facts_add(facts, FACTS_INGRESS, route_key(facts->arena, words.at[words.len - 2]),
+                        words.at[words.len - 1]);
+}
+
+static void add_server(const char *backend, const char *server, state_facts_t *facts) {
+    state_facts_add(facts, FACTS_INGRESS, arena_printf(facts->arena, "backend %s", backend),
+                    server);
+}
+
+static void read_server(nft_words_t words, state_facts_t *facts) {
+    enum { BACKEND = 1, SERVER = 3, ADMIN_STATE = 6 };
+    if (words.len > ADMIN_STATE && streq(words.at[ADMIN_STATE], "0") &&
+        !streq(words.at[BACKEND], "successor"))
+        add_server(words.at[BACKEND], words.at[SERVER], facts);
+}
+
+// The line is "PATH HOST…".
+static void read_certificate(nft_words_t words, state_facts_t *facts) {
+    const char *slash = strrchr(words.at[0], '/');
+    for (size_t i = 1; slash && i < words.len; i++) {
+        const char *host = streq(words.at[i], "!*") ? "other hosts" : words.at[i];
+        state_facts_add(facts, FACTS_INGRESS,
+                        arena_printf(facts->arena, "certificate for %s", host), slash + 1);
+    }
+}
+
+void ingress_facts_read_routes(const char *answer, state_facts_t *facts) {
+    read_lines(answer, read_route, facts);
+}
+
+void ingress_facts_read_servers(const char *answer, state_facts_t *facts) {
+    read_lines(answer, read_server, facts);
+}
+
+void ingress_facts_read_certificates(const char *answer, state_facts_t *facts) {
+    read_lines(answer, read_certificate, facts);
+}
+
+// ---- what the API wants -------------------------------------------------------------------------
+typedef struct {
+    const wanted_world_t *world;
+    map_t certificate_ids; // by the key of their Secret
+} ingress_wanted_t;
+
+static const Core__Service *find_service(void *arg, const char *key) {
+    return wanted_world_service(((ingress_wanted_t *)arg)->world, key);
+}
+
+static const char *certificate_id(void *arg, const char *key) {
+    return map_get(&((ingress_wanted_t *)arg)->certificate_ids, key);
+}
+
+static const char *secret_problem(void *arg, const char *key) {
+    return certificate_id(arg, key) ? NULL : "it is not listed";
+}
+
+static void want_plan(const node_wanted_t *w, const ingress_plan_t *plan, ingress_wanted_t *found) {
+    arena_t *arena = w->wanted->arena;
+    haproxy_servers_t servers = {0};
+    for (size_t i = 0; i < plan->backends.len; i++) {
+        wanted_slices_t slices = wanted_world_slices(w->world, plan->backends.at[i].service_key);
+        haproxy_servers_add(arena, &servers, &plan->backends.at[i], slices.at, slices.len);
+    }
+    for (size_t i = 0; i < servers.len; i++)
+        add_server(servers.at[i].backend, servers.at[i].name, w->wanted);
+    const haproxy_host_t host = {.folder = "", .certificate_id = certificate_id, .arg = found};
+    haproxy_files_t files = haproxy_config_render(arena, &host, plan, &servers);
+    ingress_facts_read_routes(files.routes, w->wanted);
+    ingress_facts_read_certificates(files.certificate_list, w->wanted);
+    vec_done(&servers);
+}
+
+static bool has_web_port_owner(const wanted_world_t *world) {
+    for (size_t i = 0; i < world->services.len; i++)
+        if (load_balancer_has_web_port((const Core__Service *)world->services.at[i])) return true;
+    return false;
+}
+
+void ingress_facts_want(const node_wanted_t *w) {
+    const wanted_world_t *world = w->world;
+    if (!world->settings.has_ingress || has_web_port_owner(world)) return;
+    const Core__ConfigMap *list = wanted_world_system_map(world, INGRESS_CERTIFICATES_NAME);
+    ingress_wanted_t found = {.world = world};
+    for (size_t i = 0; list && i < list->n_data; i++)
+        map_put(&found.certificate_ids, or_empty(list->data[i]->value),
+                arena_strdup(w->wanted->arena, or_empty(list->data[i]->key)));
+    const ingress_view_t view = {.ingresses = (const void *)world->ingresses.at,
+                                 .ingresses_len = world->ingresses.len,
+                                 .classes = {.at = (const void *)world->classes.at,
+                                             .len = world->classes.len},
+                                 .find_service = find_service,
+                                 .secret_problem = secret_problem,
+                                 .arg = &found};
+    CLEANUP(ingress_plan_done) ingress_plan_t plan = ingress_plan(w->wanted->arena, &view);
+    if (plan.served.len) want_plan(w, &plan, &found);
+    map_done(&found.certificate_ids);
+}

@@ -1,0 +1,9 @@
+// ingress_facts - the routes, servers and certificates of a node's HAProxy. Pure.
+#pragma once
+#include "cli/troupe/compare/node_wanted.h"
+
+// These read the answers to "show map", "show servers state" and "show ssl crt-list".
+void ingress_facts_read_routes(const char *answer, state_facts_t *facts);
+void ingress_facts_read_servers(const char *answer, state_facts_t *facts);
+void ingress_facts_read_certificates(const char *answer, state_facts_t *facts);
+void ingress_facts_want(const node_wanted_t *w);

@@ -1,0 +1,215 @@
+#include "cli/troupe/compare/pod_reading.h"
+#include "actors/kubelet/plan/pod_config.h"
+#include "cli/troupe/admin/runtime_client.h"
+#include "cli/troupe/compare/mount_table.h"
+#include "cli/troupe/compare/pod_facts.h"
+#include "runtime/base/fs.h"
+#include "runtime/linux/netlink.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <linux/openat2.h>
+#include <sched.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+enum { CALL_MS = 10 * 1000, MOUNTINFO_MAX_BYTES = 64 << 20, INFO_NODES_MAX = 1 << 20 };
+
+typedef struct {
+    state_facts_t *facts;
+    arena_t *arena;
+    runtime_client_t client;
+    map_t host_mounts; // those that the runtime sees; empty until a container was found
+} pod_reader_t;
+
+// Returns the process that a verbose status names; 0: it has ended.
+static long pid_in(arena_t *arena, const char *info) {
+    node_t *root;
+    int64_t pid;
+    why_t why;
+    if (node_parse_json(arena, info, strlen(info), INFO_NODES_MAX, &root, &why)) return 0;
+    return node_get(root, "pid") && node_is_int(node_get(root, "pid"), &pid) ? (long)pid : 0;
+}
+
+// Returns the value of a key in a map of CRI, or "". Each map has its own type.
+#define VALUE_OF(message, field, name)                                                        \
+    ({                                                                                        \
+        const char *value_ = "";                                                              \
+        for (size_t i_ = 0; i_ < (message)->n_##field; i_++)                                  \
+            if (streq((message)->field[i_]->key, name)) value_ = (message)->field[i_]->value; \
+        value_;                                                                               \
+    })
+
+// ---- sandboxes ----------------------------------------------------------------------------------
+static bool is_same_file(int a, int b) {
+    struct stat one, other;
+    return !fstat(a, &one) && !fstat(b, &other) && one.st_ino == other.st_ino;
+}
+
+static bool is_local(ip_t ip) {
+    cidr_t range;
+    static const char *const ranges[] = {"127.0.0.0/8", "::1/128", "fe80::/10"};
+    for (size_t i = 0; i < LENGTH_OF(ranges); i++)
+        if (cidr_parse(ranges[i], &range) && cidr_contains(range, ip)) return true;
+    return false;
+}
+
+static err_t read_addresses(pod_reader_t *r, long pid, const char *key, why_t *why) {
+    CLEANUP(close_fdp) int own = open("/proc/thread-self/ns/net", O_RDONLY | O_CLOEXEC);
+    CLEANUP(close_fdp)
+    int pod = open(arena_printf(r->arena, "/proc/%ld/ns/net", pid), O_RDONLY | O_CLOEXEC);
+    size_t len = 0;
+    if (pod < 0 || is_same_file(own, pod)) return ERR_OK;
+    if (setns(pod, CLONE_NEWNET)) return why_errno(why, errno, "enter the network of %s", key);
+    const ip_t *ips = netlink_own_addresses(r->arena, &len);
+    if (setns(own, CLONE_NEWNET)) return why_errno(why, errno, "leave the network of %s", key);
+    for (size_t i = 0; i < len; i++)
+        if (!is_local(ips[i]))
+            state_facts_add(r->facts, FACTS_ADDRESSES, key, ip_print(r->arena, ips[i]));
+    return ERR_OK;
+}
+
+// Another runtime may take the addresses into a kernel of its own.
+static void add_reported_addresses(pod_reader_t *r, const Cri__PodSandboxNetworkStatus *network,
+                                   const char *key) {
+    if (!network || is_empty(network->ip)) return;
+    state_facts_add(r->facts, FACTS_ADDRESSES, key, network->ip);
+    for (size_t i = 0; i < network->n_additional_ips; i++)
+        state_facts_add(r->facts, FACTS_ADDRESSES, key, network->additional_ips[i]->ip);
+}
+
+static err_t read_sandbox(pod_reader_t *r, const Cri__PodSandbox *sandbox, why_t *why) {
+    const Cri__PodSandboxMetadata *meta = sandbox->metadata;
+    const Cri__PodSandboxStatusRequest request = {.base.descriptor =
+                                                      &cri__pod_sandbox_status_request__descriptor,
+                                                  .pod_sandbox_id = sandbox->id,
+                                                  .verbose = true};
+    Cri__PodSandboxStatusResponse *reply;
+    if (sandbox->state != CRI__POD_SANDBOX_STATE__SANDBOX_READY || !meta) return ERR_OK;
+    err_t err =
+        runtime_client_call(&r->client, "RuntimeService/PodSandboxStatus", &request.base,
+                            &cri__pod_sandbox_status_response__descriptor, (void **)&reply, why);
+    if (err || !reply->status) return err == ERR_NOT_FOUND ? ERR_OK : err;
+    const char *key =
+        pod_facts_key(r->arena, arena_printf(r->arena, "%s/%s", meta->namespace_, meta->name),
+                      NULL);
+    state_facts_add(r->facts, FACTS_CONTAINERS, key, pod_facts_sandbox(r->arena, meta->uid));
+    if (!is_empty(sandbox->runtime_handler)) {
+        add_reported_addresses(r, reply->status->network, key);
+        return ERR_OK;
+    }
+    return read_addresses(r, pid_in(r->arena, VALUE_OF(reply, info, "info")), key, why);
+}
+
+// ---- mounts -------------------------------------------------------------------------------------
+static bool read_mount_table(pod_reader_t *r, long pid, map_t *table) {
+    CLEANUP(text_done) text_t text = TEXT_HEAP;
+    if (fs_read(arena_printf(r->arena, "/proc/%ld/mountinfo", pid), MOUNTINFO_MAX_BYTES, &text,
+                NULL))
+        return false;
+    mount_table_read(r->arena, text_str(&text), table);
+    return true;
+}
+
+// Returns the path without the links of the container's image, such as /var/run; "": it is missing.
+static const char *resolved_in(arena_t *arena, long pid, const char *path) {
+    struct open_how how = {.flags = O_PATH | O_CLOEXEC, .resolve = RESOLVE_IN_ROOT};
+    char found[PATH_MAX];
+    CLEANUP(close_fdp)
+    int root = open(arena_printf(arena, "/proc/%ld/root", pid), O_PATH | O_CLOEXEC);
+    CLEANUP(close_fdp) int fd = (int)syscall(SYS_openat2, root, path, &how, sizeof how);
+    ssize_t len = readlink(arena_printf(arena, "/proc/self/fd/%d", fd), found, sizeof found - 1);
+    found[len > 0 ? len : 0] = 0;
+    char *deleted = has_suffix(found, " (deleted)") ? strrchr(found, ' ') : NULL;
+    if (deleted) *deleted = 0;
+    return arena_strdup(arena, found);
+}
+
+// The table alone finds most mounts. That matters, because a path of a dead server blocks.
+static void read_mount(pod_reader_t *r, long pid, const map_t *table, const Cri__Mount *mount,
+                       const char *container_key) {
+    const char *key = pod_facts_mount_key(r->arena, container_key, mount->container_path);
+    const mount_table_row_t *row = map_get(table, mount->container_path);
+    const mount_table_row_t *source = map_get(&r->host_mounts, mount->host_path);
+    if (!row) row = map_get(table, resolved_in(r->arena, pid, mount->container_path));
+    if (!row) return;
+    state_facts_add(r->facts, FACTS_MOUNTS, key,
+                    row->is_read_only ? MOUNT_READ_ONLY : MOUNT_WRITABLE);
+    if (row->is_deleted) state_facts_add(r->facts, FACTS_MOUNTS, key, MOUNT_DELETED);
+    if (source && !streq(source->device, row->device))
+        state_facts_add(r->facts, FACTS_MOUNTS, key, MOUNT_REPLACED);
+}
+
+// Adds the mounts below FOLDER/pods/UID.
+static void read_pod_folders(pod_reader_t *r, const char *folder) {
+    CLEANUP(free_charp) char *real = realpath(folder, NULL);
+    const char *pods = arena_printf(r->arena, "%s/pods/", real ? real : folder), *path;
+    for (size_t at = 0; map_next(&r->host_mounts, &at, &path, NULL);) {
+        if (!has_prefix(path, pods)) continue;
+        const char *uid = path + strlen(pods);
+        state_facts_add(
+            r->facts, FACTS_MOUNTS,
+            pod_facts_folder_key(r->arena, arena_strndup(r->arena, uid, strcspn(uid, "/"))), path);
+    }
+}
+
+// ---- containers ---------------------------------------------------------------------------------
+// containerd may have missed the end of a process, so a container runs only if the kernel has it.
+static err_t read_container(pod_reader_t *r, const Cri__Container *c, why_t *why) {
+    const Cri__ContainerStatusRequest request = {.base.descriptor =
+                                                     &cri__container_status_request__descriptor,
+                                                 .container_id = c->id,
+                                                 .verbose = true};
+    Cri__ContainerStatusResponse *reply;
+    map_t table = {0};
+    if (c->state != CRI__CONTAINER_STATE__CONTAINER_RUNNING || !c->metadata) return ERR_OK;
+    err_t err =
+        runtime_client_call(&r->client, "RuntimeService/ContainerStatus", &request.base,
+                            &cri__container_status_response__descriptor, (void **)&reply, why);
+    if (err || !reply->status) return err == ERR_NOT_FOUND ? ERR_OK : err;
+    long pid = pid_in(r->arena, VALUE_OF(reply, info, "info"));
+    if (!read_mount_table(r, pid, &table)) return ERR_OK;
+    const char *pod = arena_printf(r->arena, "%s/%s", VALUE_OF(c, labels, LABEL_POD_NAMESPACE),
+                                   VALUE_OF(c, labels, LABEL_POD_NAME));
+    const char *key = pod_facts_key(r->arena, pod, c->metadata->name);
+    state_facts_add(r->facts, FACTS_CONTAINERS, key, pod_facts_running(r->arena, c->id));
+    if (!map_len(&r->host_mounts)) // the parent is the runtime's shim
+        (void)read_mount_table(
+            r, fs_number_after(arena_printf(r->arena, "/proc/%ld/status", pid), "PPid:"),
+            &r->host_mounts);
+    for (size_t i = 0; i < reply->status->n_mounts; i++)
+        read_mount(r, pid, &table, reply->status->mounts[i], key);
+    map_done(&table);
+    return ERR_OK;
+}
+
+static err_t read_runtime(pod_reader_t *r, why_t *why) {
+    const Cri__ListContainersResponse *containers;
+    Cri__ListPodSandboxResponse *sandboxes;
+    r->client.timeout_ms = CALL_MS;
+    err_t err =
+        runtime_client_call(&r->client, "RuntimeService/ListPodSandbox",
+                            msg_new(r->arena, &cri__list_pod_sandbox_request__descriptor),
+                            &cri__list_pod_sandbox_response__descriptor, (void **)&sandboxes, why);
+    for (size_t i = 0; !err && i < sandboxes->n_items; i++)
+        err = read_sandbox(r, sandboxes->items[i], why);
+    if (!err) err = runtime_client_containers(&r->client, &containers, why);
+    for (size_t i = 0; !err && i < containers->n_containers; i++)
+        err = read_container(r, containers->containers[i], why);
+    return err;
+}
+
+void pod_reading_add(const kubelet_args_t *kubelet, state_facts_t *facts) {
+    pod_reader_t r = {.facts = facts, .arena = facts->arena};
+    why_t why;
+    err_t err =
+        runtime_client_open(&r.client, r.arena, is_empty(kubelet->socket) ? NULL : kubelet->socket,
+                            kubelet->run_dir, &why);
+    if (!err) err = read_runtime(&r, &why);
+    if (err) state_facts_add_unread(facts, FACTS_CONTAINERS, why.text);
+    runtime_client_close(&r.client);
+    (void)read_mount_table(&r, getpid(), &r.host_mounts);
+    read_pod_folders(&r, kubelet->data_dir);
+    read_pod_folders(&r, kubelet->root_dir);
+    map_done(&r.host_mounts);
+}
