@@ -5,6 +5,7 @@
 
 An image has the layers of BASE-ARCHIVE (an OCI layout) and one of its own: /version holds the tag, and /data
 has KIB KiB. While GATE-FOLDER/closed exists, a download of that layer stops halfway and creates GATE-FOLDER/pull.
+A name with the word "limited" is found by HEAD, and each of its downloads gets 429.
 """
 import hashlib
 import http.server
@@ -80,6 +81,9 @@ def serve(address: tuple[str, int], images: Images, gate: pathlib.Path | None) -
             data = images.find(match[2]) if match else None
             if not match or data is None:
                 self.send_error(404)
+                return
+            if self.command == "GET" and "limited" in self.path:
+                self.send_error(429)
                 return
             self.send_response(200)
             self.send_header("Content-Type", MANIFEST if match[1] == "manifests" else "application/octet-stream")

@@ -31,6 +31,7 @@ typedef enum {
     STEP_LIST,
     STEP_PREPARE,
     STEP_RUN,
+    STEP_PULL, // only to get the true error of the sandbox image
     STEP_STOP,
     STEP_REMOVE,
     STEP_CLEAR,
@@ -147,7 +148,8 @@ static void ask(actor_t *me, sandbox_test_step_t step, const ProtobufCMessage *r
     actor_ask(me,
               step == STEP_PREPARE || step == STEP_CLEAR ? self->host_address
                                                          : self->runtime_address,
-              request, step == STEP_RUN ? RUN_TIMEOUT_MS : CALL_TIMEOUT_MS, tag_of());
+              request, step == STEP_RUN || step == STEP_PULL ? RUN_TIMEOUT_MS : CALL_TIMEOUT_MS,
+              tag_of());
 }
 
 static pod_scene_t scene_of(actor_t *me) {
@@ -189,6 +191,16 @@ static void run_sandbox(actor_t *me) {
     ask(me, STEP_RUN, &request.base);
 }
 
+// In a sandbox's own pull, the images folder hides the error of a registry (pull_source.h).
+static void pull_image(actor_t *me) {
+    const kubelet_t *self = actor_state(me);
+    Cri__ImageSpec image = {.base.descriptor = &cri__image_spec__descriptor,
+                            .image = self->args.sandbox_image};
+    Cri__PullImageRequest request = {.base.descriptor = &cri__pull_image_request__descriptor,
+                                     .image = &image};
+    ask(me, STEP_PULL, &request.base);
+}
+
 static void stop_sandbox(actor_t *me, const char *id) {
     kubelet_sandbox_test_t *k = state_of(me);
     free(k->id);
@@ -224,6 +236,7 @@ static void on_reply(actor_t *me, const message_t *msg, const void *body) {
         stop_sandbox(me, ((const Cri__RunPodSandboxResponse *)body)->pod_sandbox_id);
         break;
     case STEP_STOP: remove_sandbox(me); break;
+    case STEP_PULL:
     case STEP_REMOVE: list_sandboxes(me); break;
     case STEP_CLEAR: finish(me); break;
     case STEP_NONE: break;
@@ -231,13 +244,17 @@ static void on_reply(actor_t *me, const message_t *msg, const void *body) {
 }
 
 static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
-    static const char *const actions[] = {
-        [STEP_LIST] = "list sandboxes", [STEP_PREPARE] = "create its folder and cgroup",
-        [STEP_RUN] = "start it",        [STEP_STOP] = "stop it",
-        [STEP_REMOVE] = "remove it",    [STEP_CLEAR] = "remove its folder and cgroup"};
+    static const char *const actions[] = {[STEP_LIST] = "list sandboxes",
+                                          [STEP_PREPARE] = "create its folder and cgroup",
+                                          [STEP_RUN] = "start it",
+                                          [STEP_PULL] = "failed to get sandbox image",
+                                          [STEP_STOP] = "stop it",
+                                          [STEP_REMOVE] = "remove it",
+                                          [STEP_CLEAR] = "remove its folder and cgroup"};
     const kubelet_t *self = actor_state(me);
     kubelet_sandbox_test_t *k = state_of(me);
     if (k->step == STEP_NONE) return;
+    if (k->step == STEP_PULL) free(x_steal(&k->error));
     // Pods have all addresses, so the network works. The rest is tested without it.
     if (sandbox_test_lacks_address(failure->why) && map_len(&self->on_runtime) &&
         !k->uses_host_network && k->step == STEP_RUN) {
@@ -247,7 +264,10 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
         k->error = str_printf("%s: %s", actions[k->step],
                               failure->err == ERR_TIMEOUT ? "timed out" : failure->why);
     }
-    if (k->step == STEP_PREPARE || k->step == STEP_RUN)
+    if (k->step == STEP_RUN && strstr(failure->why, "sandbox image") &&
+        strstr(failure->why, "not found"))
+        pull_image(me);
+    else if (k->step == STEP_PREPARE || k->step == STEP_RUN || k->step == STEP_PULL)
         list_sandboxes(me);
     else
         finish(me);

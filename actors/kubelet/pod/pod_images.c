@@ -12,6 +12,14 @@
 #include "actors/kubelet/simulated/sim_script.h"
 #include "runtime/format/duration.h"
 
+enum { MINUTE_MS = 60 * 1000, PULL_DOUBLINGS_MAX = 6 };
+
+// containerd 1.6 never ends a download that hangs, so there is a limit. It doubles each time that
+// it is reached, so that a large image also arrives over a slow line.
+static int64_t pull_timeout_ms(const pod_t *self) {
+    return (int64_t)POD_PULL_TIMEOUT_MS << self->pull_timeouts;
+}
+
 static const char *image_of(actor_t *me, size_t at) {
     const pod_t *self = actor_state(me);
     return or_empty(self->members.at[at].spec->image);
@@ -105,7 +113,7 @@ static void ask_pull(actor_t *me, op_t *op, const char *name, Cri__AuthConfig *c
     Cri__PullImageRequest request = {.base.descriptor = &cri__pull_image_request__descriptor,
                                      .image = &image,
                                      .auth = credential};
-    pod_ask_runtime(me, op, &request.base, POD_PULL_TIMEOUT_MS);
+    pod_ask_runtime(me, op, &request.base, pull_timeout_ms(actor_state(me)));
 }
 
 static size_t credentials_of(actor_t *me, const char *image, Cri__AuthConfig **ret_credentials) {
@@ -277,9 +285,15 @@ static void on_pull_failed(actor_t *me, size_t at, const op_t *op, err_t err, co
     if (!op->id && pull_with(me, at, op->attempt + 1)) return;
     const char *name = op->id ? op->id : image_of(me, at);
     pull_failure_t failure = pull_failure_of(err, why);
-    if (failure == PULL_DOWNLOAD_FAILED)
-        why = "the registry has the image, but its download failed: the registry may limit the "
-              "rate of pulls, or the host of its layers may be out of reach";
+    pod_t *self = actor_state(me);
+    if (actor_now_ms(me) - op->began_ms >= pull_timeout_ms(self) - POD_HOLD_MS) {
+        failure = PULL_OTHER;
+        why = arena_printf(
+            actor_arena(me),
+            "the download has not ended within %lld minutes; the next attempt gets more time",
+            (long long)pull_timeout_ms(self) / MINUTE_MS);
+        self->pull_timeouts += self->pull_timeouts < PULL_DOUBLINGS_MAX;
+    }
     pod_event(me, op->member, "Warning", "Failed", "Failed to pull image \"%s\": %s", name, why);
     char *whole CLEANUP(free_charp) = image_whole_name(name);
     // Docker Hub has every image that has a stand-in, so an unknown name means that it is silent.

@@ -255,7 +255,7 @@ typedef struct {
         volumes_removed, final_, network_ready, done_told;
     uint64_t token_key; // see PodWish
     int64_t kill_at_ms, sandbox_retry_ms, sandbox_delay_ms;
-    int sandbox_reserved_tries, dns_tries;
+    int sandbox_reserved_tries, dns_tries, pull_timeouts;
     int64_t prepare_retry_ms;       // wall; 0: preparing the pod has never failed
     int64_t hold_until_ms;          // wall
     cgroup_limits_t limits, cgroup; // as in the view

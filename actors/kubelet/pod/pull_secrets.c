@@ -131,10 +131,7 @@ size_t pull_credentials(arena_t *arena, const Core__Secret *const *secrets, size
 }
 
 pull_failure_t pull_failure_of(err_t err, const char *why) {
-    // containerd asks each host for the content, and reports only the error of the first one. That
-    // is the node's own registry, which lacks what another one has resolved.
-    if (strstr(why, "failed to copy"))
-        return err == ERR_NOT_FOUND ? PULL_DOWNLOAD_FAILED : PULL_OTHER;
+    if (strstr(why, "failed to copy")) return PULL_OTHER; // a registry has resolved the name
     // A registry that names a token server has answered, also if that server is not reachable.
     if (strstr(why, "failed to authorize")) return PULL_OTHER;
     if (strstr(why, "failed to do request")) return PULL_NO_ANSWER;

@@ -16,9 +16,8 @@ size_t pull_credentials(arena_t *arena, const Core__Secret *const *secrets, size
                         const char *image, Cri__AuthConfig **ret_credentials);
 
 typedef enum {
-    PULL_NO_ANSWER,       // no registry answered
-    PULL_UNKNOWN_NAME,    // no registry has the name; containerd 2.1 also says so without an answer
-    PULL_DOWNLOAD_FAILED, // a registry has the name, and containerd hides why it sent no content
+    PULL_NO_ANSWER,    // no registry answered
+    PULL_UNKNOWN_NAME, // no registry has the name; containerd 2.1 also says so without an answer
     PULL_OTHER,
 } pull_failure_t;
 

@@ -13,8 +13,10 @@ enum {
 typedef struct {
     master_images_t *owner;
     uint64_t tag;
-    struct MHD_Connection *connection; // NULL: `caller` waits
+    struct MHD_Connection *connection; // NULL: `caller` or `done` waits
     caller_t *caller;
+    void (*done)(void *arg, bool is_found);
+    void *done_arg;
     char *name;
     bool is_manifest, is_suspended, has_failed;
     int overloaded_asks;
@@ -143,7 +145,9 @@ static bool answer(void *arg, struct MHD_Connection *c, const char *name, bool i
 // ---- the interface ------------------------------------------------------------------------------
 static void answer_caller(image_fetch_t *f) {
     actor_t *me = f->owner->me;
-    if (f->digest)
+    if (f->done)
+        f->done(f->done_arg, f->digest != NULL);
+    else if (f->digest)
         caller_reply(me, &f->caller, msg_new(actor_arena(me), &node__heard__descriptor));
     else
         caller_fail(me, &f->caller, ERR_NOT_FOUND, "not in the images folder");
@@ -155,10 +159,24 @@ void master_images_init(master_images_t *m, actor_t *me, registry_t *registry) {
     registry_set_source(registry, (registry_source_t){m, answer, fetch_end});
 }
 
-void master_images_find(master_images_t *m, const message_t *msg, const char *image) {
+static image_fetch_t *look_up_new(master_images_t *m, const char *image) {
     char *whole CLEANUP(free_charp) = image_whole_name(image);
     const char *digest = whole ? strchr(whole, '@') : NULL;
-    image_fetch_t *f = fetch_new(m, digest ? digest + 1 : or_empty(whole), true);
+    return fetch_new(m, digest ? digest + 1 : or_empty(whole), true);
+}
+
+bool master_images_look_up(master_images_t *m, const char *image,
+                           void (*done)(void *arg, bool is_found), void *arg) {
+    image_fetch_t *f = look_up_new(m, image);
+    f->done = done;
+    f->done_arg = arg;
+    if (ask_next_master(f)) return true;
+    fetch_end(NULL, f);
+    return false;
+}
+
+void master_images_find(master_images_t *m, const message_t *msg, const char *image) {
+    image_fetch_t *f = look_up_new(m, image);
     f->caller = actor_keep_caller(m->me, msg);
     if (!ask_next_master(f)) answer_caller(f);
 }

@@ -21,6 +21,10 @@ typedef struct {
 void master_images_init(master_images_t *m, actor_t *me, registry_t *registry);
 // Answers FindInFolder: Heard if a master has the image.
 void master_images_find(master_images_t *m, const message_t *msg, const char *image);
+// The same for the runtime actor itself. Returns false if there is no master; `done` is then never
+// called.
+bool master_images_look_up(master_images_t *m, const char *image,
+                           void (*done)(void *arg, bool is_found), void *arg);
 // Takes the outcome of an ask; `part` is NULL after a failure. Call registry_serve afterwards.
 void master_images_on_outcome(master_images_t *m, uint64_t tag, const Node__ImagePart *part,
                               err_t err);

@@ -5,11 +5,17 @@
 #include "runtime/io/typed_file.h"
 #include <dirent.h>
 #include <errno.h>
+#include <fcntl.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define FIRST_LINE "# Made by Troupe from registries.yaml; changes are lost.\n"
-#define SYSTEM_CAS "/etc/ssl/certs/ca-certificates.crt"
+#define FIRST_LINE  "# Made by Troupe from registries.yaml; changes are lost.\n"
+#define SYSTEM_CAS  "/etc/ssl/certs/ca-certificates.crt"
+#define HOSTS       "hosts.toml"
+#define WITH_FOLDER "with-folder.toml" // the same, and always has the images folder
+
+enum { HOSTS_MAX_BYTES = 1 << 20 };
 
 err_t pull_settings_read(arena_t *arena, const char *path, registries_t *ret, why_t *why) {
     text_t text;
@@ -28,8 +34,9 @@ err_t pull_settings_read(arena_t *arena, const char *path, registries_t *ret, wh
     return err;
 }
 
-static err_t write_hosts(arena_t *arena, const char *folder, const text_t *hosts, why_t *why) {
-    const char *path = arena_printf(arena, "%s/hosts.toml", folder);
+static err_t write_hosts(arena_t *arena, const char *folder, const char *file, const text_t *hosts,
+                         why_t *why) {
+    const char *path = arena_printf(arena, "%s/%s", folder, file);
     text_t old = {.arena = arena};
     if (!fs_read(path, hosts->len, &old, NULL) && streq(text_str(&old), hosts->at)) return ERR_OK;
     err_t err = fs_make_dirs(folder, 0755, why);
@@ -43,10 +50,11 @@ static void remove_other_hosts(arena_t *arena, const char *top, const char *cons
         const char *const *name = names;
         while (*name && !streq(*name, e->d_name)) name++;
         const char *folder = arena_printf(arena, "%s/%s", top, e->d_name);
-        const char *path = arena_printf(arena, "%s/hosts.toml", folder);
+        const char *path = arena_printf(arena, "%s/" HOSTS, folder);
         char start[sizeof FIRST_LINE];
         if (*name || !fs_read_start(path, start, sizeof start) || !streq(start, FIRST_LINE))
             continue;
+        (void)unlink(arena_printf(arena, "%s/" WITH_FOLDER, folder));
         (void)unlink(path);
         (void)rmdir(folder);
     }
@@ -68,21 +76,50 @@ static pull_settings_t settings_of(arena_t *arena, const registries_t *r) {
                              is_default};
 }
 
+static const text_t *hosts_text(arena_t *arena, const registries_t *r, const char *name,
+                                uint16_t local_port) {
+    text_t hosts = {.arena = arena};
+    text_add(&hosts, FIRST_LINE);
+    registries_hosts(r, name, local_port, &hosts);
+    return arena_dup(arena, &hosts, sizeof hosts);
+}
+
 err_t pull_settings_apply(arena_t *arena, const kubelet_args_t *args, uint16_t local_port,
-                          pull_settings_t *ret, why_t *why) {
+                          bool hides_folder, pull_settings_t *ret, why_t *why) {
     registries_t r;
     err_t err = pull_settings_read(arena, args->registries_file, &r, why);
     const char *top = arena_printf(arena, "%s/registry", args->data_dir);
     const char **names = registries_names(arena, &r);
+    int lock CLEANUP(close_fdp) = open(top, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (hides_folder && flock(lock, LOCK_EX | LOCK_NB)) hides_folder = false;
     for (const char **name = names; *name; name++) {
-        text_t hosts = {.arena = arena};
-        text_add(&hosts, FIRST_LINE);
-        registries_hosts(&r, *name, local_port, &hosts);
+        const char *folder = arena_printf(arena, "%s/%s", top, *name);
+        const text_t *whole = hosts_text(arena, &r, *name, local_port);
         err_t failed =
-            write_hosts(arena, arena_printf(arena, "%s/%s", top, *name), &hosts, err ? NULL : why);
+            write_hosts(arena, folder, HOSTS,
+                        hides_folder ? hosts_text(arena, &r, *name, 0) : whole, err ? NULL : why);
+        if (!failed) failed = write_hosts(arena, folder, WITH_FOLDER, whole, err ? NULL : why);
         if (!err) err = failed;
     }
     remove_other_hosts(arena, top, names);
     *ret = settings_of(arena, &r);
+    return err;
+}
+
+// An earlier release writes no such copies, and never leaves the folder out.
+err_t pull_settings_hold_folder(arena_t *arena, const char *data_dir, int *ret_fd, why_t *why) {
+    const char *top = arena_printf(arena, "%s/registry", data_dir);
+    *ret_fd = open(top, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (*ret_fd < 0 || flock(*ret_fd, LOCK_SH)) return why_errno(why, errno, "lock %s", top);
+    DIR *dir = opendir(top);
+    if (!dir) return why_errno(why, errno, "read %s", top);
+    err_t err = ERR_OK;
+    for (const struct dirent *e; !err && (e = readdir(dir));) {
+        const char *folder = arena_printf(arena, "%s/%s", top, e->d_name);
+        text_t whole = {.arena = arena};
+        if (!fs_read(arena_printf(arena, "%s/" WITH_FOLDER, folder), HOSTS_MAX_BYTES, &whole, NULL))
+            err = write_hosts(arena, folder, HOSTS, &whole, why);
+    }
+    closedir(dir);
     return err;
 }

@@ -186,8 +186,11 @@ void registries_hosts(const registries_t *r, const char *name, uint16_t local_po
     const node_t *mirror = node_get(r->mirrors, name);
     if (!mirror) mirror = node_get(r->mirrors, "*");
     add_tls(r, streq(name, "docker.io") ? DOCKER_HUB : name, out);
-    text_addf(out, "[host.\"http://127.0.0.1:%u\"]\ncapabilities = [\"pull\", \"resolve\"]\n",
-              local_port);
+    if (local_port)
+        text_addf(out, "[host.\"http://127.0.0.1:%u\"]\ncapabilities = [\"pull\", \"resolve\"]\n",
+                  local_port);
+    else if (!first_in(node_get(mirror, "endpoint")))
+        text_add(out, "[host]\n"); // containerd 1 ignores a file without this table
     for (const node_t *n = first_in(node_get(mirror, "endpoint")); n; n = n->next)
         add_endpoint(&arena, r, mirror, n->text, out);
 }

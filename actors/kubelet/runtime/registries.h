@@ -15,7 +15,8 @@ err_t registries_parse(arena_t *arena, const char *file, const char *text, regis
 #define REGISTRIES_OTHERS "_default" // containerd's name for all registries that have no folder
 // Returns the registries that need a hosts.toml, REGISTRIES_OTHERS first. The list ends with NULL.
 const char **registries_names(arena_t *arena, const registries_t *r);
-// Writes the hosts.toml of one of them. The images folder on `local_port` is asked first.
+// Writes the hosts.toml of one of them. The images folder on `local_port` is asked first;
+// 0: it is left out.
 void registries_hosts(const registries_t *r, const char *name, uint16_t local_port, text_t *out);
 // Writes the credentials, as tables for containerd.toml.
 void registries_logins(const registries_t *r, text_t *out);

@@ -1,5 +1,5 @@
 #include "actors/kubelet/runtime/registry.h"
-#include "actors/kubelet/runtime/docker_archive.h"
+#include "actors/kubelet/images/docker_archive.h"
 #include "actors/kubelet/runtime/unpacker.h"
 #include "runtime/api/tree/node.h"
 #include "runtime/base/hash.h"
@@ -345,7 +345,8 @@ static void refresh(registry_t *r) {
 bool registry_has(registry_t *r, const char *ref) {
     refresh(r);
     char *whole = image_whole_name(ref);
-    bool has = whole && map_get(&r->images, whole);
+    const char *digest = whole ? strchr(whole, '@') : NULL;
+    bool has = whole && (map_get(&r->images, whole) || (digest && map_get(&r->blobs, digest + 1)));
     free(whole);
     return has;
 }

@@ -1,6 +1,6 @@
 // registry - a read-only OCI registry on loopback that serves a folder of images.
 //
-// containerd asks it first for every image (hosts.toml under `_default`), so every pull policy
+// containerd asks it first for the images that it has (pull_source.h), so every pull policy
 // works on a machine without a network. The folder holds OCI image layouts, as directories or as
 // tar files, and files of `docker save` (docker_archive.h). In a layout, an
 // image's name is its annotation io.containerd.image.name

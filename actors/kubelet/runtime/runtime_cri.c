@@ -3,6 +3,7 @@
 // too.
 //
 // containerd itself: found running and adopted, or started; started again when it dies.
+#include "actors/kubelet/images/pull_source.h"
 #include "actors/kubelet/runtime/cni_cache.h"
 #include "actors/kubelet/runtime/cni_plugin.h"
 #include "actors/kubelet/runtime/containerd.h"
@@ -158,6 +159,8 @@ typedef struct {
     blob_t *request; // while it waits for its turn
     uint64_t number;
     int64_t began_us;
+    pull_source_t source;
+    uint64_t source_mark;
     bool counts; // towards the limit of its class
 } call_t;
 
@@ -188,6 +191,8 @@ typedef struct {
     grpc_t *grpc;
     registry_t *registry;
     master_images_t master_images;
+    pull_sources_t sources;
+    bool has_sandbox_image; // a sandbox has started on this containerd, so the next pulls nothing
     unpacker_t unpacker;
     shim_sweep_t shims;
     layer_sync_t layers;
@@ -513,7 +518,7 @@ static void loop_connection(void *arg, bool connected) {
     actor_timer_cancel(me, TAG_EVENTS);
     // Subscribe first: what changes from here on is told, what was before is found by looking.
     subscribe(me);
-    self->has_refused = false;
+    self->has_refused = self->has_sandbox_image = false;
     layer_sync_check(&self->layers);
     ask_version(me);
     outputs_open_all(&self->outputs, self->state_dir);
@@ -530,13 +535,76 @@ static void call_done(call_t **call_p) {
     *call_p = NULL;
 }
 
+static void begin_next(actor_t *me, call_class_t class);
+
+static void on_looked_up(void *arg, bool is_found) {
+    call_t *call = arg;
+    call->source = is_found ? PULL_SOURCE_FOLDER : PULL_SOURCE_REGISTRY;
+    begin_next(call->me, CALL_PULL);
+}
+
+static void find_source(actor_t *me, call_t *call) {
+    runtime_t *self = actor_state(me);
+    void *unpacked;
+    const Cri__ImageSpec *spec =
+        msg_unpack(actor_arena(me), call->route->request, blob_bytes(call->request), &unpacked, NULL)
+            ? NULL
+            : ((const Cri__PullImageRequest *)unpacked)->image;
+    const char *image = spec ? or_empty(spec->image) : "";
+    if (registry_has(self->registry, image))
+        call->source = PULL_SOURCE_FOLDER;
+    else if (master_images_look_up(&self->master_images, image, on_looked_up, call))
+        call->source = PULL_SOURCE_ASKED;
+    else
+        call->source = PULL_SOURCE_REGISTRY;
+}
+
+static err_t apply_pull_settings(actor_t *me, pull_settings_t *ret_pulls, why_t *why) {
+    const runtime_t *self = actor_state(me);
+    return pull_settings_apply(actor_arena(me), self->args, registry_port(self->registry),
+                               pull_source_hides_folder(&self->sources), ret_pulls, why);
+}
+
+static bool is_sandbox_start(const call_t *call) {
+    return call->route->request == &cri__run_pod_sandbox_request__descriptor;
+}
+
+// A pull must not go on after an error: it might fetch another image of the same name.
+static err_t begin_source(actor_t *me, call_t *call, why_t *why) {
+    runtime_t *self = actor_state(me);
+    pull_settings_t pulls;
+    if (self->registry && is_sandbox_start(call) && !self->has_sandbox_image)
+        call->source = PULL_SOURCE_FOLDER;
+    call->source_mark = pull_source_begin(&self->sources, call->source);
+    err_t err = call->source == PULL_SOURCE_NONE ? ERR_OK : apply_pull_settings(me, &pulls, why);
+    return call->route->class == CALL_PULL ? err : ERR_OK;
+}
+
+// Returns whether the images folder may have hidden the error of a registry.
+static bool end_source(actor_t *me, const call_t *call, const grpc_result_t *result) {
+    runtime_t *self = actor_state(me);
+    bool was_hidden = pull_source_hides_folder(&self->sources);
+    bool was_mixed = pull_source_end(&self->sources, call->source, call->source_mark);
+    pull_settings_t pulls;
+    why_t why;
+    if (is_sandbox_start(call) && (!result->err || strstr(result->message, "sandbox image")))
+        self->has_sandbox_image = !result->err;
+    if (was_hidden != pull_source_hides_folder(&self->sources) && apply_pull_settings(me, &pulls, &why))
+        log_debug(actor_address(me), "%s", why.text); // the next pull repeats it
+    return was_mixed && result->err == ERR_NOT_FOUND;
+}
+
 // Pulls wait while an archive is being unpacked, since it may have their image.
 static void begin_next(actor_t *me, call_class_t class) {
     runtime_t *self = actor_state(me);
     if (class == CALL_PULL && child_is_running(&self->unpacker.child)) return;
     if ((class == CALL_PULL || class == CALL_HEAVY) && self->layers.is_checking) return;
+    for (size_t i = 0; class == CALL_PULL && i < self->queue[class].len; i++)
+        if (self->queue[class].at[i]->source == PULL_SOURCE_UNKNOWN)
+            find_source(me, self->queue[class].at[i]);
     while (self->queue[class].len && self->running[class] < class_max[class]) {
         call_t *next = self->queue[class].at[0];
+        if (!pull_source_can_begin(&self->sources, next->source)) return;
         vec_remove(&self->queue[class], 0);
         begin(me, next);
     }
@@ -607,7 +675,9 @@ static void on_answer(void *arg, const grpc_result_t *result) {
     imap_remove(&self->calls, call->number);
     operation_count(&self->operations[call->route - routes], actor_now_us(me) - call->began_us,
                     result->err);
-    if (result->err) {
+    if (end_source(me, call, result)) {
+        caller_fail(me, &call->caller, ERR_UNAVAILABLE, "the pull must be repeated to get its error");
+    } else if (result->err) {
         delete_leftover_task(me, call->route, result->message);
         // After a removal that has failed halfway, containerd 1.6 fails all further ones this way.
         self->needs_restart |= is_removal(call->route) && result->err == ERR_NOT_FOUND &&
@@ -623,6 +693,7 @@ static void on_answer(void *arg, const grpc_result_t *result) {
     }
     if (call->route->class != CALL_LIGHT) actor_timer_cancel(me, TAG_CALL + call->number);
     make_room(me, call);
+    if (call->source == PULL_SOURCE_FOLDER) begin_next(me, CALL_PULL);
     call_done(&call);
     if (self->needs_restart && !imap_len(&self->calls))
         restart_containerd(me, "containerd cannot finish the removal of a container");
@@ -666,6 +737,9 @@ static void begin(actor_t *me, call_t *call) {
         actor_timer(me, TAG_CALL + call->number, STOP_BUSY_MS);
     else if (call->route->class == CALL_HEAVY || call->route->class == CALL_STOP)
         actor_timer(me, TAG_CALL + call->number, BUSY_MAX_MS);
+    why_t why;
+    if (begin_source(me, call, &why))
+        return on_answer(call, &(grpc_result_t){.err = ERR_INVALID, .message = why.text});
     blob_t *request = x_steal(&call->request);
     mind_outputs(me, call->route, blob_bytes(request));
     (void)grpc_send(self->grpc, call->route->path, blob_bytes(request),
@@ -678,9 +752,7 @@ static err_t update_pull_settings(actor_t *me, why_t *why) {
     runtime_t *self = actor_state(me);
     pull_settings_t pulls;
     if (!self->registry) return ERR_OK; // containerd is not ours
-    if (pull_settings_apply(actor_arena(me), self->args, registry_port(self->registry), &pulls,
-                            why))
-        return ERR_INVALID;
+    if (apply_pull_settings(me, &pulls, why)) return ERR_INVALID;
     if (self->pidfd < 0 || !containerd_is_outdated(self->args, &self->machine, &pulls))
         return ERR_OK;
     restart_containerd(me, "the settings of containerd have changed");
@@ -706,7 +778,10 @@ static void on_cri(actor_t *me, const message_t *msg, const void *body) {
                      .route = route,
                      .caller = actor_keep_caller(me, msg),
                      .request = blob_ref(msg->body)};
-    if (route->class == CALL_PULL && self->registry) (void)unpacker_run(&self->unpacker, me);
+    if (route->class == CALL_PULL && self->registry) {
+        call->source = PULL_SOURCE_UNKNOWN;
+        (void)unpacker_run(&self->unpacker, me);
+    }
     vec_push(&self->queue[route->class], call);
     begin_next(me, route->class);
 }
@@ -902,8 +977,7 @@ static void start_containerd(actor_t *me) {
     runtime_t *self = actor_state(me);
     why_t why;
     pull_settings_t pulls;
-    if (pull_settings_apply(actor_arena(me), self->args, registry_port(self->registry), &pulls,
-                            &why))
+    if (apply_pull_settings(me, &pulls, &why))
         log_error(actor_address(me), "%s; no image is pulled until this is corrected", why.text);
     actor_timer(me, TAG_EXPIRY, START_DELAY_MAX_MS);
     pid_t pid = containerd_find(self->args);

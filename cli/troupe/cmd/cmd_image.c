@@ -1,6 +1,7 @@
 // cmd_image - imports, lists, deletes and repairs the images of this node, without the API.
 #include "actors/kubelet/plan/image_gc.h"
 #include "actors/kubelet/runtime/layer_sync.h"
+#include "actors/kubelet/runtime/pull_settings.h"
 #include "actors/kubelet/runtime/registry.h"
 #include "cli/client/client.h"
 #include "cli/troupe/admin/image_archives.h"
@@ -184,6 +185,9 @@ static err_t import(const image_flags_t *flags, arena_t *arena, const char *sour
         printf("Troupe does not run, so no image is unpacked or replaced now.\n");
         return ERR_OK;
     }
+    CLEANUP(close_fdp) int hold = -1;
+    err = pull_settings_hold_folder(arena, args.data_dir, &hold, why);
+    if (err) return err;
     runtime_client_t client;
     err = runtime_client_open(&client, arena, flags->socket, flags->vars.run, why);
     for (const char **name = copy.names; !err && *name; name++) err = unpack(&client, *name, why);

@@ -80,3 +80,19 @@ rm "$WORK/w1/config/registries.yaml"
 import m1 busybox:latest > /dev/null
 check "a real busybox is taken, although the stand-in is on the node" runs real busybox IfNotPresent
 check_text "the pod has its files" '^busybox:latest$' "$(name_in real)"
+
+# ---- the images folder stays out of pulls from a registry, and serves other pulls meanwhile
+mkdir "$WORK/gate"; touch "$WORK/gate/closed"
+ip netns exec "$LAB-lan" python3 "$here/tests/e2e/image_server.py" "$NET.1" 5001 "$WORK/usr/share/troupe/images/busybox.tar" 64 "$WORK/gate" 2> /dev/null & JOBS+=($!)
+await 30 from_lan curl -fsI "http://$NET.1:5001/v2/app/manifests/1"
+echo "mirrors: {lab.test: {endpoint: ['http://$NET.1:5001']}}" > "$WORK/w1/config/registries.yaml"
+check "a download that fails has the registry's reason" is_refused limited lab.test/limited:1 Always 'Failed to pull.*429 Too Many'
+pod slow lab.test/slow:1 Always
+await 60 test -e "$WORK/gate/pull"
+check "during a download, an image of a master runs" runs beside lab.test/app:1 Always
+check_text "and is not the registry's image of that name" '^lab.test/app:1$' "$(name_in beside)"
+import w1 lab.test/own:2 > /dev/null
+check "so does one that is imported meanwhile" runs imported lab.test/own:2 IfNotPresent
+check_text "with its own files" '^lab.test/own:2$' "$(name_in imported)"
+rm "$WORK/gate/closed"
+check "the download ends" ctl wait --for=condition=Ready pod/slow --timeout="$(limit_s 30)s"

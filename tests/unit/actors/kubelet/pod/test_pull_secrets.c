@@ -106,7 +106,7 @@ Test(pull_secrets, a_download_that_fails_or_takes_too_long_had_a_registry)
     cr_expect_eq(pull_failure_of(ERR_NOT_FOUND,
                                  "failed to copy: httpReadSeeker: failed open: content at "
                                  "http://127.0.0.1:40627/v2/a/manifests/sha256:54 not found"),
-                 PULL_DOWNLOAD_FAILED);
+                 PULL_OTHER);
     cr_expect_eq(pull_failure_of(ERR_INTERNAL, "failed to copy: failed to do request: EOF"),
                  PULL_OTHER);
     cr_expect_eq(pull_failure_of(ERR_TIMEOUT, "context deadline exceeded"), PULL_OTHER);

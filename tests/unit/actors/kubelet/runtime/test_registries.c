@@ -56,6 +56,9 @@ Test(registries, a_file_of_k3s_becomes_the_configuration_of_containerd)
                      "client = [[\"/c\",\"/k\"]]\n[host.\"http://n.test/v2/hub\"]\n" MIRROR);
     registries_hosts(&r, names[0], 7, &others);
     cr_expect_str_eq(others.at, "skip_verify = true\n" LOCAL);
+    text_reset(&others);
+    registries_hosts(&r, names[0], 0, &others);
+    cr_expect_str_eq(others.at, "skip_verify = true\n[host]\n");
     registries_logins(&r, &logins);
     cr_expect(has_suffix(logins.at, ".\"registry-1.docker.io\".auth]\nusername = \"me\"\n"
                                     "password = \"0123\"\n"),

@@ -1,4 +1,4 @@
-#include "actors/kubelet/runtime/docker_archive.h"
+#include "actors/kubelet/images/docker_archive.h"
 #include "runtime/api/tree/node.h"
 #include <gnutls/crypto.h>
 #include <unistd.h>
