@@ -12,6 +12,7 @@
 # TROUPE_TEST_PATIENCE_S=N (scripts/test sets it): no limit on the wall clock is shorter than N seconds, and
 # nodes of the standard labs do not time out sooner. Without it the limits hold as the scripts write them.
 # LAB_CRUN=1: the hosts have crun, and a cgroup layout in which Troupe chooses it.
+# LAB_SWITCHES=link,power,hang,source: harder machines, see switches.sh.
 # A failure leaves the logs of all hosts in LOG_DIR [build/log/labs/SCRIPT].
 set -uo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
@@ -74,6 +75,8 @@ until_true() {
 # Waits like until_true for what the next checks need. It prints nothing unless it fails the test.
 await() { until_true "$@" > /dev/null || { not_ok "waited without result for: ${*:2}"; return 1; }; } # SECONDS COMMAND…
 
+# shellcheck source=tests/e2e/switches.sh
+. "$here/tests/e2e/switches.sh"
 lab_new() {
     [ "$(id -u)" -eq 0 ] || { skip "$0" "needs root"; exit 0; }
     trap lab_done EXIT
@@ -91,6 +94,7 @@ lab_new() {
 int main(void) { signal(SIGTERM, SIG_IGN); for (;;) if (waitpid(-1, 0, 0) < 0 && errno == ECHILD) usleep(20000); }
 C
     cc -O1 -static -o "$WORK/init" "$WORK/init.c"
+    switches_on_new_lab
 }
 host_add() { # NAME LAST-BYTE
     local h=$1 ip=$NET.$2 ns=$LAB-$1 c
@@ -102,6 +106,7 @@ host_add() { # NAME LAST-BYTE
     ip -n "$ns" route add default via "$NET.1"
     mkdir -p "$WORK/$h"/{data,run,config}
     for c in /sys/fs/cgroup/*/; do [ -e "$c/cgroup.procs" ] && mkdir -p "$c/$LAB-$h" 2> /dev/null; done
+    switches_on_new_host "$h"
     host_power_on "$h"
 }
 # crun refuses a machine with both versions of cgroups, so the host keeps only version 1. Its later mounts are its own.
@@ -112,6 +117,7 @@ give_crun() { # HOST
         on "$1" sh -c 'mount --make-rslave / && mount --make-rshared / && mount --bind "$0" /usr/local/sbin &&
             { ! mountpoint -q "$1" || umount "$1"; }' "$dir" /sys/fs/cgroup/unified
 }
+is_on() { [ -n "${INIT_PID[$1]:-}" ] && [ "$(readlink "/proc/${INIT_PID[$1]}/exe" 2> /dev/null)" = "$WORK/init" ]; } # HOST
 host_power_on() { # NAME
     local h=$1
     nsenter --net="/run/netns/$LAB-$h" unshare -m -u -i -p -f --mount-proc --propagation shared \
@@ -120,7 +126,7 @@ host_power_on() { # NAME
     disown $outer
     for i in $(seq 100); do
         INIT_PID[$h]=$(pgrep -P $outer 2> /dev/null | head -1)
-        [ -n "${INIT_PID[$h]}" ] && [ "$(readlink "/proc/${INIT_PID[$h]}/exe" 2> /dev/null)" = "$WORK/init" ] && { give_crun "$h"; return; }
+        is_on "$h" && { give_crun "$h" && switches_on_power "$h"; return; }
         wait_s 0.02
     done
     note "host $h did not start"; return 1
@@ -154,7 +160,8 @@ await_power_off() { # HOST
     while kill -0 "${INIT_PID[$1]}" 2> /dev/null; do wait_s 0.01; ((++turns % 50)) || thaw_cgroups "$1"; done
     return 0
 }
-power_cut() { kill -9 "${INIT_PID[$1]}"; await_power_off "$1"; }
+end_host() { kill -9 "${INIT_PID[$1]}"; await_power_off "$1"; }
+power_cut() { switches_cut_power "$1"; }
 unplug() { ip -n "$LAB-lan" link set "p-$1" down; }
 plug() { ip -n "$LAB-lan" link set "p-$1" up; }
 from_lan() { ip netns exec "$LAB-lan" "$@"; }
@@ -173,13 +180,14 @@ pid_of() { on "${2:-m1}" pgrep -f "troupe actor-process .*--process $1 " | head 
 images() { # made once, kept between runs of the tests
     local dir=${TROUPE_TEST_IMAGES:-$here/build/images}
     "$here/scripts/images" "$dir" > "$WORK/images.log" 2>&1 || { cat "$WORK/images.log"; return 1; }
-    for h in "${HOSTS[@]}"; do mkdir -p "$WORK/$h/data/images" && cp -n "$dir"/*.tar "$WORK/$h/data/images/"; done
+    for h in "${HOSTS[@]}"; do mkdir -p "$WORK/$h/data/images" && cp -n "$dir"/*.tar "$WORK/$h/data/images/" && switches_on_images "$h"; done
 }
 
 # Most scripts need one machine only: m1 does everything.
 lab_m1() { lab_new; host_add m1 11; images || exit 1; CTL_HOST=m1 IP=${IP_OF[m1]}; lab_kubelet m1; lab_long_timeouts m1; }
 m1_up() { # [FLAGS…]
-    troupe m1 up "$@" -d --data "$WORK/m1/data" --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/config" --node m1 --node-ip "$IP"
+    troupe m1 up "$@" -d --data "$WORK/m1/data" --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/config" --node m1 --node-ip "$IP" &&
+        switches_on_cluster m1
 }
 m1_ready() { ctl get node m1 --no-headers | grep -qw Ready; }
 lab_m1_up() {
@@ -205,6 +213,7 @@ lab_cluster() { # WORKERS
     # shellcheck disable=SC2086
     for i in $(seq "$1"); do check "worker w$i joins" cluster "w$i" join $line; done
     check "all nodes are Ready" ctl wait --for=condition=Ready node --all --timeout=30s
+    switches_on_cluster "${HOSTS[@]:1}" || switch_failed hang
 }
 
 # A pod that runs a program of its host, since the images have no Python, and the service in front of it.
@@ -241,7 +250,7 @@ copy_pki() { # FROM TO…
 # Copies the logs and configuration files of the work folder, and what the cluster says of itself.
 keep_logs() {
     rm -rf "$LOG_DIR"; mkdir -p "$LOG_DIR"
-    (cd "$WORK" && find . -xdev -maxdepth 4 -type f \( -name '*.log' -o -name log -o -name '*.out' -o -name '*.err' -o -path '*/config/*.yaml' \) \
+    (cd "$WORK" && find . -maxdepth 4 -type f \( -name '*.log' -o -name log -o -name '*.out' -o -name '*.err' -o -path '*/config/*.yaml' \) \
         ! -path '*/store/*' -size -64M -exec cp --parents -t "$LOG_DIR" {} +)
     [ -z "$CTL_HOST" ] || ctl get nodes,pods,events,actors -A -o wide --request-timeout=3s > "$LOG_DIR/cluster.txt" 2>&1
     note "the logs of all hosts are in $LOG_DIR"
@@ -255,6 +264,7 @@ lab_done() {
     trap '' PIPE INT TERM # the clean-up ends also without a reader of its output
     [ ${#JOBS[@]} -gt 0 ] && kill "${JOBS[@]}" 2> /dev/null
     [ ! -e "$WORK/fatal" ] || not_ok "$(head -n 1 "$WORK/fatal")"
+    switches_end
     [ "$FAILURES$code" = 00 ] || keep_logs
     if [ -n "$KEEP" ]; then note "kept: $WORK, namespaces $LAB-*"; exit "$code"; fi
     for h in "${HOSTS[@]}"; do [ -n "${INIT_PID[$h]:-}" ] && kill -9 "${INIT_PID[$h]}" 2> /dev/null; done

@@ -2,8 +2,7 @@
 # A volume whose server does not answer stops only its own pods. A node whose own folders hang is NotReady.
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../lab.sh"
-# shellcheck source=tests/e2e/node/hang.sh
-. "$(dirname "$0")/hang.sh"
+export NO_WAITING_POD=1
 [ -c /dev/fuse ] || { skip "$0" "needs FUSE"; exit 0; }
 lab_m1_up
 await 60 ctl get serviceaccount default
@@ -27,31 +26,31 @@ for i in 1 2 3 4; do pod "player$i" "hostPath: {path: $LATE/films}" '' '' 'until
 await 60 is_ready db player{1,2,3,4}
 
 # ---- volumes that hang before their pods start
-hang "$NAS"
+start_hang m1 "$NAS"
 ctl create -f - > /dev/null <<< "{apiVersion: v1, kind: PersistentVolume, metadata: {name: disk}, spec: {accessModes: [ReadWriteOnce], capacity: {storage: 1Mi}, storageClassName: '',
   local: {path: $NAS/disk}, nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [m1]}]}]}}}}"
 claim disk "storageClassName: '',"
 pod media "hostPath: {path: $NAS/films, type: Directory}"
 pod local 'persistentVolumeClaim: {claimName: disk}' '' 'securityContext: {fsGroup: 7},'
 pod link 'emptyDir: {}' 'subPath: films' "initContainers: [{name: i, image: busybox, command: [ln, -s, $NAS/films, /v/films], volumeMounts: [{name: v, mountPath: /v}]}],"
-check "a hostPath, a local volume and a sub-path hang" until_true 60 are_waiting 3
+check "a hostPath, a local volume and a sub-path hang" until_true 60 are_waiting m1 3
 check "another pod starts and ends" others_work first
 check "the event of a waiting pod names the path" until_true 90 has_event media "FailedMount.*access to $NAS/films has not ended"
 ctl delete pod local link --wait=false > /dev/null
 check "such pods can be deleted" until_true 60 is_gone pods '(local|link)'
 
 # ---- a volume that hangs while containers restart
-hang "$LATE"; touch "$WORK"/out/end-player{1,2,3,4}
-check "four starts hang in containerd" until_true 60 are_waiting 7
+start_hang m1 "$LATE"; touch "$WORK"/out/end-player{1,2,3,4}
+check "four starts hang in containerd" until_true 60 are_waiting m1 7
 check "another pod starts and ends" others_work second
 
 # ---- the disk of a local-path volume
 volume=$(ctl get pvc data -o 'jsonpath={.spec.volumeName}')
-hang "$WORK/m1/data/volumes"
+start_hang m1 "$WORK/m1/data/volumes"
 summary() { ctl get --raw /api/v1/nodes/m1/proxy/stats/summary | grep -q '"name": *"db"'; }
 check "the node's figures are served" until_true 60 summary
 ctl delete pod db > /dev/null; ctl delete pvc data > /dev/null
-check "its measurement and its deletion hang" until_true 60 are_waiting 9
+check "its measurement and its deletion hang" until_true 60 are_waiting m1 9
 check "another pod starts and ends" others_work third
 check "the node is Ready" m1_ready
 
@@ -61,7 +60,7 @@ check "the pods start when their servers are back" is_ready media player{1,2,3,4
 check "and the volume is deleted" until_true 90 is_gone pv "$volume"
 
 # ---- the node's own folders
-hang "$WORK/m1/data/pods"; pod last 'emptyDir: {}'
+start_hang m1 "$WORK/m1/data/pods"; pod last 'emptyDir: {}'
 check "a node whose own folders hang is NotReady" until_true 120 ready_is 'no pod can start or end'
 end_hang "$WORK/m1/data/pods"
 check "and Ready afterwards" until_true 60 m1_ready

@@ -7,14 +7,12 @@ printf '#!/bin/sh\n[ ! -e %s ] || exec sleep 3600\n%s "$@" && touch %s\n' "$WORK
 chmod +x "$WORK/bin/sync"
 lab_m1
 DATA=$WORK/m1/data
-mv "$DATA/images" "$WORK/images"; truncate -s 2G "$WORK/disk.img"; mkfs.ext4 -q "$WORK/disk.img"
+give_disk m1 || exit 1
 
-start() { on m1 mount -o loop "$WORK/disk.img" "$DATA" && on m1 cp -rn "$WORK/images" "$DATA" && PATH=$WORK/bin:$PATH m1_up > /dev/null; }
-is_free() { [ -z "$(losetup -j "$WORK/disk.img")" ]; }
+start() { PATH=$WORK/bin:$PATH m1_up > /dev/null; }
 reboot() {
-    on m1 python3 -c 'import fcntl, os, struct, sys; fcntl.ioctl(os.open(sys.argv[1], os.O_RDONLY), 0x8004587D, struct.pack("I", 2))' "$DATA"
     power_cut m1; rm -rf "$WORK/m1/run" "$WORK/slow" "$WORK/synced"; mkdir "$WORK/m1/run"; ip -n "$LAB-m1" link del cni0
-    await 60 is_free; host_power_on m1; start
+    host_power_on m1; start
 }
 serves() { on m1 curl -fs --max-time 3 -o /dev/null "http://$(ctl get pod web -o 'jsonpath={.status.podIP}')/"; }
 cannot_start() { ctl logs web | grep 'exec format error'; }

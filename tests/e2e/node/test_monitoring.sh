@@ -4,7 +4,7 @@
 . "$(dirname "$0")/../lab.sh"
 eval "lab_$(declare -f lab_kubelet)"
 lab_kubelet() { lab_lab_kubelet "$1"; echo "nodeLogDir: $WORK/$1/node-logs" >> "$WORK/$1/config/kubelet.yaml"; }
-lab_cluster 1
+NO_WAITING_POD=1 lab_cluster 1
 W1=https://${IP_OF[w1]}:10250 API=https://$IP:6443 LINKS=$WORK/w1/containers LOGS=$WORK/w1/node-logs
 t() { troupe "$1" "${@:2}" --data "$WORK/$1/data" --run-dir "$WORK/$1/run" --config-dir "$WORK/$1/config" 2>&1; } # HOST VERB…
 unpack() { # NAME: the files of the administrator, as they are now
@@ -102,7 +102,7 @@ check "probes are counted" until_true 20 has '^prober_probe_total\{container="c"
     as metrics fetch "$W1/metrics/probes"
 check "a claim has the size of its volume" until_true 20 has '^kubelet_volume_stats_capacity_bytes\{namespace="default",persistentvolumeclaim="data"\} [23][0-9]{7}$' \
     as metrics fetch "$W1/metrics"
-for sample in 'kubelet_running_pods 1' 'kubelet_pod_start_duration_seconds_count 1' 'kubelet_runtime_operations_total.operation_type="run_podsandbox". 1' \
+for sample in 'kubelet_running_pods 1' 'kubelet_pod_start_duration_seconds_count 1' 'kubelet_runtime_operations_total.operation_type="run_podsandbox". 2' \
     'kubernetes_build_info.*git_version="v1.*' 'process_resident_memory_bytes [0-9]{7,9}' 'rest_client_requests_total.code="200". [1-9].*' \
     'kubelet_certificate_manager_server_ttl_seconds 259[0-9]{4}'; do
     check "the kubelet has ${sample%%[ .]*}" until_true 10 has "^$sample$" as metrics fetch "$W1/metrics"

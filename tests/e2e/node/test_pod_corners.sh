@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Volumes and the life of pods in rare cases: unusual paths, a shared volume, a lost sandbox, a restart of Troupe.
 . "$(dirname "$0")/../lab.sh"
-. "$(dirname "$0")/hang.sh"
+export NO_WAITING_POD=1
 lab_m1
 mkdir -p "$WORK"/{disk,out,releases/1}
 echo one > "$WORK/releases/1/name"; ln -s 1 "$WORK/releases/current"
@@ -20,9 +20,9 @@ has_event() { ctl get events --field-selector "involvedObject.name=$1" | grep -E
 file_is() { [ "$(xargs < "$WORK/out/$1")" = "$2" ]; } # FILE WORDS
 
 if [ -c /dev/fuse ]; then # all later checks run beside a volume that hangs
-    mkdir "$WORK/m1/nas"; hang "$WORK/m1/nas"
+    mkdir "$WORK/m1/nas"; start_hang m1 "$WORK/m1/nas"
     pod media "volumes: [{name: v, hostPath: {path: $WORK/m1/nas/films}}]," "$(box c 'volumeMounts: [{name: v, mountPath: /v}],')"
-    check "a pod's hostPath hangs" until_true 60 are_waiting 1
+    check "a pod's hostPath hangs" until_true 60 are_waiting m1 1
 fi
 ctl create configmap words --from-literal=key=hello > /dev/null
 ctl create -f - > /dev/null << Y

@@ -3,7 +3,7 @@
 # The data of volumes outlive mistakes, and neither a leftover task nor a probe that hangs blocks a pod.
 . "$(dirname "$0")/../lab.sh"
 lab_m1
-mv "$WORK/m1/data" "$WORK/m1/large-disk"; ln -s large-disk "$WORK/m1/data"
+link_data m1
 chmod 711 "$WORK" # for the root of a user namespace
 echo "runtimeHandlers: [other=$WORK/other]" >> "$WORK/m1/config/kubelet.yaml"
 printf '#!/bin/sh\ntouch %s/other-ran\nexec %s "$@"\n' "$WORK" "$(command -v runc)" > "$WORK/other"

@@ -2,6 +2,7 @@
 # A node is Ready only if it can start and remove a sandbox. The test leaves nothing behind, and disturbs no pod.
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../lab.sh"
+export NO_WAITING_POD=1
 lab_m1
 DATA=$WORK/m1/data RUN=$WORK/m1/run GATE=$WORK/gate TEST_UID=00000000-0000-0000-0000-000000000000
 mkdir "$GATE" "$WORK/cni"

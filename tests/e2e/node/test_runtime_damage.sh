@@ -17,7 +17,7 @@ says() { ctl get node w1 -o 'jsonpath={.status.conditions[?(@.type=="Ready")].st
 serving() { ctl get endpoints web -o 'jsonpath={.subsets[*].addresses[*].targetRef.name}' | xargs -n1 | sort | xargs | grep -x -- "$1"; }
 work() { says ^True && serving 'a b' && ctl exec a -- true && ctl exec b -- true; }
 repairs() { find "$STATE" -maxdepth 1 -name 'damaged-*' | wc -l; }
-zero() { dd if=/dev/zero of="$1" bs=4096 seek="$2" count=$(($(stat -c %s "$1") / 4096 - $2)) conv=notrunc status=none; } # FILE FIRST-PAGE
+zero() { dd if=/dev/zero of="$1" bs=4096 seek="$2" count=$(($(stat -c %s "$1") / 4096 - $2)) conv=notrunc,fsync status=none; } # FILE FIRST-PAGE
 kill_containerd() { on w1 kill -9 "$(cut -d' ' -f1 "$WORK/w1/run/containerd.pid")"; }
 
 await 60 ctl get serviceaccount default

@@ -15,7 +15,7 @@ user_of() { pod "$1" 'securityContext: {runAsUser: 7, fsGroup: 7},' "persistentV
 is_ready() { ctl wait --for=condition=Ready --timeout=60s "${@/#/pod/}"; }
 has_event() { ctl get events --field-selector "involvedObject.name=$1" | grep -E -- "$2"; }
 ask_for() { ctl patch pvc data -p "{\"spec\": {\"resources\": {\"requests\": {\"storage\": \"$1\"}}}}"; }
-loops() { losetup -a | grep -cF "$WORK/"; }
+loops() { losetup -a | grep -c "$WORK/.*/volumes/"; }
 
 OUT="hostPath: {path: $WORK/out}"
 hook='lifecycle: {preStop: {exec: {command: [sh, -c, "echo hook >> /v/order"]}}},'
