@@ -514,7 +514,7 @@ static void on_policy_finding(actor_t *me, const message_t *msg, const void *bod
 }
 
 static void on_check(actor_t *me, const message_t *msg, const void *body) {
-    const proxy_t *self = actor_state(me);
+    proxy_t *self = actor_state(me);
     const Node__NetworkCheck *request = body;
     bool knows_ranges = informer_is_synced(self->services);
     const host_finding_t *const problems[] = {self->iptables[0].program.problem,
@@ -538,6 +538,7 @@ static void on_check(actor_t *me, const message_t *msg, const void *body) {
                                                             blob_bytes(self->policy_finding));
     route_sync_describe(&self->routes, &reply);
     actor_reply(me, msg, &reply.base);
+    route_sync_probe(&self->routes, me);
 }
 
 // ---- life --------------------------------------------------------------------------------------

@@ -6,7 +6,7 @@
 #include <net/if.h>
 #include <sys/epoll.h>
 
-enum { TAG_CHECK, TAG_HOST, TAG_RETRY, TAG_CHILD };
+enum { TAG_CHECK, TAG_HOST, TAG_RETRY, TAG_PROBE, TAG_CHILD };
 enum {
     HOST_MS = 20,          // changes of routes come in bursts
     HOST_PAUSE_MS = 500,   // at least between two readings of the routes
@@ -63,10 +63,13 @@ static uint32_t node_mtu(const route_sync_t *self, const routes_view_t *view) {
     return device.index ? device.mtu : MTU_DEFAULT;
 }
 
-static void sync_device(route_sync_t *self, pod_network_t setting, arena_t *arena,
+static void sync_device(route_sync_t *self, actor_t *me, pod_network_t setting,
                         route_pass_t *pass) {
+    arena_t *arena = actor_arena(me);
     routes_view_t *view = &pass->view;
     why_t why;
+    bool is_tested = setting == POD_NETWORK_AUTO && !self->args->no_routes;
+    route_prober_follow(&self->prober, me, is_tested ? view : NULL);
     if (!self->args->no_routes)
         pass->tunnel = tunnel_plan(view, setting, node_mtu(self, view), arena);
     if (tunnel_device_apply(self->netlink, &pass->tunnel, *view->node_device, arena, &why))
@@ -214,7 +217,7 @@ void route_sync_settle(route_sync_t *self, actor_t *me, const route_sync_input_t
         const char *first = input->service_range;
         self->hides_network =
             routes_would_hide_network(&pass.view, arena_strndup(arena, first, strcspn(first, ",")));
-        if (!self->args->fake) sync_device(self, setting, arena, &pass);
+        if (!self->args->fake) sync_device(self, me, setting, &pass);
         if (!self->args->no_routes) err = sync_routes(self, arena, &pass, &why);
         if (!self->args->fake) run_programs(self, me, &pass);
     }
@@ -250,6 +253,10 @@ bool route_sync_on_fd(route_sync_t *self, actor_t *me, int fd) {
 bool route_sync_on_timer(route_sync_t *self, actor_t *me, uint64_t tag) {
     if (tag < self->first_tag || tag >= self->first_tag + ROUTE_SYNC_TAGS) return false;
     if (child_timer(&self->programs.child, me, tag) != CHILD_NOT_MINE) return true;
+    if (tag == self->first_tag + TAG_PROBE) {
+        self->is_dirty |= route_prober_on_timer(&self->prober, me);
+        return true;
+    }
     self->is_dirty = true;
     self->is_check_due |= tag != self->first_tag + TAG_HOST;
     if (tag == self->first_tag + TAG_CHECK) actor_timer(me, tag, self->args->check_interval_ms);
@@ -258,6 +265,10 @@ bool route_sync_on_timer(route_sync_t *self, actor_t *me, uint64_t tag) {
         self->host_read_ms = actor_now_ms(me);
     }
     return true;
+}
+
+void route_sync_probe(route_sync_t *self, actor_t *me) {
+    self->is_dirty |= route_prober_on_wakeup(&self->prober, me);
 }
 
 err_t route_sync_start(route_sync_t *self, actor_t *me, const proxy_args_t *args,
@@ -270,6 +281,7 @@ err_t route_sync_start(route_sync_t *self, actor_t *me, const proxy_args_t *args
                            .is_dirty = true,
                            .retry_ms = RETRY_FIRST_MS};
     tunnel_programs_init(&self->programs, first_tag + TAG_CHILD);
+    route_prober_init(&self->prober, first_tag + TAG_PROBE);
     if (args->fake_routes || !args->fake)
         actor_timer(me, first_tag + TAG_CHECK, args->check_interval_ms);
     if (args->fake) return ERR_OK;
@@ -286,5 +298,6 @@ void route_sync_stop(route_sync_t *self, actor_t *me) {
     close_watch(me, &self->watch_fd);
     close_watch(me, &self->devices_fd);
     tunnel_programs_done(&self->programs, me);
+    route_prober_done(&self->prober);
     arena_done(&self->result_arena);
 }

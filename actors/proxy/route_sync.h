@@ -4,6 +4,7 @@
 // A failure is repeated with back-off. Routes and devices that another program removes are noticed
 // at once, and all else at the latest after the check interval.
 #pragma once
+#include "actors/proxy/overlay/route_prober.h"
 #include "actors/proxy/overlay/tunnel_programs.h"
 #include "actors/proxy/proxy_actor.h"
 #include "runtime/client/network_follow.h"
@@ -25,6 +26,7 @@ typedef struct {
     unsigned failures;            // in a row
     bool hides_network;           // the service range overlaps the node's own network
     tunnel_programs_t programs;
+    route_prober_t prober;
     // The result of the last pass, for the kubelet.
     arena_t result_arena;
     const host_finding_t *problem; // NULL: none
@@ -45,6 +47,8 @@ void route_sync_stop(route_sync_t *self, actor_t *me); // also without a start
 // Both return true if the descriptor or the timer is this module's.
 bool route_sync_on_fd(route_sync_t *self, actor_t *me, int fd);
 bool route_sync_on_timer(route_sync_t *self, actor_t *me, uint64_t tag);
+// Tests the direct routes again. Called when the proxy is awake for another reason.
+void route_sync_probe(route_sync_t *self, actor_t *me);
 void route_sync_settle(route_sync_t *self, actor_t *me, const route_sync_input_t *input);
 // Fills in the fields about routes and the tunnel. The texts are borrowed until the next settle.
 void route_sync_describe(const route_sync_t *self, Node__NetworkCheckReply *reply);

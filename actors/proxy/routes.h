@@ -17,6 +17,13 @@ typedef struct {
 } routes_node_t;
 routes_node_t routes_node_of(const Core__Node *node);
 
+// The result of the test of a direct route (overlay/route_probes.h).
+typedef enum { ROUTE_UNTESTED, ROUTE_WORKS, ROUTE_BLOCKED } route_state_t;
+typedef struct {
+    ip_t address; // of the peer; IPv4
+    route_state_t state;
+} route_result_t;
+
 typedef struct {
     const char *node;               // this one
     const char *node_ip;            // "" while unknown
@@ -32,6 +39,8 @@ typedef struct {
     const route_t *tunnelled; // these take the place of direct routes
     size_t tunnelled_len;
     bool has_no_direct_routes;
+    const route_result_t *results;
+    size_t results_len;
 } routes_view_t;
 typedef struct {
     route_t *add;

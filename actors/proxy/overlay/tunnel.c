@@ -33,6 +33,9 @@ static tunnel_nodes_t read_nodes(const routes_view_t *v, tunnel_kind_t kind, are
         if (kind == TUNNEL_WIREGUARD)
             one.endpoint = ip_parse(object_annotation(object, TUNNEL_ENDPOINT_KEY));
         if (one.endpoint.family == IP_NONE) one.endpoint = one.node.address;
+        for (size_t k = 0; k < v->results_len; k++)
+            if (ip_compare(v->results[k].address, one.node.ips[IP_V4]) == 0)
+                one.route = v->results[k].state;
         if (streq(one.node.name, v->node))
             all.self = one;
         else
@@ -61,24 +64,43 @@ static bool is_direct(const tunnel_nodes_t *all, const route_t *route, cidr_t ds
     return false;
 }
 
+static bool leads_to(const tunnel_nodes_t *all, cidr_t dst, const routes_node_t *node) {
+    return cidr_contains(dst, node->ips[dst.ip.family]) || routes_pods_of(all, dst, node);
+}
+
+static bool leads_to_state(const tunnel_nodes_t *all, cidr_t dst, route_state_t state) {
+    for (size_t i = 0; i < all->peers_len; i++)
+        if (all->peers[i].route == state && leads_to(all, dst, &all->peers[i].node)) return true;
+    return false;
+}
+
+// Adds `dst` without the peers whose route is blocked. If no route in it works, nothing is added,
+// so that a node that joins later gets the tunnel at once.
+static void add_unblocked(const tunnel_nodes_t *all, cidr_t dst, cidr_t *direct, size_t *len) {
+    if (!leads_to_state(all, dst, ROUTE_BLOCKED)) {
+        if (*len < TUNNEL_DIRECT_MAX) direct[(*len)++] = dst;
+    } else if (dst.bits < 8 * (int)ip_len(dst.ip) && leads_to_state(all, dst, ROUTE_WORKS)) {
+        cidr_t half = {cidr_masked(dst).ip, dst.bits + 1};
+        add_unblocked(all, half, direct, len);
+        half.ip.at[dst.bits / 8] |= 0x80 >> dst.bits % 8;
+        add_unblocked(all, half, direct, len);
+    }
+}
+
 static tunnel_offer_t vxlan_offer(const tunnel_nodes_t *all, uint32_t mtu, arena_t *arena) {
     const routes_view_t *v = all->view;
-    cidr_t *direct = ARENA_ARRAY(arena, cidr_t, v->others_len + 1);
+    cidr_t *direct = ARENA_ARRAY(arena, cidr_t, TUNNEL_DIRECT_MAX), dst;
     size_t len = 0;
-    for (size_t i = 0; i < v->others_len && len < TUNNEL_DIRECT_MAX; i++)
-        if (cidr_parse(v->others[i].dst, &direct[len]) &&
-            is_direct(all, &v->others[i], direct[len]))
-            len++;
+    for (size_t i = 0; i < v->others_len; i++)
+        if (cidr_parse(v->others[i].dst, &dst) && is_direct(all, &v->others[i], dst))
+            add_unblocked(all, dst, direct, &len);
     return (tunnel_offer_t){TUNNEL_VXLAN, mtu, direct, len};
 }
 
 static bool reaches(const tunnel_nodes_t *all, const tunnel_offer_t *from, const routes_node_t *to,
                     ip_family_t family) {
     for (size_t i = 0; i < from->direct_len; i++)
-        if (from->direct[i].ip.family == family &&
-            (cidr_contains(from->direct[i], to->ips[family]) ||
-             routes_pods_of(all, from->direct[i], to)))
-            return true;
+        if (from->direct[i].ip.family == family && leads_to(all, from->direct[i], to)) return true;
     return false;
 }
 
@@ -173,6 +195,9 @@ tunnel_plan_t tunnel_plan(const routes_view_t *view, pod_network_t setting, uint
         plan.offer = vxlan_offer(&all, node_mtu, arena);
         if (setting == POD_NETWORK_VXLAN) plan.offer.direct_len = 0;
         if (!choose_vxlan(&all, &plan.offer)) return (tunnel_plan_t){0};
+        for (size_t i = 0; i < all.peers_len && !plan.cut_off; i++)
+            if (all.peers[i].route == ROUTE_BLOCKED && !all.peers[i].offer.kind)
+                plan.cut_off = all.peers[i].node.name;
     } else {
         for (size_t i = 0; i < all.peers_len; i++)
             ROUTES_EACH_FAMILY(f) all.peers[i].is_tunnelled[f] = has_range(&all.peers[i].node, f);

@@ -1,7 +1,8 @@
 // tunnel - decides which nodes are reached through a tunnel, and what its device needs. Pure.
 //
 // VXLAN is used between two nodes if both offer it, and one of them does not reach the other
-// without it. Both ends compute that from the same two offers, so they agree.
+// without it. Both ends compute that from the same two offers, so they agree. A peer
+// whose direct route has failed its test is left out of the networks that an offer names.
 #pragma once
 #include "actors/proxy/routes.h"
 #include "runtime/api/helpers/network_settings.h"
@@ -16,6 +17,7 @@ typedef struct {
     routes_node_t node;
     tunnel_offer_t offer;               // only if it is of the cluster's kind
     ip_t endpoint;                      // where the tunnel's packets go; may be IP_NONE
+    route_state_t route;                // the direct one
     bool is_tunnelled[ROUTES_FAMILIES]; // its pod range of that family
 } tunnel_peer_t;
 
@@ -28,6 +30,7 @@ typedef struct {
     tunnel_offer_t offer;       // of this node, without its key
     const tunnel_peer_t *peers; // those with a tunnelled range, in the order of the view
     size_t peers_len;
+    const char *cut_off; // a peer with a blocked route and without an offer; NULL: none
 } tunnel_plan_t;
 
 // `node_mtu` is that of the device with the node's address.

@@ -35,6 +35,14 @@ void tunnel_report_failures(const tunnel_plan_t *plan, const char *device_error,
 
 void tunnel_report_peers(const tunnel_plan_t *plan, const wireguard_peer_t *unconnected,
                          arena_t *arena, host_findings_t *findings) {
+    if (plan->cut_off)
+        report(findings, "PodsUnreachable",
+               arena_printf(arena,
+                            "the direct route to the pods of node %s drops packets, and that node "
+                            "offers no tunnel",
+                            plan->cut_off),
+               "start or upgrade Troupe on that node, or turn off the network's check of source "
+               "addresses");
     if (plan->kind != TUNNEL_WIREGUARD) return;
     for (size_t i = 0; i < plan->peers_len; i++) {
         if (plan->peers[i].offer.public_key) continue;

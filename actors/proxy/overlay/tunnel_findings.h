@@ -6,6 +6,7 @@
 void tunnel_report_failures(const tunnel_plan_t *plan, const char *device_error,
                             const char *wg_error, const char *nft_error, arena_t *arena,
                             host_findings_t *findings);
-// Adds findings for WireGuard peers without a key, and for `unconnected` unless it is NULL.
+// Adds findings for a peer that is cut off, for WireGuard peers without a key, and for
+// `unconnected` unless it is NULL.
 void tunnel_report_peers(const tunnel_plan_t *plan, const wireguard_peer_t *unconnected,
                          arena_t *arena, host_findings_t *findings);

@@ -68,7 +68,7 @@ eventually "a smaller MTU of one node applies at both ends" has_device w1 troupe
 eventually "and large packets still arrive" gets_large w1 w2
 
 # ---- kills and damage --------------------------------------------------------------------------------------------
-index_of_device() { on w2 ip -o link show troupe-vxlan | cut -d : -f 1; }
+index_of_device() { on "${1:-w2}" ip -o link show troupe-vxlan | cut -d : -f 1; }
 index=$(index_of_device)
 check "the proxy is killed" ctl chaos kill proxy/w2
 check "traffic flows on" reaches w1 w2
@@ -116,7 +116,15 @@ eventually "the other nodes remove their tunnels" has_no_tunnel m1 w1
 # ---- a network that drops foreign source addresses ---------------------------------------------------------------
 web_pod m1
 eventually "pods of one segment reach each other" reaches w1 m1
-from_lan sh -ec "sysctl -qw net.bridge.bridge-nf-call-iptables=1; iptables -A FORWARD ! -s $NET.0/24 -j DROP"
-check "a source check on the switch stops that" fails reaches w1 m1
+drop_foreign_sources
+eventually "with a source check on the switch the nodes take the tunnel" has_route w1 "^$(range_of m1) .*troupe-vxlan"
+eventually "and pods reach each other again" reaches w1 m1
+index=$(index_of_device w1)
+down w1 > /dev/null; cluster w1 up -d > /dev/null
+eventually "also after a restart" reaches w1 m1
+check_text "which keeps the device" "^$index$" "$(index_of_device w1)"
+from_lan iptables -F FORWARD
+eventually "without the source check the tunnel is removed" has_no_tunnel m1 w1
 set_network podNetwork=vxlan
-eventually "VXLAN passes it" reaches w1 m1
+eventually "it can be chosen" has_route w1 "^$(range_of m1) .*troupe-vxlan"
+eventually "and carries the traffic" reaches w1 m1

@@ -1,4 +1,5 @@
 // Plans of tunnels for small clusters, and the configuration of WireGuard.
+#include "actors/proxy/overlay/route_probes.h"
 #include "actors/proxy/overlay/tunnel_findings.h"
 #include "runtime/base/text.h"
 #include "support/leaks.h"
@@ -105,6 +106,77 @@ Test(tunnel, an_upgraded_cluster_keeps_its_routing_between_segments)
     add_node(&s, "198.51.100.1", NULL, "vxlan 1400 198.51.100.0/24");
     expect_plan(&s, network_settings_of(NULL).pod_network, false, "",
                 "add 10.244.1.0/24 via 198.51.100.1\n");
+    scene_close(&s);
+}
+
+// Runs a round in which these addresses answer; "!" before one: with an error.
+static bool run_round(tunnel_scene_t *s, route_probes_t *probes, const char *answers) {
+    route_probes_follow(probes, &s->view, &s->arena);
+    route_probes_begin_round(probes);
+    for (char *rest = arena_strdup(&s->arena, answers), *one; (one = strsep(&rest, " "));)
+        route_probes_note(probes, ip_parse(one + (*one == '!')), *one != '!');
+    bool has_changed = route_probes_end_round(probes);
+    route_probes_describe(probes, &s->arena, &s->view);
+    return has_changed;
+}
+
+Test(tunnel, only_the_peer_whose_route_fails_its_test_is_tunnelled)
+{
+    tunnel_scene_t s;
+    route_probes_t probes = {0};
+    scene_open(&s, NULL);
+    add_node(&s, "192.0.2.11", NULL, "");
+    add_node(&s, "192.0.2.130", NULL, "vxlan 1500 192.0.2.0/24");
+    for (int i = 1; i <= ROUTE_PROBES_MISSES_MAX; i++) {
+        cr_expect(i == 1 || route_probes_are_urgent(&probes));
+        run_round(&s, &probes, "192.0.2.11 10.244.1.1 192.0.2.130");
+        cr_expect_eq(probes.peers.at[1].state == ROUTE_BLOCKED, i == ROUTE_PROBES_MISSES_MAX);
+    }
+    expect_plan(&s, POD_NETWORK_AUTO, true, "vxlan 1500 192.0.2.0/25",
+                "add 10.244.1.0/24 via 192.0.2.11\n"
+                "add 10.244.2.0/24 via 10.244.2.0 dev troupe-vxlan\n");
+    cr_expect_null(s.plan.cut_off);
+    cr_expect_not(run_round(&s, &probes, "192.0.2.130") || run_round(&s, &probes, ""));
+    cr_expect_not(route_probes_are_urgent(&probes));
+    cr_expect(run_round(&s, &probes, "10.244.2.1"));
+    expect_plan(&s, POD_NETWORK_AUTO, true, "",
+                "add 10.244.1.0/24 via 192.0.2.11\nadd 10.244.2.0/24 via 192.0.2.130\n");
+    route_probes_done(&probes);
+    scene_close(&s);
+}
+
+Test(tunnel, a_peer_that_is_off_or_has_no_bridge_keeps_its_route)
+{
+    tunnel_scene_t s;
+    route_probes_t probes = {0};
+    scene_open(&s, NULL);
+    add_node(&s, "192.0.2.11", NULL, "");
+    add_node(&s, "192.0.2.12", NULL, "");
+    for (int i = 0; i < 2 * ROUTE_PROBES_MISSES_MAX; i++)
+        cr_expect_not(run_round(&s, &probes, "192.0.2.12 !10.244.2.1"));
+    cr_expect_not(route_probes_are_urgent(&probes));
+    add_route(&s, "10.244.0.0/24", ""); // this node's bridge
+    route_probes_follow(&probes, &s.view, &s.arena);
+    cr_expect(route_probes_are_urgent(&probes));
+    route_probes_done(&probes);
+    scene_close(&s);
+}
+
+Test(tunnel, a_blocked_route_outlasts_a_restart_and_a_peer_without_an_offer_is_named)
+{
+    tunnel_scene_t s;
+    route_probes_t probes = {0};
+    host_findings_t findings = {0};
+    scene_open(&s, NULL);
+    s.view.nodes_len = 0;
+    add_node(&s, "192.0.2.10", NULL, "vxlan 1500");
+    add_node(&s, "192.0.2.11", NULL, "");
+    run_round(&s, &probes, "");
+    expect_plan(&s, POD_NETWORK_AUTO, false, "vxlan 1500", "add 10.244.1.0/24 via 192.0.2.11\n");
+    tunnel_report_peers(&s.plan, NULL, &s.arena, &findings);
+    cr_assert_eq(findings.len, 1);
+    cr_expect_not_null(strstr(findings.at[0].message, "node n1 drops packets"));
+    route_probes_done(&probes);
     scene_close(&s);
 }
 
