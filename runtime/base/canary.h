@@ -66,6 +66,10 @@
     ROW(NODEIPAM_DOUBLES, "nodeipam-doubles", "two nodes are given one range")                     \
     ROW(KUBELET_RESTARTS_ADOPTED, "kubelet-restarts-adopted",                                      \
         "containers that ran before the kubelet are started anew")                                 \
+    ROW(KUBELET_TRUSTS_STATUS, "kubelet-trusts-status",                                            \
+        "a status that a restore has brought back is not written anew")                            \
+    ROW(INFORMER_KEEPS_NEWER, "informer-keeps-newer",                                              \
+        "a listing does not replace a cached object with a higher revision")                       \
     ROW(NODELIFE_IS_IMPATIENT, "nodelife-is-impatient",                                            \
         "a node is declared gone after half of the time")                                          \
     ROW(PROXY_KEEPS_DEAD, "proxy-keeps-dead", "rules keep endpoints that a slice has lost")        \

@@ -2,6 +2,7 @@
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/actor/link_cluster.h"
 #include "runtime/api/message/packed.h"
+#include "runtime/base/canary.h"
 #include "runtime/base/log.h"
 #include "runtime/base/str_list.h"
 #include "runtime/client/api_client.h"
@@ -251,6 +252,7 @@ static bool take(informer_t *inf, record_t *r, bool is_shared) {
 // Only the listing's revision says which, so the object waits for finish_listing.
 static void take_watched(informer_t *inf, record_t *r, bool is_shared) {
     if (take(inf, r, is_shared) || !inf->listing || inf->spec.keeps_newer) return;
+    if (CANARY(INFORMER_KEEPS_NEWER)) return;
     record_unref(&(record_t *){map_remove(&inf->older, r->key)});
     map_put(&inf->older, r->key, record_ref(r));
 }

@@ -66,6 +66,27 @@ Test(node_statuses, a_restore_is_followed_by_the_true_statuses)
     ASSERT_NO_LEAKS();
 }
 
+// The masters stop while the pod ends, so its last status and its deletion reach the restored
+// store.
+Test(node_statuses, a_pod_whose_deletion_a_restore_undoes_runs_again)
+{
+    api_rig_t *rig = new_node();
+    rig_create(rig, POD);
+    wait_for(rig, "Pod", "status.containerStatuses[0].ready", "true");
+    int64_t backup = fake_store_revision(rig->store);
+    rig_delete(rig, "v1", "Pod", "default", "a");
+    rig_run(rig, 5);
+    sim_pause(rig->sim, "n1", true);
+    cr_assert_str_eq(field(rig, "Pod", "status.phase"), "Running");
+    cluster_go_back(rig, backup, backup + 1000);
+    sim_pause(rig->sim, "n1", false);
+    rig_run(rig, 60 * 1000);
+    cr_expect_str_eq(field(rig, "Pod", "status.phase"), "Running");
+    cr_expect_str_eq(field(rig, "Pod", "status.containerStatuses[0].ready"), "true");
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
 Test(node_statuses, a_wrong_address_is_corrected_once_and_fields_of_others_stay)
 {
     api_rig_t *rig = new_node();

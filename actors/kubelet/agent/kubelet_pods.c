@@ -46,6 +46,12 @@ void kubelet_entry_drop(actor_t *me, entry_t *e) {
     free(e);
 }
 
+// Only a restore takes a deletion back. The pod's actor cannot, so it ends and another one starts.
+static bool is_undeleted(const record_t *was, const record_t *is) {
+    return object_meta_read(was->object)->deletiontimestamp &&
+           !object_meta_read(is->object)->deletiontimestamp;
+}
+
 void kubelet_on_pod_changed(void *arg, const record_t *was, const record_t *is) {
     actor_t *me = arg;
     kubelet_t *self = actor_state(me);
@@ -54,7 +60,7 @@ void kubelet_on_pod_changed(void *arg, const record_t *was, const record_t *is) 
         return;
     }
     // A pod of the same name may be another one: compare the UIDs.
-    if (was && (!is || !streq(was->uid, is->uid))) {
+    if (was && (!is || !streq(was->uid, is->uid) || is_undeleted(was, is))) {
         entry_t *old = map_get(&self->by_uid, was->uid);
         if (old) {
             record_unref((record_t **)&old->record);
@@ -64,7 +70,7 @@ void kubelet_on_pod_changed(void *arg, const record_t *was, const record_t *is) 
     }
     if (!is) return;
     entry_t *e = kubelet_entry(me, is->uid, is->namespace_, is->name);
-    if (e->gone && e->spawned) return; // see drop_removed_pod
+    if (e->gone && (e->spawned || e->done)) return; // see drop_removed_pod
     self->room_changed = true;
     record_unref((record_t **)&e->record);
     e->record = record_ref(is);

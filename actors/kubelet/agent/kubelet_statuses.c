@@ -4,9 +4,11 @@
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/message/conditions.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/canary.h"
 #include "runtime/base/log.h"
 
 enum { TAG_STATUS, TAG_DELETE, TAGS_PER_POD };
+enum { CONFLICT_RETRY_MS = 20 };
 
 static uint64_t tag_of(const entry_t *e, uint64_t what) {
     return module_tag(MODULE_STATUSES, e->number * TAGS_PER_POD + what);
@@ -22,7 +24,8 @@ void kubelet_write_status(actor_t *me, entry_t *e) {
     Core__Pod *pod = msg_dup(arena, e->record->object);
     pod->status = status;
     // The kubelet owns the status, so a stale version is no conflict. The UID identifies the pod.
-    object_meta(arena, &pod->base)->resourceversion = NULL;
+    // But a restore may have taken a deletion back, and then the pod must not end.
+    if (!pod->metadata->deletiontimestamp) object_meta(arena, &pod->base)->resourceversion = NULL;
     blob_unref(&e->sent);
     e->sent = x_steal(&e->status);
     e->writing = true;
@@ -91,9 +94,12 @@ void kubelet_on_pod_event(actor_t *me, const message_t *msg, const void *body) {
 void kubelet_delete_pod(actor_t *me, entry_t *e) {
     const Meta__ObjectMeta *meta = object_meta_read(e->record->object);
     if (!meta->deletiontimestamp || e->deleting || e->writing || e->status) return;
-    if (kubelet_has_mounts(me, e->uid)) return;
+    bool waits_for_finalizers = meta->n_finalizers && meta->has_deletiongraceperiodseconds &&
+                                !meta->deletiongraceperiodseconds;
+    if (waits_for_finalizers || kubelet_has_mounts(me, e->uid)) return;
     e->deleting = true;
-    api_delete_options_t options = {.uid = e->uid, .has_grace = true, .grace_seconds = 0};
+    api_delete_options_t options = {
+        .uid = e->uid, .revision = e->record->revision, .has_grace = true, .grace_seconds = 0};
     api_delete(me, &pod_kind, e->record->namespace_, e->record->name, &options,
                tag_of(e, TAG_DELETE));
 }
@@ -117,12 +123,20 @@ void kubelet_on_done(actor_t *me, const message_t *msg, const void *body) {
 }
 
 // ---- replies of the API server ------------------------------------------------------------------
-// A deletion is seen in the watch, which removes the entry.
+// The cache learns the deletion at once: a restore may bring the pod back before the watch shows
+// it.
+static void pod_deleted(kubelet_t *self, entry_t *e, const Api__Reply *reply) {
+    e->deleting = false;
+    if (e->record && reply->outcome == API__OUTCOME__DELETED)
+        informer_learn_deleted(self->pods, e->record->namespace_, e->record->name, reply->revision);
+}
+
 static void on_reply(actor_t *me, const message_t *msg, const void *body) {
     kubelet_t *self = actor_state(me);
     entry_t *e = imap_get(&self->by_number, tag_id(msg->tag) / TAGS_PER_POD);
     record_t *pod = NULL;
-    if (!e || msg->tag != tag_of(e, TAG_STATUS)) return;
+    if (!e) return;
+    if (msg->tag != tag_of(e, TAG_STATUS)) return pod_deleted(self, e, body);
     e->writing = false;
     if (api_reply_record(actor_arena(me), body, &pod_kind, &pod) == ERR_OK)
         informer_learn_record(self->pods, pod);
@@ -148,7 +162,7 @@ static void status_failed(actor_t *me, entry_t *e, const api_failure_t *failure)
     }
     log_debug(actor_address(me), "status of %s: %s", e->address, failure->why);
     actor_timer(me, kubelet_pod_tag(e, POD_TAG_RETRY),
-                failure->err == ERR_CONFLICT ? 20 : KUBELET_RETRY_MS);
+                failure->err == ERR_CONFLICT ? CONFLICT_RETRY_MS : KUBELET_RETRY_MS);
 }
 
 static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
@@ -162,9 +176,11 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
     }
     e->deleting = false;
     if (failure->err == ERR_NOT_FOUND || failure->err == ERR_CONFLICT) {
-        // The pod is gone, or a new pod has its name. The watch reports which.
+        // The pod is gone or has changed, or a new pod has its name. The watch reports which.
         if (e->record && !informer_get(self->pods, e->record->namespace_, e->record->name))
             kubelet_entry_drop(me, e);
+        else if (failure->err == ERR_CONFLICT)
+            actor_timer(me, kubelet_pod_tag(e, POD_TAG_RETRY), CONFLICT_RETRY_MS);
         return;
     }
     actor_timer(me, kubelet_pod_tag(e, POD_TAG_RETRY), KUBELET_RETRY_MS);
@@ -214,7 +230,7 @@ static bool is_contradicted(actor_t *me, const entry_t *e) {
         msg_unpack_own(actor_arena(me), &core__pod_status__descriptor, blob_bytes(e->sent));
     const Core__PodStatus *stored = RECORD_AS(Core__Pod, e->record)->status;
     if (says_ready(said) != says_ready(stored)) return true;
-    return e->written && e->written != e->record &&
+    return !CANARY(KUBELET_TRUSTS_STATUS) && e->written && e->written != e->record &&
            is_overwritten(RECORD_AS(Core__Pod, e->written)->status, stored);
 }
 
