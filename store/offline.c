@@ -1,12 +1,12 @@
 #include "store/offline.h"
 #include "runtime/api/message/msg.h"
-#include "runtime/base/canary.h"
 #include "runtime/base/clock.h"
 #include "runtime/io/tree_remove.h"
 #include "store/damage.h"
 #include "store/lineage.h"
 #include "store/log/record.h"
 #include "store/machine.h"
+#include "store/offline_fill.h"
 #include "store/rocks.h"
 #include "troupe/raft.pb-c.h"
 #include <errno.h>
@@ -225,52 +225,9 @@ static err_t made_open_db(made_t *m, why_t *why) {
     return err == ERR_OK ? mvcc_open(m->kv, &m->mvcc, why) : err;
 }
 
-static blob_t *config_of_one(const offline_anew_t *anew) {
-    Raftpb__Member member = {PROTOBUF_C_MESSAGE_INIT(&raftpb__member__descriptor)};
-    member.id = anew->member_id;
-    member.name = anew->member;
-    Raftpb__Member *members[] = {&member};
-    Raftpb__Config config = {PROTOBUF_C_MESSAGE_INIT(&raftpb__config__descriptor)};
-    config.members = members;
-    config.n_members = 1;
-    blob_t *blob = msg_blob(&config.base);
-    return blob;
-}
-
-// The state machine as if a configuration of this member alone had been applied last.
-static err_t finish_db(made_t *m, revision_t revision, raft_index_t index, raft_term_t term,
-                       bool nothing_to_prune, why_t *why) {
-    if (revision > INT64_MAX / 2 - m->anew->gap)
-        return why_set(why, ERR_INVALID, "revision %lld leaves no room for a gap",
-                       (long long)revision);
-    blob_t *config = config_of_one(m->anew);
-    // Not both: a revision ahead of its time would be above that of the next cluster.
-    bool is_known = m->anew->least > revision;
-    mvcc_anew_t anew = {.revision = is_known ? m->anew->least : revision + m->anew->gap,
-                        .nothing_to_prune = nothing_to_prune,
-                        .cluster_id = m->anew->cluster_id,
-                        .index = index,
-                        .term = term,
-                        .config = blob_bytes(config)};
-    mvcc_begin_anew(m->mvcc, &anew);
-    err_t err = mvcc_commit(m->mvcc, why);
-    if (err == ERR_OK) err = kv_flush(m->kv, why);
-    blob_unref(&config);
-    return err;
-}
-
-static err_t make_log(const made_t *m, raft_index_t index, raft_term_t term, raft_hard_t hard,
-                      why_t *why) {
-    CLEANUP(free_charp) char *log_dir = str_printf("%s/log", m->dir);
-    journal_options_t options = {.dir = log_dir,
-                                 .cluster_id = m->anew->cluster_id,
-                                 .member_id = m->anew->member_id};
-    journal_t *journal = NULL;
-    err_t err = journal_open(files_real(), &options, 0, &journal, why);
-    if (err == ERR_OK) err = journal_append(journal, &hard, NULL, 0, why);
-    if (err == ERR_OK) err = journal_restart(journal, index, term, why);
-    journal_close(&journal);
-    return err;
+static offline_target_t target_of(const made_t *m) {
+    return (offline_target_t){
+        .anew = m->anew, .files = files_real(), .dir = m->dir, .kv = m->kv, .mvcc = m->mvcc};
 }
 
 static char *kept_name(const char *dir) {
@@ -430,28 +387,6 @@ static err_t make_restored_lineage(const made_t *m, uint64_t saved_cluster, why_
 }
 
 // ---- recovery -----------------------------------------------------------------------------------
-// All entries of the log that the database lacks.
-static err_t replay_all(made_t *m, journal_t *journal, why_t *why) {
-    raft_index_t last = journal_trail(journal)->last;
-    err_t err = ERR_OK;
-    while (err == ERR_OK && mvcc_meta(m->mvcc)->applied_index < last) {
-        raft_index_t first = mvcc_meta(m->mvcc)->applied_index + 1;
-        arena_t arena = {0};
-        journal_entry_t *entries = NULL;
-        size_t len = 0;
-        err = journal_read(journal, first, READ_BYTES_MAX, &arena, &entries, &len, why);
-        for (size_t i = 0; i < len && err == ERR_OK; i++) {
-            machine_result_t result;
-            err = machine_apply(m->mvcc, &arena, entries[i].index, entries[i].term, entries[i].kind,
-                                entries[i].data, &result, why);
-        }
-        if (err == ERR_OK) err = mvcc_commit(m->mvcc, why);
-        arena_done(&arena);
-        tell(m->anew->progress, "replaying the log, entry", first + len - 1, last);
-    }
-    return err;
-}
-
 // The database of the new folder: a copy of the old one that shares its files.
 static err_t copy_db(const folder_t *f, const made_t *m, why_t *why) {
     kv_t *old = NULL;
@@ -476,13 +411,8 @@ err_t offline_recover(const offline_anew_t *anew, offline_made_t *ret_made, why_
     if (err == ERR_OK) err = made_begin(&m, anew, why);
     if (err == ERR_OK) err = copy_db(&f, &m, why);
     if (err == ERR_OK) err = made_open_db(&m, why);
-    if (err == ERR_OK && !CANARY(RECOVERY_SKIPS_LOG)) err = replay_all(&m, f.journal, why);
-    const trail_t *trail = journal_trail(f.journal);
-    raft_hard_t hard = {.term = journal_hard(f.journal).term};
-    if (err == ERR_OK)
-        err = finish_db(&m, mvcc_meta(m.mvcc)->revision, trail->last, trail_last_term(trail), false,
-                        why);
-    if (err == ERR_OK) err = make_log(&m, trail->last, trail_last_term(trail), hard, why);
+    const offline_target_t target = target_of(&m);
+    if (err == ERR_OK) err = offline_fill_from_log(&target, f.journal, why);
     if (err == ERR_OK) err = make_recovered_lineage(&m, &f, why);
     if (err == ERR_OK) err = put_in_place(&m, true, ret_made, why);
     made_close(&m);
@@ -491,41 +421,6 @@ err_t offline_recover(const offline_anew_t *anew, offline_made_t *ret_made, why_
 }
 
 // ---- restore ------------------------------------------------------------------------------------
-static err_t import_chunk(made_t *m, const Store__SnapshotChunk *chunk, uint64_t number,
-                          revision_t revision, why_t *why) {
-    err_t err = ERR_OK;
-    for (size_t i = 0; i < chunk->n_leases && err == ERR_OK; i++) {
-        const Store__SnapshotLease *lease = chunk->leases[i];
-        if (lease->id <= 0 || lease->ttl_ms <= 0)
-            err = why_set(why, ERR_INVALID, "no lease can be like %lld", (long long)lease->id);
-        if (err == ERR_OK) err = mvcc_lease_grant(m->mvcc, lease->id, lease->ttl_ms, why);
-    }
-    for (size_t i = 0; i < chunk->n_kvs && err == ERR_OK; i++) {
-        const Store__KeyValue *kv = chunk->kvs[i];
-        if (kv->mod_revision > revision || number + i > UINT32_MAX)
-            err = why_set(why, ERR_INVALID, "a key is newer than the snapshot");
-        if (err == ERR_OK) err = mvcc_import(m->mvcc, kv, (uint32_t)(number + i), why);
-    }
-    return err == ERR_OK ? mvcc_commit(m->mvcc, why) : err;
-}
-
-static err_t import_all(made_t *m, snapshot_reader_t *reader, why_t *why) {
-    err_t err = ERR_OK;
-    for (Store__SnapshotChunk *chunk = NULL; err == ERR_OK;) {
-        arena_t arena = {0};
-        uint64_t number = snapshot_read(reader)->keys;
-        err = snapshot_next(reader, &arena, &chunk, why);
-        bool end = err == ERR_OK && !chunk;
-        if (err == ERR_OK && chunk)
-            err = import_chunk(m, chunk, number, snapshot_header(reader)->revision, why);
-        arena_done(&arena);
-        tell(m->anew->progress, "restoring, bytes", snapshot_read(reader)->bytes,
-             snapshot_bytes(reader));
-        if (end) break;
-    }
-    return err;
-}
-
 static err_t refuse_existing(const char *dir, why_t *why) {
     arena_t arena = {0};
     const char **names;
@@ -546,9 +441,8 @@ err_t offline_restore(const offline_anew_t *anew, const char *snapshot_path,
     if (err != ERR_OK) return err;
     err = made_begin(&m, anew, why);
     if (err == ERR_OK) err = made_open_db(&m, why);
-    if (err == ERR_OK) err = import_all(&m, reader, why);
-    if (err == ERR_OK) err = finish_db(&m, snapshot_header(reader)->revision, 1, 1, true, why);
-    if (err == ERR_OK) err = make_log(&m, 1, 1, (raft_hard_t){.term = 1}, why);
+    const offline_target_t target = target_of(&m);
+    if (err == ERR_OK) err = offline_fill_from_snapshot(&target, reader, why);
     if (err == ERR_OK) err = make_restored_lineage(&m, snapshot_header(reader)->cluster_id, why);
     if (err == ERR_OK) err = put_in_place(&m, there_was_one, ret_made, why);
     snapshot_reader_destroy(&reader);
