@@ -511,6 +511,12 @@ static actor_t *actor_somewhere(const sim_t *sim, const char *address, disp_t **
     return NULL;
 }
 
+actor_t *sim_actor(const sim_t *sim, const char *address) {
+    disp_t *disp;
+    actor_t *actor = actor_somewhere(sim, address, &disp);
+    return actor && actor_state(actor) ? actor : NULL;
+}
+
 err_t sim_spawn(sim_t *sim, const char *host, const char *where, const actor_def_t *def,
                 const char *name, const void *args, why_t *why) {
     sim->spawning = true;

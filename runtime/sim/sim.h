@@ -61,6 +61,7 @@ void sim_trace_to(sim_t *sim, FILE *out); // the story, a line per delivery; NUL
 
 // These only read: they change neither the run nor its hash.
 int64_t sim_wall_ms(const sim_t *sim); // of a process without skew
+actor_t *sim_actor(const sim_t *sim, const char *address); // NULL: it does not run
 void sim_keep_traces(sim_t *sim);      // from now on, for the flows of sim_survey
 // Calls `each` with the report of each process, in the arena. The first one that runs has the
 // faults of the bus.

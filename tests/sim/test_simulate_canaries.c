@@ -84,3 +84,8 @@ FOUND(PROXY_KEEPS_DEAD, 20, "rules of", .proxies = 3, .faults = FAULTS("crash"))
 FOUND(JOB_COUNTS_AT_ONCE, 20, "completions, and", .jobs = 12, .pods = 4, .length_ms = 10000,
       .fault_every_ms = 100, .faults = FAULTS("drop", "delay"))
 FOUND(CRONJOB_TRUSTS_STATUS, 20, "started twice", .jobs = 8, .pods = 4)
+FOUND(KUBELET_TRUSTS_STATUS, 60, "nodes differ", .restore_every_ms = 2000, .client_every_ms = 1000,
+      .faults = FAULTS("crash"))
+FOUND(INFORMER_KEEPS_NEWER, 60, "nodes differ", .restore_every_ms = 2000, .client_every_ms = 1000,
+      .faults = FAULTS("crash"))
+FOUND(RECOVERY_SKIPS_LOG, 20, "acknowledged", .restore_every_ms = 1000, .writers = 2)

@@ -5,6 +5,7 @@
 #include "actors/kubelet/kubelet.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/plan/pressure.h"
+#include "actors/kubelet/simulated/sim_contents.h"
 #include "actors/kubelet/simulated/sim_script.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/map.h"
@@ -289,11 +290,10 @@ static void on_timer(actor_t *me, uint64_t tag) {
 }
 
 // ---- sandboxes --------------------------------------------------------------------------------
-static const char *address_of(actor_t *me, const sandbox_t *s) {
-    sim_runtime_t *self = actor_state(me);
+static const char *address_of(const sim_runtime_t *self, arena_t *arena, const sandbox_t *s) {
     cidr_t range;
     ip_t first = cidr_parse_v4(self->range, &range) ? range.ip : ip_parse("10.244.0.0");
-    return ip_print(actor_arena(me), ip_add(first, s->address));
+    return ip_print(arena, ip_add(first, s->address));
 }
 
 static bool is_address_taken(const sim_runtime_t *self, uint32_t address) {
@@ -385,7 +385,7 @@ static void on_sandbox_status(actor_t *me, const message_t *msg, const void *bod
     reply->status->created_at = s->created_ms * 1000000;
     reply->status->network =
         MSG_NEW(arena, Cri__PodSandboxNetworkStatus, cri__pod_sandbox_network_status__descriptor);
-    if (s->ready) reply->status->network->ip = address_of(me, s);
+    if (s->ready) reply->status->network->ip = address_of(self, arena, s);
     actor_reply(me, msg, &reply->base);
 }
 
@@ -747,6 +747,30 @@ static void on_set_pod_range(actor_t *me, const message_t *msg, const void *body
     free(self->range);
     self->range = str_dup(((const Node__SetPodRange *)body)->pod_range);
     tell_state(me);
+}
+
+// ---- for the simulator ------------------------------------------------------------------------
+static runtime_sim_item_t item_of(const sim_runtime_t *self, arena_t *arena, const sandbox_t *s) {
+    return (runtime_sim_item_t){
+        .pod = s->name, .uid = s->uid, .address = s->ready ? address_of(self, arena, s) : ""};
+}
+
+runtime_sim_item_t *runtime_sim_read(actor_t *runtime, arena_t *arena, size_t *ret_len) {
+    const sim_runtime_t *self = actor_state(runtime);
+    size_t len = 0, room = map_len(&self->sandboxes) + map_len(&self->containers) + 1;
+    runtime_sim_item_t *items = ARENA_ARRAY(arena, runtime_sim_item_t, room);
+    void *value;
+    for (size_t at = 0; map_next(&self->sandboxes, &at, NULL, &value);)
+        items[len++] = item_of(self, arena, value);
+    for (size_t at = 0; map_next(&self->containers, &at, NULL, &value);) {
+        const container_t *c = value;
+        if (c->state != CRI__CONTAINER_STATE__CONTAINER_RUNNING) continue;
+        items[len] = item_of(self, arena, c->sandbox);
+        items[len].id = c->id;
+        items[len++].image = c->image;
+    }
+    *ret_len = len;
+    return items;
 }
 
 // ---- life -------------------------------------------------------------------------------------

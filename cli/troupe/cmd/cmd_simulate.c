@@ -127,6 +127,8 @@ static bool tell(void *arg, uint64_t seed, const verdict_t *v) {
     t->all.faults += v->faults;
     t->all.pods += v->pods;
     t->all.virtual_ms += v->virtual_ms;
+    t->all.restores += v->restores;
+    t->all.recoveries += v->recoveries;
     t->all.silences += v->silences;
     for (size_t k = 0; k < FAULT_KINDS_LEN; k++)
         for (size_t s = 0; s < CLUSTER_STATES_LEN; s++) t->all.struck[k][s] += v->struck[k][s];
@@ -156,6 +158,8 @@ static void print_coverage(const tally_t *t) {
             text_addf(&out, " %12u", t->all.struck[kind][s]);
         text_addc(&out, '\n');
     }
+    if (t->scenario->restore_every_ms)
+        text_addf(&out, "%zu restores, %zu recoveries\n", t->all.restores, t->all.recoveries);
     fputs(text_str(&out), stdout);
 }
 
@@ -219,7 +223,7 @@ static void shrink(tally_t *t, fault_plan_t *plan, text_t *story) {
     for (size_t i = 0; i < plan->faults.len; i++) {
         const fault_t *f = &plan->faults.at[i];
         text_addf(story, "\n    %zu: %s at %lld ms for %lld ms", f->number,
-                  fault_kind_name(f->kind), (long long)f->at_ms, (long long)f->for_ms);
+                  fault_name(f), (long long)f->at_ms, (long long)f->for_ms);
     }
 }
 

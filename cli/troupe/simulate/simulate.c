@@ -5,12 +5,12 @@
 #include "actors/kubelet/kubelet.h"
 #include "actors/proxy/proxy_actor.h"
 #include "actors/scheduler/scheduler_actor.h"
-#include "actors/store/disk_actor.h"
-#include "actors/store/store_actor.h"
+#include "cli/troupe/simulate/simulate_agreement.h"
 #include "cli/troupe/simulate/simulate_batch.h"
 #include "cli/troupe/simulate/simulate_experimenter.h"
 #include "cli/troupe/simulate/simulate_record.h"
 #include "cli/troupe/simulate/simulate_sets.h"
+#include "cli/troupe/simulate/simulate_store.h"
 #include "cli/troupe/simulate/simulate_writer.h"
 #include "runtime/actor/targets.h"
 #include "runtime/base/str_list.h"
@@ -32,14 +32,10 @@ enum {
     BACKOFF_MAX_MS = 5000,     // of an actor that was killed often
     RESTART_MS = 1000,         // what a parent waits for before it starts a process that gave up
     SLOW_DISK_US = 30 * 1000,
-    DISK_LOW_US = 50,
-    DISK_HIGH_US = 2000,
     SKEW_MS = 3000,
-    SEGMENT_BYTES = 64 << 10,
-    LOG_CUT_BYTES = 2 << 20, // so that logs are cut, and who was away long needs a snapshot
-    LOG_FOR_PEERS_BYTES = 8 << 20,
-    FLUSH_EVERY = 11, // writes of the state machine; the rest comes back from the log
-    STEP_MS = 20,     // between two looks at whether it is steady
+    BACKUP_EVERY_MS = 2000,
+    COMPARE_AGAIN_MS = 500,
+    STEP_MS = 20, // between two looks at whether it is steady
 };
 
 static const char *const fault_names[] = {"kill",      "crash",     "pause",     "cpu",
@@ -83,6 +79,8 @@ const config_field_t scenario_config[] = {
     FIELD("faultEvery", CONFIG_DURATION_MS, fault_every_ms, 1, 3600 * 1000, "on average"),
     FIELD("faultFor", CONFIG_DURATION_MS, fault_for_ms, 1, 60 * 1000, "at most"),
     FIELD("clientEvery", CONFIG_DURATION_MS, client_every_ms, 1, 60 * 1000, "an operation"),
+    FIELD("restoreEvery", CONFIG_DURATION_MS, restore_every_ms, 0, 3600 * 1000,
+          "a restore or a recovery, on average; 0: none"),
     FIELD("room", CONFIG_INT, room_percent, 100, 10000, "of all nodes, in % of what is wanted"),
     FIELD("apart", CONFIG_INT, apart_percent, 0, 100,
           "in so many % of the runs a master is three processes"),
@@ -106,6 +104,7 @@ err_t scenario_check(const scenario_t *s, why_t *why) {
 
 bool scenario_is_calm(const scenario_t *s) {
     static const char *const latencies[] = {"delay", "disk-slow"};
+    if (s->restore_every_ms) return false;
     for (size_t i = 0; i < s->faults.len; i++)
         if (!str_list_has(latencies, LENGTH_OF(latencies), s->faults.at[i])) return false;
     return true;
@@ -121,10 +120,7 @@ static const char *const part_suffixes[PARTS] = {"", "-api", "-control"};
 typedef struct {
     const char *processes[PARTS];
     size_t processes_len;
-    files_t *files;
-    kv_t *kv;
-    disk_args_t disk;
-    store_args_t store;
+    simulate_member_t *stored;
 } member_t;
 
 // A fault that somebody has to end: those of the bus end by themselves.
@@ -142,6 +138,11 @@ typedef struct {
     rng_t dice; // of the fault at hand
     bool apart; // masters are three processes each
     member_t members[SIMULATE_MASTERS_MAX];
+    simulate_member_t stored[SIMULATE_MASTERS_MAX];
+    simulate_store_t store;
+    int64_t backup_ms; // when the next one is due
+    size_t restores, recoveries;
+    simulate_machine_t *machines; // one for each node
     apiserver_args_t api;
     kubelet_args_t kubelet, runtime;
     simulate_book_t book;
@@ -163,12 +164,6 @@ typedef struct {
     uint32_t struck[FAULT_KINDS_LEN][CLUSTER_STATES_LEN];
 } world_t;
 
-static void power_gone(void *arg) {
-    member_t *member = arg;
-    files_fake_crash(member->files);
-    kv_map_crash(member->kv);
-}
-
 static void spawn(world_t *w, const char *host, const char *where, const actor_def_t *def,
                   const char *name, const void *args) {
     why_t why;
@@ -189,30 +184,14 @@ static void add_target(world_t *w, const char *role, const char *name) {
     vec_push(&w->actors, arena_printf(&w->arena, "%s/%s", role, name));
 }
 
-static void start_member(world_t *w, size_t i, uint64_t seed) {
-    member_t *m = &w->members[i];
-    size_t len = (size_t)w->scenario->masters;
-    m->files = files_fake_new(seed + i);
-    m->kv = kv_map_new();
-    kv_map_flush_every(m->kv, FLUSH_EVERY);
-    files_fake_set_delay(m->files, DISK_LOW_US, DISK_HIGH_US);
-    m->disk = (disk_args_t){.data_dir = "/data",
-                            .member = masters[i],
-                            .files = m->files,
-                            .segment_bytes = SEGMENT_BYTES,
-                            .cluster = "simulated"};
-    m->store = (store_args_t){.data_dir = "/data",
-                              .member = masters[i],
-                              .kv = m->kv,
-                              .log_cut_bytes = LOG_CUT_BYTES,
-                              .log_for_peers_bytes = LOG_FOR_PEERS_BYTES};
-    if (len > 1) m->store.members = (config_strings_t){masters, len};
+static void start_member(world_t *w, size_t i) {
+    simulate_member_t *m = w->members[i].stored = &w->stored[i];
     spawn_part(w, i, PART_STORE, "disk", &disk_actor, &m->disk);
     spawn_part(w, i, PART_STORE, "store", &store_actor, &m->store);
-    sim_on_crash(w->sim, masters[i], power_gone, m);
+    sim_on_crash(w->sim, masters[i], simulate_member_lose_power, m);
 }
 
-static void start_master(world_t *w, size_t i, uint64_t seed) {
+static void start_master(world_t *w, size_t i) {
     static const char *const mortals[] = {"disk",      "store",       "apiserver", "informers",
                                           "scheduler", "controllers", "chaos"};
     const char *name = masters[i];
@@ -223,7 +202,7 @@ static void start_master(world_t *w, size_t i, uint64_t seed) {
         vec_push(&w->processes, m->processes[k]);
     }
     w->masters_processes = w->processes.len;
-    start_member(w, i, seed);
+    start_member(w, i);
     spawn_part(w, i, PART_API, "api", &apiserver_actor, &w->api);
     spawn_part(w, i, PART_CONTROL, "control", &informers_actor, NULL);
     spawn_part(w, i, PART_CONTROL, "control", &controllers_actor, NULL);
@@ -242,17 +221,30 @@ static const char *process_of_node(const world_t *w, int64_t i) {
     return name_of_node(w, i % NODE_PROCESSES_MAX);
 }
 
-static void tables_gone(void *arg) { tables_fake_clear(arg); }
+static void empty_kernel(void *arg) {
+    const simulate_machine_t *machine = arg;
+    CLEANUP(arena_done) arena_t arena = {0};
+    route_t *routes = NULL;
+    size_t len = 0;
+    why_t why;
+    err_t err = netlink_routes(machine->routes, &arena, &routes, &len, &why);
+    for (size_t i = 0; !err && i < len; i++)
+        err = netlink_delete_route(machine->routes, &routes[i], &why);
+    assert(!err);
+    tables_fake_clear(machine->tables);
+}
 
-static void start_proxy(world_t *w, const char *node) {
+static void start_proxy(world_t *w, simulate_machine_t *machine) {
+    const char *node = machine->name;
     size_t i = w->proxies_len++;
     assert(i < NODE_PROCESSES_MAX);
     w->tables[i] = (rules_node_t){node, tables_fake_new()};
     w->proxies[i] = (proxy_args_t)PROXY_ARGS_DEFAULT;
     w->proxies[i].backend = "legacy";
-    w->proxies[i].fake = w->tables[i].tables;
+    w->proxies[i].fake = machine->tables = w->tables[i].tables;
+    w->proxies[i].fake_routes = machine->routes = netlink_fake_new();
     spawn(w, node, node, &proxy_actor, node, &w->proxies[i]);
-    sim_on_crash(w->sim, node, tables_gone, w->tables[i].tables);
+    sim_on_crash(w->sim, node, empty_kernel, machine);
     add_target(w, "proxy", node);
 }
 
@@ -262,10 +254,13 @@ static void start_node(world_t *w, int64_t i) {
     const char *process = process_of_node(w, i);
     const char *runtime = arena_printf(&w->arena, "%s/containerd", process); // a program of its own
     spawn(w, process, runtime, &runtime_sim_actor, name, &w->runtime);
-    spawn(w, process, process, &kubelet_actor, name, &w->kubelet);
+    kubelet_args_t *args = arena_dup(&w->arena, &w->kubelet, sizeof w->kubelet);
+    args->node_ip = ip_print(&w->arena, ip_add(ip_parse("198.18.0.1"), (uint64_t)i));
+    w->machines[i].name = name;
+    spawn(w, process, process, &kubelet_actor, name, args);
     if (i < NODE_PROCESSES_MAX) vec_push(&w->processes, process);
     add_target(w, "kubelet", name);
-    if (i < w->scenario->proxies) start_proxy(w, process); // at most NODE_PROCESSES_MAX
+    if (i < w->scenario->proxies) start_proxy(w, &w->machines[i]); // at most NODE_PROCESSES_MAX
 }
 
 // Whole pods: many small nodes must not be too small for any of them.
@@ -283,6 +278,7 @@ static void plan_nodes(world_t *w) {
                                   .memory_bytes = INT64_C(64) << 30,
                                   .sim_runs = checks_runs,
                                   .sim_runs_arg = &w->book.checks};
+    w->machines = ARENA_ARRAY(&w->arena, simulate_machine_t, (size_t)s->nodes);
     w->runtime = kubelet_args_filled(&w->arena, &w->kubelet, "");
 }
 
@@ -360,7 +356,8 @@ static void world_open(world_t *w, const scenario_t *scenario, uint64_t seed, FI
     w->api.default_toleration_seconds = TOLERATION_S;
     w->book.checks.nodes_live = scenario_is_calm(scenario);
     plan_nodes(w);
-    for (int64_t i = 0; i < scenario->masters; i++) start_master(w, (size_t)i, seed);
+    simulate_store_init(&w->store, w->stored, masters, (size_t)scenario->masters, seed);
+    for (int64_t i = 0; i < scenario->masters; i++) start_master(w, (size_t)i);
     for (int64_t i = 0; i < scenario->nodes; i++) start_node(w, i);
     start_client(w);
     if (scenario->sets) start_sets(w);
@@ -370,11 +367,11 @@ static void world_open(world_t *w, const scenario_t *scenario, uint64_t seed, FI
 
 static void world_close(world_t *w) {
     sim_destroy(&w->sim);
-    for (int64_t i = 0; i < w->scenario->masters; i++) {
-        kv_destroy(&w->members[i].kv);
-        files_fake_destroy(&w->members[i].files);
+    simulate_store_done(&w->store);
+    for (size_t i = 0; i < w->proxies_len; i++) {
+        tables_fake_destroy(&w->machines[i].tables);
+        netlink_destroy(&w->machines[i].routes);
     }
-    for (size_t i = 0; i < w->proxies_len; i++) tables_fake_destroy(&w->tables[i].tables);
     for (int64_t i = 0; i < w->scenario->writers; i++) simulate_writer_done(&w->writers[i]);
     for (size_t i = 0; i < w->ordered.len; i++) faults_destroy(&w->ordered.at[i]);
     vec_done(&w->ordered);
@@ -398,16 +395,17 @@ static void end_trouble(world_t *w, const trouble_t *t) {
     member_t *member = member_of(w, t->process);
     switch (t->kind) {
     case ACTOR__FAULT_RULE__KIND__CRASH:
-        if (member) files_fake_cut_after(member->files, UINT64_MAX);
+        if (member) files_fake_cut_after(member->stored->disk.files, UINT64_MAX);
         sim_restart_process(w->sim, t->process);
         break;
     case ACTOR__FAULT_RULE__KIND__PAUSE: sim_pause(w->sim, t->process, false); break;
     case ACTOR__FAULT_RULE__KIND__CPU: sim_starve(w->sim, t->process, t->dispatcher, false); break;
     case ACTOR__FAULT_RULE__KIND__SKEW: sim_skew(w->sim, t->process, 0, 0); break;
     case ACTOR__FAULT_RULE__KIND__DISK_SLOW:
-        files_fake_set_delay(member->files, DISK_LOW_US, DISK_HIGH_US);
+        files_fake_set_delay(member->stored->disk.files, SIMULATE_DISK_LOW_US,
+                             SIMULATE_DISK_HIGH_US);
         break;
-    case ACTOR__FAULT_RULE__KIND__DISK_FULL: files_fake_set_capacity(member->files, 0); break;
+    case ACTOR__FAULT_RULE__KIND__DISK_FULL: files_fake_set_capacity(member->stored->disk.files, 0); break;
     default: assert(!"a fault that ends by itself");
     }
 }
@@ -466,7 +464,7 @@ static void crash_host(world_t *w, const member_t *m, int64_t for_ms) {
 // What the last step has brought about: power cuts at a write, processes that gave up.
 static void crash_what_fell(world_t *w) {
     for (int64_t i = 0; i < w->scenario->masters; i++)
-        if (files_fake_is_cut(w->members[i].files) &&
+        if (files_fake_is_cut(w->stored[i].disk.files) &&
             !is_in_trouble(w, ACTOR__FAULT_RULE__KIND__CRASH, masters[i]))
             crash_host(w, &w->members[i], RESTART_MS);
     const char *process;
@@ -514,7 +512,7 @@ static void hit_with_crash(world_t *w, const char *process, int64_t for_ms) {
     if (!member || rng_chance(&w->dice, 0.5))
         crash(w, process, for_ms);
     else
-        files_fake_cut_after(member->files, rng_below(&w->dice, CUT_WRITES));
+        files_fake_cut_after(member->stored->disk.files, rng_below(&w->dice, CUT_WRITES));
 }
 
 static void hit_process(world_t *w, Actor__FaultRule__Kind kind, int64_t for_ms) {
@@ -532,7 +530,7 @@ static void hit_process(world_t *w, Actor__FaultRule__Kind kind, int64_t for_ms)
         dispatcher = rng_below(&w->dice, sim_dispatchers(w->sim, process));
         sim_starve(w->sim, process, dispatcher, true);
         break;
-    case ACTOR__FAULT_RULE__KIND__DISK_FULL: files_fake_set_capacity(member->files, 1); break;
+    case ACTOR__FAULT_RULE__KIND__DISK_FULL: files_fake_set_capacity(member->stored->disk.files, 1); break;
     case ACTOR__FAULT_RULE__KIND__PAUSE: sim_pause(w->sim, process, true); break;
     case ACTOR__FAULT_RULE__KIND__SKEW: {
         // One draw a statement: the order of arguments differs between processors.
@@ -540,10 +538,32 @@ static void hit_process(world_t *w, Actor__FaultRule__Kind kind, int64_t for_ms)
         sim_skew(w->sim, process, rng_between(&w->dice, -SKEW_MS, SKEW_MS), drift);
         break;
     }
-    default: files_fake_set_delay(member->files, SLOW_DISK_US, 10 * SLOW_DISK_US);
+    default: files_fake_set_delay(member->stored->disk.files, SLOW_DISK_US, 10 * SLOW_DISK_US);
     }
     disturb(w, process, for_ms);
     add_trouble(w, kind, process, for_ms)->dispatcher = dispatcher;
+}
+
+static void fail_on(world_t *w, err_t err, const char *what, const why_t *why) {
+    if (err && !w->book.broken[0])
+        snprintf(w->book.broken, sizeof w->book.broken, "%s: %.200s", what, why->text);
+}
+
+// The recovery of an only master loses nothing, so its clients go on with all that they know.
+static void hit_with_succession(world_t *w, const fault_t *fault) {
+    bool is_restore = fault->succession == SUCCESSION_RESTORE;
+    why_t why;
+    for (int64_t i = 0; i < w->scenario->masters; i++) crash_host(w, &w->members[i], fault->for_ms);
+    err_t err = is_restore ? simulate_store_restore(&w->store, &w->dice, sim_wall_ms(w->sim), &why)
+                           : simulate_store_recover(&w->store, &w->dice, sim_wall_ms(w->sim), &why);
+    if (err == ERR_UNAVAILABLE) return;
+    fail_on(w, err, fault_name(fault), &why);
+    ++*(is_restore ? &w->restores : &w->recoveries);
+    disturb(w, NULL, fault->for_ms + BACKOFF_MAX_MS);
+    if (!is_restore && w->scenario->masters == 1) return;
+    sim_crash_process(w->sim, "client");
+    simulate_book_rewind(&w->book, sim_now_ms(w->sim));
+    sim_restart_process(w->sim, "client");
 }
 
 static void count_strike(world_t *w, Actor__FaultRule__Kind kind) {
@@ -555,7 +575,9 @@ static void count_strike(world_t *w, Actor__FaultRule__Kind kind) {
 static void strike(world_t *w, const fault_t *fault) {
     rng_init(&w->dice, fault->dice);
     count_strike(w, fault->kind);
-    if (fault->kind <= ACTOR__FAULT_RULE__KIND__PARTITION)
+    if (fault->succession)
+        hit_with_succession(w, fault);
+    else if (fault->kind <= ACTOR__FAULT_RULE__KIND__PARTITION)
         hit_link(w, fault->kind, fault->for_ms);
     else if (fault->kind == ACTOR__FAULT_RULE__KIND__KILL) {
         sim_kill(w->sim, one_with_masters_first(w, w->actors.at, w->actors.len, w->masters_actors),
@@ -583,6 +605,12 @@ static void record_frame(world_t *w) {
     arena_done(&arena);
 }
 
+static void back_up(world_t *w) {
+    why_t why;
+    fail_on(w, simulate_store_back_up(&w->store, &why), "backup", &why);
+    w->backup_ms = sim_now_ms(w->sim) + BACKUP_EVERY_MS;
+}
+
 static void advance(world_t *w, int64_t ms) {
     int64_t until_ms = sim_now_ms(w->sim) + ms;
     while (sim_now_ms(w->sim) < until_ms && !simulate_book_broken(&w->book, NULL) &&
@@ -590,14 +618,16 @@ static void advance(world_t *w, int64_t ms) {
         crash_what_fell(w);
         end_troubles(w, false);
         look_for_livelock(w);
+        if (w->backup_ms && w->backup_ms <= sim_now_ms(w->sim)) back_up(w);
         if (recorder_is_due(&w->recorder)) record_frame(w);
     }
 }
 
 static void stop_faults(world_t *w) {
+    w->backup_ms = 0;
     sim_clear_faults(w->sim);
     for (int64_t i = 0; i < w->scenario->masters; i++)
-        files_fake_cut_after(w->members[i].files, UINT64_MAX);
+        files_fake_cut_after(w->stored[i].disk.files, UINT64_MAX);
     crash_what_fell(w);
     end_troubles(w, true);
 }
@@ -613,6 +643,19 @@ static bool is_steady(world_t *w) {
     return !what;
 }
 
+// Jobs still start and end, so a difference counts only if there is no moment without one.
+static void compare_nodes(world_t *w, int64_t until_ms) {
+    finding_t *finding = &w->book.checks.findings[PROMISE_AGREEMENT];
+    for (finding->checked++; !simulate_book_broken(&w->book, NULL); advance(w, COMPARE_AGAIN_MS)) {
+        CLEANUP(arena_done) arena_t arena = {0};
+        const char *differences =
+            simulate_differences(w->sim, w->machines, (size_t)w->scenario->nodes, &arena);
+        if (!differences) return;
+        if (sim_now_ms(w->sim) >= until_ms)
+            finding_break(finding, "nodes differ from the API: %s", differences);
+    }
+}
+
 // It becomes as it was wanted, and stays so.
 static void settle(world_t *w) {
     int64_t until_ms = sim_now_ms(w->sim) + w->scenario->settle_ms, steady_ms = 0;
@@ -622,6 +665,7 @@ static void settle(world_t *w) {
         advance(w, STEP_MS);
         steady_ms = is_steady(w) ? steady_ms + STEP_MS : 0;
     }
+    compare_nodes(w, until_ms);
     if (simulate_book_broken(&w->book, NULL)) return; // that is the story
     ledger_wanted(&w->book.ledger, steady_ms >= CALM_MS, w->book.missing);
     ledger_close(&w->book.ledger);
@@ -633,12 +677,14 @@ void simulate_plan(const scenario_t *s, uint64_t seed, fault_plan_t *ret_plan) {
                          .kinds_len = s->faults.len,
                          .length_ms = s->length_ms,
                          .every_ms = s->fault_every_ms,
-                         .for_ms = s->fault_for_ms};
+                         .for_ms = s->fault_for_ms,
+                         .restore_every_ms = s->restore_every_ms};
     fault_plan_draw(&odds, seed, ret_plan);
 }
 
 static void run(world_t *w, const fault_plan_t *plan) {
     advance(w, FRESH_MS);
+    if (w->scenario->restore_every_ms) back_up(w);
     int64_t begun_ms = sim_now_ms(w->sim);
     for (size_t i = 0; i < plan->faults.len && !simulate_book_broken(&w->book, NULL); i++) {
         const fault_t *fault = &plan->faults.at[i];
@@ -666,7 +712,9 @@ void simulate(const scenario_t *scenario, uint64_t seed, const fault_plan_t *pla
                                .operations = w.book.operations,
                                .faults = w.faults,
                                .virtual_ms = sim_now_ms(w.sim) - begun_ms,
-                               .pods = map_len(&w.book.ledger.nodes_of),
+                               .restores = w.restores,
+                               .recoveries = w.recoveries,
+                               .pods = w.book.pods_forgotten + map_len(&w.book.ledger.nodes_of),
                                .silences = w.book.checks.silences};
     const char *broken = simulate_book_broken(&w.book, &ret_verdict->promise);
     snprintf(ret_verdict->broken, sizeof ret_verdict->broken, "%s", or_empty(broken));

@@ -11,7 +11,7 @@
 //
 // Checked while it runs and at its end: one store leader per term, what was acknowledged is there,
 // a watch shows each change once and in order, no pod is bound twice, no node over-committed; what
-// was wanted is there some time after the faults have stopped.
+// was wanted is there some time after the faults have stopped, and the nodes agree with the API.
 #pragma once
 #include "cli/troupe/simulate/simulate_client.h"
 #include "cli/troupe/simulate/simulate_faults.h"
@@ -30,6 +30,7 @@ typedef struct {
     bool sets;           // a client keeps a StatefulSet and a DaemonSet (simulate_sets.h)
     int64_t length_ms, settle_ms;
     int64_t fault_every_ms, fault_for_ms, client_every_ms;
+    int64_t restore_every_ms; // a restore or a recovery, on average; 0: none
     int64_t room_percent;    // of all nodes; a rollout holds more than is wanted, and nodes go
     int64_t apart_percent;   // of the seeds: each master is three processes, not one
     config_strings_t faults; // names of fault_kind_name (runtime/actor/targets.h)
@@ -48,6 +49,7 @@ typedef struct {
     int promise;                      // which one: simulate_book_broken
     uint64_t hash;
     size_t operations, faults; // acknowledged; set
+    size_t restores, recoveries;
     int64_t virtual_ms;
     size_t pods;
     int64_t silences; // of nodes that lived: scenario_is_calm

@@ -116,7 +116,8 @@ static void on_pod(void *arg, const record_t *was, const record_t *is) {
     if (!has_ended || had_ended) return;
     const Core__Pod *pod = RECORD_AS(Core__Pod, is);
     if (!pod->status || !streq(pod->status->phase, "Succeeded")) return;
-    tally->is_unsure |= !was || object_meta_read(is->object)->deletiontimestamp;
+    tally->is_unsure |=
+        !was || informer_is_listing(b->pods) || object_meta_read(is->object)->deletiontimestamp;
     tally->succeeded += job_pod_is_tracked(pod);
 }
 
@@ -195,6 +196,7 @@ static void settle(actor_t *me) {
 
 static err_t start(actor_t *me, const void *args, why_t *why) {
     simulate_batch_t *b = *(simulate_batch_t **)actor_state(me) = (simulate_batch_t *)args;
+    *b = (simulate_batch_t){.book = b->book, .jobs = b->jobs, .number = b->number};
     informer_spec_t jobs = {.kind = kind_find("batch", "v1", "Job"), .tag = TAG_JOBS};
     informer_spec_t pods = {.kind = &pod_kind, .tag = TAG_PODS, .label_selector = "job-name"};
     b->all_jobs = informers_add(&b->informers, &jobs);

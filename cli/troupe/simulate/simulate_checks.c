@@ -6,6 +6,7 @@ enum {
     ENDPOINTS_EVERY_MS = 1000,
     ENDPOINTS_BOUND_MS = 3000, // a dead node is seen and its pods are marked well before
     CALM_AFTER_MS = 2000,      // whoever was hit has come back by then
+    DOUBLES_MS = 20 * 1000,    // each node has followed a restore by then
     UNAVAILABLE_SHARE = 4,     // maxUnavailable, as the client's deployments have it: 25 %
 };
 
@@ -15,7 +16,7 @@ const char *promise_name(promise_t promise) {
         [PROMISE_ENDPOINTS] = "EndpointsAreTrue",    [PROMISE_AVAILABLE] = "RolloutsKeepServing",
         [PROMISE_OWNERS] = "LivingOwnersKeepTheirs", [PROMISE_RANGES] = "PodRangesAreApart",
         [PROMISE_REVISIONS] = "RevisionsGrow",       [PROMISE_NODES] = "LivingNodesStayReady",
-        [PROMISE_NAMES] = "PodNamesRunOnce",
+        [PROMISE_NAMES] = "PodNamesRunOnce",        [PROMISE_AGREEMENT] = "NodesAgreeWithTheApi",
     };
     return names[promise];
 }
@@ -55,12 +56,13 @@ static void judge_orphan(void *arg, const suspicion_t *s) {
 }
 
 // ---- pods on nodes ------------------------------------------------------------------------------
+// A rewind may bring back a pod whose containers were removed. They then start again.
 static void check_restarts(checks_t *c, const Core__Pod *pod) {
     const char *node = or_empty(pod->spec->nodename);
     for (size_t i = 0; pod->status && i < pod->status->n_containerstatuses; i++) {
         int64_t restarts = pod->status->containerstatuses[i]->restartcount;
         c->findings[PROMISE_RESTARTS].checked++;
-        if (restarts > number_in(&c->power_cuts, node))
+        if (restarts > number_in(&c->power_cuts, node) + c->rewinds)
             finding_break(&c->findings[PROMISE_RESTARTS],
                           "pod %s was restarted %lld times, its node %s lost power %lld times",
                           pod->metadata->name, (long long)restarts, node,
@@ -110,7 +112,7 @@ void checks_runs(void *checks, const char *node, const char *pod, const char *ui
     run_t *now = map_get(&c->runs, pod);
     bool is_other = now && !streq(now->uid, uid);
     c->findings[PROMISE_NAMES].checked++;
-    if (runs && is_other)
+    if (runs && is_other && c->now_ms >= c->doubles_until_ms)
         finding_break(&c->findings[PROMISE_NAMES], "two pods %s run at once, on %s and on %s", pod,
                       now->node, node);
     if (runs == !!now || is_other) return;
@@ -251,19 +253,42 @@ void checks_start(checks_t *c) {
     c->crowd.pods = c->pods;
     c->crowd.sets = c->sets;
     c->crowd.finding = &c->findings[PROMISE_REPLICAS];
-    crowd_start(&c->crowd, c->now_ms);
+    c->has_crowd = !c->rewinds;
+    if (c->has_crowd) crowd_start(&c->crowd, c->now_ms);
 }
 
-void checks_done(checks_t *c) {
+// After a rewind, the sets and pods that exist are taken as asked for.
+static void settle_crowd(checks_t *c) {
+    if (!c->has_crowd && informer_is_synced(c->pods) && informer_is_synced(c->sets)) {
+        crowd_start(&c->crowd, c->now_ms);
+        c->has_crowd = true;
+    }
+    if (c->has_crowd) crowd_settle(&c->crowd, c->now_ms);
+}
+
+static void forget_objects(checks_t *c) {
     crowd_done(&c->crowd);
     suspicions_done(&c->orphaned);
     suspicions_done(&c->starved);
-    forget_runs(c, NULL);
-    map_done(&c->runs);
-    map_done(&c->power_cuts);
     map_done(&c->serves);
     map_done(&c->floors);
     map_done(&c->wrong);
+}
+
+void checks_done(checks_t *c) {
+    forget_objects(c);
+    forget_runs(c, NULL);
+    map_done(&c->runs);
+    map_done(&c->power_cuts);
+}
+
+void checks_rewind(checks_t *c, int64_t now_ms) {
+    forget_objects(c);
+    c->crowd = (crowd_t){0};
+    c->orphaned = c->starved = (suspicions_t){0};
+    c->serves = c->floors = c->wrong = (map_t){0};
+    c->rewinds++;
+    c->doubles_until_ms = now_ms + DOUBLES_MS;
 }
 
 void checks_power_cut(checks_t *c, const char *node) {
@@ -280,7 +305,7 @@ void checks_disturb(checks_t *c, bool is_node, int64_t until_ms) {
 
 void checks_settle(checks_t *c, int64_t now_ms) {
     c->now_ms = now_ms;
-    crowd_settle(&c->crowd, now_ms);
+    settle_crowd(c);
     suspicions_judge(&c->orphaned, c->deployments, judge_orphan, c);
     suspicions_judge(&c->starved, c->deployments, judge_starved, c);
 }

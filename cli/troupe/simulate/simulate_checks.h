@@ -16,6 +16,7 @@ typedef enum {
     PROMISE_REVISIONS, // a write asked for after another was answered has a higher revision
     PROMISE_NODES,     // where nothing but latency strikes, nodes stay Ready: FALSE_SILENCES_MAX
     PROMISE_NAMES,     // two pods of one name never run at once: those of a StatefulSet
+    PROMISE_AGREEMENT, // at the end, the nodes do what the API says (simulate_agreement.h)
     PROMISES_LEN,
 } promise_t;
 enum { FALSE_SILENCES_MAX = 1 }; // of a run: none is as long as a node-year
@@ -35,12 +36,17 @@ typedef struct {
     int64_t now_ms, endpoints_ms;   // of this round; of the last look at endpoints
     bool nodes_live;                // to be set: none of them is ever gone
     int64_t silences;               // that were told of them all the same
+    int64_t rewinds;                // how often the store has gone back in time
+    int64_t doubles_until_ms;       // after that, nodes may still run the pods that it has lost
+    bool has_crowd;                 // it is started
 } checks_t;
 
 void checks_start(checks_t *c); // once the informers are there: subscribes
 void checks_done(checks_t *c);
 // What the world does to it.
 void checks_power_cut(checks_t *c, const char *node);
+// Forgets what the objects have shown. The client is stopped, and starts anew.
+void checks_rewind(checks_t *c, int64_t now_ms);
 void checks_runs(void *checks, const char *node, const char *pod, const char *uid, bool runs);
 void checks_disturb(checks_t *c, bool is_node, int64_t until_ms);
 void checks_settle(checks_t *c, int64_t now_ms); // once per round

@@ -55,6 +55,8 @@ typedef struct {
     int64_t answered; // the highest revision of a write
     const kind_t *deployment;
     slot_t slots[SIMULATE_DEPLOYMENTS_MAX];
+    bool must_adopt; // the slots do not have the deployments that a rewind has left
+    char witness_name[32];
     witness_t witness;
     // the store, as its members told
     uint64_t term, applied[SIMULATE_MASTERS_MAX];
@@ -68,6 +70,18 @@ void simulate_book_done(simulate_book_t *book) {
     ledger_done(&book->ledger);
     rules_check_done(&book->rules);
     checks_done(&book->checks);
+}
+
+void simulate_book_rewind(simulate_book_t *book, int64_t now_ms) {
+    ledger_t ledger = {0};
+    rules_check_t rules = {.finding = book->rules.finding};
+    memcpy(ledger.findings, book->ledger.findings, sizeof ledger.findings);
+    book->pods_forgotten += map_len(&book->ledger.nodes_of);
+    ledger_done(&book->ledger);
+    rules_check_done(&book->rules);
+    book->ledger = ledger;
+    book->rules = rules;
+    checks_rewind(&book->checks, now_ms);
 }
 
 const char *simulate_book_broken(const simulate_book_t *book, int *ret_promise) {
@@ -182,9 +196,28 @@ static void wish(client_t *self, size_t i) {
     ask(self, i);
 }
 
+static const char *image_of(const Apps__Deployment *d) {
+    const Core__PodSpec *spec = d->spec->template_->spec;
+    return spec->n_containers ? or_empty(spec->containers[0]->image) : "";
+}
+
+static void adopt(client_t *self) {
+    self->must_adopt = false;
+    for (slot_t *slot = self->slots; slot < self->slots + self->args->deployments; slot++) {
+        const record_t *record = informer_get(self->deployments, ns, slot->name);
+        if (!record) continue;
+        const Apps__Deployment *d = RECORD_AS(Apps__Deployment, record);
+        slot->exists = true;
+        slot->replicas = d->spec->replicas;
+        slot->image = (int)strtol(image_of(d) + strlen("nginx:"), NULL, 10);
+    }
+}
+
 static void tick(client_t *self) {
     size_t len = (size_t)self->args->deployments;
     actor_timer(self->me, TAG_TICK, self->args->every_ms);
+    if (self->must_adopt && !informer_is_synced(self->deployments)) return;
+    if (self->must_adopt) adopt(self);
     for (size_t i = 0; i < len; i++) {
         if (self->slots[i].tries && !self->slots[i].asked) ask(self, i);
         if (self->slots[i].service == SERVICE_NONE) ask_service(self, i);
@@ -260,11 +293,6 @@ static void on_status(actor_t *me, const message_t *msg, const void *body) {
     ledger_leaders(&self->book->ledger, &all);
 }
 
-static const char *image_of(const Apps__Deployment *d) {
-    const Core__PodSpec *spec = d->spec->template_->spec;
-    return spec->n_containers ? or_empty(spec->containers[0]->image) : "";
-}
-
 // What keeps this deployment from being as it was asked for; NULL: nothing.
 static const char *slot_missing(client_t *self, const slot_t *slot) {
     arena_t *arena = actor_arena(self->me);
@@ -334,6 +362,7 @@ static uint32_t states(client_t *self) {
 static void look_at_rules(client_t *self) {
     rules_check_t *rules = &self->book->rules;
     int64_t now_ms = actor_now_ms(self->me);
+    if (!informer_is_synced(self->services) || !informer_is_synced(self->pods)) return;
     if (!self->book->quiet && now_ms - rules->looked_ms < RULES_LOOK_MS) return;
     rules_look(rules, actor_arena(self->me), self->args->proxies, self->args->proxies_len,
                informer_all(self->services), informer_all(self->pods), now_ms);
@@ -432,8 +461,11 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     self->me = me;
     self->args = args;
     self->book = self->args->book;
-    self->witness =
-        (witness_t){.ns = ns, .name = "witness", .tag = TAG_WITNESS, .ledger = &self->book->ledger};
+    self->must_adopt = self->book->checks.rewinds;
+    snprintf(self->witness_name, sizeof self->witness_name, "witness-%lld",
+             (long long)self->book->checks.rewinds);
+    self->witness = (witness_t){
+        .ns = ns, .name = self->witness_name, .tag = TAG_WITNESS, .ledger = &self->book->ledger};
     self->deployment = kind_find("apps", "v1", "Deployment");
     for (size_t i = 0; i < SIMULATE_DEPLOYMENTS_MAX; i++)
         snprintf(self->slots[i].name, sizeof self->slots[i].name, "app-%zu", i);

@@ -39,8 +39,12 @@ typedef struct {
     bool quiet;                        // to be set: nothing new, bring to an end what was begun
     bool steady;                       // while quiet: all that was wanted is there …
     char missing[SIMULATE_BROKEN_MAX]; // … or what is not
+    size_t pods_forgotten;             // by rewinds
 } simulate_book_t;
 void simulate_book_done(simulate_book_t *book);
+// The store has gone back in time, so what was acknowledged counts no more. All clients are stopped,
+// and start anew with the objects that they find.
+void simulate_book_rewind(simulate_book_t *book, int64_t now_ms);
 // The first promise that is broken; NULL: none is. `ret_promise` (may be NULL): a number for which.
 const char *simulate_book_broken(const simulate_book_t *book, int *ret_promise);
 

@@ -95,7 +95,7 @@ static void on_stream(actor_t *me, const message_t *msg, const void *body) {
 static err_t start(actor_t *me, const void *args, why_t *why) {
     simulate_experimenter_t *e = *(simulate_experimenter_t **)actor_state(me) =
         (simulate_experimenter_t *)args;
-    e->number = 1;
+    *e = (simulate_experimenter_t){.book = e->book, .number = e->number + 1};
     informer_spec_t spec = {.kind = kind_find("chaos.troupe.io", "v1", "Experiment"),
                             .tag = TAG_EXPERIMENTS};
     e->experiments = informers_add(&e->informers, &spec);

@@ -7,6 +7,26 @@ static int64_t next_ms(rng_t *dice, int64_t every_ms) {
                                  : rng_between(dice, 1, 5 * every_ms / 2);
 }
 
+const char *fault_name(const fault_t *fault) {
+    if (!fault->succession) return fault_kind_name(fault->kind);
+    return fault->succession == SUCCESSION_RESTORE ? "restore" : "recover";
+}
+
+// These have their own random numbers, so the seed's other faults are the same without them.
+static void add_successions(const fault_odds_t *odds, uint64_t seed, fault_plan_t *plan) {
+    rng_t rng;
+    rng_init(&rng, seed << 32 | 1);
+    for (int64_t at_ms = 0; (at_ms += next_ms(&rng, odds->restore_every_ms)) < odds->length_ms;) {
+        fault_t fault = {.kind = ACTOR__FAULT_RULE__KIND__CRASH, .at_ms = at_ms};
+        fault.succession = rng_chance(&rng, 0.6) ? SUCCESSION_RESTORE : SUCCESSION_RECOVER;
+        fault.for_ms = rng_between(&rng, 1, odds->for_ms);
+        fault.dice = rng_next(&rng);
+        size_t place = vec_place(&plan->faults, it, it->at_ms <= at_ms);
+        vec_insert(&plan->faults, place, fault);
+    }
+    for (size_t i = 0; i < plan->faults.len; i++) plan->faults.at[i].number = i + 1;
+}
+
 void fault_plan_draw(const fault_odds_t *odds, uint64_t seed, fault_plan_t *ret_plan) {
     *ret_plan = (fault_plan_t){.length_ms = odds->length_ms};
     rng_t dice;
@@ -20,6 +40,7 @@ void fault_plan_draw(const fault_odds_t *odds, uint64_t seed, fault_plan_t *ret_
         fault.dice = rng_next(&dice);
         vec_push(&ret_plan->faults, fault);
     }
+    if (odds->restore_every_ms) add_successions(odds, seed, ret_plan);
 }
 
 void fault_plan_done(fault_plan_t *plan) { vec_done(&plan->faults); }

@@ -9,12 +9,17 @@
 #include "runtime/base/why.h"
 #include "troupe/actor.pb-c.h"
 
+// All masters stop for these, and one of them begins a new cluster.
+typedef enum { SUCCESSION_NONE, SUCCESSION_RESTORE, SUCCESSION_RECOVER } succession_t;
+
 typedef struct {
     size_t number; // in the seed's schedule, from 1
     Actor__FaultRule__Kind kind;
     int64_t at_ms, for_ms; // after the run's start
     uint64_t dice;
+    succession_t succession; // `kind` is then CRASH
 } fault_t;
+const char *fault_name(const fault_t *fault);
 
 typedef struct {
     VEC(fault_t) faults; // by time
@@ -25,6 +30,7 @@ typedef struct {
     const char *const *kinds; // names of fault_kind_name
     size_t kinds_len;
     int64_t length_ms, every_ms, for_ms; // every: on average; for: at most
+    int64_t restore_every_ms;            // a restore or a recovery, on average; 0: none
 } fault_odds_t;
 void fault_plan_draw(const fault_odds_t *odds, uint64_t seed, fault_plan_t *ret_plan);
 void fault_plan_done(fault_plan_t *plan);

@@ -125,7 +125,7 @@ static void on_timer(actor_t *me, uint64_t tag) {
 
 static err_t start(actor_t *me, const void *args, why_t *why) {
     simulate_sets_t *s = *(simulate_sets_t **)actor_state(me) = (simulate_sets_t *)args;
-    s->replicas = 2;
+    *s = (simulate_sets_t){.book = s->book, .every_ms = s->every_ms, .replicas = 2};
     s->stateful = informers_add(&s->informers,
                                 &(informer_spec_t){.kind = &statefulset_kind, .tag = TAG_STATEFUL});
     s->daemons = informers_add(&s->informers,

@@ -47,8 +47,11 @@ static void on_timer(actor_t *me, uint64_t tag) {
 
 static err_t start(actor_t *me, const void *args, why_t *why) {
     simulate_writer_t *w = *(simulate_writer_t **)actor_state(me) = (simulate_writer_t *)args;
+    ledger_done(&w->ledger);
+    *w = (simulate_writer_t){.book = w->book, .name = w->name};
+    snprintf(w->object, sizeof w->object, "%s-%lld", w->name, (long long)w->book->checks.rewinds);
     w->witness =
-        (witness_t){.ns = "default", .name = w->name, .tag = TAG_WITNESS, .ledger = &w->ledger};
+        (witness_t){.ns = "default", .name = w->object, .tag = TAG_WITNESS, .ledger = &w->ledger};
     actor_timer(me, TAG_TURN, TURN_MS);
     return ERR_OK;
 }

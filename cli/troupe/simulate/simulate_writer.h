@@ -7,8 +7,9 @@
 
 typedef struct {
     simulate_book_t *book; // what is broken goes there, and how much was done
-    const char *name;      // its own and its object's
+    const char *name;      // of the actor
     witness_t witness;     // from here on its own
+    char object[48];       // each start has a new one
     ledger_t ledger;
 } simulate_writer_t;
 
