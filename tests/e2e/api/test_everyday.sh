@@ -45,7 +45,7 @@ YAML
 }
 check "a pod runs" pod_up
 
-web_is_whole() { [ "$(ctl get pods -l app=web --no-headers | grep -cv ' 1/1 *Running')" = 0 ]; }
+web_is_whole() { local pods; pods=$(ctl get pods -l app=web --no-headers) && ! grep -v ' 1/1 *Running' <<< "$pods"; }
 settled() { ctl rollout status deployment/web --timeout=40s && until_true 30 web_is_whole; }
 # What a command needs, and those before it have not left.
 prepare() { # COMMAND

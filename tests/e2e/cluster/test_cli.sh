@@ -156,7 +156,7 @@ script -qec "echo \$\$ > $WORK/exec.pid; exec nsenter -t ${INIT_PID[m1]} -m -u -
 await 5 sleepers_are 900 1
 kill "$(cat "$WORK/exec.pid")"
 check "an interrupted exec with a terminal leaves no process" until_true 5 sleepers_are 900 0
-check_text "a reader that goes away ends the output" '^0$' "$(timeout 10 bash -c "$(declare -p INIT_PID WORK BIN CTL_HOST); $(declare -f on ctl ctl_on); ctl exec echo -- sh -c 'while :; do echo yyyyyyyyyyyyyyyyyyyy; done' | head -1 > /dev/null; echo \$?")"
+check_text "a reader that goes away ends the output" '^y+ 0$' "$(timeout 10 bash -c "$(declare -p INIT_PID WORK BIN CTL_HOST); $(declare -f on ctl ctl_on); ctl exec echo -- sh -c 'while :; do echo yyyyyyyyyyyyyyyyyyyy; done' | head -1; echo \$?" | xargs)"
 
 # ---- port-forward ------------------------------------------------------------------------------------------
 ctl run web --image=nginx --port=80 --replicas=1 > /dev/null

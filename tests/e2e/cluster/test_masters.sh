@@ -132,4 +132,4 @@ leads() { [ "$(leader_seen_by "$CTL_HOST")" = "$lost" ]; }
 check "it is given the leadership" member "$CTL_HOST" transfer "${NODE[$lost]}"
 took=$(until_true 10 leads) && ok "and leads ($took ms)" || not_ok "and leads"
 ctl_on "$CTL_HOST" get configmaps -o jsonpath='{.items[*].metadata.name}' | tr ' ' '\n' | grep '^w-' | sort > "$WORK/seen"
-[ "$(comm -23 "$WORK/acked.sorted" "$WORK/seen" | wc -l)" = 0 ] && ok "all acknowledged writes are there" || not_ok "acknowledged writes are missing"
+check_empty "all acknowledged writes are there" comm -23 "$WORK/acked.sorted" "$WORK/seen"
