@@ -5,6 +5,7 @@
 #include "runtime/api/message/repeated.h"
 #include "runtime/base/log.h"
 #include "store/damage.h"
+#include "store/folder_link.h"
 #include "store/offline.h"
 #include "troupe/raft.pb-c.h"
 
@@ -33,7 +34,13 @@ typedef struct {
     bool was_repaired_lately;
     repair_verdict_t verdict;
     bool is_reported; // the verdict is in the log
+    why_t refusal;    // why the folder could not be set aside; empty: it was not tried
 } repairer_t;
+
+static const char *real_dir(actor_t *me) {
+    const repairer_t *self = actor_state(me);
+    return folder_link_follow(actor_arena(me), self->args->data_dir);
+}
 
 static const char *alarm_text(actor_t *me) {
     static const char *const steps[] = {
@@ -46,16 +53,19 @@ static const char *alarm_text(actor_t *me) {
         [REPAIR_TOO_OFTEN] = ("That is the second time within a day, so check its disk. Then type "
                               "there: `sudo troupe store rebuild`")};
     const repairer_t *self = actor_state(me);
-    return arena_printf(actor_arena(me), "The store of %s is damaged: %s. %s.", self->args->member,
-                        self->damage.reason, steps[self->verdict]);
+    const char *obstacle =
+        *self->refusal.text
+            ? arena_printf(actor_arena(me), "It could not be set aside: %s. ", self->refusal.text)
+            : "";
+    return arena_printf(actor_arena(me), "The store of %s is damaged: %s. %s%s.",
+                        self->args->member, self->damage.reason, obstacle, steps[self->verdict]);
 }
 
 static void set_aside(actor_t *me) {
     repairer_t *self = actor_state(me);
     CLEANUP(free_charp) char *kept = NULL;
-    why_t why;
-    if (offline_rebuild(self->args->data_dir, DISK_REJOIN_MARK, &kept, &why)) {
-        log_error(actor_address(me), "cannot set the damaged store aside: %s", why.text);
+    if (offline_rebuild(real_dir(me), DISK_REJOIN_MARK, &kept, &self->refusal)) {
+        log_error(actor_address(me), "cannot set the damaged store aside: %s", self->refusal.text);
         self->damage.needs_person = true;
         return;
     }
@@ -114,7 +124,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     self->verdict = REPAIR_NO_MAJORITY;
     (void)damage_read(self->args->data_dir, &self->damage);
     self->was_repaired_lately =
-        offline_damaged_since(actor_arena(me), self->args->data_dir, actor_wall_ms(me) - LATELY_MS);
+        offline_damaged_since(actor_arena(me), real_dir(me), actor_wall_ms(me) - LATELY_MS);
     actor_gauge(me, "store_damaged", 1);
     actor_timer(me, 0, HEARD_MS);
     return ERR_OK;

@@ -15,6 +15,7 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/base/log.h"
+#include "store/folder_link.h"
 #include "store/offline.h"
 
 enum {
@@ -190,22 +191,32 @@ static void add_alarm(Store__StatusReply *reply, arena_t *arena, const char *tex
     REPEATED_ADD(arena, reply, alarms, text);
 }
 
+static const char *foreign_text(arena_t *arena, const link_foreign_t *peer) {
+    if (peer->id != LINK_FOREIGN_WORKER)
+        return arena_printf(arena,
+                            "%s is refused: it belongs to another cluster, %016llx. If that lasts "
+                            "for a minute, see `troupe recover --help`",
+                            peer->process, (unsigned long long)peer->id);
+    return arena_printf(arena,
+                        "The worker %s belongs to another cluster than these masters, and keeps its "
+                        "pods as they are. If the masters have lost their data: `sudo troupe restore "
+                        "FILE`. To end its pods instead, type there: `sudo troupe down; sudo rm "
+                        "/var/lib/troupe/cluster-uid; sudo troupe up -d`",
+                        peer->process);
+}
+
 static void add_foreign_peers(actor_t *me, Store__StatusReply *reply) {
     arena_t *arena = actor_arena(me);
     link_foreign_t *foreign;
     size_t len = link_cluster_foreign(actor_cluster(me), actor_now_ms(me), arena, &foreign);
-    for (size_t i = 0; i < len; i++)
-        add_alarm(reply, arena,
-                  arena_printf(arena,
-                               "%s is refused: it belongs to another cluster, %016llx. If that "
-                               "lasts for a minute, see `troupe recover --help`",
-                               foreign[i].process, (unsigned long long)foreign[i].id));
+    for (size_t i = 0; i < len; i++) add_alarm(reply, arena, foreign_text(arena, &foreign[i]));
 }
 
 void store_add_alarms(actor_t *me, Store__StatusReply *reply) {
     const store_t *s = actor_state(me);
     arena_t *arena = actor_arena(me);
-    const char *kept = s->args->kv ? NULL : offline_damaged_since(arena, s->args->data_dir, 0);
+    const char *dir = s->args->kv ? NULL : folder_link_follow(arena, s->args->data_dir);
+    const char *kept = dir ? offline_damaged_since(arena, dir, 0) : NULL;
     if (s->damage) add_alarm(reply, arena, store_damage_alarm(me));
     if (kept)
         add_alarm(reply, arena,

@@ -54,6 +54,8 @@ link_cluster_uid_t link_cluster_uid(link_cluster_t *c);
 
 // ---- refused peers, for the store's status ------------------------------------------------------
 enum { LINK_FOREIGN_MS = 10 * 1000 }; // a refused peer tries again several times within this
+// In the place of an id: the link is up, but the API server refuses the worker for its UID.
+#define LINK_FOREIGN_WORKER UINT64_MAX
 void link_cluster_note_foreign(link_cluster_t *c, const char *process, uint64_t id, int64_t now_ms);
 typedef struct {
     const char *process; // the arena's

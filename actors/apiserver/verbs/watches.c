@@ -3,6 +3,7 @@
 #include "actors/apiserver/server/commands.h"
 #include "actors/apiserver/server/conversion_calls.h"
 #include "actors/apiserver/verbs/verbs.h"
+#include "runtime/actor/link_cluster.h"
 #include "runtime/api/custom.h"
 
 enum { WATCH_SELECTION_BYTES = 256 }; // most are no longer: thousands of kubelets watch their own
@@ -115,6 +116,9 @@ static void run(actor_t *me, job_t *job) {
     if (leases_delay_read(me, job, &one->selection)) return;
     const Api__Watch *watch = job_body(me, job);
     if (is_of_other_cluster(s, watch)) {
+        if (job->principal)
+            link_cluster_note_foreign(actor_cluster(me), job->principal, LINK_FOREIGN_WORKER,
+                                      actor_now_ms(me));
         job_fail(me, job, ERR_CONFLICT, "the node belongs to another cluster");
         return;
     }

@@ -300,6 +300,8 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
                        "the cluster still runs (process %d): stop it first with `troupe down`",
                        (int)pid);
     if (!is_confirmed(r)) return why_set(why, ERR_CANCELLED, "nothing was changed");
+    text_t outside = {.arena = arena};
+    data_list_outside(r->vars.data, &outside);
     size_t runtimes = kill_runtime(r), mounts;
     ingress_remove(r->vars.run);
     if (leaves_cluster(r)) device_sockets_reset(r->root_dir);
@@ -328,7 +330,12 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
     if (in_trash)
         printf("deleted volumes stay in the trash: %zu; --delete-volumes deletes them\n", in_trash);
     if (!err && !r->keep_data) err = data_record_remove(&r->vars, why);
-    return !err && leaves_cluster(r) ? leave_cluster(r, why) : err;
+    if (err || !leaves_cluster(r)) return err;
+    err = leave_cluster(r, why);
+    if (!err && outside.len)
+        printf("%sThey may hold the cluster's Secrets and keys, so delete them yourself.\n",
+               text_str(&outside));
+    return err;
 }
 
 // Where the kubelet was configured to have the pods' cgroups and logs.

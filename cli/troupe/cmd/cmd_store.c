@@ -1,11 +1,13 @@
 // store: how the store fares, and what can be done to a member's data folder.
 #include "actors/store/disk_actor.h"
+#include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/admin/store_ops.h"
 #include "cli/troupe/topology/store_damage.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/clock.h"
+#include "store/folder_link.h"
 #include "store/lineage.h"
 #include "troupe/store.pb-c.h"
 #include <poll.h>
@@ -137,7 +139,7 @@ static err_t recover(const store_ops_t *o, const char *dir, arena_t *arena, why_
     offline_made_t made = {0};
     err_t err = offline_look(dir, &report, why);
     if (err != ERR_OK) return err;
-    offline_anew_t anew = store_anew(o, dir);
+    offline_anew_t anew = store_anew(o, folder_link_follow(arena, dir));
     if (report.member_id != anew.member_id)
         return why_set(why, ERR_CONFLICT,
                        "%s is the folder of another member than %s: name it with --node", dir,
@@ -209,8 +211,21 @@ static err_t wait_until_back(const store_ops_t *o, const char *member, why_t *wh
     return ERR_OK;
 }
 
-// Without another voter nothing could bring the data back.
-static err_t refuse_only_voter(const store_ops_t *o, const char *named, arena_t *arena,
+// One of two voters is no majority, so it cannot add the other one again. It can if it serves
+// alone, after a recovery or a restore.
+static err_t refuse_one_of_two(const store_ops_t *o, const char *dir, arena_t *arena, why_t *why) {
+    if (lineage_check_replaced(files_real(), dir, NULL) ||
+        other_masters_find(arena, &o->vars, NULL, true))
+        return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "the store has two voting members, and the other one alone is no majority, so "
+                   "%s would never get its data. Leave this master stopped, and type `sudo troupe "
+                   "recover` on the other one. Then type this command again",
+                   o->vars.node);
+}
+
+// Without a majority of other voters nothing could bring the data back.
+static err_t refuse_few_voters(const store_ops_t *o, const char *named, arena_t *arena,
                                why_t *why) {
     const char *dir = vars_absolute(arena, named);
     const char *data = arena_strndup(arena, dir, (size_t)(strrchr(dir, '/') - dir));
@@ -224,6 +239,8 @@ static err_t refuse_only_voter(const store_ops_t *o, const char *named, arena_t 
     size_t listed = store_damage_count_machines(last.vars.config ? last.vars.config : o->vars.config);
     if (!found.log_is_read && begun <= 1 && listed) begun = listed;
     if (!voters || (!found.log_is_read && begun > voters)) voters = begun;
+    // Without a folder of machines, the other master cannot be asked.
+    if (voters == 2 && listed > 1) return refuse_one_of_two(o, dir, arena, why);
     if (voters != 1) return ERR_OK;
     return why_set(why, ERR_CONFLICT,
                    "%s is the only voting member of its store: no other member has its data. "
@@ -243,9 +260,9 @@ static err_t rebuild(const store_ops_t *o, const char *dir, arena_t *arena, why_
         o->vars.node, o->vars.node);
     err_t err = lineage_has_lost_name(files_real(), dir)
                     ? lineage_check_replaced(files_real(), dir, why)
-                    : refuse_only_voter(o, dir, arena, why);
+                    : refuse_few_voters(o, dir, arena, why);
     if (err == ERR_OK) err = store_confirm(o, what, why);
-    if (err == ERR_OK) err = rebuild_folder(dir, &kept, why);
+    if (err == ERR_OK) err = rebuild_folder(folder_link_follow(arena, dir), &kept, why);
     if (err != ERR_OK) return err;
     if (kept) printf("the old folder is %s\n", kept);
     return wait_until_back(o, o->vars.node, why);

@@ -9,6 +9,7 @@
 #include <fcntl.h>
 #include <mntent.h>
 #include <sys/mount.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 static const char *const kept_folders[] = {DATA_VOLUMES, BACKUP_FOLDER, "images"};
@@ -101,6 +102,29 @@ void data_remove_logs(const char *data, const char *logs) {
     }
     if (dir) closedir(dir);
     rmdir(logs); // if it is empty now
+}
+
+static bool is_mount_point(const char *path) {
+    struct statx st;
+    return !statx(AT_FDCWD, path, AT_SYMLINK_NOFOLLOW, 0, &st) &&
+           (st.stx_attributes & STATX_ATTR_MOUNT_ROOT);
+}
+
+void data_list_outside(const char *data, text_t *out) {
+    CLEANUP(free_charp) char *top = realpath(data, NULL);
+    DIR *dir = opendir(data);
+    for (const struct dirent *f; dir && (f = readdir(dir));) {
+        if (f->d_name[0] == '.' || is_kept(data, f->d_name)) continue;
+        CLEANUP(free_charp) char *path = str_printf("%s/%s", data, f->d_name);
+        CLEANUP(free_charp) char *target = realpath(path, NULL);
+        struct stat st;
+        if (!target || stat(target, &st) || !S_ISDIR(st.st_mode)) continue;
+        if (!rest_below(target, top))
+            text_addf(out, "%s was a link: its data stay in %s.\n", path, target);
+        else if (is_mount_point(path))
+            text_addf(out, "%s was a mount point: its data stay on that disk.\n", path);
+    }
+    if (dir) closedir(dir);
 }
 
 err_t data_remove(const char *data, why_t *why) {

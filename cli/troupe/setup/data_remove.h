@@ -1,5 +1,6 @@
 // data_remove - deletes what a cluster has stored in a data folder.
 #pragma once
+#include "runtime/base/text.h"
 #include "runtime/base/why.h"
 
 #define DATA_VOLUMES "volumes" // holds local-path volumes, below the data folder
@@ -12,6 +13,9 @@ err_t data_unmount(const char *data, const char *run, bool deletes_volumes, size
 void data_remove_logs(const char *data, const char *logs);
 // All but the images, the volumes and the backups. A mount point stays, and is an error.
 err_t data_remove(const char *data, why_t *why) MUST_USE;
+// Adds a line for each folder whose data data_remove cannot reach: a link to another place, or a
+// mount point. Call it before data_unmount.
+void data_list_outside(const char *data, text_t *out);
 size_t data_count_volumes(const char *data);
 size_t data_count_trash(const char *data); // deleted volumes
 // Also deletes the trash.

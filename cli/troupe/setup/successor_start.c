@@ -11,6 +11,7 @@
 #include "runtime/format/json_writer.h"
 #include "runtime/linux/neighbours.h"
 #include "runtime/linux/own_address.h"
+#include "store/folder_link.h"
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -34,11 +35,12 @@ static err_t write_unfinished(const successor_t *s, why_t *why) {
 }
 
 successor_t successor_load(arena_t *arena, const store_ops_t *ops, int64_t backup_ms) {
-    successor_t s = {arena, ops, backup_ms, .anew = store_anew(ops, store_dir(arena, ops, NULL))};
+    const char *dir = folder_link_follow(arena, store_dir(arena, ops, NULL));
+    successor_t s = {arena, ops, backup_ms, .anew = store_anew(ops, dir)};
     s.anew.cluster_id = s.anew.cluster_id >> 1 | 1; // the file has it as a signed number
     s.anew.kept = kept_path(&s, clock_wall_ms());
     s.anew.succeeds = true;
-    const char *path = unfinished_path(&s), *dir = s.anew.dir;
+    const char *path = unfinished_path(&s);
     if (access(path, F_OK)) return s;
     s.tried = s.anew;
     s.tried.cluster_id = (uint64_t)fs_number_after(path, "cluster ");

@@ -11,6 +11,7 @@
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
 #include "runtime/crypto/keyring_files.h"
+#include "store/folder_link.h"
 #include "store/lineage.h"
 #include "store/offline.h"
 #include <errno.h>
@@ -348,7 +349,7 @@ err_t data_record_prepare(const topology_t *t, why_t *why) {
                  "%s: the data folder was lost: it is made anew from the others. If no other "
                  "member has the data, restore a backup",
                  s->dir);
-        err = offline_rebuild(s->dir, DISK_REJOIN_MARK, &kept, why);
+        err = offline_rebuild(folder_link_follow(&arena, s->dir), DISK_REJOIN_MARK, &kept, why);
     }
     if (!err && has_log) data_record_write(t);
     return err;

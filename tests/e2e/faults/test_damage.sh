@@ -57,23 +57,35 @@ backup=$(sed -n 's/.*troupe restore \(.*\)`.*/\1/p' <<< "$said")
 on m1 mount --bind "$WORK/m1/data/store" "$WORK/m1/data/store"
 check_text "a store on a mount point is not replaced" 'store is a mount point' "$(t m1 restore "$backup" --yes)"
 on m1 umount "$WORK/m1/data/store"
+behind_link() { mkdir "$WORK/$1/ssd"; mv "$WORK/$1/data/store" "$WORK/$1/ssd"; ln -s ../ssd/store "$WORK/$1/data/store"; } # HOST
+behind_link m1
 check "the backup is restored" t m1 restore "$backup" --yes
+check "a link in the place of the store stays" test -L "$WORK/m1/data/store" -a -e "$WORK/m1/ssd/store/lineage"
+down m1; rm "$WORK/m1/data/store"; mv "$WORK/m1/ssd/store" "$WORK/m1/data"; t m1 up -d > /dev/null
 fill second; down m1; t m1 up -d > /dev/null
 damage m1 log-record
 check "damage is found while it runs" until_true 60 says 'The store of m1 is damaged: .*troupe backup' m1 status
 check "it serves on, and makes a backup" t m1 backup "$WORK/rescue.backup"
 check "which is restored" t m1 restore "$WORK/rescue.backup" --yes
 check "without a loss" ctl get configmap first second
+down m1; t m1 up -d > /dev/null; process=$(pid_of m1)
+damage m1 table-block
+check "a damaged table is found while it runs" until_true 60 says 'The store of m1 is damaged: .*troupectl get' m1 status
+check_text "a backup that reads the damaged block fails" 'Corruption' "$(t m1 backup "$WORK/partial.backup")"
+check "the objects can still be saved" ctl get configmap first second -o yaml
+check "because the process has survived that read" test "$process" = "$(pid_of m1)"
+check "an older backup is restored" t m1 restore "$WORK/rescue.backup" --yes
 
 # ---- three masters
 # shellcheck disable=SC2086
 for h in m2 m3; do check "master $h joins" cluster "$h" join $line --master; done
 is_whole() { says '1 of 3 members may fail' m1 status && ! says 'damaged' m1 status; }
-is_repaired() { compgen -G "$WORK/$1/data/store.before-*/damaged" && [ ! -e "$WORK/$1/data/store/rejoin" ] && is_whole; }
+is_repaired() { compgen -G "$WORK/$1/*/store.before-*/damaged" && [ ! -e "$WORK/$1/data/store/rejoin" ] && is_whole; }
 await 60 is_whole || exit 1
-fill third; down m3; damage m3 table-block; t m3 up -d > /dev/null
+fill third; down m3; behind_link m3; damage m3 table-block; t m3 up -d > /dev/null
 check "a flipped byte on a follower is found and repaired" until_true 90 is_repaired m3
-check "status on another master names the folder that was set aside" says 'On m3: .*Check its disk.*delete the folder /.*/m3/data/store.before-' m1 status
+check "status on another master names the folder that was set aside" says 'On m3: .*Check its disk.*delete the folder /.*/m3/data/../ssd/store.before-' m1 status
+check "its store is still behind its link" test -L "$WORK/m3/data/store"
 check "it can lead" t m1 member transfer m3
 check "with all data" until_true 30 ctl get configmap first second third
 

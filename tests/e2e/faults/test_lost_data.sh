@@ -105,6 +105,7 @@ check "without its record the master starts an empty cluster" t m1 up -d
 check "the worker says that this is not its cluster" until_true 60 logs w1 'the masters run another cluster'
 down w1; : > "$WORK/w1/data/troupe.log"; t w1 up -d --wait 1 > /dev/null
 check "also after a restart" until_true 60 logs w1 'the masters run another cluster'
+check "status on the master names it" until_true 60 status_says m1 'The worker w1 belongs to another cluster.*troupe restore FILE.*cluster-uid'
 check_text "it does not register" NotFound "$(ctl get node w1 2>&1)"
 check "its pod and its service stay" serves 30080 good
 echo '{kind: Backup, keep: 1}' > "$WORK/m1/config/backup.yaml"
@@ -137,6 +138,10 @@ for i in 2 3; do
     host_add "m$i" $((20 + i)); lab_kubelet "m$i"
     # shellcheck disable=SC2086
     check "master m$i joins" cluster "m$i" join $line --master
+    [ "$i" = 2 ] && await 60 voters_are 2 || continue
+    down m2
+    check_text "one of two masters is not rebuilt" 'two voting members.*sudo troupe recover' "$(t m2 store rebuild --yes)"
+    check "and starts with its data" t m2 up -d
 done
 await 60 voters_are 3 || exit 1
 down m1; rm -r "$DATA/store"
@@ -155,6 +160,8 @@ check "status names the empty one, and the ways out" until_true 60 status_says m
 t m1 up -d > /dev/null; wait "$rebuild"
 
 # ---- a reset allows a new cluster
-down m3; rm -r "$WORK/m3/data/store"
-check "a master without its store is reset" cluster m3 reset --yes
+down m3; rm -r "$WORK/m3/data/store"; mv "$WORK/m3/data/pki" "$WORK/m3/vault"; ln -s ../vault "$WORK/m3/data/pki"
+said=$(cluster m3 reset --yes 2>&1)
+check "a master without its store is reset" test $? = 0
+check_text "the data behind a link are named" "pki was a link: its data stay in $WORK/m3/vault" "$said"
 check_text "and then founds a cluster" 'is the first master' "$(cluster m3 init 2>&1)"

@@ -73,3 +73,23 @@ Test(data_remove, the_trash_stays_and_goes_with_the_volumes)
     cr_assert_eq(data_remove_volumes("data", &why), ERR_OK, "%s", why.text);
     cr_assert_neq(access("data/volumes", F_OK), 0);
 }
+
+Test(data_remove, names_the_data_that_stay_behind_a_link_or_a_mount_point)
+{
+    if (unshare(CLONE_NEWNS)) cr_skip_test("needs root");
+    cr_assert_eq(mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL), 0);
+    make_folder("ssd/log");
+    make_folder("data/pods");
+    bind_mount("nas", "data/backups");
+    cr_assert_eq(symlink("../ssd", "data/store"), 0);
+    text_t text = TEXT_HEAP;
+    data_list_outside("data", &text);
+    char *expected = str_printf("data/store was a link: its data stay in %s/ssd.\n", root);
+    cr_expect_str_eq(text_str(&text), expected);
+    free(expected);
+    bind_mount("vault", "data/pki");
+    data_list_outside("data", &text);
+    cr_expect(strstr(text_str(&text), "data/pki was a mount point"));
+    text_done(&text);
+    cr_assert_eq(umount("data/pki") | umount("data/backups"), 0);
+}
