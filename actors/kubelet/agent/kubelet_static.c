@@ -27,6 +27,7 @@ enum { TAG_MANIFESTS }; // other ids are numbers of entries, for their mirrors
 typedef struct {
     int manifests_fd; // inotify on the folder of static pods
     bool has_fd;
+    map_t files; // the uid of a static pod -> the path of its file; owned
 } kubelet_static_t;
 
 // ---- reading ----------------------------------------------------------------------------------
@@ -57,41 +58,56 @@ static void complete(actor_t *me, Core__Pod *pod, const char *text, size_t len) 
     pod_kind.defaults(arena, &pod->base);
 }
 
-static void take_pod(actor_t *me, const char *file, Core__Pod *pod, const char *text, size_t len) {
+static bool take_pod(actor_t *me, const char *file, Core__Pod *pod, const char *text, size_t len) {
     kubelet_t *self = actor_state(me);
+    kubelet_static_t *k = module_state(me, MODULE_STATIC);
     if (!pod->spec || !pod->spec->n_containers || is_empty(object_meta_read(&pod->base)->name)) {
         log_warn(actor_address(me), "%s: a static pod needs a name and containers", file);
-        return;
+        return false;
     }
     complete(me, pod, text, len);
     const Meta__ObjectMeta *meta = pod->metadata;
     entry_t *e = map_get(&self->by_uid, meta->uid);
+    free(map_put(&k->files, meta->uid, str_dup(file)));
     if (e) {
         e->seen = true;
-        return;
+        return true;
     }
     e = kubelet_entry(me, meta->uid, meta->namespace_, meta->name);
     e->is_static = e->seen = e->dirty = self->stirred = true;
     e->own = record_new(&pod->base);
     log_info(actor_address(me), "static pod %s/%s of %s", meta->namespace_, meta->name, file);
+    return true;
 }
 
-static void read_manifest(actor_t *me, const char *path) {
+// Returns false if the file is empty or broken, or cannot be read.
+static bool read_manifest(actor_t *me, const char *path) {
     size_t len = 0;
     char *text CLEANUP(free_charp) = read_file(path, &len);
     manifests_t found;
     why_t why;
-    if (!text) return;
+    if (!text || !len) return false;
     if (manifests_read(actor_arena(me), &scheme_compiled, path, text, len, true, &found, &why)) {
         log_warn(actor_address(me), "%s", why.text);
-        return;
+        return false;
     }
+    bool is_sound = true;
     for (size_t i = 0; i < found.len; i++) {
         if (found.at[i].kind == &pod_kind)
-            take_pod(me, path, (Core__Pod *)found.at[i].obj, text, len);
+            is_sound &= take_pod(me, path, (Core__Pod *)found.at[i].obj, text, len);
         else
             log_warn(actor_address(me), "%s: only pods can be static", path);
     }
+    return is_sound;
+}
+
+// Keeps the pods of a file that says nothing about them now. `path` NULL: those of all files.
+static void keep_pods(actor_t *me, const char *path) {
+    const kubelet_static_t *k = module_state(me, MODULE_STATIC);
+    size_t at = 0;
+    for (entry_t *e; (e = kubelet_next_entry(actor_state(me), &at));)
+        if (e->is_static && (!path || streq(or_empty(map_get(&k->files, e->uid)), path)))
+            e->seen = true;
 }
 
 static bool is_manifest(const char *name) {
@@ -101,6 +117,7 @@ static bool is_manifest(const char *name) {
 
 static void read_manifests(actor_t *me) {
     kubelet_t *self = actor_state(me);
+    kubelet_static_t *k = module_state(me, MODULE_STATIC);
     if (is_empty(self->args.manifest_dir)) return;
     size_t at = 0, read = 0;
     for (entry_t *e; (e = kubelet_next_entry(self, &at));) e->seen = false;
@@ -108,13 +125,20 @@ static void read_manifests(actor_t *me) {
     for (const struct dirent *one; dir && (one = readdir(dir)) && read < MANIFESTS_MAX;) {
         if (!is_manifest(one->d_name)) continue;
         read++;
-        read_manifest(me,
-                      arena_printf(actor_arena(me), "%s/%s", self->args.manifest_dir, one->d_name));
+        const char *path =
+            arena_printf(actor_arena(me), "%s/%s", self->args.manifest_dir, one->d_name);
+        if (!read_manifest(me, path)) keep_pods(me, path);
     }
-    if (dir) closedir(dir);
+    if (dir)
+        closedir(dir);
+    else
+        keep_pods(me, NULL);
     at = 0;
-    for (entry_t *e; (e = kubelet_next_entry(self, &at));)
-        if (e->is_static && !e->seen && !e->gone) e->gone = e->dirty = self->stirred = true;
+    for (entry_t *e; (e = kubelet_next_entry(self, &at));) {
+        if (!e->is_static || e->seen) continue;
+        free(map_remove(&k->files, e->uid));
+        if (!e->gone) e->gone = e->dirty = self->stirred = true;
+    }
     // The folder's events come at once; the timer is for file systems that tell of nothing.
     actor_timer(me, module_tag(MODULE_STATIC, TAG_MANIFESTS), LOOK_AGAIN_MS);
 }
@@ -143,6 +167,9 @@ static void on_fd(actor_t *me, int fd, uint32_t epoll_events) {
 
 static void stop(actor_t *me) {
     kubelet_static_t *k = module_state(me, MODULE_STATIC);
+    size_t at = 0;
+    for (void *path; map_next(&k->files, &at, NULL, &path);) free(path);
+    map_done(&k->files);
     if (!k->has_fd) return;
     actor_unwatch_fd(me, k->manifests_fd);
     close(k->manifests_fd);

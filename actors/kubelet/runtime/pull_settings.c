@@ -10,17 +10,18 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define FIRST_LINE  "# Made by Troupe from registries.yaml; changes are lost.\n"
-#define SYSTEM_CAS  "/etc/ssl/certs/ca-certificates.crt"
-#define HOSTS       "hosts.toml"
-#define WITH_FOLDER "with-folder.toml" // the same, and always has the images folder
+#define FIRST_LINE   "# Made by Troupe from registries.yaml; changes are lost.\n"
+#define SYSTEM_CAS   "/etc/ssl/certs/ca-certificates.crt"
+#define HOSTS        "hosts.toml"
+#define WITH_FOLDER  "with-folder.toml" // the same, and always has the images folder
+#define HAD_SETTINGS "had-registries"   // in the data folder: registries.yaml was not empty
 
 enum { HOSTS_MAX_BYTES = 1 << 20 };
 
 err_t pull_settings_read(arena_t *arena, const char *path, registries_t *ret, why_t *why) {
     text_t text;
     *ret = (registries_t){0};
-    if (is_empty(path) || (access(path, F_OK) && errno == ENOENT)) return ERR_OK;
+    if (is_empty(path) || (lstat(path, &(struct stat){0}) && errno == ENOENT)) return ERR_OK;
     err_t err = typed_file_read(arena, path, &text, why);
     if (!err) err = registries_parse(arena, path, text_str(&text), ret, why);
     for (const node_t *c = ret->configs ? ret->configs->first : NULL; c && !err; c = c->next) {
@@ -84,10 +85,26 @@ static const text_t *hosts_text(arena_t *arena, const registries_t *r, const cha
     return arena_dup(arena, &hosts, sizeof hosts);
 }
 
+// A program may be writing the file. Pulls would bypass its mirrors meanwhile.
+static err_t check_not_emptied(arena_t *arena, const kubelet_args_t *args, why_t *why) {
+    const char *mark = arena_printf(arena, "%s/" HAD_SETTINGS, args->data_dir);
+    bool is_marked = !access(mark, F_OK);
+    struct stat file;
+    if (stat(or_empty(args->registries_file), &file))
+        (void)unlink(mark);
+    else if (file.st_size && !is_marked)
+        (void)!fs_replace_unsynced(mark, "", 0, 0644, NULL);
+    else if (!file.st_size && is_marked)
+        return why_set(why, ERR_INVALID, "%s has become empty; to pull without it, delete it",
+                       args->registries_file);
+    return ERR_OK;
+}
+
 err_t pull_settings_apply(arena_t *arena, const kubelet_args_t *args, uint16_t local_port,
                           bool hides_folder, pull_settings_t *ret, why_t *why) {
     registries_t r;
     err_t err = pull_settings_read(arena, args->registries_file, &r, why);
+    if (!err) err = check_not_emptied(arena, args, why);
     const char *top = arena_printf(arena, "%s/registry", args->data_dir);
     const char **names = registries_names(arena, &r);
     int lock CLEANUP(close_fdp) = open(top, O_RDONLY | O_DIRECTORY | O_CLOEXEC);

@@ -17,7 +17,8 @@ typedef struct {
 err_t pull_settings_read(arena_t *arena, const char *path, registries_t *ret, why_t *why) MUST_USE;
 // Reads the file and writes the hosts.toml files. After an error in the file, it does so as if the
 // file were empty. `ret` is always filled, in the arena. `hides_folder`: the registry on
-// `local_port` is left out (pull_source.h), unless another process holds it.
+// `local_port` is left out (pull_source.h), unless another process holds it. A file that had
+// content and is empty now is an error.
 err_t pull_settings_apply(arena_t *arena, const kubelet_args_t *args, uint16_t local_port,
                           bool hides_folder, pull_settings_t *ret, why_t *why) MUST_USE;
 // Puts the images folder back into the hosts.toml files, and keeps it there until the caller closes

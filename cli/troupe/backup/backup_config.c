@@ -1,6 +1,5 @@
 #include "cli/troupe/backup/backup_config.h"
 #include "runtime/io/config_tree.h"
-#include <unistd.h>
 
 enum { INTERVAL_MS = 12 * 3600 * 1000, KEEP = 5, KEEP_MAX = 10000 };
 
@@ -38,6 +37,7 @@ static err_t read_file(arena_t *arena, const char *path, backup_config_t *c, why
     err_t err = config_load_file(path, &text, &len, why);
     if (!err) err = config_read(arena, path, text, len, backup_role.config_kind, fields, c, why);
     if (err) return err;
+    c->has_file = len > 0;
     if (!is_empty(c->dir) && *c->dir != '/')
         return refuse(arena, path, text, "dir", "a path that begins with /", why);
     if (!is_empty(c->hook) && *c->hook != '/')
@@ -53,7 +53,7 @@ err_t backup_config_read(arena_t *arena, const topology_vars_t *vars, backup_con
                          why_t *why) {
     const char *path = arena_printf(arena, "%s/backup.yaml", vars->config);
     *ret = defaults;
-    err_t err = access(path, F_OK) ? ERR_OK : read_file(arena, path, ret, why);
+    err_t err = role_file_is_absent(path) ? ERR_OK : read_file(arena, path, ret, why);
     if (err) *ret = defaults;
     if (is_empty(ret->dir)) ret->dir = arena_printf(arena, "%s/" BACKUP_FOLDER, vars->data);
     return err;

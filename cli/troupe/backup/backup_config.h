@@ -9,6 +9,7 @@ typedef struct {
     int64_t keep;
     const char *dir, *hook;
     config_strings_t recipients;
+    bool has_file; // backup.yaml exists, and is not empty
 } backup_config_t;
 
 extern const role_t backup_role; // describes the file for `troupe config`; it has no actor

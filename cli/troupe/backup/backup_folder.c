@@ -71,14 +71,21 @@ static uint64_t cluster_of(const char *path, const char *label) {
     return id;
 }
 
-void backup_retain(backup_list_t all, const lineage_t *own, size_t keep, const char *newest) {
-    size_t seen = 0;
+void backup_retain(backup_list_t all, const lineage_t *own, const backup_config_t *config,
+                   const char *newest) {
+    VEC(const char *) paths = {0};
     for (const backup_entry_t *b = all.at; b < all.at + all.len; b++) {
         CLEANUP(free_charp) char *label = label_path(b->path);
         uint64_t id = cluster_of(b->path, label);
-        if (!id || (id != own->cluster && !lineage_replaces(own, id))) continue;
-        if (++seen > keep && !streq(b->path, newest) && !unlink(b->path)) (void)unlink(label);
+        if (id && (id == own->cluster || lineage_replaces(own, id))) vec_push(&paths, b->path);
     }
+    size_t keep = (size_t)config->keep;
+    if (!config->has_file && paths.len > keep) keep = paths.len - 1;
+    for (size_t i = keep; i < paths.len; i++) {
+        CLEANUP(free_charp) char *label = label_path(paths.at[i]);
+        if (!streq(paths.at[i], newest) && !unlink(paths.at[i])) (void)unlink(label);
+    }
+    vec_done(&paths);
 }
 
 backup_entry_t backup_last(arena_t *arena, const topology_vars_t *vars) {

@@ -27,7 +27,9 @@ backup_list_t backup_list(arena_t *arena, const char *dir, const char *node, int
 err_t backup_label(const char *path, uint64_t cluster_id, why_t *why) MUST_USE;
 // Deletes all but the first `keep` backups of the cluster `own` and of those that it replaces.
 // `newest` stays in any case. So does a backup of another cluster, or of one that is not known.
-void backup_retain(backup_list_t all, const lineage_t *own, size_t keep, const char *newest);
+// Without backup.yaml only the oldest one goes: the lost file may have had a higher `keep`.
+void backup_retain(backup_list_t all, const lineage_t *own, const backup_config_t *config,
+                   const char *newest);
 
 // The folder may be on a file server that hangs, so the link DATA/last-backup names the newest
 // backup. The path is NULL if there is none.

@@ -137,11 +137,21 @@ static err_t write_into_folder(backup_job_t *job, why_t *why) {
     if (!err) err = backup_set_last(&job->ops->vars, job->path, why);
     if (err) return err;
     const lineage_t own = own_lineage(job);
-    backup_retain(backup_list(job->arena, c->dir, node, now_ms), &own, (size_t)c->keep, job->path);
+    backup_retain(backup_list(job->arena, c->dir, node, now_ms), &own, c, job->path);
     return is_empty(c->hook) ? ERR_OK : run_hook(job, why);
 }
 
 // ---- the verb -----------------------------------------------------------------------------------
+static err_t check_encryption(const backup_job_t *job, why_t *why) {
+    const topology_vars_t *vars = &job->ops->vars;
+    if (job->config.has_file || !has_suffix(or_empty(backup_last(job->arena, vars).path), ".age"))
+        return ERR_OK;
+    return why_set(why, ERR_NOT_FOUND,
+                   "the last backup was encrypted, and %s/backup.yaml is missing or empty. Put it "
+                   "back. For backups in plain text: echo 'kind: Backup' | sudo tee %s/backup.yaml",
+                   vars->config, vars->config);
+}
+
 static err_t back_up(backup_job_t *job, const char *named, why_t *why) {
     const topology_vars_t *vars = &job->ops->vars;
     CLEANUP(close_fdp) int lock = -1;
@@ -149,6 +159,7 @@ static err_t back_up(backup_job_t *job, const char *named, why_t *why) {
     err_t err = store_connect(job->ops, &client, why); // its errors name the machine to use
     client_destroy(&client);
     if (!err) err = backup_config_read(job->arena, vars, &job->config, why);
+    if (!err) err = check_encryption(job, why);
     if (!err) err = lock_take(arena_printf(job->arena, "%s/backup.lock", vars->run), 0, &lock, why);
     if (err == ERR_EXISTS) return why_set(why, err, "another backup is being written; try again");
     if (err) return err;

@@ -4,6 +4,7 @@
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_actor.h"
 #include "cli/troupe/topology/last_start.h"
+#include "cli/troupe/topology/needed_files.h"
 #include "cli/troupe/topology/role.h"
 #include "cli/troupe/topology/store_damage.h"
 #include "cli/troupe/topology/vars.h"
@@ -254,6 +255,7 @@ static err_t check_topology(const topology_t *t, bool mends, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const record_file_t record = record_load(&arena, &t->vars);
     err_t err = record.exists ? check_all(&record, stores_of(&arena, t), why) : ERR_OK;
+    if (!err) err = needed_files_check(t, record.text, keys_of(&record).paths, why);
     return err || !record.exists ? err : check_keys(&record, t, mends, why);
 }
 
@@ -296,6 +298,7 @@ static const char *record_print(const record_file_t *r, const topology_t *t) {
               r->vars->node);
     const char *pki = pki_dir_of(r->arena, t), *at = r->text;
     if (pki) print_keys(r, pki, &out);
+    needed_files_print(t, r->text, &out);
     uint64_t id = 0;
     for (const char *dir; (dir = next_store(r->arena, &at, &id));)
         if (has_store(stores, dir) || offline_has_log(dir)) add_line(r->arena, &out, id, dir);
@@ -338,6 +341,7 @@ err_t data_record_prepare(const topology_t *t, why_t *why) {
     const record_file_t record = record_load(&arena, &t->vars);
     const record_stores_t stores = stores_of(&arena, t);
     err_t err = check_all(&record, stores, why);
+    if (!err) err = needed_files_check(t, record.text, keys_of(&record).paths, why);
     if (!err) err = check_keys(&record, t, true, why);
     bool has_log = false;
     for (const record_store_t *s = stores.at; !err && s < stores.at + stores.len; s++) {
@@ -355,6 +359,16 @@ err_t data_record_prepare(const topology_t *t, why_t *why) {
     return err;
 }
 
+// A reset may unmount the disk of the volumes.
+static err_t drop_needed_files(arena_t *arena, const char *path, why_t *why) {
+    text_t old = {.arena = arena}, out = {.arena = arena};
+    if (fs_read(path, RECORD_BYTES_MAX, &old, NULL)) return ERR_OK;
+    char *rest = arena_strdup(arena, text_str(&old));
+    for (const char *line; (line = strsep(&rest, "\n"));)
+        if (*line && !has_prefix(line, NEEDED_FILES_WORD)) text_addf(&out, "%s\n", line);
+    return replace_if_other(arena, path, text_str(&out), why);
+}
+
 err_t data_record_remove(const topology_vars_t *vars, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const char *const paths[] = {record_path(&arena, vars),
@@ -365,5 +379,5 @@ err_t data_record_remove(const topology_vars_t *vars, why_t *why) {
         if (access(paths[i], F_OK) == 0 && unlink(paths[i]) < 0)
             return why_errno(why, errno, "remove %s", paths[i]);
     (void)rmdir(arena_printf(&arena, "%s/" DATA_RECORD_FOLDER, vars->config)); // if it is empty
-    return ERR_OK;
+    return drop_needed_files(&arena, copy_path(&arena, vars), why);
 }

@@ -8,6 +8,7 @@
 //     pki PATH
 //     key FILE HASH     one line for each part of the keys that is in use (key_folder.h)
 //     keyring NUMBER    its highest generation, after a rotation
+//     needs PATH        see needed_files.h
 //     store ID PATH     one line for each cluster id that this store folder has had
 #pragma once
 #include "cli/troupe/topology/key_folder.h"

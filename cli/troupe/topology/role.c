@@ -2,6 +2,8 @@
 #include "actors/kubelet/kubelet.h"
 #include "runtime/base/vec.h"
 #include "runtime/format/ip.h"
+#include <errno.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 const role_t *role_find(const char *role) {
@@ -10,9 +12,14 @@ const role_t *role_find(const char *role) {
     return NULL;
 }
 
+bool role_file_is_absent(const char *path) {
+    struct stat st;
+    return lstat(path, &st) && errno != EIO;
+}
+
 static err_t read_file(const role_t *role, const char *path, bool must_exist, arena_t *arena,
                        void *args, why_t *why) {
-    if (!must_exist && access(path, F_OK) != 0) return ERR_OK;
+    if (!must_exist && role_file_is_absent(path)) return ERR_OK;
     CLEANUP(free_charp) char *text = NULL;
     size_t len;
     err_t e = config_load_file(path, &text, &len, why);

@@ -53,3 +53,6 @@ const void **role_all_args(const char *role, const topology_t *t, arena_t *arena
 err_t role_check_topology(const topology_t *t, why_t *why) MUST_USE;
 // Its component file with every field as a comment: meaning, range, default. The role has one.
 void role_print_config(text_t *out, const role_t *role);
+// Returns true if the defaults apply in the place of this file. They do not for a link whose target
+// is missing, or after an error of the disk.
+bool role_file_is_absent(const char *path);

@@ -134,12 +134,15 @@ static const char *open_rotations(arena_t *arena, const char *pki_dir) {
     return lines.len ? text_str(&lines) : NULL;
 }
 
-static bool has_own_key_file(arena_t *arena, const topology_vars_t *vars) {
+static bool load_last_topology(arena_t *arena, const topology_vars_t *vars, topology_t *ret) {
     last_start_t last;
+    return !last_start_load(arena, vars->data, &last, NULL) && last.topology &&
+           !topology_load(arena, last.topology, &last.vars, ret, NULL);
+}
+
+static bool has_own_key_file(arena_t *arena, const topology_vars_t *vars) {
     topology_t topology;
-    if (last_start_load(arena, vars->data, &last, NULL) || !last.topology ||
-        topology_load(arena, last.topology, &last.vars, &topology, NULL))
-        return false;
+    if (!load_last_topology(arena, vars, &topology)) return false;
     const apiserver_args_t *api = role_first_args("apiserver", &topology, arena);
     return api && !is_empty(api->encryption_keys);
 }
@@ -161,18 +164,20 @@ static const char *key_problem(arena_t *arena, const topology_vars_t *vars) {
                         keys.dir);
 }
 
-// A start that was refused for its keys leaves no socket.
-static err_t explain_by_keys(arena_t *arena, const topology_vars_t *vars, err_t err, why_t *why) {
-    key_folder_t keys;
-    if (!data_record_check_stopped(vars, NULL) && !data_record_read_keys(arena, vars, &keys, NULL))
-        (void)!key_folder_check(&keys, KEY_OCCASION_START_ALONE, why);
+// A start that was refused for a lost file leaves no socket, and "start it" would be wrong advice.
+static err_t explain_refusal(arena_t *arena, const topology_vars_t *vars, err_t err, why_t *why) {
+    topology_t topology;
+    why_t refusal;
+    if (!data_record_check_stopped(vars, NULL) && load_last_topology(arena, vars, &topology) &&
+        data_record_check(&topology, &refusal) == ERR_NOT_FOUND)
+        return why_set(why, err, "%s", refusal.text);
     return err;
 }
 
 err_t status_query(const store_ops_t *o, arena_t *arena, cluster_status_t *ret, why_t *why) {
     *ret = (cluster_status_t){0};
     err_t err = ask_store(o, arena, ret, why);
-    if (err) return explain_by_keys(arena, &o->vars, err, why);
+    if (err) return explain_refusal(arena, &o->vars, err, why);
     ask_about_nodes(o, arena, ret);
     ret->key_problem = key_problem(arena, &o->vars);
     look_at_backups(&o->vars, arena, ret);

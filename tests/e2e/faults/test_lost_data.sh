@@ -85,8 +85,11 @@ status_says() { t "$1" status | grep -E "$2"; } # HOST REGEX
 check "status names that file" until_true 60 status_says m1 'secrets.keys is not in use.*name it as .encryptionKeys'
 down m1; echo "{kind: ApiServer, encryptionKeys: $DATA/pki/secrets.keys}" > "$WORK/m1/config/apiserver.yaml"; t m1 up -d > /dev/null
 check "with that advice Secrets can be read" ctl get secret word
-rm "$WORK/m1/config/apiserver.yaml"
-down m1; mv "$WORK/pki/keyring" "$DATA/pki"; t m1 up -d > /dev/null
+rm "$WORK/m1/config/apiserver.yaml"; down m1
+check_text "a lost apiserver.yaml does not end the encryption" 'apiserver.yaml had the option encryptionKeys' "$(t m1 up -d)"
+check_text "status gives that reason, too" 'apiserver.yaml had the option encryptionKeys' "$(t m1 status)"
+echo 'kind: ApiServer' > "$WORK/m1/config/apiserver.yaml"
+mv "$WORK/pki/keyring" "$DATA/pki"; t m1 up -d > /dev/null
 
 # ---- the only master loses its store
 mv "$DATA/store" "$WORK/store.lost"
@@ -108,6 +111,7 @@ check "also after a restart" until_true 60 logs w1 'the masters run another clus
 check "status on the master names it" until_true 60 status_says m1 'The worker w1 belongs to another cluster.*troupe restore FILE.*cluster-uid'
 check_text "it does not register" NotFound "$(ctl get node w1 2>&1)"
 check "its pod and its service stay" serves 30080 good
+check_text "and so does its policy" "\\b$db\\b" "$(on w1 nft list table inet troupe_policy)"
 echo '{kind: Backup, keep: 1}' > "$WORK/m1/config/backup.yaml"
 check "the empty cluster makes a backup" t m1 backup
 check "that of the real cluster stays" test -e "$backup"
@@ -165,3 +169,5 @@ said=$(cluster m3 reset --yes 2>&1)
 check "a master without its store is reset" test $? = 0
 check_text "the data behind a link are named" "pki was a link: its data stay in $WORK/m3/vault" "$said"
 check_text "and then founds a cluster" 'is the first master' "$(cluster m3 init 2>&1)"
+down m3
+check "its Machine is deleted" ctl delete machine m3 --timeout="$(limit_s 30)s"

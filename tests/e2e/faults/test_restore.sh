@@ -55,6 +55,9 @@ check "a backup is written to a named file" until_true 30 says verified m1 backu
 settings "interval: 0s, recipients: [$(age-keygen -y "$WORK/age.key")]"
 for i in once again; do check "an encrypted one, $i" t m1 backup "$WORK/sealed.backup"; done
 mv "$WORK/sealed.backup" "$WORK/sealed"
+await 30 t m1 backup; mv "$WORK/m1/config/backup.yaml" "$WORK"
+check_text "a lost backup.yaml does not end the encryption" 'last backup was encrypted.*missing or empty' "$(t m1 backup)"
+mv "$WORK/backup.yaml" "$WORK/m1/config"
 check_text "it shows no key" '^1 0$' "$(grep -c -m1 'PRIVATE KEY' "$WORK/plain") $(grep -c 'PRIVATE KEY' "$WORK/sealed")"
 check_text "another file is not replaced" 'is there already' "$(t m1 backup "$WORK/hook")"
 check_text "nor an encrypted one with another name" 'does not end in .backup' "$(t m1 backup "$WORK/sealed")"

@@ -1,11 +1,14 @@
 // What a start does when a data folder or its store is missing, or is that of another cluster.
 #include "actors/store/disk_actor.h"
 #include "cli/troupe/topology/data_record.h"
+#include "cli/troupe/topology/role.h"
 #include "runtime/base/fs.h"
 #include "store/lineage.h"
 #include "store/log/journal.h"
 #include "support/leaks.h"
 #include "tests/support/scratch.h"
+#include <sched.h>
+#include <sys/mount.h>
 #include <unistd.h>
 
 typedef struct {
@@ -169,5 +172,60 @@ Test(data_record, a_folder_that_was_moved_is_not_missed)
     cr_expect_eq(data_record_check_stopped(&b.topology.vars, &b.why), ERR_OK, "%s", b.why.text);
     cr_expect_eq(start(&b), ERR_OK);
     cr_expect_eq(data_record_check_stopped(&b.topology.vars, &b.why), ERR_OK, "%s", b.why.text);
+    bench_close(&b);
+}
+
+static void put(record_bench_t *b, const char *name, const char *text) {
+    cr_assert_eq(fs_write(at(b, name), text, strlen(text), NULL), ERR_OK);
+}
+
+Test(data_record, a_lost_configuration_file_turns_no_protection_off)
+{
+    static const struct {
+        const char *name, *kind, *option;
+    } files[] = {{"config/gateway.yaml", "Gateway", "auditPolicy"},
+                 {"config/apiserver.yaml", "ApiServer", "encryptionKeys"}};
+    record_bench_t b;
+    bench_open(&b, "");
+    for (size_t i = 0; i < LENGTH_OF(files); i++) {
+        const char *name = files[i].name;
+        put(&b, name, arena_printf(&b.arena, "{kind: %s, %s: /f}", files[i].kind, files[i].option));
+        cr_assert_eq(start(&b), ERR_OK, "%s", b.why.text);
+        put(&b, name, "");
+        data_record_write(&b.topology);
+        cr_expect_eq(data_record_prepare_restart(&b.topology, &b.why), ERR_NOT_FOUND);
+        cr_assert_eq(unlink(at(&b, name)), 0);
+        cr_expect_eq(start(&b), ERR_NOT_FOUND);
+        const char *plain = arena_printf(&b.arena, "kind: %s", files[i].kind);
+        cr_expect(strstr(b.why.text, files[i].option) && strstr(b.why.text, plain), "%s",
+                  b.why.text);
+        put(&b, name, plain);
+        cr_expect_eq(start(&b), ERR_OK);
+        cr_assert_eq(unlink(at(&b, name)), 0);
+        cr_expect_eq(start(&b), ERR_OK, "the option was removed on purpose");
+    }
+    cr_assert_not_null(role_first_args("kubelet", &b.topology, &b.arena));
+    cr_assert_eq(symlink("/not/mounted", at(&b, "config/kubelet.yaml")), 0);
+    cr_expect_null(role_first_args("kubelet", &b.topology, &b.arena),
+                   "a dangling link is an error");
+    bench_close(&b);
+}
+
+Test(data_record, no_pod_starts_without_the_disk_of_the_volumes)
+{
+    if (unshare(CLONE_NEWNS)) cr_skip_test("needs root");
+    cr_assert_eq(mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL), 0);
+    record_bench_t b;
+    bench_open(&b, "");
+    const char *volumes = at(&b, "data/volumes");
+    cr_assert_eq(fs_make_dirs(volumes, 0700, NULL), ERR_OK);
+    cr_assert_eq(start(&b), ERR_OK);
+    cr_assert_eq(mount("disk", volumes, "tmpfs", 0, NULL), 0);
+    cr_assert_eq(start(&b), ERR_OK);
+    cr_assert_eq(umount(volumes), 0);
+    cr_expect_eq(start(&b), ERR_NOT_FOUND);
+    cr_expect(strstr(b.why.text, "volumes was on a disk of its own"), "%s", b.why.text);
+    cr_assert_eq(data_record_remove(&b.topology.vars, NULL), ERR_OK);
+    cr_expect_eq(start(&b), ERR_OK, "after a reset: %s", b.why.text);
     bench_close(&b);
 }
