@@ -1,6 +1,7 @@
 #include "runtime/client/informer.h"
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/actor/link_cluster.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/api/message/packed.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/log.h"
@@ -223,6 +224,12 @@ static void tell(informer_t *inf, const record_t *was, const record_t *is) {
         inf->subscribers.at[i].changed(inf->subscribers.at[i].arg, was, is);
 }
 
+// After a rollback of the store, one revision may stand for two states.
+static bool is_other_state(const informer_t *inf, const record_t *was, const record_t *is) {
+    return was->revision != is->revision ||
+           (inf->listing && was != is && !msg_equal(was->object, is->object));
+}
+
 // Puts `r` into the cache, which takes the reference. `entry` is that of its key, or NULL.
 static void put(informer_t *inf, entry_t *entry, record_t *r) {
     record_t *was = entry ? entry->record : NULL;
@@ -231,7 +238,7 @@ static void put(informer_t *inf, entry_t *entry, record_t *r) {
     entry->record = r;
     map_put(&inf->entries, r->key, entry);
     replace(inf, entry, was, r);
-    if (!was || was->revision != r->revision) tell(inf, was, r);
+    if (!was || is_other_state(inf, was, r)) tell(inf, was, r);
     record_unref(&was);
 }
 
@@ -243,7 +250,7 @@ static bool take(informer_t *inf, record_t *r, bool is_shared) {
     if (entry) entry->seen = inf->listings;
     int64_t known = entry ? entry->record->revision : 0;
     if ((buried && *buried >= r->revision) || known > r->revision) return false;
-    bool is_same = entry && known == r->revision && (!is_shared || entry->record == r);
+    bool is_same = entry && (is_shared ? entry->record == r : !is_other_state(inf, entry->record, r));
     if (!is_same) put(inf, entry, record_ref(r));
     return true;
 }
@@ -382,12 +389,20 @@ void informer_refresh(informer_t *inf, actor_t *me) {
     open_watch(inf, me);
 }
 
+// While no master is reachable, their disks may be set back to a snapshot. The store then gives the
+// same revisions to other changes, so a worker cannot resume. A master restarts with its store.
+static bool may_miss_rollback(const informer_t *inf, actor_t *me) {
+    return !inf->feeder && !actor_is_known(me, API_SERVER) &&
+           *link_cluster_uid(actor_cluster(me)).text;
+}
+
 static void lost(informer_t *inf, actor_t *me, err_t err, const char *why) {
     inf->stream = 0;
     // A listing that was cut has no revision to resume at; one that is too old neither.
     // A revision that the server does not reach is of a store that has gone back in time.
     bool is_ahead = err == ERR_TIMEOUT && strstr(or_empty(why), "Too large resource version");
     if (err == ERR_EXPIRED || err == ERR_COMPACTED || is_ahead || inf->listing) inf->revision = 0;
+    if (may_miss_rollback(inf, me)) inf->revision = 0;
     int64_t delay_ms = RETRY_FIRST_MS;
     for (unsigned i = 0; i < inf->failures && delay_ms < RETRY_MAX_MS; i++) delay_ms *= 2;
     if (delay_ms > RETRY_MAX_MS) delay_ms = RETRY_MAX_MS;

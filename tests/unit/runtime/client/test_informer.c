@@ -229,6 +229,38 @@ Test(informer, keeps_newer_objects_through_a_restore_if_it_is_told_to)
     ASSERT_NO_LEAKS();
 }
 
+Test(informer, a_worker_follows_a_rollback_that_has_passed_its_revision)
+{
+    world_t *w = new_world(&(informer_spec_t){0});
+    create(w, "a", "");
+    int64_t snapshot = fake_store_revision(w->rig->store);
+    begin(w);
+    rig_get(w->rig, "v1", "Namespace", NULL, "kube-system");
+    link_cluster_set_uid(actor_cluster(w->probe.me), rig_field(w->rig, "metadata.uid"));
+    set_label(w, "a");
+    int64_t reused = w->rig->revision;
+    create(w, "lost", "");
+    EXPECT_SEEN(w, "+a ~a +lost ");
+    sim_crash_process(w->rig->sim, "api");
+    sim_run_for(w->rig->sim, 1000);
+    sim_pause(w->rig->sim, "n", true);
+    sim_kill(w->rig->sim, "store/m1", "rollback");
+    fake_store_go_back(w->rig->store, snapshot, snapshot);
+    sim_restart_process(w->rig->sim, "api");
+    rig_wait_ready(w->rig);
+    rig_patch(w->rig, "v1", "Pod", "default", "a", "", API__PATCH__TYPE__MERGE,
+              "{\"metadata\":{\"labels\":{\"n\":\"2\"}}}");
+    cr_assert_eq(w->rig->revision, reused);
+    create(w, "x", "");
+    create(w, "z", "");
+    sim_pause(w->rig->sim, "n", false);
+    sim_run_for(w->rig->sim, 10 * 1000);
+    EXPECT_SEEN(w, "~a +x +z -lost ");
+    cr_assert_str_eq(object_label(informer_get(w->probe.inf, "default", "a")->object, "n"), "2");
+    end_world(w);
+    ASSERT_NO_LEAKS();
+}
+
 Test(informer, follows_only_the_cluster_of_its_process)
 {
     world_t *w = new_world(&(informer_spec_t){0});
