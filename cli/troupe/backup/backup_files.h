@@ -4,7 +4,6 @@
 //     pki/PATH       DATA/pki
 //     /PATH          a file that an option names, such as that of encryptionKeys
 #pragma once
-#include "cli/troupe/topology/key_folder.h"
 #include "cli/troupe/topology/last_start.h"
 #include "troupe/store.pb-c.h"
 
@@ -22,17 +21,7 @@ const char *backup_file_path(arena_t *arena, const topology_vars_t *vars, const 
 // The files of key_folder.h are left out.
 err_t backup_files_restore(arena_t *arena, const Store__SnapshotChunk *backup,
                            const topology_vars_t *vars, const char *prefix, why_t *why) MUST_USE;
-// ERR_CONFLICT: the machine has lost its own key, and the other machines refuse that of the backup.
-err_t backup_files_check_machine_key(arena_t *arena, const Store__SnapshotChunk *backup,
-                                     const topology_vars_t *vars, why_t *why) MUST_USE;
-// Replaces a garbled key of the machine, and adds the missing files of CONFIG/keys.
-err_t backup_files_restore_machine_key(arena_t *arena, const Store__SnapshotChunk *backup,
-                                       const topology_vars_t *vars, why_t *why) MUST_USE;
 // Appends the backup's keys of Secrets to the file that the API server of `topology` reads.
 err_t backup_files_merge_keys(arena_t *arena, const Store__SnapshotChunk *backup,
                               const char *topology, const topology_vars_t *vars,
                               why_t *why) MUST_USE;
-// Reads the master's keys and those of the backup, for key_folder_mend.
-err_t backup_files_read_keys(arena_t *arena, const Store__SnapshotChunk *backup,
-                             const topology_vars_t *vars, key_folder_t *ret_folder,
-                             why_t *why) MUST_USE;

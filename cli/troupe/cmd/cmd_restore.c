@@ -11,6 +11,7 @@
 #include "cli/troupe/admin/snapshot_ops.h"
 #include "cli/troupe/backup/backup_age.h"
 #include "cli/troupe/backup/backup_files.h"
+#include "cli/troupe/backup/backup_keys.h"
 #include "cli/troupe/backup/backup_origin.h"
 #include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/cmd.h"
@@ -63,8 +64,7 @@ typedef struct {
 
 // ---- before anything is changed -----------------------------------------------------------------
 static err_t read_keys(const restore_job_t *job, key_folder_t *ret_keys, why_t *why) {
-    return backup_files_read_keys(job->arena, &job->content.machine, &job->ops->vars, ret_keys,
-                                  why);
+    return backup_keys_read(job->arena, &job->content.machine, &job->ops->vars, ret_keys, why);
 }
 
 // Sets *ret_goes_back if retired keys would come back.
@@ -258,7 +258,7 @@ static err_t restore_keys(const restore_job_t *job, why_t *why) {
         return why_set(why, ERR_CONFLICT, "--keys needs a backup that this master has made");
     bool goes_back = false;
     err_t err = check_keys(job, KEY_OCCASION_RESTORE_KEYS, &goes_back, why);
-    if (!err) err = backup_files_check_machine_key(job->arena, files, vars, why);
+    if (!err) err = backup_keys_check_machine(job->arena, files, vars, why);
     if (!err && goes_back)
         err = store_confirm(job->ops,
                             RETIRED_KEYS
@@ -268,7 +268,7 @@ static err_t restore_keys(const restore_job_t *job, why_t *why) {
         err = store_confirm(job->ops, "Missing and damaged keys would be put back.", why);
     if (!err) err = write_keys(job, KEY_OCCASION_RESTORE_KEYS, why);
     if (!err) err = backup_files_restore(job->arena, files, vars, "pki/", why);
-    if (!err) err = backup_files_restore_machine_key(job->arena, files, vars, why);
+    if (!err) err = backup_keys_restore_machine(job->arena, files, vars, why);
     if (!err && !is_empty(files->origin->encryption_keys))
         err = backup_files_restore(job->arena, files, vars, files->origin->encryption_keys, why);
     if (!err) puts("Missing and damaged keys are put back. Start the master: sudo troupe up -d");

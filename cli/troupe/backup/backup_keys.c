@@ -1,0 +1,76 @@
+#include "cli/troupe/backup/backup_keys.h"
+#include "actors/machines/machine_files.h"
+#include "cli/troupe/topology/data_record.h"
+#include "runtime/base/fs.h"
+#include "runtime/crypto/keyring_files.h"
+#include "runtime/link/link.h"
+#include <sys/stat.h>
+#include <unistd.h>
+
+// ---- the keys that all masters share ------------------------------------------------------------
+// `name` may be NULL.
+static const Store__SnapshotFile *pki_file(arena_t *arena, const Store__SnapshotChunk *backup,
+                                           const char *name) {
+    return name ? backup_file(backup, arena_printf(arena, "pki/%s", name)) : NULL;
+}
+
+static const char *pki_text(arena_t *arena, const Store__SnapshotChunk *backup, const char *name) {
+    const Store__SnapshotFile *file = pki_file(arena, backup, name);
+    if (!file) return NULL;
+    return file->data.len ? arena_strndup(arena, (const char *)file->data.data, file->data.len)
+                          : "";
+}
+
+err_t backup_keys_read(arena_t *arena, const Store__SnapshotChunk *backup,
+                       const topology_vars_t *vars, key_folder_t *ret_folder, why_t *why) {
+    err_t err = data_record_read_keys(arena, vars, ret_folder, why);
+    if (err) return err;
+    key_copies_t copies = {0};
+    for (key_part_t part = 0; part < KEY_PART_COUNT; part++) {
+        copies.of[part].cert = pki_text(arena, backup, key_copies_names.of[part].cert);
+        copies.of[part].secret = pki_text(arena, backup, key_copies_names.of[part].secret);
+    }
+    const Store__SnapshotFile *ring = pki_file(arena, backup, KEYRING_FILE);
+    key_folder_set_backup(ret_folder, &copies,
+                          ring ? (bytes_t){ring->data.data, ring->data.len} : (bytes_t){0});
+    return ERR_OK;
+}
+
+// ---- the key of the machine ---------------------------------------------------------------------
+// Returns the backup's file of this machine's key, if the machine has lost its own; else NULL.
+static const Store__SnapshotFile *
+lost_machine_key(arena_t *arena, const Store__SnapshotChunk *backup, const topology_vars_t *vars) {
+    const char *name = arena_printf(arena, "config/keys/%s.cert_secret", backup->origin->node);
+    const char *path = backup_file_path(arena, vars, name);
+    char key[LINK_KEY_TEXT];
+    bool is_lost = path && (link_read_key(path, "secret-key", key, NULL) ||
+                            link_read_key(path, "public-key", key, NULL));
+    explicit_bzero(key, sizeof key);
+    return is_lost ? backup_file(backup, name) : NULL;
+}
+
+err_t backup_keys_check_machine(arena_t *arena, const Store__SnapshotChunk *backup,
+                                const topology_vars_t *vars, why_t *why) {
+    const Store__SnapshotFile *saved = lost_machine_key(arena, backup, vars);
+    const char *folder = arena_printf(arena, "%s/machines", vars->config);
+    known_machine_t own;
+    if (!saved || machine_files_read_one(arena, folder, backup->origin->node, &own, NULL) ||
+        memmem(saved->data.data, saved->data.len, own.public_key, strlen(own.public_key)))
+        return ERR_OK;
+    return why_set(
+        why, ERR_CONFLICT,
+        "the key of this machine is lost, and was rotated after this backup. Use a newer "
+        "backup, or remove the machine from the cluster and join again. On the only "
+        "master, move %s and %s away, and restore without --keys",
+        vars->config, vars->data);
+}
+
+err_t backup_keys_restore_machine(arena_t *arena, const Store__SnapshotChunk *backup,
+                                  const topology_vars_t *vars, why_t *why) {
+    const Store__SnapshotFile *saved = lost_machine_key(arena, backup, vars);
+    const char *path = saved ? backup_file_path(arena, vars, saved->name) : NULL;
+    err_t err = ERR_OK;
+    if (path && !access(path, F_OK))
+        err = fs_replace(path, saved->data.data, saved->data.len, saved->mode & ACCESSPERMS, why);
+    return err ? err : backup_files_restore(arena, backup, vars, "config/keys/", why);
+}
