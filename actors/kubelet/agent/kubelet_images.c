@@ -58,7 +58,7 @@ static void list_images(actor_t *me) {
 void kubelet_images_collect(actor_t *me) {
     kubelet_t *self = actor_state(me);
     kubelet_images_t *k = module_state(me, MODULE_IMAGES);
-    const pressure_level_t *disk = &self->pressure.levels[SIGNAL_DISK];
+    const pressure_level_t *disk = &self->pressure.levels[pressure_image_disk(&self->pressure)];
     k->is_collecting =
         image_gc_is_due(&self->args, disk->available, disk->capacity, k->is_collecting);
     int64_t min_age_ms = image_gc_min_age_ms(&self->args, disk->available, disk->capacity);

@@ -42,13 +42,10 @@ typedef struct {
     VEC(kubelet_candidate_t) candidates; // those pods
     VEC(kubelet_layer_t) layers;         // the last one is being measured
     uint64_t victim;                     // the entry that was evicted last; 0: it is removed
-    int64_t next_eviction_ms, folders_due_ms;
+    int64_t next_eviction_ms;
+    int64_t due_ms[2]; // of the next measurement of pods: on containerd's disk, on the data disk
     bool is_asking, is_relieving, disk_has_logs;
 } kubelet_pressure_t;
-
-static bool is_of_disk(pressure_signal_t signal) {
-    return signal == SIGNAL_DISK || signal == SIGNAL_INODES;
-}
 
 // A simulated node is measured only if it has thresholds of its own.
 void kubelet_pressure_measure(actor_t *me) {
@@ -69,7 +66,7 @@ static const Core__Pod *evictable_pod(const entry_t *e, pressure_signal_t signal
     if (!e || !e->record || !e->spawned || e->is_static || e->done || e->eviction) return NULL;
     const Core__Pod *pod = RECORD_AS(Core__Pod, e->record);
     if (!pod->spec) return NULL;
-    return (pod_has_ended(pod) ? is_of_disk(signal) : !pod_is_never_evicted(pod)) ? pod : NULL;
+    return (pod_has_ended(pod) ? pressure_is_of_disk(signal) : !pod_is_never_evicted(pod)) ? pod : NULL;
 }
 
 static void list_candidates(actor_t *me) {
@@ -106,7 +103,7 @@ static void ask_cgroups(actor_t *me) {
               module_tag(MODULE_PRESSURE, TAG_POD_USE));
 }
 
-// The pod's own folder, and its logs if they are on the same disk.
+// The pod's own folder, and its logs if they are on the same disk. Neither is on containerd's.
 static void ask_folders(actor_t *me) {
     kubelet_t *self = actor_state(me);
     kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
@@ -114,7 +111,7 @@ static void ask_folders(actor_t *me) {
     size_t len = k->candidates.len;
     Node__HostMeasure request = {.base.descriptor = &node__host_measure__descriptor,
                                  .paths = ARENA_ARRAY(arena, const char *, 2 * len + 1)};
-    for (size_t i = 0; i < len; i++) {
+    for (size_t i = 0; i < len && pressure_is_of_data(k->signal); i++) {
         pod_scene_t scene = scene_of(me, i);
         const Node__HostRemove *folders = pod_traces(&scene, arena);
         request.paths[request.n_paths++] = folders->paths[0];
@@ -128,11 +125,12 @@ static void ask_folders(actor_t *me) {
 static bool clears_way_to_evict(actor_t *me, pressure_signal_t signal) {
     const kubelet_t *self = actor_state(me);
     kubelet_pressure_t *k = module_state(me, MODULE_PRESSURE);
-    if (!is_of_disk(signal)) return true;
+    if (!pressure_is_of_disk(signal)) return true;
     const pressure_level_t *level = &self->pressure.levels[signal];
     int64_t wanted = level->threshold > level->available ? level->threshold : level->available + 1;
-    return !kubelet_images_are_busy(me) && !kubelet_trash_gives_room(me, signal, wanted) &&
-           actor_now_ms(me) >= k->folders_due_ms;
+    if (pressure_is_of_images(&self->pressure, signal) && kubelet_images_are_busy(me)) return false;
+    if (pressure_is_of_data(signal) && kubelet_trash_gives_room(me, signal, wanted)) return false;
+    return actor_now_ms(me) >= k->due_ms[pressure_is_of_data(signal)];
 }
 
 // Measures the pods for the first low signal from `first` on.
@@ -143,13 +141,13 @@ static void relieve(actor_t *me, pressure_signal_t first) {
     k->is_relieving = k->signal < SIGNAL_COUNT && clears_way_to_evict(me, k->signal);
     if (!k->is_relieving) {
         if (k->signal < SIGNAL_COUNT) relieve(me, k->signal + 1);
-    } else if (is_of_disk(k->signal)) {
+    } else if (pressure_is_of_images(&self->pressure, k->signal)) {
         kubelet_ask_runtime(
             me, msg_new(actor_arena(me), &cri__list_container_stats_request__descriptor),
             module_tag(MODULE_PRESSURE, TAG_POD_USE));
     } else {
         list_candidates(me);
-        ask_cgroups(me);
+        (pressure_is_of_data(k->signal) ? ask_folders : ask_cgroups)(me);
     }
 }
 
@@ -177,6 +175,11 @@ static void evict(actor_t *me, const pressure_pod_t *victim) {
                        pressure_resource(k->signal));
 }
 
+static int64_t request_of(const entry_t *e, pressure_signal_t signal) {
+    if (signal == SIGNAL_DISK || signal == SIGNAL_IMAGE_DISK) return e->use.storage;
+    return signal < SIGNAL_DISK ? e->use.memory : 0;
+}
+
 // Returns false if no pod is evicted.
 static bool decide(actor_t *me) {
     kubelet_t *self = actor_state(me);
@@ -190,9 +193,7 @@ static bool decide(actor_t *me) {
         pods[len++] = (pressure_pod_t){.uid = e->uid,
                                        .priority = pod->spec->priority,
                                        .usage = k->candidates.at[i].usage,
-                                       .request = k->signal == SIGNAL_DISK  ? e->use.storage
-                                                  : k->signal < SIGNAL_DISK ? e->use.memory
-                                                                            : 0,
+                                       .request = request_of(e, k->signal),
                                        .has_ended = pod_has_ended(pod)};
     }
     vec_done(&k->candidates);
@@ -250,7 +251,7 @@ static void on_layer(actor_t *me, const message_t *msg, const void *body) {
     const Containerd__UsageResponse *reply = body;
     kubelet_layer_t *layer = &k->layers.at[--k->layers.len];
     k->candidates.at[layer->candidate].usage +=
-        k->signal == SIGNAL_DISK ? reply->size : reply->inodes;
+        pressure_is_of_inodes(k->signal) ? reply->inodes : reply->size;
     free(layer->container_id);
     ask_next_layer(me);
 }
@@ -269,7 +270,7 @@ static void on_layers(actor_t *me, const message_t *msg, const void *body) {
         size_t candidate = container && layer ? candidate_of(me, container) : SIZE_MAX;
         if (candidate == SIZE_MAX) continue;
         const Cri__UInt64Value *used =
-            k->signal == SIGNAL_DISK ? layer->used_bytes : layer->inodes_used;
+            pressure_is_of_inodes(k->signal) ? layer->inodes_used : layer->used_bytes;
         if (layer->timestamp / NS_PER_MS < actor_wall_ms(me) - low_for_ms && low_for_ms < FRESH_MS)
             vec_push(&k->layers, ((kubelet_layer_t){str_dup(container->id), candidate}));
         else if (used)
@@ -284,8 +285,8 @@ static void on_folders(actor_t *me, const message_t *msg, const void *body) {
     const int64_t *used = k->signal == SIGNAL_DISK ? reply->bytes : reply->files;
     for (size_t i = 0; i < 2 * k->candidates.len && i < reply->n_files; i++)
         k->candidates.at[i / 2].usage += used[i];
-    if (!decide(me))
-        k->folders_due_ms = actor_now_ms(me) + PAUSE_MS + reply->busy_ms * PAUSE_FACTOR;
+    int64_t *due_ms = &k->due_ms[pressure_is_of_data(k->signal)];
+    if (!decide(me)) *due_ms = actor_now_ms(me) + PAUSE_MS + reply->busy_ms * PAUSE_FACTOR;
 }
 
 // ---- the machine --------------------------------------------------------------------------------
@@ -313,7 +314,7 @@ static void on_supply(actor_t *me, const message_t *msg, const void *body) {
     kubelet_images_collect(me);
     if (!k->is_relieving && !waits_for_victim(me)) relieve(me, SIGNAL_MEMORY);
     int64_t period_ms = imap_len(&self->by_number) ? pressure_period_ms(&self->pressure) : IDLE_MS;
-    if (kubelet_images_are_busy(me) && is_of_disk(pressure_next(&self->pressure, SIGNAL_DISK)))
+    if (kubelet_images_are_busy(me) && pressure_is_of_disk(pressure_next(&self->pressure, SIGNAL_DISK)))
         period_ms = RETRY_MS;
     actor_beat(me, module_tag(MODULE_PRESSURE, TAG_SUPPLY), period_ms);
 }

@@ -3,11 +3,11 @@
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/plan/pressure.h"
 #include "actors/kubelet/stats/cgroup_counts.h"
+#include "actors/kubelet/volumes/disk_use.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
-#include <sys/stat.h>
-#include <sys/statvfs.h>
+#include <sys/vfs.h>
 #include <unistd.h>
 
 static int64_t lower_limit(int64_t a, int64_t b) { return !a || (b && b < a) ? b : a; }
@@ -40,15 +40,23 @@ static void set(Node__HostSupplyReply *reply, pressure_signal_t signal, int64_t 
 }
 
 // Blocks that the file system keeps for root are left out of its size, as in `df`.
-static void read_disk(const kubelet_args_t *args, Node__HostSupplyReply *reply) {
-    struct statvfs disk;
-    struct stat data, logs;
-    if (statvfs(args->data_dir, &disk)) return;
-    int64_t block = (int64_t)disk.f_frsize, available = (int64_t)disk.f_bavail * block;
-    set(reply, SIGNAL_DISK, available, (int64_t)(disk.f_blocks - disk.f_bfree) * block + available);
-    set(reply, SIGNAL_INODES, (int64_t)disk.f_ffree, (int64_t)disk.f_files);
-    reply->disk_has_logs = stat(args->data_dir, &data) == 0 &&
-                           stat(args->pod_log_dir, &logs) == 0 && data.st_dev == logs.st_dev;
+static void set_disk(Node__HostSupplyReply *reply, pressure_signal_t of_bytes,
+                     pressure_signal_t of_inodes, const struct statfs *disk) {
+    int64_t block = (int64_t)disk->f_frsize, available = (int64_t)disk->f_bavail * block;
+    set(reply, of_bytes, available, (int64_t)(disk->f_blocks - disk->f_bfree) * block + available);
+    set(reply, of_inodes, (int64_t)disk->f_ffree, (int64_t)disk->f_files);
+}
+
+static void read_disks(const kubelet_args_t *args, arena_t *arena, Node__HostSupplyReply *reply) {
+    struct statfs disk;
+    const char *images = is_empty(args->socket)
+                             ? arena_printf(arena, "%s/containerd", args->data_dir)
+                             : "/var/lib/containerd";
+    if (statfs(args->data_dir, &disk)) return;
+    set_disk(reply, SIGNAL_DISK, SIGNAL_INODES, &disk);
+    reply->disk_has_logs = disk_use_is_shared(args->data_dir, args->pod_log_dir);
+    if (!statfs(images, &disk) && !disk_use_is_shared(args->data_dir, images))
+        set_disk(reply, SIGNAL_IMAGE_DISK, SIGNAL_IMAGE_INODES, &disk);
 }
 
 Node__HostSupplyReply *host_supply(const kubelet_args_t *args, arena_t *arena) {
@@ -63,7 +71,7 @@ Node__HostSupplyReply *host_supply(const kubelet_args_t *args, arena_t *arena) {
     set(reply, SIGNAL_MEMORY, machine_memory("MemAvailable:"), machine_memory("MemTotal:"));
     set(reply, SIGNAL_PODS_MEMORY, pods->memory_limit - cgroup_working_set(pods),
         pods->memory_limit);
-    read_disk(args, reply);
+    read_disks(args, arena, reply);
     int64_t pids = kernel_pid_capacity() - fs_number_after("/proc/loadavg", "/");
     if (pods->threads_max && pods->threads_max - pods->threads < pids)
         pids = pods->threads_max - pods->threads;

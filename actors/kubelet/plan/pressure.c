@@ -15,7 +15,7 @@ enum {
 };
 
 typedef struct {
-    const char *name, *other_name; // in evictionHard; images are on the same disk as pods
+    const char *name, *other_name; // in evictionHard; the second if images are on the same disk
     const char *resource;
     int64_t percent, amount; // the default threshold is the smaller one; 0: none
     pressure_condition_t condition;
@@ -30,12 +30,24 @@ static const pressure_signal_def_t signals[SIGNAL_COUNT] = {
                      PRESSURE_DISK, true},
     [SIGNAL_INODES] = {"nodefs.inodesFree", "imagefs.inodesFree", "inodes", 1, 0, PRESSURE_DISK,
                        false},
+    [SIGNAL_IMAGE_DISK] = {"imagefs.available", NULL, "ephemeral-storage", 5, 1 << 30,
+                           PRESSURE_DISK, true},
+    [SIGNAL_IMAGE_INODES] = {"imagefs.inodesFree", NULL, "inodes", 1, 0, PRESSURE_DISK, false},
     [SIGNAL_PIDS] = {"pid.available", NULL, "pids", 10, 0, PRESSURE_PID, false},
 };
 
 const char *pressure_signal_name(pressure_signal_t signal) { return signals[signal].name; }
 
 const char *pressure_resource(pressure_signal_t signal) { return signals[signal].resource; }
+
+pressure_signal_t pressure_image_disk(const pressure_t *p) {
+    return p->levels[SIGNAL_IMAGE_DISK].capacity ? SIGNAL_IMAGE_DISK : SIGNAL_DISK;
+}
+
+bool pressure_is_of_images(const pressure_t *p, pressure_signal_t signal) {
+    return pressure_is_of_disk(signal) &&
+           pressure_is_of_data(signal) == pressure_is_of_data(pressure_image_disk(p));
+}
 
 // ---- thresholds ---------------------------------------------------------------------------------
 static const char *after_name(const char *text, const char *name, char sign) {
@@ -44,9 +56,10 @@ static const char *after_name(const char *text, const char *name, char sign) {
 }
 
 // Returns the amount that `text` sets for the signal; -1: it is about another one, or wrong.
-static int64_t amount_in(const char *text, char sign, pressure_signal_t signal, int64_t capacity) {
-    const char *amount = after_name(text, signals[signal].name, sign);
-    if (!amount) amount = after_name(text, signals[signal].other_name, sign);
+static int64_t amount_in(const char *text, char sign, const pressure_signal_def_t *def,
+                         int64_t capacity) {
+    const char *amount = after_name(text, def->name, sign);
+    if (!amount) amount = after_name(text, def->other_name, sign);
     if (!amount || *amount < '0' || *amount > '9') return -1;
     if (has_suffix(amount, "%")) {
         char *end;
@@ -59,7 +72,7 @@ static int64_t amount_in(const char *text, char sign, pressure_signal_t signal, 
 
 static bool is_valid(const char *text, char sign) {
     for (pressure_signal_t signal = 0; signal < SIGNAL_COUNT; signal++)
-        if (amount_in(text, sign, signal, 0) >= 0) return true;
+        if (amount_in(text, sign, &signals[signal], 0) >= 0) return true;
     return false;
 }
 
@@ -67,20 +80,19 @@ bool pressure_threshold_is_valid(const char *text) { return is_valid(text, '<');
 bool pressure_reclaim_is_valid(const char *text) { return is_valid(text, '='); }
 
 // Returns the largest amount that an option sets for the signal; -1: none.
-static int64_t largest_in(const config_strings_t *option, char sign, pressure_signal_t signal,
-                          int64_t capacity) {
+static int64_t largest_in(const config_strings_t *option, char sign,
+                          const pressure_signal_def_t *def, int64_t capacity) {
     int64_t largest = -1;
     for (size_t i = 0; i < option->len; i++) {
-        int64_t given = amount_in(option->at[i], sign, signal, capacity);
+        int64_t given = amount_in(option->at[i], sign, def, capacity);
         if (given > largest) largest = given;
     }
     return largest;
 }
 
 static int64_t threshold_of(const kubelet_args_t *args, pressure_signal_t signal,
-                            int64_t capacity) {
-    const pressure_signal_def_t *def = &signals[signal];
-    int64_t threshold = largest_in(&args->eviction_hard, '<', signal, capacity);
+                            const pressure_signal_def_t *def, int64_t capacity) {
+    int64_t threshold = largest_in(&args->eviction_hard, '<', def, capacity);
     if (threshold < 0) {
         threshold = def->percent ? capacity * def->percent / 100 : def->amount;
         if (def->amount && threshold > def->amount) threshold = def->amount;
@@ -94,16 +106,20 @@ static int64_t threshold_of(const kubelet_args_t *args, pressure_signal_t signal
 // ---- conditions ---------------------------------------------------------------------------------
 // The limit of all pods has only a hard threshold.
 static pressure_level_t next_level(const pressure_level_t *was, const kubelet_args_t *args,
-                                   pressure_signal_t signal, const Node__HostAmount *supply,
+                                   pressure_signal_t signal, const Node__HostSupplyReply *reply,
                                    int64_t now_ms) {
+    const Node__HostAmount *supply = reply->supplies[signal];
+    pressure_signal_def_t def = signals[signal];
+    if (reply->n_supplies > SIGNAL_IMAGE_DISK && reply->supplies[SIGNAL_IMAGE_DISK]->capacity)
+        def.other_name = NULL;
     pressure_level_t is = {.available = supply->available,
                            .capacity = supply->capacity,
                            .low_since_ms = was->is_low ? was->low_since_ms : now_ms,
                            .soft_since_ms = was->is_below_soft ? was->soft_since_ms : now_ms};
     bool is_of_machine = signal != SIGNAL_PODS_MEMORY;
-    int64_t hard = threshold_of(args, signal, is.capacity);
-    int64_t soft = is_of_machine ? largest_in(&args->eviction_soft, '<', signal, is.capacity) : -1;
-    int64_t reclaim = largest_in(&args->eviction_reclaim, '=', signal, is.capacity);
+    int64_t hard = threshold_of(args, signal, &def, is.capacity);
+    int64_t soft = is_of_machine ? largest_in(&args->eviction_soft, '<', &def, is.capacity) : -1;
+    int64_t reclaim = largest_in(&args->eviction_reclaim, '=', &def, is.capacity);
     if (reclaim < 0 || !was->is_low || !is_of_machine) reclaim = 0;
     bool is_hard = is.capacity > 0 && is.available - (was->is_soft ? 0 : reclaim) < hard;
     is.is_below_soft = is.capacity > 0 && is.available - (was->is_soft ? reclaim : 0) < soft;
@@ -121,7 +137,7 @@ void pressure_observe(pressure_t *p, const kubelet_args_t *args, const Node__Hos
     for (pressure_signal_t signal = 0; signal < SIGNAL_COUNT && signal < reply->n_supplies;
          signal++) {
         pressure_level_t *level = &p->levels[signal];
-        *level = next_level(level, args, signal, reply->supplies[signal], now_ms);
+        *level = next_level(level, args, signal, reply, now_ms);
         if (level->is_low || level->is_below_soft)
             p->until_ms[signals[signal].condition] = now_ms + args->pressure_transition_ms;
     }
@@ -143,9 +159,9 @@ int64_t pressure_period_ms(const pressure_t *p) {
         const pressure_level_t *level = &p->levels[signal];
         if (level->is_low || p->has[signals[signal].condition]) return PERIOD_MIN_MS;
         if (!level->capacity || !level->threshold) continue;
-        int64_t growth = signal == SIGNAL_PIDS     ? GROWTH_PIDS_PER_MS
-                         : signal == SIGNAL_INODES ? GROWTH_INODES_PER_MS
-                                                   : GROWTH_BYTES_PER_MS;
+        int64_t growth = signal == SIGNAL_PIDS           ? GROWTH_PIDS_PER_MS
+                         : pressure_is_of_inodes(signal) ? GROWTH_INODES_PER_MS
+                                                         : GROWTH_BYTES_PER_MS;
         int64_t left_ms = (level->available - level->threshold) / growth;
         if (left_ms < safe_ms) safe_ms = left_ms;
     }
@@ -155,7 +171,8 @@ int64_t pressure_period_ms(const pressure_t *p) {
 }
 
 int64_t pressure_memory_high(const kubelet_args_t *args, const pressure_class_t *memory) {
-    int64_t threshold = threshold_of(args, SIGNAL_MEMORY, memory->capacity);
+    int64_t threshold =
+        threshold_of(args, SIGNAL_MEMORY, &signals[SIGNAL_MEMORY], memory->capacity);
     if (!threshold || !memory->capacity) return 0;
     int64_t room = threshold - threshold / HIGH_MARGIN_PART;
     int64_t high = memory->held + memory->available - room;

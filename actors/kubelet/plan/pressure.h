@@ -14,6 +14,8 @@ typedef enum {
     SIGNAL_PODS_MEMORY, // below the limit of the cgroup of all pods
     SIGNAL_DISK,
     SIGNAL_INODES,
+    SIGNAL_IMAGE_DISK, // these two have a capacity only if containerd has a disk of its own
+    SIGNAL_IMAGE_INODES,
     SIGNAL_PIDS,
     SIGNAL_COUNT,
 } pressure_signal_t;
@@ -35,6 +37,21 @@ typedef struct {
     bool has[PRESSURE_COUNT];
     bool is_known; // the machine has been measured
 } pressure_t;
+
+static inline bool pressure_is_of_disk(pressure_signal_t signal) {
+    return signal >= SIGNAL_DISK && signal <= SIGNAL_IMAGE_INODES;
+}
+static inline bool pressure_is_of_inodes(pressure_signal_t signal) {
+    return signal == SIGNAL_INODES || signal == SIGNAL_IMAGE_INODES;
+}
+// Returns whether the signal is of the disk with the data folder: folders of pods, and the trash.
+static inline bool pressure_is_of_data(pressure_signal_t signal) {
+    return signal == SIGNAL_DISK || signal == SIGNAL_INODES;
+}
+// Returns the signal for the bytes of the disk with images and writable layers.
+pressure_signal_t pressure_image_disk(const pressure_t *p);
+// Returns whether the signal is of that disk.
+bool pressure_is_of_images(const pressure_t *p, pressure_signal_t signal);
 
 // Is this an entry of the option evictionHard, such as "memory.available<100Mi"?
 bool pressure_threshold_is_valid(const char *text);

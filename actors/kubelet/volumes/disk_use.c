@@ -3,7 +3,9 @@
 #include "runtime/base/text.h"
 #include <errno.h>
 #include <fcntl.h>
+#include <linux/magic.h>
 #include <sys/stat.h>
+#include <sys/vfs.h>
 #include <unistd.h>
 
 enum { OPEN_MAX_LEVELS = 32, BLOCK_BYTES = 512 };
@@ -107,4 +109,14 @@ void disk_use_done(disk_use_t *u) {
     for (size_t i = 0; i < u->levels.len; i++)
         if (u->levels.at[i].dir) closedir(u->levels.at[i].dir);
     vec_done(&u->levels);
+}
+
+// Subvolumes of btrfs have devices of their own. Free blocks may change between the two calls.
+bool disk_use_is_shared(const char *a, const char *b) {
+    struct stat file_a, file_b;
+    struct statfs disk_a, disk_b;
+    if (stat(a, &file_a) || stat(b, &file_b)) return false;
+    if (file_a.st_dev == file_b.st_dev) return true;
+    return !statfs(a, &disk_a) && !statfs(b, &disk_b) && disk_a.f_type == disk_b.f_type &&
+           (uint32_t)disk_a.f_type == BTRFS_SUPER_MAGIC && disk_a.f_blocks == disk_b.f_blocks;
 }

@@ -31,3 +31,6 @@ void disk_use_begin(disk_use_t *use, const char *path);
 // walk, it may end early and have counted too little.
 bool disk_use_step(disk_use_t *use, int64_t budget_us);
 void disk_use_done(disk_use_t *use);
+
+// Returns whether two folders take their space from one disk; false if one cannot be read.
+bool disk_use_is_shared(const char *a, const char *b);

@@ -140,3 +140,17 @@ check_text "without its reserve it says why it cannot start" 'the disk of .* is 
 on m1 rm "$DATA/filler"
 check "with room it starts" m1_up
 eventually "and the pod runs again" has pod/bystander '{.status.containerStatuses[0].ready} {.status.containerStatuses[0].restartCount}' '^true [1-9]'
+
+# ---- a disk of its own for containerd ---------------------------------------------------------------------------------------
+power_cut m1; rm -rf "$WORK/m1/run"/*; host_power_on m1
+truncate -s 150M "$WORK/layers" && mkfs.ext4 -q -m0 -b 1024 -N 40000 "$WORK/layers"
+on m1 sh -c "mount -o loop $WORK/disk $DATA && rm -r $DATA/containerd && mkdir $DATA/containerd && mount -o loop $WORK/layers $DATA/containerd"
+check "Troupe starts with a second disk" m1_up
+await 60 ctl exec bystander -- true
+check "a pod has used nginx there" use_nginx
+on m1 sh -c "fallocate -l \$(df -B1 --output=used,avail $DATA/containerd | awk 'NR == 2 {printf \"%d\", \$2 - (\$1 + \$2) / 10}') $DATA/containerd/filler"
+eventually "when that disk is 90 % full, the unused image is deleted" has_only_used_images
+on m1 rm "$DATA/containerd/filler"
+run layer 'while :; do cat /dev/zero >> /file 2> /dev/null; sleep 0.2; done'
+eventually "a pod that fills it is evicted" is_evicted layer ephemeral-storage
+check_text "and the bystander is not" '^Running$' "$(value pod/bystander '{.status.phase}')"

@@ -190,3 +190,23 @@ Test(pressure, eviction_goes_on_until_the_minimum_is_reclaimed)
     cr_expect(is_low_at(&p, &args, 149, 3000));
     cr_expect_not(is_low_at(&p, &args, 150, 4000));
 }
+
+Test(pressure, a_disk_for_images_has_its_own_signals)
+{
+    Node__HostAmount amounts[SIGNAL_COUNT] = {0}, *supplies[SIGNAL_COUNT];
+    for (size_t i = 0; i < SIGNAL_COUNT; i++) supplies[i] = &amounts[i];
+    const Node__HostSupplyReply reply = {.n_supplies = SIGNAL_COUNT, .supplies = supplies};
+    const kubelet_args_t args = {.eviction_hard = {(const char *[]){"imagefs.available<5Gi"}, 1},
+                                 .pressure_transition_ms = 1};
+    pressure_t p = {0};
+    amounts[SIGNAL_DISK] = (Node__HostAmount){.available = 4 * GIB, .capacity = 100 * GIB};
+    pressure_observe(&p, &args, &reply, 1);
+    cr_expect_eq(pressure_next(&p, 0), SIGNAL_DISK);
+    cr_expect(pressure_image_disk(&p) == SIGNAL_DISK && pressure_is_of_images(&p, SIGNAL_INODES));
+    amounts[SIGNAL_IMAGE_DISK] = amounts[SIGNAL_DISK];
+    pressure_observe(&p, &args, &reply, 2);
+    cr_expect_eq(pressure_next(&p, 0), SIGNAL_IMAGE_DISK);
+    cr_expect(p.has[PRESSURE_DISK] && pressure_image_disk(&p) == SIGNAL_IMAGE_DISK);
+    cr_expect(pressure_is_of_images(&p, SIGNAL_IMAGE_INODES));
+    cr_expect_not(pressure_is_of_images(&p, SIGNAL_DISK) || pressure_is_of_images(&p, SIGNAL_PIDS));
+}
