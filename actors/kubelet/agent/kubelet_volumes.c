@@ -40,7 +40,8 @@ typedef struct {
     bool has_fd, is_dirty, is_sweeping, is_annotating;
     bool is_complete; // `awaited` is known
     bool lacks_list;  // the last sweep did not have the API's volumes
-    bool can_give_room;
+    bool can_give_bytes, can_give_inodes;
+    bool asks_bytes, asks_inodes; // the sweep in progress; one that asks for neither covers both
 } kubelet_volumes_t;
 
 // ---- which volumes ------------------------------------------------------------------------------
@@ -114,7 +115,7 @@ static void follow(actor_t *me) {
     informer_subscribe(k->volumes, on_volume, me);
     informer_start(k->volumes, me);
     k->is_dirty = k->lacks_list = true;
-    k->can_give_room = !self->args.simulated; // until the first sweep
+    k->can_give_bytes = k->can_give_inodes = !self->args.simulated; // until the first sweep
     if (!self->args.simulated) watch_command(me);
 }
 
@@ -212,6 +213,8 @@ static void sweep(actor_t *me) {
     }
     k->is_dirty = false;
     k->lacks_list = !request.is_complete;
+    k->asks_bytes = k->free_bytes || !k->free_inodes;
+    k->asks_inodes = k->free_inodes || !k->free_bytes;
     k->free_bytes = k->free_inodes = 0;
     k->is_sweeping = !self->args.simulated;
     if (k->is_sweeping)
@@ -279,7 +282,8 @@ static void on_swept(actor_t *me, const message_t *msg, const void *body) {
             drop_finalizer(me, k->deleted.at[i]);
     forget_deleted(k);
     k->is_sweeping = false;
-    k->can_give_room = reply->can_give_room;
+    if (k->asks_bytes) k->can_give_bytes = reply->can_give_room;
+    if (k->asks_inodes) k->can_give_inodes = reply->can_give_room;
     if (!k->lacks_list) {
         keep_unclaimed(me, reply);
         keep_damage(me, reply);
@@ -318,7 +322,7 @@ Node__HostFinding *kubelet_sweep_finding(actor_t *me) {
 
 bool kubelet_trash_gives_room(actor_t *me, pressure_signal_t signal, int64_t amount) {
     kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
-    if (!k->can_give_room) return false;
+    if (!(signal == SIGNAL_DISK ? k->can_give_bytes : k->can_give_inodes)) return false;
     *(signal == SIGNAL_DISK ? &k->free_bytes : &k->free_inodes) = amount;
     k->is_dirty = true;
     return true;
@@ -366,7 +370,8 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
     if (tag_id(msg->tag) == TAG_SWEEP) {
         forget_deleted(k);
         k->is_sweeping = false;
-        k->can_give_room &= failure->err == ERR_UNAVAILABLE; // host/NODE may be starting
+        // With ERR_UNAVAILABLE, host/NODE may be starting.
+        if (failure->err != ERR_UNAVAILABLE) k->can_give_bytes = k->can_give_inodes = false;
     }
     log_debug(actor_address(me), "folders of volumes: %s",
               api_failure(actor_arena(me), failure->body).why);

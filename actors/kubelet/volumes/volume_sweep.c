@@ -1,5 +1,6 @@
 #include "actors/kubelet/volumes/volume_sweep.h"
 #include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/volumes/disk_use.h"
 #include "actors/kubelet/volumes/volume_trash.h"
 #include "actors/kubelet/volumes/volume_use.h"
 #include "runtime/api/message/msg.h"
@@ -22,6 +23,7 @@ typedef struct {
     Node__HostSweepReply *reply;
     volume_folders_t all;
     bool needs_room; // the node would evict pods, and the trash is on that disk
+    volume_worth_t worth; // valid with `needs_room`
 } volume_sweep_t;
 
 // ---- data that wait for a claim -----------------------------------------------------------------
@@ -227,20 +229,20 @@ static void report_unclaimed(volume_sweep_t *s) {
 
 // ---- the trash ----------------------------------------------------------------------------------
 static bool is_on_data_disk(const volume_sweep_t *s) {
-    struct stat data, volumes;
-    struct statvfs a, b;
-    if (stat(s->data_dir, &data) || stat(s->all.root, &volumes)) return false;
-    // Subvolumes of btrfs have devices of their own, and share their space.
-    return data.st_dev == volumes.st_dev ||
-           (!statvfs(s->data_dir, &a) && !statvfs(s->all.root, &b) && a.f_blocks == b.f_blocks &&
-            a.f_bfree == b.f_bfree);
+    return disk_use_is_shared(s->data_dir, s->all.root);
 }
 
-static bool lacks_room(const volume_sweep_t *s) {
+// As with pods, data stay if they have almost nothing of what is short.
+static void find_shortage(volume_sweep_t *s) {
+    enum { WORTH_BYTES = 1 << 20, WORTH_FILES = 100 };
+    const Node__HostSweep *wanted = s->request;
     struct statvfs disk;
-    return !statvfs(s->all.root, &disk) &&
-           ((int64_t)(disk.f_bavail * disk.f_frsize) < s->request->free_bytes ||
-            (int64_t)disk.f_ffree < s->request->free_inodes);
+    if (!is_on_data_disk(s) || statvfs(s->all.root, &disk)) return;
+    bool lacks_bytes = (int64_t)(disk.f_bavail * disk.f_frsize) < wanted->free_bytes;
+    bool lacks_inodes = (int64_t)disk.f_ffree < wanted->free_inodes;
+    s->needs_room = lacks_bytes || lacks_inodes;
+    s->worth = (volume_worth_t){.bytes = lacks_bytes ? WORTH_BYTES : INT64_MAX,
+                                .files = lacks_inodes ? WORTH_FILES : INT64_MAX};
 }
 
 // One folder is given up at a time, and only after the one before it has been deleted.
@@ -248,7 +250,7 @@ static void empty_trash(volume_sweep_t *s, bool is_deleting) {
     pid_t mounts_of = s->mounts_of;
     s->reply->next_ms = volume_trash_expire(&s->all, s->request->keep_ms, mounts_of);
     bool is_stuck =
-        s->needs_room && !is_deleting && !volume_trash_give_up_oldest(&s->all, mounts_of);
+        s->needs_room && !is_deleting && !volume_trash_give_up_oldest(&s->all, s->worth, mounts_of);
     for (size_t i = 0; i < s->all.len; i++)
         s->reply->can_give_room |= s->all.at[i].is_in_trash && !is_stuck;
     volume_folders_unlock(&s->all);
@@ -272,7 +274,7 @@ err_t volume_sweep_run(arena_t *arena, const Node__HostSweep *request, const cha
     err_t err = volume_folders_init(&s.all, root, why);
     if (err == ERR_NOT_FOUND) follow_volumes(&s); // no volume has got its folder yet
     if (!err) {
-        s.needs_room = is_on_data_disk(&s) && lacks_room(&s);
+        find_shortage(&s);
         if (s.request->is_complete) mark_lost_volumes(&s);
         follow_volumes(&s);
         if (s.request->is_complete) report_unclaimed(&s);

@@ -14,7 +14,7 @@
 enum {
     SAVE_AGE_MS = 10 * 60 * 1000, // a reboot loses at most so much of the age
     IN_USE_RETRY_MS = 60 * 1000,
-    MEASURE_SLICE_US = 1000 * 1000,
+    MEASURE_SLICE_US = 1000,
 };
 
 static void unmount_below(const char *path, pid_t mounts_of) {
@@ -94,29 +94,46 @@ int64_t volume_trash_expire(volume_folders_t *all, int64_t keep_ms, pid_t mounts
     return next_ms;
 }
 
-static volume_folder_t *oldest(volume_folders_t *all) {
+static bool is_folder(const char *path) {
+    struct stat st;
+    return lstat(path, &st) == 0 && S_ISDIR(st.st_mode);
+}
+
+// The walk ends as soon as it has found more than `enough`.
+static volume_worth_t measure(volume_folders_t *all, const volume_folder_t *folder, volume_worth_t enough) {
+    const char *path = volume_folder_path(all, folder);
+    if (!is_folder(path)) return (volume_worth_t){0};
+    disk_use_t use = {0};
+    disk_use_begin(&use, path);
+    while (use.bytes <= enough.bytes && use.files <= enough.files && disk_use_step(&use, MEASURE_SLICE_US)) {}
+    const volume_worth_t found = {.bytes = use.bytes, .files = use.files};
+    disk_use_done(&use);
+    return found;
+}
+
+static bool is_worth(volume_folders_t *all, const volume_folder_t *folder, volume_worth_t worth) {
+    const volume_worth_t has = measure(all, folder, worth);
+    return has.bytes > worth.bytes || has.files > worth.files;
+}
+
+static volume_folder_t *oldest(volume_folders_t *all, volume_worth_t worth) {
     size_t found = all->len;
     int64_t found_ms = -1;
     for (size_t i = 0; i < all->len; i++) {
         int64_t age_ms = volume_record_age_ms(&all->at[i].record, all->now);
-        if (age_ms <= found_ms || !can_give_up(all, &all->at[i])) continue;
+        if (age_ms <= found_ms || !can_give_up(all, &all->at[i]) || !is_worth(all, &all->at[i], worth)) continue;
         found = i;
         found_ms = age_ms;
     }
     return found < all->len ? &all->at[found] : NULL;
 }
 
-bool volume_trash_give_up_oldest(volume_folders_t *all, pid_t mounts_of) {
-    volume_folder_t *folder = oldest(all);
+bool volume_trash_give_up_oldest(volume_folders_t *all, volume_worth_t worth, pid_t mounts_of) {
+    volume_folder_t *folder = oldest(all, worth);
     return folder && give_up(all, folder, mounts_of, "the disk is nearly full");
 }
 
 // ---- deleting -----------------------------------------------------------------------------------
-static bool is_folder(const char *path) {
-    struct stat st;
-    return lstat(path, &st) == 0 && S_ISDIR(st.st_mode);
-}
-
 // Returns true if time ran out.
 static bool delete_tree(const char *path, int64_t deadline_ms) {
     bool has_more = is_folder(path);
@@ -146,14 +163,7 @@ bool volume_trash_delete(const char *root, int64_t budget_ms) {
 }
 
 static int64_t bytes_of(volume_folders_t *all, const volume_folder_t *folder) {
-    const char *path = volume_folder_path(all, folder);
-    if (!is_folder(path)) return 0;
-    disk_use_t use = {0};
-    disk_use_begin(&use, path);
-    while (disk_use_step(&use, MEASURE_SLICE_US)) {}
-    int64_t bytes = use.bytes;
-    disk_use_done(&use);
-    return bytes;
+    return measure(all, folder, (volume_worth_t){.bytes = INT64_MAX, .files = INT64_MAX}).bytes;
 }
 
 void volume_trash_make_room(volume_folders_t *all, int64_t bytes, pid_t mounts_of) {
@@ -161,7 +171,8 @@ void volume_trash_make_room(volume_folders_t *all, int64_t bytes, pid_t mounts_o
     for (size_t i = 0; i < all->len && total < bytes; i++)
         if (can_give_up(all, &all->at[i])) total += bytes_of(all, &all->at[i]);
     if (total < bytes) return;
-    for (volume_folder_t *folder; bytes > 0 && (folder = oldest(all));) {
+    const volume_worth_t any_bytes = {.files = INT64_MAX};
+    for (volume_folder_t *folder; bytes > 0 && (folder = oldest(all, any_bytes));) {
         bytes -= bytes_of(all, folder);
         if (!give_up(all, folder, mounts_of, "a new sized volume needs the room")) break;
     }

@@ -12,8 +12,12 @@ err_t volume_trash_put(volume_folders_t *all, volume_folder_t *folder, pid_t mou
                        why_t *why) MUST_USE;
 // Gives up what is older than `keep_ms`. Returns the time until it must be called again; 0: never.
 int64_t volume_trash_expire(volume_folders_t *all, int64_t keep_ms, pid_t mounts_of);
-// Gives up the oldest data. Returns false if there are none.
-bool volume_trash_give_up_oldest(volume_folders_t *all, pid_t mounts_of);
+// A folder is worth deleting if it has more than one of these; INT64_MAX: that is not short.
+typedef struct {
+    int64_t bytes, files;
+} volume_worth_t;
+// Gives up the oldest data that are worth it. Returns false if there are none.
+bool volume_trash_give_up_oldest(volume_folders_t *all, volume_worth_t worth, pid_t mounts_of);
 // Deletes for about this long what was given up. Needs no lock. Returns true if time ran out.
 bool volume_trash_delete(const char *root, int64_t budget_ms);
 // Deletes the oldest data until they have freed `bytes`. Deletes nothing if all would not suffice.

@@ -8,6 +8,7 @@
 #include "store/offline.h"
 #include "support/leaks.h"
 #include <criterion/criterion.h>
+#include <fcntl.h>
 #include <unistd.h>
 
 #define TEXT(...) arena_printf(&arena, __VA_ARGS__)
@@ -82,6 +83,12 @@ static void use_and_delete(const char *name) {
     cr_assert(exists(TEXT(".trash/%s/%s", name, name)));
 }
 
+static void enlarge(const char *name) {
+    enum { BYTES = 2 << 20 };
+    int fd CLEANUP(close_fdp) = open(path_of(name), O_WRONLY | O_CLOEXEC);
+    cr_assert_eq(posix_fallocate(fd, 0, BYTES), 0);
+}
+
 static void set_age(const char *name, int age_ms) {
     put(TEXT(".trash/.claims/%s", name),
         TEXT("{\"state\":\"deleted\",\"ageMs\":%d,\"bootID\":\"earlier\"}", age_ms));
@@ -120,6 +127,8 @@ Test(volume_sweep, a_full_disk_takes_the_oldest_data_first)
 {
     use_and_delete("a");
     use_and_delete("b");
+    enlarge(".trash/a/a");
+    enlarge(".trash/b/b");
     set_age("b", DAY_MS / 2);
     request.free_bytes = 1;
     cr_expect(sweep(NULL)->can_give_room);
@@ -130,6 +139,26 @@ Test(volume_sweep, a_full_disk_takes_the_oldest_data_first)
     cr_expect(exists(".trash/a/a") && !exists(".trash/b"));
     cr_expect_not(sweep(NULL)->can_give_room);
     cr_expect_not(exists(".trash/a"));
+}
+
+Test(volume_sweep, pressure_takes_only_data_that_have_what_is_short)
+{
+    enum { FILES = 200 };
+    use_and_delete("large");
+    use_and_delete("many");
+    use_and_delete("small");
+    enlarge(".trash/large/large");
+    for (int i = 0; i < FILES; i++) put(TEXT(".trash/many/%d", i), "");
+    set_age("small", DAY_MS / 2);
+    set_age("large", DAY_MS / 4);
+    request.free_inodes = INT64_MAX;
+    sweep(NULL);
+    cr_expect_not(sweep(NULL)->can_give_room);
+    cr_expect(exists(".trash/small") && exists(".trash/large") && !exists(".trash/many"));
+    request.free_bytes = INT64_MAX;
+    sweep(NULL);
+    cr_expect_not(sweep(NULL)->can_give_room);
+    cr_expect(exists(".trash/small") && !exists(".trash/large"));
 }
 
 Test(volume_sweep, a_deletion_goes_on_after_a_kill)
