@@ -32,16 +32,6 @@ static bool is_outdated(actor_t *me, const growth_t *growth) {
     return !is || is->revision != growth->volume->revision;
 }
 
-static void forget(actor_t *me, bool also_failed) {
-    kubelet_growth_t *k = module_state(me, MODULE_GROWTH);
-    for (size_t i = k->tried.len - k->is_busy; i-- > 0;) {
-        growth_t *growth = &k->tried.at[i];
-        if (!(also_failed && growth->has_failed) && !is_outdated(me, growth)) continue;
-        record_unref((record_t **)&growth->volume);
-        vec_remove(&k->tried, i);
-    }
-}
-
 static bool is_mounted(actor_t *me, const Core__ObjectReference *claim) {
     const kubelet_t *self = actor_state(me);
     size_t at = 0;
@@ -53,6 +43,19 @@ static bool is_mounted(actor_t *me, const Core__ObjectReference *claim) {
             return true;
     }
     return false;
+}
+
+// While no pod runs, `troupe volume restore` may give the volume a smaller file.
+static void forget(actor_t *me, bool also_failed) {
+    kubelet_growth_t *k = module_state(me, MODULE_GROWTH);
+    for (size_t i = k->tried.len - k->is_busy; i-- > 0;) {
+        growth_t *growth = &k->tried.at[i];
+        if (!(also_failed && growth->has_failed) && !is_outdated(me, growth) &&
+            is_mounted(me, volume_of(growth)->spec->claimref))
+            continue;
+        record_unref((record_t **)&growth->volume);
+        vec_remove(&k->tried, i);
+    }
 }
 
 static bool is_due(actor_t *me, const record_t *r) {

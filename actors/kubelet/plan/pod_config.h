@@ -126,6 +126,9 @@ const char *pod_volume_path(const pod_scene_t *scene, const Core__Volume *volume
 Node__HostMeasure *pod_group_change(const pod_scene_t *scene, arena_t *arena);
 #define IMAGE_VOLUMES_FOLDER "images" // in a pod's folder
 #define VOLUMES_FOLDER     "volumes" // of the built-in provisioners, below the data folder
+// In a pod's folder: a file for each built-in volume that the pod uses, named as the volume's folder.
+// It holds "NAMESPACE/POD", and exists also while no container runs.
+#define POD_CLAIMS_FOLDER  "volumes/.claims"
 #define SIZED_VOLUME_MOUNT "mount"   // in the folder of a sized volume
 // Returns such a volume for host/NODE, as BOUND or RELEASED. It shares the volume's strings.
 Node__LocalVolume *local_volume_describe(const Core__PersistentVolume *volume, arena_t *arena);

@@ -376,6 +376,15 @@ const char *pod_volume_path(const pod_scene_t *s, const Core__Volume *v, arena_t
                         or_empty(v->name));
 }
 
+static void add_claim_mark(steps_t *s, const char *folder) {
+    const Meta__ObjectMeta *meta = s->scene->pod->metadata;
+    char *pod = arena_printf(s->arena, "%s/%s", or_empty(meta->namespace_), or_empty(meta->name));
+    const char *path =
+        arena_printf(s->arena, "%s/" POD_CLAIMS_FOLDER "/%s", pod_dir(s->scene, s->arena), folder);
+    add(s, NODE__HOST_STEP__KIND__FILE, path)->data =
+        (ProtobufCBinaryData){strlen(pod), (uint8_t *)pod};
+}
+
 static err_t add_claim(steps_t *s, const char *claim, why_t *why) {
     const Core__PersistentVolume *volume = claimed(s->scene, claim, why);
     if (!volume) return ERR_NOT_FOUND;
@@ -385,6 +394,7 @@ static err_t add_claim(steps_t *s, const char *claim, why_t *why) {
                        or_empty(object_meta_read(&volume->base)->name));
     const Core__PersistentVolumeSource *source = volume->spec->persistentvolumesource;
     bool is_used = object_annotation(&volume->base, ANNOTATION_FOLDER_USED) != NULL;
+    if (source->csi) add_claim_mark(s, volume_local_folder(volume));
     if (volume_is_sized(volume)) {
         Node__HostStep *image = add(s, NODE__HOST_STEP__KIND__SIZED_VOLUME,
                                     local_volume_folder(s->scene->args, volume, s->arena));

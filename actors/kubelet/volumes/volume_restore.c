@@ -1,7 +1,13 @@
 #include "actors/kubelet/volumes/volume_restore.h"
+#include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/volumes/volume_trash.h"
 #include "actors/kubelet/volumes/volume_use.h"
+#include "runtime/base/fs.h"
+#include <dirent.h>
+#include <errno.h>
 #include <unistd.h>
+
+#define STOP_PODS "stop the pods of claim %s first, for example with `troupectl scale --replicas=0`"
 
 static volume_folder_t *folder_of(const volume_folders_t *all, volume_state_t state,
                                   const char *namespace_, const char *claim) {
@@ -12,18 +18,48 @@ static volume_folder_t *folder_of(const volume_folders_t *all, volume_state_t st
     return NULL;
 }
 
+// A namespace outlasts its claims, so a bound volume has the UID of the present one. NULL: none.
+static const char *namespace_uid_of(const volume_folders_t *all, const char *namespace_) {
+    for (size_t i = 0; i < all->len; i++) {
+        const volume_record_t *record = &all->at[i].record;
+        if (!all->at[i].is_in_trash && record->state == VOLUME_STATE_BOUND &&
+            streq(or_empty(record->namespace_), namespace_) && !is_empty(record->namespace_uid))
+            return record->namespace_uid;
+    }
+    return NULL;
+}
+
 static bool is_sized(volume_folders_t *all, const volume_folder_t *folder) {
     if (!is_empty(folder->record.claim)) return folder->record.is_sized;
     const char *path = volume_folder_path(all, folder);
     return access(arena_printf(&all->arena, "%s/" VOLUME_IMAGE, path), F_OK) == 0;
 }
 
+// Mounts show neither a pod between two runs of its container, nor a folder behind a link.
+static err_t check_pods(volume_folders_t *all, const volume_folder_t *folder, const char *data_dir, why_t *why) {
+    const char *pods = arena_printf(&all->arena, "%s/pods", data_dir);
+    DIR *dir = opendir(pods);
+    if (!dir) return errno == ENOENT ? ERR_OK : why_errno(why, errno, "read %s", pods);
+    err_t err = ERR_OK;
+    for (const struct dirent *e; !err && (e = readdir(dir));) {
+        const char *mark = arena_printf(&all->arena, "%s/%s/" POD_CLAIMS_FOLDER "/%s", pods, e->d_name, folder->name);
+        char pod[PATH_MAX];
+        if (*e->d_name == '.' || access(mark, F_OK)) continue;
+        (void)fs_read_start(mark, pod, sizeof pod);
+        err = why_set(why, ERR_CONFLICT, "pod %s uses %s; " STOP_PODS, pod, folder->name,
+                      volume_record_claim(&all->arena, &folder->record));
+    }
+    closedir(dir);
+    return err;
+}
+
 static err_t check_unused(volume_folders_t *all, const volume_folder_t *folder, why_t *why) {
+    const char *data_dir = arena_strndup(&all->arena, all->root, (size_t)(strrchr(all->root, '/') - all->root));
+    err_t err = folder->is_in_trash ? ERR_OK : check_pods(all, folder, data_dir, why);
+    if (err) return err;
     pid_t user = volume_user(volume_folder_path(all, folder));
     if (!user) return ERR_OK;
-    return why_set(why, ERR_CONFLICT,
-                   "process %d uses %s; stop the pods of claim %s first, for example with "
-                   "`troupectl scale --replicas=0`",
+    return why_set(why, ERR_CONFLICT, "process %d uses %s; " STOP_PODS,
                    user, folder->name, volume_record_claim(&all->arena, &folder->record));
 }
 
@@ -33,13 +69,18 @@ static err_t check(volume_folders_t *all, const volume_folder_t *folder,
     if (!folder->is_in_trash && folder->record.state == VOLUME_STATE_BOUND)
         return why_set(why, ERR_CONFLICT, "%s is the present volume of claim %s", folder->name,
                        volume_record_claim(&all->arena, &folder->record));
-    if (present && !is_empty(target.namespace_uid) &&
+    if (present && !target.is_typed && !is_empty(target.namespace_uid) &&
         !streq(target.namespace_uid, or_empty(present->record.namespace_uid)))
         return why_set(
             why, ERR_CONFLICT,
             "%s is of an earlier namespace %s, which may have had another owner. To give "
             "the data to the present one, add %s/%s",
             folder->name, target.namespace_, target.namespace_, target.claim);
+    if (!present && is_empty(target.namespace_uid))
+        return why_set(why, ERR_NOT_FOUND,
+                       "the data must not go to a later namespace %s, and this node does not know the present one. Add "
+                       "--namespace-uid with the output of `troupectl get namespace %s -o jsonpath={.metadata.uid}`",
+                       target.namespace_, target.namespace_);
     if (present && present->record.is_sized != is_sized(all, folder))
         return why_set(why, ERR_INVALID, "%s needs a claim of the class %s", folder->name,
                        present->record.is_sized ? "local-path" : "local-sized");
@@ -73,7 +114,10 @@ err_t volume_restore(volume_folders_t *all, volume_folder_t *folder, volume_targ
                      volume_restored_t *ret, why_t *why) {
     volume_folder_t *present = folder_of(all, VOLUME_STATE_BOUND, target.namespace_, target.claim);
     *ret = (volume_restored_t){0};
+    if (is_empty(target.namespace_uid) && !present)
+        target.namespace_uid = namespace_uid_of(all, target.namespace_);
     err_t err = check(all, folder, present, target, why);
+    if (present) target.namespace_uid = present->record.namespace_uid;
     if (!err) err = make_waiting(all, folder, target, why);
     if (err || !present) return err;
     const volume_folder_t place = *present;

@@ -13,10 +13,11 @@ typedef struct {
 
 typedef struct {
     const char *namespace_, *claim;
-    const char *namespace_uid; // NULL or "": any namespace with that name
+    const char *namespace_uid; // NULL or "": that of the namespace's volumes on this node
+    bool is_typed; // a person has named the claim: its present volume may have any UID
 } volume_target_t;
 
-// Refuses data that a claim has or a process uses, a claim of the other class, and one of a
-// namespace with another UID.
+// Refuses data that a claim has or that a pod or process uses, a claim of the other class, and one
+// of a namespace whose UID differs or is not known.
 err_t volume_restore(volume_folders_t *all, volume_folder_t *folder, volume_target_t target,
                      volume_restored_t *ret, why_t *why) MUST_USE;

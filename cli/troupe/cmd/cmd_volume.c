@@ -6,6 +6,7 @@
 #include "cli/troupe/topology/vars.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/fs.h"
+#include <unistd.h>
 
 #define IN_TRASH "trash/" // before the name of a folder in the trash
 
@@ -13,11 +14,14 @@ enum { WORDS_MAX = 3, COLUMNS = 4 };
 
 typedef struct {
     topology_vars_t vars;
+    const char *namespace_uid;
     bool help;
 } volume_args_t;
 
 static const option_t options[] = {
     VARS_OPTIONS(volume_args_t, vars),
+    {"namespace-uid", 0, OPTION_STRING, offsetof(volume_args_t, namespace_uid), "UID",
+     "restore: the UID of NAMESPACE, if the command asks for it"},
     {"help", 'h', OPTION_FLAG, offsetof(volume_args_t, help), NULL, "this text"},
     {NULL},
 };
@@ -62,8 +66,22 @@ static bool is_name(const char *text) {
            !text[strspn(text, "abcdefghijklmnopqrstuvwxyz0123456789-.")];
 }
 
-// `target`: "NAMESPACE/CLAIM"; NULL: the claim that the data belonged to.
-static err_t restore(volume_folders_t *all, const char *name, const char *target, why_t *why) {
+// Only a master can ask the API. Returns NULL if the UID is not known.
+static const char *ask_namespace_uid(arena_t *arena, const topology_vars_t *vars, const char *target) {
+    client_t *client = NULL;
+    void *found = NULL;
+    if (access(arena_printf(arena, "%s/" CLIENT_MASTER_MARK, vars->run), F_OK)) return NULL;
+    why_t why;
+    err_t err = admin_connect(vars, 0, &client, &why);
+    if (!err)
+        err = admin_get(client, arena, kind_find("", "v1", "Namespace"), "",
+                        arena_strndup(arena, target, strcspn(target, "/")), &found, &why);
+    client_destroy(&client);
+    return err ? NULL : object_meta_read(found)->uid;
+}
+
+// `target`: "NAMESPACE/CLAIM", whose namespace has `uid`; NULL: the claim that the data belonged to.
+static err_t restore(volume_folders_t *all, const char *name, const char *target, const char *uid, why_t *why) {
     bool in_trash = has_prefix(name, IN_TRASH);
     volume_folder_t *folder =
         volume_folders_find(all, name + (in_trash ? strlen(IN_TRASH) : 0), in_trash);
@@ -79,12 +97,12 @@ static err_t restore(volume_folders_t *all, const char *name, const char *target
         return why_set(why, ERR_USAGE, "name the claim that gets the data: NAMESPACE/CLAIM");
     volume_restored_t done;
     const volume_target_t to = {.namespace_ = namespace_,
-                                .claim = claim,
-                                .namespace_uid = target ? NULL : folder->record.namespace_uid};
+                                .claim = claim, .is_typed = target != NULL,
+                                .namespace_uid = target ? uid : folder->record.namespace_uid};
     err_t err = volume_restore(all, folder, to, &done, why);
     if (err) return err;
     if (done.is_in_place)
-        printf("Claim %s/%s has the data now. Its former data are in " IN_TRASH "%s.\n", namespace_,
+        printf("Claim %s/%s has the data now. Its former data are in " IN_TRASH "%s.\nThey are deleted after volumeTrashPeriod (default: 24 hours), also if the volume has the policy Retain. To keep them, restore them to another claim.\n", namespace_,
                claim, done.replaced);
     else
         printf("The data wait for claim %s/%s of the class %s. Create it and its pod, which then "
@@ -92,7 +110,7 @@ static err_t restore(volume_folders_t *all, const char *name, const char *target
                "first. Those "
                "data go to that node's trash.\n",
                namespace_, claim, folder->record.is_sized ? "local-sized" : "local-path");
-    if (!done.is_in_place && !is_empty(to.namespace_uid))
+    if (!done.is_in_place)
         printf("If the namespace was created again, it gets them only by `troupe volume restore %s "
                "%s/%s`.\n",
                folder->name, namespace_, claim);
@@ -123,6 +141,8 @@ err_t cmd_volume(int argc, char **argv, why_t *why) {
     arena_t arena CLEANUP(arena_done) = {0};
     err = admin_vars_complete(&arena, &args.vars, why);
     if (err) return err;
+    if (words[2] && !args.namespace_uid)
+        args.namespace_uid = ask_namespace_uid(&arena, &args.vars, words[2]);
     volume_folders_t all CLEANUP(volume_folders_done);
     err =
         volume_folders_init(&all, arena_printf(&arena, "%s/" VOLUMES_FOLDER, args.vars.data), why);
@@ -131,7 +151,7 @@ err_t cmd_volume(int argc, char **argv, why_t *why) {
         list(&all);
         return ERR_OK;
     }
-    err = restore(&all, words[1], words[2], why);
+    err = restore(&all, words[1], words[2], args.namespace_uid, why);
     notify_kubelet(&arena, &args.vars);
     return err;
 }

@@ -43,7 +43,17 @@ check_text "restore refuses while a pod uses the claim" 'stop the pods of claim 
 check_text "and refuses the volume of a claim" 'is the present volume' "$(verb w1 volume restore "$second" default/other)"
 check_text "and a name that is not in the list" 'this node has no' "$(verb w1 volume restore trash/..)"
 ctl delete pod db > /dev/null
-check_text "without the pod it succeeds" "former data are in trash/$second" "$(verb w1 volume restore "trash/$first")"
+ctl create -f - > /dev/null <<< "{apiVersion: v1, kind: Pod, metadata: {name: crash}, spec: {volumes: [{name: v, persistentVolumeClaim: {claimName: db}}],
+    containers: [{name: c, image: busybox, volumeMounts: [{name: v, mountPath: /v}], command: ['false']}]}}"
+await 60 ctl wait pod/crash '--for=jsonpath={.status.containerStatuses[0].state.waiting.reason}=CrashLoopBackOff'
+check_text "and while a pod waits for its next restart" 'pod default/crash uses' "$(verb w1 volume restore "trash/$first")"
+ctl delete pod crash > /dev/null
+on w1 sh -c 'mv "$0/$1" "$0/.elsewhere" && ln -s .elsewhere "$0/$1"' "$VOLUMES" "$second"
+pod default db; in_pod default db true
+check_text "and while a pod uses a folder behind a link" 'pod default/db uses' "$(verb w1 volume restore "trash/$first")"
+ctl delete pod db > /dev/null
+on w1 sh -c 'rm "$0/$1" && mv "$0/.elsewhere" "$0/$1"' "$VOLUMES" "$second"
+check_text "without the pod it succeeds" "former data are in trash/$second.*also if the volume has the policy Retain" "$(verb w1 volume restore "trash/$first" | xargs)"
 pod default db
 check_text "the claim has its first data" 'first$' "$(content default db)"
 check_text "data can wait for a claim" 'wait for claim default/copy' "$(verb w1 volume restore "trash/$second" default/copy)"
@@ -66,6 +76,14 @@ app default next new local-sized 100Mi
 check_text "a new one gets the room of the trash" 'new$' "$(content default next)"
 check "which has given up the data" prints_no_line "$large" verb w1 volume list
 remove default next
+
+app default small little local-sized 16Mi; small=$(volume_of default small); remove default small
+app default roomy spare local-sized 48Mi; ctl delete pod roomy > /dev/null
+check "a smaller volume is restored in the place of a larger one" verb w1 volume restore "trash/$small" default/roomy
+pod default roomy
+has_grown() { [ "$(ctl exec roomy -- df -m /v | awk 'END {print $(NF - 4)}')" -gt 20 ] && content default roomy | grep little; }
+check "and grows to the size of its claim" until_true 60 has_grown
+remove default roomy
 
 truncate -s 200M "$WORK/btrfs"; mkfs.btrfs -q "$WORK/btrfs" > /dev/null
 mkdir "$WORK/w2/data/volumes"; on w2 mount -o loop "$WORK/btrfs" "$WORK/w2/data/volumes"
@@ -91,6 +109,14 @@ new_namespace brief; app brief db hidden; hidden=$(volume_of brief db); remove b
 verb w1 volume restore "trash/$hidden" > /dev/null; ctl delete namespace brief > /dev/null
 new_namespace brief; claim brief db; pod brief db w1
 check_text "nor data that waited in the earlier one" '^\[\]$' "$(content brief db)"
+new_namespace named
+check_text "a worker asks for the UID of a namespace that it does not know" 'Add --namespace-uid' "$(verb w1 volume restore restored-brief-db named/db)"
+check "and takes it" verb w1 volume restore restored-brief-db named/db --namespace-uid "$(ctl get namespace named -o 'jsonpath={.metadata.uid}')"
+ctl delete namespace named > /dev/null; new_namespace named; claim named db; pod named db w1
+check_text "a later namespace with the typed name gets no data" '^\[\]$' "$(content named db)"
+mkdir -p "$WORK/m1/data/volumes/found"
+check "a master reads the UID from the API" verb m1 volume restore found named/other
+check "and records it" grep "$(ctl get namespace named -o 'jsonpath={.metadata.uid}')" "$WORK/m1/data/volumes/.claims/restored-named-other"
 claim default moved; pod default moved w2
 check "data do not wait for a claim that goes on elsewhere" until_true 60 lists "^$moved .*without a claim"
 
