@@ -292,7 +292,9 @@ static void fail_if_lost(actor_t *me) {
     pod_t *self = actor_state(me);
     const Core__PodStatus *stored = self->pod->status;
     if (!self->looked || self->final_ || self->leaving || self->gone || !stored) return;
-    if (self->sandboxes.len || self->sandbox_busy || self->containers.len || self->looking) return;
+    if (self->sandboxes.len || self->sandbox_busy || self->looking) return;
+    for (size_t i = 0; i < self->containers.len; i++)
+        if (!is_empty(self->containers.at[i].sandbox_id)) return; // else it was only recalled
     if (!streq(or_empty(self->pod->spec->restartpolicy), "Never") || !has_begun(stored)) return;
     pod_keep_stored_ends(self, actor_wall_ms(me));
     pod_fail(self, "ContainerStatusUnknown",
@@ -368,6 +370,8 @@ static void settle(actor_t *me) {
     self->stirred = false;
     int64_t now_ms = actor_wall_ms(me);
     fail_if_lost(me);
+    if (self->looked && !self->final_ && !self->leaving && !self->gone)
+        pod_recall_finished(self, me);
     forget_old_images(self);
     age_pull_failures(me);
     bool held = now_ms < self->hold_until_ms;

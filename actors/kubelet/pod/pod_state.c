@@ -252,24 +252,65 @@ static void keep_end(pod_t *self, const pod_container_t *c, bool vanished, int64
                                                   .finishedat = &end->finished};
 }
 
+// Returns false if the stored status has no container that has run. `ret` borrows its texts.
+static bool stored_container(const pod_t *self, size_t member, pod_container_t *ret) {
+    const Core__ContainerStatus *known = status_of(self->pod, self->more.at[member].name);
+    const char *id = known ? strrchr(or_empty(known->containerid), '/') : NULL;
+    if (!id || !known->state) return false;
+    const Core__ContainerStateTerminated *end = known->state->terminated;
+    if (!end && !known->state->running) return false;
+    *ret = (pod_container_t){
+        .id = id + 1,
+        .name = self->more.at[member].name,
+        .attempt = self->members.at[member].restarts,
+        .state = end ? CONTAINER_EXITED : CONTAINER_RUNNING,
+        .exit_code = end ? end->exitcode : 0,
+        .reason = end ? end->reason : NULL,
+        .message = end ? end->message : NULL,
+        .image = known->image,
+        .image_ref = known->imageid,
+        .started_ms = time_wall_ms(end ? end->startedat : known->state->running->startedat),
+        .finished_ms = end ? time_wall_ms(end->finishedat) : 0};
+    return true;
+}
+
 void pod_keep_stored_ends(pod_t *self, int64_t now_ms) {
+    pod_container_t lost;
+    for (size_t i = 0; i < self->members.len; i++)
+        if (!self->more.at[i].end && stored_container(self, i, &lost))
+            keep_end(self, &lost, true, now_ms);
+}
+
+// A restart of all containers removes finished ones so that they run again.
+static bool may_restart_all(const pod_t *self) {
     for (size_t i = 0; i < self->members.len; i++) {
-        const Core__ContainerStatus *known = status_of(self->pod, self->more.at[i].name);
-        const char *id = known ? strrchr(or_empty(known->containerid), '/') : NULL;
-        if (!id || !known->state || self->more.at[i].end) continue;
-        const Core__ContainerStateTerminated *end = known->state->terminated;
-        if (!end && !known->state->running) continue;
-        const pod_container_t lost = {
-            .id = id + 1,
-            .name = self->more.at[i].name,
-            .attempt = self->members.at[i].restarts,
-            .state = end ? CONTAINER_EXITED : CONTAINER_RUNNING,
-            .exit_code = end ? end->exitcode : 0,
-            .reason = end ? end->reason : NULL,
-            .message = end ? end->message : NULL,
-            .started_ms = time_wall_ms(end ? end->startedat : known->state->running->startedat),
-            .finished_ms = end ? time_wall_ms(end->finishedat) : 0};
-        keep_end(self, &lost, true, now_ms);
+        const Core__Container *spec = self->members.at[i].spec;
+        for (size_t k = 0; spec && k < spec->n_restartpolicyrules; k++)
+            if (streq(or_empty(spec->restartpolicyrules[k]->action), "RestartAllContainers"))
+                return true;
+    }
+    return false;
+}
+
+void pod_recall_finished(pod_t *self, actor_t *me) {
+    for (size_t i = 0; i < self->members.len - self->image_volumes_len; i++) {
+        const pod_member_t *m = &self->members.at[i];
+        pod_container_t lost;
+        if (m->is_init || m->busy || !stored_container(self, i, &lost) ||
+            lost.state != CONTAINER_EXITED)
+            continue;
+        const pod_view_t view = pod_view_of(self, me);
+        if (pod_newest(&view, m) || pod_restarts(&view, m, &lost) || may_restart_all(self)) continue;
+        pod_container_t *c = pod_add_container(self, lost.id, "", lost.name, lost.attempt);
+        c->state = CONTAINER_EXITED;
+        c->exit_code = lost.exit_code;
+        c->created_ms = c->started_ms = lost.started_ms;
+        c->finished_ms = lost.finished_ms;
+        pod_set_text(&c->reason, lost.reason);
+        pod_set_text(&c->message, lost.message);
+        pod_set_text(&c->image, lost.image);
+        pod_set_text(&c->image_ref, lost.image_ref);
+        self->containers_more.at[c - self->containers.at].noticed_end = true;
     }
 }
 

@@ -293,6 +293,8 @@ const Core__ContainerStatus *pod_status_told(const pod_t *self, const char *name
 void pod_adopt_health(pod_t *self, const char *name, const char *id);
 // For a pod that the runtime has lost: takes the ends of its containers from the stored status.
 void pod_keep_stored_ends(pod_t *self, int64_t now_ms);
+// Adds the finished containers that only the stored status still has, so that they do not run again.
+void pod_recall_finished(pod_t *self, actor_t *me);
 void pod_drop_container(pod_t *self, size_t at, bool vanished, int64_t now_ms);
 void pod_drop_sandbox(pod_t *self, size_t at);
 void pod_set_waiting(pod_t *self, size_t member, const char *reason,

@@ -30,7 +30,12 @@ ctl create -f - > /dev/null << Y
 ---
 {apiVersion: v1, kind: Pod, metadata: {name: early}, spec: {restartPolicy: Never, volumes: [{name: v, hostPath: {path: $WORK/out}}], containers: [{name: c, image: busybox}],
   initContainers: [{name: i, image: busybox, command: [sh, -c, 'echo ran >> /v/early; sleep 3600'], volumeMounts: [{name: v, mountPath: /v}]}]}}
+---
+{apiVersion: v1, kind: Pod, metadata: {name: half}, spec: {restartPolicy: OnFailure, volumes: [{name: v, hostPath: {path: $WORK/out}}], containers: [
+  {name: done, image: busybox, command: [sh, -c, 'echo ran >> /v/half'], volumeMounts: [{name: v, mountPath: /v}]},
+  {name: slow, image: busybox, command: [sh, -c, 'until [ -e /v/end ]; do sleep 1; done'], volumeMounts: [{name: v, mountPath: /v}]}]}}
 Y
+await 60 ctl wait '--for=jsonpath={.status.containerStatuses[0].state.terminated.reason}=Completed' pod/half
 await 60 ctl wait '--for=jsonpath={.status.initContainerStatuses[0].started}=true' pod/early
 await 60 work; await 60 ctl wait --for=condition=Ready pod/once
 
@@ -56,6 +61,11 @@ check "the state is set aside, and the pods run again" until_true 90 work
 check "the damaged database is kept" test -s "$STATE"/damaged-*/io.containerd.metadata.v1.bolt/meta.db
 check_text "a pod with the policy Never has failed, and has run once" '^Failed ran$' "$(ctl get pod once -o 'jsonpath={.status.phase}') $(xargs < "$WORK/out/once")"
 check_text "so has one that was in its init container" '^Failed ran$' "$(ctl get pod early -o 'jsonpath={.status.phase}') $(xargs < "$WORK/out/early")"
+check "with OnFailure, the container that had not finished runs again" until_true 60 ctl exec half -c slow -- true
+restart; await 60 ctl exec half -c slow -- true; touch "$WORK/out/end"
+check "and the pod succeeds" ctl wait '--for=jsonpath={.status.phase}=Succeeded' pod/half --timeout=60s
+check_text "its finished container has run once" '^ran$' "$(xargs < "$WORK/out/half")"
+check "it can be deleted" ctl delete pod half --timeout=60s
 
 power_cut w1; zero "$META" 0; boot
 check "a second damage within an hour needs a person" until_true 60 says '^False .*second time in an hour'
