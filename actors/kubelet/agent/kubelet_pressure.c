@@ -66,7 +66,8 @@ static const Core__Pod *evictable_pod(const entry_t *e, pressure_signal_t signal
     if (!e || !e->record || !e->spawned || e->is_static || e->done || e->eviction) return NULL;
     const Core__Pod *pod = RECORD_AS(Core__Pod, e->record);
     if (!pod->spec) return NULL;
-    return (pod_has_ended(pod) ? pressure_is_of_disk(signal) : !pod_is_never_evicted(pod)) ? pod : NULL;
+    return (pod_has_ended(pod) ? pressure_is_of_disk(signal) : !pod_is_never_evicted(pod)) ? pod
+                                                                                           : NULL;
 }
 
 static void list_candidates(actor_t *me) {
@@ -314,7 +315,8 @@ static void on_supply(actor_t *me, const message_t *msg, const void *body) {
     kubelet_images_collect(me);
     if (!k->is_relieving && !waits_for_victim(me)) relieve(me, SIGNAL_MEMORY);
     int64_t period_ms = imap_len(&self->by_number) ? pressure_period_ms(&self->pressure) : IDLE_MS;
-    if (kubelet_images_are_busy(me) && pressure_is_of_disk(pressure_next(&self->pressure, SIGNAL_DISK)))
+    if (kubelet_images_are_busy(me) &&
+        pressure_is_of_disk(pressure_next(&self->pressure, SIGNAL_DISK)))
         period_ms = RETRY_MS;
     actor_beat(me, module_tag(MODULE_PRESSURE, TAG_SUPPLY), period_ms);
 }

@@ -36,13 +36,15 @@ static bool is_sized(volume_folders_t *all, const volume_folder_t *folder) {
 }
 
 // Mounts show neither a pod between two runs of its container, nor a folder behind a link.
-static err_t check_pods(volume_folders_t *all, const volume_folder_t *folder, const char *data_dir, why_t *why) {
+static err_t check_pods(volume_folders_t *all, const volume_folder_t *folder, const char *data_dir,
+                        why_t *why) {
     const char *pods = arena_printf(&all->arena, "%s/pods", data_dir);
     DIR *dir = opendir(pods);
     if (!dir) return errno == ENOENT ? ERR_OK : why_errno(why, errno, "read %s", pods);
     err_t err = ERR_OK;
     for (const struct dirent *e; !err && (e = readdir(dir));) {
-        const char *mark = arena_printf(&all->arena, "%s/%s/" POD_CLAIMS_FOLDER "/%s", pods, e->d_name, folder->name);
+        const char *mark = arena_printf(&all->arena, "%s/%s/" POD_CLAIMS_FOLDER "/%s", pods,
+                                        e->d_name, folder->name);
         char pod[PATH_MAX];
         if (*e->d_name == '.' || access(mark, F_OK)) continue;
         (void)fs_read_start(mark, pod, sizeof pod);
@@ -54,13 +56,14 @@ static err_t check_pods(volume_folders_t *all, const volume_folder_t *folder, co
 }
 
 static err_t check_unused(volume_folders_t *all, const volume_folder_t *folder, why_t *why) {
-    const char *data_dir = arena_strndup(&all->arena, all->root, (size_t)(strrchr(all->root, '/') - all->root));
+    const char *data_dir =
+        arena_strndup(&all->arena, all->root, (size_t)(strrchr(all->root, '/') - all->root));
     err_t err = folder->is_in_trash ? ERR_OK : check_pods(all, folder, data_dir, why);
     if (err) return err;
     pid_t user = volume_user(volume_folder_path(all, folder));
     if (!user) return ERR_OK;
-    return why_set(why, ERR_CONFLICT, "process %d uses %s; " STOP_PODS,
-                   user, folder->name, volume_record_claim(&all->arena, &folder->record));
+    return why_set(why, ERR_CONFLICT, "process %d uses %s; " STOP_PODS, user, folder->name,
+                   volume_record_claim(&all->arena, &folder->record));
 }
 
 // `present`: the claim's folder, or NULL.
@@ -78,8 +81,10 @@ static err_t check(volume_folders_t *all, const volume_folder_t *folder,
             folder->name, target.namespace_, target.namespace_, target.claim);
     if (!present && is_empty(target.namespace_uid))
         return why_set(why, ERR_NOT_FOUND,
-                       "the data must not go to a later namespace %s, and this node does not know the present one. Add "
-                       "--namespace-uid with the output of `troupectl get namespace %s -o jsonpath={.metadata.uid}`",
+                       "the data must not go to a later namespace %s, and this node does not know "
+                       "the present one. Add "
+                       "--namespace-uid with the output of `troupectl get namespace %s -o "
+                       "jsonpath={.metadata.uid}`",
                        target.namespace_, target.namespace_);
     if (present && present->record.is_sized != is_sized(all, folder))
         return why_set(why, ERR_INVALID, "%s needs a claim of the class %s", folder->name,

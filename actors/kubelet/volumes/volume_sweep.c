@@ -22,7 +22,7 @@ typedef struct {
     const Node__HostSweep *request;
     Node__HostSweepReply *reply;
     volume_folders_t all;
-    bool needs_room; // the node would evict pods, and the trash is on that disk
+    bool needs_room;      // the node would evict pods, and the trash is on that disk
     volume_worth_t worth; // valid with `needs_room`
 } volume_sweep_t;
 

@@ -100,12 +100,14 @@ static bool is_folder(const char *path) {
 }
 
 // The walk ends as soon as it has found more than `enough`.
-static volume_worth_t measure(volume_folders_t *all, const volume_folder_t *folder, volume_worth_t enough) {
+static volume_worth_t measure(volume_folders_t *all, const volume_folder_t *folder,
+                              volume_worth_t enough) {
     const char *path = volume_folder_path(all, folder);
     if (!is_folder(path)) return (volume_worth_t){0};
     disk_use_t use = {0};
     disk_use_begin(&use, path);
-    while (use.bytes <= enough.bytes && use.files <= enough.files && disk_use_step(&use, MEASURE_SLICE_US)) {}
+    while (use.bytes <= enough.bytes && use.files <= enough.files &&
+           disk_use_step(&use, MEASURE_SLICE_US)) {}
     const volume_worth_t found = {.bytes = use.bytes, .files = use.files};
     disk_use_done(&use);
     return found;
@@ -121,7 +123,9 @@ static volume_folder_t *oldest(volume_folders_t *all, volume_worth_t worth) {
     int64_t found_ms = -1;
     for (size_t i = 0; i < all->len; i++) {
         int64_t age_ms = volume_record_age_ms(&all->at[i].record, all->now);
-        if (age_ms <= found_ms || !can_give_up(all, &all->at[i]) || !is_worth(all, &all->at[i], worth)) continue;
+        if (age_ms <= found_ms || !can_give_up(all, &all->at[i]) ||
+            !is_worth(all, &all->at[i], worth))
+            continue;
         found = i;
         found_ms = age_ms;
     }

@@ -67,7 +67,8 @@ static bool is_name(const char *text) {
 }
 
 // Only a master can ask the API. Returns NULL if the UID is not known.
-static const char *ask_namespace_uid(arena_t *arena, const topology_vars_t *vars, const char *target) {
+static const char *ask_namespace_uid(arena_t *arena, const topology_vars_t *vars,
+                                     const char *target) {
     client_t *client = NULL;
     void *found = NULL;
     if (access(arena_printf(arena, "%s/" CLIENT_MASTER_MARK, vars->run), F_OK)) return NULL;
@@ -80,8 +81,10 @@ static const char *ask_namespace_uid(arena_t *arena, const topology_vars_t *vars
     return err ? NULL : object_meta_read(found)->uid;
 }
 
-// `target`: "NAMESPACE/CLAIM", whose namespace has `uid`; NULL: the claim that the data belonged to.
-static err_t restore(volume_folders_t *all, const char *name, const char *target, const char *uid, why_t *why) {
+// `target`: "NAMESPACE/CLAIM", whose namespace has `uid`; NULL: the claim that the data belonged
+// to.
+static err_t restore(volume_folders_t *all, const char *name, const char *target, const char *uid,
+                     why_t *why) {
     bool in_trash = has_prefix(name, IN_TRASH);
     volume_folder_t *folder =
         volume_folders_find(all, name + (in_trash ? strlen(IN_TRASH) : 0), in_trash);
@@ -97,13 +100,16 @@ static err_t restore(volume_folders_t *all, const char *name, const char *target
         return why_set(why, ERR_USAGE, "name the claim that gets the data: NAMESPACE/CLAIM");
     volume_restored_t done;
     const volume_target_t to = {.namespace_ = namespace_,
-                                .claim = claim, .is_typed = target != NULL,
+                                .claim = claim,
+                                .is_typed = target != NULL,
                                 .namespace_uid = target ? uid : folder->record.namespace_uid};
     err_t err = volume_restore(all, folder, to, &done, why);
     if (err) return err;
     if (done.is_in_place)
-        printf("Claim %s/%s has the data now. Its former data are in " IN_TRASH "%s.\nThey are deleted after volumeTrashPeriod (default: 24 hours), also if the volume has the policy Retain. To keep them, restore them to another claim.\n", namespace_,
-               claim, done.replaced);
+        printf("Claim %s/%s has the data now. Its former data are in " IN_TRASH
+               "%s.\nThey are deleted after volumeTrashPeriod (default: 24 hours), also if the "
+               "volume has the policy Retain. To keep them, restore them to another claim.\n",
+               namespace_, claim, done.replaced);
     else
         printf("The data wait for claim %s/%s of the class %s. Create it and its pod, which then "
                "runs on this node.\nIf the claim has a volume on another node, delete the claim "

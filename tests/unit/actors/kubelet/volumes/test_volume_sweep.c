@@ -229,8 +229,9 @@ Test(volume_sweep, the_kubelet_ends_a_restore_that_was_killed)
     volume_folders_find(&all, "b", false)->record.state =
         VOLUME_STATE_UNKNOWN; // only the first step
     cr_assert_eq(volume_restore(&all, volume_folders_find(&all, "a", true),
-                                (volume_target_t){.namespace_ = "shop", .claim = "db", .namespace_uid = "shop-1"}, &done,
-                                NULL),
+                                (volume_target_t){
+                                    .namespace_ = "shop", .claim = "db", .namespace_uid = "shop-1"},
+                                &done, NULL),
                  ERR_OK);
     volume_folders_done(&all);
     sweep(volume("b", BOUND));
