@@ -96,5 +96,8 @@ check "data and configuration are gone" on_machine "! ls -d /var/lib/troupe /etc
 disk=/var/lib/troupe/volumes
 check "a purge deletes nothing on a disk that is mounted in the data folder" on_machine "mkdir -p $disk && mount -t tmpfs disk $disk && touch $disk/file &&
     DPKG_MAINTSCRIPT_PACKAGE=troupe /root/troupe.postrm purge && ls $disk/file"
+check "nor in a folder that is bound below the others" on_machine "umount $disk && mkdir -p /root/kept /var/lib/troupe/pods/u && touch /root/kept/file &&
+    for dir in /etc/troupe/a /run/troupe/b /var/log/pods/n_p_u/c; do mkdir -p \$dir && mount --bind /root/kept \$dir || exit; done &&
+    DPKG_MAINTSCRIPT_PACKAGE=troupe /root/troupe.postrm purge && ls /root/kept/file && ! ls -d /var/lib/troupe 2> /dev/null"
 check "the client still works" on_machine "troupectl version --client && dpkg -P troupectl"
 [ "$FAILURES" = 0 ] || inside journalctl -u troupe -n 40 --no-pager -o cat | sed 's/^/#   /'
