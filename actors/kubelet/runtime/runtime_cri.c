@@ -385,10 +385,13 @@ static void subscribe(actor_t *me) {
 }
 
 // ---- its state --------------------------------------------------------------------------------
+#define HANGS "containerd hangs: it has not answered for 10 s"
+
 // Containers do not depend on containerd, so one that hangs is replaced.
 static void count_timeout(actor_t *me, err_t err) {
     runtime_t *self = actor_state(me);
     self->timeouts = err == ERR_TIMEOUT ? self->timeouts + 1 : 0;
+    if (self->timeouts) tell_state(me, false, false, HANGS);
     if (self->timeouts < HUNG_CALLS || self->pidfd < 0) return;
     log_warn(actor_address(me), "containerd (pid %d) has not answered for %d s: it is killed",
              (int)self->pid, HUNG_CALLS * CALL_TIMEOUT_MS / 1000);
@@ -421,7 +424,7 @@ static void on_status(void *arg, const grpc_result_t *result) {
     runtime_t *self = actor_state(me);
     bool ready = false, network = false;
     count_timeout(me, result->err);
-    const char *message = result->message;
+    const char *message = result->err == ERR_TIMEOUT ? HANGS : result->message;
     void *unpacked;
     if (!result->err && !msg_unpack(actor_arena(me), &cri__status_response__descriptor,
                                     result->body, &unpacked, NULL)) {

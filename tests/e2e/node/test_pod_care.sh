@@ -99,6 +99,8 @@ on m1 kill -STOP "$containerd"
 troupe m1 down --run-dir "$WORK/m1/run" > /dev/null
 check "Troupe is restarted" m1_up
 is_replaced() { [ "$(cut -d' ' -f1 "$WORK/m1/run/containerd.pid")" != "$containerd" ]; }
+reports_hang() { ctl get node m1 -o 'jsonpath={.status.conditions[?(@.type=="Ready")].message}' | grep 'containerd hangs'; }
+check "the node reports that containerd hangs" until_true 120 reports_hang
 check "a containerd that hangs is replaced" until_true 120 is_replaced
 await 60 ctl exec db -- true
 check_text "containers go on, and their modes stay" '^0 700 700$' \
