@@ -6,6 +6,7 @@
 #   KILL_ONLY=REGEX    only the rounds whose titles match
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../lab.sh"
+export NO_WAITING_POD=1
 lab_m1
 DATA=$WORK/m1/data RUN=$WORK/m1/run GATE=$WORK/gate
 CRI=$DATA/containerd/io.containerd.grpc.v1.cri
@@ -86,7 +87,7 @@ runtime() { on m1 ctr -a "$RUN/containerd.sock" -n k8s.io "$@"; }
 have_arrived() { (cd "$GATE" && ls "$@"); }
 are_ready() { ctl get pods --no-headers | awk -v n=$# '{print} $2 != "1/1" || $3 != "Running" {bad = 1} END {exit bad || NR != n}'; }
 has_no_sandbox() { [ "$(runtime containers list -q "labels.\"io.kubernetes.pod.name\"==$1" 2>&1)" = "" ]; }
-has_memory_volume() { on m1 sh -c "cat /proc/[0-9]*/mounts" 2> /dev/null | grep "$(folder_of "$1")/volumes/memory "; }
+has_memory_volume() { on m1 sh -c "cat /proc/[0-9]*/mounts; true" 2> /dev/null | grep "$(folder_of "$1")/volumes/memory "; }
 
 HOLDERS=()
 hold_removal() { # STEP FOLDER
@@ -148,7 +149,7 @@ leftovers() {
     find "$CRI"/{containers,sandboxes} "$RUN"/containerd/io.containerd.runtime.v2.task/k8s.io -mindepth 1 -maxdepth 1
     find "$RUN/ipam" -name '[0-9]*'
     find /sys/fs/cgroup/{,*/}"$LAB-m1/kubepods" -type d -name 'pod*' -prune 2> /dev/null
-    on m1 cat /proc/1/mounts "/proc/$(pid_of_containerd)/mounts" | cut -d' ' -f2 | grep "^$WORK/m1/"
+    on m1 cat /proc/1/mounts "/proc/$(pid_of_containerd)/mounts" | cut -d' ' -f2 | grep "^$WORK/m1/" | grep -v /data/nas$
     on m1 ip -o link show master cni0
     on m1 ps -eo comm,pid,args | grep -E '^(containerd-shim|runc|pause|sleep)'
 }
