@@ -228,6 +228,10 @@ static void happen(actor_t *me, later_t *l) {
             caller_fail(me, &l->caller, ERR_NOT_FOUND, "no such container");
             break;
         }
+        if (c->state != CRI__CONTAINER_STATE__CONTAINER_CREATED) { // as containerd does
+            caller_fail(me, &l->caller, ERR_INTERNAL, "the container has been started before");
+            break;
+        }
         if (c->failure == SIM_FAILURE_START) {
             fail_start(me, c, &l->caller);
             break;

@@ -35,6 +35,7 @@ enum {
     SKEW_MS = 3000,
     BACKUP_EVERY_MS = 2000,
     COMPARE_AGAIN_MS = 500,
+    COMPARE_FOR_MS = 15 * 1000, // a lost message shows within LOSS_SHOWS_MS
     STEP_MS = 20, // between two looks at whether it is steady
 };
 
@@ -644,7 +645,8 @@ static bool is_steady(world_t *w) {
 }
 
 // Jobs still start and end, so a difference counts only if there is no moment without one.
-static void compare_nodes(world_t *w, int64_t until_ms) {
+static void compare_nodes(world_t *w) {
+    int64_t until_ms = sim_now_ms(w->sim) + COMPARE_FOR_MS;
     finding_t *finding = &w->book.checks.findings[PROMISE_AGREEMENT];
     for (finding->checked++; !simulate_book_broken(&w->book, NULL); advance(w, COMPARE_AGAIN_MS)) {
         CLEANUP(arena_done) arena_t arena = {0};
@@ -665,7 +667,7 @@ static void settle(world_t *w) {
         advance(w, STEP_MS);
         steady_ms = is_steady(w) ? steady_ms + STEP_MS : 0;
     }
-    compare_nodes(w, until_ms);
+    compare_nodes(w);
     if (simulate_book_broken(&w->book, NULL)) return; // that is the story
     ledger_wanted(&w->book.ledger, steady_ms >= CALM_MS, w->book.missing);
     ledger_close(&w->book.ledger);
