@@ -35,6 +35,9 @@ mount_disk() { # HOST; the test and all hosts that run see it
 lose_page_cache() { # HOST
     local folder image=$WORK/$1/disk.img
     folder=$(real_data "$1")
+    # On a plain folder the call would shut down the test machine's own file system.
+    [ "$(losetup -nO BACK-FILE "$(findmnt -no SOURCE --mountpoint "$folder")" 2> /dev/null)" = "$(realpath "$image")" ] ||
+        { note "$folder is not on the disk of $1"; return 1; }
     python3 -c 'import fcntl, os, struct, sys; fcntl.ioctl(os.open(sys.argv[1], os.O_RDONLY), 0x8004587D, struct.pack("I", 2))' "$folder" &&
         umount -l "$folder" && cp --sparse=always "$image" "$image.new" && mv "$image.new" "$image" && mount_disk "$1"
 }

@@ -100,7 +100,8 @@ steps "restore on a master" change_cluster is_restored m1 restore "$WORK/saved" 
 power_cut m1
 CTL_HOST=spare
 empty_machine() {
-    power_cut spare; rm -rf "$WORK"/spare/{data,run,config} "$WORK/m1/config/secrets.keys"; mkdir "$WORK/spare/config"
+    power_cut spare; rm -rf "$WORK"/spare/{run,config} "$WORK/m1/config/secrets.keys"; mkdir "$WORK/spare/config"
+    if [ -e "$WORK/spare/disk.img" ]; then find "$WORK/spare/data/" -mindepth 1 -delete; else rm -rf "$WORK/spare/data"; fi
     lab_kubelet spare; host_power_on spare
 }
 is_new_master() {
