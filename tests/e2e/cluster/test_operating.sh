@@ -91,3 +91,4 @@ errors=$(grep -c ' error .*belongs to cluster' "$WORK/m1/data/troupe.log")
 down m1 > /dev/null
 sed -i "s/cluster: troupe-1/cluster: $id/" "$WORK/m1/config/topology.yaml"
 check "the recovered master starts with the new id in its topology" start m1
+for h in m2 m3; do down $h > /dev/null; done # they belong to the replaced cluster

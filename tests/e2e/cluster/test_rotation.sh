@@ -144,7 +144,7 @@ rotate m1 machine w1 --force > /dev/null; t m1 backup "$WORK/newest.backup" > /d
 down m1
 t m2 restore "$WORK/newest.backup" --yes > /dev/null
 check "a master that has missed a rotation brings no old key back" test "$keys" = "$(CTL_HOST=m2 key_of w1)"
-down m2
+down m2; down w1 # it cannot find a master at a new address
 host_add spare 14; lab_kubelet spare
 check "the last backup is restored on an empty machine" t spare restore "$WORK/last.backup" --yes
 check_text "which reads the Secrets" swordfish "$(password spare)"

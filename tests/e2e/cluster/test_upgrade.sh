@@ -146,8 +146,10 @@ check_text "so is a rotation of shared keys" 'master m2 .* earlier release' "$(t
 check "which has changed nothing" test ! -e "$WORK/m1/data/pki/keyring"
 for h in m2 m3 "${WORKERS[@]}"; do install "$h" "$NEW"; done
 check_empty "status lists no versions when they are the same" sed -n '/versions differ/p' <(t m1 status 2>&1)
+BIN=$NEW check_agreement
 for h in "${WORKERS[@]}" m3 m2 m1; do install "$h" "$OLD"; done
 
 touch "$WORK/stop"; wait "$WRITER"
 for h in "${MASTERS[@]}"; do check_empty "$h has all $(wc -l < "$WORK/acked") acknowledged writes" lost_writes "$h"; done
 note "$FAILED of $ALL requests failed"
+for h in "${HOSTS[@]}"; do power_cut "$h"; done # the old release cannot compare its nodes with the API
