@@ -7,6 +7,7 @@
 #include "actors/store/repair_actor.h"
 #include "actors/store/store_inner.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/canary.h"
 #include "runtime/base/log.h"
 #include "store/damage.h"
 #include "store/rocks.h"
@@ -15,7 +16,8 @@ enum { ASK_MS = 1000 };
 
 void store_begin_verifying(actor_t *me) {
     const store_t *s = actor_state(me);
-    if (!s->args->kv) actor_timer(me, TIMER_VERIFY, DISK_VERIFY_FIRST_MS);
+    if (!s->args->kv && !CANARY(STORE_SKIPS_VERIFYING))
+        actor_timer(me, TIMER_VERIFY, DISK_VERIFY_FIRST_MS);
 }
 
 void store_ask_who_serves(actor_t *me) {

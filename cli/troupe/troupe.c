@@ -1,6 +1,7 @@
 #include "actors/kubelet/kubelet.h"
 #include "actors/proxy/nftables/nft_load.h"
 #include "cli/troupe/cmd.h"
+#include "runtime/base/canary.h"
 #include "runtime/io/config_tree.h"
 
 static const cmd_t commands[] = {
@@ -90,6 +91,9 @@ int troupe_main(int argc, char **argv) {
         print_overview(stderr);
         return err_exit_code(ERR_USAGE);
     }
+#ifdef CANARY_EXISTS
+    if (getenv("TROUPE_CANARY") && !canary_plant_named(getenv("TROUPE_CANARY"))) abort();
+#endif
     const char *verb = argv[1];
     if (streq(verb, "--help") || streq(verb, "-h") || streq(verb, "help")) {
         print_overview(stdout);

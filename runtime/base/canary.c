@@ -19,5 +19,11 @@ bool canary_plant(canary_t canary) {
 #endif
 }
 
+bool canary_plant_named(const char *name) {
+    for (canary_t c = CANARY_NONE; c < CANARIES_LEN; c++)
+        if (streq(rows[c].name, name)) return canary_plant(c);
+    return false;
+}
+
 const char *canary_name(canary_t canary) { return rows[canary].name; }
 const char *canary_what(canary_t canary) { return rows[canary].what; }

@@ -9,13 +9,18 @@
 //
 // To add one: a row here, its place in the product, the test that must find it and within how many
 // seeds (tests/sim/test_simulate_canaries.c; the store's own: test_raft_sim.c, test_store_sim.c,
-// test_store_cluster.c), a row in docs/dev/simulator.md or docs/dev/store.md.
+// test_store_cluster.c; those of real machines: test_year_planted.sh, by TROUPE_CANARY), a row
+// in docs/dev/simulator.md or docs/dev/store.md.
 #pragma once
 #include "runtime/base/check.h"
 
 #define CANARY_ROWS(ROW)                                                                           \
     ROW(DISK_ACKS_UNSYNCED, "disk-acks-unsynced", "a disk answers before it has synced")           \
     ROW(DISK_TRUSTS_TORN_TAILS, "disk-trusts-torn-tails", "a torn record passes for a whole one")  \
+    ROW(LOG_TRUSTS_SHORT_FILES, "log-trusts-short-files", "a cut segment passes for a whole one")  \
+    ROW(STORE_SKIPS_VERIFYING, "store-skips-verifying", "a damaged table is not looked for")       \
+    ROW(START_IGNORES_RECORD, "start-ignores-record", "a missing data folder is a first start")    \
+    ROW(RESET_ENTERS_MOUNTS, "reset-enters-mounts", "mounts behind a link stay, and are emptied")  \
     ROW(RAFT_OLD_TERM_COMMIT, "raft-old-term-commit",                                              \
         "copies of an older term's entry count (figure 8)")                                        \
     ROW(RAFT_LEARNER_COUNTS, "raft-learner-counts", "a learner's acknowledgement counts")          \
@@ -88,12 +93,14 @@ typedef enum {
 #if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
 #define CANARY_EXISTS
 #define CANARY(id) (canary_planted == CANARY_##id)
-extern canary_t canary_planted; // set before the first actor runs, by a test or `troupe simulate`
+extern canary_t canary_planted; // set before the first actor runs, by a test or by `troupe`
 #else
 #define CANARY(id) false
 #endif
 
 // False: this build has none. CANARY_NONE is planted everywhere.
 bool canary_plant(canary_t canary) MUST_USE;
+// False: this build has none of that name.
+bool canary_plant_named(const char *name) MUST_USE;
 const char *canary_name(canary_t canary);
 const char *canary_what(canary_t canary);

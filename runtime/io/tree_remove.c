@@ -1,4 +1,5 @@
 #include "runtime/io/tree_remove.h"
+#include "runtime/base/canary.h"
 #include "runtime/base/text.h"
 #include <dirent.h>
 #include <errno.h>
@@ -55,6 +56,7 @@ static bool detach(int dir_fd, const char *name) {
 // Deletes a file or an empty folder. Returns true if it is a folder that must be emptied first.
 static bool remove_entry(tree_removal_t *r, int dir_fd, const char *name) {
     int code = unlink_entry(dir_fd, name);
+    if (code == EBUSY && CANARY(RESET_ENTERS_MOUNTS)) return true;
     while (code == EBUSY && r->mounts == TREE_MOUNTS_DETACH && detach(dir_fd, name))
         code = unlink_entry(dir_fd, name);
     if (code == ENOTEMPTY || code == EEXIST) return true;
@@ -67,6 +69,7 @@ static bool remove_entry(tree_removal_t *r, int dir_fd, const char *name) {
 static int open_folder(int dir_fd, const char *name) {
     enum { FLAGS = O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC };
     struct open_how how = {.flags = FLAGS, .resolve = RESOLVE_NO_XDEV | RESOLVE_NO_SYMLINKS};
+    if (CANARY(RESET_ENTERS_MOUNTS)) how.resolve = 0;
     int fd = (int)syscall(SYS_openat2, dir_fd, name, &how, sizeof how);
     return fd < 0 && (errno == ENOSYS || errno == EPERM) ? openat(dir_fd, name, FLAGS) : fd;
 }

@@ -245,6 +245,7 @@ static err_t cut_tail(journal_t *j, segment_t *s, const uint8_t *bytes, uint64_t
     uint64_t torn_end =
         end + record_announced_bytes((bytes_t){bytes + end, s->bytes - end}, j->trail.last + 1);
     // No record is written across the end of a file. This finds a cut without header.bytes.
+    if (CANARY(LOG_TRUSTS_SHORT_FILES)) return ERR_OK;
     if (torn_end > s->bytes) return corrupt_at(s, s->bytes, CUT_SHORT, why);
     if (s->header.has_next) return corrupt_at(s, end, "the next segment is missing", why);
     err_t err = scan_behind(s, bytes, end, &remains, why);
@@ -271,6 +272,7 @@ static err_t replay(journal_t *j, segment_t *s, bool is_last, why_t *why) {
 
 // A header of release 0.2 has no size. Its log may have been written with another segment_bytes.
 static uint64_t least_bytes(const journal_t *j, const segment_header_t *header) {
+    if (CANARY(LOG_TRUSTS_SHORT_FILES)) return 0;
     if (header->bytes) return header->bytes;
     uint64_t configured = j->options.segment_bytes;
     return configured < JOURNAL_SEGMENT_BYTES_MIN ? configured : JOURNAL_SEGMENT_BYTES_MIN;

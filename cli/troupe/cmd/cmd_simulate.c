@@ -67,9 +67,8 @@ static err_t read_scenario(const simulate_options_t *o, arena_t *arena, scenario
 }
 
 static err_t plant(const char *name, why_t *why) {
-    for (canary_t c = CANARY_NONE; name && c < CANARIES_LEN; c++)
-        if (streq(canary_name(c), name) && canary_plant(c)) return ERR_OK;
-    return name ? why_set(why, ERR_INVALID, "--canary: this build has no %s", name) : ERR_OK;
+    if (!name || canary_plant_named(name)) return ERR_OK;
+    return why_set(why, ERR_INVALID, "--canary: this build has no %s", name);
 }
 
 // The line that runs this seed again, and says how.

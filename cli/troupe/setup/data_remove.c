@@ -1,6 +1,7 @@
 #include "cli/troupe/setup/data_remove.h"
 #include "actors/kubelet/volumes/volume_folders.h"
 #include "cli/troupe/backup/backup_config.h"
+#include "runtime/base/canary.h"
 #include "runtime/base/text.h"
 #include "runtime/base/vec.h"
 #include "runtime/io/tree_remove.h"
@@ -83,7 +84,7 @@ err_t data_unmount(const char *data, const char *run, bool deletes_volumes, size
                         .deletes_volumes = deletes_volumes};
     for (size_t i = 0; i < LENGTH_OF(f.kept); i++) f.kept[i] = resolve(data, kept_folders[i]);
     *ret_count = 0;
-    err_t err = unmount_all(&f, ret_count, why);
+    err_t err = CANARY(RESET_ENTERS_MOUNTS) ? ERR_OK : unmount_all(&f, ret_count, why);
     for (size_t i = 0; i < LENGTH_OF(f.kept); i++) free(f.kept[i]);
     free(f.data);
     free(f.run);

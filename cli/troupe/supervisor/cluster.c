@@ -315,14 +315,26 @@ static err_t choose_topology(cluster_options_t *o, arena_t *arena, why_t *why) {
     return ERR_OK;
 }
 
+static err_t check_files(const cluster_options_t *o, arena_t *arena, why_t *why) {
+    const char *written = arena_printf(arena, "%s/topology.yaml:", o->vars.config);
+    err_t e =
+        config_check_start(o->topology, &o->vars, CONFIG_CHECK_LOGS | CONFIG_CHECK_ROUTES, why);
+    if (!e || !has_prefix(why->text, written) ||
+        access(arena_printf(arena, "%s/machines", o->vars.config), F_OK) < 0)
+        return e;
+    return why_set(why, e,
+                   "%s. If `troupe init` or `troupe join` wrote this file, delete it and type that "
+                   "again",
+                   arena_strdup(arena, why->text));
+}
+
 err_t cluster_start(cluster_options_t *o, char **argv, why_t *why) {
     arena_t arena = {0};
     err_t e = choose_topology(o, &arena, why);
     if (!e) e = vars_complete(&arena, &o->vars, why);
     bool is_unit = !e && !o->background && unit_logs_to_journal();
     if (is_unit) log_copy_to(cluster_log(&arena, o));
-    const unsigned checks = CONFIG_CHECK_LOGS | CONFIG_CHECK_ROUTES;
-    if (!e) e = config_check_start(o->topology, &o->vars, checks, why);
+    if (!e) e = check_files(o, &arena, why);
     if (!e && !o->background)
         e = run_here(o, &arena, why);
     else if (!e)

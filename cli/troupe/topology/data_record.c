@@ -8,6 +8,7 @@
 #include "cli/troupe/topology/role.h"
 #include "cli/troupe/topology/store_damage.h"
 #include "cli/troupe/topology/vars.h"
+#include "runtime/base/canary.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
@@ -60,7 +61,7 @@ static record_file_t record_load(arena_t *arena, const topology_vars_t *vars) {
     const char *const paths[] = {record_path(arena, vars), copy_path(arena, vars)};
     const char *own = arena_printf(arena, "\ndata %s\n", plain_path(arena, vars->data));
     record_file_t record = {.arena = arena, .vars = vars, .text = ""};
-    for (size_t i = 0; i < LENGTH_OF(paths); i++) {
+    for (size_t i = 0; i < LENGTH_OF(paths) && !CANARY(START_IGNORES_RECORD); i++) {
         text_t text = {.arena = arena};
         record.exists |= access(paths[i], F_OK) == 0;
         (void)fs_read(paths[i], RECORD_BYTES_MAX, &text, NULL);

@@ -1,5 +1,6 @@
 #include "cli/troupe/topology/topology_machines.h"
 #include "runtime/link/link.h"
+#include <zmq.h>
 
 // ---- links --------------------------------------------------------------------------------------
 static const char *key_file(arena_t *arena, const topology_t *t) {
@@ -35,12 +36,22 @@ static err_t check_folder(const topology_t *t, machine_folder_t **ret_folder, wh
                    t->machines);
 }
 
+// A damaged secret key would only show as a refusal by the other machines.
+static err_t read_pair(const char *file, char ret_public[static LINK_KEY_TEXT], why_t *why) {
+    char secret[LINK_KEY_TEXT], derived[LINK_KEY_TEXT];
+    err_t e = link_read_key(file, "public-key", ret_public, why);
+    if (!e) e = link_read_key(file, "secret-key", secret, why);
+    if (!e && (zmq_curve_public(derived, secret) || !streq(derived, ret_public))) e = ERR_INVALID;
+    explicit_bzero(secret, sizeof secret);
+    return e;
+}
+
 static err_t check_own_key(const topology_t *t, const machine_entry_t *machines, size_t len,
                            why_t *why) {
     arena_t arena = {0};
     char key[LINK_KEY_TEXT];
     const char *file = key_file(&arena, t);
-    err_t e = link_read_key(file, "public-key", key, why);
+    err_t e = read_pair(file, key, why);
     if (e == ERR_NOT_FOUND || e == ERR_INVALID)
         why_set(why, e,
                 "the secret key of this machine, %s, is %s. On a master, take it from a backup: "

@@ -3,14 +3,15 @@
 # from a seed. After each step only the advice that Troupe prints is typed. Then status must be green, the nodes must
 # agree with the API, and a ledger in objects and in a volume must be whole.
 #
-#   SEED=N [1]   YEAR_STEPS=N [25]   YEAR_ONLY=REGEX: only the steps with these names
+#   SEED=N [1]   YEAR_STEPS=N [25]   YEAR_SETTLE_S=N [150]: the time for the advice to work
+#   YEAR_ONLY=REGEX: only the steps with these names   YEAR_FILES=GLOB: damage only these
 . "$(dirname "$0")/../lab.sh"
 export DRAW_STATE=${SEED:-1}
 MASTERS=(m1 m2 m3)
 lab_new
 i=10; for h in "${MASTERS[@]}" w1; do host_add "$h" $((i += 1)); lab_kubelet "$h"; done
 images || exit 1
-mv "$WORK/w1/data" "$WORK/w1/disk"; ln -s disk "$WORK/w1/data"
+[ -L "$WORK/w1/data" ] || { mv "$WORK/w1/data" "$WORK/w1/disk"; ln -s disk "$WORK/w1/data"; }
 export CTL_HOST=m1
 
 t() { # HOST VERB…; all commands and their output are in commands.log
@@ -29,13 +30,29 @@ rebuild() { # HOST: the command waits for the member
     until_true 20 test -e "$WORK/$1/data/store/rejoin" > /dev/null 2>&1 && t "$1" up -d > /dev/null
     wait $job
 }
+join() { # HOST
+    local words
+    read -ra words < <(t "$(other_than "$1")" token create | join_line)
+    [ "$1" = w1 ] || words+=(--master)
+    t "$1" join "${words[@]}" --node "$1" --node-ip "${IP_OF[$1]}" > /dev/null
+}
+is_removed() { ctl_on "$(other_than "$1")" get machines -o name > "$WORK/machines" && ! grep -qx ".*/$1" "$WORK/machines"; }
+join_anew() { is_removed "$1" && { down "$1"; t "$1" reset --yes > /dev/null; join "$1"; }; }
+replace_key() { # HOST
+    [ "$1" != w1 ] && t "$1" restore "$WORK/last.backup" --keys > /dev/null && t "$1" up -d > /dev/null && return
+    ctl_on "$(other_than "$1")" delete machine "$1" > /dev/null; join_anew "$1"
+}
 obey() { # HOST TEXT: types what the text advises on that host
     local h=$1 text=$2 removal='sudo rm (/[^`]*)`' rotation='sudo troupe (rotate [a-z-]+( --finish)?)'
     local aside='delete the folder (/[^ ]*) there'
     if [[ $text =~ $aside ]]; then rm -r "${BASH_REMATCH[1]}"
+    elif [[ $text = *'The worker w1 belongs to another cluster'* ]]; then down w1; rm -f "$WORK/w1/data/cluster-uid"; start w1
     elif [[ $text =~ $removal ]]; then rm "${BASH_REMATCH[1]}"; start "$h"
+    elif [[ $text = *'the secret key of this machine'* ]]; then replace_key "$h"
+    elif [[ $text = *'type that again'* ]]; then rm -f "$WORK/$h/config/topology.yaml"; join "$h"
     elif [[ $text = *'restore FILE --keys'* ]]; then cp -r "$WORK/$(other_than "$h")/data/pki" "$WORK/$h/data/"; start "$h"
     elif [[ $text =~ (serves\ no\ more|missing\ or\ empty|store\ of\ $h\ is\ damaged).*troupe\ store\ rebuild ]]; then down "$h"; rebuild "$h"
+    elif [[ $text = *'and join again'* ]] && is_removed "$h"; then join_anew "$h"
     elif [[ $text =~ $rotation ]]; then
         # shellcheck disable=SC2086
         t "$h" ${BASH_REMATCH[1]} ${BASH_REMATCH[2]:+--force} > /dev/null
@@ -57,6 +74,7 @@ turn_green() { # one round of status on each master
         [[ $said =~ not\ Ready:.*w1.*Start\ a\ stopped\ one ]] && start w1
         [[ $said = *' does not answer. Start it there'* || $said = *'Start the missing ones'* ]] || obey "$h" "$said"
     done
+    if is_removed w1; then join_anew w1; result=1; fi # a cluster without its worker is green
     return $result
 }
 
@@ -98,7 +116,7 @@ Y
     done
     agrees
 }
-settles() { turn_green && pods; } # a node that has just stopped is still Ready
+settles() { turn_green && pods && nodes_agree m1 "${HOSTS[@]}"; } # a node that has just stopped is still Ready
 
 # ---- steps -------------------------------------------------------------------------------------------------------
 step_backup() { pick "${MASTERS[@]}"; t "$PICK" backup "$WORK/last.backup" && SAVED=("${ENTRIES[@]}"); }
@@ -109,7 +127,9 @@ step_command() {
         'member transfer m1' 'member transfer m3' 'member promote m2' 'timeouts patient' 'network services=nftables' 'network services=iptables' \
         "api-address $NET.100" 'api-address --remove' 'token create' 'user anna' 'upgrade --check' backup manifests check 'store check' \
         'store recover --yes' 'recover --yes' "restore $WORK/none --yes" 'reset --yes' 'up -d' "snapshot restore $WORK/last.backup" \
-        "snapshot save $WORK/snapshot" 'bakup' 'rotate' 'store rebuild --yes --dry-run' 'reset --yse' 'image list'
+        "snapshot save $WORK/snapshot" 'bakup' 'rotate' 'store rebuild --yes --dry-run' 'reset --yse' 'image list' \
+        'image repair' 'volume list' 'volume restore default/ledger' 'node ps' 'node stop' 'member remove m3' 'member add m2' init 'join' \
+        "join $NET.11:6443 --token wrong" 'address' 'token list' kubeconfig metrics draw 'config kubelet' 'network podNetwork=vxlan' down
     read -ra words <<< "$PICK"; echo "$h: $PICK"
     pick once twice together
     case $PICK in
@@ -120,7 +140,8 @@ step_command() {
 }
 step_delete() {
     pick 'node m2' 'node w1' 'service kubernetes' 'configmap kube-root-ca.crt' 'configmap -n kube-system --all' 'leases -n kube-node-lease --all' \
-        'storageclass --all' 'serviceaccount default' 'endpointslices --all' 'clusterrolebindings --all' 'namespace kube-public' 'pod db'
+        'storageclass --all' 'serviceaccount default' 'endpointslices --all' 'clusterrolebindings --all' 'namespace kube-public' 'pod db' \
+        'ingressclasses --all' 'service -n kube-system kube-dns' 'priorityclasses --all'
     echo "$PICK"
     # shellcheck disable=SC2086
     ctl delete $PICK --wait=false
@@ -128,22 +149,52 @@ step_delete() {
 step_stop() { pick "${HOSTS[@]}"; echo "$PICK"; down "$PICK"; }
 step_power() { pick m1 m2 m3 w1 'm1 m2' 'm1 m2 m3 w1'; echo "$PICK"; for h in $PICK; do cut_power "$h"; done; }
 step_reset_worker() { down w1; t w1 reset --yes --keep-data; }
+step_replace() { pick w1 "${HOSTS[@]}"; echo "$PICK"; ctl_on "$(other_than "$PICK")" delete machine "$PICK"; }
 step_damage() {
     local h file files
-    pick "${MASTERS[@]}"; h=$PICK; down "$h"
-    pick 'store/log/0*.seg' 'store/db/*.sst' 'store/db/[CM][UA]*' 'store' 'store/log' 'store/db' 'pki/[cs]a.*' 'pki/keyring' 'last-start.yaml' 'in-use' \
-        'containerd/*bolt/meta.db' '../config/machines/*.cert' '../config/data-folders/*'
-    mapfile -t files < <(compgen -G "$WORK/$h/data/$PICK")
+    pick "${MASTERS[@]}" "${HOSTS[@]}"; h=$PICK; down "$h"
+    pick 'store/log/0*.seg' 'store/db/*.sst' 'store/db/[CM][UA]*' 'store' 'store/log' 'store/db' 'store/log/spare*' 'pki/[cs]a.*' 'pki/keyring' \
+        'pki/front-proxy/*' 'last-start.yaml' 'in-use' 'cluster-uid' 'containerd/*bolt/meta.db' 'containerd/*overlayfs/metadata.db' 'containerd.toml' \
+        'cni/*' 'registry/*/*' 'volumes/.claims/*' 'reserve' '../config/machines/*.cert' '../config/data-folders/*' '../config/admin.conf' \
+        '../config/topology.yaml' '../config/keys/*'
+    PICK=${YEAR_FILES:-$PICK}
+    mapfile -t files < <(cd "$WORK/$h" && compgen -G "data/$PICK" || compgen -G "${PICK#../}")
     [ ${#files[@]} -gt 0 ] || return 0
-    pick "${files[@]}"; file=$PICK
-    if [ -d "$file" ]; then pick remove; elif [[ $file = */store/* ]]; then pick remove empty half flip; else pick remove empty; fi
+    pick "${files[@]}"; file=$WORK/$h/${PICK#data/../}
+    if [ -d "$file" ]; then pick remove; else pick remove empty half flip; fi
     echo "$PICK $file"
     case $PICK in
     remove) rm -r "$file" ;;
     empty) : > "$file" ;;
     half) truncate -s $(($(stat -c %s "$file") / 2)) "$file" ;;
-    flip) printf damage | dd of="$file" bs=1 seek=$((DRAW % 600)) conv=notrunc status=none ;;
+    flip) printf damage | dd of="$file" bs=1 seek=$((DRAW % 600 % ($(stat -c %s "$file") + 1))) conv=notrunc status=none ;;
     esac
+}
+# A table rots in a part that no start reads. While status is green, that master must be able to lead.
+step_rot() {
+    local h file
+    pick "${MASTERS[@]}"; h=$PICK; echo "$h"
+    head -c 300000 /dev/urandom | base64 > "$WORK/filler"
+    ctl create configmap filler --from-file "$WORK/filler" && ctl delete configmap filler && down "$h" || return 0
+    file=$(find "$WORK/$h/data/store/db/" -name '*.sst' -printf '%s %p\n' | sort -n | tail -n 1 | cut -d ' ' -f 2-)
+    printf damage | dd of="$file" bs=1 seek=$(($(stat -c %s "$file") / 2)) conv=notrunc status=none
+    start "$h"
+    until_true 30 test ! -e "$file" > /dev/null 2>&1 || ! turn_green || echo "status is green, and $h has a damaged table" > "$WORK/wrong"
+}
+# Two masters acknowledge a write, and one of them loses the end of its log. It starts first, with the third.
+step_short_log() {
+    local file end
+    pick 'm1 m2 m3' 'm2 m3 m1' 'm3 m1 m2'; echo "$PICK"
+    # shellcheck disable=SC2086
+    set -- $PICK
+    down "$3"
+    file=$(find "$WORK/$2/data/store/log/" -name '0*.seg' | sort | tail -n 1)
+    end=$(python3 -c 'import sys; print(len(open(sys.argv[1], "rb").read().rstrip(b"\0")))' "$file")
+    echo "{apiVersion: v1, kind: ConfigMap, metadata: {name: entry-$STEP-late}}" > "$WORK/late.yaml"
+    until_true 30 ctl_on "$1" apply -f "$WORK/late.yaml" && ENTRIES+=("$STEP-late")
+    cut_power "$1"; cut_power "$2"
+    truncate -s "$end" "$file"
+    t "$2" up -d & local job=$!; t "$3" up -d; wait $job
 }
 step_unmount() { # the disk is missing at a start, and comes back
     pick "${HOSTS[@]}"; echo "$PICK"; down "$PICK"
@@ -156,8 +207,8 @@ step_restore() {
     alone; t "$PICK" restore "$WORK/last.backup" --yes && ENTRIES=("${SAVED[@]}")
 }
 step_recover() { alone; until_true 30 t "$PICK" recover --yes; }
-mapfile -t STEPS < <(printf '%s\n' backup command command command command delete delete stop power power reset_worker damage damage damage \
-    unmount restore recover | grep -E "${YEAR_ONLY:-.}")
+mapfile -t STEPS < <(printf '%s\n' backup command command command command delete delete stop power power reset_worker replace damage damage damage \
+    rot short_log unmount restore recover | grep -E "${YEAR_ONLY:-.}")
 
 # ---- the year ----------------------------------------------------------------------------------------------------
 read -ra line < <(cluster m1 init | join_line)
@@ -172,7 +223,7 @@ while ((STEP < ${YEAR_STEPS:-25})); do
     "step_$name" > "$WORK/step.out" 2>&1
     what="seed ${SEED:-1}, step $((STEP + 1)), $name $(head -n 1 "$WORK/step.out" | sed "s|$WORK/||g" | cut -c 1-70)"
     if [ -e "$WORK/wrong" ]; then not_ok "$what: $(cat "$WORK/wrong")"
-    elif ! until_true 150 settles > /dev/null; then
+    elif ! until_true "${YEAR_SETTLE_S:-150}" settles > /dev/null; then
         not_ok "$what: $(turn_green > /dev/null && echo 'status is green, but the nodes disagree with the API' || echo 'the advice does not lead back to green')"
     elif ! until_true 10 is_whole > /dev/null; then not_ok "$what: acknowledged data are gone"
     else ok "$what"; fi
