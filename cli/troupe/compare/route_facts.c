@@ -1,4 +1,5 @@
 #include "cli/troupe/compare/route_facts.h"
+#include "actors/proxy/overlay/route_probes.h"
 #include "actors/proxy/overlay/tunnel.h"
 
 enum { ANY_MTU = 1500 }; // routes do not depend on it
@@ -63,6 +64,9 @@ void route_facts_want(const node_wanted_t *w) {
         .has_no_direct_routes = setting == POD_NETWORK_WIREGUARD || setting == POD_NETWORK_NONE};
     if (!view.node_device) return;
     view.others = other_routes(w, &view.others_len);
+    CLEANUP(route_probes_done) route_probes_t probes = {0}; // as the node has published them
+    route_probes_follow(&probes, setting == POD_NETWORK_AUTO ? &view : NULL, arena);
+    route_probes_describe(&probes, arena, &view);
     tunnel_plan_t tunnel = tunnel_plan(&view, setting, ANY_MTU, arena);
     view.tunnelled =
         tunnel_routes(&tunnel, &view, tunnel.kind != TUNNEL_NONE, arena, &view.tunnelled_len);
