@@ -7,7 +7,7 @@ running_nodes() {
     local h pid
     for h in "${HOSTS[@]}"; do
         pid=$(cat "$WORK/$h/run/troupe.pid" 2> /dev/null) && on "$h" kill -0 "$pid" 2> /dev/null &&
-            sed -n "s/^node: '\(.*\)'$/\1/p" "$WORK/$h/data/last-start.yaml"
+            on "$h" sed -n "s/^node: '\(.*\)'$/\1/p" "$WORK/$h/data/last-start.yaml"
     done
 }
 # Prints "HOST NODE…": a master that answers, and its running nodes that are Ready.

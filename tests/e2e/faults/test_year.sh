@@ -5,13 +5,13 @@
 #
 #   SEED=N [1]   YEAR_STEPS=N [25]   YEAR_SETTLE_S=N [150]: the time for the advice to work
 #   YEAR_ONLY=REGEX: only the steps with these names   YEAR_FILES=GLOB: damage only these
+[ "${LAB_SWITCHES:-}" = all ] || LAB_SWITCHES=link,${LAB_SWITCHES:-}
 . "$(dirname "$0")/../lab.sh"
 export DRAW_STATE=${SEED:-1}
 MASTERS=(m1 m2 m3)
 lab_new
 i=10; for h in "${MASTERS[@]}" w1; do host_add "$h" $((i += 1)); lab_kubelet "$h"; done
 images || exit 1
-[ -L "$WORK/w1/data" ] || { mv "$WORK/w1/data" "$WORK/w1/disk"; ln -s disk "$WORK/w1/data"; }
 export CTL_HOST=m1
 
 t() { # HOST VERB…; all commands and their output are in commands.log
