@@ -846,6 +846,20 @@ Test(kubelet, an_ephemeral_container_gets_variables_from_a_config_map)
 
 #define NEW_IMAGE "{\"spec\":{\"containers\":[{\"name\":\"c\",\"image\":\"new\"}]}}"
 
+Test(kubelet, a_pull_that_takes_too_long_gets_more_time)
+{
+    enum { MINUTE_MS = 60 * 1000 };
+    bench_t b;
+    bench_open(&b, NULL);
+    rig_create(b.rig, SCRIPTED("pull-time: 45m", "", ""));
+    rig_run(b.rig, 30 * MINUTE_MS + 5000);
+    const char *message = field(&b, "Pod", "a", FIRST "state.waiting.message");
+    cr_expect(strstr(message, "has not ended within 30 minutes"), "%s", message);
+    rig_run(b.rig, 46 * MINUTE_MS);
+    cr_expect_str_eq(field(&b, "Pod", "a", "status.phase"), "Running");
+    bench_close(&b);
+}
+
 Test(kubelet, another_image_ends_a_back_off)
 {
     bench_t b;
