@@ -2,6 +2,7 @@
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/msg_stored.h"
 #include "runtime/api/message/packed.h"
+#include "runtime/format/number.h"
 
 // ---- metadata -----------------------------------------------------------------------------------
 // Field 1 of every kind is its metadata; where the pointer lies in the message.
@@ -116,7 +117,12 @@ Meta__Time *time_new(arena_t *arena, int64_t wall_ms) {
     return time;
 }
 
-int64_t time_wall_ms(const Meta__Time *t) { return t ? t->seconds * 1000 + t->nanos / 1000000 : 0; }
+// A client of protobuf can send any number. The limit lies beyond the year 9999.
+static int64_t wall_ms_of(int64_t seconds, int32_t nanos) {
+    return number_within(seconds, INT64_C(1) << 40) * 1000 + nanos / 1000000;
+}
+
+int64_t time_wall_ms(const Meta__Time *t) { return t ? wall_ms_of(t->seconds, t->nanos) : 0; }
 
 Meta__MicroTime *microtime_new(arena_t *arena, int64_t wall_ms) {
     Meta__MicroTime *time = MSG_NEW(arena, Meta__MicroTime, meta__micro_time__descriptor);
@@ -127,7 +133,7 @@ Meta__MicroTime *microtime_new(arena_t *arena, int64_t wall_ms) {
 }
 
 int64_t microtime_wall_ms(const Meta__MicroTime *t) {
-    return t ? t->seconds * 1000 + t->nanos / 1000000 : 0;
+    return t ? wall_ms_of(t->seconds, t->nanos) : 0;
 }
 
 // ---- the stored form ----------------------------------------------------------------------------

@@ -5,6 +5,7 @@
 //     finalizers:  delete ──► deletionTimestamp = now ──► taken one by one ──► gone
 #include "actors/apiserver/admission/bodies.h"
 #include "actors/apiserver/write/stages.h"
+#include "runtime/format/number.h"
 
 #define FOREGROUND "foregroundDeletion"
 #define ORPHAN     "orphan"
@@ -73,10 +74,11 @@ static void set_finalizers(deciding_t *d, Meta__ObjectMeta *meta, const char *pr
 void decide_set_deletion(deciding_t *d, ProtobufCMessage *obj, int64_t grace_s) {
     Meta__ObjectMeta *meta = object_meta(d->arena, obj);
     meta->deletiontimestamp =
-        time_new(d->arena, d->world->now_wall_ms / 1000 * 1000 + grace_s * 1000);
+        time_new(d->arena, d->world->now_wall_ms / 1000 * 1000 + number_duration_ms(grace_s));
     meta->has_deletiongraceperiodseconds = true;
     meta->deletiongraceperiodseconds = grace_s;
-    if (meta->has_generation && meta->generation > 0) meta->generation++;
+    if (meta->has_generation && meta->generation > 0)
+        meta->generation = number_sum(meta->generation, 1);
 }
 
 // ---- grace --------------------------------------------------------------------------------------
@@ -102,9 +104,10 @@ static grace_step_t grace_step(const deciding_t *d, int64_t *ret_grace_s) {
 // The clock has run since the first deletion: the shorter period counts from then, not from now.
 static void shrink_grace(deciding_t *d, ProtobufCMessage *obj, int64_t grace_s) {
     Meta__ObjectMeta *meta = object_meta(d->arena, obj);
-    int64_t began_ms =
-        time_wall_ms(meta->deletiontimestamp) - meta->deletiongraceperiodseconds * 1000;
-    int64_t end_ms = began_ms + grace_s * 1000, now_ms = d->world->now_wall_ms / 1000 * 1000;
+    int64_t began_ms = time_wall_ms(meta->deletiontimestamp) -
+                       number_duration_ms(meta->deletiongraceperiodseconds);
+    int64_t end_ms = began_ms + number_duration_ms(grace_s);
+    int64_t now_ms = d->world->now_wall_ms / 1000 * 1000;
     meta->deletiontimestamp = time_new(d->arena, end_ms < now_ms ? now_ms : end_ms);
     meta->deletiongraceperiodseconds = grace_s;
 }

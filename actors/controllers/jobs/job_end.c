@@ -1,5 +1,6 @@
 #include "actors/controllers/jobs/job_inner.h"
 #include "runtime/api/kinds.h"
+#include "runtime/format/number.h"
 
 // ---- indexes ------------------------------------------------------------------------------------
 index_set_t job_indexes_of(const job_planning_t *p, job_pod_test_fn *test) {
@@ -103,8 +104,8 @@ static void end_by_failures(job_planning_t *p) {
 
 static void end_by_deadline(job_planning_t *p) {
     if (!p->spec->has_activedeadlineseconds || p->spec->suspend || !p->status->starttime) return;
-    int64_t left_ms = time_wall_ms(p->status->starttime) + p->spec->activedeadlineseconds * 1000 -
-                      p->view->now_wall_ms;
+    int64_t left_ms = time_wall_ms(p->status->starttime) +
+                      number_duration_ms(p->spec->activedeadlineseconds) - p->view->now_wall_ms;
     if (left_ms <= 0)
         job_end_with(p, false, "DeadlineExceeded", "Job was active longer than specified deadline");
     else

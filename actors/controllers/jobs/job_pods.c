@@ -90,7 +90,8 @@ int64_t job_pod_finished_wall_ms(const Core__Pod *pod) {
     if (ready && streq(or_empty(ready->status), "False") && ready->lasttransitiontime)
         return time_wall_ms(ready->lasttransitiontime);
     if (meta->deletiontimestamp)
-        return time_wall_ms(meta->deletiontimestamp) - meta->deletiongraceperiodseconds * 1000;
+        return time_wall_ms(meta->deletiontimestamp) -
+               number_duration_ms(meta->deletiongraceperiodseconds);
     return time_wall_ms(meta->creationtimestamp);
 }
 

@@ -1,6 +1,7 @@
 #include "actors/controllers/nodes/nodelife_plan.h"
 #include "actors/controllers/controller.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/format/number.h"
 
 #define NOT_READY   "node.kubernetes.io/not-ready"
 #define UNREACHABLE "node.kubernetes.io/unreachable"
@@ -162,7 +163,7 @@ static int64_t leaves_at_ms(const nodelife_view_t *v, const Core__Pod *pod,
         const Core__Toleration *t = pod->spec->tolerations[i];
         if (!tolerates_taint(t, taint)) continue;
         if (!t->has_tolerationseconds) return INT64_MAX;
-        return since_ms + (t->tolerationseconds > 0 ? t->tolerationseconds * 1000 : 0);
+        return since_ms + (t->tolerationseconds > 0 ? number_duration_ms(t->tolerationseconds) : 0);
     }
     return since_ms;
 }

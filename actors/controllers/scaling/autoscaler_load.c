@@ -1,5 +1,6 @@
 #include "actors/controllers/scaling/autoscaler_load.h"
 #include "runtime/api/helpers/pod.h"
+#include "runtime/format/number.h"
 
 enum {
     STARTING_MS = 5 * 60 * 1000, // the load of a pod that starts says little
@@ -33,7 +34,7 @@ static int64_t used(arena_t *arena, const load_pod_t *p, const load_metric_t *m)
         quantities_t usage = quantities_read(arena, c->usage, c->n_usage);
         const quantities_item_t *one = quantities_find(&usage, m->resource);
         if (!one) return -1;
-        sum += quantity_milli(one->q);
+        sum = number_sum(sum, quantity_milli(one->q));
         found++;
     }
     return found ? sum : -1;
@@ -60,7 +61,7 @@ static void add_request(arena_t *arena, const Core__Pod *pod, const Core__Contai
     quantities_t requests = quantities_read(arena, r ? r->requests : NULL, r ? r->n_requests : 0);
     const quantities_item_t *one = quantities_find(&requests, resource);
     if (one)
-        request->sum += quantity_milli(one->q);
+        request->sum = number_sum(request->sum, quantity_milli(one->q));
     else if (!request->failure)
         request->failure = arena_printf(arena, "missing request for %s in container %s of Pod %s",
                                         resource, or_empty(c->name), or_empty(pod->metadata->name));
@@ -110,7 +111,8 @@ typedef struct {
 } goal_t;
 
 static int64_t percent_of(const sums_t *s) {
-    return s->requested ? s->used * 100 / s->requested : 0;
+    __int128 percent = s->requested > 0 ? (__int128)s->used * 100 / s->requested : 0;
+    return percent < INT32_MAX ? (int64_t)percent : INT32_MAX;
 }
 
 static int64_t average_of(const sums_t *s) { return s->pods ? s->used / s->pods : 0; }
@@ -141,8 +143,8 @@ static int32_t rounded_up(double pods) {
 
 static void add(sums_t *to, const sums_t *more, int64_t use) {
     to->pods += more->pods;
-    to->requested += more->requested;
-    to->used += use;
+    to->requested = number_sum(to->requested, more->requested);
+    to->used = number_sum(to->used, use);
 }
 
 // Pods that were not measured are taken to be idle before more are made, and busy before some go.
@@ -154,8 +156,8 @@ static int32_t replicas_for(const sums_t sums[], const goal_t *goal, int32_t now
     if (!weighs_unready && !missing->pods)
         return is_near(ratio, goal) ? now : rounded_up(ratio * (double)counted->pods);
     int64_t busy_percent = goal->percent > 100 ? goal->percent : 100;
-    int64_t busy =
-        goal->percent ? missing->requested * busy_percent / 100 : missing->pods * goal->milli;
+    int64_t busy = goal->percent ? number_product(missing->requested, busy_percent) / 100
+                                 : number_product(missing->pods, goal->milli);
     sums_t all = *counted;
     add(&all, missing, ratio < 1.0 ? busy : 0);
     if (weighs_unready) add(&all, unready, 0);

@@ -1,4 +1,5 @@
 #include "actors/controllers/workloads/revisions.h"
+#include "runtime/format/number.h"
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,7 +11,7 @@ int64_t revisions_number(const revision_entry_t *all, size_t len) {
         else if (all[i].revision > highest)
             highest = all[i].revision;
     }
-    return current > highest ? current : highest + 1;
+    return current > highest ? current : number_sum(highest, 1);
 }
 
 static bool may_go(const revision_entry_t *r) { return !r->is_current && !r->is_in_use; }

@@ -3,6 +3,7 @@
 #include "actors/gateway/streams/watch_socket.h"
 #include "actors/gateway/tables.h"
 #include "runtime/base/log.h"
+#include "runtime/format/number.h"
 #include "runtime/net/upgrade.h"
 
 enum {
@@ -139,7 +140,7 @@ static void start_watch(actor_t *me, gateway_request_t *r) {
     open_stream(me, r);
     if (!stream_of(r)->is_counted) return;
     int64_t seconds = watch->timeout_s > 0 ? watch->timeout_s : WATCH_TIMEOUT_S;
-    gateway_timer(me, r, TIMER_END, seconds * 1000);
+    gateway_timer(me, r, TIMER_END, number_duration_ms(seconds));
     gateway_timer(me, r, TIMER_HEADERS, WATCH_HEADERS_MS);
     stream_of(r)->revision = watch->from_revision;
     if (watch->wants_bookmarks && seconds > WATCH_LAST_MARK_S)

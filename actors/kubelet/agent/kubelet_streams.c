@@ -11,6 +11,7 @@
 #include "actors/kubelet/simulated/sim_log.h"
 #include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/format/number.h"
 #include <fcntl.h>
 #include <sys/epoll.h>
 #include <sys/inotify.h>
@@ -196,7 +197,7 @@ void kubelet_on_logs(actor_t *me, const message_t *msg, const void *body) {
     s->offset = wanted->offset;
     s->filter.options.timestamps = wanted->timestamps;
     if (wanted->since_seconds > 0)
-        s->filter.options.since_ms = actor_wall_ms(me) - wanted->since_seconds * 1000;
+        s->filter.options.since_ms = actor_wall_ms(me) - number_duration_ms(wanted->since_seconds);
 }
 
 // The writer opens the new file a moment after the old one moved. True: it is open.

@@ -2,6 +2,7 @@
 #include "runtime/api/kinds/podspec/restart_rules.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/base/vec.h"
+#include "runtime/format/number.h"
 
 enum { CLOCK_SLACK_MS = 1000 };
 
@@ -185,6 +186,7 @@ static int64_t grace_of(const pod_view_t *v) {
 }
 
 static void stop_within(planner_t *p, const pod_container_t *c, int64_t grace_s, const char *text) {
+    grace_s = number_within(grace_s, NUMBER_DURATION_MAX_S);
     if (!c->busy) act(p, (pod_action_t){POD_STOP, .id = c->id, .grace_s = grace_s, .text = text});
 }
 

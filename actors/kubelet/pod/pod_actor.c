@@ -12,6 +12,7 @@
 #include "runtime/base/log.h"
 #include "runtime/base/utf8.h"
 #include "runtime/client/api_client.h"
+#include "runtime/format/number.h"
 #include "troupe/devices.pb-c.h"
 #include "troupe/mounts.pb-c.h"
 
@@ -31,7 +32,7 @@ static void take_leave(actor_t *me, const Core__Pod *pod) {
     int64_t grace_s = meta->has_deletiongraceperiodseconds ? meta->deletiongraceperiodseconds : 30;
     if (self->must_clear && grace_s > EVICTION_GRACE_S) grace_s = EVICTION_GRACE_S;
     // Counted from when we hear of it: the clocks of two hosts are not compared.
-    set_kill_time(self, actor_wall_ms(me) + grace_s * 1000);
+    set_kill_time(self, actor_wall_ms(me) + number_duration_ms(grace_s));
     self->leaving = true;
 }
 
@@ -52,7 +53,7 @@ static void take_halt(actor_t *me, const Node__PodWish *wish) {
     if (!wish->stop_seconds) self->stop_at_ms = 0;
     if (!wish->stop_seconds || self->stop_at_ms) return;
     if (grace_s > wish->stop_seconds) grace_s = wish->stop_seconds;
-    self->stop_at_ms = actor_wall_ms(me) + grace_s * 1000;
+    self->stop_at_ms = actor_wall_ms(me) + number_duration_ms(grace_s);
 }
 
 static void heard(actor_t *me, const message_t *msg) {
@@ -86,7 +87,7 @@ static void on_wish(actor_t *me, const message_t *msg, const void *body) {
     take_halt(me, wish);
     if (self->pod->metadata->deletiontimestamp) take_leave(me, self->pod);
     if (wish->gone && !self->gone) {
-        set_kill_time(self, actor_wall_ms(me) + wish->grace_seconds * 1000);
+        set_kill_time(self, actor_wall_ms(me) + number_duration_ms(wish->grace_seconds));
         self->gone = true;
     }
     if (!first) {
@@ -266,7 +267,8 @@ static void check_deadline(actor_t *me, const Core__PodStatus *told, pod_plan_t 
     const Core__PodSpec *spec = self->pod->spec;
     if (!spec->has_activedeadlineseconds || self->fail_reason || !told->starttime || self->final_)
         return;
-    int64_t end_ms = (told->starttime->seconds + spec->activedeadlineseconds) * 1000;
+    int64_t end_ms = time_wall_ms(told->starttime) / 1000 * 1000 +
+                     number_duration_ms(spec->activedeadlineseconds);
     if (end_ms > actor_wall_ms(me)) {
         if (end_ms < plan->wake_ms) plan->wake_ms = end_ms;
         return;

@@ -3,6 +3,7 @@
 // exec runs a command in the container, httpGet succeeds with any HTTP response, sleep waits.
 // tcpSocket is part of the API, but Kubernetes fails every such hook, and so does this file.
 #include "actors/kubelet/pod/pod_state.h"
+#include "runtime/format/number.h"
 
 static void run_exec(actor_t *me, const op_t *op, const Core__ExecAction *exec,
                      int64_t timeout_ms) {
@@ -29,8 +30,7 @@ bool pod_run_hook(actor_t *me, const op_t *op, const Core__Container *c,
         run_http(me, op, c, hook->httpget, timeout_ms);
     else if (hook->sleep)
         actor_timer(me, POD_TAG_OP + op->number,
-                    hook->sleep->seconds * 1000 < timeout_ms ? hook->sleep->seconds * 1000
-                                                             : timeout_ms);
+                    number_within(number_duration_ms(hook->sleep->seconds), timeout_ms));
     else
         return false;
     return true;

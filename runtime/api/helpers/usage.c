@@ -6,6 +6,7 @@
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/api/selector.h"
+#include "runtime/format/number.h"
 
 #define HUGEPAGES    "hugepages-"
 #define CLASS_SUFFIX ".storageclass.storage.k8s.io/"
@@ -36,7 +37,8 @@ static bool is_over(const Core__Pod *pod, int64_t now_wall_ms) {
     if (pod_has_ended(pod)) return true;
     return meta->deletiontimestamp && meta->has_deletiongraceperiodseconds &&
            now_wall_ms >
-               time_wall_ms(meta->deletiontimestamp) + meta->deletiongraceperiodseconds * 1000;
+               time_wall_ms(meta->deletiontimestamp) +
+                   number_duration_ms(meta->deletiongraceperiodseconds);
 }
 
 static void add_as(quantities_t *to, const char *prefix, const quantities_item_t *amount) {

@@ -3,6 +3,7 @@
 // After an update `obj` may share parts with `old`: it lives no longer than the older object.
 #include "runtime/api/kinds/kind.h"
 #include "runtime/api/message/repeated.h"
+#include "runtime/format/number.h"
 
 const subresource_t with_status[] = {{.name = "status", .verbs = STATUS_VERBS}, {0}};
 
@@ -33,7 +34,7 @@ bool same_field(const ProtobufCMessage *a, const ProtobufCMessage *b, const char
 
 void raise_generation(ProtobufCMessage *obj, const ProtobufCMessage *old) {
     Meta__ObjectMeta *meta = object_meta(NULL, obj);
-    SET_NUM(meta, generation, object_meta_read(old)->generation + 1);
+    SET_NUM(meta, generation, number_sum(object_meta_read(old)->generation, 1));
 }
 
 void status_prepare_create(arena_t *arena, ProtobufCMessage *obj) {

@@ -454,6 +454,23 @@ Test(apiserver, a_pod_is_bound_once)
     ASSERT_NO_LEAKS();
 }
 
+Test(apiserver, the_longest_grace_period_ends_in_the_future_and_can_shrink)
+{
+    api_rig_t *rig = rig_new(1);
+    Api__Delete options = API__DELETE__INIT;
+    rig_create(rig, POD("a"));
+    rig_bind(rig, "default", "a", "n1");
+    options.has_grace = true;
+    options.grace_seconds = INT64_MAX;
+    cr_expect_str_eq(rig_delete_with(rig, "v1", "Pod", "default", "a", &options), "DELETING");
+    cr_expect(has_prefix(rig_field(rig, "metadata.deletionTimestamp"), "21"));
+    options.grace_seconds = 5;
+    rig_delete_with(rig, "v1", "Pod", "default", "a", &options);
+    cr_expect(has_prefix(rig_field(rig, "metadata.deletionTimestamp"), "20"));
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
 Test(apiserver, a_bound_pod_is_deleted_in_two_steps)
 {
     api_rig_t *rig = rig_new(1);

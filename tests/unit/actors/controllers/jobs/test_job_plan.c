@@ -301,6 +301,9 @@ Test(job_plan, a_job_has_its_time)
     w = new_world("spec.activeDeadlineSeconds=130; status.active=1");
     pod(w, "a", TRACKED RUNNING);
     EXPECT_PLAN(w, "again in 30000 ms\n");
+    w = new_world("spec.activeDeadlineSeconds=9223372036854775807; status.active=1");
+    pod(w, "a", TRACKED RUNNING);
+    EXPECT_PLAN(w, "again in 4294967196000 ms\n");
 }
 
 Test(job_plan, a_pod_that_leaves_is_replaced_at_once_or_once_it_has_ended)

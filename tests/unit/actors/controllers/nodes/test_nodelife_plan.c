@@ -79,6 +79,11 @@ static const row_t rows[] = {
      TRUE_READY "spec.taints[0].key=mine; spec.taints[0].effect=NoExecute",
      "spec.tolerations[0].operator=Exists; spec.tolerations[0].tolerationSeconds=7",
      "taints mine:NoExecute\nagain in 7000 ms\n"},
+    {"the longest toleration does not end at once", NODE_HEARD, REPEL_NOW,
+     TRUE_READY "spec.taints[0].key=mine; spec.taints[0].effect=NoExecute",
+     "spec.tolerations[0].operator=Exists; "
+     "spec.tolerations[0].tolerationSeconds=9223372036854775807",
+     "taints mine:NoExecute\nagain in 4294967296000 ms\n"},
     {"a node that says so itself vouches for its pods", NODE_HEARD, REPEL_LATER,
      FALSE_READY TAINT(0, "node.kubernetes.io/not-ready", "NoSchedule"), TRUE_READY,
      "nothing to do\n"},

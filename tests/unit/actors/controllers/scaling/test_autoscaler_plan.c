@@ -186,6 +186,9 @@ Test(autoscaler_load, idle_pods_go_unless_one_may_be_busy)
     cr_expect_eq(load_replicas(&view, &metric, &arena).replicas, 1);
     view.pods_len = view.replicas = 3;
     cr_expect_eq(load_replicas(&view, &metric, &arena).replicas, 3, "as if it used its request");
+    pods[2] = other_pod(&arena, "spec.containers[0].resources.requests[cpu]=9E", NULL);
+    metric.target = build(&arena, &autoscaling_v2__metric_target__descriptor, "averageValue=9E");
+    cr_expect_eq(load_replicas(&view, &metric, &arena).replicas, 1, "the largest target");
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }

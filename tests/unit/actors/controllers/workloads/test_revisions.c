@@ -13,6 +13,8 @@ Test(revisions, the_current_one_has_the_highest_number)
     all[0].is_current = false;
     all[1].is_current = true;
     cr_expect_eq(revisions_number(all, 3), 4, "an old one is wanted again");
+    all[0].revision = INT64_MAX;
+    cr_expect_eq(revisions_number(all, 3), INT64_MAX, "a user has written the highest number");
 }
 
 Test(revisions, the_oldest_that_are_not_in_use_go)
