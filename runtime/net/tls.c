@@ -280,8 +280,14 @@ static bool refuse_plain_http(tls_link_t *l, uint8_t first) {
     return true;
 }
 
+// GnuTLS also returns GNUTLS_E_AGAIN after a few records of one message, while more have arrived.
 static void shake_hands(tls_link_t *l) {
-    int code = gnutls_handshake(l->session);
+    int code;
+    size_t left;
+    do {
+        left = byte_queue_len(&l->received);
+        code = gnutls_handshake(l->session);
+    } while (code < 0 && !gnutls_error_is_fatal(code) && byte_queue_len(&l->received) < left);
     if (code < 0 && gnutls_error_is_fatal(code)) gnutls_alert_send_appropriate(l->session, code);
     send_sealed(l); // also the alert that says why it failed
     if (code == 0) l->tls->on_open(l->tls->arg, l);

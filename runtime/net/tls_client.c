@@ -103,6 +103,17 @@ static bool is_waiting(ssize_t code) {
     return code == GNUTLS_E_AGAIN || code == GNUTLS_E_INTERRUPTED;
 }
 
+// GnuTLS also returns GNUTLS_E_AGAIN after a few records of one message, while more have arrived.
+static ssize_t shake_hands(tls_client_t *c) {
+    ssize_t code;
+    size_t left;
+    do {
+        left = c->in.len;
+        code = gnutls_handshake(c->session);
+    } while (is_waiting(code) && c->in.len < left);
+    return code;
+}
+
 // Records have a largest size; the transport takes everything.
 static ssize_t send_waiting(tls_client_t *c) {
     size_t sent = 0;
@@ -142,7 +153,7 @@ static err_t refuse_certificate(const tls_client_t *c, why_t *why) {
 err_t tls_client_run(tls_client_t *c, bytes_t received, text_t *plain, text_t *out, why_t *why) {
     c->in = received;
     c->out = out;
-    ssize_t code = c->is_open ? 0 : gnutls_handshake(c->session);
+    ssize_t code = c->is_open ? 0 : shake_hands(c);
     if (is_waiting(code)) return ERR_OK;
     c->is_open = code >= 0;
     if (code >= 0) code = send_waiting(c);

@@ -40,6 +40,9 @@ check_text "a user without rights is refused by name" 'User \\"jane\\" cannot li
 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 2 -subj /O=system:masters/CN=admin \
     -keyout "$WORK/stranger.key" -out "$WORK/stranger.crt" 2> /dev/null
 check_text "a certificate of another CA is refused" '"reason":"Unauthorized","code":401' "$(as stranger GET /api/v1/pods)"
+for _ in {1..12}; do cat "$WORK/admin.crt"; done > "$WORK/chain.crt"
+check_text "a handshake in small records ends" '^ok' "$(printf 'GET /healthz HTTP/1.0\r\n\r\n' | from_lan timeout "$(limit_s 5)" openssl s_client -quiet \
+    -connect "$IP:6443" -max_send_frag 512 -cert "$WORK/admin.crt" -key "$WORK/admin.key" -cert_chain "$WORK/chain.crt" 2>&1)"
 check_text "a user without a group has no rights either" 'User \\"guest\\" cannot list resource' "$(as guest GET /api/v1/pods)"
 check_text "a space after a header's value is dropped" 'User \\"jane\\" cannot list' "$(as admin GET /api/v1/pods --http2 -H 'Impersonate-User: jane ')"
 check_text "an administrator acts as another user" 'User \\"jane\\" cannot list' "$(as admin GET /api/v1/pods -H 'Impersonate-User: jane')"
