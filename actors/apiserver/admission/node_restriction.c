@@ -70,6 +70,12 @@ static const char *pod_refusal(const deciding_t *d) {
 }
 
 // ---- volumes ------------------------------------------------------------------------------------
+static bool is_own_volume(const deciding_t *d) {
+    const Core__NodeSelector *nodes = volume_nodes((const Core__PersistentVolume *)d->old);
+    const Core__Node *node = decide_find(d, &node_kind, "", d->r->who.node);
+    return nodes && node && node_is_selected(nodes, node);
+}
+
 // A node may only remove the finalizer of a deleted volume whose folder it has removed.
 static const char *volume_refusal(const deciding_t *d) {
     ProtobufCMessage *was = object_shallow(d->arena, d->old),
@@ -77,7 +83,7 @@ static const char *volume_refusal(const deciding_t *d) {
     Meta__ObjectMeta *before = arena_dup(d->arena, object_meta_read(d->old), sizeof *before);
     Meta__ObjectMeta *now = arena_dup(d->arena, object_meta_read(d->obj), sizeof *now);
     names_t kept = names_of(d->arena, now->finalizers, now->n_finalizers, NAMES_ARE_ITEMS);
-    bool is_deleted = before->deletiontimestamp != NULL;
+    bool is_deleted = before->deletiontimestamp && is_own_volume(d);
     for (size_t i = 0; i < before->n_finalizers; i++)
         if (!streq(before->finalizers[i], LOCAL_PATH) && !names_has(&kept, before->finalizers[i]))
             is_deleted = false;
@@ -87,7 +93,7 @@ static const char *volume_refusal(const deciding_t *d) {
     if (is_deleted && msg_equal(was, is)) return NULL;
     return arena_printf(d->arena,
                         "node \"%s\" can only remove the finalizer \"" LOCAL_PATH
-                        "\" of a deleted volume",
+                        "\" of a deleted volume of its own",
                         d->r->who.node);
 }
 

@@ -215,6 +215,29 @@ Test(apiserver_roles, a_node_acts_for_itself_only)
     ASSERT_NO_LEAKS();
 }
 
+Test(apiserver_roles, a_node_releases_only_its_own_volumes)
+{
+    api_rig_t *rig = rig_new(1);
+    rig_create(rig, "{kind: Node, apiVersion: v1, metadata: {name: n1, labels: {at: n1}}}");
+    rig_create(rig, "{kind: Node, apiVersion: v1, metadata: {name: n2, labels: {at: n2}}}");
+    rig_create(rig, "{kind: PersistentVolume, apiVersion: v1, metadata: {name: v, finalizers: "
+                    "[troupe.io/local-path]}, spec: {capacity: {storage: 1}, accessModes: "
+                    "[ReadWriteOnce], local: {path: /v}, nodeAffinity: {required: "
+                    "{nodeSelectorTerms: [{matchExpressions: [{key: at, operator: In, values: "
+                    "[n2]}]}]}}}}");
+    cr_expect_str_eq(rig_delete(rig, "v1", "PersistentVolume", "", "v"), "DELETING");
+    const char *patch = "[{\"op\":\"remove\",\"path\":\"/metadata/finalizers/0\"}]";
+    rig->as = "kubelet/n1";
+    cr_expect(has_suffix(
+        rig_patch(rig, "v1", "PersistentVolume", "", "v", "", API__PATCH__TYPE__JSON, patch),
+        "of a deleted volume of its own"));
+    rig->as = "kubelet/n2";
+    rig_patch(rig, "v1", "PersistentVolume", "", "v", "", API__PATCH__TYPE__JSON, patch);
+    cr_expect_eq(rig->err, ERR_OK);
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
 // ---- nodes --------------------------------------------------------------------------------------
 typedef struct {
     text_t *story;
