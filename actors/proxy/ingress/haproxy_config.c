@@ -1,9 +1,14 @@
 #include "actors/proxy/ingress/haproxy_config.h"
 #include "runtime/base/hash.h"
+#include "runtime/base/map.h"
 #include "runtime/base/str_list.h"
 #include <ctype.h>
 
-enum { NAMES_PER_LINE = 100 };
+enum {
+    NAMES_PER_LINE = 100,
+    EXCEPTIONS_MAX = 2000, // HAProxy reads 2,048 words and 64 KiB in a line
+    EXCEPTIONS_MAX_BYTES = 60 * 1000,
+};
 
 // ---- routes -------------------------------------------------------------------------------------
 // A request is looked up by the longest prefix of HOST|PATH/. where PATH/ is in hexadecimal:
@@ -66,6 +71,25 @@ static const char *certificate_file(arena_t *arena, const haproxy_host_t *host, 
                         host->certificate_id(host->arg, key));
 }
 
+typedef struct {
+    text_t words;
+    size_t len;
+} wildcard_exceptions_t;
+
+// HAProxy prefers an ECDSA key of a wildcard to an RSA key of the exact name, unless the wildcard's
+// line excepts that name. Fills a map from ".PARENT" to its exceptions.
+static void find_exceptions(arena_t *arena, const ingress_plan_t *plan, map_t *exceptions) {
+    for (size_t i = 0; i < plan->certificates.len; i++) {
+        const char *name = plan->certificates.at[i].host, *parent = strchr(name, '.');
+        if (!parent || *name == '*') continue;
+        wildcard_exceptions_t *of = map_get(exceptions, parent);
+        if (!of) map_put(exceptions, parent, of = ARENA_NEW(arena, wildcard_exceptions_t));
+        of->words.arena = arena;
+        if (of->len++ < EXCEPTIONS_MAX && of->words.len < EXCEPTIONS_MAX_BYTES)
+            text_addf(&of->words, " !%s", name);
+    }
+}
+
 // The first line is the default. Every line has a filter: otherwise a certificate would be used for
 // all names that it contains, also for those of other Ingresses.
 static const char *render_certificates(arena_t *arena, const haproxy_host_t *host,
@@ -73,10 +97,20 @@ static const char *render_certificates(arena_t *arena, const haproxy_host_t *hos
     const char *first = arena_printf(arena, "%s/" HAPROXY_SELF_SIGNED, host->folder), *key = "";
     text_t lines = {.arena = arena};
     size_t names = 0;
+    CLEANUP(map_done) map_t exceptions = {0};
+    find_exceptions(arena, plan, &exceptions);
     for (size_t i = 0; i < plan->certificates.len; i++) {
         const ingress_certificate_t *one = &plan->certificates.at[i];
         if (!*one->host) {
             first = certificate_file(arena, host, one->secret_key);
+            continue;
+        }
+        const wildcard_exceptions_t *of =
+            *one->host == '*' ? map_get(&exceptions, one->host + 1) : NULL;
+        if (of) {
+            text_addf(&lines, "\n%s %s%s", certificate_file(arena, host, one->secret_key),
+                      one->host, text_str(&of->words));
+            key = "";
             continue;
         }
         if (!streq(key, one->secret_key) || ++names == NAMES_PER_LINE) {

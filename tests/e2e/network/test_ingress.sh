@@ -189,6 +189,11 @@ endpoints=$(chosen)
 # ---- TLS and protocols ------------------------------------------------------------------------------
 soon "TLS with the Secret's certificate" is "for=$NET.1,https,443 .* 200$" fetch --cacert "$WORK/site.crt" https://secure.test/
 soon "SNI selects a wildcard; HTTP/2" is '^HTTP/2 200' fetch -i --cacert "$WORK/wild.crt" https://any.wild.test/
+openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=rsa -addext subjectAltName=DNS:rsa.wild.test -keyout "$WORK/rsa.key" -out "$WORK/rsa.crt" 2> /dev/null
+secret rsa rsa rsa; ingress rsa "tls: [{hosts: [rsa.wild.test], secretName: rsa}], rules: [$(rule rsa.wild.test)]"
+soon "an exact host keeps its RSA key beside the wildcard's ECDSA key" is ' 200$' fetch --cacert "$WORK/rsa.crt" https://rsa.wild.test/
+check_agreement
+ctl delete ingress rsa > /dev/null
 check "a name that no Ingress lists gets the default certificate" is 'subject: CN ?= ?Troupe' fetch -kv https://other.test/
 grpc=$(fetch -k -D - -d x -H 'content-type: application/grpc' -H 'te: trailers' https://grpc.wild.test/a.B/C)
 check_text "gRPC: HTTP/2 to the pod" '^protocol: HTTP/2.0' "$grpc"

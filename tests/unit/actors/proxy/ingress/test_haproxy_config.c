@@ -37,6 +37,12 @@ Test(haproxy_config, a_certificate_serves_only_its_hosts)
     plan.certificates.len++;
     cr_expect(has_prefix(haproxy_config_render(&arena, &host, &plan, &none).certificate_list,
                          "/run/i/certificates/any.pem !*\n"));
+    all[3] = (ingress_certificate_t){"shop.b", "d/two"};
+    cr_expect_str_eq(haproxy_config_render(&arena, &host, &plan, &none).certificate_list,
+                     "/run/i/self-signed.pem !*\n"
+                     "/run/i/certificates/one.pem a\n"
+                     "/run/i/certificates/one.pem *.b !shop.b\n"
+                     "/run/i/certificates/two.pem c shop.b\n");
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
