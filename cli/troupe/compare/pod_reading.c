@@ -102,21 +102,34 @@ static err_t read_sandbox(pod_reader_t *r, const Cri__PodSandbox *sandbox, why_t
 }
 
 // ---- mounts -------------------------------------------------------------------------------------
-static bool read_mount_table(pod_reader_t *r, long pid, map_t *table) {
+static void read_host_mounts(pod_reader_t *r, long pid) {
     CLEANUP(text_done) text_t text = TEXT_HEAP;
-    if (fs_read(arena_printf(r->arena, "/proc/%ld/mountinfo", pid), MOUNTINFO_MAX_BYTES, &text,
-                NULL))
-        return false;
+    if (!fs_read(arena_printf(r->arena, "/proc/%ld/mountinfo", pid), MOUNTINFO_MAX_BYTES, &text,
+                 NULL))
+        mount_table_read(r->arena, text_str(&text), &r->host_mounts);
+}
+
+// A container's process may have changed its root, so the mounts are read from the root of its
+// namespace. Returns a descriptor of that root; -1: the process has ended.
+static int read_container_mounts(pod_reader_t *r, long pid, map_t *table) {
+    CLEANUP(close_fdp) int self = open("/proc/self", O_PATH | O_CLOEXEC);
+    CLEANUP(close_fdp) int own = openat(self, "ns/mnt", O_RDONLY | O_CLOEXEC);
+    CLEANUP(close_fdp)
+    int other = open(arena_printf(r->arena, "/proc/%ld/ns/mnt", pid), O_RDONLY | O_CLOEXEC);
+    CLEANUP(text_done) text_t text = TEXT_HEAP;
+    if (own < 0 || other < 0 || setns(other, CLONE_NEWNS)) return -1;
+    CLEANUP(close_fdp) int root = open("/", O_PATH | O_CLOEXEC);
+    CLEANUP(close_fdp) int mountinfo = openat(self, "mountinfo", O_RDONLY | O_CLOEXEC);
+    if (setns(own, CLONE_NEWNS)) abort(); // all further paths would be the container's
+    if (fs_read_fd(mountinfo, "mountinfo", MOUNTINFO_MAX_BYTES, &text, NULL)) return -1;
     mount_table_read(r->arena, text_str(&text), table);
-    return true;
+    return x_steal_fd(&root);
 }
 
 // Returns the path without the links of the container's image, such as /var/run; "": it is missing.
-static const char *resolved_in(arena_t *arena, long pid, const char *path) {
+static const char *resolved_in(arena_t *arena, int root, const char *path) {
     struct open_how how = {.flags = O_PATH | O_CLOEXEC, .resolve = RESOLVE_IN_ROOT};
     char found[PATH_MAX];
-    CLEANUP(close_fdp)
-    int root = open(arena_printf(arena, "/proc/%ld/root", pid), O_PATH | O_CLOEXEC);
     CLEANUP(close_fdp) int fd = (int)syscall(SYS_openat2, root, path, &how, sizeof how);
     ssize_t len = readlink(arena_printf(arena, "/proc/self/fd/%d", fd), found, sizeof found - 1);
     found[len > 0 ? len : 0] = 0;
@@ -126,12 +139,12 @@ static const char *resolved_in(arena_t *arena, long pid, const char *path) {
 }
 
 // The table alone finds most mounts. That matters, because a path of a dead server blocks.
-static void read_mount(pod_reader_t *r, long pid, const map_t *table, const Cri__Mount *mount,
+static void read_mount(pod_reader_t *r, int root, const map_t *table, const Cri__Mount *mount,
                        const char *container_key) {
     const char *key = pod_facts_mount_key(r->arena, container_key, mount->container_path);
     const mount_table_row_t *row = map_get(table, mount->container_path);
     const mount_table_row_t *source = map_get(&r->host_mounts, mount->host_path);
-    if (!row) row = map_get(table, resolved_in(r->arena, pid, mount->container_path));
+    if (!row) row = map_get(table, resolved_in(r->arena, root, mount->container_path));
     if (!row) return;
     state_facts_add(r->facts, FACTS_MOUNTS, key,
                     row->is_read_only ? MOUNT_READ_ONLY : MOUNT_WRITABLE);
@@ -168,17 +181,17 @@ static err_t read_container(pod_reader_t *r, const Cri__Container *c, why_t *why
                             &cri__container_status_response__descriptor, (void **)&reply, why);
     if (err || !reply->status) return err == ERR_NOT_FOUND ? ERR_OK : err;
     long pid = pid_in(r->arena, VALUE_OF(reply, info, "info"));
-    if (!read_mount_table(r, pid, &table)) return ERR_OK;
+    CLEANUP(close_fdp) int root = read_container_mounts(r, pid, &table);
+    if (root < 0) return ERR_OK;
     const char *pod = arena_printf(r->arena, "%s/%s", VALUE_OF(c, labels, LABEL_POD_NAMESPACE),
                                    VALUE_OF(c, labels, LABEL_POD_NAME));
     const char *key = pod_facts_key(r->arena, pod, c->metadata->name);
     state_facts_add(r->facts, FACTS_CONTAINERS, key, pod_facts_running(r->arena, c->id));
     if (!map_len(&r->host_mounts)) // the parent is the runtime's shim
-        (void)read_mount_table(
-            r, fs_number_after(arena_printf(r->arena, "/proc/%ld/status", pid), "PPid:"),
-            &r->host_mounts);
+        read_host_mounts(r,
+                         fs_number_after(arena_printf(r->arena, "/proc/%ld/status", pid), "PPid:"));
     for (size_t i = 0; i < reply->status->n_mounts; i++)
-        read_mount(r, pid, &table, reply->status->mounts[i], key);
+        read_mount(r, root, &table, reply->status->mounts[i], key);
     map_done(&table);
     return ERR_OK;
 }
@@ -208,7 +221,7 @@ void pod_reading_add(const kubelet_args_t *kubelet, state_facts_t *facts) {
     if (!err) err = read_runtime(&r, &why);
     if (err) state_facts_add_unread(facts, FACTS_CONTAINERS, why.text);
     runtime_client_close(&r.client);
-    (void)read_mount_table(&r, getpid(), &r.host_mounts);
+    read_host_mounts(&r, getpid());
     read_pod_folders(&r, kubelet->data_dir);
     read_pod_folders(&r, kubelet->root_dir);
     map_done(&r.host_mounts);

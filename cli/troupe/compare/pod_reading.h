@@ -1,5 +1,5 @@
 // pod_reading - reads the sandboxes and containers of this node from containerd, and their
-// addresses and mounts from the kernel. It blocks, and enters other network namespaces.
+// addresses and mounts from the kernel. It blocks, and enters other namespaces.
 #pragma once
 #include "actors/kubelet/kubelet.h"
 #include "cli/troupe/compare/state_facts.h"
