@@ -36,9 +36,8 @@ static bool is_over(const Core__Pod *pod, int64_t now_wall_ms) {
     const Meta__ObjectMeta *meta = object_meta_read(&pod->base);
     if (pod_has_ended(pod)) return true;
     return meta->deletiontimestamp && meta->has_deletiongraceperiodseconds &&
-           now_wall_ms >
-               time_wall_ms(meta->deletiontimestamp) +
-                   number_duration_ms(meta->deletiongraceperiodseconds);
+           now_wall_ms > time_wall_ms(meta->deletiontimestamp) +
+                             number_duration_ms(meta->deletiongraceperiodseconds);
 }
 
 static void add_as(quantities_t *to, const char *prefix, const quantities_item_t *amount) {
