@@ -21,6 +21,8 @@ static int on_device(const struct nlmsghdr *header, void *arg) {
     device->index = (unsigned)link->ifi_index;
     device->is_up = link->ifi_flags & IFF_UP;
     if (attrs[IFLA_MTU]) device->mtu = mnl_attr_get_u32(attrs[IFLA_MTU]);
+    if (attrs[IFLA_LINK]) device->peer = mnl_attr_get_u32(attrs[IFLA_LINK]);
+    if (attrs[IFLA_MASTER]) device->bridge = mnl_attr_get_u32(attrs[IFLA_MASTER]);
     if (attrs[IFLA_IFALIAS])
         snprintf(device->alias, sizeof device->alias, "%s", mnl_attr_get_str(attrs[IFLA_IFALIAS]));
     return MNL_CB_OK;

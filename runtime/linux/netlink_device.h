@@ -12,6 +12,7 @@ typedef struct {
     unsigned index; // 0: there is no such device
     uint32_t mtu;
     bool is_up;
+    unsigned peer, bridge;         // indexes; 0: none. The peer may be in another namespace
     char alias[NETLINK_ALIAS_MAX]; // a free text; `ip link` shows it
 } netlink_device_t;
 err_t netlink_read_device(netlink_t *nl, const char *name, netlink_device_t *ret_device,

@@ -1,4 +1,5 @@
 #include "cli/troupe/compare/mount_table.h"
+#include "runtime/base/text.h"
 
 // The kernel writes spaces, tabs, line ends and backslashes as "\040".
 static const char *unescaped(char *path) {
@@ -24,4 +25,15 @@ void mount_table_read(arena_t *arena, const char *mountinfo, map_t *table) {
                                    .is_deleted = has_suffix(fields[ROOT], "//deleted")};
         map_put(table, unescaped(fields[POINT]), row);
     }
+}
+
+const char *mount_table_clean_path(arena_t *arena, const char *path) {
+    text_t clean = {.arena = arena};
+    for (char *rest = arena_strdup(arena, path), *part; (part = strsep(&rest, "/"));) {
+        if (streq(part, "..") && clean.len)
+            clean.len = (size_t)((char *)memrchr(clean.at, '/', clean.len) - clean.at);
+        else if (*part && !streq(part, ".") && !streq(part, ".."))
+            text_addf(&clean, "/%s", part);
+    }
+    return clean.len ? arena_strndup(arena, clean.at, clean.len) : "/";
 }

@@ -158,6 +158,8 @@ err_t node_reading_add(const topology_t *t, const char *node, state_facts_t *fac
     const kubelet_args_t kubelet = kubelet_args_filled(facts->arena, given, node);
     state_facts_add(facts, FACTS_GIVEN, GIVEN_VERSION, TROUPE_VERSION);
     if (proxy) read_proxy(proxy, t->vars.node_ip, facts);
+    if (proxy && is_empty(kubelet.socket))
+        state_facts_add(facts, FACTS_GIVEN, GIVEN_OWN_CNI, "yes");
     if (role_named_args("dns", node, t, facts->arena)) {
         state_facts_add(facts, FACTS_GIVEN, GIVEN_DNS, "yes");
         read_labelled(DNS_ADDRESS_LABEL, DNS_FACT, facts);

@@ -1,4 +1,6 @@
 #include "cli/troupe/compare/pod_facts.h"
+#include "cli/troupe/compare/mount_table.h"
+#include "cli/troupe/compare/service_rules.h"
 #include "runtime/api/helpers/network_policy.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/message/repeated.h"
@@ -14,7 +16,11 @@ const char *pod_facts_key(arena_t *arena, const char *pod, const char *container
 }
 
 const char *pod_facts_mount_key(arena_t *arena, const char *container_key, const char *path) {
-    return arena_printf(arena, "%s in %s", path, container_key);
+    return arena_printf(arena, "%s in %s", mount_table_clean_path(arena, path), container_key);
+}
+
+const char *pod_facts_device_key(arena_t *arena, const char *pod_key) {
+    return arena_printf(arena, "network device of %s", pod_key);
 }
 
 const char *pod_facts_folder_key(arena_t *arena, const char *uid) {
@@ -92,6 +98,30 @@ static size_t want_containers(const node_wanted_t *w, const Core__Pod *pod,
     return running;
 }
 
+static void want_host_ports(const node_wanted_t *w, const Core__Container *container, ip_t ip,
+                            const char *owner) {
+    arena_t *arena = w->wanted->arena;
+    for (size_t i = 0; i < container->n_ports; i++) {
+        const Core__ContainerPort *port = container->ports[i];
+        ip_family_t only = ip_parse(port->hostip).family;
+        if (!port->hostport || (only && only != ip.family)) continue;
+        const char *protocol = streq(or_empty(port->protocol), "UDP")    ? "udp"
+                               : streq(or_empty(port->protocol), "SCTP") ? "sctp"
+                                                                         : "tcp";
+        const char *key =
+            service_rules_host_key(arena, arena_printf(arena, "%d", port->hostport), protocol);
+        state_facts_add(w->wanted, FACTS_SERVICES, key,
+                        ip_with_port(arena, ip_print(arena, ip), port->containerport));
+        state_facts_set_owner(w->wanted, key, owner);
+    }
+}
+
+// A CNI plugin of the user connects pods and their host ports in its own way.
+static bool has_own_network(const node_wanted_t *w) {
+    return w->world->settings.pod_network != POD_NETWORK_NONE &&
+           state_facts_given(w->real, GIVEN_OWN_CNI);
+}
+
 // A pod may add addresses of its own.
 static void want_addresses(const node_wanted_t *w, const Core__Pod *pod, const char *key) {
     ip_t ips[2];
@@ -100,7 +130,12 @@ static void want_addresses(const node_wanted_t *w, const Core__Pod *pod, const c
         const char *ip = ip_print(w->wanted->arena, ips[i]);
         state_facts_add(w->wanted, FACTS_ADDRESSES, key, ip);
         found += state_facts_has(w->real, FACTS_ADDRESSES, key, ip);
+        for (size_t k = 0; k < pod->spec->n_containers && has_own_network(w); k++)
+            want_host_ports(w, pod->spec->containers[k], ips[i], key);
     }
+    if (!has_own_network(w))
+        state_facts_accept(w->wanted, w->real, FACTS_ADDRESSES,
+                           pod_facts_device_key(w->wanted->arena, key));
     if (len && found == len) state_facts_accept(w->wanted, w->real, FACTS_ADDRESSES, key);
 }
 
@@ -134,4 +169,9 @@ void pod_facts_want(const node_wanted_t *w) {
             want_pod(w, pod);
     }
     accept_other_mounts(w);
+    const char *key;
+    for (size_t at = 0;
+         !has_own_network(w) && map_next(&w->real->of[FACTS_SERVICES], &at, &key, NULL);)
+        if (has_prefix(key, HOST_PORT_FACT))
+            state_facts_accept(w->wanted, w->real, FACTS_SERVICES, key);
 }

@@ -7,11 +7,12 @@
 #define MOUNT_WRITABLE  "a writable mount"
 #define MOUNT_READ_ONLY "a read-only mount"
 #define MOUNT_DELETED   "a mount of a deleted folder"
-#define MOUNT_REPLACED  "another file system than the node has for this volume"
+#define MOUNT_REPLACED  "a mount of another folder than the volume has now"
 
 // Keys and items that both sides use. `pod` is "NAMESPACE/NAME"; `container` NULL: the pod itself.
 const char *pod_facts_key(arena_t *arena, const char *pod, const char *container);
 const char *pod_facts_mount_key(arena_t *arena, const char *container_key, const char *path);
+const char *pod_facts_device_key(arena_t *arena, const char *pod_key);
 const char *pod_facts_folder_key(arena_t *arena, const char *uid);
 const char *pod_facts_sandbox(arena_t *arena, const char *uid);
 const char *pod_facts_running(arena_t *arena, const char *container_id);

@@ -4,10 +4,11 @@
 #include "cli/troupe/compare/mount_table.h"
 #include "cli/troupe/compare/pod_facts.h"
 #include "runtime/base/fs.h"
-#include "runtime/linux/netlink.h"
+#include "runtime/linux/netlink_device.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/openat2.h>
+#include <net/if.h>
 #include <sched.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -18,6 +19,7 @@ enum { CALL_MS = 10 * 1000, MOUNTINFO_MAX_BYTES = 64 << 20, INFO_NODES_MAX = 1 <
 typedef struct {
     state_facts_t *facts;
     arena_t *arena;
+    const kubelet_args_t *kubelet;
     runtime_client_t client;
     map_t host_mounts; // those that the runtime sees; empty until a container was found
 } pod_reader_t;
@@ -43,7 +45,8 @@ static long pid_in(arena_t *arena, const char *info) {
 // ---- sandboxes ----------------------------------------------------------------------------------
 static bool is_same_file(int a, int b) {
     struct stat one, other;
-    return !fstat(a, &one) && !fstat(b, &other) && one.st_ino == other.st_ino;
+    return !fstat(a, &one) && !fstat(b, &other) && one.st_dev == other.st_dev &&
+           one.st_ino == other.st_ino;
 }
 
 static bool is_local(ip_t ip) {
@@ -54,6 +57,26 @@ static bool is_local(ip_t ip) {
     return false;
 }
 
+// Reads a device of the calling thread's network. Its index is 0 if there is none.
+static netlink_device_t device_named(const char *name) {
+    netlink_t *netlink = NULL;
+    netlink_device_t device = {0};
+    why_t why;
+    if (netlink_new(&netlink, &why) || netlink_read_device(netlink, name, &device, &why))
+        device.index = 0;
+    netlink_destroy(&netlink);
+    return device;
+}
+
+static void read_cable(pod_reader_t *r, const netlink_device_t *inner, const char *key) {
+    const netlink_device_t bridge = device_named(r->kubelet->bridge);
+    char name[IF_NAMESIZE];
+    const netlink_device_t outer = device_named(or_empty(if_indextoname(inner->peer, name)));
+    if (bridge.index && (!inner->is_up || !outer.is_up || outer.bridge != bridge.index))
+        state_facts_add(r->facts, FACTS_ADDRESSES, pod_facts_device_key(r->arena, key),
+                        "it is down, or not on the node's bridge");
+}
+
 static err_t read_addresses(pod_reader_t *r, long pid, const char *key, why_t *why) {
     CLEANUP(close_fdp) int own = open("/proc/thread-self/ns/net", O_RDONLY | O_CLOEXEC);
     CLEANUP(close_fdp)
@@ -62,7 +85,9 @@ static err_t read_addresses(pod_reader_t *r, long pid, const char *key, why_t *w
     if (pod < 0 || is_same_file(own, pod)) return ERR_OK;
     if (setns(pod, CLONE_NEWNET)) return why_errno(why, errno, "enter the network of %s", key);
     const ip_t *ips = netlink_own_addresses(r->arena, &len);
+    const netlink_device_t device = device_named("eth0");
     if (setns(own, CLONE_NEWNET)) return why_errno(why, errno, "leave the network of %s", key);
+    read_cable(r, &device, key);
     for (size_t i = 0; i < len; i++)
         if (!is_local(ips[i]))
             state_facts_add(r->facts, FACTS_ADDRESSES, key, ip_print(r->arena, ips[i]));
@@ -126,11 +151,15 @@ static int read_container_mounts(pod_reader_t *r, long pid, map_t *table) {
     return x_steal_fd(&root);
 }
 
+static int open_in(int root, const char *path) {
+    struct open_how how = {.flags = O_PATH | O_CLOEXEC, .resolve = RESOLVE_IN_ROOT};
+    return (int)syscall(SYS_openat2, root, path, &how, sizeof how);
+}
+
 // Returns the path without the links of the container's image, such as /var/run; "": it is missing.
 static const char *resolved_in(arena_t *arena, int root, const char *path) {
-    struct open_how how = {.flags = O_PATH | O_CLOEXEC, .resolve = RESOLVE_IN_ROOT};
     char found[PATH_MAX];
-    CLEANUP(close_fdp) int fd = (int)syscall(SYS_openat2, root, path, &how, sizeof how);
+    CLEANUP(close_fdp) int fd = open_in(root, path);
     ssize_t len = readlink(arena_printf(arena, "/proc/self/fd/%d", fd), found, sizeof found - 1);
     found[len > 0 ? len : 0] = 0;
     char *deleted = has_suffix(found, " (deleted)") ? strrchr(found, ' ') : NULL;
@@ -138,18 +167,32 @@ static const char *resolved_in(arena_t *arena, int root, const char *path) {
     return arena_strdup(arena, found);
 }
 
+// Only the folders of the built-in volumes are opened. Those of users may be on a dead server.
+static bool is_replaced(pod_reader_t *r, int root, const char *path, const mount_table_row_t *row,
+                        const char *host_path) {
+    const mount_table_row_t *source = map_get(&r->host_mounts, host_path);
+    if (source) return !streq(source->device, row->device);
+    if (!has_prefix(host_path,
+                    arena_printf(r->arena, "%s/" VOLUMES_FOLDER "/", r->kubelet->data_dir)))
+        return false;
+    CLEANUP(close_fdp) int inside = open_in(root, path);
+    CLEANUP(close_fdp) int outside = open(host_path, O_PATH | O_CLOEXEC);
+    return !is_same_file(inside, outside);
+}
+
 // The table alone finds most mounts. That matters, because a path of a dead server blocks.
 static void read_mount(pod_reader_t *r, int root, const map_t *table, const Cri__Mount *mount,
                        const char *container_key) {
-    const char *key = pod_facts_mount_key(r->arena, container_key, mount->container_path);
-    const mount_table_row_t *row = map_get(table, mount->container_path);
-    const mount_table_row_t *source = map_get(&r->host_mounts, mount->host_path);
-    if (!row) row = map_get(table, resolved_in(r->arena, root, mount->container_path));
+    const char *path = mount_table_clean_path(r->arena, mount->container_path);
+    const char *key = pod_facts_mount_key(r->arena, container_key, path);
+    const mount_table_row_t *row = map_get(table, path);
+    if (!row) row = map_get(table, resolved_in(r->arena, root, path));
     if (!row) return;
     state_facts_add(r->facts, FACTS_MOUNTS, key,
                     row->is_read_only ? MOUNT_READ_ONLY : MOUNT_WRITABLE);
-    if (row->is_deleted) state_facts_add(r->facts, FACTS_MOUNTS, key, MOUNT_DELETED);
-    if (source && !streq(source->device, row->device))
+    if (row->is_deleted)
+        state_facts_add(r->facts, FACTS_MOUNTS, key, MOUNT_DELETED);
+    else if (is_replaced(r, root, path, row, mount->host_path))
         state_facts_add(r->facts, FACTS_MOUNTS, key, MOUNT_REPLACED);
 }
 
@@ -213,7 +256,7 @@ static err_t read_runtime(pod_reader_t *r, why_t *why) {
 }
 
 void pod_reading_add(const kubelet_args_t *kubelet, state_facts_t *facts) {
-    pod_reader_t r = {.facts = facts, .arena = facts->arena};
+    pod_reader_t r = {.facts = facts, .arena = facts->arena, .kubelet = kubelet};
     why_t why;
     err_t err =
         runtime_client_open(&r.client, r.arena, is_empty(kubelet->socket) ? NULL : kubelet->socket,

@@ -1,4 +1,5 @@
 #include "cli/troupe/compare/service_rules.h"
+#include "actors/proxy/host_ports.h"
 #include "cli/troupe/compare/nft_listing.h"
 #include "runtime/base/str_list.h"
 #include "runtime/format/ip.h"
@@ -9,6 +10,10 @@ const char *service_rules_key(arena_t *arena, const char *ip, const char *port,
         return arena_printf(arena, "%snode port %s/%s", is_ipv6 ? "IPv6 " : "", port, protocol);
     ip = ip_print(arena, ip_parse(arena_strndup(arena, ip, strcspn(ip, "/"))));
     return arena_printf(arena, is_ipv6 ? "[%s]:%s/%s" : "%s:%s/%s", ip, port, protocol);
+}
+
+const char *service_rules_host_key(arena_t *arena, const char *port, const char *protocol) {
+    return arena_printf(arena, HOST_PORT_FACT "%s/%s", port, protocol);
 }
 
 // Returns the word after `name`; NULL: there is none.
@@ -48,7 +53,8 @@ static void follow_rule(const saved_table_t *table, const char *key, nft_words_t
     if (streq(target, "KUBE-MARK-MASQ")) return;
     for (size_t i = 0; i < LENGTH_OF(verdicts); i++)
         if (streq(target, verdicts[i][0])) item = verdicts[i][1];
-    if (word_after(rule, "-s")) item = arena_printf(arena, "from %s", word_after(rule, "-s"));
+    const char *source = or_empty(word_after(rule, "-s")); // iptables-save leaves "/0" out
+    if (*source && !has_suffix(source, "/0")) item = arena_printf(arena, "from %s", source);
     if (word_after(rule, "--seconds"))
         item = arena_printf(arena, "affinity of %s s", word_after(rule, "--seconds"));
     if (streq(target, "DNAT"))
@@ -100,19 +106,43 @@ static void read_table(saved_table_t *table, const char *name) {
     map_done(&table->chains);
 }
 
+// Follows the jumps from PREROUTING to the chains of the CNI plugin portmap.
+static void read_host_ports(saved_table_t *table, const char *chain) {
+    for (const saved_rule_t *r = map_remove(&table->chains, chain); r; r = r->next) {
+        const char *port = word_after(r->words, "--dport");
+        const char *to = word_after(r->words, "--to-destination");
+        if (port && to)
+            state_facts_add(table->facts, FACTS_SERVICES,
+                            service_rules_host_key(table->facts->arena, port,
+                                                   or_empty(word_after(r->words, "-p"))),
+                            to);
+        read_host_ports(table, or_empty(word_after(r->words, "-j")));
+    }
+}
+
+static void add_rule(saved_table_t *table, arena_t *arena, char *line) {
+    if (!has_prefix(line, "-A ") && !has_prefix(line, "-I ")) return;
+    saved_rule_t *rule = ARENA_NEW(arena, saved_rule_t);
+    cut_comment(line);
+    rule->words = nft_listing_words(arena, line);
+    rule->next = map_put(&table->chains, rule->words.at[1], rule);
+}
+
 void service_rules_read_iptables(const char *saved, bool is_ipv6, state_facts_t *facts) {
     CLEANUP(arena_done) arena_t arena = {0};
     saved_table_t table = {.facts = facts, .is_ipv6 = is_ipv6};
+    text_t of_pods = {.arena = &arena};
     const char *name = "";
     for (char *rest = arena_strdup(&arena, saved), *line; (line = strsep(&rest, "\n"));) {
         if (*line == '*') name = line + 1;
         if (streq(line, "COMMIT")) read_table(&table, name);
-        if (!has_prefix(line, "-A ") && !has_prefix(line, "-I ")) continue;
-        saved_rule_t *rule = ARENA_NEW(&arena, saved_rule_t);
-        cut_comment(line);
-        rule->words = nft_listing_words(&arena, line);
-        rule->next = map_put(&table.chains, rule->words.at[1], rule);
+        add_rule(&table, &arena, line);
     }
+    map_done(&table.chains);
+    host_ports_read(saved, &of_pods);
+    for (char *rest = of_pods.at, *line; (line = strsep(&rest, "\n"));)
+        add_rule(&table, &arena, line);
+    read_host_ports(&table, "PREROUTING");
     map_done(&table.chains);
 }
 

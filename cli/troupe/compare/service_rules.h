@@ -9,6 +9,9 @@
 #include "actors/proxy/nftables/nft_elements.h"
 #include "cli/troupe/compare/state_facts.h"
 
+#define HOST_PORT_FACT "host port " // begins the key of a pod's host port
+
+const char *service_rules_host_key(arena_t *arena, const char *port, const char *protocol);
 // `ip` NULL: a node port.
 const char *service_rules_key(arena_t *arena, const char *ip, const char *port,
                               const char *protocol, bool is_ipv6);

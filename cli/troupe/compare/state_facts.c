@@ -148,7 +148,7 @@ static void compare_key(const state_facts_t *wanted, const state_facts_t *real,
         text_addf(&text, "expected %s, found %s", missing, surplus);
     else
         text_addf(&text, "%s %s",
-                  *missing ? "missing:" : "not in the API:", *missing ? missing : surplus);
+                  *missing ? "missing:" : "unexpected:", *missing ? missing : surplus);
     text_addf(&id, "%s\t%s", name, key);
     for (size_t i = 0; i < found.len; i++) text_addf(&id, "\t%s", found.at[i]);
     vec_push(out, ((facts_difference_t){.text = text_str(&text), .id = text_str(&id)}));

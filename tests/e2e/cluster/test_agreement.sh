@@ -14,8 +14,11 @@ make_secret() {
 }
 pod() { # NAME NUMBER
     echo "{apiVersion: v1, kind: Pod, metadata: {name: $1, labels: {app: $1}}, spec: {terminationGracePeriodSeconds: 0,
-      volumes: [{name: v, emptyDir: {}}, {name: w, emptyDir: {}}], containers: [{name: c, image: busybox, command: [sleep, '$2'],
-      ports: [{name: http, containerPort: 80}], volumeMounts: [{name: v, mountPath: '/my data/'}, {name: w, mountPath: /w}]}]}}
+      volumes: [{name: v, emptyDir: {}}, {name: w, emptyDir: {}}, {name: d, persistentVolumeClaim: {claimName: $1}}],
+      containers: [{name: c, image: busybox, command: [sleep, '$2'], ports: [{name: http, containerPort: 80, hostPort: $2}],
+      volumeMounts: [{name: v, mountPath: '/my data/'}, {name: w, mountPath: /w}, {name: d, mountPath: a/./b/../d}]}]}}
+---
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: $1}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}
 ---"
 }
 objects() { # NODE-PORT POLICY-PORT PATH SELECTED-POD
@@ -28,6 +31,8 @@ objects() { # NODE-PORT POLICY-PORT PATH SELECTED-POD
 ---
 {apiVersion: v1, kind: Service, metadata: {name: guarded}, spec: {type: LoadBalancer, externalTrafficPolicy: Local, sessionAffinity: ClientIP,
   loadBalancerSourceRanges: [10.0.0.0/9, 10.128.0.0/9, 192.0.2.1/32], selector: {app: db}, ports: [{port: 81}]}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: open}, spec: {type: LoadBalancer, loadBalancerSourceRanges: [0.0.0.0/0], selector: {app: db}, ports: [{port: 82}]}}
 ---
 {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: db}, spec: {podSelector: {matchLabels: {app: db}}, egress: [{}],
   ingress: [{from: [{podSelector: {}}, {ipBlock: {cidr: 10.0.0.0/8, except: [10.0.0.1/32]}}], ports: [{port: http}, {port: $2}]}]}}
@@ -51,7 +56,7 @@ await 30 selects "$db"
 said=$(compare)
 finds "another endpoint" "service rules: [0-9.]+:80/tcp of Service default/shop: expected $db:80, found $shop:80"
 finds "a node port that is missing" "service rules: node port 30002/tcp of Service default/shop: missing: $db:80"
-finds "a node port too many" "service rules: node port 30001/tcp: not in the API: $shop:80"
+finds "a node port too many" "service rules: node port 30001/tcp: unexpected: $shop:80"
 finds "another port of a policy" "policies: ingress to $db of pod default/db: expected .*tcp 3306 accept.*, found .*tcp 5432 accept"
 finds "a path of an Ingress that is missing" 'ingress: route shop.example/new/\*: missing: default_shop_80'
 finds "another server of an Ingress" "ingress: backend default_shop_80: expected $db:80, found $shop:80"
@@ -64,15 +69,19 @@ pause proxy/w1 policy/w1 ingress/w1 dns/w1
 on w1 nft flush chain ip troupe_services prerouting; on w1 nft flush chain ip troupe_services output
 on w1 nft insert rule inet troupe_policy ingress accept
 on w1 iptables -t nat -F POSTROUTING
+on w1 iptables -t nat -D CNI-HOSTPORT-DNAT "$(on w1 iptables -t nat -S CNI-HOSTPORT-DNAT | grep -- '^-A' | grep -n 7001 | cut -d : -f 1)"
 on w1 ip route del 10.244.0.0/24
 on w1 ip addr del 10.96.0.10/32 dev lo
 said=$(compare)
 finds "elements that no packet reaches" "service rules: node port 30002/tcp of Service default/shop: missing: $db:80"
 finds "a missing jump" 'service rules: iptables chain POSTROUTING of table nat: missing: jump to KUBE-POSTROUTING'
 finds "a rule that lets all packets pass" 'policies: chain ingress: expected accept .*, found accept accept '
+finds "a missing host port" "service rules: host port 7001/tcp of pod default/shop: missing: $shop:80"
 finds "a missing route" 'routes: 10.244.0.0/24 of node m1: missing: (via|dev) '
 finds "a missing address" 'addresses: DNS server: missing: 10.96.0.10'
 ctl chaos clear > /dev/null; ctl chaos kill proxy/w1 dns/w1 > /dev/null
+ctl delete pod shop > /dev/null; pod shop 7001 | ctl apply -f - > /dev/null
+ctl wait --for=condition=Ready pod/shop --timeout="$(limit_s 30)s" > /dev/null; shop=$(ctl get pod shop -o 'jsonpath={.status.podIP}')
 resume "restarted actors repair all that"
 
 pause dns/w1
@@ -87,12 +96,16 @@ on w1 nsenter -t "$process" -n ip addr add 10.244.1.200/24 dev eth0
 on w1 python3 -c 'import ctypes, sys; c = ctypes.CDLL(None); ns = open(f"/proc/{sys.argv[1]}/ns/mnt")
 sys.exit(c.setns(ns.fileno(), 0) or c.umount2(b"/w", 0))' "$process"
 rmdir "$WORK/w1/data/pods/$(ctl get pod shop -o 'jsonpath={.metadata.uid}')/volumes/v"
+volume=$WORK/w1/data/volumes/$(ctl get pvc shop -o 'jsonpath={.spec.volumeName}'); mv "$volume" "$WORK/w1/data/moved"; mkdir "$volume"
+on w1 ip link set "$(on w1 ip -o link | sed -n "s/^$(on w1 nsenter -t "$process" -n ip -o link show eth0 | sed 's/.*@if\([0-9]*\):.*/\1/'): \([^@]*\).*/\1/p")" nomaster
 process=$(pod_process 7002); shim=$(on w1 ps -o ppid= -p "$process" | xargs)
 on w1 kill -STOP "$shim"; on w1 kill -9 "$process"
 said=$(compare)
 on w1 kill -CONT "$shim"
 finds "a pod with another address" "addresses: pod default/shop: expected $shop, found 10.244.1.200"
 finds "a volume that is not mounted" 'mounts: /w in container c of pod default/shop: missing: a writable mount'
-finds "a volume whose folder is gone" 'mounts: /my data/ in container c of pod default/shop: .*a mount of a deleted folder'
+finds "a volume whose folder is gone" 'mounts: /my data in container c of pod default/shop: .*a mount of a deleted folder'
+finds "a volume whose folder was replaced" 'mounts: /a/d in container c of pod default/shop: .*another folder'
+finds "a pod that is off the bridge" "addresses: network device of pod default/shop: .*not on the node's bridge"
 finds "a container whose end containerd has missed" 'containers: container c of pod default/db: missing: running as '
 check "the pod is deleted" ctl delete pod shop

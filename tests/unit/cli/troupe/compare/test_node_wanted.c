@@ -90,16 +90,16 @@ Test(node_wanted, pods_are_compared_with_containers_addresses_and_mounts)
          "containers: container c of pod a/p: missing: running as abc\n"
          "containers: pod a/p: missing: a sandbox for UID u1\n"},
         {"", CONTAINER LEFT_MOUNT,
-         "containers: container c of pod a/p: not in the API: running as abc\n"
-         "mounts: folder of the pod with UID u1: not in the API: /d/pods/u1/v\n"},
+         "containers: container c of pod a/p: unexpected: running as abc\n"
+         "mounts: folder of the pod with UID u1: unexpected: /d/pods/u1/v\n"},
         {POD("", "emptyDir: {}", "phase: Failed"), CONTAINER,
-         "containers: container c of pod a/p: not in the API: running as abc\n"},
+         "containers: container c of pod a/p: unexpected: running as abc\n"},
         {POD("deletionTimestamp: '2023-11-14T22:13:00Z'", "emptyDir: {}", RUNNING), ALL, ""},
         {POD("deletionTimestamp: '2023-11-14T22:12:00Z'", "emptyDir: {}", RUNNING), CONTAINER,
-         "containers: container c of pod a/p: not in the API: running as abc\n"},
+         "containers: container c of pod a/p: unexpected: running as abc\n"},
         {SOUND("configMap: {name: m}"), ALL MOUNT("a mount of a deleted folder"), ""},
         {SOUND("persistentVolumeClaim: {claimName: d}"), ALL MOUNT("a mount of a deleted folder"),
-         "mounts: /v in container c of pod a/p: not in the API: a mount of a deleted folder\n"},
+         "mounts: /v in container c of pod a/p: unexpected: a mount of a deleted folder\n"},
         {SOUND("emptyDir: {}"), "unread\tcontainers\tno socket\n",
          "containers: cannot be read: no socket\n"},
     };
