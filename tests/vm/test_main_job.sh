@@ -64,6 +64,7 @@ check "systemd starts it again, and the node is Ready" vm_node_is_ready
 check_text "a port out of range is refused" 'Invalid value: 70000' "$(ctl expose deployment nginx-deploy --name=wrong --port=70000)"
 check "the service still answers" all_answer
 check_text "from the same containers" "^${before:-none ran}\$" "$(containers)"
+check_text "the node agrees with the API" 'vm: agrees with the API' "$(vm 'troupe check --no-traffic --wait 120')"
 
 # ---- another processor ------------------------------------------------------------------------------------------
 if [ "$VM_ARCH" != "$(dpkg --print-architecture)" ]; then

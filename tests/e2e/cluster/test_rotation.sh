@@ -125,6 +125,8 @@ knows_m3() { grep -qF -- "$(key_of m3)" "$WORK/w1/config/machines/m3.cert"; }
 check "the worker learns the master's key when it returns" until_true 30 knows_m3
 check "no container was restarted" test "$running" = "$(container)"
 
+check_agreement
+
 # ---- restores
 t m1 backup "$WORK/last.backup" > /dev/null
 check_text "a restore finds the other masters, although their CA is new" 'still runs' "$(t m1 restore "$WORK/first.backup" --yes)"

@@ -208,6 +208,7 @@ refused_fast() { local s; s=$(now_ms); fetch 30000 && return 1; [ $(($(now_ms) -
 took=$(until_true 5 refused_fast) && ok "a service without endpoints refuses at once" || not_ok "a service without endpoints refuses at once"
 
 # ---- stop and reset: nothing is left --------------------------------------------------------------------
+check_agreement
 check "troupe down" troupe m1 down --run-dir "$WORK/m1/run"
 check "troupe reset" troupe m1 reset --yes --data "$WORK/m1/data" --run-dir "$WORK/m1/run" --cgroup-root "/$LAB-m1" --node m1
 left=$(on m1 sh -c "(iptables-nft-save; iptables-legacy-save; ip route show proto 84; ip link show cni0; ip -o addr show lo | grep lo:dns; grep $WORK /proc/self/mountinfo) 2>/dev/null | grep -E 'KUBE-|cni0|proto|lo:dns|$WORK/m1/(data|run)'")

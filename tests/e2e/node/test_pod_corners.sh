@@ -98,4 +98,5 @@ await 60 has paths 'containerStatuses[1].restartCount' '^1$'
 check_text "an emptyDir keeps its mode" '^700$' "$(ctl exec paths -c c -- stat -c %a /scratch)"
 check "nothing has run again in the pod with two sandboxes" file_is stays 'start hook start'
 check "that pod can be deleted" ctl delete pod job --timeout=60s
+check_agreement
 check "critical pods get no more than the whole time of a shutdown" timeout 60 nsenter -t "${INIT_PID[m1]}" -m -n -p "$BIN/troupe" node stop --run-dir "$WORK/m1/run"

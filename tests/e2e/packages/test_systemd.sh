@@ -70,6 +70,7 @@ check "troupe init starts the first master by the same unit" inside troupe init
 check_text "it serves when the command returns" '^serving$' "$(inside systemctl show --value --property=StatusText troupe)"
 check_text "and with the machine" "^active enabled$" "$(inside systemctl is-active troupe) $(inside systemctl is-enabled troupe)"
 check "its pods run on" back
+check_text "the node agrees with the API" 'm1: agrees with the API' "$(inside troupe check --no-traffic --wait "$(limit_s 30)" 2>&1)"
 inside troupe down > /dev/null
 check "troupe reset" inside troupe reset --yes
 check_text "leaves neither" "^inactive disabled$" "$(inside systemctl is-active troupe) $(inside systemctl is-enabled troupe)"
