@@ -45,9 +45,11 @@ typedef struct {
     bool has_started, uses_host_network;
     bool is_error; // the finding makes the node NotReady
     int64_t began_ms, failing_since_ms, delay_ms;
-    char *id;      // the sandbox that is being removed; owned
-    char *error;   // the first one of this test; owned; NULL: none
-    char *finding; // owned; NULL: none
+    bool is_requested;  // a failure has caused the next test
+    int64_t gap_end_ms; // no failure causes a test before
+    char *id;           // the sandbox that is being removed; owned
+    char *error;        // the first one of this test; owned; NULL: none
+    char *finding;      // owned; NULL: none
 } kubelet_sandbox_test_t;
 
 static kubelet_sandbox_test_t *state_of(actor_t *me) { return module_state(me, MODULE_TEST); }
@@ -89,9 +91,10 @@ void kubelet_sandbox_test_reset(actor_t *me) {
 }
 
 void kubelet_sandbox_test_again(actor_t *me, bool at_once) {
-    const kubelet_sandbox_test_t *k = state_of(me);
+    kubelet_sandbox_test_t *k = state_of(me);
     if (!k->is_paused || k->delay_ms) return; // a test is in progress, or its back-off
-    int64_t left_ms = k->began_ms + GAP_MS - actor_now_ms(me);
+    k->is_requested |= !at_once;
+    int64_t left_ms = k->gap_end_ms - actor_now_ms(me);
     actor_timer(me, tag_of(), at_once || left_ms < 1 ? 1 : left_ms);
 }
 
@@ -288,7 +291,8 @@ static void settle(actor_t *me) {
         return;
     if (!self->runtime.ready || !kubelet_is_network_ready(me) || has_other_error(me)) return;
     k->began_ms = actor_now_ms(me);
-    k->is_outdated = k->has_started = false;
+    if (k->is_requested) k->gap_end_ms = k->began_ms + GAP_MS;
+    k->is_outdated = k->has_started = k->is_requested = false;
     // Plugins such as Calico read each pod from the API, and refuse one that it does not have.
     k->uses_host_network = kubelet_has_plugin(me) || !is_empty(self->args.socket);
     list_sandboxes(me);

@@ -71,7 +71,7 @@ check "and is Ready" says ^True
 # ---- a fault that comes later
 mv "$WORK/cni/loopback" "$WORK"
 ctl run second --image=busybox -- sleep 3600 > /dev/null
-check "a pod whose sandbox fails causes a test" until_true 120 says '^False pods cannot start.*loopback'
+check "a pod whose sandbox fails causes a test, also just after one has passed" until_true 30 says '^False pods cannot start.*loopback'
 mv "$WORK/loopback" "$WORK/cni"
 check "the node is Ready when the cause is gone" until_true 60 says ^True
 check_text "the first pod has never left its service" "^$endpoints\$" "$(ctl get endpoints web -o 'jsonpath={.metadata.resourceVersion}')"
