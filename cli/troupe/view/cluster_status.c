@@ -163,8 +163,17 @@ static void add_members(status_page_t *page) {
 }
 
 // ---- nodes and faults ---------------------------------------------------------------------------
-// Returns true if a finding explains why the node is not Ready. Findings of a node that does not
-// report are out of date.
+// A node that reports this by itself runs, so starting it would not help.
+static void advise_not_ready(status_page_t *page, const char *name, const char *message) {
+    text_addf(&page->next, "Node %s is not Ready: %s. %s\n", name, message,
+              has_prefix(message, "container runtime not ready")
+                  ? "Troupe restarts its own containerd if that exits or hangs. If this lasts, "
+                    "read containerd.log in the node's data folder."
+                  : "If this lasts, read the node's log.");
+}
+
+// Returns true if the node's own report explains why it is not Ready. Findings of a node that does
+// not report are out of date.
 static bool advise_node(status_page_t *page, const Core__Node *node) {
     const Core__NodeCondition *ready = node_condition(node->status, "Ready");
     bool has_error = false;
@@ -177,7 +186,9 @@ static bool advise_node(status_page_t *page, const Core__Node *node) {
                       node->metadata->name, or_empty(c->message));
         has_error |= is_error;
     }
-    return has_error;
+    if (has_error || node_is_ready(node->status) || is_empty(ready->message)) return has_error;
+    advise_not_ready(page, node->metadata->name, ready->message);
+    return true;
 }
 
 static void add_nodes(status_page_t *page) {

@@ -95,6 +95,23 @@ Test(cluster_status, a_missing_member_and_node_are_named_with_the_next_step)
                    "one there with `sudo troupe up -d`.\n");
 }
 
+Test(cluster_status, a_node_that_reports_not_ready_is_shown_with_its_message)
+{
+    status_scene_t s;
+    scene_open(&s);
+    s.ready[0].status = s.ready[1].status = "False";
+    s.ready[0].message = "container runtime not ready: containerd hangs";
+    s.ready[1].message = "node is shutting down";
+    cluster_status(&s.status, &s.out);
+    const char *out = text_str(&s.out);
+    cr_expect(strstr(out, "Node n1 is not Ready: container runtime not ready: containerd hangs. "
+                          "Troupe restarts its own containerd"));
+    cr_expect(strstr(out, "Node n2 is not Ready: node is shutting down. If this lasts"));
+    cr_expect_null(strstr(out, "troupe up"));
+    text_done(&s.out);
+    ASSERT_NO_LEAKS();
+}
+
 Test(cluster_status, a_member_with_a_machine_object_leaves_by_that)
 {
     status_scene_t s;
