@@ -1,5 +1,5 @@
 #include "actors/proxy/iptables_sync.h"
-#include "actors/proxy/host_ports.h"
+#include "actors/proxy/port_records.h"
 #include "actors/proxy/saved.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
@@ -96,11 +96,19 @@ static void probed_nft(iptables_sync_t *self, actor_t *me, bool ok) {
 
 // ---- outcomes -----------------------------------------------------------------------------------
 
-// Without notifications the copy could be old, and bring back the ports of a deleted pod.
-static void keep_host_ports(iptables_sync_t *self, const saved_t *saved) {
-    if (!self->is_watched || !streq(self->backend, "nft") || saved_is_nat_flushed(saved)) return;
-    text_reset(&self->host_ports);
-    host_ports_read(output(self), &self->host_ports);
+// The plugin writes to the default backend, and would not delete rules in the other one.
+static void print_host_ports(const iptables_sync_t *self, arena_t *arena, const char *saved,
+                             text_t *out) {
+    port_sandboxes_t sandboxes;
+    if (self->fake || streq(self->backend, "legacy") != is_default_legacy()) return;
+    if (port_records_read(arena, PORT_RECORDS_DIR, self->run_dir, self->is_ipv6, &sandboxes))
+        host_ports_restore(&sandboxes, saved, out);
+}
+
+static bool has_all_host_ports(const iptables_sync_t *self, arena_t *arena) {
+    text_t changes = {.arena = arena};
+    print_host_ports(self, arena, output(self), &changes);
+    return !changes.len;
 }
 
 static void saved_arrived(iptables_sync_t *self, actor_t *me) {
@@ -108,8 +116,9 @@ static void saved_arrived(iptables_sync_t *self, actor_t *me) {
     saved_t saved;
     saved_read(actor_arena(me), output(self), &saved);
     self->phase = IPTABLES_IDLE;
-    keep_host_ports(self, &saved);
-    if (is_check && saved_is_intact(&saved, &self->applied)) return;
+    if (is_check && saved_is_intact(&saved, &self->applied) &&
+        has_all_host_ports(self, actor_arena(me)))
+        return;
     if (is_check)
         log_warn(actor_address(me), "another program has changed the rules: writing them again");
     keep_saved(self);
@@ -164,7 +173,6 @@ static void print_all(iptables_sync_t *self, arena_t *arena, text_t *out) {
     saved_stale(&saved, &self->next, arena, &stale);
     chains_print(&self->next, &stale, saved.missing_jumps,
                  streq(self->backend, "nft") ? NFT_TRANSACTION_MAX : 0, out);
-    host_ports_restore(text_str(&self->host_ports), text_str(&self->saved), out);
 }
 
 void iptables_sync_write(iptables_sync_t *self, actor_t *me, const proxy_view_t *view) {
@@ -177,6 +185,9 @@ void iptables_sync_write(iptables_sync_t *self, actor_t *me, const proxy_view_t 
     if (!self->applied.len || chains_print_change(&self->applied, &self->next, &input)) {
         for (const char *at = text_str(&input); (at = strstr(at, "COMMIT\n")); at++)
             self->program.commits += streq(self->backend, "nft");
+        // This transaction is not counted as ours, so a check follows: a pod may just be ending.
+        if (!self->applied.len)
+            print_host_ports(self, actor_arena(me), text_str(&self->saved), &input);
         actor_count(me, "proxy_restores_total", 1);
         run(self, me, IPTABLES_RESTORE, self->backend, &input);
     }
@@ -211,6 +222,7 @@ void iptables_sync_start(iptables_sync_t *self, actor_t *me, const proxy_args_t 
                          uint64_t first_tag) {
     *self = (iptables_sync_t){.fake = args->fake,
                               .is_ipv6 = is_ipv6,
+                              .run_dir = args->run_dir,
                               .fake_tag = first_tag + RULE_PROGRAM_TAGS,
                               .backend = streq(args->backend, "auto") ? NULL : args->backend};
     rule_program_init(&self->program, first_tag, "iptables");
@@ -220,7 +232,6 @@ void iptables_sync_start(iptables_sync_t *self, actor_t *me, const proxy_args_t 
 void iptables_sync_stop(iptables_sync_t *self, actor_t *me) {
     rule_program_done(&self->program, me);
     text_done(&self->saved);
-    text_done(&self->host_ports);
     text_done(&self->other_cleanup);
     arena_done(&self->applied_arena);
     arena_done(&self->next_arena);

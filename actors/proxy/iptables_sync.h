@@ -25,6 +25,7 @@ typedef enum {
 typedef struct {
     tables_fake_t *fake;
     bool is_ipv6;
+    const char *run_dir;
     uint64_t fake_tag;
     rule_program_t program;
     iptables_phase_t phase;
@@ -32,10 +33,8 @@ typedef struct {
     arena_t applied_arena, next_arena; // memory of the two
     chains_t applied, next;            // what the kernel has; what the running restore brings
     text_t saved;                      // the last iptables-save
-    text_t host_ports;                 // rules of the CNI plugin, as they were before a flush
     text_t other_cleanup;              // input that removes our rules from the other backend
     bool has_rules;                    // the kernel has some, even if they are out of date
-    bool is_watched;                   // the proxy is notified of changes by other programs
 } iptables_sync_t;
 
 // `args->backend` must be valid. Uses IPTABLES_SYNC_TAGS tags from `first_tag`.

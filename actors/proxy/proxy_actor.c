@@ -227,7 +227,6 @@ static void watch_commits(actor_t *me, proxy_t *self) {
         has_nftables |= streq(or_empty(self->iptables[i].backend), "nft");
     if (self->rules_fd < 0 && has_nftables && !self->args->fake)
         self->rules_fd = open_watch(me, NETLINK_WATCH_NFTABLES);
-    for (size_t i = 0; i < PROXY_FAMILIES; i++) self->iptables[i].is_watched = self->rules_fd >= 0;
 }
 
 static void check_soon(actor_t *me, proxy_t *self) {

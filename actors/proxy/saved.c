@@ -114,12 +114,6 @@ bool saved_is_intact(const saved_t *saved, const chains_t *applied) {
     return true;
 }
 
-bool saved_is_nat_flushed(const saved_t *saved) {
-    for (size_t i = 0; i < proxy_jumps_len; i++)
-        if (proxy_jumps[i].table == TABLE_NAT && (saved->missing_jumps & 1u << i)) return true;
-    return false;
-}
-
 static int weight_of(const char *text) {
     enum { HAS_OURS = 1, HAS_OTHERS = 2, DROPS = 4 };
     lines_t lines = {text};

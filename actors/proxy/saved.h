@@ -14,8 +14,6 @@ void saved_read(arena_t *arena, const char *text, saved_t *ret_saved);
 void saved_stale(const saved_t *saved, const chains_t *wanted, arena_t *arena, chains_t *ret_stale);
 // Do all chains of `applied` still exist, each with as many rules, and every jump?
 bool saved_is_intact(const saved_t *saved, const chains_t *applied);
-// Returns true if a jump of the table nat is missing.
-bool saved_is_nat_flushed(const saved_t *saved);
 // Returns true if the proxy's rules belong into iptables-legacy, given the texts of both variants.
 // A packet must pass both, so they go where a firewall drops by default; else where other programs
 // have rules; else where they are already; else to the variant that `iptables` stands for.

@@ -22,15 +22,52 @@ static void expect_text(text_t *text, const char *expected) {
     text_done(text);
 }
 
-Test(host_ports, only_missing_lines_of_our_network_are_written_again)
+#define COMMON_RULES                                                \
+    "*nat\n" OUR_CHAIN COMMON_CHAIN ":CNI-HOSTPORT-MASQ - [0:0]\n"  \
+    ":CNI-HOSTPORT-SETMARK - [0:0]\n-A" JUMP                        \
+    "-A OUTPUT -m addrtype --dst-type LOCAL -j CNI-HOSTPORT-DNAT\n" \
+    "-A POSTROUTING -j CNI-HOSTPORT-MASQ\n"                         \
+    "-A CNI-HOSTPORT-MASQ -j MASQUERADE\n"                          \
+    "-A CNI-HOSTPORT-SETMARK -j MARK --set-xmark 0x2000/0x2000\n"
+#define RESTORED_ENTRY                                                                     \
+    " CNI-HOSTPORT-DNAT -p tcp -m comment --comment \"restored dnat name: \\\"troupe\\\" " \
+    "id: \\\"77\\\"\" -j CNI-DN-a\n"
+
+Test(host_ports, only_missing_rules_are_written_again)
 {
-    text_t kept = TEXT_HEAP, out = TEXT_HEAP;
-    host_ports_read(with_podman, &kept);
-    host_ports_restore(kept.at, alone, &out);
+    mapped_port_t port = {.protocol = "tcp", .host_ip = "", .host_port = 81, .pod_port = 80};
+    port_sandbox_t sandbox = {.id = "77",
+                              .chain = "CNI-DN-a",
+                              .ip = "10.244.0.3",
+                              .range = "10.244.0.3/24",
+                              .ports = &port,
+                              .ports_len = 1};
+    const port_sandboxes_t one = {.at = &sandbox, .len = 1};
+    text_t out = TEXT_HEAP;
+    host_ports_restore(&one, COMMON_RULES OUR_RULES, &out);
     expect_text(&out, "");
-    host_ports_restore(kept.at, "*nat\n" COMMON_CHAIN "COMMIT\n", &out);
-    expect_text(&out, "*nat\n" OUR_CHAIN "-A" JUMP OUR_RULES "COMMIT\n");
-    text_done(&kept);
+    host_ports_restore(&one, COMMON_RULES "-A CNI-DN-a -j DNAT\n", &out);
+    expect_text(&out, "*nat\n-A" RESTORED_ENTRY "COMMIT\n");
+    sandbox.ip = "fd00::3", sandbox.range = "fd00::3/64", port.host_ip = "fd01::1";
+    host_ports_restore(&one, COMMON_RULES "-A" RESTORED_ENTRY, &out);
+    expect_text(&out,
+                "*nat\n" OUR_CHAIN
+                "-A CNI-DN-a -p tcp --dport 81 -d fd01::1 -s fd00::3/64 -j CNI-HOSTPORT-SETMARK\n"
+                "-A CNI-DN-a -p tcp --dport 81 -d fd01::1 -j DNAT --to-destination [fd00::3]:80\n"
+                "COMMIT\n");
+    ASSERT_NO_LEAKS();
+}
+
+Test(host_ports, only_restored_rules_are_deleted_with_their_sandbox)
+{
+    const port_sandboxes_t none = {0}, stopped = {.at = &(port_sandbox_t){.id = "77"}, .len = 1};
+    text_t out = TEXT_HEAP;
+    host_ports_restore(&none, with_podman, &out);
+    host_ports_restore(&stopped, COMMON_RULES "-A" RESTORED_ENTRY, &out);
+    host_ports_restore(&stopped, "", &out);
+    expect_text(&out, "");
+    host_ports_restore(&none, COMMON_RULES "-A" RESTORED_ENTRY, &out);
+    expect_text(&out, "*nat\n-D" RESTORED_ENTRY "-F CNI-DN-a\n-X CNI-DN-a\nCOMMIT\n");
     ASSERT_NO_LEAKS();
 }
 

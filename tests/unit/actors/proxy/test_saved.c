@@ -53,9 +53,7 @@ Test(saved, a_chain_that_lost_its_rules_is_not_intact)
     arena_t arena = {0};
     saved_t saved;
     saved_read(&arena, dump, &saved);
-    cr_expect(saved_is_nat_flushed(&saved));
     saved.missing_jumps = 0;
-    cr_expect_not(saved_is_nat_flushed(&saved));
     chain_t chains[] = {{TABLE_NAT, "KUBE-SERVICES", "-A KUBE-SERVICES -j X\n"},
                         {TABLE_NAT, "KUBE-SVC-OLD", ""}};
     cr_expect(saved_is_intact(&saved, &(chains_t){chains, 2}));
