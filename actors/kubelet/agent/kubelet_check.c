@@ -66,9 +66,9 @@ void kubelet_on_network_changed(actor_t *me, const message_t *msg, const void *b
 }
 
 static void ask_host(actor_t *me, const Node__NetworkCheckReply *network) {
-    Node__HostFinding *own[] = {kubelet_port_finding(me), kubelet_unclaimed_finding(me),
-                                kubelet_damage_finding(me), kubelet_sweep_finding(me),
-                                kubelet_sandbox_finding(me)};
+    Node__HostFinding *own[] = {kubelet_port_finding(me),    kubelet_unclaimed_finding(me),
+                                kubelet_damage_finding(me),  kubelet_sweep_finding(me),
+                                kubelet_sandbox_finding(me), kubelet_static_finding(me)};
     Node__NetworkCheckReply more = NODE__NETWORK_CHECK_REPLY__INIT;
     for (size_t i = 0; i < LENGTH_OF(own); i++) {
         if (!own[i]) continue;

@@ -166,9 +166,15 @@ static void sync_pod(actor_t *me, entry_t *e) {
 // Starts an actor for each pod that the machine has and the API does not. It removes the pod.
 static void take_orphans(actor_t *me) {
     kubelet_t *self = actor_state(me);
+    size_t held = 0;
     for (size_t i = 0; i < self->orphans.len; i++) {
         record_t *pod = self->orphans.at[i];
-        if (!map_get(&self->by_uid, pod->uid)) {
+        bool has_entry = map_get(&self->by_uid, pod->uid) != NULL;
+        if (!has_entry && kubelet_static_holds(me, pod->uid, pod->namespace_, pod->name)) {
+            self->orphans.at[held++] = pod;
+            continue;
+        }
+        if (!has_entry) {
             entry_t *e = kubelet_entry(me, pod->uid, pod->namespace_, pod->name);
             e->own = record_ref(pod);
             e->gone = true;
@@ -177,9 +183,18 @@ static void take_orphans(actor_t *me) {
             log_info(actor_address(me), "pod %s/%s (%s) is no longer in the API: removed",
                      pod->namespace_, pod->name, pod->uid);
         }
-        record_unref(&self->orphans.at[i]);
+        record_unref(&pod);
     }
-    vec_reset(&self->orphans);
+    self->orphans.len = held;
+}
+
+bool kubelet_is_forgotten(actor_t *me, const char *uid) {
+    const kubelet_t *self = actor_state(me);
+    if (!self->known || !informer_is_synced(self->pods) || map_get(&self->by_uid, uid))
+        return false;
+    for (size_t i = 0; i < self->orphans.len; i++)
+        if (streq(self->orphans.at[i]->uid, uid)) return false;
+    return true;
 }
 
 static int64_t created_ms(const entry_t *e) {

@@ -128,7 +128,7 @@ typedef struct {
     uint64_t token_key;       // hash of the Node's annotation ROTATION_TOKEN_KEY; 0: it has none
     bool container_has_ended; // since the machine was last measured
     map_t on_runtime; // uids that the runtime has something of; value: not NULL
-    VEC(record_t *) orphans; // pods made of sandboxes' labels, until the pods are synced
+    VEC(record_t *) orphans; // pods made of sandboxes' labels, until the API and files are read
     blob_t *check;           // HostCheckReply: the last check of the machine; NULL: none yet
     pressure_t pressure;
     blob_t *image_status; // NodeStatus with only its images; NULL: not listed yet
@@ -159,6 +159,8 @@ static inline entry_t *kubelet_next_entry(const kubelet_t *self, size_t *at) {
 }
 entry_t *kubelet_entry(actor_t *me, const char *uid, const char *ns, const char *name);
 void kubelet_entry_drop(actor_t *me, entry_t *e);
+// Returns true if neither the API, nor a file, nor the runtime has this pod.
+bool kubelet_is_forgotten(actor_t *me, const char *uid);
 void kubelet_on_pod_changed(void *arg, const record_t *was, const record_t *is);
 void kubelet_send_wish(actor_t *me, entry_t *e, bool with_pod);
 void kubelet_send_look(actor_t *me, const entry_t *e);
@@ -215,7 +217,7 @@ void kubelet_on_network_changed(actor_t *me, const message_t *msg, const void *b
 const char *kubelet_sandbox_test_pending(actor_t *me);   // why it has not passed; NULL: it has
 Node__HostFinding *kubelet_sandbox_finding(actor_t *me); // NULL: no failure has lasted
 void kubelet_sandbox_test_reset(actor_t *me);            // the runtime is down: results are void
-// Repeats a test that has passed. Without `at_once`, it waits until that is a minute old.
+// Repeats a test that has passed. Without `at_once`, such tests are a minute apart.
 void kubelet_sandbox_test_again(actor_t *me, bool at_once);
 
 // ---- the kind of pod network (kubelet_network.c) ------------------------------------------------
@@ -235,6 +237,9 @@ bool kubelet_images_are_busy(actor_t *me); // they are being listed, or one is b
 
 // ---- static pods (kubelet_static.c) -------------------------------------------------------------
 #define KUBELET_MIRROR "kubernetes.io/config.mirror" // annotation of a mirror: the static pod's uid
+// Returns true if a pod without an entry may be the static pod of a file that cannot be read.
+bool kubelet_static_holds(actor_t *me, const char *uid, const char *ns, const char *name);
+Node__HostFinding *kubelet_static_finding(actor_t *me); // NULL: the folder was read in full
 bool kubelet_is_mirror(const record_t *record);
 void kubelet_mirror_changed(actor_t *me, const record_t *was, const record_t *is);
 

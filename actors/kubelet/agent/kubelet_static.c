@@ -3,6 +3,9 @@
 //
 //     file ─► pod (name-NODE, uid = hash of node and text) ─► entry ─► pod actor
 //                                                          └► mirror pod in the API ◄─ its status
+//
+// Until the folder has been read in full once, a static pod that is found on the machine may belong
+// to a file that cannot be read. It is left as it is, and so is its mirror.
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/message/msg.h"
@@ -10,6 +13,7 @@
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
 #include <dirent.h>
+#include <errno.h>
 #include <sys/epoll.h>
 #include <sys/inotify.h>
 #include <sys/stat.h>
@@ -19,16 +23,42 @@ enum {
     MANIFESTS_MAX = 200,
     MANIFEST_MAX_BYTES = 1 << 20,
     LOOK_AGAIN_MS = 20 * 1000,
-    SETTLE_MS = 50
+    DELETE_AGAIN_MS = 5 * 1000,
+    SETTLE_MS = 50,
+    STATIC_UID_LEN = 32 // the UIDs of the API have dashes, and are longer
 };
 
-enum { TAG_MANIFESTS }; // other ids are numbers of entries, for their mirrors
+// Also the tag of deletions of mirrors. Other ids are numbers of entries, for creating mirrors.
+enum { TAG_MANIFESTS };
 
 typedef struct {
     int manifests_fd; // inotify on the folder of static pods
     bool has_fd;
     map_t files; // the uid of a static pod -> the path of its file; owned
+    bool has_read_all;      // once since the start
+    bool are_mirrors_dirty; // they must be compared with the files
+    char *finding;          // of the last reading; owned; NULL: none
 } kubelet_static_t;
+
+bool kubelet_static_holds(actor_t *me, const char *uid, const char *ns, const char *name) {
+    const kubelet_t *self = actor_state(me);
+    const kubelet_static_t *k = module_state(me, MODULE_STATIC);
+    if (k->has_read_all || strlen(uid) != STATIC_UID_LEN || strchr(uid, '-')) return false;
+    size_t at = 0;
+    for (const entry_t *e; (e = kubelet_next_entry(self, &at));)
+        if (e->is_static && streq(e->own->namespace_, ns) && streq(e->own->name, name))
+            return false; // a readable file has replaced it
+    return true;
+}
+
+Node__HostFinding *kubelet_static_finding(actor_t *me) {
+    const kubelet_static_t *k = module_state(me, MODULE_STATIC);
+    if (!k->finding) return NULL;
+    Node__HostFinding *finding = msg_new(actor_arena(me), &node__host_finding__descriptor);
+    finding->name = "StaticPodsUnreadable";
+    finding->text = k->finding;
+    return finding;
+}
 
 // ---- reading ----------------------------------------------------------------------------------
 static char *read_file(const char *path, size_t *ret_len) {
@@ -86,7 +116,7 @@ static bool read_manifest(actor_t *me, const char *path) {
     char *text CLEANUP(free_charp) = read_file(path, &len);
     manifests_t found;
     why_t why;
-    if (!text || !len) return false;
+    if (!text || strspn(text, " \t\r\n") == len) return false;
     if (manifests_read(actor_arena(me), &scheme_compiled, path, text, len, true, &found, &why)) {
         log_warn(actor_address(me), "%s", why.text);
         return false;
@@ -115,24 +145,58 @@ static bool is_manifest(const char *name) {
            (has_suffix(name, ".yaml") || has_suffix(name, ".yml") || has_suffix(name, ".json"));
 }
 
+// Returns what could not be read and what to do about it, or NULL. Names one file of several.
+static const char *read_folder(actor_t *me, const char *folder) {
+    arena_t *arena = actor_arena(me);
+    const char *broken = NULL;
+    size_t read = 0;
+    DIR *dir = opendir(folder);
+    for (const struct dirent *one; dir && (errno = 0, one = readdir(dir));) {
+        if (!is_manifest(one->d_name)) continue;
+        const char *path = arena_printf(arena, "%s/%s", folder, one->d_name);
+        if (++read <= MANIFESTS_MAX && read_manifest(me, path)) continue;
+        keep_pods(me, path);
+        if (!broken || strcmp(path, broken) < 0) broken = path;
+    }
+    int error = errno;
+    if (dir) closedir(dir);
+    if (error) {
+        keep_pods(me, NULL);
+        return arena_printf(arena,
+                            "the folder %s cannot be read: %s. To fix it: bring the folder back, "
+                            "or remove staticPodPath from kubelet.yaml",
+                            folder, strerror(error));
+    }
+    if (read > MANIFESTS_MAX)
+        return arena_printf(arena, "the folder %s has more than %d files. To fix it: delete some",
+                            folder, MANIFESTS_MAX);
+    if (!broken) return NULL;
+    return arena_printf(
+        arena, "the file %s is empty, invalid or unreadable. To fix it: correct or delete it",
+        broken);
+}
+
+static void keep_finding(actor_t *me, const char *problem) {
+    kubelet_static_t *k = module_state(me, MODULE_STATIC);
+    char *text = problem ? str_printf("static pods are left as they are: %s", problem) : NULL;
+    if (!streq(or_empty(text), or_empty(k->finding))) kubelet_check_again(me);
+    free(k->finding);
+    k->finding = text;
+}
+
 static void read_manifests(actor_t *me) {
     kubelet_t *self = actor_state(me);
     kubelet_static_t *k = module_state(me, MODULE_STATIC);
+    k->are_mirrors_dirty = true;
     if (is_empty(self->args.manifest_dir)) return;
-    size_t at = 0, read = 0;
+    // Repeated, because the folder may be a new one. Without a watch, the timer finds changes.
+    if (k->has_fd)
+        inotify_add_watch(k->manifests_fd, self->args.manifest_dir,
+                          IN_CLOSE_WRITE | IN_MOVED_FROM | IN_MOVED_TO | IN_DELETE);
+    size_t at = 0;
     for (entry_t *e; (e = kubelet_next_entry(self, &at));) e->seen = false;
-    DIR *dir = opendir(self->args.manifest_dir);
-    for (const struct dirent *one; dir && (one = readdir(dir)) && read < MANIFESTS_MAX;) {
-        if (!is_manifest(one->d_name)) continue;
-        read++;
-        const char *path =
-            arena_printf(actor_arena(me), "%s/%s", self->args.manifest_dir, one->d_name);
-        if (!read_manifest(me, path)) keep_pods(me, path);
-    }
-    if (dir)
-        closedir(dir);
-    else
-        keep_pods(me, NULL);
+    keep_finding(me, read_folder(me, self->args.manifest_dir));
+    if (!k->finding && !k->has_read_all) k->has_read_all = self->stirred = true;
     at = 0;
     for (entry_t *e; (e = kubelet_next_entry(self, &at));) {
         if (!e->is_static || e->seen) continue;
@@ -144,17 +208,15 @@ static void read_manifests(actor_t *me) {
 }
 
 static void start(actor_t *me) {
-    kubelet_t *self = actor_state(me);
+    const kubelet_t *self = actor_state(me);
     kubelet_static_t *k = module_state(me, MODULE_STATIC);
-    if (is_empty(self->args.manifest_dir)) return;
+    k->has_read_all = is_empty(self->args.manifest_dir);
+    if (!k->has_read_all && !self->args.simulated) {
+        k->manifests_fd = inotify_init1(IN_NONBLOCK | IN_CLOEXEC);
+        k->has_fd = k->manifests_fd >= 0;
+    }
+    if (k->has_fd) actor_watch_fd(me, k->manifests_fd, EPOLLIN);
     read_manifests(me);
-    if (self->args.simulated) return;
-    k->manifests_fd = inotify_init1(IN_NONBLOCK | IN_CLOEXEC);
-    k->has_fd = k->manifests_fd >= 0;
-    if (!k->has_fd) return;
-    if (inotify_add_watch(k->manifests_fd, self->args.manifest_dir,
-                          IN_CLOSE_WRITE | IN_MOVED_FROM | IN_MOVED_TO | IN_DELETE) >= 0)
-        actor_watch_fd(me, k->manifests_fd, EPOLLIN);
 }
 
 static void on_fd(actor_t *me, int fd, uint32_t epoll_events) {
@@ -170,6 +232,7 @@ static void stop(actor_t *me) {
     size_t at = 0;
     for (void *path; map_next(&k->files, &at, NULL, &path);) free(path);
     map_done(&k->files);
+    free(k->finding);
     if (!k->has_fd) return;
     actor_unwatch_fd(me, k->manifests_fd);
     close(k->manifests_fd);
@@ -184,8 +247,21 @@ static entry_t *of_mirror(kubelet_t *self, const record_t *record) {
     return map_get(&self->by_uid, or_empty(object_annotation(record->object, KUBELET_MIRROR)));
 }
 
+// Deletes a mirror whose file is gone or has changed. One that is being deleted goes at once: its
+// pod does not end with it.
+static void delete_if_unwanted(actor_t *me, const record_t *mirror) {
+    const entry_t *e = of_mirror(actor_state(me), mirror);
+    const char *uid = object_annotation(mirror->object, KUBELET_MIRROR);
+    bool has_pod = e ? !e->gone : kubelet_static_holds(me, uid, mirror->namespace_, mirror->name);
+    if (has_pod && !object_meta_read(mirror->object)->deletiontimestamp) return;
+    api_delete_options_t options = {.uid = mirror->uid, .has_grace = true, .grace_seconds = 0};
+    api_delete(me, &pod_kind, mirror->namespace_, mirror->name, &options,
+               module_tag(MODULE_STATIC, TAG_MANIFESTS));
+}
+
 void kubelet_mirror_changed(actor_t *me, const record_t *was, const record_t *is) {
     kubelet_t *self = actor_state(me);
+    kubelet_static_t *k = module_state(me, MODULE_STATIC);
     entry_t *e = of_mirror(self, is ? is : was);
     if (e) {
         record_unref((record_t **)&e->record);
@@ -194,20 +270,35 @@ void kubelet_mirror_changed(actor_t *me, const record_t *was, const record_t *is
         e->mirror_dirty = is && !was;
         self->stirred = true;
     }
-    // A mirror of a file that is not there any more, or has changed, is nobody's; one that is being
-    // deleted goes at once: what it shows is not moved by it.
-    bool unwanted = is && (!e || e->gone || object_meta_read(is->object)->deletiontimestamp);
-    if (!unwanted || !informer_is_synced(self->pods)) return;
-    api_delete_options_t options = {.uid = is->uid, .has_grace = true, .grace_seconds = 0};
-    api_delete(me, &pod_kind, is->namespace_, is->name, &options, 0);
+    if (!informer_is_synced(self->pods))
+        k->are_mirrors_dirty = true;
+    else if (is)
+        delete_if_unwanted(me, is);
+}
+
+// A mirror may be older than its entry, and may have outlived its file without a watch event.
+static void compare_mirrors(actor_t *me) {
+    kubelet_t *self = actor_state(me);
+    records_t pods = informer_all(self->pods);
+    for (size_t i = 0; i < pods.len; i++) {
+        if (!kubelet_is_mirror(pods.at[i])) continue;
+        const entry_t *e = of_mirror(self, pods.at[i]);
+        if (e && e->is_static && !e->record)
+            kubelet_mirror_changed(me, NULL, pods.at[i]);
+        else
+            delete_if_unwanted(me, pods.at[i]);
+    }
 }
 
 // Each static pod that is known to have no mirror gets one.
 static void settle(actor_t *me) {
     kubelet_t *self = actor_state(me);
+    kubelet_static_t *k = module_state(me, MODULE_STATIC);
+    if (!self->registered || !informer_is_synced(self->pods)) return;
+    if (k->are_mirrors_dirty) compare_mirrors(me);
+    k->are_mirrors_dirty = false;
+    if (is_empty(self->args.manifest_dir)) return;
     size_t at = 0;
-    if (is_empty(self->args.manifest_dir) || !self->registered || !informer_is_synced(self->pods))
-        return;
     for (entry_t *e; (e = kubelet_next_entry(self, &at));) {
         if (!e->is_static || e->gone || e->record || e->mirroring) continue;
         Core__Pod *pod = msg_dup(actor_arena(me), e->own->object);
@@ -221,6 +312,7 @@ static void settle(actor_t *me) {
 static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
     const kubelet_t *self = actor_state(me);
     const entry_t *e = imap_get(&self->by_number, tag_id(msg->tag));
+    if (tag_id(msg->tag) == TAG_MANIFESTS) actor_timer(me, msg->tag, DELETE_AGAIN_MS);
     if (!e) return;
     log_debug(actor_address(me), "mirror of %s: %s", e->address,
               api_failure(actor_arena(me), failure->body).why);

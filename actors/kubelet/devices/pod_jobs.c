@@ -188,19 +188,12 @@ static bool release(actor_t *me, device_pod_t *p) {
     return devices_is_due(me, p->retry_ms) && claims_unprepare(me, p);
 }
 
-// A pod has an entry for as long as the runtime has a sandbox of it.
-static bool is_forgotten(actor_t *me, const device_pod_t *p) {
-    const kubelet_t *self = actor_state(me);
-    return self->known && informer_is_synced(self->pods) && !self->orphans.len &&
-           !map_get(&self->by_uid, p->saved->uid);
-}
-
 void device_pods_settle(actor_t *me) {
     const kubelet_t *self = actor_state(me);
     node_devices_t *d = node_devices(me);
     for (size_t i = 0; i < d->pods.len; i++) {
         device_pod_t *p = d->pods.at[i];
-        if (is_forgotten(me, p)) device_pod_release(me, p);
+        if (kubelet_is_forgotten(me, p->saved->uid)) device_pod_release(me, p);
         if (p->is_busy || p->stage == STAGE_IDLE) continue;
         if (p->stage != STAGE_RELEASE) {
             advance(me, p);

@@ -197,12 +197,12 @@ void kubelet_on_pod_mounts(actor_t *me, const message_t *msg, const void *body) 
 
 static void release_ended(actor_t *me) {
     const kubelet_t *self = actor_state(me);
-    bool knows_all = self->known && informer_is_synced(self->pods) && !self->orphans.len;
     size_t at = 0;
     for (mount_volume_t *v; (v = mounts_next(me, &at));)
         for (size_t i = 0; i < v->state.pods.len; i++) {
-            const entry_t *e = map_get(&self->by_uid, v->state.pods.at[i]->record->pod_uid);
-            if (e ? e->done : knows_all) release(me, v->state.pods.at[i]);
+            const char *uid = v->state.pods.at[i]->record->pod_uid;
+            const entry_t *e = map_get(&self->by_uid, uid);
+            if (e ? e->done : kubelet_is_forgotten(me, uid)) release(me, v->state.pods.at[i]);
         }
 }
 

@@ -5,6 +5,7 @@
 . "$(dirname "$0")/../lab.sh"
 lab_m1
 echo 'leaseInterval: 500ms' >> "$WORK/m1/config/kubelet.yaml" # the machine is checked as often
+mkdir "$WORK/static"; echo "staticPodPath: $WORK/static" >> "$WORK/m1/config/kubelet.yaml"
 
 eventually() { # WHAT COMMAND…
     local what=$1; shift
@@ -105,6 +106,21 @@ eventually "a flushed chain is written again" gets_page
 on m1 sh -c 'iptables-nft -t nat -F; iptables-nft -t nat -X'
 eventually "so is a flushed table" gets_page
 eventually "with the host ports of pods" host_port_answers
+for chain in CNI-HOSTPORT-DNAT "$(on m1 iptables-nft-save | grep -om 1 'CNI-DN-[0-9a-f]*')"; do
+    on m1 iptables-nft -t nat -F "$chain"
+    eventually "a host port comes back after a flush of ${chain%-*}" host_port_answers
+done
+troupe m1 down --run-dir "$WORK/m1/run" > /dev/null
+on m1 sh -c 'iptables-nft -t nat -F; iptables-nft -t nat -X'
+m1_up > /dev/null
+eventually "and after a flush while Troupe was stopped" host_port_answers
+ctl delete pod udp --grace-period=1 > /dev/null
+eventually "the restored rules go with their pod" lacks_rule nft CNI-DN-
+: > "$WORK/static/empty.yaml"
+names_empty_file() { status | grep "^Warning on node m1: static pods .* $WORK/static/empty.yaml "; }
+eventually "status names the file of a static pod that cannot be read" names_empty_file
+rm "$WORK/static/empty.yaml"
+eventually "until it is deleted" lacks_condition StaticPodsUnreadable
 on m1 ip route flush proto 84
 eventually "routes come back" has_route '^10\.96\.0\.0/16'
 on m1 ip address del 10.96.0.10/32 dev lo
