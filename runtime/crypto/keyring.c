@@ -69,10 +69,11 @@ err_t keyring_step(arena_t *arena, const Keys__Keyring *ring, const Keys__Step *
     if (!streq(or_empty(step->version), keyring_version(arena, ring)) ||
         !keyring_allows(ring, step))
         return why_set(why, ERR_CONFLICT, "another command has changed the cluster's keys");
-    // A first keyring begins at the time, since backups may have one that was deleted or lost.
-    bool is_first = !ring->generation && now_wall_ms > 0;
+    // The generation follows the time. A backup may have a keyring that was lost and made anew with
+    // a lower generation, and no later step may have the same number as that one.
+    bool is_later = now_wall_ms > 0 && (uint64_t)now_wall_ms > ring->generation;
     Keys__Keyring *next =
-        keyring_new(arena, is_first ? (uint64_t)now_wall_ms : ring->generation + 1);
+        keyring_new(arena, is_later ? (uint64_t)now_wall_ms : ring->generation + 1);
     for (size_t i = 0; i < ring->n_keys; i++) {
         Keys__Key key = *ring->keys[i];
         key.stage = keyring_stage_after(&key, step);

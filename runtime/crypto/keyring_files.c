@@ -1,5 +1,6 @@
 #include "runtime/crypto/keyring_files.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -64,6 +65,68 @@ err_t keyring_from_files(arena_t *arena, const char *dir, Keys__Keyring **ret_ri
     return ERR_OK;
 }
 
+// ---- keeping what is replaced -------------------------------------------------------------------
+// The file stays in place, so a crash loses nothing.
+err_t keyring_keep_file(const char *dir, const char *name, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *path = arena_printf(&arena, "%s/%s", dir, name), *kept = NULL;
+    text_t old = {.arena = &arena};
+    err_t err = fs_read(path, KEYRING_FILE_MAX_BYTES, &old, why);
+    if (err || !old.len) return err == ERR_NOT_FOUND ? ERR_OK : err;
+    for (long long ms = clock_wall_ms(); !kept || !access(kept, F_OK); ms++)
+        kept = arena_printf(&arena, "%s.before-%lld", path, ms);
+    return fs_replace(kept, old.at, old.len, 0600, why);
+}
+
+// `ring` may be NULL.
+static bool has_secret(const Keys__Keyring *ring, const char *secret) {
+    for (size_t i = 0; ring && i < ring->n_keys; i++)
+        if (streq(ring->keys[i]->secret, secret) || streq(ring->keys[i]->front_secret, secret))
+            return true;
+    return is_empty(secret);
+}
+
+// Leaves out the former keys of a predecessor: a step has retired them.
+static bool has_keys_of(const Keys__Keyring *ring, const Keys__Keyring *old) {
+    for (size_t i = 0; i < old->n_keys; i++)
+        if ((old->keys[i]->stage != KEYS__STAGE__FORMER || ring->generation <= old->generation) &&
+            !(has_secret(ring, old->keys[i]->secret) &&
+              has_secret(ring, old->keys[i]->front_secret)))
+            return false;
+    return true;
+}
+
+static bool has_part(arena_t *arena, const Keys__Keyring *ring, key_part_t part, key_copy_t copy) {
+    if (!ring || !copy.secret) return false;
+    if (part == KEY_PART_SECRETS)
+        return has_keys_of(ring, key_copies_parse_secrets(arena, copy.secret));
+    return has_secret(ring, copy.secret);
+}
+
+static bool is_replaced(const char *old, const char *next) {
+    return !is_empty(old) && next && !streq(old, next);
+}
+
+// `ring` is NULL if only copies are written.
+static err_t keep_replaced(arena_t *arena, const char *dir, const Keys__Keyring *ring,
+                           const key_copies_t *next, why_t *why) {
+    Keys__Keyring *old_ring = NULL;
+    key_copies_t old = {0};
+    err_t err = keyring_read_copies(arena, dir, &old, why);
+    if (!err && ring &&
+        (keyring_read(arena, dir, &old_ring, NULL) || (old_ring && !has_keys_of(ring, old_ring))))
+        err = keyring_keep_file(dir, KEYRING_FILE, why);
+    for (key_part_t part = 0; !err && part < KEY_PART_COUNT; part++) {
+        const key_copy_t names = key_copies_names.of[part], copy = old.of[part];
+        if (has_part(arena, ring, part, copy) || has_part(arena, old_ring, part, copy)) continue;
+        if (is_replaced(copy.cert, next->of[part].cert))
+            err = keyring_keep_file(dir, names.cert, why);
+        if (!err && is_replaced(copy.secret, next->of[part].secret))
+            err = keyring_keep_file(dir, names.secret, why);
+    }
+    return err;
+}
+
 // ---- writing ------------------------------------------------------------------------------------
 static err_t write_if_changed(arena_t *arena, const char *path, bytes_t content, why_t *why) {
     text_t old = {.arena = arena};
@@ -80,16 +143,19 @@ static err_t write_text(arena_t *arena, const char *dir, const char *name, const
                             why);
 }
 
-// An empty `keyring` is not written.
-static err_t write_all(arena_t *arena, const char *dir, bytes_t keyring, const key_copies_t *copies,
-                       why_t *why) {
+// `ring` may be NULL.
+static err_t write_all(arena_t *arena, const char *dir, const Keys__Keyring *ring,
+                       const key_copies_t *copies, why_t *why) {
     // The front CA is read from its two files, under this lock (pki_open_or_create).
     const char *front_dir = arena_printf(arena, "%s/front-proxy", dir);
     err_t err = fs_make_dirs(front_dir, 0755, why);
     if (err) return err;
     CLEANUP(close_fdp) int lock = open(front_dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (lock < 0 || flock(lock, LOCK_EX)) return why_errno(why, errno, "lock %s", front_dir);
-    err = write_if_changed(arena, arena_printf(arena, "%s/" KEYRING_FILE, dir), keyring, why);
+    err = keep_replaced(arena, dir, ring, copies, why);
+    if (!err && ring)
+        err = write_if_changed(arena, arena_printf(arena, "%s/" KEYRING_FILE, dir),
+                               msg_pack(arena, &ring->base), why);
     for (key_part_t part = 0; !err && part < KEY_PART_COUNT; part++) {
         const key_copy_t names = key_copies_names.of[part];
         err = write_text(arena, dir, names.cert, copies->of[part].cert, why);
@@ -101,10 +167,10 @@ static err_t write_all(arena_t *arena, const char *dir, bytes_t keyring, const k
 err_t keyring_write(const char *dir, const Keys__Keyring *ring, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const key_copies_t copies = key_copies_from_keyring(&arena, ring);
-    return write_all(&arena, dir, msg_pack(&arena, &ring->base), &copies, why);
+    return write_all(&arena, dir, ring, &copies, why);
 }
 
 err_t keyring_write_copies(const char *dir, const key_copies_t *copies, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
-    return write_all(&arena, dir, (bytes_t){0}, copies, why);
+    return write_all(&arena, dir, NULL, copies, why);
 }

@@ -2,6 +2,7 @@
 //
 // The first rotation makes DIR/keyring, which is replaced as a whole. From then on the other files
 // are copies (key_copies.h): for people, for earlier releases, and to make a lost keyring anew.
+// A key that a write would destroy is first kept as NAME.before-TIME, unless a step has retired it.
 #pragma once
 #include "runtime/base/bytes.h"
 #include "runtime/crypto/key_copies.h"
@@ -19,6 +20,8 @@ err_t keyring_read_copies(arena_t *arena, const char *dir, key_copies_t *ret_cop
 // Makes generation 0 from the other files. It is not written, and its keys of Secrets only decrypt.
 err_t keyring_from_files(arena_t *arena, const char *dir, Keys__Keyring **ret_ring,
                          why_t *why) MUST_USE;
+// Copies the file to NAME.before-TIME, unless it is missing or empty.
+err_t keyring_keep_file(const char *dir, const char *name, why_t *why) MUST_USE;
 // Writes the keyring first, then the copies. Files that have the right content are not touched.
 err_t keyring_write(const char *dir, const Keys__Keyring *ring, why_t *why) MUST_USE;
 // Writes only the texts that are not NULL.

@@ -235,7 +235,10 @@ const char *sealed_problem(arena_t *arena, const sealed_keys_t *keys, bytes_t pl
     const char *text = arena_strndup(arena, (const char *)name.at, name.len);
     if (!count_named(keys, name, false))
         return arena_printf(
-            arena, "is encrypted with key \"%s\": add it to the file that encryptionKeys names",
+            arena,
+            "is encrypted with key \"%s\": add it to the file that encryptionKeys names if it is "
+            "your own. If `troupe rotate` made it, type `sudo troupe restore FILE --keys` with the "
+            "newest backup, and restart Troupe",
             text);
     return arena_printf(arena,
                         "is encrypted with another key \"%s\" than this master has: add the "

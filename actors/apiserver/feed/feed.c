@@ -14,6 +14,7 @@
 #include "actors/apiserver/cluster/cluster.h"
 #include "actors/apiserver/cluster/leases.h"
 #include "actors/apiserver/feed/definitions.h"
+#include "actors/apiserver/startup/startup.h"
 #include "actors/apiserver/verbs/verbs.h"
 
 enum { FEED_KEY_RETRY_MS = 5 * 1000 };
@@ -182,6 +183,7 @@ static bool lacks_key(actor_t *me, const Store__KeyValue *kv) {
         return true;
     }
     log_error("apiserver", "%s", problem);
+    shared_keys_note_missing(me, problem);
     leave(me);
     encryption_read_again(&s->encryption, s->args.encryption_keys);
     feed->phase = FEED_STARTS;

@@ -1,5 +1,5 @@
 // key_rotation - writes the Secrets again that are not stored under the first key (encryption.h).
-#include "actors/apiserver/server/server.h"
+#include "actors/apiserver/startup/startup.h"
 
 enum { PAUSE_MS = 1000 }; // after a write that failed
 
@@ -80,6 +80,8 @@ static void settle(actor_t *me) {
     server_t *s = actor_state(me);
     key_rotation_t *rotation = module_state(me, MODULE_KEY_ROTATION);
     if (!s->feed.is_ready || !map_len(&s->encryption.old) || rotation->is_writing) return;
+    // A master with the keyring of another cluster would make all Secrets unreadable for the rest.
+    if (!shared_keys_are_agreed(me)) return;
     Api__CurrentRevision none = API__CURRENT_REVISION__INIT;
     *rotation = (key_rotation_t){.is_writing = true};
     job_start(me, job_own(me, actor_address(me), &none.base, &encryption_job, NULL, 0));

@@ -11,6 +11,7 @@
 #include "actors/apiserver/startup/startup.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/crypto/keyring_files.h"
+#include "runtime/crypto/keyring_lineage.h"
 #include "runtime/crypto/new_key.h"
 
 enum { CHECK_MS = 250, RELOAD_TIMEOUT_MS = 5000 };
@@ -20,6 +21,8 @@ typedef struct {
     Keys__Keyring *ring; // NULL: there was no rotation yet
     map_t peers;         // address of an API server -> blob_t * of its last Keys__MasterState
     char *problem;       // why the last keyring was not applied; NULL: it was
+    char *missing_key;   // why the store could not be read last; NULL: no key was missing
+    bool has_refused;    // the keyring of another cluster was offered, and that is logged
     uint64_t gateway_generation;
     bool is_reloading;
     int64_t checked_ms;
@@ -90,6 +93,11 @@ err_t shared_keys_start(actor_t *me, why_t *why) {
     return ERR_OK;
 }
 
+void shared_keys_note_missing(actor_t *me, const char *problem) {
+    free(state_of(me)->missing_key);
+    state_of(me)->missing_key = str_dup(problem);
+}
+
 static Keys__MasterState *own_state(actor_t *me) {
     const server_t *s = actor_state(me);
     arena_t *arena = actor_arena(me);
@@ -98,6 +106,7 @@ static Keys__MasterState *own_state(actor_t *me) {
     why_t why;
     state->name = actor_name(me);
     state->problem = arena_strdup(arena, or_empty(state_of(me)->problem));
+    if (state_of(me)->missing_key) state->problem = arena_strdup(arena, state_of(me)->missing_key);
     if (current(me, &ring, &why))
         state->problem = arena_strdup(arena, why.text);
     else
@@ -133,6 +142,15 @@ static bool has_our_keyring(actor_t *me, const char *address) {
                            keyring_version(actor_arena(me), ring)));
 }
 
+bool shared_keys_are_agreed(actor_t *me) {
+    keys_peers_t peers = {.me = me};
+    bool agree = true;
+    actor_each_known(me, "apiserver", add_peer, &peers);
+    for (size_t i = 0; i < peers.all.len; i++) agree &= has_our_keyring(me, peers.all.at[i]);
+    vec_done(&peers.all);
+    return agree;
+}
+
 static void report(actor_t *me, const char *address, bool wants_answer) {
     Keys__Report message = KEYS__REPORT__INIT;
     message.state = own_state(me);
@@ -159,11 +177,19 @@ static void forget_peer(actor_t *me, const char *address) {
     blob_unref(&packed);
 }
 
-static void take_keyring(actor_t *me, const Keys__Keyring *offered) {
-    const Keys__Keyring *own = state_of(me)->ring;
-    const Keys__Keyring *merged = own ? keyring_merge(actor_arena(me), own, offered) : offered;
+static void take_keyring(actor_t *me, const char *from, const Keys__Keyring *offered) {
+    shared_keys_t *self = state_of(me);
+    Keys__Keyring *own = NULL;
     why_t why;
-    if (merged != own && !is_empty(dir_of(me))) (void)adopt(me, merged, &why); // it logs a failure
+    // Without its own keys a master cannot check the offer. The peer repeats it.
+    if (current(me, &own, &why)) return;
+    const Keys__Keyring *next = keyring_after_offer(actor_arena(me), own, self->ring, offered);
+    if (next && next != own) (void)adopt(me, next, &why); // it logs a failure
+    if (next || self->has_refused) return;
+    self->has_refused = true;
+    log_error("apiserver",
+              "%s has the keys of another cluster, which are not used here; see `troupe status`",
+              from);
 }
 
 void shared_keys_on_report(actor_t *me, const message_t *msg, const void *body) {
@@ -172,7 +198,7 @@ void shared_keys_on_report(actor_t *me, const message_t *msg, const void *body) 
     if (!map_get(&state_of(me)->peers, msg->from)) actor_monitor(me, msg->from);
     forget_peer(me, msg->from);
     map_put(&state_of(me)->peers, msg->from, msg_blob(&message->state->base));
-    if (message->keyring) take_keyring(me, message->keyring);
+    if (message->keyring) take_keyring(me, msg->from, message->keyring);
     if (message->wants_answer) report(me, msg->from, false);
 }
 
@@ -209,6 +235,10 @@ void shared_keys_on_step(actor_t *me, const message_t *msg, const Keys__Step *st
 // There is no timer: the renewals of leaders wake each API server several times a second.
 static void settle(actor_t *me) {
     shared_keys_t *self = state_of(me);
+    if (self->missing_key && ((const server_t *)actor_state(me))->feed.is_ready) {
+        free(self->missing_key);
+        self->missing_key = NULL;
+    }
     if (!self->ring || (self->checked_ms && actor_now_ms(me) - self->checked_ms < CHECK_MS)) return;
     self->checked_ms = actor_now_ms(me);
     if (!((const server_t *)actor_state(me))->ca_map_done) actor_settle_again(me);
@@ -233,7 +263,10 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
 }
 
 // A peer that comes back may have another disk.
-static void on_down(actor_t *me, const char *address) { forget_peer(me, address); }
+static void on_down(actor_t *me, const char *address) {
+    forget_peer(me, address);
+    state_of(me)->has_refused = false;
+}
 
 static void stop(actor_t *me) {
     shared_keys_t *self = state_of(me);
@@ -243,6 +276,7 @@ static void stop(actor_t *me) {
     map_done(&self->peers);
     arena_done(&self->arena);
     free(self->problem);
+    free(self->missing_key);
 }
 
 const module_t shared_keys_module = {.state_size = sizeof(shared_keys_t),

@@ -17,6 +17,10 @@ bool ca_map_is_current(actor_t *me); // the ConfigMap has this server's CAs
 
 // ---- shared_keys.c ------------------------------------------------------------------------------
 err_t shared_keys_start(actor_t *me, why_t *why) MUST_USE; // before the store is read
+// Returns false while another API server has not reported the keyring of this one.
+bool shared_keys_are_agreed(actor_t *me);
+// Reports `problem` to `troupe status` until the store is read.
+void shared_keys_note_missing(actor_t *me, const char *problem);
 void shared_keys_on_step(actor_t *me, const message_t *msg, const Keys__Step *step);
 void shared_keys_on_report(actor_t *me, const message_t *msg, const void *body);
 

@@ -209,7 +209,7 @@ static err_t follow_address(const restore_job_t *job, why_t *why) {
 static err_t write_keys(const restore_job_t *job, key_occasion_t occasion, why_t *why) {
     key_folder_t keys;
     err_t err = read_keys(job, &keys, why);
-    return err ? err : key_folder_mend(&keys, occasion, why);
+    return err ? err : data_record_mend_keys(&job->ops->vars, &keys, occasion, why);
 }
 
 static err_t write_store(const restore_job_t *job, why_t *why) {

@@ -25,7 +25,7 @@ static const char *wait_for_master(arena_t *arena, const Keys__MasterState *own,
         return arena_printf(arena,
                             own->keyring->generation || m->keyring->generation
                                 ? "master %s has not received the keys of %s; see its log"
-                                : "master %s has another CA than %s; copy the folder pki to it",
+                                : "master %s has other keys than %s; see `troupe status`",
                             m->name, own->name);
     if (!m->is_applied)
         return arena_printf(arena, "master %s does not serve yet; see `troupe status`", m->name);

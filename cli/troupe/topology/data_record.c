@@ -165,6 +165,9 @@ static const char *key_word(arena_t *arena, key_part_t part) {
 
 static key_record_t keys_of(const record_file_t *r) {
     key_record_t keys = {.generation = strtoull(or_empty(value_of(r, "keyring")), NULL, 10),
+                         .lineage = value_of(r, "key-lineage"),
+                         .cas = value_of(r, "key-cas"),
+                         .front_key = value_of(r, "key-front"),
                          .paths = arena_printf(r->arena, "%s %s", record_path(r->arena, r->vars),
                                                copy_path(r->arena, r->vars))};
     for (key_part_t part = 0; part < KEY_PART_COUNT; part++)
@@ -177,14 +180,22 @@ static err_t read_keys(const record_file_t *r, const char *dir, key_folder_t *re
     return key_folder_read(r->arena, dir, &keys, ret, why);
 }
 
+// Each of these lines begins with "key", and no other line does.
+static void print_key_lines(arena_t *arena, const key_record_t *keys, text_t *out) {
+    for (key_part_t part = 0; part < KEY_PART_COUNT; part++)
+        if (keys->ids[part]) text_addf(out, "%s %s\n", key_word(arena, part), keys->ids[part]);
+    if (keys->generation) text_addf(out, "keyring %llu\n", (unsigned long long)keys->generation);
+    if (keys->lineage) text_addf(out, "key-lineage %s\n", keys->lineage);
+    if (keys->front_key) text_addf(out, "key-front %s\n", keys->front_key);
+    if (keys->cas) text_addf(out, "key-cas %s\n", keys->cas);
+}
+
 static void print_keys(const record_file_t *r, const char *dir, text_t *out) {
     key_folder_t folder;
     const key_record_t keys =
         read_keys(r, dir, &folder, NULL) ? keys_of(r) : key_folder_record(&folder);
     text_addf(out, "pki %s\n", dir);
-    for (key_part_t part = 0; part < KEY_PART_COUNT; part++)
-        if (keys.ids[part]) text_addf(out, "%s %s\n", key_word(r->arena, part), keys.ids[part]);
-    if (keys.generation) text_addf(out, "keyring %llu\n", (unsigned long long)keys.generation);
+    print_key_lines(r->arena, &keys, out);
 }
 
 static key_occasion_t start_occasion(const topology_t *t, record_stores_t stores) {
@@ -203,10 +214,10 @@ static err_t check_keys(const record_file_t *r, const topology_t *t, bool mends,
     if (!mends) return key_folder_check(&folder, occasion, why);
     if (key_folder_plan(&folder, occasion).keyring)
         log_warn("troupe",
-                 "%s/" KEYRING_FILE " is missing or damaged: it is made anew from the "
-                 "other files",
+                 "%s/" KEYRING_FILE " is missing, damaged or not the last one: it is made "
+                 "anew from the other files",
                  dir);
-    return key_folder_mend(&folder, occasion, why);
+    return data_record_mend_keys(r->vars, &folder, occasion, why);
 }
 
 err_t data_record_read_keys(arena_t *arena, const topology_vars_t *vars, key_folder_t *ret_folder,
@@ -360,14 +371,30 @@ err_t data_record_prepare(const topology_t *t, why_t *why) {
     return err;
 }
 
-// A reset may unmount the disk of the volumes.
-static err_t drop_needed_files(arena_t *arena, const char *path, why_t *why) {
+// Replaces the lines that begin with `word` by `lines`. A missing file stays missing.
+static err_t replace_lines(arena_t *arena, const char *path, const char *word, const char *lines,
+                           why_t *why) {
     text_t old = {.arena = arena}, out = {.arena = arena};
     if (fs_read(path, RECORD_BYTES_MAX, &old, NULL)) return ERR_OK;
     char *rest = arena_strdup(arena, text_str(&old));
     for (const char *line; (line = strsep(&rest, "\n"));)
-        if (*line && !has_prefix(line, NEEDED_FILES_WORD)) text_addf(&out, "%s\n", line);
+        if (*line && !has_prefix(line, word)) text_addf(&out, "%s\n", line);
+    text_add(&out, lines);
     return replace_if_other(arena, path, text_str(&out), why);
+}
+
+err_t data_record_mend_keys(const topology_vars_t *vars, key_folder_t *folder,
+                            key_occasion_t occasion, why_t *why) {
+    arena_t *arena = folder->arena;
+    text_t before = {.arena = arena}, after = {.arena = arena};
+    const key_plan_t plan = key_folder_plan(folder, occasion);
+    const key_record_t found = plan.keyring ? folder->record : key_folder_record(folder);
+    print_key_lines(arena, &found, &before);
+    err_t err = key_folder_mend(folder, occasion, why);
+    print_key_lines(arena, &folder->record, &after);
+    if (err || streq(text_str(&before), text_str(&after))) return err;
+    err = replace_lines(arena, record_path(arena, vars), "key", text_str(&after), why);
+    return err ? err : replace_lines(arena, copy_path(arena, vars), "key", text_str(&after), why);
 }
 
 err_t data_record_remove(const topology_vars_t *vars, why_t *why) {
@@ -380,5 +407,6 @@ err_t data_record_remove(const topology_vars_t *vars, why_t *why) {
         if (access(paths[i], F_OK) == 0 && unlink(paths[i]) < 0)
             return why_errno(why, errno, "remove %s", paths[i]);
     (void)rmdir(arena_printf(&arena, "%s/" DATA_RECORD_FOLDER, vars->config)); // if it is empty
-    return drop_needed_files(&arena, copy_path(&arena, vars), why);
+    // A reset may unmount the disk of the volumes.
+    return replace_lines(&arena, copy_path(&arena, vars), NEEDED_FILES_WORD, "", why);
 }

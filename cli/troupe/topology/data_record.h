@@ -8,6 +8,7 @@
 //     pki PATH
 //     key FILE HASH     one line for each part of the keys that is in use (key_folder.h)
 //     keyring NUMBER    its highest generation, after a rotation
+//     key-NAME HASHES   the lineage, and the keys of the CAs (key_record.h)
 //     needs PATH        see needed_files.h
 //     store ID PATH     one line for each cluster id that this store folder has had
 #pragma once
@@ -54,6 +55,9 @@ bool data_record_has(const topology_vars_t *vars, const char *node, uint64_t clu
 // Reads the master's keys, together with what the record says about them.
 err_t data_record_read_keys(arena_t *arena, const topology_vars_t *vars, key_folder_t *ret_folder,
                             why_t *why) MUST_USE;
+// Performs the plan for the keys, and records the result: a restore may bring older keys back.
+err_t data_record_mend_keys(const topology_vars_t *vars, key_folder_t *folder,
+                            key_occasion_t occasion, why_t *why) MUST_USE;
 // Removes the record, so the next start may found a cluster, or serve any cluster as a worker. The
 // copy stays with stores that are still there, and guards them and their keys.
 err_t data_record_remove(const topology_vars_t *vars, why_t *why) MUST_USE;

@@ -2,6 +2,9 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/crypto/keyring_files.h"
+#include "runtime/crypto/keyring_lineage.h"
+#include <errno.h>
+#include <unistd.h>
 
 static const char *path_of(const key_folder_t *f, const char *name) {
     return arena_printf(f->arena, "%s/%s", f->dir, name);
@@ -14,10 +17,8 @@ static Keys__Keyring *parse_sound(arena_t *arena, bytes_t packed) {
     return key_copies_keyring_is_sound(ring) ? ring : NULL;
 }
 
-// A file that was cut between two keys can still be parsed.
-static bool is_cut(const Keys__Keyring *ring, const key_record_t *record) {
-    return ring->generation == record->generation && record->ids[KEY_PART_SECRETS] &&
-           !keyring_find(ring, KEYS__PURPOSE__SECRETS, KEYS__STAGE__ACTIVE);
+static bool has_unfit_keyring(const key_folder_t *f) {
+    return f->fit == KEY_FIT_OUTDATED || f->fit == KEY_FIT_FOREIGN;
 }
 
 err_t key_folder_read(arena_t *arena, const char *dir, const key_record_t *record,
@@ -28,7 +29,8 @@ err_t key_folder_read(arena_t *arena, const char *dir, const key_record_t *recor
     if (err && err != ERR_NOT_FOUND) return err;
     f.own.has_keyring_file = !err;
     f.own.ring = parse_sound(arena, (bytes_t){(const uint8_t *)packed.at, packed.len});
-    if (f.own.ring && is_cut(f.own.ring, record)) f.own.ring = NULL;
+    if (f.own.ring) f.fit = key_record_fit(record, f.own.ring);
+    if (has_unfit_keyring(&f)) f.own.ring = NULL;
     if (f.own.ring) f.own.copies = key_copies_from_keyring(arena, f.own.ring);
     err = f.own.ring ? ERR_OK : keyring_read_copies(arena, dir, &f.own.copies, why);
     if (!err) *ret_folder = f;
@@ -42,32 +44,41 @@ void key_folder_set_backup(key_folder_t *f, const key_copies_t *copies, bytes_t 
                            .ring = ring};
 }
 
-// Returns NULL unless the part is sound.
+// Returns NULL unless the part is sound. A part of the master must also fit the record.
 static const char *sound_id(const key_folder_t *f, const key_set_t *set, key_part_t part) {
     const key_copy_t copy = set->copies.of[part];
     bool is_sound = set->ring ? copy.secret != NULL : key_copy_is_sound(part, copy);
+    if (is_sound && set == &f->own && !set->ring)
+        is_sound = key_record_accepts(&f->record, part, copy);
     return is_sound ? key_copy_id(f->arena, part, copy) : NULL;
 }
 
 key_record_t key_folder_record(const key_folder_t *f) {
     key_record_t record = f->record;
-    const Keys__Keyring *ring = f->own.ring;
-    if (ring && ring->generation > record.generation) record.generation = ring->generation;
-    if (ring && !record.generation) record.generation = 1;
-    for (key_part_t part = 0; part < KEY_PART_COUNT; part++) {
-        const char *id = sound_id(f, &f->own, part);
-        // Only a keyring says whether secrets.keys is in use.
-        if (ring || (id && part != KEY_PART_SECRETS)) record.ids[part] = id;
+    if (f->own.ring) {
+        key_record_set_keyring(f->arena, &record, f->own.ring);
+        return record;
     }
+    key_copies_t used = {0};
+    bool is_whole = true;
+    // Only a keyring says whether secrets.keys is in use.
+    for (key_part_t part = 0; part < KEY_PART_SECRETS; part++) {
+        if (sound_id(f, &f->own, part)) used.of[part] = f->own.copies.of[part];
+        if (used.of[part].secret)
+            key_record_set_part(f->arena, &record, part, used.of[part]);
+        else if (part != KEY_PART_ACCOUNTS || record.ids[part])
+            is_whole = false;
+    }
+    if (is_whole && !record.generation)
+        record.lineage = keyring_lineage(f->arena, key_copies_to_keyring(f->arena, &used, false));
     return record;
 }
 
 // ---- the view -----------------------------------------------------------------------------------
 static key_ring_state_t ring_state(const key_folder_t *f) {
-    if (f->own.ring)
-        return f->own.ring->generation < f->record.generation ? KEY_RING_INTERIM : KEY_RING_SOUND;
+    if (f->own.ring) return f->fit == KEY_FIT_INTERIM ? KEY_RING_INTERIM : KEY_RING_SOUND;
     if (f->record.generation || f->record.ids[KEY_PART_SECRETS]) return KEY_RING_LOST;
-    return f->own.has_keyring_file ? KEY_RING_GARBLED : KEY_RING_NONE;
+    return f->own.has_keyring_file && !has_unfit_keyring(f) ? KEY_RING_GARBLED : KEY_RING_NONE;
 }
 
 static key_age_t saved_age(const key_folder_t *f) {
@@ -97,6 +108,11 @@ key_plan_t key_folder_plan(const key_folder_t *f, key_occasion_t occasion) {
 // ---- advice -------------------------------------------------------------------------------------
 static const char *describe_fault(const key_folder_t *f, key_part_t part) {
     const key_copy_t names = key_copies_names.of[part], copy = f->own.copies.of[part];
+    if (key_copy_is_sound(part, copy))
+        return arena_printf(f->arena,
+                            "%s is not the key that this master has used last: it is outdated, or "
+                            "from another cluster",
+                            path_of(f, names.secret));
     bool lacks_cert = names.cert && is_empty(copy.cert);
     if (lacks_cert || is_empty(copy.secret))
         return arena_printf(f->arena, "%s is missing or empty",
@@ -106,13 +122,18 @@ static const char *describe_fault(const key_folder_t *f, key_part_t part) {
                         path_of(f, names.cert));
 }
 
-static const char *advise_last_way(const key_folder_t *f, key_part_t part) {
+static const char *advise_last_way(const key_folder_t *f, key_occasion_t occasion,
+                                   key_part_t part) {
     const key_copy_t names = key_copies_names.of[part];
     if (part == KEY_PART_SECRETS)
-        return "No Secret can be read without it. If all backups are older than the last `troupe "
+        return ". No Secret can be read without it. If all backups are older than the last `troupe "
                "rotate secrets`, restore one without --keys";
+    if (key_copy_is_sound(part, f->own.copies.of[part]))
+        return ". If you have replaced it on purpose, see docs/rotation.md";
+    // With a new key a master would refuse the tokens and certificates of its peers.
+    if (occasion != KEY_OCCASION_START_ALONE) return "";
     text_t text = {.arena = f->arena};
-    text_addf(&text, "To make a new one, which locks out all who trust the old one: rm -f %s %s",
+    text_addf(&text, ". To make a new one, which locks out all who trust the old one: rm -f %s %s",
               f->record.paths, path_of(f, names.secret));
     if (names.cert) text_addf(&text, " %s", path_of(f, names.cert));
     if (f->own.has_keyring_file) text_addf(&text, " %s", path_of(f, KEYRING_FILE));
@@ -123,46 +144,26 @@ err_t key_folder_check(const key_folder_t *f, key_occasion_t occasion, why_t *wh
     const key_plan_t plan = key_folder_plan(f, occasion);
     if (!plan.is_refused) return ERR_OK;
     bool has_backup = occasion == KEY_OCCASION_RESTORE_KEYS || occasion == KEY_OCCASION_RESTORE;
-    return why_set(why, ERR_NOT_FOUND, "%s%s. %s", describe_fault(f, plan.lacking),
+    return why_set(why, ERR_NOT_FOUND, "%s%s%s", describe_fault(f, plan.lacking),
                    has_backup ? ", and this backup lacks it, too. Copy it from another master, or "
                                 "use a newer backup"
-                              : ". Copy it from another master, or take it from a backup: `sudo "
-                                "troupe restore FILE --keys`",
-                   advise_last_way(f, plan.lacking));
+                              : ". Copy it from another master, or take it from a backup that this "
+                                "master has made: `sudo troupe restore FILE --keys`",
+                   advise_last_way(f, occasion, plan.lacking));
 }
 
 err_t key_folder_check_running(const key_folder_t *f, why_t *why) {
-    if (!key_folder_plan(f, KEY_OCCASION_START_ALONE).keyring)
-        return key_folder_check(f, KEY_OCCASION_START_ALONE, why);
-    return why_set(
-        why, ERR_NOT_FOUND,
-        "%s is missing or damaged. A start makes it anew: `sudo troupe down; sudo troupe "
-        "up -d`",
-        path_of(f, KEYRING_FILE));
+    err_t err = key_folder_check(f, KEY_OCCASION_START_WITH_PEERS, why);
+    if (err || !(has_unfit_keyring(f) || key_folder_plan(f, KEY_OCCASION_START_WITH_PEERS).keyring))
+        return err;
+    return why_set(why, ERR_NOT_FOUND,
+                   "%s is %s. A start repairs that: `sudo troupe down; sudo troupe up -d`",
+                   path_of(f, KEYRING_FILE),
+                   has_unfit_keyring(f) ? "outdated or from another cluster"
+                                        : "missing or damaged");
 }
 
 // ---- writing ------------------------------------------------------------------------------------
-// Copies the file unless it has the text `next`. It stays in place, so a crash loses nothing.
-static err_t keep_file(const key_folder_t *f, const char *name, const char *next, why_t *why) {
-    text_t old = {.arena = f->arena};
-    err_t err = name ? fs_read(path_of(f, name), KEYRING_FILE_MAX_BYTES, &old, why) : ERR_OK;
-    if (err) return err == ERR_NOT_FOUND ? ERR_OK : err;
-    if (!old.len || (next && streq(text_str(&old), next))) return ERR_OK;
-    const char *kept =
-        arena_printf(f->arena, "%s.before-%lld", path_of(f, name), (long long)clock_wall_ms());
-    return fs_replace(kept, old.at, old.len, 0600, why);
-}
-
-static err_t keep_replaced(const key_folder_t *f, const key_copies_t *next, why_t *why) {
-    err_t err = ERR_OK;
-    for (key_part_t part = 0; !err && part < KEY_PART_COUNT; part++) {
-        if (!next->of[part].secret) continue;
-        err = keep_file(f, key_copies_names.of[part].cert, next->of[part].cert, why);
-        if (!err) err = keep_file(f, key_copies_names.of[part].secret, next->of[part].secret, why);
-    }
-    return err;
-}
-
 static Keys__Keyring *make_keyring(const key_folder_t *f, const key_plan_t *plan) {
     key_copies_t copies = {0};
     for (key_part_t part = 0; part < KEY_PART_COUNT; part++)
@@ -179,6 +180,13 @@ static Keys__Keyring *make_keyring(const key_folder_t *f, const key_plan_t *plan
     return ring;
 }
 
+// A peer's keyring of the recorded generation replaces an interim one. An outdated one does not.
+static const Keys__Keyring *as_interim(const key_folder_t *f, const Keys__Keyring *ring) {
+    Keys__Keyring *interim = arena_dup(f->arena, ring, sizeof *ring);
+    interim->generation = f->record.generation ? f->record.generation - 1 : 0;
+    return interim;
+}
+
 // Snapshots and the store's history may need any key of Secrets.
 static const Keys__Keyring *with_secrets_of(const key_folder_t *f, const Keys__Keyring *ring,
                                             const key_set_t *set) {
@@ -188,7 +196,7 @@ static const Keys__Keyring *with_secrets_of(const key_folder_t *f, const Keys__K
     return keyring_with_secrets(f->arena, ring, key_copies_parse_secrets(f->arena, text));
 }
 
-static err_t write_keyring(const key_folder_t *f, const key_plan_t *plan, why_t *why) {
+static err_t write_keyring(key_folder_t *f, const key_plan_t *plan, why_t *why) {
     const Keys__Keyring *ring = f->own.ring;
     if (plan->keyring == KEY_WRITE_SAVED_KEYRING)
         ring = f->saved.ring;
@@ -196,23 +204,34 @@ static err_t write_keyring(const key_folder_t *f, const key_plan_t *plan, why_t 
         ring = make_keyring(f, plan);
     ring = with_secrets_of(f, ring, &f->own);
     ring = with_secrets_of(f, ring, &f->saved);
-    const key_copies_t next = key_copies_from_keyring(f->arena, ring);
-    bool replaces = plan->keyring != KEY_WRITE_OWN_KEYRING;
-    err_t err = replaces ? keep_file(f, KEYRING_FILE, NULL, why) : ERR_OK;
-    if (!err && replaces) err = keep_replaced(f, &next, why);
-    return err ? err : keyring_write(f->dir, ring, why);
+    if (plan->keyring == KEY_WRITE_INTERIM_KEYRING) ring = as_interim(f, ring);
+    err_t err = keyring_write(f->dir, ring, why);
+    if (!err) key_record_set_keyring(f->arena, &f->record, ring);
+    return err;
 }
 
-err_t key_folder_mend(const key_folder_t *f, key_occasion_t occasion, why_t *why) {
+// The actors would read the file, and they do not have the record.
+static err_t set_keyring_aside(const key_folder_t *f, why_t *why) {
+    const char *path = path_of(f, KEYRING_FILE);
+    err_t err = keyring_keep_file(f->dir, KEYRING_FILE, why);
+    return err || !unlink(path) ? err : why_errno(why, errno, "remove %s", path);
+}
+
+err_t key_folder_mend(key_folder_t *f, key_occasion_t occasion, why_t *why) {
     const key_plan_t plan = key_folder_plan(f, occasion);
     if (plan.is_refused) return key_folder_check(f, occasion, why);
     if (plan.keyring) return write_keyring(f, &plan, why);
+    err_t err = has_unfit_keyring(f) ? set_keyring_aside(f, why) : ERR_OK;
+    key_record_t record = key_folder_record(f);
     key_copies_t taken = {0};
     bool takes_any = false;
     for (key_part_t part = 0; part < KEY_PART_COUNT; part++) {
-        if (plan.takes[part]) taken.of[part] = f->saved.copies.of[part];
-        takes_any |= plan.takes[part];
+        if (!plan.takes[part]) continue;
+        taken.of[part] = f->saved.copies.of[part];
+        takes_any = true;
+        if (part != KEY_PART_SECRETS) key_record_set_part(f->arena, &record, part, taken.of[part]);
     }
-    err_t err = keep_replaced(f, &taken, why);
-    return err || !takes_any ? err : keyring_write_copies(f->dir, &taken, why);
+    if (!err && takes_any) err = keyring_write_copies(f->dir, &taken, why);
+    if (!err) f->record = record;
+    return err;
 }

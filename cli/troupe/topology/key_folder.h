@@ -3,25 +3,20 @@
 // No file is lost: one that is replaced and that no keyring holds is kept as NAME.before-TIME.
 #pragma once
 #include "cli/troupe/topology/key_plan.h"
+#include "cli/troupe/topology/key_record.h"
 #include "runtime/base/bytes.h"
-
-// The keys that the master has used last (data_record.h).
-typedef struct {
-    uint64_t generation;             // the highest of its keyring; 0: it has had none
-    const char *ids[KEY_PART_COUNT]; // from key_copy_id; NULL: the part was not in use
-    const char *paths;               // of the record's files, for advice
-} key_record_t;
 
 typedef struct {
     key_copies_t copies;
     bool has_keyring_file;
-    Keys__Keyring *ring; // NULL: missing or garbled
+    Keys__Keyring *ring; // NULL: missing, garbled, or not the recorded one
 } key_set_t;
 
 typedef struct {
     arena_t *arena;
     const char *dir;
     key_record_t record;
+    key_fit_t fit;        // of the own keyring, if its file is sound
     key_set_t own, saved; // `saved`: of a backup; empty without one
 } key_folder_t;
 
@@ -35,7 +30,7 @@ key_plan_t key_folder_plan(const key_folder_t *folder, key_occasion_t occasion);
 err_t key_folder_check(const key_folder_t *folder, key_occasion_t occasion, why_t *why) MUST_USE;
 // The same for a master that runs. It also fails if the next start must make the keyring anew.
 err_t key_folder_check_running(const key_folder_t *folder, why_t *why) MUST_USE;
-// Checks, then writes.
-err_t key_folder_mend(const key_folder_t *folder, key_occasion_t occasion, why_t *why) MUST_USE;
+// Checks, then writes. Afterwards only `folder->record` is current, and the caller must store it.
+err_t key_folder_mend(key_folder_t *folder, key_occasion_t occasion, why_t *why) MUST_USE;
 // Returns the record for the present keys. A part that is lost stays in it.
 key_record_t key_folder_record(const key_folder_t *folder);

@@ -73,10 +73,10 @@ key_plan_t key_plan(const key_view_t *view) {
         view->occasion == KEY_OCCASION_START_WITH_PEERS)
         return plan_start(view);
     bool keeps_store = view->occasion == KEY_OCCASION_RESTORE_KEYS;
-    bool has_ring = view->ring == KEY_RING_SOUND || view->ring == KEY_RING_INTERIM;
-    if ((has_ring && keeps_store) ||
-        (view->ring == KEY_RING_SOUND && view->saved_ring != KEY_AGE_NEWER))
+    if (view->ring == KEY_RING_SOUND && view->saved_ring != KEY_AGE_NEWER)
         return (key_plan_t){.keyring = KEY_WRITE_OWN_KEYRING};
     if (is_saved_keyring_current(view)) return (key_plan_t){.keyring = KEY_WRITE_SAVED_KEYRING};
+    if (view->ring == KEY_RING_INTERIM && keeps_store)
+        return (key_plan_t){.keyring = KEY_WRITE_OWN_KEYRING};
     return plan_parts(view);
 }

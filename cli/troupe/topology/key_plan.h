@@ -1,13 +1,20 @@
 // key_plan - decides what a start and a restore do about lost and damaged key files. Pure.
 //
-// The rules, which tests/unit/cli/troupe/topology/test_key_plan.c checks for all views:
+// The invariants. test_key_plan.c checks the plan for all views; test_key_model.c checks them with
+// real files on three masters.
 //
-//  1. A sound keyring is the truth. The other files are written from it.
-//  2. A key that the master had is never replaced by a new one: the start is refused instead.
-//  3. A sound key is replaced only by the keyring of a backup that is newer.
-//  4. An outdated key comes back only after a question. The key of the stored Secrets has no
-//     substitute, unless the store goes back, too.
-//  5. After a restore that is not refused, the start is not refused.
+//  1. A file that differs from the master's record, and is no successor, is lost (key_record.h).
+//  2. A keyring that is not lost is the truth. The other files are written from it.
+//  3. A key that the master had is never replaced by a new one: the start is refused instead.
+//  4. No start and no peer makes an older key active again. A restore does so only after a
+//  question.
+//     The key of the stored Secrets has no substitute, unless the store goes back, too.
+//  5. A master never uses the keyring of another cluster (keyring_lineage.h).
+//  6. A key that is overwritten is first kept in a copy (keyring_files.h). Only the step of a
+//     rotation that retires a key deletes it.
+//  7. A restore replaces a sound key only by the keyring of a backup that is newer.
+//  8. After a restore that is not refused, the start is not refused.
+//  9. Advice never leads to masters with different keys. `status` names such masters.
 #pragma once
 #include "runtime/crypto/key_copies.h"
 
@@ -20,7 +27,7 @@ typedef enum {
 
 typedef enum {
     KEY_FILES_ABSENT,
-    KEY_FILES_BROKEN, // empty, garbled, half of a pair, or a pair that does not match
+    KEY_FILES_BROKEN, // empty, garbled, no matching pair, or not the recorded key
     KEY_FILES_SOUND,
 } key_files_state_t;
 
@@ -32,9 +39,9 @@ typedef enum {
 
 typedef enum {
     KEY_RING_NONE,    // there was no rotation
-    KEY_RING_LOST,    // it is recorded, and missing or garbled
+    KEY_RING_LOST,    // it is recorded, and missing, garbled, outdated or foreign
     KEY_RING_GARBLED, // and not recorded: the record does not say which parts it had
-    KEY_RING_INTERIM, // sound, but of a lower generation than the recorded one
+    KEY_RING_INTERIM, // it has the recorded keys, but a lower generation
     KEY_RING_SOUND,
 } key_ring_state_t;
 
@@ -57,7 +64,7 @@ typedef enum {
     KEY_WRITE_OWN_KEYRING,
     KEY_WRITE_SAVED_KEYRING,
     KEY_WRITE_NEWEST_KEYRING,  // from the parts, with a generation above that of every backup
-    KEY_WRITE_INTERIM_KEYRING, // from the parts, with generation 0: that of any peer replaces it
+    KEY_WRITE_INTERIM_KEYRING, // from the parts, just below the recorded generation
 } key_write_t;
 
 typedef struct {

@@ -8,6 +8,7 @@
 #include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/role.h"
+#include "cli/troupe/view/master_keys.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
@@ -15,7 +16,7 @@
 #include "runtime/crypto/pki.h"
 #include <unistd.h>
 
-enum { STATUS_TIMEOUT_MS = 5000, FAILURE_MAX_BYTES = 1 << 20 };
+enum { STATUS_TIMEOUT_MS = 5000, KEYS_TIMEOUT_MS = 1000, FAILURE_MAX_BYTES = 1 << 20 };
 
 static err_t ask_member(client_t *client, arena_t *arena, const char *to, const char *member,
                         const Store__StatusReply **ret_reply, why_t *why) {
@@ -50,6 +51,27 @@ static err_t ask_store(const store_ops_t *o, arena_t *arena, cluster_status_t *s
     else
         status->store = reply;
     return err;
+}
+
+static void ask_about_keys(const store_ops_t *o, arena_t *arena, cluster_status_t *status) {
+    // An API server that is not ready can be reached only by its address.
+    const char *server =
+        status->api_problem ? arena_printf(arena, "apiserver/%s", o->vars.node) : "apiserver";
+    client_options_t to = {.socket = arena_printf(arena, "%s/troupe.sock", o->vars.run),
+                           .peer = status->api_problem ? "store" : NULL,
+                           .timeout_ms = KEYS_TIMEOUT_MS};
+    client_t *client = NULL;
+    size_t masters_len = 0;
+    for (size_t i = 0; i < status->store->n_peers; i++)
+        masters_len += !streq(status->store->peers[i]->role, "witness");
+    if (is_empty(status->store->leader) || client_new(&to, &client, NULL)) return;
+    const Keys__MasterStates *states = master_keys_ask(client, arena, server, masters_len);
+    client_destroy(&client);
+    if (!states) return;
+    const char *others = master_keys_describe(arena, states), *files = status->key_problem;
+    if (others) status->key_problem = files ? arena_printf(arena, "%s\n%s", files, others) : others;
+    const Keys__MasterState *own = states->masters[0];
+    if (status->api_problem && own->keyring && *own->problem) status->api_problem = own->problem;
 }
 
 // Without a majority the API server cannot answer: the status says so, and goes on.
@@ -180,6 +202,7 @@ err_t status_query(const store_ops_t *o, arena_t *arena, cluster_status_t *ret, 
     if (err) return explain_refusal(arena, &o->vars, err, why);
     ask_about_nodes(o, arena, ret);
     ret->key_problem = key_problem(arena, &o->vars);
+    ask_about_keys(o, arena, ret);
     look_at_backups(&o->vars, arena, ret);
     ret->manifest_problems = run_file(&o->vars, arena, MANIFEST_PROBLEMS_FILE);
     ret->open_rotations = open_rotations(arena, arena_printf(arena, "%s/pki", o->vars.data));

@@ -72,7 +72,15 @@ check "a lost keyring is made anew" t m1 up -d
 ctl create secret generic word --from-literal=k=v > /dev/null; t m1 backup "$WORK/rotated.backup" > /dev/null
 t m1 rotate secrets > /dev/null
 check "the next rotation keeps the old key" grep -qxFf "$WORK/pki/secrets.keys" "$DATA/pki/secrets.keys"
-down m1; rm "$DATA"/pki/{keyring,front-proxy/ca.key}; cp "$DATA/pki/secrets.keys" "$WORK/newest.keys"
+down m1; cp "$DATA/pki/secrets.keys" "$WORK/newest.keys"; cp "$WORK/pki/keyring" "$DATA/pki"
+check "it starts with an outdated keyring" t m1 up -d
+check "which has not replaced the newer key" cmp "$WORK/newest.keys" "$DATA/pki/secrets.keys"
+t m1 backup "$WORK/newest.backup" > /dev/null
+down m1; cp "$WORK"/pki/{keyring,secrets.keys} "$DATA/pki"
+check_text "an outdated key counts as lost" 'secrets.keys is not the key that this master has used last.*restore FILE --keys' "$(t m1 up -d)"
+t m1 restore "$WORK/newest.backup" --keys > /dev/null
+check "that advice brings the right one back" cmp "$WORK/newest.keys" "$DATA/pki/secrets.keys"
+rm "$DATA"/pki/{keyring,front-proxy/ca.key}
 check "a restore without a keyring works" t m1 restore "$WORK/rotated.backup" --yes
 check "and keeps the newer keys" diff <(sort "$WORK/newest.keys") <(sort "$DATA/pki/secrets.keys")
 check "its Secrets can be read" ctl get secret word
@@ -82,7 +90,9 @@ mv "$WORK/pki/secrets.keys" "$DATA/pki"; sed -i '/^keyring /d; /^key secrets/d' 
 t m1 up -d --wait 1 > /dev/null
 check "a copy that no record names is not used, and nothing is served without it" until_true 60 logs m1 'word is encrypted with key'
 status_says() { t "$1" status | grep -E "$2"; } # HOST REGEX
-check "status names that file" until_true 60 status_says m1 'secrets.keys is not in use.*name it as .encryptionKeys'
+said=$(t m1 status)
+check_text "status names that file" 'secrets.keys is not in use.*name it as .encryptionKeys' "$said"
+check_text "and why the API does not serve" 'word is encrypted with key.*restore FILE --keys' "$said"
 down m1; echo "{kind: ApiServer, encryptionKeys: $DATA/pki/secrets.keys}" > "$WORK/m1/config/apiserver.yaml"; t m1 up -d > /dev/null
 check "with that advice Secrets can be read" ctl get secret word
 rm "$WORK/m1/config/apiserver.yaml"; down m1
@@ -155,6 +165,22 @@ await 30 test -e "$DATA/store/rejoin" && t m1 up -d > /dev/null
 wait "$rebuild"
 check_text "that advice brings it back" 'm1 has everything and votes' "$(cat "$WORK/rebuild.out")"
 check "with the cluster's objects" until_true 60 ctl get pod db
+
+# ---- a master gets the keys of another cluster
+down m3; mv "$WORK/m3/data/pki" "$WORK/m3.pki"
+check_text "a master with peers is not advised to make new keys" 'ca.crt is missing.*restore FILE --keys.$' "$(t m3 up -d)"
+host_add x 30; lab_kubelet x; cluster x init > /dev/null && t x rotate secrets > /dev/null; down x
+cp -a "$WORK/x/data/pki" "$WORK/m3/data"; cp "$DATA/pki/keyring" "$WORK/keyring"
+check_text "it does not start with foreign keys" 'ca.key is not the key that this master has used last' "$(t m3 up -d)"
+forget_keys() { sed -i '/^key/d' "$WORK/m3/data/in-use" "$WORK"/m3/config/data-folders/*; }
+forget_keys; t m3 up -d --wait 1 > /dev/null
+check "without its record it does, and the others refuse its keyring" until_true 60 logs m1 'm3 has the keys of another cluster'
+check "theirs stays" cmp "$WORK/keyring" "$DATA/pki/keyring"
+check "status names that master" until_true 60 status_says m1 'keys of master m3 differ'
+down m3; rm -r "$WORK/m3/data/pki"; cp -a "$DATA/pki" "$WORK/m3/data"; forget_keys
+check "it starts with the folder of another master" t m3 up -d
+check "no Secret was stored with the foreign key" ctl get secrets -A
+check_text "and status names it no more" '^0$' "$(t m1 status | grep -c 'keys of master')"
 
 # ---- too few masters have their data
 down m1; down m3; rm -r "$WORK/m3/data/store"

@@ -9,6 +9,7 @@
 #include "tests/support/scratch.h"
 #include <criterion/criterion.h>
 #include <glob.h>
+#include <gnutls/x509.h>
 #include <unistd.h>
 
 typedef struct {
@@ -51,8 +52,7 @@ static key_folder_t folder(keys_bench_t *b) {
 static err_t mend(keys_bench_t *b, key_occasion_t occasion) {
     key_folder_t f = folder(b);
     err_t err = key_folder_mend(&f, occasion, &b->why);
-    f = folder(b);
-    if (!err) b->record = key_folder_record(&f);
+    if (!err) b->record = f.record;
     return err;
 }
 
@@ -203,5 +203,81 @@ Test(key_folder, an_interim_keyring_yields_to_peers_but_not_to_an_older_backup)
     cr_assert_eq(mend(&b, KEY_OCCASION_RESTORE), ERR_OK);
     cr_expect_str_eq(content(&b, "sa.key").at, newer);
     cr_expect_gt(ring(&b)->generation, of_peer->generation);
+    bench_close(&b);
+}
+
+// Writes a self-signed CA with a name that Troupe does not use.
+static key_copy_t bring_own_ca(keys_bench_t *b) {
+    gnutls_x509_privkey_t key = NULL;
+    gnutls_x509_crt_t cert = NULL;
+    gnutls_datum_t key_pem = {0}, cert_pem = {0};
+    cr_assert(!gnutls_x509_privkey_init(&key) && !gnutls_x509_crt_init(&cert) &&
+              !gnutls_x509_privkey_generate(key, GNUTLS_PK_ECDSA, 256, 0) &&
+              !gnutls_x509_crt_set_version(cert, 3) && !gnutls_x509_crt_set_serial(cert, "\1", 1) &&
+              !gnutls_x509_crt_set_dn(cert, "CN=example", NULL) &&
+              !gnutls_x509_crt_set_activation_time(cert, 1) &&
+              !gnutls_x509_crt_set_expiration_time(cert, -1) &&
+              !gnutls_x509_crt_set_basic_constraints(cert, 1, -1) &&
+              !gnutls_x509_crt_set_key(cert, key) &&
+              !gnutls_x509_crt_sign2(cert, cert, key, GNUTLS_DIG_SHA256, 0) &&
+              !gnutls_x509_crt_export2(cert, GNUTLS_X509_FMT_PEM, &cert_pem) &&
+              !gnutls_x509_privkey_export2(key, GNUTLS_X509_FMT_PEM, &key_pem));
+    const key_copy_t ca = {.cert =
+                               arena_strndup(&b->arena, (const char *)cert_pem.data, cert_pem.size),
+                           .secret =
+                               arena_strndup(&b->arena, (const char *)key_pem.data, key_pem.size)};
+    gnutls_free(cert_pem.data);
+    gnutls_free(key_pem.data);
+    gnutls_x509_crt_deinit(cert);
+    gnutls_x509_privkey_deinit(key);
+    cr_assert_eq(keyring_write_copies(b->dir, &(key_copies_t){.of[KEY_PART_CA] = ca}, NULL),
+                 ERR_OK);
+    return ca;
+}
+
+Test(key_folder, a_user_may_bring_a_new_ca_but_an_earlier_one_counts_as_lost)
+{
+    keys_bench_t b;
+    bench_open(&b);
+    const key_copy_t first = bring_own_ca(&b);
+    cr_assert_eq(mend(&b, KEY_OCCASION_START_WITH_PEERS), ERR_OK);
+    rotate(&b, KEYS__PURPOSE__SECRETS);
+    lose(&b, KEYRING_FILE);
+    const key_copy_t second = bring_own_ca(&b);
+    for (size_t i = 0; i < 2; i++) cr_assert_eq(mend(&b, KEY_OCCASION_START_WITH_PEERS), ERR_OK);
+    cr_expect_str_eq(key_copies_from_keyring(&b.arena, ring(&b)).of[KEY_PART_CA].secret,
+                     second.secret);
+    lose(&b, KEYRING_FILE);
+    cr_assert_eq(keyring_write_copies(b.dir, &(key_copies_t){.of[KEY_PART_CA] = first}, NULL),
+                 ERR_OK);
+    cr_expect_eq(mend(&b, KEY_OCCASION_START_ALONE), ERR_NOT_FOUND);
+    cr_expect(strstr(b.why.text, "ca.key is not the key") && !strstr(b.why.text, "rm -f"), "%s",
+              b.why.text);
+    bench_close(&b);
+}
+
+Test(key_folder, an_old_keyring_does_not_accept_a_retired_key_of_tokens_again)
+{
+    keys_bench_t b;
+    bench_open(&b);
+    rotate(&b, KEYS__PURPOSE__ACCOUNTS);
+    const Keys__Keyring *overlap = ring(&b);
+    step(&b, KEYS__PURPOSE__ACCOUNTS, KEYS__STEP__ACTION__RETIRE);
+    cr_assert_eq(keyring_write(b.dir, overlap, NULL), ERR_OK);
+    cr_assert_eq(mend(&b, KEY_OCCASION_START_ALONE), ERR_OK);
+    cr_expect_null(keyring_find(ring(&b), KEYS__PURPOSE__ACCOUNTS, KEYS__STAGE__FORMER));
+    bench_close(&b);
+}
+
+Test(key_folder, a_ca_may_get_another_certificate_for_its_key)
+{
+    keys_bench_t b;
+    bench_open(&b);
+    const char *const names[] = {"ca.crt", "front-proxy/ca.crt"};
+    for (size_t i = 0; i < LENGTH_OF(names); i++) {
+        const char *text = arena_printf(&b.arena, "renewed\n%s", content(&b, names[i]).at);
+        cr_assert_eq(fs_write(at(&b, names[i]), text, strlen(text), NULL), ERR_OK);
+    }
+    cr_expect_eq(mend(&b, KEY_OCCASION_START_WITH_PEERS), ERR_OK, "%s", b.why.text);
     bench_close(&b);
 }

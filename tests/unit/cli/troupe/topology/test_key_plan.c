@@ -64,6 +64,9 @@ Test(key_plan, names_what_is_written_or_lacking)
         {view_of(keys, KEY_RING_LOST, "+++A", older, "===o"), "lacks secrets"},
         {view_of(keys, KEY_RING_LOST, "X+++", older, "oo=="), "ask +ca"},
         {view_of(keys, KEY_RING_SOUND, "++++", older, "oooo"), "go own"},
+        {view_of(keys, KEY_RING_SOUND, "++++", KEY_AGE_NEWER, "oooo"), "go saved"},
+        {view_of(keys, KEY_RING_INTERIM, "++++", equal, "===="), "go saved"},
+        {view_of(keys, KEY_RING_INTERIM, "++++", older, "oooo"), "go own"},
         {view_of(all, KEY_RING_NONE, "----", KEY_AGE_NEWER, "===="), "go saved"},
         {view_of(all, KEY_RING_INTERIM, "++++", older, "oooo"), "go newest encrypts"},
         {view_of(all, KEY_RING_LOST, "+++A", older, "===o"), "ask +secrets newest encrypts"},
@@ -149,6 +152,8 @@ static const char *check_rules(const key_view_t *v) {
     if (plan.keyring == KEY_WRITE_OWN_KEYRING && !has_ring(v)) return "there is no own keyring";
     if (plan.keyring == KEY_WRITE_SAVED_KEYRING && v->saved_ring < KEY_AGE_EQUAL)
         return "an older keyring comes back";
+    if (v->saved_ring == KEY_AGE_NEWER && plan.keyring != KEY_WRITE_SAVED_KEYRING)
+        return "a restore leaves older keys in use";
     const char *broken = check_encryption(v, &plan);
     for (key_part_t part = 0; !broken && part < KEY_PART_COUNT; part++)
         broken = check_part(v, &plan, part);

@@ -1,0 +1,34 @@
+#include "runtime/crypto/keyring_lineage.h"
+#include "runtime/base/text.h"
+#include "runtime/crypto/key_copies.h"
+
+// Returns NULL for a key that does not count.
+static const char *mark_of(arena_t *arena, const Keys__Key *key) {
+    if (key->purpose == KEYS__PURPOSE__SECRETS) return NULL;
+    const char *text = key->purpose == KEYS__PURPOSE__CA ? key->front_cert : key->secret;
+    return is_empty(text) ? NULL : keyring_id_of(arena, text);
+}
+
+const char *keyring_lineage(arena_t *arena, const Keys__Keyring *ring) {
+    text_t text = {.arena = arena};
+    for (size_t i = 0; i < ring->n_keys; i++) {
+        const char *mark = mark_of(arena, ring->keys[i]);
+        if (mark) text_addf(&text, "%s%s", text.len ? " " : "", mark);
+    }
+    return text_str(&text);
+}
+
+bool keyring_is_of_lineage(const Keys__Keyring *ring, const char *lineage) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    for (size_t i = 0; i < ring->n_keys; i++) {
+        const char *mark = mark_of(&arena, ring->keys[i]);
+        if (mark && strstr(lineage, mark)) return true;
+    }
+    return false;
+}
+
+const Keys__Keyring *keyring_after_offer(arena_t *arena, const Keys__Keyring *own, bool is_stored,
+                                         const Keys__Keyring *offered) {
+    if (!keyring_is_of_lineage(offered, keyring_lineage(arena, own))) return NULL;
+    return is_stored ? keyring_merge(arena, own, offered) : offered;
+}
