@@ -105,12 +105,7 @@ void data_remove_logs(const char *data, const char *logs) {
     rmdir(logs); // if it is empty now
 }
 
-static bool is_mount_point(const char *path) {
-    struct statx st;
-    return !statx(AT_FDCWD, path, AT_SYMLINK_NOFOLLOW, 0, &st) &&
-           (st.stx_attributes & STATX_ATTR_MOUNT_ROOT);
-}
-
+// It uses only attributes that the kernel has cached, because the server of a mount may be dead.
 void data_list_outside(const char *data, text_t *out) {
     CLEANUP(free_charp) char *top = realpath(data, NULL);
     DIR *dir = opendir(data);
@@ -118,11 +113,13 @@ void data_list_outside(const char *data, text_t *out) {
         if (f->d_name[0] == '.' || is_kept(data, f->d_name)) continue;
         CLEANUP(free_charp) char *path = str_printf("%s/%s", data, f->d_name);
         CLEANUP(free_charp) char *target = realpath(path, NULL);
-        struct stat st;
-        if (!target || stat(target, &st) || !S_ISDIR(st.st_mode)) continue;
+        struct statx st;
+        if (!target || statx(AT_FDCWD, target, AT_STATX_DONT_SYNC, STATX_TYPE, &st) ||
+            !S_ISDIR(st.stx_mode))
+            continue;
         if (!rest_below(target, top))
             text_addf(out, "%s was a link: its data stay in %s.\n", path, target);
-        else if (is_mount_point(path))
+        else if (st.stx_attributes & STATX_ATTR_MOUNT_ROOT)
             text_addf(out, "%s was a mount point: its data stay on that disk.\n", path);
     }
     if (dir) closedir(dir);
