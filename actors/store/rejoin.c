@@ -5,7 +5,10 @@
 // taken it out and in again, as a learner. It asks for that itself, by the mark that `troupe store
 // rebuild` leaves in its folder:
 //
-//     OUT ─ removed, or unknown ─► IN ─ added, or there ─► CATCHING_UP ─ votes, all synced ─► done
+//     OUT ─ removed, or unknown ─► IN ─ added, or there ─► CATCHING_UP ─► PROMOTED ─ synced ─► done
+//
+// Only the leader's answer shows that it is promoted: the first entries that it gets have the
+// configuration of its earlier life, in which it votes.
 //
 // Then the mark goes. A start with the mark and an empty log begins at OUT again, one with entries
 // at CATCHING_UP: none can have come before it was taken in.
@@ -58,13 +61,14 @@ static void ask(actor_t *me) {
 void store_go_on_rejoining(actor_t *me) {
     store_t *s = actor_state(me);
     bool runs = s->phase == STORE_RUNNING;
-    if (runs && s->rejoin == REJOIN_CATCHING_UP && is_back(s)) {
+    if (s->rejoin == REJOIN_CATCHING_UP && store_is_witness(s))
+        s->rejoin = REJOIN_PROMOTED; // it is added with its vote
+    if (runs && s->rejoin == REJOIN_PROMOTED && is_back(s)) {
         finish(me);
         return;
     }
     actor_timer(me, TIMER_REJOIN, REJOIN_MS);
-    bool waits = s->rejoin == REJOIN_CATCHING_UP && store_is_witness(s); // it needs no promotion
-    if (runs && !s->rejoin_ask && !waits) ask(me);
+    if (runs && !s->rejoin_ask && s->rejoin != REJOIN_PROMOTED) ask(me);
 }
 
 void store_on_rejoin_answer(actor_t *me, err_t err) {
@@ -74,6 +78,8 @@ void store_on_rejoin_answer(actor_t *me, err_t err) {
         s->rejoin = REJOIN_IN;
     else if (s->rejoin == REJOIN_IN && (err == ERR_OK || err == ERR_EXISTS))
         s->rejoin = REJOIN_CATCHING_UP;
+    else if (s->rejoin == REJOIN_CATCHING_UP && (err == ERR_OK || err == ERR_EXISTS))
+        s->rejoin = REJOIN_PROMOTED;
 }
 
 bool store_has_lost(actor_t *me, const raft_message_t *m) {

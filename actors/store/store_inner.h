@@ -51,7 +51,7 @@ typedef struct {
 } forward_t;
 
 // How far a member of a new folder has come back; rejoin.c.
-typedef enum { REJOIN_NO, REJOIN_OUT, REJOIN_IN, REJOIN_CATCHING_UP } rejoin_t;
+typedef enum { REJOIN_NO, REJOIN_OUT, REJOIN_IN, REJOIN_CATCHING_UP, REJOIN_PROMOTED } rejoin_t;
 
 enum { TRANSITIONS_KEPT = 16 };
 typedef struct {

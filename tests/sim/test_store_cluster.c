@@ -566,6 +566,35 @@ Test(store_cluster, a_member_that_lost_its_folder_is_rebuilt_by_itself)
     ASSERT_NO_LEAKS();
 }
 
+// The first entries that it gets have a configuration, written when m4 was added, in which it votes.
+Test(store_cluster, a_rebuilt_member_that_catches_up_slowly_becomes_a_voter)
+{
+    world_t w;
+    log_set_level(LOG_LEVEL_ERROR);
+    world_open(&w, 12, 3, false);
+    for (size_t i = 0; i < w.members; i++) w.hosts[i].store.log_cut_bytes = 64 << 20; // no snapshot
+    world_fill(&w);
+    sim_run_for(w.sim, 1000);
+    cr_assert_eq(change(&w, &store__member_add__descriptor, "m4", &(why_t){0}), ERR_OK);
+    while (world_answered(&w) < 6000) sim_run_for(w.sim, 500);
+    size_t lost = (world_leader(&w) + 1) % 3;
+    sim_crash_process(w.sim, world_processes[lost]);
+    rebuild(&w, lost, 100);
+    set_rule(&w, ACTOR__FAULT_RULE__KIND__DROP, "lossy", "store/*", world_stores[lost], 0.7, false);
+    sim_restart_process(w.sim, world_processes[lost]);
+    for (int ms = 0; !role_is(&w, lost, "voter"); ms++) {
+        cr_assert_lt(ms, 120000);
+        sim_run_for(w.sim, 1);
+    }
+    set_rule(&w, ACTOR__FAULT_RULE__KIND__PARTITION, "cut", world_stores[lost], "store/*", 0, true);
+    sim_run_for(w.sim, 600);
+    world_calm(&w);
+    sim_run_for(w.sim, 5000);
+    cr_assert(wait_for_role(&w, lost, "voter"));
+    close_sound(&w);
+    ASSERT_NO_LEAKS();
+}
+
 // One has all that was acknowledged, another little, and the third forgot that it had it, too: the
 // second and the third are two of three, but must elect nobody.
 Test(store_cluster, a_rebuilt_member_elects_nobody_before_it_is_taken_in)
