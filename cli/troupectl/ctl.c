@@ -122,10 +122,12 @@ void resource_fill(Api__Resource *r, const kind_t *k, const char *ns, const char
     r->subresource = "";
 }
 
-// What reads is asked again when its server is gone: of another, or of the one that came back.
-static bool is_read(const ProtobufCMessage *request) {
+// Such a request is sent again when its server has restarted, because repeating it does no harm.
+static bool can_repeat(const ProtobufCMessage *request) {
     return request->descriptor == &api__get__descriptor ||
-           request->descriptor == &api__list__descriptor;
+           request->descriptor == &api__list__descriptor ||
+           request->descriptor == &actor__list_faults__descriptor ||
+           request->descriptor == &actor__clear_faults__descriptor;
 }
 
 err_t ctl_read_file(ctl_t *ctl, const char *path, bytes_t *ret, why_t *why) {
@@ -165,7 +167,7 @@ err_t ctl_ask(ctl_t *ctl, const ProtobufCMessage *request,
                                 ret_reply, ret_failure);
         if (!err && reply_type == &api__reply__descriptor) print_warnings(ctl, *ret_reply);
         if (err) utf8_print_for_terminal(stderr, ret_failure->warnings);
-        if (err != ERR_UNAVAILABLE || !is_read(request) || clock_monotonic_ms() > deadline_ms)
+        if (err != ERR_UNAVAILABLE || !can_repeat(request) || clock_monotonic_ms() > deadline_ms)
             return err;
         ctl_pause(ASK_AGAIN_MS);
     }
