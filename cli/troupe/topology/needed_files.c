@@ -17,12 +17,12 @@ typedef struct {
 } needed_file_t;
 
 static needed_file_t config_file(arena_t *arena, const topology_t *t, const char *role,
-                                 const char *option, const char *value) {
+                                 const char *kind, const char *option, const char *value) {
     const char *path = arena_printf(arena, "%s/%s.yaml", t->vars.config, role);
     struct stat st;
     return (needed_file_t){.path = path,
                            .option = option,
-                           .kind = role_find(role)->config_kind,
+                           .kind = kind,
                            .is_in_use = !is_empty(value),
                            .is_blank = stat(path, &st) || !st.st_size};
 }
@@ -51,10 +51,10 @@ static needed_file_t volumes_folder(arena_t *arena, const topology_t *t) {
 static void list_files(arena_t *arena, const topology_t *t, needed_file_t ret[NEEDED_FILES]) {
     const gateway_args_t *gateway = role_first_args("gateway", t, arena);
     const apiserver_args_t *api = role_first_args("apiserver", t, arena);
-    ret[0] =
-        config_file(arena, t, "gateway", "auditPolicy", gateway ? gateway->audit_policy : NULL);
-    ret[1] =
-        config_file(arena, t, "apiserver", "encryptionKeys", api ? api->encryption_keys : NULL);
+    ret[0] = config_file(arena, t, "gateway", "Gateway", "auditPolicy",
+                         gateway ? gateway->audit_policy : NULL);
+    ret[1] = config_file(arena, t, "apiserver", "ApiServer", "encryptionKeys",
+                         api ? api->encryption_keys : NULL);
     ret[2] = volumes_folder(arena, t);
 }
 

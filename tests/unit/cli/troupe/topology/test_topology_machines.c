@@ -109,7 +109,10 @@ Test(topology_machines, a_worker_is_told_what_is_missing_before_it_starts)
     make_dir(&w, "machines"), make_dir(&w, "keys");
     cr_assert_eq(topology_check_machines(&w.topology, &w.why), ERR_NOT_FOUND);
     cr_assert(strstr(w.why.text, "/keys/n1.cert_secret, is missing"), "%s", w.why.text);
-    write_file(&w, "keys/n1.cert_secret", "curve\n    public-key = \"" KEY_A "\"\n");
+    write_file(&w, "keys/n1.cert_secret", "public-key = \"" KEY_A "\"\nsecret-key = \"" KEY_A "\"");
+    cr_assert_eq(topology_check_machines(&w.topology, &w.why), ERR_INVALID, "they are no pair");
+    cr_assert(strstr(w.why.text, "/keys/n1.cert_secret, is damaged"), "%s", w.why.text);
+    write_file(&w, "keys/n1.cert_secret", "public-key = \"" KEY_A "\"\nsecret-key = \"" KEY_B "\"");
     write_machine(&w, "n1", MACHINE_WORKER, KEY_B);
     cr_assert_eq(topology_check_machines(&w.topology, &w.why), ERR_CONFLICT);
     write_machine(&w, "n1", MACHINE_WORKER, KEY_A);
