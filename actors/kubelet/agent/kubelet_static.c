@@ -25,6 +25,8 @@ enum {
     LOOK_AGAIN_MS = 20 * 1000,
     DELETE_AGAIN_MS = 5 * 1000,
     SETTLE_MS = 50,
+    MISSING_MS = 5 * 1000, // editors and deploy tools remove a file before they write it
+    LOOK_SOON_MS = 500,
     STATIC_UID_LEN = 32 // the UIDs of the API have dashes, and are longer
 };
 
@@ -32,9 +34,15 @@ enum {
 enum { TAG_MANIFESTS };
 
 typedef struct {
+    char *path;
+    bool is_missing;
+    int64_t missing_since_ms;
+} static_file_t;
+
+typedef struct {
     int manifests_fd; // inotify on the folder of static pods
     bool has_fd;
-    map_t files; // the uid of a static pod -> the path of its file; owned
+    map_t files; // the uid of a static pod -> static_file_t; owned
     bool has_read_all;      // once since the start
     bool are_mirrors_dirty; // they must be compared with the files
     char *finding;          // of the last reading; owned; NULL: none
@@ -88,6 +96,11 @@ static void complete(actor_t *me, Core__Pod *pod, const char *text, size_t len) 
     pod_kind.defaults(arena, &pod->base);
 }
 
+static void free_file(static_file_t *file) {
+    if (file) free(file->path);
+    free(file);
+}
+
 static bool take_pod(actor_t *me, const char *file, Core__Pod *pod, const char *text, size_t len) {
     kubelet_t *self = actor_state(me);
     kubelet_static_t *k = module_state(me, MODULE_STATIC);
@@ -98,7 +111,9 @@ static bool take_pod(actor_t *me, const char *file, Core__Pod *pod, const char *
     complete(me, pod, text, len);
     const Meta__ObjectMeta *meta = pod->metadata;
     entry_t *e = map_get(&self->by_uid, meta->uid);
-    free(map_put(&k->files, meta->uid, str_dup(file)));
+    static_file_t *source = NEW(static_file_t);
+    source->path = str_dup(file);
+    free_file(map_put(&k->files, meta->uid, source));
     if (e) {
         e->seen = true;
         return true;
@@ -135,9 +150,10 @@ static bool read_manifest(actor_t *me, const char *path) {
 static void keep_pods(actor_t *me, const char *path) {
     const kubelet_static_t *k = module_state(me, MODULE_STATIC);
     size_t at = 0;
-    for (entry_t *e; (e = kubelet_next_entry(actor_state(me), &at));)
-        if (e->is_static && (!path || streq(or_empty(map_get(&k->files, e->uid)), path)))
-            e->seen = true;
+    for (entry_t *e; (e = kubelet_next_entry(actor_state(me), &at));) {
+        const static_file_t *file = map_get(&k->files, e->uid);
+        if (file && (!path || streq(file->path, path))) e->seen = true;
+    }
 }
 
 static bool is_manifest(const char *name) {
@@ -184,6 +200,37 @@ static void keep_finding(actor_t *me, const char *problem) {
     k->finding = text;
 }
 
+static bool is_replaced(actor_t *me, const entry_t *old) {
+    size_t at = 0;
+    for (const entry_t *e; (e = kubelet_next_entry(actor_state(me), &at));)
+        if (e->is_static && e->seen && streq(e->own->key, old->own->key)) return true;
+    return false;
+}
+
+// Ends the pods that no file describes any more. Returns true if the folder must soon be read again.
+static bool end_unseen(actor_t *me) {
+    kubelet_t *self = actor_state(me);
+    kubelet_static_t *k = module_state(me, MODULE_STATIC);
+    bool is_due_soon = false;
+    size_t at = 0;
+    for (entry_t *e; (e = kubelet_next_entry(self, &at));) {
+        if (!e->is_static) continue;
+        is_due_soon |= e->seen && e->gone; // its file is back, and it starts anew when it has ended
+        static_file_t *file = e->seen ? NULL : map_get(&k->files, e->uid);
+        if (!file) continue;
+        if (!file->is_missing) file->missing_since_ms = actor_now_ms(me);
+        file->is_missing = true;
+        if (access(file->path, F_OK) && !is_replaced(me, e) &&
+            actor_now_ms(me) - file->missing_since_ms < MISSING_MS) {
+            is_due_soon = true;
+            continue;
+        }
+        free_file(map_remove(&k->files, e->uid));
+        if (!e->gone) e->gone = e->dirty = self->stirred = true;
+    }
+    return is_due_soon;
+}
+
 static void read_manifests(actor_t *me) {
     kubelet_t *self = actor_state(me);
     kubelet_static_t *k = module_state(me, MODULE_STATIC);
@@ -197,14 +244,9 @@ static void read_manifests(actor_t *me) {
     for (entry_t *e; (e = kubelet_next_entry(self, &at));) e->seen = false;
     keep_finding(me, read_folder(me, self->args.manifest_dir));
     if (!k->finding && !k->has_read_all) k->has_read_all = self->stirred = true;
-    at = 0;
-    for (entry_t *e; (e = kubelet_next_entry(self, &at));) {
-        if (!e->is_static || e->seen) continue;
-        free(map_remove(&k->files, e->uid));
-        if (!e->gone) e->gone = e->dirty = self->stirred = true;
-    }
     // The folder's events come at once; the timer is for file systems that tell of nothing.
-    actor_timer(me, module_tag(MODULE_STATIC, TAG_MANIFESTS), LOOK_AGAIN_MS);
+    actor_timer(me, module_tag(MODULE_STATIC, TAG_MANIFESTS),
+                end_unseen(me) ? LOOK_SOON_MS : LOOK_AGAIN_MS);
 }
 
 static void start(actor_t *me) {
@@ -230,7 +272,7 @@ static void on_fd(actor_t *me, int fd, uint32_t epoll_events) {
 static void stop(actor_t *me) {
     kubelet_static_t *k = module_state(me, MODULE_STATIC);
     size_t at = 0;
-    for (void *path; map_next(&k->files, &at, NULL, &path);) free(path);
+    for (void *file; map_next(&k->files, &at, NULL, &file);) free_file(file);
     map_done(&k->files);
     free(k->finding);
     if (!k->has_fd) return;

@@ -7,7 +7,7 @@
 #include <fcntl.h>
 #include <sys/stat.h>
 
-enum { NEEDED_FILES = 3 };
+enum { NEEDED_FILES = 4 };
 
 typedef struct {
     const char *path;
@@ -55,7 +55,10 @@ static void list_files(arena_t *arena, const topology_t *t, needed_file_t ret[NE
                          gateway ? gateway->audit_policy : NULL);
     ret[1] = config_file(arena, t, "apiserver", "ApiServer", "encryptionKeys",
                          api ? api->encryption_keys : NULL);
-    ret[2] = volumes_folder(arena, t);
+    const kubelet_args_t *kubelet = role_first_args("kubelet", t, arena);
+    ret[2] = config_file(arena, t, "kubelet", "Kubelet", "staticPodPath",
+                         kubelet ? kubelet->manifest_dir : NULL);
+    ret[3] = volumes_folder(arena, t);
 }
 
 static bool is_missed(arena_t *arena, const needed_file_t *file, const char *record) {

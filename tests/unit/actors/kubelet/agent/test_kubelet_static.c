@@ -130,6 +130,19 @@ Test(kubelet_static, a_pod_stays_if_its_file_is_empty_at_the_start)
     scene_close(&s);
 }
 
+Test(kubelet_static, a_pod_stays_if_its_file_is_away_for_a_moment)
+{
+    static_scene_t s;
+    scene_open(&s);
+    restart(&s); // the folder is read at the start, and then every 20 s
+    rig_run(s.rig, 19 * 1000);
+    cr_assert_eq(rename("static/a.yaml", "static/a.yaml~"), 0);
+    rig_run(s.rig, 3 * 1000);
+    cr_assert_eq(rename("static/a.yaml~", "static/a.yaml"), 0);
+    expect_first_container(&s);
+    scene_close(&s);
+}
+
 Test(kubelet_static, a_mirror_without_a_file_is_deleted_at_the_start)
 {
     static_scene_t s;

@@ -184,6 +184,7 @@ Test(data_record, a_lost_configuration_file_turns_no_protection_off)
     static const struct {
         const char *name, *kind, *option;
     } files[] = {{"config/gateway.yaml", "Gateway", "auditPolicy"},
+                 {"config/kubelet.yaml", "Kubelet", "staticPodPath"},
                  {"config/apiserver.yaml", "ApiServer", "encryptionKeys"}};
     record_bench_t b;
     bench_open(&b, "");
