@@ -74,6 +74,7 @@ err_t keyring_step(arena_t *arena, const Keys__Keyring *ring, const Keys__Step *
     bool is_later = now_wall_ms > 0 && (uint64_t)now_wall_ms > ring->generation;
     Keys__Keyring *next =
         keyring_new(arena, is_later ? (uint64_t)now_wall_ms : ring->generation + 1);
+    next->lost_lineage = ring->lost_lineage;
     for (size_t i = 0; i < ring->n_keys; i++) {
         Keys__Key key = *ring->keys[i];
         key.stage = keyring_stage_after(&key, step);
@@ -101,6 +102,7 @@ static bool keyring_has(const Keys__Keyring *ring, const char *id) {
 const Keys__Keyring *keyring_with_secrets(arena_t *arena, const Keys__Keyring *newer,
                                           const Keys__Keyring *older) {
     Keys__Keyring *both = keyring_new(arena, newer->generation + 1);
+    both->lost_lineage = newer->lost_lineage;
     for (size_t i = 0; i < newer->n_keys; i++) keyring_add(arena, both, newer->keys[i]);
     for (size_t i = 0; i < older->n_keys; i++) {
         Keys__Key key = *older->keys[i];

@@ -11,19 +11,20 @@ static const char *mark_of(arena_t *arena, const Keys__Key *key) {
 
 const char *keyring_lineage(arena_t *arena, const Keys__Keyring *ring) {
     text_t text = {.arena = arena};
+    text_add(&text, or_empty(ring->lost_lineage));
     for (size_t i = 0; i < ring->n_keys; i++) {
         const char *mark = mark_of(arena, ring->keys[i]);
-        if (mark) text_addf(&text, "%s%s", text.len ? " " : "", mark);
+        if (mark && !strstr(text_str(&text), mark))
+            text_addf(&text, "%s%s", text.len ? " " : "", mark);
     }
     return text_str(&text);
 }
 
 bool keyring_is_of_lineage(const Keys__Keyring *ring, const char *lineage) {
     CLEANUP(arena_done) arena_t arena = {0};
-    for (size_t i = 0; i < ring->n_keys; i++) {
-        const char *mark = mark_of(&arena, ring->keys[i]);
-        if (mark && strstr(lineage, mark)) return true;
-    }
+    char *rest = arena_strdup(&arena, keyring_lineage(&arena, ring));
+    for (const char *mark; (mark = strsep(&rest, " "));)
+        if (*mark && strstr(lineage, mark)) return true;
     return false;
 }
 

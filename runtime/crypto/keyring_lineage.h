@@ -2,9 +2,10 @@
 //
 // A lineage is a list of hashes: of the gateway's CAs and of the keys of tokens. A keyring keeps
 // retired certificates, and a step replaces only one key. So the lineages of one cluster have a
-// hash in common, also for keyrings of earlier releases.
-// The cluster's CA does not count: a user may give the same CA to several clusters. Keys of Secrets
-// do not count: a keyring collects them from every file and backup.
+// hash in common, also for keyrings of earlier releases. A keyring that is made anew lacks the
+// retired certificates, so it keeps the recorded lineage as a text. The cluster's CA does not
+// count: a user may give the same CA to several clusters. Keys of Secrets do not count: a keyring
+// collects them from every file and backup.
 #pragma once
 #include "runtime/crypto/keyring.h"
 

@@ -45,6 +45,20 @@ static void ask_those_of_backup(master_probe_t *p, const Store__SnapshotChunk *b
     if (backup->origin) ask(p, backup->origin->node, backup->origin->node_ip);
 }
 
+static void ask_those_of_folder(master_probe_t *p, const topology_vars_t *vars) {
+    known_machine_t *files = NULL;
+    size_t len = 0;
+    if (machine_files_read(p->arena, arena_printf(p->arena, "%s/machines", vars->config), &files,
+                           &len, NULL))
+        len = 0;
+    map_put(&p->asked, vars->node_ip, p);
+    map_put(&p->asked, "127.0.0.1", p);
+    for (size_t i = 0; i < len; i++)
+        if (streq(files[i].name, vars->node)) map_put(&p->asked, files[i].address, p);
+    for (size_t i = 0; i < len; i++)
+        if (streq(files[i].role, "master")) ask(p, files[i].name, files[i].address);
+}
+
 const machine_entry_t *other_masters_find(arena_t *arena, const topology_vars_t *vars,
                                           const Store__SnapshotChunk *backup, bool must_serve) {
     const Store__SnapshotFile *saved = backup ? backup_file(backup, "pki/ca.crt") : NULL;
@@ -54,18 +68,15 @@ const machine_entry_t *other_masters_find(arena_t *arena, const topology_vars_t 
     fs_read(arena_printf(arena, "%s/pki/ca.crt", vars->data), BACKUP_FILE_MAX_BYTES, &ca, NULL);
     if (!ca.len) return NULL;
     master_probe_t p = {arena, text_str(&ca), must_serve};
-    known_machine_t *files = NULL;
-    size_t len = 0;
-    if (machine_files_read(arena, arena_printf(arena, "%s/machines", vars->config), &files, &len,
-                           NULL))
-        len = 0;
-    map_put(&p.asked, vars->node_ip, &p);
-    map_put(&p.asked, "127.0.0.1", &p);
-    for (size_t i = 0; i < len; i++)
-        if (streq(files[i].name, vars->node)) map_put(&p.asked, files[i].address, &p);
-    for (size_t i = 0; i < len; i++)
-        if (streq(files[i].role, "master")) ask(&p, files[i].name, files[i].address);
+    ask_those_of_folder(&p, vars);
     if (backup) ask_those_of_backup(&p, backup);
+    map_done(&p.asked);
+    return p.found;
+}
+
+bool other_masters_one_serves(arena_t *arena, const topology_vars_t *vars) {
+    master_probe_t p = {.arena = arena, .must_serve = true};
+    ask_those_of_folder(&p, vars);
     map_done(&p.asked);
     return p.found;
 }

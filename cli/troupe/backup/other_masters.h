@@ -12,3 +12,6 @@
 // without a leader does not count.
 const machine_entry_t *other_masters_find(arena_t *arena, const topology_vars_t *vars,
                                           const Store__SnapshotChunk *backup, bool must_serve);
+// Returns true if another master of the folder of machines serves, with whatever CA: a restore may
+// have brought back one that this machine has retired.
+bool other_masters_one_serves(arena_t *arena, const topology_vars_t *vars);

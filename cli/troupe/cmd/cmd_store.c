@@ -215,7 +215,7 @@ static err_t wait_until_back(const store_ops_t *o, const char *member, why_t *wh
 // alone, after a recovery or a restore.
 static err_t refuse_one_of_two(const store_ops_t *o, const char *dir, arena_t *arena, why_t *why) {
     if (lineage_check_replaced(files_real(), dir, NULL) ||
-        other_masters_find(arena, &o->vars, NULL, true))
+        other_masters_one_serves(arena, &o->vars))
         return ERR_OK;
     return why_set(why, ERR_CONFLICT,
                    "the store has two voting members, and the other one alone is no majority, so "

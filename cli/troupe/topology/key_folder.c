@@ -172,6 +172,8 @@ static Keys__Keyring *make_keyring(const key_folder_t *f, const key_plan_t *plan
         else if (sound_id(f, &f->own, part))
             copies.of[part] = f->own.copies.of[part];
     Keys__Keyring *ring = key_copies_to_keyring(f->arena, &copies, plan->encrypts);
+    if (f->record.lineage && keyring_is_of_lineage(ring, f->record.lineage))
+        ring->lost_lineage = f->record.lineage;
     int64_t now_ms = clock_wall_ms();
     uint64_t next = f->record.generation + 1;
     for (size_t i = 0; i < ring->n_keys; i++) ring->keys[i]->since_wall_ms = now_ms;

@@ -3,6 +3,7 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/base/fs.h"
 #include "runtime/crypto/keyring_files.h"
+#include "runtime/crypto/keyring_lineage.h"
 #include "runtime/crypto/new_key.h"
 #include "runtime/crypto/pki.h"
 #include "tests/support/leaks.h"
@@ -143,6 +144,22 @@ Test(key_folder, a_rotation_of_the_ca_can_be_finished_after_the_loss_of_the_keyr
     cr_expect(key_copies_kept_old_front(ring(&b)));
     rotate(&b, KEYS__PURPOSE__CA);
     cr_expect_not(key_copies_kept_old_front(ring(&b)));
+    bench_close(&b);
+}
+
+Test(key_folder, a_keyring_that_is_made_anew_still_belongs_to_the_first_backup)
+{
+    keys_bench_t b;
+    bench_open(&b);
+    const Keys__Keyring *first = ring(&b);
+    for (Keys__Purpose purpose = KEYS__PURPOSE__CA; purpose <= KEYS__PURPOSE__ACCOUNTS; purpose++) {
+        rotate(&b, purpose);
+        step(&b, purpose, KEYS__STEP__ACTION__RETIRE);
+    }
+    lose(&b, KEYRING_FILE);
+    cr_assert_eq(mend(&b, KEY_OCCASION_START_ALONE), ERR_OK);
+    rotate(&b, KEYS__PURPOSE__SECRETS);
+    cr_expect_not_null(keyring_after_offer(&b.arena, first, false, ring(&b)));
     bench_close(&b);
 }
 
