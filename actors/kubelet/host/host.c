@@ -6,6 +6,7 @@
 #include "actors/kubelet/host/subpath.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
+#include "runtime/io/beneath.h"
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -288,7 +289,7 @@ bool host_remove(const Node__HostRemove *wanted, removal_t *later, pid_t mounts_
     return true;
 }
 
-static err_t read_file(int fd, size_t max_bytes, bool tail, text_t *out) {
+err_t host_read_fd(int fd, size_t max_bytes, bool tail, text_t *out) {
     struct stat st;
     if (fd < 0 || fstat(fd, &st) || !S_ISREG(st.st_mode)) return ERR_NOT_FOUND;
     if (tail && st.st_size > (off_t)max_bytes)
@@ -303,21 +304,19 @@ static err_t read_file(int fd, size_t max_bytes, bool tail, text_t *out) {
     return ERR_OK;
 }
 
+// The file is opened for reading only when it is known to be no device.
 err_t host_read(const char *path, size_t max_bytes, bool tail, text_t *out) {
-    int fd CLEANUP(close_fdp) = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
-    return read_file(fd, max_bytes, tail, out);
+    int found CLEANUP(close_fdp) = open(path, O_PATH | O_CLOEXEC | O_NOFOLLOW);
+    int fd CLEANUP(close_fdp) = beneath_reopen(found, O_RDONLY);
+    return host_read_fd(fd, max_bytes, tail, out);
 }
 
-// The file is opened for reading only when it is known to be no device.
 err_t host_read_in_volume(const char *volume, const char *path, size_t max_bytes, text_t *out) {
-    int root CLEANUP(close_fdp) = open(volume, O_PATH | O_DIRECTORY | O_CLOEXEC);
+    int root CLEANUP(close_fdp) = beneath_find(volume, "");
     struct open_how how = {.flags = O_PATH | O_CLOEXEC,
                            .resolve = RESOLVE_IN_ROOT | RESOLVE_NO_XDEV};
     int found CLEANUP(close_fdp) = (int)syscall(SYS_openat2, root, path, &how, sizeof how);
-    struct stat st;
     if (found < 0) return errno == ENOSYS || errno == EAGAIN ? ERR_UNAVAILABLE : ERR_NOT_FOUND;
-    if (fstat(found, &st) || !S_ISREG(st.st_mode)) return ERR_NOT_FOUND;
-    char *again CLEANUP(free_charp) = str_printf("/proc/self/fd/%d", found);
-    int fd CLEANUP(close_fdp) = open(again, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
-    return read_file(fd, max_bytes, false, out);
+    int fd CLEANUP(close_fdp) = beneath_reopen(found, O_RDONLY);
+    return host_read_fd(fd, max_bytes, false, out);
 }

@@ -22,6 +22,8 @@ bool host_remove(const Node__HostRemove *wanted, removal_t *later, pid_t mounts_
 void host_remove_folder(const char *path);
 // At most `max_bytes` of the file, from its start or its end. ERR_NOT_FOUND.
 err_t host_read(const char *path, size_t max_bytes, bool tail, text_t *out) MUST_USE;
+// Does the same with an open file. `fd` may be -1.
+err_t host_read_fd(int fd, size_t max_bytes, bool tail, text_t *out) MUST_USE;
 // Reads a file of a volume that containers can write. Links cannot lead out of the volume.
 err_t host_read_in_volume(const char *volume, const char *path, size_t max_bytes,
                           text_t *out) MUST_USE;

@@ -1,30 +1,24 @@
 #include "actors/kubelet/host/log_files.h"
 #include "runtime/base/str_list.h"
 #include "runtime/base/utf8.h"
+#include "runtime/io/beneath.h"
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-// O_PATH opens no device and waits for no pipe.
-static err_t open_below(const char *root, char *path, int *ret_fd, struct stat *ret_about,
+static err_t open_below(const char *root, const char *path, int *ret_fd, struct stat *ret_about,
                         why_t *why) {
-    int fd CLEANUP(close_fdp) = open(root, O_PATH | O_DIRECTORY | O_CLOEXEC);
-    for (const char *name = ""; name; name = strsep(&path, "/")) {
-        if (streq(name, "..")) return why_set(why, ERR_FORBIDDEN, "the path must not contain ..");
-        if (*name) {
-            int parent CLEANUP(close_fdp) = fd;
-            fd = openat(parent, name, O_PATH | O_NOFOLLOW | O_CLOEXEC);
-        }
-        if (fd < 0 || fstat(fd, ret_about)) return why_set(why, ERR_NOT_FOUND, "no such file");
-        if (!S_ISDIR(ret_about->st_mode) && !S_ISREG(ret_about->st_mode))
-            return why_set(why, ERR_FORBIDDEN, "links and special files are not served");
-    }
-    char own[32];
-    snprintf(own, sizeof own, "/proc/self/fd/%d", fd);
-    *ret_fd = open(own, O_RDONLY | O_CLOEXEC);
-    return *ret_fd < 0 ? why_errno(why, errno, "open the file") : ERR_OK;
+    CLEANUP(close_fdp) int found = beneath_find(root, path);
+    if (found >= 0 && !fstat(found, ret_about))
+        *ret_fd = beneath_reopen(found, S_ISDIR(ret_about->st_mode) ? O_DIRECTORY : O_RDONLY);
+    if (*ret_fd >= 0) return ERR_OK;
+    if (errno == EXDEV) return why_set(why, ERR_FORBIDDEN, "the path must not contain ..");
+    if (errno == ELOOP || errno == ENXIO)
+        return why_set(why, ERR_FORBIDDEN, "links and special files are not served");
+    return found < 0 ? why_set(why, ERR_NOT_FOUND, "no such file")
+                     : why_errno(why, errno, "open the file");
 }
 
 static err_t list(arena_t *arena, int *fd, Node__HostReadLogReply *reply, why_t *why) {
@@ -53,7 +47,7 @@ err_t log_files_read(arena_t *arena, const char *root, const Node__HostReadLog *
                      Node__HostReadLogReply *reply, why_t *why) {
     int fd CLEANUP(close_fdp) = -1;
     struct stat about = {0};
-    err_t err = open_below(root, arena_strdup(arena, wanted->path), &fd, &about, why);
+    err_t err = open_below(root, wanted->path, &fd, &about, why);
     if (err) return err;
     if (S_ISDIR(about.st_mode)) return list(arena, &fd, reply, why);
     reply->size = about.st_size;

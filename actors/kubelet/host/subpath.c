@@ -1,9 +1,9 @@
 #include "actors/kubelet/host/subpath.h"
 #include "actors/kubelet/volumes/mounts.h"
 #include "runtime/base/text.h"
+#include "runtime/io/beneath.h"
 #include <errno.h>
 #include <fcntl.h>
-#include <sched.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -29,44 +29,18 @@ static char *resolve_links(const char *volume, const char *below) {
     return str_dup(below);
 }
 
-// The folder gets its mode from mkdir. A later chmod could reach whatever a container has put in
-// its place. The unshare gives this thread a umask of its own.
-static bool make_folder(int parent, const char *name, mode_t mode) {
-    if (unshare(CLONE_FS)) return false;
-    mode_t mask = umask(0);
-    bool exists = mkdirat(parent, name, mode) == 0 || errno == EEXIST;
-    umask(mask);
-    return exists;
-}
-
-// Returns a descriptor, or -1 and errno. A missing entry becomes a folder with `mode`.
-static int open_entry(int parent, const char *name, mode_t mode) {
-    enum { FLAGS = O_PATH | O_NOFOLLOW | O_CLOEXEC };
-    int fd = openat(parent, name, FLAGS);
-    if (fd < 0 && errno == ENOENT && make_folder(parent, name, mode))
-        fd = openat(parent, name, FLAGS);
-    return fd;
-}
-
 static err_t open_subpath(const Node__HostStep *step, int *ret_fd, why_t *why) {
     CLEANUP(free_charp) char *resolved = resolve_links(step->path, step->below);
-    CLEANUP(close_fdp) int fd = open(step->path, O_PATH | O_DIRECTORY | O_CLOEXEC);
-    struct stat volume, found;
-    if (fd < 0 || fstat(fd, &volume)) return why_errno(why, errno, "%s", step->path);
-    for (char *rest = resolved, *name; (name = strsep(&rest, "/"));) {
-        if (streq(name, ".."))
-            return why_set(why, ERR_INVALID, "subPath \"%s\" must not leave its volume",
-                           step->below);
-        if (!*name || streq(name, ".")) continue;
-        CLEANUP(close_fdp) int parent = fd;
-        // A container that may write to the volume may write to its sub-paths.
-        fd = open_entry(parent, name, volume.st_mode & ALLPERMS);
-        if (fd < 0 || fstat(fd, &found) || S_ISLNK(found.st_mode))
-            return why_set(why, ERR_INVALID, "subPath \"%s\" cannot be followed at \"%s\"",
-                           step->below, name);
-    }
-    *ret_fd = x_steal_fd(&fd);
-    return ERR_OK;
+    CLEANUP(close_fdp) int top = beneath_find(step->path, "");
+    struct stat volume;
+    if (top < 0 || fstat(top, &volume)) return why_errno(why, errno, "%s", step->path);
+    // A container that may write to the volume may write to its sub-paths.
+    *ret_fd = beneath_make(beneath_path(top).text, resolved, volume.st_mode & ALLPERMS);
+    if (*ret_fd >= 0) return ERR_OK;
+    if (errno == EXDEV)
+        return why_set(why, ERR_INVALID, "subPath \"%s\" must not leave its volume", step->below);
+    return why_set(why, ERR_INVALID, "subPath \"%s\" cannot be followed: %s", step->below,
+                   errno == ELOOP ? "a link leads to nothing in the volume" : strerror(errno));
 }
 
 // The path is POD/subpaths/CONTAINER/N. POD is not made: the pod may have been removed while this
@@ -95,13 +69,11 @@ static err_t open_and_mount(void *arg, why_t *why) {
     const Node__HostStep *step = arg;
     CLEANUP(close_fdp) int fd = -1;
     struct stat found;
-    char source[64];
     err_t err = open_subpath(step, &fd, why);
     if (err || is_empty(step->mount_at)) return err;
     if (fstat(fd, &found)) return why_errno(why, errno, "subPath \"%s\"", step->below);
     err = make_mount_point(step->mount_at, S_ISDIR(found.st_mode), why);
-    snprintf(source, sizeof source, "/proc/self/fd/%d", fd);
-    if (!err && mount(source, step->mount_at, NULL, MS_BIND, NULL))
+    if (!err && mount(beneath_path(fd).text, step->mount_at, NULL, MS_BIND, NULL))
         err = why_errno(why, errno, "mount subPath \"%s\"", step->below);
     return err;
 }

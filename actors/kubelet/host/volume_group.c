@@ -1,6 +1,7 @@
 #include "actors/kubelet/host/volume_group.h"
 #include "actors/kubelet/volumes/disk_use.h"
 #include "runtime/base/text.h"
+#include "runtime/io/beneath.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <sys/stat.h>
@@ -26,9 +27,10 @@ static err_t set_entry(int dir, const char *name, gid_t group, why_t *why) {
     if (!has_group && fchownat(fd, "", (uid_t)-1, group, AT_EMPTY_PATH))
         return why_errno(why, errno, "%s", name);
     if (S_ISLNK(st.st_mode) || (has_group && st.st_mode == wanted_mode(&st))) return ERR_OK;
-    char path[32]; // fchmod does not take a descriptor with O_PATH
-    snprintf(path, sizeof path, "/proc/self/fd/%d", fd);
-    return chmod(path, wanted_mode(&st) & ALLPERMS) ? why_errno(why, errno, "%s", name) : ERR_OK;
+    // fchmod does not take a descriptor with O_PATH.
+    return chmod(beneath_path(fd).text, wanted_mode(&st) & ALLPERMS)
+               ? why_errno(why, errno, "%s", name)
+               : ERR_OK;
 }
 
 typedef struct {
