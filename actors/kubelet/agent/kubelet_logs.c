@@ -9,8 +9,6 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/base/log.h"
 #include "runtime/io/logfile.h"
-#include <glob.h>
-#include <sys/stat.h>
 
 enum { EVERY_MS = 10 * 1000, SOON_MS = 100, RECENT_S = 30 };
 
@@ -57,20 +55,8 @@ static void on_list(actor_t *me, const message_t *msg, const void *body) {
 // The log of a container that has ended stays as it is, so only recent files count.
 static bool has_large_log(actor_t *me) {
     const kubelet_t *self = actor_state(me);
-    glob_t found = {0};
-    bool is_large = false;
-    text_t pattern = {.arena = actor_arena(me)};
-    for (const char *c = self->args.pod_log_dir; *c; c++)
-        text_addf(&pattern, "%s%c", strchr("*?[\\", *c) ? "\\" : "", *c);
-    text_add(&pattern, "/*/*/*.log");
-    (void)glob(pattern.at, GLOB_NOSORT, NULL, &found);
-    for (size_t i = 0; i < found.gl_pathc && !is_large; i++) {
-        struct stat st;
-        is_large = stat(found.gl_pathv[i], &st) == 0 && st.st_size > self->args.log_max_bytes &&
-                   st.st_mtime >= actor_wall_ms(me) / 1000 - RECENT_S;
-    }
-    globfree(&found);
-    return is_large;
+    return logs_has_large(self->args.pod_log_dir, self->args.log_max_bytes,
+                          actor_wall_ms(me) / 1000 - RECENT_S);
 }
 
 static void on_timer(actor_t *me, uint64_t id) {

@@ -12,6 +12,7 @@
 #include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/format/number.h"
+#include "runtime/io/beneath.h"
 #include <fcntl.h>
 #include <sys/epoll.h>
 #include <sys/inotify.h>
@@ -200,6 +201,10 @@ void kubelet_on_logs(actor_t *me, const message_t *msg, const void *body) {
         s->filter.options.since_ms = actor_wall_ms(me) - number_duration_ms(wanted->since_seconds);
 }
 
+static int watch_log(const stream_t *s) {
+    return inotify_add_watch(s->inotify, beneath_path(s->file).text, IN_MODIFY | IN_MOVE_SELF);
+}
+
 // The writer opens the new file a moment after the old one moved. True: it is open.
 static bool follow_moved(actor_t *me, stream_t *s) {
     int file = logs_open(s->path, O_RDONLY);
@@ -212,7 +217,7 @@ static bool follow_moved(actor_t *me, stream_t *s) {
     s->moved = false;
     s->offset = 0;
     text_reset(&s->rest);
-    (void)inotify_add_watch(s->inotify, s->path, IN_MODIFY | IN_MOVE_SELF);
+    (void)watch_log(s);
     return true;
 }
 
@@ -261,8 +266,7 @@ static void open_log(actor_t *me, stream_t *s) {
     if (s->offset == 0 && s->tail >= 0) s->offset = logs_tail_offset(s->file, s->tail);
     if (s->follow) {
         s->inotify = inotify_init1(IN_NONBLOCK | IN_CLOEXEC);
-        if (s->inotify >= 0 &&
-            inotify_add_watch(s->inotify, s->path, IN_MODIFY | IN_MOVE_SELF) >= 0)
+        if (s->inotify >= 0 && watch_log(s) >= 0)
             actor_watch_fd(me, s->inotify, EPOLLIN);
         else
             actor_timer(me, stream_tag(s, STEP_POLL),

@@ -2,7 +2,7 @@
 // mounts, cgroups, and their removal.
 //
 //     pod/… ── HostPrepare, HostRemove, HostRead, HostMeasure ──► host/NODE ──► host.c, removal.c,
-//     disk_use.c
+//     disk_queue.c
 //     kubelet/NODE ── HostCheck ──► host/NODE ──► runtime/linux/host_repair.h, host_check.h
 //     kubelet/NODE ── HostListPods ──► host/NODE ──► pod_folders.h
 //     kubelet/NODE, pod/… ── HostMount ──► host/NODE ──► mount_work.h
@@ -22,11 +22,13 @@
 #include "actors/kubelet/host/log_links.h"
 #include "actors/kubelet/host/mount_work.h"
 #include "actors/kubelet/host/pod_folders.h"
+#include "actors/kubelet/host/pod_logs.h"
 #include "actors/kubelet/host/user_paths.h"
 #include "actors/kubelet/host/user_range.h"
 #include "actors/kubelet/runtime/containerd.h"
+#include "actors/kubelet/runtime/logs.h"
 #include "actors/kubelet/stats/cgroup_counts.h"
-#include "actors/kubelet/volumes/disk_use.h"
+#include "actors/kubelet/volumes/disk_queue.h"
 #include "actors/kubelet/volumes/mounts.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/clock.h"
@@ -37,6 +39,7 @@
 #include "runtime/linux/host_check.h"
 #include "runtime/linux/host_repair.h"
 #include "troupe/devices.pb-c.h"
+#include <fcntl.h>
 #include <sys/statvfs.h>
 
 enum {
@@ -48,26 +51,15 @@ enum {
     TIMER_MEASURE,
 };
 
-// A pod that waits for the sizes of its folders.
-typedef struct {
-    caller_t *caller;
-    blob_t *request;    // HostMeasure
-    VEC(int64_t) bytes; // of the folders that are done
-    VEC(int64_t) files;
-    int64_t busy_us;
-} measurement_t;
-
 typedef struct {
     arena_t arena;
     kubelet_args_t args;
     bool has_shared_root;
     removal_t removal;
     side_threads_t side_threads;
-    map_t busy_cgroups;              // path -> int64_t, owned: when its removal first failed
-    VEC(measurement_t) measurements; // the first one is under way
-    disk_use_t use;
-    bool is_measuring;       // `use` has begun
-    int64_t firewall_due_ms; // when the firewall is read again
+    map_t busy_cgroups;        // path -> int64_t, owned: when its removal first failed
+    disk_queue_t measurements; // the owner of each is a caller_t
+    int64_t firewall_due_ms;   // when the firewall is read again
     // From NetworkCheckReply, at the last reading.
     uint32_t firewall_port, firewall_tunnel_port, firewall_changes;
 } host_t;
@@ -117,7 +109,6 @@ static void on_sweep(actor_t *me, const message_t *msg, const void *body) {
 static void on_fd(actor_t *me, int fd, uint32_t epoll_events) {
     host_t *self = actor_state(me);
     if (side_threads_on_fd(&self->side_threads, me, fd) != user_paths_remove) return;
-    log_links_remove_broken(self->args.log_link_dir, self->args.pod_log_dir);
     self->removal.has_grown = true;
     actor_timer(me, TIMER_REMOVE, PAUSE_MS);
 }
@@ -130,6 +121,7 @@ static void on_prepare(actor_t *me, const message_t *msg, const void *body) {
     user_paths_divide(actor_arena(me), body, self->args.data_dir, &own, &of_user);
     Node__HostPrepareReply reply = {.base.descriptor = &node__host_prepare_reply__descriptor};
     err_t err = mount_images(self, &own, &why);
+    if (!err) err = pod_logs_prepare(actor_arena(me), self->args.pod_log_dir, &own, &why);
     if (!err) err = host_prepare(&own, mounts_of(self), &why);
     if (!err && !is_empty(own.user_range_of))
         err = user_range_take(own.user_range_of, &reply.first_user, &why);
@@ -177,14 +169,14 @@ static void on_remove(actor_t *me, const message_t *msg, const void *body) {
     }
     free(map_remove(&self->busy_cgroups, cgroup));
     wanted.n_cgroups = 0;
+    if (pod_logs_remove(actor_arena(me), self->args.pod_log_dir, &wanted))
+        log_links_remove_broken(self->args.log_link_dir, self->args.pod_log_dir);
     if (user_paths_are_removed(&wanted, &self->args)) {
         run_aside(me, msg, arena_printf(actor_arena(me), "remove %s", wanted.paths[0]),
                   user_paths_remove, &(side_work_t){.request = &wanted});
         return;
     }
     (void)host_remove(&wanted, &self->removal, runtime.mounts_of);
-    if (wanted.n_paths && has_prefix(wanted.paths[wanted.n_paths - 1], self->args.pod_log_dir))
-        log_links_remove_broken(self->args.log_link_dir, self->args.pod_log_dir);
     actor_timer(me, TIMER_REMOVE, PAUSE_MS);
     actor_reply(me, msg, msg_new(actor_arena(me), &node__host_remove_reply__descriptor));
 }
@@ -194,13 +186,21 @@ static void on_list_pods(actor_t *me, const message_t *msg, const void *body) {
     actor_reply(me, msg, &pod_folders_list(&self->args, actor_arena(me))->base);
 }
 
+static err_t read_file(const host_t *self, const Node__HostRead *wanted, text_t *out) {
+    if (!is_empty(wanted->volume))
+        return host_read_in_volume(wanted->volume, wanted->path, wanted->max_bytes, out);
+    if (pod_logs_rest(self->args.pod_log_dir, wanted->path)) {
+        int fd CLEANUP(close_fdp) = logs_open(wanted->path, O_RDONLY);
+        return host_read_fd(fd, wanted->max_bytes, wanted->tail, out);
+    }
+    char *real CLEANUP(free_charp) = wanted->follows_links ? realpath(wanted->path, NULL) : NULL;
+    return host_read(real ? real : wanted->path, wanted->max_bytes, wanted->tail, out);
+}
+
 static void on_read(actor_t *me, const message_t *msg, const void *body) {
     const Node__HostRead *wanted = body;
     text_t data = {.arena = actor_arena(me)};
-    char *real CLEANUP(free_charp) = wanted->follows_links ? realpath(wanted->path, NULL) : NULL;
-    err_t err = is_empty(wanted->volume)
-                    ? host_read(real ? real : wanted->path, wanted->max_bytes, wanted->tail, &data)
-                    : host_read_in_volume(wanted->volume, wanted->path, wanted->max_bytes, &data);
+    err_t err = read_file(actor_state(me), wanted, &data);
     if (err) {
         actor_fail(me, msg, err, wanted->path);
         return;
@@ -347,55 +347,31 @@ static void on_measure(actor_t *me, const message_t *msg, const void *body) {
                   user_paths_set_group, &(side_work_t){.request = body});
         return;
     }
-    vec_push(&self->measurements, ((measurement_t){.caller = actor_keep_caller(me, msg),
-                                                   .request = blob_ref(msg->body)}));
+    const Node__HostMeasure *wanted = body;
+    disk_queue_add(&self->measurements, actor_keep_caller(me, msg), wanted->paths, wanted->n_paths,
+                   actor_now_ms(me));
     if (self->measurements.len == 1) actor_timer(me, TIMER_MEASURE, 1);
 }
 
-static void measurement_done(measurement_t *m) {
-    caller_drop(&m->caller);
-    blob_unref(&m->request);
-    vec_done(&m->bytes);
-    vec_done(&m->files);
-}
-
-static void answer_first(actor_t *me) {
-    host_t *self = actor_state(me);
-    measurement_t *m = &self->measurements.at[0];
+static void answer_measurement(actor_t *me, const disk_job_t *job) {
+    caller_t *caller = job->owner;
     Node__HostMeasureReply reply = {.base.descriptor = &node__host_measure_reply__descriptor,
-                                    .n_bytes = m->bytes.len,
-                                    .bytes = m->bytes.at,
-                                    .n_files = m->files.len,
-                                    .files = m->files.at,
-                                    .busy_ms = m->busy_us / 1000};
-    caller_reply(me, &m->caller, &reply.base);
-    measurement_done(m);
-    vec_remove(&self->measurements, 0);
-}
-
-// Works on the next folder of the first measurement for about this long.
-static void walk(host_t *self, const Node__HostMeasure *wanted, int64_t budget_us) {
-    measurement_t *m = &self->measurements.at[0];
-    if (!self->is_measuring) disk_use_begin(&self->use, wanted->paths[m->bytes.len]);
-    self->is_measuring = disk_use_step(&self->use, budget_us);
-    if (self->is_measuring) return;
-    vec_push(&m->bytes, self->use.bytes);
-    vec_push(&m->files, self->use.files);
-    disk_use_done(&self->use);
+                                    .n_bytes = job->bytes.len,
+                                    .bytes = job->bytes.at,
+                                    .n_files = job->files.len,
+                                    .files = job->files.at,
+                                    .busy_ms = job->busy_us / 1000};
+    if (job->bytes.len == job->paths.len)
+        caller_reply(me, &caller, &reply.base);
+    else
+        caller_drop(&caller);
 }
 
 static void measure_slice(actor_t *me) {
     host_t *self = actor_state(me);
-    measurement_t *m = &self->measurements.at[0];
-    const Node__HostMeasure *wanted =
-        msg_unpack_own(actor_arena(me), &node__host_measure__descriptor, blob_bytes(m->request));
-    int64_t begin_us = clock_monotonic_us(), used_us = 0;
-    while (m->bytes.len < wanted->n_paths && used_us < SLICE_US) {
-        walk(self, wanted, SLICE_US - used_us);
-        used_us = clock_monotonic_us() - begin_us;
-    }
-    m->busy_us += used_us;
-    if (m->bytes.len == wanted->n_paths) answer_first(me);
+    disk_job_t *job = disk_queue_step(&self->measurements, SLICE_US, actor_now_ms(me));
+    if (job) answer_measurement(me, job);
+    disk_job_destroy(&job);
     if (self->measurements.len) actor_timer(me, TIMER_MEASURE, PAUSE_MS);
 }
 
@@ -424,8 +400,11 @@ static void stop(actor_t *me) {
     size_t at = 0;
     for (void *since; map_next(&self->busy_cgroups, &at, NULL, &since);) free(since);
     map_done(&self->busy_cgroups);
-    disk_use_done(&self->use);
-    for (size_t i = 0; i < self->measurements.len; i++) measurement_done(&self->measurements.at[i]);
+    for (size_t i = 0; i < self->measurements.len; i++) {
+        caller_t *caller = self->measurements.at[i]->owner;
+        caller_drop(&caller);
+        disk_job_destroy(&self->measurements.at[i]);
+    }
     vec_done(&self->measurements);
     arena_done(&self->arena);
 }

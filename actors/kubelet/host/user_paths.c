@@ -49,7 +49,6 @@ const char *user_paths_prepare_key(arena_t *arena, const char *sender,
 bool user_paths_are_removed(const Node__HostRemove *request, const kubelet_args_t *args) {
     for (size_t i = 0; i < request->n_paths; i++) {
         const char *path = request->paths[i];
-        if (has_prefix(path, args->pod_log_dir) && path[strlen(args->pod_log_dir)] == '/') continue;
         if (!is_of_pod(path, args->data_dir)) return true;
         CLEANUP(free_charp)
         char *mounts = str_printf(has_suffix(path, "/subpaths") ? "%s" : "%s/subpaths", path);

@@ -2,6 +2,7 @@
 #include "plugins/registration.pb-c.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
+#include "runtime/io/beneath.h"
 #include <dirent.h>
 #include <errno.h>
 #include <sys/epoll.h>
@@ -78,13 +79,17 @@ static bool watch_folder(const plugin_registry_t *r, const char *folder) {
     return inotify_add_watch(r->fd, folder, IN_CREATE | IN_DELETE | IN_MOVE | IN_ONLYDIR) >= 0;
 }
 
+// A socket may be a link. Links to folders are not followed: a few of them that lead back would
+// make the scan endless.
 static void scan(plugin_registry_t *r, const char *folder, int depth) {
-    DIR *dir = watch_folder(r, folder) ? opendir(folder) : NULL;
+    CLEANUP(close_fdp) int found = beneath_find(r->folder, folder + strlen(r->folder));
+    const beneath_path_t checked = beneath_path(found);
+    DIR *dir = found >= 0 && watch_folder(r, checked.text) ? opendir(checked.text) : NULL;
     if (!dir) return;
     for (const struct dirent *entry; (entry = readdir(dir));) {
         CLEANUP(free_charp) char *path = str_printf("%s/%s", folder, entry->d_name);
         struct stat about;
-        if (entry->d_name[0] == '.' || stat(path, &about)) continue;
+        if (entry->d_name[0] == '.' || fstatat(found, entry->d_name, &about, 0)) continue;
         if (S_ISSOCK(about.st_mode)) found_socket(r, path, &about);
         if (S_ISDIR(about.st_mode) && depth < FOLDER_DEPTH_MAX) scan(r, path, depth + 1);
     }

@@ -1,5 +1,7 @@
 #include "actors/kubelet/runtime/logs.h"
 #include "runtime/format/rfc3339.h"
+#include "runtime/io/beneath.h"
+#include <dirent.h>
 #include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -75,33 +77,66 @@ int64_t logs_tail_offset(int fd, int64_t lines) {
     return 0;
 }
 
-int logs_open(const char *path, int flags) {
+// Returns the folder of LOGS/POD/CONTAINER/FILE.
+static int open_folder(const char *path) {
     enum { PARTS = 3 };
     size_t len = strlen(path);
     for (int part = 0; part < PARTS; part++)
         while (len && path[--len] != '/') {}
-    if (!path[len]) return -1;
-    CLEANUP(free_charp) char *top = str_dup_n(path, len + 1), *below = str_dup(path + len + 1);
-    CLEANUP(close_fdp) int fd = open(top, O_PATH | O_DIRECTORY | O_CLOEXEC);
-    for (char *rest = below, *name; fd >= 0 && (name = strsep(&rest, "/"));) {
-        CLEANUP(close_fdp) int parent = fd;
-        fd = openat(parent, name, O_PATH | O_NOFOLLOW | O_CLOEXEC);
+    if (path[len] != '/') return -1;
+    CLEANUP(free_charp) char *top = str_dup_n(path, len + 1);
+    CLEANUP(free_charp) char *below = str_dup_n(path + len, (size_t)(strrchr(path, '/') - path) - len);
+    return beneath_find(top, below);
+}
+
+int logs_open(const char *path, int flags) {
+    CLEANUP(close_fdp) int folder = open_folder(path);
+    if (folder < 0) return -1;
+    CLEANUP(close_fdp)
+    int found = openat(folder, strrchr(path, '/') + 1, O_PATH | O_NOFOLLOW | O_CLOEXEC);
+    return beneath_reopen(found, flags);
+}
+
+static bool is_large(int folder, const char *name, int64_t max_bytes, int64_t since_s) {
+    struct stat st;
+    return !fstatat(folder, name, &st, AT_SYMLINK_NOFOLLOW) && S_ISREG(st.st_mode) &&
+           st.st_size > max_bytes && st.st_mtime >= since_s;
+}
+
+// Takes `fd`. The logs lie so many `levels` of folders below it.
+static bool has_large(int fd, int levels, int64_t max_bytes, int64_t since_s) {
+    DIR *dir = fd < 0 ? NULL : fdopendir(fd);
+    bool is_found = false;
+    if (!dir) {
+        close_fdp(&fd);
+        return false;
     }
-    struct stat found;
-    if (fd < 0 || fstat(fd, &found) || !S_ISREG(found.st_mode)) return -1;
-    CLEANUP(free_charp) char *checked = str_printf("/proc/self/fd/%d", fd);
-    return open(checked, flags | O_NONBLOCK | O_CLOEXEC);
+    for (const struct dirent *e; !is_found && (e = readdir(dir));) {
+        if (e->d_name[0] == '.') continue;
+        is_found = levels ? has_large(openat(fd, e->d_name, O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC),
+                                      levels - 1, max_bytes, since_s)
+                          : has_suffix(e->d_name, ".log") && is_large(fd, e->d_name, max_bytes, since_s);
+    }
+    closedir(dir);
+    return is_found;
+}
+
+bool logs_has_large(const char *log_dir, int64_t max_bytes, int64_t since_s) {
+    CLEANUP(close_fdp) int top = beneath_find(log_dir, "");
+    return has_large(beneath_reopen(top, O_DIRECTORY), 2, max_bytes, since_s);
 }
 
 bool logs_rotate(const char *path, int64_t max_bytes, int64_t keep) {
-    struct stat st;
-    if (max_bytes <= 0 || stat(path, &st) || st.st_size <= max_bytes) return false;
+    CLEANUP(close_fdp) int folder = max_bytes > 0 ? open_folder(path) : -1;
+    if (folder < 0) return false;
+    const char *name = strrchr(path, '/') + 1;
+    if (!is_large(folder, name, max_bytes, INT64_MIN)) return false;
     for (int64_t i = (keep < 2 ? 2 : keep) - 1; i > 0; i--) {
-        char *to CLEANUP(free_charp) = str_printf("%s.%lld", path, (long long)i);
+        char *to CLEANUP(free_charp) = str_printf("%s.%lld", name, (long long)i);
         char *from CLEANUP(free_charp) =
-            i > 1 ? str_printf("%s.%lld", path, (long long)i - 1) : str_dup(path);
+            i > 1 ? str_printf("%s.%lld", name, (long long)i - 1) : str_dup(name);
         // What is not there yet cannot move; what stands at the target is the oldest, and goes.
-        if (rename(from, to) && i == 1) return false;
+        if (renameat(folder, from, folder, to) && i == 1) return false;
     }
     return true;
 }

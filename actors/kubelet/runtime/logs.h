@@ -34,8 +34,10 @@ void logs_last_text(const char *in, size_t len, bool is_cut, size_t lines_max, s
 int logs_open(const char *path, int flags);
 // The offset at which the last `lines` lines of the file begin.
 int64_t logs_tail_offset(int fd, int64_t lines);
+// Returns whether a log below LOGS is over `max_bytes`, and was written at `since_s` or later.
+bool logs_has_large(const char *log_dir, int64_t max_bytes, int64_t since_s);
 // A log over `max_bytes` moves aside: path -> path.1 -> … -> path.(keep - 1) -> gone. True: it has
-// moved, and its writer is to open it anew.
+// moved, and its writer is to open it anew. `path` is as for logs_open.
 bool logs_rotate(const char *path, int64_t max_bytes, int64_t keep);
 // RFC 3339 with fraction and zone -> milliseconds since 1970; -1: not a time.
 int64_t logs_time_ms(const char *text, size_t len);

@@ -84,7 +84,7 @@ static void read_entry(disk_use_t *u) {
     if (is_mount_point(dirfd(dir), e->d_name)) return;
     if (fstatat(dirfd(dir), e->d_name, &st, AT_SYMLINK_NOFOLLOW)) return; // deleted meanwhile
     if (u->visit && st.st_dev == u->device) u->visit(u->visit_arg, dirfd(dir), e->d_name);
-    if (!S_ISDIR(st.st_mode))
+    if (!S_ISDIR(st.st_mode) || u->levels.len >= DISK_USE_DEPTH_MAX)
         count(u, &st);
     else
         (void)enter(u,
@@ -93,7 +93,10 @@ static void read_entry(disk_use_t *u) {
 
 void disk_use_begin(disk_use_t *u, const char *path) {
     *u = (disk_use_t){0};
-    (void)enter(u, open(path, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC));
+    struct stat st;
+    if (!enter(u, open(path, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)) &&
+        !lstat(path, &st) && S_ISREG(st.st_mode))
+        count(u, &st);
 }
 
 bool disk_use_step(disk_use_t *u, int64_t budget_us) {

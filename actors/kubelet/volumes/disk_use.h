@@ -8,6 +8,9 @@
 #include <dirent.h>
 #include <sys/types.h>
 
+// Deeper folders are not entered. A pod that moves folders could lead the walk down without end.
+enum { DISK_USE_DEPTH_MAX = 8192 };
+
 // A folder on the way from the top to the one that is being read.
 typedef struct {
     DIR *dir; // NULL: closed; its parent is deep enough to be opened again by "..".
@@ -25,7 +28,7 @@ typedef struct {
     void *visit_arg;
 } disk_use_t;
 
-// A folder that does not exist uses nothing.
+// `path` is a folder or a regular file. One that does not exist uses nothing.
 void disk_use_begin(disk_use_t *use, const char *path);
 // Counts for about this long. False: `bytes` is complete. If a program moves folders during the
 // walk, it may end early and have counted too little.

@@ -39,9 +39,11 @@ pod option 'nfs: {server: -onosuid, path: /}'
 check "a pod says which driver it waits for" until_true 60 has_event one 'FailedMount.*csi.test not found in the list of registered'
 ctl label node w1 csi.test/zone=a --overwrite > /dev/null
 echo b > "$DRIVER/zone"; echo 4 > "$DRIVER/limit"
+# A scan that followed these links would read 100 million folders.
+for i in {1..100}; do ln -s . "$ROOT/plugins_registry/loop-$i"; done
 driver_start
 check "a driver whose zone is not the node's is refused" until_true 60 called '^refused: .*topology value collision'
-rm "$DRIVER/zone"
+rm "$DRIVER/zone" "$ROOT"/plugins_registry/loop-*
 check "and registered when that is mended" until_true 60 has csinode/w1 '{.spec.drivers[?(@.name=="csi.test")]}' '"count":4.*id-of-w1.*csi.test/zone|id-of-w1.*csi.test/zone.*"count":4'
 check "a driver in a pod registers, too" until_true 60 has node/w1 '{.metadata.annotations}' 'csi.test.*id-of-w1.*pod.csi.test.*id-of-w1'
 

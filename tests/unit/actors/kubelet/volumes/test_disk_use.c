@@ -1,5 +1,5 @@
 // The disk space of a folder is measured in steps, whatever it holds.
-#include "actors/kubelet/volumes/disk_use.h"
+#include "actors/kubelet/volumes/disk_queue.h"
 #include "runtime/base/text.h"
 #include "support/leaks.h"
 #include "support/scratch.h"
@@ -92,3 +92,46 @@ Test(disk_use, does_not_follow_folders_that_move)
 
 Test(disk_use, a_missing_folder_uses_nothing)
 { cr_expect_eq(measured("/nowhere/at/all", 0, NULL), 0); }
+
+Test(disk_use, a_single_file_is_measured)
+{
+    CLEANUP(free_charp) char *path = str_printf("%s/etc-hosts", root);
+    write_file(AT_FDCWD, path);
+    cr_expect_geq(measured(path, 1000, NULL), FILE_BYTES);
+}
+
+Test(disk_use, the_depth_of_a_walk_is_limited)
+{
+    int at = open(root, O_PATH | O_CLOEXEC);
+    for (int i = 0; i < DISK_USE_DEPTH_MAX + 10; i++) {
+        CLEANUP(close_fdp) int parent = at;
+        cr_assert_eq(mkdirat(parent, "a", 0755), 0);
+        at = openat(parent, "a", O_PATH | O_CLOEXEC);
+    }
+    close(at);
+    disk_use_t use;
+    disk_use_begin(&use, root);
+    while (disk_use_step(&use, 1000)) {}
+    cr_expect_eq(use.files, DISK_USE_DEPTH_MAX + 1);
+    disk_use_done(&use);
+}
+
+// Without a budget, each step reads one entry.
+Test(disk_use, a_long_walk_does_not_hold_up_the_next_one)
+{
+    CLEANUP(close_fdp) int dir = open(root, O_PATH | O_CLOEXEC);
+    CLEANUP(free_charp) char *small = str_printf("%s/b", root);
+    close(make_deep(dir));
+    disk_queue_t queue = {0};
+    disk_job_t *job = NULL;
+    disk_queue_add(&queue, root, (const char *[]){root}, 1, 0);
+    disk_queue_add(&queue, small, (const char *[]){small, "/nonexistent"}, 2, 0);
+    while (!job) job = disk_queue_step(&queue, 0, 0);
+    cr_assert_eq(job->owner, small);
+    cr_expect(job->files.len == 2 && job->files.at[0] == 1 && job->files.at[1] == 0);
+    disk_job_destroy(&job);
+    job = disk_queue_step(&queue, 0, DISK_QUEUE_WAIT_MS);
+    cr_expect(job && !job->bytes.len && !queue.len, "the long walk is given up");
+    disk_job_destroy(&job);
+    vec_done(&queue);
+}
