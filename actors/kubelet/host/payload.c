@@ -1,7 +1,9 @@
 #include "actors/kubelet/host/payload.h"
 #include "actors/kubelet/host/host.h"
+#include "actors/kubelet/volumes/disk_use.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
+#include "runtime/base/map.h"
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -39,21 +41,22 @@ static bool is_same_file(const char *path, const Node__HostFile *wanted) {
 // The first part of the path: what is seen in the volume's folder.
 static size_t top_len(const Node__HostFile *file) { return strcspn(file->path, "/"); }
 
-static bool is_wanted(const Node__HostStep *s, const char *name) {
-    for (size_t i = 0; i < s->n_files; i++)
-        if (top_len(s->files[i]) == strlen(name) &&
-            strncmp(s->files[i]->path, name, strlen(name)) == 0)
-            return true;
-    return false;
+static void add_wanted_names(const Node__HostStep *s, map_t *names) {
+    for (size_t i = 0; i < s->n_files; i++) {
+        char *name CLEANUP(free_charp) = str_dup_n(s->files[i]->path, top_len(s->files[i]));
+        map_put(names, name, s->files[i]);
+    }
 }
 
 // Deletes links of files that are no longer wanted; only counts them if `keeps`. Other entries are
 // mount points, except at the first write: an earlier release made plain files and folders.
 static size_t drop_links(const Node__HostStep *s, bool keeps, bool is_first_write) {
     size_t dropped = 0;
+    map_t wanted CLEANUP(map_done) = {0};
+    add_wanted_names(s, &wanted);
     DIR *dir = opendir(s->path);
     for (const struct dirent *e; dir && (e = readdir(dir));) {
-        if (has_prefix(e->d_name, "..") || streq(e->d_name, ".") || is_wanted(s, e->d_name))
+        if (has_prefix(e->d_name, "..") || streq(e->d_name, ".") || map_get(&wanted, e->d_name))
             continue;
         struct stat st;
         if (fstatat(dirfd(dir), e->d_name, &st, AT_SYMLINK_NOFOLLOW)) continue;
@@ -67,19 +70,22 @@ static size_t drop_links(const Node__HostStep *s, bool keeps, bool is_first_writ
     return dropped;
 }
 
+static void count_file(void *count, int dir, const char *name) {
+    struct stat st;
+    if (!fstatat(dir, name, &st, AT_SYMLINK_NOFOLLOW) && !S_ISDIR(st.st_mode) && st.st_size > 0)
+        ++*(size_t *)count;
+}
+
 // Counts the files that have content. Empty ones may be mount points.
-static size_t count_files(const char *folder) {
+static size_t count_files(const char *link) {
+    char *folder CLEANUP(free_charp) = str_printf("%s/.", link);
     size_t count = 0;
-    DIR *dir = opendir(folder);
-    for (const struct dirent *e; dir && (e = readdir(dir));) {
-        struct stat st;
-        if (streq(e->d_name, ".") || streq(e->d_name, "..") ||
-            fstatat(dirfd(dir), e->d_name, &st, AT_SYMLINK_NOFOLLOW))
-            continue;
-        char *path CLEANUP(free_charp) = str_printf("%s/%s", folder, e->d_name);
-        count += S_ISDIR(st.st_mode) ? count_files(path) : st.st_size > 0;
-    }
-    if (dir) closedir(dir);
+    disk_use_t walk;
+    disk_use_begin(&walk, folder);
+    walk.visit = count_file;
+    walk.visit_arg = &count;
+    while (disk_use_step(&walk, INT32_MAX)) {}
+    disk_use_done(&walk);
     return count;
 }
 
@@ -107,17 +113,29 @@ static err_t make_folder(const char *path, why_t *why) {
     return ERR_OK;
 }
 
+// Begins at the deepest folder that exists. Each call looks up the whole path, which may have
+// thousands of parts.
+static err_t make_parents(char *path, why_t *why) {
+    char *end = path + strlen(path), *at;
+    do {
+        at = strrchr(path, '/');
+        *at = 0;
+    } while (access(path, F_OK) && strchr(path, '/'));
+    err_t err = ERR_OK;
+    while (at < end) {
+        *at = '/';
+        at += strlen(at);
+        if (at < end && !err) err = make_folder(path, why);
+    }
+    return err;
+}
+
 static err_t put_files(const Node__HostStep *s, const char *folder, why_t *why) {
     err_t err = make_folder(folder, why);
     for (size_t i = 0; i < s->n_files && !err; i++) {
         const Node__HostFile *f = s->files[i];
         char *path CLEANUP(free_charp) = str_printf("%s/%s", folder, f->path);
-        char *slash = path + strlen(folder) + 1;
-        for (; (slash = strchr(slash, '/')) && !err; slash++) {
-            *slash = 0;
-            err = make_folder(path, why);
-            *slash = '/';
-        }
+        err = make_parents(path, why);
         if (!err) err = fs_replace_unsynced(path, f->data.data, f->data.len, mode_of(s, f), why);
         if (!err && f->user && chown(path, (uid_t)f->user, (gid_t)-1))
             err = why_errno(why, errno, "%s", path);

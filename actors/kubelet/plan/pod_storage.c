@@ -42,7 +42,7 @@ size_t pod_storage_folders(const pod_scene_t *scene, arena_t *arena,
     const Meta__ObjectMeta *meta = scene->pod->metadata;
     storage_folder_t *all = *ret_folders =
         ARENA_ARRAY(arena, storage_folder_t,
-                    spec->n_volumes + spec->n_initcontainers + spec->n_containers + 1);
+                    spec->n_volumes + spec->n_initcontainers + spec->n_containers + 2);
     size_t len = 0;
     if (pod_is_never_evicted(scene->pod)) return 0;
     bool has_total = limit_of_pod(spec, arena) != NULL;
@@ -63,6 +63,10 @@ size_t pod_storage_folders(const pod_scene_t *scene, arena_t *arena,
             (storage_folder_t){.path = arena_printf(arena, "%s/%s", logs, or_empty(c->name)),
                                .container = or_empty(c->name)};
     }
+    // Containers can write to their termination messages and to /etc/hosts.
+    const char *own = pod_dir(scene, arena);
+    all[len++] = (storage_folder_t){.path = arena_printf(arena, "%s/containers", own)};
+    all[len++] = (storage_folder_t){.path = arena_printf(arena, "%s/etc-hosts", own)};
     return len;
 }
 

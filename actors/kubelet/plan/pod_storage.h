@@ -7,6 +7,7 @@
 #include "actors/kubelet/plan/pod_config.h"
 
 // A folder of the pod: an emptyDir volume, or the logs of a container. The other name is NULL.
+// Without a name it holds files that count only for the whole pod.
 typedef struct {
     const char *path, *volume, *container;
 } storage_folder_t;

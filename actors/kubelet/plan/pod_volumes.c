@@ -19,7 +19,7 @@
 #include "runtime/base/nul.h"
 
 enum { FILE_MODE_DEFAULT = 0644, OWNER_ONLY = 0600, GROUP_READS = 0440 };
-enum { FILES_MAX_BYTES = 32 << 20 };
+enum { FILES_MAX_BYTES = 32 << 20, FOLDER_BYTES = 4096 };
 
 // ---- paths ------------------------------------------------------------------------------------
 const char *pod_dir(const pod_scene_t *s, arena_t *arena) {
@@ -60,7 +60,7 @@ typedef struct {
     int64_t group;          // the pod's fsGroup; -1: none
     Node__HostStep *volume; // the one whose files are being added
     size_t files_cap;
-    map_t *files;       // that volume's files, by path
+    map_t *files;       // that volume's files by path, and its folders with a slash at the end
     size_t files_bytes; // sum over all volumes
 } steps_t;
 
@@ -116,6 +116,16 @@ static const char *clean_path(arena_t *arena, const char *path) {
     return text_str(&out);
 }
 
+// Each part of a file's path takes a block of the disk, and one path may have two thousand parts.
+static void count_folders(steps_t *s, const char *name) {
+    for (size_t len = strlen(name); len && s->files_bytes <= FILES_MAX_BYTES; len--) {
+        if (name[len - 1] != '/') continue;
+        if (map_get_n(s->files, name, len)) return;
+        map_put(s->files, arena_strndup(s->arena, name, len), s);
+        s->files_bytes += FOLDER_BYTES + len;
+    }
+}
+
 // The API server refuses names that lead out of the folder, and so does this function. Of two files
 // with one name the later one counts.
 static Node__HostFile *add_file(steps_t *s, const char *name, const void *data, size_t len,
@@ -123,6 +133,7 @@ static Node__HostFile *add_file(steps_t *s, const char *name, const void *data, 
     name = path_stays_below(name) ? clean_path(s->arena, name) : "";
     if (is_empty(name) || has_prefix(name, "..")) return NULL;
     Node__HostFile *file = file_of(s, name);
+    count_folders(s, name);
     file->user = 0;
     file->data = (ProtobufCBinaryData){len, (uint8_t *)data};
     file->mode = mode >= 0 ? (uint32_t)mode : FILE_MODE_DEFAULT;
@@ -217,7 +228,7 @@ static err_t add_downward(steps_t *s, Core__DownwardAPIVolumeFile *const *items,
         add_file(s, or_empty(items[i]->path), text, strlen(text),
                  items[i]->has_mode ? items[i]->mode : mode);
     }
-    return ERR_OK;
+    return check_size(s, why);
 }
 
 static const char *ref_name(const Core__LocalObjectReference *ref) {
@@ -264,7 +275,7 @@ static err_t add_token(steps_t *s, const char *name,
         mode = OWNER_ONLY | GROUP_READS;
     Node__HostFile *file = add_file(s, or_empty(source->path), token, strlen(token), mode);
     if (file && user > 0) file->user = user;
-    return ERR_OK;
+    return check_size(s, why);
 }
 
 static err_t add_projected(steps_t *s, const char *volume, const Core__ProjectedVolumeSource *p,

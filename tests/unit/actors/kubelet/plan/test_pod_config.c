@@ -326,6 +326,34 @@ Test(pod_config, an_object_that_is_mounted_many_times_is_limited)
     ASSERT_NO_LEAKS();
 }
 
+// Each of five files lies 2,000 folders deep. `step` 0: they share all folders.
+static err_t plan_deep_files(int step) {
+    text_t spec = TEXT_HEAP;
+    text_add(&spec, BOX ", volumes: [{name: v, downwardAPI: {items: [");
+    for (int i = 0; i < 5; i++) {
+        text_addf(&spec, "{fieldRef: {fieldPath: metadata.name}, path: d%d/", i * step);
+        for (int depth = 1; depth < 2000; depth++) text_add(&spec, "d/");
+        text_addf(&spec, "f%d}, ", i);
+    }
+    text_add(&spec, "]}}]");
+    stage_t s;
+    stage_open(&s, NULL, text_str(&spec));
+    text_done(&spec);
+    Node__HostPrepare *steps;
+    const char *volume;
+    why_t why;
+    err_t err = pod_host_steps(&s.scene, &s.arena, &steps, &volume, &why);
+    arena_done(&s.arena);
+    return err;
+}
+
+Test(pod_config, the_folders_of_files_count_for_the_limit)
+{
+    cr_expect_eq(plan_deep_files(0), ERR_OK);
+    cr_expect_eq(plan_deep_files(1), ERR_INVALID);
+    ASSERT_NO_LEAKS();
+}
+
 static const void *find_token(void *arg, object_kind_t kind, const char *name) {
     static Authentication__TokenRequestStatus status = {.token = "t"};
     static const Authentication__TokenRequest request = {.status = &status};

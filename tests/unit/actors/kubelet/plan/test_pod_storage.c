@@ -19,6 +19,8 @@ static pod_scene_t scene_of(arena_t *arena, const kubelet_args_t *args, const ch
     return (pod_scene_t){.args = args, .pod = (const Core__Pod *)valid_object(arena, yaml)};
 }
 
+#define OWN_FILES "/data/pods/u/containers /data/pods/u/etc-hosts "
+
 Test(pod_storage, only_pods_with_limits_are_measured)
 {
     static const struct {
@@ -30,8 +32,8 @@ Test(pod_storage, only_pods_with_limits_are_measured)
         {VOLUME("sizeLimit: 1Mi") BOX, "/data/pods/u/volumes/v "},
         {VOLUME("sizeLimit: 1Mi, medium: Memory") BOX, ""},
         {VOLUME("sizeLimit: 1Mi") "priority: 2000000000, " BOX, ""},
-        {TWO, "/logs/ns_p_u/c /logs/ns_p_u/d "},
-        {VOLUME("") TWO, "/data/pods/u/volumes/v /logs/ns_p_u/c /logs/ns_p_u/d "},
+        {TWO, "/logs/ns_p_u/c /logs/ns_p_u/d " OWN_FILES},
+        {VOLUME("") TWO, "/data/pods/u/volumes/v /logs/ns_p_u/c /logs/ns_p_u/d " OWN_FILES},
     };
     static const kubelet_args_t args = {.data_dir = "/data", .pod_log_dir = "/logs"};
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
@@ -91,8 +93,8 @@ Test(pod_storage, names_the_limit_that_is_exceeded)
         pod_scene_t scene = scene_of(&arena, &args, rows[i].spec);
         storage_folder_t *folders;
         size_t len = pod_storage_folders(&scene, &arena, &folders);
-        int64_t bytes[4];
-        for (size_t k = 0; k < len; k++)
+        int64_t bytes[6] = {0};
+        for (size_t k = 0; k < len && (folders[k].volume || folders[k].container); k++)
             bytes[k] = MEBI * (folders[k].volume                  ? rows[i].volume
                                : streq(folders[k].container, "c") ? rows[i].log_c
                                                                   : rows[i].log_d);
