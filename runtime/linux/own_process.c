@@ -21,11 +21,15 @@ static bool shares_namespace(int process, const char *name) {
     return is_same_file(process, name, ours) || access(ours, F_OK) != 0;
 }
 
+static int open_process(pid_t pid) {
+    CLEANUP(free_charp) char *path = str_printf("/proc/%d", (int)pid);
+    return open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+}
+
 // A pod with hostPID shares the first two namespaces. The mount namespace alone does not decide,
 // because Troupe may have started the program in a new one.
 int own_process_open(pid_t pid, const char *chroot) {
-    CLEANUP(free_charp) char *path = str_printf("/proc/%d", (int)pid);
-    CLEANUP(close_fdp) int process = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    CLEANUP(close_fdp) int process = open_process(pid);
     if (process < 0 || !shares_namespace(process, "ns/pid") ||
         !shares_namespace(process, "ns/user"))
         return -1;
@@ -37,6 +41,18 @@ int own_process_open(pid_t pid, const char *chroot) {
 static err_t read_file(int process, const char *name, text_t *out) {
     CLEANUP(close_fdp) int fd = openat(process, name, O_RDONLY | O_CLOEXEC);
     return fd < 0 ? ERR_NOT_FOUND : fs_read_fd(fd, name, FILE_MAX_BYTES, out, NULL);
+}
+
+int own_process_open_container(pid_t pid, const char *id) {
+    CLEANUP(close_fdp) int process = open_process(pid);
+    CLEANUP(text_done) text_t cgroups = TEXT_HEAP;
+    if (process < 0 || !*id || read_file(process, "cgroup", &cgroups)) return -1;
+    return strstr(text_str(&cgroups), id) ? x_steal_fd(&process) : -1;
+}
+
+int own_process_namespace(int process, const char *kind) {
+    CLEANUP(free_charp) char *name = str_printf("ns/%s", kind);
+    return openat(process, name, O_RDONLY | O_CLOEXEC);
 }
 
 bool own_process_is_of_caller(int process) {

@@ -4,6 +4,7 @@
 //     found ─► the sandbox's task ─► its process ─► socket() inside of its network ─► connect
 #include "actors/kubelet/agent/kubelet_stream.h"
 #include "cri/containerd_tasks.pb-c.h"
+#include "runtime/linux/own_process.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <sched.h>
@@ -21,6 +22,7 @@ static void forward_found(actor_t *me, stream_t *s, const Cri__Container *c) {
         stream_end(me, s, ERR_BAD_REQUEST, "unable to forward port because pod is not running");
         return;
     }
+    s->sandbox_id = str_dup(c->pod_sandbox_id);
     Containerd__GetRequest request = {.base.descriptor = &containerd__get_request__descriptor,
                                       .container_id = c->pod_sandbox_id};
     stream_ask(me, s, STEP_TASK, &request.base, KUBELET_LOOK_TIMEOUT_MS);
@@ -28,12 +30,12 @@ static void forward_found(actor_t *me, stream_t *s, const Cri__Container *c) {
 
 // A socket stays in the network it was made in; this thread goes there for its making only.
 static err_t connect_inside(actor_t *me, stream_t *s, uint32_t pid, why_t *why) {
-    char path[64];
-    snprintf(path, sizeof path, "/proc/%u/ns/net", pid);
+    int process CLEANUP(close_fdp) = own_process_open_container((pid_t)pid, s->sandbox_id);
+    if (process < 0) return why_set(why, ERR_UNAVAILABLE, "its sandbox has no process");
     int home CLEANUP(close_fdp) = open("/proc/thread-self/ns/net", O_RDONLY | O_CLOEXEC);
-    int inside CLEANUP(close_fdp) = open(path, O_RDONLY | O_CLOEXEC);
+    int inside CLEANUP(close_fdp) = own_process_namespace(process, "net");
     if (home < 0 || inside < 0 || setns(inside, CLONE_NEWNET) < 0)
-        return why_errno(why, errno, "%s", path);
+        return why_errno(why, errno, "enter the network of process %u", pid);
     err_t err = connection_begin(me, &s->link, s->port, why);
     if (setns(home, CLONE_NEWNET) < 0) abort(); // a kubelet in a pod's network must not go on
     return err;
@@ -106,6 +108,7 @@ static void forward_credit(actor_t *me, stream_t *s) {
 static void forward_done(actor_t *me, stream_t *s) {
     connection_close(me, &s->link);
     free(s->argv_json);
+    free(s->sandbox_id);
 }
 
 const stream_kind_t stream_forward = {

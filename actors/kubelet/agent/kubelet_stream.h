@@ -66,6 +66,7 @@ struct stream {
     log_filter_t filter;
     text_t rest; // log: an unfinished line. exec: input that waits
     // exec
+    char *sandbox_id; // of a port-forward
     char *exec_id, *dir;
     char *argv_json; // the command, as a JSON array
     bool tty, wants_in, in_ended, started, exited, failed, resized;

@@ -1,13 +1,16 @@
 #include "actors/kubelet/host/cgroup_removal.h"
 #include "actors/kubelet/host/host.h"
 #include "runtime/base/fs.h"
+#include "runtime/base/map.h"
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
+#include <sys/pidfd.h>
 #include <unistd.h>
 
 enum { PROCS_MAX_BYTES = 32 << 20 }; // 2^22 process ids
+enum { PIDFDS_MAX = 256 };
 
 // With cgroup v1 a frozen process does not exit. runc freezes a container while it sends signals.
 static void thaw(const char *dir) {
@@ -17,26 +20,50 @@ static void thaw(const char *dir) {
     if (fd >= 0) (void)!write(fd, thawed, strlen(thawed));
 }
 
-static void kill_processes(const char *dir) {
+// A pid of 0 stands for a process in another pid namespace.
+static void read_pids(const char *dir, imap_t *out) {
     CLEANUP(free_charp) char *path = str_printf("%s/cgroup.procs", dir);
     CLEANUP(text_done) text_t procs = TEXT_HEAP;
     if (fs_read(path, PROCS_MAX_BYTES, &procs, NULL)) return;
     for (char *rest = procs.at, *line; (line = strsep(&rest, "\n"));) {
-        pid_t pid = (pid_t)strtol(line, NULL, 10); // 0: it is in another pid namespace
-        if (pid > 0) (void)kill(pid, SIGKILL);
+        long pid = strtol(line, NULL, 10);
+        if (pid > 0) imap_put(out, (uint64_t)pid, out);
     }
+}
+
+// Kills the next processes of `listed`. A pid may go to a process outside of the cgroup at any
+// time, so the list is read again while a pidfd holds each process. Returns false at the end.
+static bool kill_some(const char *dir, const imap_t *listed, size_t *at) {
+    uint64_t pids[PIDFDS_MAX];
+    int fds[PIDFDS_MAX];
+    size_t len = 0;
+    for (; len < PIDFDS_MAX && imap_next(listed, at, &pids[len], NULL); len++)
+        fds[len] = pidfd_open((pid_t)pids[len], 0);
+    CLEANUP(imap_done) imap_t members = {0};
+    if (len) read_pids(dir, &members);
+    for (size_t i = 0; i < len; i++) {
+        if (imap_get(&members, pids[i])) (void)pidfd_send_signal(fds[i], SIGKILL, NULL, 0);
+        close_fdp(&fds[i]);
+    }
+    return len == PIDFDS_MAX;
+}
+
+static void kill_processes(const char *dir) {
+    CLEANUP(imap_done) imap_t listed = {0};
+    read_pids(dir, &listed);
+    for (size_t at = 0; kill_some(dir, &listed, &at);) {}
     thaw(dir);
 }
 
-// Calls `remove` for each folder in `dir`, with `below` added to its path.
-static bool remove_each(const char *dir, const char *below, bool (*remove)(const char *dir)) {
+// Calls `remove_one` for each folder in `dir`, with `below` added to its path.
+static bool remove_each(const char *dir, const char *below, bool (*remove_one)(const char *dir)) {
     DIR *list = opendir(dir);
     bool are_gone = true;
     if (!list) return true;
     for (const struct dirent *e; (e = readdir(list));) {
         if (e->d_type != DT_DIR || streq(e->d_name, ".") || streq(e->d_name, "..")) continue;
         CLEANUP(free_charp) char *path = str_printf("%s/%s%s", dir, e->d_name, below);
-        are_gone &= remove(path);
+        are_gone &= remove_one(path);
     }
     closedir(list);
     return are_gone;

@@ -4,11 +4,13 @@
 #include "actors/kubelet/runtime/cni_plugin.h"
 #include "actors/kubelet/runtime/crun_version.h"
 #include "actors/kubelet/runtime/shims.h"
+#include "actors/kubelet/volumes/mounts.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/hash.h"
 #include "runtime/format/json_writer.h"
 #include "runtime/io/config_tree.h"
 #include "runtime/linux/netlink.h"
+#include "runtime/linux/own_process.h"
 #include "runtime/linux/spawn.h"
 #include <arpa/inet.h>
 #include <net/if.h>
@@ -279,13 +281,10 @@ pid_t containerd_find(const kubelet_args_t *a) {
 pid_t containerd_shim_with_own_mounts(const kubelet_args_t *a) {
     char *socket CLEANUP(free_charp) = containerd_socket(a);
     shim_list_t shims = {0};
-    struct stat ours, theirs;
     pid_t found = 0;
-    if (stat("/proc/thread-self/ns/mnt", &ours) == 0) shims_find(socket, &shims);
-    for (size_t i = 0; i < shims.len && !found; i++) {
-        char *path CLEANUP(free_charp) = str_printf("/proc/%d/ns/mnt", (int)shims.at[i].pid);
-        if (stat(path, &theirs) == 0 && theirs.st_ino != ours.st_ino) found = shims.at[i].pid;
-    }
+    shims_find(socket, &shims);
+    for (size_t i = 0; i < shims.len && !found; i++)
+        if (mounts_differ(shims.at[i].pid)) found = shims.at[i].pid;
     vec_done(&shims);
     return found;
 }
@@ -341,10 +340,15 @@ err_t containerd_start(const kubelet_args_t *a, const containerd_probe_t *p,
     size_t argc = 0;
     // Running shims create their pods' next containers, so they must see what containerd mounts.
     pid_t shim = p->root_is_shared ? 0 : containerd_shim_with_own_mounts(a);
-    char *enter CLEANUP(free_charp) = str_printf("--mount=/proc/%d/ns/mnt", (int)shim);
-    if (shim) {
+    int process CLEANUP(close_fdp) = shim ? own_process_open(shim, NULL) : -1;
+    int mounts CLEANUP(close_fdp) = own_process_namespace(process, "mnt");
+    if (shim && mounts < 0) return why_set(why, ERR_UNAVAILABLE, "shim %d has exited", (int)shim);
+    if (shim) { // the shell closes the descriptor, so that no container inherits it
         argv[argc++] = "nsenter";
-        argv[argc++] = enter;
+        argv[argc++] = "--mount=/proc/self/fd/3";
+        argv[argc++] = "sh";
+        argv[argc++] = "-c";
+        argv[argc++] = "exec \"$0\" \"$@\" 3<&-";
     } else if (!p->root_is_shared) {
         argv[argc++] = "unshare";
         argv[argc++] = "--mount";
@@ -360,9 +364,10 @@ err_t containerd_start(const kubelet_args_t *a, const containerd_probe_t *p,
     argv[argc++] = "--config";
     argv[argc++] = config;
     pid_t pid = 0;
-    int code = spawn_start(&(spawn_t){argv, .place = SPAWN_OWN_SESSION,
-                                      .environment = pulls->environment, .log = log},
-                           &pid);
+    spawn_t spawn = {argv, .place = SPAWN_OWN_SESSION, .environment = pulls->environment,
+                     .log = log};
+    if (shim) spawn.fds[0].ours = mounts, spawn.fds[0].theirs = 3;
+    int code = spawn_start(&spawn, &pid);
     if (code) return why_errno(why, code, "start containerd");
     char text[64];
     int len = snprintf(text, sizeof text, "%d %llu %llx\n", (int)pid, start_time_of(pid),

@@ -2,6 +2,7 @@
 #include "runtime/base/log.h"
 #include "runtime/base/text.h"
 #include "runtime/base/vec.h"
+#include "runtime/linux/own_process.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <sched.h>
@@ -9,10 +10,14 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+// A side thread may use a pid long after it was found. If a container's process has the pid by
+// then, its namespace would give the pod our mounts, and us the pod's programs.
 static int open_namespace(pid_t pid) {
-    char path[64];
-    snprintf(path, sizeof path, pid ? "/proc/%d/ns/mnt" : "/proc/thread-self/ns/mnt", (int)pid);
-    return open(path, O_RDONLY | O_CLOEXEC);
+    if (!pid) return open("/proc/thread-self/ns/mnt", O_RDONLY | O_CLOEXEC);
+    int process CLEANUP(close_fdp) = own_process_open(pid, NULL);
+    if (process >= 0) return own_process_namespace(process, "mnt");
+    errno = ESRCH;
+    return -1;
 }
 
 bool mounts_differ(pid_t pid) {
@@ -81,8 +86,7 @@ err_t mounts_share(pid_t pid, const char *path, err_t (*mount_it)(void *arg, why
     return err;
 }
 
-// In mountinfo, spaces and some others are written as a backslash and three octal digits.
-static void unescape(char *path) {
+void mounts_unescape(char *path) {
     char *to = path;
     for (const char *from = path; *from; from++) {
         bool escaped = from[0] == '\\' && from[1] >= '0' && from[1] <= '3' && from[2] && from[3];
@@ -93,14 +97,12 @@ static void unescape(char *path) {
     *to = 0;
 }
 
-static bool is_at_or_below(const char *path, const char *folder) {
-    size_t len = strlen(folder);
+bool mounts_is_at_or_below(const char *path, const char *folder) {
+    size_t len = streq(folder, "/") ? 0 : strlen(folder);
     return !strncmp(path, folder, len) && (!path[len] || path[len] == '/');
 }
 
-// Returns the path as mountinfo has it. Its last part is not resolved: it may be a link that a pod
-// has made, or a mount that does not answer.
-static char *resolve_parent(const char *path) {
+char *mounts_resolve(const char *path) {
     const char *name = strrchr(path, '/');
     char *parent CLEANUP(free_charp) = str_dup_n(path, name ? (size_t)(name - path) : 0);
     char *real CLEANUP(free_charp) = realpath(parent, NULL);
@@ -108,7 +110,7 @@ static char *resolve_parent(const char *path) {
 }
 
 static err_t unmount_below(void *arg, why_t *why) {
-    char *folder CLEANUP(free_charp) = resolve_parent(arg);
+    char *folder CLEANUP(free_charp) = mounts_resolve(arg);
     FILE *file = fopen("/proc/thread-self/mountinfo", "re");
     VEC(char *) points = {0};
     char *line = NULL;
@@ -116,8 +118,8 @@ static err_t unmount_below(void *arg, why_t *why) {
     while (file && getline(&line, &size, file) > 0) {
         char *point = NULL;
         if (sscanf(line, "%*s %*s %*s %*s %ms", &point) != 1) continue;
-        unescape(point);
-        if (is_at_or_below(point, folder))
+        mounts_unescape(point);
+        if (!streq(folder, "/") && mounts_is_at_or_below(point, folder))
             vec_push(&points, point);
         else
             free(point);

@@ -8,7 +8,8 @@
 #include "runtime/base/why.h"
 #include <sys/types.h>
 
-// `pid`: a process in whose mount namespace this is to happen; 0: in the caller's.
+// `pid`: a process in whose mount namespace this is to happen; 0: in the caller's. A process
+// in a container is refused.
 
 // Runs `call` there. ERR_PERMISSION, ERR_UNAVAILABLE: the namespace cannot be entered.
 err_t mounts_call(pid_t pid, err_t (*call)(void *arg, why_t *why), void *arg, why_t *why) MUST_USE;
@@ -22,3 +23,10 @@ bool mounts_has(const char *path);
 void mounts_remove(pid_t pid, const char *path);
 // Has this process another mount namespace than we?
 bool mounts_differ(pid_t pid);
+
+// Returns the path as mountinfo has it; the caller frees it. Its last part is not resolved: it may
+// be a link that a pod has made, or a mount that does not answer.
+char *mounts_resolve(const char *path);
+// Decodes a path of mountinfo in place. Spaces and some other bytes are written in octal there.
+void mounts_unescape(char *path);
+bool mounts_is_at_or_below(const char *path, const char *folder);

@@ -1,4 +1,5 @@
 #include "actors/kubelet/volumes/volume_use.h"
+#include "actors/kubelet/volumes/mounts.h"
 #include "runtime/base/fs.h"
 #include <dirent.h>
 
@@ -48,28 +49,67 @@ const volume_loop_t *volume_loop_of(arena_t *arena, const char *folder) {
 }
 
 // ---- mounts -------------------------------------------------------------------------------------
-// The source of a mount is a path inside its file system, so only its last parts can be compared.
-static bool has_part(const char *source, const char *part) {
-    for (const char *at = source; (at = strstr(at, part)); at++)
-        if (!at[strlen(part)] || at[strlen(part)] == '/') return true;
-    return false;
+// A folder as mountinfo names it, in whichever namespace it is mounted.
+typedef struct {
+    const char *device; // "8:1"
+    const char *source; // the path inside the file system
+} volume_place_t;
+
+// Returns false if the line is too short. The results point into it.
+static bool parse_mount(char *line, volume_place_t *ret_place, const char **ret_point) {
+    (void)strsep(&line, " ");
+    (void)strsep(&line, " ");
+    char *device = strsep(&line, " "), *source = strsep(&line, " "), *point = strsep(&line, " ");
+    if (!point) return false;
+    mounts_unescape(source);
+    mounts_unescape(point);
+    *ret_place = (volume_place_t){.device = device, .source = source};
+    *ret_point = point;
+    return true;
+}
+
+static const char *without_root(const char *path) { return streq(path, "/") ? "" : path; }
+
+// Finds the mount that holds the folder's parent. Of two at one point the later covers the earlier.
+// The device is NULL if there is none, as in a chroot.
+static volume_place_t place_of(arena_t *arena, const char *folder) {
+    char *path CLEANUP(free_charp) = mounts_resolve(folder), *line CLEANUP(free_charp) = NULL;
+    FILE *file = fopen("/proc/thread-self/mountinfo", "re");
+    volume_place_t found = {0}, mount;
+    size_t size = 0, longest = 0;
+    for (const char *point; file && getline(&line, &size, file) > 0;) {
+        if (!parse_mount(line, &mount, &point) || !mounts_is_at_or_below(path, point) ||
+            streq(path, point) || strlen(point) < longest)
+            continue;
+        longest = strlen(point);
+        found.device = arena_strdup(arena, mount.device);
+        found.source = arena_printf(arena, "%s%s", without_root(mount.source),
+                                    path + strlen(without_root(point)));
+    }
+    if (file) (void)fclose(file);
+    return found;
+}
+
+// A pod chooses the names in the source of its mounts by a subPath. So the whole source must be
+// equal. Only if the folder's place is unknown, its name counts: that keeps the data.
+static bool shows_folder(const volume_place_t *mount, const volume_place_t *folder) {
+    if (!folder->device) return strstr(mount->source, folder->source);
+    return streq(mount->device, folder->device) &&
+           mounts_is_at_or_below(mount->source, folder->source);
 }
 
 // The node's own mount of a sized volume has the source "/". Pods get folders below it.
-static bool has_mount(const char *table, const char *part, const volume_loop_t *loop) {
+static bool has_mount(const char *table, const volume_place_t *folder, const volume_loop_t *loop) {
     FILE *file = fopen(table, "re");
     if (!file) return false;
     char *line CLEANUP(free_charp) = NULL;
     size_t size = 0;
     bool is_found = false;
-    while (!is_found && getline(&line, &size, file) > 0) {
-        char *rest = line;
-        (void)strsep(&rest, " ");
-        (void)strsep(&rest, " ");
-        const char *device = strsep(&rest, " "), *source = strsep(&rest, " ");
-        is_found = source && (has_part(source, part) ||
-                              (loop && streq(device, loop->device) && !streq(source, "/")));
-    }
+    volume_place_t mount;
+    for (const char *point; !is_found && getline(&line, &size, file) > 0;)
+        is_found = parse_mount(line, &mount, &point) &&
+                   (shows_folder(&mount, folder) ||
+                    (loop && streq(mount.device, loop->device) && !streq(mount.source, "/")));
     (void)fclose(file);
     return is_found;
 }
@@ -77,13 +117,13 @@ static bool has_mount(const char *table, const char *part, const volume_loop_t *
 pid_t volume_user(const char *folder) {
     arena_t arena CLEANUP(arena_done) = {0};
     const volume_loop_t *loop = volume_loop_of(&arena, folder);
-    const char *in_trash = strstr(folder, "/.trash/");
-    const char *part = in_trash ? in_trash : strrchr(folder, '/');
+    volume_place_t place = place_of(&arena, folder);
+    if (!place.device) place.source = strrchr(folder, '/');
     DIR *processes = opendir("/proc");
     pid_t user = 0;
     for (const struct dirent *entry; processes && !user && (entry = readdir(processes));) {
         pid_t pid = (pid_t)strtol(entry->d_name, NULL, DECIMAL);
-        if (pid && has_mount(arena_printf(&arena, "/proc/%d/mountinfo", pid), part, loop))
+        if (pid && has_mount(arena_printf(&arena, "/proc/%d/mountinfo", pid), &place, loop))
             user = pid;
     }
     if (processes) closedir(processes);

@@ -9,6 +9,7 @@
 #include <errno.h>
 #include <netinet/in.h>
 #include <signal.h>
+#include <sys/pidfd.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -56,9 +57,17 @@ haproxy_processes_t haproxy_process_find(const char *folder) {
     return found;
 }
 
+// The start time is read after the descriptor is open, so both are of the same process.
+void haproxy_process_signal(const char *folder, haproxy_process_t one, int signal) {
+    char *root CLEANUP(free_charp) = str_printf("%s/" HAPROXY_ROOT, folder);
+    int process CLEANUP(close_fdp) = own_process_open(one.pid, root);
+    if (process >= 0 && start_of(one.pid) == one.started)
+        (void)pidfd_send_signal(process, signal, NULL, 0);
+}
+
 void haproxy_process_remove(const char *folder) {
     haproxy_processes_t found = haproxy_process_find(folder);
-    for (size_t i = 0; i < found.len; i++) kill(found.at[i].pid, SIGKILL);
+    for (size_t i = 0; i < found.len; i++) haproxy_process_signal(folder, found.at[i], SIGKILL);
     vec_done(&found);
     (void)!tree_remove(folder, TREE_MOUNTS_STAY, NULL);
 }

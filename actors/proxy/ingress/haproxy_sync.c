@@ -66,7 +66,8 @@ void haproxy_sync_retry_now(haproxy_sync_t *s) {
 static size_t limit_old_processes(const haproxy_sync_t *s) {
     haproxy_processes_t all = haproxy_process_find(s->folder);
     size_t old = all.len ? all.len - 1 : 0;
-    for (size_t i = 0; old >= HAPROXY_OLD_PROCESSES_MAX; i++, old--) kill(all.at[i].pid, SIGKILL);
+    for (size_t i = 0; old >= HAPROXY_OLD_PROCESSES_MAX; i++, old--)
+        haproxy_process_signal(s->folder, all.at[i], SIGKILL);
     vec_done(&all);
     return old;
 }
@@ -75,7 +76,8 @@ static size_t limit_old_processes(const haproxy_sync_t *s) {
 // interrupted or the admin socket was deleted.
 static void stop_others(const haproxy_sync_t *s, pid_t kept) {
     haproxy_processes_t all = haproxy_process_find(s->folder);
-    for (size_t i = 0; i < all.len && all.at[i].pid != kept; i++) kill(all.at[i].pid, SIGUSR1);
+    for (size_t i = 0; i < all.len && all.at[i].pid != kept; i++)
+        haproxy_process_signal(s->folder, all.at[i], SIGUSR1);
     vec_done(&all);
 }
 
@@ -212,7 +214,7 @@ static void on_timeout(haproxy_sync_t *s, actor_t *me) {
     if (++s->timeouts < TIMEOUTS_MAX) return;
     log_warn(actor_address(me), "HAProxy does not answer; killing it");
     haproxy_processes_t all = haproxy_process_find(s->folder);
-    for (size_t i = 0; i < all.len; i++) kill(all.at[i].pid, SIGKILL);
+    for (size_t i = 0; i < all.len; i++) haproxy_process_signal(s->folder, all.at[i], SIGKILL);
     vec_done(&all);
     s->timeouts = 0;
 }

@@ -4,7 +4,9 @@
 #include "cli/troupe/compare/mount_table.h"
 #include "cli/troupe/compare/pod_facts.h"
 #include "runtime/base/fs.h"
+#include "runtime/io/beneath.h"
 #include "runtime/linux/netlink_device.h"
+#include "runtime/linux/own_process.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/openat2.h>
@@ -77,10 +79,9 @@ static void read_cable(pod_reader_t *r, const netlink_device_t *inner, const cha
                         "it is down, or not on the node's bridge");
 }
 
-static err_t read_addresses(pod_reader_t *r, long pid, const char *key, why_t *why) {
+static err_t read_addresses(pod_reader_t *r, int process, const char *key, why_t *why) {
     CLEANUP(close_fdp) int own = open("/proc/thread-self/ns/net", O_RDONLY | O_CLOEXEC);
-    CLEANUP(close_fdp)
-    int pod = open(arena_printf(r->arena, "/proc/%ld/ns/net", pid), O_RDONLY | O_CLOEXEC);
+    CLEANUP(close_fdp) int pod = own_process_namespace(process, "net");
     size_t len = 0;
     if (pod < 0 || is_same_file(own, pod)) return ERR_OK;
     if (setns(pod, CLONE_NEWNET)) return why_errno(why, errno, "enter the network of %s", key);
@@ -123,7 +124,9 @@ static err_t read_sandbox(pod_reader_t *r, const Cri__PodSandbox *sandbox, why_t
         add_reported_addresses(r, reply->status->network, key);
         return ERR_OK;
     }
-    return read_addresses(r, pid_in(r->arena, VALUE_OF(reply, info, "info")), key, why);
+    long pid = pid_in(r->arena, VALUE_OF(reply, info, "info"));
+    CLEANUP(close_fdp) int process = own_process_open_container((pid_t)pid, sandbox->id);
+    return read_addresses(r, process, key, why);
 }
 
 // ---- mounts -------------------------------------------------------------------------------------
@@ -136,11 +139,10 @@ static void read_host_mounts(pod_reader_t *r, long pid) {
 
 // A container's process may have changed its root, so the mounts are read from the root of its
 // namespace. Returns a descriptor of that root; -1: the process has ended.
-static int read_container_mounts(pod_reader_t *r, long pid, map_t *table) {
+static int read_container_mounts(pod_reader_t *r, int process, map_t *table) {
     CLEANUP(close_fdp) int self = open("/proc/self", O_PATH | O_CLOEXEC);
     CLEANUP(close_fdp) int own = openat(self, "ns/mnt", O_RDONLY | O_CLOEXEC);
-    CLEANUP(close_fdp)
-    int other = open(arena_printf(r->arena, "/proc/%ld/ns/mnt", pid), O_RDONLY | O_CLOEXEC);
+    CLEANUP(close_fdp) int other = own_process_namespace(process, "mnt");
     CLEANUP(text_done) text_t text = TEXT_HEAP;
     if (own < 0 || other < 0 || setns(other, CLONE_NEWNS)) return -1;
     CLEANUP(close_fdp) int root = open("/", O_PATH | O_CLOEXEC);
@@ -160,7 +162,7 @@ static int open_in(int root, const char *path) {
 static const char *resolved_in(arena_t *arena, int root, const char *path) {
     char found[PATH_MAX];
     CLEANUP(close_fdp) int fd = open_in(root, path);
-    ssize_t len = readlink(arena_printf(arena, "/proc/self/fd/%d", fd), found, sizeof found - 1);
+    ssize_t len = readlink(beneath_path(fd).text, found, sizeof found - 1);
     found[len > 0 ? len : 0] = 0;
     char *deleted = has_suffix(found, " (deleted)") ? strrchr(found, ' ') : NULL;
     if (deleted) *deleted = 0;
@@ -224,7 +226,8 @@ static err_t read_container(pod_reader_t *r, const Cri__Container *c, why_t *why
                             &cri__container_status_response__descriptor, (void **)&reply, why);
     if (err || !reply->status) return err == ERR_NOT_FOUND ? ERR_OK : err;
     long pid = pid_in(r->arena, VALUE_OF(reply, info, "info"));
-    CLEANUP(close_fdp) int root = read_container_mounts(r, pid, &table);
+    CLEANUP(close_fdp) int process = own_process_open_container((pid_t)pid, c->id);
+    CLEANUP(close_fdp) int root = read_container_mounts(r, process, &table);
     if (root < 0) return ERR_OK;
     const char *pod = arena_printf(r->arena, "%s/%s", VALUE_OF(c, labels, LABEL_POD_NAMESPACE),
                                    VALUE_OF(c, labels, LABEL_POD_NAME));
