@@ -1,6 +1,6 @@
 #include "actors/gateway/rest/yaml_words.h"
+#include "runtime/api/tree/yaml_reader.h"
 #include "runtime/base/budget.h"
-#include <yaml.h>
 
 // Go's reader is a port of libyaml. It counts lines from 0, but from 1 for errors of the scanner.
 static const char *problem_of(arena_t *arena, const yaml_parser_t *parser) {
@@ -12,12 +12,11 @@ static const char *problem_of(arena_t *arena, const yaml_parser_t *parser) {
 }
 
 const char *yaml_error_words(arena_t *arena, bytes_t body, const char *why) {
-    yaml_parser_t parser CLEANUP(yaml_parser_delete);
-    if (!yaml_parser_initialize(&parser) || !body.len) return why;
-    yaml_parser_set_input_string(&parser, body.at, body.len);
+    yaml_reader_t reader CLEANUP(yaml_reader_done);
+    if (!yaml_reader_init(&reader, body) || !body.len) return why;
     yaml_event_t event;
     // libyaml's time grows with the square of the depth.
-    for (int depth = 0; depth <= NODE_DEPTH_MAX && yaml_parser_parse(&parser, &event);) {
+    for (int depth = 0; depth <= NODE_DEPTH_MAX && yaml_reader_next(&reader, &event);) {
         yaml_event_type_t type = event.type;
         yaml_event_delete(&event);
         budget_spend(YAML_EVENT_STEPS + (size_t)depth);
@@ -25,7 +24,7 @@ const char *yaml_error_words(arena_t *arena, bytes_t body, const char *why) {
         depth += type == YAML_SEQUENCE_START_EVENT || type == YAML_MAPPING_START_EVENT;
         depth -= type == YAML_SEQUENCE_END_EVENT || type == YAML_MAPPING_END_EVENT;
     }
-    return parser.problem ? problem_of(arena, &parser) : why;
+    return reader.parser.problem ? problem_of(arena, &reader.parser) : why;
 }
 
 void yaml_repeated_words(const node_t *tree, text_t *lines) {

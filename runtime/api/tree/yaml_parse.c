@@ -6,13 +6,13 @@
 // values, bytes and depth of the subtree count against the limits each time, which stops an alias
 // bomb. An anchor is known only once it is complete, so no tree can contain itself.
 #include "runtime/api/tree/node.h"
+#include "runtime/api/tree/yaml_reader.h"
 #include "runtime/base/budget.h"
 #include "runtime/base/map.h"
 #include "runtime/base/nul.h"
 #include "runtime/base/utf8.h"
 #include "runtime/format/base64.h"
 #include <math.h>
-#include <yaml.h>
 
 typedef struct {
     arena_t *arena;
@@ -20,7 +20,7 @@ typedef struct {
     size_t text_len;
     const node_sink_t *sink; // NULL: whole documents are wanted
     arena_t items;           // of one item at a time
-    yaml_parser_t yaml;
+    yaml_reader_t yaml;
     yaml_event_t event; // the one we look at; always valid once started
     map_t anchors;      // name -> node_t of this document
     size_t weight, nodes_max;
@@ -65,15 +65,16 @@ static const char *find_cause(const parser_t *p, size_t problem_line, size_t *re
 static err_t next_event(parser_t *p) {
     budget_spend(YAML_EVENT_STEPS + (size_t)p->depth); // libyaml looks at each open bracket
     yaml_event_delete(&p->event);
-    if (yaml_parser_parse(&p->yaml, &p->event)) return ERR_OK;
+    if (yaml_reader_next(&p->yaml, &p->event)) return ERR_OK;
     memset(&p->event, 0, sizeof p->event);
-    const char *problem = p->yaml.problem ? p->yaml.problem : "cannot be read";
-    bool is_unreadable = p->yaml.error == YAML_READER_ERROR;
-    size_t line = is_unreadable ? p->yaml.mark.line : p->yaml.problem_mark.line, cause_line;
+    const char *problem = p->yaml.parser.problem ? p->yaml.parser.problem : "cannot be read";
+    bool is_unreadable = p->yaml.parser.error == YAML_READER_ERROR;
+    size_t line = is_unreadable ? p->yaml.parser.mark.line : p->yaml.parser.problem_mark.line;
+    size_t cause_line;
     const char *cause = is_unreadable ? NULL : find_cause(p, line, &cause_line);
     if (cause) return why_set(p->why, ERR_MALFORMED, "line %zu: %s", cause_line, cause);
     return why_set(p->why, ERR_MALFORMED, "line %zu: %s%s%s", line + 1, problem,
-                   p->yaml.context ? " " : "", p->yaml.context ? p->yaml.context : "");
+                   p->yaml.parser.context ? " " : "", or_empty(p->yaml.parser.context));
 }
 
 // ---- what a plain scalar is ---------------------------------------------------------------------
@@ -517,16 +518,15 @@ static bool find_document(parser_t *p, err_t *ret_err) {
 static err_t start(parser_t *p, const char *text, size_t len) {
     p->text = text;
     p->text_len = len;
-    if (!yaml_parser_initialize(&p->yaml))
+    if (!yaml_reader_init(&p->yaml, (bytes_t){(const uint8_t *)text, len}))
         return why_set(p->why, ERR_INTERNAL, "libyaml has no memory");
-    yaml_parser_set_input_string(&p->yaml, (const unsigned char *)text, len);
-    yaml_parser_set_encoding(&p->yaml, YAML_UTF8_ENCODING);
+    yaml_parser_set_encoding(&p->yaml.parser, YAML_UTF8_ENCODING);
     return next_event(p);
 }
 
 static void finish(parser_t *p) {
     yaml_event_delete(&p->event);
-    yaml_parser_delete(&p->yaml);
+    yaml_reader_done(&p->yaml);
     map_done(&p->anchors);
     arena_done(&p->items);
 }

@@ -42,3 +42,22 @@ Test(yaml_aliases, make_no_tree_deeper_than_the_limit)
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
+
+static const char *with_directives(arena_t *arena, int count, int prefix_bytes) {
+    text_t yaml = {.arena = arena};
+    for (int i = 0; i < count; i++) text_addf(&yaml, "%%TAG !t%d! %0*d\n", i, prefix_bytes, 0);
+    text_add(&yaml, "---\na: !t0!b []\n");
+    return parse(arena, &yaml);
+}
+
+Test(yaml_tags, directives_are_few_and_short)
+{
+    arena_t arena = {0};
+    cr_expect_str_eq(with_directives(&arena, 64, 1024), "ok");
+    cr_expect_str_eq(with_directives(&arena, 65, 1), "more than 64 %TAG directives");
+    cr_expect_str_eq(with_directives(&arena, 20 * 1000, 1), "more than 64 %TAG directives");
+    cr_expect_str_eq(with_directives(&arena, 1, 1025),
+                     "the prefix of a %TAG directive has more than 1024 bytes");
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
