@@ -6,6 +6,9 @@
 #include <fnmatch.h>
 
 enum { NODES_MAX = 100 * 1000, PARTS_MAX = 32 };
+// The time of fnmatch is the product of the lengths of pattern and text. A longer label is no name
+// of DNS.
+enum { LABEL_MAX_BYTES = 63 };
 #define DOCKER_HUB "index.docker.io"
 
 typedef struct {
@@ -17,6 +20,7 @@ typedef struct {
 typedef struct {
     arena_t *arena;
     VEC(pull_secret_entry_t) all;
+    size_t read_bytes;
 } keyring_t;
 
 // ---- reading ------------------------------------------------------------------------------------
@@ -65,7 +69,10 @@ static void add_secret(keyring_t *k, const Core__Secret *secret) {
         const ProtobufCBinaryData *data = &secret->data[i]->value;
         node_t *root;
         why_t why;
-        if (!streq(or_empty(secret->data[i]->key), is_new ? ".dockerconfigjson" : ".dockercfg") ||
+        if (!streq(or_empty(secret->data[i]->key), is_new ? ".dockerconfigjson" : ".dockercfg"))
+            continue;
+        k->read_bytes += data->len;
+        if (k->read_bytes > PULL_SECRETS_MAX_BYTES ||
             node_parse_json(k->arena, (const char *)data->data, data->len, NODES_MAX, &root, &why))
             continue;
         add_registries(k, is_new ? node_get(root, "auths") : root);
@@ -89,13 +96,15 @@ static location_t location_of(arena_t *arena, const char *text) {
     return l;
 }
 
-static bool fits(arena_t *arena, const char *registry, const char *image) {
-    location_t wanted = location_of(arena, registry), is = location_of(arena, image);
-    if (wanted.parts_len != is.parts_len || !streq(wanted.port, is.port) ||
-        !has_prefix(is.path, wanted.path))
+static bool fits(arena_t *arena, const char *registry, const location_t *image) {
+    location_t wanted = location_of(arena, registry);
+    if (wanted.parts_len != image->parts_len || !streq(wanted.port, image->port) ||
+        !has_prefix(image->path, wanted.path))
         return false;
-    for (size_t i = 0; i < is.parts_len; i++)
-        if (fnmatch(wanted.parts[i], is.parts[i], 0)) return false;
+    for (size_t i = 0; i < image->parts_len; i++)
+        if (strnlen(image->parts[i], LABEL_MAX_BYTES + 1) > LABEL_MAX_BYTES ||
+            fnmatch(wanted.parts[i], image->parts[i], 0))
+            return false;
     return true;
 }
 
@@ -106,10 +115,11 @@ static int by_registry(const void *a, const void *b) {
 }
 
 static size_t take(keyring_t *k, const char *image, bool of_hub, Cri__AuthConfig *out) {
+    const location_t location = location_of(k->arena, image);
     size_t len = 0;
-    for (size_t i = 0; i < k->all.len; i++) {
+    for (size_t i = 0; i < k->all.len && len < PULL_CREDENTIALS_MAX; i++) {
         const pull_secret_entry_t *e = &k->all.at[i];
-        if (of_hub ? streq(e->registry, DOCKER_HUB) : fits(k->arena, e->registry, image))
+        if (of_hub ? streq(e->registry, DOCKER_HUB) : fits(k->arena, e->registry, &location))
             out[len++] = e->auth;
     }
     return len;
@@ -123,7 +133,7 @@ size_t pull_credentials(arena_t *arena, const Core__Secret *const *secrets, size
     if (!whole) return 0;
     for (size_t i = 0; i < secrets_len; i++) add_secret(&k, secrets[i]);
     if (k.all.len > 1) qsort(k.all.at, k.all.len, sizeof *k.all.at, by_registry);
-    *ret_credentials = ARENA_ARRAY(arena, Cri__AuthConfig, k.all.len + 1);
+    *ret_credentials = ARENA_ARRAY(arena, Cri__AuthConfig, PULL_CREDENTIALS_MAX);
     size_t len = take(&k, whole, false, *ret_credentials);
     if (!len && has_prefix(whole, "docker.io/")) len = take(&k, whole, true, *ret_credentials);
     vec_done(&k.all);

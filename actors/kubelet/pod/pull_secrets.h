@@ -10,6 +10,9 @@
 #include "runtime/base/text.h"
 #include "runtime/base/why.h"
 
+// Further Secrets of a pod, and further credentials that fit an image, are ignored.
+enum { PULL_SECRETS_MAX_BYTES = 4 << 20, PULL_CREDENTIALS_MAX = 64 };
+
 // In the arena; the returned number of credentials is 0 when none fits. Parts of secrets that
 // cannot be read are ignored.
 size_t pull_credentials(arena_t *arena, const Core__Secret *const *secrets, size_t secrets_len,

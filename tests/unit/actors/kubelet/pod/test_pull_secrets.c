@@ -111,3 +111,23 @@ Test(pull_secrets, a_download_that_fails_or_takes_too_long_had_a_registry)
                  PULL_OTHER);
     cr_expect_eq(pull_failure_of(ERR_TIMEOUT, "context deadline exceeded"), PULL_OTHER);
 }
+
+static size_t count_for(arena_t *arena, const char *json, size_t times, const char *image) {
+    const Core__Secret secret = secret_of(arena, "kubernetes.io/dockercfg", ".dockercfg", json);
+    const Core__Secret **all = ARENA_ARRAY(arena, const Core__Secret *, times);
+    Cri__AuthConfig *found;
+    for (size_t i = 0; i < times; i++) all[i] = &secret;
+    return pull_credentials(arena, all, times, image, &found);
+}
+
+Test(pull_secrets, sizes_are_limited)
+{
+    arena_t arena = {0};
+    const char *json = "{\"*.io\": {}}", *large = arena_printf(&arena, "%-1000000s", json);
+    cr_expect_eq(count_for(&arena, json, 100, "a.io/x"), 64);
+    cr_expect_eq(count_for(&arena, large, 10, "a.io/x"), 4);
+    cr_expect_eq(count_for(&arena, json, 1, arena_printf(&arena, "%063d.io/x", 0)), 1);
+    cr_expect_eq(count_for(&arena, json, 1, arena_printf(&arena, "%064d.io/x", 0)), 0);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
