@@ -57,6 +57,17 @@ err_t foreign_key_check(gnutls_pubkey_t key, why_t *why) {
     }
 }
 
+err_t foreign_numbers_read(gnutls_ecc_curve_t curve, bytes_t first, bytes_t second,
+                           gnutls_pubkey_t key, why_t *why) {
+    const gnutls_datum_t a = datum_of(first), b = datum_of(second);
+    size_t max = curve ? (size_t)gnutls_ecc_curve_get_size(curve) : FOREIGN_RSA_BITS_MAX / 8;
+    if (first.len > max + 1 || second.len > max + 1) // a zero may stand before a number
+        return why_set(why, ERR_INVALID, "a number of the key has more than %zu bytes", max);
+    int code = curve ? gnutls_pubkey_import_ecc_raw(key, curve, &a, &b)
+                     : gnutls_pubkey_import_rsa_raw(key, &a, &b);
+    return code < 0 ? refuse_type(why) : foreign_key_check(key, why);
+}
+
 // Checks the key of the certificate, or else that of the request.
 static err_t check_key_in(gnutls_x509_crt_t cert, gnutls_x509_crq_t request, why_t *why) {
     gnutls_pubkey_t key;

@@ -33,6 +33,9 @@ err_t foreign_cert_parse(bytes_t pem, foreign_certs_t *certs, why_t *why) MUST_U
 // These fill an object that the caller has initialized.
 err_t foreign_request_read(bytes_t pem, gnutls_x509_crq_t request, why_t *why) MUST_USE;
 err_t foreign_private_key_read(bytes_t pem, gnutls_x509_privkey_t key, why_t *why) MUST_USE;
+// Takes a point of `curve`. With GNUTLS_ECC_CURVE_INVALID it takes modulus and exponent of RSA.
+err_t foreign_numbers_read(gnutls_ecc_curve_t curve, bytes_t first, bytes_t second,
+                           gnutls_pubkey_t key, why_t *why) MUST_USE;
 
 // Makes the handshake fail if the peer's chain is refused, and then fills `refusal`, which may be
 // NULL. It takes the session's user pointer.

@@ -36,22 +36,24 @@ static gnutls_datum_t datum_of(bytes_t bytes) {
 }
 
 // ---- keys ---------------------------------------------------------------------------------------
-static gnutls_datum_t number_at(arena_t *arena, const node_t *jwk, const char *name) {
+static bytes_t number_at(arena_t *arena, const node_t *jwk, const char *name) {
     const char *text = or_empty(node_get_str(jwk, name));
-    return datum_of(jwt_decode(arena, text, strcspn(text, "="))); // some issuers add padding
+    return jwt_decode(arena, text, strcspn(text, "=")); // some issuers add padding
 }
 
 static bool import_key(arena_t *arena, const node_t *jwk, gnutls_pubkey_t key) {
     const char *type = or_empty(node_get_str(jwk, "kty")), *use = node_get_str(jwk, "use");
     bool is_rsa = streq(type, "RSA");
-    gnutls_datum_t a = number_at(arena, jwk, is_rsa ? "n" : "x"),
-                   b = number_at(arena, jwk, is_rsa ? "e" : "y");
-    if ((use && !streq(use, "sig")) || !a.size || !b.size) return false;
-    if (is_rsa) return a.size >= RSA_MIN_BYTES && gnutls_pubkey_import_rsa_raw(key, &a, &b) >= 0;
+    bytes_t a = number_at(arena, jwk, is_rsa ? "n" : "x"),
+            b = number_at(arena, jwk, is_rsa ? "e" : "y");
+    if ((use && !streq(use, "sig")) || !a.len || !b.len) return false;
+    if (is_rsa)
+        return a.len >= RSA_MIN_BYTES &&
+               !foreign_numbers_read(GNUTLS_ECC_CURVE_INVALID, a, b, key, NULL);
     for (size_t i = 0; streq(type, "EC") && i < LENGTH_OF(algorithms); i++)
         if (algorithms[i].curve &&
             streq(algorithms[i].curve_name, or_empty(node_get_str(jwk, "crv"))))
-            return gnutls_pubkey_import_ecc_raw(key, algorithms[i].curve, &a, &b) >= 0;
+            return !foreign_numbers_read(algorithms[i].curve, a, b, key, NULL);
     return false;
 }
 
@@ -66,7 +68,7 @@ err_t jwks_parse(bytes_t json, jwks_t **ret, why_t *why) {
          jwk && keys->len < JWKS_KEYS_MAX; jwk = jwk->next) {
         gnutls_pubkey_t key;
         if (gnutls_pubkey_init(&key) < 0) break;
-        if (import_key(&arena, jwk, key) && !foreign_key_check(key, NULL)) {
+        if (import_key(&arena, jwk, key)) {
             keys->at[keys->len].key = key;
             keys->at[keys->len++].id = str_dup(or_empty(node_get_str(jwk, "kid")));
         } else {

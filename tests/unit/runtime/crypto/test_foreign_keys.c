@@ -298,3 +298,14 @@ Test(foreign_keys, a_server_checks_the_whole_chain_of_a_client)
         cr_expect_not(is_accepted(versions[i], large_cert()), "%s", versions[i]);
     }
 }
+
+Test(foreign_keys, numbers_are_measured_before_they_are_imported)
+{
+    gnutls_pubkey_t key;
+    const bytes_t large = repeated(RAW("\x7f"), 34);
+    cr_assert_eq(gnutls_pubkey_init(&key), 0);
+    cr_expect_eq(foreign_numbers_read(GNUTLS_ECC_CURVE_SECP256R1, RAW("\1"), large, key, &why),
+                 ERR_INVALID);
+    cr_expect_str_eq(why.text, "a number of the key has more than 32 bytes");
+    gnutls_pubkey_deinit(key);
+}
