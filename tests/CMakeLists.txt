@@ -93,7 +93,8 @@ endif()
 add_test(NAME tidy_words COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/words.py)
 add_test(NAME tidy_layout COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/layout.py)
 add_test(NAME tidy_fields COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/fields.py)
-# Calls by path in the code of a node.
+# Calls that give a library foreign bytes; calls by path in the code of a node.
+add_test(NAME tidy_libraries COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/tidy/libraries.py)
 add_test(NAME tidy_paths COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/paths.py)
 # The manual's list of metrics, and those in the alert rules and the dashboard.
 add_test(NAME tidy_metrics COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tidy/metrics.py)
