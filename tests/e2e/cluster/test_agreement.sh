@@ -69,7 +69,9 @@ pause proxy/w1 policy/w1 ingress/w1 dns/w1
 on w1 nft flush chain ip troupe_services prerouting; on w1 nft flush chain ip troupe_services output
 on w1 nft insert rule inet troupe_policy ingress accept
 on w1 iptables -t nat -F POSTROUTING
-on w1 iptables -t nat -D CNI-HOSTPORT-DNAT "$(on w1 iptables -t nat -S CNI-HOSTPORT-DNAT | grep -- '^-A' | grep -n 7001 | cut -d : -f 1)"
+# The proxy may have added a second entry, if it read the rules just before the CNI plugin wrote them.
+chain=$(on w1 iptables -t nat -S | awk '/--dport 7001 -j DNAT/ { print $2; exit }')
+printf '*nat\n%s\nCOMMIT\n' "$(on w1 iptables -t nat -S CNI-HOSTPORT-DNAT | sed -n "/ -j $chain/s/^-A/-D/p")" | on w1 iptables-restore --noflush
 on w1 ip route del 10.244.0.0/24
 on w1 ip addr del 10.96.0.10/32 dev lo
 said=$(compare)

@@ -193,7 +193,6 @@ openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=rsa -addext subjectAltName=D
 secret rsa rsa rsa; ingress rsa "tls: [{hosts: [rsa.wild.test], secretName: rsa}], rules: [$(rule rsa.wild.test)]"
 soon "an exact host keeps its RSA key beside the wildcard's ECDSA key" is ' 200$' fetch --cacert "$WORK/rsa.crt" https://rsa.wild.test/
 check_agreement
-ctl delete ingress rsa > /dev/null
 check "a name that no Ingress lists gets the default certificate" is 'subject: CN ?= ?Troupe' fetch -kv https://other.test/
 grpc=$(fetch -k -D - -d x -H 'content-type: application/grpc' -H 'te: trailers' https://grpc.wild.test/a.B/C)
 check_text "gRPC: HTTP/2 to the pod" '^protocol: HTTP/2.0' "$grpc"
@@ -202,6 +201,8 @@ check "TLS to the pods" is '^8005 .* 200$' fetch http://inner/
 check "HAProxy is not root" is '^haproxy$' on w1 ps -o user= -p "$(haproxies | tail -n 1)"
 check_empty "only root reads its files" find "$WORK/w1/run/ingress" -type f ! -perm 600
 note "HAProxy has $(on w1 awk '/^Pss:/ { print $2 }' "/proc/$(haproxies | tail -n 1)/smaps_rollup") KiB (PSS)"
+# No reload may run above: curl drops trailers after a GOAWAY, and a new HAProxy begins as root.
+ctl delete ingress rsa > /dev/null
 
 # ---- changes and wrong input, under load ------------------------------------------------------------
 client load secure.test; client idle secure.test; client socket socket

@@ -30,7 +30,7 @@ check "two pods mount one volume" is_ready one two
 image=$VOLUMES/$(ctl get pvc data -o 'jsonpath={.spec.volumeName}')/disk.img
 check_text "it is empty" '^\.:\.\.$' "$(ctl exec one -- ls -a /v | paste -sd :)"
 check_text "all its blocks are allocated" '^32$' "$(($(stat -c %b "$image") / 2048))"
-ctl exec one -- sh -c 'echo kept > /v/word'
+ctl exec one -- sh -c 'echo kept | dd of=/v/word conv=fsync 2> /dev/null' # a power cut follows
 check_text "a write ends at its size" 'No space left' "$(ctl exec one -- dd if=/dev/zero of=/v/large bs=1M count=40 2>&1)"
 check_text "the other pod sees the files" '^kept 2[0-9]\.[0-9]M' "$(ctl exec two -- sh -c 'cat /v/word; du -h /v/large; rm /v/large' | xargs)"
 check "a volume that the disk cannot hold is refused" until_true 60 has_event greedy 'FailedMount.*needs 943718400 MiB more, and the node has'
