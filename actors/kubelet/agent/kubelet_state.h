@@ -87,7 +87,7 @@ typedef struct {
     bool writing, deleting, dirty, gone, done, spawned, up_seen;
     bool doubted;   // the API's record has changed: does it still say what we said?
     bool is_static; // defined by a file; `record` is its mirror then
-    bool seen, mirroring, mirror_dirty;
+    bool mirroring, mirror_dirty;
     admission_t admission;
     pod_use_t use;             // POD_TAKEN
     const record_t *granted;   // the pod with the sizes that the node grants; NULL: not decided yet

@@ -1,62 +1,77 @@
 // Static pods: described by files in a folder of this node, run without the API server. Each has a
 // mirror there, so that it can be seen; deleting the mirror only makes it anew.
 //
-//     file ─► pod (name-NODE, uid = hash of node and text) ─► entry ─► pod actor
-//                                                          └► mirror pod in the API ◄─ its status
+//     folder ─► side thread (static_folder.h) ─► entry ─► pod actor
+//                                                     └► mirror pod in the API ◄─ its status
 //
-// Until the folder has been read in full once, a static pod that is found on the machine may belong
-// to a file that cannot be read. It is left as it is, and so is its mirror.
+// Two rules decide all:
+//  1. A pod ends when the folder has been without it for MISSING_MS. That time begins anew while the
+//     folder or the pod's file cannot be read. The file of a pod that was found on the machine is
+//     not known, so all files count for it.
+//  2. A pod starts when no other static pod has its name.
 #include "actors/kubelet/agent/kubelet_state.h"
-#include "runtime/api/codec/codec.h"
+#include "actors/kubelet/agent/static_folder.h"
+#include "actors/kubelet/host/side_call.h"
 #include "runtime/api/message/msg.h"
-#include "runtime/base/fs.h"
-#include "runtime/base/hash.h"
 #include "runtime/base/log.h"
-#include <dirent.h>
-#include <errno.h>
+#include "runtime/base/str_list.h"
+#include <fcntl.h>
 #include <sys/epoll.h>
 #include <sys/inotify.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 enum {
-    MANIFESTS_MAX = 200,
-    MANIFEST_MAX_BYTES = 1 << 20,
-    LOOK_AGAIN_MS = 20 * 1000,
+    LOOK_AGAIN_MS = 20 * 1000, // for file systems that report no changes
     DELETE_AGAIN_MS = 5 * 1000,
     SETTLE_MS = 50,
-    MISSING_MS = 5 * 1000, // editors and deploy tools remove a file before they write it
+    MISSING_MS = 5 * 1000, // editors and deploy tools remove a file, or write it in pieces
+    STUCK_MS = 5 * 1000,
     LOOK_SOON_MS = 500,
-    STATIC_UID_LEN = 32 // the UIDs of the API have dashes, and are longer
 };
 
 // Also the tag of deletions of mirrors. Other ids are numbers of entries, for creating mirrors.
 enum { TAG_MANIFESTS };
 
 typedef struct {
+    bool is_running;
+    int64_t since_ms;
+} static_grace_t;
+
+typedef struct {
     char *path;
-    bool is_missing;
-    int64_t missing_since_ms;
+    static_grace_t grace;
 } static_file_t;
+
+typedef struct {
+    static_folder_t folder;
+    int watch_fd; // a copy of manifests_fd, which the reading closes; -1: none
+} static_reading_t;
 
 typedef struct {
     int manifests_fd; // inotify on the folder of static pods
     bool has_fd;
-    map_t files; // the uid of a static pod -> static_file_t; owned
-    bool has_read_all;      // once since the start
-    bool are_mirrors_dirty; // they must be compared with the files
-    char *finding;          // of the last reading; owned; NULL: none
+    bool awaits_runtime; // before the first reading
+    side_call_t *reading; // its data are a static_reading_t; NULL: none is in progress
+    int64_t reading_since_ms;
+    bool is_reading_outdated; // the folder has changed since it began
+    map_t files;              // the uid of a static pod -> static_file_t; owned
+    static_grace_t found_grace; // of the pods that were found on the machine
+    bool has_read_all;          // that time has ended
+    bool are_mirrors_dirty;     // they must be compared with the files
+    char *finding;              // of the last reading; owned; NULL: none
 } kubelet_static_t;
 
+static const entry_t *find_named(actor_t *me, const char *ns, const char *name) {
+    size_t at = 0;
+    for (const entry_t *e; (e = kubelet_next_entry(actor_state(me), &at));)
+        if (e->is_static && streq(e->own->namespace_, ns) && streq(e->own->name, name)) return e;
+    return NULL;
+}
+
 bool kubelet_static_holds(actor_t *me, const char *uid, const char *ns, const char *name) {
-    const kubelet_t *self = actor_state(me);
     const kubelet_static_t *k = module_state(me, MODULE_STATIC);
     if (k->has_read_all || strlen(uid) != STATIC_UID_LEN || strchr(uid, '-')) return false;
-    size_t at = 0;
-    for (const entry_t *e; (e = kubelet_next_entry(self, &at));)
-        if (e->is_static && streq(e->own->namespace_, ns) && streq(e->own->name, name))
-            return false; // a readable file has replaced it
-    return true;
+    return !find_named(me, ns, name); // else a readable file has replaced it
 }
 
 Node__HostFinding *kubelet_static_finding(actor_t *me) {
@@ -68,130 +83,6 @@ Node__HostFinding *kubelet_static_finding(actor_t *me) {
     return finding;
 }
 
-// ---- reading ----------------------------------------------------------------------------------
-static char *read_file(const char *path, size_t *ret_len) {
-    struct stat st;
-    text_t text = TEXT_HEAP;
-    if (stat(path, &st) || !S_ISREG(st.st_mode) || fs_read(path, MANIFEST_MAX_BYTES, &text, NULL))
-        return text_done(&text), NULL;
-    *ret_len = text.len;
-    return text_steal(&text);
-}
-
-// What the API server would have made of it.
-static void complete(actor_t *me, Core__Pod *pod, const char *text, size_t len) {
-    arena_t *arena = actor_arena(me);
-    Meta__ObjectMeta *meta = object_meta(arena, &pod->base);
-    uint64_t hash = hash_fnv64a(actor_name(me), strlen(actor_name(me)));
-    hash = hash_fnv64a_more(hash, or_empty(meta->name), strlen(or_empty(meta->name)));
-    uint64_t more = hash_fnv64a_more(hash, text, len);
-    meta->uid =
-        arena_printf(arena, "%016llx%016llx", (unsigned long long)hash, (unsigned long long)more);
-    meta->name = arena_printf(arena, "%s-%s", or_empty(meta->name), actor_name(me));
-    if (is_empty(meta->namespace_)) meta->namespace_ = "default";
-    object_set_annotation(arena, &pod->base, "kubernetes.io/config.hash", meta->uid);
-    object_set_annotation(arena, &pod->base, KUBELET_CONFIG_SOURCE, "file");
-    pod->spec->nodename = actor_name(me);
-    pod->status = NULL;
-    pod_kind.defaults(arena, &pod->base);
-}
-
-static void free_file(static_file_t *file) {
-    if (file) free(file->path);
-    free(file);
-}
-
-static bool take_pod(actor_t *me, const char *file, Core__Pod *pod, const char *text, size_t len) {
-    kubelet_t *self = actor_state(me);
-    kubelet_static_t *k = module_state(me, MODULE_STATIC);
-    if (!pod->spec || !pod->spec->n_containers || is_empty(object_meta_read(&pod->base)->name)) {
-        log_warn(actor_address(me), "%s: a static pod needs a name and containers", file);
-        return false;
-    }
-    complete(me, pod, text, len);
-    const Meta__ObjectMeta *meta = pod->metadata;
-    entry_t *e = map_get(&self->by_uid, meta->uid);
-    static_file_t *source = NEW(static_file_t);
-    source->path = str_dup(file);
-    free_file(map_put(&k->files, meta->uid, source));
-    if (e) {
-        e->seen = true;
-        return true;
-    }
-    e = kubelet_entry(me, meta->uid, meta->namespace_, meta->name);
-    e->is_static = e->seen = e->dirty = self->stirred = true;
-    e->own = record_new(&pod->base);
-    log_info(actor_address(me), "static pod %s/%s of %s", meta->namespace_, meta->name, file);
-    return true;
-}
-
-// Returns false if the file is empty or broken, or cannot be read.
-static bool read_manifest(actor_t *me, const char *path) {
-    size_t len = 0;
-    char *text CLEANUP(free_charp) = read_file(path, &len);
-    manifests_t found;
-    why_t why;
-    if (!text || strspn(text, " \t\r\n") == len) return false;
-    if (manifests_read(actor_arena(me), &scheme_compiled, path, text, len, true, &found, &why)) {
-        log_warn(actor_address(me), "%s", why.text);
-        return false;
-    }
-    bool is_sound = true;
-    for (size_t i = 0; i < found.len; i++) {
-        if (found.at[i].kind == &pod_kind)
-            is_sound &= take_pod(me, path, (Core__Pod *)found.at[i].obj, text, len);
-        else
-            log_warn(actor_address(me), "%s: only pods can be static", path);
-    }
-    return is_sound;
-}
-
-// Keeps the pods of a file that says nothing about them now. `path` NULL: those of all files.
-static void keep_pods(actor_t *me, const char *path) {
-    const kubelet_static_t *k = module_state(me, MODULE_STATIC);
-    size_t at = 0;
-    for (entry_t *e; (e = kubelet_next_entry(actor_state(me), &at));) {
-        const static_file_t *file = map_get(&k->files, e->uid);
-        if (file && (!path || streq(file->path, path))) e->seen = true;
-    }
-}
-
-static bool is_manifest(const char *name) {
-    return name[0] != '.' &&
-           (has_suffix(name, ".yaml") || has_suffix(name, ".yml") || has_suffix(name, ".json"));
-}
-
-// Returns what could not be read and what to do about it, or NULL. Names one file of several.
-static const char *read_folder(actor_t *me, const char *folder) {
-    arena_t *arena = actor_arena(me);
-    const char *broken = NULL;
-    size_t read = 0;
-    DIR *dir = opendir(folder);
-    for (const struct dirent *one; dir && (errno = 0, one = readdir(dir));) {
-        if (!is_manifest(one->d_name)) continue;
-        const char *path = arena_printf(arena, "%s/%s", folder, one->d_name);
-        if (++read <= MANIFESTS_MAX && read_manifest(me, path)) continue;
-        keep_pods(me, path);
-        if (!broken || strcmp(path, broken) < 0) broken = path;
-    }
-    int error = errno;
-    if (dir) closedir(dir);
-    if (error) {
-        keep_pods(me, NULL);
-        return arena_printf(arena,
-                            "the folder %s cannot be read: %s. To fix it: bring the folder back, "
-                            "or remove staticPodPath from kubelet.yaml",
-                            folder, strerror(error));
-    }
-    if (read > MANIFESTS_MAX)
-        return arena_printf(arena, "the folder %s has more than %d files. To fix it: delete some",
-                            folder, MANIFESTS_MAX);
-    if (!broken) return NULL;
-    return arena_printf(
-        arena, "the file %s is empty, invalid or unreadable. To fix it: correct or delete it",
-        broken);
-}
-
 static void keep_finding(actor_t *me, const char *problem) {
     kubelet_static_t *k = module_state(me, MODULE_STATIC);
     char *text = problem ? str_printf("static pods are left as they are: %s", problem) : NULL;
@@ -200,73 +91,191 @@ static void keep_finding(actor_t *me, const char *problem) {
     k->finding = text;
 }
 
-static bool is_replaced(actor_t *me, const entry_t *old) {
+// ---- following a reading ------------------------------------------------------------------------
+static void free_file(static_file_t *file) {
+    if (file) free(file->path);
+    free(file);
+}
+
+// Returns true when `is_missing` has been true for MISSING_MS without a break.
+static bool advance_grace(static_grace_t *grace, bool is_missing, int64_t now_ms) {
+    if (!grace->is_running) grace->since_ms = now_ms;
+    grace->is_running = is_missing;
+    return is_missing && now_ms - grace->since_ms >= MISSING_MS;
+}
+
+static const static_pod_t *find_uid(const static_folder_t *f, const char *uid) {
+    for (size_t i = 0; i < f->pods_len; i++)
+        if (streq(f->pods[i].pod->metadata->uid, uid)) return &f->pods[i];
+    return NULL;
+}
+
+// Applies rule 1. Returns true if a pod waits for its end.
+static bool end_pods(actor_t *me, const static_folder_t *f) {
+    kubelet_t *self = actor_state(me);
+    kubelet_static_t *k = module_state(me, MODULE_STATIC);
+    bool is_waiting = false;
     size_t at = 0;
-    for (const entry_t *e; (e = kubelet_next_entry(actor_state(me), &at));)
-        if (e->is_static && e->seen && streq(e->own->key, old->own->key)) return true;
+    for (entry_t *e; (e = kubelet_next_entry(self, &at));) {
+        static_file_t *file = map_get(&k->files, e->uid);
+        if (!file) continue;
+        const static_pod_t *pod = find_uid(f, e->uid);
+        if (pod) {
+            free(file->path);
+            file->path = str_dup(pod->path);
+        }
+        bool is_missing =
+            !pod && !f->is_unreadable && !str_list_has(f->broken, f->broken_len, file->path);
+        is_waiting |= is_missing;
+        if (!advance_grace(&file->grace, is_missing, actor_now_ms(me))) continue;
+        free_file(map_remove(&k->files, e->uid));
+        e->gone = e->dirty = self->stirred = true;
+    }
+    if (!k->has_read_all && advance_grace(&k->found_grace, !f->problem, actor_now_ms(me)))
+        k->has_read_all = self->stirred = true;
+    return is_waiting || (!k->has_read_all && !f->problem);
+}
+
+// Applies rule 2. Returns true if the pod waits for one that is ending.
+static bool start_pod(actor_t *me, const static_pod_t *pod) {
+    kubelet_t *self = actor_state(me);
+    kubelet_static_t *k = module_state(me, MODULE_STATIC);
+    const Meta__ObjectMeta *meta = pod->pod->metadata;
+    const entry_t *other = map_get(&self->by_uid, meta->uid);
+    if (!other) other = find_named(me, meta->namespace_, meta->name);
+    if (other) return other->gone;
+    static_file_t *file = NEW(static_file_t);
+    file->path = str_dup(pod->path);
+    free_file(map_put(&k->files, meta->uid, file));
+    entry_t *e = kubelet_entry(me, meta->uid, meta->namespace_, meta->name);
+    e->is_static = e->dirty = self->stirred = true;
+    e->own = record_new(&pod->pod->base);
+    log_info(actor_address(me), "static pod %s/%s of %s", meta->namespace_, meta->name, pod->path);
     return false;
 }
 
-// Ends the pods that no file describes any more. Returns true if the folder must soon be read again.
-static bool end_unseen(actor_t *me) {
-    kubelet_t *self = actor_state(me);
+// Returns true if the folder must soon be read again.
+static bool follow(actor_t *me, const static_folder_t *f) {
+    const kubelet_t *self = actor_state(me);
     kubelet_static_t *k = module_state(me, MODULE_STATIC);
-    bool is_due_soon = false;
-    size_t at = 0;
-    for (entry_t *e; (e = kubelet_next_entry(self, &at));) {
-        if (!e->is_static) continue;
-        is_due_soon |= e->seen && e->gone; // its file is back, and it starts anew when it has ended
-        static_file_t *file = e->seen ? NULL : map_get(&k->files, e->uid);
-        if (!file) continue;
-        if (!file->is_missing) file->missing_since_ms = actor_now_ms(me);
-        file->is_missing = true;
-        if (access(file->path, F_OK) && !is_replaced(me, e) &&
-            actor_now_ms(me) - file->missing_since_ms < MISSING_MS) {
-            is_due_soon = true;
-            continue;
-        }
-        free_file(map_remove(&k->files, e->uid));
-        if (!e->gone) e->gone = e->dirty = self->stirred = true;
-    }
-    return is_due_soon;
+    bool is_waiting = end_pods(me, f);
+    // If two pods have one name, the one that runs already comes first.
+    for (size_t i = 0; i < f->pods_len; i++)
+        if (map_get(&self->on_runtime, f->pods[i].pod->metadata->uid))
+            is_waiting |= start_pod(me, &f->pods[i]);
+    for (size_t i = 0; i < f->pods_len; i++) is_waiting |= start_pod(me, &f->pods[i]);
+    keep_finding(me, f->problem ? f->problem : static_folder_find_duplicate(actor_arena(me), f));
+    k->are_mirrors_dirty = true;
+    return is_waiting;
 }
 
-static void read_manifests(actor_t *me) {
-    kubelet_t *self = actor_state(me);
+// ---- reading ------------------------------------------------------------------------------------
+static void read_in(actor_t *me, int64_t delay_ms) {
+    actor_timer(me, module_tag(MODULE_STATIC, TAG_MANIFESTS), delay_ms);
+}
+
+// Runs on the side thread. The watch is added each time, because the folder may be a new one.
+static void read_folder(side_call_t *call) {
+    static_reading_t *reading = call->data;
+    if (reading->watch_fd >= 0)
+        inotify_add_watch(reading->watch_fd, reading->folder.folder,
+                          IN_CLOSE_WRITE | IN_MOVED_FROM | IN_MOVED_TO | IN_DELETE);
+    close_fdp(&reading->watch_fd);
+    static_folder_read(&call->arena, &reading->folder);
+}
+
+static void drop_reading(actor_t *me) {
+    kubelet_static_t *k = module_state(me, MODULE_STATIC);
+    if (k->reading && k->reading->fd >= 0) actor_unwatch_fd(me, k->reading->fd);
+    side_call_release(&k->reading);
+}
+
+static void end_reading(actor_t *me) {
+    kubelet_static_t *k = module_state(me, MODULE_STATIC);
+    const static_reading_t *reading = k->reading->data;
+    bool is_waiting = follow(me, &reading->folder);
+    drop_reading(me);
+    read_in(me, k->is_reading_outdated ? SETTLE_MS : is_waiting ? LOOK_SOON_MS : LOOK_AGAIN_MS);
+}
+
+static void fail_reading(actor_t *me, const char *reason) {
+    const kubelet_t *self = actor_state(me);
+    const static_folder_t failed = {
+        .is_unreadable = true,
+        .problem = arena_printf(actor_arena(me), "reading the folder %s %s",
+                                self->args.manifest_dir, reason)};
+    (void)follow(me, &failed);
+    read_in(me, LOOK_AGAIN_MS);
+}
+
+static side_call_t *new_reading(actor_t *me) {
+    const kubelet_t *self = actor_state(me);
+    const kubelet_static_t *k = module_state(me, MODULE_STATIC);
+    side_call_t *call = side_call_new(read_folder);
+    const static_reading_t reading = {
+        .folder = {.folder = arena_strdup(&call->arena, self->args.manifest_dir),
+                   .node = arena_strdup(&call->arena, actor_name(me)),
+                   .uid_file = arena_printf(&call->arena, "%s/pods/.static-%.200s",
+                                            self->args.data_dir, actor_name(me))},
+        .watch_fd = k->has_fd ? fcntl(k->manifests_fd, F_DUPFD_CLOEXEC, 0) : -1};
+    call->data = arena_dup(&call->arena, &reading, sizeof reading);
+    return call;
+}
+
+// A simulated node has no threads.
+static void begin_reading(actor_t *me) {
+    const kubelet_t *self = actor_state(me);
+    kubelet_static_t *k = module_state(me, MODULE_STATIC);
+    k->reading = new_reading(me);
+    k->reading_since_ms = actor_now_ms(me);
+    k->is_reading_outdated = false;
+    if (self->args.simulated) {
+        read_folder(k->reading);
+        return end_reading(me);
+    }
+    int code = side_call_start(k->reading);
+    if (!code) {
+        actor_watch_fd(me, k->reading->fd, EPOLLIN);
+        return read_in(me, STUCK_MS);
+    }
+    close_fdp(&((static_reading_t *)k->reading->data)->watch_fd);
+    side_call_release(&k->reading);
+    fail_reading(me, arena_printf(actor_arena(me), "needs a thread: %s", strerror(code)));
+}
+
+// The first reading waits for the runtime's list of sandboxes, as all pods do.
+static void read_when_due(actor_t *me) {
+    const kubelet_t *self = actor_state(me);
     kubelet_static_t *k = module_state(me, MODULE_STATIC);
     k->are_mirrors_dirty = true;
-    if (is_empty(self->args.manifest_dir)) return;
-    // Repeated, because the folder may be a new one. Without a watch, the timer finds changes.
-    if (k->has_fd)
-        inotify_add_watch(k->manifests_fd, self->args.manifest_dir,
-                          IN_CLOSE_WRITE | IN_MOVED_FROM | IN_MOVED_TO | IN_DELETE);
-    size_t at = 0;
-    for (entry_t *e; (e = kubelet_next_entry(self, &at));) e->seen = false;
-    keep_finding(me, read_folder(me, self->args.manifest_dir));
-    if (!k->finding && !k->has_read_all) k->has_read_all = self->stirred = true;
-    // The folder's events come at once; the timer is for file systems that tell of nothing.
-    actor_timer(me, module_tag(MODULE_STATIC, TAG_MANIFESTS),
-                end_unseen(me) ? LOOK_SOON_MS : LOOK_AGAIN_MS);
+    if (is_empty(self->args.manifest_dir) || !self->known) return;
+    if (!k->reading) return begin_reading(me);
+    int64_t left_ms = k->reading_since_ms + STUCK_MS - actor_now_ms(me);
+    if (left_ms > 0) return read_in(me, left_ms);
+    fail_reading(me, "hangs. To fix it: check its disk or server");
 }
 
 static void start(actor_t *me) {
     const kubelet_t *self = actor_state(me);
     kubelet_static_t *k = module_state(me, MODULE_STATIC);
     k->has_read_all = is_empty(self->args.manifest_dir);
+    k->are_mirrors_dirty = true;
+    k->awaits_runtime = !k->has_read_all;
     if (!k->has_read_all && !self->args.simulated) {
         k->manifests_fd = inotify_init1(IN_NONBLOCK | IN_CLOEXEC);
         k->has_fd = k->manifests_fd >= 0;
     }
     if (k->has_fd) actor_watch_fd(me, k->manifests_fd, EPOLLIN);
-    read_manifests(me);
 }
 
 static void on_fd(actor_t *me, int fd, uint32_t epoll_events) {
     kubelet_static_t *k = module_state(me, MODULE_STATIC);
+    if (k->reading && fd == k->reading->fd && k->reading->has_ended) return end_reading(me);
     if (!k->has_fd || fd != k->manifests_fd) return;
     char events[4096];
     while (read(k->manifests_fd, events, sizeof events) > 0) {}
-    actor_timer(me, module_tag(MODULE_STATIC, TAG_MANIFESTS), SETTLE_MS); // one save, many events
+    k->is_reading_outdated = true;
+    read_in(me, SETTLE_MS); // one save, many events
 }
 
 static void stop(actor_t *me) {
@@ -275,6 +284,7 @@ static void stop(actor_t *me) {
     for (void *file; map_next(&k->files, &at, NULL, &file);) free_file(file);
     map_done(&k->files);
     free(k->finding);
+    drop_reading(me);
     if (!k->has_fd) return;
     actor_unwatch_fd(me, k->manifests_fd);
     close(k->manifests_fd);
@@ -336,6 +346,10 @@ static void compare_mirrors(actor_t *me) {
 static void settle(actor_t *me) {
     kubelet_t *self = actor_state(me);
     kubelet_static_t *k = module_state(me, MODULE_STATIC);
+    if (k->awaits_runtime && self->known) {
+        k->awaits_runtime = false;
+        read_when_due(me);
+    }
     if (!self->registered || !informer_is_synced(self->pods)) return;
     if (k->are_mirrors_dirty) compare_mirrors(me);
     k->are_mirrors_dirty = false;
@@ -365,7 +379,7 @@ static void on_timer(actor_t *me, uint64_t id) {
     const kubelet_t *self = actor_state(me);
     entry_t *e = imap_get(&self->by_number, id);
     if (e) e->mirroring = false;
-    if (id == TAG_MANIFESTS) read_manifests(me);
+    if (id == TAG_MANIFESTS) read_when_due(me);
 }
 
 const module_t kubelet_static_module = {.state_size = sizeof(kubelet_static_t),

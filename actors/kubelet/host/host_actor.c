@@ -21,6 +21,7 @@
 #include "actors/kubelet/host/image_volume.h"
 #include "actors/kubelet/host/log_links.h"
 #include "actors/kubelet/host/mount_work.h"
+#include "actors/kubelet/host/path_probe.h"
 #include "actors/kubelet/host/pod_folders.h"
 #include "actors/kubelet/host/pod_logs.h"
 #include "actors/kubelet/host/user_paths.h"
@@ -199,8 +200,14 @@ static err_t read_file(const host_t *self, const Node__HostRead *wanted, text_t 
 
 static void on_read(actor_t *me, const message_t *msg, const void *body) {
     const Node__HostRead *wanted = body;
+    const host_t *self = actor_state(me);
     text_t data = {.arena = actor_arena(me)};
-    err_t err = read_file(actor_state(me), wanted, &data);
+    why_t why;
+    if (streq(wanted->path, or_empty(self->args.resolv_conf)) && path_probe(wanted->path, &why)) {
+        actor_fail(me, msg, ERR_UNAVAILABLE, why.text);
+        return;
+    }
+    err_t err = read_file(self, wanted, &data);
     if (err) {
         actor_fail(me, msg, err, wanted->path);
         return;
@@ -300,8 +307,11 @@ static void check(actor_t *me, const Node__HostCheck *request, host_findings_t *
                           .ports = &port,
                           .ports_len = port != 0,
                           .tunnel_port = network ? (uint16_t)network->tunnel_port : 0};
+    if (!is_empty(self->args.resolv_conf) && path_probe(needs.resolv_conf, NULL))
+        needs.resolv_conf = NULL;
     host_facts_t facts;
     host_facts_read(&needs, actor_arena(me), &facts);
+    if (!needs.resolv_conf) needs.resolv_conf = self->args.resolv_conf; // reported as unreadable
     host_check(&needs, &facts, actor_arena(me), findings);
     if (!network || !needs.with_firewall) return;
     self->firewall_port = network->api_port;

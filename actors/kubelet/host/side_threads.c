@@ -1,11 +1,10 @@
 #include "actors/kubelet/host/side_threads.h"
+#include "actors/kubelet/host/side_call.h"
 #include <errno.h>
-#include <pthread.h>
-#include <signal.h>
 #include <sys/epoll.h>
 #include <sys/eventfd.h>
 
-enum { STACK_BYTES = 512 << 10, STUCK_MS = 5000 };
+enum { STUCK_MS = 5000 };
 
 struct side_thread {
     _Atomic int owners; // the actor, and the thread
@@ -33,21 +32,6 @@ static void *run_thread(void *arg) {
     (void)eventfd_write(t->fd, 1);
     release(t);
     return NULL;
-}
-
-// Returns 0 or an errno. The thread gets no signals.
-static int start_thread(side_thread_t *t) {
-    pthread_attr_t attributes;
-    pthread_t id;
-    sigset_t all;
-    sigfillset(&all);
-    pthread_attr_init(&attributes);
-    pthread_attr_setdetachstate(&attributes, PTHREAD_CREATE_DETACHED);
-    pthread_attr_setstacksize(&attributes, STACK_BYTES);
-    pthread_attr_setsigmask_np(&attributes, &all);
-    int code = pthread_create(&id, &attributes, run_thread, t);
-    pthread_attr_destroy(&attributes);
-    return code;
 }
 
 static const side_thread_t *find(const side_threads_t *all, actor_t *me, const char *key,
@@ -87,7 +71,7 @@ void side_threads_start(side_threads_t *all, actor_t *me, const message_t *msg, 
     t->work.node = arena_strdup(arena, work->node);
     t->work.mounts_of = work->mounts_of;
     t->fd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
-    int code = t->fd < 0 ? errno : start_thread(t);
+    int code = t->fd < 0 ? errno : side_call_start_thread(run_thread, t);
     if (code) {
         why_t why;
         actor_fail(me, msg, why_errno(&why, code, "start a thread"), why.text);

@@ -1,4 +1,5 @@
 #include "actors/kubelet/runtime/pull_settings.h"
+#include "actors/kubelet/host/path_probe.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/hash.h"
 #include "runtime/io/config_tree.h"
@@ -21,15 +22,20 @@ enum { HOSTS_MAX_BYTES = 1 << 20 };
 err_t pull_settings_read(arena_t *arena, const char *path, registries_t *ret, why_t *why) {
     text_t text;
     *ret = (registries_t){0};
-    if (is_empty(path) || (lstat(path, &(struct stat){0}) && errno == ENOENT)) return ERR_OK;
-    err_t err = typed_file_read(arena, path, &text, why);
+    if (is_empty(path)) return ERR_OK;
+    err_t err = path_probe(path, why);
+    if (err || (lstat(path, &(struct stat){0}) && errno == ENOENT)) return err;
+    err = typed_file_read(arena, path, &text, why);
     if (!err) err = registries_parse(arena, path, text_str(&text), ret, why);
     for (const node_t *c = ret->configs ? ret->configs->first : NULL; c && !err; c = c->next) {
         const node_t *tls = node_get(c, "tls");
-        for (const node_t *n = tls && tls->type == NODE_MAP ? tls->first : NULL; n; n = n->next)
-            if (!err && n->type == NODE_STRING && *n->text == '/' && access(n->text, R_OK))
+        for (const node_t *n = tls && tls->type == NODE_MAP ? tls->first : NULL; n; n = n->next) {
+            if (err || n->type != NODE_STRING || *n->text != '/') continue;
+            err = path_probe(n->text, why);
+            if (!err && access(n->text, R_OK))
                 err = config_error(why, ERR_NOT_FOUND, path, n->line, "%s: %s: %s", n->key, n->text,
                                    strerror(errno));
+        }
     }
     if (err) *ret = (registries_t){0};
     return err;

@@ -5,6 +5,7 @@
 #include "actors/gateway/audit/audit_policy.h"
 #include "actors/gateway/auth/oidc_config.h"
 #include "actors/gateway/auth/token_file.h"
+#include "actors/kubelet/host/path_probe.h"
 #include "actors/kubelet/kubelet.h"
 #include "actors/kubelet/runtime/pull_settings.h"
 #include "actors/proxy/proxy_actor.h"
@@ -122,7 +123,11 @@ static void check_named_file(config_checker_t *c, config_place_t at,
 }
 
 static void check_readable(config_checker_t *c, config_place_t at) {
-    if (at.node && *at.node->text && access(at.node->text, R_OK) < 0)
+    why_t why;
+    if (!at.node || !*at.node->text) return;
+    if (path_probe(at.node->text, &why))
+        report(&c->found.warnings, at, "%s", why.text);
+    else if (access(at.node->text, R_OK) < 0)
         report(&c->found.warnings, at, "%s: %s", at.node->text, strerror(errno));
 }
 

@@ -1,4 +1,5 @@
 #include "cli/troupe/manifests/manifest_folder.h"
+#include "actors/kubelet/host/path_probe.h"
 #include "actors/kubelet/kubelet.h"
 #include "cli/troupe/topology/role.h"
 #include "runtime/base/hash.h"
@@ -11,7 +12,7 @@
 
 // Returns the path without links, if it exists, and with a "/" at its end.
 static const char *resolved(arena_t *arena, const char *path) {
-    CLEANUP(free_charp) char *real = realpath(path, NULL);
+    CLEANUP(free_charp) char *real = path_probe(path, NULL) ? NULL : realpath(path, NULL);
     return arena_printf(arena, "%s%s", real ? real : path,
                         !real && has_suffix(path, "/") ? "" : "/");
 }

@@ -120,7 +120,13 @@ eventually "the restored rules go with their pod" lacks_rule nft CNI-DN-
 names_empty_file() { status | grep "^Warning on node m1: static pods .* $WORK/static/empty.yaml "; }
 eventually "status names the file of a static pod that cannot be read" names_empty_file
 rm "$WORK/static/empty.yaml"
-eventually "until it is deleted" lacks_condition StaticPodsUnreadable
+on m1 sh -c 'mount --make-rslave / && mount --make-rshared /'
+ln -s "$WORK/nas/pod.yaml" "$WORK/link.yaml"; mkdir "$WORK/nas"
+start_hang m1 "$WORK/nas" && mv "$WORK/link.yaml" "$WORK/static"
+names_hang() { status | grep "^Warning on node m1: static pods .* $WORK/static hangs"; }
+eventually "and a folder that hangs, so the kubelet still works" names_hang
+end_hang "$WORK/nas"; rm "$WORK/static/link.yaml"
+eventually "until it can be read" lacks_condition StaticPodsUnreadable
 on m1 ip route flush proto 84
 eventually "routes come back" has_route '^10\.96\.0\.0/16'
 on m1 ip address del 10.96.0.10/32 dev lo

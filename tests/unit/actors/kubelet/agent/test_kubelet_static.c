@@ -1,6 +1,7 @@
 // Static pods follow their files, but not a file that is empty, broken or out of reach.
 #include "actors/kubelet/kubelet.h"
 #include "runtime/base/fs.h"
+#include "runtime/base/hash.h"
 #include "tests/support/api_rig.h"
 #include "tests/support/leaks.h"
 #include "tests/support/scratch.h"
@@ -32,6 +33,7 @@ Test(kubelet_static, only_a_deleted_or_changed_file_ends_its_pod)
     put("static/b.yaml", POD("b"));
     const kubelet_args_t args = {.simulated = true,
                                  .pod_range = "10.244.3.0/24",
+                                 .data_dir = "data",
                                  .manifest_dir = "static"};
     api_rig_t *rig = rig_new(7);
     cr_assert_eq(sim_spawn(rig->sim, "n1", "n1", &kubelet_actor, "n1", &args, NULL), ERR_OK);
@@ -39,7 +41,9 @@ Test(kubelet_static, only_a_deleted_or_changed_file_ends_its_pod)
     cr_assert_eq(rename("static", "unmounted"), 0);
     cr_expect(runs(rig, "a-n1"), "without its folder");
     cr_assert_eq(rename("unmounted", "static"), 0);
-    static const char *const broken[] = {"", "{kind: Pod, apiVersion: v1, meta",
+    static const char *const broken[] = {"", "# comment\n---\n",
+                                         "{kind: ConfigMap, apiVersion: v1, metadata: {name: a}}",
+                                         "{kind: Pod, apiVersion: v1, meta",
                                          "{kind: Pod, apiVersion: v1, metadata: {name: a}}"};
     for (size_t i = 0; i < LENGTH_OF(broken); i++) {
         put("static/a.yaml", broken[i]);
@@ -71,6 +75,7 @@ static void scene_open(static_scene_t *s) {
     *s = (static_scene_t){.args = {.simulated = true,
                                    .has_runtime = true,
                                    .pod_range = "10.244.3.0/24",
+                                   .data_dir = "data",
                                    .manifest_dir = "static"}};
     scratch_make(s->dir);
     cr_assert_eq(chdir(s->dir) | mkdir("static", 0700), 0);
@@ -156,5 +161,71 @@ Test(kubelet_static, a_mirror_without_a_file_is_deleted_at_the_start)
     restart(&s);
     cr_expect_not(runs(s.rig, "a-n1"));
     cr_expect_eq(s.rig->err, ERR_NOT_FOUND);
+    scene_close(&s);
+}
+
+// ---- one pod for one name -----------------------------------------------------------------------
+#define POD_UID "metadata.annotations['kubernetes.io/config.hash']"
+
+Test(kubelet_static, a_pod_has_the_uid_of_earlier_releases_and_outlasts_a_changed_comment)
+{
+    static_scene_t s;
+    scene_open(&s);
+    uint64_t of_name = hash_fnv64a("n1a", strlen("n1a"));
+    uint64_t of_text = hash_fnv64a_more(of_name, POD("a"), strlen(POD("a")));
+    cr_expect_str_eq(rig_field(s.rig, POD_UID),
+                     arena_printf(&s.arena, "%016llx%016llx", (unsigned long long)of_name,
+                                  (unsigned long long)of_text));
+    put("static/a.yaml", "# new\n" POD("a"));
+    expect_first_container(&s);
+    put("static/a.yaml", "# newer\n" POD("a") "\n---\n" POD("c"));
+    restart(&s);
+    expect_first_container(&s);
+    put("static/a.yaml", POD("a, labels: {new: text}"));
+    cr_assert(runs(s.rig, "a-n1"));
+    cr_expect_str_neq(rig_field(s.rig, CONTAINER_ID), s.id);
+    scene_close(&s);
+}
+
+static bool has_pod_actor(static_scene_t *s, const char *text) {
+    uint64_t of_name = hash_fnv64a("n1a", strlen("n1a"));
+    return sim_actor(s->rig->sim, arena_printf(&s->arena, "pod/default.a-n1.%016llx%016llx",
+                                               (unsigned long long)of_name,
+                                               (unsigned long long)hash_fnv64a_more(of_name, text,
+                                                                                    strlen(text))));
+}
+
+Test(kubelet_static, a_second_file_with_the_same_name_waits_for_the_first)
+{
+    static const char second[] = POD("a, labels: {from: second}");
+    static_scene_t s;
+    scene_open(&s);
+    put("static/0.yaml", second);
+    expect_first_container(&s);
+    cr_expect_not(has_pod_actor(&s, second));
+    restart(&s);
+    expect_first_container(&s);
+    put("static/a.yaml", "");
+    expect_first_container(&s);
+    cr_assert_eq(unlink("static/a.yaml"), 0);
+    cr_assert(runs(s.rig, "a-n1"));
+    cr_expect(has_pod_actor(&s, second));
+    scene_close(&s);
+}
+
+Test(kubelet_static, the_wait_for_a_file_begins_anew_after_it_was_empty)
+{
+    static_scene_t s;
+    scene_open(&s);
+    // The folder is read often while the pod b waits for its replacement.
+    for (size_t i = 0; i < 20; i++) {
+        put("static/b.yaml", arena_printf(&s.arena, POD("b, labels: {n: x%zu}"), i));
+        cr_assert_eq(unlink("static/a.yaml"), 0);
+        rig_run(s.rig, 3 * 1000);
+        put("static/a.yaml", "");
+        rig_run(s.rig, 4 * 1000);
+    }
+    put("static/a.yaml", POD("a"));
+    expect_first_container(&s);
     scene_close(&s);
 }

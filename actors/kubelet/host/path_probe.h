@@ -1,0 +1,11 @@
+// path_probe - finds out whether a path of a user can be read without hanging.
+//
+// It is for code that must read a small file at once. Any thread may call it.
+#pragma once
+#include "runtime/base/why.h"
+
+enum { PATH_PROBE_MS = 2000 };
+
+// Reads the path on another thread. ERR_TIMEOUT: that has not ended within PATH_PROBE_MS. Later
+// calls for the path then fail at once, until that read ends. A missing path is no error.
+err_t path_probe(const char *path, why_t *why) MUST_USE;
