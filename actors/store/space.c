@@ -205,11 +205,19 @@ static const char *foreign_text(arena_t *arena, const link_foreign_t *peer) {
                         peer->process);
 }
 
+// A member that had the data from before a restore, and has been rebuilt since it was refused.
+static bool has_rejoined(actor_t *me, const link_foreign_t *peer) {
+    const link_member_t own = link_cluster_member(actor_cluster(me));
+    return link_member_replaces(&own, peer->id) && !streq(peer->process, actor_name(me)) &&
+           actor_is_known(me, arena_printf(actor_arena(me), "store/%s", peer->process));
+}
+
 static void add_foreign_peers(actor_t *me, Store__StatusReply *reply) {
     arena_t *arena = actor_arena(me);
     link_foreign_t *foreign;
     size_t len = link_cluster_foreign(actor_cluster(me), actor_now_ms(me), arena, &foreign);
-    for (size_t i = 0; i < len; i++) add_alarm(reply, arena, foreign_text(arena, &foreign[i]));
+    for (size_t i = 0; i < len; i++)
+        if (!has_rejoined(me, &foreign[i])) add_alarm(reply, arena, foreign_text(arena, &foreign[i]));
 }
 
 void store_add_alarms(actor_t *me, Store__StatusReply *reply) {

@@ -150,7 +150,8 @@ size_t link_cluster_foreign(link_cluster_t *c, int64_t now_ms, arena_t *arena,
     pthread_mutex_lock(&c->lock);
     for (size_t i = 0; i < FOREIGN_MAX; i++) {
         const foreign_t *f = &c->foreign[i];
-        if (f->id && now_ms - f->seen_ms < LINK_FOREIGN_MS)
+        // This process may have joined that cluster since.
+        if (f->id && f->id != c->id && now_ms - f->seen_ms < LINK_FOREIGN_MS)
             found[len++] = (link_foreign_t){arena_strdup(arena, f->process), f->id};
     }
     pthread_mutex_unlock(&c->lock);
