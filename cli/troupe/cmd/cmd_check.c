@@ -11,6 +11,7 @@
 #include "cli/troupe/compare/compare_nodes.h"
 #include "cli/troupe/setup/requirements.h"
 #include "cli/troupe/supervisor/service.h"
+#include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/lock.h"
 #include "cli/troupe/topology/role.h"
@@ -65,6 +66,9 @@ static const char *topology_of(arena_t *arena, const check_args_t *a, bool is_ru
 }
 
 static void report_files(check_report_t *report, arena_t *arena, const topology_t *t) {
+    why_t why;
+    if (data_record_check_files(t, &why))
+        return check_report_add(report, CHECK_FAILED, "data", why.text);
     const config_findings_t found = config_check(arena, t);
     check_report_add(report, CHECK_FAILED, "configuration", text_str(&found.errors));
     check_report_add(report,

@@ -60,7 +60,7 @@ typedef struct {
 #define RETIRED_KEYS                                                                               \
     "Keys were rotated after this backup, and this machine has lost some of the new ones.\n"       \
     "Retired certificates and tokens may become valid again, newer ones may be refused, and new\n" \
-    "Secrets may be stored unencrypted. So repeat `troupe rotate` afterwards."
+    "Secrets may be stored unencrypted. `troupe status` then names the keys to rotate again."
 
 // ---- before anything is changed -----------------------------------------------------------------
 static err_t read_keys(const restore_job_t *job, key_folder_t *ret_keys, why_t *why) {
@@ -132,6 +132,7 @@ static err_t check_machine(restore_job_t *job, const char *typed_node, why_t *wh
     const Store__SnapshotOrigin *origin = job->content.machine.origin;
     bool made_backup =
         origin && data_record_has(vars, origin->node, job->content.header.cluster_id);
+    job->successor.is_own_backup = made_backup && !job->successor.is_new_machine;
     if (!has_ca && !made_backup &&
         (machine_setup_is_done(vars) || successor_has_store(&job->successor)))
         return refuse_machine(job, "a worker, a witness or a master without its data", why);
@@ -179,7 +180,9 @@ static err_t confirm(const restore_job_t *job, bool has_old_keys, why_t *why) {
         backup_origin(job->arena, &job->ops->vars, &job->content) != BACKUP_ORIGIN_OWN)
         text_add(&text, "The file is a snapshot without keys, so it may be of another cluster.\n");
     if (has_old_keys) text_add(&text, RETIRED_KEYS "\n");
-    if (job->successor.is_new_machine)
+    if (job->successor.is_new_machine && job->successor.is_own_backup)
+        text_add(&text, "This master has lost files, and gets them from the backup.");
+    else if (job->successor.is_new_machine)
         text_addf(&text, "This machine takes the place of %s, with its name and its key.",
                   job->ops->vars.node);
     else
@@ -210,6 +213,14 @@ static err_t write_keys(const restore_job_t *job, key_occasion_t occasion, why_t
     key_folder_t keys;
     err_t err = read_keys(job, &keys, why);
     return err ? err : data_record_mend_keys(&job->ops->vars, &keys, occasion, why);
+}
+
+static void print_key_advice(const restore_job_t *job) {
+    key_folder_t keys;
+    if (read_keys(job, &keys, NULL)) return;
+    const key_record_t record = key_folder_record(&keys);
+    const char *advice = key_record_advise(job->arena, &record);
+    if (advice) printf("\n%s\n", advice);
 }
 
 static err_t write_store(const restore_job_t *job, why_t *why) {
@@ -247,7 +258,9 @@ static err_t restore(const restore_job_t *job, why_t *why) {
     if (!err) err = write_keys(job, KEY_OCCASION_RESTORE, why);
     if (!err) err = s->is_new_machine ? write_machine(job, why) : write_store(job, why);
     close_fdp(&lock);
-    return err ? err : successor_start(s, job->topology, why);
+    if (!err) err = successor_start(s, job->topology, why);
+    if (!err) print_key_advice(job);
+    return err;
 }
 
 static err_t restore_keys(const restore_job_t *job, why_t *why) {
@@ -271,8 +284,13 @@ static err_t restore_keys(const restore_job_t *job, why_t *why) {
     if (!err) err = backup_keys_restore_machine(job->arena, files, vars, why);
     if (!err && !is_empty(files->origin->encryption_keys))
         err = backup_files_restore(job->arena, files, vars, files->origin->encryption_keys, why);
-    if (!err) puts("Missing and damaged keys are put back. Start the master: sudo troupe up -d");
-    return err;
+    if (err) return err;
+    printf("Missing and damaged keys are put back. Sound ones stay, unless the backup has newer "
+           "ones.\n%s\n",
+           service_runs(vars) ? "Restart the master: sudo troupe down; sudo troupe up -d"
+                              : "Start the master: sudo troupe up -d");
+    print_key_advice(job);
+    return ERR_OK;
 }
 
 err_t cmd_restore(int argc, char **argv, why_t *why) {
@@ -293,6 +311,7 @@ err_t cmd_restore(int argc, char **argv, why_t *why) {
     const char *typed_node = flags.ops.vars.node;
     CLEANUP(close_fdp) int plain = -1;
     err = admin_vars_complete(&arena, &flags.ops.vars, why);
+    if (!err) err = data_record_check_disks(&flags.ops.vars, why);
     if (!err) err = open_backup(&job, flags.identity, &plain, why);
     if (err) return err;
     if (flags.only_keys) return store_result(job.ops, restore_keys(&job, why), why);

@@ -32,8 +32,11 @@ static err_t ask(rotation_t *r, arena_t *arena, const Keys__Step *step,
     return why_set(why, err, "this master runs an earlier release; restart Troupe first");
 }
 
-static err_t prepare_retiring(rotation_t *r, arena_t *arena, const Keys__Key *active, why_t *why) {
-    int64_t minutes = (clock_wall_ms() - active->since_wall_ms) / 60000;
+static err_t prepare_retiring(rotation_t *r, arena_t *arena, const Keys__Keyring *ring,
+                              Keys__Purpose purpose, why_t *why) {
+    const Keys__Key *active = keyring_find(ring, purpose, KEYS__STAGE__ACTIVE);
+    const Keys__Key *former = keyring_find(ring, purpose, KEYS__STAGE__FORMER);
+    int64_t minutes = (clock_wall_ms() - former->since_wall_ms) / 60000;
     if (minutes >= OVERLAP_MIN_MINUTES || r->forces)
         return rotation_update_dependents(r, arena, active, why);
     return why_set(why, ERR_INVALID,
@@ -61,8 +64,7 @@ static err_t advance(rotation_t *r, arena_t *arena, rotation_view_t *view,
         return ERR_OK;
     }
     if (plan.action == KEYS__STEP__ACTION__RETIRE)
-        err =
-            prepare_retiring(r, arena, keyring_find(ring, view->purpose, KEYS__STAGE__ACTIVE), why);
+        err = prepare_retiring(r, arena, ring, view->purpose, why);
     step.action = plan.action;
     step.purpose = view->purpose;
     step.version = keyring_version(arena, ring);

@@ -160,7 +160,7 @@ static void print_next_steps(const successor_t *s, const char *join_line) {
     if (!join_line) return;
     printf("\nOn each other master or witness that still exists:\n\n"
            "    sudo troupe down; sudo troupe store rebuild --yes; sudo troupe up -d\n\n");
-    if (s->is_new_machine)
+    if (s->is_new_machine && !s->is_own_backup)
         printf("On the former %s instead: sudo troupe down; sudo troupe reset. It can then join "
                "with another --node.\n",
                node);

@@ -12,6 +12,7 @@ typedef struct {
     const store_ops_t *ops;
     int64_t backup_ms;    // the time of the backup that is restored; 0: a recovery
     bool is_new_machine;  // a restore on an empty machine
+    bool is_own_backup;   // this machine has made the backup, so no former master exists
     bool is_in_place;     // an interrupted attempt of the same command has made the store
     offline_anew_t anew;  // the store that is to be made, or was made
     offline_anew_t tried; // that of an interrupted attempt of any command; `kept` NULL: none

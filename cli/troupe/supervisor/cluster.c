@@ -315,6 +315,14 @@ static err_t choose_topology(cluster_options_t *o, arena_t *arena, why_t *why) {
     return ERR_OK;
 }
 
+// A lost file or disk also causes mistakes in the configuration, whose advice would be wrong.
+static err_t check_record(const cluster_options_t *o, arena_t *arena, why_t *why) {
+    topology_t topology;
+    if (topology_load(arena, o->topology, &o->vars, &topology, NULL))
+        return data_record_check_disks(&o->vars, why);
+    return data_record_check_files(&topology, why);
+}
+
 static err_t check_files(const cluster_options_t *o, arena_t *arena, why_t *why) {
     const char *written = arena_printf(arena, "%s/topology.yaml:", o->vars.config);
     err_t e =
@@ -334,6 +342,7 @@ err_t cluster_start(cluster_options_t *o, char **argv, why_t *why) {
     if (!e) e = vars_complete(&arena, &o->vars, why);
     bool is_unit = !e && !o->background && unit_logs_to_journal();
     if (is_unit) log_copy_to(cluster_log(&arena, o));
+    if (!e) e = check_record(o, &arena, why);
     if (!e) e = check_files(o, &arena, why);
     if (!e && !o->background)
         e = run_here(o, &arena, why);

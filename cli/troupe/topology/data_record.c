@@ -4,6 +4,7 @@
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_actor.h"
 #include "cli/troupe/topology/last_start.h"
+#include "cli/troupe/topology/needed_disks.h"
 #include "cli/troupe/topology/needed_files.h"
 #include "cli/troupe/topology/role.h"
 #include "cli/troupe/topology/store_damage.h"
@@ -163,11 +164,25 @@ static const char *key_word(arena_t *arena, key_part_t part) {
     return arena_printf(arena, "key %s", key_copies_names.of[part].secret);
 }
 
+static const char *lost_word(arena_t *arena, key_part_t part) {
+    return arena_printf(arena, "key-lost %s", key_copies_names.of[part].secret);
+}
+
+static key_loss_t loss_of(const record_file_t *r) {
+    char *rest = NULL;
+    key_loss_t loss = {.generation = strtoull(or_empty(value_of(r, "key-loss")), &rest, 10)};
+    loss.wall_ms = strtoll(rest, NULL, 10);
+    for (key_part_t part = 0; part < KEY_PART_COUNT; part++)
+        loss.ids[part] = value_of(r, lost_word(r->arena, part));
+    return loss;
+}
+
 static key_record_t keys_of(const record_file_t *r) {
     key_record_t keys = {.generation = strtoull(or_empty(value_of(r, "keyring")), NULL, 10),
                          .lineage = value_of(r, "key-lineage"),
                          .cas = value_of(r, "key-cas"),
                          .front_key = value_of(r, "key-front"),
+                         .loss = loss_of(r),
                          .paths = arena_printf(r->arena, "%s %s", record_path(r->arena, r->vars),
                                                copy_path(r->arena, r->vars))};
     for (key_part_t part = 0; part < KEY_PART_COUNT; part++)
@@ -188,6 +203,12 @@ static void print_key_lines(arena_t *arena, const key_record_t *keys, text_t *ou
     if (keys->lineage) text_addf(out, "key-lineage %s\n", keys->lineage);
     if (keys->front_key) text_addf(out, "key-front %s\n", keys->front_key);
     if (keys->cas) text_addf(out, "key-cas %s\n", keys->cas);
+    const key_loss_t *loss = &keys->loss;
+    if (loss->generation)
+        text_addf(out, "key-loss %llu %lld\n", (unsigned long long)loss->generation,
+                  (long long)loss->wall_ms);
+    for (key_part_t part = 0; part < KEY_PART_COUNT; part++)
+        if (loss->ids[part]) text_addf(out, "%s %s\n", lost_word(arena, part), loss->ids[part]);
 }
 
 static void print_keys(const record_file_t *r, const char *dir, text_t *out) {
@@ -248,6 +269,13 @@ static err_t check_store(const record_file_t *r, const record_store_t *store, wh
     return ERR_OK;
 }
 
+// Without the data folder, only the record has a node name that was given with --node.
+static const char *advise_node(const record_file_t *r) {
+    const char *node = value_of(r, "node");
+    if (!node || streq(node, or_empty(r->vars->node))) return "";
+    return arena_printf(r->arena, "; then start with --node %s", node);
+}
+
 static err_t check_all(const record_file_t *r, record_stores_t stores, why_t *why) {
     err_t err = ERR_OK;
     for (size_t i = 0; !err && i < stores.len; i++) err = check_store(r, &stores.at[i], why);
@@ -259,19 +287,46 @@ static err_t check_all(const record_file_t *r, record_stores_t stores, why_t *wh
     }
     return why_set(why, ERR_NOT_FOUND,
                    "%s had this machine's data, and is missing or empty. Is its disk mounted? To "
-                   "start without them, and with empty volumes: rm %s",
-                   r->vars->data, record_path(r->arena, r->vars));
+                   "start without them, and with empty volumes: rm %s%s",
+                   r->vars->data, record_path(r->arena, r->vars), advise_node(r));
+}
+
+static err_t check_disks(const record_file_t *r, why_t *why) {
+    const char *const paths[] = {record_path(r->arena, r->vars), copy_path(r->arena, r->vars)};
+    text_t present = {.arena = r->arena};
+    for (size_t i = 0; i < LENGTH_OF(paths); i++)
+        if (!access(paths[i], F_OK)) text_addf(&present, "%s%s", present.len ? " " : "", paths[i]);
+    return needed_disks_check(r->text, text_str(&present), why);
+}
+
+static err_t check_files(const record_file_t *r, const topology_t *t, why_t *why) {
+    if (!r->exists) return ERR_OK;
+    err_t err = check_disks(r, why);
+    if (!err) err = check_all(r, stores_of(r->arena, t), why);
+    return err ? err : needed_files_check(t, r->text, why);
 }
 
 static err_t check_topology(const topology_t *t, bool mends, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const record_file_t record = record_load(&arena, &t->vars);
-    err_t err = record.exists ? check_all(&record, stores_of(&arena, t), why) : ERR_OK;
-    if (!err) err = needed_files_check(t, record.text, keys_of(&record).paths, why);
+    err_t err = check_files(&record, t, why);
     return err || !record.exists ? err : check_keys(&record, t, mends, why);
 }
 
 err_t data_record_check(const topology_t *t, why_t *why) { return check_topology(t, false, why); }
+
+err_t data_record_check_files(const topology_t *t, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    if (access(t->vars.data, X_OK) && errno == EACCES) return ERR_OK;
+    const record_file_t record = record_load(&arena, &t->vars);
+    return check_files(&record, t, why);
+}
+
+err_t data_record_check_disks(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const record_file_t record = record_load(&arena, vars);
+    return check_disks(&record, why);
+}
 
 err_t data_record_prepare_restart(const topology_t *t, why_t *why) {
     return check_topology(t, true, why);
@@ -302,6 +357,14 @@ static void add_line(arena_t *arena, text_t *out, uint64_t id, const char *dir) 
     if (id && !strstr(text_str(out), line)) text_add(out, line + 1);
 }
 
+static void print_disks(const record_file_t *r, record_stores_t stores, text_t *out) {
+    static const char *const below[] = {"", "/pki", "/volumes", "/containerd", "/pods"};
+    const char *data = plain_path(r->arena, r->vars->data);
+    for (size_t i = 0; i < LENGTH_OF(below); i++)
+        needed_disks_print(arena_printf(r->arena, "%s%s", data, below[i]), r->text, out);
+    for (size_t i = 0; i < stores.len; i++) needed_disks_print(stores.at[i].dir, r->text, out);
+}
+
 // The ids of a lineage are recorded, too: the user may go back to the cluster before a recovery.
 static const char *record_print(const record_file_t *r, const topology_t *t) {
     const record_stores_t stores = stores_of(r->arena, t);
@@ -311,6 +374,7 @@ static const char *record_print(const record_file_t *r, const topology_t *t) {
     const char *pki = pki_dir_of(r->arena, t), *at = r->text;
     if (pki) print_keys(r, pki, &out);
     needed_files_print(t, r->text, &out);
+    print_disks(r, stores, &out);
     uint64_t id = 0;
     for (const char *dir; (dir = next_store(r->arena, &at, &id));)
         if (has_store(stores, dir) || offline_has_log(dir)) add_line(r->arena, &out, id, dir);
@@ -352,8 +416,7 @@ err_t data_record_prepare(const topology_t *t, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const record_file_t record = record_load(&arena, &t->vars);
     const record_stores_t stores = stores_of(&arena, t);
-    err_t err = check_all(&record, stores, why);
-    if (!err) err = needed_files_check(t, record.text, keys_of(&record).paths, why);
+    err_t err = check_files(&record, t, why);
     if (!err) err = check_keys(&record, t, true, why);
     bool has_log = false;
     for (const record_store_t *s = stores.at; !err && s < stores.at + stores.len; s++) {
@@ -407,6 +470,7 @@ err_t data_record_remove(const topology_vars_t *vars, why_t *why) {
         if (access(paths[i], F_OK) == 0 && unlink(paths[i]) < 0)
             return why_errno(why, errno, "remove %s", paths[i]);
     (void)rmdir(arena_printf(&arena, "%s/" DATA_RECORD_FOLDER, vars->config)); // if it is empty
-    // A reset may unmount the disk of the volumes.
-    return replace_lines(&arena, copy_path(&arena, vars), NEEDED_FILES_WORD, "", why);
+    // A reset may unmount disks, and delete configuration files.
+    err_t err = replace_lines(&arena, copy_path(&arena, vars), NEEDED_DISKS_WORD, "", why);
+    return err ? err : replace_lines(&arena, copy_path(&arena, vars), NEEDED_FILES_WORD, "", why);
 }

@@ -8,7 +8,8 @@
 //     pki PATH
 //     key FILE HASH     one line for each part of the keys that is in use (key_folder.h)
 //     keyring NUMBER    its highest generation, after a rotation
-//     key-NAME HASHES   the lineage, and the keys of the CAs (key_record.h)
+//     key-NAME HASHES   the lineage, the keys of the CAs, and lost keys (key_record.h)
+//     disk ...          see needed_disks.h
 //     needs PATH        see needed_files.h
 //     store ID PATH     one line for each cluster id that this store folder has had
 #pragma once
@@ -39,7 +40,12 @@ data_record_verdict_t data_record_judge(const data_record_view_t *view); // pure
 // Returns ERR_NOT_FOUND if the data folder, a store or a key was in use and is gone, and
 // ERR_CONFLICT for the store of another cluster. `why` has the next steps. Changes nothing.
 err_t data_record_check(const topology_t *t, why_t *why) MUST_USE;
-// The same without a topology, for a machine on which Troupe does not run.
+// The same without the keys. It needs neither a sound configuration nor the right node name, so
+// its reason comes before theirs. It finds nothing if the user may not enter the data folder.
+err_t data_record_check_files(const topology_t *t, why_t *why) MUST_USE;
+// Checks only that the disks are mounted (needed_disks.h).
+err_t data_record_check_disks(const topology_vars_t *vars, why_t *why) MUST_USE;
+// Checks the data folder and its stores, for a machine on which Troupe does not run.
 err_t data_record_check_stopped(const topology_vars_t *vars, why_t *why) MUST_USE;
 // Checks, makes a lost keyring anew, marks the stores that must be rebuilt and records those that
 // exist. Hold the data folder's lock.

@@ -102,7 +102,11 @@ key_plan_t key_folder_plan(const key_folder_t *f, key_occasion_t occasion) {
         if (saved)
             view.parts[part].saved = !last || streq(last, saved) ? KEY_SAVED_SAME : KEY_SAVED_OTHER;
     }
-    return key_plan(&view);
+    key_plan_t plan = key_plan(&view);
+    // The backup is newer than the keys of an earlier restore, but older than those before it.
+    plan.goes_back |= plan.keyring == KEY_WRITE_SAVED_KEYRING &&
+                      f->saved.ring->generation < f->record.loss.generation;
+    return plan;
 }
 
 // ---- advice -------------------------------------------------------------------------------------
@@ -175,17 +179,17 @@ static Keys__Keyring *make_keyring(const key_folder_t *f, const key_plan_t *plan
     if (f->record.lineage && keyring_is_of_lineage(ring, f->record.lineage))
         ring->lost_lineage = f->record.lineage;
     int64_t now_ms = clock_wall_ms();
-    uint64_t next = f->record.generation + 1;
-    for (size_t i = 0; i < ring->n_keys; i++) ring->keys[i]->since_wall_ms = now_ms;
-    if (plan->keyring == KEY_WRITE_NEWEST_KEYRING)
-        ring->generation = (uint64_t)now_ms > next ? (uint64_t)now_ms : next;
+    // An overlap begins anew. The age of the other keys is not known.
+    for (size_t i = 0; i < ring->n_keys; i++)
+        if (ring->keys[i]->stage == KEYS__STAGE__FORMER) ring->keys[i]->since_wall_ms = now_ms;
+    if (plan->keyring == KEY_WRITE_NEWEST_KEYRING) ring->generation = (uint64_t)now_ms;
     return ring;
 }
 
 // A peer's keyring of the recorded generation replaces an interim one. An outdated one does not.
 static const Keys__Keyring *as_interim(const key_folder_t *f, const Keys__Keyring *ring) {
     Keys__Keyring *interim = arena_dup(f->arena, ring, sizeof *ring);
-    interim->generation = f->record.generation ? f->record.generation - 1 : 0;
+    interim->generation = f->record.generation > 1 ? f->record.generation - 1 : 1;
     return interim;
 }
 
@@ -206,7 +210,9 @@ static err_t write_keyring(key_folder_t *f, const key_plan_t *plan, why_t *why) 
         ring = make_keyring(f, plan);
     ring = with_secrets_of(f, ring, &f->own);
     ring = with_secrets_of(f, ring, &f->saved);
-    if (plan->keyring == KEY_WRITE_INTERIM_KEYRING) ring = as_interim(f, ring);
+    if (plan->keyring == KEY_WRITE_INTERIM_KEYRING ||
+        (plan->keyring == KEY_WRITE_OWN_KEYRING && f->fit == KEY_FIT_INTERIM))
+        ring = as_interim(f, ring);
     err_t err = keyring_write(f->dir, ring, why);
     if (!err) key_record_set_keyring(f->arena, &f->record, ring);
     return err;
@@ -219,21 +225,30 @@ static err_t set_keyring_aside(const key_folder_t *f, why_t *why) {
     return err || !unlink(path) ? err : why_errno(why, errno, "remove %s", path);
 }
 
-err_t key_folder_mend(key_folder_t *f, key_occasion_t occasion, why_t *why) {
-    const key_plan_t plan = key_folder_plan(f, occasion);
-    if (plan.is_refused) return key_folder_check(f, occasion, why);
-    if (plan.keyring) return write_keyring(f, &plan, why);
+static err_t write_copies(key_folder_t *f, const key_plan_t *plan, why_t *why) {
     err_t err = has_unfit_keyring(f) ? set_keyring_aside(f, why) : ERR_OK;
     key_record_t record = key_folder_record(f);
     key_copies_t taken = {0};
     bool takes_any = false;
     for (key_part_t part = 0; part < KEY_PART_COUNT; part++) {
-        if (!plan.takes[part]) continue;
+        if (!plan->takes[part]) continue;
         taken.of[part] = f->saved.copies.of[part];
         takes_any = true;
         if (part != KEY_PART_SECRETS) key_record_set_part(f->arena, &record, part, taken.of[part]);
     }
     if (!err && takes_any) err = keyring_write_copies(f->dir, &taken, why);
     if (!err) f->record = record;
+    return err;
+}
+
+err_t key_folder_mend(key_folder_t *f, key_occasion_t occasion, why_t *why) {
+    const key_plan_t plan = key_folder_plan(f, occasion);
+    if (plan.is_refused) return key_folder_check(f, occasion, why);
+    const key_record_t before = key_folder_record(f);
+    // Keys from a backup are as old as that backup. Without a record no other age is known.
+    if (before.generation ? plan.goes_back : plan.keyring && f->saved.ring)
+        f->record.generation = f->saved.ring ? f->saved.ring->generation : 1;
+    err_t err = plan.keyring ? write_keyring(f, &plan, why) : write_copies(f, &plan, why);
+    if (!err && plan.goes_back) key_record_note_loss(&f->record, &before, clock_wall_ms());
     return err;
 }

@@ -27,8 +27,9 @@ static key_plan_t plan_start(const key_view_t *view) {
     for (key_part_t part = 0; part < KEY_PART_COUNT; part++)
         if (!is_sound(view, part) && is_needed(view, part, is_lost)) return refuse(part);
     if (!is_lost) return (key_plan_t){.ignores_secrets = is_sound(view, KEY_PART_SECRETS)};
-    bool is_alone = view->occasion == KEY_OCCASION_START_ALONE;
-    return (key_plan_t){.keyring = is_alone ? KEY_WRITE_NEWEST_KEYRING : KEY_WRITE_INTERIM_KEYRING,
+    bool is_undated = view->occasion == KEY_OCCASION_START_ALONE && view->ring == KEY_RING_GARBLED;
+    return (key_plan_t){.keyring =
+                            is_undated ? KEY_WRITE_NEWEST_KEYRING : KEY_WRITE_INTERIM_KEYRING,
                         .encrypts = is_needed(view, KEY_PART_SECRETS, true)};
 }
 
@@ -42,7 +43,7 @@ static bool is_saved_keyring_current(const key_view_t *view) {
     return true;
 }
 
-// With --keys the next start makes the keyring: only it finds out whether there are peers.
+// With --keys the next start makes the keyring.
 static key_plan_t plan_parts(const key_view_t *view) {
     bool keeps_store = view->occasion == KEY_OCCASION_RESTORE_KEYS;
     bool makes_keyring =
@@ -61,7 +62,7 @@ static key_plan_t plan_parts(const key_view_t *view) {
     }
     bool gives_up = !is_sound(view, KEY_PART_SECRETS) && !plan.takes[KEY_PART_SECRETS];
     if (keeps_store || !makes_keyring) return plan;
-    plan.keyring = KEY_WRITE_NEWEST_KEYRING;
+    plan.keyring = KEY_WRITE_INTERIM_KEYRING;
     plan.encrypts = !gives_up && (is_needed(view, KEY_PART_SECRETS, true) ||
                                   (view->saved_ring != KEY_AGE_NO_KEYRING &&
                                    view->parts[KEY_PART_SECRETS].saved != KEY_SAVED_NONE));
@@ -72,11 +73,9 @@ key_plan_t key_plan(const key_view_t *view) {
     if (view->occasion == KEY_OCCASION_START_ALONE ||
         view->occasion == KEY_OCCASION_START_WITH_PEERS)
         return plan_start(view);
-    bool keeps_store = view->occasion == KEY_OCCASION_RESTORE_KEYS;
     if (view->ring == KEY_RING_SOUND && view->saved_ring != KEY_AGE_NEWER)
         return (key_plan_t){.keyring = KEY_WRITE_OWN_KEYRING};
     if (is_saved_keyring_current(view)) return (key_plan_t){.keyring = KEY_WRITE_SAVED_KEYRING};
-    if (view->ring == KEY_RING_INTERIM && keeps_store)
-        return (key_plan_t){.keyring = KEY_WRITE_OWN_KEYRING};
+    if (view->ring == KEY_RING_INTERIM) return (key_plan_t){.keyring = KEY_WRITE_OWN_KEYRING};
     return plan_parts(view);
 }

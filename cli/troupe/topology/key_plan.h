@@ -15,6 +15,9 @@
 //  7. A restore replaces a sound key only by the keyring of a backup that is newer.
 //  8. After a restore that is not refused, the start is not refused.
 //  9. Advice never leads to masters with different keys. `status` names such masters.
+// 10. A generation is the age of the keys, not of the file. A keyring that is made anew ranks below
+//     the one that had its oldest key, so the keyring of a peer or of a later backup replaces it.
+// 11. After keys have gone back, `status` asks for their rotation until newer ones are in use.
 #pragma once
 #include "runtime/crypto/key_copies.h"
 
@@ -63,7 +66,7 @@ typedef enum {
     KEY_WRITE_NO_KEYRING,
     KEY_WRITE_OWN_KEYRING,
     KEY_WRITE_SAVED_KEYRING,
-    KEY_WRITE_NEWEST_KEYRING,  // from the parts, with a generation above that of every backup
+    KEY_WRITE_NEWEST_KEYRING,  // from the parts, if no record and no peer has a generation
     KEY_WRITE_INTERIM_KEYRING, // from the parts, just below the recorded generation
 } key_write_t;
 

@@ -86,6 +86,54 @@ void key_record_set_part(arena_t *arena, key_record_t *record, key_part_t part, 
         record->cas = arena_printf(arena, "%s %s", record->cas, hash);
 }
 
+// ---- keys that went back ------------------------------------------------------------------------
+static const Keys__Purpose purpose_of[KEY_PART_COUNT] = {[KEY_PART_CA] = KEYS__PURPOSE__CA,
+                                                         [KEY_PART_FRONT] = KEYS__PURPOSE__CA,
+                                                         [KEY_PART_ACCOUNTS] =
+                                                             KEYS__PURPOSE__ACCOUNTS,
+                                                         [KEY_PART_SECRETS] =
+                                                             KEYS__PURPOSE__SECRETS};
+
+// A part is current again when the lost key is back, or a rotation has made a later one.
+static void settle_loss(key_record_t *record, const Keys__Keyring *ring) {
+    key_loss_t *loss = &record->loss;
+    bool is_open = false;
+    for (key_part_t part = 0; part < KEY_PART_COUNT; part++) {
+        const Keys__Key *key = keyring_find(ring, purpose_of[part], KEYS__STAGE__ACTIVE);
+        if (streq(or_empty(loss->ids[part]), or_empty(record->ids[part])) ||
+            (key && key->since_wall_ms > loss->wall_ms))
+            loss->ids[part] = NULL;
+        is_open |= loss->ids[part] != NULL;
+    }
+    if (!is_open) *loss = (key_loss_t){0};
+}
+
+void key_record_note_loss(key_record_t *record, const key_record_t *before, int64_t now_wall_ms) {
+    key_loss_t *loss = &record->loss;
+    if (!before->generation) return; // no rotation has retired a key
+    for (key_part_t part = 0; part < KEY_PART_COUNT; part++)
+        if (!loss->ids[part] && !before->loss.ids[part]) loss->ids[part] = before->ids[part];
+    loss->generation =
+        before->generation > before->loss.generation ? before->generation : before->loss.generation;
+    loss->wall_ms = now_wall_ms;
+    settle_loss(record, NULL);
+}
+
+const char *key_record_advise(arena_t *arena, const key_record_t *record) {
+    const char *const *ids = record->loss.ids;
+    text_t text = {.arena = arena};
+    if (!record->loss.generation) return NULL;
+    text_add(&text, "A restore has brought back keys that were retired. Start a master that has "
+                    "the newer keys, or restore a later backup. Otherwise rotate again:");
+    if (ids[KEY_PART_CA] || ids[KEY_PART_FRONT])
+        text_add(&text, "\n  old certificates are accepted: sudo troupe rotate ca");
+    if (ids[KEY_PART_ACCOUNTS])
+        text_add(&text, "\n  old tokens are accepted: sudo troupe rotate service-accounts");
+    if (ids[KEY_PART_SECRETS])
+        text_add(&text, "\n  Secrets have an old key, or none: sudo troupe rotate secrets");
+    return text_str(&text);
+}
+
 void key_record_set_keyring(arena_t *arena, key_record_t *record, const Keys__Keyring *ring) {
     const key_copies_t copies = key_copies_from_keyring(arena, ring);
     if (ring->generation > record->generation) record->generation = ring->generation;
@@ -93,4 +141,5 @@ void key_record_set_keyring(arena_t *arena, key_record_t *record, const Keys__Ke
     record->lineage = keyring_lineage(arena, ring);
     for (key_part_t part = 0; part < KEY_PART_COUNT; part++)
         key_record_set_part(arena, record, part, copies.of[part]);
+    settle_loss(record, ring);
 }

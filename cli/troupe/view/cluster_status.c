@@ -302,6 +302,7 @@ void cluster_status(const cluster_status_t *status, text_t *out) {
     if (status->manifest_problems)
         text_addf(&page.next, "The folder of manifests is not applied in full:\n%s",
                   status->manifest_problems);
+    if (status->file_problem) text_addf(&page.next, "%s\n", status->file_problem);
     if (status->key_problem) text_addf(&page.next, "%s\n", status->key_problem);
     if (status->ending_ca) text_addf(&page.next, "%s\n", status->ending_ca);
     if (status->open_rotations) text_add(&page.next, status->open_rotations);

@@ -30,6 +30,7 @@ typedef struct {
     const char *backup_failure;    // why the last attempt failed; NULL: it did not
     const char *manifest_problems; // lines; NULL: none
     const char *ending_ca;         // a warning; NULL: none
+    const char *file_problem;      // a lost file or disk of this machine; NULL: none
     const char *key_problem;       // lost key files, and masters that differ; NULL: none
     const char *open_rotations;    // lines; NULL: none
 } cluster_status_t;

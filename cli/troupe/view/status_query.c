@@ -176,9 +176,10 @@ static const char *key_problem(arena_t *arena, const topology_vars_t *vars) {
     err_t err = data_record_read_keys(arena, vars, &keys, &why);
     if (!err) err = key_folder_check_running(&keys, &why);
     if (err) return err == ERR_PERMISSION ? NULL : arena_strdup(arena, why.text);
+    const key_record_t record = key_folder_record(&keys);
     if (!key_folder_plan(&keys, KEY_OCCASION_START_ALONE).ignores_secrets ||
         has_own_key_file(arena, vars))
-        return NULL;
+        return key_record_advise(arena, &record);
     return arena_printf(arena,
                         "%s/secrets.keys is not in use, because there is no keyring. If Secrets "
                         "were encrypted with it, name it as `encryptionKeys` in apiserver.yaml and "
@@ -186,10 +187,19 @@ static const char *key_problem(arena_t *arena, const topology_vars_t *vars) {
                         keys.dir);
 }
 
+static const char *file_problem(arena_t *arena, const topology_vars_t *vars) {
+    topology_t topology;
+    why_t why;
+    if (!load_last_topology(arena, vars, &topology) || !data_record_check_files(&topology, &why))
+        return NULL;
+    return arena_printf(arena, "This machine would not start again: %s", why.text);
+}
+
 // A start that was refused for a lost file leaves no socket, and "start it" would be wrong advice.
 static err_t explain_refusal(arena_t *arena, const topology_vars_t *vars, err_t err, why_t *why) {
     topology_t topology;
     why_t refusal;
+    if (err != ERR_PERMISSION && data_record_check_disks(vars, why)) return err;
     if (!data_record_check_stopped(vars, NULL) && load_last_topology(arena, vars, &topology) &&
         data_record_check(&topology, &refusal) == ERR_NOT_FOUND)
         return why_set(why, err, "%s", refusal.text);
@@ -201,6 +211,7 @@ err_t status_query(const store_ops_t *o, arena_t *arena, cluster_status_t *ret, 
     err_t err = ask_store(o, arena, ret, why);
     if (err) return explain_refusal(arena, &o->vars, err, why);
     ask_about_nodes(o, arena, ret);
+    ret->file_problem = file_problem(arena, &o->vars);
     ret->key_problem = key_problem(arena, &o->vars);
     ask_about_keys(o, arena, ret);
     look_at_backups(&o->vars, arena, ret);

@@ -95,9 +95,13 @@ check_text "status names that file" 'secrets.keys is not in use.*name it as .enc
 check_text "and why the API does not serve" 'word is encrypted with key.*restore FILE --keys' "$said"
 down m1; echo "{kind: ApiServer, encryptionKeys: $DATA/pki/secrets.keys}" > "$WORK/m1/config/apiserver.yaml"; t m1 up -d > /dev/null
 check "with that advice Secrets can be read" ctl get secret word
-rm "$WORK/m1/config/apiserver.yaml"; down m1
+rm "$WORK/m1/config/apiserver.yaml"
+check_text "status names a needed file that is lost while the master runs" 'would not start again: .*apiserver.yaml had the option' "$(t m1 status)"
+down m1
 check_text "a lost apiserver.yaml does not end the encryption" 'apiserver.yaml had the option encryptionKeys' "$(t m1 up -d)"
 check_text "status gives that reason, too" 'apiserver.yaml had the option encryptionKeys' "$(t m1 status)"
+: > "$WORK/m1/config/apiserver.yaml"
+check_text "nor does an empty one" 'apiserver.yaml had the option encryptionKeys' "$(t m1 up -d)"
 echo 'kind: ApiServer' > "$WORK/m1/config/apiserver.yaml"
 mv "$WORK/pki/keyring" "$DATA/pki"; t m1 up -d > /dev/null
 
@@ -131,14 +135,23 @@ check "with the containers that it had" restarted
 
 # ---- the disk of the data folder is not mounted
 cp "$backup" "$WORK/kept.backup"; backup=$WORK/kept.backup
+t m1 backup "$WORK/late.backup" > /dev/null; cp "$DATA/pki/secrets.keys" "$WORK/late.keys"
 for h in m1 w1; do
     down "$h"; on "$h" mount -t tmpfs -o mode=700 empty "$WORK/$h/data"
     check_text "$h does not start on an empty data folder" 'is missing or empty. Is its disk mounted' "$(t "$h" up -d)"
+    check_text "also under another name" "Is its disk mounted.*--node $h" "$(t "$h" up -d --node host-name)"
+    check_text "troupe check says so" 'data: .*Is its disk mounted' "$(t "$h" check)"
     check_text "nor does it join" 'Is its disk mounted' "$(cluster "$h" join "$IP" --token abcdef.0123456789abcdef --ca-hash "sha256:$(printf %064d 0)" 2>&1)"
     on "$h" umount "$WORK/$h/data"
 done
 rm -r "$DATA"/{store*,pki,last-start.yaml,in-use}
-check "a master that has lost all its data restores its own backup" restore
+said=$(restore)
+check "a master that has lost all its data restores its own backup" test $? = 0
+check_text "it has no former master" '^0$' "$(grep -c 'On the former' <<< "$said")"
+check_text "status asks for the rotation that was lost" 'old key, or none: sudo troupe rotate secrets' "$(t m1 status)"
+check "a later backup is restored" t m1 restore "$WORK/late.backup" --yes
+check "and brings its keys" cmp "$WORK/late.keys" "$DATA/pki/secrets.keys"
+check_text "so status asks no more" '^0$' "$(t m1 status | grep -c 'troupe rotate')"
 : > "$WORK/w1/data/last-start.yaml"
 check_text "an empty record of the last start names its cure" 'sudo rm /.*/last-start.yaml., then .sudo troupe up -d' "$(t w1 up -d)"
 rm "$WORK/w1/data/last-start.yaml"

@@ -3,6 +3,7 @@
 #include "cli/troupe/topology/data_record.h"
 #include "cli/troupe/topology/role.h"
 #include "runtime/base/fs.h"
+#include "runtime/linux/spawn.h"
 #include "store/lineage.h"
 #include "store/log/journal.h"
 #include "support/leaks.h"
@@ -195,6 +196,8 @@ Test(data_record, a_lost_configuration_file_turns_no_protection_off)
         put(&b, name, "");
         data_record_write(&b.topology);
         cr_expect_eq(data_record_prepare_restart(&b.topology, &b.why), ERR_NOT_FOUND);
+        put(&b, name, "# comment\n---\n");
+        cr_expect_eq(data_record_check_files(&b.topology, NULL), ERR_NOT_FOUND);
         cr_assert_eq(unlink(at(&b, name)), 0);
         cr_expect_eq(start(&b), ERR_NOT_FOUND);
         const char *plain = arena_printf(&b.arena, "kind: %s", files[i].kind);
@@ -212,21 +215,76 @@ Test(data_record, a_lost_configuration_file_turns_no_protection_off)
     bench_close(&b);
 }
 
-Test(data_record, no_pod_starts_without_the_disk_of_the_volumes)
-{
+// ---- disks --------------------------------------------------------------------------------------
+static void enter_own_mounts(void) {
     if (unshare(CLONE_NEWNS)) cr_skip_test("needs root");
     cr_assert_eq(mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL), 0);
+}
+
+static void run(const char *command) {
+    const char *const argv[] = {"sh", "-c", command, NULL};
+    pid_t pid;
+    cr_assert_eq(spawn_start(&(spawn_t){.argv = argv}, &pid), 0);
+    cr_assert_eq(spawn_wait(pid), 0, "%s", command);
+}
+
+// Copies the folder to the disk, mounts the disk over it, and starts once.
+static void move_to_disk(record_bench_t *b, const char *folder) {
+    run(arena_printf(&b->arena, "mkdir -p %s/old && cp -a %s %s", folder, folder, at(b, "disk")));
+    cr_assert_eq(mount(at(b, "disk"), folder, NULL, MS_BIND, NULL), 0);
+    cr_assert_eq(start(b), ERR_OK, "%s", b->why.text);
+}
+
+Test(data_record, an_old_copy_below_a_mount_point_is_used_only_on_request)
+{
+    static const char *const folders[] = {"data", "data/store", "data/volumes", "data/containerd"};
+    enter_own_mounts();
+    for (size_t i = 0; i < LENGTH_OF(folders); i++) {
+        record_bench_t b;
+        bench_open(&b, "");
+        const char *folder = at(&b, folders[i]);
+        move_to_disk(&b, folder);
+        cr_assert_eq(umount(folder), 0);
+        data_record_write(&b.topology);
+        cr_assert_eq(start(&b), ERR_NOT_FOUND, "%s", folders[i]);
+        cr_expect(has_prefix(b.why.text, folder) && strstr(b.why.text, "is not mounted"));
+        run(strstr(b.why.text, "sed -i"));
+        cr_expect_eq(start(&b), ERR_OK, "%s", b.why.text);
+        bench_close(&b);
+    }
+}
+
+Test(data_record, other_mounts_with_the_same_data_are_no_loss)
+{
+    enter_own_mounts();
     record_bench_t b;
     bench_open(&b, "");
-    const char *volumes = at(&b, "data/volumes");
-    cr_assert_eq(fs_make_dirs(volumes, 0700, NULL), ERR_OK);
+    const char *data = at(&b, "data"), *volumes = at(&b, "data/volumes");
+    cr_assert_eq(mount(data, data, NULL, MS_BIND, NULL), 0);
     cr_assert_eq(start(&b), ERR_OK);
-    cr_assert_eq(mount("disk", volumes, "tmpfs", 0, NULL), 0);
-    cr_assert_eq(start(&b), ERR_OK);
+    cr_assert_eq(umount(data), 0);
+    cr_expect_eq(start(&b), ERR_OK, "a folder that was mounted on itself");
+    move_to_disk(&b, volumes);
+    cr_assert_eq(umount(volumes) | mount("other", volumes, "tmpfs", 0, NULL), 0);
+    cr_expect_eq(start(&b), ERR_OK, "another device");
     cr_assert_eq(umount(volumes), 0);
     cr_expect_eq(start(&b), ERR_NOT_FOUND);
-    cr_expect(strstr(b.why.text, "volumes was on a disk of its own"), "%s", b.why.text);
     cr_assert_eq(data_record_remove(&b.topology.vars, NULL), ERR_OK);
     cr_expect_eq(start(&b), ERR_OK, "after a reset: %s", b.why.text);
+    bench_close(&b);
+}
+
+Test(data_record, a_disk_behind_a_link_is_needed_until_the_link_leads_elsewhere)
+{
+    enter_own_mounts();
+    record_bench_t b;
+    bench_open(&b, "");
+    const char *link = at(&b, "data/volumes");
+    cr_assert_eq(symlink(at(&b, "mnt/old"), link), 0);
+    move_to_disk(&b, at(&b, "mnt"));
+    cr_assert_eq(umount(at(&b, "mnt")), 0);
+    cr_expect_eq(start(&b), ERR_NOT_FOUND);
+    cr_assert_eq(unlink(link) | symlink(at(&b, "disk"), link), 0);
+    cr_expect_eq(start(&b), ERR_OK, "%s", b.why.text);
     bench_close(&b);
 }

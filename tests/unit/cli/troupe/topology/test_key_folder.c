@@ -19,6 +19,7 @@ typedef struct {
     key_record_t record;
     key_copies_t saved;
     bytes_t saved_ring;
+    int64_t wall_ms; // of the next step
     why_t why;
 } keys_bench_t;
 
@@ -74,7 +75,7 @@ static void step(keys_bench_t *b, Keys__Purpose purpose, Keys__Step__Action acti
     // One id in 280 has only digits, and is not checked as a hash.
     while (strspn(key.id, "0123456789") == strlen(key.id))
         cr_assert_eq(new_key_make(&b->arena, before, &step, &key, NULL), ERR_OK);
-    cr_assert_eq(keyring_step(&b->arena, before, &step, &key, 1000, &next, NULL), ERR_OK);
+    cr_assert_eq(keyring_step(&b->arena, before, &step, &key, b->wall_ms, &next, NULL), ERR_OK);
     cr_assert_eq(keyring_write(b->dir, next, NULL), ERR_OK);
     cr_assert_eq(mend(b, KEY_OCCASION_START_ALONE), ERR_OK);
 }
@@ -90,7 +91,7 @@ static void back_up(keys_bench_t *b) {
 }
 
 static void bench_open(keys_bench_t *b) {
-    *b = (keys_bench_t){.record.paths = "RECORD"};
+    *b = (keys_bench_t){.record.paths = "RECORD", .wall_ms = 1000};
     scratch_make(b->dir);
     const char *const dirs[] = {b->dir, at(b, "front-proxy")};
     for (size_t i = 0; i < LENGTH_OF(dirs); i++) {
@@ -219,7 +220,98 @@ Test(key_folder, an_interim_keyring_yields_to_peers_but_not_to_an_older_backup)
     cr_expect_eq(keyring_merge(&b.arena, ring(&b), of_peer), of_peer);
     cr_assert_eq(mend(&b, KEY_OCCASION_RESTORE), ERR_OK);
     cr_expect_str_eq(content(&b, "sa.key").at, newer);
-    cr_expect_gt(ring(&b)->generation, of_peer->generation);
+    cr_expect_eq(keyring_merge(&b.arena, ring(&b), of_peer), of_peer);
+    bench_close(&b);
+}
+
+// ---- a restore that brings retired keys back ----------------------------------------------------
+static void replace_key(keys_bench_t *b, Keys__Purpose purpose) {
+    rotate(b, purpose);
+    if (purpose != KEYS__PURPOSE__SECRETS) step(b, purpose, KEYS__STEP__ACTION__RETIRE);
+}
+
+static const char *advice(keys_bench_t *b) {
+    const key_folder_t f = folder(b);
+    const key_record_t record = key_folder_record(&f);
+    return or_empty(key_record_advise(&b->arena, &record));
+}
+
+// Rotates all keys, loses them, and restores the last backup. Returns the lost keyring.
+static const Keys__Keyring *go_back(keys_bench_t *b) {
+    for (Keys__Purpose purpose = 0; purpose <= KEYS__PURPOSE__SECRETS; purpose++)
+        replace_key(b, purpose);
+    const Keys__Keyring *lost = ring(b);
+    lose(b, KEYRING_FILE), lose(b, "ca.key"), lose(b, "front-proxy/ca.key");
+    lose(b, "sa.key"), lose(b, "secrets.keys");
+    cr_assert_eq(mend(b, KEY_OCCASION_RESTORE), ERR_OK);
+    cr_assert_eq(mend(b, KEY_OCCASION_START_ALONE), ERR_OK);
+    cr_expect(strstr(advice(b), "rotate ca") && strstr(advice(b), "rotate service-accounts") &&
+              strstr(advice(b), "rotate secrets"));
+    return lost;
+}
+
+static void expect_keys_of(keys_bench_t *b, const Keys__Keyring *wanted) {
+    for (Keys__Purpose purpose = 0; purpose <= KEYS__PURPOSE__SECRETS; purpose++) {
+        const Keys__Key *key = keyring_find(ring(b), purpose, KEYS__STAGE__ACTIVE);
+        cr_assert_not_null(key);
+        cr_expect_str_eq(key->id, keyring_find(wanted, purpose, KEYS__STAGE__ACTIVE)->id);
+    }
+    cr_expect_str_empty(advice(b));
+}
+
+Test(key_folder, keys_that_went_back_yield_to_a_later_backup_and_to_a_peer)
+{
+    enum { BY_KEYS, BY_RESTORE, BY_PEER, WAYS };
+    for (unsigned i = 0; i < 2 * WAYS; i++) {
+        keys_bench_t b;
+        bench_open(&b);
+        if (i >= WAYS) rotate(&b, KEYS__PURPOSE__SECRETS); // so the backup has a keyring
+        back_up(&b);
+        const Keys__Keyring *lost = go_back(&b);
+        lose(&b, KEYRING_FILE); // nor does a second loss make the keys newer
+        cr_assert_eq(mend(&b, KEY_OCCASION_START_ALONE), ERR_OK);
+        cr_expect_str_not_empty(advice(&b));
+        b.saved_ring = msg_pack(&b.arena, &lost->base);
+        if (i % WAYS == BY_PEER)
+            cr_assert(
+                !keyring_write(b.dir, keyring_after_offer(&b.arena, ring(&b), true, lost), NULL));
+        else
+            cr_assert(
+                !mend(&b, i % WAYS == BY_KEYS ? KEY_OCCASION_RESTORE_KEYS : KEY_OCCASION_RESTORE));
+        expect_keys_of(&b, lost);
+        bench_close(&b);
+    }
+}
+
+Test(key_folder, each_key_that_went_back_is_named_until_it_is_rotated)
+{
+    keys_bench_t b;
+    bench_open(&b);
+    back_up(&b);
+    (void)go_back(&b);
+    b.wall_ms = b.record.loss.wall_ms + 1;
+    replace_key(&b, KEYS__PURPOSE__CA);
+    cr_expect(!strstr(advice(&b), "rotate ca") && strstr(advice(&b), "rotate secrets"));
+    replace_key(&b, KEYS__PURPOSE__SECRETS);
+    cr_expect(strstr(advice(&b), "rotate service-accounts"));
+    replace_key(&b, KEYS__PURPOSE__ACCOUNTS);
+    cr_expect_str_empty(advice(&b));
+    bench_close(&b);
+}
+
+Test(key_folder, a_backup_between_the_restored_and_the_lost_keys_still_goes_back)
+{
+    keys_bench_t b;
+    bench_open(&b);
+    back_up(&b);
+    replace_key(&b, KEYS__PURPOSE__ACCOUNTS);
+    const bytes_t between = msg_pack(&b.arena, &ring(&b)->base);
+    (void)go_back(&b);
+    b.saved_ring = between;
+    const key_folder_t f = folder(&b);
+    cr_expect(key_folder_plan(&f, KEY_OCCASION_RESTORE).goes_back);
+    cr_assert_eq(mend(&b, KEY_OCCASION_RESTORE), ERR_OK);
+    cr_expect(strstr(advice(&b), "rotate service-accounts"));
     bench_close(&b);
 }
 

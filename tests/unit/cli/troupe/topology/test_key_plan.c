@@ -51,8 +51,8 @@ Test(key_plan, names_what_is_written_or_lacking)
         {view_of(alone, KEY_RING_NONE, "----", none, "----"), "go"},
         {view_of(alone, KEY_RING_NONE, "X++-", none, "----"), "lacks ca"},
         {view_of(alone, KEY_RING_NONE, "+++s", none, "----"), "go ignores"},
-        {view_of(alone, KEY_RING_LOST, "++++", none, "----"), "go newest encrypts"},
-        {view_of(alone, KEY_RING_LOST, "+++s", none, "----"), "go newest"},
+        {view_of(alone, KEY_RING_LOST, "++++", none, "----"), "go interim encrypts"},
+        {view_of(alone, KEY_RING_LOST, "+++s", none, "----"), "go interim"},
         {view_of(peers, KEY_RING_LOST, "++++", none, "----"), "go interim encrypts"},
         {view_of(peers, KEY_RING_LOST, "+++A", none, "----"), "lacks secrets"},
         {view_of(alone, KEY_RING_GARBLED, "ssss", none, "----"), "go newest encrypts"},
@@ -68,9 +68,9 @@ Test(key_plan, names_what_is_written_or_lacking)
         {view_of(keys, KEY_RING_INTERIM, "++++", equal, "===="), "go saved"},
         {view_of(keys, KEY_RING_INTERIM, "++++", older, "oooo"), "go own"},
         {view_of(all, KEY_RING_NONE, "----", KEY_AGE_NEWER, "===="), "go saved"},
-        {view_of(all, KEY_RING_INTERIM, "++++", older, "oooo"), "go newest encrypts"},
-        {view_of(all, KEY_RING_LOST, "+++A", older, "===o"), "ask +secrets newest encrypts"},
-        {view_of(all, KEY_RING_LOST, "+++A", none, "===-"), "ask newest"},
+        {view_of(all, KEY_RING_INTERIM, "++++", older, "oooo"), "go own"},
+        {view_of(all, KEY_RING_LOST, "+++A", older, "===o"), "ask +secrets interim encrypts"},
+        {view_of(all, KEY_RING_LOST, "+++A", none, "===-"), "ask interim"},
         {view_of(all, KEY_RING_NONE, "++A-", none, "----"), "lacks accounts"},
     };
     arena_t arena = {0};
@@ -146,9 +146,9 @@ static const char *check_rules(const key_view_t *v) {
     if (is_start(v) && has_ring(v) && plan.keyring) return "a start rewrites a sound keyring";
     if (is_start(v) && !has_ring(v) && !plan.keyring != (v->ring == KEY_RING_NONE))
         return "a start makes a keyring that was not lost, or none for a lost one";
-    if (plan.keyring == KEY_WRITE_NEWEST_KEYRING && v->occasion != KEY_OCCASION_START_ALONE &&
-        v->occasion != KEY_OCCASION_RESTORE)
-        return "a keyring from copies would replace those of the peers";
+    if (plan.keyring == KEY_WRITE_NEWEST_KEYRING &&
+        (v->occasion != KEY_OCCASION_START_ALONE || v->ring != KEY_RING_GARBLED))
+        return "a keyring from copies would replace those of peers and later backups";
     if (plan.keyring == KEY_WRITE_OWN_KEYRING && !has_ring(v)) return "there is no own keyring";
     if (plan.keyring == KEY_WRITE_SAVED_KEYRING && v->saved_ring < KEY_AGE_EQUAL)
         return "an older keyring comes back";

@@ -1,0 +1,97 @@
+#include "cli/troupe/topology/needed_disks.h"
+#include <fcntl.h>
+#include <sys/stat.h>
+
+typedef struct {
+    const char *identity, *point, *folder;
+} needed_disk_t;
+
+bool needed_disk_is_missing(needed_disk_view_t view) {
+    return !view.is_mounted && !view.is_same && !view.is_elsewhere;
+}
+
+// ---- the machine --------------------------------------------------------------------------------
+// It uses cached attributes, because the server of a mount may be down.
+static bool read_status(const char *path, struct statx *ret) {
+    return !statx(AT_FDCWD, path, AT_STATX_DONT_SYNC, STATX_INO | STATX_BTIME, ret);
+}
+
+static const char *parent_of(arena_t *arena, const char *path) {
+    const char *slash = strrchr(path, '/');
+    return !slash || slash == path ? "/" : arena_strndup(arena, path, (size_t)(slash - path));
+}
+
+// Before Linux 5.8 only another device shows a mount.
+static bool is_mount_point(arena_t *arena, const char *path) {
+    struct statx own, parent;
+    if (!read_status(path, &own)) return false;
+    if (own.stx_attributes_mask & STATX_ATTR_MOUNT_ROOT)
+        return own.stx_attributes & STATX_ATTR_MOUNT_ROOT;
+    return read_status(parent_of(arena, path), &parent) &&
+           (own.stx_dev_major != parent.stx_dev_major || own.stx_dev_minor != parent.stx_dev_minor);
+}
+
+// Returns "" if the folder is missing.
+static const char *identity_of(arena_t *arena, const char *folder) {
+    struct statx st;
+    if (!read_status(folder, &st)) return "";
+    if (!(st.stx_mask & STATX_BTIME)) st.stx_btime = (struct statx_timestamp){0};
+    return arena_printf(arena, "%llu-%lld.%u", (unsigned long long)st.stx_ino,
+                        (long long)st.stx_btime.tv_sec, st.stx_btime.tv_nsec);
+}
+
+static bool is_missing(arena_t *arena, const needed_disk_t *disk) {
+    CLEANUP(free_charp) char *real = realpath(disk->folder, NULL);
+    return needed_disk_is_missing((needed_disk_view_t){
+        .is_mounted = is_mount_point(arena, disk->point),
+        .is_same = streq(identity_of(arena, disk->folder), disk->identity),
+        .is_elsewhere = real && !has_prefix(arena_printf(arena, "%s/", real),
+                                            arena_printf(arena, "%s/", disk->point))});
+}
+
+// ---- the record ---------------------------------------------------------------------------------
+// Finds the next missing disk after *at, and advances *at.
+static bool next_missing(arena_t *arena, const char **at, needed_disk_t *ret_disk) {
+    for (const char *line; (line = strstr(*at, "\n" NEEDED_DISKS_WORD));) {
+        line += strlen("\n" NEEDED_DISKS_WORD);
+        *at = strchrnul(line, '\n');
+        char *rest = arena_strndup(arena, line, (size_t)(*at - line));
+        ret_disk->identity = strsep(&rest, "\t");
+        ret_disk->point = strsep(&rest, "\t");
+        ret_disk->folder = rest;
+        if (rest && is_missing(arena, ret_disk)) return true;
+    }
+    return false;
+}
+
+static void print_disk(const needed_disk_t *disk, text_t *out) {
+    text_addf(out, NEEDED_DISKS_WORD "%s\t%s\t%s\n", disk->identity, disk->point, disk->folder);
+}
+
+void needed_disks_print(const char *folder, const char *record, text_t *out) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    needed_disk_t disk;
+    while (next_missing(&arena, &record, &disk))
+        if (streq(disk.folder, folder)) return print_disk(&disk, out);
+    CLEANUP(free_charp) char *real = realpath(folder, NULL);
+    const char *point = real ? real : "/";
+    while (!streq(point, "/") && !is_mount_point(&arena, point)) point = parent_of(&arena, point);
+    disk =
+        (needed_disk_t){.identity = identity_of(&arena, folder), .point = point, .folder = folder};
+    if (!streq(point, "/")) print_disk(&disk, out);
+}
+
+err_t needed_disks_check(const char *record, const char *record_paths, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    text_t found = {.arena = &arena};
+    for (needed_disk_t disk; next_missing(&arena, &record, &disk);) {
+        const char *where = arena_printf(&arena, " was on a disk at %s, which", disk.point);
+        if (!strstr(text_str(&found), where))
+            text_addf(&found, "%s%s is not mounted. ", disk.folder, where);
+    }
+    if (!found.len) return ERR_OK;
+    return why_set(why, ERR_NOT_FOUND,
+                   "%sMount it. To use the files that are there now, which may be outdated or "
+                   "missing: sudo sed -i '/^" NEEDED_DISKS_WORD "/d' %s",
+                   text_str(&found), record_paths);
+}

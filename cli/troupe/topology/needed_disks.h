@@ -1,0 +1,29 @@
+// needed_disks - notices that the disk of a folder with data is not mounted.
+//
+// The folder below a mount point may hold an outdated copy, so its content proves nothing. The
+// record of the data folder (data_record.h) has a line for each folder that is not on the root:
+//
+//     disk IDENTITY <tab> MOUNT POINT <tab> FOLDER
+//
+// The identity is the folder's inode number and birth time. Devices and mount ids are not recorded,
+// because they change between boots.
+#pragma once
+#include "runtime/base/text.h"
+#include "runtime/base/why.h"
+
+#define NEEDED_DISKS_WORD "disk "
+
+// Compares a recorded folder with the present one.
+typedef struct {
+    bool is_mounted;   // something is mounted on the recorded mount point
+    bool is_same;      // it has the recorded identity: a container or a unit has other mounts
+    bool is_elsewhere; // it exists, and a link leads away from the recorded mount point
+} needed_disk_view_t;
+
+bool needed_disk_is_missing(needed_disk_view_t view); // pure
+
+// Adds the folder's line for the next record. The line of a missing disk stays as in `record`.
+void needed_disks_print(const char *folder, const char *record, text_t *out);
+// Returns ERR_NOT_FOUND, with the next steps, if a disk of `record` is missing. `record_paths`
+// names the files of the record.
+err_t needed_disks_check(const char *record, const char *record_paths, why_t *why) MUST_USE;
