@@ -11,7 +11,7 @@
 //  2. A pod starts when no other static pod has its name.
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "actors/kubelet/agent/static_folder.h"
-#include "actors/kubelet/host/side_call.h"
+#include "runtime/io/side_call.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/log.h"
 #include "runtime/base/str_list.h"

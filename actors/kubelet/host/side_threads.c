@@ -1,5 +1,5 @@
 #include "actors/kubelet/host/side_threads.h"
-#include "actors/kubelet/host/side_call.h"
+#include "runtime/io/side_call.h"
 #include <errno.h>
 #include <sys/epoll.h>
 #include <sys/eventfd.h>

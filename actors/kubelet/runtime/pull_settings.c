@@ -1,8 +1,8 @@
 #include "actors/kubelet/runtime/pull_settings.h"
-#include "actors/kubelet/host/path_probe.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/hash.h"
 #include "runtime/io/config_tree.h"
+#include "runtime/io/path_probe.h"
 #include "runtime/io/typed_file.h"
 #include <dirent.h>
 #include <errno.h>

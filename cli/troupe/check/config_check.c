@@ -5,7 +5,6 @@
 #include "actors/gateway/audit/audit_policy.h"
 #include "actors/gateway/auth/oidc_config.h"
 #include "actors/gateway/auth/token_file.h"
-#include "actors/kubelet/host/path_probe.h"
 #include "actors/kubelet/kubelet.h"
 #include "actors/kubelet/runtime/pull_settings.h"
 #include "actors/proxy/proxy_actor.h"
@@ -19,6 +18,7 @@
 #include "runtime/base/log.h"
 #include "runtime/crypto/sealed.h"
 #include "runtime/format/ip.h"
+#include "runtime/io/path_probe.h"
 #include "runtime/io/typed_file.h"
 #include <errno.h>
 #include <unistd.h>

@@ -1,10 +1,10 @@
 #include "cli/troupe/manifests/manifest_folder.h"
-#include "actors/kubelet/host/path_probe.h"
 #include "actors/kubelet/kubelet.h"
 #include "cli/troupe/topology/role.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/text.h"
 #include "runtime/base/vec.h"
+#include "runtime/io/path_probe.h"
 #include <errno.h>
 #include <fts.h>
 #include <sys/stat.h>

@@ -139,7 +139,8 @@ t m1 backup "$WORK/late.backup" > /dev/null; cp "$DATA/pki/secrets.keys" "$WORK/
 for h in m1 w1; do
     down "$h"; on "$h" mount -t tmpfs -o mode=700 empty "$WORK/$h/data"
     check_text "$h does not start on an empty data folder" 'is missing or empty. Is its disk mounted' "$(t "$h" up -d)"
-    check_text "also under another name" "Is its disk mounted.*--node $h" "$(t "$h" up -d --node host-name)"
+    cure=$([ "$h" = m1 ] && echo 'troupe restore FILE' || echo "--node $h") # a backup has the name
+    check_text "also under another name" "Is its disk mounted.*$cure" "$(t "$h" up -d --node host-name)"
     check_text "troupe check says so" 'data: .*Is its disk mounted' "$(t "$h" check)"
     check_text "nor does it join" 'Is its disk mounted' "$(cluster "$h" join "$IP" --token abcdef.0123456789abcdef --ca-hash "sha256:$(printf %064d 0)" 2>&1)"
     on "$h" umount "$WORK/$h/data"

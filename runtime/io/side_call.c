@@ -1,4 +1,4 @@
-#include "actors/kubelet/host/side_call.h"
+#include "runtime/io/side_call.h"
 #include <errno.h>
 #include <pthread.h>
 #include <signal.h>

@@ -1,7 +1,7 @@
-#include "actors/kubelet/host/path_probe.h"
-#include "actors/kubelet/host/side_call.h"
+#include "runtime/io/path_probe.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/vec.h"
+#include "runtime/io/side_call.h"
 #include <errno.h>
 #include <poll.h>
 #include <pthread.h>

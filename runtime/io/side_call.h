@@ -1,8 +1,7 @@
 // side_call - runs one function that may hang for ever on a thread of its own.
 //
 // A system call on a path of a user does not return while the path's server is down. The caller may
-// release the call at any time; a thread that hangs is left behind. For requests, see
-// side_threads.h.
+// release the call at any time; a thread that hangs is left behind.
 #pragma once
 #include "runtime/base/arena.h"
 
