@@ -45,13 +45,7 @@ static uint64_t count_affinity_rules(const Core__ServiceSpec *spec, uint64_t add
 share_item_t service_costs_of(arena_t *arena, const Core__Service *service,
                               const Discovery__EndpointSlice *const *slices, size_t slices_len,
                               bool uses_nftables) {
-    const Meta__ObjectMeta *meta = object_meta_read(&service->base);
-    const char *namespace_name = or_empty(meta->namespace_);
-    share_item_t item = {.namespace_name = namespace_name,
-                         .rank = time_wall_ms(meta->creationtimestamp),
-                         .is_exempt = streq(namespace_name, "kube-system") ||
-                                      (streq(namespace_name, "default") &&
-                                       streq(or_empty(meta->name), "kubernetes"))};
+    share_item_t item = shares_item_of_service(object_meta_read(&service->base));
     if (!proxy_view_has_rules(service)) return item;
     service_size_t size = service_size_of(arena, service);
     uint64_t endpoints = count_endpoints(service->spec, slices, slices_len);

@@ -2,9 +2,9 @@
 //
 // The numbers are upper bounds: endpoints that are not ready count, too.
 #pragma once
-#include "actors/proxy/shares.h"
 #include "k8s/core_v1.pb-c.h"
 #include "k8s/discovery_v1.pb-c.h"
+#include "runtime/api/shares.h"
 #include "runtime/base/arena.h"
 
 typedef enum {

@@ -1,11 +1,6 @@
 #include "actors/proxy/share_events.h"
 #include "runtime/base/log.h"
 
-enum {
-    EVENTS_PER_NAMESPACE_MAX = 5,
-    REPORT_AGAIN_MS = 30 * 60 * 1000, // events expire after an hour
-};
-
 void share_events_init(share_events_t *self, const char *node, const kind_t *kind,
                        const char *effect, uint64_t first_tag) {
     *self = (share_events_t){.kind = kind, .effect = effect, .timer_tag = first_tag};
@@ -40,11 +35,11 @@ void share_events_report(share_events_t *self, actor_t *me, const share_loss_t *
         const Meta__ObjectMeta *meta = object_meta_read(losses[i].object);
         in_namespace = streq(namespace_name, or_empty(meta->namespace_)) ? in_namespace + 1 : 1;
         namespace_name = or_empty(meta->namespace_);
-        if (in_namespace > EVENTS_PER_NAMESPACE_MAX) continue;
+        if (in_namespace > SHARE_EVENTS_PER_NAMESPACE) continue;
         map_put(&reported, or_empty(meta->uid), self);
         if (!map_get(&self->reported, or_empty(meta->uid))) report_loss(self, me, &losses[i]);
     }
-    if (len && !map_len(&self->reported)) actor_timer(me, self->timer_tag, REPORT_AGAIN_MS);
+    if (len && !map_len(&self->reported)) actor_timer(me, self->timer_tag, SHARE_REPORT_AGAIN_MS);
     if (!len && map_len(&self->reported)) actor_timer_cancel(me, self->timer_tag);
     map_done(&self->reported);
     self->reported = reported;

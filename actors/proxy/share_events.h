@@ -2,10 +2,9 @@
 //
 // Each node reports, so a namespace gets events for only its first few objects.
 #pragma once
-#include "actors/proxy/shares.h"
+#include "runtime/api/shares.h"
 #include "runtime/client/recorder.h"
 
-#define SHARE_EVENT_REASON "ShareExceeded"
 enum { SHARE_EVENTS_TAGS = 2 };
 
 typedef struct {

@@ -12,7 +12,7 @@
 #pragma once
 #include "actors/proxy/policy/policy_pods.h"
 #include "actors/proxy/policy/policy_table.h"
-#include "actors/proxy/shares.h"
+#include "runtime/api/shares.h"
 
 enum {
     // These limits hold for one node, beside the two in network_policy.h:

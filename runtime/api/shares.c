@@ -1,8 +1,22 @@
-#include "actors/proxy/shares.h"
+#include "runtime/api/shares.h"
+#include "runtime/api/kinds.h"
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"
 
 typedef VEC(share_item_t *) share_items_t;
+
+share_item_t shares_item_of(const Meta__ObjectMeta *meta) {
+    return (share_item_t){.namespace_name = or_empty(meta->namespace_),
+                          .rank = time_wall_ms(meta->creationtimestamp),
+                          .is_exempt = streq(or_empty(meta->namespace_), "kube-system")};
+}
+
+share_item_t shares_item_of_service(const Meta__ObjectMeta *meta) {
+    share_item_t item = shares_item_of(meta);
+    item.is_exempt |=
+        streq(item.namespace_name, "default") && streq(or_empty(meta->name), "kubernetes");
+    return item;
+}
 
 static int rank_order(const void *left, const void *right) {
     const share_item_t *a = *(share_item_t *const *)left, *b = *(share_item_t *const *)right;

@@ -1,5 +1,5 @@
 // Which items lose when the namespaces exceed a limit together.
-#include "actors/proxy/shares.h"
+#include "runtime/api/shares.h"
 #include "runtime/base/text.h"
 #include "tests/support/leaks.h"
 

@@ -1,4 +1,4 @@
-// shares - divides the limits of a node among namespaces. Pure.
+// shares - divides the limits of a node or of the cluster among namespaces. Pure.
 //
 // Nothing is left out while all items fit. Otherwise each namespace may use the same amount, and
 // what small namespaces do not need raises that amount:
@@ -8,9 +8,15 @@
 // A namespace keeps its items in the order of their rank. What is still free then goes to the
 // items that were left out, in the same order.
 #pragma once
+#include "k8s/meta_v1.pb-c.h"
 #include "runtime/base/check.h"
 
-enum { SHARES_LIMITS_MAX = 6 };
+#define SHARE_EVENT_REASON "ShareExceeded"
+enum {
+    SHARES_LIMITS_MAX = 6,
+    SHARE_EVENTS_PER_NAMESPACE = 5,         // further objects that lose get no event
+    SHARE_REPORT_AGAIN_MS = 30 * 60 * 1000, // events expire after an hour
+};
 
 typedef struct {
     const char *what; // for people: "service ports"
@@ -25,5 +31,10 @@ typedef struct {
     bool is_exempt;
     const share_limit_t *exceeded; // the result; NULL: it is served
 } share_item_t;
+
+// Returns an item without costs. Older objects rank first, and those of kube-system are exempt.
+share_item_t shares_item_of(const Meta__ObjectMeta *meta);
+// The same for a Service: default/kubernetes is exempt, too.
+share_item_t shares_item_of_service(const Meta__ObjectMeta *meta);
 
 void shares_divide(share_item_t *items, size_t len, const share_limit_t *limits, size_t limits_len);
