@@ -9,7 +9,12 @@
 #define PROXY_LABEL    "service.kubernetes.io/service-proxy-name"
 #define HEADLESS_LABEL "service.kubernetes.io/headless"
 
-typedef VEC(const Discovery__EndpointSlice *) slices_t;
+// A slice with its ports, sorted by name and protocol: it may have thousands.
+typedef struct {
+    const Discovery__EndpointSlice *slice;
+    const Discovery__EndpointPort *const *ports;
+} indexed_slice_t;
+typedef VEC(indexed_slice_t) slices_t;
 
 // Returns the address in its canonical form, or NULL if it is none of the view's family.
 static const char *address_of(const proxy_objects_t *o, const char *text, arena_t *arena) {
@@ -35,16 +40,32 @@ static bool gets_traffic(const Discovery__EndpointConditions *c, use_t use) {
     return c->has_serving && c->serving && c->has_terminating && c->terminating;
 }
 
-static const Discovery__EndpointPort *find_port(const Discovery__EndpointSlice *slice,
-                                                const Core__ServicePort *wanted) {
-    for (size_t i = 0; i < slice->n_ports; i++) {
-        const Discovery__EndpointPort *p = slice->ports[i];
-        const char *protocol = is_empty(p->protocol) ? "TCP" : p->protocol;
-        if (streq(or_empty(p->name), or_empty(wanted->name)) &&
-            streq(protocol, is_empty(wanted->protocol) ? "TCP" : wanted->protocol))
-            return p;
+static int slice_port_order(const void *left, const void *right) {
+    const Discovery__EndpointPort *a = *(const Discovery__EndpointPort *const *)left;
+    const Discovery__EndpointPort *b = *(const Discovery__EndpointPort *const *)right;
+    int order = strcmp(or_empty(a->name), or_empty(b->name));
+    return order ? order
+                 : strcmp(is_empty(a->protocol) ? "TCP" : a->protocol,
+                          is_empty(b->protocol) ? "TCP" : b->protocol);
+}
+
+static indexed_slice_t index_slice(arena_t *arena, const Discovery__EndpointSlice *slice) {
+    void *ports = slice->ports;
+    if (slice->n_ports > 1) {
+        ports = arena_dup(arena, ports, slice->n_ports * sizeof(void *));
+        qsort(ports, slice->n_ports, sizeof(void *), slice_port_order);
     }
-    return NULL;
+    return (indexed_slice_t){slice, ports};
+}
+
+static const Discovery__EndpointPort *find_port(const indexed_slice_t *in,
+                                                const Core__ServicePort *wanted) {
+    const Discovery__EndpointPort like = {.name = wanted->name, .protocol = wanted->protocol};
+    const Discovery__EndpointPort *key = &like, *const *found =
+        in->slice->n_ports
+            ? bsearch(&key, in->ports, in->slice->n_ports, sizeof(void *), slice_port_order)
+            : NULL;
+    return found ? *found : NULL;
 }
 
 static int endpoint_order(const void *va, const void *vb) {
@@ -87,8 +108,8 @@ static size_t collect(const proxy_objects_t *o, const slices_t *slices,
     VEC(proxy_endpoint_t) found = {0};
     VEC(const Discovery__Endpoint *) sources = {0};
     for (size_t s = 0; slices && s < slices->len; s++) {
-        const Discovery__EndpointSlice *slice = slices->at[s];
-        const Discovery__EndpointPort *target = find_port(slice, port);
+        const Discovery__EndpointSlice *slice = slices->at[s].slice;
+        const Discovery__EndpointPort *target = find_port(&slices->at[s], port);
         if (!target || !target->has_port || target->port < 1 || target->port > UINT16_MAX) continue;
         for (size_t e = 0; e < slice->n_endpoints; e++) {
             const Discovery__Endpoint *endpoint = slice->endpoints[e];
@@ -240,6 +261,13 @@ static int port_order(const void *va, const void *vb) {
     return order ? order : strcmp(a->protocol, b->protocol);
 }
 
+// Sorts only when a Service needs them: the slices of one that is left out may be large.
+static const slices_t *index_slices(arena_t *arena, slices_t *slices) {
+    for (size_t i = 0; slices && i < slices->len; i++)
+        slices->at[i] = index_slice(arena, slices->at[i].slice);
+    return slices;
+}
+
 static void group_slices(const proxy_objects_t *o, arena_t *arena, map_t *groups) {
     for (size_t i = 0; i < o->slices_len; i++) {
         const Discovery__EndpointSlice *slice = o->slices[i];
@@ -250,7 +278,7 @@ static void group_slices(const proxy_objects_t *o, arena_t *arena, map_t *groups
         const char *key = arena_printf(arena, "%s/%s", slice->metadata->namespace_, service);
         slices_t *group = map_get(groups, key);
         if (!group) map_put(groups, key, group = ARENA_NEW(arena, slices_t));
-        vec_push(group, slice);
+        vec_push(group, ((indexed_slice_t){slice}));
     }
 }
 
@@ -266,8 +294,8 @@ static bool needs_health_check(const Core__ServiceSpec *spec) {
 static size_t count_local(const proxy_objects_t *o, const slices_t *slices) {
     map_t ips = {0};
     for (size_t s = 0; slices && s < slices->len; s++)
-        for (size_t e = 0; e < slices->at[s]->n_endpoints; e++) {
-            const Discovery__Endpoint *endpoint = slices->at[s]->endpoints[e];
+        for (size_t e = 0; e < slices->at[s].slice->n_endpoints; e++) {
+            const Discovery__Endpoint *endpoint = slices->at[s].slice->endpoints[e];
             if (gets_traffic(endpoint->conditions, USE_READY) && endpoint->n_addresses &&
                 streq(or_empty(endpoint->nodename), o->node))
                 map_put(&ips, endpoint->addresses[0], (void *)endpoint);
@@ -291,9 +319,8 @@ void proxy_view(const proxy_objects_t *o, arena_t *arena, proxy_view_t *ret_view
     for (size_t i = 0; i < o->services_len; i++) {
         const Core__Service *s = o->services[i];
         if (!cluster_ip_of(o, s, arena)) continue;
-        const slices_t *slices =
-            map_get(&groups,
-                    arena_printf(arena, "%s/%s", s->metadata->namespace_, s->metadata->name));
+        const char *key = arena_printf(arena, "%s/%s", s->metadata->namespace_, s->metadata->name);
+        const slices_t *slices = index_slices(arena, map_get(&groups, key));
         if (needs_health_check(s->spec))
             checks[checks_len++] =
                 (health_check_t){s->metadata->namespace_, s->metadata->name,

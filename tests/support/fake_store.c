@@ -246,7 +246,24 @@ static bool changed_after(const fake_store_t *s, const char *key, int64_t revisi
     return false;
 }
 
+static bool holds(const fake_store_t *s, const Store__Compare *c);
+
+static bool holds_in_range(const fake_store_t *s, const Store__Compare *c) {
+    char *from = text_of(c->key), *end = text_of(c->range_end);
+    bool all = true;
+    for (size_t i = 0; i < s->now.len && all; i++) {
+        Store__Compare one = *c;
+        one.key = data_of(s->log.at[s->now.at[i]].key);
+        one.range_end.len = 0;
+        all = !in_range(s->log.at[s->now.at[i]].key, from, end) || holds(s, &one);
+    }
+    free(from);
+    free(end);
+    return all;
+}
+
 static bool holds(const fake_store_t *s, const Store__Compare *c) {
+    if (c->range_end.len) return holds_in_range(s, c);
     char *key = text_of(c->key);
     const change_t *one = find(s, key);
     bool changed = changed_after(s, key, c->number);

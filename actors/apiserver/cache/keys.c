@@ -32,7 +32,7 @@ const char *keys_ip(arena_t *arena, const char *address) {
 }
 
 const char *keys_port(arena_t *arena, int32_t port) {
-    return arena_printf(arena, "/troupe/alloc/port/%d", port);
+    return arena_printf(arena, KEYS_PORTS "%d", port);
 }
 
 const char *keys_machine_key(arena_t *arena, const char *public_key) {

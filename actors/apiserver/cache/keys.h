@@ -14,6 +14,7 @@
 
 #define KEYS_REGISTRY     "/registry/"
 #define KEYS_REGISTRY_END "/registry0" // '0' follows '/'
+#define KEYS_PORTS "/troupe/alloc/port/"
 #define KEYS_EPOCHS       "/troupe/epoch/"
 #define KEYS_EPOCHS_END   "/troupe/epoch0"
 // Nothing lies here: reading it costs the store one look at its revision.

@@ -1,6 +1,8 @@
 #include "actors/apiserver/decision/allocs.h"
 #include "actors/apiserver/cache/keys.h"
+#include "actors/apiserver/decision/alloc_reserve.h"
 #include "actors/apiserver/decision/service_families.h"
+#include "runtime/base/str_list.h"
 
 // ---- what is held -------------------------------------------------------------------------------
 void allocs_set(allocs_t *a, bytes_t key, bytes_t owner) {
@@ -71,16 +73,56 @@ static uint32_t band(uint32_t size, uint32_t divisor, uint32_t max) {
 }
 
 // ---- plans --------------------------------------------------------------------------------------
-static bool plan_has(const char *const *keys, size_t len, const char *key) {
-    for (size_t i = 0; i < len; i++)
-        if (streq(keys[i], key)) return true;
-    return false;
+// A service holds up to two addresses, and thousands of node ports.
+enum { PORT_BITS = UINT16_MAX + 1, HELD_IPS_MAX = 2 };
+typedef struct {
+    const char *ips[HELD_IPS_MAX]; // keys
+    size_t ips_len;
+    uint8_t port_bits[PORT_BITS / 8];
+    int32_t *ports; // in the order in which they were added
+    size_t ports_len;
+} holdings_t;
+
+static holdings_t *holdings_new(arena_t *arena, const Core__Service *svc) {
+    holdings_t *h = ARENA_NEW(arena, holdings_t);
+    h->ports = ARENA_ARRAY(arena, int32_t, svc && svc->spec ? svc->spec->n_ports + 1 : 1);
+    return h;
 }
 
-static void plan_add(const char **keys, size_t *len, const char *key) {
-    if (plan_has(keys, *len, key)) return;
-    assert(*len < ALLOC_KEYS_MAX); // SERVICE_PORTS_MAX sees to it
-    keys[(*len)++] = key;
+static bool has_ip(const holdings_t *h, const char *key) {
+    return str_list_has(h->ips, h->ips_len, key);
+}
+
+static void add_ip(holdings_t *h, const char *key) {
+    if (has_ip(h, key)) return;
+    assert(h->ips_len < HELD_IPS_MAX);
+    h->ips[h->ips_len++] = key;
+}
+
+static bool has_bit(const uint8_t *bits, int32_t port) {
+    return port > 0 && port < PORT_BITS && (bits[port / 8] >> port % 8 & 1);
+}
+
+static void set_bit(uint8_t *bits, int32_t port) { bits[port / 8] |= (uint8_t)(1 << port % 8); }
+
+static bool has_port(const holdings_t *h, int32_t port) { return has_bit(h->port_bits, port); }
+
+static void add_port(holdings_t *h, int32_t port) {
+    if (port <= 0 || port >= PORT_BITS || has_port(h, port)) return;
+    set_bit(h->port_bits, port);
+    h->ports[h->ports_len++] = port;
+}
+
+// Lists the keys that `h` has and `other` lacks. `other` may be NULL.
+static const char **keys_only_in(arena_t *arena, const holdings_t *h, const holdings_t *other,
+                                 size_t *ret_len) {
+    const char **keys = ARENA_ARRAY(arena, const char *, HELD_IPS_MAX + h->ports_len);
+    *ret_len = 0;
+    for (size_t i = 0; i < h->ips_len; i++)
+        if (!other || !has_ip(other, h->ips[i])) keys[(*ret_len)++] = h->ips[i];
+    for (size_t i = 0; i < h->ports_len; i++)
+        if (!other || !has_port(other, h->ports[i])) keys[(*ret_len)++] = keys_port(arena, h->ports[i]);
+    return keys;
 }
 
 static bool has_cluster_ip(const Core__Service *svc) {
@@ -110,22 +152,21 @@ static const char *ip_key(arena_t *arena, const char *text) {
     return keys_ip(arena, ip.family == IP_V6 ? ip_print(arena, ip) : text);
 }
 
-// Keys that the service holds as it stands.
-static void held_by(arena_t *arena, const Core__Service *svc, const char **keys, size_t *len) {
-    if (!svc || !svc->spec) return;
+// Returns what the service holds as it stands.
+static holdings_t *held_by(arena_t *arena, const Core__Service *svc) {
+    holdings_t *h = holdings_new(arena, svc);
+    if (!svc || !svc->spec) return h;
     const Core__ServiceSpec *spec = svc->spec;
-    if (has_cluster_ip(svc)) plan_add(keys, len, ip_key(arena, spec->clusterip));
-    if (spec->n_clusterips > 1 && spec->n_ipfamilies > 1)
-        plan_add(keys, len, ip_key(arena, spec->clusterips[1]));
-    for (size_t i = 0; i < spec->n_ports && *len < ALLOC_KEYS_MAX - 1; i++)
-        if (spec->ports[i]->nodeport)
-            plan_add(keys, len, keys_port(arena, spec->ports[i]->nodeport));
-    if (spec->healthchecknodeport) plan_add(keys, len, keys_port(arena, spec->healthchecknodeport));
+    if (has_cluster_ip(svc)) add_ip(h, ip_key(arena, spec->clusterip));
+    if (spec->n_clusterips > 1 && spec->n_ipfamilies > 1) add_ip(h, ip_key(arena, spec->clusterips[1]));
+    for (size_t i = 0; i < spec->n_ports; i++) add_port(h, spec->ports[i]->nodeport);
+    add_port(h, spec->healthchecknodeport);
+    return h;
 }
 
 void service_release(arena_t *arena, const Core__Service *svc, alloc_plan_t *ret_plan) {
     *ret_plan = (alloc_plan_t){0};
-    held_by(arena, svc, ret_plan->give, &ret_plan->give_len);
+    ret_plan->give = keys_only_in(arena, held_by(arena, svc), NULL, &ret_plan->give_len);
 }
 
 // ---- allocating ---------------------------------------------------------------------------------
@@ -135,25 +176,24 @@ typedef struct {
     const allocs_t *held;
     rng_t *rng;
     const char *owner;
-    const char *own[ALLOC_KEYS_MAX]; // what the old state holds
-    size_t own_len;
-    const char *want[ALLOC_KEYS_MAX]; // what the new state holds
-    size_t want_len;
+    const holdings_t *own; // what the old state holds
+    holdings_t *want;      // what the new state holds
+    uint8_t *foreign_bits; // node ports that a draw has found taken
     field_errors_t *errors;
 } allocator_t;
 
 static bool is_free(const allocator_t *a, const char *key) {
-    if (plan_has(a->own, a->own_len, key) || plan_has(a->want, a->want_len, key)) return true;
+    if (has_ip(a->own, key) || has_ip(a->want, key)) return true;
     const char *owner = allocs_owner(a->held, key);
     return !owner || streq(owner, a->owner);
 }
 
 static void check_named_ip(allocator_t *a, const char *ip) {
     const char *key = ip_key(a->arena, ip);
-    bool is_inside = plan_has(a->own, a->own_len, key); // its range may have been changed since
+    bool is_inside = has_ip(a->own, key); // its range may have been changed since
     for (size_t i = 0; i <= a->ranges->further_len; i++)
         is_inside |= can_give(range_at(a->ranges, i), ip_parse(ip));
-    if (is_inside && is_free(a, key)) return plan_add(a->want, &a->want_len, key);
+    if (is_inside && is_free(a, key)) return add_ip(a->want, key);
     field_invalid_raw(a->errors, "spec.clusterIPs", arena_printf(a->arena, "[]string{\"%s\"}", ip),
                       arena_printf(a->arena, "failed to allocate IP %s: %s", ip,
                                    is_inside
@@ -176,7 +216,7 @@ static const char *draw_ip_of(allocator_t *a, cidr_t range) {
             const char *ip = ip_print(a->arena, ip_add(range.ip, from + (start + i) % count));
             const char *key = keys_ip(a->arena, ip);
             if (!is_free(a, key)) continue;
-            plan_add(a->want, &a->want_len, key);
+            add_ip(a->want, key);
             return ip;
         }
     }
@@ -198,9 +238,12 @@ static err_t draw_port(allocator_t *a, int32_t *ret_port) {
         uint32_t start = count ? (uint32_t)rng_below(a->rng, count) : 0;
         for (uint32_t i = 0; i < count; i++) {
             int32_t port = a->ranges->port_first + (int32_t)(from + (start + i) % count);
-            const char *key = keys_port(a->arena, port);
-            if (plan_has(a->want, a->want_len, key) || !is_free(a, key)) continue;
-            plan_add(a->want, &a->want_len, key);
+            if (has_port(a->want, port) || has_bit(a->foreign_bits, port)) continue;
+            if (!has_port(a->own, port) && !is_free(a, keys_port(a->arena, port))) {
+                set_bit(a->foreign_bits, port);
+                continue;
+            }
+            add_port(a->want, port);
             *ret_port = port;
             return ERR_OK;
         }
@@ -210,8 +253,8 @@ static err_t draw_port(allocator_t *a, int32_t *ret_port) {
 
 static void check_named_port(allocator_t *a, const char *path, int32_t port) {
     const char *key = keys_port(a->arena, port);
-    if (plan_has(a->own, a->own_len, key) || plan_has(a->want, a->want_len, key)) {
-        plan_add(a->want, &a->want_len, key); // one number may serve two protocols
+    if (has_port(a->own, port) || has_port(a->want, port)) {
+        add_port(a->want, port); // one number may serve two protocols
     } else if (port < a->ranges->port_first || port > a->ranges->port_last) {
         field_invalid_int(a->errors, path, port,
                           arena_printf(a->arena,
@@ -221,7 +264,7 @@ static void check_named_port(allocator_t *a, const char *path, int32_t port) {
     } else if (!is_free(a, key)) {
         field_invalid_int(a->errors, path, port, "provided port is already allocated");
     } else {
-        plan_add(a->want, &a->want_len, key);
+        add_port(a->want, port);
     }
 }
 
@@ -301,16 +344,21 @@ err_t service_allocate(arena_t *arena, const alloc_ranges_t *ranges, const alloc
         (allocator_t){.arena = arena, .ranges = ranges, .held = held, .rng = rng, .errors = errors};
     a->owner = arena_printf(arena, "%s/%s", or_empty(svc->metadata->namespace_),
                             or_empty(svc->metadata->name));
-    held_by(arena, old, a->own, &a->own_len);
+    a->own = held_by(arena, old);
+    a->want = holdings_new(arena, svc);
+    a->foreign_bits = may_have_node_ports(svc) ? arena_alloc(arena, PORT_BITS / 8) : NULL;
     err_t err = allocate_ips(a, svc, why);
     if (!err) err = allocate_ports(a, svc, !old, why);
     if (err) return err;
-    for (size_t i = 0; i < a->want_len; i++)
-        if (!plan_has(a->own, a->own_len, a->want[i]))
-            plan_add(ret_plan->take, &ret_plan->take_len, a->want[i]);
-    for (size_t i = 0; i < a->own_len; i++)
-        if (!plan_has(a->want, a->want_len, a->own[i]))
-            plan_add(ret_plan->give, &ret_plan->give_len, a->own[i]);
+    ret_plan->take = keys_only_in(arena, a->want, a->own, &ret_plan->take_len);
+    ret_plan->give = keys_only_in(arena, a->own, a->want, &ret_plan->give_len);
+    if (ret_plan->take_len + ret_plan->give_len > ALLOC_CHANGES_MAX)
+        field_forbidden(errors, "spec.ports",
+                        arena_printf(arena,
+                                     "one write may take and release %d node ports together; change "
+                                     "them in two steps",
+                                     ALLOC_CHANGES_MAX));
+    if (!errors->len) alloc_reserve_check(arena, ranges, held, svc->metadata, ret_plan, errors);
     return ERR_OK;
 }
 
@@ -333,15 +381,17 @@ static const char *machine_key_only_in(const Machines__Machine *m, size_t i,
 
 static void machine_give(arena_t *arena, const Machines__Machine *old, const Machines__Machine *m,
                          alloc_plan_t *plan) {
+    plan->give = ARENA_ARRAY(arena, const char *, MACHINE_KEYS);
     for (size_t i = 0; i < MACHINE_KEYS; i++) {
         const char *key = machine_key_only_in(old, i, m);
-        if (key) plan_add(plan->give, &plan->give_len, keys_machine_key(arena, key));
+        if (key) plan->give[plan->give_len++] = keys_machine_key(arena, key);
     }
 }
 
 void machine_allocate(arena_t *arena, const allocs_t *held, const Machines__Machine *m,
                       const Machines__Machine *old, field_errors_t *errors,
                       alloc_plan_t *ret_plan) {
+    *ret_plan = (alloc_plan_t){.take = ARENA_ARRAY(arena, const char *, MACHINE_KEYS)};
     machine_give(arena, old, m, ret_plan);
     for (size_t i = 0; i < MACHINE_KEYS; i++) {
         const char *added = machine_key_only_in(m, i, old);
@@ -355,7 +405,7 @@ void machine_allocate(arena_t *arena, const allocs_t *held, const Machines__Mach
                              "%s --force`",
                              owner, m->metadata->name));
         else
-            plan_add(ret_plan->take, &ret_plan->take_len, key);
+            ret_plan->take[ret_plan->take_len++] = key;
     }
 }
 

@@ -7,7 +7,8 @@
 // choosing cheap. What it does not know yet, the transaction's compare refuses.
 //
 // Dynamic addresses are drawn from above a low band, so that what a manifest names is rarely taken
-// (KEP-3070, KEP-3668). Pure.
+// (KEP-3070, KEP-3668). What a service holds cannot be taken from it, so the last part of the node
+// ports and of the cluster IPs is kept for namespaces that hold few (alloc_reserve.h). Pure.
 #pragma once
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/kinds.h"
@@ -38,9 +39,13 @@ err_t alloc_ranges_parse(const char *cidr, const char *ports, alloc_ranges_t *re
 // The first address of the range: the `kubernetes` service's.
 const char *alloc_first_ip(arena_t *arena, const alloc_ranges_t *ranges);
 
-enum { SERVICE_PORTS_MAX = 250, ALLOC_KEYS_MAX = SERVICE_PORTS_MAX + 6 };
+enum {
+    SERVICE_PORTS_MAX = 3000,
+    ALLOC_CHANGES_MAX = 4000, // keys that one write takes and gives: a transaction has 4,096 places
+};
+// The lists are in the arena.
 typedef struct {
-    const char *take[ALLOC_KEYS_MAX], *give[ALLOC_KEYS_MAX];
+    const char **take, **give;
     size_t take_len, give_len;
 } alloc_plan_t;
 

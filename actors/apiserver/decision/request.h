@@ -96,6 +96,7 @@ typedef struct {
     int64_t now_wall_ms;
     namespace_state_t ns; // the request's namespace
     const allocs_t *allocs;
+    int64_t allocs_revision; // `allocs` has every change up to it
     alloc_ranges_t ranges;
     int64_t not_ready_toleration_s, unreachable_toleration_s;
     int64_t event_ttl_ms;

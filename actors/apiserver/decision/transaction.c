@@ -76,6 +76,19 @@ static void txn_add_others(deciding_t *d, txn_builder_t *b) {
     }
 }
 
+// A compare and a read for each of many node ports would not fit into one transaction. Instead no
+// node port may have been taken since the cache's revision. Otherwise the request is decided again.
+enum { COMPARED_KEYS_MAX = 256 };
+
+static void txn_expect_no_new_port(deciding_t *d, txn_builder_t *b) {
+    char *end = arena_strdup(d->arena, KEYS_PORTS);
+    end[strlen(end) - 1]++;
+    txn_expect(b, KEYS_PORTS, STORE__COMPARE__TARGET__MOD, d->world->allocs_revision + 1);
+    Store__Compare *all = b->compares[b->txn->n_compares - 1];
+    all->range_end = binary(end);
+    all->result = STORE__COMPARE__RESULT__LESS;
+}
+
 static void txn_take(deciding_t *d, txn_builder_t *b, const char *alloc_key, const char *owner) {
     txn_expect(b, alloc_key, STORE__COMPARE__TARGET__VERSION, 0);
     txn_put(b, alloc_key, bytes_of_str(owner), 0);
@@ -111,7 +124,14 @@ static const char *txn_begin_write(deciding_t *d, const alloc_plan_t *allocs, tx
         txn_else_read(b, ns);
     }
     const char *owner = keys_path(d->arena, d->r->stored, d->r->ns, name);
-    for (size_t i = 0; allocs && i < allocs->take_len; i++) txn_take(d, b, allocs->take[i], owner);
+    bool has_many = keys > COMPARED_KEYS_MAX && allocs->take_len;
+    if (has_many) txn_expect_no_new_port(d, b);
+    for (size_t i = 0; allocs && i < allocs->take_len; i++) {
+        if (has_many && has_prefix(allocs->take[i], KEYS_PORTS))
+            txn_put(b, allocs->take[i], bytes_of_str(owner), 0);
+        else
+            txn_take(d, b, allocs->take[i], owner);
+    }
     for (size_t i = 0; allocs && i < allocs->give_len; i++) txn_give(d, b, allocs->give[i]);
     txn_add_others(d, b);
     return key;

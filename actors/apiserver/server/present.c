@@ -95,6 +95,7 @@ world_t request_world(actor_t *me, const request_t *r) {
         .now_wall_ms = actor_wall_ms(me),
         .ns = namespace_of(s, r),
         .allocs = &s->allocs,
+        .allocs_revision = s->cache.revision,
         .ranges = s->ranges,
         .not_ready_toleration_s = toleration_s,
         .unreachable_toleration_s = toleration_s,

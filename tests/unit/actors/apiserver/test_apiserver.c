@@ -843,6 +843,36 @@ Test(apiserver, an_address_taken_behind_the_caches_back_is_not_given_twice)
     ASSERT_NO_LEAKS();
 }
 
+static const char *wide_service(api_rig_t *rig, const char *name, int first, int len) {
+    text_t ports = {.arena = &rig->arena};
+    for (int i = 0; i < len; i++)
+        text_addf(&ports, "{name: p%d, port: %d, nodePort: %d},", i, i + 1, first + i);
+    return arena_printf(&rig->arena, SERVICE("%s", "type: NodePort, ports: [%s]"), name, ports.at);
+}
+
+Test(apiserver, thousands_of_node_ports_are_taken_and_released_in_one_write)
+{
+    api_rig_t *rig = rig_new_on_real_store(1);
+    cr_expect_str_eq(rig_create(rig, wide_service(rig, "a", 30000, 2600)), "CREATED");
+    cr_expect(strstr(rig_create(rig, wide_service(rig, "b", 32599, 1)), "already allocated"));
+    cr_expect_str_eq(rig_update(rig, wide_service(rig, "a", 31400, 1300), ""), "CONFIGURED");
+    cr_expect_str_eq(rig_create(rig, wide_service(rig, "b", 30000, 300)), "CREATED");
+    cr_expect_str_eq(rig_delete(rig, "v1", "Service", "default", "a"), "DELETED");
+    cr_expect_str_eq(rig_create(rig, wide_service(rig, "c", 30300, 2300)), "CREATED");
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
+Test(apiserver, one_of_many_node_ports_taken_behind_the_caches_back_is_not_given_twice)
+{
+    api_rig_t *rig = rig_new(1);
+    fake_store_put(rig->store, "/troupe/alloc/port/30299", "default/other");
+    cr_expect(strstr(rig_create(rig, wide_service(rig, "a", 30000, 300)), "already allocated"));
+    cr_expect_str_eq(fake_store_value(rig->store, "/troupe/alloc/port/30299"), "default/other");
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}
+
 // ---- machines -----------------------------------------------------------------------------------
 Test(apiserver, no_two_machines_have_one_public_key)
 {

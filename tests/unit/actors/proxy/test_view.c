@@ -197,3 +197,16 @@ Test(proxy_view, the_range_of_all_ipv4_clients_also_admits_ipv6)
     }
     ASSERT_NO_LEAKS();
 }
+
+Test(view, a_port_is_found_by_its_name_and_protocol_among_others)
+{
+    view_world_t w = {0};
+    view_of(&w, "spec.ports[0].name=m; spec.ports[0].protocol=UDP",
+            ENDPOINT(0, "10.0.0.1",
+                     "n1") "ports[0].name=z; ports[1].name=m; ports[1].port=1;"
+                           "ports[2].name=b; ports[2].port=2; ports[3].name=a; ports[3].port=3;"
+                           "ports[4].name=m; ports[4].protocol=UDP; ports[4].port=4");
+    cr_assert_eq(w.view.ports[0].endpoints_len, 1);
+    cr_expect_eq(w.view.ports[0].endpoints[0].port, 4);
+    arena_done(&w.arena);
+}

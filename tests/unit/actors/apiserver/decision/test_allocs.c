@@ -172,3 +172,50 @@ Test(allocs, bad_ranges_are_refused)
                      i);
     }
 }
+
+static const char *take_ports(bench_t *b, const char *ns, size_t len) {
+    Core__Service *svc = service(b, arena_printf(&b->arena, "spec.type=NodePort; metadata.namespace=%s", ns));
+    svc->metadata->name = arena_printf(&b->arena, "s%zu", map_len(&b->held.owners));
+    svc->spec->ports = ARENA_ARRAY(&b->arena, Core__ServicePort *, len);
+    for (size_t i = 0; i < len; i++)
+        svc->spec->ports[svc->spec->n_ports++] =
+            build(&b->arena, &core__service_port__descriptor, arena_printf(&b->arena, "port=%zu", i + 1));
+    field_errors_t errors = {.arena = &b->arena};
+    alloc_plan_t p;
+    why_t why;
+    if (service_allocate(&b->arena, &b->ranges, &b->held, &b->rng, svc, NULL, &errors, &p, &why))
+        return arena_strdup(&b->arena, why.text);
+    if (errors.len) return field_error_text(&b->arena, &errors.at[0]);
+    for (size_t i = 0; i < p.take_len; i++) {
+        cr_assert_null(allocs_owner(&b->held, p.take[i]));
+        hold(b, p.take[i], arena_printf(&b->arena, "%s/%s", ns, svc->metadata->name));
+    }
+    cr_assert_eq(p.take_len, len + 1);
+    return "";
+}
+
+Test(allocs, the_last_node_ports_are_for_namespaces_that_have_few)
+{
+    bench_t b = bench("10.0.0.0/24", "30000-33199");
+    cr_expect(strstr(take_ports(&b, "loud", SERVICE_PORTS_MAX + 1), "must have at most 3000 items"));
+    cr_expect_str_eq(take_ports(&b, "loud", SERVICE_PORTS_MAX), "");
+    cr_expect_str_eq(take_ports(&b, "loud", 100), "");
+    cr_expect_str_eq(take_ports(&b, "loud", 1),
+                     "spec.ports: Forbidden: namespace loud exceeds its share: the last 100 of the "
+                     "3200 node ports are kept for namespaces that have few");
+    cr_expect_str_eq(take_ports(&b, "quiet", 50), "");
+    cr_expect(strstr(take_ports(&b, "quiet", 1), "exceeds its share"));
+    cr_expect_str_eq(take_ports(&b, "kube-system", 50), "");
+    bench_done(&b);
+    ASSERT_NO_LEAKS();
+}
+
+Test(allocs, the_last_cluster_ips_are_for_namespaces_that_have_few)
+{
+    bench_t b = bench("10.0.0.0/24", "30000-32767");
+    for (int i = 0; i < 254 - 7; i++) cr_assert_str_eq(take_ports(&b, "loud", 1), "");
+    cr_expect(strstr(take_ports(&b, "loud", 1), "the last 7 of the 254 cluster IPs"));
+    cr_expect_str_eq(take_ports(&b, "quiet", 1), "");
+    bench_done(&b);
+    ASSERT_NO_LEAKS();
+}
