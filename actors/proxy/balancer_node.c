@@ -10,6 +10,7 @@
 
 // A new address is announced often, because its former node may still answer for it.
 enum { PAUSE_FIRST_MS = 100, PAUSE_MAX_MS = 10 * 1000 };
+enum { SERVICE_ADDRESSES_MAX = 2 };
 
 #define WARN(self, me, service, reason, ...)                                                    \
     recorder_event(&(self)->recorder, me, &service_kind, &(service)->base, NULL, EVENT_WARNING, \
@@ -106,9 +107,38 @@ static err_t announce(balancer_node_t *self, arena_t *arena, const char *ip, boo
     return err ? err : silent ? silent : neighbours_announce(&self->arp_fd, device, ip, why);
 }
 
+const char *const *balancer_node_begin_rules(balancer_node_t *self, arena_t *arena,
+                                             records_t services, size_t *ret_len) {
+    const char **ips = ARENA_ARRAY(arena, const char *, (services.len + 1) * SERVICE_ADDRESSES_MAX);
+    const char *ip;
+    *ret_len = 0;
+    map_done(&self->closing);
+    for (size_t i = 0; i < services.len; i++) {
+        const Core__Service *service = RECORD_AS(Core__Service, services.at[i]);
+        if (!*load_balancer_announcer(service)) continue;
+        const Core__LoadBalancerStatus *status = service->status->loadbalancer;
+        for (size_t k = 0; status && k < status->n_ingress && k < SERVICE_ADDRESSES_MAX; k++) {
+            ip = ip_print(arena, ip_parse(status->ingress[k]->ip));
+            if (*ip && !map_put(&self->closing, ip, self)) ips[(*ret_len)++] = ip;
+        }
+    }
+    for (size_t at = 0; map_next(&self->closed, &at, &ip, NULL);)
+        if (!map_get(&self->closing, ip)) map_remove(&self->closed, ip);
+    str_list_sort(ips, *ret_len);
+    return ips;
+}
+
+bool balancer_node_end_rules(balancer_node_t *self) {
+    bool has_new = map_len(&self->closing) > map_len(&self->closed);
+    const char *ip;
+    for (size_t at = 0; has_new && map_next(&self->closing, &at, &ip, NULL);)
+        map_put(&self->closed, ip, self);
+    self->is_dirty |= has_new;
+    return has_new;
+}
+
 // Returns true if this node announces an address.
 static bool settle_addresses(balancer_node_t *self, actor_t *me, records_t services) {
-    enum { SERVICE_ADDRESSES_MAX = 2 };
     arena_t *arena = actor_arena(me);
     size_t held_len, wanted_len = 0;
     const char **held = netlink_locals_of(arena, BALANCER_ADDRESS_LABEL, &held_len);
@@ -124,6 +154,7 @@ static bool settle_addresses(balancer_node_t *self, actor_t *me, records_t servi
             if (!*ip) continue;
             wanted[wanted_len++] = ip;
             bool is_new = !str_list_has(held, held_len, ip);
+            if (is_new && !map_get(&self->closed, ip)) continue;
             if ((is_new || self->is_due) && announce(self, arena, ip, is_new, &why) && is_new)
                 WARN(self, me, service, "NotAnnounced", "node %s cannot announce %s: %s",
                      self->recorder.host, ip, why.text);
@@ -179,6 +210,8 @@ void balancer_node_start(balancer_node_t *self, const char *node, uint64_t first
 }
 
 void balancer_node_stop(balancer_node_t *self) {
+    map_done(&self->closing);
+    map_done(&self->closed);
     if (!self->timer_tag) return;
     recorder_done(&self->recorder);
     netlink_destroy(&self->netlink);

@@ -22,6 +22,9 @@ typedef struct {
     bool is_dirty; // the proxy sets it when such a service or the node's address changes
     bool is_due;   // the timer has rung
     int64_t pause_ms;
+    // Addresses whose other ports are closed: by the rules that are being written, and by the
+    // kernel.
+    map_t closing, closed;
 } balancer_node_t;
 
 // Uses BALANCER_NODE_TAGS tags from `first_tag`. The caller passes replies to `recorder`.
@@ -32,3 +35,10 @@ bool balancer_node_on_timer(balancer_node_t *self, actor_t *me, uint64_t tag);
 // An address is "" if the node has none.
 bool balancer_node_settle(balancer_node_t *self, actor_t *me, records_t services,
                           const char *node_ipv4, const char *node_ipv6);
+
+// A node takes an address only after its rules have closed all ports but those of services. The
+// first function returns the addresses for the next rules, sorted. The second is called when these
+// are written, and returns true if there is more to settle.
+const char *const *balancer_node_begin_rules(balancer_node_t *self, arena_t *arena,
+                                             records_t services, size_t *ret_len);
+bool balancer_node_end_rules(balancer_node_t *self);

@@ -355,6 +355,9 @@ static void write_iptables(actor_t *me, proxy_t *self) {
     proxy_objects_t families[PROXY_FAMILIES];
     proxy_view_t views[PROXY_FAMILIES];
     size_t len = families_of(self, families);
+    size_t announced_len;
+    const char *const *announced = balancer_node_begin_rules(
+        &self->balancer, arena, informer_by(self->services, 0, LOAD_BALANCER_INDEX_KEY), &announced_len);
     self->stage = STAGE_IPTABLES;
     for (size_t i = 0; i < len; i++) {
         families[i].services = records_objects(arena, services);
@@ -363,6 +366,8 @@ static void write_iptables(actor_t *me, proxy_t *self) {
         families[i].slices_len = slices.len;
         proxy_view(&families[i], arena, &views[i]);
         views[i].is_in_nftables = self->uses_nftables && self->nft.has_table;
+        views[i].announced_ips = announced;
+        views[i].announced_ips_len = announced_len;
         iptables_sync_write(&self->iptables[i], me, &views[i]);
     }
     flow_sweep_prepare(&self->flows, views, len);
@@ -386,6 +391,7 @@ static void end_write(actor_t *me, proxy_t *self) {
         actor_timer(me, TAG_CHECK, self->args->check_interval_ms);
     self->writes_all = false;
     answer_checks(me, self);
+    if (balancer_node_end_rules(&self->balancer)) actor_settle_again(me);
     self->applied_revision = self->next_revision;
     actor_set_ready(me, true);
     tell_synced(me, self);

@@ -397,6 +397,46 @@ static void add_open_ports(build_t *b) {
     add_chain(b, TABLE_FILTER, "KUBE-NODEPORTS", rules);
 }
 
+// The node that announces an address holds it as its own, which would open its programs, node ports
+// and host ports there. The original destination also finds packets that were translated.
+static void close_announced_ip(build_t *b, const char *ip, const char *chain,
+                               const text_t *open_ports) {
+    text_t *rules = start_chain(b);
+    text_add(rules, text_str(open_ports));
+    text_addf(rules, "-A %s -p %s -j RETURN\n-A %s -j REJECT\n", chain,
+              b->view->is_ipv6 ? "ipv6-icmp" : "icmp", chain);
+    add_chain(b, TABLE_FILTER, chain, rules);
+    text_addf(&b->firewall,
+              "-A KUBE-PROXY-FIREWALL -m comment --comment \"only the ports of services\" -m "
+              "conntrack --ctorigdst %s -j %s\n",
+              ip, chain);
+}
+
+static void close_announced_ips(build_t *b) {
+    const proxy_view_t *v = b->view;
+    struct {
+        const char *chain;
+        text_t open_ports;
+    } *of = arena_alloc(b->arena, (v->announced_ips_len + 1) * sizeof *of), *one;
+    map_t by_ip = {.borrows_keys = true};
+    for (size_t i = 0; i < v->announced_ips_len; i++) {
+        if (ip_is_v6(v->announced_ips[i]) != v->is_ipv6) continue;
+        of[i].chain = chain_name(b->arena, "KUBE-FW-", v->announced_ips[i]);
+        map_put(&by_ip, v->announced_ips[i], &of[i]);
+    }
+    for (size_t i = 0; map_len(&by_ip) && i < v->ports_len; i++)
+        for (size_t k = 0; k < v->ports[i].external_ips_len; k++)
+            if ((one = map_get(&by_ip, v->ports[i].external_ips[k])))
+                text_addf(&one->open_ports,
+                          "-A %s -p %s -m conntrack --ctorigdstport %u -j RETURN\n", one->chain,
+                          v->ports[i].protocol, v->ports[i].port);
+    for (size_t i = 0; i < v->announced_ips_len; i++) {
+        if (of[i].chain) close_announced_ip(b, v->announced_ips[i], of[i].chain, &of[i].open_ports);
+        text_done(&of[i].open_ports);
+    }
+    map_done(&by_ip);
+}
+
 static int chain_order(const void *va, const void *vb) {
     const chain_t *a = va, *b = vb;
     if (a->table != b->table) return a->table < b->table ? -1 : 1;
@@ -422,6 +462,7 @@ void proxy_rules(const proxy_view_t *view, arena_t *arena, chains_t *ret_chains)
         arena_clear(&scratch);
     }
     arena_done(&scratch);
+    close_announced_ips(&b);
     if (view->is_ipv6) text_add(&b.services, "-A KUBE-SERVICES -d ::1/128 -j RETURN\n");
     text_add(
         &b.services,

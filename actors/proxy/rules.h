@@ -7,7 +7,8 @@
 //                                      └► KUBE-NODEPORTS ─► KUBE-EXT-x (masquerade) ─┘
 //     nat: POSTROUTING ─► KUBE-POSTROUTING: masquerade what KUBE-MARK-MASQ marked
 //     filter: services without endpoints are rejected, as is what no service owns in the range;
-//             what KUBE-FW-x did not let through to a load balancer's address is dropped
+//             what KUBE-FW-x did not let through to a load balancer's address is dropped; an address of
+//             the load balancers' range has only the ports of its services
 //
 // One set of chains is one canonical text, byte for byte the same for the same view. Chains are
 // kept apart so that a change of one service touches its own and single rules of those that list
@@ -61,6 +62,9 @@ typedef struct {
     const char *dns_ip; // where the node's DNS server listens (node_dns.h); NULL or "": nowhere
     bool is_ipv6;
     bool is_in_nftables; // that has the services; iptables gets only the other rules
+    // Addresses of the load balancers' range, of both families, sorted. A node may hold them.
+    const char *const *announced_ips;
+    size_t announced_ips_len;
 } proxy_view_t;
 enum { PROXY_FAMILIES = 2 }; // IPv4, then IPv6
 

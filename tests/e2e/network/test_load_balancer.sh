@@ -52,6 +52,10 @@ check "a service gets the address that it names" until_true 10 addresses_are wis
 check "another gets a free one" until_true 10 addresses_are web "$FIRST"
 check "the network reaches it" until_true 10 who_are lan "$FIRST:80" 'a b'
 check "so does a pod" until_true 10 who_says pod/b "$FIRST:80" '[ab] .*'
+for h in m1 w2; do on $h busybox httpd -p 2222 -h "$WORK"; done
+await 10 who_says lan "$W2:2222" machine
+check "the address does not lead to the programs of its node" who_refuses lan "$FIRST:2222"
+check "nor to node ports" who_refuses lan "$FIRST:$(field_of service/wish '.spec.ports[0].nodePort')"
 who_service local 80 "type: LoadBalancer, externalTrafficPolicy: Local"
 check "with Local the pod sees the client" until_true 10 who_says lan "$THIRD:80" "[ab] $CLIENT"
 who_service late 80 "type: LoadBalancer"
