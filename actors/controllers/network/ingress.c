@@ -8,13 +8,18 @@
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/api/ingress/ingress_plan.h"
 #include "runtime/api/message/repeated.h"
+#include "runtime/base/budget.h"
 #include "runtime/base/hash.h"
 #include "runtime/client/ingress_follow.h"
 #include "runtime/client/records.h"
 #include "runtime/crypto/server_pair.h"
 
 #define ALL "all"
-enum { WARN_AGAIN_MS = 30 * 60 * 1000 }; // events expire after an hour
+enum {
+    WARN_AGAIN_MS = 30 * 60 * 1000, // events expire after an hour
+    CHECKS_MAX = 100,               // Secrets of one namespace that one pass parses
+    CHECK_STEPS = 100 * 1000,       // budget.h; the library's work is not counted otherwise
+};
 
 enum { INGRESSES, CLASSES, SERVICES, SECRETS, CONFIGMAPS, NODES };
 static const follow_t follows[] = {
@@ -37,6 +42,8 @@ typedef struct {
 typedef struct {
     map_t secrets; // key -> checked_secret_t *, owned
     uint64_t pass;
+    map_t checks;  // namespace -> size_t, in the arena; of the present pass
+    map_t listed;  // key -> id in the stored list, borrowed; filled by a pass that needs it
     imap_t warned; // hashes of the warnings of the last pass
     int64_t warned_ms;
     bool are_statuses_stale;
@@ -102,6 +109,38 @@ static const Core__Service *find_service(void *arg, const char *key) {
     return r ? RECORD_AS(Core__Service, r) : NULL;
 }
 
+static size_t secret_bytes(void *arg, const char *key) {
+    const record_t *r = informer_get_key(controller_cache(arg, SECRETS), key);
+    const Core__Secret *secret = r ? RECORD_AS(Core__Secret, r) : NULL;
+    size_t bytes = secret != NULL;
+    for (size_t i = 0; secret && i < secret->n_data; i++)
+        if (has_prefix(or_empty(secret->data[i]->key), "tls.")) bytes += secret->data[i]->value.len;
+    return bytes < SERVER_PAIR_MAX_BYTES ? bytes : SERVER_PAIR_MAX_BYTES;
+}
+
+static bool take_check(controller_t *c, const char *ns) {
+    ingress_controller_t *self = controller_state(c);
+    size_t *count = map_get(&self->checks, ns);
+    if (!count) map_put(&self->checks, ns, count = ARENA_NEW(controller_arena(c), size_t));
+    return ++*count <= CHECKS_MAX;
+}
+
+// Until a later pass checks the Secret, the list stays as it is for it.
+static const char *postpone_check(controller_t *c, const char *key, checked_secret_t *checked) {
+    ingress_controller_t *self = controller_state(c);
+    const record_t *r = informer_get(controller_cache(c, CONFIGMAPS),
+                                     INGRESS_CERTIFICATES_NAMESPACE, INGRESS_CERTIFICATES_NAME);
+    const Core__ConfigMap *list =
+        r && !map_len(&self->listed) ? RECORD_AS(Core__ConfigMap, r) : NULL;
+    for (size_t i = 0; list && i < list->n_data; i++)
+        map_put(&self->listed, or_empty(list->data[i]->value),
+                (void *)or_empty(list->data[i]->key));
+    const char *id = map_get(&self->listed, key);
+    controller_touch(c, ALL);
+    if (id) snprintf(checked->id, sizeof checked->id, "%s", id);
+    return id ? NULL : "";
+}
+
 static const char *secret_problem(void *arg, const char *key) {
     ingress_controller_t *self = controller_state(arg);
     const record_t *r = informer_get_key(controller_cache(arg, SECRETS), key);
@@ -110,6 +149,8 @@ static const char *secret_problem(void *arg, const char *key) {
     if (!checked) map_put(&self->secrets, key, checked = NEW(checked_secret_t));
     checked->pass = self->pass;
     if (checked->revision == r->revision) return checked->problem;
+    if (!take_check(arg, r->namespace_)) return postpone_check(arg, key, checked);
+    budget_spend(CHECK_STEPS);
     text_t pem CLEANUP(text_done) = TEXT_HEAP;
     why_t why;
     checked->revision = r->revision;
@@ -243,10 +284,13 @@ static void sync_all(controller_t *c) {
                                               controller_cache(c, CLASSES));
     view.find_service = find_service;
     view.secret_problem = secret_problem;
+    view.secret_bytes = secret_bytes;
     view.arg = c;
     if (!is_on(c)) view.ingresses_len = 0;
     self->pass++;
     ingress_plan_t plan CLEANUP(ingress_plan_done) = ingress_plan(controller_arena(c), &view);
+    map_done(&self->checks);
+    map_done(&self->listed);
     forget_unnamed_secrets(self);
     sync_class(c);
     sync_list(c, &plan);

@@ -243,6 +243,19 @@ static void add_backends(text_t *out, const ingress_plan_t *plan,
     }
 }
 
+// Each old process has a copy of everything, and lives as long as any client keeps a connection.
+static size_t count_old_processes(const ingress_plan_t *plan, const haproxy_servers_t *servers) {
+    enum { OLD_MAX = 8, OLD_MAX_KIB = 512 << 10, BACKEND_KIB = 8, SERVER_KIB = 4, SECRET_KIB = 40 };
+    size_t kib =
+        1 + plan->routes.len + plan->backends.len * BACKEND_KIB + servers->len * SERVER_KIB;
+    for (size_t i = 0; i < plan->certificates.len; i++)
+        if (!i ||
+            !streq(plan->certificates.at[i].secret_key, plan->certificates.at[i - 1].secret_key))
+            kib += SECRET_KIB;
+    size_t count = OLD_MAX_KIB / kib;
+    return count > OLD_MAX ? OLD_MAX : count ? count : 1;
+}
+
 static uint64_t hash_more(uint64_t hash, const char *text) {
     return hash_fnv64a_more(hash, text, strlen(text) + 1);
 }
@@ -251,7 +264,8 @@ haproxy_files_t haproxy_config_render(arena_t *arena, const haproxy_host_t *host
                                       const ingress_plan_t *plan,
                                       const haproxy_servers_t *servers) {
     haproxy_files_t files = {.routes = render_routes(arena, plan),
-                             .certificate_list = render_certificates(arena, host, plan)};
+                             .certificate_list = render_certificates(arena, host, plan),
+                             .old_processes_max = count_old_processes(plan, servers)};
     text_t start = {.arena = arena}, empty = {.arena = arena}, filled = {.arena = arena};
     add_global(&start, host);
     add_listeners(&start, host);

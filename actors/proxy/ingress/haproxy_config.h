@@ -7,6 +7,7 @@
 
 // Files in the ingress' folder.
 #define HAPROXY_CONFIG           "haproxy.cfg"
+#define HAPROXY_TRIAL            "trial.cfg"
 #define HAPROXY_ROUTES           "routes.map"
 #define HAPROXY_CERTIFICATE_LIST "certificates.list"
 #define HAPROXY_CERTIFICATES     "certificates" // a folder of ID.pem
@@ -26,6 +27,7 @@ typedef struct {
     const char *config, *routes, *certificate_list;
     // A hash of all but the servers, which HAProxy reports. Only a reload changes it.
     const char *version;
+    size_t old_processes_max; // after a reload; fewer with a large configuration
 } haproxy_files_t;
 
 haproxy_files_t haproxy_config_render(arena_t *arena, const haproxy_host_t *host,

@@ -149,3 +149,16 @@ err_t haproxy_process_write_files(const char *folder, const haproxy_files_t *fil
     if (!err) err = write_file(folder, HAPROXY_CERTIFICATE_LIST, files->certificate_list, why);
     return err ? err : write_file(folder, HAPROXY_CONFIG, files->config, why);
 }
+
+const char *const *haproxy_process_prepare_trial(arena_t *arena, const char *folder,
+                                                 const char *lines) {
+    const char *argv[] = {"haproxy", "-c", "-f", arena_printf(arena, "%s/" HAPROXY_TRIAL, folder),
+                          NULL};
+    const char *config = arena_printf(arena,
+                                      "global\n  ssl-load-extra-files none\n"
+                                      "frontend trial\n  mode http\n  timeout client 1s\n%s",
+                                      lines);
+    why_t why;
+    return write_file(folder, HAPROXY_TRIAL, config, &why) ? NULL
+                                                           : arena_dup(arena, argv, sizeof argv);
+}

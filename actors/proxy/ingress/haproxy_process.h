@@ -27,6 +27,10 @@ err_t haproxy_process_check_ports(why_t *why) MUST_USE;
 err_t haproxy_process_make_folder(const char *folder, why_t *why) MUST_USE;
 err_t haproxy_process_write_files(const char *folder, const haproxy_files_t *files,
                                   why_t *why) MUST_USE;
+// Writes a configuration with these `bind` lines, and returns the command that only checks it.
+// HAProxy reports up to 50 wrong lines. Returns NULL if the file cannot be written.
+const char *const *haproxy_process_prepare_trial(arena_t *arena, const char *folder,
+                                                 const char *lines);
 // Returns the command that starts HAProxy; it exits when HAProxy listens. A reload takes the
 // sockets over from the running process, which then stops accepting.
 const char *const *haproxy_process_command(arena_t *arena, const char *folder, pid_t running);

@@ -1,10 +1,15 @@
 #include "actors/proxy/ingress/haproxy_servers.h"
+#include "runtime/api/kinds.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/map.h"
 #include "runtime/format/ip.h"
 #include "runtime/format/number.h"
 
 enum { SERVER_ID_MAX = (1 << 20) - 1 }; // HAProxy multiplies an id by 4096
+
+// HAProxy needs 4 KiB for a server.
+const share_limit_t haproxy_servers_limit = {.what = "endpoints of the backends of Ingresses",
+                                             .max = 50000};
 
 // ---- from endpoints -----------------------------------------------------------------------------
 
@@ -22,13 +27,16 @@ static haproxy_protocol_t protocol_of(const Core__ServicePort *port) {
     return (haproxy_protocol_t){"", ""};
 }
 
-// Returns 0 if the slice has nothing for this backend. A service with a selector has each pod in
-// the slices of both families.
-static int target_port(const ingress_upstream_t *backend, const Discovery__EndpointSlice *slice) {
+// A service with a selector has each pod in the slices of both families.
+static bool is_used(const ingress_upstream_t *backend, const Discovery__EndpointSlice *slice) {
     const Core__ServiceSpec *spec = backend->service->spec;
-    if (spec->n_selector && spec->n_ipfamilies &&
-        !streq(spec->ipfamilies[0], or_empty(slice->addresstype)))
-        return 0;
+    return slice->n_endpoints && (!spec->n_selector || !spec->n_ipfamilies ||
+                                  streq(spec->ipfamilies[0], or_empty(slice->addresstype)));
+}
+
+// Returns 0 if the slice has nothing for this backend.
+static int target_port(const ingress_upstream_t *backend, const Discovery__EndpointSlice *slice) {
+    if (!is_used(backend, slice)) return 0;
     for (size_t i = 0; i < slice->n_ports; i++)
         if (streq(or_empty(slice->ports[i]->name), or_empty(backend->port->name)) &&
             slice->ports[i]->port > 0 && slice->ports[i]->port <= UINT16_MAX)
@@ -95,6 +103,36 @@ void haproxy_servers_add(arena_t *arena, haproxy_servers_t *servers,
     if (haproxy_servers_have_affinity(backend)) add_ids(arena, servers->at + first, len - first);
 }
 
+// Endpoints that are not ready count, too.
+static share_item_t costs_of(const ingress_upstream_t *backend, haproxy_slices_t slices) {
+    share_item_t item = shares_item_of_service(object_meta_read(&backend->service->base));
+    for (size_t i = 0; i < slices.len; i++)
+        if (is_used(backend, slices.at[i])) item.costs[0] += slices.at[i]->n_endpoints;
+    return item;
+}
+
+haproxy_servers_t haproxy_servers_of(arena_t *arena, const ingress_plan_t *plan,
+                                     haproxy_slices_fn *find_slices, void *arg, map_t *losers) {
+    size_t len = plan->backends.len;
+    share_item_t *items = ARENA_ARRAY(arena, share_item_t, len + 1);
+    haproxy_slices_t *slices = ARENA_ARRAY(arena, haproxy_slices_t, len + 1);
+    for (size_t i = 0; i < len; i++) {
+        const ingress_upstream_t *backend = &plan->backends.at[i];
+        if (backend->port) slices[i] = find_slices(arg, backend->service_key);
+        items[i] = backend->port ? costs_of(backend, slices[i]) : (share_item_t){.is_exempt = true};
+    }
+    shares_divide(items, len, &haproxy_servers_limit, 1);
+    haproxy_servers_t servers = {0};
+    for (size_t i = 0; i < len; i++) {
+        const ingress_upstream_t *backend = &plan->backends.at[i];
+        if (!items[i].exceeded)
+            haproxy_servers_add(arena, &servers, backend, slices[i].at, slices[i].len);
+        else if (losers)
+            map_put(losers, backend->service_key, (void *)backend->service);
+    }
+    return servers;
+}
+
 // ---- the running process ------------------------------------------------------------------------
 
 // The columns of "show servers state".
@@ -156,9 +194,9 @@ static void enable_wanted(arena_t *arena, running_t *running, const haproxy_serv
         const char *key = arena_printf(arena, "%s/%s", wanted->backend, wanted->name);
         running_server_t *server = map_get(&running->by_key, key);
         if (server) server->is_wanted = true;
-        if (!map_get(&running->backends, wanted->backend) ||
-            commands->len >= HAPROXY_COMMANDS_MAX_BYTES)
-            continue;
+        if (!map_get(&running->backends, wanted->backend)) continue;
+        running->difference.changes_len += !server || server->is_disabled;
+        if (commands->len >= HAPROXY_COMMANDS_MAX_BYTES) continue;
         if (!server) text_addf(commands, "add server %s %s;", key, wanted->arguments);
         if (!server || server->is_disabled) text_addf(commands, "enable server %s;", key);
     }
@@ -177,8 +215,9 @@ haproxy_difference_t haproxy_servers_compare(arena_t *arena, const char *answer,
     enable_wanted(arena, &running, servers, &commands);
     for (size_t i = 0; i < running.servers.len; i++) {
         const running_server_t *server = running.servers.at[i];
-        if (commands.len + deletions.len >= HAPROXY_COMMANDS_MAX_BYTES) break;
         if (server->is_wanted || !map_get(&planned, server->backend)) continue;
+        running.difference.changes_len += !server->is_disabled;
+        if (commands.len + deletions.len >= HAPROXY_COMMANDS_MAX_BYTES) continue;
         if (!server->is_disabled)
             text_addf(&commands, "disable server %s;", server->key);
         else if (server->age_s >= HAPROXY_DELETE_AFTER_S &&

@@ -12,6 +12,7 @@ enum {
     ANSWER_TIMEOUT_MS = 10 * 1000,
     TIMEOUTS_MAX = 3, // then HAProxy is killed
     HANDOVER_MS = 10,
+    CHANGES_MAX = 1000, // of servers; each line of commands needs a query of all servers
     RELOAD_PAUSE_MS = 250,
     OLD_PROCESS_PAUSE_MS = 1000, // more for each process that is still finishing its connections
     RETRY_FIRST_MS = 250,
@@ -63,10 +64,10 @@ void haproxy_sync_retry_now(haproxy_sync_t *s) {
 // ---- starting -----------------------------------------------------------------------------------
 
 // Ends the oldest processes beyond the limit. Returns how many remain beside the newest.
-static size_t limit_old_processes(const haproxy_sync_t *s) {
+static size_t limit_old_processes(const haproxy_sync_t *s, size_t max) {
     haproxy_processes_t all = haproxy_process_find(s->folder);
     size_t old = all.len ? all.len - 1 : 0;
-    for (size_t i = 0; old >= HAPROXY_OLD_PROCESSES_MAX; i++, old--)
+    for (size_t i = 0; old >= max; i++, old--)
         haproxy_process_signal(s->folder, all.at[i], SIGKILL);
     vec_done(&all);
     return old;
@@ -91,8 +92,8 @@ static void start_process(haproxy_sync_t *s, actor_t *me, const haproxy_files_t 
     if (!running && haproxy_process_check_ports(&s->problem)) return fail(s, me, "PortTaken");
     if (haproxy_process_write_files(s->folder, files, &s->problem))
         return fail(s, me, "HAProxyFailed");
-    s->reload_allowed_ms =
-        now_ms + RELOAD_PAUSE_MS + (int64_t)limit_old_processes(s) * OLD_PROCESS_PAUSE_MS;
+    size_t old = limit_old_processes(s, files->old_processes_max);
+    s->reload_allowed_ms = now_ms + RELOAD_PAUSE_MS + (int64_t)old * OLD_PROCESS_PAUSE_MS;
     s->replaced_pid = running;
     err_t err =
         child_start(&s->starter, me, haproxy_process_command(actor_arena(me), s->folder, running),
@@ -168,10 +169,14 @@ static void on_answer(haproxy_sync_t *s, actor_t *me, const haproxy_wanted_t *wa
     s->replaced_pid = 0;
     if (d.pid != s->pid) watch_process(s, me, d.pid);
     bool has_no_effect = *d.commands && hash == sent_hash;
-    if (!has_no_effect && (*d.commands || (*d.deletions && !sent_hash))) {
+    // One namespace's endpoints must not keep the changes of others waiting.
+    bool is_outdated = !streq(d.version, wanted->files->version);
+    bool prefers_reload = actor_now_ms(me) >= s->reload_allowed_ms && !s->failures &&
+                          (d.changes_len > CHANGES_MAX || (is_outdated && sent_hash));
+    if (!has_no_effect && !prefers_reload && (*d.commands || (*d.deletions && !sent_hash))) {
         s->commands_hash = hash;
         ask(s, me, wanted, arena_printf(arena, "%s%s", d.commands, d.deletions));
-    } else if (has_no_effect || !streq(d.version, wanted->files->version)) {
+    } else if (has_no_effect || prefers_reload || is_outdated) {
         start_process(s, me, wanted->files, d.pid);
     } else {
         s->failures = 0;

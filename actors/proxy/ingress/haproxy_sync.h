@@ -11,7 +11,7 @@
 #include "actors/proxy/ingress/haproxy_socket.h"
 #include "runtime/actor/child.h"
 
-enum { HAPROXY_SYNC_TAGS = 3, HAPROXY_OLD_PROCESSES_MAX = 8 };
+enum { HAPROXY_SYNC_TAGS = 3 };
 
 typedef struct {
     const ingress_plan_t *plan;

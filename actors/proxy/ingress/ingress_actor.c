@@ -1,10 +1,12 @@
 #include "actors/proxy/ingress/ingress_actor.h"
 #include "actors/proxy/ingress/certificate_files.h"
 #include "actors/proxy/ingress/haproxy_sync.h"
+#include "actors/proxy/share_events.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
 #include "runtime/client/ingress_follow.h"
 #include "runtime/client/recorder.h"
+#include "runtime/client/records.h"
 #include <sched.h>
 #include <unistd.h>
 
@@ -16,12 +18,14 @@ enum {
     TAG_SLICES,
     TAG_LIST,
     TAG_SECRET,
-    TAG_EVENTS,
-    TAG_HAPROXY, // and the tags after it
+    TAG_EVENTS = TAG_SECRET + CERTIFICATE_FILES_TAGS,
+    TAG_SHARES,
+    TAG_HAPROXY = TAG_SHARES + SHARE_EVENTS_TAGS, // and the tags after it
 };
 enum {
     THREADS_MAX = 4,
     FETCH_AGAIN_MS = 1000,
+    FIRST_START_WAIT_MS = 30 * 1000,  // for certificates
     REPORT_AGAIN_MS = 30 * 60 * 1000, // events expire after an hour
     REPORTED_INGRESSES_MAX = 20,      // for one failure of this node
 };
@@ -34,6 +38,7 @@ typedef struct {
     informer_t *services, *slices, *list; // they are started with the first Ingress of our class
     network_held_t held;
     recorder_t recorder;
+    share_events_t shares;
     certificate_files_t certificates;
     haproxy_sync_t haproxy;
     haproxy_host_t host;
@@ -41,8 +46,9 @@ typedef struct {
     bool is_dirty;       // it stays set while HAProxy is not wanted
     bool follows_backends, is_removed, is_list_dirty;
     uint64_t config_hash;
-    int64_t told_revision; // of the EndpointSlices; 0: the API servers wait for no report
-    bool is_untold;        // an API server went away, and the next one has no report
+    int64_t first_start_ms; // at the latest; 0: no start is waiting
+    int64_t told_revision;  // of the EndpointSlices; 0: the API servers wait for no report
+    bool is_untold;         // an API server went away, and the next one has no report
     uint64_t reported_hash;
     int64_t reported_ms;
 } ingress_t;
@@ -77,7 +83,9 @@ static void on_list(void *arg, const record_t *was, const record_t *is) {
 static void on_message(actor_t *me, const message_t *msg, const void *body) {
     ingress_t *self = actor_state(me);
     bool is_reply = streq(msg->type, api__reply__descriptor.name);
-    if (recorder_handle(&self->recorder, me, msg, body)) return;
+    if (recorder_handle(&self->recorder, me, msg, body) ||
+        recorder_handle(&self->shares.recorder, me, msg, body))
+        return;
     if (msg->tag != TAG_SECRET) {
         informers_handle(&self->informers, me, msg, body);
         if (msg->tag != TAG_SLICES) return;
@@ -86,7 +94,7 @@ static void on_message(actor_t *me, const message_t *msg, const void *body) {
         else if (self->is_untold && !self->is_removed)
             self->is_untold = false, self->told_revision = -1;
     } else if (certificate_files_fetched(&self->certificates, me, msg, is_reply ? body : NULL)) {
-        self->is_list_dirty = true;
+        self->is_list_dirty |= !self->certificates.fetching;
     } else {
         actor_timer(me, TAG_SECRET, FETCH_AGAIN_MS);
     }
@@ -96,14 +104,20 @@ static void on_timer(actor_t *me, uint64_t tag) {
     ingress_t *self = actor_state(me);
     if (informers_timer(&self->informers, me, tag) || recorder_timer(&self->recorder, me, tag))
         return;
-    if (tag == TAG_SECRET)
+    if (tag == TAG_SECRET || certificate_files_on_timer(&self->certificates, me, tag))
         self->is_list_dirty = true;
-    else
+    else if (share_events_on_timer(&self->shares, me, tag))
+        self->is_dirty = true;
+    else if (tag >= TAG_HAPROXY)
         haproxy_sync_on_timer(&self->haproxy, me, tag);
 }
 
 static void on_fd(actor_t *me, int fd, uint32_t events) {
-    haproxy_sync_on_fd(&((ingress_t *)actor_state(me))->haproxy, me, fd);
+    ingress_t *self = actor_state(me);
+    if (certificate_files_on_fd(&self->certificates, me, fd))
+        self->is_list_dirty = true;
+    else
+        haproxy_sync_on_fd(&self->haproxy, me, fd);
 }
 
 // ---- the wanted state ---------------------------------------------------------------------------
@@ -129,19 +143,29 @@ static ingress_plan_t make_plan(actor_t *me, ingress_t *self) {
     return ingress_plan(actor_arena(me), &view);
 }
 
-static haproxy_servers_t find_servers(arena_t *arena, ingress_t *self, const ingress_plan_t *plan) {
-    haproxy_servers_t servers = {0};
+// `losers` has Services by their keys.
+static void report_losers(actor_t *me, ingress_t *self, const map_t *losers) {
+    const char **keys = map_sorted_keys(losers);
+    share_loss_t *losses = ARENA_ARRAY(actor_arena(me), share_loss_t, map_len(losers) + 1);
+    for (size_t i = 0; i < map_len(losers); i++)
+        losses[i] =
+            (share_loss_t){.object = map_get(losers, keys[i]), .limit = &haproxy_servers_limit};
+    share_events_report(&self->shares, me, losses, map_len(losers));
+    free(keys);
+}
+
+static haproxy_slices_t find_slices(void *me, const char *service_key) {
+    records_t found = informer_by(((ingress_t *)actor_state(me))->slices, 0, service_key);
+    return (haproxy_slices_t){.at = records_objects(actor_arena(me), found), .len = found.len};
+}
+
+static haproxy_servers_t find_servers(actor_t *me, ingress_t *self, const ingress_plan_t *plan) {
+    CLEANUP(map_done) map_t losers = {0};
     map_done(&self->used_services);
-    for (size_t i = 0; i < plan->backends.len; i++) {
-        const ingress_upstream_t *backend = &plan->backends.at[i];
-        records_t found = informer_by(self->slices, 0, backend->service_key);
-        const Discovery__EndpointSlice **slices =
-            ARENA_ARRAY(arena, const Discovery__EndpointSlice *, found.len);
-        for (size_t k = 0; k < found.len; k++)
-            slices[k] = RECORD_AS(Discovery__EndpointSlice, found.at[k]);
-        haproxy_servers_add(arena, &servers, backend, slices, found.len);
-        map_put(&self->used_services, backend->service_key, self);
-    }
+    for (size_t i = 0; i < plan->backends.len; i++)
+        map_put(&self->used_services, plan->backends.at[i].service_key, self);
+    haproxy_servers_t servers = haproxy_servers_of(actor_arena(me), plan, find_slices, me, &losers);
+    report_losers(me, self, &losers);
     return servers;
 }
 
@@ -161,29 +185,35 @@ static void warn(actor_t *me, ingress_t *self, const Networking__Ingress *ingres
                    "node %s: %s", self->node, self->haproxy.problem.text);
 }
 
-static bool names_rejected_secret(arena_t *arena, const ingress_t *self,
-                                  const Networking__Ingress *ingress) {
-    for (size_t i = 0; i < ingress->spec->n_tls; i++)
-        if (certificate_files_is_rejected(
-                &self->certificates, arena_printf(arena, "%s/%s", ingress->metadata->namespace_,
-                                                  or_empty(ingress->spec->tls[i]->secretname))))
-            return true;
-    return false;
+static void report_rejected(actor_t *me, ingress_t *self) {
+    ingress_plan_t plan CLEANUP(ingress_plan_done) = make_plan(me, self);
+    for (size_t i = 0; i < plan.served.len; i++) {
+        const Networking__Ingress *ingress = plan.served.at[i];
+        for (size_t k = 0; k < ingress->spec->n_tls; k++) {
+            const char *key = arena_printf(actor_arena(me), "%s/%s", ingress->metadata->namespace_,
+                                           or_empty(ingress->spec->tls[k]->secretname));
+            if (!map_get(&self->certificates.rejected, key)) continue;
+            recorder_event(&self->recorder, me, &ingress_kind, &ingress->base, NULL, EVENT_WARNING,
+                           "InvalidCertificate",
+                           "node %s: HAProxy refuses the certificate of Secret %s; check that its "
+                           "keys and signatures are strong enough for OpenSSL",
+                           self->node, key);
+            break;
+        }
+    }
+    map_done(&self->certificates.rejected);
 }
 
-// HAProxy's TLS library refuses some certificates that ours accepts. HAProxy then starts without
-// them.
+// After an upgrade, HAProxy may refuse a certificate that has passed its trial. It then starts
+// without that one.
 static void report_problem(actor_t *me, ingress_t *self) {
     const char *reason = x_steal(&self->haproxy.problem_reason), *text = self->haproxy.problem.text;
-    ingress_plan_t plan CLEANUP(ingress_plan_done) = make_plan(me, self);
     if (certificate_files_reject(&self->certificates, text)) {
-        for (size_t i = 0; i < plan.served.len; i++)
-            if (names_rejected_secret(actor_arena(me), self, plan.served.at[i]))
-                warn(me, self, plan.served.at[i], "InvalidCertificate");
         haproxy_sync_retry_now(&self->haproxy);
         actor_settle_again(me);
         return;
     }
+    ingress_plan_t plan CLEANUP(ingress_plan_done) = make_plan(me, self);
     uint64_t hash = hash_fnv64a(text, strlen(text)) + plan.served.len;
     if (hash == self->reported_hash && actor_now_ms(me) - self->reported_ms < REPORT_AGAIN_MS)
         return;
@@ -209,9 +239,11 @@ static void remove_haproxy(actor_t *me, ingress_t *self) {
     if (self->is_removed) return;
     self->is_removed = self->is_list_dirty = true;
     haproxy_sync_done(&self->haproxy, me);
-    certificate_files_done(&self->certificates);
+    certificate_files_done(&self->certificates, me);
     haproxy_process_remove(self->folder);
     self->config_hash = self->reported_hash = 0;
+    self->first_start_ms = 0;
+    share_events_report(&self->shares, me, NULL, 0);
     map_done(&self->used_services);
     if (self->told_revision) tell_synced(me, self, INT64_MAX); // no pod has to wait for this actor
 }
@@ -219,7 +251,9 @@ static void remove_haproxy(actor_t *me, ingress_t *self) {
 static void sync_certificates(actor_t *me, ingress_t *self) {
     const record_t *list =
         informer_get(self->list, INGRESS_CERTIFICATES_NAMESPACE, INGRESS_CERTIFICATES_NAME);
-    if (self->is_list_dirty)
+    certificate_files_try(&self->certificates, me);
+    if (map_len(&self->certificates.rejected)) report_rejected(me, self);
+    if (self->is_list_dirty || self->certificates.has_changed)
         certificate_files_sync(&self->certificates, me,
                                list ? RECORD_AS(Core__ConfigMap, list) : NULL);
     self->is_dirty |= self->certificates.has_changed;
@@ -229,7 +263,7 @@ static void sync_certificates(actor_t *me, ingress_t *self) {
 static void sync_haproxy(actor_t *me, ingress_t *self) {
     arena_t *arena = actor_arena(me);
     ingress_plan_t plan CLEANUP(ingress_plan_done) = make_plan(me, self);
-    haproxy_servers_t servers = find_servers(arena, self, &plan);
+    haproxy_servers_t servers = find_servers(me, self, &plan);
     haproxy_files_t files = haproxy_config_render(arena, &self->host, &plan, &servers);
     uint64_t hash = hash_fnv64a(files.config, strlen(files.config));
     self->haproxy.is_due |= hash != self->config_hash;
@@ -259,7 +293,10 @@ static void settle(actor_t *me) {
     self->is_removed = false;
     sync_certificates(me, self);
     // The first start waits for the certificates, so that clients do not get the default one.
-    if (!self->config_hash && self->certificates.fetching) return;
+    if (!self->first_start_ms) self->first_start_ms = actor_now_ms(me) + FIRST_START_WAIT_MS;
+    if (!self->config_hash && certificate_files_is_busy(&self->certificates) &&
+        actor_now_ms(me) < self->first_start_ms)
+        return;
     if (self->is_dirty || haproxy_sync_has_work(&self->haproxy)) sync_haproxy(me, self);
     if (self->haproxy.problem_reason) report_problem(me, self);
     if (haproxy_sync_has_servers(&self->haproxy))
@@ -292,6 +329,8 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
                                   certificate_id, self};
     self->is_dirty = self->is_list_dirty = true;
     recorder_init(&self->recorder, "ingress", self->node, TAG_EVENTS);
+    share_events_init(&self->shares, self->node, &service_kind,
+                      "sends no requests of Ingresses to this Service", TAG_SHARES);
     certificate_files_init(&self->certificates, self->folder, TAG_SECRET);
     haproxy_sync_init(&self->haproxy, self->folder, TAG_HAPROXY);
     self->settings = follow(self, network_follow_spec(TAG_SETTINGS), on_change);
@@ -320,8 +359,9 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
 static void stop(actor_t *me) {
     ingress_t *self = actor_state(me);
     haproxy_sync_done(&self->haproxy, me);
-    certificate_files_done(&self->certificates);
+    certificate_files_done(&self->certificates, me);
     recorder_done(&self->recorder);
+    share_events_done(&self->shares);
     informers_done(&self->informers);
     map_done(&self->used_services);
     free(self->folder);

@@ -83,13 +83,14 @@ static const char *secret_problem(void *arg, const char *key) {
     return certificate_id(arg, key) ? NULL : "it is not listed";
 }
 
+static haproxy_slices_t find_slices(void *arg, const char *service_key) {
+    wanted_slices_t slices = wanted_world_slices(((ingress_wanted_t *)arg)->world, service_key);
+    return (haproxy_slices_t){.at = slices.at, .len = slices.len};
+}
+
 static void want_plan(const node_wanted_t *w, const ingress_plan_t *plan, ingress_wanted_t *found) {
     arena_t *arena = w->wanted->arena;
-    haproxy_servers_t servers = {0};
-    for (size_t i = 0; i < plan->backends.len; i++) {
-        wanted_slices_t slices = wanted_world_slices(w->world, plan->backends.at[i].service_key);
-        haproxy_servers_add(arena, &servers, &plan->backends.at[i], slices.at, slices.len);
-    }
+    haproxy_servers_t servers = haproxy_servers_of(arena, plan, find_slices, found, NULL);
     for (size_t i = 0; i < servers.len; i++)
         add_server(servers.at[i].backend, servers.at[i].name, w->wanted);
     const haproxy_host_t host = {.folder = "", .certificate_id = certificate_id, .arg = found};

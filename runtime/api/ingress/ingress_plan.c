@@ -2,6 +2,7 @@
 #include "runtime/api/check.h"
 #include "runtime/api/ingress/ingress_annotations.h"
 #include "runtime/api/ingress/ingress_fence.h"
+#include "runtime/api/ingress/ingress_shares.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/map.h"
@@ -20,6 +21,9 @@ typedef struct {
     const ingress_view_t *view;
     ingress_plan_t plan;
     map_t claims, backends;
+    map_t found;            // name -> ingress_upstream_t: a Service may have thousands of ports
+    map_t left_out_secrets; // key -> share_limit_t
+    map_t share_events;     // namespace -> size_t: the warnings about such Secrets
     // The Ingress that is being read:
     const Networking__Ingress *ingress;
     ingress_annotations_t annotations;
@@ -92,6 +96,15 @@ static const Core__ServicePort *find_port(const Core__Service *service,
     return NULL;
 }
 
+static const Core__ServicePort *find_port_once(ingress_planner_t *p, ingress_upstream_t backend,
+                                               const Networking__ServiceBackendPort *wanted) {
+    const ingress_upstream_t *known = map_get(&p->found, backend.name);
+    if (known) return known->port;
+    backend.port = find_port(backend.service, wanted);
+    map_put(&p->found, backend.name, arena_dup(p->arena, &backend, sizeof backend));
+    return backend.port;
+}
+
 static bool is_service(const ingress_planner_t *p, const Networking__IngressServiceBackend *to) {
     return to && to->port && rule_holds(rule_dns_label, or_empty(to->name)) &&
            rule_holds(rule_dns_label, or_empty(meta_of(p->ingress)->namespace_)) &&
@@ -119,7 +132,7 @@ static ingress_upstream_t find_backend(ingress_planner_t *p,
         warn(p, "InvalidBackend",
              "Service %s is of type ExternalName; use a Service with an EndpointSlice",
              backend.service_key);
-    else if (!(backend.port = find_port(backend.service, to->port)))
+    else if (!(backend.port = find_port_once(p, backend, to->port)))
         warn(p, "InvalidBackend", "Service %s has no TCP port %s", backend.service_key, port);
     return backend;
 }
@@ -219,13 +232,25 @@ static void add_certificate(ingress_planner_t *p, const char *host, const char *
         vec_push(&p->plan.certificates, ((ingress_certificate_t){host, secret_key}));
 }
 
+static void warn_of_share(ingress_planner_t *p, const char *key, const share_limit_t *limit) {
+    const char *ns = or_empty(meta_of(p->ingress)->namespace_);
+    size_t *count = map_get(&p->share_events, ns);
+    if (!count) map_put(&p->share_events, ns, count = ARENA_NEW(p->arena, size_t));
+    if (++*count > SHARE_EVENTS_PER_NAMESPACE) return;
+    warn(p, SHARE_EVENT_REASON,
+         "Secret %s is not used: namespace %s exceeds its share of the nodes' %llu %s", key, ns,
+         (unsigned long long)limit->max, limit->what);
+}
+
 static void add_tls(ingress_planner_t *p, const Networking__IngressTLS *tls) {
     const Networking__IngressSpec *spec = p->ingress->spec;
     if (is_empty(tls->secretname)) return;
     const char *key = key_beside(p, tls->secretname);
+    const share_limit_t *exceeded = map_get(&p->left_out_secrets, key);
+    if (exceeded) return warn_of_share(p, key, exceeded);
     const char *problem = p->view->secret_problem(p->view->arg, key);
     if (problem) {
-        warn(p, "InvalidCertificate", "Secret %s: %s", key, problem);
+        if (*problem) warn(p, "InvalidCertificate", "Secret %s: %s", key, problem);
         return;
     }
     for (size_t i = 0; i < tls->n_hosts; i++) add_certificate(p, or_empty(tls->hosts[i]), key);
@@ -308,6 +333,9 @@ ingress_plan_t ingress_plan(arena_t *arena, const ingress_view_t *view) {
         if (view->ingresses[i]->spec && ingress_class_serves(view->classes, view->ingresses[i]))
             vec_push(&p.plan.served, view->ingresses[i]);
     if (p.plan.served.len) qsort(p.plan.served.at, p.plan.served.len, sizeof(void *), age_order);
+    ingress_shares_divide(arena, &p.plan);
+    if (view->secret_bytes)
+        ingress_shares_divide_secrets(arena, view, &p.plan, &p.left_out_secrets);
     for (size_t i = 0; i < p.plan.served.len; i++) note_patterns(&p, p.plan.served.at[i]);
     for (size_t i = 0; i < p.plan.served.len; i++) add_ingress(&p, p.plan.served.at[i]);
     add_last_default(&p);
@@ -315,6 +343,9 @@ ingress_plan_t ingress_plan(arena_t *arena, const ingress_view_t *view) {
     map_done(&p.hosts_with_patterns);
     map_done(&p.claims);
     map_done(&p.backends);
+    map_done(&p.found);
+    map_done(&p.left_out_secrets);
+    map_done(&p.share_events);
     return p.plan;
 }
 

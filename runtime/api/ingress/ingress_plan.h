@@ -56,12 +56,15 @@ typedef struct {
     ingress_classes_t classes;
     // Keys are "NAMESPACE/NAME".
     const Core__Service *(*find_service)(void *arg, const char *key);
-    const char *(*secret_problem)(void *arg, const char *key); // NULL: the Secret is usable
+    // Returns NULL if the Secret is usable, and "" if that is not known yet.
+    const char *(*secret_problem)(void *arg, const char *key);
     void *arg;
+    // Returns 0 if there is no such Secret. NULL on nodes: they get only the Secrets that fit.
+    size_t (*secret_bytes)(void *arg, const char *key);
 } ingress_view_t;
 
 typedef struct {
-    VEC(const Networking__Ingress *) served; // oldest first
+    VEC(const Networking__Ingress *) served; // oldest first; without those beyond their share
     VEC(ingress_route_t) routes;
     VEC(ingress_fence_t) fences;
     VEC(ingress_upstream_t) backends;

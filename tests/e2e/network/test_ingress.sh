@@ -2,7 +2,10 @@
 # The built-in ingress with real traffic: rules, TLS, protocols, wrong input, and requests during changes and kills.
 # The rules include the cases of kubernetes-sigs/ingress-controller-conformance. Pods run on w1.
 . "$(dirname "$0")/../lab.sh"
-lab_cluster 1
+mkdir "$WORK/bin"
+printf '#!/bin/sh\necho >> "%s/starts.$(hostname)"; exec %s "$@"\n' "$WORK" "$(command -v haproxy)" > "$WORK/bin/haproxy"
+chmod +x "$WORK/bin/haproxy"
+PATH=$WORK/bin:$PATH lab_cluster 1
 W1=${IP_OF[w1]} PEER=$here/tests/e2e/network/ingress_peer.py
 
 is() { local wanted=$1 got; shift; got=$("$@" 2>&1); grep -qE -- "$wanted" <<< "$got" || { echo "wanted /$wanted/ in: $got"; false; }; } # REGEX COMMAND…
@@ -208,6 +211,17 @@ ctl delete ingress rsa > /dev/null
 client load secure.test; client idle secure.test; client socket socket
 certificate odd DNS:odd.test -pkeyopt ec_paramgen_curve:P-192
 secret mismatch site wild; secret odd odd odd
+starts=$(wc -l < "$WORK/starts.w1")
+for i in {1..20}; do
+    printf -- '---\n{apiVersion: v1, kind: Secret, metadata: {name: %s}, type: kubernetes.io/tls, data: {tls.crt: %s, tls.key: %s}}\n' \
+        "odd$i" "$(base64 -w0 "$WORK/odd.crt")" "$(base64 -w0 "$WORK/odd.key")"
+done | ctl create -f - > /dev/null
+ingress odd "rules: [$(rule odd)], tls: [$(for i in {1..20}; do echo -n "{hosts: [odd$i], secretName: odd$i},"; done)]"
+soon "certificates that HAProxy refuses give an event" is 'InvalidCertificate node w1: HAProxy refuses' events_of odd
+ingress after-odd "rules: [$(rule after-odd)]"
+soon "and the next Ingress is served" is '^8001 ' fetch http://after-odd/
+check "without a start of HAProxy for each of them" test "$(wc -l < "$WORK/starts.w1")" -le $((starts + 8))
+ctl delete ingress odd after-odd > /dev/null
 ingress redirect "rules: [$(rule redirect)]" "troupe.io/ssl-redirect: 'true'"
 ingress wrong "tls: [{hosts: [a.test], secretName: mismatch}, {hosts: [b.test], secretName: absent}, {hosts: [odd.test], secretName: odd}], rules: [
     $(rule secure.test "$(path Prefix / c)")

@@ -1,4 +1,5 @@
 // ingress_validate - the rules of an Ingress.
+#include "runtime/api/ingress/ingress_shares.h"
 #include "runtime/api/kinds/networking/ingress.h"
 
 #define CLASS_KEY "kubernetes.io/ingress.class" // older than the field
@@ -136,6 +137,21 @@ static void check_tls(field_errors_t *e, const path_t *path, const Networking__I
         check_rule(e, PATH(path, "secretName"), tls->secretname, rule_dns_subdomain);
 }
 
+// A stored Ingress that is too large may stay so, for example while a finalizer is removed.
+static void check_size(field_errors_t *e, const ProtobufCMessage *obj,
+                       const ProtobufCMessage *old) {
+    share_item_t now = ingress_costs_of((const Networking__Ingress *)obj);
+    for (size_t k = 0; k < INGRESS_COSTS; k++) {
+        if (now.costs[k] <= ingress_limits[k].max ||
+            (old && now.costs[k] <= ingress_costs_of((const Networking__Ingress *)old).costs[k]))
+            continue;
+        return tell_forbidden(e, PATH(ROOT, "spec"),
+                              arena_printf(e->arena, "it has %llu %s, and a node has room for %llu",
+                                           (unsigned long long)now.costs[k], ingress_limits[k].what,
+                                           (unsigned long long)ingress_limits[k].max));
+    }
+}
+
 void ingress_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old, field_errors_t *e) {
     static const Networking__IngressSpec empty = {.base.descriptor =
                                                       &networking__ingress_spec__descriptor};
@@ -151,6 +167,7 @@ void ingress_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old, 
         check_ingress_rule(e, PATH_AT(PATH(path, "rules"), i), spec->rules[i]);
     for (size_t i = 0; i < spec->n_tls; i++)
         check_tls(e, PATH_AT(PATH(path, "tls"), i), spec->tls[i]);
+    check_size(e, obj, old);
     if (spec->ingressclassname)
         check_rule(e, PATH(path, "ingressClassName"), spec->ingressclassname, rule_dns_subdomain);
     const char *class = object_annotation(obj, CLASS_KEY);

@@ -63,3 +63,14 @@ Test(haproxy_config, servers_do_not_change_the_version)
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(haproxy_config, fewer_old_processes_stay_with_a_large_configuration)
+{
+    arena_t arena = {0};
+    ingress_plan_t plan = {0};
+    cr_expect_eq(
+        haproxy_config_render(&arena, &host, &plan, &(haproxy_servers_t){0}).old_processes_max, 8);
+    haproxy_servers_t many = {.len = 50000}; // no backend reads them
+    cr_expect_eq(haproxy_config_render(&arena, &host, &plan, &many).old_processes_max, 2);
+    arena_done(&arena);
+}

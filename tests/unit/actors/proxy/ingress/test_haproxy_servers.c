@@ -80,6 +80,7 @@ Test(haproxy_servers, new_servers_are_enabled_before_old_ones_are_disabled)
         d.commands,
         "add server b/new n;enable server b/new;enable server b/back;disable server b/gone;");
     cr_expect_str_eq(d.deletions, "del server b/drained;");
+    cr_expect_eq(d.changes_len, 3);
     cr_expect_eq(haproxy_servers_compare(&arena, HEAD "3 b", &plan, &(haproxy_servers_t){0}).pid, 0,
                  "it is cut");
     arena_done(&arena);
@@ -96,6 +97,42 @@ Test(haproxy_servers, many_commands_are_sent_in_parts)
         haproxy_servers_compare(&arena, HEAD ROW("b", "gone", 0, 1) "\n", &plan, &servers).commands;
     cr_expect_lt(strlen(commands), HAPROXY_COMMANDS_MAX_BYTES + 100);
     cr_expect_null(strstr(commands, "disable"));
+    vec_done(&servers);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+static haproxy_slices_t same_slice(void *slice, const char *service_key) {
+    return (haproxy_slices_t){slice, 1};
+}
+
+Test(haproxy_servers, the_namespace_beyond_its_share_loses_backends)
+{
+    enum { ENDPOINTS = 100, BACKENDS = 501 };
+    arena_t arena = {0};
+    text_t text = {.arena = &arena};
+    for (int i = 0; i < ENDPOINTS; i++)
+        text_addf(&text, "endpoints[%d].addresses[0]=10.0.0.%d;", i, i + 1);
+    const Discovery__EndpointSlice *slice =
+        build(&arena, &discovery__endpoint_slice__descriptor,
+              arena_printf(&arena, "%s ports[0].port=8", text.at));
+    ingress_upstream_t all[BACKENDS];
+    for (int i = 0; i < BACKENDS; i++) {
+        const Core__Service *service =
+            build(&arena, &core__service__descriptor,
+                  i + 1 < BACKENDS ? "metadata.namespace=loud; spec.ports[0].port=80"
+                                   : "metadata.namespace=quiet; spec.ports[0].port=80");
+        const char *name = arena_printf(&arena, "%d", i);
+        all[i] = (ingress_upstream_t){name, name, service, service->spec->ports[0]};
+    }
+    map_t losers = {0};
+    haproxy_servers_t servers =
+        haproxy_servers_of(&arena, &(ingress_plan_t){.backends = {all, BACKENDS}}, same_slice,
+                           &slice, &losers);
+    cr_assert_eq(servers.len, haproxy_servers_limit.max);
+    cr_expect_str_eq(servers.at[servers.len - 1].backend, "500");
+    cr_expect(map_len(&losers) == 1 && map_get(&losers, "499"));
+    map_done(&losers);
     vec_done(&servers);
     arena_done(&arena);
     ASSERT_NO_LEAKS();

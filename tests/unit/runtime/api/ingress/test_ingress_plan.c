@@ -3,6 +3,7 @@
 #include "runtime/api/ingress/ingress_plan.h"
 #include "tests/support/build.h"
 #include "tests/support/leaks.h"
+#include "tests/support/valid.h"
 
 #define INGRESS(name, second, annotations, spec)                                                  \
     "---\n{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {namespace: d, name: " name \
@@ -307,5 +308,75 @@ Test(ingress_plan, a_huge_ingress_is_cut_and_harms_no_other)
                                      paths.at));
     cr_expect(
         has_suffix(plan, "exact h/1999 d_web_80\nprefix b d_web_80\na TooLarge\na InvalidRule\n"));
+    arena_done(&arena);
+}
+
+// Each Ingress has 1,100 paths of about 1,000 bytes, so four exceed the limit.
+static const char *plan_beside_large(arena_t *arena, const char *newest) {
+    text_t yaml = {.arena = arena};
+    for (int n = 0; n < 4; n++) {
+        text_addf(&yaml,
+                  "---\n{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {namespace: d, "
+                  "name: large%d, annotations: {%s}}, spec: {rules: [",
+                  n, n == 3 ? newest : "");
+        for (int i = 0; i < 1100; i++)
+            text_addf(&yaml, RULE("h%d", PATH("Exact", "/%0990d", WEB)), n, i);
+        text_add(&yaml, "]}}\n");
+    }
+    text_add(&yaml, "---\n{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {namespace: "
+                    "e, name: quiet, creationTimestamp: '2026-01-01T00:00:00Z'}, spec: {" ROOT_OF(
+                        "quiet") "}}\n");
+    return plan_of(arena, yaml.at);
+}
+
+Test(ingress_plan, the_namespace_beyond_its_share_loses_its_newest_ingresses)
+{
+    arena_t arena = {0};
+    const char *plan = plan_beside_large(&arena, "");
+    cr_expect(strstr(plan, "exact h2/") && !strstr(plan, "exact h3/"));
+    cr_expect(
+        has_suffix(plan, "prefix quiet e_web_80\nlarge3 ShareExceeded\nquiet InvalidBackend\n"));
+    cr_expect_str_eq(plan_beside_large(&arena, "nginx.ingress.kubernetes.io/auth-type: basic"),
+                     "prefix quiet e_web_80\nlarge0 ShareExceeded\nlarge1 ShareExceeded\n"
+                     "large2 ShareExceeded\nlarge3 ShareExceeded\nquiet InvalidBackend\n",
+                     "without its protected paths, a namespace is not served");
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+static size_t secret_bytes(void *arg, const char *key) { return 64 << 10; }
+
+Test(ingress_plan, the_namespace_beyond_its_share_loses_certificates)
+{
+    arena_t arena = {0};
+    text_t tls = {.arena = &arena};
+    for (int i = 0; i < 1024; i++) text_addf(&tls, "{hosts: [h%d], secretName: s%d},", i, i);
+    const Networking__Ingress *both[2];
+    for (size_t i = 0; i < 2; i++)
+        both[i] = (const void *)valid_object(
+            &arena, arena_printf(&arena,
+                                 "{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: "
+                                 "{namespace: n%zu, name: i%zu}, spec: {tls: [%s]}}",
+                                 i, i, i ? "{hosts: [quiet], secretName: s}" : tls.at));
+    ingress_view_t view = {both, 2, {0}, find_service, secret_problem, &arena, secret_bytes};
+    ingress_plan_t plan CLEANUP(ingress_plan_done) = ingress_plan(&arena, &view);
+    cr_expect(
+        has_suffix(print(&arena, &plan), "tls h1022 n0/s1022\ntls quiet n1/s\ni0 ShareExceeded\n"));
+    arena_done(&arena);
+}
+
+Test(ingress_plan, an_ingress_that_no_node_could_serve_is_refused)
+{
+    arena_t arena = {0};
+    text_t rules = {.arena = &arena}, tls = {.arena = &arena};
+    for (int i = 0; i < 250; i++) text_addf(&rules, "%s{\"host\":\"h%d\"}", i ? "," : "", i);
+    for (int i = 0; i < 199; i++) text_add(&tls, i ? ",{}" : "{}");
+    const valid_row_t rows[] = {
+        {arena_printf(&arena, "{\"spec\":{\"rules\":[%s],\"tls\":[%s]}}", rules.at, tls.at), ""},
+        {arena_printf(&arena, "{\"spec\":{\"rules\":[%s],\"tls\":[{},%s]}}", rules.at, tls.at),
+         "spec: Forbidden: it has 50250 paths and hosts, and a node has room for 50000"}};
+    valid_check_create("{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {namespace: d, "
+                       "name: a}, spec: {rules: [{}]}}",
+                       rows, LENGTH_OF(rows));
     arena_done(&arena);
 }

@@ -1,0 +1,142 @@
+#include "runtime/api/ingress/ingress_shares.h"
+#include "runtime/api/ingress/ingress_annotations.h"
+#include "runtime/api/kinds.h"
+#include "runtime/base/hash.h"
+
+// HAProxy needs 8 KiB for a backend.
+const share_limit_t ingress_limits[INGRESS_COSTS] = {
+    [INGRESS_COST_ENTRIES] = {.what = "paths and hosts", .max = 50000},
+    [INGRESS_COST_BYTES] = {.what = "bytes of paths and hosts", .max = 4 << 20},
+    [INGRESS_COST_BACKENDS] = {.what = "backends", .max = 10000},
+};
+
+// The names are in one ConfigMap, and the certificates in each node's memory.
+static const share_limit_t secret_limits[] = {
+    {.what = "certificates", .max = 5000},
+    {.what = "bytes of certificates and keys", .max = 64 << 20},
+    {.what = "bytes of names of certificates", .max = 512 << 10},
+};
+
+// ---- costs --------------------------------------------------------------------------------------
+
+static void add_entries(share_item_t *item, uint64_t len, uint64_t bytes) {
+    item->costs[INGRESS_COST_ENTRIES] += len;
+    item->costs[INGRESS_COST_BYTES] += bytes;
+}
+
+static void note_backend(imap_t *backends, const Networking__IngressBackend *backend) {
+    const Networking__IngressServiceBackend *to = backend ? backend->service : NULL;
+    if (!to || !to->port) return;
+    const char *name = or_empty(to->name), *port = or_empty(to->port->name);
+    uint64_t hash = hash_fnv64a_more(hash_fnv64a(name, strlen(name) + 1), port, strlen(port));
+    imap_put(backends, hash_fnv64a_more(hash, &to->port->number, sizeof to->port->number),
+             backends);
+}
+
+share_item_t ingress_costs_of(const Networking__Ingress *ingress) {
+    const Networking__IngressSpec *spec = ingress->spec;
+    share_item_t item = shares_item_of(object_meta_read(&ingress->base));
+    if (!spec) return item;
+    CLEANUP(imap_done) imap_t backends = {0};
+    uint64_t rules_len = spec->n_rules ? spec->n_rules : 1, hosts_bytes = 0;
+    note_backend(&backends, spec->defaultbackend);
+    for (size_t i = 0; i < spec->n_rules; i++) {
+        const Networking__IngressRuleValue *value = spec->rules[i]->ingressrulevalue;
+        size_t host_bytes = strlen(or_empty(spec->rules[i]->host));
+        hosts_bytes += host_bytes;
+        for (size_t k = 0; value && value->http && k < value->http->n_paths; k++) {
+            const Networking__HTTPIngressPath *path = value->http->paths[k];
+            add_entries(&item, 1, host_bytes + strlen(or_empty(path->path)));
+            note_backend(&backends, path->backend);
+        }
+    }
+    add_entries(&item, rules_len, hosts_bytes);
+    for (size_t i = 0; i < spec->n_tls; i++) {
+        if (!spec->tls[i]->n_hosts) add_entries(&item, rules_len, hosts_bytes);
+        for (size_t k = 0; k < spec->tls[i]->n_hosts; k++)
+            add_entries(&item, 1, strlen(or_empty(spec->tls[i]->hosts[k])));
+    }
+    item.costs[INGRESS_COST_BACKENDS] = imap_len(&backends);
+    return item;
+}
+
+// ---- Ingresses ----------------------------------------------------------------------------------
+
+// Patterns widen the fences of other Ingresses on their hosts.
+static void close_namespaces(arena_t *arena, const ingress_plan_t *plan, share_item_t *items) {
+    CLEANUP(map_done) map_t protecting = {0}, closed = {0};
+    for (size_t i = 0; i < plan->served.len; i++)
+        if (*ingress_annotations_read(arena, plan->served.at[i]).protecting)
+            map_put(&protecting, items[i].namespace_name, &items[i]);
+    for (size_t i = 0; i < plan->served.len; i++) {
+        if (!items[i].exceeded || !map_get(&protecting, items[i].namespace_name)) continue;
+        ingress_annotations_t annotations = ingress_annotations_read(arena, plan->served.at[i]);
+        if (*annotations.protecting || annotations.has_patterns)
+            map_put(&closed, items[i].namespace_name, &items[i]);
+    }
+    for (size_t i = 0; i < plan->served.len; i++) {
+        const share_item_t *cause = map_get(&closed, items[i].namespace_name);
+        if (cause) items[i].exceeded = cause->exceeded;
+    }
+}
+
+void ingress_shares_divide(arena_t *arena, ingress_plan_t *plan) {
+    size_t len = plan->served.len, kept = 0;
+    share_item_t *items = ARENA_ARRAY(arena, share_item_t, len + 1);
+    for (size_t i = 0; i < len; i++) items[i] = ingress_costs_of(plan->served.at[i]);
+    shares_divide(items, len, ingress_limits, INGRESS_COSTS);
+    while (kept < len && !items[kept].exceeded) kept++;
+    if (kept == len) return;
+    close_namespaces(arena, plan, items);
+    CLEANUP(map_done) map_t events = {0}; // namespace -> size_t
+    kept = 0;
+    for (size_t i = 0; i < len; i++) {
+        const Networking__Ingress *ingress = plan->served.at[i];
+        const share_limit_t *limit = items[i].exceeded;
+        if (!limit) {
+            plan->served.at[kept++] = ingress;
+            continue;
+        }
+        size_t *count = map_get(&events, items[i].namespace_name);
+        if (!count) map_put(&events, items[i].namespace_name, count = ARENA_NEW(arena, size_t));
+        if (++*count > SHARE_EVENTS_PER_NAMESPACE) continue;
+        const char *message =
+            arena_printf(arena,
+                         "this Ingress is not served: namespace %s exceeds its share of the nodes' "
+                         "%llu %s; delete or shrink some of its Ingresses",
+                         items[i].namespace_name, (unsigned long long)limit->max, limit->what);
+        vec_push(&plan->warnings, ((ingress_warning_t){.ingress = ingress,
+                                                       .reason = SHARE_EVENT_REASON,
+                                                       .message = message}));
+    }
+    plan->served.len = kept;
+}
+
+// ---- Secrets ------------------------------------------------------------------------------------
+
+void ingress_shares_divide_secrets(arena_t *arena, const ingress_view_t *view,
+                                   const ingress_plan_t *plan, map_t *left_out) {
+    VEC(share_item_t) items = {0};
+    VEC(const char *) keys = {0};
+    CLEANUP(map_done) map_t seen = {.borrows_keys = true};
+    for (size_t i = 0; i < plan->served.len; i++) {
+        const Networking__IngressSpec *spec = plan->served.at[i]->spec;
+        share_item_t item = shares_item_of(object_meta_read(&plan->served.at[i]->base));
+        for (size_t k = 0; k < spec->n_tls; k++) {
+            const char *key = arena_printf(arena, "%s/%s", item.namespace_name,
+                                           or_empty(spec->tls[k]->secretname));
+            size_t bytes = map_put(&seen, key, &seen) ? 0 : view->secret_bytes(view->arg, key);
+            if (!bytes) continue;
+            item.costs[0] = 1;
+            item.costs[1] = bytes;
+            item.costs[2] = strlen(key);
+            vec_push(&items, item);
+            vec_push(&keys, key);
+        }
+    }
+    shares_divide(items.at, items.len, secret_limits, LENGTH_OF(secret_limits));
+    for (size_t i = 0; i < items.len; i++)
+        if (items.at[i].exceeded) map_put(left_out, keys.at[i], (void *)items.at[i].exceeded);
+    vec_done(&items);
+    vec_done(&keys);
+}

@@ -1,0 +1,24 @@
+// ingress_shares - counts what Ingresses take of a node's limits, and decides which lose. Pure.
+#pragma once
+#include "runtime/api/ingress/ingress_plan.h"
+#include "runtime/api/shares.h"
+#include "runtime/base/map.h"
+
+typedef enum {
+    INGRESS_COST_ENTRIES,  // rules, paths, and hosts of certificates
+    INGRESS_COST_BYTES,    // of the host and the path of each entry
+    INGRESS_COST_BACKENDS, // different Services and ports
+    INGRESS_COSTS,
+} ingress_cost_t;
+extern const share_limit_t ingress_limits[INGRESS_COSTS];
+
+// The work is linear in the size of the Ingress. The numbers are upper bounds.
+share_item_t ingress_costs_of(const Networking__Ingress *ingress);
+
+// Removes the Ingresses that lose from `plan->served`, and adds warnings for them. Without a
+// protected Ingress, other routes of its namespace could lead to its pods. So if one loses, its
+// whole namespace does.
+void ingress_shares_divide(arena_t *arena, ingress_plan_t *plan);
+// Fills a map from the keys of the Secrets that lose to their `const share_limit_t *`.
+void ingress_shares_divide_secrets(arena_t *arena, const ingress_view_t *view,
+                                   const ingress_plan_t *plan, map_t *left_out);
